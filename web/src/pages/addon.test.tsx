@@ -60,7 +60,7 @@ describe('install progress', () => {
       components: [{ name: 'example', kind: 'Deployment', ready: 1, desired: 1, reason: 'the rollout has not started' }],
     })
     visit(instance, { page: 'addon', name: 'example' })
-    const reason = await screen.findByText('the rollout has not started')
+    const reason = await screen.findByText('The rollout has not started')
     const line = reason.closest('li') as HTMLElement
     expect(line.querySelector('.warn-text')).toBeNull()
     expect(within(line).getByText('Rolling out')).toBeTruthy()
@@ -107,6 +107,14 @@ describe('install progress', () => {
     expect(screen.queryByText('Change planned')).toBeNull()
     await click('Resume')
     await waitFor(() => expect(instance.writes()).toEqual([['POST /addon-charts/example/resume', { generation: 1 }]]))
+  })
+
+  it('offers a button instead of the command that skips a backup', async () => {
+    const operations = [{ kind: 'BackupHold', state: 'waits for a backup', exit: 'zae addon backup example --skip' }]
+    instance.put('example', { operations, backups: {}, backupWait: 'WaitingForBackup' })
+    visit(instance, { page: 'addon', name: 'example' })
+    await screen.findByRole('button', { name: 'Skip backup' })
+    expect(screen.queryByText(/--skip/)).toBeNull()
   })
 
   it('says what the addon waits for, and how to end that', async () => {

@@ -54,7 +54,7 @@ export default function AddonPage({ name }: { name: string }) {
             <StreamStatus stream={stream} onRefresh={refresh} />
           </>
         }
-        sub={problems.some(isOutage) ? undefined : text}
+        sub={problems.some(isOutage) && !doc?.backupWait ? undefined : text}
       >
         {doc && !doc.deleting ? <AddonActions doc={doc} problems={problems} /> : null}
       </PageHeader>
@@ -65,7 +65,7 @@ export default function AddonPage({ name }: { name: string }) {
           <ProblemsUnknown error={health.error} />
           <ProblemList label="Problems" problems={problems} onChanged={health.reload} />
           {doc.certificate?.reason === 'Pending' ? (
-            <Notice kind="warn" title={doc.certificate.ready ? 'The certificate is not renewed yet' : `${name} has no certificate yet`}>
+            <Notice title={doc.certificate.ready ? 'The certificate is not renewed yet' : `${name} has no certificate yet`}>
               <p>{sentence(doc.certificate.message)}</p>
             </Notice>
           ) : null}
@@ -179,9 +179,13 @@ function useSetupLink({ name, hasSetup }: Pick<Addon, 'name' | 'hasSetup'>) {
 /** The operations that the summary or another notice already reports. */
 const reportedElsewhere = new Set(['Removing', 'Suspended', 'ApplyFailed', 'Atomic', 'Jobs'])
 
-function OperationNotices({ doc: { name, operations = [] } }: { doc: AddonChart }) {
+/** The operations that the Backups card shows, with buttons instead of commands. */
+const onBackupsCard = new Set(['BackingUp', 'BackupHold'])
+
+function OperationNotices({ doc: { name, backups, operations = [] } }: { doc: AddonChart }) {
   return operations
     .filter(({ kind }) => !reportedElsewhere.has(kind))
+    .filter(({ kind }) => !backups || !onBackupsCard.has(kind))
     .map(({ kind, state, exit }) => (
       <Notice key={kind} title={sanitize(`${name} ${state}`)}>
         <p className="soft">{capitalize(exit)}</p>
@@ -236,7 +240,7 @@ function Progress({ doc }: { doc: AddonChart }) {
               </span>
               <div className="stack tight">
                 <span>{c.name}</span>
-                {c.reason ? <span className={invalid ? 'small warn-text' : 'small soft'}>{c.reason}</span> : null}
+                {c.reason ? <span className={invalid ? 'small warn-text' : 'small soft'}>{sentence(c.reason, c.name)}</span> : null}
                 <WorkloadActions doc={doc} component={c.name} />
               </div>
               <span className="small faint">{progressing && c.ready >= c.desired ? 'Rolling out' : `${c.ready}/${c.desired} ready`}</span>
@@ -262,7 +266,9 @@ function Progress({ doc }: { doc: AddonChart }) {
             <div className="stack tight">
               <span>Job {j.name}</span>
               {j.reason ? (
-                <span className={`small ${j.state === 'Failed' ? 'bad-text' : j.state === 'Running' ? 'warn-text' : 'soft'}`}>{j.reason}</span>
+                <span className={`small ${j.state === 'Failed' ? 'bad-text' : j.state === 'Running' ? 'warn-text' : 'soft'}`}>
+                  {sentence(j.reason, j.name)}
+                </span>
               ) : null}
               <WorkloadActions doc={doc} job={j} />
             </div>
@@ -309,7 +315,7 @@ function Details({ doc }: { doc: AddonChart }) {
     'Signed by': !doc.pending && signerOf(doc.plan?.chart?.signature),
     'Managed by': doc.managedBy,
     'Secret inputs': secrets.length > 0 && `${secrets.join(', ')} set`,
-    Message: doc.phase !== 'Ready' && summaryOf(doc) !== undefined && sentence(doc.message ?? '', doc.name),
+    Message: doc.phase !== 'Ready' && !doc.backupWait && summaryOf(doc) !== undefined && sentence(doc.message ?? '', doc.name),
   }
   return (
     <Card
@@ -353,7 +359,7 @@ function Events({ doc }: { doc: AddonChart }) {
                 <Ago at={e.at} now={now} />
               </span>
               <p className={e.type === 'Warning' ? 'warn-text' : undefined}>
-                <strong>{e.reason}</strong> {e.note}
+                <strong>{e.reason}:</strong> {sentence(e.note, doc.name)}
                 {e.count > 1 ? <span className="faint"> ({e.count} times)</span> : null}
               </p>
             </li>

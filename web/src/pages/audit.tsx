@@ -39,14 +39,14 @@ function Entries({ addon }: { addon: string }) {
   const columns = {
     Time: (e: AuditEntry) => <Ago at={e.time} now={now} />,
     User: (e: AuditEntry) => <span title={`${e.subject} (${e.client})`}>{sanitize(e.user || e.subject)}</span>,
-    Action: (e: AuditEntry) => capitalize(e.action ?? e.verb),
+    Action: (e: AuditEntry) => <span className="nowrap">{capitalize(e.action ?? e.verb)}</span>,
     Target: (e: AuditEntry) => sanitize(e.addon ?? e.resource ?? '–'),
     Outcome: (e: AuditEntry) => (
       <Badge plain tone={tones[e.outcome]}>
         {capitalize(e.outcome)}
       </Badge>
     ),
-    Details: (e: AuditEntry) => sanitize([e.code, e.summary].filter(Boolean).join('; ')) || '–',
+    Details: (e: AuditEntry) => <span className="wrap-anywhere">{detailsOf(e) || '–'}</span>,
   }
   return (
     <Loaded from={log}>
@@ -64,6 +64,11 @@ function Entries({ addon }: { addon: string }) {
       )}
     </Loaded>
   )
+}
+
+function detailsOf({ code, outcome, summary }: AuditEntry): string {
+  const parts = [code === outcome ? '' : code, summary]
+  return sanitize(parts.filter(Boolean).join('; '))
 }
 
 const tones: Record<string, Tone> = { refused: 'warn', forbidden: 'bad', failed: 'bad', begun: 'warn' }

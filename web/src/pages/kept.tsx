@@ -3,16 +3,16 @@ import { nameOf } from '../flow/plan-rows'
 import { useFetch } from '../flow/watch'
 import { useServices } from '../services'
 import { Card, Table } from '../ui'
-import { sanitize } from '../ui/text'
+import { sentence } from '../ui/text'
 import { PageHeader, backToList } from './common'
 import { Loaded } from './loaded'
 
 const columns = {
   Addon: (k: KeptObject) => k.addon,
   Object: (k: KeptObject) => <span className="mono">{nameOf(k)}</span>,
-  Version: (k: KeptObject) => k.version ?? '–',
-  Size: (k: KeptObject) => k.size ?? '–',
-  Access: (k: KeptObject) => sanitize(k.access ?? '–'),
+  Version: (k: KeptObject) => k.version ?? '',
+  Size: (k: KeptObject) => k.size ?? '',
+  Access: (k: KeptObject) => sentence(k.access ?? ''),
   'To reuse it': (k: KeptObject) => (k.needsAdoption ? <code>{`zae addon adopt ${k.addon} --chart REF`}</code> : `Add an addon named ${k.addon}`),
 }
 

@@ -191,7 +191,7 @@ describe('addon list', () => {
     instance.always('GET /addon-kept-objects', () => json({ objects: [{ addon: 'notes', kind: 'PersistentVolumeClaim', name: 'notes-data', size: '1Gi' }] }))
     visit(instance, { page: 'list' })
     fireEvent.click(await screen.findByRole('link', { name: 'Data kept by removed addons' }))
-    await screen.findByRole('row', { name: 'notes PersistentVolumeClaim/notes-data – 1Gi – Add an addon named notes' })
+    await screen.findByRole('row', { name: 'notes PersistentVolumeClaim/notes-data 1Gi Add an addon named notes' })
   })
 
   it('shows an empty state', async () => {

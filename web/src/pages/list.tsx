@@ -243,6 +243,7 @@ const AddonRow = memo(function AddonRow({ addon, last, problems, outage, onSilen
   const to: Route = { page: 'addon', name: addon.name }
   const title = sanitize(addon.title || addon.name)
   const where = addon.chart ? describeReference(addon.chart.ref) : addon.address
+  const needsName = title !== addon.name && !where?.startsWith(`${addon.name} `)
   const { isAdmin } = useServices()
   const progress = addon.phase === 'Installing' ? addon.components.find((c) => c.reason && !c.failing) : undefined
   const change = last ?? changeFromStatus(addon)
@@ -251,7 +252,7 @@ const AddonRow = memo(function AddonRow({ addon, last, problems, outage, onSilen
       <div className="cell-name">
         <Link to={to}>{title}</Link>
         <span className="small faint mono truncate" title={where}>
-          {addon.title && addon.title !== addon.name ? `${addon.name} · ` : ''}
+          {needsName ? `${addon.name} · ` : ''}
           {where}
         </span>
         {addon.access ? (

@@ -45,7 +45,7 @@ function People({ search }: { search: string }) {
     Email: (user: User) => sanitize(user.email ?? '–') + (user.emailWithheld ? ' (withheld)' : ''),
     Status: statusOf,
     Roles: (user: User) => rolesText(user.roles, own),
-    Verified: (user: User) => (user.verifiedAt ? <Ago at={user.verifiedAt} now={now} /> : '–'),
+    'Last sign-in': (user: User) => (user.verifiedAt ? <Ago at={user.verifiedAt} now={now} /> : '–'),
     Actions: (user: User) => (
       <Button small aria-label={`Manage ${labelOf(user)}`} onClick={() => setManaged(user)}>
         Manage
@@ -63,7 +63,9 @@ function People({ search }: { search: string }) {
                 {offset ? <Button onClick={() => setOffset(offset - pageSize)}>Previous</Button> : <Button onClick={list.reload}>Refresh</Button>}
                 {next ? <Button onClick={() => setOffset(next)}>Next</Button> : null}
                 {bundled ? (
-                  <Button onClick={() => setAdding(true)}>Add a person</Button>
+                  <Button variant="primary" onClick={() => setAdding(true)}>
+                    Add a person
+                  </Button>
                 ) : (
                   <span className="soft">Add people and set roles at your identity provider.</span>
                 )}

@@ -88,8 +88,8 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
       <Facts
         facts={{
           Status: statusOf(user),
-          'At the provider': sanitize([user.providerName, user.fullName, user.email].filter(Boolean).join(', ')),
-          Subject: sanitize(user.subject),
+          'At the provider': sanitize([...new Set([user.providerName, user.fullName, user.email])].filter(Boolean).join(', ')),
+          Subject: !user.hasPassword && sanitize(user.subject),
           Roles: rolesText(user.roles, own),
           ...(user.linkExpiresAt ? { Invitation: linkText(user.linkExpiresAt) } : {}),
         }}
@@ -132,6 +132,7 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
       ) : null}
       <TextInput
         label="Name in applications"
+        help={user.status === 'new' ? 'Set automatically when they first open an application' : undefined}
         value={name}
         onChange={(e) => {
           setName(e.target.value)

@@ -6,7 +6,7 @@ import { isInstallationNotice, isOutage, needsAction, nextPage, pageTakesStep } 
 import { Link, useRouter } from '../router'
 import { useServices } from '../services'
 import { Ago, Badge, Button, count, Icon, Notice, useNow } from '../ui'
-import { sanitize, sentence } from '../ui/text'
+import { sanitize, sentence, withLocalTimes } from '../ui/text'
 import { useLifecycle } from './lifecycle'
 import './problems.css'
 
@@ -63,7 +63,7 @@ export function ProblemItem({ problem, onChanged }: Props) {
           </span>
         </p>
         {impact ? <p className="small">{sentence(impact, object.name)}</p> : null}
-        {detail ? <p className="small soft">{sentence(detail, object.name)}</p> : null}
+        {detail ? <p className="small soft">{sentence(withLocalTimes(detail), object.name)}</p> : null}
         {needsCommand ? (
           <p className="small soft">
             {next.text}: <code>{sanitize(next.command)}</code>

@@ -29,7 +29,7 @@ it('shows what each revision changed, and a rollback that would change nothing',
   )
   instance.once('GET /addon-charts/example/rollback', () => Response.json({ patch: {}, unchanged: true, notes: ['ConfigMap/old no longer exists'] }))
   visit(instance, { page: 'addon', name: 'example' })
-  await screen.findByText('values: level; by ada')
+  await screen.findByText('Values: level; by ada')
   await click('Roll back to 1.1.0 (revision 1)')
   await screen.findByText('The rollback would change nothing')
   expect(screen.getByText('ConfigMap/old no longer exists')).toBeTruthy()

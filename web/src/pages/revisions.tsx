@@ -3,7 +3,7 @@ import type { AddonChart, Install } from '../api/types'
 import { useFetch } from '../flow/watch'
 import { useServices } from '../services'
 import { Ago, Button, Card, Notice, useNow } from '../ui'
-import { sanitize, sentence } from '../ui/text'
+import { capitalize, sanitize } from '../ui/text'
 import { RollbackWithData } from './backups/restore'
 import { useLifecycle } from './lifecycle'
 import { shortDigest } from './chart-facts'
@@ -61,7 +61,7 @@ function Summary({ revision, deployed }: { revision: Install; deployed: boolean 
         {label(revision)} <code className="small faint">{shortDigest(revision.chart.digest)}</code>
         {deployed ? <span className="soft"> deployed</span> : revision.ready ? null : <span className="warn-text"> never became Ready</span>}
       </span>
-      {details.length > 0 ? <span className="small soft">{sentence(details.join('; '))}</span> : null}
+      {details.length > 0 ? <span className="small soft">{capitalize(sanitize(details.join('; ')))}</span> : null}
     </div>
   )
 }

@@ -1,8 +1,9 @@
 import { useState } from 'react'
 import catalogue from '../rules/catalogue.json'
 import { previousRoute, Link, type Route } from '../router'
-import { Badge, Card, Notice, Facts } from '../ui'
-import { PageHeader, backToList } from './common'
+import { Badge, Card, Notice, Facts, Table } from '../ui'
+import { capitalize, sentence } from '../ui/text'
+import { PageHeader } from './common'
 
 interface Rule {
   id: string
@@ -42,10 +43,10 @@ function RuleDetails({ id }: { id: string }) {
   }
   return (
     <>
-      <PageHeader title={rule.id} pageKey={`rules/${id}`} back={back} badge={<Severity rule={rule} />} sub={rule.title} />
+      <PageHeader title={rule.id} pageKey={`rules/${id}`} back={back} badge={<Severity rule={rule} />} />
       <div className="narrow">
         <Card>
-          <Facts facts={{ Requirement: rule.title, Why: rule.why, 'How to fix': rule.fix }} />
+          <Facts facts={{ Requirement: sentence(rule.title), Why: rule.why, 'How to fix': rule.fix }} />
         </Card>
       </div>
       <p className="soft">{meaning(rule)}</p>
@@ -64,7 +65,7 @@ function meaning(rule: Rule): string {
 }
 
 function Severity({ rule }: { rule: Rule }) {
-  return <Badge tone={rule.severity === 'error' ? 'bad' : rule.severity === 'warning' ? 'warn' : 'neutral'}>{rule.severity}</Badge>
+  return <Badge tone={rule.severity === 'error' ? 'bad' : rule.severity === 'warning' ? 'warn' : 'neutral'}>{capitalize(rule.severity)}</Badge>
 }
 
 function RuleIndex() {
@@ -72,29 +73,27 @@ function RuleIndex() {
   const notices = rules.filter((r) => r.notice)
   return (
     <>
-      <PageHeader title="Rules" pageKey="rules" back={backToList} sub="The operator checks every chart against these rules before applying it." />
+      <PageHeader title="Rules" pageKey="rules" sub="The operator checks every chart against these rules before applying it." />
       <List title="Guardrails" of={guardrails} />
       {notices.length > 0 ? <List title="Notices" of={notices} /> : null}
     </>
   )
 }
 
+const columns = {
+  Rule: (rule: Rule) => (
+    <Link to={{ page: 'rule', id: rule.id }} className="mono">
+      {rule.id}
+    </Link>
+  ),
+  Requirement: (rule: Rule) => sentence(rule.title),
+  Severity: (rule: Rule) => <Severity rule={rule} />,
+}
+
 function List({ title, of }: { title: string; of: Rule[] }) {
   return (
     <Card title={title}>
-      <ul className="list-plain">
-        {of.map((r) => (
-          <li key={r.id} className="row spread">
-            <span>
-              <Link to={{ page: 'rule', id: r.id }} className="mono">
-                {r.id}
-              </Link>{' '}
-              <span className="soft">{r.title}</span>
-            </span>
-            <Severity rule={r} />
-          </li>
-        ))}
-      </ul>
+      <Table label={title} rows={of} rowKey={(rule) => rule.id} columns={columns} />
     </Card>
   )
 }

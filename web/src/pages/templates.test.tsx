@@ -53,7 +53,7 @@ describe('template instances', () => {
 
   it('shows the failure, outputs and children of an instance', async () => {
     visit(server, { page: 'template', name: 'root' })
-    for (const text of ['forbidden', 'acme/app', '12 deletions waiting for approval', 'Namespace/acme', 'and 2 more', 'tenant-0']) await screen.findByText(text)
+    for (const text of ['Forbidden', 'acme/app', '12 deletions waiting for approval', 'Namespace/acme', 'and 2 more', 'tenant-0']) await screen.findByText(text)
     expect(queries()).toEqual(['?q=&limit=100&parent=root'])
   })
 

@@ -4,7 +4,7 @@ import { useDebounced, useFetch } from '../flow/watch'
 import { Link } from '../router'
 import { useServices } from '../services'
 import { Badge, Button, Card, count, Notice, Table, TextInput, type Tone, Facts } from '../ui'
-import { sanitize } from '../ui/text'
+import { sanitize, sentence } from '../ui/text'
 import { PageHeader } from './common'
 import { Loaded } from './loaded'
 
@@ -170,5 +170,5 @@ function instanceLink(name: string | undefined) {
 }
 
 function message(instance: TemplateInstanceSummary) {
-  return <span className={instance.phase === 'Failed' ? 'bad-text' : 'soft'}>{sanitize(instance.message ?? '–')}</span>
+  return <span className={instance.phase === 'Failed' ? 'bad-text' : 'soft'}>{sentence(instance.message ?? '–', instance.name)}</span>
 }

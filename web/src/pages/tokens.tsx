@@ -40,7 +40,13 @@ export default function TokensPage() {
       <PageHeader title="API tokens" pageKey="tokens" sub="Scripts pass a token in ZAE_TOKEN. It never has more rights than the admin who created it." />
       <Loaded from={list}>
         {({ tokens }) => (
-          <Card foot={<Button onClick={() => setDialog('create')}>Create a token</Button>}>
+          <Card
+            foot={
+              <Button variant="primary" onClick={() => setDialog('create')}>
+                Create a token
+              </Button>
+            }
+          >
             {tokens.length > 0 ? <Table label="API tokens" rows={tokens} rowKey={(t) => t.id} columns={columns} /> : <p className="soft">No tokens yet</p>}
           </Card>
         )}

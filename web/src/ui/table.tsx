@@ -4,12 +4,15 @@ interface Props<Row> {
   label: string
   rows: readonly Row[]
   rowKey: (row: Row) => string
-  /** Cell renderers by column heading, in display order. */
+  /** Cell renderers by column heading, in display order. An empty string is shown as a dash, and a column of them is omitted. */
   columns: Record<string, (row: Row) => ReactNode>
 }
 
+const orDash = (content: ReactNode) => (content === '' ? '–' : content)
+
 /** A table with one renderer per column. Its cells stack on narrow screens. */
 export function Table<Row>({ label, rows, rowKey, columns }: Props<Row>) {
+  const shown = Object.entries(columns).filter(([, cell]) => rows.some((row) => cell(row) !== ''))
   return (
     // A scrollable region must be reachable by keyboard.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
@@ -17,7 +20,7 @@ export function Table<Row>({ label, rows, rowKey, columns }: Props<Row>) {
       <table className="table">
         <thead>
           <tr>
-            {Object.keys(columns).map((heading) => (
+            {shown.map(([heading]) => (
               <th key={heading} scope="col">
                 {heading}
               </th>
@@ -27,9 +30,9 @@ export function Table<Row>({ label, rows, rowKey, columns }: Props<Row>) {
         <tbody>
           {rows.map((row) => (
             <tr key={rowKey(row)}>
-              {Object.entries(columns).map(([heading, cell]) => (
+              {shown.map(([heading, cell]) => (
                 <td key={heading} data-label={heading}>
-                  <div>{cell(row)}</div>
+                  <div>{orDash(cell(row))}</div>
                 </td>
               ))}
             </tr>

@@ -1,6 +1,7 @@
 import { fireEvent, render, screen } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
-import { Button, count, TextInput } from '.'
+import { Button, count, Table, TextInput } from '.'
+import { withLocalTimes } from './text'
 
 it('a disabled button exposes its reason and ignores clicks', () => {
   const press = vi.fn()
@@ -21,6 +22,17 @@ it('a field announces its error before its help', () => {
   const input = screen.getByLabelText('Version')
   expect(input.getAttribute('aria-invalid')).toBe('true')
   expect(input.getAttribute('aria-describedby')).toBe('in-error in-help')
+})
+
+it('a table omits a column without content', () => {
+  const columns = { Count: (n: number) => n, Note: (n: number) => (n > 0 ? 'some' : ''), Empty: () => '' }
+  render(<Table label="Counts" rows={[0, 1]} rowKey={String} columns={columns} />)
+  expect(screen.getAllByRole('row').map((row) => row.textContent)).toEqual(['CountNote', '0–', '1some'])
+})
+
+it('timestamps are shown in local time, except in a command', () => {
+  const time = '2027-01-01T03:00:00Z'
+  expect(withLocalTimes(`due at ${time}; pass --at ${time}`)).toBe(`due at ${new Date(time).toLocaleString()}; pass --at ${time}`)
 })
 
 it('count pluralizes', () => {

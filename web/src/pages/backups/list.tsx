@@ -28,19 +28,23 @@ export default function BackupsPage({ name }: { name: string | undefined }) {
   const [followed, setFollowed] = useState<string>()
   const start = (request: Promise<BackupTask>) => run(request, (task) => setFollowed(task.name))
   const columns = {
-    ID: (b: Backup) => <span className="mono">{b.id}</span>,
-    Addon: (b: Backup) => b.addon,
-    Origin: (b: Backup) => sanitize(describeOrigin(b)),
+    ID: (b: Backup) => <span className="mono nowrap">{b.id}</span>,
+    ...(name ? {} : { Addon: (b: Backup) => b.addon }),
+    Origin: originOf,
     Time: (b: Backup) => <Ago at={b.time} now={now} />,
     Cause: (b: Backup) => (causes[b.cause ?? 'Request'] ?? sanitize(b.cause ?? '')) + (b.live ? ', live' : ''),
-    Version: (b: Backup) => sanitize(b.version ?? '–'),
-    Size: (b: Backup) => formatBytes(b.bytes),
-    Data: (b: Backup) => sanitize(b.data?.join(', ') ?? '–'),
-    'Left out': (b: Backup) => sanitize(b.leftOut?.join(', ') ?? '–'),
-    Healthy: (b: Backup) => <Health backup={b} />,
+    Version: (b: Backup) => sanitize(b.version ?? ''),
+    Size: (b: Backup) => <span className="nowrap">{formatBytes(b.bytes)}</span>,
+    Data: (b: Backup) => (
+      <>
+        {sanitize(b.data?.join(', ') ?? '–')}
+        {b.leftOut ? <p className="soft">Left out: {sanitize(b.leftOut.join(', '))}</p> : null}
+      </>
+    ),
+    Healthy: healthOf,
     Verified: (b: Backup) => <Trial backup={b} now={now} />,
     Action: (b: Backup) => (
-      <div className="row">
+      <div className="row tight nowrap">
         <Button small aria-label={`Verify ${b.id}`} disabledReason={disabledReason} onClick={() => start(api.verifyBackup(b.addon, b.id))}>
           Verify
         </Button>
@@ -74,8 +78,14 @@ export default function BackupsPage({ name }: { name: string | undefined }) {
   )
 }
 
-function Health({ backup }: { backup: Backup }) {
-  if (backup.healthy === undefined) return 'Unknown'
+/** Omits the usual origin, which is an existing addon of this installation. */
+function originOf(backup: Backup): string {
+  if (!backup.installation || backup.foreign) return sanitize(describeOrigin(backup))
+  return backup.removed ? sanitize(`Removed addon ${backup.addonUID?.slice(0, 8) ?? ''}`) : ''
+}
+
+function healthOf(backup: Backup) {
+  if (backup.healthy === undefined) return ''
   return backup.healthy ? 'Yes' : <span className="bad-text">No</span>
 }
 

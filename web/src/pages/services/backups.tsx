@@ -5,7 +5,7 @@ import { serviceId } from '../../flow/binding'
 import { usePolled } from '../../flow/watch'
 import { useServices } from '../../services'
 import { Ago, Button, Card, Notice, Table, useNow, Facts } from '../../ui'
-import { sanitize } from '../../ui/text'
+import { sanitize, sentence } from '../../ui/text'
 import { ErrorNotice } from '../common'
 import { Loaded } from '../loaded'
 
@@ -55,7 +55,7 @@ export function BackupsCard({ service }: { service: Service }) {
         {error ? <ErrorNotice error={error} /> : null}
         {problem ? (
           <Notice kind="bad" title="Backups are failing">
-            <p>{sanitize(problem.message)}</p>
+            <p>{sentence(problem.message)}</p>
           </Notice>
         ) : null}
         <Facts

@@ -1,7 +1,7 @@
 import type { CapabilityStatus, Service } from '../../api/types'
 import { Link } from '../../router'
 import { Badge, Table, type Tone } from '../../ui'
-import { capitalize, sanitize } from '../../ui/text'
+import { capitalize, sanitize, sentence } from '../../ui/text'
 
 export const backToServices = { to: { page: 'services' }, text: 'Services' } as const
 
@@ -55,7 +55,7 @@ function CapabilityState({ capability: c }: { capability: CapabilityStatus }) {
       <Badge tone={c.ready ? 'good' : 'warn'}>{c.ready ? 'Ready' : 'Not ready'}</Badge>
       {[...new Set(c.ready || !c.message ? warnings : [c.message, ...warnings])].map((text) => (
         <p key={text} className="warn-text">
-          {sanitize(text)}
+          {sentence(text, c.name)}
         </p>
       ))}
     </>

@@ -6,7 +6,7 @@ import { usePolled } from '../../flow/watch'
 import { useRouter } from '../../router'
 import { useServices } from '../../services'
 import { Button, Card, Facts } from '../../ui'
-import { sanitize } from '../../ui/text'
+import { capitalize, sanitize, sentence } from '../../ui/text'
 import { PageHeader } from '../common'
 import { Loaded } from '../loaded'
 import { BackupsCard, hasBackupsOff } from './backups'
@@ -64,10 +64,10 @@ function Details({ service }: { service: Service }) {
   const { mode = 'managed' } = spec
   const connected = status.conditions?.find((c) => c.type === 'Connected')
   const facts = {
-    Status: sanitize(status.message ?? ''),
-    Mode: mode,
+    Status: sentence(status.message ?? '', service.name),
+    Mode: capitalize(mode),
     Datastore: status.datastore?.ref,
-    Provenance: status.datastore?.provenance,
+    Provenance: capitalize(status.datastore?.provenance ?? ''),
     Version: status.datastore?.version,
     'Chart version': status.datastore?.chartVersion,
     ...(mode === 'managed'

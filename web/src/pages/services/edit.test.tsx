@@ -101,7 +101,7 @@ it('shows the age of the last good backup next to a failure, and requests a back
   open('service', 'postgres', { backup }, { backup: { archive: 'main-1', lastSuccessfulAt }, conditions })
   server.always('POST /services/postgres/main/backups', () => json({}))
   await screen.findByText('3 d ago')
-  expect(screen.getByText('the latest backup failed')).toBeTruthy()
+  expect(screen.getByText('The latest backup failed')).toBeTruthy()
   await click('Back up now')
   await screen.findByText('A backup of postgres/main was requested')
 })

@@ -4,7 +4,7 @@ import { usePolled } from '../../flow/watch'
 import { Link, useRouter } from '../../router'
 import { useServices } from '../../services'
 import { Button, Card, Table } from '../../ui'
-import { sanitize } from '../../ui/text'
+import { capitalize, sentence } from '../../ui/text'
 import { PageHeader } from '../common'
 import { Loaded } from '../loaded'
 import { LastBackup } from './backups'
@@ -12,12 +12,12 @@ import { CapabilityTable, Consumers, ServicePhase } from './common'
 
 const columns = {
   Service: (s: Service) => <Link to={{ page: 'service', kind: s.kind, name: s.name }}>{serviceId(s)}</Link>,
-  Mode: (s: Service) => s.spec.mode ?? 'managed',
+  Mode: (s: Service) => capitalize(s.spec.mode ?? 'managed'),
   State: (s: Service) => <ServicePhase service={s} />,
-  Version: (s: Service) => s.status.datastore?.version ?? '–',
+  Version: (s: Service) => s.status.datastore?.version ?? '',
   'Last backup': (s: Service) => <LastBackup service={s} />,
   'Used by': (s: Service) => <Consumers ids={s.status.usedBy} />,
-  Message: (s: Service) => sanitize(s.status.message ?? '–'),
+  Message: (s: Service) => sentence(s.status.message ?? '', s.name),
 }
 
 /** Lists the platform's services and the operators behind them. */
