@@ -58,7 +58,9 @@ func unknownSecret(schema *inputs.Schema, path []string) bool {
 func knownPaths(schema *inputs.Schema) []string {
 	known := InputPaths(schema, false)
 	for _, path := range values.LeafPaths(schema.Outline()) {
-		if schema.PathKind(path) == inputs.PathUndeclared && path[0] != v1alpha1.PlatformKey {
+		kind := schema.PathKind(path)
+		onlyInDefaults := kind == inputs.PathUndeclared || kind == inputs.PathAllowed
+		if onlyInDefaults && path[0] != v1alpha1.PlatformKey {
 			known = append(known, formatKeys(path))
 		}
 	}
