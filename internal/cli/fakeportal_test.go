@@ -529,6 +529,9 @@ func (p *fakePortal) install(w http.ResponseWriter, r *http.Request, addon *fake
 	addon.Suspended = false
 	addon.changed()
 	written(w, addon)
+	if p.mode == "meddle-installed" {
+		addon.changed()
+	}
 }
 
 func (a *fakeAddon) changed() { a.Generation++; a.seen, a.planned, a.frame = 0, 0, 0 }

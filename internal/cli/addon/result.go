@@ -43,6 +43,10 @@ func (ch *change) afterInstall(ctx context.Context) error {
 	if ch.flags.atomic && !ch.reached(stageHealthy) && fault.CodeOf(err) == fault.NotReady {
 		return ch.undoFailed(ctx, err)
 	}
+	if fault.CodeOf(err) == fault.Conflict { // the undo command would revert another client's change
+		ch.emitEnd(ui.EndInstalled, "")
+		return err
+	}
 	result := ui.EndInstalled
 	if ch.flags.wait && err == nil {
 		result = ui.EndReady
