@@ -62,7 +62,7 @@ func (a Config) formatError(algorithm jose.SignatureAlgorithm) error {
 			"select an asymmetric signing key, such as RS256, for the client at the identity provider")
 	case a.usesIDTokens():
 		return challenge(fault.Unauthenticated, "invalid_token", "the token is not a signed JWT; this server expects an ID token",
-			"turn off token encryption at the identity provider, or run zae login again with a current zae")
+			"check that the token is complete, or run zae login again with a current zae; if the identity provider encrypts tokens, turn that off")
 	default:
 		return a.unusableToken("the token is not a signed JWT", "if the identity provider issues opaque access tokens, "+hintIDToken+" and run zae login again")
 	}

@@ -111,7 +111,7 @@ func (s *Service) recordChange(ctx context.Context, result dex.Result) (_ *store
 	for _, token := range tokens {
 		switch {
 		case !slices.Contains(result.Roles(), s.Auth.ViewerRole):
-			warnings = append(warnings, tokenLabel(token)+" stops working")
+			warnings = append(warnings, tokenLabel(token)+" stops working until they get the role again")
 		case token.Role == apitype.TokenAdmin:
 			warnings = append(warnings, tokenLabel(token)+" can now only read")
 		}
