@@ -18,10 +18,15 @@ const PostgresVersion = "18.6"
 
 var sharedLibrary = regexp.MustCompile(`(/\S+) \(0x`)
 
+// PostgresPrefix returns the directory of that PostgreSQL on this machine. Only its programs can read the node's dumps.
+func PostgresPrefix(ctx context.Context, progress io.Writer) (string, error) {
+	return condaPrefix(ctx, progress, "postgresql", PostgresVersion)
+}
+
 // Postgres returns an image for CloudNativePG, which reads the version from the image's tag. Like the
 // published image, it has Debian's shell and tools, on which zae's scripts depend.
 func Postgres(ctx context.Context, progress io.Writer) (Image, error) {
-	prefix, err := condaPrefix(ctx, progress, "postgresql", PostgresVersion)
+	prefix, err := PostgresPrefix(ctx, progress)
 	if err != nil {
 		return Image{}, err
 	}

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/node"
 	"zaentrum.io/zae/testbed/stack"
 )
@@ -120,7 +121,9 @@ func (b *backupHarness) signInToMiniflux(user string) {
 func (b *backupHarness) checkReadableWithoutZae() {
 	b.Helper()
 	id := "backup=" + b.get("zaddon/ledger", ".status.backups.last.id")
-	restore := exec.CommandContext(b.ctx, "pg_restore", "--file", "-")
+	postgres, err := images.PostgresPrefix(b.ctx, nil)
+	b.must(err)
+	restore := exec.CommandContext(b.ctx, filepath.Join(postgres, "bin", "pg_restore"), "--file", "-")
 	restore.Stdin = strings.NewReader(b.runRestic("dump", "--tag", id+",part=postgres/ledger", "latest", "/ledger.dump"))
 	if sql, err := restore.Output(); !strings.Contains(string(sql), "20\tkept") {
 		b.Errorf("pg_restore printed %s: %v", sql, err)
