@@ -54,21 +54,20 @@ func (t *statusTable) addAllUsage() {
 		if usage.Unknown == "" {
 			text += ", measured " + t.app.Since(&metav1.Time{Time: usage.MeasuredAt})
 		}
-		isClaim := usage.Resource == "disk" && !strings.Contains(usage.Name, "/") // a database is KIND/NAME
-		if usage.Unknown == "" && isClaim {
-			text += " for its whole file system"
-		}
 		t.Row(usage.Resource, text)
 	}
 }
 
 func amountText(usage apitype.Usage) string {
 	used, limit := ui.Bytes(usage.UsedBytes), ui.Bytes(usage.LimitBytes)
+	isClaim := usage.Resource == "disk" && !strings.Contains(usage.Name, "/") // a database is KIND/NAME
 	switch {
 	case usage.Unknown != "" && usage.LimitBytes > 0:
 		return "limit " + limit + ", use unknown: " + usage.Unknown
 	case usage.Unknown != "":
 		return "unknown: " + usage.Unknown
+	case usage.LimitBytes > 0 && isClaim: // it may share the node's disk
+		return fmt.Sprintf("%s of %s (%d%%) on its file system", used, limit, percent(usage))
 	case usage.LimitBytes > 0:
 		return fmt.Sprintf("%s of %s (%d%%)", used, limit, percent(usage))
 	}
