@@ -124,7 +124,7 @@ skipped: true
 	want := []guideCommand{{text: "a \\\n  b\n"}, {text: "c |\n  d <<EOF\ne\nEOF\n"}, {text: "f\n", output: []string{"one\n"}}}
 	got := guideCommands(page)
 	if !slices.EqualFunc(got, want, func(a, b guideCommand) bool { return a.text == b.text && slices.Equal(a.output, b.output) }) {
-		t.Errorf("got %q, want %q", got, want)
+		t.Errorf("got %+v, want %+v", got, want)
 	}
 	if line, _ := missingLine("a  b\nc\n", []string{"a b", "c", "a b"}); line != "a b" {
 		t.Errorf("missing line = %q, want the repeated one", line)
