@@ -164,7 +164,7 @@ func TestRestore_EndsHungJobAndGoesFirst(t *testing.T) {
 	c.must(c.api.Update(t.Context(), restore))
 	c.await(restore, v1alpha1.BackupReplacing)
 	c.get(routine.Name, routine)
-	c.contains(routine.Status.Message, "--cancel "+restore.Name)
+	c.contains(routine.Status.Message, restore.Name+"; see: zae addon status notes")
 	c.finish(restore, "")
 	c.expect("saved")
 }

@@ -48,7 +48,8 @@ func (r turnSteps) awaitRepository(ctx context.Context, others []v1alpha1.Zaentr
 }
 
 func waitFor(t *v1alpha1.ZaentrumBackupTask) error {
-	if t.Spec.Action == v1alpha1.ActionRestore { // canceling it can discard writes, so only its own addon's status offers that
+	replacesAddon := t.Spec.Action == v1alpha1.ActionRestore && t.Status.Plan != nil && t.Status.Plan.DeployedVersion != ""
+	if replacesAddon { // canceling it can discard writes, so only its own addon's status offers that
 		return waitf("waiting for the restore task %s; see: zae addon status %s", t.Name, t.Spec.Addon)
 	}
 	return waitf("waiting for the %s task %s; %s", strings.ToLower(string(t.Spec.Action)), t.Name, operation.CancelHint(t.Spec.Action, t.Name))
