@@ -115,7 +115,7 @@ func (r *report) finish(test testID, result string) {
 			fmt.Fprint(r.out, line)
 		}
 		match := logged.FindStringSubmatch(line)
-		if match == nil {
+		if match == nil || strings.HasPrefix(match[1], "WORK=") { // testscript logs its transcript after the reason
 			continue
 		}
 		lastMessage = match[1]

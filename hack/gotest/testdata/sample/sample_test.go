@@ -12,6 +12,7 @@ func TestPasses(t *testing.T) {
 
 func TestSkips(t *testing.T) {
 	t.Log("counterpart: a fake")
+	defer t.Log("WORK=$WORK")
 	t.Skip("needs a server")
 }
 
