@@ -402,7 +402,11 @@ func TestLogs_Follow(t *testing.T) {
 	kubelet.set("new/app", logLine(3, "new pod"))
 	kubelet.set("forged/app", logLine(3, "forged"))
 	b.createPod("forged", nil, runningContainer("app"))
-	b.createPod("new", replicaSet, runningContainer("app"))
+	pod = b.createPod("new", replicaSet, corev1.ContainerStatus{Name: "app"})
+	lines = append(lines, "new/app has not started")
+	web.expect(lines...)
+
+	b.setContainers(pod, runningContainer("app"))
 	lines = append(lines, "example new/app new pod")
 	web.expect(lines...)
 
