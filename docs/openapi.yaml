@@ -243,6 +243,10 @@ components:
         missingAt:
           format: date-time
           type: string
+        predecessor:
+          $ref: '#/components/schemas/BackupRef'
+          description: Predecessor is the newest known backup of an earlier addon
+            with this name. It is set only while Last is not.
         repository:
           $ref: '#/components/schemas/RepositoryHealth'
           description: Repository is the same for all addons of a namespace.
@@ -1044,6 +1048,18 @@ components:
           type: array
       required:
       - archives
+      type: object
+    BackupRef:
+      description: BackupRef identifies a backup in the repository.
+      properties:
+        id:
+          type: string
+        time:
+          format: date-time
+          type: string
+      required:
+      - id
+      - time
       type: object
     BackupRequest:
       description: BackupRequest is the response to POST /api/portal/services/{kind}/{name}/backups.

@@ -598,6 +598,19 @@ spec:
                   missingAt:
                     format: date-time
                     type: string
+                  predecessor:
+                    description: Predecessor is the newest known backup of an earlier
+                      addon with this name. It is set only while Last is not.
+                    properties:
+                      id:
+                        type: string
+                      time:
+                        format: date-time
+                        type: string
+                    required:
+                    - id
+                    - time
+                    type: object
                   repository:
                     description: Repository is the same for all addons of a namespace.
                     properties:

@@ -104,6 +104,7 @@ func init() {
 		notRedacted["Backups.Last."+field] = "identifies the backup"
 		notRedacted["Backups.BeforeUpgrade."+field] = "identifies the backup"
 	}
+	notRedacted["Backups.Predecessor.ID"] = "identifies the backup"
 	for _, path := range []string{"Route.ClientSecretHash", "Plan.Route.ClientSecretHash"} {
 		notRedacted[path] = "the hash of a random secret; the API server compares it"
 	}
