@@ -32,7 +32,7 @@ var installationGuides = []guide{
 	{page: "docs/services/operators.md", after: steps{"capability list": prints("cloudnative-pg")}},
 	{page: "docs/tenants/templates.md", setup: func(s *shell) {
 		s.must(os.CopyFS(s.dir, os.DirFS(filepath.Join(testbed.Root(), "examples", "templates"))))
-		s.write("recipe.yaml", yamlBlock(s, "docs/tenants/templates.md", "pull-secret"))
+		s.write("recipe.yaml", readPage(s.T, "examples/recipes/pull-secret.yaml"))
 		s.apply(`---
 {apiVersion: v1, kind: Namespace, metadata: {name: pulls, labels: {example.com/pull-secret: "true"}}}
 ---

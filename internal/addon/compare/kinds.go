@@ -3,6 +3,33 @@ package compare
 import "zaentrum.io/zae/api/v1alpha1"
 
 // The kinds of change that need review. IDs are permanent.
+// Each one means that the new version:
+//
+//   - chart-unverified: Fails the trust policy, even in warn mode. Or no rule covers it, but one covers the deployed
+//     chart.
+//   - signer-changed: Has another signer. The Git tag at the end of a keyless identity may differ.
+//   - tag-mismatch: Has another version in Chart.yaml than in its OCI tag, apart from a v prefix and _ for +.
+//   - not-compared: Was not compared, because the deployed revision cannot be fetched or rendered.
+//   - version-not-raised: Has no higher version, or is a different chart.
+//   - claim-deleted: Deletes a PVC.
+//   - input-newly-required: Requires an input that is not set.
+//   - mount-changed: No longer mounts a PVC at the same mountPath and subPath.
+//   - generated-value-dropped: Stops using a stored generated value, as when its input is renamed.
+//   - image-repository-changed: Runs an image from another repository, in a container, an init container or a Job.
+//   - immutable-field: Changes a field that Kubernetes does not allow to change.
+//   - replicas-changed: Has another number of replicas, such as zero.
+//   - primary-changed: Names another primary Service.
+//   - access-changed: Suggests another mode, access rule, roles or public paths, or the plan changes them.
+//   - chart-deprecated: Is newly deprecated.
+//   - input-removed: Removes an input, or a key of values.yaml that the addon sets.
+//   - input-changed: Changes whether an input is secret, its generator, or the service, extensions or locale that it asks
+//     for.
+//   - object-removed, object-added: Renders other objects.
+//   - new-warning: Has a guardrail warning that the same object did not have, or excludes the cluster's Kubernetes
+//     version.
+//   - default-changed: Changes a default that the addon uses, which may be the cause of another held change.
+//   - field-changed: Changes any other field, including one that zae does not know, or has a zaentrum.io/ annotation that
+//     is too long to compare.
 const (
 	NotCompared      = v1alpha1.DifferenceNotCompared
 	Unverified       = v1alpha1.DifferenceUnverified

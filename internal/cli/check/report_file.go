@@ -30,6 +30,7 @@ func (r *report) compact(version string) []byte {
 	return line
 }
 
+// encode returns one JSON line. Each check has its name in n, its state in s and its detail in d.
 func (r *report) encode(version string, failureLimit, otherLimit int) []byte {
 	clip := func(s string, limit int) string { return strings.ToValidUTF8(s[:min(len(s), limit)], "") }
 	count := map[apitype.CheckState]int{}

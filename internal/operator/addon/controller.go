@@ -192,6 +192,7 @@ func setupCache(ctx context.Context, c *operator.Cache) error {
 }
 
 // dryRunTTL covers the time between a plan and its confirmation by --yes.
+// If a quota or an admission policy changes within it, the apply stops at the refused write.
 const dryRunTTL = 5 * time.Second
 
 func (c addonController) newCluster(mgr ctrl.Manager, pods *podwatch.Watch) *apply.Cluster {

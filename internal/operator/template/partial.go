@@ -33,6 +33,12 @@ import (
 //     rendered order. Items are matched by the keys in Kubernetes' or the CRD's schema, or by value in a list without keys,
 //     such as subjects. An item is refused if its key is missing or repeated, or if it has the name of another writer's item
 //     in a custom resource's list without keys.
+//   - A field that zae added is removed when it is no longer rendered, unless the deletion policy is Orphan, its value
+//     was changed, or another instance or a server-side applier also sets it. A field that existed before keeps its last
+//     value. The adopt annotation allows an overwrite too.
+//   - A list without keys is atomic to server-side apply. When another applier writes it, the rendered entries are
+//     missing until zae restores them. If another instance renders the whole object with that list, that is a conflict,
+//     unless its Template has the list in ignoreFields.
 //   - An instance's label selectors do not see the labels that it added, so it can add a label to the objects that lack it.
 //   - If the cluster refuses to remove fields, a teardown leaves them and records the event ReleaseRefused.
 

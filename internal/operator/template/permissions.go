@@ -6,6 +6,10 @@ import (
 )
 
 // Permissions lists what the controller itself needs. Extensions grant access to the kinds that they read and render.
+//
+// To read a parameter, it needs list and watch, even for a single object. To render a kind, it needs both cluster-wide,
+// and get, create, patch and delete where the objects are; to own fields, only patch there. For Secrets, every verb is
+// needed only in their namespaces.
 func (c templateController) Permissions() (all []operator.Permission) {
 	add := func(p operator.Permission, verbs ...string) {
 		for _, p.Verb = range verbs {

@@ -23,12 +23,10 @@ var (
 	policyKind  = networkingv1.SchemeGroupVersion.WithKind("NetworkPolicy")
 )
 
-// applyRecipe applies the recipe under a heading of the docs, with the role that zae template render --rbac prints for
+// applyRecipe applies a file of examples/recipes, with the role that zae template render --rbac prints for
 // it and the objects in cluster. It returns the recipe. The controller must have been started.
-func (f *fixture) applyRecipe(heading, cluster string) string {
-	_, text, _ := strings.Cut(f.file("../../../docs/tenants/templates.md"), "### "+heading+"\n")
-	_, text, _ = strings.Cut(text, "```yaml\n")
-	recipe, _, _ := strings.Cut(text, "```")
+func (f *fixture) applyRecipe(name, cluster string) string {
+	recipe := f.file("../../../examples/recipes/" + name + ".yaml")
 	f.applyWithRole(strings.NewReplacer("namespace: zaentrum", "namespace: $NS", "example.com/", "$NS.example.com/").Replace(recipe), cluster)
 	return recipe
 }
@@ -95,7 +93,7 @@ func TestRecipe_PullSecret(t *testing.T) {
 		fmt.Fprintf(&cluster, selected+account, namespace, namespace)
 	}
 	fmt.Fprintf(&cluster, "{apiVersion: v1, kind: Secret, metadata: {name: regcred, namespace: %s}, data: {k: dg==}}\n---\n", conflict)
-	recipe := f.applyRecipe("Copy a pull secret", cluster.String()+source("first-password"))
+	recipe := f.applyRecipe("pull-secret", cluster.String()+source("first-password"))
 	if lines := strings.Count(recipe, "\n"); lines > 25 {
 		t.Errorf("the recipe has %d lines, want at most 25", lines)
 	}
@@ -155,7 +153,7 @@ func TestRecipe_Tiers(t *testing.T) {
 			return counts
 		})
 	}
-	f.applyRecipe("Quota and NetworkPolicy by tier", fmt.Sprintf(namespace, "paid"))
+	f.applyRecipe("tiers", fmt.Sprintf(namespace, "paid"))
 	awaitTier("100", 2)
 	f.apply(fmt.Sprintf(namespace, "unknown"))
 	awaitTier("10", 1)
@@ -171,7 +169,7 @@ func TestRecipe_Aggregate(t *testing.T) {
 	service := func(name, listed string) string {
 		return fmt.Sprintf(`{apiVersion: v1, kind: Service, metadata: {name: %s, labels: {$NS.example.com/directory: %q}}, spec: {clusterIP: None}}`+"\n---\n", name, listed)
 	}
-	f.applyRecipe("Aggregate many objects", service("b", "true")+service("hidden", "false"))
+	f.applyRecipe("directory", service("b", "true")+service("hidden", "false"))
 	f.apply(service("a", "true"))
 	f.awaitField(fmt.Sprintf(`["a.%s.svc","b.%[1]s.svc"]`, f.ns), configMapKind, "directory", "data", "hosts.json")
 	f.apply(service("a", "false"))

@@ -10,6 +10,26 @@ import (
 	"zaentrum.io/zae/internal/portal/store"
 )
 
+// These are all kinds of credential, with what revokes each before it expires. "Any reason" means the six below. zae
+// stores only hashes of its own secrets.
+//
+//   - The sign-in password, in Dex's Password object: a change, a reset, a removal or a taken name. A block refuses its
+//     tokens.
+//   - A link to choose a password, in the same object: its use, a reset, a removal or a taken name. A block suspends it.
+//   - The provider's access or ID token, which the client holds: any reason, through SignedOutAt or the password's stamp.
+//   - The provider's refresh token: any reason. It is deleted at the bundled Dex, and otherwise refused by its auth_time.
+//   - The CLI's sign-in (zaesi_), and the portal's cookie with the page's token (zaeck_), in the table credentials: any
+//     reason, signing out, or a change of password on another device.
+//   - An API token (zaetk_), in the table credentials: its revocation, or any reason except a sign-out.
+//   - A password for another client (zaepw_), in the table passwords: the same, or the addon's removal.
+//   - A session on an addon and its one-time code, in the table sessions: the end of its sign-in, a new name, or the next
+//     user's sign-in in that browser.
+//   - An application's OpenID Connect code and access token: the end of their session.
+//   - An application's ID token, and the token in the identity headers: nothing. The former lasts an hour, and the
+//     latter five minutes.
+//   - An application's own cookies are withheld after any reason or a lost role. zae cannot revoke the keys that the
+//     application issues.
+
 // reason is why an account's access ends. Each one ends all sign-ins and sessions.
 type reason int
 

@@ -206,6 +206,8 @@ func (p *Proxy) isolate(ctx context.Context, ex *exchange, addon *v1alpha1.Zaent
 		return fault.New(fault.Forbidden, "your roles have changed, and %s has not learned of that yet", addon.Name).
 			WithHint("open it once from %s; your passwords and tokens then work again", p.Sessions.Portal)
 	}
+	// Many applications answer 401 to an Authorization header that they do not recognize. A session's requests therefore get
+	// one only if the addon serves a capability manifest, which shows that it was written for zae.
 	bearer := who.token != nil || to.knowsZae
 	headers, err := p.identities.Get(p.identityKeyOf(addon, who, bearer), func() (*http.Header, error) {
 		h, err := p.Identity.Headers(ctx, addon, who.user, bearer)
