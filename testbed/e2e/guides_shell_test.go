@@ -12,8 +12,9 @@ import (
 	"syscall"
 	"time"
 
-	"golang.org/x/sys/unix"
 	"k8s.io/client-go/tools/clientcmd"
+
+	"zaentrum.io/zae/testbed/internal/pty"
 )
 
 // shell runs the manual's commands as a signed-in admin would: in bash, on a terminal and in an empty directory.
@@ -90,11 +91,8 @@ func (s *shell) withExampleNames(output string) string {
 	).Replace(output)
 }
 
-// Recorded output must fit the manual's pages. Other output is searched, so its lines must not wrap.
-const (
-	recordedColumns = 100
-	wideColumns     = 200
-)
+// wideColumns keeps the lines of output that is searched from wrapping.
+const wideColumns = 200
 
 // run runs a command that must succeed.
 func (s *shell) run(command string) string {
@@ -107,10 +105,9 @@ func (s *shell) runOnTerminal(command string, columns uint16, exit int) string {
 	s.Helper()
 	ctx, cancel := context.WithTimeout(s.ctx, 5*time.Minute)
 	defer cancel()
-	master, slave, err := openPTY()
+	master, slave, err := pty.Open(columns)
 	s.must(err)
 	defer master.Close()
-	s.must(unix.IoctlSetWinsize(int(slave.Fd()), unix.TIOCSWINSZ, &unix.Winsize{Row: 40, Col: columns}))
 
 	script := fmt.Sprintf(". %q\nset -aeo pipefail\n%s\nexport -p > %[1]q", s.state, s.localize(command))
 	cmd := exec.CommandContext(ctx, "bash", "-c", script)

@@ -76,7 +76,7 @@ func (g guide) runCommand(s *shell, command guideCommand) string {
 		exit = 2
 	}
 	if command.recorded {
-		output := s.runOnTerminal(text, recordedColumns, exit)
+		output := s.runOnTerminal(text, transcript.Columns, exit)
 		if err := transcript.Check(filepath.Join(testbed.Root(), g.page), text, s.withExampleNames(output), *update); err != nil {
 			s.Error(err)
 		}

@@ -19,8 +19,8 @@ import (
 	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
-	"golang.org/x/sys/unix"
 
+	"zaentrum.io/zae/testbed/internal/pty"
 	"zaentrum.io/zae/testbed/registry"
 )
 
@@ -205,7 +205,7 @@ func cmdTerm(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) < 3 {
 		ts.Fatalf("usage: term STATUS DIALOGUE ARG…")
 	}
-	master, slave, err := openPTY()
+	master, slave, err := pty.Open(wideColumns)
 	ts.Check(err)
 	defer func() { _ = master.Close() }()
 	cmd := exec.CommandContext(h.ctx, h.Binary(), args[2:]...)
@@ -265,29 +265,6 @@ func (h *harness) runDialogue(screen *syncBuffer, keyboard io.Writer, p *os.Proc
 		}
 	}
 	return nil
-}
-
-func openPTY() (master, slave *os.File, err error) {
-	fd, err := unix.Open("/dev/ptmx", unix.O_RDWR|unix.O_NOCTTY|unix.O_CLOEXEC, 0)
-	if err != nil {
-		return nil, nil, err
-	}
-	master = os.NewFile(uintptr(fd), "/dev/ptmx")
-	fail := func(err error) (*os.File, *os.File, error) { return nil, nil, errors.Join(err, master.Close()) }
-	if err := unix.IoctlSetPointerInt(fd, unix.TIOCSPTLCK, 0); err != nil {
-		return fail(err)
-	}
-	n, err := unix.IoctlGetInt(fd, unix.TIOCGPTN)
-	if err != nil {
-		return fail(err)
-	}
-	if err := unix.IoctlSetWinsize(fd, unix.TIOCSWINSZ, &unix.Winsize{Row: 40, Col: 200}); err != nil {
-		return fail(err)
-	}
-	if slave, err = os.OpenFile("/dev/pts/"+strconv.Itoa(n), os.O_RDWR|unix.O_NOCTTY, 0); err != nil {
-		return fail(err)
-	}
-	return master, slave, nil
 }
 
 // login signs the admin in.

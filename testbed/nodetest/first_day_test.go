@@ -40,8 +40,8 @@ var (
 // tutorial is a user's shell in the node's network, with the files that a page of the manual assumes.
 type tutorial struct {
 	*harness
-	text, dir string
-	confirm   func(verificationURL string) error // signs in with a device code
+	page, text, dir string
+	confirm         func(verificationURL string) error // signs in with a device code
 }
 
 // newTutorial reads a page, and replaces its example names: edits are pairs of old and new strings.
@@ -50,7 +50,7 @@ func newTutorial(h *harness, path string, edits ...string) *tutorial {
 	page, err := os.ReadFile(filepath.Join(testbed.Root(), path))
 	h.must(err)
 	names := strings.NewReplacer(append(edits, "registry.example.org", h.Registry)...)
-	u := &tutorial{harness: h, text: names.Replace(string(page)), dir: h.TempDir()}
+	u := &tutorial{harness: h, page: path, text: names.Replace(string(page)), dir: h.TempDir()}
 	links := map[string]string{"zae": zae, "examples": filepath.Join(testbed.Root(), "examples")}
 	if h.Node != nil {
 		links["tls.crt"], links["tls.key"] = h.Node.Dir+"/pki/apiserver.crt", h.Node.Dir+"/pki/apiserver.key"
@@ -64,24 +64,34 @@ func newTutorial(h *harness, path string, edits ...string) *tutorial {
 // follow runs the shell blocks of a section, and checks that their output contains each of want.
 func (u *tutorial) follow(heading string, want ...string) string {
 	u.Helper()
-	_, section, _ := strings.Cut(u.text, "\n## "+heading+"\n")
-	section, _, _ = strings.Cut(section, "\n## ")
 	var script string
-	for _, block := range shellBlock.FindAllStringSubmatch(section, -1) {
+	for _, block := range shellBlock.FindAllStringSubmatch(u.takeSection(heading), -1) {
 		script += block[1]
 	}
 	if script == "" {
 		u.Fatalf("the section %q has no commands", heading)
 	}
-	u.text = strings.Replace(u.text, section, "", 1)
 	return u.shell(script, want...)
+}
+
+// takeSection removes a section from the text that is left to follow, and returns it.
+func (u *tutorial) takeSection(heading string) string {
+	_, section, _ := strings.Cut(u.text, "\n## "+heading+"\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+	u.text = strings.Replace(u.text, section, "", 1)
+	return section
+}
+
+func (u *tutorial) bash(script string) *exec.Cmd {
+	cmd := exec.CommandContext(u.ctx, u.Enter, "bash", "-ec", fmt.Sprintf("exec 2>&1; cd %q; PATH=$PWD:$PATH\n%s", u.dir, script))
+	cmd.Env = append(u.Env(), "ZAE_URL=", "KUBECONFIG="+u.Bed.Kubeconfig, "SSL_CERT_FILE="+u.caFile())
+	return cmd
 }
 
 // shell runs a script that must succeed. If it prints a device code, the user admin confirms it.
 func (u *tutorial) shell(script string, want ...string) string {
 	u.Helper()
-	cmd := exec.CommandContext(u.ctx, u.Enter, "bash", "-ec", fmt.Sprintf("exec 2>&1; cd %q; PATH=$PWD:$PATH\n%s", u.dir, script))
-	cmd.Env = append(u.Env(), "ZAE_URL=", "KUBECONFIG="+u.Bed.Kubeconfig, "SSL_CERT_FILE="+u.caFile())
+	cmd := u.bash(script)
 	pipe, err := cmd.StdoutPipe()
 	u.must(err)
 	u.must(cmd.Start())
@@ -94,12 +104,17 @@ func (u *tutorial) shell(script string, want ...string) string {
 	}
 	u.Logf("%s\n%s", script, output)
 	u.must(cmd.Wait())
+	u.wantOutput(output, want)
+	return output
+}
+
+func (u *tutorial) wantOutput(output string, want []string) {
+	u.Helper()
 	for _, part := range want {
 		if !strings.Contains(strings.Join(strings.Fields(output), " "), part) {
 			u.Errorf("the output lacks %q", part)
 		}
 	}
-	return output
 }
 
 // tutorialValues pushes the images that the node cannot pull from their publishers, and returns the values for its provider,

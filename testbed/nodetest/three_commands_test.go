@@ -64,7 +64,7 @@ func (h *harness) followTutorial(values string) {
 	h.passwords = map[string]string{"admin": dex.Password(installed)}
 	u.confirm = h.confirmAs("admin")
 	u.follow("Sign in", "signed in to https://"+portalHost+" as admin")
-	u.follow("Add the application", host+" gets a certificate", "open it at https://"+host, "backups are off")
+	u.followSession("Add the application", host+" gets a certificate", "open it at https://"+host, "backups are off")
 	if h.servedCertificate(host) == nil { // Chromium does not verify it
 		h.Fatal("Miniflux has no valid certificate")
 	}
@@ -94,6 +94,9 @@ func (h *harness) followTutorial(values string) {
 	h.eventually("Miniflux's host is removed", func() bool { return h.servedCertificate(host) == nil })
 	if block := shellBlock.FindString(u.text); block != "" {
 		h.Errorf("this part of the tutorial did not run:\n%s", block)
+	}
+	if command := sessionCommand.FindString(u.text); command != "" {
+		h.Errorf("this command of the tutorial did not run: %s", command)
 	}
 }
 

@@ -9,13 +9,16 @@ import (
 	"strings"
 )
 
+// Columns is the width of the terminal on which a session is recorded, so that it fits the manual's pages.
+const Columns = 100
+
 var (
 	session = regexp.MustCompile("(?ms)^<!-- recorded -->\n```console\n(.*?)^```$")
 	prompt  = regexp.MustCompile(`(?m)^\$ `)
 	// timedLine matches the lines that a command may or may not print, depending on how fast the server is.
 	timedLine = regexp.MustCompile(strings.Join([]string{
 		`^(\d{4}-\d\d-\d\dT)?\d\d:\d\d:\d\dZ? `, // progress
-		`^waiting for the plan `,
+		`^waiting for the (plan|service connection|certificate:) `,
 		`^version \S+ is available: `,
 	}, "|"))
 	// volatile matches the text that differs between two runs.

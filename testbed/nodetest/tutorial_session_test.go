@@ -1,0 +1,76 @@
+package nodetest
+
+import (
+	"io"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"syscall"
+
+	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/pty"
+	"zaentrum.io/zae/testbed/internal/transcript"
+	"zaentrum.io/zae/testbed/node"
+)
+
+var (
+	sessionCommand = regexp.MustCompile(`(?m)^\$ (.*)$`)
+	confirmPrompt  = regexp.MustCompile(`\[(y/N|Y/n)\] $`)
+)
+
+// followSession runs the commands of a section's recorded sessions, and checks that their output contains each of want.
+// On the testbed's node, it also compares the output with the page. Other clusters print more, such as the memory in use.
+func (u *tutorial) followSession(heading string, want ...string) {
+	u.Helper()
+	commands := sessionCommand.FindAllStringSubmatch(u.takeSection(heading), -1)
+	if len(commands) == 0 {
+		u.Fatalf("the section %q has no session", heading)
+	}
+	var all string
+	for _, command := range commands {
+		output := u.runOnTerminal(command[1])
+		all += output
+		if existing {
+			continue
+		}
+		output = strings.ReplaceAll(output, node.Domain, "example.org")
+		if err := transcript.Check(filepath.Join(testbed.Root(), u.page), command[1], output, *update); err != nil {
+			u.Error(err)
+		}
+	}
+	u.wantOutput(all, want)
+}
+
+// runOnTerminal runs a command that must succeed, confirms its plan, and returns what the terminal showed.
+func (u *tutorial) runOnTerminal(command string) string {
+	u.Helper()
+	master, slave, err := pty.Open(transcript.Columns)
+	u.must(err)
+	defer master.Close()
+	cmd := u.bash(command)
+	cmd.Env = append(cmd.Env, "TERM=dumb")
+	cmd.Stdin = slave
+	cmd.Stdout = slave
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true}
+	err = cmd.Start()
+	u.must(slave.Close())
+	u.must(err)
+
+	var screen []byte
+	buffer := make([]byte, 4096)
+	for {
+		n, err := master.Read(buffer)
+		if err != nil { // EIO, once the command has exited
+			break
+		}
+		screen = append(screen, buffer[:n]...)
+		if confirmPrompt.Match(screen) {
+			_, err := io.WriteString(master, "y\r")
+			u.must(err)
+		}
+	}
+	output := strings.ReplaceAll(string(screen), "\r\n", "\n")
+	u.Logf("$ %s\n%s", command, output)
+	u.must(cmd.Wait())
+	return output
+}
