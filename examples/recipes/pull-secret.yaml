@@ -1,4 +1,3 @@
-# Copies zaentrum/regcred to the labeled namespaces that have none, and adds it to their default ServiceAccount.
 apiVersion: templates.zaentrum.io/v1alpha1
 kind: Template
 metadata: {name: pull-secret, namespace: zaentrum}

@@ -1,5 +1,5 @@
-# The label example.com/tier selects a namespace's quota and who may connect to its pods. An unknown tier counts as
-# free.
+# The label example.com/tier selects the quota of a namespace, and who may connect to its pods.
+# An unknown tier is treated as free.
 apiVersion: templates.zaentrum.io/v1alpha1
 kind: Template
 metadata: {name: tiers, namespace: zaentrum}
