@@ -9,11 +9,8 @@ import (
 	"zaentrum.io/zae/testbed/internal/tier"
 )
 
-const (
-	alertDelay = 45 * time.Second
-	// maxDetection is what the default delay of three minutes leaves of five.
-	maxDetection = 2 * time.Minute
-)
+// maxAlertDelay is the time from a fault to its message, with the default notifications.delay.
+const maxAlertDelay = 5 * time.Minute
 
 // alertHarness is an installation with Dex, backups, notifications, the fragile addon notes and Miniflux.
 type alertHarness struct {
@@ -30,7 +27,7 @@ func newAlertHarness(t *testing.T) *alertHarness {
 	a.must(err)
 	a.installArgs += " " + strings.Join(services, " ")
 	a.kubectl("create", "secret", "generic", "zae-notifications", "--from-literal=webhook="+a.serveOnNode(a.receiver))
-	installed := a.cli(0, a.installArgs+" --set notifications.secretName=zae-notifications,notifications.delay="+alertDelay.String())
+	installed := a.cli(0, a.installArgs+" --set notifications.secretName=zae-notifications")
 	a.loginAsAdmin(dex.Password(installed.Stdout))
 	a.cli(0, "addon add "+a.pushChart("notes", "memory: 24Mi", fragileTemplate)+" --version 1.0.0 --yes --wait")
 	a.cli(0, "addon add miniflux --create-services --yes --wait --timeout 15m")
@@ -45,10 +42,10 @@ func newAlertHarness(t *testing.T) *alertHarness {
 func (a *alertHarness) awaitAlert(id string, want ...string) string {
 	a.Helper()
 	start := time.Now()
-	a.eventuallyWithin(alertDelay+maxDetection, id+" is sent", func() bool { return a.receiver.alertOf(id).text != "" })
+	a.eventuallyWithin(maxAlertDelay, id+" is sent", func() bool { return a.receiver.alertOf(id).text != "" })
 	a.receiver.take(a.harness, "+", id)
 	got := a.receiver.alertOf(id)
-	a.Logf("received after %s, with a delay of %s:\n%s", time.Since(start).Round(time.Second), alertDelay, got.text)
+	a.Logf("received after %s:\n%s", time.Since(start).Round(time.Second), got.text)
 	for _, part := range append(want, a.URL+"/portal/settings/addons/") {
 		if !strings.Contains(got.text, part) {
 			a.Errorf("the message lacks %q", part)
