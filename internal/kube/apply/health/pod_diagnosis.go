@@ -136,7 +136,7 @@ func diagnoseContainer(p *corev1.Pod, c *corev1.ContainerStatus) problem {
 	switch s := c.State; {
 	case s.Waiting != nil:
 		return diagnoseWaiting(p, c, s.Waiting)
-	case s.Terminated != nil && s.Terminated.ExitCode != 0:
+	case s.Terminated != nil && !hasCompleted(p, c):
 		return diagnoseCrash(p, c, s.Terminated)
 	// A restarted container counts as crashing until it is ready; otherwise every restart would look like a recovery.
 	case s.Running != nil && !c.Ready && c.RestartCount >= crashLoopRestarts && last != nil:
@@ -145,6 +145,14 @@ func diagnoseContainer(p *corev1.Pod, c *corev1.ContainerStatus) problem {
 		return transient(starting, container+" is running but not ready")
 	}
 	return problem{}
+}
+
+// hasCompleted reports whether a terminated container has done its work. A server is restarted after any exit, and some,
+// such as CloudNativePG's, exit with code 0 when they fail.
+func hasCompleted(p *corev1.Pod, c *corev1.ContainerStatus) bool {
+	isInit := slices.ContainsFunc(p.Status.InitContainerStatuses, func(other corev1.ContainerStatus) bool { return other.Name == c.Name })
+	runsOnce := isInit || controller(p).Kind == "Job"
+	return runsOnce && c.State.Terminated.ExitCode == 0
 }
 
 func diagnoseWaiting(p *corev1.Pod, c *corev1.ContainerStatus, w *corev1.ContainerStateWaiting) problem {

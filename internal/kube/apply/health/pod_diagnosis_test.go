@@ -268,3 +268,19 @@ func TestAssess_WaitsForOwnPVC(t *testing.T) {
 		}
 	}
 }
+
+func TestDiagnosePods_ExitCodeZero(t *testing.T) {
+	const exited = ": [{name: w, restartCount: 4, state: {terminated: {exitCode: 0}}}]"
+	for name, tc := range map[string]struct {
+		pod  *corev1.Pod
+		want string
+	}{
+		"a server":          {podOf(t, "Cluster", "c", "containerStatuses"+exited), "CrashLoopBackOff"},
+		"an init container": {podOf(t, "Cluster", "c", "initContainerStatuses"+exited), ""},
+		"a Job":             {podOf(t, "Job", "j", "containerStatuses"+exited), ""},
+	} {
+		if got := health.DiagnosePods([]corev1.Pod{*tc.pod}); got.Code != tc.want {
+			t.Errorf("%s: got %+v, want the code %q", name, got, tc.want)
+		}
+	}
+}
