@@ -35,7 +35,7 @@ func (s *Server) coreRoutes() []route {
 			summary:         "Get a chart addon's desired state, plan and deployed state.",
 			query:           []parameter{{"usage", "If true, include the use of disk and memory, and the addon's problems."}},
 			responseHeaders: []parameter{{"ETag", "Identifies the plan. Pass it in If-Match when installing."}},
-		}, s.monitor.GetAddon),
+		}, s.addons.Get),
 		endpoint(s, route{
 			method: "PATCH", path: chart, id: "patchAddonChart", access: chartAdmin, status: http.StatusAccepted,
 			summary: "Update selected fields of a chart addon.",

@@ -156,6 +156,7 @@ func New(o Options) (*Server, error) {
 	if s.monitor, err = s.newMonitor(origin); err != nil {
 		return nil, err
 	}
+	s.addons.Problems = s.monitor.OfAddon
 	handler := s.router(s.mux(s.routes()))
 	if o.PlatformCompat {
 		handler = s.withPlatformShapes(handler)

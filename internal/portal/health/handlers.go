@@ -23,19 +23,6 @@ func (m *Monitor) List(c *httpx.Call, _ httpx.Empty) (apitype.HealthProblems, er
 	return apitype.HealthProblems{Problems: problems, Groups: problem.Groups(problems)}, nil
 }
 
-// GetAddon serves GET /api/portal/addon-charts/{name}. A request for the full status also receives the addon's problems.
-func (m *Monitor) GetAddon(c *httpx.Call, request httpx.Empty) (apitype.AddonChart, error) {
-	doc, err := m.o.Addons.Get(c, request)
-	if err != nil {
-		return doc, err
-	}
-	if c.Request.URL.Query().Get("usage") == "true" {
-		_, problems, _ := m.examine(c.Ctx) // the status is useful without them
-		doc.Problems = problem.OfAddon(problems, doc.Name)
-	}
-	return doc, nil
-}
-
 // probeSources finds the features that were installed since the server started.
 func (m *Monitor) probeSources() {
 	for _, watch := range m.sources.all {
@@ -61,11 +48,13 @@ func (m *Monitor) Check(c *httpx.Call, _ httpx.Empty) (out apitype.Checks, _ err
 	}
 	m.probing.Do(m.probeSources)
 	m.provider.refresh(c.Ctx)
+	in, stored, err := m.collect(c.Ctx)
 	// An address that pods cannot reach would delay every check by the probe's timeout.
-	if stored, err := m.state.read(c.Ctx); err == nil && stored.ReachedOrigin == m.o.Origin {
+	if in.AddressWorked {
 		m.address.refresh(c.Ctx)
+		in.Address = m.address.result.Load()
 	}
-	in, problems, err := m.examine(c.Ctx)
+	problems := m.find(in, stored)
 	charts := apitype.PartCheck{Name: "charts", State: apitype.CheckOK, Note: "chart addons can be managed in namespace " + in.Namespace}
 	checks := append([]apitype.PartCheck{charts}, problem.Checks(in, problems)...)
 	return apitype.Checks{Checks: checks, Problems: problems, Groups: problem.Groups(problems)}, err

@@ -13,6 +13,7 @@ import (
 
 	"golang.org/x/time/rate"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/fault"
@@ -89,7 +90,7 @@ func New(o Options) (*Monitor, error) {
 		return nil, errors.New("the notification delay must be at least 1s")
 	}
 	c := o.Addons.Cluster
-	m := &Monitor{o: o, sources: newSources(c, o.Config), state: newStateStore(c)}
+	m := &Monitor{o: o, sources: newSources(c, o.Config), state: newStateStore(c), found: map[string]time.Time{}}
 	m.probing.Interval, m.logging.Interval = time.Minute, time.Minute
 	m.provider = newProviderProbe(o.Provider)
 	m.address = newAddressProbe(o)
@@ -136,6 +137,31 @@ func (m *Monitor) recordAddress(ctx context.Context, in *problem.Input) {
 
 // examine returns the current problems. If the addons cannot be read, it also returns that error.
 func (m *Monitor) examine(ctx context.Context) (*problem.Input, []apitype.HealthProblem, error) {
+	in, stored, err := m.collect(ctx)
+	return in, m.find(in, stored), err
+}
+
+// OfAddon returns the problems that explain why an addon does not work. It omits what it cannot read, since the addon's
+// status is useful without that.
+func (m *Monitor) OfAddon(ctx context.Context, addon *v1alpha1.ZaentrumAddon) []apitype.HealthProblem {
+	ctx, cancel := context.WithTimeout(ctx, readTimeout)
+	defer cancel()
+	c := m.o.Addons.Cluster
+	stored, _ := m.state.read(ctx)
+	in := &problem.Input{
+		Now: c.Now().UTC(), Namespace: c.Namespace, Addons: []*v1alpha1.ZaentrumAddon{addon},
+		Silences: stored.Silences, Unread: map[problem.Source]string{},
+	}
+	m.sources.fillServices(ctx, in)
+	problems := problem.OfAddon(problem.Find(in), addon.Name)
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.fillStarts(problems, stored, in.Now)
+	return problems
+}
+
+// collect reads the whole installation. Its results are usable despite an error.
+func (m *Monitor) collect(ctx context.Context) (*problem.Input, *state, error) {
 	c := m.o.Addons.Cluster
 	in := &problem.Input{Namespace: c.Namespace, PinnedAt: m.o.PinnedAt, Unread: map[problem.Source]string{}, Provider: m.provider.last(ctx)}
 	if err := m.readDatabase(ctx, in); err != nil {
@@ -159,9 +185,20 @@ func (m *Monitor) examine(ctx context.Context) (*problem.Input, []apitype.Health
 	}
 	m.sources.fill(ctx, in)
 	in.Now = c.Now().UTC()
+	return in, stored, err
+}
+
+// find returns the problems of the whole installation, and remembers their starts.
+func (m *Monitor) find(in *problem.Input, stored *state) []apitype.HealthProblem {
 	problems := problem.Find(in)
+	m.mu.Lock()
+	defer m.mu.Unlock()
 	m.fillStarts(problems, stored, in.Now)
-	return in, problems, err
+	clear(m.found)
+	for _, p := range problems {
+		m.found[p.ID] = p.Since
+	}
+	return problems
 }
 
 func (m *Monitor) readDatabase(ctx context.Context, in *problem.Input) (err error) {
@@ -178,11 +215,8 @@ func (m *Monitor) readDatabase(ctx context.Context, in *problem.Input) (err erro
 }
 
 // fillStarts sets each problem's start to the earliest time at which it is known to have existed. A status may record none,
-// or only the last of several failures.
+// or only the last of several failures. The caller holds m.mu.
 func (m *Monitor) fillStarts(problems []apitype.HealthProblem, stored *state, now time.Time) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	found := make(map[string]time.Time, len(problems))
 	for i, p := range problems {
 		start := now
 		for _, known := range []time.Time{p.Since, m.found[p.ID], stored.Ledger.Found(p.ID)} {
@@ -190,7 +224,6 @@ func (m *Monitor) fillStarts(problems []apitype.HealthProblem, stored *state, no
 				start = known
 			}
 		}
-		found[p.ID], problems[i].Since = start, start.Truncate(time.Second)
+		problems[i].Since = start.Truncate(time.Second)
 	}
-	m.found = found
 }

@@ -82,9 +82,7 @@ func (s *sources) fill(ctx context.Context, in *problem.Input) {
 	in.Pods, in.PodsHidden = readInto(ctx, in, problem.Pods, s.pods), s.pods.notInstalled.Load()
 	in.Capabilities = readInto(ctx, in, problem.Capabilities, s.capabilities)
 	in.Templates = readInto(ctx, in, problem.Templates, s.templates)
-	for _, kind := range s.services {
-		in.Services = append(in.Services, readInto(ctx, in, problem.Services, kind)...)
-	}
+	s.fillServices(ctx, in)
 	if s.certificates != nil {
 		in.Renewals = renewals(readInto(ctx, in, problem.Certificates, s.certificates))
 	}
@@ -98,6 +96,12 @@ func (s *sources) fill(ctx context.Context, in *problem.Input) {
 			in.Unread[problem.Source(key.Name)] = err.Error()
 		}
 		in.Controllers = append(in.Controllers, problem.Controller{Name: key.Name, Lease: lease})
+	}
+}
+
+func (s *sources) fillServices(ctx context.Context, in *problem.Input) {
+	for _, kind := range s.services {
+		in.Services = append(in.Services, readInto(ctx, in, problem.Services, kind)...)
 	}
 }
 

@@ -35,6 +35,7 @@ func (s *Service) Get(c *httpx.Call, _ httpx.Empty) (apitype.AddonChart, error) 
 	}
 	if c.Request.URL.Query().Get("usage") == "true" {
 		doc.Usage = s.Usage(c.Ctx, &r.Addon)
+		doc.Problems = s.Problems(c.Ctx, &r.Addon)
 	}
 	return doc, err
 }

@@ -26,6 +26,8 @@ type Service struct {
 	UpdateInterval time.Duration
 	// Usage measures an addon's volumes and containers.
 	Usage func(context.Context, *v1alpha1.ZaentrumAddon) []apitype.Usage
+	// Problems explains why an addon does not work.
+	Problems func(context.Context, *v1alpha1.ZaentrumAddon) []apitype.HealthProblem
 	// Apps is where isolated addons are served.
 	Apps route.Apps
 	Now  func() time.Time
