@@ -68,7 +68,8 @@ func noBackup(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 		return nil
 	}
 	f := &finding{since: addon.CreationTimestamp.Time}
-	switch backups := addon.Status.Backups; {
+	backups := addon.Status.Backups
+	switch {
 	case backups == nil:
 		f.reason = "BackupsOff"
 		f.detail = "backups are off; if none is needed: zae problem silence ID --forever"
@@ -77,13 +78,25 @@ func noBackup(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 		f.reason = "NotScheduled"
 		f.detail = "no backup is scheduled"
 	default: // other rules report a backup that fails or is late
-		f.severity, f.detail = apitype.SeverityInfo, "the first backup is due at "+backups.DueAt.UTC().Format(time.RFC3339)
+		f.severity = apitype.SeverityInfo
+		f.detail = "the first backup is due at " + backups.DueAt.UTC().Format(time.RFC3339)
+	}
+	if backups != nil && backups.Predecessor != nil {
+		f.detail += "; backup " + backups.Predecessor.ID + " is of an earlier addon with this name"
 	}
 	return f
 }
 
 func (in *Input) lacksOwnBackups(database servicesv1.Ref) bool {
 	return !slices.ContainsFunc(in.Services, func(s *servicesv1.Service) bool { return s.Ref() == database && s.Status.Backup != nil })
+}
+
+// repairs has the correction for each reason of a failed task that has only one. Messages omit the task's error.
+var repairs = map[string]string{
+	v1alpha1.BackupWrongPassword:    "Correct RESTIC_PASSWORD in the repository's Secret",
+	v1alpha1.BackupWrongCredentials: "Correct the storage's credentials in the repository's Secret",
+	v1alpha1.BackupUnreachable:      "Restore the connection to the repository's storage",
+	v1alpha1.BackupFull:             "Enlarge the repository's storage",
 }
 
 // failedWork describes work that the operator retries. It returns nil while the cause may be a short outage. An earlier
@@ -95,7 +108,11 @@ func failedWork(failure *v1alpha1.TaskFailure, last *metav1.Time, detail string)
 	if failure.Transient {
 		return nil
 	}
-	return &finding{since: failure.Since.Time, reason: failure.Reason, detail: detail}
+	f := &finding{since: failure.Since.Time, reason: failure.Reason, detail: detail}
+	if repair, known := repairs[failure.Reason]; known {
+		f.nextText = repair + ", and try again"
+	}
+	return f
 }
 
 // retrying reports whether failedWork hides the failure of an addon's backup, or of the repository's check.
@@ -113,11 +130,19 @@ func (in *Input) retrying(kind, name string) bool {
 	})
 }
 
-func backupFailed(_ *Input, backups *v1alpha1.AddonBackups) *finding {
-	if backups.FailedAt == nil {
+func failedBackup(backups *v1alpha1.AddonBackups) *finding {
+	if backups == nil || backups.FailedAt == nil {
 		return nil
 	}
 	return failedWork(backups.Failure, backups.FailedAt, backups.Error)
+}
+
+func backupFailed(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
+	f := failedBackup(addon.Status.Backups)
+	if f != nil && f.reason == v1alpha1.BackupDatabaseFailed {
+		in.explainByServices(f, addon)
+	}
+	return f
 }
 
 func backupOverdue(in *Input, backups *v1alpha1.AddonBackups) *finding {
@@ -125,7 +150,7 @@ func backupOverdue(in *Input, backups *v1alpha1.AddonBackups) *finding {
 	if backups.Task != "" {
 		grace = maxBackup
 	}
-	if backupFailed(in, backups) != nil || !in.older(timeOf(backups.DueAt), grace) {
+	if failedBackup(backups) != nil || !in.older(timeOf(backups.DueAt), grace) {
 		return nil
 	}
 	return foundAt(backups.DueAt, "")

@@ -9,6 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/display"
@@ -203,12 +204,7 @@ func addressCheck(in *Input) []apitype.PartCheck {
 
 // usesFailedService reports whether an addon is bound to a service that is down, which its probes may not notice.
 func (in *Input) usesFailedService(addon *v1alpha1.ZaentrumAddon) bool {
-	for _, service := range in.Services {
-		if service.IsDown() && slices.Contains(boundAddons(service), addon.Name) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(in.servicesOf(addon), (*servicesv1.Service).IsDown)
 }
 
 func addonCheck(in *Input) []apitype.PartCheck {

@@ -35,7 +35,7 @@ func addonDegraded(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 	f.next = cmp.Or(undoStep(addon), f.next)
 	f.impact = outageImpact(addon.Status.Components)
 	f.outage = f.impact != ""
-	in.explainByServices(f, addon.Name)
+	in.explainByServices(f, addon)
 	return f
 }
 
@@ -85,9 +85,9 @@ func undoStep(addon *v1alpha1.ZaentrumAddon) apitype.NextStep {
 }
 
 // explainByServices adds an addon's unready services to a finding. One that is down is taken to be the cause.
-func (in *Input) explainByServices(f *finding, addon string) {
-	for _, service := range in.Services {
-		if service.Status.Phase == servicesv1.PhaseReady || !slices.Contains(boundAddons(service), addon) {
+func (in *Input) explainByServices(f *finding, addon *v1alpha1.ZaentrumAddon) {
+	for _, service := range in.servicesOf(addon) {
+		if service.Status.Phase == servicesv1.PhaseReady {
 			continue
 		}
 		name := service.Ref().String()

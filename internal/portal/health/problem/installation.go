@@ -162,7 +162,7 @@ func renewalsOverdue(in *Input, report func(string, *finding)) {
 func notificationsFailing(in *Input, report func(string, *finding)) {
 	f := in.Notifications.failure()
 	if f != nil && f.reason == ReasonSecretNotFound {
-		f.next = step("Create the Secret that the value notifications.secretName names, and test it", testDestination.Command, "")
+		f.nextText = "Create the Secret that the value notifications.secretName names, and test it"
 	}
 	report("zae", f)
 }

@@ -181,3 +181,36 @@ func TestFind_ReportsRetriedWorkOnlyIfItKeepsFailing(t *testing.T) {
 		}
 	}
 }
+
+func TestGroups_ADatabaseExplainsItsFailedDump(t *testing.T) {
+	const service = "service-not-ready/postgres/main"
+	i := healthy()
+	i.crashDatabase()
+	i.backups.FailedAt = ago(0)
+	i.backups.Failure = &v1alpha1.TaskFailure{Reason: v1alpha1.BackupDatabaseFailed}
+	i.wantGroups(t, service+" backup-failed/notes")
+	i.backups.Failure.Reason = v1alpha1.BackupWrongPassword
+	i.wantGroups(t, service, "backup-failed/notes")
+}
+
+func TestFind_NamesTheKeyOfAWrongPassword(t *testing.T) {
+	i := healthy()
+	failure := &v1alpha1.TaskFailure{Reason: v1alpha1.BackupWrongPassword}
+	i.backups.FailedAt = ago(0)
+	i.backups.Failure = failure
+	i.backups.Repository = v1alpha1.RepositoryHealth{Error: "refused", CheckFailure: failure, SyncFailure: failure}
+	for _, group := range i.wantGroups(t, "check-failed/repository", "backup-failed/notes", "people-unsaved/repository") {
+		if !strings.Contains(group.Next.Text, "RESTIC_PASSWORD") || group.Next.Command == "" {
+			t.Errorf("the next step of %s is %+v", group.ID, group.Next)
+		}
+	}
+}
+
+func TestNoBackup_NamesTheBackupOfAnEarlierAddon(t *testing.T) {
+	i := healthy()
+	i.backups.Last = nil
+	i.backups.Predecessor = &v1alpha1.BackupRef{ID: "1a2b3c4d"}
+	if got := i.wantGroups(t, "no-backup/notes")[0].Detail; !strings.Contains(got, "backup 1a2b3c4d") {
+		t.Errorf("the cause is %q", got)
+	}
+}

@@ -49,6 +49,7 @@ type finding struct {
 	impact    string
 	severity  apitype.Severity
 	next      apitype.NextStep
+	nextText  string // keeps the command
 	namespace string
 }
 
@@ -85,7 +86,7 @@ func (r rule) problem(in *Input, name string, f *finding) apitype.HealthProblem 
 	if !in.Silences[f.causedBy].After(in.Now) {
 		p.CausedBy = f.causedBy
 	}
-	p.Next.Text = strings.ReplaceAll(p.Next.Text, "NAMESPACE", in.Namespace)
+	p.Next.Text = strings.ReplaceAll(cmp.Or(f.nextText, p.Next.Text), "NAMESPACE", in.Namespace)
 	p.Next.Command = withName(strings.ReplaceAll(p.Next.Command, "NAMESPACE", cmp.Or(f.namespace, in.Namespace)), name)
 	if until := in.Silences[p.ID]; until.After(in.Now) {
 		p.SilencedUntil = until

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/service/capability"
 )
@@ -52,6 +53,15 @@ func boundAddons(service *servicesv1.Service) (names []string) {
 		}
 	}
 	return names
+}
+
+func (in *Input) servicesOf(addon *v1alpha1.ZaentrumAddon) (bound []*servicesv1.Service) {
+	for _, service := range in.Services {
+		if slices.Contains(boundAddons(service), addon.Name) {
+			bound = append(bound, service)
+		}
+	}
+	return bound
 }
 
 func serviceNotReady(in *Input, service *servicesv1.Service) *finding {
