@@ -32,17 +32,17 @@ func newAlertHarness(t *testing.T) *alertHarness {
 	a.cli(0, "addon add "+a.pushChart("notes", "memory: 24Mi", fragileTemplate)+" --version 1.0.0 --yes --wait")
 	a.cli(0, "addon add miniflux --create-services --yes --wait --timeout 15m")
 	a.cli(0, "addon backup notes")
-	a.cli(0, "check", "ok address")
+	a.silenceEnvironmental()
+	a.cli(0, "check --strict", "ok address")
 	a.receiver.take(a.harness, "")
 	return a
 }
 
-// awaitAlert waits for the message about a fault that was just caused, checks that no other arrived, and logs it. It
+// awaitAlert waits for the message about a fault caused at start, checks that no other arrived, and logs it. It
 // returns the command of the next step.
-func (a *alertHarness) awaitAlert(id string, want ...string) string {
+func (a *alertHarness) awaitAlert(start time.Time, id string, want ...string) string {
 	a.Helper()
-	start := time.Now()
-	a.eventuallyWithin(maxAlertDelay, id+" is sent", func() bool { return a.receiver.alertOf(id).text != "" })
+	a.eventuallyWithin(maxAlertDelay-time.Since(start), id+" is sent", func() bool { return a.receiver.alertOf(id).text != "" })
 	a.receiver.take(a.harness, "+", id)
 	got := a.receiver.alertOf(id)
 	a.Logf("received after %s:\n%s", time.Since(start).Round(time.Second), got.text)
@@ -66,9 +66,10 @@ func TestProblems_MessagesNameTheFault(t *testing.T) {
 
 func (a *alertHarness) crashApplication() {
 	const id = "addon-degraded/notes"
+	start := time.Now()
 	a.writeDatabase("damaged")
 	a.kubectl("delete", "pod", "-l", "app=notes")
-	step := a.awaitAlert(id, "outage", "(CrashLoopBackOff)", "people cannot use the application")
+	step := a.awaitAlert(start, id, "outage", "(CrashLoopBackOff)", "people cannot use the application")
 	a.cli(0, strings.TrimPrefix(step, "zae "), "file is not a database")
 	a.writeDatabase("repaired")
 	a.cli(0, "addon restart notes --wait")
@@ -77,9 +78,10 @@ func (a *alertHarness) crashApplication() {
 
 func (a *alertHarness) useWrongPassword() {
 	const id = "backup-failed/notes"
+	start := time.Now()
 	a.setResticPassword("c4n4ry-wrong")
 	a.cli(1, "addon backup notes")
-	args := strings.TrimPrefix(a.awaitAlert(id, "(WrongPassword)", "cannot be restored"), "zae ")
+	args := strings.TrimPrefix(a.awaitAlert(start, id, "(WrongPassword)", "cannot be restored", "RESTIC_PASSWORD"), "zae ")
 	a.cli(1, args, "password")
 	a.setResticPassword(resticPassword)
 	a.cli(0, args)
@@ -89,33 +91,42 @@ func (a *alertHarness) useWrongPassword() {
 // closeIngress changes the firewall of the node's own network namespace.
 func (a *alertHarness) closeIngress() {
 	const id = "address-unreachable/zae"
+	start := time.Now()
 	rule := " INPUT -t mangle -p tcp --dport 443 -j DROP -d " + a.get("nodes", ".items[0].status.addresses[0].address")
 	a.terminal.shell("iptables -I" + rule)
-	a.terminal.shell(a.awaitAlert(id, "(ConnectionFailed)", "people cannot open applications", "firewall"), "zae-api")
+	a.terminal.shell(a.awaitAlert(start, id, "(ConnectionFailed)", "people cannot open applications", "firewall"), "zae-api")
 	a.terminal.shell("iptables -D" + rule)
 	a.receiver.take(a.harness, "-", id)
 }
 
 func (a *alertHarness) stopProvider() {
 	const id = "component-down/zae-dex"
+	start := time.Now()
 	a.kubectl("scale", "deploy/zae-dex", "--replicas=0")
-	a.terminal.shell(a.awaitAlert(id, "(ConnectionFailed)", "people cannot sign in", "zae install"), "0 desired")
-	a.kubectl("scale", "deploy/zae-dex", "--replicas=1")
+	a.terminal.shell(a.awaitAlert(start, id, "(ConnectionFailed)", "people cannot sign in", "zae install -n zaentrum"), "0 desired")
+	a.terminal.shell("zae install -n zaentrum --yes")
 	a.awaitDex()
 	a.receiver.take(a.harness, "-", id)
 }
 
 func (a *alertHarness) crashDatabase() {
 	const id = "service-not-ready/postgres/miniflux"
+	start := time.Now()
 	a.kubectl("exec", "miniflux-1", "-c", "postgres", "--", "sh", "-c", `rm "$PGDATA/global/pg_control"`)
 	a.kubectl("delete", "pod", "miniflux-1", "--grace-period=1")
-	step := a.awaitAlert(id, "outage", "(CrashLoopBackOff)", "people cannot use their data in miniflux")
-	a.cli(0, strings.TrimPrefix(step, "zae "), "CrashLoopBackOff", "kubectl logs")
+	step := a.awaitAlert(start, id, "outage", "(CrashLoopBackOff)", "people cannot use their data in miniflux")
+	const logs = "kubectl logs --namespace zaentrum miniflux-1 --container postgres"
+	a.cli(0, strings.TrimPrefix(step, "zae "), "CrashLoopBackOff", logs)
+	a.eventually("the log names the missing file", func() bool {
+		return strings.Contains(a.kubectl(strings.Fields(logs)[1:]...), "global/pg_control")
+	})
 	a.cli(0, "addon status miniflux", "postgres/miniflux: ", step)
 	a.cli(1, "check --strict")
 
-	a.Log("the addon fails too, but the next message is about a later fault")
+	a.Log("the addon and its backup fail too, but the next message is about a later fault")
+	a.cli(1, "addon backup miniflux", "DatabaseFailed")
+	a.nextStep("backup-failed/miniflux")
 	a.nextStep("addon-degraded/miniflux")
 	a.kubectl("scale", "deploy/zae-operator", "--replicas=0")
-	a.awaitAlert("component-down/zae-operator", "cannot be changed")
+	a.awaitAlert(time.Now(), "component-down/zae-operator", "cannot be changed")
 }

@@ -206,12 +206,7 @@ func TestProblems_AreReportedUntilRepaired(t *testing.T) {
 	d.cli(0, "addon upgrade notes --set memory=32Mi --yes --wait")
 	d.cli(0, "addon backups --check")
 	d.eventually("the check's trial has ended", func() bool { return d.get("zaddon/notes", ".status.backups.trial.backup") != "" })
-	// The node's volumes share the host's disk, and the checkout may be old.
-	for id := range strings.FieldsSeq(d.cli(0, "problem list -o name").Stdout) {
-		if environmental(id) {
-			d.cli(0, "problem silence "+id+" --for 1d")
-		}
-	}
+	d.silenceEnvironmental()
 	t.Log(d.cli(0, "check --strict", "ok provider", "ok services", "ok notifications").Stdout)
 	t.Log(d.cli(0, "addon status notes --details", "disk notes: ", "memory notes/app: limit 32.0 MiB, use unknown: the cluster has no metrics-server").Stdout)
 	receiver.take(d.harness, "")
@@ -266,9 +261,17 @@ func TestProblems_AreReportedUntilRepaired(t *testing.T) {
 	d.checkNoSecrets("c4n4ry-webhook")
 }
 
-// environmental reports whether a problem depends on the machine or the date.
+func (d *dexHarness) silenceEnvironmental() {
+	for id := range strings.FieldsSeq(d.cli(0, "problem list -o name").Stdout) {
+		if environmental(id) {
+			d.cli(0, "problem silence "+id+" --for 1d")
+		}
+	}
+}
+
+// environmental reports whether a problem depends on the host's disk, the checkout's age or the testbed's PostgreSQL.
 func environmental(id string) bool {
-	return strings.Contains(id, "volume-full/") || strings.Contains(id, "release-old/")
+	return strings.Contains(id, "volume-full/") || strings.Contains(id, "release-old/") || strings.Contains(id, "datastore-outdated/")
 }
 
 // hasWarning ignores the warning that the checkout is old.
