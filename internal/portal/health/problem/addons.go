@@ -24,6 +24,8 @@ const (
 	// memoryWindow is how long a kill for memory is reported, unless the pod is replaced.
 	memoryWindow = 24 * time.Hour
 	fullPercent  = 90
+	// keptWALBytes is CloudNativePG's default wal_keep_size. That log shares the volume, but is not part of a database's size.
+	keptWALBytes = 512 << 20
 )
 
 func eachAddon(examine func(*Input, *v1alpha1.ZaentrumAddon) *finding) finder {
@@ -192,11 +194,12 @@ func databaseFull(databases []v1alpha1.DatabaseUsage) *finding {
 		if database.VolumeBytes <= 0 {
 			continue
 		}
-		if percent := 100 * database.UsedBytes / database.VolumeBytes; percent >= fullPercent {
+		wal := min(keptWALBytes, database.VolumeBytes/2)
+		if percent := 100 * (database.UsedBytes + wal) / database.VolumeBytes; percent >= fullPercent {
 			enlarge := "Delete rows, or run zae service update " + database.Service + " --storage SIZE; then measure it with a backup"
 			return &finding{
 				since: database.MeasuredAt.Time, next: backUp(enlarge),
-				detail: fmt.Sprintf("the database in %s took %d%% of its volume at the last backup", database.Service, percent),
+				detail: fmt.Sprintf("the database in %s and its write-ahead log needed about %d%% of their volume at the last backup", database.Service, percent),
 			}
 		}
 	}

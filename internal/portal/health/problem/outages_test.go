@@ -214,3 +214,16 @@ func TestNoBackup_NamesTheBackupOfAnEarlierAddon(t *testing.T) {
 		t.Errorf("the cause is %q", got)
 	}
 }
+
+func TestVolumeFull_AllowsForTheWriteAheadLog(t *testing.T) {
+	for _, tc := range []struct {
+		usedMiB, volumeMiB int64
+		full               bool
+	}{{9, 256, false}, {400, 1024, false}, {420, 1024, true}, {8000, 10240, false}, {8800, 10240, true}} {
+		i := healthy()
+		i.backups.Databases = []v1alpha1.DatabaseUsage{{UsedBytes: tc.usedMiB << 20, VolumeBytes: tc.volumeMiB << 20}}
+		if got := Find(&i.Input); (len(got) > 0) != tc.full {
+			t.Errorf("%+v: got %+v", tc, got)
+		}
+	}
+}
