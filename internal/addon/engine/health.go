@@ -36,11 +36,12 @@ func (c *Checked) addUnreachable(p *v1alpha1.Plan) {
 
 // checkPrimary notes whether the primary Service selects a pod, once the operator has added its labels.
 func (c *Checked) checkPrimary(addon string) {
-	suspect := slices.ContainsFunc(c.Findings, func(f guard.Finding) bool {
-		return f.Rule == "service-selects-own-pods" && f.Name == c.primary()
-	})
-	if suspect && !c.Blocked() {
+	if slices.ContainsFunc(c.Findings, c.isAboutPrimarySelector) && !c.Blocked() {
 		decorated := decorate.Objects(c.Objects, c.Decoration(apply.Owner{Name: addon}))
 		c.unreachable = health.SelectsNoPods(decorated, c.primary())
 	}
+}
+
+func (c *Checked) isAboutPrimarySelector(f guard.Finding) bool {
+	return f.Rule == "service-selects-own-pods" && f.Name == c.primary()
 }

@@ -221,7 +221,10 @@ func setFindings(p *v1alpha1.Plan, c *Checked) {
 			if isRefusal(f) {
 				level, detail.List = v1alpha1.FindingRefuses, v1alpha1.PlanViolations
 			}
-			plan.Add(p, f.String(), detail)
+			isEffect := c.unreachable && c.isAboutPrimarySelector(f)
+			if !isEffect {
+				plan.Add(p, f.String(), detail)
+			}
 			p.Findings = append(p.Findings, v1alpha1.Finding{ID: f.Rule, Level: level, Object: object, Path: f.Path, Title: ruleTitles()[f.Rule]})
 		}
 	}
