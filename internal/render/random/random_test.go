@@ -276,9 +276,17 @@ func TestKeeper_ReadsStoredEntries(t *testing.T) {
 	a.equal("key", "stored-key", a.apply("a: {{ randAlpha 9 }}")["a"])
 	a.equal("secrets", []string{"stored-key"}, slices.Compact(a.state.Record.Secrets()))
 
-	a.state.Record[".random.s_a"] = storedEntry[:40]
-	if _, _, errs := a.keeper("a: {{ randAlpha 9 }}").Render(t.Context()); len(errs) != 1 {
-		t.Errorf("a damaged entry gave the errors %v, want one", errs)
+	for name, damaged := range map[string]string{
+		"truncated":        storedEntry[:40],
+		"an empty value":   strings.Replace(storedEntry, "c3RvcmVkLWtleQ==", "", 1),
+		"no value":         strings.Replace(storedEntry, `"value"`, `"other"`, 1),
+		"unknown function": strings.Replace(storedEntry, "randAlpha", "RANDALPHA", 1),
+	} {
+		a.state.Record[".random.s_a"] = damaged
+		_, _, errs := a.keeper("a: {{ randAlpha 9 }}").Render(t.Context())
+		if len(errs) != 1 || !strings.Contains(errs[0].Message, "is damaged") {
+			t.Errorf("%s: got the errors %v, want one about the entry", name, errs)
+		}
 	}
 }
 

@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/validation"
+
+	"zaentrum.io/zae/internal/render"
 )
 
 // Record holds an entry for each random field, as JSON. Its keys are valid in a Secret, and none is the path of an input.
@@ -62,7 +64,14 @@ func decodeEntry(text string) (entry, bool) {
 	if json.Unmarshal([]byte(text), &e) != nil {
 		return entry{}, false
 	}
-	return e, len(e.Results) > 0
+	return e, len(e.Results) > 0 && !slices.ContainsFunc(e.Results, result.isDamaged)
+}
+
+// isDamaged reports whether replaying a result would give an empty key, or would match no call and so replace the key.
+func (r result) isDamaged() bool {
+	createsKey := render.Call{Function: r.Function}.CreatesKey()
+	derivesFromArgs := r.Args != ""
+	return len(r.Value) == 0 || (!createsKey && !derivesFromArgs)
 }
 
 // entries returns the valid entries.
@@ -95,6 +104,9 @@ func (k *Keeper) record(t *trace, final *rendering, entries map[Field]entry) Rec
 		e := entry{Secret: field.Secret, Key: field.Key, Results: slices.Clone(entries[field].Results), Substitutions: k.substitutions[field]}
 		for _, u := range uses {
 			draw := k.kept[u.ID]
+			if draw.Result == "" { // a kept result has led the template past this call
+				continue
+			}
 			current := result{Function: u.Function, Site: u.ID.Site, Label: u.label, Args: draw.Args, Value: []byte(draw.Result)}
 			if u.CreatesKey() {
 				current.Output = []byte(k.outputOf(final, field, draw.Result))
@@ -108,6 +120,9 @@ func (k *Keeper) record(t *trace, final *rendering, entries map[Field]entry) Rec
 			if !superseded {
 				e.Results[u.slot] = current
 			}
+		}
+		if len(e.Results) == 0 {
+			continue
 		}
 		encoded, _ := json.Marshal(e) // cannot fail
 		record[recordKey(field)] = string(encoded)
