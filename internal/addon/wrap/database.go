@@ -110,6 +110,11 @@ func (s *search) describeConnection(kind, addon string, paths [][]string) (_ Ite
 	}
 	service := kind + "/" + addon
 	steps := fmt.Sprintf("run zae service create %s, and install with %s", service, bindFlags(paths, service))
+	product := "PostgreSQL"
+	if other := s.otherDatabase(removed, paths[0]); other != "" {
+		product = other
+		steps = fmt.Sprintf("run a %s server outside zae, and install with %s", other, setFlags(paths))
+	}
 	switch {
 	case !isEmpty(at[any](s.chart.Defaults, paths[0]...)):
 		return done(topicDatabase, "set in %s", values.JoinPath(paths[0])), true
@@ -118,7 +123,25 @@ func (s *search) describeConnection(kind, addon string, paths [][]string) (_ Ite
 	case slices.ContainsFunc(paths, func(path []string) bool { return isSet(s.samples, path) }):
 		return todo(topicDatabase, "%s", steps), true
 	}
-	return todo(topicDatabase, "if the application needs PostgreSQL, %s", steps), kind == "postgres"
+	return todo(topicDatabase, "if the application needs %s, %s", product, steps), kind == "postgres"
+}
+
+// The databases that zae has no service for, by their images and ports.
+var (
+	otherDatabaseImages = map[string]string{"mysql": "MySQL", "mariadb": "MariaDB", "mongo": "MongoDB", "mongodb": "MongoDB"}
+	otherDatabasePorts  = map[string]string{"3306": "MySQL", "27017": "MongoDB"}
+)
+
+// otherDatabase returns the name of such a database, or "". The server that was removed decides, or else the default
+// port beside the value for the address.
+func (s *search) otherDatabase(removed string, address []string) string {
+	for _, w := range s.initial.servers() {
+		if w.ID().String() == removed {
+			return otherDatabaseImages[w.database()]
+		}
+	}
+	port := at[any](s.defaults, child(parent(address), "port")...)
+	return otherDatabasePorts[fmt.Sprint(port)]
 }
 
 // connectionPaths returns the value for a service's URL, or else those for its host and the other parts.
@@ -171,6 +194,18 @@ func bindFlags(paths [][]string, service string) string {
 			flag += ":" + key
 		}
 		flags = append(flags, flag)
+	}
+	return strings.Join(flags, " ")
+}
+
+func setFlags(paths [][]string) string {
+	var flags []string
+	for _, path := range paths {
+		if isSecret(path) || isDatabaseURL(path) {
+			flags = append(flags, "--set-secret "+values.JoinPath(path))
+		} else {
+			flags = append(flags, "--set "+values.JoinPath(path)+"="+strings.ToUpper(connectionKey(path)))
+		}
 	}
 	return strings.Join(flags, " ")
 }

@@ -66,10 +66,9 @@ func (s *search) checkKeys(final outcome, bound []string) (items []Item) {
 	if len(items) > 0 {
 		return items
 	}
-	if where := s.variableHint(); where != "" {
-		return []Item{todo(topicKeys, "none found. If the image has a default key, or creates one at each start, pass your own%s", where)}
-	}
-	return []Item{done(topicKeys, "none found in the chart")}
+	const advice = "none in the chart. A restart replaces any key that the image creates outside a PVC. " +
+		"If it creates one, or has a default key, pass your own%s"
+	return []Item{todo(topicKeys, advice, s.variableHint())}
 }
 
 // configuration returns all text that the chart passes to its containers.

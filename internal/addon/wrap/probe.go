@@ -28,7 +28,7 @@ func (s *search) findEffective(ctx context.Context, paths [][]string, probe stri
 	return nil, nil
 }
 
-var environmentKey = lazy.Regexp(`(?i)^(extra|pod|container)?env(s|vars)?$`)
+var environmentKey = lazy.Regexp(`(?i)^((extra|pod|container)?env(s|vars)?|extraVars)$`)
 
 func (s *search) variableHint() string {
 	return s.hintAt(" in a variable under ", environmentKey().MatchString)

@@ -2,6 +2,8 @@ package wrap
 
 import (
 	"bytes"
+	"errors"
+	"fmt"
 	"math"
 	"slices"
 
@@ -36,19 +38,35 @@ func (r record) encode() ([]byte, error) {
 }
 
 func parseRecord(text []byte) (record, error) {
-	invalid := fault.New(fault.Chart, "the wrapper's %s is invalid; nothing was written", recordFile).
-		WithHint("restore it from version control")
-	var r record
-	if err := yaml.Unmarshal(text, &r); err != nil {
-		return record{}, invalid
+	r, err := decodeRecord(text)
+	if err != nil {
+		return record{}, fault.New(fault.Chart, "the wrapper's %s is invalid: %s; nothing was written", recordFile, err).
+			WithHint("restore it from version control")
 	}
-	if r.Version == "" || r.User < 0 || r.User > math.MaxInt32 {
-		return record{}, invalid
+	return r, nil
+}
+
+func decodeRecord(text []byte) (record, error) {
+	if _, err := values.Decode(text); err != nil { // its errors name the line and the cause
+		return record{}, err
+	}
+	var r record
+	if yaml.Unmarshal(text, &r) != nil {
+		return record{}, errors.New("a field is repeated or has the wrong type, such as a number in quotes")
+	}
+	if r.Version == "" {
+		return record{}, errors.New("version is missing")
+	}
+	if r.User < 0 || r.User > math.MaxInt32 {
+		return record{}, errors.New("user is out of range")
 	}
 	for i, s := range r.Values {
+		if len(s.Path) == 0 {
+			return record{}, fmt.Errorf("values[%d] has no path", i)
+		}
 		value, err := values.Normalize(s.Value)
-		if err != nil || len(s.Path) == 0 {
-			return record{}, invalid
+		if err != nil {
+			return record{}, err
 		}
 		r.Values[i].Value = value
 	}

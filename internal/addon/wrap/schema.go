@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 var (
@@ -147,16 +148,15 @@ func group(object *values.JSONNode, key string) *values.JSONNode {
 // editSchema creates or reformats values.schema.json only if edit changes it.
 func (w *wrapper) editSchema(edit func(root *values.JSONNode)) error {
 	text := bytes.TrimPrefix(w.files[schemaFile], []byte("\ufeff"))
-	if len(text) == 0 {
+	if len(bytes.TrimSpace(text)) == 0 {
 		text = []byte(`{"type": "object"}`)
 	}
-	invalid := fault.New(fault.Chart, "the wrapper's %s is not a valid JSON object; nothing was written", schemaFile)
-	if !json.Valid(text) {
-		return invalid
+	if _, err := inputs.Describe(text); err != nil {
+		return fault.New(fault.Chart, "the wrapper's %s; nothing was written", err)
 	}
 	root, err := values.ParseJSON(text)
 	if err != nil || !root.Is(values.JSONObject) {
-		return invalid
+		return fault.New(fault.Chart, "the wrapper's %s is not a JSON object; nothing was written", schemaFile)
 	}
 	before := encodeJSON(root)
 	edit(root)

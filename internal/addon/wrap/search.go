@@ -110,6 +110,9 @@ func (s *search) run(ctx context.Context, user int64) error {
 	if err := s.reduce(ctx, s.strategyChanges(), countRollingWithPVC, "one pod at a time uses the PVC"); err != nil {
 		return err
 	}
+	if err := s.dropUnusedClaimValues(ctx); err != nil {
+		return err
+	}
 	return s.dropUnneeded(ctx)
 }
 

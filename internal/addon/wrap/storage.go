@@ -2,7 +2,7 @@ package wrap
 
 import (
 	"context"
-	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -27,6 +27,9 @@ func (s *search) storageSwitches() (all []setting) {
 	for _, path := range s.activePaths() {
 		if !s.isStorageValue(path) {
 			continue
+		}
+		if volume := at[map[string]any](current, path...); last(path) == "data" && volume != nil && len(volume) == 0 {
+			all = append(all, setting{Path: child(path, "name"), Value: "data"}) // it has no switch, and is on once it has values
 		}
 		switch at[any](current, path...) {
 		case false:
@@ -73,8 +76,12 @@ func (s *search) enableStorage(ctx context.Context) error {
 func (s *search) tryStorage(ctx context.Context, one setting) (attempt, error) {
 	c := change{one}
 	got, err := s.try(ctx, c)
-	if err != nil || len(got.ValuesErrors) == 0 {
-		return attempt{c, got}, err
+	if err != nil {
+		return attempt{}, err
+	}
+	hasDefaults := len(at[map[string]any](s.defaults, parent(one.Path)...)) > 0
+	if hasDefaults && len(got.ValuesErrors) == 0 {
+		return attempt{c, got}, nil
 	}
 	c = append(c, s.missingClaimValues(parent(one.Path))...)
 	got, err = s.try(ctx, c)
@@ -114,6 +121,35 @@ func (s *search) completeVolumes(ctx context.Context) error {
 	return nil
 }
 
+// dropUnusedClaimValues removes the claimDefaults that change no PVC. Lint would report them as unknown values.
+func (s *search) dropUnusedClaimValues(ctx context.Context) error {
+	for _, one := range s.settings {
+		if claimDefaults[last(one.Path)] == nil {
+			continue
+		}
+		others := except(s.settings, change{one})
+		got, err := s.render(ctx, others)
+		if err != nil {
+			return err
+		}
+		if s.isHarmless(got) && reflect.DeepEqual(got.claimSpecs(), s.current.claimSpecs()) {
+			s.settings = others
+			s.current = got
+		}
+	}
+	return nil
+}
+
+func (o outcome) claimSpecs() (specs []any) {
+	for _, object := range o.Objects {
+		if object.ID().Kind == "PersistentVolumeClaim" {
+			specs = append(specs, object.Tree["spec"])
+		}
+		specs = append(specs, at[[]any](object.Tree, "spec", "volumeClaimTemplates")...)
+	}
+	return specs
+}
+
 // gainedStorage returns the paths that only a harmless outcome keeps. A volume below a kept path would hide its files.
 func (s *search) gainedStorage(got outcome) (paths []string) {
 	if !s.isHarmless(got) {
@@ -145,72 +181,4 @@ func isBelowAny(path string, dirs []string) bool {
 
 func joinOutermost(paths []string) string {
 	return joinSorted(slices.DeleteFunc(slices.Clone(paths), func(path string) bool { return isBelowAny(path, paths) }))
-}
-
-// checkFiles lists the paths that each workload keeps and loses, and the storage that is still off.
-func (s *search) checkFiles(ctx context.Context) (items []Item, _ error) {
-	for _, w := range s.current.servers() {
-		items = append(items, s.describeFiles(w))
-	}
-	for _, o := range s.current.Objects {
-		if slices.Contains(at[[]any](o.Tree, "spec", "accessModes"), any("ReadWriteMany")) {
-			items = append(items, todo(topicFiles, "%s is ReadWriteMany: if the cluster's storage lacks that, set its access mode to ReadWriteOnce", o.ID()))
-		}
-	}
-	for _, one := range s.storageSwitches() {
-		a, err := s.tryStorage(ctx, one)
-		if err != nil {
-			return nil, err
-		}
-		if gained := s.gainedStorage(a.got); len(gained) > 0 {
-			items = append(items, todo(topicFiles, "to keep %s, set %s", joinOutermost(gained), a.change))
-		} else if len(a.got.ValuesErrors) > 0 && last(one.Path) == "enabled" {
-			items = append(items, todo(topicFiles, "this storage is off, and needs more values than %s", one))
-		}
-	}
-	return items, nil
-}
-
-var mountsKey = lazy.Regexp(`(?i)volumeMounts$`)
-
-var scratchPath = lazy.Regexp(`(?i)(^|[/.])(tmp|temp|run|cache|logs?|shm)(/|$)`)
-
-func (s *search) describeFiles(w workload) Item {
-	kept := pathsOf(w.mounts(w.persistentVolumes()))
-	lost := pathsOf(w.mounts(w.temporaryVolumes()))
-	text := fmt.Sprintf("%s keeps only %s", w.ID(), joinOutermost(kept))
-	if len(kept) == 0 {
-		text = fmt.Sprintf("%s keeps no files", w.ID())
-	}
-	if len(lost) > 0 {
-		text += "; a restart empties " + joinSorted(lost)
-	}
-	holdsData := func(path string) bool { return !scratchPath().MatchString(path) }
-	mayLoseData := slices.ContainsFunc(lost, holdsData)
-	usesDatabase := s.initial.databaseServer("postgres") != ""
-	volumes := w.persistentVolumes()
-	switch {
-	case slices.ContainsFunc(kept, holdsData):
-		return done(topicFiles, "%s", text)
-	case len(kept) == 0 && len(volumes) > 0:
-		where := s.hintAt(", under ", mountsKey().MatchString)
-		return todo(topicFiles, "%s. The chart does not mount its volume %s: mount it where the application stores data%s", text, volumes[0], where)
-	case usesDatabase && !mayLoseData:
-		return done(topicFiles, "%s", text)
-	case w.name() == s.application && s.volumeKey() != "":
-		return todo(topicFiles, "%s. If it stores data in files, add a PVC under %s", text, s.volumeKey())
-	case mayLoseData:
-		return todo(topicFiles, "%s. Check that it stores no data there", text)
-	}
-	return done(topicFiles, "%s", text)
-}
-
-// volumeKey returns the value under which the chart takes its volumes, or "".
-func (s *search) volumeKey() string {
-	for _, key := range []string{"persistence", "storage", "extraVolumes", "volumes"} {
-		if _, found := values.Get(s.defaults, []string{s.key, key}); found {
-			return s.key + "." + key
-		}
-	}
-	return ""
 }

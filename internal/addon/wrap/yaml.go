@@ -8,16 +8,22 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/values"
 )
 
 // parseMapping returns a file's document, which keeps its comments, and the mapping in it.
 func (f files) parseMapping(name string) (document, root *yaml.Node, _ error) {
+	text, err := values.ToUTF8(f[name])
+	if err != nil {
+		return nil, nil, fault.New(fault.Chart, "the wrapper's %s is invalid: %s; nothing was written", name, err)
+	}
+	text = withLineFeeds(text) // the parser reads CRLF after a comment as two line breaks
 	document = &yaml.Node{}
-	if err := yaml.Unmarshal(f[name], document); err != nil {
+	if err := yaml.Unmarshal(text, document); err != nil {
 		return nil, nil, fault.New(fault.Chart, "the wrapper's %s is not valid YAML; nothing was written", name)
 	}
 	if len(document.Content) == 0 { // the parser drops the comments of an empty document
-		root = &yaml.Node{Kind: yaml.MappingNode, HeadComment: string(bytes.TrimSpace(f[name]))}
+		root = &yaml.Node{Kind: yaml.MappingNode, HeadComment: string(bytes.TrimSpace(text))}
 		return root, root, nil
 	}
 	return document, document.Content[0], nil

@@ -68,6 +68,9 @@ func runWrap(ctx context.Context, a *cmdutil.App, name, dir string, o *wrapOptio
 	if err != nil {
 		return err
 	}
+	for _, note := range env.values.Ambiguities() {
+		a.Err.Printf("note: %s\n", note)
+	}
 	options := wrap.Options{
 		Name: name, Upstream: upstream, User: o.user, Sample: sampleInput,
 		Check: env.checker(name, env.pool), Try: env.checker(name, trialWorker{env.pool}),

@@ -176,17 +176,23 @@ func (g *Values) Corrections(unknown []UnknownPath, schema *inputs.Schema) []str
 	return args
 }
 
-// Notes explains how ambiguous --set arguments were read, and lists accepted paths that the chart may not use.
+// Ambiguities explains how ambiguous --set arguments were read.
+func (g *Values) Ambiguities() (notes []string) {
+	for _, a := range g.assigned {
+		if a.note != "" {
+			notes = append(notes, a.flag+" "+a.path.String()+": "+a.note)
+		}
+	}
+	return notes
+}
+
+// Notes returns the Ambiguities, and lists accepted paths that the chart may not use.
 func (g *Values) Notes(schema *inputs.Schema) []string {
 	if g == nil || schema == nil {
 		return nil
 	}
-	var out, more []string
-	for _, a := range g.assigned {
-		if a.note != "" {
-			out = append(out, a.flag+" "+a.path.String()+": "+a.note)
-		}
-	}
+	out := g.Ambiguities()
+	var more []string
 	known := knownPaths(schema)
 	for _, path := range values.LeafPaths(g.FromFiles) {
 		if g.floatForString(schema, path) {
