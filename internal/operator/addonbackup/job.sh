@@ -7,7 +7,9 @@ exec 3</dev/null
 limit=0
 no_bucket='bucket does not exist'
 corrupt='ciphertext verification failed|(invalid|wrong) data returned|not found in (the )?(repository|index)'
-missing='<(data|index)/.*(does not exist|no such file|too short)|repository contains errors|packs from index missing|index is not complete'
+# With --json, restic escapes the bracket before a file's name. S3 rejects a range that is beyond the end of a truncated file.
+missing='(<|u003c)(data|index)/.*(does not exist|no such file|too.short|InvalidRange|range is not satisfiable)'
+missing="$missing|repository contains errors|packs from index missing|index is not complete"
 
 # restic removes its lock when it is terminated.
 child=

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -338,4 +340,18 @@ func TestSync_DoesNotNeedTheOperatorToBeDeleted(t *testing.T) {
 	c.equal("has the finalizer", slices.Contains(sync.Finalizers, v1alpha1.FinalizerBackupTask), false)
 	c.finish(sync, "")
 	c.equal("the Secrets, including the repository's", len(items[client.Object](c, &corev1.SecretList{})), 1)
+}
+
+// A fake restic prints the errors of restic 0.18 for a truncated pack, which depend on the storage and on --json.
+func TestRead_TruncatedPackIsDamage(t *testing.T) {
+	c := newCluster(t)
+	for _, message := range []string{
+		`Load(<data/ac627c9d37>, 500053, 0) failed: restic-file-too-short`,
+		`Load(<data/ac627c9d37>, 500053, 0) failed: InvalidRange`,
+		`{"message_type":"error","error":{"message":"cached file \u003cdata/dee5d70102\u003e is too short"}}`,
+	} {
+		script := "#!/bin/sh\nprintf '%s\\n' '" + message + "' >&2; exit 1"
+		c.must(os.WriteFile(filepath.Join(c.mkdir(c.dir, "faults"), "restic"), []byte(script), 0o755))
+		c.restore(taskSpec{}, v1alpha1.BackupDamaged)
+	}
 }
