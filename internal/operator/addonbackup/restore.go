@@ -9,6 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -201,6 +202,7 @@ func (r restoreSteps) writeSpec(ctx context.Context, rec *record) (err error) {
 	if a == nil {
 		a = &v1alpha1.ZaentrumAddon{ObjectMeta: portable(&rec.Addon), Spec: spec}
 		a.Namespace = r.task.Namespace
+		r.setAuthor(a, 1)
 		err = r.live.Create(ctx, a, client.FieldOwner(fieldManager))
 	} else {
 		before := operator.OptimisticPatch(a)
@@ -210,9 +212,23 @@ func (r restoreSteps) writeSpec(ctx context.Context, rec *record) (err error) {
 	if err != nil {
 		return err
 	}
+	// Only the API server knows whether the write was a change. A stopped addon records no revision meanwhile.
+	if changed := r.addon != nil && a.Generation != r.task.Status.Generation; changed {
+		authored := a.DeepCopy()
+		r.setAuthor(authored, a.Generation)
+		if err := r.live.Patch(ctx, authored, client.MergeFrom(a), client.FieldOwner(fieldManager)); err != nil {
+			return err
+		}
+	}
 	r.task.Status.AddonUID = a.UID
 	r.task.Status.Generation = a.Generation
 	return nil
+}
+
+// setAuthor names the user who confirmed the restore as the author of a generation, for the history.
+func (r restoreSteps) setAuthor(a *v1alpha1.ZaentrumAddon, generation int64) {
+	author := cmp.Or(r.task.Annotations[v1alpha1.AnnotationConfirmedBy], fieldManager)
+	metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationChangedBy, fmt.Sprintf("%d:%s", generation, author))
 }
 
 // needsDigest reports whether the recorded spec alone might not select the recorded archive.
@@ -226,5 +242,5 @@ func (r restoreSteps) needsDigest(ctx context.Context, rec *record) bool {
 	return reviewed != nil && reviewed.Version == source.Version && reviewed.Digest != rec.Digest
 }
 
-// fieldManager is shown in the history as the author of a restored revision.
+// fieldManager is shown in the history as the author of a restore that no user has confirmed through the API.
 const fieldManager = v1alpha1.RestoreFieldManager

@@ -134,7 +134,9 @@ func (h *Handlers) Confirm(c *httpx.Call, _ httpx.Empty) (apitype.BackupTask, er
 		case task.Status.Phase != v1alpha1.BackupPlanned:
 			return fault.New(fault.NoPlan, "task %s is not a restore that is waiting for confirmation", task.Name)
 		}
-		patch := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"confirmed":true}}`))
+		patch := client.MergeFrom(task.DeepCopy())
+		task.Spec.Confirmed = true
+		metav1.SetMetaDataAnnotation(&task.ObjectMeta, v1alpha1.AnnotationConfirmedBy, audit.From(c.WriteCtx).User())
 		return clusterFault(h.Cluster.API.Patch(c.WriteCtx, task, patch, cluster.FieldManager), "patch backup tasks")
 	})
 }
