@@ -48,6 +48,9 @@ func (r turnSteps) awaitRepository(ctx context.Context, others []v1alpha1.Zaentr
 }
 
 func waitFor(t *v1alpha1.ZaentrumBackupTask) error {
+	if t.Spec.Action == v1alpha1.ActionSync { // it is short, and the operator would repeat a canceled one
+		return waitf("waiting until the users and zae's values are saved")
+	}
 	replacesAddon := t.Spec.Action == v1alpha1.ActionRestore && t.Status.Plan != nil && t.Status.Plan.DeployedVersion != ""
 	if replacesAddon { // canceling it can discard writes, so only its own addon's status offers that
 		return waitf("waiting for the restore task %s; see: zae addon status %s", t.Name, t.Spec.Addon)
