@@ -19,6 +19,9 @@ func LastBackupText(a *cmdutil.App, backups *v1alpha1.AddonBackups) string {
 			text += ", while the addon was not healthy"
 		}
 	}
+	if earlier := backups.Predecessor; earlier != nil {
+		text += "; an earlier addon of this name was backed up " + a.Since(&earlier.Time) + " (" + earlier.ID + ")"
+	}
 	switch {
 	case len(backups.Missing) > 0:
 		text += "; vanished from the repository: " + strings.Join(backups.Missing, ", ")

@@ -68,8 +68,11 @@ func appliedImage(a *v1alpha1.ZaentrumAddon, image string) bool {
 	return planned && (sameInputs || deployed.Generation == a.Generation)
 }
 
-// backupEffects announces that backup in a plan.
+// backupEffects announces that backup in a plan. For a new addon, it names the backups of an earlier one.
 func (r *reconciler) backupEffects(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) []string {
+	if a.Status.LastAppliedChart == nil {
+		return r.backups.InstallEffects(a)
+	}
 	if p.Blocked() || !needsBackup(a, p) {
 		return nil
 	}
@@ -94,16 +97,19 @@ func (c addonController) backupSources(r *reconciler, fetcher charts.Fetcher, po
 		spec.Chart, err = new(charts.URLs).Restore(ctx, r.live, a, spec.Chart)
 		return spec, err
 	}
-	plan := func(ctx context.Context, a *v1alpha1.ZaentrumAddon, spec v1alpha1.ZaentrumAddonSpec, values []client.Object) (string, error) {
+	plan := func(ctx context.Context, a *v1alpha1.ZaentrumAddon, spec v1alpha1.ZaentrumAddonSpec, values []client.Object) (addonbackup.SpecPlan, error) {
 		p := &v1alpha1.ZaentrumAddonPreview{Spec: v1alpha1.PreviewSpec{Addon: a.Name, Proposed: spec}}
 		p.Namespace = a.Namespace
 		run := c.newPreviewRun(r, pods, preview.ClientWithValues(ctx, r.client, p, values), c.Fetcher, a)
 		run.restores = true
 		status, err := run.status(ctx, p.Spec)
-		if err != nil || status.Phase == v1alpha1.PhasePlanned {
-			return "", err
+		if err != nil {
+			return addonbackup.SpecPlan{}, err
 		}
-		return status.Message, nil
+		if status.Phase != v1alpha1.PhasePlanned {
+			return addonbackup.SpecPlan{Refusal: status.Message}, nil
+		}
+		return addonbackup.SpecPlan{DeletesData: status.Plan.DeletesData}, nil
 	}
 	return addonbackup.Addons{Fetch: fetcher.Fetch, DeployedSpec: deployedSpec, Plan: plan}
 }

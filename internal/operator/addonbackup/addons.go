@@ -56,8 +56,12 @@ func (c *Controller) Source() source.Source {
 			return []any{l.health(), l.Gone, l.Trials, l.Retained}
 		}
 		_, err = c.ledgers.AddEventHandler(informer.Handler[*corev1.ConfigMap](func(before, after *corev1.ConfigMap) {
+			namespace := cmp.Or(after, before).Namespace
 			if !equality.Semantic.DeepEqual(inStatus(before), inStatus(after)) {
-				enqueueAll(cmp.Or(after, before).Namespace)
+				enqueueAll(namespace)
+			}
+			for _, name := range changedNewest(decodeLedger(before), decodeLedger(after)) {
+				queue.Add(reconcile.Request{NamespacedName: client.ObjectKey{Namespace: namespace, Name: name}})
 			}
 		}))
 		if err != nil {

@@ -98,17 +98,47 @@ func (r chartStore) checkSpec(ctx context.Context, target *record, p *v1alpha1.R
 	for i := range target.ConfigMaps {
 		values = append(values, &target.ConfigMaps[i])
 	}
-	refusal, err := r.addons.Plan(ctx, cmp.Or(r.addon, addon), spec, values)
-	if err != nil {
+	decision, err := r.addons.Plan(ctx, cmp.Or(r.addon, addon), spec, values)
+	switch {
+	case err != nil:
 		r.warn("the backup's chart could not be checked: %v", err)
+	case decision.Refusal == "":
+		r.planOtherClaims(target, decision, p)
+		return
+	case r.addon == nil || len(p.Creates) > 0:
+		r.warn("the operator may refuse the backup's chart and values: %s", decision.Refusal)
+	default:
+		p.Needs = append(p.Needs, display.Fit("a chart and values that the operator accepts: "+decision.Refusal, maxMessage))
 		return
 	}
-	if refusal == "" {
-		return
+	// Without a decision, the user must confirm the worst case.
+	for _, part := range r.otherClaims(target) {
+		p.Deletes = append(p.Deletes, part)
+		r.warn("%s is deleted only if the backup's chart does not use it", part)
 	}
-	if r.addon == nil || len(p.Creates) > 0 {
-		r.warn("the operator may refuse the backup's chart and values: %s", refusal)
-		return
+}
+
+// otherClaims returns the addon's PVCs that a backup does not have.
+func (r chartStore) otherClaims(target *record) (parts []string) {
+	if r.addon == nil {
+		return nil
 	}
-	p.Needs = append(p.Needs, display.Fit("a chart and values that the operator accepts: "+refusal, maxMessage))
+	for _, name := range r.addon.Status.VolumeClaims {
+		if !slices.ContainsFunc(target.Volumes, func(v volume) bool { return v.Name == name }) {
+			parts = append(parts, claimPrefix+name)
+		}
+	}
+	return parts
+}
+
+// planOtherClaims reports what becomes of those. The addon controller deletes them, so the decision is its own.
+func (r chartStore) planOtherClaims(target *record, decision SpecPlan, p *v1alpha1.RestorePlan) {
+	for _, claim := range decision.DeletesData {
+		p.Deletes = append(p.Deletes, claimPrefix+claim.Name)
+	}
+	for _, part := range r.otherClaims(target) {
+		if !slices.Contains(p.Deletes, part) {
+			r.warn("%s is not in the backup, and keeps its data", part)
+		}
+	}
 }

@@ -9,6 +9,7 @@ package addonbackup
 import (
 	"context"
 	"errors"
+	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -37,8 +38,16 @@ type Addons struct {
 	// DeployedSpec returns the spec of the deployed revision, with its complete values and chart URL.
 	DeployedSpec func(context.Context, *v1alpha1.ZaentrumAddon) (v1alpha1.ZaentrumAddonSpec, error)
 	Fetch        func(context.Context, v1alpha1.ChartSource) (*chart.Archive, error)
-	// Plan returns why the operator would refuse a restored spec with these values objects, or "". The addon need not exist.
-	Plan func(context.Context, *v1alpha1.ZaentrumAddon, v1alpha1.ZaentrumAddonSpec, []client.Object) (string, error)
+	// Plan returns what the operator would do with a restored spec and these values objects. The addon need not exist.
+	Plan func(context.Context, *v1alpha1.ZaentrumAddon, v1alpha1.ZaentrumAddonSpec, []client.Object) (SpecPlan, error)
+}
+
+// SpecPlan is the addon controller's decision about a restored spec.
+type SpecPlan struct {
+	// Refusal is why it would not apply the spec, or "".
+	Refusal string
+	// DeletesData lists the PVCs that it would delete.
+	DeletesData []v1alpha1.ObjectRef
 }
 
 // Controller runs the tasks of one shard.
@@ -56,6 +65,8 @@ type Controller struct {
 	releases *informer.Informer[*corev1.Secret] // see releaseSelector
 	tasks    *informer.Informer[*v1alpha1.ZaentrumBackupTask]
 	now      func() time.Time
+
+	decodedLedgers sync.Map // of decodedLedger, by namespace
 }
 
 const indexAddon = "addon"

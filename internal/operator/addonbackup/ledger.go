@@ -42,8 +42,12 @@ type ledger struct {
 	Synced     string             `json:"synced,omitempty"`
 	SyncError  string             `json:"syncError,omitempty"`
 	Repository repositoryIdentity `json:"repository,omitzero"`
+	// FirstListing identifies the repository and the Secret that startFirstListing has tried.
+	FirstListing string `json:"firstListing,omitempty"`
 	// Sequence is that of the last backup of any addon.
 	Sequence int64 `json:"sequence,omitempty"`
+	// Newest has the newest backup of each name in the last listing, whether or not such an addon is installed.
+	Newest map[string]newestBackup `json:"newest,omitempty"`
 	// Gone and Trials are by the UID of the addon. Retained is by its name, since a service can outlive it.
 	Gone     map[types.UID][]goneBackup             `json:"gone,omitempty"`
 	Trials   map[types.UID]*v1alpha1.BackupTrial    `json:"trials,omitempty"`
@@ -53,12 +57,34 @@ type ledger struct {
 func decodeLedger(object *corev1.ConfigMap) *ledger {
 	l := &ledger{
 		Verified: map[string]*metav1.Time{}, Gone: map[types.UID][]goneBackup{}, Trials: map[types.UID]*v1alpha1.BackupTrial{},
-		Retained: map[string][]v1alpha1.RetainedDatabase{}, FailedTrials: map[string]*metav1.Time{},
+		Retained: map[string][]v1alpha1.RetainedDatabase{}, FailedTrials: map[string]*metav1.Time{}, Newest: map[string]newestBackup{},
 	}
 	if object != nil {
 		_ = json.Unmarshal([]byte(object.Data[ledgerKey]), l) // what cannot be read is learned again
 	}
 	return l
+}
+
+type decodedLedger struct {
+	source *corev1.ConfigMap
+	ledger *ledger
+}
+
+// cachedLedger decodes each version of a ledger once, since every reconcile of an addon reads it. The result is shared, and must
+// not be modified. It is empty if the ledger does not exist.
+func (c *Controller) cachedLedger(namespace string) (l *ledger, exists bool) {
+	object := c.ledgers.Get(namespace, ledgerName)
+	if object == nil {
+		c.decodedLedgers.Delete(namespace)
+		return &ledger{}, false
+	}
+	entry, _ := c.decodedLedgers.Load(namespace)
+	if decoded, ok := entry.(decodedLedger); ok && decoded.source == object {
+		return decoded.ledger, true
+	}
+	l = decodeLedger(object)
+	c.decodedLedgers.Store(namespace, decodedLedger{source: object, ledger: l})
+	return l, true
 }
 
 // ledgerStore reads and writes the ledger of a namespace.
@@ -112,6 +138,9 @@ func (c *Controller) maintain(ctx context.Context, addons []v1alpha1.ZaentrumAdd
 	for _, object := range c.ledgers.List() {
 		byNamespace[object.Namespace] = nil
 	}
+	for _, secret := range c.secrets.List() {
+		byNamespace[secret.Namespace] = nil
+	}
 	for i := range addons {
 		byNamespace[addons[i].Namespace] = append(byNamespace[addons[i].Namespace], &addons[i])
 	}
@@ -132,6 +161,9 @@ func (c *Controller) maintainNamespace(ctx context.Context, namespace string, ad
 		if err := c.startTask(ctx, namespace, "trial", key, retry.Spec); err != nil {
 			return err
 		}
+	}
+	if isNew := len(addons) == 0 && !l.hasBackups(); isNew {
+		return c.startFirstListing(ctx, namespace, l)
 	}
 	if !l.hasBackups() {
 		return nil

@@ -117,7 +117,7 @@ func (r planner) planService(ctx context.Context, target *record, ref services.R
 	return nil
 }
 
-// planAddon adds the route of a new addon, or what an installed one loses.
+// planAddon adds the route of a new addon, or what the restore means for an installed one.
 func (r planner) planAddon(ctx context.Context, target *record, p *v1alpha1.RestorePlan) error {
 	a := r.addon
 	if a == nil || a.Status.LastAppliedChart == nil {
@@ -129,9 +129,6 @@ func (r planner) planAddon(ctx context.Context, target *record, p *v1alpha1.Rest
 	}
 	p.DeployedVersion = a.DeployedVersion()
 	for _, name := range a.Status.VolumeClaims {
-		if !slices.ContainsFunc(target.Volumes, func(v volume) bool { return v.Name == name }) {
-			p.Deletes = append(p.Deletes, claimPrefix+name)
-		}
 		claim, err := r.objects.getClaim(ctx, name)
 		if err != nil {
 			return err
@@ -236,7 +233,7 @@ func (r planner) confirmedTarget(ctx context.Context) (*record, error) {
 	}
 	for _, part := range slices.Concat(p.Replaces, p.Deletes) {
 		if !slices.Contains(slices.Concat(confirmed.Replaces, confirmed.Deletes), part) {
-			return nil, failf(v1alpha1.BackupInterrupted, "%s was created after the plan; restore again for a new one", part)
+			return nil, failf(v1alpha1.BackupInterrupted, "the confirmed plan does not replace or delete %s; restore again for a new one", part)
 		}
 	}
 	for _, part := range slices.Concat(confirmed.Replaces, confirmed.Creates) {

@@ -130,8 +130,8 @@ func TestRestore_KeepsPreviousDataUntilHealthy(t *testing.T) {
 func TestRestore_RefusedChartNeverStopsTheAddon(t *testing.T) {
 	c := newCluster(t)
 	c.diverge()
-	c.controller.addons.Plan = func(context.Context, *v1alpha1.ZaentrumAddon, v1alpha1.ZaentrumAddonSpec, []client.Object) (string, error) {
-		return "the class is immutable", nil
+	c.controller.addons.Plan = func(context.Context, *v1alpha1.ZaentrumAddon, v1alpha1.ZaentrumAddonSpec, []client.Object) (SpecPlan, error) {
+		return SpecPlan{Refusal: "the class is immutable"}, nil
 	}
 	status := c.restore(taskSpec{}, v1alpha1.BackupUnavailable)
 	c.contains(status.Plan.Needs, "the class is immutable")

@@ -91,8 +91,8 @@ var fakeAddons = Addons{
 	DeployedSpec: func(_ context.Context, a *v1alpha1.ZaentrumAddon) (v1alpha1.ZaentrumAddonSpec, error) {
 		return a.Spec, nil
 	},
-	Plan: func(context.Context, *v1alpha1.ZaentrumAddon, v1alpha1.ZaentrumAddonSpec, []client.Object) (string, error) {
-		return "", nil
+	Plan: func(context.Context, *v1alpha1.ZaentrumAddon, v1alpha1.ZaentrumAddonSpec, []client.Object) (SpecPlan, error) {
+		return SpecPlan{}, nil
 	},
 	Fetch: func(context.Context, v1alpha1.ChartSource) (*chart.Archive, error) { return &chart.Archive{}, nil },
 }

@@ -21,22 +21,26 @@ func (c *Controller) Summary(a *v1alpha1.ZaentrumAddon) *v1alpha1.AddonBackups {
 	s.TaskPhase = ""
 	s.TaskMessage = ""
 	secretMissingAt := c.secretMissingAt(a.Namespace, s.Repository.SecretMissingAt)
-	object := c.ledgers.Get(a.Namespace, ledgerName)
-	known := decodeLedger(object)
+	known, hasLedger := c.cachedLedger(a.Namespace)
 	gone := known.Gone[a.UID]
 	tasks := c.tasksOf(a)
 	for _, t := range tasks {
 		addTask(s, a, t, gone)
 	}
-	if object != nil {
+	if hasLedger {
 		s.Repository = known.health()
 		s.Trial = known.Trials[a.UID]
 		s.RetainedDatabases = known.Retained[a.Name]
 		withdraw(s, gone)
 	}
+	s.Predecessor = nil
+	if s.Last == nil {
+		s.Predecessor = known.predecessor(a, c.options.Repository)
+	}
 	s.Repository.SecretMissingAt = secretMissingAt
 	s.Volumes = slices.DeleteFunc(s.Volumes, func(v v1alpha1.VolumeUsage) bool { return !slices.Contains(a.Status.VolumeClaims, v.Name) })
 	s.DueAt = c.nextDue(s, a, gone)
+	s = s.DeepCopy() // it points into the shared ledger
 	c.addFailures(s, tasks)
 	if c.options.CheckSchedule == "" {
 		cancelRetry(s.Repository.CheckFailure)

@@ -61,6 +61,9 @@ func (l *ledger) identify(address, id string, now metav1.Time) (lost bool) {
 			l.Health.LostAt = cmp.Or(l.Health.LostAt, &now)
 		}
 	}
+	if address != known.Address || id != known.ID {
+		clear(l.Newest)
+	}
 	known.Address = address
 	known.ID = id
 	return lost
@@ -148,6 +151,7 @@ func (r surveyor) compare(ctx context.Context, listing result) error {
 	now := metav1.NewTime(r.now())
 	return r.ledger.note(ctx, func(l *ledger) {
 		lost := l.identify(r.options.Repository, listing.Repository, now)
+		l.noteNewest(spec.Addon, existing)
 		isLastSync := func(s snapshot) bool { return s.Host == r.task.Namespace && s.value(tagDigest) == l.Synced }
 		if !slices.ContainsFunc(listing.Snapshots, isLastSync) {
 			l.Synced = ""

@@ -10,8 +10,15 @@ import { ErrorNotice } from '../common'
 import { FollowedTask } from './progress'
 
 /** Shows the age of the last complete backup. */
-export function LastBackup({ backups: { last } }: { backups: AddonBackups }) {
+export function LastBackup({ backups: { last, predecessor } }: { backups: AddonBackups }) {
   const now = useNow(15_000)
+  if (predecessor) {
+    return (
+      <>
+        None; an earlier addon of this name was backed up <Ago at={predecessor.time} now={now} />
+      </>
+    )
+  }
   if (!last) return 'None'
   return (
     <>

@@ -1,0 +1,79 @@
+package addonbackup
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// The predecessor of an addon had the same name, and was removed or lost with its cluster. Only a Job can read the repository,
+// so the ledger remembers each name's newest backup for plans and statuses.
+
+type newestBackup struct {
+	v1alpha1.BackupRef
+	// Origin is the short UID of the addon.
+	Origin string `json:"origin,omitempty"`
+}
+
+// noteNewest records a listing, newest first, of one addon's backups or, without a name, of all.
+func (l *ledger) noteNewest(addon string, backups []stored) {
+	maps.DeleteFunc(l.Newest, func(name string, _ newestBackup) bool { return addon == "" || name == addon })
+	for _, b := range backups {
+		_, hasNewer := l.Newest[b.Addon]
+		if hasNewer || b.Cause == v1alpha1.CauseRestore || len(l.Newest) >= maxRemembered {
+			continue
+		}
+		l.Newest[b.Addon] = newestBackup{BackupRef: v1alpha1.BackupRef{ID: b.ID, Time: b.Time}, Origin: shortID(b.AddonUID)}
+	}
+}
+
+// changedNewest returns the names whose newest backup differs.
+func changedNewest(before, after *ledger) []string {
+	names := slices.Collect(maps.Keys(before.Newest))
+	names = slices.AppendSeq(names, maps.Keys(after.Newest))
+	return slices.DeleteFunc(distinct(names), func(name string) bool { return before.Newest[name].ID == after.Newest[name].ID })
+}
+
+// predecessor returns the newest backup with an addon's name, unless it is the addon's own.
+func (l *ledger) predecessor(a *v1alpha1.ZaentrumAddon, repository string) *v1alpha1.BackupRef {
+	newest, found := l.Newest[a.Name]
+	if !found || l.Repository.Address != repository || newest.Origin == shortID(a.UID) {
+		return nil
+	}
+	return &newest.BackupRef
+}
+
+// InstallEffects names the backup of a predecessor, for the plan of a new addon.
+func (c *Controller) InstallEffects(a *v1alpha1.ZaentrumAddon) []string {
+	if !c.enabled() {
+		return nil
+	}
+	known, _ := c.cachedLedger(a.Namespace)
+	b := known.predecessor(a, c.options.Repository)
+	if b == nil {
+		return nil
+	}
+	return []string{fmt.Sprintf("does not use the backup of an earlier %[1]s from %[2]s; to restore it: zae addon restore %[1]s --backup %[3]s",
+		a.Name, b.Time.UTC().Format(time.DateOnly), b.ID)}
+}
+
+// startFirstListing reads the repository of a new installation, which may replace a lost one. After a failure, it tries again
+// only when the Secret or the address has changed.
+func (c *Controller) startFirstListing(ctx context.Context, namespace string, l *ledger) error {
+	secret := c.secrets.Get(namespace, c.options.Secret)
+	if secret == nil || l.Repository.Address == c.options.Repository {
+		return nil
+	}
+	key := c.options.Repository + " " + secret.ResourceVersion
+	if l.FirstListing == key {
+		return nil
+	}
+	if err := c.startTask(ctx, namespace, "list", key, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionList}); err != nil {
+		return err
+	}
+	return ledgerStore{c.live, namespace}.edit(ctx, func(l *ledger) { l.FirstListing = key })
+}
