@@ -3,6 +3,7 @@ package addonbackup
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 	"time"
 
@@ -12,6 +13,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -21,6 +23,7 @@ type listOptions struct {
 	backup          string
 	percent         int32
 	acceptLoss, yes bool
+	details         bool
 	deletion        apitype.DeleteBackupRequest
 }
 
@@ -33,7 +36,8 @@ func newList(a *cmdutil.App) *cobra.Command {
 not installed. This takes a few seconds, because a Job reads the repository.
 
 --check reads the repository and reports damage and lost backups. --verify tries one backup: it reads
-every file and loads each dump into a temporary server. Neither affects an addon.`,
+every file and loads each dump into a temporary server, which needs ephemeral storage for it. Neither
+affects an addon.`,
 		Example: `  zae addon backups
   zae addon backups example -o json
   zae addon backups --check
@@ -59,7 +63,7 @@ every file and loads each dump into a temporary server. Neither affects an addon
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if !o.check && !o.verify && !o.deletes() {
-				return runList(cmd.Context(), a, strings.Join(args, ""), &o.Flags)
+				return runList(cmd.Context(), a, strings.Join(args, ""), &o)
 			}
 			if !cmd.Flags().Changed("timeout") {
 				o.Timeout = DefaultTimeout
@@ -67,6 +71,7 @@ every file and loads each dump into a temporary server. Neither affects an addon
 			return runTask(cmd.Context(), a, strings.Join(args, ""), &o)
 		},
 	}
+	cmd.Flags().BoolVar(&o.details, "details", false, "show every column on a terminal, as a piped list does")
 	cmd.Flags().BoolVar(&o.check, "check", false, "check the repository for damage")
 	cmd.Flags().Int32Var(&o.percent, "read-percent", 100, "with --check, read only this `PERCENT` of the data")
 	cmd.Flags().BoolVar(&o.verify, "verify", false, "run a trial restore of the addon's last backup")
@@ -118,8 +123,8 @@ func runTask(ctx context.Context, a *cmdutil.App, name string, o *listOptions) e
 	return a.Print(o.Output, task, []string{task.Name}, func() { a.Out.Printf("%s%s\n", a.Out.Mark(ui.Good), task.Status.Message) })
 }
 
-func runList(ctx context.Context, a *cmdutil.App, name string, f *Flags) error {
-	r, err := f.connect(ctx, a)
+func runList(ctx context.Context, a *cmdutil.App, name string, o *listOptions) error {
+	r, err := o.connect(ctx, a)
 	if err != nil {
 		return err
 	}
@@ -128,19 +133,26 @@ func runList(ctx context.Context, a *cmdutil.App, name string, f *Flags) error {
 		return err
 	}
 	ids := cmdutil.Names(backups, func(b v1alpha1.Backup) string { return b.ID })
-	return a.Print(f.Output, map[string]any{"backups": backups}, ids, func() {
-		if len(backups) == 0 {
+	return a.Print(o.Output, map[string]any{"backups": backups}, ids, func() {
+		switch {
+		case len(backups) == 0:
 			a.Err.Printf("no backups found\n")
-			return
+		case a.Out.TTY && !o.details: // scripts rely on the columns of a piped list
+			printShortList(a, backups, name)
+		default:
+			listTable(a, backups).Print(a.Out)
 		}
-		var t ui.Table
-		t.Header("ID", "ADDON", "TIME", "CAUSE", "VERSION", "SIZE", "DATA", "LEFT OUT", "HEALTHY", "VERIFIED", "ORIGIN")
-		for _, b := range backups {
-			t.Row(b.ID, b.Addon, a.Since(&b.Time), causeText(&b), ui.OrDash(b.Version), ui.Bytes(b.Bytes),
-				ui.OrDash(strings.Join(b.Data, ", ")), ui.OrDash(strings.Join(b.LeftOut, ", ")), healthText(&b), trialText(a, &b), originText(&b))
-		}
-		t.Print(a.Out)
 	})
+}
+
+// Exists reads the repository, and reports whether it still has a backup.
+func Exists(ctx context.Context, a *cmdutil.App, c *client.Client, addon, id string) (bool, error) {
+	r := &taskRunner{Flags: Flags{Timeout: time.Minute}, a: a, c: c}
+	backups, err := r.list(ctx, apitype.AddonSelector{Addon: addon})
+	if err != nil {
+		return false, err
+	}
+	return slices.ContainsFunc(backups, func(b v1alpha1.Backup) bool { return b.ID == id }), nil
 }
 
 // list returns the backups of an addon, or of all addons. The result is not nil.
@@ -153,36 +165,4 @@ func (r *taskRunner) list(ctx context.Context, selector apitype.AddonSelector) (
 	err = r.wait(ctx, task)
 	r.printWarnings(task.Status.Warnings)
 	return append([]v1alpha1.Backup{}, task.Status.Backups...), err
-}
-
-func healthText(b *v1alpha1.Backup) string {
-	switch {
-	case b.WasHealthy():
-		return "yes"
-	case b.WasUnhealthy():
-		return "no"
-	}
-	return "unknown"
-}
-
-func trialText(a *cmdutil.App, b *v1alpha1.Backup) string {
-	switch {
-	case b.TrialFailedAt != nil:
-		return "failed " + a.Since(b.TrialFailedAt)
-	case b.VerifiedAt != nil:
-		return a.Since(b.VerifiedAt)
-	}
-	return "never"
-}
-
-func causeText(b *v1alpha1.Backup) string {
-	text := strings.ToLower(string(b.Cause))
-	switch b.Cause {
-	case v1alpha1.CauseUpgrade, v1alpha1.CauseDowngrade, v1alpha1.CauseRestore:
-		text = "before " + text
-	}
-	if b.Live {
-		text += ", live"
-	}
-	return text
 }

@@ -41,9 +41,11 @@ before a restore. If several clusters or addons of that name have backups, you c
 zae first shows the plan. If that replaces data, you must type the addon's name to confirm. The data
 is restored beside the current data, which is backed up before zae switches, and kept until the addon
 is healthy. If it does not become healthy, --cancel switches back and --accept keeps the result.
+The addon is stopped only for the switch, unless data is missing or a volume is ReadWriteOncePod.
 
 --all restores every addon that has a backup and is not installed, for example on a new cluster. It
-skips removed addons, asks once, and continues after a failure.`,
+skips removed addons, asks once, and continues after a failure. A database that several addons share
+gets the newest of their dumps.`,
 		Example: `  zae addon restore example
   zae addon restore example --backup 4f2a91c0 --dry-run
   zae addon restore --all --yes`,

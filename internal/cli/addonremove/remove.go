@@ -16,7 +16,6 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/addonargs"
-	"zaentrum.io/zae/internal/cli/addonview"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
@@ -102,10 +101,10 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 	}
 	cmdutil.WarnManaged(a, before, "its next apply recreates the addon unless you delete the manifest too")
 	if before != nil && before.Backups != nil {
-		a.Err.Printf("last backup of %s: %s\n", name, addonview.LastBackupText(a, before.Backups))
-		if before.Backups.Last != nil {
-			a.Err.Printf("removal takes no new backup; to return to that one: zae addon restore %s --backup %s\n", name, before.Backups.Last.ID)
-			a.Err.Printf("to confirm first that it is still readable: zae addon backups %s --verify\n", name)
+		// A script does not wait for the repository, since it would not act on the answer.
+		check := !o.yes && !l.keepData
+		if err := printLastBackup(ctx, a, c, before, check); err != nil {
+			return err
 		}
 	}
 	if o.dryRun {

@@ -1,0 +1,36 @@
+package addonremove
+
+import (
+	"context"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/addonbackup"
+	"zaentrum.io/zae/internal/cli/addonview"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
+)
+
+// printLastBackup offers the backup that would undo a removal. The status may be a day behind the repository, so with check, it
+// reads the repository first. It fails only if that is interrupted.
+func printLastBackup(ctx context.Context, a *cmdutil.App, c *client.Client, doc *apitype.AddonChart, check bool) error {
+	last := doc.Backups.Last
+	if last != nil && check {
+		exists, err := addonbackup.Exists(ctx, a, c, doc.Name, last.ID)
+		warning := ui.Style(ui.Changed, "warning:")
+		switch {
+		case ctx.Err() != nil:
+			return context.Cause(ctx)
+		case err != nil:
+			a.Err.Printf("%s cannot confirm that the last backup still exists: %v\n", warning, err)
+		case !exists:
+			a.Err.Printf("%s the last backup is gone; to take a new one: zae addon backup %s\n", warning, doc.Name)
+			return nil
+		}
+	}
+	a.Err.Printf("last backup of %s: %s\n", doc.Name, addonview.LastBackupText(a, doc.Backups))
+	if last != nil {
+		a.Err.Printf("removal takes no new backup; to return to that one: zae addon restore %s --backup %s\n", doc.Name, last.ID)
+	}
+	return nil
+}
