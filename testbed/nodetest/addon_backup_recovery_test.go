@@ -16,6 +16,8 @@ func TestAddonBackup_Recovery(t *testing.T) {
 	b.runCases([]backupCase{
 		{"hung migration", (*backupHarness).testHungMigration},
 		{"unhealthy restore", (*backupHarness).testUnhealthyRestore},
+		{"hints around a removal", (*backupHarness).testHintsAroundRemoval},
+		{"hints of a broken backup", (*backupHarness).testHintsOfBrokenBackup},
 		{"fsGroup", (*backupHarness).testPreviousFilesStayHidden},
 		{"expanded volume", (*backupHarness).testExpandedVolume},
 		{"refused chart", (*backupHarness).testRefusedChart},

@@ -9,7 +9,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -21,7 +20,7 @@ import (
 // TestAddonBackup_Drill loses a cluster with three addons, and restores them on a new one.
 func TestAddonBackup_Drill(t *testing.T) {
 	storage := t.TempDir()
-	b := withBackups(newNode(t), storage, "addonBackups.retention=77d")
+	b := withBackups(newNode(t), storage)
 	b.run(0, "addon add miniflux --set admin.username=auditor --create-services --yes --wait --timeout 15m")
 	b.run(0, "addon add webdav --role user --yes --wait")
 	b.addLedger()
@@ -51,20 +50,12 @@ func TestAddonBackup_Drill(t *testing.T) {
 	}
 	b.checkReadableWithoutZae()
 	b.checkNoSecrets(b.exec(b.ledgerPod(), `echo "$KEY"`))
-	b.stopS3()
-	b.must(b.Node.Stop())
 
-	n, err := startNode(t.Context(), node.Options{})
-	b.must(err)
-	t.Cleanup(func() { b.must(n.Stop()) })
-	r, err := onNode(t.Context(), n, "zaentrum")
-	b.dumped = true // the first node is gone
-	b = withBackups(wrap(t, r, err), storage)
+	b = withBackups(b.loseNode(node.Options{}), storage)
 	// The new registry lacks the ledger's chart, which returns from the backup.
 	t.Log(b.run(0, "addon backups", "miniflux", "postgres/miniflux", "pvc/webdav"))
 	b.run(0, "addon backups ledger --verify", "passed")
-	recovery := b.run(0, "addon restore --all --yes", "users and blocks", "API tokens", "addonBackups.retention")
-	t.Log(recovery)
+	t.Log(b.run(0, "addon restore --all --yes", "users and blocks", "API tokens"))
 	if after := describe(b); after != before {
 		t.Errorf("before the loss:\n%s\nafter the restore:\n%s", before, after)
 	}
@@ -80,24 +71,19 @@ func TestAddonBackup_Drill(t *testing.T) {
 		t.Errorf("Miniflux has %s users, so the restored one did not sign in", got)
 	}
 	b.checkNoSecrets(b.exec(b.ledgerPod(), `echo "$KEY"`))
-	b.applyRecoveredValues(recovery.Stderr)
-	if args := b.get("deploy/zae-operator", ".spec.template.spec.containers[0].args"); !strings.Contains(args, "--backup-retention=77d") {
-		t.Errorf("the retention has not returned: %s", args)
-	}
 }
 
-// applyRecoveredValues follows the commands in the output of a recovery.
-func (b *backupHarness) applyRecoveredValues(output string) {
+// loseNode stops the node and the S3 server, and returns an empty node.
+func (b *backupHarness) loseNode(o node.Options) *harness {
 	b.Helper()
-	command := regexp.MustCompile(`get secret (\S+) -o jsonpath='\{(\S+)\}'`).FindStringSubmatch(output)
-	if command == nil {
-		b.Fatal("the recovery printed no command for the values")
-	}
-	values, err := base64.StdEncoding.DecodeString(b.get("secret/"+command[1], command[2]))
+	b.stopS3()
+	b.must(b.Node.Stop())
+	b.dumped = true // nothing is left to dump
+	n, err := startNode(b.Context(), o)
 	b.must(err)
-	file := filepath.Join(b.TempDir(), "values.yaml")
-	b.must(os.WriteFile(file, values, 0o600))
-	b.install("-f", file)
+	b.Cleanup(func() { b.must(n.Stop()) })
+	r, err := onNode(b.Context(), n, "zaentrum")
+	return wrap(b.T, r, err)
 }
 
 func (b *backupHarness) signInToMiniflux(user string) {
@@ -117,7 +103,7 @@ func (b *backupHarness) signInToMiniflux(user string) {
 	}
 }
 
-// checkReadableWithoutZae runs the commands in docs/addons/backups.md.
+// checkReadableWithoutZae runs the commands in docs/reference/backups.md.
 func (b *backupHarness) checkReadableWithoutZae() {
 	b.Helper()
 	id := "backup=" + b.get("zaddon/ledger", ".status.backups.last.id")

@@ -2,37 +2,172 @@ package nodetest
 
 import (
 	"flag"
-	"os/exec"
+	"net/http"
+	"net/http/httptest"
 	"path/filepath"
+	"regexp"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/dex"
 	"zaentrum.io/zae/testbed/internal/tier"
 	"zaentrum.io/zae/testbed/internal/transcript"
+	"zaentrum.io/zae/testbed/node"
 )
 
 var update = flag.Bool("update", false, "record the output that the guides show")
 
-// TestGuides_Backups checks the sessions of the manual that need real pods.
+const (
+	backupsGuide = "docs/addons/backups.md"
+	// ntfyAddress is the same on every node, as that of a server outside the cluster would be.
+	ntfyAddress = "10.200.0.2:9001"
+)
+
+// TestGuides_Backups follows the tutorial and the guide to backups. It loses the node twice, and keeps only the bucket, its
+// key and its password. It logs whether the provider is the real Dex.
 func TestGuides_Backups(t *testing.T) {
 	tier.Slow(t)
-	const page = "docs/addons/backups.md"
-	b := withBackups(newNode(t), t.TempDir(), "addonBackups.schedule=", "addonBackups.checkSchedule=")
-	b.run(0, "addon add miniflux --create-services --yes --wait --timeout 5m")
-	exampleNames := strings.NewReplacer(
-		b.AddonURL("miniflux"), "https://miniflux.apps.example.org",
-		b.URL, "https://zae.example.org",
-		strings.TrimPrefix(b.URL, "https://"), "zae.example.org",
-	)
-	for _, command := range []string{"zae addon backup miniflux", "zae addon backups", "zae addon restore miniflux --yes"} {
-		cmd := exec.CommandContext(b.ctx, b.Binary(), strings.Fields(command)[1:]...)
-		cmd.Env = b.Env()
-		output, err := cmd.CombinedOutput() // one pipe keeps the order of the lines
-		t.Logf("$ %s\n%s", command, output)
-		b.must(err)
-		if err := transcript.Check(filepath.Join(testbed.Root(), page), command, exampleNames.Replace(string(output)), *update); err != nil {
-			t.Error(err)
+	g := newGuideNode(newNodeWith(t, node.Options{ACME: true}), t.TempDir(), "docs/start/tutorial.md")
+	g.passwords = map[string]string{"admin": dex.Password(g.page.follow("Install zae"))}
+	g.page.follow("Sign in")
+	g.page.follow("Add the application")
+	g.passwords["dev"] = dex.Password(g.page.follow("Add a user"))
+	g.openMiniflux("dev")
+	g.page.follow("Turn on backups")
+	g.checkRecordedSessions()
+	g.page.follow("Turn on notifications")
+	g.run(0, "addon add webdav --yes --wait")
+	g.addState("first")
+
+	g = g.recoverOnNewNode()
+	g.checkState("first")
+	g.page.shell("zae install --set addonBackups.retention=77d --yes")
+	g.addState("second")
+
+	g = g.recoverOnNewNode()
+	g.checkState("first", "second")
+	if args := g.get("deploy/zae-operator", ".spec.template.spec.containers[0].args"); !strings.Contains(args, "--backup-retention=77d") {
+		t.Errorf("the retention has not returned: %s", args)
+	}
+}
+
+// guideNode is a node for the tutorial, with a bucket and a fake ntfy server.
+type guideNode struct {
+	*backupHarness
+	page     *tutorial
+	messages atomic.Int32
+}
+
+func newGuideNode(h *harness, storage, page string) *guideNode {
+	h.Helper()
+	values, provider, err := h.PushTutorial(h.ctx)
+	h.must(err)
+	h.Log("counterpart:", provider)
+	h.must(h.UseDomain(node.Domain))
+	g := &guideNode{backupHarness: &backupHarness{harness: h, storage: storage, stopS3: func() {}}}
+	g.startS3Server()
+	h.Cleanup(g.stopS3)
+	h.Cleanup(g.dumpTasks)
+
+	listener, err := h.Node.Listen(h.ctx, ntfyAddress)
+	h.must(err)
+	count := http.HandlerFunc(func(http.ResponseWriter, *http.Request) { g.messages.Add(1) })
+	ntfy := &httptest.Server{Listener: listener, Config: &http.Server{Handler: count}}
+	ntfy.Start()
+	h.Cleanup(ntfy.Close)
+
+	g.page = newTutorial(h, page, tutorialNames(values, "http://"+s3Address, ntfy.URL)...)
+	g.page.confirm = h.confirmAs("admin")
+	return g
+}
+
+func (g *guideNode) checkRecordedSessions() {
+	g.Helper()
+	for _, command := range []string{"zae addon backup miniflux", "zae addon restore miniflux --yes"} {
+		output := strings.ReplaceAll(g.page.shell(command), node.Domain, "example.org")
+		if err := transcript.Check(filepath.Join(testbed.Root(), backupsGuide), command, output, *update); err != nil {
+			g.Error(err)
 		}
+	}
+}
+
+// requestFile signs in with a user's password, and sends a request to WebDAV.
+func (g *guideNode) requestFile(user, method, name, content string) (status int, answer string) {
+	g.Helper()
+	token, err := dex.Token(g.ctx, g.HTTP, "https://id."+node.Domain, user+"@"+node.Domain, g.passwords[user])
+	g.must(err)
+	status, answer, err = g.send(method, g.AddonURL("webdav")+"/"+name, content, "Authorization", "Bearer "+token)
+	g.must(err)
+	return status, answer
+}
+
+// addState adds a row, a file and a blocked user, all with one name, and backs them up.
+func (g *guideNode) addState(name string) {
+	g.Helper()
+	g.passwords[name] = dex.Password(g.run(0, "user add "+name+"@"+node.Domain+" --role zaentrum-admin").Stdout)
+	if status, answer := g.requestFile(name, http.MethodPut, name, name); status != http.StatusCreated {
+		g.Fatalf("PUT: %d %s", status, answer)
+	}
+	g.run(0, "user block "+name)
+	g.psql("miniflux", "insert into categories (user_id, title) select id, '"+name+"' from users where username = 'dev'")
+	g.page.shell("zae addon backup miniflux; zae addon backup webdav")
+}
+
+// checkState checks what the tutorial and addState have added.
+func (g *guideNode) checkState(names ...string) {
+	g.Helper()
+	g.openMiniflux("dev")
+	const categories = "select title from categories join users on users.id = user_id where username = 'dev' and title <> 'All' order by 1"
+	if got := g.psql("miniflux", categories); got != strings.Join(names, "\n") {
+		g.Errorf("dev has the categories %q, want %q", got, names)
+	}
+	for _, name := range names {
+		if status, answer := g.requestFile("admin", http.MethodGet, name, ""); answer != name {
+			g.Errorf("the file %s: %d %s", name, status, answer)
+		}
+		if status, _ := g.requestFile(name, http.MethodGet, name, ""); status != http.StatusForbidden {
+			g.Errorf("the blocked user %s got status %d", name, status)
+		}
+	}
+	g.page.shell("zae problem test-notification; zae user list; zae check", "delivered: ntfy")
+	if g.messages.Load() == 0 {
+		g.Error("no notification has arrived")
+	}
+}
+
+var valuesCommands = regexp.MustCompile(`(?m)^  kubectl .*\n  zae install .*`)
+
+// recoverOnNewNode loses the node, and runs the guide's commands and then those that the restore prints.
+func (g *guideNode) recoverOnNewNode() *guideNode {
+	g.Helper()
+	next := newGuideNode(g.loseNode(node.Options{ACME: true}), g.storage, backupsGuide)
+	next.passwords = g.passwords
+	_, section, _ := strings.Cut(next.page.text, "\n## After the loss of a cluster\n")
+	blocks := shellBlock.FindAllStringSubmatch(section, -1)
+	if len(blocks) != 2 {
+		g.Fatalf("the guide has %d blocks of commands, want one that installs and one that restores", len(blocks))
+	}
+	next.passwords["admin"] = dex.Password(next.page.shell(blocks[0][1]))
+	output := next.page.shell(blocks[1][1], "users and blocks", "API tokens")
+	commands := valuesCommands.FindString(output)
+	if commands == "" {
+		g.Fatal("the restore printed no commands for the values")
+	}
+	next.page.shell(commands + " --yes") // there is no terminal to confirm the plan on
+	return next
+}
+
+// tutorialNames returns the edits that replace the tutorial's example names.
+func tutorialNames(values, s3URL, ntfyURL string) []string {
+	return []string{
+		"https://s3.example.org", s3URL,
+		"https://ntfy.example.org", ntfyURL,
+		"example.org", node.Domain,
+		"zae install --domain", "zae install -f " + values + " --domain",
+		"$RESTIC_PASSWORD", resticPassword,
+		"$AWS_ACCESS_KEY_ID", s3AccessKey,
+		"$AWS_SECRET_ACCESS_KEY", s3SecretKey,
 	}
 }

@@ -56,7 +56,8 @@ try {
     if (await ownStep.isVisible()) {
       await ownStep.click()
       await ownStep.waitFor({ state: 'detached' })
-      await page.waitForLoadState()
+      // waitForLoadState could still see the state of the previous document.
+      await page.waitForFunction(() => document.readyState === 'complete')
     }
   }
 } finally {
