@@ -33,7 +33,7 @@ func (b *backupHarness) testHintsAroundRemoval() {
 	added := b.run(0, "addon add webdav --yes --wait")
 	b.run(0, "addon status webdav", "an earlier addon of this name")
 	b.exec("deploy/webdav", "echo second >/data/note")
-	restored := b.run(0, b.hint(added, "the backup of an earlier webdav")+" --yes")
+	restored := b.run(0, b.hint(added, "the backup of an earlier addon")+" --yes")
 	wantFile("first")
 	b.run(0, b.hint(restored, "to return to the replaced state")+" --yes")
 	wantFile("second")
@@ -68,8 +68,7 @@ func (b *backupHarness) testHintsOfBrokenBackup() {
 	b.setEntries(2)
 	b.run(0, "addon backup ledger --live")
 	b.exec(b.ledgerPod(), "touch /data/corrupt")
-	b.kubectl("patch", "zaddon/ledger", "--type=merge", "-p", `{"spec": {"values": {"unused": true}}}`)
-	b.kubectl("delete", "pod", b.ledgerPod())
+	b.kubectl("patch", "zaddon/ledger", "--type=merge", "-p", `{"spec": {"values": {"unused": true}}}`) // restarts it
 	b.eventually("the ledger crashes", func() bool { return b.get("zaddon/ledger", ".status.components[*].crashes") != "" })
 	b.run(0, "addon backup ledger --live")
 	failed := b.run(1, "addon restore ledger --yes")

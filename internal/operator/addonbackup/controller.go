@@ -151,6 +151,10 @@ func (r *run) expire(ctx context.Context) (ctrl.Result, error) {
 	if r.task.Spec.Action == v1alpha1.ActionList || r.task.Spec.Action == v1alpha1.ActionSync {
 		ttl = listTTL
 	}
+	firstListing := r.task.Spec.Action == v1alpha1.ActionList && r.task.Spec.Cause == v1alpha1.CauseSchedule
+	if firstListing && r.task.Status.Reason == v1alpha1.BackupNotFound { // an empty bucket should not leave a failed pod
+		ttl = 0
+	}
 	remaining := r.task.Status.Since.Add(ttl).Sub(r.now())
 	if remaining <= 0 {
 		return ctrl.Result{}, client.IgnoreNotFound(r.live.Delete(ctx, r.task.DeepCopy(), client.Preconditions{UID: &r.task.UID}))

@@ -57,7 +57,8 @@ func (c *Controller) InstallEffects(a *v1alpha1.ZaentrumAddon) []string {
 	if b == nil {
 		return nil
 	}
-	return []string{fmt.Sprintf("does not use the backup of an earlier %[1]s from %[2]s; to restore it: zae addon restore %[1]s --backup %[3]s",
+	return []string{fmt.Sprintf("does not use the backup of an earlier addon with this name, which was taken on %[2]s; "+
+		"to restore it: zae addon restore %[1]s --backup %[3]s",
 		a.Name, b.Time.UTC().Format(time.DateOnly), b.ID)}
 }
 
@@ -72,7 +73,8 @@ func (c *Controller) startFirstListing(ctx context.Context, namespace string, l 
 	if l.FirstListing == key {
 		return nil
 	}
-	if err := c.startTask(ctx, namespace, "list", key, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionList}); err != nil {
+	spec := v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionList, Cause: v1alpha1.CauseSchedule}
+	if err := c.startTask(ctx, namespace, "list", key, spec); err != nil {
 		return err
 	}
 	return ledgerStore{c.live, namespace}.edit(ctx, func(l *ledger) { l.FirstListing = key })
