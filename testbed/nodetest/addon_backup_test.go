@@ -52,6 +52,9 @@ func TestAddonBackup_Drill(t *testing.T) {
 	b.checkNoSecrets(b.exec(b.ledgerPod(), `echo "$KEY"`))
 
 	b = withBackups(b.loseNode(node.Options{}), storage)
+	b.eventually("the plan of a new addon names the backup", func() bool {
+		return strings.Contains(b.run(0, "addon add webdav --dry-run").Stdout, "zae addon restore webdav --backup")
+	})
 	// The new registry lacks the ledger's chart, which returns from the backup.
 	t.Log(b.run(0, "addon backups", "miniflux", "postgres/miniflux", "pvc/webdav"))
 	b.run(0, "addon backups ledger --verify", "passed")
