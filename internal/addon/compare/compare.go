@@ -53,6 +53,8 @@ type Finding struct {
 	Path, From, To string
 	// Problem describes the difference without its object and path.
 	Problem string
+	// Claim is the PVC whose mount changes.
+	Claim string
 }
 
 // Harmless reports whether the change may be installed without review.
@@ -68,6 +70,11 @@ func (f Finding) String() string {
 		text = f.Object.String() + ": " + text
 	}
 	return text
+}
+
+// Difference returns the finding as a plan stores it.
+func (f Finding) Difference() v1alpha1.Difference {
+	return v1alpha1.Difference{ID: f.ID, Harmless: f.Harmless(), Object: f.Object, Path: f.Path, From: f.From, To: f.To, Message: f.String()}
 }
 
 // Chart is the object of findings about Chart.yaml and the inputs.
@@ -120,9 +127,7 @@ func Plan(deployed, planned *Version) *v1alpha1.Comparison {
 		Omitted:  int32(len(findings) - len(listed)), //nolint:gosec // the size of a render is limited
 	}
 	for _, f := range listed {
-		out.Differences = append(out.Differences, v1alpha1.Difference{
-			ID: f.ID, Harmless: f.Harmless(), Object: f.Object, Path: f.Path, From: f.From, To: f.To, Message: f.String(),
-		})
+		out.Differences = append(out.Differences, f.Difference())
 	}
 	return out
 }

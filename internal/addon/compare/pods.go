@@ -112,7 +112,7 @@ func (c *comparer) compareMounts(p pair) {
 		if renamed && c.staysInUse(p, before) {
 			continue
 		}
-		f := Finding{ID: MountChanged, Object: p.ref(), Path: before.container + ".volumeMounts", From: before.at}
+		f := Finding{ID: MountChanged, Object: p.ref(), Path: before.container + ".volumeMounts", From: before.at, Claim: before.claim}
 		kept := false
 		for _, after := range mountsAfter {
 			if after.claim != before.claim || (after.container != before.container && !renamed) {

@@ -55,19 +55,44 @@ func AppVersion(appImage, chartAppVersion string) string {
 
 // ImageWarnings reports a downgrade of the application, and a chosen tag that is older than the chart's default.
 func ImageWarnings(p *v1alpha1.Plan) (warnings []string) {
-	repository, tag, _ := imageref.Parse(p.AppImage)
-	for _, change := range p.Changes.Images {
-		previous, deployed, _ := imageref.Parse(change.From)
-		sameProgram := change.To == p.AppImage && path.Base(previous) == path.Base(repository) // perhaps from a mirror
-		if sameProgram && imageref.Older(tag, deployed) {
-			warnings = append(warnings, fmt.Sprintf("the application is downgraded from %s to %s, and may not read the data that %[1]s wrote", deployed, tag))
-			break
-		}
+	if warning := downgradeWarning(p, nil); warning != "" {
+		warnings = append(warnings, warning)
 	}
+	_, tag, _ := imageref.Parse(p.AppImage)
 	_, tagInput := ImageInputs(p.Chart.Annotations)
 	if standard, _ := chartDefault(p, tagInput); imageref.Older(tag, standard) {
 		warnings = append(warnings, fmt.Sprintf("%s holds the application at %s, but the chart's default is %s; to follow the chart, pass --unset %[1]s",
 			tagInput, tag, standard))
 	}
 	return warnings
+}
+
+// OmitFalseDowngrade removes the warning of a downgrade from a version that never ran. neverStarted lists the Deployments
+// that could not pull an image.
+func OmitFalseDowngrade(p *v1alpha1.Plan, neverStarted []string) {
+	if downgradeWarning(p, neverStarted) == "" {
+		removeWarning(p, downgradeWarning(p, nil))
+	}
+}
+
+func downgradeWarning(p *v1alpha1.Plan, neverStarted []string) string {
+	repository, tag, _ := imageref.Parse(p.AppImage)
+	for _, change := range p.Changes.Images {
+		previous, deployed, _ := imageref.Parse(change.From)
+		sameProgram := change.To == p.AppImage && path.Base(previous) == path.Base(repository) // perhaps from a mirror
+		if sameProgram && imageref.Older(tag, deployed) && mayHaveRun(p, change, neverStarted) {
+			return fmt.Sprintf("the application is downgraded from %s to %s, and may not read the data that %[1]s wrote", deployed, tag)
+		}
+	}
+	return ""
+}
+
+// mayHaveRun is false if the image that a change replaces is the one that its Deployment could not pull.
+func mayHaveRun(p *v1alpha1.Plan, change v1alpha1.ImageChange, neverStarted []string) bool {
+	if change.Kind != "Deployment" || !slices.Contains(neverStarted, change.Name) {
+		return true
+	}
+	return slices.ContainsFunc(p.Changes.Images, func(other v1alpha1.ImageChange) bool {
+		return other.Name == change.Name && other.From != change.From // the pull of this one may have failed instead
+	})
 }

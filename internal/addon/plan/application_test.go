@@ -32,3 +32,23 @@ func TestImageWarnings(t *testing.T) {
 		}
 	}
 }
+
+func TestOmitFalseDowngrade(t *testing.T) {
+	web := v1alpha1.ImageChange{Kind: "Deployment", Name: "web", From: "app:2.0.0", To: "app:1.0.0"}
+	for name, tc := range map[string]struct {
+		other v1alpha1.ImageChange
+		warns bool
+	}{
+		"an init container has the same image": {web, false},
+		"a Job may have run it":                {v1alpha1.ImageChange{Kind: "Job", Name: "web", From: web.From, To: web.To}, true},
+		"a sidecar's pull may have failed":     {v1alpha1.ImageChange{Kind: "Deployment", Name: "web", From: "proxy:2", To: "proxy:1"}, true},
+	} {
+		p := &v1alpha1.Plan{AppImage: web.To, Changes: v1alpha1.Changes{Images: []v1alpha1.ImageChange{web, tc.other}}}
+		p.Warnings = plan.ImageWarnings(p)
+		plan.Add(p, "no digest", v1alpha1.PlanDetail{List: v1alpha1.PlanWarnings, ID: v1alpha1.DetailGuardrail})
+		plan.OmitFalseDowngrade(p, []string{"web"})
+		if strings.Contains(p.Warnings[0], "downgraded") != tc.warns || p.Warnings[p.Details[0].Index] != "no digest" {
+			t.Errorf("%s: got %q with %+v", name, p.Warnings, p.Details)
+		}
+	}
+}

@@ -58,6 +58,20 @@ func Clear(p *v1alpha1.Plan, list v1alpha1.PlanList) {
 	p.Details = slices.DeleteFunc(p.Details, func(d v1alpha1.PlanDetail) bool { return d.List == list })
 }
 
+// removeWarning removes a warning that has no detail, if the plan has it.
+func removeWarning(p *v1alpha1.Plan, text string) {
+	index := slices.Index(p.Warnings, text)
+	if index < 0 {
+		return
+	}
+	p.Warnings = slices.Delete(p.Warnings, index, index+1)
+	for i, d := range p.Details {
+		if d.List == v1alpha1.PlanWarnings && int(d.Index) > index {
+			p.Details[i].Index--
+		}
+	}
+}
+
 // LimitMessages shortens each list of messages to limit entries, the last of which counts the omitted ones. It does not
 // modify the slices, which copies of the plan may share.
 func LimitMessages(p *v1alpha1.Plan, limit int) {

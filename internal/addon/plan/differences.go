@@ -9,6 +9,22 @@ import (
 	"zaentrum.io/zae/internal/base/effect"
 )
 
+// AddDataRisk stores a difference as an effect if it puts data at risk. It is for a plan that keeps its chart, and so has
+// no comparison.
+func AddDataRisk(p *v1alpha1.Plan, d v1alpha1.Difference) {
+	if !risksData(d) || slices.Contains(p.Effects, d.Message) {
+		return
+	}
+	detail := v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: d.ID, Path: d.Path, From: d.From, To: d.To}
+	if d.Object.Name != "" {
+		detail.Object = d.Object
+	}
+	Add(p, d.Message, detail)
+	sortEffects(p)
+}
+
+func risksData(d v1alpha1.Difference) bool { return effectKinds[d.ID] == effect.Data }
+
 // addDifferences adds what only the comparison with the deployed chart reveals.
 func (s *Summary) addDifferences(p *v1alpha1.Plan) {
 	if p.Comparison == nil {
@@ -61,9 +77,10 @@ func differenceEntry(p *v1alpha1.Plan, d v1alpha1.Difference) Entry {
 		}
 		return Entry{Effect: e, Place: place, ID: d.ID}
 	}
-	switch d.ID {
-	case v1alpha1.DifferenceMountChanged, v1alpha1.DifferenceGeneratedDropped:
+	if risksData(d) {
 		return entry(effect.Data, PlaceAlert, d.Message)
+	}
+	switch d.ID {
 	case v1alpha1.DifferenceReplicasChanged:
 		if d.To == "0" {
 			return entry(effect.Downtime, PlaceAlert, d.Object.String()+" is scaled to zero")

@@ -18,6 +18,9 @@ var effectKinds = map[string]effect.Kind{
 	v1alpha1.DetailAddressRemoved: effect.Address,
 	v1alpha1.DetailPodsStopped:    effect.Downtime,
 	v1alpha1.DetailKept:           effect.Kept,
+
+	v1alpha1.DifferenceMountChanged:     effect.Data,
+	v1alpha1.DifferenceGeneratedDropped: effect.Data,
 }
 
 // decodeEffect joins the message and the detail in which a status stores an effect.

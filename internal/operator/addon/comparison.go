@@ -2,11 +2,13 @@ package addon
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/compare"
 	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/operator/addon/redaction"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/values/inputs"
@@ -22,14 +24,44 @@ func changesChart(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) bool {
 	return deployed != nil && !deployed.SameArchive(*chartAt(a, p.Chart.Facts.Digest))
 }
 
-// addComparison compares the planned chart with the deployed one, which is nil if it could not be loaded.
-func (o *outcome) addComparison(deployed *engine.Checked, p *engine.Previewed) {
+// changesObjects reports whether a plan changes or removes a deployed object.
+func changesObjects(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) bool {
+	changes := p.Plan.Changes
+	return a.Status.LastAppliedChart != nil && len(changes.Removed)+len(changes.Modified)+len(changes.Images) > 0
+}
+
+func needsComparison(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) bool {
+	return changesChart(a, p) || changesObjects(a, p)
+}
+
+// addComparison compares the plan with the deployed revision, which is nil if it could not be loaded.
+func (o *outcome) addComparison(a *v1alpha1.ZaentrumAddon, deployed *engine.Checked, p *engine.Previewed) {
+	if deployed == nil || deployed.Retryable {
+		o.unchanged = nil // try again on the next reconcile
+	}
+	if !changesChart(a, p) {
+		o.addDataRisks(a, deployed.Version(), p.Version())
+		return
+	}
 	o.plan.Comparison = compare.Plan(deployed.Version(), p.Version())
 	if p.Blocked() {
 		o.plan.Comparison.Harmless = false
 	}
-	if deployed == nil || deployed.Retryable {
-		o.unchanged = nil // try again on the next reconcile
+}
+
+// addDataRisks reports what a change of values does to data. Its other differences are what the user asked for.
+func (o *outcome) addDataRisks(a *v1alpha1.ZaentrumAddon, deployed, planned *compare.Version) {
+	if deployed == nil || deployed.Objects == nil {
+		if len(a.Status.VolumeClaims) > 0 {
+			o.plan.Warnings = append(o.plan.Warnings, "cannot check that the PVCs stay mounted, because the deployed revision cannot be rendered")
+		}
+		return
+	}
+	for _, f := range compare.Versions(deployed, planned) {
+		claim := v1alpha1.ObjectRef{Kind: "PersistentVolumeClaim", Name: f.Claim}
+		if !slices.Contains(o.plan.DeletesData, claim) { // a deletion has its own effect
+			plan.AddDataRisk(o.plan, f.Difference())
+		}
 	}
 }
 

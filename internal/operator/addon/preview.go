@@ -131,15 +131,12 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 			o.addWarning(v1alpha1.DiffWarningPrefix + "all new values, because the chart does not render with placeholder secrets")
 		}
 	}
-	needsOldValues := a.Status.LastAppliedChart != nil && len(changes.Removed)+len(changes.Modified)+len(changes.Images) > 0
 	var checked *engine.Checked
-	if needsOldValues || changesChart(a, previewed) {
+	if needsComparison(a, previewed) {
 		checked = r.checkDeployed(ctx, r.current, request, r.recorder, known)
+		o.addComparison(a, checked, previewed)
 	}
-	if changesChart(a, previewed) {
-		o.addComparison(checked, previewed)
-	}
-	if needsOldValues {
+	if changesObjects(a, previewed) {
 		if checked != nil {
 			deployed = r.recorder.PublicRender(ctx, checked, owner(a))
 		}

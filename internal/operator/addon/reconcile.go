@@ -317,6 +317,7 @@ func (r *reconciler) planForReview(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	}
 	o := previewOutcome(a, previewed)
 	o.markReviewed(a)
+	o.omitFalseDowngrade(a)
 	o.plan.Effects = slices.Concat(o.plan.Effects, r.backupEffects(a, previewed), r.certificateEffects(a, previewed))
 	return o, previewed, nil
 }
@@ -327,8 +328,8 @@ func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, req
 	if err != nil {
 		return nil, err
 	}
-	if changesChart(a, previewed) {
-		o.addComparison(r.checkDeployed(ctx, a, request, r.engine.Worker, known), previewed)
+	if needsComparison(a, previewed) {
+		o.addComparison(a, r.checkDeployed(ctx, a, request, r.engine.Worker, known), previewed)
 	}
 	if !previewed.Blocked() {
 		r.reviewBindings(ctx, a, previewed.Chart.Inputs, o.plan)
