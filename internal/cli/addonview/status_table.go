@@ -34,6 +34,7 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart, details bool) {
 	t.addChanges()
 	t.addRoute()
 	t.addChart()
+	t.addAutoUpdate()
 	t.addBackups()
 	t.addUsage()
 	if details {
@@ -176,17 +177,35 @@ func (t *statusTable) addChart() {
 			desired.Version = ""
 		}
 	}
-	t.Row("chart", chartText(desired))
+	var signature *v1alpha1.ChartSignature
+	if doc.Plan != nil {
+		signature = doc.Plan.Chart.Signature
+	}
+	text := chartText(desired)
+	if signature != nil && signature.Verified && !t.details {
+		text += " (signed)"
+		signature = nil
+	}
+	t.Row("chart", text)
 	if t.details && doc.LastAppliedChart != nil {
 		t.Row("deployed", strings.TrimSpace(deployedVersion(doc)+" "+ui.ShortDigest(doc.LastAppliedChart.Digest)))
 	}
-	if doc.Plan != nil && doc.Plan.Chart.Signature != nil {
-		t.Row("signature", doc.Plan.Chart.Signature.String())
+	if signature != nil {
+		t.Row("signature", signature.String())
 	}
 	t.Field("managed by", doc.ManagedBy)
-	if doc.AutoUpdate != nil {
-		AddAutoUpdateRows(&t.Table, doc.AutoUpdate)
+}
+
+func (t *statusTable) addAutoUpdate() {
+	if t.doc.AutoUpdate == nil {
+		return
 	}
+	auto := *t.doc.AutoUpdate
+	succeeded := auto.Last != nil && auto.Last.Outcome == apitype.AutoUpdateInstalled
+	if succeeded && !t.details { // the headline has the version
+		auto.Last = nil
+	}
+	AddAutoUpdateRows(&t.Table, &auto)
 }
 
 func (t *statusTable) addSecrets() {

@@ -13,7 +13,7 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 )
 
-// addUsage adds the fullest measured volume and container or, with details, all of them.
+// addUsage adds one row with the fullest measured volume and container or, with details, a row for each.
 func (t *statusTable) addUsage() {
 	if t.details {
 		t.addAllUsage()
@@ -25,16 +25,21 @@ func (t *statusTable) addUsage() {
 			measured[usage.Resource] = append(measured[usage.Resource], usage)
 		}
 	}
+	var parts []string
 	for _, resource := range slices.Sorted(maps.Keys(measured)) {
 		fullest := slices.MaxFunc(measured[resource], func(a, b apitype.Usage) int {
 			return cmp.Or(cmp.Compare(percent(a), percent(b)), cmp.Compare(a.UsedBytes, b.UsedBytes))
 		})
-		text := strings.Join(ui.NonEmpty(fullest.Name, amountText(fullest)), ": ")
-		if others := len(measured[resource]) - 1; others > 0 {
-			text += fmt.Sprintf(", and %d more", others)
+		amount := ui.Bytes(fullest.UsedBytes)
+		if fullest.LimitBytes > 0 {
+			amount = fmt.Sprintf("%d%% of %s", percent(fullest), ui.Bytes(fullest.LimitBytes))
 		}
-		t.Row(resource, text)
+		if len(measured[resource]) > 1 {
+			amount = "up to " + amount
+		}
+		parts = append(parts, resource+" "+amount)
 	}
+	t.Field("usage", strings.Join(parts, ", "))
 }
 
 // percent is 0 without a limit.
