@@ -117,6 +117,30 @@ func TestSuggestions_WithoutDomain(t *testing.T) {
 	h.checkOutput(h.follow(1, refused, "zae addon render"), "set siteName")
 	h.follow(0, refused, "zae addon remove", "--yes")
 	h.checkNoAddons()
+
+	t.Log("a refused add reports its addon once, and can be repeated")
+	add := []string{"addon", "add", h.ref("example"), "--version", "1.2.0", "--yes"}
+	const left = "example was created but not installed\nfix the error and run it again; .*\nerror: "
+	h.checkOutput(h.zae(1, append(add, "--plan-only")...), left)
+	h.checkOutput(h.zae(1, add...), "will be replaced\n"+left)
+	newShell(h).run("zae " + strings.Join(add, " ") + " --set-secret database.url=env:DATABASE_URL")
+	h.waitPhase("example", "Ready")
+}
+
+// CloudNativePG is a fake.
+func TestSuggestions_MissingDatabase(t *testing.T) {
+	slow(t)
+	h := newHarnessWith(t, options{apps: true})
+	h.login()
+	h.startServices()
+	h.must(h.StartFakePostgresOperator(t.Context()))
+	h.checkOutput(h.zae(1, "addon", "add", "miniflux", "--yes", "--plan-only"), "pass --set-secret")
+	refused := h.zae(1, "addon", "add", "miniflux", "--yes")
+	flags := regexp.MustCompile(`--[a-z-]+`).FindAllString(refused.Stderr, -1)
+	if len(flags) != 1 {
+		t.Fatalf("got the flags %q, want one:\n%s", flags, refused)
+	}
+	h.checkOutput(h.zae(0, "addon", "add", "miniflux", "--yes", "--wait", flags[0]), h.AppURL("miniflux"))
 }
 
 // The harness has the demo's options. The operator charts are stand-ins, and CloudNativePG is a fake.

@@ -162,6 +162,7 @@ func (o *addOptions) prepare(ctx context.Context, ch *change, src v1alpha1.Chart
 	neverInstalled := ch.before == nil || ch.before.LastAppliedChart == nil
 	if neverInstalled {
 		ch.kind = kindAdd
+		ch.canCreateServices = !o.planOnly && o.adopt == ""
 		ch.keptStart = &keptStart{request: body, anyVersion: o.anyVersion && o.chart.local == nil, resetValues: o.resetValues}
 		return body, o.completeNew(ctx, ch, body)
 	}

@@ -25,6 +25,7 @@ type change struct {
 	progress
 	pinned    bool // the digest was set only to fetch a republished or deleted version
 	cancelled bool // by the user, rather than refused
+	refused   bool // the error lists the problems of the plan, with their fixes
 	noop      bool // the change turned out to change nothing
 	// serverRestores is set with --atomic if the server can restore the deployed revision.
 	serverRestores bool
@@ -32,6 +33,8 @@ type change struct {
 	// services are bound by zae addon add, and confirmedPreview is the digest of the plan that was confirmed with them.
 	services         []*ownService
 	confirmedPreview string
+	// canCreateServices is set if the command would accept --create-services.
+	canCreateServices bool
 
 	// keptStart is set for a new addon until its first plan.
 	keptStart *keptStart

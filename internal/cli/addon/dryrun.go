@@ -35,7 +35,7 @@ func (ch *change) dryRun(ctx context.Context, req apitype.PreviewRequest) error 
 func (ch *change) previewView(ctx context.Context, doc apitype.AddonChart) *planview.View {
 	doc.Generation = 0 // the plan belongs to no generation
 	v := planview.New(&doc, ch.before, ch.values)
-	v.Adding = ch.kind == kindAdd
+	v.CanCreateServices = ch.canCreateServices
 	v.LoadDeployed(ctx, ch.c)
 	v.LoadKeptSecrets(ctx, ch.c)
 	return v

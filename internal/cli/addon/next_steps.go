@@ -20,6 +20,8 @@ func (ch *change) printPending(doc *apitype.AddonChart, g *valueflags.Values) {
 		ch.a.Err.Printf("%s has a pending change; the deployed version is still running\n", ch.name)
 	}
 	switch fix := ch.fixHint(doc, g); {
+	case ch.isRefusedAdd():
+		ch.a.Err.Printf("fix the error and run it again; %s\n", ch.discardHint(doc))
 	case !doc.PlanCurrent():
 		ch.a.Err.Printf("to install it once it is planned: zae addon install %s; %s\n", ch.name, ch.discardHint(doc))
 	case fix != "":
@@ -28,6 +30,10 @@ func (ch *change) printPending(doc *apitype.AddonChart, g *valueflags.Values) {
 		ch.a.Err.Printf("to install it: zae addon install %s; %s\n", ch.name, ch.discardHint(doc))
 	}
 }
+
+// isRefusedAdd reports whether the plan of a new addon was refused. The addon stays, because scripts may complete it with
+// zae addon upgrade, but the fixes in the error are flags of zae addon add.
+func (ch *change) isRefusedAdd() bool { return ch.kind == kindAdd && ch.refused }
 
 // fixHint explains how to make a refused plan installable. It is empty if the plan is fine.
 func (ch *change) fixHint(doc *apitype.AddonChart, g *valueflags.Values) string {

@@ -37,8 +37,13 @@ func (ch *change) bindOwnServices(ctx context.Context, v *planview.View, all boo
 	}
 	for _, kind := range slices.Sorted(maps.Keys(paths)) {
 		own, err := ch.planOwnService(ctx, kind, ownServiceSpec(v.Doc.Inputs, paths[kind]))
-		if err != nil && (all || ctx.Err() != nil) {
+		if err != nil && ctx.Err() != nil {
 			return err
+		}
+		if err != nil && all {
+			f := fault.From(err)
+			instead := "to use a server of your own, pass --set-secret " + paths[kind][0]
+			return f.WithHint("%s", strings.Join(ui.NonEmpty(f.Hint, instead), "; "))
 		}
 		if err != nil {
 			ch.a.Err.Printf("note: cannot offer a %s service: %s\n", kind, strings.Join(ui.NonEmpty(fault.From(err).Message, fault.From(err).Hint), "; "))

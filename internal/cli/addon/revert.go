@@ -89,7 +89,9 @@ func (ch *change) reportNew(now *client.Response[apitype.AddonChart], err error)
 
 func (ch *change) printReverted() {
 	if ch.before.LastAppliedChart == nil && ch.before.Phase == v1alpha1.PhasePlanFailed { // its version may not even exist
-		ch.a.Err.Printf("the change to %s was reverted\n", ch.name)
+		if !ch.isRefusedAdd() {
+			ch.a.Err.Printf("the change to %s was reverted\n", ch.name)
+		}
 		return
 	}
 	ch.a.Err.Printf("%s was reverted to %s; nothing was installed\n", ch.name, beforeText(ch.before))

@@ -33,7 +33,7 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 		if ran := v.LoadDeployed(ctx, ch.c); ran != nil {
 			ch.deployed = ran
 		}
-		v.Adding = ch.kind == kindAdd
+		v.CanCreateServices = ch.canCreateServices
 		v.LoadKeptSecrets(ctx, ch.c)
 		ch.planned = &got.Doc
 		resent, err := ch.resendFromKept(ctx, got.Doc.Plan)
@@ -85,6 +85,7 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 			}
 			announced, confirmedPlan = false, v.Fingerprint()
 		case !asksFirst:
+			ch.refused = true
 			return refusal
 		default:
 			answers, err := ch.askMissing(ctx, v)

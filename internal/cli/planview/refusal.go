@@ -134,8 +134,8 @@ func (v *View) inputHint(in inputs.Input) string {
 		return "set spec.values." + in.Path + " (" + strings.Join(prompt.Constraints(in), ", ") + ")"
 	case in.Secret:
 		hint := "pass --set-secret " + in.Path + " (prompt), " + valueflags.SecretSources
-		if in.Service != "" && v.Adding {
-			hint = "pass --create-services to create and bind " + in.Service + "/" + v.Doc.Name + ", or --bind " + in.Path + "=" + in.Service + "/NAME; or " + hint
+		if in.Service != "" && v.CanCreateServices && v.missing(in) {
+			hint = "pass --create-services to create and bind " + in.Service + "/" + v.Doc.Name
 		}
 		if ref := v.Kept[in.Path]; ref != "" {
 			hint += "; to reuse the value kept from a previous install, pass " + ui.CommandLine("--secret-ref", ref)

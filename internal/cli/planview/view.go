@@ -45,8 +45,8 @@ type View struct {
 	Kept map[string]string
 	// FromFile is true if the spec comes from a manifest, which flags cannot change.
 	FromFile bool
-	// Adding is true for zae addon add of a new addon, which can create its services.
-	Adding bool
+	// CanCreateServices is true if the command would accept --create-services.
+	CanCreateServices bool
 	// Details adds what the plan leaves unchanged, and every changed field.
 	Details bool
 	// Rollback is true for zae addon rollback.
