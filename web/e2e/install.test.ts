@@ -128,6 +128,7 @@ test('shows the setup checklist', async () => {
   )
   await expect.poll(async () => v.page.getByRole('main').getByRole('listitem').count()).toBeGreaterThan(0)
   await v.checkPage()
+  await v.screenshot('setup')
   // An unknown addon has no checklist.
   await v.go('/addon/unknown/setup')
   await waitVisible(v.page.getByText('unknown has no checklist'))

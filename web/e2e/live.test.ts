@@ -225,7 +225,7 @@ test('registers, sets up and removes an address addon', async () => {
   const actions = row.getByRole('button', { name: /^Actions for/ })
   await actions.click()
   await v.link('Setup').click()
-  await waitVisible(v.page.getByText('none is chosen'))
+  await waitVisible(v.page.getByText('None is chosen'))
   expect(await v.link('Choose stations').getAttribute('href')).toBe('/portal/app/radio/stations')
   await v.go('')
   await actions.click()

@@ -105,4 +105,6 @@ test('lists failed template instances first, searches them and shows outputs', a
   await v.link('tenant-globex').waitFor({ state: 'detached' })
   await v.link('tenant-acme').click()
   await waitVisible(row(v, /podsUsed .*acme-prod.* 0/))
+  expect(await v.page.getByText(/Applied \d+ objects?$/).count()).toBe(0)
+  await v.screenshot('instance')
 })

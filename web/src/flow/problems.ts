@@ -1,4 +1,4 @@
-import { useCallback, useEffect } from 'react'
+import { useCallback, useEffect, useMemo } from 'react'
 import { signedInAgain } from '../api/auth-events'
 import type { HealthProblem, ProblemGroup } from '../api/types'
 import type { Route } from '../router'
@@ -34,10 +34,18 @@ export function useRefreshed<T>(read: ((signal: AbortSignal) => Promise<T>) | un
 
 const none: ProblemGroup[] = []
 
+/** A group of several addons has only a command as its step, so this adds the addons whose own step is a backup. */
+function withBackupTargets(group: ProblemGroup, problems: HealthProblem[]): ProblemGroup & { toBackUp?: string[] } {
+  if (group.ids.length < 2) return group
+  const members = problems.filter(({ id, kind, next }) => next.action === 'backup' && kind === group.kind && group.ids.includes(id))
+  return members.length > 1 ? { ...group, toBackUp: members.map(({ object }) => object.name) } : group
+}
+
 /** Reads the server's list of problems. A server outside a cluster has none. */
 export function useProblems(changed?: unknown) {
   const { doc, error, reload } = useRefreshed(useServices().api.problems, changed)
-  return { problems: doc?.problems ?? none, groups: doc?.groups ?? none, error: error?.code === 'unavailable' ? undefined : error, reload }
+  const groups = useMemo(() => doc?.groups?.map((group) => withBackupTargets(group, doc.problems)) ?? none, [doc])
+  return { problems: doc?.problems ?? none, groups, error: error?.code === 'unavailable' ? undefined : error, reload }
 }
 
 export const needsAction = (problem: HealthProblem) => problem.severity !== 'info' && !problem.silencedUntil

@@ -4,11 +4,10 @@ import { applyChange, carriedOver } from '../flow/draft'
 import { useDraft } from '../flow/draft-context'
 import { defaultName, validateDigest, validateName, parseReference } from '../flow/reference'
 import type { Pasted } from '../form/pasted'
-import { Button, Card, Checkbox, Notice, TextInput } from '../ui'
-import { sentence } from '../ui/text'
+import { Button, Card, Checkbox, TextInput } from '../ui'
 import { AddressForm } from './address'
 import { CatalogSearch } from './catalog/search'
-import { PageHeader, backToList } from './common'
+import { PageHeader, backToList, UnavailableNotice } from './common'
 import { useNewAddon } from './new-addon'
 import { Paste, ImportSummary } from './paste'
 
@@ -74,11 +73,7 @@ export default function AddPage({ availability }: { availability: Availability |
   return (
     <>
       <PageHeader title="Add an addon" pageKey="add" back={backToList} sub="You will review a plan before anything is installed." />
-      {unavailable ? (
-        <Notice kind="warn" title="This server cannot install charts">
-          <p>{sentence(availability.note ?? '')}</p>
-        </Notice>
-      ) : null}
+      <UnavailableNotice availability={availability} />
       <div className="columns">
         {unavailable ? null : <CatalogSearch onUnavailable={unfold} />}
         <div className="stack">

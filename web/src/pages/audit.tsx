@@ -67,8 +67,10 @@ function Entries({ addon }: { addon: string }) {
 }
 
 function detailsOf({ code, outcome, summary }: AuditEntry): string {
-  const parts = [code === outcome ? '' : code, summary]
-  return sanitize(parts.filter(Boolean).join('; '))
+  const error = code && code !== outcome ? `error: ${code}` : ''
+  const text = sanitize([error, summary].filter(Boolean).join('; '))
+  const startsWithName = !/^[a-z-]+:? /.test(text) // a user, a digest or the ID of a problem
+  return startsWithName ? text : capitalize(text)
 }
 
 const tones: Record<string, Tone> = { refused: 'warn', forbidden: 'bad', failed: 'bad', begun: 'warn' }

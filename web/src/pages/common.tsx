@@ -1,7 +1,7 @@
 import { useEffect, useRef, type ReactNode } from 'react'
 import type { ApiError } from '../api/problem'
 import type { StreamState } from '../api/stream'
-import type { Addon, AddonChart, Phase } from '../api/types'
+import type { Addon, AddonChart, Phase, Availability } from '../api/types'
 import { Link, usePage, type Route } from '../router'
 import { countMissingInputs } from '../flow/plan-errors'
 import { deployedHealth } from '../flow/last-change'
@@ -159,6 +159,16 @@ export function OperatorLagNotice({ doc }: { doc: AddonChart }) {
       <p className="soft">
         To diagnose this, run <code>zae check</code>
       </p>
+    </Notice>
+  )
+}
+
+/** Explains why the server cannot install charts, if it cannot. */
+export function UnavailableNotice({ availability }: { availability: Availability | undefined }) {
+  if (!availability || availability.available) return null
+  return (
+    <Notice kind="warn" title="This server cannot install charts">
+      <p>{sentence(availability.note ?? '')}</p>
     </Notice>
   )
 }

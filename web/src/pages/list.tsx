@@ -7,8 +7,8 @@ import { initialSearch, useScrollRestoration } from '../flow/scroll-restoration'
 import { useAddons, useFetch } from '../flow/watch'
 import { Link, useRouter, type Route } from '../router'
 import { useServices } from '../services'
-import { ago, Skeleton, Button, count, Icon, Notice, Select, useAnnounce, useNow } from '../ui'
-import { StreamStatus, PageHeader, PhaseBadge, ErrorNotice } from './common'
+import { ago, Skeleton, Button, count, Icon, Select, useAnnounce, useNow } from '../ui'
+import { StreamStatus, PageHeader, PhaseBadge, ErrorNotice, UnavailableNotice } from './common'
 import { AppVersion } from './chart-facts'
 import { OpenLink } from './open-link'
 import { ProblemItem, ProblemList, ProblemsUnknown } from './problems'
@@ -101,11 +101,7 @@ export function ListPage({ availability }: { availability: Availability | undefi
           </Button>
         ) : null}
       </PageHeader>
-      {availability && !availability.available ? (
-        <Notice kind="warn" title="This server cannot install charts">
-          <p>{sentence(availability.note ?? '')}</p>
-        </Notice>
-      ) : null}
+      <UnavailableNotice availability={availability} />
       {error && stream !== 'live' ? <ErrorNotice error={error} onRetry={refresh} /> : null}
       {error ? null : <ProblemsUnknown error={problemsError} />}
       <ProblemList label="Needs attention" problems={outsideRows.filter(needsAction)} onChanged={reloadProblems} />

@@ -36,6 +36,7 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
   const [step, setStep] = useState<'reset' | 'roles' | 'remove'>()
   const [result, setResult] = useState<{ title: string; report: AccessEnded }>()
   const blocked = user.status === 'blocked'
+  const removed = user.status === 'removed'
   const finish = () => {
     onClose()
     onChanged()
@@ -84,14 +85,14 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
     </>
   )
   return (
-    <Dialog title={label} closeText="Close" busy={busy} onClose={onClose} actions={actions}>
+    <Dialog title={label} closeText="Close" busy={busy} onClose={onClose} actions={removed ? undefined : actions}>
       <Facts
         facts={{
           Status: statusOf(user),
           'At the provider': sanitize([...new Set([user.providerName, user.fullName, user.email])].filter(Boolean).join(', ')),
           Subject: !user.hasPassword && sanitize(user.subject),
           Roles: rolesText(user.roles, own),
-          ...(user.linkExpiresAt ? { Invitation: linkText(user.linkExpiresAt) } : {}),
+          Invitation: user.linkExpiresAt && linkText(user.linkExpiresAt),
         }}
       />
       {user.emailWithheld ? (
@@ -101,7 +102,7 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
           </p>
         </Notice>
       ) : null}
-      {user.hasPassword && user.status !== 'removed' ? (
+      {user.hasPassword && !removed ? (
         <div className="row">
           <Button small onClick={() => setStep('roles')}>
             Change roles
@@ -116,8 +117,12 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
       ) : null}
       {user.signIns ? <h3>Sign-ins</h3> : null}
       <SignInTable signIns={user.signIns ?? []} busy={busy} onEnd={({ id }) => change(api.endUserSessions(user.id, id), `A sign-in of ${label} was ended`)} />
-      {user.sessions.length > 0 ? <h3>Sessions on applications</h3> : null}
-      {user.sessions.length > 0 ? <Table label="Sessions" rows={user.sessions} rowKey={(session) => session.id} columns={columns} /> : null}
+      {user.sessions.length > 0 ? (
+        <>
+          <h3>Sessions on applications</h3>
+          <Table label="Sessions" rows={user.sessions} rowKey={(session) => session.id} columns={columns} />
+        </>
+      ) : null}
       {user.passwords ? <h3>Passwords for other clients</h3> : null}
       <PasswordTable
         passwords={user.passwords ?? []}

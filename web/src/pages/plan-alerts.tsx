@@ -38,7 +38,7 @@ export function PlanAlerts({ doc }: { doc: AddonChart }) {
 function NoPlan({ doc }: { doc: AddonChart }) {
   if (!doc.message) return null
   return (
-    <Notice kind={doc.phase === 'PlanFailed' || doc.phase === 'Failed' ? 'bad' : 'info'} title="No plan available">
+    <Notice kind={chartFailed(doc) ? 'bad' : 'info'} title="No plan available">
       <p>{sentence(doc.message, doc.name)}</p>
       {chartFailed(doc) || !doc.lastAppliedChart ? <ChangeChart name={doc.name} isNew={doc.generation === 0} /> : null}
     </Notice>
@@ -48,14 +48,15 @@ function NoPlan({ doc }: { doc: AddonChart }) {
 /** Lists the problems that block installation, each linked to its field or rule. */
 function Blockers({ doc, plan }: { doc: AddonChart; plan: Plan }) {
   const errors = valuesErrors(doc.planSummary)
-  if (countBlockers(plan) === 0) {
-    return doc.phase === 'PlanFailed' || doc.phase === 'Failed' ? (
+  if (chartFailed(doc)) {
+    return (
       <Notice kind="bad" title={`The plan is ${doc.phase === 'Failed' ? 'not applied' : 'refused'}`}>
         <p>{sentence(doc.message ?? '', doc.name)}</p>
         <ChangeChart name={doc.name} isNew={doc.generation === 0} />
       </Notice>
-    ) : null
+    )
   }
+  if (countBlockers(plan) === 0) return null
   const form = buildForm(doc.inputs ?? [], doc.groups ?? [])
   // An upgrade can need new inputs, too.
   const needed = countMissingInputs({ ...doc, lastAppliedChart: undefined })

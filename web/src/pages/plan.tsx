@@ -53,13 +53,13 @@ function Overview({ doc, plan, onChange }: { doc: AddonChart; plan: Plan; onChan
     : { Application: appChanges && sanitize(`${doc.appVersion} → ${appVersion}`) }
   const notes = entriesAt(doc, 'note')
   const warnings = entriesAt(doc, 'warning')
-  const content = [isNew, appChanges, notes.length, warnings.length, doc.releaseNotes?.length]
-  if (!content.some(Boolean)) return null
+  const hasFacts = isNew || appChanges
+  if (!hasFacts && notes.length + warnings.length === 0 && !doc.releaseNotes?.length) return null
   return (
     <Card title={isNew ? sanitize(chart.annotations?.['zaentrum.io/title'] || chart.name || doc.name) : 'What changes'}>
       <div className="stack">
         {isNew && chart.description ? <p>{sanitize(chart.description)}</p> : null}
-        {isNew || appChanges ? <Facts facts={facts} /> : null}
+        {hasFacts ? <Facts facts={facts} /> : null}
         {!isNew && doc.releaseNotes?.length ? <ReleaseNotes notes={doc.releaseNotes} /> : null}
         <EntryList label="other effects" addon={doc.name} entries={notes} />
         {warnings.length > 0 ? (

@@ -117,3 +117,15 @@ it('starts the backup that a problem asks for', async () => {
   await screen.findByRole('heading', { level: 1, name: 'notes' })
   expect(instance.writes()).toEqual([['POST /addon-backups/backup', { addon: 'notes' }]])
 })
+
+it('backs up every addon of a group, instead of showing a command', async () => {
+  const next = { text: 'Back it up', command: 'zae addon backup notes' }
+  instance.problems = ['notes', 'wiki'].map((name) => healthProblem('addon', name, { next: { ...next, action: 'backup' } }))
+  instance.groups = [{ ...healthProblem('addon', 'notes', { next }), ids: instance.problems.map(({ id }) => id) }]
+  instance.always('POST /addon-backups/backup', () => json({ name: 'task' }))
+  visit(instance, { page: 'list' })
+  await click('Back up 2 addons')
+  await screen.findAllByText('Backing up 2 addons')
+  expect(instance.writes().map(([, body]) => body)).toEqual([{ addon: 'notes' }, { addon: 'wiki' }])
+  expect(screen.queryByText(next.command)).toBeNull()
+})

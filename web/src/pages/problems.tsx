@@ -14,7 +14,7 @@ const weekSeconds = 7 * 24 * 60 * 60
 const firstProblems = 5
 
 /** A problem, or a group of problems with one cause. */
-type Shown = HealthProblem & { ids?: string[] }
+type Shown = HealthProblem & { ids?: string[]; toBackUp?: string[] }
 
 interface Props {
   problem: Shown
@@ -49,7 +49,7 @@ export function ProblemItem({ problem, onChanged }: Props) {
   const outage = isOutage(problem)
   const urgency = outage || problem.severity === 'failure' ? 'bad' : 'warn'
   const look = needsAction(problem) ? urgency : 'info'
-  const needsCommand = !pageTakesStep(next)
+  const needsCommand = !problem.toBackUp && !pageTakesStep(next)
   if (isInstallationNotice(problem)) return <BackupsOff problem={problem} onChanged={onChanged} />
   return (
     <div className={`problem problem-${look} ${outage ? 'problem-outage' : 'small'}`} role="group" aria-label={problem.id}>
@@ -64,11 +64,7 @@ export function ProblemItem({ problem, onChanged }: Props) {
         </p>
         {impact ? <p className="small">{sentence(impact, object.name)}</p> : null}
         {detail ? <p className="small soft">{sentence(withLocalTimes(detail), object.name)}</p> : null}
-        {needsCommand ? (
-          <p className="small soft">
-            {next.text}: <code>{sanitize(next.command)}</code>
-          </p>
-        ) : null}
+        {needsCommand ? <Command next={next} /> : null}
         {!next.action && (next.view === 'values' || next.view === 'upgrade') ? <p className="small soft">{next.text}</p> : null}
       </div>
       <div className="row tight problem-actions">
@@ -91,9 +87,7 @@ function BackupsOff({ problem, onChanged }: Props) {
         <summary>Backups are off, so lost data cannot be restored</summary>
         <div className="problem-text">
           <p>{sentence(summary)}</p>
-          <p className="soft">
-            {next.text}: <code>{sanitize(next.command)}</code>
-          </p>
+          <Command next={next} />
           <div className="row tight">
             <CopyButton command={next.command} />
             {isAdmin ? <SilenceButton problem={problem} onChanged={onChanged} offerForever /> : null}
@@ -104,15 +98,24 @@ function BackupsOff({ problem, onChanged }: Props) {
   )
 }
 
-function NextStep({ problem }: { problem: HealthProblem }) {
+function Command({ next }: Pick<HealthProblem, 'next'>) {
+  return (
+    <p className="small soft">
+      {next.text}: <code>{sanitize(next.command)}</code>
+    </p>
+  )
+}
+
+function NextStep({ problem }: { problem: Shown }) {
   const { isAdmin } = useServices()
   const { route } = useRouter()
   const { object, next } = problem
   const onAddonPage = route.page === 'addon'
   // An addon's own page has buttons for both actions.
   if (isAdmin && !onAddonPage) {
+    if (problem.toBackUp) return <BackupButton names={problem.toBackUp} />
     if (next.action === 'rollback') return <RollbackButton name={object.name} />
-    if (next.action === 'backup') return <BackupButton name={object.name} />
+    if (next.action === 'backup') return <BackupButton names={[object.name]} />
   }
   const page = nextPage(problem, isAdmin)
   if (!page || page.to.page === route.page) return null
@@ -135,19 +138,18 @@ function RollbackButton({ name }: { name: string }) {
   )
 }
 
-/** Starts a backup, and opens the addon's page, which shows its progress. */
-function BackupButton({ name }: { name: string }) {
-  const { api } = useServices()
+/** Starts the backups. For a single addon, it opens the addon's page, which shows the progress. */
+function BackupButton({ names }: { names: string[] }) {
+  const { api, flash } = useServices()
   const { go } = useRouter()
-  const { run, error, disabledReason } = useAction(`${name} was not backed up`)
+  const name = names.length === 1 ? names[0] : undefined
+  const target = name ?? count(names.length, 'addon')
+  const { run, error, disabledReason } = useAction(`Cannot back up ${target}`)
+  const onStarted = () => (name ? go({ page: 'addon', name }) : flash({ kind: 'good', text: `Backing up ${target}` }))
+  const start = () => run(Promise.all(names.map((addon) => api.backUpAddon(addon))), onStarted)
   return (
     <>
-      <Button
-        small
-        aria-label={`Back up ${name}`}
-        disabledReason={disabledReason}
-        onClick={() => run(api.backUpAddon(name), () => go({ page: 'addon', name }))}
-      >
+      <Button small aria-label={`Back up ${target}`} disabledReason={disabledReason} onClick={start}>
         Back up
       </Button>
       {error ? <span role="alert">{sentence(error.message, name)}</span> : null}

@@ -3,6 +3,7 @@ import { useFetch } from '../flow/watch'
 import { useServices } from '../services'
 import { Badge, Skeleton, Button, Card, Icon, Notice, type Tone } from '../ui'
 import { safeLink } from '../ui/link'
+import { sentence } from '../ui/text'
 import { PageHeader, ErrorNotice, backToList } from './common'
 
 const tones: Record<string, Tone> = { ready: 'good', degraded: 'warn', 'needs-setup': 'warn', unknown: 'neutral' }
@@ -27,7 +28,7 @@ export default function SetupPage({ name }: { name: string }) {
       {error ? error.status === 404 ? <Notice title={`${name} has no checklist`} /> : <ErrorNotice error={error} onRetry={reload} /> : null}
       {doc?.note ? (
         <Notice kind="warn" title="Setup status unknown">
-          <p>{doc.note}</p>
+          <p>{sentence(doc.note, name)}</p>
         </Notice>
       ) : null}
       {doc ? (
@@ -42,13 +43,13 @@ export default function SetupPage({ name }: { name: string }) {
                     <Icon name={s.state === 'ready' ? 'good' : 'info'} />
                   </span>
                   <div className="stack tight">
-                    {safeLink(s.target)?.startsWith('/') ? <a href={s.target}>{s.title}</a> : <span>{s.title}</span>}
-                    {s.summary ? <span className="small soft">{s.summary}</span> : null}
+                    <div className="row tight">
+                      {safeLink(s.target)?.startsWith('/') ? <a href={s.target}>{s.title}</a> : <span>{s.title}</span>}
+                      <Badge tone={tones[s.state]}>{labels[s.state]}</Badge>
+                      {s.required ? <span className="field-mark">Required</span> : null}
+                    </div>
+                    {s.summary ? <span className="small soft">{sentence(s.summary, name)}</span> : null}
                     {s.description ? <span className="small faint">{s.description}</span> : null}
-                  </div>
-                  <div className="row tight">
-                    {s.required ? <span className="field-mark">Required</span> : null}
-                    <Badge tone={tones[s.state]}>{labels[s.state]}</Badge>
                   </div>
                 </li>
               ))}

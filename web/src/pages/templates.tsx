@@ -169,6 +169,8 @@ function instanceLink(name: string | undefined) {
   return name === undefined || name.includes('/') ? (name ?? '–') : <Link to={{ page: 'template', name }}>{name}</Link>
 }
 
+/** Omits a message that only repeats the number of objects. */
 function message(instance: TemplateInstanceSummary) {
-  return <span className={instance.phase === 'Failed' ? 'bad-text' : 'soft'}>{sentence(instance.message ?? '–', instance.name)}</span>
+  if (!instance.message || instance.message === `applied ${count(instance.objects, 'object')}`) return ''
+  return <span className={instance.phase === 'Failed' ? 'bad-text' : 'soft'}>{sentence(instance.message, instance.name)}</span>
 }

@@ -52,7 +52,7 @@ it('pages through the audit log', async () => {
     json(query.includes('before=2') ? { entries: [{ ...entry, id: 1, verb: 'createAddonChart', action: 'create addon' }] } : newest),
   )
   visit(server, { page: 'audit' })
-  await screen.findByRole('row', { name: /ada Change addon notes Done changed: a.b/ })
+  await screen.findByRole('row', { name: /ada Change addon notes Done Changed: a.b/ })
   await click('Older')
   await screen.findByText('Create addon')
   await click('Newer')

@@ -29,7 +29,7 @@ export default function BackupsPage({ name }: { name: string | undefined }) {
   const start = (request: Promise<BackupTask>) => run(request, (task) => setFollowed(task.name))
   const columns = {
     ID: (b: Backup) => <span className="mono nowrap">{b.id}</span>,
-    ...(name ? {} : { Addon: (b: Backup) => b.addon }),
+    Addon: (b: Backup) => (name ? '' : b.addon),
     Origin: originOf,
     Time: (b: Backup) => <Ago at={b.time} now={now} />,
     Cause: (b: Backup) => (causes[b.cause ?? 'Request'] ?? sanitize(b.cause ?? '')) + (b.live ? ', live' : ''),
