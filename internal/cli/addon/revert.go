@@ -116,7 +116,9 @@ func (ch *change) printStatusHint() {
 func (ch *change) revert(ctx context.Context, now *apitype.AddonChart) (bool, error) {
 	switch ch.recovery(ch.before, now) {
 	case recoverUnchanged:
-		ch.a.Err.Printf("%s is unchanged (%s); nothing was installed\n", ch.name, beforeText(ch.before))
+		if !ch.isRefusedAdd() {
+			ch.a.Err.Printf("%s is unchanged (%s); nothing was installed\n", ch.name, beforeText(ch.before))
+		}
 		ch.printUnchanged()
 		ch.emitEnd(ui.EndReverted, "")
 		return false, nil
