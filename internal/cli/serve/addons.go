@@ -3,7 +3,6 @@ package serve
 import (
 	"context"
 	"net"
-	"runtime/debug"
 	"slices"
 	"time"
 
@@ -16,9 +15,6 @@ import (
 	"zaentrum.io/zae/internal/operator/addon/netpol"
 	"zaentrum.io/zae/internal/telemetry"
 )
-
-// gcPercent is lower than Go's default, because most of the heap is the cache and the controller is mostly idle.
-const gcPercent = 50
 
 func addonsController(flags *pflag.FlagSet) runController {
 	var c addon.Options
@@ -52,7 +48,7 @@ func addonsController(flags *pflag.FlagSet) runController {
 			return err
 		}
 		if o.app.Env("GOGC") == "" {
-			debug.SetGCPercent(gcPercent)
+			tuneGC(ctx)
 		}
 		fetcher, stop, err := o.newFetcher(ctx)
 		if err != nil {
