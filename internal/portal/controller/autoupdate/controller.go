@@ -26,9 +26,11 @@ import (
 const (
 	// pollInterval is how often windows, ages and the time of the last check are compared with the clock.
 	pollInterval = 20 * time.Second
-	// debounce keeps a burst of watch events from causing one pass over all addons each.
-	debounce    = 100 * time.Millisecond
-	stepTimeout = time.Minute
+	// A pass reads all addons. The pause before the next grows with their number, so that the work for a burst of watch
+	// events does not grow with its square.
+	minPause      = 100 * time.Millisecond
+	pausePerAddon = 10 * time.Millisecond
+	stepTimeout   = time.Minute
 )
 
 // Controller carries out automatic updates. Every replica runs it, and only the one whose write succeeds reports the
@@ -65,24 +67,25 @@ func (c *Controller) Run(ctx context.Context, watch *cluster.Watch) {
 	defer group.Wait()
 	if interval > 0 {
 		group.Go(func() { // separately, so that a slow registry delays no outcome
-			repeat(ctx, poll, check, func() {
-				c.Addons.CheckVersions(ctx, watch.List(), interval)
+			repeat(ctx, poll, check, watch, func(all []*v1alpha1.ZaentrumAddon) {
+				c.Addons.CheckVersions(ctx, all, interval)
 				async.Signal(step)
 			})
 		})
 	}
 	c.failures = map[types.UID]failure{}
-	repeat(ctx, poll, step, func() { c.reconcileAll(ctx, watch.List()) })
+	repeat(ctx, poll, step, watch, func(all []*v1alpha1.ZaentrumAddon) { c.reconcileAll(ctx, all) })
 }
 
-// repeat calls do after each signal, and at least once per interval, until ctx is done.
-func repeat(ctx context.Context, interval time.Duration, signal <-chan struct{}, do func()) {
+// repeat calls pass with all addons after each signal, and at least once per interval, until ctx is done.
+func repeat(ctx context.Context, interval time.Duration, signal <-chan struct{}, watch *cluster.Watch, pass func([]*v1alpha1.ZaentrumAddon)) {
 	for ctx.Err() == nil {
-		do()
+		all := watch.List()
+		pass(all)
 		select {
 		case <-ctx.Done():
 		case <-signal:
-			time.Sleep(debounce)
+			async.Sleep(ctx, max(minPause, time.Duration(len(all))*pausePerAddon))
 		case <-time.After(interval):
 		}
 	}
