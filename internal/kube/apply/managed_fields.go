@@ -121,7 +121,7 @@ func (c *Cluster) fieldSet(o manifest.Object) (*fieldpath.Set, error) {
 	if err != nil {
 		return nil, err
 	}
-	return set.Difference(neverOwned()), nil
+	return set.Difference(neverOwned), nil
 }
 
 func (c *Cluster) types() managedfields.TypeConverter {
@@ -131,20 +131,18 @@ func (c *Cluster) types() managedfields.TypeConverter {
 	return applyconfigurations.NewTypeConverter(scheme.Scheme)
 }
 
-// neverOwned returns the fields that the API server omits from managedFields.
-func neverOwned() *fieldpath.Set {
-	return fieldpath.NewSet(
-		fieldpath.MakePathOrDie("apiVersion"),
-		fieldpath.MakePathOrDie("kind"),
-		fieldpath.MakePathOrDie("metadata"),
-		fieldpath.MakePathOrDie("metadata", "name"),
-		fieldpath.MakePathOrDie("metadata", "namespace"),
-		fieldpath.MakePathOrDie("metadata", "creationTimestamp"),
-		fieldpath.MakePathOrDie("metadata", "selfLink"),
-		fieldpath.MakePathOrDie("metadata", "uid"),
-		fieldpath.MakePathOrDie("metadata", "clusterName"),
-		fieldpath.MakePathOrDie("metadata", "generation"),
-		fieldpath.MakePathOrDie("metadata", "managedFields"),
-		fieldpath.MakePathOrDie("metadata", "resourceVersion"),
-	)
-}
+// neverOwned holds the fields that the API server omits from managedFields.
+var neverOwned = fieldpath.NewSet(
+	fieldpath.MakePathOrDie("apiVersion"),
+	fieldpath.MakePathOrDie("kind"),
+	fieldpath.MakePathOrDie("metadata"),
+	fieldpath.MakePathOrDie("metadata", "name"),
+	fieldpath.MakePathOrDie("metadata", "namespace"),
+	fieldpath.MakePathOrDie("metadata", "creationTimestamp"),
+	fieldpath.MakePathOrDie("metadata", "selfLink"),
+	fieldpath.MakePathOrDie("metadata", "uid"),
+	fieldpath.MakePathOrDie("metadata", "clusterName"),
+	fieldpath.MakePathOrDie("metadata", "generation"),
+	fieldpath.MakePathOrDie("metadata", "managedFields"),
+	fieldpath.MakePathOrDie("metadata", "resourceVersion"),
+)

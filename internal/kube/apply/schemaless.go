@@ -12,7 +12,7 @@ import (
 // intact reports whether an object with an unknown schema is free of drift. Comparing values detects edits inside keyed
 // lists, and checking field ownership detects additions to atomic lists and maps.
 func intact(want, live map[string]any, mine *fieldpath.Set) bool {
-	return contains(live, want) && ownsFields(mine.Union(neverOwned()), want)
+	return contains(live, want) && ownsFields(mine.Union(neverOwned), want)
 }
 
 // contains reports whether live has all the fields of want, and its list items in the same order.

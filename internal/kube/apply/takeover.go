@@ -20,8 +20,11 @@ func (e managedEntry) isUpdate() bool {
 
 func (c *Cluster) needsTakeover(live *unstructured.Unstructured, mine *fieldpath.Set) bool {
 	return slices.ContainsFunc(managedEntries(live), func(e managedEntry) bool {
+		if !e.isUpdate() {
+			return false
+		}
 		set, ok := e.set()
-		return ok && e.isUpdate() && (e.manager == c.FieldManager || !set.Intersection(mine).Empty())
+		return ok && (e.manager == c.FieldManager || !set.Intersection(mine).Empty())
 	})
 }
 

@@ -48,7 +48,8 @@ func onlyProgressChanged(before, want *v1alpha1.ZaentrumAddonStatus) bool {
 		return false
 	}
 	same := *want
-	same.Message, same.Components = before.Message, before.Components
+	same.Message = before.Message
+	same.Components = before.Components
 	same.VolumeClaims = before.VolumeClaims // an older CRD does not store them
 	same.Conditions = slices.Clone(want.Conditions)
 	for i := range same.Conditions {
