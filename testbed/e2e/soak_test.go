@@ -52,6 +52,7 @@ func TestSoak(t *testing.T) {
 }
 
 func newSoak(t *testing.T, duration time.Duration) *soak {
+	t.Setenv("GOGC", "100") // otherwise the addon controller's heap goal stays the same while a small heap grows
 	h := newHarnessWith(t, options{serial: true, timeout: duration + 15*time.Minute})
 	s := &soak{model: newModel(h, []string{"soak-a", "soak-b", "soak-c"}, seed(t)), services: map[string]bool{}}
 	s.servers = map[string]*stack.Operator{
