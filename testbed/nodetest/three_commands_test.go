@@ -54,10 +54,8 @@ func newTutorialNode(t *testing.T) (h *harness, values string) {
 // followTutorial runs every command of the tutorial on an empty cluster. The CLI is then signed in as admin.
 func (h *harness) followTutorial(values string) {
 	h.must(h.UseDomain(node.Domain))
-	u := newTutorial(h, "docs/start/tutorial.md", "https://s3.example.org", h.serveS3(),
-		"https://ntfy.example.org", h.serveOnNode(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {})), "example.org", node.Domain,
-		"zae install --domain", "zae install -f "+values+" --domain",
-		"$RESTIC_PASSWORD", resticPassword, "$AWS_ACCESS_KEY_ID", s3AccessKey, "$AWS_SECRET_ACCESS_KEY", s3SecretKey)
+	ntfyURL := h.serveOnNode(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
+	u := newTutorial(h, "docs/start/tutorial.md", tutorialNames(values, h.serveS3(), ntfyURL)...)
 	const host, uploadWarning = "miniflux." + appsDomain, "Traefik cuts off uploads"
 
 	installed := u.follow("Install zae", "terms: data:", "become public", portalHost+" is reachable", uploadWarning, "kind: HelmChartConfig", "Backups are off")
