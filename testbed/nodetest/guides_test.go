@@ -32,7 +32,7 @@ func TestGuides_Backups(t *testing.T) {
 	g := newGuideNode(newNodeWith(t, node.Options{ACME: true}), t.TempDir(), "docs/start/tutorial.md")
 	g.passwords = map[string]string{"admin": dex.Password(g.page.follow("Install zae"))}
 	g.page.follow("Sign in")
-	g.page.follow("Add the application")
+	g.page.followSession("Add the application")
 	g.passwords["dev"] = dex.Password(g.page.follow("Add a user"))
 	g.openMiniflux("dev")
 	g.page.follow("Turn on backups")
