@@ -63,7 +63,18 @@ func (l *linter) addGuardrail(g guard.Finding, index int) {
 	default:
 		at = l.LocateKey(source.ChartFile, chartRules[g.Rule]...)
 	}
+	if isNotBase64(g) {
+		f.Fix = base64Fix
+	}
 	l.findings.add(f.At(at), index)
+}
+
+const base64Fix = "Pipe the value through b64enc, or move it to stringData."
+
+var secretDataField = lazy.Regexp(`^data[.\[]`)
+
+func isNotBase64(g guard.Finding) bool {
+	return g.Rule == "wrong-type" && g.Kind == "Secret" && secretDataField().MatchString(g.Path)
 }
 
 const quantityFix = `Add "pattern": "^[0-9]+(\\.[0-9]+)?(m|[kMGTPE]|[KMGTPE]i)?$" to the input.`

@@ -220,12 +220,16 @@ func (p *trialProbe) renderTrials(ctx context.Context, rule, cause string, trial
 		if f.Level != guard.Refuse || p.before[violationKey(f)] {
 			continue
 		}
+		if isNotBase64(f) && p.hasFinding(f.Rule, f.Kind+"/"+f.Name, f.Path) {
+			continue
+		}
 		in := result.Objects
 		if trials[0].sample != "" {
 			in = p.base
 		}
 		t, object, ok := blame(in, f, trials)
-		if !ok || p.probed[rule+"\x00"+t.path] || t.value == "" && p.isUnquoted(object, f.Path) {
+		becameNull := t.value == "" && p.hasFinding("text-unquoted", object, f.Path)
+		if !ok || p.probed[rule+"\x00"+t.path] || becameNull {
 			continue
 		}
 		p.probed[rule+"\x00"+t.path] = true
@@ -235,16 +239,18 @@ func (p *trialProbe) renderTrials(ctx context.Context, rule, cause string, trial
 			found.Severity, found.Fix = rules.Warning, "Declare the input as an integer, or pipe it through int."
 		case rule == "text-not-narrowed" && isNotQuantity(f):
 			found.Fix = quantityFix
+		case isNotBase64(f):
+			found.Fix = base64Fix
 		}
 		p.addLocated(found, explore.Always).values = &p.values
 	}
 	return nil, nil
 }
 
-// isUnquoted reports whether the field already has a text-unquoted finding, which explains why "" became null.
-func (l *linter) isUnquoted(object, path string) bool {
+// hasFinding reports whether a field already has a warning or an error of the rule.
+func (l *linter) hasFinding(rule, object, path string) bool {
 	return slices.ContainsFunc(l.findings.list, func(f *entry) bool {
-		return f.Rule == "text-unquoted" && f.Severity != rules.Info && f.Object == report.Sanitize(object) && f.Path == path
+		return f.Rule == rule && f.Severity != rules.Info && f.Object == report.Sanitize(object) && f.Path == path
 	})
 }
 

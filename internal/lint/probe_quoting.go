@@ -169,7 +169,7 @@ func (l *linter) probeQuoting(ctx context.Context, vals explore.ValueSet) error 
 	}
 	encoded := func(o sink) bool { return o.encoded }
 	for _, o := range broken {
-		if encoded(o) {
+		if encoded(o) && !l.hasFinding("wrong-type", o.object, o.path) {
 			l.addQuotingFinding(o, anyClass, vals)
 		}
 	}
@@ -212,6 +212,7 @@ func (l *linter) addQuotingFinding(o sink, class int, vals explore.ValueSet) {
 	}
 	if o.encoded {
 		f.Message = o.slot.path + ": written to data without base64 encoding"
+		f.Fix = base64Fix
 	}
 	l.addLocated(f, explore.Always).values = &vals
 }

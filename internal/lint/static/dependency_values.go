@@ -17,7 +17,7 @@ import (
 // UnknownValue is a key in values.yaml that seems to be meant for a subchart, but has no effect.
 type UnknownValue struct {
 	Path []string
-	// Suggestion is the dotted path that was probably meant, or empty.
+	// Suggestion is what was probably meant, or empty.
 	Suggestion string
 }
 
@@ -45,8 +45,8 @@ func UnknownValues(c *chart.Chart) (unknown []UnknownValue) {
 			continue
 		}
 		for _, subchart := range c.Subcharts {
-			if _, found := values.Get(f.defaults, []string{subchart, key}); found {
-				unknown = append(unknown, UnknownValue{[]string{key}, subchart + "." + key})
+			if meant := f.meantFor(subchart, key, c.Defaults[key]); meant != "" {
+				unknown = append(unknown, UnknownValue{[]string{key}, meant})
 				break
 			}
 		}
@@ -56,11 +56,12 @@ func UnknownValues(c *chart.Chart) (unknown []UnknownValue) {
 
 // valueFinder knows which values a chart and its subcharts may read.
 type valueFinder struct {
-	defaults map[string]any // of the subcharts alone
-	usage    *Usage
-	ownUsage *Usage // of the root chart, and the helpers that it calls
-	switches [][]string
-	words    map[string]bool // the field names and quoted words in all templates and values
+	chartName string
+	defaults  map[string]any // of the subcharts alone
+	usage     *Usage
+	ownUsage  *Usage // of the root chart, and the helpers that it calls
+	switches  [][]string
+	words     map[string]bool // the field names and quoted words in all templates and values
 }
 
 var fieldName = lazy.Regexp(`[."]([\w-]+)`)
@@ -69,7 +70,7 @@ func newValueFinder(c *chart.Chart) *valueFinder {
 	sources := render.Sources(c)
 	f := &valueFinder{
 		defaults: render.SubchartDefaults(c), usage: Analyze(sources), switches: render.Switches(c),
-		words: map[string]bool{},
+		chartName: c.Name, words: map[string]bool{},
 	}
 	own := slices.Clone(sources)
 	for i := range own {
@@ -83,6 +84,24 @@ func newValueFinder(c *chart.Chart) *valueFinder {
 		}
 	}
 	return f
+}
+
+// meantFor returns how to write an unused top-level key so that it reaches a subchart, or "" if it is not meant for that.
+func (f *valueFinder) meantFor(subchart, key string, value any) string {
+	isKnown := func(name string) bool {
+		_, found := values.Get(f.defaults, []string{subchart, name})
+		return found
+	}
+	below, _ := value.(map[string]any)
+	switch {
+	case isKnown(key):
+		return subchart + "." + key
+	case strings.HasPrefix(key, subchart+"."):
+		return "nested keys instead of dots"
+	case key == f.chartName && slices.ContainsFunc(slices.Collect(maps.Keys(below)), isKnown):
+		return subchart
+	}
+	return ""
 }
 
 func (f *valueFinder) isSwitch(path []string) bool {
@@ -118,7 +137,7 @@ func (s *Checker) checkSubchartValues() map[string]bool {
 	reported := map[string]bool{}
 	for _, u := range UnknownValues(s.Chart) {
 		dotted := values.JoinPath(u.Path)
-		reported[dotted] = true
+		reported[strings.Join(u.Path, ".")] = true
 		s.Add(report.Finding{Rule: "unknown-key", File: source.ValuesFile, Path: dotted, Message: u.String()}, s.yaml.Position(u.Path))
 	}
 	return reported
