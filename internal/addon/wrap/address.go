@@ -39,11 +39,11 @@ func (s *search) checkAddress(ctx context.Context, final outcome, addon string) 
 	}
 	switch {
 	case path == nil:
-		return append(items, todo(topicAddress, "if the application needs its public URL, pass https://%s.APPS_DOMAIN%s", addon, s.variableHint())), nil
+		return append(items, todo(topicAddress, "if the application needs its public URL, pass the address from the installation plan%s", s.variableHint())), nil
 	case isSet(s.chart.Defaults, path):
 		return append(items, done(topicAddress, "set in %s", values.JoinPath(path))), nil
 	}
-	item := todo(topicAddress, "install with --set %s=%s%s.APPS_DOMAIN", values.JoinPath(path), scheme, addon)
+	item := todo(topicAddress, "install with --set %s=%s%s.APPS_DOMAIN, replacing APPS_DOMAIN with your addons' domain", values.JoinPath(path), scheme, addon)
 	if example := at[string](s.defaults, path...); scheme == "" && (example == "" || strings.Contains(example, "://")) {
 		item.Text += " (with https:// if the chart expects a URL)"
 	}

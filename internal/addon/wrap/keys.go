@@ -66,7 +66,7 @@ func (s *search) checkKeys(final outcome, bound []string) (items []Item) {
 	if len(items) > 0 {
 		return items
 	}
-	const advice = "none in the chart. A restart replaces any key that the image creates outside a PVC. " +
+	const advice = "the chart has no secret key. A restart replaces any key that the image creates outside a PVC. " +
 		"If it creates one, or has a default key, pass your own%s"
 	return []Item{todo(topicKeys, advice, s.variableHint())}
 }

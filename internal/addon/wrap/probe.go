@@ -38,8 +38,16 @@ func (s *search) variableHint() string {
 func (s *search) hintAt(text string, matches func(key string) bool) string {
 	for _, path := range s.activePaths() {
 		if i := slices.IndexFunc(path, matches); i > 0 && !s.isInLibrary(path) {
-			return text + values.JoinPath(path[:i+1])
+			return text + s.describeValue(path[:i+1])
 		}
 	}
 	return ""
+}
+
+// describeValue names a value, and its shape if that is a list: charts take variables in either a list or a map.
+func (s *search) describeValue(path []string) string {
+	if _, isList := at[any](s.defaults, path...).([]any); isList {
+		return values.JoinPath(path) + " (a list)"
+	}
+	return values.JoinPath(path)
 }

@@ -53,7 +53,7 @@ With neither, the chart is a sample with one input of each kind.`,
 				return err
 			}
 			dir = cmp.Or(dir, app.Name)
-			if err := checkEmpty(dir); err != nil && !wrapper.update {
+			if err := checkEmpty(dir, wrapper.ref != ""); err != nil && !wrapper.update {
 				return err
 			}
 			if cmd.Flags().Changed("user") {
@@ -125,10 +125,21 @@ func checkChartName(name string) error {
 	return nil
 }
 
-func checkEmpty(dir string) error {
+// printDirectory prints the result for a script. On a terminal, the messages before it have named the directory.
+func printDirectory(a *cmdutil.App, dir string) {
+	if !a.Out.TTY {
+		a.Out.Printf("%s\n", dir)
+	}
+}
+
+func checkEmpty(dir string, wraps bool) error {
+	hint := "pass --dir or choose another name"
+	if wraps {
+		hint = "pass --update to update the wrapper in it, or --dir to write another"
+	}
 	switch found, err := os.ReadDir(dir); {
 	case err == nil && len(found) > 0:
-		return fault.New(fault.Usage, "%s already exists and is not empty; nothing was written", dir).WithHint("pass --dir or choose another name")
+		return fault.New(fault.Usage, "%s already exists and is not empty; nothing was written", dir).WithHint("%s", hint)
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
 		return fault.New(fault.Usage, "%s already exists and is not a readable directory; nothing was written", dir).
 			WithHint("pass --dir or choose another name").WithCause(err)
@@ -151,7 +162,7 @@ func runInit(a *cmdutil.App, app scaffold.Application, dir string, out cmdutil.F
 	}
 	printNextSteps(a, dir, app.Image != "")
 	doc := map[string]string{"name": app.Name, "directory": dir}
-	return a.Print(out, doc, []string{dir}, func() { a.Out.Printf("%s\n", dir) })
+	return a.Print(out, doc, []string{dir}, func() { printDirectory(a, dir) })
 }
 
 func printNextSteps(a *cmdutil.App, dir string, installable bool) {

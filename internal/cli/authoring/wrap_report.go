@@ -21,7 +21,7 @@ func reportWrapper(a *cmdutil.App, name, dir string, result *wrap.Result, update
 	}
 	review := result.Review
 	review.Warnings = append(review.Warnings, unknown...)
-	a.Err.Section("Set in values.yaml", review.Settings)
+	a.Err.Section("Added to values.yaml", review.Settings)
 	a.Err.Section("Removed from values.yaml", review.Dropped)
 	a.Err.Section("Warnings", review.Warnings)
 	printChecklist(a.Err, review.Checklist)
@@ -35,7 +35,7 @@ func reportWrapper(a *cmdutil.App, name, dir string, result *wrap.Result, update
 		Decisions []string `json:"decisions"`
 		wrap.Review
 	}{name, dir, review.Decisions(), review}
-	if err := a.Print(out, doc, []string{dir}, func() { a.Out.Printf("%s\n", dir) }); err != nil {
+	if err := a.Print(out, doc, []string{dir}, func() { printDirectory(a, dir) }); err != nil {
 		return err
 	}
 	if len(review.Refusals) > 0 {
