@@ -36,7 +36,7 @@ func datastoreOutdated(_ *Input, service *servicesv1.Service) *finding {
 		if applies && serviceplan.Older(datastore.Version, patched, 3) {
 			return &finding{
 				detail: "it runs version " + datastore.Version,
-				next:   step("Upgrade it to this version or a later one", "zae service update NAME --version "+patched, ""),
+				next:   step("Upgrade it to version "+patched+" or later", "zae service update NAME --version "+patched, ""),
 			}
 		}
 	}

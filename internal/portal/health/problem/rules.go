@@ -41,7 +41,7 @@ func backUp(text string) apitype.NextStep {
 const (
 	impactUnusable    = "people cannot use the application"
 	impactUnsaved     = "recent data cannot be restored"
-	impactExposed     = "people cannot rely on their data being safe"
+	impactExposed     = "data may be at risk until you upgrade"
 	impactCertificate = "people cannot connect without a valid certificate"
 )
 
