@@ -33,7 +33,7 @@ func (f *Forms) Confirm(ctx context.Context, title string, byDefault bool) (bool
 	title = withChoices(f.Printer.Sanitize(title), byDefault)
 	yes := byDefault
 	field := huh.NewConfirm().Title(title + " ").Inline(true).WithButtonAlignment(lipgloss.Left).Value(&yes)
-	if err := f.run(ctx, field, title, new(keyFilter)); err != nil {
+	if err := f.run(ctx, field, title, &keyFilter{confirms: true}); err != nil {
 		return false, err
 	}
 	answer := "no"
@@ -136,6 +136,24 @@ var errMultilinePaste = errors.New("cannot paste multiple lines here; press Ctrl
 type keyFilter struct {
 	cancelKey    string
 	droppedPaste bool
+	confirms     bool // the form asks for yes or no
+	answered     bool
+}
+
+// filterAnswer makes the first typed character final, and no unless it is y. Otherwise huh would toggle the answer on h and
+// l, and accept a y anywhere, so that a word such as "cancel" could confirm.
+func (k *keyFilter) filterAnswer(msg tea.KeyPressMsg) tea.Msg {
+	if k.answered {
+		return nil
+	}
+	k.answered = msg.Text != "" || msg.String() == "enter"
+	if msg.Text == "" {
+		return msg
+	}
+	if strings.EqualFold(msg.Text, "y") {
+		return tea.KeyPressMsg{Code: 'y', Text: "y"}
+	}
+	return tea.KeyPressMsg{Code: 'n', Text: "n"}
 }
 
 func (k *keyFilter) filter(_ tea.Model, msg tea.Msg) tea.Msg {
@@ -147,6 +165,9 @@ func (k *keyFilter) filter(_ tea.Model, msg tea.Msg) tea.Msg {
 		}
 		if key == "ctrl+v" {
 			return nil // would run a clipboard program; terminals paste on their own
+		}
+		if k.confirms {
+			return k.filterAnswer(msg)
 		}
 	case tea.PasteMsg:
 		msg.Content = strings.TrimRight(msg.Content, "\r\n")
