@@ -49,6 +49,9 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 			}
 			continue
 		}
+		if ch.repeatsSecrets(&got.Doc) { // its plan would announce a revision
+			return ch.discardNoop(ctx)
+		}
 		previewed := confirmedPlan == "" && got.Doc.PlanDigest == ch.confirmedPreview
 		confirmed := replanned && replans < maxReplans && (previewed || v.Fingerprint() == confirmedPlan)
 		asksFirst := v.OnlyMissing() && ch.mayPrompt()
@@ -75,8 +78,7 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 		case refusal == nil && ch.flags.planOnly:
 			return nil
 		case refusal == nil && ch.isNoopPlan(&got.Doc):
-			ch.noop = true
-			return ch.patch(ctx, restorePatch(&got.Doc, ch.before))
+			return ch.discardNoop(ctx)
 		case refusal == nil && replanned && ch.flags.yes:
 			return ch.planChangedError()
 		case refusal == nil:
@@ -97,6 +99,12 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 			}
 		}
 	}
+}
+
+// discardNoop restores the spec after a write that turned out to change nothing.
+func (ch *change) discardNoop(ctx context.Context) error {
+	ch.noop = true
+	return ch.patch(ctx, restorePatch(ch.planned, ch.before))
 }
 
 // mayPrompt reports whether the command can ask for what the flags leave open.

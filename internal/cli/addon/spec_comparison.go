@@ -109,13 +109,18 @@ func withDefaultKeys(refs map[string]apitype.SecretRef) map[string]apitype.Secre
 
 // isNoopPlan reports whether neither the spec nor any object of a deployed addon changes. It is false with --plan-only.
 func (ch *change) isNoopPlan(doc *apitype.AddonChart) bool {
+	return ch.sameExceptSources(doc) && doc.Plan.ChangesNothing() && slices.Equal(doc.ValuesFrom, ch.before.ValuesFrom) &&
+		maps.Equal(withDefaultKeys(doc.SecretRefs), withDefaultKeys(ch.before.SecretRefs))
+}
+
+// sameExceptSources reports whether a plan keeps the chart, plain values and route of a deployed addon.
+func (ch *change) sameExceptSources(doc *apitype.AddonChart) bool {
 	previous := ch.before
 	if previous == nil || previous.Suspended || previous.LastAppliedChart == nil || ch.flags.planOnly || doc.Plan == nil {
 		return false
 	}
-	return doc.Plan.ChangesNothing() && doc.Chart == previous.Chart && !chartChanged(doc, previous.LastAppliedChart) &&
-		sameTree(doc.Values, previous.Values) && maps.Equal(withDefaultKeys(doc.SecretRefs), withDefaultKeys(previous.SecretRefs)) &&
-		slices.Equal(doc.ValuesFrom, previous.ValuesFrom) && doc.Route.Equal(previous.Route)
+	return doc.Chart == previous.Chart && !chartChanged(doc, previous.LastAppliedChart) &&
+		sameTree(doc.Values, previous.Values) && doc.Route.Equal(previous.Route)
 }
 
 // isNoopPatch reports whether a values-only patch would leave a deployed addon unchanged.
