@@ -64,3 +64,21 @@ func TestPlan_RollbackWarnsOnlyOfVersionsThatRan(t *testing.T) {
 		}
 	}
 }
+
+func TestPlan_UnchangedSecretRecordsNoRevision(t *testing.T) {
+	h := newHarnessWith(t, options{apps: true})
+	h.login()
+	h.checkOutput(h.zae(1, "addon", "add", h.ref("example"), "--set", "database.url=postgres://db/plain", "--yes"), "database.url is a secret")
+	h.checkNoAddons()
+
+	h.addConfigurableWiki()
+	file := filepath.Join(t.TempDir(), "key")
+	// With fixed, no template renders the secret, and a new value must still be stored.
+	for _, step := range [][2]string{{"first-value", "2"}, {"first-value", "2"}, {"second-value", "3"}} {
+		h.must(os.WriteFile(file, []byte(step[0]), 0o600))
+		r := h.zae(0, "addon", "upgrade", "wiki", "--set", "fixed=other", "--set-secret", "oldKey=@"+file, "--yes", "--atomic")
+		if got := h.get("zaddon/wiki", ".status.history[0].revision"); got != step[1] {
+			t.Fatalf("got revision %s, want %s:\n%s", got, step[1], r)
+		}
+	}
+}

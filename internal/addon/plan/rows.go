@@ -117,7 +117,11 @@ func changedFields(changes v1alpha1.Changes, m v1alpha1.ModifiedObject) []string
 		}
 	}
 	if len(main) == 0 && !changesImage {
-		main = fields
+		for _, f := range fields { // an object and its pod template have the same labels
+			if short := shortField(f); !slices.Contains(main, short) {
+				main = append(main, short)
+			}
+		}
 	}
 	return SummarizeFields(main, omitted)
 }

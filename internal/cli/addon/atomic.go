@@ -185,11 +185,13 @@ func (f *atomicFollower) announce(action string) {
 	}
 }
 
-// printLogs prints the logs of a failing container once, when the server is about to roll back.
+// printLogs prints the logs of a failing container once, when the server may be about to roll back.
 func (f *atomicFollower) printLogs(ctx context.Context, doc *apitype.AddonChart) {
 	failing := slices.ContainsFunc(doc.Components, func(c v1alpha1.Component) bool { return c.Failing })
 	expiring := f.ch.a.Process.Now().Sub(f.start) >= f.ch.flags.timeout-logsLead
-	doomed := doc.Phase == v1alpha1.PhaseDegraded || (failing && expiring)
+	// The server rolls a crash loop back before the deadline, and without a change of phase.
+	crashing := slices.ContainsFunc(doc.Components, func(c v1alpha1.Component) bool { return c.Code == "CrashLoopBackOff" })
+	doomed := doc.Phase == v1alpha1.PhaseDegraded || crashing || (failing && expiring)
 	if f.printedLogs || !doc.PlanCurrent() || !doomed {
 		return
 	}

@@ -8,8 +8,10 @@ import (
 	"github.com/spf13/pflag"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/planview"
+	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/values/inputs"
@@ -46,7 +48,7 @@ func (ch *change) preview(ctx context.Context, req apitype.PreviewRequest) (*cli
 	ctx, cancel := ch.withPreviewTimeout(ctx)
 	defer cancel()
 	req.Archive = ch.previewArchive
-	got, err := ch.c.Preview(ctx, req)
+	got, err := ch.awaitPreview(ctx, req)
 	if err != nil {
 		return nil, err
 	}
@@ -62,7 +64,24 @@ func (ch *change) preview(ctx context.Context, req apitype.PreviewRequest) (*cli
 	if !changed && !inherited {
 		return got, nil
 	}
-	return ch.c.Preview(ctx, req)
+	return ch.awaitPreview(ctx, req)
+}
+
+// awaitPreview repeats a preview until ctx ends, because the server waits only briefly for a busy operator.
+func (ch *change) awaitPreview(ctx context.Context, req apitype.PreviewRequest) (*client.Response[apitype.Preview], error) {
+	for attempt := 0; ; attempt++ {
+		got, err := ch.c.Preview(ctx, req)
+		busy := fault.CodeOf(err) == fault.NotReady || fault.CodeOf(err) == fault.RateLimited
+		if !busy || ctx.Err() != nil {
+			return got, err
+		}
+		if attempt == 0 {
+			ch.a.Err.Printf("note: %s; retrying for up to %s\n", fault.From(err).Message, ch.flags.timeout)
+		}
+		if !async.Sleep(ctx, ch.a.Timing.Poll) {
+			return nil, context.Cause(ctx)
+		}
+	}
 }
 
 // retype interprets the --set flags for a chart, and reports whether that changed the request's values.
@@ -110,6 +129,10 @@ func (p *proposal) Preview(ctx context.Context, a *cmdutil.App, name string, tim
 		return nil, err
 	}
 	ch, err := newChangeToExisting(ctx, a, name, &changeFlags{dryRun: true, timeout: timeout}, &p.values)
+	if fault.CodeOf(err) == fault.NotFound && p.chart.ref != "" {
+		add := ui.CommandLine("zae addon add", chartForHint(cmp.Or(p.chart.path, p.chart.ref)), "--name", name, "--dry-run")
+		return nil, fault.From(err).WithHint("to plan its first install: %s", add)
+	}
 	if err != nil {
 		return nil, err
 	}

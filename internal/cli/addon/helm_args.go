@@ -1,6 +1,7 @@
 package addon
 
 import (
+	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -36,6 +37,14 @@ func upgradeArgs(cmd *cobra.Command, args []string) error {
 	if isNameAndChart(args) {
 		return fault.New(fault.Usage, "too many arguments; set the chart with --chart").
 			WithHint("%s", equivalent(cmd, "zae addon upgrade", args[0], "--chart", chartForHint(args[1])))
+	}
+	if len(args) == 1 && isPath(args[0]) && cmdutil.IsChartDirectory(args[0]) {
+		name := filepath.Base(args[0])
+		if cmdutil.CheckName(name) != nil {
+			name = "NAME"
+		}
+		return fault.New(fault.Usage, "upgrade takes an addon name; set the chart with --chart").
+			WithHint("%s", equivalent(cmd, "zae addon upgrade", name, "--chart", args[0]))
 	}
 	return cmdutil.AddonArg(cmd, args)
 }

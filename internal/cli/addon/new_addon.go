@@ -40,6 +40,9 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 		}
 		return nil // the stored plan reports any problem
 	}
+	if err := ch.values.CheckPlainSecrets(v.Schema, "nothing was installed"); err != nil && !o.dryRun {
+		return ch.blockedIfCreated(err) // the same exit code as without a preview
+	}
 	if suggestRoute {
 		body.Route, err = o.route.apply(o.defaultRoute(v.Doc.Plan.SuggestedRoute))
 		if err != nil {
@@ -97,7 +100,7 @@ func (ch *change) previewChart(ctx context.Context, req apitype.PreviewRequest) 
 	ctx, cancel := ch.withPreviewTimeout(ctx)
 	defer cancel()
 	req.Archive = ch.previewArchive
-	got, err := ch.c.Preview(ctx, req)
+	got, err := ch.awaitPreview(ctx, req)
 	if err != nil {
 		return nil, err
 	}
@@ -117,7 +120,8 @@ func (ch *change) previewChart(ctx context.Context, req apitype.PreviewRequest) 
 }
 
 func (ch *change) withPreviewTimeout(ctx context.Context) (context.Context, context.CancelFunc) {
-	return context.WithTimeoutCause(ctx, ch.flags.timeout, fault.New(fault.NotReady, "addon %s has no preview after %s", ch.name, ch.flags.timeout))
+	timeout := fault.New(fault.NotReady, "addon %s has no preview after %s", ch.name, ch.flags.timeout).WithHint("to check the operator: zae check")
+	return context.WithTimeoutCause(ctx, ch.flags.timeout, timeout)
 }
 
 // lowRisk reports whether a plan only adds a new isolated addon that requires sign-in, so that Enter may confirm it.

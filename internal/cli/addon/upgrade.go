@@ -10,6 +10,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/values/inputs"
@@ -104,6 +105,9 @@ func (o *upgradeOptions) empty() bool {
 func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOptions) (err error) {
 	if err := o.chart.readLocal(a, &o.values); err != nil {
 		return err
+	}
+	if o.chart.repo == "" && cmdutil.IsCatalogName(o.chart.ref) && cmdutil.IsChartDirectory(o.chart.ref) {
+		return fault.New(fault.Usage, "a local chart's path must start with ./").WithHint("pass %s", ui.CommandLine("--chart", "./"+o.chart.ref))
 	}
 	if o.chart.ref != "" { // validate before sending anything
 		if _, err := o.chart.source(); err != nil {

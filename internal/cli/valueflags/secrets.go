@@ -120,6 +120,8 @@ func readSecret(ctx context.Context, a *cmdutil.App, s source) (text string, err
 	case err != nil || !utf8.ValidString(text): // JSON encoding would replace the invalid bytes
 		return "", fault.New(fault.Usage, "--set-secret %s: the secret is not UTF-8 text; %s", s.path, NothingSent).
 			WithHint("save it as UTF-8; for binary data, use base64 if the chart accepts that")
+	case text == "" && s.kind == "env":
+		return "", fault.New(fault.Usage, "--set-secret %s: the secret is empty; %s", s.path, NothingSent).WithHint("set the variable %s", s.name)
 	case text == "":
 		return "", fault.New(fault.Usage, "--set-secret %s: the secret is empty; %s", s.path, NothingSent).
 			WithHint("to clear a secret, use --clear-secret %s", s.path)

@@ -28,7 +28,7 @@ type Progress struct {
 
 // Rows returns a row for the addon, then one for each component and Job.
 func (g *Progress) Rows(doc *apitype.AddonChart, generation int64) []Row {
-	rows := []Row{{Subject: g.Name, Status: addonText(doc, generation), addon: doc, mark: addonMark(doc, generation)}}
+	rows := []Row{{Subject: g.Name, Status: g.addonText(doc, generation), addon: doc, mark: addonMark(doc, generation)}}
 	if doc.ObservedGeneration < generation {
 		return rows
 	}
@@ -145,7 +145,7 @@ func addonMark(doc *apitype.AddonChart, generation int64) ui.Role {
 	}
 }
 
-func addonText(doc *apitype.AddonChart, generation int64) string {
+func (g *Progress) addonText(doc *apitype.AddonChart, generation int64) string {
 	if doc.BackupWait != "" {
 		return doc.Message
 	}
@@ -165,7 +165,7 @@ func addonText(doc *apitype.AddonChart, generation int64) string {
 		return "Ready, waiting for " + display.Count(ActiveJobs(doc), "job")
 	case doc.Phase == v1alpha1.PhaseReady && Registered(doc):
 		return "Ready and registered"
-	case doc.Phase == v1alpha1.PhaseReady && RegistrationError(doc) != "":
+	case doc.Phase == v1alpha1.PhaseReady && RegistrationError(doc) != "" && !g.OmitReady: // that caller reports a lasting error
 		return "Ready, waiting for registration; last attempt: " + RegistrationError(doc)
 	case doc.Phase == v1alpha1.PhaseReady:
 		return "Ready, waiting for registration"
