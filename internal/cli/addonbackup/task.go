@@ -116,7 +116,7 @@ var phaseTexts = map[v1alpha1.BackupPhase]string{
 	v1alpha1.BackupSyncing:      "saving the users",
 	v1alpha1.BackupBlocked:      "cannot switch back to the previous data",
 	v1alpha1.BackupApplying:     "restoring the values and the spec",
-	v1alpha1.BackupProving:      "trying the safety backup",
+	v1alpha1.BackupProving:      "verifying the safety backup",
 	v1alpha1.BackupUnhealthy:    "the restored addon is not healthy",
 	v1alpha1.BackupDeleting:     "deleting",
 	v1alpha1.BackupStarting:     "starting the addon",

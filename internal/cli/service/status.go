@@ -114,6 +114,11 @@ func printStatus(a *cmdutil.App, s apitype.Service) {
 	}
 	t.Row("used by", listText(s.Status.UsedBy))
 	t.Print(p)
+	kind, _ := servicesv1.ParseKind(s.Kind) // an unknown kind gets no hint
+	isManagedPostgres := kind == servicesv1.KindPostgres && modeText(s) == string(servicesv1.ModeManaged)
+	if isManagedPostgres && meta.IsStatusConditionTrue(s.Status.Conditions, servicesv1.ConditionUnavailable) {
+		a.Err.Printf("if the server cannot be repaired, replace it and restore a backup:\n  docs/reference/backups.md#replace-a-database-server\n")
+	}
 	if len(s.Status.Capabilities) > 0 {
 		p.Printf("\n")
 		printCapabilities(p, s.Status.Capabilities)

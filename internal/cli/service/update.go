@@ -2,6 +2,7 @@ package service
 
 import (
 	"context"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -9,6 +10,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 func newUpdate(a *cmdutil.App) *cobra.Command {
@@ -48,8 +50,32 @@ server. If that fails, the old datastore stays, and zae service status shows why
 		if len(spec) == 0 {
 			return fault.New(fault.Usage, "nothing to change").WithHint("pass a setting such as --instances, --storage or --external")
 		}
-		return ch.run(ctx, ref, func(ctx context.Context, c *client.Client, o client.WriteOptions) (*changeResponse, error) {
-			return c.PatchService(ctx, ref, spec, o)
+		var usedBy []string
+		err = ch.run(ctx, ref, func(ctx context.Context, c *client.Client, o client.WriteOptions) (*changeResponse, error) {
+			response, err := c.PatchService(ctx, ref, spec, o)
+			if err != nil {
+				return nil, err
+			}
+			if status := response.Doc.Service.Status; status.Datastore != nil && status.Datastore.LostAt != nil {
+				usedBy = status.UsedBy
+			}
+			return response, nil
 		})
+		if err != nil {
+			return err
+		}
+		if cmd.Flags().Changed("accept-data-loss") && ref.Kind == servicesv1.KindPostgres && !ch.dryRun {
+			printRestoreHints(a, usedBy)
+		}
+		return nil
 	})
+}
+
+// printRestoreHints follows the replacement of a lost database.
+func printRestoreHints(a *cmdutil.App, usedBy []string) {
+	for _, consumer := range usedBy {
+		if addon, isAddon := strings.CutPrefix(consumer, serviceplan.AddonPrefix); isAddon {
+			a.Err.Printf("if %[1]s has a backup, restore it before you take a new one:\n  zae addon restore %[1]s\n", addon)
+		}
+	}
 }

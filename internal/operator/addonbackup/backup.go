@@ -253,6 +253,7 @@ func (r backupSteps) record(ctx context.Context) error {
 		if rec.Backup.WasUnhealthy() {
 			r.warn("the addon was not healthy, so it may not work after a restore of this backup")
 		}
+		r.warnOfDataLoss(complete, complete[i])
 		r.warnOfLimits(complete[i], rec)
 		r.warnOfExceededVolumes(complete[i])
 		r.task.Status.Databases = databaseUsage(complete[i], rec)

@@ -104,3 +104,11 @@ func (r readSteps) warnOfSafetyBackups(backups []stored, chosen stored) {
 		r.warn("earlier restores saved newer data in the safety backups %s; to use one, pass --backup", display.JoinFirst(newer, 5))
 	}
 }
+
+// warnOfOtherDefault reports that the next restore would return to the state that this one rejects.
+func (r readSteps) warnOfOtherDefault(backups []stored, chosen stored) {
+	defaults := candidates(backups, chosen.Addon, "")
+	if r.restores() && len(defaults) == 1 && defaults[0].ID != chosen.ID {
+		r.warn("a later restore or recovery still defaults to backup %s; to change that, run afterwards: zae addon backup %s", defaults[0].ID, chosen.Addon)
+	}
+}

@@ -169,6 +169,8 @@ func (r readSteps) selectBackup(ctx context.Context, b stored, all []stored, out
 	plan.Backup = b.Backup
 	plan.LastHealthy = lastHealthy(all, b)
 	r.warnOfBadBackup(plan)
+	r.warnOfDataLoss(all, b)
+	r.warnOfOtherDefault(all, b)
 	r.task.Status.Plan = plan
 	if len(plan.Needs) > 0 {
 		return failf(v1alpha1.BackupUnavailable, "the restore needs %s", strings.Join(plan.Needs, "; and "))

@@ -44,6 +44,7 @@ const (
 	tagLive         = "live"
 	tagHealthy      = "healthy=" // true or false
 	tagDefault      = "default"  // may be restored without naming it
+	tagLosses       = "losses="  // see acceptedLosses
 	tagRestoredFrom = "restored-from="
 	tagInstallation = "installation=" // also on partInstallation
 
@@ -91,6 +92,7 @@ func recordTags(rec *record) []string {
 	tags := append(partTags(b.Addon, b.ID, partRecord), tagUID+string(rec.Addon.UID), tagCause+string(b.Cause),
 		tagVersion+strings.ReplaceAll(b.Version, ",", " "), tagRevision+strconv.FormatInt(b.Revision, 10))
 	tags = append(tags, tagInstallation+b.Installation, tagSequence+strconv.FormatInt(b.Sequence, 10))
+	tags = append(tags, tagLosses+acceptedLosses(rec))
 	if rec.RestoredFrom != "" {
 		tags = append(tags, tagRestoredFrom+rec.RestoredFrom)
 	}
@@ -116,6 +118,7 @@ func recordTags(rec *record) []string {
 type stored struct {
 	v1alpha1.Backup
 	contents map[string]content // by part
+	losses   string             // empty in older backups
 }
 
 // findBackup returns nil if no backup has the ID.
@@ -181,6 +184,7 @@ func completeBackups(snapshots []snapshot, namespace string) (complete []stored,
 			Version: s.value(tagVersion), Live: slices.Contains(s.Tags, tagLive), Data: s.values(tagData), LeftOut: s.values(tagLeftOut),
 			Installation: s.value(tagInstallation), AddonUID: types.UID(s.value(tagUID)), RestoredFrom: s.value(tagRestoredFrom),
 		}}
+		b.losses = s.value(tagLosses)
 		b.Revision, _ = strconv.ParseInt(s.value(tagRevision), 10, 64) // 0 is unknown
 		b.Sequence, _ = strconv.ParseInt(s.value(tagSequence), 10, 64)
 		if healthy, err := strconv.ParseBool(s.value(tagHealthy)); err == nil {

@@ -61,7 +61,7 @@ func (p *pass) checkSameDatabase(d *datastore) error {
 // reportLoss returns nil if the spec accepts the loss that id names.
 func (p *pass) reportLoss(what, id string) error {
 	status := &p.Service.Status
-	recovery := "it has no archive; if an addon's backup has its data, continue and then run zae addon restore"
+	recovery := "it has no archive; an addon's backup can be restored only after the next command"
 	if b := status.Backup; b != nil && b.LastSuccessfulAt != nil {
 		recovery = "to restore it: zae service create postgres/NEW --restore " + b.Archive
 	}
