@@ -55,6 +55,16 @@ describe('the route of a new addon', () => {
     expect((await install()).route).toEqual(suggestedRoute)
   })
 
+  it('is not reported as missing while its plan is computed', async () => {
+    const plan = { ...server.plan, valuesErrors: ['this chart needs the isolated mode'] }
+    const addon = { name: 'feeds', chart: { ref: chart }, generation: 0, observedGeneration: 0, phase: 'PlanFailed', plan }
+    server.once('POST /addon-previews', () => json({ addon }))
+    server.once('POST /addon-previews', () => new Promise(() => undefined))
+    await add()
+    await waitFor(() => expect(server.previews()).toHaveLength(2))
+    expect(allPageText()).not.toContain('needs the isolated mode')
+  })
+
   it('follows the suggestion of a warning on request', async () => {
     const restricted: AddonRoute = { mode: 'Isolated', access: 'Roles', roles: ['staff'] }
     server.summary = { entries: [{ kind: 'warning', place: 'warning', message: 'a suggestion is not applied', suggestedRoute: restricted }] }

@@ -123,6 +123,8 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
 
   const waiting = draft ? doc === stored : !doc?.plan && !current
   const shown = hasPlan && !waiting ? doc : undefined
+  // A new addon's first plan lacks the suggested route, and may be refused for that alone.
+  const awaitsRoute = !stored && draft?.patch.route !== undefined && !doc?.route && !current
   const versions = shown && versionChange(shown)
   useLayoutEffect(() => onVersions(versions), [onVersions, versions])
   // The last plan is dimmed if its replacement is slow.
@@ -235,7 +237,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
       {stored ? <OperatorLagNotice doc={stored} /> : null}
       <div className="columns plan-layout">
         <div className={`plan-alerts stack tight ${dimmed}`}>
-          {shown ? <PlanAlerts doc={shown} /> : null}
+          {shown && !awaitsRoute ? <PlanAlerts doc={shown} /> : null}
           {stored ? <ManagedNotice addon={stored} /> : null}
           {stored?.pending ? (
             <PendingNotice doc={stored} onDiscarded={() => (draft || mode === 'values' ? void loadLatest() : go({ page: 'addon', name }))}>
