@@ -60,10 +60,16 @@ func (c *comparer) compareVersionNumbers() {
 	}
 	from, errFrom := semver.NewVersion(before.Version)
 	to, errTo := semver.NewVersion(after.Version)
-	raised := errFrom == nil && errTo == nil && to.GreaterThan(from)
-	if !raised && before.Digest != after.Digest {
-		c.add(Finding{ID: VersionNotRaised, From: before.Version, To: after.Version, Problem: "the chart changed, but its version is not higher than the previous one"})
+	ordered := errFrom == nil && errTo == nil
+	raised := ordered && to.GreaterThan(from)
+	if raised || before.Digest == after.Digest {
+		return
 	}
+	problem := "the chart changed, but its version is not higher than the previous one"
+	if ordered && to.LessThan(from) {
+		problem = "the chart is downgraded"
+	}
+	c.add(Finding{ID: VersionNotRaised, From: before.Version, To: after.Version, Problem: problem})
 }
 
 // compareAnnotations compares zae's annotations in Chart.yaml. Those of other tools have no effect on an addon.

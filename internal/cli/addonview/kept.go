@@ -33,22 +33,18 @@ func printKept(a *cmdutil.App, objects []v1alpha1.KeptObject) {
 	t.Header("ADDON", "OBJECT", "SIZE", "TO USE IT AGAIN", "ACCESS")
 	for _, k := range objects {
 		ref := v1alpha1.ObjectRef{Kind: k.Kind, Name: k.Name}
-		reuse := "zae addon add REF --name " + k.Addon
+		reuse := addAgainCommand(k.Addon, objects)
+		hasValues := !plan.IsData(ref) && k.Name != v1alpha1.GeneratedSecretName(k.Addon)
 		switch {
 		case k.NeedsAdoption:
 			reuse = "zae addon adopt " + k.Addon + " --chart REF"
-		case len(k.Inputs) > 0:
-			args := []string{"REF", "--name", k.Addon}
-			for _, path := range k.Inputs {
-				args = append(args, "--secret-ref", path+"="+k.Name)
-			}
-			reuse = ui.CommandLine("zae addon add", args...)
-		case !plan.IsData(ref) && k.Name != v1alpha1.GeneratedSecretName(k.Addon):
-			reuse += " --secret-ref PATH=" + k.Name + superseded(k, objects)
+		case hasValues && len(k.Inputs) == 0:
+			reuse = "zae addon add REF --name " + k.Addon + " --secret-ref PATH=" + k.Name + superseded(k, objects)
 		}
 		t.Row(k.Addon, ref, ui.OrDash(k.Size), reuse, ui.OrDash(k.Access))
 	}
 	t.Print(a.Out)
+	a.Err.Printf("replace REF with the chart that the addon was installed from\n")
 	lacksRevision := func(k v1alpha1.KeptObject) bool {
 		return !slices.ContainsFunc(objects, func(o v1alpha1.KeptObject) bool { return o.Addon == k.Addon && o.Version != "" })
 	}
@@ -57,6 +53,20 @@ func printKept(a *cmdutil.App, objects []v1alpha1.KeptObject) {
 	}
 	a.Err.Printf("a new addon inherits the listed access; where none is listed, pass --role to restrict it\n")
 	a.Err.Printf("to delete one permanently: kubectl delete OBJECT in the platform's namespace\n")
+}
+
+// addAgainCommand returns the command that uses an addon's kept data with all of its deployed secrets.
+func addAgainCommand(addon string, all []v1alpha1.KeptObject) string {
+	args := []string{"REF", "--name", addon}
+	for _, k := range all {
+		if k.Addon != addon {
+			continue
+		}
+		for _, path := range k.Inputs {
+			args = append(args, "--secret-ref", path+"="+k.Name)
+		}
+	}
+	return ui.CommandLine("zae addon add", args...)
 }
 
 // superseded returns a note for a values Secret that the deployed revision did not use, if another one was used.

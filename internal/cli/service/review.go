@@ -52,7 +52,8 @@ func (f *writeFlags) review(ctx context.Context, a *cmdutil.App, id string, plan
 		return fault.New(fault.Internal, "cannot print the plan; nothing was changed").WithCause(to.Err())
 	case len(plan.BlockedBy) > 0:
 		return fault.New(fault.PlanBlocked, "service %s is in use by %s", id, fault.JoinFirst(plan.BlockedBy)).
-			WithHint("remove its consumers, or unbind an addon with zae addon upgrade NAME --unbind PATH; a required input also needs a new value")
+			WithHint("remove its consumers, or unbind an addon with zae addon upgrade NAME --unbind PATH and wait for its rollout; " +
+				"a required input also needs a new value")
 	case plan.Protected:
 		return fault.New(fault.PlanBlocked, "service %s has deletion protection, and this change deletes its data", id).
 			WithHint("run zae service update %s with --deletion-protection=false, or with --deletion-policy Retain to keep the data", id)
