@@ -62,7 +62,7 @@ describe('the route of a new addon', () => {
     server.once('POST /addon-previews', () => new Promise(() => undefined))
     await add()
     await waitFor(() => expect(server.previews()).toHaveLength(2))
-    expect(allPageText()).not.toContain('needs the isolated mode')
+    expect(allPageText()).not.toContain('The plan is refused')
   })
 
   it('follows the suggestion of a warning on request', async () => {
