@@ -26,7 +26,9 @@ func (r *restorer) printRecovery(p *ui.Printer, plan *v1alpha1.RestorePlan) {
 		t.Row("creates", "Secret "+name)
 	}
 	t.Field("values to apply", strings.Join(recovery.Values, ", "))
-	t.Field("values skipped", strings.Join(recovery.SkippedValues, ", "))
+	if len(recovery.SkippedValues) > 0 {
+		t.Row("values skipped", strings.Join(recovery.SkippedValues, ", ")+" (already set, or specific to the old cluster)")
+	}
 	t.Field("not backed up", strings.Join(recovery.LeftOut, ", "))
 	t.Print(p)
 }
