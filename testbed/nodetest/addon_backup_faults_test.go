@@ -49,7 +49,7 @@ func TestAddonBackup_SurvivesKilledNode(t *testing.T) {
 // tasks that failed.
 func testFault(t *testing.T, inject func(b *backupHarness, task string), phases []string) (failed []taskStatus) {
 	tier.Slow(t)
-	b := withBackups(newNode(t), t.TempDir())
+	b := withBackups(newNode(t), t.TempDir(), noSchedule)
 	b.addLedger()
 	b.apply(holdPolicy)
 	const restored, old = 3, 7

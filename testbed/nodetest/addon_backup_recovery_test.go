@@ -11,7 +11,7 @@ import (
 // TestAddonBackup_Recovery restores addons that are broken in ways that involve the other controllers.
 func TestAddonBackup_Recovery(t *testing.T) {
 	tier.Slow(t)
-	b := withBackups(newNode(t), t.TempDir())
+	b := withBackups(newNode(t), t.TempDir(), noSchedule)
 	b.addLedger()
 	b.runCases([]backupCase{
 		{"hung migration", (*backupHarness).testHungMigration},

@@ -19,7 +19,7 @@ import (
 // TestAddonBackup_Repository covers what happens to a repository and its databases over time.
 func TestAddonBackup_Repository(t *testing.T) {
 	tier.Slow(t)
-	b := withBackups(newNode(t), t.TempDir())
+	b := withBackups(newNode(t), t.TempDir(), noSchedule)
 	b.addLedger()
 	b.runCases([]backupCase{
 		{"retention", (*backupHarness).testRetention},

@@ -24,6 +24,8 @@ const (
 	repository = "s3:http://" + s3Address + "/backups"
 
 	backUpLedger = "action: Backup, addon: ledger"
+	// noSchedule keeps the backup that follows the restore of an older one from stopping the addon during a test.
+	noSchedule = "addonBackups.schedule="
 )
 
 // backupHarness is a node of its own, with a restic repository in a directory that can outlive it.

@@ -25,7 +25,7 @@ func testRestoreAcrossUpgrade(t *testing.T, release string) {
 	var err error
 	h.Real, err = stack.OnNode(h.Node, stack.Options{Zae: link, Namespace: "released"})
 	h.must(err)
-	b := withBackups(h, t.TempDir())
+	b := withBackups(h, t.TempDir(), noSchedule)
 	b.addLedger()
 	b.apply(holdPolicy)
 	b.setEntries(3)

@@ -2,6 +2,7 @@ package addonbackup
 
 import (
 	"testing"
+	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
 )
@@ -24,4 +25,22 @@ func TestDataLoss_NamesTheBackupBeforeIt(t *testing.T) {
 
 	c.contains(c.restore(taskSpec{Backup: good}, "").Warnings, "still defaults to backup "+empty.Backup.ID)
 	c.equal("the warnings after the repair", c.do(v1alpha1.ActionBackup, taskSpec{Live: true}, "").Warnings, "[]")
+}
+
+func TestRestore_OfOlderBackupSurvivesRecovery(t *testing.T) {
+	c := newCluster(t)
+	good := c.diverge()
+	c.backUp()
+	c.restore(taskSpec{Backup: good}, "")
+	c.equal("backups without a schedule", c.runDue(time.Minute), 0)
+	c.controller.options.Schedule = "@every 24h"
+	c.settle()
+	c.equal("backups after the restore", c.runDue(time.Minute), 1)
+	c.equal("further backups", c.runDue(time.Hour), 0)
+
+	c = c.successor()
+	c.controller.options.Schedule = "@every 24h"
+	c.restore(taskSpec{}, "")
+	c.expect("saved")
+	c.equal("backups after a restore of the default", c.runDue(time.Hour), 0)
 }

@@ -109,6 +109,6 @@ func (r readSteps) warnOfSafetyBackups(backups []stored, chosen stored) {
 func (r readSteps) warnOfOtherDefault(backups []stored, chosen stored) {
 	defaults := candidates(backups, chosen.Addon, "")
 	if r.restores() && len(defaults) == 1 && defaults[0].ID != chosen.ID {
-		r.warn("a later restore or recovery still defaults to backup %s; to change that, run afterwards: zae addon backup %s", defaults[0].ID, chosen.Addon)
+		r.warn("until the next backup, a restore or recovery still defaults to backup %s; to take one afterwards: zae addon backup %s", defaults[0].ID, chosen.Addon)
 	}
 }

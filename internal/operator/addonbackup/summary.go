@@ -40,6 +40,9 @@ func (c *Controller) Summary(a *v1alpha1.ZaentrumAddon) *v1alpha1.AddonBackups {
 	s.Repository.SecretMissingAt = secretMissingAt
 	s.Volumes = slices.DeleteFunc(s.Volumes, func(v v1alpha1.VolumeUsage) bool { return !slices.Contains(a.Status.VolumeClaims, v.Name) })
 	s.DueAt = c.nextDue(s, a, gone)
+	if due := dueAfterRestore(s.Last, tasks); due.Before(s.DueAt) {
+		s.DueAt = due
+	}
 	s = s.DeepCopy() // it points into the shared ledger
 	c.addFailures(s, tasks)
 	if c.options.CheckSchedule == "" {
@@ -81,6 +84,25 @@ func (c *Controller) nextDue(s *v1alpha1.AddonBackups, a *v1alpha1.ZaentrumAddon
 		}
 	}
 	return due
+}
+
+// dueAfterRestore returns when to back up an addon whose last restore has passed over the default backup, or nil. Until then, a
+// recovery would return to the state that the admin has rejected.
+func dueAfterRestore(last *v1alpha1.Backup, tasks []*v1alpha1.ZaentrumBackupTask) *metav1.Time {
+	const delay = time.Minute // a backup stops the addon, and the client is still waiting for it to be Ready
+	for _, t := range slices.Backward(tasks) {
+		if t.Spec.Action != v1alpha1.ActionRestore || t.Status.Phase != v1alpha1.BackupSucceeded {
+			continue
+		}
+		if last == nil || !last.Time.Before(&t.Status.Since) {
+			return nil
+		}
+		if isDefault := t.Status.Plan.Backup.ID == last.ID && last.Cause != v1alpha1.CauseRestore; isDefault {
+			return nil
+		}
+		return new(metav1.NewTime(t.Status.Since.Add(delay)))
+	}
+	return nil
 }
 
 func isNewer(b, than *v1alpha1.Backup) bool {
