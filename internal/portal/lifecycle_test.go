@@ -188,6 +188,40 @@ func TestRollback_IsRecordedAndLeavesTheRevisionsSpec(t *testing.T) {
 	}
 }
 
+func TestRollback_RepeatsAnUnfinishedOne(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	spec := b.installExample()
+	wantTarget := func(when string, revision int64) apitype.PatchRequest {
+		t.Helper()
+		var got apitype.Rollback
+		b.expect(http.MethodGet, chartPath("example")+"/rollback", nil, http.StatusOK, &got)
+		if got.Target.Revision != revision || got.Unchanged {
+			t.Fatalf("%s: got %+v, want a change to revision %d", when, got, revision)
+		}
+		return got.Patch
+	}
+	b.patchExample(`{"version":"1.3.0","suspend":false}`)
+	b.setStatus("example", deployed)
+	first := wantTarget("after an upgrade", 1)
+	first.Generation = nil
+	b.patchExample(`{"version":"` + spec.Chart.Version + `","suspend":true}`)
+	wantTarget("over a pending downgrade", 2)
+	b.patchExample(first)
+	b.patchExample(`{"values":{"other":1},"suspend":true}`)
+	wantTarget("over an edited rollback", 2)
+
+	b.patchExample(first)
+	for _, when := range []string{"before the confirmation", "before the operator applies it"} {
+		b.patchExample(wantTarget(when, 1))
+		b.setStatus("example", planned)
+		b.postExample("install")
+		b.wantSpec(spec)
+	}
+	b.setStatus("example", deployed)
+	wantTarget("after the rollback", 2)
+}
+
 func TestRemoval_NamesPVCs(t *testing.T) {
 	t.Parallel()
 	b := newFixture(t)

@@ -93,8 +93,8 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 	if err := ch.checkPending(ctx, replaced...); err != nil {
 		return err
 	}
-	if pending := ch.before.Pending; pending != nil && !target.ValuesLeftOut && !slices.Contains(pending.Changes, apitype.PendingRoute) {
-		a.Err.Printf("note: this discards the pending change (%s), which is not in the history\n", pending.Summary)
+	if discardsPending(ch.before, rollback) {
+		a.Err.Printf("note: this discards the pending change (%s), which is not in the history\n", ch.before.Pending.Summary)
 	}
 	ch.printNotes(rollback)
 	ch.noteDataKept(ch.before, ch.before.DeployedVersion, cmp.Or(target.ChartVersion, target.Chart.Version), target.Revision)
@@ -103,6 +103,21 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 		return ch.dryRun(ctx, apitype.PreviewRequest{Name: name, Patch: &patch})
 	}
 	return ch.run(ctx, ch.sendRollback(ctx, patch, target.Chart.Digest, ch.before.Chart.Digest != ""))
+}
+
+// discardsPending reports whether a rollback replaces the whole pending change with something else.
+func discardsPending(now *apitype.AddonChart, rollback *apitype.Rollback) bool {
+	restored := rollback.Target
+	if now.Pending == nil || restored.ValuesLeftOut || slices.Contains(now.Pending.Changes, apitype.PendingRoute) {
+		return false
+	}
+	patch := rollback.Patch
+	keepsSources := patch.ValuesFrom == nil && len(patch.SecretRefs) == 0 && len(patch.ClearSecrets) == 0
+	if keepsSources { // the revision's own may have been deleted
+		restored.SecretRefs = now.SecretRefs
+		restored.ValuesFrom = now.ValuesFrom
+	}
+	return differsFrom(now, &restored)
 }
 
 // sendRollback writes a rollback to the archive that digest identifies. The server removes that digest when the plan is

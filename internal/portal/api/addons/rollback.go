@@ -49,7 +49,8 @@ func (s *Service) Rollback(c *httpx.Call, _ httpx.Empty) (apitype.Rollback, erro
 	}
 	spec, notes := RestoredSpec(a, target)
 	out.Notes = nonNil(notes)
-	out.Unchanged = len(differences(a, v1alpha1.Installation{Chart: target.Chart, Values: spec.Values, ValuesFrom: spec.ValuesFrom})) == 0
+	// Clients refuse an unchanged rollback, but an unfinished one still has to be installed.
+	out.Unchanged = specRestores(a, target) && !isRollingBackTo(a, target)
 	out.Patch = apitype.PatchRequest{
 		Chart: &spec.Chart.Ref, Version: &spec.Chart.Version, Digest: &spec.Chart.Digest, Suspend: new(true), Generation: &a.Generation,
 		RollbackTo: target.Revision,
@@ -116,8 +117,29 @@ func recordRollback(ctx context.Context, r *cluster.Resource, generation, revisi
 	audit.From(ctx).SetRollback(revision)
 }
 
-// RollbackTarget returns the revision with this number or, for 0, the latest healthy one that differs from the spec.
+// specRestores reports whether the spec already has all that can be restored of a revision.
+func specRestores(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) bool {
+	spec, _ := RestoredSpec(a, revision)
+	return len(differences(a, v1alpha1.Installation{Chart: revision.Chart, Values: spec.Values, ValuesFrom: spec.ValuesFrom})) == 0
+}
+
+// isRollingBackTo reports whether the spec is a rollback to this revision of the history, and is not deployed yet.
+func isRollingBackTo(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) bool {
+	if a.RollbackTo() == 0 || a.RollbackTo() != revision.Revision {
+		return false
+	}
+	unfinished := a.Spec.Suspend || len(differences(a, a.Status.History[0])) > 0
+	return unfinished && specRestores(a, revision)
+}
+
+// RollbackTarget returns the revision with this number. For 0, it returns the target of an unfinished rollback, or else
+// the latest healthy revision that differs from the spec.
 func RollbackTarget(a *v1alpha1.ZaentrumAddon, number int64) (v1alpha1.Installation, error) {
+	for _, revision := range a.Status.History {
+		if number == 0 && isRollingBackTo(a, revision) {
+			return revision, nil
+		}
+	}
 	var available []string
 	for _, revision := range a.Status.History {
 		isDefault := number == 0 && revision.Ready && len(differences(a, revision)) > 0
@@ -138,7 +160,7 @@ func RollbackTarget(a *v1alpha1.ZaentrumAddon, number int64) (v1alpha1.Installat
 }
 
 // RestoredSpec returns the spec that comes closest to a revision, pinned to its archive, and a note for each part of the
-// revision that it does not restore. The revision's values must be loaded.
+// revision that it does not restore. Values that are not loaded count as not recorded.
 func RestoredSpec(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) (spec v1alpha1.ZaentrumAddonSpec, notes []string) {
 	spec = *a.Spec.DeepCopy()
 	spec.Chart = v1alpha1.ChartSource(revision.Chart)
