@@ -78,17 +78,34 @@ func (s *search) mayIgnoreVolumes(w workload, paths []string) bool {
 }
 
 func (s *search) volumeAdvice(w workload) string {
-	if key := s.volumeKey(); key != "" && w.name() == s.application {
-		return "If it stores data outside a database server, add a PVC under " + key
+	key := s.volumeKey()
+	if key == "" || w.name() != s.application {
+		return "Check that it has no data to lose"
 	}
-	return "Check that it has no data to lose"
+	return "If it stores data outside a database server, " + s.volumeSteps(w, key) +
+		". Then repeat this command with --update, which checks the mount and its permissions"
+}
+
+// volumeSteps describes how to mount a PVC. A value that holds a pod's volumes neither creates nor mounts one.
+func (s *search) volumeSteps(w workload, key string) string {
+	volumes := s.describeValue([]string{s.key, key})
+	if !strings.HasSuffix(strings.ToLower(key), "volumes") {
+		return "add a PVC and its mount path under " + volumes + ", as the chart's values.yaml describes"
+	}
+	mounts := s.hintAt("", func(other string) bool { return other == strings.TrimSuffix(key, "s")+"Mounts" })
+	if mounts == "" {
+		mounts = "the chart's value for volume mounts"
+	}
+	return fmt.Sprintf("define a PVC named %[1]s-files in templates/pvc.yaml. In values.yaml, add "+
+		"{name: files, persistentVolumeClaim: {claimName: %[1]s-files}} to %[2]s and {name: files, mountPath: DIR} to %[3]s, "+
+		"and replace DIR with its data directory", w.ID().Name, volumes, mounts)
 }
 
 // volumeKey returns the value under which the chart takes its volumes, or "".
 func (s *search) volumeKey() string {
 	for _, key := range []string{"persistence", "storage", "extraVolumes", "volumes"} {
 		if _, found := values.Get(s.defaults, []string{s.key, key}); found {
-			return s.key + "." + key
+			return key
 		}
 	}
 	return ""
