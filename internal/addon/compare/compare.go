@@ -35,8 +35,14 @@ type Version struct {
 	States []v1alpha1.PlanInput
 	// Values are the plain values that the user set.
 	Values map[string]any
+	// SetPaths are the paths that the addon sets, in Values or through valuesFrom.
+	SetPaths [][]string
 	// Generated holds the generated values by path.
 	Generated map[string]string
+	// RandomKeys maps each kept random key to a field that contains it.
+	RandomKeys map[string]SecretField
+	// ReplacedKeys are the random fields that the chart itself does not keep.
+	ReplacedKeys []SecretField
 
 	// Objects are undecorated. Nil means that the chart was not rendered.
 	Objects manifest.Set
@@ -45,6 +51,9 @@ type Version struct {
 	// SecretNumbers are the rendered numbers that derive from a secret.
 	SecretNumbers []int64
 }
+
+// SecretField is a key of a Secret.
+type SecretField struct{ Secret, Key string }
 
 // Finding is one difference. See v1alpha1.Difference for the fields.
 type Finding struct {
@@ -97,8 +106,10 @@ func Versions(before, after *Version) []Finding {
 	c := &comparer{before: before, after: after}
 	if before.Objects != nil && after.Objects != nil {
 		c.compareObjects()
+		c.compareRandomKeys()
 	}
 	c.compareInputs(slices.ContainsFunc(c.findings, isHeld))
+	c.compareSetPaths()
 	c.compareCharts()
 	order := slices.Concat(Held, Harmless)
 	slices.SortStableFunc(c.findings, func(a, b Finding) int { return slices.Index(order, a.ID) - slices.Index(order, b.ID) })

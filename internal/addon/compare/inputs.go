@@ -12,6 +12,8 @@ import (
 	"zaentrum.io/zae/internal/values/inputs"
 )
 
+const generatedUnused = "the stored generated value is no longer used, so whatever it encrypts or signs may become unusable"
+
 // input is an input of one version, with the source of its value.
 type input struct {
 	inputs.Input
@@ -36,7 +38,7 @@ func (c *comparer) compareInputs(objectsHeld bool) {
 		add := func(id, problem string) { c.add(Finding{ID: id, Path: path, Problem: problem}) }
 		switch newlyMissing := after.state == v1alpha1.InputMissing && before.state != v1alpha1.InputMissing; {
 		case before.state == v1alpha1.InputGenerated && (after.state != v1alpha1.InputGenerated || c.stopsRendering(path)):
-			add(GeneratedDropped, "the stored generated value is no longer used, so whatever it encrypts or signs may become unusable")
+			add(GeneratedDropped, generatedUnused)
 		case newlyMissing && (before.Required || before.RequiredInGroup):
 			add(InputRequired, "required input no longer has a usable default")
 		case newlyMissing:
@@ -105,6 +107,21 @@ func (c *comparer) addDefault(before, after input, objectsHeld bool) {
 // stopsRendering reports whether a generated value appears only in the objects of the previous version.
 func (c *comparer) stopsRendering(path string) bool {
 	return c.after.Objects != nil && c.before.renders(c.before.Generated[path]) && !c.after.renders(c.after.Generated[path])
+}
+
+// compareRandomKeys treats a kept random key like a generated input. It skips the keys that the chart itself replaces,
+// which the plan has as effects.
+func (c *comparer) compareRandomKeys() {
+	unused := map[string]Finding{}
+	for key, field := range c.before.RandomKeys {
+		if c.before.renders(key) && !c.after.renders(key) && !slices.Contains(c.after.ReplacedKeys, field) {
+			secret := v1alpha1.ObjectRef{Kind: "Secret", Name: field.Secret}
+			unused[field.Secret+"/"+field.Key] = Finding{ID: GeneratedDropped, Object: secret, Path: field.Key, Problem: generatedUnused}
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(unused)) {
+		c.add(unused[name])
+	}
 }
 
 func (v *Version) renders(value string) bool {

@@ -133,6 +133,7 @@ type Checked struct {
 
 	// For Version.
 	rendered    manifest.Set // Objects, before a plan adjusts them to the cluster
+	setPaths    [][]string
 	spec        map[string]any
 	generated   map[string]string
 	otherTag    string
@@ -264,6 +265,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	}
 	out.Checksum, out.Inputs, out.Taint = result.Checksum, result.Inputs, result.Taint
 	out.Random = result.Random
+	out.setPaths = r.setPaths()
 	out.Nondeterministic = len(result.Warnings) > 0
 	out.Warnings = signatureWarnings(r.Chart, archive, c.Facts.Version)
 	out.Warnings = slices.Concat(out.Warnings, variationWarnings(result), result.Leaks, result.Notes, c.Notes, versionWarnings, misspellings(c))

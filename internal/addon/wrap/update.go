@@ -11,6 +11,7 @@ import (
 	"github.com/Masterminds/semver/v3"
 	"go.yaml.in/yaml/v3"
 
+	"zaentrum.io/zae/internal/addon/compare"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/render"
@@ -116,24 +117,13 @@ func (w *wrapper) obsoleteValues(before files) ([]string, error) {
 	mentioned := mentionedPaths(w.Upstream.Chart)
 	var obsolete []string
 	for _, path := range values.LeafPaths(at[map[string]any](own, w.key)) {
-		missing := firstMissing(current, path)
+		missing := compare.FirstMissing(current, path)
 		isMentioned := slices.ContainsFunc(mentioned, func(other []string) bool { return hasPrefix(other, missing) })
 		if _, existed := values.Get(previous, missing); missing != nil && existed && !isMentioned {
 			obsolete = append(obsolete, w.key+"."+values.JoinPath(missing))
 		}
 	}
 	return slices.Compact(obsolete), nil
-}
-
-// firstMissing returns the shortest prefix of a path that a tree lacks, or nil. An empty map accepts any key.
-func firstMissing(tree map[string]any, path []string) []string {
-	for i, key := range path {
-		if _, found := tree[key]; !found && (i == 0 || len(tree) > 0) {
-			return path[:i+1]
-		}
-		tree = at[map[string]any](tree, key)
-	}
-	return nil
 }
 
 // defaultsOf returns nil for an archive that is missing or damaged, which an update repairs.

@@ -79,6 +79,28 @@ func TestRandomFields_AreKept(t *testing.T) {
 	}
 }
 
+func TestRandomFields_ReplacingOneRisksData(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.pushChart("notes", "1.0.0", randomSecret)
+	h.pushChart("notes", "1.1.0", randomSecret)
+	h.create(h.addon("notes", "notes", "1.0.0"), v1alpha1.PhaseReady)
+	const unused = "Secret/notes: KEY: the stored generated value is no longer used"
+	for _, tc := range []struct{ version, own, want string }{
+		{"1.0.0", "mine", unused},
+		{"1.1.0", "mine", unused},
+		{"1.1.0", "", ""},
+		{"1.1.0", string(h.getSecret("notes").Data["KEY"]), ""},
+	} {
+		a := h.addon("notes", "notes", tc.version)
+		a.Spec.Values = rawValues(`{"own":"` + tc.own + `"}`)
+		p := h.waitPreview(h.createPreview(a, ""), v1alpha1.PhasePlanned).Plan
+		if got, _, _ := strings.Cut(plan.DataLoss(p), ","); got != tc.want {
+			t.Errorf("%+v: the data effect is %q", tc, got)
+		}
+	}
+}
+
 func TestRandomFields_SurviveTheAdoptionOfAHelmRelease(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)

@@ -97,6 +97,20 @@ func (r Record) Secrets() (secrets []string) {
 	return slices.DeleteFunc(secrets, func(secret string) bool { return len(secret) < minLiteral })
 }
 
+// StoredKeys returns the keys that a render has taken from the record, each with the first field that contains it.
+func (o Outcome) StoredKeys() map[string]Field {
+	keys := map[string]Field{}
+	for _, e := range slices.Backward(o.Record.entries()) {
+		field := Field{e.Secret, e.Key}
+		for _, stored := range e.Results {
+			if len(stored.Output) > 0 && !slices.Contains(o.New, field) {
+				keys[string(stored.Output)] = field
+			}
+		}
+	}
+	return keys
+}
+
 // record returns the entries with the results of final.
 func (k *Keeper) record(t *trace, final *rendering, entries map[Field]entry) Record {
 	record := Record{}
