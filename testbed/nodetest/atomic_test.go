@@ -33,7 +33,7 @@ spec:
           command: [sh, -ec]
           args:
             - |
-              {{- if eq .Values.fault "crash" }}
+              {{- if hasPrefix "crash" .Values.fault }}
               echo cannot open the database; exit 1
               {{- end }}
               mkdir -p /data/.well-known
@@ -67,6 +67,7 @@ func TestAtomic_RollsBackWithDataIntact(t *testing.T) {
 	t.Parallel()
 	for _, test := range []struct{ fault, timeout, reason string }{
 		{"crash", "1m", "cannot open the database"},
+		{"crash-loop", "10m", "cannot open the database"}, // rolled back long before its timeout
 		{"migration", "2m", "column already exists"},
 		{"manifest", "2m", "its manifest no longer works"},
 	} {
