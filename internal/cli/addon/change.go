@@ -23,10 +23,9 @@ type change struct {
 
 	kind kind
 	progress
-	pinned    bool // the digest was set only to fetch a republished or deleted version
-	cancelled bool // by the user, rather than refused
-	refused   bool // the error lists the problems of the plan, with their fixes
-	noop      bool // the change turned out to change nothing
+	pinned  bool // the digest was set only to fetch a republished or deleted version
+	refused bool // the error lists the problems of the plan, with their fixes
+	noop    bool // the change turned out to change nothing
 	// serverRestores is set with --atomic if the server can restore the deployed revision.
 	serverRestores bool
 

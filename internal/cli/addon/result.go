@@ -20,7 +20,6 @@ func (ch *change) finish(ctx context.Context, err error) error {
 	case !ch.reached(stageWritten):
 		return ch.noteCancelled(err)
 	default:
-		ch.cancelled = isCancelled(err)
 		ch.abort(ctx)
 		return err
 	}

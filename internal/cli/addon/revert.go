@@ -65,7 +65,7 @@ func (ch *change) abort(ctx context.Context) {
 		if ch.suspendedMeanwhile(&now.Doc) && !ch.before.Suspended {
 			ch.a.Err.Printf("%s stays suspended, because another admin suspended it; to resume it: zae addon resume %[1]s\n", ch.name)
 		} else {
-			ch.printUnchanged()
+			ch.printEarlierPending()
 		}
 		ch.emitEnd(ui.EndReverted, "")
 	}
@@ -94,16 +94,12 @@ func (ch *change) printReverted() {
 		}
 		return
 	}
-	ch.a.Err.Printf("%s was reverted to %s; nothing was installed\n", ch.name, beforeText(ch.before))
+	ch.a.Err.Printf("%s stays at %s; nothing was installed\n", ch.name, beforeText(ch.before))
 }
 
-func (ch *change) printUnchanged() {
+func (ch *change) printEarlierPending() {
 	if ch.before.Suspended {
 		ch.printPending(ch.before, nil)
-		return
-	}
-	if deployed := ch.before.LastAppliedChart; deployed != nil && ch.cancelled {
-		ch.a.Err.Printf("Upgrade cancelled; %s is still running\n", cmp.Or(deployed.Version, "the previous chart"))
 	}
 }
 
@@ -119,7 +115,7 @@ func (ch *change) revert(ctx context.Context, now *apitype.AddonChart) (bool, er
 		if !ch.isRefusedAdd() {
 			ch.a.Err.Printf("%s is unchanged (%s); nothing was installed\n", ch.name, beforeText(ch.before))
 		}
-		ch.printUnchanged()
+		ch.printEarlierPending()
 		ch.emitEnd(ui.EndReverted, "")
 		return false, nil
 	case recoverInstalled:

@@ -139,7 +139,7 @@ func (o *accountOptions) run(ctx context.Context, a *cmdutil.App) (err error) {
 // allEnded stands in for the server's report, as with --direct.
 var allEnded = &apitype.AccessEnded{
 	Ended:     []string{"all sign-ins, sessions, API tokens and passwords for other clients"},
-	Remaining: []string{"keys and sessions that applications issued themselves, on their public paths"},
+	Remaining: []string{"keys and sessions that an application issued itself, which work on its public paths; revoke them in the application"},
 }
 
 func (o *accountOptions) printEffects(a *cmdutil.App, account apitype.Account) {

@@ -30,7 +30,7 @@ func (p *planner) addWarnings(current, desired *services.Service) {
 		return
 	}
 	if acceptsLoss(current, desired) {
-		p.warn("the service continues without the data that its status reports")
+		p.warn("the service continues without the lost or newer data; a recreated database is empty")
 	}
 	shrinks := Smaller(cmp.Or(managed(desired).Storage, DefaultStorage), cmp.Or(managed(current).Storage, DefaultStorage))
 	switch from, to := Primary(current), Primary(desired); {

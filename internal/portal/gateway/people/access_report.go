@@ -69,7 +69,7 @@ func remaining(held apitype.User, why reason) (all []string) {
 		all = append(all, "the session at the identity provider, if its tokens lack the claim auth_time")
 	}
 	if why != accountUnblocked {
-		all = append(all, "keys and sessions that applications issued themselves, on their public paths")
+		all = append(all, "keys and sessions that an application issued itself, which work on its public paths; revoke them in the application")
 	}
 	return all
 }
