@@ -105,19 +105,13 @@ func (s *shell) runOnTerminal(command string, columns uint16, exit int) string {
 	s.Helper()
 	ctx, cancel := context.WithTimeout(s.ctx, 5*time.Minute)
 	defer cancel()
-	master, slave, err := pty.Open(columns)
-	s.must(err)
-	defer master.Close()
-
 	script := fmt.Sprintf(". %q\nset -aeo pipefail\n%s\nexport -p > %[1]q", s.state, s.localize(command))
 	cmd := exec.CommandContext(ctx, "bash", "-c", script)
 	cmd.Dir, cmd.Env = s.dir, s.env
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = slave, slave, slave
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
-	err = cmd.Start()
-	s.must(slave.Close())
+	master, err := pty.Start(cmd, columns)
 	s.must(err)
+	defer master.Close()
 
 	screen := strings.ReplaceAll(s.converse(master), "\r\n", "\n")
 	s.record(screen)

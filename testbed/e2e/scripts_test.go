@@ -205,16 +205,13 @@ func cmdTerm(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) < 3 {
 		ts.Fatalf("usage: term STATUS DIALOGUE ARG…")
 	}
-	master, slave, err := pty.Open(wideColumns)
-	ts.Check(err)
-	defer func() { _ = master.Close() }()
 	cmd := exec.CommandContext(h.ctx, h.Binary(), args[2:]...)
 	var stdout, screen syncBuffer
 	cmd.Dir, cmd.Env = ts.MkAbs("."), scriptEnv(ts)
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = slave, &stdout, slave
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true, Ctty: 0}
-	ts.Check(cmd.Start())
-	_ = slave.Close()
+	cmd.Stdout = &stdout
+	master, err := pty.Start(cmd, wideColumns)
+	ts.Check(err)
+	defer func() { _ = master.Close() }()
 	done := make(chan struct{})
 	go func() {
 		defer close(done)

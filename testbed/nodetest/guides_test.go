@@ -144,7 +144,7 @@ func (g *guideNode) recoverOnNewNode() *guideNode {
 	g.Helper()
 	next := newGuideNode(g.loseNode(node.Options{ACME: true}), g.storage, backupsGuide)
 	next.passwords = g.passwords
-	_, section, _ := strings.Cut(next.page.text, "\n## After the loss of a cluster\n")
+	section := next.page.takeSection("After the loss of a cluster")
 	blocks := shellBlock.FindAllStringSubmatch(section, -1)
 	if len(blocks) != 2 {
 		g.Fatalf("the guide has %d blocks of commands, want one that installs and one that restores", len(blocks))

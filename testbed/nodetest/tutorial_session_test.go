@@ -5,7 +5,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
-	"syscall"
 
 	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/internal/pty"
@@ -44,17 +43,11 @@ func (u *tutorial) followSession(heading string, want ...string) {
 // runOnTerminal runs a command that must succeed, confirms its plan, and returns what the terminal showed.
 func (u *tutorial) runOnTerminal(command string) string {
 	u.Helper()
-	master, slave, err := pty.Open(transcript.Columns)
-	u.must(err)
-	defer master.Close()
 	cmd := u.bash(command)
 	cmd.Env = append(cmd.Env, "TERM=dumb")
-	cmd.Stdin = slave
-	cmd.Stdout = slave
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true}
-	err = cmd.Start()
-	u.must(slave.Close())
+	master, err := pty.Start(cmd, transcript.Columns)
 	u.must(err)
+	defer master.Close()
 
 	var screen []byte
 	buffer := make([]byte, 4096)

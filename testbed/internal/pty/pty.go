@@ -4,13 +4,34 @@ package pty
 import (
 	"errors"
 	"os"
+	"os/exec"
 	"strconv"
+	"syscall"
 
 	"golang.org/x/sys/unix"
 )
 
-// Open returns both ends of a new terminal of the given width. The caller closes them.
-func Open(columns uint16) (master, slave *os.File, err error) {
+// Start starts cmd on a new terminal of the given width, and returns the user's end of it, which the caller closes.
+// cmd keeps its Stdout if that is set.
+func Start(cmd *exec.Cmd, columns uint16) (*os.File, error) {
+	master, slave, err := open(columns)
+	if err != nil {
+		return nil, err
+	}
+	defer slave.Close()
+	cmd.Stdin = slave
+	cmd.Stderr = slave
+	if cmd.Stdout == nil {
+		cmd.Stdout = slave
+	}
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true}
+	if err := cmd.Start(); err != nil {
+		return nil, errors.Join(err, master.Close())
+	}
+	return master, nil
+}
+
+func open(columns uint16) (master, slave *os.File, err error) {
 	fd, err := unix.Open("/dev/ptmx", unix.O_RDWR|unix.O_NOCTTY|unix.O_CLOEXEC, 0)
 	if err != nil {
 		return nil, nil, err
