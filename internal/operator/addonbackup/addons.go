@@ -51,16 +51,14 @@ func (c *Controller) Source() source.Source {
 				queue.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&addons.Items[i])})
 			}
 		}
-		inStatus := func(object *corev1.ConfigMap) []any {
-			l := decodeLedger(object)
-			return []any{l.health(), l.Gone, l.Trials, l.Retained}
-		}
+		inStatus := func(l *ledger) []any { return []any{l.health(), l.Gone, l.Trials, l.Retained} }
 		_, err = c.ledgers.AddEventHandler(informer.Handler[*corev1.ConfigMap](func(before, after *corev1.ConfigMap) {
 			namespace := cmp.Or(after, before).Namespace
-			if !equality.Semantic.DeepEqual(inStatus(before), inStatus(after)) {
+			previous, current := decodeLedger(before), decodeLedger(after)
+			if !equality.Semantic.DeepEqual(inStatus(previous), inStatus(current)) {
 				enqueueAll(namespace)
 			}
-			for _, name := range changedNewest(decodeLedger(before), decodeLedger(after)) {
+			for _, name := range changedNewest(previous, current) {
 				queue.Add(reconcile.Request{NamespacedName: client.ObjectKey{Namespace: namespace, Name: name}})
 			}
 		}))
