@@ -8,7 +8,6 @@ import (
 	"github.com/spf13/pflag"
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -39,7 +38,7 @@ func checkEmptyFlags(a *cmdutil.App, cmd *cobra.Command) error {
 		if refusesEmpty(cmd, name) {
 			return fault.New(fault.Usage, "--%s is empty", name).WithHint("is a shell variable unset?")
 		}
-		a.Err.Printf("%s --%s has an empty value\n", ui.Style(ui.Changed, "warning:"), name)
+		a.Err.Warnf("--%s has an empty value", name)
 	}
 	return nil
 }

@@ -116,7 +116,9 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	if len(ch.services) > 0 {
 		return ch.addWithServices(ctx, *body)
 	}
-	ch.resolveGuesses(ctx, apitype.PreviewRequest{Create: body})
+	if err := ch.previewValues(ctx, apitype.PreviewRequest{Create: body}); err != nil {
+		return ch.noteCancelled(err)
+	}
 	return ch.run(ctx, ch.create(ctx, *body))
 }
 
@@ -218,6 +220,6 @@ func warnExisting(a *cmdutil.App, doc *apitype.AddonChart) {
 		return
 	}
 	state := strings.Join(ui.NonEmpty(cmp.Or(doc.DeployedVersion, doc.LastAppliedChart.Version), string(doc.Phase)), ", ")
-	a.Err.Printf("%s %s (%s); add replaces its chart and all its plain values\n", ui.Style(ui.Changed, "warning:"), ui.Style(ui.Strong, doc.Name+" is already installed"), state)
+	a.Err.Warnf("%s is already installed (%s); add replaces its chart and all its plain values", doc.Name, state)
 	a.Err.Printf("to keep the current values: zae addon upgrade %s\n", doc.Name)
 }

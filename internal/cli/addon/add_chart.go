@@ -45,7 +45,7 @@ func (o *addOptions) findInCatalog(ctx context.Context, a *cmdutil.App) error {
 	o.chart.version = found.Version
 	a.Err.Printf("using %s %s from %s\n", found.ID, found.Version, cmp.Or(found.Repo, found.Chart))
 	if found.Deprecated {
-		a.Err.Printf("%s this chart is deprecated\n", ui.Style(ui.Changed, "warning:"))
+		a.Err.Warnf("this chart is deprecated")
 	}
 	return nil
 }

@@ -94,7 +94,7 @@ func (ch *change) sendInstall(ctx context.Context, tag string) (*client.Response
 // warnNotAtomic warns, before a plan is confirmed, that --atomic cannot undo it.
 func (ch *change) warnNotAtomic(doc *apitype.AddonChart) {
 	if ch.flags.atomic && doc.Plan != nil && len(doc.Plan.Changes.Adopted) > 0 {
-		ch.a.Err.Printf("%s --atomic cannot undo this plan, because it adopts existing objects\n", ui.Style(ui.Changed, "warning:"))
+		ch.a.Err.Warnf("--atomic cannot undo this plan, because it adopts existing objects")
 	}
 }
 

@@ -73,7 +73,7 @@ func rollbackRevision(ctx context.Context, a *cmdutil.App, name string) (int64, 
 	if rollback.Target.Revision == 0 {
 		return 0, noHealthyRevision(name)
 	}
-	a.Err.Printf("rolling back to %s\n", cmdutil.RevisionText(rollback.Target))
+	printRollbackTarget(a, rollback.Target)
 	return rollback.Target.Revision, nil
 }
 

@@ -61,10 +61,16 @@ func (ch *change) preview(ctx context.Context, req apitype.PreviewRequest) (*cli
 	if err != nil {
 		return nil, err
 	}
-	if !changed && !inherited {
-		return got, nil
+	if changed || inherited {
+		got, err = ch.awaitPreview(ctx, req)
+		if err != nil {
+			return nil, err
+		}
 	}
-	return ch.awaitPreview(ctx, req)
+	if ch.repeatsSecrets(&got.Doc.Addon) { // the command would leave the stored spec as it is
+		return ch.awaitPreview(ctx, apitype.PreviewRequest{Name: ch.name, Patch: &apitype.PatchRequest{}})
+	}
+	return got, nil
 }
 
 // awaitPreview repeats a preview until ctx ends, because the server waits only briefly for a busy operator.
@@ -98,12 +104,24 @@ func (ch *change) retype(req apitype.PreviewRequest, schema *inputs.Schema) bool
 	return true
 }
 
-// resolveGuesses previews a request for a new chart to learn how to read ambiguous --set flags, so that a wrong guess is
-// not stored and planned. Without a preview, reviewPlan corrects the values.
-func (ch *change) resolveGuesses(ctx context.Context, req apitype.PreviewRequest) {
-	if ch.values.Guessed() {
-		_, _ = ch.previewChart(ctx, req)
+// previewValues previews a request for a chart whose schema is not known yet, so that neither a secret among the plain
+// values nor a wrong guess at a --set flag's type is stored. Without a preview, reviewPlan handles both.
+func (ch *change) previewValues(ctx context.Context, req apitype.PreviewRequest) error {
+	if ch.previewed || len(ch.values.Merged) == 0 {
+		return nil
 	}
+	v, err := ch.previewChart(ctx, req)
+	if err != nil {
+		return context.Cause(ctx) // the stored plan reports any other problem
+	}
+	return ch.refusePlainSecrets(v.Schema)
+}
+
+func (ch *change) refusePlainSecrets(schema *inputs.Schema) error {
+	if err := ch.values.CheckPlainSecrets(schema, "nothing was installed"); err != nil {
+		return ch.blockedIfCreated(err) // the same exit code as without a preview
+	}
+	return nil
 }
 
 // proposal lets zae addon diff preview a rollback, or a change that is described by the flags of zae addon upgrade.

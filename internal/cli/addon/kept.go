@@ -6,7 +6,6 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -62,7 +61,7 @@ func (ch *change) useKeptVersion(ctx context.Context, request *apitype.CreateReq
 	candidate := *request
 	candidate.Version = plan.Kept.Version
 	if _, err := ch.previewChart(ctx, apitype.PreviewRequest{Create: &candidate}); err != nil {
-		ch.a.Err.Printf("%s cannot use the kept version %s: %s\n", ui.Style(ui.Changed, "warning:"), candidate.Version, err)
+		ch.a.Err.Warnf("cannot use the kept version %s: %s", candidate.Version, err)
 		return false
 	}
 	ch.a.Err.Printf("note: using the kept version; for the latest, pass --version %s\n", plan.Chart.Version)

@@ -40,8 +40,8 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 		}
 		return nil // the stored plan reports any problem
 	}
-	if err := ch.values.CheckPlainSecrets(v.Schema, "nothing was installed"); err != nil && !o.dryRun {
-		return ch.blockedIfCreated(err) // the same exit code as without a preview
+	if err := ch.refusePlainSecrets(v.Schema); err != nil && !o.dryRun {
+		return err
 	}
 	if suggestRoute {
 		body.Route, err = o.route.apply(o.defaultRoute(v.Doc.Plan.SuggestedRoute))
@@ -99,6 +99,7 @@ func hasChosenRoute(doc *apitype.AddonChart) bool { return doc != nil && route.C
 func (ch *change) previewChart(ctx context.Context, req apitype.PreviewRequest) (*planview.View, error) {
 	ctx, cancel := ch.withPreviewTimeout(ctx)
 	defer cancel()
+	ch.previewed = true
 	req.Archive = ch.previewArchive
 	got, err := ch.awaitPreview(ctx, req)
 	if err != nil {

@@ -3,7 +3,6 @@ package addon
 import (
 	"zaentrum.io/zae/internal/cli/addonview"
 	"zaentrum.io/zae/internal/cli/planview"
-	"zaentrum.io/zae/internal/cli/ui"
 )
 
 // printPlan prints to stdout. With -o it prints to stderr, and only in an interactive session.
@@ -35,7 +34,7 @@ func (ch *change) printPlan(v *planview.View) {
 	}
 	ch.warnNotAtomic(v.Doc)
 	if ch.kind == kindReplace && !ch.flags.yes && !ch.flags.dryRun { // the first warning may have scrolled out of view
-		ch.a.Err.Printf("%s this replaces the installed addon %s\n", ui.Style(ui.Changed, "warning:"), ch.name)
+		ch.a.Err.Warnf("this replaces the installed addon %s", ch.name)
 	}
 	v.PrintAlerts(to)
 }

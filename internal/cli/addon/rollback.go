@@ -98,7 +98,7 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 	}
 	ch.printNotes(rollback)
 	ch.noteDataKept(ch.before, ch.before.DeployedVersion, cmp.Or(target.ChartVersion, target.Chart.Version), target.Revision)
-	a.Err.Printf("rolling back to %s\n", cmdutil.RevisionText(target))
+	printRollbackTarget(a, target)
 	if o.dryRun {
 		return ch.dryRun(ctx, apitype.PreviewRequest{Name: name, Patch: &patch})
 	}
@@ -234,4 +234,12 @@ func (ch *change) printNotes(rollback *apitype.Rollback) {
 	for _, note := range rollback.Notes {
 		ch.a.Err.Printf("note: %s\n", note)
 	}
+}
+
+func printRollbackTarget(a *cmdutil.App, target apitype.Install) {
+	if target.Revision == 0 { // an older server numbers none
+		a.Err.Printf("rolling back to %s\n", cmdutil.RevisionText(target))
+		return
+	}
+	a.Err.Printf("rolling back to revision %d: %s\n", target.Revision, cmdutil.RevisionText(target))
 }

@@ -77,6 +77,10 @@ func (ch *change) emitEnd(result ui.Outcome, undo string) {
 }
 
 func (ch *change) printUndo() {
+	neverReady := ch.deployed != nil && !ch.deployed.Ready && ch.before != nil && ch.before.Phase != v1alpha1.PhaseReady
+	if neverReady {
+		return // undoing would deploy that revision again
+	}
 	undo := ch.undo()
 	switch {
 	case undo == "":

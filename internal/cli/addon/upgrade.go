@@ -135,7 +135,9 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 	case o.chart.empty() && o.adopt == "" && ch.isNoopPatch(patch):
 		return ch.finishNoop(ctx)
 	case !o.chart.empty():
-		ch.resolveGuesses(ctx, apitype.PreviewRequest{Name: name, Patch: &patch})
+		if err := ch.previewValues(ctx, apitype.PreviewRequest{Name: name, Patch: &patch}); err != nil {
+			return ch.noteCancelled(err)
+		}
 	}
 	return ch.run(ctx, ch.patch(ctx, patch))
 }

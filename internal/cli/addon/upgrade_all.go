@@ -60,7 +60,7 @@ func runUpgradeAll(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, flag
 	flags.bulk = true
 	uncompared := func(addon apitype.OutdatedAddon) bool { return addon.Update != nil && addon.Choice == nil }
 	if flags.yes && slices.ContainsFunc(got.Doc.Addons, uncompared) {
-		a.Err.Printf("%s this server does not compare versions, so --yes installs every plan that deletes no data\n", ui.Style(ui.Changed, "warning:"))
+		a.Err.Warnf("this server does not compare versions, so --yes installs every plan that deletes no data")
 	}
 	results := []bulkResult{}
 	var failed, done []string

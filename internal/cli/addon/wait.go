@@ -44,10 +44,10 @@ func (ch *change) waitReady(ctx context.Context) error {
 
 func (ch *change) printReady(doc *apitype.AddonChart, version string, registered bool) {
 	if doc.IssuerWarning != "" {
-		ch.a.Err.Printf("%s %s\n", ui.Style(ui.Changed, "warning:"), doc.IssuerWarning)
+		ch.a.Err.Warnf("%s", doc.IssuerWarning)
 	}
 	if doc.NetworkWarning != "" {
-		ch.a.Err.Printf("%s %s\n", ui.Style(ui.Changed, "warning:"), doc.NetworkWarning)
+		ch.a.Err.Warnf("%s", doc.NetworkWarning)
 	}
 	if ch.flags.output != cmdutil.FormatTable {
 		return

@@ -14,7 +14,6 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
@@ -215,7 +214,7 @@ func (r *taskRunner) discard(ctx context.Context, task *apitype.BackupTask) {
 
 func (r *taskRunner) printWarnings(warnings []string) {
 	for _, warning := range warnings {
-		r.a.Err.Printf("%s %s\n", ui.Style(ui.Changed, "warning:"), warning)
+		r.a.Err.Warnf("%s", warning)
 	}
 }
 

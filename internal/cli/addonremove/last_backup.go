@@ -7,7 +7,6 @@ import (
 	"zaentrum.io/zae/internal/cli/addonbackup"
 	"zaentrum.io/zae/internal/cli/addonview"
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 )
 
@@ -17,14 +16,13 @@ func printLastBackup(ctx context.Context, a *cmdutil.App, c *client.Client, doc 
 	last := doc.Backups.Last
 	if last != nil && check {
 		exists, err := addonbackup.Exists(ctx, a, c, doc.Name, last.ID)
-		warning := ui.Style(ui.Changed, "warning:")
 		switch {
 		case ctx.Err() != nil:
 			return context.Cause(ctx)
 		case err != nil:
-			a.Err.Printf("%s cannot confirm that the last backup still exists: %v\n", warning, err)
+			a.Err.Warnf("cannot confirm that the last backup still exists: %v", err)
 		case !exists:
-			a.Err.Printf("%s the last backup is gone; to take a new one: zae addon backup %s\n", warning, doc.Name)
+			a.Err.Warnf("the last backup is gone; to take a new one: zae addon backup %s", doc.Name)
 			return nil
 		}
 	}

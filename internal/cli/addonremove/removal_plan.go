@@ -91,14 +91,14 @@ func (l *removal) mayDeleteUnlisted() bool { return l.Incomplete && l.LosesVolum
 
 func (l *removal) printIncomplete(p *ui.Printer, name string) {
 	if l.mayDeleteUnlisted() {
-		p.Printf("%s %s has no usable plan, so the list may be incomplete; to check its PVCs: kubectl get pvc -l %s=%s\n", ui.Style(ui.Changed, "warning:"), name, v1alpha1.LabelAddon, name)
+		p.Warnf("%s has no usable plan, so the list may be incomplete; to check its PVCs: kubectl get pvc -l %s=%s", name, v1alpha1.LabelAddon, name)
 	}
 }
 
 // print lists what will be deleted, data last. doc is nil if the addon has no resource; it may still be registered.
 func (l *removal) print(p *ui.Printer, name string, doc *apitype.AddonChart) {
 	if doc == nil {
-		p.Printf("addon %s has no resource; only its registration, if any, will be deleted\n", name)
+		p.Printf("addon %s was not found; only a leftover registration could be deleted\n", name)
 		return
 	}
 	p.Printf("removing %s deletes:\n", strings.Join(ui.NonEmpty(doc.Name, cmp.Or(doc.DeployedVersion, doc.Chart.Version)), " "))

@@ -57,7 +57,7 @@ func runSearch(ctx context.Context, a *cmdutil.App, words string, limit int, out
 	doc := &got.Doc
 	for _, source := range doc.Sources {
 		if source.Error != "" {
-			a.Err.Printf("%s source %s: %s\n", ui.Style(ui.Changed, "warning:"), source.Name, source.Error)
+			a.Err.Warnf("source %s: %s", source.Name, source.Error)
 		}
 	}
 	if len(doc.Sources) > 0 && !slices.ContainsFunc(doc.Sources, func(s apitype.CatalogSource) bool { return s.RefreshedAt != nil }) {

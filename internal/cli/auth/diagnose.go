@@ -6,7 +6,6 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/login"
@@ -77,7 +76,7 @@ func (v verdict) print(a *cmdutil.App) {
 	if v.limit.Code == fault.Forbidden {
 		problem = "you cannot manage addons"
 	}
-	a.Err.Printf("%s %s: %s\n", ui.Style(ui.Changed, "warning:"), problem, v.limit.Message)
+	a.Err.Warnf("%s: %s", problem, v.limit.Message)
 	if v.limit.Hint != "" {
 		a.Err.Printf("hint: %s\n", v.limit.Hint)
 	}

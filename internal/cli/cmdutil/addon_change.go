@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 )
@@ -31,7 +30,7 @@ func GetIfExists(ctx context.Context, c *client.Client, name string) (*apitype.A
 // WarnManaged warns if a tool such as Flux, Argo CD or kubectl applies the addon. doc may be nil.
 func WarnManaged(a *App, doc *apitype.AddonChart, consequence string) {
 	if doc != nil && doc.ManagedBy != "" {
-		a.Err.Printf("%s %s is managed by %s; %s\n", ui.Style(ui.Changed, "warning:"), doc.Name, doc.ManagedBy, consequence)
+		a.Err.Warnf("%s is managed by %s; %s", doc.Name, doc.ManagedBy, consequence)
 	}
 }
 

@@ -166,7 +166,10 @@ func (a *App) Hint(f *fault.Fault) string {
 	const replaceToken = "set ZAE_TOKEN to a valid admin token, or unset it" // it overrides any sign-in
 	usesToken := a.Token() != ""
 	refused := f.Code == fault.Unauthenticated || f.Code == fault.Forbidden
+	_, tokenIsSet := a.Process.Env("ZAE_TOKEN")
 	switch {
+	case tokenIsSet && errors.Is(f, login.ErrNoSession) && !usesToken: // typically a secret that a CI job did not get
+		return "ZAE_TOKEN is empty; set it to a token, or sign in: zae login --url " + a.instanceText()
 	case f.Hint != "" && usesToken && f.Code == fault.Unauthenticated:
 		return replaceToken + "; " + f.Hint
 	case f.Hint != "" || !refused:
@@ -181,7 +184,7 @@ func (a *App) Hint(f *fault.Fault) string {
 
 // PrintError prints f with the details in err. A usage error includes the usage line of cmd, which may be nil.
 func (a *App) PrintError(f *fault.Fault, err error, cmd *cobra.Command) {
-	a.Err.Printf("%s %s\n", ui.Style(ui.Bad, "error:"), f.Message)
+	a.Err.Message(ui.Style(ui.Bad, "error:"), f.Message)
 	if d, ok := errors.AsType[*ui.DetailedError](err); ok {
 		d.Print(a.Err)
 	}
@@ -189,7 +192,7 @@ func (a *App) PrintError(f *fault.Fault, err error, cmd *cobra.Command) {
 		a.Err.Printf("usage: %s\n", cmd.UseLine())
 	}
 	if hint := a.Hint(f); hint != "" {
-		a.Err.Printf("hint: %s\n", hint)
+		a.Err.Message(ui.Style(ui.Normal, "hint:"), hint)
 	}
 	if f.Trace != "" && (f.Code == fault.Internal || f.Code == fault.Cluster) { // details are in the server log
 		a.Err.Printf("trace: %s\n", f.Trace)

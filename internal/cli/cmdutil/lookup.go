@@ -70,7 +70,7 @@ func FindExternal(list *client.Response[apitype.Addons], name string) *ExternalA
 
 // RevisionText describes a revision by version, digest and time.
 func RevisionText(item apitype.Install) string {
-	return strings.Join(ui.NonEmpty(item.Chart.Version, ui.ShortDigest(item.Chart.Digest), "from "+item.InstalledAt.UTC().Format(time.RFC3339)), " ")
+	return strings.Join(ui.NonEmpty(item.Chart.Version, ui.ShortDigest(item.Chart.Digest), "installed "+item.InstalledAt.UTC().Format(time.RFC3339)), " ")
 }
 
 // GetAddon connects to the server and calls FindAddon.

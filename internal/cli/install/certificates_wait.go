@@ -7,7 +7,6 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/dex"
 	"zaentrum.io/zae/internal/fault"
@@ -49,7 +48,7 @@ func (in *installation) awaitCertificates(ctx context.Context, a *cmdutil.App, t
 		}
 		for _, host := range snapshot.Hosts() {
 			if status := snapshot.Status(host, a.Process.Now()); status.Reason != v1alpha1.ReasonCertificateIssued {
-				a.Err.Printf("%s the certificate of %s: %s\n", ui.Style(ui.Changed, "warning:"), host, status.Message)
+				a.Err.Warnf("the certificate of %s: %s", host, status.Message)
 			}
 		}
 		return "", nil

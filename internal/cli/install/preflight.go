@@ -68,7 +68,12 @@ func (p *preflight) report(role ui.Role, status, message string, fixes ...string
 	}
 }
 
-func (p *preflight) pass(message string) { p.report(ui.Good, "ok", message) }
+// pass reports a routine check, which an upgrade does not repeat.
+func (p *preflight) pass(message string) {
+	if p.Record == nil {
+		p.report(ui.Good, "ok", message)
+	}
+}
 
 func (p *preflight) warn(message, fix string) { p.report(ui.Changed, "warning", message, fix) }
 

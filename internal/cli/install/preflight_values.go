@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/cli/helmcmd"
+	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
@@ -25,7 +26,7 @@ func (p *preflight) checkKeptValues() {
 	case p.resumed && p.options.values.Reset:
 		p.warn("--reset-values discards the values that zae uninstall kept", "to review them, read the Secret "+keptValuesSecret+" first")
 	case p.resumed:
-		p.pass("using the values that zae uninstall kept")
+		p.report(ui.Good, "ok", "using the values that zae uninstall kept")
 	}
 }
 
@@ -59,7 +60,7 @@ func (p *preflight) checkReferences(ctx context.Context) error {
 		case ignoreForbidden(err) != nil:
 			return err
 		case id.Name == pullSecret && p.options.push.storeLogin:
-			p.pass("your registry login will be stored in " + id.String())
+			p.report(ui.Good, "ok", "your registry login will be stored in "+id.String())
 		case err == nil && live == nil:
 			p.warn(id.String()+" does not exist", "create it, or "+p.effectOfMissing(id))
 		}

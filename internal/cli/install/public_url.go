@@ -94,10 +94,10 @@ func (in *installation) checkPublicURL(ctx context.Context, a *cmdutil.App, time
 	case len(in.routeProblems) > 0:
 		return fault.New(fault.NotReady, "zae is running, but %s", problem).WithHint("%s", strings.Join(in.routeProblems, "; "))
 	case routed:
-		a.Err.Printf("%s %s\n", ui.Style(ui.Changed, "warning:"), problem)
+		a.Err.Warnf("%s", problem)
 		a.Err.Printf("hint: check DNS, the certificate and the ingress controller's log, then run zae doctor --url %s\n", public)
 	default: // the chart's notes explain how to add a route
-		a.Err.Printf("%s %s\n", ui.Style(ui.Changed, "warning:"), problem)
+		a.Err.Warnf("%s", problem)
 	}
 	return nil
 }
@@ -109,7 +109,7 @@ func warnAboutIssuer(ctx context.Context, a *cmdutil.App, transport http.RoundTr
 		return
 	}
 	if problem := client.New(client.Options{Instance: instance, Transport: transport}).IssuerProblem(ctx); problem != "" {
-		a.Err.Printf("%s users cannot sign in: %s\n", ui.Style(ui.Changed, "warning:"), problem)
+		a.Err.Warnf("users cannot sign in: %s", problem)
 	}
 }
 

@@ -11,7 +11,6 @@ import (
 	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -39,7 +38,7 @@ func (p *imagePush) warnIfPrivate(ctx context.Context, a *cmdutil.App, tree map[
 	if names, _ := tree["imagePullSecrets"].([]any); p.image == nil || len(names) > 0 || !registry.RequiresLogin(ctx, p.ref, p.loopback) {
 		return false
 	}
-	a.Err.Printf("%s the image cannot be pulled without a login, and imagePullSecrets is empty\n", ui.Style(ui.Changed, "warning:"))
+	a.Err.Warnf("the image cannot be pulled without a login, and imagePullSecrets is empty")
 	a.Err.Printf("hint: unless the nodes have credentials for %s, make the image public or pass --store-registry-login\n", p.ref.Host)
 	return true
 }

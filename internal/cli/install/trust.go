@@ -6,7 +6,6 @@ import (
 	"zaentrum.io/zae/internal/chart/trust"
 	"zaentrum.io/zae/internal/chart/trust/signers"
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -25,7 +24,7 @@ func checkTrustPolicy(a *cmdutil.App, tree map[string]any) error {
 	for _, item := range sources {
 		source, _ := item.(map[string]any)
 		if url, _ := source["url"].(string); policy.For(trust.Addons).Match(url) == nil {
-			a.Err.Printf("%s no trust rule covers the catalog source %v; add one that matches its URL\n", ui.Style(ui.Changed, "warning:"), source["name"])
+			a.Err.Warnf("no trust rule covers the catalog source %v; add one that matches its URL", source["name"])
 		}
 	}
 	return nil

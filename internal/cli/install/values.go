@@ -5,7 +5,6 @@ import (
 
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/values"
 )
@@ -36,7 +35,7 @@ func warnIgnoredValues(a *cmdutil.App, tree map[string]any) {
 		{"apps.tlsSecret", "apps.domain", ""},
 	} {
 		if isSet(v.path) && !isSet(v.needs) {
-			a.Err.Printf("%s %s has no effect without %s%s\n", ui.Style(ui.Changed, "warning:"), v.path, v.needs, v.advice)
+			a.Err.Warnf("%s has no effect without %s%s", v.path, v.needs, v.advice)
 		}
 	}
 }

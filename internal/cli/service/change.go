@@ -37,7 +37,7 @@ func (ch *change) run(ctx context.Context, ref servicesv1.Ref, send sendFunc) er
 	}
 	if len(planned.Doc.Fields) == 0 && ch.outcome != outcomeDeleted {
 		if status := planned.Doc.Service.Status; status.Phase == servicesv1.PhaseBlocked && !ch.wait {
-			ch.a.Err.Printf("%s %s is still blocked: %s\n", ui.Style(ui.Changed, "warning:"), ref, status.Message)
+			ch.a.Err.Warnf("%s is still blocked: %s", ref, status.Message)
 		}
 		return ch.finish(ctx, c, ref, planned.Doc, ui.EndUnchanged, "is up to date")
 	}
@@ -94,7 +94,7 @@ func (ch *change) finish(ctx context.Context, c *client.Client, ref servicesv1.R
 			result += "; restored from " + restored
 		}
 		if problem := connectionProblem(doc.Service); problem != "" {
-			defer ch.a.Err.Printf("%s %s\n", ui.Style(ui.Changed, "warning:"), problem)
+			defer ch.a.Err.Warnf("%s", problem)
 		}
 	}
 	return ch.a.Print(ch.output, doc, []string{ref.String()}, func() { ch.a.Out.Printf("%s %s\n", ref, result) })

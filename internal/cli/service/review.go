@@ -107,6 +107,6 @@ func printPlan(p *ui.Printer, id string, plan serviceplan.Plan, fields []apitype
 		settings.Print(p)
 	}
 	for _, warning := range plan.Warnings {
-		p.Printf("%s %s\n", ui.Style(ui.Changed, "warning:"), warning)
+		p.Warnf("%s", warning)
 	}
 }

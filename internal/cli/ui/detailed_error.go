@@ -26,13 +26,13 @@ func (d *DetailedError) Unwrap() error { return d.Fault }
 // Print lists the problems and their fixes.
 func (d *DetailedError) Print(p *Printer) {
 	for _, l := range d.Details {
-		p.Printf("  %s\n", l.Message)
+		p.Message(Style(Normal, " "), l.Message)
 		place := l.Rule
 		if l.Source != "" {
 			place += " in " + l.Source
 		}
 		if hint := strings.Join(NonEmpty(place, l.Fix), ": "); hint != "" {
-			p.Printf("    %s\n", hint)
+			p.Message(Style(Normal, "   "), hint)
 		}
 	}
 	if see := d.ExplainHint(); see != "" {

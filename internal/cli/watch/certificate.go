@@ -10,7 +10,6 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 )
 
@@ -54,7 +53,7 @@ func ServedCertificate(ctx context.Context, a *cmdutil.App, address string) erro
 		return "", nil
 	})
 	if errors.Is(err, ErrTimeout) {
-		a.Err.Printf("%s %s still has another certificate; see the ingress controller's log\n", ui.Style(ui.Changed, "warning:"), address)
+		a.Err.Warnf("%s still has another certificate; see the ingress controller's log", address)
 		return nil
 	}
 	return err
