@@ -107,7 +107,7 @@ func (ch *change) retype(req apitype.PreviewRequest, schema *inputs.Schema) bool
 // previewValues previews a request for a chart whose schema is not known yet, so that neither a secret among the plain
 // values nor a wrong guess at a --set flag's type is stored. Without a preview, reviewPlan handles both.
 func (ch *change) previewValues(ctx context.Context, req apitype.PreviewRequest) error {
-	if ch.previewed || len(ch.values.Merged) == 0 {
+	if ch.previewed || onlySwitchesAndCounts(ch.values.Merged) {
 		return nil
 	}
 	v, err := ch.previewChart(ctx, req)
@@ -115,6 +115,25 @@ func (ch *change) previewValues(ctx context.Context, req apitype.PreviewRequest)
 		return context.Cause(ctx) // the stored plan reports any other problem
 	}
 	return ch.refusePlainSecrets(v.Schema)
+}
+
+// onlySwitchesAndCounts reports whether values are too simple to be secret or ambiguous, and so not worth a second plan.
+func onlySwitchesAndCounts(value any) bool {
+	const maxCount = 999 // a longer number may be a PIN
+	switch v := value.(type) {
+	case nil, bool:
+		return true
+	case int64:
+		return v >= 0 && v <= maxCount
+	case map[string]any:
+		for _, child := range v {
+			if !onlySwitchesAndCounts(child) {
+				return false
+			}
+		}
+		return true
+	}
+	return false
 }
 
 func (ch *change) refusePlainSecrets(schema *inputs.Schema) error {
