@@ -32,7 +32,8 @@ func (m *routeMemory) restore(addon *v1alpha1.ZaentrumAddon, log *slog.Logger) {
 		return // an informer transforms each object of a streamed list twice
 	}
 	complete := addon.Spec.Route.Inherit(known.spec)
-	dropped := (known.dropped || known.generation == addon.Generation) && !complete.Equal(addon.Spec.Route)
+	pruned := known.dropped || known.generation == addon.Generation || known.lostWithNextChange(addon)
+	dropped := pruned && !complete.Equal(addon.Spec.Route)
 	if dropped {
 		addon.Spec.Route = complete
 		if addon.Status.Route == nil {
@@ -46,6 +47,17 @@ func (m *routeMemory) restore(addon *v1alpha1.ZaentrumAddon, log *slog.Logger) {
 			"run this release's zae install, then check the route with kubectl", "addon", addon.Name)
 	}
 	m.routes[addon.UID] = knownRoute{addon.Generation, addon.Spec.Route, addon.Status.Route, dropped}
+}
+
+// lostWithNextChange reports whether the next generation lacks a deployed restriction in both its spec and its status,
+// although the operator keeps what a spec omits. Replacing a CRD ends the watch, so this may be the first sign of it.
+func (k knownRoute) lostWithNextChange(addon *v1alpha1.ZaentrumAddon) bool {
+	wasDeployed := k.deployed != nil && k.spec.Equal(&k.deployed.Route)
+	if !wasDeployed || addon.Generation != k.generation+1 {
+		return false // a generation in between may have lifted it
+	}
+	desired := addon.DesiredRoute()
+	return !desired.Inherit(k.spec).Equal(desired)
 }
 
 func (m *routeMemory) forget(uid types.UID) {

@@ -31,3 +31,26 @@ func TestRouteMemory_SurvivesARepeatedTransform(t *testing.T) {
 		t.Errorf("got the sign-in paths %q, want /admin", got)
 	}
 }
+
+func TestRouteMemory_NoticesALossWithTheNextGeneration(t *testing.T) {
+	admin := []string{"/admin"}
+	for name, test := range map[string]struct{ spec, deployed, want []string }{
+		"dropped by the CRD":  {nil, nil, admin},
+		"omitted by the spec": {nil, admin, nil},
+		"lifted":              {[]string{}, nil, nil},
+	} {
+		memory := routeMemory{routes: map[types.UID]knownRoute{}}
+		read := func(generation int64, spec, deployed []string) []string {
+			addon := &v1alpha1.ZaentrumAddon{}
+			addon.Generation = generation
+			addon.Spec.Route = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, SignInPaths: spec}
+			addon.Status.Route = &v1alpha1.RouteStatus{Route: v1alpha1.Route{Mode: v1alpha1.RouteIsolated, SignInPaths: deployed}}
+			memory.restore(addon, slog.New(slog.DiscardHandler))
+			return addon.Spec.Route.SignInPaths
+		}
+		read(1, admin, admin)
+		if got := read(2, test.spec, test.deployed); !slices.Equal(got, test.want) {
+			t.Errorf("%s: got the sign-in paths %q, want %q", name, got, test.want)
+		}
+	}
+}
