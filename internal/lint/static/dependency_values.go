@@ -41,7 +41,8 @@ func UnknownValues(c *chart.Chart) (unknown []UnknownValue) {
 			unknown = append(unknown, f.unknownBelow([]string{key}, c.Defaults[key], f.defaults[key])...)
 			continue
 		}
-		if key == "global" || f.ownUsage.Reads([]string{key}) || f.isSwitch([]string{key}) {
+		readByHelm := key == "global" || key == "exports"
+		if readByHelm || f.ownUsage.Reads([]string{key}) || f.isSwitch([]string{key}) {
 			continue
 		}
 		for _, subchart := range c.Subcharts {
