@@ -239,6 +239,7 @@ func (p *fakePortal) chartAddon(name string) *fakeAddon {
 // stream serves an addon's event stream.
 func (p *fakePortal) stream(w http.ResponseWriter, r *http.Request, name string) {
 	shown := ""
+	awaitsPlan := false
 	for id := 1; ; id++ {
 		p.mu.Lock()
 		addon := p.chartAddon(name)
@@ -247,7 +248,12 @@ func (p *fakePortal) stream(w http.ResponseWriter, r *http.Request, name string)
 			p.mu.Unlock()
 			return
 		}
-		if addon != nil && !p.step(addon, false) {
+		if id == 1 {
+			awaitsPlan = addon.Suspended
+		}
+		// The server may notice late that the wait for the plan has ended. It must not use up the rollout's frames meanwhile.
+		abandoned := addon != nil && awaitsPlan && !addon.Suspended
+		if addon != nil && !abandoned && !p.step(addon, false) {
 			addon = nil
 		}
 		text := ""
