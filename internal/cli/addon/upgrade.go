@@ -134,7 +134,7 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 		return ch.dryRun(ctx, apitype.PreviewRequest{Name: name, Patch: &patch})
 	case o.chart.empty() && o.adopt == "" && ch.isNoopPatch(patch):
 		return ch.finishNoop(ctx)
-	case !o.chart.empty():
+	case !o.chart.empty() && ch.values.Guessed(): // a secret needs no preview, because a refused upgrade is reverted
 		if err := ch.previewValues(ctx, apitype.PreviewRequest{Name: name, Patch: &patch}); err != nil {
 			return ch.noteCancelled(err)
 		}

@@ -52,6 +52,8 @@ type assignment struct {
 	file  string // replaces value for --set-file
 	note  string // how an ambiguous value was read
 	loss  string // see decodeJSON
+	// guessed is set if a chart is likely to read the value differently: it may hold more pairs, or be a version.
+	guessed bool
 }
 
 var (
@@ -177,6 +179,7 @@ func (p *valueParser) scalarEnd(text string, anyPath bool) int {
 			}
 			return i
 		case text[i:] == "," || nextPair().MatchString(text[i:]):
+			p.guessed = true
 			p.note = "the comma was read as part of the value, because it is not followed by a known chart key; repeat the flag to set another key"
 		}
 	}
@@ -230,6 +233,7 @@ func (p *valueParser) scalar(path setPath, raw string) any {
 	v := guessType(text)
 	in, _ := p.schema.Input(values.JoinPath(path.keys()))
 	_, isFloat := v.(float64)
+	p.guessed = p.guessed || (isFloat && p.schema == nil)
 	switch kind, number := p.schema.TypeAt(path), strings.TrimPrefix(text, "+"); {
 	case slices.Contains(in.Enum, any(text)) && !slices.Contains(in.Enum, v):
 		return text

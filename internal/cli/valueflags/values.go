@@ -136,6 +136,11 @@ func (g *Values) Retype(schema *inputs.Schema) (changed [][]string) {
 	return changed
 }
 
+// Guessed reports whether Retype is likely to change a value.
+func (g *Values) Guessed() bool {
+	return slices.ContainsFunc(g.assigned, func(a assignment) bool { return a.guessed })
+}
+
 // ApplyTo returns a copy of an addon's stored values with the flags applied.
 func (g *Values) ApplyTo(stored map[string]any) map[string]any {
 	g.stored = stored
