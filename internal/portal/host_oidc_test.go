@@ -54,6 +54,8 @@ func newOIDCFixture(t *testing.T, adjust ...func(*portal.Options)) *hostFixture 
 		})
 		h.onBoth("the pass-through", func(b *fixture) error { return b.visit(name, "GET", "/").wantStatus(http.StatusOK) })
 	}
+	// The first request generates the key, and can time out while parallel tests generate theirs.
+	h.onBoth("the signing key", func(b *fixture) error { return b.visit("notes", "GET", "/.zae/oidc/keys").wantStatus(http.StatusOK) })
 	return h
 }
 

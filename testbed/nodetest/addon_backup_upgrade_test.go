@@ -13,6 +13,7 @@ import (
 // TestAddonBackup_UpgradeFromRelease upgrades zae while a release is replacing the data. The first one restored in place.
 func TestAddonBackup_UpgradeFromRelease(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	for _, release := range []string{"2b74509b", "2146646c", "ed07d9c7"} {
 		t.Run(release, func(t *testing.T) { testRestoreAcrossUpgrade(t, release) })
 	}
