@@ -116,9 +116,6 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	if len(ch.services) > 0 {
 		return ch.addWithServices(ctx, *body)
 	}
-	if err := ch.previewValues(ctx, apitype.PreviewRequest{Create: body}); err != nil {
-		return ch.noteCancelled(err)
-	}
 	return ch.run(ctx, ch.create(ctx, *body))
 }
 
@@ -173,7 +170,13 @@ func (o *addOptions) prepare(ctx context.Context, ch *change, src v1alpha1.Chart
 	}
 	ch.kind = kindReplace
 	body.Route, err = ch.routeChange(ctx, &o.route)
-	return body, err
+	if err != nil {
+		return nil, err
+	}
+	if !ch.values.Guessed() { // a secret needs no preview, because a refused change is reverted
+		return body, nil
+	}
+	return body, ch.previewValues(ctx, apitype.PreviewRequest{Create: body})
 }
 
 // readValues checks the value flags as far as the chart's schema is known, and then prompts for the secrets.

@@ -33,7 +33,7 @@ func (ch *change) awaitAtomic(ctx context.Context) error {
 		return nil
 	}
 	if ch.flags.dryRun {
-		ch.a.Err.Printf("note: an atomic install of %s is undecided, and this plan is outdated if it is rolled back\n", ch.name)
+		ch.a.Err.Notef("an atomic install of %s is undecided, and this plan is outdated if it is rolled back", ch.name)
 		return nil
 	}
 	hint := "to roll back now: zae addon rollback " + ch.name + "; to end the install without a rollback: zae addon suspend " + ch.name
@@ -46,7 +46,7 @@ func (ch *change) awaitAtomic(ctx context.Context) error {
 		return fault.New(fault.Conflict, "the atomic install of %s is still undecided; %s", ch.name, valueflags.NothingSent).WithHint("%s", hint)
 	}
 	if status := ch.before.Atomic; err == nil && status != nil && status.State == v1alpha1.AtomicRolledBack {
-		ch.a.Err.Printf("note: %s was rolled back to %s because it %s\n", ch.name, beforeText(ch.before), status.Reason)
+		ch.a.Err.Notef("%s was rolled back to %s because it %s", ch.name, beforeText(ch.before), status.Reason)
 	}
 	return err
 }
@@ -115,7 +115,7 @@ func (ch *change) followAtomic(ctx context.Context, installed int64) error {
 	if err == nil && f.status.State == v1alpha1.AtomicSucceeded {
 		registered := f.last.RegistrationState == apitype.RegistrationSucceeded
 		if !registered {
-			ch.a.Err.Printf("note: %s is not registered, so it has no route: %s\n", ch.name, cmp.Or(f.last.RegistrationError, "its manifest was not fetched yet"))
+			ch.a.Err.Notef("%s is not registered, so it has no route: %s", ch.name, cmp.Or(f.last.RegistrationError, "its manifest was not fetched yet"))
 		}
 		if err := ch.waitCertificate(ctx, f.last); err != nil {
 			ch.emitEnd(ui.EndInstalled, "")
@@ -176,11 +176,11 @@ func (f *atomicFollower) announce(action string) {
 	f.view.End()
 	f.ch.a.Err.Printf("%s did not become Ready; %s\n", f.ch.name, action)
 	if f.status.Note != "" {
-		f.ch.a.Err.Printf("note: %s\n", f.status.Note)
+		f.ch.a.Err.Notef("%s", f.status.Note)
 	}
 	for _, added := range f.ch.planned.Plan.Changes.Added {
 		if added.Kind == "PersistentVolumeClaim" {
-			f.ch.a.Err.Printf("note: this deletes %s, which the failed install created\n", added)
+			f.ch.a.Err.Notef("this deletes %s, which the failed install created", added)
 		}
 	}
 }

@@ -80,6 +80,6 @@ func rollbackRevision(ctx context.Context, a *cmdutil.App, name string) (int64, 
 // noteDataKept reports that a rollback from one chart version to another leaves the data as it is.
 func (ch *change) noteDataKept(doc *apitype.AddonChart, from, to string, revision int64) {
 	if from != to && from != "" && to != "" {
-		ch.a.Err.Printf("note: the data is not rolled back%s\n", addonview.WithDataHint(doc, revision))
+		ch.a.Err.Notef("the data is not rolled back%s", addonview.WithDataHint(doc, revision))
 	}
 }

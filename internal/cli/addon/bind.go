@@ -57,7 +57,7 @@ func (ch *change) waitForPlan(ctx context.Context) (*client.Response[apitype.Add
 		return !lacksBindingSecret(&update.Doc), nil
 	})
 	if errors.Is(err, watch.ErrTimeout) {
-		ch.a.Err.Printf("note: no binding Secret was created; check the service and that the services controller is running\n")
+		ch.a.Err.Notef("no binding Secret was created; check the service and that the services controller is running")
 	} else if err != nil {
 		return nil, err
 	}

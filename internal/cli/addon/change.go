@@ -40,8 +40,6 @@ type change struct {
 
 	// previewArchive is the local chart of a dry run.
 	previewArchive []byte
-	// previewed is set once the command has asked for the chart's schema.
-	previewed bool
 
 	certificate watch.CertificateTimer
 

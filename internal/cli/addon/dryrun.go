@@ -82,7 +82,7 @@ func (ch *change) awaitPreview(ctx context.Context, req apitype.PreviewRequest) 
 			return got, err
 		}
 		if attempt == 0 {
-			ch.a.Err.Printf("note: %s; retrying for up to %s\n", fault.From(err).Message, ch.flags.timeout)
+			ch.a.Err.Notef("%s; retrying for up to %s", fault.From(err).Message, ch.flags.timeout)
 		}
 		if !async.Sleep(ctx, ch.a.Timing.Poll) {
 			return nil, context.Cause(ctx)
@@ -107,7 +107,7 @@ func (ch *change) retype(req apitype.PreviewRequest, schema *inputs.Schema) bool
 // previewValues previews a request for a chart whose schema is not known yet, so that neither a secret among the plain
 // values nor a wrong guess at a --set flag's type is stored. Without a preview, reviewPlan handles both.
 func (ch *change) previewValues(ctx context.Context, req apitype.PreviewRequest) error {
-	if ch.previewed || onlySwitchesAndCounts(ch.values.Merged) {
+	if ch.flags.dryRun || onlySwitchesAndCounts(ch.values.Merged) {
 		return nil
 	}
 	v, err := ch.previewChart(ctx, req)

@@ -64,7 +64,7 @@ func (ch *change) useKeptVersion(ctx context.Context, request *apitype.CreateReq
 		ch.a.Err.Warnf("cannot use the kept version %s: %s", candidate.Version, err)
 		return false
 	}
-	ch.a.Err.Printf("note: using the kept version; for the latest, pass --version %s\n", plan.Chart.Version)
+	ch.a.Err.Notef("using the kept version; for the latest, pass --version %s", plan.Chart.Version)
 	*request = candidate
 	return true
 }

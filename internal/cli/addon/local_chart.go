@@ -55,7 +55,7 @@ func (f *chartFlags) readLocal(a *cmdutil.App, inputs *valueflags.Flags) error {
 	cmdutil.NoteOmittedFiles(a.Err, archive)
 	cmdutil.WarnPrivateFiles(a.Err, archive)
 	for _, link := range archive.Symlinks {
-		a.Err.Printf("note: following the symlink %s\n", link)
+		a.Err.Notef("following the symlink %s", link)
 	}
 	*f = chartFlags{ref: src.Ref, version: src.Version, digest: src.Digest, local: archive, path: f.ref}
 	return nil
@@ -73,7 +73,7 @@ func (f *chartFlags) upload(ctx context.Context, ch *change) error {
 			ch.previewArchive = f.local.Bytes
 			return err
 		}
-		ch.a.Err.Printf("note: this server stores the chart even for a dry run\n")
+		ch.a.Err.Notef("this server stores the chart even for a dry run")
 	}
 	return ch.c.UploadChart(ctx, ch.name, f.local.Bytes)
 }

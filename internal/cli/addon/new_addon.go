@@ -30,7 +30,7 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 		}
 	}
 	if !needsPreview && !offerServices {
-		return nil
+		return ch.previewValues(ctx, apitype.PreviewRequest{Create: body})
 	}
 	v, err := ch.previewChart(ctx, apitype.PreviewRequest{Create: body})
 	if err != nil {
@@ -99,7 +99,6 @@ func hasChosenRoute(doc *apitype.AddonChart) bool { return doc != nil && route.C
 func (ch *change) previewChart(ctx context.Context, req apitype.PreviewRequest) (*planview.View, error) {
 	ctx, cancel := ch.withPreviewTimeout(ctx)
 	defer cancel()
-	ch.previewed = true
 	req.Archive = ch.previewArchive
 	got, err := ch.awaitPreview(ctx, req)
 	if err != nil {

@@ -46,7 +46,7 @@ func (ch *change) bindOwnServices(ctx context.Context, v *planview.View, all boo
 			return f.WithHint("%s", strings.Join(ui.NonEmpty(f.Hint, instead), "; "))
 		}
 		if err != nil {
-			ch.a.Err.Printf("note: cannot offer a %s service: %s\n", kind, strings.Join(ui.NonEmpty(fault.From(err).Message, fault.From(err).Hint), "; "))
+			ch.a.Err.Notef("cannot offer a %s service: %s", kind, strings.Join(ui.NonEmpty(fault.From(err).Message, fault.From(err).Hint), "; "))
 			continue
 		}
 		if !all {

@@ -21,7 +21,7 @@ func (ch *change) checkPending(ctx context.Context, replaced ...string) error {
 	}
 	pending := pendingChange(ch.before)
 	if pending == nil || ch.before.KeepSuspended {
-		ch.a.Err.Printf("note: %s is suspended; installing this change resumes it\n", ch.name)
+		ch.a.Err.Notef("%s is suspended; installing this change resumes it", ch.name)
 	}
 	if pending == nil {
 		return nil
@@ -34,7 +34,7 @@ func (ch *change) checkPending(ctx context.Context, replaced ...string) error {
 	case !inherited:
 		return nil
 	case ch.flags.includePending || ch.flags.dryRun || refused:
-		ch.a.Err.Printf("note: the plan includes the pending change (%s)\n", pending.Summary)
+		ch.a.Err.Notef("the plan includes the pending change (%s)", pending.Summary)
 		return nil
 	}
 	return fault.New(fault.Conflict, "%s has a pending change (%s); %s", ch.name, pending.Summary, valueflags.NothingSent).

@@ -27,10 +27,10 @@ func (ch *change) printPlan(v *planview.View) {
 	v.Details = ch.flags.details
 	v.PrintBody(to)
 	if v.Doc.Plan.ChangesNothing() && v.Doc.LastAppliedChart != nil && !ch.isNoopPlan(v.Doc) && !v.Doc.PlanIncomplete {
-		ch.a.Err.Printf("note: no objects of %s will change\n", ch.name)
+		ch.a.Err.Notef("no objects of %s will change", ch.name)
 	}
 	for _, note := range ch.values.Notes(v.Schema) {
-		ch.a.Err.Printf("note: %s\n", note)
+		ch.a.Err.Notef("%s", note)
 	}
 	ch.warnNotAtomic(v.Doc)
 	if ch.kind == kindReplace && !ch.flags.yes && !ch.flags.dryRun { // the first warning may have scrolled out of view

@@ -147,7 +147,7 @@ func (ch *change) resendRetyped(ctx context.Context, doc *apitype.AddonChart, ch
 		return err
 	}
 	ch.values.Reapply(tree, changed)
-	ch.a.Err.Printf("note: adjusted %s to the chart's keys and types; planning again\n", fault.JoinFirst(cmdutil.Names(changed, values.JoinPath)))
+	ch.a.Err.Notef("adjusted %s to the chart's keys and types; planning again", fault.JoinFirst(cmdutil.Names(changed, values.JoinPath)))
 	return ch.patch(ctx, apitype.PatchRequest{Values: &tree})
 }
 
@@ -171,7 +171,7 @@ func (ch *change) askMissing(ctx context.Context, v *planview.View) (patch apity
 	for _, in := range v.MissingInputs() {
 		q := prompt.NewQuestion(in)
 		if ref := v.Kept[in.Path]; ref != "" {
-			ch.a.Err.Printf("note: %s was kept from a previous install; to reuse it, cancel and pass %s\n",
+			ch.a.Err.Notef("%s was kept from a previous install; to reuse it, cancel and pass %s",
 				in.Path, ui.CommandLine("--secret-ref", ref))
 		}
 		if in.Secret {

@@ -94,7 +94,7 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 		return err
 	}
 	if discardsPending(ch.before, rollback) {
-		a.Err.Printf("note: this discards the pending change (%s), which is not in the history\n", ch.before.Pending.Summary)
+		a.Err.Notef("this discards the pending change (%s), which is not in the history", ch.before.Pending.Summary)
 	}
 	ch.printNotes(rollback)
 	ch.noteDataKept(ch.before, ch.before.DeployedVersion, cmp.Or(target.ChartVersion, target.Chart.Version), target.Revision)
@@ -136,7 +136,7 @@ func (ch *change) sendRollback(ctx context.Context, patch apitype.PatchRequest, 
 	}
 	ch.planned, ch.pinned = &got.Doc, true
 	if ch.flags.planOnly {
-		ch.a.Err.Printf("note: the registry no longer serves this revision's archive, so spec.chart.digest pins it\n")
+		ch.a.Err.Notef("the registry no longer serves this revision's archive, so spec.chart.digest pins it")
 	}
 	return ch.patch(ctx, apitype.PatchRequest{Digest: &digest})
 }
@@ -232,7 +232,7 @@ func (ch *change) checkRestores(rollback *apitype.Rollback) error {
 
 func (ch *change) printNotes(rollback *apitype.Rollback) {
 	for _, note := range rollback.Notes {
-		ch.a.Err.Printf("note: %s\n", note)
+		ch.a.Err.Notef("%s", note)
 	}
 }
 

@@ -220,7 +220,7 @@ func (o *upgradeOptions) patch(ch *change) (apitype.PatchRequest, error) {
 	}
 	tree := ch.values.ApplyTo(previous)
 	if kept := ch.values.Unmentioned(previous); len(kept) > 0 {
-		ch.a.Err.Printf("note: keeping values that are not in the file: %s; pass --reset-values to drop them\n", fault.JoinFirst(kept))
+		ch.a.Err.Notef("keeping values that are not in the file: %s; pass --reset-values to drop them", fault.JoinFirst(kept))
 	}
 	patch.Values = &tree
 	return patch, nil
@@ -234,7 +234,7 @@ func (ch *change) checkClearSecrets(schema *inputs.Schema) error {
 			continue
 		}
 		if in, _ := schema.Input(path); in.Secret {
-			ch.a.Err.Printf("note: %s is not set\n", path)
+			ch.a.Err.Notef("%s is not set", path)
 			continue
 		}
 		refusal := fault.New(fault.Usage, "--clear-secret %s: no such secret input is set; %s", path, valueflags.NothingSent)

@@ -173,9 +173,9 @@ func (ch *change) noteUnknownRefs(ctx context.Context) {
 			if len(names) > 0 {
 				note += "; available: " + fault.JoinFirst(names)
 			}
-			ch.a.Err.Printf("note: %s\n", note)
+			ch.a.Err.Notef("%s", note)
 		case !slices.Contains(s.Keys, key):
-			ch.a.Err.Printf("note: Secret %s has no key %s; available: %s\n", ref.Name, key, ui.OrDash(fault.JoinFirst(s.Keys)))
+			ch.a.Err.Notef("Secret %s has no key %s; available: %s", ref.Name, key, ui.OrDash(fault.JoinFirst(s.Keys)))
 		}
 	}
 }

@@ -89,7 +89,7 @@ func listNewer(ctx context.Context, a *cmdutil.App, c *client.Client, name strin
 	listed, err := c.Versions(ctx, name)
 	if err == nil {
 		if listed.Doc.Note != "" {
-			a.Err.Printf("note: %s\n", listed.Doc.Note)
+			a.Err.Notef("%s", listed.Doc.Note)
 		}
 		return listed.Doc.Newer, nil
 	}
@@ -98,7 +98,7 @@ func listNewer(ctx context.Context, a *cmdutil.App, c *client.Client, name strin
 	}
 	all, truncated, err := cmdutil.ChartVersions(ctx, current.Ref, loopback)
 	if truncated {
-		a.Err.Printf("note: the registry has too many tags to list; newer versions may be missing\n")
+		a.Err.Notef("the registry has too many tags to list; newer versions may be missing")
 	}
 	return chart.Newer(all, current.Version), err
 }

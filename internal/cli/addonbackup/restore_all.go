@@ -151,7 +151,7 @@ func (r *restorer) forEachPlanned(ctx context.Context, all []*bulkRestore, step 
 		if err := step(addon); err != nil && ctx.Err() == nil {
 			f := fault.From(err)
 			addon.Result, addon.Message = resultFailed, f.Message
-			r.a.Err.Printf("%s %s\n", ui.Style(ui.Bad, "error:"), strings.Join(ui.NonEmpty(f.Message, f.Hint), "; "))
+			r.a.Err.Message(ui.Style(ui.Bad, "error:"), strings.Join(ui.NonEmpty(f.Message, f.Hint), "; "))
 		}
 	}
 }

@@ -163,6 +163,6 @@ func (c *component) deleteCopy(ctx context.Context, a *cmdutil.App, pod *corev1.
 	ctx, cancel := a.WriteContext(ctx)
 	defer cancel()
 	if err := c.client.Delete(ctx, pod.Name, metav1.DeleteOptions{}); err != nil && !apierrors.IsNotFound(err) {
-		a.Err.Printf("warning: the copy may still exist; to delete it: kubectl -n %s delete pod %s\n", pod.Namespace, pod.Name)
+		a.Err.Warnf("the copy may still exist; to delete it: kubectl -n %s delete pod %s", pod.Namespace, pod.Name)
 	}
 }

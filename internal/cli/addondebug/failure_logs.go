@@ -25,7 +25,7 @@ func PrintFailureLogs(ctx context.Context, a *cmdutil.App, c *client.Client, nam
 	if text := a.Env("ZAE_WAIT_LOG_LINES"); text != "" {
 		var err error
 		if lines, err = strconv.Atoi(text); err != nil || lines < 0 || lines > apitype.MaxLogTail {
-			a.Err.Printf("note: logs are not shown, because ZAE_WAIT_LOG_LINES is not a number from 0 to %d\n", apitype.MaxLogTail)
+			a.Err.Notef("logs are not shown, because ZAE_WAIT_LOG_LINES is not a number from 0 to %d", apitype.MaxLogTail)
 			return
 		}
 	}
@@ -38,10 +38,10 @@ func PrintFailureLogs(ctx context.Context, a *cmdutil.App, c *client.Client, nam
 	switch {
 	case ctx.Err() != nil, errors.Is(err, errors.ErrUnsupported), fault.CodeOf(err) == fault.NotFound:
 	case errors.Is(err, context.DeadlineExceeded):
-		a.Err.Printf("note: reading the logs timed out\n")
+		a.Err.Notef("reading the logs timed out")
 	case err != nil:
 		f := fault.From(err)
-		a.Err.Printf("note: %s\n", f.Message)
+		a.Err.Notef("%s", f.Message)
 		if f.Hint != "" {
 			a.Err.Printf("  %s\n", f.Hint)
 		}

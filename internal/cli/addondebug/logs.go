@@ -110,7 +110,7 @@ func (o *logsOptions) print(a *cmdutil.App, logs apitype.Logs) error {
 		printLine(a.Out, head+line.Text)
 	}
 	for _, note := range logs.Notes {
-		a.Err.Printf("note: %s\n", note)
+		a.Err.Notef("%s", note)
 	}
 	return a.Out.Err()
 }

@@ -101,7 +101,7 @@ func printUnavailable(p *ui.Printer, charts []apitype.CatalogEntry) {
 		}
 	}
 	for _, reason := range slices.Sorted(maps.Keys(names)) {
-		p.Printf("note: cannot install %s: %s\n", fault.JoinFirst(names[reason]), reason)
+		p.Notef("cannot install %s: %s", fault.JoinFirst(names[reason]), reason)
 	}
 }
 
@@ -146,7 +146,7 @@ func runShow(ctx context.Context, a *cmdutil.App, name, version string, output c
 	return a.Print(output, got.Raw, []string{got.Doc.ID}, func() {
 		printCatalogChart(a.Out, &got.Doc)
 		for _, note := range got.Doc.Notes {
-			a.Err.Printf("note: %s\n", note)
+			a.Err.Notef("%s", note)
 		}
 		if got.Doc.Unavailable != "" {
 			a.Err.Printf("%s\n", got.Doc.Unavailable)

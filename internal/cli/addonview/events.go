@@ -47,7 +47,7 @@ func runEvents(ctx context.Context, a *cmdutil.App, name string, o *viewOptions)
 	got, err := c.EventLog(ctx, name)
 	switch {
 	case err != nil && o.watch && fault.CodeOf(err) == fault.Unavailable:
-		a.Err.Printf("note: %s\n", fault.From(err).Message) // state changes can still be streamed
+		a.Err.Notef("%s", fault.From(err).Message) // state changes can still be streamed
 		got = &client.Response[apitype.EventLog]{}
 	case err != nil:
 		return err

@@ -250,30 +250,35 @@ func (x *export) encode(f cmdutil.Format) (string, error) {
 }
 
 func (x *export) printNotes(p *ui.Printer) {
-	list := func(label string, items []string) {
+	if len(x.keys) > 0 {
+		p.Printf("fill in before applying: %s\n", strings.Join(x.keys, ", "))
+	}
+	note := func(text string, items []string) {
 		if len(items) > 0 {
-			p.Printf("%s: %s\n", label, strings.Join(items, ", "))
+			p.Notef("%s: %s", text, strings.Join(items, ", "))
 		}
 	}
-	list("fill in before applying", x.keys)
-	list("note: moved from the plain values to the Secret", x.moved)
-	list("note: values omitted because their secrets cannot be moved to the exported Secret", x.omitted)
-	list("note: referenced ConfigMaps are not exported", x.configMaps)
-	list("note: Secrets referenced as whole documents are not exported", x.documents)
-	list("note: the services bound to these inputs are not exported", x.bound)
-	list("note: a fresh install generates new values for", x.generated)
-	list("warning: use kubectl apply --server-side; client-side apply drops these null values, which restores the chart's defaults", x.nulls)
+	note("moved from the plain values to the Secret", x.moved)
+	note("values omitted because their secrets cannot be moved to the exported Secret", x.omitted)
+	note("referenced ConfigMaps are not exported", x.configMaps)
+	note("Secrets referenced as whole documents are not exported", x.documents)
+	note("the services bound to these inputs are not exported", x.bound)
+	note("a fresh install generates new values for", x.generated)
+	if len(x.nulls) > 0 {
+		p.Warnf("use kubectl apply --server-side; client-side apply drops these null values, which restores the chart's defaults: %s",
+			strings.Join(x.nulls, ", "))
+	}
 	if x.archive != nil {
 		cmdutil.WarnPrivateFiles(p, x.archive)
 	}
 	if x.archive != nil && len(x.archive.Bytes) > maxClientSideArchive {
-		p.Printf("warning: use kubectl apply --server-side; the chart is too large for client-side apply\n")
+		p.Warnf("use kubectl apply --server-side; the chart is too large for client-side apply")
 	}
 	if x.hiddenQuery {
-		p.Printf("note: the chart URL works only for this addon; to use it elsewhere, set its original query again\n")
+		p.Notef("the chart URL works only for this addon; to use it elsewhere, set its original query again")
 	}
 	if x.suspended {
-		p.Printf("warning: %s is suspended, so this resource deploys nothing until you set spec.suspend to false\n", x.name)
+		p.Warnf("%s is suspended, so this resource deploys nothing until you set spec.suspend to false", x.name)
 	}
 	p.Printf("to preview the changes, once its Secrets exist: zae addon diff --file FILE\n")
 }

@@ -62,7 +62,7 @@ func runOutdated(ctx context.Context, a *cmdutil.App, output cmdutil.Format, ima
 		case image.Error != "":
 			failures = append(failures, ui.Detail{Message: image.Name + ": " + image.Error})
 		case image.Skip != "":
-			a.Err.Printf("note: %s: %s is not checked: %s\n", image.Name, cmp.Or(image.Image, "the image"), image.Skip)
+			a.Err.Notef("%s: %s is not checked: %s", image.Name, cmp.Or(image.Image, "the image"), image.Skip)
 		case !slices.Contains(names, image.Name):
 			names = append(names, image.Name)
 		}

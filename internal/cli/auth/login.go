@@ -143,7 +143,7 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 	}
 	a.Err.Printf("%s to %s%s; session stored in %s\n", ui.Style(ui.Good, "signed in"), i, user, locationText(a, location))
 	if sess.RefreshToken == "" {
-		a.Err.Printf("note: the session expires %s and cannot be renewed\n", a.Until(sess.Expiry))
+		a.Err.Notef("the session expires %s and cannot be renewed", a.Until(sess.Expiry))
 		if !o.tokenStdin {
 			a.Err.Printf("hint: %s\n", renewalHint(sess))
 		}
@@ -294,7 +294,7 @@ func browserFlow(ctx context.Context, a *cmdutil.App, p *login.Provider, browser
 	options.Consent = true
 	renewable, err := p.BrowserLogin(ctx, options)
 	if err != nil && ctx.Err() == nil {
-		a.Err.Printf("note: %s\n", fault.From(err).Message)
+		a.Err.Notef("%s", fault.From(err).Message)
 		return token, nil
 	}
 	return renewable, err

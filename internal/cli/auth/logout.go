@@ -100,7 +100,7 @@ func runLogoutAll(ctx context.Context, a *cmdutil.App, out cmdutil.Format) error
 
 func noteEnvToken(a *cmdutil.App) {
 	if a.Token() != "" {
-		a.Err.Printf("note: ZAE_TOKEN is set and will still be used\n")
+		a.Err.Notef("ZAE_TOKEN is set and will still be used")
 	}
 }
 
@@ -137,7 +137,7 @@ func revoke(ctx context.Context, a *cmdutil.App, b login.TokenSource, s login.Se
 	if s.IssuedByServer() {
 		err := endAtServer(ctx, a, s)
 		if err != nil {
-			a.Err.Printf("note: session deleted locally but not ended at the server: %s\n", err)
+			a.Err.Notef("session deleted locally but not ended at the server: %s", err)
 		}
 		return err
 	}
@@ -146,14 +146,14 @@ func revoke(ctx context.Context, a *cmdutil.App, b login.TokenSource, s login.Se
 	}
 	p, err := login.Discover(ctx, b.HTTP, s.Issuer, s.ClientID)
 	if err == nil && !p.SupportsRevocation() {
-		a.Err.Printf("note: session deleted locally; issuer %s does not support revocation, so it remains valid until it expires\n", s.Issuer)
+		a.Err.Notef("session deleted locally; issuer %s does not support revocation, so it remains valid until it expires", s.Issuer)
 		return fault.New(fault.Unavailable, "issuer %s does not support revocation", s.Issuer)
 	}
 	if err == nil {
 		err = p.Revoke(ctx, s)
 	}
 	if err != nil {
-		a.Err.Printf("note: session deleted locally but not revoked at the issuer: %s\n", err)
+		a.Err.Notef("session deleted locally but not revoked at the issuer: %s", err)
 	}
 	return err
 }

@@ -49,7 +49,7 @@ const lastingOffset = time.Millisecond
 func startLasting(ctx context.Context, a *cmdutil.App, i client.Instance, s *signedIn) *login.Session {
 	got, err := a.TokenClient(i, s.AccessToken).StartSignIn(ctx, s.response.AccessToken)
 	if err != nil {
-		a.Err.Printf("note: this session ends when you sign in on another machine: %s\n", fault.From(err).Message)
+		a.Err.Notef("this session ends when you sign in on another machine: %s", fault.From(err).Message)
 		return nil
 	}
 	a.Err.Redactor.Add(got.Doc.Token)

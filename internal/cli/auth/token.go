@@ -79,7 +79,7 @@ func createToken(ctx context.Context, a *cmdutil.App, request apitype.TokenReque
 		a.Err.Printf("Save the token now and pass it in ZAE_TOKEN; it is not shown again. Its ID is %s, and it expires on %s.\n",
 			token.ID, token.ExpiresAt.UTC().Format(time.DateOnly))
 		if len(token.Addons) > 0 {
-			a.Err.Printf("note: it can still bind any service, and make its addons public\n")
+			a.Err.Notef("it can still bind any service, and make its addons public")
 		}
 	})
 }
@@ -123,7 +123,7 @@ func printTokens(a *cmdutil.App, tokens []apitype.Token) {
 	table.Print(a.Out)
 	for _, t := range tokens {
 		if t.Problem != "" {
-			a.Err.Printf("warning: %s (%s): %s\n", t.Name, t.ID, t.Problem)
+			a.Err.Warnf("%s (%s): %s", t.Name, t.ID, t.Problem)
 		}
 	}
 }

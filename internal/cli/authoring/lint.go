@@ -161,7 +161,7 @@ func (o *lintOptions) loadPrevious(ctx context.Context, a *cmdutil.App) (*chart.
 	}
 	previous, err := fetchNewest(ctx, "", o.against, flags)
 	if fault.CodeOf(err) == fault.ChartMissing {
-		a.Err.Printf("note: no upgrade is checked: %s\n", err)
+		a.Err.Notef("no upgrade is checked: %s", err)
 		return nil, nil
 	}
 	return previous, err

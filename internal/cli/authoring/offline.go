@@ -153,7 +153,7 @@ func readPlatform(ctx context.Context, a *cmdutil.App, name string) (*v1alpha1.Z
 	strict.DisallowUnknownFields()
 	if err := strict.Decode(new(v1alpha1.Zaentrum)); err != nil {
 		if _, field, ok := strings.Cut(err.Error(), "unknown field "); ok {
-			a.Err.Printf("note: platform file %s: field %s is not passed to charts\n", name, strings.Trim(field, `"`))
+			a.Err.Notef("platform file %s: field %s is not passed to charts", name, strings.Trim(field, `"`))
 		}
 	}
 	return &z, nil
@@ -316,7 +316,7 @@ const maxShownName, maxShownKind = 253, 63
 
 func (c *offlineChart) notePlaceholders() {
 	for _, path := range slices.Sorted(maps.Keys(c.placeholders)) {
-		c.a.Err.Printf("note: %s uses a placeholder; the operator generates the real value\n", path)
+		c.a.Err.Notef("%s uses a placeholder; the operator generates the real value", path)
 	}
 }
 
@@ -341,6 +341,6 @@ func openAndCheck(ctx context.Context, a *cmdutil.App, arg string, o *offlineFla
 
 func (env *offlineEnv) printNotes(schema *inputs.Schema) {
 	for _, note := range env.values.Notes(schema) {
-		env.a.Err.Printf("note: %s\n", note)
+		env.a.Err.Notef("%s", note)
 	}
 }

@@ -75,7 +75,7 @@ func loadForPublishing(ctx context.Context, a *cmdutil.App, arg string) (*chart.
 	}
 	cmdutil.WarnPrivateFiles(a.Err, found)
 	for _, link := range found.Symlinks {
-		a.Err.Printf("warning: the archive includes the target of the symlink %s\n", link)
+		a.Err.Warnf("the archive includes the target of the symlink %s", link)
 	}
 	return found, nil
 }

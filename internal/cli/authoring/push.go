@@ -67,7 +67,7 @@ func runPush(ctx context.Context, a *cmdutil.App, arg, to string, o *pushOptions
 	fields := []field{{"reference", pushed.Reference}, {"manifest", pushed.Manifest}, {"digest", pushed.Archive}}
 	if pushed.Replaced != "" {
 		fields = append(fields, field{"replaced", pushed.Replaced})
-		a.Err.Printf("note: overwrote a published version (manifest %s); servers that use it will report that the tag moved\n", pushed.Replaced)
+		a.Err.Notef("overwrote a published version (manifest %s); servers that use it will report that the tag moved", pushed.Replaced)
 	}
 	return printFields(a, o.output, fields)
 }

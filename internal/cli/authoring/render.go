@@ -86,13 +86,13 @@ func runRender(ctx context.Context, a *cmdutil.App, arg string, o *renderOptions
 	c.notePlaceholders()
 	c.printNotes(c.schema)
 	if m.secrets > 0 {
-		a.Err.Printf("note: the data of %s is masked; --show-secrets shows it\n", display.Count(m.secrets, "Secret"))
+		a.Err.Notef("the data of %s is masked; --show-secrets shows it", display.Count(m.secrets, "Secret"))
 	}
 	switch {
 	case m.blind:
-		a.Err.Printf("note: all fields are masked: the chart does not render with another value of %s, so zae cannot tell which fields depend on it\n", fault.JoinFirst(blind))
+		a.Err.Notef("all fields are masked: the chart does not render with another value of %s, so zae cannot tell which fields depend on it", fault.JoinFirst(blind))
 	case m.elsewhere > 0:
-		a.Err.Printf("note: masked %s outside Secrets as [secret] (derived from a secret input)\n", display.Count(m.elsewhere, "value"))
+		a.Err.Notef("masked %s outside Secrets as [secret] (derived from a secret input)", display.Count(m.elsewhere, "value"))
 	}
 	return refusal
 }

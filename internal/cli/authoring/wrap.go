@@ -69,7 +69,7 @@ func runWrap(ctx context.Context, a *cmdutil.App, name, dir string, o *wrapOptio
 		return err
 	}
 	for _, note := range env.values.Ambiguities() {
-		a.Err.Printf("note: %s\n", note)
+		a.Err.Notef("%s", note)
 	}
 	options := wrap.Options{
 		Name: name, Upstream: upstream, User: o.user, Sample: sampleInput,

@@ -10,7 +10,6 @@ import (
 
 	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/cli/configfile"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/login"
@@ -78,7 +77,7 @@ func (a *App) clientOptions(i client.Instance) client.Options {
 	return client.Options{
 		Instance: i, Transport: a.roundTripper(), Debug: a.debugHook(), Trace: a.trace, Poll: a.Timing.Poll, PollList: a.Timing.PollList,
 		Timeout:   a.Timing.Request,
-		OnOutage:  func(err error) { a.Err.Printf("note: waiting for the server: %s\n", err) },
+		OnOutage:  func(err error) { a.Err.Notef("waiting for the server: %s", err) },
 		UserAgent: "zae/" + a.Version + " (" + runtime.GOOS + "/" + runtime.GOARCH + ")",
 	}
 }
@@ -96,14 +95,13 @@ func (a *App) Sessions() (login.TokenSource, error) {
 	return login.TokenSource{
 		Store: store, HTTP: a.web(), Now: a.Process.Now, Grace: a.Timing.WriteGrace,
 		OnFileFallback: func(to login.Location) {
-			a.Err.Printf("note: the renewed session was saved to %s (system keyring: %s)\n", to.File, to.FallbackReason)
+			a.Err.Notef("the renewed session was saved to %s (system keyring: %s)", to.File, to.FallbackReason)
 		},
 		OnSaveError: func(instance string, why error) {
-			a.Err.Printf("%s cannot save the renewed session: %s; after this command, sign in again: zae login --url %s\n",
-				ui.Style(ui.Bad, "warning:"), why, instance)
+			a.Err.Warnf("cannot save the renewed session: %s; after this command, sign in again: zae login --url %s", why, instance)
 		},
 		OnMetadataError: func(_ string, why error) {
-			a.Err.Printf("note: the renewed session was saved to the system keyring; %s\n", fault.From(why).Message)
+			a.Err.Notef("the renewed session was saved to the system keyring; %s", fault.From(why).Message)
 		},
 		OnGracePeriod: func(issuer string, limit time.Duration) {
 			a.Err.Printf("waiting up to %s for %s to renew the session …\n", limit, issuer)

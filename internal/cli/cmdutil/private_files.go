@@ -10,7 +10,7 @@ import (
 // NoteOmittedFiles names the private files that were left out of a chart directory's archive.
 func NoteOmittedFiles(p *ui.Printer, archive *chart.Archive) {
 	if len(archive.Omitted) > 0 {
-		p.Printf("note: omitted from the chart: %s; if it needs a file, list that in the annotation %s\n",
+		p.Notef("omitted from the chart: %s; if it needs a file, list that in the annotation %s",
 			fault.JoinFirst(Names(archive.Omitted, chart.PrivateFile.String)), v1alpha1.ChartAnnotationIncludeFiles)
 	}
 }
@@ -19,7 +19,7 @@ func NoteOmittedFiles(p *ui.Printer, archive *chart.Archive) {
 func WarnPrivateFiles(p *ui.Printer, archive *chart.Archive) {
 	files, _ := chart.Files(archive) // its loader reports an invalid archive
 	if private := chart.PrivateFiles(files); len(private) > 0 {
-		p.Printf("warning: anyone who can read the chart can read %s\n", fault.JoinFirst(Names(private, chart.PrivateFile.String)))
+		p.Warnf("anyone who can read the chart can read %s", fault.JoinFirst(Names(private, chart.PrivateFile.String)))
 	}
 }
 

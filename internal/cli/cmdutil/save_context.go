@@ -30,7 +30,7 @@ func (a *App) SaveContext(ctx context.Context, i client.Instance) {
 	switch {
 	case errors.Is(err, ErrUnchanged):
 	case err != nil:
-		a.Err.Printf("note: %s\n", fault.From(err).Message)
+		a.Err.Notef("%s", fault.From(err).Message)
 	case current:
 		a.Err.Printf("the current context is now %s (%s)\n", name, c.Path)
 	default:

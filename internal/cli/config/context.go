@@ -58,7 +58,7 @@ func printContext(a *cmdutil.App, out cmdutil.Format, entry configfile.Context, 
 func noteOverrides(a *cmdutil.App) {
 	for _, name := range []string{"ZAE_URL", "ZAE_CONTEXT"} {
 		if a.Env(name) != "" {
-			a.Err.Printf("note: %s is set and overrides the current context\n", name)
+			a.Err.Notef("%s is set and overrides the current context", name)
 		}
 	}
 }

@@ -64,7 +64,7 @@ func printContexts(a *cmdutil.App, rows []contextRow) {
 	}
 	t.Print(a.Out)
 	if a.Env("ZAE_URL") != "" {
-		a.Err.Printf("note: ZAE_URL is set and overrides the current context\n")
+		a.Err.Notef("ZAE_URL is set and overrides the current context")
 	}
 }
 

@@ -34,10 +34,10 @@ func readRequest(ctx context.Context, a *cmdutil.App, file, name string) (resour
 		return request, fault.New(fault.Usage, "--file %s: %v", file, err)
 	}
 	if ignored > 0 {
-		a.Err.Printf("note: ignoring %s in the file; valuesFrom is read from the cluster\n", display.Count(ignored, "other object"))
+		a.Err.Notef("ignoring %s in the file; valuesFrom is read from the cluster", display.Count(ignored, "other object"))
 	}
 	if request.Spec.Suspend {
-		a.Err.Printf("note: the file sets spec.suspend, so nothing changes until the addon is resumed\n")
+		a.Err.Notef("the file sets spec.suspend, so nothing changes until the addon is resumed")
 	}
 	return request, nil
 }

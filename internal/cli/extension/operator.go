@@ -60,7 +60,7 @@ var vaultConfigOperator = operator{
 func (o operator) check(ctx context.Context, c client.Client, p *ui.Printer, requested bool) (int, error) {
 	absent, kindsByField, err := o.inspect(ctx, c)
 	if apierrors.IsForbidden(err) { // the install itself does not need this permission
-		p.Printf("warning: cannot check the CRDs of %s: %s\n", o.name, err)
+		p.Warnf("cannot check the CRDs of %s: %s", o.name, err)
 	} else if err != nil {
 		return 0, err
 	}
@@ -131,8 +131,8 @@ func warnWithoutDriftDetection(ctx context.Context, c client.Client, p *ui.Print
 	}
 	for _, d := range deployments.Items {
 		if !slices.ContainsFunc(d.Spec.Template.Spec.Containers, detectsDrift) {
-			p.Printf("warning: Deployment %s/%s does not set ENABLE_DRIFT_DETECTION=true, "+
-				"so it does not restore the roles of a recreated auth mount or renew the token reviewer's token\n", d.Namespace, d.Name)
+			p.Warnf("Deployment %s/%s does not set ENABLE_DRIFT_DETECTION=true, "+
+				"so it does not restore the roles of a recreated auth mount or renew the token reviewer's token", d.Namespace, d.Name)
 		}
 	}
 	return nil

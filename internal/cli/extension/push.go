@@ -52,7 +52,7 @@ func runPush(ctx context.Context, a *cmdutil.App, name, to string, o *pushOption
 	case err != nil:
 		return err
 	case pushed.Replaced != "":
-		a.Err.Printf("note: overwrote a published version (manifest %s)\n", pushed.Replaced)
+		a.Err.Notef("overwrote a published version (manifest %s)", pushed.Replaced)
 	}
 	doc := map[string]any{"reference": pushed.Reference, "manifest": pushed.Manifest, "digest": pushed.Archive}
 	return a.Print(o.output, doc, []string{pushed.Reference}, func() {

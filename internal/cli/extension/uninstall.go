@@ -51,7 +51,7 @@ func runUninstall(ctx context.Context, a *cmdutil.App, name string, o *uninstall
 	plan := helmcmd.Diff(r.Stored.Objects, nil)
 	data, err := r.tenantData(ctx)
 	if apierrors.IsForbidden(err) { // the uninstall itself does not need this permission
-		a.Err.Printf("warning: the plan omits the tenants' data: %s\n", err)
+		a.Err.Warnf("the plan omits the tenants' data: %s", err)
 	} else if err != nil {
 		return cmdutil.KubeError(err)
 	}

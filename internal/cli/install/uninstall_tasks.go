@@ -121,7 +121,7 @@ func (r *removal) releaseTasks(ctx context.Context, a *cmdutil.App, o *uninstall
 		for _, t := range tasks {
 			finished := v1alpha1.BackupPhase(t.text("status.phase")).Finished()
 			if t.needsOperator() {
-				a.Err.Printf("warning: %s\n", t.unfinished())
+				a.Err.Warnf("%s", t.unfinished())
 			} else if o.data || !finished {
 				err = errors.Join(err, ignoreAbsent(r.releaseTask(ctx, t)))
 			}

@@ -45,7 +45,7 @@ passwords that users created for their clients are not copied.`,
 			}
 			a.Err.Printf("copied %d rows; sessions and the passwords of other clients are not copied\n", rows)
 			for _, token := range tokens {
-				a.Err.Printf("warning: API token %q is not copied; create it again\n", token.Name)
+				a.Err.Warnf("API token %q is not copied; create it again", token.Name)
 			}
 			return a.Print(out, map[string]int{"rows": rows}, nil, func() {})
 		}),

@@ -145,7 +145,7 @@ func (c *cluster) visibleInstances(ctx context.Context, a *cmdutil.App) ([]*temp
 	all, err := c.instances(ctx, "")
 	if apierrors.IsForbidden(err) {
 		if all, err = c.instances(ctx, c.namespace); err == nil {
-			a.Err.Printf("warning: no permission to list instances cluster-wide; only namespace %s is included\n", c.namespace)
+			a.Err.Warnf("no permission to list instances cluster-wide; only namespace %s is included", c.namespace)
 		}
 	}
 	return all, err

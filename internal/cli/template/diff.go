@@ -82,7 +82,7 @@ func runDiff(ctx context.Context, a *cmdutil.App, r template.Renderer, o *diffOp
 		return err
 	}
 	if report.Checked == 0 {
-		a.Err.Printf("warning: no instance uses these templates; check their names and namespace\n")
+		a.Err.Warnf("no instance uses these templates; check their names and namespace")
 	}
 	err = a.Print(o.output, report, nil, func() {
 		a.Out.Printf("%s\n", ui.Style(ui.Strong, "Cluster "+c.Cluster()))

@@ -46,7 +46,7 @@ func readObjects(ctx context.Context, a *cmdutil.App, paths []string) (manifest.
 				return nil, invalid(err)
 			}
 			if len(data) == 0 { // often the result of a failed export
-				a.Err.Printf("warning: %s is empty\n", name)
+				a.Err.Warnf("%s is empty", name)
 			}
 			all = append(all, set...)
 		}

@@ -96,7 +96,7 @@ func runRender(ctx context.Context, a *cmdutil.App, r template.Renderer, o *rend
 func printRBAC(a *cmdutil.App, format cmdutil.Format, input manifest.Set, results []template.Result) error {
 	roles, warnings := template.RBAC(input, results)
 	for _, warning := range warnings {
-		a.Err.Printf("warning: %s\n", warning)
+		a.Err.Warnf("%s", warning)
 	}
 	return printRendered(a, format, []template.Result{{Objects: roles}}, func() error {
 		for _, o := range roles {
@@ -136,7 +136,7 @@ func renderOffline(ctx context.Context, a *cmdutil.App, r template.Renderer, obj
 			WithHint("pass the Templates and at least one instance with -f")
 	}
 	for _, kind := range unknownKinds(snapshot, results) {
-		a.Err.Printf("warning: the input has no objects or CRD of %s; assuming that the cluster serves it\n", kind)
+		a.Err.Warnf("the input has no objects or CRD of %s; assuming that the cluster serves it", kind)
 	}
 	return results, err
 }

@@ -37,6 +37,11 @@ func (p *Printer) Warnf(format string, args ...any) {
 	p.Message(Style(Changed, "warning:"), fmt.Sprintf(format, args...))
 }
 
+// Notef prints a note as a Message.
+func (p *Printer) Notef(format string, args ...any) {
+	p.Message(Style(Normal, "note:"), fmt.Sprintf(format, args...))
+}
+
 // unbreakableParts splits text after each space up to its first command.
 func unbreakableParts(text string) []string {
 	at := commandStart().FindStringIndex(text)

@@ -151,10 +151,10 @@ func (o *accountOptions) printEffects(a *cmdutil.App, account apitype.Account) {
 	}
 	if len(account.WithdrawnRoles) > 0 {
 		a.Err.Printf("withdrawn: %s\n", strings.Join(account.WithdrawnRoles, ", "))
-		a.Err.Printf("note: an application's own keys and sessions can keep a withdrawn role\n")
+		a.Err.Notef("an application's own keys and sessions can keep a withdrawn role")
 	}
 	for _, warning := range account.Warnings {
-		a.Err.Printf("warning: %s\n", warning)
+		a.Err.Warnf("%s", warning)
 	}
 }
 

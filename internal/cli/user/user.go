@@ -55,7 +55,7 @@ func newList(a *cmdutil.App) *cobra.Command {
 				return err
 			}
 			if all.Warning != "" {
-				a.Err.Printf("warning: %s\n", all.Warning)
+				a.Err.Warnf("%s", all.Warning)
 			}
 			ids := cmdutil.Names(all.Users, func(u apitype.User) string { return u.ID })
 			return a.Print(output, all, ids, func() { printList(a, all.Users) })
@@ -138,7 +138,7 @@ func warnOfLink(a *cmdutil.App, u apitype.User) {
 
 func warnOfEmail(a *cmdutil.App, u apitype.User) {
 	if u.EmailWithheld {
-		a.Err.Printf("warning: applications do not receive the address of %s, because another account had it first; see zae user take-email\n", fullLabel(u))
+		a.Err.Warnf("applications do not receive the address of %s, because another account had it first; see zae user take-email", fullLabel(u))
 	}
 }
 

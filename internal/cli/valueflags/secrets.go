@@ -128,7 +128,7 @@ func readSecret(ctx context.Context, a *cmdutil.App, s source) (text string, err
 	}
 	trimmed := strings.TrimSpace(text)
 	if trimmed != text && !strings.Contains(trimmed, "\n") {
-		a.Err.Printf("note: --set-secret %s: the secret starts or ends with whitespace, which is kept\n", s.path)
+		a.Err.Notef("--set-secret %s: the secret starts or ends with whitespace, which is kept", s.path)
 	}
 	a.Err.Redactor.Add(text)
 	a.Err.Redactor.Add(trimmed)
@@ -153,7 +153,7 @@ func PromptSecrets(ctx context.Context, a *cmdutil.App, g *Values, schema *input
 			return err
 		}
 		if text == "" {
-			a.Err.Printf("note: %s is unchanged\n", path)
+			a.Err.Notef("%s is unchanged", path)
 			continue
 		}
 		g.Secrets[path] = text

@@ -57,7 +57,7 @@ func Load(ctx context.Context, a *cmdutil.App, p *Parsed) (*Values, error) {
 				return nil, reserved("the values file " + shownName(name))
 			}
 			delete(doc, v1alpha1.PlatformKey)
-			a.Err.Printf("note: ignoring the zaentrum block in %s; use --platform to set platform values\n", strings.TrimPrefix(shownName(name), "on "))
+			a.Err.Notef("ignoring the zaentrum block in %s; use --platform to set platform values", strings.TrimPrefix(shownName(name), "on "))
 		}
 		g.FromFiles = values.Overlay(g.FromFiles, doc)
 	}
@@ -233,7 +233,7 @@ func decodeValues(a *cmdutil.App, what, name string, text []byte, err error) (ma
 			WithHint("to pass it as a string, put it in quotes")
 	}
 	if strings.TrimSpace(string(text)) == "" { // often the output of a command that failed
-		a.Err.Printf("note: the %s %s is empty\n", what, shownName(name))
+		a.Err.Notef("the %s %s is empty", what, shownName(name))
 	}
 	return doc, nil
 }

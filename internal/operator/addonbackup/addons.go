@@ -54,7 +54,8 @@ func (c *Controller) Source() source.Source {
 		inStatus := func(l *ledger) []any { return []any{l.health(), l.Gone, l.Trials, l.Retained} }
 		_, err = c.ledgers.AddEventHandler(informer.Handler[*corev1.ConfigMap](func(before, after *corev1.ConfigMap) {
 			namespace := cmp.Or(after, before).Namespace
-			previous, current := decodeLedger(before), decodeLedger(after)
+			previous := decodeLedger(before)
+			current := decodeLedger(after)
 			if !equality.Semantic.DeepEqual(inStatus(previous), inStatus(current)) {
 				enqueueAll(namespace)
 			}
