@@ -123,7 +123,7 @@ func TestMiniflux_FromCLI(t *testing.T) {
 	if got, want := h.psql("miniflux", "select username, is_admin from users where last_login_at is not null order by 1"), "auditor|t\nviewer|f"; got != want {
 		t.Errorf("the users who signed in are %q, want %q", got, want)
 	}
-	t.Log(h.run(1, "addon upgrade miniflux --mode shared --yes", "the plan is refused", "this chart needs the isolated mode"))
+	t.Log(h.run(1, "addon upgrade miniflux --mode shared --yes", "the plan is refused", "the chart asks for the isolated mode"))
 
 	// Only the addon now holds the deletion of its database.
 	const datastore = "clusters.postgresql.cnpg.io/miniflux"
