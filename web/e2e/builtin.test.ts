@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
-import type { Locator } from 'playwright-core'
+import { errors, type Locator } from 'playwright-core'
 import { expect, test } from 'vitest'
 import { browserFixture, waitVisible, type Visitor } from './browser'
 import { eventually } from './testbed'
@@ -36,8 +36,14 @@ interface Application {
 const shows = (what: string | RegExp) => (v: Visitor) => v.page.getByText(what).filter({ visible: true })
 const refusal = shows(/do not have a role that may use/i)
 
+/** The target can disappear before the click, while the page that an earlier click opened is still loading. */
 async function clickIfShown(target: Locator): Promise<void> {
-  if (await target.isVisible()) await target.click()
+  if (!(await target.isVisible())) return
+  try {
+    await target.click({ timeout: 10_000 })
+  } catch (error) {
+    if (!(error instanceof errors.TimeoutError)) throw error
+  }
 }
 
 const applications: Record<string, Application> = {
