@@ -48,7 +48,11 @@ func startEdge(n *Node, publish bool) (_ *edge, err error) {
 		}
 		context.AfterFunc(e.ctx, func() { e.published.Close() })
 	}
-	if e.registry, err = registry.Serve(e.ctx, registry.Options{Log: file}); err != nil {
+	blobDir, err := os.MkdirTemp(n.Dir, "blobs-") // the images of a few nodes would fill the memory
+	if err != nil {
+		return nil, err
+	}
+	if e.registry, err = registry.Serve(e.ctx, registry.Options{BlobDir: blobDir, Log: file}); err != nil {
 		return nil, err
 	}
 	n.Identity, err = oidc.Serve(e.ctx, oidc.Options{Issuer: e.url("id"), Log: file, AccessTokenLifetime: 24 * time.Hour})

@@ -1,4 +1,4 @@
-// Package registry provides an in-memory, unauthenticated OCI registry for tests, and packages and pushes charts.
+// Package registry provides an unauthenticated OCI registry for tests, and packages and pushes charts.
 package registry
 
 import (
@@ -16,6 +16,8 @@ import (
 type Options struct {
 	// Addr is the loopback address to listen on; empty takes a free port.
 	Addr string
+	// BlobDir is an existing directory for the blobs; empty keeps them in memory.
+	BlobDir string
 	// Log gets one line per request. May be nil.
 	Log io.Writer
 	// Wrap is middleware for observing requests or injecting faults.
@@ -30,7 +32,11 @@ func Serve(ctx context.Context, o Options) (*Server, error) {
 	if o.Log == nil {
 		o.Log = io.Discard
 	}
-	h := registry.New(registry.Logger(log.New(o.Log, "", log.LstdFlags)))
+	blobs := registry.NewInMemoryBlobHandler()
+	if o.BlobDir != "" {
+		blobs = registry.NewDiskBlobHandler(o.BlobDir)
+	}
+	h := registry.New(registry.WithBlobHandler(blobs), registry.Logger(log.New(o.Log, "", log.LstdFlags)))
 	if o.Wrap != nil {
 		h = o.Wrap(h)
 	}
