@@ -5,45 +5,45 @@ import (
 	"testing"
 )
 
-const diaryObjects = `{{ $old := lookup "v1" "Secret" .Release.Namespace "diary" }}
+const almanacObjects = `{{ $old := lookup "v1" "Secret" .Release.Namespace "almanac" }}
 apiVersion: v1
 kind: Service
-metadata: {name: diary}
+metadata: {name: almanac}
 spec: {selector: {app: {{ .Values.selects }}}, ports: [{port: 80}]}
 ---
 apiVersion: v1
 kind: Secret
-metadata: {name: diary}
+metadata: {name: almanac}
 data:
   KEY: {{ if $old }}{{ $old.data.KEY }}{{ else }}{{ randAlphaNum 32 | b64enc }}{{ end }}
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: diary}
+metadata: {name: almanac}
 spec:
-  selector: {matchLabels: {app: diary}}
+  selector: {matchLabels: {app: almanac}}
   template:
-    metadata: {labels: {app: diary}}
+    metadata: {labels: {app: almanac}}
     spec:
       containers:
         - {name: app, image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}", args: ["{{ .Chart.Version }} {{ .Values.memory }}"]}
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
-metadata: {name: diary}
+metadata: {name: almanac}
 spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 `
 
-func (h *harness) pushDiary(t *testing.T, version string) {
+func (h *harness) pushAlmanac(t *testing.T, version string) {
 	t.Helper()
 	_, _, err := h.PushArchive(h.ctx, tarball(t,
-		tarEntry{name: "diary/Chart.yaml", text: `{apiVersion: v2, name: diary, version: ` + version + `,
-  annotations: {zaentrum.io/addon: "true", zaentrum.io/primary: diary, zaentrum.io/manifest: "{}"}}`},
-		tarEntry{name: "diary/values.yaml", text: `{selects: diary, memory: 1Gi, image: {repository: registry.invalid/diary, tag: 28.4.0}}`},
-		tarEntry{name: "diary/values.schema.json", text: `{"properties": {"image": {"type": "object",
+		tarEntry{name: "almanac/Chart.yaml", text: `{apiVersion: v2, name: almanac, version: ` + version + `,
+  annotations: {zaentrum.io/addon: "true", zaentrum.io/primary: almanac, zaentrum.io/manifest: "{}"}}`},
+		tarEntry{name: "almanac/values.yaml", text: `{selects: almanac, memory: 1Gi, image: {repository: registry.invalid/almanac, tag: 28.4.0}}`},
+		tarEntry{name: "almanac/values.schema.json", text: `{"properties": {"image": {"type": "object",
   "properties": {"repository": {"type": "string"}, "tag": {"type": "string"}}}}}`},
-		tarEntry{name: "diary/templates/all.yaml", text: diaryObjects},
-	), "diary", version)
+		tarEntry{name: "almanac/templates/all.yaml", text: almanacObjects},
+	), "almanac", version)
 	h.must(err)
 }
 
@@ -53,15 +53,15 @@ func TestKeptData_KeepsVersionValuesAndKeys(t *testing.T) {
 	for _, apps := range []bool{true, false} {
 		t.Run(fmt.Sprint("apps=", apps), func(t *testing.T) {
 			h := dayTwo{newHarnessWith(t, options{apps: apps})}
-			h.pushDiary(t, "1.0.0")
+			h.pushAlmanac(t, "1.0.0")
 			h.login()
-			add := "add " + h.ref("diary")
-			h.run(0, add+" --set image.tag=29.0.0 --set memory=2Gi --yes --wait")
-			key := h.get("secret/diary", ".data.KEY")
-			h.run(0, "remove diary --dry-run", "Secret/diary KEY")
-			h.run(0, "remove diary --keep-data --yes --wait")
+			add := "add " + h.ref("almanac")
+			h.run(0, add+" --version 1.0.0 --set image.tag=29.0.0 --set memory=2Gi --yes --wait")
+			key := h.get("secret/almanac", ".data.KEY")
+			h.run(0, "remove almanac --dry-run", "Secret/almanac KEY")
+			h.run(0, "remove almanac --keep-data --yes --wait")
 			h.eventually("the objects are deleted", func() bool { return len(h.list("zaddon,deploy,service", "")) == 0 })
-			h.pushDiary(t, "1.1.0")
+			h.pushAlmanac(t, "1.1.0")
 
 			const downgrade = "downgraded from 29.0.0 to 28.4.0"
 			h.run(0, add+" --dry-run", "starts from the kept version 1.0.0 and values: image.tag, memory")
@@ -70,11 +70,11 @@ func TestKeptData_KeepsVersionValuesAndKeys(t *testing.T) {
 
 			h.run(0, add+" --set memory=3Gi --yes --wait")
 			const container = ".spec.template.spec.containers[0]"
-			got := h.get("deploy/diary", container+".image") + " " + h.get("deploy/diary", container+".args[0]")
-			if want := "registry.invalid/diary:29.0.0 1.0.0 3Gi"; got != want {
+			got := h.get("deploy/almanac", container+".image") + " " + h.get("deploy/almanac", container+".args[0]")
+			if want := "registry.invalid/almanac:29.0.0 1.0.0 3Gi"; got != want {
 				t.Errorf("the new addon runs %q, want %q", got, want)
 			}
-			if key == "" || h.get("secret/diary", ".data.KEY") != key {
+			if key == "" || h.get("secret/almanac", ".data.KEY") != key {
 				t.Error("the random key was replaced")
 			}
 		})
@@ -83,11 +83,11 @@ func TestKeptData_KeepsVersionValuesAndKeys(t *testing.T) {
 
 func TestAtomic_RollsBackAPrimaryWithoutPods(t *testing.T) {
 	h := dayTwo{newHarness(t)}
-	h.pushDiary(t, "1.0.0")
+	h.pushAlmanac(t, "1.0.0")
 	h.login()
-	h.run(0, "add "+h.ref("diary")+" --yes --wait")
-	h.run(1, "upgrade diary --set selects=board --atomic --timeout 3s --yes", "will not be Ready", "rolled back")
-	if got := h.get("service/diary", ".spec.selector.app"); got != "diary" {
+	h.run(0, "add "+h.ref("almanac")+" --yes --wait")
+	h.run(1, "upgrade almanac --set selects=board --atomic --timeout 3s --yes", "will not be Ready", "rolled back")
+	if got := h.get("service/almanac", ".spec.selector.app"); got != "almanac" {
 		t.Errorf("the primary Service selects %q after the rollback", got)
 	}
 }
