@@ -3,6 +3,7 @@ package addonbackup
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -13,6 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
@@ -331,6 +333,33 @@ func TestRestore_ResumesAfterLostStatus(t *testing.T) {
 	})
 	c.restore(taskSpec{}, "")
 	c.expect("saved")
+}
+
+func TestRestore_RetriesConflictWithoutReportingIt(t *testing.T) {
+	c := newCluster(t)
+	c.diverge()
+	const conflict = "the object has been modified"
+	conflicted := false
+	c.controller.live = interceptor.NewClient(c.api, interceptor.Funcs{
+		Patch: func(ctx context.Context, api client.WithWatch, o client.Object, p client.Patch, options ...client.PatchOption) error {
+			if _, isAddon := o.(*v1alpha1.ZaentrumAddon); isAddon && !conflicted {
+				conflicted = true
+				return apierrors.NewConflict(schema.GroupResource{Resource: "zaentrumaddons"}, o.GetName(), errors.New(conflict))
+			}
+			return api.Patch(ctx, o, p, options...)
+		},
+		SubResourcePatch: func(ctx context.Context, api client.Client, _ string, o client.Object, p client.Patch, _ ...client.SubResourcePatchOption) error {
+			if message := o.(*task).Status.Message; strings.Contains(message, conflict) {
+				t.Errorf("the task reports %q", message)
+			}
+			return api.Status().Patch(ctx, o, p)
+		},
+	})
+	c.restore(taskSpec{}, "")
+	c.expect("saved")
+	if !conflicted {
+		t.Error("the restore did not write the addon")
+	}
 }
 
 // Version 0.4.0 had no status.restore, and counted how often it had begun to overwrite the data.

@@ -10,6 +10,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -116,10 +117,7 @@ func (r *run) advance(ctx context.Context) error {
 		result := r.runStep(ctx)
 		failed, _ := errors.AsType[*failure](result)
 		if result != nil && failed == nil {
-			status.Message = display.Fit(display.OneLine(result.Error()), maxMessage)
-			if r.aborted() {
-				status.Message = "the restore has failed: " + status.Message
-			}
+			r.reportProgress(result)
 			return r.saveStatus(ctx, before)
 		}
 		if err := r.transition(ctx, failed); err != nil {
@@ -134,6 +132,19 @@ func (r *run) advance(ctx context.Context) error {
 		return err
 	}
 	return r.setFinalizer(ctx, false)
+}
+
+// reportProgress says why the current step has not finished.
+func (r *run) reportProgress(reason error) {
+	// The next poll repeats the write. If the conflict lasts, the step's timeout names it.
+	if apierrors.IsConflict(reason) {
+		return
+	}
+	message := display.Fit(display.OneLine(reason.Error()), maxMessage)
+	if r.aborted() {
+		message = "the restore has failed: " + message
+	}
+	r.task.Status.Message = message
 }
 
 // runStep runs the current step, unless the task is canceled, and applies the deadlines.
