@@ -72,6 +72,9 @@ func TestCharts_NeedIsolationAndNoInput(t *testing.T) {
 			if got.Blocked() == route.Isolated() {
 				t.Errorf("%s with the route %v: blocked is %t: %v %v", m.Name, route, got.Blocked(), got.ValuesErrors, got.Findings)
 			}
+			if got.Blocked() && !strings.Contains(fmt.Sprint(got.ValuesErrors), "pass --mode isolated") {
+				t.Errorf("%s with the route %v: the refusal does not name the fix: %v", m.Name, route, got.ValuesErrors)
+			}
 		}
 	}
 }
