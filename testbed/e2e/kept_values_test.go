@@ -34,17 +34,19 @@ metadata: {name: almanac}
 spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 `
 
-func (h *harness) pushAlmanac(t *testing.T, version string) {
+// pushAlmanac pushes to a repository of the test's own, where no parallel test can add a version.
+func (h *harness) pushAlmanac(t *testing.T, version string) string {
 	t.Helper()
-	_, _, err := h.PushArchive(h.ctx, tarball(t,
+	ref, _, err := h.PushArchive(h.ctx, tarball(t,
 		tarEntry{name: "almanac/Chart.yaml", text: `{apiVersion: v2, name: almanac, version: ` + version + `,
   annotations: {zaentrum.io/addon: "true", zaentrum.io/primary: almanac, zaentrum.io/manifest: "{}"}}`},
 		tarEntry{name: "almanac/values.yaml", text: `{selects: almanac, memory: 1Gi, image: {repository: registry.invalid/almanac, tag: 28.4.0}}`},
 		tarEntry{name: "almanac/values.schema.json", text: `{"properties": {"image": {"type": "object",
   "properties": {"repository": {"type": "string"}, "tag": {"type": "string"}}}}}`},
 		tarEntry{name: "almanac/templates/all.yaml", text: almanacObjects},
-	), "almanac", version)
+	), h.Namespace+"/almanac", version)
 	h.must(err)
+	return ref
 }
 
 // With a domain for applications, the CLI learns of the kept revision from a preview. Without one, it does so from the
@@ -53,10 +55,9 @@ func TestKeptData_KeepsVersionValuesAndKeys(t *testing.T) {
 	for _, apps := range []bool{true, false} {
 		t.Run(fmt.Sprint("apps=", apps), func(t *testing.T) {
 			h := dayTwo{newHarnessWith(t, options{apps: apps})}
-			h.pushAlmanac(t, "1.0.0")
+			add := "add " + h.pushAlmanac(t, "1.0.0")
 			h.login()
-			add := "add " + h.ref("almanac")
-			h.run(0, add+" --version 1.0.0 --set image.tag=29.0.0 --set memory=2Gi --yes --wait")
+			h.run(0, add+" --set image.tag=29.0.0 --set memory=2Gi --yes --wait")
 			key := h.get("secret/almanac", ".data.KEY")
 			h.run(0, "remove almanac --dry-run", "Secret/almanac KEY")
 			h.run(0, "remove almanac --keep-data --yes --wait")
@@ -83,9 +84,9 @@ func TestKeptData_KeepsVersionValuesAndKeys(t *testing.T) {
 
 func TestAtomic_RollsBackAPrimaryWithoutPods(t *testing.T) {
 	h := dayTwo{newHarness(t)}
-	h.pushAlmanac(t, "1.0.0")
+	ref := h.pushAlmanac(t, "1.0.0")
 	h.login()
-	h.run(0, "add "+h.ref("almanac")+" --yes --wait")
+	h.run(0, "add "+ref+" --yes --wait")
 	h.run(1, "upgrade almanac --set selects=board --atomic --timeout 3s --yes", "will not be Ready", "rolled back")
 	if got := h.get("service/almanac", ".spec.selector.app"); got != "almanac" {
 		t.Errorf("the primary Service selects %q after the rollback", got)
