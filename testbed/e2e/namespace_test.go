@@ -19,13 +19,20 @@ func (h *harness) deleteNamespace(what string) {
 
 func (h *harness) waitNamespaceDeleted(what string) {
 	h.Helper()
-	const within = 3 * time.Minute // the namespace controller backs off exponentially
+	h.waitNamespaceController("the namespace is gone ("+what+")", func() bool { return h.namespacePhase() == "" })
+}
+
+// waitNamespaceController allows for two passes over a terminating namespace. Each pass visits every kind in turn,
+// which can take over two minutes on a busy control plane.
+func (h *harness) waitNamespaceController(what string, condition func() bool) {
+	h.Helper()
+	const within = 5 * time.Minute
 	deadline := time.Now().Add(within)
-	for h.namespacePhase() != "" {
+	for !condition() {
 		if time.Now().After(deadline) {
-			h.Fatalf("%s: the namespace is not gone after %s: %s", what, within, h.kubectl("get", "namespace", h.Namespace, "-o", "jsonpath={.status.conditions}"))
+			h.Fatalf("timed out after %s waiting until %s: %s", within, what, h.get("namespace/"+h.Namespace, ".status.conditions"))
 		}
-		time.Sleep(200 * time.Millisecond)
+		time.Sleep(time.Second)
 	}
 }
 
@@ -66,7 +73,7 @@ func TestNamespaceDeletion_FinalizerNeedsOperator(t *testing.T) {
 		t.Fatal(err)
 	}
 	h.kubectl("delete", "namespace", h.Namespace, "--wait=false")
-	h.eventually("only the addon is left", func() bool {
+	h.waitNamespaceController("only the addon is left", func() bool {
 		return strings.Contains(h.get("namespace/"+h.Namespace, ".status.conditions"), "zaentrumaddons.zaentrum.io has 1 resource instances") &&
 			len(h.list(allKinds+",pod,rolebinding", "")) == 0
 	})
