@@ -16,7 +16,7 @@ var servicesLock, templatesLock sync.Mutex
 // startController runs a cluster-wide controller until the test ends, and holds lock meanwhile.
 func (h *harness) startController(lock *sync.Mutex, start func(context.Context, ...string) (*stack.Operator, error), args ...string) *stack.Operator {
 	h.Helper()
-	lock.Lock()
+	h.limit.exclude(lock.Lock)
 	h.Cleanup(lock.Unlock)
 	controller, err := start(h.ctx, args...)
 	h.must(err)

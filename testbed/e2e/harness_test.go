@@ -23,6 +23,7 @@ type harness struct {
 	*testing.T
 	*stack.Stack
 	ctx    context.Context
+	limit  *timeLimit
 	canary string
 	audit  auditLog
 	// logOffsets are the log sizes when the test started. Earlier content cannot contain its canary.
@@ -66,8 +67,7 @@ func newHarnessWith(t *testing.T, o options) *harness {
 	if !o.serial {
 		runParallel(t, o.first)
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), cmp.Or(o.timeout, 15*time.Minute))
-	t.Cleanup(cancel)
+	ctx, limit := startTimeLimit(t, cmp.Or(o.timeout, 15*time.Minute))
 	// The number keeps the name unique with -count and after truncation to fit a DNS label.
 	name := fmt.Sprintf("%.50s-%d", nonAlphanumeric.ReplaceAllString(strings.ToLower(t.Name()), "-"), namespaceCount.Add(1))
 	offsets, err := logSizes()
@@ -81,7 +81,7 @@ func newHarnessWith(t *testing.T, o options) *harness {
 	if err != nil {
 		t.Fatal(err)
 	}
-	h := &harness{T: t, Stack: s, ctx: ctx, canary: "c4n4ry+/" + name + "?&=%s", logOffsets: offsets}
+	h := &harness{T: t, Stack: s, ctx: ctx, limit: limit, canary: "c4n4ry+/" + name + "?&=%s", logOffsets: offsets}
 	h.audit.offset = offsets[bed.AuditLog]
 	t.Cleanup(func() {
 		h.checkNoLeak()
