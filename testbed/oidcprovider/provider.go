@@ -90,8 +90,9 @@ func Start(ctx context.Context, o Options) (*Provider, error) {
 	case <-done:
 		return nil, fmt.Errorf("oidc-provider exited:\n%s", p.Log())
 	case <-ctx.Done():
-		p.Stop()
-		return nil, ctx.Err()
+		_ = cmd.Process.Kill() // it does not read its stdin yet
+		<-done
+		return nil, fmt.Errorf("start oidc-provider: %w", ctx.Err())
 	}
 }
 

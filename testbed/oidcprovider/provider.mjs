@@ -1,7 +1,8 @@
 // Runs oidc-provider on a free loopback port and prints its address. The argument is Options from provider.go, as JSON.
-import { generateKeyPairSync, randomUUID } from 'node:crypto'
+import { generateKeyPair, randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
+import { promisify } from 'node:util'
 import Provider from 'oidc-provider'
 
 const o = JSON.parse(process.argv[2])
@@ -15,7 +16,11 @@ const groupsOf = (user) => {
   return user === 'admin' ? [o.AdminRole || 'zaentrum-admin'] : ['users']
 }
 const rolesOf = (user) => (o.Groups ? { groups: groupsOf(user) } : { realm_access: { roles: groupsOf(user) } })
-const key = (...args) => generateKeyPairSync(...args).privateKey.export({ format: 'jwk' })
+// Node.js 20 can deadlock when it exports a key of generateKeyPairSync.
+const key = async (...args) => {
+  const { privateKey } = await promisify(generateKeyPair)(...args)
+  return privateKey.export({ format: 'jwk' })
+}
 const algorithm = o.Algorithm || 'RS256'
 const sign = algorithm.startsWith('HS') ? { alg: algorithm, key: Buffer.alloc(32, 1) } : { alg: algorithm }
 const page = `${o.PortalURL}/portal/settings/addons`
@@ -38,7 +43,7 @@ const provider = new Provider(o.Issuer || `http://${address}`, {
       post_logout_redirect_uris: [`${page}/signed-out`],
     },
   ],
-  jwks: { keys: [key('rsa', { modulusLength: 2048 }), key('ec', { namedCurve: 'P-384' })] },
+  jwks: { keys: [await key('rsa', { modulusLength: 2048 }), await key('ec', { namedCurve: 'P-384' })] },
   cookies: { keys: [randomUUID()] },
   claims: { openid: ['sub'], profile: ['name', 'groups', 'realm_access'] },
   conformIdTokenClaims: !o.RolesInIDToken,
