@@ -30,11 +30,8 @@ func TestOIDCProvider(t *testing.T) {
 			}
 			h.expect(h.runAs("guest", "login"), 0, "you cannot manage addons", `lists "users"`)
 			h.run(5, "addon list")
-			header := "admin (name)Sign out"
-			if claimsFrom == "userinfo" { // the page reads only the ID token, which has no name here
-				header = "adminSign out"
-			}
-			if text := h.visitPage("admin"); !strings.Contains(text, "grant refresh_token: 200") || !strings.Contains(text, header) {
+			text := h.visitPage("admin")
+			if !strings.Contains(text, "grant refresh_token: 200") || !strings.Contains(text, "admin (name)Sign out") {
 				t.Errorf("the page:\n%s", text)
 			}
 		})

@@ -38,7 +38,8 @@ async function visitPortal() {
       sessionStorage.setItem(key, JSON.stringify({ ...JSON.parse(sessionStorage.getItem(key)), expires_at: 1 }))
     })
     await Promise.all([listed(), page.reload()])
-    await signedIn.waitFor()
+    // The heading appears once the server has named the user.
+    await page.getByRole('heading', { name: 'Addons', level: 1 }).waitFor()
   }
 }
 
