@@ -56,6 +56,16 @@ func (s *sqlStore) classify(err error) error {
 	return dbErr
 }
 
+// classifyInterrupted is classify for a call whose context is done. The call's own error may not say so: database/sql
+// rolls the transaction back, and then returns only sql.ErrTxDone.
+func (s *sqlStore) classifyInterrupted(ctx context.Context, err error) error {
+	classified := s.classify(err)
+	if fault.CodeOf(classified) != fault.Internal {
+		return classified
+	}
+	return s.classify(errors.Join(ctx.Err(), err))
+}
+
 // describeError returns a one-line message. PostgreSQL's data and constraint errors quote values, so only their code is
 // used.
 func describeError(err error) string {

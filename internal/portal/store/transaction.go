@@ -105,7 +105,9 @@ func (s *sqlStore) retry(ctx context.Context, do func() (bool, error)) error {
 			return nil
 		}
 		switch {
-		case ctx.Err() != nil, attempt == maxAttempts:
+		case ctx.Err() != nil:
+			return s.classifyInterrupted(ctx, err)
+		case attempt == maxAttempts:
 			return s.classify(err)
 		case isTxConflict(err):
 		case isConnectionError(err) && safeToRetry && connects < maxConnects:
