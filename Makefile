@@ -252,9 +252,10 @@ test-cluster: export ZAE_TEST_CLUSTER := 1
 test-cluster: need-linux bin/zae ## run the tests with real pods on your own cluster; see docs/development/testing.md
 	$(NODE_TESTS)
 
+# The race detector makes these tests CPU-bound. With their usual parallelism, the servers' own timeouts would expire.
 .PHONY: test-race
 test-race: need testbed $(RESTIC) ## run the API server tests of concurrent packages with the race detector
-	$(ASSETS) ZAE_TEST_ALL= CGO_ENABLED=1 $(GOTEST) -race $(RACE_ALL)
+	$(ASSETS) ZAE_TEST_ALL= CGO_ENABLED=1 $(GOTEST) -race -parallel 4 $(RACE_ALL)
 
 .PHONY: test-versions
 test-versions: bin/zae ## run the main end-to-end tests on the oldest and the newest supported Kubernetes
