@@ -54,9 +54,13 @@ func newOIDCFixture(t *testing.T, adjust ...func(*portal.Options)) *hostFixture 
 		})
 		h.onBoth("the pass-through", func(b *fixture) error { return b.visit(name, "GET", "/").wantStatus(http.StatusOK) })
 	}
-	// The first request generates the key, and can time out while parallel tests generate theirs.
-	h.onBoth("the signing key", func(b *fixture) error { return b.visit("notes", "GET", "/.zae/oidc/keys").wantStatus(http.StatusOK) })
+	h.onBoth("the signing key", (*fixture).hasSigningKey)
 	return h
+}
+
+// hasSigningKey requests the key. The first request generates it, and can time out while parallel tests generate theirs.
+func (b *fixture) hasSigningKey() error {
+	return b.visit("notes", "GET", "/.zae/oidc/keys").wantStatus(http.StatusOK)
 }
 
 // overridden returns a query with the parameters of changes in place of its own.
