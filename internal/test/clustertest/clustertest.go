@@ -23,6 +23,8 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
+
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 var server struct {
@@ -105,16 +107,19 @@ func Permissions(rules []rbacv1.PolicyRule) []authorizationv1.ResourceAttributes
 	return out
 }
 
-// Config returns an unthrottled client config for the shared API server, which it starts on first use. It skips the
-// test with -short.
+// Need skips the test with -short, or unless KUBEBUILDER_ASSETS names a directory with etcd and kube-apiserver.
+func Need(tb testing.TB) {
+	tb.Helper()
+	tier.Integration(tb, "an API server")
+	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
+		tier.Missing(tb, "an API server")
+	}
+}
+
+// Config returns an unthrottled client config for the shared API server, which it starts on first use.
 func Config(tb testing.TB) *rest.Config {
 	tb.Helper()
-	if testing.Short() {
-		tb.Skip("skipped with -short: needs an API server")
-	}
-	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
-		tb.Fatal("needs an API server: run through make test-integration, or set KUBEBUILDER_ASSETS to a directory with etcd and kube-apiserver")
-	}
+	Need(tb)
 	server.Do(func() {
 		server.env, server.config, server.err = Start(server.configure...)
 	})
