@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -25,6 +26,8 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // The subtests share one testbed, because it takes seconds to start.
@@ -180,12 +183,12 @@ func testRollout(t *testing.T, _ *Bed, client kubernetes.Interface) {
 		PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "data"},
 	}}}
 	create(t, client, ns, d)
-	waitFor(t, "rolled out", func(ctx context.Context) (string, bool) {
-		d, err := client.AppsV1().Deployments(ns).Get(ctx, "web", metav1.GetOptions{})
+	wait.For(t, "the Deployment is available", func() error {
+		d, err := client.AppsV1().Deployments(ns).Get(t.Context(), "web", metav1.GetOptions{})
 		if err != nil {
-			return err.Error(), false
+			return err
 		}
-		return fmt.Sprintf("%+v", d.Status), d.Status.AvailableReplicas == 3
+		return wait.That(d.Status.AvailableReplicas == 3, "%+v", d.Status)
 	})
 	for _, p := range pods(t, client, ns) {
 		if p.Status.PodIP == "" || p.Status.InitContainerStatuses[0].State.Terminated == nil {
@@ -208,17 +211,17 @@ func testJobs(t *testing.T, _ *Bed, client kubernetes.Interface) {
 		}
 	}
 	for name, want := range map[string]batchv1.JobConditionType{"good": batchv1.JobComplete, "bad": batchv1.JobFailed} {
-		waitFor(t, "job "+name+" "+string(want), func(ctx context.Context) (string, bool) {
-			job, err := client.BatchV1().Jobs(ns).Get(ctx, name, metav1.GetOptions{})
+		wait.For(t, "job "+name+" is "+string(want), func() error {
+			job, err := client.BatchV1().Jobs(ns).Get(t.Context(), name, metav1.GetOptions{})
 			if err != nil {
-				return err.Error(), false
+				return err
 			}
 			for _, c := range job.Status.Conditions {
 				if c.Type == want && c.Status == corev1.ConditionTrue {
-					return "", true
+					return nil
 				}
 			}
-			return fmt.Sprintf("%+v", job.Status), false
+			return fmt.Errorf("%+v", job.Status)
 		})
 	}
 }
@@ -228,10 +231,10 @@ func testFault(fault string, phase corev1.PodPhase, waiting string, restarts int
 		ns := namespace(t, client)
 		create(t, client, ns, deployment("web", 1, fault))
 		var name string
-		failing := func(context.Context) (string, bool) {
+		failing := func() error {
 			list := pods(t, client, ns)
 			if len(list) != 1 || len(list[0].Status.ContainerStatuses) != 1 {
-				return "no status", false
+				return fmt.Errorf("want one pod with a container status: %+v", list)
 			}
 			name = list[0].Name
 			s := list[0].Status
@@ -240,17 +243,18 @@ func testFault(fault string, phase corev1.PodPhase, waiting string, restarts int
 			if c.State.Waiting != nil {
 				reason = c.State.Waiting.Reason
 			}
-			return fmt.Sprintf("%+v", s), s.Phase == phase && reason == waiting && c.RestartCount == restarts &&
+			failed := s.Phase == phase && reason == waiting && c.RestartCount == restarts &&
 				!c.Ready && condition(&list[0], corev1.PodReady) == corev1.ConditionFalse
+			return wait.That(failed, "%+v", s)
 		}
-		waitFor(t, "failing", failing)
+		wait.For(t, "the pod fails", failing)
 		// No other stage may undo the fault.
 		time.Sleep(300 * time.Millisecond)
-		if s, ok := failing(t.Context()); !ok {
-			t.Errorf("no longer failing: %s", s)
+		if err := failing(); err != nil {
+			t.Errorf("no longer failing: %v", err)
 		}
 		annotate(t, client, ns, name, nil)
-		waitFor(t, "healed", readiness(client, ns, name, corev1.ConditionTrue))
+		wait.For(t, "the pod recovers", readiness(t, client, ns, name, corev1.ConditionTrue))
 	}
 }
 
@@ -258,19 +262,19 @@ func testFaultOnRunning(t *testing.T, _ *Bed, client kubernetes.Interface) {
 	ns := namespace(t, client)
 	create(t, client, ns, deployment("web", 1, ""))
 	var name string
-	waitFor(t, "a pod", func(context.Context) (string, bool) {
+	wait.For(t, "a pod is ready", func() error {
 		list := pods(t, client, ns)
 		if len(list) == 0 {
-			return "none", false
+			return errors.New("there is no pod")
 		}
 		name = list[0].Name
-		return "not ready", condition(&list[0], corev1.PodReady) == corev1.ConditionTrue
+		return wait.Equal(condition(&list[0], corev1.PodReady), corev1.ConditionTrue)
 	})
 	fault := FaultNeverReady
 	annotate(t, client, ns, name, &fault)
-	waitFor(t, "not ready", readiness(client, ns, name, corev1.ConditionFalse))
+	wait.For(t, "the pod is not ready", readiness(t, client, ns, name, corev1.ConditionFalse))
 	annotate(t, client, ns, name, nil)
-	waitFor(t, "ready", readiness(client, ns, name, corev1.ConditionTrue))
+	wait.For(t, "the pod is ready", readiness(t, client, ns, name, corev1.ConditionTrue))
 }
 
 func testNamespaceDeletion(t *testing.T, _ *Bed, client kubernetes.Interface) {
@@ -280,16 +284,19 @@ func testNamespaceDeletion(t *testing.T, _ *Bed, client kubernetes.Interface) {
 	second := int64(1)
 	d.Spec.Template.Spec.TerminationGracePeriodSeconds = &second
 	create(t, client, ns, d)
-	waitFor(t, "a pod", func(context.Context) (string, bool) { return "none", len(pods(t, client, ns)) > 0 })
+	wait.For(t, "a pod exists", func() error { return wait.AtLeast(len(pods(t, client, ns)), 1) })
 	if err := client.CoreV1().Namespaces().Delete(t.Context(), ns, metav1.DeleteOptions{}); err != nil {
 		t.Fatal(err)
 	}
-	waitFor(t, "gone", func(ctx context.Context) (string, bool) {
-		n, err := client.CoreV1().Namespaces().Get(ctx, ns, metav1.GetOptions{})
-		if err != nil {
-			return err.Error(), apierrors.IsNotFound(err)
+	wait.For(t, "the namespace is deleted", func() error {
+		n, err := client.CoreV1().Namespaces().Get(t.Context(), ns, metav1.GetOptions{})
+		if apierrors.IsNotFound(err) {
+			return nil
 		}
-		return fmt.Sprintf("%+v", n.Status), false
+		if err != nil {
+			return err
+		}
+		return fmt.Errorf("%+v", n.Status)
 	})
 }
 
@@ -392,9 +399,8 @@ func testProcesses(t *testing.T, b *Bed, client kubernetes.Interface) {
 	}
 	waitAvailable := func() {
 		t.Helper()
-		waitFor(t, "available", func(context.Context) (string, bool) {
-			err := version(10 * time.Second)
-			return fmt.Sprint(err), err == nil
+		wait.For(t, "the API server responds", func() error {
+			return version(10 * time.Second)
 		})
 	}
 	api := b.Process("kube-apiserver")
@@ -490,24 +496,6 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// waitFor polls a condition for up to two minutes.
-func waitFor(t *testing.T, what string, try func(context.Context) (state string, ok bool)) {
-	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
-	defer cancel()
-	for {
-		state, ok := try(ctx)
-		if ok {
-			return
-		}
-		select {
-		case <-ctx.Done():
-			t.Fatalf("timed out waiting for %q: %s", what, state)
-		case <-time.After(50 * time.Millisecond):
-		}
-	}
-}
-
 func namespace(t *testing.T, client kubernetes.Interface) string {
 	t.Helper()
 	ns, err := client.CoreV1().Namespaces().Create(t.Context(), &corev1.Namespace{
@@ -566,13 +554,13 @@ func annotate(t *testing.T, client kubernetes.Interface, ns, pod string, fault *
 	}
 }
 
-func readiness(client kubernetes.Interface, ns, pod string, want corev1.ConditionStatus) func(context.Context) (string, bool) {
-	return func(ctx context.Context) (string, bool) {
-		p, err := client.CoreV1().Pods(ns).Get(ctx, pod, metav1.GetOptions{})
+func readiness(t *testing.T, client kubernetes.Interface, ns, pod string, want corev1.ConditionStatus) func() error {
+	return func() error {
+		p, err := client.CoreV1().Pods(ns).Get(t.Context(), pod, metav1.GetOptions{})
 		if err != nil {
-			return err.Error(), false
+			return err
 		}
-		return fmt.Sprintf("%+v", p.Status), condition(p, corev1.PodReady) == want
+		return wait.That(condition(p, corev1.PodReady) == want, "%+v", p.Status)
 	}
 }
 

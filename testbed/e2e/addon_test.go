@@ -3,6 +3,7 @@ package e2e
 import (
 	"encoding/base64"
 	"encoding/json"
+	"errors"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -11,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -80,9 +82,9 @@ func TestMainJob(t *testing.T) {
 	if owners := h.kubectl("get", "secret", "-l", "zaentrum.io/keep=true", "-o", "jsonpath={.items[*].metadata.ownerReferences}"); owners != "" {
 		t.Errorf("kept Secrets still have owners: %s", owners)
 	}
-	h.eventually("the addon is no longer listed", func() bool {
+	wait.For(h, "the addon is no longer listed", func() error {
 		list, _ := h.api(200, "admin", http.MethodGet, "/api/portal/addons", nil)["addons"].([]any)
-		return len(list) == 0
+		return wait.Len(list, 0)
 	})
 
 	// A new addon of the same name uses the kept values again.
@@ -216,15 +218,15 @@ func TestDrift_IsCorrected(t *testing.T) {
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.kubectl("patch", "deploy", "example-worker", "--type=merge", "-p", `{"spec":{"replicas":3},"metadata":{"annotations":{"mine":"stays"}}}`)
-	h.eventually("replicas are 2 again", func() bool { return h.get("deploy/example-worker", ".spec.replicas") == "2" })
+	wait.For(h, "replicas are 2 again", func() error { return wait.Equal(h.get("deploy/example-worker", ".spec.replicas"), "2") })
 	if got := h.get("deploy/example-worker", ".metadata.annotations.mine"); got != "stays" {
 		t.Errorf("another manager's field was changed: %q", got)
 	}
 	h.kubectl("delete", "svc", "example")
-	h.eventually("the Service is recreated", func() bool { return h.get("svc/example", ".metadata.name") == "example" })
+	wait.For(h, "the Service is recreated", func() error { return wait.Equal(h.get("svc/example", ".metadata.name"), "example") })
 	h.kubectl("patch", "secret", "example-env", "--type=merge", "-p", `{"data":{"config-key":"bm8="}}`)
-	h.eventually("the Secret is restored", func() bool {
-		return h.get("secret/example-env", ".data.config-key") == h.get("secret/zaentrum-addon-example-generated", ".data.config\\.key")
+	wait.For(h, "the Secret is restored", func() error {
+		return wait.Equal(h.get("secret/example-env", ".data.config-key"), h.get("secret/zaentrum-addon-example-generated", ".data.config\\.key"))
 	})
 }
 
@@ -236,12 +238,12 @@ func TestDelete_RemovesOwnedObjects(t *testing.T) {
 		t.Fatalf("only %d objects", n)
 	}
 	h.kubectl("delete", "zaddon", "example")
-	h.eventually("nothing is left", func() bool {
-		return len(h.list(allKinds+",pod", "zaentrum.io/addon=example")) == 0
+	wait.For(h, "nothing is left", func() error {
+		return wait.Len(h.list(allKinds+",pod", "zaentrum.io/addon=example"), 0)
 	})
-	h.eventually("the addon is unregistered", func() bool {
+	wait.For(h, "the addon is unregistered", func() error {
 		list, _ := h.api(200, "admin", http.MethodGet, "/api/portal/addons", nil)["addons"].([]any)
-		return len(list) == 0
+		return wait.Len(list, 0)
 	})
 }
 
@@ -250,9 +252,8 @@ func TestKeepValues_ForegroundDeletion(t *testing.T) {
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.kubectl("annotate", "zaddon", "example", "zaentrum.io/keep-values=true")
-	h.eventually("the operator releases the values Secrets", func() bool {
-		return h.hasValuesFinalizer() &&
-			h.get("secret/zaentrum-addon-example-generated", ".metadata.ownerReferences") == ""
+	wait.For(h, "the operator releases the values Secrets", func() error {
+		return errors.Join(h.checkValuesFinalizer(), wait.Equal(h.get("secret/zaentrum-addon-example-generated", ".metadata.ownerReferences"), ""))
 	})
 	h.kubectl("delete", "zaddon", "example", "--cascade=foreground")
 	h.waitObjectsDeleted("example")
@@ -348,8 +349,8 @@ spec:
       targetPath: database.url
 `)
 	h.waitPhase("example", "Ready")
-	h.eventually("the addon is registered", func() bool {
-		return h.api(200, "admin", http.MethodGet, "/api/portal/addon-charts/example", nil)["registered"] == true
+	wait.For(h, "the addon is registered", func() error {
+		return wait.Equal(h.api(200, "admin", http.MethodGet, "/api/portal/addon-charts/example", nil)["registered"], true)
 	})
 	// An unlabelled Secret is refused even if it is optional. Deployed objects are kept.
 	h.kubectl("patch", "zaddon", "example", "--type=json", "-p",
@@ -441,8 +442,8 @@ func TestPlan_Latency(t *testing.T) {
 				}
 				break
 			}
-			if time.Since(start) > waitTimeout {
-				t.Fatalf("no plan within %s", waitTimeout)
+			if time.Since(start) > wait.Timeout {
+				t.Fatalf("no plan within %s", wait.Timeout)
 			}
 			time.Sleep(5 * time.Millisecond)
 		}

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 const statefulTemplates = `apiVersion: v1
@@ -113,7 +115,7 @@ func TestAdopt_RestoredBackup(t *testing.T) {
 
 	backups := []string{h.backup(allKinds, "-l", selector), h.backup("zaddon")}
 	h.kubectl("delete", "zaddon", name)
-	h.eventually("everything is deleted", func() bool { return len(h.list(allKinds, selector)) == 0 })
+	wait.For(h, "everything is deleted", func() error { return wait.Len(h.list(allKinds, selector), 0) })
 	for _, backup := range backups {
 		_, err := h.Kubectl(h.ctx, backup, "create", "-f", "-")
 		h.must(err)
@@ -171,9 +173,9 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: migrate, imag
 	if got, want := h.get("cm/hooked-hook", ".metadata.uid} {.metadata.ownerReferences[*].name"), hook+" "+name; got != want {
 		t.Errorf("the hook has the UID and owner %s, want %s", got, want)
 	}
-	h.eventually("the hook Job runs again", func() bool {
+	wait.For(h, "the hook Job runs again", func() error {
 		uid := h.get("job/hooked-migrate", ".metadata.uid")
-		return uid != "" && uid != job
+		return wait.NotEqual(uid, "", job)
 	})
 }
 

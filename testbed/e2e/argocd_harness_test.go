@@ -3,10 +3,10 @@ package e2e
 import (
 	"fmt"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 const argoProcesses = `export ARGOCD_FAKE_IN_CLUSTER=true ARGOCD_GPG_ENABLED=false ARGOCD_ASK_PASS_SOCK=/dev/shm/ask-pass.sock
@@ -32,9 +32,9 @@ func (h *harness) installArgoCRDs() {
   spec: {group: argoproj.io, scope: Namespaced, names: {plural: %[1]s, kind: %s}, versions: [{name: v1alpha1, served: true, storage: true,
     schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}`, plural, kind))
 	}
-	h.eventually("Argo CD's kinds are served", func() bool {
+	wait.For(h, "Argo CD's kinds are served", func() error {
 		_, err := h.Kubectl(h.ctx, "", "get", "applications,appprojects")
-		return err == nil
+		return err
 	})
 }
 
@@ -66,8 +66,8 @@ func (h *argoHarness) application(name, project, repository, namespace string) {
 // waitApplication waits until a JSONPath template on an Application contains want.
 func (h *argoHarness) waitApplication(name, template, want string) {
 	h.Helper()
-	h.eventually(fmt.Sprintf("%s of Application %s contains %q", template, name, want), func() bool {
-		return strings.Contains(h.kubectl("get", "application/"+name, "-o", "jsonpath="+template), want)
+	wait.For(h, fmt.Sprintf("%s of Application %s contains %q", template, name, want), func() error {
+		return wait.Contains(h.kubectl("get", "application/"+name, "-o", "jsonpath="+template), want)
 	})
 }
 
@@ -78,5 +78,5 @@ func (h *argoHarness) waitHealth(name, health string) {
 
 func (h *argoHarness) deleteApplications() {
 	h.Helper()
-	h.kubectl("delete", "applications", "--all", "--timeout="+waitTimeout.String())
+	h.kubectl("delete", "applications", "--all", "--timeout="+wait.Timeout.String())
 }

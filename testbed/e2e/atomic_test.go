@@ -14,6 +14,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -82,7 +83,9 @@ func (r *revisions) atomicRequest() string {
 
 func (r *revisions) waitAtomic(state string) {
 	r.Helper()
-	r.eventually("the atomic install of "+r.name+" is "+state, func() bool { return strings.Contains(r.atomicRequest(), `"state":"`+state+`"`) })
+	wait.For(r, "the atomic install of "+r.name+" is "+state, func() error {
+		return wait.Contains(r.atomicRequest(), `"state":"`+state+`"`)
+	})
 }
 
 // wantUntouched checks an addon whose upgrade never reached the install request. It may have a pending plan.
@@ -122,7 +125,7 @@ func TestAtomic_SurvivesInterrupt(t *testing.T) {
 	var output strings.Builder
 	cmd.Env, cmd.Stdout, cmd.Stderr = append(r.Env(), call.Env...), &output, &output
 	r.must(cmd.Start())
-	r.eventually("the upgrade is applied", func() bool { return r.get("pvc/renamed", ".metadata.uid") != "" })
+	wait.For(r, "the upgrade is applied", func() error { return wait.NotEqual(r.get("pvc/renamed", ".metadata.uid"), "") })
 	r.must(cmd.Process.Signal(os.Interrupt))
 	if err := cmd.Wait(); err == nil || !strings.Contains(output.String(), "the server continues") {
 		t.Errorf("the interrupted command ended with %v:\n%s", err, &output)
@@ -225,7 +228,7 @@ func TestAtomic_KilledAPI(t *testing.T) {
 			done <- result
 			<-p.fired
 		}
-		h.eventually("the API has exited", func() bool { return !h.API.Running() })
+		wait.For(h, "the API has exited", func() error { return wait.That(!h.API.Running(), "it is running") })
 		h.must(h.API.Start(h.ctx))
 		result := <-done
 		t.Logf("%+v: exit %d", at, result.Exit)

@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // initChart runs zae addon init, and returns the chart's directory.
@@ -42,8 +44,8 @@ func TestAuthors_PrivateFilesStayLocal(t *testing.T) {
 	}
 	add := []string{"addon", "add", dir, "--secret-values", filepath.Join(dir, "prod.yaml")}
 	h.checkOutput(h.zae(0, append(add, "--dry-run")...), `omitted from the chart: prod.yaml .*\.env .*tls.key`, "ConfigMap/env")
-	h.eventually("the dry run has left nothing", func() bool {
-		return !strings.Contains(h.kubectl("get", "configmaps,secrets,zaentrumaddonpreviews", "-o", "name"), "notes")
+	wait.For(h, "the dry run has left nothing", func() error {
+		return wait.NotContains(h.kubectl("get", "configmaps,secrets,zaentrumaddonpreviews", "-o", "name"), "notes")
 	})
 	h.zae(0, append(add, "--yes", "--wait")...)
 	h.waitField("cm/env", ".data.text", "LEVEL=debug")

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // TestCLI_Lifecycle plans, installs, reconfigures, upgrades, rolls back, exports and removes an addon.
@@ -43,8 +45,8 @@ func TestCLI_Lifecycle(t *testing.T) {
 	if r := h.zae(0, "addon", "list"); strings.Contains(r.Stdout, "check-") {
 		t.Error(r)
 	}
-	h.eventually("the check's Secrets are garbage collected", func() bool {
-		return !strings.Contains(h.get("secrets", ".items[*].metadata.name"), "check-")
+	wait.For(h, "the check's Secrets are garbage collected", func() error {
+		return wait.NotContains(h.get("secrets", ".items[*].metadata.name"), "check-")
 	})
 
 	// Planned only, then installed.
@@ -63,7 +65,7 @@ func TestCLI_Lifecycle(t *testing.T) {
 
 	// Change values with flags.
 	h.zae(0, "addon", "values", name, "--set", "mark=second", "--yes")
-	h.eventually("the new value is applied", func() bool { return h.mark(name) == "1.0.0 second" })
+	wait.For(h, "the new value is applied", func() error { return wait.Equal(h.mark(name), "1.0.0 second") })
 	h.waitPhase(name, "Ready") // so that the revision is recorded
 	if r := h.zae(0, "addon", "values", name, "-o", "yaml"); r.Stdout != "mark: second\n" {
 		t.Error(r)
@@ -77,7 +79,7 @@ func TestCLI_Lifecycle(t *testing.T) {
 		t.Error(r)
 	}
 	h.zae(0, "addon", "upgrade", name, "--version", "1.1.0", "--yes")
-	h.eventually("the new version is applied", func() bool { return h.mark(name) == "1.1.0 second" })
+	wait.For(h, "the new version is applied", func() error { return wait.Equal(h.mark(name), "1.1.0 second") })
 	h.waitPhase(name, "Ready")
 
 	// Rollback restores the previous healthy revision's archive and leaves no digest in the spec.
@@ -86,7 +88,7 @@ func TestCLI_Lifecycle(t *testing.T) {
 		t.Error(r)
 	}
 	h.zae(0, "addon", "rollback", name, "--yes")
-	h.eventually("the former version is applied", func() bool { return h.mark(name) == "1.0.0 second" })
+	wait.For(h, "the former version is applied", func() error { return wait.Equal(h.mark(name), "1.0.0 second") })
 	h.waitPhase(name, "Ready")
 	if got := h.get("zaddon/"+name, ".status.lastAppliedChart.digest}{.spec.chart.digest"); got != one {
 		t.Errorf("deployed and desired digests = %s, want only %s", got, one)

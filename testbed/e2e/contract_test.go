@@ -11,6 +11,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // storedState returns everything that an API call can write: addon specs, Secrets and database rows.
@@ -273,7 +275,7 @@ func TestAPI_Contract(t *testing.T) {
 	})
 	h.checkAccepted(h.request(admin, http.MethodPost, one+"/install", fmt.Sprintf(`{"generation":%v}`, shown.doc["generation"]), "If-Match", shown.header.Get("ETag")), "example")
 	h.waitPhase("example", "Ready")
-	h.eventually("it is registered", func() bool { return h.request(admin, http.MethodGet, one, "").doc["registered"] == true })
+	wait.For(h, "it is registered", func() error { return wait.Equal(h.request(admin, http.MethodGet, one, "").doc["registered"], true) })
 
 	// The list and launchpad routes.
 	list := h.request(admin, http.MethodGet, "/api/portal/addons", "")
@@ -345,7 +347,7 @@ func TestAPI_Contract(t *testing.T) {
 	if rows, _ := deleted.doc["removed"].([]any); deleted.status != http.StatusOK || deleted.doc["resource"] != true || deleted.doc["keptValues"] != true || len(rows) < 2 {
 		t.Errorf("DELETE: %d %s", deleted.status, deleted.text)
 	}
-	h.eventually("the addon is deleted", func() bool { return h.get("zaddon/example", ".metadata.name") == "" })
+	wait.For(h, "the addon is deleted", func() error { return wait.Equal(h.get("zaddon/example", ".metadata.name"), "") })
 	<-events.done
 	if !slices.Contains(events.phases, "Planned") || !slices.Contains(events.phases, "Ready") || !slices.Contains(events.phases, "PlanFailed") || !slices.Contains(events.kinds, "end") && !slices.Contains(events.kinds, "deleted") {
 		t.Errorf("the stream reported phases %v and events %v", events.phases, slices.Compact(events.kinds))

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -44,7 +45,7 @@ func (h *harness) startServices(args ...string) *stack.Operator {
 		if h.Failed() {
 			h.Log(h.kubectl("get", "capabilities,capabilityrequests", "-o", "custom-columns=:.kind,:.metadata.name,:.status.provenance,:.status.message"))
 		}
-		h.kubectl("delete", "zaddon,postgresclusters", "--all", "--timeout="+waitTimeout.String())
+		h.kubectl("delete", "zaddon,postgresclusters", "--all", "--timeout="+wait.Timeout.String())
 		h.waitOperatorsAbsent()
 	})
 	h.waitOperatorsAbsent()
@@ -62,7 +63,7 @@ func (h *harness) startTemplates(args ...string) *stack.Operator {
 	h.Helper()
 	controller := h.startController(&templatesLock, h.StartTemplates, args...)
 	h.Cleanup(func() {
-		h.kubectl("delete", "templateinstance/tenants", "--ignore-not-found", "--timeout="+waitTimeout.String())
+		h.kubectl("delete", "templateinstance/tenants", "--ignore-not-found", "--timeout="+wait.Timeout.String())
 		h.kubectl("annotate", "namespace", "-l", tenantLabel, sizeAnnotation+"-")
 		h.kubectl("label", "namespace", "-l", tenantLabel, tenantLabel+"-")
 	})
@@ -80,7 +81,7 @@ func (h *harness) tutorialFile(name string, edits ...string) string {
 
 func (h *harness) waitField(object, path, want string) {
 	h.Helper()
-	h.eventually(object+" has "+path+" = "+want, func() bool { return h.get(object, path) == want })
+	wait.For(h, object+" has "+path+" = "+want, func() error { return wait.Equal(h.get(object, path), want) })
 }
 
 // checkOutput checks that a command's output matches each regular expression.

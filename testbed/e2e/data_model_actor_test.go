@@ -12,6 +12,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -139,7 +140,7 @@ func (a *actor) get(object string) *unstructured.Unstructured {
 
 // await waits until a condition holds for an object, which is nil if it does not exist.
 func (a *actor) await(object, what string, condition func(*unstructured.Unstructured) bool) {
-	deadline := time.Now().Add(waitTimeout)
+	deadline := time.Now().Add(wait.Timeout)
 	for pause := 50 * time.Millisecond; ; pause = min(2*pause, 400*time.Millisecond) {
 		o := a.get(object)
 		if condition(o) {

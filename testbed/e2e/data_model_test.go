@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // TestDataModel checks the rule that zae deletes data only when someone asked for that deletion, and only after its
@@ -102,7 +103,7 @@ func (r *dataRun) cleanUp() {
 		// A service that was being deleted may be gone by now.
 		_, _ = h.Kubectl(h.ctx, "", "patch", service, "--type=merge", "-p", `{"spec": {"deletionProtection": false}}`)
 	}
-	h.kubectl("delete", "zaddon,gateways,meilisearchinstances,postgresclusters", "--all", "--timeout="+waitTimeout.String())
+	h.kubectl("delete", "zaddon,gateways,meilisearchinstances,postgresclusters", "--all", "--timeout="+wait.Timeout.String())
 	// The CRD exists only while a datastore that was handed over uses it.
 	_, _ = h.Kubectl(h.ctx, "", "delete", clusterResource, "--all")
 }

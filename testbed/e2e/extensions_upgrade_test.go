@@ -1,10 +1,14 @@
 package e2e
 
 import (
+	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // The operator charts are stand-ins, and neither Vault nor Argo CD runs.
@@ -54,8 +58,8 @@ func TestUpgradeFromRelease_Extensions(t *testing.T) {
 
 	t.Log("until the new tenant chart is published, tenants keep their access")
 	h.checkOutput(h.extension("install", "vault"), "zae extension push vault "+registry)
-	h.eventually("the tenant's instance waits for the chart", func() bool {
-		return strings.Contains(h.get("templateinstance/zae-vault-early", ".status.message"), "0.3.0")
+	wait.For(h, "the tenant's instance waits for the chart", func() error {
+		return wait.Contains(h.get("templateinstance/zae-vault-early", ".status.message"), "0.3.0")
 	})
 	h.zae(0, push...)
 	h.waitField("configmap/vault-config-peer", ".data.VAULT_NAMESPACE", "early") // the release revoked all access
@@ -66,9 +70,12 @@ func TestUpgradeFromRelease_Extensions(t *testing.T) {
 
 	t.Log("the project is updated in place")
 	h.extension("install", "argocd")
-	h.eventually("owners can no longer add repositories", func() bool {
+	wait.For(h, "owners can no longer add repositories", func() error {
 		got := h.kubectl("get", "appproject/early", "-o", "jsonpath={.metadata.uid} {.spec.roles}")
-		return strings.HasPrefix(got, project) && strings.Contains(got, "early-owner, repositories, get") && !strings.Contains(got, "repositories, *")
+		if !strings.HasPrefix(got, project) {
+			return fmt.Errorf("got %s, want the UID %s", got, project)
+		}
+		return errors.Join(wait.Contains(got, "early-owner, repositories, get"), wait.NotContains(got, "repositories, *"))
 	})
 
 	h.uninstallArgoExtension()

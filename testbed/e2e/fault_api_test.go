@@ -2,12 +2,15 @@ package e2e
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // tryWrite sends a request on a new connection and reports whether it got a response.
@@ -50,9 +53,13 @@ func (h *harness) writeWithKill(g *interceptor, token, method, path, body string
 	}
 	h.must(h.API.Start(h.ctx))
 	var again response
-	h.eventually("the retry gets a response", func() bool {
+	wait.For(h, "the retry gets a response", func() error {
 		again, answered = h.tryWrite(token, method, path, body, key)
-		return answered && again.doc["code"] != "in-flight" && again.status < 500
+		if !answered {
+			return errors.New("no response")
+		}
+		finished := again.doc["code"] != "in-flight" && again.status < 500
+		return wait.That(finished, "status %d: %v", again.status, again.doc)
 	})
 	return again, true
 }
@@ -119,8 +126,8 @@ func TestFault_KilledAPI(t *testing.T) {
 				t.Fatalf("%s: remove: %d %s", name, got.status, got.text)
 			}
 			count(kills, "remove", killed)
-			h.eventually(name+" and its objects are deleted", func() bool { // the next addon uses the same object names
-				return h.get("zaddon/"+name, ".metadata.name") == "" && len(h.owned(name)) == 0
+			wait.For(h, name+" and its objects are deleted", func() error { // the next addon uses the same object names
+				return errors.Join(wait.Equal(h.get("zaddon/"+name, ".metadata.name"), ""), wait.Len(h.owned(name), 0))
 			})
 			for _, secret := range kept {
 				if h.get("secret/"+secret, ".metadata.labels.zaentrum\\.io/keep") != "true" {

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // fill fills a file system and returns a function that frees the space.
@@ -69,7 +71,7 @@ func TestFault_FullDisk(t *testing.T) {
 	pass := func() {
 		t.Helper()
 		passes := h.reconciles()
-		h.eventually("a resync", func() bool { return h.reconciles() > passes+3 })
+		wait.For(h, "a resync", func() error { return wait.AtLeast(h.reconciles(), passes+4) })
 	}
 
 	apply("before")
@@ -103,9 +105,9 @@ func TestFault_FullDisk(t *testing.T) {
 	h.waitPhase("full", "Ready")
 	h.restart(h.Operator)
 	for name, digest := range digests {
-		h.eventually("the chart of "+name+" is cached", func() bool {
+		wait.For(h, "the chart of "+name+" is cached", func() error {
 			_, err := os.Stat(filepath.Join(dir, "blobs", strings.TrimPrefix(digest, "sha256:")))
-			return err == nil
+			return err
 		})
 	}
 	h.must(own.Kill())

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -24,13 +25,13 @@ type pair struct {
 func (p *pair) currentLeader() (leader, other *replica) {
 	p.Helper()
 	var last auditEvent
-	p.eventually("a leader is elected", func() bool {
+	wait.For(p, "a leader is elected", func() error {
 		for _, r := range p.requestsOf(p.replicas[0].Credential, p.replicas[1].Credential) {
 			if r.ObjectRef.Resource == "leases" && (r.Verb == "update" || r.Verb == "create") && r.ResponseStatus.Code < 300 {
 				last = r
 			}
 		}
-		return time.Since(last.StageTimestamp) < 5*time.Second
+		return wait.That(time.Since(last.StageTimestamp) < 5*time.Second, "the Lease was last written at %s", last.StageTimestamp)
 	})
 	if last.credential() == p.replicas[0].Credential {
 		return p.replicas[0], p.replicas[1]
@@ -40,9 +41,9 @@ func (p *pair) currentLeader() (leader, other *replica) {
 
 func (p *pair) waitLeader(r *replica) {
 	p.Helper()
-	p.eventually("the standby takes over", func() bool {
+	wait.For(p, "the standby takes over", func() error {
 		now, _ := p.currentLeader()
-		return now == r
+		return wait.That(now == r, "the leader is %s", now.Name())
 	})
 }
 
@@ -153,7 +154,7 @@ func (p *pair) pauseLeader() {
 	resumed := time.Now()
 	p.must(leader.Resume())
 	// It exits once it notices that it lost the lease.
-	p.eventually("the former leader has exited", func() bool { return !leader.Running() })
+	wait.For(p, "the former leader has exited", func() error { return wait.That(!leader.Running(), "it is running") })
 	var wrote []string
 	for _, r := range p.requestsOf(leader.Credential) {
 		if r.isWrite() && r.StageTimestamp.After(resumed) {

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // The operator gets SIGKILL before requests, before responses and at random times while addons change. The result must
@@ -56,10 +58,10 @@ func TestFault_LostResponses(t *testing.T) {
 		for _, m := range w.addons {
 			t.Log(w.step(m))
 		}
-		w.eventually("a response is dropped", func() bool {
+		wait.For(w, "a response is dropped", func() error {
 			g.mu.Lock()
 			defer g.mu.Unlock()
-			return lost > 0
+			return wait.AtLeast(lost, 1)
 		})
 		time.Sleep(time.Duration(w.random.IntN(4000)) * time.Millisecond)
 		g.setDropResponse(nil)
@@ -198,8 +200,8 @@ func (k *killer) restart() {
 // checkNoOrphans waits for the render workers of killed operators to exit.
 func (h *harness) checkNoOrphans() {
 	h.Helper()
-	h.eventually("orphaned render workers have exited", func() bool {
-		return len(orphans(h)) == 0
+	wait.For(h, "orphaned render workers have exited", func() error {
+		return wait.Len(orphans(h), 0)
 	})
 }
 

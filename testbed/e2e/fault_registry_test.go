@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/registry"
 )
 
@@ -179,15 +180,15 @@ func TestFault_Registry(t *testing.T) {
 		apply(late, bad.Addr())
 		// Another addon's drift is still corrected.
 		h.kubectl("patch", "cm", "others", "--type=merge", "-p", `{"data":{"mark":"edited"}}`)
-		h.eventually("drift is corrected while the registry "+fault.name, func() bool { return h.mark("others") == "a" })
+		wait.For(h, "drift is corrected while the registry "+fault.name, func() error { return wait.Equal(h.mark("others"), "a") })
 		repaired := time.Since(start)
-		h.eventually(late+" has a message while the registry "+fault.name, func() bool {
-			return h.get("zaddon/"+late, ".status.message") != ""
+		wait.For(h, late+" has a message while the registry "+fault.name, func() error {
+			return wait.NotEqual(h.get("zaddon/"+late, ".status.message"), "")
 		})
 		status := h.get("zaddon/"+late, ".status.phase} {.status.message")
 		for range 3 {
 			passes := h.reconciles()
-			h.eventually("a resync", func() bool { return h.reconciles() > passes+2 })
+			wait.For(h, "a resync", func() error { return wait.AtLeast(h.reconciles(), passes+3) })
 			if got := h.get("zaddon/steady", ".status.phase"); got != "Ready" {
 				t.Errorf("%s: the deployed addon is %s: %s", fault.name, got, h.get("zaddon/steady", ".status.message"))
 			}
@@ -211,9 +212,9 @@ func TestFault_Registry(t *testing.T) {
 		h.must(bad.Kill())
 		h.must(bad.Start())
 	}
-	h.eventually("the new content is applied", func() bool { return h.mark("steady") == "two" })
+	wait.For(h, "the new content is applied", func() error { return wait.Equal(h.mark("steady"), "two") })
 	h.waitPhase("steady", "Ready")
-	h.eventually("an event is recorded", func() bool { return len(h.contentChanged()) > 0 })
+	wait.For(h, "an event is recorded", func() error { return wait.AtLeast(len(h.contentChanged()), 1) })
 	if events := h.contentChanged(); len(events) != 1 {
 		t.Errorf("events: %q", events)
 	}

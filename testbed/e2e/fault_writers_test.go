@@ -11,6 +11,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // competingWriter is another client that keeps modifying an addon's objects.
@@ -68,7 +70,7 @@ func TestFault_CompetingWriters(t *testing.T) {
 	h := newHarnessWith(t, options{timeout: duration + 4*time.Minute})
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
-	h.eventually("the Job is done", func() bool { return h.get("job/example-migrate", ".status.succeeded") == "1" })
+	wait.For(h, "the Job is done", func() error { return wait.Equal(h.get("job/example-migrate", ".status.succeeded"), "1") })
 	snapshot := func() map[string]string {
 		return map[string]string{
 			"replicas":      h.get("deploy/example-worker", ".spec.replicas"),
@@ -117,14 +119,14 @@ func TestFault_CompetingWriters(t *testing.T) {
 		})
 	}
 	running.Wait()
-	h.eventually("drift is corrected", func() bool {
+	wait.For(h, "drift is corrected", func() error {
 		after := snapshot()
 		for what, was := range before {
 			if after[what] != was {
-				return false
+				return fmt.Errorf("%s is %v, want %v", what, after[what], was)
 			}
 		}
-		return true
+		return nil
 	})
 	h.waitPhase("example", "Ready")
 	for what, is := range snapshot() {

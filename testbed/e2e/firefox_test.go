@@ -15,6 +15,7 @@ import (
 	"path/filepath"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // firefox drives the system's Firefox through its Marionette protocol. Playwright needs commands that Firefox ESR lacks.
@@ -100,9 +101,9 @@ func (f *firefox) newTab() {
 // until runs a script with one argument until it returns true. A script fails while the page navigates.
 func (f *firefox) until(script, argument string) {
 	f.h.Helper()
-	f.h.eventually("Firefox has "+argument, func() bool {
+	wait.For(f.h, "Firefox has "+argument, func() error {
 		result, _ := f.call("ExecuteScript", map[string]any{"script": script, "args": []string{argument}})
-		return result["value"] == true
+		return wait.Equal(result["value"], true)
 	})
 }
 

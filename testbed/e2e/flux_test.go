@@ -12,6 +12,7 @@ import (
 
 	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 const fluxProcesses = `export RUNTIME_NAMESPACE="$NAMESPACE"
@@ -60,15 +61,15 @@ func (h *fluxHarness) waitOutcome(name, want string) {
 	h.Helper()
 	commit, err := exec.CommandContext(h.ctx, "git", "-C", filepath.Join(h.dir, name), "rev-parse", "HEAD").Output()
 	h.must(err)
-	h.eventually(fmt.Sprintf("Kustomization %s reports %q", name, want), func() bool {
+	wait.For(h, fmt.Sprintf("Kustomization %s reports %q", name, want), func() error {
 		got := h.kubectl("get", "kustomization/"+name, "-o", `jsonpath={.status.lastAttemptedRevision} {.status.conditions[?(@.type=="Ready")]}`)
-		return strings.Contains(got, strings.TrimSpace(string(commit))) && strings.Contains(got, want)
+		return wait.Contains(got, strings.TrimSpace(string(commit)), want)
 	})
 }
 
 func (h *fluxHarness) deleteKustomization(name string) {
 	h.Helper()
-	h.kubectl("delete", "kustomization/"+name, "gitrepository/"+name, "--timeout="+waitTimeout.String())
+	h.kubectl("delete", "kustomization/"+name, "gitrepository/"+name, "--timeout="+wait.Timeout.String())
 }
 
 func TestFlux_GitOpsGuide(t *testing.T) {

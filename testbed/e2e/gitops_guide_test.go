@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 const journalObjects = `{apiVersion: v1, kind: Secret, metadata: {name: journal}, stringData: {url: {{ quote .Values.database }} }}
@@ -66,14 +68,14 @@ func (h *gitOpsHarness) followGuide(tool gitOpsTool) {
 	h.zae(0, "addon", "add", h.ref(name), "--version", "1.0.0", "--create-services", "--role", "staff", "--public-path", "/.well-known", "--set", "state=working", "--yes", "--wait")
 	waitAnonymous := func(want int) {
 		t.Helper()
-		h.eventually("an anonymous request gets "+http.StatusText(want), func() bool {
+		wait.For(h, "an anonymous request gets "+http.StatusText(want), func() error {
 			request, err := http.NewRequestWithContext(h.ctx, http.MethodGet, h.URL+"/.well-known/openid-configuration", nil)
 			h.must(err)
 			request.Host = strings.TrimPrefix(h.AppURL(name), "http://")
 			response, err := http.DefaultTransport.RoundTrip(request)
 			h.must(err)
 			defer response.Body.Close()
-			return response.StatusCode == want
+			return wait.Equal(response.StatusCode, want)
 		})
 	}
 	waitAnonymous(http.StatusOK)
@@ -112,8 +114,8 @@ func (h *gitOpsHarness) followGuide(tool gitOpsTool) {
 
 	t.Log("the prune finishes once the successor works")
 	edit("next", "state: broken", "state: working")
-	h.eventually("the old database is deleted", func() bool {
-		return h.kubectl("get", "clusters.postgresql.cnpg.io/journal", "--ignore-not-found") == ""
+	wait.For(h, "the old database is deleted", func() error {
+		return wait.Equal(h.kubectl("get", "clusters.postgresql.cnpg.io/journal", "--ignore-not-found"), "")
 	})
 	tool.waitHealthy()
 	tool.remove()

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // Charts of random objects of all allowed kinds are planned and installed. The cluster must accept, under the
@@ -34,17 +36,18 @@ func TestGuardrails_AgreeWithCluster(t *testing.T) {
 		}
 		h.apply(addonYAML(h, name, true))
 	}
-	wait := func(name string, phases ...string) string {
+	waitPhase := func(name string, phases ...string) string {
 		var got []string
-		h.eventually(name+" is "+strings.Join(phases, " or "), func() bool {
+		wait.For(h, name+" is "+strings.Join(phases, " or "), func() error {
 			got = strings.Fields(h.get("zaddon/"+name, ".metadata.generation} {.status.observedGeneration} {.status.phase"))
-			return len(got) == 3 && got[0] == got[1] && strings.Contains(strings.Join(phases, " "), got[2])
+			reached := len(got) == 3 && got[0] == got[1] && strings.Contains(strings.Join(phases, " "), got[2])
+			return wait.That(reached, "generation, observed generation and phase: %q", got)
 		})
 		return got[2]
 	}
 	for seed := range sets {
 		name := fmt.Sprintf("set%d", seed)
-		if wait(name, "Planned", "PlanFailed") == "Planned" {
+		if waitPhase(name, "Planned", "PlanFailed") == "Planned" {
 			accepted++
 			continue
 		}
@@ -63,7 +66,7 @@ func TestGuardrails_AgreeWithCluster(t *testing.T) {
 	}
 	for seed := range sets {
 		name := fmt.Sprintf("set%d", seed)
-		wait(name, "Ready", "Installing", "Degraded") // a busy cluster can cause a transient Failed
+		waitPhase(name, "Ready", "Installing", "Degraded") // a busy cluster can cause a transient Failed
 	}
 	if len(fields) < 200 {
 		t.Errorf("only %d fields were tried", len(fields))
@@ -158,7 +161,9 @@ kind: Pod
 metadata: {name: shell, labels: {tier: data}}
 spec: {containers: [{name: c, image: x}]}
 `)
-	h.eventually("the StatefulSet has a pod", func() bool { return h.get("pods", ".items[?(@.metadata.name==\"db-0\")].metadata.name") != "" })
+	wait.For(h, "the StatefulSet has a pod", func() error {
+		return wait.NotEqual(h.get("pods", ".items[?(@.metadata.name==\"db-0\")].metadata.name"), "")
+	})
 	chart("astray", "1.0.0", "{tier: data}", "astray")
 	h.apply(addonYAML(h, "astray", true))
 	h.waitPhase("astray", "PlanFailed")
@@ -173,9 +178,10 @@ spec: {containers: [{name: c, image: x}]}
 	h.apply("apiVersion: v1\nkind: Service\nmetadata: {name: late}\nspec: {selector: {app: settled}, ports: [{port: 80}]}\n")
 	seen := len(h.requestsOf(h.Credential))
 	h.kubectl("patch", "zaddon/settled", "--type=merge", `--patch={"spec":{"values":{"other":"one"}}}`)
-	h.eventually("the change is seen", func() bool {
+	wait.For(h, "the change is seen", func() error {
 		got := strings.Fields(h.get("zaddon/settled", ".metadata.generation} {.status.observedGeneration"))
-		return len(got) == 2 && got[0] == got[1]
+		observed := len(got) == 2 && got[0] == got[1]
+		return wait.That(observed, "generation and observed generation: %q", got)
 	})
 	for _, r := range h.requestsOf(h.Credential)[seen:] {
 		if r.Verb == "list" && (r.ObjectRef.Resource == "services" || r.ObjectRef.Resource == "pods") {

@@ -13,6 +13,7 @@ import (
 
 	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/internal/transcript"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // guide is a page of the manual whose shell blocks run in order. Every command must print what a console block
@@ -105,9 +106,12 @@ func prints(texts ...string) func(*shell, string) {
 func leaves(object, path, want string) func(*shell, string) {
 	return func(s *shell, _ string) {
 		s.Helper()
-		s.eventually(object+" has "+path+" = "+want, func() bool {
+		wait.For(s, object+" has "+path+" = "+want, func() error {
 			got, err := s.Kubectl(s.ctx, "", append(strings.Fields("get --ignore-not-found "+object), "-o", "jsonpath={"+path+"}")...)
-			return err == nil && got == want
+			if err != nil {
+				return err
+			}
+			return wait.Equal(got, want)
 		})
 	}
 }
@@ -184,8 +188,8 @@ var addonGuides = []guide{
 	{page: "docs/addons/troubleshoot.md", setup: installExample, after: steps{
 		"addon restart": func(s *shell, _ string) {
 			// The annotation further down needs a later time, in whole seconds.
-			s.eventually("a second has passed", func() bool {
-				return !strings.Contains(s.get("zaddon/example", ".metadata.annotations"), time.Now().UTC().Format("2006-01-02T15:04:05"))
+			wait.For(s, "a second has passed", func() error {
+				return wait.NotContains(s.get("zaddon/example", ".metadata.annotations"), time.Now().UTC().Format("2006-01-02T15:04:05"))
 			})
 			leaves("deploy/example-worker", ".metadata.generation", "2")(s, "")
 		},

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -174,28 +175,14 @@ func (h *harness) apply(yaml string) {
 	h.must(h.Apply(h.ctx, yaml))
 }
 
-// waitTimeout exceeds the operator's retry delay for a render that timed out on a busy machine.
-const waitTimeout = 2 * time.Minute
-
-// eventually waits until a condition holds.
-func (h *harness) eventually(what string, condition func() bool) {
-	h.Helper()
-	deadline := time.Now().Add(waitTimeout)
-	for pause := 50 * time.Millisecond; !condition(); pause = min(2*pause, time.Second) {
-		if time.Now().After(deadline) {
-			h.Fatalf("timed out after %s waiting until %s", waitTimeout, what)
-		}
-		time.Sleep(pause)
-	}
-}
-
 // waitPhase waits until the addon's current generation is in a phase.
 func (h *harness) waitPhase(name, phase string) {
 	h.Helper()
-	h.eventually(name+" is "+phase, func() bool {
+	wait.For(h, name+" is "+phase, func() error {
 		got := h.get("zaddon/"+name, ".metadata.generation} {.status.observedGeneration} {.status.phase")
 		f := strings.Fields(got)
-		return len(f) == 3 && f[0] == f[1] && f[2] == phase
+		reached := len(f) == 3 && f[0] == f[1] && f[2] == phase
+		return wait.That(reached, "generation, observed generation and phase: %q", f)
 	})
 }
 
@@ -212,7 +199,7 @@ func (h *harness) owned(name string) []string {
 
 func (h *harness) waitObjectsDeleted(name string) {
 	h.Helper()
-	h.eventually("the objects of "+name+" are deleted", func() bool { return len(h.owned(name)) == 0 })
+	wait.For(h, "the objects of "+name+" are deleted", func() error { return wait.Len(h.owned(name), 0) })
 }
 
 // addArgs returns the arguments that add the example addon.

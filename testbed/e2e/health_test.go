@@ -1,11 +1,13 @@
 package e2e
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
-	"time"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // Workload templates for pushFaulty.
@@ -91,18 +93,10 @@ func (h *harness) clearFault(name string) {
 // waitStatus waits for a phase and message, and for zae addon status to print the message.
 func (h *harness) waitStatus(name, phase, reason string) {
 	h.Helper()
-	var got string
-	for deadline := time.Now().Add(waitTimeout); ; time.Sleep(100 * time.Millisecond) {
-		if got = h.get("zaddon/"+name, ".status.phase}: {.status.message"); got == phase+": "+reason {
-			break
-		}
-		if time.Now().After(deadline) {
-			h.Fatalf("status of %s:\nwant %s: %s\ngot  %s", name, phase, reason, got)
-		}
-	}
+	h.waitField("zaddon/"+name, ".status.phase}: {.status.message", phase+": "+reason)
 	// Poll, because a slow registry temporarily replaces the message.
-	h.eventually(fmt.Sprintf("zae addon status prints %q", reason), func() bool {
-		return strings.Contains(h.zae(0, "addon", "status", name, "--details").Stdout, reason)
+	wait.For(h, fmt.Sprintf("zae addon status prints %q", reason), func() error {
+		return wait.Contains(h.zae(0, "addon", "status", name, "--details").Stdout, reason)
 	})
 }
 
@@ -123,7 +117,7 @@ func (h *harness) phaseEvents(name string) []string {
 func (h *harness) waitPhaseEvents(name string, phases ...string) {
 	h.Helper()
 	want := strings.Join(phases, " ")
-	h.eventually(name+" has the events "+want, func() bool { return strings.Join(h.phaseEvents(name), " ") == want })
+	wait.For(h, name+" has the events "+want, func() error { return wait.Equal(strings.Join(h.phaseEvents(name), " "), want) })
 }
 
 const (
@@ -178,9 +172,10 @@ func TestRollout_ReportsStallAndRecovers(t *testing.T) {
 			t.Errorf("%s is Ready but still has the reason %q", s.name, got)
 		}
 		degraded := strings.Count(s.phase, "Degraded")
-		h.eventually(fmt.Sprintf("%s has %d Degraded events and then one Ready event", s.name, degraded), func() bool {
+		wait.For(h, fmt.Sprintf("%s has %d Degraded events and then one Ready event", s.name, degraded), func() error {
 			got := strings.Join(h.phaseEvents(s.name), " ")
-			return strings.Count(got, "Degraded") == degraded && strings.Count(got, "Ready") == 1 && strings.HasSuffix(got, "Ready")
+			recovered := strings.Count(got, "Degraded") == degraded && strings.Count(got, "Ready") == 1 && strings.HasSuffix(got, "Ready")
+			return wait.That(recovered, "events: %s", got)
 		})
 	}
 }
@@ -192,12 +187,12 @@ func TestRollout_QuotaExceeded(t *testing.T) {
 		h.apply(fmt.Sprintf("apiVersion: v1\nkind: ResourceQuota\nmetadata: {name: small}\nspec: {hard: {pods: %d}}\n", pods))
 	}
 	quota(1)
-	h.eventually("the quota is in force", func() bool { return h.get("quota/small", ".status.hard.pods") == "1" })
+	wait.For(h, "the quota is in force", func() error { return wait.Equal(h.get("quota/small", ".status.hard.pods"), "1") })
 	h.applyFaulty("stall-quota", faultyDeployment, "replicas: 2")
 	h.waitStatus("stall-quota", "Degraded", "Deployment/stall-quota: FailedCreate: cannot create pods: quota small exceeded (pods): raise the quota or lower the requests")
 	// The failure can be reported before the admitted pod is ready.
-	h.eventually("one pod of two is ready", func() bool {
-		return h.get("zaddon/stall-quota", ".status.components[0]['ready','desired']") == "1 2"
+	wait.For(h, "one pod of two is ready", func() error {
+		return wait.Equal(h.get("zaddon/stall-quota", ".status.components[0]['ready','desired']"), "1 2")
 	})
 	quota(2)
 	h.waitStatus("stall-quota", "Ready", allReady)
@@ -218,7 +213,7 @@ func TestRollout_ProgressDeadline(t *testing.T) {
 	h.clearFault(name)
 	h.waitStatus(name, "Ready", allReady)
 	h.applyFaulty(name, faultyDeployment, "replicas: 0")
-	h.eventually("it is scaled to zero", func() bool { return h.get("zaddon/"+name, ".status.components[0].desired") == "0" })
+	wait.For(h, "it is scaled to zero", func() error { return wait.Equal(h.get("zaddon/"+name, ".status.components[0].desired"), "0") })
 	h.waitStatus(name, "Ready", allReady)
 }
 
@@ -249,15 +244,12 @@ func TestRollout_IgnoresOldReadyPods(t *testing.T) {
 // waitJob waits for the name, state and deleted flag of the addon's only Job.
 func (h *harness) waitJob(name, want string) {
 	h.Helper()
-	var got string
-	for deadline := time.Now().Add(waitTimeout); ; time.Sleep(100 * time.Millisecond) {
-		if got = h.get("zaddon/"+name, ".status.jobs[*]['name','state','deleted']"); got == want {
-			return
+	wait.For(h, "the Job's status is "+want, func() error {
+		if got := h.get("zaddon/"+name, ".status.jobs[*]['name','state','deleted']"); got != want {
+			return fmt.Errorf("got %q in %s", got, h.get("zaddon/"+name, ".status"))
 		}
-		if time.Now().After(deadline) {
-			h.Fatalf("Job status = %q, want %q: %s", got, want, h.get("zaddon/"+name, ".status"))
-		}
-	}
+		return nil
+	})
 }
 
 func (h *harness) uid(object string) string { return h.get(object, ".metadata.uid") }
@@ -266,9 +258,9 @@ func (h *harness) uid(object string) string { return h.get(object, ".metadata.ui
 func (h *harness) waitRecreated(object, was string) string {
 	h.Helper()
 	var uid string
-	h.eventually(object+" is recreated", func() bool {
+	wait.For(h, object+" is recreated", func() error {
 		uid = h.uid(object)
-		return uid != "" && uid != was
+		return wait.NotEqual(uid, "", was)
 	})
 	return uid
 }
@@ -296,7 +288,7 @@ func TestJob_RerunsOnlyOnChange(t *testing.T) {
 	h.restart(h.Operator)
 	h.waitIdle(5)
 	passes, seen := h.reconciles(), len(h.operatorRequests(0))
-	h.eventually("ten more resyncs have run", func() bool { return h.reconciles() > passes+10 })
+	wait.For(h, "ten more resyncs have run", func() error { return wait.AtLeast(h.reconciles(), passes+11) })
 	for _, r := range h.operatorRequests(seen) {
 		t.Errorf("an idle addon with a deleted Job sends %s", r)
 	}
@@ -310,14 +302,14 @@ func TestJob_RerunsOnlyOnChange(t *testing.T) {
 	h.waitJob(name, name+" Complete")
 	h.applyFaulty(name, faultyJob, "tag: 2", "job: false")
 	h.waitJob(name, "")
-	h.eventually("the Job is gone", func() bool { return h.uid("job/"+name) == "" })
+	wait.For(h, "the Job is gone", func() error { return wait.Equal(h.uid("job/"+name), "") })
 	h.applyFaulty(name, faultyJob, "tag: 2")
 	third := h.waitRecreated("job/"+name, second)
 	h.waitJob(name, name+" Complete")
 	h.kubectl("delete", "zaddon", name)
 	// Wait for the values Secret too, or the garbage collector would delete it under the next addon.
-	h.eventually("the addon's objects are deleted", func() bool {
-		return len(h.owned(name)) == 0 && h.uid("secret/zaentrum-addon-"+name+"-values") == ""
+	wait.For(h, "the addon's objects are deleted", func() error {
+		return errors.Join(wait.Len(h.owned(name), 0), wait.Equal(h.uid("secret/zaentrum-addon-"+name+"-values"), ""))
 	})
 	h.applyFaulty(name, faultyJob, "tag: 2")
 	h.waitRecreated("job/"+name, third)
@@ -335,8 +327,8 @@ func TestJob_WaitsForPreviousPods(t *testing.T) {
 		h.kubectl("patch", pod, "--type=json", "-p", finalizers)
 	}
 	h.applyFaulty(name, faultyJob, "fault: never-ready")
-	h.eventually("its pod runs", func() bool {
-		return h.get("pod", ".items[*].status.phase") == "Running"
+	wait.For(h, "its pod runs", func() error {
+		return wait.Equal(h.get("pod", ".items[*].status.phase"), "Running")
 	})
 	first := h.uid("job/" + name)
 	hold(`[{"op": "add", "path": "/metadata/finalizers/-", "value": "example.org/hold"}]`)
@@ -344,9 +336,9 @@ func TestJob_WaitsForPreviousPods(t *testing.T) {
 	h.applyFaulty(name, faultyJob, "fault: never-ready", "tag: 2")
 	h.waitJob(name, name+" Waiting")
 	h.waitStatus(name, "Installing", "waiting for the previous Job/"+name+" to terminate")
-	h.eventually("the old Job is gone", func() bool { return h.uid("job/"+name) == "" })
-	h.eventually("its pod is terminating", func() bool {
-		return h.get("pod", ".items[*].metadata.deletionTimestamp") != ""
+	wait.For(h, "the old Job is gone", func() error { return wait.Equal(h.uid("job/"+name), "") })
+	wait.For(h, "its pod is terminating", func() error {
+		return wait.NotEqual(h.get("pod", ".items[*].metadata.deletionTimestamp"), "")
 	})
 	h.kubectl("annotate", "zaddon", name, "reconcile=again")
 	h.waitPhase(name, "Installing")
@@ -356,7 +348,7 @@ func TestJob_WaitsForPreviousPods(t *testing.T) {
 	hold(`[{"op": "replace", "path": "/metadata/finalizers", "value": null}]`)
 	h.waitRecreated("job/"+name, first)
 	h.waitJob(name, name+" Running")
-	h.eventually("only the new pod exists", func() bool { return pods() == "example.org/setup:2" })
+	wait.For(h, "only the new pod exists", func() error { return wait.Equal(pods(), "example.org/setup:2") })
 	h.clearFault(name)
 	h.waitJob(name, name+" Complete")
 	h.waitPhase(name, "Ready")

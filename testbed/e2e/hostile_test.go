@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // Peak memory limits. A worker's is the kernel limit, which is slightly above --render-memory.
@@ -128,12 +129,12 @@ func TestHostileCharts_AreIsolated(t *testing.T) {
 				}
 				break
 			}
-			if time.Since(start) > waitTimeout {
+			if time.Since(start) > wait.Timeout {
 				t.Fatalf("%s: no plan: %v", name, got)
 			}
 			time.Sleep(50 * time.Millisecond)
 		}
-		h.eventually("drift is corrected", func() bool { return h.get("deploy/example-worker", ".spec.replicas") == "2" })
+		wait.For(h, "drift is corrected", func() error { return wait.Equal(h.get("deploy/example-worker", ".spec.replicas"), "2") })
 		if !edited {
 			slowestEdit = max(slowestEdit, time.Since(edit))
 		}
@@ -143,8 +144,8 @@ func TestHostileCharts_AreIsolated(t *testing.T) {
 	}
 	h.waitPhase("example", "Ready")
 	// The render may have timed out and be waiting for a retry.
-	h.eventually("the plan warns about nondeterministic output", func() bool {
-		return strings.Contains(h.get("zaddon/random", ".status.plan.warnings"), "the template calls now")
+	wait.For(h, "the plan warns about nondeterministic output", func() error {
+		return wait.Contains(h.get("zaddon/random", ".status.plan.warnings"), "the template calls now")
 	})
 	own, workers := peakMemory(h.Operator.PID()), 0
 	for _, pid := range testbed.Children(h.Operator.PID()) {

@@ -3,11 +3,14 @@ package e2e
 import (
 	"bufio"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // backupRole has what the chart adds to the operator's Role if there is a backup repository.
@@ -45,13 +48,13 @@ func TestIdle_SendsNoRequests(t *testing.T) {
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	// The Job's completion, the registration and the last events arrive shortly after --wait returns.
 	h.waitJob("example", "example-migrate Complete")
-	h.eventually("a backup is scheduled", func() bool { return h.get("zaddon/example", ".status.backups.dueAt") != "" })
+	wait.For(h, "a backup is scheduled", func() error { return wait.NotEqual(h.get("zaddon/example", ".status.backups.dueAt"), "") })
 	h.waitIdle(passes - 1)
 	h.checkIdle("idle", watched, passes)
 
 	before := len(h.operatorWrites())
 	h.restart(h.Operator)
-	h.eventually("the new operator reconciles", func() bool { return h.reconciles() > 0 })
+	wait.For(h, "the new operator reconciles", func() error { return wait.AtLeast(h.reconciles(), 1) })
 	h.waitIdle(passes - 1)
 	h.checkIdle("idle after a restart", watched, passes)
 	if wrote := h.operatorWrites()[before:]; len(wrote) > 0 {
@@ -64,7 +67,7 @@ func (h *harness) checkIdle(what string, watched time.Duration, passes int) {
 	h.Helper()
 	before, seen := h.reconciles(), len(h.operatorRequests(0))
 	time.Sleep(watched)
-	h.eventually(fmt.Sprintf("%s: %d reconciles", what, passes), func() bool { return h.reconciles()-before >= passes })
+	wait.For(h, fmt.Sprintf("%s: %d reconciles", what, passes), func() error { return wait.AtLeast(h.reconciles()-before, passes) })
 	done := h.reconciles() - before
 	requests := h.operatorRequests(seen)
 	if len(requests) > 0 {
@@ -104,13 +107,13 @@ func (h *harness) waitNoWrites() {
 func (h *harness) waitStable(what string, number func() int, passes int) {
 	h.Helper()
 	last, since, reconciled := -1, time.Time{}, 0
-	h.eventually(what+" for two seconds", func() bool {
+	wait.For(h, what+" for two seconds", func() error {
 		done := h.reconciles() // read first, so that the count includes these reconciles
 		if n := number(); n != last {
 			last, since, reconciled = n, time.Now(), h.reconciles()
-			return false
+			return fmt.Errorf("the count changed to %d", n)
 		}
-		return time.Since(since) > 2*time.Second && done >= reconciled+passes
+		return errors.Join(wait.AtLeast(time.Since(since), 2*time.Second), wait.AtLeast(done, reconciled+passes))
 	})
 }
 

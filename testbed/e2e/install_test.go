@@ -3,6 +3,8 @@ package e2e
 import (
 	"net/http"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 func TestInstall_RejectsStalePlan(t *testing.T) {
@@ -23,7 +25,7 @@ func TestInstall_RejectsStalePlan(t *testing.T) {
 	// The tag moves, and the next reconcile plans the new content at the same generation.
 	two := h.publish(name, "1.0.0", "two")
 	h.kubectl("annotate", "zaddon/"+name, "reconcile=1")
-	h.eventually("the new content is planned", func() bool { return h.get("zaddon/"+name, ".status.plan.chart.digest") == two })
+	wait.For(h, "the new content is planned", func() error { return wait.Equal(h.get("zaddon/"+name, ".status.plan.chart.digest"), two) })
 	status, _, problem := h.requestIfMatch(http.MethodPost, path+"/install", etag)
 	if status != http.StatusConflict || problem["code"] != "conflict" {
 		t.Errorf("install with the stale ETag: %d %v", status, problem)

@@ -3,6 +3,8 @@ package e2e
 import (
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // The real garbage collector acts on each deletion before the operator has seen the annotation.
@@ -13,13 +15,15 @@ func TestKeepData_EveryCascadeModeWhileOperatorIsDown(t *testing.T) {
 	state := func() string {
 		return h.get("pvc/"+name, ".metadata.uid} {.metadata.deletionTimestamp") + h.get("secret/"+name, ".data.key")
 	}
-	deleteWhileDown := func(cascade string, collected func() bool) {
+	deleteWhileDown := func(cascade string, collected func() error) {
 		h.kubectl("delete", "zaddon", name, "--cascade="+cascade, "--wait=false")
-		h.eventually("the garbage collector is done", collected)
+		wait.For(h, "the garbage collector is done", collected)
 		h.restart(h.Operator)
-		h.eventually("the addon is deleted", func() bool { return h.get("zaddon/"+name, ".metadata.uid") == "" })
+		wait.For(h, "the addon is deleted", func() error { return wait.Equal(h.get("zaddon/"+name, ".metadata.uid"), "") })
 	}
-	onlyDataFinalizer := func() bool { return h.get("zaddon/"+name, ".metadata.finalizers[*]") == "zaentrum.io/addon-data" }
+	onlyDataFinalizer := func() error {
+		return wait.Equal(h.get("zaddon/"+name, ".metadata.finalizers[*]"), "zaentrum.io/addon-data")
+	}
 	h.zae(0, add...)
 	h.waitPhase(name, "Ready")
 	before := state()

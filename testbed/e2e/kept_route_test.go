@@ -5,6 +5,8 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 const ledgerObjects = `{apiVersion: v1, kind: Service, metadata: {name: ledger}, spec: {selector: {app: ledger}, ports: [{port: 80}]}}
@@ -44,7 +46,7 @@ spec: {chart: {ref: %q, version: 1.0.0}, %s}`, h.ref("ledger"), route))
 	remove := func(flags ...string) {
 		t.Helper()
 		h.zae(0, append([]string{"addon", "remove", "ledger", "--yes", "--wait"}, flags...)...)
-		h.eventually("the addon is deleted", func() bool { return len(h.list("zaddon,deploy,service", "")) == 0 })
+		wait.For(h, "the addon is deleted", func() error { return wait.Len(h.list("zaddon,deploy,service", ""), 0) })
 	}
 	const page = "/portal/app/ledger/.well-known/openid-configuration" // the provider stands in for every Service
 	client := &http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
@@ -55,8 +57,8 @@ spec: {chart: {ref: %q, version: 1.0.0}, %s}`, h.ref("ledger"), route))
 	}
 	wantPrivate := func(when string) {
 		t.Helper()
-		h.eventually(when+", a user without the role is refused", func() bool {
-			return status(h.token("admin", "zae"), "/api/portal/apps/ledger/healthz") == http.StatusForbidden
+		wait.For(h, when+", a user without the role is refused", func() error {
+			return wait.Equal(status(h.token("admin", "zae"), "/api/portal/apps/ledger/healthz"), http.StatusForbidden)
 		})
 		if got := status("", page); got/100 != 3 {
 			t.Errorf("%s, an anonymous request got %d, want a redirect to the addon's host", when, got)
@@ -88,7 +90,7 @@ spec: {chart: {ref: %q, version: 1.0.0}, %s}`, h.ref("ledger"), route))
 	apply("")
 	wantPrivate("after a file without a route took the data back")
 	apply("route: {mode: Shared}")
-	h.eventually("the shared addon is readable", func() bool { return status("", page) == http.StatusOK })
+	wait.For(h, "the shared addon is readable", func() error { return wait.Equal(status("", page), http.StatusOK) })
 	remove("--keep-data")
 	if r := h.zae(0, append(add, "--dry-run")...); strings.Contains(r.Stdout, "role hr") {
 		t.Errorf("the lifted rule returned: %s", r)

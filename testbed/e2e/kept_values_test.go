@@ -3,6 +3,8 @@ package e2e
 import (
 	"fmt"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 const almanacObjects = `{{ $old := lookup "v1" "Secret" .Release.Namespace "almanac" }}
@@ -61,7 +63,7 @@ func TestKeptData_KeepsVersionValuesAndKeys(t *testing.T) {
 			key := h.get("secret/almanac", ".data.KEY")
 			h.run(0, "remove almanac --dry-run", "Secret/almanac KEY")
 			h.run(0, "remove almanac --keep-data --yes --wait")
-			h.eventually("the objects are deleted", func() bool { return len(h.list("zaddon,deploy,service", "")) == 0 })
+			wait.For(h, "the objects are deleted", func() error { return wait.Len(h.list("zaddon,deploy,service", ""), 0) })
 			h.pushAlmanac(t, "1.1.0")
 
 			const downgrade = "downgraded from 29.0.0 to 28.4.0"

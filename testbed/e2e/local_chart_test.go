@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 func TestLocalChart_NeedsNoRegistryOrCache(t *testing.T) {
@@ -18,7 +20,7 @@ func TestLocalChart_NeedsNoRegistryOrCache(t *testing.T) {
 	}
 	deploys := func(text string) {
 		t.Helper()
-		h.eventually("the ConfigMap has "+text, func() bool { return h.get("configmap/extra", ".data.text") == text })
+		wait.For(h, "the ConfigMap has "+text, func() error { return wait.Equal(h.get("configmap/extra", ".data.text"), text) })
 	}
 	prints := func(exit int, want string, args ...string) {
 		t.Helper()

@@ -19,6 +19,7 @@ import (
 	"testing"
 	"time"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/oidc"
 	"zaentrum.io/zae/testbed/stack"
 )
@@ -117,7 +118,10 @@ func (h *oidcHarness) browser(user string) (program string, onLine func(string))
 		if !strings.HasPrefix(line, "waiting for sign-in") {
 			return
 		}
-		h.eventually("the browser is opened", func() bool { _, err := os.Stat(address); return err == nil })
+		wait.For(h, "the browser is opened", func() error {
+			_, err := os.Stat(address)
+			return err
+		})
 		text, err := os.ReadFile(address)
 		h.must(err)
 		back, err := oidc.Authorize(h.ctx, string(text), user)
@@ -209,9 +213,12 @@ func TestLogin_Browser(t *testing.T) {
 		t.Fatal(err)
 	}
 	time.Sleep(5 * time.Second)
-	h.eventually("the new key is accepted", func() bool {
+	wait.For(h, "the new key is accepted", func() error {
 		r, err := h.Zae(h.ctx, stack.Call{Args: []string{"whoami"}})
-		return err == nil && r.Exit == 0
+		if err != nil {
+			return err
+		}
+		return wait.That(r.Exit == 0, "%s", r)
 	})
 
 	// Logout revokes the refresh token.
@@ -272,7 +279,7 @@ func TestLogin_Device(t *testing.T) {
 	before := h.log.count("error=slow_down") // the denied login may have polled too
 	r := h.signIn(5, nil, h.withCode(func(code string) error {
 		waiting.Go(func() {
-			h.eventually("the provider returns slow_down", func() bool { return h.log.count("error=slow_down") > before })
+			wait.For(h, "the provider returns slow_down", func() error { return wait.AtLeast(h.log.count("error=slow_down"), before+1) })
 			if err := h.provider.ApproveDevice(code, "admin"); err != nil {
 				h.Error(err)
 			}

@@ -18,6 +18,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // model tracks the expected state of a few addons. Fault tests take random steps, inject a fault, and check that the
@@ -507,15 +509,7 @@ func (w *model) recordGenerated(m *modelAddon) {
 func (w *model) checkCreateCounts() {
 	w.Helper()
 	// Audit events are written after the response, which can take a while on a busy machine.
-	for deadline := time.Now().Add(30 * time.Second); ; time.Sleep(100 * time.Millisecond) {
-		problems := w.diffCreateCounts()
-		if len(problems) == 0 {
-			return
-		}
-		if time.Now().After(deadline) {
-			w.Fatal(strings.Join(problems, "\n"))
-		}
-	}
+	wait.Within(w, 30*time.Second, "the create counts match the model", func() error { return wait.Len(w.diffCreateCounts(), 0) })
 }
 
 // only matches a single object.

@@ -4,6 +4,8 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // contentChanged returns the messages of ContentChanged events.
@@ -28,17 +30,17 @@ func TestMovedTag_WaitsForReview(t *testing.T) {
 	if got := h.mark(name); got != "one" {
 		t.Errorf("installed %q, which was not planned", got)
 	}
-	h.eventually("an event is recorded", func() bool { return len(h.contentChanged()) > 0 })
+	wait.For(h, "an event is recorded", func() error { return wait.AtLeast(len(h.contentChanged()), 1) })
 	if events := h.contentChanged(); len(events) != 1 || !strings.Contains(events[0], one) || !strings.Contains(events[0], two) {
 		t.Errorf("events: %q", events)
 	}
 	for _, field := range []string{".status.message", `.status.conditions[?(@.type=="Planned")].message`, ".status.plan.warnings"} {
 		// Poll, because a slow registry temporarily replaces the message.
-		h.eventually(field+" names the new content", func() bool { return strings.Contains(h.get("zaddon/"+name, field), two) })
+		wait.For(h, field+" names the new content", func() error { return wait.Contains(h.get("zaddon/"+name, field), two) })
 	}
-	h.eventually("zae addon status reports the new content", func() bool {
+	wait.For(h, "zae addon status reports the new content", func() error {
 		r := h.zae(0, "addon", "status", name)
-		return strings.Contains(r.Stdout+r.Stderr, "published again")
+		return wait.Contains(r.Stdout+r.Stderr, "published again")
 	})
 
 	// A new plan and install apply the new content.
@@ -52,7 +54,7 @@ func TestMovedTag_WaitsForReview(t *testing.T) {
 	}
 	h.api(http.StatusAccepted, "admin", http.MethodPost, "/api/portal/addon-charts/"+name+"/install", nil)
 	h.waitPhase(name, "Ready")
-	h.eventually("the new content is applied", func() bool { return h.mark(name) == "two" })
+	wait.For(h, "the new content is applied", func() error { return wait.Equal(h.mark(name), "two") })
 	if events := h.contentChanged(); len(events) != 1 {
 		t.Errorf("events: %q", events)
 	}
@@ -69,8 +71,8 @@ func TestMovedTag_RollsOutWithoutReview(t *testing.T) {
 	}
 	two := h.publish(name, "1.0.0", "two")
 	h.kubectl("annotate", "zaddon", name, "reconcile=again")
-	h.eventually("the new content is applied", func() bool { return h.mark(name) == "two" })
-	h.eventually("an event is recorded", func() bool { return len(h.contentChanged()) > 0 })
+	wait.For(h, "the new content is applied", func() error { return wait.Equal(h.mark(name), "two") })
+	wait.For(h, "an event is recorded", func() error { return wait.AtLeast(len(h.contentChanged()), 1) })
 	h.kubectl("annotate", "--overwrite", "zaddon", name, "reconcile=once-more")
 	h.waitPhase(name, "Ready")
 	if events := h.contentChanged(); len(events) != 1 || !strings.Contains(events[0], one) || !strings.Contains(events[0], two) {

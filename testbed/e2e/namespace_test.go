@@ -1,10 +1,11 @@
 package e2e
 
 import (
-	"strings"
+	"errors"
 	"testing"
 	"time"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -17,32 +18,19 @@ func (h *harness) deleteNamespace(what string) {
 	h.Logf("%s: gone after %s", what, time.Since(start).Round(100*time.Millisecond))
 }
 
+// namespaceTimeout allows for two passes of the namespace controller over a namespace that has pods. Each pass visits
+// every kind in turn, which can take over two minutes on a busy control plane.
+const namespaceTimeout = 5 * time.Minute
+
 func (h *harness) waitNamespaceDeleted(what string) {
 	h.Helper()
-	h.waitNamespaceController("the namespace is gone ("+what+")", func() bool { return h.namespacePhase() == "" })
+	wait.Within(h, namespaceTimeout, "the namespace is deleted ("+what+")", func() error {
+		return wait.Equal(h.get("namespace/"+h.Namespace, ".status"), "")
+	})
 }
 
-// waitNamespaceController allows for two passes over a terminating namespace. Each pass visits every kind in turn,
-// which can take over two minutes on a busy control plane.
-func (h *harness) waitNamespaceController(what string, condition func() bool) {
-	h.Helper()
-	const within = 5 * time.Minute
-	deadline := time.Now().Add(within)
-	for !condition() {
-		if time.Now().After(deadline) {
-			h.Fatalf("timed out after %s waiting until %s: %s", within, what, h.get("namespace/"+h.Namespace, ".status.conditions"))
-		}
-		time.Sleep(time.Second)
-	}
-}
-
-func (h *harness) namespacePhase() string {
-	h.Helper()
-	return h.get("namespace/"+h.Namespace, ".status.phase")
-}
-
-func (h *harness) hasValuesFinalizer() bool {
-	return strings.Contains(h.get("zaddon/example", ".metadata.finalizers"), "zaentrum.io/addon-values")
+func (h *harness) checkValuesFinalizer() error {
+	return wait.Contains(h.get("zaddon/example", ".metadata.finalizers"), "zaentrum.io/addon-values")
 }
 
 // An addon without PVCs has no finalizer by default, so deleting its namespace needs no operator.
@@ -68,14 +56,16 @@ func TestNamespaceDeletion_FinalizerNeedsOperator(t *testing.T) {
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.kubectl("annotate", "zaddon", "example", "zaentrum.io/keep-values=true")
-	h.eventually("the finalizer is added", h.hasValuesFinalizer)
+	wait.For(h, "the finalizer is added", h.checkValuesFinalizer)
 	if err := h.Operator.Stop(); err != nil {
 		t.Fatal(err)
 	}
 	h.kubectl("delete", "namespace", h.Namespace, "--wait=false")
-	h.waitNamespaceController("only the addon is left", func() bool {
-		return strings.Contains(h.get("namespace/"+h.Namespace, ".status.conditions"), "zaentrumaddons.zaentrum.io has 1 resource instances") &&
-			len(h.list(allKinds+",pod,rolebinding", "")) == 0
+	wait.Within(h, namespaceTimeout, "only the addon is left", func() error {
+		return errors.Join(
+			wait.Contains(h.get("namespace/"+h.Namespace, ".status.conditions"), "zaentrumaddons.zaentrum.io has 1 resource instances"),
+			wait.Len(h.list(allKinds+",pod,rolebinding", ""), 0),
+		)
 	})
 	back := time.Now()
 	if _, err := h.AddOperator(h.ctx, stack.OperatorOptions{
@@ -95,7 +85,7 @@ func TestKeepValues_EveryCascadeMode(t *testing.T) {
 		values := h.get("zaddon/example", ".spec.valuesFrom[0].name")
 		key := h.get("secret/zaentrum-addon-example-generated", ".data.config\\.key")
 		h.kubectl("annotate", "zaddon", "example", "zaentrum.io/keep-values=true")
-		h.eventually("the finalizer is added", h.hasValuesFinalizer)
+		wait.For(h, "the finalizer is added", h.checkValuesFinalizer)
 		h.kubectl("delete", "zaddon", "example", "--cascade="+cascade, "--timeout=60s")
 		left := h.owned("example")
 		if cascade == "orphan" {
@@ -124,7 +114,7 @@ func TestNamespaceDeletion_RemovesFinalizer(t *testing.T) {
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.kubectl("annotate", "zaddon", "example", "zaentrum.io/keep-values=true")
-	h.eventually("the finalizer is added", h.hasValuesFinalizer)
+	wait.For(h, "the finalizer is added", h.checkValuesFinalizer)
 	h.waitIdle(0) // it will have only seconds to react
 	h.deleteNamespace("the operator runs")
 }

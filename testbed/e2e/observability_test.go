@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"encoding/json"
+	"errors"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -14,6 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // The trace ID that --debug prints must appear in the API's and the operator's logs.
@@ -47,9 +49,15 @@ func TestTrace_SpansCLIToOperator(t *testing.T) {
 		}
 	}
 	// Log lines can be written after the CLI has returned.
-	h.eventually("Ready and the registration are logged", func() bool {
+	wait.For(h, "Ready and the registration are logged", func() error {
 		lines := h.logEntries(h.Operator, "phase changed")
-		return len(lines) > 0 && lines[len(lines)-1]["phase"] == "Ready" && len(h.logEntries(h.API, "addon registered")) > 0
+		if len(lines) == 0 {
+			return errors.New("no phase change is logged")
+		}
+		if len(h.logEntries(h.API, "addon registered")) == 0 {
+			return errors.New("no registration is logged")
+		}
+		return wait.Equal(lines[len(lines)-1]["phase"], "Ready")
 	})
 	phases := map[string]bool{}
 	for _, line := range h.logEntries(h.Operator, "phase changed") {
@@ -93,9 +101,9 @@ func TestDrift_EventNamesFieldAndManager(t *testing.T) {
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.kubectl("scale", "deploy", "example-worker", "--replicas=5")
-	h.eventually("an event is recorded", func() bool {
+	wait.For(h, "an event is recorded", func() error {
 		notes := h.get("events", `range .items[?(@.reason=="DriftCorrected")]}{.message}{"\n"}{end`)
-		return notes == "corrected drift: Deployment/example-worker spec.replicas (by kubectl)"
+		return wait.Equal(notes, "corrected drift: Deployment/example-worker spec.replicas (by kubectl)")
 	})
 }
 
@@ -105,14 +113,14 @@ func TestMonitoring_MatchesMetrics(t *testing.T) {
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.zae(1, "addon", "add", h.ref("violation"), "--version", "1.0.0", "--name", "violating", "--yes")
-	h.eventually("zae_plan_violations is exported", func() bool {
-		return strings.Contains(string(httpGet(h, h.MetricsURL, "")), "\nzae_plan_violations{")
+	wait.For(h, "zae_plan_violations is exported", func() error {
+		return wait.Contains(string(httpGet(h, h.MetricsURL, "")), "\nzae_plan_violations{")
 	})
 	h.zae(0, "addon", "suspend", "example") // otherwise the server would drop the review of a version that does not exist
 	h.kubectl("annotate", "zaddon/example", `zaentrum.io/auto-update={"range":"99.x"}`,
 		`zaentrum.io/auto-update-status={"last":{"version":"99.0.0","outcome":"Held","reason":"DeletesData"}}`)
-	h.eventually("zae_portal_update_needs_review is exported", func() bool {
-		return strings.Contains(string(httpGet(h, h.URL+"/metrics", "")), "\nzae_portal_update_needs_review{")
+	wait.For(h, "zae_portal_update_needs_review is exported", func() error {
+		return wait.Contains(string(httpGet(h, h.URL+"/metrics", "")), "\nzae_portal_update_needs_review{")
 	})
 	measured := map[string]bool{}
 	for _, text := range [][]byte{httpGet(h, h.MetricsURL, ""), httpGet(h, h.URL+"/metrics", "")} {

@@ -16,6 +16,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/oidc"
 )
 
@@ -65,9 +66,9 @@ func TestPage_Isolation(t *testing.T) {
 	}
 	token, err := h.provider.Token("admin", "zae")
 	h.must(err)
-	h.eventually("all addons have a tile", func() bool {
+	wait.For(h, "all addons have a tile", func() error {
 		tiles, _ := h.request(token, http.MethodGet, "/api/portal/tiles", "").doc["tiles"].([]any)
-		return len(tiles) == len(routes)
+		return wait.Len(tiles, len(routes))
 	})
 	h.browse("isolation.test.ts")
 }

@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/oidc"
 )
 
@@ -61,9 +62,9 @@ func newPeopleHarness(t *testing.T, appsDomain string, addons ...localAddon) *pa
 		h.apply(fmt.Sprintf("{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, metadata: {name: %s}, "+
 			"spec: {chart: {ref: %q, version: 1.0.0}, route: {mode: Isolated, %s}}}", addon.name, h.ref(addon.name), addon.route))
 	}
-	h.eventually("all addons have a tile", func() bool {
+	wait.For(h, "all addons have a tile", func() error {
 		tiles, _ := h.request(token, http.MethodGet, "/api/portal/tiles", "").doc["tiles"].([]any)
-		return len(tiles) == len(addons)
+		return wait.Len(tiles, len(addons))
 	})
 	return h
 }

@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -8,6 +9,8 @@ import (
 	"strings"
 	"testing"
 	"unicode/utf8"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 const (
@@ -120,13 +123,16 @@ func TestOutput_PlanAndDiffAgree(t *testing.T) {
 	write("zaentrum.io/addon", "zaentrum.io/roles: staff, zaentrum.io/addon", "light", "dark")
 	h.checkOutput(h.zae(0, "addon", "diff", "wiki", "--chart", dir, "-o", "markdown"), "is not applied.*--role staff", "keeps the old variables from ConfigMap/settings")
 	plan := s.screen("zae addon upgrade wiki --chart ./wiki --yes")
-	h.eventually("the ConfigMap is updated", func() bool { return h.get("configmap/settings", ".data.THEME") == "dark" })
+	wait.For(h, "the ConfigMap is updated", func() error { return wait.Equal(h.get("configmap/settings", ".data.THEME"), "dark") })
 	for _, hint := range regexp.MustCompile(`(?:afterwards, run|to apply it): (.*)`).FindAllStringSubmatch(plan, -1) {
 		h.waitPhase("wiki", "Ready")
 		s.screen(hint[1])
 	}
-	h.eventually("the hints restart the pods and apply the role", func() bool {
-		return h.get("deploy/web", ".metadata.generation") != "1" && h.get("zaddon/wiki", ".status.route.roles[0]") == "staff"
+	wait.For(h, "the hints restart the pods and apply the role", func() error {
+		return errors.Join(
+			wait.NotEqual(h.get("deploy/web", ".metadata.generation"), "1"),
+			wait.Equal(h.get("zaddon/wiki", ".status.route.roles[0]"), "staff"),
+		)
 	})
 
 	write(unmount...)

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // The Deployment controller keeps the condition of the rollout that a Recreate Deployment leaves.
@@ -14,11 +16,11 @@ func TestRollout_ReturnToEarlierTemplateIsNotDegraded(t *testing.T) {
 	h.applyFaulty(name, template, "fault: never-ready")
 	starting := func() {
 		h.Helper()
-		h.eventually("the first template's pod is running", func() bool {
-			return h.get("pod", ".items[*].status.containerStatuses[*]['image','started','ready']") == "example.org/web:1 true false"
+		wait.For(h, "the first template's pod is running", func() error {
+			return wait.Equal(h.get("pod", ".items[*].status.containerStatuses[*]['image','started','ready']"), "example.org/web:1 true false")
 		})
-		h.eventually("the operator waits for it", func() bool {
-			return strings.Contains(h.get("zaddon/"+name, ".status.message"), "0 of 1 pods available")
+		wait.For(h, "the operator waits for it", func() error {
+			return wait.Contains(h.get("zaddon/"+name, ".status.message"), "0 of 1 pods available")
 		})
 	}
 	starting()
@@ -68,14 +70,14 @@ func TestPodFailures_KeepTheirCause(t *testing.T) {
 		h.applyFaulty(f.name, f.template, "fault: "+f.fault)
 	}
 	// The replacement of the evicted pod never becomes ready.
-	h.eventually("the pod to evict exists", func() bool { return len(h.list("pod", "zaentrum.io/addon=evicted")) == 1 })
+	wait.For(h, "the pod to evict exists", func() error { return wait.Len(h.list("pod", "zaentrum.io/addon=evicted"), 1) })
 	h.clearFault("evicted")
 	h.waitPhase("evicted", "Ready")
 	h.kubectl("annotate", "pod", "-l", "zaentrum.io/addon=evicted", "testbed.zaentrum.io/fault=evict")
 	waitCauses := func() {
 		for _, f := range failures {
-			h.eventually(f.message, func() bool {
-				return h.get("zaddon/"+f.name, ".status.phase}: {.status.message") == "Degraded: "+f.message
+			wait.For(h, f.message, func() error {
+				return wait.Equal(h.get("zaddon/"+f.name, ".status.phase}: {.status.message"), "Degraded: "+f.message)
 			})
 		}
 	}
@@ -83,7 +85,7 @@ func TestPodFailures_KeepTheirCause(t *testing.T) {
 
 	h.kubectl("delete", "pod", "--field-selector", "status.phase=Failed")
 	h.restart(h.Operator)
-	h.eventually("every addon is reconciled again", func() bool { return h.reconciles() >= len(failures) })
+	wait.For(h, "every addon is reconciled again", func() error { return wait.AtLeast(h.reconciles(), len(failures)) })
 	h.waitNoWrites()
 	waitCauses()
 	for _, f := range failures {

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -52,7 +53,7 @@ func TestPreview_HasNoSideEffects(t *testing.T) {
 	patch := fmt.Sprintf(`{"values":{"worker":{"replicas":0}},"secretValues":{"database.url":%q}}`, h.canary+"2")
 
 	// Previews continue until the drift is repaired.
-	deadline := time.Now().Add(2 * waitTimeout)
+	deadline := time.Now().Add(2 * wait.Timeout)
 	for i := 0; i < 50 || h.get("deploy/example-worker", ".spec.replicas") != "2"; i++ {
 		if i == 10 {
 			h.kubectl("scale", "deploy/example-worker", "--replicas=3")
@@ -67,13 +68,13 @@ func TestPreview_HasNoSideEffects(t *testing.T) {
 
 	// Abandon a request, which cannot finish without the operator.
 	h.must(h.Operator.Kill())
-	h.eventually("finished previews are deleted", func() bool { return h.previewsAndSecrets() == objects })
+	wait.For(h, "finished previews are deleted", func() error { return wait.Equal(h.previewsAndSecrets(), objects) })
 	ctx, abandon := context.WithCancel(h.ctx)
 	defer abandon()
 	go func() { _, _ = postPreview(ctx, h.URL, token, patch) }()
-	h.eventually("the preview's Secret exists", func() bool { return strings.Contains(h.previewsAndSecrets(), "-preview-") })
+	wait.For(h, "the preview's Secret exists", func() error { return wait.Contains(h.previewsAndSecrets(), "-preview-") })
 	abandon()
-	h.eventually("the abandoned preview is deleted", func() bool { return h.previewsAndSecrets() == objects })
+	wait.For(h, "the abandoned preview is deleted", func() error { return wait.Equal(h.previewsAndSecrets(), objects) })
 	h.must(h.Operator.Start(h.ctx))
 	if got := h.get("zaddon/example", state); got != addon {
 		t.Errorf("the addon changed from %s to %s", addon, got)
@@ -131,8 +132,8 @@ func (h *harness) checkPreviewErrors(token string) {
 
 	// Roles of the previous release.
 	h.apply(strings.ReplaceAll(h.kubectl("get", "roles", "-o", "json"), "zaentrumaddonpreviews", "unused"))
-	h.eventually("previews are unavailable", func() bool {
-		return h.request(token, http.MethodPost, previewsPath, valid).code() == "unavailable"
+	wait.For(h, "previews are unavailable", func() error {
+		return wait.Equal(h.request(token, http.MethodPost, previewsPath, valid).code(), "unavailable")
 	})
 	h.restart(h.Operator)
 	h.zae(0, "addon", "upgrade", "example", "--set", "worker.replicas=1", "--yes")
@@ -150,9 +151,9 @@ func TestPreview_CRDIsOptional(t *testing.T) {
 		t.Error(r)
 	}
 	h.must(stack.InstallCRDs(h.ctx, bed))
-	h.eventually("previews work without a restart", func() bool {
+	wait.For(h, "previews work without a restart", func() error {
 		_, err := postPreview(h.ctx, h.URL, h.token("admin", "zae"), "{}")
-		return err == nil
+		return err
 	})
 }
 

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -36,12 +37,12 @@ func (h *harness) finishBackup(phase string) {
 	h.Helper()
 	const kind = "backups.postgresql.cnpg.io"
 	status := fmt.Sprintf(`{"status": {"phase": %q, "stoppedAt": %q}}`, phase, time.Now().UTC().Format(time.RFC3339))
-	h.eventually("a backup is "+phase, func() bool {
+	wait.For(h, "a backup is "+phase, func() error {
 		names := h.kubectl("get", kind, "-o", `go-template={{range .items}}{{if not .status}}{{.metadata.name}} {{end}}{{end}}`)
 		for name := range strings.FieldsSeq(names) {
 			h.kubectl("patch", kind, name, "--subresource=status", "--type=merge", "-p", status)
 		}
-		return names != ""
+		return wait.NotEqual(names, "")
 	})
 }
 

@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -40,9 +41,9 @@ func (h *harness) nextCommand(id string) string {
 func (h *harness) awaitProblem(id string) []string {
 	h.Helper()
 	var command string
-	h.eventually(id+" is listed", func() bool {
+	wait.For(h, id+" is listed", func() error {
 		command = h.nextCommand(id)
-		return command != ""
+		return wait.NotEqual(command, "")
 	})
 	return strings.Fields(command)[1:]
 }
@@ -55,7 +56,7 @@ func (h *harness) followStep(id string, flags ...string) stack.Result {
 
 func (h *harness) awaitEnd(id string) {
 	h.Helper()
-	h.eventually(id+" has ended", func() bool { return h.nextCommand(id) == "" })
+	wait.For(h, id+" has ended", func() error { return wait.Equal(h.nextCommand(id), "") })
 }
 
 func TestProblems_Addon(t *testing.T) {
@@ -131,10 +132,10 @@ func TestProblems_Operator(t *testing.T) {
 	t.Log("a second controller applies the addon's Service")
 	service := `{apiVersion: v1, kind: Service, spec: {selector: {app: contested}, ports: [{port: 80}]}, metadata: {name: contested,
 		labels: ` + h.get("svc/contested", ".metadata.labels") + `, ownerReferences: ` + h.get("svc/contested", ".metadata.ownerReferences") + `}}`
-	h.eventually("the operator notices it", func() bool {
+	wait.For(h, "the operator notices it", func() error {
 		_, err := h.Kubectl(h.ctx, "---\n"+service, "apply", "--server-side", "--field-manager=zaentrum-addon", "-f", "-")
 		h.must(err)
-		return h.nextCommand("addon-unmanaged/contested") != ""
+		return wait.NotEqual(h.nextCommand("addon-unmanaged/contested"), "")
 	})
 	h.checkOutput(h.followStep("addon-unmanaged/contested"), "stop one of the two controllers", "on restart")
 	h.must(h.Operator.Stop())
@@ -181,7 +182,7 @@ func TestProblems_LastingStates(t *testing.T) {
 
 	r.release("1.0.1", "fault: none", "fault: never-ready", "  strategy:", "  progressDeadlineSeconds: 86400\n  strategy:")
 	r.run(0, "upgrade --version 1.0.1 --yes", "No backup is taken first")
-	h.eventually("the status names the cause", func() bool { return strings.Contains(h.zae(0, "addon", "status", "lasting").Stdout, "0/1") })
+	wait.For(h, "the status names the cause", func() error { return wait.Contains(h.zae(0, "addon", "status", "lasting").Stdout, "0/1") })
 	h.followStep("addon-stuck/lasting", "--yes")
 	r.waitHealthy()
 	h.awaitEnd("addon-stuck/lasting")

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/oidc"
 )
 
@@ -65,19 +66,20 @@ func TestProxy_ReachesAddon(t *testing.T) {
 	if status != http.StatusOK || !strings.Contains(body, "<!doctype html>") || !strings.Contains(strings.Join(header.Values("Content-Security-Policy"), "; "), "frame-ancestors 'self'") {
 		t.Errorf("the console: %d %v %.200s", status, header, body)
 	}
-	h.eventually("the setup checklist loads", func() bool { // the API's request to the addon can time out
+	wait.For(h, "the setup checklist loads", func() error { // the API's request to the addon can time out
 		doc := h.api(http.StatusOK, "admin", http.MethodGet, "/api/portal/addons/example/setup", nil)
 		sections, _ := doc["sections"].([]any)
-		return doc["state"] == "needs-setup" && len(sections) == 3 && doc["note"] == nil
+		loaded := doc["state"] == "needs-setup" && len(sections) == 3 && doc["note"] == nil
+		return wait.That(loaded, "got %v", doc)
 	})
 	if _, _, body := h.call("", http.MethodGet, "/readyz?verbose"); !strings.Contains(body, "development only: resolve: Service addresses are overridden: *, example\n") ||
 		!strings.Contains(body, "cluster: ok\ndatabase: ok\nissuer: ok\n") {
 		t.Errorf("readyz:\n%s", body)
 	}
 	h.zae(0, "addon", "remove", "example", "--yes")
-	h.eventually("the addon is no longer proxied", func() bool {
+	wait.For(h, "the addon is no longer proxied", func() error {
 		status, _, _ := h.call(h.token("admin", "zae"), http.MethodGet, "/api/portal/apps/example/api/setup")
-		return status == http.StatusNotFound
+		return wait.Equal(status, http.StatusNotFound)
 	})
 }
 
@@ -139,9 +141,9 @@ func TestAPI_ValidatesTokens(t *testing.T) {
 		t.Fatal(err)
 	}
 	fresh := tokenFor("admin", "zae")()
-	h.eventually("the new key is accepted", func() bool {
+	wait.For(h, "the new key is accepted", func() error {
 		status, _, _ := h.call(fresh, http.MethodGet, path)
-		return status == http.StatusOK
+		return wait.Equal(status, http.StatusOK)
 	})
 	if status, _, body := h.call(before, http.MethodGet, path); status != http.StatusOK {
 		t.Errorf("token signed with the previous key: %d %s", status, body)

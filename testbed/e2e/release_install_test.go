@@ -9,6 +9,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 func TestUpgradeFromRelease_Installation(t *testing.T) { upgradeInstallation(t, latestRelease) }
@@ -39,8 +41,8 @@ func upgradeInstallation(t *testing.T, release string) {
 	h.apply(h.run(0, "install --export=tenancy-crds"))
 	resources, err := os.ReadFile("testdata/one-of-each-kind.yaml")
 	h.must(err)
-	h.eventually("the CRDs are served", func() bool {
-		return h.Apply(h.ctx, string(resources)) == nil
+	wait.For(h, "the CRDs are served", func() error {
+		return h.Apply(h.ctx, string(resources))
 	})
 	pushTenantChart := "extension push vault oci://" + h.Bed.Registry + "/charts --allow-loopback-registry " + h.Bed.Registry
 	h.run(0, pushTenantChart)

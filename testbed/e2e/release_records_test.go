@@ -4,6 +4,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // sharedServiceAccount has an image pull secret of its own, and one that a template instance owns.
@@ -39,7 +41,7 @@ func (h *installHarness) createRecords(release string) (use func()) {
 	field := func(object, path string) string { return h.kubectl("get", object, "-o", "jsonpath={"+path+"}") }
 	waitFor := func(object, path, want string) {
 		h.Helper()
-		h.eventually(object+" has "+want, func() bool { return strings.Contains(field(object, path), want) })
+		wait.For(h, object+" has "+want, func() error { return wait.Contains(field(object, path), want) })
 	}
 	deploy := func(name, command string) {
 		h.Helper()

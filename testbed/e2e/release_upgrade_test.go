@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // The commits that upgrades are tested from.
@@ -70,7 +71,7 @@ func (h *upgradeHarness) upgrade() {
 			h.must(server.Start(h.ctx))
 		}
 	}
-	h.eventually("the new operator has reconciled", func() bool { return h.reconciles() >= 10 })
+	wait.For(h, "the new operator has reconciled", func() error { return wait.AtLeast(h.reconciles(), 10) })
 	h.waitIdle(4)
 }
 
@@ -158,7 +159,7 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 	newTemplates, err := h.StartTemplates(h.ctx)
 	h.must(err)
 	*services, *templates = *newServices, *newTemplates
-	h.eventually("no datastore has an owner reference", func() bool { return datastores("ownerReferences") == "" })
+	wait.For(h, "no datastore has an owner reference", func() error { return wait.Equal(datastores("ownerReferences"), "") })
 	// Each of these changes proves that a new controller has reconciled an object of the release.
 	h.zae(0, "service", "update", "postgres/main", "--instances", "2", "--yes", "--wait")
 	h.kubectl("annotate", "pvc/rendered", "templates.zaentrum.io/instance-")
@@ -197,7 +198,7 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 	if left := datastores("name"); left != "main" {
 		t.Errorf("datastores = %q after deleting postgres/unbound, want main", left)
 	}
-	h.kubectl("delete", "templateinstance/stores", "--timeout="+waitTimeout.String())
+	h.kubectl("delete", "templateinstance/stores", "--timeout="+wait.Timeout.String())
 	h.waitField("pvc", ".items[*].metadata.name", "adopted media")
 	h.waitField("pvc", ".items[*].metadata.deletionTimestamp", "")
 }

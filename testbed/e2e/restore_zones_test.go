@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -114,7 +115,7 @@ func TestRestore_VolumesShareTheZoneOfTheirPod(t *testing.T) {
 	h.must(err)
 	for _, name := range []string{"anywhere", "pinned", "older"} {
 		var last string
-		h.eventually(name+" is restored", func() bool {
+		wait.For(h, name+" is restored", func() error {
 			task := "zaentrumbackuptasks/" + name
 			phase := h.get(task, ".status.phase")
 			if status := phase + ": " + h.get(task, ".status.message"); phase == "Failed" {
@@ -123,7 +124,7 @@ func TestRestore_VolumesShareTheZoneOfTheirPod(t *testing.T) {
 				last = status
 				t.Log(name, status)
 			}
-			return phase == "Succeeded"
+			return wait.Equal(phase, "Succeeded")
 		})
 		h.waitPhase(name, "Ready")
 		node := h.kubectl("get", "pods", "-l", "app="+name, "-o", "jsonpath={.items[0].spec.nodeName}")

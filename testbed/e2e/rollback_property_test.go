@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // After any sequence of changes, a rollback deploys what its revision deployed, or has named the difference.
@@ -68,9 +70,10 @@ func (m *rollbackModel) change(command string, env ...string) {
 // deployed waits until the operator has applied the spec, and reads what the addon's objects hold.
 func (m *rollbackModel) deployed() map[string]string {
 	m.Helper()
-	m.eventually("the spec is applied", func() bool {
+	wait.For(m, "the spec is applied", func() error {
 		f := strings.Fields(m.field(".metadata.generation} {.status.observedGeneration} {.status.phase"))
-		return f[0] == f[1] && slices.Contains([]string{"Installing", "Ready", "Degraded"}, f[2])
+		applied := f[0] == f[1] && slices.Contains([]string{"Installing", "Ready", "Degraded"}, f[2])
+		return wait.That(applied, "generation, observed generation and phase: %q", f)
 	})
 	var objects map[string]string
 	m.must(json.Unmarshal([]byte(m.get("cm/"+m.name, ".data")), &objects))
@@ -126,8 +129,10 @@ func (m *rollbackModel) sources(kind string) (current, earlier []string) {
 func (m *rollbackModel) waitSourceState(name, state string) {
 	m.Helper()
 	filter := ".status.history[*].sources[?(@.name==" + strconv.Quote(name) + ")]"
-	m.eventually(name+" is reported as "+state, func() bool {
-		return strings.Count(m.field(filter+".state"), state) == len(strings.Fields(m.field(filter+".name")))
+	wait.For(m, name+" is reported as "+state, func() error {
+		states := m.field(filter + ".state")
+		sources := strings.Fields(m.field(filter + ".name"))
+		return wait.That(strings.Count(states, state) == len(sources), "the states of %q are %q", sources, states)
 	})
 }
 
@@ -179,7 +184,12 @@ func (m *rollbackModel) alterDocument() {
 		m.waitSourceState(name, "Changed")
 		return
 	}
-	m.eventually("the edited document is deployed", func() bool { return m.get("cm/"+m.name, ".data.document") == content && digest() != before })
+	wait.For(m, "the edited document is deployed", func() error {
+		if err := wait.Equal(m.get("cm/"+m.name, ".data.document"), content); err != nil {
+			return err
+		}
+		return wait.NotEqual(digest(), before)
+	})
 }
 
 func (m *rollbackModel) suspendAndResume() {

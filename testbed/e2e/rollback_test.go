@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -149,7 +150,9 @@ func (r *revisions) field(path string) string { return r.get("zaddon/"+r.name, p
 func (r *revisions) waitHealthy() {
 	r.Helper()
 	r.waitPhase(r.name, "Ready")
-	r.eventually("the deployed revision of "+r.name+" is healthy", func() bool { return r.field(".status.history[0].ready") == "true" })
+	wait.For(r, "the deployed revision of "+r.name+" is healthy", func() error {
+		return wait.Equal(r.field(".status.history[0].ready"), "true")
+	})
 }
 
 // wantDeployed checks the deployed version and level, such as "1.0.0 info".
@@ -225,7 +228,9 @@ func TestRollback_RestoresValuesDocuments(t *testing.T) {
 	r.wantDeployed("1.0.0 old")
 
 	waitState := func(state string) {
-		r.eventually("revision 2 reports its document as "+state, func() bool { return r.field(".status.history[1].sources[0].state") == state })
+		wait.For(r, "revision 2 reports its document as "+state, func() error {
+			return wait.Equal(r.field(".status.history[1].sources[0].state"), state)
+		})
 	}
 	r.setDocument("new", "level: edited")
 	waitState("Changed")
@@ -255,7 +260,7 @@ spec:
   csi: {driver: testbed.zaentrum.io, volumeHandle: CLASS}
 `, "CLASS", r.Namespace))
 	r.deploy("add --set size=1Gi --set class=" + r.Namespace)
-	r.eventually("the PVC is bound", func() bool { return r.get("pvc/"+r.name, ".status.phase") == "Bound" })
+	wait.For(r, "the PVC is bound", func() error { return wait.Equal(r.get("pvc/"+r.name, ".status.phase"), "Bound") })
 	uid := r.get("pvc/"+r.name, ".metadata.uid")
 	wantSize := func(size string) {
 		t.Helper()
@@ -309,7 +314,7 @@ func TestRollback_RestoresLargeValues(t *testing.T) {
 
 	r.patchSpec(map[string]any{"revisionHistoryLimit": 2})
 	r.deploy("upgrade --reset-values --set level=debug")
-	r.eventually("the values of the dropped revision are deleted", func() bool { return stored() == 1 })
+	wait.For(r, "the values of the dropped revision are deleted", func() error { return wait.Equal(stored(), 1) })
 }
 
 func TestRollback_KeepsSuspensionByAnotherAdmin(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -49,7 +50,7 @@ data: {text: ` + text + `}`
 	}
 	deployed := func(text string) {
 		t.Helper()
-		h.eventually("wiki has the text "+text, func() bool { return h.get("configmap/wiki-text", ".data.text") == text })
+		wait.For(h, "wiki has the text "+text, func() error { return wait.Equal(h.get("configmap/wiki-text", ".data.text"), text) })
 	}
 
 	deploy("first")
@@ -59,9 +60,9 @@ data: {text: ` + text + `}`
 	deployed("first")
 
 	problems := func() string { return pipeline(0, "problem", "list") }
-	h.eventually("the missing backup is reported", func() bool { return strings.Contains(problems(), "no-backup") })
+	wait.For(h, "the missing backup is reported", func() error { return wait.Contains(problems(), "no-backup") })
 	pipeline(0, suggested(strings.ReplaceAll(problems(), " ID ", " no-backup/wiki "), "problem silence no-backup")...)
-	h.eventually("the problem is gone", func() bool { return !strings.Contains(problems(), "no-backup") })
+	wait.For(h, "the problem is gone", func() error { return wait.NotContains(problems(), "no-backup") })
 
 	// Simulated pods cannot take a backup, so these get as far as the operator, which has no repository.
 	listOwn := suggested(pipeline(5, "addon", "backups"), "addon backups")

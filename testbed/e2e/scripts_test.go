@@ -21,6 +21,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"zaentrum.io/zae/testbed/internal/pty"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/registry"
 )
 
@@ -117,7 +118,7 @@ func (b *syncBuffer) String() string {
 
 // waitFor waits for text to appear after offset from, and returns the offset of its end.
 func (b *syncBuffer) waitFor(text string, from int) (int, bool) {
-	for deadline := time.Now().Add(waitTimeout); time.Now().Before(deadline); time.Sleep(20 * time.Millisecond) {
+	for deadline := time.Now().Add(wait.Timeout); time.Now().Before(deadline); time.Sleep(20 * time.Millisecond) {
 		all := b.String()
 		if at := strings.Index(all[min(from, len(all)):], text); at >= 0 {
 			return from + at + len(text), true
@@ -175,7 +176,7 @@ func cmdZae(ts *testscript.TestScript, neg bool, args []string) {
 		return stdout, stderr, err
 	}
 	stdout, stderr, err := run()
-	for deadline := time.Now().Add(waitTimeout); transient != "" && strings.Contains(stdout.String(), transient) && time.Now().Before(deadline); {
+	for deadline := time.Now().Add(wait.Timeout); transient != "" && strings.Contains(stdout.String(), transient) && time.Now().Before(deadline); {
 		time.Sleep(200 * time.Millisecond)
 		stdout, stderr, err = run()
 	}

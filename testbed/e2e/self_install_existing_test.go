@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -17,7 +18,7 @@ import (
 func (h *installHarness) startFakePlatform() {
 	h.kubectl("create", "namespace", h.Namespace)
 	h.kubectl("apply", "--server-side", "--field-manager=platform", "-f", "testdata/fake-platform.yaml")
-	h.eventually("the CRDs are served", func() bool { return h.Apply(h.ctx, stack.Platform) == nil })
+	wait.For(h, "the CRDs are served", func() error { return h.Apply(h.ctx, stack.Platform) })
 	h.kubectl("create", "secret", "generic", "zaentrum-addon-example-values", "--from-literal=url="+h.canary)
 	h.kubectl("label", "secret", "zaentrum-addon-example-values", "zaentrum.io/addon=example")
 	h.apply(fmt.Sprintf(`apiVersion: zaentrum.io/v1alpha1
@@ -96,7 +97,7 @@ func TestSelfInstall_UpgradesReleasedManifests(t *testing.T) {
 	exported := h.install(0, h.pushFlags()+" --export=objects --image-binary "+filepath.Join(released, "bin", "zae"))
 	h.kubectl("create", "namespace", h.Namespace)
 	h.kubectl("apply", "--server-side", "-f", released+"/deploy/crds")
-	h.eventually("the CRDs are served", func() bool { return h.Apply(h.ctx, stack.Platform) == nil })
+	wait.For(h, "the CRDs are served", func() error { return h.Apply(h.ctx, stack.Platform) })
 	h.apply("{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: media}, spec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}}")
 	const nextArg = "\n            - "
 	loopback := nextArg + "--allow-loopback-registry=" + h.Bed.Registry

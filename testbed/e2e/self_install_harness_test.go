@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -113,7 +114,9 @@ func (h *installHarness) checkUndisturbed(change func()) {
 	// Restoring an object proves that the new operator has applied the chart. The second time, it has finished once.
 	for range 2 {
 		h.kubectl("delete", "cm/example-settings")
-		h.eventually("the operator restores the ConfigMap", func() bool { return h.kubectl("get", "cm/example-settings", "--ignore-not-found") != "" })
+		wait.For(h, "the operator restores the ConfigMap", func() error {
+			return wait.NotEqual(h.kubectl("get", "cm/example-settings", "--ignore-not-found"), "")
+		})
 	}
 	if after := h.snapshot("generation", workloads); after != before || !strings.Contains(before, "Pod") {
 		h.Errorf("before:\n%s\nafter:\n%s", before, after)

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 func TestSelfInstall_ServicesWithCatalog(t *testing.T) {
@@ -55,11 +57,12 @@ func (h *installHarness) checkCompleteRemoval() {
 		}
 	}
 	slices.Sort(want)
-	h.eventually("only these objects stay: "+strings.Join(want, " "), func() bool {
+	wait.For(h, "only these objects stay: "+strings.Join(want, " "), func() error {
 		got := strings.Fields(h.kubectl("get", "secrets,configmaps,pvc,deployments,services", "-o", "jsonpath={range .items[*]}{.kind}/zaentrum/{.metadata.name} {end}"))
 		got = append(got, "ConfigMap/zaentrum/kube-root-ca.crt")
 		slices.Sort(got)
-		return slices.Equal(slices.Compact(got), want)
+		got = slices.Compact(got)
+		return wait.That(slices.Equal(got, want), "got %q", got)
 	})
 	if left := h.kubectl("get", "deployments,crds", "-A", "-o", "name"); strings.Contains(left, "deployment") || strings.Contains(left, "zaentrum.io") {
 		h.Errorf("the uninstall left:\n%s", left)

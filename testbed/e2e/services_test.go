@@ -2,10 +2,13 @@ package e2e
 
 import (
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"net/url"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // The operator charts are stand-ins, and CloudNativePG is a fake.
@@ -59,12 +62,16 @@ func TestServices_Lifecycle(t *testing.T) {
 // which restarts its pods. It returns the new annotations.
 func (h *harness) waitConnection(host, password, previous string) (annotations string) {
 	h.Helper()
-	h.eventually("the addon restarts with the current password of "+host, func() bool {
+	wait.For(h, "the addon restarts with the current password of "+host, func() error {
 		u, err := url.Parse(h.secretValue("example-env", "database-url"))
 		h.must(err)
 		got, _ := u.User.Password()
 		annotations = h.get("deploy/example", ".spec.template.metadata.annotations")
-		return strings.HasPrefix(u.Host, host) && got == password && annotations != previous
+		return errors.Join(
+			wait.That(strings.HasPrefix(u.Host, host), "the host is %s", u.Host),
+			wait.That(got == password, "the password differs"),
+			wait.NotEqual(annotations, previous),
+		)
 	})
 	return annotations
 }

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 func (s *soak) changeAddons() (changes []string) {
@@ -60,11 +62,12 @@ func (s *soak) waitServices() {
 			host, secrets = name+"-rw", append(secrets, "secret/"+name+"-app")
 		}
 		secrets = append(secrets, "secret/"+connection)
-		s.eventually(name+" connects to "+host, func() bool { return strings.Contains(s.secretValue(connection, "uri"), host) })
+		wait.For(s, name+" connects to "+host, func() error { return wait.Contains(s.secretValue(connection, "uri"), host) })
 		s.waitField("postgrescluster/"+name, ".status.phase", "Ready")
 	}
-	s.eventually(fmt.Sprint("the services' Secrets are ", secrets), func() bool {
-		return slices.Equal(secrets, slices.DeleteFunc(s.list("secret", ""), func(name string) bool { return !strings.HasPrefix(name, "secret/db-") }))
+	wait.For(s, fmt.Sprint("the services' Secrets are ", secrets), func() error {
+		got := slices.DeleteFunc(s.list("secret", ""), func(name string) bool { return !strings.HasPrefix(name, "secret/db-") })
+		return wait.That(slices.Equal(got, secrets), "got %v", got)
 	})
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -119,9 +120,10 @@ func (s *soak) deleteAll() {
 	s.waitAll()
 	s.waitOperatorsAbsent()
 	s.waitField("zaentrumaddonpreviews", ".items[*].metadata.name", "")
-	s.eventually("no Helm release or tenant binding remains", func() bool {
-		return s.kubectl("get", "secrets", "-A", "-o", "name", "-l", "owner=helm")+
-			s.kubectl("get", "rolebindings", "-A", "-o", "name", "--field-selector", "metadata.name=tenant-viewers") == ""
+	wait.For(s, "no Helm release or tenant binding remains", func() error {
+		releases := s.kubectl("get", "secrets", "-A", "-o", "name", "-l", "owner=helm")
+		bindings := s.kubectl("get", "rolebindings", "-A", "-o", "name", "--field-selector", "metadata.name=tenant-viewers")
+		return wait.Equal(releases+bindings, "")
 	})
 }
 

@@ -3,6 +3,8 @@ package e2e
 import (
 	"encoding/json"
 	"fmt"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // store is an entry of the Template in testdata/stores-template.yaml.
@@ -34,8 +36,8 @@ func (h *harness) applyStoresTemplate() {
 	const file = "testdata/stores-template.yaml"
 	h.kubectl("apply", "-f", file)
 	h.Cleanup(func() {
-		h.kubectl("delete", "templateinstances", "--all", "--timeout="+waitTimeout.String())
-		h.kubectl("delete", "-f", file, "--timeout="+waitTimeout.String())
+		h.kubectl("delete", "templateinstances", "--all", "--timeout="+wait.Timeout.String())
+		h.kubectl("delete", "-f", file, "--timeout="+wait.Timeout.String())
 	})
 }
 

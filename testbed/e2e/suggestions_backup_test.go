@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -38,7 +39,7 @@ func TestSuggestions_BackupAndRestore(t *testing.T) {
 	h.zae(0, "addon", "add", notes, "--yes", "--wait")
 	h.must(h.Operator.Stop())
 
-	waitForTask := func() { h.eventually("the task exists", func() bool { return len(h.backupTasks()) == 1 }) }
+	waitForTask := func() { wait.For(h, "the task exists", func() error { return wait.Len(h.backupTasks(), 1) }) }
 	fakePlan := func() {
 		waitForTask()
 		task := h.backupTasks()[0]

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // grantTemplates lets the template controller manage core resources until the test ends.
@@ -14,7 +16,7 @@ func (h *harness) grantTemplates(resources string) {
   metadata: {name: %s, labels: {templates.zaentrum.io/aggregate-to-controller: "true"}},
   rules: [{apiGroups: [""], resources: [%s], verbs: [get, list, watch, create, patch, delete]}]}`, h.Namespace, resources))
 	h.Cleanup(func() {
-		h.kubectl("delete", "templateinstances", "--all", "--timeout="+waitTimeout.String())
+		h.kubectl("delete", "templateinstances", "--all", "--timeout="+wait.Timeout.String())
 		h.kubectl("delete", "clusterrole", h.Namespace)
 	})
 }
@@ -55,7 +57,7 @@ func TestTemplates_DeletingSourcesInALoopLosesNoNamespace(t *testing.T) {
 		t.Fatalf("%d of %d Namespaces are left before the approval", got, tenants)
 	}
 	h.checkOutput(h.template("approve", "homes", "--yes"), `on cluster https://`, `Data that would be deleted:\s+Namespace/\S+-tenant-0`)
-	h.eventually("the approved Namespaces are deleted", func() bool { return active() == 0 })
+	wait.For(h, "the approved Namespaces are deleted", func() error { return wait.Equal(active(), 0) })
 }
 
 func TestTemplates_CascadeModesWhileTheControllerIsDown(t *testing.T) {
@@ -86,5 +88,7 @@ func TestTemplates_CascadeModesWhileTheControllerIsDown(t *testing.T) {
 	if terminating := h.get("persistentvolumeclaims", ".items[*].metadata.deletionTimestamp"); terminating != "" {
 		t.Errorf("kept PVCs are terminating since %s", terminating)
 	}
-	h.eventually("the cascade markers are deleted", func() bool { return h.kubectl("get", "controllerrevisions", "-o", "name") == "" })
+	wait.For(h, "the cascade markers are deleted", func() error {
+		return wait.Equal(h.kubectl("get", "controllerrevisions", "-o", "name"), "")
+	})
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -66,9 +67,9 @@ func (h *harness) template(args ...string) stack.Result {
 // waitQuotas waits until the sorted pod limits of all tenant quotas equal want.
 func (h *harness) waitQuotas(want string) {
 	h.Helper()
-	h.eventually("the quotas are ["+want+"]", func() bool {
+	wait.For(h, "the quotas are ["+want+"]", func() error {
 		got, err := reader().jsonPath(h.ctx, "", "resourcequotas", `.items[?(@.metadata.name=="tenant")].spec.hard.pods`)
 		h.must(err)
-		return strings.Join(slices.Sorted(strings.FieldsSeq(got)), " ") == want
+		return wait.Equal(strings.Join(slices.Sorted(strings.FieldsSeq(got)), " "), want)
 	})
 }

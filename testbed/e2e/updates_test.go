@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // updatedChart keeps its data in a PVC, so it uses the Recreate strategy.
@@ -83,8 +84,8 @@ func (r *revisions) runAll(exit int, command string, want ...string) {
 
 func (r *revisions) waitUpdateStatus(text string) {
 	r.Helper()
-	r.eventually("the update status of "+r.name+" has "+text, func() bool {
-		return strings.Contains(r.field(`.metadata.annotations.zaentrum\.io/auto-update-status`), text)
+	wait.For(r, "the update status of "+r.name+" has "+text, func() error {
+		return wait.Contains(r.field(`.metadata.annotations.zaentrum\.io/auto-update-status`), text)
 	})
 }
 

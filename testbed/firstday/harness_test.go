@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/testbed/internal/debian"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/oidcprovider"
 	"zaentrum.io/zae/testbed/stack"
 )
@@ -117,26 +118,19 @@ func (h *harness) start(address string, args ...string) (stop func()) {
 			h.Logf("%s:\n%s", filepath.Base(args[0]), text)
 		}
 	})
-	h.eventually(args[0]+" listens", func() bool {
+	wait.For(h, args[0]+" listens", func() error {
 		select {
 		case <-exited:
 			h.Fatalf("%s exited", args[0])
 		default:
 		}
 		conn, err := new(net.Dialer).DialContext(h.ctx, "tcp", address)
-		return err == nil && conn.Close() == nil
+		if err != nil {
+			return err
+		}
+		return conn.Close()
 	})
 	return stop
-}
-
-func (h *harness) eventually(what string, done func() bool) {
-	h.Helper()
-	for !done() {
-		if h.ctx.Err() != nil {
-			h.Fatalf("timed out waiting until %s", what)
-		}
-		time.Sleep(50 * time.Millisecond)
-	}
 }
 
 // program returns the path of a file in a Debian package.
@@ -216,11 +210,15 @@ func (h *harness) serve(flags ...string) stack.Result {
 			h.stopAPI = h.start(address, slices.Concat([]string{h.zae}, object.Spec.Template.Spec.Containers[0].Args, local)...)
 		}
 	}
-	h.eventually("the API server is ready", func() bool {
+	wait.For(h, "the API server is ready", func() error {
 		req, err := http.NewRequestWithContext(h.ctx, http.MethodGet, h.url+"/api/portal/cli/discovery", nil)
 		h.must(err)
 		res, err := http.DefaultClient.Do(req)
-		return err == nil && res.Body.Close() == nil && res.StatusCode == http.StatusOK
+		if err != nil {
+			return err
+		}
+		defer res.Body.Close()
+		return wait.Equal(res.StatusCode, http.StatusOK)
 	})
 	return r
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/oidcprovider"
 )
 
@@ -25,7 +26,9 @@ func TestOIDCProvider(t *testing.T) {
 				h.run(0, login, "as admin (name);")
 				h.expireSession()
 				h.run(0, "whoami", "roles zaentrum-admin admin yes", "renewed automatically")
-				h.eventually("the refresh is logged", func() bool { return strings.Count(p.Log(), "grant=refresh_token client=zae\n") > i })
+				wait.For(h, "the refresh is logged", func() error {
+					return wait.AtLeast(strings.Count(p.Log(), "grant=refresh_token client=zae\n"), i+1)
+				})
 				h.run(0, "logout --all")
 			}
 			h.expect(h.runAs("guest", "login"), 0, "you cannot manage addons", `lists "users"`)

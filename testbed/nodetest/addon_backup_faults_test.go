@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // holdPolicy keeps a task in the phase that its label names, so that a fault hits even the shortest one.
@@ -98,9 +99,9 @@ func (b *backupHarness) runWithFaults(spec string, phases []string, inject func(
 			break
 		}
 		inject(b, task)
-		b.eventually("the task is released", func() bool {
+		wait.For(b, "the task is released", func() error {
 			_, err := b.Kubectl(b.ctx, "", "label", "--overwrite", task, "hold="+append(phases[hit+1:len(phases):len(phases)], "none")[0])
-			return err == nil
+			return err
 		})
 	}
 	return b.awaitTask(task, "Succeeded"), hit
@@ -117,7 +118,9 @@ func (b *backupHarness) killContainers(selector string) (killed bool) {
 
 func (b *backupHarness) killOperator(string) {
 	const selector = "app.kubernetes.io/name=zae-operator"
-	b.eventually("the operator has a process to kill", func() bool { return b.killContainers(selector) })
+	wait.For(b, "the operator has a process to kill", func() error {
+		return wait.That(b.killContainers(selector), "no container of %s is running", selector)
+	})
 	// A new pod has no restart backoff, and without the Lease it does not wait for its expiry.
 	b.kubectl("delete", "pods", "-l", selector, "--wait=false")
 	b.kubectl("delete", "lease", "zae-operator", "--ignore-not-found")
@@ -130,12 +133,14 @@ func (b *backupHarness) killJob(task string) {
 	selector := fmt.Sprintf("zaentrum.io/backup-task=%.8s", b.get(task, ".metadata.uid"))
 	if step := map[string]string{"Replacing": "-switch-", "Cleaning": "-clean-"}[b.get(task, ".status.phase")]; step != "" {
 		// These Jobs need no storage and take a moment, so they are deleted wherever they are, and run again.
-		b.eventually("the Jobs exist", func() bool { return strings.Count(b.kubectl("get", "pods", "-l", selector), step) >= 2 })
+		wait.For(b, "the Jobs exist", func() error { return wait.AtLeast(strings.Count(b.kubectl("get", "pods", "-l", selector), step), 2) })
 		b.killContainers(selector)
 		b.kubectl("delete", "jobs", "-l", selector)
 		return
 	}
-	b.eventually("the Job has a process to kill", func() bool { return b.killContainers(selector) })
+	wait.For(b, "the Job has a process to kill", func() error {
+		return wait.That(b.killContainers(selector), "no container of %s is running", selector)
+	})
 }
 
 func (b *backupHarness) killNode(string) {

@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strings"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -69,7 +70,7 @@ func (b *backupHarness) testHintsOfBrokenBackup() {
 	b.run(0, "addon backup ledger --live")
 	b.exec(b.ledgerPod(), "touch /data/corrupt")
 	b.kubectl("patch", "zaddon/ledger", "--type=merge", "-p", `{"spec": {"values": {"unused": true}}}`) // restarts it
-	b.eventually("the ledger crashes", func() bool { return b.get("zaddon/ledger", ".status.components[*].crashes") != "" })
+	wait.For(b, "the ledger crashes", func() error { return wait.NotEqual(b.get("zaddon/ledger", ".status.components[*].crashes"), "") })
 	b.run(0, "addon backup ledger --live")
 	failed := b.run(1, "addon restore ledger --yes")
 	b.run(0, b.hint(failed, "to delete the previous data"))

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // TestAddonBackup_DataModel extends TestDataModel to backups and restores, which need real files and rows. The model is the
@@ -31,7 +32,7 @@ func TestAddonBackup_DataModel(t *testing.T) {
 	// disturb runs a task, and at a random time kills the operator, cancels the task or lets it be.
 	disturb := func(spec string) taskStatus {
 		task := b.startTask(spec + ", addon: ledger")
-		b.eventually("the task has its finalizer", func() bool { return b.get(task, ".status.phase") != "" })
+		wait.For(b, "the task has its finalizer", func() error { return wait.NotEqual(b.get(task, ".status.phase"), "") })
 		b.kubectl("patch", task, "--type=json", "-p", `[{"op": "add", "path": "/metadata/finalizers/-", "value": "example.org/test"}]`)
 		time.Sleep(time.Duration(random.IntN(30000)) * time.Millisecond)
 		fault := []string{"none", "killed", "canceled"}[random.IntN(3)]
@@ -45,7 +46,9 @@ func TestAddonBackup_DataModel(t *testing.T) {
 		if status.Phase != "Succeeded" && fault != "canceled" {
 			t.Fatalf("{%s}, fault %s: %+v", spec, fault, status)
 		}
-		b.eventually("the task has released the addon", func() bool { return b.get(task, ".metadata.finalizers") == `["example.org/test"]` })
+		wait.For(b, "the task has released the addon", func() error {
+			return wait.Equal(b.get(task, ".metadata.finalizers"), `["example.org/test"]`)
+		})
 		b.kubectl("patch", task, "--type=json", "-p", `[{"op": "remove", "path": "/metadata/finalizers"}]`)
 		t.Logf("{%s}, fault %s: %s", spec, fault, status.Message)
 		return status

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // TestAddonBackup_Recovery restores addons that are broken in ways that involve the other controllers.
@@ -39,7 +40,7 @@ func (b *backupHarness) testHungMigration() {
 	b.pushLedger("version: 1.0.0", "version: 1.1.0", "migration: CREATE TABLE IF NOT EXISTS entries (n int PRIMARY KEY, tag text DEFAULT 'kept')",
 		"migration: DELETE FROM entries; DROP TABLE pages; SELECT pg_sleep(86400)")
 	b.run(0, "addon upgrade ledger --version 1.1.0 --yes")
-	b.eventually("the migration has begun", func() bool { return b.psql("ledger", "select count(*) from entries") == "0" })
+	wait.For(b, "the migration has begun", func() error { return wait.Equal(b.psql("ledger", "select count(*) from entries"), "0") })
 	b.Log(b.run(0, "addon rollback ledger --with-data --yes", "ends the running Job ledger-migrate", "to return to the replaced state"))
 	b.checkEntries(3)
 	if got := b.psql("ledger", "table pages"); got != "7" {
@@ -89,7 +90,7 @@ func (b *backupHarness) testExpandedVolume() {
 
 	// The backup's revision is no longer in the history.
 	b.kubectl("patch", "zaddon/ledger", "--type=merge", "-p", `{"spec": {"revisionHistoryLimit": 2, "values": {"migration": "SELECT"}}}`)
-	b.eventually("the values are applied", func() bool { return b.get("zaddon/ledger", ".status.history[0].revision") == "2" })
+	wait.For(b, "the values are applied", func() error { return wait.Equal(b.get("zaddon/ledger", ".status.history[0].revision"), "2") })
 	id := b.get("zaddon/ledger", ".status.backups.last.id")
 	b.pushLedger("version: 1.0.0", "version: 1.2.0", "storage: 2Gi", "storage: 5Gi")
 	b.run(0, "addon upgrade ledger --version 1.2.0 --yes --wait --timeout 15m")

@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // TestAddonBackup_Repository covers what happens to a repository and its databases over time.
@@ -65,7 +66,7 @@ func (b *backupHarness) testRetention() {
 	b.pushLedger("version: 1.0.0", "version: 1.0.1")
 	b.run(0, "addon upgrade ledger --version 1.0.1 --yes --wait --timeout 15m")
 	beforeUpgrade := b.get("zaddon/ledger", ".status.backups.beforeUpgrade.id")
-	b.eventually("no task is running", func() bool { return b.get("zaddon/ledger", ".status.backups.task") == "" })
+	wait.For(b, "no task is running", func() error { return wait.Equal(b.get("zaddon/ledger", ".status.backups.task"), "") })
 	b.runRestic("rewrite", "--forget", "--new-time", "2020-01-02 00:00:00")
 	b.runRestic("rewrite", "--forget", "--new-time", "2020-01-01 00:00:00", "--tag", "backup="+expired)
 	for _, month := range []string{"03", "06"} { // the last three backups never expire
@@ -89,7 +90,7 @@ func (b *backupHarness) testLocked() {
 	}
 	other := b.resticCommand("check", "--read-data", "--limit-download=2")
 	b.must(other.Start())
-	b.eventually("the other restic has its lock", func() bool { return len(locks()) > 0 })
+	wait.For(b, "the other restic has its lock", func() error { return wait.AtLeast(len(locks()), 1) })
 	b.must(other.Process.Signal(syscall.SIGSTOP))
 	held := locks()
 	b.runTask(backUpLedger, "RepositoryLocked")
@@ -141,9 +142,9 @@ func (b *backupHarness) testLostDatabase() {
 	b.runTask(backUpLedger, "")
 	b.kubectl("delete", "clusters.postgresql.cnpg.io/ledger")
 	var id string
-	b.eventually("the service reports the loss", func() bool {
+	wait.For(b, "the service reports the loss", func() error {
 		id = b.get("postgresclusters/ledger", ".status.dataLossID")
-		return id != ""
+		return wait.NotEqual(id, "")
 	})
 	b.runTask(backUpLedger, "DatabaseFailed")
 	b.run(1, "addon restore ledger --yes", "zae service status postgres/ledger")
@@ -166,7 +167,7 @@ func (b *backupHarness) testDeletedClaim() {
 		b.Fatal("the refused restore stopped the last pod that has the files")
 	}
 	b.kubectl("delete", "pod", pod)
-	b.eventually("the PVC is gone", func() bool { return b.get("pvc/ledger", ".metadata.deletionTimestamp") == "" })
+	wait.For(b, "the PVC is gone", func() error { return wait.Equal(b.get("pvc/ledger", ".metadata.deletionTimestamp"), "") })
 	b.run(0, "addon restore ledger --yes")
 	if got := b.entries(); got != 7 {
 		b.Errorf("the restored ledger has %d entries, want 7", got)
@@ -189,7 +190,7 @@ func (b *backupHarness) testFailedRestore() {
 	if !found {
 		b.Fatalf("the restore names no log: %+v", status)
 	}
-	b.eventually("the task is cleaned up", func() bool { return b.get(task, ".metadata.finalizers") == "" })
+	wait.For(b, "the task is cleaned up", func() error { return wait.Equal(b.get(task, ".metadata.finalizers"), "") })
 	if command, _, _ := strings.Cut(hint, ")"); b.kubectl(strings.Fields(command)...) == "" {
 		b.Errorf("kubectl %s prints nothing", command)
 	}
@@ -228,8 +229,10 @@ func (b *backupHarness) testExternalDatabase() {
 func (b *backupHarness) testSchedule() {
 	b.setEntries(6)
 	b.install("--set", "addonBackups.schedule=* * * * *")
-	b.eventually("a scheduled backup exists", func() bool { return b.get("zaddon/ledger", ".status.backups.last.cause") == "Schedule" })
+	wait.For(b, "a scheduled backup exists", func() error {
+		return wait.Equal(b.get("zaddon/ledger", ".status.backups.last.cause"), "Schedule")
+	})
 	b.install("--set", "addonBackups.schedule=")
-	b.eventually("no task is running", func() bool { return b.get("zaddon/ledger", ".status.backups.task") == "" })
+	wait.For(b, "no task is running", func() error { return wait.Equal(b.get("zaddon/ledger", ".status.backups.task"), "") })
 	b.checkRestores(6)
 }

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed/images"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 const (
@@ -89,9 +90,9 @@ func (b *backupHarness) startS3ServerAt(address string) {
 		_ = cmd.Process.Kill()
 		_ = cmd.Wait()
 	}
-	b.eventually("the S3 server listens", func() bool {
+	wait.For(b, "the S3 server listens", func() error {
 		_, _, err := b.send(http.MethodGet, "http://"+address, "")
-		return err == nil
+		return err
 	})
 }
 
@@ -129,14 +130,14 @@ func (b *backupHarness) addLedger() {
 // ledgerPod waits until the ledger runs, and returns its pod.
 func (b *backupHarness) ledgerPod() (pod string) {
 	b.Helper()
-	b.eventually("the ledger runs", func() bool {
+	wait.For(b, "the ledger runs", func() error {
 		out, _ := b.Kubectl(b.ctx, "", "get", "pod", "-l", "app=ledger", "--no-headers")
 		f := strings.Fields(out)
 		if strings.Count(strings.TrimSpace(out), "\n") > 0 || len(f) < 3 || f[1] != "1/1" || f[2] != "Running" {
-			return false
+			return fmt.Errorf("pods: %s", out)
 		}
 		pod = f[0]
-		return b.get("zaddon/ledger", ".status.phase") == "Ready"
+		return wait.Equal(b.get("zaddon/ledger", ".status.phase"), "Ready")
 	})
 	return pod
 }

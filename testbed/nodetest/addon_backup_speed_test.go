@@ -9,6 +9,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // TestAddonBackup_Benchmark reports how long 1 GiB in 10,000 files takes through zae and with restic alone. It asserts only
@@ -79,7 +81,7 @@ func TestAddonBackup_Benchmark(t *testing.T) {
 	t.Logf("a restore stopped the addon for %d s", b.runTask("action: Restore, addon: webdav, confirmed: true", "").DowntimeSeconds)
 	b.waitPhase("webdav", "Ready")
 	b.run(0, "addon remove webdav --yes")
-	b.eventually("the PVC is deleted", func() bool { return b.get("pvc/webdav", ".metadata.name") == "" })
+	wait.For(b, "the PVC is deleted", func() error { return wait.Equal(b.get("pvc/webdav", ".metadata.name"), "") })
 	compare("action: Restore, addon: webdav, confirmed: true", resticRestore)
 	if restored, _ := filepath.Glob(filepath.Join(volume(), "*", "*")); len(restored) != files {
 		t.Errorf("%d files were restored, want %d: %s", len(restored), files, strings.Join(restored[:min(len(restored), 5)], " "))

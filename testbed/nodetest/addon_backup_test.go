@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed/images"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/node"
 	"zaentrum.io/zae/testbed/stack"
 )
@@ -52,8 +53,8 @@ func TestAddonBackup_Drill(t *testing.T) {
 	b.checkNoSecrets(b.exec(b.ledgerPod(), `echo "$KEY"`))
 
 	b = withBackups(b.loseNode(node.Options{}), storage)
-	b.eventually("the plan of a new addon names the backup", func() bool {
-		return strings.Contains(b.run(0, "addon add webdav --dry-run").Stdout, "zae addon restore webdav --backup")
+	wait.For(b, "the plan of a new addon names the backup", func() error {
+		return wait.Contains(b.run(0, "addon add webdav --dry-run").Stdout, "zae addon restore webdav --backup")
 	})
 	// The new registry lacks the ledger's chart, which returns from the backup.
 	t.Log(b.run(0, "addon backups", "miniflux", "postgres/miniflux", "pvc/webdav"))
@@ -146,7 +147,9 @@ func (b *backupHarness) testConsistency() {
 	b.Logf("the addon was stopped for %d s", status.DowntimeSeconds)
 	pod := b.ledgerPod()
 	atBackup := b.entriesAtStart(pod)
-	b.eventually("the ledger has written more", func() bool { return b.exec(pod, fmt.Sprintf("ls /data/entries/%d || :", atBackup+3)) != "" })
+	wait.For(b, "the ledger has written more", func() error {
+		return wait.NotEqual(b.exec(pod, fmt.Sprintf("ls /data/entries/%d || :", atBackup+3)), "")
+	})
 
 	b.Log(b.run(0, "addon restore ledger --yes", "pvc/ledger", "postgres/ledger"))
 	pod = b.ledgerPod()
@@ -154,8 +157,8 @@ func (b *backupHarness) testConsistency() {
 		b.Errorf("the restored ledger started with %s, want %s", b.kubectl("logs", pod), want)
 	}
 	b.exec(pod, "rm /data/write; sleep 2")
-	b.eventually("the superuser has no password, and the application no privilege", func() bool {
-		return b.psql("ledger", "select count(*) from pg_authid where rolpassword is not null and (rolsuper or rolcreatedb)") == "0"
+	wait.For(b, "the superuser has no password, and the application no privilege", func() error {
+		return wait.Equal(b.psql("ledger", "select count(*) from pg_authid where rolpassword is not null and (rolsuper or rolcreatedb)"), "0")
 	})
 	b.run(0, "addon backups ledger --verify", "passed")
 	b.entries()
@@ -208,7 +211,9 @@ func (b *backupHarness) testFailures() {
 		b.Errorf("%s was deployed without a backup", got)
 	}
 	b.run(0, "addon backup ledger --skip")
-	b.eventually("1.2.0 is deployed", func() bool { return b.get("zaddon/ledger", ".status.lastAppliedChart.version") == "1.2.0" })
+	wait.For(b, "1.2.0 is deployed", func() error {
+		return wait.Equal(b.get("zaddon/ledger", ".status.lastAppliedChart.version"), "1.2.0")
+	})
 	b.startS3Server()
 
 	var listed struct{ Backups []struct{ ID string } }
@@ -241,10 +246,10 @@ func (b *backupHarness) testRejectedDump() {
 func (b *backupHarness) testQuota() {
 	b.kubectl("create", "quota", "jobs", "--hard=limits.memory=64Gi")
 	defer b.kubectl("delete", "quota", "jobs")
-	b.eventually("the quota is in force", func() bool { return b.get("resourcequotas/jobs", ".status.used") != "" })
+	wait.For(b, "the quota is in force", func() error { return wait.NotEqual(b.get("resourcequotas/jobs", ".status.used"), "") })
 	b.run(0, "addon backups")
 	b.kubectl("patch", "quota", "jobs", "-p", `{"spec": {"hard": {"limits.cpu": "64"}}}`)
-	b.eventually("it limits the CPU", func() bool { return strings.Contains(b.get("resourcequotas/jobs", ".status.used"), "cpu") })
+	wait.For(b, "it limits the CPU", func() error { return wait.Contains(b.get("resourcequotas/jobs", ".status.used"), "cpu") })
 	b.run(1, "addon backups", "(Unavailable)", "must specify limits.cpu", "addonBackups.resources")
 }
 
@@ -256,7 +261,9 @@ func (b *backupHarness) testDamagedPack() {
 	const damage = `printf XXXX | dd of="$(ls -S "$0"/backups/data/*/* | head -n 1)" bs=1 seek=1000 conv=notrunc`
 	b.must(exec.CommandContext(b.ctx, "sh", "-c", damage, b.storage).Run())
 	b.run(1, "addon backups --check", "RepositoryDamaged")
-	b.eventually("the status reports it", func() bool { return b.get("zaddon/ledger", ".status.backups.repository.damagedAt") != "" })
+	wait.For(b, "the status reports it", func() error {
+		return wait.NotEqual(b.get("zaddon/ledger", ".status.backups.repository.damagedAt"), "")
+	})
 	b.Log(b.run(1, "addon restore ledger --yes --backup "+earlier, "safety backup", "damaged"))
 	if got := b.exec(b.ledgerPod(), "sha256sum /data/photo"); got != photo {
 		b.Errorf("the only good copy is %s, want %s", got, photo)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -38,10 +39,10 @@ func testRestoreAcrossUpgrade(t *testing.T, release string) {
 	b.must(os.Remove(link))
 	b.must(os.Symlink(zae, link))
 	b.install()
-	b.eventually("the old operator has exited", func() bool {
-		return len(strings.Fields(b.kubectl("get", "pods", "-l", "app.kubernetes.io/name=zae-operator", "-o", "name"))) == 1
+	wait.For(b, "the old operator has exited", func() error {
+		return wait.Len(strings.Fields(b.kubectl("get", "pods", "-l", "app.kubernetes.io/name=zae-operator", "-o", "name")), 1)
 	})
-	b.eventually("the new operator has the task", func() bool { return b.get(task, ".status.restore") != "" })
+	wait.For(b, "the new operator has the task", func() error { return wait.NotEqual(b.get(task, ".status.restore"), "") })
 	b.kubectl("label", task, "hold-")
 	status := b.awaitTask(task, "Succeeded")
 	if status.Phase != "Succeeded" || b.entries() != 3 {

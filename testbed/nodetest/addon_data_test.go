@@ -3,6 +3,8 @@ package nodetest
 import (
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // volumeTemplate serves a manifest, and mounts a PVC and a ConfigMap that are named after the value "claim".
@@ -55,9 +57,9 @@ func (h *harness) addWithFile(name string) string {
 // wantFile waits until the addon has one pod, and checks that it reads the file from addWithFile.
 func (h *harness) wantFile(name, when string) {
 	h.Helper()
-	h.eventually(name+" has one ready pod", func() bool {
+	wait.For(h, name+" has one ready pod", func() error {
 		ready := h.kubectl("get", "pod", "-l", "app="+name, "-o", "jsonpath={.items[*].status.containerStatuses[*].ready}{.items[*].metadata.deletionTimestamp}")
-		return strings.TrimSpace(ready) == "true"
+		return wait.Equal(strings.TrimSpace(ready), "true")
 	})
 	if got := h.exec("deploy/"+name, "cat /data/file || true"); got != "precious" {
 		h.Fatalf("%s, the file contains %q", when, got)
@@ -78,11 +80,13 @@ func TestAddonData_FailedAtomicUpgradeRenamesClaim(t *testing.T) {
 		h.wantFile(name, "after the rollback from "+failure)
 		h.kubectl("delete", "pod", "-l", "app="+name)
 		h.wantFile(name, "after the pod was deleted")
-		h.eventually("the failed revision's PVC is deleted", func() bool { return h.get("pvc/renamed-new", ".metadata.uid") == "" })
+		wait.For(h, "the failed revision's PVC is deleted", func() error { return wait.Equal(h.get("pvc/renamed-new", ".metadata.uid"), "") })
 	}
 
 	h.run(0, "addon upgrade renamed --set claim=new --atomic --yes")
-	h.eventually("a successful upgrade deletes the old PVC", func() bool { return h.get("pvc/renamed-old", ".metadata.uid") == "" })
+	wait.For(h, "a successful upgrade deletes the old PVC", func() error {
+		return wait.Equal(h.get("pvc/renamed-old", ".metadata.uid"), "")
+	})
 }
 
 func TestAddonData_KeepDataAndReinstall(t *testing.T) {
@@ -90,22 +94,22 @@ func TestAddonData_KeepDataAndReinstall(t *testing.T) {
 	h := newHarness(t)
 	h.own("zaddon/"+name, "pvc/keeper-old")
 	add := h.addWithFile(name)
-	podsDeleted := func() bool { return len(h.list("pod", "app="+name)) == 0 }
+	podsDeleted := func() error { return wait.Len(h.list("pod", "app="+name), 0) }
 
 	h.run(0, "addon remove keeper --keep-data --yes", "kept PersistentVolumeClaim/keeper-old")
-	h.eventually("the pods are deleted", podsDeleted)
+	wait.For(h, "the pods are deleted", podsDeleted)
 	h.run(0, "addon list --kept", "keeper PersistentVolumeClaim/keeper-old 1Gi")
 	h.run(0, add, "PersistentVolumeClaim/keeper-old was kept earlier, and is taken back with its data")
 	h.wantFile(name, "after a reinstall")
 
 	h.kubectl("annotate", "zaddon", name, "zaentrum.io/keep-data=true")
 	h.kubectl("delete", "zaddon", name, "--cascade=foreground")
-	h.eventually("the pods are deleted", podsDeleted)
+	wait.For(h, "the pods are deleted", podsDeleted)
 	h.run(0, add)
 	h.wantFile(name, "after a foreground deletion and a reinstall")
 
 	h.run(0, "addon remove keeper --yes")
-	h.eventually("a plain removal deletes the PVC", func() bool { return h.get("pvc/keeper-old", ".metadata.uid") == "" })
+	wait.For(h, "a plain removal deletes the PVC", func() error { return wait.Equal(h.get("pvc/keeper-old", ".metadata.uid"), "") })
 }
 
 func TestAddonData_RestoresNullValue(t *testing.T) {

@@ -15,6 +15,7 @@ import (
 
 	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/images"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // feedServer serves one feed at http://feed.NAMESPACE.svc/feed.xml.
@@ -133,7 +134,7 @@ func TestMiniflux_FromCLI(t *testing.T) {
 	t.Log(h.run(1, "addon remove miniflux --keep-data --yes", retain))
 	h.run(0, retain+" --yes")
 	t.Log(h.run(0, "addon remove miniflux --keep-data --yes", "kept service postgres/miniflux"))
-	h.eventually("the service is deleted", func() bool { return h.get("postgresclusters/miniflux", ".metadata.uid") == "" })
+	wait.For(h, "the service is deleted", func() error { return wait.Equal(h.get("postgresclusters/miniflux", ".metadata.uid"), "") })
 	if since := h.get(datastore, ".metadata.deletionTimestamp"); since != "" {
 		t.Errorf("the retained database is being deleted since %s", since)
 	}
@@ -181,9 +182,9 @@ func TestWebDAV_KeepsFileAcrossRestart(t *testing.T) {
 	if after := h.list("pod", "app=webdav"); len(after) != 1 || slices.Equal(before, after) {
 		t.Fatalf("the pods went from %q to %q, want one new pod", before, after)
 	}
-	h.eventually("the upload of a killed server is deleted", func() bool {
+	wait.For(h, "the upload of a killed server is deleted", func() error {
 		_, err := os.Stat(abandoned)
-		return os.IsNotExist(err)
+		return wait.That(os.IsNotExist(err), "stat %s: %v", abandoned, err)
 	})
 	want(http.StatusNotFound, "", "PROPFIND", "/.zae-restore-1/", auth, token, "Depth", "1")
 	want(http.StatusMultiStatus, ".other", "PROPFIND", "/.other/", auth, token, "Depth", "1")
@@ -224,8 +225,8 @@ func TestExample_WorksInBothModes(t *testing.T) {
 
 	h.run(0, "addon upgrade example --mode shared --yes --wait")
 	// An old pod expects the other issuer's tokens.
-	h.eventually("the old pods are gone", func() bool {
-		return !strings.Contains(h.kubectl("get", "pod", "-l", "zaentrum.io/addon=example"), "Terminating")
+	wait.For(h, "the old pods are gone", func() error {
+		return wait.NotContains(h.kubectl("get", "pod", "-l", "zaentrum.io/addon=example"), "Terminating")
 	})
 	h.addNote("in the shared mode")
 	wantConsole(h.URL+"/portal/app/example/", "on its own host", "in the shared mode")

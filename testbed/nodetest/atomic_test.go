@@ -1,9 +1,12 @@
 package nodetest
 
 import (
+	"errors"
 	"net/http"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // atomicTemplate serves a manifest and the files of a PVC. Its values break the container, the migration or the
@@ -84,9 +87,9 @@ func TestAtomic_RollsBackWithDataIntact(t *testing.T) {
 			if got := h.get("zaddon/"+name, ".status.phase} {.status.history[?(@.ready)].revision"); got != "Ready 3 1" {
 				t.Errorf("the phase and healthy revisions are %q, want Ready 3 1", got)
 			}
-			h.eventually("the proxy serves the note", func() bool {
+			wait.For(h, "the proxy serves the note", func() error {
 				status, body, _ := h.request(http.MethodGet, "/portal/app/"+name+"/note", "")
-				return status == http.StatusOK && strings.TrimSpace(body) == "written before the upgrade"
+				return errors.Join(wait.Equal(status, http.StatusOK), wait.Equal(strings.TrimSpace(body), "written before the upgrade"))
 			})
 		})
 	}

@@ -3,6 +3,7 @@ package nodetest
 import (
 	"encoding/base64"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -12,6 +13,7 @@ import (
 
 	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // publishRelease pushes a version of the chart journal, which serves the files of a PVC.
@@ -45,10 +47,13 @@ func (h *harness) waitOutcome(name, version, outcome string) {
 		}
 	}
 	last := &doc.AutoUpdate.Last
-	h.eventually("version "+version+" has an outcome", func() bool {
+	wait.For(h, "version "+version+" has an outcome", func() error {
 		_, body, _ := h.request(http.MethodGet, "/api/portal/addon-charts/"+name, "")
 		last.Message = "" // a response omits an empty one
-		return json.Unmarshal([]byte(body), &doc) == nil && last.Version == version && last.Outcome != "Started"
+		if err := json.Unmarshal([]byte(body), &doc); err != nil {
+			return fmt.Errorf("%w: %s", err, body)
+		}
+		return errors.Join(wait.Equal(last.Version, version), wait.NotEqual(last.Outcome, "Started"))
 	})
 	if h.Logf("%+v", *last); last.Outcome != outcome {
 		h.Fatalf("version %s: got %+v, want %s", version, *last, outcome)
@@ -58,10 +63,14 @@ func (h *harness) waitOutcome(name, version, outcome string) {
 // wantJournal waits until a release serves the note that was written before the first update.
 func (h *harness) wantJournal(version string) {
 	h.Helper()
-	h.eventually("release "+version+" serves the note", func() bool {
+	wait.For(h, "release "+version+" serves the note", func() error {
 		status, body, _ := h.request(http.MethodGet, "/portal/app/journal/note", "")
-		return status == http.StatusOK && strings.TrimSpace(body) == "first entry" &&
-			h.get("deploy/journal", ".spec.template.metadata.labels.release") == version && h.get("zaddon/journal", ".spec.chart.digest") == ""
+		return errors.Join(
+			wait.Equal(status, http.StatusOK),
+			wait.Equal(strings.TrimSpace(body), "first entry"),
+			wait.Equal(h.get("deploy/journal", ".spec.template.metadata.labels.release"), version),
+			wait.Equal(h.get("zaddon/journal", ".spec.chart.digest"), ""),
+		)
 	})
 	h.waitPhase("journal", "Ready")
 	if h.get("zaddon/journal", ".spec.suspend") == "true" {
@@ -155,9 +164,14 @@ func TestAutoUpdate_WebDAV(t *testing.T) {
 	}
 	wantFile := func() {
 		t.Helper()
-		h.eventually("the next image serves the file", func() bool {
+		wait.For(h, "the next image serves the file", func() error {
 			status, body, _ := h.send(http.MethodGet, file, "", "Authorization", token)
-			return status == http.StatusOK && body == content && strings.HasSuffix(h.get("deploy/webdav", "..containers[0].image"), "-next")
+			image := h.get("deploy/webdav", "..containers[0].image")
+			return errors.Join(
+				wait.Equal(status, http.StatusOK),
+				wait.Equal(body, content),
+				wait.That(strings.HasSuffix(image, "-next"), "the image is %s", image),
+			)
 		})
 	}
 

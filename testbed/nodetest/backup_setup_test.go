@@ -17,6 +17,7 @@ import (
 
 	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // The credentials of the test's S3 server.
@@ -47,8 +48,8 @@ func (h *harness) needS3() {
 
 func (h *harness) waitBackedUp(service, reason string) {
 	h.Helper()
-	h.eventually(service+" reports "+reason, func() bool {
-		return h.get("postgresclusters/"+service, `.status.conditions[?(@.type=="BackedUp")].reason`) == reason
+	wait.For(h, service+" reports "+reason, func() error {
+		return wait.Equal(h.get("postgresclusters/"+service, `.status.conditions[?(@.type=="BackedUp")].reason`), reason)
 	})
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 const (
@@ -47,8 +48,8 @@ func TestBackup(t *testing.T) {
 	insert("books", 1, 1000)
 	setSecretKey("c4n4ry-wrong")
 	run(0, "service update postgres/books --yes --wait --timeout 4m"+backupFlags+"books-s3", "restarts PostgreSQL")
-	h.eventually("the status has the cause", func() bool {
-		return strings.Contains(h.get("postgresclusters/books", `.status.conditions[?(@.type=="BackedUp")].message`), "rejected the credentials")
+	wait.For(h, "the status has the cause", func() error {
+		return wait.Contains(h.get("postgresclusters/books", `.status.conditions[?(@.type=="BackedUp")].message`), "rejected the credentials")
 	})
 	run(1, "service backup postgres/books --wait --timeout 2m", "rejected the credentials")
 	run(0, "service delete postgres/books --dry-run", "no backup of Cluster/books")
@@ -71,8 +72,8 @@ func TestBackup(t *testing.T) {
 	run(0, "service status postgres/books --wait --timeout 5m", "restored from "+oldArchive+", up to 20")
 	run(0, "service status postgres/earlier --wait --timeout 3m")
 	for service, want := range map[string]string{"books": atEnd, "earlier": atPoint} {
-		h.eventually(service+" no longer depends on the archive", func() bool {
-			return h.get("clusters.postgresql.cnpg.io/"+service, ".spec.externalClusters}{.spec.bootstrap.recovery") == ""
+		wait.For(h, service+" no longer depends on the archive", func() error {
+			return wait.Equal(h.get("clusters.postgresql.cnpg.io/"+service, ".spec.externalClusters}{.spec.bootstrap.recovery"), "")
 		})
 		got := h.queryService(service, service, summarizeRows)
 		h.Logf("%s has %s", service, got)

@@ -20,6 +20,7 @@ import (
 	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // catalogApp describes how to use the application of a built-in chart.
@@ -214,8 +215,8 @@ func (app catalogApp) checkRestore(h *harness, text string) {
 		h.run(0, "service delete postgres/"+app.name+" --yes --wait")
 	}
 	h.kubectl("delete", "configmap", "-l", "zaentrum.io/stored-chart,zaentrum.io/addon="+app.name)
-	h.eventually("the data is deleted", func() bool {
-		return len(h.list("pvc", "zaentrum.io/addon="+app.name))+len(h.list("pvc", "cnpg.io/cluster="+app.name)) == 0
+	wait.For(h, "the data is deleted", func() error {
+		return wait.Len(append(h.list("pvc", "zaentrum.io/addon="+app.name), h.list("pvc", "cnpg.io/cluster="+app.name)...), 0)
 	})
 	h.run(0, "addon restore "+app.name+" --yes --backup "+created[1])
 	app.signIn(h).find(app.read, text)

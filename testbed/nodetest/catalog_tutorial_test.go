@@ -12,6 +12,7 @@ import (
 
 	"zaentrum.io/zae/testbed/dex"
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/node"
 	"zaentrum.io/zae/testbed/stack"
 )
@@ -145,7 +146,7 @@ func (app catalogApp) checkStranger(h *harness) {
 			h.run(0, command)
 		}
 		if route.open != "" {
-			h.eventually(route.open+" is public", func() bool { return status(route.open) == http.StatusOK })
+			wait.For(h, route.open+" is public", func() error { return wait.Equal(status(route.open), http.StatusOK) })
 		}
 		hidden, refusals := append([]string{app.read}, app.private...), []int{http.StatusFound, http.StatusSeeOther, http.StatusUnauthorized, http.StatusForbidden}
 		if route.publishes {

@@ -3,6 +3,7 @@ package nodetest
 import (
 	"crypto/x509"
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -11,6 +12,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/node"
 )
 
@@ -35,9 +37,15 @@ func (h *harness) servedCertificate(host string) *x509.Certificate {
 // awaitCertificate waits until a host serves a valid certificate from Pebble, other than previous.
 func (h *harness) awaitCertificate(host string, previous *x509.Certificate) (served *x509.Certificate) {
 	h.Helper()
-	h.eventually(host+" serves a new certificate", func() bool {
+	wait.For(h, host+" serves a new certificate", func() error {
 		served = h.servedCertificate(host)
-		return served != nil && !served.Equal(previous) && strings.HasPrefix(served.Issuer.CommonName, "Pebble")
+		if served == nil {
+			return errors.New("it serves none")
+		}
+		if served.Equal(previous) {
+			return errors.New("it serves the previous one")
+		}
+		return wait.That(strings.HasPrefix(served.Issuer.CommonName, "Pebble"), "the issuer is %s", served.Issuer)
 	})
 	return served
 }
@@ -88,7 +96,9 @@ func TestCertificates_Faults(t *testing.T) {
 
 	t.Log("adding the addon again needs no order")
 	u.shell("zae addon remove gitea --yes")
-	h.eventually("the host is removed", func() bool { return len(h.list("certificates,ingress", "")) == 2 && len(h.list("zaddon", "")) == 0 })
+	wait.For(h, "the host is removed", func() error {
+		return errors.Join(wait.Len(h.list("certificates,ingress", ""), 2), wait.Len(h.list("zaddon", ""), 0))
+	})
 	u.shell(limit + add + "; " + lift)
 	if !h.awaitCertificate(host, nil).Equal(first) {
 		t.Error("the addon got another certificate")
@@ -96,7 +106,9 @@ func TestCertificates_Faults(t *testing.T) {
 
 	t.Log("pods cannot reach the public address")
 	u.shell("iptables -I" + port80 + " -s 10.244.0.0/24; kubectl -n zaentrum delete secret zaentrum-addon-tls." + host)
-	h.eventually("the status has the remedy", func() bool { return strings.Contains(h.get("zaddon/gitea", ".status.conditions"), "selfCheck=false") })
+	wait.For(h, "the status has the remedy", func() error {
+		return wait.Contains(h.get("zaddon/gitea", ".status.conditions"), "selfCheck=false")
+	})
 	u.shell("zae install --yes --set certificates.selfCheck=false")
 	second := h.awaitCertificate(host, first)
 
@@ -107,7 +119,10 @@ func TestCertificates_Faults(t *testing.T) {
 	h.awaitCertificate(host, second)
 	u.shell("kubectl -n zaentrum create secret tls own --cert tls.crt --key tls.key; zae install --yes --url "+h.URL+
 		" --set ingress.tlsSecret=own,apps.tlsSecret=own,apps.domain="+h.Node.AppsDomain(), h.URL+" is reachable")
-	h.eventually("only the chart's two Ingresses remain", func() bool {
-		return len(h.list("issuers,certificates,ingress", "")) == 2 && !strings.Contains(h.get("zaddon/gitea", ".status.conditions"), "Certificate")
+	wait.For(h, "only the chart's two Ingresses remain", func() error {
+		return errors.Join(
+			wait.Len(h.list("issuers,certificates,ingress", ""), 2),
+			wait.NotContains(h.get("zaddon/gitea", ".status.conditions"), "Certificate"),
+		)
 	})
 }

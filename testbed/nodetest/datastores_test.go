@@ -12,6 +12,7 @@ import (
 
 	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // realDatastores is a second document for the catalog. cert-manager is a stand-in, so the operator has no webhook. The
@@ -216,12 +217,12 @@ func (h *harness) bindAndHandOverWithoutRestart() {
 	h.wantRedis("cache", "get note", "precious")
 
 	h.kubectl("delete", "secret/cache-redis-auth")
-	h.eventually("the Secret is restored", func() bool { return h.get("secret/cache-redis-auth", ".metadata.uid") != "" })
+	wait.For(h, "the Secret is restored", func() error { return wait.NotEqual(h.get("secret/cache-redis-auth", ".metadata.uid"), "") })
 	h.wantRedis("cache", "get note", "precious")
 
 	h.run(0, "service delete meilisearch/find --yes --wait")
 	h.run(0, "service create meilisearch/find --adopt find-meilisearch --yes --wait")
-	h.eventually("the document is indexed", func() bool { return strings.Contains(h.search("/indexes/notes/documents/1"), "precious") })
+	wait.For(h, "the document is indexed", func() error { return wait.Contains(h.search("/indexes/notes/documents/1"), "precious") })
 	if after := servers(); after != before {
 		h.Errorf("a server restarted; its pod, restarts and revision changed from\n%sto\n%s", before, after)
 	}
@@ -231,8 +232,8 @@ func (h *harness) changeRedisStorageAndVersion() {
 	h.run(1, "service update redis/cache --storage 5Gi --yes --wait", "cannot grow to 5Gi")
 	h.run(1, "service update redis/cache --storage-class block --yes --wait", "cannot change from storage class")
 	h.run(0, "service update redis/cache --version 7.2.99 --yes", "changes from 7.2.16 to 7.2.99")
-	h.eventually("the status names the missing image", func() bool {
-		return strings.Contains(h.get("redisinstances/cache", ".status.message"), "ImagePullBackOff: image quay.io/opstree/redis:v7.2.99")
+	wait.For(h, "the status names the missing image", func() error {
+		return wait.Contains(h.get("redisinstances/cache", ".status.message"), "ImagePullBackOff: image quay.io/opstree/redis:v7.2.99")
 	})
 	h.run(0, "service update redis/cache --version 7.2.17 --yes --wait")
 	if image := h.get("pod/cache-redis-0", ".spec.containers[0].image"); !strings.HasSuffix(image, ":v7.2.17") {

@@ -1,10 +1,12 @@
 package nodetest
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"testing"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -59,16 +61,22 @@ func TestDebugging(t *testing.T) {
 	if !strings.Contains(failed.Stderr, "  | cannot open the database\n") || strings.Contains(failed.Stdout, "cannot open") {
 		t.Errorf("the failed wait did not print the container's last line, without colors, to stderr only: %s", failed)
 	}
-	h.eventually("the previous run's log can be read", func() bool {
+	wait.For(h, "the previous run's log can be read", func() error {
 		// This can fail while the kubelet replaces the container.
 		r, err := h.Zae(h.ctx, stack.Call{Args: strings.Fields("addon logs debugged debugged --previous")})
-		return err == nil && strings.Contains(r.Stdout, "/server] cannot open the database\n")
+		if err != nil {
+			return err
+		}
+		return wait.Contains(r.Stdout, "/server] cannot open the database\n")
 	})
 
 	h.run(0, "addon upgrade debugged --set crash=false --yes")
 	h.waitPhase("debugged", "Ready")
-	h.eventually("one server is left and the Job is complete", func() bool {
-		return len(h.list("pods", "app=debugged")) == 1 && h.get("zaddon/debugged", ".status.jobs[0].state") == "Complete"
+	wait.For(h, "one server is left and the Job is complete", func() error {
+		return errors.Join(
+			wait.Len(h.list("pods", "app=debugged"), 1),
+			wait.Equal(h.get("zaddon/debugged", ".status.jobs[0].state"), "Complete"),
+		)
 	})
 	oldServer := h.list("pods", "app=debugged")[0]
 	oldJob := h.get("job/debugged-migrate", ".metadata.uid")
@@ -81,7 +89,7 @@ func TestDebugging(t *testing.T) {
 
 	// --follow waits for the new Job's pod, and exits when the Job finishes.
 	h.run(0, "addon rerun debugged debugged-migrate")
-	h.eventually("the Job is replaced", func() bool { return h.get("job/debugged-migrate", ".metadata.uid") != oldJob })
+	wait.For(h, "the Job is replaced", func() error { return wait.NotEqual(h.get("job/debugged-migrate", ".metadata.uid"), oldJob) })
 	followed := h.run(0, "addon logs debugged debugged-migrate --follow --prefix=false").Stdout
 	if want := "migrating on " + nameOf(h.list("pods", "job-name=debugged-migrate")[0]) + "\nmigrated\n"; followed != want {
 		t.Errorf("--follow printed %q, want %q", followed, want)

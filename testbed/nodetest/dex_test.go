@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/base64"
 	"encoding/json"
+	"errors"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -20,6 +21,7 @@ import (
 
 	"zaentrum.io/zae/testbed/dex"
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/node"
 	"zaentrum.io/zae/testbed/oidcprovider"
 	"zaentrum.io/zae/testbed/stack"
@@ -132,9 +134,9 @@ func (d *dexHarness) expectWrongPassword(email, password string) {
 func (d *dexHarness) awaitAccess(token string, addon, api int) {
 	d.Helper()
 	for url, want := range map[string]int{d.AddonURL("webdav"): addon, d.URL + "/api/portal/users": api} {
-		d.eventuallyWithin(30*time.Second, url+" responds with "+http.StatusText(want), func() bool {
+		wait.Within(d, 30*time.Second, url+" responds with "+http.StatusText(want), func() error {
 			status, _, _ := d.send(http.MethodGet, url, "", "Authorization", "Bearer "+token)
-			return status == want
+			return wait.Equal(status, want)
 		})
 	}
 }
@@ -143,10 +145,10 @@ func (d *dexHarness) awaitAccess(token string, addon, api int) {
 func (d *dexHarness) awaitDex() {
 	d.Helper()
 	d.kubectl("rollout", "status", "deploy/zae-dex")
-	d.eventually("Dex answers", func() bool {
-		replaced := len(d.list("pod", "app.kubernetes.io/name=zae-dex")) == 1
+	wait.For(d, "Dex answers", func() error {
+		pods := d.list("pod", "app.kubernetes.io/name=zae-dex")
 		status, _, _ := d.send(http.MethodGet, d.issuer+"/keys", "")
-		return replaced && status == http.StatusOK
+		return errors.Join(wait.Len(pods, 1), wait.Equal(status, http.StatusOK))
 	})
 }
 
@@ -227,9 +229,12 @@ func TestBundledProvider(t *testing.T) {
 
 	t.Log("a kubeconfig recovers the admin, and ends their sign-in")
 	admin = dex.Password(d.cli(0, "user reset-password "+dexAdmin+" --direct").Stdout)
-	d.eventually("the sign-in ends", func() bool {
+	wait.For(d, "the sign-in ends", func() error {
 		r, err := d.Zae(d.ctx, stack.Call{Args: []string{"whoami"}, Env: []string{"ZAE_TOKEN="}})
-		return err == nil && r.Exit != 0
+		if err != nil {
+			return err
+		}
+		return wait.That(r.Exit != 0, "%s", r)
 	})
 	d.cli(5, "user list", "zae login")
 	d.loginAsAdmin(admin)
@@ -288,7 +293,7 @@ func savedUsers(data []byte) (entries []map[string]any, hashes []any) {
 }
 
 func (d *dexHarness) awaitSavedUsers() {
-	d.eventually("the repository has the current users", func() bool {
+	wait.For(d, "the repository has the current users", func() error {
 		mirror, err := base64.StdEncoding.DecodeString(d.get("configmap/zae-people", ".binaryData.people"))
 		d.must(err)
 		current, hashes := savedUsers(mirror)
@@ -297,6 +302,6 @@ func (d *dexHarness) awaitSavedUsers() {
 		}
 		dump, _ := d.resticCommand("dump", "--no-lock", "--tag", "part=installation", "latest", "/users").Output()
 		saved, _ := savedUsers(dump)
-		return reflect.DeepEqual(saved, current)
+		return wait.That(reflect.DeepEqual(saved, current), "got %v, want %v", saved, current)
 	})
 }

@@ -2,6 +2,7 @@ package nodetest
 
 import (
 	"bufio"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httputil"
@@ -15,6 +16,7 @@ import (
 
 	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/internal/server"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/oidcprovider"
 )
 
@@ -149,9 +151,9 @@ func TestFirstDay(t *testing.T) {
 		t.Error("signing in printed a warning")
 	}
 	u.shell("zae addon add miniflux --create-services --set admin.username=admin --yes --wait; zae addon status miniflux; zae service list", "open it at "+address)
-	h.eventually("the session is refreshed", func() bool {
+	wait.For(h, "the session is refreshed", func() error {
 		u.shell("zae audit; sleep 2", "admin (name)")
-		return strings.Contains(provider.Log(), "grant=refresh_token client=zae\n")
+		return wait.Contains(provider.Log(), "grant=refresh_token client=zae\n")
 	})
 	text, err := oidcprovider.VisitPage(h.ctx, oidcprovider.Visit{PortalURL: h.URL, User: "admin", ApplicationURL: address, Enter: h.Node.Enter})
 	h.must(err)
@@ -165,15 +167,15 @@ func TestFirstDay(t *testing.T) {
 	}
 	u.shell("zae install --unset apps.domain --dry-run", "miniflux: "+address+" -> none")
 	u.shell("zae addon remove miniflux --yes; zae service delete postgres/miniflux --yes --wait")
-	h.eventually("the addon and its database are deleted", func() bool {
-		return len(h.list("pvc", "cnpg.io/cluster")) == 0 && h.get("deploy/miniflux", ".metadata.uid") == ""
+	wait.For(h, "the addon and its database are deleted", func() error {
+		return errors.Join(wait.Len(h.list("pvc", "cnpg.io/cluster"), 0), wait.Equal(h.get("deploy/miniflux", ".metadata.uid"), ""))
 	})
 
 	t.Log("a class and a Secret that do not exist")
 	h.kubectl("delete", "ingress", "--all")
-	h.eventually("the route is deleted", func() bool {
+	wait.For(h, "the route is deleted", func() error {
 		status, _, _ := h.send(http.MethodGet, h.URL+"/api/portal/cli/discovery", "")
-		return status == http.StatusNotFound
+		return wait.Equal(status, http.StatusNotFound)
 	})
 	u.shell("zae install --yes --set ingress.className=nginx,ingress.tlsSecret=typo || echo exit $?",
 		"zae is running, but", "set ingress.className to one of: traefik", "typo does not exist", "exit 1")

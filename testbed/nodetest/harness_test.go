@@ -12,6 +12,7 @@ import (
 	"testing/fstest"
 	"time"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/node"
 	"zaentrum.io/zae/testbed/stack"
 )
@@ -203,29 +204,13 @@ func (h *harness) list(kinds, selector string) []string {
 	return names
 }
 
-const waitTimeout = 4 * time.Minute
-
-// eventually waits until a condition holds.
-func (h *harness) eventually(what string, condition func() bool) {
-	h.Helper()
-	h.eventuallyWithin(waitTimeout, what, condition)
-}
-
-func (h *harness) eventuallyWithin(timeout time.Duration, what string, condition func() bool) {
-	h.Helper()
-	for deadline := time.Now().Add(timeout); !condition(); time.Sleep(300 * time.Millisecond) {
-		if time.Now().After(deadline) {
-			h.Fatalf("timed out after %s waiting until %s", timeout, what)
-		}
-	}
-}
-
 // waitPhase waits until the addon's current generation is in a phase.
 func (h *harness) waitPhase(name, phase string) {
 	h.Helper()
-	h.eventually(name+" is "+phase, func() bool {
+	wait.For(h, name+" is "+phase, func() error {
 		f := strings.Fields(h.get("zaddon/"+name, ".metadata.generation} {.status.observedGeneration} {.status.phase"))
-		return len(f) == 3 && f[0] == f[1] && f[2] == phase
+		reached := len(f) == 3 && f[0] == f[1] && f[2] == phase
+		return wait.That(reached, "generation, observed generation and phase: %q", f)
 	})
 }
 

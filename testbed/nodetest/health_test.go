@@ -18,6 +18,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 
 	"zaentrum.io/zae/testbed/images"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -248,7 +249,7 @@ func (h *harness) stallEvents() map[string][]string {
 // waitStalls waits until every addon reports its fault.
 func (h *harness) waitStalls() {
 	h.Helper()
-	for deadline := time.Now().Add(waitTimeout); ; time.Sleep(time.Second) {
+	for deadline := time.Now().Add(wait.Timeout); ; time.Sleep(time.Second) {
 		var wrong []string
 		events := h.stallEvents()
 		for _, s := range stalls {
@@ -290,7 +291,7 @@ func TestStalledRollouts(t *testing.T) {
 	h.kubectl("wait", "--namespace", "private", "--for=condition=Ready", "--timeout=4m", "pod/private")
 	h.kubectl("delete", "pvc", "media")
 	h.kubectl("patch", h.list("zaentrum", "")[0], "--type=merge", "-p", `{"spec":{"eventStreaming":{"mode":"external","bootstrap":"kafka:9093","certSecret":"absent-tls"}}}`)
-	h.eventually("the quota is in force", func() bool { return h.get("quota/stalls", ".status.hard") != "" })
+	wait.For(h, "the quota is in force", func() error { return wait.NotEqual(h.get("quota/stalls", ".status.hard"), "") })
 	var addons []string
 	for _, s := range stalls {
 		addons = append(addons, fmt.Sprintf("apiVersion: zaentrum.io/v1alpha1\nkind: ZaentrumAddon\nmetadata: {name: %s}\nspec: {chart: {ref: %q, version: 1.0.0}}\n",

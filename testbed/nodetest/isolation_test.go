@@ -3,6 +3,7 @@ package nodetest
 import (
 	"bufio"
 	"context"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -12,6 +13,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 func TestNode_HasNoRouteOut(t *testing.T) {
@@ -62,9 +65,13 @@ func TestNode_CleansUpAfterAKill(t *testing.T) {
 
 	h.must(owner.Process.Kill())
 	_ = owner.Wait() // it was killed
-	h.eventually("the node's processes, cgroups and files are gone", func() bool {
+	wait.For(h, "the node's processes, cgroups and files are gone", func() error {
 		_, err := os.Stat(dir)
-		return len(processesIn(cgroup)) == 0 && len(cgroupDirs(cgroup)) == 0 && os.IsNotExist(err)
+		return errors.Join(
+			wait.Len(processesIn(cgroup), 0),
+			wait.Len(cgroupDirs(cgroup), 0),
+			wait.That(os.IsNotExist(err), "stat %s: %v", dir, err),
+		)
 	})
 	if after := hostState(t); after != before {
 		t.Errorf("the host changed from\n%s\nto\n%s", before, after)

@@ -1,11 +1,14 @@
 package nodetest
 
 import (
+	"errors"
 	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 const notesPath = "/api/portal/apps/example/api/notes"
@@ -34,21 +37,21 @@ func TestMainJob(t *testing.T) {
 	h.addNote("just before the kill")
 	h.must(h.Node.Kill())
 	h.must(h.Node.Boot(h.ctx))
-	h.eventually("both notes can be read after the kill", func() bool {
+	wait.For(h, "both notes can be read after the kill", func() error {
 		_, body, _ := h.request("GET", notesPath, "")
-		return strings.Contains(body, "before the upgrade") && strings.Contains(body, "just before the kill")
+		return wait.Contains(body, "before the upgrade", "just before the kill")
 	})
 
 	h.run(0, "addon remove example --yes")
 	h.run(0, "service delete postgres/main --yes --wait")
-	h.eventually("zae has uninstalled the operators", func() bool {
-		return h.kubectl("get", "deploy", "-A", "-l", "app.kubernetes.io/name in (cloudnative-pg,cert-manager)", "-o", "name") == ""
+	wait.For(h, "zae has uninstalled the operators", func() error {
+		return wait.Equal(h.kubectl("get", "deploy", "-A", "-l", "app.kubernetes.io/name in (cloudnative-pg,cert-manager)", "-o", "name"), "")
 	})
 	h.run(0, "uninstall --yes --delete-data --delete-crds")
-	h.eventually("no pod or volume is left", func() bool {
+	wait.For(h, "no pod or volume is left", func() error {
 		volumes, err := os.ReadDir(filepath.Join(h.Node.Dir, "volumes"))
 		h.must(err)
-		return len(volumes) == 0 && h.kubectl("get", "pod,pvc", "-A", "-o", "name") == ""
+		return errors.Join(wait.Len(volumes, 0), wait.Equal(h.kubectl("get", "pod,pvc", "-A", "-o", "name"), ""))
 	})
 }
 

@@ -13,8 +13,10 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/node"
 	"zaentrum.io/zae/testbed/stack"
 )
@@ -55,6 +57,9 @@ func run(m *testing.M) (err error) {
 	if err := flag.Set("test.parallel", "1000"); err != nil {
 		return err
 	}
+	// Real pods take longer to start, and some tests must act during a short phase.
+	wait.Timeout = 4 * time.Minute
+	wait.MaxPause = 300 * time.Millisecond
 	m.Run()
 	return stopShared()
 }

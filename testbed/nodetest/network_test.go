@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/node"
 )
 
@@ -18,18 +19,18 @@ func (h *harness) waitConnections(service string, want map[string]bool) {
 	h.Helper()
 	// Static BusyBox cannot resolve names.
 	request := "timeout 20 wget -qO- http://" + h.get("service/"+service, ".spec.clusterIP") + "/ 2>&1 || true"
-	h.eventually(fmt.Sprintf("the connections to %s are %v", service, want), func() bool {
+	wait.For(h, fmt.Sprintf("the connections to %s are %v", service, want), func() error {
 		for pod, allowed := range want {
 			out := h.exec(pod, request)
 			answered, refused := strings.HasPrefix(out, service), strings.Contains(out, "Connection refused")
 			if !answered && !refused && !strings.Contains(out, "No route to host") {
 				h.Fatalf("request from %s to %s: %s", pod, service, out)
 			}
-			if allowed && !answered || !allowed && !refused {
-				return false
+			if (allowed && !answered) || (!allowed && !refused) {
+				return fmt.Errorf("request from %s: %s", pod, out)
 			}
 		}
-		return true
+		return nil
 	})
 }
 
@@ -106,8 +107,8 @@ func (h *harness) addWorkloads(name, pods string) {
 
 func (h *harness) waitNetworkIsolated(name, status string) {
 	h.Helper()
-	h.eventually("NetworkIsolated of "+name+" is "+status, func() bool {
-		return h.get("zaddon/"+name, `.status.conditions[?(@.type=="NetworkIsolated")].status`) == status
+	wait.For(h, "NetworkIsolated of "+name+" is "+status, func() error {
+		return wait.Equal(h.get("zaddon/"+name, `.status.conditions[?(@.type=="NetworkIsolated")].status`), status)
 	})
 }
 
@@ -147,9 +148,9 @@ func TestIsolatedAddon_RefusesOtherPods(t *testing.T) {
 	}
 	deleted := h.get(policy[0], ".metadata.uid")
 	h.kubectl("delete", policy[0])
-	h.eventually("the policy is recreated", func() bool {
+	wait.For(h, "the policy is recreated", func() error {
 		uid := h.get(policy[0], ".metadata.uid")
-		return uid != "" && uid != deleted
+		return wait.NotEqual(uid, "", deleted)
 	})
 	h.waitConnections("guarded", want)
 	wantProxied(h.AddonURL("guarded"))
@@ -157,7 +158,7 @@ func TestIsolatedAddon_RefusesOtherPods(t *testing.T) {
 	// Control: the same connections succeed without the policy. A shared addon without a manifest is never registered,
 	// so --wait would fail.
 	h.run(0, "addon upgrade guarded --mode shared --yes")
-	h.eventually("the policy is deleted", func() bool { return h.get(policy[0], ".metadata.uid") == "" })
+	wait.For(h, "the policy is deleted", func() error { return wait.Equal(h.get(policy[0], ".metadata.uid"), "") })
 	for pod := range want {
 		want[pod] = true
 	}

@@ -10,6 +10,7 @@ import (
 
 	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -155,7 +156,7 @@ func (h *harness) checkLiteLLMOperator() {
 	const gateway = "gateways.services.zaentrum.io/llm"
 	waitMessage := func(service, part string) {
 		h.Helper()
-		h.eventually(service+" reports "+part, func() bool { return strings.Contains(h.get(service, ".status.message"), part) })
+		wait.For(h, service+" reports "+part, func() error { return wait.Contains(h.get(service, ".status.message"), part) })
 	}
 	h.run(0, "service status postgres/db --wait --timeout 6m")
 	h.run(0, "service create gateway/llm --postgres db --yes")

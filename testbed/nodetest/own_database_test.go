@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // A database that is created for an addon has what its chart asks for, and admits only those who need it.
@@ -37,16 +38,18 @@ func TestOwnDatabase(t *testing.T) {
 			b.run(0, fmt.Sprintf("service update postgres/ledger --consumers-only=%t --yes --wait", restricted))
 		}
 		for _, pod := range []string{"stranger", "other-addon"} {
-			b.eventually(fmt.Sprintf("%s is refused: %t", pod, restricted), func() bool {
-				return strings.Contains(b.exec(pod, connect), "false") == restricted
+			wait.For(b, fmt.Sprintf("%s is refused: %t", pod, restricted), func() error {
+				out := b.exec(pod, connect)
+				refused := strings.Contains(out, "false")
+				return wait.That(refused == restricted, "got %q", out)
 			})
 		}
 	}
 
 	b.kubectl("drain", b.get("pod/ledger-1", ".spec.nodeName"), "--pod-selector=cnpg.io/cluster=ledger", "--delete-emptydir-data", "--dry-run=server", "--timeout=1m")
 	b.kubectl("patch", "postgresclusters/ledger", "--type=merge", "-p", `{"spec":{"managed":{"extensions":["earthdistance","bloom"]}}}`)
-	b.eventually("an existing database gets an extension", func() bool {
-		return b.psql("ledger", "SELECT count(*) FROM pg_extension WHERE extname = 'bloom'") == "1"
+	wait.For(b, "an existing database gets an extension", func() error {
+		return wait.Equal(b.psql("ledger", "SELECT count(*) FROM pg_extension WHERE extname = 'bloom'"), "1")
 	})
 
 	b.run(0, "service update postgres/ledger --datastore-name second --instances 2 --copy-data --yes --wait --timeout 15m")

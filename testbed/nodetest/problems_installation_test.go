@@ -16,13 +16,14 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/node"
 )
 
 // awaitListed waits until the installation at portalHost does or does not list a problem, and returns its command.
 func (h *harness) awaitListed(id string, listed bool) (command string) {
 	h.Helper()
-	h.eventually(fmt.Sprint(id, " is listed: ", listed), func() bool {
+	wait.For(h, fmt.Sprint(id, " is listed: ", listed), func() error {
 		var list struct {
 			Problems []struct {
 				ID   string
@@ -30,17 +31,20 @@ func (h *harness) awaitListed(id string, listed bool) (command string) {
 			}
 		}
 		status, body, err := h.requestURL(http.MethodGet, "https://"+portalHost+"/api/portal/problems", "")
-		if err != nil || status != http.StatusOK { // the API server is being replaced
-			return false
+		if err != nil { // the API server is being replaced
+			return err
+		}
+		if status != http.StatusOK {
+			return fmt.Errorf("status %d: %s", status, body)
 		}
 		h.must(json.Unmarshal([]byte(body), &list))
 		for _, problem := range list.Problems {
 			if problem.ID == id {
 				command = problem.Next.Command
-				return listed
+				return wait.That(listed, "problems: %s", body)
 			}
 		}
-		return !listed
+		return wait.That(!listed, "problems: %s", body)
 	})
 	return command
 }

@@ -7,6 +7,7 @@ import (
 
 	"zaentrum.io/zae/testbed/dex"
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // maxAlertDelay is the time from a fault to its message, with the default notifications.delay.
@@ -42,7 +43,7 @@ func newAlertHarness(t *testing.T) *alertHarness {
 // returns the command of the next step.
 func (a *alertHarness) awaitAlert(start time.Time, id string, want ...string) string {
 	a.Helper()
-	a.eventuallyWithin(maxAlertDelay-time.Since(start), id+" is sent", func() bool { return a.receiver.alertOf(id).text != "" })
+	wait.Within(a, maxAlertDelay-time.Since(start), id+" is sent", func() error { return wait.NotEqual(a.receiver.alertOf(id).text, "") })
 	a.receiver.take(a.harness, "+", id)
 	got := a.receiver.alertOf(id)
 	a.Logf("received after %s:\n%s", time.Since(start).Round(time.Second), got.text)
@@ -117,8 +118,8 @@ func (a *alertHarness) crashDatabase() {
 	step := a.awaitAlert(start, id, "outage", "(CrashLoopBackOff)", "people cannot use their data in miniflux")
 	const logs = "kubectl logs --namespace zaentrum miniflux-1 --container postgres"
 	a.cli(0, strings.TrimPrefix(step, "zae "), "CrashLoopBackOff", logs)
-	a.eventually("the log names the missing file", func() bool {
-		return strings.Contains(a.kubectl(strings.Fields(logs)[1:]...), "global/pg_control")
+	wait.For(a, "the log names the missing file", func() error {
+		return wait.Contains(a.kubectl(strings.Fields(logs)[1:]...), "global/pg_control")
 	})
 	a.cli(0, "addon status miniflux", "postgres/miniflux: ", step)
 	a.cli(1, "check --strict")

@@ -3,6 +3,7 @@ package nodetest
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"io"
 	"net"
 	"net/http"
@@ -14,6 +15,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed/dex"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -119,24 +121,24 @@ func (w *webhook) ServeHTTP(response http.ResponseWriter, r *http.Request) {
 // take waits until the event of each ID has arrived, and fails if there was any other since the last call.
 func (w *webhook) take(h *harness, sign string, ids ...string) {
 	h.Helper()
-	h.eventually("the webhook has received "+sign+strings.Join(ids, " "+sign), func() bool {
+	wait.For(h, "the webhook has received "+sign+strings.Join(ids, " "+sign), func() error {
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		if slices.ContainsFunc(ids, func(id string) bool { return !slices.Contains(w.events, sign+id) }) {
-			return false
+			return fmt.Errorf("received %q", w.events)
 		}
 		if len(w.events) != len(ids) {
 			h.Errorf("the webhook received %q, want only %s%q", w.events, sign, ids)
 		}
 		w.events = nil
-		return true
+		return nil
 	})
 }
 
 // nextStep waits until a problem is listed, and returns the arguments of its command.
 func (d *dexHarness) nextStep(id string) (args string) {
 	d.Helper()
-	d.eventually(id+" is listed", func() bool {
+	wait.For(d, id+" is listed", func() error {
 		var list struct {
 			Problems []struct {
 				ID   string
@@ -149,14 +151,14 @@ func (d *dexHarness) nextStep(id string) (args string) {
 				_, args, _ = strings.Cut(problem.Next.Command, " ")
 			}
 		}
-		return args != ""
+		return wait.That(args != "", "problems: %v", list.Problems)
 	})
 	return args
 }
 
 func (d *dexHarness) awaitEnd(id string) {
 	d.Helper()
-	d.eventually(id+" has ended", func() bool { return !strings.Contains(d.cli(0, "problem list -o name").Stdout, id) })
+	wait.For(d, id+" has ended", func() error { return wait.NotContains(d.cli(0, "problem list -o name").Stdout, id) })
 }
 
 // upgradeOutdatedChart follows the next step for a built-in chart of an earlier release.
@@ -165,7 +167,7 @@ func (h *harness) upgradeOutdatedChart(name, version string) {
 	id, step := "chart-outdated/"+name, "addon upgrade "+name
 	h.run(0, "problem list", id, "zae "+step)
 	h.Log(h.run(0, step+" --version "+version+" --yes --wait"))
-	h.eventually(id+" has ended", func() bool { return !strings.Contains(h.run(0, "problem list -o name").Stdout, id) })
+	wait.For(h, id+" has ended", func() error { return wait.NotContains(h.run(0, "problem list -o name").Stdout, id) })
 }
 
 // writeDatabase replaces the file of the addon notes with zae addon exec.
@@ -205,7 +207,9 @@ func TestProblems_AreReportedUntilRepaired(t *testing.T) {
 	d.awaitEnd("no-backup/notes")
 	d.cli(0, "addon upgrade notes --set memory=32Mi --yes --wait")
 	d.cli(0, "addon backups --check")
-	d.eventually("the check's trial has ended", func() bool { return d.get("zaddon/notes", ".status.backups.trial.backup") != "" })
+	wait.For(d, "the check's trial has ended", func() error {
+		return wait.NotEqual(d.get("zaddon/notes", ".status.backups.trial.backup"), "")
+	})
 	d.silenceEnvironmental()
 	t.Log(d.cli(0, "check --strict", "ok provider", "ok services", "ok notifications").Stdout)
 	t.Log(d.cli(0, "addon status notes --details", "disk notes: ", "memory notes/app: limit 32.0 MiB, use unknown: the cluster has no metrics-server").Stdout)
@@ -217,7 +221,9 @@ func TestProblems_AreReportedUntilRepaired(t *testing.T) {
 	d.cli(1, "addon backup notes")
 	d.writeDatabase("damaged")
 	d.kubectl("delete", "pod", "-l", "app=notes")
-	d.eventually("the next step is to read the logs", func() bool { return d.nextStep("addon-degraded/notes") == "addon logs notes" })
+	wait.For(d, "the next step is to read the logs", func() error {
+		return wait.Equal(d.nextStep("addon-degraded/notes"), "addon logs notes")
+	})
 	d.cli(0, "addon logs notes", "file is not a database")
 	d.cli(0, "check", "warning backups", "warning addons") // a script can go on to repair it
 	d.cli(1, "check --strict")
@@ -229,7 +235,9 @@ func TestProblems_AreReportedUntilRepaired(t *testing.T) {
 		}
 	}
 	d.nextStep("notifications-failing/zae")
-	d.eventually("no pod has taken over the Lease", func() bool { return strings.Contains(d.cli(1, "check").Stdout, "zae-services is down: its Lease") })
+	wait.For(d, "no pod has taken over the Lease", func() error {
+		return wait.Contains(d.cli(1, "check").Stdout, "zae-services is down: its Lease")
+	})
 	t.Log(d.cli(1, "check", "failed provider", "failed services").Stdout)
 	d.restartAPIServer()
 	receiver.down.Store(false)

@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // inventory lists the cluster's objects as KIND/NAMESPACE/NAME or KIND/NAME, except those that Kubernetes maintains.
@@ -24,13 +26,13 @@ func (h *harness) inventory() []string {
 func (h *harness) awaitOnly(expected func(object string) bool) {
 	h.Helper()
 	var previous []string
-	h.eventually("no other object is left", func() bool {
+	wait.For(h, "no other object is left", func() error {
 		left := slices.DeleteFunc(h.inventory(), expected)
 		if len(left) > 0 && !slices.Equal(left, previous) {
 			h.Log("left:", left)
 		}
 		previous = left
-		return len(left) == 0
+		return wait.Len(left, 0)
 	})
 }
 

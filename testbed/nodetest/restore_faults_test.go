@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed/images"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -86,9 +87,10 @@ func TestRestore_S3Faults(t *testing.T) {
 func (h *harness) checkRestoreHeld(r faultyRestore) {
 	h.Helper()
 	var status string
-	h.eventuallyWithin(12*time.Minute, r.name()+" fails", func() bool {
+	wait.Within(h, 12*time.Minute, r.name()+" fails", func() error {
 		status = h.get("postgresclusters/"+r.name(), ".status.phase} {.status.message")
-		return strings.HasPrefix(status, "Ready") || strings.HasPrefix(status, "Blocked") || strings.Contains(status, "after a failure")
+		finished := strings.HasPrefix(status, "Ready") || strings.HasPrefix(status, "Blocked") || strings.Contains(status, "after a failure")
+		return wait.That(finished, "status: %s", status)
 	})
 	h.Logf("%+v: %s", r, status)
 	if !strings.Contains(h.kubectl("logs", "s3faults"), fmt.Sprint("injected on port ", r.port)) {

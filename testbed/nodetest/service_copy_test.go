@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // writerTemplate inserts numbered rows, each through a new connection, and records the acknowledged ones on a PVC. It
@@ -107,11 +108,11 @@ func (w *writer) check(when, cluster string) {
 		return strings.Fields(out)
 	}
 	var before, rows []string
-	w.eventually("the addon writes "+when, func() bool {
+	wait.For(w, "the addon writes "+when, func() error {
 		if rows = read(); len(before) == 0 {
 			before = rows
 		}
-		return len(rows) >= len(before)+3
+		return wait.AtLeast(len(rows), len(before)+3)
 	})
 	stored := map[string]bool{}
 	for n := range strings.FieldsSeq(w.psql(cluster, "SELECT n FROM numbers")) {
@@ -169,8 +170,8 @@ func TestServiceCopy(t *testing.T) {
 	if _, err := w.Kubectl(w.ctx, "", "exec", w.name+"-1", "-c", "postgres", "--", "psql", "-wd", old, "-c", "SELECT 1"); err == nil {
 		t.Error("the old password still works")
 	}
-	w.eventually("the addon has the new password", func() bool {
-		return w.get("secret/"+w.name, ".data.URI") == base64.StdEncoding.EncodeToString([]byte(w.connectionKey(w.name, "uri")))
+	wait.For(w, "the addon has the new password", func() error {
+		return wait.Equal(w.get("secret/"+w.name, ".data.URI"), base64.StdEncoding.EncodeToString([]byte(w.connectionKey(w.name, "uri"))))
 	})
 	w.kubectl("rollout", "status", "deploy/"+w.name)
 	w.check("after the rotation", w.name)
@@ -214,9 +215,12 @@ func (w *writer) killInEachPhase() (hit []string) {
 		}
 		return got
 	}
-	w.eventually("the copy starts", func() bool { return phase() != "" })
+	wait.For(w, "the copy starts", func() error { return wait.NotEqual(phase(), "") })
 	for i, want := range copyPhases {
-		w.eventually(fmt.Sprintf("the copy reaches phase %q", want), func() bool { return slices.Index(copyPhases, phase()) >= i })
+		wait.For(w, fmt.Sprintf("the copy reaches phase %q", want), func() error {
+			got := phase()
+			return wait.That(slices.Index(copyPhases, got) >= i, "the phase is %q", got)
+		})
 		w.killServicesController(func() {
 			hit = append(hit, phase())
 			switch want {
@@ -234,12 +238,12 @@ func (w *writer) killInEachPhase() (hit []string) {
 // killServicesController sends SIGKILL to the controller's container, calls meanwhile, and starts a new pod.
 func (h *harness) killServicesController(meanwhile func()) {
 	h.Helper()
-	h.eventually("the controller has a process to kill", func() bool {
+	wait.For(h, "the controller has a process to kill", func() error {
 		killed := false
 		for id := range strings.FieldsSeq(h.kubectl("get", "pods", "-n", "zae-services", "-o", "jsonpath={.items[*].status.containerStatuses[*].containerID}")) {
 			killed = killContainer(strings.TrimPrefix(id, "containerd://")) || killed
 		}
-		return killed
+		return wait.That(killed, "no container is running")
 	})
 	meanwhile()
 	// A new pod has no restart backoff, and without the Lease it does not wait for its expiry.

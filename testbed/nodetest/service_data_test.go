@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // TestServiceData uses two databases: the one that survives a foreground deletion becomes the target of the migrations.
@@ -19,9 +21,9 @@ func TestServiceData(t *testing.T) {
 	h.run(0, "service status postgres/source --wait")
 	h.Cleanup(func() { h.kubectl("delete", "--ignore-not-found", "--wait=false", "clusters.postgresql.cnpg.io/kept") })
 	for _, name := range []string{"source", "kept"} {
-		h.eventually("kube-proxy routes to "+name, func() bool {
+		wait.For(h, "kube-proxy routes to "+name, func() error {
 			_, err := h.Kubectl(h.ctx, "", "exec", name+"-1", "-c", "postgres", "--", "pg_isready", "-h", name+"-rw")
-			return err == nil
+			return err
 		})
 		h.queryService(name, name, fmt.Sprintf("CREATE TABLE notes AS SELECT '%s' AS origin FROM generate_series(1, 100)", name))
 	}
@@ -44,14 +46,16 @@ func (h *harness) retainInForeground() {
 	func() {
 		scale("0")
 		defer scale("1")
-		h.eventually("the controller has stopped", func() bool { return h.kubectl("get", "pods", "-n", "zae-services", "-o", "name") == "" })
+		wait.For(h, "the controller has stopped", func() error {
+			return wait.Equal(h.kubectl("get", "pods", "-n", "zae-services", "-o", "name"), "")
+		})
 		h.kubectl("patch", "postgresclusters/kept", "--type=merge", "-p", `{"spec": {"deletionPolicy": "Retain"}}`)
 		h.kubectl("delete", "postgresclusters/kept", "--cascade=foreground", "--wait=false")
-		h.eventually("the garbage collector has finished", func() bool {
-			return !strings.Contains(h.get("postgresclusters/kept", ".metadata.finalizers"), "foregroundDeletion")
+		wait.For(h, "the garbage collector has finished", func() error {
+			return wait.NotContains(h.get("postgresclusters/kept", ".metadata.finalizers"), "foregroundDeletion")
 		})
 	}()
-	h.eventually("the service is deleted", func() bool { return h.get("postgresclusters/kept", ".metadata.uid") == "" })
+	wait.For(h, "the service is deleted", func() error { return wait.Equal(h.get("postgresclusters/kept", ".metadata.uid"), "") })
 	if got := h.get("clusters.postgresql.cnpg.io/kept", ".metadata.uid}{.metadata.deletionTimestamp"); got != uid {
 		h.Fatalf("the Cluster's UID and deletion time are %q, want %s", got, uid)
 	}
@@ -79,8 +83,8 @@ func (h *harness) migrateWithVerification(keptPassword string) {
 		{sourcePassword, "db.aliases.svc", "leads to Cluster/source"},
 	} {
 		setTarget(attempt.password, attempt.host)
-		h.eventually("the status has "+attempt.want, func() bool {
-			return strings.Contains(h.get("postgresclusters/source", ".status.message"), attempt.want)
+		wait.For(h, "the status has "+attempt.want, func() error {
+			return wait.Contains(h.get("postgresclusters/source", ".status.message"), attempt.want)
 		})
 		if got := h.queryService("source", "kept", countNotes); got != "source|100" {
 			h.Fatalf("with the host %s, the published URI leads to %q", attempt.host, got)
@@ -88,12 +92,14 @@ func (h *harness) migrateWithVerification(keptPassword string) {
 	}
 
 	setTarget(keptPassword, kept)
-	h.eventually("the migration is complete", func() bool { return h.get("postgresclusters/source", ".status.phase") == "Ready" })
+	wait.For(h, "the migration is complete", func() error {
+		return wait.Equal(h.get("postgresclusters/source", ".status.phase"), "Ready")
+	})
 	if got := h.queryService("source", "kept", countNotes); got != "kept|100" || h.get("clusters.postgresql.cnpg.io/source", ".metadata.uid") != "" {
 		h.Errorf("the published URI leads to %q, or the old Cluster still exists", got)
 	}
-	h.eventually("the service is Connected", func() bool {
-		return h.get("postgresclusters/source", `.status.conditions[?(@.type=="Connected")].status`) == "True"
+	wait.For(h, "the service is Connected", func() error {
+		return wait.Equal(h.get("postgresclusters/source", `.status.conditions[?(@.type=="Connected")].status`), "True")
 	})
 	output := h.kubectl("logs", "-n", "zae-services", "deploy/zae-services") + h.kubectl("get", "events,postgresclusters", "-o", "yaml")
 	if strings.Contains(output, keptPassword) || strings.Contains(output, sourcePassword) {

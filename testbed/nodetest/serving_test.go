@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed/images"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -87,8 +88,9 @@ END`)
 		h.kubectl("rollout", "restart", "deployment/zae-api")
 		h.upgradeRelease("steady", release) // --wait and the registrar must survive the rollout too
 		for _, pod := range old {
-			h.eventually(pod+" is stopping", func() bool {
-				return h.get(pod, ".metadata.deletionTimestamp") != "" || h.get(pod, ".metadata.uid") == ""
+			wait.For(h, pod+" is stopping", func() error {
+				stopping := h.get(pod, ".metadata.deletionTimestamp") != "" || h.get(pod, ".metadata.uid") == ""
+				return wait.That(stopping, "it has no deletion timestamp")
 			})
 		}
 		h.exec("deploy/files", "touch /tmp/stopping")
@@ -124,11 +126,11 @@ func TestProxy_LeavesUnreadyPod(t *testing.T) {
 	h.kubectl("exec", unready, "-c", "sidecar", "--", "touch", "/tmp/unready")
 	// Requests never pause, so that a connection could be reused forever.
 	streak := 0
-	h.eventually("20 requests in a row avoid the unready pod", func() bool {
+	wait.For(h, "20 requests in a row avoid the unready pod", func() error {
 		if streak++; h.servedVersion("sticky") == unready {
 			streak = 0
 		}
-		return streak == 20
+		return wait.Equal(streak, 20)
 	})
 }
 

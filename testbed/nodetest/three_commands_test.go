@@ -12,6 +12,7 @@ import (
 
 	"zaentrum.io/zae/testbed/dex"
 	"zaentrum.io/zae/testbed/images"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/node"
 	"zaentrum.io/zae/testbed/oidcprovider"
 )
@@ -70,9 +71,9 @@ func (h *harness) followTutorial(values string) {
 	h.openMiniflux("admin")
 
 	u.follow("Allow long uploads")
-	h.eventually("HTTP redirects to HTTPS", func() bool {
+	wait.For(h, "HTTP redirects to HTTPS", func() error {
 		status, _, _ := h.send(http.MethodGet, "http://"+portalHost+"/api/portal/cli/discovery", "")
-		return status == http.StatusOK
+		return wait.Equal(status, http.StatusOK)
 	})
 	h.kubectl("-n", "kube-system", "rollout", "status", "deploy/traefik")
 	h.passwords["dev"] = dex.Password(u.follow("Add a user"))
@@ -89,7 +90,9 @@ func (h *harness) followTutorial(values string) {
 	}
 
 	u.follow("Remove the application")
-	h.eventually("Miniflux's host is removed", func() bool { return h.servedCertificate(host) == nil })
+	wait.For(h, "Miniflux's host is removed", func() error {
+		return wait.That(h.servedCertificate(host) == nil, "it still serves a certificate")
+	})
 	if block := shellBlock.FindString(u.text); block != "" {
 		h.Errorf("this part of the tutorial did not run:\n%s", block)
 	}

@@ -7,6 +7,8 @@ import (
 	"net/http"
 	"strings"
 	"time"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 const uploadPath = "/upload.bin"
@@ -47,10 +49,10 @@ func (v *appVisit) checkFailedUploads() {
 		w, status := v.startUpload(size)
 		_, err := io.WriteString(w, next[:len(next)/4])
 		v.must(err)
-		v.eventually("the server has a part", receiving)
+		wait.For(v, "the server has a part", func() error { return wait.That(receiving(), "it has none") })
 		w.CloseWithError(io.ErrUnexpectedEOF)
 		<-status
-		v.eventually("the server has dropped the part", func() bool { return !receiving() })
+		wait.For(v, "the server has dropped the part", func() error { return wait.That(!receiving(), "it still has it") })
 		v.wantUploaded("an upload that was cut", old)
 	}
 	for want, header := range map[int][]string{
