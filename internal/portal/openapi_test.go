@@ -4,131 +4,95 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"io"
 	"maps"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
-	"github.com/pb33f/libopenapi"
-	validator "github.com/pb33f/libopenapi-validator"
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 )
 
-// contract validates every response in this package's tests against docs/openapi.yaml.
-var contract struct {
-	sync.Once
-	sync.Mutex
-	doc   libopenapi.Document
-	judge validator.Validator
-	// paths maps path and method to the documented responses.
-	paths map[string]map[string]struct {
-		Responses map[string]any `json:"responses"`
-	}
-	err error
-}
-
-func loadContract() error {
-	contract.Do(func() {
-		contract.err = func() error {
-			raw, err := os.ReadFile("../../docs/openapi.yaml")
-			if err != nil {
-				return err
-			}
-			var paths struct {
-				Paths map[string]map[string]struct {
-					Responses map[string]any `json:"responses"`
-				} `json:"paths"`
-			}
-			if err := yaml.Unmarshal(raw, &paths); err != nil {
-				return err
-			}
-			contract.paths = paths.Paths
-			if contract.doc, err = libopenapi.NewDocument(raw); err != nil {
-				return err
-			}
-			var errs []error
-			contract.judge, errs = validator.NewValidator(contract.doc)
-			if len(errs) > 0 {
-				return errs[0]
-			}
-			return nil
-		}()
-	})
-	return contract.err
-}
-
-// checkAgainstOpenAPI validates a request and its response. Unknown paths and methods are skipped.
-func (b *fixture) checkAgainstOpenAPI(request *http.Request, body []byte, r reply) {
-	b.t.Helper()
-	b.must(loadContract())
-	path := documentedPath(request.URL.Path)
-	call, there := contract.paths[path][strings.ToLower(request.Method)]
-	if !there || b.url != b.portalURL || r.status == http.StatusMethodNotAllowed {
-		return
-	}
-	if _, there := call.Responses[fmt.Sprint(r.status)]; !there {
-		b.t.Errorf("%s %s returned undocumented status %d: %s", request.Method, path, r.status, r.body)
-		return
-	}
-	if len(r.body) == 0 {
-		return // a 304 has no body
-	}
-	contract.Lock()
-	defer contract.Unlock()
-	response := &http.Response{StatusCode: r.status, Header: r.header, Body: io.NopCloser(bytes.NewReader(r.body))}
-	if ok, errs := contract.judge.ValidateHttpResponse(request, response); !ok {
-		for _, e := range errs {
-			b.t.Errorf("%s %s: response %d does not match the document: %s (%s) %v\n%s", request.Method, path, r.status, e.Message, e.Reason, e.SchemaValidationErrors, r.body)
-		}
-	}
-	if r.status >= 300 {
-		return
-	}
-	// An accepted request must also be valid according to the document.
-	again := request.Clone(b.t.Context())
-	again.Body = io.NopCloser(bytes.NewReader(body))
-	if ok, errs := contract.judge.ValidateHttpRequest(again); !ok {
-		for _, e := range errs {
-			b.t.Errorf("%s %s accepted an undocumented request: %s (%s) %v\n%s", request.Method, path, e.Message, e.Reason, e.SchemaValidationErrors, body)
-		}
-	}
-}
-
-// documentedPath returns the OpenAPI path template that matches path.
-func documentedPath(path string) string {
-	if _, there := contract.paths[path]; there {
-		return path
-	}
-	for documented := range contract.paths {
-		if slices.EqualFunc(strings.Split(documented, "/"), strings.Split(path, "/"), func(pattern, segment string) bool {
-			return pattern == segment || strings.HasPrefix(pattern, "{") && segment != ""
-		}) {
-			return documented
-		}
-	}
-	return ""
-}
-
 func TestOpenAPI_IsValid(t *testing.T) {
 	t.Parallel()
-	if err := loadContract(); err != nil {
+	if _, err := shippedDocument(); err != nil {
 		t.Fatal(err)
 	}
-	if v := contract.doc.GetSpecInfo().Version; v != "3.1.0" {
-		t.Errorf("version %s", v)
+}
+
+func TestOpenAPI_RejectsInvalidResponses(t *testing.T) {
+	t.Parallel()
+	document, err := shippedDocument()
+	if err != nil {
+		t.Fatal(err)
 	}
-	contract.Lock()
-	defer contract.Unlock()
-	if ok, errs := contract.judge.ValidateDocument(); !ok {
-		for _, e := range errs {
-			t.Errorf("%s: %s %v", e.Message, e.Reason, e.SchemaValidationErrors)
+	request := httptest.NewRequest(http.MethodGet, apitype.PathAddonCharts, nil)
+	request.Header.Set("Authorization", "Bearer token")
+	for name, tc := range map[string]struct {
+		status                int
+		mediaType, body, want string
+	}{
+		"valid":                  {200, "application/json", `{"available": true}`, "<nil>"},
+		"wrong type":             {200, "application/json", `{"available": "yes"}`, "invalid body"},
+		"missing required field": {200, "application/json", `{}`, "invalid body"},
+		"undocumented status":    {418, "application/json", `{"available": true}`, "undocumented status"},
+		"wrong content type":     {200, "text/plain", `{"available": true}`, "undocumented content type"},
+		"no body":                {200, "application/json", "", "malformed body"},
+	} {
+		err := document.validate(request, nil, reply{tc.status, http.Header{"Content-Type": {tc.mediaType}}, []byte(tc.body)})
+		if !strings.Contains(fmt.Sprint(err), tc.want) {
+			t.Errorf("%s: got %v, want %s", name, err, tc.want)
+		}
+	}
+}
+
+// Each case edits a document so that it is invalid, or no longer describes the same request and response.
+func TestOpenAPI_RejectsWrongDocuments(t *testing.T) {
+	t.Parallel()
+	const valid = `
+openapi: 3.1.0
+info: {title: Notes, version: "1", license: {name: MIT}}
+components:
+  schemas: {Note: {type: object}}
+  securitySchemes: {bearer: {type: http, scheme: bearer}}
+paths:
+  /notes/{name}:
+    put:
+      security: []
+      parameters:
+        - {in: path, name: name, required: true, schema: {const: first}}
+        - {in: query, name: force, required: true, schema: {}}
+      requestBody: {content: {application/json: {schema: {$ref: "#/components/schemas/Note"}}}}
+      responses: {"204": {description: Saved, headers: {Age: {required: true, schema: {}}}}}
+`
+	request := httptest.NewRequest(http.MethodPut, "/notes/first?force=true", nil)
+	request.Header.Set("Content-Type", "application/json")
+	for _, tc := range []struct{ from, to, want string }{
+		{"", "", "<nil>"},
+		{"3.1.0", "3.0.0", "OpenAPI version"},
+		{"headers:", "Headers:", "Headers"},
+		{"description: Saved,", "", "no description"},
+		{"type: object", "type: record", "component Note"},
+		{"schemas/Note", "schemas/Missing", "request body"},
+		{"in: query", "in: body", "invalid name or location"},
+		{"security: []", "security: [{basic: []}]", "unknown security scheme"},
+		{"security: []", "security: [{bearer: []}]", "accepted request: no bearer token"},
+		{"const: first", "const: second", "accepted request: parameter name"},
+		{"in: query", "in: header", "accepted request: parameter force: missing"},
+		{"type: object", "type: array", "accepted request: invalid body"},
+		{"Age", "ETag", "response: header ETag: missing"},
+	} {
+		document, err := parseDocument([]byte(strings.Replace(valid, tc.from, tc.to, 1)))
+		if err == nil {
+			err = document.validate(request, []byte("{}"), reply{status: http.StatusNoContent, header: http.Header{"Age": {"0"}}})
+		}
+		if !strings.Contains(fmt.Sprint(err), tc.want) {
+			t.Errorf("%q instead of %q: got %v, want %s", tc.to, tc.from, err, tc.want)
 		}
 	}
 }
@@ -198,7 +162,9 @@ func TestOpenAPI_SpecExamples(t *testing.T) {
 		t.Errorf("got %v", a.Annotations)
 	}
 	// Every documented operation must be routed.
-	for path, methods := range contract.paths {
+	document, err := shippedDocument()
+	b.must(err)
+	for path, methods := range document.Paths {
 		for method := range methods {
 			at := strings.ReplaceAll(path, "{name}", "No_Name")
 			if r := b.do(strings.ToUpper(method), at, nil, func(r *http.Request) { r.Header.Del("Authorization") }); r.status == http.StatusMethodNotAllowed ||
