@@ -157,7 +157,7 @@ func TestAddress_RejectsWithoutWriting(t *testing.T) {
 			if tc.answer != nil {
 				p.serveWith(tc.answer)
 			}
-			b := newClusterlessFixture(t, resolving(map[string]*primary{"my-addon": p}))
+			b := newClusterlessFixture(t, resolving(map[string]*primary{"my-addon": p}), manifestTimeoutFor(tc.want))
 			m, err := appmanifest.Parse([]byte(`{"service":"charted","components":[{"name":"a","workload":"charted-web","role":"primary"}]}`))
 			b.must(err)
 			b.must(b.db.Register(t.Context(), store.Registration{Source: store.SourceChart, Manifest: m, Place: appmanifest.Place{ProxyURL: "http://charted-web", Workload: "charted-web"}}))

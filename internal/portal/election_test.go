@@ -62,7 +62,7 @@ func (b *fixture) newReplica(name, database string, adjust ...func(*portal.Optio
 	o := portal.Options{
 		Client: b.clientOver(r.transport), Namespace: b.namespace, Store: r.store, PublicOrigin: "https://media.example.org",
 		Resolve: map[string]string{"example": r.primary.address()}, RefreshInterval: 20 * time.Millisecond, RetryInterval: 20 * time.Millisecond,
-		Log: slog.New(slog.NewTextHandler(r.log, nil)),
+		Timing: testTiming(), Log: slog.New(slog.NewTextHandler(r.log, nil)),
 		Election: &portal.Election{
 			Leases:   coordinationv1client.NewForConfigOrDie(configOver(r.transport)),
 			Identity: name, Lease: 15 * time.Second, Renew: 10 * time.Second, Retry: 100 * time.Millisecond,

@@ -353,7 +353,7 @@ func TestDelete_KeepValuesSurvivesRace(t *testing.T) {
 
 func TestClusterError_Is502AndNotQuoted(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t, func(o *portal.Options) { o.RequestTimeout = 2 * time.Second })
+	b := newFixture(t)
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	b.setStatus("example", planned)
 	calls := []struct{ method, path, body string }{
@@ -377,7 +377,13 @@ func TestClusterError_Is502AndNotQuoted(t *testing.T) {
 			return failure(http.StatusGatewayTimeout, metav1.StatusReasonTimeout)
 		},
 	} {
+		target := b
 		if name == "no answer" { // each call waits for the request timeout
+			b.transport.intercept(nil)
+			target = b.replica(func(o *portal.Options) { o.RequestTimeout = 2 * time.Second })
+			b.eventually("the replica has cached the issuer's keys and its availability", func() error {
+				return target.do(http.MethodGet, chartPath("example"), nil).wantStatus(http.StatusOK)
+			})
 			calls = allCalls[:tier.Pick(1, len(allCalls))]
 		} else {
 			calls = allCalls
@@ -394,7 +400,7 @@ func TestClusterError_Is502AndNotQuoted(t *testing.T) {
 			if c.body != "" {
 				body = c.body
 			}
-			b.expectRejected(c.method, c.path, body, http.StatusBadGateway, "cluster-failed")
+			target.expectRejected(c.method, c.path, body, http.StatusBadGateway, "cluster-failed")
 			if took := time.Since(start); took > 40*time.Second { // the 2s timeout, plus a margin for load
 				t.Errorf("%s: %s %s took %s", name, c.method, c.path, took)
 			}

@@ -9,15 +9,12 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"time"
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
-
-const readyTimeout = 5 * time.Second
 
 // Development returns a sorted list of the active settings that are unsafe in production.
 func (s *Server) Development() []string {
@@ -43,7 +40,7 @@ func (s *Server) Development() []string {
 // addons then stays ready: an outage would make all replicas unready, although the proxy can work from its caches. The
 // checks of the cluster and the issuer are informational, and appear with ?verbose or in JSON.
 func (s *Server) ready(w http.ResponseWriter, r *http.Request) {
-	ctx, cancel := context.WithTimeout(r.Context(), readyTimeout)
+	ctx, cancel := context.WithTimeout(r.Context(), s.o.Timing.Timeouts.Ready)
 	defer cancel()
 	asJSON := wantsJSON(r)
 	out := apitype.Readiness{Checks: map[string]apitype.Check{}, Development: s.Development()}

@@ -371,7 +371,7 @@ func TestOIDC_IdleServerSendsNoRequests(t *testing.T) {
 	h.eventually("a resync without a request", func() error {
 		h.skew.Add(int64(6 * time.Minute))
 		h.must(h.visit("notes", "GET", "/.zae/oidc/keys").wantStatus(http.StatusOK))
-		time.Sleep(3 * time.Second) // for one check of the users' mirror
+		time.Sleep(3 * shortInterval) // for a check of the users' mirror
 		if r := last.Swap(nil); r != nil {
 			return fmt.Errorf("%s %s", r.Method, r.URL)
 		}

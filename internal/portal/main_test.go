@@ -58,7 +58,6 @@ const limitedUser = "portal-api"
 
 func TestMain(m *testing.M) {
 	clustertest.TuneForWaiting()
-	_ = flag.Set("test.parallel", "16") // many tests wait for a lease or a timeout
 	flag.Parse()
 	ctrllog.SetLogger(logr.Discard())
 	code := postgrestest.Run(m)
@@ -309,6 +308,8 @@ func (b *fixture) serve(adjust ...func(*portal.Options)) {
 	var err error
 	o := portal.Options{
 		Store: b.db, Auth: auth.Config{Issuer: b.issuer.url}, PublicOrigin: "https://media.example.org",
+		Timing:           testTiming(),
+		RequestTimeout:   longTimeout,
 		PlatformServices: []string{"kafka", "portal-api"},
 		Now:              func() time.Time { return time.Now().Add(time.Duration(b.skew.Load())) },
 		Log:              slog.New(slog.NewTextHandler(b.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
@@ -420,7 +421,7 @@ func (b *fixture) do(method, path string, body any, edit ...func(*http.Request))
 	for _, f := range edit {
 		f(r)
 	}
-	c := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: 60 * time.Second}
+	c := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: 2 * longTimeout}
 	c.CheckRedirect = func(next *http.Request, _ []*http.Request) error {
 		if next.URL.Host != r.URL.Host {
 			return http.ErrUseLastResponse

@@ -30,6 +30,7 @@ import (
 	"zaentrum.io/zae/internal/portal/gateway/proxy"
 	"zaentrum.io/zae/internal/portal/health"
 	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/portal/timing"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -114,6 +115,8 @@ type Options struct {
 	Streams, StreamsPerCaller int
 	// Heartbeat is the keep-alive interval of event streams. Default 15 seconds.
 	Heartbeat time.Duration
+	// Timing defaults to timing.Default.
+	Timing timing.Timing
 	// Tracing and Log are optional.
 	Tracing *telemetry.Tracing
 	Log     *slog.Logger
@@ -174,6 +177,8 @@ func (o *Options) setDefaults() {
 	o.SessionLifetime = cmp.Or(max(o.SessionLifetime, 0), 8*time.Hour)
 	o.PasswordLifetime = cmp.Or(max(o.PasswordLifetime, 0), 90*24*time.Hour)
 	o.SignInLifetime = cmp.Or(max(o.SignInLifetime, 0), 30*24*time.Hour)
+	o.Timing = cmp.Or(o.Timing, timing.Default)
+	o.Auth.Timeouts = o.Timing.Timeouts
 	o.WebClient = cmp.Or(o.WebClient, "zaentrum-web")
 	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	o.Auth.Log, o.Auth.WebClient = o.Log, o.WebClient

@@ -11,6 +11,7 @@ import (
 
 func (s *Server) newMonitor(origin *url.URL) (*health.Monitor, error) {
 	o := health.Options{Config: s.o.Health, Addons: s.addons, Metrics: s.metrics, Installation: s.o.Namespace, IsLeader: s.registration.IsLeader}
+	o.Timeouts = s.o.Timing.Timeouts
 	o.Accounts = s.people.Concerns
 	if origin != nil {
 		o.Installation = origin.Host

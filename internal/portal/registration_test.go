@@ -209,6 +209,15 @@ func TestRegistration_CleansUpOnStart(t *testing.T) {
 	})
 }
 
+// manifestTimeoutFor shortens the timeout in the case that expects it to expire.
+func manifestTimeoutFor(wantError string) func(*portal.Options) {
+	return func(o *portal.Options) {
+		if wantError == "timed out" {
+			o.Timing.Timeouts.Manifest = shortTimeout
+		}
+	}
+}
+
 func TestRegistration_ReportsFailures(t *testing.T) {
 	t.Parallel()
 	elsewhere := newPrimary(t, exampleManifest)
@@ -302,7 +311,7 @@ func TestRegistration_ReportsFailures(t *testing.T) {
 			if tc.answer != nil {
 				p.serveWith(tc.answer)
 			}
-			b := newFixture(t, resolving(map[string]*primary{"example": p}))
+			b := newFixture(t, manifestTimeoutFor(tc.want), resolving(map[string]*primary{"example": p}))
 			if tc.before != nil {
 				tc.before(b)
 			}

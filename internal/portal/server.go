@@ -76,10 +76,14 @@ func New(o Options) (*Server, error) {
 	o.setDefaults()
 	s := &Server{
 		o: o, log: o.Log, metrics: telemetry.NewPortal(), crossOrigin: http.NewCrossOriginProtection(),
-		rates:   newRateLimiter(o.WritesPerSecond, o.WriteBurst, o.Now),
-		audit:   &audit.Logger{Store: o.Store, Limits: o.Audit, Log: o.Log, Now: o.Now},
-		keys:    &idempotency.Keys{Store: o.Store, RequestTimeout: o.RequestTimeout, Log: o.Log, Now: o.Now},
-		cluster: &cluster.Client{API: o.Client, Namespace: o.Namespace, PlatformServices: o.PlatformServices, Log: o.Log, Now: o.Now},
+		rates: newRateLimiter(o.WritesPerSecond, o.WriteBurst, o.Now),
+		audit: &audit.Logger{Store: o.Store, StoreTimeout: o.Timing.Timeouts.Audit, Limits: o.Audit, Log: o.Log, Now: o.Now},
+		keys: &idempotency.Keys{
+			Store: o.Store, StoreTimeout: o.Timing.Timeouts.Idempotency, RequestTimeout: o.RequestTimeout, Log: o.Log, Now: o.Now,
+		},
+		cluster: &cluster.Client{
+			API: o.Client, Namespace: o.Namespace, PlatformServices: o.PlatformServices, Timing: o.Timing, Log: o.Log, Now: o.Now,
+		},
 	}
 	origin, err := s.trustPublicOrigin()
 	if err != nil {
@@ -116,24 +120,24 @@ func New(o Options) (*Server, error) {
 	s.catalog.Installed = s.addons.Installed
 	s.catalog.HasDomain = o.Apps.Enabled()
 	s.events = sse.NewHub(sse.Options{
-		Addons: s.addons, Streams: o.Streams, StreamsPerCaller: o.StreamsPerCaller,
+		Addons: s.addons, Streams: o.Streams, StreamsPerCaller: o.StreamsPerCaller, ResyncInterval: o.Timing.Intervals.StreamResync,
 		Heartbeat: o.Heartbeat, RequestTimeout: o.RequestTimeout, Metrics: s.metrics, Now: o.Now,
 	})
 	db := s.events.Observe(o.Store)
 	s.addons.Store = db
 	s.addons.ReservedClients = s.auth.Config.ReservedClients()
-	dialer := &proxy.Dialer{Resolve: o.Resolve, Deny: o.Deny}
+	dialer := &proxy.Dialer{Resolve: o.Resolve, Deny: o.Deny, Timeout: o.Timing.Timeouts.Dial}
 	if o.Client != nil {
 		dialer.Namespace = o.Namespace
 	}
 	s.registration = &registration.Service{
-		Cluster: s.cluster, Store: db, Fetcher: registration.NewFetcher(dialer, o.Tracing), Election: o.Election,
+		Cluster: s.cluster, Store: db, Fetcher: registration.NewFetcher(dialer, o.Timing.Timeouts.Manifest, o.Tracing), Election: o.Election,
 		RefreshInterval: o.RefreshInterval, RetryInterval: o.RetryInterval, NameInterval: o.NameInterval,
 		PublicOrigin: o.PublicOrigin, Hosts: o.Apps, Auth: s.auth, Metrics: s.metrics, Log: o.Log, Now: o.Now,
 	}
 	s.people = people.New(people.Options{
 		Store: db, Auth: s.auth.Config, Cluster: s.cluster, Audit: s.audit, SessionLifetime: o.SessionLifetime, Log: o.Log, Now: o.Now,
-		ServesAddons: o.Apps.Enabled(), SignInLifetime: o.SignInLifetime, VouchLifetime: o.PasswordLifetime,
+		ServesAddons: o.Apps.Enabled(), SignInLifetime: o.SignInLifetime, VouchLifetime: o.PasswordLifetime, Timing: o.Timing,
 	})
 	s.auth.Resolve = s.people.ForAPI
 	if s.dex != nil {
@@ -151,7 +155,7 @@ func New(o Options) (*Server, error) {
 		OpenID: openid.New(db, s.sessions, s.identity, o.Log),
 		Apps:   o.Apps, Sessions: s.sessions, Passwords: s.passwords, Identity: s.identity, TrustedProxies: o.TrustedProxies,
 		Store: db, Auth: s.auth, CrossOrigin: s.crossOrigin, Origin: origin, Limits: o.Proxy, AnonymousReads: o.PlatformCompat,
-		RequestTimeout: o.RequestTimeout, Metrics: s.metrics, Tracing: o.Tracing, Log: o.Log, Now: o.Now,
+		RequestTimeout: o.RequestTimeout, Timing: o.Timing, Metrics: s.metrics, Tracing: o.Tracing, Log: o.Log, Now: o.Now,
 	})
 	if s.monitor, err = s.newMonitor(origin); err != nil {
 		return nil, err

@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/internal/addon/appmanifest"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/portal"
 	"zaentrum.io/zae/internal/portal/store"
 )
 
@@ -96,6 +97,12 @@ func TestSetup_UnknownOnBadResponse(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b := *b
 			b.t = t
+			if tc.note == "timed out" {
+				b.serve(func(o *portal.Options) {
+					o.Resolve = map[string]string{"example": app.address()}
+					o.Timing.Timeouts.Setup = shortTimeout
+				})
+			}
 			app.with(tc.answer)
 			start := time.Now()
 			var got apitype.Setup

@@ -231,7 +231,7 @@ func TestKeys_DropsRevokedKey(t *testing.T) {
 		if s := get(fresh); s != 200 {
 			t.Error(s)
 		}
-		if time.Since(start) > 4*time.Second { // a blocked request takes 5s; tolerate some that are slow from load
+		if time.Since(start) > 4*time.Second { // a blocked request waits for the timeout; tolerate some that are slow from load
 			slow++
 		}
 	}

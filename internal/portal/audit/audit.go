@@ -27,8 +27,6 @@ import (
 )
 
 const (
-	// storeTimeout keeps a hung database from delaying a write for long.
-	storeTimeout = 5 * time.Second
 	// trimEvery is the number of entries written between two deletions of old entries.
 	trimEvery = 200
 	// userEventsPerEntry is how many of users' own events count as one of those entries.
@@ -48,10 +46,12 @@ type Limits struct {
 
 // Logger writes each entry to the database and, independently, to the log.
 type Logger struct {
-	Store  store.Store
-	Log    *slog.Logger
-	Now    func() time.Time
-	Limits Limits
+	Store store.Store
+	Log   *slog.Logger
+	Now   func() time.Time
+	// StoreTimeout keeps a hung database from delaying a write for long.
+	StoreTimeout time.Duration
+	Limits       Limits
 
 	count, userEvents atomic.Int64
 	// recent holds the notices that are not repeated yet.
@@ -84,7 +84,7 @@ func From(ctx context.Context) *Entry {
 func (a *Logger) Begin(c *httpx.Call, from auth.Caller, verb string) *Entry {
 	n := a.newEntry(c.Request, from, verb)
 	c.WriteCtx = context.WithValue(c.WriteCtx, entryKey{}, n)
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.Ctx), storeTimeout)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.Ctx), a.StoreTimeout)
 	defer cancel()
 	id, err := a.Store.AddAudit(ctx, n.row)
 	if err != nil {
@@ -143,7 +143,7 @@ func (a *Logger) End(r *http.Request, n *Entry, status int, replayed bool, err e
 // finish logs and stores an entry that has its outcome. It logs first, because the database may fail.
 func (a *Logger) finish(ctx context.Context, n *Entry) {
 	a.writeLog(ctx, n)
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), storeTimeout)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), a.StoreTimeout)
 	defer cancel()
 	n.row.Changes, _ = json.Marshal(n.changes) // API types always encode
 	var err error

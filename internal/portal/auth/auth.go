@@ -18,6 +18,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/login"
 	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/portal/timing"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -58,6 +59,8 @@ type Config struct {
 	Transport http.RoundTripper
 	// Log optionally receives the cause of issuer failures.
 	Log *slog.Logger
+	// Timeouts defaults to those of timing.Default.
+	Timeouts timing.Timeouts
 }
 
 func (a Config) withDefaults() Config {
@@ -65,6 +68,7 @@ func (a Config) withDefaults() Config {
 	a.WebClient = cmp.Or(a.WebClient, "zaentrum-web")
 	a.RoleClaim = cmp.Or(a.RoleClaim, "realm_access.roles")
 	a.AdminRole = cmp.Or(a.AdminRole, "zaentrum-admin")
+	a.Timeouts = cmp.Or(a.Timeouts, timing.Default.Timeouts)
 	if len(a.Scopes) > 0 && !slices.Contains(a.Scopes, "openid") {
 		a.Scopes = append([]string{"openid"}, a.Scopes...)
 	}

@@ -23,12 +23,9 @@ import (
 )
 
 const (
-	issuerTimeout = 5 * time.Second
 	// discoveryInterval is the minimum delay before failed discovery is retried.
 	discoveryInterval = time.Second
 	maxIssuerResponse = 1 << 20
-	// originsTimeout is how long serving the settings page waits for discovery.
-	originsTimeout = 2 * time.Second
 	// leeway is the allowed clock skew.
 	leeway = 30 * time.Second
 )
@@ -64,7 +61,7 @@ func newIssuer(a Config, now func() time.Time, tracing *telemetry.Tracing) *issu
 	i.userInfos.MaxAge = userInfoTTL
 	i.userInfos.Now = now
 	i.client = &http.Client{
-		Transport: &issuerTransport{next: transport, tracing: tracing}, Timeout: issuerTimeout,
+		Transport: &issuerTransport{next: transport, tracing: tracing}, Timeout: i.config.Timeouts.Issuer,
 		CheckRedirect: func(r *http.Request, via []*http.Request) error {
 			downgrade := via[0].URL.Scheme == "https" && r.URL.Scheme != "https"
 			if len(via) > 3 || downgrade {
@@ -163,7 +160,7 @@ func (i *issuer) loadVerifier(ctx context.Context) *oidc.IDTokenVerifier {
 			return verifier, nil
 		}
 		// The result is shared, so one caller's cancellation must not abort it.
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), issuerTimeout)
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), i.config.Timeouts.Issuer)
 		defer cancel()
 		verifier, keys, origins, err := i.discover(ctx)
 		i.failure.record(err)
@@ -231,7 +228,7 @@ func (i *issuer) browserOrigins(ctx context.Context) []string {
 	if i.config.Issuer == "" {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, originsTimeout)
+	ctx, cancel := context.WithTimeout(ctx, i.config.Timeouts.IssuerOrigins)
 	defer cancel()
 	i.loadVerifier(ctx)
 	own, err := url.Parse(i.config.Issuer)

@@ -93,7 +93,7 @@ func (k *keySet) refresh(ctx context.Context) ([]jose.JSONWebKey, error) {
 		k.attemptedAt = now
 		k.mu.Unlock()
 		// The result is shared, so one caller's cancellation must not abort it.
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), issuerTimeout)
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), k.client.Timeout)
 		defer cancel()
 		keys, err := fetchKeys(ctx, k.client, k.url)
 		k.failure.record(err)

@@ -76,7 +76,7 @@ func (c *Client) probe(ctx context.Context) (string, error) {
 	if c.API == nil {
 		return NoteNoCluster, nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	ctx, cancel := context.WithTimeout(ctx, c.Timing.Timeouts.Availability)
 	defer cancel()
 	err := c.API.List(ctx, &v1alpha1.ZaentrumAddonList{}, client.InNamespace(c.Namespace), client.Limit(1))
 	switch {

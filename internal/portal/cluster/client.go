@@ -16,6 +16,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/lastwrite"
 	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/timing"
 )
 
 // FieldManager owns the fields that portal-api writes.
@@ -30,6 +31,7 @@ type Client struct {
 	PlatformServices []string
 	Log              *slog.Logger
 	Now              func() time.Time
+	Timing           timing.Timing
 
 	watch      atomic.Pointer[Watch] // nil unless a Watch is running
 	configMaps sync.Map              // the informers of WatchConfigMap, by name

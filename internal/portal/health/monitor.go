@@ -21,6 +21,7 @@ import (
 	"zaentrum.io/zae/internal/portal/gateway/people"
 	"zaentrum.io/zae/internal/portal/health/problem"
 	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/portal/timing"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -30,7 +31,6 @@ const (
 	minDelay     = time.Second
 	// The list is computed this many times per delay, but at least every maxInterval.
 	passesPerDelay, maxInterval = 12, 15 * time.Second
-	readTimeout                 = 8 * time.Second
 )
 
 // Config is what the installation's flags set.
@@ -55,8 +55,9 @@ type Config struct {
 // Options holds a Monitor's dependencies.
 type Options struct {
 	Config
-	Addons  *addons.Service
-	Metrics *telemetry.Portal
+	Addons   *addons.Service
+	Metrics  *telemetry.Portal
+	Timeouts timing.Timeouts
 	// Installation names the installation in messages.
 	Installation string
 	// Origin is zae's public address without a path, or "".
@@ -92,7 +93,7 @@ func New(o Options) (*Monitor, error) {
 	c := o.Addons.Cluster
 	m := &Monitor{o: o, sources: newSources(c, o.Config), state: newStateStore(c), found: map[string]time.Time{}}
 	m.probing.Interval, m.logging.Interval = time.Minute, time.Minute
-	m.provider = newProviderProbe(o.Provider)
+	m.provider = newProviderProbe(o)
 	m.address = newAddressProbe(o)
 	m.notifier = &notifier{dir: o.SecretDir, delay: o.Delay, installation: o.Installation, origin: o.Origin, state: m.state, log: c.Log}
 	return m, nil
@@ -144,7 +145,7 @@ func (m *Monitor) examine(ctx context.Context) (*problem.Input, []apitype.Health
 // OfAddon returns the problems that explain why an addon does not work. It omits what it cannot read, since the addon's
 // status is useful without that.
 func (m *Monitor) OfAddon(ctx context.Context, addon *v1alpha1.ZaentrumAddon) []apitype.HealthProblem {
-	ctx, cancel := context.WithTimeout(ctx, readTimeout)
+	ctx, cancel := context.WithTimeout(ctx, m.o.Timeouts.Problems)
 	defer cancel()
 	c := m.o.Addons.Cluster
 	stored, _ := m.state.read(ctx)
@@ -170,7 +171,7 @@ func (m *Monitor) collect(ctx context.Context) (*problem.Input, *state, error) {
 			c.Log.Warn("cannot read the database", telemetry.KeyError, cmp.Or(store.Cause(err), err.Error()))
 		})
 	}
-	ctx, cancel := context.WithTimeout(ctx, readTimeout)
+	ctx, cancel := context.WithTimeout(ctx, m.o.Timeouts.Problems)
 	defer cancel()
 	stored, err := m.state.read(ctx)
 	if err != nil {
@@ -202,7 +203,7 @@ func (m *Monitor) find(in *problem.Input, stored *state) []apitype.HealthProblem
 }
 
 func (m *Monitor) readDatabase(ctx context.Context, in *problem.Input) (err error) {
-	ctx, cancel := context.WithTimeout(ctx, readTimeout)
+	ctx, cancel := context.WithTimeout(ctx, m.o.Timeouts.Problems)
 	defer cancel()
 	if in.Registrations, err = m.o.Addons.Store.Failures(ctx); err != nil {
 		return err

@@ -14,22 +14,21 @@ import (
 	"zaentrum.io/zae/internal/portal/health/problem"
 )
 
-const probeTimeout = 5 * time.Second
-
 // AddressProbePath is what the server requests from its own public address. It is served from memory, without a sign-in.
 const AddressProbePath = apitype.PathSettingsPage + "/config.json"
 
 // probe requests a URL, and keeps the latest result.
 type probe struct {
 	transport http.RoundTripper // nil if the probe is off
+	timeout   time.Duration
 	url       string
 	subject   string // what its errors call the server
 	result    atomic.Pointer[problem.Endpoint]
 }
 
 // newProviderProbe requests the bundled provider's metadata, by the same path as a sign-in. The transport sets the host.
-func newProviderProbe(transport http.RoundTripper) *probe {
-	return &probe{transport: transport, url: "/.well-known/openid-configuration", subject: "its Service"}
+func newProviderProbe(o Options) *probe {
+	return &probe{transport: o.Provider, timeout: o.Timeouts.Probe, url: "/.well-known/openid-configuration", subject: "its Service"}
 }
 
 // newAddressProbe opens a new connection each time, because an open one would outlive a closed port or a certificate.
@@ -37,7 +36,7 @@ func newAddressProbe(o Options) *probe {
 	if !o.Address || o.Origin == "" {
 		return &probe{}
 	}
-	dialer := net.Dialer{Timeout: probeTimeout}
+	dialer := net.Dialer{Timeout: o.Timeouts.Probe}
 	dial := func(ctx context.Context, network, address string) (net.Conn, error) {
 		if o.IngressIP != nil {
 			_, port, _ := net.SplitHostPort(address) // net/http always adds a port
@@ -45,8 +44,8 @@ func newAddressProbe(o Options) *probe {
 		}
 		return dialer.DialContext(ctx, network, address)
 	}
-	transport := &http.Transport{DialContext: dial, TLSHandshakeTimeout: probeTimeout, DisableKeepAlives: true}
-	return &probe{transport: transport, url: o.Origin + AddressProbePath, subject: o.Origin}
+	transport := &http.Transport{DialContext: dial, TLSHandshakeTimeout: o.Timeouts.Probe, DisableKeepAlives: true}
+	return &probe{transport: transport, timeout: o.Timeouts.Probe, url: o.Origin + AddressProbePath, subject: o.Origin}
 }
 
 // last returns the latest result, and waits for the first one. It returns nil if the probe is off.
@@ -67,7 +66,7 @@ func (p *probe) refresh(ctx context.Context) {
 }
 
 func (p *probe) request(ctx context.Context) problem.Endpoint {
-	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
+	ctx, cancel := context.WithTimeout(ctx, p.timeout)
 	defer cancel()
 	r, _ := http.NewRequestWithContext(ctx, http.MethodGet, p.url, nil) // the URL is valid
 	response, err := p.transport.RoundTrip(r)

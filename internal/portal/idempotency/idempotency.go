@@ -40,6 +40,8 @@ type Keys struct {
 	RequestTimeout time.Duration
 	Log            *slog.Logger
 	Now            func() time.Time
+	// StoreTimeout limits storing the outcome. It should be shorter than attemptGrace.
+	StoreTimeout time.Duration
 }
 
 // Attempt is one execution of a request with a key. A nil Attempt is valid, and represents a request without one.
@@ -107,7 +109,7 @@ func Do[In, Out any](s *Keys, c *httpx.Call, in In, do func(*httpx.Call, In) (Ou
 // finish stores an attempt's outcome. If that fails, the next attempt recovers it from the cluster.
 func (s *Keys) finish(c *httpx.Call, a *Attempt, response []byte, failed error) {
 	// The write may have used up the request timeout.
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.Request.Context()), attemptGrace/2)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.Request.Context()), s.StoreTimeout)
 	defer cancel()
 	var err error
 	switch {

@@ -13,14 +13,14 @@ const (
 	// A Fallback uses a value for freshFor without asking the database, and up to maxStale while another caller asks.
 	freshFor = 2 * time.Second
 	maxStale = 3 * time.Second
-	// reloadTimeout is how long a caller waits for the database if there is a value to fall back on.
-	reloadTimeout = 2 * time.Second
 )
 
 // Fallback caches database rows for freshFor and, while the database is unavailable, for Grace.
 type Fallback[V any] struct {
 	Grace time.Duration
 	Now   func() time.Time
+	// ReloadTimeout is how long a caller waits for the database if there is a value to fall back on.
+	ReloadTimeout time.Duration
 
 	mu      sync.Mutex
 	entries map[string]*entry[V]
@@ -35,7 +35,7 @@ type entry[V any] struct {
 }
 
 // usable reports whether a caller may skip the database, because the value is fresh or another caller is already asking.
-func (e *entry[V]) usable(now time.Time) bool {
+func (e *entry[V]) usable(now time.Time, reloadTimeout time.Duration) bool {
 	sinceLoad, sinceFailure := now.Sub(e.loaded).Abs(), now.Sub(e.failed).Abs()
 	if e.reloading {
 		return sinceLoad < maxStale || sinceFailure < freshFor+reloadTimeout
@@ -50,13 +50,13 @@ func (c *Fallback[V]) Get(ctx context.Context, key string, load func(context.Con
 	old, generation := c.entries[key], c.generation
 	inGrace := old != nil && now.Sub(old.loaded) < c.Grace
 	if inGrace {
-		if old.usable(now) {
+		if old.usable(now, c.ReloadTimeout) {
 			c.mu.Unlock()
 			return old.value, nil
 		}
 		old.reloading = true
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(context.WithoutCancel(ctx), reloadTimeout) // a caller who leaves is not an outage
+		ctx, cancel = context.WithTimeout(context.WithoutCancel(ctx), c.ReloadTimeout) // a caller who leaves is not an outage
 		defer cancel()
 	}
 	c.mu.Unlock()

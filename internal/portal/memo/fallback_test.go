@@ -14,7 +14,7 @@ func found(context.Context) (*int, error) { return new(int), nil }
 
 func TestFallback_HungDatabase(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		c := Fallback[int]{Grace: time.Minute, Now: time.Now}
+		c := Fallback[int]{Grace: time.Minute, ReloadTimeout: 2 * time.Second, Now: time.Now}
 		hang := func(ctx context.Context) (*int, error) {
 			select {
 			case <-ctx.Done():
@@ -24,7 +24,7 @@ func TestFallback_HungDatabase(t *testing.T) {
 		}
 		want, _ := c.Get(t.Context(), "a", found)
 		time.Sleep(10 * time.Second)
-		for _, wait := range []time.Duration{reloadTimeout, 0} {
+		for _, wait := range []time.Duration{c.ReloadTimeout, 0} {
 			start := time.Now()
 			if got, err := c.Get(t.Context(), "a", hang); got != want || time.Since(start) != wait {
 				t.Errorf("got %v, %v after %s; want the cached value after %s", got, err, time.Since(start), wait)

@@ -19,11 +19,7 @@ import (
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
-const (
-	concurrentChecks = 8
-	// releaseNotesTimeout keeps slow downloads from failing a request whose versions are already known.
-	releaseNotesTimeout = 5 * time.Second
-)
+const concurrentChecks = 8
 
 // publishedVersions holds the result of the last check of each deployed chart. The zero value is empty.
 type publishedVersions struct {
@@ -131,7 +127,7 @@ func (s *Service) Updates(c *httpx.Call, _ httpx.Empty) (apitype.Updates, error)
 		out.Images = s.imageUpdates(c.Ctx, all)
 	}
 	s.CheckVersions(c.WriteCtx, all, 0) // finish even if the client disconnects, since the results are kept
-	ctx, cancel := context.WithTimeout(c.Ctx, releaseNotesTimeout)
+	ctx, cancel := context.WithTimeout(c.Ctx, s.Cluster.Timing.Timeouts.ReleaseNotes)
 	defer cancel()
 	items := make([]apitype.OutdatedAddon, len(all))
 	var downloads errgroup.Group

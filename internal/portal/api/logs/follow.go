@@ -17,11 +17,6 @@ import (
 )
 
 const (
-	// pollInterval is how often a stream checks for new pods and restarted containers.
-	pollInterval = 2 * time.Second
-	pollTimeout  = 10 * time.Second
-	// backlogTimeout keeps an unresponsive node from delaying the other logs.
-	backlogTimeout = 3 * time.Second
 	// resumeOverlap covers lines that arrive out of order from different nodes. Clients drop the repeated lines.
 	resumeOverlap = 10 * time.Second
 	maxBatch      = 64 // lines per event
@@ -109,7 +104,7 @@ func (f *follower) Run(ctx context.Context, send func(sse.Message)) sse.Message 
 	f.sendBacklog(ctx)
 	f.openLogs(ctx)
 	f.tail = apitype.MaxLogTail // containers that start later are read from their first line
-	poll := time.NewTicker(pollInterval)
+	poll := time.NewTicker(f.service.Cluster.Timing.Intervals.LogPoll)
 	defer poll.Stop()
 	for !f.finished() {
 		select {
@@ -134,7 +129,7 @@ func (f *follower) Run(ctx context.Context, send func(sse.Message)) sse.Message 
 
 // sendBacklog sends the existing lines, merged by time. A log that is too large or cannot be read is left to openLogs.
 func (f *follower) sendBacklog(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, backlogTimeout)
+	ctx, cancel := context.WithTimeout(ctx, f.service.Cluster.Timing.Timeouts.LogBacklog)
 	defer cancel()
 	containers, _ := f.readable() // openLogs sends the notes
 	var lines []apitype.LogLine
@@ -161,7 +156,7 @@ func (f *follower) finished() bool {
 }
 
 func (f *follower) refresh(ctx context.Context) error {
-	limited, cancel := context.WithTimeout(ctx, pollTimeout)
+	limited, cancel := context.WithTimeout(ctx, f.service.Cluster.Timing.Timeouts.LogPoll)
 	defer cancel()
 	addon, pods, err := f.finder.find(limited)
 	if err != nil {

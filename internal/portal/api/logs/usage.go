@@ -4,7 +4,6 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -20,9 +19,6 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/api/addons"
 )
-
-// usageTimeout keeps a hung metrics-server from delaying an addon's status for long.
-const usageTimeout = 4 * time.Second
 
 // Usage returns what an addon's volumes and containers use. An entry that cannot be measured says why.
 func (s *Service) Usage(ctx context.Context, addon *v1alpha1.ZaentrumAddon) []apitype.Usage {
@@ -109,7 +105,7 @@ type podMetrics struct {
 
 // podMetrics returns the metrics by pod name, and the explanation for a container that has none.
 func (s *Service) podMetrics(ctx context.Context, addon string) (_ map[string]podMetrics, unknown string) {
-	ctx, cancel := context.WithTimeout(ctx, usageTimeout)
+	ctx, cancel := context.WithTimeout(ctx, s.Cluster.Timing.Timeouts.Usage)
 	defer cancel()
 	var list unstructured.UnstructuredList
 	list.SetGroupVersionKind(schema.GroupVersionKind{Group: "metrics.k8s.io", Version: "v1beta1", Kind: "PodMetricsList"})

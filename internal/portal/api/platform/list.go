@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
-	"time"
 
 	"golang.org/x/sync/errgroup"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -18,10 +17,7 @@ import (
 )
 
 // Limits for fetching the manifests of addons registered by address, so that a slow one cannot hold up the list.
-const (
-	refreshTimeout     = 2 * time.Second
-	refreshConcurrency = 8
-)
+const refreshConcurrency = 8
 
 // Row is an entry in the addon list.
 type Row struct {
@@ -60,7 +56,7 @@ func (h *Handlers) rows(ctx context.Context, name string) ([]Row, error) {
 	if err := cmp.Or(listErr, addonsErr, appsErr); err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, refreshTimeout)
+	ctx, cancel := context.WithTimeout(ctx, h.Addons.Cluster.Timing.Timeouts.ListRefresh)
 	defer cancel()
 	var fetches errgroup.Group
 	fetches.SetLimit(refreshConcurrency)

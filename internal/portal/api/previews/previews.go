@@ -26,8 +26,6 @@ import (
 	"zaentrum.io/zae/internal/telemetry"
 )
 
-const deleteTimeout = 5 * time.Second
-
 // Handlers holds the endpoint's dependencies.
 type Handlers struct {
 	// BackupsOff is true if the operator is known to have no backup repository.
@@ -191,7 +189,7 @@ func (h *Handlers) wait(ctx context.Context, p *v1alpha1.ZaentrumAddonPreview) (
 // delete deletes the preview, even after a disconnect or timeout. If that fails, the operator deletes it when it
 // expires.
 func (h *Handlers) delete(ctx context.Context, p *v1alpha1.ZaentrumAddonPreview) {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), deleteTimeout)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), h.Cluster.Timing.Timeouts.PreviewDelete)
 	defer cancel()
 	if err := client.IgnoreNotFound(h.Cluster.API.Delete(ctx, p)); err != nil {
 		h.Cluster.Log.WarnContext(ctx, "preview not deleted", telemetry.KeyAddon, p.Spec.Addon, "error", clusterFault(err, "delete previews"))

@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"slices"
 	"sync"
-	"time"
 
 	"k8s.io/apimachinery/pkg/util/resourceversion"
 	"k8s.io/client-go/util/workqueue"
@@ -21,12 +20,8 @@ import (
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
-const (
-	// maxPending limits the unpublished states per addon. The oldest are dropped first.
-	maxPending = 16
-	// resyncInterval is how often the database is polled for other replicas' writes.
-	resyncInterval = 2 * time.Second
-)
+// maxPending limits the unpublished states per addon. The oldest are dropped first.
+const maxPending = 16
 
 // addonStreams publishes per-addon streams. One worker encodes each change once for all subscribers.
 type addonStreams struct {
@@ -75,7 +70,7 @@ func (s *addonStreams) run(ctx context.Context, w *cluster.Watch) {
 			queue.Done(name)
 		}
 	})
-	for async.Sleep(ctx, resyncInterval) {
+	for async.Sleep(ctx, s.hub.ResyncInterval) {
 		s.resync(ctx)
 	}
 	s.mu.Lock()

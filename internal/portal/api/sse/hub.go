@@ -37,6 +37,7 @@ type Options struct {
 	Addons                    *addons.Service
 	Streams, StreamsPerCaller int
 	Heartbeat, RequestTimeout time.Duration
+	ResyncInterval            time.Duration
 	Metrics                   *telemetry.Portal
 	Now                       func() time.Time
 }

@@ -34,7 +34,7 @@ func (l *listStreams) run(ctx context.Context) {
 	l.mu.Lock()
 	l.running = true
 	l.mu.Unlock()
-	resync := time.NewTicker(resyncInterval)
+	resync := time.NewTicker(l.hub.ResyncInterval)
 	defer resync.Stop()
 	for ctx.Err() == nil {
 		select {

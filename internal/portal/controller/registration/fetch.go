@@ -17,10 +17,7 @@ import (
 	"zaentrum.io/zae/internal/telemetry/trace"
 )
 
-const (
-	manifestTimeout = 5 * time.Second
-	maxRedirects    = 3
-)
+const maxRedirects = 3
 
 var (
 	errRedirect = errors.New("redirected to another host or too many times")
@@ -36,9 +33,9 @@ type Fetcher struct {
 }
 
 // NewFetcher returns a Fetcher that connects through d.
-func NewFetcher(d *proxy.Dialer, tracing *telemetry.Tracing) *Fetcher {
+func NewFetcher(d *proxy.Dialer, timeout time.Duration, tracing *telemetry.Tracing) *Fetcher {
 	return &Fetcher{dialer: d, tracing: tracing, client: &http.Client{
-		Timeout: manifestTimeout,
+		Timeout: timeout,
 		Transport: &http.Transport{
 			DialContext:            d.Dial,
 			DisableKeepAlives:      true, // fetches are minutes apart

@@ -26,7 +26,6 @@ const (
 	encryptionKeyBytes = 32
 	// keyRefresh is how long replicas can disagree after the ConfigMap is deleted.
 	keyRefresh = 10 * time.Second
-	keyTimeout = 4 * time.Second
 )
 
 // signingKey is the RSA key that all replicas share. The API server cannot read Secrets, and its database must hold none.
@@ -65,7 +64,7 @@ func (k *signingKey) get(ctx context.Context) (*jose.JSONWebKey, error) {
 }
 
 func (k *signingKey) load(ctx context.Context) (*jose.JSONWebKey, error) {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), keyTimeout)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), k.cluster.Timing.Timeouts.SigningKey)
 	defer cancel()
 	secret, err := k.encryptionKey(ctx)
 	if err != nil {
@@ -111,7 +110,7 @@ func (k *signingKey) create(ctx context.Context, id string, secret []byte) error
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), keyTimeout) // generating the key may have used up the caller's time
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), k.cluster.Timing.Timeouts.SigningKey) // generating the key may have used up the caller's time
 	defer cancel()
 	return k.store.AddSigningKey(ctx, id, encrypted.FullSerialize())
 }

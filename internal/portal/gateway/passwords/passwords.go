@@ -55,7 +55,7 @@ type Service struct {
 func New(db store.Passwords, s *sessions.Service, lifetime time.Duration) *Service {
 	return &Service{
 		store: db, sessions: s, lifetime: lifetime, failures: rate.NewLimiter(failuresPerSecond, failureBurst),
-		hashes: memo.Fallback[sets.Set[string]]{Grace: people.OutageGrace, Now: s.Now},
+		hashes: memo.Fallback[sets.Set[string]]{Grace: people.OutageGrace, ReloadTimeout: s.People.Timing.Timeouts.CacheReload, Now: s.Now},
 	}
 }
 

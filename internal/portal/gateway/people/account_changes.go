@@ -77,7 +77,7 @@ func (s *Service) reportOfChange(ctx context.Context, in apitype.AccountChange) 
 	if !ends {
 		return nil, nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, clusterTimeout)
+	ctx, cancel := context.WithTimeout(ctx, s.Timing.Timeouts.People)
 	defer cancel()
 	user, err := s.Store.User(ctx, store.Identity{Issuer: s.Auth.Issuer, Subject: in.User}.ID())
 	if err != nil {

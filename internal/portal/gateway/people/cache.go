@@ -36,10 +36,11 @@ type Cache struct {
 	last   atomic.Int64
 }
 
-func newCache(db store.Users, now func() time.Time, onRewind func()) *Cache {
+func newCache(db store.Users, reloadTimeout time.Duration, now func() time.Time, onRewind func()) *Cache {
 	return &Cache{
 		store: db, onRewind: onRewind,
-		values: memo.Owned{MaxBytes: maxCacheBytes}, polls: memo.Fallback[store.Changes]{Grace: OutageGrace, Now: now},
+		values: memo.Owned{MaxBytes: maxCacheBytes},
+		polls:  memo.Fallback[store.Changes]{Grace: OutageGrace, ReloadTimeout: reloadTimeout, Now: now},
 	}
 }
 

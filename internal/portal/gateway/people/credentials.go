@@ -160,7 +160,7 @@ func (s *Service) RecordUse(ctx context.Context, id string, last time.Time, writ
 		return
 	}
 	_, _ = s.uses.Get(id, func() (*error, error) { // never fails
-		ctx, cancel := context.WithTimeout(ctx, apiTimeout)
+		ctx, cancel := context.WithTimeout(ctx, s.Timing.Timeouts.Account)
 		defer cancel()
 		return new(write(ctx, now)), nil
 	})

@@ -60,7 +60,7 @@ func (s *Service) endAccess(ctx context.Context, user *store.User, why reason, a
 		return nil, err
 	}
 	// This is first, because a refreshed token would be later than the cutoff. Its time limit leaves time for the rest.
-	limited, cancel := context.WithTimeout(ctx, clusterTimeout)
+	limited, cancel := context.WithTimeout(ctx, s.Timing.Timeouts.People)
 	defer cancel()
 	revokeErr := s.revokeAtDex(limited, user, "")
 	if revokeErr != nil && why == accountUnblocked { // only the block still refuses those tokens

@@ -68,7 +68,7 @@ func (s *Service) awaitStart(ctx context.Context) {
 		return
 	}
 	ctx = context.WithoutCancel(ctx)
-	poll, cancel := context.WithTimeout(ctx, apiTimeout)
+	poll, cancel := context.WithTimeout(ctx, s.Timing.Timeouts.Account)
 	defer cancel()
 	if s.Cache.refresh(poll) == nil && !s.imports.started.Load() && !s.imports.failing.Load() {
 		s.importAll(ctx, false)
@@ -156,7 +156,7 @@ func (s *Service) importConfigMap(ctx context.Context, name, merged string) (str
 	}
 	// Accounts follow their blocks. The mirror is only a copy of Dex's storage, so it restores none.
 	if s.dex != nil && name == restoredName {
-		ctx, cancel := context.WithTimeout(ctx, clusterTimeout) // the next attempt continues with the rest
+		ctx, cancel := context.WithTimeout(ctx, s.Timing.Timeouts.People) // the next attempt continues with the rest
 		defer cancel()
 		var bundled []dex.Account
 		for _, entry := range saved {

@@ -27,11 +27,9 @@ const (
 	restoredName = "zae-people-restored"
 	mirrorKey    = "people"
 
-	syncInterval = 2 * time.Second
 	// resyncInterval is how soon a mirror that was deleted, or that a crashed replica did not write, is corrected.
 	resyncInterval = 5 * time.Minute
 	retryInterval  = 10 * time.Second
-	clusterTimeout = 5 * time.Second
 	maxDecoded     = 32 << 20
 )
 
@@ -45,7 +43,7 @@ type mirrorState struct {
 func (s *Service) Run(ctx context.Context) {
 	defer s.flushMirror(context.WithoutCancel(ctx))
 	var due time.Time
-	for running := true; running; running = async.Sleep(ctx, syncInterval) {
+	for running := true; running; running = async.Sleep(ctx, s.Timing.Intervals.PeopleSync) {
 		s.importAll(ctx, true)
 		s.recordAccounts(ctx)
 		if !s.imports.started.Load() { // the mirror may hold more than the database
@@ -76,7 +74,7 @@ func (s *Service) flushMirror(ctx context.Context) {
 	if !s.imports.started.Load() || s.mirror.current.Load() {
 		return
 	}
-	ctx, cancel := context.WithTimeout(ctx, clusterTimeout)
+	ctx, cancel := context.WithTimeout(ctx, s.Timing.Timeouts.People)
 	defer cancel()
 	if err := s.writeMirror(ctx); err != nil {
 		s.Log.WarnContext(ctx, "backups lack the latest names and blocks until another replica saves them", "error", err)
@@ -85,7 +83,7 @@ func (s *Service) flushMirror(ctx context.Context) {
 
 // configMap returns an empty ConfigMap if there is none.
 func (s *Service) configMap(ctx context.Context, name string) (*corev1.ConfigMap, error) {
-	ctx, cancel := context.WithTimeout(ctx, clusterTimeout)
+	ctx, cancel := context.WithTimeout(ctx, s.Timing.Timeouts.People)
 	defer cancel()
 	return s.Cluster.ConfigMap(ctx, name)
 }
@@ -122,7 +120,7 @@ func (s *Service) writeMirror(ctx context.Context) error {
 	case len(data) > corev1.MaxSecretSize:
 		return fmt.Errorf("%d accounts and addresses do not fit into ConfigMap %s", len(accounts), MirrorName)
 	}
-	ctx, cancel := context.WithTimeout(ctx, clusterTimeout)
+	ctx, cancel := context.WithTimeout(ctx, s.Timing.Timeouts.People)
 	defer cancel()
 	desired := corev1apply.ConfigMap(MirrorName, s.Cluster.Namespace).WithBinaryData(map[string][]byte{mirrorKey: data})
 	if err := s.Cluster.API.Apply(ctx, desired, cluster.FieldManager, client.ForceOwnership); err != nil {

@@ -16,6 +16,7 @@ import (
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/memo"
 	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/portal/timing"
 )
 
 const (
@@ -41,6 +42,8 @@ type Options struct {
 	VouchLifetime time.Duration
 	Log           *slog.Logger
 	Now           func() time.Time
+	// Timing defaults to timing.Default.
+	Timing timing.Timing
 }
 
 // Service reads and changes the accounts.
@@ -62,14 +65,16 @@ type Service struct {
 
 // New returns a Service.
 func New(o Options) *Service {
+	o.Timing = cmp.Or(o.Timing, timing.Default)
+	reloadTimeout := o.Timing.Timeouts.CacheReload
 	s := &Service{
 		Options:      o,
 		provider:     provider{issuer: o.Auth.Issuer},
-		roleClients:  memo.Fallback[[]string]{Grace: OutageGrace, Now: o.Now},
-		formerBlocks: memo.Fallback[[]store.User]{Grace: OutageGrace, Now: o.Now},
+		roleClients:  memo.Fallback[[]string]{Grace: OutageGrace, ReloadTimeout: reloadTimeout, Now: o.Now},
+		formerBlocks: memo.Fallback[[]store.User]{Grace: OutageGrace, ReloadTimeout: reloadTimeout, Now: o.Now},
 		uses:         memo.Cache[string, error]{MaxAge: time.Minute, Now: o.Now},
 	}
-	s.Cache = newCache(o.Store, o.Now, func() { s.imports.started.Store(false) })
+	s.Cache = newCache(o.Store, reloadTimeout, o.Now, func() { s.imports.started.Store(false) })
 	return s
 }
 

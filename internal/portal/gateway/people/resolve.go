@@ -5,16 +5,12 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
-
-// apiTimeout keeps a hung database from delaying the API for long.
-const apiTimeout = 2 * time.Second
 
 var (
 	errBlocked = fault.New(fault.Forbidden, "your access has been blocked").WithHint("ask an admin if you think that this is a mistake")
@@ -140,7 +136,7 @@ func (s *Service) tokenForAPI(ctx context.Context, c auth.Credential) (*auth.Per
 	if found == nil {
 		return s.unlessKnownBlocked(c.Token)
 	}
-	ctx, cancel := context.WithTimeout(ctx, apiTimeout)
+	ctx, cancel := context.WithTimeout(ctx, s.Timing.Timeouts.Account)
 	defer cancel()
 	user, err := s.resolve(ctx, c, "")
 	switch {
@@ -164,7 +160,7 @@ func (s *Service) unlessKnownBlocked(token *auth.Token) (*auth.Person, error) {
 
 // observe records a token that the API has received. It returns the user's account, or nil if none is available.
 func (s *Service) observe(ctx context.Context, c auth.Credential) *record {
-	limited, cancel := context.WithTimeout(ctx, apiTimeout)
+	limited, cancel := context.WithTimeout(ctx, s.Timing.Timeouts.Account)
 	defer cancel()
 	found, err := s.record(limited, c.Token.ID)
 	if err != nil {

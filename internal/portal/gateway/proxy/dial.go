@@ -15,7 +15,6 @@ import (
 )
 
 const (
-	dialTimeout = 5 * time.Second
 	redials     = 3
 	redialPause = 500 * time.Millisecond
 )
@@ -32,6 +31,8 @@ type Dialer struct {
 	Resolve map[string]string
 	// Deny optionally blocks additional addresses.
 	Deny func(netip.Addr) (string, bool)
+	// Timeout limits each attempt to connect.
+	Timeout time.Duration
 	// resolver overrides DNS in tests.
 	resolver *net.Resolver
 }
@@ -46,13 +47,13 @@ func (d *Dialer) Dial(ctx context.Context, network, addr string) (net.Conn, erro
 		return nil, errBlockedAddress
 	}
 	if to := cmp.Or(d.Resolve[host], d.Resolve["*"]); to != "" {
-		return (&net.Dialer{Timeout: dialTimeout}).DialContext(ctx, network, to)
+		return (&net.Dialer{Timeout: d.Timeout}).DialContext(ctx, network, to)
 	}
 	if !strings.Contains(host, ".") && d.Namespace != "" {
 		// An unqualified name would also be looked up in the node's search domains.
 		addr = net.JoinHostPort(host+"."+d.Namespace+".svc", port)
 	}
-	guarded := net.Dialer{Timeout: dialTimeout, Resolver: d.resolver, Control: d.checkAddress}
+	guarded := net.Dialer{Timeout: d.Timeout, Resolver: d.resolver, Control: d.checkAddress}
 	return guarded.DialContext(ctx, network, addr)
 }
 

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"zaentrum.io/zae/internal/portal/timing"
 )
 
 // nameServer resolves every name to one address and records the queries.
@@ -98,6 +100,7 @@ func TestDial_BlocksNonServiceAddresses(t *testing.T) {
 	_, port, _ := net.SplitHostPort(victim.Addr().String())
 	apiServer := netip.MustParseAddr("10.96.0.1")
 	d := &Dialer{
+		Timeout:   timing.Default.Timeouts.Dial,
 		Namespace: "zaentrum", Deny: func(a netip.Addr) (string, bool) { return "the API server", a == apiServer },
 		resolver: &net.Resolver{PreferGo: true, Dial: func(ctx context.Context, _, _ string) (net.Conn, error) {
 			return (&net.Dialer{}).DialContext(ctx, "udp", names.conn.LocalAddr().String())

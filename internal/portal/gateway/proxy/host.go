@@ -5,7 +5,6 @@ import (
 	"context"
 	"net/http"
 	"strings"
-	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/route"
@@ -17,9 +16,6 @@ import (
 	"zaentrum.io/zae/internal/portal/gateway/sessions"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
-
-// optionalSessionTimeout is how long a hung database delays a request for a public path, which then continues anonymously.
-const optionalSessionTimeout = 3 * time.Second
 
 // HandlesHost reports whether r is addressed to a host under the applications' domain.
 func (p *Proxy) HandlesHost(r *http.Request) bool {
@@ -154,7 +150,7 @@ func (p *Proxy) hostCaller(r *http.Request, addon *v1alpha1.ZaentrumAddon, ex *e
 		ctx := r.Context()
 		if public {
 			var cancel context.CancelFunc
-			ctx, cancel = context.WithTimeout(ctx, optionalSessionTimeout)
+			ctx, cancel = context.WithTimeout(ctx, p.Timing.Timeouts.OptionalSession)
 			defer cancel()
 		}
 		who.user, err = p.Sessions.User(ctx, addon, who.credential)

@@ -30,8 +30,6 @@ const (
 	identityAge = time.Minute
 	// maxIdentityBytes is enough for the headers of 20,000 pairs of a user and an addon.
 	maxIdentityBytes = 32 << 20
-	// preloadInterval is how soon the registration of a new addon is cached.
-	preloadInterval = 2 * time.Second
 )
 
 // caller is who sends a request to an isolated addon. The zero value is anonymous.
@@ -241,7 +239,7 @@ func (p *Proxy) upstream(ctx context.Context, name string) (*upstream, error) {
 // survives a database outage.
 func (p *Proxy) Preload(ctx context.Context) {
 	versions := map[string]string{}
-	for async.Sleep(ctx, preloadInterval) {
+	for async.Sleep(ctx, p.Timing.Intervals.Preload) {
 		for _, addon := range p.Sessions.Cluster.AllCached() {
 			if !access.Isolated(addon) || versions[addon.Name] == addon.ResourceVersion {
 				continue

@@ -32,6 +32,7 @@ import (
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/memo"
 	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/portal/timing"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/telemetry/trace"
 )
@@ -51,6 +52,7 @@ type Options struct {
 	AnonymousReads bool     // also serve console files without a token on the API mount
 	Limits         Limits
 	RequestTimeout time.Duration
+	Timing         timing.Timing
 	Metrics        *telemetry.Portal
 	Tracing        *telemetry.Tracing
 	Log            *slog.Logger
@@ -76,7 +78,7 @@ func New(d *Dialer, o Options) *Proxy {
 	o.Limits = o.Limits.withDefaults()
 	p := &Proxy{
 		Options:    o,
-		upstreams:  memo.Fallback[upstream]{Grace: math.MaxInt64, Now: o.Now},
+		upstreams:  memo.Fallback[upstream]{Grace: math.MaxInt64, ReloadTimeout: o.Timing.Timeouts.CacheReload, Now: o.Now},
 		tokens:     memo.Cache[string, auth.Credential]{MaxAge: lookupAge, Now: o.Now},
 		identities: memo.Cache[identityKey, http.Header]{MaxAge: identityAge, Now: o.Now, Size: identityBytes, MaxBytes: maxIdentityBytes},
 	}
@@ -90,7 +92,7 @@ func New(d *Dialer, o Options) *Proxy {
 			}
 			return &idleConn{Conn: conn, idle: p.Limits.Idle}, nil
 		},
-		TLSHandshakeTimeout:    dialTimeout,
+		TLSHandshakeTimeout:    d.Timeout,
 		TLSNextProto:           map[string]func(string, *tls.Conn) http.RoundTripper{}, // HTTP/1.1 only
 		ResponseHeaderTimeout:  p.Limits.Header,
 		ExpectContinueTimeout:  time.Second,

@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/appmanifest"
@@ -23,7 +22,6 @@ import (
 )
 
 const (
-	setupTimeout     = 5 * time.Second
 	maxSetup         = 64 << 10
 	maxSetupSections = 16
 	maxSetupSummary  = 300 // characters
@@ -90,7 +88,7 @@ func (p *Proxy) fetchSetup(ctx context.Context, r *http.Request, from string, ap
 		return status, err
 	}
 	defer release()
-	ctx, cancel := context.WithTimeout(ctx, setupTimeout)
+	ctx, cancel := context.WithTimeout(ctx, p.Timing.Timeouts.Setup)
 	defer cancel()
 	span, end := p.Tracing.Call(trace.From(ctx), "setup")
 	ex.trace = span
