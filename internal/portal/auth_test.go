@@ -1,8 +1,6 @@
 package portal_test
 
 import (
-	"crypto/rand"
-	"crypto/rsa"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -61,7 +59,7 @@ func TestAuth_AdminClaims(t *testing.T) {
 		o.Auth.ServiceAccounts = []string{"pipeline", "9f9f-subject"}
 	})
 	admin := map[string]any{"roles": []string{"zaentrum-admin"}}
-	otherKey, err := rsa.GenerateKey(rand.Reader, 2048)
+	otherKey, err := preparedKey()
 	b.must(err)
 	for name, tc := range map[string]struct {
 		claims map[string]any

@@ -54,13 +54,7 @@ func newOIDCFixture(t *testing.T, adjust ...func(*portal.Options)) *hostFixture 
 		})
 		h.onBoth("the pass-through", func(b *fixture) error { return b.visit(name, "GET", "/").wantStatus(http.StatusOK) })
 	}
-	h.onBoth("the signing key", (*fixture).hasSigningKey)
 	return h
-}
-
-// hasSigningKey requests the key. The first request generates it, and can time out while parallel tests generate theirs.
-func (b *fixture) hasSigningKey() error {
-	return b.visit("notes", "GET", "/.zae/oidc/keys").wantStatus(http.StatusOK)
 }
 
 // overridden returns a query with the parameters of changes in place of its own.
@@ -303,7 +297,7 @@ func TestOIDC_AccessEnds(t *testing.T) {
 
 func TestOIDC_ClaimsAndKey(t *testing.T) {
 	t.Parallel()
-	h := newOIDCFixture(t)
+	h := newOIDCFixture(t, func(o *portal.Options) { o.GenerateKey = nil }) // the real generator
 	var tokens tokenResponse
 	for i, tc := range []struct {
 		provider    map[string]any

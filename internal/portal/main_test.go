@@ -310,6 +310,7 @@ func (b *fixture) serve(adjust ...func(*portal.Options)) {
 		Store: b.db, Auth: auth.Config{Issuer: b.issuer.url}, PublicOrigin: "https://media.example.org",
 		Timing:           testTiming(),
 		RequestTimeout:   longTimeout,
+		GenerateKey:      preparedKey,
 		PlatformServices: []string{"kafka", "portal-api"},
 		Now:              func() time.Time { return time.Now().Add(time.Duration(b.skew.Load())) },
 		Log:              slog.New(slog.NewTextHandler(b.log, &slog.HandlerOptions{Level: slog.LevelDebug})),

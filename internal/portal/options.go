@@ -27,6 +27,7 @@ import (
 	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/controller/registration"
+	"zaentrum.io/zae/internal/portal/gateway/openid"
 	"zaentrum.io/zae/internal/portal/gateway/proxy"
 	"zaentrum.io/zae/internal/portal/health"
 	"zaentrum.io/zae/internal/portal/store"
@@ -122,6 +123,8 @@ type Options struct {
 	Log     *slog.Logger
 	// Now defaults to time.Now.
 	Now func() time.Time
+	// GenerateKey defaults to openid.GenerateKey.
+	GenerateKey openid.KeyGenerator
 }
 
 // Scheme returns the types that Options.Client must know.
@@ -182,6 +185,9 @@ func (o *Options) setDefaults() {
 	o.WebClient = cmp.Or(o.WebClient, "zaentrum-web")
 	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	o.Auth.Log, o.Auth.WebClient = o.Log, o.WebClient
+	if o.GenerateKey == nil {
+		o.GenerateKey = openid.GenerateKey
+	}
 	if o.Now == nil {
 		o.Now = time.Now
 	}

@@ -70,7 +70,6 @@ func (p releasedPerson) token(h *hostFixture) string {
 
 func (h *hostFixture) issuedSubject(session string) string {
 	h.t.Helper()
-	h.eventually("the signing key", h.hasSigningKey)
 	claims, err := h.verifyIDToken(h.idToken(session))
 	h.must(err)
 	return fmt.Sprint(claims["sub"])

@@ -16,6 +16,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/netguard"
 	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/portal/api/addons"
@@ -60,6 +61,7 @@ type Server struct {
 	people       *people.Service
 	sessions     *sessions.Service
 	identity     *identity.Issuer
+	openID       *openid.Provider
 	proxy        *proxy.Proxy
 	dex          *dexHost
 	watchDex     func(context.Context)
@@ -151,8 +153,9 @@ func New(o Options) (*Server, error) {
 	})
 	s.passwords = passwords.New(db, s.sessions, o.PasswordLifetime)
 	s.identity = &identity.Issuer{Store: db, Apps: o.Apps, RoleClaim: s.auth.Config.RoleClaim, AdminRole: s.auth.Config.AdminRole, Now: o.Now}
+	s.openID = openid.New(db, s.sessions, s.identity, o.GenerateKey, o.Log)
 	s.proxy = proxy.New(dialer, proxy.Options{
-		OpenID: openid.New(db, s.sessions, s.identity, o.Log),
+		OpenID: s.openID,
 		Apps:   o.Apps, Sessions: s.sessions, Passwords: s.passwords, Identity: s.identity, TrustedProxies: o.TrustedProxies,
 		Store: db, Auth: s.auth, CrossOrigin: s.crossOrigin, Origin: origin, Limits: o.Proxy, AnonymousReads: o.PlatformCompat,
 		RequestTimeout: o.RequestTimeout, Timing: o.Timing, Metrics: s.metrics, Tracing: o.Tracing, Log: o.Log, Now: o.Now,
@@ -205,12 +208,16 @@ func (s *Server) RunAndDrain(ctx context.Context, drain func()) error {
 		s.events.Run(ctx, nil)
 		return nil
 	}
-	watch := s.cluster.NewWatch(s.events.AddonChanged)
+	watch := s.cluster.NewWatch(func(before, after *v1alpha1.ZaentrumAddon) {
+		s.events.AddonChanged(before, after)
+		s.openID.AddonChanged(after)
+	})
 	group.Go(func() { s.events.Run(ctx, watch) })
 	group.Go(func() { watch.Run(watching) })
 	if s.o.Apps.Enabled() {
 		group.Go(func() { s.cluster.WatchConfigMap(watching, people.MirrorName) })
 		group.Go(func() { s.cluster.WatchConfigMap(watching, openid.KeyConfigMap) })
+		group.Go(func() { s.openID.PrepareKey(watching) })
 		group.Go(func() { s.people.Run(watching) })
 		group.Go(func() { s.proxy.Preload(ctx) })
 	}

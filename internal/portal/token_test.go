@@ -70,7 +70,7 @@ func TestToken_RejectsForgeries(t *testing.T) {
 	t.Parallel()
 	b := newClusterlessFixture(t)
 	claims := b.issuer.adminClaims()
-	rsaKey, err := rsa.GenerateKey(rand.Reader, 2048)
+	rsaKey, err := preparedKey()
 	b.must(err)
 	small, err := rsa.GenerateKey(rand.Reader, 1024) //nolint:gosec // too small, on purpose
 	b.must(err)

@@ -32,19 +32,36 @@ const (
 // The database therefore has the key in encrypted form, and a ConfigMap has the random key that decrypts it. Neither is of
 // use alone, and the loss of either leads to a new key.
 type signingKey struct {
-	store   store.OpenID
-	cluster *cluster.Client
-	now     func() time.Time
-	log     *slog.Logger
+	store    store.OpenID
+	cluster  *cluster.Client
+	now      func() time.Time
+	log      *slog.Logger
+	generate KeyGenerator
 
 	mu       sync.Mutex
 	key      *jose.JSONWebKey
 	err      error
 	reloadAt time.Time
+	// unsaved is kept after a failed write, so that the next attempt does not generate another key.
+	unsaved encryptedKey
 }
 
-// get keeps returning the last key while the cluster or the database is unavailable.
+// encryptedKey is a signing key as the database stores it. id identifies the key that decrypts it.
+type encryptedKey struct{ id, jwe string }
+
+// KeyGenerator returns a new signing key.
+type KeyGenerator func() (*rsa.PrivateKey, error)
+
+// GenerateKey is the KeyGenerator outside tests. It can take seconds on a busy machine.
+func GenerateKey() (*rsa.PrivateKey, error) { return rsa.GenerateKey(rand.Reader, 2048) }
+
+// get returns the key for a request. Other requests share the result, so a caller that disconnects aborts nothing.
 func (k *signingKey) get(ctx context.Context) (*jose.JSONWebKey, error) {
+	return k.refresh(context.WithoutCancel(ctx))
+}
+
+// refresh loads the key if that is due. It keeps returning the last one while the cluster or the database is unavailable.
+func (k *signingKey) refresh(ctx context.Context) (*jose.JSONWebKey, error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	if k.now().Before(k.reloadAt) {
@@ -54,9 +71,11 @@ func (k *signingKey) get(ctx context.Context) (*jose.JSONWebKey, error) {
 	k.reloadAt = k.now().Add(keyRefresh)
 	switch {
 	case err == nil:
-		k.key, k.err = key, nil
+		k.key = key
+		k.err = nil
 	case k.key == nil:
-		k.err, k.reloadAt = err, k.now().Add(time.Second)
+		k.err = err
+		k.reloadAt = k.now().Add(time.Second)
 	default:
 		k.log.WarnContext(ctx, "cannot reload the OpenID Connect signing key", "error", err)
 	}
@@ -64,14 +83,14 @@ func (k *signingKey) get(ctx context.Context) (*jose.JSONWebKey, error) {
 }
 
 func (k *signingKey) load(ctx context.Context) (*jose.JSONWebKey, error) {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), k.cluster.Timing.Timeouts.SigningKey)
+	reading, cancel := context.WithTimeout(ctx, k.cluster.Timing.Timeouts.SigningKey)
 	defer cancel()
-	secret, err := k.encryptionKey(ctx)
+	secret, err := k.encryptionKey(reading)
 	if err != nil {
 		return nil, err
 	}
 	id := route.SecretHash(string(secret))
-	stored, err := k.store.SigningKey(ctx, id)
+	stored, err := k.store.SigningKey(reading, id)
 	if err != nil {
 		return nil, err
 	}
@@ -79,8 +98,9 @@ func (k *signingKey) load(ctx context.Context) (*jose.JSONWebKey, error) {
 		if err := k.create(ctx, id, secret); err != nil {
 			return nil, err
 		}
-		return k.load(ctx) // another replica may have been first
+		return k.load(ctx) // another replica or a restore may have stored a key first
 	}
+	k.unsaved = encryptedKey{}
 	encrypted, err := jose.ParseEncryptedJSON(*stored, []jose.KeyAlgorithm{jose.DIRECT}, []jose.ContentEncryption{jose.A256GCM})
 	if err != nil {
 		return nil, err
@@ -93,26 +113,38 @@ func (k *signingKey) load(ctx context.Context) (*jose.JSONWebKey, error) {
 	return key, key.UnmarshalJSON(text)
 }
 
+// create stores a new key, unless the database has one by then.
 func (k *signingKey) create(ctx context.Context, id string, secret []byte) error {
-	private, err := rsa.GenerateKey(rand.Reader, 2048)
+	if k.unsaved.id != id {
+		jwe, err := k.generateEncrypted(secret)
+		if err != nil {
+			return err
+		}
+		k.unsaved = encryptedKey{id: id, jwe: jwe}
+	}
+	ctx, cancel := context.WithTimeout(ctx, k.cluster.Timing.Timeouts.SigningKey)
+	defer cancel()
+	return k.store.AddSigningKey(ctx, id, k.unsaved.jwe)
+}
+
+func (k *signingKey) generateEncrypted(secret []byte) (string, error) {
+	private, err := k.generate()
 	if err != nil {
-		return err
+		return "", err
 	}
 	text, err := jose.JSONWebKey{Key: private, KeyID: rand.Text(), Algorithm: string(jose.RS256), Use: "sig"}.MarshalJSON()
 	if err != nil {
-		return err
+		return "", err
 	}
 	encrypter, err := jose.NewEncrypter(jose.A256GCM, jose.Recipient{Algorithm: jose.DIRECT, Key: secret}, nil)
 	if err != nil {
-		return err
+		return "", err
 	}
 	encrypted, err := encrypter.Encrypt(text)
 	if err != nil {
-		return err
+		return "", err
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), k.cluster.Timing.Timeouts.SigningKey) // generating the key may have used up the caller's time
-	defer cancel()
-	return k.store.AddSigningKey(ctx, id, encrypted.FullSerialize())
+	return encrypted.FullSerialize(), nil
 }
 
 // encryptionKey reads the ConfigMap, and creates it if it is missing.

@@ -75,16 +75,17 @@ type Provider struct {
 	sessions *sessions.Service
 	identity *identity.Issuer
 	key      *signingKey
+	turnedOn chan struct{} // signals that an addon has an issuer
 	decoder  *schema.Decoder
 	log      *slog.Logger
 }
 
 // New returns a Provider.
-func New(db store.OpenID, s *sessions.Service, i *identity.Issuer, log *slog.Logger) *Provider {
+func New(db store.OpenID, s *sessions.Service, i *identity.Issuer, generate KeyGenerator, log *slog.Logger) *Provider {
 	decoder := schema.NewDecoder()
 	decoder.IgnoreUnknownKeys(true)
-	key := &signingKey{store: db, cluster: s.Cluster, now: s.Now, log: log}
-	return &Provider{store: db, sessions: s, identity: i, key: key, decoder: decoder, log: log}
+	key := &signingKey{store: db, cluster: s.Cluster, now: s.Now, log: log, generate: generate}
+	return &Provider{store: db, sessions: s, identity: i, key: key, turnedOn: make(chan struct{}, 1), decoder: decoder, log: log}
 }
 
 // EntryURL returns an addon's authorization endpoint.
@@ -119,7 +120,7 @@ func (p *Provider) Serve(w http.ResponseWriter, r *http.Request, name string) er
 	case addon == nil:
 		return errOff
 	case addon.Status.LastAppliedChart == nil: // its first pod may start before the status has a route
-	case !addon.DesiredRoute().HasOIDC() && !addon.DeployedRoute().HasOIDC():
+	case !hasIssuer(addon):
 		return errOff
 	}
 	var endpoint func(*http.Request, *v1alpha1.ZaentrumAddon) (any, error)
@@ -136,8 +137,7 @@ func (p *Provider) Serve(w http.ResponseWriter, r *http.Request, name string) er
 	default:
 		return httpx.ErrUnknownEndpoint
 	}
-	ctx, cancel := context.WithTimeout(r.Context(), requestTimeout)
-	defer cancel()
+	ctx := r.Context()
 	r = r.Clone(ctx)
 	r.URL.RawQuery = "" // credentials do not belong in a URL
 	if err := ParseForm(w, r, methods...); err != nil {

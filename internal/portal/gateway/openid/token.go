@@ -2,6 +2,7 @@ package openid
 
 import (
 	"cmp"
+	"context"
 	"crypto/rand"
 	"crypto/subtle"
 	"net/http"
@@ -48,8 +49,11 @@ func (p *Provider) token(r *http.Request, addon *v1alpha1.ZaentrumAddon) (any, e
 	if err != nil {
 		return nil, err
 	}
-	token, now := rand.Text(), p.sessions.Now()
-	grant, err := p.store.RedeemGrant(r.Context(), store.Grant{
+	ctx, cancel := context.WithTimeout(r.Context(), requestTimeout) // excludes the wait for a new key
+	defer cancel()
+	token := rand.Text()
+	now := p.sessions.Now()
+	grant, err := p.store.RedeemGrant(ctx, store.Grant{
 		Code: route.SecretHash(request.Code), AddonUID: string(addon.UID), Token: route.SecretHash(token), Expires: now.Add(p.sessions.Lifetime),
 	}, now)
 	if err != nil || grant == nil {
@@ -59,11 +63,11 @@ func (p *Provider) token(r *http.Request, addon *v1alpha1.ZaentrumAddon) (any, e
 	if err := checkBinding(request, authorized); err != nil {
 		return nil, err
 	}
-	user, err := p.admitted(r.Context(), addon, grant.SessionID, oidc.ErrInvalidGrant().WithDescription("the user's access has ended"))
+	user, err := p.admitted(ctx, addon, grant.SessionID, oidc.ErrInvalidGrant().WithDescription("the user's access has ended"))
 	if err != nil {
 		return nil, err
 	}
-	if err := p.sessions.People.MarkReported(r.Context(), user, addon.Name, p.identity.LastLoss(addon.DeployedRoute(), user)); err != nil {
+	if err := p.sessions.People.MarkReported(ctx, user, addon.Name, p.identity.LastLoss(addon.DeployedRoute(), user)); err != nil {
 		return nil, err
 	}
 	lifetime := max(user.Expires.Sub(now), time.Second)
@@ -102,11 +106,13 @@ func (p *Provider) userInfo(r *http.Request, addon *v1alpha1.ZaentrumAddon) (any
 	if !strings.EqualFold(scheme, oidc.BearerToken) {
 		token = r.PostForm.Get("access_token")
 	}
-	grant, err := p.store.Grant(r.Context(), string(addon.UID), route.SecretHash(token), p.sessions.Now())
+	ctx, cancel := context.WithTimeout(r.Context(), requestTimeout)
+	defer cancel()
+	grant, err := p.store.Grant(ctx, string(addon.UID), route.SecretHash(token), p.sessions.Now())
 	if grant == nil {
 		return nil, cmp.Or[error](err, errInvalidToken)
 	}
-	user, err := p.admitted(r.Context(), addon, grant.SessionID, errInvalidToken)
+	user, err := p.admitted(ctx, addon, grant.SessionID, errInvalidToken)
 	if err != nil {
 		return nil, err
 	}
