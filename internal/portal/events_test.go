@@ -23,6 +23,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 func eventsPath(name string) string { return chartPath(name) + "/events" }
@@ -215,12 +216,7 @@ func TestEvents_ChangeWhileSubscribing(t *testing.T) {
 		if err := b.cluster.Status().Update(t.Context(), a); err != nil {
 			return err
 		}
-		for late := time.Now().Add(time.Minute); time.Now().Before(late); time.Sleep(10 * time.Millisecond) {
-			if strings.Contains(b.do(http.MethodGet, apitype.PathAddons, nil).String(), `"phase":"Planned"`) {
-				return nil
-			}
-		}
-		return errors.New("the informer did not see the change")
+		return wait.Within(longTimeout, func() error { return b.bodyContains(apitype.PathAddons, `"phase":"Planned"`) })
 	})
 	b.transport.dropResponses(func(r *http.Request) bool {
 		if strings.HasSuffix(r.URL.Path, "/zaentrumaddons/example") {

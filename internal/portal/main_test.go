@@ -42,6 +42,7 @@ import (
 	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/test/clustertest"
 	"zaentrum.io/zae/internal/test/postgrestest"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // server is the shared API server. Each test gets its own namespace and a portal-api bound to the shipped Role.
@@ -78,12 +79,7 @@ func TestMain(m *testing.M) {
 
 func needServer(t testing.TB) {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("needs an API server: skipped with -short")
-	}
-	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
-		t.Fatal("needs an API server: run through make test-integration")
-	}
+	clustertest.Need(t)
 	server.Do(func() { server.err = startServer() })
 	if server.err != nil {
 		t.Fatal(server.err)
@@ -263,10 +259,13 @@ func (b *fixture) start(adjust ...func(*portal.Options)) {
 	b.serve(adjust...)
 	t.Cleanup(func() {
 		if strings.Contains(b.log.String(), canary) {
-			t.Errorf("a secret value is in the log:\n%s", b.log)
+			t.Error("a secret value is in the log")
 		}
 		if strings.Contains(b.log.String(), b.token) {
 			t.Error("the token is in the log")
+		}
+		if t.Failed() {
+			t.Logf("the server's log:\n%s", b.log)
 		}
 	})
 }
@@ -566,20 +565,15 @@ func running(a *v1alpha1.ZaentrumAddon) {
 	a.Status.Components = []v1alpha1.Component{{Name: a.Name, Kind: "Deployment", Ready: 1, Desired: 1}}
 }
 
-// eventually waits until a check passes. It backs off, because most checks are requests to the API server.
+// eventually is wait.For with a description in front of the error.
 func (b *fixture) eventually(what string, check func() error) {
 	b.t.Helper()
-	deadline := time.Now().Add(2 * time.Minute)
-	for pause := 5 * time.Millisecond; ; pause = min(2*pause, 100*time.Millisecond) {
-		err := check()
-		if err == nil {
-			return
+	wait.For(b.t, func() error {
+		if err := check(); err != nil {
+			return fmt.Errorf("%s: %w", what, err)
 		}
-		if time.Now().After(deadline) {
-			b.t.Fatalf("%s: %v\n%s", what, err, b.log)
-		}
-		time.Sleep(pause)
-	}
+		return nil
+	})
 }
 
 const (

@@ -22,6 +22,7 @@ import (
 	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/test/postgrestest"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // childEnv names a database that the test binary writes to until it is killed.
@@ -139,18 +140,13 @@ func waitForIdleBackends(t *testing.T, where string) {
 	defer func() { _ = c.Close(t.Context()) }()
 	const working = `SELECT COUNT(*) FROM pg_stat_activity
 		WHERE datname = current_database() AND backend_type = 'client backend' AND state <> 'idle' AND pid <> pg_backend_pid()`
-	for deadline := time.Now().Add(time.Minute); ; time.Sleep(time.Millisecond) {
+	wait.For(t, func() error {
 		var n int
 		if err := c.QueryRow(t.Context(), working).Scan(&n); err != nil {
 			t.Fatal(err)
 		}
-		if n == 0 {
-			return
-		}
-		if time.Now().After(deadline) {
-			t.Fatalf("%d connections are still active", n)
-		}
-	}
+		return wait.Equal("active connections", n, 0)
+	})
 }
 
 // checkRowCounts checks that every addon has all of its rows, and that there are no others.
@@ -287,13 +283,14 @@ func TestStore_SurvivesCrashDuringWrites(t *testing.T) {
 	}
 	// progress waits until every writer has written some more.
 	progress := func() {
-		deadline := time.Now().Add(time.Minute)
 		for w := range written {
-			for before := written[w].Load(); written[w].Load() < before+5; time.Sleep(time.Millisecond) {
-				if time.Now().After(deadline) {
-					t.Fatalf("writer %d made no progress", w)
+			want := written[w].Load() + 5
+			wait.For(t, func() error {
+				if got := written[w].Load(); got < want {
+					return fmt.Errorf("writer %d has made %d writes, want %d", w, got, want)
 				}
-			}
+				return nil
+			})
 		}
 	}
 	for range 3 {

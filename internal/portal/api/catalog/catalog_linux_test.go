@@ -3,6 +3,7 @@ package catalog
 import (
 	"encoding/json"
 	"encoding/pem"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -21,6 +22,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/test/charttest"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // serveRepositories serves HTTPS with a certificate that the process trusts. All test servers share that certificate.
@@ -133,11 +135,12 @@ func TestCatalog_SourcesAreIndependent(t *testing.T) {
 	// A source that goes down keeps its charts.
 	down.Store(true)
 	elapsed.Add(int64(listingTTL.Seconds()))
-	for deadline := time.Now().Add(time.Minute); search("q=agenda", "main/agenda").Sources[2].Error == ""; time.Sleep(10 * time.Millisecond) {
-		if time.Now().After(deadline) {
-			t.Fatal("the source's error was not reported")
+	wait.For(t, func() error {
+		if search("q=agenda", "main/agenda").Sources[2].Error == "" {
+			return errors.New("the source's error was not reported")
 		}
-	}
+		return nil
+	})
 }
 
 func TestNew_RejectsInvalidSources(t *testing.T) {
@@ -166,9 +169,12 @@ func BenchmarkSearch(b *testing.B) {
 	server := serveRepositories(b, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(index) }))
 	start := time.Now()
 	c := newService(b, func() time.Time { return start }, []string{server.Listener.Addr().String()}, "main="+server.URL)
-	for c.listings(b.Context(), c.sources)[0].refreshedAt == nil && time.Since(start) < fetchTimeout {
-		time.Sleep(10 * time.Millisecond)
-	}
+	wait.For(b, func() error {
+		if listing := c.listings(b.Context(), c.sources)[0]; listing.refreshedAt == nil {
+			return errors.New(listing.problem)
+		}
+		return nil
+	})
 	b.Logf("reading an index of %d MB took %s", len(index)/1e6, time.Since(start))
 	for name, query := range map[string]string{"first 100": "q=words+about", "all 5000": "q=words+about&limit=5000"} {
 		b.Run(name, func(b *testing.B) {
