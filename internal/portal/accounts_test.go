@@ -240,7 +240,6 @@ func TestAccounts_UnchangedSessionsNeedNoQuery(t *testing.T) {
 // A replica of an earlier release knows nothing of the log of changes.
 func TestAccounts_SeesOtherWriters(t *testing.T) {
 	t.Parallel()
-	needServer(t)
 	dsn := postgrestest.URL(t)
 	h := newHostFixture(t, withDatabase(t, dsn))
 	db, err := sql.Open("pgx", dsn)

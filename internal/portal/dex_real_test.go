@@ -54,7 +54,7 @@ func TestDex_RealPages(t *testing.T) {
 	if err != nil {
 		t.Skip("needs dex in ZAE_TEST_PROGRAMS")
 	}
-	h := newHostFixture(t)
+	h := newHostFixtureOn(t, newFixture)
 	chromium, err := exec.LookPath(cmp.Or(os.Getenv("CHROMIUM"), "chromium-headless-shell"))
 	h.must(err)
 	web, err := filepath.Abs("../../web")

@@ -33,6 +33,9 @@ func (b *fixture) withDex(o *portal.Options) {
 
 // installDex creates the chart's CRDs and Role, and returns the content of Dex's ConfigMap.
 func (h *hostFixture) installDex() (files map[string]string) {
+	if h.inMemory { // it needs no CRD or Role
+		return nil
+	}
 	t := h.t
 	archive, err := zaechart.Archive("dev")
 	h.must(err)

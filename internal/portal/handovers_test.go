@@ -50,7 +50,7 @@ func TestTakeover_FieldsEndWhenTheyLeaveTheFile(t *testing.T) {
 
 // This test is not parallel, because it changes the CRD.
 func TestHost_RestrictionOutlivesItsSchema(t *testing.T) {
-	h := newHostFixture(t)
+	h := newHostFixtureOn(t, newFixture)
 	h.deployPublic(v1alpha1.Route{SignInPaths: []string{"/admin"}})
 	crd := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition"}}
 	h.must(h.cluster.Get(t.Context(), client.ObjectKey{Name: "zaentrumaddons.zaentrum.io"}, crd))

@@ -35,6 +35,12 @@ type hostFixture struct {
 
 func newHostFixture(t *testing.T, adjust ...func(*portal.Options)) *hostFixture {
 	t.Helper()
+	return newHostFixtureOn(t, newMemoryFixture, adjust...)
+}
+
+// newHostFixtureOn lets a test that needs the real API server pass newFixture.
+func newHostFixtureOn(t *testing.T, start func(*testing.T, ...func(*portal.Options)) *fixture, adjust ...func(*portal.Options)) *hostFixture {
+	t.Helper()
 	h := &hostFixture{app: newBackend(t)}
 	h.app.skipManifest.Store(true)
 	h.adjust = append([]func(*portal.Options){func(o *portal.Options) {
@@ -43,7 +49,7 @@ func newHostFixture(t *testing.T, adjust ...func(*portal.Options)) *hostFixture 
 		o.Proxy.Recheck = 20 * time.Millisecond
 		o.WritesPerSecond = 1000
 	}}, adjust...)
-	h.fixture = newFixture(t, h.adjust...)
+	h.fixture = start(t, h.adjust...)
 	h.second = h.replica(h.adjust...)
 	h.stops = []func(){h.run(), h.second.run()}
 	for _, name := range []string{"notes", "wiki"} {

@@ -198,7 +198,6 @@ func TestOIDC_AuthorizationRequests(t *testing.T) {
 
 func TestOIDC_TokenRequests(t *testing.T) {
 	t.Parallel()
-	needServer(t)
 	h := newOIDCFixture(t, withDatabase(t, postgrestest.URL(t)))
 	session := h.staffSession("1", nil)
 	for name, tc := range map[string]struct{ authorize, addon, token, want string }{

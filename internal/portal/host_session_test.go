@@ -143,7 +143,6 @@ func TestHost_SessionEnds(t *testing.T) {
 
 func TestHost_DatabaseOutageSignsNoOneOut(t *testing.T) {
 	t.Parallel()
-	needServer(t)
 	database := postgrestest.Start(t)
 	h := newHostFixture(t, withDatabase(t, database.URL(t)))
 	ada := h.signIn("notes", h.userToken("ada"))

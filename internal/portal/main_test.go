@@ -162,6 +162,7 @@ type fixture struct {
 	t         *testing.T
 	namespace string
 	cluster   client.Client // has admin permissions
+	inMemory  bool          // the cluster is a memoryCluster
 	transport *testTransport
 	limited   client.WithWatch // portal-api's client
 	db        store.Store
@@ -214,7 +215,7 @@ func newFixture(t *testing.T, adjust ...func(*portal.Options)) *fixture {
 	b.eventually("the RoleBinding takes effect", func() error {
 		return limited.List(t.Context(), &v1alpha1.ZaentrumAddonList{}, client.InNamespace(b.namespace))
 	})
-	b.start(append([]func(*portal.Options){func(o *portal.Options) { o.Client, o.Namespace = limited, b.namespace }}, adjust...)...)
+	b.start(append([]func(*portal.Options){b.withCluster}, adjust...)...)
 	b.eventually("the Role takes effect", func() error {
 		r := b.do(http.MethodGet, apitype.PathAddonCharts, nil)
 		var out apitype.Availability
@@ -225,6 +226,11 @@ func newFixture(t *testing.T, adjust ...func(*portal.Options)) *fixture {
 	})
 	b.transport.takeWrites()
 	return b
+}
+
+func (b *fixture) withCluster(o *portal.Options) {
+	o.Client = b.limited
+	o.Namespace = b.namespace
 }
 
 func newClusterlessFixture(t *testing.T, adjust ...func(*portal.Options)) *fixture {
@@ -238,7 +244,7 @@ func newClusterlessFixture(t *testing.T, adjust ...func(*portal.Options)) *fixtu
 func (b *fixture) replica(adjust ...func(*portal.Options)) *fixture {
 	b.t.Helper()
 	other := *b
-	other.serve(append([]func(*portal.Options){func(o *portal.Options) { o.Client, o.Namespace = b.limited, b.namespace }}, adjust...)...)
+	other.serve(append([]func(*portal.Options){b.withCluster}, adjust...)...)
 	return &other
 }
 

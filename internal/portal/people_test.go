@@ -65,7 +65,6 @@ func (b *fixture) expectAudited(want ...string) {
 
 func TestPeople_Names(t *testing.T) {
 	t.Parallel()
-	needServer(t)
 	h := newHostFixture(t, withDatabase(t, postgrestest.URL(t)))
 	second := h.personToken("2", "sam", map[string]any{"email": "lee@example.org"})
 	h.expectName(h.personToken("1", "sam", nil), "sam")
