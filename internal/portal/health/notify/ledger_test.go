@@ -3,7 +3,9 @@ package notify
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"math/rand/v2"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -15,7 +17,7 @@ import (
 // simulation advances a ledger every 15 seconds. It stores and reloads it each time, like a server that keeps restarting.
 type simulation struct {
 	t                        *testing.T
-	stored                   []byte
+	stored                   Ledger // decoded from its JSON
 	elapsed                  time.Duration
 	down, undecided, silence bool
 	attempts                 int
@@ -37,14 +39,31 @@ func (s *simulation) run(duration time.Duration, ids ...string) {
 			}
 			o.Problems = append(o.Problems, p)
 		}
-		var ledger Ledger
-		if err := json.Unmarshal(s.stored, &ledger); err != nil && s.stored != nil {
-			s.t.Fatal(err)
-		}
+		ledger := s.stored
+		ledger.Records = maps.Clone(ledger.Records)
 		if m := ledger.Advance(o); m != nil {
 			s.deliver(&ledger, m)
 		}
-		s.stored, _ = json.Marshal(ledger)
+		s.store(ledger)
+	}
+}
+
+// store passes a ledger through JSON. Most steps change nothing, and can skip that.
+func (s *simulation) store(ledger Ledger) {
+	s.t.Helper()
+	if maps.Equal(ledger.Records, s.stored.Records) {
+		ledger.Records = s.stored.Records // DeepEqual does not descend into the same map
+	}
+	if reflect.DeepEqual(ledger, s.stored) {
+		return
+	}
+	encoded, err := json.Marshal(ledger)
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	s.stored = Ledger{}
+	if err := json.Unmarshal(encoded, &s.stored); err != nil {
+		s.t.Fatal(err)
 	}
 }
 
@@ -129,8 +148,9 @@ func TestLedger(t *testing.T) {
 			s := &simulation{t: t}
 			tc.run(s)
 			s.run(25 * time.Hour)
-			if got := strings.Join(s.sent, ", "); got != tc.want || string(s.stored) != "{}" {
-				t.Errorf("sent %q, want %q; a day later, the ledger is %s", got, tc.want, s.stored)
+			stored, _ := json.Marshal(s.stored)
+			if got := strings.Join(s.sent, ", "); got != tc.want || string(stored) != "{}" {
+				t.Errorf("sent %q, want %q; a day later, the ledger is %s", got, tc.want, stored)
 			}
 		})
 	}
