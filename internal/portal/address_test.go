@@ -202,7 +202,7 @@ func TestAddress_ConflictsWithChartAddon(t *testing.T) {
 	p := newPrimary(t, `{"service":"example"}`)
 	worker := newPrimary(t, `{"service":"third","components":[{"name":"a","workload":"applied","role":"primary"}]}`)
 	keyed := newPrimary(t, `{"service":"fourth","proxyKey":"example"}`)
-	b := newFixture(t, resolving(map[string]*primary{"my-addon": p, "third": worker, "fourth": keyed}))
+	b := newMemoryFixture(t, resolving(map[string]*primary{"my-addon": p, "third": worker, "fourth": keyed}))
 	// An unregistered chart addon already owns its name and workloads.
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), Suspend: true})
 	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) {
@@ -244,7 +244,7 @@ func TestAddress_ConflictsWithChartAddon(t *testing.T) {
 func TestAddress_LosesRaceToChartAddon(t *testing.T) {
 	t.Parallel()
 	p := newPrimary(t, "")
-	b := newFixture(t, resolving(map[string]*primary{"my-addon": p}))
+	b := newMemoryFixture(t, resolving(map[string]*primary{"my-addon": p}))
 	looks := 0
 	b.transport.intercept(func(r *http.Request) *http.Response {
 		// Create the chart addon between the first name check and the second.
@@ -266,7 +266,7 @@ func TestAddress_LosesRaceToChartAddon(t *testing.T) {
 func TestAddress_FailsDuringClusterOutage(t *testing.T) {
 	t.Parallel()
 	p := newPrimary(t, `{"service":"example"}`)
-	b := newFixture(t, resolving(map[string]*primary{"my-addon": p}))
+	b := newMemoryFixture(t, resolving(map[string]*primary{"my-addon": p}))
 	b.transport.intercept(func(r *http.Request) *http.Response {
 		if strings.Contains(r.URL.Path, "/zaentrumaddons") {
 			return failure(http.StatusInternalServerError, "InternalError")

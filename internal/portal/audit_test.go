@@ -44,7 +44,7 @@ func (b *fixture) expectNewEntries(more int, before apitype.Audit) apitype.Audit
 
 func TestAudit_CoversEveryWrite(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t, func(o *portal.Options) { o.WritesPerSecond = 1e6 })
+	b := newMemoryFixture(t, func(o *portal.Options) { o.WritesPerSecond = 1e6 })
 	writes := 0
 	for _, c := range b.portal.Calls() {
 		method, path, id := c[0], strings.ReplaceAll(c[1], "{name}", "missing"), c[2]

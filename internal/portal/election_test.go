@@ -61,7 +61,7 @@ func (b *fixture) newReplica(name, database string, adjust ...func(*portal.Optio
 	b.must(err)
 	o := portal.Options{
 		Client: b.clientOver(r.transport), Namespace: b.namespace, Store: r.store, PublicOrigin: "https://media.example.org",
-		Resolve: map[string]string{"example": r.primary.address()}, RefreshInterval: 20 * time.Millisecond, RetryInterval: 20 * time.Millisecond,
+		Resolve: map[string]string{"example": r.primary.address()}, RefreshInterval: 100 * time.Millisecond, RetryInterval: 20 * time.Millisecond,
 		Timing: testTiming(), Log: slog.New(slog.NewTextHandler(r.log, nil)),
 		Election: &portal.Election{
 			Leases:   coordinationv1client.NewForConfigOrDie(configOver(r.transport)),

@@ -33,7 +33,7 @@ func manyInputs(n int) string {
 
 func TestCreate_RejectsInvalidRequests(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t)
+	b := newMemoryFixture(t)
 	body := func(rest string) string { return `{"chart":"` + exampleRef + `:1.2.0",` + rest + `}` }
 	secret := func(path string) string { return body(`"secretValues":{"` + path + `":"` + canary + `"}`) }
 	for name, tc := range map[string]struct {
@@ -101,7 +101,7 @@ func TestCreate_RejectsInvalidRequests(t *testing.T) {
 
 func TestPatch_RejectsInvalidRequests(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t)
+	b := newMemoryFixture(t)
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), ValuesFrom: []v1alpha1.ValuesSource{
 		secretEntry("zaentrum-addon-example-a", "", "set"),
 		{Kind: v1alpha1.ValuesFromConfigMap, Name: "zaentrum-addon-example-b", TargetPath: "plain"},
@@ -150,7 +150,7 @@ func TestPatch_RejectsInvalidRequests(t *testing.T) {
 
 func TestCreate_NameTaken(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t)
+	b := newMemoryFixture(t)
 	b.must(b.db.Register(t.Context(), store.Registration{
 		Source: store.SourceAddress, Manifest: &appmanifest.Manifest{Service: "byaddress", ProxyKey: "byproxy"}, Place: appmanifest.Place{ProxyURL: "http://byaddress", Workload: "byaddress"},
 	}))
@@ -353,7 +353,7 @@ func TestDelete_KeepValuesSurvivesRace(t *testing.T) {
 
 func TestClusterError_Is502AndNotQuoted(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t)
+	b := newMemoryFixture(t)
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	b.setStatus("example", planned)
 	calls := []struct{ method, path, body string }{
@@ -497,7 +497,7 @@ func TestRole_CannotReadSecrets(t *testing.T) {
 
 func TestRequest_RejectsUnsupportedOptions(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t)
+	b := newMemoryFixture(t)
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	b.setStatus("example", planned)
 	tag := b.do(http.MethodGet, chartPath("example"), nil).header.Get("ETag")

@@ -306,7 +306,7 @@ func TestEvents_Registration(t *testing.T) {
 	t.Parallel()
 	p := newPrimary(t, "")
 	p.serveWith(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusBadGateway) })
-	b := newFixture(t, resolving(map[string]*primary{"example": p}))
+	b := newMemoryFixture(t, resolving(map[string]*primary{"example": p}))
 	b.run()
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	s := b.open("example")
@@ -335,11 +335,12 @@ func TestEvents_Deletion(t *testing.T) {
 
 func TestEvents_EndOnTokenExpiry(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t)
+	now := time.Now() // frozen, so that the token cannot expire before the stream opens
+	b := newMemoryFixture(t, func(o *portal.Options) { o.Now = func() time.Time { return now } })
 	b.run()
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	b.open("example").addon() // wait until the server is running
-	token := b.issuer.token(map[string]any{"exp": time.Now().Add(10 * time.Second).Unix()})
+	token := b.issuer.token(map[string]any{"exp": now.Add(10 * time.Second).Unix()})
 	s := b.open("example", func(r *http.Request) { r.Header.Set("Authorization", "Bearer "+token) })
 	s.addon()
 	s.expectFinal(apitype.EventEnd, `{"reason":"expired"}`)
@@ -347,7 +348,7 @@ func TestEvents_EndOnTokenExpiry(t *testing.T) {
 
 func TestEvents_EndOnShutdown(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t)
+	b := newMemoryFixture(t)
 	stop := b.run()
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	s := b.open("example")
@@ -367,7 +368,7 @@ func TestEvents_EndOnShutdown(t *testing.T) {
 
 func TestEvents_Limits(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t, func(o *portal.Options) { o.Streams, o.StreamsPerCaller = 3, 2 })
+	b := newMemoryFixture(t, func(o *portal.Options) { o.Streams, o.StreamsPerCaller = 3, 2 })
 	b.run()
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	first, second := b.open("example"), b.open("example")
@@ -402,7 +403,7 @@ func TestEvents_Limits(t *testing.T) {
 
 func TestEvents_RequireAdmin(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t)
+	b := newMemoryFixture(t)
 	b.run()
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	b.open("example")

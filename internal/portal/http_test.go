@@ -19,7 +19,7 @@ import (
 
 func TestBody_SizeAndContentType(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t)
+	b := newMemoryFixture(t)
 	contentType := func(value string) func(*http.Request) {
 		return func(r *http.Request) {
 			r.Header.Del("Content-Type")

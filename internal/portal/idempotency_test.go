@@ -72,7 +72,7 @@ func TestIdempotency_WritesOnce(t *testing.T) {
 
 func TestIdempotency_InvalidKeys(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t)
+	b := newMemoryFixture(t)
 	for name, keys := range map[string][]string{
 		"empty": {""}, "long": {strings.Repeat("k", 256)}, "two": {"a", "b"}, "odd": {"ä"},
 	} {

@@ -120,7 +120,7 @@ func TestListEvents_Registration(t *testing.T) {
 	t.Parallel()
 	p := newPrimary(t, "")
 	p.serveWith(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusBadGateway) })
-	b := newFixture(t, resolving(map[string]*primary{"example": p}))
+	b := newMemoryFixture(t, resolving(map[string]*primary{"example": p}))
 	b.run()
 	s := b.openList()
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
@@ -139,7 +139,7 @@ func TestListEvents_Registration(t *testing.T) {
 func TestListEvents_Coalesce(t *testing.T) {
 	t.Parallel()
 	const many = 40
-	b := newFixture(t)
+	b := newMemoryFixture(t)
 	b.run()
 	s := b.openList()
 	s.list()
@@ -198,7 +198,7 @@ func TestListEvents_LimitsAndShutdown(t *testing.T) {
 
 func TestListEvents_RequireAdmin(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t)
+	b := newMemoryFixture(t)
 	b.run()
 	b.openList()
 	b.expectProblem(b.do(http.MethodGet, listEvents, nil, func(r *http.Request) { r.Header.Del("Authorization") }), http.StatusUnauthorized, "no-bearer")

@@ -168,6 +168,7 @@ type fixture struct {
 	db        store.Store
 	issuer    *testIssuer
 	portal    *portal.Server
+	pool      *http.Transport // the connections of do
 	url       string
 	portalURL string // differs from url if a test targets another server
 	token     string
@@ -260,6 +261,8 @@ func (b *fixture) start(adjust ...func(*portal.Options)) {
 			t.Error(err)
 		}
 	})
+	b.pool = &http.Transport{}
+	t.Cleanup(b.pool.CloseIdleConnections)
 	b.issuer = newTestIssuer(t)
 	b.token = b.issuer.token(nil)
 	b.serve(adjust...)
@@ -427,7 +430,7 @@ func (b *fixture) do(method, path string, body any, edit ...func(*http.Request))
 	for _, f := range edit {
 		f(r)
 	}
-	c := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: 2 * longTimeout}
+	c := &http.Client{Transport: b.pool, Timeout: 2 * longTimeout}
 	c.CheckRedirect = func(next *http.Request, _ []*http.Request) error {
 		if next.URL.Host != r.URL.Host {
 			return http.ErrUseLastResponse

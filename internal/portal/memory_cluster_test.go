@@ -27,6 +27,7 @@ import (
 	"k8s.io/client-go/transport"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/dex"
 	"zaentrum.io/zae/internal/kube/lenient"
 	"zaentrum.io/zae/internal/portal"
@@ -46,6 +47,7 @@ func newMemoryFixture(t *testing.T, adjust ...func(*portal.Options)) *fixture {
 	b.cluster = memory.client(nil)
 	b.limited = memory.client(b.transport.wrap)
 	b.start(append([]func(*portal.Options){b.withCluster}, adjust...)...)
+	b.must(b.do(http.MethodGet, apitype.PathAddonCharts, nil).wantStatus(http.StatusOK)) // fills the same caches as newFixture
 	return b
 }
 

@@ -199,6 +199,7 @@ func (m *generator) corrupt(body string) string {
 // against the OpenAPI document and for leaked secrets.
 func TestAPI_RandomRequests(t *testing.T) {
 	t.Parallel()
+	needServer(t)
 	raw, err := os.ReadFile("../../docs/openapi.yaml")
 	if err != nil {
 		t.Fatal(err)

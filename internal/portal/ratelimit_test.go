@@ -19,7 +19,7 @@ import (
 func TestRateLimit_PerCaller(t *testing.T) {
 	t.Parallel()
 	var frozen atomic.Pointer[time.Time] // freezes the clock once set
-	b := newFixture(t, func(o *portal.Options) {
+	b := newMemoryFixture(t, func(o *portal.Options) {
 		o.WritesPerSecond, o.WriteBurst = 0.5, 3
 		o.Now = func() time.Time {
 			if at := frozen.Load(); at != nil {
@@ -59,7 +59,7 @@ func TestRateLimit_PerCaller(t *testing.T) {
 
 func TestBody_ReadTimeout(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t)
+	b := newMemoryFixture(t)
 	front := httptest.NewUnstartedServer(nil)
 	front.Config = b.portal.HTTPServer("")
 	front.Config.ReadTimeout = 300 * time.Millisecond

@@ -45,7 +45,7 @@ func (b *fixture) waitForState(want apitype.RegistrationState) string {
 func TestRegistration_StateFollowsDeployedRevision(t *testing.T) {
 	t.Parallel()
 	p := newPrimary(t, manifestVersion("1"))
-	b := newFixture(t, resolving(map[string]*primary{"example": p}))
+	b := newMemoryFixture(t, resolving(map[string]*primary{"example": p}))
 	b.run()
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	b.setStatus("example", deploy(1, v1alpha1.PhaseReady))
@@ -75,7 +75,7 @@ func TestRegistration_StateFollowsDeployedRevision(t *testing.T) {
 
 func TestRegistration_StateFollowsMode(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t, withAppsDomain, resolving(map[string]*primary{"example": newPrimary(t, manifestVersion("1"))}))
+	b := newMemoryFixture(t, withAppsDomain, resolving(map[string]*primary{"example": newPrimary(t, manifestVersion("1"))}))
 	b.run()
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	b.setStatus("example", deploy(1, v1alpha1.PhaseReady))
@@ -100,7 +100,7 @@ func TestRegistration_StateFollowsMode(t *testing.T) {
 func TestRegistration_RechecksNewRevision(t *testing.T) {
 	t.Parallel()
 	p := newPrimary(t, manifestVersion("1"))
-	b := newFixture(t, resolving(map[string]*primary{"example": p}))
+	b := newMemoryFixture(t, resolving(map[string]*primary{"example": p}))
 	b.run()
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	for _, revision := range []int64{1, 2} {

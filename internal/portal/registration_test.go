@@ -191,7 +191,7 @@ func (s *lateStore) Sources(ctx context.Context) (map[string]store.Source, error
 
 func TestRegistration_CleansUpOnStart(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t, func(o *portal.Options) { o.Store = &lateStore{Store: o.Store} })
+	b := newMemoryFixture(t, func(o *portal.Options) { o.Store = &lateStore{Store: o.Store} })
 	for name, source := range map[string]store.Source{"gone": store.SourceChart, "byaddress": store.SourceAddress} {
 		b.must(b.db.Register(t.Context(), store.Registration{
 			Source: source, Manifest: &appmanifest.Manifest{Service: name}, Place: appmanifest.Place{ProxyURL: "http://" + name, Workload: name},
@@ -311,7 +311,7 @@ func TestRegistration_ReportsFailures(t *testing.T) {
 			if tc.answer != nil {
 				p.serveWith(tc.answer)
 			}
-			b := newFixture(t, manifestTimeoutFor(tc.want), resolving(map[string]*primary{"example": p}))
+			b := newMemoryFixture(t, manifestTimeoutFor(tc.want), resolving(map[string]*primary{"example": p}))
 			if tc.before != nil {
 				tc.before(b)
 			}
@@ -342,7 +342,7 @@ func serveText(body string) http.HandlerFunc {
 
 func TestRegistration_RetriesTakenName(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t, resolving(map[string]*primary{"example": newPrimary(t, exampleManifest), "lost": newPrimary(t, "no manifest")}),
+	b := newMemoryFixture(t, resolving(map[string]*primary{"example": newPrimary(t, exampleManifest), "lost": newPrimary(t, "no manifest")}),
 		func(o *portal.Options) { o.RetryInterval, o.NameInterval = time.Hour, 50*time.Millisecond })
 	b.must(b.db.Register(t.Context(), store.Registration{
 		Source: store.SourceAddress, Manifest: &appmanifest.Manifest{Service: "example"}, Place: appmanifest.Place{ProxyURL: "http://elsewhere", Workload: "elsewhere"},
@@ -365,7 +365,7 @@ func TestRegistration_RetriesTakenName(t *testing.T) {
 func TestRegistration_FailedRefreshKeepsRows(t *testing.T) {
 	t.Parallel()
 	p := newPrimary(t, exampleManifest)
-	b := newFixture(t, resolving(map[string]*primary{"example": p}), func(o *portal.Options) { o.RefreshInterval = 50 * time.Millisecond })
+	b := newMemoryFixture(t, resolving(map[string]*primary{"example": p}), func(o *portal.Options) { o.RefreshInterval = 50 * time.Millisecond })
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	b.setStatus("example", running)
 	b.run()
@@ -401,7 +401,7 @@ func TestRegistration_SlowAddonDoesNotBlock(t *testing.T) {
 		case <-r.Context().Done():
 		}
 	})
-	b := newFixture(t, resolving(map[string]*primary{"slow": slow, "quick": quick}), func(o *portal.Options) { o.RetryInterval = 20 * time.Millisecond })
+	b := newMemoryFixture(t, resolving(map[string]*primary{"slow": slow, "quick": quick}), func(o *portal.Options) { o.RetryInterval = 20 * time.Millisecond })
 	for _, name := range []string{"slow", "quick"} {
 		b.createAddon(name, v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 		b.setStatus(name, running)

@@ -71,7 +71,7 @@ func TestRestart_RetryAfterLostResponseWritesOnce(t *testing.T) {
 
 func TestRestart_Refusals(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t)
+	b := newMemoryFixture(t)
 	b.createExample()
 	refused := func(endpoint, body string, status int, code, want string) {
 		t.Helper()

@@ -28,7 +28,7 @@ func described(schema string, states ...v1alpha1.PlanInput) func(*v1alpha1.Zaent
 
 func TestGet_DescribesInputs(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t)
+	b := newMemoryFixture(t)
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	b.setStatus("example", described(inputsSchema,
 		v1alpha1.PlanInput{Path: "database.url", State: v1alpha1.InputMissing}, v1alpha1.PlanInput{Path: "tls.enabled", State: v1alpha1.InputFromChart, ChartValue: "false"},
@@ -67,7 +67,7 @@ func TestGet_OmitsInputsWithoutSchema(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			b := newFixture(t)
+			b := newMemoryFixture(t)
 			b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 			b.setStatus("example", described(tc.schema))
 			var got map[string]any
@@ -81,7 +81,7 @@ func TestGet_OmitsInputsWithoutSchema(t *testing.T) {
 
 func TestPlainSecrets_Rejected(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t)
+	b := newMemoryFixture(t)
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), Suspend: true})
 	b.setStatus("example", described(inputsSchema))
 	before := b.state()
@@ -117,7 +117,7 @@ func TestPlainSecrets_Rejected(t *testing.T) {
 
 func TestPlainSecrets_SkippedForInvalidSchema(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t)
+	b := newMemoryFixture(t)
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), Values: &runtime.RawExtension{Raw: []byte(`{"a":1}`)}})
 	b.setStatus("example", described(`{"$ref":"#/nowhere"}`))
 	var out apitype.WriteAnswer
@@ -126,7 +126,7 @@ func TestPlainSecrets_SkippedForInvalidSchema(t *testing.T) {
 
 func TestPlainSecrets_RejectedInListsAndMaps(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t)
+	b := newMemoryFixture(t)
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), Suspend: true,
 		Values: &runtime.RawExtension{Raw: []byte(`{"users":[{"password":"` + canary + `"}]}`)}})
 	plan := described(`{"properties":{"users":{"items":{"properties":{"password":{"type":"string","writeOnly":true}}}},

@@ -25,7 +25,7 @@ func TestVersions_FromRegistry(t *testing.T) {
 		charts.PushArchive("example", version, []byte("no chart is read"))
 	}
 	gone := refusingAddr(t)
-	b := newFixture(t, func(o *portal.Options) { o.LoopbackRegistries = []string{charts.Host, gone} })
+	b := newMemoryFixture(t, func(o *portal.Options) { o.LoopbackRegistries = []string{charts.Host, gone} })
 	path := chartPath("example") + "/versions"
 	b.expectProblem(b.do(http.MethodGet, path, nil), http.StatusNotFound, "not-found")
 	ref := "oci://" + charts.Host + "/charts/example"
@@ -74,7 +74,7 @@ func TestVersions_UsesRegistryConfig(t *testing.T) {
 	t.Cleanup(private.Close)
 	host := private.Listener.Addr().String()
 	allow := func(o *portal.Options) { o.LoopbackRegistries = []string{host} }
-	b := newFixture(t, allow)
+	b := newMemoryFixture(t, allow)
 	for _, name := range []string{"example", "endless", "many"} {
 		b.createAddon(name, v1alpha1.ZaentrumAddonSpec{Chart: v1alpha1.ChartSource{Ref: "oci://" + host + "/charts/" + name, Version: "1.2.0"}})
 	}
@@ -101,7 +101,7 @@ func TestVersions_UsesRegistryConfig(t *testing.T) {
 func TestVersions_ArchiveOrBlockedRegistry(t *testing.T) {
 	t.Parallel()
 	charts := charttest.Serve(t)
-	b := newFixture(t)
+	b := newMemoryFixture(t)
 	b.createAddon("link", v1alpha1.ZaentrumAddonSpec{Chart: v1alpha1.ChartSource{Ref: "https://charts.example.org/link-1.2.0.tgz"}})
 	var got apitype.ChartVersions
 	b.expect(http.MethodGet, chartPath("link")+"/versions", nil, http.StatusOK, &got)

@@ -62,7 +62,7 @@ func TestViewer_IsDeniedEveryWrite(t *testing.T) {
 		"getStoredChart", "listTokens", "listUsers", "getUser",
 	}
 	for _, compat := range []bool{false, true} {
-		b := newFixture(t, withViewerRole, func(o *portal.Options) { o.PlatformCompat = compat })
+		b := newMemoryFixture(t, withViewerRole, func(o *portal.Options) { o.PlatformCompat = compat })
 		b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 		token, before, denied := b.tokenWithRoles("zae", "reader"), b.state(), 0
 		for _, call := range b.portal.Calls() {
