@@ -3,7 +3,6 @@ package inputs
 import (
 	"bytes"
 	"encoding/json"
-	"errors"
 	"math"
 	"slices"
 	"strconv"
@@ -63,13 +62,12 @@ func number(n json.Number) any {
 
 // read parses a schema, limiting its depth and the size of its numbers.
 func read(text []byte) (*node, error) {
-	var whole json.RawMessage
-	if err := json.Unmarshal(text, &whole); err != nil {
-		return nil, notJSON(text, err)
+	if !json.Valid(text) {
+		return nil, notJSON(text)
 	}
 	parsed, err := values.ParseJSON(text)
 	if err != nil {
-		return nil, notJSON(text, err)
+		return nil, notJSON(text)
 	}
 	return parsed, checkLimits(parsed, text, 0)
 }
@@ -140,43 +138,6 @@ func measureNode(n *node) (count, bytes int) {
 		count, bytes = count+c, bytes+b
 	}
 	return count, bytes
-}
-
-func notJSON(text []byte, err error) error {
-	var syntax *json.SyntaxError
-	if !errors.As(err, &syntax) {
-		return invalid("", "not valid JSON")
-	}
-	return invalid(line(text, syntax.Offset), "not valid JSON%s", syntaxCause(text, syntax))
-}
-
-// syntaxCauses maps parts of encoding/json's messages, which quote the input, to their causes.
-var syntaxCauses = [][2]string{
-	{"unexpected end", "a closing bracket or quote is missing"},
-	{"in string escape", "a backslash must be doubled"},
-	{"in string literal", "a string has no closing quote, or contains a tab"},
-	{"character '/'", "comments are not allowed"},
-	{"character '#'", "comments are not allowed"},
-	{"after object key:value pair", "expected a comma or }"},
-	{"after array element", "expected a comma or ]"},
-	{"after object key", "expected a colon"},
-	{"beginning of object key", "expected a key in double quotes"},
-	{"after top-level value", "text follows the last bracket"},
-	{"invalid character", "expected a value, such as a string in double quotes"},
-}
-
-// syntaxCause returns ": CAUSE", or "" if the cause is unknown.
-func syntaxCause(text []byte, err *json.SyntaxError) string {
-	read := bytes.Join(bytes.Fields(text[:min(int(err.Offset), len(text))]), nil)
-	if bytes.HasSuffix(read, []byte(",}")) || bytes.HasSuffix(read, []byte(",]")) {
-		return ": remove the comma before the closing bracket"
-	}
-	for _, cause := range syntaxCauses {
-		if strings.Contains(err.Error(), cause[0]) {
-			return ": " + cause[1]
-		}
-	}
-	return ""
 }
 
 // line formats an offset as "line N".
