@@ -9,6 +9,27 @@ Error.stackTraceLimit = 10
 
 afterEach(cleanup)
 
+// Since Node.js 25, the process has its own Web Storage, which Vitest does not replace with jsdom's.
+declare const jsdom: { window: typeof window }
+for (const name of ['localStorage', 'sessionStorage', 'Storage'] as const) {
+  Object.defineProperty(globalThis, name, { value: jsdom.window[name], configurable: true, writable: true })
+}
+
+// Queries by role ask for the style of every element, and jsdom matches its whole default style sheet again after each
+// change. The tests load no other sheet, so visibility depends only on these properties of an element and its ancestors.
+function styleKey(element: Element | null): string {
+  if (!element) return ''
+  const attributes = ['hidden', 'open', 'popover', 'style', 'type'].map((name) => String(element.getAttribute(name)))
+  return `${styleKey(element.parentElement)}>${element.tagName},${attributes.join()}`
+}
+const styles = new Map<string, CSSStyleDeclaration>()
+window.getComputedStyle = (element) => {
+  const key = styleKey(element)
+  const style = styles.get(key) ?? jsdom.window.getComputedStyle(element)
+  styles.set(key, style)
+  return style
+}
+
 // jsdom implements neither scrolling nor modal dialogs.
 window.scrollTo = () => undefined
 window.scrollBy = () => undefined
