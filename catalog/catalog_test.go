@@ -58,7 +58,7 @@ func request(name, version string, chosen *v1alpha1.Route) engine.Request {
 
 func TestCharts_NeedIsolationAndNoInput(t *testing.T) {
 	e, fetcher := newEngine(t)
-	for _, m := range fetcher.ListBuiltin() {
+	for _, m := range listCharts(t, fetcher) {
 		for key, value := range m.Annotations {
 			if value == "" {
 				t.Errorf("%s lacks the annotation %s", m.Name, key)
@@ -81,7 +81,7 @@ func TestCharts_NeedIsolationAndNoInput(t *testing.T) {
 
 func TestCharts_HaveInputsForImageAndLimits(t *testing.T) {
 	e, fetcher := newEngine(t)
-	for _, m := range fetcher.ListBuiltin() {
+	for _, m := range listCharts(t, fetcher) {
 		render := func(spec map[string]any) string {
 			r := request(m.Name, m.Version, isolated)
 			r.Spec = spec
@@ -119,7 +119,7 @@ func TestCharts_RefusePassThroughWithoutOwnSignIn(t *testing.T) {
 	checksRequests := map[string]bool{"actual": true, "gitea": true, "miniflux": true, "radicale": true, "webdav": true}
 	route := *isolated
 	route.PassThrough = true
-	for _, m := range fetcher.ListBuiltin() {
+	for _, m := range listCharts(t, fetcher) {
 		got, err := e.Check(t.Context(), request(m.Name, m.Version, &route))
 		if err != nil {
 			t.Fatalf("%s: %v", m.Name, err)
@@ -137,7 +137,7 @@ func TestCharts_AcceptKubernetesQuantities(t *testing.T) {
 		"1.5Gi": true, "0.5Gi": true, "2G": true, "500M": true, "1048576Ki": true, "1e9": true, "1073741824": true,
 		"30GB": false, "2gi": false, "30": false, "512m": false, "0Gi": false, "": false,
 	}
-	for _, m := range fetcher.ListBuiltin() {
+	for _, m := range listCharts(t, fetcher) {
 		for size, want := range valid {
 			r := request(m.Name, m.Version, isolated)
 			r.Spec = map[string]any{"memory": size, "storage": map[string]any{"size": size}}
@@ -154,7 +154,7 @@ func TestCharts_AcceptKubernetesQuantities(t *testing.T) {
 
 func TestCharts_DescribeEachInput(t *testing.T) {
 	_, fetcher := newEngine(t)
-	for _, m := range fetcher.ListBuiltin() {
+	for _, m := range listCharts(t, fetcher) {
 		text, err := catalog.Charts.ReadFile(m.Name + "/values.schema.json")
 		if err != nil {
 			t.Fatal(err)
@@ -177,4 +177,13 @@ func TestCharts_DescribeEachInput(t *testing.T) {
 			}
 		}
 	}
+}
+
+func listCharts(t *testing.T, fetcher *registry.Fetcher) []chart.Metadata {
+	t.Helper()
+	charts, err := fetcher.ListBuiltin()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return charts
 }

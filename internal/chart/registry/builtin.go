@@ -60,18 +60,27 @@ func packEmbedded(charts fs.FS, dir string) (builtinChart, error) {
 }
 
 // ListBuiltin returns the embedded charts, unordered.
-func (f *Fetcher) ListBuiltin() (all []chart.Metadata) {
-	for _, c := range f.builtin {
+func (f *Fetcher) ListBuiltin() ([]chart.Metadata, error) {
+	charts, err := f.builtin()
+	if err != nil {
+		return nil, err
+	}
+	var all []chart.Metadata
+	for _, c := range charts {
 		all = append(all, c.Metadata)
 	}
-	return all
+	return all, nil
 }
 
 // fetchWithoutRegistry returns a stored or an embedded archive.
 func (f *Fetcher) fetchWithoutRegistry(req request) (*chart.Archive, outcome, error) {
 	data := []byte(req.stored)
 	if req.stored == "" {
-		builtin, found := f.builtin[req.ref.String()]
+		charts, err := f.builtin()
+		if err != nil {
+			return nil, failed, err
+		}
+		builtin, found := charts[req.ref.String()]
 		if !found || builtin.Version != req.version {
 			hint := "upload it with zae addon upgrade NAME --chart ./DIRECTORY"
 			if chart.IsBuiltin(req.ref.String()) {

@@ -39,7 +39,11 @@ func (f *Fetcher) Catalog(ctx context.Context, repository, name string) (*Catalo
 	c := &Catalog{chart: request{ref: ref}}
 	switch {
 	case ref.Host == chart.InternalHost:
-		if builtin, found := f.builtin[ref.String()]; found {
+		charts, err := f.builtin()
+		if err != nil {
+			return nil, err
+		}
+		if builtin, found := charts[ref.String()]; found {
 			c.Versions = []string{builtin.Version}
 		}
 	case ref.Scheme == chart.SchemeOCI:

@@ -91,7 +91,7 @@ type Fetcher struct {
 	keychain  registryConfig
 	userLogin bool
 	trust     *trust.Policy
-	builtin   map[string]builtinChart
+	builtin   func() (map[string]builtinChart, error) // packs them on first use
 	timeout   time.Duration
 	stats     counts
 	now       func() time.Time
@@ -127,12 +127,8 @@ func NewFetcher(o FetcherOptions) (*Fetcher, error) {
 	if err != nil {
 		return nil, fmt.Errorf("chart cache: %w", err)
 	}
-	builtin, err := packBuiltin(o.Builtin)
-	if err != nil {
-		return nil, err
-	}
 	f := &Fetcher{
-		builtin:   builtin,
+		builtin:   sync.OnceValues(func() (map[string]builtinChart, error) { return packBuiltin(o.Builtin) }),
 		transport: c,
 		cache:     &cache{store: store},
 		parsed:    chart.NewLoadCache(),

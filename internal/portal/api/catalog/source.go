@@ -121,7 +121,11 @@ func (c *Service) read(s *source) (entries []entry, problem string, err error) {
 		}
 	}()
 	if s.isBuiltin() {
-		for _, m := range c.fetcher.ListBuiltin() {
+		charts, err := c.fetcher.ListBuiltin()
+		if err != nil {
+			return nil, "", err
+		}
+		for _, m := range charts {
 			entries = append(entries, newEntry(c.apiEntry(s, m)))
 		}
 		return entries, "", nil
