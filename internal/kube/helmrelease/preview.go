@@ -2,7 +2,6 @@ package helmrelease
 
 import (
 	"context"
-	"errors"
 
 	"helm.sh/helm/v3/pkg/action"
 	"helm.sh/helm/v3/pkg/chartutil"
@@ -11,6 +10,7 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"zaentrum.io/zae/internal/base/lru"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -64,10 +64,33 @@ func Kept(o manifest.Object) bool {
 
 func rendered(rel *release.Release) (*Rendered, error) {
 	objects, err := parseObjects(rel.Name, rel.Manifest)
-	crds, crdErr := parseObjects(rel.Name, crdManifest(rel.Chart))
+	if err != nil {
+		return nil, err
+	}
+	crds, err := parseCRDs(rel)
+	if err != nil {
+		return nil, err
+	}
 	return &Rendered{
 		Objects: objects, CRDs: crds, Manifest: rel.Manifest, Values: rel.Config, Notes: rel.Info.Notes, AppVersion: rel.Chart.AppVersion(),
-	}, errors.Join(err, crdErr)
+	}, nil
+}
+
+// parsedCRDs is keyed and weighted by the source text. CRDs are most of a chart, and the same in most of its revisions.
+var parsedCRDs = lru.New[manifest.Set](1 << 20)
+
+func parseCRDs(rel *release.Release) (manifest.Set, error) {
+	text := crdManifest(rel.Chart)
+	key := rel.Name + "/" + text
+	if crds, ok := parsedCRDs.Get(key); ok {
+		return crds.Clone(), nil
+	}
+	crds, err := parseObjects(rel.Name, text)
+	if err != nil {
+		return nil, err
+	}
+	parsedCRDs.Put(key, crds.Clone(), int64(len(key)))
+	return crds, nil
 }
 
 func parseObjects(source, text string) (objects manifest.Set, err error) {
