@@ -2,7 +2,7 @@ package display
 
 import "strings"
 
-// maxCompared limits the cost of Distance.
+// maxCompared limits the cost of Distance, and keeps each distance within a byte.
 const maxCompared = 128
 
 // Distance returns the edit distance for suggesting a name, counting a swap of adjacent letters as one edit. For very
@@ -11,27 +11,28 @@ func Distance(a, b string) int {
 	if len(a) > maxCompared || len(b) > maxCompared {
 		return len(a) + len(b)
 	}
-	rows := make([][]int, len(a)+1)
-	for i := range rows {
-		rows[i] = make([]int, len(b)+1)
-		rows[i][0] = i
-	}
+	// Each row of the table depends only on the two before it.
+	var rows [3][maxCompared + 1]uint8
 	for j := range len(b) + 1 {
-		rows[0][j] = j
+		rows[0][j] = uint8(j)
 	}
 	for i := 1; i <= len(a); i++ {
+		row := &rows[i%3]
+		previous := &rows[(i-1)%3]
+		row[0] = uint8(i)
 		for j := 1; j <= len(b); j++ {
-			change := 1
-			if a[i-1] == b[j-1] {
-				change = 0
+			replaced := previous[j-1]
+			if a[i-1] != b[j-1] {
+				replaced++
 			}
-			rows[i][j] = min(rows[i-1][j]+1, rows[i][j-1]+1, rows[i-1][j-1]+change)
-			if i > 1 && j > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1] {
-				rows[i][j] = min(rows[i][j], rows[i-2][j-2]+1)
+			row[j] = min(previous[j]+1, row[j-1]+1, replaced)
+			isSwap := i > 1 && j > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1]
+			if isSwap {
+				row[j] = min(row[j], rows[(i-2)%3][j-2]+1)
 			}
 		}
 	}
-	return rows[len(a)][len(b)]
+	return int(rows[len(a)%3][len(b)])
 }
 
 // Nearest returns the closest candidate within two edits of word, or "".
