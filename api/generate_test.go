@@ -6,12 +6,13 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
+
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 func TestGeneratedFilesAreCurrent(t *testing.T) {
-	if testing.Short() {
-		t.Skip("skipped with -short: runs controller-gen")
-	}
+	tier.Integration(t, "controller-gen")
+	tier.Uncached()
 	for pkg, crds := range map[string]string{
 		"v1alpha1":           "../deploy/crds",
 		"services/v1alpha1":  "../deploy/crds/services",

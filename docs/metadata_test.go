@@ -24,6 +24,11 @@ var (
 
 // metadataKeys returns the keys of the labels, annotations and finalizers that a source file names.
 func metadataKeys(source string) (keys []string) {
+	// The patterns are slow, and few lines can match.
+	isUnrelated := func(line string) bool {
+		return !strings.Contains(line, "zaentrum.io") && !strings.Contains(line, ` + "`)
+	}
+	source = strings.Join(slices.DeleteFunc(strings.Split(source, "\n"), isUnrelated), "\n")
 	for _, match := range literalKey.FindAllStringSubmatch(source, -1) {
 		keys = append(keys, match[1])
 	}

@@ -29,8 +29,8 @@ func checkEmptyFlags(a *cmdutil.App, cmd *cobra.Command) error {
 		return nil
 	}
 	var empty []string
-	cmd.Flags().Visit(func(f *pflag.Flag) {
-		if hasEmptyValue(f) && !slices.Contains(handledIfEmpty, f.Name) {
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		if f.Changed && hasEmptyValue(f) && !slices.Contains(handledIfEmpty, f.Name) {
 			empty = append(empty, f.Name)
 		}
 	})

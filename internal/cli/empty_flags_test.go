@@ -23,11 +23,11 @@ func TestEmptyFlags_AreNeverIgnoredSilently(t *testing.T) {
 			}
 			var stderr strings.Builder
 			a := cmdutil.NewApp(cmdutil.Process{Stderr: &stderr}, cmdutil.Timing{})
-			parsed, _, _ := newRoot(a).Find(strings.Fields(cmd.CommandPath())[1:])
-			if err := parsed.ParseFlags([]string{"--" + f.Name + "="}); err != nil {
+			if err := cmd.ParseFlags([]string{"--" + f.Name + "="}); err != nil {
 				t.Fatal(err)
 			}
-			refused := fault.CodeOf(checkEmptyFlags(a, parsed)) == fault.Usage
+			refused := fault.CodeOf(checkEmptyFlags(a, cmd)) == fault.Usage
+			f.Changed = false // so that the next flag is checked alone
 			selectsChart := slices.Contains([]string{"chart", "version", "digest", "repo"}, f.Name)
 			switch {
 			case strings.Contains(f.Usage, "''"):

@@ -21,6 +21,7 @@ import (
 
 	"zaentrum.io/zae/internal/login"
 	"zaentrum.io/zae/internal/login/issuertest"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // signInEnv lists the variables that sign-in and the test doubles read.
@@ -342,16 +343,13 @@ func cmdSecretService(ts *testscript.TestScript, _ bool, args []string) {
 
 // waitForSecrets waits until the Secret Service is on the bus. An earlier call would activate a second daemon.
 func waitForSecrets(ts *testscript.TestScript, env []string, address string) {
-	var output []byte
-	if !eventually(func() bool {
+	wait.For(ts, func() error {
 		ask := exec.Command("dbus-send", "--bus="+address, "--print-reply=literal", "--dest=org.freedesktop.DBus", "/org/freedesktop/DBus",
 			"org.freedesktop.DBus.NameHasOwner", "string:org.freedesktop.secrets")
 		ask.Env = env
-		output, _ = ask.CombinedOutput()
-		return strings.Contains(string(output), "boolean true")
-	}) {
-		ts.Fatalf("the Secret Service did not start: %s", output)
-	}
+		output, _ := ask.CombinedOutput()
+		return wait.Equal("the Secret Service has started", strings.TrimSpace(string(output)), "boolean true")
+	})
 }
 
 // keyringKey stores the function that stops the Secret Service.

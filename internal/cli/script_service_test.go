@@ -63,9 +63,7 @@ func (s *responses) serve(w http.ResponseWriter, r *http.Request) {
 // The cluster has no zae CRDs, and runs a CloudNativePG from plain manifests.
 func TestCapabilityScan_RealCluster(t *testing.T) {
 	tier.Slow(t)
-	if testing.Short() {
-		t.Skip("needs an API server: skipped with -short")
-	}
+	clustertest.Need(t)
 	t.Parallel()
 	env, config, err := clustertest.Start(func(*envtest.Environment) {})
 	if err != nil {

@@ -3,6 +3,7 @@ package cli
 import (
 	"bytes"
 	"context"
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"flag"
@@ -12,7 +13,6 @@ import (
 	"os/exec"
 	"os/signal"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -24,10 +24,12 @@ import (
 	"go.uber.org/goleak"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/telemetry/trace"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 	"zaentrum.io/zae/internal/test/workertest"
 )
 
@@ -45,8 +47,6 @@ type leakChecked struct{ m *testing.M }
 func (l leakChecked) Run() int {
 	// Under nohup, child processes would inherit an ignored SIGHUP, which zae respects.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)
-	// Many scripts mostly wait for a timeout or a poll. A -parallel flag overrides this.
-	_ = flag.Set("test.parallel", strconv.Itoa(max(10, runtime.GOMAXPROCS(0))))
 	code := l.m.Run()
 	if code == 0 {
 		if err := goleak.Find(); err != nil {
@@ -77,16 +77,6 @@ func runTestZae(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 // testTimeout is generous, so that a slow machine does not fail a test.
 const testTimeout = 2 * time.Minute
 
-// eventually polls a condition and returns false on timeout.
-func eventually(so func() bool) bool {
-	for deadline := time.Now().Add(testTimeout); !so(); time.Sleep(5 * time.Millisecond) {
-		if time.Now().After(deadline) {
-			return false
-		}
-	}
-	return true
-}
-
 const (
 	portalKey = "portal"
 	shownKey  = "shown"
@@ -104,16 +94,19 @@ func TestScripts(t *testing.T) {
 
 func scripts(t *testing.T) testscript.Params {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("-short: scripts start many processes")
-	}
+	tier.Integration(t, "many processes")
 	return testscript.Params{
 		RequireUniqueNames: true,
 		Condition: func(name string) (bool, error) {
-			if name != "slow" {
+			switch name {
+			case "slow":
+				return tier.All(), nil
+			case "bash-completion":
+				_, err := os.Stat("/usr/share/bash-completion/bash_completion")
+				return err == nil || tier.Strict(), nil
+			default:
 				return false, fmt.Errorf("unknown condition %q", name)
 			}
-			return tier.All(), nil
 		},
 		Setup: func(e *testscript.Env) error {
 			p := newFakePortal()
@@ -175,8 +168,18 @@ func scripts(t *testing.T) testscript.Params {
 			"offline":  cmdOffline,
 			"registry": cmdRegistry,
 			"database": cmdDatabase,
+			"digest":   cmdDigest,
 		},
 	}
+}
+
+// digest DIR sets $DIGEST and $SHORT_DIGEST to those of a chart's archive, which depend on Go's compressor.
+func cmdDigest(ts *testscript.TestScript, _ bool, args []string) {
+	archive, err := chart.Pack(args[0])
+	ts.Check(err)
+	sum := fmt.Sprintf("%x", sha256.Sum256(archive.Bytes))
+	ts.Setenv("DIGEST", "sha256:"+sum)
+	ts.Setenv("SHORT_DIGEST", "sha256:"+sum[:8]+"…"+sum[60:])
 }
 
 // database FILE creates an empty SQLite database.
@@ -282,16 +285,23 @@ func cmdAsked(ts *testscript.TestScript, _ bool, args []string) {
 
 // comes TEXT waits for a request that contains TEXT.
 func cmdComes(ts *testscript.TestScript, _ bool, args []string) {
-	if !eventually(func() bool { return len(portalOf(ts).requests(args[0])) > 0 }) {
-		ts.Fatalf("timed out waiting for %q", args[0])
+	wait.For(ts, func() error { return portalOf(ts).receivedMore(args[0], 0) })
+}
+
+// receivedMore returns an error unless more than before requests contain text.
+func (p *fakePortal) receivedMore(text string, before int) error {
+	if len(p.requests(text)) <= before {
+		return fmt.Errorf("no new request contains %q: %v", text, p.requests(""))
 	}
+	return nil
 }
 
 // appears FILE waits until FILE exists.
 func cmdAppears(ts *testscript.TestScript, _ bool, args []string) {
-	if !eventually(func() bool { _, err := os.Stat(ts.MkAbs(args[0])); return err == nil }) {
-		ts.Fatalf("there is no %s", args[0])
-	}
+	wait.For(ts, func() error {
+		_, err := os.Stat(ts.MkAbs(args[0]))
+		return err
+	})
 }
 
 // traced checks that the requests since the last call are distinct spans of one trace.
@@ -404,11 +414,16 @@ func cmdExits(ts *testscript.TestScript, _ bool, args []string) {
 	before := len(portalOf(ts).requests(at))
 	ts.Check(cmd.Start())
 	if sig != "" {
-		come := func() bool { return len(portalOf(ts).requests(at)) > before }
-		if text, shown := strings.CutPrefix(at, ">"); shown {
-			come = func() bool { return bytes.Contains(output.text(), []byte(text)) }
-		}
-		signalOnce(ts, cmd.Process, sig, at, come)
+		signalOnce(ts, cmd.Process, sig, func() error {
+			text, isOutput := strings.CutPrefix(at, ">")
+			if !isOutput {
+				return portalOf(ts).receivedMore(at, before)
+			}
+			if shown := output.text(); !bytes.Contains(shown, []byte(text)) {
+				return fmt.Errorf("the output lacks %q: %s", text, shown)
+			}
+			return nil
+		})
 		defer func() { <-portalOf(ts).signalled }()
 		late := time.AfterFunc(testTimeout, func() { _ = cmd.Process.Kill() })
 		defer late.Stop()
@@ -418,10 +433,10 @@ func cmdExits(ts *testscript.TestScript, _ bool, args []string) {
 
 var signals = map[string]syscall.Signal{"INT": syscall.SIGINT, "TERM": syscall.SIGTERM, "HUP": syscall.SIGHUP}
 
-func signalOnce(ts *testscript.TestScript, p *os.Process, sig, at string, come func() bool) {
-	if !eventually(come) {
+func signalOnce(ts *testscript.TestScript, p *os.Process, sig string, ready func() error) {
+	if err := wait.Within(testTimeout, ready); err != nil {
 		_ = p.Kill()
-		ts.Fatalf("timed out waiting for %q", at)
+		ts.Fatalf("%v", err)
 	}
 	ts.Check(p.Signal(signals[sig]))
 	portalOf(ts).signalled <- struct{}{}

@@ -15,6 +15,7 @@ import (
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/rules"
 	"zaentrum.io/zae/internal/render/worker"
+	"zaentrum.io/zae/internal/test/tier"
 	"zaentrum.io/zae/internal/test/workertest"
 )
 
@@ -25,9 +26,7 @@ func TestMain(m *testing.M) { workertest.Main(m) }
 // newPool returns a pool with generous time limits, so that machine load cannot cause findings.
 func newPool(tb testing.TB) *worker.Pool {
 	tb.Helper()
-	if testing.Short() {
-		tb.Skip("-short: starts render workers")
-	}
+	tier.Integration(tb, "many processes")
 	return workertest.Pool(tb, worker.Options{Max: 2, Limits: workertest.GenerousLimits()})
 }
 

@@ -22,6 +22,8 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 // Password is the superuser's password. Tests use it as a canary for leaks.
@@ -56,14 +58,13 @@ var shared struct {
 	err    error
 }
 
-// URL creates an empty database on the package's shared server, which starts on first use. It skips the test with
-// -short.
+// URL creates an empty database on the package's shared server, which starts on first use.
 func URL(tb testing.TB) string {
 	tb.Helper()
-	skipIfShort(tb)
+	bin := installed(tb)
 	shared.Lock()
 	if shared.server == nil && shared.err == nil {
-		shared.server, shared.err = start("")
+		shared.server, shared.err = start(bin)
 	}
 	server, err := shared.server, shared.err
 	shared.Unlock()
@@ -76,13 +77,13 @@ func URL(tb testing.TB) string {
 // Start starts a dedicated server, which the test may stop or crash. It is removed on cleanup.
 func Start(tb testing.TB) *Server {
 	tb.Helper()
-	return StartFrom(tb, "")
+	return StartFrom(tb, installed(tb))
 }
 
 // StartFrom is Start with the programs in a directory.
 func StartFrom(tb testing.TB, bin string) *Server {
 	tb.Helper()
-	skipIfShort(tb)
+	tier.Integration(tb, "PostgreSQL")
 	s, err := start(bin)
 	if err != nil {
 		tb.Fatal(err)
@@ -109,11 +110,19 @@ func Run(m *testing.M) int {
 	return code
 }
 
-func skipIfShort(tb testing.TB) {
+// installed returns the directory of PostgreSQL's programs. It skips the test with -short, or if there is none.
+func installed(tb testing.TB) string {
 	tb.Helper()
-	if testing.Short() {
-		tb.Skip("needs PostgreSQL: skipped with -short")
+	tier.Integration(tb, "PostgreSQL")
+	debian, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb") // the pattern is valid
+	if len(debian) > 0 {
+		return filepath.Dir(slices.Max(debian))
 	}
+	initdb, err := exec.LookPath("initdb")
+	if err != nil {
+		tier.Missing(tb, "PostgreSQL")
+	}
+	return filepath.Dir(initdb)
 }
 
 // URL creates an empty database and returns its URL.
@@ -183,18 +192,8 @@ func (s *Server) Resume(tb testing.TB) {
 }
 
 func start(bin string) (*Server, error) {
-	found, err := filepath.Glob("/usr/lib/postgresql/*/bin/initdb")
-	if inPath, err := exec.LookPath("initdb"); err == nil && len(found) == 0 {
-		found = []string{inPath}
-	}
-	if bin != "" {
-		found = []string{filepath.Join(bin, "initdb")}
-	}
-	if err != nil || len(found) == 0 {
-		return nil, errors.New("needs PostgreSQL: run through make test-integration, or put initdb in PATH")
-	}
-	slices.Sort(found)
-	s := &Server{bin: filepath.Dir(found[len(found)-1])}
+	s := &Server{bin: bin}
+	var err error
 	if s.dir, err = os.MkdirTemp("", "postgrestest-"); err != nil {
 		return nil, err
 	}

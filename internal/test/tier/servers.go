@@ -13,11 +13,13 @@ func Integration(tb testing.TB, what string) {
 	}
 }
 
-// Missing skips a test whose server or program is not installed. The Makefile installs them all, and sets
-// ZAE_TEST_STRICT so that the test fails instead.
+// Strict reports whether make runs the tests, and has therefore installed what they need.
+func Strict() bool { return os.Getenv("ZAE_TEST_STRICT") != "" }
+
+// Missing skips a test whose server or program is not installed. Under make, it fails the test.
 func Missing(tb testing.TB, what string) {
 	tb.Helper()
-	if os.Getenv("ZAE_TEST_STRICT") != "" {
+	if Strict() {
 		tb.Fatalf("needs %s, which make should have installed", what)
 	}
 	tb.Skipf("needs %s: run make test-integration", what)

@@ -24,3 +24,7 @@ func Pick[T any](fast, all T) T {
 	}
 	return fast
 }
+
+// Uncached keeps make from reusing the package's cached result, for a test whose subprocess reads the checkout. Go's
+// test cache cannot see those files, but it tracks this variable, which differs in each run.
+func Uncached() { _ = os.Getenv("ZAE_TEST_RUN") }
