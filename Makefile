@@ -35,12 +35,18 @@ releases       = $(patsubst %,$(CACHE)/zae-%/bin/zae,$(1))
 # No binary keeps its debug information. GOGC trades memory for CPU, only in the compiler and the linker.
 BUILD_FLAGS        := -trimpath -gcflags=all=-dwarf=false '-toolexec=env GOGC=400'
 export CGO_ENABLED := 0
-export GOFLAGS     := $(filter-out $(BUILD_FLAGS),$(shell go env GOFLAGS)) $(BUILD_FLAGS)
+export GOFLAGS     := $(filter-out $(BUILD_FLAGS),$(shell GOTOOLCHAIN=local go env GOFLAGS 2>/dev/null)) $(BUILD_FLAGS)
+BUILD              := ZAE_LDFLAGS='$(LDFLAGS)' hack/build
+# The targets install what their tests need, so a test that lacks a server fails instead of skipping.
+export ZAE_TEST_STRICT := 1
+# Tests with servers mostly wait, so more of them run at once than there are cores. Beyond four cores, their shared API server is the limit.
+CORES         := $(shell cores=$$(getconf _NPROCESSORS_ONLN) && echo $$((cores < 4 ? cores : 4)))
+PARALLEL      := -p $(shell echo $$((2 * $(CORES)))) -parallel $(shell echo $$((4 * $(CORES))))
 # golangci-lint runs vet.
-GOTEST         = go run "$(CURDIR)/hack/gotest/main.go" -vet=off -timeout $(if $(ZAE_TEST_ALL)$(ZAE_TEST_VALUES),4h,45m) -toolexec '"$(CURDIR)/hack/toolexec" "$(CACHE)/test-binaries"'
+GOTEST         = go run "$(CURDIR)/hack/gotest/main.go" -vet=off -timeout $(if $(ZAE_TEST_ALL)$(ZAE_TEST_VALUES),4h,45m) -toolexec '"$(CURDIR)/hack/toolexec" "$(CACHE)/../zae-test-binaries"'
+LESS_GC       := GOGC=400
 ASSETS        := KUBEBUILDER_ASSETS="$$(cd testbed && go run ./cmd/testbed assets)"
-# End-to-end tests mostly wait, so more of them run at once than there are cores.
-E2E_QUIET      = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./e2e -count=1 -parallel 7
+E2E_QUIET      = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./e2e -count=1 $(PARALLEL)
 E2E            = $(E2E_QUIET) -v
 E2E_NEEDS     := need need-browser testbed $(ZAE_HELM) $(SLOW_PROGRAMS) $(call releases,$(RELEASED) $(if $(ZAE_TEST_ALL),$(OLD_RELEASES))) bin/zae
 NODE_TESTS     = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./nodetest -count=1 -v -run '$(or $(RUN),.)'
@@ -51,20 +57,46 @@ RACE_ALL      := $(patsubst %,./internal/%/...,addon/engine chart client kube/ap
 LONG_TESTS    := $(patsubst %,./internal/%,operator/service operator/addon operator/template portal)
 # The settings page is built if Node.js is installed; PAGE=no omits it. Tests and releases require it.
 NODE          := $(shell hack/page node)
-PAGE          ?= $(if $(NODE)$(filter test test-e2e test-testbed test-versions test-node test-cluster test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)
+PAGE          ?= $(if $(NODE)$(filter test test-main test-e2e test-testbed test-versions test-node test-cluster test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)
+NO_PAGE       := the settings page is omitted: $(if $(NODE),PAGE=$(PAGE),it needs Node.js 20.19 or newer and npm)
+# A target with BUILD_ZAE depends on BUILD_NEEDS, and ends with BUILD_END.
+BUILD_NEEDS   := need-go $(if $(filter yes,$(PAGE)),need-node,no-page)
+BUILD_ZAE     := $(BUILD) $(if $(filter yes,$(PAGE)),page) zae
+BUILD_END     := $(if $(filter yes,$(PAGE)),,echo 'note: $(NO_PAGE)')
 PAGE_SOURCES  := $(shell find web/src web/public web/index.html web/package.json web/package-lock.json web/tsconfig.json docs/openapi.yaml $(wildcard web/*.ts) \
 	-type f ! -name '*.test.*' ! -name '*.gen.ts' 2>/dev/null)
 
 .PHONY: help
-help: ## list the targets
-	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
+help:
+	@awk -F ':.*## ' '/^##@ / { printf "%s%s\n", gap, substr($$0, 5); gap = "\n" } /^[a-z0-9-]+:.*## / { printf "  %-17s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+
+##@ Start here
 
 .PHONY: build
-build: bin/zae ## build bin/zae, with the settings page if Node.js is installed
+build: bin/zae ## build bin/zae; with Node.js, also its settings page
 
-bin/zae: page FORCE
-	@mkdir -p bin
-	go build -ldflags '$(LDFLAGS)' -o $@ ./cmd/zae
+bin/zae: $(BUILD_NEEDS)
+	@$(BUILD_ZAE)
+	@$(BUILD_END)
+
+.PHONY: demo
+demo: need-linux $(BUILD_NEEDS) ## run zae on a local control plane; KEEP=1 leaves it running
+	@$(if $(REAL),hack/need iproute2)
+	@$(if $(CONDA),,echo 'note: without micromamba or conda, the first run also compiles Kubernetes')
+	@$(BUILD_ZAE) $(if $(REAL),,testbed) demo
+	@bin/demo -zae "$(CURDIR)/bin/zae" -chart "$${CHART:-}" -values "$${VALUES:-}"
+	@$(BUILD_END)
+
+# With SHORT=no, each package runs its integration tests too.
+.PHONY: test
+test: need-linux $(BUILD_NEEDS) ## run the unit tests, the page's tests and the main job
+	@$(BUILD_ZAE) testbed
+	@hack/stages .cache/stages/test $(if $(filter no,$(SHORT)),test-integration,test-unit) page-test test-main
+
+.PHONY: check
+check: lint web/node_modules/.checked test-unit ## lint, and run the unit tests that a change affects
+
+##@ Build
 
 PREFIX ?= /usr/local
 .PHONY: install
@@ -81,23 +113,22 @@ bin/zae-linux-%: page FORCE
 
 ARCH = amd64
 .PHONY: deploy
-deploy: bin/zae bin/zae-linux-$(ARCH) ## build zae for a cluster's nodes and run zae install; ARCH=amd64, ARGS='--push-image REGISTRY'
+deploy: bin/zae bin/zae-linux-$(ARCH) ## build zae for ARCH=amd64, and run zae install with ARGS
 	bin/zae install --image-binary bin/zae-linux-$(ARCH) $(ARGS)
 
 .PHONY: FORCE
 FORCE:
 
 .PHONY: page
-ifeq ($(PAGE),yes)
-page: web/dist/index.html ## build the settings page
-else
-page:
-	@echo "skipping the settings page: $(if $(NODE),PAGE=$(PAGE),Node.js 20.19 or newer is not installed)"
+page: $(BUILD_NEEDS) ## build the settings page
+	@$(if $(filter yes,$(PAGE)),$(BUILD) page)
+
+.PHONY: no-page
+no-page:
+	@echo 'note: $(NO_PAGE)'
 	@find web/dist -mindepth 1 ! -name .keep -delete
-endif
 
 web/dist/index.html: $(PAGE_SOURCES) web/node_modules/.package-lock.json
-	@echo "building the settings page"
 	@cd web && npm run --silent build
 	@touch $@
 
@@ -106,25 +137,22 @@ web/node_modules/.package-lock.json: web/package-lock.json | need-node
 	@cd web && npm ci --no-progress
 	@touch $@
 
-.PHONY: page-check
-page-check: web/node_modules/.package-lock.json ## lint and type-check the settings page
-	@hack/page check
-
-.PHONY: page-test
-page-test: web/node_modules/.package-lock.json ## run the settings page's unit tests
-	@hack/page test
-
-web/node_modules/.checked: $(wildcard $(shell git ls-files web 2>/dev/null)) docs/openapi.yaml
-	@$(MAKE) --no-print-directory page-check page-test
-	@touch $@
-
 .PHONY: generate
 generate: ## generate CRDs, deep copies and roles
 	go generate ./...
 
+.PHONY: clean
+clean: ## delete build output
+	rm -rf bin dist dist-docs web/node_modules
+	find web/dist -mindepth 1 ! -name .keep -delete
+
 .PHONY: need
 need:
 	@hack/need gcc libc6-dev git ca-certificates postgresql redis-server bash-completion dbus-daemon dbus-bin gnome-keyring bubblewrap busybox shellcheck
+
+.PHONY: need-go
+need-go:
+	@hack/need-go
 
 .PHONY: need-linux
 need-linux:
@@ -152,6 +180,8 @@ $(GORELEASER) $(CYCLONEDX) $(ZAE_HELM):
 	@mkdir -p $(@D)
 	@GOBIN=$(@D) go install $(FROM)
 
+##@ Release
+
 # goreleaser looks for the SBOM generator in PATH, and needs a git remote to identify the commit.
 RELEASE := PATH="$(dir $(CYCLONEDX)):$$PATH" GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0=remote.origin.url GIT_CONFIG_VALUE_0=none \
 	$(GORELEASER) release --clean
@@ -165,7 +195,7 @@ release: page $(GORELEASER) $(CYCLONEDX) ## build the release artifacts of the c
 	$(RELEASE)
 
 .PHONY: publish
-publish: ## push the image and the chart that make release built with the same RELEASE_IMAGE=HOST/PATH
+publish: ## push the release's image and chart; RELEASE_IMAGE=HOST/PATH
 	go run ./hack/publish '$(or $(RELEASE_IMAGE),$(error set RELEASE_IMAGE))' dist-docs/deploy/chart.tgz dist/*.image.tar
 
 # The second build uses another directory, umask and time zone. FRESH=1 also gives it an empty build cache;
@@ -178,6 +208,8 @@ verify-release: snapshot ## check the release artifacts and that they are reprod
 		&& (umask 077 && export TZ=Pacific/Auckland $(if $(FRESH),GOCACHE="$$other/cache") && $(MAKE) --no-print-directory -C "$$other/zae" snapshot) \
 		&& go run ./hack/verifyrelease -only '$(RELEASE_ONLY)' dist "$$other/zae/dist"
 
+##@ Lint and test
+
 .PHONY: fmt
 fmt: ## format the code
 	gofmt -w $$(git ls-files '*.go')
@@ -187,47 +219,52 @@ lint: $(GOLANGCI_LINT) ## run gofmt, vet and the other Go linters on both module
 	$(GOLANGCI_LINT) run --allow-parallel-runners ./...
 	cd testbed && $(GOLANGCI_LINT) run --allow-parallel-runners --config ../.golangci.yaml ./...
 
+.PHONY: page-check
+page-check: web/node_modules/.package-lock.json ## lint and type-check the settings page
+	@hack/page check
+
+.PHONY: page-test
+page-test: web/node_modules/.package-lock.json ## run the settings page's unit tests
+	@hack/page test
+
+web/node_modules/.checked: $(wildcard $(shell git ls-files web 2>/dev/null)) docs/openapi.yaml
+	@$(MAKE) --no-print-directory page-check page-test
+	@touch $@
+
 .PHONY: testbed
-testbed: need-linux ## install the local control plane; KUBERNETES=1.29 selects a version
-	@cd testbed && go run ./cmd/testbed build >/dev/null
-
-.PHONY: check
-check: lint web/node_modules/.checked test-unit ## lint and run the unit tests affected by a change
-
-.PHONY: test
-test: need-linux test-unit page-test testbed bin/zae ## run the unit tests, the page's tests and the main job end to end
-	$(E2E) -run '^TestMainJob$$'
+testbed: need-linux need-go ## install the local control plane; KUBERNETES=1.29
+	@$(BUILD) testbed
 
 .PHONY: test-unit
-test-unit: $(SLOW_PROGRAMS) ## run the unit tests; they need no control plane
-	$(GOTEST) -short ./...
+test-unit: need-go $(SLOW_PROGRAMS) ## run the unit tests; they need no control plane
+	@$(LESS_GC) $(GOTEST) -short ./...
+
+.PHONY: test-main
+test-main: testbed bin/zae
+	@$(E2E_QUIET) -run '^TestMainJob$$'
 
 # Each stage is a target. FAILED=1 reruns those that have not passed, and SKIP leaves some out.
-CI_STAGES   := lint page-check test-integration test-race-fast test-testbed test-e2e
+CI_STAGES   := lint page-check test-race-fast test-testbed test-e2e
 # verify-release builds the Debian package that the slow tier of test-e2e installs.
-SLOW_STAGES := test crosscheck verify-release $(CI_STAGES) test-race test-versions
+SLOW_STAGES := test-integration page-test test-main crosscheck verify-release $(CI_STAGES) test-race test-versions
 
 .PHONY: test-ci test-slow test-all
-test-ci: ## run what CI runs after make test: linters, and tests with servers, a browser or the last release
+test-ci: ## run the linters and the end-to-end tests, as CI does
 	@hack/stages .cache/stages/ci $(CI_STAGES)
 
 test-all test-slow: export ZAE_TEST_ALL := 1
-test-all test-slow: export RELEASE_ONLY := linux_$(shell go env GOARCH)
+test-all test-slow: export RELEASE_ONLY = linux_$(shell go env GOARCH)
 test-all test-slow: export ZAE_DEB = $(CURDIR)/dist/zae_*_$(RELEASE_ONLY).deb
 test-slow: ## run every stage that needs no root, with the slow tests
 	@hack/stages .cache/stages/all $(SLOW_STAGES)
 
-test-all: ## run every stage, with the slow tests; FAILED=1 reruns only what failed
+test-all: ## run every stage with the slow tests; FAILED=1, SKIP=stage
 	@SKIP="$(SKIP) $$([ "$$(id -u)" -eq 0 ] || echo test-node)" hack/stages .cache/stages/all $(SLOW_STAGES) test-node
 
-# Go's test cache cannot see what controller-gen and Helm read from the checkout.
-UNCACHED := ./api ./extensions
-
+# ZAE_TEST_RUN is for tier.Uncached.
 .PHONY: test-integration
-test-integration: need testbed $(ZAE_HELM) $(RESTIC) $(SLOW_PROGRAMS)
-	packages=$$(hack/integration-packages | grep -vxF $(addprefix -e ,$(UNCACHED))) && \
-		$(ASSETS) $(GOTEST) -p 5 $(LONG_TESTS) $$packages
-	$(ASSETS) $(GOTEST) -count=1 $(UNCACHED)
+test-integration: need testbed $(ZAE_HELM) $(RESTIC) $(SLOW_PROGRAMS) ## run the unit tests, and those that need a server
+	@$(ASSETS) $(LESS_GC) ZAE_TEST_RUN=$$(date +%s) $(GOTEST) $(PARALLEL) $(LONG_TESTS) ./...
 
 .PHONY: test-race-fast
 test-race-fast: need
@@ -243,22 +280,22 @@ test-testbed: $(E2E_NEEDS)
 	cd testbed && $(GOTEST) -count=1 $(if $(ZAE_TEST_ALL),,-short) $$(go list ./... | grep -vE '/(e2e|nodetest)$$')
 
 .PHONY: test-node
-test-node: need-linux need-browser $(if $(ZAE_TEST_ALL),$(call releases,$(RELEASED) 2146646c 2b74509b)) bin/zae ## run the tests with real pods on a one-node cluster; needs root; RUN=Pattern selects some
+test-node: need-linux need-browser $(if $(ZAE_TEST_ALL),$(call releases,$(RELEASED) 2146646c 2b74509b)) bin/zae ## run the tests with real pods, as root; RUN=Pattern
 	@hack/need curl dbus-daemon iproute2 jq libsystemd-shared procps $(if $(ZAE_TEST_ALL),g++ python3)
 	$(NODE_TESTS)
 
 .PHONY: test-cluster
 test-cluster: export ZAE_TEST_CLUSTER := 1
-test-cluster: need-linux bin/zae ## run the tests with real pods on your own cluster; see docs/development/testing.md
+test-cluster: need-linux bin/zae ## run the tests with real pods on your own cluster
 	$(NODE_TESTS)
 
-# The race detector makes these tests CPU-bound. With their usual parallelism, the servers' own timeouts would expire.
+# The race detector makes these tests CPU-bound, so they run with Go's default parallelism.
 .PHONY: test-race
-test-race: need testbed $(RESTIC) ## run the API server tests of concurrent packages with the race detector
-	$(ASSETS) ZAE_TEST_ALL= CGO_ENABLED=1 $(GOTEST) -race -parallel 4 $(RACE_ALL)
+test-race: need testbed $(RESTIC) ## run the concurrent packages' tests with the race detector
+	$(ASSETS) ZAE_TEST_ALL= CGO_ENABLED=1 $(GOTEST) -race $(RACE_ALL)
 
 .PHONY: test-versions
-test-versions: bin/zae ## run the main end-to-end tests on the oldest and the newest supported Kubernetes
+test-versions: bin/zae ## run the main tests on the oldest and the newest Kubernetes
 	export KUBERNETES=$(OLDEST_K8S) ZAE_TESTBED_BIN=$(OLDEST_BIN) && $(E2E) -run '$(MAIN_TESTS)'
 	export KUBERNETES=$(NEWEST_K8S) ZAE_TESTBED_BIN= && $(E2E) -run '$(MAIN_TESTS)'
 
@@ -267,11 +304,12 @@ test-upgrade: $(call releases,$(RELEASED) $(OLD_RELEASES)) bin/zae ## upgrade fr
 	export ZAE_TEST_ALL=1 && $(E2E) -run TestUpgradeFromRelease
 
 # No test opens a release's page, but zae install refuses a binary without one.
+# The checkout's toolchain has already compiled the dependencies.
 $(CACHE)/zae-%/bin/zae:
 	@git cat-file -e '$*^{commit}' || { echo "the upgrade tests need commit $*: run git fetch --unshallow"; exit 1; }
 	@echo "building the released zae $*, once"
 	@mkdir -p $(CACHE)/zae-$* && git archive $* | tar -x -C $(CACHE)/zae-$*
-	@cd $(CACHE)/zae-$* && cp web/index.html web/dist/ && go build -buildvcs=false -o $@ ./cmd/zae
+	@go=$$(go env GOROOT)/bin/go && cd $(CACHE)/zae-$* && cp web/index.html web/dist/ && GOTOOLCHAIN=local "$$go" build -buildvcs=false -o $@ ./cmd/zae
 
 $(RESTIC):
 	$(if $(CONDA),$(CONDA_CREATE) $(CACHE)/restic-0.18.1 restic=0.18.1,$(error install micromamba or set RESTIC to a restic binary))
@@ -286,16 +324,22 @@ crosscheck: ## type-check the source for every released platform
 	go run ./hack/crosscheck darwin/amd64 darwin/arm64 linux/amd64 linux/arm64 windows/amd64 windows/arm64
 
 .PHONY: e2e
-e2e: $(E2E_NEEDS) ## run end-to-end tests; RUN=Pattern selects some, SCREENSHOTS=1 updates the screenshots
+e2e: $(E2E_NEEDS) ## run end-to-end tests; RUN=Pattern, SCREENSHOTS=1
 	$(E2E) -run '$(or $(RUN),.)'
 
 .PHONY: chaos
-chaos: testbed bin/zae ## run the fault suite at full length; KILLS=300, SEED=n repeats a run
+chaos: testbed bin/zae ## run the fault suite at full length; KILLS=300, SEED=n
 	export CHAOS=1 KILLS=$(or $(KILLS),300) && $(E2E) -timeout 3h -run '$(or $(RUN),TestFault|TestIdle|TestNamespace|TestKeepValues)'
 
 .PHONY: soak
-soak: testbed bin/zae ## run random changes and faults over all three controllers; MINUTES=30, SEED=n repeats a run
+soak: testbed bin/zae ## run random changes and faults; MINUTES=30, SEED=n
 	export SOAK_MINUTES=$(or $(MINUTES),30) && $(E2E) -timeout 0 -run TestSoak
+
+.PHONY: fuzz
+fuzz: ## run each fuzz target; FUZZTIME=1m, RUN=Pattern
+	hack/fuzz '$(or $(FUZZTIME),1m)' '$(or $(RUN),.)'
+
+##@ Measure
 
 .PHONY: bench
 bench: ## run the engine benchmarks
@@ -305,7 +349,7 @@ $(CACHE)/helm4/bin/helm:
 	$(if $(CONDA),$(CONDA_CREATE) $(CACHE)/helm4 kubernetes-helm=4,$(error install micromamba or set HELM4 to a Helm 4 binary))
 
 .PHONY: bench-peers
-bench-peers: testbed bin/zae $(HELM4) ## compare with Helm and kubectl; ADDONS=1,20,200, PEERS=zae,cli,helm,kubectl,dry-run
+bench-peers: testbed bin/zae $(HELM4) ## compare with Helm and kubectl; ADDONS=1,20, PEERS=zae,helm
 	cd testbed && go run ./cmd/peers -zae "$(CURDIR)/bin/zae" -helm "$(HELM4)" $(if $(ADDONS),-addons $(ADDONS)) $(if $(PEERS),-tools $(PEERS))
 
 .PHONY: load
@@ -319,18 +363,3 @@ load-api: testbed bin/zae ## measure the API under load; ADDONS=1000, STREAMS=20
 .PHONY: bench-proxy
 bench-proxy: testbed bin/zae ## compare the proxy of an isolated addon with Traefik; IDLE=10s
 	cd testbed && go run ./cmd/proxyload -zae "$(CURDIR)/bin/zae" -idle $(or $(IDLE),10s)
-
-.PHONY: fuzz
-fuzz: ## run each fuzz target; FUZZTIME=1m, RUN=Pattern
-	hack/fuzz '$(or $(FUZZTIME),1m)' '$(or $(RUN),.)'
-
-.PHONY: demo
-demo: need-linux bin/zae ## run zae on a local control plane; CHART=path [VALUES=file] adds your chart, KEEP=1 leaves it running, REAL=1 runs real pods
-	@$(if $(REAL),hack/need iproute2)
-	@cd testbed && go build -ldflags '-s -w' -o ../bin/demo ./cmd/demo
-	@bin/demo -zae "$(CURDIR)/bin/zae" -chart "$${CHART:-}" -values "$${VALUES:-}"
-
-.PHONY: clean
-clean: ## delete build output
-	rm -rf bin dist dist-docs web/node_modules
-	find web/dist -mindepth 1 ! -name .keep -delete

@@ -15,17 +15,17 @@ func TestStages_ContinueAndRerunWhatFailed(t *testing.T) {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
-	const makefile = "a b c d:\n\t@echo ran $@; echo skipped: test of $@; [ $@ != \"$$BROKEN\" ]\n"
+	const makefile = "a b c d:\n\t@echo ran $@; echo skipped: test of $@; echo go: 5 passed, 0 failed, 1 skipped; [ $@ != \"$$BROKEN\" ]\n"
 	if err := os.WriteFile(filepath.Join(dir, "Makefile"), []byte(makefile), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	for _, step := range []struct {
-		env, want string
-		fails     bool
+		env, want, total string
+		fails            bool
 	}{
-		{"BROKEN=b SKIP=d", "ran a ran b ran c a passed b failed c passed d skipped", true},
-		{"FAILED=1 SKIP=d", "ran b a passed b passed c passed d skipped", false},
-		{"BROKEN=a", "ran a ran b ran c ran d a failed b passed c passed d passed", true},
+		{"BROKEN=b SKIP=d", "ran a ran b ran c a passed b failed c passed d skipped", "15 passed, 0 failed, 3 skipped", true},
+		{"FAILED=1 SKIP=d", "ran b a passed b passed c passed d skipped", "15 passed, 0 failed, 3 skipped", false},
+		{"BROKEN=a", "ran a ran b ran c ran d a failed b passed c passed d passed", "20 passed, 0 failed, 4 skipped", true},
 	} {
 		cmd := exec.Command("bash", "-c", string(script), "stages", "results", "a", "b", "c", "d")
 		cmd.Dir = dir
@@ -34,6 +34,9 @@ func TestStages_ContinueAndRerunWhatFailed(t *testing.T) {
 		lines := regexp.MustCompile(`(?m)^(ran|[a-d]) +\w+`).FindAllString(string(out), -1)
 		if got := strings.Join(strings.Fields(strings.Join(lines, " ")), " "); got != step.want || (err != nil) != step.fails {
 			t.Errorf("%s: got %q and the error %v, want %q", step.env, got, err, step.want)
+		}
+		if !strings.HasSuffix(string(out), "\ntotal: "+step.total+"\n") {
+			t.Errorf("%s: the last line is not the total %q:\n%s", step.env, step.total, out)
 		}
 		if !strings.Contains(string(out), "\n  skipped: test of a\nb ") {
 			t.Errorf("%s: the table lacks the skipped test:\n%s", step.env, out)

@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // Environment variables that select the control plane.
@@ -39,12 +40,19 @@ func Build(ctx context.Context, progress io.Writer) (Binaries, error) {
 	if err != nil {
 		return bins, err
 	}
-	for _, m := range modules() {
-		if err := m.provide(ctx, cache, &bins, progressTo(progress)); err != nil {
-			return bins, fmt.Errorf("%s: %w", m.dir, err)
-		}
+	report := progressTo(progress)
+	all := modules()
+	errs := make([]error, len(all))
+	var group sync.WaitGroup
+	for i, m := range all { // at once, so that Kubernetes is downloaded while the others compile
+		group.Go(func() {
+			if err := m.provide(ctx, cache, &bins, report); err != nil {
+				errs[i] = fmt.Errorf("%s: %w", m.dir, err)
+			}
+		})
 	}
-	return bins, nil
+	group.Wait()
+	return bins, errors.Join(errs...)
 }
 
 func (m module) provide(ctx context.Context, cache string, bins *Binaries, progress progressFunc) error {

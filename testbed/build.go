@@ -90,8 +90,9 @@ func (m module) build(ctx context.Context, dir, cache string, bins *Binaries, pr
 	if err := os.MkdirAll(cache, 0o755); err != nil {
 		return err
 	}
-	unlock, err := lock(ctx, filepath.Join(cache, m.dir+".lock"), func() {
-		progress("waiting for another process that builds %s %s", m.dir, version)
+	// One module builds at a time, because they share packages.
+	unlock, err := lock(ctx, filepath.Join(cache, "build.lock"), func() {
+		progress("%s %s: waiting for another build", m.dir, version)
 	})
 	if err != nil {
 		return err

@@ -1,6 +1,6 @@
-// Command gotest runs go test with its arguments, and then lists what a passing run does not show: the skipped tests,
-// and the tests that logged "counterpart: …" to state whether they used a real program or a fake. It is one file without
-// dependencies, so that both modules can run it.
+// Command gotest runs go test with its arguments, and then lists what a passing run does not show: the slowest tests,
+// the skipped ones, those that logged "counterpart: …" to state whether they used a real program or a fake, and the
+// totals. It is one file without dependencies, so that both modules can run it.
 package main
 
 import (
@@ -35,7 +35,13 @@ func run(out io.Writer, args []string) error {
 	if err := cmd.Start(); err != nil {
 		return err
 	}
-	r := report{out: out, verbose: slices.Contains(args, "-v"), running: map[testID][]string{}, notes: map[string][]testID{}}
+	r := report{
+		out:     out,
+		verbose: slices.Contains(args, "-v"),
+		running: map[testID][]string{},
+		notes:   map[string][]testID{},
+		results: map[string]int{},
+	}
 	lines := bufio.NewReader(events)
 	for {
 		line, err := lines.ReadBytes('\n')
@@ -54,6 +60,8 @@ func run(out io.Writer, args []string) error {
 
 type testID struct{ Package, Test string }
 
+func (t testID) name() string { return path.Base(t.Package) + "." + t.Test }
+
 // event is a line of go test -json.
 type event struct {
 	testID
@@ -67,8 +75,11 @@ type report struct {
 	// running has the output of each test until its result is known.
 	running map[testID][]string
 	// notes has the tests that each line of the summary applies to.
-	notes  map[string][]testID
-	passed []event
+	notes map[string][]testID
+	// results counts the tests and subtests by their last action.
+	results map[string]int
+	// slow has the results of the tests that took a second or more.
+	slow []event
 }
 
 // logged matches the first line of a message of t.Log or t.Skip.
@@ -88,6 +99,9 @@ func (r *report) add(e event) {
 	case "pass", "skip", "fail":
 		r.finish(e.testID, e.Action)
 	}
+	if e.Elapsed >= 1 {
+		r.slow = append(r.slow, e)
+	}
 }
 
 func (r *report) addPackageEvent(e event) {
@@ -95,15 +109,17 @@ func (r *report) addPackageEvent(e event) {
 	if !isNoise {
 		fmt.Fprint(r.out, e.Output)
 	}
-	switch e.Action {
-	case "pass":
-		r.passed = append(r.passed, e)
-	case "fail":
-		for test := range r.running { // a panic or a timeout leaves tests without a result
-			if test.Package == e.Package {
-				r.finish(test, "fail")
-			}
+	if e.Action != "fail" {
+		return
+	}
+	for test := range r.running { // a panic or a timeout leaves tests without a result
+		if test.Package == e.Package {
+			r.finish(test, "fail")
 		}
+	}
+	// The totals must not hide a package that failed to compile, or failed in TestMain.
+	if len(r.notes["failed: "+e.Package]) == 0 {
+		r.finish(testID{e.Package, "TestMain"}, "fail")
 	}
 }
 
@@ -123,9 +139,13 @@ func (r *report) finish(test testID, result string) {
 			r.note(lastMessage, test)
 		}
 	}
-	if result == "skip" {
+	switch result {
+	case "skip":
 		r.note("skipped: "+lastMessage, test)
+	case "fail":
+		r.note("failed: "+test.Package, test)
 	}
+	r.results[result]++
 	delete(r.running, test)
 }
 
@@ -135,19 +155,21 @@ func (r *report) note(text string, test testID) {
 	}
 }
 
-// maxNames limits each list in the summary.
-const maxNames = 6
+// These limit the lists in the summary.
+const (
+	maxNames   = 6
+	maxSlowest = 20
+)
 
 func (r *report) summarize() {
-	if len(r.passed) > maxNames {
-		slices.SortFunc(r.passed, func(a, b event) int { return cmp.Compare(b.Elapsed, a.Elapsed) })
-		for _, e := range r.passed[:maxNames] {
-			fmt.Fprintf(r.out, "slowest: %.0fs %s\n", e.Elapsed, e.Package)
-		}
+	slices.SortFunc(r.slow, func(a, b event) int { return cmp.Compare(b.Elapsed, a.Elapsed) })
+	for _, e := range r.slow[:min(len(r.slow), maxSlowest)] {
+		fmt.Fprintf(r.out, "slowest: %3.0fs %s\n", e.Elapsed, e.name())
 	}
 	for _, text := range slices.Sorted(maps.Keys(r.notes)) {
 		fmt.Fprintf(r.out, "%s (%s)\n", text, describe(r.notes[text]))
 	}
+	fmt.Fprintf(r.out, "go: %d passed, %d failed, %d skipped\n", r.results["pass"], r.results["fail"], r.results["skip"])
 }
 
 // describe names a few tests, and counts more by their package.
@@ -155,7 +177,7 @@ func describe(tests []testID) string {
 	var names []string
 	counts := map[string]int{}
 	for _, test := range tests {
-		names = append(names, path.Base(test.Package)+"."+test.Test)
+		names = append(names, test.name())
 		counts[strings.TrimPrefix(test.Package, "zaentrum.io/zae/")]++
 	}
 	if len(names) <= maxNames {
