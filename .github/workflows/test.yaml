@@ -20,11 +20,32 @@ concurrency:
 
 jobs:
   test:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      # Together, the first three run what .ci/run does. In the slow tier, each runs its share of make test-slow.
+      matrix:
+        include:
+          - name: packages
+            fast: test SHORT=no
+            slow: test-integration page-test test-main test-race
+          - name: lint and testbed
+            fast: test-ci SKIP=test-e2e
+            slow: crosscheck lint page-check test-race-fast test-testbed test-versions
+          - name: end to end
+            fast: test-e2e
+            slow: verify-release test-e2e
+          - name: newest Go and Node.js
+            fast: test SHORT=no
+            slow: test-integration page-test test-main
+            go: stable
+            node: latest
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     env:
       CHROMIUM: google-chrome # Ubuntu's Chromium is a snap
       FIREFOX: firefox
+      SLOW: ${{ github.event_name == 'schedule' || inputs.slow }}
     steps:
       - uses: actions/checkout@v7
         with:
@@ -32,11 +53,12 @@ jobs:
           fetch-depth: 0 # the upgrade test builds the released commit
       - uses: actions/setup-go@v7
         with:
-          go-version-file: go.mod
+          go-version: ${{ matrix.go }}
+          go-version-file: ${{ !matrix.go && 'go.mod' || '' }}
           cache-dependency-path: "**/go.sum"
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: ${{ matrix.node || 22 }}
           cache: npm
           cache-dependency-path: web/package-lock.json
       - uses: mamba-org/setup-micromamba@v3
@@ -46,7 +68,7 @@ jobs:
             ~/.cache/golangci-lint
             ~/.cache/zae-testbed
             ~/.cache/zae-tools
-          key: tools-${{ hashFiles('Makefile', 'testbed/conda.go', '**/go.sum') }}
+          key: tools-${{ strategy.job-index }}-${{ hashFiles('Makefile', 'testbed/conda.go', '**/go.sum') }}
       - name: Install system packages
         run: |
           sudo apt-get update
@@ -54,9 +76,12 @@ jobs:
       - name: Allow user namespaces, which the tests of zae install need
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - name: Add swap, because the slow tier needs 20 GiB
-        if: github.event_name == 'schedule' || inputs.slow
+        if: env.SLOW == 'true'
         run: sudo sh -c 'umask 077 && fallocate -l 8G /mnt/zae-swap && mkswap /mnt/zae-swap && swapon /mnt/zae-swap'
-      - run: make ${{ (github.event_name == 'schedule' || inputs.slow) && 'test-slow' || 'test test-ci' }}
+      - if: env.SLOW != 'true'
+        run: make ${{ matrix.fast }}
+      - if: env.SLOW == 'true'
+        run: make test-slow SLOW_STAGES='${{ matrix.slow }}'
 
   audit:
     runs-on: ubuntu-24.04
