@@ -4,6 +4,7 @@ import (
 	"archive/tar"
 	"bytes"
 	"compress/gzip"
+	"context"
 	"os"
 	"path/filepath"
 	"testing"
@@ -11,10 +12,37 @@ import (
 	"zaentrum.io/zae/testbed/registry"
 )
 
+// sharedCharts are pushed once for all tests, which must not change them.
+var sharedCharts = []struct{ dir, name, version string }{
+	{"examples/example/1.2.0", "example", "1.2.0"},
+	{"examples/example/1.3.0", "example", "1.3.0"},
+	{"examples/refused/violation", "violation", "1.0.0"},
+	{"examples/tiny", "tiny", "1.0.0"},
+}
+
+// ref returns the reference of a shared chart, or of one that the test pushes.
+func (h *harness) ref(chart string) string {
+	for _, shared := range sharedCharts {
+		if shared.name == chart {
+			return "oci://" + bed.Registry + "/charts/" + chart
+		}
+	}
+	return "oci://" + h.chartPrefix + "/charts/" + chart
+}
+
+// PushArchive overrides the stack's method to push under the test's prefix.
+func (h *harness) PushArchive(ctx context.Context, archive []byte, name, version string) (ref, digest string, err error) {
+	repository := h.chartPrefix + "/charts/" + name
+	if _, err := registry.Push(ctx, repository+":"+version, archive); err != nil {
+		return "", "", err
+	}
+	return "oci://" + repository, registry.Digest(archive), nil
+}
+
 // publish pushes a chart whose ConfigMap contains mark, and returns the archive's digest.
 func (h *harness) publish(name, version, mark string) string {
 	h.Helper()
-	return h.publishTo(bed.Registry, name, version, mark)
+	return h.publishTo(h.chartPrefix, name, version, mark)
 }
 
 // publishTo is publish for another registry.
@@ -29,7 +57,7 @@ func (h *harness) publishTo(host, name, version, mark string) string {
 // push pushes a chart made of files and a generated Chart.yaml, and returns the archive's digest.
 func (h *harness) push(name, version string, files map[string]string) string {
 	h.Helper()
-	return h.pushTo(bed.Registry, name, version, files)
+	return h.pushTo(h.chartPrefix, name, version, files)
 }
 
 // pushTo is push for another registry.

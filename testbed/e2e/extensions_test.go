@@ -38,7 +38,7 @@ func TestVaultExtension_RequestsItsOperators(t *testing.T) {
 ---
 {apiVersion: v1, kind: ServiceAccount, metadata: {name: web, annotations: {vault.stakater.com/access: read}}}`)
 	h.kubectl("label", "namespace", h.Namespace, "stakater.com/tenant=shop")
-	registry := "oci://" + bed.Registry + "/charts"
+	registry := "oci://" + h.chartPrefix + "/charts"
 
 	h.zae(0, "extension", "push", "vault", registry, "--allow-loopback-registry", bed.Registry)
 	h.extension("install", "vault",

@@ -164,7 +164,7 @@ func TestFault_Registry(t *testing.T) {
 	apply("steady", bad.Addr())
 	h.waitPhase("steady", "Ready")
 	h.publish("others", "1.0.0", "a")
-	apply("others", bed.Registry)
+	apply("others", h.chartPrefix)
 	h.waitPhase("others", "Ready")
 
 	for i, fault := range registryFaults {

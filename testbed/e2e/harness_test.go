@@ -27,6 +27,8 @@ type harness struct {
 	limit  *timeLimit
 	canary string
 	audit  auditLog
+	// chartPrefix is the registry and path under which the test pushes its charts.
+	chartPrefix string
 	// logOffsets are the log sizes when the test started. Earlier content cannot contain its canary.
 	logOffsets map[string]int64
 
@@ -83,6 +85,7 @@ func newHarnessWith(t *testing.T, o options) *harness {
 		t.Fatal(err)
 	}
 	h := &harness{T: t, Stack: s, ctx: ctx, limit: limit, canary: "c4n4ry+/" + name + "?&=%s", logOffsets: offsets}
+	h.chartPrefix = bed.Registry + "/" + name
 	h.audit.offset = offsets[bed.AuditLog]
 	t.Cleanup(func() {
 		h.checkNoLeak()
@@ -127,8 +130,6 @@ func (h *harness) dumpState() {
 	out, _ := h.Kubectl(h.ctx, "", "get", "zaddon,deploy,job,pod,secret,events")
 	h.Log(out)
 }
-
-func (h *harness) ref(chart string) string { return "oci://" + bed.Registry + "/charts/" + chart }
 
 // login signs the admin in.
 func (h *harness) login() {

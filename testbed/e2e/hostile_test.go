@@ -14,6 +14,7 @@ import (
 
 	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/internal/wait"
+	"zaentrum.io/zae/testbed/registry"
 )
 
 // Peak memory limits. A worker's is the kernel limit, which is slightly above --render-memory.
@@ -76,7 +77,9 @@ func TestHostileCharts_AreIsolated(t *testing.T) {
 			t.Errorf("no expectation for examples/hostile/%s", d.Name())
 			continue
 		}
-		if _, _, err := h.PushChart(h.ctx, filepath.Join("examples", "hostile", d.Name()), d.Name(), "1.0.0"); err != nil {
+		archive, err := registry.Package(filepath.Join(testbed.Root(), "examples", "hostile", d.Name()))
+		h.must(err)
+		if _, _, err := h.PushArchive(h.ctx, archive, d.Name(), "1.0.0"); err != nil {
 			t.Fatal(err)
 		}
 		charts[d.Name()] = want

@@ -16,7 +16,7 @@ func TestImageUpdates_AreListedAndInstalled(t *testing.T) {
 	for _, tag := range []string{"1.0.0-slim", "1.2.0-slim", "1.10.0-slim", "2.0.0"} {
 		h.publish("notes-image", tag, "")
 	}
-	dir, repository := filepath.Join(t.TempDir(), "notes"), bed.Registry+"/charts/notes-image"
+	dir, repository := filepath.Join(t.TempDir(), "notes"), h.chartPrefix+"/charts/notes-image"
 	h.zae(0, "addon", "init", "notes", "--dir", dir, "--image", repository+":1.2.0-slim")
 	h.zae(0, "addon", "add", dir, "--yes", "--wait")
 	h.checkOutput(h.zae(0, "addon", "outdated"), "no updates found")

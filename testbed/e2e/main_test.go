@@ -59,12 +59,7 @@ func run(m *testing.M) int {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
-	for _, chart := range []struct{ dir, name, version string }{
-		{"examples/example/1.2.0", "example", "1.2.0"},
-		{"examples/example/1.3.0", "example", "1.3.0"},
-		{"examples/refused/violation", "violation", "1.0.0"},
-		{"examples/tiny", "tiny", "1.0.0"},
-	} {
+	for _, chart := range sharedCharts {
 		s := &stack.Stack{Bed: bed}
 		if _, _, err := s.PushChart(ctx, chart.dir, chart.name, chart.version); err != nil {
 			fmt.Fprintln(os.Stderr, err)

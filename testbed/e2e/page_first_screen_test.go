@@ -40,13 +40,14 @@ spec: {selector: {app: NAME}, ports: [{port: 80}]}
 
 func TestPage_FirstScreen(t *testing.T) {
 	slow(t)
-	names := strings.Fields("blog board books budget calendar chat docs feeds files forms forum git links mail music notes photos polls tasks wiki")
+	names := strings.Fields("blog board books budget calendar chat docs faq files forms forum git links mail music notes photos polls tasks wiki")
 	var args []string
 	for _, name := range names {
 		manifest := fmt.Sprintf(`{"service":%q,"kind":"addon","version":"1.0.0","ui":{"console":true}}`, name)
 		args = append(args, "--resolve", name+"="+serveDocs(t, map[string]string{"/.well-known/zaentrum-capability.json": manifest}))
 	}
 	h := newPageHarnessWith(t, oidc.Options{}, options{apps: true, apiArgs: args})
+	h.omitChartPrefix()
 	push := func(name, version, values string) {
 		objects := strings.ReplaceAll(applicationWithVolume, "NAME", name)
 		h.push(name, version, map[string]string{"values.yaml": values, "templates/objects.yaml": objects})

@@ -85,6 +85,10 @@ func newPageHarnessWith(t *testing.T, o oidc.Options, opts options) *pageHarness
 	return h
 }
 
+// omitChartPrefix pushes the test's charts beside the shared ones, because the manual's screenshots show their
+// references. Their names must be unique among the tests that call it.
+func (h *pageHarness) omitChartPrefix() { h.chartPrefix = bed.Registry }
+
 // serveRadio serves an addon that is added by address.
 func serveRadio(t *testing.T) (addr string) {
 	t.Helper()
@@ -250,6 +254,7 @@ func TestPage_Backups(t *testing.T) {
 func TestPage_Live(t *testing.T) {
 	slow(t)
 	h := newPageHarness(t, oidc.Options{})
+	h.omitChartPrefix()
 	h.pushFaulty("stalling", faultyDeployment, "image-pull")
 	h.browse("live.test.ts")
 }
@@ -282,6 +287,7 @@ func TestPage_Catalog(t *testing.T) {
 	tiny, err := os.ReadFile(filepath.Join(testbed.Root(), "examples", "tiny", "templates", "tiny.yaml"))
 	h.must(err)
 	objects := strings.NewReplacer("tiny", "bulletin", "AppVersion", "Version").Replace(string(tiny))
+	h.omitChartPrefix()
 	for _, version := range []string{"1.0.0", "1.1.0"} {
 		h.push("bulletin", version, map[string]string{"README.md": bulletinReadme, "templates/objects.yaml": objects})
 	}
@@ -338,6 +344,7 @@ func TestPage_Application(t *testing.T) {
 	tiny, err := os.ReadFile(filepath.Join(testbed.Root(), "examples", "tiny", "templates", "tiny.yaml"))
 	h.must(err)
 	objects := strings.NewReplacer("tiny", "feeds", "AppVersion", "Version").Replace(string(tiny))
+	h.omitChartPrefix()
 	h.push("feeds", "1.0.0", map[string]string{
 		"values.yaml": "{database: {}, admin: {}}", "values.schema.json": feedsSchema, "templates/objects.yaml": objects + feedsSecret,
 	})

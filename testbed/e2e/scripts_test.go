@@ -50,6 +50,7 @@ func TestScripts(t *testing.T) {
 					}
 					e.Setenv("DATABASE_URL", h.canary)
 					e.Setenv("CHARTS", "oci://"+bed.Registry+"/charts")
+					e.Setenv("OWN_CHARTS", "oci://"+h.chartPrefix+"/charts")
 					e.Setenv("TERM", "xterm")
 					e.Setenv("UNREACHABLE", "http://"+unreachable)
 					return nil
@@ -91,7 +92,7 @@ var placeholders = []struct {
 }
 
 func (h *harness) normalize(text string) string {
-	text = strings.NewReplacer(bed.Registry, "REGISTRY", h.URL, "URL", h.Namespace, "NAMESPACE").Replace(text)
+	text = strings.NewReplacer(h.chartPrefix, "REGISTRY", bed.Registry, "REGISTRY", h.URL, "URL", h.Namespace, "NAMESPACE").Replace(text)
 	for _, v := range placeholders {
 		text = v.pattern.ReplaceAllString(text, v.replacement)
 	}
@@ -276,12 +277,12 @@ func cmdLogin(ts *testscript.TestScript, _ bool, _ []string) {
 	}
 }
 
-// chart NAME VERSION DIR publishes a chart.
+// chart NAME VERSION DIR publishes a chart in $OWN_CHARTS.
 func cmdChart(ts *testscript.TestScript, _ bool, args []string) {
 	h := harnessOf(ts)
 	archive, err := registry.Package(ts.MkAbs(args[2]))
 	ts.Check(err)
-	_, err = registry.Push(h.ctx, bed.Registry+"/charts/"+args[0]+":"+args[1], archive)
+	_, _, err = h.PushArchive(h.ctx, archive, args[0], args[1])
 	ts.Check(err)
 }
 

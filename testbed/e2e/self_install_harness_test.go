@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -57,6 +58,7 @@ KUBECONFIG=%q exec bwrap --die-with-parent --dev-bind / / --tmpfs %q --ro-bind %
 	h.must(err)
 	t.Cleanup(func() { h.must(empty.Stop()) })
 	h.Stack = empty.Stack
+	h.chartPrefix = path.Join(b.Registry, namespace)
 	return &installHarness{h, empty}
 }
 

@@ -20,8 +20,9 @@ import (
 // publisher signs charts with the real cosign, helm and gpg. It has the keys release and other.
 type publisher struct {
 	*testing.T
-	dir string
-	env []string
+	dir         string
+	env         []string
+	chartPrefix string
 }
 
 func newPublisher(t *testing.T) *publisher {
@@ -37,6 +38,7 @@ func newPublisher(t *testing.T) *publisher {
 	}))
 	t.Cleanup(outside.Close)
 	p := &publisher{T: t, dir: t.TempDir()}
+	p.chartPrefix = bed.Registry + "/signatures" // the trust policy needs it before the test has a namespace
 	p.env = []string{"HOME=" + p.dir, "PATH=" + os.Getenv("PATH"), "COSIGN_PASSWORD=", "HTTPS_PROXY=" + outside.URL, "HTTP_PROXY=" + outside.URL}
 	t.Cleanup(func() { p.run("gpgconf", "--kill", "gpg-agent") }) // the agent of this home directory
 	for _, key := range []string{"release", "other"} {
@@ -92,7 +94,7 @@ func (p *publisher) pack(chart, mark string, flags ...string) {
 // push pushes the archive, and its provenance file if there is one.
 func (p *publisher) push(chart string) {
 	p.Helper()
-	p.run(requiredEnv(p.T, "ZAE_HELM"), "push", chart+"-1.0.0.tgz", "oci://"+bed.Registry+"/charts", "--plain-http")
+	p.run(requiredEnv(p.T, "ZAE_HELM"), "push", chart+"-1.0.0.tgz", "oci://"+p.chartPrefix+"/charts", "--plain-http")
 }
 
 // publish pushes a chart that is signed in a format: bundle, tag or provenance.
@@ -112,7 +114,7 @@ func (p *publisher) publish(format, chart, key string) {
 
 func (p *publisher) manifest(chart string) (name.Repository, v1.Descriptor) {
 	p.Helper()
-	repo, err := name.NewRepository(bed.Registry+"/charts/"+chart, name.Insecure)
+	repo, err := name.NewRepository(p.chartPrefix+"/charts/"+chart, name.Insecure)
 	p.must(err)
 	manifest, err := remote.Head(repo.Tag("1.0.0"))
 	p.must(err)
@@ -161,8 +163,9 @@ func TestSignatures_RealPrograms(t *testing.T) {
 	slow(t)
 	p := newPublisher(t)
 	policy := p.write("policy.yaml", fmt.Sprintf("rules: [{match: %q, keys: [{name: release, publicKey: %q}], keyrings: [%q]}]",
-		"oci://"+bed.Registry+"/charts", p.read("release.pub"), p.read("release.asc")))
+		"oci://"+p.chartPrefix+"/charts", p.read("release.pub"), p.read("release.asc")))
 	h := newHarness(t, "--trust-policy", policy)
+	h.chartPrefix = p.chartPrefix
 	h.login()
 	signers := map[string]string{"bundle": "(cosign key)", "tag": "(cosign key)", "provenance": "(Helm provenance)"}
 
