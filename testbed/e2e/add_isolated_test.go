@@ -8,7 +8,7 @@ import (
 
 // The operator charts are stand-ins, and CloudNativePG is a fake.
 func TestAdd_IsolatedWithOwnService(t *testing.T) {
-	h := newHarnessWith(t, options{apps: true})
+	h := newHarnessWith(t, options{services: true, apps: true})
 	h.publishFeeds("1.0.0", `zaentrum.io/public-paths: /v1`)
 	h.publishFeeds("2.0.0", `zaentrum.io/public-paths: "/v1,/admin", zaentrum.io/access: public`)
 	h.login()

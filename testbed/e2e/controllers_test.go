@@ -17,8 +17,11 @@ var servicesLock, templatesLock sync.Mutex
 // startController runs a cluster-wide controller until the test ends, and holds lock meanwhile.
 func (h *harness) startController(lock *sync.Mutex, start func(context.Context, ...string) (*stack.Operator, error), args ...string) *stack.Operator {
 	h.Helper()
-	h.limit.exclude(lock.Lock)
-	h.Cleanup(lock.Unlock)
+	held := lock == &servicesLock && h.hasServicesLock
+	if !held {
+		h.limit.exclude(lock.Lock)
+		h.Cleanup(lock.Unlock)
+	}
 	controller, err := start(h.ctx, args...)
 	h.must(err)
 	h.Cleanup(func() {

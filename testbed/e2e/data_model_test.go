@@ -29,7 +29,7 @@ func TestDataModel(t *testing.T) {
 			t.Logf("SEED=%d failed: %v", r.seed, failure)
 		}
 	})
-	r = newDataRun(newHarnessWith(t, options{first: true, timeout: time.Hour, operatorArgs: []string{noElection}}))
+	r = newDataRun(newHarnessWith(t, options{services: true, timeout: time.Hour, operatorArgs: []string{noElection}}))
 	systems := []*system{
 		{name: "addon", controller: r.h.Operator, rounds: pick(7, 60)},
 		{name: "service", controller: r.services, rounds: pick(6, 50)},

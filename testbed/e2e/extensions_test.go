@@ -30,7 +30,7 @@ func (h *harness) uninstallVaultExtension() stack.Result {
 // The operator charts are stand-ins, and no Vault runs. The extensions package tests against a real one.
 func TestVaultExtension_RequestsItsOperators(t *testing.T) {
 	slow(t)
-	h := newHarness(t)
+	h := newHarnessWith(t, options{services: true})
 	h.startServices()
 	h.startController(&templatesLock, h.StartTemplates)
 	h.apply(`---

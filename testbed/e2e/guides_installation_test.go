@@ -90,7 +90,7 @@ func TestGuides_Installation(t *testing.T) {
 	h.must(h.empty.UseStandIns(h.ctx))
 	for _, g := range installationGuides {
 		passed := t.Run(g.name(), func(t *testing.T) {
-			s := newShell(&harness{T: t, Stack: h.Stack, ctx: h.ctx, canary: h.canary})
+			s := newShell(&harness{T: t, Stack: h.Stack, ctx: h.ctx, limit: h.limit, canary: h.canary})
 			s.must(os.Symlink(h.empty.Values, s.path("testbed-values.yaml")))
 			s.write("bed.env", fmt.Sprintf("TESTBED_VALUES=%s TESTBED_REGISTRY=%s", h.empty.Values, h.Bed.Registry))
 			// Pod status is simulated, so zae install can return before the servers' processes are ready.

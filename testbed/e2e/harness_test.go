@@ -29,6 +29,8 @@ type harness struct {
 	audit  auditLog
 	// chartPrefix is the registry and path under which the test pushes its charts.
 	chartPrefix string
+	// hasServicesLock is true if the test holds servicesLock from its start.
+	hasServicesLock bool
 	// logOffsets are the log sizes when the test started. Earlier content cannot contain its canary.
 	logOffsets map[string]int64
 
@@ -58,6 +60,8 @@ type options struct {
 	serial bool
 	// first starts a long test before the other parallel tests.
 	first bool
+	// services queues a test that calls startServices before it occupies a slot or starts a process.
+	services bool
 	// operatorProxy and apiProxy intercept the servers' requests to the cluster.
 	operatorProxy func(http.Handler) http.Handler
 	apiProxy      func(http.Handler) http.Handler
@@ -67,7 +71,9 @@ type options struct {
 
 func newHarnessWith(t *testing.T, o options) *harness {
 	t.Helper()
-	if !o.serial {
+	if o.services {
+		runWithServicesLock(t)
+	} else if !o.serial {
 		runParallel(t, o.first)
 	}
 	ctx, limit := startTimeLimit(t, cmp.Or(o.timeout, 15*time.Minute))
@@ -86,6 +92,7 @@ func newHarnessWith(t *testing.T, o options) *harness {
 	}
 	h := &harness{T: t, Stack: s, ctx: ctx, limit: limit, canary: "c4n4ry+/" + name + "?&=%s", logOffsets: offsets}
 	h.chartPrefix = bed.Registry + "/" + name
+	h.hasServicesLock = o.services
 	h.audit.offset = offsets[bed.AuditLog]
 	t.Cleanup(func() {
 		h.checkNoLeak()

@@ -91,12 +91,13 @@ func pick(fast, all int) int {
 // leaderElection disables leader election in the fast tier, where a killed operator should not wait for its lease.
 func leaderElection() string { return fmt.Sprint("--leader-elect=", allTiers()) }
 
-// slots enforces -parallel in place of the testing package, which cannot start the longest tests first.
+// slots enforces -parallel in place of the testing package, which cannot start the longest tests first. The holder of
+// servicesLock has a slot of its own.
 var slots chan struct{}
 
 func initSlots() {
 	parallel := flag.Lookup("test.parallel").Value.(flag.Getter)
-	slots = make(chan struct{}, parallel.Get().(int))
+	slots = make(chan struct{}, max(parallel.Get().(int)-1, 1))
 	if err := parallel.Set("1000"); err != nil {
 		panic(err)
 	}
@@ -111,10 +112,23 @@ func runParallel(t *testing.T, first bool) {
 		t.Parallel()
 		slots <- struct{}{}
 	}
+	t.Cleanup(func() { <-slots })
+	logDuration(t)
+}
+
+// runWithServicesLock calls t.Parallel and holds servicesLock until the test ends. These tests run in sequence, so they
+// would finish long after the others if each also queued for a common slot.
+func runWithServicesLock(t *testing.T) {
+	t.Parallel()
+	servicesLock.Lock()
+	t.Cleanup(servicesLock.Unlock)
+	logDuration(t)
+}
+
+func logDuration(t *testing.T) {
 	start := time.Now()
 	t.Cleanup(func() {
 		t.Logf("ran for %.0f s, excluding the wait for a slot", time.Since(start).Seconds())
-		<-slots
 	})
 }
 

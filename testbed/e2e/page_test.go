@@ -301,7 +301,7 @@ func TestPage_BuiltinCatalog(t *testing.T) {
 }
 
 func TestPage_ServicesAndTemplates(t *testing.T) {
-	h := newPageHarness(t, oidc.Options{})
+	h := newPageHarnessWith(t, oidc.Options{}, options{services: true})
 	h.startServices()
 	h.must(h.StartFakePostgresOperator(t.Context()))
 	h.startTemplates()
@@ -338,7 +338,7 @@ func TestPage_Application(t *testing.T) {
 			{"key":"files","title":"Files","description":"Shared documents","icon":"folder","target":"/files","ord":2},
 			{"key":"wiki","title":"Wiki","description":"The team's handbook","target":"/wiki","ord":3}]}}`,
 	})
-	h := newPageHarnessWith(t, oidc.Options{}, options{apps: true, apiArgs: []string{"--resolve", "feeds=" + feeds, "--resolve", "office=" + office}})
+	h := newPageHarnessWith(t, oidc.Options{}, options{services: true, apps: true, apiArgs: []string{"--resolve", "feeds=" + feeds, "--resolve", "office=" + office}})
 	h.startServices()
 	h.must(h.StartFakePostgresOperator(t.Context()))
 	tiny, err := os.ReadFile(filepath.Join(testbed.Root(), "examples", "tiny", "templates", "tiny.yaml"))

@@ -49,7 +49,7 @@ func (h *harness) finishBackup(phase string) {
 // The operator charts are stand-ins, and CloudNativePG is a fake.
 func TestProblems_Services(t *testing.T) {
 	slow(t)
-	h := newHarness(t)
+	h := newHarnessWith(t, options{services: true})
 	flags, issueLicense := h.requireLicense()
 	issueLicense(time.Hour)
 	h.startServices(flags...)

@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"os/exec"
@@ -48,9 +47,9 @@ func newEmptyCluster(t *testing.T, binary string) *installHarness {
 
 func newInstallHarness(t *testing.T, b *testbed.Bed, namespace, binary string) *installHarness {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), 15*time.Minute)
-	t.Cleanup(cancel)
-	h, wrapper := &harness{T: t, ctx: ctx, canary: "c4n4ry-" + t.Name()}, filepath.Join(t.TempDir(), "zae")
+	ctx, limit := startTimeLimit(t, 15*time.Minute)
+	h := &harness{T: t, ctx: ctx, limit: limit, canary: "c4n4ry-" + t.Name()}
+	wrapper := filepath.Join(t.TempDir(), "zae")
 	h.must(os.WriteFile(wrapper, fmt.Appendf(nil, `#!/bin/sh
 KUBECONFIG=%q exec bwrap --die-with-parent --dev-bind / / --tmpfs %q --ro-bind %q "$0" --chdir / "$0" "$@"
 `, b.Kubeconfig, testbed.Root(), binary), 0o700))

@@ -13,7 +13,7 @@ import (
 
 // The operator charts are stand-ins, and CloudNativePG is a fake.
 func TestServices_Lifecycle(t *testing.T) {
-	h := newHarness(t)
+	h := newHarnessWith(t, options{services: true})
 	h.startServices()
 	h.must(h.StartFakePostgresOperator(t.Context()))
 	h.login()

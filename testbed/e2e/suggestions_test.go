@@ -130,7 +130,7 @@ func TestSuggestions_WithoutDomain(t *testing.T) {
 // CloudNativePG is a fake.
 func TestSuggestions_MissingDatabase(t *testing.T) {
 	slow(t)
-	h := newHarnessWith(t, options{apps: true})
+	h := newHarnessWith(t, options{services: true, apps: true})
 	h.login()
 	h.startServices()
 	h.must(h.StartFakePostgresOperator(t.Context()))
@@ -146,7 +146,7 @@ func TestSuggestions_MissingDatabase(t *testing.T) {
 // The harness has the demo's options. The operator charts are stand-ins, and CloudNativePG is a fake.
 func TestCatalog_InstallsOnTheDemo(t *testing.T) {
 	slow(t)
-	h := newHarnessWith(t, options{apps: true})
+	h := newHarnessWith(t, options{services: true, apps: true})
 	h.login()
 	h.startServices()
 	h.must(h.StartFakePostgresOperator(t.Context()))
