@@ -27,14 +27,13 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 
+	"zaentrum.io/zae/testbed/internal/tier"
 	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // The subtests share one testbed, because it takes seconds to start.
 func TestBed(t *testing.T) {
-	if testing.Short() {
-		t.Skip("-short: starts a control plane; make test-all runs it")
-	}
+	tier.Slow(t)
 	before := goleak.IgnoreCurrent()
 	o := Full()
 	o.Nodes = 2

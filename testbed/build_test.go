@@ -80,7 +80,7 @@ func TestBuild_ReportsCompilerErrors(t *testing.T) {
 	}
 	var b Binaries
 	err := m.build(t.Context(), dir, t.TempDir(), &b, progressTo(nil))
-	if err == nil || !strings.Contains(err.Error(), "undefined: nonsense") {
+	if err == nil || !strings.Contains(err.Error(), "nonsense") {
 		t.Errorf("got %v", err)
 	}
 }

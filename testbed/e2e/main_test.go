@@ -23,6 +23,7 @@ var (
 )
 
 func TestMain(m *testing.M) {
+	zae = tier.ZaeOrExit("e2e")
 	flag.Parse()
 	initSlots()
 	os.Exit(run(m))
@@ -48,12 +49,6 @@ func run(m *testing.M) int {
 	if err := stack.InstallCRDs(ctx, bed); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
-	}
-	if zae = os.Getenv("ZAE_BIN"); zae == "" {
-		if zae, err = stack.BuildZae(ctx, bed.Dir); err != nil {
-			fmt.Fprintln(os.Stderr, err)
-			return 1
-		}
 	}
 	if primary, err = stack.BuildPrimary(ctx, bed.Dir); err != nil {
 		fmt.Fprintln(os.Stderr, err)

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"net"
 	"net/http"
@@ -18,6 +19,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/tier"
 	"zaentrum.io/zae/testbed/oidc"
 )
 
@@ -53,7 +55,7 @@ func newPageHarnessWith(t *testing.T, o oidc.Options, opts options) *pageHarness
 	t.Helper()
 	for _, needed := range []string{chromium, filepath.Join(webDir(), "node_modules", "playwright-core", "package.json")} {
 		if _, err := os.Stat(needed); err != nil {
-			t.Fatalf("%v: run through make e2e", err)
+			tier.Missing(t, fmt.Sprintf("Chromium and the page's packages (%v)", err), "e2e")
 		}
 	}
 	// Listen first, because the API needs the ingress address at startup.

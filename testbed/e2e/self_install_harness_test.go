@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/tier"
 	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
@@ -134,7 +135,7 @@ func runProgram(t *testing.T, name string, args ...string) {
 func requiredEnv(t *testing.T, name string) string {
 	t.Helper()
 	if os.Getenv(name) == "" {
-		t.Fatalf("%s is not set: run make test-all", name)
+		tier.Missing(t, name, "test-all")
 	}
 	return os.Getenv(name)
 }

@@ -13,7 +13,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -21,28 +20,11 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/testbed/internal/debian"
+	"zaentrum.io/zae/testbed/internal/tier"
 	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/oidcprovider"
 	"zaentrum.io/zae/testbed/stack"
 )
-
-var buildDir string
-
-var binary = sync.OnceValues(func() (string, error) {
-	if path := os.Getenv("ZAE_BIN"); path != "" {
-		return path, nil
-	}
-	return stack.BuildZae(context.Background(), buildDir)
-})
-
-func TestMain(m *testing.M) {
-	var err error
-	if buildDir, err = os.MkdirTemp("", "firstday"); err != nil {
-		panic(err)
-	}
-	defer os.RemoveAll(buildDir)
-	m.Run()
-}
 
 // harness is a user's machine and, after serve, an API server at url.
 type harness struct {
@@ -59,9 +41,7 @@ type harness struct {
 func newHarness(t *testing.T) *harness {
 	t.Helper()
 	h := &harness{T: t, dir: t.TempDir(), stopAPI: func() {}}
-	var err error
-	h.zae, err = binary()
-	h.must(err)
+	h.zae = tier.Zae(t, "test-testbed")
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	t.Cleanup(cancel)
 	h.ctx, h.url = ctx, "http://"+h.freeAddress()

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/tier"
 	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/node"
 	"zaentrum.io/zae/testbed/stack"
@@ -30,6 +31,7 @@ var (
 )
 
 func TestMain(m *testing.M) {
+	zae = tier.ZaeOrExit("test-node")
 	if err := run(m); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
@@ -47,11 +49,6 @@ func run(m *testing.M) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, remove()) }()
-	if zae = os.Getenv("ZAE_BIN"); zae == "" {
-		if zae, err = stack.BuildZae(context.Background(), scratch); err != nil {
-			return err
-		}
-	}
 	// Tests wait for each other, so only their slots may limit how many run.
 	flag.Parse()
 	if err := flag.Set("test.parallel", "1000"); err != nil {

@@ -459,8 +459,11 @@ func TestToken_IssuedDirectly(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := b.oidc.VerifierContext(b.ctx, &goidc.Config{ClientID: "account"}).Verify(b.ctx, forged); err == nil || !strings.Contains(err.Error(), "audience") {
-		t.Errorf("got %v", err)
+	if _, err := b.oidc.VerifierContext(b.ctx, &goidc.Config{ClientID: "account"}).Verify(b.ctx, forged); err == nil {
+		t.Error("a token for another audience was accepted")
+	}
+	if _, err := b.oidc.VerifierContext(b.ctx, &goidc.Config{ClientID: "other"}).Verify(b.ctx, forged); err != nil {
+		t.Errorf("the token was rejected for its own audience: %v", err)
 	}
 }
 

@@ -15,9 +15,6 @@ func BuildPrimary(ctx context.Context, dir string) (string, error) {
 	return build(ctx, "./examples/example/primary", dir)
 }
 
-// BuildZae builds the zae binary into dir.
-func BuildZae(ctx context.Context, dir string) (string, error) { return build(ctx, "./cmd/zae", dir) }
-
 // BuildTestbedCommand builds a program of testbed/cmd into dir.
 func BuildTestbedCommand(ctx context.Context, name, dir string) (string, error) {
 	return build(ctx, "./testbed/cmd/"+name, dir)

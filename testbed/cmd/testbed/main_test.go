@@ -12,13 +12,13 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"zaentrum.io/zae/testbed/internal/tier"
 )
 
 // TestCommands runs a testbed as a script would, and every other command against it.
 func TestCommands(t *testing.T) {
-	if testing.Short() {
-		t.Skip("-short: starts a control plane; make test-all runs it")
-	}
+	tier.Slow(t)
 	dir := filepath.Join(t.TempDir(), "bed")
 	envFile := filepath.Join(t.TempDir(), "env")
 	ctx, cancel := context.WithCancel(t.Context())
