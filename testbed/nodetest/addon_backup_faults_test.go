@@ -50,7 +50,7 @@ func TestAddonBackup_SurvivesKilledNode(t *testing.T) {
 // tasks that failed.
 func testFault(t *testing.T, inject func(b *backupHarness, task string), phases []string) (failed []taskStatus) {
 	tier.Slow(t)
-	b := withBackups(newNode(t), t.TempDir(), noSchedule)
+	b := withBackups(newNode(t), seededStorage(t), noSchedule)
 	b.addLedger()
 	b.apply(holdPolicy)
 	const restored, old = 3, 7

@@ -25,7 +25,7 @@ func TestAddonBackup_DataModel(t *testing.T) {
 	}
 	t.Logf("SEED=%d", seed)
 	random := rand.New(rand.NewPCG(seed, 0))
-	b := withBackups(newNode(t), t.TempDir(), noSchedule)
+	b := withBackups(newNode(t), seededStorage(t), noSchedule)
 	b.addLedger()
 	backups := map[string]int{}
 

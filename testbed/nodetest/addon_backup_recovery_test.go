@@ -12,7 +12,7 @@ import (
 // TestAddonBackup_Recovery restores addons that are broken in ways that involve the other controllers.
 func TestAddonBackup_Recovery(t *testing.T) {
 	tier.Slow(t)
-	b := withBackups(newNode(t), t.TempDir(), noSchedule)
+	b := withBackups(newNode(t), seededStorage(t), noSchedule)
 	b.addLedger()
 	b.runCases([]backupCase{
 		{"hung migration", (*backupHarness).testHungMigration},

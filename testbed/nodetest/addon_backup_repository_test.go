@@ -20,7 +20,7 @@ import (
 // TestAddonBackup_Repository covers what happens to a repository and its databases over time.
 func TestAddonBackup_Repository(t *testing.T) {
 	tier.Slow(t)
-	b := withBackups(newNode(t), t.TempDir(), noSchedule)
+	b := withBackups(newNode(t), seededStorage(t), noSchedule)
 	b.addLedger()
 	b.runCases([]backupCase{
 		{"retention", (*backupHarness).testRetention},

@@ -36,6 +36,17 @@ type backupHarness struct {
 	stopS3          func()
 }
 
+// seededStorage returns a directory with an empty repository for resticPassword. Its key is cheap to derive (scrypt with
+// N=16), which saves half a second in each call of restic. Tests of initialization use an empty directory instead.
+func seededStorage(t *testing.T) string {
+	t.Helper()
+	storage := t.TempDir()
+	if err := os.CopyFS(filepath.Join(storage, "backups"), os.DirFS("testdata/empty-repository")); err != nil {
+		t.Fatal(err)
+	}
+	return storage
+}
+
 // withBackups installs zae with services, the applications and a repository, as a new cluster's admin would.
 func withBackups(h *harness, storage string, values ...string) *backupHarness {
 	h.Helper()

@@ -129,7 +129,7 @@ func (b *backupHarness) checkReadableWithoutZae() {
 }
 
 func TestAddonBackup_OneCluster(t *testing.T) {
-	b := withBackups(newNode(t), t.TempDir())
+	b := withBackups(newNode(t), seededStorage(t))
 	b.addLedger()
 	b.runCases([]backupCase{
 		{"rows and files agree", (*backupHarness).testConsistency},

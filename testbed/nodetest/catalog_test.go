@@ -141,7 +141,7 @@ func TestCatalog_KeepsDataThroughRestore(t *testing.T) {
 			t.Errorf("the built-in chart %s has no test", dir.Name())
 		}
 	}
-	b := withBackups(newNode(t), t.TempDir())
+	b := withBackups(newNode(t), seededStorage(t))
 	run := func(name string, test func(*harness)) {
 		t.Run(name, func(t *testing.T) { test(wrap(t, b.Real, nil)) })
 	}

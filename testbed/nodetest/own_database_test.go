@@ -12,7 +12,7 @@ import (
 // A database that is created for an addon has what its chart asks for, and admits only those who need it.
 func TestOwnDatabase(t *testing.T) {
 	tier.Slow(t)
-	b := withBackups(newNode(t), t.TempDir())
+	b := withBackups(newNode(t), seededStorage(t))
 	const keyword = `"x-zaentrum-service": "postgres"`
 	ref := b.pushLedger(keyword, keyword+`, "x-zaentrum-postgres": {"extensions": ["earthdistance"], "locale": "C"}`)
 	b.run(0, "addon add "+ref+" --version 1.0.0 --create-services --yes --wait --timeout 15m", "locale C; extensions cube, earthdistance")

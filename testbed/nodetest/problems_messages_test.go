@@ -21,7 +21,7 @@ type alertHarness struct {
 }
 
 func newAlertHarness(t *testing.T) *alertHarness {
-	a := &alertHarness{dexHarness: prepareDexNode(newNode(t), t.TempDir()), receiver: &webhook{}}
+	a := &alertHarness{dexHarness: prepareDexNode(newNode(t), seededStorage(t)), receiver: &webhook{}}
 	a.terminal = newTutorial(a.harness, "docs/operate/problems.md")
 	a.pushDex()
 	services, err := a.PushCloudNativePG(a.ctx)

@@ -194,7 +194,7 @@ func (d *dexHarness) restartAPIServer() {
 }
 
 func TestProblems_AreReportedUntilRepaired(t *testing.T) {
-	d, receiver := prepareDexNode(newNode(t), t.TempDir()), &webhook{}
+	d, receiver := prepareDexNode(newNode(t), seededStorage(t)), &webhook{}
 	d.pushDex()
 	d.kubectl("create", "secret", "generic", "zae-notifications", "--from-literal=webhook="+d.serveOnNode(receiver)+"/c4n4ry-webhook")
 	installed := d.cli(0, d.installArgs+" --set services.enabled=true,notifications.secretName=zae-notifications,notifications.delay=30s")
