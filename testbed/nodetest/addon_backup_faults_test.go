@@ -32,27 +32,39 @@ var (
 	phasesWithJob = strings.Fields("Reading Staging Precopying Saving Recording Pruning Replacing Cleaning")
 )
 
-func TestAddonBackup_SurvivesKilledController(t *testing.T) {
-	if failed := testFault(t, (*backupHarness).killOperator, slices.Concat(backupPhases, restorePhases)); len(failed) > 0 {
-		t.Errorf("the next controller did not complete these tasks: %+v", failed)
-	}
-}
-
-func TestAddonBackup_SurvivesKilledJob(t *testing.T) {
-	testFault(t, (*backupHarness).killJob, phasesWithJob)
+// TestAddonBackup_Faults has the faults that leave the node, the addon and the repository usable.
+func TestAddonBackup_Faults(t *testing.T) {
+	newFaultHarness(t).runCases([]backupCase{
+		{"killed controller", (*backupHarness).testKilledController},
+		{"data model", (*backupHarness).testDataModel},
+		{"killed Job", (*backupHarness).testKilledJob}, // last, because a killed restic can leave its lock
+	})
 }
 
 func TestAddonBackup_SurvivesKilledNode(t *testing.T) {
-	testFault(t, (*backupHarness).killNode, slices.Concat(backupPhases, restorePhases))
+	newFaultHarness(t).testFault((*backupHarness).killNode, slices.Concat(backupPhases, restorePhases))
 }
 
-// testFault injects a fault in each of the phases of a backup and of a restore, on a node of its own. It returns the
-// tasks that failed.
-func testFault(t *testing.T, inject func(b *backupHarness, task string), phases []string) (failed []taskStatus) {
+// newFaultHarness returns a node with the ledger and holdPolicy.
+func newFaultHarness(t *testing.T) *backupHarness {
+	t.Helper()
 	tier.Slow(t)
 	b := withBackups(newNode(t), seededStorage(t), noSchedule)
 	b.addLedger()
 	b.apply(holdPolicy)
+	return b
+}
+
+func (b *backupHarness) testKilledController() {
+	if failed := b.testFault((*backupHarness).killOperator, slices.Concat(backupPhases, restorePhases)); len(failed) > 0 {
+		b.Errorf("the next controller did not complete these tasks: %+v", failed)
+	}
+}
+
+func (b *backupHarness) testKilledJob() { b.testFault((*backupHarness).killJob, phasesWithJob) }
+
+// testFault injects a fault in each of the phases of a backup and of a restore. It returns the tasks that failed.
+func (b *backupHarness) testFault(inject func(b *backupHarness, task string), phases []string) (failed []taskStatus) {
 	const restored, old = 3, 7
 	b.setEntries(restored)
 	id := b.runTask(backUpLedger, "").Backup.ID
@@ -64,7 +76,7 @@ func testFault(t *testing.T, inject func(b *backupHarness, task string), phases 
 			b.setEntries(old)
 			status, hit := b.runWithFaults(spec+", addon: ledger", remaining, inject)
 			if hit == 0 {
-				t.Fatalf("{%s} ended before the phase %s: %+v", spec, remaining[0], status)
+				b.Fatalf("{%s} ended before the phase %s: %+v", spec, remaining[0], status)
 			}
 			want := old
 			if status.Phase != "Succeeded" {
@@ -73,9 +85,9 @@ func testFault(t *testing.T, inject func(b *backupHarness, task string), phases 
 				want = restored
 			}
 			if got := b.entries(); got != want {
-				t.Fatalf("{%s} with faults in %v: the ledger has %d entries, want %d: %+v", spec, remaining[:hit], got, want, status)
+				b.Fatalf("{%s} with faults in %v: the ledger has %d entries, want %d: %+v", spec, remaining[:hit], got, want, status)
 			}
-			t.Logf("{%s} with faults in %v: %s: %s", spec, remaining[:hit], status.Phase, status.Message)
+			b.Logf("{%s} with faults in %v: %s: %s", spec, remaining[:hit], status.Phase, status.Message)
 			remaining = remaining[hit:]
 		}
 	}
@@ -85,7 +97,7 @@ func testFault(t *testing.T, inject func(b *backupHarness, task string), phases 
 	b.setEntries(1)
 	b.runTask("action: Restore, addon: ledger, confirmed: true", "")
 	if got := b.entries(); got != old {
-		t.Errorf("the ledger has %d entries, want %d", got, old)
+		b.Errorf("the ledger has %d entries, want %d", got, old)
 	}
 	b.runRestic("check", "--no-lock", "--read-data")
 	return failed

@@ -8,25 +8,18 @@ import (
 	"os"
 	"slices"
 	"strconv"
-	"testing"
 	"time"
 
-	"zaentrum.io/zae/testbed/internal/tier"
 	"zaentrum.io/zae/testbed/internal/wait"
 )
 
-// TestAddonBackup_DataModel extends TestDataModel to backups and restores, which need real files and rows. The model is the
+// testDataModel extends TestDataModel to backups and restores, which need real files and rows. The model is the
 // number of entries in the ledger and in each backup. A restore may lose none of them: it backs up what it replaces.
-func TestAddonBackup_DataModel(t *testing.T) {
-	tier.Slow(t)
+func (b *backupHarness) testDataModel() {
 	seed, err := strconv.ParseUint(cmp.Or(os.Getenv("SEED"), "1"), 10, 64)
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Logf("SEED=%d", seed)
+	b.must(err)
+	b.Logf("SEED=%d", seed)
 	random := rand.New(rand.NewPCG(seed, 0))
-	b := withBackups(newNode(t), seededStorage(t), noSchedule)
-	b.addLedger()
 	backups := map[string]int{}
 
 	// disturb runs a task, and at a random time kills the operator, cancels the task or lets it be.
@@ -44,13 +37,13 @@ func TestAddonBackup_DataModel(t *testing.T) {
 		}
 		status := b.awaitTask(task, "Succeeded")
 		if status.Phase != "Succeeded" && fault != "canceled" {
-			t.Fatalf("{%s}, fault %s: %+v", spec, fault, status)
+			b.Fatalf("{%s}, fault %s: %+v", spec, fault, status)
 		}
 		wait.For(b, "the task has released the addon", func() error {
 			return wait.Equal(b.get(task, ".metadata.finalizers"), `["example.org/test"]`)
 		})
 		b.kubectl("patch", task, "--type=json", "-p", `[{"op": "remove", "path": "/metadata/finalizers"}]`)
-		t.Logf("{%s}, fault %s: %s", spec, fault, status.Message)
+		b.Logf("{%s}, fault %s: %s", spec, fault, status.Message)
 		return status
 	}
 	for round := range 12 {
@@ -74,10 +67,10 @@ func TestAddonBackup_DataModel(t *testing.T) {
 		if status.Backup.ID != "" {
 			backups[status.Backup.ID] = round + 1
 		} else if status.Phase == "Succeeded" {
-			t.Fatalf("round %d left no backup of the previous state: %+v", round, status)
+			b.Fatalf("round %d left no backup of the previous state: %+v", round, status)
 		}
 		if got := b.entries(); got != entries {
-			t.Fatalf("round %d: the ledger has %d entries, want %d", round, got, entries)
+			b.Fatalf("round %d: the ledger has %d entries, want %d", round, got, entries)
 		}
 	}
 }
