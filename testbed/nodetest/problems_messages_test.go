@@ -1,6 +1,7 @@
 package nodetest
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -10,14 +11,20 @@ import (
 	"zaentrum.io/zae/testbed/internal/wait"
 )
 
-// maxAlertDelay is the time from a fault to its message, with the default notifications.delay.
-const maxAlertDelay = 5 * time.Minute
+const (
+	// defaultDelay is the documented default of notifications.delay.
+	defaultDelay = 3 * time.Minute
+	shortDelay   = time.Minute
+	// maxDetection is the time from a fault to its message, without the delay.
+	maxDetection = 2 * time.Minute
+)
 
 // alertHarness is an installation with Dex, backups, notifications, the fragile addon notes and Miniflux.
 type alertHarness struct {
 	*dexHarness
 	receiver *webhook
 	terminal *tutorial
+	delay    time.Duration
 }
 
 func newAlertHarness(t *testing.T) *alertHarness {
@@ -39,11 +46,22 @@ func newAlertHarness(t *testing.T) *alertHarness {
 	return a
 }
 
+// setDelay changes notifications.delay. It clears the value for defaultDelay, so that the server's default is timed.
+func (a *alertHarness) setDelay(delay time.Duration) {
+	a.Helper()
+	value := fmt.Sprintf("%.0fs", delay.Seconds())
+	if delay == defaultDelay {
+		value = ""
+	}
+	a.terminal.shell("zae install -n zaentrum --yes --set notifications.delay=" + value)
+	a.delay = delay
+}
+
 // awaitAlert waits for the message about a fault caused at start, checks that no other arrived, and logs it. It
 // returns the command of the next step.
 func (a *alertHarness) awaitAlert(start time.Time, id string, want ...string) string {
 	a.Helper()
-	wait.Within(a, maxAlertDelay-time.Since(start), id+" is sent", func() error { return wait.NotEqual(a.receiver.alertOf(id).text, "") })
+	wait.Within(a, a.delay+maxDetection-time.Since(start), id+" is sent", func() error { return wait.NotEqual(a.receiver.alertOf(id).text, "") })
 	a.receiver.take(a.harness, "+", id)
 	got := a.receiver.alertOf(id)
 	a.Logf("received after %s:\n%s", time.Since(start).Round(time.Second), got.text)
@@ -58,10 +76,12 @@ func (a *alertHarness) awaitAlert(start time.Time, id string, want ...string) st
 func TestProblems_MessagesNameTheFault(t *testing.T) {
 	tier.Slow(t)
 	a := newAlertHarness(t)
+	a.setDelay(shortDelay)
 	a.crashApplication()
 	a.useWrongPassword()
 	a.closeIngress()
 	a.stopProvider()
+	a.setDelay(defaultDelay)
 	a.crashDatabase() // last, because only a restore repairs it
 }
 
