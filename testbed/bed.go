@@ -43,6 +43,8 @@ type Options struct {
 	Nodes int
 	// ControlPlaneEnv is added to the environment of etcd, the Kubernetes components and kwok.
 	ControlPlaneEnv []string
+	// APIServerArgs are added to the flags of kube-apiserver.
+	APIServerArgs []string
 	// Registry starts an OCI registry.
 	Registry bool
 	// OIDC starts an OpenID provider.
@@ -102,7 +104,7 @@ func Start(ctx context.Context, o Options) (_ *Bed, err error) {
 	if err = b.prepare(o.Dir); err != nil {
 		return nil, err
 	}
-	if err = b.startControlPlane(ctx, o.ControlPlaneEnv); err != nil {
+	if err = b.startControlPlane(ctx, o); err != nil {
 		return nil, err
 	}
 	if err = b.startServers(o); err != nil {
@@ -169,7 +171,8 @@ func (b *Bed) config(name string) string { return filepath.Join(b.Dir, "config",
 
 func (b *Bed) kubeconfig(name string) string { return filepath.Join(b.Dir, "kubeconfig", name) }
 
-func (b *Bed) startControlPlane(ctx context.Context, env []string) error {
+func (b *Bed) startControlPlane(ctx context.Context, o Options) error {
+	env := o.ControlPlaneEnv
 	etcd := &child{path: b.Binaries.Etcd, env: env}
 	var etcdURL string
 	if err := b.startOnPort(ctx, "etcd", etcd, func(port, peer int) {
@@ -199,7 +202,7 @@ func (b *Bed) startControlPlane(ctx context.Context, env []string) error {
 	api := &child{path: b.Binaries.APIServer, env: env}
 	if err := b.startOnPort(ctx, "kube-apiserver", api, func(port, _ int) {
 		b.APIServer = loopbackURL("https", port)
-		api.args = b.apiServerArgs(etcdURL, port)
+		api.args = append(b.apiServerArgs(etcdURL, port), o.APIServerArgs...)
 		api.ready = HTTPReady(admin, b.APIServer+"/readyz")
 	}); err != nil {
 		return err

@@ -16,7 +16,7 @@ func TestDiff_PredictsTheApply(t *testing.T) {
 			h.login()
 			h.zae(0, "addon", "add", h.initChart("notes", "--image", "registry.invalid/notes:1"),
 				"--public-path", "/feed", "--set", "image.tag=2,image.repository=registry.invalid/other", "--yes", "--wait")
-			field := func(path string) string { return h.kubectl("get", "zaddon/notes", "-o", "jsonpath={"+path+"}") }
+			field := func(path string) string { return h.get("zaddon/notes", path) }
 			file := filepath.Join(t.TempDir(), "notes.yaml")
 			diffAndApply := func(exit int, spec, stored string) stack.Result {
 				t.Helper()

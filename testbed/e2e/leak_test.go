@@ -55,6 +55,9 @@ func (h *harness) checkNoLeak() {
 	}
 	for path, size := range sizes {
 		from := h.logOffsets[path]
+		if size == from {
+			continue // most logs belong to tests that have finished
+		}
 		if size < from {
 			from = 0 // the log was rotated
 		}

@@ -35,8 +35,11 @@ func run(m *testing.M) int {
 	options := testbed.Full()
 	options.Progress = os.Stderr
 	options.Identity.AccessTokenLifetime = time.Hour // tests of token expiry use their own provider
-	var err error
-	options.ControlPlaneEnv = []string{"GOGC=400"} // trades memory for CPU, which limits the speed of these tests
+	err := reduceCPUUse(&options)
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		return 1
+	}
 	if bed, err = testbed.Start(ctx, options); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1

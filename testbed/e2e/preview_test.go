@@ -40,7 +40,7 @@ func postPreview(ctx context.Context, url, token, patch string) (string, error) 
 }
 
 func (h *harness) previewsAndSecrets() string {
-	return h.kubectl("get", "zaentrumaddonpreviews,secrets", "-o", "name")
+	return strings.Join(h.list("zaentrumaddonpreviews,secrets", ""), "\n")
 }
 
 func TestPreview_HasNoSideEffects(t *testing.T) {

@@ -71,7 +71,7 @@ func harnessOf(ts *testscript.TestScript) *harness { return ts.Value(harnessKey)
 // scriptEnv returns the script's variables that are passed to zae.
 func scriptEnv(ts *testscript.TestScript) []string {
 	var out []string
-	for _, name := range []string{"HOME", "XDG_CONFIG_HOME", "PATH", "LANG", "TERM", "NO_COLOR", "ZAE_URL", "ZAE_TOKEN", "ZAE_SESSIONS", "DATABASE_URL"} {
+	for _, name := range []string{"HOME", "XDG_CONFIG_HOME", "PATH", "LANG", "TERM", "NO_COLOR", "ZAE_URL", "ZAE_TOKEN", "ZAE_SESSIONS", "DATABASE_URL", "GOGC", "GOMAXPROCS"} {
 		if v := ts.Getenv(name); v != "" {
 			out = append(out, name+"="+v)
 		}

@@ -103,6 +103,9 @@ func (s *Stack) shipped(files ...string) (string, error) {
 }
 
 func (s *Stack) applyIn(ctx context.Context, namespace, yaml string) error {
+	if s.applier != nil {
+		return s.applier.apply(ctx, namespace, yaml)
+	}
 	_, err := s.Kubectl(ctx, yaml, "apply", "-n", namespace, "--server-side", "-f", "-")
 	return err
 }

@@ -56,6 +56,7 @@ type Stack struct {
 	Credential string
 
 	options  Options
+	applier  *applier // set by Start; other stacks run kubectl
 	apiArgs  []string
 	replicas []*testbed.Process // further operators and API servers
 }
@@ -72,6 +73,11 @@ func Start(ctx context.Context, o Options) (_ *Stack, err error) {
 	if s.Home, err = os.MkdirTemp(o.Bed.Dir, "home-"+o.Namespace+"-"); err != nil {
 		return nil, err
 	}
+	config, err := o.Bed.RestConfig()
+	if err != nil {
+		return nil, err
+	}
+	s.applier = &applier{NewReader(config)}
 	s.logf("creating namespace %s with a Zaentrum resource and RBAC", o.Namespace)
 	if err = s.prepare(ctx); err != nil {
 		return nil, err
@@ -315,10 +321,16 @@ func (s *Stack) intercept(name, kubeconfig string, proxy func(http.Handler) http
 
 // Env returns an environment for the CLI that is isolated from the caller's configuration.
 func (s *Stack) Env() []string {
-	return []string{
+	env := []string{
 		"HOME=" + s.Home, "XDG_CONFIG_HOME=" + filepath.Join(s.Home, ".config"), "ZAE_URL=" + s.URL, "PATH=" + os.Getenv("PATH"), "LANG=C.UTF-8",
 		"ZAE_SESSIONS=file", // keep out of the developer's keyring
 	}
+	for _, name := range []string{"GOGC", "GOMAXPROCS"} {
+		if value := os.Getenv(name); value != "" {
+			env = append(env, name+"="+value)
+		}
+	}
+	return env
 }
 
 // PushChart packages and pushes the chart in dir, which is relative to the checkout. It returns the untagged reference
