@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"k8s.io/apimachinery/pkg/util/sets"
 )
 
 var record = flag.String("record", "", "record this checkout as the interface of the release `COMMIT`")
@@ -51,7 +53,7 @@ func missing(released, current []string) []string {
 }
 
 func without(all, excluded []string) []string {
-	return slices.DeleteFunc(slices.Clone(all), func(s string) bool { return slices.Contains(excluded, s) })
+	return slices.DeleteFunc(slices.Clone(all), sets.New(excluded...).Has)
 }
 
 func TestMissing(t *testing.T) {
