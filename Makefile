@@ -24,8 +24,8 @@ CONDA_CREATE  := "$(CONDA)" create -qy --override-channels -c conda-forge -p
 VERSION       := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 LDFLAGS       := -s -w -X zaentrum.io/zae/internal/cli.Version=$(VERSION)
 # The releases that upgrades are tested from, and the supported Kubernetes versions. CI uses only RELEASED.
-RELEASED      := ed07d9c7
-OLD_RELEASES  := 4a91e65 4e9ff69 e70cd4f4 2b74509b 2146646c
+RELEASED      := ac1d291a
+OLD_RELEASES  := 4a91e65 4e9ff69 e70cd4f4 2b74509b 2146646c ed07d9c7
 OLDEST_K8S    := 1.29
 NEWEST_K8S    := 1.37
 MAIN_TESTS    := TestMainJob|TestCLI_Lifecycle|TestSelfInstall_Lifecycle

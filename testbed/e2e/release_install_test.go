@@ -15,6 +15,8 @@ import (
 
 func TestUpgradeFromRelease_Installation(t *testing.T) { upgradeInstallation(t, latestRelease) }
 
+func TestUpgradeFromRelease_SixthInstallation(t *testing.T) { upgradeInstallation(t, sixthRelease) }
+
 func TestUpgradeFromRelease_FifthInstallation(t *testing.T) { upgradeInstallation(t, fifthRelease) }
 
 func TestUpgradeFromRelease_FourthInstallation(t *testing.T) { upgradeInstallation(t, fourthRelease) }
@@ -87,9 +89,12 @@ func upgradeInstallation(t *testing.T, release string) {
 	h.must(os.Symlink(filepath.Join(releaseDir(t, release), "bin", "zae"), binary))
 	schemas := func() string { return h.kubectl("get", "crds", "-o", "jsonpath={.items[*].metadata.generation}") }
 	before = schemas()
-	if release == latestRelease {
+	switch release {
+	case latestRelease: // it warns only once a CRD has gained a field
+		h.install(0, h.pushFlags()+" --yes")
+	case sixthRelease:
 		h.install(0, h.pushFlags()+" --yes", "zaentrumaddons.zaentrum.io is newer and is kept")
-	} else {
+	default:
 		h.install(1, h.pushFlags()+" --yes", "zaentrumaddons.zaentrum.io exists and is not part of this installation")
 		h.install(0, h.pushFlags()+" --dry-run --take-over crd", "take-over CustomResourceDefinition/zaentrumaddons.zaentrum.io")
 	}

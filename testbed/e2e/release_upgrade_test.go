@@ -20,7 +20,8 @@ const (
 	thirdRelease  = "e70cd4f4"
 	fourthRelease = "2b74509b"
 	fifthRelease  = "2146646c"
-	latestRelease = "ed07d9c7"
+	sixthRelease  = "ed07d9c7"
+	latestRelease = "ac1d291a"
 )
 
 // releaseDir returns the checkout of a release, in which the Makefile has built bin/zae.
@@ -89,6 +90,11 @@ func TestUpgradeFromRelease_Latest(t *testing.T) { upgradeControllers(t, latestR
 func TestUpgradeFromRelease_LatestWithoutDomain(t *testing.T) {
 	slow(t)
 	upgradeControllers(t, latestRelease, false)
+}
+
+func TestUpgradeFromRelease_Sixth(t *testing.T) {
+	slow(t)
+	upgradeControllers(t, sixthRelease, true)
 }
 
 func TestUpgradeFromRelease_Fifth(t *testing.T) {

@@ -1,15 +1,29 @@
 // Package compat tests that the interface of each release stays backward compatible and that the data it stored can be
 // read unchanged. Each directory in testdata was written by the commit that it is named after.
 //
-// To record a new release, set RELEASED and OLD_RELEASES in the Makefile and latestRelease in testbed/e2e, and run this
-// on the released code:
+// To record a new release, set RELEASED and OLD_RELEASES in the Makefile and latestRelease in testbed/e2e. Add the release to
+// TestAddonBackup_UpgradeFromRelease, and the previous one to the prerequisites of test-node. Then run this on the released
+// code, with restic and bwrap in PATH:
 //
+//	dir=$PWD/internal/test/compat/testdata/COMMIT
 //	go test ./internal/test/compat -run TestInterface_OnlyGrows -record COMMIT
-//	ZAE_TEST_ALL=1 RECORD_OBJECTS=$PWD/internal/test/compat/testdata/COMMIT/objects.yaml make e2e RUN=TestUpgradeFromRelease_Installation
-//	RECORD_BACKUPS=$PWD/internal/test/compat/testdata/COMMIT make test-node RUN=TestRecordRelease
-//	RECORD_PEOPLE=$PWD/internal/test/compat/testdata/COMMIT go test ./internal/portal -run 'TestReleased.*_Record'
+//	ZAE_TEST_ALL=1 RECORD_OBJECTS=$dir/objects.yaml make e2e RUN=TestUpgradeFromRelease_Installation
+//	cp -r $dir/../ac1d291a/{ledger,wrapper-next} $dir
+//	RECORD_KEPT=$dir make e2e RUN=TestRecordRelease
+//	RECORD_BACKUPS=$dir go test ./internal/operator/addonbackup -run TestRecordRelease
+//	tar -xf $dir/../ac1d291a/wrapper/charts/notes-1.0.0.tgz -C bin
+//	bin/zae addon init notes --dir $dir/wrapper --chart bin/notes --set title=Minutes
 //
-// The recorded dump must load into Debian's PostgreSQL, so set images.PostgresVersion to that version while you record
-// the backup. Keep the older directories. If the database schema changed, add sqlite.db and postgres.sql: copy the
-// previous rows with zae registry copy. If it has a new table, add rows to it, and the expected content as database.json.
+// That backup, recovery-repository, is written by the release's controller and Job scripts with the real restic and
+// PostgreSQL, but with a fake API server and kubelet. It is the only one of ac1d291a. Each directory named repository was
+// recorded on the real node, with images.PostgresVersion set to Debian's version so that the tests can load its dump:
+//
+//	RECORD_BACKUPS=$dir make test-node RUN=TestRecordRelease
+//
+// If the format of people or problems changed, also run:
+//
+//	RECORD_PEOPLE=$dir go test ./internal/portal -run 'TestReleased.*_Record'
+//
+// If the database schema changed, add sqlite.db and postgres.sql: copy the previous rows with zae registry copy. If it has a
+// new table, add rows to it, and the expected content as database.json. Keep the older directories.
 package compat

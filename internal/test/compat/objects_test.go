@@ -30,7 +30,7 @@ import (
 // objectsFixture holds the Kubernetes objects of an installation. TestUpgradeFromRelease_Installation records it.
 const objectsFixture = "objects.yaml"
 
-// anyObjectsFixture also matches an isolated addon with its backup tasks, which TestRecordRelease_Backups records.
+// anyObjectsFixture also matches the addons and backup tasks that the TestRecordRelease tests record.
 const anyObjectsFixture = "*" + objectsFixture
 
 func installCRDs(env *envtest.Environment) {
@@ -84,9 +84,7 @@ func TestStoredObjects_KeepTheirMarks(t *testing.T) {
 }
 
 func TestStoredObjects_InCluster(t *testing.T) {
-	if testing.Short() {
-		t.Skip("skipped with -short: needs an API server")
-	}
+	clustertest.Need(t)
 	env, config, err := clustertest.Start(installCRDs)
 	must(t, err)
 	t.Cleanup(func() { must(t, env.Stop()) })
