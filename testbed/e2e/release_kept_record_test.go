@@ -25,7 +25,7 @@ func TestRecordRelease_KeptData(t *testing.T) {
 		t.Skip("records fixtures: needs their directory in RECORD_KEPT")
 	}
 	released := releaseDir(t, latestRelease)
-	h := dayTwo{newHarnessWith(t, options{binary: filepath.Join(released, "bin", "zae"), manifests: filepath.Join(released, "deploy"), apps: true})}
+	h := dayTwo{newHarnessWith(t, options{binary: filepath.Join(released, "bin", "zae"), manifests: filepath.Join(released, "deploy"), apps: true, services: true})}
 	h.startServices()
 	h.must(h.StartFakePostgresOperator(t.Context()))
 	h.login()

@@ -29,7 +29,7 @@ func TestUpgradeFromRelease_KeptData(t *testing.T) {
 
 // addRemovedAddons adds the addons that TestRecordRelease_KeptData removed, and compares them with what it had deployed.
 func addRemovedAddons(t *testing.T, dir string) {
-	h := dayTwo{newHarnessWith(t, options{apps: true})}
+	h := dayTwo{newHarnessWith(t, options{apps: true, services: true})}
 	h.startServices()
 	h.must(h.StartFakePostgresOperator(t.Context()))
 	h.login()

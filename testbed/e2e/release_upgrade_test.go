@@ -50,6 +50,7 @@ func newUpgradeHarness(t *testing.T, commit string) *upgradeHarness {
 		t.Fatal(err)
 	}
 	o := options{binary: link, manifests: filepath.Join(dir, "deploy"), operatorArgs: []string{"--resync", "500ms"}}
+	o.services = commit != firstRelease // which has no services controller
 	return &upgradeHarness{harness: newHarnessWith(t, o), released: released}
 }
 
