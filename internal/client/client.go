@@ -61,7 +61,9 @@ type Options struct {
 	PollList time.Duration
 	// IdleTimeout is the idle timeout for event streams. It defaults to DefaultIdleTimeout.
 	IdleTimeout time.Duration
-	UserAgent   string
+	// FirstByteTimeout detects proxies that buffer a whole event stream. It defaults to 10 seconds.
+	FirstByteTimeout time.Duration
+	UserAgent        string
 	// Debug receives each call's request line, status, duration and trace id, but no headers or bodies.
 	Debug func(line string)
 	// OnOutage is called once per outage, when a watch starts to wait for the server.
@@ -86,6 +88,7 @@ func New(o Options) *Client {
 	o.Poll = cmp.Or(max(o.Poll, 0), DefaultPoll)
 	o.PollList = cmp.Or(max(o.PollList, 0), DefaultPollList)
 	o.IdleTimeout = cmp.Or(max(o.IdleTimeout, 0), DefaultIdleTimeout)
+	o.FirstByteTimeout = cmp.Or(max(o.FirstByteTimeout, 0), firstByteTimeout)
 	if o.NewKey == nil {
 		o.NewKey = rand.Text
 	}

@@ -17,7 +17,6 @@ import (
 )
 
 const (
-	// firstByteTimeout detects proxies that buffer the whole response.
 	firstByteTimeout = 10 * time.Second
 	maxEvent         = maxResponse
 	maxBackoff       = 30 * time.Second
@@ -153,7 +152,7 @@ func (w *watcher[T]) stream(ctx context.Context) (gotEvent bool, end apitype.End
 	defer cancel(nil)
 	// The watchdog cancels an idle stream. Every read resets it.
 	errIdle := w.c.unreachable("stopped sending heartbeats")
-	watchdog := time.AfterFunc(min(firstByteTimeout, w.c.o.IdleTimeout), func() { cancel(errIdle) })
+	watchdog := time.AfterFunc(min(w.c.o.FirstByteTimeout, w.c.o.IdleTimeout), func() { cancel(errIdle) })
 	defer watchdog.Stop()
 	r := request{method: http.MethodGet, path: w.path, query: w.query, accept: apitype.EventStreamType, lastEvent: w.lastID}
 	req, token, err := w.c.prepare(ctx, limited, r)

@@ -332,7 +332,11 @@ func TestLogs_WithoutPermission(t *testing.T) {
 func (b *fixture) zaeClient() *zaeclient.Client {
 	instance, err := zaeclient.ParseInstance(b.url)
 	b.must(err)
-	c := zaeclient.New(zaeclient.Options{Instance: instance, Bearer: func(context.Context) (string, error) { return b.token, nil }})
+	c := zaeclient.New(zaeclient.Options{
+		Instance:         instance,
+		Bearer:           func(context.Context) (string, error) { return b.token, nil },
+		FirstByteTimeout: time.Minute,
+	})
 	b.t.Cleanup(c.Close)
 	return c
 }
