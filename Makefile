@@ -46,10 +46,11 @@ PARALLEL      := -p $(shell echo $$((2 * $(CORES)))) -parallel $(shell echo $$((
 GOTEST         = go run "$(CURDIR)/hack/gotest/main.go" -vet=off -timeout $(if $(ZAE_TEST_ALL)$(ZAE_TEST_VALUES),4h,45m) -toolexec '"$(CURDIR)/hack/toolexec" "$(CACHE)/../zae-test-binaries"'
 LESS_GC       := GOGC=400
 ASSETS        := KUBEBUILDER_ASSETS="$$(cd testbed && go run ./cmd/testbed assets)"
-E2E_QUIET      = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./e2e -count=1 $(PARALLEL)
+TESTBED_TEST   = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST)
+E2E_QUIET      = $(TESTBED_TEST) ./e2e -count=1 $(PARALLEL)
 E2E            = $(E2E_QUIET) -v
 E2E_NEEDS     := need need-browser testbed $(ZAE_HELM) $(SLOW_PROGRAMS) $(call releases,$(RELEASED) $(if $(ZAE_TEST_ALL),$(OLD_RELEASES))) bin/zae
-NODE_TESTS     = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./nodetest -count=1 -v -run '$(or $(RUN),.)'
+NODE_TESTS     = $(TESTBED_TEST) ./nodetest -count=1 -v -run '$(or $(RUN),.)'
 # Packages with concurrency. CI uses the race detector only where it is cheap.
 RACE_FAST     := $(patsubst %,./internal/%,client kube/lastwrite login)
 RACE_ALL      := $(patsubst %,./internal/%/...,addon/engine chart client kube/apply kube/lastwrite login operator portal render/worker service/capability telemetry)
@@ -277,10 +278,10 @@ test-e2e: $(E2E_NEEDS)
 
 .PHONY: test-testbed
 test-testbed: $(E2E_NEEDS)
-	cd testbed && $(GOTEST) -count=1 $(if $(ZAE_TEST_ALL),,-short) $$(go list ./... | grep -vE '/(e2e|nodetest)$$')
+	$(TESTBED_TEST) -count=1 $(if $(ZAE_TEST_ALL),,-short) $$(go list ./... | grep -vE '/(e2e|nodetest)$$')
 
 .PHONY: test-node
-test-node: need-linux need-browser $(if $(ZAE_TEST_ALL),$(call releases,$(RELEASED) 2146646c 2b74509b)) bin/zae ## run the tests with real pods, as root; RUN=Pattern
+test-node: need-linux need-browser $(if $(ZAE_TEST_ALL),$(call releases,$(RELEASED) ed07d9c7 2146646c 2b74509b)) bin/zae ## run the tests with real pods, as root; RUN=Pattern
 	@hack/need curl dbus-daemon iproute2 jq libsystemd-shared procps $(if $(ZAE_TEST_ALL),g++ python3)
 	$(NODE_TESTS)
 
