@@ -13,6 +13,7 @@ import (
 	"zaentrum.io/zae/internal/cli/extension"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/test/upstreamtest"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 const argoInstall = "install argocd --zae-tenancy "
@@ -47,10 +48,10 @@ func argoProject(name string) *unstructured.Unstructured {
 // awaitProject waits until a project's spec, or the error from reading it, contains want.
 func (c *cluster) awaitProject(name, want string) {
 	c.Helper()
-	c.eventually(want, func() any {
+	wait.For(c, func() error {
 		project := argoProject(name)
 		err := c.admin.Get(c.Context(), client.ObjectKeyFromObject(project), project)
-		return fmt.Sprint(err, project.Object["spec"])
+		return contains(fmt.Sprint(err, project.Object["spec"]), want)
 	})
 }
 
@@ -80,7 +81,7 @@ func TestArgoCD_InstallAndUninstall(t *testing.T) {
 	expect(t, c.zaeExtension("uninstall argocd -y"), "not installed", "exit 3")
 
 	expect(t, c.zaeExtension(argoInstall+"-y"), "plan: 9 add", "exit 0")
-	c.eventually("3/3", func() any { return c.zaeExtension("list") })
+	wait.For(c, func() error { return contains(c.zaeExtension("list"), "3/3") })
 	c.awaitProject("argo-a", "destinations:[map[namespace:argo-a-dev ")
 
 	t.Log("an upgrade keeps the values, and Never still cleans up")
@@ -88,7 +89,7 @@ func TestArgoCD_InstallAndUninstall(t *testing.T) {
 	c.awaitProject("argo-b", "not found")
 	c.await("zae-argocd-argo-a", "not found")
 	expect(t, c.zaeExtension(argoInstall+"-y --reset-values"), "exit 0")
-	c.eventually("3/3", func() any { return c.zaeExtension("list") })
+	wait.For(c, func() error { return contains(c.zaeExtension("list"), "3/3") })
 
 	expect(t, c.zaeExtension("uninstall argocd -y"), "3 delete, 6 orphan", "exit 0")
 	c.awaitProject("argo-b", "not found")
@@ -100,8 +101,8 @@ func TestArgoCD_InstallAndUninstall(t *testing.T) {
 func (c *cluster) awaitArgoTeardown() {
 	c.Helper()
 	for _, name := range []string{"zae-argocd", "zae-argocd-project"} {
-		c.eventually("not found", func() any {
-			return c.admin.Get(c.Context(), client.ObjectKey{Namespace: home, Name: name}, &templates.Template{})
+		wait.For(c, func() error {
+			return contains(c.admin.Get(c.Context(), client.ObjectKey{Namespace: home, Name: name}, &templates.Template{}), "not found")
 		})
 	}
 }
@@ -129,7 +130,7 @@ func TestArgoCD_HelmUninstallFinishesTeardown(t *testing.T) {
 	c := newArgoCluster(t)
 	defer c.deleteArgoTenants()
 	c.helm("install", "zae-argocd", "./argocd", "-f", "argocd/zae-tenancy.yaml")
-	c.eventually("3/3", func() any { return c.zaeExtension("list") })
+	wait.For(c, func() error { return contains(c.zaeExtension("list"), "3/3") })
 	expect(t, c.zaeExtension("uninstall argocd -y"), "managed with Helm", "exit 1")
 	c.helm("uninstall", "zae-argocd")
 	c.awaitArgoTeardown()

@@ -18,6 +18,7 @@ import (
 
 	"zaentrum.io/zae/internal/test/tier"
 	"zaentrum.io/zae/internal/test/upstreamtest"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // argoServer is a real argocd-server on loopback, without a repository server or Dex.
@@ -132,18 +133,24 @@ func TestArgoCD_RealServer(t *testing.T) {
 	c := newArgoCluster(t)
 	defer c.deleteArgoTenants()
 	expect(t, c.zaeExtension(argoInstall+"-y"), "exit 0")
-	c.eventually("3/3", func() any { return c.zaeExtension("list") })
+	wait.For(c, func() error { return contains(c.zaeExtension("list"), "3/3") })
 	s := startArgoServer(c)
-	c.eventually(`"yes"`, func() any { return s.canI(s.session("member", "owners"), "applications/get", "argo-a") })
+	wait.For(c, func() error {
+		return contains(s.canI(s.session("member", "owners"), "applications/get", "argo-a"), `"yes"`)
+	})
 	s.checkRoles()
 
 	t.Log("owners can add a project-scoped repository, which bypasses source-repos, only if the chart allows it")
 	expect(t, c.zaeExtension("install argocd -y --set argocd.allowProjectRepositories=true"), "exit 0")
-	c.eventually(`"yes"`, func() any { return s.canI(s.session("member", "owners"), "repositories/create", "argo-a") })
+	wait.For(c, func() error {
+		return contains(s.canI(s.session("member", "owners"), "repositories/create", "argo-a"), `"yes"`)
+	})
 	expect(t, s.canI(s.session("member", "owners"), "repositories/create", "argo-b"), `"no"`)
 
 	t.Log("strict sync allows a token, which survives an apply")
-	c.eventually("cannot delete", func() any { return c.admin.Delete(t.Context(), argoProject("argo-a"), client.DryRunAll) })
+	wait.For(c, func() error {
+		return contains(c.admin.Delete(t.Context(), argoProject("argo-a"), client.DryRunAll), "cannot delete")
+	})
 	s.cli("proj role create-token argo-b argo-b-view")
 	token := s.cli("proj role create-token argo-a argo-a-edit --id pipeline --token-only")
 	expect(t, c.zaeExtension("install argocd -y --set project.sourceRepos[0]=https://git.example.org/new"), "exit 0")

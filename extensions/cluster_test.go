@@ -27,6 +27,7 @@ import (
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/test/clustertest"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // cluster is the package's API server with the template controller, which runs under its shipped RBAC. Tests that use
@@ -91,29 +92,23 @@ func (c *cluster) apply(text string) {
 	}
 }
 
-// eventually waits until the result of get, when printed, contains want.
-func (c *cluster) eventually(want string, get func() any) {
-	c.Helper()
-	for deadline := time.Now().Add(2 * time.Minute); ; time.Sleep(200 * time.Millisecond) {
-		got := fmt.Sprint(get())
-		if strings.Contains(got, want) {
-			return
-		}
-		if time.Now().After(deadline) {
-			c.Fatalf("timed out: got %s, want %s", got, want)
-		}
+// contains returns an error unless got, when printed, contains want.
+func contains(got any, want string) error {
+	if !strings.Contains(fmt.Sprint(got), want) {
+		return fmt.Errorf("got %v, want %s", got, want)
 	}
+	return nil
 }
 
 // await waits until an instance's "phase: message" contains want. Pass "not found" to wait for its deletion.
 func (c *cluster) await(name, want string) {
 	c.Helper()
-	c.eventually(want, func() any {
+	wait.For(c, func() error {
 		var instance templates.TemplateInstance
 		if err := c.admin.Get(c.Context(), client.ObjectKey{Namespace: home, Name: name}, &instance); err != nil {
-			return err
+			return contains(err, want)
 		}
-		return fmt.Sprintf("%s: %s", instance.Status.Phase, instance.Status.Message)
+		return contains(fmt.Sprintf("%s: %s", instance.Status.Phase, instance.Status.Message), want)
 	})
 }
 

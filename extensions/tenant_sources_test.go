@@ -19,6 +19,7 @@ import (
 	"zaentrum.io/zae/internal/cli/template"
 	"zaentrum.io/zae/internal/test/tier"
 	"zaentrum.io/zae/internal/test/upstreamtest"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 const capsuleTenants = `
@@ -132,7 +133,9 @@ func (s argoServer) sync(token, tenant string) string {
 	s.apply(fmt.Sprintf(`{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: %s, namespace: argocd},
   spec: {project: %[1]s, destination: {server: "https://kubernetes.default.svc", namespace: %[1]s-prod},
     source: {repoURL: "https://127.0.0.1/app", path: ., targetRevision: %s}}}`, tenant, strings.Repeat("a", 40)))
-	s.eventually(`"project":"`+tenant, func() any { return s.request(http.MethodGet, s.session("member", "root"), "applications?name="+tenant) })
+	wait.For(s, func() error {
+		return contains(s.request(http.MethodGet, s.session("member", "root"), "applications?name="+tenant), `"project":"`+tenant)
+	})
 	response := s.request(http.MethodPost, token, "applications/"+tenant+"/sync")
 	app := argoProject(tenant)
 	app.SetKind("Application")
@@ -153,12 +156,12 @@ func TestArgoCD_RealServerWithCapsule(t *testing.T) {
 	c.installCapsuleCRD()
 	c.apply(capsuleTenants)
 	expect(t, c.zaeExtension("install argocd -y --set tenants.source=capsule"), "exit 0")
-	c.eventually("3/3", func() any { return c.zaeExtension("list") })
+	wait.For(c, func() error { return contains(c.zaeExtension("list"), "3/3") })
 	expect(t, runCommand(t, template.New, "", "status", "zae-argocd", "--kubeconfig", c.kubeconfig), "warning zaentrum/zae-argocd-south the tenant has no members")
 
 	s := startArgoServer(c)
 	owner := s.session("member", "north-leads")
-	c.eventually(`"yes"`, func() any { return s.canI(owner, "applications/sync", "north") })
+	wait.For(c, func() error { return contains(s.canI(owner, "applications/sync", "north"), `"yes"`) })
 	expect(t, s.canI(s.session("ann"), "applications/get", "north"), `"yes"`)
 	expect(t, s.sync(s.session("ann"), "north"), "permission denied", "no operation")
 	expect(t, s.sync(owner, "south"), "permission denied", "no operation")
@@ -167,7 +170,7 @@ func TestArgoCD_RealServerWithCapsule(t *testing.T) {
 
 	t.Log("a former owner loses access")
 	c.apply(strings.Replace(capsuleTenants, "north-leads", "successors", 1))
-	c.eventually(`"no"`, func() any { return s.canI(owner, "applications/sync", "north") })
+	wait.For(c, func() error { return contains(s.canI(owner, "applications/sync", "north"), `"no"`) })
 	expect(t, c.zaeExtension("uninstall argocd -y"), "exit 0")
 	c.awaitArgoTeardown()
 }

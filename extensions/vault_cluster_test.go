@@ -16,6 +16,7 @@ import (
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/test/upstreamtest"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 const (
@@ -92,11 +93,11 @@ func vaultRef(apiVersion, kind, namespace, name string) *unstructured.Unstructur
 // awaitObject reads u until it, or the error, contains want.
 func (c vaultCluster) awaitObject(want string, u *unstructured.Unstructured) map[string]any {
 	c.Helper()
-	c.eventually(want, func() any {
+	wait.For(c, func() error {
 		if err := c.admin.Get(c.Context(), client.ObjectKeyFromObject(u), u); err != nil {
-			return err
+			return contains(err, want)
 		}
-		return u.Object
+		return contains(u.Object, want)
 	})
 	return u.Object
 }

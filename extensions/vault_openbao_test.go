@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
 	"zaentrum.io/zae/internal/service/capability"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // realOperator is a vault-config-operator process that writes to one OpenBao server.
@@ -77,13 +78,13 @@ func (o realOperator) in(namespace string) vaultClient { return o.server.in(name
 func (o realOperator) sync() {
 	o.Helper()
 	for _, kind := range append([]string{"Namespace"}, vaultKinds...) {
-		o.eventually("all written", func() any {
+		wait.For(o, func() error {
 			for _, u := range o.objects(kind) {
 				if !isWritten(u) {
-					return fmt.Sprint(kind, "/", u.GetName(), ": ", u.Object["status"])
+					return fmt.Errorf("%s/%s is not written: %v", kind, u.GetName(), u.Object["status"])
 				}
 			}
-			return "all written"
+			return nil
 		})
 	}
 	for _, u := range o.objects("Namespace") {
@@ -158,9 +159,9 @@ func (s vaultScenario) checkDocumentedLogin() {
 
 func (s vaultScenario) awaitShopLogin(want bool) {
 	s.Helper()
-	s.eventually(fmt.Sprint("succeeds: ", want), func() any {
+	wait.For(s, func() error {
 		err := s.loginAsShop("shop-prod", "web")
-		return fmt.Sprintf("succeeds: %t: %v", err == nil, err)
+		return contains(fmt.Sprintf("succeeds: %t: %v", err == nil, err), fmt.Sprint("succeeds: ", want))
 	})
 }
 
@@ -169,7 +170,7 @@ func (s vaultScenario) checkRecreatedMount() {
 	web := s.workload("shop-prod", "web", "VAULT_")
 	web.only("GET " + shopSecret)
 	check(s, s.admin.Delete(s.Context(), vaultRef(vaultAPI, "AuthEngineMount", vaultRelease, "shop")))
-	s.eventually("403 Forbidden", func() any { return web.try("GET " + shopSecret) }) // the mount's tokens are revoked with it
+	wait.For(s, func() error { return contains(web.try("GET "+shopSecret), "403 Forbidden") }) // the mount's tokens are revoked with it
 	s.awaitShopLogin(true)
 	s.workload("shop-prod", "web", "VAULT_").only("GET " + shopSecret)
 }
@@ -181,12 +182,12 @@ func (s vaultScenario) checkReviewerRenewal() {
 	s.awaitShopLogin(false)
 	expect(s, s.zaeExtension("install vault --yes"), "exit 0")
 	s.awaitShopLogin(true)
-	s.eventually("<nil>", func() any {
+	wait.For(s, func() error {
 		_, err := s.operator.in("bank").login("kubernetes/bank", "bank.bank-prod.web", s.token("bank-prod", "web"))
 		return err
 	})
 	for _, tenant := range []string{"shop", "bank"} {
-		s.eventually("<nil>", func() any {
+		wait.For(s, func() error {
 			_, err := s.operator.in("shared").login("kubernetes/"+tenant, tenant+"."+tenant+"-prod.web.shared", s.token(tenant+"-prod", "web"))
 			return err
 		})
@@ -209,6 +210,6 @@ func (s vaultScenario) checkDeletedTenant() {
 	expect(s, web.as(vaultRootToken).must(http.MethodGet, shopSecret, nil), vaultSecret)
 
 	s.Log("the other tenant loses only the shared secrets")
-	s.eventually("403 Forbidden", func() any { return peer.try("GET " + sharedSecret) })
+	wait.For(s, func() error { return contains(peer.try("GET "+sharedSecret), "403 Forbidden") })
 	s.workload("bank-prod", "web", "VAULT_").only("GET " + bankSecret)
 }

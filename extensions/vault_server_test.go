@@ -14,6 +14,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 const (
@@ -41,10 +43,10 @@ func startVault(c *cluster, name string) vaultClient {
 	check(c, cmd.Start())
 	c.Cleanup(func() { _ = cmd.Wait() }) // the context kills it
 	v := vaultClient{tb: c.TB, url: "https://" + address, token: vaultRootToken}
-	c.eventually("END CERTIFICATE", func() any {
+	wait.For(c, func() error {
 		data, err := os.ReadFile(filepath.Join(dir, "vault-ca.pem"))
 		v.caCert = string(data)
-		return fmt.Sprint(v.caCert, err)
+		return contains(fmt.Sprint(v.caCert, err), "END CERTIFICATE")
 	})
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM([]byte(v.caCert))
@@ -55,7 +57,9 @@ func startVault(c *cluster, name string) vaultClient {
 
 // awaitMount waits for a new KV mount, which rejects requests at first.
 func (v vaultClient) awaitMount(c *cluster, name string) {
-	c.eventually("max_versions", func() any { return fmt.Sprint(v.as(vaultRootToken).do(http.MethodGet, name+"/config", nil)) })
+	wait.For(c, func() error {
+		return contains(fmt.Sprint(v.as(vaultRootToken).do(http.MethodGet, name+"/config", nil)), "max_versions")
+	})
 }
 
 func (v vaultClient) as(token any) vaultClient {

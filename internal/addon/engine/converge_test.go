@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	admissionv1 "k8s.io/api/admission/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -20,6 +19,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/applytest"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // mirrorImages registers a webhook that rewrites the images of workloads in the test's namespace.
@@ -48,14 +48,14 @@ func (s *fixture) mirrorImages() {
   namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: %[1]s}}, clientConfig: {url: %q, caBundle: %q},
   rules: [{apiGroups: [apps, batch], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [deployments, jobs]}]}]}`,
 		s.owner.Namespace, server.URL, base64.StdEncoding.EncodeToString(ca)))
-	for deadline := time.Now().Add(2 * time.Minute); time.Now().Before(deadline); time.Sleep(50 * time.Millisecond) {
+	wait.For(s, func() error {
 		probe := applytest.Parse(s, applytest.Job)[0].Unstructured()
 		probe.SetNamespace(s.owner.Namespace)
-		if s.client.Create(s.Context(), probe, client.DryRunAll) == nil && strings.Contains(fmt.Sprint(probe), "mirror/") {
-			return
+		if err := s.client.Create(s.Context(), probe, client.DryRunAll); err != nil {
+			return err
 		}
-	}
-	s.Fatal("the webhook was never called")
+		return wait.Equal("the webhook changed the image", strings.Contains(fmt.Sprint(probe), "mirror/"), true)
+	})
 }
 
 func TestPreview_MutatingWebhookCausesNoChange(t *testing.T) {

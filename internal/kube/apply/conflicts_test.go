@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -19,6 +18,7 @@ import (
 	"zaentrum.io/zae/internal/kube/apply/applytest"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 const recreateHint = "; keep the current value, or delete the object so that it is recreated"
@@ -267,12 +267,13 @@ func TestApply_ExpandedPVCDoesNotBlockDriftRepair(t *testing.T) {
 		t.Fatal(err)
 	}
 	expand := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"resources":{"requests":{"storage":"5Gi"}}}}`))
-	for err := b.other.Patch(b.ctx, pvc, expand); err != nil; err = b.other.Patch(b.ctx, pvc, expand) {
-		if !apierrors.IsForbidden(err) { // until admission has seen the StorageClass
+	wait.For(t, func() error {
+		err := b.other.Patch(b.ctx, pvc, expand)
+		if err != nil && !apierrors.IsForbidden(err) { // it is forbidden until admission has seen the StorageClass
 			t.Fatal(err)
 		}
-		time.Sleep(10 * time.Millisecond)
-	}
+		return err
+	})
 	b.patch(b.get("v1", "Secret", "env"), `{"data":{"key":"eA=="}}`)
 	b.patch(b.get("apps/v1", "Deployment", "example"), `{"spec":{"replicas":5}}`)
 	if err := b.other.Delete(b.ctx, b.get("v1", "Service", "example")); err != nil {

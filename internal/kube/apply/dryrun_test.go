@@ -13,6 +13,7 @@ import (
 
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/applytest"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // assertNoCanary fails if the changeset leaks the canary value.
@@ -189,18 +190,15 @@ func (b *fixture) exhaustQuota(resource string) {
 		b.t.Fatal(err)
 	}
 	// The API server's own cache of quotas may be behind.
-	for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); time.Sleep(10 * time.Millisecond) {
+	wait.For(b.t, func() error {
 		probe := applytest.Parse(b.t, fmt.Sprintf("{apiVersion: %s, metadata: {name: probe}}", map[string]string{
 			"configmaps": "v1, kind: ConfigMap",
 			"jobs.batch": "batch/v1, kind: Job, spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: c}]}}}",
 		}[resource]))[0].Unstructured()
 		probe.SetNamespace(b.owner.Namespace)
 		err := b.other.Create(b.ctx, probe, client.DryRunAll)
-		if apierrors.IsForbidden(err) {
-			return
-		}
-	}
-	b.t.Fatal("the quota is not enforced")
+		return wait.Equal("the reason for rejecting the probe", apierrors.ReasonForError(err), "Forbidden")
+	})
 }
 
 func TestDryRun_SkipsUnchangedObjects(t *testing.T) {

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -19,6 +18,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // startCache starts an informer cache configured like the operator's.
@@ -65,17 +65,14 @@ func TestApply_NoRequestsWhenIdle(t *testing.T) {
 	b.cluster.Cache = startCache(t, b, clustertest.Config(t))
 	b.mustApply(example)
 	// The first rounds may read uncached objects from the API server, but must not write.
-	b.requests.reset()
-	for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); time.Sleep(20 * time.Millisecond) {
+	wait.For(t, func() error {
+		b.requests.reset()
 		b.mustApply(example)
-		if len(b.requests.all()) == 0 {
-			break
-		}
 		if w := b.requests.writes(); len(w) > 0 {
 			t.Fatalf("a lagging cache makes writes: %q", w)
 		}
-		b.requests.reset()
-	}
+		return wait.Equal("requests", b.requests.all(), "[]")
+	})
 	for name, c := range map[string]func(){
 		"in a running process": func() {},
 		"after a restart": func() {

@@ -2,6 +2,7 @@ package addon_test
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"log/slog"
 	"net/http"
@@ -22,6 +23,7 @@ import (
 	"zaentrum.io/zae/internal/base/netguard"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 func denies(g *operator.APIServerGuard, addr string) bool {
@@ -36,12 +38,12 @@ func apiServerIPs(t *testing.T, config *rest.Config) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for begun := time.Now(); ; time.Sleep(50 * time.Millisecond) { // they are registered shortly after startup
+	var addrs []string
+	wait.For(t, func() error { // they are registered shortly after startup
 		slice, err := c.EndpointSlices("default").Get(t.Context(), "kubernetes", metav1.GetOptions{})
 		if client.IgnoreNotFound(err) != nil {
 			t.Fatal(err)
 		}
-		var addrs []string
 		for _, e := range slice.Endpoints {
 			for _, a := range e.Addresses {
 				if !netip.MustParseAddr(a).IsLoopback() {
@@ -49,13 +51,12 @@ func apiServerIPs(t *testing.T, config *rest.Config) []string {
 				}
 			}
 		}
-		if len(addrs) > 0 {
-			return addrs
+		if len(addrs) == 0 {
+			return fmt.Errorf("the API server has only loopback endpoints: %+v", slice.Endpoints)
 		}
-		if time.Since(begun) > time.Minute {
-			t.Fatalf("the API server has no endpoint but loopback: %+v", slice.Endpoints)
-		}
-	}
+		return nil
+	})
+	return addrs
 }
 
 func TestAPIServerGuard_DeniesEveryAddress(t *testing.T) {
@@ -147,11 +148,7 @@ func TestAPIServerGuard_RecoversFromMissingPermission(t *testing.T) {
 			}
 		})
 	}
-	for deadline := time.Now().Add(2 * time.Minute); !denies(g, addrs[0]); time.Sleep(10 * time.Millisecond) {
-		if time.Now().After(deadline) {
-			t.Fatal("with the right, the endpoints are still let through")
-		}
-	}
+	wait.For(t, func() error { return wait.Equal("the endpoint is denied", denies(g, addrs[0]), true) })
 	if n := strings.Count(log.String(), "\n"); n != 1 {
 		t.Errorf("%d lines: %s", n, log)
 	}
@@ -177,9 +174,7 @@ func TestAPIServerGuard_WatchesEndpoints(t *testing.T) {
 	running.Go(func() { g.Run(ctx, 10*time.Millisecond) })
 	defer running.Wait()
 	defer stop()
-	for watches.Load() == 0 {
-		time.Sleep(10 * time.Millisecond)
-	}
+	wait.For(t, func() error { return wait.Equal("watches", watches.Load(), 1) })
 	before := gets.Load()
 	time.Sleep(500 * time.Millisecond) // fifty ticks
 	if n := gets.Load() - before; n > 1 || watches.Load() != 1 {
@@ -207,9 +202,12 @@ func TestAPIServerGuard_BacksOffWhenForbidden(t *testing.T) {
 	begun := time.Now()
 	var running sync.WaitGroup
 	running.Go(func() { g.Run(ctx, tick) })
-	for requested.Load() < 4 {
-		time.Sleep(time.Millisecond)
-	}
+	wait.For(t, func() error {
+		if n := requested.Load(); n < 4 {
+			return fmt.Errorf("got %d requests, want at least 4", n)
+		}
+		return nil
+	})
 	time.Sleep(100 * tick)
 	stop()
 	running.Wait()

@@ -13,6 +13,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/operator/addon/charts"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // fakeLinks stands in for an HTTPS server. It serves the fixture's links, only under their exact URL, from the registry.
@@ -69,11 +70,11 @@ func (h *fixture) setLink(src v1alpha1.ChartSource, renders string) {
 
 func (h *fixture) waitQueriesHidden() {
 	h.Helper()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if status, _ := json.Marshal(h.getAddon("linked").Status); strings.Contains(string(status), "hunter") {
-			return "the status has a query: " + string(status)
+			return fmt.Errorf("the status has a query: %s", status)
 		}
-		return ""
+		return nil
 	})
 }
 

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 const generatedKeySchema = `{"type":"object","properties":{"key":{"type":"string","writeOnly":true,"x-zaentrum-generate":"random-hex-32"}}}`
@@ -93,12 +94,12 @@ func (h *fixture) wantIntact(before *corev1.PersistentVolumeClaim) {
 
 func (h *fixture) waitPendingPrune(want string) {
 	h.Helper()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		a := h.getAddon("db")
 		if got := fmt.Sprint(a.Status.PendingPrune); got != want || a.Status.ObservedGeneration != a.Generation {
-			return fmt.Sprintf("pending deletion: got %s, want %s: %s", got, want, a.Status.Message)
+			return fmt.Errorf("pending deletion: got %s, want %s: %s", got, want, a.Status.Message)
 		}
-		return ""
+		return nil
 	})
 }
 

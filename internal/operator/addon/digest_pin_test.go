@@ -1,17 +1,18 @@
 package addon_test
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // contentEvents returns the note of each ContentChanged event, including repeats.
@@ -39,17 +40,17 @@ func (h *fixture) contentEvents(name string) []string {
 // waitContentEvents waits for exactly n ContentChanged events that contain parts.
 func (h *fixture) waitContentEvents(name string, n int, parts ...string) {
 	h.Helper()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		notes := h.contentEvents(name)
 		if len(notes) != n {
-			return fmt.Sprintf("%d events instead of %d: %q", len(notes), n, notes)
+			return fmt.Errorf("%d events instead of %d: %q", len(notes), n, notes)
 		}
 		for _, p := range parts {
 			if !strings.Contains(strings.Join(notes, "\n"), p) {
-				return fmt.Sprintf("no event contains %q: %q", p, notes)
+				return fmt.Errorf("no event contains %q: %q", p, notes)
 			}
 		}
-		return ""
+		return nil
 	})
 }
 
@@ -98,11 +99,11 @@ func TestMovedTag_HeldBackAfterReview(t *testing.T) {
 		t.Errorf("the plan does not name the content: %q", w)
 	}
 	h.change("moving", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = false })
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if h.exists(&corev1.ConfigMap{}, "moving-a") || !h.exists(&corev1.ConfigMap{}, "moving-b") {
-			return "the planned content is not applied"
+			return errors.New("the planned content is not applied")
 		}
-		return ""
+		return nil
 	})
 
 	// Later moves are held back too.
@@ -129,17 +130,17 @@ func TestMovedTag_RolledOutWithoutReview(t *testing.T) {
 	}
 	h.pushChart("moving", "1.0.0", configMap("moving-b"))
 	h.triggerReconcile("moving", 1)
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if h.exists(&corev1.ConfigMap{}, "moving-a") || !h.exists(&corev1.ConfigMap{}, "moving-b") {
-			return "the new content is not applied"
+			return errors.New("the new content is not applied")
 		}
-		return ""
+		return nil
 	})
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if got = h.getAddon("moving"); got.Status.LastAppliedChart.Digest == first {
-			return "the status does not name the new content"
+			return errors.New("the status does not name the new content")
 		}
-		return ""
+		return nil
 	})
 	h.waitContentEvents("moving", 1, first, got.Status.LastAppliedChart.Digest, "rolling out")
 	h.triggerReconcile("moving", 5)
@@ -160,12 +161,7 @@ func TestMovedTag_RolledOutWithoutReview(t *testing.T) {
 
 	// A recreated addon follows the tag again.
 	h.must(h.Delete(t.Context(), h.getAddon("moving")))
-	h.eventually(func() string {
-		if err := h.Get(t.Context(), h.key("moving"), &v1alpha1.ZaentrumAddon{}); !apierrors.IsNotFound(err) {
-			return fmt.Sprintf("still there: %v", err)
-		}
-		return ""
-	})
+	h.waitDeleted("moving")
 	h.collect(got.UID, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "moving-b"}}, &corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: "moving"}})
 	got = h.create(h.addon("moving", "moving", "1.0.0"), v1alpha1.PhaseReady)
 	if got.Status.Reviewed != nil || !h.exists(&corev1.ConfigMap{}, "moving-c") {
@@ -255,21 +251,21 @@ func TestMovedTag_WarnsInPlan(t *testing.T) {
 	first := h.create(a, v1alpha1.PhasePlanned).Status.Plan.Chart.Digest
 	h.pushChart("moving", "1.0.0", configMap("moving-b"))
 	h.triggerReconcile("moving", 1)
-	wantMessage := func() string {
+	wantMessage := func() error {
 		got := h.getAddon("moving")
 		w := strings.Join(got.Status.Plan.Warnings, "\n")
 		if got.Status.Plan.Chart.Digest == first || !strings.Contains(w, first) || !strings.Contains(w, got.Status.Plan.Chart.Digest) || !strings.Contains(got.Status.Message, "published again") {
-			return fmt.Sprintf("planned is %s, warnings %q, message %s", got.Status.Plan.Chart.Digest, got.Status.Plan.Warnings, got.Status.Message)
+			return fmt.Errorf("planned is %s, warnings %q, message %s", got.Status.Plan.Chart.Digest, got.Status.Plan.Warnings, got.Status.Message)
 		}
-		return ""
+		return nil
 	}
-	h.eventually(wantMessage)
+	wait.For(h, wantMessage)
 	h.waitContentEvents("moving", 1, first, "this plan uses the new content")
 	// The warning survives further reconciles.
 	h.triggerReconcile("moving", 3)
 	h.pushChart("witness", "1.0.0", configMap("witness"))
 	h.create(h.addon("witness", "witness", "1.0.0"), v1alpha1.PhaseReady)
-	h.eventually(wantMessage) // a slow fetch can replace the message briefly
+	wait.For(h, wantMessage) // a slow fetch can replace the message briefly
 	h.waitContentEvents("moving", 1)
 }
 

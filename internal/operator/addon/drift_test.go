@@ -1,6 +1,7 @@
 package addon_test
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -15,6 +16,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 func TestDrift_RevertsEdit(t *testing.T) {
@@ -24,13 +26,13 @@ func TestDrift_RevertsEdit(t *testing.T) {
 	h.edit(&appsv1.Deployment{}, "example-worker", `{"spec":{"replicas":4,"template":{"spec":{"automountServiceAccountToken":null}}}}`)
 	h.waitCorrections(1)
 	var event eventsv1.Event
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		list := h.eventsOf("example", "DriftCorrected")
 		if len(list) != 1 {
-			return fmt.Sprintf("%d events: %v", len(list), list)
+			return fmt.Errorf("%d events: %v", len(list), list)
 		}
 		event = list[0]
-		return ""
+		return nil
 	})
 	want := "corrected drift: Deployment/example-worker spec.replicas (by kubectl-edit), spec.template.spec.automountServiceAccountToken (removed)"
 	if event.Note != want || event.Type != corev1.EventTypeWarning || event.Related == nil || event.Related.Name != "example-worker" || event.Related.Kind != "Deployment" {
@@ -61,12 +63,12 @@ func TestDrift_RestoresDeletedObject(t *testing.T) {
 	h.must(h.Get(t.Context(), h.key("example"), service))
 	h.must(h.Delete(t.Context(), service))
 	h.waitCorrections(1)
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		list := h.eventsOf("example", "DriftCorrected")
 		if len(list) != 1 || list[0].Note != "corrected drift: Service/example (deleted)" {
-			return fmt.Sprint(list)
+			return fmt.Errorf("got %v", list)
 		}
-		return ""
+		return nil
 	})
 	// Objects that an upgrade adds are not drift.
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version = "1.3.0" })
@@ -96,13 +98,13 @@ func TestDrift_RateLimitsCorrections(t *testing.T) {
 		t.Errorf("%v corrections with the clock stopped, want %d", n, burst)
 	}
 	h.clock.step(2 * time.Second)
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		d := &appsv1.Deployment{}
 		h.must(h.Get(t.Context(), h.key("example-worker"), d))
 		if *d.Spec.Replicas != 2 {
-			return "not corrected in the end"
+			return errors.New("not corrected in the end")
 		}
-		return ""
+		return nil
 	})
 	// A spec change is not delayed.
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = true })
@@ -122,7 +124,7 @@ func TestDrift_RateLimitsEvents(t *testing.T) {
 	h.waitCorrections(6)
 	notes := func(want ...string) {
 		t.Helper()
-		h.eventually(func() string {
+		wait.For(h, func() error {
 			var got []string
 			for _, e := range h.eventsOf("example", "DriftCorrected") {
 				got = append(got, e.Note)
@@ -131,14 +133,14 @@ func TestDrift_RateLimitsEvents(t *testing.T) {
 				}
 			}
 			if len(got) != len(want) {
-				return fmt.Sprintf("got %q", got)
+				return fmt.Errorf("got %q", got)
 			}
 			for i := range want {
 				if !strings.Contains(got[i], want[i]) {
-					return fmt.Sprintf("got %q", got)
+					return fmt.Errorf("got %q", got)
 				}
 			}
-			return ""
+			return nil
 		})
 	}
 	notes("Deployment/example-worker spec.replicas (by kubectl-edit)", "Service/example spec.selector (by kubectl-edit)")
@@ -161,11 +163,11 @@ func (h *fixture) edit(o client.Object, name, patch string) {
 // waitCorrections waits until the drift metric equals n.
 func (h *fixture) waitCorrections(n float64) {
 	h.Helper()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if got := h.metric("zae_drift_corrections_total"); got != n {
-			return fmt.Sprintf("%v objects were corrected, not %v", got, n)
+			return fmt.Errorf("%v objects were corrected, not %v", got, n)
 		}
-		return ""
+		return nil
 	})
 }
 
@@ -186,13 +188,13 @@ func TestDrift_UnrepairableObjectDoesNotBlockOthers(t *testing.T) {
 		t.Errorf("the other objects were not repaired: %v", edited.Data)
 	}
 	h.waitMessage("app", v1alpha1.PhaseFailed, "ConfigMap/a-frozen")
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		failed, drift := h.eventsOf("app", "Failed"), h.eventsOf("app", "DriftCorrected")
 		if len(failed) != 1 || !strings.Contains(failed[0].Note, "ConfigMap/a-frozen") || len(drift) != 2 ||
 			!strings.Contains(drift[0].Note, "ConfigMap/b-edited") || !strings.Contains(drift[1].Note, "Service/app (deleted)") {
-			return fmt.Sprintf("events: %v, %v", failed, drift)
+			return fmt.Errorf("events: %v, %v", failed, drift)
 		}
-		return ""
+		return nil
 	})
 
 	h.must(h.Delete(t.Context(), frozen))

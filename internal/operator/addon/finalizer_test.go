@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 func TestKeepValues_OrphansSecrets(t *testing.T) {
@@ -28,15 +29,15 @@ func TestKeepValues_OrphansSecrets(t *testing.T) {
 	}
 	owned := func(want int) {
 		t.Helper()
-		h.eventually(func() string {
+		wait.For(h, func() error {
 			for _, name := range []string{"zaentrum-addon-example-values-a", "zaentrum-addon-example-generated"} {
 				s := &corev1.Secret{}
 				h.must(h.Get(t.Context(), h.key(name), s))
 				if len(s.OwnerReferences) != want {
-					return fmt.Sprintf("%s has %d owners, not %d", name, len(s.OwnerReferences), want)
+					return fmt.Errorf("%s has %d owners, not %d", name, len(s.OwnerReferences), want)
 				}
 			}
-			return ""
+			return nil
 		})
 	}
 	h.waitFinalizer("example", false)
@@ -270,17 +271,17 @@ func TestKeepValues_RecreatedNamespace(t *testing.T) {
 	h.must(h.Get(t.Context(), client.ObjectKeyFromObject(ns), ns))
 	ns.Spec.Finalizers = nil
 	h.must(h.SubResource("finalize").Update(t.Context(), ns))
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if err := h.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: h.namespace}}); err != nil {
-			return err.Error()
+			return err
 		}
-		return ""
+		return nil
 	})
-	h.eventually(func() string { // admission may still see the old namespace
+	wait.For(h, func() error { // admission may still see the old namespace
 		if err := h.Create(t.Context(), keep()); err != nil {
-			return err.Error()
+			return err
 		}
-		return ""
+		return nil
 	})
 	h.waitFinalizer("tidy", true)
 }
@@ -325,11 +326,11 @@ func TestKeepValues_CoversReferencedSecrets(t *testing.T) {
 
 func (h *fixture) waitFinalizer(name string, want bool) {
 	h.Helper()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		a := h.getAddon(name)
 		if controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerValues) != want {
-			return fmt.Sprintf("finalizers: %v", a.Finalizers)
+			return fmt.Errorf("finalizers: %v", a.Finalizers)
 		}
-		return ""
+		return nil
 	})
 }

@@ -28,7 +28,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
-	"k8s.io/apimachinery/pkg/util/wait"
+	utilwait "k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/util/retry"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -49,6 +49,7 @@ import (
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/test/charttest"
 	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/wait"
 	"zaentrum.io/zae/internal/test/workertest"
 )
 
@@ -213,10 +214,20 @@ func newFixtureOn(t *testing.T, config *rest.Config, c client.Client, options ..
 		h.stop()
 		h.noCanary()
 		if t.Failed() {
-			t.Log(h.log.String())
+			h.logState()
 		}
 	})
 	return h
+}
+
+// logState logs the operator's output and the status of each addon.
+func (h *fixture) logState() {
+	h.Log(h.log.String())
+	var addons v1alpha1.ZaentrumAddonList
+	h.must(h.List(context.Background(), &addons, client.InNamespace(h.namespace)))
+	for _, a := range addons.Items {
+		h.Logf("%s is %s at generation %d of %d: %s", a.Name, a.Status.Phase, a.Status.ObservedGeneration, a.Generation, a.Status.Message)
+	}
 }
 
 func withDefaultFetchWait(h *fixture) { h.fetchWait = 0 }
@@ -342,7 +353,7 @@ func (h *fixture) create(a *v1alpha1.ZaentrumAddon, phase v1alpha1.Phase) *v1alp
 func (h *fixture) change(name string, change func(*v1alpha1.ZaentrumAddon)) {
 	h.Helper()
 	// A merge patch would drop null values.
-	h.must(retry.RetryOnConflict(wait.Backoff{Steps: 50, Duration: 10 * time.Millisecond}, func() error {
+	h.must(retry.RetryOnConflict(utilwait.Backoff{Steps: 50, Duration: 10 * time.Millisecond}, func() error {
 		a := h.getAddon(name)
 		change(a)
 		return h.Update(h.Context(), a)
@@ -353,12 +364,12 @@ func (h *fixture) change(name string, change func(*v1alpha1.ZaentrumAddon)) {
 func (h *fixture) waitPhase(name string, phase v1alpha1.Phase) *v1alpha1.ZaentrumAddon {
 	h.Helper()
 	a := &v1alpha1.ZaentrumAddon{}
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		h.must(h.Get(h.Context(), h.key(name), a))
 		if a.Status.Phase == phase && a.Status.ObservedGeneration == a.Generation {
-			return ""
+			return nil
 		}
-		return fmt.Sprintf("%s is %q at generation %d of %d, not %s: %s", name, a.Status.Phase, a.Status.ObservedGeneration, a.Generation, phase, a.Status.Message)
+		return fmt.Errorf("%s is %q at generation %d of %d, not %s: %s", name, a.Status.Phase, a.Status.ObservedGeneration, a.Generation, phase, a.Status.Message)
 	})
 	return a
 }
@@ -366,39 +377,24 @@ func (h *fixture) waitPhase(name string, phase v1alpha1.Phase) *v1alpha1.Zaentru
 // waitMessage waits until the addon is in phase with a message that contains text.
 func (h *fixture) waitMessage(name string, phase v1alpha1.Phase, text string) {
 	h.Helper()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		a := &v1alpha1.ZaentrumAddon{}
 		h.must(h.Get(h.Context(), h.key(name), a))
 		if a.Status.Phase == phase && strings.Contains(a.Status.Message, text) {
-			return ""
+			return nil
 		}
-		return fmt.Sprintf("%s is %s, not %s about %q: %s", name, a.Status.Phase, phase, text, a.Status.Message)
+		return fmt.Errorf("%s is %s, not %s about %q: %s", name, a.Status.Phase, phase, text, a.Status.Message)
 	})
 }
 
-// eventually polls until check returns "", and fails with its last result on timeout.
-func (h *fixture) eventually(check func() string) {
-	h.Helper()
-	deadline := time.Now().Add(90 * time.Second) // shorter than the TTL of an RBAC denial
-	for pause := 20 * time.Millisecond; ; pause = min(2*pause, 100*time.Millisecond) {
-		problem := check()
-		if problem == "" {
-			return
-		}
-		if time.Now().After(deadline) {
-			h.Fatal(problem)
-		}
-		time.Sleep(pause)
-	}
-}
-
+// waitFor waits for a condition that has no value to report. A failed test logs the status of its addons.
 func (h *fixture) waitFor(what string, done func() bool) {
 	h.Helper()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if done() {
-			return ""
+			return nil
 		}
-		return "timed out waiting for " + what
+		return fmt.Errorf("still waiting for %s", what)
 	})
 }
 
@@ -490,11 +486,11 @@ func (h *fixture) waitReconciled(name string) {
 	for _, counter := range []*atomic.Int64{&h.counting.renders, &h.counting.fetches} {
 		before := counter.Load()
 		h.triggerReconcile(name, 1)
-		h.eventually(func() string {
+		wait.For(h, func() error {
 			if counter.Load() == before {
-				return "not reconciled"
+				return errors.New("not reconciled")
 			}
-			return ""
+			return nil
 		})
 	}
 }
@@ -503,13 +499,16 @@ func rawValues(text string) *runtime.RawExtension { return &runtime.RawExtension
 
 func (h *fixture) waitDeleted(name string) {
 	h.Helper()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		a := &v1alpha1.ZaentrumAddon{}
 		err := h.Get(h.Context(), h.key(name), a)
 		if apierrors.IsNotFound(err) {
-			return ""
+			return nil
 		}
-		return fmt.Sprintf("%s is still there: %v, finalizers %v", name, err, a.Finalizers)
+		if err != nil {
+			return err
+		}
+		return fmt.Errorf("%s still exists, with the finalizers %v", name, a.Finalizers)
 	})
 }
 
@@ -555,10 +554,10 @@ func (h *fixture) getAddon(name string) *v1alpha1.ZaentrumAddon {
 // waitQuotaEnforced waits until the API server's quota cache has caught up and rejects probe.
 func (h *fixture) waitQuotaEnforced(probe client.Object) {
 	h.Helper()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if err := h.Create(h.Context(), probe.DeepCopyObject().(client.Object)); err == nil {
-			return "the quota is not enforced yet"
+			return errors.New("the quota is not enforced yet")
 		}
-		return ""
+		return nil
 	})
 }

@@ -1,6 +1,7 @@
 package addon_test
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"strings"
@@ -17,6 +18,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // pushGeneratingChart pushes a chart that renders its generated inputs into a Secret.
@@ -108,17 +110,17 @@ func TestGenerated_ConcurrentOperatorsAgree(t *testing.T) {
 	}
 	for i := range addons {
 		name := fmt.Sprintf("gen%d", i)
-		h.eventually(func() string {
+		wait.For(h, func() error {
 			if a := h.getAddon(name); a.Status.LastAppliedChart.Version != "2.0.0" || a.Status.Phase != v1alpha1.PhaseReady {
-				return fmt.Sprintf("%s: %s: %s", name, a.Status.Phase, a.Status.Message)
+				return fmt.Errorf("%s: %s: %s", name, a.Status.Phase, a.Status.Message)
 			}
 			runs, kept := h.renderedData(name), h.generated(name)
 			for _, path := range []string{"key", "second", "third"} {
 				if string(runs[path]) != string(kept[path]) {
-					return fmt.Sprintf("%s: the deployed %s differs from the stored value", name, path)
+					return fmt.Errorf("%s: the deployed %s differs from the stored value", name, path)
 				}
 			}
-			return ""
+			return nil
 		})
 		if string(h.generated(name)["key"]) != first[name] {
 			t.Errorf("%s: the first value was replaced", name)
@@ -159,12 +161,12 @@ func TestGenerated_ReusesKeptValues(t *testing.T) {
 	})
 	h.waitFinalizer("gen", true)
 	h.must(h.Delete(t.Context(), a))
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		err := h.Create(t.Context(), h.addon("gen", "gen", "2.0.0"))
 		if err != nil {
-			return err.Error()
+			return err
 		}
-		return ""
+		return nil
 	})
 	h.collect(a.UID, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "gen-env"}}, &corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: "gen"}})
 	h.waitPhase("gen", v1alpha1.PhaseReady)
@@ -267,11 +269,11 @@ func TestGenerated_StableAcrossUpgradeAndRestart(t *testing.T) {
 	}
 	same("at first")
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version = "1.3.0" })
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if !h.exists(&corev1.ConfigMap{}, "example-features") {
-			return "the upgrade was not applied"
+			return errors.New("the upgrade was not applied")
 		}
-		return ""
+		return nil
 	})
 	same("after an upgrade")
 	h.stop()
@@ -279,13 +281,13 @@ func TestGenerated_StableAcrossUpgradeAndRestart(t *testing.T) {
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
 		a.Spec.Values = &runtime.RawExtension{Raw: []byte(`{"worker":{"replicas":3}}`)}
 	})
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		d := &appsv1.Deployment{}
 		h.must(h.Get(t.Context(), h.key("example-worker"), d))
 		if *d.Spec.Replicas != 3 {
-			return "the values were not applied"
+			return errors.New("the values were not applied")
 		}
-		return ""
+		return nil
 	})
 	same("after a restart")
 }

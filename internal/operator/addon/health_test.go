@@ -1,6 +1,7 @@
 package addon_test
 
 import (
+	"errors"
 	"fmt"
 	"testing"
 	"time"
@@ -10,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // waitWatchedPod waits until the operator's pod cache has p, by making it report a transient failure.
@@ -40,11 +42,11 @@ func TestHealth_TransientFailuresAndScalingAreNotDegraded(t *testing.T) {
 	// It scales down again, and the surplus pod is still running.
 	h.edit(d, "web", `{"spec":{"replicas":1}}`)
 	h.rollout("web", 2, 2)
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if s := h.getAddon("web").Status; s.Phase != v1alpha1.PhaseReady || s.Components[0].Desired != 1 {
-			return fmt.Sprintf("%s: %+v", s.Phase, s.Components)
+			return fmt.Errorf("%s: %+v", s.Phase, s.Components)
 		}
-		return ""
+		return nil
 	})
 	h.stop() // flushes events
 	if events := h.eventsOf("web", "Degraded"); len(events) > 0 {
@@ -62,11 +64,11 @@ func TestHealth_JobWithoutPodsIsDegradedAfterGracePeriod(t *testing.T) {
 	h.must(h.Get(t.Context(), h.key("setup"), j))
 	j.Status.StartTime = new(metav1.NewTime(h.clock.now().Add(-29 * time.Second)))
 	h.must(h.Status().Update(t.Context(), j))
-	h.eventually(func() string { // with the clock stopped, each recheck schedules another
+	wait.For(h, func() error { // with the clock stopped, each recheck schedules another
 		if h.metric("zae_settled_looks_total") < 4 {
-			return "health is not rechecked"
+			return errors.New("health is not rechecked")
 		}
-		return ""
+		return nil
 	})
 	h.waitPhase("jobs", v1alpha1.PhaseReady)
 	h.clock.step(time.Second)

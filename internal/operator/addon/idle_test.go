@@ -1,6 +1,7 @@
 package addon_test
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"path/filepath"
@@ -22,6 +23,7 @@ import (
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/test/clustertest"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // Not parallel: it counts reconciles with a process-wide metric.
@@ -75,11 +77,11 @@ func TestReconcile_BackoffCappedAtResync(t *testing.T) {
 	a := h.addon("tiny", "tiny", "0.1.0")
 	a.Annotations = map[string]string{v1alpha1.AnnotationKeepValues: "true"}
 	h.must(h.Create(t.Context(), a))
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if n := tries.Load(); n < 25 { // uncapped exponential backoff would take a day
-			return fmt.Sprintf("tried %d times", n)
+			return fmt.Errorf("tried %d times", n)
 		}
-		return ""
+		return nil
 	})
 }
 
@@ -89,18 +91,18 @@ func (l *rbacFixture) assertIdle(states map[string]v1alpha1.Phase) {
 	l.reconcileAll(states, 3) // reach the steady state
 	// Events are sent asynchronously, after the status.
 	var before, reported []string
-	l.eventually(func() string {
+	wait.For(l, func() error {
 		before, reported = l.writes(), l.events()
 		for name, phase := range states {
 			if !slices.ContainsFunc(reported, func(event string) bool { return strings.HasPrefix(event, name+": "+string(phase)+" ") }) {
-				return name + " has no event for phase " + string(phase)
+				return fmt.Errorf("%s has no event for phase %s", name, phase)
 			}
 		}
 		time.Sleep(time.Second)
 		if len(l.writes()) > len(before) {
-			return "still writing"
+			return errors.New("still writing")
 		}
-		return ""
+		return nil
 	})
 	l.reconcileAll(states, 5)
 	if after := l.writes(); len(after) > len(before) {
@@ -133,11 +135,11 @@ func (h *fixture) reconcileAll(states map[string]v1alpha1.Phase, times int) {
 				metav1.SetMetaDataAnnotation(&a.ObjectMeta, "example.org/look", fmt.Sprint(h.clock.now().UnixNano(), i))
 			})
 		}
-		h.eventually(func() string {
+		wait.For(h, func() error {
 			if n := reconciled(h.T) - done; n < len(states) {
-				return fmt.Sprintf("%d reconciles of %d", n, len(states))
+				return fmt.Errorf("%d reconciles of %d", n, len(states))
 			}
-			return ""
+			return nil
 		})
 	}
 	for name, phase := range states {

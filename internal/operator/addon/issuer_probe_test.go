@@ -21,6 +21,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/operator/addon/netpol"
+	"zaentrum.io/zae/internal/test/wait"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -98,11 +99,11 @@ func TestOIDC_WaitsForTheIssuer(t *testing.T) {
 	})
 	waitReason := func(want string) {
 		t.Helper()
-		h.eventually(func() string {
+		wait.For(h, func() error {
 			if c := meta.FindStatusCondition(h.getAddon("web").Status.Conditions, v1alpha1.ConditionIssuerReachable); c == nil || c.Reason != want {
-				return fmt.Sprintf("got %+v, want %s", c, want)
+				return fmt.Errorf("got %+v, want %s", c, want)
 			}
-			return ""
+			return nil
 		})
 	}
 	h.must(h.Create(t.Context(), h.oidcAddon()))
@@ -112,7 +113,9 @@ func TestOIDC_WaitsForTheIssuer(t *testing.T) {
 		t.Error("the pods started before the issuer had a certificate")
 	}
 	h.clock.step(3 * time.Minute)
-	h.waitFor("the end of the wait", func() bool { return h.getAddon("web").DeployedRoute().HasOIDC() })
+	h.must(wait.Within(90*time.Second, func() error { // before the three minutes pass in real time
+		return wait.Equal("the deployed route has OIDC", h.getAddon("web").DeployedRoute().HasOIDC(), true)
+	}))
 	waitReason("CertificateInvalid")
 
 	h.stop()

@@ -1,6 +1,7 @@
 package addon_test
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -14,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // setupJob renders a Job while .Values.job is true.
@@ -51,7 +53,7 @@ func (h *fixture) jobAddon() (values func(string)) {
 func (h *fixture) waitJob(state v1alpha1.JobState, deleted bool) v1alpha1.JobRun {
 	h.Helper()
 	var found v1alpha1.JobRun
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		a := &v1alpha1.ZaentrumAddon{}
 		h.must(h.Get(h.Context(), h.key("jobs"), a))
 		found = v1alpha1.JobRun{}
@@ -59,9 +61,9 @@ func (h *fixture) waitJob(state v1alpha1.JobState, deleted bool) v1alpha1.JobRun
 			found = a.Status.Jobs[0]
 		}
 		if found.State == state && found.Deleted == deleted && a.Status.ObservedGeneration == a.Generation && len(a.Status.Jobs) < 2 {
-			return ""
+			return nil
 		}
-		return fmt.Sprintf("generation %d of %d, jobs %+v, %s: %s", a.Status.ObservedGeneration, a.Generation, a.Status.Jobs, a.Status.Phase, a.Status.Message)
+		return fmt.Errorf("generation %d of %d, jobs %+v, %s: %s", a.Status.ObservedGeneration, a.Generation, a.Status.Jobs, a.Status.Phase, a.Status.Message)
 	})
 	return found
 }
@@ -80,11 +82,11 @@ func (h *fixture) jobUID() string {
 func (h *fixture) waitNewJob(but string) string {
 	h.Helper()
 	var uid string
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if uid = h.jobUID(); uid == "" || uid == but {
-			return "no Job was created"
+			return errors.New("no Job was created")
 		}
-		return ""
+		return nil
 	})
 	h.waitJob(v1alpha1.JobRunning, false)
 	return uid
@@ -170,13 +172,13 @@ func TestJob_DeletedAfterFinishingIsNotRerun(t *testing.T) {
 			h.start()
 			still("after a restart")
 			h.change("jobs", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version = "1.0.1" })
-			h.eventually(func() string {
+			wait.For(h, func() error {
 				a := &v1alpha1.ZaentrumAddon{}
 				h.must(h.Get(t.Context(), h.key("jobs"), a))
 				if l := a.Status.LastAppliedChart; l == nil || l.Version != "1.0.1" {
-					return "not upgraded"
+					return errors.New("not upgraded")
 				}
-				return ""
+				return nil
 			})
 			still("with another label")
 

@@ -1,6 +1,7 @@
 package addon_test
 
 import (
+	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -9,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 const randomMap = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: random\ndata:\n  x: {{ randAlphaNum 12 }}\n"
@@ -34,11 +36,11 @@ func TestNondeterministic_AppliedOncePerResync(t *testing.T) {
 	}
 	// A deleted object is restored immediately, with the same content.
 	h.must(h.Delete(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "random"}}))
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if !h.exists(&corev1.ConfigMap{}, "random") {
-			return "the deleted object was not restored"
+			return errors.New("the deleted object was not restored")
 		}
-		return ""
+		return nil
 	})
 	if now := value(); now != first {
 		t.Error("the object was restored with different content")
@@ -46,19 +48,19 @@ func TestNondeterministic_AppliedOncePerResync(t *testing.T) {
 	// A resync or a spec change renders new content.
 	h.clock.step(5 * time.Minute)
 	h.triggerReconcile("random", 1)
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if value() == first {
-			return "the ConfigMap was not reapplied after a resync"
+			return errors.New("the ConfigMap was not reapplied after a resync")
 		}
-		return ""
+		return nil
 	})
 	second := value()
 	h.change("random", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = rawValues(`{"other":1}`) })
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if value() == second {
-			return "the ConfigMap was not reapplied with other values"
+			return errors.New("the ConfigMap was not reapplied with other values")
 		}
-		return ""
+		return nil
 	})
 }
 

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 const sharedEffect = "the addon is shared: anyone can read its pages, without sign-in"
@@ -47,12 +48,12 @@ func TestPlan_ListsUpgradeChanges(t *testing.T) {
 
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = false })
 	h.waitPhase("example", v1alpha1.PhaseInstalling)
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		h.must(h.Get(t.Context(), h.key("example"), a))
 		if p := a.Status.Plan; len(p.Effects)+len(p.Changes.Modified)+len(p.Changes.Added) > 0 {
-			return fmt.Sprintf("installed, and the plan still has %+v, %q", p.Changes, p.Effects)
+			return fmt.Errorf("installed, and the plan still has %+v, %q", p.Changes, p.Effects)
 		}
-		return ""
+		return nil
 	})
 
 	h.secret("zaentrum-addon-example-values-b", "example", map[string]string{"database.url": canary + "-2"})
@@ -150,14 +151,14 @@ func TestPlan_ListsDrift(t *testing.T) {
 	h.must(h.Get(t.Context(), h.key("example-worker"), d))
 	*d.Spec.Replicas = 5
 	h.must(h.Update(t.Context(), d))
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		a := &v1alpha1.ZaentrumAddon{}
 		h.must(h.Get(t.Context(), h.key("example"), a))
 		want := []v1alpha1.ModifiedObject{{Kind: "Deployment", Name: "example-worker", Fields: []string{"spec.replicas"}}}
 		if d := cmp.Diff(want, a.Status.Plan.Changes.Modified); d != "" || len(a.Status.Plan.Effects) > 0 {
-			return d + fmt.Sprint(a.Status.Plan.Effects)
+			return fmt.Errorf("effects %v, modified objects (-want +got): %s", a.Status.Plan.Effects, d)
 		}
-		return ""
+		return nil
 	})
 }
 

@@ -69,7 +69,7 @@ func TestPlatformFormat_CompatWritesStrings(t *testing.T) {
 func TestPlatformFormat_ForeignCRD(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	clustertest.Config(t) // skips with -short
+	clustertest.Need(t)
 	env, config, err := clustertest.Start(configure)
 	if err != nil {
 		t.Fatal(err)

@@ -1,6 +1,7 @@
 package addon_test
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -19,6 +20,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // pod creates a pod as a ReplicaSet or Job controller would.
@@ -71,13 +73,13 @@ func (h *fixture) startRollout(name string) *appsv1.Deployment {
 
 func (h *fixture) waitComponent(name string, phase v1alpha1.Phase, reason string) {
 	h.Helper()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		a := &v1alpha1.ZaentrumAddon{}
 		h.must(h.Get(h.Context(), h.key("example"), a))
 		if a.Status.Phase == phase && slices.ContainsFunc(a.Status.Components, func(c v1alpha1.Component) bool { return c.Name == name && c.Reason == reason }) {
-			return ""
+			return nil
 		}
-		return fmt.Sprintf("%s is not %s because of %q: %s, %+v", name, phase, reason, a.Status.Phase, a.Status.Components)
+		return fmt.Errorf("%s is not %s because of %q: %s, %+v", name, phase, reason, a.Status.Phase, a.Status.Components)
 	})
 }
 
@@ -113,11 +115,11 @@ func TestPodWatch_ReportsPodFailures(t *testing.T) {
 	h.setWaiting(p, "ErrImagePull", "not found")
 	h.waitComponent("example", v1alpha1.PhaseDegraded, notFound)
 	const transitions = 6
-	h.eventually(func() string { // an event comes a moment after the status
+	wait.For(h, func() error { // an event comes a moment after the status
 		if n := h.phaseEvents(); n != transitions {
-			return fmt.Sprintf("%d phase events", n)
+			return fmt.Errorf("%d phase events", n)
 		}
-		return ""
+		return nil
 	})
 	h.stop()
 	h.api.hook(func(r *http.Request) *http.Response {
@@ -181,11 +183,11 @@ func TestPodWatch_DelaysNextJob(t *testing.T) {
 			// The pod watch can lag, and the operator only waits for pods it has seen. A reported failure proves that
 			// it has seen this one.
 			h.setWaiting(p, "ErrImagePull", "")
-			h.eventually(func() string {
+			wait.For(h, func() error {
 				if h.waitJob(v1alpha1.JobRunning, false).Reason == "" {
-					return "the pod is not seen"
+					return errors.New("the pod is not seen")
 				}
-				return ""
+				return nil
 			})
 			h.setWaiting(p, "", "")
 			values(`{"job":true,"tag":2}`)

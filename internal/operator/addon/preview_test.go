@@ -16,6 +16,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // createPreview creates a preview of a's spec. secret is its spec.secret.
@@ -41,11 +42,11 @@ func (h *fixture) createPreviewSecret(p *v1alpha1.ZaentrumAddonPreview, key, val
 
 func (h *fixture) waitPreview(p *v1alpha1.ZaentrumAddonPreview, phase v1alpha1.Phase) v1alpha1.PreviewStatus {
 	h.Helper()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if h.must(h.Get(h.Context(), h.key(p.Name), p)); p.Complete() {
-			return ""
+			return nil
 		}
-		return "the preview is not complete: " + p.Status.Message
+		return fmt.Errorf("the preview is not complete: %s", p.Status.Message)
 	})
 	if p.Status.Phase != phase {
 		h.Fatalf("the preview is %s, not %s: %s", p.Status.Phase, phase, p.Status.Message)
@@ -214,12 +215,12 @@ func (h *fixture) expirePreviews() int {
 	h.Helper()
 	h.clock.step(v1alpha1.PreviewTTLSeconds * time.Second)
 	h.start()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		var list v1alpha1.ZaentrumAddonPreviewList
 		if h.must(h.List(h.Context(), &list, client.InNamespace(h.namespace))); len(list.Items) > 0 {
-			return fmt.Sprint(len(list.Items), " previews remain")
+			return fmt.Errorf("%d previews remain", len(list.Items))
 		}
-		return ""
+		return nil
 	})
 	var secrets corev1.SecretList
 	h.must(h.List(h.Context(), &secrets, client.InNamespace(h.namespace)))

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 func configMaps(value string, names ...string) string {
@@ -85,25 +86,25 @@ func TestPrune_ReportsUndeletableObjects(t *testing.T) {
 			h.create(h.addon("pr", "pr", "1.0.0"), v1alpha1.PhaseReady)
 			tc.hold(h)
 			h.change("pr", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version = "2.0.0" })
-			wantMessage := func() string {
+			wantMessage := func() error {
 				a := h.getAddon("pr")
 				if a.Status.ObservedGeneration != a.Generation || !strings.Contains(a.Status.Message, "ConfigMap/pr-a") {
-					return fmt.Sprintf("%s at generation %d of %d: %s", a.Status.Phase, a.Status.ObservedGeneration, a.Generation, a.Status.Message)
+					return fmt.Errorf("%s at generation %d of %d: %s", a.Status.Phase, a.Status.ObservedGeneration, a.Generation, a.Status.Message)
 				}
-				return ""
+				return nil
 			}
-			h.eventually(wantMessage)
+			wait.For(h, wantMessage)
 			h.triggerReconcile("pr", 3)
 			h.pushChart("witness", "1.0.0", configMap("witness"))
 			h.create(h.addon("witness", "witness", "1.0.0"), v1alpha1.PhaseReady)
-			h.eventually(wantMessage) // a slow fetch can replace the message briefly
+			wait.For(h, wantMessage) // a slow fetch can replace the message briefly
 			tc.release(h)
-			h.eventually(func() string {
+			wait.For(h, func() error {
 				a := h.getAddon("pr")
 				if h.exists(&corev1.ConfigMap{}, "pr-a") || a.Status.Phase != v1alpha1.PhaseReady || strings.Contains(a.Status.Message, "pr-a") {
-					return fmt.Sprintf("%s: %s", a.Status.Phase, a.Status.Message)
+					return fmt.Errorf("%s: %s", a.Status.Phase, a.Status.Message)
 				}
-				return ""
+				return nil
 			})
 		})
 	}

@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 const randomSecret = `{{ $key := .Values.own | default (randAlphaNum 32) }}
@@ -32,12 +33,12 @@ func TestRandomFields_AreKept(t *testing.T) {
 	}
 	want := func(when, key, host string) {
 		t.Helper()
-		h.eventually(func() string {
+		wait.For(h, func() error {
 			data := h.getSecret("notes").Data
 			if string(data["KEY"]) != key || string(data["URL"]) != "db://app:"+key+"@"+host {
-				return fmt.Sprintf("%s: got %s, want the key %s and the host %s", when, data, key, host)
+				return fmt.Errorf("%s: got %s, want the key %s and the host %s", when, data, key, host)
 			}
-			return ""
+			return nil
 		})
 	}
 

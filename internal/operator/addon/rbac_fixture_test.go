@@ -45,7 +45,12 @@ import (
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/test/charttest"
 	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/wait"
 )
+
+// beforeDenialExpires is shorter than the TTL of an RBAC denial. An operator that recovers within it has rechecked the
+// permission.
+const beforeDenialExpires = 90 * time.Second
 
 type granted struct{ verb, resource string }
 
@@ -299,7 +304,7 @@ func (c *rbacSuite) operate(h *fixture, config *rest.Config, lists bool, options
 		}
 		h.noCanary()
 		if h.Failed() {
-			h.Log(h.log.String())
+			h.logState()
 		}
 	})
 	return l
@@ -348,7 +353,7 @@ func (h *fixture) waitAllowed(want bool, all []authorizationv1.ResourceAttribute
 	if len(all) == 0 {
 		return
 	}
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
 			User:               "system:serviceaccount:" + h.account + ":zae-operator",
 			Groups:             []string{"system:serviceaccounts", "system:serviceaccounts:" + h.account, "system:authenticated"},
@@ -356,9 +361,9 @@ func (h *fixture) waitAllowed(want bool, all []authorizationv1.ResourceAttribute
 		}}
 		h.must(h.Create(h.Context(), review))
 		if review.Status.Allowed != want {
-			return fmt.Sprintf("%+v is allowed: %t", all[len(all)-1], !want)
+			return fmt.Errorf("%+v is allowed: %t", all[len(all)-1], !want)
 		}
-		return ""
+		return nil
 	})
 }
 
@@ -441,19 +446,13 @@ func (h *fixture) leads() bool {
 // waitDoneOrReported waits until a step is done or a denial is reported, and returns true for the latter.
 func (h *fixture) waitDoneOrReported(what string, reported func() bool, done func() bool) bool {
 	h.Helper()
-	deadline := time.Now().Add(2 * time.Minute)
-	for {
-		if reported() {
-			return true
+	var wasReported bool
+	wait.For(h, func() error {
+		wasReported = reported()
+		if wasReported || done() {
+			return nil
 		}
-		if done() {
-			return reported()
-		}
-		if time.Now().After(deadline) {
-			a := &v1alpha1.ZaentrumAddon{}
-			err := h.Get(h.Context(), h.key("example"), a)
-			h.Fatalf("%s: neither done nor reported: %v %s: %s", what, err, a.Status.Phase, a.Status.Message)
-		}
-		time.Sleep(100 * time.Millisecond)
-	}
+		return fmt.Errorf("%s: neither done nor reported", what)
+	})
+	return wasReported || reported()
 }

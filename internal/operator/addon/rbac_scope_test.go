@@ -1,6 +1,7 @@
 package addon_test
 
 import (
+	"errors"
 	"net/url"
 	"regexp"
 	"strings"
@@ -15,6 +16,7 @@ import (
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/test/clustertest"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // bind binds the fixture's Role to the service account in namespace, and waits until that takes effect.
@@ -45,19 +47,19 @@ func TestRBAC_RecoversWhenGranted(t *testing.T) {
 			h.grant(withoutOwner(role.Rules, permission))
 			l := c.operate(h, config, false, operator.Options{Namespaces: []string{h.namespace}})
 			h.must(h.Create(t.Context(), h.example()))
-			h.eventually(func() string {
+			wait.For(h, func() error {
 				if !strings.Contains(h.rbacCondition("example"), permission.String()) {
-					return "the addon does not report the missing permission"
+					return errors.New("the addon does not report the missing permission")
 				}
-				return ""
+				return nil
 			})
 			h.grant(role.Rules)
-			h.eventually(func() string {
+			h.must(wait.Within(beforeDenialExpires, func() error {
 				if output, ready := l.ready(); !ready {
-					return output
+					return errors.New(output)
 				}
-				return ""
-			})
+				return nil
+			}))
 			h.change("example", func(a *v1alpha1.ZaentrumAddon) { metav1.SetMetaDataAnnotation(&a.ObjectMeta, "example.org/again", "1") })
 			h.waitPhase("example", v1alpha1.PhaseInstalling)
 			if !strings.Contains(h.log.String(), "RBAC permission granted") {
@@ -79,11 +81,11 @@ func TestRBAC_StreamingNeedsNoList(t *testing.T) {
 	h.grant(withoutOwner(inFile[rbacv1.Role](t, "operator.yaml", "Role")[0].Rules, permission))
 	l := c.operate(h, config, false, operator.Options{Namespaces: []string{h.namespace}})
 	h.installExample()
-	h.eventually(func() string { // access reviews run in the background
+	wait.For(h, func() error { // access reviews run in the background
 		if !h.logged(permission.String() + " in namespace " + h.namespace) {
-			return "the log does not report the missing permission"
+			return errors.New("the log does not report the missing permission")
 		}
-		return ""
+		return nil
 	})
 	l.assertReported(permission)
 }
@@ -150,11 +152,11 @@ func TestShards_AreIndependent(t *testing.T) {
 	first.installExample()
 	second.installExample()
 	third.must(third.Create(t.Context(), third.example()))
-	third.eventually(func() string {
+	wait.For(third, func() error {
 		if !strings.Contains(third.rbacCondition("example"), permission.String()+" in namespace "+third.namespace) {
-			return "the addon does not report the missing permission"
+			return errors.New("the addon does not report the missing permission")
 		}
-		return ""
+		return nil
 	})
 	output, ready := l.ready()
 	if ready || strings.Contains(output, first.namespace) || strings.Contains(output, second.namespace) || !strings.Contains(output, permission.String()) {
@@ -180,7 +182,7 @@ var discoveryRequest = regexp.MustCompile(`^GET /apis?(/[a-z0-9.]+){0,2}$`)
 func TestShards_ClusterWide(t *testing.T) {
 	t.Parallel()
 	tier.Slow(t)
-	clustertest.Config(t) // skips with -short
+	clustertest.Need(t)
 	env, config, err := clustertest.Start(configure)
 	if err != nil {
 		t.Fatal(err)
@@ -223,11 +225,11 @@ func TestShards_ClusterWide(t *testing.T) {
 	own.must(own.Update(t.Context(), &clusterRole))
 	own.waitAllowed(false, []authorizationv1.ResourceAttributes{{Verb: "patch", Group: "apps", Resource: "deployments"}})
 	second.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = nil })
-	second.eventually(func() string {
+	wait.For(second, func() error {
 		if !strings.Contains(second.rbacCondition("example"), permission.String()+" in all namespaces") {
-			return "the addon does not report the missing permission"
+			return errors.New("the addon does not report the missing permission")
 		}
-		return ""
+		return nil
 	})
 	if output, ready := l.ready(); ready || !strings.Contains(output, permission.String()+" in all namespaces") {
 		t.Errorf("readyz is %t: %s", ready, output)

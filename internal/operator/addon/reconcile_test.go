@@ -2,6 +2,7 @@ package addon_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,6 +17,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 func TestReconcile_SuspendedOnlyPlans(t *testing.T) {
@@ -70,12 +72,12 @@ func TestReconcile_PhaseFollowsHealth(t *testing.T) {
 		t.Error("a plan removed an object")
 	}
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = false })
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		pending := h.getAddon("example").Status.PendingPrune
 		if len(pending) != 1 || pending[0].Name != "example-legacy" || !h.exists(&corev1.ConfigMap{}, "example-features") {
-			return "the upgrade was not applied"
+			return errors.New("the upgrade was not applied")
 		}
-		return ""
+		return nil
 	})
 }
 
@@ -167,13 +169,13 @@ func TestReconcile_ReportsHealthWithoutChart(t *testing.T) {
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version, a.Spec.Suspend = "9.9.9", true })
 	h.waitPhase("example", v1alpha1.PhasePlanFailed)
 	h.rollout("example-worker", 2, 1)
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		a := &v1alpha1.ZaentrumAddon{}
 		h.must(h.Get(t.Context(), h.key("example"), a))
 		if len(a.Status.Components) != 2 || a.Status.Components[1].Ready != 1 {
-			return fmt.Sprintf("components: %+v", a.Status.Components)
+			return fmt.Errorf("components: %+v", a.Status.Components)
 		}
-		return ""
+		return nil
 	})
 }
 
@@ -217,11 +219,11 @@ func TestShutdown_FailsNoAddon(t *testing.T) {
 				a.Spec.Values = &runtime.RawExtension{Raw: fmt.Appendf(nil, `{"round":%d}`, round)}
 			})
 		}
-		h.eventually(func() string {
+		wait.For(h, func() error {
 			if n := h.counting.fetches.Load() - before; n < int64(len(names)) {
-				return fmt.Sprintf("%d fetches", n)
+				return fmt.Errorf("%d fetches", n)
 			}
-			return ""
+			return nil
 		})
 		h.stop()
 		for _, name := range names {

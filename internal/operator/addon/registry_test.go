@@ -2,6 +2,7 @@ package addon_test
 
 import (
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -19,6 +20,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 func TestRegistry_OutageKeepsAddonReady(t *testing.T) {
@@ -29,16 +31,16 @@ func TestRegistry_OutageKeepsAddonReady(t *testing.T) {
 	h.stop()
 	h.start() // the archive survives a restart
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { metav1.SetMetaDataAnnotation(&a.ObjectMeta, "look", "again") })
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		a := &v1alpha1.ZaentrumAddon{}
 		h.must(h.Get(t.Context(), h.key("example"), a))
 		if a.Status.Phase != v1alpha1.PhaseReady {
-			return string(a.Status.Phase) + ": " + a.Status.Message
+			return fmt.Errorf("%s: %s", a.Status.Phase, a.Status.Message)
 		}
 		if !strings.Contains(a.Status.Message, "registry") {
-			return "the message does not say that the registry is down: " + a.Status.Message
+			return fmt.Errorf("the message does not say that the registry is down: %s", a.Status.Message)
 		}
-		return ""
+		return nil
 	})
 }
 
@@ -49,11 +51,11 @@ func TestRegistry_StandbyPrefetchesCharts(t *testing.T) {
 	h.create(h.addon("tidy", "tidy", "1.0.0"), v1alpha1.PhaseReady)
 	first := h.stop
 	h.stop = h.startOperator(t.TempDir())
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if h.counting.fetched.Load() == 0 {
-			return "the standby replica fetched nothing"
+			return errors.New("the standby replica fetched nothing")
 		}
-		return ""
+		return nil
 	})
 	h.registry.Close()
 	first()
@@ -125,8 +127,8 @@ func TestRegistry_MissingChartIsMaintainedFromCache(t *testing.T) {
 			// The warning clears when the registry recovers.
 			failure.Store(0)
 			h.rollout("tiny", 1, 1) // waitSteady changed the Deployment's generation
-			h.eventually(func() string {
-				return strings.TrimPrefix(h.getAddon("tiny").Status.Message, "1 of 1 components are ready")
+			wait.For(h, func() error {
+				return wait.Equal("message", h.getAddon("tiny").Status.Message, "1 of 1 components are ready")
 			})
 
 			// Without the archive the addon fails, and its objects stay.

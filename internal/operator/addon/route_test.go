@@ -25,6 +25,7 @@ import (
 	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/operator/addon/netpol"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 const ingressPolicy = "zaentrum-addon-web-ingress"
@@ -49,10 +50,14 @@ func (h *fixture) hasIngressPolicy() bool {
 
 func (h *fixture) waitIngressPolicy(peers ...v1alpha1.Peer) {
 	h.Helper()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		p := &networkingv1.NetworkPolicy{}
 		h.exists(p, ingressPolicy)
-		return cmp.Diff(netpol.IngressSpec("web", peers), p.Spec)
+		want := netpol.IngressSpec("web", peers)
+		if diff := cmp.Diff(want, p.Spec); diff != "" {
+			return fmt.Errorf("policy (-want +got): %s", diff)
+		}
+		return nil
 	})
 }
 
@@ -204,21 +209,21 @@ func TestRoute_ReportsWhetherThePolicyIsEnforced(t *testing.T) {
 			return conn, nil
 		}}
 	})
-	wait := func(status metav1.ConditionStatus, phase v1alpha1.Phase) {
+	waitIsolation := func(status metav1.ConditionStatus, phase v1alpha1.Phase) {
 		t.Helper()
-		h.eventually(func() string {
+		wait.For(h, func() error {
 			if s := h.getAddon("web").Status; !meta.IsStatusConditionPresentAndEqual(s.Conditions, v1alpha1.ConditionNetworkIsolated, status) || s.Phase != phase {
-				return fmt.Sprintf("want %s and NetworkIsolated=%s, got %s and %+v", phase, status, s.Phase, s.Conditions)
+				return fmt.Errorf("want %s and NetworkIsolated=%s, got %s and %+v", phase, status, s.Phase, s.Conditions)
 			}
-			return ""
+			return nil
 		})
 	}
 	h.create(h.isolated("web"), v1alpha1.PhaseInstalling)
-	if wait(metav1.ConditionUnknown, v1alpha1.PhaseInstalling); dials.Load() > 0 {
+	if waitIsolation(metav1.ConditionUnknown, v1alpha1.PhaseInstalling); dials.Load() > 0 {
 		t.Error("the addon was probed before it was ready")
 	}
 	h.rollout("web", 1, 1)
-	wait(metav1.ConditionFalse, v1alpha1.PhaseReady)
+	waitIsolation(metav1.ConditionFalse, v1alpha1.PhaseReady)
 
 	// Repeated probes and full reconciles send no request for the policy and do not write the status.
 	version, gets, before := h.getAddon("web").ResourceVersion, len(h.api.of("networkpolicies/"+ingressPolicy)), dials.Load()
@@ -230,6 +235,6 @@ func TestRoute_ReportsWhetherThePolicyIsEnforced(t *testing.T) {
 		t.Errorf("requests for an unchanged policy: %v", h.api.of("networkpolicies/"+ingressPolicy))
 	}
 	enforcing.Store(true)
-	wait(metav1.ConditionTrue, v1alpha1.PhaseReady)
+	waitIsolation(metav1.ConditionTrue, v1alpha1.PhaseReady)
 	h.waitFor("one event", func() bool { return slices.Contains(h.events(), "web: NetworkPolicyNotEnforced (1)") })
 }

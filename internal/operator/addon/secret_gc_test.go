@@ -1,6 +1,7 @@
 package addon_test
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"testing"
@@ -13,6 +14,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 func TestSecretGC_GracePeriods(t *testing.T) {
@@ -21,12 +23,12 @@ func TestSecretGC_GracePeriods(t *testing.T) {
 	h.clock.stop()
 	h.create(h.exampleWithoutData(), v1alpha1.PhaseInstalling)
 	old := &corev1.Secret{}
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		h.must(h.Get(t.Context(), h.key("zaentrum-addon-example-values-a"), old))
 		if len(old.OwnerReferences) != 1 || old.OwnerReferences[0].Name != "example" {
-			return fmt.Sprintf("owners: %v", old.OwnerReferences)
+			return fmt.Errorf("owners: %v", old.OwnerReferences)
 		}
-		return ""
+		return nil
 	})
 	h.secret("zaentrum-addon-example-values-b", "example", map[string]string{"database.url": canary})
 	h.must(h.Create(t.Context(), &corev1.Secret{
@@ -52,14 +54,14 @@ func TestSecretGC_GracePeriods(t *testing.T) {
 	noticed := h.clock.now()
 	h.clock.step(10 * time.Second)
 	h.advance(0, "example", "absent")
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if stamped("zaentrum-addon-example-values-a") == "" || stamped("zaentrum-addon-absent-values-a") == "" {
-			return "unreferenced Secrets are not annotated"
+			return errors.New("unreferenced Secrets are not annotated")
 		}
 		if stamped("zaentrum-addon-example-values-b") != "" || stamped("zaentrum-addon-example-values-kept") != "" {
-			return "a referenced or kept Secret is annotated"
+			return errors.New("a referenced or kept Secret is annotated")
 		}
-		return ""
+		return nil
 	})
 	if at, err := time.Parse(time.RFC3339, stamped("zaentrum-addon-example-values-a")); err != nil || at.After(noticed) {
 		t.Errorf("annotation is %s, want no later than %s", at, noticed)
@@ -73,22 +75,22 @@ func TestSecretGC_GracePeriods(t *testing.T) {
 		t.Fatal("deleted before ten minutes")
 	}
 	h.advance(2*time.Minute, "example")
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if h.exists(&corev1.Secret{}, "zaentrum-addon-example-values-a") {
-			return "not deleted after ten minutes"
+			return errors.New("not deleted after ten minutes")
 		}
-		return ""
+		return nil
 	})
 	h.advance(45*time.Minute, "absent")
 	if !h.exists(&corev1.Secret{}, "zaentrum-addon-absent-values-a") {
 		t.Fatal("deleted before an hour")
 	}
 	h.advance(10*time.Minute, "absent")
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if h.exists(&corev1.Secret{}, "zaentrum-addon-absent-values-a") {
-			return "not deleted after an hour"
+			return errors.New("not deleted after an hour")
 		}
-		return ""
+		return nil
 	})
 	for _, name := range []string{"zaentrum-addon-example-values-b", "zaentrum-addon-example-values-kept", "zaentrum-addon-example-generated"} {
 		if !h.exists(&corev1.Secret{}, name) {
@@ -113,11 +115,11 @@ func TestSecretGC_CountsFromLastReference(t *testing.T) {
 	h.wantSecret(true, second, "nine and a half minutes without a reference")
 	h.deployWith(second)
 	h.waitAdopted(a, second)
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if since := h.getSecret(second).Annotations[v1alpha1.AnnotationUnreferencedSince]; since != "" {
-			return "the referenced Secret is annotated as unreferenced since " + since
+			return fmt.Errorf("the referenced Secret is annotated as unreferenced since %s", since)
 		}
-		return ""
+		return nil
 	})
 	h.advance(time.Minute, "example")
 	h.wantSecret(true, second, "referenced after nine and a half minutes")
@@ -319,20 +321,20 @@ func TestSecretGC_OrphansNewlyKeptSecret(t *testing.T) {
 	for _, name := range secrets {
 		h.must(h.Patch(t.Context(), h.getSecret(name), client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":{"zaentrum.io/keep":"true"}}}`))))
 	}
-	free := func() string {
+	free := func() error {
 		for _, name := range secrets {
 			if s := h.getSecret(name); len(s.OwnerReferences) > 0 {
-				return fmt.Sprintf("%s would go with the addon: %v", name, s.OwnerReferences)
+				return fmt.Errorf("%s would go with the addon: %v", name, s.OwnerReferences)
 			}
 		}
-		return ""
+		return nil
 	}
-	h.eventually(free)
+	wait.For(h, free)
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = nil }) // a reconcile must not adopt them again
 	h.waitPhase("example", v1alpha1.PhaseInstalling)
 	h.waitCollected("example")
-	if problem := free(); problem != "" {
-		t.Error(problem)
+	if err := free(); err != nil {
+		t.Error(err)
 	}
 }
 
@@ -353,11 +355,11 @@ func (h *fixture) waitCollected(addon string) {
 			Namespace: h.namespace, Name: name, Labels: map[string]string{v1alpha1.LabelAddon: addon},
 			Annotations: map[string]string{v1alpha1.AnnotationUnreferencedSince: h.clock.now().Add(-2 * time.Hour).UTC().Format(time.RFC3339)},
 		}}))
-		h.eventually(func() string {
+		wait.For(h, func() error {
 			if h.exists(&corev1.Secret{}, name) {
-				return "the collector has not run for " + addon
+				return fmt.Errorf("the collector has not run for %s", addon)
 			}
-			return ""
+			return nil
 		})
 	}
 }
@@ -375,13 +377,13 @@ func (h *fixture) advance(d time.Duration, addons ...string) {
 func (h *fixture) deployWith(secret string) {
 	h.Helper()
 	h.pointAt(secret)
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		a := &v1alpha1.ZaentrumAddon{}
 		h.must(h.Get(h.Context(), h.key("example"), a))
 		if len(a.Status.History) == 0 || !slices.Equal(a.Status.History[0].ValuesFrom, a.Spec.ValuesFrom) {
-			return "not deployed with " + secret
+			return fmt.Errorf("not deployed with %s", secret)
 		}
-		return ""
+		return nil
 	})
 	// The collector shares the reconciler's cache. Once a later change is reconciled, the cache has this status.
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) {

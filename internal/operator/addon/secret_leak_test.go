@@ -2,6 +2,7 @@ package addon_test
 
 import (
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,6 +10,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // leakyTemplate puts a secret input into every name that it can.
@@ -59,11 +61,11 @@ func TestRedact_PreviousSecrets(t *testing.T) {
 	a.Spec.Values = rawValues(`{"n":1}`)
 	a.Spec.ValuesFrom = h.valuesFrom("zaentrum-addon-old-values-a")
 	h.must(h.Create(h.Context(), a))
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if h.getAddon("old").Status.LastAppliedChart == nil {
-			return "not applied"
+			return errors.New("not applied")
 		}
-		return ""
+		return nil
 	})
 	leaks("applied")
 	h.change("old", func(a *v1alpha1.ZaentrumAddon) {
@@ -126,11 +128,11 @@ func TestRedact_DerivedValues(t *testing.T) {
 	}
 	leaks("refused")
 	h.change("made", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = rawValues(`{"refused":false}`) })
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if now := h.getAddon("made"); now.Status.LastAppliedChart == nil || len(now.Status.Plan.Workloads) != 2 {
-			return "not applied"
+			return errors.New("not applied")
 		}
-		return ""
+		return nil
 	})
 	leaks("applied")
 	h.change("made", func(a *v1alpha1.ZaentrumAddon) { a.Spec.ValuesFrom[0].ValuesKey = "nothing" })
@@ -169,13 +171,13 @@ func TestRedact_PodDiagnosis(t *testing.T) {
 		"CreateContainerConfigError": "CreateContainerConfigError: container [redacted]: invalid configuration: see the pod's events",
 	} {
 		h.setWaiting(p, reason, "")
-		h.eventually(func() string {
+		wait.For(h, func() error {
 			a := &v1alpha1.ZaentrumAddon{}
 			h.must(h.Get(t.Context(), h.key("leaky"), a))
 			if a.Status.Phase == v1alpha1.PhaseInstalling && a.Status.Components[0].Reason == want && a.Status.Message == "Deployment/leaky: "+want {
-				return ""
+				return nil
 			}
-			return fmt.Sprintf("%s, %s, %+v", a.Status.Phase, a.Status.Message, a.Status.Components)
+			return fmt.Errorf("%s, %s, %+v", a.Status.Phase, a.Status.Message, a.Status.Components)
 		})
 	}
 }
@@ -199,12 +201,12 @@ func TestRedact_RenderedNames(t *testing.T) {
 		a.Spec.Suspend = true
 		a.Spec.ValuesFrom = []v1alpha1.ValuesSource{{Kind: v1alpha1.ValuesFromSecret, Name: secret, ValuesKey: "s", TargetPath: "s"}}
 		h.must(h.Create(t.Context(), a))
-		h.eventually(func() string {
+		wait.For(h, func() error {
 			h.must(h.Get(t.Context(), h.key(name), a))
 			if a.Status.ObservedGeneration == 0 {
-				return "not planned"
+				return errors.New("not planned")
 			}
-			return ""
+			return nil
 		})
 		if text := fmt.Sprintf("%+v", a.Status.Plan); strings.Contains(text, canary) || !strings.Contains(text, "[redacted]") {
 			t.Errorf("%s: %s", template, text)

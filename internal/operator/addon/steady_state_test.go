@@ -2,6 +2,7 @@ package addon_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"sync/atomic"
@@ -19,6 +20,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/operator/addon/charts"
 	"zaentrum.io/zae/internal/render/worker"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // counting wraps the worker and the fetcher to count calls and inject failures.
@@ -76,16 +78,16 @@ func (c *counting) get(ctx context.Context, src v1alpha1.ChartSource, get func(c
 func (h *fixture) waitSteady(deployment string) int64 {
 	h.Helper()
 	renders, fetches := h.counting.renders.Load(), h.counting.fetches.Load()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		// A full reconcile fetches at most three times before it renders.
 		if h.counting.fetches.Load() > fetches+3 && h.counting.renders.Load() == renders {
-			return ""
+			return nil
 		}
 		if n := h.counting.renders.Load(); n != renders {
 			renders, fetches = n, h.counting.fetches.Load()
 		}
 		h.touch(deployment)
-		return "still rendering on every reconcile"
+		return errors.New("still rendering on every reconcile")
 	})
 	return renders
 }
@@ -206,11 +208,11 @@ func TestSteadyState_RendersWhenInputChanges(t *testing.T) {
 	} {
 		before := h.waitSteady("example")
 		tc.change()
-		h.eventually(func() string {
+		wait.For(h, func() error {
 			if h.counting.renders.Load() == before {
-				return tc.what + " changed, and nothing is rendered"
+				return fmt.Errorf("%s changed, and nothing is rendered", tc.what)
 			}
-			return ""
+			return nil
 		})
 	}
 	h.waitSteady("example")

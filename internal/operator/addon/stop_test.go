@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 const stoppedSecret = "zaentrum-addon-example-values-a"
@@ -47,11 +48,11 @@ func (h *fixture) replicas() string {
 
 func (h *fixture) waitReplicas(want string) {
 	h.Helper()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if got := h.replicas(); got != want {
-			return fmt.Sprintf("the replicas are %s, want %s", got, want)
+			return fmt.Errorf("the replicas are %s, want %s", got, want)
 		}
-		return ""
+		return nil
 	})
 }
 

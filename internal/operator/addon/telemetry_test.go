@@ -2,6 +2,7 @@ package addon_test
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -16,6 +17,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/telemetry/otlptest"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // metric sums the series that match labels (name=value). For a histogram it returns the sample count.
@@ -91,11 +93,11 @@ func TestEvents_NotRepeatedAfterRestart(t *testing.T) {
 	h.edit(&corev1.Service{}, "example", `{"spec":{"selector":{"app":"other"}}}`)
 	h.waitCorrections(1)
 	var before []eventsv1.Event
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if before = append(h.eventsOf("example", ""), h.eventsOf("violating", "")...); len(before) != 4 {
-			return fmt.Sprintf("%d events", len(before))
+			return fmt.Errorf("%d events", len(before))
 		}
-		return ""
+		return nil
 	})
 	output := len(h.lines("phase changed"))
 	if output != 3 { // each is logged before its event
@@ -103,11 +105,11 @@ func TestEvents_NotRepeatedAfterRestart(t *testing.T) {
 	}
 	h.stop()
 	h.start()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if h.metric("zae_step_duration_seconds", "step=render") < 2 || h.metric("zae_addons", "phase=Ready") != 1 {
-			return "the addons were not reconciled"
+			return errors.New("the addons were not reconciled")
 		}
-		return ""
+		return nil
 	})
 	h.stop() // waits for running reconciles
 	after := append(h.eventsOf("example", ""), h.eventsOf("violating", "")...)
@@ -130,11 +132,11 @@ func TestMetrics_CountAddonsAndWork(t *testing.T) {
 	a.Spec.Suspend = true
 	h.create(a, v1alpha1.PhasePlanFailed)
 	h.create(h.addon("absent", "nothing", "1.0.0"), v1alpha1.PhaseFailed)
-	h.eventually(func() string { // the gauge is read from the operator's cache
+	wait.For(h, func() error { // the gauge is read from the operator's cache
 		if got := h.metric("zae_addons", "phase=Failed"); got != 2 {
-			return fmt.Sprintf("%v addons are counted as Failed", got)
+			return fmt.Errorf("%v addons are counted as Failed", got)
 		}
-		return ""
+		return nil
 	})
 	const ns = "namespace="
 	for _, want := range []struct {
@@ -187,13 +189,13 @@ func TestLog_PanicOmitsValue(t *testing.T) {
 	bad := "bad"
 	h.counting.failing.Store(&bad)
 	h.must(h.Create(t.Context(), h.addon(bad, "tiny", "0.1.0")))
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		for _, line := range h.lines("panic") {
 			if line["level"] == "ERROR" && line["addon"] == bad && line["type"] == "string" && strings.Contains(fmt.Sprint(line["stack"]), "steady_state_test.go") {
-				return ""
+				return nil
 			}
 		}
-		return "the log has no line of a panic"
+		return errors.New("the log has no line of a panic")
 	})
 	// Other addons are unaffected, and this one is retried.
 	h.create(h.addon("tiny", "tiny", "0.1.0"), v1alpha1.PhaseInstalling)
@@ -218,11 +220,11 @@ func TestLog_UsesStableKeys(t *testing.T) {
 	h.waitCorrections(1)
 	h.create(h.addon("violating", "violation", "1.0.0"), v1alpha1.PhaseFailed)
 	h.must(h.Delete(t.Context(), h.addon("violating", "violation", "1.0.0")))
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if len(h.lines("addon deleted")) == 0 {
-			return "the deletion was not logged"
+			return errors.New("the deletion was not logged")
 		}
-		return ""
+		return nil
 	})
 	seen := 0
 	for text := range strings.Lines(h.log.String()) {
@@ -252,11 +254,11 @@ func TestTracing_JoinsRequestTrace(t *testing.T) {
 	a := h.example()
 	a.Annotations = map[string]string{v1alpha1.AnnotationTraceparent: traced, v1alpha1.AnnotationTracedGeneration: "1"}
 	h.ready(a)
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if n := len(h.lines("phase changed")); n != 2 {
-			return fmt.Sprintf("%d phase changes logged", n)
+			return fmt.Errorf("%d phase changes logged", n)
 		}
-		return ""
+		return nil
 	})
 	for _, line := range h.lines("phase changed") {
 		if line["trace"] != "4bf92f3577b34da6a3ce929d0e0e4736" {
@@ -326,11 +328,11 @@ func TestShutdown_ReportsInFlightWrite(t *testing.T) {
 		defer close(over)
 		h.stop()
 	}()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if strings.Count(h.log.String(), ends) == before {
-			return "the operator is not shutting down"
+			return errors.New("the operator is not shutting down")
 		}
-		return ""
+		return nil
 	})
 	close(ended)
 	<-over
@@ -355,11 +357,11 @@ func TestShutdown_ReportsInFlightWrite(t *testing.T) {
 		t.Errorf("no span for the reconcile: %+v", spans)
 	}
 	h.start()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if h.metric("zae_addons", "phase=Planned") != 1 || h.metric("zae_step_duration_seconds", "step=render") == 0 {
-			return "the addon was not reconciled"
+			return errors.New("the addon was not reconciled")
 		}
-		return ""
+		return nil
 	})
 	h.stop()
 	reported("after the next operator")
@@ -376,11 +378,11 @@ func TestTracing_SkipsIdleReconcile(t *testing.T) {
 		t.Fatal("the install sent no spans")
 	}
 	h.start()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		if h.metric("zae_step_duration_seconds", "step=observe") == 0 {
-			return "the addon was not reconciled"
+			return errors.New("the addon was not reconciled")
 		}
-		return ""
+		return nil
 	})
 	h.stop()
 	if after := len(collector.Spans()); after != before {

@@ -1,6 +1,7 @@
 package addon_test
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"strings"
@@ -13,6 +14,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // waitDriftCorrected edits a ConfigMap and waits until a reconcile reverts it.
@@ -22,13 +24,13 @@ func (h *fixture) waitDriftCorrected(name string) {
 	h.must(h.Get(h.Context(), h.key(name), edit))
 	edit.Labels[v1alpha1.LabelPartOf] = "edited"
 	h.must(h.Update(h.Context(), edit))
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		now := &corev1.ConfigMap{}
 		h.must(h.Get(h.Context(), h.key(name), now))
 		if now.Labels[v1alpha1.LabelPartOf] == "edited" {
-			return name + " was not reconciled"
+			return fmt.Errorf("%s was not reconciled", name)
 		}
-		return ""
+		return nil
 	})
 }
 
@@ -47,17 +49,17 @@ func (h *fixture) pointAt(secret string) {
 
 func (h *fixture) waitAdopted(a *v1alpha1.ZaentrumAddon, secrets ...string) {
 	h.Helper()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		for _, name := range secrets {
 			s := h.getSecret(name)
 			if len(s.OwnerReferences) != 1 || s.OwnerReferences[0].UID != a.UID {
-				return fmt.Sprintf("%s: owners %v", name, s.OwnerReferences)
+				return fmt.Errorf("%s: owners %v", name, s.OwnerReferences)
 			}
 			if c := s.OwnerReferences[0].Controller; c != nil && *c {
-				return name + " is controlled: it would be pruned"
+				return fmt.Errorf("%s is controlled: it would be pruned", name)
 			}
 		}
-		return ""
+		return nil
 	})
 }
 
@@ -104,20 +106,20 @@ func TestValuesSecrets_ListedInStatus(t *testing.T) {
 	}
 	expect := func(want map[string]reported) {
 		t.Helper()
-		h.eventually(func() string {
+		wait.For(h, func() error {
 			a := &v1alpha1.ZaentrumAddon{}
 			h.must(h.Get(t.Context(), h.key("example"), a))
 			got := map[string]reported{}
 			for _, s := range a.Status.ValuesSecrets {
 				if s.CreatedAt.IsZero() {
-					return s.Name + " has no time"
+					return fmt.Errorf("%s has no time", s.Name)
 				}
 				got[s.Name] = reported{strings.Join(s.Keys, " "), s.Kept, s.Generated}
 			}
 			if diff := cmp.Diff(want, got, cmp.AllowUnexported(reported{})); diff != "" {
-				return diff
+				return errors.New(diff)
 			}
-			return ""
+			return nil
 		})
 	}
 	const read, declined, generated = "zaentrum-addon-example-values-a", "zaentrum-addon-example-values-b", "zaentrum-addon-example-generated"
@@ -137,15 +139,15 @@ func TestValuesSecrets_ListedInStatus(t *testing.T) {
 	again := h.addon("example", "example", "1.2.0")
 	again.Spec.Suspend = true
 	h.must(h.Create(t.Context(), again))
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		a := &v1alpha1.ZaentrumAddon{}
 		h.must(h.Get(t.Context(), h.key("example"), a))
 		for _, s := range a.Status.ValuesSecrets {
 			if s.Name == read && s.Kept && strings.Join(s.Keys, " ") == "database.url" {
-				return ""
+				return nil
 			}
 		}
-		return fmt.Sprintf("the kept Secret is not listed: %v", a.Status.ValuesSecrets)
+		return fmt.Errorf("the kept Secret is not listed: %v", a.Status.ValuesSecrets)
 	})
 }
 

@@ -1,6 +1,7 @@
 package addon_test
 
 import (
+	"fmt"
 	"net/http"
 	"strings"
 	"testing"
@@ -13,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 const (
@@ -32,14 +34,18 @@ func (h *fixture) hasPolicy() bool { return h.exists(&networkingv1.NetworkPolicy
 
 func (h *fixture) waitPolicy(cidr string) {
 	h.Helper()
-	h.eventually(func() string {
+	wait.For(h, func() error {
 		p := &networkingv1.NetworkPolicy{}
 		h.exists(p, vpnPolicy)
-		return cmp.Diff(networkingv1.NetworkPolicySpec{
+		want := networkingv1.NetworkPolicySpec{
 			PodSelector: metav1.LabelSelector{MatchLabels: map[string]string{v1alpha1.LabelAddon: "web", v1alpha1.LabelVPN: "true"}},
 			PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeEgress},
 			Egress:      []networkingv1.NetworkPolicyEgressRule{{To: []networkingv1.NetworkPolicyPeer{{IPBlock: &networkingv1.IPBlock{CIDR: cidr}}}}},
-		}, p.Spec)
+		}
+		if diff := cmp.Diff(want, p.Spec); diff != "" {
+			return fmt.Errorf("policy (-want +got): %s", diff)
+		}
+		return nil
 	})
 }
 

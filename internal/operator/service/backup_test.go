@@ -14,6 +14,7 @@ import (
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/service/serviceplan"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 const (
@@ -40,10 +41,10 @@ func (f *fixture) backedUp() (reason, message string) {
 
 func (f *fixture) waitBackedUp(want string) (message string) {
 	f.Helper()
-	f.eventually("BackedUp", want, func() any {
+	wait.For(f, func() error {
 		var reason string
 		reason, message = f.backedUp()
-		return reason
+		return wait.Equal("BackedUp", reason, want)
 	})
 	return message
 }
@@ -52,13 +53,13 @@ func (f *fixture) waitBackedUp(want string) (message string) {
 func (f *fixture) fakeBackup(phase string, at time.Time) string {
 	f.Helper()
 	var name string
-	f.eventually("a new Backup exists", true, func() any {
+	wait.For(f, func() error {
 		for _, b := range f.list("Backup", client.InNamespace(f.namespace)) {
 			if b.Object["status"] == nil {
 				name = b.GetName()
 			}
 		}
-		return name != ""
+		return wait.Equal("a new Backup exists", name != "", true)
 	})
 	f.must(f.fakeStatus("Backup/"+name, fmt.Sprintf("phase: %s, stoppedAt: %q, error: 'NoSuchBucket %s'", phase, at.UTC().Format(time.RFC3339), canary)))
 	return name[:strings.LastIndex(name, "-")]
@@ -72,7 +73,9 @@ func (f *fixture) fakeClusterCondition(name, status, message string) {
 
 func (f *fixture) waitStopped(want bool) {
 	f.Helper()
-	f.eventually("the Cluster is asked to hibernate", want, func() any { return f.get("Cluster/main").GetAnnotations()["cnpg.io/hibernation"] == "on" })
+	wait.For(f, func() error {
+		return wait.Equal("the Cluster is asked to hibernate", f.get("Cluster/main").GetAnnotations()["cnpg.io/hibernation"] == "on", want)
+	})
 }
 
 // deleteBackedUp deletes the service, which must wait until the Cluster has shut down.
@@ -99,11 +102,13 @@ func TestBackup_Lifecycle(t *testing.T) {
 	f.waitBackedUp(services.ReasonBackupSucceeded)
 	f.equal("schedule", "0 0 3 * * *", f.field("ScheduledBackup/"+archive, "spec.schedule"))
 	f.equal("retention", "30d", f.field("ObjectStore/"+archive, "spec.retentionPolicy"))
-	f.eventually("metric", float64(finished.Unix()), func() any { return f.metricSum("zae_service_backup_last_success_timestamp_seconds") })
+	wait.For(f, func() error {
+		return wait.Equal("metric", f.metricSum("zae_service_backup_last_success_timestamp_seconds"), float64(finished.Unix()))
+	})
 	alerts, err := os.ReadFile(root + "deploy/monitoring/alerts.yaml")
 	f.must(err)
 	for _, metric := range regexp.MustCompile(`zae_service_backup\w+`).FindAllString(string(alerts), -1) {
-		f.eventually(metric+" is exported", true, func() any { return f.metricSum(metric) > 0 })
+		wait.For(f, func() error { return wait.Equal(metric+" is exported", f.metricSum(metric) > 0, true) })
 	}
 	f.waitField(cnpg, "status.consumers", 1)
 
@@ -176,7 +181,9 @@ func TestBackup_Changes(t *testing.T) {
 			f.equal("archive", archive, f.fakeBackup("failed", time.Now()))
 			f.waitBackedUp(services.ReasonBackupFailed)
 			f.update(db, managed+", managed: {name: slow}, deletionPolicy: Retain", "DatastoreNotReady")
-			f.eventually("ObjectStores", 2, func() any { return len(f.list("ObjectStore", client.InNamespace(f.namespace))) })
+			wait.For(f, func() error {
+				return wait.Equal("ObjectStores", len(f.list("ObjectStore", client.InNamespace(f.namespace))), 2)
+			})
 			f.equal("archive while the new Cluster starts", archive, f.service(db).Status.Backup.Archive)
 			f.update(db, "managed: null, deletionPolicy: Delete"+skipVerify, "Ready")
 			f.deleteBackedUp()
@@ -235,10 +242,10 @@ func TestBackup_IdleServiceSendsNoRequest(t *testing.T) {
 	f.fakeBackup("completed", time.Now())
 	f.waitBackedUp(services.ReasonBackupSucceeded)
 	// The window is longer than each of the controller's polling intervals.
-	f.eventually("requests while idle", 0, func() any {
+	wait.For(f, func() error {
 		count := f.countRequests()
 		time.Sleep(70 * time.Second)
-		return count()
+		return wait.Equal("requests while idle", count(), 0)
 	})
 	f.deleteBackedUp()
 }

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/test/charttest"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // BenchmarkServices runs the zae binary with 50 or 500 managed services beside 2,000 unrelated Deployments. Select a
@@ -46,9 +47,9 @@ func benchmarkServices(b *testing.B, binary string, n int) {
 	}
 	b.StopTimer()
 	for i := range n {
-		f.eventually("consumers", []int{n, n}, func() any {
+		wait.For(f, func() error {
 			c := f.service(fmt.Sprint("postgres/db", i)).Status.Capabilities
-			return []int32{c[0].Consumers, c[1].Consumers}
+			return wait.Equal("consumers", []int32{c[0].Consumers, c[1].Consumers}, []int{n, n})
 		})
 	}
 	time.Sleep(5 * time.Second) // lets the queue drain

@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/test/charttest"
 	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/wait"
 	"zaentrum.io/zae/internal/test/workertest"
 )
 
@@ -34,7 +35,7 @@ func (f *fixture) installAddon() {
 
 func (f *fixture) waitAddonURI(want string) {
 	f.Helper()
-	f.eventually("the addon's URI", want, func() any { return f.secret("notes", "uri") })
+	wait.For(f, func() error { return wait.Equal("the addon's URI", f.secret("notes", "uri"), want) })
 	f.waitField(notes, "status.phase", "Ready")
 }
 

@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/test/clustertest"
 	"zaentrum.io/zae/internal/test/tier"
 	"zaentrum.io/zae/internal/test/upstreamtest"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 const (
@@ -47,7 +48,9 @@ func TestCapability_ManyServicesShareOneInstall(t *testing.T) {
 	f.checkOneReadPerReconcile(requests)
 	f.waitField(cnpg, "status.consumers", n)
 	f.waitField("Capability/cert-manager", "status.consumers", n)
-	f.eventually("zae_capability_consumers", 2*n, func() any { return f.metricSum("zae_capability_consumers") })
+	wait.For(f, func() error {
+		return wait.Equal("zae_capability_consumers", f.metricSum("zae_capability_consumers"), 2*n)
+	})
 	f.equal("zae_service_phase", n+1, f.metricSum("zae_service_phase"))
 
 	// The operator stays while a datastore waits for its finalizer.

@@ -13,6 +13,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 const (
@@ -49,11 +50,11 @@ func (f *fixture) runningJob(name string) *batchv1.Job {
 
 func (f *fixture) waitJob(name string) (job *batchv1.Job) {
 	f.Helper()
-	f.eventually("the "+name+" Job", "running", func() any {
+	wait.For(f, func() error {
 		if job = f.runningJob(name); job == nil {
-			return fmt.Sprint(f.state(db))
+			return fmt.Errorf("the %s Job is not running: %s", name, fmt.Sprint(f.state(db)))
 		}
-		return "running"
+		return nil
 	})
 	return job
 }
@@ -239,14 +240,14 @@ func TestCopy_KilledAfterEveryWrite(t *testing.T) {
 				kill.writesLeft.Store(1 << 60)
 			}
 			f.start(kill.wrap)
-			f.eventually("the copy", attempt.reason, func() any {
+			wait.For(f, func() error {
 				step(attempt.exit)
 				reason, message := f.state(db)
 				done = reason == attempt.reason && f.field(notesPods, "spec.replicas") == int64(1) && !f.exists(copySecret)
 				if done || kill.dead() {
-					return attempt.reason
+					return nil
 				}
-				return reason + ": " + message
+				return fmt.Errorf("the copy is %s, want %s: %s", reason, attempt.reason, message)
 			})
 			f.stop()
 		}

@@ -12,6 +12,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/service/serviceplan"
+	"zaentrum.io/zae/internal/test/wait"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -131,7 +132,7 @@ var dataTests = map[string]func(*fixture){
 		f.delete(db)
 		f.wait(db, "DeletionProtected")
 		f.patch("Secret/main-app", "stringData: {password: "+canary+"2}")
-		f.eventually("password", canary+"2", func() any { return f.connection(db, "password") })
+		wait.For(f, func() error { return wait.Equal("password", f.connection(db, "password"), canary+"2") })
 		f.checkExists(true, "Cluster/main")
 		f.update(db, "deletionProtection: false", gone)
 		f.checkExists(false, "Cluster/main")

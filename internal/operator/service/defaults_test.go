@@ -5,6 +5,8 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // checkRestricted asks Pod Security admission about a pod with the security contexts at two paths of a resource.
@@ -16,8 +18,8 @@ func (f *fixture) checkRestricted(ref, podPath, containerPath string) {
 		"securityContext": f.field(ref, podPath),
 		"containers":      []any{map[string]any{"name": "a", "image": "a", "securityContext": f.field(ref, containerPath)}},
 	}
-	f.eventually("a plain pod is refused", true, func() any {
-		return apierrors.IsForbidden(server.admin.Create(f.Context(), f.object("Pod/plain", "spec: {containers: [{name: a, image: a}]}"), client.DryRunAll))
+	wait.For(f, func() error {
+		return wait.Equal("a plain pod is refused", apierrors.IsForbidden(server.admin.Create(f.Context(), f.object("Pod/plain", "spec: {containers: [{name: a, image: a}]}"), client.DryRunAll)), true)
 	})
 	f.must(server.admin.Create(f.Context(), pod, client.DryRunAll))
 }
@@ -74,7 +76,7 @@ var defaultsTests = map[string]func(*fixture){
 		f.must(f.fakeStatus(database, "applied: true, observedGeneration: 2, extensions: null"))
 		f.wait(db, "Ready")
 		f.patch("Secret/main-postgres-connection", "metadata: {annotations: {zaentrum.io/superuser-access: task}}")
-		f.eventually("the Database exists during a restore", false, func() any { return f.exists(database) })
+		wait.For(f, func() error { return wait.Equal("the Database exists during a restore", f.exists(database), false) })
 		f.patch("Secret/main-postgres-connection", "metadata: {annotations: {zaentrum.io/superuser-access: null}}")
 		f.waitField(database, "metadata.generation", 1)
 		f.update(db, "managed: {extensions: null}", "Ready")

@@ -4,6 +4,8 @@ import (
 	"net/http"
 	"os"
 	"testing"
+
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // TestServices runs the scenarios that need only a namespace. They share one installation of each operator.
@@ -30,7 +32,7 @@ var driverTests = map[string]func(*fixture){
 		f.update(db, "managed: {overrides: null}", "Ready")
 		f.waitField("Cluster/main", "spec.description", nil)
 		f.delete("Secret/main-postgres-connection")
-		f.eventually("restored type", "postgresql", func() any { return f.connection(db, "type") })
+		wait.For(f, func() error { return wait.Equal("restored type", f.connection(db, "type"), "postgresql") })
 	},
 	"postgres/reports overrides that the real CRD rejects": func(f *fixture) {
 		if os.Getenv("ZAE_UPSTREAM_CRDS") == "" {

@@ -27,6 +27,7 @@ import (
 	"zaentrum.io/zae/internal/test/clustertest"
 	"zaentrum.io/zae/internal/test/s3test"
 	"zaentrum.io/zae/internal/test/upstreamtest"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // cluster is the state that a top-level test shares with its subtests.
@@ -162,10 +163,10 @@ func (f *fixture) deleteEverything() {
 			}
 		}
 		for kind := range strings.FieldsSeq(kinds) {
-			f.eventually("remaining "+kind, 0, func() any { return len(f.list(kind)) })
+			wait.For(f, func() error { return wait.Equal("remaining "+kind, len(f.list(kind)), 0) })
 		}
 	}
-	f.eventually("operator releases", "[]", func() any { return f.releases() })
+	wait.For(f, func() error { return wait.Equal("operator releases", f.releases(), "[]") })
 }
 
 // releases returns the operators' Helm records as NAME:STATUS, and fails if one lacks the ownership marks.
@@ -193,20 +194,5 @@ func (f *fixture) equal(what string, want, got any) {
 	f.Helper()
 	if fmt.Sprint(got) != fmt.Sprint(want) {
 		f.Errorf("%s = %v, want %v", what, got, want)
-	}
-}
-
-const timeout = 3 * time.Minute
-
-func (f *fixture) eventually(what string, want any, get func() any) {
-	f.Helper()
-	for start := time.Now(); ; time.Sleep(min(20*time.Millisecond+time.Since(start)/5, time.Second)) {
-		got := get()
-		if fmt.Sprint(got) == fmt.Sprint(want) {
-			return
-		}
-		if time.Since(start) > timeout {
-			f.Fatalf("%s = %v, want %v", what, got, want)
-		}
 	}
 }

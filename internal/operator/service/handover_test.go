@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 func TestCapability_WaitsForAMissingAdoptedOperator(t *testing.T) {
@@ -44,13 +46,15 @@ func TestCapability_WaitsForAMissingAdoptedOperator(t *testing.T) {
 	f.patch(cnpg, "metadata: {annotations: {zaentrum.io/claim: now}}")
 	f.waitField(cnpg, "status.provenance", "owned")
 	f.delete(request)
-	f.eventually("releases", "[]", func() any { return f.releases() })
+	wait.For(f, func() error { return wait.Equal("releases", f.releases(), "[]") })
 
 	t.Log("so does the grace period")
 	install()
 	f.create(request, "spec: {capabilities: [cloudnative-pg]}")
 	uninstall()
-	f.eventually("the absence is recorded", true, func() any { return f.field(cnpg, "status.adoption.missingSince") != nil })
+	wait.For(f, func() error {
+		return wait.Equal("the absence is recorded", f.field(cnpg, "status.adoption.missingSince") != nil, true)
+	})
 	skew.Store(int64(time.Hour))
 	f.start(nil)
 	f.waitField(cnpg, "status.provenance", "owned")

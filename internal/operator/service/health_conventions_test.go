@@ -19,6 +19,7 @@ import (
 	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/wait"
 	"zaentrum.io/zae/internal/test/workertest"
 )
 
@@ -130,12 +131,12 @@ func (f *fixture) health(u *unstructured.Unstructured) kstatus.Status {
 func (f *fixture) waitHealth(ref string, want kstatus.Status) {
 	f.Helper()
 	var u *unstructured.Unstructured
-	f.eventually("the health of "+ref, want, func() any {
+	wait.For(f, func() error {
 		u = f.get(ref)
 		if observed, _, _ := unstructured.NestedInt64(u.Object, "status", "observedGeneration"); observed != u.GetGeneration() || f.health(u) != want {
-			return u.Object["status"]
+			return fmt.Errorf("%s is not %s: %v", ref, want, u.Object["status"])
 		}
-		return want
+		return nil
 	})
 	f.checkArgoHealth(u)
 }

@@ -18,6 +18,7 @@ import (
 	"zaentrum.io/zae/internal/service/capability"
 	"zaentrum.io/zae/internal/service/serviceplan"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // fakeKill makes the API server see a killed process: one write is applied but its response is lost, and no later
@@ -79,11 +80,11 @@ func TestKills(t *testing.T) {
 			if !changed {
 				change()
 			}
-			f.eventually(fmt.Sprintf("seed %d, kill %d, %s", seed, kills, name), want, func() any {
+			wait.For(f, func() error {
 				if reason, message := f.state(db); reason != want && !kill.dead() {
-					return reason + ": " + message
+					return fmt.Errorf("seed %d, kill %d, %s: got %s, want %s: %s", seed, kills, name, reason, want, message)
 				}
-				return want
+				return nil
 			})
 			if !kill.dead() {
 				break

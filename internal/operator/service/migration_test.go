@@ -4,6 +4,8 @@ import (
 	"fmt"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // migrate checks a change of spec: the connection moves to host, and exactly the listed Clusters remain.
@@ -85,7 +87,9 @@ var migrationTests = map[string]func(*fixture){
 		env := fmt.Sprint(f.field(instance, "spec.extraEnvVars"))
 		f.must(f.fakeStatus(instance, "ready: false"))
 		f.update(db, external, "WaitingForConsumers")
-		f.eventually("gateway restarted", true, func() any { return fmt.Sprint(f.field(instance, "spec.extraEnvVars")) != env })
+		wait.For(f, func() error {
+			return wait.Equal("gateway restarted", fmt.Sprint(f.field(instance, "spec.extraEnvVars")) != env, true)
+		})
 		f.checkExists(true, "Cluster/main")
 		f.must(f.fakeReady(instance))
 		f.wait(db, "Ready")

@@ -16,6 +16,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	addons "zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/test/wait"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -100,7 +101,7 @@ func (f *fixture) field(ref, path string) any {
 
 func (f *fixture) waitField(ref, path string, want any) {
 	f.Helper()
-	f.eventually(ref+" "+path, want, func() any { return f.field(ref, path) })
+	wait.For(f, func() error { return wait.Equal(ref+" "+path, f.field(ref, path), want) })
 }
 
 func (f *fixture) exists(ref string) bool { return f.get(ref).GetUID() != "" }
@@ -146,11 +147,11 @@ func (f *fixture) state(ref string) (reason, message string) {
 
 func (f *fixture) wait(ref, want string) {
 	f.Helper()
-	f.eventually(ref, want, func() any {
+	wait.For(f, func() error {
 		if reason, message := f.state(ref); reason != want {
-			return reason + ": " + message
+			return fmt.Errorf("%s is %s, want %s: %s", ref, reason, want, message)
 		}
-		return want
+		return nil
 	})
 }
 
@@ -191,8 +192,8 @@ func (f *fixture) connection(ref, key string) string {
 func (f *fixture) waitEvents(reasons ...string) {
 	f.Helper()
 	for _, reason := range reasons {
-		f.eventually("event "+reason+" recorded", true, func() any {
-			return len(f.list("Event", client.InNamespace(f.namespace), client.MatchingFields{"reason": reason})) > 0
+		wait.For(f, func() error {
+			return wait.Equal("event "+reason+" recorded", len(f.list("Event", client.InNamespace(f.namespace), client.MatchingFields{"reason": reason})) > 0, true)
 		})
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/scope"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 const cache = "redis/cache"
@@ -67,10 +68,12 @@ var readinessTests = map[string]func(*fixture){
 			f.must(f.fakeStatus(name, status))
 		}
 		f.must(f.fakeStatus("Cluster/slow", "conditions: ["+condition("Ready", "False")+"]"))
-		f.eventually("with a ready replica", `"CrashLoopBackOff", down: false`, failure)
+		wait.For(f, func() error { return wait.Equal("with a ready replica", failure(), `"CrashLoopBackOff", down: false`) })
 		f.delete("Pod/slow-2")
 		f.update(ref, "managed: {storage: 20Gi}", "DatastoreNotReady")
-		f.eventually("without one, after a change of the spec", `"CrashLoopBackOff", down: true`, failure)
+		wait.For(f, func() error {
+			return wait.Equal("without one, after a change of the spec", failure(), `"CrashLoopBackOff", down: true`)
+		})
 		f.waitMessage(ref, "DatastoreNotReady", "kubectl logs --namespace "+f.namespace+" slow-1")
 
 		f.delete("Pod/slow-1")
@@ -183,7 +186,9 @@ var readinessTests = map[string]func(*fixture){
 		f.provision(cache, "")
 		password := f.connection(cache, "password")
 		f.delete("Secret/cache-redis-auth")
-		f.eventually("restored password", password, func() any { return f.secret("cache-redis-auth", "password") })
+		wait.For(f, func() error {
+			return wait.Equal("restored password", f.secret("cache-redis-auth", "password"), password)
+		})
 		f.equal("published password", password, f.connection(cache, "password"))
 	},
 	"readiness/names a stuck bootstrap Job": func(f *fixture) {

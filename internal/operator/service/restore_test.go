@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"zaentrum.io/zae/internal/test/s3test"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 var lastCommit = time.Date(2026, 1, 31, 14, 5, 0, 123456000, time.UTC)
@@ -124,7 +125,9 @@ var restoreTests = map[string]func(*fixture){
 		f.createExternalSecret()
 		f.setURI("postgres://app:" + canary + "@legacy/app")
 		f.provision(db, verified)
-		f.eventually("connected", true, func() any { return meta.IsStatusConditionTrue(f.service(db).Status.Conditions, "Connected") })
+		wait.For(f, func() error {
+			return wait.Equal("connected", meta.IsStatusConditionTrue(f.service(db).Status.Conditions, "Connected"), true)
+		})
 	},
 	"refuses a Secret that would be misread": func(f *fixture) {
 		f.patch("Secret/their-s3", `stringData: {AWS_ACCESS_KEY_ID: '"id"'}`)

@@ -11,6 +11,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/test/postgrestest"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // fakeDial resolves only the names that tests have registered, so that the controller reaches nothing but loopback.
@@ -42,21 +43,21 @@ func (f *fixture) setURI(uri string) {
 
 func (f *fixture) waitMessage(ref, reason, part string) {
 	f.Helper()
-	f.eventually(ref, part, func() any {
+	wait.For(f, func() error {
 		if got, message := f.state(ref); got != reason || !strings.Contains(message, part) {
-			return got + ": " + message
+			return fmt.Errorf("%s is %s: %s; want %s about %q", ref, got, message, reason, part)
 		}
-		return part
+		return nil
 	})
 }
 
 func (f *fixture) waitConnected(ref, reason string) {
 	f.Helper()
-	f.eventually(ref+" Connected", reason, func() any {
+	wait.For(f, func() error {
 		if c := meta.FindStatusCondition(f.service(ref).Status.Conditions, services.ConditionConnected); c != nil {
-			return c.Reason
+			return wait.Equal(ref+" Connected", c.Reason, reason)
 		}
-		return nil
+		return fmt.Errorf("%s has no Connected condition", ref)
 	})
 }
 
@@ -158,7 +159,7 @@ var verificationTests = map[string]func(*fixture){
 		f.create("Pod/old", fmt.Sprintf(`metadata: {labels: %s},
 			spec: {containers: [{name: a, image: a, env: [{name: ZAE_CONNECTION_REVISION, value: %q}]}]}`, gatewayLabels("llm-gateway"), before))
 		f.update(db, external, "WaitingForConsumers")
-		f.eventually("the gateway switched", true, func() any { return f.field("gateway/llm", path) != before })
+		wait.For(f, func() error { return wait.Equal("the gateway switched", f.field("gateway/llm", path) != before, true) })
 		f.update(db, "managed: {instances: 2}", "WaitingForConsumers")
 		f.checkExists(true, "Cluster/main")
 		f.delete("Pod/old")

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 var (
@@ -61,7 +62,7 @@ func (f *fixture) alive(kind schema.GroupVersionKind) (names []string) {
 
 func (f *fixture) awaitAlive(kind schema.GroupVersionKind, want any) {
 	f.Helper()
-	f.eventually(want, func() any { return f.alive(kind) })
+	wait.For(f, func() error { return wait.Equal("remaining objects", f.alive(kind), want) })
 }
 
 func TestBrake_CountsSlicesAcrossRestarts(t *testing.T) {
@@ -181,7 +182,7 @@ func TestGrace_CoversTheKeySecretOfAChild(t *testing.T) {
 	f.await("plain", "Ready")
 	f.instance("x", literal())
 	f.await("x", "the data in Secret/"+f.ns+"/cache-redis-auth will be deleted")
-	f.eventually("[cache-redis-auth]", func() any { return f.owned(secretKind) })
+	wait.For(f, func() error { return wait.Equal("owned objects", f.owned(secretKind), "[cache-redis-auth]") })
 }
 
 func TestGrace_EndsWithoutAnEvent(t *testing.T) {

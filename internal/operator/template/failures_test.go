@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 const isolate = "isolateFailures: true"
@@ -106,7 +107,7 @@ func TestImmutableChange_ReplacesOnlyIfNothingIsLost(t *testing.T) {
 	}
 	f.equal(plan, "[replace Deployment replace StatefulSet replace Secret replace Gadget]")
 	f.instance("x", "value: new", isolate)
-	f.eventually("[new old new old]", types)
+	wait.For(f, func() error { return wait.Equal("types", types(), "[new old new old]") })
 	for _, kind := range []string{"Deployment", "StatefulSet"} {
 		f.awaitField("new", schema.FromAPIVersionAndKind("apps/v1", kind), "a", "spec", "selector", "matchLabels", "a")
 	}

@@ -37,8 +37,8 @@ import (
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/test/clustertest"
-	"zaentrum.io/zae/internal/test/tier"
 	"zaentrum.io/zae/internal/test/upstreamtest"
+	"zaentrum.io/zae/internal/test/wait"
 	"zaentrum.io/zae/internal/test/workertest"
 )
 
@@ -169,31 +169,15 @@ func (f *fixture) equal(got, want any) {
 	}
 }
 
-// eventually waits until get returns something that prints like want.
-func (f *fixture) eventually(want any, get func() any) {
-	f.Helper()
-	deadline := time.Now().Add(tier.Pick(time.Minute, 10*time.Minute))
-	for delay := 10 * time.Millisecond; ; delay = min(2*delay, 200*time.Millisecond) {
-		got := get()
-		if fmt.Sprint(got) == fmt.Sprint(want) {
-			return
-		}
-		if time.Now().After(deadline) {
-			f.Fatalf("timed out: got %v, want %v", got, want)
-		}
-		time.Sleep(delay)
-	}
-}
-
 // idle waits until the controller stops sending requests, and returns those since the last call.
 func (f *fixture) idle() (requests []string) {
 	f.Helper()
-	f.eventually("[]", func() any {
+	wait.For(f, func() error {
 		requests = append(requests, f.requests.take()...)
 		time.Sleep(time.Second)
 		recent := f.requests.take()
 		requests = append(requests, recent...)
-		return recent
+		return wait.Equal("requests in the last second", recent, "[]")
 	})
 	return requests
 }
@@ -234,7 +218,7 @@ func (f *fixture) apply(text string) {
 	for _, o := range objects {
 		u := o.Unstructured()
 		u.SetNamespace(cmp.Or(u.GetNamespace(), f.ns))
-		f.eventually(nil, func() any { // a new CRD takes a moment to be served
+		wait.For(f, func() error { // a new CRD takes a moment to be served
 			return f.admin.Apply(f.Context(), client.ApplyConfigurationFromUnstructured(u), client.FieldOwner("test"), client.ForceOwnership)
 		})
 	}
@@ -254,12 +238,12 @@ func (f *fixture) grant(namespace, verbs string, resources ...string) {
 	}
 	f.apply(fmt.Sprintf(`{apiVersion: rbac.authorization.k8s.io/v1, kind: %s, metadata: {name: %s, namespace: %q},
   roleRef: {kind: ClusterRole, name: %[2]s}, subjects: [{kind: ServiceAccount, name: zae-templates, namespace: $NS}]}`, kind, role.Name, namespace))
-	f.eventually(true, func() any {
+	wait.For(f, func() error {
 		review := &authorizationv1.SubjectAccessReview{}
 		review.Spec.User, review.Spec.ResourceAttributes = f.options.Config.Impersonate.UserName, &clustertest.Permissions(role.Rules)[0]
 		review.Spec.ResourceAttributes.Namespace = namespace
 		f.must(f.admin.Create(f.Context(), review))
-		return review.Status.Allowed
+		return wait.Equal("allowed", review.Status.Allowed, true)
 	})
 }
 
@@ -310,15 +294,15 @@ func literal(names ...string) string { return "value: [" + strings.Join(names, "
 // await waits until "phase: message" of the instance's current generation contains all the parts.
 func (f *fixture) await(name string, parts ...string) (status v1alpha1.TemplateInstanceStatus) {
 	f.Helper()
-	f.eventually(parts, func() any {
+	wait.For(f, func() error {
 		var i v1alpha1.TemplateInstance
 		f.must(client.IgnoreNotFound(f.admin.Get(f.Context(), client.ObjectKey{Namespace: f.ns, Name: name}, &i)))
 		status = i.Status
 		got := []string{fmt.Sprintf("%s: %s", status.Phase, status.Message)}
 		if status.ObservedGeneration == i.Generation && len(matching(got, parts...)) > 0 {
-			return parts
+			return nil
 		}
-		return append(got, "(last status)")
+		return fmt.Errorf("%s is %q at generation %d of %d, want %q", name, got, status.ObservedGeneration, i.Generation, parts)
 	})
 	return status
 }
@@ -344,7 +328,7 @@ func (f *fixture) field(kind schema.GroupVersionKind, name string, path ...strin
 
 func (f *fixture) awaitField(want any, kind schema.GroupVersionKind, name string, path ...string) {
 	f.Helper()
-	f.eventually(want, func() any { return f.field(kind, name, path...) })
+	wait.For(f, func() error { return wait.Equal(name+" "+strings.Join(path, "."), f.field(kind, name, path...), want) })
 }
 
 func (f *fixture) awaitGone(kind schema.GroupVersionKind, name string) {
@@ -385,9 +369,12 @@ func (f *fixture) owned(kind schema.GroupVersionKind) (names []string) {
 
 func (f *fixture) awaitEvent(reason string) (all string) {
 	f.Helper()
-	f.eventually(true, func() any {
+	wait.For(f, func() error {
 		all = fmt.Sprint(f.list(corev1.SchemeGroupVersion.WithKind("Event")))
-		return strings.Contains(all, "reason:"+reason)
+		if !strings.Contains(all, "reason:"+reason) {
+			return fmt.Errorf("no event has the reason %s: %s", reason, all)
+		}
+		return nil
 	})
 	return all
 }

@@ -9,6 +9,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 func TestHandover_RelabelingKeepsThePVC(t *testing.T) {
@@ -64,7 +65,9 @@ func TestHandover_RelabelingKeepsThePVC(t *testing.T) {
 	t.Log("a child that loses its last namespace hands it over without a grace period")
 	f.instance("x", selectNamespaces)
 	f.awaitGone(instanceKind, "green")
-	f.eventually(*lost, func() any { return f.await("x", "will be deleted after").PendingPrune.Data })
+	wait.For(f, func() error {
+		return wait.Equal("data pending deletion", f.await("x", "will be deleted after").PendingPrune.Data, *lost)
+	})
 	awaitOwners(relabel("red", "red", "blue", "new")...)
 }
 
@@ -89,7 +92,7 @@ func TestHandover_WaitsForARelativeThatCannotRender(t *testing.T) {
 	f.instance("x", literal("red", "blue.broken.moved.last"))
 	f.await("red", "Ready", "once instance "+f.ns+"/blue renders again")
 	f.await("green", "Deleting", "once instance "+f.ns+"/blue renders again")
-	f.eventually("[red]", func() any { return f.owned(bindingKind) })
+	wait.For(f, func() error { return wait.Equal("owned objects", f.owned(bindingKind), "[red]") })
 	f.equal(f.alive(pvcKind), "[dropped last moved]")
 
 	f.instance("x", literal("red", "blue.moved.last"))

@@ -30,6 +30,7 @@ import (
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 const processEnv = "ZAE_TEST_TEMPLATE_CONTROLLER"
@@ -178,18 +179,18 @@ func TestKills_LeaveNothingLostOrStuck(t *testing.T) {
 	for range envInt("KILLS", tier.Pick(3, 100)) {
 		change()
 		cmd, exited := f.spawn(1 + killPoints.Int64N(20))
-		f.eventually(true, func() any {
+		wait.For(f, func() error {
 			if converged() {
 				change()
 			}
-			return async.IsClosed(exited)
+			return wait.Equal("the controller exited", async.IsClosed(exited), true)
 		})
 		f.equal(cmd.ProcessState, "signal: killed")
 		checkSecrets()
 	}
 
 	f.start()
-	f.eventually(true, func() any { return converged() })
+	wait.For(f, func() error { return wait.Equal("converged", converged(), true) })
 	for _, name := range append(tenants, "parent") {
 		f.await(name, "Ready")
 	}

@@ -17,6 +17,7 @@ import (
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // fieldsModel renders each name as a label, as an item of a list with keys, and as an item of an atomic list. It also
@@ -67,7 +68,9 @@ func TestPartial_MatchesModel(t *testing.T) {
 			f.awaitField("rendered", accountKind, "shared", "metadata", "annotations", "level")
 		}
 		all := sortedSet(slices.Concat(names, applied, edited))
-		f.eventually([][]string{all, all, sortedSet(slices.Concat(names, others))}, func() any { return namesIn(f.sharedAccount()) })
+		wait.For(f, func() error {
+			return wait.Equal("names", namesIn(f.sharedAccount()), [][]string{all, all, sortedSet(slices.Concat(names, others))})
+		})
 		f.idle()
 	}
 

@@ -13,6 +13,7 @@ import (
 
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 var bindingKind = rbacv1.SchemeGroupVersion.WithKind("RoleBinding")
@@ -122,7 +123,7 @@ func (f *fixture) awaitModel(tenants map[string]modelTenant) {
 	f.Helper()
 	names := slices.Sorted(maps.Keys(tenants))
 	f.await("parent", "Ready")
-	f.eventually(names, func() any { return f.owned(instanceKind) })
+	wait.For(f, func() error { return wait.Equal("owned objects", f.owned(instanceKind), names) })
 	for name, tenant := range tenants {
 		if tenant.mode == accessMode {
 			f.await(name, "Ready")

@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 var (
@@ -63,7 +64,7 @@ func TestRecipe_RegeneratedRoleStillPrunes(t *testing.T) {
 {apiVersion: templates.zaentrum.io/v1alpha1, kind: Template, metadata: {name: x, namespace: $NS}, spec: {gotemplate: "{%s, metadata: {name: a}}"}}
 `
 	f.applyWithRole(fmt.Sprintf(recipe, "apiVersion: networking.k8s.io/v1, kind: NetworkPolicy"), "")
-	f.eventually("[a]", func() any { return f.owned(policyKind) })
+	wait.For(f, func() error { return wait.Equal("owned objects", f.owned(policyKind), "[a]") })
 	f.applyWithRole(fmt.Sprintf(recipe, "apiVersion: v1, kind: ResourceQuota"), "")
 	f.awaitGone(policyKind, "a")
 	f.await("x", "Ready")
@@ -110,14 +111,14 @@ func TestRecipe_PullSecret(t *testing.T) {
 	f.equal(f.field(secretKind, conflict+"/regcred", "data"), "map[k:dg==]")
 
 	t.Log("a retry requests only the object that failed")
-	f.eventually(true, func() any {
+	wait.For(f, func() error {
 		f.requests.take()
 		var requests []string
-		f.eventually(true, func() any {
+		wait.For(f, func() error {
 			requests = append(requests, f.requests.take()...)
-			return len(requests) >= 4
+			return wait.Equal("four requests were sent", len(requests) >= 4, true)
 		})
-		return slices.Equal(requests, matching(requests, conflict+"/secrets/regcred"))
+		return wait.Equal("only the conflict is retried", slices.Equal(requests, matching(requests, conflict+"/secrets/regcred")), true)
 	})
 
 	t.Log("it recovers, and waits for the ServiceAccount of a new namespace")
@@ -145,12 +146,12 @@ func TestRecipe_Tiers(t *testing.T) {
 	const namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: $NS-a, labels: {$NS.example.com/tier: %s}}}"
 	awaitTier := func(pods string, peers int) {
 		f.awaitField(pods, quotaKind, f.ns+"-a/tier", "spec", "hard", "pods")
-		f.eventually([]int{peers}, func() any {
+		wait.For(f, func() error {
 			var counts []int
 			for _, rule := range object.Items(f.field(policyKind, f.ns+"-a/tier", "spec", "ingress")) {
 				counts = append(counts, len(object.Items(rule["from"])))
 			}
-			return counts
+			return wait.Equal("peers of each rule", counts, []int{peers})
 		})
 	}
 	f.applyRecipe("tiers", fmt.Sprintf(namespace, "paid"))

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 func TestFailure_ChangesNothing(t *testing.T) {
@@ -283,7 +284,7 @@ func TestRestart_SlowCacheKeepsStatus(t *testing.T) {
 	})
 	f.requests.take()
 	f.start()
-	f.eventually(true, func() any { return listing.Load() })
+	wait.For(f, func() error { return wait.Equal("listing", listing.Load(), true) })
 	time.Sleep(syncWait)
 	f.equal(matching(f.idle(), "PATCH"), "[]")
 	late.Store(true)

@@ -9,6 +9,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // selectNamespaces is a parameter with the metadata of the active namespaces that have the label $NS/team.
@@ -99,12 +101,12 @@ func TestBrake_IgnoresTerminatingNamespaces(t *testing.T) {
 			for _, name := range append(previews, "env") {
 				f.setTeam(name, "devs")
 			}
-			f.eventually(7, func() any { return f.countInTeams("devs") })
+			wait.For(f, func() error { return wait.Equal("objects that name devs", f.countInTeams("devs"), 7) })
 			f.idle()
 			for _, name := range previews {
 				f.must(f.delete(namespaceKind, f.ns+"-"+name))
 			}
-			f.eventually(1, func() any { return f.countInTeams("devs") })
+			wait.For(f, func() error { return wait.Equal("objects that name devs", f.countInTeams("devs"), 1) })
 			f.setTeam("env", "")
 			f.awaitGone(bindingKind, f.ns+"-env/devs")
 			f.equal(f.await("x", "Ready", "0 objects").Brake.Engaged, false)

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // leftBehind returns the metadata of an object that an earlier instance x owned, as a cluster backup restores it.
@@ -55,7 +57,7 @@ func TestRestoredInstance_OrphansInheritedData(t *testing.T) {
 	f.instance("x", literal())
 	f.await("x", "Ready")
 	f.apply(pvc + leftBehind("old", "PersistentVolumeClaim/$NS/old") + "}")
-	f.eventually("[current]", func() any { return f.owned(kind) })
+	wait.For(f, func() error { return wait.Equal("owned objects", f.owned(kind), "[current]") })
 	f.equal(len(f.list(kind)), 2)
 	f.equal(f.field(kind, "old", "metadata", "deletionTimestamp"), nil)
 }

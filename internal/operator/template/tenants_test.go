@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/test/charttest"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 var (
@@ -47,7 +48,9 @@ func (f *fixture) addNamespace(name, tenant string) {
 
 func (f *fixture) awaitDestinations(tenant string, n int) {
 	f.Helper()
-	f.eventually(n, func() any { return len(object.Items(f.field(projectKind, tenant, "spec", "destinations"))) })
+	wait.For(f, func() error {
+		return wait.Equal("destinations", len(object.Items(f.field(projectKind, tenant, "spec", "destinations"))), n)
+	})
 }
 
 func TestTenants_Lifecycle(t *testing.T) {
@@ -72,7 +75,7 @@ func TestTenants_Lifecycle(t *testing.T) {
 	f.awaitDestinations(acme, 1)
 
 	t.Log("each source and each rendered kind has one watch")
-	f.eventually(1, func() any { return len(f.await("parent", "Ready").Conditions) })
+	wait.For(f, func() error { return wait.Equal("conditions", len(f.await("parent", "Ready").Conditions), 1) })
 	f.idle()
 	requests := accepted.take()
 	for _, resource := range []string{"tenants", "namespaces", "integrationconfigs", "appprojects"} {
@@ -84,7 +87,7 @@ func TestTenants_Lifecycle(t *testing.T) {
 	f.addNamespace(acme+"-new", acme)
 	f.awaitDestinations(acme, 2)
 	f.await(acme, "Ready")
-	f.eventually(1, func() any { return len(f.await("parent", "Ready").Conditions) })
+	wait.For(f, func() error { return wait.Equal("conditions", len(f.await("parent", "Ready").Conditions), 1) })
 	writes := matching(f.idle(), "PATCH")
 	f.equal(len(matching(writes, "/parent/status")), 2)
 	f.equal(len(writes), len(matching(writes, "/"+acme))+2)
@@ -94,7 +97,7 @@ func TestTenants_Lifecycle(t *testing.T) {
 	stop()
 	f.requests.take()
 	f.start()
-	f.eventually(5, func() any { return f.metric("zae_template_watches", "") })
+	wait.For(f, func() error { return wait.Equal("watches", f.metric("zae_template_watches", ""), 5) })
 	f.equal(matching(f.idle(), "PATCH"), "[]")
 
 	t.Log("a broken child affects no sibling")
@@ -130,7 +133,7 @@ func TestTenants_Lifecycle(t *testing.T) {
 	f.must(f.delete(instanceKind, "parent"))
 	f.awaitGone(instanceKind, "parent")
 	f.equal(len(f.list(projectKind))+len(f.list(instanceKind)), 0)
-	f.eventually(0, func() any { return f.metric("zae_template_watches", "") })
+	wait.For(f, func() error { return wait.Equal("watches", f.metric("zae_template_watches", ""), 0) })
 }
 
 func TestHelm_OneDownloadAndTeardownWithoutRegistry(t *testing.T) {

@@ -22,6 +22,7 @@ import (
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 func (f *fixture) startWithWebhook() (stop func()) {
@@ -50,8 +51,8 @@ func TestStrict(t *testing.T) {
 		"sync: strict", `ignoreFields: ["spec.roles[*].jwtTokens", metadata.finalizers, metadata.labels]`)
 	f.instance("x", literal("owner"))
 	f.await("x", "Ready")
-	f.eventually(true, func() any { // the API server loads the configuration asynchronously
-		return apierrors.IsForbidden(f.admin.Delete(t.Context(), f.ref(projectKind, "p"), client.DryRunAll))
+	wait.For(f, func() error { // the API server loads the configuration asynchronously
+		return wait.Equal("the deletion is denied", apierrors.IsForbidden(f.admin.Delete(t.Context(), f.ref(projectKind, "p"), client.DryRunAll)), true)
 	})
 	f.denied(f.delete(projectKind, "p"), "cannot delete", f.ns+"/x")
 	f.denied(f.patch(projectKind, "p", "spec: {description: edited}"), "spec.description", f.ns+"/x")
@@ -115,7 +116,7 @@ func TestStrict(t *testing.T) {
 		stopStandby := f.startWithWebhook()
 		var config registrationv1.ValidatingWebhookConfiguration
 		f.must(f.admin.Get(t.Context(), client.ObjectKey{Name: Name}, &config))
-		f.eventually(nil, func() any {
+		wait.For(f, func() error {
 			conn, err := tls.Dial("tcp", f.options.WebhookURL.Host, &tls.Config{RootCAs: certPool(config.Webhooks[0].ClientConfig.CABundle)})
 			if err != nil {
 				return err

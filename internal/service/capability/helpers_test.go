@@ -25,7 +25,6 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
@@ -38,6 +37,7 @@ import (
 	"zaentrum.io/zae/internal/test/clustertest"
 	"zaentrum.io/zae/internal/test/tier"
 	"zaentrum.io/zae/internal/test/upstreamtest"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 const (
@@ -371,9 +371,7 @@ func (f *fixture) createWidget(change func(metav1.Object)) *unstructured.Unstruc
 	widget.SetName("data")
 	change(widget)
 	// Discovery can lag behind the Established condition.
-	f.check(wait.PollUntilContextTimeout(f.Context(), 100*time.Millisecond, waitTimeout, true, func(ctx context.Context) (bool, error) {
-		return f.admin.kube.Create(ctx, widget) == nil, nil
-	}))
+	wait.For(f, func() error { return f.admin.kube.Create(f.Context(), widget) })
 	return widget
 }
 
