@@ -13,6 +13,8 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 // fakeKubelet runs the containers of a pod as local processes, with the real restic, BusyBox and PostgreSQL tools. The scripts
@@ -27,16 +29,24 @@ type fakeKubelet struct {
 const sharedGroup = 4000
 
 func newKubelet(t *testing.T) *fakeKubelet {
-	if testing.Short() {
-		t.Skip("needs restic: skipped with -short")
-	}
+	restic := needProgram(t, "restic")
+	needProgram(t, "busybox")
 	k := &fakeKubelet{T: t, dir: publicTempDir(t)}
-	restic, err := exec.LookPath("restic")
-	k.must(err)
 	// The key of this repository is cheap to derive, which saves half a second in each call of restic.
 	k.shell(`mkdir -m 777 "$1/bin" "$1/pods" "$1/volumes" && cp "$2" "$1/bin" && busybox --install -s "$1/bin" &&
 		cp -r testdata/empty-repository "$1/repository" && cd "$1/repository" && mkdir data index locks snapshots && chmod -R a+rwX .`, k.dir, restic)
 	return k
+}
+
+// needProgram returns the path of a program that the integration tier installs.
+func needProgram(t *testing.T, name string) string {
+	t.Helper()
+	tier.Integration(t, name)
+	path, err := exec.LookPath(name)
+	if err != nil {
+		tier.Missing(t, name)
+	}
+	return path
 }
 
 // publicTempDir is like t.TempDir, but other users can enter it, and its path is short enough for a socket.

@@ -11,9 +11,7 @@ import (
 
 // The scripts are checked as they are joined, since their parts share variables.
 func TestScripts_PassShellCheck(t *testing.T) {
-	if testing.Short() {
-		t.Skip("needs ShellCheck: skipped with -short")
-	}
+	needProgram(t, "shellcheck")
 	t.Parallel()
 	for name, script := range map[string]string{"restic": resticScript(), "postgres": postgresScript(), "copy": datacopy.Script()} {
 		// SC2015 is about "a && b || exit", and SC2016 about the single quotes around the programs of sh -c and awk.

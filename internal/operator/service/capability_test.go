@@ -3,14 +3,12 @@ package service_test
 import (
 	"fmt"
 	"net/http"
-	"os"
 	"slices"
 	"strings"
 	"testing"
 
 	"zaentrum.io/zae/internal/service/capability"
 	"zaentrum.io/zae/internal/test/clustertest"
-	"zaentrum.io/zae/internal/test/tier"
 	"zaentrum.io/zae/internal/test/upstreamtest"
 	"zaentrum.io/zae/internal/test/wait"
 )
@@ -133,10 +131,7 @@ func TestCapability_ClaimAndBlockedUninstall(t *testing.T) {
 }
 
 func TestCapability_AdoptsHelmInstallations(t *testing.T) {
-	tier.Slow(t)
-	if os.Getenv("ZAE_HELM") == "" {
-		t.Skip("needs the helm command: set ZAE_HELM to its path")
-	}
+	upstreamtest.NeedHelm(t)
 	f, config := startCluster(t), clustertest.Config(t)
 	for _, id := range []string{capability.CloudNativePG, capability.Meilisearch} {
 		upstreamtest.Helm(t, config, "install", "-n", f.namespace, "their-"+id, upstreamtest.ChartDir(t, id), "--set", "standIn.crds=null")

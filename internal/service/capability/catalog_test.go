@@ -48,7 +48,7 @@ workloads:
 func TestCatalog_RejectsInvalidOverrides(t *testing.T) {
 	t.Parallel()
 	for fields, want := range map[string]string{
-		"chrat: {}":                                                 "unknown field",
+		"chrat: {}":                                                 "chrat",
 		"chart: {version: ^1.0}":                                    "exact semantic version",
 		"chart: {repo: 'http://plain.example'}":                     "must start with",
 		"upgradeFrom: any":                                          "exact semantic version",

@@ -13,6 +13,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 func listen(t *testing.T) net.Listener {
@@ -58,8 +60,9 @@ func startRedis(t *testing.T, config string) (address string) {
 }
 
 func TestVerify_Redis(t *testing.T) {
-	if testing.Short() {
-		t.Skip("skipped with -short: needs redis-server")
+	tier.Integration(t, "redis-server")
+	if _, err := exec.LookPath("redis-server"); err != nil {
+		tier.Missing(t, "redis-server")
 	}
 	t.Parallel()
 	n := fakeNetwork{

@@ -47,14 +47,21 @@ func StandIns(tb testing.TB) (catalogFile, registryHost string) {
 	return catalogFile, registry.Host
 }
 
-// Helm runs $ZAE_HELM against a test cluster and returns its standard output. It skips the test in the fast tier or if
-// the variable is not set.
+// NeedHelm skips the test in the fast tier, with -short, or unless ZAE_HELM is set.
+func NeedHelm(tb testing.TB) {
+	tb.Helper()
+	const what = "the helm command in ZAE_HELM"
+	tier.Slow(tb)
+	tier.Integration(tb, what)
+	if os.Getenv("ZAE_HELM") == "" {
+		tier.Missing(tb, what)
+	}
+}
+
+// Helm runs $ZAE_HELM against a test cluster and returns its standard output. It calls [NeedHelm].
 func Helm(tb testing.TB, config *rest.Config, args ...string) string {
 	tb.Helper()
-	tier.Slow(tb)
-	if os.Getenv("ZAE_HELM") == "" {
-		tb.Skip("needs the helm command: set ZAE_HELM to its path")
-	}
+	NeedHelm(tb)
 	home := tb.TempDir()
 	kubeconfig := filepath.Join(home, "kubeconfig")
 	check(tb, clientcmd.WriteToFile(clientcmdapi.Config{
