@@ -66,7 +66,7 @@ func TestFromSecret_AgreesWithLibpq(t *testing.T) {
 		}
 		keys := []string{"PGHOST=" + c.Host, "PGPORT=" + c.Port, "PGUSER=" + c.Username, "PGPASSWORD=" + c.Password, "PGDATABASE=" + c.Database}
 		for uri, env := range map[string][]string{c.URI: nil, "": keys} {
-			psql := exec.CommandContext(t.Context(), "psql", "-XAtwd", uri, "-c", "SELECT current_user, current_database()")
+			psql := exec.CommandContext(t.Context(), server.Program("psql"), "-XAtwd", uri, "-c", "SELECT current_user, current_database()")
 			psql.Env = append(env, "HOME="+t.TempDir(), "LC_ALL=C")
 			if out, err := psql.CombinedOutput(); string(out) != user+"|"+database+"\n" {
 				t.Errorf("%s, with the URI %q: got %s, %v", rest, uri, out, err)
