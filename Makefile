@@ -44,6 +44,7 @@ CORES         := $(shell cores=$$(getconf _NPROCESSORS_ONLN) && echo $$((cores <
 PARALLEL      := -p $(shell echo $$((2 * $(CORES)))) -parallel $(shell echo $$((4 * $(CORES))))
 # golangci-lint runs vet.
 GOTEST         = go run "$(CURDIR)/hack/gotest/main.go" -vet=off -timeout $(if $(ZAE_TEST_ALL)$(ZAE_TEST_VALUES),4h,45m) -toolexec '"$(CURDIR)/hack/toolexec" "$(CACHE)/../zae-test-binaries"'
+# CPU limits the speed of the tests and their servers, so they trade memory for it too.
 LESS_GC       := GOGC=400
 ASSETS        := KUBEBUILDER_ASSETS="$$(cd testbed && go run ./cmd/testbed assets)"
 TESTBED_TEST   = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST)

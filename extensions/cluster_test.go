@@ -115,6 +115,7 @@ func (c *cluster) await(name, want string) {
 // helm runs the helm command against the cluster.
 func (c *cluster) helm(args ...string) {
 	c.Helper()
+	tier.Uncached()
 	helm := program(c, cmp.Or(os.Getenv("ZAE_HELM"), "helm"))
 	if out, err := exec.CommandContext(c.Context(), helm, append(args, "--kubeconfig", c.kubeconfig)...).CombinedOutput(); err != nil {
 		c.Fatalf("helm %v: %v\n%s", args, err, out)

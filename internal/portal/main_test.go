@@ -58,7 +58,6 @@ var server struct {
 const limitedUser = "portal-api"
 
 func TestMain(m *testing.M) {
-	clustertest.TuneForWaiting()
 	flag.Parse()
 	ctrllog.SetLogger(logr.Discard())
 	code := postgrestest.Run(m)

@@ -24,7 +24,6 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	clustertest.TuneForWaiting()
 	log.SetLogger(logr.Discard())
 	os.Exit(clustertest.Run(m))
 }

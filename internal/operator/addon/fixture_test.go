@@ -58,7 +58,6 @@ var renderPool *worker.Pool
 
 func TestMain(m *testing.M) {
 	workertest.Serve()
-	clustertest.TuneForWaiting()
 	flag.Parse()
 	ctrl.SetLogger(logr.Discard())
 	var err error

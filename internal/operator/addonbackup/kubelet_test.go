@@ -159,7 +159,7 @@ func (k *fakeKubelet) environment(pod *corev1.Pod, c corev1.Container, root stri
 		}
 		mounts[m.MountPath] = dir
 	}
-	env := map[string]string{}
+	env := map[string]string{"GOMAXPROCS": "1", "GOGC": "400"} // saves a quarter of the CPU time of each short run of restic
 	for _, source := range c.EnvFrom {
 		for name, value := range secret(source.SecretRef.Name) {
 			env[name] = string(value)

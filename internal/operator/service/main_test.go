@@ -47,7 +47,6 @@ var server struct {
 
 func TestMain(m *testing.M) {
 	workertest.Serve()
-	clustertest.TuneForWaiting()
 	ctrl.SetLogger(logr.Discard())
 	dir, err := os.MkdirTemp("", "zae-audit-")
 	utilruntime.Must(err)

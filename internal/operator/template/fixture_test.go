@@ -46,7 +46,6 @@ func TestMain(m *testing.M) {
 	workertest.Serve()
 	ctrl.SetLogger(logr.Discard())
 	serveController()
-	clustertest.TuneForWaiting()
 	os.Exit(clustertest.Run(m, func(env *envtest.Environment) { env.CRDDirectoryPaths = []string{"../../../deploy/crds"} }))
 }
 

@@ -49,7 +49,6 @@ const (
 var auditLog string
 
 func TestMain(m *testing.M) {
-	clustertest.TuneForWaiting()
 	ctrllog.SetLogger(logr.Discard())
 	dir, err := os.MkdirTemp("", "capability")
 	if err != nil {

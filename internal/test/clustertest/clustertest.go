@@ -4,12 +4,8 @@ package clustertest
 
 import (
 	"errors"
-	"flag"
 	"fmt"
 	"os"
-	"runtime"
-	"runtime/debug"
-	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -19,7 +15,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
@@ -49,7 +44,7 @@ func Start(configure ...func(*envtest.Environment)) (*envtest.Environment, *rest
 				f(env)
 			}
 		}
-		config, err := startWithLessGC(env)
+		config, err := env.Start()
 		if err == nil {
 			return env, config, nil
 		}
@@ -57,30 +52,6 @@ func Start(configure ...func(*envtest.Environment)) (*envtest.Environment, *rest
 			return nil, nil, err
 		}
 	}
-}
-
-// gcPercent trades memory for CPU, which limits the speed of these tests.
-const gcPercent = 400
-
-var environment sync.Mutex
-
-// startWithLessGC sets GOGC only while the servers start, so that it does not affect what a benchmark runs. envtest
-// has no option for their environment.
-func startWithLessGC(env *envtest.Environment) (*rest.Config, error) {
-	environment.Lock()
-	defer environment.Unlock()
-	if os.Getenv("GOGC") == "" {
-		utilruntime.Must(os.Setenv("GOGC", strconv.Itoa(gcPercent)))
-		defer os.Unsetenv("GOGC")
-	}
-	return env.Start()
-}
-
-// TuneForWaiting suits a package whose tests mostly wait for a controller. It runs more of them than there are cores,
-// unless -parallel is passed, and collects garbage less often. Call it from TestMain, before the flags are parsed.
-func TuneForWaiting() {
-	utilruntime.Must(flag.Set("test.parallel", strconv.Itoa(max(8, runtime.GOMAXPROCS(0)))))
-	debug.SetGCPercent(gcPercent)
 }
 
 // Permissions expands RBAC rules into the attributes of cluster-wide access reviews.

@@ -4,8 +4,6 @@ package wait
 import (
 	"fmt"
 	"time"
-
-	"zaentrum.io/zae/internal/test/tier"
 )
 
 // T is the part of a test or a test script that reports a failure.
@@ -13,9 +11,12 @@ type T interface {
 	Fatalf(format string, args ...any)
 }
 
+// defaultTimeout is below the controllers' resync period, so that a resync cannot hide a missed event.
+const defaultTimeout = 4 * time.Minute
+
 // The pause between two checks grows with the time waited, because most checks are requests to a server.
 const (
-	minPause = 5 * time.Millisecond
+	minPause = 15 * time.Millisecond
 	maxPause = 500 * time.Millisecond
 )
 
@@ -24,7 +25,7 @@ func For(t T, check func() error) {
 	if h, ok := t.(interface{ Helper() }); ok {
 		h.Helper()
 	}
-	if err := Within(tier.Pick(3*time.Minute, 10*time.Minute), check); err != nil {
+	if err := Within(defaultTimeout, check); err != nil {
 		t.Fatalf("%v", err)
 	}
 }
@@ -41,7 +42,7 @@ func Within(timeout time.Duration, check func() error) error {
 		if waited > timeout {
 			return fmt.Errorf("timed out after %s: %w", timeout, err)
 		}
-		time.Sleep(min(minPause+waited/4, maxPause))
+		time.Sleep(min(minPause+waited/2, maxPause))
 	}
 }
 
