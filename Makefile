@@ -56,7 +56,7 @@ NODE_TESTS     = $(TESTBED_TEST) ./nodetest -count=1 -v -run '$(or $(RUN),.)'
 RACE_FAST     := $(patsubst %,./internal/%,client kube/lastwrite login)
 RACE_ALL      := $(patsubst %,./internal/%/...,addon/engine chart client kube/apply kube/lastwrite login operator portal render/worker service/capability telemetry)
 # These take longest, so they start first and the others run while they wait.
-LONG_TESTS    := $(patsubst %,./internal/%,operator/service operator/addon operator/template portal)
+LONG_TESTS    := $(patsubst %,./internal/%,operator/service operator/addonbackup operator/addon portal operator/template)
 # The settings page is built if Node.js is installed; PAGE=no omits it. Tests and releases require it.
 NODE          := $(shell hack/page node)
 PAGE          ?= $(if $(NODE)$(filter test test-main test-e2e test-testbed test-versions test-node test-cluster test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)
@@ -93,7 +93,7 @@ demo: need-linux $(BUILD_NEEDS) ## run zae on a local control plane; KEEP=1 leav
 .PHONY: test
 test: need-linux $(BUILD_NEEDS) ## run the unit tests, the page's tests and the main job
 	@$(BUILD_ZAE) testbed
-	@hack/stages .cache/stages/test $(if $(filter no,$(SHORT)),test-integration,test-unit) page-test test-main
+	@MAKE='make -o testbed -o bin/zae' hack/stages .cache/stages/test $(if $(filter no,$(SHORT)),test-integration,test-unit) page-test test-main
 
 .PHONY: check
 check: lint web/node_modules/.checked test-unit ## lint, and run the unit tests that a change affects

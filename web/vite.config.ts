@@ -21,6 +21,8 @@ export default defineConfig({
     // Loading jsdom and React costs more than most test files, so they share one worker.
     isolate: false,
     poolOptions: { forks: { singleFork: true } },
+    // The sign-in tests redirect, which jsdom reports as an error.
+    onConsoleLog: (text) => !text.includes('Not implemented: navigation'),
     restoreMocks: true,
     unstubGlobals: true,
     // Generous timeouts keep a busy machine from failing tests.

@@ -15,6 +15,7 @@ import (
 	"path"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -97,10 +98,22 @@ func (r *report) add(e event) {
 	case "output":
 		r.running[e.testID] = append(r.running[e.testID], e.Output)
 	case "pass", "skip", "fail":
+		r.addDuration(e)
 		r.finish(e.testID, e.Action)
 	}
-	if e.Elapsed >= 1 {
-		r.slow = append(r.slow, e)
+}
+
+// ranFor matches the message of a test that queues for a slot of its own, which Go counts as part of its duration.
+var ranFor = regexp.MustCompile(`: ran for (\d+) s, excluding`)
+
+func (r *report) addDuration(result event) {
+	for _, line := range r.running[result.testID] {
+		if match := ranFor.FindStringSubmatch(line); match != nil {
+			result.Elapsed, _ = strconv.ParseFloat(match[1], 64) // it has only digits
+		}
+	}
+	if result.Elapsed >= 1 {
+		r.slow = append(r.slow, result)
 	}
 }
 

@@ -27,9 +27,10 @@ func TestRun(t *testing.T) {
 
 func TestSummary_CountsFailedPackagesAndRanksTests(t *testing.T) {
 	var out strings.Builder
-	r := report{out: &out, notes: map[string][]testID{}, results: map[string]int{}}
+	r := report{out: &out, running: map[testID][]string{}, notes: map[string][]testID{}, results: map[string]int{}}
 	r.add(event{testID: testID{"a", "TestQuick"}, Action: "pass", Elapsed: 0.1})
-	r.add(event{testID: testID{"a", "TestSlow"}, Action: "pass", Elapsed: 2})
+	r.add(event{testID: testID{"a", "TestSlow"}, Action: "output", Output: " a_test.go:1: ran for 2 s, excluding the wait for a slot\n"})
+	r.add(event{testID: testID{"a", "TestSlow"}, Action: "pass", Elapsed: 200})
 	r.add(event{testID: testID{"a", "TestSlower"}, Action: "fail", Elapsed: 30})
 	r.add(event{testID: testID{Package: "a"}, Action: "fail", Elapsed: 33})
 	r.add(event{testID: testID{Package: "b"}, Action: "fail"})
