@@ -1,18 +1,15 @@
 package install
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/go-logr/logr"
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -21,6 +18,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 func TestMain(m *testing.M) {
@@ -78,15 +76,14 @@ func (c *testCluster) create(text string) manifest.Object {
 	c.Helper()
 	o := parse(c.T, text)
 	o.Unstructured().SetNamespace("zaentrum")
-	var err error
-	_ = wait.PollUntilContextTimeout(c.Context(), 100*time.Millisecond, time.Minute, true, func(ctx context.Context) (bool, error) {
+	wait.For(c, func() error { // a new CRD takes a moment to be served
 		u := o.Clone().Unstructured()
-		if err = c.kube.Create(ctx, u); err == nil { // a new CRD takes a moment to be served
-			o.Tree = u.Object
+		if err := c.kube.Create(c.Context(), u); err != nil {
+			return err
 		}
-		return err == nil, nil
+		o.Tree = u.Object
+		return nil
 	})
-	c.must(err)
 	return o
 }
 

@@ -22,7 +22,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/wait"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -32,6 +31,7 @@ import (
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/test/charttest"
 	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // Package helmrelease guards Helm by overriding methods of Helm's clients. If a new Helm version calls other methods, the
@@ -79,10 +79,12 @@ var helmGuards = map[string]func(*guardedRelease){
 		thing := &unstructured.Unstructured{}
 		thing.SetGroupVersionKind(schema.GroupVersionKind{Group: r.key.Namespace + ".example", Version: "v1", Kind: "Thing"})
 		text := fmt.Sprintf("{apiVersion: %s, kind: Thing, metadata: {name: a, labels: {from: chart}}}", thing.GetAPIVersion())
-		r.check(wait.PollUntilContextTimeout(r.Context(), 100*time.Millisecond, waitTimeout, true, func(ctx context.Context) (bool, error) {
-			served := r.apply(r.crdYAML(), text) == nil
-			return served && r.admin.kube.Get(ctx, client.ObjectKey{Namespace: r.key.Namespace, Name: "a"}, thing) == nil, nil
-		}))
+		wait.For(r, func() error {
+			if err := r.apply(r.crdYAML(), text); err != nil {
+				return err
+			}
+			return r.admin.kube.Get(r.Context(), client.ObjectKey{Namespace: r.key.Namespace, Name: "a"}, thing)
+		})
 		r.check(r.admin.kube.Patch(r.Context(), thing, client.RawPatch(types.MergePatchType, []byte(`{"metadata": {"labels": {"from": "user"}}}`))))
 		r.check(r.apply(r.crdYAML(), text))
 		r.check(r.admin.kube.Get(r.Context(), client.ObjectKeyFromObject(thing), thing))
