@@ -27,24 +27,23 @@ type program struct {
 type module struct {
 	dir      string // relative to testbed/
 	require  string // the module path whose version names the build
-	duration string // of a cold build on two cores, for progress output
 	ldflags  func(version string) []string
 	programs []program
 }
 
 func modules() []module {
 	return []module{{
-		dir: "etcd", require: "go.etcd.io/etcd/server/v3", duration: "half a minute",
+		dir: "etcd", require: "go.etcd.io/etcd/server/v3",
 		programs: []program{
 			{"etcd", "go.etcd.io/etcd/server/v3", func(b *Binaries) *string { return &b.Etcd }},
 		},
 	}, {
-		dir: "kwok", require: "sigs.k8s.io/kwok", duration: "a minute",
+		dir: "kwok", require: "sigs.k8s.io/kwok",
 		programs: []program{
 			{"kwok", "sigs.k8s.io/kwok/cmd/kwok", func(b *Binaries) *string { return &b.Kwok }},
 		},
 	}, {
-		dir: "kubernetes", require: "k8s.io/kubernetes", duration: "six minutes",
+		dir: "kubernetes", require: "k8s.io/kubernetes",
 		// Clients reject a server that reports no version.
 		ldflags: func(version string) []string {
 			const p = "k8s.io/component-base/version."
@@ -108,7 +107,7 @@ func (m module) build(ctx context.Context, dir, cache string, bins *Binaries, pr
 		names, packages = append(names, p.name), append(packages, p.pkg)
 	}
 	what := strings.Join(names, ", ") + " " + version
-	progress("building %s (takes about %s; the result is cached)", what, m.duration)
+	progress("building %s (the result is cached)", what)
 	start := time.Now()
 	out, err := os.MkdirTemp(cache, "build-")
 	if err != nil {

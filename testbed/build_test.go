@@ -32,7 +32,7 @@ func tinyModule(t *testing.T) (module, string) {
 		}
 	}
 	return module{
-		dir: "tiny", require: "example.com/dep", duration: "a moment",
+		dir: "tiny", require: "example.com/dep",
 		ldflags:  func(version string) []string { return []string{"-X", "example.com/dep.Version=" + version} },
 		programs: []program{{"tiny", "example.com/tiny", func(b *Binaries) *string { return &b.Etcd }}},
 	}, dir
@@ -61,7 +61,7 @@ func TestBuild_SharesConcurrentBuilds(t *testing.T) {
 			t.Errorf("built %s and %s", paths[0], path)
 		}
 	}
-	if n := strings.Count(progress.String(), "building tiny v1.2.3 (takes about a moment; the result is cached)\n"); n != 1 {
+	if n := strings.Count(progress.String(), "building tiny v1.2.3 (the result is cached)\n"); n != 1 {
 		t.Errorf("built %d times:\n%s", n, progress.String())
 	}
 	if out, err := exec.Command(paths[0]).CombinedOutput(); err != nil || string(out) != "v1.2.3\n" {

@@ -25,6 +25,9 @@ func installFromConda(ctx context.Context, cache, version string, progress progr
 		return "", fmt.Errorf("invalid version %q; use a version such as %s", version, condaVersion)
 	}
 	return fillOnce(ctx, filepath.Join(cache, "kubernetes-"+version), progress, func(prefix string) error {
+		if _, err := findConda(); err != nil {
+			return err
+		}
 		progress("installing Kubernetes %s from conda-forge", version)
 		return CondaCreate(ctx, prefix, "kubernetes-server="+version, "kubernetes-client="+version)
 	})
@@ -37,15 +40,22 @@ func KubernetesVersion() string {
 
 // CondaCreate installs packages from conda-forge into a new prefix.
 func CondaCreate(ctx context.Context, prefix string, packages ...string) error {
-	for _, tool := range []string{"micromamba", "mamba", "conda"} {
-		if _, err := exec.LookPath(tool); err != nil {
-			continue
-		}
-		args := []string{"create", "--prefix", prefix, "--yes", "--quiet", "--override-channels", "--channel", "conda-forge"}
-		if output, err := exec.CommandContext(ctx, tool, append(args, packages...)...).CombinedOutput(); err != nil {
-			return fmt.Errorf("%s: %w\n%s", tool, err, bytes.TrimSpace(output))
-		}
-		return nil
+	tool, err := findConda()
+	if err != nil {
+		return err
 	}
-	return errors.New("none of micromamba, mamba and conda is installed")
+	args := []string{"create", "--prefix", prefix, "--yes", "--quiet", "--override-channels", "--channel", "conda-forge"}
+	if output, err := exec.CommandContext(ctx, tool, append(args, packages...)...).CombinedOutput(); err != nil {
+		return fmt.Errorf("%s: %w\n%s", tool, err, bytes.TrimSpace(output))
+	}
+	return nil
+}
+
+func findConda() (string, error) {
+	for _, tool := range []string{"micromamba", "mamba", "conda"} {
+		if _, err := exec.LookPath(tool); err == nil {
+			return tool, nil
+		}
+	}
+	return "", errors.New("none of micromamba, mamba and conda is installed")
 }

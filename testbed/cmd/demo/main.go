@@ -127,7 +127,7 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 		d.waitDeleted(name)
 	}
 	if d.err == nil {
-		fmt.Println("\ndemo: done")
+		fmt.Println("\ndemo: done; make demo KEEP=1 leaves zae and its page running")
 	}
 	return d.err
 }
@@ -228,7 +228,7 @@ func printPageURL(ctx context.Context, client *http.Client, s *stack.Stack) erro
 	defer resp.Body.Close()
 	switch resp.StatusCode {
 	case http.StatusOK:
-		fmt.Println("settings page: " + s.Page() + "  (sign in as admin; KEEP=1 make demo leaves it up)")
+		fmt.Println("settings page: " + s.Page() + "  (sign in as admin)")
 	case http.StatusNotImplemented:
 		fmt.Println("settings page: not included in this binary; install Node.js and run make build without PAGE=no")
 	default:
