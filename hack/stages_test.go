@@ -38,8 +38,8 @@ func TestStages_ContinueAndRerunWhatFailed(t *testing.T) {
 		if !strings.HasSuffix(string(out), "\ntotal: "+step.total+"\n") {
 			t.Errorf("%s: the last line is not the total %q:\n%s", step.env, step.total, out)
 		}
-		if !strings.Contains(string(out), "\n  skipped: test of a\nb ") {
-			t.Errorf("%s: the table lacks the skipped test:\n%s", step.env, out)
+		if !strings.Contains(string(out), "\na:\n  skipped: test of a\nb:\n") {
+			t.Errorf("%s: the summary lacks the skipped test:\n%s", step.env, out)
 		}
 	}
 }

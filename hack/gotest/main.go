@@ -170,7 +170,7 @@ func (r *report) note(text string, test testID) {
 
 // These limit the lists in the summary.
 const (
-	maxNames   = 6
+	maxNames   = 3
 	maxSlowest = 20
 )
 
@@ -197,7 +197,7 @@ func describe(tests []testID) string {
 		slices.Sort(names)
 		return strings.Join(names, ", ")
 	}
-	if len(counts) > 2*maxNames {
+	if len(counts) > maxNames {
 		return fmt.Sprintf("%d tests in %d packages", len(tests), len(counts))
 	}
 	var packages []string
