@@ -5,6 +5,7 @@ package stack
 import (
 	"bytes"
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"io"
@@ -31,6 +32,8 @@ type Options struct {
 	Namespace string
 	// Primary is the path of the example's primary server, built from examples/example/primary.
 	Primary string
+	// SetUpPrimary gives that server what its chart would give an isolated addon, but keeps its notes in memory.
+	SetUpPrimary bool
 	// OperatorArgs and APIArgs are added to the programs' arguments.
 	OperatorArgs, APIArgs []string
 	// Apps serves isolated addons on the API's port, at the URLs that [Stack.AppURL] returns.
@@ -300,10 +303,15 @@ func (s *Stack) startPrimary(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	s.Primary, err = s.Bed.Run(ctx, testbed.Program{
+	program := testbed.Program{
 		Name: "primary-" + s.Namespace, Path: s.options.Primary, Args: []string{"-addr", addr},
 		Ready: testbed.HTTPReady(http.DefaultClient, "http://"+addr+"/.well-known/zaentrum-capability.json"),
-	})
+	}
+	if s.options.SetUpPrimary {
+		program.Args = append(program.Args, "-memory")
+		program.Env = []string{"EXAMPLE_CONFIG_KEY=" + rand.Text(), "OIDC_ISSUER=" + s.URL + "/api/portal/identity/example"}
+	}
+	s.Primary, err = s.Bed.Run(ctx, program)
 	return addr, err
 }
 

@@ -18,7 +18,7 @@ var (
 )
 
 func writeConsole(w http.ResponseWriter, r *http.Request, o Options) {
-	notes, dbErr := o.Database.list(r.Context())
+	notes, dbErr := o.store().list(r.Context())
 	var page bytes.Buffer
 	err := console.Execute(&page, map[string]any{
 		"Service": o.Service, "Version": o.Version, "Issuer": o.Issuer, "MaxLength": maxNoteLength,

@@ -13,10 +13,18 @@ import (
 type Options struct {
 	Service, Version string
 	Database         *Database // nil for none
+	Memory           *Memory   // replaces Database if set
 	Issuer           string
 	Log              *slog.Logger
 	ConfigKey        string // secret
 	Data             string // directory; empty for none
+}
+
+func (o Options) store() noteStore {
+	if o.Memory != nil {
+		return o.Memory
+	}
+	return o.Database
 }
 
 // Manifest is the addon's capability document.
@@ -113,11 +121,11 @@ const (
 
 // NewHandler serves the manifest, the setup status, the notes, the console and a health check.
 func NewHandler(o Options) http.Handler {
-	notes := &notesAPI{db: o.Database, auth: &authenticator{issuer: o.Issuer}, log: cmp.Or(o.Log, slog.Default())}
+	notes := &notesAPI{db: o.store(), auth: &authenticator{issuer: o.Issuer}, log: cmp.Or(o.Log, slog.Default())}
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET "+manifestPath, func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, http.StatusOK, manifest(o)) })
 	mux.HandleFunc("GET "+setupPath, func(w http.ResponseWriter, r *http.Request) {
-		_, err := o.Database.list(r.Context())
+		_, err := o.store().list(r.Context())
 		writeJSON(w, http.StatusOK, status(o, err))
 	})
 	mux.HandleFunc("GET "+notesPath, notes.list)
@@ -187,6 +195,9 @@ func status(o Options, dbErr error) Status {
 		}
 	}
 	state, summary := diagnose(dbErr)
+	if o.Memory != nil {
+		summary = "notes are kept in memory, until this server stops"
+	}
 	add("database", state, summary)
 	if o.ConfigKey == "" {
 		add("encryption", stateNeedsSetup, "no encryption key is set")

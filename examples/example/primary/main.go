@@ -36,6 +36,7 @@ func run(ctx context.Context, args []string, getenv func(string) string, stderr 
 		o       Options
 		addr    string
 		check   string
+		memory  bool
 		migrate bool
 		worker  bool
 	)
@@ -45,6 +46,7 @@ func run(ctx context.Context, args []string, getenv func(string) string, stderr 
 	flags.StringVar(&o.Version, "version", "dev", "version the manifest reports")
 	flags.StringVar(&o.Service, "service", "example", "name of the addon")
 	flags.StringVar(&o.Data, "data", "", "`directory` to keep data in; none when empty")
+	flags.BoolVar(&memory, "memory", false, "keep the notes in memory instead of the database")
 	flags.BoolVar(&migrate, "migrate", false, "bring the database up to date and exit")
 	flags.BoolVar(&worker, "worker", false, "run the worker, which counts the words of new notes")
 	flags.StringVar(&check, "check", "", "fetch a manifest from this `URL`, check it and exit")
@@ -58,6 +60,9 @@ func run(ctx context.Context, args []string, getenv func(string) string, stderr 
 	o.Log = log
 	o.Database = openDatabase(ctx, getenv("DATABASE_URL"))
 	defer o.Database.close()
+	if memory {
+		o.Memory = &Memory{}
+	}
 	o.Issuer = getenv("OIDC_ISSUER")
 	o.ConfigKey = getenv("EXAMPLE_CONFIG_KEY")
 	switch {

@@ -13,7 +13,7 @@ const maxNoteLength = 500
 
 // notesAPI serves a public notice board: anyone can read it, and signed-in users can add to it.
 type notesAPI struct {
-	db   *Database
+	db   noteStore
 	auth *authenticator
 	log  *slog.Logger
 }

@@ -123,3 +123,16 @@ func TestNotes_AreStoredCountedAndShown(t *testing.T) {
 	options.Data = "/nowhere"
 	expect(NewHandler(options), setupPath, `{"state":"degraded"`)
 }
+
+func TestNotes_InMemory(t *testing.T) {
+	issuer, sign := fakeIssuer(t)
+	h := NewHandler(Options{Memory: &Memory{}, Issuer: issuer, ConfigKey: "key"})
+	post(h, sign(time.Minute), `{"text": "first note"}`)
+	page := httptest.NewRecorder()
+	h.ServeHTTP(page, httptest.NewRequest(http.MethodGet, "/", nil))
+	for _, want := range []string{"first note", "Setup: ready", "in memory"} {
+		if !strings.Contains(page.Body.String(), want) {
+			t.Errorf("the console lacks %q:\n%s", want, page.Body)
+		}
+	}
+}

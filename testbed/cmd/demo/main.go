@@ -1,5 +1,5 @@
 // Command demo installs, upgrades and removes an addon on a local control plane, and shows services and tenant
-// templates. Pods are simulated, so only the example addon, whose server runs as a local process, serves pages.
+// templates. Pods are simulated, so only the example addon, whose server runs as a local process, really runs.
 // With REAL=1 in the environment, the example addon and its database run on a real node instead.
 package main
 
@@ -9,6 +9,7 @@ import (
 	"flag"
 	"fmt"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"os/signal"
 	"strings"
@@ -73,7 +74,12 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 	if err := stack.InstallCRDs(ctx, bed); err != nil {
 		return err
 	}
-	s, err := stack.Start(ctx, stack.Options{Bed: bed, Zae: zae, Namespace: namespace, Primary: primary, Apps: true, Progress: os.Stdout})
+	placeholder := httptest.NewServer(http.HandlerFunc(servePlaceholder))
+	defer placeholder.Close()
+	s, err := stack.Start(ctx, stack.Options{
+		Bed: bed, Zae: zae, Namespace: namespace, Primary: primary, SetUpPrimary: true, Apps: true, Progress: os.Stdout,
+		APIArgs: []string{"--resolve", "*=" + placeholder.Listener.Addr().String()},
+	})
 	if err != nil {
 		return err
 	}
@@ -105,7 +111,6 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 	if keep && d.err == nil {
 		return keepRunning(ctx, s)
 	}
-	d.page()
 	title("Remove the addon and keep its values")
 	d.zae("addon", "remove", "example", "--keep-values", "--yes")
 	d.waitDeleted("example")
@@ -146,12 +151,12 @@ func (d *demo) push(version string) string {
 	if d.err != nil {
 		return ""
 	}
-	ref, digest, err := d.stack.PushChart(d.ctx, "examples/example/"+version, "example", version)
+	ref, _, err := d.stack.PushChart(d.ctx, "examples/example/"+version, "example", version)
 	if err != nil {
 		d.err = err
 		return ""
 	}
-	fmt.Printf("pushed %s %s  %s\n", ref, version, digest)
+	fmt.Printf("pushed %s %s\n", ref, version)
 	return ref
 }
 
@@ -207,14 +212,6 @@ func (d *demo) waitFor(condition string, objects ...string) {
 	}
 }
 
-func (d *demo) page() {
-	if d.err != nil {
-		return
-	}
-	title("Manage addons in a browser")
-	d.err = printPageURL(d.ctx, http.DefaultClient, d.stack)
-}
-
 // printPageURL prints the settings page's URL, if the binary includes the page.
 func printPageURL(ctx context.Context, client *http.Client, s *stack.Stack) error {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, s.Page(), nil)
@@ -261,7 +258,7 @@ func (d *demo) waitDeleted(addon string) {
 
 // keepRunning prints connection details and blocks until ctx is done.
 func keepRunning(ctx context.Context, s *stack.Stack) error {
-	title("The demo keeps running until Ctrl-C. To continue manually, run in another terminal:")
+	title("The demo runs until Ctrl-C. Paste this into another terminal:")
 	for _, e := range s.Env() {
 		if strings.HasPrefix(e, "XDG_CONFIG_HOME=") || strings.HasPrefix(e, "ZAE_URL=") {
 			fmt.Println("export", e)
@@ -270,11 +267,13 @@ func keepRunning(ctx context.Context, s *stack.Stack) error {
 	fmt.Println("export KUBECONFIG=" + s.Bed.Kubeconfig)
 	fmt.Printf("alias zae=%s\n", s.Binary())
 	fmt.Printf("alias kubectl='%s -n %s'\n", s.Bed.Binaries.Kubectl, s.Namespace)
+	fmt.Println()
 	if err := printPageURL(ctx, http.DefaultClient, s); err != nil {
 		return err
 	}
-	fmt.Println("registry: " + s.Bed.Registry + "  issuer: " + s.Bed.Issuer + "  logs: " + s.Bed.LogDir)
-	fmt.Println("\nPods and PostgreSQL are simulated: only the addon example serves pages.")
+	fmt.Println("chart registry: oci://" + s.Bed.Registry)
+	fmt.Println("logs: " + s.Bed.LogDir)
+	fmt.Println("\nPods and PostgreSQL are simulated: example is the only addon that really runs.")
 	fmt.Println("In the guides, skip zae install: services and templates are already enabled.")
 	fmt.Println("Try: zae addon add miniflux --create-services --wait")
 	<-ctx.Done()
