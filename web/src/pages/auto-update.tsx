@@ -1,5 +1,5 @@
 import { useCallback, useId, useState, type SyntheticEvent } from 'react'
-import type { AddonChart } from '../api/types'
+import type { AddonChart, AutoUpdate, AutoUpdatePolicy } from '../api/types'
 import { useAction } from '../flow/action'
 import { useFetch } from '../flow/watch'
 import { useServices } from '../services'
@@ -23,6 +23,7 @@ export function UpdatesCard({ doc, onChanged }: { doc: AddonChart; onChanged: ()
   const { skipped, last } = autoUpdate ?? {}
   const facts = {
     Automatic: autoUpdate ? `${autoUpdate.range}, ${autoUpdate.window ?? 'at any time'}` : 'Off',
+    'Minimum age': autoUpdate?.minAgeSeconds ? ageText(autoUpdate.minAgeSeconds) : undefined,
     Skipped: skipped && <span className="warn-text">{sanitize(skipped)}</span>,
     'Last attempt': last && (
       <span title={sanitize(last.message ?? '')}>
@@ -50,6 +51,17 @@ export function UpdatesCard({ doc, onChanged }: { doc: AddonChart; onChanged: ()
 
 const outcomes: Record<string, string> = { Held: 'held for review', RolledBack: 'rolled back' }
 
+function ageText(seconds: number): string {
+  if (seconds % 3600 === 0) return `${seconds / 3600} h`
+  return seconds % 60 === 0 ? `${seconds / 60} min` : `${seconds} s`
+}
+
+/** Omits the status, so that a save keeps the settings that the dialog does not edit. */
+function policyOf(stored: AutoUpdate): AutoUpdatePolicy {
+  const status: Record<Exclude<keyof AutoUpdate, keyof AutoUpdatePolicy>, undefined> = { last: undefined, review: undefined, skipped: undefined }
+  return { ...stored, ...status }
+}
+
 function PolicyDialog({ doc, onChanged, onClose }: { doc: AddonChart; onChanged: () => void; onClose: () => void }) {
   const { api } = useServices()
   const { run, error, disabledReason } = useAction()
@@ -64,8 +76,9 @@ function PolicyDialog({ doc, onChanged, onClose }: { doc: AddonChart; onChanged:
   }
   const save = (e: SyntheticEvent) => {
     e.preventDefault()
-    if (!disabledReason)
-      run(api.setAutoUpdate(name, { range: range.trim(), window: times.trim() || undefined, timeoutSeconds: autoUpdate?.timeoutSeconds }), done)
+    if (disabledReason) return
+    const stored = autoUpdate && policyOf(autoUpdate)
+    run(api.setAutoUpdate(name, { ...stored, range: range.trim(), window: times.trim() || undefined }), done)
   }
   const actions = (
     <>
