@@ -1,7 +1,7 @@
-import { screen, within } from '@testing-library/react'
+import { screen, waitFor, within } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { FakeServer, json } from '../testing/fake-server'
-import { click, visit } from '../testing/visit'
+import { click, fill, visit } from '../testing/visit'
 
 it.each([
   ['active', ['Block', 'Change roles', 'Close', 'End all sign-ins', 'Remove', 'Reset password']],
@@ -13,4 +13,38 @@ it.each([
   await click('Manage user')
   const buttons = within(await screen.findByRole('dialog')).getAllByRole('button')
   expect(new Set(buttons.map((button) => button.textContent))).toEqual(new Set(actions))
+})
+
+async function manage(person: object) {
+  const server = new FakeServer()
+  const user = { id: '1', subject: 'user', status: 'active', hasPassword: true, sessions: [], ...person }
+  server.always('GET /users', () => json({ users: [user], adminRole: 'admin', viewerRole: 'viewer' }))
+  visit(server, { page: 'people' })
+  await click('Manage user')
+  return () => server.writes().map((request) => request.body)
+}
+
+const createdAt = '2026-01-01T00:00:00Z'
+
+it.each([
+  ['API token pipeline', { tokens: [{ id: 't', name: 'pipeline', role: 'admin', createdAt, expiresAt: createdAt }] }],
+  ['Password phone for webdav', { passwords: [{ id: 'p', name: 'phone', addon: 'webdav', createdAt }] }],
+])('names %s before a block deletes it', async (credential, person) => {
+  const written = await manage(person)
+  await click('Block')
+  expect(await screen.findByText(credential)).toBeTruthy()
+  expect(written()).toEqual([])
+  await click('Block')
+  await waitFor(() => expect(written()).toEqual([{ blocked: true }]))
+})
+
+it.each([
+  ['admin', ['admin', 'viewer', 'family']],
+  ['', ['family']],
+])('saves the access "%s" for a person with both of zae’s roles', async (access, roles) => {
+  const written = await manage({ roles: ['admin', 'viewer', 'family'] })
+  await click('Change roles')
+  await fill('Access to zae', access)
+  await click('Save')
+  await waitFor(() => expect(written()).toMatchObject([{ roles }]))
 })

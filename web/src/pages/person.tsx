@@ -33,7 +33,7 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
   const { run, error, disabledReason: busy } = useAction(label)
   const [name, setName] = useState(user.name ?? '')
   const [take, setTake] = useState(false)
-  const [step, setStep] = useState<'reset' | 'roles' | 'remove'>()
+  const [step, setStep] = useState<'reset' | 'roles' | 'remove' | 'block'>()
   const [result, setResult] = useState<{ title: string; report: AccessEnded }>()
   const blocked = user.status === 'blocked'
   const removed = user.status === 'removed'
@@ -51,6 +51,8 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
   }
   const change = (request: Promise<{ accessEnded?: AccessEnded }>, text: string) => run(request, ({ accessEnded }) => succeed(text, accessEnded))
   const signOut = () => change(api.endUserSessions(user.id), `${label} is signed out`)
+  const toggleBlock = () => change(api.patchUser(user.id, { blocked: !blocked }), `${label} is ${blocked ? 'unblocked' : 'blocked'}`)
+  const blockDeletesCredentials = !blocked && Boolean(user.tokens ?? user.passwords)
   if (result) {
     return (
       <Dialog key="result" title={result.title} closeText="Done" onClose={finish}>
@@ -61,6 +63,19 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
   if (step === 'reset') return <ResetPasswordDialog user={user} onClose={finish} />
   if (step === 'roles') return <RolesDialog user={user} label={label} own={own} onClose={finish} />
   if (step === 'remove') return <RemoveDialog user={user} onRemoved={({ accessEnded }) => succeed(`${label} is removed`, accessEnded)} onClose={onClose} />
+  if (step === 'block') {
+    const confirm = (
+      <Button variant="danger" disabledReason={busy} onClick={toggleBlock}>
+        Block
+      </Button>
+    )
+    return (
+      <Dialog key="block" title={`Block ${label}?`} busy={busy} onClose={onClose} actions={confirm}>
+        <DeletedCredentials user={user} />
+        {error ? <ErrorNotice error={error} /> : null}
+      </Dialog>
+    )
+  }
   const columns = {
     Application: (session: UserSession) => session.addon,
     Expires: (session: UserSession) => new Date(session.expiresAt).toLocaleString(),
@@ -75,11 +90,7 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
       <Button disabledReason={busy} onClick={signOut}>
         End all sign-ins
       </Button>
-      <Button
-        variant={blocked ? 'primary' : 'danger'}
-        disabledReason={busy}
-        onClick={() => change(api.patchUser(user.id, { blocked: !blocked }), `${label} is ${blocked ? 'unblocked' : 'blocked'}`)}
-      >
+      <Button variant={blocked ? 'primary' : 'danger'} disabledReason={busy} onClick={blockDeletesCredentials ? () => setStep('block') : toggleBlock}>
         {blocked ? 'Unblock' : 'Block'}
       </Button>
     </>
@@ -161,6 +172,24 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
         </div>
       ) : null}
     </Dialog>
+  )
+}
+
+function DeletedCredentials({ user }: { user: User }) {
+  return (
+    <>
+      <p className="warn-text">These are deleted, and unblocking does not bring them back:</p>
+      <ul>
+        {user.tokens?.map((token) => (
+          <li key={token.id}>API token {sanitize(token.name)}</li>
+        ))}
+        {user.passwords?.map((password) => (
+          <li key={password.id}>
+            Password {sanitize(password.name)} for {password.addon}
+          </li>
+        ))}
+      </ul>
+    </>
   )
 }
 

@@ -13,7 +13,7 @@ export type OwnRoles = Pick<Users, 'adminRole' | 'viewerRole'>
 /** Separates the role that decides a person's access to zae from the others. */
 function split(roles: string[], { adminRole, viewerRole }: OwnRoles) {
   const access = [adminRole, viewerRole].find((role) => role && roles.includes(role)) ?? ''
-  return { access, others: roles.filter((role) => role !== access) }
+  return { access, others: roles.filter((role) => role !== adminRole && role !== viewerRole) }
 }
 
 export function rolesText(roles: string[] | undefined, own: OwnRoles): string {
@@ -27,7 +27,9 @@ export function useRoleFields(initial: string[], own: OwnRoles) {
   const start = split(initial, own)
   const [access, setAccess] = useState(start.access)
   const [others, setOthers] = useState(start.others.join(', '))
-  const roles = [access, ...others.split(',').map((role) => role.trim())].filter(Boolean)
+  // A person can have both of zae's roles, and keeps them until another access is chosen.
+  const ownRoles = access === start.access ? initial.filter((role) => !start.others.includes(role)) : [access]
+  const roles = [...ownRoles, ...others.split(',').map((role) => role.trim())].filter(Boolean)
   const fields = (
     <>
       <Select label="Access to zae" value={access} onChange={(e) => setAccess(e.target.value)}>
