@@ -140,6 +140,16 @@ it('sends a secret on blur, then erases it', async () => {
   expect([...container.querySelectorAll('input')].every((i) => i.value !== 'canary-value')).toBe(true)
 })
 
+it('keeps the layout of a secret until the click that leaves it ends', async () => {
+  const { user } = renderForm(addonOf('contract'))
+  const input = control('database.url')
+  await user.type(input, 'canary-value')
+  await user.pointer({ keys: '[MouseLeft>]', target: screen.getByRole('button', { name: 'elsewhere' }) })
+  expect(input.value).toBe('canary-value')
+  await user.pointer('[/MouseLeft]')
+  expect(input.value).toBe('')
+})
+
 it('cancels replacing a secret, then clears it', async () => {
   const { sent, user } = renderForm(addonOf('contract-installed'))
   expect(control('database.url').textContent).toBe('Set')

@@ -9,6 +9,7 @@ import { Bindable, canBind, ServicePicker, Picker, useOwnService, type PickerPro
 import { parseInput } from './validate'
 import type { UnsavedTracker } from './unsaved'
 import { helpText, requiredText } from './messages'
+import { afterMouseRelease } from './mouse'
 
 export interface SecretProps {
   field: Field
@@ -170,7 +171,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
       onBlur={(e) => {
         // Do not save when the window loses focus, or when focus moves to one of this field's editing buttons.
         if (e.target === document.activeElement || (e.relatedTarget instanceof HTMLElement && e.relatedTarget.dataset.stays === path)) return
-        submit()
+        afterMouseRelease(() => part.current.submit())
       }}
     >
       <FieldLayout
