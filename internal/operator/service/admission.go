@@ -60,10 +60,13 @@ func (p *pass) checkLicense(ctx context.Context, newCapability string) error {
 	}
 	p.Tracker.Track(p.Key, scope.InstancesKey(p.Service.Kind))
 	all, err := scope.ListServices(ctx, p.Live, p.Service.Kind)
-	if err == nil && instancesAhead(p.Service, all, grant) >= limit {
+	if err != nil {
+		return err
+	}
+	if instancesAhead(p.Service, all, grant) >= limit {
 		return pending.Blocked("InstanceLimitExceeded", "%s resources are limited to %d by %s", p.Service.Kind, limit, source)
 	}
-	return err
+	return nil
 }
 
 // instancesAhead counts the services that take precedence over s: those already admitted, and older ones whose
@@ -111,8 +114,10 @@ func (p *pass) readLicense(ctx context.Context) (_ license.Grant, source string,
 func (r *reconciler) licenseToken(ctx context.Context, dependent key) ([]byte, error) {
 	r.tracker.Track(dependent, key{Kind: serviceplan.KindSecret, Namespace: r.LicenseSecret.Namespace, Name: r.LicenseSecret.Name})
 	var secret corev1.Secret
-	err := r.live.Get(ctx, r.LicenseSecret, &secret)
-	return secret.Data[licenseKey], client.IgnoreNotFound(err)
+	if err := r.live.Get(ctx, r.LicenseSecret, &secret); err != nil {
+		return nil, client.IgnoreNotFound(err)
+	}
+	return secret.Data[licenseKey], nil
 }
 
 func (r *reconciler) licenseAllows(ctx context.Context, id string) (bool, error) {
@@ -125,5 +130,8 @@ func (r *reconciler) licenseAllows(ctx context.Context, id string) (bool, error)
 		return false, err
 	}
 	l, err := license.Parse(token, r.LicenseKey)
-	return err == nil && l.At(r.Now()).Allows(id), nil
+	if err != nil {
+		return false, nil //nolint:nilerr // an invalid license allows nothing
+	}
+	return l.At(r.Now()).Allows(id), nil
 }

@@ -19,13 +19,14 @@ func (p *pass) attach(ctx context.Context, owner *unstructured.Unstructured, o s
 	desired.SetOwnerReferences([]metav1.OwnerReference{
 		{APIVersion: owner.GetAPIVersion(), Kind: owner.GetKind(), Name: owner.GetName(), UID: owner.GetUID()},
 	})
-	switch live, err := p.GetObject(ctx, o); {
-	case err != nil:
+	live, err := p.GetObject(ctx, o)
+	if err != nil {
 		return nil, err
-	case live == nil:
-	case !p.Owns(live):
+	}
+	if live != nil && !p.Owns(live) {
 		return nil, pending.NameConflict(o)
-	case upstream.IsSubset(desired.Object, live.Object):
+	}
+	if live != nil && upstream.IsSubset(desired.Object, live.Object) {
 		return live, nil
 	}
 	return p.ApplyObject(ctx, desired)
@@ -36,9 +37,12 @@ func (p *pass) detach(ctx context.Context, o services.ObjectReference) error {
 	if p.Service.Generation == 1 && !p.restoresAddon { // no earlier spec can have requested it
 		return nil
 	}
-	live, err := p.GetObject(ctx, o)
-	if live == nil || !p.Owns(live) || live.GetDeletionTimestamp() != nil {
+	live, err := p.activeObject(ctx, o)
+	if err != nil {
 		return err
+	}
+	if live == nil {
+		return nil
 	}
 	return client.IgnoreNotFound(p.DeleteObject(ctx, live))
 }

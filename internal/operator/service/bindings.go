@@ -1,7 +1,6 @@
 package service
 
 import (
-	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -24,17 +23,25 @@ const (
 )
 
 // syncBindings copies the connection Secret to a values Secret of each bound addon.
-func (p *pass) syncBindings(ctx context.Context) (err error) {
+func (p *pass) syncBindings(ctx context.Context) error {
 	if p.connection == nil && len(p.consumers.addons) > 0 {
-		p.connection, err = p.GetSecret(ctx, p.Service.Ref().ConnectionSecretName())
+		published, err := p.GetSecret(ctx, p.Service.Ref().ConnectionSecretName())
+		if err != nil {
+			return err
+		}
+		p.connection = published
 	}
 	if p.connection == nil || !p.Owns(p.connection) {
-		return err
+		return nil
 	}
+	var first error // one addon's failure must not hold up the others
 	for i := range p.consumers.addons {
-		err = cmp.Or(err, p.syncBinding(ctx, &p.consumers.addons[i]))
+		err := p.syncBinding(ctx, &p.consumers.addons[i])
+		if first == nil {
+			first = err
+		}
 	}
-	return err
+	return first
 }
 
 func (p *pass) syncBinding(ctx context.Context, a *addons.ZaentrumAddon) error {
@@ -92,11 +99,17 @@ func (p *pass) boundDigest(a *addons.ZaentrumAddon, s *corev1.Secret) string {
 // old pods are gone.
 func (p *pass) addonSwitched(ctx context.Context, a *addons.ZaentrumAddon) (bool, error) {
 	s, err := p.GetSecret(ctx, p.Service.Ref().BindingSecretName(a.Name))
-	if s == nil || a.SpecError != "" {
+	if err != nil {
 		return false, err
 	}
+	if s == nil || a.SpecError != "" {
+		return false, nil
+	}
 	rollout, err := p.AddonRollout(ctx, a)
+	if err != nil {
+		return false, err
+	}
 	outdated := slices.Contains(slices.Concat(rollout.Deployments, rollout.Pods), s.Annotations[annotationPreviousChecksum]) &&
 		s.Annotations[annotationPreviousDigest] != p.boundDigest(a, s)
-	return rollout.Complete && !outdated, err
+	return rollout.Complete && !outdated, nil
 }

@@ -38,8 +38,11 @@ func (p *pass) ensureCapability(ctx context.Context) (err error) {
 		}
 	}()
 	operator, err := p.awaitCapability(ctx, id, &states)
-	if err != nil || !serviceplan.WantsBackupPlugin(p.Service) {
+	if err != nil {
 		return err
+	}
+	if !serviceplan.WantsBackupPlugin(p.Service) {
+		return nil
 	}
 	if err := p.requestBackupPlugin(ctx, operator); err != nil {
 		return err
@@ -144,9 +147,12 @@ func (p *pass) releaseCapabilities(ctx context.Context) error {
 func (p *pass) releaseCapability(ctx context.Context, id string) error {
 	p.Tracker.Track(p.Key, scope.CapabilityKey(id))
 	users, err := p.capabilities.DirectConsumers(ctx, id)
+	if err != nil {
+		return err
+	}
 	self := capabilities.ConsumerName(p.Service.Kind, p.Service)
-	if err != nil || slices.ContainsFunc(users, func(user string) bool { return user != self }) {
-		return err // if the other consumers are releasing it too, the Capability's reconciler uninstalls it
+	if slices.ContainsFunc(users, func(user string) bool { return user != self }) {
+		return nil // if the other consumers are releasing it too, the Capability's reconciler uninstalls it
 	}
 	switch result, err := p.installer.Release(ctx, id); {
 	case err != nil:

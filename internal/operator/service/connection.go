@@ -76,7 +76,10 @@ func (p *pass) observe(ctx context.Context) (c connection.Connection, _ *datasto
 // connectionOf returns the connection of a datastore in the service's namespace.
 func (p *pass) connectionOf(ctx context.Context, d *datastore) (connection.Connection, error) {
 	c, err := p.driver.connect(ctx, p, d)
-	return p.driver.protocol.InCluster(c, p.Service.Namespace), err
+	if err != nil {
+		return c, err
+	}
+	return p.driver.protocol.InCluster(c, p.Service.Namespace), nil
 }
 
 // externalConnection reads the user's Secret.
@@ -106,10 +109,14 @@ func (p *pass) getDatastore(ctx context.Context, o services.ObjectReference) (*d
 	d := &datastore{ObjectReference: o}
 	if o.Kind != serviceplan.KindRelease {
 		live, err := p.GetObject(ctx, o)
-		if live == nil {
+		if err != nil {
 			return nil, err
 		}
-		if d.deleting = live.GetDeletionTimestamp() != nil; d.deleting {
+		if live == nil {
+			return nil, nil
+		}
+		d.deleting = live.GetDeletionTimestamp() != nil
+		if d.deleting {
 			d.notReady = notReady(o, "it is being deleted")
 		}
 		d.object, d.UID = live, string(live.GetUID())
@@ -117,8 +124,11 @@ func (p *pass) getDatastore(ctx context.Context, o services.ObjectReference) (*d
 		return d, nil
 	}
 	release, err := p.installer.WorkloadStatus(ctx, p.driver.chart, p.Track(o.Kind, o.Name))
-	if err != nil || release.Provenance == capability.Absent {
+	if err != nil {
 		return nil, err
+	}
+	if release.Provenance == capability.Absent {
+		return nil, nil
 	}
 	if !release.Ready {
 		d.notReady = notReady(o, release.Message)

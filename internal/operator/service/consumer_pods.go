@@ -35,8 +35,11 @@ func (p *pass) dependentSwitched(ctx context.Context, s *services.Service) (bool
 	}
 	template := deployment.Spec.Template
 	pods, err := p.ActivePods(ctx, deployment.Spec.Selector.MatchLabels)
+	if err != nil {
+		return false, err
+	}
 	pods = append(pods, corev1.Pod{ObjectMeta: template.ObjectMeta, Spec: template.Spec})
-	return rolledOut(&deployment) && !slices.ContainsFunc(pods, outdated), err
+	return rolledOut(&deployment) && !slices.ContainsFunc(pods, outdated), nil
 }
 
 // rolledOut reports whether a Deployment exists, and all of its pods are available and current.

@@ -160,8 +160,11 @@ func (r *reconciler) setupClients(mgr ctrl.Manager) (err error) {
 		r.tracker.Notify(key{Kind: serviceplan.KindRelease, Namespace: release.Namespace, Name: release.Name})
 	}
 	r.installer, err = capability.NewManager(o)
+	if err != nil {
+		return err
+	}
 	r.capabilities.Installer = r.installer
-	return err
+	return nil
 }
 
 // snapshot reads the cache for a metrics scrape. A standby replica reports nothing.

@@ -1,7 +1,6 @@
 package service
 
 import (
-	"cmp"
 	"context"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -44,7 +43,11 @@ type datastore struct {
 }
 
 // waitFor marks the datastore as not ready, unless err is nil or there is an earlier cause.
-func (d *datastore) waitFor(err error) { d.notReady = cmp.Or(d.notReady, err) }
+func (d *datastore) waitFor(err error) {
+	if d.notReady == nil {
+		d.notReady = err
+	}
+}
 
 // field returns the value at a dotted path, or nil.
 func (d *datastore) field(path string) any { return upstream.ValueAt(d.object.Object, path) }
@@ -61,7 +64,10 @@ func (d *datastore) secretValue(ctx context.Context, r reader, path string) (str
 
 func secretValue(ctx context.Context, r reader, name, key string) (string, error) {
 	data, err := r.RequireSecret(ctx, name, key)
-	return string(data[key]), err
+	if err != nil {
+		return "", err
+	}
+	return string(data[key]), nil
 }
 
 // condition returns the status of a condition, or "", and whether it refers to an earlier generation.

@@ -128,12 +128,20 @@ func connectClickHouse(ctx context.Context, r reader, d *datastore) (c connectio
 		d.version = serviceplan.VersionLatest
 	}
 	defer func() { d.waitFor(checkClickHouse(d)) }() // after Keeper, on which it depends
-	if c.Password, err = d.secretValue(ctx, r, password+".secret"); err != nil || d.adopted {
+	c.Password, err = d.secretValue(ctx, r, password+".secret")
+	if err != nil {
 		return c, err
 	}
+	if d.adopted {
+		return c, nil
+	}
 	keeper := &datastore{ObjectReference: services.ObjectReference{Kind: serviceplan.KindKeeper, Name: d.Name}}
-	if keeper.object, err = r.GetObject(ctx, keeper.ObjectReference); keeper.object == nil {
-		return c, cmp.Or(err, notReady(keeper.ObjectReference, "not found"))
+	keeper.object, err = r.GetObject(ctx, keeper.ObjectReference)
+	if err != nil {
+		return c, err
+	}
+	if keeper.object == nil {
+		return c, notReady(keeper.ObjectReference, "not found")
 	}
 	d.waitFor(checkClickHouse(keeper))
 	return c, nil
@@ -155,8 +163,11 @@ func checkClickHouse(d *datastore) error {
 	if upstream.Condition(d.object, "VersionInSync")["reason"] == "VersionProbeFailed" && !d.adopted {
 		return notReady(d.ObjectReference, "its version probe failed; see kubectl describe jobs -l app="+d.Name+"-clickhouse")
 	}
-	if err := d.checkReady(); err != nil || d.adopted {
+	if err := d.checkReady(); err != nil {
 		return err
+	}
+	if d.adopted {
+		return nil
 	}
 	for _, name := range []string{"SpecValid", "ClusterSizeAligned", "ConfigurationInSync", "Healthy"} {
 		if status, outdated := d.condition(name); outdated || status != "" && status != "True" {

@@ -69,7 +69,11 @@ func connectGateway(ctx context.Context, r reader, d *datastore) (c connection.C
 	if !rolledOut(&deployment) {
 		d.waitFor(notReady(d.ObjectReference, "waiting for the rollout of Deployment "+d.Name))
 	}
-	if c.Password, err = d.secretValue(ctx, r, "spec.masterKey.secretRef"); err == nil && c.Password == "" {
+	c.Password, err = d.secretValue(ctx, r, "spec.masterKey.secretRef")
+	if err != nil {
+		return c, err
+	}
+	if c.Password == "" {
 		c.Password, err = secretValue(ctx, r, d.Name+"-master-key", "master-key")
 	}
 	return c, err

@@ -84,20 +84,23 @@ func postgresApp(d *datastore) (secret, database string) {
 func connectPostgres(ctx context.Context, r reader, d *datastore) (connection.Connection, error) {
 	d.waitFor(d.checkReady())
 	d.version = upstream.ImageVersion(cmp.Or(d.stringField("status.image"), d.stringField("spec.imageName")))
-	var listErr error
+	secret, database := postgresApp(d)
+	data, err := r.RequireSecret(ctx, secret, "username", "password")
+	if err != nil {
+		return connection.Connection{}, err
+	}
+	c := connection.Connection{Host: d.Name + "-rw", Username: string(data["username"]), Password: string(data["password"]), Database: database}
 	if d.notReady == nil && !d.adopted && d.field("status.instanceNames") != nil {
-		var pods []corev1.Pod
-		pods, listErr = r.ListPods(ctx, labels.Set{upstream.LabelCluster: d.Name, "cnpg.io/podRole": "instance"})
+		pods, err := r.ListPods(ctx, labels.Set{upstream.LabelCluster: d.Name, "cnpg.io/podRole": "instance"})
+		if err != nil {
+			return c, err
+		}
 		d.waitFor(checkInstances(d, pods))
 	}
 	if d.notReady != nil && !d.deleting && d.object.GetAnnotations()["cnpg.io/hibernation"] == "on" {
 		d.notReady = notReady(d.ObjectReference, "it is shut down by its annotation cnpg.io/hibernation=on")
 	}
-	secret, database := postgresApp(d)
-	data, err := r.RequireSecret(ctx, secret, "username", "password")
-	return connection.Connection{
-		Host: d.Name + "-rw", Username: string(data["username"]), Password: string(data["password"]), Database: database,
-	}, cmp.Or(err, listErr)
+	return c, nil
 }
 
 // checkInstances compares a Cluster's pods with its spec. Its Ready condition has no generation, so it stays true
@@ -128,14 +131,19 @@ func instanceCurrent(d *datastore, pod *corev1.Pod) bool {
 		running := upstream.ImageVersion(c.Image)
 		return c.Name == "postgres" && running != "" && version != "" && running != version
 	})
-	plugins, _ := d.field("spec.plugins").([]any)
-	hasSidecar := slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool { return c.Name == archive.Sidecar })
-	switch {
-	case d.stringField("spec.bootstrap.recovery.source") == restore.Source:
-	case hasSidecar:
-		outdated = outdated || (len(plugins) == 0 && d.field("spec.replica") == nil) || restore.TrustsSource(pod, d.Name)
-	default:
-		outdated = outdated || archive.Of(d.object) != ""
+	return ready && !outdated && !sidecarOutdated(d, pod) && pod.DeletionTimestamp == nil
+}
+
+// sidecarOutdated reports whether a pod must be replaced to add, remove or reconfigure the backup plugin's sidecar.
+func sidecarOutdated(d *datastore, pod *corev1.Pod) bool {
+	if d.stringField("spec.bootstrap.recovery.source") == restore.Source {
+		return false
 	}
-	return ready && !outdated && pod.DeletionTimestamp == nil
+	hasSidecar := slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool { return c.Name == archive.Sidecar })
+	if !hasSidecar {
+		return archive.Of(d.object) != ""
+	}
+	plugins, _ := d.field("spec.plugins").([]any)
+	unused := len(plugins) == 0 && d.field("spec.replica") == nil
+	return unused || restore.TrustsSource(pod, d.Name)
 }

@@ -1,7 +1,6 @@
 package service
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -50,15 +49,19 @@ func (p *pass) finalize(ctx context.Context, referenced error) error {
 	if i < 0 {
 		return nil
 	}
-	var err error
-	switch abandoned := p.Service.Annotations[services.AnnotationAbandon] == "true"; {
-	case abandoned && referenced == nil:
-		err = p.abandon(ctx)
-	case !abandoned && p.Service.Status.Applied != nil:
-		err = runSteps(ctx, p.findTakenOver, p.checkDeletable, p.cleanUp)
+	abandoned := p.Service.Annotations[services.AnnotationAbandon] == "true"
+	if !abandoned && p.Service.Status.Applied != nil {
+		if err := runSteps(ctx, p.findTakenOver, p.checkDeletable, p.cleanUp); err != nil {
+			return err
+		}
 	}
-	if err = cmp.Or(err, referenced); err != nil {
-		return err
+	if referenced != nil {
+		return referenced
+	}
+	if abandoned {
+		if err := p.abandon(ctx); err != nil {
+			return err
+		}
 	}
 	return client.IgnoreNotFound(p.setFinalizers(ctx, slices.Concat(p.Service.Finalizers[:i], p.Service.Finalizers[i+1:])))
 }
@@ -73,24 +76,32 @@ func (p *pass) checkDeletable(ctx context.Context) error {
 	if err := p.findConsumers(ctx); err != nil {
 		return err
 	}
-	err := p.checkProtection(ctx)
-	if len(status.UsedBy) > 0 {
-		err = pending.Blocked(services.ReasonInUse, "in use by %s; remove or unbind each consumer to finish the deletion; "+
-			"to keep the datastore instead, annotate the service with %s=true and recreate it in mode adopt",
-			strings.Join(status.UsedBy, ", "), services.AnnotationAbandon)
-	}
-	if err == nil {
+	refusal := p.deletionRefusal(ctx)
+	if refusal == nil {
 		return nil
 	}
-	hold := pending.Classify(err)
+	hold := pending.Classify(refusal)
 	p.SetCondition(services.ConditionDeleting, true, hold.Reason, hold.Message)
 	if status.Datastore != nil && status.Applied.Target == serviceplan.Target(p.Service) {
 		connectErr := p.connect(ctx) // bindings follow their consumers even if this fails
-		if err := cmp.Or(connectErr, p.syncBindings(ctx)); err != nil {
-			hold.Cause = pending.Classify(err).Cause
+		bindErr := p.syncBindings(ctx)
+		if connectErr != nil {
+			hold.Cause = pending.Classify(connectErr).Cause
+		} else if bindErr != nil {
+			hold.Cause = pending.Classify(bindErr).Cause
 		}
 	}
 	return hold
+}
+
+func (p *pass) deletionRefusal(ctx context.Context) error {
+	usedBy := p.Service.Status.UsedBy
+	if len(usedBy) == 0 {
+		return p.checkProtection(ctx)
+	}
+	return pending.Blocked(services.ReasonInUse, "in use by %s; remove or unbind each consumer to finish the deletion; "+
+		"to keep the datastore instead, annotate the service with %s=true and recreate it in mode adopt",
+		strings.Join(usedBy, ", "), services.AnnotationAbandon)
 }
 
 // cleanUp deletes the datastore before releasing its operator, which must still run the datastore's finalizers.
@@ -126,13 +137,19 @@ func (p *pass) abandon(ctx context.Context) error {
 			message += fmt.Sprintf("; cannot hand over %s: %v", o, err)
 		}
 	}
-	err := p.findConsumers(ctx)
-	if err == nil && len(p.Service.Status.UsedBy) == 0 {
-		err = p.removeConnection(ctx)
-	}
-	if err != nil {
+	if err := p.removeUnusedConnection(ctx); err != nil {
 		message += fmt.Sprintf("; cannot delete the connection Secret: %v", err)
 	}
 	p.Event(corev1.EventTypeWarning, "Abandoned", "", message)
 	return nil
+}
+
+func (p *pass) removeUnusedConnection(ctx context.Context) error {
+	if err := p.findConsumers(ctx); err != nil {
+		return err
+	}
+	if len(p.Service.Status.UsedBy) > 0 {
+		return nil
+	}
+	return p.removeConnection(ctx)
 }

@@ -24,8 +24,11 @@ const saltKey = "salt-key"
 func (p *pass) keepGatewayKey(ctx context.Context) (selector tree, _ error) {
 	name := serviceplan.GatewayKey(p.Service).Name
 	inUse, source, err := p.gatewayKeyInUse(ctx)
-	if err != nil || (len(inUse) == 0 && p.Service.DeletionTimestamp != nil) {
+	if err != nil {
 		return nil, err
+	}
+	if len(inUse) == 0 && p.Service.DeletionTimestamp != nil {
+		return nil, nil
 	}
 	live, err := p.GetSecret(ctx, name)
 	if err != nil {
@@ -74,8 +77,11 @@ func (p *pass) gatewayKeyInUse(ctx context.Context) (value []byte, secret string
 		}
 		secret = cmp.Or(d.stringField(field+".secretRef.name"), o.Name+"-"+entry)
 		s, err := p.GetSecret(ctx, secret)
-		if s == nil {
+		if err != nil {
 			return nil, "", err
+		}
+		if s == nil {
+			return nil, "", nil
 		}
 		return s.Data[cmp.Or(d.stringField(field+".secretRef.key"), entry)], secret, nil
 	}

@@ -24,16 +24,23 @@ func (p *pass) removeOwnerReferences(ctx context.Context) (failure error) {
 		if !p.mayHaveOwnerReference(ctx, o) {
 			continue
 		}
-		live, err := p.GetObject(ctx, o)
-		if live != nil && slices.ContainsFunc(live.GetOwnerReferences(), p.isService) {
-			live.SetOwnerReferences(slices.DeleteFunc(live.GetOwnerReferences(), p.isService))
-			err = p.UpdateObject(ctx, live)
-		}
-		if err != nil {
+		if err := p.removeOwnerReference(ctx, o); err != nil {
 			failure = fmt.Errorf("protect %s from garbage collection: %w", o, err)
 		}
 	}
 	return failure
+}
+
+func (p *pass) removeOwnerReference(ctx context.Context, o services.ObjectReference) error {
+	live, err := p.GetObject(ctx, o)
+	if err != nil {
+		return err
+	}
+	if live == nil || !slices.ContainsFunc(live.GetOwnerReferences(), p.isService) {
+		return nil
+	}
+	live.SetOwnerReferences(slices.DeleteFunc(live.GetOwnerReferences(), p.isService))
+	return p.UpdateObject(ctx, live)
 }
 
 // mayHaveOwnerReference saves the request for a Secret that has no reference in the cache. A deletion cannot rely on that.
@@ -42,8 +49,10 @@ func (p *pass) mayHaveOwnerReference(ctx context.Context, o services.ObjectRefer
 		return o.Kind != serviceplan.KindRelease
 	}
 	cached := metadataOnly("v1", o.Kind)
-	err := p.shard.Cache.Get(ctx, p.Track(o.Kind, o.Name), cached)
-	return client.IgnoreNotFound(err) != nil || slices.ContainsFunc(cached.GetOwnerReferences(), p.isService)
+	if err := p.shard.Cache.Get(ctx, p.Track(o.Kind, o.Name), cached); client.IgnoreNotFound(err) != nil {
+		return true
+	}
+	return slices.ContainsFunc(cached.GetOwnerReferences(), p.isService)
 }
 
 func (p *pass) isService(ref metav1.OwnerReference) bool {

@@ -58,8 +58,11 @@ func (p *pass) startMigration() {
 // completeMigration removes the objects and releases the operators that only earlier specs needed. It runs once the
 // connection Secret points to a ready datastore.
 func (p *pass) completeMigration(ctx context.Context) error {
-	if err := runSteps(ctx, p.checkProtection, p.checkOrphansUnused, p.removeOrphans, p.releaseCapabilities); err != nil || !p.migrating() {
+	if err := runSteps(ctx, p.checkProtection, p.checkOrphansUnused, p.removeOrphans, p.releaseCapabilities); err != nil {
 		return err
+	}
+	if !p.migrating() {
+		return nil
 	}
 	message := "Migrated to " + p.Service.Status.Applied.Ref
 	p.SetCondition(services.ConditionMigrating, false, "MigrationCompleted", message)

@@ -48,9 +48,12 @@ func (p *pass) syncPolicy(ctx context.Context, o services.ObjectReference) error
 	if m := p.Service.Spec.Managed; m == nil || !m.ConsumersOnly {
 		return p.detach(ctx, p.policyOf(o))
 	}
-	live, err := p.GetObject(ctx, o)
-	if live == nil || !p.Owns(live) || live.GetDeletionTimestamp() != nil {
+	live, err := p.activeObject(ctx, o)
+	if err != nil {
 		return err
+	}
+	if live == nil {
+		return nil
 	}
 	namespaces, err := p.controllerNamespaces(ctx)
 	if err != nil {

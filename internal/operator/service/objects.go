@@ -1,7 +1,6 @@
 package service
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -28,12 +27,19 @@ func (p *pass) recordObjects(ctx context.Context) error {
 	for i, o := range slices.Backward(desired) {
 		if j := slices.IndexFunc(owned, o.Is); j >= 0 {
 			desired[i] = owned[j]
-		} else if foreign, err := p.isForeign(ctx, o); foreign || err != nil {
-			return cmp.Or(err, pending.NameConflict(o))
+			continue
+		}
+		foreign, err := p.isForeign(ctx, o)
+		if err != nil {
+			return err
+		}
+		if foreign {
+			return pending.NameConflict(o)
 		}
 	}
 	record := p.Service.Status.Applied
-	record.Objects, record.Orphans = desired, serviceplan.Orphans(p.Service)
+	record.Orphans = serviceplan.Orphans(p.Service) // reads the previous record.Objects
+	record.Objects = desired
 	return p.Save(ctx)
 }
 
@@ -41,10 +47,28 @@ func (p *pass) recordObjects(ctx context.Context) error {
 func (p *pass) isForeign(ctx context.Context, o services.ObjectReference) (bool, error) {
 	if o.Kind == serviceplan.KindRelease {
 		status, err := p.installer.WorkloadStatus(ctx, p.driver.chart, p.Track(o.Kind, o.Name))
-		return status.Provenance == capability.Adopted, err
+		if err != nil {
+			return false, err
+		}
+		return status.Provenance == capability.Adopted, nil
 	}
 	live, err := p.GetObject(ctx, o)
-	return live != nil && !p.Owns(live), err
+	if err != nil {
+		return false, err
+	}
+	return live != nil && !p.Owns(live), nil
+}
+
+// activeObject returns nil unless the object exists, belongs to the service and is not being deleted.
+func (p *pass) activeObject(ctx context.Context, o services.ObjectReference) (*unstructured.Unstructured, error) {
+	live, err := p.GetObject(ctx, o)
+	if err != nil {
+		return nil, err
+	}
+	if live == nil || !p.Owns(live) || live.GetDeletionTimestamp() != nil {
+		return nil, nil
+	}
+	return live, nil
 }
 
 // applyObjects creates or updates the objects of a managed service.
@@ -101,10 +125,13 @@ func (p *pass) applyObjects(ctx context.Context) error {
 func (p *pass) withDeployed(ctx context.Context, o services.ObjectReference, in input) (input, error) {
 	in.live, in.deployed = nil, nil
 	d, err := p.getDatastore(ctx, o)
+	if err != nil {
+		return in, err
+	}
 	if d != nil {
 		in.live, in.deployed = d.object, d.spec
 	}
-	return in, err
+	return in, nil
 }
 
 // checkChange rejects a spec that the managed datastore cannot take on, by the rules that the plan uses.
@@ -115,10 +142,15 @@ func (p *pass) checkChange(ctx context.Context, in input) error {
 			return pending.Rejected(err)
 		}
 	}
-	if err := serviceplan.CheckInstances(p.Service); err != nil && fmt.Sprint(in.deployed["replicaCount"]) != strconv.Itoa(int(in.Instances)) {
+	if scales := fmt.Sprint(in.deployed["replicaCount"]) != strconv.Itoa(int(in.Instances)); scales {
+		if err := serviceplan.CheckInstances(p.Service); err != nil {
+			return pending.Rejected(err)
+		}
+	}
+	if err := serviceplan.CheckLocale(p.Service); err != nil {
 		return pending.Rejected(err)
 	}
-	if err := cmp.Or(serviceplan.CheckLocale(p.Service), serviceplan.CheckSettings(p.Service)); err != nil {
+	if err := serviceplan.CheckSettings(p.Service); err != nil {
 		return pending.Rejected(err)
 	}
 	if err := serviceplan.CheckVersion(p.Service.Kind, in.running, in.Version); err != nil {

@@ -50,8 +50,11 @@ func (p *pass) handOver(ctx context.Context, o services.ObjectReference) error {
 		return p.installer.HandOverWorkload(ctx, p.Track(o.Kind, o.Name))
 	}
 	live, err := p.GetObject(ctx, o)
-	if live == nil || !p.Owns(live) {
+	if err != nil {
 		return err
+	}
+	if live == nil || !p.Owns(live) {
+		return nil
 	}
 	if err := p.detach(ctx, p.policyOf(o)); err != nil { // its list of consumers would no longer be updated
 		return err
@@ -73,14 +76,21 @@ func (p *pass) remove(ctx context.Context, o services.ObjectReference) error {
 		if err := p.removeReleaseVolumes(ctx, o); err != nil {
 			return err
 		}
-		if done, err := p.installer.RemoveWorkload(ctx, p.Track(o.Kind, o.Name)); done || err != nil {
+		done, err := p.installer.RemoveWorkload(ctx, p.Track(o.Kind, o.Name))
+		if err != nil {
 			return err
+		}
+		if done {
+			return nil
 		}
 		return pending.Waiting(pending.ReasonWaitingForDeletion, "waiting for %s to be uninstalled", o)
 	}
 	live, err := p.GetObject(ctx, o)
-	if live == nil || !p.Owns(live) {
+	if err != nil {
 		return err
+	}
+	if live == nil || !p.Owns(live) {
+		return nil
 	}
 	if live.GetDeletionTimestamp() == nil {
 		if err := p.backups().Finish(ctx, live); err != nil {

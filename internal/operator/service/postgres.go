@@ -1,7 +1,6 @@
 package service
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
@@ -41,7 +40,10 @@ func (p *pass) finishCopy(ctx context.Context, result error) error {
 	if result != nil && pending.Classify(result).Cause == nil { // after a failed request, the Secret may have been written
 		progress.Held = result
 	}
-	return cmp.Or(p.copier().Advance(ctx, progress), result)
+	if err := p.copier().Advance(ctx, progress); err != nil {
+		return err
+	}
+	return result
 }
 
 // cancelCopy starts the addons of a service that is being deleted, which they may hold for a long time or outlive.
@@ -74,11 +76,7 @@ func (p *pass) checkRestored(ctx context.Context, c connection.Connection, d *da
 
 // ownedCluster returns nil unless a Cluster exists, belongs to the service and is not being deleted.
 func (p *pass) ownedCluster(ctx context.Context, name string) (*unstructured.Unstructured, error) {
-	cluster, err := p.GetObject(ctx, services.ObjectReference{Kind: serviceplan.KindCluster, Name: name})
-	if cluster == nil || !p.Owns(cluster) || cluster.GetDeletionTimestamp() != nil {
-		return nil, err
-	}
-	return cluster, nil
+	return p.activeObject(ctx, services.ObjectReference{Kind: serviceplan.KindCluster, Name: name})
 }
 
 // reconcileBackups runs after the Cluster has been applied and checked, with the result of those steps, and returns the
@@ -94,11 +92,7 @@ func (p *pass) reconcileBackups(ctx context.Context, result error) error {
 	}
 	outgoing := backedUp != "" && !primary.Is(services.ObjectReference{Kind: serviceplan.KindCluster, Name: backedUp})
 	if outgoing {
-		cluster, err := p.ownedCluster(ctx, backedUp)
-		if name := archive.Of(cluster); name != "" {
-			err = p.backups().Reconcile(ctx, cluster, name, false)
-		}
-		if err != nil {
+		if err := p.backUpOutgoing(ctx, backedUp); err != nil {
 			return err
 		}
 	}
@@ -106,26 +100,36 @@ func (p *pass) reconcileBackups(ctx context.Context, result error) error {
 		return result
 	}
 	cluster, err := p.ownedCluster(ctx, primary.Name)
+	if err != nil {
+		if result != nil {
+			return result
+		}
+		return err
+	}
 	if cluster == nil {
-		return cmp.Or(result, err)
+		return result
 	}
 	if archive.ClearStop(cluster) { // its deletion was called off
-		err := p.UpdateObject(ctx, cluster)
-		return cmp.Or[error](err, result, pending.Waiting("DatastoreNotReady", "restarting Cluster/%s", cluster.GetName()))
+		return p.restartCluster(ctx, cluster, result)
 	}
 	archiveName := archive.Of(cluster)
-	switch {
-	case backedUp == "" || archiveName == "":
-	case outgoing:
-		err = p.backups().PrepareIncoming(ctx, cluster)
-	default:
-		err = p.backups().Reconcile(ctx, cluster, archiveName, result == nil)
+	if backedUp != "" && archiveName != "" {
+		if outgoing {
+			err = p.backups().PrepareIncoming(ctx, cluster)
+		} else {
+			err = p.backups().Reconcile(ctx, cluster, archiveName, result == nil)
+		}
+		if err != nil {
+			return err
+		}
 	}
-	if err == nil && serviceplan.Restoring(p.Service) {
-		err = p.restorer().Advance(ctx, cluster, nil)
+	if serviceplan.Restoring(p.Service) {
+		if err := p.restorer().Advance(ctx, cluster, nil); err != nil {
+			return err
+		}
 	}
-	if err = cmp.Or(err, result); err != nil {
-		return err
+	if result != nil {
+		return result
 	}
 	if err := p.backups().Prune(ctx, cluster.GetName(), archiveName); err != nil {
 		return err
@@ -134,4 +138,28 @@ func (p *pass) reconcileBackups(ctx context.Context, result error) error {
 		record.Capabilities = slices.DeleteFunc(record.Capabilities, func(id string) bool { return id == serviceplan.BackupPlugin })
 	}
 	return nil
+}
+
+// backUpOutgoing continues the backups of the Cluster that a migration replaces.
+func (p *pass) backUpOutgoing(ctx context.Context, name string) error {
+	cluster, err := p.ownedCluster(ctx, name)
+	if err != nil {
+		return err
+	}
+	archiveName := archive.Of(cluster)
+	if archiveName == "" {
+		return nil
+	}
+	return p.backups().Reconcile(ctx, cluster, archiveName, false)
+}
+
+// restartCluster stores a Cluster whose stop was cleared. The result of provisioning takes precedence over the wait.
+func (p *pass) restartCluster(ctx context.Context, cluster *unstructured.Unstructured, result error) error {
+	if err := p.UpdateObject(ctx, cluster); err != nil {
+		return err
+	}
+	if result != nil {
+		return result
+	}
+	return pending.Waiting("DatastoreNotReady", "restarting Cluster/%s", cluster.GetName())
 }

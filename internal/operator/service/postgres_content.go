@@ -27,24 +27,15 @@ func (p *pass) prepareContent(ctx context.Context, in *input) error {
 			return err
 		}
 	}
-	var database services.Database
-	var err error
-	switch restoring := serviceplan.Restoring(p.Service); {
-	case restoring || (recovering && status.Restore != nil):
-		database = *cmp.Or(status.Restore.Database, &database)
-		if !restoring {
-			break
-		}
-		if out.restore = status.Restore; in.overrides["imageCatalogRef"] == nil && in.overrides["imageName"] == nil {
+	if serviceplan.Restoring(p.Service) {
+		out.restore = status.Restore
+		if in.overrides["imageCatalogRef"] == nil && in.overrides["imageName"] == nil {
 			in.Version = cmp.Or(in.Version, status.Restore.Version)
 		}
-	case in.live != nil:
-		database, err = p.existingDatabase(*in)
-	case choosesLocale(in.overrides):
-	case in.Locale == "" && serviceplan.Copies(p.Service, status.Applied.Target):
-		database.Locale, err = p.sourceLocale(ctx)
-	default:
-		database.Locale = parseLocale(cmp.Or(in.Locale, upstream.DefaultLocale))
+	}
+	database, err := p.desiredDatabase(ctx, *in, recovering)
+	if err != nil {
+		return err
 	}
 	out.defaults = tree{}
 	otherBootstrap := upstream.ValueAt(in.overrides, "bootstrap.recovery") != nil || upstream.ValueAt(in.overrides, "bootstrap.pg_basebackup") != nil
@@ -54,7 +45,25 @@ func (p *pass) prepareContent(ctx context.Context, in *input) error {
 	for name, value := range upstream.RecoveryParameters(database.Parameters) {
 		values.Set(out.defaults, []string{"postgresql", "parameters", name}, value)
 	}
-	return err
+	return nil
+}
+
+// desiredDatabase returns the restored or existing database, or the locale of a new one.
+func (p *pass) desiredDatabase(ctx context.Context, in input, recovering bool) (services.Database, error) {
+	status := &p.Service.Status
+	switch {
+	case serviceplan.Restoring(p.Service), recovering && status.Restore != nil:
+		return *cmp.Or(status.Restore.Database, &services.Database{}), nil
+	case in.live != nil:
+		return p.existingDatabase(in)
+	case choosesLocale(in.overrides):
+		return services.Database{}, nil
+	case in.Locale == "" && serviceplan.Copies(p.Service, status.Applied.Target):
+		locale, err := p.sourceLocale(ctx)
+		return services.Database{Locale: locale}, err
+	default:
+		return services.Database{Locale: parseLocale(cmp.Or(in.Locale, upstream.DefaultLocale))}, nil
+	}
 }
 
 // existingDatabase returns those parts of a Cluster's database that zae has to keep applying.

@@ -55,13 +55,12 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 		if in.Version != "" {
 			return pending.Blocked("Rejected", "managed.version cannot be combined with imageCatalogRef in managed.overrides")
 		}
-	case image != "":
-	case live != nil:
+	case image == "" && live != nil:
 		image = upstream.StringAt(live.Object, "spec.imageName")
 		if applied(live, "imageName") { // leaving the field out would reset it to the operator's current default
 			out.image = image
 		}
-	case in.Version != "" || p.Service.Spec.Backup != nil:
+	case image == "" && (in.Version != "" || p.Service.Spec.Backup != nil):
 		if image, err = p.defaultPostgresImage(ctx, in.Name); err != nil {
 			return err
 		}
@@ -129,8 +128,11 @@ func (p *pass) unreachableSize(ctx context.Context, in input) (string, error) {
 		return "", nil
 	}
 	volumes, err := p.describeVolumes(ctx, in.Name, "")
-	if v := volumes.summary; v == nil || serviceplan.Smaller(desired, v.Size) || serviceplan.Smaller(v.Size, desired) {
+	if err != nil {
 		return "", err
 	}
-	return applied, err
+	if v := volumes.summary; v == nil || serviceplan.Smaller(desired, v.Size) || serviceplan.Smaller(v.Size, desired) {
+		return "", nil
+	}
+	return applied, nil
 }

@@ -1,7 +1,6 @@
 package service
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -34,7 +33,8 @@ const (
 // notReady reports that a datastore cannot accept connections, or that its spec is not in effect yet.
 func notReady(o services.ObjectReference, detail string) error {
 	e := pending.Waiting("DatastoreNotReady", "%s is not ready", o)
-	if e.Subject = o; detail != "" {
+	e.Subject = o
+	if detail != "" {
 		e.Message += ": " + detail
 	}
 	return e
@@ -43,11 +43,16 @@ func notReady(o services.ObjectReference, detail string) error {
 // checkReadiness adds the checks that are the same for every kind to those of the driver.
 func (p *pass) checkReadiness(ctx context.Context, d *datastore, service string) error {
 	if d.notReady != nil {
-		d.notReady = cmp.Or(p.volumes.explainMissingClass(), d.notReady)
+		if cause := p.volumes.explainMissingClass(); cause != nil {
+			d.notReady = cause
+		}
 		return nil //nolint:nilerr // notReady is a result, which the caller reports
 	}
-	if err := p.awaitEndpoint(ctx, d, service); err != nil || d.adopted {
+	if err := p.awaitEndpoint(ctx, d, service); err != nil {
 		return err
+	}
+	if d.adopted {
+		return nil
 	}
 	if err := p.awaitCapacity(ctx, d); err != nil {
 		return err
@@ -69,13 +74,16 @@ func (p *pass) awaitEndpoint(ctx context.Context, d *datastore, service string) 
 	}
 	var list discoveryv1.EndpointSliceList
 	err := p.Live.List(ctx, &list, client.InNamespace(p.Service.Namespace), client.MatchingLabels{discoveryv1.LabelServiceName: service})
+	if err != nil {
+		return err
+	}
 	ready := slices.ContainsFunc(list.Items, func(slice discoveryv1.EndpointSlice) bool {
 		return slices.ContainsFunc(slice.Endpoints, func(e discoveryv1.Endpoint) bool { return ptr.Deref(e.Conditions.Ready, true) })
 	})
 	if len(list.Items) > 0 && !ready {
 		d.waitFor(notReady(d.ObjectReference, "Service "+service+" has no ready endpoint"))
 	}
-	return err
+	return nil
 }
 
 // podsOf returns the pods of an upstream resource or release, including those of its Jobs.
@@ -110,15 +118,14 @@ func (p *pass) diagnose(ctx context.Context, result error) error {
 	p.pods = &podState{anyReady: slices.ContainsFunc(pods, podReady), reason: diagnosis.Code}
 	problem := diagnosis.Text + diagnosis.Advice
 	if p.Service.Mode() == services.ModeManaged {
-		err = p.replaceStuckPods(ctx, pods)
+		e.Cause = p.replaceStuckPods(ctx, pods)
 	}
-	if err == nil && problem == "" {
-		problem, err = p.creationProblem(ctx, e.Subject.Name, pods)
+	if e.Cause == nil && problem == "" {
+		problem, e.Cause = p.creationProblem(ctx, e.Subject.Name, pods)
 	}
 	if problem != "" {
 		e.Message += "; " + problem
 	}
-	e.Cause = err
 	return e
 }
 
@@ -127,6 +134,9 @@ func (p *pass) diagnose(ctx context.Context, result error) error {
 func (p *pass) creationProblem(ctx context.Context, name string, pods []corev1.Pod) (problem string, _ error) {
 	var list corev1.EventList
 	err := p.Live.List(ctx, &list, client.InNamespace(p.Service.Namespace), client.MatchingFields{"reason": "FailedCreate"})
+	if err != nil {
+		return "", err
+	}
 	latest := p.Service.CreationTimestamp.Add(-time.Second)
 	for _, pod := range pods {
 		if pod.CreationTimestamp.After(latest) {
@@ -138,7 +148,7 @@ func (p *pass) creationProblem(ctx context.Context, name string, pods []corev1.P
 			latest, problem = e.LastTimestamp.Time, o.Kind+"/"+o.Name+": "+e.Message
 		}
 	}
-	return problem, err
+	return problem, nil
 }
 
 // replaceStuckPods deletes the pods that never started and belong to an earlier revision of a StatefulSet. Kubernetes

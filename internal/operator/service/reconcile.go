@@ -1,7 +1,6 @@
 package service
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -89,7 +88,9 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 	}
 	if s.DeletionTimestamp == nil {
 		err = runSteps(ctx, p.addFinalizer, p.findConsumers, p.admit, p.serve, p.completeMigration)
-		err = cmp.Or(err, referenced)
+		if err == nil {
+			err = referenced
+		}
 	} else if err = p.cancelCopy(ctx); err == nil {
 		if err = p.finalize(ctx, referenced); err == nil {
 			return 0, nil

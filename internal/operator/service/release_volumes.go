@@ -21,18 +21,28 @@ const (
 func (p *pass) releaseVolumes(ctx context.Context, release services.ObjectReference) ([]corev1.PersistentVolumeClaim, error) {
 	var list corev1.PersistentVolumeClaimList
 	err := p.Live.List(ctx, &list, client.InNamespace(p.Service.Namespace), client.MatchingLabels{"app.kubernetes.io/managed-by": "Helm"})
+	if err != nil {
+		return nil, err
+	}
 	return slices.DeleteFunc(list.Items, func(pvc corev1.PersistentVolumeClaim) bool {
 		return helmrelease.ReleaseOf(&pvc) != client.ObjectKey{Namespace: p.Service.Namespace, Name: release.Name}
-	}), err
+	}), nil
 }
 
 // keepReleaseVolumes keeps an upgrade from deleting a PVC that the chart no longer renders. An upgrade reads the resource
 // policy from the live object, and an uninstall from the manifest.
 func (p *pass) keepReleaseVolumes(ctx context.Context, release services.ObjectReference) error {
-	if foreign, err := p.isForeign(ctx, release); foreign || err != nil {
+	foreign, err := p.isForeign(ctx, release)
+	if err != nil {
 		return err
 	}
+	if foreign {
+		return nil
+	}
 	pvcs, err := p.releaseVolumes(ctx, release)
+	if err != nil {
+		return err
+	}
 	for _, pvc := range pvcs {
 		if pvc.Annotations[helmResourcePolicy] == "keep" {
 			continue
@@ -44,15 +54,22 @@ func (p *pass) keepReleaseVolumes(ctx context.Context, release services.ObjectRe
 			return err
 		}
 	}
-	return err
+	return nil
 }
 
 // removeReleaseVolumes deletes what keepReleaseVolumes has kept. The release is about to be uninstalled.
 func (p *pass) removeReleaseVolumes(ctx context.Context, release services.ObjectReference) error {
-	if d, err := p.getDatastore(ctx, release); d == nil { // without its record, nothing of a release is deleted
+	d, err := p.getDatastore(ctx, release)
+	if err != nil {
 		return err
 	}
+	if d == nil { // without its record, nothing of a release is deleted
+		return nil
+	}
 	pvcs, err := p.releaseVolumes(ctx, release)
+	if err != nil {
+		return err
+	}
 	for _, pvc := range pvcs {
 		if pvc.Annotations[annotationKept] == string(p.Service.UID) && pvc.DeletionTimestamp == nil {
 			if err := p.Live.Delete(ctx, &pvc, client.Preconditions{UID: &pvc.UID}); client.IgnoreNotFound(err) != nil {
@@ -60,5 +77,5 @@ func (p *pass) removeReleaseVolumes(ctx context.Context, release services.Object
 			}
 		}
 	}
-	return err
+	return nil
 }

@@ -54,17 +54,23 @@ func (p *pass) awaitNewPassword(ctx context.Context, d *datastore) error {
 		return nil
 	}
 	s, err := p.GetSecret(ctx, serviceplan.AuthSecretName(d.ObjectReference))
-	if s == nil || s.Annotations[annotationReplaced] == "" {
+	if err != nil {
 		return err
+	}
+	if s == nil || s.Annotations[annotationReplaced] == "" {
+		return nil
 	}
 	replaced, _ := time.Parse(time.RFC3339, s.Annotations[annotationReplaced]) // no pod precedes the zero time
 	pods, err := p.podsOf(ctx, d.ObjectReference)
+	if err != nil {
+		return err
+	}
 	for _, pod := range pods {
 		if pod.CreationTimestamp.Time.Before(replaced) {
 			d.waitFor(notReady(d.ObjectReference, "the password in Secret "+s.Name+" was lost and replaced; delete pod "+pod.Name+" to apply the new one"))
 		}
 	}
-	return err
+	return nil
 }
 
 // generate sets a key to size random bytes in hex, unless it already has a value.

@@ -56,9 +56,12 @@ func (p *pass) checkStorage(ctx context.Context, name string, deployed, desired 
 func (p *pass) describeVolumes(ctx context.Context, name, requestedClass string) (v dataVolumes, _ error) {
 	var list corev1.PersistentVolumeClaimList
 	err := p.Live.List(ctx, &list, client.InNamespace(p.Service.Namespace), client.MatchingLabels(p.driver.volumes(name)))
+	if err != nil {
+		return v, err
+	}
 	v.claims = slices.DeleteFunc(list.Items, func(pvc corev1.PersistentVolumeClaim) bool { return pvc.DeletionTimestamp != nil })
 	if len(v.claims) == 0 {
-		return v, err
+		return v, nil
 	}
 	classOf := func(pvc corev1.PersistentVolumeClaim) string { return ptr.Deref(pvc.Spec.StorageClassName, "") }
 	pvc := slices.MinFunc(v.claims, func(a, b corev1.PersistentVolumeClaim) int {
@@ -76,8 +79,11 @@ func (p *pass) describeVolumes(ctx context.Context, name, requestedClass string)
 	var class storagev1.StorageClass
 	p.Tracker.Track(p.Key, key{Kind: kindStorageClass, Name: v.summary.Class})
 	err = p.Live.Get(ctx, client.ObjectKey{Name: v.summary.Class}, &class)
+	if client.IgnoreNotFound(err) != nil {
+		return v, err
+	}
 	v.summary.Expandable, v.classMissing = ptr.Deref(class.AllowVolumeExpansion, false), apierrors.IsNotFound(err)
-	return v, client.IgnoreNotFound(err)
+	return v, nil
 }
 
 // explainMissingClass returns an error if a volume waits for a storage class that does not exist. Such a class is not
@@ -103,13 +109,16 @@ func (p *pass) awaitCapacity(ctx context.Context, d *datastore) error {
 		return nil
 	}
 	pods, err := p.podsOf(ctx, d.ObjectReference)
+	if err != nil {
+		return err
+	}
 	for _, pvc := range pvcs {
 		if slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return mounts(&pod, pvc.Name) }) {
 			d.waitFor(notReady(d.ObjectReference, fmt.Sprintf("PersistentVolumeClaim %s has %s of %s; %s",
 				pvc.Name, pvc.Status.Capacity.Storage(), size, cmp.Or(resizeHint(&pvc), "if this persists, see its events"))))
 		}
 	}
-	return err
+	return nil
 }
 
 func mounts(pod *corev1.Pod, pvc string) bool {

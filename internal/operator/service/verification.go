@@ -26,11 +26,17 @@ import (
 // deletes. It runs before consumers are switched, so that a mistake costs no outage, and again before the deletion.
 func (p *pass) checkReplacement(ctx context.Context, next connection.Connection) error {
 	replaced, err := p.replacedDatastores(ctx)
-	if err != nil || len(replaced) == 0 {
+	if err != nil {
 		return err
 	}
-	if err := p.checkExternalHosts(ctx, next, replaced); err != nil || p.Service.Spec.SkipVerify {
+	if len(replaced) == 0 {
+		return nil
+	}
+	if err := p.checkExternalHosts(ctx, next, replaced); err != nil {
 		return err
+	}
+	if p.Service.Spec.SkipVerify {
+		return nil
 	}
 	if err := p.Dial.Ping(ctx, next); err != nil {
 		return p.unverified(replaced[0], "cannot connect to the new datastore", err)
@@ -39,10 +45,7 @@ func (p *pass) checkReplacement(ctx context.Context, next connection.Connection)
 		return nil
 	}
 	for _, d := range replaced {
-		old, err := p.connectionOf(ctx, d)
-		if err == nil {
-			err = p.Dial.Distinct(ctx, next, old)
-		}
+		err := p.checkDistinct(ctx, next, d)
 		if errors.Is(err, connection.ErrSameServer) {
 			p.retryVerification()
 			return pending.Blocked(services.ReasonDatastoreInUse,
@@ -53,6 +56,14 @@ func (p *pass) checkReplacement(ctx context.Context, next connection.Connection)
 		}
 	}
 	return nil
+}
+
+func (p *pass) checkDistinct(ctx context.Context, next connection.Connection, replaced *datastore) error {
+	old, err := p.connectionOf(ctx, replaced)
+	if err != nil {
+		return err
+	}
+	return p.Dial.Distinct(ctx, next, old)
 }
 
 // replacedDatastores returns the datastores that a migration has yet to delete.

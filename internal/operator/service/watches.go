@@ -54,9 +54,10 @@ type changeHandler = informer.Handler[client.Object]
 
 func (r *reconciler) handle(ctx context.Context, o client.Object, h changeHandler) error {
 	shared, err := r.shard.Cache.GetInformer(ctx, o)
-	if err == nil {
-		_, err = shared.AddEventHandler(h)
+	if err != nil {
+		return err
 	}
+	_, err = shared.AddEventHandler(h)
 	return err
 }
 

@@ -34,25 +34,36 @@ func (p Manager) Reconcile(ctx context.Context, cluster *unstructured.Unstructur
 		status = &services.BackupStatus{Archive: name, Request: status.Request}
 	}
 	p.Service.Status.Backup = status
-	schedule, err := p.applyBackupObjects(ctx, cluster, name, ready)
-	archive, recordErr := p.recordArchive(ctx, cluster, name)
-	if recordErr == nil {
-		status.RecoveryWindow = archive.Status.RecoveryWindow
-		due, invalid := serviceplan.NextBackup(p.Service.Spec.Backup, *cmp.Or(status.LastSuccessfulAt, &archive.CreationTimestamp))
-		if status.DueAt = nil; invalid == nil {
-			status.DueAt = &due
-		} else {
-			err = pending.Rejected(invalid)
-		}
-	}
-	if err = cmp.Or(err, recordErr); err == nil {
-		err = p.advance(ctx, cluster, schedule, archive.Status.Backups)
-	}
+	err := p.syncBackups(ctx, cluster, name, ready)
 	if pending.IsStale(err) {
 		return err
 	}
 	p.reportBackups(err)
 	return nil
+}
+
+// syncBackups records the archive even if its objects cannot be applied, so that the status keeps its recovery window.
+func (p Manager) syncBackups(ctx context.Context, cluster *unstructured.Unstructured, name string, ready bool) error {
+	schedule, applyErr := p.applyBackupObjects(ctx, cluster, name, ready)
+	archive, err := p.recordArchive(ctx, cluster, name)
+	if err != nil {
+		if applyErr != nil {
+			return applyErr
+		}
+		return err
+	}
+	status := p.Service.Status.Backup
+	status.RecoveryWindow = archive.Status.RecoveryWindow
+	status.DueAt = nil
+	due, err := serviceplan.NextBackup(p.Service.Spec.Backup, *cmp.Or(status.LastSuccessfulAt, &archive.CreationTimestamp))
+	if err != nil {
+		return pending.Rejected(err)
+	}
+	status.DueAt = &due
+	if applyErr != nil {
+		return applyErr
+	}
+	return p.advance(ctx, cluster, schedule, archive.Status.Backups)
 }
 
 // applyBackupObjects returns the ScheduledBackup, or nil while the Cluster's pods do not run the plugin yet.

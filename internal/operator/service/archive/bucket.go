@@ -126,6 +126,7 @@ func (p Manager) newestArchive(ctx context.Context, cluster, after string) (stri
 		}
 		switch found, err := store.Describe(ctx, name); {
 		case errors.Is(err, pgarchive.ErrNoBackup):
+			continue
 		case err != nil:
 			return "", err
 		case found.Namespace == "" || found.Namespace == p.Service.Namespace:

@@ -78,6 +78,7 @@ func credentialRefs(secret *corev1.Secret, storage services.ObjectStorage) (upst
 		case len(value) == 0 && k.required:
 			return nil, fmt.Errorf("the Secret %s has no key %s", secret.Name, k.key)
 		case len(value) == 0:
+			continue
 		case bytes.ContainsAny(value, "\r\n\ufeff"):
 			return nil, fmt.Errorf("key %s of Secret %s contains a line break or byte order mark; remove it", k.key, secret.Name)
 		case len(bytes.Trim(value, " \t")) != len(value), bytes.ContainsAny(value[:1], `"'`) && value[0] == value[len(value)-1]:

@@ -55,25 +55,33 @@ func (p Manager) archiveLastWAL(ctx context.Context, cluster *unstructured.Unstr
 			return err
 		}
 	}
+	if !archivingFails(cluster) {
+		if upstream.Condition(cluster, hibernation)["status"] == "True" {
+			return nil
+		}
+		if err := p.awaitShutdown(ctx, cluster); err != nil {
+			return err
+		}
+	}
+	p.Event(corev1.EventTypeWarning, "ArchiveIncomplete", "backup", "Archive "+name+" may lack the last writes, because Cluster/"+cluster.GetName()+" could not archive them")
+	return nil
+}
+
+// awaitShutdown stops a Cluster that is still running. It returns nil once the wait has timed out.
+func (p Manager) awaitShutdown(ctx context.Context, cluster *unstructured.Unstructured) error {
 	stoppedAt, notStopped := time.Parse(time.RFC3339, cluster.GetAnnotations()[AnnotationStoppedAt])
-	switch {
-	case archivingFails(cluster):
-	case upstream.Condition(cluster, hibernation)["status"] == "True":
-		return nil
-	case notStopped != nil:
+	if notStopped != nil {
 		stoppedAt = p.Now()
 		upstream.Annotate(cluster, hibernation, "on")
 		upstream.Annotate(cluster, AnnotationStoppedAt, stoppedAt.UTC().Format(time.RFC3339))
 		if err := p.UpdateObject(ctx, cluster); err != nil {
 			return err
 		}
-		fallthrough
-	case p.Now().Sub(stoppedAt) < shutdownTimeout:
-		p.RequeueWithin(shutdownTimeout - p.Now().Sub(stoppedAt))
-		return pending.Waiting(pending.ReasonWaitingForDeletion, "waiting for Cluster/%s to shut down and archive its last writes", cluster.GetName())
+	} else if p.Now().Sub(stoppedAt) >= shutdownTimeout {
+		return nil
 	}
-	p.Event(corev1.EventTypeWarning, "ArchiveIncomplete", "backup", "Archive "+name+" may lack the last writes, because Cluster/"+cluster.GetName()+" could not archive them")
-	return nil
+	p.RequeueWithin(shutdownTimeout - p.Now().Sub(stoppedAt))
+	return pending.Waiting(pending.ReasonWaitingForDeletion, "waiting for Cluster/%s to shut down and archive its last writes", cluster.GetName())
 }
 
 // ClearStop removes the annotations of archiveLastWAL from an object, and reports whether it had them.

@@ -35,14 +35,15 @@ type action struct {
 // next is the transition function of the backups. Outside the schedule, it starts one on request, for a new archive, and
 // to retry a failed one.
 func next(s state) (a action) {
-	switch at, needed := nextAttempt(s.runs); {
-	case !s.scheduled:
-	case s.request != "" && s.request != s.status.Request:
+	at, needed := nextAttempt(s.runs)
+	requested := s.scheduled && s.request != "" && s.request != s.status.Request
+	attempts := s.scheduled && needed && !s.archivingFails
+	switch {
+	case requested:
 		a.start = serviceplan.RequestedBackup(s.status.Archive, s.request)
-	case !needed || s.archivingFails:
-	case at.After(s.now):
+	case attempts && at.After(s.now):
 		a.wait = at.Sub(s.now)
-	default:
+	case attempts:
 		a.start = s.status.Archive + "-" + s.now.UTC().Format(compactTime)
 	}
 	within := func(d time.Duration) { a.wait = min(cmp.Or(a.wait, d), d) }

@@ -104,7 +104,8 @@ func (c *consumerCounts) observe(id string, n int32, now time.Time) (wait time.D
 	if n != count.latest {
 		count.latest, count.since = n, now
 	}
-	if wait = max(count.since.Add(settleTime).Sub(now), 0); wait == 0 {
+	wait = max(count.since.Add(settleTime).Sub(now), 0)
+	if wait == 0 {
 		changed, count.settled = count.settled != n, n
 	}
 	c.byID.Store(id, count)

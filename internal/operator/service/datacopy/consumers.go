@@ -53,6 +53,7 @@ func (p Copier) checkStoppable(ctx context.Context) error {
 	for _, a := range bound {
 		switch blocker := operation.Check(a, operation.Copy); {
 		case blocker == nil:
+			continue
 		case blocker.Verdict == operation.Refuse:
 			return pending.Blocked(reasonCopyRefused, "the copy cannot start while %v", blocker)
 		default:

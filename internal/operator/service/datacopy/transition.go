@@ -138,9 +138,9 @@ func (p Copier) observe(ctx context.Context, progress Progress) (state, error) {
 		}
 	}
 	s := state{targetReady: progress.Target != nil}
-	s.requested = p.Service.DeletionTimestamp == nil && serviceplan.Copies(p.Service, status.Applied.Target)
 	protected := p.Service.Spec.DeletionProtection && len(serviceplan.DataToDelete(p.Service)) > 0
-	if s.requested = s.requested && !protected; current == nil {
+	s.requested = p.Service.DeletionTimestamp == nil && serviceplan.Copies(p.Service, status.Applied.Target) && !protected
+	if current == nil {
 		return s, nil
 	}
 	retry := current.Phase == services.CopyFailed && current.Attempt != p.Service.Spec.CopyAttempt

@@ -83,7 +83,8 @@ func (p Restorer) readArchive(ctx context.Context, status *services.RestoreStatu
 	if err != nil {
 		return err
 	}
-	if status.End = &end.Position; !end.Time.IsZero() {
+	status.End = &end.Position
+	if !end.Time.IsZero() {
 		status.Reached = end.Time.Format(time.RFC3339Nano)
 	}
 	return nil

@@ -147,14 +147,13 @@ func (p Restorer) verify(ctx context.Context, cluster *unstructured.Unstructured
 	status, restored := p.Service.Status.Restore, upstream.DatabaseOf(cluster)
 	source := cmp.Or(status.Database, &services.Database{})
 	// Recovery copies the server's files, so the same identifier implies the same databases, owners and locales.
-	switch {
-	case source.SystemID == "" || source.SystemID == restored.SystemID:
-	case restored.SystemID == "":
+	if source.SystemID != "" && source.SystemID != restored.SystemID {
+		if restored.SystemID != "" {
+			return failure(status.Archive, "the server has the system identifier %s instead of %s; %s", restored.SystemID, source.SystemID, startOver)
+		}
 		if err := p.AwaitSystemID(); err != nil {
 			return err
 		}
-	default:
-		return failure(status.Archive, "the server has the system identifier %s instead of %s; %s", restored.SystemID, source.SystemID, startOver)
 	}
 	restored.Locale, restored.Image = source.Locale, source.Image
 	// CloudNativePG creates the database if the archive does not have it. Only one that zae recorded is known to be there.
