@@ -140,7 +140,8 @@ func (p *pass) releaseCapabilities(ctx context.Context) error {
 		}
 		p.Event(corev1.EventTypeNormal, "CapabilityReleased", id, "This service no longer needs "+id)
 	}
-	p.Service.Status.Applied.Capabilities, p.Service.Status.Capabilities = nil, nil
+	p.Service.Status.Applied.Capabilities = nil
+	p.Service.Status.Capabilities = nil
 	return nil
 }
 

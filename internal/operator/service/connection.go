@@ -36,11 +36,14 @@ func (p *pass) connect(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	status, target := &p.Service.Status, serviceplan.Target(p.Service)
+	status := &p.Service.Status
+	target := serviceplan.Target(p.Service)
 	if status.Applied.Target != target && target.Mode == services.ModeAdopt {
 		p.Event(corev1.EventTypeNormal, "DatastoreAdopted", "", "Using the existing "+target.Ref)
 	}
-	p.published, status.Applied.Target, status.Binding = c, target, &services.LocalReference{Name: name}
+	p.published = c
+	status.Applied.Target = target
+	status.Binding = &services.LocalReference{Name: name}
 	p.monitorConnection(c, d.notReady == nil)
 	if d.notReady != nil {
 		return p.diagnose(ctx, d.notReady)
@@ -66,7 +69,8 @@ func (p *pass) observe(ctx context.Context) (c connection.Connection, _ *datasto
 		return c, nil, notReady(primary, "not found")
 	}
 	d.adopted = p.Service.Mode() == services.ModeAdopt
-	p.Service.Status.Datastore.ObjectUID, p.Service.Status.Datastore.ChartVersion = d.UID, d.chartVersion
+	p.Service.Status.Datastore.ObjectUID = d.UID
+	p.Service.Status.Datastore.ChartVersion = d.chartVersion
 	if c, err = p.connectionOf(ctx, d); err != nil {
 		return c, d, err
 	}
@@ -119,7 +123,8 @@ func (p *pass) getDatastore(ctx context.Context, o services.ObjectReference) (*d
 		if d.deleting {
 			d.notReady = notReady(o, "it is being deleted")
 		}
-		d.object, d.UID = live, string(live.GetUID())
+		d.object = live
+		d.UID = string(live.GetUID())
 		d.spec, _ = live.Object["spec"].(tree)
 		return d, nil
 	}
@@ -134,7 +139,9 @@ func (p *pass) getDatastore(ctx context.Context, o services.ObjectReference) (*d
 		d.notReady = notReady(o, release.Message)
 	}
 	d.spec = release.DeployedValues()
-	d.workload, d.chartVersion, d.deleting = release.Controller, release.InstalledChartVersion, release.Uninstalling()
+	d.workload = release.Controller
+	d.chartVersion = release.InstalledChartVersion
+	d.deleting = release.Uninstalling()
 	return d, nil
 }
 

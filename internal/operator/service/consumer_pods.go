@@ -44,7 +44,8 @@ func (p *pass) dependentSwitched(ctx context.Context, s *services.Service) (bool
 
 // rolledOut reports whether a Deployment exists, and all of its pods are available and current.
 func rolledOut(d *appsv1.Deployment) bool {
-	s, desired := d.Status, ptr.Deref(d.Spec.Replicas, 1)
+	s := d.Status
+	desired := ptr.Deref(d.Spec.Replicas, 1)
 	return d.UID != "" && s.ObservedGeneration == d.Generation && s.UpdatedReplicas == s.Replicas && min(s.AvailableReplicas, s.UpdatedReplicas) >= desired
 }
 

@@ -131,10 +131,12 @@ func (p *pass) findDrainingAddons(ctx context.Context, from client.Reader) error
 
 func (p *pass) findConsumers(ctx context.Context) error {
 	p.Tracker.Track(p.Key, p.Key.Consumers())
-	from, filter := client.Reader(p.shard.Cache), scope.Using(p.Key)
+	from := client.Reader(p.shard.Cache)
+	filter := scope.Using(p.Key)
 	addonFilters := []client.ListOption{filter, scope.Using(undecodableKey(p.Service.Namespace))}
 	if p.Service.DeletionTimestamp != nil || len(serviceplan.Orphans(p.Service)) > 0 { // do not rely on the cache before deleting data
-		from, filter = p.Live, client.InNamespace(p.Service.Namespace)
+		from = p.Live
+		filter = client.InNamespace(p.Service.Namespace)
 		addonFilters = []client.ListOption{filter}
 	}
 	if err := p.findAddons(ctx, from, addonFilters); err != nil {

@@ -101,7 +101,8 @@ func (*reconciler) CacheOptions() cache.Options { return cache.Options{DefaultTr
 
 func (r *reconciler) Setup(ctx context.Context, s *operator.Shard) (wait func(), err error) {
 	mgr := s.Manager
-	r.shard, r.tracker = s, scope.NewTracker()
+	r.shard = s
+	r.tracker = scope.NewTracker()
 	r.monitor = monitor.New(ctx, r.Dial, r.tracker.Queue.Add)
 	context.AfterFunc(ctx, r.tracker.Queue.ShutDown)
 	if err := r.setupClients(mgr); err != nil {
@@ -150,7 +151,9 @@ func (r *reconciler) setupClients(mgr ctrl.Manager) (err error) {
 		AdoptionGrace: r.AdoptionGrace,
 	}
 	o := r.Capabilities
-	o.Config, o.InUse, o.OnEvent = mgr.GetConfig(), r.capabilities.InUse, r.capabilityEvent
+	o.Config = mgr.GetConfig()
+	o.InUse = r.capabilities.InUse
+	o.OnEvent = r.capabilityEvent
 	o.HoldInstall = r.capabilities.HoldInstall
 	o.OnChange = func(id string) {
 		r.tracker.Queue.AddAfter(scope.CapabilityKey(id), scope.BatchDelay)

@@ -85,8 +85,11 @@ type input struct {
 func newInput(s *services.Service, references map[services.Ref]*corev1.Secret) (in input, err error) {
 	primary := serviceplan.Primary(s)
 	in.Managed = *cmp.Or(s.Spec.Managed, &services.Managed{})
-	in.Name, in.Storage, in.authSecret = primary.Name, cmp.Or(in.Storage, serviceplan.DefaultStorage), serviceplan.AuthSecretName(primary)
-	in.namespace, in.running = s.Namespace, cmp.Or(s.Status.Datastore, &services.Datastore{}).Version
+	in.Name = primary.Name
+	in.Storage = cmp.Or(in.Storage, serviceplan.DefaultStorage)
+	in.authSecret = serviceplan.AuthSecretName(primary)
+	in.namespace = s.Namespace
+	in.running = cmp.Or(s.Status.Datastore, &services.Datastore{}).Version
 	for _, c := range s.Status.Capabilities {
 		if c.Name == serviceplan.Capability(s.Kind) {
 			in.operator = upstream.TagVersion(c.InstalledChartVersion)
@@ -139,7 +142,8 @@ func (in input) passwordRef() tree { return tree{"name": in.authSecret, "key": p
 func (in input) restricted(id int64) (pod, container tree) {
 	pod = tree{"runAsNonRoot": true, "seccompProfile": tree{"type": "RuntimeDefault"}}
 	if !in.assignsIDs {
-		pod["runAsUser"], pod["fsGroup"] = id, id // makes the volume writable
+		pod["runAsUser"] = id
+		pod["fsGroup"] = id // makes the volume writable
 	}
 	return pod, tree{"allowPrivilegeEscalation": false, "capabilities": tree{"drop": []any{"ALL"}}}
 }

@@ -50,11 +50,13 @@ func chatUICredentials(in input, data scope.SecretData) {
 		data["MONGO_URI"] = fmt.Appendf(nil, "mongodb://%s:%s@%s.%s.svc:27017/%s", mongoUser, data[mongoPasswordKey], mongoName(in), in.namespace, mongoDatabase)
 	}
 	gateway := in.references[services.KindGateway].Data
-	data["GATEWAY_URL"], data["GATEWAY_API_KEY"] = fmt.Appendf(nil, "%s/v1", gateway[services.KeyURI]), gateway[services.KeyPassword]
+	data["GATEWAY_URL"] = fmt.Appendf(nil, "%s/v1", gateway[services.KeyURI])
+	data["GATEWAY_API_KEY"] = gateway[services.KeyPassword]
 	delete(data, "MEILI_HOST")
 	delete(data, meilisearchKey)
 	if search := in.references[services.KindMeilisearch]; search != nil {
-		data["MEILI_HOST"], data[meilisearchKey] = search.Data[services.KeyURI], search.Data[services.KeyPassword]
+		data["MEILI_HOST"] = search.Data[services.KeyURI]
+		data[meilisearchKey] = search.Data[services.KeyPassword]
 	}
 }
 
@@ -96,7 +98,8 @@ func chatUIValues(in input, _ string) tree {
 	}
 	if in.hasNewDefaults() {
 		// A second pod could not use the ReadWriteOnce volume.
-		defaults["updateStrategy"], mongo["updateStrategy"] = tree{"type": "Recreate"}, tree{"type": "Recreate"}
+		defaults["updateStrategy"] = tree{"type": "Recreate"}
+		mongo["updateStrategy"] = tree{"type": "Recreate"}
 		defaults["livenessProbe"] = tree{"initialDelaySeconds": int64(120)} // the chart has no startup probe
 	}
 	return in.merge(in.restrictedValues(defaults), tree{

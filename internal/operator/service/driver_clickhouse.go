@@ -54,7 +54,8 @@ func clickHouseSpec(in input, kind string) tree {
 		pod, container := in.restricted(clickHouseUser)
 		// Operator 0.0.2 replaces an empty list by capabilities that even the baseline level forbids.
 		values.Set(container, []string{"capabilities", "add"}, []any{"NET_BIND_SERVICE"})
-		spec["podTemplate"], spec["containerTemplate"] = tree{"securityContext": pod}, tree{"securityContext": container}
+		spec["podTemplate"] = tree{"securityContext": pod}
+		spec["containerTemplate"] = tree{"securityContext": container}
 	}
 	if kind == serviceplan.KindKeeper {
 		if in.Instances > 1 {

@@ -71,7 +71,8 @@ func postgresStorage(spec tree) (size, class string) {
 
 // postgresApp returns the Secret with the credentials of a Cluster's application user, and that user's database.
 func postgresApp(d *datastore) (secret, database string) {
-	secret, database = d.Name+"-app", "app"
+	secret = d.Name + "-app"
+	database = "app"
 	for _, method := range []string{"initdb", "recovery", "pg_basebackup"} {
 		secret = cmp.Or(d.stringField("spec.bootstrap."+method+".secret.name"), secret)
 		database = cmp.Or(d.stringField("spec.bootstrap."+method+".database"), database)

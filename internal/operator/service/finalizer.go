@@ -37,7 +37,8 @@ func (p *pass) setFinalizers(ctx context.Context, finalizers []string) error {
 	}
 	u, err := p.Dynamic.Resource(p.Service.Kind.GVR()).Namespace(p.Service.Namespace).Patch(ctx, p.Service.Name, types.MergePatchType, patch, metav1.PatchOptions{})
 	if err == nil {
-		p.Service.ResourceVersion, p.Service.Finalizers = u.GetResourceVersion(), finalizers
+		p.Service.ResourceVersion = u.GetResourceVersion()
+		p.Service.Finalizers = finalizers
 	}
 	return err
 }

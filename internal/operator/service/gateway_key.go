@@ -38,7 +38,8 @@ func (p *pass) keepGatewayKey(ctx context.Context) (selector tree, _ error) {
 	if s.Data == nil {
 		s.Data = scope.SecretData{}
 	}
-	entry, own := saltKey, saltKey+"."+p.Service.Name
+	entry := saltKey
+	own := saltKey + "." + p.Service.Name
 	switch {
 	case len(inUse) == 0:
 		generate(s.Data, saltKey, 32)
@@ -71,9 +72,11 @@ func (p *pass) gatewayKeyInUse(ctx context.Context) (value []byte, secret string
 			continue
 		}
 		d := &datastore{object: live}
-		field, entry := "spec.masterKey", "master-key"
+		field := "spec.masterKey"
+		entry := "master-key"
 		if d.field("spec.saltKey.secretRef") != nil || d.field("spec.saltKey.autoGenerate") == true {
-			field, entry = "spec.saltKey", saltKey
+			field = "spec.saltKey"
+			entry = saltKey
 		}
 		secret = cmp.Or(d.stringField(field+".secretRef.name"), o.Name+"-"+entry)
 		s, err := p.GetSecret(ctx, secret)

@@ -15,7 +15,8 @@ import (
 
 // checkNotLost keeps a published datastore that was deleted outside zae from being replaced by an empty one.
 func (p *pass) checkNotLost(ctx context.Context) error {
-	status, primary := &p.Service.Status, serviceplan.Primary(p.Service)
+	status := &p.Service.Status
+	primary := serviceplan.Primary(p.Service)
 	published := status.Applied.Target == serviceplan.Target(p.Service)
 	if !published || p.Service.Mode() != services.ModeManaged || !serviceplan.IsData(primary) {
 		return nil
@@ -41,7 +42,8 @@ func (p *pass) checkSameDatabase(d *datastore) error {
 	if d.Kind != serviceplan.KindCluster || d.adopted || d.notReady != nil {
 		return nil //nolint:nilerr // the caller reports notReady
 	}
-	status, current := p.Service.Status.Datastore, upstream.DatabaseOf(d.object)
+	status := p.Service.Status.Datastore
+	current := upstream.DatabaseOf(d.object)
 	if known := status.Database; known != nil && known.SystemID != "" && known.SystemID != current.SystemID {
 		switch recreated := status.DatabaseUID != d.UID; {
 		case current.SystemID == "" && recreated:
@@ -54,7 +56,8 @@ func (p *pass) checkSameDatabase(d *datastore) error {
 			}
 		}
 	}
-	status.Database, status.DatabaseUID = &current, d.UID
+	status.Database = &current
+	status.DatabaseUID = d.UID
 	return nil
 }
 

@@ -37,7 +37,8 @@ func (p *pass) switching() bool {
 // referenced services differ from those in use.
 func (p *pass) startMigration() {
 	status := &p.Service.Status
-	from, to := status.Applied.Target, serviceplan.Target(p.Service)
+	from := status.Applied.Target
+	to := serviceplan.Target(p.Service)
 	if status.Datastore == nil || status.Datastore.Target != to {
 		status.Datastore = &services.Datastore{Target: to, Provenance: provenances[to.Mode]}
 	}
@@ -123,9 +124,13 @@ func (p *pass) removeOrphans(ctx context.Context) error {
 		if err := runSteps(ctx, p.findTakenOver, p.checkProtection, p.Save, p.checkUnchanged); err != nil {
 			return err
 		}
-		act, reason, message := p.remove, "GarbageCollected", "Deleted "+o.String()
+		act := p.remove
+		reason := "GarbageCollected"
+		message := "Deleted " + o.String()
 		if serviceplan.HandsOver(p.Service, o) {
-			act, reason, message = p.handOver, "HandedOver", o.String()+" is no longer managed by zae"
+			act = p.handOver
+			reason = "HandedOver"
+			message = o.String() + " is no longer managed by zae"
 		}
 		foreign, err := p.isForeign(ctx, o)
 		if err != nil {

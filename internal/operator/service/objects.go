@@ -23,7 +23,8 @@ import (
 // recordObjects lists the desired objects and the orphans in status.applied before any of them is created or deleted.
 // It records nothing if a name is taken, so that no part of a conflicting datastore is created.
 func (p *pass) recordObjects(ctx context.Context) error {
-	desired, owned := serviceplan.Desired(p.Service), serviceplan.Owned(p.Service)
+	desired := serviceplan.Desired(p.Service)
+	owned := serviceplan.Owned(p.Service)
 	for i, o := range slices.Backward(desired) {
 		if j := slices.IndexFunc(owned, o.Is); j >= 0 {
 			desired[i] = owned[j]
@@ -123,13 +124,15 @@ func (p *pass) applyObjects(ctx context.Context) error {
 
 // withDeployed adds the current state of an upstream resource or release to in.
 func (p *pass) withDeployed(ctx context.Context, o services.ObjectReference, in input) (input, error) {
-	in.live, in.deployed = nil, nil
+	in.live = nil
+	in.deployed = nil
 	d, err := p.getDatastore(ctx, o)
 	if err != nil {
 		return in, err
 	}
 	if d != nil {
-		in.live, in.deployed = d.object, d.spec
+		in.live = d.object
+		in.deployed = d.spec
 	}
 	return in, nil
 }

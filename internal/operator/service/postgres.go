@@ -82,7 +82,8 @@ func (p *pass) ownedCluster(ctx context.Context, name string) (*unstructured.Uns
 // reconcileBackups runs after the Cluster has been applied and checked, with the result of those steps, and returns the
 // new result. A problem with backups only sets the BackedUp condition, unless it keeps the database from starting.
 func (p *pass) reconcileBackups(ctx context.Context, result error) error {
-	backedUp, primary := serviceplan.BackedUpCluster(p.Service), serviceplan.Primary(p.Service)
+	backedUp := serviceplan.BackedUpCluster(p.Service)
+	primary := serviceplan.Primary(p.Service)
 	if backedUp == "" {
 		p.Service.Status.Backup = nil
 		meta.RemoveStatusCondition(&p.Service.Status.Conditions, services.ConditionBackedUp)

@@ -20,7 +20,8 @@ import (
 // prepareContent decides what a Cluster starts with: an archive, or an empty database with a locale. An existing Cluster
 // keeps describing the database that it has, because its connection is derived from that.
 func (p *pass) prepareContent(ctx context.Context, in *input) error {
-	status, out := &p.Service.Status, &in.postgres
+	status := &p.Service.Status
+	out := &in.postgres
 	recovering := upstream.StringAt(in.deployed, "bootstrap.recovery.source") == restore.Source
 	if serviceplan.Restoring(p.Service) && (!recovering || status.Restore == nil) {
 		if err := p.restorer().Advance(ctx, in.live, nil); err != nil {
@@ -76,7 +77,8 @@ func (p *pass) existingDatabase(in input) (kept services.Database, _ error) {
 		kept.Locale = current.Locale
 	}
 	if applied(in.live, "database") {
-		kept.Name, kept.Owner = current.Name, current.Owner
+		kept.Name = current.Name
+		kept.Owner = current.Owner
 	}
 	if r := p.Service.Status.Restore; r != nil && r.Database != nil && r.Database.SystemID == cmp.Or(current.SystemID, r.Database.SystemID) {
 		kept.Parameters = r.Database.Parameters

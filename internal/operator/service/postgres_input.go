@@ -48,7 +48,8 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 	out.superuserAccess = p.restoresAddon
 	image := upstream.StringAt(in.overrides, "imageName")
 	if out.restore != nil && out.restore.Database != nil && image == "" && in.overrides["imageCatalogRef"] == nil {
-		image, out.image = out.restore.Database.Image, out.restore.Database.Image
+		image = out.restore.Database.Image
+		out.image = out.restore.Database.Image
 	}
 	switch {
 	case in.overrides["imageCatalogRef"] != nil:
@@ -123,7 +124,8 @@ func postgresImage(base, version string) (string, error) {
 // unreachableSize detects a Cluster that asks for larger volumes than it has, after the service went back to their size.
 // CloudNativePG rejects the smaller size, and stops reconciling for as long as the resize fails.
 func (p *pass) unreachableSize(ctx context.Context, in input) (string, error) {
-	applied, desired := upstream.StringAt(in.deployed, "storage.size"), cmp.Or(upstream.StringAt(in.overrides, "storage.size"), in.Storage)
+	applied := upstream.StringAt(in.deployed, "storage.size")
+	desired := cmp.Or(upstream.StringAt(in.overrides, "storage.size"), in.Storage)
 	if applied == "" || !serviceplan.Smaller(desired, applied) {
 		return "", nil
 	}

@@ -145,7 +145,8 @@ func (p *pass) creationProblem(ctx context.Context, name string, pods []corev1.P
 	}
 	for _, e := range list.Items {
 		if o := e.InvolvedObject; strings.HasPrefix(o.Name+"-", name+"-") && e.LastTimestamp.After(latest) {
-			latest, problem = e.LastTimestamp.Time, o.Kind+"/"+o.Name+": "+e.Message
+			latest = e.LastTimestamp.Time
+			problem = o.Kind + "/" + o.Name + ": " + e.Message
 		}
 	}
 	return problem, nil

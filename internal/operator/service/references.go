@@ -48,7 +48,8 @@ func (p *pass) recordReferences(context.Context) error {
 
 // referencesChanged reports whether the spec refers to a different set of services than the one in use.
 func referencesChanged(s *services.Service) bool {
-	deployed, desired := serviceplan.Applied(s).References, s.References()
+	deployed := serviceplan.Applied(s).References
+	desired := s.References()
 	isNew := func(ref services.Ref) bool { return deployed[ref.String()] == "" }
 	return len(deployed) > 0 && (len(deployed) != len(desired) || slices.ContainsFunc(desired, isNew))
 }

@@ -56,11 +56,14 @@ func (p *pass) report(ctx context.Context, result error) error {
 	changed := p.setResult(services.ConditionReady, result)
 	p.setProgress(result)
 	if result == nil {
-		status.Phase, status.Message, status.DataLossID = services.PhaseReady, "using "+status.Applied.Ref, ""
+		status.Phase = services.PhaseReady
+		status.Message = "using " + status.Applied.Ref
+		status.DataLossID = ""
 		return p.Save(ctx)
 	}
 	e := pending.Classify(result)
-	status.Message, status.DataLossID = display.Truncate(e.Message, scope.MaxMessage), e.DataLossID
+	status.Message = display.Truncate(e.Message, scope.MaxMessage)
+	status.DataLossID = e.DataLossID
 	switch {
 	case p.Service.DeletionTimestamp != nil:
 		status.Phase = services.PhaseDeleting

@@ -39,7 +39,8 @@ func (p *pass) requestedStorage(spec tree) (request serviceplan.Storage) {
 // checkStorage records the existing volumes in the status, and rejects a spec that they cannot satisfy. Operators accept
 // such a spec, and then either ignore it or stop reconciling the datastore.
 func (p *pass) checkStorage(ctx context.Context, name string, deployed, desired tree) error {
-	request, status := p.requestedStorage(desired), p.Service.Status.Datastore
+	request := p.requestedStorage(desired)
+	status := p.Service.Status.Datastore
 	if request.Size == "" {
 		status.Storage = nil
 		return nil
@@ -48,7 +49,8 @@ func (p *pass) checkStorage(ctx context.Context, name string, deployed, desired 
 	if err != nil {
 		return err
 	}
-	p.volumes, status.Storage = volumes, volumes.summary
+	p.volumes = volumes
+	status.Storage = volumes.summary
 	return pending.Rejected(serviceplan.CheckStorage(volumes.summary, p.requestedStorage(deployed).Size, request))
 }
 
@@ -82,7 +84,8 @@ func (p *pass) describeVolumes(ctx context.Context, name, requestedClass string)
 	if client.IgnoreNotFound(err) != nil {
 		return v, err
 	}
-	v.summary.Expandable, v.classMissing = ptr.Deref(class.AllowVolumeExpansion, false), apierrors.IsNotFound(err)
+	v.summary.Expandable = ptr.Deref(class.AllowVolumeExpansion, false)
+	v.classMissing = apierrors.IsNotFound(err)
 	return v, nil
 }
 

@@ -33,7 +33,8 @@ func compact(item any) (any, error) {
 		return m, nil
 	case *addons.ZaentrumAddon:
 		a := &addons.ZaentrumAddon{ObjectMeta: identity(o), Spec: addons.ZaentrumAddonSpec{ValuesFrom: o.Spec.ValuesFrom}}
-		a.SpecError, a.StatusError = o.SpecError, o.StatusError
+		a.SpecError = o.SpecError
+		a.StatusError = o.StatusError
 		for _, revision := range services.RevisionsInUse(o) {
 			a.Status.History = append(a.Status.History, addons.Installation{ValuesFrom: revision.ValuesFrom})
 		}

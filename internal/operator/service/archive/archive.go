@@ -79,7 +79,8 @@ func (p Manager) closeArchive(ctx context.Context, name string) error {
 	p.writeManifest(ctx, archive)
 	for i, run := range archive.Status.Backups {
 		if !finished(run) {
-			archive.Status.Backups[i].Phase, archive.Status.Backups[i].Message = services.BackupFailed, "the archive was closed"
+			archive.Status.Backups[i].Phase = services.BackupFailed
+			archive.Status.Backups[i].Message = "the archive was closed"
 		}
 	}
 	return p.Live.Update(ctx, archive)
@@ -136,7 +137,8 @@ func (p Manager) observeBackups(ctx context.Context, archive *services.PostgresA
 	if last := window.LastSuccessfulAt; last != nil && archive.Status.LastSuccessfulAt == nil {
 		p.Event(corev1.EventTypeNormal, services.ReasonBackupSucceeded, "backup", "Completed the first backup in archive "+archive.Name)
 	}
-	archive.Status.RecoveryWindow, archive.Status.Backups = window, runs[:min(len(runs), maxListedBackups)]
+	archive.Status.RecoveryWindow = window
+	archive.Status.Backups = runs[:min(len(runs), maxListedBackups)]
 	return nil
 }
 

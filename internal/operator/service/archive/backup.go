@@ -85,7 +85,8 @@ func (p Manager) applyBackupObjects(ctx context.Context, cluster *unstructured.U
 		return p.GetObject(ctx, services.ObjectReference{Kind: serviceplan.KindScheduledBackup, Name: archive})
 	}
 	spec := backupSpec(cluster.GetName())
-	spec["schedule"], spec["backupOwnerReference"] = serviceplan.OperatorSchedule(b), "self"
+	spec["schedule"] = serviceplan.OperatorSchedule(b)
+	spec["backupOwnerReference"] = "self"
 	return p.Apply(ctx, cluster, serviceplan.KindScheduledBackup, archive, spec)
 }
 

@@ -38,7 +38,8 @@ func (p Manager) OpenStore(ctx context.Context, storage services.ObjectStorage) 
 // writeManifest stores an archive's record beside it after each backup, each change, and when it is closed. A failure
 // does not affect the backups, so it is only an event.
 func (p Manager) writeManifest(ctx context.Context, archive *services.PostgresArchive) {
-	spec, status := archive.Spec, &archive.Status
+	spec := archive.Spec
+	status := &archive.Status
 	checksum := values.Checksum(upstream.Tree{"spec": spec, "backup": status.LastSuccessfulAt, "closed": status.ClosedAt})
 	if p.Dial == nil || status.LastSuccessfulAt == nil || status.Manifest == checksum {
 		return

@@ -53,14 +53,18 @@ func next(s state) (a action) {
 	switch left := s.status.DueAt.Add(backupGrace).Sub(s.now); {
 	case s.archivingFails && !enabling:
 		within(backupPoll)
-		a.reason, a.message = services.ReasonArchivingFailed, "WAL archiving fails, so WAL accumulates on the volume"
+		a.reason = services.ReasonArchivingFailed
+		a.message = "WAL archiving fails, so WAL accumulates on the volume"
 	case latest >= 0 && s.runs[latest].Phase == services.BackupFailed:
-		a.reason, a.message = services.ReasonBackupFailed, "the latest backup failed: "+s.runs[latest].Message
+		a.reason = services.ReasonBackupFailed
+		a.message = "the latest backup failed: " + s.runs[latest].Message
 	case left <= 0:
-		a.reason, a.message = services.ReasonBackupOverdue, "the backup that was due at "+s.status.DueAt.UTC().Format(time.RFC3339)+" has not finished"
+		a.reason = services.ReasonBackupOverdue
+		a.message = "the backup that was due at " + s.status.DueAt.UTC().Format(time.RFC3339) + " has not finished"
 	case s.status.LastSuccessfulAt == nil:
 		within(left)
-		a.reason, a.message = services.ReasonNoBackupYet, "the first backup has not finished"
+		a.reason = services.ReasonNoBackupYet
+		a.message = "the first backup has not finished"
 	default:
 		within(left)
 		a.reason = services.ReasonBackupSucceeded

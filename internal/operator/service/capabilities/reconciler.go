@@ -131,8 +131,11 @@ func (r *Reconciler) refreshCapability(ctx context.Context, c *services.Capabili
 	}
 	status := &c.Status
 	status.CapabilityState = r.State(s, status.CapabilityState)
-	status.Consumers, status.UsedBy = int32(len(users)), users[:min(len(users), services.MaxUsedBy)]
-	status.Prerequisites, status.Evidence, status.Claimable = r.Prerequisites(s), s.Evidence, s.Claimable
+	status.Consumers = int32(len(users))
+	status.UsedBy = users[:min(len(users), services.MaxUsedBy)]
+	status.Prerequisites = r.Prerequisites(s)
+	status.Evidence = s.Evidence
+	status.Claimable = s.Claimable
 	scope.SetCondition(&status.Conditions, c.Generation, services.ConditionReady, s.Ready, s.Reason, s.Message)
 	for reason, name := range warningConditions {
 		if i := slices.IndexFunc(s.Warnings, func(w capability.Warning) bool { return w.Reason == reason }); i >= 0 {

@@ -102,11 +102,13 @@ func (c *consumerCounts) settled(id string) int32 { return c.load(id).settled }
 func (c *consumerCounts) observe(id string, n int32, now time.Time) (wait time.Duration, changed bool) {
 	count := c.load(id)
 	if n != count.latest {
-		count.latest, count.since = n, now
+		count.latest = n
+		count.since = now
 	}
 	wait = max(count.since.Add(settleTime).Sub(now), 0)
 	if wait == 0 {
-		changed, count.settled = count.settled != n, n
+		changed = count.settled != n
+		count.settled = n
 	}
 	c.byID.Store(id, count)
 	return wait, changed

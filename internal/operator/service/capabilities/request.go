@@ -33,7 +33,8 @@ func (r *Reconciler) ensureRequested(ctx context.Context, id string) (capability
 	}
 	if s.Provenance == capability.Absent {
 		if allowed, err := r.LicenseAllows(ctx, id); !allowed {
-			s.Reason, s.Message = ReasonLicenseSkipped, id+" is not allowed by the license"
+			s.Reason = ReasonLicenseSkipped
+			s.Message = id + " is not allowed by the license"
 			return s, err
 		}
 	}

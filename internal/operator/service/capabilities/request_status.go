@@ -40,7 +40,8 @@ func (r *Reconciler) ReconcileRequest(ctx context.Context, k scope.Key) (time.Du
 	if err != nil {
 		return 0, err
 	}
-	before, status := request.Status.DeepCopy(), &request.Status
+	before := request.Status.DeepCopy()
+	status := &request.Status
 	status.ObservedGeneration = request.Generation
 	scope.SetCondition(&status.Conditions, request.Generation, services.ConditionReady, found == obstacle{}, cmp.Or(found.reason, capability.ReasonReady), found.message)
 	for _, name := range []string{services.ConditionReconciling, services.ConditionStalled} {

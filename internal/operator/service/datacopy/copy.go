@@ -64,7 +64,8 @@ func (p Copier) copyData(ctx context.Context) error {
 
 // end removes a copy whose connection has been published, or that the spec no longer asks for.
 func (p Copier) end(ctx context.Context) error {
-	status, ended := &p.Service.Status, p.Service.Status.Copy
+	status := &p.Service.Status
+	ended := p.Service.Status.Copy
 	if err := p.removeCopyObjects(ctx, false); err != nil {
 		return err
 	}
@@ -81,7 +82,8 @@ func (p Copier) end(ctx context.Context) error {
 }
 
 func (p Copier) startCopy(ctx context.Context) error {
-	from, to := p.Service.Status.Applied.Target, serviceplan.Target(p.Service)
+	from := p.Service.Status.Applied.Target
+	to := serviceplan.Target(p.Service)
 	cluster, err := serviceplan.CopyCluster(p.Service, from)
 	if err != nil {
 		return pending.Blocked(reasonCopyRefused, "%v", err)
@@ -146,7 +148,8 @@ func (p Copier) checkCopiedTo(ctx context.Context, to connection.Connection) err
 func (p Copier) setCopyPhase(ctx context.Context, phase services.CopyPhase) error {
 	current := p.Service.Status.Copy
 	before := *current
-	current.Phase, current.Since = phase, metav1.NewTime(p.Now())
+	current.Phase = phase
+	current.Since = metav1.NewTime(p.Now())
 	err := p.Save(ctx)
 	if err != nil && before.Phase != "" {
 		*current = before

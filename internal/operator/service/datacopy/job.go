@@ -147,7 +147,9 @@ func (p Copier) createCopyJob(ctx context.Context, name copyJob) (*batchv1.Job, 
 	deletesSource := slices.ContainsFunc(serviceplan.DataToDelete(p.Service), func(o services.ObjectReference) bool { return o.String() == p.Service.Status.Applied.Ref })
 	localeChosen := p.Service.Mode() == services.ModeManaged && cmp.Or(p.Service.Spec.Managed, &services.Managed{}).Locale != ""
 	const workDir = "/tmp"
-	pod.RestartPolicy, pod.AutomountServiceAccountToken, pod.EnableServiceLinks = corev1.RestartPolicyNever, new(false), new(false)
+	pod.RestartPolicy = corev1.RestartPolicyNever
+	pod.AutomountServiceAccountToken = new(false)
+	pod.EnableServiceLinks = new(false)
 	pod.TerminationGracePeriodSeconds = new(int64(1)) // the shell ignores SIGTERM, and a killed copy is rolled back
 	pod.Volumes = []corev1.Volume{{Name: "work", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}}}
 	c := operator.RestrictedContainer("copy", pod.Containers[0].Image, "50m")
@@ -159,9 +161,11 @@ func (p Copier) createCopyJob(ctx context.Context, name copyJob) (*batchv1.Job, 
 		{Name: "DELETES_SOURCE", Value: strconv.FormatBool(deletesSource)},
 		{Name: "LOCALE_CHOSEN", Value: strconv.FormatBool(localeChosen)},
 	}
-	c.WorkingDir, c.VolumeMounts = workDir, []corev1.VolumeMount{{Name: "work", MountPath: workDir}}
+	c.WorkingDir = workDir
+	c.VolumeMounts = []corev1.VolumeMount{{Name: "work", MountPath: workDir}}
 	pod.Containers[0] = c
-	id, labels := p.copyJobKey(name), map[string]string{LabelCopy: p.Service.Name}
+	id := p.copyJobKey(name)
+	labels := map[string]string{LabelCopy: p.Service.Name}
 	job := &batchv1.Job{
 		ObjectMeta: metav1.ObjectMeta{Namespace: id.Namespace, Name: id.Name},
 		Spec:       batchv1.JobSpec{BackoffLimit: new(int32(0)), Template: corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: labels}, Spec: *pod}},

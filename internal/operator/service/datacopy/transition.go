@@ -127,7 +127,8 @@ func (p Copier) Advance(ctx context.Context, progress Progress) error {
 }
 
 func (p Copier) observe(ctx context.Context, progress Progress) (state, error) {
-	status, current := &p.Service.Status, p.Service.Status.Copy
+	status := &p.Service.Status
+	current := p.Service.Status.Copy
 	if current != nil && current.Phase == services.CopySwitching {
 		published, err := p.GetSecret(ctx, p.Service.Ref().ConnectionSecretName())
 		if err != nil {

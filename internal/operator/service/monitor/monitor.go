@@ -106,7 +106,8 @@ func (m *Monitor) run(ctx context.Context, k scope.Key, state *check, c connecti
 		m.mu.Unlock()
 		delay := checkInterval
 		if result.Status == metav1.ConditionFalse || result.Reason == connection.ReasonNoModels {
-			delay, retry = retry, min(2*retry, checkInterval)
+			delay = retry
+			retry = min(2*retry, checkInterval)
 		} else {
 			retry = firstCheckRetry
 		}
@@ -132,7 +133,9 @@ func (m *Monitor) ping(ctx context.Context, namespace string, c connection.Conne
 func connectedCondition(err error) metav1.Condition {
 	c := metav1.Condition{Type: services.ConditionConnected, Status: metav1.ConditionTrue, Reason: "Connected"}
 	if e, ok := errors.AsType[*connection.Error](err); ok {
-		c.Status, c.Reason, c.Message = metav1.ConditionFalse, e.Reason, e.Message
+		c.Status = metav1.ConditionFalse
+		c.Reason = e.Reason
+		c.Message = e.Message
 		switch e.Reason {
 		case connection.ReasonNotChecked:
 			c.Status = metav1.ConditionUnknown

@@ -55,10 +55,12 @@ func Classify(err error) *Error {
 	e := Failed("RequestFailed", err)
 	switch {
 	case apierrors.IsForbidden(err):
-		e.Reason, e.Blocked = "Forbidden", true
+		e.Reason = "Forbidden"
+		e.Blocked = true
 	// Server-side apply reports a schema mismatch as an internal error.
 	case apierrors.IsInvalid(err), apierrors.IsBadRequest(err), strings.Contains(e.Message, "failed to create typed patch object"):
-		e.Reason, e.Blocked = "Rejected", true
+		e.Reason = "Rejected"
+		e.Blocked = true
 	}
 	return e
 }

@@ -53,10 +53,13 @@ func (p Restorer) inspect(ctx context.Context) error {
 		database.Image = ""
 	}
 	if spec.Database != "" && spec.Database != database.Name {
-		database.Name, database.Owner, database.Locale = spec.Database, spec.Database, services.Locale{}
+		database.Name = spec.Database
+		database.Owner = spec.Database
+		database.Locale = services.Locale{}
 	}
 	database.Owner = cmp.Or(spec.Owner, database.Owner)
-	status.Database, p.Service.Status.Restore = database, status
+	status.Database = database
+	p.Service.Status.Restore = status
 	return p.Save(ctx)
 }
 
@@ -72,7 +75,8 @@ func (p Restorer) readArchive(ctx context.Context, status *services.RestoreStatu
 	if err != nil {
 		return err
 	}
-	status.Version, status.Storage = cmp.Or(status.Version, upstream.TagVersion(found.Version)), cmp.Or(status.Storage, found.Storage)
+	status.Version = cmp.Or(status.Version, upstream.TagVersion(found.Version))
+	status.Storage = cmp.Or(status.Storage, found.Storage)
 	status.Database = cmp.Or(status.Database, found.Database, &services.Database{})
 	status.Database.SystemID = cmp.Or(status.Database.SystemID, found.SystemID)
 	if status.Time != "" {

@@ -82,7 +82,8 @@ func next(s state) action {
 // Advance takes the next step of a restore. cluster is nil until it exists, and ready is its connection once it is ready.
 // The connection must not be published while serviceplan.Restoring is true.
 func (p Restorer) Advance(ctx context.Context, cluster *unstructured.Unstructured, ready *connection.Connection) error {
-	spec, status := p.Service.Spec.Restore, &p.Service.Status
+	spec := p.Service.Spec.Restore
+	status := &p.Service.Status
 	switch next(state{
 		requested: spec != nil, inspected: status.Restore != nil, exists: cluster != nil, ready: ready != nil,
 		recovering: cluster != nil && upstream.StringAt(cluster.Object, "spec.bootstrap.recovery.source") == Source,
@@ -144,7 +145,8 @@ func (p Restorer) follow(ctx context.Context, cluster *unstructured.Unstructured
 
 // verify compares the restored database with the archive's record, and completes the restore.
 func (p Restorer) verify(ctx context.Context, cluster *unstructured.Unstructured, c connection.Connection) error {
-	status, restored := p.Service.Status.Restore, upstream.DatabaseOf(cluster)
+	status := p.Service.Status.Restore
+	restored := upstream.DatabaseOf(cluster)
 	source := cmp.Or(status.Database, &services.Database{})
 	// Recovery copies the server's files, so the same identifier implies the same databases, owners and locales.
 	if source.SystemID != "" && source.SystemID != restored.SystemID {
@@ -155,7 +157,8 @@ func (p Restorer) verify(ctx context.Context, cluster *unstructured.Unstructured
 			return err
 		}
 	}
-	restored.Locale, restored.Image = source.Locale, source.Image
+	restored.Locale = source.Locale
+	restored.Image = source.Image
 	// CloudNativePG creates the database if the archive does not have it. Only one that zae recorded is known to be there.
 	recorded := source.Name == restored.Name && source.Encoding != ""
 	if !recorded && p.Dial != nil {
@@ -172,7 +175,8 @@ func (p Restorer) verify(ctx context.Context, cluster *unstructured.Unstructured
 			restored.Locale = described.Locale
 		}
 	}
-	status.Database, status.CompletedAt = &restored, &metav1.Time{Time: p.Now()}
+	status.Database = &restored
+	status.CompletedAt = &metav1.Time{Time: p.Now()}
 	p.Event(corev1.EventTypeNormal, "Restored", "", "Restored from archive "+serviceplan.DescribeRestore(status))
 	return nil
 }

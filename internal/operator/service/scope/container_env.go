@@ -28,10 +28,12 @@ func (p *Scope) ContainerEnv(ctx context.Context, container *corev1.Container) (
 		switch source := variable.ValueFrom; {
 		case source != nil && source.SecretKeyRef != nil:
 			ref := source.SecretKeyRef
-			from.SecretRef, key = &corev1.SecretEnvSource{LocalObjectReference: ref.LocalObjectReference, Optional: ref.Optional}, ref.Key
+			from.SecretRef = &corev1.SecretEnvSource{LocalObjectReference: ref.LocalObjectReference, Optional: ref.Optional}
+			key = ref.Key
 		case source != nil && source.ConfigMapKeyRef != nil:
 			ref := source.ConfigMapKeyRef
-			from.ConfigMapRef, key = &corev1.ConfigMapEnvSource{LocalObjectReference: ref.LocalObjectReference}, ref.Key
+			from.ConfigMapRef = &corev1.ConfigMapEnvSource{LocalObjectReference: ref.LocalObjectReference}
+			key = ref.Key
 		default:
 			continue
 		}

@@ -55,7 +55,8 @@ func (p *Scope) UpdateObject(ctx context.Context, u *unstructured.Unstructured) 
 
 // ApplyObject applies an upstream resource, and returns it.
 func (p *Scope) ApplyObject(ctx context.Context, u *unstructured.Unstructured) (*unstructured.Unstructured, error) {
-	kind, name := u.GetKind(), u.GetName()
+	kind := u.GetKind()
+	name := u.GetName()
 	delete(p.Objects, p.KeyOf(kind, name))
 	live, err := p.Resource(kind).Apply(ctx, name, u, metav1.ApplyOptions{FieldManager: FieldManager, Force: true})
 	if err != nil {

@@ -87,7 +87,8 @@ func (p *Scope) Save(ctx context.Context) error {
 	if err := p.Live.Status().Update(ctx, u); err != nil {
 		return err
 	}
-	p.Service.ResourceVersion, p.Saved = u.GetResourceVersion(), *p.Service.Status.DeepCopy()
+	p.Service.ResourceVersion = u.GetResourceVersion()
+	p.Saved = *p.Service.Status.DeepCopy()
 	return nil
 }
 

@@ -47,10 +47,12 @@ func (p *Scope) AddonRollout(ctx context.Context, a *addons.ZaentrumAddon) (r Ro
 	if err != nil {
 		return r, err
 	}
-	r.Complete, r.Stopped = true, len(pods) == 0
+	r.Complete = true
+	r.Stopped = len(pods) == 0
 	for _, d := range list.Items {
 		r.Deployments = append(r.Deployments, d.Spec.Template.Annotations[addons.AnnotationValuesChecksum])
-		s, desired := d.Status, *d.Spec.Replicas
+		s := d.Status
+		desired := *d.Spec.Replicas
 		observed := s.ObservedGeneration == d.Generation
 		r.Stopped = r.Stopped && observed && desired == 0 && s.Replicas == 0
 		r.Complete = r.Complete && observed && d.Annotations[addons.AnnotationResume] == "" &&
