@@ -72,8 +72,11 @@ func (p Manager) recordArchive(ctx context.Context, cluster *unstructured.Unstru
 // closeArchive records that nothing writes to an archive any more, if it exists.
 func (p Manager) closeArchive(ctx context.Context, name string) error {
 	archive, err := p.GetArchive(ctx, name)
-	if err != nil || archive.ResourceVersion == "" || archive.Status.ClosedAt != nil {
+	if err != nil {
 		return err
+	}
+	if archive.ResourceVersion == "" || archive.Status.ClosedAt != nil {
+		return nil
 	}
 	archive.Status.ClosedAt = &metav1.Time{Time: p.Now()}
 	p.writeManifest(ctx, archive)
@@ -93,8 +96,11 @@ func (p Manager) closeReplacedArchive(ctx context.Context, name, cluster string)
 		return nil
 	}
 	archive, err := p.GetArchive(ctx, name)
-	if err != nil || archive.Spec.Cluster != cluster {
+	if err != nil {
 		return err
+	}
+	if archive.Spec.Cluster != cluster {
+		return nil
 	}
 	return p.closeArchive(ctx, name)
 }

@@ -51,7 +51,8 @@ func (p Manager) writeManifest(ctx context.Context, archive *services.PostgresAr
 	if err == nil {
 		last, err = store.LastWAL(ctx, archive.Name)
 	}
-	if status.LastWAL = max(status.LastWAL, last); err == nil {
+	status.LastWAL = max(status.LastWAL, last)
+	if err == nil {
 		err = store.WriteManifest(ctx, archive.Name, pgarchive.Manifest{
 			Namespace: archive.Namespace, Service: spec.Service, Version: spec.Version, Storage: spec.Storage, Database: spec.Database, LastWAL: status.LastWAL,
 		})

@@ -34,8 +34,10 @@ func (p Manager) ChooseArchive(ctx context.Context, cluster string, live *unstru
 		return "", pending.Rejected(err)
 	}
 	// Without credentials, WAL would pile up on the volume.
-	_, err := p.ObjectStoreSpec(ctx, b.ObjectStorage)
-	return cluster + "-" + p.Now().UTC().Format(compactTime) + suffix, err
+	if _, err := p.ObjectStoreSpec(ctx, b.ObjectStorage); err != nil {
+		return "", err
+	}
+	return cluster + "-" + p.Now().UTC().Format(compactTime) + suffix, nil
 }
 
 func (p Manager) archiveSuffix(image string) string {

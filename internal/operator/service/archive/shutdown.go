@@ -39,8 +39,11 @@ func (p Manager) Finish(ctx context.Context, live *unstructured.Unstructured) er
 // Cluster would revoke its access to the credentials first, and lose the last few minutes of writes.
 func (p Manager) archiveLastWAL(ctx context.Context, cluster *unstructured.Unstructured, name string) error {
 	archive, err := p.GetArchive(ctx, name)
-	if err != nil || archive.ResourceVersion == "" || archive.Status.ClosedAt != nil {
+	if err != nil {
 		return err
+	}
+	if archive.ResourceVersion == "" || archive.Status.ClosedAt != nil {
+		return nil
 	}
 	// Record a backup that has just completed. Keep the record if the Backups are gone, as in a terminating namespace.
 	current := archive.DeepCopy()

@@ -37,8 +37,11 @@ func (r *Reconciler) adoption(ctx context.Context, id string) (*services.Adoptio
 // HoldInstall implements [capability.Options.HoldInstall].
 func (r *Reconciler) HoldInstall(ctx context.Context, id string) (string, error) {
 	adoption, err := r.adoption(ctx, id)
-	if adoption == nil {
+	if err != nil {
 		return "", err
+	}
+	if adoption == nil {
+		return "", nil
 	}
 	when := "in " + r.AdoptionGrace.String()
 	if since := adoption.MissingSince; since != nil {

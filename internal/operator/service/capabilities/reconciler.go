@@ -72,7 +72,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, k scope.Key) (requeueAfter t
 	if err := r.handleRequest(ctx, c, services.AnnotationHandOver, func() error { return r.Installer.HandOver(ctx, c.Name) }); err != nil {
 		return 0, err
 	}
-	err = r.refreshCapability(ctx, c)
+	err = r.refreshCapability(ctx, c) // the status reports a failure too
 	if !equality.Semantic.DeepEqual(before, &c.Status) {
 		err = errors.Join(err, r.Live.Status().Update(ctx, c))
 	}

@@ -19,13 +19,19 @@ import (
 func (r *Reconciler) InUse(ctx context.Context, id string) (bool, error) {
 	for _, kind := range kindsUsing(id) {
 		all, err := scope.ListServices(ctx, r.Live, kind)
-		needs := func(s *services.Service) bool { return slices.Contains(serviceplan.UsedCapabilities(s), id) }
-		if err != nil || slices.ContainsFunc(all, needs) {
+		if err != nil {
 			return true, err
+		}
+		needs := func(s *services.Service) bool { return slices.Contains(serviceplan.UsedCapabilities(s), id) }
+		if slices.ContainsFunc(all, needs) {
+			return true, nil
 		}
 	}
 	requests, err := listRequests(ctx, r.Live, id)
-	return len(requests) > 0 || err != nil, err
+	if err != nil {
+		return true, err
+	}
+	return len(requests) > 0, nil
 }
 
 func kindsUsing(id string) []services.Kind {
@@ -52,7 +58,10 @@ func (r *Reconciler) DirectConsumers(ctx context.Context, id string) (names []st
 		}
 	}
 	requests, err := listRequests(ctx, r.Cache, id)
-	return append(names, requests...), err
+	if err != nil {
+		return names, err
+	}
+	return append(names, requests...), nil
 }
 
 // allConsumers is like DirectConsumers, but also includes the services that need a capability as a prerequisite. The

@@ -13,13 +13,15 @@ import (
 // listRequests returns the CapabilityRequests that ask for a capability, each as "request/NAME".
 func listRequests(ctx context.Context, from client.Reader, id string) (names []string, _ error) {
 	var list services.CapabilityRequestList
-	err := from.List(ctx, &list)
+	if err := from.List(ctx, &list); err != nil {
+		return nil, err
+	}
 	for _, request := range list.Items {
 		if slices.Contains(request.Spec.Capabilities, id) {
 			names = append(names, "request/"+request.Name)
 		}
 	}
-	return names, err
+	return names, nil
 }
 
 // ensureRequested returns the state of a capability, and installs or repairs it if a CapabilityRequest names it.

@@ -81,8 +81,12 @@ func (r *Reconciler) findObstacle(ctx context.Context, reader scope.Key, ids []s
 			return obstacle{services.ConditionStalled, s.Reason, message}, nil
 		}
 		if s.Reason == capability.ReasonWaitingForPrerequisite {
-			if cause, err := r.findObstacle(ctx, reader, r.Prerequisites(capability.Status{Name: id})); err != nil || cause.condition == services.ConditionStalled {
+			cause, err := r.findObstacle(ctx, reader, r.Prerequisites(capability.Status{Name: id}))
+			if err != nil {
 				return cause, err
+			}
+			if cause.condition == services.ConditionStalled {
+				return cause, nil
 			}
 		}
 		first = cmp.Or(first, obstacle{services.ConditionReconciling, "WaitingForCapability", message})

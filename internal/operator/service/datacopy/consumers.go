@@ -126,5 +126,8 @@ func (p Copier) mayHaveConnection(ctx context.Context, a *addons.ZaentrumAddon) 
 		return true, nil
 	}
 	binding, err := p.GetSecret(ctx, p.Service.Ref().BindingSecretName(a.Name))
-	return binding != nil && len(binding.Data) > 0, err
+	if err != nil {
+		return false, err
+	}
+	return binding != nil && len(binding.Data) > 0, nil
 }

@@ -76,7 +76,10 @@ func (p Copier) copyJobKey(job copyJob) client.ObjectKey {
 // copyEnvironment returns the variables with which copy.sh connects to one side, SOURCE or TARGET.
 func copyEnvironment(side string, c connection.Connection) (scope.SecretData, error) {
 	conninfo, err := connection.PostgresConninfo(c)
-	return scope.SecretData{side: []byte(conninfo), side + "_PASSWORD": []byte(c.Password)}, err
+	if err != nil {
+		return nil, err
+	}
+	return scope.SecretData{side: []byte(conninfo), side + "_PASSWORD": []byte(c.Password)}, nil
 }
 
 // ownByService lets Kubernetes delete a copy's object with the service, in case the finalizer is removed by force.
@@ -225,8 +228,11 @@ func (p Copier) removeCopyObjects(ctx context.Context, keepFailed bool) error {
 		}
 	}
 	secret, err := p.GetObject(ctx, scope.SecretRef(p.copySecretName()))
-	if secret == nil || !p.Owns(secret) {
+	if err != nil {
 		return err
+	}
+	if secret == nil || !p.Owns(secret) {
+		return nil
 	}
 	return client.IgnoreNotFound(p.DeleteObject(ctx, secret))
 }

@@ -25,7 +25,10 @@ func (p *Scope) ListPods(ctx context.Context, selector labels.Set) ([]corev1.Pod
 // status does not count.
 func (p *Scope) ActivePods(ctx context.Context, selector labels.Set) ([]corev1.Pod, error) {
 	pods, err := p.ListPods(ctx, selector)
-	return slices.DeleteFunc(pods, operator.HasExited), err
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(pods, operator.HasExited), nil
 }
 
 // Rollout is the state of an addon's workloads.
