@@ -2068,6 +2068,12 @@ components:
     Effect:
       description: Effect is one thing that a plan does, directly or through a controller.
       properties:
+        alert:
+          description: Alert is the title of an effect that the user must not miss.
+          type: string
+        confirm:
+          description: Confirm marks an effect that needs an explicit confirmation.
+          type: boolean
         from:
           description: From is the value before the change.
           type: string
@@ -3481,6 +3487,12 @@ components:
     PlanEntry:
       description: Entry is one thing that a plan does or warns about.
       properties:
+        alert:
+          description: Alert is the title of an effect that the user must not miss.
+          type: string
+        confirm:
+          description: Confirm marks an effect that needs an explicit confirmation.
+          type: boolean
         from:
           description: From is the value before the change.
           type: string

@@ -62,7 +62,21 @@ func (s *Summary) addEntries(p *v1alpha1.Plan, known []v1alpha1.PlanDetail) {
 	}
 	s.addDifferences(p)
 	s.addWarningEntries(p, known)
+	s.ClassifyAlerts()
 	slices.SortStableFunc(s.Entries, func(a, b Entry) int { return effect.Compare(a.Effect, b.Effect) })
+}
+
+// ClassifyAlerts sets the title of each alert, and marks those that need a confirmation.
+func (s *Summary) ClassifyAlerts() {
+	for i, e := range s.Entries {
+		if e.Place != PlaceAlert {
+			continue
+		}
+		if e.IsFirstRoute() { // there is no earlier access to widen
+			e.Alert = effect.AlertAccess
+		}
+		s.Entries[i].Effect = e.Classified()
+	}
 }
 
 func (s *Summary) addStoredEffect(p *v1alpha1.Plan, text string, d v1alpha1.PlanDetail) {

@@ -40,6 +40,10 @@ type Effect struct {
 	UsedBy []string `json:"usedBy,omitempty"`
 	// Hint explains the effect, or how to avoid it.
 	Hint string `json:"hint,omitempty"`
+	// Alert is the title of an effect that the user must not miss.
+	Alert string `json:"alert,omitempty"`
+	// Confirm marks an effect that needs an explicit confirmation.
+	Confirm bool `json:"confirm,omitempty"`
 }
 
 // OnObject returns the effect of an action, such as update, on an object.
@@ -75,6 +79,7 @@ func Sanitize(effects []Effect, clean func(string) string) (out []Effect) {
 		cleaned := Effect{
 			Kind: Kind(clean(string(e.Kind))), Message: clean(e.Message), Subject: clean(e.Subject),
 			From: clean(e.From), To: clean(e.To), Widens: e.Widens, Hint: clean(e.Hint),
+			Alert: clean(e.Alert), Confirm: e.Confirm,
 		}
 		for _, consumer := range e.UsedBy {
 			cleaned.UsedBy = append(cleaned.UsedBy, clean(consumer))

@@ -1,6 +1,7 @@
 package planview
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -46,10 +47,19 @@ func (v *View) nextStep(e addonplan.Entry) string {
 	return "to apply it: " + ui.CommandLine("zae addon upgrade", args...)
 }
 
+// effects returns the entries that match, each with its next step as the hint.
+func (v *View) effects(matches func(addonplan.Entry) bool) (effects []effect.Effect) {
+	for _, e := range v.entries(matches) {
+		e.Hint = cmp.Or(v.nextStep(e), e.Hint)
+		effects = append(effects, e.Effect)
+	}
+	return effects
+}
+
 // lines returns one line for each entry that matches.
 func (v *View) lines(matches func(addonplan.Entry) bool) (lines []string) {
-	for _, e := range v.entries(matches) {
-		lines = append(lines, strings.Join(ui.NonEmpty(e.Message, v.nextStep(e)), "; "))
+	for _, e := range v.effects(matches) {
+		lines = append(lines, strings.Join(ui.NonEmpty(e.Message, e.Hint), "; "))
 	}
 	return lines
 }
@@ -64,34 +74,21 @@ func (v *View) Effects() []string {
 // Warnings returns all of the plan's warnings, grouped by guardrail.
 func (v *View) Warnings() []string { return v.lines(isWarning) }
 
-// printEntries prints nothing if there are no entries. Commands are not wrapped, so that they can be copied.
-func (v *View) printEntries(p *ui.Printer, title ui.Styled, entries []addonplan.Entry) {
-	if len(entries) > 0 {
-		p.Printf("%s\n", title)
-	}
-	for _, e := range entries {
-		p.Wrapped("  ", e.Message)
-		if step := v.nextStep(e); step != "" {
-			p.Printf("    %s\n", step)
-		}
-	}
-}
-
 func (v *View) printNotices(p *ui.Printer) {
-	v.printEntries(p, ui.Style(ui.Strong, "Effects"), v.entries(func(e addonplan.Entry) bool {
+	PrintEffects(p, "Effects", v.effects(func(e addonplan.Entry) bool {
 		if e.Place == addonplan.PlaceDetail {
 			return v.Details && !isWarning(e)
 		}
 		return isNote(e) && !e.IsFirstRoute() // printRoute shows that one
 	}))
-	warnings := v.entries(at(addonplan.PlaceWarning))
+	warnings := v.effects(at(addonplan.PlaceWarning))
 	if v.Details {
-		warnings = v.entries(isWarning)
+		warnings = v.effects(isWarning)
 	}
 	if v.showsBackupWarning() {
-		warnings = append(warnings, addonplan.Entry{Effect: effect.Effect{Message: v.Doc.BackupWarning}})
+		warnings = append(warnings, effect.Effect{Message: v.Doc.BackupWarning})
 	}
-	v.printEntries(p, ui.Style(ui.Strong, "Warnings"), warnings)
+	PrintEffects(p, "Warnings", warnings)
 }
 
 func (v *View) showsBackupWarning() bool {
@@ -99,34 +96,8 @@ func (v *View) showsBackupWarning() bool {
 	return v.Doc.BackupWarning != "" && (addsData || v.Details)
 }
 
-// The titles of alerts.
-var (
-	titleDowntime = ui.Style(ui.Changed, "Downtime")
-	titleAccess   = ui.Style(ui.Changed, "Access")
-	titleWider    = ui.Style(ui.Bad, "Wider access")
-	titleData     = ui.Style(ui.Bad, "Data at risk")
-)
-
-func alertTitle(e addonplan.Entry) ui.Styled {
-	switch {
-	case e.Kind == effect.Data:
-		return titleData
-	case e.Widens && !e.IsFirstRoute():
-		return titleWider
-	case e.Kind == effect.Access:
-		return titleAccess
-	}
-	return titleDowntime
-}
-
-// PrintAlerts prints the end of a plan. The most serious effects come last, directly above the question.
-func (v *View) PrintAlerts(p *ui.Printer) {
-	for _, title := range []ui.Styled{titleDowntime, titleAccess, titleWider, titleData} {
-		v.printEntries(p, title, v.entries(func(e addonplan.Entry) bool {
-			return e.Place == addonplan.PlaceAlert && alertTitle(e) == title
-		}))
-	}
-}
+// PrintAlerts prints the end of a plan.
+func (v *View) PrintAlerts(p *ui.Printer) { PrintAlerts(p, v.effects(at(addonplan.PlaceAlert))) }
 
 // PrintInStatus prints the part of the plan that belongs in a status: what is not applied yet, and the warnings.
 func (v *View) PrintInStatus(p *ui.Printer) {
@@ -134,9 +105,9 @@ func (v *View) PrintInStatus(p *ui.Printer) {
 		p.Printf("\n")
 		v.printObjects(p)
 	}
-	v.printEntries(p, ui.Style(ui.Strong, "Effects"), v.entries(isNote))
+	PrintEffects(p, "Effects", v.effects(isNote))
 	isGuardrail := func(e addonplan.Entry) bool { return e.ID == v1alpha1.DetailGuardrail }
-	v.printEntries(p, ui.Style(ui.Strong, "Warnings"), v.entries(func(e addonplan.Entry) bool {
+	PrintEffects(p, "Warnings", v.effects(func(e addonplan.Entry) bool {
 		if isGuardrail(e) {
 			return v.Details
 		}

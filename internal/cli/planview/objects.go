@@ -1,8 +1,6 @@
 package planview
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -14,8 +12,6 @@ import (
 // opKeep counts the objects that have no row.
 const opKeep = "keep"
 
-var opRoles = map[string]ui.Role{addonplan.OpAdd: ui.Good, addonplan.OpDelete: ui.Bad, addonplan.OpRefused: ui.Bad, opKeep: ui.Faint}
-
 // summary returns the server's summary of the plan. An offline plan and the platform's API have none, and that of an
 // older server has no entries.
 func (v *View) summary() *addonplan.Summary {
@@ -24,6 +20,7 @@ func (v *View) summary() *addonplan.Summary {
 	}
 	v.computed = v.Doc.Summary()
 	if len(v.computed.Entries) > 0 || v.Doc.Plan == nil {
+		v.computed.ClassifyAlerts() // an older server does not
 		return v.computed
 	}
 	sent := v.computed.Warnings
@@ -72,41 +69,20 @@ func (v *View) changeText(row addonplan.Row) string {
 	return strings.Join(parts, "; ")
 }
 
-// printObjects prints one line per object. A change that does not fit beside its object is printed below it.
 func (v *View) printObjects(p *ui.Printer) {
-	rows := v.objectRows()
-	var opWidth, objectWidth int
-	for _, row := range rows {
-		opWidth = max(opWidth, len(row.Op))
-		if v.changeText(row) != "" {
-			objectWidth = max(objectWidth, ui.Width(p.Plain(row.Object)))
-		}
+	var rows []Row
+	for _, row := range v.objectRows() {
+		rows = append(rows, Row{Action: row.Op, Object: row.Object.String(), Change: v.changeText(row), Details: v.changedFields(row.Object)})
 	}
-	below := strings.Repeat(" ", opWidth+ui.ColumnGap+ui.Indent)
-	for _, row := range rows {
-		op := ui.Style(cmp.Or(opRoles[row.Op], ui.Changed), fmt.Sprintf("%-*s", opWidth, row.Op))
-		change := v.changeText(row)
-		line := strings.TrimSpace(fmt.Sprintf("%-*s  %s", objectWidth, p.Plain(row.Object), change))
-		fits := p.Width == 0 || opWidth+2*ui.ColumnGap+ui.Width(p.Sanitize(line)) <= p.Width
-		if fits || change == "" {
-			p.Printf("  %s  %s\n", op, line)
-		} else {
-			p.Printf("  %s  %s\n", op, row.Object)
-			p.Wrapped(below, change)
-		}
-		if v.Details {
-			v.printFields(p, below, row.Object)
-		}
-	}
+	PrintRows(p, rows)
 }
 
-func (v *View) printFields(p *ui.Printer, indent string, o v1alpha1.ObjectRef) {
+// changedFields returns nothing without Details.
+func (v *View) changedFields(o v1alpha1.ObjectRef) []string {
 	for _, m := range v.Doc.Plan.Changes.Modified {
-		if m.Ref() != o {
-			continue
-		}
-		for _, field := range m.Fields {
-			p.Wrapped(indent, ui.Style(ui.Faint, field))
+		if v.Details && m.Ref() == o {
+			return m.Fields
 		}
 	}
+	return nil
 }

@@ -1,13 +1,8 @@
-import type { AddonChart, ObjectRef, Plan, PlanEntry } from '../api/types'
+import type { AddonChart, ObjectRef, PlanEntry } from '../api/types'
 import { sanitize } from '../ui/text'
 import { isOlder } from './reference'
 
 export const nameOf = (o: ObjectRef) => `${o.kind}/${o.name}`
-
-/** Whether the server lists the object as data that the plan deletes. */
-export function deletesData(plan: Plan | undefined, object: ObjectRef): boolean {
-  return (plan?.deletesData ?? []).some((data) => nameOf(data) === nameOf(object))
-}
 
 export const checksumField = 'spec.template.metadata.annotations[zaentrum.io/values-checksum]'
 

@@ -8,7 +8,7 @@ import { useFocusInView } from '../flow/focus-in-view'
 import { installReviewed, installVerb, saveDraft } from '../flow/install'
 import { useOwnServices } from '../flow/own-services'
 import { valuesErrors, countBlockers } from '../flow/plan-errors'
-import { deletesData, nameOf, versionChange } from '../flow/plan-rows'
+import { versionChange } from '../flow/plan-rows'
 import { usePreview, type Review } from '../flow/preview'
 import { withSuggestions } from '../flow/suggestions'
 import { useAddon, useDelayedFlag } from '../flow/watch'
@@ -19,6 +19,7 @@ import { Skeleton, Button, Checkbox, count, Dialog, Notice, useAnnounce } from '
 import { sentence } from '../ui/text'
 import { RollbackWithData } from './backups/restore'
 import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice, ManagedNotice } from './common'
+import { EffectAlerts, needsConfirmation } from './effects'
 import { Inputs } from './inputs'
 import { ServicePlans, ServiceProgress } from './own-services'
 import { PendingNotice } from './pending'
@@ -194,7 +195,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
       const valid = unsaved.send()
       announce(valid ? 'Review the updated plan before installing' : 'Fix this input before installing')
       if (!valid) requestAnimationFrame(focusInvalidInput)
-    } else if (reviewed?.plan?.changes?.removed?.length) setFrozen({ step: 'confirming', stored })
+    } else if (needsConfirmation(reviewed?.planSummary?.entries)) setFrozen({ step: 'confirming', stored })
     else void write(reviewed)
   }
 
@@ -331,7 +332,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
         </div>
       ) : null}
       {frozen?.step === 'confirming' && doc ? (
-        <DeletionDialog doc={doc} verb={verb} onConfirm={() => void write(doc)} onClose={() => setFrozen(undefined)} />
+        <ConfirmationDialog doc={doc} verb={verb} onConfirm={() => void write(doc)} onClose={() => setFrozen(undefined)} />
       ) : null}
     </>
   )
@@ -348,11 +349,10 @@ function focusInvalidInput() {
   if (invalid) revealAndFocus(invalid)
 }
 
-function DeletionDialog({ doc, verb, onConfirm, onClose }: { doc: AddonChart; verb: string; onConfirm: () => void; onClose: () => void }) {
-  const removed = [...(doc.plan?.deletesData ?? []), ...(doc.plan?.changes?.removed ?? []).filter((o) => !deletesData(doc.plan, o))]
+function ConfirmationDialog({ doc, verb, onConfirm, onClose }: { doc: AddonChart; verb: string; onConfirm: () => void; onClose: () => void }) {
   return (
     <Dialog
-      title={`Delete objects of ${doc.name}?`}
+      title={`Confirm the plan for ${doc.name}`}
       onClose={onClose}
       actions={
         <Button variant="danger" onClick={onConfirm}>
@@ -360,15 +360,7 @@ function DeletionDialog({ doc, verb, onConfirm, onClose }: { doc: AddonChart; ve
         </Button>
       }
     >
-      <p>This deletes {count(removed.length, 'object')}:</p>
-      <ul className="mono small list-plain">
-        {removed.map((o) => (
-          <li key={nameOf(o)}>
-            {nameOf(o)}
-            {deletesData(doc.plan, o) ? ': its data may be deleted' : ''}
-          </li>
-        ))}
-      </ul>
+      <EffectAlerts effects={doc.planSummary?.entries} name={doc.name} />
     </Dialog>
   )
 }

@@ -3,7 +3,6 @@ import type { AddonChart, Plan } from '../api/types'
 import { originOf } from '../flow/draft'
 import { useDraft } from '../flow/draft-context'
 import { chartFailed, valuesErrors, countMissingInputs, countBlockers } from '../flow/plan-errors'
-import { entriesAt } from '../flow/plan-rows'
 import { extraValuesId } from '../form/edit-buffer'
 import { buildForm, fieldAt, type Form } from '../form/fields'
 import { withExamples, withoutKeyword } from '../form/messages'
@@ -11,26 +10,16 @@ import { Link } from '../router'
 import { useServices } from '../services'
 import { count, Notice } from '../ui'
 import { sanitize, sentence } from '../ui/text'
-import { EntryList, RuleLink } from './plan-entries'
-
-const titles: Record<string, string> = { data: 'Data loss', access: 'Wider access', address: 'Address change', downtime: 'Downtime' }
+import { EffectAlerts } from './effects'
+import { RuleLink } from './plan-entries'
 
 /** Shows what must not be missed: why a plan is refused, and then lost data, wider access and downtime. */
 export function PlanAlerts({ doc }: { doc: AddonChart }) {
   if (!doc.plan) return <NoPlan doc={doc} />
-  const alerts = entriesAt(doc, 'alert')
-  const kinds = [...new Set(alerts.map((entry) => entry.kind))]
   return (
     <>
       <Blockers doc={doc} plan={doc.plan} />
-      {kinds.map((kind) => {
-        const title = kind === 'access' && !doc.lastAppliedChart ? 'Access' : (titles[kind] ?? 'Needs review')
-        return (
-          <Notice key={kind} kind={kind === 'data' ? 'bad' : 'warn'} title={title}>
-            <EntryList label={title} addon={doc.name} entries={alerts.filter((entry) => entry.kind === kind)} />
-          </Notice>
-        )
-      })}
+      <EffectAlerts effects={doc.planSummary?.entries} name={doc.name} />
     </>
   )
 }
