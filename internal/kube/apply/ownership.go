@@ -12,8 +12,6 @@ type Ownership interface {
 	Controls(o Owner, id manifest.ID, m metav1.Object) bool
 	// Adopts reports whether the owner may take over a desired object that it does not control.
 	Adopts(o Owner, m metav1.Object) bool
-	// Release reports whether an object is orphaned instead of deleted, and if so removes the ownership marks from m.
-	Release(m metav1.Object) (bool, error)
 }
 
 func (c *Cluster) id(o manifest.Object) manifest.ID {

@@ -22,7 +22,7 @@ func (c *Cluster) Prune(ctx context.Context, o Owner, desired []manifest.ID, obs
 	var pruned []manifest.ID
 	for _, obj := range slices.Backward(c.Obsolete(o, desired, obs)) {
 		id := c.id(obj)
-		deleted, err := c.disown(ctx, o, obj, func(u client.Object) error { return c.removeOrRelease(ctx, o, id, u) })
+		deleted, err := c.disown(ctx, o, obj, func(u client.Object) error { return c.remove(ctx, o, id, u, true) })
 		if err != nil {
 			return pruned, err
 		}
@@ -33,7 +33,7 @@ func (c *Cluster) Prune(ctx context.Context, o Owner, desired []manifest.ID, obs
 	return pruned, nil
 }
 
-// Obsolete returns the objects that Prune would delete or release.
+// Obsolete returns the objects that Prune would delete.
 func (c *Cluster) Obsolete(o Owner, desired []manifest.ID, obs *Observation) manifest.Set {
 	skip := make(map[manifest.ID]bool, len(desired))
 	for _, id := range desired {
@@ -80,16 +80,21 @@ func (c *Cluster) disown(ctx context.Context, o Owner, live manifest.Object, sen
 	}
 }
 
-func (c *Cluster) removeOrRelease(ctx context.Context, o Owner, id manifest.ID, u client.Object) error {
-	if c.Ownership != nil {
+// DeleteOrOrphan prunes one object, and reports whether the owner lost it. release reports whether the object is orphaned
+// instead of deleted, and if so removes its ownership marks.
+func (c *Cluster) DeleteOrOrphan(ctx context.Context, o Owner, live manifest.Object, release func(metav1.Object) (bool, error)) (bool, error) {
+	id := c.id(live)
+	return c.disown(ctx, o, live, func(u client.Object) error {
 		released := u.DeepCopyObject().(client.Object)
-		if orphan, err := c.Ownership.Release(released); err != nil {
+		orphan, err := release(released)
+		if err != nil {
 			return fault.New(fault.Invalid, "%s: %s", id, err)
-		} else if orphan {
+		}
+		if orphan {
 			return c.patchMetadata(ctx, o, id, u, released)
 		}
-	}
-	return c.remove(ctx, o, id, u, true)
+		return c.remove(ctx, o, id, u, true)
+	})
 }
 
 // Keep releases an owned data object, so that Prune skips it and an owner of the same name can take it back.

@@ -26,15 +26,20 @@ import (
 // exempt the controller itself.
 func (r *reconciler) admit(ctx context.Context, req admission.Request) admission.Response {
 	var before, after unstructured.Unstructured
-	err := before.UnmarshalJSON(req.OldObject.Raw)
-	if err == nil && req.Operation == admissionv1.Update {
-		err = after.UnmarshalJSON(req.Object.Raw)
+	undecodable := errors.New("cannot decode the object")
+	if err := before.UnmarshalJSON(req.OldObject.Raw); err != nil {
+		return admission.Errored(http.StatusBadRequest, undecodable)
 	}
-	if err != nil {
-		return admission.Errored(http.StatusBadRequest, errors.New("cannot decode the object"))
+	if req.Operation == admissionv1.Update {
+		if err := after.UnmarshalJSON(req.Object.Raw); err != nil {
+			return admission.Errored(http.StatusBadRequest, undecodable)
+		}
 	}
 	problem := violation(&before, &after)
-	if problem == "" || before.GetNamespace() != "" && r.namespaceDeleted(ctx, before.GetNamespace()) {
+	if problem == "" {
+		return admission.Allowed("")
+	}
+	if namespace := before.GetNamespace(); namespace != "" && r.namespaceDeleted(ctx, namespace) {
 		return admission.Allowed("")
 	}
 	owner := before.GetAnnotations()[v1alpha1.AnnotationOwner]

@@ -21,6 +21,21 @@ import (
 
 func (p *pass) brake() template.Brake { return template.Brake(p.status.Brake) }
 
+// approved reports whether the user has approved exactly this removal.
+func (p *pass) approved(removal template.Removal, impact template.Impact) bool {
+	return len(removal.Counted()) > 0 && p.instance.Annotations[v1alpha1.AnnotationApprovePrune] == digest(removal, impact)
+}
+
+// brakeHolds reports whether a removal needs approval.
+func (p *pass) brakeHolds(ctx context.Context, removal template.Removal, impact template.Impact) bool {
+	impact.Objects += len(removal.Releases)
+	if !p.brake().Holds(impact, p.Now()) {
+		return false // weigh can send requests, so it runs only if the full count would be held
+	}
+	impact.Objects = p.weigh(ctx, removal.Counted())
+	return p.brake().Holds(impact, p.Now())
+}
+
 // baseline returns the size of the instance when the outstanding deletions began. It is remembered, so that objects
 // which are created while deletions wait do not make them look like a small share.
 func (p *pass) baseline(deletes manifest.Set) int {
@@ -41,7 +56,8 @@ func (p *pass) weigh(ctx context.Context, objects manifest.Set) (n int) {
 		if p.inDeletedNamespace(ctx, o.QualifiedID()) {
 			continue
 		}
-		beneath, deleted := p.family.Beneath(manifest.Set{o}), 0
+		beneath := p.family.Beneath(manifest.Set{o})
+		deleted := 0
 		if template.IsInstance(o.ID()) {
 			for _, id := range p.renderedBy(o.Unstructured()).ids {
 				if p.inDeletedNamespace(ctx, id) {

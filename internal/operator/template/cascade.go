@@ -32,7 +32,8 @@ func (p *pass) createCascadeMarker(ctx context.Context, scopes inventory) error 
 		return nil
 	}
 	dataKind := slices.ContainsFunc(scopes.UnsortedList(), func(s scope) bool { return s.owned && (s.id().IsData() || s.kind == instanceKind) })
-	if !dataKind && (p.observed == nil || !slices.ContainsFunc(p.desired, mayHoldData) && !slices.ContainsFunc(p.observed.Owned, mayHoldData)) {
+	dataObject := p.observed != nil && (slices.ContainsFunc(p.desired, mayHoldData) || slices.ContainsFunc(p.observed.Owned, mayHoldData))
+	if !dataKind && !dataObject {
 		return nil
 	}
 	marker := p.cascadeMarker()
@@ -40,26 +41,34 @@ func (p *pass) createCascadeMarker(ctx context.Context, scopes inventory) error 
 	marker.OwnerReferences = []metav1.OwnerReference{{
 		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindTemplateInstance, Name: p.instance.Name, UID: p.instance.UID,
 	}}
-	switch err := client.IgnoreAlreadyExists(p.client.Create(ctx, marker)); {
-	case err == nil:
-		p.checkpoint.CascadeMarker = true
-	case !apierrors.IsForbidden(err): // the role of an earlier version lacks this permission; the runtime reports that
+	err := client.IgnoreAlreadyExists(p.client.Create(ctx, marker))
+	if apierrors.IsForbidden(err) { // the role of an earlier version lacks this permission; the runtime reports that
+		return nil
+	}
+	if err != nil {
 		return apply.RequestError(err, "create the cascade marker")
 	}
+	p.checkpoint.CascadeMarker = true
 	return nil
 }
 
 // deletedAsOrphan reports whether the instance was deleted with the propagation policy Orphan.
 func (p *pass) deletedAsOrphan(ctx context.Context) (bool, error) {
-	if orphaning := slices.Contains(p.instance.Finalizers, metav1.FinalizerOrphanDependents); orphaning || !p.checkpoint.CascadeMarker {
-		return orphaning, nil
+	if slices.Contains(p.instance.Finalizers, metav1.FinalizerOrphanDependents) {
+		return true, nil
+	}
+	if !p.checkpoint.CascadeMarker {
+		return false, nil
 	}
 	marker := p.cascadeMarker()
 	err := p.live.Get(ctx, client.ObjectKeyFromObject(marker), marker)
-	if client.IgnoreNotFound(err) != nil {
+	if apierrors.IsNotFound(err) {
+		return false, nil
+	}
+	if err != nil {
 		return false, apply.RequestError(err, "get the cascade marker")
 	}
-	return err == nil && len(marker.OwnerReferences) == 0, nil
+	return len(marker.OwnerReferences) == 0, nil
 }
 
 func (p *pass) deleteCascadeMarker(ctx context.Context) error {

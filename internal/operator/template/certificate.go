@@ -77,8 +77,11 @@ func (k keyPairs) rotate(host string, now time.Time) (keyPairs, error) {
 		return nil, err
 	}
 	private, err := x509.MarshalPKCS8PrivateKey(key)
+	if err != nil {
+		return nil, err
+	}
 	return keyPairs{previousPair: k[currentPair], currentPair: slices.Concat(
 		pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate}),
 		pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private}),
-	)}, err
+	)}, nil
 }

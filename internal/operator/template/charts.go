@@ -51,8 +51,9 @@ func (c *instanceCharts) FetchFromRepository(ctx context.Context, repository, na
 	archive, err := chart.FetchMaintained(digest, c.deployed, func(digest string) (*chart.Archive, error) {
 		return c.shared.FetchFromRepository(ctx, repository, name, version, digest)
 	})
-	if err == nil {
-		c.fetched = fetchedChart{archive.Digest, archive.TrustWarning()}
+	if err != nil {
+		return nil, err
 	}
-	return archive, err
+	c.fetched = fetchedChart{archive.Digest, archive.TrustWarning()}
+	return archive, nil
 }

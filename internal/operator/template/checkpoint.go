@@ -43,7 +43,8 @@ func (p *pass) saveCheckpoint(ctx context.Context, scopes inventory) error {
 	if err := p.client.Patch(ctx, updated, operator.OptimisticPatch(p.instance)); err != nil {
 		return patchError(err, "the checkpoint")
 	}
-	p.instance, p.state.lastWrite = updated, lastwrite.Of(updated)
+	p.instance = updated
+	p.state.lastWrite = lastwrite.Of(updated)
 	return nil
 }
 
@@ -62,14 +63,16 @@ func (p *pass) restoreStatus() {
 		p.state.brake.DeepCopyInto(&p.status.Brake)
 	}
 	if objects := p.checkpoint.AppliedOnce; objects != nil && !p.status.Applied {
-		p.status.Applied, p.status.Objects = true, *objects
+		p.status.Applied = true
+		p.status.Objects = *objects
 	}
 }
 
 // needsReconcile accepts the updates that do not change an instance's generation or labels, but still need a pass: a
 // lost status or checkpoint, and any other annotation.
 func needsReconcile(e controllerevent.UpdateEvent) bool {
-	before, after := e.ObjectOld.(*v1alpha1.TemplateInstance), e.ObjectNew.(*v1alpha1.TemplateInstance)
+	before := e.ObjectOld.(*v1alpha1.TemplateInstance)
+	after := e.ObjectNew.(*v1alpha1.TemplateInstance)
 	statusLost := (before.Status.Phase != "" && after.Status.Phase == "") || len(after.Status.Kinds) < len(before.Status.Kinds)
 	checkpointLost := before.Annotations[v1alpha1.AnnotationCheckpoint] != "" && after.Annotations[v1alpha1.AnnotationCheckpoint] == ""
 	return statusLost || checkpointLost || !maps.Equal(userAnnotations(before), userAnnotations(after))

@@ -19,7 +19,9 @@ const delayPerObject = 5 * time.Millisecond
 
 // watchChildren schedules a pass when the status of a child changes.
 func (p *pass) watchChildren(s scope) {
-	queue, key, request := p.queue, p.instance.Key(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(p.instance)}
+	queue := p.queue
+	key := p.instance.Key()
+	request := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(p.instance)}
 	delay := coalesceDelay + time.Duration(len(p.ids))*delayPerObject
 	_, _ = p.state.subscriber.subscribe(s, func(e *event) bool { // the read that follows reports the error
 		if e.statusOnly && e.owner == key {

@@ -60,7 +60,8 @@ type Options struct {
 // Run runs the template controller until ctx is canceled.
 func Run(ctx context.Context, o Options) error {
 	// One shard serves all template namespaces, so that they share their watches.
-	o.Namespaces, o.LeaderElectionNamespace = nil, o.Namespace
+	o.Namespaces = nil
+	o.LeaderElectionNamespace = o.Namespace
 	o.UndeclaredPermissionsOptional = true // one extension's missing permission must not make the webhook unready
 	o.SetDefaults()
 	o.Workers = cmp.Or(o.Workers, 8)

@@ -1,7 +1,6 @@
 package template
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"reflect"
@@ -32,7 +31,10 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	}
 	changes, err := p.dryRun(ctx)
 	if err != nil {
-		return cmp.Or(p.revoke(ctx), err)
+		if revokeErr := p.revoke(ctx); revokeErr != nil {
+			return revokeErr
+		}
+		return err
 	}
 	obsolete, err := p.classifyWithHandover(ctx, changes)
 	if err != nil {
@@ -50,9 +52,10 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 		return err
 	}
 	held, pending, err := p.removeObsolete(ctx, obsolete, report.Waiting)
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
+	}
+	switch {
 	case held != nil:
 		p.status.Objects = p.countRendered() + held.Count
 		p.setHeld(held)
@@ -68,7 +71,8 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 		p.status.Objects = p.countRendered() - len(p.partial.missing)
 		p.setWaiting("waiting for "+summarize(p.partial.missing)+" to exist, because the instance owns only its fields", pending)
 	default:
-		p.status.Applied, p.status.Objects = true, p.countRendered()
+		p.status.Applied = true
+		p.status.Objects = p.countRendered()
 		p.setReady(pending)
 		p.reportChildren(report.Live)
 	}
@@ -90,10 +94,14 @@ func (p *pass) removeObsolete(ctx context.Context, obsolete template.Removal, wa
 	// A desired object can stay Terminating for days. Delay pruning only for objects of the same kind, which it may be
 	// replacing. Other kinds are pruned now, so that revoking access is not delayed.
 	removal := p.withoutKept(obsolete)
-	removal.Deletes, removal.Orphans = p.exceptKindsOf(removal.Deletes, waiting), p.exceptKindsOf(removal.Orphans, waiting)
+	removal.Deletes = p.exceptKindsOf(removal.Deletes, waiting)
+	removal.Orphans = p.exceptKindsOf(removal.Orphans, waiting)
 	held, pending, err := p.prune(ctx, removal)
-	if err != nil || held != nil {
-		return held, nil, err
+	if err != nil {
+		return nil, nil, err
+	}
+	if held != nil {
+		return held, nil, nil
 	}
 	_, unchanged := p.releasable()
 	_, err = p.release(ctx, unchanged)
@@ -113,7 +121,10 @@ func (p *pass) partlyApplied(ctx context.Context, scopes inventory, obsolete tem
 	if len(kept) > 0 {
 		prefix += fmt.Sprintf(", postponed pruning %s (%s)", countObjects(len(kept)), summarize(qualifiedIDs(kept)))
 	}
-	return cmp.Or(p.shrinkInventory(ctx, scopes), p.failuresError(prefix+"; "))
+	if err := p.shrinkInventory(ctx, scopes); err != nil {
+		return err
+	}
+	return p.failuresError(prefix + "; ")
 }
 
 // dryRun first assumes that uncached objects do not exist, which saves a GET for each. That is safe because a create
@@ -165,22 +176,42 @@ func (p *pass) beforeApply(ctx context.Context, scopes inventory, changes *apply
 }
 
 func (p *pass) apply(ctx context.Context, changes *apply.Changeset) (apply.Report, error) {
-	report, err := p.cluster.Apply(ctx, p.owner, changes)
-	p.recordRefused(report.Refused...)
-	if err == nil {
-		err = p.applyPartial(ctx, &report)
+	report, err := p.write(ctx, changes)
+	p.announceWrites(changes, report) // after an error, the report has the writes so far
+	if err != nil {
+		return report, err
 	}
+	if err := p.checkFailures(); err != nil {
+		return report, err
+	}
+	if len(report.Waiting) == 0 {
+		p.state.drift.converged = true
+		p.state.drift.except = sets.KeySet(p.failures).Insert(p.partial.missing...)
+	}
+	return report, nil
+}
+
+// write applies the whole objects, and then the partial ones.
+func (p *pass) write(ctx context.Context, changes *apply.Changeset) (apply.Report, error) {
+	report, err := p.cluster.Apply(ctx, p.owner, changes)
+	p.recordRefused(report.Refused...) // including those that preceded an error
+	if err != nil {
+		return report, err
+	}
+	err = p.applyPartial(ctx, &report)
+	return report, err
+}
+
+// announceWrites counts the writes, and records events for replacements and corrected drift.
+func (p *pass) announceWrites(changes *apply.Changeset, report apply.Report) {
 	p.Telemetry.Changed("applied", report.Applied)
 	p.announce("Replaced", "replacing ", report.Rerun)
 	drift := &p.state.drift
 	restored := slices.DeleteFunc(slices.Clone(report.Applied), drift.except.Has)
-	if drift.converged && len(restored) > 0 && len(changes.Creates)+len(changes.Changes)+len(p.partial.patches) > 0 {
+	visible := len(changes.Creates)+len(changes.Changes)+len(p.partial.patches) > 0
+	if drift.converged && len(restored) > 0 && visible {
 		drift.record(p.Now())
 		p.Telemetry.Changed("reverted", restored)
 		p.event(corev1.EventTypeWarning, "DriftCorrected", "restored "+summarize(restored))
 	}
-	if err = cmp.Or(err, p.checkFailures()); err == nil && len(report.Waiting) == 0 {
-		drift.converged, drift.except = true, sets.KeySet(p.failures).Insert(p.partial.missing...)
-	}
-	return report, err
 }

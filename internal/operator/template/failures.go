@@ -105,9 +105,11 @@ func (p *pass) failuresError(prefix string) error {
 			others = append(others, f)
 		}
 	}
-	reason, parts := all[0].reason, []string(nil)
+	reason := all[0].reason
+	var parts []string
 	if len(foreign) > 0 {
-		reason, parts = reasonConflict, append(parts, p.describeForeign(foreign...))
+		reason = reasonConflict
+		parts = append(parts, p.describeForeign(foreign...))
 	}
 	if len(others) > 0 {
 		parts = append(parts, summarize(others))
@@ -118,7 +120,9 @@ func (p *pass) failuresError(prefix string) error {
 // setFailures lists the failures in the status.
 func (p *pass) setFailures() {
 	s := p.status
-	s.FailedObjects, s.Failures, s.NeedsDeletion = len(p.failures), nil, nil
+	s.FailedObjects = len(p.failures)
+	s.Failures = nil
+	s.NeedsDeletion = nil
 	for _, f := range p.sortedFailures() {
 		if len(s.Failures) < maxFailures {
 			s.Failures = append(s.Failures, v1alpha1.ObjectFailure{Object: f.id.String(), Reason: f.reason, Message: f.message})
@@ -172,7 +176,8 @@ func (p *pass) skipDependents(creates []manifest.ID) bool {
 	for id := range p.failures {
 		failed[id.String()] = id
 	}
-	isNew, before := sets.New(creates...), len(p.desired)
+	isNew := sets.New(creates...)
+	before := len(p.desired)
 	p.desired = slices.DeleteFunc(slices.Clone(p.desired), func(o manifest.Object) bool {
 		id := o.QualifiedID()
 		for _, name := range template.Requirements(o) {

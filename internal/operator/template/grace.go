@@ -27,8 +27,10 @@ const maxGracePeriods = 10
 func (g *graceTimers) update(uids []types.UID, now time.Time) {
 	since := make(map[types.UID]time.Time, len(uids))
 	for _, uid := range uids {
-		if since[uid] = g.since[uid]; since[uid].IsZero() {
-			since[uid], g.changed = now, now
+		since[uid] = g.since[uid]
+		if since[uid].IsZero() {
+			since[uid] = now
+			g.changed = now
 		}
 	}
 	if len(since) != len(g.since) {
@@ -52,10 +54,12 @@ func (p *pass) deferData(deletes manifest.Set) (due manifest.Set, _ *v1alpha1.Pe
 			return nil, nil, err
 		}
 		if uid := o.Unstructured().GetUID(); len(impact.Data) > 0 {
-			uids, dataOf[uid] = append(uids, uid), impact.Data
+			uids = append(uids, uid)
+			dataOf[uid] = impact.Data
 		}
 	}
-	now, timers := p.Now(), &p.state.grace
+	now := p.Now()
+	timers := &p.state.grace
 	timers.update(uids, now)
 
 	var waiting manifest.Set
@@ -64,8 +68,10 @@ func (p *pass) deferData(deletes manifest.Set) (due manifest.Set, _ *v1alpha1.Pe
 		uid := o.Unstructured().GetUID()
 		delay := timers.remaining(uid, now, p.GracePeriod)
 		mayMove := p.unrendered != "" && !template.IsInstance(o.ID()) // a child waits in its teardown, without its other objects
-		if dataOf[uid] != nil && (delay > 0 || p.unsettled || mayMove) {
-			waiting, next = append(waiting, dataOf[uid]...), min(next, delay)
+		mustWait := delay > 0 || p.unsettled || mayMove
+		if dataOf[uid] != nil && mustWait {
+			waiting = append(waiting, dataOf[uid]...)
+			next = min(next, delay)
 		} else {
 			due = append(due, o)
 		}

@@ -64,7 +64,8 @@ func (p *pass) handOver(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	p.unsettled, p.unrendered = p.unsettled || others.unsettled, others.unrendered
+	p.unsettled = p.unsettled || others.unsettled
+	p.unrendered = others.unrendered
 	handed := template.HandedOver(obsolete, others.rendered)
 	if err := p.orphan(ctx, handed); err != nil {
 		return err
@@ -84,7 +85,11 @@ type otherInstances struct {
 // consultOthers reads each instance's result once, so that one that recovers meanwhile is not missed.
 func (p *pass) consultOthers(ctx context.Context, data sets.Set[manifest.ID], except sets.Set[types.UID]) (otherInstances, error) {
 	instances, err := p.instances(ctx)
-	out, root := otherInstances{rendered: sets.New[manifest.ID]()}, p.lineage(ctx, p.instance.Key(), p.instance.Parent())[0]
+	if err != nil {
+		return otherInstances{}, err
+	}
+	out := otherInstances{rendered: sets.New[manifest.ID]()}
+	root := p.lineage(ctx, p.instance.Key(), p.instance.Parent())[0]
 	for i := range instances {
 		other := &instances[i]
 		if other.UID == p.instance.UID || other.DeletionTimestamp != nil || except.Has(other.UID) {
@@ -101,7 +106,7 @@ func (p *pass) consultOthers(ctx context.Context, data sets.Set[manifest.ID], ex
 			}
 		}
 	}
-	return out, err
+	return out, nil
 }
 
 // classifyWithHandover is like classify, but also sets the data that the removal would hand over in p.family, so that
@@ -112,21 +117,26 @@ func (p *pass) classifyWithHandover(ctx context.Context, changes *apply.Changese
 		return removal, err
 	}
 	impact, err := p.family.Impact(removal.Deletes...)
-	if err != nil || len(impact.Data) == 0 {
+	if err != nil {
 		return removal, nil //nolint:nilerr // pruning reports the error, so that it does not stop the apply
 	}
-	data, outdated := template.UnversionedIDs(impact.Data), removal.Deletes
+	if len(impact.Data) == 0 {
+		return removal, nil
+	}
+	data := template.UnversionedIDs(impact.Data)
+	outdated := removal.Deletes
 	if p.instance.Spec.Suspend {
 		outdated = p.observed.Owned // the children are rendered below
 	} else if slices.ContainsFunc(changes.Changes, func(c apply.Change) bool { return c.ID.GVK().Group == instanceKind.Group }) {
 		return removal, nil // the children may stop rendering the data; their update triggers another pass
 	}
 	others, err := p.consultOthers(ctx, data, p.family.Descendants(outdated))
+	if err != nil {
+		return removal, err
+	}
 	if others.unsettled {
 		p.requeue(time.Second)
-	}
-	if err != nil || others.unsettled {
-		return removal, err
+		return removal, nil
 	}
 	if p.instance.Spec.Suspend {
 		nested, _ := template.FindResources(p.desired) // the dry run reports an invalid child
@@ -144,7 +154,8 @@ func (p *pass) renderDescendants(ctx context.Context, nested template.Resources,
 		key := child.TemplateKey()
 		t := nested.Templates[key]
 		if t == nil {
-			if t = new(v1alpha1.Template); p.client.Get(ctx, key, t) != nil {
+			t = new(v1alpha1.Template)
+			if err := p.client.Get(ctx, key, t); err != nil {
 				continue
 			}
 		}

@@ -79,7 +79,8 @@ func (w *watches) start(s scope, resource dynamic.ResourceInterface) *scopeCache
 	var labelSelector, fieldSelector string
 	transform := cache.TransformStripManagedFields()
 	if s.owned {
-		labelSelector, transform = v1alpha1.LabelOwner, apply.Compact("/") // no name has this prefix, so every Secret is reduced to digests
+		labelSelector = v1alpha1.LabelOwner
+		transform = apply.Compact("/") // no name has this prefix, so every Secret is reduced to digests
 	}
 	if s.name != "" {
 		fieldSelector = fields.OneTermEqualSelector("metadata.name", s.name).String()

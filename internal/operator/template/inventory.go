@@ -80,7 +80,8 @@ func statusKinds(scopes inventory) (kinds []v1alpha1.RenderedKind) {
 	var previous scope
 	for _, s := range sorted(scopes) {
 		if s.kind != previous.kind || s.owned != previous.owned {
-			kinds, previous = append(kinds, v1alpha1.RenderedKind{APIVersion: s.kind.GroupVersion().String(), Kind: s.kind.Kind, Partial: !s.owned}), s
+			kinds = append(kinds, v1alpha1.RenderedKind{APIVersion: s.kind.GroupVersion().String(), Kind: s.kind.Kind, Partial: !s.owned})
+			previous = s
 		}
 		if last := &kinds[len(kinds)-1]; s.namespace != "" {
 			last.Namespaces = append(last.Namespaces, s.namespace)
@@ -108,10 +109,12 @@ func (p *pass) scopesOf(kinds []v1alpha1.RenderedKind) (inventory, error) {
 		if meta.IsNoMatchError(err) {
 			mapping, err = p.watches.mapping(s.kind.GroupKind())
 		}
-		if err == nil {
-			s.kind = mapping.GroupVersionKind
-		} else if !meta.IsNoMatchError(err) {
+		served := !meta.IsNoMatchError(err)
+		if err != nil && served {
 			return nil, apply.RequestError(err, "discover %s", k.Kind)
+		}
+		if served {
+			s.kind = mapping.GroupVersionKind
 		}
 		if s.kind != secretKind {
 			out.Insert(s)
@@ -140,7 +143,8 @@ func (p *pass) listCached(ctx context.Context, s scope) ([]unstructured.Unstruct
 
 // listOwned includes the objects of the owner's predecessors.
 func (p *pass) listOwned(ctx context.Context, s scope, owner *v1alpha1.TemplateInstance, watchStatus bool) (out []unstructured.Unstructured, _ error) {
-	uid, key := string(owner.UID), owner.Key()
+	uid := string(owner.UID)
+	key := owner.Key()
 	store, err := p.state.subscriber.read(ctx, s, func(e *event) bool {
 		if e.statusOnly && !watchStatus {
 			return false
@@ -204,8 +208,10 @@ func (p *pass) listLive(ctx context.Context, s scope) ([]unstructured.Unstructur
 // namespaceDeleted reports whether a namespace is known to be terminating or gone.
 func (r *reconciler) namespaceDeleted(ctx context.Context, name string) bool {
 	var namespace corev1.Namespace
-	err := r.live.Get(ctx, client.ObjectKey{Name: name}, &namespace)
-	return apierrors.IsNotFound(err) || namespace.DeletionTimestamp != nil
+	if err := r.live.Get(ctx, client.ObjectKey{Name: name}, &namespace); err != nil {
+		return apierrors.IsNotFound(err)
+	}
+	return namespace.DeletionTimestamp != nil
 }
 
 // deletedWithNamespace reports whether a list failed because the RoleBinding was deleted with the scope's namespace. The
@@ -249,7 +255,8 @@ func (p *pass) observe(ctx context.Context, scopes inventory, list lister) (err 
 		}
 		objects[s.kind] = append(objects[s.kind], items...)
 	}
-	p.cluster.Cache, p.cluster.Kinds = objects, slices.Collect(maps.Keys(objects))
+	p.cluster.Cache = objects
+	p.cluster.Kinds = slices.Collect(maps.Keys(objects))
 	p.observed, err = p.cluster.Observe(ctx, p.owner, nil)
 	return err
 }

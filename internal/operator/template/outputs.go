@@ -38,6 +38,6 @@ func readsSecrets(instance *v1alpha1.TemplateInstance) bool {
 	return instance.Annotations[v1alpha1.AnnotationSensitiveParameters] != "" ||
 		slices.ContainsFunc(instance.Spec.Parameters, func(p v1alpha1.Parameter) bool {
 			from := p.ValueFrom
-			return from != nil && (from.SecretKeyRef != nil || from.ObjectFieldRef != nil && from.ObjectFieldRef.Kind == secretKind.Kind)
+			return from != nil && (from.SecretKeyRef != nil || (from.ObjectFieldRef != nil && from.ObjectFieldRef.Kind == secretKind.Kind))
 		})
 }

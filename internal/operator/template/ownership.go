@@ -43,10 +43,7 @@ var ownerAnnotations = []string{
 
 // ownership implements apply.Ownership.
 type ownership struct {
-	root      func() string // returns the key of the root of the instance's family
-	instance  metav1.Object
-	orphanAll bool
-	siblings  manifest.Set // the instance's other objects
+	root func() string // returns the key of the root of the instance's family
 }
 
 func ownerOf(instance *v1alpha1.TemplateInstance) apply.Owner {
@@ -56,7 +53,8 @@ func ownerOf(instance *v1alpha1.TemplateInstance) apply.Owner {
 // Controls also accepts what a predecessor of the same namespace and name still owned, as after the restore of a
 // cluster. An orphan has no owner label.
 func (ownership) Controls(o apply.Owner, id manifest.ID, m metav1.Object) bool {
-	owner, annotations := m.GetLabels()[v1alpha1.LabelOwner], m.GetAnnotations()
+	owner := m.GetLabels()[v1alpha1.LabelOwner]
+	annotations := m.GetAnnotations()
 	if owner == "" || annotations[annotationObject] != id.String() {
 		return false
 	}
@@ -64,7 +62,8 @@ func (ownership) Controls(o apply.Owner, id manifest.ID, m metav1.Object) bool {
 }
 
 func (w ownership) Adopts(o apply.Owner, m metav1.Object) bool {
-	key, annotations := o.Namespace+"/"+o.Name, m.GetAnnotations()
+	key := o.Namespace + "/" + o.Name
+	annotations := m.GetAnnotations()
 	if family := annotations[v1alpha1.AnnotationFamily]; family != "" && m.GetLabels()[v1alpha1.LabelOwner] == "" && family == w.root() {
 		return true
 	}
@@ -72,19 +71,31 @@ func (w ownership) Adopts(o apply.Owner, m metav1.Object) bool {
 		m.GetLabels()[v1alpha1.LabelOwner] == string(o.UID) || template.FieldOwner(key).IsFormerOwner(annotations)
 }
 
-// Release removes the owner and strict labels if the object is to be orphaned. It keeps the annotations, so that an
+// orphaning decides which removed objects are orphaned instead of deleted.
+type orphaning struct {
+	all      bool
+	instance metav1.Object // unless all is set, the objects that it keeps are orphaned
+	siblings manifest.Set  // the instance's other objects
+	root     func() string // see ownership
+}
+
+// release removes the owner and strict labels if the object is to be orphaned. It keeps the annotations, so that an
 // instance with the same name can adopt the object again, unless the record of its fields now serves that purpose. Data
 // can also be adopted by the rest of the family, and loses its owner references to the instance's other objects, whose
 // deletion would otherwise garbage collect it.
-func (w ownership) Release(m metav1.Object) (bool, error) {
+func (w orphaning) release(m metav1.Object) (bool, error) {
 	tree, err := runtime.DefaultUnstructuredConverter.ToUnstructured(m) // after a conflict, m has only metadata
 	if err != nil {
 		return false, err
 	}
 	o := manifest.Object{Tree: tree}
-	if !w.orphanAll { // the object may have changed since it was classified
-		if keep, err := template.Keeps(w.instance, o); !keep {
+	if !w.all { // the object may have changed since it was classified
+		keep, err := template.Keeps(w.instance, o)
+		if err != nil {
 			return false, err
+		}
+		if !keep {
+			return false, nil
 		}
 	}
 	set := m.GetLabels()
@@ -112,7 +123,8 @@ func (w ownership) Release(m metav1.Object) (bool, error) {
 func (p *pass) mark(o manifest.Object) {
 	object.Normalize(o)
 	id := o.QualifiedID()
-	set, annotations := object.Child(o.Tree, "metadata", "labels"), object.Child(o.Tree, "metadata", "annotations")
+	set := object.Child(o.Tree, "metadata", "labels")
+	annotations := object.Child(o.Tree, "metadata", "annotations")
 	set[v1alpha1.LabelOwner] = string(p.instance.UID)
 	annotations[v1alpha1.AnnotationOwner] = p.instance.Key()
 	annotations[annotationObject] = id.String()
@@ -144,7 +156,8 @@ func (p *pass) markAdopted() {
 	adopted := map[manifest.ID]bool{}
 	for _, o := range p.observed.Owned {
 		if o.IsData() {
-			id, live := o.QualifiedID(), o.Unstructured()
+			id := o.QualifiedID()
+			live := o.Unstructured()
 			adopted[id.Unversioned()] = !(ownership{}).Controls(p.owner, id, live) || template.Adopted(p.instance, live)
 		}
 	}

@@ -83,13 +83,16 @@ func (p *pass) fieldOwner() template.FieldOwner { return template.FieldOwner(p.i
 
 // observePartial loads p.partial from the caches, which it shares with parameters, and subscribes to their changes.
 func (p *pass) observePartial(ctx context.Context, scopes inventory) error {
-	ids, label := qualifiedIDs(p.partial.desired), p.fieldOwner().Key()
-	seen, keys := sets.New[manifest.ID](), sets.New[toolscache.ObjectName]()
+	ids := qualifiedIDs(p.partial.desired)
+	label := p.fieldOwner().Key()
+	seen := sets.New[manifest.ID]()
+	keys := sets.New[toolscache.ObjectName]()
 	for _, id := range ids {
 		seen.Insert(id.Unversioned())
 		keys.Insert(toolscache.NewObjectName(id.Namespace, id.Name))
 	}
-	p.partial.live, p.partial.obsolete = map[manifest.ID]manifest.Object{}, nil
+	p.partial.live = map[manifest.ID]manifest.Object{}
+	p.partial.obsolete = nil
 	for _, s := range sorted(partialScopes(scopes)) {
 		store, err := p.state.subscriber.read(ctx, s, func(e *event) bool {
 			return keys.Has(toolscache.NewObjectName(e.namespace, e.name)) || slices.ContainsFunc(e.labels, func(set labels.Set) bool { return set.Has(label) })
@@ -173,7 +176,8 @@ func (p *pass) newFieldPatch(want manifest.Object, keepObsolete bool) *fieldPatc
 	patch := &fieldPatch{live: live, want: want, digest: digest, options: template.MergeOptions{
 		Schemas: p.schemas, Ignored: p.ignored, KeepObsolete: keepObsolete, LastRecord: p.rememberRecord(live),
 	}}
-	if patch.merge(p.fieldOwner()); patch.invalid == nil && reflect.DeepEqual(patch.target.Tree, live.Tree) {
+	patch.merge(p.fieldOwner())
+	if patch.invalid == nil && reflect.DeepEqual(patch.target.Tree, live.Tree) {
 		p.state.patched[id] = appliedFields{lastwrite.Of(live.Unstructured()), digest}
 		return nil
 	}
@@ -186,7 +190,8 @@ func (f *fieldPatch) merge(owner template.FieldOwner) {
 
 // rememberRecord returns the last record that an object had.
 func (p *pass) rememberRecord(live manifest.Object) string {
-	id, u := live.QualifiedID(), live.Unstructured()
+	id := live.QualifiedID()
+	u := live.Unstructured()
 	if text := u.GetAnnotations()[p.fieldOwner().Key()]; text != "" || p.state.records[id].uid != u.GetUID() {
 		p.state.records[id] = fieldRecord{u.GetUID(), text}
 	}
@@ -208,8 +213,12 @@ func (p *pass) dryRunPatch(ctx context.Context, f *fieldPatch) (err error) {
 		if f.invalid != nil {
 			return nil //nolint:nilerr // the caller reports invalid as a failure of this object
 		}
-		if f.result, f.refusal, err = p.cluster.Patch(ctx, f.live, f.target.Object, client.DryRunAll); err != nil || f.refusal != nil {
+		f.result, f.refusal, err = p.cluster.Patch(ctx, f.live, f.target.Object, client.DryRunAll)
+		if err != nil {
 			return err
+		}
+		if f.refusal != nil {
+			return nil
 		}
 		stored, changed := f.options.AsStored(f.target, f.result)
 		if !first || !changed {
@@ -231,20 +240,24 @@ func (p *pass) withManagedFields(ctx context.Context, live manifest.Object) (man
 		return live, nil
 	}
 	result, _, err := p.cluster.Patch(ctx, live, live, client.DryRunAll)
+	if err != nil {
+		return live, err
+	}
 	live = live.Clone()
 	live.Unstructured().SetManagedFields(result.Unstructured().GetManagedFields())
-	return live, err
+	return live, nil
 }
 
 // checkOwner reports a conflict if the instance that owns the whole object would revert the patch.
 func (p *pass) checkOwner(ctx context.Context, f *fieldPatch) (err error) {
 	var owner v1alpha1.TemplateInstance
-	var tmpl v1alpha1.Template
-	if err = p.client.Get(ctx, parseKey(f.live.Unstructured().GetAnnotations()[v1alpha1.AnnotationOwner]), &owner); err == nil {
-		_ = p.client.Get(ctx, owner.TemplateKey(), &tmpl) // without it, nothing is ignored
-	}
-	if err != nil || tmpl.Spec.Sync == v1alpha1.SyncOnce {
+	if err := p.client.Get(ctx, parseKey(ownerKey(f.live.Unstructured())), &owner); err != nil {
 		return nil //nolint:nilerr // no instance enforces the object
+	}
+	var tmpl v1alpha1.Template
+	_ = p.client.Get(ctx, owner.TemplateKey(), &tmpl) // without it, nothing is ignored
+	if tmpl.Spec.Sync == v1alpha1.SyncOnce {
+		return nil
 	}
 	result := f.result
 	if ignored, _ := ignore.Parse(tmpl.Spec.IgnoreFields); len(ignored) > 0 {
@@ -275,7 +288,8 @@ func (p *pass) applyPartial(ctx context.Context, report *apply.Report) error {
 			continue
 		}
 		id := patch.live.QualifiedID()
-		p.partial.live[id], p.state.patched[id] = written, appliedFields{lastwrite.Of(written.Unstructured()), patch.digest}
+		p.partial.live[id] = written
+		p.state.patched[id] = appliedFields{lastwrite.Of(written.Unstructured()), patch.digest}
 		p.rememberRecord(written)
 		report.Applied = append(report.Applied, id)
 	}

@@ -79,7 +79,8 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 		message += "; waiting for " + summarize(missing) + " to exist"
 	}
 	brake := p.brake()
-	brake.Baseline, impact.Objects = p.baseline(removal.Counted()), p.weigh(ctx, removal.Counted())
+	brake.Baseline = p.baseline(removal.Counted())
+	impact.Objects = p.weigh(ctx, removal.Counted())
 	if brake.Holds(impact, p.Now()) {
 		message += "; the deletions will need approval"
 	}

@@ -11,7 +11,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 )
@@ -20,7 +19,8 @@ import (
 func (p *pass) obsolete() manifest.Set {
 	objects := p.cluster.Obsolete(p.owner, p.ids, p.observed)
 	slices.SortFunc(objects, func(a, b manifest.Object) int {
-		x, y := a.QualifiedID(), b.QualifiedID()
+		x := a.QualifiedID()
+		y := b.QualifiedID()
 		return cmp.Or(cmp.Compare(template.Stage(x), template.Stage(y)), manifest.CompareIDs(x, y))
 	})
 	return objects
@@ -41,9 +41,12 @@ func (p *pass) classify(ctx context.Context) (template.Removal, error) {
 func (p *pass) classifyObjects(obsolete manifest.Set) (template.Removal, error) {
 	removal, err := p.family.Classify(p.instance, p.observed.Owned, obsolete)
 	if _, invalid := errors.AsType[*template.PolicyError](err); invalid {
-		err = because("InvalidDeletionPolicy", err)
+		return template.Removal{}, because("InvalidDeletionPolicy", err)
 	}
-	return removal.OrphaningPartial(p.partial.desired), err
+	if err != nil {
+		return template.Removal{}, err
+	}
+	return removal.OrphaningPartial(p.partial.desired), nil
 }
 
 // loadFamily sets p.family from the caches, if the instance has children.
@@ -52,12 +55,15 @@ func (p *pass) loadFamily(ctx context.Context) error {
 		return nil
 	}
 	items, err := p.instances(ctx)
+	if err != nil {
+		return err
+	}
 	all := make([]*v1alpha1.TemplateInstance, len(items))
 	for i := range items {
 		all[i] = &items[i]
 	}
 	p.family = template.NewFamily(all, func(i *v1alpha1.TemplateInstance) (manifest.Set, error) { return p.dataOf(ctx, i) })
-	return err
+	return nil
 }
 
 // dataOf returns the cached objects of a descendant that hold data.
@@ -95,9 +101,12 @@ func (p *pass) revoke(ctx context.Context) error {
 		return nil
 	}
 	removal, err := p.classify(ctx)
-	revoked := template.Removal{Deletes: p.family.Revocations(removal.Deletes, slices.Concat(p.desired, p.partial.desired), p.observed.Owned)}
-	if err != nil || len(revoked.Deletes) == 0 || p.status.Brake.Engaged {
+	if err != nil {
 		return err
+	}
+	revoked := template.Removal{Deletes: p.family.Revocations(removal.Deletes, slices.Concat(p.desired, p.partial.desired), p.observed.Owned)}
+	if len(revoked.Deletes) == 0 || p.status.Brake.Engaged {
+		return nil
 	}
 	p.status.Brake.Baseline = p.baseline(removal.Deletes)
 	if p.brake().Holds(template.Impact{Objects: p.weigh(ctx, removal.Deletes)}, p.Now()) {
@@ -107,38 +116,50 @@ func (p *pass) revoke(ctx context.Context) error {
 }
 
 // prune removes obsolete objects, unless the brake holds them. Data waits for its grace period.
-func (p *pass) prune(ctx context.Context, r template.Removal) (held *v1alpha1.HeldPrune, pending *v1alpha1.PendingPrune, _ error) {
-	impact, err := p.family.Impact(r.Deletes...)
+func (p *pass) prune(ctx context.Context, removal template.Removal) (*v1alpha1.HeldPrune, *v1alpha1.PendingPrune, error) {
+	impact, err := p.family.Impact(removal.Deletes...)
 	if err != nil {
 		return nil, nil, err
 	}
-	counted := r.Counted()
-	approved := len(counted) > 0 && p.instance.Annotations[v1alpha1.AnnotationApprovePrune] == digest(r, impact)
-	holds := func(count int) bool {
-		return p.brake().Holds(template.Impact{Objects: count, Data: impact.Data}, p.Now())
-	}
-	// weigh can send requests, so it runs only if the full count would be held.
-	if p.status.Brake.Engaged = !approved && holds(impact.Objects+len(r.Releases)) && holds(p.weigh(ctx, counted)); p.status.Brake.Engaged {
+	approved := p.approved(removal, impact)
+	held := !approved && p.brakeHolds(ctx, removal, impact)
+	p.status.Brake.Engaged = held
+	if held {
 		p.state.grace = graceTimers{}
 		if len(impact.Data)+len(p.family.HandedOver) > 0 { // no event reports what other instances render
 			p.requeue(p.MaxRetryDelay)
 		}
-		return p.describeHeld(r, impact), nil, nil
+		return p.describeHeld(removal, impact), nil, nil
 	}
-	orphanErr := p.orphan(ctx, r.Orphans)
-	if orphanErr != nil { // other deletions could cascade to the objects that were to be orphaned
-		r.Deletes = p.family.Grants(r.Deletes)
+	if err := p.orphan(ctx, removal.Orphans); err != nil {
+		// Other deletions could cascade to the objects that were to be orphaned.
+		removal.Deletes = p.family.Grants(removal.Deletes)
+		_, _ = p.deleteDue(ctx, removal, approved) // the first error is reported, and the pass is retried
+		return nil, nil, err
 	}
-	if approved { // the user has seen the data by name, and the approval also covers the deletions that led to the hold
-		p.status.Brake.Recent = nil
-		_, err = p.deleteAndRelease(ctx, r)
-	} else if r.Deletes, pending, err = p.deferData(r.Deletes); err == nil {
-		err = p.deleteCounted(ctx, r)
+	pending, err := p.deleteDue(ctx, removal, approved)
+	if err != nil {
+		return nil, nil, err
 	}
-	if err = cmp.Or(orphanErr, err); err == nil && pending == nil {
+	if pending == nil {
 		p.status.Brake.Baseline = 0
 	}
-	return nil, pending, err
+	return nil, pending, nil
+}
+
+// deleteDue deletes objects and releases fields, and describes the data that waits for its grace period.
+func (p *pass) deleteDue(ctx context.Context, removal template.Removal, approved bool) (*v1alpha1.PendingPrune, error) {
+	if approved { // the user has seen the data by name, and the approval also covers the deletions that led to the hold
+		p.status.Brake.Recent = nil
+		_, err := p.deleteAndRelease(ctx, removal)
+		return nil, err
+	}
+	due, pending, err := p.deferData(removal.Deletes)
+	if err != nil {
+		return nil, err
+	}
+	removal.Deletes = due
+	return pending, p.deleteCounted(ctx, removal)
 }
 
 // orphan releases objects that are sorted by stage. It starts with Namespaces and CRDs: after a restart, nothing would
@@ -146,35 +167,43 @@ func (p *pass) prune(ctx context.Context, r template.Removal) (held *v1alpha1.He
 func (p *pass) orphan(ctx context.Context, objects manifest.Set) error {
 	objects = slices.Clone(objects)
 	slices.Reverse(objects) // remove iterates backward
-	_, err := p.remove(ctx, objects, ownership{orphanAll: true, siblings: p.observed.Owned}, "Orphaned")
+	_, err := p.remove(ctx, objects, orphaning{all: true, siblings: p.observed.Owned, root: p.root}, "Orphaned")
 	return err
 }
 
 // deleteAndRelease returns the objects for which it succeeded.
 func (p *pass) deleteAndRelease(ctx context.Context, r template.Removal) ([]manifest.ID, error) {
 	deleted, deleteErr := p.delete(ctx, r.Deletes)
-	released, releaseErr := p.release(ctx, r.Releases)
-	return append(deleted, released...), cmp.Or(deleteErr, releaseErr)
+	released, releaseErr := p.release(ctx, r.Releases) // even if a deletion failed, because fields can grant access
+	removed := slices.Concat(deleted, released)
+	if deleteErr != nil {
+		return removed, deleteErr
+	}
+	return removed, releaseErr
 }
 
 func (p *pass) delete(ctx context.Context, objects manifest.Set) ([]manifest.ID, error) {
-	return p.remove(ctx, objects, ownership{instance: p.instance}, "Pruned")
+	return p.remove(ctx, objects, orphaning{instance: p.instance, root: p.root}, "Pruned")
 }
 
 // remove starts with the last object. After a failure, it continues only with grants.
-func (p *pass) remove(ctx context.Context, objects manifest.Set, policy ownership, reason string) (ids []manifest.ID, err error) {
-	base := p.cluster.Ownership.(ownership)
-	policy.root = base.root
-	p.cluster.Ownership = policy
-	defer func() { p.cluster.Ownership = base }() // the cluster outlives the pass
+func (p *pass) remove(ctx context.Context, objects manifest.Set, policy orphaning, reason string) ([]manifest.ID, error) {
+	var ids []manifest.ID
+	var firstErr error
 	for _, o := range slices.Backward(objects) {
-		if err == nil || p.family.IsGrant(o) {
-			removed, failure := p.cluster.Prune(ctx, p.owner, nil, &apply.Observation{Owned: manifest.Set{o}})
-			ids, err = append(ids, removed...), cmp.Or(err, failure)
+		if firstErr != nil && !p.family.IsGrant(o) {
+			continue
+		}
+		removed, err := p.cluster.DeleteOrOrphan(ctx, p.owner, o, policy.release)
+		if err != nil && firstErr == nil {
+			firstErr = err
+		}
+		if removed {
+			ids = append(ids, o.QualifiedID())
 		}
 	}
 	p.announce(reason, strings.ToLower(reason)+" ", ids)
-	return ids, because("PruneFailed", err)
+	return ids, because("PruneFailed", firstErr)
 }
 
 // announce counts changed objects and records an event, if there are any.

@@ -36,6 +36,7 @@ type pass struct {
 	state      *instanceState
 	cluster    *apply.Cluster
 	owner      apply.Owner
+	root       func() string                    // see ownership
 	instance   *v1alpha1.TemplateInstance       // as stored
 	status     *v1alpha1.TemplateInstanceStatus // to be stored
 	checkpoint template.Checkpoint              // to be stored
@@ -76,9 +77,12 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		owner: ownerOf(instance), checkpoint: template.CheckpointOf(instance),
 		failures: map[manifest.ID]failure{},
 	}
-	p.cluster.Isolate, p.cluster.ShowMessages = instance.Spec.IsolateFailures, !readsSecrets(instance)
-	key, parent := instance.Key(), instance.Parent() // the cluster outlives the pass
-	p.cluster.Ownership = ownership{root: func() string { return r.lineage(ctx, key, parent)[0] }}
+	p.cluster.Isolate = instance.Spec.IsolateFailures
+	p.cluster.ShowMessages = !readsSecrets(instance)
+	key := instance.Key()
+	parent := instance.Parent() // the cluster outlives the pass
+	p.root = func() string { return r.lineage(ctx, key, parent)[0] }
+	p.cluster.Ownership = ownership{root: p.root}
 	p.restoreStatus()
 	step := p.sync
 	if instance.DeletionTimestamp != nil {

@@ -1,7 +1,6 @@
 package template
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,11 +18,13 @@ import (
 func (p *pass) releasable() (losing, keeping manifest.Set) {
 	isolation := p.isolation()
 	for _, o := range p.partial.obsolete {
-		switch id := o.QualifiedID(); {
-		case isolation.KeepsFields(id):
-		case !slices.Contains(p.ids, id) && p.fieldOwner().Removes(o):
+		id := o.QualifiedID()
+		if isolation.KeepsFields(id) {
+			continue
+		}
+		if !slices.Contains(p.ids, id) && p.fieldOwner().Removes(o) {
 			losing = append(losing, o)
-		default:
+		} else {
 			keeping = append(keeping, o)
 		}
 	}
@@ -32,19 +33,32 @@ func (p *pass) releasable() (losing, keeping manifest.Set) {
 
 // release removes the instance's fields from live objects, and returns those that it released. One failure does not stop
 // the others.
-func (p *pass) release(ctx context.Context, objects manifest.Set) (released []manifest.ID, err error) {
+func (p *pass) release(ctx context.Context, objects manifest.Set) (released []manifest.ID, firstErr error) {
 	for _, live := range objects {
-		if failure := p.releaseObject(ctx, live); failure == nil {
-			released = append(released, live.QualifiedID())
-		} else if err = cmp.Or(err, failure); ctx.Err() != nil {
-			break
+		if err := p.releaseObject(ctx, live); err != nil {
+			if firstErr == nil {
+				firstErr = fmt.Errorf("cannot release fields: %w; to leave them in place, remove the label %s from the object", err, p.fieldOwner().Key())
+			}
+			if ctx.Err() != nil {
+				break
+			}
+			continue
 		}
+		released = append(released, live.QualifiedID())
 	}
 	p.announce("Released", "released the fields of ", released)
+	return released, because("PruneFailed", firstErr)
+}
+
+// releaseAll removes the instance's fields from every object that it can list.
+func (p *pass) releaseAll(ctx context.Context, scopes inventory) error {
+	partial, err := p.listPartial(ctx, scopes)
 	if err != nil {
-		err = fmt.Errorf("cannot release fields: %w; to leave them in place, remove the label %s from the object", err, p.fieldOwner().Key())
+		_, _ = p.release(ctx, partial) // the first error is reported, and the pass is retried
+		return err
 	}
-	return released, because("PruneFailed", err)
+	_, err = p.release(ctx, partial)
+	return err
 }
 
 // releaseObject keeps the fields of an object that the instance now owns as a whole. A teardown also keeps those whose
@@ -55,28 +69,30 @@ func (p *pass) releaseObject(ctx context.Context, live manifest.Object) error {
 		return err
 	}
 	id := live.QualifiedID()
-	switch written, refusal, err := p.cluster.Patch(ctx, live, p.fieldOwner().Release(live, slices.Contains(p.ids, id))); {
-	case err != nil:
+	written, refusal, err := p.cluster.Patch(ctx, live, p.fieldOwner().Release(live, slices.Contains(p.ids, id)))
+	if err != nil {
 		return err
-	case refusal == nil:
+	}
+	if refusal == nil {
 		p.state.patched[id] = appliedFields{Write: lastwrite.Of(written.Unstructured())}
 		return nil
-	case p.instance.DeletionTimestamp == nil:
-		return errors.New(refusal.String())
-	default:
-		p.event(corev1.EventTypeWarning, "ReleaseRefused", "left the fields in place: "+refusal.String())
 	}
+	if p.instance.DeletionTimestamp == nil {
+		return errors.New(refusal.String())
+	}
+	p.event(corev1.EventTypeWarning, "ReleaseRefused", "left the fields in place: "+refusal.String())
 	_, _, err = p.cluster.Patch(ctx, live, p.fieldOwner().Release(live, true))
 	return err
 }
 
-// listPartial returns the objects that have fields of the instance, from the API server.
-func (p *pass) listPartial(ctx context.Context, scopes inventory) (objects manifest.Set, err error) {
+// listPartial returns the objects that have fields of the instance, from the API server. After an error, it still
+// lists the other scopes.
+func (p *pass) listPartial(ctx context.Context, scopes inventory) (objects manifest.Set, firstErr error) {
 	seen := sets.New[manifest.ID]()
 	for _, s := range sorted(partialScopes(scopes)) {
-		items, failure := p.listLive(ctx, s)
-		if !meta.IsNoMatchError(failure) {
-			err = cmp.Or(err, failure)
+		items, err := p.listLive(ctx, s)
+		if firstErr == nil && !meta.IsNoMatchError(err) {
+			firstErr = err
 		}
 		for _, u := range items {
 			if o := (manifest.Object{Tree: u.Object}); !seen.Has(o.QualifiedID().Unversioned()) {
@@ -85,5 +101,5 @@ func (p *pass) listPartial(ctx context.Context, scopes inventory) (objects manif
 			}
 		}
 	}
-	return objects, err
+	return objects, firstErr
 }

@@ -2,7 +2,6 @@ package template
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -43,7 +42,8 @@ func (p *pass) loadTemplate(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("ignoreFields: %w", err)
 	}
-	p.ignored, p.cluster.Preserve = ignored, nil
+	p.ignored = ignored
+	p.cluster.Preserve = nil
 	if len(ignored) > 0 {
 		p.cluster.Preserve = exceptMarks(ignored.Preserve)
 	}
@@ -75,15 +75,13 @@ const brokenRetry = 10 * time.Minute
 func (p *pass) render(ctx context.Context) error {
 	last := &p.state.rendered
 	inputs := object.Hash([]any{p.template.Spec, p.instance.Generation, p.instance.Labels, p.parameters.Sensitive(), lossless(p.parameters.Values)})
-	if inputs != last.inputs || last.err != nil && !p.Now().Before(last.retryAt) {
-		objects, err := p.renderObjects(ctx)
-		if !bytes.Equal(objects, last.objects) {
+	retryDue := last.err != nil && !p.Now().Before(last.retryAt)
+	if inputs != last.inputs || retryDue {
+		next := p.newRendering(ctx, inputs)
+		if !bytes.Equal(next.objects, last.objects) {
 			p.state.drift = driftBackoff{}
 		}
-		*last = rendering{inputs: inputs, objects: objects, err: err}
-		if _, overrun := errors.AsType[*worker.Overrun](err); overrun || err != nil && fault.CodeOf(err) == fault.Invalid {
-			last.retryAt = p.Now().Add(brokenRetry)
-		}
+		*last = next
 	}
 	if last.err != nil {
 		return last.err
@@ -95,6 +93,18 @@ func (p *pass) render(ctx context.Context) error {
 	p.desired, p.partial.desired = template.SplitPartial(objects)
 	p.ids = qualifiedIDs(p.desired)
 	return p.checkChildren(ctx)
+}
+
+func (p *pass) newRendering(ctx context.Context, inputs string) rendering {
+	objects, err := p.renderObjects(ctx)
+	if err != nil {
+		failed := rendering{inputs: inputs, err: err}
+		if _, overrun := errors.AsType[*worker.Overrun](err); overrun || fault.CodeOf(err) == fault.Invalid {
+			failed.retryAt = p.Now().Add(brokenRetry)
+		}
+		return failed
+	}
+	return rendering{inputs: inputs, objects: objects}
 }
 
 // lossless prepares parameters for hashing. A key of a Secret or ConfigMap can hold bytes that are not valid UTF-8, all
@@ -111,10 +121,11 @@ func lossless(parameters map[string]any) map[string]any {
 
 func (p *pass) renderObjects(ctx context.Context) ([]byte, error) {
 	start := time.Now()
-	renderer, charts := p.Renderer, &instanceCharts{shared: p.Renderer.Charts, deployed: p.status.ChartDigest}
+	renderer := p.Renderer
+	charts := &instanceCharts{shared: p.Renderer.Charts, deployed: p.status.ChartDigest}
 	renderer.Charts = charts
 	objects, err := renderer.Render(ctx, p.source(), &p.template, p.instance, p.parameters)
-	p.state.chart = charts.fetched
+	p.state.chart = charts.fetched // the chart's warning and the metric also cover a failed render
 	p.Telemetry.Rendered(time.Since(start), err)
 	if err != nil {
 		return nil, err
@@ -134,7 +145,10 @@ func (p *pass) checkChildren(ctx context.Context) error {
 		if id.GVK() != instanceKind {
 			continue
 		}
-		if err := cmp.Or(p.checkTrusted(id.String(), id.Namespace), template.CheckNesting(lineage(), id.Key())); err != nil {
+		if err := p.checkTrusted(id.String(), id.Namespace); err != nil {
+			return err
+		}
+		if err := template.CheckNesting(lineage(), id.Key()); err != nil {
 			return err
 		}
 	}

@@ -79,7 +79,8 @@ func (b *driftBackoff) record(now time.Time) {
 	if now.Sub(b.last) > 2*maxRevertDelay {
 		b.reverts = 0
 	}
-	b.reverts, b.last = b.reverts+1, now
+	b.reverts = b.reverts + 1
+	b.last = now
 }
 
 func (b *driftBackoff) remaining(now time.Time) time.Duration {

@@ -87,8 +87,13 @@ func (p *pass) setPhase(phase v1alpha1.Phase, reason, message string) {
 		message += "; " + warning
 	}
 	s := p.status
-	s.Phase, s.Message, s.ObservedGeneration = phase, message, p.instance.Generation
-	s.Plan, s.HeldPrune, s.PendingPrune, s.Conditions = nil, nil, nil, nil
+	s.Phase = phase
+	s.Message = message
+	s.ObservedGeneration = p.instance.Generation
+	s.Plan = nil
+	s.HeldPrune = nil
+	s.PendingPrune = nil
+	s.Conditions = nil
 	p.setFailures()
 	p.addCondition(v1alpha1.ConditionReady, phase == v1alpha1.PhaseReady, reason)
 	switch {
@@ -128,7 +133,8 @@ func (p *pass) setWaiting(message string, pending *v1alpha1.PendingPrune) {
 }
 
 func (p *pass) setPending(pending *v1alpha1.PendingPrune) {
-	if p.status.PendingPrune = pending; pending != nil {
+	p.status.PendingPrune = pending
+	if pending != nil {
 		p.addCondition(v1alpha1.ConditionPrunePending, true, "GracePeriod")
 	}
 }
@@ -171,7 +177,8 @@ func describeData(data *v1alpha1.DataList) string {
 func (p *pass) writeStatus(ctx context.Context) error {
 	p.redactStatus()
 	shrinkStatus(p.status, statusRoom(p.instance))
-	before, after := p.instance.Status, p.status
+	before := p.instance.Status
+	after := p.status
 	if equality.Semantic.DeepEqual(&before, after) {
 		return nil
 	}
@@ -180,7 +187,8 @@ func (p *pass) writeStatus(ctx context.Context) error {
 	if err := p.client.Status().Patch(ctx, updated, operator.OptimisticPatch(p.instance)); err != nil {
 		return patchError(err, "the status")
 	}
-	p.instance, p.state.lastWrite = updated, lastwrite.Of(updated)
+	p.instance = updated
+	p.state.lastWrite = lastwrite.Of(updated)
 	switch {
 	case needsAttention(after) && after.Message != before.Message:
 		p.event(corev1.EventTypeWarning, after.Conditions[0].Reason, after.Message)

@@ -1,7 +1,6 @@
 package template
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -34,9 +33,9 @@ func (p *pass) teardown(ctx context.Context) error {
 		return err
 	}
 	p.cluster.Isolate = false // a missing permission or an unavailable webhook is not a refusal
-	partial, listErr := p.listPartial(ctx, scopes)
-	_, releaseErr := p.release(ctx, partial) // first, because these fields may refer to the other objects
-	releaseErr = cmp.Or(listErr, releaseErr) // reported last, so that it delays nothing else
+	// Fields are released first, because they may refer to the other objects. The error is checked last, so that it delays
+	// nothing else.
+	releaseErr := p.releaseAll(ctx, scopes)
 	for {
 		if err := p.observeForTeardown(ctx, scopes); err != nil {
 			return err
@@ -75,7 +74,8 @@ func (p *pass) teardown(ctx context.Context) error {
 			return waitingError("waiting for the finalizers of " + summarize(p.observed.Terminating))
 		}
 		if p.unrendered != "" {
-			if objects = slices.DeleteFunc(objects, manifest.Object.IsData); len(objects) == 0 {
+			objects = slices.DeleteFunc(objects, manifest.Object.IsData)
+			if len(objects) == 0 {
 				return waitingError("its data will be deleted" + p.describeUnrendered())
 			}
 		}
@@ -106,7 +106,10 @@ func (p *pass) finalize(ctx context.Context, orphaned bool) error {
 			return err
 		}
 	}
-	return cmp.Or(p.setFinalizer(ctx, p.instance, finalizerTeardown, false), errFinalized)
+	if err := p.setFinalizer(ctx, p.instance, finalizerTeardown, false); err != nil {
+		return err
+	}
+	return errFinalized
 }
 
 // protectTemplate keeps a finalizer on a Template for as long as an instance references it.
@@ -119,9 +122,12 @@ func (r *reconciler) protectTemplate(ctx context.Context, req ctrl.Request) (ctr
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	users, err := r.instances(ctx, client.MatchingFields{indexTemplate: req.String()}, client.Limit(1))
-	inUse := len(users) > 0
-	if err != nil || inUse && tmpl.DeletionTimestamp != nil {
+	if err != nil {
 		return ctrl.Result{}, err
+	}
+	inUse := len(users) > 0
+	if inUse && tmpl.DeletionTimestamp != nil {
+		return ctrl.Result{}, nil
 	}
 	if err := r.setFinalizer(ctx, &tmpl, finalizerInUse, inUse); !isConflict(err) { // after a conflict, a watch event triggers a retry
 		return ctrl.Result{}, err

@@ -57,11 +57,14 @@ func newWatches(ctx context.Context, mgr ctrl.Manager) (*watches, error) {
 	httpClient := *mgr.GetHTTPClient()
 	httpClient.Transport = cacheInitRetries{httpClient.Transport}
 	c, err := dynamic.NewForConfigAndClient(mgr.GetConfig(), &httpClient)
+	if err != nil {
+		return nil, err
+	}
 	w := &watches{base: ctx, client: c, scopes: map[scope]*sharedWatch{}, newMapper: func() (meta.RESTMapper, error) {
 		return apiutil.NewDynamicRESTMapper(mgr.GetConfig(), mgr.GetHTTPClient())
 	}}
 	w.mapper.Store(mgr.GetRESTMapper())
-	return w, err
+	return w, nil
 }
 
 func (w *watches) mapping(kind schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
@@ -101,7 +104,9 @@ func (w *watches) notify(s scope, before, after *unstructured.Unstructured) {
 	e := &event{statusOnly: s.owned && before != nil && after != nil && statusOnly(before, after)}
 	for _, u := range []*unstructured.Unstructured{before, after} {
 		if u != nil {
-			e.namespace, e.name, e.labels = u.GetNamespace(), u.GetName(), append(e.labels, u.GetLabels())
+			e.namespace = u.GetNamespace()
+			e.name = u.GetName()
+			e.labels = append(e.labels, u.GetLabels())
 			e.owner = ownerKey(u)
 		}
 	}
@@ -189,10 +194,12 @@ func (sub *subscriber) commit() {
 	}
 	for s := range sub.previous {
 		shared := w.scopes[s]
-		if delete(shared.subscribers, sub); len(shared.subscribers) == 0 {
+		delete(shared.subscribers, sub)
+		if len(shared.subscribers) == 0 {
 			shared.cache.stop()
 			delete(w.scopes, s)
 		}
 	}
-	sub.previous, sub.current = sub.current, map[scope][]filter{}
+	sub.previous = sub.current
+	sub.current = map[scope][]filter{}
 }

@@ -78,7 +78,7 @@ func (w *webhookServer) Start(ctx context.Context) error {
 	for elected := w.shard.Manager.Elected(); ctx.Err() == nil; {
 		leader := w.shard.IsLeader()
 		err := w.refresh(ctx, sub, leader)
-		sub.commit()
+		sub.commit() // also after an error, so that an event triggers the retry
 		delay := time.Hour
 		if _, waiting := errors.AsType[waitingError](err); waiting || isConflict(err) {
 			delay = time.Second
