@@ -131,8 +131,12 @@ describe('addon list', () => {
       expect(said(entry('patchAddonChart', runs, waits('1'), ['x']))).toBe('planned: x changed')
     })
 
-    it('recognizes a revert', () => {
-      expect(said(entry('patchAddonChart', waits('9'), runs), entry('patchAddonChart', runs, waits('9')))).toBe('reverted to 1')
+    it('recognizes a change that was never installed', () => {
+      expect(said(entry('patchAddonChart', waits('9'), runs), entry('patchAddonChart', runs, waits('9')))).toBe('pending change discarded')
+    })
+
+    it('does not describe a recreated addon by its predecessor', () => {
+      expect(said(entry('deleteAddonChart', runs, undefined), entry('installAddonChart', waits('1'), runs))).toBeUndefined()
     })
 
     it('describes live transitions', () => {

@@ -20,7 +20,8 @@ export function lastWrites(entries: AuditEntry[]): Map<string, LastChange> {
   const out = new Map<string, LastChange>()
   for (const [name, all] of of) {
     const [last] = all
-    if (!last) continue
+    // If a removed addon is listed, another tool has recreated it, and the entries describe its predecessor.
+    if (!last || removalVerbs.has(last.verb)) continue
     const what = describeWrite(last, all)
     out.set(name, { text: last.user && !automaticVerbs.has(last.verb) ? `${what} by ${last.user}` : what, at: Date.parse(last.time) })
   }
@@ -30,13 +31,14 @@ export function lastWrites(entries: AuditEntry[]): Map<string, LastChange> {
 /** The writes that the server makes by itself. */
 const automaticVerbs = new Set(['atomicRollback', 'autoUpdateStarted'])
 
+const removalVerbs = new Set(['deleteAddonChart', 'removeAddon'])
+
 const verbs = new Set([
+  ...removalVerbs,
   ...automaticVerbs,
   'createAddonChart',
   'addAddon',
   'installAddonChart',
-  'deleteAddonChart',
-  'removeAddon',
   'patchAddonChart',
   'discardAddonChange',
   'suspendAddon',
@@ -51,9 +53,6 @@ function describeWrite(e: AuditEntry, all: AuditEntry[]): string {
     case 'createAddonChart':
     case 'addAddon':
       return e.before?.chart || e.before?.address ? 'changed' : 'added'
-    case 'deleteAddonChart':
-    case 'removeAddon':
-      return 'removed'
     case 'atomicRollback':
       return `rolled back to ${e.after?.chart?.version ?? 'the previous revision'}`
     case 'autoUpdateStarted':
@@ -77,8 +76,8 @@ function describeWrite(e: AuditEntry, all: AuditEntry[]): string {
   }
   const prev = e.before?.chart
   if (e.after?.suspended) return `planned: ${difference(deployed ?? prev, next, changed, 'a change')}`
-  // Resuming without an install is a revert.
-  if (e.before?.suspended) return `reverted to ${next?.version ?? 'the deployed version'}`
+  // Resuming without an install leaves the deployed revision as it was.
+  if (e.before?.suspended) return 'pending change discarded'
   return difference(prev, next, e.changed ?? [], 'changed')
 }
 
