@@ -207,7 +207,7 @@ func printRemoved(a *cmdutil.App, doc *apitype.DeleteAnswer, claims []v1alpha1.O
 		t.Row("kept", "service "+s.Service, s.Note)
 	}
 	if doc.KeptValues && len(kept) == 0 {
-		t.Row("kept", "secret inputs and generated values, if any")
+		t.Row("kept", "secrets and generated values")
 	}
 	t.Print(a.Out)
 }
@@ -242,14 +242,12 @@ func valuesSecrets(doc *apitype.AddonChart, retained []string) []keptSecret {
 
 // printReinstall prints the command that adds the addon again.
 func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret string) bool) {
-	args := []string{doc.Chart.Ref}
+	args := reinstallChart(doc)
 	var missing []string
 	if addonargs.HasQuery(doc.Chart.Ref) {
 		args[0] = chart.DisplayRef(doc.Chart.Ref)
 		missing = append(missing, "the URL's query string")
 	}
-	args = append(args, addonargs.PinChart(doc.Chart.Ref, &v1alpha1.AppliedChart{Ref: doc.Chart.Ref, Version: doc.Chart.Version, Digest: doc.Chart.Digest})...)
-	args = append(args, "--name", doc.Name)
 	plain, file := reinstallValues(doc)
 	args = slices.Concat(args, plain, reinstallRoute(doc))
 	anyKept := kept(v1alpha1.GeneratedSecretName(doc.Name))
@@ -276,6 +274,24 @@ func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret st
 	if len(missing) > 0 {
 		a.Err.Printf("not shown, but also needed: %s\n", strings.Join(missing, "; "))
 	}
+}
+
+// reinstallChart returns the arguments that select an addon's chart and name. A chart without a registry is not pinned,
+// because its stored archive expires after the removal.
+func reinstallChart(doc *apitype.AddonChart) []string {
+	ref := doc.Chart.Ref
+	name := []string{"--name", doc.Name}
+	if chart.IsLocal(ref) {
+		return append([]string{"./DIRECTORY"}, name...)
+	}
+	if builtin, ok := strings.CutPrefix(ref, chart.BuiltinRepository+"/"); ok {
+		if builtin == doc.Name {
+			return []string{builtin}
+		}
+		return append([]string{builtin}, name...)
+	}
+	pin := addonargs.PinChart(ref, &v1alpha1.AppliedChart{Ref: ref, Version: doc.Chart.Version, Digest: doc.Chart.Digest})
+	return slices.Concat([]string{ref}, pin, name)
 }
 
 // reinstallRoute returns the flags that set an addon's route, whatever its chart suggests.

@@ -26,7 +26,7 @@ func runListKept(ctx context.Context, a *cmdutil.App, o *viewOptions) error {
 
 func printKept(a *cmdutil.App, objects []v1alpha1.KeptObject) {
 	if len(objects) == 0 {
-		a.Err.Printf("removed addons left no data or values\n")
+		a.Err.Printf("removed addons left no PVCs or values; for databases, see: zae service list\n")
 		return
 	}
 	var t ui.Table
@@ -45,14 +45,22 @@ func printKept(a *cmdutil.App, objects []v1alpha1.KeptObject) {
 	}
 	t.Print(a.Out)
 	a.Err.Printf("replace REF with the chart that the addon was installed from\n")
-	lacksRevision := func(k v1alpha1.KeptObject) bool {
-		return !slices.ContainsFunc(objects, func(o v1alpha1.KeptObject) bool { return o.Addon == k.Addon && o.Version != "" })
-	}
-	if slices.ContainsFunc(objects, lacksRevision) {
-		a.Err.Printf("also pass the removed addon's chart version and plain values, which can determine the names of its PVCs\n")
+	if names := withoutVersion(objects); len(names) > 0 {
+		a.Err.Printf("for %s, also pass the version and plain values, which were not recorded\n", fault.JoinFirst(names))
 	}
 	a.Err.Printf("a new addon inherits the listed access; where none is listed, pass --role to restrict it\n")
 	a.Err.Printf("to delete one permanently: kubectl delete OBJECT in the platform's namespace\n")
+}
+
+// withoutVersion returns the addons whose version and plain values are not recorded.
+func withoutVersion(objects []v1alpha1.KeptObject) (addons []string) {
+	for _, k := range objects {
+		recorded := slices.ContainsFunc(objects, func(o v1alpha1.KeptObject) bool { return o.Addon == k.Addon && o.Version != "" })
+		if !recorded {
+			addons = append(addons, k.Addon)
+		}
+	}
+	return slices.Compact(addons)
 }
 
 // addAgainCommand returns the command that uses an addon's kept data with all of its deployed secrets.
