@@ -5,6 +5,10 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
+// RecordName is the name of the ConfigMap that records what was last deployed under an addon's name. Because of the dot,
+// no values object can have it.
+func RecordName(addon string) string { return ReservedPrefix + "record." + addon }
+
 // KeptRevision is what a removed addon had deployed when its data or its values were kept.
 type KeptRevision struct {
 	// ChartName and Version identify the chart.
@@ -25,7 +29,7 @@ type KeptRevision struct {
 	// +optional
 	ValuesLeftOut bool `json:"valuesLeftOut,omitempty"`
 
-	// RemovedAt is when the addon was removed.
+	// RemovedAt is when this was recorded.
 	RemovedAt metav1.Time `json:"removedAt"`
 }
 

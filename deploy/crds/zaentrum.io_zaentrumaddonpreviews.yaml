@@ -814,7 +814,7 @@ spec:
                         description: ChartName and Version identify the chart.
                         type: string
                       removedAt:
-                        description: RemovedAt is when the addon was removed.
+                        description: RemovedAt is when this was recorded.
                         format: date-time
                         type: string
                       values:

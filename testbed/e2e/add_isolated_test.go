@@ -46,7 +46,7 @@ func TestAdd_IsolatedWithOwnService(t *testing.T) {
 	h.checkOutput(h.zae(0, "addon", "export", "feeds"), `(?s)route:.*access: Roles`)
 	h.checkOutput(h.zae(0, "addon", "open", "feeds"), h.AppURL("feeds"))
 	h.checkOutput(h.zae(0, "addon", "remove", "feeds", "--yes"), "kept +service postgres/feeds", "zae service delete postgres/feeds")
-	h.checkOutput(h.zae(0, append(add, "--dry-run")...), "access +users with the role staff", "the kept data keeps its route")
+	h.checkOutput(h.zae(0, append(add, "--dry-run")...), "access +users with the role staff", "inherits the removed addon's access")
 }
 
 // publishFeeds pushes a chart that declares its manifest and asks for a database.

@@ -29,7 +29,7 @@ func TestDataModel(t *testing.T) {
 			t.Logf("SEED=%d failed: %v", r.seed, failure)
 		}
 	})
-	r = newDataRun(newHarnessWith(t, options{services: true, timeout: time.Hour, operatorArgs: []string{noElection}}))
+	r = newDataRun(newHarnessWith(t, options{services: true, apps: true, timeout: time.Hour, operatorArgs: []string{noElection}}))
 	systems := []*system{
 		{name: "addon", controller: r.h.Operator, rounds: pick(7, 60)},
 		{name: "service", controller: r.services, rounds: pick(6, 50)},
@@ -37,6 +37,9 @@ func TestDataModel(t *testing.T) {
 	}
 	addons, services, templates := systems[0], systems[1], systems[2]
 	addons.add(r, pick(2, 5), "addon", newAddonSubject)
+	addons.add(r, 1, "reinstall-volume", reinstallWith(storesInVolume))
+	addons.add(r, 1, "reinstall-database", reinstallWith(storesInDatabase))
+	addons.add(r, pick(0, 1), "reinstall-stateless", reinstallWith(storesNothing))
 	services.add(r, pick(2, 6), "db", newDatabaseSubject)
 	services.add(r, 1, "search", newSearchSubject)
 	services.add(r, pick(0, 1), "gateway", newGatewaySubject)

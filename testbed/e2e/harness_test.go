@@ -197,11 +197,11 @@ func (h *harness) waitPhase(name, phase string) {
 // allKinds are the kinds an addon may own.
 const allKinds = "deploy,job,svc,cm,pvc,sa,secret"
 
-// owned returns the addon's objects, except its values Secrets.
+// owned returns the addon's objects, except its values Secrets and its record.
 func (h *harness) owned(name string) []string {
 	h.Helper()
 	return slices.DeleteFunc(h.list(allKinds, "zaentrum.io/addon="+name), func(object string) bool {
-		return strings.HasPrefix(object, "secret/zaentrum-addon-")
+		return strings.HasPrefix(object, "secret/zaentrum-addon-") || object == "configmap/"+recordPrefix+name
 	})
 }
 

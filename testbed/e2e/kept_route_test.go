@@ -81,7 +81,7 @@ spec: {chart: {ref: %q, version: 1.0.0}, %s}`, h.ref("ledger"), route))
 	add := []string{"addon", "add", h.ref("ledger"), "--version", "1.0.0"}
 	h.checkOutput(h.zae(0, append(add, "--access", "public", "--plan-only", "--yes")...), "it was isolated, for users with the role hr")
 	remove("--keep-data")
-	h.checkOutput(h.zae(0, append(add, "--yes", "--wait")...), "the kept data keeps its route")
+	h.checkOutput(h.zae(0, append(add, "--yes", "--wait")...), "inherits the removed addon's access")
 	wantPrivate("after a second add")
 	h.zae(0, "addon", "upgrade", "ledger", "--role", "finanse", "--plan-only", "--yes")
 	h.checkOutput(h.zae(0, "addon", "status", "ledger"), "finanse; it applies once it is installed")

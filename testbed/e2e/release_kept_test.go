@@ -48,12 +48,20 @@ func addRemovedAddons(t *testing.T, dir string) {
 		h.checkRecorded(deployed, "secret/"+name+"-keys", "data")
 		h.checkRecorded(deployed, "secret/"+name+"-account-admin", "data")
 		h.checkRecorded(deployed, "secret/"+name+"-inputs", "data.token", "data.pepper")
+		h.waitExcluded(name)
 	}
 	h.waitField("pvc/ledger", `.metadata.uid} {.metadata.annotations.zaentrum\.io/owner`, claimUID+" "+h.get("zaddon/ledger", ".metadata.uid")+"/ledger")
 
 	t.Log("a database alone keeps the access rule")
-	h.run(0, "add "+h.pushRecordedChart(dir, "feeds", "1.1.0")+" --name feeds --bind database=postgres/feeds --yes --wait")
+	addFeeds := "add " + h.pushRecordedChart(dir, "feeds", "1.1.0") + " --name feeds --bind database=postgres/feeds"
+	h.run(0, addFeeds+" --yes --wait")
 	h.checkRecorded(deployed, "zaentrumaddon/feeds", "spec.route")
+	h.waitExcluded("feeds")
+
+	t.Log("the record replaces the release's annotations")
+	h.run(0, "upgrade feeds --role board --yes --wait")
+	h.removeAndWait("feeds")
+	h.run(0, addFeeds+" --dry-run", "users with the role board")
 }
 
 // readRecorded reads a fixture, and moves its objects to the test's namespace.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -81,9 +82,10 @@ func (h *upgradeHarness) upgrade() {
 func (h *upgradeHarness) metadata(field string, kinds ...string) (lines string) {
 	h.Helper()
 	for _, kind := range kinds {
-		lines += kind + ": " + h.get(kind, "range .items[*]}{.metadata.name} {.metadata.uid} {.metadata."+field+"}; {end") + "\n"
+		lines += kind + ": " + h.get(kind, "range .items[*]}{.metadata.name} {.metadata.uid} {.metadata."+field+"};{end") + "\n"
 	}
-	return lines
+	// The operator adds the records that the release did not write.
+	return regexp.MustCompile(regexp.QuoteMeta(recordPrefix)+`[^;]*;`).ReplaceAllString(lines, "")
 }
 
 func TestUpgradeFromRelease_Latest(t *testing.T) { upgradeControllers(t, latestRelease, true) }

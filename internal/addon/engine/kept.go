@@ -20,7 +20,7 @@ func (c *Checked) CompareWithKept(p *v1alpha1.Plan) {
 	if kept == nil {
 		return
 	}
-	if kept.ChartName != "" && kept.ChartName != p.Chart.Name {
+	if isOtherChart(kept, p) {
 		p.Warnings = append(p.Warnings, fmt.Sprintf("the kept data is from another chart, %s %s", kept.ChartName, kept.Version))
 		return
 	}
@@ -39,7 +39,7 @@ func (c *Checked) CompareWithKept(p *v1alpha1.Plan) {
 	if chart.IsNewer(p.Chart.Version, kept.Version) {
 		p.Effects = append(p.Effects, "upgrades the kept data from version "+kept.Version)
 	}
-	if warning := keptDowngrade(p, kept); warning != "" {
+	if warning := c.KeptDowngrade(p); warning != "" {
 		p.Warnings = append(p.Warnings, warning)
 	}
 	if len(unset) > 0 {
@@ -48,6 +48,10 @@ func (c *Checked) CompareWithKept(p *v1alpha1.Plan) {
 	if kept.ValuesLeftOut {
 		p.Warnings = append(p.Warnings, "the removed addon's plain values were not kept, because they were too large or contained a secret")
 	}
+}
+
+func isOtherChart(kept *v1alpha1.KeptRevision, p *v1alpha1.Plan) bool {
+	return kept.ChartName != "" && kept.ChartName != p.Chart.Name
 }
 
 // compareKeptValues returns the paths of the kept values that spec has unchanged, and of those that it does not set.
@@ -71,8 +75,12 @@ func compareKeptValues(kept *v1alpha1.KeptRevision, spec map[string]any) (same, 
 	return same, unset
 }
 
-// keptDowngrade returns a warning if the application or the chart is older than the one that wrote the data.
-func keptDowngrade(p *v1alpha1.Plan, kept *v1alpha1.KeptRevision) string {
+// KeptDowngrade returns a warning if the application or the chart is older than the one that wrote the data.
+func (c *Checked) KeptDowngrade(p *v1alpha1.Plan) string {
+	kept := c.keptRevision
+	if kept == nil || isOtherChart(kept, p) {
+		return ""
+	}
 	const format = "the %s is downgraded from %s to %s, and may not read the kept data"
 	repository, tag, _ := imageref.Parse(p.AppImage)
 	keptRepository, keptTag, _ := imageref.Parse(kept.AppImage)

@@ -66,6 +66,9 @@ func (r *removal) sharesFateOfAddon(o manifest.Object) bool {
 	}
 	var addon v1alpha1.ZaentrumAddon
 	addon.Annotations = r.addons[i].Unstructured().GetAnnotations()
+	if o.ID().Name == v1alpha1.RecordName(labels[v1alpha1.LabelAddon]) { // it follows the data that the plan names
+		return !addon.KeepsValues()
+	}
 	return o.ID().Kind == "Secret" && labels[v1alpha1.LabelKeep] != "true" && !addon.KeepsValues()
 }
 

@@ -8,7 +8,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/validate/content"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -77,6 +76,8 @@ func (r *reconciler) finalize(ctx context.Context, a *v1alpha1.ZaentrumAddon) er
 		if err := r.cleanUp(ctx, a); err != nil {
 			return err
 		}
+		// The operator may be uninstalled as soon as the addon is gone. Otherwise, releaseRecord retries a failure.
+		_ = r.recordStore(client.ObjectKeyFromObject(a)).ReleaseLive(ctx)
 	}
 	if err := r.client.Patch(ctx, released, operator.OptimisticPatch(a)); err != nil && !resources.IsStale(err) {
 		return fmt.Errorf("finalizer: %w", err)
@@ -86,8 +87,11 @@ func (r *reconciler) finalize(ctx context.Context, a *v1alpha1.ZaentrumAddon) er
 
 // cleanUp keeps what the addon's annotations ask to keep, and deletes what garbage collection does not.
 func (r *reconciler) cleanUp(ctx context.Context, a *v1alpha1.ZaentrumAddon) (err error) {
-	if err := r.recordRoute(ctx, a); err != nil {
-		return err
+	if err := r.finalizeRecord(ctx, a); err != nil {
+		r.warnOnce(ctx, a, reasonRecordNotStored, err.Error())
+		if a.KeepsValues() { // what is kept would lose its access rule
+			return err
+		}
 	}
 	keepValues := a.KeepsValues()
 	if keepValues && !a.KeepsData() { // without the platform, the values could never be reused
@@ -96,9 +100,6 @@ func (r *reconciler) cleanUp(ctx context.Context, a *v1alpha1.ZaentrumAddon) (er
 		}
 	}
 	if keepValues {
-		if err := r.recordRevision(ctx, a); err != nil {
-			return err
-		}
 		if err := r.orphanValuesSecrets(ctx, a, true); err != nil {
 			return err
 		}
@@ -164,20 +165,5 @@ func (r *reconciler) orphanValuesSecrets(ctx context.Context, a *v1alpha1.Zaentr
 
 // listLive lists the metadata of the objects with the addon's label from the API server.
 func (r *reconciler) listLive(ctx context.Context, a *v1alpha1.ZaentrumAddon, gvks ...schema.GroupVersionKind) ([]*metav1.PartialObjectMetadata, error) {
-	if len(a.Name) > content.LabelValueMaxLength {
-		return nil, nil // the name is not a valid label value, so no object is labeled with it
-	}
-	var objects []*metav1.PartialObjectMetadata
-	for _, gvk := range gvks {
-		var list metav1.PartialObjectMetadataList
-		list.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
-		if err := r.live.List(ctx, &list, client.InNamespace(a.Namespace), client.MatchingLabels{v1alpha1.LabelAddon: a.Name}); err != nil {
-			return nil, fmt.Errorf("list %s objects: %w", gvk.Kind, err)
-		}
-		for i := range list.Items {
-			list.Items[i].SetGroupVersionKind(gvk)
-			objects = append(objects, &list.Items[i])
-		}
-	}
-	return objects, nil
+	return resources.ListLive(ctx, r.live, client.ObjectKeyFromObject(a), gvks...)
 }

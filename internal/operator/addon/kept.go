@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -13,6 +14,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/route"
+	"zaentrum.io/zae/internal/operator/addon/kept"
 	"zaentrum.io/zae/internal/operator/addon/redaction"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 )
@@ -32,17 +34,43 @@ func (r *reconciler) listKept(ctx context.Context, namespace string) (v1alpha1.P
 			return status, err
 		}
 		for i := range list.Items {
-			kept, err := r.describeKept(ctx, &list.Items[i])
+			object, err := r.describeKept(ctx, &list.Items[i])
 			if err != nil {
 				return status, err
 			}
-			if kept != nil {
-				status.Kept = append(status.Kept, *kept)
+			if object != nil {
+				status.Kept = append(status.Kept, *object)
 			}
 		}
 	}
 	slices.SortStableFunc(status.Kept, func(a, b v1alpha1.KeptObject) int { return cmp.Compare(a.Addon, b.Addon) })
-	return status, nil
+	err := r.addRecorded(ctx, namespace, status.Kept)
+	return status, err
+}
+
+// addRecorded sets the access and the version of kept objects, which are sorted by addon.
+func (r *reconciler) addRecorded(ctx context.Context, namespace string, objects []v1alpha1.KeptObject) (err error) {
+	var record *kept.Record
+	for i := range objects {
+		object := &objects[i]
+		if i == 0 || objects[i-1].Addon != object.Addon {
+			record, err = kept.Find(ctx, r.live, client.ObjectKey{Namespace: namespace, Name: object.Addon})
+			_, invalid := errors.AsType[*kept.InvalidError](err) // the next plan reports that
+			if err != nil && !invalid {
+				return err
+			}
+		}
+		if record == nil {
+			continue
+		}
+		if record.Route.Isolated() {
+			object.Access = route.DescribeAccess(record.Route)
+		}
+		if record.Revision != nil && !record.Revision.ValuesLeftOut {
+			object.Version = record.Revision.Version
+		}
+	}
+	return nil
 }
 
 // describeKept returns nil unless a removed addon left the object, and no addon uses it again.
@@ -71,16 +99,8 @@ func (r *reconciler) describeKept(ctx context.Context, u *unstructured.Unstructu
 	size, _, _ := unstructured.NestedString(u.Object, "spec", "resources", "requests", "storage")
 	var inputs []string
 	_ = json.Unmarshal([]byte(u.GetAnnotations()[v1alpha1.AnnotationKeptInputs]), &inputs) // only a hint
-	var access string
-	if recorded, _ := recordedRoute(u); recorded != nil { // the next plan reports an invalid one
-		access = route.DescribeAccess(recorded)
-	}
-	var version string
-	if recorded, _ := recordedRevision(u); recorded != nil && !recorded.ValuesLeftOut {
-		version = recorded.Version
-	}
 	return &v1alpha1.KeptObject{
-		Addon: a.Name, Kind: id.Kind, Name: known.Redactor().Line(id.Name), Size: size, Inputs: inputs, Access: access, Version: version,
+		Addon: a.Name, Kind: id.Kind, Name: known.Redactor().Line(id.Name), Size: size, Inputs: inputs,
 		NeedsAdoption: leftData && origin.Restored, CreatedAt: u.GetCreationTimestamp(),
 	}, nil
 }

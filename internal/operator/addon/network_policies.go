@@ -40,15 +40,11 @@ func (r *reconciler) ensureIngressPolicy(ctx context.Context, a *v1alpha1.Zaentr
 	route := a.DeployedRoute()
 	deployed := route.Isolated()
 	if !a.Spec.Suspend && a.SpecError == "" && r.apps.Enabled() {
-		holders, err := r.keptHolders(ctx, a)
+		inherited, err := r.inheritedRecord(ctx, a)
 		if err != nil {
 			return err
 		}
-		kept, err := r.keptRoute(ctx, a, holders)
-		if err != nil {
-			return err
-		}
-		if desired := a.DesiredRoute().Inherit(kept); desired.Isolated() && guard.ValidPeers(desired.Peers) {
+		if desired := a.DesiredRoute().Inherit(inherited.IsolatedRoute()); desired.Isolated() && guard.ValidPeers(desired.Peers) {
 			route = desired
 		}
 	}

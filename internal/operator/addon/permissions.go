@@ -32,7 +32,8 @@ func (c addonController) Permissions() []operator.Permission {
 	}
 	for _, k := range []struct{ group, resource, list, get, create, patch, delete string }{
 		{resource: "serviceaccounts"},
-		{resource: "configmaps", get: "; read values"},
+		{resource: "configmaps", get: "; read values and the records of addons", create: "; store the records of addons",
+			patch: "; update the records of addons", delete: "; delete the records of removed addons"},
 		{resource: "persistentvolumeclaims", list: "; find the data of removed addons", delete: "; delete the data of removed addons"},
 		{resource: "services", list: overlap + "; detect an orphaning deletion"},
 		{group: "apps", resource: "deployments", list: overlap},

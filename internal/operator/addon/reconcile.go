@@ -105,6 +105,10 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (result ct
 		return requeue(after, nil)
 	}
 
+	backfillErr := r.backfillRecord(ctx, a)
+	if backfillErr != nil {
+		r.warnOnce(ctx, a, reasonRecordNotStored, backfillErr.Error())
+	}
 	known, err := r.knownSecrets(ctx, a)
 	if err != nil {
 		return ctrl.Result{}, err
@@ -114,6 +118,10 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (result ct
 		if o, err = r.outcomeOfError(ctx, a, err); err != nil {
 			return requeue(0, err)
 		}
+	}
+	if backfillErr != nil {
+		o.unchanged = nil
+		o.retryAfter = cmp.Or(o.retryAfter, slowRetry)
 	}
 	patch, err := r.patchStatus(ctx, a, o, known)
 	if err != nil {
@@ -138,7 +146,7 @@ func (r *reconciler) getAddon(ctx context.Context, key types.NamespacedName) (*v
 	case apierrors.IsNotFound(err):
 		r.forget(key)
 		result, err := r.releaseOrphanedPolicies(ctx, key)
-		return nil, result, err
+		return nil, result, errors.Join(err, r.releaseRecord(ctx, key))
 	case err != nil:
 		return nil, ctrl.Result{}, err
 	case r.state(a).lastWrite.AheadOf(a):
@@ -258,18 +266,11 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if err != nil {
 		return engine.Request{}, err
 	}
-	holders, err := r.keptHolders(ctx, a)
+	inherited, err := r.inheritedRecord(ctx, a)
 	if err != nil {
 		return engine.Request{}, err
 	}
-	revision, err := keptRevision(holders)
-	if err != nil {
-		return engine.Request{}, err
-	}
-	kept, err := r.keptRoute(ctx, a, holders)
-	if err != nil {
-		return engine.Request{}, err
-	}
+	kept := inherited.IsolatedRoute()
 	record, err := r.cachedRandom(ctx, a)
 	if err != nil {
 		return engine.Request{}, err
@@ -284,7 +285,7 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		Random: record, LiveSecrets: r.engine.SecretsOf(owner(a), a.Annotations[v1alpha1.AnnotationAdopt]),
 		DeployedDigest: cmp.Or(a.Status.LastAppliedChart, &v1alpha1.AppliedChart{}).Digest,
 		Adopt:          a.Annotations[v1alpha1.AnnotationAdopt], UID: a.UID, Workloads: workloads, Annotations: a.Annotations,
-		Route: a.DesiredRoute().Inherit(kept), KeptRoute: kept, KeptRevision: revision, Apps: r.apps,
+		Route: a.DesiredRoute().Inherit(kept), KeptRoute: kept, KeptRevision: inherited.RevisionBefore(a.UID), Apps: r.apps,
 		Established: a.Status.LastAppliedChart != nil || specManager(a) == v1alpha1.RestoreFieldManager, DeployedName: deployedChartName(a),
 		Deployed: deployedDigests(a), Legacy: legacyDigests(a), KeptClaims: keptClaims(a), Reverts: reverts(a) || r.backups.Restores(a),
 	}, nil
@@ -376,6 +377,10 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 			return nil, err
 		}
 	}
+	hasRecord, err := r.recordRevision(ctx, a, request, prepared, known)
+	if err != nil {
+		return nil, err
+	}
 	converged, err := r.engine.Converge(ctx, request, prepared, owner(a))
 	if prepared.Changeset != nil {
 		r.recordApply(ctx, a, known, converged.Report)
@@ -384,12 +389,13 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 		return nil, err
 	}
 	r.recordPrune(ctx, a, known, converged)
-	if err := r.clearKeptRevision(ctx, a, converged); err != nil {
-		return nil, err
+	if hasRecord && converged.Applied {
+		if err := r.recordRoute(ctx, a, converged.PlannedRoute()); err != nil {
+			return nil, err
+		}
 	}
 	o := convergeOutcome(a, converged)
 	o.addPin(a, pin)
-	r.recordRouteOnServices(ctx, a, converged, o)
 	r.releasePolicies(ctx, a, converged, o)
 	return o, nil
 }

@@ -45,7 +45,7 @@ type unchanged struct {
 	owned manifest.Set
 }
 
-// inputVersions maps the platform and each values object to its version, and the addon to the state of its backups
+// inputVersions maps the platform, the record and each values object to its version, and the addon to the state of its backups
 // and its certificate.
 type inputVersions map[types.UID]string
 
@@ -66,6 +66,13 @@ func (r *reconciler) readVersions(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if r.hosts != nil {
 		certificate, _ := r.hosts.Status(a)
 		versions[a.UID] += certificate.Message
+	}
+	record, err := r.recordStore(client.ObjectKeyFromObject(a)).Cached(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if record != nil {
+		versions[record.GetUID()] = record.GetResourceVersion()
 	}
 	objects, err := r.valuesObjects(ctx, a) // including those of earlier revisions, whose state the history reports
 	if err != nil {

@@ -1,0 +1,140 @@
+// Package kept stores the record of an addon name: the version, plain values and access that were last deployed under it.
+// A new addon of that name starts from the record while any of the data exists.
+package kept
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// formatVersion changes only if an earlier release would misread a record. Unknown fields are ignored.
+const formatVersion = 1
+
+// maxValuesBytes leaves room for the values in the plan of a new addon.
+const maxValuesBytes = 128 << 10
+
+// Record is the stored format, which docs/operate/data.md describes.
+type Record struct {
+	FormatVersion int         `json:"formatVersion"`
+	UpdatedAt     metav1.Time `json:"updatedAt"`
+	// AddonUID identifies the addon that wrote the record.
+	AddonUID types.UID       `json:"addonUID"`
+	Route    *v1alpha1.Route `json:"route,omitempty"`
+	Revision *Revision       `json:"revision,omitempty"`
+	// Inherited is the revision of the addon's predecessor, until the first install can no longer be undone.
+	Inherited *Revision `json:"inherited,omitempty"`
+	// Services are the datastores that may hold the addon's data, as KIND/NAME.
+	Services []string `json:"services,omitempty"`
+}
+
+// Revision is a chart version with its plain values.
+type Revision struct {
+	ChartName     string                `json:"chartName"`
+	Version       string                `json:"version"`
+	AppImage      string                `json:"appImage,omitempty"`
+	Values        *runtime.RawExtension `json:"values,omitempty"`
+	ValuesLeftOut bool                  `json:"valuesLeftOut,omitempty"`
+}
+
+// RevisionOf returns what a record stores of a revision.
+func RevisionOf(in *v1alpha1.Installation) *Revision {
+	out := &Revision{ChartName: in.ChartName, Version: in.ChartVersion, AppImage: in.AppImage, Values: in.Values, ValuesLeftOut: in.ValuesLeftOut}
+	if in.Values != nil && len(in.Values.Raw) > maxValuesBytes {
+		out.Values = nil
+		out.ValuesLeftOut = true
+	}
+	return out
+}
+
+// IsolatedRoute returns the route that a new addon inherits, or nil. r may be nil.
+func (r *Record) IsolatedRoute() *v1alpha1.Route {
+	if r == nil || !r.Route.Isolated() {
+		return nil
+	}
+	return r.Route
+}
+
+// RevisionBefore returns the revision that an addon's predecessor left, or nil. r may be nil.
+func (r *Record) RevisionBefore(addon types.UID) *v1alpha1.KeptRevision {
+	if r == nil {
+		return nil
+	}
+	revision := r.Revision
+	if r.AddonUID == addon {
+		revision = r.Inherited
+	}
+	if revision == nil {
+		return nil
+	}
+	return &v1alpha1.KeptRevision{
+		ChartName: revision.ChartName, Version: revision.Version, AppImage: revision.AppImage,
+		Values: revision.Values, ValuesLeftOut: revision.ValuesLeftOut, RemovedAt: r.UpdatedAt,
+	}
+}
+
+// AddServices adds the datastores that an addon's sources bind. Unbinding one leaves the data in it, so none is removed.
+func (r *Record) AddServices(addon string, sources []v1alpha1.ValuesSource) {
+	for _, source := range sources {
+		binding, bound := services.BindingOf(addon, source)
+		if bound && binding.Service.Kind.IsDatastore() {
+			r.Services = append(r.Services, binding.Service.String())
+		}
+	}
+	slices.Sort(r.Services)
+	r.Services = slices.Compact(r.Services)
+}
+
+// InvalidError reports a record that cannot be read. Ignoring it could widen access.
+type InvalidError struct{ message string }
+
+func (e *InvalidError) Error() string { return e.message }
+
+func invalidf(format string, args ...any) error { return &InvalidError{fmt.Sprintf(format, args...)} }
+
+func decode(configMap, text string) (*Record, error) {
+	var record Record
+	err := json.Unmarshal([]byte(text), &record)
+	if record.FormatVersion > formatVersion { // its fields may have other types
+		return nil, invalidf("ConfigMap %s has format version %d; upgrade zae to read it", configMap, record.FormatVersion)
+	}
+	if err != nil || !record.valid() {
+		return nil, invalidf("ConfigMap %s is not a valid record; correct it, or delete it and set the addon's version, values and access yourself", configMap)
+	}
+	return &record, nil
+}
+
+func (r *Record) valid() bool {
+	if r.FormatVersion != formatVersion || r.UpdatedAt.IsZero() {
+		return false
+	}
+	for _, service := range r.Services {
+		if _, err := services.ParseRef(service); err != nil {
+			return false
+		}
+	}
+	return validRoute(r.Route) && r.Revision.valid() && r.Inherited.valid()
+}
+
+func validRoute(route *v1alpha1.Route) bool {
+	return route == nil || route.Isolated() || route.Mode == v1alpha1.RouteShared
+}
+
+func (r *Revision) valid() bool {
+	if r == nil || r.Values == nil {
+		return true
+	}
+	return json.Unmarshal(r.Values.Raw, new(map[string]any)) == nil
+}
+
+func (r *Record) encode() string {
+	text, _ := json.Marshal(r) // the values are valid JSON
+	return string(text)
+}

@@ -1,0 +1,49 @@
+package kept
+
+import (
+	"strings"
+	"testing"
+)
+
+// formatOne is a record as the first release with records stores it. Every later release must read it.
+const formatOne = `{"formatVersion":1,"updatedAt":"2027-01-01T00:00:00Z","addonUID":"a",` +
+	`"route":{"mode":"Isolated","access":"Roles","roles":["staff"]},` +
+	`"revision":{"chartName":"crm","version":"2.0.0","appImage":"example.org/crm:5","values":{"id":9007199254740993,"unset":null}},` +
+	`"inherited":{"chartName":"crm","version":"1.0.0","valuesLeftOut":true},"services":["postgres/crm"]}`
+
+func TestDecode_FormatOne(t *testing.T) {
+	record, err := decode("crm", formatOne)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := record.encode(); got != formatOne {
+		t.Errorf("the record is stored again as\n%s\nwant\n%s", got, formatOne)
+	}
+	if got := record.RevisionBefore("b").Version; got != "2.0.0" {
+		t.Errorf("a new addon starts from %s, want 2.0.0", got)
+	}
+	if got := record.RevisionBefore("a").Version; got != "1.0.0" {
+		t.Errorf("an incomplete install is compared with %s, want 1.0.0", got)
+	}
+}
+
+func TestDecode_RefusesDamage(t *testing.T) {
+	damaged := []string{"null", "[]", "{}", formatOne + formatOne}
+	for i := range len(formatOne) {
+		damaged = append(damaged, formatOne[:i])
+	}
+	for old, replacement := range map[string]string{
+		`"formatVersion":1`:    `"formatVersion":2`,
+		`"Isolated"`:           `"isolated"`,
+		`["staff"]`:            `"staff"`,
+		`"valuesLeftOut":true`: `"values":[]`,
+		`postgres/crm`:         `crm`,
+	} {
+		damaged = append(damaged, strings.Replace(formatOne, old, replacement, 1))
+	}
+	for _, text := range damaged {
+		if _, err := decode("crm", text); err == nil {
+			t.Errorf("accepted %s", text)
+		}
+	}
+}
