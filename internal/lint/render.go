@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -131,9 +130,7 @@ func (l *linter) checkScenario(ctx context.Context, index int) (*worker.Result, 
 
 // checkTemplates reports the renderer's notes, and discouraged calls in the templates that produced an object.
 func (l *linter) checkTemplates(result *worker.Result, index int) {
-	templates := map[string]string{} // by Kind/name
 	for _, o := range result.Objects {
-		templates[o.ID().String()] = o.Source
 		for _, f := range l.checker.Calls(o.Source) {
 			if l.reportsCall(f) {
 				l.findings.add(f, index)
@@ -141,11 +138,7 @@ func (l *linter) checkTemplates(result *worker.Result, index int) {
 		}
 	}
 	for _, note := range result.Notes {
-		f := report.Finding{Rule: "output-adjusted", Message: note}
-		if object, text, _ := strings.Cut(note, ": "); templates[object] != "" {
-			f.File, f.Object, f.Message = templates[object], object, text
-		}
-		l.findings.add(f, index)
+		l.findings.add(report.Finding{Rule: "output-adjusted", File: note.Source, Object: note.Object, Message: note.Message}, index)
 	}
 }
 

@@ -59,7 +59,7 @@ func compareWithHelm(t *testing.T, dir, valuesFile string) {
 	check(err)
 	in := inputOf(c, overrides)
 	in.Name, in.Verbatim = filepath.Base(dir), true
-	in.Warn = func(warnings []string) {
+	in.Warn = func(warnings Notes) {
 		for _, w := range warnings {
 			t.Log("warning:", w)
 		}

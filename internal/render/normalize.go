@@ -19,7 +19,7 @@ var stringMaps = []string{
 
 // normalize rewrites constructs that helm install accepts into their equivalents for server-side apply, and returns
 // warnings. It runs before the guardrails so that they check what is applied.
-func normalize(o manifest.Object) (warnings []string) {
+func normalize(o manifest.Object) (warnings Notes) {
 	mapScalars(o.Tree, func(v any) any {
 		// Helm sends JSON, in which 2.0 and 1e+06 become integers.
 		if f, ok := v.(float64); ok && f == math.Trunc(f) && math.Abs(f) < 1<<53 {
@@ -53,8 +53,8 @@ func normalize(o manifest.Object) (warnings []string) {
 			if !ok || !inlineEnv(name, first, following) {
 				return false
 			}
-			warnings = append(warnings, fmt.Sprintf("%s: env %s is set more than once; the last value is used",
-				shown(o.ID().String()), shown(name)))
+			message := fmt.Sprintf("env %s is set more than once; the last value is used", shown(name))
+			warnings = append(warnings, Note{Object: shown(o.ID().String()), Source: o.Source, Message: message})
 			return true
 		})
 	}

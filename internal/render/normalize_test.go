@@ -74,7 +74,7 @@ func TestRender_HelmIdioms(t *testing.T) {
 		t.Run(tc.name, func(t *testing.T) {
 			var report []string
 			in := inputOf(chartOf(t, exampleChart("templates/a.yaml", tc.template)), nil)
-			in.Warn = func(warnings []string) { report = warnings }
+			in.Warn = func(warnings Notes) { report = warnings.Strings() }
 			set := mustRender(t, in)
 			if tc.want == "" {
 				tc.want = tc.template

@@ -30,7 +30,7 @@ func TestRender_NumberTypes(t *testing.T) {
 		t.Run(tc.expression, func(t *testing.T) {
 			c := chartOf(t, withSubcharts("values.yaml", defaults, "templates/a.yaml", "got: {{ "+tc.expression+" | quote }}"))
 			in, warned := inputOf(c, map[string]any{"override": int64(80)}), false
-			in.Warn = func(warnings []string) { warned = slices.Contains(warnings, integerWarning) }
+			in.Warn = func(warnings Notes) { warned = slices.Contains(warnings.Strings(), integerWarning) }
 			if got := mustRender(t, in)[0].Tree["got"]; got != tc.want || warned != tc.warns {
 				t.Errorf("got %q, warning %t; want %q, %t", got, warned, tc.want, tc.warns)
 			}

@@ -51,7 +51,7 @@ type Input struct {
 	// Tape, if set, records and replays the random functions.
 	Tape *Tape
 	// Warn, if set, receives the warnings of a successful Render before it returns.
-	Warn func([]string)
+	Warn func(Notes)
 }
 
 // Render returns a chart's objects, or sorted errors that contain no template output unless in.Verbatim is set.
@@ -60,14 +60,14 @@ type Input struct {
 // and test hooks are skipped. If ctx is canceled, Render returns while the templates finish in the background.
 func Render(ctx context.Context, in Input) (manifest.Set, layers.Errors) {
 	in.Values, in.PlainValues = layers.CloneTree(in.Values), layers.CloneTree(in.PlainValues) // the goroutine may outlive this call
-	var warnings []string
+	var warnings Notes
 	set, errs := runDetached(ctx, func() (manifest.Set, layers.Errors) {
 		out, errs := renderFiles(in)
 		if len(errs) > 0 {
 			return nil, errs
 		}
 		set, errs := decodeObjects(ctx, in, out.files)
-		warnings = out.warnings
+		warnings = NotesOf(out.warnings)
 		for _, o := range set {
 			warnings = append(warnings, normalize(o)...)
 		}

@@ -16,11 +16,11 @@ import (
 var renderedErrors = []struct{ message, functions string }{
 	{"illegal base64 data at input byte", "b64dec"},
 	{"illegal base32 data at input byte", "b32dec"},
-	{"error converting YAML to JSON", "fromYaml or fromYamlArray"},
-	{"error unmarshaling JSON", "fromYaml, fromJson or fromJsonArray"},
-	{"json: cannot unmarshal", "fromJson or fromJsonArray"},
-	{"unexpected end of JSON input", "fromJson or fromJsonArray"},
-	{"looking for beginning of", "fromJson or fromJsonArray"},
+	{"error converting YAML to JSON", "fromYaml|fromYamlArray"},
+	{"error unmarshaling JSON", "fromYaml|fromJson|fromJsonArray"},
+	{"json: cannot unmarshal", "fromJson|fromJsonArray"},
+	{"unexpected end of JSON input", "fromJson|fromJsonArray"},
+	{"looking for beginning of", "fromJson|fromJsonArray"},
 }
 
 // findRenderedErrors reports the files whose output contains a message from renderedErrors, unless the chart or a value
@@ -40,8 +40,9 @@ func findRenderedErrors(files map[string]string, h *helmchart.Chart, values map[
 			}
 			checked, reported[name] = true, true
 			out = append(out, layers.Error{
-				Path:    display.Name(strings.TrimPrefix(name, h.Name()+"/")),
-				Message: "an error of " + e.functions + " was rendered in place of a value: check the format of its input",
+				Path:      display.Name(strings.TrimPrefix(name, h.Name()+"/")),
+				Message:   "an error of " + strings.ReplaceAll(e.functions, "|", " or ") + " was rendered in place of a value: check the format of its input",
+				Functions: e.functions,
 			})
 		}
 	}

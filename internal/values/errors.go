@@ -16,6 +16,8 @@ type Error struct {
 	Location string
 	// Secret names the Secret that was not found.
 	Secret string
+	// Functions are the template functions, separated by |, of which one rendered its error instead of failing.
+	Functions string
 	// Output is zero unless the error is in the text that a template rendered.
 	Output OutputError
 }

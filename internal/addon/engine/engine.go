@@ -268,7 +268,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	out.setPaths = r.setPaths()
 	out.Nondeterministic = len(result.Warnings) > 0
 	out.Warnings = signatureWarnings(r.Chart, archive, c.Facts.Version)
-	out.Warnings = slices.Concat(out.Warnings, variationWarnings(result), result.Leaks, result.Notes, c.Notes, versionWarnings, misspellings(c))
+	out.Warnings = slices.Concat(out.Warnings, variationWarnings(result), result.Leaks, result.Notes.Strings(), c.Notes, versionWarnings, misspellings(c))
 	if out.Taint != nil && out.Taint.Omitted > 0 {
 		out.Warnings = append(out.Warnings, fmt.Sprintf("too many rendered strings derive from secrets; %d of them cannot be redacted", out.Taint.Omitted))
 	}

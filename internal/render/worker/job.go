@@ -101,7 +101,7 @@ type Result struct {
 	// Leaks report secrets rendered outside a Secret's data.
 	Leaks []string
 	// Notes are warnings about how the output was adjusted, such as a dropped duplicate env entry.
-	Notes []string
+	Notes render.Notes
 	// Taint is nil unless it was requested and there are secrets.
 	Taint *Taint
 	// LegacyChecksum is Checksum computed with Job.LegacyPlatform as the platform values, or "" if that is not set.
@@ -269,7 +269,7 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 		out.limitSize()
 	default:
 		in.Tape = l.objects(ctx, j, in, out, twice, cpu)
-		out.Notes = append(out.Notes, l.nextChangeNotes(j, in)...)
+		out.Notes = append(out.Notes, render.NotesOf(l.nextChangeNotes(j, in))...)
 		if twice && j.Taint && len(out.ValuesErrors) == 0 {
 			out.Taint = l.findTaint(ctx, in, out.Objects, l.secretsIn(j, merged), l.documentSecrets(j), cpu.halfway())
 		}
@@ -281,7 +281,7 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 // objects renders the chart and fills in the objects and warnings. It returns a tape with the kept random results.
 func (l *loaded) objects(ctx context.Context, j Job, in render.Input, out *Result, twice bool, cpu *budget) *render.Tape {
 	keeper := &random.Keeper{Input: in, State: j.Random, Now: time.Now(), OnTrace: cpu.extend}
-	keeper.Input.Warn = func(warnings []string) { out.Notes = display.LimitLines(warnings, maxListed) }
+	keeper.Input.Warn = func(warnings render.Notes) { out.Notes = warnings.Limit(maxListed) }
 	out.Objects, out.Random, out.ValuesErrors = keeper.Render(ctx)
 	out.limitSize()
 	out.Leaks = leaks(out.Objects, l.credentials(j, in.Values))
