@@ -3400,6 +3400,11 @@ components:
           items:
             type: string
           type: array
+        volumes:
+          description: Volumes are the rendered PVCs.
+          items:
+            $ref: '#/components/schemas/PlanVolume'
+          type: array
         warnings:
           description: Warnings are problems that do not block the plan, such as a
             field that changes on every render.
@@ -3467,6 +3472,9 @@ components:
         object:
           $ref: '#/components/schemas/ObjectRef'
           description: Object is the object that the message is about.
+        owner:
+          description: Owner is the other addon that controls the object.
+          type: string
         path:
           description: Path is the dotted path of a value, or of a field in the spec.
           type: string
@@ -3479,6 +3487,9 @@ components:
           type: string
         to:
           type: string
+        unchanged:
+          description: Unchanged marks a warning that the deployed revision has too.
+          type: boolean
       required:
       - list
       - index
@@ -3669,6 +3680,18 @@ components:
       required:
       - path
       - message
+      type: object
+    PlanVolume:
+      description: PlanVolume is a rendered PVC.
+      properties:
+        name:
+          type: string
+        size:
+          description: Size is the requested storage, such as 10Gi.
+          type: string
+      required:
+      - name
+      - size
       type: object
     Pod:
       description: Pod is a pod of a component or Job.

@@ -29,6 +29,14 @@ type PlanDetail struct {
 	// +optional
 	Rule string `json:"rule,omitempty"`
 
+	// Unchanged marks a warning that the deployed revision has too.
+	// +optional
+	Unchanged bool `json:"unchanged,omitempty"`
+
+	// Owner is the other addon that controls the object.
+	// +optional
+	Owner string `json:"owner,omitempty"`
+
 	// Digest is the digest of a chart archive.
 	// +optional
 	Digest string `json:"digest,omitempty"`
@@ -86,6 +94,8 @@ const (
 	DetailAccessWidened  = "access-widened"
 	DetailRouteChanged   = "route-changed" // any other change of the route
 	DetailAddressRemoved = "address-removed"
+	DetailIsolated       = "ingress-restricted" // only zae and the addon's own pods can connect
+	DetailCertificate    = "certificate-requested"
 	DetailRevision       = "revision-recorded" // the chart or the values change, but no object does
 	DetailHistoryTrimmed = "history-trimmed"
 )

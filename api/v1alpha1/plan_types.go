@@ -46,6 +46,11 @@ type Plan struct {
 	// +listType=atomic
 	Workloads []Workload `json:"workloads,omitempty"`
 
+	// Volumes are the rendered PVCs.
+	// +optional
+	// +listType=atomic
+	Volumes []PlanVolume `json:"volumes,omitempty"`
+
 	// AppImage is the rendered image that the chart's inputs image.repository and image.tag select, if it has them.
 	// +optional
 	AppImage string `json:"appImage,omitempty"`
@@ -116,6 +121,14 @@ func (p *Plan) Blocked() bool {
 
 // ChangesNothing reports whether the plan can be installed, and has no change and no effect.
 func (p *Plan) ChangesNothing() bool { return !p.Blocked() && p.Changes.Empty() && len(p.Effects) == 0 }
+
+// PlanVolume is a rendered PVC.
+type PlanVolume struct {
+	Name string `json:"name"`
+
+	// Size is the requested storage, such as 10Gi.
+	Size string `json:"size"`
+}
 
 // Finding is one guardrail violation or warning.
 type Finding struct {

@@ -699,6 +699,9 @@ spec:
                           - kind
                           - name
                           type: object
+                        owner:
+                          description: Owner is the other addon that controls the object.
+                          type: string
                         path:
                           description: Path is the dotted path of a value, or of a
                             field in the spec.
@@ -712,6 +715,9 @@ spec:
                           type: string
                         to:
                           type: string
+                        unchanged:
+                          description: Unchanged marks a warning that the deployed revision has too.
+                          type: boolean
                       required:
                       - id
                       - index
@@ -1174,6 +1180,22 @@ spec:
                       hostPath volume not allowed".'
                     items:
                       type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  volumes:
+                    description: Volumes are the rendered PVCs.
+                    items:
+                      description: PlanVolume is a rendered PVC.
+                      properties:
+                        name:
+                          type: string
+                        size:
+                          description: Size is the requested storage, such as 10Gi.
+                          type: string
+                      required:
+                      - name
+                      - size
+                      type: object
                     type: array
                     x-kubernetes-list-type: atomic
                   warnings:

@@ -148,6 +148,7 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 		out.Plan.Changes.Adopted = append(out.Plan.Changes.Adopted, plan.Ref(id))
 	}
 	if checked.Blocked() {
+		setForeignOwners(out.Plan, out.Observed.ForeignOwners)
 		return out, nil
 	}
 	out.Desired = decorate.Objects(without(checked.Objects, out.SkippedJobs), marks)
@@ -174,6 +175,17 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 	addRerunEffects(out.Plan, r.Jobs)
 	addAdoptionEffects(out.Plan, owner, out.Observed, out.Changeset.Changes)
 	return out, nil
+}
+
+// setForeignOwners names the other addon in each violation about one of its objects.
+func setForeignOwners(p *v1alpha1.Plan, owners map[manifest.ID]string) {
+	for id, owner := range owners {
+		for i, d := range p.Details {
+			if d.List == v1alpha1.PlanViolations && d.Object == plan.Ref(id) {
+				p.Details[i].Owner = owner
+			}
+		}
+	}
 }
 
 // Plan computes the part of the plan that needs no cluster. owned are the deployed objects, if any.

@@ -2,6 +2,7 @@ package plan
 
 import (
 	"slices"
+	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/effect"
@@ -35,7 +36,7 @@ func Effects(p *v1alpha1.Plan) (effects []effect.Effect) {
 		return nil
 	}
 	for _, e := range Summarize(p).Entries {
-		if e.Kind != effect.Warning && e.Place != PlaceDetail {
+		if e.IsEffect() {
 			effects = append(effects, e.Effect)
 		}
 	}
@@ -84,9 +85,13 @@ func (s *Summary) addStoredEffect(p *v1alpha1.Plan, text string, d v1alpha1.Plan
 	row := s.row(d.Object)
 	interrupts := e.Kind == effect.Address || e.Kind == effect.Downtime
 	startsShared := e.IsFirstRoute() && !plannedRoute(p).Isolated()
-	if e.Serious() || interrupts || startsShared {
+	allNew := len(p.Changes.Added) == len(p.Objects) // so isolation cuts off no client
+	switch {
+	case e.Serious() || interrupts || startsShared:
 		e.Place = PlaceAlert
-	} else if row != nil && d.ID != v1alpha1.DetailStaleEnv {
+	case e.isWiring() && allNew:
+		e.Place = PlaceDetail
+	case row != nil && d.ID != v1alpha1.DetailStaleEnv:
 		e.Place = PlaceRow
 		row.addEffect(d)
 	}
@@ -100,6 +105,18 @@ func (s *Summary) addStoredEffect(p *v1alpha1.Plan, text string, d v1alpha1.Plan
 	if e.Serious() {
 		s.Serious = append(s.Serious, text)
 	}
+}
+
+// isWiring reports whether the entry is about how zae connects to the addon, rather than about the application.
+func (e Entry) isWiring() bool {
+	isPlatformValue := e.ID == v1alpha1.DetailGenerated && strings.HasPrefix(e.Subject, "zaentrum.")
+	return isPlatformValue || e.ID == v1alpha1.DetailIsolated
+}
+
+// IsEffect reports whether the entry is something that the plan does, rather than a warning or a remark.
+func (e Entry) IsEffect() bool {
+	isRemark := e.Place == PlaceDetail && !e.isWiring()
+	return e.Kind != effect.Warning && !isRemark
 }
 
 // IsFirstRoute reports whether the entry describes the whole route of a new addon.

@@ -21,9 +21,6 @@ func entriesWithID(p *v1alpha1.Plan, id string) []plan.Entry {
 func TestEntries_GuardrailWarningIsHiddenOnlyIfKnown(t *testing.T) {
 	t.Parallel()
 	web := v1alpha1.ObjectRef{Kind: "Deployment", Name: "web"}
-	modifies := func(field string) v1alpha1.Plan {
-		return v1alpha1.Plan{Changes: v1alpha1.Changes{Modified: []v1alpha1.ModifiedObject{{Kind: web.Kind, Name: web.Name, Fields: []string{field}}}}}
-	}
 	differs := func(d v1alpha1.Difference) v1alpha1.Plan {
 		return v1alpha1.Plan{Comparison: &v1alpha1.Comparison{Differences: []v1alpha1.Difference{d}}}
 	}
@@ -37,8 +34,7 @@ func TestEntries_GuardrailWarningIsHiddenOnlyIfKnown(t *testing.T) {
 		"a first install":        {v1alpha1.Plan{Changes: added}, plan.PlaceWarning},
 		"a built-in image":       {v1alpha1.Plan{Changes: added, Chart: builtin}, plan.PlaceDetail},
 		"a chosen tag":           {v1alpha1.Plan{Changes: added, Chart: builtin, Inputs: chosenTag}, plan.PlaceWarning},
-		"other replicas":         {modifies("spec.replicas"), plan.PlaceUnchanged},
-		"another container":      {modifies("spec.template.spec.containers[sidecar]"), plan.PlaceWarning},
+		"no change":              {v1alpha1.Plan{}, plan.PlaceUnchanged},
 		"a new warning":          {differs(v1alpha1.Difference{ID: v1alpha1.DifferenceNewWarning, Object: web, To: "pinned-digest"}), plan.PlaceWarning},
 		"another new warning":    {differs(v1alpha1.Difference{ID: v1alpha1.DifferenceNewWarning, Object: web, To: "root-group"}), plan.PlaceUnchanged},
 		"no deployed chart":      {differs(v1alpha1.Difference{ID: v1alpha1.DifferenceNotCompared}), plan.PlaceWarning},
@@ -46,6 +42,30 @@ func TestEntries_GuardrailWarningIsHiddenOnlyIfKnown(t *testing.T) {
 	} {
 		plan.Add(&tc.plan, "no digest", v1alpha1.PlanDetail{List: v1alpha1.PlanWarnings, ID: v1alpha1.DetailGuardrail, Rule: "pinned-digest", Object: web})
 		if got := entriesWithID(&tc.plan, v1alpha1.DetailGuardrail); len(got) != 1 || got[0].Place != tc.want {
+			t.Errorf("%s: got %+v, want one entry at %s", name, got, tc.want)
+		}
+	}
+}
+
+func TestMarkUnchangedWarnings(t *testing.T) {
+	t.Parallel()
+	web := v1alpha1.ObjectRef{Kind: "Deployment", Name: "web"}
+	same := v1alpha1.Finding{ID: "pinned-digest", Object: web}
+	for name, tc := range map[string]struct {
+		deployed []v1alpha1.Finding
+		want     string
+	}{
+		"the same warnings": {[]v1alpha1.Finding{same, same}, plan.PlaceUnchanged},
+		"another container": {[]v1alpha1.Finding{same}, plan.PlaceWarning},
+		"another rule":      {[]v1alpha1.Finding{same, {ID: "root-group", Object: web}}, plan.PlaceWarning},
+		"another object":    {[]v1alpha1.Finding{same, {ID: same.ID}}, plan.PlaceWarning},
+	} {
+		p := &v1alpha1.Plan{Changes: v1alpha1.Changes{Images: []v1alpha1.ImageChange{{Kind: web.Kind, Name: web.Name}}}}
+		for range 2 {
+			plan.Add(p, "no digest", v1alpha1.PlanDetail{List: v1alpha1.PlanWarnings, ID: v1alpha1.DetailGuardrail, Rule: same.ID, Object: web})
+		}
+		plan.MarkUnchangedWarnings(p, tc.deployed)
+		if got := entriesWithID(p, v1alpha1.DetailGuardrail); len(got) != 1 || got[0].Place != tc.want {
 			t.Errorf("%s: got %+v, want one entry at %s", name, got, tc.want)
 		}
 	}

@@ -1,6 +1,6 @@
 // Package plan describes what installing an addon would do, by comparing desired and deployed objects.
 //
-// It does no I/O. A plan holds names, images and ports, never input values or Secret data. The caller limits its size.
+// It does no I/O. A plan holds names, images, ports and sizes, never input values or Secret data. The caller limits its size.
 package plan
 
 import (
@@ -42,6 +42,7 @@ func Compute(in Input) *v1alpha1.Plan {
 			p.Workloads = append(p.Workloads, workload(o))
 		}
 	}
+	p.Volumes = volumes(desired)
 	p.Changes = changes(desired, owned(in.Owned))
 	p.DeletesData = Data(p.Changes.Removed)
 	return p

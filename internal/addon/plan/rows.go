@@ -69,7 +69,7 @@ func classify(p *v1alpha1.Plan, known []v1alpha1.PlanDetail, o v1alpha1.ObjectRe
 	change = strings.Join(append(imageTexts(p.Changes.Images, o), changedFields(p.Changes, m)...), ", ")
 	switch {
 	case slices.Contains(p.Changes.Added, o):
-		return OpAdd, workloadText(p.Workloads, o), WaitsFor(o)
+		return OpAdd, cmp.Or(workloadText(p.Workloads, o), volumeText(p.Volumes, o)), WaitsFor(o)
 	case modified && change == "" && has(v1alpha1.DetailRejected):
 		return OpRefused, "rejected by the cluster", ""
 	case slices.Contains(p.Changes.Adopted, o):

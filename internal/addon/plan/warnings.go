@@ -85,24 +85,37 @@ func (s *Summary) mayBeNew(p *v1alpha1.Plan, warning v1alpha1.PlanDetail) bool {
 	if p.Blocked() || setsMode {
 		return true
 	}
+	if warning.Unchanged {
+		return false
+	}
 	if c := p.Comparison; c != nil {
 		return c.Omitted > 0 || slices.ContainsFunc(c.Differences, func(d v1alpha1.Difference) bool {
 			isNew := d.ID == v1alpha1.DifferenceNewWarning && d.Object == warning.Object && d.To == warning.Rule
 			return isNew || d.ID == v1alpha1.DifferenceNotCompared
 		})
 	}
-	if warning.Rule == rulePinnedDigest && len(p.Changes.Images) > 0 {
-		return true
-	}
-	sameObjects := len(p.Changes.Added)+len(p.Changes.Removed)+len(p.Changes.Adopted) == 0
-	return !sameObjects || slices.ContainsFunc(p.Changes.Modified, mayCauseWarning)
+	return !p.Changes.Empty()
 }
 
-// mayCauseWarning is false if only an object's configuration or images change.
-func mayCauseWarning(m v1alpha1.ModifiedObject) bool {
-	return len(m.Fields) == 0 || slices.ContainsFunc(m.Fields, func(field string) bool {
-		isVariable := strings.Contains(field, "].env[") && strings.HasSuffix(field, "].value")
-		configures := isVariable || isDataField(field) || field == checksumField || field == "spec.replicas"
-		return !configures && !isImage(field)
-	})
+// MarkUnchangedWarnings marks a guardrail's warnings about an object, unless the deployed revision has fewer of them.
+func MarkUnchangedWarnings(p *v1alpha1.Plan, deployed []v1alpha1.Finding) {
+	type topic struct {
+		rule   string
+		object v1alpha1.ObjectRef
+	}
+	isWarning := func(d v1alpha1.PlanDetail) bool {
+		return d.List == v1alpha1.PlanWarnings && d.ID == v1alpha1.DetailGuardrail
+	}
+	added := map[topic]int{}
+	for _, f := range deployed {
+		added[topic{f.ID, f.Object}]--
+	}
+	for _, d := range p.Details {
+		if isWarning(d) {
+			added[topic{d.Rule, d.Object}]++
+		}
+	}
+	for i, d := range p.Details {
+		p.Details[i].Unchanged = isWarning(d) && added[topic{d.Rule, d.Object}] <= 0
+	}
 }

@@ -39,6 +39,9 @@ func (o *outcome) addComparison(a *v1alpha1.ZaentrumAddon, deployed *engine.Chec
 	if deployed == nil || deployed.Retryable {
 		o.unchanged = nil // try again on the next reconcile
 	}
+	if deployed != nil {
+		plan.MarkUnchangedWarnings(o.plan, deployed.Plan(nil).Findings)
+	}
 	if !changesChart(a, p) {
 		o.addDataRisks(a, deployed.Version(), p.Version())
 		return

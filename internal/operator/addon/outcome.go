@@ -282,6 +282,6 @@ func staleNote(stale string) string {
 }
 
 func summarizePlan(p *v1alpha1.Plan) string {
-	return fmt.Sprintf("%d objects, %d added, %d changed, %d removed, %d images replaced",
-		len(p.Objects), len(p.Changes.Added), len(p.Changes.Modified), len(p.Changes.Removed), len(p.Changes.Images))
+	return fmt.Sprintf("%s, %d added, %d changed, %d removed, %s replaced", display.Count(len(p.Objects), "object"),
+		len(p.Changes.Added), len(p.Changes.Modified), len(p.Changes.Removed), display.Count(len(p.Changes.Images), "image"))
 }

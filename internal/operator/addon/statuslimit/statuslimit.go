@@ -138,6 +138,7 @@ func truncatePlan(p *v1alpha1.Plan, limit int, omitted *int) {
 	p.Inputs = truncateList(p.Inputs, limit, omitted)
 	p.Findings = truncateList(p.Findings, limit, omitted)
 	p.Objects = truncateList(p.Objects, limit, omitted)
+	p.Volumes = truncateList(p.Volumes, limit, omitted)
 	p.Workloads = truncateList(p.Workloads, limit, omitted)
 	for i := range p.Workloads {
 		p.Workloads[i].Images = truncateList(p.Workloads[i].Images, limit, omitted)
