@@ -53,9 +53,56 @@ func TestOutput_ExampleFitsTheScreen(t *testing.T) {
 	h.checkOutput(h.zae(0, "addon", "upgrade", "example", "--version", "1.3.0", "--dry-run", "--details"),
 		"keep +Service/example", `containers\[worker\].envFrom`, "worker.logLevel", "pinned-digest", "addonBackups.repository")
 
+	unset := h.zae(2, "addon", "upgrade", "example", "--unset", "database.url", "--dry-run")
+	h.checkOutput(unset, "pass --clear-secret database.url")
+
 	plan, _, _ := strings.Cut(s.screen("zae addon upgrade example --version 1.3.0"), planQuestion)
 	s.checkRows(plan+planQuestion, 14, "ConfigMap/example-features", "envFrom; new pods", "2 warnings", "backups are off", "Deployment/example stops")
 	s.checkRows(s.screen("zae addon remove example --yes 2>/dev/null"), 1, "addon example")
+}
+
+// The operator charts are stand-ins.
+func TestOutput_FirstPlanFitsTheScreen(t *testing.T) {
+	h := newHarnessWith(t, options{services: true, apps: true})
+	h.login()
+	h.startServices()
+	s := newShell(h)
+	const add = "zae addon add miniflux --create-services --dry-run"
+	plan := s.screen(add) // its last line takes the place of the question
+	t.Log(plan)
+	s.checkRows(plan, 22, "(application ", h.AppURL("miniflux"), "any signed-in user", "/fever", "1 GiB", "cloudnative-pg", "miniflux/miniflux:", "admin.password")
+	details := s.screen(add + " --details")
+	for _, wiring := range []string{"NetworkPolicy", "/oauth2/oidc/callback", "zaentrum.oidc.clientSecret"} {
+		if strings.Contains(plan, wiring) || !strings.Contains(details, wiring) {
+			t.Errorf("%s must appear only with --details:\n%s", wiring, details)
+		}
+	}
+}
+
+func TestOutput_LocalChart(t *testing.T) {
+	h := newHarnessWith(t, options{apps: true})
+	h.login()
+	s := newShell(h)
+	s.run("zae addon init hello --image registry.invalid/hello:1 --data /data")
+	dir := s.path("hello")
+	h.must(os.WriteFile(filepath.Join(dir, "templates", "fixed.yaml"), []byte("{apiVersion: v1, kind: ConfigMap, metadata: {name: fixed}}"), 0o600))
+
+	t.Log("a mistyped path and a second instance leave no addon")
+	h.checkOutput(h.zae(1, "addon", "add", dir, "--set", "memroy=1Gi", "--yes"), "did you mean memory")
+	h.checkNoAddons()
+	s.checkRows(s.screen("zae addon add ./hello --wait=false"), 22, "size 1Gi", "pinned-digest")
+	h.waitPhase("hello", "Ready")
+	h.checkOutput(h.zae(1, "addon", "add", dir, "--name", "second", "--yes"), "by the addon hello", "needs its own namespace")
+	h.zae(3, "addon", "status", "second")
+	h.checkOutput(h.zae(0, "addon", "inputs", "hello", "--skeleton"), `# memory: "?\d+Mi`)
+
+	t.Log("an upgrade does not repeat a warning")
+	s.run("zae addon upgrade hello --set image.tag=2 --set memory=1Gi --access public --plan-only --yes")
+	h.checkOutput(h.zae(0, "addon", "plan", "hello"), `Unchanged: .* 1 warning`)
+
+	t.Log("a directory of the addon's name does not hide its pending plan")
+	hint := regexp.MustCompile(`zae addon plan .*--addon hello`).FindString(s.screen("zae addon plan hello"))
+	s.checkRows(s.screen(hint), 22, "Wider access")
 }
 
 var wikiChart = map[string]string{

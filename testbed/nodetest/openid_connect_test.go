@@ -39,7 +39,7 @@ func TestOpenIDConnect_RealClients(t *testing.T) {
 	} {
 		ref, err := h.PushFS(h.ctx, app.name, os.DirFS("testdata/oidc"), "ADDON", app.name, "CALLBACK", app.callback, "IMAGE", h.Image("clients:1"))
 		h.must(err)
-		h.run(0, "addon add "+ref+" --yes --wait "+app.flags, "OIDC callbacks")
+		h.run(0, "addon add "+ref+" --yes --wait --details "+app.flags, "OIDC callbacks")
 		if got := h.get("zaddon/"+app.name, `.status.conditions[?(@.type=="IssuerReachable")].reason`); got != "Reachable" {
 			t.Errorf("the issuer of %s is %q", app.name, got)
 		}

@@ -63,7 +63,7 @@ func (h *harness) followTutorial(values string) {
 	h.passwords = map[string]string{"admin": dex.Password(installed)}
 	u.confirm = h.confirmAs("admin")
 	u.follow("Sign in", "signed in to https://"+portalHost+" as admin")
-	u.followSession("Add the application", host+" gets a certificate", "open it at https://"+host, "backups are off")
+	u.followSession("Add the application", "the address appears in public logs", "open it at https://"+host, "backups are off")
 	if h.servedCertificate(host) == nil { // Chromium does not verify it
 		h.Fatal("Miniflux has no valid certificate")
 	}

@@ -28,6 +28,7 @@ type addOptions struct {
 	createServices bool
 	resetValues    bool
 	anyVersion     bool // the user chose none
+	reviewsPreview bool // the user confirms a preview, so a declined plan leaves no addon
 }
 
 func newAdd(a *cmdutil.App) *cobra.Command {
@@ -113,8 +114,8 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	if ch.waitsByDefault(body.Route) {
 		ch.flags.wait = true
 	}
-	if len(ch.services) > 0 {
-		return ch.addWithServices(ctx, *body)
+	if o.reviewsPreview || len(ch.services) > 0 {
+		return ch.addAfterReview(ctx, *body)
 	}
 	return ch.run(ctx, ch.create(ctx, *body))
 }

@@ -19,7 +19,7 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 	}
 	suggestRoute := server != nil && server.AppsDomain != "" && !hasChosenRoute(ch.before)
 	installs := !o.dryRun && !o.planOnly
-	offerServices := server != nil && installs && ch.mayPrompt()
+	interactive := server != nil && installs && ch.mayPrompt()
 	needsPreview := suggestRoute || o.createServices || len(ch.values.Unset) > 0 // the chart may suggest less access than the default
 
 	body.Route = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated}
@@ -29,7 +29,7 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 			return err
 		}
 	}
-	if !needsPreview && !offerServices {
+	if !needsPreview && !interactive {
 		return ch.previewValues(ctx, apitype.PreviewRequest{Create: body})
 	}
 	v, err := ch.previewChart(ctx, apitype.PreviewRequest{Create: body})
@@ -43,6 +43,12 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 	if err := ch.refusePlainSecrets(v.Schema); err != nil && !o.dryRun {
 		return err
 	}
+	if installs {
+		if err := ch.values.CheckPaths(v.Schema, "nothing was installed"); err != nil {
+			return ch.blockedIfCreated(err) // the same exit code as without a preview
+		}
+	}
+	o.reviewsPreview = interactive && o.adopt == ""
 	if suggestRoute {
 		body.Route, err = o.route.apply(o.defaultRoute(v.Doc.Plan.SuggestedRoute))
 		if err != nil {
@@ -55,7 +61,7 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 			return err
 		}
 	}
-	if !offerServices && !o.createServices {
+	if !interactive && !o.createServices {
 		return nil
 	}
 	return ch.bindOwnServices(ctx, v, o.createServices)
@@ -85,9 +91,6 @@ func (ch *change) checkChart(ctx context.Context, body *apitype.CreateRequest) e
 	}
 	v := ch.previewView(ctx, *previewed.Doc)
 	ch.printPlan(v)
-	if err := ch.checkValues(v.Schema, "nothing was installed"); err != nil {
-		return err // a mistyped path may be why a template fails
-	}
 	return v.Refusal()
 }
 

@@ -15,6 +15,7 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/service/serviceplan"
 	"zaentrum.io/zae/internal/values/inputs"
 )
 
@@ -113,21 +114,53 @@ func (ch *change) planOwnService(ctx context.Context, kind string, spec map[stri
 	return &ownService{ref: ref}, nil
 }
 
-func (ch *change) printServices(p *ui.Printer) {
+// describeServices returns what the addon's plan shows of its own services. If that is not enough to review a service, it
+// prints the service's whole plan instead.
+func (ch *change) describeServices(p *ui.Printer) (facts []planview.Fact) {
 	for _, own := range ch.services {
+		if own.created {
+			continue
+		}
 		switch {
-		case own.created:
-		case own.creation != nil:
+		case own.creation == nil:
+			facts = append(facts, planview.Fact{Label: "service", Text: "existing " + own.ref.String() + ", with any data in it"})
+		case ch.flags.details || !isRoutine(own.creation.Plan):
 			service.PrintChange(p, own.ref, own.creation)
 		default:
-			p.Printf("%s\n  use the existing service, with any data in it\n", ui.Style(ui.Strong, "Plan for "+own.ref.String()))
+			facts = append(facts, own.creationFacts()...)
 		}
 	}
+	return facts
 }
 
-// addWithServices writes nothing until one plan for the addon and its services is confirmed. It stores the addon only
+// isRoutine reports whether a plan changes nothing that exists, and warns of nothing.
+func isRoutine(plan serviceplan.Plan) bool {
+	routine := []serviceplan.Action{serviceplan.Create, serviceplan.Install, serviceplan.Use, serviceplan.Adopt}
+	needsReview := func(step serviceplan.Step) bool { return !slices.Contains(routine, step.Action) }
+	return len(plan.Warnings) == 0 && !slices.ContainsFunc(plan.Steps, needsReview)
+}
+
+func (own *ownService) creationFacts() []planview.Fact {
+	var settings, operators []string
+	for _, step := range own.creation.Plan.Steps {
+		if step.Action == serviceplan.Install {
+			operators = append(operators, step.Name)
+		}
+		if step.Action == serviceplan.Create && step.Detail != "" {
+			settings = append(settings, step.Detail)
+		}
+	}
+	text := strings.Join(ui.NonEmpty("new "+own.ref.String(), strings.Join(settings, "; ")), ": ")
+	facts := []planview.Fact{{Label: "service", Text: text}}
+	if len(operators) > 0 {
+		facts = append(facts, planview.Fact{Label: "operators", Text: "installs " + strings.Join(operators, ", ") + " for the whole cluster"})
+	}
+	return facts
+}
+
+// addAfterReview writes nothing until one plan for the addon and any services is confirmed. It stores the addon only
 // once they are Ready, because its plan would fail without their connections.
-func (ch *change) addWithServices(ctx context.Context, body apitype.CreateRequest) (err error) {
+func (ch *change) addAfterReview(ctx context.Context, body apitype.CreateRequest) (err error) {
 	if err := ch.reviewPreview(ctx, &body); err != nil {
 		return ch.noteCancelled(err)
 	}
@@ -178,11 +211,17 @@ func (ch *change) reviewPreview(ctx context.Context, body *apitype.CreateRequest
 			}
 			continue
 		}
+		if v.NeedsAdoption() && len(ch.services) == 0 {
+			return nil // the stored plan is refused too, and leaves the addon that zae addon adopt needs
+		}
 		ch.printPlan(v)
 		if err := ch.checkPrinted(); err != nil {
 			return err
 		}
 		if err := v.Refusal(); err != nil {
+			return err
+		}
+		if err := ch.checkDataDeletion(v.Doc); err != nil {
 			return err
 		}
 		ch.confirmedPreview = v.Doc.PlanDigest

@@ -21,7 +21,7 @@ func (ch *change) printPlan(v *planview.View) {
 		}
 		to = ch.a.Err
 	}
-	ch.printServices(to)
+	v.Services = ch.describeServices(to)
 	addonview.PrintReleaseNotes(to, v.Doc.Name+" "+v.Doc.Plan.Chart.Version, v.Doc.ReleaseNotes)
 	v.Rollback = ch.flags.rollback
 	v.Details = ch.flags.details

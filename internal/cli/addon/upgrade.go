@@ -212,6 +212,9 @@ func (o *upgradeOptions) patch(ch *change) (apitype.PatchRequest, error) {
 	if err != nil {
 		return patch, err
 	}
+	if err := ch.values.CheckUnsetSecrets(ch.before); err != nil {
+		return patch, err
+	}
 	if previous, err = ch.values.ApplyUnset(previous, "the plain values of "+ch.name); err != nil {
 		return patch, err
 	}

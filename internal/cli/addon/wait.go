@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/cli/addondebug"
 	"zaentrum.io/zae/internal/cli/addonview"
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/client"
@@ -52,6 +53,7 @@ func (ch *change) printReady(doc *apitype.AddonChart, version string, registered
 	if ch.flags.output != cmdutil.FormatTable {
 		return
 	}
+	version = planview.Versions(version, doc.AppVersion)
 	suffix := ""
 	if registered {
 		suffix = " and registered"

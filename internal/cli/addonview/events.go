@@ -85,6 +85,10 @@ func timestamp(a *cmdutil.App, t time.Time) string {
 }
 
 func (l *eventPrinter) print(events []apitype.LoggedEvent) error {
+	timeWidth := 0
+	for _, e := range events {
+		timeWidth = max(timeWidth, len(l.formatTime(e.At.Time)))
+	}
 	for i, e := range events {
 		key := fmt.Sprint(e.At.UTC(), e.Count, e.Reason, e.Note)
 		if l.seen[key] {
@@ -109,7 +113,7 @@ func (l *eventPrinter) print(events []apitype.LoggedEvent) error {
 		if e.Type == "Warning" {
 			mark = ui.Changed
 		}
-		printEvent(l.a.Out, l.formatTime(e.At.Time), ui.Style(mark, e.Reason), note)
+		printEvent(l.a.Out, fmt.Sprintf("%-*s", timeWidth, l.formatTime(e.At.Time)), ui.Style(mark, e.Reason), note)
 	}
 	return l.a.Out.Err()
 }

@@ -150,11 +150,19 @@ func isAddon(a *cmdutil.App, arg string, f addonFlag, cmd *cobra.Command, allowe
 	if flag != "" || !couldBeName(arg) {
 		return false, nil
 	}
-	if _, err := os.Stat(arg); !errors.Is(err, fs.ErrNotExist) {
+	if !hasServer(a) {
 		return false, nil
 	}
+	if _, err := os.Stat(arg); errors.Is(err, fs.ErrNotExist) {
+		return true, nil
+	}
+	a.Err.Notef("using the local chart ./%s; for the addon on the server: %s --addon %[1]s", arg, cmd.CommandPath())
+	return false, nil
+}
+
+func hasServer(a *cmdutil.App) bool {
 	url, err := a.ServerURL()
-	return url != "" && err == nil, nil
+	return err == nil && url != ""
 }
 
 func couldBeName(word string) bool {

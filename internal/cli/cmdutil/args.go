@@ -43,6 +43,7 @@ func Group(cmd *cobra.Command) *cobra.Command {
 // commandHints holds hints for command names from other tools, where suggesting the closest zae command would mislead.
 var commandHints = map[string]string{
 	"auth": "use zae login, zae logout or zae whoami",
+	"stop": "to delete an addon's pods and keep its data: zae addon remove NAME --keep-data",
 	"wait": "pass --wait to zae addon add, install, upgrade or rollback",
 }
 

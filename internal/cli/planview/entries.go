@@ -10,6 +10,7 @@ import (
 	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/addonargs"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // entries returns the entries of the plan that match.
@@ -67,7 +68,7 @@ func (v *View) lines(matches func(addonplan.Entry) bool) (lines []string) {
 // Effects returns what the plan does besides changing objects, the most serious first.
 func (v *View) Effects() []string {
 	return v.lines(func(e addonplan.Entry) bool {
-		return e.Kind != effect.Object && !isWarning(e) && e.Place != addonplan.PlaceDetail
+		return e.Kind != effect.Object && e.IsEffect()
 	})
 }
 
@@ -79,7 +80,7 @@ func (v *View) printNotices(p *ui.Printer) {
 		if e.Place == addonplan.PlaceDetail {
 			return v.Details && !isWarning(e)
 		}
-		return isNote(e) && !e.IsFirstRoute() // printRoute shows that one
+		return isNote(e) && !v.shownElsewhere(e)
 	}))
 	warnings := v.effects(at(addonplan.PlaceWarning))
 	if v.Details {
@@ -89,6 +90,17 @@ func (v *View) printNotices(p *ui.Printer) {
 		warnings = append(warnings, effect.Effect{Message: v.Doc.BackupWarning})
 	}
 	PrintEffects(p, "Warnings", warnings)
+}
+
+// shownElsewhere reports whether the overview or the table of inputs covers an entry.
+func (v *View) shownElsewhere(e addonplan.Entry) bool {
+	generatesInput := slices.ContainsFunc(v.Inputs, func(in inputs.Input) bool { return generates(e, in) })
+	inBriefForm := v.isBrief() && (isCertificate(e) || generatesInput)
+	return inBriefForm || e.IsFirstRoute()
+}
+
+func generates(e addonplan.Entry, in inputs.Input) bool {
+	return e.ID == v1alpha1.DetailGenerated && e.Subject == in.Path
 }
 
 func (v *View) showsBackupWarning() bool {

@@ -25,7 +25,11 @@ func (v *View) printInputs(p *ui.Printer) {
 		} else if in.Generate != "" {
 			kind = "generated"
 		}
-		t.Row(in.Path, kind, v.State(in))
+		state := v.State(in)
+		if len(v.entries(func(e addonplan.Entry) bool { return generates(e, in) })) > 0 {
+			state = "generated now" // rather than kept from an earlier install
+		}
+		t.Row(in.Path, kind, state)
 	}
 	printTable(p, "Inputs", t)
 }
@@ -46,7 +50,7 @@ func (v *View) showsInput(in inputs.Input) bool {
 	}
 	isSet := isPlain || slices.Contains(v.Doc.SecretKeys, in.Path) || v.planInput(in.Path).State == v1alpha1.InputSet
 	if v.isFirstInstall() {
-		return isSet || (in.Generate != "" && !v.hasEntry(in))
+		return isSet || in.Generate != ""
 	}
 	if !v.deployedKnown {
 		return true

@@ -20,7 +20,8 @@ func (v *View) printUnchanged(p *ui.Printer) {
 		}
 	}
 	if v.isFirstInstall() {
-		printOmitted(p, "Not shown", counted(hiddenInputs, "default input"), warnings)
+		wiring := v.entries(func(e addonplan.Entry) bool { return e.IsEffect() && e.Place == addonplan.PlaceDetail })
+		printOmitted(p, "Not shown", counted(hiddenInputs, "default input"), counted(len(wiring), "internal effect"), warnings)
 		return
 	}
 	objects := counted(v.counts()[opKeep], "object")

@@ -20,6 +20,8 @@ import (
 	"zaentrum.io/zae/internal/values/inputs"
 )
 
+const ruleOwnership = "ownership"
+
 // Refusal returns every reason why the plan cannot be installed, with fixes, or nil.
 func (v *View) Refusal() error {
 	plan := v.Doc.Plan
@@ -49,11 +51,18 @@ func (v *View) RefusesChart() bool {
 		}
 	}
 	for _, violation := range v.summary().Violations {
-		if violation.Rule != "" && violation.Rule != "ownership" {
+		if violation.Rule != "" && violation.Rule != ruleOwnership {
 			return true
 		}
 	}
-	return false
+	isTaken := func(d v1alpha1.PlanDetail) bool { return d.Owner != "" } // another addon's objects cannot be adopted
+	return addonplan.Find(v.Doc.Plan, isTaken) != ""
+}
+
+// NeedsAdoption reports whether existing objects block the plan, and zae addon adopt may resolve that.
+func (v *View) NeedsAdoption() bool {
+	exists := func(violation addonplan.Notice) bool { return violation.Rule == ruleOwnership }
+	return slices.ContainsFunc(v.summary().Violations, exists) && !v.RefusesChart()
 }
 
 // violationDetails adds the guardrails' fixes to the violations. For an unknown guardrail, its title has to do.

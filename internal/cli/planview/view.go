@@ -43,11 +43,13 @@ type View struct {
 	Inputs     []inputs.Input
 	// Kept maps missing secret inputs to a --secret-ref argument for a Secret kept from a previous install.
 	Kept map[string]string
+	// Services describes the services that are created with the addon.
+	Services []Fact
 	// FromFile is true if the spec comes from a manifest, which flags cannot change.
 	FromFile bool
 	// CanCreateServices is true if the command would accept --create-services.
 	CanCreateServices bool
-	// Details adds what the plan leaves unchanged, and every changed field.
+	// Details adds what the plan leaves unchanged, every changed field and zae's own wiring.
 	Details bool
 	// Rollback is true for zae addon rollback.
 	Rollback bool
@@ -134,8 +136,12 @@ func (v *View) Print(p *ui.Printer) {
 // PrintBody prints a plan that is not Empty up to its counts. PrintAlerts prints the rest.
 func (v *View) PrintBody(p *ui.Printer) {
 	v.printHead(p)
+	overview := v.overview()
+	overview.Print(p)
+	if len(overview.Rows) > 0 && len(v.objectRows()) > 0 {
+		p.Printf("%s\n", ui.Style(ui.Strong, "Objects"))
+	}
 	v.printObjects(p)
-	v.printRoute(p)
 	v.printInputs(p)
 	v.printNotices(p)
 	if !v.Details {
@@ -161,6 +167,7 @@ func (v *View) Fingerprint() string {
 	var b strings.Builder
 	whole := *v
 	whole.Details = true
+	whole.Services = nil // they are set only once the plan is printed
 	whole.Print(&ui.Printer{Writer: &b, Redactor: new(ui.Redactor)})
 	in := []any{v.Doc.Chart, v.Doc.Values, v.Doc.SecretRefs}
 	if v.Doc.Plan != nil {
@@ -190,6 +197,10 @@ func (v *View) printHead(p *ui.Printer) {
 	}
 	if last := v.Doc.LastAppliedChart; last != nil && last.Version != "" && last.Version != version {
 		version = last.Version + " → " + version
+	}
+	rendered := len(v.Doc.Plan.Objects) > 0 // otherwise, a chosen image is unknown
+	if v.isFirstInstall() && rendered {
+		version = Versions(version, v.summary().AppVersion)
 	}
 	generation := "" // offline plans have none
 	if v.Details && v.Doc.Generation > 0 {

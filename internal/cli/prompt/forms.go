@@ -147,8 +147,11 @@ func (k *keyFilter) filterAnswer(msg tea.KeyPressMsg) tea.Msg {
 		return nil
 	}
 	k.answered = msg.Text != "" || msg.String() == "enter"
-	if msg.Text == "" {
+	if msg.String() == "enter" || k.cancelKey != "" {
 		return msg
+	}
+	if msg.Text == "" {
+		return nil // an arrow key would change the answer invisibly
 	}
 	if strings.EqualFold(msg.Text, "y") {
 		return tea.KeyPressMsg{Code: 'y', Text: "y"}
@@ -191,9 +194,9 @@ func theme(dark bool) *huh.Styles {
 	field.SelectSelector = ui.Strong.Style().SetString("> ")
 	field.SelectedOption = ui.Strong.Style()
 	field.UnselectedOption = ui.Normal.Style()
-	button := lipgloss.NewStyle().Padding(0, 1)
-	field.FocusedButton = button.Reverse(true)
-	field.BlurredButton = button
+	hidden := lipgloss.NewStyle().Transform(func(string) string { return "" }) // the question has the choices
+	field.FocusedButton = hidden
+	field.BlurredButton = hidden
 	t.Blurred = t.Focused
 	return t
 }

@@ -23,16 +23,23 @@ type Detail struct {
 func (d *DetailedError) Error() string { return d.Fault.Error() }
 func (d *DetailedError) Unwrap() error { return d.Fault }
 
-// Print lists the problems and their fixes.
+// advice names the guardrail, the template and the fix, as far as they are known.
+func (d Detail) advice() string {
+	place := d.Rule
+	if d.Source != "" {
+		place += " in " + d.Source
+	}
+	return strings.Join(NonEmpty(place, d.Fix), ": ")
+}
+
+// Print lists the problems and their fixes. A fix that consecutive problems share follows the last of them.
 func (d *DetailedError) Print(p *Printer) {
-	for _, l := range d.Details {
-		p.Message(Style(Normal, " "), l.Message)
-		place := l.Rule
-		if l.Source != "" {
-			place += " in " + l.Source
-		}
-		if hint := strings.Join(NonEmpty(place, l.Fix), ": "); hint != "" {
-			p.Message(Style(Normal, "   "), hint)
+	for i, problem := range d.Details {
+		p.Message(Style(Normal, " "), problem.Message)
+		advice := problem.advice()
+		repeated := i+1 < len(d.Details) && d.Details[i+1].advice() == advice
+		if advice != "" && !repeated {
+			p.Message(Style(Normal, "   "), advice)
 		}
 	}
 	if see := d.ExplainHint(); see != "" {

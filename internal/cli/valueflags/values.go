@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/values"
@@ -173,6 +174,23 @@ func (g *Values) ApplyUnset(tree map[string]any, what string) (map[string]any, e
 		return nil, SuggestSet(refusal, dotted, "values", cmdutil.Names(values.LeafPaths(out), formatKeys))
 	}
 	return out, nil
+}
+
+// CheckUnsetSecrets refuses --unset for an input that the addon sets only from a Secret, and names the right flag.
+func (g *Values) CheckUnsetSecrets(doc *apitype.AddonChart) error {
+	for _, keys := range g.Unset {
+		path := formatKeys(keys)
+		_, isPlain := values.Get(doc.Values, keys)
+		if isPlain || !slices.Contains(doc.SecretKeys, path) {
+			continue
+		}
+		flag := "--clear-secret"
+		if _, bound := doc.SecretRefs[path].Binding(doc.Name, path); bound {
+			flag = "--unbind"
+		}
+		return fault.New(fault.Usage, "--unset %s: it is set from a Secret; %s", path, NothingSent).WithHint("pass %s", ui.CommandLine(flag, path))
+	}
+	return nil
 }
 
 // SuggestSet adds a hint to the refusal of a path that is not set: the nearest one that is, or else all of them.

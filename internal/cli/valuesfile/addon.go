@@ -38,11 +38,11 @@ func CheckNoSecrets(doc *apitype.AddonChart) error {
 // ForAddon returns a values file with all of an addon's plain values, and its unset inputs commented out. more is
 // appended to the first line.
 func ForAddon(doc *apitype.AddonChart, tree map[string]any, more string) (string, error) {
-	state := map[string]v1alpha1.InputState{}
+	planned := map[string]apitype.Input{}
 	var list []inputs.Input
 	for _, in := range doc.Inputs {
 		list = append(list, in.Input)
-		state[in.Path] = in.State
+		planned[in.Path] = in
 	}
 	if list == nil { // an older server, or a chart without a schema
 		list = valueflags.PlannedSchema(doc).Inputs()
@@ -53,9 +53,12 @@ func ForAddon(doc *apitype.AddonChart, tree map[string]any, more string) (string
 	}
 	s := &Skeleton{
 		Enabled:  set,
-		Required: func(in inputs.Input) bool { return state[in.Path] == v1alpha1.InputMissing },
+		Required: func(in inputs.Input) bool { return planned[in.Path].State == v1alpha1.InputMissing },
 		Value: func(in inputs.Input) any {
 			if v, found := values.Get(tree, strings.Split(in.Path, ".")); found {
+				return v
+			}
+			if v := planned[in.Path].ChartValue; v != nil {
 				return v
 			}
 			return suggested(in)

@@ -162,13 +162,13 @@ func (g *Progress) addonText(doc *apitype.AddonChart, generation int64) string {
 	case doc.Phase == v1alpha1.PhaseInstalling && waiting > 0:
 		return "applied, waiting for " + display.Count(waiting, "component")
 	case doc.Phase == v1alpha1.PhaseReady && Registered(doc) && ActiveJobs(doc) > 0:
-		return "Ready, waiting for " + display.Count(ActiveJobs(doc), "job")
+		return "running, waiting for " + display.Count(ActiveJobs(doc), "job")
 	case doc.Phase == v1alpha1.PhaseReady && Registered(doc):
 		return "Ready and registered"
 	case doc.Phase == v1alpha1.PhaseReady && RegistrationError(doc) != "" && !g.OmitReady: // that caller reports a lasting error
-		return "Ready, waiting for registration; last attempt: " + RegistrationError(doc)
+		return "running, waiting for registration; last attempt: " + RegistrationError(doc)
 	case doc.Phase == v1alpha1.PhaseReady:
-		return "Ready, waiting for registration"
+		return "running, waiting for registration"
 	case doc.Phase == "":
 		return "waiting for the operator"
 	default:
@@ -222,6 +222,9 @@ func JobReason(j v1alpha1.JobRun) string {
 
 // JobText returns a Job's state and reason on one line.
 func JobText(j v1alpha1.JobRun) string {
+	if j.State == v1alpha1.JobWaiting && j.Reason != "" {
+		return JobReason(j) // it includes the state
+	}
 	return strings.Join(ui.NonEmpty(string(j.State), JobReason(j)), ": ")
 }
 
