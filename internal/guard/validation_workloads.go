@@ -405,7 +405,7 @@ func resources(v value) []hit {
 			hits = append(hits, limits.at(k).hit("required for this resource, and must equal the request"))
 		case !ok || !limited:
 		case request.Cmp(limit) > 0:
-			hits = append(hits, requests.at(k).hit("exceeds the limit"))
+			hits = append(hits, requests.at(k).hit("the request is higher than the limit; raise the limit"))
 		case request.Cmp(limit) < 0 && !shared:
 			hits = append(hits, requests.at(k).hit("must be the same as the limit"))
 		}

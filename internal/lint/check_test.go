@@ -134,8 +134,8 @@ func TestCheck_InvalidDefaults(t *testing.T) {
 		"a blank secret":    {schemaOf(flag + `, "q": {"type": "string", "writeOnly": true}`), "live: false\nq:\n", nil, "values.yaml:2:1 error default-refused q: must be a string, not null"},
 		"a group":           {schemaOf(flag + `, "g": {"type": "object", "properties": {"q": {"type": "string"}}}`), "live: false\ng:\n", nil, "values.yaml:2:1 error default-refused g: must be an object, not null"},
 		"a number":          {schemaOf(flag + `, "size": {"type": "integer", "maximum": 4}`), "live: false\nsize: 9\n", nil, "values.yaml:2:1 error default-refused size: must be at most 4"},
-		"a subchart's":      {schemaOf(flag + `, "inner": {"type": "object", "properties": {"q": {"type": "string", "pattern": "^x$"}}}`), "live: false\n", subchart("q: z\n", `{}`), "charts/inner/values.yaml:1:1 error default-refused inner.q: does not match the required pattern (pattern)"},
-		"by a subchart":     {schemaOf(flag), "live: false\n", subchart("q: z\n", schemaOf(`"q": {"type": "string", "pattern": "^x$"}`)), "charts/inner/values.yaml:1:1 error default-refused inner.q: does not match the required pattern (pattern)"},
+		"a subchart's":      {schemaOf(flag + `, "inner": {"type": "object", "properties": {"q": {"type": "string", "pattern": "^x$"}}}`), "live: false\n", subchart("q: z\n", `{}`), "charts/inner/values.yaml:1:1 error default-refused inner.q: does not match the required pattern"},
+		"by a subchart":     {schemaOf(flag), "live: false\n", subchart("q: z\n", schemaOf(`"q": {"type": "string", "pattern": "^x$"}`)), "charts/inner/values.yaml:1:1 error default-refused inner.q: does not match the required pattern"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

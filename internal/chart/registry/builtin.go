@@ -81,10 +81,13 @@ func (f *Fetcher) fetchWithoutRegistry(req request) (*chart.Archive, outcome, er
 			return nil, failed, err
 		}
 		builtin, found := charts[req.ref.String()]
-		if !found || builtin.Version != req.version {
+		if found && builtin.Version != req.version {
+			return nil, failed, builtin.noSuchVersion(req.version)
+		}
+		if !found {
 			hint := "upload it with zae addon upgrade NAME --chart ./DIRECTORY"
 			if chart.IsBuiltin(req.ref.String()) {
-				hint = "this release of zae does not include that version; see: zae addon search"
+				hint = "this release of zae does not include that chart; see: zae addon search"
 			}
 			return nil, failed, fault.New(fault.ChartMissing, "chart %s is not stored in the cluster", req).WithHint("%s", hint)
 		}
@@ -95,4 +98,10 @@ func (f *Fetcher) fetchWithoutRegistry(req request) (*chart.Archive, outcome, er
 		return nil, failed, digestMismatch(req, record{Archive: digest})
 	}
 	return f.parsed.Archive(data, digest), cached, nil
+}
+
+// noSuchVersion explains the chart's two versions, because users often pass that of the application.
+func (c builtinChart) noSuchVersion(version string) error {
+	return fault.New(fault.ChartMissing, "this release of zae has the chart %s %s (application %s), not %s", c.Name, c.Version, c.AppVersion, version).
+		WithHint("--version selects the chart; for a version of the application, pass --set image.tag=TAG instead")
 }

@@ -161,7 +161,7 @@ var draft07Keywords = func() map[string]bool {
 func (e *emitter) checkPatterns(s *subschema) {
 	check := func(tail, pattern string) {
 		if err := e.meter.accept(pattern); err != nil {
-			e.refused = append(e.refused, displayPath(s.pointer()+tail)+": does not match the required format (format)")
+			e.refused = append(e.refused, displayPath(s.pointer()+tail)+": does not match the required format")
 		}
 	}
 	if pattern, ok := s.src.Field("pattern").AsString(); ok {

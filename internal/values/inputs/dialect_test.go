@@ -25,7 +25,7 @@ func TestValidate_Dialects(t *testing.T) {
 		"draft-04 bounds": {`{"$schema":"http://json-schema.org/draft-04/schema#","properties":{"n":{"minimum":1,"exclusiveMinimum":true}}}`,
 			`{"n":1}`, []string{"n: must be more than 1"}},
 		"siblings of $ref": {as2020 + `"properties":{"a":{"$ref":"#/$defs/s","maxLength":2}},"$defs":{"s":{"pattern":"^x"}}}`,
-			`{"a":"c4n4ry"}`, []string{"a: does not match the required pattern (pattern)", "a: must be at most 2 characters long"}},
+			`{"a":"c4n4ry"}`, []string{"a: does not match the required pattern", "a: must be at most 2 characters long"}},
 		"tuples": {as2020 + `"properties":{"l":{"prefixItems":[{"type":"string"}],"items":false}}}`,
 			`{"l":[1,2]}`, []string{"l[0]: must be a string, not a number", "l[1]: is not allowed"}},
 		"dependentRequired": {as2019 + `"dependentRequired":{"user":["password"]}}`, `{"user":"u"}`, []string{"password: is required because user is set"}},

@@ -37,7 +37,7 @@ func TestFormats_MatchHelm(t *testing.T) {
 			}
 		}
 		for _, text := range texts.bad {
-			if got := s.Validate(map[string]any{"a": text}).Strings(); len(got) != 1 || got[0] != "a: does not match the required format (format)" {
+			if got := s.Validate(map[string]any{"a": text}).Strings(); len(got) != 1 || got[0] != "a: does not match the required format" {
 				t.Errorf("%s on %q: %q", format, text, got)
 			}
 		}

@@ -185,9 +185,9 @@ func (p *problem) message() string {
 	case "const":
 		return "must equal the value in the schema (const)"
 	case "format":
-		return "does not match the required format (format)"
+		return "does not match the required format"
 	case "pattern":
-		return "does not match the required pattern (pattern)"
+		return "does not match the required pattern"
 	case "minimum":
 		return "must be at least " + limit(s.Minimum)
 	case "maximum":

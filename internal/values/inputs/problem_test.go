@@ -20,7 +20,7 @@ func TestValidate_MatchesHelmOnEdgeCases(t *testing.T) {
 		"a limit that nothing reaches": {`{"properties":{"a":{"minItems":1e300}}}`, `{"a":[]}`, []string{"a: must have at least 4611686018427387904 items"}},
 		"a limit in another notation":  {`{"properties":{"a":{"maxLength":1e0,"minLength":1.0}}}`, `{"a":"xx"}`, []string{"a: must be at most 1 character long"}},
 		"one fault does not hide another": {`{"properties":{"a":{"enum":["x"],"minLength":9,"format":"ipv4"}}}`, `{"a":"c4n4ry"}`, []string{
-			"a: does not match the required format (format)", "a: must be at least 9 characters long", "a: must be one of the allowed values (enum)"}},
+			"a: does not match the required format", "a: must be at least 9 characters long", "a: must be one of the allowed values (enum)"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if d := cmp.Diff(tc.want, parse(t, tc.schema).Validate(decode(t, tc.values)).Strings()); d != "" {

@@ -27,13 +27,13 @@ func TestValidate_Messages(t *testing.T) {
 		"an empty string is not enough": {contractSchema, `{"database":{"url":""},"config":{"key":""}}`, []string{"database.url: must not be empty"}},
 		"keywords of strings": {`{"properties":{"p":{"pattern":"^x$"},"f":{"format":"email"},"c":{"const":"x"},"l":{"minLength":3},"m":{"maxLength":1},"both":{"format":"ipv4","allOf":[{"minLength":100}]}}}`,
 			`{"p":"c4n4ry","f":"c4n4ry","c":"c4n4ry","l":"c4","m":"c4n4ry","both":"c4n4ry"}`, []string{
-				"both: does not match the required format (format)",
+				"both: does not match the required format",
 				"both: must be at least 100 characters long",
 				"c: must equal the value in the schema (const)",
-				"f: does not match the required format (format)",
+				"f: does not match the required format",
 				"l: must be at least 3 characters long",
 				"m: must be at most 1 character long",
-				"p: does not match the required pattern (pattern)",
+				"p: does not match the required pattern",
 			}},
 		"keywords of numbers": {`{"properties":{"a":{"minimum":5},"b":{"exclusiveMaximum":0.5},"c":{"multipleOf":0.01},"d":{"type":"integer"},"e":{"exclusiveMinimum":2},"f":{"multipleOf":0.1}}}`,
 			`{"a":4.5,"b":0.5,"c":0.005,"d":1.5,"e":2,"f":0.3}`, []string{

@@ -49,7 +49,7 @@ const examplesText = (input: Input | undefined) => input?.examples?.slice(0, max
 /** Replaces a pattern error with the examples of the input at its path, if it has any. */
 export function withExamples({ path, message }: PlanValuesError, form: Form): string {
   const examples = examplesText(form.fields.find((field) => field.input.path === path)?.input)
-  return examples && message.endsWith(' (pattern)') ? `must look like ${examples}` : message
+  return examples && message.includes('required pattern') ? `must look like ${examples}` : message
 }
 
 /** Explains an input with its description, constraints and examples. */
