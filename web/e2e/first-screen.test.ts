@@ -31,6 +31,10 @@ test.each([laptop, phone])('shows a plan’s versions, lost data and button at $
   await v.expectInView(v.heading('Plan for photos 1.0.0 → 2.0.0'), v.page.getByRole('list', { name: 'Data at risk' }), upgrade)
   await v.checkPage()
   if (viewport === laptop) await v.screenshot('plan')
+  await upgrade.click()
+  await waitVisible(v.page.getByRole('dialog').getByRole('list', { name: 'Data at risk' }))
+  await v.checkPage()
+  expect(v.requests('PATCH')).toBe(0)
 })
 
 test('keeps the focused field in view on a phone while the plan grows', async () => {
@@ -59,7 +63,7 @@ test('ends the outage with the offered rollback', async () => {
   await v.screenshot('outage')
   await v.go('')
   await v.button('Roll back wiki').click()
-  await waitVisible(v.heading(/^Plan for wiki 1.1.0 → 1.0.0/))
+  await waitVisible(v.heading(/^Plan for revision 1 of wiki 1.1.0 → 1.0.0/))
   await (await v.enabledButton('Roll back')).click()
   await expect.poll(async () => (await api('GET', '/addon-charts/wiki')).body).toMatchObject({ phase: 'Ready', deployedVersion: '1.0.0' })
 })

@@ -18,8 +18,16 @@ function accessText({ access, roles = [] }: AddonRoute): string {
   return access === 'Public' ? 'Anyone, without sign-in' : 'Any signed-in user'
 }
 
+type RouteFacts = Record<string, string | undefined>
+
+/** Splits a route's facts into those about who can open the addon, and zae's own wiring. */
+export function splitRouteFacts(route: AddonRoute | undefined): { access: RouteFacts; wiring: RouteFacts } {
+  const { Mode, 'OpenID Connect callbacks': callbacks, 'User header': header, ...access } = routeFacts(route)
+  return { access, wiring: { Mode, 'OpenID Connect callbacks': callbacks, 'User header': header } }
+}
+
 /** Describes a route as labeled facts. */
-export function routeFacts(route: AddonRoute | undefined): Record<string, string | undefined> {
+export function routeFacts(route: AddonRoute | undefined): RouteFacts {
   if (!route) return {}
   if (!isIsolated(route))
     return { Mode: 'Shared: it runs on the portal’s origin and can act as its users', Access: 'Anyone can read its pages, without sign-in' }

@@ -44,7 +44,7 @@ describe('install progress', () => {
         jobs: [{ name: 'migrate', state: 'Complete' }],
       }),
     )
-    expect(await screen.findByText('Ready, waiting for registration')).toBeTruthy()
+    expect(await screen.findByText('Running, waiting for registration')).toBeTruthy()
     act(() => instance.put('example', { registered: true, url: '/apps/example/' }))
     const console = await screen.findByRole('link', { name: 'Open' })
     expect(console.getAttribute('href')).toBe('/apps/example/')

@@ -208,7 +208,7 @@ function summaryOf(doc: AddonChart): string | undefined {
       return waiting > 0 ? `Applied, waiting for ${count(waiting, 'component')}` : 'Installing'
     case 'Ready':
       if (doc.registered) return 'Ready and registered'
-      return doc.registrationError ? `Ready, not registered: ${doc.registrationError}` : 'Ready, waiting for registration'
+      return doc.registrationError ? `Ready, not registered: ${doc.registrationError}` : 'Running, waiting for registration'
     case 'Planned':
       return doc.lastAppliedChart ? `${doc.pending ? 'Change planned' : 'Suspended'}; the deployed version is still running` : 'Planned but not installed'
     case 'PlanFailed':

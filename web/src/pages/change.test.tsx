@@ -109,9 +109,9 @@ describe('plan', () => {
     instance.summary = {
       ...cleanSummary,
       entries: [
-        { kind: 'data', place: 'alert', message: 'PVC data moves to <b>/srv</b>' },
-        { kind: 'access', place: 'alert', message: 'anyone can open it' },
-        { kind: 'downtime', place: 'alert', message: 'example stops first' },
+        { kind: 'data', place: 'alert', alert: 'Data at risk', message: 'PVC data moves to <b>/srv</b>' },
+        { kind: 'access', place: 'alert', alert: 'Wider access', message: 'anyone can open it' },
+        { kind: 'downtime', place: 'alert', alert: 'Downtime', message: 'example stops first' },
         { kind: 'other', place: 'row', message: 'rolls its pods' },
         { kind: 'other', place: 'from-a-newer-server', message: 'generates config.key' },
         { kind: 'warning', place: 'unchanged', message: 'no probe' },
@@ -121,7 +121,7 @@ describe('plan', () => {
     visit(instance, { page: 'plan', name: 'example' })
     await waitForPage('Plan for example 1.0.0 → 1.3.0')
     expect([...document.querySelectorAll('.plan-alerts :is(.notice-title, li)')].map((e) => e.textContent.trim())).toEqual([
-      'Data loss',
+      'Data at risk',
       'PVC data moves to <b>/srv</b>',
       'Wider access',
       'Anyone can open it',
@@ -257,15 +257,16 @@ describe('plan', () => {
     expect(alert.textContent).toContain('Look at it again')
   })
 
-  it('confirms deletions, defaulting to Cancel', async () => {
-    const data = [{ kind: 'PersistentVolumeClaim', name: 'data' }]
-    planned({ ...clean, changes: { removed: data }, deletesData: data })
+  it('confirms a risk to data, defaulting to Cancel', async () => {
+    const message = 'PVC data is no longer mounted'
+    instance.summary = { entries: [{ kind: 'data', place: 'alert', alert: 'Data at risk', confirm: true, message }] }
+    planned()
     visit(instance, { page: 'plan', name: 'example' })
     await screen.findByRole('region', { name: 'Images and ports table' })
     await ready()
     fireEvent.click(install())
-    const dialog = screen.getByRole('dialog', { name: 'Delete objects of example?' })
-    expect(dialog.textContent).toContain('PersistentVolumeClaim/data: its data may be deleted')
+    const dialog = screen.getByRole('dialog', { name: 'Confirm the plan for example' })
+    expect(dialog.textContent).toContain(message)
     expect(
       within(dialog)
         .getAllByRole('button')

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useLayoutEffect, useState, useSyncExternalStore
 import { asApiError, type ApiError } from '../api/problem'
 import type { AddonChart, Change } from '../api/types'
 import { boundService } from '../flow/binding'
-import { applyChange, canRebase, originOf, rebase } from '../flow/draft'
+import { applyChange, canRebase, originOf, rebase, type Draft } from '../flow/draft'
 import { useDraft, useReloadableDraft, useUnloadWarning } from '../flow/draft-context'
 import { useFocusInView } from '../flow/focus-in-view'
 import { installReviewed, installVerb, saveDraft } from '../flow/install'
@@ -38,7 +38,7 @@ export default function ChangePage({ name, mode }: { name: string; mode: Mode })
   return (
     <>
       <PageHeader
-        title={mode === 'values' ? `Values for ${name}` : `Plan for ${name}`}
+        title={titleOf(name, mode, draft)}
         versions={versions}
         pageKey={`${mode}/${name}`}
         back={isNew ? { to: originOf(draft), text: draft.catalog?.name ?? 'Add an addon' } : { to: { page: 'addon', name }, text: name }}
@@ -61,6 +61,17 @@ export default function ChangePage({ name, mode }: { name: string; mode: Mode })
       )}
     </>
   )
+}
+
+function titleOf(name: string, mode: Mode, draft: Draft | undefined): string {
+  if (mode === 'values') return `Values for ${name}`
+  const revision = draft?.rollback?.target?.revision
+  return revision ? `Plan for revision ${revision} of ${name}` : `Plan for ${name}`
+}
+
+function atomicLabel(stored: AddonChart | undefined, draft: Draft | undefined): string {
+  if (!stored?.lastAppliedChart) return 'Remove it if it fails'
+  return draft?.rollback ? 'Return to the current revision if it fails' : 'Roll back if it fails'
 }
 
 function Loading() {
@@ -317,7 +328,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
           ) : null}
           {doc?.features?.includes('atomic') ? (
             <Checkbox
-              label={stored?.lastAppliedChart ? 'Roll back if it fails' : 'Remove it if it fails'}
+              label={atomicLabel(stored, draft)}
               checked={atomic}
               disabled={frozen !== undefined}
               onChange={(e) => setAtomic(e.target.checked)}

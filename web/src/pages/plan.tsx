@@ -3,7 +3,7 @@ import type { AddonChart, Change, ObjectDiff, Plan, Workload } from '../api/type
 import { chartFailed, countBlockers } from '../flow/plan-errors'
 import { describeReference } from '../flow/reference'
 import { entriesAt, sortObjects, nameOf, versionChange } from '../flow/plan-rows'
-import { routeFacts } from '../flow/route'
+import { routeFacts, splitRouteFacts } from '../flow/route'
 import { Badge, Card, count, Fold, Notice, Table, Facts } from '../ui'
 import { sanitize, sentence } from '../ui/text'
 import { ReleaseNotes, signerOf } from './chart-facts'
@@ -43,15 +43,15 @@ export function PlanView({ doc, diff, onChange, children }: Props) {
 
 /** Describes a new addon, or what is new for a deployed one. */
 function Overview({ doc, plan, onChange }: { doc: AddonChart; plan: Plan; onChange: Props['onChange'] }) {
-  const { chart = {}, route } = plan
+  const { chart = {} } = plan
   const isNew = !doc.lastAppliedChart
   const appVersion = sanitize(doc.planSummary?.appVersion ?? chart.appVersion ?? '')
   // A refused plan may not have rendered the application's image.
   const appChanges = countBlockers(plan) === 0 && doc.appVersion !== undefined && appVersion !== '' && doc.appVersion !== appVersion
   const facts = isNew
-    ? { Version: appVersion || chart.version, Address: route?.url && <code>{route.url}</code> }
+    ? { Version: appVersion || chart.version, ...applicationFacts(doc, plan) }
     : { Application: appChanges && sanitize(`${doc.appVersion} → ${appVersion}`) }
-  const notes = entriesAt(doc, 'note')
+  const notes = entriesAt(doc, 'note').filter((entry) => entry.kind !== 'access' || !accessInOverview(doc))
   const warnings = entriesAt(doc, 'warning')
   const hasFacts = isNew || appChanges
   if (!hasFacts && notes.length + warnings.length === 0 && !doc.releaseNotes?.length) return null
@@ -74,6 +74,21 @@ function Overview({ doc, plan, onChange }: { doc: AddonChart; plan: Plan; onChan
   )
 }
 
+/** Whether the overview lists who can open the addon. It does for a new one, unless an alert says so. */
+function accessInOverview(doc: AddonChart): boolean {
+  return !doc.lastAppliedChart && !entriesAt(doc, 'alert').some((entry) => entry.kind === 'access')
+}
+
+function applicationFacts(doc: AddonChart, { route, workloads = [], volumes = [] }: Plan) {
+  const images = [...new Set(workloads.flatMap((workload) => workload.images ?? []))]
+  return {
+    Address: route?.url && <code>{route.url}</code>,
+    ...(accessInOverview(doc) ? splitRouteFacts(route).access : {}),
+    Images: images.length > 0 && <code>{sanitize(images.join(', '))}</code>,
+    Volumes: sanitize(volumes.map(({ name, size }) => `${name} (${size})`).join(', ')),
+  }
+}
+
 function Details({ doc, plan: { chart = {}, route } }: { doc: AddonChart; plan: Plan }) {
   const unchanged = entriesAt(doc, 'unchanged')
   const facts = {
@@ -81,7 +96,7 @@ function Details({ doc, plan: { chart = {}, route } }: { doc: AddonChart; plan: 
     'Chart version': chart.version || doc.chart.version,
     Digest: chart.digest && <code>{chart.digest}</code>,
     'Signed by': signerOf(chart.signature),
-    ...routeFacts(route),
+    ...(accessInOverview(doc) ? splitRouteFacts(route).wiring : routeFacts(route)),
   }
   const contents = ['Chart', chart.digest && 'digest', route && 'access', unchanged.length > 0 && count(unchanged.length, 'unchanged warning')]
   return (

@@ -45,7 +45,7 @@ it('lets the server choose the revision to roll back to', async () => {
   await screen.findByText('Addon example has no previous healthy revision')
   await click('Close')
   await selectAction('example', 'Roll back')
-  await waitForPage('Plan for example')
+  await waitForPage('Plan for revision 1 of example')
   await click('Roll back')
   await waitForPage('example')
   expect(instance.requests.filter((r) => r.path.endsWith('/rollback')).map((r) => r.query)).toEqual(['', ''])
