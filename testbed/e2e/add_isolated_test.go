@@ -16,7 +16,7 @@ func TestAdd_IsolatedWithOwnService(t *testing.T) {
 	h.must(h.StartFakePostgresOperator(t.Context()))
 	add := []string{"addon", "add", h.ref("feeds"), "--version", "1.0.0", "--create-services"}
 
-	h.checkOutput(h.zae(0, append(add, "--dry-run")...), `(?s)install +\S*cloudnative-pg.*Plan for feeds.*public paths +/v1`)
+	h.checkOutput(h.zae(0, append(add, "--dry-run")...), `(?s)Plan for feeds.*public paths +/v1.*installs [^\n]*cloudnative-pg`)
 	if got := h.kubectl("get", "zaddon,postgresclusters", "-o", "name"); got != "" {
 		t.Fatalf("the dry run created %s", got)
 	}

@@ -13,6 +13,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/kube/certmanager"
 	"zaentrum.io/zae/internal/operator/addon/hosts"
 )
@@ -65,10 +66,11 @@ func (r *reconciler) setCertificateCondition(s *v1alpha1.ZaentrumAddonStatus, a 
 	setCondition(s, a, v1alpha1.ConditionCertificateReady, c, metav1.NewTime(r.now()))
 }
 
-// certificateEffects announces an addon's certificate in the plan that isolates it.
-func (r *reconciler) certificateEffects(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) []string {
+// addCertificateEffect announces an addon's certificate in the plan that isolates it.
+func (r *reconciler) addCertificateEffect(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) {
 	if r.hosts == nil || p.Blocked() || !p.PlannedRoute().Isolated() || a.DeployedRoute().Isolated() {
-		return nil
+		return
 	}
-	return []string{r.hosts.Host(a.Name) + " gets a certificate; with a public CA, this name becomes public in certificate logs"}
+	text := r.hosts.Host(a.Name) + " gets a certificate; with a public CA, this name becomes public in certificate logs"
+	plan.Add(p.Plan, text, v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: v1alpha1.DetailCertificate})
 }

@@ -12,6 +12,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/operator/addon/netpol"
@@ -131,30 +132,30 @@ func (r *reconciler) releaseOrphanedPolicies(ctx context.Context, key types.Name
 // sharedAccess describes what an addon loses with its isolation.
 const sharedAccess = "the access rule no longer applies: anyone can read the addon's pages without sign-in, and any signed-in user can call its API"
 
-// policyEffects describes how a plan changes the addon's policies.
-func policyEffects(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) (effects []string) {
+// addPolicyEffects describes how a plan changes the addon's policies.
+func addPolicyEffects(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) {
 	if p.Blocked() {
-		return nil
+		return
 	}
 	vpn, ingress := "NetworkPolicy/"+v1alpha1.VPNPolicyName(a.Name), "NetworkPolicy/"+v1alpha1.IngressPolicyName(a.Name)
 	switch desired := netpol.UsesVPN(p.Objects); {
 	case desired == netpol.UsesVPN(p.Observed.Owned):
 	case desired:
-		effects = append(effects, vpn+" allows VPN pods to connect only to destinations inside the cluster")
+		p.Plan.Effects = append(p.Plan.Effects, vpn+" allows VPN pods to connect only to destinations inside the cluster")
 	default:
-		effects = append(effects, vpn+" is deleted: no pod uses the VPN any more")
+		p.Plan.Effects = append(p.Plan.Effects, vpn+" is deleted: no pod uses the VPN any more")
 	}
 	switch desired, deployed := p.PlannedRoute(), a.DeployedRoute(); {
 	case !desired.Isolated() && deployed.Isolated():
-		effects = append(effects, ingress+" is deleted: every pod can connect to the addon, and any signed-in user can call its API")
+		p.Plan.Effects = append(p.Plan.Effects, ingress+" is deleted: every pod can connect to the addon, and any signed-in user can call its API")
 	case !desired.Isolated(), deployed.Isolated() && slices.EqualFunc(desired.Peers, deployed.Peers, samePeer):
 	case len(desired.Peers) == 0:
-		effects = append(effects, ingress+" admits only zae's API server and the addon's own pods")
+		detail := v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: v1alpha1.DetailIsolated}
+		plan.Add(p.Plan, ingress+" admits only zae's API server and the addon's own pods", detail)
 	default:
-		effects = append(effects, ingress+" admits only zae's API server, the addon's own pods and the listed peers, which can claim to be any user; "+
+		p.Plan.Effects = append(p.Plan.Effects, ingress+" admits only zae's API server, the addon's own pods and the listed peers, which can claim to be any user; "+
 			"to list another addon, select its label "+v1alpha1.LabelAddon)
 	}
-	return effects
 }
 
 func samePeer(a, b v1alpha1.Peer) bool {

@@ -92,7 +92,7 @@ func planOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 	}
 	o.plan.Warnings = append(o.plan.Warnings, ignoredVersionWarning(a, p.Chart.Facts)...)
 	o.plan.Warnings = append(o.plan.Warnings, unknownKeyWarnings(a, o.plan)...)
-	o.plan.Effects = append(o.plan.Effects, policyEffects(a, p)...)
+	addPolicyEffects(a, p)
 	o.noteInheritedRoute(a, p.Checked)
 	p.CompareWithKept(o.plan)
 	if history := a.Status.History; !p.Blocked() {

@@ -319,7 +319,8 @@ func (r *reconciler) planForReview(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	o := previewOutcome(a, previewed)
 	o.markReviewed(a)
 	o.omitFalseDowngrade(a)
-	o.plan.Effects = slices.Concat(o.plan.Effects, r.backupEffects(a, previewed), r.certificateEffects(a, previewed))
+	o.plan.Effects = append(o.plan.Effects, r.backupEffects(a, previewed)...)
+	r.addCertificateEffect(a, previewed)
 	return o, previewed, nil
 }
 
