@@ -483,8 +483,8 @@ it('marks invalid rows', async () => {
   const errors = [
     { path: 'ports[1]', message: 'must be at least 1024' },
     { path: 'headers.b', message: 'must not be empty' },
-    { path: 'name', message: 'does not match the required pattern (pattern)' },
-    { path: 'memory', message: 'does not match the required pattern (pattern)' },
+    { path: 'name', message: 'does not match the required pattern' },
+    { path: 'memory', message: 'does not match the required pattern' },
   ]
   const { user, debounce } = renderForm(addonOf('flat', { inputs, groups: [], values }), { errors })
   const message = (path: string) => control(path).closest('.form-field')?.querySelector('.field-error')?.textContent
