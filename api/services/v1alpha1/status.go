@@ -59,6 +59,10 @@ type ServiceStatus struct {
 
 	// Binding names the connection Secret. The name is the same in every mode.
 	Binding *LocalReference `json:"binding,omitempty"`
+	// Address is the HOST:PORT in the connection Secret. It is not set for an external datastore, whose URI is secret.
+	Address string `json:"address,omitempty"`
+	// DatabaseName is the database at that address, if the datastore has databases.
+	DatabaseName string `json:"databaseName,omitempty"`
 	// Capabilities are the operators that the service needs, in install order.
 	Capabilities []CapabilityState `json:"capabilities,omitempty"`
 	// Datastore is the datastore that the spec selects.

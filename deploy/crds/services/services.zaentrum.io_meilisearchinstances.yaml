@@ -344,6 +344,10 @@ spec:
             description: Status has a default so that kstatus does not report a new
               resource as current before its first reconcile.
             properties:
+              address:
+                description: Address is the HOST:PORT in the connection Secret. It
+                  is not set for an external datastore, whose URI is secret.
+                type: string
               applied:
                 description: |-
                   Applied records the datastore that the connection Secret points to, and everything that must be cleaned up. Objects
@@ -639,6 +643,10 @@ spec:
               dataLossID:
                 description: DataLossID is the value of spec.acceptDataLoss with which
                   a held service continues.
+                type: string
+              databaseName:
+                description: DatabaseName is the database at that address, if the
+                  datastore has databases.
                 type: string
               datastore:
                 description: Datastore is the datastore that the spec selects.

@@ -2,6 +2,7 @@ package service
 
 import (
 	"context"
+	"net"
 	"slices"
 	"strings"
 
@@ -44,6 +45,7 @@ func (p *pass) connect(ctx context.Context) error {
 	p.published = c
 	status.Applied.Target = target
 	status.Binding = &services.LocalReference{Name: name}
+	recordAddress(status, c)
 	p.monitorConnection(c, d.notReady == nil)
 	if d.notReady != nil {
 		return p.diagnose(ctx, d.notReady)
@@ -75,6 +77,16 @@ func (p *pass) observe(ctx context.Context) (c connection.Connection, _ *datasto
 		return c, d, err
 	}
 	return c, d, p.checkReadiness(ctx, d, strings.TrimSuffix(c.Host, "."+p.Service.Namespace+".svc"))
+}
+
+// recordAddress copies nothing from an external URI, because more people can read a status than a Secret.
+func recordAddress(status *services.ServiceStatus, c connection.Connection) {
+	status.Address = ""
+	status.DatabaseName = ""
+	if c.IsInCluster() {
+		status.Address = net.JoinHostPort(c.Host, c.Port)
+		status.DatabaseName = c.Database
+	}
 }
 
 // connectionOf returns the connection of a datastore in the service's namespace.
