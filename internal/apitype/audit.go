@@ -33,6 +33,8 @@ type AuditEntry struct {
 	// One of done, replayed (an idempotent retry), refused (nothing changed), forbidden, dry-run, failed (possibly
 	// applied in part) or begun (in progress or interrupted).
 	Outcome string `json:"outcome"`
+	// Set on a dry run if the next entry is the same request by the same caller, without the dry run.
+	Superseded bool `json:"superseded,omitempty"`
 	// The error code, if the request failed.
 	Code   string `json:"code,omitempty"`
 	Status int    `json:"status,omitempty"`

@@ -161,6 +161,9 @@ func TestServices_MigrationNeedsConfirmation(t *testing.T) {
 	if e := log.Entries[0]; e.Addon != "" || e.Outcome != "done" || log.Entries[1].Outcome != "dry-run" || !cmp.Equal(e.AuditChanges, want) {
 		t.Errorf("audit log: %+v", log.Entries[:2])
 	}
+	if !log.Entries[1].Superseded || log.Entries[2].Superseded {
+		t.Errorf("want only the dry run to be superseded: %+v", log.Entries[1:3])
+	}
 }
 
 func TestServices_DeletionProtection(t *testing.T) {

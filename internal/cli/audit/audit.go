@@ -41,7 +41,7 @@ server made by itself, and every read of logs. TARGET selects an addon by NAME, 
 KIND/NAME or a capability by capabilities/NAME, even if it was removed.
 
 Entries name the inputs that changed, never their values. Changes made with kubectl are not
-included.`,
+included. The dry run that precedes a service's change is listed only with -o.`,
 		Example: `  zae audit
   zae audit example --since 24h
   zae audit postgres/main
@@ -142,6 +142,9 @@ func printTable(a *cmdutil.App, log apitype.Audit) {
 	var t ui.Table
 	t.Header("TIME", "USER", "ACTION", "TARGET", "OUTCOME", "DETAILS")
 	for _, e := range log.Entries {
+		if e.Superseded {
+			continue
+		}
 		t.Row(e.Time.UTC().Format(time.RFC3339), ui.OrDash(cmp.Or(e.User, e.Subject)), cmp.Or(e.Action, e.Verb),
 			ui.OrDash(cmp.Or(e.Addon, e.Resource)), outcome(e), ui.OrDash(e.Summary))
 	}

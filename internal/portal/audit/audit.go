@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -277,7 +278,18 @@ func (a *Logger) List(c *httpx.Call, _ httpx.Empty) (apitype.Audit, error) {
 		}
 		wire.Action = actionOf(e.Verb)
 		wire.Summary = summarize(wire.AuditChanges)
+		if n := len(out.Entries); n > 0 {
+			wire.Superseded = isDryRunOf(wire, out.Entries[n-1])
+		}
 		out.Entries = append(out.Entries, wire)
 	}
 	return out, nil
+}
+
+// isDryRunOf reports whether e only planned the change to a service or capability that next requests.
+func isDryRunOf(e, next apitype.AuditEntry) bool {
+	planned := e.Outcome == string(store.AuditDryRun) && e.Code == "" && next.Outcome != e.Outcome
+	sameCaller := e.Subject == next.Subject && e.Client == next.Client
+	sameChange := e.Resource != "" && e.Resource == next.Resource && e.Verb == next.Verb && slices.Equal(e.Changed, next.Changed)
+	return planned && sameCaller && sameChange
 }

@@ -59,7 +59,11 @@ function Entries({ addon }: { addon: string }) {
             </div>
           }
         >
-          {entries.length > 0 ? <Table label="Audit log" rows={entries} rowKey={(e) => String(e.id)} columns={columns} /> : <p className="soft">No entries</p>}
+          {entries.length > 0 ? (
+            <Table label="Audit log" rows={entries.filter((e) => !e.superseded)} rowKey={(e) => String(e.id)} columns={columns} />
+          ) : (
+            <p className="soft">No entries</p>
+          )}
         </Card>
       )}
     </Loaded>
