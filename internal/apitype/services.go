@@ -28,7 +28,8 @@ type Service struct {
 	// The resource's spec, without managed.overrides.
 	Spec servicesv1.ServiceSpec `json:"spec"`
 	// The resource's status. The phase is Progressing or Deleting until the controller has observed the latest change.
-	Status servicesv1.ServiceStatus `json:"status"`
+	Status  servicesv1.ServiceStatus `json:"status"`
+	Summary *ServiceSummary          `json:"summary,omitempty"`
 }
 
 // ID returns KIND/NAME.

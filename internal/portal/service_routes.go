@@ -10,7 +10,7 @@ import (
 
 func (s *Server) serviceRoutes() []route {
 	const service, capability = apitype.PathServices + "/{kind}/{name}", apitype.PathCapabilities + "/{name}"
-	h := &services.Handlers{Cluster: s.cluster, Now: s.o.Now}
+	h := &services.Handlers{Cluster: s.cluster, Now: s.o.Now, ControllerDown: s.monitor.ServicesControllerDown}
 	dryRun := parameter{"dryRun", "Set to true to return the plan and change nothing."}
 	write := []parameter{dryRun, {"confirm", "The confirm value returned by a dry run. Required if the plan deletes data."}}
 	planned := map[int]string{http.StatusOK: "Dry run: shows the plan."}

@@ -32,24 +32,33 @@ func TestServices_Lifecycle(t *testing.T) {
 	h.kubectl("patch", "secret/main-app", "-p", fmt.Sprintf(`{"stringData": {"password": %q}}`, h.canary))
 	pods = h.waitConnection("main-rw", h.canary, pods)
 	h.checkOutput(h.zae(0, "service", "status", "postgres/main", "-o", "json"), `"addon/example"`)
-	h.checkOutput(h.zae(1, "service", "delete", "postgres/main", "--yes"), "in use by addon/example")
+	inUse := h.zae(1, "service", "delete", "postgres/main", "--yes")
+	h.checkOutput(inUse, `\Aerror: .*in use by addon/example`)
+	h.checkOutput(h.zae(3, "capability", "show", "cnpg"), `did you mean cloudnative-pg\?`)
+
+	t.Log("protect the data")
+	h.checkOutput(h.zae(0, "service", "update", "postgres/main", "--deletion-protection", "--yes"), `main\n  update  Cluster/main\n.*\nUnchanged: 2 operators`)
+	h.checkOutput(h.zae(0, "audit", "postgres/main", "--limit", "2"), `DETAILS\n.* done .*\nfor older`)
+	protected := h.zae(1, "service", "update", "postgres/main", "--external", "company-db", "--yes")
+	h.follow(0, h.follow(0, protected, "zae service update", "--yes"), "zae service status")
 
 	t.Log("migrate to an external database")
 	external := url.URL{Scheme: "postgresql", User: url.UserPassword("app", h.canary), Host: "db.example.org:5432", Path: "app"}
 	h.kubectl("create", "secret", "generic", "company-db", "--from-literal=uri="+external.String())
 	version := h.get("secret/company-db", ".metadata.resourceVersion")
 	h.checkOutput(h.zae(1, "service", "update", "postgres/main", "--external", "company-db", "--yes", "--wait"),
-		"Deletes data: Cluster/main", "Cluster/main is kept", "--skip-verify") // no database runs here
+		"deletes the data in Cluster/main", "Cluster/main is kept", "--skip-verify") // no database runs here
 	h.waitConnection("main-rw", h.canary, "")
 	h.checkOutput(h.zae(0, "service", "update", "postgres/main", "--skip-verify", "--yes", "--wait"),
-		"permanently deleted", "not tested", `uninstall +\S*cloudnative-pg`)
+		"deletes the data in Cluster/main", "not tested", `uninstall +\S*cloudnative-pg`)
 	h.waitConnection("db.example.org", h.canary, pods)
 	h.waitOperatorsAbsent()
-	h.checkOutput(h.zae(0, scan...), "cert-manager: absent", "cloudnative-pg: absent")
+	h.checkOutput(h.zae(0, scan...), "cert-manager: absent.*\ncloudnative-pg: absent")
 	h.checkOutput(h.zae(0, "service", "list"), `postgres/main .*external .*addon/example`)
+	h.waitField("postgresclusters/main", ".status.address", "")
 	h.checkNoLeak() // while the service and the addon exist
 
-	h.zae(0, "addon", "remove", "example", "--yes")
+	h.follow(0, inUse, "zae addon remove", "--yes")
 	h.zae(0, "service", "delete", "postgres/main", "--yes", "--wait")
 	h.waitField("secret/main-postgres-connection", ".metadata.name", "")
 	h.waitField("secret/zaentrum-addon-example-bind.postgres.main", ".metadata.name", "")

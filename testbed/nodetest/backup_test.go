@@ -62,7 +62,7 @@ func TestBackup(t *testing.T) {
 	point := now("books")
 	atEnd := insert("books", 3001, 4000) // only in the current WAL file
 	oldArchive := h.get("postgresclusters/books", ".status.backup.archive")
-	run(0, "service status postgres/books", "last backup 20")
+	run(0, "service status postgres/books", "backup 20")
 	run(0, "service delete postgres/books --yes --wait --timeout 4m", "keep PostgresArchive/"+oldArchive+" last backup")
 	run(0, "service backups postgres/books", oldArchive, "Completed")
 
@@ -145,7 +145,7 @@ func TestPostgresChanges(t *testing.T) {
 		h.Errorf("--wait returned with the images %s, want %s", got, ref)
 	}
 	h.kubectl("patch", "postgresclusters/sized", "--type=merge", "-p", `{"spec": {"managed": {"version": null}}}`)
-	h.run(0, "service status postgres/sized --wait", "version "+next)
+	h.run(0, "service status postgres/sized --wait", "PostgreSQL "+next)
 	if got := h.get(cluster, ".spec.imageName"); got != ref {
 		h.Errorf("removing the version changed the image to %s", got)
 	}

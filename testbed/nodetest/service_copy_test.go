@@ -148,7 +148,7 @@ func TestServiceCopy(t *testing.T) {
 
 	w.psql(w.far, "CREATE TABLE occupied ()")
 	before := pod()
-	w.update(1, w.toExternal()+" --copy-data --wait", "stop Addon/ledger", "is not empty")
+	w.update(1, w.toExternal()+" --copy-data --wait", "stops addon/ledger", "is not empty")
 	w.output.WriteString(w.kubectl("get", "jobs,pods", "-o", "yaml") + w.kubectl("logs", "-l", "zaentrum.io/copy="+w.name))
 	if after := pod(); after != before {
 		t.Errorf("the refused copy replaced %s by %s", before, after)

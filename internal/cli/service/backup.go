@@ -80,7 +80,7 @@ func backupState(ctx context.Context, c *client.Client, ref servicesv1.Ref, requ
 	if b := service.Doc.Status.Backup; b == nil || b.Archive != request.Archive {
 		return "", fault.New(fault.Refused, "the backup settings of %s changed before the backup completed", ref).WithHint("%s", statusHint(ref))
 	}
-	return strings.Join(ui.NonEmpty("backup "+request.Name+" is "+string(run.Phase), backupProblem(service.Doc)), "; "), nil
+	return strings.Join(ui.NonEmpty("backup "+request.Name+" is "+string(run.Phase), service.Doc.Summarize().ControllerProblem, backupProblem(service.Doc)), "; "), nil
 }
 
 // backupProblem returns why a service's backups do not work, or "".

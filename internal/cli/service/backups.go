@@ -114,19 +114,3 @@ func restoreText(s apitype.Service) string {
 	}
 	return ""
 }
-
-// addBackupRows adds the state of a service's backups and restore to its status.
-func addBackupRows(a *cmdutil.App, t *ui.Table, s apitype.Service) {
-	t.Field("restored from", restoreText(s))
-	b := s.Spec.Backup
-	if b == nil || (modeText(s) != string(servicesv1.ModeManaged) && s.Status.Backup == nil) {
-		return
-	}
-	t.Row("backups", b.Destination+", schedule "+b.Schedule+", retention "+b.Retention)
-	status := cmp.Or(s.Status.Backup, &servicesv1.BackupStatus{})
-	t.Field("archive", status.Archive)
-	t.Row("last backup", cmp.Or(a.Since(status.LastSuccessfulAt), "none yet"))
-	if problem := backupProblem(s); problem != "" {
-		t.Row("backup problem", ui.Style(ui.Bad, problem))
-	}
-}

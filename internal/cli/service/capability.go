@@ -32,7 +32,9 @@ func NewCapability(a *cmdutil.App) *cobra.Command {
 scan uses your kubeconfig; the other commands use the zae server.`,
 		Example: `  zae capability list`,
 	})
-	cmd.AddCommand(newCapabilityList(a), newCapabilityShow(a), newCapabilityClaim(a), newCapabilityHandOver(a), newCapabilityScan(a))
+	existing := func(cmd *cobra.Command) *cobra.Command { return withSuggestions(a, nearestCapabilities, cmd) }
+	cmd.AddCommand(newCapabilityList(a), existing(newCapabilityShow(a)), existing(newCapabilityClaim(a)),
+		existing(newCapabilityHandOver(a)), newCapabilityScan(a))
 	return cmd
 }
 
@@ -63,7 +65,7 @@ func runCapabilityList(ctx context.Context, a *cmdutil.App, output cmdutil.Forma
 	}
 	return a.Print(output, got.Raw, names, func() {
 		if len(states) == 0 {
-			a.Err.Printf("no capabilities found; check that the services controller is running\n")
+			a.Err.Notef("no capabilities found; %s", controllerHint)
 			return
 		}
 		printCapabilities(a.Out, states)

@@ -24,7 +24,8 @@ func newCapabilityScan(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "scan",
 		Short: "detect the operators in a cluster, without changing it",
-		Long: `Show which operators zae would install or adopt in a cluster, and the evidence for each verdict.
+		Long: `Show which operators zae would install or adopt in a cluster, and the evidence for those that it
+finds. With -o json, the output also has the evidence for absent operators.
 
 The scan uses your kubeconfig, writes nothing, and does not need zae in the cluster. It reads CRDs,
 workloads and Helm release Secrets. If a read fails, so does the scan.`,
@@ -71,9 +72,12 @@ func printVerdict(p *ui.Printer, s capability.Status) {
 		capability.Indeterminate: "zae does nothing until this is resolved",
 	}
 	p.Printf("%s: %s (%s)\n", ui.Style(ui.Strong, s.Name), string(s.Provenance), consequence[s.Provenance])
+	if s.Provenance == capability.Absent && s.Reason == capability.ReasonNotInstalled && len(s.Warnings) == 0 {
+		return
+	}
 	t := ui.Table{Indent: "  ", MinWidths: []int{len("installed")}}
 	t.Field("installed", s.InstalledChartVersion)
-	if !s.Ready && s.Provenance != capability.Absent {
+	if !s.Ready && s.Reason != capability.ReasonNotInstalled {
 		t.Row(ui.Style(ui.Changed, "not ready"), cmp.Or(s.Message, s.Reason))
 	}
 	t.Field("watches", s.WatchNamespaces...)

@@ -2,6 +2,7 @@ package service
 
 import (
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -88,9 +89,10 @@ func TestPlan_EveryFieldHasAnEffect(t *testing.T) {
 					t.Errorf("%s: the %s output omits %s:\n%s", kind, format, path, out)
 				}
 			}
-			heading := map[string]string{"data": "Deletes data:", "access": "Access: any pod"}[want.kind]
-			if !seen[path] && !strings.HasPrefix(outputs["text"], "Plan for main\n  "+heading) {
-				t.Errorf("%s %s: want %q first in:\n%s", kind, path, heading, outputs["text"])
+			heading := map[string]string{"data": "Data at risk\n  deletes the ", "access": "Wider access\n  any pod"}[want.kind]
+			last := regexp.MustCompile(heading + `.*\n( .*\n)*$`)
+			if !seen[path] && !last.MatchString(outputs["text"]) {
+				t.Errorf("%s %s: want %q last in:\n%s", kind, path, heading, outputs["text"])
 			}
 			seen[path] = true // the kind of effect is that of the first kind of service with the field
 		}

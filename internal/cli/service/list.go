@@ -59,8 +59,8 @@ func runList(ctx context.Context, a *cmdutil.App, output cmdutil.Format) error {
 func listTable(list apitype.ServiceList) (t ui.Table) {
 	t.Header("SERVICE", "MODE", "PHASE", "USED BY", "MESSAGE")
 	for _, s := range list.Services {
-		message := strings.Join(ui.NonEmpty(s.Status.Message, connectionProblem(s), backupProblem(s)), "; ")
-		t.Row(s.ID(), modeText(s), phaseText(s.Status.Phase), listText(s.Status.UsedBy), ui.OrDash(message))
+		message := strings.Join(ui.NonEmpty(s.Summarize().ControllerProblem, s.Status.Message, connectionProblem(s), backupProblem(s)), "; ")
+		t.Row(s.ID(), modeText(s), styledState(s), listText(s.Status.UsedBy), ui.OrDash(message))
 	}
 	return t
 }

@@ -1,7 +1,6 @@
 package service
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -11,7 +10,6 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/service/serviceplan"
@@ -42,6 +40,10 @@ func (f *writeFlags) connect(ctx context.Context, a *cmdutil.App) (*client.Clien
 
 // review prints a plan and returns nil if it may be applied. To confirm data loss, the user types id.
 func (f *writeFlags) review(ctx context.Context, a *cmdutil.App, id string, plan serviceplan.Plan, fields []apitype.FieldChange) error {
+	refusal := refusalOf(id, plan)
+	if refusal != nil && !f.dryRun {
+		return refusal
+	}
 	to := a.Out
 	if f.output != cmdutil.FormatTable {
 		to = a.Err
@@ -50,63 +52,29 @@ func (f *writeFlags) review(ctx context.Context, a *cmdutil.App, id string, plan
 	switch {
 	case to.Err() != nil:
 		return fault.New(fault.Internal, "cannot print the plan; nothing was changed").WithCause(to.Err())
-	case len(plan.BlockedBy) > 0:
-		return fault.New(fault.PlanBlocked, "service %s is in use by %s", id, fault.JoinFirst(plan.BlockedBy)).
-			WithHint("remove its consumers, or unbind an addon with zae addon upgrade NAME --unbind PATH and wait for its rollout; " +
-				"a required input also needs a new value")
-	case plan.Protected:
-		return fault.New(fault.PlanBlocked, "service %s has deletion protection, and this change deletes its data", id).
-			WithHint("run zae service update %s with --deletion-protection=false, or with --deletion-policy Retain to keep the data", id)
+	case refusal != nil:
+		return refusal
 	case f.yes || f.dryRun:
 		return context.Cause(ctx)
-	case plan.DeletesData:
+	case plan.DeletesData, slices.ContainsFunc(plan.Effects, func(e effect.Effect) bool { return e.Confirm }):
 		return a.ConfirmDataLoss(ctx, id)
 	default:
 		return a.Confirm(ctx, "Apply this plan?")
 	}
 }
 
-var actionRoles = map[serviceplan.Action]ui.Role{
-	serviceplan.Install: ui.Good, serviceplan.Create: ui.Good,
-	serviceplan.Update: ui.Changed, serviceplan.HandOver: ui.Changed, serviceplan.Wait: ui.Changed,
-	serviceplan.Stop: ui.Changed, serviceplan.Copy: ui.Good, serviceplan.Start: ui.Good, serviceplan.Rotate: ui.Changed, serviceplan.Restart: ui.Changed,
-	serviceplan.Delete: ui.Bad, serviceplan.Uninstall: ui.Bad,
-}
-
-func printPlan(p *ui.Printer, id string, plan serviceplan.Plan, fields []apitype.FieldChange) {
-	p.Printf("%s\n", ui.Style(ui.Strong, "Plan for "+id))
-	if len(plan.Data) > 0 {
-		p.Printf("  %s %s\n", ui.Style(ui.Bad, "Deletes data:"), strings.Join(plan.Data, ", "))
-	}
-	for _, e := range plan.Effects { // the steps and settings show the other kinds
-		switch {
-		case e.Kind == effect.Data && !slices.Contains(plan.Data, e.Subject):
-			p.Printf("  %s %s\n", ui.Style(ui.Bad, "Deletes data:"), e.Message)
-		case e.Kind == effect.Access:
-			p.Printf("  %s %s\n", ui.Style(ui.Changed, "Access:"), e.Message)
+// refusalOf returns why the server would refuse a plan, or nil.
+func refusalOf(id string, plan serviceplan.Plan) error {
+	if len(plan.BlockedBy) > 0 {
+		inUse := fault.New(fault.PlanBlocked, "service %s is in use by %s", id, fault.JoinFirst(plan.BlockedBy))
+		if addon, isAddon := strings.CutPrefix(plan.BlockedBy[0], serviceplan.AddonPrefix); isAddon {
+			return inUse.WithHint("upgrade %[1]s with --unbind and wait for its rollout, or remove it: zae addon remove %[1]s", addon)
 		}
+		return inUse.WithHint("switch %[1]s to another service, or delete it: zae service delete %[1]s", plan.BlockedBy[0])
 	}
-	steps := ui.Table{Indent: "  "}
-	for _, s := range plan.Steps {
-		var detail any = s.Detail
-		switch {
-		case s.DeletesData && (s.Kind == serviceplan.KindClickHouse || s.Kind == serviceplan.KindKeeper):
-			detail = ui.Style(ui.Bad, "its volumes are left behind")
-		case s.DeletesData:
-			detail = ui.Style(ui.Bad, "its data is permanently deleted")
-		}
-		steps.Row(ui.Style(actionRoles[s.Action], string(s.Action)), s.Kind+"/"+s.Name, detail)
+	if plan.Protected {
+		return fault.New(fault.PlanBlocked, "service %s has deletion protection, and this change deletes its data", id).
+			WithHint("set the deletion policy to Retain to keep the data, or turn the protection off: zae service update %s --deletion-protection=false", id)
 	}
-	steps.Print(p)
-	if len(fields) > 0 {
-		p.Printf("%s\n", ui.Style(ui.Strong, "Settings"))
-		settings := ui.Table{Indent: "  "}
-		for _, f := range fields {
-			settings.Row(f.Path, strings.Join(ui.NonEmpty(f.From, cmp.Or(f.To, "not set")), " → "))
-		}
-		settings.Print(p)
-	}
-	for _, warning := range plan.Warnings {
-		p.Warnf("%s", warning)
-	}
+	return nil
 }

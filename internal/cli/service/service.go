@@ -2,12 +2,14 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 )
@@ -24,7 +26,9 @@ To connect an addon, pass --bind PATH=KIND/NAME to zae addon add or zae addon up
 		Example: `  zae service list
   zae service create postgres/main --storage 10Gi`,
 	})
-	cmd.AddCommand(newCreate(a), newList(a), newStatus(a), newUpdate(a), newRotate(a), newBackup(a), newBackups(a), newDelete(a))
+	existing := func(cmd *cobra.Command) *cobra.Command { return withSuggestions(a, nearestServices, cmd) }
+	cmd.AddCommand(newCreate(a), newList(a), existing(newStatus(a)), existing(newUpdate(a)), existing(newRotate(a)),
+		existing(newBackup(a)), newBackups(a), existing(newDelete(a)))
 	return cmd
 }
 
@@ -43,15 +47,16 @@ func withRef(cmd *cobra.Command, run func(context.Context, servicesv1.Ref) error
 
 func statusHint(ref servicesv1.Ref) string { return "to check: zae service status " + ref.String() }
 
-func phaseText(phase servicesv1.Phase) ui.Styled {
-	switch phase {
-	case servicesv1.PhaseReady:
-		return ui.Style(ui.Good, string(phase))
-	case servicesv1.PhaseBlocked:
-		return ui.Style(ui.Bad, string(phase))
-	default:
-		return ui.Style(ui.Changed, string(phase))
-	}
+const controllerHint = "check the controller: kubectl get deploy,pod -A -l app.kubernetes.io/name=zae-services"
+
+var stateRoles = map[string]ui.Role{
+	string(servicesv1.PhaseReady): ui.Good, string(servicesv1.PhaseBlocked): ui.Bad,
+	servicesv1.ConditionDegraded: ui.Bad, servicesv1.ConditionUnavailable: ui.Bad,
+}
+
+func styledState(s apitype.Service) ui.Styled {
+	state := s.Summarize().State
+	return ui.Style(cmp.Or(stateRoles[state], ui.Changed), state)
 }
 
 func listText(items []string) string { return ui.OrDash(strings.Join(items, ", ")) }

@@ -10,6 +10,7 @@ import (
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/service/serviceplan"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -25,7 +26,7 @@ var specFlags = []struct {
 	{name: "datastore-name", path: "managed.name", usage: "`NAME` of the managed datastore; changing it migrates to a new one"},
 	{name: "version", path: "managed.version", usage: "`VERSION` of the datastore, such as 17.5"},
 	{name: "instances", path: "managed.instances", usage: "`NUMBER` of replicas"},
-	{name: "storage", path: "managed.storage", usage: "volume `SIZE` per replica, such as 10Gi"},
+	{name: "storage", path: "managed.storage", usage: "volume `SIZE` per replica, such as 10Gi (initially " + serviceplan.DefaultStorage + ")"},
 	{name: "storage-class", path: "managed.storageClass", usage: "storage `CLASS` of the volumes"},
 	{name: "locale", path: "managed.locale", usage: "`LOCALE` of a new postgres database, such as de-DE or C (default C.UTF-8)"},
 	{name: "extensions", path: "managed.extensions", usage: "comma-separated `NAMES` of the extensions to create in a postgres database"},

@@ -65,14 +65,16 @@ func (g *progress) update(s apitype.Service) {
 	}
 }
 
+const continues = "the controller continues in the background; "
+
 // explain adds the last state and a hint to the error of a wait that timed out or was interrupted.
 func (f *waitFlags) explain(ctx context.Context, err error, view *progress, hint string) error {
 	switch {
 	case errors.Is(err, watch.ErrTimeout):
 		return fault.New(fault.NotReady, "timed out after %s: %s", f.timeout, cmp.Or(view.shown, "the status was not read")).
-			WithHint("the controller continues in the background; %s", hint)
+			WithHint("%s", hint)
 	case err != nil && ctx.Err() != nil:
-		return fault.From(err).WithHint("the controller continues in the background; %s", hint)
+		return fault.From(err).WithHint("%s", hint)
 	}
 	return err
 }
@@ -81,7 +83,7 @@ func (f *waitFlags) explain(ctx context.Context, err error, view *progress, hint
 func (f *waitFlags) poll(ctx context.Context, a *cmdutil.App, hint string, check func() (state string, err error)) error {
 	view := newProgress(a, a.Err)
 	_, err := watch.Until(ctx, a, f.timeout, view.print, check)
-	return f.explain(ctx, err, view, hint)
+	return f.explain(ctx, err, view, continues+hint)
 }
 
 type serviceResponse = client.Response[apitype.Service]
@@ -93,14 +95,23 @@ func getter(c *client.Client, ref servicesv1.Ref) func(context.Context) (*servic
 // follow reports the states of a service until observe returns true or an error.
 func (f *waitFlags) follow(ctx context.Context, a *cmdutil.App, c *client.Client, ref servicesv1.Ref, observe func(apitype.Service) (bool, error)) error {
 	view := newProgress(a, a.Err)
+	var last apitype.Service
 	err := watch.Poll(ctx, a, f.timeout, getter(c, ref), func(got *serviceResponse) (bool, error) {
 		done, err := observe(got.Doc)
 		if !done || a.Err.Events != nil { // the command's result already reports the last state
 			view.update(got.Doc)
 		}
+		stopped := got.Doc.Summarize().ControllerProblem != "" && last.Summarize().ControllerProblem == ""
+		if stopped && !done { // the wait goes on, because the controller may be restarting
+			a.Err.Notef("%s", controllerHint)
+		}
+		last = got.Doc
 		return done, err
 	})
-	return f.explain(ctx, err, view, statusHint(ref))
+	if last.Status.ObservedGeneration < last.Generation || last.Summarize().ControllerProblem != "" {
+		return f.explain(ctx, err, view, controllerHint)
+	}
+	return f.explain(ctx, err, view, continues+statusHint(ref))
 }
 
 // waitReady waits until the service is Ready. It fails early if the service stays Blocked, which needs action from the
@@ -134,5 +145,6 @@ func (f *waitFlags) waitDeleted(ctx context.Context, a *cmdutil.App, c *client.C
 }
 
 func stateText(s apitype.Service) string {
-	return strings.Join(ui.NonEmpty(s.ID()+" is "+string(s.Status.Phase), s.Status.Message), ": ")
+	summary := s.Summarize()
+	return strings.Join(ui.NonEmpty(s.ID()+" is "+summary.State, cmp.Or(summary.ControllerProblem, s.Status.Message)), ": ")
 }

@@ -104,7 +104,7 @@ func (p *Plan) addLastBackup(s *services.Service, cluster string, archives []ser
 		return a.Spec.Service == s.Name && a.Spec.Cluster == cluster && a.Status.LastSuccessfulAt != nil && current
 	})
 	if i < 0 {
-		p.warn("zae has no backup of %s/%s, apart from any backups of its addons", KindCluster, cluster)
+		p.risk("zae has no backup of %s/%s, apart from any backups of its addons", KindCluster, cluster)
 		return
 	}
 	archive := archives[i]
@@ -112,9 +112,9 @@ func (p *Plan) addLastBackup(s *services.Service, cluster string, archives []ser
 	p.Steps = append(p.Steps, Step{Action: Keep, Kind: KindArchive, Name: archive.Name, Detail: fmt.Sprintf(
 		"last backup %s ago (%s), in %s", duration.HumanDuration(now.Sub(last)), formatTime(metav1.NewTime(last)), archive.Spec.Destination)})
 	if c := meta.FindStatusCondition(s.Status.Conditions, services.ConditionBackedUp); archive.Status.ClosedAt != nil {
-		p.warn("writes since %s are not backed up", formatTime(*archive.Status.ClosedAt))
+		p.risk("writes since %s are not backed up", formatTime(*archive.Status.ClosedAt))
 	} else if c != nil && c.Status != metav1.ConditionTrue && c.Reason != services.ReasonNoBackupYet {
-		p.warn("recent writes may not be backed up: %s", c.Message)
+		p.risk("recent writes may not be backed up: %s", c.Message)
 	}
 }
 
@@ -176,7 +176,7 @@ func (p *Plan) checkArchive(s *services.Service, archive services.PostgresArchiv
 func (p *Plan) addBackupSettings(current, desired *services.Service, now metav1.Time) error {
 	from, to := cmp.Or(current, &services.Service{}).Spec.Backup, desired.Spec.Backup
 	if current != nil && BacksUp(current) && desired.Mode() != services.ModeManaged {
-		p.warn("backups end when the consumers switch, because zae backs up only managed databases; existing backups are kept, and no longer expire")
+		p.warn("backups end when the consumers switch; existing ones stay, and do not expire")
 	}
 	if to != nil && desired.Mode() == services.ModeManaged && (from == nil || from.ObjectStorage != to.ObjectStorage) {
 		p.Steps = append(p.Steps, Step{Action: Use, Kind: KindSecret, Name: to.SecretName, Detail: "backs up to " + to.Destination + " at " + cmp.Or(to.Endpoint, "Amazon S3")})
@@ -201,8 +201,6 @@ func (p *Plan) addBackupSettings(current, desired *services.Service, now metav1.
 		p.interrupt("disabling backups restarts PostgreSQL; existing backups are kept, and no longer expire")
 	case !sameArchive(from, to):
 		p.interrupt("a new archive starts with a full backup, and PostgreSQL may restart; existing backups are kept, and no longer expire")
-	case retentionDays(to) < retentionDays(from):
-		p.warn("backups that are only needed to restore a time more than %s ago are permanently deleted", to.Retention)
 	}
 	return nil
 }

@@ -98,18 +98,22 @@ func CheckCopy(current, desired *services.Service) error {
 func (p *planner) copyData(current, desired *services.Service) {
 	from := Applied(current).Target
 	if to := Primary(desired); from != Target(desired) && slices.ContainsFunc(Applied(current).Orphans, to.Is) {
-		p.warn("%s still has its old data, and lacks the writes since the consumers switched to %s; to copy them back, migrate to a new name", to, from.Ref)
+		p.risk("%s still has its old data, and lacks the writes since the consumers switched to %s; to copy them back, migrate to a new name", to, from.Ref)
 	}
 	if !StartsCopy(current, desired) {
 		if Copies(current, from) && !desired.Spec.CopyData && Target(current) == Target(desired) {
-			p.warn("consumers switch from %s to %s; data is not copied", from.Ref, Primary(desired))
+			p.warnNotCopied(current, desired)
 		}
 		return
 	}
 	p.addConsumers(Stop, current, "unavailable until the copy has finished")
-	p.add(Copy, Primary(desired), "from "+from.Ref+"; the new database must be empty; grants to roles that it lacks are not copied")
+	p.add(Copy, Primary(desired), "from "+from.Ref+", into an empty database; roles are not copied")
 	p.addConsumers(Start, current, "with the new connection, or with the old one if the copy fails")
-	p.warn("bound addons are stopped for the whole copy; stop any other client of the database yourself, or the copy fails")
+	if usedBy := current.Status.UsedBy; len(usedBy) > 0 {
+		p.interrupt("stops %s for the whole copy; stop other clients yourself", strings.Join(usedBy, ", "))
+	} else {
+		p.interrupt("stop all clients of the database yourself, or the copy fails")
+	}
 }
 
 // addConsumers adds a step for each consumer of s.

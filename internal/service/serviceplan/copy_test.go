@@ -27,7 +27,7 @@ func TestCopyAndRotation(t *testing.T) {
 	}{
 		"out":                     {published: managed, to: external + copying, want: fmt.Sprintf(copied, "theirs") + ", delete main", absent: "not copied"},
 		"back":                    {published: external, to: managed + copying, want: "create main, " + fmt.Sprintf(copied, "main")},
-		"between managed":         {published: managed, to: "managed: {name: new}" + copying, want: "addons are stopped for the whole copy"},
+		"between managed":         {published: managed, to: "managed: {name: new}" + copying, want: "stops addon/notes for the whole copy"},
 		"to the same Cluster":     {published: managed, to: "mode: adopt, adopt: {name: main}" + copying, want: "hand-over main", absent: "stop"},
 		"added to a held change":  {published: managed, from: external, to: external + copying, want: "copy theirs"},
 		"removed from a held one": {published: managed, from: external + copying, to: external, want: "data is not copied"},

@@ -16,10 +16,15 @@ import (
 // listEffects completes a plan that has its steps. current is nil for a creation, and desired is nil for a deletion.
 func (p *planner) listEffects(current, desired *services.Service) {
 	for _, name := range p.Data {
-		p.Effects = append(p.Effects, effect.DataLoss(name))
+		loss := effect.DataLoss(name)
+		if StartsCopy(current, desired) && name == Applied(current).Ref {
+			loss.Message += ", once it is copied"
+		}
+		p.Effects = append(p.Effects, loss)
 	}
 	if current != nil && desired != nil && shortensRetention(current, desired) {
-		p.Effects = append(p.Effects, effect.Effect{Kind: effect.Data, Subject: "backup.retention", Message: "backups older than " + desired.Spec.Backup.Retention})
+		message := "deletes the backups that are only needed to restore a time more than " + desired.Spec.Backup.Retention + " ago"
+		p.alert(effect.Effect{Kind: effect.Data, Subject: "backup.retention", Message: message})
 	}
 	if current != nil {
 		p.listAccess(current, desired)
@@ -36,7 +41,32 @@ func (p *planner) listEffects(current, desired *services.Service) {
 	if desired != nil {
 		p.listSettings(cmp.Or(current, &services.Service{}).Spec, desired.Spec)
 	}
-	effect.Sort(p.Effects)
+	effect.Classify(p.Effects)
+}
+
+// markImplied marks the operators that the service already uses, and the steps that a copy and its downtime state.
+func (p *planner) markImplied(current, desired *services.Service) {
+	if current == nil {
+		return
+	}
+	var used []services.ObjectReference
+	if NeedsCapability(current) {
+		used = p.operators(current.Kind)
+	}
+	if WantsBackupPlugin(current) {
+		used = append(used, backupPlugin)
+	}
+	if StartsCopy(current, desired) {
+		used = append(used, Primary(desired))
+	}
+	for i, step := range p.Steps {
+		switch step.Action {
+		case Use, Adopt:
+			p.Steps[i].Implied = slices.Contains(used, services.ObjectReference{Kind: step.Kind, Name: step.Name})
+		case Stop, Start:
+			p.Steps[i].Implied = true
+		}
+	}
 }
 
 func shortensRetention(current, desired *services.Service) bool {

@@ -47,6 +47,8 @@ type Step struct {
 	Name        string `json:"name"`
 	Detail      string `json:"detail,omitempty"`
 	DeletesData bool   `json:"deletesData,omitempty"`
+	// Implied marks a step that needs no row: it changes nothing, or another step or an alert states it.
+	Implied bool `json:"implied,omitempty"`
 }
 
 // Plan is the predicted effect of a change.
@@ -61,8 +63,9 @@ type Plan struct {
 	// BlockedBy lists the consumers that prevent a deletion.
 	BlockedBy []string `json:"blockedBy,omitempty"`
 	// Protected is true if deletion protection refuses the change.
-	Protected bool     `json:"protected,omitempty"`
-	Warnings  []string `json:"warnings,omitempty"`
+	Protected bool `json:"protected,omitempty"`
+	// Warnings includes those that are also effects, with the same message.
+	Warnings []string `json:"warnings,omitempty"`
 }
 
 // Compute plans the change from current to desired. current is nil for a creation, and desired is nil for a deletion.
@@ -85,7 +88,7 @@ func Compute(current, desired *services.Service, capabilities []services.Capabil
 		p.BlockedBy = current.Status.UsedBy
 	} else if next.DeletionTimestamp == nil {
 		if !onlyRotates(current, desired) {
-			p.provision(&next)
+			p.provision(current, &next)
 		}
 		if current != nil {
 			p.copyData(current, desired)
@@ -102,6 +105,7 @@ func Compute(current, desired *services.Service, capabilities []services.Capabil
 	}
 	p.Protected = p.DeletesData && next.Spec.DeletionProtection
 	p.addWarnings(current, desired)
+	p.markImplied(current, desired)
 	p.listEffects(current, desired)
 	return p.Plan
 }
@@ -128,9 +132,10 @@ type planner struct {
 func (p *planner) add(action Action, o services.ObjectReference, detail string) {
 	data := action == Delete && IsData(o)
 	if data {
-		p.Data, p.DeletesData = append(p.Data, o.String()), true
+		p.Data = append(p.Data, o.String())
+		p.DeletesData = true
 	}
-	p.Steps = append(p.Steps, Step{action, o.Kind, o.Name, detail, data})
+	p.Steps = append(p.Steps, Step{Action: action, Kind: o.Kind, Name: o.Name, Detail: detail, DeletesData: data})
 }
 
 // operators returns the capabilities of a kind in install order.
@@ -146,12 +151,12 @@ func (p *planner) operators(kind services.Kind) []services.ObjectReference {
 	return out
 }
 
-func (p *planner) provision(s *services.Service) {
+func (p *planner) provision(current, s *services.Service) {
 	switch s.Mode() {
 	case services.ModeAdopt:
-		p.add(Adopt, Primary(s), "zae will not modify or delete it")
+		p.add(Adopt, Primary(s), "zae never changes or deletes it")
 	case services.ModeExternal:
-		p.add(Use, Primary(s), "zae will not modify or delete it")
+		p.add(Use, Primary(s), "zae never changes or deletes it")
 	case services.ModeManaged:
 		for _, o := range p.operators(s.Kind) {
 			p.ensure(o)
@@ -166,21 +171,31 @@ func (p *planner) provision(s *services.Service) {
 			case lost:
 				p.add(Wait, o, "deleted outside zae")
 			case !slices.ContainsFunc(Owned(s), o.Is):
-				p.add(Create, o, settingsOf(s, o))
+				p.add(Create, o, newSettings(nil, s, o))
 			case o.Kind != KindSecret:
-				p.add(Update, o, settingsOf(s, o))
+				p.add(Update, o, newSettings(current, s, o))
 			}
 		}
 	}
 }
 
-// settingsOf describes the settings of a datastore that a chart can request, so that the admin confirms them.
-func settingsOf(s *services.Service, o services.ObjectReference) string {
+// newSettings describes the settings of an object that it did not have before. before is nil for a new object.
+func newSettings(before, s *services.Service, o services.ObjectReference) string {
 	if o != Primary(s) {
 		return ""
 	}
+	settings := settingsOf(s)
+	if before != nil {
+		settings = slices.DeleteFunc(settings, func(setting string) bool { return slices.Contains(settingsOf(before), setting) })
+	} else if size := RequestedSize(s); size != "" {
+		settings = slices.Insert(settings, 0, size)
+	}
+	return strings.Join(settings, "; ")
+}
+
+// settingsOf describes the settings of a datastore that a chart can request, so that the admin confirms them.
+func settingsOf(s *services.Service) (parts []string) {
 	m := managed(s)
-	var parts []string
 	if m.Locale != "" {
 		parts = append(parts, "locale "+m.Locale)
 	}
@@ -190,7 +205,7 @@ func settingsOf(s *services.Service, o services.ObjectReference) string {
 	if m.ConsumersOnly {
 		parts = append(parts, "only its consumers can connect")
 	}
-	return strings.Join(parts, "; ")
+	return parts
 }
 
 func (p *planner) ensure(o services.ObjectReference) {
@@ -204,7 +219,7 @@ func (p *planner) ensure(o services.ObjectReference) {
 	case services.ProvenanceOwned:
 		p.add(Use, o, "already installed by zae")
 	case services.ProvenanceAdopted:
-		p.add(Adopt, o, "already installed; never modified or uninstalled")
+		p.add(Adopt, o, "already installed; zae never changes it")
 	default:
 		p.add(Wait, o, cmp.Or(c.Message, "state unknown; check that the services controller is running"))
 	}
@@ -258,7 +273,7 @@ func (p *planner) release(o services.ObjectReference, resourcesRemain bool) {
 	case resourcesRemain:
 		p.add(Keep, o, "the remaining datastore needs it")
 	default:
-		p.add(Uninstall, o, "unless other resources use it; CRDs are kept")
+		p.add(Uninstall, o, "unless still in use; CRDs stay")
 		delete(p.capabilities, o.Name)
 	}
 }

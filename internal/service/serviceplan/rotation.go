@@ -87,5 +87,5 @@ func (p *planner) rotatePassword(current, desired *services.Service) {
 		warning = "Redis is unavailable until it and its consumers have restarted"
 	}
 	p.addConsumers(Restart, current, "with the new password")
-	p.Warnings = append(p.Warnings, warning)
+	p.interrupt("%s", warning)
 }

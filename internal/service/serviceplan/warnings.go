@@ -3,6 +3,7 @@ package serviceplan
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -30,7 +31,7 @@ func (p *planner) addWarnings(current, desired *services.Service) {
 		return
 	}
 	if acceptsLoss(current, desired) {
-		p.warn("the service continues without the lost or newer data; a recreated database is empty")
+		p.risk("the service continues without the lost or newer data; a recreated database is empty")
 	}
 	shrinks := Smaller(cmp.Or(managed(desired).Storage, DefaultStorage), cmp.Or(managed(current).Storage, DefaultStorage))
 	switch from, to := Primary(current), Primary(desired); {
@@ -39,11 +40,7 @@ func (p *planner) addWarnings(current, desired *services.Service) {
 	case from != to && desired.Spec.CopyData:
 		// The plan of the copy has its own warnings.
 	case from != to && current.Kind.IsDatastore():
-		advice := ""
-		if isManaged && desired.Kind == services.KindPostgres {
-			advice = " unless you pass --copy-data"
-		}
-		p.warn("consumers switch from %s to %s; data is not copied%s", from, to, advice)
+		p.warnNotCopied(current, desired)
 		if !p.DeletesData && desired.Mode() == services.ModeExternal {
 			p.warn("the external URI is not tested before consumers switch, because no data is deleted")
 		}
@@ -57,7 +54,7 @@ func (p *planner) addWarnings(current, desired *services.Service) {
 		p.warnAboutRestart(current, desired)
 	}
 	if p.DeletesData && desired.Spec.SkipVerify && desired.DeletionTimestamp == nil {
-		p.warn("the new datastore is not tested before the existing data is deleted; to keep the data, set the deletion policy to Retain")
+		p.risk("the new datastore is not tested before the existing data is deleted; to keep the data, set the deletion policy to Retain")
 	}
 }
 
@@ -70,10 +67,37 @@ func (p *planner) warnAboutRestart(current, desired *services.Service) {
 	}
 }
 
-// interrupt records a warning that is also an effect, because consumers lose their connections.
+// alert records an effect that the user must not miss. Scripts and older clients find it among the warnings.
+func (p *Plan) alert(e effect.Effect) {
+	p.Warnings = append(p.Warnings, e.Message)
+	p.Effects = append(p.Effects, e)
+	effect.Classify(p.Effects)
+}
+
+// interrupt records that consumers lose their connections.
 func (p *Plan) interrupt(format string, args ...any) {
-	p.warn(format, args...)
-	p.Effects = append(p.Effects, effect.Effect{Kind: effect.Downtime, Message: fmt.Sprintf(format, args...)})
+	p.alert(effect.Effect{Kind: effect.Downtime, Message: fmt.Sprintf(format, args...)})
+}
+
+// risk records a danger to data that does not itself delete any.
+func (p *Plan) risk(format string, args ...any) { p.alert(dataRisk(fmt.Sprintf(format, args...))) }
+
+func dataRisk(message string) effect.Effect {
+	return effect.Effect{Kind: effect.Warning, Alert: effect.AlertData, Message: message}
+}
+
+// warnNotCopied suggests a copy only if it would be accepted.
+func (p *planner) warnNotCopied(current, desired *services.Service) {
+	e := dataRisk("consumers switch to " + Primary(desired).String() + ", and the data is not copied")
+	copying := *desired
+	copying.Spec.CopyData = true
+	hasOldData := slices.ContainsFunc(Applied(current).Orphans, Primary(desired).Is)
+	if CheckCopy(current, &copying) == nil && !hasOldData {
+		e.Hint = "to copy it, pass --copy-data"
+	} else if p.DeletesData {
+		e.Hint = "to keep it, pass --deletion-policy Retain"
+	}
+	p.alert(e)
 }
 
 func (p *planner) warnAboutVersion(current *services.Service, to string) {

@@ -55,8 +55,12 @@ func (h *Handlers) requestOwnership(c *httpx.Call, annotation string, plan owner
 	if err != nil {
 		return out, err
 	}
-	if out.Plan, err = plan(item.Status); err != nil || dryRun || len(out.Plan.Steps) == 0 {
+	if out.Plan, err = plan(item.Status); err != nil {
 		return out, err
+	}
+	out.Plan.Warnings = append(out.Plan.Warnings, h.controllerWarnings(c.Ctx)...)
+	if dryRun || len(out.Plan.Steps) == 0 {
+		return out, nil
 	}
 	out.Request = idempotency.NewSuffix()
 	patch := client.MergeFrom(item.DeepCopy())
@@ -130,5 +134,5 @@ func (h *Handlers) capability(ctx context.Context, name string) (servicesv1.Capa
 			return item, nil
 		}
 	}
-	return servicesv1.Capability{}, fault.New(fault.NotFound, "capability %s not found", name).WithHint("run zae capability list to see the catalog")
+	return servicesv1.Capability{}, fault.New(fault.NotFound, "capability %s not found", name).WithHint("see: zae capability list")
 }

@@ -20,11 +20,13 @@ import (
 type Handlers struct {
 	Cluster *cluster.Client
 	Now     func() time.Time
+	// ControllerDown reports whether the services controller is known to have stopped.
+	ControllerDown func(context.Context) bool
 }
 
 // List serves GET /api/portal/services.
-func (h *Handlers) List(c *httpx.Call, _ httpx.Empty) (apitype.ServiceList, error) {
-	out := apitype.ServiceList{Services: []apitype.Service{}}
+func (h *Handlers) List(c *httpx.Call, _ httpx.Empty) (out apitype.ServiceList, _ error) {
+	var all []*servicesv1.Service
 	for _, kind := range servicesv1.Kinds() {
 		var list unstructured.UnstructuredList
 		list.SetGroupVersionKind(kind.GVK())
@@ -36,10 +38,11 @@ func (h *Handlers) List(c *httpx.Call, _ httpx.Empty) (apitype.ServiceList, erro
 			if err != nil {
 				return out, err
 			}
-			out.Services = append(out.Services, document(s))
+			all = append(all, s)
 		}
 	}
-	return out, nil
+	docs, err := h.documents(c.Ctx, all...)
+	return apitype.ServiceList{Services: docs}, err
 }
 
 // Get serves GET /api/portal/services/{kind}/{name}.
@@ -52,7 +55,11 @@ func (h *Handlers) Get(c *httpx.Call, _ httpx.Empty) (apitype.Service, error) {
 	if err != nil {
 		return apitype.Service{}, err
 	}
-	return document(s), nil
+	docs, err := h.documents(c.Ctx, s)
+	if err != nil {
+		return apitype.Service{}, err
+	}
+	return docs[0], nil
 }
 
 // Read returns a service from the Kubernetes API.
@@ -60,7 +67,7 @@ func (h *Handlers) Read(ctx context.Context, ref servicesv1.Ref) (*servicesv1.Se
 	u := h.object(ref)
 	switch err := h.Cluster.API.Get(ctx, client.ObjectKeyFromObject(u), u); {
 	case cluster.IsObjectMissing(err):
-		return nil, fault.New(fault.NotFound, "service %s not found", ref).WithHint("run zae service list to see all services")
+		return nil, fault.New(fault.NotFound, "service %s not found", ref).WithHint("see: zae service list")
 	case err != nil:
 		return nil, cluster.Services.Fault(err, "get "+ref.Kind.GVR().Resource)
 	}
@@ -83,19 +90,4 @@ func parseRef(kind, name string) (servicesv1.Ref, error) {
 			WithHint("the kind is postgres, clickhouse, redis, meilisearch, gateway or chatui; the name has up to 40 lowercase letters, digits and hyphens, and starts with a letter")
 	}
 	return ref, nil
-}
-
-func document(s *servicesv1.Service) apitype.Service {
-	out := apitype.Service{Kind: s.Kind.Alias(), Name: s.Name, Generation: s.Generation, Spec: *s.Spec.DeepCopy(), Status: s.Status}
-	if out.Spec.Managed != nil {
-		out.Spec.Managed.Overrides = nil
-	}
-	// A stale Ready must not be mistaken for the result of the latest change.
-	if s.Status.ObservedGeneration < s.Generation {
-		out.Status.Phase, out.Status.Message = servicesv1.PhaseProgressing, "waiting for the services controller"
-	}
-	if s.DeletionTimestamp != nil {
-		out.Status.Phase = servicesv1.PhaseDeleting
-	}
-	return out
 }

@@ -118,6 +118,7 @@ func (h *Handlers) attempt(ctx context.Context, m mutation) (out apitype.Service
 	if err := h.planBackups(ctx, &out.Plan, current, desired); err != nil {
 		return out, err
 	}
+	out.Plan.Warnings = append(out.Plan.Warnings, h.controllerWarnings(ctx)...)
 	if m.dryRun {
 		return out, nil
 	}

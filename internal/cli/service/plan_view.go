@@ -1,0 +1,63 @@
+package service
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/base/effect"
+	"zaentrum.io/zae/internal/cli/planview"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/service/serviceplan"
+)
+
+func printPlan(p *ui.Printer, id string, plan serviceplan.Plan, fields []apitype.FieldChange) {
+	p.Printf("%s\n", ui.Style(ui.Strong, "Plan for "+id))
+	var rows []planview.Row
+	unchanged := 0
+	for _, step := range plan.Steps {
+		if !step.Implied {
+			rows = append(rows, planview.Row{Action: string(step.Action), Object: step.Kind + "/" + step.Name, Change: step.Detail})
+		} else if step.Kind == serviceplan.KindCapability {
+			unchanged++
+		}
+	}
+	planview.PrintRows(p, rows)
+	var settings []string
+	for _, f := range fields {
+		settings = append(settings, f.Path+" "+strings.Join(ui.NonEmpty(f.From, cmp.Or(f.To, "not set")), " → "))
+	}
+	if len(settings) > 0 {
+		p.Message(ui.Style(ui.Normal, "Settings:"), strings.Join(settings, ", "))
+	}
+	if unchanged > 0 {
+		p.Printf("Unchanged: %s\n", display.Count(unchanged, "operator"))
+	}
+	planview.PrintEffects(p, "Warnings", plainWarnings(plan))
+	planview.PrintAlerts(p, effectsOf(plan))
+}
+
+// plainWarnings omits the warnings that are also effects.
+func plainWarnings(plan serviceplan.Plan) (warnings []effect.Effect) {
+	for _, message := range plan.Warnings {
+		if !slices.ContainsFunc(plan.Effects, func(e effect.Effect) bool { return e.Message == message }) {
+			warnings = append(warnings, effect.Effect{Message: message})
+		}
+	}
+	return warnings
+}
+
+// effectsOf reports deleted data even if the server is too old to list effects.
+func effectsOf(plan serviceplan.Plan) (effects []effect.Effect) {
+	if len(plan.Effects) > 0 {
+		return plan.Effects
+	}
+	for _, step := range plan.Steps {
+		if step.DeletesData {
+			effects = append(effects, effect.DataLoss(step.Kind+"/"+step.Name))
+		}
+	}
+	return effects
+}

@@ -1,0 +1,57 @@
+package serviceplan
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+)
+
+// SizeText spells out a quantity such as 10Gi. It returns other notations unchanged.
+func SizeText(quantity string) string {
+	for _, unit := range []string{"Mi", "Gi", "Ti"} {
+		if number, found := strings.CutSuffix(quantity, unit); found {
+			return number + " " + unit + "B"
+		}
+	}
+	return quantity
+}
+
+// RequestedSize returns the size that the spec requests for each volume, or "" if something else may decide it.
+func RequestedSize(s *services.Service) string {
+	m := managed(s)
+	hasVolumes := s.Mode() == services.ModeManaged && s.Kind.IsDatastore()
+	fromArchive := s.Spec.Restore != nil && m.Storage == ""
+	if !hasVolumes || fromArchive || m.Overrides != nil {
+		return ""
+	}
+	return SizeText(cmp.Or(m.Storage, DefaultStorage))
+}
+
+// DescribeServer names the datastore that the spec selects, and who manages it.
+func DescribeServer(s *services.Service) string {
+	primary := Primary(s)
+	switch {
+	case s.Mode() == services.ModeExternal:
+		return "external, at the address in " + primary.String()
+	case s.Mode() == services.ModeAdopt:
+		return primary.String() + ", adopted; zae never changes it"
+	case takenOver(s, primary):
+		return primary.String() + ", changed outside zae and no longer managed by it"
+	case !slices.ContainsFunc(Owned(s), primary.Is):
+		return primary.String() + ", which zae has not created yet"
+	}
+	return primary.String() + ", owned by zae"
+}
+
+// DescribeDeletion summarizes the plan for deleting s.
+func DescribeDeletion(s *services.Service) string {
+	switch plan := Compute(s, nil, nil); {
+	case plan.Protected:
+		return "deletion protection keeps its data"
+	case plan.DeletesData:
+		return "deleting the service deletes its data"
+	}
+	return "deleting the service keeps its data"
+}

@@ -1,0 +1,53 @@
+package serviceplan_test
+
+import (
+	"strings"
+	"testing"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/service/serviceplan"
+)
+
+// running returns a service whose spec is in effect.
+func running(t *testing.T, spec string) *services.Service {
+	t.Helper()
+	s := postgres(t, spec)
+	s.Status.Applied = &services.Applied{Target: serviceplan.Target(s), Objects: serviceplan.Desired(s)}
+	return s
+}
+
+func TestDescribe(t *testing.T) {
+	for _, test := range []struct{ spec, size, server, deletion string }{
+		{"mode: managed", "1 GiB", "owned by zae", "deletes its data"},
+		{"deletionPolicy: Retain, managed: {storage: 5G}", "5G", "owned by zae", "service keeps its data"},
+		{"deletionProtection: true, managed: {overrides: {a: b}}", "", "owned by zae", "protection keeps"},
+		{"mode: adopt, adopt: {name: theirs}", "", "Cluster/theirs, adopted", "service keeps its data"},
+		{"mode: external, external: {secretName: theirs}", "", "in Secret/theirs", "service keeps its data"},
+	} {
+		s := running(t, test.spec)
+		size := serviceplan.RequestedSize(s)
+		server := serviceplan.DescribeServer(s)
+		deletion := serviceplan.DescribeDeletion(s)
+		if size != test.size || !strings.Contains(server, test.server) || !strings.Contains(deletion, test.deletion) {
+			t.Errorf("%+v: got %q, %q and %q", test, size, server, deletion)
+		}
+	}
+}
+
+func TestCompute_SuggestsOnlyACopyThatIsAccepted(t *testing.T) {
+	for _, test := range []struct{ from, consumer, want string }{
+		{"mode: managed", "addon/notes", "to copy it, pass --copy-data"},
+		{"mode: managed", "gateway/llm", "to keep it, pass --deletion-policy Retain"},
+		{"mode: external, external: {secretName: old}", "addon/notes", ""},
+	} {
+		current := running(t, test.from)
+		current.Status.UsedBy = []string{test.consumer}
+		var hints strings.Builder
+		for _, e := range serviceplan.Compute(current, postgres(t, "mode: external, external: {secretName: new}"), nil).Effects {
+			hints.WriteString(e.Hint)
+		}
+		if hints.String() != test.want {
+			t.Errorf("%+v: got %q", test, hints.String())
+		}
+	}
+}
