@@ -43,7 +43,7 @@ test('creates and edits a service, binds an addon to it, and deletes it once unu
   await v.page.getByLabel('Mode').selectOption('external')
   await v.textbox('Secret name').fill('elsewhere')
   await v.button('Review plan').click()
-  await waitVisible(v.page.getByText('Deletes data: Cluster/main'))
+  await waitVisible(v.page.getByText('Deletes the data in Cluster/main, once it is copied'))
   await waitVisible(row(v, /^Copy /))
   expect(await v.button('Apply changes').isDisabled()).toBe(true)
   await v.screenshot('service-move')

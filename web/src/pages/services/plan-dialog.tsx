@@ -9,6 +9,7 @@ import { Badge, Button, Dialog, Notice, Table, TextInput, type Tone } from '../.
 import { capitalize } from '../../ui/text'
 import { ErrorNotice } from '../common'
 import { FieldDiffs } from '../diff'
+import { EffectAlerts, needsConfirmation } from '../effects'
 import { Loaded } from '../loaded'
 import { Consumers } from './common'
 import { useAction } from '../../flow/action'
@@ -53,10 +54,11 @@ export function PlanDialog({ action, id, send, next, onClose }: Props) {
 
   const { doc } = planned
   const busy = disabledReason && `The service ${outcome}`
+  const destructive = needsConfirmation(doc?.plan.effects)
   const confirmButton = doc && !planned.error && !isRefused(doc.plan) && (
     <Button
-      variant={action === 'delete' || doc.plan.deletesData ? 'danger' : 'primary'}
-      disabledReason={doc.plan.deletesData && typed.trim() !== id ? 'Type the name to confirm' : busy}
+      variant={action === 'delete' || destructive ? 'danger' : 'primary'}
+      disabledReason={destructive && typed.trim() !== id ? 'Type the name to confirm' : busy}
       onClick={() => run(apply(doc), () => go(next))}
     >
       {button}
@@ -66,7 +68,7 @@ export function PlanDialog({ action, id, send, next, onClose }: Props) {
     <Dialog title={`${title} ${id}`} actions={confirmButton} busy={busy} onClose={onClose}>
       {error ? <ErrorNotice error={error} /> : null}
       <Loaded from={planned}>{({ plan, fields }) => <Steps plan={plan} fields={action === 'update' ? fields : []} />}</Loaded>
-      {doc?.plan.deletesData && !isRefused(doc.plan) ? (
+      {doc && destructive && !isRefused(doc.plan) ? (
         <TextInput label={`This permanently deletes data. Type "${id}" to confirm`} value={typed} onChange={(e) => setTyped(e.target.value)} />
       ) : null}
     </Dialog>
@@ -82,7 +84,7 @@ export function PatchDialog({ service: { kind, name }, spec, ...rest }: Pick<Pro
 
 const isRefused = (plan: ServicePlan) => plan.blockedBy !== undefined || plan.protected === true
 
-const tones: Record<string, Tone> = { wait: 'warn', stop: 'warn', delete: 'bad', uninstall: 'bad' }
+const tones: Record<string, Tone> = { wait: 'warn', delete: 'bad', uninstall: 'bad' }
 
 const columns = {
   Action: (s: ServiceStep) => (
@@ -93,7 +95,7 @@ const columns = {
   Object: (s: ServiceStep) => (
     <>
       <p className="mono">{`${s.kind}/${s.name}`}</p>
-      {s.deletesData ? null : <p className="soft">{s.detail}</p>}
+      {s.detail ? <p className="soft">{s.detail}</p> : null}
     </>
   ),
 }
@@ -107,25 +109,26 @@ function Steps({ plan, fields }: Pick<ServiceChange, 'plan' | 'fields'>) {
       </Notice>
     )
   }
-  const data = plan.data?.join(', ')
   if (plan.protected) {
     return (
       <Notice kind="warn" live title="This service has deletion protection">
-        <p>{`It keeps ${data ?? 'its data'}. To delete data, edit the service and turn the protection off.`}</p>
+        <p>{`It keeps ${plan.data?.join(', ') ?? 'its data'}. To delete data, edit the service and turn the protection off.`}</p>
       </Notice>
     )
   }
+  const steps = plan.steps.filter((step) => !step.implied)
+  const warnings = plan.warnings?.filter((text) => !plan.effects?.some((effect) => effect.message === text))
   return (
     <>
-      {data ? <Notice kind="bad" title={`Deletes data: ${data}`} /> : null}
-      {plan.warnings?.map((text) => (
+      <EffectAlerts effects={plan.effects} />
+      {warnings?.map((text) => (
         <Notice key={text} kind="warn">
           <p>{text}</p>
         </Notice>
       ))}
       {fields.length > 0 ? <FieldDiffs label="Changed settings" fields={fields.map((f) => ({ path: f.path, old: f.from, new: f.to }))} /> : null}
-      {plan.steps.length > 0 ? (
-        <Table label="Plan" rows={plan.steps} rowKey={(s) => `${s.action} ${s.kind}/${s.name}`} columns={columns} />
+      {steps.length > 0 ? (
+        <Table label="Plan" rows={steps} rowKey={(s) => `${s.action} ${s.kind}/${s.name}`} columns={columns} />
       ) : (
         <p className="soft">No object changes</p>
       )}
