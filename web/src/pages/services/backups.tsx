@@ -9,15 +9,19 @@ import { sanitize, sentence } from '../../ui/text'
 import { ErrorNotice } from '../common'
 import { Loaded } from '../loaded'
 
-/** A viewer cannot tell, because the server omits spec.backup for them. */
-export const hasBackupsOff = ({ kind, spec }: Service) => kind === 'postgres' && (spec.mode ?? 'managed') === 'managed' && !spec.backup
-
 /** Shows the age of the last successful backup. */
 export function LastBackup({ service }: { service: Service }) {
   const now = useNow(15_000)
-  const { isAdmin } = useServices()
   const { backup } = service.status
-  if (!backup) return <span className="faint">{isAdmin && hasBackupsOff(service) ? 'Off' : '–'}</span>
+  const withAddon = service.summary?.addonBackup
+  if (!backup && withAddon) {
+    return (
+      <span>
+        With {withAddon.addon}, <Ago at={withAddon.time} now={now} />
+      </span>
+    )
+  }
+  if (!backup) return <span className="faint">None taken by zae</span>
   return (
     <span className={failedCondition(service) ? 'bad-text' : undefined}>
       {backup.lastSuccessfulAt ? <Ago at={backup.lastSuccessfulAt} now={now} /> : 'None yet'}

@@ -5,11 +5,24 @@ import { capitalize, sanitize, sentence } from '../../ui/text'
 
 export const backToServices = { to: { page: 'services' }, text: 'Services' } as const
 
-const phaseTones: Record<string, Tone> = { Ready: 'good', Blocked: 'bad' }
+const phaseTones: Record<string, Tone> = { Ready: 'good', Blocked: 'bad', Degraded: 'bad', Unavailable: 'bad' }
 
 export function ServicePhase({ service }: { service: Service }) {
-  const { phase = 'Progressing' } = service.status
+  const phase = service.summary?.state ?? 'Progressing'
   return <Badge tone={phaseTones[phase] ?? 'busy'}>{phase}</Badge>
+}
+
+/** Returns why a service does not work, or is not ready yet. */
+export function problemsOf({ status, summary }: Service): string[] {
+  const problems = [summary?.controllerProblem, status.phase === 'Ready' ? undefined : status.message]
+  for (const condition of status.conditions ?? []) {
+    const failed = condition.status === 'False'
+    // A gateway without models is connected, and has a message.
+    if (condition.type === 'Connected' && condition.status === 'True') problems.push(condition.message)
+    if (condition.type === 'Connected' && failed) problems.push(`the controller cannot connect: ${condition.message}`)
+    if (['PasswordRotated', 'Licensed'].includes(condition.type) && failed) problems.push(condition.message)
+  }
+  return [...new Set(problems)].flatMap((text) => (text ? [text] : []))
 }
 
 /** Links to consumers such as addon/notes or gateway/llm. */

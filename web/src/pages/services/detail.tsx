@@ -5,12 +5,12 @@ import { serviceId, type ServiceRef } from '../../flow/binding'
 import { usePolled } from '../../flow/watch'
 import { useRouter } from '../../router'
 import { useServices } from '../../services'
-import { Button, Card, Facts } from '../../ui'
+import { Button, Card, Facts, Notice } from '../../ui'
 import { capitalize, sanitize, sentence } from '../../ui/text'
 import { PageHeader } from '../common'
 import { Loaded } from '../loaded'
-import { BackupsCard, hasBackupsOff } from './backups'
-import { backToServices, CapabilityTable, Consumers, ServicePhase } from './common'
+import { BackupsCard, LastBackup } from './backups'
+import { backToServices, CapabilityTable, Consumers, problemsOf, ServicePhase } from './common'
 import { PatchDialog, PlanDialog } from './plan-dialog'
 
 /** Shows a service's datastore, consumers and operators. */
@@ -56,39 +56,41 @@ function Actions({ service }: { service: Service }) {
   )
 }
 
-const connectedText: Record<string, string> = { True: 'Yes', False: 'No', Unknown: 'Not checked' }
-
 function Details({ service }: { service: Service }) {
-  const { isAdmin } = useServices()
-  const { spec, status } = service
-  const { mode = 'managed' } = spec
-  const connected = status.conditions?.find((c) => c.type === 'Connected')
+  const { spec, status, summary } = service
+  const isManaged = (spec.mode ?? 'managed') === 'managed'
+  const managed = isManaged ? spec.managed : undefined
+  const hasOwnBackups = status.backup !== undefined || (isManaged && spec.backup !== undefined)
+  const unchecked = status.conditions?.find((c) => c.type === 'Connected' && c.status === 'Unknown')
   const facts = {
-    Status: sentence(status.message ?? '', service.name),
-    Mode: capitalize(mode),
-    Datastore: status.datastore?.ref,
-    Provenance: capitalize(status.datastore?.provenance ?? ''),
-    Version: status.datastore?.version,
-    'Chart version': status.datastore?.chartVersion,
-    ...(mode === 'managed'
-      ? { Instances: spec.managed?.instances, Storage: status.datastore?.storage?.size ?? spec.managed?.storage, 'Deletion policy': spec.deletionPolicy }
-      : {}),
-    'Deletion protection': spec.deletionProtection ? 'On' : undefined,
-    Backups: isAdmin && hasBackupsOff(service) ? 'Off' : undefined,
-    'Restored from': status.restore?.archive ? [status.restore.archive, status.restore.reached ?? status.restore.time].filter(Boolean).join(' at ') : undefined,
-    'Data copy': status.copy && sanitize([status.copy.phase, status.copy.message].filter(Boolean).join(': ')),
-    'Connection Secret': status.binding?.name,
-    Connected: connected && [connectedText[connected.status], sanitize(connected.message)].filter(Boolean).join(': '),
+    Runs: summary?.engine,
+    Size: summary?.size,
+    Instances: managed?.instances,
+    Address: status.address && <span className="mono wrap-anywhere">{status.address}</span>,
+    Database: status.databaseName,
+    Login: status.binding && `In Secret/${status.binding.name}`,
+    Connection: unchecked && sanitize(`Not checked: ${unchecked.message}`),
     'Used by': <Consumers ids={status.usedBy} />,
+    Network: managed?.consumersOnly ? 'Only its consumers can connect' : undefined,
+    Backup: hasOwnBackups ? undefined : <LastBackup service={service} />,
+    'Restored from': status.restore?.archive ? [status.restore.archive, status.restore.reached ?? status.restore.time].filter(Boolean).join(' at ') : undefined,
+    Server: capitalize(summary?.server ?? ''),
+    Deletion: capitalize(summary?.deletion ?? ''),
+    'To be deleted': summary?.toBeDeleted?.join(', '),
   }
   return (
     <>
+      {problemsOf(service).map((text) => (
+        <Notice key={text} kind="warn">
+          <p>{sentence(text, service.name)}</p>
+        </Notice>
+      ))}
       <Card title="Overview">
         <Facts facts={facts} />
       </Card>
-      {status.backup || (spec.backup && mode === 'managed') ? <BackupsCard service={service} /> : null}
+      {hasOwnBackups ? <BackupsCard service={service} /> : null}
       {status.capabilities ? (
-        <Card title="Capabilities">
+        <Card title="Operators">
           <CapabilityTable capabilities={status.capabilities} />
         </Card>
       ) : null}

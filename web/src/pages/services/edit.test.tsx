@@ -4,6 +4,7 @@ import type { Service } from '../../api/types'
 import { fakeClock } from '../../testing/clock'
 import { FakeServer, json, problem } from '../../testing/fake-server'
 import { click, fill, visit, waitForPage } from '../../testing/visit'
+import { kinds } from './spec-fields'
 
 let server: FakeServer
 let refusal: Response | undefined
@@ -83,6 +84,51 @@ it.each<[string, string, Service['spec'], Record<string, string>, unknown]>([
   await waitForPage(`${kind}/main`)
   expect(server.writes()).toEqual(['dryRun=true', 'confirm=c1'].map((query) => [`PATCH /services/${kind}/main?${query}`, { spec }]))
 })
+
+// Its type requires every field, so that a new one is tested too.
+const populated: Required<Service['spec']> & { managed: Required<Omit<NonNullable<Service['spec']['managed']>, 'overrides'>> } = {
+  mode: 'managed',
+  type: 'replication',
+  managed: {
+    name: 'next',
+    version: '17.6',
+    instances: 3,
+    storage: '5Gi',
+    storageClass: 'fast',
+    locale: 'de-DE',
+    extensions: ['citext'],
+    memory: '4Gi',
+    cpu: '2',
+    consumersOnly: true,
+  },
+  adopt: { name: 'theirs' },
+  external: { secretName: 'db' },
+  backup: { ...backup, endpoint: 'https://s3.example.org' },
+  restore: { archive: 'main-1', destination: 's3://old', secretName: 's3', time: '2026-01-31T14:00:00Z' },
+  postgresRef: { name: 'db' },
+  gatewayRef: { name: 'llm' },
+  meilisearchRef: { name: 'search' },
+  deletionPolicy: 'Retain',
+  deletionProtection: true,
+  acceptDataLoss: '7ebf',
+  skipVerify: true,
+  copyData: true,
+  copyAttempt: 2,
+  passwordRevision: 4,
+}
+
+it.each([...Object.keys(kinds).map((kind) => ({ kind, mode: 'managed' })), { kind: 'postgres', mode: 'adopt' }, { kind: 'postgres', mode: 'external' }])(
+  'keeps every unedited field of a fully populated $kind in mode $mode',
+  async ({ kind, mode }) => {
+    open('edit-service', kind, { ...populated, mode })
+    await screen.findByText('No changes yet')
+    await fill('When the datastore is no longer needed', 'Delete')
+    await click('Review plan')
+    await click('Apply changes')
+    await waitForPage(`${kind}/main`)
+    expect(server.writes().at(-1)).toEqual([`PATCH /services/${kind}/main?confirm=c1`, { spec: { deletionPolicy: 'Delete' } }])
+  },
+)
 
 it('shows why a change cannot work, and keeps the edit', async () => {
   open('edit-service', 'postgres', { managed: { storage: '2Gi' } })

@@ -8,7 +8,7 @@ import { capitalize, sentence } from '../../ui/text'
 import { PageHeader } from '../common'
 import { Loaded } from '../loaded'
 import { LastBackup } from './backups'
-import { CapabilityTable, Consumers, ServicePhase } from './common'
+import { CapabilityTable, Consumers, problemsOf, ServicePhase } from './common'
 
 const columns = {
   Service: (s: Service) => <Link to={{ page: 'service', kind: s.kind, name: s.name }}>{serviceId(s)}</Link>,
@@ -17,7 +17,7 @@ const columns = {
   Version: (s: Service) => s.status.datastore?.version ?? '',
   'Last backup': (s: Service) => <LastBackup service={s} />,
   'Used by': (s: Service) => <Consumers ids={s.status.usedBy} />,
-  Message: (s: Service) => sentence(s.status.message ?? '', s.name),
+  Message: (s: Service) => sentence(problemsOf(s).join('; '), s.name),
 }
 
 /** Lists the platform's services and the operators behind them. */

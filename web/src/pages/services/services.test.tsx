@@ -21,7 +21,12 @@ const operator: CapabilityStatus = {
   ready: true,
   consumers: 2,
 }
-const destructive: ServicePlan = { data: ['Cluster/main'], deletesData: true, steps: [{ action: 'delete', kind: 'Cluster', name: 'main', deletesData: true }] }
+const destructive: ServicePlan = {
+  effects: [{ kind: 'data', message: 'deletes the data in Cluster/main', alert: 'Data at risk', confirm: true }],
+  data: ['Cluster/main'],
+  deletesData: true,
+  steps: [{ action: 'delete', kind: 'Cluster', name: 'main', deletesData: true }],
+}
 
 let server: FakeServer
 let listed: () => Response
@@ -85,7 +90,7 @@ describe('services', () => {
     await press('Delete service')
     await fill(/permanently deletes data/, 'postgres/main')
     expect(sent()).toEqual([])
-    await screen.findByText('Deletes data: Cluster/main')
+    await screen.findByText('Deletes the data in Cluster/main')
     await press('Delete service')
     await screen.findByText('The service changed')
     await press('Delete service')
@@ -93,6 +98,39 @@ describe('services', () => {
     await press('Delete service')
     await waitForPage('Services')
     expect(sent()).toEqual(['?confirm=c1', '?confirm=c2'])
+  })
+
+  it('shows wider access and each warning once', async () => {
+    const message = 'any pod can connect to Cluster/main'
+    const effects = [{ kind: 'access', message, widens: true, alert: 'Wider access' }]
+    const steps = [{ action: 'use', kind: 'Capability', name: 'cert-manager', implied: true }]
+    server.always('DELETE', planned({ effects, warnings: [message, 'another warning'], deletesData: false, steps }, 'c1'))
+    visit(server, { page: 'service', kind: 'postgres', name: 'main' })
+    await press('Delete')
+    await screen.findByRole('list', { name: 'Wider access' })
+    expect(screen.getAllByText(/any pod can connect|another warning/i)).toHaveLength(2)
+    expect(screen.queryByText('Capability/cert-manager')).toBeNull()
+  })
+
+  it('shows the state, address, backup and server of a crashed database', async () => {
+    const addonBackup = { addon: 'notes', time: new Date().toISOString() }
+    shown = {
+      ...main,
+      status: { phase: 'Progressing', message: 'its pod crashes', address: 'main-rw.zaentrum.svc:5432' },
+      summary: {
+        state: 'Unavailable',
+        engine: 'PostgreSQL 18',
+        size: '1 GiB',
+        server: 'Cluster/main, owned by zae',
+        deletion: 'deleting the service deletes its data',
+        addonBackup,
+      },
+    }
+    visit(server, { page: 'service', kind: 'postgres', name: 'main' })
+    for (const text of ['Unavailable', 'Its pod crashes', 'PostgreSQL 18', '1 GiB', /svc:5432/, /With notes/, /owned by zae/, /deletes its data/]) {
+      await screen.findByText(text)
+    }
+    expect(screen.queryByText('Progressing')).toBeNull()
   })
 
   it('does not offer to delete a service that is in use', async () => {
@@ -110,7 +148,7 @@ describe('services', () => {
     shown = { ...main, spec: { deletionProtection: true }, status: { phase: 'Ready', conditions } }
     server.always('DELETE', planned({ ...destructive, protected: true }, 'c1'))
     visit(server, { page: 'service', kind: 'postgres', name: 'main' })
-    await screen.findByText('No: connection refused')
+    await screen.findByText('The controller cannot connect: connection refused')
     await press('Delete')
     await screen.findByText('This service has deletion protection')
     expect(screen.queryByText('Delete service')).toBeNull()
