@@ -15,21 +15,11 @@ import (
 var installationGuides = []guide{
 	{page: "docs/start/try-locally.md", from: tryTheInstallation, after: steps{"addon add": deploys("1.2.0")}},
 	{page: "docs/operate/servers.md", setup: func(s *shell) {
-		// The garbage collector needs up to 30 seconds to discover addons, so the removal starts early.
 		s.run("zae addon remove example")
 		s.apply(`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: zae-backup},
   spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`)
 	}, after: steps{"kubectl create job": leaves("job/before-upgrade", ".status.succeeded", "1")}},
-	{page: "docs/services/databases.md", setup: func(s *shell) { deletes("deploy/example")(s, "") }, after: steps{
-		"service status": func(s *shell, output string) {
-			prints("Ready", "example")(s, output)
-			s.write("manifests.yaml", s.localize(yamlBlock(s, "docs/services/databases.md", "PostgresCluster")))
-			s.run("kubectl apply --dry-run=server --validate=strict -f manifests.yaml")
-		},
-		"addon remove":   deletes("zaddon/example"),
-		"service delete": deletes("clusters.postgresql.cnpg.io/main"),
-	}},
-	{page: "docs/services/operators.md", after: steps{"capability list": prints("cloudnative-pg")}},
+	{page: "docs/services/databases.md", from: enableServices, after: steps{"capability scan": prints("cloudnative-pg")}},
 	{page: "docs/tenants/templates.md", setup: func(s *shell) {
 		s.must(os.CopyFS(s.dir, os.DirFS(filepath.Join(testbed.Root(), "examples", "templates"))))
 		s.write("recipe.yaml", readPage(s.T, "examples/recipes/pull-secret.yaml"))

@@ -267,7 +267,7 @@ func TestGuides_CoverTheManual(t *testing.T) {
 	covered := []string{
 		"docs/reference/commands.md", "docs/start/tutorial.md", "docs/addons/backups.md", "docs/development/testing.md", "docs/reference/performance.md",
 	}
-	for _, g := range slices.Concat(addonGuides, installationGuides) {
+	for _, g := range slices.Concat(addonGuides, serviceGuides, installationGuides) {
 		covered = append(covered, g.page)
 	}
 	pages, err := fs.Glob(os.DirFS(testbed.Root()), "docs/*/*.md")

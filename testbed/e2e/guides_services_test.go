@@ -1,0 +1,73 @@
+package e2e
+
+import (
+	"strings"
+	"testing"
+)
+
+const enableServices = "## Enable services"
+
+// serviceGuides run in this order, on what the demo has: stand-in operator charts and a fake CloudNativePG.
+var serviceGuides = []guide{
+	{page: "docs/services/databases.md", until: enableServices, setup: func(s *shell) {
+		s.write("uri.txt", "postgresql://app:unused@db.example.org/app")
+	}, after: steps{
+		"addon add": leaves("postgresclusters/main", ".status.usedBy[*]", "addon/miniflux"),
+		"service status": func(s *shell, _ string) {
+			s.checkServiceRows("zae service status postgres/main", 12)
+			s.write("manifests.yaml", s.localize(yamlBlock(s, "docs/services/databases.md", "PostgresCluster")))
+			s.run("kubectl apply --dry-run=server --validate=strict -f manifests.yaml")
+		},
+		"--storage":  leaves("clusters.postgresql.cnpg.io/main", ".spec.storage.size", "10Gi"),
+		"--external": leaves("postgresclusters/company", ".status.phase}{.status.address", "Ready"),
+	}},
+	{page: "docs/services/migrate.md", setup: waitForOneConsumer, after: steps{"--dry-run": func(s *shell, _ string) {
+		const migrate = "zae service update postgres/main --external prod-db --dry-run"
+		prints("to copy it, pass --copy-data")(s, s.checkServiceRows(migrate, 12))
+		s.checkServiceRows(migrate+" --copy-data", 13) // the last row reports the dry run
+	}}},
+	{page: "docs/services/operators.md", after: steps{
+		"hand-over": func(s *shell, _ string) {
+			s.Cleanup(func() { s.zae(0, "capability", "claim", "cert-manager", "--yes", "--wait") })
+			s.waitField("capability/cert-manager", ".status.provenance", "adopted")
+		},
+		"addon remove": leaves("postgresclusters/main", ".status.usedBy", ""),
+		"service delete": func(s *shell, _ string) {
+			s.waitField("capability/cloudnative-pg", ".status.provenance", "absent")
+			s.waitField("capability/cloudnative-pg", ".status.consumers", "0")
+			s.waitField("capability/cert-manager", ".status.consumers", "0")
+			deletes("clusters.postgresql.cnpg.io/main")(s, "")
+			leaves("deploy/cert-manager -n cert-manager", ".status.readyReplicas", "1")(s, "")
+		},
+	}},
+}
+
+func waitForOneConsumer(s *shell) {
+	s.waitField("capability/cloudnative-pg", ".status.consumers", "1")
+	s.waitField("capability/cert-manager", ".status.consumers", "1")
+}
+
+// checkServiceRows runs a command on a terminal with 80 columns, and checks the size of its output.
+func (s *shell) checkServiceRows(command string, limit int) string {
+	s.Helper()
+	output := s.runOnTerminal(command, 80, 0)
+	rows := 0
+	for line := range strings.Lines(output) {
+		rows += max(1, (len([]rune(strings.TrimSuffix(line, "\n")))+79)/80)
+	}
+	if rows > limit {
+		s.Errorf("%s printed %d rows, want at most %d", command, rows, limit)
+	}
+	return output
+}
+
+func TestGuides_RecordedServices(t *testing.T) {
+	h := newHarnessWith(t, options{services: true, apps: true})
+	h.startServices()
+	h.must(h.StartFakePostgresOperator(t.Context()))
+	h.login()
+	s := newShell(h)
+	for _, g := range serviceGuides {
+		g.run(s)
+	}
+}
