@@ -106,7 +106,8 @@ func New(o Options) *Client {
 // NewTransport returns the default transport, which honors proxy environment variables.
 func NewTransport() *http.Transport {
 	return &http.Transport{
-		Proxy:                  http.ProxyFromEnvironment,
+		Proxy:                  proxy,
+		DialContext:            dial,
 		ForceAttemptHTTP2:      true,
 		MaxIdleConns:           4,
 		IdleConnTimeout:        30 * time.Second,

@@ -121,7 +121,8 @@ func (c *Client) transportError(ctx context.Context, err error) error {
 	if ue, ok := errors.AsType[*url.Error](err); ok { // its message repeats the method and URL
 		why = ue.Err
 	}
-	return fault.New(fault.Unreachable, "%s cannot be reached: %s", c.o.Instance, display.Truncate(why.Error(), maxText)).WithCause(err)
+	return fault.New(fault.Unreachable, "%s cannot be reached: %s", c.o.Instance, display.Truncate(why.Error(), maxText)).
+		WithHint("%s", fault.From(err).Hint).WithCause(err)
 }
 
 func (c *Client) unreachable(format string, args ...any) *fault.Fault {

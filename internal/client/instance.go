@@ -93,7 +93,7 @@ func SafeScheme(u *url.URL) bool {
 // loopback reports whether host is a loopback address or a localhost name (RFC 6761).
 func loopback(host string) bool {
 	host = strings.ToLower(strings.TrimSuffix(host, "."))
-	if host == "localhost" || strings.HasSuffix(host, ".localhost") {
+	if host == "localhost" || underLocalhost(host) {
 		return true
 	}
 	if a, err := netip.ParseAddr(host); err == nil {

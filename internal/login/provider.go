@@ -417,5 +417,5 @@ func unreachable(ctx context.Context, issuer string, err error) error {
 			why = "timed out"
 		}
 	}
-	return fault.New(fault.Unreachable, "cannot reach issuer %s: %s", issuer, why).WithCause(err)
+	return fault.New(fault.Unreachable, "cannot reach issuer %s: %s", issuer, why).WithHint("%s", fault.From(err).Hint).WithCause(err)
 }

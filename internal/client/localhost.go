@@ -1,0 +1,46 @@
+package client
+
+import (
+	"context"
+	"net"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"zaentrum.io/zae/internal/fault"
+)
+
+func underLocalhost(host string) bool {
+	return strings.HasSuffix(strings.ToLower(strings.TrimSuffix(host, ".")), ".localhost")
+}
+
+// proxy exempts the names under localhost, which net/http would send to a proxy.
+func proxy(r *http.Request) (*url.URL, error) {
+	if underLocalhost(r.URL.Hostname()) {
+		return nil, nil //nolint:nilnil // nil means no proxy
+	}
+	return http.ProxyFromEnvironment(r)
+}
+
+// dial connects to loopback for a name under localhost, as browsers do. SafeScheme relies on that: DNS could return any
+// address.
+func dial(ctx context.Context, network, address string) (net.Conn, error) {
+	var dialer net.Dialer
+	host, port, _ := net.SplitHostPort(address) // net/http always adds a port
+	if !underLocalhost(host) {
+		return dialer.DialContext(ctx, network, address)
+	}
+	conn, err := dialer.DialContext(ctx, network, "127.0.0.1:"+port)
+	if err == nil {
+		return conn, nil
+	}
+	if conn, err := dialer.DialContext(ctx, network, "[::1]:"+port); err == nil {
+		return conn, nil
+	}
+	// These are the hosts of zae install --domain localhost.
+	if label, _, _ := strings.Cut(host, "."); label != "zae" && label != "id" {
+		return nil, err
+	}
+	return nil, fault.New(fault.Unreachable, "nothing listens on port %s", port).WithCause(err).
+		WithHint("keep this running, with your installation's namespace: kubectl -n zaentrum port-forward svc/zae-api %s:80", port)
+}
