@@ -55,13 +55,16 @@ func (f *Fetcher) explain(req request, err error) (flt *fault.Fault, outage bool
 		}
 	case isDenied(status) && f.keychain != "":
 		flt = fault.New(fault.ChartMissing, "%s not found, or access denied", req.subject())
-		hint = "check the credentials for " + req.ref.Host + " in the --registry-config file"
+		hint = "check the credentials for " + req.ref.Host + " in the --registry-config file, which on a server is the value registrySecret"
 	case isDenied(status) && f.userLogin:
 		flt = fault.New(fault.ChartMissing, "%s not found, or access denied", req.subject())
 		hint = "for a private registry, run helm registry login " + req.ref.Host + " or pass --registry-config"
+		if req.ref.Scheme == chart.SchemeHTTPS { // a registry login does not apply
+			hint = "for a private repository, pass --registry-config with a Docker config file that has a login for " + req.ref.Host
+		}
 	case isDenied(status):
 		flt = fault.New(fault.ChartMissing, "%s not found, or not public", req.subject())
-		hint = "charts are pulled anonymously; for a private registry, an admin can set --registry-config"
+		hint = "charts are pulled anonymously; for a private registry, an admin can set the value registrySecret of zae's chart"
 	case status == http.StatusTooManyRequests:
 		hint = "the registry is rate limiting; retry later, pin the digest or use a mirror"
 	case isTransient(status):

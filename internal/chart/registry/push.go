@@ -6,6 +6,7 @@ import (
 	"crypto/x509"
 	"encoding/json"
 	"errors"
+	"io"
 	"maps"
 	"net/http"
 	"net/netip"
@@ -75,17 +76,14 @@ func Push(ctx context.Context, a *chart.Archive, to string, o PushOptions) (*Pus
 	}
 	defer target.close()
 	out := &Pushed{Reference: ref.String() + ":" + ref.Tag, Manifest: chart.DigestOf(image.manifest), Archive: a.Digest}
-	switch before, err := remote.Get(target.tag, target.options...); {
-	case err != nil && o.NoOverwrite && statusOf(err) != http.StatusNotFound:
-		return nil, explainPush(request{ref: ref}, err)
-	case err != nil, before.Digest.String() == out.Manifest:
-	case o.NoOverwrite && hasLayer(before.Manifest, a.Digest): // another tool pushed the same archive
-		out.Manifest = before.Digest.String()
-		return out, nil
-	case o.NoOverwrite:
-		return nil, fault.New(fault.Conflict, "%s is already published with other content; nothing was pushed", out.Reference).
-			WithHint("increase the version in Chart.yaml")
-	default:
+	before, err := remote.Get(target.tag, target.options...)
+	if err != nil && o.NoOverwrite && statusOf(err) != http.StatusNotFound {
+		return nil, explainUnknownTag(ref, err)
+	}
+	if err == nil && before.Digest.String() != out.Manifest {
+		if o.NoOverwrite {
+			return target.keepPublished(ref, before, a)
+		}
 		out.Replaced = before.Digest.String()
 	}
 	pushed, err := partial.CompressedToImage(image)
@@ -98,9 +96,63 @@ func Push(ctx context.Context, a *chart.Archive, to string, o PushOptions) (*Pus
 	return out, nil
 }
 
-func hasLayer(manifest []byte, digest string) bool {
-	parsed, err := v1.ParseManifest(bytes.NewReader(manifest))
-	return err == nil && slices.ContainsFunc(parsed.Layers, func(layer v1.Descriptor) bool { return layer.Digest.String() == digest })
+// explainUnknownTag describes a failure to read a tag. A 403 may hide a published version, so it cannot count as a 404.
+func explainUnknownTag(ref chart.Reference, err error) error {
+	explained := explainPush(request{ref: ref}, err)
+	if statusOf(err) != http.StatusForbidden {
+		return explained
+	}
+	return fault.From(explained).WithHint("--no-overwrite must read the tag; check that your login may pull. " +
+		"A virtual repository can also return 403 for a new tag; push to the repository behind it")
+}
+
+// keepPublished returns the published chart if it has the archive's files. Its digest can differ, because compression
+// depends on the version of Go.
+func (t *pushTarget) keepPublished(ref chart.Reference, published *remote.Descriptor, a *chart.Archive) (*Pushed, error) {
+	reference := ref.String() + ":" + ref.Tag
+	conflict := fault.New(fault.Conflict, "%s is already published with other content; nothing was pushed", reference).
+		WithHint("increase the version in Chart.yaml")
+	manifest, err := v1.ParseManifest(bytes.NewReader(published.Manifest))
+	if err != nil {
+		return nil, conflict
+	}
+	for _, layer := range manifest.Layers {
+		digest := layer.Digest.String()
+		same := digest == a.Digest
+		if !same && layer.MediaType == chartMediaType {
+			data, err := t.readLayer(digest)
+			if err != nil {
+				return nil, explainPush(request{ref: ref}, err)
+			}
+			same = sameFiles(a, &chart.Archive{Bytes: data})
+		}
+		if same {
+			return &Pushed{Reference: reference, Manifest: published.Digest.String(), Archive: digest}, nil
+		}
+	}
+	return nil, conflict
+}
+
+func (t *pushTarget) readLayer(digest string) ([]byte, error) {
+	layer, err := remote.Layer(t.tag.Digest(digest), t.options...)
+	if err != nil {
+		return nil, err
+	}
+	body, err := layer.Compressed()
+	if err != nil {
+		return nil, err
+	}
+	defer body.Close()
+	return io.ReadAll(io.LimitReader(body, chart.MaxArchiveBytes+1))
+}
+
+func sameFiles(a, b *chart.Archive) bool {
+	first, err := chart.Files(a)
+	if err != nil {
+		return false
+	}
+	second, err := chart.Files(b)
+	return err == nil && slices.EqualFunc(first, second, func(x, y chart.File) bool { return x.Name == y.Name && bytes.Equal(x.Data, y.Data) })
 }
 
 // artifact is a chart as an OCI artifact.

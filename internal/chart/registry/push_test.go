@@ -265,3 +265,34 @@ func TestPush_ImmutableTag(t *testing.T) {
 		t.Errorf("got %s (%s)", f.Message, f.Hint)
 	}
 }
+
+func TestPush_NoOverwriteIgnoresCompression(t *testing.T) {
+	t.Parallel()
+	r := newRegistry(t, false)
+	o := PushOptions{Keychain: keys{}, proxy: noProxy, AllowLoopback: []string{r.host()}, NoOverwrite: true}
+	a := local(t, tartest.Tree(t, map[string]string{"Chart.yaml": "apiVersion: v2\nname: example\nversion: 1.2.0\n"}))
+	published, err := Push(t.Context(), a, "oci://"+r.host()+"/charts", o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	a.Bytes[4]++ // the time in the gzip header
+	a.Digest = chart.DigestOf(a.Bytes)
+	got, err := Push(t.Context(), a, "oci://"+r.host()+"/charts", o)
+	if err != nil || *got != *published {
+		t.Errorf("got %+v and %v, want %+v", got, err, published)
+	}
+}
+
+func TestPush_NoOverwriteStopsAtAnUnreadableTag(t *testing.T) {
+	t.Parallel()
+	fake := serve(t, false, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path != "/v2/" {
+			w.WriteHeader(http.StatusForbidden)
+		}
+	}))
+	a := local(t, tartest.Tree(t, map[string]string{"Chart.yaml": "apiVersion: v2\nname: example\nversion: 1.2.0\n"}))
+	_, err := Push(t.Context(), a, "oci://"+fake.host(), PushOptions{Keychain: keys{}, proxy: noProxy, AllowLoopback: []string{fake.host()}, NoOverwrite: true})
+	if err == nil || !strings.Contains(fault.From(err).Hint, "virtual repository") {
+		t.Errorf("got %#v", err)
+	}
+}

@@ -25,8 +25,8 @@ func NewPackage(a *cmdutil.App) *cobra.Command {
 		Use:   "package CHART_DIR",
 		Short: "package a chart directory into an archive",
 		Long: `Package a chart directory into <name>-<version>.tgz, honoring .helmignore and replacing an existing
-archive. The result is reproducible: it records no timestamps, owners or permissions. The size
-limits for pulled charts apply.
+archive. It records no timestamps, owners or permissions, so the same build of zae reproduces it.
+The size limits for pulled charts apply.
 
 It omits .git, and the dotenv files, files of secrets and private keys that no template reads.`,
 		Example: `  zae addon package ./example
