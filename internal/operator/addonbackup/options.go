@@ -59,6 +59,8 @@ func (o Options) Check() error {
 		return errors.New("addonBackups.repository has the form s3:https://HOST/BUCKET, not s3://BUCKET")
 	case strings.Contains(location, "://") && !isURLWithoutUser(location):
 		return errors.New("addonBackups.repository must be a valid URL without credentials; put them in the Secret")
+	case backend == "s3" && !hasBucket(location):
+		return errors.New("addonBackups.repository must name the bucket in its path, as in s3:https://s3.REGION.amazonaws.com/BUCKET")
 	case len(validation.IsDNS1123Subdomain(o.Secret)) > 0:
 		return errors.New("addonBackups.secretName must name a Secret with RESTIC_PASSWORD and the storage's credentials")
 	case !retentionPattern().MatchString(o.Retention):
@@ -75,6 +77,12 @@ func (o Options) Check() error {
 		return errors.New("addonBackups.checkPercent must be between 1 and 100")
 	}
 	return nil
+}
+
+// hasBucket reports whether a path follows the host. restic does not read a bucket from the host's name.
+func hasBucket(location string) bool {
+	_, path, _ := strings.Cut(strings.Replace(location, "://", "", 1), "/")
+	return strings.Trim(path, "/") != ""
 }
 
 func isURLWithoutUser(location string) bool {
