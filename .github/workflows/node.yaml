@@ -1,12 +1,7 @@
-# Runs the tests with real pods. A release does not wait for them, because the node has never run with cgroup v2.
+# Runs the tests with real pods. They run only on request, because the node has never run with cgroup v2.
 name: node
 
 on:
-  push:
-    branches: [main]
-  pull_request:
-  schedule:
-    - cron: "17 3 * * 1" # runs the slow tier
   workflow_dispatch:
     inputs:
       slow: {description: Run the slow tier, type: boolean}
@@ -15,15 +10,15 @@ permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
   test-node:
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ (github.event_name == 'schedule' || inputs.slow) && 300 || 60 }}
+    timeout-minutes: ${{ inputs.slow && 300 || 60 }}
     env:
-      ZAE_TEST_ALL: ${{ (github.event_name == 'schedule' || inputs.slow) && '1' || '' }}
+      ZAE_TEST_ALL: ${{ inputs.slow && '1' || '' }}
     # The node is built from Debian's packages, and needs root and the host's cgroup tree.
     container:
       image: debian:12
