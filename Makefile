@@ -57,9 +57,9 @@ RACE_FAST     := $(patsubst %,./internal/%,client kube/lastwrite login)
 RACE_ALL      := $(patsubst %,./internal/%/...,addon/engine chart client kube/apply kube/lastwrite login operator portal render/worker service/capability telemetry)
 # These take longest, so they start first and the others run while they wait.
 LONG_TESTS    := $(patsubst %,./internal/%,operator/service operator/addonbackup operator/addon portal operator/template)
-# The settings page is built if Node.js is installed; PAGE=no omits it. Tests and releases require it.
+# The settings page is built if Node.js is installed; PAGE=no omits it. Images, tests and releases require it.
 NODE          := $(shell hack/page node)
-PAGE          ?= $(if $(NODE)$(filter test test-main test-e2e test-testbed test-versions test-node test-cluster test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)
+PAGE          ?= $(if $(NODE)$(filter image test test-main test-e2e test-testbed test-versions test-node test-cluster test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)
 NO_PAGE       := the settings page is omitted: $(if $(NODE),PAGE=$(PAGE),it needs Node.js 20.19 or newer and npm)
 # A target with BUILD_ZAE depends on BUILD_NEEDS, and ends with BUILD_END.
 BUILD_NEEDS   := need-go $(if $(filter yes,$(PAGE)),need-node,no-page)
@@ -106,17 +106,19 @@ install: bin/zae ## build zae and install it in PREFIX/bin; PREFIX=/usr/local
 	mkdir -p $(DESTDIR)$(PREFIX)/bin
 	install -m 0755 bin/zae $(DESTDIR)$(PREFIX)/bin/zae
 
+# An image is usually for a cluster on this machine, and a deployment for a server.
+ARCH         :=
+IMAGE_BINARY := bin/zae-linux-$(or $(ARCH),$(shell GOTOOLCHAIN=local go env GOHOSTARCH 2>/dev/null),amd64)
 .PHONY: image
-image: bin/zae ## build the container image, bin/zae.image.tar
-	SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct) go run ./hack/image bin/zae bin/zae.image.tar '$(VERSION)'
+image: $(IMAGE_BINARY) ## build bin/zae.image.tar for this processor, or ARCH
+	@SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct 2>/dev/null || echo 1) go run ./hack/image -unique $< bin/zae.image.tar '$(VERSION)'
 
 bin/zae-linux-%: page FORCE
 	GOOS=linux GOARCH=$* go build -ldflags '$(LDFLAGS)' -o $@ ./cmd/zae
 
-ARCH = amd64
 .PHONY: deploy
-deploy: bin/zae bin/zae-linux-$(ARCH) ## build zae for ARCH=amd64, and run zae install with ARGS
-	bin/zae install --image-binary bin/zae-linux-$(ARCH) $(ARGS)
+deploy: bin/zae bin/zae-linux-$(or $(ARCH),amd64) ## build zae for ARCH=amd64, and run zae install with ARGS
+	bin/zae install --image-binary bin/zae-linux-$(or $(ARCH),amd64) $(ARGS)
 
 .PHONY: FORCE
 FORCE:

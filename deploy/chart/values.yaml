@@ -6,6 +6,9 @@ imagePullSecrets: []
 url: ""
 # The OpenID Connect issuer. Required for the API and the Zaentrum resource.
 issuer: ""
+# Users connect with kubectl port-forward to port 80 of the Service zae-api, and pods reach the addons' hosts through that
+# Service too. It needs an http url, and an apps.domain under localhost. zae install --domain localhost sets all three.
+portForward: false
 # "platform" makes the operator and the API use the platform's status and response formats.
 compat: ""
 # PEM certificates to trust in addition to the public CAs.

@@ -5,6 +5,7 @@
 package main
 
 import (
+	"flag"
 	"fmt"
 	"os"
 
@@ -16,23 +17,25 @@ import (
 )
 
 func main() {
-	if len(os.Args) != 4 {
-		fmt.Fprintln(os.Stderr, "usage: image BINARY ARCHIVE VERSION")
+	unique := flag.Bool("unique", false, "end the tag with the image's ID, so that a rebuilt image of the same version rolls the pods")
+	flag.Parse()
+	if flag.NArg() != 3 {
+		fmt.Fprintln(os.Stderr, "usage: image [-unique] BINARY ARCHIVE VERSION")
 		os.Exit(2)
 	}
-	if err := write(os.Args[1], os.Args[2], os.Args[3], os.Getenv("SOURCE_DATE_EPOCH")); err != nil {
+	if err := write(flag.Arg(0), flag.Arg(1), flag.Arg(2), os.Getenv("SOURCE_DATE_EPOCH"), *unique); err != nil {
 		fmt.Fprintln(os.Stderr, "image:", err)
 		os.Exit(1)
 	}
 }
 
-// write creates an archive with the image zae:VERSION.
-func write(binary, archive, version, date string) error {
+// write creates an archive with the image zae:VERSION, or zae:VERSION-ID.
+func write(binary, archive, version, date string, unique bool) error {
 	created, err := epoch.Parse(date)
 	if err != nil {
 		return err
 	}
-	tag, err := name.NewTag("zae:" + version)
+	tag, err := name.NewTag(image.Name + ":" + version)
 	if err != nil {
 		return err
 	}
@@ -44,5 +47,18 @@ func write(binary, archive, version, date string) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", binary, err)
 	}
-	return tarball.WriteToFile(archive, tag, built)
+	if unique {
+		id, err := built.ConfigName()
+		if err != nil {
+			return err
+		}
+		if tag, err = name.NewTag(fmt.Sprintf("%s-%.12s", tag, id.Hex)); err != nil {
+			return err
+		}
+	}
+	if err := tarball.WriteToFile(archive, tag, built); err != nil {
+		return err
+	}
+	fmt.Printf("%s has the image %s\n", archive, tag)
+	return nil
 }

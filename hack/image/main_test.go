@@ -25,7 +25,7 @@ func TestWrite_RejectsInvalidInput(t *testing.T) {
 		"no program":    {text, "1.0.0", "1", text + ": "},
 	} {
 		archive := filepath.Join(t.TempDir(), "image.tar")
-		err := write(tc.binary, archive, tc.version, tc.epoch)
+		err := write(tc.binary, archive, tc.version, tc.epoch, false)
 		if err == nil || !strings.Contains(err.Error(), tc.says) {
 			t.Errorf("%s: %v", name, err)
 		}

@@ -121,7 +121,7 @@ func TestSelfInstall_UpgradesReleasedManifests(t *testing.T) {
 	h.install(1, "--yes --image zae", "1 preflight check failed", "the values would change: --workers")
 	database := h.snapshot("name", "pvc/zae-api-registry")
 	h.checkUndisturbed(func() {
-		h.install(0, h.pushFlags()+" --yes --set operator.extraArgs={--workers=3}",
+		h.install(0, h.pushFlags()+" --yes --details --set operator.extraArgs={--workers=3}",
 			"update CustomResourceDefinition/zaentrumaddons.zaentrum.io", "adopt Deployment/zaentrum/zae-operator", "adopt Service/zaentrum/portal-api")
 	})
 	if h.snapshot("name", "pvc/zae-api-registry") != database {

@@ -18,7 +18,7 @@ func TestSelfInstall_Lifecycle(t *testing.T) {
 	}
 	runParallel(t, true)
 	h := newInstallHarness(t, bed, fmt.Sprint("self-install-", namespaceCount.Add(1)), zae)
-	h.install(0, h.pushFlags()+" --yes", "ok permissions", "ok issuer", "zae installed")
+	h.install(0, h.pushFlags()+" --yes --details", "ok permissions", "ok issuer", "zae installed")
 	h.login()
 	h.addExample()
 	h.run(0, "install -n "+h.Namespace, "0 add, 0 update", "zae unchanged")
@@ -81,7 +81,7 @@ func TestSelfInstall_AllComponents(t *testing.T) {
 
 	t.Log("a failed preflight, a dry run and a missing confirmation change nothing")
 	h.install(1, "--yes --image zae --set monitoring.enabled=true --issuer "+h.Bed.Issuer+"/", "install the Prometheus Operator", "--skip-issuer-check")
-	h.install(0, "--image zae --dry-run", "add Namespace/zaentrum", "zae planned")
+	h.install(0, "--image zae --dry-run --details", "add Namespace/zaentrum", "zae planned")
 	h.install(2, "--image zae", "pass --yes")
 	h.kubectl("create", "clusterrole", "reader", "--verb=get,list", "--resource=*.*")
 	h.kubectl("create", "clusterrolebinding", "reader", "--clusterrole=reader", "--serviceaccount=default:default")
@@ -102,8 +102,8 @@ func TestSelfInstall_AllComponents(t *testing.T) {
 	h.kubectl("scale", "deploy/zae-operator", "--replicas=1")
 	h.kubectl("create", "secret", "docker-registry", "charts", "--docker-server=registry.invalid", "--docker-username=a", "--docker-password=b")
 	h.checkUndisturbed(func() {
-		h.install(0, "--yes --set registrySecret=charts", "zae-operator replicas", "zae upgraded")
-		h.install(0, "--yes --unset registrySecret --set services.enabled=true,templates.enabled=true,backup.claimName=media"+
+		h.install(0, "--yes --details --set registrySecret=charts", "zae-operator replicas", "zae upgraded")
+		h.install(0, "--yes --details --unset registrySecret --set services.enabled=true,templates.enabled=true,backup.claimName=media"+
 			" --set signIn.scopes={openid,email} --set-file privateCA="+h.Bed.CAFile, "add Deployment/zae-services/zae-services")
 	})
 	h.install(0, "", "zae unchanged")

@@ -28,7 +28,7 @@ func (n *Node) writeConfig() error {
 	for _, path := range []string{
 		"etc/containerd.toml", "etc/cni/bridge.conflist", "etc/kubelet.yaml", "etc/kube-proxy.yaml", "etc/Corefile",
 		"etc/hosts", "etc/resolv.conf", "etc/traefik-tls.yaml", "bin/iptables", "bin/ipset", "enter",
-		"etc/pebble.json",
+		"etc/pebble.json", "bin/ctr",
 	} {
 		var text strings.Builder
 		if err := templates.ExecuteTemplate(&text, filepath.Base(path), values); err != nil {

@@ -145,8 +145,8 @@ func TestFirstDay(t *testing.T) {
 	h.must(os.WriteFile(filepath.Join(u.dir, "provider.yaml"), []byte(h.tutorialValues()), 0o600))
 	address := h.AddonURL("miniflux")
 
-	u.follow("Bring your own provider and certificate",
-		"ok IngressClass traefik", "ok certificate for", "ok wildcard host", h.URL+" is reachable", h.URL+"/portal/settings/addons")
+	u.follow("Bring your own provider and certificate", h.URL+" is reachable", h.URL+"/portal/settings/addons")
+	u.shell("zae install --dry-run --details", "ok IngressClass traefik", "ok certificate for", "ok wildcard host")
 	if output := u.shell("zae login --url "+h.URL+"; zae doctor; zae check", "as admin (name);"); hasWarning(output) {
 		t.Error("signing in printed a warning")
 	}

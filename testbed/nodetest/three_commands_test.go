@@ -59,7 +59,11 @@ func (h *harness) followTutorial(values string) {
 	u := newTutorial(h, "docs/start/tutorial.md", tutorialNames(values, h.serveS3(), ntfyURL)...)
 	const host, uploadWarning = "miniflux." + appsDomain, "Traefik cuts off uploads"
 
-	installed := u.follow("Install zae", "terms: data:", "become public", portalHost+" is reachable", uploadWarning, "kind: HelmChartConfig", "Backups are off")
+	installed := u.follow("Install zae", "terms: data:", "become public", portalHost+" is reachable", uploadWarning, "backups and notifications are off")
+	if !existing { // other clusters can have more warnings
+		h.wantRows("the first installation", installed, 35)
+	}
+	u.shell("zae install --dry-run --details", "kind: HelmChartConfig")
 	h.passwords = map[string]string{"admin": dex.Password(installed)}
 	u.confirm = h.confirmAs("admin")
 	u.follow("Sign in", "signed in to https://"+portalHost+" as admin")
@@ -81,7 +85,8 @@ func (h *harness) followTutorial(values string) {
 	if got, want := h.psql("miniflux", "select username, is_admin from users order by 1"), "admin|t\ndev|f"; got != want {
 		h.Errorf("Miniflux has the users %q, want %q", got, want)
 	}
-	if strings.Contains(u.follow("Turn on backups"), uploadWarning) {
+	u.follow("Turn on backups", "take a first backup")
+	if strings.Contains(u.shell("zae install --dry-run --details"), uploadWarning) {
 		h.Error("zae install still warns about Traefik")
 	}
 	u.follow("Turn on notifications", "delivered: ntfy")

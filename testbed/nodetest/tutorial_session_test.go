@@ -27,7 +27,7 @@ func (u *tutorial) followSession(heading string, want ...string) {
 	}
 	var all string
 	for _, command := range commands {
-		output := u.runOnTerminal(command[1])
+		output := u.runOnTerminal(command[1], transcript.Columns)
 		all += output
 		if existing {
 			continue
@@ -41,11 +41,11 @@ func (u *tutorial) followSession(heading string, want ...string) {
 }
 
 // runOnTerminal runs a command that must succeed, confirms its plan, and returns what the terminal showed.
-func (u *tutorial) runOnTerminal(command string) string {
+func (u *tutorial) runOnTerminal(command string, columns uint16) string {
 	u.Helper()
 	cmd := u.bash(command)
 	cmd.Env = append(cmd.Env, "TERM=dumb")
-	master, err := pty.Start(cmd, transcript.Columns)
+	master, err := pty.Start(cmd, columns)
 	u.must(err)
 	defer master.Close()
 

@@ -81,6 +81,8 @@ type Visit struct {
 	Password string
 	// ApplicationURL is optionally opened afterwards. Without a PortalURL, the sign-in starts there.
 	ApplicationURL string
+	// Path is optionally opened in the application last. Input is then typed into its focused field, and submitted.
+	Path, Input string
 	// Enter optionally runs the browser in another network.
 	Enter string
 }
@@ -94,7 +96,7 @@ func VisitPage(ctx context.Context, v Visit) (string, error) {
 	}
 	root := testbed.Root()
 	output, err := exec.CommandContext(ctx, cmp.Or(v.Enter, "env"), "node", filepath.Join(root, "testbed/oidcprovider/page.mjs"),
-		filepath.Join(root, "web"), chromium, v.PortalURL, v.User, v.ApplicationURL, cmp.Or(v.Password, Password)).CombinedOutput()
+		filepath.Join(root, "web"), chromium, v.PortalURL, v.User, v.ApplicationURL, cmp.Or(v.Password, Password), v.Path, v.Input).CombinedOutput()
 	if err != nil {
 		return "", fmt.Errorf("the browser failed: %w\n%s", err, output)
 	}

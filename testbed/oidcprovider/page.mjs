@@ -2,7 +2,7 @@
 // opens the optional application URL, and prints that page's text too. Without a portal URL, it signs in at the application.
 import { createRequire } from 'node:module'
 
-const [web, executablePath, url, user, application, password] = process.argv.slice(2)
+const [web, executablePath, url, user, application, password, path, input] = process.argv.slice(2)
 const { chromium } = createRequire(`${web}/`)('playwright-core')
 const args = ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync']
 const browser = await chromium.launch({ executablePath, args, timeout: 120_000 })
@@ -59,6 +59,12 @@ try {
       await ownStep.waitFor({ state: 'detached' })
       // waitForLoadState could still see the state of the previous document.
       await page.waitForFunction(() => document.readyState === 'complete')
+    }
+    if (path) await page.goto(application + path)
+    if (input) {
+      await page.fill('input[autofocus]', input)
+      await page.keyboard.press('Enter')
+      await page.waitForURL((at) => at.pathname !== path)
     }
   }
 } finally {

@@ -40,7 +40,7 @@ spec:
       storage: {{ .values.size }}
 {{- end }}
 
-{{/* A Service for the API. Arguments: name, namespace, annotations. */}}
+{{/* A Service for the API. Arguments: name, namespace, annotations, and optionally a second port. */}}
 {{- define "zae.apiService" -}}
 apiVersion: v1
 kind: Service
@@ -57,6 +57,11 @@ spec:
     - name: http
       port: 80
       targetPort: http
+    {{- if and .port (ne .port "80") }}
+    - name: forwarded
+      port: {{ .port }}
+      targetPort: http
+    {{- end }}
 {{- end }}
 
 {{- define "zae.podSettings" -}}

@@ -1,3 +1,10 @@
+{{- $forwardedPort := "" }}
+{{- if .Values.portForward }}
+{{- if not (and .Values.api.enabled .Values.apps.domain (regexMatch "^http://([^/]+[.])?localhost(:[0-9]+)?/?$" .Values.url)) }}
+{{- fail "portForward requires the API server, and an http url and an apps.domain under localhost; otherwise set portForward=false" }}
+{{- end }}
+{{- $forwardedPort = regexFind "[0-9]+$" .Values.apps.domain }}
+{{- end }}
 {{- if .Values.api.enabled }}
 {{- $ns := toYaml .Release.Namespace }}
 apiVersion: rbac.authorization.k8s.io/v1
@@ -78,7 +85,7 @@ subjects:
   - kind: ServiceAccount
     name: zae-api
 ---
-{{ include "zae.apiService" (dict "name" "zae-api" "namespace" $ns "annotations" .Values.api.serviceAnnotations) }}
+{{ include "zae.apiService" (dict "name" "zae-api" "namespace" $ns "annotations" .Values.api.serviceAnnotations "port" $forwardedPort) }}
 {{- if not .Values.postgresql.url }}
 {{- if gt (int .Values.api.replicas) 1 }}
 {{- fail "api.replicas above 1 requires postgresql.url" }}
@@ -126,7 +133,9 @@ subjects:
 {{- with toString .Values.catalog.updateInterval }}
 {{- $args = append $args (print "--update-interval=" (include "zae.duration" .)) }}
 {{- end }}
+{{- if not .Values.portForward }}
 {{- $args = append $args "--monitor-address" }}
+{{- end }}
 {{- with .Values.apps.ingressIP }}
 {{- $args = append $args (print "--monitor-ingress-ip=" .) }}
 {{- end }}

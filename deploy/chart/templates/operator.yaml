@@ -33,6 +33,7 @@ subjects:
 {{- if has (include "zae.url" $ | urlParse).hostname .hostnames }}{{ $ingressIP = $ingressIP | default .ip }}{{ end }}
 {{- end }}
 {{- with $ingressIP }}{{ $args = append $args (print "--apps-ingress-ip=" .) }}{{ end }}
+{{- if .Values.portForward }}{{ $args = append $args "--apps-ingress-service=zae-api" }}{{ end }}
 {{- if .Values.privateCA }}{{ $args = append $args "--apps-ca=/etc/zae/ca/ca.crt" }}{{ end }}
 {{- end }}
 {{- $args = include "zae.backupArgs" . | fromYamlArray | concat $args }}

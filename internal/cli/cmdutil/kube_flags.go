@@ -22,7 +22,7 @@ type KubeFlags struct {
 	// UsesURL is set by a command for which --url has a meaning of its own. Load refuses that flag otherwise.
 	UsesURL bool
 
-	cluster string
+	cluster, loadedContext string
 }
 
 // RefuseURL fails if --url is set, for a command that would ignore it and act on the kubeconfig's cluster.
@@ -35,6 +35,9 @@ func RefuseURL(a *App) error {
 
 // Cluster names the server and the context, for plans and prompts. Call it after Load.
 func (f *KubeFlags) Cluster() string { return f.cluster }
+
+// LoadedContext returns the name of the context that Load used, if any.
+func (f *KubeFlags) LoadedContext() string { return f.loadedContext }
 
 // Register adds --kubeconfig and --context.
 func (f *KubeFlags) Register(flags *pflag.FlagSet) {
@@ -67,7 +70,8 @@ func (f *KubeFlags) Load(a *App) (config *rest.Config, namespace string, err err
 		f.cluster = u.String()
 	}
 	if raw, err := loader.RawConfig(); err == nil && cmp.Or(f.Context, raw.CurrentContext) != "" {
-		f.cluster += " (context " + cmp.Or(f.Context, raw.CurrentContext) + ")"
+		f.loadedContext = cmp.Or(f.Context, raw.CurrentContext)
+		f.cluster += " (context " + f.loadedContext + ")"
 	}
 	config.QPS, config.Timeout, config.WarningHandler = -1, time.Minute, rest.NoWarnings{}
 	return config, namespace, nil

@@ -17,6 +17,11 @@ import (
 	"golang.org/x/crypto/x509roots/fallback/bundle"
 )
 
+const (
+	labelTitle   = "org.opencontainers.image.title"
+	labelVersion = "org.opencontainers.image.version"
+)
+
 // Build returns a reproducible image with a static Linux binary, Mozilla's CA certificates and /tmp.
 func Build(program []byte, version string, created time.Time) (v1.Image, error) {
 	info, err := buildinfo.Read(bytes.NewReader(program))
@@ -65,8 +70,8 @@ func Build(program []byte, version string, created time.Time) (v1.Image, error) 
 		Env:        []string{"PATH=/usr/bin"},
 		WorkingDir: "/",
 		Labels: map[string]string{
-			"org.opencontainers.image.title":    "zae",
-			"org.opencontainers.image.version":  version,
+			labelTitle:                          Name,
+			labelVersion:                        version,
 			"org.opencontainers.image.licenses": "Apache-2.0",
 		},
 	}

@@ -126,6 +126,13 @@ func termsOf(ctx context.Context, tree map[string]any, server string) string {
 	return text(directory, "meta.termsOfService")
 }
 
+// changesCertificates reports whether the hosts or their issuer differ from those that the user has confirmed.
+func (in *installation) changesCertificates() bool {
+	before, _ := in.Stored.Objects.Find(settingsID)
+	after, _ := in.desired.Objects.Find(settingsID)
+	return text(before.Tree, "data.hosts") != text(after.Tree, "data.hosts") || in.changes("certificates.server", "certificates.clusterIssuer")
+}
+
 func (c *certificatePlan) print(p *ui.Printer) {
 	if c == nil {
 		return

@@ -24,7 +24,7 @@ func (in *installation) awaitCertificates(ctx context.Context, a *cmdutil.App, t
 	const hint = "zae is installed; correct the cause and run zae install again, which retries at once"
 	var timer watch.CertificateTimer
 	retried := false
-	err := await(ctx, a, timeout, hint, func() (string, error) {
+	err := awaitWith(ctx, a, timeout, hint, in.progress(a), func() (string, error) {
 		snapshot, err := certmanager.Read(ctx, in.Kube, in.Namespace)
 		if err != nil {
 			return "", err
@@ -48,6 +48,7 @@ func (in *installation) awaitCertificates(ctx context.Context, a *cmdutil.App, t
 		}
 		for _, host := range snapshot.Hosts() {
 			if status := snapshot.Status(host, a.Process.Now()); status.Reason != v1alpha1.ReasonCertificateIssued {
+				a.Err.StatusLine("")
 				a.Err.Warnf("the certificate of %s: %s", host, status.Message)
 			}
 		}

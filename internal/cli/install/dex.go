@@ -15,15 +15,6 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// useBundledProvider sets the values that deploy Dex.
-func useBundledProvider(tree map[string]any, domain, email string) {
-	tree["issuer"] = "https://id." + domain
-	values.Set(tree, []string{"dex", "enabled"}, true)
-	if email != "" {
-		values.Set(tree, []string{"dex", "adminEmail"}, email)
-	}
-}
-
 // prepareDex checks Dex's values, and leaves its CRDs alone if another Dex has created them.
 func (in *installation) prepareDex(ctx context.Context, o *installOptions) error {
 	tree := in.spec.Values
@@ -48,27 +39,34 @@ func (in *installation) prepareDex(ctx context.Context, o *installOptions) error
 
 // createFirstAdmin adds dex.adminEmail if Dex has no user. It must be the last step that can fail, so that the run which
 // creates the password also shows it.
-func (in *installation) createFirstAdmin(ctx context.Context, a *cmdutil.App, o *installOptions) error {
+func (in *installation) createFirstAdmin(ctx context.Context, a *cmdutil.App, o *installOptions) (created bool, _ error) {
 	email := text(in.spec.Values, "dex.adminEmail")
 	if email == "" || !deploys(in.desired, dex.Name) {
-		return nil
+		return false, nil
 	}
 	if o.Output != cmdutil.FormatTable { // documents are often logged or stored
 		a.Err.Printf("With -o, no admin is created. If there is none yet, run zae install again without it.\n")
-		return nil
+		return false, nil
 	}
 	err := await(ctx, a, o.timeout, "check the value dex.createCRDs", func() (string, error) { // a new CRD is not served at once
 		return "", in.Kube.List(ctx, dex.NewList("Password"), client.InNamespace(in.Namespace))
 	})
 	if err != nil {
-		return err
+		return false, err
 	}
 	role := text(in.spec.Values, "signIn.adminRole")
 	storage := dex.Storage{Client: in.Kube, Namespace: in.Namespace, Fault: cmdutil.KubeError}
 	password, err := storage.AddFirstAdmin(ctx, email, cmp.Or(role, "zaentrum-admin"), a.Process.Now())
-	if err == nil && password != "" {
-		a.Err.Printf("Sign in as the first admin with:\n")
-		user.PrintCredentials(a, email, password)
+	if err != nil {
+		return false, err
 	}
-	return err
+	if password == "" {
+		if in.changes("dex.adminEmail") {
+			a.Err.Notef("no admin was added; the existing users keep their email and password")
+		}
+		return false, nil
+	}
+	a.Err.Printf("The first admin is:\n")
+	user.PrintCredentials(a, email, password)
+	return true, nil
 }

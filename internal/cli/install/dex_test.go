@@ -47,7 +47,7 @@ func TestCreateFirstAdmin_ShowsOnePassword(t *testing.T) {
 	for run, format := range []cmdutil.Format{cmdutil.FormatJSON, cmdutil.FormatTable, cmdutil.FormatTable} {
 		o := &installOptions{}
 		o.Output, o.timeout = format, time.Minute
-		if err := p.createFirstAdmin(t.Context(), p.app, o); err != nil || strings.Count(out.String(), "password: ") != min(run, 1) {
+		if _, err := p.createFirstAdmin(t.Context(), p.app, o); err != nil || strings.Count(out.String(), "password: ") != min(run, 1) {
 			t.Errorf("run %d: %v\n%s", run, err, out)
 		}
 	}

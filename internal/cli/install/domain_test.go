@@ -13,10 +13,10 @@ import (
 )
 
 // routesOf renders the chart, and lists each Ingress as HOST=SECRET with its issuer, then the operator's scope.
-func routesOf(t *testing.T, domain, email, previous string) (string, error) {
+func routesOf(t *testing.T, name domain, email, previous string) (string, error) {
 	t.Helper()
 	a, _ := newApp()
-	o := &installOptions{image: "zae", domain: domain, email: email}
+	o := &installOptions{image: "zae", domain: name, email: email}
 	o.Namespace, o.timeout = "zaentrum", time.Minute
 	if err := o.validate(); err != nil {
 		return "", err
@@ -62,11 +62,16 @@ func TestDomain_DerivesRoutes(t *testing.T) {
 		{"x.test", "", issuer, "", "requires --email"},
 		{"x.test", "Jo <jo@x.test>", issuer, "", "--email must be"},
 		{"x.test:8443", email, issuer, "", "--domain must be"},
+		{"localhost:65536", "", "", "", "the port of --domain"},
+		{"localhost.x.test:8080", email, "", "", "--domain must be"},
+		{"localhost", email, "ingress: {enabled: true}, certificates: {email: a@x.test}", "", ""},
+		{"x.test", email, "portForward: true, dex: {enabled: true}, issuer: 'http://id.localhost:8080'", "id.x.test=requested zae.x.test=requested addons", ""},
+		{"", "", issuer + "portForward: true, url: 'https://x.test', apps: {domain: y.test}", "", "portForward requires"},
 		{"192.0.2.1", email, issuer, "", "--domain must be"},
 		{"x..test", email, issuer, "", "--domain must be"},
 		{"x.test", email, issuer + "ingress: {combined: true}", "", "without ingress.combined"},
 	} {
-		got, err := routesOf(t, tc.domain, tc.email, tc.previous)
+		got, err := routesOf(t, domain(tc.domain), tc.email, tc.previous)
 		if got != tc.want || (err == nil) != (tc.wantErr == "") || !strings.Contains(fmt.Sprint(err), tc.wantErr) {
 			t.Errorf("%+v: got %q, %v", tc, got, err)
 		}

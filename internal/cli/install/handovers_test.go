@@ -16,6 +16,9 @@ func (c *testCluster) checkConsequences(install string, addon manifest.Object) {
 	c.run(NewInstall, install+"--set addonBackups.repository=s3:https://s3.invalid/b,signIn.adminRole=ops",
 		"Access: ZaentrumAddon/zaentrum/notes: public paths: /api -> none", "first set spec.route", "!sign-in paths",
 		"Access: signIn.adminRole: default -> ops", "you lose access", "Operator: install cloudnative-pg", "used by zaentrum/postgres/main", "zae upgraded")
+	c.run(NewInstall, install+"--dry-run --set addonBackups.repository=s3:https://s3.invalid/c",
+		"set addonBackups.repository: s3:https://s3.invalid/b → s3:https://s3.invalid/c", "stay in the previous repository")
+	c.run(NewInstall, install+"--set addonBackups.repository=s3:https://b.s3.invalid/", "must name the bucket in its path")
 	c.run(NewUninstall, "--dry-run -o json", "Address: notes: https://notes.apps.invalid -> none", "Backups: scheduled backups of addons stop",
 		"Kept: Secret/zaentrum/zae-people", "Kept: service zaentrum/postgres/main", "!sh.helm.release", `"from": "https://notes.apps.invalid"`, `"kind": "backups"`)
 	c.run(NewUninstall, "--dry-run --delete-services", "which may use the services")
@@ -37,11 +40,11 @@ func (c *testCluster) checkSecondInstallation(install string) {
 	const version = `"path": "/metadata/annotations/zaentrum.io~1installed-version"`
 	patch(`{"op": "test", "value": "1.2.3", ` + version + `}, {"op": "replace", "value": "1.3.0", ` + version + `},
 		{"op": "add", "path": "` + spec + `/description", "value": "reworded"}`)
-	c.run(NewInstall, second+"--dry-run", "is from zae 1.3.0 and is kept", "!update CustomResourceDefinition")
+	c.run(NewInstall, second+"--dry-run --details", "is from zae 1.3.0 and is kept", "!update CustomResourceDefinition")
 
 	patch(`{"op": "remove", ` + version + `}, {"op": "add", "path": "` + spec + `/properties/later", "value": {"type": "string"}}`)
 	c.run(NewInstall, second+"--set services.enabled=true", "services.useExisting=true", "nothing was changed")
-	c.run(NewInstall, second+"--set services.useExisting=true",
+	c.run(NewInstall, second+"--details --set services.useExisting=true",
 		"ignores v1alpha1.spec.later; it is also used by zae in namespace zaentrum", "add Role/other/zae-api-services", "zae installed")
 	patch(`{"op": "test", "path": "` + spec + `/properties/later/type", "value": "string"}, {"op": "remove", "path": "` + spec + `/properties/suspend"}`)
 	c.run(NewInstall, second, "lacks v1alpha1.spec.suspend, but updating it would drop v1alpha1.spec.later", "nothing was changed")

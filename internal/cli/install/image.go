@@ -95,6 +95,6 @@ func (p *imagePush) run(ctx context.Context, a *cmdutil.App) error {
 	if p.image == nil {
 		return nil
 	}
-	a.Err.Printf("pushing %s\n", p.pinned)
+	a.Err.Printf("pushing the image to %s\n", p.ref.Host)
 	return chartregistry.PushImage(ctx, p.image, p.ref, p.loopback)
 }

@@ -4,6 +4,8 @@ package install
 import (
 	"cmp"
 	"context"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -15,12 +17,13 @@ import (
 
 type installOptions struct {
 	commonFlags
-	values                helmcmd.ValueFlags
-	push                  imagePush
-	image, issuer, export string
-	domain, email         string
-	takeOver              []string
-	wait, skipIssuer      bool
+	values                       helmcmd.ValueFlags
+	push                         imagePush
+	archive                      imageArchive
+	domain                       domain
+	image, issuer, export, email string
+	takeOver                     []string
+	wait, skipIssuer, details    bool
 }
 
 // NewInstall returns the zae install command.
@@ -37,13 +40,25 @@ A first installation needs --domain and --email, which set up the hosts, their c
 identity provider. To bring your own, pass the public --url and an --issuer instead. Unless zae is a
 published release, it also needs an image.
 
+To try zae on a laptop's cluster, pass --domain localhost, or localhost:PORT for another port than
+8080. It is then served over plain HTTP through a port-forward, and --email is optional.
+
 Run it again to upgrade; the previous values are kept, also after zae uninstall. --export=values
 lists all options.`,
 		Example: `  zae install --push-image registry.example.org/tools --domain example.org --email admin@example.org
   zae install --push-image registry.example.org/tools --url https://zae.example.org \
     --issuer https://id.example.org/realms/zaentrum --set ingress.enabled=true
-  zae install --set templates.enabled=true --dry-run
-  zae install -f values.yaml --export > zae.yaml`,
+  zae install --image-archive bin/zae.image.tar --domain localhost
+  zae install --set templates.enabled=true --dry-run --details
+  zae install -f values.yaml --export > zae.yaml
+
+  # Turn on backups. FILE sets RESTIC_PASSWORD and the storage's credentials.
+  kubectl -n zaentrum create secret generic zae-backups --from-env-file=FILE
+  zae install --set addonBackups.repository=s3:https://HOST/BUCKET
+
+  # Turn on notifications. The key is ntfy, slack or webhook.
+  kubectl -n zaentrum create secret generic zae-notifications --from-literal=ntfy=URL
+  zae install --set notifications.secretName=zae-notifications`,
 		Args: noArgs("zae addon add"),
 		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error { return runInstall(ctx, a, &o) }),
 	}
@@ -52,9 +67,11 @@ lists all options.`,
 	o.Kube.UsesURL = true // the public URL
 	o.values.Register(flags)
 	o.push.register(flags)
-	flags.StringVar(&o.domain, "domain", "", "serve zae at zae.`DOMAIN` and applications under apps.DOMAIN")
+	flags.StringVar((*string)(&o.domain), "domain", "", "serve zae at zae.`DOMAIN` and applications under apps.DOMAIN")
 	flags.StringVar(&o.email, "email", "", "the admin's `ADDRESS`; requests certificates, by default from Let's Encrypt")
 	flags.StringVar(&o.image, "image", "", "deploy this `IMAGE`; the tag defaults to zae's version")
+	flags.StringVar(&o.archive.path, "image-archive", "", "deploy the image in `FILE`, which you have loaded into the nodes")
+	flags.BoolVar(&o.details, "details", false, "show every check, object and step")
 	flags.StringVar(&o.issuer, "issuer", "", "OpenID issuer `URL` for sign-in")
 	flags.BoolVar(&o.skipIssuer, "skip-issuer-check", false, "do not contact the issuer from this machine")
 	flags.StringSliceVar(&o.takeOver, "take-over", nil, "replace the platform's `OBJECTS`: crd (ZaentrumAddon), service (portal-api)")
@@ -64,6 +81,17 @@ lists all options.`,
 	return cmd
 }
 
+// imageFlags returns the flags that were passed to select an image.
+func (o *installOptions) imageFlags() (names []string) {
+	for name, value := range map[string]string{"--image": o.image, "--image-archive": o.archive.path, "--push-image": o.push.registry} {
+		if value != "" {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
 func (o *installOptions) validate() error {
 	for _, name := range o.takeOver {
 		if _, ok := takeovers[name]; !ok {
@@ -71,8 +99,8 @@ func (o *installOptions) validate() error {
 		}
 	}
 	switch {
-	case o.image != "" && o.push.registry != "":
-		return fault.New(fault.Usage, "--image and --push-image are mutually exclusive")
+	case len(o.imageFlags()) > 1:
+		return fault.New(fault.Usage, "%s are mutually exclusive", strings.Join(o.imageFlags(), " and "))
 	case o.push.binary != "" && o.push.registry == "":
 		return fault.New(fault.Usage, "--image-binary requires --push-image")
 	case o.push.storeLogin && (o.push.registry == "" || o.export != ""):
@@ -82,8 +110,15 @@ func (o *installOptions) validate() error {
 	case o.export != "" && len(o.takeOver) > 0:
 		return fault.New(fault.Usage, "--export and --take-over are mutually exclusive")
 	}
-	if err := o.parseDomain(); err != nil {
-		return err
+	if o.email != "" {
+		if err := checkEmail(o.email); err != nil {
+			return err
+		}
+	}
+	if o.domain != "" {
+		if err := o.setDomain(string(o.domain)); err != nil {
+			return err
+		}
 	}
 	return o.commonFlags.validate()
 }
@@ -106,8 +141,7 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 	if err != nil {
 		return cmdutil.KubeError(err)
 	}
-	plan.print(a.Err, in.Release)
-	plan.Certificates.print(a.Err)
+	in.printPlan(a.Err, plan)
 	if o.DryRun {
 		return o.PrintResult(a, in.Release, releaseName, plan, "planned")
 	}
@@ -144,19 +178,31 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 		a.SaveContext(ctx, server) // zae login then needs no URL
 	}
 	if o.wait {
-		if err := in.awaitRollout(ctx, a, o.timeout); err != nil {
-			return err
-		}
-		if err := in.awaitCertificates(ctx, a, o.timeout); err != nil {
-			return err
-		}
-		if err := in.checkPublicURL(ctx, a, o.timeout); err != nil {
+		if err := in.awaitReady(ctx, a, o.timeout); err != nil {
 			return err
 		}
 	}
-	helmcmd.PrintNotes(a.Err, in.desired.Notes)
-	if err := in.createFirstAdmin(ctx, a, o); err != nil {
+	if err := in.printNextSteps(ctx, a, o); err != nil {
 		return err
 	}
 	return o.PrintResult(a, in.Release, releaseName, plan, result)
+}
+
+// printNextSteps prints the chart's notes only if they are news to the user. A run that creates the first admin completes a
+// first installation that had failed.
+func (in *installation) printNextSteps(ctx context.Context, a *cmdutil.App, o *installOptions) error {
+	if portForwarded(in.spec.Values) {
+		if err := in.checkPortForward(ctx, a, o); err != nil {
+			return err
+		}
+	}
+	created, err := in.createFirstAdmin(ctx, a, o)
+	if err != nil {
+		return err
+	}
+	losesRoute := routed(in.Stored) && !routed(in.desired)
+	if created || losesRoute || in.changesAddress() || in.details {
+		helmcmd.PrintNotes(a.Err, in.desired.Notes)
+	}
+	return nil
 }

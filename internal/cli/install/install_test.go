@@ -212,7 +212,7 @@ func TestPreflight_ImageOfAnotherVersion(t *testing.T) {
 		a, out := newApp()
 		values := map[string]any{"image": image}
 		p := preflight{app: a, options: &installOptions{}, installation: &installation{
-			Release: &helmcmd.Release{Stored: &helmrelease.Rendered{Values: values, AppVersion: "1"}},
+			Release: &helmcmd.Release{Cluster: &helmcmd.Cluster{}, Stored: &helmrelease.Rendered{Values: values, AppVersion: "1"}},
 			spec:    helmrelease.Spec{Values: values}, desired: &helmrelease.Rendered{AppVersion: "2"},
 		}}
 		if err := p.checkImage(t.Context()); err != nil || p.failures != failures {

@@ -22,11 +22,17 @@ type installation struct {
 	desired *helmrelease.Rendered
 	targets []target
 
-	omittedCRDs   manifest.Set // of disabled components
-	resumed       bool         // the previous values were kept by an uninstall
-	routeProblems []string     // found by preflight, each with its fix
-	addresses     []addressChange
-	certificates  *certificatePlan // nil if zae requests none
+	omittedCRDs       manifest.Set // of disabled components
+	resumed           bool         // the previous values were kept by an uninstall
+	routeProblems     []string     // found by preflight, each with its fix
+	lacksBackupSecret bool         // reported by preflight
+	addresses         []addressChange
+	certificates      *certificatePlan // nil if zae requests none
+
+	kubeContext, archivePath string // for the hint about a missing image
+	details                  bool
+	repeatedWarnings         int // not shown, because an earlier run has printed them
+	announcedWait            bool
 }
 
 // target is an object that the installation writes.
@@ -38,7 +44,7 @@ type target struct {
 
 // prepare renders the chart and reads its objects from the cluster.
 func prepare(ctx context.Context, a *cmdutil.App, o *installOptions) (in *installation, err error) {
-	in = &installation{}
+	in = &installation{details: o.details}
 	if in.Release, err = o.Open(ctx, a, releaseName); err != nil {
 		return nil, err
 	}
@@ -50,13 +56,15 @@ func prepare(ctx context.Context, a *cmdutil.App, o *installOptions) (in *instal
 	if in.spec, err = o.spec(ctx, a, in.Stored.Values); err != nil {
 		return nil, err
 	}
+	in.kubeContext = o.Kube.LoadedContext()
+	in.archivePath = o.archive.path
 	if err := in.skipExistingPlatform(ctx); err != nil {
 		return nil, cmdutil.KubeError(err)
 	}
 	if err := in.prepareDex(ctx, o); err != nil {
 		return nil, err
 	}
-	if o.domain != "" {
+	if o.domain != "" && !o.domain.local() {
 		if err := in.selectIngressClass(ctx); err != nil {
 			return nil, cmdutil.KubeError(err)
 		}

@@ -32,6 +32,17 @@ type installPlan struct {
 func (in *installation) plan(ctx context.Context) (installPlan, error) {
 	plan := installPlan{Addresses: in.addresses, Interruption: in.interruption(), Certificates: in.certificates}
 	objects, effects := in.planObjects(), slices.Concat(in.valueEffects(), addressEffects(in.addresses))
+	if in.Record != nil {
+		settings, err := changedValues(in.Stored.Values, in.spec.Values)
+		if err != nil {
+			return plan, err
+		}
+		for _, setting := range settings {
+			if !slices.ContainsFunc(effects, func(e effect.Effect) bool { return e.Kind == effect.Access && e.Subject == setting.Subject }) {
+				effects = append(effects, setting)
+			}
+		}
+	}
 	if plan.Interruption != "" {
 		effects = append(effects, effect.Effect{Kind: effect.Downtime, Message: plan.Interruption})
 	}
@@ -97,7 +108,7 @@ func (in *installation) interruption() string {
 	case scaledDown(api.Tree):
 		return stopped
 	case rolls && field(api.Tree, "spec.strategy.type") == "Recreate":
-		return "all applications are unavailable while the API server restarts; with postgresql.url, upgrades do not interrupt them"
+		return "all applications are unavailable while the API server restarts"
 	}
 	return ""
 }

@@ -34,3 +34,25 @@ func TestPlan_AnnouncesDowntime(t *testing.T) {
 		}
 	}
 }
+
+func TestChangedValues(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct{ before, after, want string }{
+		{"", "addonBackups: {retention: 7d}", "addonBackups.retention: 30d -> 7d"},
+		{"registrySecret: charts", "", "registrySecret: charts -> unset"},
+		{"", "operator: {replicas: 2}", ""},
+		{"", "api: {resources: {limits: {cpu: 1}}}", "api.resources changes"},
+		{"", "api: {extraEnv: [{name: A, value: s3cret}]}", "api.extraEnv changes"},
+		{"", "podAnnotations: {token: s3cret}", "podAnnotations changes"},
+		{"postgresql: {url: 'postgres://db/zae?sslpassword=s3cret'}", "", "postgresql.url changes"},
+	} {
+		effects, err := changedValues(parse(t, tc.before).Tree, parse(t, tc.after).Tree)
+		got := ""
+		for _, e := range effects {
+			got += e.Message
+		}
+		if err != nil || got != tc.want || strings.Contains(encode(effects), "s3cret") {
+			t.Errorf("%+v: got %+v and %v", tc, effects, err)
+		}
+	}
+}

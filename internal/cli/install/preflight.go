@@ -1,7 +1,6 @@
 package install
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"net"
@@ -31,12 +30,12 @@ type preflight struct {
 	options    *installOptions
 	failures   int
 	forbidden  bool
+	titled     bool
 	lookupHost func(context.Context, string) ([]string, error)
 }
 
 func (in *installation) preflight(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 	p := &preflight{installation: in, app: a, options: o, lookupHost: net.DefaultResolver.LookupHost}
-	a.Err.Printf("%s\n", ui.Style(ui.Strong, "Preflight for "+in.Name))
 	for _, check := range []func(context.Context) error{
 		p.checkVersion, p.checkCRDVersions, p.checkPermissions, p.checkAdmission, p.checkStorage, p.checkImage, p.checkIssuer, p.checkOtherOperators, p.checkLeases,
 		p.checkReferences, p.checkBackupSecret, p.checkRoutes, p.checkCertificates, p.checkWildcardHost, p.checkUnmanaged,
@@ -62,15 +61,19 @@ func (in *installation) preflight(ctx context.Context, a *cmdutil.App, o *instal
 }
 
 func (p *preflight) report(role ui.Role, status, message string, fixes ...string) {
+	if !p.titled {
+		p.titled = true
+		p.app.Err.Printf("%s\n", ui.Style(ui.Strong, "Preflight for "+p.Name))
+	}
 	p.app.Err.Printf("  %s %s\n", ui.Style(role, fmt.Sprintf("%-8s", status)), message)
 	for _, fix := range fixes {
 		p.app.Err.Printf("           - %s\n", fix)
 	}
 }
 
-// pass reports a routine check, which an upgrade does not repeat.
+// pass reports a routine check, with --details.
 func (p *preflight) pass(message string) {
-	if p.Record == nil {
+	if p.details {
 		p.report(ui.Good, "ok", message)
 	}
 }
@@ -140,34 +143,47 @@ func (p *preflight) checkStorage(ctx context.Context) error {
 func (p *preflight) checkImage(ctx context.Context) error {
 	image, _ := p.spec.Values["image"].(string)
 	o := p.options
-	reused := image == p.Stored.Values["image"] && o.image == "" && o.push.image == nil && !o.values.Reset
+	reused := image == p.Stored.Values["image"] && len(o.imageFlags()) == 0 && !o.values.Reset
 	if reused && strings.Contains(path.Base(image), ":") && p.Stored.AppVersion != p.desired.AppVersion {
-		fix := "pass --image or --push-image"
+		fix := "pass --image, --image-archive or --push-image"
 		if deploy.Image != "" {
 			fix += ", or --unset image for this release's own"
 		}
 		p.fail(fmt.Sprintf("this is zae %s, but the image is still the one installed with %s", p.desired.AppVersion, p.Stored.AppVersion), fix)
 		return nil
 	}
-	p.report(ui.Strong, "image", cmp.Or(image, deploy.Image+":"+p.desired.AppVersion))
-	if o.push.image == nil {
+	if o.push.image != nil {
+		return p.checkArchitecture(ctx, o.push.arch, hintLinuxBinary)
+	}
+	if o.archive.path == "" {
 		return nil
 	}
+	if o.archive.Version != p.desired.AppVersion {
+		p.warn(fmt.Sprintf("this is zae %s, but the image has %s", p.desired.AppVersion, o.archive.Version), "use a CLI and an image of the same version")
+	}
+	return p.checkArchitecture(ctx, o.archive.Architecture, "build it for the nodes: make image ARCH=amd64 (or arm64)")
+}
+
+func (p *preflight) checkArchitecture(ctx context.Context, arch, fix string) error {
 	nodes, err := list(ctx, p.Kube, corev1.SchemeGroupVersion.WithKind("Node"), client.HasLabels{corev1.LabelArchStable})
+	if err != nil {
+		return ignoreForbidden(err)
+	}
 	matching := 0
 	for _, node := range nodes {
-		if node.Unstructured().GetLabels()[corev1.LabelArchStable] == o.push.arch {
+		if node.Unstructured().GetLabels()[corev1.LabelArchStable] == arch {
 			matching++
 		}
 	}
-	switch {
-	case matching == len(nodes) || p.spec.Values["nodeSelector"] != nil:
-	case matching == 0:
-		p.fail("no node has the image's architecture, "+o.push.arch, hintLinuxBinary)
-	default:
-		p.warn("only some nodes have the image's architecture, "+o.push.arch, "set nodeSelector")
+	if matching == len(nodes) || p.spec.Values["nodeSelector"] != nil {
+		return nil
 	}
-	return ignoreForbidden(err)
+	if matching == 0 {
+		p.fail("no node has the image's architecture, "+arch, fix)
+	} else {
+		p.warn("only some nodes have the image's architecture, "+arch, "set nodeSelector")
+	}
+	return nil
 }
 
 func (p *preflight) checkIssuer(ctx context.Context) error {

@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // checkOpenShift recognizes OpenShift by the annotation that it sets on every namespace.
@@ -32,10 +33,19 @@ func (p *preflight) checkOpenShift(ctx context.Context) error {
 	return nil
 }
 
+func (in *installation) deployments() (ids []manifest.ID) {
+	for _, o := range in.desired.Objects {
+		if id := o.QualifiedID(); id.Kind == kindDeployment {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
 // serverNamespaces returns the namespaces in which the release runs pods.
 func (in *installation) serverNamespaces() (names []string) {
-	for _, o := range in.desired.Objects {
-		if id := o.QualifiedID(); id.Kind == kindDeployment && !slices.Contains(names, id.Namespace) {
+	for _, id := range in.deployments() {
+		if !slices.Contains(names, id.Namespace) {
 			names = append(names, id.Namespace)
 		}
 	}
@@ -52,7 +62,7 @@ func (p *preflight) checkNetworkPolicies(ctx context.Context) error {
 		for _, policy := range policies {
 			if denied := deniedByDefault(policy.Tree); len(denied) > 0 {
 				p.warn(fmt.Sprintf("%s denies %s by default", policy.QualifiedID(), strings.Join(denied, " and ")),
-					"allow the connections that docs/reference/clusters.md lists")
+					"allow port 8080 of zae-api, and let zae's pods reach DNS, the Kubernetes API, registries, the identity provider, addons, databases and backup storage")
 			}
 		}
 	}

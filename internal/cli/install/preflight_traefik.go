@@ -61,6 +61,10 @@ func hasDefaultReadTimeout(workload manifest.Object) bool {
 
 func (p *preflight) warnReadTimeout(ctx context.Context, workload manifest.ID) error {
 	const problem = "Traefik cuts off uploads and Git pushes after 60 seconds"
+	if !p.details && !p.changes("ingress.enabled", "ingress.className") {
+		p.repeatedWarnings++
+		return nil
+	}
 	id := manifest.ID{APIVersion: "helm.cattle.io/v1", Kind: "HelmChart", Namespace: "kube-system", Name: "traefik"}
 	k3sChart, err := get(ctx, p.Kube, id)
 	if k3sChart == nil {
@@ -72,6 +76,10 @@ func (p *preflight) warnReadTimeout(ctx context.Context, workload manifest.ID) e
 	if config != nil {
 		p.warn(problem, "add "+traefikTimeout+" to additionalArguments: kubectl -n kube-system edit helmchartconfig traefik")
 		return nil
+	}
+	if !p.details {
+		p.warn(problem, "to see the fix, repeat this command with --dry-run --details")
+		return ignoreForbidden(err)
 	}
 	p.warn(problem, "to allow an hour and redirect HTTP to HTTPS, for every Ingress of the cluster, run:")
 	p.app.Err.Printf("\n" + configureK3sTraefik + "\n\n")

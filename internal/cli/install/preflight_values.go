@@ -35,7 +35,7 @@ func (p *preflight) checkURLChange() {
 	previous, _ := p.Stored.Values["url"].(string)
 	if flag := p.app.Flags.URL; flag != "" && previous != "" && strings.TrimRight(flag, "/") != strings.TrimRight(previous, "/") {
 		p.warn("--url changes the public URL of this installation, which is "+previous, "to select another installation, pass --context or --kubeconfig")
-	} else if p.options.domain != "" && flag == "" && previous != "" && previous != p.spec.Values["url"] {
+	} else if p.options.domain != "" && flag == "" && previous != "" && previous != p.spec.Values["url"] && !portForwarded(p.Stored.Values) {
 		p.warn("--domain changes the public URL of this installation, which is "+previous, "to keep it, also pass it as --url")
 	}
 }
@@ -85,6 +85,7 @@ func (p *preflight) checkBackupSecret(ctx context.Context) error {
 		id := manifest.ID{APIVersion: "v1", Kind: "Secret", Namespace: p.Namespace, Name: names[0]}
 		live, err := get(ctx, p.Kube, id)
 		if err == nil && live == nil {
+			p.lacksBackupSecret = true
 			p.warn(id.String()+" does not exist", "create it with RESTIC_PASSWORD and the storage's credentials, or backups fail and upgrades wait")
 		}
 		return ignoreForbidden(err)

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
-	"slices"
 	"strings"
 	"time"
 
@@ -19,7 +18,6 @@ import (
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/telemetry/trace"
 )
 
@@ -39,7 +37,9 @@ func trustingTransport(values map[string]any) (*http.Transport, error) {
 	}
 	ca, _ := values["privateCA"].(string)
 	roots.AppendCertsFromPEM([]byte(ca))
-	return &http.Transport{Proxy: http.ProxyFromEnvironment, TLSClientConfig: &tls.Config{RootCAs: roots}}, nil
+	transport := client.NewTransport()
+	transport.TLSClientConfig = &tls.Config{RootCAs: roots}
+	return transport, nil
 }
 
 // sampleAddonURL returns the URL that an isolated addon would have, or nil without apps.domain.
@@ -55,7 +55,7 @@ func sampleAddonURL(values map[string]any) *url.URL {
 // checkPublicURL requests the installation's addresses. A failure is an error only if preflight found a cause in the
 // cluster, since this machine may simply have no route to them.
 func (in *installation) checkPublicURL(ctx context.Context, a *cmdutil.App, timeout time.Duration) error {
-	if !deploys(in.desired, apiName) {
+	if !deploys(in.desired, apiName) || portForwarded(in.spec.Values) {
 		return nil
 	}
 	transport, err := trustingTransport(in.spec.Values)
@@ -74,10 +74,10 @@ func (in *installation) checkPublicURL(ctx context.Context, a *cmdutil.App, time
 		transport.CloseIdleConnections()
 		problem = probeAll(ctx, transport, addresses)
 	}
-	routed := slices.ContainsFunc(in.desired.Objects, func(o manifest.Object) bool { return o.ID().Kind == kindIngress || o.ID().Kind == kindHTTPRoute })
-	if problem != "" && routed {
-		a.Err.Printf("waiting for the route to %s\n", public)
+	if problem != "" && routed(in.desired) {
+		in.progress(a)("the route to " + public)
 		last, err := watch.Until(ctx, a, min(timeout, routeTimeout), func(string) {}, func() (string, error) { return probeAll(ctx, transport, addresses), nil })
+		a.Err.StatusLine("")
 		if err != nil && !errors.Is(err, watch.ErrTimeout) {
 			return err
 		}
@@ -89,11 +89,14 @@ func (in *installation) checkPublicURL(ctx context.Context, a *cmdutil.App, time
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
 	case problem == "":
-		a.Err.Printf("%s is %s\n", public, ui.Style(ui.Good, "reachable"))
+		// A run that changes nothing is usually a retry.
+		if in.changes("url", "ingress", "httpRoute") || in.recorded() {
+			a.Err.Printf("%s is %s\n", public, ui.Style(ui.Good, "reachable"))
+		}
 		warnAboutIssuer(ctx, a, transport, public)
 	case len(in.routeProblems) > 0:
 		return fault.New(fault.NotReady, "zae is running, but %s", problem).WithHint("%s", strings.Join(in.routeProblems, "; "))
-	case routed:
+	case routed(in.desired):
 		a.Err.Warnf("%s", problem)
 		a.Err.Printf("hint: check DNS, the certificate and the ingress controller's log, then run zae doctor --url %s\n", public)
 	default: // the chart's notes explain how to add a route
@@ -123,6 +126,8 @@ func probeAll(ctx context.Context, transport http.RoundTripper, addresses []stri
 	return ""
 }
 
+var errOtherServer = errors.New("another server responded")
+
 func probe(ctx context.Context, transport http.RoundTripper, address string) error {
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
@@ -137,7 +142,7 @@ func probe(ctx context.Context, transport http.RoundTripper, address string) err
 	_ = res.Body.Close()
 	// The API sets the trace header, and the host of an unknown addon responds with a problem.
 	if res.Header.Get(trace.HeaderResponse) == "" && !strings.HasPrefix(res.Header.Get("Content-Type"), apitype.ProblemType) {
-		return fmt.Errorf("another server responded with status %d", res.StatusCode)
+		return fmt.Errorf("%w with status %d", errOtherServer, res.StatusCode)
 	}
 	return nil
 }

@@ -26,7 +26,10 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, previous map[
 	if err != nil {
 		return spec, err
 	}
-	if spec.Values, err = o.values.Merge(ctx, a, schema, previous); err != nil {
+	if spec.Values, err = o.values.Merge(ctx, a, schema, o.domain.withoutOtherRoute(previous)); err != nil {
+		return spec, err
+	}
+	if err := o.askDomain(ctx, a, spec.Values); err != nil {
 		return spec, err
 	}
 	for _, path := range []string{"privateCA", "certificates.serverCA"} {
@@ -53,6 +56,9 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, previous map[
 	if err := o.askRequired(ctx, a, spec.Values); err != nil {
 		return spec, err
 	}
+	if err := o.archive.read(); err != nil {
+		return spec, err
+	}
 	if err := o.push.build(a.Version); err != nil {
 		return spec, err
 	}
@@ -63,7 +69,7 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, previous map[
 	if spec.Values, err = o.push.addPullSecret(spec.Values); err != nil {
 		return spec, err
 	}
-	for key, value := range map[string]string{"image": cmp.Or(o.push.pinned, o.image), "issuer": o.issuer, "url": a.Flags.URL} {
+	for key, value := range map[string]string{"image": cmp.Or(o.push.pinned, o.archive.Reference, o.image), "issuer": o.issuer, "url": a.Flags.URL} {
 		if value != "" {
 			spec.Values = values.Overlay(spec.Values, map[string]any{key: value})
 		}
@@ -82,10 +88,11 @@ var groupUsers = map[string][]string{
 // render renders the chart, checks the servers' arguments, and returns the CRDs of disabled components separately.
 func render(ctx context.Context, spec helmrelease.Spec) (_ *helmrelease.Rendered, omitted manifest.Set, _ error) {
 	hint := "list the options with zae install --export=values"
-	if spec.Values["image"] == nil && deploy.Image == "" {
-		hint = "a first installation needs --url, --issuer, and --image or --push-image; --domain and --email replace the first two"
-	} else if spec.Values["url"] == nil || spec.Values["issuer"] == nil {
-		hint = "a first installation needs --url and --issuer, or --domain and --email"
+	if spec.Values["url"] == nil || spec.Values["issuer"] == nil {
+		hint = "a first installation needs --url and --issuer, or --domain and --email; to try zae, pass --domain localhost"
+	}
+	if spec.Values["image"] == nil && deploy.Image == "" && spec.Values["url"] != nil {
+		hint = "pass --push-image REGISTRY or --image, or run make image and pass --image-archive " + defaultArchive
 	}
 	rendered, err := helmcmd.Preview(spec, hint)
 	if err != nil {
@@ -111,4 +118,8 @@ func neededCRDs(r *helmrelease.Rendered) manifest.Set {
 func deploys(r *helmrelease.Rendered, name string) bool {
 	_, ok := r.Objects.Find(manifest.ID{APIVersion: "apps/v1", Kind: kindDeployment, Name: name})
 	return ok
+}
+
+func routed(r *helmrelease.Rendered) bool {
+	return slices.ContainsFunc(r.Objects, func(o manifest.Object) bool { return o.ID().Kind == kindIngress || o.ID().Kind == kindHTTPRoute })
 }

@@ -44,7 +44,7 @@ func newPreflight(t *testing.T, values string, objects ...client.Object) (*prefl
 		t.Fatal(err)
 	}
 	cluster := &helmcmd.Cluster{Kube: fake.NewClientBuilder().WithObjects(objects...).Build(), Namespace: o.Namespace}
-	return &preflight{app: a, installation: &installation{Release: &helmcmd.Release{Cluster: cluster}, spec: spec, desired: desired}}, out
+	return &preflight{app: a, installation: &installation{Release: &helmcmd.Release{Cluster: cluster}, spec: spec, desired: desired, details: true}}, out
 }
 
 func TestPreflight_Routes(t *testing.T) {

@@ -17,6 +17,10 @@ func (in *installation) valueEffects() (effects []effect.Effect) {
 	if backsUp(in.Stored, before) && !backsUp(in.desired, after) {
 		effects = append(effects, backupsStop)
 	}
+	const repository = "addonBackups.repository"
+	if from, to := text(before, repository), text(after, repository); from != "" && to != "" && from != to {
+		effects = append(effects, effect.Effect{Kind: effect.Backups, Message: "existing ones stay in the previous repository; keep it or copy it first"})
+	}
 	if !deploys(in.Stored, apiName) || !deploys(in.desired, apiName) {
 		return effects
 	}

@@ -17,7 +17,33 @@ import (
 
 // await polls until pending returns "", and prints each new reason. Errors are retried until the timeout.
 func await(ctx context.Context, a *cmdutil.App, timeout time.Duration, hint string, pending func() (string, error)) error {
-	last, err := watch.Until(ctx, a, timeout, func(reason string) { a.Err.Printf("waiting for %s\n", reason) }, func() (string, error) {
+	return awaitWith(ctx, a, timeout, hint, func(reason string) { printWaiting(a, reason) }, pending)
+}
+
+func printWaiting(a *cmdutil.App, reason string) {
+	a.Err.StatusLine("")
+	a.Err.Printf("waiting for %s\n", reason)
+}
+
+// progress reports the normal steps of an installation in a status line, which the caller clears. Without a terminal, it
+// prints one line for all of them.
+func (in *installation) progress(a *cmdutil.App) func(string) {
+	return func(reason string) {
+		switch {
+		case in.details:
+			printWaiting(a, reason)
+		case a.Err.Live:
+			a.Err.StatusLine("waiting for " + reason)
+		case !in.announcedWait:
+			in.announcedWait = true
+			printWaiting(a, "zae to become ready")
+		}
+	}
+}
+
+func awaitWith(ctx context.Context, a *cmdutil.App, timeout time.Duration, hint string, report func(string), pending func() (string, error)) error {
+	defer a.Err.StatusLine("")
+	last, err := watch.Until(ctx, a, timeout, report, func() (string, error) {
 		reason, err := pending()
 		if err != nil {
 			reason = "the cluster: " + err.Error()
@@ -30,15 +56,46 @@ func await(ctx context.Context, a *cmdutil.App, timeout time.Duration, hint stri
 	return err
 }
 
+func (in *installation) awaitReady(ctx context.Context, a *cmdutil.App, timeout time.Duration) error {
+	if err := in.replacePodsWithoutImage(ctx); err != nil {
+		return cmdutil.KubeError(err)
+	}
+	if err := in.awaitRollout(ctx, a, timeout); err != nil {
+		return err
+	}
+	if err := in.awaitCertificates(ctx, a, timeout); err != nil {
+		return err
+	}
+	if err := in.checkPublicURL(ctx, a, timeout); err != nil {
+		return err
+	}
+	return in.checkBackupStorage(ctx, a, timeout)
+}
+
 // awaitRollout waits for the release's Deployments. It fails early if one of them stays stalled.
 func (in *installation) awaitRollout(ctx context.Context, a *cmdutil.App, timeout time.Duration) error {
 	const hint = "the release was applied; correct the problem and run zae install again. kubectl describe pod shows details"
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	var stalled watch.Timer[bool]
-	return await(ctx, a, timeout, hint, func() (string, error) {
+	var worst health.Rollout
+	report := func(reason string) {
+		if worst.Failing || worst.Reason == "" { // without a reason, the cluster could not be read
+			printWaiting(a, reason)
+		} else {
+			in.progress(a)(reason)
+		}
+	}
+	return awaitWith(ctx, a, timeout, hint, report, func() (_ string, err error) {
 		now := a.Process.Now()
-		worst, err := in.worstRollout(ctx, now)
+		worst, err = in.worstRollout(ctx, now)
+		if err != nil {
+			return "", err
+		}
+		pods, err := in.podsWithoutImage(ctx)
+		if len(pods) > 0 {
+			stop(in.imageNotLoaded())
+		}
 		if stalled.Lasted(worst.Stalled, now, a.Timing.Degraded) {
 			stop(fault.New(fault.NotReady, "%s", worst.Reason).WithHint(hint))
 		}
@@ -49,11 +106,7 @@ func (in *installation) awaitRollout(ctx context.Context, a *cmdutil.App, timeou
 // worstRollout returns the first Deployment that is stalled, or else failing, or else not ready.
 func (in *installation) worstRollout(ctx context.Context, now time.Time) (health.Rollout, error) {
 	var worst health.Rollout
-	for _, o := range in.desired.Objects {
-		id := o.QualifiedID()
-		if id.Kind != kindDeployment {
-			continue
-		}
+	for _, id := range in.deployments() {
 		r, err := in.rollout(ctx, id, now)
 		if err != nil {
 			return health.Rollout{}, err

@@ -18,12 +18,13 @@ import (
 
 func addonsController(flags *pflag.FlagSet) runController {
 	var c addon.Options
-	var traces, renderMemory, compat string
+	var traces, renderMemory, compat, ingressService string
 	flags.StringVar(&traces, "otlp-endpoint", "", tracesUsage)
 	flags.DurationVar(&c.Resync, "resync", 5*time.Minute, "maximum `DURATION` between reconciles of an addon")
 	flags.StringVar(&renderMemory, "render-memory", "384Mi", "maximum memory `SIZE` for rendering a chart")
 	flags.StringVar(&compat, "compat", "", "compatibility `MODE`: platform writes plans in the format of the platform's own operator")
 	registerIssuerAccess(flags, &c.Apps)
+	flags.StringVar(&ingressService, "apps-ingress-service", "", "`NAME` of a Service in the pod's namespace, whose cluster IP is the default of --apps-ingress-ip")
 	flags.StringVar(&c.Certificates, "certificates", "", "`SCOPE` of the chart's certificate settings: issuer, or addons to give each its own")
 	registerApps(flags, &c.Apps)
 	registerBackups(flags, &c.Backups)
@@ -55,6 +56,11 @@ func addonsController(flags *pflag.FlagSet) runController {
 			return err
 		}
 		defer stop()
+		if ingressService != "" && c.Apps.IngressIP == "" {
+			if c.Apps.IngressIP, err = clusterIP(ctx, o, ingressService); err != nil {
+				return err
+			}
+		}
 		pool, err := o.app.NewWorkers(renderMemory, o.renderWorkers)
 		if err != nil {
 			return err

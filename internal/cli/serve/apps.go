@@ -1,11 +1,15 @@
 package serve
 
 import (
+	"context"
 	"errors"
+	"fmt"
 	"net"
 	"os"
 
 	"github.com/spf13/pflag"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 
 	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/fault"
@@ -31,6 +35,22 @@ func registerIssuerAccess(flags *pflag.FlagSet, apps *route.Apps) {
 		apps.SetCA(text)
 		return err
 	})
+}
+
+// clusterIP reads a Service's address, which a chart cannot know before it is applied.
+func clusterIP(ctx context.Context, o *operatorOptions, name string) (string, error) {
+	core, err := corev1client.NewForConfig(o.Config)
+	if err != nil {
+		return "", err
+	}
+	service, err := core.Services(o.app.Env("POD_NAMESPACE")).Get(ctx, name, metav1.GetOptions{})
+	if err != nil {
+		return "", fmt.Errorf("--apps-ingress-service: %w", err)
+	}
+	if net.ParseIP(service.Spec.ClusterIP) == nil {
+		return "", fault.New(fault.Usage, "--apps-ingress-service: the Service %s has no cluster IP", name)
+	}
+	return service.Spec.ClusterIP, nil
 }
 
 // checkApps requires both flags or neither.

@@ -122,7 +122,6 @@ func (r *reconciler) fetchIssuerKeys(ctx context.Context, issuer string) conditi
 	failed := func(reason, cause string) condition {
 		return condition{metav1.ConditionFalse, reason, "pods cannot reach " + issuer + ": " + cause}
 	}
-	const setIP = "; set apps.ingressIP in zae's chart to the cluster IP of the ingress controller's Service"
 	request, _ := http.NewRequestWithContext(ctx, http.MethodGet, issuer+"/keys", nil) // the name and the domain are valid
 	response, err := transport.RoundTrip(request)
 	operation, _ := errors.AsType[*net.OpError](err)
@@ -132,9 +131,9 @@ func (r *reconciler) fetchIssuerKeys(ctx context.Context, issuer string) conditi
 	case errors.As(err, new(*tls.CertificateVerificationError)):
 		return failed("CertificateInvalid", "its certificate is not trusted; if a private CA issues it, set privateCA in zae's chart")
 	case errors.As(err, new(*net.DNSError)):
-		return failed("NameNotResolved", "its host name does not resolve"+setIP)
+		return failed("NameNotResolved", "its host name does not resolve; "+r.connectionAdvice())
 	case err != nil:
-		return failed("ConnectionFailed", "the connection fails"+setIP)
+		return failed("ConnectionFailed", "the connection fails; "+r.connectionAdvice())
 	}
 	defer func() { _ = response.Body.Close() }()
 	var set struct{ Keys []any }
@@ -142,4 +141,14 @@ func (r *reconciler) fetchIssuerKeys(ctx context.Context, issuer string) conditi
 		return failed("UnexpectedResponse", fmt.Sprintf("it answers %d without its keys; check the ingress and zae's API server", response.StatusCode))
 	}
 	return condition{metav1.ConditionTrue, "Reachable", "pods can reach " + issuer}
+}
+
+func (r *reconciler) connectionAdvice() string {
+	if r.apps.Scheme == "https" {
+		return "set apps.ingressIP in zae's chart to the cluster IP of the ingress controller's Service"
+	}
+	if r.apps.IngressIP == "" { // only a domain under localhost can use HTTP
+		return "set portForward=true in zae's chart"
+	}
+	return "check zae's API server, and restart the operator if the Service zae-api was recreated"
 }

@@ -1,0 +1,136 @@
+package install
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/deploy"
+	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/base/effect"
+	"zaentrum.io/zae/internal/cli/planview"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/dex"
+	"zaentrum.io/zae/internal/kube/manifest"
+)
+
+// printPlan prints what a first installation sets up, or what an upgrade changes. The consequences come last.
+func (in *installation) printPlan(p *ui.Printer, plan installPlan) {
+	p.Printf("%s\n", ui.Style(ui.Strong, "Plan for "+in.Key.String()+" on "+in.Name))
+	table := in.overview()
+	if in.Record != nil {
+		table = in.differences(plan.Effects)
+	}
+	onlyDrift := in.recorded()
+	if in.details || onlyDrift {
+		table.Print(p)
+		planview.PrintTemplateChanges(p, plan.Plan)
+	} else {
+		summarizeObjects(&table, plan.Changes)
+		table.Print(p)
+	}
+	if in.repeatedWarnings > 0 {
+		p.Printf("Unchanged: %s (see --details)\n", display.Count(in.repeatedWarnings, "warning"))
+	}
+	if portForwarded(in.spec.Values) && in.changes("portForward") {
+		p.Printf("This is for trying zae: it uses plain HTTP, and only this machine can open it.\n")
+	}
+	if in.details || in.changesCertificates() {
+		plan.Certificates.print(p)
+	}
+	printEffects(p, slices.DeleteFunc(slices.Clone(plan.Effects), func(e effect.Effect) bool {
+		return e.Kind == effect.Data || e.Kind == effect.Object || e.Kind == effect.Setting
+	}))
+	planview.PrintDataList(p, "Data that would be deleted:", plan.Data)
+	planview.PrintTemplateSummary(p, plan.Plan)
+}
+
+func (in *installation) overview() ui.Table {
+	values := in.spec.Values
+	t := ui.Table{Indent: "  "}
+	t.Field("image", in.shorten(cmp.Or(text(values, "image"), deploy.Image+":"+in.desired.AppVersion)))
+	t.Field("address", text(values, "url"))
+	if addon := sampleAddonURL(values); addon != nil {
+		t.Field("addons", addon.Scheme+"://NAME."+text(values, "apps.domain"))
+	}
+	issuer := text(values, "issuer")
+	if deploys(in.desired, dex.Name) {
+		issuer += " (the bundled provider)"
+	}
+	t.Field("sign-in", issuer)
+	if deploys(in.desired, servicesName) {
+		t.Field("services", "their controller is cluster-admin, to install operators")
+	}
+	var volumes []string
+	for _, o := range in.desired.Objects {
+		if o.ID().Kind == kindPVC {
+			volumes = append(volumes, o.ID().Name+" "+formatValue(field(o.Tree, "spec.resources.requests.storage")))
+		}
+	}
+	t.Field("volumes", strings.Join(volumes, ", "))
+	return t
+}
+
+func (in *installation) differences(effects []effect.Effect) ui.Table {
+	t := ui.Table{Indent: "  "}
+	if in.Stored.AppVersion != in.desired.AppVersion {
+		t.Row(ui.Style(ui.Changed, "version"), in.Stored.AppVersion+" → "+in.desired.AppVersion)
+	}
+	for _, e := range effects {
+		if e.Kind != effect.Setting {
+			continue
+		}
+		change := e.Subject + ": " + e.From + " → " + e.To
+		if e.To == "" {
+			change = e.Subject + " (value not shown)"
+		} else if e.From == unset || e.Subject == "image" {
+			change = e.Subject + ": " + in.shorten(e.To)
+		}
+		t.Row(ui.Style(ui.Changed, "set"), change)
+	}
+	return t
+}
+
+// shorten omits the digest of an image whose tag already ends with its beginning, as that of --push-image does.
+func (in *installation) shorten(image string) string {
+	tagged, digest, _ := strings.Cut(image, "@sha256:")
+	if in.details || !strings.HasSuffix(tagged, digest[:min(len(digest), 12)]) {
+		return image
+	}
+	return tagged
+}
+
+// summarizeObjects adds one row for each action. It names every object that zae takes over, and otherwise prefers a Deployment.
+func summarizeObjects(t *ui.Table, changes []templates.Change) {
+	for _, row := range []struct {
+		action templates.Action
+		label  ui.Styled
+	}{
+		{templates.ActionCreate, ui.Style(ui.Good, "add")},
+		{templates.ActionUpdate, ui.Style(ui.Changed, "update")},
+		{actionAdopt, ui.Style(ui.Changed, "adopt")},
+		{actionTakeOver, ui.Style(ui.Changed, "take-over")},
+		{templates.ActionOrphan, ui.Style(ui.Changed, "orphan")},
+		{templates.ActionDelete, ui.Style(ui.Bad, "delete")},
+	} {
+		var deployments, others []string
+		for _, c := range changes {
+			if c.Action != row.action {
+				continue
+			}
+			name := manifest.ID{Kind: c.Kind, Name: c.Name}.String()
+			if c.Kind == kindDeployment {
+				deployments = append(deployments, name)
+			} else {
+				others = append(others, name)
+			}
+		}
+		names := slices.Concat(deployments, others)
+		if len(names) > 2 && row.action != actionTakeOver {
+			t.Row(row.label, display.JoinFirst(names, 1)+" (see --details)")
+		} else if len(names) > 0 {
+			t.Row(row.label, strings.Join(names, ", "))
+		}
+	}
+}
