@@ -150,10 +150,7 @@ var gettingStarted = guide{page: "docs/start/try-locally.md", until: tryTheInsta
 // addonGuides each start with an operator, an API server and a signed-in admin.
 var addonGuides = []guide{
 	{page: "README.md", apps: true, setup: func(s *shell) {
-		s.run("zae addon init notes --image ghcr.io/example/notes:1.0.0 --port 8080")
-		s.write("notes/values.schema.json", `{"type": "object", "required": ["smtpPassword"], "properties": {
-  "smtpPassword": {"type": "string", "title": "SMTP password", "minLength": 1, "writeOnly": true}}}`)
-		s.write("notes/templates/smtp.yaml", `{apiVersion: v1, kind: Secret, metadata: {name: notes}, stringData: {password: {{ quote .Values.smtpPassword }} }}`)
+		s.must(os.Symlink(filepath.Join(testbed.Root(), "examples"), s.path("examples")))
 	}, after: steps{"addon add": leaves("zaddon/notes", ".status.phase", "Ready")}},
 	{page: "docs/addons/install.md", apps: true, mistake: "worker.replica=", after: steps{
 		"addon add":     workers("2"),
