@@ -111,6 +111,9 @@ type RepositoryHealth struct {
 	SyncFailure *TaskFailure `json:"syncFailure,omitempty"`
 	// +optional
 	SyncError string `json:"syncError,omitempty"`
+	// UnappliedValues is the ID of a lost installation whose values a restore has recovered, until they are applied.
+	// +optional
+	UnappliedValues string `json:"unappliedValues,omitempty"`
 }
 
 // BackupTrial is the result of a trial restore.

@@ -39,26 +39,28 @@ const (
 // Finished reports whether the phase is final.
 func (p BackupPhase) Finished() bool { return p == BackupSucceeded || p == BackupFailed }
 
-// Reasons of a failed task.
+// Reasons of a failed task. The table in docs/reference/backups.md is generated from them.
 const (
-	BackupNotConfigured    = "NotConfigured"
-	BackupNotFound         = "NotFound" // the addon, the backup or the repository
-	BackupWrongCredentials = "WrongCredentials"
-	BackupWrongPassword    = "WrongPassword"
-	BackupLocked           = "RepositoryLocked"
-	BackupFull             = "RepositoryFull"
-	BackupUnreachable      = "RepositoryUnreachable"
-	BackupUnreadableFile   = "UnreadableFile"
-	BackupDatabaseFailed   = "DatabaseFailed"
-	BackupJobFailed        = "JobFailed"
-	BackupTimedOut         = "TimedOut"
-	BackupInterrupted      = "Interrupted" // the addon was started, changed or removed meanwhile
-	BackupUnavailable      = "Unavailable" // something else that the task needs, such as the chart
-	BackupCanceled         = "Canceled"
-	BackupDamaged          = "RepositoryDamaged"
-	BackupVolumeFull       = "VolumeFull"
-	BackupNotHealthy       = "NotHealthy"      // the restored addon
-	BackupAmbiguous        = "AmbiguousOrigin" // status.backups has the newest backup of each origin
+	BackupNotConfigured    = "NotConfigured"         // No repository is set, or its Secret is missing
+	BackupNotFound         = "NotFound"              // The addon, the backup or the repository does not exist
+	BackupWrongCredentials = "WrongCredentials"      // The storage rejects the access key
+	BackupWrongPassword    = "WrongPassword"         // RESTIC_PASSWORD is not the repository's password
+	BackupLocked           = "RepositoryLocked"      // Another restic holds an exclusive lock, which expires 30 minutes after it exits
+	BackupFull             = "RepositoryFull"        // The storage is full, or has reached its cap
+	BackupDownloadCap      = "DownloadCapExceeded"   // The storage has reached its cap on downloads or requests
+	BackupUnreachable      = "RepositoryUnreachable" // The storage has failed for about a minute
+	BackupDamaged          = "RepositoryDamaged"     // Data in the repository is missing or has changed
+	BackupUnreadableFile   = "UnreadableFile"        // The workload's user cannot read a file
+	BackupVolumeFull       = "VolumeFull"            // A volume lacks blocks or inodes
+	BackupDatabaseFailed   = "DatabaseFailed"        // A database is down, cannot be dumped, or rejects a dump
+	BackupJobFailed        = "JobFailed"             // A pod failed for another reason, which its log shows
+	BackupTimedOut         = "TimedOut"              // A deadline passed
+	BackupInterrupted      = "Interrupted"           // The addon was started, changed or removed meanwhile, or the node restarted
+	BackupUnavailable      = "Unavailable"           // Something else that the task needs is missing, such as the chart
+	BackupCanceled         = "Canceled"              // The task was deleted
+	BackupNotHealthy       = "NotHealthy"            // The restored addon did not become healthy
+	BackupAmbiguous        = "AmbiguousOrigin"       // Several origins have backups; status.backups has the choices
+	BackupChoiceNeeded     = "ChoiceNeeded"          // The default backup may lack data or hold damage; status.backups has the choices
 )
 
 // BackupTaskStatus is the progress and the result of a task.

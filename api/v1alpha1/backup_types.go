@@ -44,6 +44,10 @@ type Backup struct {
 	// addon was starting.
 	// +optional
 	Healthy *bool `json:"healthy,omitempty"`
+	// BeforeLoss is set if one of its databases had lost its data, and had not been restored since. It is the ID of the last
+	// backup before that loss.
+	// +optional
+	BeforeLoss string `json:"beforeLoss,omitempty"`
 	// Data lists the PVCs and databases in the backup, such as pvc/files and postgres/notes.
 	// +optional
 	// +listType=atomic
@@ -87,6 +91,19 @@ func (b *Backup) WasHealthy() bool { return b.Healthy != nil && *b.Healthy }
 
 // WasUnhealthy reports whether the addon is known to have been failing.
 func (b *Backup) WasUnhealthy() bool { return b.Healthy != nil && !*b.Healthy }
+
+// Flaw returns what speaks against restoring the backup, or "". It completes a sentence that starts with the backup's ID.
+func (b *Backup) Flaw() string {
+	switch {
+	case b.BeforeLoss != "":
+		return "was taken after a database lost its data"
+	case b.WasUnhealthy():
+		return "was taken while the addon was not healthy"
+	case b.TrialFailedAt != nil:
+		return "failed its last trial restore"
+	}
+	return ""
+}
 
 // BackupRef identifies a backup in the repository.
 type BackupRef struct {

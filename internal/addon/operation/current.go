@@ -2,6 +2,7 @@ package operation
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -62,6 +63,11 @@ func CancelHint(action v1alpha1.BackupAction, task string) string {
 	return "to cancel that: zae addon backup --cancel " + task
 }
 
+// RestoreCommand returns the command that restores a backup.
+func RestoreCommand(addon, backup string) string {
+	return "zae addon restore " + addon + " --backup " + backup
+}
+
 func stopOf(addon *v1alpha1.ZaentrumAddon, task Operation) Operation {
 	if !addon.Stopped() {
 		return Operation{}
@@ -86,7 +92,11 @@ func holdOf(addon *v1alpha1.ZaentrumAddon) Operation {
 	case addon.Spec.Suspend:
 		return Operation{Suspended, "is suspended", "to resume it: zae addon resume " + name}
 	case addon.BackupWait() == v1alpha1.ReasonBackupFailed:
-		return Operation{BackupHold, "has a change that waits for a backup, which failed", "to retry: zae addon backup " + name + "; " + skip}
+		exit := "it stays queued, and is applied after the next successful backup; to retry now: zae addon backup " + name + "; " + skip
+		if history := addon.Status.History; len(history) > 0 {
+			exit += fmt.Sprintf("; to withdraw it: zae addon rollback %s --revision %d", name, history[0].Revision)
+		}
+		return Operation{BackupHold, "has a change that waits for a backup, which failed", exit}
 	case addon.BackupWait() != "":
 		return Operation{BackupHold, "has a change that waits for a backup", skip}
 	case addon.Undecodable() || addon.Status.Phase == v1alpha1.PhaseFailed:

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 )
 
 // A trial shows that a backup can be read, but not that its application works on that data. So a backup records its addon's health.
@@ -28,7 +29,7 @@ func healthOf(a *v1alpha1.ZaentrumAddon) *bool {
 
 // lastHealthy returns the ID of a better choice than a backup, or "". It has the same origin, or the one that this continues.
 func lastHealthy(backups []stored, chosen stored) string {
-	if chosen.WasHealthy() {
+	if chosen.WasHealthy() && chosen.TrialFailedAt == nil {
 		return ""
 	}
 	continued := findBackup(backups, chosen.RestoredFrom)
@@ -42,19 +43,19 @@ func lastHealthy(backups []stored, chosen stored) string {
 	return ""
 }
 
-// otherBackupHint returns the command that leads to a better backup than the plan's.
-func otherBackupHint(plan *v1alpha1.RestorePlan) string {
-	if plan.LastHealthy == "" {
-		return "to choose another backup: zae addon backups " + plan.Backup.Addon
+// otherBackupHint returns the command that leads to a better backup than b. healthy is the result of lastHealthy.
+func otherBackupHint(b *v1alpha1.Backup, healthy string) string {
+	switch {
+	case b.BeforeLoss != "":
+		return "to restore the lost data: " + operation.RestoreCommand(b.Addon, b.BeforeLoss)
+	case healthy != "":
+		return "to restore its last healthy state: " + operation.RestoreCommand(b.Addon, healthy)
 	}
-	return "to restore its last healthy state: zae addon restore " + plan.Backup.Addon + " --backup " + plan.LastHealthy
+	return "to list its other backups: zae addon backups " + b.Addon
 }
 
-func (t *taskState) warnOfBadBackup(plan *v1alpha1.RestorePlan) {
-	switch b := &plan.Backup; {
-	case b.WasUnhealthy():
-		t.warn("%s was not healthy when backup %s was taken; %s", b.Addon, b.ID, otherBackupHint(plan))
-	case b.TrialFailedAt != nil && t.restores():
-		t.warn("backup %s of %s failed its last trial restore; %s", b.ID, b.Addon, otherBackupHint(plan))
+func (t *taskState) warnOfFlaw(b *v1alpha1.Backup, healthy string) {
+	if flaw := b.Flaw(); flaw != "" {
+		t.warn("backup %s of %s %s; %s", b.ID, b.Addon, flaw, otherBackupHint(b, healthy))
 	}
 }

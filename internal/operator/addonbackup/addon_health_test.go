@@ -18,8 +18,10 @@ func TestRestore_NamesLastHealthyBackup(t *testing.T) {
 	listed := c.do(v1alpha1.ActionList, taskSpec{}, "").Backups
 	c.equal("unhealthy, and healthy", []bool{listed[0].WasUnhealthy(), listed[1].WasHealthy()}, "[true true]")
 
-	restore := c.await(c.start(restoreNotes), v1alpha1.BackupUnhealthy)
-	c.equal("the default", restore.Status.Plan.Backup.ID, broken.Backup.ID)
+	c.wantChoice(taskSpec{}, broken.Backup.ID, good)
+	spec := restoreNotes
+	spec.Backup = broken.Backup.ID
+	restore := c.await(c.start(spec), v1alpha1.BackupUnhealthy)
 	c.contains(restore.Status.Warnings, "zae addon restore notes --backup "+good)
 	c.contains(restore.Status.Message, "zae addon restore notes --backup "+good)
 	c.restore(taskSpec{Backup: good}, "")

@@ -80,6 +80,7 @@ func affectsAddon(t *v1alpha1.ZaentrumBackupTask) bool {
 func (l *ledger) health() v1alpha1.RepositoryHealth {
 	health := l.Health
 	health.SyncError = l.SyncError
+	health.UnappliedValues = l.Unapplied.Installation
 	return health
 }
 
@@ -145,8 +146,7 @@ func (c *Controller) AwaitBackup(ctx context.Context, a *v1alpha1.ZaentrumAddon)
 		}
 	}
 	if failed != nil && !running {
-		return &Hold{v1alpha1.ReasonBackupFailed, fmt.Sprintf("the new version waits for a backup, which failed: %s; retry with zae addon backup %s, or add --skip",
-			failed.Status.Error, a.Name)}
+		return &Hold{v1alpha1.ReasonBackupFailed, "the new version waits for a backup, which failed: " + failed.Status.Error}
 	}
 	if !running {
 		key := fmt.Sprint(a.Generation, a.Status.History[0].Revision, c.now().Truncate(upgradeRetry).Unix())

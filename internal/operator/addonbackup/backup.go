@@ -250,10 +250,7 @@ func (r backupSteps) record(ctx context.Context) error {
 		rec.Contents = complete[i].contents
 		err = r.blobs.storeRecord(ctx, blobSafety, rec)
 	case !r.addonRemoved():
-		if rec.Backup.WasUnhealthy() {
-			r.warn("the addon was not healthy, so it may not work after a restore of this backup")
-		}
-		r.warnOfDataLoss(complete, complete[i])
+		r.warnOfFlaw(&complete[i].Backup, lastHealthy(complete, complete[i]))
 		r.warnOfLimits(complete[i], rec)
 		r.warnOfExceededVolumes(complete[i])
 		r.task.Status.Databases = databaseUsage(complete[i], rec)

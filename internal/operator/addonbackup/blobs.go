@@ -21,6 +21,7 @@ const (
 	blobTargetChart = "target.tgz"
 	blobUsers       = "users"
 	blobValues      = "values"
+	blobRoutes      = "routes"
 	blobDigest      = "digest"    // of what a Sync saves
 	blobPassword    = "password-" // followed by the name of a service
 	blobReader      = "reader-"   // likewise

@@ -48,6 +48,7 @@ func (r capturer) capture(ctx context.Context, target, earlier *record) (*record
 		if err != nil {
 			return nil, failf(v1alpha1.BackupUnavailable, "%v", err)
 		}
+		spec.Route = withPendingRestriction(a, spec.Route)
 		rec.Addon = v1alpha1.ZaentrumAddon{ObjectMeta: portable(a), Spec: spec}
 		rec.Addon.UID = a.UID
 		rec.Addon.Generation = a.Generation
@@ -91,7 +92,11 @@ func (r capturer) capture(ctx context.Context, target, earlier *record) (*record
 		return nil, err
 	}
 	slices.SortFunc(refs, func(a, b services.Ref) int { return cmp.Compare(a.String(), b.String()) })
-	return rec, r.captureServices(ctx, rec, slices.Compact(refs))
+	if err := r.captureServices(ctx, rec, slices.Compact(refs)); err != nil {
+		return nil, err
+	}
+	rec.Repaired = remembered.hasRepaired(rec.Services)
+	return rec, nil
 }
 
 // settings are the annotations of zae that an admin sets. The others describe one object's past.
@@ -207,6 +212,8 @@ func (r capturer) captureServices(ctx context.Context, rec *record, refs []servi
 			continue
 		case s == nil:
 			return failf(v1alpha1.BackupUnavailable, "service %s does not exist", ref)
+		case !r.restores() && (s.IsDown() || isLost(s)): // before the addon is stopped in vain
+			return failf(v1alpha1.BackupDatabaseFailed, "%[1]s is down; for the cause: zae service status %[1]s", ref)
 		}
 		s.ObjectMeta = portable(s)
 		s.Status = services.ServiceStatus{Datastore: s.Status.Datastore}

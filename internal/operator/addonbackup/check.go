@@ -1,12 +1,10 @@
 package addonbackup
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -38,7 +36,8 @@ func (r checkSteps) check(ctx context.Context) error {
 		return err
 	}
 	subset := fmt.Sprintf("%d/%d", known.Checks%r.shares()+1, r.shares())
-	checked := r.jobs.run(ctx, r.pods.simpleJob(stepCheck, "checking the repository", nil, subset).withIf(r.task.Spec.Accept, "MAY_CREATE", "true"))
+	mayCreate := r.task.Spec.Accept || known.Repository.MovedAt != nil
+	checked := r.jobs.run(ctx, r.pods.simpleJob(stepCheck, "checking the repository", nil, subset).withIf(mayCreate, "MAY_CREATE", "true"))
 	listing, err := r.listAfter(ctx, checked)
 	if err != nil {
 		return err
@@ -49,7 +48,7 @@ func (r checkSteps) check(ctx context.Context) error {
 	if checked != nil {
 		return checked
 	}
-	if err := r.startTrial(ctx, known, listing.Snapshots); err != nil {
+	if err := r.startTrials(ctx, known, listing.Snapshots); err != nil {
 		return err
 	}
 	return r.notePassed(ctx)
@@ -101,8 +100,8 @@ func (r checkSteps) notePassed(ctx context.Context) error {
 	return nil
 }
 
-// startTrial creates a task that tries the last backup of the addon whose trial is oldest.
-func (r checkSteps) startTrial(ctx context.Context, known *ledger, snapshots []snapshot) error {
+// startTrials creates a task for each trial that is due.
+func (r checkSteps) startTrials(ctx context.Context, known *ledger, snapshots []snapshot) error {
 	var addons v1alpha1.ZaentrumAddonList
 	if err := r.cache.List(ctx, &addons, client.InNamespace(r.task.Namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return err
@@ -112,15 +111,16 @@ func (r checkSteps) startTrial(ctx context.Context, known *ledger, snapshots []s
 		installed := slices.ContainsFunc(addons.Items, func(a v1alpha1.ZaentrumAddon) bool { return a.UID == b.AddonUID })
 		return !installed || b.Cause == v1alpha1.CauseRestore
 	})
-	if len(backups) == 0 {
-		return nil
+	for _, b := range known.dueTrials(backups, r.now()) {
+		err := r.live.Create(ctx, &v1alpha1.ZaentrumBackupTask{
+			ObjectMeta: metav1.ObjectMeta{Namespace: r.task.Namespace, Name: "trial-" + r.id() + "-" + b.ID},
+			Spec:       v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionVerify, Addon: b.Addon, Backup: b.ID, Cause: v1alpha1.CauseSchedule},
+		})
+		if client.IgnoreAlreadyExists(err) != nil {
+			return err
+		}
 	}
-	triedAt := func(b stored) time.Time { return cmp.Or(known.Trials[b.AddonUID], &v1alpha1.BackupTrial{}).Time.Time }
-	due := slices.MinFunc(backups, func(a, b stored) int { return triedAt(a).Compare(triedAt(b)) }) // the first is the newest
-	return client.IgnoreAlreadyExists(r.live.Create(ctx, &v1alpha1.ZaentrumBackupTask{
-		ObjectMeta: metav1.ObjectMeta{Namespace: r.task.Namespace, Name: "trial-" + r.id()},
-		Spec:       v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionVerify, Addon: due.Addon, Backup: due.ID, Cause: v1alpha1.CauseSchedule},
-	}))
+	return nil
 }
 
 func (r checkSteps) verify(ctx context.Context) error {

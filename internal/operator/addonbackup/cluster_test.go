@@ -254,6 +254,9 @@ func (c *fakeCluster) settle() {
 			VolumeClaims: []string{a.Name}, Backups: c.controller.Summary(a), Conditions: conditions, ObservedGeneration: a.Generation,
 			Phase: v1alpha1.PhaseReady, Jobs: slices.DeleteFunc(a.Status.Jobs, func(j v1alpha1.JobRun) bool { return !c.get(j.Name, &batchv1.Job{}) }),
 		}
+		if a.Spec.Route != nil {
+			a.Status.Route = &v1alpha1.RouteStatus{Route: *a.Spec.Route}
+		}
 		// Like an application with a torn file, it does not start while one named corrupt exists.
 		if _, err := os.Stat(filepath.Join(c.volume(a.Name), "corrupt")); err == nil {
 			a.Status.Phase, a.Status.Message = v1alpha1.PhaseInstalling, "CrashLoopBackOff"

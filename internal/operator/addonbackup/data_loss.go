@@ -1,6 +1,7 @@
 package addonbackup
 
 import (
+	"context"
 	"crypto/sha256"
 	"fmt"
 	"slices"
@@ -13,11 +14,23 @@ import (
 
 const noLosses = "none"
 
+func isLost(s *services.Service) bool {
+	return s.Status.Datastore != nil && s.Status.Datastore.LostAt != nil
+}
+
+// acceptedLoss returns the ID of the last loss of a service's data that an admin has accepted, or "".
+func acceptedLoss(s *services.Service) string {
+	if s.Spec.AcceptDataLoss == services.AcceptUnverified {
+		return ""
+	}
+	return s.Spec.AcceptDataLoss
+}
+
 // acceptedLosses returns a digest that changes whenever an admin accepts the loss of one of a record's databases.
 func acceptedLosses(rec *record) string {
 	var ids []string
 	for i := range rec.Services {
-		if id := rec.Services[i].Spec.AcceptDataLoss; id != "" && id != services.AcceptUnverified {
+		if id := acceptedLoss(&rec.Services[i]); id != "" {
 			ids = append(ids, id)
 		}
 	}
@@ -27,31 +40,69 @@ func acceptedLosses(rec *record) string {
 	return fmt.Sprintf("%.4x", sha256.Sum256(fmt.Append(nil, ids)))
 }
 
-// lastBeforeLoss returns the ID of the last backup before a loss that precedes the chosen one, or "". A restore in between,
-// which leaves a safety backup, counts as the repair. backups is sorted newest first.
-func lastBeforeLoss(backups []stored, chosen stored) string {
-	if chosen.losses == "" || chosen.losses == noLosses {
-		return ""
+func (l *ledger) hasRepaired(databases []services.Service) bool {
+	return !slices.ContainsFunc(databases, func(s services.Service) bool {
+		loss := acceptedLoss(&s)
+		return loss != "" && l.Repaired[s.Ref().String()] != loss
+	})
+}
+
+// noteRepairs records whether the databases of a successful restore now have their data from before their last loss.
+func (r restoreSteps) noteRepairs(ctx context.Context) error {
+	target, err := r.target(ctx)
+	if isFailure(err) { // the record was deleted, and the restore must still end
+		return nil
 	}
-	at := slices.IndexFunc(backups, func(b stored) bool { return b.ID == chosen.ID })
-	for _, b := range backups[at+1:] {
-		if b.AddonUID != chosen.AddonUID || b.losses == "" {
+	if err != nil {
+		return err
+	}
+	for _, recorded := range target.Services {
+		live, err := r.objects.getService(ctx, recorded.Ref())
+		if err != nil {
+			return err
+		}
+		if live == nil || acceptedLoss(live) == "" {
 			continue
 		}
-		isSafety := b.Cause == v1alpha1.CauseRestore
-		precedesLoss := b.losses != chosen.losses
-		if isSafety && !precedesLoss {
+		lacksData := acceptedLoss(&recorded) == acceptedLoss(live) && r.task.Status.Plan.Backup.BeforeLoss != ""
+		err = r.ledger.note(ctx, func(l *ledger) {
+			if lacksData {
+				delete(l.Repaired, live.Ref().String())
+			} else {
+				l.Repaired[live.Ref().String()] = acceptedLoss(live)
+			}
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (b stored) followsLoss() bool { return b.losses != "" && b.losses != noLosses }
+
+// isLegacyRepair reports whether this is the safety backup of a restore that followed a loss in version 0.7.0, which did not
+// record what it restored.
+func (b stored) isLegacyRepair() bool {
+	return b.followsLoss() && b.Cause == v1alpha1.CauseRestore && b.repaired == ""
+}
+
+// lastBeforeLoss returns Backup.BeforeLoss. earlier is sorted newest first.
+func lastBeforeLoss(b stored, earlier []stored) string {
+	if !b.followsLoss() || b.repaired == "true" || b.isLegacyRepair() {
+		return ""
+	}
+	for _, other := range earlier {
+		if other.AddonUID != b.AddonUID || other.losses == "" {
+			continue
+		}
+		precedesLoss := other.losses != b.losses
+		if !precedesLoss && other.isLegacyRepair() {
 			return ""
 		}
-		if !isSafety && precedesLoss {
-			return b.ID
+		if precedesLoss && other.Cause != v1alpha1.CauseRestore {
+			return other.ID
 		}
 	}
 	return ""
-}
-
-func (t *taskState) warnOfDataLoss(backups []stored, b stored) {
-	if id := lastBeforeLoss(backups, b); id != "" {
-		t.warn("backup %s was taken after a database lost its data; to restore that data: zae addon restore %s --backup %s", b.ID, b.Addon, id)
-	}
 }

@@ -14,21 +14,6 @@ import (
 
 // A step returns nil when it is done, a waiting error while it makes progress, and a failure if it cannot succeed. Any
 // other error is retried until the phase times out.
-//
-// A failed task has one of these reasons:
-//
-//   - NotConfigured: No repository is set, or the Secret is missing.
-//   - WrongCredentials, WrongPassword: The storage rejects the keys, or restic the password.
-//   - RepositoryLocked: Another restic holds an exclusive lock. zae removes those of its own killed Jobs at once, and other
-//     abandoned ones after 30 minutes.
-//   - RepositoryFull, RepositoryUnreachable: The storage reports that it is full, or has failed for about a minute.
-//   - RepositoryDamaged: Data in the repository is missing or has changed.
-//   - VolumeFull: A volume lacks blocks or inodes. Short holes in sparse files are restored as data.
-//   - AmbiguousOrigin: Several origins have backups, which status.backups lists.
-//   - UnreadableFile, DatabaseFailed, JobFailed: The message names the pod whose log has the details.
-//   - NotFound, Unavailable: The addon, the backup or the repository does not exist, or something else that the task needs.
-//   - TimedOut, Interrupted, Canceled: A deadline passed, the addon was started, changed or removed, or the task was
-//     deleted.
 
 type waiting string
 
@@ -39,6 +24,7 @@ func waitf(format string, args ...any) error { return waiting(fmt.Sprintf(format
 type failure struct {
 	reason, message string
 	exitCode        int32 // of the Job that failed, if any
+	nodeRestarted   bool
 }
 
 func (f *failure) Error() string { return f.message }
@@ -99,6 +85,11 @@ func decisiveExit(pods []corev1.Pod) (exit *corev1.ContainerStateTerminated) {
 	return exit
 }
 
+// lostWithNode recognizes how the container runtime and the kubelet report a power cut and a shutdown.
+func lostWithNode(pod *corev1.Pod, exit *corev1.ContainerStateTerminated) bool {
+	return exit.Reason == "Unknown" || pod.Status.Reason == "Terminated"
+}
+
 // explain returns why a Job's pod failed.
 func (j job) explain(pods []corev1.Pod) *failure {
 	exit := decisiveExit(pods)
@@ -116,6 +107,8 @@ func (j job) explain(pods []corev1.Pod) *failure {
 		cause.message = exitCodes[exitRejected].message + " at " + rejection
 	case exit.ExitCode == exitRowSecurity:
 		cause.message += " for " + display.JoinFirst(reported(pods, "hidden"), 5)
+	case !known && lostWithNode(&pods[0], exit):
+		return &failure{reason: v1alpha1.BackupJobFailed, message: j.activity + " was interrupted, probably by a restart of the node", nodeRestarted: true}
 	case !known:
 		cause.reason = v1alpha1.BackupJobFailed
 		cause.message = fmt.Sprintf("the pod exited with code %d (%s)", exit.ExitCode, cmp.Or(pods[0].Status.Reason, exit.Reason))

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
 )
 
 func TestExplain_FindsTheCauseInAPipe(t *testing.T) {
@@ -26,4 +28,14 @@ func TestExplain_FindsTheCauseInAPipe(t *testing.T) {
 			t.Errorf("%+v: got %s", tc, got.reason)
 		}
 	}
+}
+
+func TestBackup_ReportsARestartOfTheNode(t *testing.T) {
+	c := newCluster(t)
+	c.failJobs("", 255)
+	backup := c.await(c.start(taskSpec{Action: v1alpha1.ActionBackup, Addon: "notes"}), v1alpha1.BackupPrecopying)
+	pod := c.pods[0]
+	pod.Status.ContainerStatuses[0].State.Terminated.Reason = "Unknown"
+	c.must(c.api.Status().Update(t.Context(), pod))
+	c.contains(c.finish(backup, v1alpha1.BackupInterrupted).Message, "copying pvc/notes was interrupted")
 }

@@ -126,7 +126,7 @@ func (r restoreSteps) awaitDecision(ctx context.Context) error {
 	}
 	return waitf("the restored addon is not healthy, so its previous data is kept; to switch back, which discards what it has written since: "+
 		"zae addon restore --cancel %[1]s; to delete the previous data: zae addon restore --accept %[1]s; %[2]s; the cause: %[3]s",
-		r.task.Name, otherBackupHint(r.task.Status.Plan), r.task.Status.Restore.LastError)
+		r.task.Name, otherBackupHint(&r.task.Status.Plan.Backup, r.task.Status.Plan.LastHealthy), r.task.Status.Restore.LastError)
 }
 
 // awaitLaterTasks waits for the tasks that have begun on the restored data, and fails once one has replaced it.

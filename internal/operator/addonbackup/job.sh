@@ -45,6 +45,9 @@ reported() { grep -Eiq "$1" "$WORK/errors"; }
 fail() {
 	case $code in 3 | 10 | 11 | 12) exit $code ;; esac
 	! reported "$corrupt" || exit $EXIT_DAMAGED
+	# Backblaze B2 reports its caps as AccessDenied.
+	! reported 'storage cap exceeded' || exit $EXIT_REPOSITORY_FULL
+	! reported 'cap exceeded' || exit $EXIT_DOWNLOAD_CAP
 	! reported 'access ?denied|access ?key|signature|no credentials|unauthorized|forbidden|AuthenticationFailed' || exit $EXIT_WRONG_CREDENTIALS
 	! reported 'no space left|quota|insufficient storage|storage ?full|minimum free' || exit $EXIT_REPOSITORY_FULL
 	! reported 'did not respond|dial tcp|connection re|timeout|certificate|unavailable|bad gateway|internal (server )?error' || exit $EXIT_UNREACHABLE
@@ -133,6 +136,7 @@ read)
 	fi
 	read_synced users >"$WORK/result/users.json"
 	read_synced values >"$WORK/result/values.json"
+	read_synced routes >"$WORK/result/routes.json"
 	;;
 read-back) read_back ;;
 record)

@@ -38,6 +38,11 @@ type ledger struct {
 	// Addons and Removed have the short UIDs of addons with backups.
 	Addons  []string `json:"addons,omitempty"`
 	Removed []string `json:"removed,omitempty"`
+	// Routes has the last route of each of those that has had one.
+	Routes savedRoutes `json:"routes,omitempty"`
+	// Repaired has, by service, the accepted loss that a restore has undone.
+	Repaired  map[string]string `json:"repaired,omitempty"`
+	Unapplied unappliedValues   `json:"unapplied,omitzero"`
 	// Synced is the digest of what the last Sync saved, and SyncError why a later one failed.
 	Synced     string             `json:"synced,omitempty"`
 	SyncError  string             `json:"syncError,omitempty"`
@@ -58,6 +63,7 @@ func decodeLedger(object *corev1.ConfigMap) *ledger {
 	l := &ledger{
 		Verified: map[string]*metav1.Time{}, Gone: map[types.UID][]goneBackup{}, Trials: map[types.UID]*v1alpha1.BackupTrial{},
 		Retained: map[string][]v1alpha1.RetainedDatabase{}, FailedTrials: map[string]*metav1.Time{}, Newest: map[string]newestBackup{},
+		Routes: savedRoutes{}, Repaired: map[string]string{},
 	}
 	if object != nil {
 		_ = json.Unmarshal([]byte(object.Data[ledgerKey]), l) // what cannot be read is learned again
@@ -132,7 +138,7 @@ func writeConfigMap(ctx context.Context, live client.Client, object *corev1.Conf
 	return live.Patch(ctx, object, before)
 }
 
-// maintain records removals, and starts the checks and the syncs that are due. It sends no request while nothing is.
+// maintain updates the ledgers, and starts the checks and the syncs that are due. It sends no request while nothing is.
 func (c *Controller) maintain(ctx context.Context, addons []v1alpha1.ZaentrumAddon) (err error) {
 	byNamespace := map[string][]*v1alpha1.ZaentrumAddon{}
 	for _, object := range c.ledgers.List() {
@@ -153,8 +159,8 @@ func (c *Controller) maintain(ctx context.Context, addons []v1alpha1.ZaentrumAdd
 func (c *Controller) maintainNamespace(ctx context.Context, namespace string, addons []*v1alpha1.ZaentrumAddon) error {
 	object := c.ledgers.Get(namespace, ledgerName)
 	l := decodeLedger(object)
-	if c.track(l, addons) {
-		return ledgerStore{c.live, namespace}.edit(ctx, func(l *ledger) { c.track(l, addons) })
+	if c.track(l, namespace, addons) {
+		return ledgerStore{c.live, namespace}.edit(ctx, func(l *ledger) { c.track(l, namespace, addons) })
 	}
 	if retry := l.TrialRetry; retry != nil && !backingOff(&retry.Failure, c.now()) {
 		key := fmt.Sprint(retry.Failure.Since.Unix(), retry.Failure.Attempts)
@@ -174,11 +180,24 @@ func (c *Controller) maintainNamespace(ctx context.Context, namespace string, ad
 	}
 	scheduled := nextRun(c.options.CheckSchedule, cmp.Or(l.Health.CheckedAt, &object.CreationTimestamp).Time)
 	due := nextAttempt(scheduled, l.Health.CheckFailure)
+	percent := c.options.CheckPercent
+	if l.Repository.MovedAt != nil {
+		due = l.checkAfterMove(due)
+		percent = min(max(percent, 1), 100) // without a schedule, it is not validated
+	}
 	if due == nil || due.After(c.now()) {
 		return nil
 	}
 	return c.startTask(ctx, namespace, "check", due.UTC().String(),
-		v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionCheck, ReadPercent: c.options.CheckPercent})
+		v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionCheck, ReadPercent: percent})
+}
+
+// checkAfterMove returns when to read a new address: at once, and then with retries, even without a schedule.
+func (l *ledger) checkAfterMove(scheduled *metav1.Time) *metav1.Time {
+	if failure := l.Health.CheckFailure; failure != nil {
+		return cmp.Or(failure.RetryAt, scheduled)
+	}
+	return l.Repository.MovedAt
 }
 
 func (l *ledger) hasBackups() bool { return len(l.Addons)+len(l.Removed) > 0 }
@@ -197,9 +216,21 @@ func (c *Controller) syncIsRunning(namespace string) bool {
 	})
 }
 
-// track updates the addons of a ledger, and reports whether they have changed. An installation without a schedule that has only
+// track updates what a ledger records of the cluster, and reports whether that has changed.
+func (c *Controller) track(l *ledger, namespace string, addons []*v1alpha1.ZaentrumAddon) bool {
+	addonsChanged := c.trackAddons(l, addons)
+	routesChanged := l.trackRoutes(addons, c.now())
+	releaseChanged := l.trackRelease(c.cachedRelease(namespace))
+	moved := l.movesTo(c.options.Repository)
+	if moved {
+		l.identify(c.options.Repository, "", metav1.NewTime(c.now()))
+	}
+	return addonsChanged || routesChanged || releaseChanged || moved
+}
+
+// trackAddons updates the addons of a ledger, and reports whether they have changed. An installation without a schedule that has only
 // restored is a drill, and tracks nothing, so that it never writes to the repository.
-func (c *Controller) track(l *ledger, addons []*v1alpha1.ZaentrumAddon) (changed bool) {
+func (c *Controller) trackAddons(l *ledger, addons []*v1alpha1.ZaentrumAddon) (changed bool) {
 	var current []string
 	for _, a := range addons {
 		last := cmp.Or(a.Status.Backups, &v1alpha1.AddonBackups{}).Last

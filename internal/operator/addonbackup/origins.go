@@ -75,9 +75,9 @@ func (r readSteps) chooseOrigin(backups []stored) (string, error) {
 	}
 	var ids []string
 	for _, b := range found {
-		r.task.Status.Backups = append(r.task.Status.Backups, b.Backup)
 		ids = append(ids, b.ID)
 	}
+	r.task.Status.Backups = r.withAlternatives(backups, found)
 	return "", failf(v1alpha1.BackupAmbiguous, "%d addons named %s have backups, of which the newest are %s; select one with --backup",
 		len(found), r.task.Spec.Addon, display.JoinFirst(ids, 10))
 }
@@ -108,7 +108,8 @@ func (r readSteps) warnOfSafetyBackups(backups []stored, chosen stored) {
 // warnOfOtherDefault reports that the next restore would return to the state that this one rejects.
 func (r readSteps) warnOfOtherDefault(backups []stored, chosen stored) {
 	defaults := candidates(backups, chosen.Addon, "")
-	if r.restores() && len(defaults) == 1 && defaults[0].ID != chosen.ID {
+	hasDefault := len(defaults) == 1 && r.alternative(backups, defaults[0]) == nil
+	if r.restores() && hasDefault && defaults[0].ID != chosen.ID {
 		r.warn("until the next backup, a restore or recovery still defaults to backup %s; to take one afterwards: zae addon backup %s", defaults[0].ID, chosen.Addon)
 	}
 }

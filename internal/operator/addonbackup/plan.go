@@ -99,7 +99,7 @@ func (r planner) planService(ctx context.Context, target *record, ref services.R
 		p.Needs = append(p.Needs, "the service "+part+", which zae cannot create from the backup; create it first")
 	case live == nil && !r.servicesInstalled():
 		p.Needs = append(p.Needs, "the services controller; run zae install --set services.enabled=true")
-	case live != nil && cmp.Or(live.Status.Datastore, &services.Datastore{}).LostAt != nil:
+	case live != nil && isLost(live):
 		p.Needs = append(p.Needs, "an empty database in place of the lost one; zae service status "+part+" has the command")
 	case recorded == nil:
 		r.warn("%s is not in the backup, and keeps its data", part)
@@ -107,7 +107,7 @@ func (r planner) planService(ctx context.Context, target *record, ref services.R
 		r.warn("%s is not replaced, because %s also uses it", part, display.JoinFirst(others, 5))
 	case live != nil && live.IsDown():
 		p.Needs = append(p.Needs, "a running server for "+part+"; zae service status "+part+" shows why it is down; "+
-			"if it cannot be repaired, see docs/reference/backups.md#replace-a-database-server")
+			"if it cannot be repaired, see zae addon restore --help")
 	default:
 		r.addPart(p, part, live != nil, canStage(cmp.Or(live, recorded)))
 		if live == nil && recorded.Spec.Backup != nil {

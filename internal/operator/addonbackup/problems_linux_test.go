@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/portal/health/problem"
@@ -168,4 +169,40 @@ func TestProblems_UnhealthyRestore(t *testing.T) {
 	c.finish(restore, v1alpha1.BackupCanceled)
 	c.wantEnded("restore-waiting/notes")
 	c.expect("current")
+}
+
+func TestProblems_LostDatabase(t *testing.T) {
+	c := withPostgres(t, managed)
+	good := c.diverge()
+	c.sql("DROP TABLE words")
+	c.editService(func(s *services.Service) { s.Spec.AcceptDataLoss = "7ebf0746" })
+	empty := c.backUp()
+	c.wantChoice(taskSpec{}, empty, good)
+	listed := c.do(v1alpha1.ActionList, taskSpec{}, "").Backups
+	c.equal("both are candidates for --all", listed[0].Candidate && listed[1].Candidate, true)
+
+	repair := "zae addon restore notes --backup " + good
+	if tier.Pick(false, true) { // restoring the empty database repairs nothing
+		c.contains(c.restore(taskSpec{Backup: empty}, "").Warnings, repair)
+		c.wantChoice(taskSpec{Revision: 1}, c.backUp(), good)
+	}
+	c.equal("the next step", c.nextCommand("data-unrestored/notes"), repair)
+	c.restore(taskSpec{Backup: good}, "")
+	c.expect("saved")
+	c.equal("the warnings after the repair", c.do(v1alpha1.ActionBackup, taskSpec{Live: true}, "").Warnings, "[]")
+	c.wantEnded("data-unrestored/notes")
+}
+
+func TestProblems_RecoveredValues(t *testing.T) {
+	c := newCluster(t)
+	c.diverge()
+	c.installZae(releasedPortableValues)
+	c = c.successor()
+	c.controller.options.Schedule = "@every 24h"
+	c.installZae("url: new")
+	plan := c.restore(taskSpec{}, "").Plan
+	c.installZae("addonBackups: {retention: 7d}")
+	c.equal("the next step", c.nextCommand("values-unapplied/repository"), strings.Join(plan.Recovery.Commands, " && "))
+	c.installZae(c.secretValue(operation.RecoverySecret, operation.MissingValuesKey+plan.Backup.Installation))
+	c.wantEnded("values-unapplied/repository")
 }

@@ -79,6 +79,9 @@ func (r readSteps) readBackups(ctx context.Context) error {
 	if i < 0 {
 		return failf(v1alpha1.BackupNotFound, "snapshots of backup %s were deleted; select another one with --backup", id)
 	}
+	if err := r.refuseFlawedDefault(complete, complete[i]); err != nil {
+		return err
+	}
 	r.warnOfSafetyBackups(complete, complete[i])
 	if id != target.Backup.ID { // the newest record has another origin
 		if out, err = r.jobs.runForResult(ctx, first, r.pods.readJob(partTags(spec.Addon, id, partRecord))); err != nil {
@@ -141,6 +144,9 @@ func (r readSteps) selectBackup(ctx context.Context, b stored, all []stored, out
 	r.warnOfLimits(b, target)
 	plan := &v1alpha1.RestorePlan{}
 	if r.restores() {
+		if err := r.useLastRoute(ctx, target, b, all, out); err != nil {
+			return err
+		}
 		if b.Foreign && target.Addon.Spec.Route.Isolated() && len(out.Users[b.Installation]) == 0 {
 			r.warn("the repository has no users of installation %s, so their blocks are lost and others can take their names; "+
 				"add and block them again first", b.Installation)
@@ -160,16 +166,14 @@ func (r readSteps) selectBackup(ctx context.Context, b stored, all []stored, out
 			return err
 		}
 	}
-	if plan.Route != nil && b.Removed {
-		r.warn("the route is that of the backup; a restriction that was added later does not return")
-	}
 	if err := r.blobs.storeRecord(ctx, blobTarget, target); err != nil {
 		return err
 	}
 	plan.Backup = b.Backup
 	plan.LastHealthy = lastHealthy(all, b)
-	r.warnOfBadBackup(plan)
-	r.warnOfDataLoss(all, b)
+	if r.restores() || b.TrialFailedAt == nil { // a trial is about to replace that result
+		r.warnOfFlaw(&b.Backup, plan.LastHealthy)
+	}
 	r.warnOfOtherDefault(all, b)
 	r.task.Status.Plan = plan
 	if len(plan.Needs) > 0 {
@@ -196,12 +200,12 @@ func (r readSteps) selection() []string {
 }
 
 func (r readSteps) listBackups(snapshots []snapshot, complete []stored, damaged []string) {
-	byAddon := map[string][]stored{}
+	byAddon := map[string][]v1alpha1.Backup{}
 	for i, b := range complete {
 		if _, known := byAddon[b.Addon]; !known {
-			byAddon[b.Addon] = candidates(complete, b.Addon, r.task.Spec.Origin)
+			byAddon[b.Addon] = r.withAlternatives(complete, candidates(complete, b.Addon, r.task.Spec.Origin))
 		}
-		complete[i].Candidate = slices.ContainsFunc(byAddon[b.Addon], func(c stored) bool { return c.ID == b.ID })
+		complete[i].Candidate = slices.ContainsFunc(byAddon[b.Addon], func(c v1alpha1.Backup) bool { return c.ID == b.ID })
 	}
 	if health := r.cached.repositoryHealth(r.task.Namespace); health.DamagedAt != nil {
 		r.warn("%s", health.Error)

@@ -29,6 +29,8 @@ type record struct {
 	Services []services.Service `json:"services,omitempty"`
 	// RestoredFrom is the backup of another origin that the addon continues.
 	RestoredFrom string `json:"restoredFrom,omitempty"`
+	// Repaired is true if each database that has lost its data has been restored since.
+	Repaired bool `json:"repaired,omitempty"`
 	// Contents describes each part. It is not in the repository's record; a restore takes it from the snapshots.
 	Contents map[string]content `json:"contents,omitempty"`
 }

@@ -2,7 +2,6 @@ package addonbackup
 
 import (
 	"context"
-	"fmt"
 	"reflect"
 	"slices"
 	"strings"
@@ -10,10 +9,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/values"
 )
@@ -21,17 +22,13 @@ import (
 // A recovery is the restore of another installation's backup. The operator may not change zae's release, and values may be
 // secret, so it leaves that installation's values in a Secret for an admin to apply.
 
-const (
-	recoverySecret = v1alpha1.ReservedPrefix + "recovery"
-	// The ID of the installation follows these keys.
-	missingValuesKey = "missing-"
-	allValuesKey     = "all-"
-)
+// allValuesKey is like operation.MissingValuesKey, for all values.
+const allValuesKey = "all-"
 
 // clusterValues describe the lost cluster, or volumes that the new installation has already created.
 var clusterValues = []string{
 	"image", "imagePullSecrets", "hostAliases", "nodeSelector", "affinity", "api.storage", "apps.ingressIP", "dex.createCRDs",
-	"ingress.className", "platform.create", "platform.media",
+	"ingress.className", "platform.create", "platform.media", "portForward",
 }
 
 // missingValues returns the saved values that can be added to the current ones, and the paths of the others that differ.
@@ -60,7 +57,7 @@ func (r syncSteps) currentValues() map[string]any {
 
 // planRecovery describes what returns of an installation, and stores its values for restoreValues.
 func (r syncSteps) planRecovery(ctx context.Context, out result, installation string) (*v1alpha1.Recovery, error) {
-	plan := &v1alpha1.Recovery{UsersSavedAt: usersSavedAt(out, installation), LeftOut: []string{"API tokens", "the audit log"}}
+	plan := &v1alpha1.Recovery{UsersSavedAt: usersSavedAt(out, installation), LeftOut: []string{"API tokens", "silences", "the audit log"}}
 	saved := decodeValues(out.Values[installation])
 	if saved == nil {
 		plan.LeftOut = append(plan.LeftOut, "zae's values and Secrets")
@@ -73,7 +70,7 @@ func (r syncSteps) planRecovery(ctx context.Context, out result, installation st
 		plan.Values = append(plan.Values, values.JoinPath(path))
 	}
 	if len(missing) > 0 {
-		plan.Commands = applyCommands(r.task.Namespace, installation)
+		plan.Commands = operation.ApplyValuesCommands(r.task.Namespace, installation)
 	}
 	for _, name := range namedSecrets(saved.Values) {
 		if len(saved.Secrets[name]) == 0 {
@@ -102,14 +99,6 @@ func usersSavedAt(out result, installation string) *metav1.Time {
 	return nil
 }
 
-func applyCommands(namespace, installation string) []string {
-	file := "zae-" + installation + ".yaml"
-	return []string{
-		fmt.Sprintf("kubectl -n %s get secret %s -o jsonpath='{.data.%s}' | base64 -d >%s", namespace, recoverySecret, missingValuesKey+installation, file),
-		fmt.Sprintf("zae install -n %s -f %s", namespace, file),
-	}
-}
-
 // restoreValues carries out the plan's recovery. The addon is restored even if the cluster refuses that.
 func (r syncSteps) restoreValues(ctx context.Context) error {
 	status := &r.task.Status
@@ -132,8 +121,50 @@ func (r syncSteps) restoreValues(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if err := r.noteUnapplied(ctx); err != nil {
+		return err
+	}
 	status.Restore.ValuesStored = true
 	return nil
+}
+
+// unappliedValues are the recovered values that zae's release lacks.
+type unappliedValues struct {
+	Installation string   `json:"installation"`
+	Paths        []string `json:"paths"`
+	// Release is the record that they were last compared with.
+	Release types.UID `json:"release,omitempty"`
+}
+
+// noteUnapplied has the values reported as a problem, except in a drill, which must not apply them.
+func (r syncSteps) noteUnapplied(ctx context.Context) error {
+	isDrill := r.options.Schedule == ""
+	release := r.cached.cachedRelease(r.task.Namespace)
+	if isDrill || release == nil {
+		return nil
+	}
+	plan := r.task.Status.Plan
+	return r.ledger.note(ctx, func(l *ledger) {
+		l.Unapplied = unappliedValues{Installation: plan.Backup.Installation, Paths: slices.Clone(plan.Recovery.Values)}
+		l.trackRelease(release)
+	})
+}
+
+// trackRelease drops the unapplied values that a new release sets, and reports whether it has changed the ledger.
+func (l *ledger) trackRelease(release *corev1.Secret) (changed bool) {
+	pending := &l.Unapplied
+	if pending.Installation == "" || release == nil || release.UID == pending.Release {
+		return false
+	}
+	pending.Release = release.UID
+	for _, path := range values.LeafPaths(releaseValues(release)) {
+		set := values.JoinPath(path) + "."
+		pending.Paths = slices.DeleteFunc(pending.Paths, func(name string) bool { return strings.HasPrefix(set, name+".") })
+	}
+	if len(pending.Paths) == 0 {
+		l.Unapplied = unappliedValues{}
+	}
+	return true
 }
 
 func (r syncSteps) writeRecoveredSecrets(ctx context.Context, saved *savedValues) error {
@@ -144,7 +175,7 @@ func (r syncSteps) writeRecoveredSecrets(ctx context.Context, saved *savedValues
 			return err
 		}
 	}
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: r.task.Namespace, Name: recoverySecret}}
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: r.task.Namespace, Name: operation.RecoverySecret}}
 	exists, err := r.objects.get(ctx, secret.Name, secret)
 	if err != nil {
 		return err
@@ -154,7 +185,7 @@ func (r syncSteps) writeRecoveredSecrets(ctx context.Context, saved *savedValues
 		secret.Data = map[string][]byte{}
 	}
 	missing, _ := missingValues(saved.Values, r.currentValues())
-	for key, tree := range map[string]map[string]any{missingValuesKey: missing, allValuesKey: saved.Values} {
+	for key, tree := range map[string]map[string]any{operation.MissingValuesKey: missing, allValuesKey: saved.Values} {
 		secret.Data[key+plan.Backup.Installation], _ = yaml.Marshal(tree) // decoded from JSON
 	}
 	if !exists {

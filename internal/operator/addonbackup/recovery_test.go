@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/uuid"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -70,9 +71,9 @@ func TestRecovery_TwoLosses(t *testing.T) {
 	c.equal("the plan", []any{plan.Values, plan.SkippedValues, plan.Secrets, plan.UsersSavedAt != nil, status.Restore.ValuesStored},
 		"[[api.drainSeconds compat notifications.secretName] [image url] [messages] true true]")
 	c.contains(plan.LeftOut, "API tokens")
-	c.contains(plan.Commands, missingValuesKey+lost)
-	c.equal("the values to apply", c.secretValue(recoverySecret, missingValuesKey+lost), missing)
-	c.contains(c.secretValue(recoverySecret, allValuesKey+lost), "image: old")
+	c.contains(plan.Commands, operation.MissingValuesKey+lost)
+	c.equal("the values to apply", c.secretValue(operation.RecoverySecret, operation.MissingValuesKey+lost), missing)
+	c.contains(c.secretValue(operation.RecoverySecret, allValuesKey+lost), "image: old")
 	c.equal("the URL", c.secretValue("messages", "ntfy"), "canary-new")
 	encoded, err := json.Marshal(status)
 	c.must(err)
@@ -87,7 +88,7 @@ func TestRecovery_TwoLosses(t *testing.T) {
 	c.create(&corev1.Secret{ObjectMeta: named("messages"), Data: map[string][]byte{"ntfy": []byte("own")}})
 	lost = c.restore(taskSpec{}, "").Plan.Backup.Installation
 	c.expect("later")
-	c.equal("the values to apply", c.secretValue(recoverySecret, missingValuesKey+lost), missing)
+	c.equal("the values to apply", c.secretValue(operation.RecoverySecret, operation.MissingValuesKey+lost), missing)
 	c.equal("an existing Secret", c.secretValue("messages", "ntfy"), "own")
 }
 

@@ -65,7 +65,7 @@ func TestRecordRelease_Recovery(t *testing.T) {
 	c.wrapRestic(resticFromMountPath)
 	c.finish(c.start(taskSpec{Action: v1alpha1.ActionList}), "")
 	c.restore(taskSpec{Addon: "ledger", Backup: healthy}, "")
-	c.await(c.start(taskSpec{Action: v1alpha1.ActionRestore, Addon: "ledger"}), v1alpha1.BackupPlanned)
+	c.await(c.start(taskSpec{Action: v1alpha1.ActionRestore, Addon: "ledger", Backup: healthy}), v1alpha1.BackupPlanned)
 	c.must(os.WriteFile(filepath.Join(dir, "recovery-objects.yaml"), append(tasks, c.encodeTasks()...), 0o644))
 }
 

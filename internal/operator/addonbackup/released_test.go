@@ -12,6 +12,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 )
 
 // recoveryFixture is the repository that TestRecordRelease_Recovery writes.
@@ -58,10 +59,9 @@ func testRecordedRecovery(t *testing.T, dir string) {
 	c.shell(`cp -r "$2"/. "$1"; chmod -R a+rwX "$1"`, filepath.Join(c.dir, "repository"), filepath.Join(dir, recoveryFixture))
 	c.installZae("url: https://new.example.org")
 
-	newest := c.await(c.start(taskSpec{Action: v1alpha1.ActionRestore, Addon: "ledger"}), v1alpha1.BackupPlanned)
-	c.equal("the phase", newest.Status.Phase, v1alpha1.BackupPlanned)
-	c.equal("the newest backup was unhealthy", newest.Status.Plan.Backup.WasUnhealthy(), true)
-	plan := c.restore(taskSpec{Addon: "ledger", Backup: newest.Status.Plan.LastHealthy}, "").Plan
+	choices := c.restore(taskSpec{Addon: "ledger"}, v1alpha1.BackupChoiceNeeded).Backups
+	c.equal("the newest backup was unhealthy", choices[0].WasUnhealthy(), true)
+	plan := c.restore(taskSpec{Addon: "ledger", Backup: choices[1].ID}, "").Plan
 	c.equal("the suggested backup was healthy", plan.Backup.WasHealthy(), true)
 	c.equal("its version and revision", []any{plan.Backup.Version, plan.Backup.Revision}, "[1.1.0 2]")
 	c.equal("the files", c.shell(`ls "$1"; cat "$1"/entries/*`, c.volume("ledger")), "entries\n1\n2\n3")
@@ -81,8 +81,8 @@ func testRecordedRecovery(t *testing.T, dir string) {
 
 	lost := plan.Backup.Installation
 	c.equal("the skipped values", plan.Recovery.SkippedValues, "[image ingress.className url]")
-	c.equalYAML("the values to apply", c.secretValue(recoverySecret, missingValuesKey+lost), releasedPortableValues)
-	c.equalYAML("all values", c.secretValue(recoverySecret, allValuesKey+lost), releasedClusterValues+releasedPortableValues)
+	c.equalYAML("the values to apply", c.secretValue(operation.RecoverySecret, operation.MissingValuesKey+lost), releasedPortableValues)
+	c.equalYAML("all values", c.secretValue(operation.RecoverySecret, allValuesKey+lost), releasedClusterValues+releasedPortableValues)
 	c.equal("the URL for notifications", c.secretValue("messages", "ntfy"), releasedNotificationURL)
 	c.equal("the connector's secret", c.secretValue("connectors", "CLIENT_SECRET"), releasedConnectorSecret)
 }

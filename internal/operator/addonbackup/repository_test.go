@@ -44,8 +44,9 @@ func TestCheck_DamageIsReportedAndLosesNothing(t *testing.T) {
 			if name == "changed" { // a listing cannot show this
 				c.contains(c.do(v1alpha1.ActionBackup, taskSpec{Live: true}, "").Warnings, "damaged")
 			}
-			c.do(v1alpha1.ActionVerify, taskSpec{}, v1alpha1.BackupDamaged)
-			c.restore(taskSpec{}, v1alpha1.BackupDamaged)
+			tried := c.do(v1alpha1.ActionVerify, taskSpec{}, v1alpha1.BackupDamaged).Plan.Backup.ID
+			c.restore(taskSpec{}, v1alpha1.BackupChoiceNeeded)
+			c.restore(taskSpec{Backup: tried}, v1alpha1.BackupDamaged)
 			c.contains(c.restore(taskSpec{Backup: small}, v1alpha1.BackupDamaged).Message, "safety backup")
 			c.equal("the photo", c.files("cksum photo"), photo)
 
@@ -233,17 +234,18 @@ func TestRestore_WarnsOfMissingUsers(t *testing.T) {
 	c.settle()
 	c.diverge()
 	c = c.successor()
-	c.contains(c.restore(taskSpec{}, "").Warnings, "their blocks are lost")
+	warnings := c.restore(taskSpec{}, "").Warnings
+	c.contains(warnings, "their blocks are lost")
+	c.contains(warnings, "repeat any later restriction")
 }
 
-func TestCheck_TriesEachAddonInTurn(t *testing.T) {
+func TestCheck_TriesEachAddon(t *testing.T) {
 	tier.Slow(t)
 	c := withPostgres(t, managed)
 	c.sql(unloadable)
 	c.backUp()
 	c.addAddon("wiki")
 	c.do(v1alpha1.ActionBackup, taskSpec{Addon: "wiki", Live: true}, "")
-	c.check(false, "")
 	c.check(false, "")
 	c.equal("the trial of wiki", c.summary("wiki").Trial.Error, "")
 	c.contains(c.summary("notes").Trial.Error, "public.bookings")
@@ -286,6 +288,7 @@ func TestOrigins_RemovalAndDrill(t *testing.T) {
 	a.Spec.Route = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessPublic, Passwords: true}
 	c.must(c.api.Update(t.Context(), a))
 	c.diverge()
+	c.requireRole("finance")
 	c.setUsers("ada")
 	c.must(c.api.Delete(t.Context(), a))
 	c.maintain()
@@ -297,9 +300,9 @@ func TestOrigins_RemovalAndDrill(t *testing.T) {
 	restore := c.await(c.start(restoreNotes), v1alpha1.BackupReplacing)
 	c.equal("the users precede the addon", c.get(restoredUsersName, &corev1.ConfigMap{}) && !c.get("notes", a), true)
 	status := c.finish(restore, "")
-	c.equal("the planned access", status.Plan.Route.Access, v1alpha1.AccessPublic)
+	c.equal("the planned access", status.Plan.Route.Roles, "[finance]")
 	c.contains(status.Warnings, "passwords of other clients are not restored")
-	c.equal("a warning about the route", strings.Contains(strings.Join(status.Warnings, " "), "route is that of the backup"), true)
+	c.wantOnlyRole("finance")
 	c.expect("saved")
 	c.setUsers("ada and the tester")
 	c.equal("the snapshots after a drill", c.snapshots(), snapshots)
@@ -354,4 +357,46 @@ func TestRead_TruncatedPackIsDamage(t *testing.T) {
 		c.must(os.WriteFile(filepath.Join(c.mkdir(c.dir, "faults"), "restic"), []byte(script), 0o755))
 		c.restore(taskSpec{}, v1alpha1.BackupDamaged)
 	}
+}
+
+// A fake restic prints the messages of Backblaze B2.
+func TestBackup_NamesTheCapOfTheStorage(t *testing.T) {
+	c := newCluster(t)
+	for message, reason := range map[string]string{
+		"client.PutObject: storage cap exceeded":                   v1alpha1.BackupFull,
+		"download bandwidth or transaction (Class B) cap exceeded": v1alpha1.BackupDownloadCap,
+	} {
+		c.wrapRestic("#!/bin/sh\necho '" + message + "' >&2; exit 1")
+		c.contains(c.do(v1alpha1.ActionBackup, taskSpec{}, reason).Message, "has reached its cap")
+	}
+}
+
+func TestMove(t *testing.T) {
+	c := newCluster(t)
+	c.controller.options.Schedule = "@every 24h"
+	id := c.diverge()
+	c.setUsers("ada")
+	// The fake kubelet has one directory for all addresses.
+	moveTo := func(name string) {
+		c.shell(`ln -s repository "$1/$2"`, c.dir, name)
+		c.controller.options.Repository = filepath.Join(c.dir, name)
+		c.maintain()
+	}
+	moveTo("copy")
+	c.maintain()
+	c.equal("tasks after a move to a copy", c.runDue(0), 0)
+	c.equal("the last backup, and the tried one", []string{c.summary("notes").Last.ID, c.summary("notes").Trial.Backup}, []string{id, id})
+
+	c.shell(`cd "$1/repository"; rm -rf data/* index/* snapshots/*`, c.dir)
+	c.failJobs(stepCheck, exitUnreachable)
+	moveTo("empty")
+	c.intercept = nil
+	c.equal("retries", c.runDue(time.Minute), 1)
+	s := c.summary("notes")
+	c.equal("a last backup, vanished ones, and a lost repository", []any{s.Last != nil, s.Missing, s.Repository.LostAt != nil}, "[false [] false]")
+	c.equal("backups", c.runDue(0), 1)
+
+	c = c.successor()
+	c.equal("has the users", c.restore(taskSpec{}, "").Plan.Recovery.UsersSavedAt != nil, true)
+	c.expect("current")
 }

@@ -73,6 +73,7 @@ type result struct {
 	Chart      []byte            `json:"chart.json"`
 	Users      map[string][]byte `json:"users.json"`  // by installation
 	Values     map[string][]byte `json:"values.json"` // likewise
+	Routes     map[string][]byte `json:"routes.json"` // likewise
 }
 
 func unseal(line []byte, key string) (out result, _ error) {

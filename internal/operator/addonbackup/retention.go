@@ -61,6 +61,12 @@ func (r retention) protected(own []stored) []string {
 	keepNewest(func(b stored) bool { return b.WasHealthy() && b.Cause != v1alpha1.CauseRestore })
 	// Earlier releases did not record the health, so the last good backup may be one of theirs.
 	keepNewest(func(b stored) bool { return !b.WasUnhealthy() && b.Cause != v1alpha1.CauseRestore })
+	keepNewest(stored.isLegacyRepair)
+	for _, b := range own {
+		if b.BeforeLoss != "" {
+			ids = append(ids, b.BeforeLoss)
+		}
+	}
 	history := r.addon.Status.History
 	earlier := history[min(1, len(history)):]
 	if i := slices.IndexFunc(earlier, func(revision v1alpha1.Installation) bool { return revision.Ready }); i >= 0 {

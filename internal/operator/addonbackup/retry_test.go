@@ -115,6 +115,7 @@ func TestRetry_CheckAndTrial(t *testing.T) {
 	trial := c.summary("notes").Trial
 	c.equal("the trial", trial.Backup+trial.Error, id)
 	c.equal("further tasks", c.runDue(time.Hour), 0)
+	c.equal("tasks on the next day", c.runDue(day)+c.runDue(0), 1)
 }
 
 func TestList_ShowsLastTrial(t *testing.T) {

@@ -207,6 +207,9 @@ func (r *run) transition(ctx context.Context, failed *failure) error {
 	progress := cmp.Or(status.Restore, &v1alpha1.RestoreProgress{})
 	s := r.observe()
 	if failed != nil {
+		if failed.nodeRestarted && !r.restores() { // a restore repeats a failed Job
+			failed.reason = v1alpha1.BackupInterrupted
+		}
 		s.reason = failed.reason
 		if err := r.surveyor.noteFailure(ctx, failed); err != nil {
 			return err
@@ -253,6 +256,11 @@ func (r *run) transition(ctx context.Context, failed *failure) error {
 
 // leave does what a restore owes when it moves from the current phase to another.
 func (r *run) leave(ctx context.Context, to v1alpha1.BackupPhase, failed bool) error {
+	if to == v1alpha1.BackupSucceeded && r.restores() {
+		if err := r.restore.noteRepairs(ctx); err != nil {
+			return err
+		}
+	}
 	switch {
 	case to == v1alpha1.BackupUnhealthy: // which can last for days
 		return r.databases.releaseSuperusers(ctx)

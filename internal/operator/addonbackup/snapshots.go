@@ -42,9 +42,10 @@ const (
 	tagData         = "data="
 	tagLeftOut      = "left-out="
 	tagLive         = "live"
-	tagHealthy      = "healthy=" // true or false
-	tagDefault      = "default"  // may be restored without naming it
-	tagLosses       = "losses="  // see acceptedLosses
+	tagHealthy      = "healthy="  // true or false
+	tagDefault      = "default"   // may be restored without naming it
+	tagLosses       = "losses="   // see acceptedLosses
+	tagRepaired     = "repaired=" // true or false; see record.Repaired
 	tagRestoredFrom = "restored-from="
 	tagInstallation = "installation=" // also on partInstallation
 
@@ -52,6 +53,7 @@ const (
 	tagRemoved = "removed="
 	tagUsers   = "users="
 	tagValues  = "values="
+	tagRoutes  = "routes="
 	tagDigest  = "digest=" // see syncDigest
 
 	// The scripts add these to the data.
@@ -92,7 +94,7 @@ func recordTags(rec *record) []string {
 	tags := append(partTags(b.Addon, b.ID, partRecord), tagUID+string(rec.Addon.UID), tagCause+string(b.Cause),
 		tagVersion+strings.ReplaceAll(b.Version, ",", " "), tagRevision+strconv.FormatInt(b.Revision, 10))
 	tags = append(tags, tagInstallation+b.Installation, tagSequence+strconv.FormatInt(b.Sequence, 10))
-	tags = append(tags, tagLosses+acceptedLosses(rec))
+	tags = append(tags, tagLosses+acceptedLosses(rec), tagRepaired+strconv.FormatBool(rec.Repaired))
 	if rec.RestoredFrom != "" {
 		tags = append(tags, tagRestoredFrom+rec.RestoredFrom)
 	}
@@ -119,6 +121,7 @@ type stored struct {
 	v1alpha1.Backup
 	contents map[string]content // by part
 	losses   string             // empty in older backups
+	repaired string             // likewise
 }
 
 // findBackup returns nil if no backup has the ID.
@@ -185,6 +188,7 @@ func completeBackups(snapshots []snapshot, namespace string) (complete []stored,
 			Installation: s.value(tagInstallation), AddonUID: types.UID(s.value(tagUID)), RestoredFrom: s.value(tagRestoredFrom),
 		}}
 		b.losses = s.value(tagLosses)
+		b.repaired = s.value(tagRepaired)
 		b.Revision, _ = strconv.ParseInt(s.value(tagRevision), 10, 64) // 0 is unknown
 		b.Sequence, _ = strconv.ParseInt(s.value(tagSequence), 10, 64)
 		if healthy, err := strconv.ParseBool(s.value(tagHealthy)); err == nil {
@@ -208,6 +212,9 @@ func completeBackups(snapshots []snapshot, namespace string) (complete []stored,
 		}
 	}
 	sortNewestFirst(complete)
+	for i := range complete {
+		complete[i].BeforeLoss = lastBeforeLoss(complete[i], complete[i+1:])
+	}
 	return complete, damaged
 }
 

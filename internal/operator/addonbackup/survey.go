@@ -21,6 +21,8 @@ type repositoryIdentity struct {
 	ID      string `json:"id,omitempty"` // empty if there was none
 	// Lost is the ID of the one that was there before, until an admin accepts its loss.
 	Lost string `json:"lost,omitempty"`
+	// MovedAt is when the address changed, until a check has listed the new one. The backups that it lacks are not lost.
+	MovedAt *metav1.Time `json:"movedAt,omitempty"`
 }
 
 // goneBackup is a backup that an addon's status named, and that the repository no longer has.
@@ -46,9 +48,20 @@ func (g goneBackup) follows(b *v1alpha1.Backup) bool {
 // maxGone limits these for each addon.
 const maxGone = 10
 
+func (l *ledger) movesTo(address string) bool {
+	return l.hasBackups() && l.Repository.Address != "" && l.Repository.Address != address
+}
+
 // identify records the repository at an address, and reports whether the previous one there has just been lost.
 func (l *ledger) identify(address, id string, now metav1.Time) (lost bool) {
 	known := &l.Repository
+	if l.movesTo(address) {
+		known.MovedAt = &now
+		l.Synced = ""
+		l.Health.CheckFailure = nil
+		l.TrialRetry = nil
+		clear(l.Trials)
+	}
 	returned := id != "" && id == known.Lost
 	switch {
 	case address != known.Address, returned:
@@ -171,6 +184,12 @@ func (r surveyor) compare(ctx context.Context, listing result) error {
 		maps.DeleteFunc(l.Trials, func(uid types.UID, _ *v1alpha1.BackupTrial) bool { return !installed[uid] })
 		for _, b := range existing {
 			l.Sequence = max(l.Sequence, b.Sequence)
+		}
+		if l.Repository.MovedAt != nil {
+			l.acceptGone(func(string) bool { return true })
+		}
+		if spec.Action == v1alpha1.ActionCheck && spec.Addon == "" {
+			l.Repository.MovedAt = nil
 		}
 		switch {
 		case spec.Action == v1alpha1.ActionDelete:

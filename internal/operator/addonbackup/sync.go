@@ -33,7 +33,7 @@ func (c *Controller) cachedUsers(namespace string) []byte {
 
 // syncDigest identifies what a Sync would save. It is empty if there is nothing.
 func syncDigest(l *ledger, users []byte, release *corev1.Secret) string {
-	if len(l.Removed)+len(users) == 0 && release == nil {
+	if len(l.Removed)+len(l.Routes)+len(users) == 0 && release == nil {
 		return ""
 	}
 	content := append(fmt.Append(nil, l.Removed), users...)
@@ -43,6 +43,7 @@ func syncDigest(l *ledger, users []byte, release *corev1.Secret) string {
 	if release != nil { // each revision has a record of its own
 		content = append(content, release.UID...)
 	}
+	content = append(content, l.Routes.encode()...)
 	return fmt.Sprintf("%x", sha256.Sum256(content))
 }
 
@@ -51,6 +52,7 @@ type syncSteps struct {
 	*taskState
 	live    client.Client
 	cached  cachedState
+	options *Options
 	ledger  ledgerStore
 	objects objectReader
 	blobs   blobStore
@@ -58,7 +60,7 @@ type syncSteps struct {
 	jobs    jobRunner
 }
 
-// sync saves the users and the installation's values as files, and the removals as tags.
+// sync saves the users, the routes and the installation's values as files, and the removals as tags.
 func (r syncSteps) sync(ctx context.Context) error {
 	if err := r.jobs.run(ctx, job{step: stepSync, activity: "saving the users and zae's values", pod: r.syncPod}); err != nil {
 		return err
@@ -102,13 +104,19 @@ func (r syncSteps) syncPod(ctx context.Context) (*corev1.PodSpec, error) {
 			return nil, err
 		}
 	}
+	if len(l.Routes) > 0 {
+		tags = append(tags, tagRoutes+own)
+		if err := r.blobs.put(ctx, blobRoutes, l.Routes.encode()); err != nil {
+			return nil, err
+		}
+	}
 	digest := syncDigest(l, users, release)
 	tags = append(tags, tagDigest+digest)
 	if err := r.blobs.put(ctx, blobDigest, []byte(digest)); err != nil {
 		return nil, err
 	}
 	pod := r.pods.newPod(r.pods.ownSettings(), stepSync, tags, series)
-	return pod, r.blobs.mount(ctx, pod, blobDigest, blobUsers, blobValues)
+	return pod, r.blobs.mount(ctx, pod, blobDigest, blobUsers, blobValues, blobRoutes)
 }
 
 // keepUsers stores the users of each installation for restoreUsers, starting with the backup's own.

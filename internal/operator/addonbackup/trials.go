@@ -1,13 +1,40 @@
 package addonbackup
 
 import (
+	"cmp"
 	"maps"
 	"slices"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"zaentrum.io/zae/api/v1alpha1"
 )
+
+const (
+	// trialInterval limits the traffic, since a trial downloads a whole backup. Checks find damaged data sooner.
+	trialInterval = 30 * 24 * time.Hour
+	// maxTrials is how many one check starts.
+	maxTrials = 10
+)
+
+// dueTrials returns the last backup of each addon that needs a trial, the longest untried first. backups is sorted newest first.
+func (l *ledger) dueTrials(backups []stored, now time.Time) (due []stored) {
+	lastTrial := func(b stored) *v1alpha1.BackupTrial { return cmp.Or(l.Trials[b.AddonUID], &v1alpha1.BackupTrial{}) }
+	seen := map[types.UID]bool{}
+	for _, b := range backups {
+		trial := lastTrial(b)
+		outdated := now.Sub(trial.Time.Time).Abs() >= trialInterval // the clock may have been ahead
+		inconclusive := trial.Error != "" && l.FailedTrials[trial.Backup] == nil
+		if !seen[b.AddonUID] && (outdated || inconclusive) {
+			due = append(due, b)
+		}
+		seen[b.AddonUID] = true
+	}
+	slices.SortStableFunc(due, func(a, b stored) int { return lastTrial(a).Time.Compare(lastTrial(b).Time.Time) })
+	return due[:min(len(due), maxTrials)]
+}
 
 // trialRetry is a scheduled trial restore that an outage of the repository has interrupted.
 type trialRetry struct {
@@ -30,14 +57,14 @@ func (r surveyor) noteFailedTrial(l *ledger, failed *failure, now metav1.Time) {
 	if failed.reason == v1alpha1.BackupCanceled {
 		return
 	}
-	unreachable := failed.reason == v1alpha1.BackupUnreachable
-	if unreachable && r.task.Spec.Cause == v1alpha1.CauseSchedule && isTransient(failures) {
+	interrupted := failed.reason == v1alpha1.BackupUnreachable || failed.nodeRestarted
+	if interrupted && r.task.Spec.Cause == v1alpha1.CauseSchedule && isTransient(failures) {
 		scheduleRetry(failures, now, maxBackoff)
 		l.TrialRetry = &trialRetry{Spec: r.task.Spec, Failure: *failures}
 		return
 	}
 	id := r.triedBackup()
-	if readData := r.in(v1alpha1.BackupChecking) && !unreachable; readData {
+	if readData := r.in(v1alpha1.BackupChecking) && !interrupted; readData {
 		// It stays in Verified, since the fault may be the cluster's, and retention keeps the last backup that has passed.
 		remember(l.FailedTrials, id, now)
 	}

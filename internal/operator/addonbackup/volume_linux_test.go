@@ -244,8 +244,9 @@ func TestRestore_DataModel(t *testing.T) {
 			}
 			for _, script := range fills {
 				want := fill(script)
-				c.backUp()
-				spec, before := restoreNotes, fill(fills[random.IntN(len(fills))])
+				spec := restoreNotes
+				spec.Backup = c.backUp()
+				before := fill(fills[random.IntN(len(fills))])
 				spec.InPlace = random.IntN(2) == 0
 				doesNotStart := script == "touch corrupt"
 				if doesNotStart {

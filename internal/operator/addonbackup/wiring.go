@@ -37,7 +37,7 @@ func (c *Controller) newRun(task *v1alpha1.ZaentrumBackupTask) *run {
 	planner := planner{taskState: state, live: c.live, cache: c.cache, objects: objects, blobs: blobs, charts: charts}
 	syncer := syncSteps{
 		taskState: state, live: c.live, cached: c, ledger: ledger, objects: objects, blobs: blobs,
-		pods: pods, jobs: jobs,
+		pods: pods, jobs: jobs, options: &c.options,
 	}
 	turns := turnSteps{
 		taskState: state, cache: c.cache, cached: c, options: &c.options, objects: objects, blobs: blobs,

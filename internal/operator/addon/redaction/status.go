@@ -26,7 +26,8 @@ var safeFields = sets.New(
 	// Digests and names that zae generates.
 	"JobRun.Run", "PlanChart.Digest", "PlanDetail.Digest", "Installation.ValuesDigest", "Installation.ValuesConfigMaps", "RevisionSource",
 	"Backup.ID", "Backup.Addon", "Backup.Installation", "Backup.AddonUID", "AddonBackups.Task", "AddonBackups.RestoredFrom",
-	"AddonBackups.Missing", "BackupRef.ID", "BackupTrial.Backup", "RetainedDatabase.Name",
+	"AddonBackups.Missing", "BackupRef.ID", "BackupTrial.Backup", "RetainedDatabase.Name", "Backup.BeforeLoss",
+	"RepositoryHealth.UnappliedValues",
 	// Copies of the spec, the annotations and the metadata of values Secrets, which are compared with their source.
 	"AppliedChart", "ValuesSource", "ValuesSecret", "Route", "RouteStatus", "Plan.Adopt", "Plan.Replan", "Installation.ChangedBy",
 	// Chart content that is limited elsewhere, or must remain valid JSON.

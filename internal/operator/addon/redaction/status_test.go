@@ -99,11 +99,12 @@ func init() {
 		notRedacted["Plan.Route.Route."+field] = "copied from the spec for comparison"
 		notRedacted["Plan.SuggestedRoute."+field] = "public chart content"
 	}
-	for _, field := range []string{"ID", "Addon", "Cause", "Version", "Installation", "AddonUID"} {
+	for _, field := range []string{"ID", "Addon", "Cause", "Version", "Installation", "AddonUID", "BeforeLoss"} {
 		notRedacted["Backups.ShrunkFrom."+field] = "identifies the backup"
 		notRedacted["Backups.Last."+field] = "identifies the backup"
 		notRedacted["Backups.BeforeUpgrade."+field] = "identifies the backup"
 	}
+	notRedacted["Backups.Repository.UnappliedValues"] = "identifies an installation"
 	notRedacted["Backups.Predecessor.ID"] = "identifies the backup"
 	for _, path := range []string{"Route.ClientSecretHash", "Plan.Route.ClientSecretHash"} {
 		notRedacted[path] = "the hash of a random secret; the API server compares it"
