@@ -237,7 +237,7 @@ func added(all []Account, c apitype.AccountChange) (Account, error) {
 }
 
 // restored returns the accounts to write after a restore: the newest copy of each one that is missing. An existing
-// account stays as it is, except that a first admin regains their other roles.
+// account stays as it is, except that a first admin regains their other roles, or is removed again.
 func restored(all, saved []Account) (writes []Account) {
 	saved = slices.SortedFunc(slices.Values(saved), func(a, b Account) int {
 		return cmp.Or(cmp.Compare(a.Email, b.Email), cmp.Compare(b.Changed, a.Changed), cmp.Compare(b.Stamp, a.Stamp))
@@ -246,11 +246,19 @@ func restored(all, saved []Account) (writes []Account) {
 		i := slices.IndexFunc(all, func(a Account) bool { return a.Email == newest.Email })
 		if i < 0 {
 			writes = append(writes, newest)
-		} else if admin := all[i]; admin.Changed == 0 && newest.Changed != 0 {
-			admin.Changed = newest.Changed + 1
-			admin.setRoles(append(admin.Roles(), newest.Roles()...))
-			writes = append(writes, admin)
+			continue
 		}
+		admin := all[i]
+		if admin.Changed != 0 || newest.Changed == 0 {
+			continue
+		}
+		if newest.Removed {
+			newest.Stamp = max(newest.Stamp, admin.Stamp) + 1
+			admin = newest
+		}
+		admin.Changed = newest.Changed + 1
+		admin.setRoles(append(admin.Roles(), newest.Roles()...))
+		writes = append(writes, admin)
 	}
 	return writes
 }

@@ -70,6 +70,18 @@ func TestChanged(t *testing.T) {
 	}
 }
 
+func TestRestored_RemovesAFirstAdminWhoHasLeft(t *testing.T) {
+	installed := Account{Email: "admin", Groups: []string{"admin"}, Hash: []byte("new"), Stamp: 9}
+	saved := []Account{{Email: "admin", Hash: []byte(unusableHash), Removed: true, Stamp: 3, Changed: 3}}
+	writes := restored([]Account{installed}, saved)
+	if len(writes) != 1 || !writes[0].Removed || len(writes[0].Roles()) > 0 || string(writes[0].Hash) != unusableHash {
+		t.Fatalf("got %+v, want the account removed, without its role and password", writes)
+	}
+	if again := restored(writes, saved); len(again) > 0 {
+		t.Errorf("a second restore writes %+v", again)
+	}
+}
+
 func TestRestored(t *testing.T) {
 	live := []Account{{Email: "admin", Groups: []string{"admin"}, Stamp: 9}, {Email: "removed", Removed: true, Changed: 1}}
 	saved := []Account{
