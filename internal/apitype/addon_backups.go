@@ -85,3 +85,6 @@ type BackupTask struct {
 
 // BackupGrace is how long after its scheduled time a backup may complete without being overdue.
 const BackupGrace = time.Hour
+
+// KindValuesUnapplied is the kind of problem whose next step applies the values that a restore has recovered.
+const KindValuesUnapplied = "values-unapplied"

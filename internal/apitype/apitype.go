@@ -243,6 +243,8 @@ type AddonChart struct {
 	IssuerWarning string `json:"issuerWarning,omitempty"`
 	// Set if other pods can connect to an isolated addon, because the cluster does not enforce its NetworkPolicy.
 	NetworkWarning string `json:"networkWarning,omitempty"`
+	// Why that enforcement has not been verified.
+	NetworkUnverified string `json:"networkUnverified,omitempty"`
 	// Omitted unless zae requests a certificate for this addon.
 	Certificate *CertificateStatus `json:"certificate,omitempty"`
 	// Omitted unless the installation has a backup repository.

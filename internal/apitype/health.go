@@ -34,6 +34,8 @@ type PartCheck struct {
 	// The host, for registry checks.
 	About string     `json:"about,omitempty"`
 	State CheckState `json:"state"`
+	// Whether the problem in the note is an outage.
+	Outage bool `json:"outage,omitempty"`
 	// An explanation of the result.
 	Note string `json:"note"`
 }

@@ -52,6 +52,7 @@ func TestProblems_AccountLeftByAnEarlierTake(t *testing.T) {
 	h.expectUserProblems("account-superseded/"+identity.ID(), "zae user block "+identity.ID())
 	blocked := decoded[apitype.User](h.fixture, h.do("PATCH", apitype.PathUsers+"/dev", `{"blocked": true}`))
 	h.expectText(blocked.AccessEnded.Remaining, "zae user show "+identity.ID())
+	h.expectText(blocked.AccessEnded.Remaining, "revoke them in notes, wiki")
 
 	h.expectAdminAPI(old, http.StatusOK)
 	h.patchUser("old", `{"blocked": true}`)

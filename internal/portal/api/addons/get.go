@@ -55,7 +55,8 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 		Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore, apitype.FeatureRollback, apitype.FeatureUsage}, Replanning: replanning(a),
 		AutoUpdate: AutoUpdateOf(a), ReleaseNotes: plannedReleaseNotes(a), AppVersion: appVersion(a),
 		Route: a.DesiredRoute(), DeployedRoute: a.Status.Route, URL: registered.URL, HasSetup: registered.HasSetup,
-		NetworkWarning: networkWarning(a), IssuerWarning: conditionWarning(a, v1alpha1.ConditionIssuerReachable), Certificate: CertificateOf(a),
+		NetworkWarning: networkWarning(a), NetworkUnverified: NetworkUnverified(a),
+		IssuerWarning: conditionWarning(a, v1alpha1.ConditionIssuerReachable), Certificate: CertificateOf(a),
 	}
 	out.Backups, out.BackupWait, out.BackupWarning = backupsOf(a), a.BackupWait(), backupWarning(a)
 	out.RouteUnconfirmed = !access.Confirmed(a).Equal(out.Route)

@@ -48,6 +48,15 @@ func networkWarning(a *v1alpha1.ZaentrumAddon) string {
 	return conditionWarning(a, v1alpha1.ConditionNetworkIsolated)
 }
 
+// NetworkUnverified returns why it is unknown whether other pods can connect to an isolated addon, or "".
+func NetworkUnverified(a *v1alpha1.ZaentrumAddon) string {
+	c := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionNetworkIsolated)
+	if c == nil || c.Status != metav1.ConditionUnknown {
+		return ""
+	}
+	return c.Message
+}
+
 // conditionWarning returns the message of a condition if it is false, and "" otherwise.
 func conditionWarning(a *v1alpha1.ZaentrumAddon, condition string) string {
 	c := meta.FindStatusCondition(a.Status.Conditions, condition)

@@ -10,6 +10,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/portal/httpx"
@@ -43,6 +44,10 @@ func (s *Service) accessReport(ctx context.Context, user store.User, why reason)
 		report.Ended = append(report.Ended, tokenLabel(token))
 	}
 	report.Remaining = remaining(held, why)
+	knownToApplications := user.Name != "" || user.Assigned
+	if knownToApplications && why != accountUnblocked {
+		report.Remaining = append(report.Remaining, s.applicationKeys(ctx)...)
+	}
 	if why == nameTaken || why == accountUnblocked {
 		return report, nil
 	}
@@ -68,10 +73,37 @@ func remaining(held apitype.User, why reason) (all []string) {
 	if !held.HasPassword && !why.isLasting() {
 		all = append(all, "the session at the identity provider, if its tokens lack the claim auth_time")
 	}
-	if why != accountUnblocked {
-		all = append(all, "keys and sessions that an application issued itself, which work on its public paths; revoke them in the application")
-	}
 	return all
+}
+
+// applicationKeys names the addons on which credentials that zae did not issue still work.
+func (s *Service) applicationKeys(ctx context.Context) []string {
+	const text = "keys and sessions that an application issued itself, which work on its public paths; revoke them in "
+	ctx, cancel := context.WithTimeout(ctx, s.Timing.Timeouts.CacheReload)
+	defer cancel()
+	addons, err := s.Cluster.List(ctx)
+	if err != nil { // access must end even while the cluster is unavailable
+		return []string{text + "the application"}
+	}
+	var names []string
+	for _, addon := range addons {
+		if skipsSignIn(addon.DeployedRoute()) {
+			names = append(names, addon.Name)
+		}
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	slices.Sort(names)
+	return []string{text + strings.Join(names, ", ")}
+}
+
+// skipsSignIn reports whether a request can reach an isolated application without zae's sign-in.
+func skipsSignIn(r *v1alpha1.Route) bool {
+	if !r.Isolated() {
+		return false
+	}
+	return r.Access == v1alpha1.AccessPublic || r.PassThrough || len(r.PublicPaths) > 0
 }
 
 // accountLabel distinguishes accounts with the same name.

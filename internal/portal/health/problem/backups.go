@@ -3,12 +3,14 @@ package problem
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/api/addons"
@@ -96,7 +98,8 @@ var repairs = map[string]string{
 	v1alpha1.BackupWrongPassword:    "Correct RESTIC_PASSWORD in the repository's Secret",
 	v1alpha1.BackupWrongCredentials: "Correct the storage's credentials in the repository's Secret",
 	v1alpha1.BackupUnreachable:      "Restore the connection to the repository's storage",
-	v1alpha1.BackupFull:             "Enlarge the repository's storage",
+	v1alpha1.BackupFull:             "Enlarge the repository's storage or raise its cap",
+	v1alpha1.BackupDownloadCap:      "Raise the download cap of the repository's storage",
 }
 
 // failedWork describes work that the operator retries. It returns nil while the cause may be a short outage. An earlier
@@ -111,6 +114,9 @@ func failedWork(failure *v1alpha1.TaskFailure, last *metav1.Time, detail string)
 	f := &finding{since: failure.Since.Time, reason: failure.Reason, detail: detail}
 	if repair, known := repairs[failure.Reason]; known {
 		f.nextText = repair + ", and try again"
+	}
+	if failure.Reason == v1alpha1.BackupInterrupted {
+		f.nextText = "Try again"
 	}
 	return f
 }
@@ -165,11 +171,30 @@ func backupMissing(_ *Input, backups *v1alpha1.AddonBackups) *finding {
 
 func backupShrunk(_ *Input, backups *v1alpha1.AddonBackups) *finding {
 	earlier, last := backups.ShrunkFrom, backups.Last
-	if earlier == nil || last == nil {
+	if earlier == nil || last == nil || last.BeforeLoss != "" { // see dataUnrestored
 		return nil
 	}
 	detail := fmt.Sprintf("backup %s has %d%% of the size of backup %s", last.ID, 100*last.Bytes/max(earlier.Bytes, 1), earlier.ID)
 	return &finding{since: timeOf(backups.ShrunkAt), detail: detail}
+}
+
+func dataUnrestored(_ *Input, backups *v1alpha1.AddonBackups) *finding {
+	last := backups.Last
+	if last == nil || last.BeforeLoss == "" {
+		return nil
+	}
+	return &finding{
+		detail: "backup " + last.BeforeLoss + " has that data; if it is not needed: zae problem silence ID --forever",
+		next:   step("Restore the earlier backup, and then take a new one", operation.RestoreCommand("NAME", last.BeforeLoss), viewStatus),
+	}
+}
+
+func valuesUnapplied(health v1alpha1.RepositoryHealth) *finding {
+	if health.UnappliedValues == "" {
+		return nil
+	}
+	commands := operation.ApplyValuesCommands("NAMESPACE", health.UnappliedValues)
+	return &finding{next: step("Apply them", strings.Join(commands, " && "), "")}
 }
 
 func trialFailed(_ *Input, backups *v1alpha1.AddonBackups) *finding {

@@ -45,13 +45,16 @@ var stateOfSeverity = map[apitype.Severity]apitype.CheckState{
 	apitype.SeverityUnknown: apitype.CheckUnknown, apitype.SeverityInfo: apitype.CheckWarning,
 }
 
-// Checks summarizes the result of Find in the lines of zae check. A line with problems shows the most severe one. Any other
-// is ok only if there is evidence for that.
+// Checks summarizes the result of Find in the lines of zae check. A line with problems shows the most severe one, and of
+// those the most urgent. Any other is ok only if there is evidence for that.
 func Checks(in *Input, problems []apitype.HealthProblem) []apitype.PartCheck {
 	checks := slices.Concat(
 		operatorCheck(in), registryChecks(in), backupCheck(in), networkCheck(in), certificateCheck(in),
 		providerCheck(in), addressCheck(in), addonCheck(in), serviceCheck(in), templateCheck(in), notificationCheck(in),
 	)
+	problems = slices.SortedStableFunc(slices.Values(problems), func(a, b apitype.HealthProblem) int {
+		return cmp.Or(compareSeverity(a, b), urgency(b)-urgency(a))
+	})
 	counts := map[int]int{}
 	for _, members := range partition(problems) {
 		line := lineOf(merge(members))
@@ -76,7 +79,7 @@ func Checks(in *Input, problems []apitype.HealthProblem) []apitype.PartCheck {
 
 func lineOf(p apitype.HealthProblem) apitype.PartCheck {
 	r, name := parseID(p.ID)
-	line := apitype.PartCheck{Name: cmp.Or(r.check, checkOfName[name], name), State: stateOfSeverity[p.Severity], Note: p.Summary}
+	line := apitype.PartCheck{Name: cmp.Or(r.check, checkOfName[name], name), State: stateOfSeverity[p.Severity], Outage: p.Outage, Note: p.Summary}
 	if line.Name == checkRegistry {
 		line.About = name
 	}
@@ -167,11 +170,24 @@ func networkCheck(in *Input) []apitype.PartCheck {
 	})
 	switch {
 	case len(unverified) > 0:
-		return unknown(checkNetwork, "the isolation has not been verified for "+fault.JoinFirst(unverified))
+		return unknown(checkNetwork, "the isolation has not been verified for "+fault.JoinFirst(unverified)+in.whyUnverified(unverified))
 	case slices.ContainsFunc(in.Addons, access.Isolated):
 		return ok(checkNetwork, "other pods cannot connect to isolated addons")
 	}
 	return nil
+}
+
+// whyUnverified returns a clause with the reason for the first of the addons, or "".
+func (in *Input) whyUnverified(names []string) string {
+	first := slices.IndexFunc(in.Addons, func(addon *v1alpha1.ZaentrumAddon) bool { return addon.Name == names[0] })
+	reason := addons.NetworkUnverified(in.Addons[first])
+	switch {
+	case reason == "":
+		return ""
+	case len(names) == 1:
+		return ": " + reason
+	}
+	return "; for " + names[0] + ": " + reason
 }
 
 func certificateCheck(in *Input) []apitype.PartCheck {

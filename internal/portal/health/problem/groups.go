@@ -38,7 +38,7 @@ func Groups(problems []apitype.HealthProblem) []apitype.ProblemGroup {
 		}
 		groups = append(groups, group)
 	}
-	slices.SortStableFunc(groups, func(a, b apitype.ProblemGroup) int { return urgency(b) - urgency(a) })
+	slices.SortStableFunc(groups, func(a, b apitype.ProblemGroup) int { return urgency(b.HealthProblem) - urgency(a.HealthProblem) })
 	return groups
 }
 
@@ -102,11 +102,11 @@ func merge(members []apitype.HealthProblem) apitype.HealthProblem {
 	return merged
 }
 
-func urgency(group apitype.ProblemGroup) int {
+func urgency(p apitype.HealthProblem) int {
 	switch {
-	case !group.NeedsAction():
+	case !p.NeedsAction():
 		return 0
-	case !group.Outage:
+	case !p.Outage:
 		return 1
 	default:
 		return 2

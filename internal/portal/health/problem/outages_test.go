@@ -145,6 +145,29 @@ func TestAddonDegraded_IsNotAnOutageWhileOldPodsServe(t *testing.T) {
 	}
 }
 
+func (i *installation) check(name string) apitype.PartCheck {
+	checks := Checks(&i.Input, Find(&i.Input))
+	return checks[slices.IndexFunc(checks, func(c apitype.PartCheck) bool { return c.Name == name })]
+}
+
+func TestChecks_NameTheOutageFirst(t *testing.T) {
+	i := healthy()
+	i.crashDatabase()
+	setFalse(&i.service.Conditions, servicesv1.ConditionConnected, "Refused", 0)
+	if got := i.check(checkServices); !got.Outage || got.Note != "service postgres/main is not ready; 1 more problem" {
+		t.Errorf("the line is %+v, want the outage", got)
+	}
+}
+
+func TestChecks_ExplainAnUnverifiedIsolation(t *testing.T) {
+	i := healthy()
+	i.addon.Status.Route = &v1alpha1.RouteStatus{Route: v1alpha1.Route{Mode: v1alpha1.RouteIsolated}}
+	i.addon.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionNetworkIsolated, Status: metav1.ConditionUnknown, Message: "no probe"}}
+	if got := i.check(checkNetwork).Note; !strings.HasSuffix(got, "notes: no probe") {
+		t.Errorf("the note is %q, want the reason", got)
+	}
+}
+
 func TestChecks_MentionAnUnconfirmedChange(t *testing.T) {
 	i := healthy()
 	i.addon.Spec.Suspend = true

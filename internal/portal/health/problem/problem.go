@@ -55,6 +55,10 @@ type finding struct {
 
 var severities = []apitype.Severity{apitype.SeverityFailure, apitype.SeverityWarning, apitype.SeverityUnknown, apitype.SeverityInfo}
 
+func compareSeverity(a, b apitype.HealthProblem) int {
+	return slices.Index(severities, a.Severity) - slices.Index(severities, b.Severity)
+}
+
 // Find returns the problems, sorted by severity and ID. Since is zero if the object does not record it.
 func Find(in *Input) []apitype.HealthProblem {
 	problems := []apitype.HealthProblem{}
@@ -66,7 +70,7 @@ func Find(in *Input) []apitype.HealthProblem {
 		})
 	}
 	slices.SortFunc(problems, func(a, b apitype.HealthProblem) int {
-		return cmp.Or(slices.Index(severities, a.Severity)-slices.Index(severities, b.Severity), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(compareSeverity(a, b), cmp.Compare(a.ID, b.ID))
 	})
 	return problems
 }

@@ -205,6 +205,20 @@ var rules = []rule{
 		next:     step("If data is missing, restore an earlier backup and take a new one", "zae addon backups NAME", viewStatus),
 	},
 	{
+		kind: "data-unrestored", check: checkBackups, finder: eachBackup(dataUnrestored),
+		summary:  "the last backup of addon NAME lacks the data that its database lost",
+		resolved: "the last backup of addon NAME no longer lacks lost data",
+		reason:   "DataNotRestored",
+		impact:   "people cannot use their earlier data",
+	},
+	{
+		kind: apitype.KindValuesUnapplied, check: checkBackups, finder: theRepository(valuesUnapplied),
+		summary:  "the recovered values of zae are not applied",
+		resolved: "the recovered values of zae no longer need attention",
+		reason:   "ValuesNotApplied",
+		impact:   "settings such as notifications and the retention have their defaults",
+	},
+	{
 		kind: "trial-failed", check: checkBackups, finder: eachBackup(trialFailed),
 		summary:  "a backup of addon NAME failed its trial restore",
 		plural:   "backups of addons NAME failed their trial restores",
@@ -244,7 +258,7 @@ var rules = []rule{
 		summary:  "changes to people and settings are not saved in the backup repository",
 		resolved: "changes to people and settings are saved again",
 		reason:   "SyncFailed",
-		impact:   "a recovery would lack new users, and admit newly blocked ones",
+		impact:   "a recovery would lack new users, blocks and restrictions",
 		next:     step("Correct the cause, and check the repository", "zae addon backups --check", ""),
 	},
 	{
