@@ -54,7 +54,7 @@ func TestSuggestions_BackupAndRestore(t *testing.T) {
 		t.Fatalf("tasks remain: %v", left)
 	}
 
-	t.Log("an upgrade can skip a backup that fails, here because the repository's Secret is missing")
+	t.Log("an upgrade can be withdrawn, or skip a backup that fails, here because the repository's Secret is missing")
 	h.kubectl("create", "role", "backups", "--verb=create", "--resource=zaentrumbackuptasks")
 	h.kubectl("create", "rolebinding", "backups", "--role=backups", "--serviceaccount="+h.Namespace+":zae-operator")
 	_, err := h.AddOperator(h.ctx, stack.OperatorOptions{Name: "backups-" + h.Namespace, Args: []string{
@@ -63,6 +63,9 @@ func TestSuggestions_BackupAndRestore(t *testing.T) {
 	}})
 	h.must(err)
 	h.editFile(filepath.Join(notes, "Chart.yaml"), "(?m)^version: .*", "version: 0.2.0")
-	h.follow(0, h.zae(1, "addon", "upgrade", "notes", "--chart", notes, "--yes", "--wait", "--timeout", "2m"), "zae addon backup notes --skip")
+	upgrade := []string{"addon", "upgrade", "notes", "--chart", notes, "--yes", "--wait", "--timeout", "2m"}
+	h.checkOutput(h.zae(1, upgrade...), "stays queued.*to withdraw it: zae addon rollback notes --revision 1")
+	h.zae(0, "addon", "rollback", "notes", "--revision", "1", "--yes", "--wait")
+	h.follow(0, h.zae(1, upgrade...), "zae addon backup notes --skip")
 	h.waitField("zaddon/notes", ".status.lastAppliedChart.version", "0.2.0")
 }

@@ -72,7 +72,8 @@ func (b *backupHarness) testHintsOfBrokenBackup() {
 	b.kubectl("patch", "zaddon/ledger", "--type=merge", "-p", `{"spec": {"values": {"unused": true}}}`) // restarts it
 	wait.For(b, "the ledger crashes", func() error { return wait.NotEqual(b.get("zaddon/ledger", ".status.components[*].crashes"), "") })
 	b.run(0, "addon backup ledger --live")
-	failed := b.run(1, "addon restore ledger --yes")
+	refused := b.run(1, "addon restore ledger --yes", "select one with --backup")
+	failed := b.run(1, b.hint(refused, "was not healthy")+" --yes")
 	b.run(0, b.hint(failed, "to delete the previous data"))
 	b.run(0, b.hint(failed, "to restore its last healthy state")+" --yes")
 	b.checkEntries(2)

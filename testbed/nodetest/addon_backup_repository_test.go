@@ -148,8 +148,11 @@ func (b *backupHarness) testLostDatabase() {
 	})
 	b.runTask(backUpLedger, "DatabaseFailed")
 	b.run(1, "addon restore ledger --yes", "zae service status postgres/ledger")
-	b.run(0, "service update postgres/ledger --yes --wait --timeout 10m --accept-data-loss "+id)
-	b.run(0, "addon restore ledger --yes")
+	replaced := b.run(0, "service update postgres/ledger --yes --wait --timeout 10m --accept-data-loss "+id)
+	restore := b.hint(replaced, "to restore its data")
+	b.runTask(backUpLedger+", live: true", "")
+	b.run(1, "addon restore ledger --yes", "after a database lost its data", restore)
+	b.run(0, restore+" --yes")
 	if got := b.entries(); got != 8 {
 		b.Errorf("the restored ledger has %d entries, want 8", got)
 	}

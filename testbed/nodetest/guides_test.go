@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/testbed/dex"
 	"zaentrum.io/zae/testbed/internal/tier"
 	"zaentrum.io/zae/testbed/internal/transcript"
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/node"
 )
 
@@ -40,6 +41,7 @@ func TestGuides_Backups(t *testing.T) {
 	g.page.follow("Turn on notifications")
 	g.run(0, "addon add webdav --yes --wait")
 	g.addState("first")
+	g.restrictFiles()
 
 	g = g.recoverOnNewNode()
 	g.checkState("first")
@@ -115,7 +117,23 @@ func (g *guideNode) addState(name string) {
 	g.page.shell("zae addon backup miniflux; zae addon backup webdav")
 }
 
-// checkState checks what the tutorial and addState have added.
+// restrictFiles excludes dev from WebDAV after its last backup, and waits until that is saved.
+func (g *guideNode) restrictFiles() {
+	g.Helper()
+	g.run(0, "addon upgrade webdav --role zaentrum-admin --yes --wait")
+	var err error
+	g.restic, err = g.PushRestic(g.ctx)
+	g.must(err)
+	wait.For(g, "the rule is saved", func() error {
+		routes, err := g.resticCommand("dump", "--no-lock", "--tag", "part=installation", "latest", "/routes").Output()
+		if err != nil {
+			return err
+		}
+		return wait.That(strings.Contains(string(routes), `"roles":["zaentrum-admin"]`), "%s", routes)
+	})
+}
+
+// checkState checks what the tutorial, addState and restrictFiles have added.
 func (g *guideNode) checkState(names ...string) {
 	g.Helper()
 	g.openMiniflux("dev")
@@ -129,6 +147,9 @@ func (g *guideNode) checkState(names ...string) {
 		}
 		if status, _ := g.requestFile(name, http.MethodGet, name, ""); status != http.StatusForbidden {
 			g.Errorf("the blocked user %s got status %d", name, status)
+		}
+		if status, _ := g.requestFile("dev", http.MethodGet, name, ""); status != http.StatusForbidden {
+			g.Errorf("the excluded user got status %d", status)
 		}
 	}
 	g.page.shell("zae problem test-notification; zae user list; zae check", "delivered: ntfy")

@@ -225,7 +225,7 @@ func TestProblems_AreReportedUntilRepaired(t *testing.T) {
 		return wait.Equal(d.nextStep("addon-degraded/notes"), "addon logs notes")
 	})
 	d.cli(0, "addon logs notes", "file is not a database")
-	d.cli(0, "check", "warning backups", "warning addons") // a script can go on to repair it
+	d.cli(0, "check", "warning backups", "outage addons") // a script can go on to repair it
 	d.cli(1, "check --strict")
 	d.scaleDexAndServices("0")
 	faults := []string{"component-down/zae-dex", "component-down/zae-services", "addon-degraded/notes", "backup-failed/notes"}

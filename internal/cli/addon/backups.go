@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/addonbackup"
 	"zaentrum.io/zae/internal/cli/addonview"
@@ -25,8 +26,13 @@ func backupFailure(doc *apitype.AddonChart) error {
 	if doc.BackupWait != v1alpha1.ReasonBackupFailed {
 		return nil
 	}
-	return fault.New(fault.NotReady, "the change to %s is not applied: %s", doc.Name, doc.Message).
-		WithHint("to retry the backup: zae addon backup %[1]s; to proceed without one: zae addon backup %[1]s --skip", doc.Name)
+	failure := fault.New(fault.NotReady, "the change to %s is not applied: %s", doc.Name, doc.Message)
+	for _, current := range doc.Operations {
+		if current.Kind == operation.BackupHold {
+			return failure.WithHint("%s", current.Exit)
+		}
+	}
+	return failure
 }
 
 // rollBackWithData restores the newest backup of the revision that a rollback would return to. The backup also

@@ -37,7 +37,15 @@ not installed. This takes a few seconds, because a Job reads the repository.
 
 --check reads the repository and reports damage and lost backups. --verify tries one backup: it reads
 every file and loads each dump into a temporary server, which needs ephemeral storage for it. Neither
-affects an addon.`,
+affects an addon.
+
+To repair a damaged repository, run restic with its variables, and back up every addon. Do not run
+restic repair snapshots, after which incomplete backups appear to be complete.
+
+  restic repair index
+  restic check --read-data   # may print a restic repair packs command; run it
+  zae addon backup example
+  zae addon backups --check`,
 		Example: `  zae addon backups
   zae addon backups example -o json
   zae addon backups --check
@@ -141,6 +149,11 @@ func runList(ctx context.Context, a *cmdutil.App, name string, o *listOptions) e
 			printShortList(a, backups, name)
 		default:
 			listTable(a, backups).Print(a.Out)
+		}
+		for _, b := range backups {
+			if b.Candidate && b.BeforeLoss != "" {
+				a.Err.Warnf("the backups of %s after %s lack the data that a database lost", b.Addon, b.BeforeLoss)
+			}
 		}
 	})
 }

@@ -1,6 +1,7 @@
 package addonbackup
 
 import (
+	"context"
 	"slices"
 	"strings"
 
@@ -43,6 +44,19 @@ func (r *restorer) noteValues(task *apitype.BackupTask) {
 	for _, command := range status.Plan.Recovery.Commands {
 		if !slices.Contains(r.valuesCommands, command) {
 			r.valuesCommands = append(r.valuesCommands, command)
+		}
+	}
+}
+
+// recallValues finds the command that an earlier recovery has left to run.
+func (r *restorer) recallValues(ctx context.Context) {
+	got, err := r.c.Problems(ctx)
+	if err != nil { // it is only a reminder, and zae check has it too
+		return
+	}
+	for _, p := range got.Doc.Problems {
+		if p.Kind == apitype.KindValuesUnapplied && p.NeedsAction() {
+			r.valuesCommands = append(r.valuesCommands, p.Next.Command)
 		}
 	}
 }

@@ -36,7 +36,8 @@ func newRestore(a *cmdutil.App, waitReady WaitReadyFunc) *cobra.Command {
 		Short: "restore an addon from a backup",
 		Long: `Restore an addon's chart, values, secrets, PVCs and PostgreSQL databases together, and wait until it
 is Ready. The addon need not be installed. The default is its newest backup that was not taken
-before a restore. If several clusters or addons of that name have backups, you choose one.
+before a restore. You must choose one if several clusters or addons of that name have backups, or if
+the newest follows the loss of a database, is of a failing addon or has failed its trial.
 
 zae first shows the plan. If that replaces data, you must type the addon's name to confirm. The data
 is restored beside the current data, which is backed up before zae switches, and kept until the addon
@@ -45,7 +46,16 @@ The addon is stopped only for the switch, unless data is missing or a volume is 
 
 --all restores every addon that has a backup and is not installed, for example on a new cluster. It
 skips removed addons, asks once, and continues after a failure. A database that several addons share
-gets the newest of their dumps.`,
+gets the newest of their dumps.
+
+A restore needs a running database server. If it cannot be repaired, replace it with an empty one.
+This permanently deletes its data. For postgres/example:
+
+  kubectl -n zaentrum delete clusters.postgresql.cnpg.io/example
+  zae service status postgres/example   # repeat until it prints the ID
+  zae service update postgres/example --accept-data-loss ID --wait
+
+The last command prints the one that restores the data.`,
 		Example: `  zae addon restore example
   zae addon restore example --backup 4f2a91c0 --dry-run
   zae addon restore --all --yes`,
@@ -123,12 +133,14 @@ func Restore(ctx context.Context, a *cmdutil.App, o *RestoreOptions) error {
 	}
 	defer r.discard(ctx, task)
 	err = r.showPlan(ctx, task)
-	if task.Status.Reason == v1alpha1.BackupAmbiguous && len(task.Status.Backups) > 0 {
-		chosen, err := r.chooseOrigin(ctx, task.Status.Backups)
+	if task.Status.Phase == v1alpha1.BackupFailed && len(task.Status.Backups) > 0 {
+		chosen, err := r.chooseBackup(ctx, task.Status.Backups)
 		if err != nil {
 			return err
 		}
-		o.Request.Backup, o.Request.Origin = chosen.ID, ""
+		o.Request.Backup = chosen.ID
+		o.Request.Origin = ""
+		o.Request.Revision = 0
 		return Restore(ctx, a, o)
 	}
 	if err != nil {
@@ -185,9 +197,7 @@ func (r *restorer) printPlan(plan *v1alpha1.RestorePlan) {
 	for _, data := range plan.Deletes {
 		t.Row(ui.Style(ui.Bad, "deletes"), data)
 	}
-	for _, data := range plan.Creates {
-		t.Row("creates", data)
-	}
+	t.Field("creates", strings.Join(plan.Creates, ", "))
 	switch plan.DeployedVersion {
 	case "":
 		t.Row("installs", "version "+backup.Version+" with its values and secrets")
@@ -199,7 +209,9 @@ func (r *restorer) printPlan(plan *v1alpha1.RestorePlan) {
 	if plan.Route != nil {
 		t.Row("route", route.Describe(plan.Route))
 	}
-	t.Row("origin", originText(backup))
+	if !r.brief {
+		t.Row("origin", originText(backup))
+	}
 	if backup.Foreign && backup.RestoredFrom != "" {
 		t.Row("continues", "backup "+backup.RestoredFrom+" of an earlier origin")
 	}
@@ -257,7 +269,7 @@ func (r *restorer) finish(ctx context.Context, task *apitype.BackupTask) error {
 	if err != nil {
 		return err
 	}
-	if r.Output == cmdutil.FormatTable {
+	if r.Output == cmdutil.FormatTable && !r.brief {
 		r.a.Out.Printf("%s was restored from backup %s\n", name, restored)
 	}
 	if replaced := task.Status.Backup; replaced != nil && !recoverable(&task.Status) {

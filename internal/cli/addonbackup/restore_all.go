@@ -18,18 +18,21 @@ import (
 type bulkRestore struct {
 	Name   string `json:"name"`
 	Backup string `json:"backup"`
-	// Result is restored, planned (by a dry run), skipped or failed.
+	// Result is restored, planned (by a dry run), skipped, failed, or running if the command could not wait for it.
 	Result  string              `json:"result"`
 	Message string              `json:"message,omitempty"`
 	Task    *apitype.BackupTask `json:"task,omitempty"`
 
 	backup v1alpha1.Backup
+	// waitErr is why the command stopped waiting for a restore that has not failed.
+	waitErr error
 }
 
 const (
 	resultRestored = "restored"
 	resultPlanned  = "planned"
 	resultSkipped  = "skipped"
+	resultRunning  = "running"
 	resultFailed   = "failed"
 )
 
@@ -39,6 +42,7 @@ func restoreAll(ctx context.Context, a *cmdutil.App, o *RestoreOptions) error {
 	if err != nil {
 		return err
 	}
+	r.brief = true
 	defer r.printValuesCommands()
 	all, err := r.candidates(ctx)
 	if err != nil {
@@ -69,12 +73,12 @@ func restoreAll(ctx context.Context, a *cmdutil.App, o *RestoreOptions) error {
 			return err
 		}
 		r.forEachPlanned(ctx, all, func(addon *bulkRestore) error { return r.confirm(ctx, addon.Task) })
-		r.forEachPlanned(ctx, all, func(addon *bulkRestore) error {
-			addon.Result = resultRestored
-			return r.finish(ctx, addon.Task)
-		})
+		r.forEachPlanned(ctx, all, func(addon *bulkRestore) error { return r.await(ctx, addon) })
 	}
 	if ctx.Err() == nil {
+		if len(r.valuesCommands) == 0 {
+			r.recallValues(ctx)
+		}
 		return r.printResults(all)
 	}
 	for _, addon := range all {
@@ -83,6 +87,27 @@ func restoreAll(ctx context.Context, a *cmdutil.App, o *RestoreOptions) error {
 		}
 	}
 	return context.Cause(ctx)
+}
+
+// await waits for a confirmed restore. It returns an error only if the restore has failed, or the addon is not Ready.
+func (r *restorer) await(ctx context.Context, addon *bulkRestore) error {
+	task := addon.Task
+	addon.Result = resultRestored
+	err := r.finish(ctx, task)
+	if err == nil {
+		return nil
+	}
+	canceled := fault.CodeOf(err) == fault.Refused
+	hasOutcome := task.Status.Phase.Finished() || task.Status.Reason != "" || undecided(task)
+	switch {
+	case !canceled && !hasOutcome:
+		addon.Result = resultRunning
+		addon.Message = "task " + task.Name
+	case task.Status.Phase != v1alpha1.BackupSucceeded || !lostSignIn(err):
+		return err
+	}
+	addon.waitErr = err
+	return nil
 }
 
 // candidates returns each addon in the repository with the backup to restore, newest first.
@@ -118,7 +143,7 @@ func (r *restorer) candidates(ctx context.Context) ([]*bulkRestore, error) {
 	return all, nil
 }
 
-// selectBackup decides what happens to an addon, given the newest backup of each of its origins.
+// selectBackup decides what happens to an addon, given the backups that its default could mean, newest first.
 func (r *restorer) selectBackup(ctx context.Context, newest []v1alpha1.Backup, installed bool) *bulkRestore {
 	addon := &bulkRestore{Name: newest[0].Addon, Result: resultPlanned, backup: newest[0]}
 	remaining := slices.DeleteFunc(slices.Clone(newest), func(b v1alpha1.Backup) bool { return b.Removed })
@@ -131,12 +156,9 @@ func (r *restorer) selectBackup(ctx context.Context, newest []v1alpha1.Backup, i
 		addon.backup = remaining[0]
 	default:
 		var err error
-		if addon.backup, err = r.chooseOrigin(ctx, newest); err != nil {
+		if addon.backup, err = r.chooseBackup(ctx, newest); err != nil {
 			addon.Result, addon.Message = resultFailed, fault.From(err).Message
 		}
-	}
-	if addon.Result == resultSkipped {
-		r.a.Err.Printf("skipping %s: %s\n", addon.Name, addon.Message)
 	}
 	addon.Backup = addon.backup.ID
 	return addon
@@ -175,9 +197,28 @@ func (r *restorer) printResults(all []*bulkRestore) error {
 	if r.o.DryRun {
 		r.a.Err.Printf("dry run: nothing was restored\n")
 	}
-	failed := cmdutil.Names(withResult(all, resultFailed), name)
-	if err != nil || len(failed) == 0 {
+	if err != nil {
 		return err
 	}
-	return fault.New(fault.NotReady, "%s failed: %s", display.Count(len(failed), "restore"), fault.JoinFirst(failed))
+	return bulkError(all)
+}
+
+// bulkError reports the restores that have failed, and that others could not be awaited.
+func bulkError(all []*bulkRestore) error {
+	var causes []string
+	var hint string
+	if failed := cmdutil.Names(withResult(all, resultFailed), func(addon *bulkRestore) string { return addon.Name }); len(failed) > 0 {
+		causes = append(causes, display.Count(len(failed), "restore")+" failed: "+fault.JoinFirst(failed))
+	}
+	if i := slices.IndexFunc(all, func(addon *bulkRestore) bool { return addon.waitErr != nil }); i >= 0 {
+		causes = append(causes, "stopped waiting, but the recovery continues: "+fault.From(all[i].waitErr).Message)
+		hint = "for the result: zae addon list"
+		if lostSignIn(all[i].waitErr) {
+			hint = signInHint
+		}
+	}
+	if len(causes) == 0 {
+		return nil
+	}
+	return fault.New(fault.NotReady, "%s", strings.Join(causes, "; ")).WithHint("%s", hint)
 }

@@ -43,7 +43,12 @@ type taskRunner struct {
 	Flags
 	a *cmdutil.App
 	c *client.Client
+	// brief shortens the output of a command that follows many tasks.
+	brief bool
 }
+
+// briefDelay is how long a phase must last for brief output to a pipe to report it.
+const briefDelay = 30 * time.Second
 
 func (f *Flags) connect(ctx context.Context, a *cmdutil.App) (*taskRunner, error) {
 	if err := cmdutil.CheckTimeout(f.Timeout); err != nil {
@@ -67,6 +72,7 @@ func send[T any](ctx context.Context, r *taskRunner, request func(context.Contex
 func (r *taskRunner) poll(ctx context.Context, task *apitype.BackupTask, done func() bool) error {
 	name, subject, shown := task.Name, cmp.Or(task.Spec.Addon, "repository"), ""
 	view := watch.Progress{Printer: r.a.Err, Now: r.a.Process.Now}
+	var phase watch.Timer[string]
 	defer r.a.Err.StatusLine("")
 	get := func(ctx context.Context) (*apitype.BackupTask, error) {
 		latest, err := r.c.BackupTask(ctx, name)
@@ -79,10 +85,11 @@ func (r *taskRunner) poll(ctx context.Context, task *apitype.BackupTask, done fu
 		if *task = *latest; done() {
 			return true, nil
 		}
+		slow := phase.Lasted(phaseTexts[task.Status.Phase], r.a.Process.Now(), briefDelay)
 		switch text := progressText(task); {
 		case r.a.Err.Live:
 			r.a.Err.StatusLine(subject + ": " + text)
-		case text != shown:
+		case text != shown && (slow || !r.brief):
 			view.Line(subject, text)
 			shown = text
 		}
@@ -161,6 +168,8 @@ func (r *taskRunner) wait(ctx context.Context, task *apitype.BackupTask) error {
 	switch {
 	case fault.CodeOf(err) == fault.NotFound:
 		return fault.New(fault.Refused, "the %s was canceled", describe(task))
+	case lostSignIn(err) && task.Spec.Confirmed:
+		return fault.From(err).WithHint("the %s continues; %s", describe(task), signInHint)
 	case err != nil && !isReadOnly(task):
 		return fault.From(err).WithHint("%s", continueHint(task))
 	case err != nil:
@@ -171,6 +180,14 @@ func (r *taskRunner) wait(ctx context.Context, task *apitype.BackupTask) error {
 		return failure(task)
 	}
 	return nil
+}
+
+// signInHint follows a lost sign-in. A restore brings back blocks and removals, which may include the caller's.
+const signInHint = "run zae login as a current admin (restored users keep their passwords), and then: zae addon list"
+
+func lostSignIn(err error) bool {
+	code := fault.CodeOf(err)
+	return code == fault.Unauthenticated || code == fault.Forbidden
 }
 
 func blocked(task *apitype.BackupTask) bool {
@@ -196,7 +213,7 @@ func failure(task *apitype.BackupTask) error {
 	f := fault.New(fault.Refused, "the %s failed (%s): %s", describe(task), status.Reason, cmp.Or(status.Message, status.Error))
 	switch status.Reason {
 	case v1alpha1.BackupNotConfigured:
-		f.Code, f.Hint = fault.Unavailable, "backups need addonBackups.repository and a Secret; see docs/addons/backups.md"
+		f.Code, f.Hint = fault.Unavailable, "backups need addonBackups.repository and a Secret; see zae install --help"
 	case v1alpha1.BackupNotFound:
 		f.Code = fault.NotFound
 	}

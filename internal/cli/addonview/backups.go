@@ -15,7 +15,9 @@ func LastBackupText(a *cmdutil.App, backups *v1alpha1.AddonBackups) string {
 	text := "none"
 	if backups.Last != nil {
 		text = a.Since(&backups.Last.Time) + " (" + backups.Last.ID + ")"
-		if backups.Last.WasUnhealthy() {
+		if backups.Last.BeforeLoss != "" {
+			text += ", after a database lost its data"
+		} else if backups.Last.WasUnhealthy() {
 			text += ", while the addon was not healthy"
 		}
 	}

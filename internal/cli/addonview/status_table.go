@@ -95,6 +95,9 @@ func (t *statusTable) addProblems() {
 	}
 	t.addWarning("sign-in", doc.IssuerWarning)
 	t.addWarning("network", doc.NetworkWarning)
+	if t.details {
+		t.Field("network", doc.NetworkUnverified)
+	}
 	if c := doc.Certificate; c != nil && (t.details || c.Reason != v1alpha1.ReasonCertificateIssued) {
 		t.Row("certificate", c.Reason+": "+c.Message)
 	}

@@ -149,7 +149,7 @@ func (k *checker) run(ctx context.Context, i client.Instance) *client.Client {
 	k.report.groups = found.Doc.Groups
 	for _, res := range found.Doc.Checks {
 		k.report.Checks = append(k.report.Checks, result{
-			Name: res.Name, About: res.About, State: res.State, Note: res.Note, code: failureCode(res.Name), Hint: failureHint(res),
+			Name: res.Name, About: res.About, State: res.State, Outage: res.Outage, Note: res.Note, code: failureCode(res.Name), Hint: failureHint(res),
 		})
 	}
 	return c

@@ -15,11 +15,12 @@ import (
 const stateSkipped apitype.CheckState = "skipped"
 
 type result struct {
-	Name  string             `json:"name"`
-	About string             `json:"about,omitempty"`
-	State apitype.CheckState `json:"state"`
-	Note  string             `json:"note"`
-	Hint  string             `json:"hint,omitempty"`
+	Name   string             `json:"name"`
+	About  string             `json:"about,omitempty"`
+	State  apitype.CheckState `json:"state"`
+	Outage bool               `json:"outage,omitempty"`
+	Note   string             `json:"note"`
+	Hint   string             `json:"hint,omitempty"`
 
 	code fault.Code // determines the exit code if the check failed
 }
@@ -78,7 +79,11 @@ func (r *report) print(a *cmdutil.App, withHints bool) {
 		if withHints && res.Hint != "" {
 			res.Note += "; " + res.Hint
 		}
-		t.Row(ui.Style(roles[res.State], string(res.State)), res.title(" "), res.Note)
+		state := ui.Style(roles[res.State], string(res.State))
+		if res.Outage && res.State == apitype.CheckWarning {
+			state = ui.Style(ui.Bad, "outage")
+		}
+		t.Row(state, res.title(" "), res.Note)
 	}
 	t.Print(a.Out)
 	if len(r.Problems) > 0 {

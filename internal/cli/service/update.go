@@ -50,14 +50,14 @@ server. If that fails, the old datastore stays, and zae service status shows why
 		if len(spec) == 0 {
 			return fault.New(fault.Usage, "nothing to change").WithHint("pass a setting such as --instances, --storage or --external")
 		}
-		var usedBy []string
+		var restores []string
 		err = ch.run(ctx, ref, func(ctx context.Context, c *client.Client, o client.WriteOptions) (*changeResponse, error) {
 			response, err := c.PatchService(ctx, ref, spec, o)
 			if err != nil {
 				return nil, err
 			}
 			if status := response.Doc.Service.Status; status.Datastore != nil && status.Datastore.LostAt != nil {
-				usedBy = status.UsedBy
+				restores = restoreCommands(ctx, c, status.UsedBy)
 			}
 			return response, nil
 		})
@@ -65,17 +65,30 @@ server. If that fails, the old datastore stays, and zae service status shows why
 			return err
 		}
 		if cmd.Flags().Changed("accept-data-loss") && ref.Kind == servicesv1.KindPostgres && !ch.dryRun {
-			printRestoreHints(a, usedBy)
+			for _, command := range restores {
+				a.Err.Printf("the new database is empty; to restore its data:\n  %s\n", command)
+			}
 		}
 		return nil
 	})
 }
 
-// printRestoreHints follows the replacement of a lost database.
-func printRestoreHints(a *cmdutil.App, usedBy []string) {
+// restoreCommands names the last backup of each addon whose database is lost. No later one can succeed until it is replaced.
+func restoreCommands(ctx context.Context, c *client.Client, usedBy []string) (commands []string) {
 	for _, consumer := range usedBy {
-		if addon, isAddon := strings.CutPrefix(consumer, serviceplan.AddonPrefix); isAddon {
-			a.Err.Printf("if %[1]s has a backup, restore it before you take a new one:\n  zae addon restore %[1]s\n", addon)
+		addon, isAddon := strings.CutPrefix(consumer, serviceplan.AddonPrefix)
+		if !isAddon {
+			continue
+		}
+		command := "zae addon restore " + addon
+		got, err := cmdutil.FindAddon(ctx, c, addon)
+		if err != nil { // without an ID, the restore asks
+			commands = append(commands, command)
+			continue
+		}
+		if backups := got.Doc.Backups; backups != nil && backups.Last != nil {
+			commands = append(commands, command+" --backup "+backups.Last.ID)
 		}
 	}
+	return commands
 }

@@ -59,6 +59,19 @@ it('marks a bad backup, and shows what a recovery brings back', async () => {
   await screen.findByText('zae install -f values.yaml')
 })
 
+it('marks a backup that follows a loss, and offers the choice that the operator asks for', async () => {
+  server = new FakeServer()
+  const backups = [{ ...backup, id: '0000beef', beforeLoss: backup.id }, backup]
+  serveTask('list', { action: 'List' }, { phase: 'Succeeded', backups })
+  serveTask('restore', { action: 'Restore' }, { phase: 'Failed', reason: 'ChoiceNeeded', backups })
+  visit(server, { page: 'backups', name: 'example' })
+  await screen.findByText('Lacks the data that a database lost; 4f2a91c0 has it')
+  await click('Restore example from 0000beef')
+  await screen.findByText('Taken after a database lost its data')
+  await click('Use 4f2a91c0')
+  await waitFor(() => expect(server.writes()).toContainEqual(['POST /addon-backups/restore', { addon: 'example', backup: backup.id }]))
+})
+
 it('reports damage, and gives up a blocked restore', async () => {
   serveTask('restore', { action: 'Restore', confirmed: true }, { phase: 'Blocked', message: 'the volume is read-only' })
   server.put('example', { backups: { task: 'restore', repository: { damagedAt: backup.time } } })

@@ -23,6 +23,7 @@ export function LastBackup({ backups: { last, predecessor } }: { backups: AddonB
   return (
     <>
       <Ago at={last.time} now={now} />
+      {last.beforeLoss ? ', after a database lost its data' : null}
       {last.healthy === false ? ', while the addon was not healthy' : null}
     </>
   )
@@ -96,7 +97,11 @@ export function BackupsCard({ doc, backups }: { doc: AddonChart; backups: AddonB
             <p>{sanitize(repository.error ?? '')}</p>
           </Notice>
         ) : null}
-        {doc.backupWait === 'BackupFailed' ? <Notice kind="warn" title="The change of version waits until a backup succeeds or is skipped" /> : null}
+        {doc.backupWait === 'BackupFailed' ? (
+          <Notice kind="warn" title="The change of version waits until a backup succeeds or is skipped">
+            <p>A scheduled backup also lets it proceed. To withdraw it, roll back.</p>
+          </Notice>
+        ) : null}
         {error ? <ErrorNotice error={error} /> : null}
         {followed && isAdmin ? <FollowedTask key={followed} name={followed} /> : null}
       </div>

@@ -38,6 +38,7 @@ export default function BackupsPage({ name }: { name: string | undefined }) {
     Data: (b: Backup) => (
       <>
         {sanitize(b.data?.join(', ') ?? '–')}
+        {b.beforeLoss ? <p className="bad-text">Lacks the data that a database lost; {sanitize(b.beforeLoss)} has it</p> : null}
         {b.leftOut ? <p className="soft">Left out: {sanitize(b.leftOut.join(', '))}</p> : null}
       </>
     ),

@@ -1,11 +1,11 @@
 import { useCallback, useState, type ComponentProps } from 'react'
-import type { AddonChart, Recovery, RestorePlan, RestoreRequest } from '../../api/types'
+import type { AddonChart, Backup, Recovery, RestorePlan, RestoreRequest } from '../../api/types'
 import { useAction } from '../../flow/action'
 import { describeOrigin, isFinished, useTask } from '../../flow/backup-task'
 import { routeFacts } from '../../flow/route'
 import { useRouter } from '../../router'
 import { useServices } from '../../services'
-import { Button, Checkbox, Dialog, Facts, Skeleton, TextInput } from '../../ui'
+import { Button, Checkbox, Dialog, Facts, Notice, Skeleton, TextInput } from '../../ui'
 import { sanitize } from '../../ui/text'
 import { ErrorNotice } from '../common'
 import { TaskProgress } from './progress'
@@ -32,6 +32,7 @@ function RestoreDialog({ request, onChange, onClose }: { request: RestoreRequest
   const name = request.addon
   const { task } = state
   const plan = task?.status.plan
+  const choices = task?.status.reason === 'ChoiceNeeded' ? task.status.backups : undefined
   const confirmed = accepted || task?.spec.confirmed === true
   const confirmable = task?.status.phase === 'Planned' && !confirmed && !state.deleted
   const losesData = (plan?.replaces?.length ?? 0) + (plan?.deletes?.length ?? 0) > 0
@@ -52,7 +53,7 @@ function RestoreDialog({ request, onChange, onClose }: { request: RestoreRequest
     <Dialog title={`Restore ${name}`} onClose={onClose} closeText={confirmable ? 'Cancel' : 'Close'} busy={busy} actions={actions}>
       {plan ? <Plan plan={plan} /> : !task && !state.error && <Skeleton label="Planning the restore" />}
       {plan?.recovery ? <RecoveryPlan recovery={plan.recovery} valuesStored={task?.status.restore?.valuesStored === true} /> : null}
-      <TaskProgress state={state} />
+      {choices ? <Choices backups={choices} onChoose={(backup) => onChange({ addon: name, backup })} /> : <TaskProgress state={state} />}
       {error ? <ErrorNotice error={error} /> : null}
       {losesData && (confirmable || task?.status.phase === 'Failed') ? <Options request={request} onChange={onChange} /> : null}
       {confirmable && losesData ? (
@@ -66,6 +67,29 @@ function RestoreDialog({ request, onChange, onClose }: { request: RestoreRequest
       {confirmed && !state.deleted && task && !isFinished(task) ? <p className="small soft">The restore continues if you close this dialog.</p> : null}
     </Dialog>
   )
+}
+
+/** Offers the default backup, which has a flaw, and its alternative. */
+function Choices({ backups, onChoose }: { backups: Backup[]; onChoose: (id: string) => void }) {
+  return (
+    <Notice kind="warn" title="Choose a backup">
+      {backups.map((backup) => (
+        <div key={backup.id} className="row">
+          <Button small onClick={() => onChoose(backup.id)}>
+            Use {backup.id}
+          </Button>
+          <span>{new Date(backup.time).toLocaleString()}</span>
+          <span className="bad-text">{flawOf(backup)}</span>
+        </div>
+      ))}
+    </Notice>
+  )
+}
+
+function flawOf(backup: Backup): string {
+  if (backup.beforeLoss) return 'Taken after a database lost its data'
+  if (backup.healthy === false) return 'Taken while the addon was not healthy'
+  return backup.trialFailedAt ? 'Failed its last trial restore' : ''
 }
 
 /** Changing an option plans the restore again. */
