@@ -64,11 +64,11 @@ func deployedVersion(doc *apitype.AddonChart) string {
 
 func printHeadline(p *ui.Printer, doc *apitype.AddonChart) {
 	version := deployedVersion(doc)
-	subject := strings.Join(ui.NonEmpty(doc.Name, version), " ")
-	if doc.AppVersion != "" && doc.AppVersion != version {
-		subject += " (application " + doc.AppVersion + ")"
-	}
+	subject := strings.Join(ui.NonEmpty(doc.Name, planview.Versions(version, doc.AppVersion)), " ")
 	state := phaseText(cmp.Or(doc.Phase, "waiting for the operator"), false)
+	if doc.Phase == v1alpha1.PhasePlanFailed {
+		state.Text = "blocked by its plan"
+	}
 	if doc.LastAppliedChart == nil {
 		state.Text += ", and not installed"
 	} else if doc.Suspended {

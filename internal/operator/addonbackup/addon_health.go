@@ -35,7 +35,7 @@ func lastHealthy(backups []stored, chosen stored) string {
 	continued := findBackup(backups, chosen.RestoredFrom)
 	for _, b := range backups {
 		related := b.AddonUID == chosen.AddonUID || (continued != nil && b.AddonUID == continued.AddonUID)
-		usable := b.Cause != v1alpha1.CauseRestore && b.TrialFailedAt == nil
+		usable := b.Cause != v1alpha1.CauseRestore && b.Flaw() == ""
 		if related && usable && b.WasHealthy() {
 			return b.ID
 		}

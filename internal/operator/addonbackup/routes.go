@@ -12,6 +12,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/route"
+	"zaentrum.io/zae/internal/operator/addon/kept"
 )
 
 // A restriction must survive the loss of the cluster as a block does. So a Sync saves each change of a route, and an addon
@@ -137,6 +138,14 @@ func (r readSteps) useLastRoute(ctx context.Context, target *record, b stored, b
 			r.warn("the installed addon keeps its access, which is wider than the last rule for this data (%s); restrict it first", route.Describe(last))
 		}
 		return nil
+	}
+	// The record of kept data also covers an addon that an earlier release removed.
+	removed, err := kept.Find(ctx, r.objects.live, addonKey(r.task))
+	if err != nil {
+		return err
+	}
+	if rule := removed.IsolatedRoute(); rule != nil {
+		last = restricted(last, rule)
 	}
 	recorded := target.Addon.Spec.Route
 	if last.Equal(recorded) {
