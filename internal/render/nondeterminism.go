@@ -45,6 +45,12 @@ func IsSecretField(v Variation, secret, key string) bool {
 	return v.Object == shown("Secret/"+secret) && (v.Path == fieldPath("data", key) || v.Path == fieldPath("stringData", key))
 }
 
+// IsAboutKey reports whether a variation is about a key of a Secret or ConfigMap.
+func (v Variation) IsAboutKey(id manifest.ID, key string) bool {
+	hasKey := func(section string) bool { return v.Path == fieldPath(section, key) }
+	return v.Object == shown(id.String()) && slices.ContainsFunc([]string{"data", "stringData", "binaryData"}, hasKey)
+}
+
 // Differences compares two renders with the same values and returns a variation for each field that differs. They
 // name the object, field and template, never a value. They omit random names and keys, so they are stable across calls.
 func Differences(a, b manifest.Set) []Variation {

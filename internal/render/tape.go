@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -42,6 +43,8 @@ type Tape struct {
 	Replay, Avoid map[CallID]Draw
 	// Now is the result of the function now.
 	Now time.Time
+	// StandIns makes new results cheap, for a render that is only analyzed.
+	StandIns bool
 
 	// Calls are the random calls of the last render, in order.
 	Calls []Call
@@ -65,6 +68,8 @@ type Draw struct {
 	Result string
 	// Args is the digest of the arguments for which Result is valid, or "" if it is valid for any.
 	Args string
+	// PrivateKey, if set, is the key of a certificate that is issued again because Result is not valid.
+	PrivateKey string
 }
 
 // Call is one call of a random function.
@@ -112,7 +117,7 @@ func (t *Tape) function(name, site string) any {
 		}
 		results := t.replay(call, original.Type())
 		if results == nil {
-			results = t.draw(call.ID, original, args)
+			results = t.draw(call, args)
 		}
 		call.Result = encodeResult(results[0])
 		t.Calls = append(t.Calls, call)
@@ -148,11 +153,15 @@ func (t *Tape) replay(call Call, signature reflect.Type) []reflect.Value {
 	return []reflect.Value{result.Elem(), reflect.Zero(signature.Out(1))}
 }
 
-func (t *Tape) draw(id CallID, function reflect.Value, args []reflect.Value) (results []reflect.Value) {
-	avoided, avoids := t.Avoid[id]
+func (t *Tape) draw(call Call, args []reflect.Value) (results []reflect.Value) {
+	avoided, avoids := t.Avoid[call.ID]
 	for range maxRedraws {
-		results = function.Call(args)
-		if !avoids || encodeResult(results[0]) != avoided.Result {
+		if t.StandIns {
+			results = callStandIn(call.Function, args)
+		} else {
+			results = callRandom(call.Function, args, t.Replay[call.ID].PrivateKey)
+		}
+		if !avoids || !strings.EqualFold(encodeResult(results[0]), avoided.Result) { // a template may change the case
 			break
 		}
 	}

@@ -39,10 +39,6 @@ type Version struct {
 	SetPaths [][]string
 	// Generated holds the generated values by path.
 	Generated map[string]string
-	// RandomKeys maps each kept random key to a field that contains it.
-	RandomKeys map[string]SecretField
-	// ReplacedKeys are the random fields that the chart itself does not keep.
-	ReplacedKeys []SecretField
 
 	// Objects are undecorated. Nil means that the chart was not rendered.
 	Objects manifest.Set
@@ -51,9 +47,6 @@ type Version struct {
 	// SecretNumbers are the rendered numbers that derive from a secret.
 	SecretNumbers []int64
 }
-
-// SecretField is a key of a Secret.
-type SecretField struct{ Secret, Key string }
 
 // Finding is one difference. See v1alpha1.Difference for the fields.
 type Finding struct {
@@ -106,7 +99,6 @@ func Versions(before, after *Version) []Finding {
 	c := &comparer{before: before, after: after}
 	if before.Objects != nil && after.Objects != nil {
 		c.compareObjects()
-		c.compareRandomKeys()
 	}
 	c.compareInputs(slices.ContainsFunc(c.findings, isHeld))
 	c.compareSetPaths()

@@ -109,21 +109,6 @@ func (c *comparer) stopsRendering(path string) bool {
 	return c.after.Objects != nil && c.before.renders(c.before.Generated[path]) && !c.after.renders(c.after.Generated[path])
 }
 
-// compareRandomKeys treats a kept random key like a generated input. It skips the keys that the chart itself replaces,
-// which the plan has as effects.
-func (c *comparer) compareRandomKeys() {
-	unused := map[string]Finding{}
-	for key, field := range c.before.RandomKeys {
-		if c.before.renders(key) && !c.after.renders(key) && !slices.Contains(c.after.ReplacedKeys, field) {
-			secret := v1alpha1.ObjectRef{Kind: "Secret", Name: field.Secret}
-			unused[field.Secret+"/"+field.Key] = Finding{ID: GeneratedDropped, Object: secret, Path: field.Key, Problem: generatedUnused}
-		}
-	}
-	for _, name := range slices.Sorted(maps.Keys(unused)) {
-		c.add(unused[name])
-	}
-}
-
 func (v *Version) renders(value string) bool {
 	for _, o := range v.Objects {
 		for _, text := range values.Strings(o.Tree) {

@@ -24,7 +24,6 @@ func (c *Checked) Version() *compare.Version {
 	v.OtherTag, v.Unsupported = c.otherTag, c.unsupported
 	v.States, v.Values, v.Generated, v.Objects = c.Inputs, c.spec, c.generated, c.rendered
 	v.SetPaths = c.setPaths
-	c.describeRandomKeys(v)
 	v.Warnings = slices.DeleteFunc(slices.Concat(c.Findings, c.Notices), isRefusal)
 	if c.Route != nil {
 		v.Route = &c.Route.Route
@@ -33,19 +32,6 @@ func (c *Checked) Version() *compare.Version {
 		v.SecretNumbers = c.Taint.Numbers
 	}
 	return v
-}
-
-func (c *Checked) describeRandomKeys(v *compare.Version) {
-	v.RandomKeys = map[string]compare.SecretField{}
-	for key, field := range c.Random.StoredKeys() {
-		v.RandomKeys[key] = compare.SecretField(field)
-	}
-	for _, dropped := range c.Random.Dropped {
-		v.ReplacedKeys = append(v.ReplacedKeys, compare.SecretField(dropped.Field))
-	}
-	for _, unkept := range c.Random.Unkept {
-		v.ReplacedKeys = append(v.ReplacedKeys, compare.SecretField(unkept.Field))
-	}
 }
 
 // setPaths returns the paths of the plain values and of valuesFrom.

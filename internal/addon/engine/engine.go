@@ -66,10 +66,10 @@ type Request struct {
 	FromErrors values.Errors
 	// Generated is called for generated inputs that have no value. They are not known before the chart is fetched.
 	Generated Generator
-	// Random is the stored record of the random Secret fields.
+	// Random is the stored record of the random fields.
 	Random random.Record
-	// LiveSecrets, if set, is called for the random fields that are not in the record, or that lose their key.
-	LiveSecrets SecretReader
+	// LiveSecrets, if set, reads the fields that have or had a random part.
+	LiveSecrets FieldReader
 	// Verbatim includes the chart's own message in template errors. It can quote secrets, so the operator never sets
 	// it.
 	Verbatim bool
@@ -109,8 +109,10 @@ type Checked struct {
 	Warnings     []string
 	// Taint describes the parts of the objects that derive from secrets, if any.
 	Taint *worker.Taint
-	// Random describes the random Secret fields. Its record must be stored before the objects are applied.
+	// Random describes the random fields. Its record must be stored before the objects are applied.
 	Random random.Outcome
+	// LeakedInputs are the paths of the secret inputs that are rendered outside a Secret.
+	LeakedInputs []string
 	// Nondeterministic is set if the chart renders differently each time.
 	Nondeterministic bool
 	// Retryable is set if rendering was aborted for a reason that may be temporary, such as a busy machine.
@@ -265,6 +267,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	}
 	out.Checksum, out.Inputs, out.Taint = result.Checksum, result.Inputs, result.Taint
 	out.Random = result.Random
+	out.LeakedInputs = result.LeakedInputs
 	out.setPaths = r.setPaths()
 	out.Nondeterministic = len(result.Warnings) > 0
 	out.Warnings = signatureWarnings(r.Chart, archive, c.Facts.Version)

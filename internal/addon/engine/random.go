@@ -2,90 +2,130 @@ package engine
 
 import (
 	"context"
+	"fmt"
+	"maps"
 	"slices"
-	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
-	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/render/random"
 	"zaentrum.io/zae/internal/render/worker"
 )
 
-// SecretReader returns the Secrets of these fields that exist, and that the addon owns or adopts.
-type SecretReader func(context.Context, []random.Field) (manifest.Set, error)
+// FieldReader returns the deployed values of those fields whose objects the addon owns or adopts.
+type FieldReader func(context.Context, []random.Field) (map[random.Field]string, error)
 
-// SecretsOf returns the SecretReader of an addon. adopt is the value of its annotation zaentrum.io/adopt.
-func (e *Engine) SecretsOf(owner apply.Owner, adopt string) SecretReader {
+// SecretsOf returns the FieldReader of an addon. adopt is the value of its annotation zaentrum.io/adopt.
+func (e *Engine) SecretsOf(owner apply.Owner, adopt string) FieldReader {
 	owner.Adopt = parseAdopt(adopt)
-	return func(ctx context.Context, fields []random.Field) (manifest.Set, error) {
+	return func(ctx context.Context, fields []random.Field) (map[random.Field]string, error) {
 		var ids []manifest.ID
 		for _, field := range fields {
-			ids = append(ids, manifest.ID{APIVersion: "v1", Kind: "Secret", Name: field.Secret})
+			if !slices.Contains(ids, field.Object()) {
+				ids = append(ids, field.Object())
+			}
 		}
-		return e.Cluster.ReadOwned(ctx, owner, ids)
+		objects, err := e.Cluster.ReadOwned(ctx, owner, ids)
+		if err != nil {
+			return nil, err
+		}
+		live := random.Fields(objects)
+		maps.DeleteFunc(live, func(field random.Field, _ string) bool { return !slices.Contains(fields, field) })
+		return live, nil
 	}
 }
 
-// renderWithKeys renders with the recorded random fields. A field that is deployed but not recorded, because an earlier
-// release or Helm rendered it, keeps its value through a second render.
+func (r Request) readFields(ctx context.Context, fields []random.Field) (map[random.Field]string, error) {
+	if len(fields) == 0 || r.LiveSecrets == nil {
+		return map[random.Field]string{}, nil
+	}
+	return r.LiveSecrets(ctx, fields)
+}
+
+// renderWithKeys renders with the recorded keys, and compares them with the deployed ones. A key that is deployed but not
+// recorded, because an earlier release or Helm rendered it, keeps its value through a second render.
 func (e *Engine) renderWithKeys(ctx context.Context, r Request, archive *chart.Archive, job worker.Job) (*worker.Result, error) {
-	job.Random.Record = r.Random
+	live, err := r.readFields(ctx, r.Random.Fields())
+	if err != nil {
+		return nil, err
+	}
+	job.Random = random.State{Record: r.Random, Live: live}
 	result, err := e.render(ctx, r, archive, job)
 	if err != nil {
 		return nil, err
 	}
-	changing := slices.Clone(result.Random.New)
-	for _, dropped := range result.Random.Dropped {
-		changing = append(changing, dropped.Field)
-	}
-	if len(changing) == 0 || r.LiveSecrets == nil {
-		return result, nil
-	}
-	job.Random.Live, err = r.LiveSecrets(ctx, changing)
+	unrecorded, err := r.readFields(ctx, result.Random.New)
 	if err != nil {
 		return nil, err
 	}
-	if len(job.Random.Live) == 0 { // kept data may still depend on a dropped key
-		return result, nil
+	if len(unrecorded) > 0 {
+		maps.Copy(live, unrecorded)
+		job.Random.SameInputs = r.hasSameInputs(archive, result)
+		result, err = e.render(ctx, r, archive, job)
+		if err != nil {
+			return nil, err
+		}
 	}
-	job.Random.SameInputs = r.DeployedDigest == archive.Digest && r.deployedWith(result.Checksum, result.Objects)
-	result, err = e.render(ctx, r, archive, job)
-	if err != nil {
-		return nil, err
+	if len(result.Random.Unkept) > 0 && r.hasSameInputs(archive, result) {
+		return result, r.holdUnkept(ctx, result)
 	}
-	deployed := random.Fields(job.Random.Live)
-	result.Random.Dropped = slices.DeleteFunc(result.Random.Dropped, func(d random.Dropped) bool {
-		return !strings.Contains(deployed[d.Field], d.Output)
-	})
 	return result, nil
+}
+
+// hasSameInputs reports whether a render has the deployed chart and values.
+func (r Request) hasSameInputs(archive *chart.Archive, result *worker.Result) bool {
+	return r.DeployedDigest == archive.Digest && r.deployedWith(result.Checksum, result.Objects)
+}
+
+// holdUnkept leaves the keys that cannot be recorded as they are deployed, so that a resync does not replace them.
+func (r Request) holdUnkept(ctx context.Context, result *worker.Result) error {
+	var fields []random.Field
+	for _, unkept := range result.Random.Unkept {
+		if unkept.Name != "" {
+			fields = append(fields, unkept.Field)
+		}
+	}
+	live, err := r.readFields(ctx, fields)
+	if err != nil {
+		return err
+	}
+	result.Random.Hold(result.Objects, live)
+	return nil
 }
 
 // variationWarnings describes the output that differs between renders, except the fields that the plan has as effects.
 func variationWarnings(result *worker.Result) (warnings []string) {
 	for _, variation := range result.Warnings {
-		describes := func(u random.Unkept) bool { return render.IsSecretField(variation, u.Secret, u.Key) }
-		if !slices.ContainsFunc(result.Random.Unkept, describes) {
+		if !slices.ContainsFunc(result.Random.Unkept, func(u random.Unkept) bool { return u.Covers(variation) }) {
 			warnings = append(warnings, variation.String())
 		}
 	}
 	return warnings
 }
 
-// addReplacedKeys adds an effect for each random field that does not keep its value.
+// addReplacedKeys adds an effect for each key that does not keep its value or its object.
 func (c *Checked) addReplacedKeys(p *v1alpha1.Plan) {
 	add := func(message, input string) {
 		if !slices.Contains(p.Effects, message) {
 			plan.Add(p, message, v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: v1alpha1.DetailKeyReplaced, Path: input})
 		}
 	}
+	reported := slices.Clone(c.Random.Held)
 	for _, unkept := range c.Random.Unkept {
-		add(unkept.String(), unkept.Input)
+		if !slices.Contains(c.Random.Held, unkept.Field) {
+			add(unkept.String(), unkept.Input)
+			reported = append(reported, unkept.Field)
+		}
 	}
-	for _, dropped := range c.Random.Dropped {
-		add("replaces the random key in "+dropped.String()+"; to keep it, pass its value with --set-secret", "")
+	for _, change := range c.Random.Changes {
+		if !slices.Contains(reported, change.Field) {
+			add(change.String(), change.Input)
+		}
+	}
+	for _, rename := range c.Random.Renames {
+		p.Effects = append(p.Effects, fmt.Sprintf("%s gets the random keys of %s, which it replaces", rename.To, rename.From))
 	}
 }

@@ -9,13 +9,13 @@ import (
 	"zaentrum.io/zae/internal/render/random"
 )
 
-// lastRender caches the output of a chart that renders differently each time, apart from the random Secret fields that
+// lastRender caches the output of a chart that renders differently each time, apart from the random fields that
 // are kept. Without it, each apply would trigger a reconcile that renders and applies something new, forever.
 type lastRender struct {
 	key     renderKey
 	at      time.Time
 	objects manifest.Set
-	record  random.Record // of the random Secret fields in objects
+	record  random.Record // of the random fields in objects
 }
 
 type renderKey struct {

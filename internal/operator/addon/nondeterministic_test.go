@@ -13,20 +13,20 @@ import (
 	"zaentrum.io/zae/internal/test/wait"
 )
 
-const randomMap = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: random\ndata:\n  x: {{ randAlphaNum 12 }}\n"
+const randomMap = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: random\n  annotations:\n    x: {{ randAlphaNum 12 }}\n"
 
 func TestNondeterministic_AppliedOncePerResync(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
 	h.pushChart("random", "1.0.0", randomMap)
 	a := h.create(h.addon("random", "random", "1.0.0"), v1alpha1.PhaseReady)
-	if w := strings.Join(a.Status.Plan.Warnings, "\n"); !strings.Contains(w, "ConfigMap/random data.x") {
+	if w := strings.Join(a.Status.Plan.Warnings, "\n"); !strings.Contains(w, "ConfigMap/random metadata.annotations.x") {
 		t.Errorf("no warning: %s", w)
 	}
 	value := func() string {
 		var c corev1.ConfigMap
 		h.must(h.Get(h.Context(), h.key("random"), &c))
-		return c.Data["x"]
+		return c.Annotations["x"]
 	}
 	first := value()
 	h.triggerReconcile("random", 20)

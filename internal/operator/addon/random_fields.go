@@ -12,7 +12,7 @@ import (
 	"zaentrum.io/zae/internal/render/random"
 )
 
-// The record of an addon's random Secret fields is stored with its generated values, so it is kept, backed up, restored
+// The record of an addon's random fields is stored with its generated values, so it is kept, backed up, restored
 // and deleted with them.
 
 // cachedRandom returns the record from the cache. storeRandom notices if it was stale.

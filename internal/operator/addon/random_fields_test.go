@@ -2,6 +2,8 @@ package addon_test
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -65,8 +67,25 @@ func TestRandomFields_AreKept(t *testing.T) {
 	h.change("notes", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = nil })
 	want("without it again", key, "1.1.0")
 
+	// The manual's steps to replace a key.
+	h.change("notes", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = true })
+	h.waitPhase("notes", v1alpha1.PhasePlanned)
+	h.stop()
+	for name, prefix := range map[string]string{generated: ".random.notes_", "notes": ""} {
+		secret := h.getSecret(name)
+		delete(secret.Data, prefix+"KEY")
+		delete(secret.Data, prefix+"URL")
+		h.must(h.Update(t.Context(), secret))
+	}
+	h.change("notes", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = false })
+	h.start()
+	h.waitPhase("notes", v1alpha1.PhaseReady)
+	if replaced := string(h.getSecret("notes").Data["KEY"]); len(replaced) != len(key) || replaced == key {
+		t.Errorf("got the key %q, want a new one", replaced)
+	}
+
 	for version, tc := range map[string][2]string{
-		"2.0.0": {"sha256sum (randAlphaNum 32)", "replaces the random key in Secret/notes KEY"},
+		"2.0.0": {"sha256sum (randAlphaNum 32)", "replaces a key in Secret/notes KEY"},
 		"3.0.0": {`tpl "{{ randAlphaNum 32 }}" .`, "Secret/notes KEY cannot be kept"},
 	} {
 		h.pushChart("notes", version, strings.Replace(randomSecret, "randAlphaNum 32", tc[0], 1))
@@ -80,16 +99,53 @@ func TestRandomFields_AreKept(t *testing.T) {
 	}
 }
 
+func TestRandomFields_OutsideASecretSurviveARestart(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.pushChart("notes", "1.0.0", randomSecret+`---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: keys}
+data:
+  copy: {{ quote $key }}
+  own: {{ randAlpha 20 }}
+  unkept: {{ tpl "{{ randAlpha 20 }}" . }}
+---
+`+setupJob)
+	a := h.addon("notes", "notes", "1.0.0")
+	a.Spec.Values = rawValues(`{"job":true,"tag":1}`)
+	a = h.create(a, v1alpha1.PhaseReady)
+	const exposed = "ConfigMap/keys: the random key of Secret/notes KEY is exposed outside a Secret's data (data.copy)"
+	if !slices.Contains(a.Status.Plan.Warnings, exposed) {
+		t.Errorf("got the warnings %q, want %q", a.Status.Plan.Warnings, exposed)
+	}
+	var before, after corev1.ConfigMap
+	h.must(h.Get(t.Context(), h.key("keys"), &before))
+
+	// zae 0.7 recorded only the fields of Secrets.
+	h.stop()
+	generated := h.getSecret(v1alpha1.GeneratedSecretName("notes"))
+	maps.DeleteFunc(generated.Data, func(key string, _ []byte) bool { return !strings.HasPrefix(key, ".random.notes_") })
+	h.must(h.Update(t.Context(), generated))
+	h.start()
+	h.waitFor("the record", func() bool { return h.getSecret(generated.Name).Data[".random.ConfigMap_keys_own"] != nil })
+	h.waitReconciled("notes")
+	h.must(h.Get(t.Context(), h.key("keys"), &after))
+	if !maps.Equal(before.Data, after.Data) {
+		t.Errorf("got %v, want %v", after.Data, before.Data)
+	}
+}
+
 func TestRandomFields_ReplacingOneRisksData(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
 	h.pushChart("notes", "1.0.0", randomSecret)
 	h.pushChart("notes", "1.1.0", randomSecret)
 	h.create(h.addon("notes", "notes", "1.0.0"), v1alpha1.PhaseReady)
-	const unused = "Secret/notes: KEY: the stored generated value is no longer used"
+	const replaced = "replaces a key in Secret/notes KEY"
 	for _, tc := range []struct{ version, own, want string }{
-		{"1.0.0", "mine", unused},
-		{"1.1.0", "mine", unused},
+		{"1.0.0", "mine", replaced},
+		{"1.1.0", "mine", replaced},
 		{"1.1.0", "", ""},
 		{"1.1.0", string(h.getSecret("notes").Data["KEY"]), ""},
 	} {

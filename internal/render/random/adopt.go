@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/values"
@@ -13,6 +14,9 @@ import (
 
 // minLiteral is the length of the shortest result to search for; shorter ones match by accident.
 const minLiteral = 8
+
+// wordPattern matches a name, or a key in one of the usual encodings.
+var wordPattern = lazy.Regexp(`[A-Za-z0-9+/_-]+`)
 
 // literal is a result as it appears in a field.
 type literal struct {
@@ -40,44 +44,49 @@ func findLiteral(value, drawn string) *literal {
 	return nil
 }
 
-// adoptResults reads the results of unrecorded calls from the deployed fields.
-func (k *Keeper) adoptResults(t *trace, first *rendering) {
-	live := Fields(k.State.Live)
-	for _, field := range sortedFields(t.uses) {
+// adoptResults reads the results of unrecorded calls from the deployed fields. It reports whether there were any.
+func (k *Keeper) adoptResults(t *trace, r *rendering) (adopted bool) {
+	draws := r.draws()
+	for _, field := range t.fieldsWithout(k.kept) {
 		for _, u := range t.uses[field] {
 			_, known := k.kept[u.ID]
 			mayBeOutdated := !u.CreatesKey() && !k.State.SameInputs
-			found := findLiteral(first.fields[field], u.Result)
+			found := findLiteral(r.fields[field], draws[u.ID].Result)
 			if known || mayBeOutdated || found == nil {
 				continue
 			}
-			drawn, err := found.decode(k.counterpart(first.fields[field], live[field], found.text))
-			if err == nil && len(drawn) > 0 {
+			deployed := k.counterpart(r.fields[field], k.State.Live[field], found.text, u.setting)
+			servesAnotherCall := k.entries[field] != nil && r.contains(deployed)
+			drawn, err := found.decode(deployed)
+			if err == nil && len(drawn) > 0 && !servesAnotherCall {
 				k.kept[u.ID] = render.Draw{Result: string(drawn)}
+				adopted = true
 			}
 		}
 	}
+	return adopted
 }
 
 // counterpart returns what deployed has where rendered has text, or "" if that is uncertain.
-func (k *Keeper) counterpart(rendered, deployed, text string) string {
-	if rendered == text {
+func (k *Keeper) counterpart(rendered, deployed, text string, s setting) string {
+	if rendered == text || deployed == "" {
 		return deployed
 	}
-	before, after, _ := strings.Cut(rendered, text)
 	if k.State.SameInputs && len(rendered) == len(deployed) {
+		before, _, _ := strings.Cut(rendered, text)
 		return deployed[len(before):][:len(text)]
 	}
-	lineStart := "\n" + before[strings.LastIndex(before, "\n")+1:]
-	if strings.Count("\n"+rendered, lineStart) != 1 || strings.Count("\n"+deployed, lineStart) != 1 {
+	now := parse(rendered, nil).valuesOf(s)
+	old := parse(deployed, nil).valuesOf(s)
+	if len(now) != 1 || len(old) != 1 || len(now[0]) != len(old[0]) {
 		return ""
 	}
-	_, rest, _ := strings.Cut("\n"+deployed+"\n", lineStart)
-	delimiter := (after + "\n")[:1]
-	if candidate, _, _ := strings.Cut(rest, delimiter); len(candidate) == len(text) {
-		return candidate
+	unpadded := strings.TrimRight(text, "=")
+	before, _, found := strings.Cut(now[0], unpadded)
+	if !found || !strings.HasPrefix(old[0], before) {
+		return ""
 	}
-	return ""
+	return old[0][len(before):][:len(unpadded)] + text[len(unpadded):]
 }
 
 // substitution keeps a deployed value from which the result cannot be read, such as a hash.
@@ -88,15 +97,14 @@ type substitution struct {
 
 // adoptOutput adds substitutions for the unrecorded fields that still differ from the deployed ones. It reports whether
 // there were any.
-func (k *Keeper) adoptOutput(t *trace, final *rendering, entries map[Field]entry, fresh []Field) (adopted bool) {
-	live := Fields(k.State.Live)
-	for _, field := range fresh {
+func (k *Keeper) adoptOutput(t *trace, final *rendering) (adopted bool) {
+	for _, field := range t.fieldsWithout(k.kept) {
 		rendered := final.fields[field]
-		deployed := live[field]
-		if _, recorded := entries[field]; recorded || deployed == "" || deployed == rendered {
+		deployed := k.State.Live[field]
+		if k.entries[field] != nil || deployed == "" || deployed == rendered {
 			continue
 		}
-		onlyKeys := !slices.ContainsFunc(t.uses[field], func(u use) bool { return !u.CreatesKey() })
+		onlyKeys := !slices.ContainsFunc(t.uses[field], func(u *use) bool { return !u.CreatesKey() })
 		sameFormat := isWord(rendered) && len(rendered) == len(deployed)
 		if k.State.SameInputs || (onlyKeys && sameFormat) {
 			k.substitutions[field] = substitutionsFor(rendered, deployed)
@@ -104,6 +112,11 @@ func (k *Keeper) adoptOutput(t *trace, final *rendering, entries map[Field]entry
 		}
 	}
 	return adopted
+}
+
+// isWord reports whether a value is a single key, without any text around it.
+func isWord(value string) bool {
+	return wordPattern().FindString(value) == strings.TrimRight(value, "=\n")
 }
 
 // substitutionsFor replaces single words if it can, so that the rest of the field still follows its inputs.
@@ -131,16 +144,16 @@ func substitute(objects manifest.Set, all map[Field][]substitution) {
 		for _, s := range all[owner] {
 			replace := strings.NewReplacer(string(s.Rendered), string(s.Deployed)).Replace
 			everywhere := len(s.Rendered) >= minLiteral
-			for _, o := range objects {
-				editData(o, func(field Field, value string) string {
-					if everywhere || field == owner {
-						return replace(value)
-					}
-					return value
-				})
-				if !everywhere {
-					continue
+			editFields(objects, func(field Field, value string) string {
+				if everywhere || field == owner {
+					return replace(value)
 				}
+				return value
+			})
+			if !everywhere {
+				continue
+			}
+			for _, o := range objects {
 				for key, part := range publicPart(o) {
 					o.Tree[key] = values.MapStrings(part, replace)
 				}

@@ -3,8 +3,10 @@ package random
 import (
 	"cmp"
 	"encoding/base64"
+	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -13,48 +15,116 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// Field is a key of a Secret.
-type Field struct{ Secret, Key string }
+// argumentSeparator joins the arguments of a container, which cannot contain it, into one field.
+const argumentSeparator = "\x00"
 
-func (f Field) String() string { return "Secret/" + display.Name(f.Secret) + " " + display.Name(f.Key) }
+var apiVersions = map[string]string{"Secret": "v1", "ConfigMap": "v1", "Deployment": "apps/v1", "Job": "batch/v1"}
 
-// Fields returns the decoded data of the Secrets among objects.
+// Field is a string that a container reads. Key is a key of a Secret or ConfigMap. In a workload, it is
+// CONTAINER.env.NAME, CONTAINER.args or CONTAINER.command.
+type Field struct{ Kind, Name, Key string }
+
+func (f Field) String() string {
+	return f.Kind + "/" + display.Name(f.Name) + " " + display.Name(f.Key)
+}
+
+// Object identifies the object that has the field.
+func (f Field) Object() manifest.ID {
+	return manifest.ID{APIVersion: apiVersions[f.Kind], Kind: f.Kind, Name: f.Name}
+}
+
+// Fields returns the decoded fields of objects.
 func Fields(objects manifest.Set) map[Field]string {
 	fields := map[Field]string{}
-	for _, o := range objects {
-		editData(o, func(f Field, value string) string {
-			fields[f] = value
-			return value
-		})
-	}
+	editFields(objects, func(f Field, value string) string {
+		fields[f] = value
+		return value
+	})
 	return fields
 }
 
-// editData replaces each decoded value of a Secret. It writes only the values that change. stringData comes last,
-// because it takes precedence.
-func editData(o manifest.Object, edit func(Field, string) string) {
-	id := o.ID()
-	if id.Kind != "Secret" {
-		return
+type editor func(key, value string) string
+
+// editFields replaces each decoded field. It writes only the values that change.
+func editFields(objects manifest.Set, edit func(Field, string) string) {
+	for _, o := range objects {
+		id := o.ID()
+		editKey := func(key, value string) string { return edit(Field{id.Kind, id.Name, key}, value) }
+		switch id.Kind {
+		case "Secret":
+			editMap(o.Tree["data"], inBase64(editKey))
+			editMap(o.Tree["stringData"], editKey) // last, because it takes precedence
+		case "ConfigMap":
+			editMap(o.Tree["binaryData"], inBase64(editKey))
+			editMap(o.Tree["data"], editKey)
+		case "Deployment", "Job":
+			for _, list := range []string{"initContainers", "containers"} {
+				containers, _ := values.Get(o.Tree, []string{"spec", "template", "spec", list})
+				for _, container := range itemsOf[map[string]any](containers) {
+					editContainer(container, editKey)
+				}
+			}
+		}
 	}
-	data, _ := o.Tree["data"].(map[string]any)
-	for key, value := range data {
-		text, _ := value.(string)
+}
+
+func inBase64(edit editor) editor {
+	return func(key, text string) string {
 		decoded, err := base64.StdEncoding.DecodeString(text)
 		if err != nil {
-			continue // a guardrail refuses it
+			return text // the plan is refused
 		}
-		if edited := edit(Field{id.Name, key}, string(decoded)); edited != string(decoded) {
-			data[key] = base64.StdEncoding.EncodeToString([]byte(edited))
+		if edited := edit(key, string(decoded)); edited != string(decoded) {
+			return base64.StdEncoding.EncodeToString([]byte(edited))
 		}
+		return text
 	}
-	stringData, _ := o.Tree["stringData"].(map[string]any)
-	for key, value := range stringData {
+}
+
+func editMap(tree any, edit editor) {
+	data, _ := tree.(map[string]any)
+	for key, value := range data {
 		text, _ := value.(string)
-		if edited := edit(Field{id.Name, key}, text); edited != text {
-			stringData[key] = edited
+		if edited := edit(key, text); edited != text {
+			data[key] = edited
 		}
 	}
+}
+
+func editContainer(container map[string]any, edit editor) {
+	prefix := fmt.Sprint(container["name"], ".")
+	for _, variable := range itemsOf[map[string]any](container["env"]) {
+		text, isLiteral := variable["value"].(string)
+		if !isLiteral {
+			continue
+		}
+		if edited := edit(fmt.Sprint(prefix, "env.", variable["name"]), text); edited != text {
+			variable["value"] = edited
+		}
+	}
+	for _, list := range []string{"command", "args"} {
+		text := strings.Join(itemsOf[string](container[list]), argumentSeparator)
+		if text == "" {
+			continue
+		}
+		if edited := edit(prefix+list, text); edited != text {
+			var arguments []any
+			for argument := range strings.SplitSeq(edited, argumentSeparator) {
+				arguments = append(arguments, argument)
+			}
+			container[list] = arguments
+		}
+	}
+}
+
+func itemsOf[T any](tree any) (items []T) {
+	list, _ := tree.([]any)
+	for _, item := range list {
+		if typed, ok := item.(T); ok {
+			items = append(items, typed)
+		}
+	}
+	return items
 }
 
 // publicPart returns an object without Secret data.
@@ -79,8 +149,9 @@ func publicStrings(objects manifest.Set) sets.Set[string] {
 	return found
 }
 
+// sortedFields puts the fields of Secrets first.
 func sortedFields[V any](m map[Field]V) []Field {
 	return slices.SortedFunc(maps.Keys(m), func(a, b Field) int {
-		return cmp.Or(cmp.Compare(a.Secret, b.Secret), cmp.Compare(a.Key, b.Key))
+		return cmp.Or(cmp.Compare(b.Kind, a.Kind), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Key, b.Key))
 	})
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -22,7 +23,7 @@ import (
 )
 
 const (
-	secretHead = "kind: Secret\nmetadata: {name: {{ .Values.name | default `s` }}}\nstringData:\n"
+	secretHead = "kind: Secret\nmetadata: {name: s}\nstringData:\n"
 	checksum   = "kind: ConfigMap\nmetadata: {name: c}\ndata:\n  sum: x{{ include `notes/templates/secret.yaml` . | sha256sum }}\n"
 	helper     = `{{ define "key" }}{{ randAlpha 24 }}{{ end }}`
 )
@@ -32,13 +33,15 @@ type addon struct {
 	testing.TB
 	state   random.State
 	now     time.Time
+	traces  int
+	head    string // the start of the first template
 	other   string // the second template
 	objects manifest.Set
 	outcome random.Outcome
 }
 
 func newAddon(t testing.TB) *addon {
-	return &addon{TB: t, state: random.State{Record: random.Record{}}, now: time.Now(), other: checksum}
+	return &addon{TB: t, state: random.State{Record: random.Record{}}, now: time.Now(), head: secretHead, other: checksum}
 }
 
 // keeper returns a keeper for a Secret with these lines. Each setting is KEY=VALUE.
@@ -49,7 +52,7 @@ func (a *addon) keeper(lines string, settings ...string) *random.Keeper {
 		"Chart.yaml":             {Data: []byte("apiVersion: v2\nname: notes\nversion: 1.0.0\n")},
 		"values.yaml":            {Data: []byte("auth: {secretKey: ''}\n")},
 		"templates/_helpers.tpl": {Data: []byte(helper)},
-		"templates/secret.yaml":  {Data: []byte(secretHead + "  " + strings.ReplaceAll(lines, "\n", "\n  "))},
+		"templates/secret.yaml":  {Data: []byte(a.head + "  " + strings.ReplaceAll(lines, "\n", "\n  "))},
 		"templates/other.yaml":   {Data: []byte(a.other)},
 	})
 	if err != nil {
@@ -64,7 +67,10 @@ func (a *addon) keeper(lines string, settings ...string) *random.Keeper {
 		key, value, _ := strings.Cut(setting, "=")
 		tree[key] = value
 	}
-	return &random.Keeper{Input: render.Input{Chart: loaded, Name: "notes", Values: tree}, State: a.state, Now: a.now}
+	return &random.Keeper{
+		Input: render.Input{Chart: loaded, Name: "notes", Values: tree}, State: a.state, Now: a.now,
+		ChartDigest: lines + a.other + a.head, ValuesDigest: fmt.Sprint(settings), OnTrace: func() { a.traces++ },
+	}
 }
 
 // apply renders, stores the record, and returns the Secret's data.
@@ -75,15 +81,19 @@ func (a *addon) apply(lines string, settings ...string) map[string]string {
 	if len(errs) > 0 {
 		a.Fatal(errs)
 	}
-	a.state = random.State{Record: maps.Clone(a.state.Record)}
+	a.state = random.State{Record: maps.Clone(a.state.Record), Live: random.Fields(a.objects)}
 	maps.Copy(a.state.Record, a.outcome.Record)
 	return dataOf(a.objects)
 }
 
+func field(key string) random.Field { return random.Field{Kind: "Secret", Name: "s", Key: key} }
+
 func dataOf(objects manifest.Set) map[string]string {
 	data := map[string]string{}
 	for field, value := range random.Fields(objects) {
-		data[field.Key] = value
+		if field.Kind == "Secret" {
+			data[field.Key] = value
+		}
 	}
 	return data
 }
@@ -107,6 +117,7 @@ var idioms = map[string]string{
 	"derived":   "{{ $p := randAlpha 20 }}\na: {{ $p }}\nb: db://app:{{ $p }}@{{ .Values.host }}\nc: x{{ sha256sum $p }}",
 	"in a URL":  `a: db://app:{{ randAlpha 20 | sha1sum }}@{{ .Values.host }}`,
 	"file":      "a: |\n  session={{ randAlpha 20 }}:{{ randAlpha 20 }}\n  host={{ .Values.host }}\n  cipher={{ randAlpha 20 }}",
+	"strong":    "a: {{ print (lower (randAlpha 1)) `_` (regexReplaceAllLiteral `\\W` (randAscii 16) `@`) | shuffle | quote }}",
 	"key pair":  `a: {{ genPrivateKey "ecdsa" | quote }}`,
 }
 
@@ -128,12 +139,18 @@ func TestKeeper_KeepsFields(t *testing.T) {
 			a.apply(lines)
 			a.equal("objects and checksum after a resync", before.objects, a.objects)
 			a.equal("record after a resync", before.state.Record, a.state.Record)
+			a.equal("traces after a resync", before.traces, a.traces)
+			a.equal("derived strings after a resync", before.outcome.Derived, a.outcome.Derived)
 
 			upgraded := a.apply("_new: {{ include `key` . }}\n"+lines, "host=db")
 			delete(upgraded, "_new")
 			a.equal("after an upgrade", withNewHost(first), upgraded)
-			a.equal("dropped keys", 0, len(a.outcome.Dropped))
-			a.equal("after a rename", first, a.apply(lines, "name=other"))
+			a.equal("changed keys", 0, len(a.outcome.Changes))
+			a.equal("after a rollback", first, a.apply(lines))
+			a.head = strings.Replace(secretHead, "name: s", "name: other", 1)
+			a.equal("after a rename", first, a.apply(lines))
+			a.equal("renames", 1, len(a.outcome.Renames))
+			a.equal("changed keys", 0, len(a.outcome.Changes))
 			if first["a"] == first["b"] || first["a"] == newAddon(t).apply(lines)["a"] {
 				t.Errorf("two fields or two addons share the key %q", first["a"])
 			}
@@ -149,7 +166,7 @@ func TestKeeper_AdoptsDeployedFields(t *testing.T) {
 			if len(errs) > 0 {
 				t.Fatal(errs)
 			}
-			a.state.Live = live
+			a.state.Live = random.Fields(live)
 			a.state.SameInputs = true
 			a.equal("first render", dataOf(live), a.apply(lines))
 			before := *a
@@ -165,7 +182,7 @@ func TestKeeper_AdoptsKeysWhileInputsChange(t *testing.T) {
 	lines := "a: db://app:{{ randAlpha 20 }}@{{ .Values.host }}\nb: x{{ randAlpha 9 | sha256sum }}\nc: {{ randAlpha 20 }}"
 	a := newAddon(t)
 	deployed := a.apply(lines)
-	a.state = random.State{Record: random.Record{}, Live: a.objects}
+	a.state = random.State{Record: random.Record{}, Live: random.Fields(a.objects)}
 	a.equal("fields", withNewHost(deployed), a.apply(lines, "host=db"))
 }
 
@@ -202,7 +219,7 @@ func TestKeeper_OwnValueReplacesOnlyItsKey(t *testing.T) {
 	first := a.apply(lines)["a"]
 	_, second, _ := strings.Cut(first, "\n")
 	a.equal("with a value", "key=mine\n"+second, a.apply(lines, "own=mine")["a"])
-	a.equal("dropped keys", 0, len(a.outcome.Dropped))
+	a.equal("changes", []random.Change{{Field: field("a"), Input: "own"}}, a.outcome.Changes)
 	a.equal("without it again", first, a.apply(lines)["a"])
 }
 
@@ -213,20 +230,90 @@ func TestKeeper_KeysInAFileFollowTheirNames(t *testing.T) {
 	a.equal("keys", before, []string{after[2], after[1]})
 }
 
+func TestKeeper_KeysFollowTheirAccounts(t *testing.T) {
+	for format, parts := range map[string][3]string{
+		"YAML list": {"", "- password: KEY\n  host: HOST\n  name: NAME\n"},
+		"YAML map":  {"", "NAME:\n  host: HOST\n  auth:\n    secret: KEY\n"},
+		"any list":  {"users:\n", "- tenant: NAME\n  secret: KEY\n"},
+		"INI":       {"", "[NAME]\nhost = HOST\nsecret = KEY\n"},
+		"TOML":      {"", "[[user]]\nname = 'NAME'\nsecret = 'KEY'\n"},
+		"JSON":      {"[", `{"host":"HOST","name":"NAME","secret":"KEY"},`, "{}]"},
+		"XML":       {"<all>\n", " <user>\n  <name>NAME</name>\n  <secret>KEY</secret>\n </user>\n", "</all>"},
+		"DSN":       {"", "host=HOST password=KEY user=NAME\n"},
+		"URL":       {"", "https://HOST/NAME?token=KEY\n"},
+		"SQL":       {"", "CREATE USER NAME IDENTIFIED BY 'KEY';\n"},
+	} {
+		t.Run(format, func(t *testing.T) {
+			item := strings.NewReplacer("NAME", "{{ . }}", "HOST", "{{ $.Values.host }}", "KEY", "{{ randAlpha 20 }}").Replace(parts[1])
+			file := "\n" + parts[0] + "{{ range splitList ` ` .Values.names }}" + item + "{{ end }}" + parts[2]
+			lines := "a: |" + strings.ReplaceAll(file, "\n", "\n  ")
+			a := newAddon(t)
+			apply := func(settings ...string) []string {
+				return keyPattern.FindAllString(a.apply(lines, settings...)["a"], -1)
+			}
+			guest := apply("names=guest")[0]
+			keys := apply("names=admin guest", "host=db")
+			a.equal("the guest's key", guest, keys[1])
+			a.equal("changes", 0, len(a.outcome.Changes))
+			a.equal("a new account has an old key", false, slices.Contains(keys, apply("names=backup")[0]))
+			a.equal("changes", []random.Change{{Field: field("a"), Removed: true}}, a.outcome.Changes)
+		})
+	}
+}
+
+var keyPattern = regexp.MustCompile(`[A-Za-z]{20}`)
+
+func TestKeeper_ReplacesKeysThatItCannotTellApart(t *testing.T) {
+	const lines = "a: |{{ range splitList ` ` .Values.names }}\n  # {{ . }}\n  key={{ randAlpha 20 }}{{ end }}"
+	a := newAddon(t)
+	first := a.apply(lines, "names=x y")
+	a.equal("after an unrelated change", first, a.apply(lines, "names=x y", "host=db"))
+	for _, key := range keyPattern.FindAllString(a.apply(lines, "names=y x")["a"], -1) {
+		a.equal("an old key is reused", false, strings.Contains(first["a"], key))
+	}
+	a.equal("changes", []random.Change{{Field: field("a")}}, a.outcome.Changes)
+	a.equal("after a rollback", first, a.apply(lines, "names=x y"))
+}
+
+func TestKeeper_IndependentCallsShareNoKey(t *testing.T) {
+	const shared = "{{ $p := randAlpha 20 }}\na: {{ $p }}\nb: {{ $p }}"
+	const split = "a: {{ randAlpha 20 }}\nb: {{ randAlpha 20 }}"
+	a := newAddon(t)
+	first := a.apply(shared)
+	second := a.apply(split)
+	a.equal("changes", []random.Change{{Field: field("b")}}, a.outcome.Changes)
+	a.equal("after a rollback", first, a.apply(shared))
+	a.equal("after another", second, a.apply(split))
+}
+
+func TestKeeper_ReportsTheReturnOfAReplacedKey(t *testing.T) {
+	const lines = "a: {{ .Values.own | default (randAlpha 20) }}"
+	a := newAddon(t)
+	a.apply(lines)
+	a.apply(lines, "own=mine")
+	a.apply(lines, "own=other")
+	a.equal("with another value", []random.Change{{Field: field("a"), Input: "own"}}, a.outcome.Changes)
+	a.apply(strings.Replace(lines, "own", "renamed", 1), "own=other")
+	a.equal("with a renamed value", []random.Change{{Field: field("a"), Input: "renamed"}}, a.outcome.Changes)
+	a.apply(lines, "own=other")
+	a.apply("b: {{ .Values.renamed | default (randAlpha 20) }}", "own=other")
+	a.equal("with a renamed field", []random.Change{{Field: field("a"), Removed: true, Input: "renamed"}}, a.outcome.Changes)
+}
+
 func TestKeeper_ReportsReplacedKeys(t *testing.T) {
 	const lines = "a: {{ randAlpha 20 }}"
 	for _, upgraded := range []string{"b: {{ randAlpha 20 }}", "a: x{{ randAlpha 20 | sha256sum }}"} {
 		a := newAddon(t)
 		first := a.apply(lines)
 		a.apply(upgraded)
-		a.equal(upgraded, []random.Dropped{{Field: random.Field{Secret: "s", Key: "a"}, Output: first["a"]}}, a.outcome.Dropped)
+		a.equal(upgraded, []random.Change{{Field: field("a"), Removed: upgraded[0] == 'b'}}, a.outcome.Changes)
 		a.equal("after a rollback", first, a.apply(lines))
 	}
 }
 
 func TestKeeper_ReissuesCertificates(t *testing.T) {
 	lines := "{{ $ca := genCAWithKey `ca` 3650 (genPrivateKey `ecdsa`) }}" +
-		"{{ $c := genSignedCertWithKey .Values.host nil (list `x`) 90 $ca (genPrivateKey `ecdsa`) }}\n" +
+		"{{ $c := genSignedCert .Values.host nil (list `x`) 90 $ca }}\n" +
 		"ca: {{ quote $ca.Cert }}\ncert: {{ quote $c.Cert }}\nkey: {{ quote $c.Key }}"
 	a := newAddon(t)
 	previous := a.apply(lines)
@@ -237,20 +324,22 @@ func TestKeeper_ReissuesCertificates(t *testing.T) {
 		if next["cert"] == previous["cert"] || next["ca"] != previous["ca"] || next["key"] != previous["key"] {
 			t.Errorf("after %d days, want a new certificate with the same CA and key", days)
 		}
+		a.equal("changed keys", 0, len(a.outcome.Changes))
 		previous = next
 	}
 }
 
 func TestKeeper_ReportsUnkeptFields(t *testing.T) {
 	a := newAddon(t)
-	k := a.keeper("kept: {{ randAlpha 9 }}\nday: {{ .Values.own | default (now | date `Jan 2` | print (randAlpha 9)) }}\n" +
+	k := a.keeper("kept: {{ randAlpha 9 }}\nday: {{ .Values.own | default (now | date `Jan 2` | print (randAlpha 9) | sha1sum) }}x\n" +
+		"mtime: {{ now | quote }}\nstamped: {{ now | date `Mon Jan _2 3PM` }} {{ randAlpha 9 }}\n" +
 		"SECRET_KEY: {{ tpl `{{ randAlpha 20 }}` . }}")
 	objects, outcome, _ := k.Render(t.Context())
 	again, _ := k.Repeat(t.Context())
-	a.equal("kept", []random.Field{{Secret: "s", Key: "kept"}}, outcome.Kept)
+	a.equal("kept", []random.Field{field("kept"), field("stamped")}, outcome.Kept)
 	a.equal("unkept", []random.Unkept{
-		{Field: random.Field{Secret: "s", Key: "SECRET_KEY"}, Input: "auth.secretKey"},
-		{Field: random.Field{Secret: "s", Key: "day"}, Input: "own"},
+		{Field: field("SECRET_KEY"), Secret: "s", Input: "auth.secretKey"},
+		{Field: field("day"), Secret: "s", Input: "own"},
 	}, k.FindUnkept(t.Context(), objects, again))
 }
 
@@ -292,11 +381,12 @@ func TestKeeper_ReadsStoredEntries(t *testing.T) {
 
 func FuzzRecord(f *testing.F) {
 	f.Add(storedEntry)
+	f.Add(`{"secret":"s","key":"a","results":[null]}`)
 	f.Add(`{"results":[{}],"substitutions":[{}]}`)
 	original := newAddon(f).keeper("a: {{ randAlpha 9 }}")
 	f.Fuzz(func(t *testing.T, entry string) {
 		k := *original
-		k.State.Record = random.Record{".random.s_a": entry}
+		k.State.Record = random.Record{".random.s_a": entry, ".random.last-render": entry}
 		if objects, _, errs := k.Render(t.Context()); (len(errs) == 0) == (len(objects) == 0) {
 			t.Errorf("got %d objects and the errors %v", len(objects), errs)
 		}

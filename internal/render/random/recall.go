@@ -1,106 +1,165 @@
 package random
 
 import (
-	"bytes"
+	"cmp"
 	"crypto/x509"
 	"encoding/json"
 	"encoding/pem"
+	"fmt"
 	"slices"
-	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/values"
 )
 
-// recall assigns the recorded results to their calls, and returns the entry of each field that has one.
-func (k *Keeper) recall(t *trace, first *rendering) (map[Field]entry, values.Errors) {
-	k.kept = map[render.CallID]render.Draw{}
-	k.substitutions = map[Field][]substitution{}
-	entries := map[Field]entry{}
+// The reasons to use a stored result for a call, strongest first.
+const (
+	notMigrated  = iota // it is deployed, or was just restored
+	sameRevision        // a rollback
+	lastRevision
+	earlierRevision
+)
+
+type candidate struct {
+	call   render.CallID
+	stored *result
+	reason int
+}
+
+// recall assigns each call the stored result of its place. It assigns no result twice, and returns the results by call.
+func (k *Keeper) recall(t *trace) (map[render.CallID]*result, values.Errors) {
+	var candidates []candidate
+	substituted := sets.New[render.CallID]()
 	for _, field := range sortedFields(t.uses) {
-		text, recorded := k.State.Record[recordKey(field)]
-		e, found := decodeEntry(text)
-		if recorded && !found {
-			return nil, values.Errors{{Message: "the generated value " + recordKey(field) + " is damaged; remove it to keep the deployed value"}}
-		}
-		if !recorded {
-			e, found = k.renamed(field, first)
-		}
-		if !found {
+		e := k.entries[field]
+		if e == nil {
+			if _, recorded := k.State.Record[recordKey(field)]; recorded {
+				return nil, values.Errors{{Message: "the generated value " + recordKey(field) + " is damaged; remove it to keep the deployed value"}}
+			}
 			continue
 		}
-		entries[field] = e
 		k.substitutions[field] = e.Substitutions
-		assignSlots(t.uses[field], e.Results)
-		for _, u := range t.uses[field] {
-			if _, known := k.kept[u.ID]; known || u.slot < 0 {
-				continue
-			}
-			if stored := e.Results[u.slot]; !expiresSoon(stored.Value, k.Now) {
-				k.kept[u.ID] = render.Draw{Result: string(stored.Value), Args: stored.Args}
+		for i, u := range t.uses[field] {
+			candidates = append(candidates, k.candidates(e, u, i)...)
+			if len(e.Substitutions) > 0 {
+				substituted.Insert(u.ID)
 			}
 		}
+		candidates = append(candidates, k.legacyCandidates(t, field)...)
 	}
-	return entries, nil
+	slices.SortStableFunc(candidates, func(a, b candidate) int { return cmp.Compare(a.reason, b.reason) })
+	recalled := map[render.CallID]*result{}
+	taken := sets.New[string]()
+	for _, c := range candidates {
+		if recalled[c.call] != nil || taken.Has(c.stored.ID) {
+			continue
+		}
+		recalled[c.call] = c.stored
+		taken.Insert(c.stored.ID)
+		draw := render.Draw{Result: string(c.stored.Value), Args: c.stored.Args}
+		if expiresSoon(draw.Result, k.Now) {
+			draw.Args = "expired"
+		}
+		if !substituted.Has(c.call) { // otherwise another private key is deployed
+			draw.PrivateKey = certificateOf(draw.Result).Key
+		}
+		k.kept[c.call] = draw
+	}
+	return recalled, nil
 }
 
-// renamed returns the entry that a field had while its Secret had another name, if only one key qualifies.
-func (k *Keeper) renamed(field Field, first *rendering) (entry, bool) {
-	candidates := slices.DeleteFunc(k.State.Record.entries(), func(e entry) bool {
-		_, stillRendered := first.fields[Field{e.Secret, e.Key}]
-		return e.Key != field.Key || stillRendered
-	})
-	if len(candidates) == 0 {
-		return entry{}, false
+// candidates returns the results that have had the place of a use, newest first. index is that of the use in its field.
+func (k *Keeper) candidates(e *entry, u *use, index int) (found []candidate) {
+	for _, stored := range slices.Backward(e.Results) {
+		if stored.Path != u.Path || stored.Function != u.Function {
+			continue
+		}
+		samePlace := slices.ContainsFunc(u.places, func(place string) bool { return slices.Contains(stored.Places, place) })
+		switch {
+		case slices.Contains(stored.Revisions, k.revision().tag(index)):
+			found = append(found, candidate{u.ID, stored, sameRevision})
+		case samePlace && k.last.uses(stored):
+			found = append(found, candidate{u.ID, stored, lastRevision})
+		case samePlace:
+			found = append(found, candidate{u.ID, stored, earlierRevision})
+		}
 	}
-	differs := func(e entry) bool { return !bytes.Equal(e.Results[0].Value, candidates[0].Results[0].Value) }
-	return candidates[0], !slices.ContainsFunc(candidates, differs)
+	return found
 }
 
-// assignSlots pairs the calls of a field with its stored results. A new chart version moves the sites, and an input can
-// change a label, so each round compares less. Equal calls are paired in order, unless their number has changed.
-func assignSlots(uses []use, results []result) {
-	type identity struct{ function, label, site string }
-	rounds := []func(identity) identity{
-		func(id identity) identity { return id },
-		func(id identity) identity { return identity{function: id.function, label: id.label} },
-		func(id identity) identity { return identity{function: id.function} },
+// Rename is an object that gets the keys of the one that it replaces.
+type Rename struct{ From, To manifest.ID }
+
+// followRenames copies the entries of an object if a new chart alone replaces it with one that has the same random
+// fields, and no other object qualifies.
+func (k *Keeper) followRenames(t *trace) (renames []Rename) {
+	if k.last.Chart == k.ChartDigest || k.last.Values != k.ValuesDigest {
+		return nil
 	}
-	for _, reduce := range rounds {
-		slots := map[identity][]int{}
-		for slot, stored := range results {
-			if !slices.ContainsFunc(uses, func(u use) bool { return u.slot == slot }) {
-				id := reduce(identity{stored.Function, stored.Label, stored.Site})
-				slots[id] = append(slots[id], slot)
-			}
-		}
-		calls := map[identity][]*use{}
-		for i := range uses {
-			if u := &uses[i]; u.slot < 0 {
-				id := reduce(identity{u.Function, u.label, u.ID.Site})
-				calls[id] = append(calls[id], u)
-			}
-		}
-		for id, group := range calls {
-			sameLoop := id.site != ""
-			if len(group) != len(slots[id]) && !sameLoop {
-				continue
-			}
-			for i := range min(len(group), len(slots[id])) {
-				group[i].slot = slots[id][i]
-			}
+	var known []manifest.ID // the objects that are deployed, or that a rollback brings back
+	for field, e := range k.entries {
+		inRevision := func(r *result) bool { return slices.Contains(r.Revisions, k.revision().tag(0)) }
+		_, isDeployed := k.State.Live[field]
+		if isDeployed || slices.Contains(k.last.Fields, field) || slices.ContainsFunc(e.Results, inRevision) {
+			known = append(known, field.Object())
 		}
 	}
+	removed := objectsByFields(k.last.Fields, t.first.objects.IDs())
+	for fields, added := range objectsByFields(sortedFields(t.uses), known) {
+		if len(added) == 1 && len(removed[fields]) == 1 {
+			renames = append(renames, Rename{removed[fields][0], added[0]})
+		}
+	}
+	slices.SortFunc(renames, func(a, b Rename) int { return manifest.CompareIDs(a.To, b.To) })
+	for _, field := range sortedFields(k.entries) {
+		if i := slices.IndexFunc(renames, func(r Rename) bool { return r.From == field.Object() }); i >= 0 {
+			k.inherit(Field{field.Kind, renames[i].To.Name, field.Key}, k.entries[field])
+		}
+	}
+	return renames
+}
+
+// inherit adds the results that the last revision used in another entry to that of a field.
+func (k *Keeper) inherit(field Field, from *entry) {
+	e := cmp.Or(k.entries[field], &entry{Substitutions: from.Substitutions})
+	for _, stored := range from.Results {
+		if k.last.uses(stored) {
+			inherited := *stored
+			inherited.Revisions = stored.Revisions[len(stored.Revisions)-1:]
+			e.Results = append(e.Results, &inherited)
+		}
+	}
+	k.entries[field] = e
+}
+
+// objectsByFields groups the objects of sorted fields by their kind and keys.
+func objectsByFields(fields []Field, except []manifest.ID) map[string][]manifest.ID {
+	keys := map[manifest.ID]string{}
+	for _, field := range fields {
+		keys[field.Object()] += fmt.Sprintln(field.Kind, field.Key)
+	}
+	groups := map[string][]manifest.ID{}
+	for id, all := range keys {
+		if !slices.Contains(except, id) {
+			groups[all] = append(groups[all], id)
+		}
+	}
+	return groups
+}
+
+// certificateOf returns the zero value unless a result is a certificate.
+func certificateOf(drawn string) (pair struct{ Cert, Key string }) {
+	_ = json.Unmarshal([]byte(drawn), &pair)
+	return pair
 }
 
 // expiresSoon reports whether a result is a certificate in the last third of its lifetime.
-func expiresSoon(stored []byte, now time.Time) bool {
-	var pair struct{ Cert string }
-	if json.Unmarshal(stored, &pair) != nil {
-		return false
-	}
-	block, _ := pem.Decode([]byte(pair.Cert))
+func expiresSoon(drawn string, now time.Time) bool {
+	block, _ := pem.Decode([]byte(certificateOf(drawn).Cert))
 	if block == nil {
 		return false
 	}
@@ -110,36 +169,4 @@ func expiresSoon(stored []byte, now time.Time) bool {
 	}
 	lifetime := certificate.NotAfter.Sub(certificate.NotBefore)
 	return lifetime > 0 && certificate.NotAfter.Sub(now) < lifetime/3
-}
-
-// Dropped is a recorded key that no field has any more. Output is the key as the field contained it.
-type Dropped struct {
-	Field
-	Output string
-}
-
-// dropped returns the keys that a chart now encodes differently, or that a new key in the same Secret may have replaced.
-// A key that only gives way to the user's own value is not among them.
-func (k *Keeper) dropped(t *trace, final *rendering, fresh []Field) (dropped []Dropped) {
-	for _, e := range k.State.Record.entries() {
-		field := Field{e.Secret, e.Key}
-		hasSuccessor := slices.ContainsFunc(fresh, func(f Field) bool { return f.Secret == field.Secret || f.Key == field.Key })
-		for slot, stored := range e.Results {
-			output := string(stored.Output)
-			used := slices.ContainsFunc(t.uses[field], func(u use) bool { return u.slot == slot })
-			if (used || hasSuccessor) && !final.contains(output) {
-				dropped = append(dropped, Dropped{field, output})
-			}
-		}
-	}
-	return dropped
-}
-
-func (r *rendering) contains(text string) bool {
-	for _, value := range r.fields {
-		if strings.Contains(value, text) {
-			return true
-		}
-	}
-	return false
 }

@@ -2,7 +2,9 @@ package random
 
 import (
 	"context"
+	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -14,13 +16,9 @@ import (
 )
 
 var (
-	// wordPattern matches a name, or a key in one of the usual encodings.
-	wordPattern   = lazy.Regexp(`[A-Za-z0-9+/_-]+`)
 	digestPattern = lazy.Regexp(`[0-9a-f]{5}`)
+	checksumName  = lazy.Regexp(`(?i)sum|hash|digest|sha\d`)
 )
-
-// minLabel is the length of the shortest label. A shorter word can be in two random strings by chance.
-const minLabel = 3
 
 // batchSize is the number of calls that one render can rule out. Some charts draw each character of a key in a loop, and
 // repeat that for a checksum.
@@ -28,43 +26,75 @@ const batchSize = 16
 
 // trace is what each random call affects.
 type trace struct {
+	// first is the traced render. Its results are stand-ins.
+	first *rendering
 	// uses holds the calls that each field depends on, in order.
-	uses map[Field][]use
+	uses map[Field][]*use
 	// anchored are all calls in uses, in order.
 	anchored []render.Call
 	// echoes are calls that affect only checksums, as when a Deployment includes a Secret's template again.
 	echoes []render.Call
-	// public is set if one of these calls affects anything outside Secret data.
+	// idle are calls that affect nothing, such as the default of a value that is set.
+	idle []render.Call
+	// public is set if a call affects anything outside Secret data.
 	public bool
 }
 
-// use is a call that a field depends on.
+// use is a token of a field that depends on a call.
 type use struct {
 	render.Call
-	// label is the word before the result, such as the name of a setting. It tells the keys of one file apart.
-	label string
-	// slot is the index of the call's result in the field's entry, or -1.
-	slot int
+	setting
+	token int
+	// places each identify the use with certainty; see locate.
+	places []string
+}
+
+// influence is what one call changes.
+type influence struct {
+	call render.Call
+	// tokens holds the indexes of the tokens, by field.
+	tokens map[Field][]int
+	// public are the strings outside Secret data.
+	public sets.Set[string]
 }
 
 // trace changes the result of one call at a time, and compares the output. This follows a result through any function.
 func (k *Keeper) trace(ctx context.Context, first *rendering) (*trace, values.Errors) {
-	found := &trace{uses: map[Field][]use{}}
-	if len(first.calls) == 0 || len(first.fields) == 0 {
-		return found, nil
+	t := &trace{first: first, uses: map[Field][]*use{}}
+	if len(first.calls) == 0 {
+		return t, nil
 	}
 	if k.OnTrace != nil {
 		k.OnTrace()
 	}
-	other, errs := k.run(ctx, &render.Tape{Avoid: first.draws(), Now: k.Now})
-	if len(errs) > 0 || maps.Equal(first.fields, other.fields) {
-		return found, errs
-	}
-	same, errs := k.run(ctx, &render.Tape{Replay: first.draws(), Now: k.Now.Add(clockShift)})
+	other, errs := k.run(ctx, &render.Tape{Avoid: first.draws(), Now: k.Now.Add(clockShift), StandIns: true})
 	if len(errs) > 0 {
 		return nil, errs
 	}
-	// What differs although every call is replayed has another cause, such as the clock, and cannot be kept.
+	if reflect.DeepEqual(first.objects, other.objects) {
+		t.idle = first.calls
+	}
+	if maps.Equal(first.fields, other.fields) {
+		return t, nil
+	}
+	influences, errs := k.findInfluences(ctx, t, other)
+	if len(errs) > 0 {
+		return nil, errs
+	}
+	t.classify(influences)
+	for field, uses := range t.uses {
+		k.locate(uses, first.fields[field], other.fields[field])
+	}
+	return t, nil
+}
+
+// findInfluences returns the influence of each call that has one, and adds the others to t.idle.
+func (k *Keeper) findInfluences(ctx context.Context, t *trace, other *rendering) (found []influence, errs values.Errors) {
+	first := t.first
+	same, unstable, errs := k.findUnstable(ctx, first.fields, first.draws())
+	if len(errs) > 0 {
+		return nil, errs
+	}
 	repeatable := publicStrings(first.objects).Intersection(publicStrings(same.objects))
 	pending := slices.Collect(slices.Chunk(first.calls, batchSize))
 	for len(pending) > 0 {
@@ -74,24 +104,42 @@ func (k *Keeper) trace(ctx context.Context, first *rendering) (*trace, values.Er
 		if len(errs) > 0 {
 			return nil, errs
 		}
-		fields := slices.DeleteFunc(sortedFields(first.fields), func(f Field) bool {
-			_, hasFixedName := other.fields[f]
-			return !hasFixedName || same.fields[f] != first.fields[f] || changed.fields[f] == first.fields[f]
-		})
-		if len(batch) > 1 && (len(fields) > 0 || !isLoop(batch)) {
+		if reflect.DeepEqual(first.objects, changed.objects) {
+			t.idle = append(t.idle, batch...)
+			continue
+		}
+		tokens := map[Field][]int{}
+		for field, value := range first.fields {
+			_, hasFixedName := other.fields[field]
+			if hasFixedName && !unstable.Has(field) && changed.fields[field] != value {
+				tokens[field] = changedTokens(tokensOf(value), tokensOf(changed.fields[field]))
+			}
+		}
+		if len(batch) > 1 && (len(tokens) > 0 || !isLoop(batch)) {
 			pending = append(slices.Collect(slices.Chunk(batch, 1)), pending...)
 			continue
 		}
-		for _, field := range fields {
-			label := labelOf(first.fields[field], changed.fields[field], other.fields[field])
-			found.uses[field] = append(found.uses[field], use{Call: batch[0], label: label, slot: -1})
-		}
-		affected := repeatable.Difference(publicStrings(changed.objects))
+		public := repeatable.Difference(publicStrings(changed.objects))
 		for _, call := range batch {
-			found.classify(call, len(fields) > 0, affected)
+			found = append(found, influence{call, tokens, public})
 		}
 	}
 	return found, nil
+}
+
+// changedTokens returns the indexes of the tokens that differ in other. If they cannot be paired, or only delimiters
+// differ, it returns one index, which may be past the last token.
+func changedTokens(tokens, other []string) (indexes []int) {
+	common := min(len(tokens), len(other))
+	for i := range common {
+		if tokens[i] != other[i] {
+			indexes = append(indexes, i)
+		}
+	}
+	if len(tokens) != len(other) || len(indexes) == 0 {
+		return append(indexes, common)[:1]
+	}
+	return indexes
 }
 
 // isLoop reports whether a full batch of calls comes from one site.
@@ -99,7 +147,7 @@ func isLoop(batch []render.Call) bool {
 	return len(batch) == batchSize && !slices.ContainsFunc(batch, func(c render.Call) bool { return c.ID.Site != batch[0].ID.Site })
 }
 
-// vary repeats first with the results that some calls have in other. Reusing them saves the generation of RSA keys.
+// vary repeats first with the results that some calls have in other.
 func (k *Keeper) vary(ctx context.Context, first, other *rendering, calls []render.Call) (*rendering, values.Errors) {
 	draws := first.draws()
 	otherDraws := other.draws()
@@ -109,48 +157,85 @@ func (k *Keeper) vary(ctx context.Context, first, other *rendering, calls []rend
 			draws[call.ID] = render.Draw{Result: draw.Result}
 		}
 	}
-	return k.run(ctx, &render.Tape{Replay: draws, Avoid: first.draws(), Now: k.Now})
+	return k.run(ctx, &render.Tape{Replay: draws, Avoid: first.draws(), Now: k.Now, StandIns: true})
 }
 
-// classify records a call that affects these strings outside Secret data.
-func (t *trace) classify(call render.Call, anchored bool, affected sets.Set[string]) {
-	if anchored {
-		t.anchored = append(t.anchored, call)
-		t.public = t.public || len(affected) > 0
-		return
-	}
-	// An echo gets the result of another call, so it must not reveal it.
-	for text := range affected {
-		revealed := strings.Contains(strings.ToLower(text), strings.ToLower(call.Result)) && len(call.Result) >= minLiteral
-		if revealed || findLiteral(text, call.Result) != nil || !digestPattern().MatchString(text) {
-			return
+// classify divides the calls into echoes, anchored ones, and those that stay random.
+func (t *trace) classify(influences []influence) {
+	keySites := sets.New[string]()
+	for _, in := range influences {
+		if len(in.tokens) > 0 && !in.isOnlyOnChecksums() {
+			keySites.Insert(in.call.ID.Site)
 		}
 	}
-	if len(affected) > 0 {
-		t.echoes = append(t.echoes, call)
-		t.public = true
+	for _, in := range influences {
+		t.public = t.public || len(in.public) > 0
+		if keySites.Has(in.call.ID.Site) && in.isOnlyOnChecksums() {
+			t.echoes = append(t.echoes, in.call)
+			continue
+		}
+		if len(in.tokens) > 0 {
+			t.anchored = append(t.anchored, in.call)
+		}
+		for field, tokens := range in.tokens {
+			for _, token := range tokens {
+				t.uses[field] = append(t.uses[field], &use{Call: in.call, token: token})
+			}
+		}
 	}
 }
 
-// labelOf returns the last word of value before it differs from changed. Words that other lacks are random, and skipped.
-func labelOf(value, changed, other string) string {
-	common := 0
-	for common < min(len(value), len(changed)) && value[common] == changed[common] {
-		common++
-	}
-	fixed := sets.New(wordPattern().FindAllString(other, -1)...)
-	for _, span := range slices.Backward(wordPattern().FindAllStringIndex(value[:common], -1)) {
-		word := value[span[0]:span[1]]
-		if span[1] < common && len(word) >= minLabel && fixed.Has(word) {
-			return word
+// isOnlyOnChecksums reports whether a call can get the result of another without revealing it.
+func (in influence) isOnlyOnChecksums() bool {
+	for field := range in.tokens {
+		if field.Kind == "Secret" || !checksumName().MatchString(field.Key) {
+			return false
 		}
 	}
-	return ""
+	drawn := in.call.Result
+	for text := range in.public {
+		revealed := strings.Contains(strings.ToLower(text), strings.ToLower(drawn)) && len(drawn) >= minLiteral
+		if revealed || findLiteral(text, drawn) != nil || !digestPattern().MatchString(text) {
+			return false
+		}
+	}
+	return len(in.public) > 0
+}
+
+// locate sets the setting and the places of the uses of a field, which has value in one render and other in another.
+// A setting is a place if only one call has it. Calls with the same setting can still be told apart within one chart if
+// their sites differ, and by their order while the rest of the field is unchanged.
+func (k *Keeper) locate(uses []*use, value, other string) {
+	random := changedTokens(tokensOf(value), tokensOf(other))
+	for _, u := range uses {
+		random = append(random, u.token)
+	}
+	slices.Sort(random)
+	d := parse(value, random)
+	layout := digest(slices.Compact(slices.Clone(d.tokens))...)
+	callsByPlace := map[string]sets.Set[render.CallID]{}
+	callsInToken := map[string]int{}
+	for i, u := range uses {
+		u.Path = digest("")
+		if u.token < len(d.tokens) {
+			u.setting = d.settingOf(u.token)
+		}
+		token := fmt.Sprint(u.Function, u.token)
+		name := fmt.Sprintln(u.Path, u.Function, callsInToken[token])
+		callsInToken[token]++
+		u.places = []string{digest(name), digest(name, k.ChartDigest, u.ID.Site), digest(name, layout, fmt.Sprint(i, len(uses)))}
+		for _, place := range u.places {
+			callsByPlace[place] = sets.New(u.ID).Union(callsByPlace[place])
+		}
+	}
+	for _, u := range uses {
+		u.places = slices.DeleteFunc(u.places, func(place string) bool { return len(callsByPlace[place]) > 1 })
+	}
 }
 
 // fieldsWithout returns the fields that depend on a call which is not in draws.
 func (t *trace) fieldsWithout(draws map[render.CallID]render.Draw) (fields []Field) {
-	isMissing := func(u use) bool {
+	isMissing := func(u *use) bool {
 		_, found := draws[u.ID]
 		return !found
 	}
@@ -162,10 +247,19 @@ func (t *trace) fieldsWithout(draws map[render.CallID]render.Draw) (fields []Fie
 	return fields
 }
 
-// keptDraws returns the results of the anchored calls in r. The echoes of a site repeat its results in turn.
+// standIns returns the results of calls as valid for any arguments.
+func standIns(calls []render.Call) map[render.CallID]render.Draw {
+	draws := map[render.CallID]render.Draw{}
+	for _, call := range calls {
+		draws[call.ID] = render.Draw{Result: call.Result}
+	}
+	return draws
+}
+
+// keptDraws returns the results of the idle and anchored calls in r. The echoes of a site repeat its results in turn.
 func (t *trace) keptDraws(r *rendering) map[render.CallID]render.Draw {
 	all := r.draws()
-	kept := map[render.CallID]render.Draw{}
+	kept := standIns(t.idle)
 	bySite := map[string][]string{}
 	for _, call := range t.anchored {
 		kept[call.ID] = all[call.ID]
@@ -174,24 +268,20 @@ func (t *trace) keptDraws(r *rendering) map[render.CallID]render.Draw {
 	turns := map[string]int{}
 	for _, echo := range t.echoes {
 		site := echo.ID.Site
-		if results := bySite[site]; len(results) > 0 {
-			kept[echo.ID] = render.Draw{Result: results[turns[site]%len(results)]}
-			turns[site]++
-		}
+		results := bySite[site]
+		kept[echo.ID] = render.Draw{Result: results[turns[site]%len(results)]}
+		turns[site]++
 	}
 	return kept
 }
 
 // derivedStrings returns the strings outside Secret data that depend on a kept result.
-func (k *Keeper) derivedStrings(ctx context.Context, t *trace, final *rendering) ([]string, values.Errors) {
-	if !t.public {
-		return nil, nil
-	}
+func (k *Keeper) derivedStrings(ctx context.Context, final *rendering) ([]string, values.Errors) {
 	draws := final.draws()
 	for id := range k.kept {
 		delete(draws, id)
 	}
-	other, errs := k.run(ctx, &render.Tape{Replay: draws, Avoid: k.kept, Now: k.Now})
+	other, errs := k.run(ctx, &render.Tape{Replay: draws, Avoid: k.kept, Now: k.Now, StandIns: true})
 	if len(errs) > 0 {
 		return nil, errs
 	}

@@ -1,10 +1,13 @@
 package random
 
 import (
+	"cmp"
 	"context"
+	"maps"
 	"slices"
-	"strings"
 	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/base/lazy"
@@ -13,87 +16,103 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-const (
-	maxUnkept = 20
-	// clockShift changes every part of a formatted time.
-	clockShift = 400*24*time.Hour + time.Hour + time.Minute + time.Second
-)
+// clockShift changes every part of a formatted time.
+const clockShift = 400*24*time.Hour + time.Hour + time.Minute + time.Second
 
-var valuesReference = lazy.Regexp(`\.Values((?:\.\w+)+)`)
+// timePattern matches the parts of a formatted time that change.
+var timePattern = lazy.Regexp(`(?:[\d ]|\b(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec|Mon|Tue|Wed|Thu|Fri|Sat|Sun)[a-z]*|[AP]M\b|\b[A-Z]{2,3}T\b)+`)
 
-// Unkept is a field that differs between renders, because it depends on the clock or on a random call inside tpl, or
-// because its Secret has a random name. Secret is empty in the last case.
+// Unkept is a key that differs between renders, because it derives from the clock or from a random call inside tpl, or
+// because its object has a random name. Name is empty in the last case.
 type Unkept struct {
 	Field
+	// Secret is Name, for lint.
+	Secret string
 	// Input is the path of the value that probably sets the field, or "".
 	Input string
 }
 
 func (u Unkept) String() string {
-	subject := u.Field.String()
-	if u.Secret == "" {
-		subject = display.Name(u.Key) + " in a Secret with a random name"
+	problem := u.Field.String() + " cannot be kept, and is replaced at every upgrade; "
+	if u.Name == "" {
+		problem = display.Name(u.Key) + " in a " + u.Kind + " with a random name cannot be kept, and is replaced every few minutes; "
 	}
-	remedy := "the chart must take it from a generated input"
-	if u.Input != "" {
-		remedy = "declare " + u.Input + " as a generated input, or set it with --set-secret"
+	if u.Input == "" {
+		return problem + "the chart must take it from a generated input"
 	}
-	return subject + " cannot be kept, and is replaced every few minutes; " + remedy
+	return problem + "declare " + u.Input + " as a generated input, or set it with --set-secret"
+}
+
+// Covers reports whether a variation is about the same field.
+func (u Unkept) Covers(v render.Variation) bool { return v.IsAboutKey(u.Object(), u.Key) }
+
+// Hold sets unkept fields of objects to their deployed values.
+func (o *Outcome) Hold(objects manifest.Set, live map[Field]string) {
+	o.Held = sortedFields(live)
+	editFields(objects, func(field Field, value string) string {
+		if deployed, isDeployed := live[field]; isDeployed {
+			return deployed
+		}
+		return value
+	})
+}
+
+// findUnstable repeats a render with draws. It also returns the fields that still differ, now or later, by more than a
+// timestamp.
+func (k *Keeper) findUnstable(ctx context.Context, fields map[Field]string, draws map[render.CallID]render.Draw) (*rendering, sets.Set[Field], values.Errors) {
+	same, errs := k.run(ctx, &render.Tape{Replay: draws, Now: k.Now, StandIns: true})
+	if len(errs) > 0 {
+		return nil, nil, errs
+	}
+	later := same
+	if k.readsClock {
+		later, errs = k.run(ctx, &render.Tape{Replay: draws, Now: k.Now.Add(clockShift), StandIns: true})
+		if len(errs) > 0 {
+			return nil, nil, errs
+		}
+	}
+	withoutTime := func(text string) string { return timePattern().ReplaceAllString(text, "0") }
+	unstable := sets.New[Field]()
+	for field, value := range fields {
+		laterValue, hasFixedName := later.fields[field]
+		derivesFromClock := hasFixedName && laterValue != value && withoutTime(laterValue) != withoutTime(value)
+		if same.fields[field] != value || derivesFromClock {
+			unstable.Insert(field)
+		}
+	}
+	return same, unstable, nil
 }
 
 // FindUnkept compares the results of Render and Repeat.
 func (k *Keeper) FindUnkept(ctx context.Context, objects, again manifest.Set) (unkept []Unkept) {
 	fields := Fields(objects)
-	later := &rendering{fields: Fields(again)}
-	if k.readsClock && len(fields) > 0 {
-		if shifted, errs := k.run(ctx, &render.Tape{Replay: k.kept, Now: k.Now.Add(clockShift)}); len(errs) == 0 {
-			later = shifted
-		}
+	if !k.readsClock && maps.Equal(fields, Fields(again)) {
+		return nil
 	}
-	for _, field := range sortedFields(fields) {
-		value, hasFixedName := later.fields[field]
-		onlyRenamed := !hasFixedName && later.contains(fields[field])
+	same, unstable, errs := k.findUnstable(ctx, fields, k.kept)
+	if len(errs) > 0 {
+		return nil // the differences remain among the render's warnings
+	}
+	for _, field := range sortedFields(unstable) {
+		value, hasFixedName := same.fields[field]
+		onlyRenamed := !hasFixedName && same.contains(fields[field])
 		if onlyRenamed || isReordered(fields[field], value) {
 			continue
 		}
-		if len(unkept) == maxUnkept {
-			break // the others remain among the render's warnings
+		found := Unkept{Field: field, Secret: field.Name}
+		if len(unkept) < maxProbes {
+			found.Input = cmp.Or(k.likelyInputs(field)...)
 		}
-		found := Unkept{Field: field, Input: k.inputOf(objects, field)}
 		if !hasFixedName {
-			found.Secret = ""
+			found.Name = ""
 		}
 		unkept = append(unkept, found)
 	}
 	return unkept
 }
 
-// isReordered reports whether two values have the same words, as when a template ranges over the result of values.
+// isReordered reports whether two values have the same words in another order, as when a template ranges over the result of values.
 func isReordered(a, b string) bool {
 	words := func(text string) []string { return slices.Sorted(slices.Values(wordPattern().FindAllString(text, -1))) }
-	return a == b || (len(words(a)) > 1 && slices.Equal(words(a), words(b)))
-}
-
-// inputOf returns the value that the field's template reads on the field's line, or else one with the field's name.
-func (k *Keeper) inputOf(objects manifest.Set, field Field) string {
-	i := slices.IndexFunc(objects, func(o manifest.Object) bool { return o.ID().Kind == "Secret" && o.ID().Name == field.Secret })
-	for _, source := range render.Sources(k.Input.Chart) {
-		if source.File != objects[i].Source {
-			continue
-		}
-		for line := range strings.Lines(source.Text) {
-			_, definition, _ := strings.Cut(line, field.Key+":")
-			if match := valuesReference().FindStringSubmatch(definition); match != nil {
-				return strings.TrimPrefix(values.JoinPath(source.Values)+match[1], ".")
-			}
-		}
-	}
-	simplify := func(name string) string { return strings.ToLower(strings.NewReplacer("_", "", "-", "").Replace(name)) }
-	named := slices.DeleteFunc(values.LeafPaths(render.Defaults(k.Input.Chart)), func(path []string) bool {
-		return simplify(path[len(path)-1]) != simplify(field.Key)
-	})
-	if len(named) != 1 {
-		return ""
-	}
-	return values.JoinPath(named[0])
+	return a != b && len(words(a)) > 1 && slices.Equal(words(a), words(b))
 }

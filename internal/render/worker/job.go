@@ -59,7 +59,7 @@ type Job struct {
 	From      []values.From
 	Generated map[string]string
 	Platform  map[string]any
-	// Random holds the values that random Secret fields keep.
+	// Random holds the values that random fields keep.
 	Random random.State
 	// ValidateOnly skips rendering.
 	ValidateOnly bool
@@ -96,10 +96,12 @@ type Result struct {
 	Texts []render.Text
 	// Warnings report nondeterministic output.
 	Warnings []render.Variation
-	// Random describes the random Secret fields. Those that are kept cause no warning.
+	// Random describes the random fields. Those that are kept cause no warning.
 	Random random.Outcome
 	// Leaks report secrets rendered outside a Secret's data.
 	Leaks []string
+	// LeakedInputs are the paths of the inputs among them.
+	LeakedInputs []string
 	// Notes are warnings about how the output was adjusted, such as a dropped duplicate env entry.
 	Notes render.Notes
 	// Taint is nil unless it was requested and there are secrets.
@@ -280,11 +282,12 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 
 // objects renders the chart and fills in the objects and warnings. It returns a tape with the kept random results.
 func (l *loaded) objects(ctx context.Context, j Job, in render.Input, out *Result, twice bool, cpu *budget) *render.Tape {
-	keeper := &random.Keeper{Input: in, State: j.Random, Now: time.Now(), OnTrace: cpu.extend}
+	keeper := &random.Keeper{Input: in, State: j.Random, Now: time.Now(), ChartDigest: l.digest, OnTrace: func() { cpu.extend(traceFactor) }}
+	keeper.ValuesDigest = values.Checksum(values.Layers{Spec: j.Spec, From: j.From}.Merged())
 	keeper.Input.Warn = func(warnings render.Notes) { out.Notes = warnings.Limit(maxListed) }
 	out.Objects, out.Random, out.ValuesErrors = keeper.Render(ctx)
 	out.limitSize()
-	out.Leaks = leaks(out.Objects, l.credentials(j, in.Values))
+	out.findLeaks(l.credentials(j, in.Values), keeper.SecretKeys())
 	if !twice || len(out.ValuesErrors) > 0 {
 		return keeper.Tape()
 	}

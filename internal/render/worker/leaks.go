@@ -8,6 +8,7 @@ import (
 
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/render/random"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -38,21 +39,35 @@ func (l *loaded) credentials(j Job, merged map[string]any) map[string]string {
 	return found
 }
 
-// leaks reports the first field of each object that contains a secret outside a Secret's data.
-func leaks(set manifest.Set, secrets map[string]string) []string {
-	var out []string
-	for _, path := range slices.Sorted(maps.Keys(secrets)) {
-		secret := secrets[path]
-		if len(secret) < minLeak {
-			continue
-		}
-		for _, o := range set {
-			if field, found := findSecret(o.Tree, "", secret, o.ID().Kind == "Secret"); found {
-				out = append(out, fmt.Sprintf("%s: secret input %s is exposed outside a Secret's data (%s)", o.ID(), path, field))
-			}
+// findLeaks reports the first field of each object that has a secret input, or the random key of a Secret, outside a
+// Secret's data.
+func (r *Result) findLeaks(inputs map[string]string, keys map[string]random.Field) {
+	for _, path := range slices.Sorted(maps.Keys(inputs)) {
+		if found := leaksOf(r.Objects, "secret input "+path, inputs[path]); len(found) > 0 {
+			r.Leaks = append(r.Leaks, found...)
+			r.LeakedInputs = append(r.LeakedInputs, path)
 		}
 	}
-	return display.LimitLines(out, maxListed)
+	var ofKeys []string
+	for key, field := range keys {
+		if slices.ContainsFunc(r.Random.Derived, func(text string) bool { return strings.Contains(text, key) }) {
+			ofKeys = append(ofKeys, leaksOf(r.Objects, "the random key of "+field.String(), key)...)
+		}
+	}
+	slices.Sort(ofKeys)
+	r.Leaks = display.LimitLines(append(r.Leaks, slices.Compact(ofKeys)...), maxListed)
+}
+
+func leaksOf(set manifest.Set, name, secret string) (leaks []string) {
+	if len(secret) < minLeak {
+		return nil
+	}
+	for _, o := range set {
+		if field, found := findSecret(o.Tree, "", secret, o.ID().Kind == "Secret"); found {
+			leaks = append(leaks, fmt.Sprintf("%s: %s is exposed outside a Secret's data (%s)", o.ID(), name, field))
+		}
+	}
+	return leaks
 }
 
 // findSecret returns the first path whose key or value contains secret.

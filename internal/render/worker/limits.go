@@ -38,24 +38,27 @@ func (l Limits) withDefaults() Limits {
 	return l
 }
 
-// traceFactor multiplies the CPU limit of a chart with random calls and Secrets, which is rendered once for each call.
-const traceFactor = 4
+// Multipliers of the CPU limit.
+const (
+	// traceFactor is for a chart with random calls, which is rendered once for each call.
+	traceFactor = 4
+	// privateKeyFactor is for a chart that calls genPrivateKey. The search for an RSA key takes a random time, so only
+	// the limit on elapsed time applies in effect.
+	privateKeyFactor = int64(DefaultWall / DefaultCPU)
+)
 
 // budget is the CPU time of one job, as measured by cpuTime. The watchdog reads it while the job runs.
 type budget struct {
 	start, limit time.Duration
-	extended     atomic.Bool
+	factor       atomic.Int64
 }
 
 func newBudget(limit time.Duration) *budget { return &budget{start: cpuTime(), limit: limit} }
 
-func (b *budget) extend() { b.extended.Store(true) }
+func (b *budget) extend(factor int64) { b.factor.Store(max(factor, b.factor.Load())) }
 
 func (b *budget) deadline() time.Duration {
-	if b.extended.Load() {
-		return b.start + traceFactor*b.limit
-	}
-	return b.start + b.limit
+	return b.start + time.Duration(max(1, b.factor.Load()))*b.limit
 }
 
 func (b *budget) halfway() time.Duration { return (b.start + b.deadline()) / 2 }

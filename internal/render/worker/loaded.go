@@ -2,6 +2,10 @@ package worker
 
 import (
 	"bytes"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strings"
 	"sync"
 
 	"zaentrum.io/zae/internal/base/display"
@@ -14,10 +18,13 @@ import (
 // loaded is a chart with its compiled schema.
 type loaded struct {
 	chart      *chart.Chart
+	digest     string
 	schemaText []byte
 	schema     *inputs.Schema // nil when it cannot be used
 	schemaErr  error
 	defaults   func() map[string]any // includes subchart defaults
+	// mayGenerateRSA is set if a template mentions genPrivateKey.
+	mayGenerateRSA bool
 
 	// legacy is the chart as Job.Legacy reads it, and current is the way back. Both are nil if that makes no difference.
 	legacy, current *loaded
@@ -29,9 +36,11 @@ func load(a *chart.Archive) (*loaded, error) {
 		return nil, err
 	}
 	l := &loaded{chart: c, schemaText: render.Schema(c), defaults: sync.OnceValue(func() map[string]any { return render.Defaults(c) })}
+	l.digest = fmt.Sprintf("%x", sha256.Sum256(a.Bytes))
+	l.mayGenerateRSA = slices.ContainsFunc(render.Sources(c), func(s render.Source) bool { return strings.Contains(s.Text, "genPrivateKey") })
 	l.schema, l.schemaErr = inputs.Parse(l.schemaText)
 	if !bytes.Equal(l.schemaText, c.Schema) || !render.OnlyDraft07(c) {
-		l.legacy = &loaded{chart: c, schemaText: c.Schema, defaults: l.defaults, current: l}
+		l.legacy = &loaded{chart: c, digest: l.digest, schemaText: c.Schema, defaults: l.defaults, current: l}
 		l.legacy.schema, l.legacy.schemaErr = inputs.ParseDraft07(c.Schema)
 	}
 	return l, nil

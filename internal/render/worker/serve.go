@@ -125,6 +125,9 @@ func (s *server) do(q *request, cpu *budget) *response {
 	if decoding.Unmarshal(q.Job, &j) != nil {
 		return &response{}
 	}
+	if l.mayGenerateRSA {
+		cpu.extend(privateKeyFactor)
+	}
 	if q.Lint != "" {
 		return &response{Lint: &lintResult{l.helmLint(q.Lint, j)}}
 	}

@@ -28,12 +28,18 @@ func TestRandomKeys_RenderAsDeployed(t *testing.T) {
 		for _, name := range []string{"ledger", "drafts", "feeds"} {
 			t.Run(name, func(t *testing.T) {
 				keeper, deployed := releasedKeeper(t, path, name)
-				rendered := renderKept(t, keeper)
-				if d := cmp.Diff(keyFields(deployed), keyFields(rendered)); d != "" {
-					t.Errorf("Secrets (-deployed +rendered):\n%s", d)
-				}
-				if got, want := keysChecksum(t, rendered), keysChecksum(t, deployed); got != want {
-					t.Errorf("the pods would roll: their checksum is %s, want %s", got, want)
+				released := keeper.State.Record
+				for _, live := range []map[random.Field]string{nil, keyFields(deployed)} {
+					keeper.State = random.State{Record: maps.Clone(released), Live: live}
+					for _, step := range []string{"migrated", "replayed"} {
+						rendered := renderKept(t, keeper)
+						if d := cmp.Diff(keyFields(deployed), keyFields(rendered)); d != "" {
+							t.Errorf("Secrets (-deployed +%s):\n%s", step, d)
+						}
+						if got, want := keysChecksum(t, rendered), keysChecksum(t, deployed); got != want {
+							t.Errorf("the pods would roll: their %s checksum is %s, want %s", step, got, want)
+						}
+					}
 				}
 			})
 		}
@@ -62,7 +68,7 @@ func TestRandomKeys_RollbackGetsEarlierKey(t *testing.T) {
 		var stored struct{ Results []struct{ Output []byte } }
 		must(t, json.Unmarshal([]byte(keeper.State.Record[".random.ledger-account-editor_password"]), &stored))
 		keeper.Input.Values["accounts"] = "admin editor"
-		got := keyFields(renderKept(t, keeper))[random.Field{Secret: "ledger-account-editor", Key: "password"}]
+		got := keyFields(renderKept(t, keeper))[random.Field{Kind: "Secret", Name: "ledger-account-editor", Key: "password"}]
 		if want := string(stored.Results[0].Output); got != want {
 			t.Errorf("the account of the first revision has the password %q, want %q", got, want)
 		}
@@ -95,23 +101,24 @@ func releasedKeeper(t *testing.T, path, name string) (keeper *random.Keeper, dep
 		}
 	}
 	for field, entry := range random.Fields(deployed) {
-		if field.Secret == v1alpha1.GeneratedSecretName(name) && random.IsRecordKey(field.Key) {
+		if field.Name == v1alpha1.GeneratedSecretName(name) && random.IsRecordKey(field.Key) {
 			keeper.State.Record[field.Key] = entry
 		}
 	}
 	return keeper, deployed
 }
 
-// renderKept renders, and checks that no key is reported as new or replaced.
+// renderKept renders, stores the record, and checks that no key is reported as new or replaced.
 func renderKept(t *testing.T, keeper *random.Keeper) manifest.Set {
 	t.Helper()
 	objects, outcome, errs := keeper.Render(t.Context())
 	if len(errs) > 0 {
 		t.Fatal(errs)
 	}
-	if len(outcome.New) > 0 || len(outcome.Dropped) > 0 {
-		t.Errorf("the render draws %v and drops %v, want neither", outcome.New, outcome.Dropped)
+	if len(outcome.New) > 0 || len(outcome.Changes) > 0 {
+		t.Errorf("the render draws %v and changes %v, want neither", outcome.New, outcome.Changes)
 	}
+	maps.Copy(keeper.State.Record, outcome.Record)
 	return objects
 }
 
@@ -119,7 +126,7 @@ func renderKept(t *testing.T, keeper *random.Keeper) manifest.Set {
 func keyFields(objects manifest.Set) map[random.Field]string {
 	fields := random.Fields(objects)
 	maps.DeleteFunc(fields, func(field random.Field, _ string) bool {
-		return strings.HasPrefix(field.Secret, v1alpha1.ReservedPrefix) || strings.HasSuffix(field.Secret, "-inputs")
+		return field.Kind != "Secret" || strings.HasPrefix(field.Name, v1alpha1.ReservedPrefix) || strings.HasSuffix(field.Name, "-inputs")
 	})
 	return fields
 }

@@ -46,13 +46,11 @@ func (s *Service) Removal(c *httpx.Call, _ httpx.Empty) (apitype.Removal, error)
 	return out, err
 }
 
-// deletedRandomKeys names the random Secret fields whose record is deleted with the addon.
+// deletedRandomKeys names the random fields whose record is deleted with the addon.
 func deletedRandomKeys(addon *v1alpha1.ZaentrumAddon) (names []string) {
 	for _, secret := range addon.Status.ValuesSecrets {
-		for _, key := range secret.Keys {
-			if secret.Generated && !secret.Kept && random.IsRecordKey(key) {
-				names = append(names, random.DescribeKey(key))
-			}
+		if secret.Generated && !secret.Kept {
+			names = append(names, random.DescribeKeys(secret.Keys)...)
 		}
 	}
 	return names
