@@ -21,7 +21,9 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/cli/valuesfile"
+	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/render/random"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/values/inputs"
 )
@@ -38,7 +40,7 @@ Secrets. It has a new name, so applying it does not overwrite a Secret that is i
 
 A built-in or local chart is included as a ConfigMap.
 
-Generated values are not exported. A fresh install generates new ones.`,
+Generated values and random keys are not exported. A fresh install generates new ones.`,
 		Example: `  zae addon export example > example.yaml
   zae addon export example -o json`,
 		Args: cmdutil.AddonArg,
@@ -64,12 +66,27 @@ func runExport(ctx context.Context, a *cmdutil.App, name string, f cmdutil.Forma
 	if err := x.addChart(ctx, c, &found.Doc); err != nil {
 		return err
 	}
+	x.generated = append(x.generated, randomKeys(ctx, c, name)...)
 	text, err := x.encode(f)
 	if err != nil {
 		return err
 	}
 	a.Out.Raw(text)
 	x.printNotes(a.Err)
+	return nil
+}
+
+// randomKeys names the fields in which zae keeps a key for the addon.
+func randomKeys(ctx context.Context, c *client.Client, name string) []string {
+	secrets, err := c.ValuesSecrets(ctx, name)
+	if err != nil {
+		return []string{"any random keys of the chart"}
+	}
+	for _, secret := range secrets.Doc.Secrets {
+		if secret.Generated {
+			return random.DescribeKeys(secret.Keys)
+		}
+	}
 	return nil
 }
 
