@@ -54,7 +54,7 @@ type election struct {
 	sink   record.EventSink
 }
 
-func newElection(cluster *rest.Config, namespace, name string) (*election, error) {
+func newElection(cluster *rest.Config, namespace, name string, labels map[string]string) (*election, error) {
 	cluster = rest.CopyConfig(cluster)
 	c, err := corev1client.NewForConfig(cluster)
 	if err != nil {
@@ -63,6 +63,7 @@ func newElection(cluster *rest.Config, namespace, name string) (*election, error
 	l := &election{events: record.NewBroadcaster(), sink: &corev1client.EventSinkImpl{Interface: c.Events("")}}
 	lock, err := leaderelection.NewResourceLock(cluster, recorderProvider{events: l.events}, leaderelection.Options{
 		LeaderElection: true, LeaderElectionID: name, LeaderElectionNamespace: namespace, RenewDeadline: renewDeadline,
+		LeaderLabels: labels,
 	})
 	l.lock = &fence.Lock{Interface: lock, RenewDeadline: renewDeadline, Now: time.Now}
 	return l, err

@@ -41,6 +41,8 @@ type Options struct {
 	LeaderElection bool
 	// LeaderElectionNamespace holds the Lease of a cluster-wide shard. Other shards use their own namespace.
 	LeaderElectionNamespace string
+	// LeaseLabels are set on the Lease by the leader.
+	LeaseLabels map[string]string
 
 	MetricsAddr string // "0" disables metrics
 	ProbeAddr   string // "0" disables probes

@@ -62,7 +62,7 @@ func newShard(o Options, c Controller, namespace string) (*Shard, error) {
 	eventConfig := rest.CopyConfig(cluster)
 	var lock resourcelock.Interface
 	if o.LeaderElection {
-		if s.election, err = newElection(cluster, leaseNamespace, c.Name()); err != nil {
+		if s.election, err = newElection(cluster, leaseNamespace, c.Name(), o.LeaseLabels); err != nil {
 			return nil, err
 		}
 		lock = s.election.lock

@@ -13,6 +13,9 @@ import (
 // GoTemplate is a parsed standalone Go template, in which reading a missing key or printing nil is an error. It is not
 // safe for concurrent use.
 type GoTemplate struct {
+	// Tape must be set before each execution.
+	Tape *Tape
+
 	t     *template.Template
 	limit int // of the output of the running Execute, and of each include or tpl in it
 	depth int // of nested calls to include and tpl
@@ -21,6 +24,7 @@ type GoTemplate struct {
 // ParseGoTemplate parses text. The name appears in errors.
 func ParseGoTemplate(name, text string) (*GoTemplate, error) {
 	g := &GoTemplate{t: template.New(name).Funcs(goTemplateFuncs())}
+	g.t.Funcs(g.tapedFuncs())
 	if err := g.parse(g.t, text); err != nil {
 		return nil, goTemplateError(name, err, true) // no value has been read yet
 	}

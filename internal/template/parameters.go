@@ -14,6 +14,7 @@ import (
 	kjson "sigs.k8s.io/json"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/redact"
 )
 
@@ -71,10 +72,14 @@ func Resolve(ctx context.Context, src Source, t *templates.Template, instance *t
 
 // mergeParameters returns every declared parameter, as the instance sets it or else with the template's default.
 func mergeParameters(t *templates.Template, instance *templates.TemplateInstance) ([]templates.Parameter, error) {
+	var names []string
+	for _, d := range t.Spec.Parameters {
+		names = append(names, d.Name)
+	}
 	overrides := map[string]templates.Parameter{}
 	for _, p := range instance.Spec.Parameters {
-		if !slices.ContainsFunc(t.Spec.Parameters, func(d templates.ParameterDefinition) bool { return d.Name == p.Name }) {
-			return nil, fmt.Errorf("parameter %q is not declared by template %q", p.Name, t.Name)
+		if !slices.Contains(names, p.Name) {
+			return nil, fmt.Errorf("parameter %q is not declared by template %q%s", p.Name, t.Name, DidYouMean(p.Name, names))
 		}
 		if _, ok := overrides[p.Name]; ok {
 			return nil, fmt.Errorf("parameter %q is set more than once", p.Name)
@@ -100,6 +105,15 @@ func mergeParameters(t *templates.Template, instance *templates.TemplateInstance
 		return nil, fmt.Errorf("required parameters are not set: %s", strings.Join(missing, ", "))
 	}
 	return merged, nil
+}
+
+// DidYouMean returns a suffix for an error message that suggests the nearest name, or "" if none is near.
+func DidYouMean(name string, names []string) string {
+	near := display.Nearest(name, slices.Sorted(slices.Values(names)))
+	if near == "" {
+		return ""
+	}
+	return "; did you mean " + near + "?"
 }
 
 // literal decodes a JSON value. An unset value is the empty string.

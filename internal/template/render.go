@@ -44,29 +44,52 @@ type Renderer struct {
 	Limits  Limits
 }
 
-// Render returns an instance's objects in apply order. Namespaced objects default to the instance's namespace, and
-// cluster-scoped objects have none.
-func (r Renderer) Render(ctx context.Context, src Source, t *templates.Template, instance *templates.TemplateInstance, params *Parameters) (manifest.Set, error) {
-	set, err := r.execute(ctx, t.Spec, instance, params)
-	if err == nil {
-		err = r.checkNames(ctx, t.Spec, instance, params, set)
-	}
-	if err == nil {
-		err = prepare(set, src, instance.Namespace, params)
-	}
+// Render returns an instance's objects in apply order, and their random fields. Namespaced objects default to the
+// instance's namespace, and cluster-scoped objects have none.
+func (r Renderer) Render(ctx context.Context, src Source, t *templates.Template, instance *templates.TemplateInstance, params *Parameters) (manifest.Set, Random, error) {
+	result, err := r.execute(ctx, t.Spec, instance, params, nil)
 	if err != nil {
-		return nil, redactedError{err, params}
+		return nil, nil, redactedError{err, params}
 	}
-	return set, nil
+	if err := r.checkNames(ctx, t.Spec, instance, params, result.Objects); err != nil {
+		return nil, nil, redactedError{err, params}
+	}
+	if err := prepare(result.Objects, src, instance.Namespace, params); err != nil {
+		return nil, nil, redactedError{err, params}
+	}
+	random, err := r.findRandom(ctx, src, t.Spec, instance, params, result)
+	if err != nil {
+		return nil, nil, redactedError{err, params}
+	}
+	return result.Objects, random, nil
 }
 
-func (r Renderer) execute(ctx context.Context, spec templates.TemplateSpec, instance *templates.TemplateInstance, params *Parameters) (manifest.Set, error) {
+// Decoy returns the objects of a result as they would be with other secrets and random values. Whatever is the same in
+// both is safe to print. It returns nothing if the template rejects the altered secrets.
+func (r Renderer) Decoy(ctx context.Context, src Source, t *templates.Template, result Result) manifest.Set {
+	if !result.Parameters.Sensitive() && result.Random == nil {
+		return result.Objects
+	}
+	params := *result.Parameters
+	params.Values = params.mapSecrets(scramble)
+	decoy, err := r.execute(ctx, t.Spec, result.Instance, &params, nil)
+	if err != nil {
+		return nil
+	}
+	if err := prepare(decoy.Objects, src, result.Instance.Namespace, &params); err != nil {
+		return nil
+	}
+	return decoy.Objects
+}
+
+func (r Renderer) execute(ctx context.Context, spec templates.TemplateSpec, instance *templates.TemplateInstance, params *Parameters, avoid *worker.Draws) (worker.TemplateResult, error) {
 	job := worker.TemplateJob{
 		Text: spec.GoTemplate,
 		Data: map[string]any{
 			"parameters": params.Values,
 			"instance":   map[string]any{"name": instance.Name, "namespace": instance.Namespace, "labels": UserLabels(instance)},
 		},
+		Avoid:      avoid,
 		Namespace:  instance.Namespace,
 		Verbatim:   !params.Sensitive(),
 		MaxObjects: cmp.Or(r.Limits.Objects, DefaultLimits.Objects),
@@ -77,20 +100,20 @@ func (r Renderer) execute(ctx context.Context, spec templates.TemplateSpec, inst
 		repo := h.Chart.Repository
 		var err error
 		if archive, err = r.Charts.FetchFromRepository(ctx, repo.URL, repo.Name, repo.Version, ""); err != nil {
-			return nil, err
+			return worker.TemplateResult{}, err
 		}
 		job.Text, job.ReleaseName = h.ValuesTemplate, cmp.Or(h.ReleaseName, instance.Name)
 	}
-	set, err := r.Workers.RenderTemplate(ctx, archive, job)
+	result, err := r.Workers.RenderTemplate(ctx, archive, job)
 	var overrun *worker.Overrun
 	switch {
 	case errors.As(err, &overrun):
 		limits := r.Limits.Worker()
-		return nil, fmt.Errorf("%w (--template-max-cpu is %s, --template-max-memory is %dMi)", err, limits.CPU, limits.Memory>>20)
+		return worker.TemplateResult{}, fmt.Errorf("%w (--template-max-cpu is %s, --template-max-memory is %dMi)", err, limits.CPU, limits.Memory>>20)
 	case err != nil && params.Sensitive() && fault.CodeOf(err) == fault.Invalid:
-		return nil, fault.New(fault.Invalid, "%s (details are hidden because a parameter comes from a Secret)", params.Redact(err.Error()))
+		return worker.TemplateResult{}, fault.New(fault.Invalid, "%s (details are hidden because a parameter comes from a Secret)", params.Redact(err.Error()))
 	}
-	return set, err
+	return result, err
 }
 
 // UserLabels returns .instance.labels. It omits the controller's labels, so that a child instance renders the same

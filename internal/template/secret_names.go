@@ -29,12 +29,12 @@ func (r Renderer) checkNames(ctx context.Context, spec templates.TemplateSpec, i
 	if len(suspects) == 0 {
 		return nil
 	}
-	decoy, err := r.execute(ctx, spec, instance, params.altered(strings.Join(suspects, "\n")))
+	decoy, err := r.execute(ctx, spec, instance, params.altered(strings.Join(suspects, "\n")), nil)
 	if ctx.Err() != nil {
 		return err
 	}
 	independent := map[string]bool{} // stays empty if the template rejects the altered secret
-	for _, o := range decoy {
+	for _, o := range decoy.Objects {
 		independent[identity(o)] = true
 	}
 	for i, o := range set {

@@ -16,6 +16,15 @@ import (
 // minDistinct is the minimum length at which a secret is unlikely to occur in other text by accident.
 const minDistinct = 8
 
+// ReadsSecrets reports whether a parameter of an instance comes from a Secret, without reading it.
+func ReadsSecrets(instance *templates.TemplateInstance) bool {
+	return instance.Annotations[templates.AnnotationSensitiveParameters] != "" ||
+		slices.ContainsFunc(instance.Spec.Parameters, func(p templates.Parameter) bool {
+			from := p.ValueFrom
+			return from != nil && (from.SecretKeyRef != nil || (from.ObjectFieldRef != nil && from.ObjectFieldRef.Kind == secretKind.Kind))
+		})
+}
+
 // Sensitive reports whether any parameter came from a Secret.
 func (p *Parameters) Sensitive() bool { return p != nil && p.sensitive }
 

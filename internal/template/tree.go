@@ -23,6 +23,7 @@ type Result struct {
 	Err        error
 	Parameters *Parameters
 	Objects    manifest.Set
+	Random     Random
 	// Nested holds the Templates and instances among Objects.
 	Nested Resources
 }
@@ -46,7 +47,7 @@ func (r Renderer) Evaluate(ctx context.Context, src Source, t *templates.Templat
 	if out.Parameters, err = Resolve(ctx, src, t, instance); err != nil {
 		return out.failed(err)
 	}
-	if out.Objects, err = r.Render(ctx, src, t, instance, out.Parameters); err != nil {
+	if out.Objects, out.Random, err = r.Render(ctx, src, t, instance, out.Parameters); err != nil {
 		return out.failed(err)
 	}
 	if out.Nested, err = FindResources(out.Objects); err != nil {

@@ -178,6 +178,9 @@ type TemplateInstanceStatus struct {
 	// Message is a one-line summary.
 	Message string `json:"message,omitempty"`
 
+	// MessageRoutine is true if the message only repeats the phase and the number of objects.
+	MessageRoutine bool `json:"messageRoutine,omitempty"`
+
 	// ObservedGeneration is the generation that the status describes.
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
@@ -189,6 +192,20 @@ type TemplateInstanceStatus struct {
 
 	// Objects is the number of managed objects.
 	Objects int `json:"objects,omitempty"`
+
+	// AppliedObjects names the first objects of the last apply, apart from child instances, as in ObjectFailure.
+	// +listType=atomic
+	AppliedObjects []string `json:"appliedObjects,omitempty"`
+
+	// AppliedObjectsOmitted counts the rest.
+	AppliedObjectsOmitted int `json:"appliedObjectsOmitted,omitempty"`
+
+	// Random describes the first objects that have fields with a random part.
+	// +listType=atomic
+	Random []RandomFields `json:"random,omitempty"`
+
+	// RandomOmitted counts the rest.
+	RandomOmitted int `json:"randomOmitted,omitempty"`
 
 	// Kinds are the kinds to search for managed objects when pruning or when the instance is deleted.
 	// +listType=atomic
@@ -228,6 +245,24 @@ type TemplateInstanceStatus struct {
 	// +listType=map
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
+}
+
+// RandomFields names the fields of a rendered object that have a random part.
+type RandomFields struct {
+	Kind      string `json:"kind"`
+	Namespace string `json:"namespace,omitempty"`
+	Name      string `json:"name"`
+
+	// Kept are the keys of a Secret that keep their live value. A key that is removed or emptied gets a new one.
+	// +listType=atomic
+	Kept []string `json:"kept,omitempty"`
+
+	// Recreate is true if the Secret's keys cannot be emptied, so that only its deletion replaces them.
+	Recreate bool `json:"recreate,omitempty"`
+
+	// Unkept are the paths of the other fields, which change whenever the instance is rendered.
+	// +listType=atomic
+	Unkept []string `json:"unkept,omitempty"`
 }
 
 // ObjectFailure describes an object that could not be applied.

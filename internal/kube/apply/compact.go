@@ -60,12 +60,22 @@ func digests(secret map[string]any) any {
 		out[key] = value
 		if text, ok := value.(string); ok && !strings.HasPrefix(text, digestPrefix) {
 			if plain, err := base64.StdEncoding.DecodeString(text); err == nil {
-				sum := sha256.Sum256(plain)
-				out[key] = digestPrefix + base64.StdEncoding.EncodeToString(sum[:])
+				out[key] = valueDigest(plain)
 			}
 		}
 	}
 	return out
+}
+
+func valueDigest(plain []byte) string {
+	sum := sha256.Sum256(plain)
+	return digestPrefix + base64.StdEncoding.EncodeToString(sum[:])
+}
+
+// HasSecretValue reports whether a key of a Secret, which may have passed through Compact, is set and not empty.
+func HasSecretValue(secret map[string]any, key string) bool {
+	value, _ := object.Map(secret["data"])[key].(string)
+	return value != "" && value != valueDigest(nil)
 }
 
 func digested(secret map[string]any) bool {

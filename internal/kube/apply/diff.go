@@ -25,7 +25,15 @@ const maxPath = 512
 // Items of keyed lists appear by key, as in spec.template.spec.containers[worker].image; items of other lists appear by
 // index if the list's length is unchanged. An added or removed subtree is a single path, except in freeFormMaps.
 func ChangedFields(live, next map[string]any) []string {
-	var d differ
+	return slices.Sorted(maps.Keys(ChangedValues(live, next)))
+}
+
+// ValueChange holds the two values of a field. A value is nil if the field is not set.
+type ValueChange struct{ From, To any }
+
+// ChangedValues is ChangedFields with the values, which may be secret. Those of a Secret's data are digests.
+func ChangedValues(live, next map[string]any) map[string]ValueChange {
+	d := differ{changes: map[string]ValueChange{}}
 	for _, key := range keys(live, next) {
 		switch key {
 		case "apiVersion", "kind", "status":
@@ -41,11 +49,10 @@ func ChangedFields(live, next map[string]any) []string {
 			d.compare(key, key, live[key], next[key])
 		}
 	}
-	slices.Sort(d.paths)
-	return slices.Compact(d.paths)
+	return d.changes
 }
 
-type differ struct{ paths []string }
+type differ struct{ changes map[string]ValueChange }
 
 func (d *differ) metadata(live, next map[string]any) {
 	for _, key := range []string{"labels", "annotations", "ownerReferences", "finalizers"} {
@@ -82,7 +89,7 @@ func (d *differ) compare(path, name string, a, b any) {
 			d.compare(fmt.Sprintf("%s[%d]", path, i), "", al[i], bl[i])
 		}
 	default:
-		d.add(path)
+		d.add(path, a, b)
 	}
 }
 
@@ -96,18 +103,18 @@ func (d *differ) keyed(path, list string, a, b []any) bool {
 	if !ok {
 		return false
 	}
-	n := len(d.paths)
+	n := len(d.changes)
 	for _, key := range keys(before, after) {
 		d.compare(item(path, key), "", before[key], after[key])
 	}
-	if len(d.paths) == n { // only the order differs
-		d.add(path)
+	if len(d.changes) == n { // only the order differs
+		d.add(path, a, b)
 	}
 	return true
 }
 
-func (d *differ) add(path string) {
-	d.paths = append(d.paths, display.Truncate(path, maxPath))
+func (d *differ) add(path string, from, to any) {
+	d.changes[display.Truncate(path, maxPath)] = ValueChange{from, to}
 }
 
 // mergeKeys maps keyed lists to their key fields.

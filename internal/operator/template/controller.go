@@ -69,6 +69,7 @@ func Run(ctx context.Context, o Options) error {
 	if len(o.TemplateNamespaces) == 0 {
 		o.TemplateNamespaces = []string{o.Namespace}
 	}
+	o.LeaseLabels = template.LeaseLabels(o.TemplateNamespaces)
 	return operator.Run(ctx, o.Options, templateController{o})
 }
 

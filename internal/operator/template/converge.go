@@ -48,6 +48,7 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 		return err
 	}
 	p.status.ChartDigest = p.state.chart.digest
+	p.setAppliedObjects(report.Live)
 	if err := p.setOutputs(report.Live); err != nil {
 		return err
 	}
@@ -178,6 +179,7 @@ func (p *pass) beforeApply(ctx context.Context, scopes inventory, changes *apply
 func (p *pass) apply(ctx context.Context, changes *apply.Changeset) (apply.Report, error) {
 	report, err := p.write(ctx, changes)
 	p.announceWrites(changes, report) // after an error, the report has the writes so far
+	p.state.rendered.noteWritten(report.Applied)
 	if err != nil {
 		return report, err
 	}

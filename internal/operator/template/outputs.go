@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 )
@@ -21,8 +20,9 @@ func (p *pass) refreshOutputs(ctx context.Context, scopes inventory) error {
 	if len(p.template.Spec.Outputs) == 0 {
 		return p.setOutputs(nil)
 	}
-	if readsSecrets(p.instance) {
+	if template.ReadsSecrets(p.instance) {
 		p.status.Message += "; outputs are not refreshed because a parameter comes from a Secret"
+		p.status.MessageRoutine = false
 		return nil
 	}
 	if err := p.observe(ctx, scopes, p.listCached); err != nil {
@@ -32,12 +32,4 @@ func (p *pass) refreshOutputs(ctx context.Context, scopes inventory) error {
 		return err
 	}
 	return p.setOutputs(slices.Concat(p.observed.Owned, p.partial.obsolete, slices.Collect(maps.Values(p.partial.live))))
-}
-
-func readsSecrets(instance *v1alpha1.TemplateInstance) bool {
-	return instance.Annotations[v1alpha1.AnnotationSensitiveParameters] != "" ||
-		slices.ContainsFunc(instance.Spec.Parameters, func(p v1alpha1.Parameter) bool {
-			from := p.ValueFrom
-			return from != nil && (from.SecretKeyRef != nil || (from.ObjectFieldRef != nil && from.ObjectFieldRef.Kind == secretKind.Kind))
-		})
 }

@@ -120,7 +120,7 @@ func (w orphaning) release(m metav1.Object) (bool, error) {
 }
 
 // mark prepares a rendered object for the applier.
-func (p *pass) mark(o manifest.Object) {
+func (p *pass) mark(o manifest.Object, random template.Random) {
 	object.Normalize(o)
 	id := o.QualifiedID()
 	set := object.Child(o.Tree, "metadata", "labels")
@@ -137,7 +137,7 @@ func (p *pass) mark(o manifest.Object) {
 	}
 	if p.template.Spec.Sync == v1alpha1.SyncStrict {
 		set[labelStrict] = "true"
-		annotations[annotationIgnore] = strings.Join(p.template.Spec.IgnoreFields, "\n")
+		annotations[annotationIgnore] = strings.Join(slices.Concat(p.template.Spec.IgnoreFields, keptPaths(random[id])), "\n")
 	}
 	if id.GVK() == instanceKind { // saves one write per child
 		controllerutil.AddFinalizer(o.Unstructured(), finalizerTeardown)

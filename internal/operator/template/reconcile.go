@@ -78,7 +78,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		failures: map[manifest.ID]failure{},
 	}
 	p.cluster.Isolate = instance.Spec.IsolateFailures
-	p.cluster.ShowMessages = !readsSecrets(instance)
+	p.cluster.ShowMessages = !template.ReadsSecrets(instance)
 	key := instance.Key()
 	parent := instance.Parent() // the cluster outlives the pass
 	p.root = func() string { return r.lineage(ctx, key, parent)[0] }
@@ -112,6 +112,8 @@ func (p *pass) sync(ctx context.Context) error {
 		if err := p.rememberApplied(ctx, scopes); err != nil {
 			return err
 		}
+		p.state.rendered = rendering{} // it may be from another sync mode
+		p.setRandom()
 		p.setReady(nil)
 		return p.refreshOutputs(ctx, scopes)
 	}
@@ -129,6 +131,11 @@ func (p *pass) sync(ctx context.Context) error {
 	}
 	if delay := p.state.drift.remaining(p.Now()); delay > 0 {
 		p.requeue(delay)
+		return nil
+	}
+	if last := &p.state.rendered; last.wouldRestoreKey(p.observed.Owned) {
+		*last = p.newRendering(ctx, last.inputs)
+		p.requeue(0)
 		return nil
 	}
 	return p.converge(ctx, scopes)

@@ -16,6 +16,7 @@ var safeFields = sets.New(
 	"TemplateInstanceStatus.ChartDigest", "HeldPrune.Digest",
 	// Identifiers that are read back. The renderer refuses one that depends on a secret.
 	"RenderedKind", "Change.APIVersion", "Change.Kind", "TemplateInstanceStatus.NeedsDeletion",
+	"RandomFields.Kind", "RandomFields.Namespace", "RandomFields.Name",
 	// Redacted before their size is limited.
 	"TemplateInstanceStatus.Outputs",
 )

@@ -11,7 +11,9 @@ import (
 	"sync"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/util/json"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
@@ -35,7 +37,11 @@ func (p *pass) loadTemplate(ctx context.Context) error {
 	if err := p.checkTrusted("Template/"+key.String(), key.Namespace); err != nil {
 		return err
 	}
-	if err := p.client.Get(ctx, key, &p.template); err != nil {
+	err := p.client.Get(ctx, key, &p.template)
+	if apierrors.IsNotFound(err) {
+		return fmt.Errorf("%w%s", err, template.DidYouMean(key.Name, p.templateNames(ctx, key.Namespace)))
+	}
+	if err != nil {
 		return err
 	}
 	ignored, err := ignore.Parse(p.template.Spec.IgnoreFields)
@@ -43,13 +49,16 @@ func (p *pass) loadTemplate(ctx context.Context) error {
 		return fmt.Errorf("ignoreFields: %w", err)
 	}
 	p.ignored = ignored
-	p.cluster.Preserve = nil
-	if len(ignored) > 0 {
-		p.cluster.Preserve = exceptMarks(ignored.Preserve)
-	}
-	ignoreFields := p.template.Spec.IgnoreFields // the cluster outlives the pass
-	p.cluster.Replaceable = func(want, live manifest.Object) bool { return template.Replaceable(want, live, ignoreFields) }
 	return nil
+}
+
+func (r *reconciler) templateNames(ctx context.Context, namespace string) (names []string) {
+	var list v1alpha1.TemplateList
+	_ = r.client.List(ctx, &list, client.InNamespace(namespace), client.UnsafeDisableDeepCopy) // fails only on shutdown
+	for i := range list.Items {
+		names = append(names, list.Items[i].Name)
+	}
+	return names
 }
 
 func (p *pass) source() cachedSource { return cachedSource{p.state.subscriber, p.TemplateNamespaces} }
@@ -63,6 +72,8 @@ func (p *pass) resolve(ctx context.Context) (err error) {
 type rendering struct {
 	inputs  string
 	objects []byte // JSON, which needs a fraction of the memory of decoded objects
+	random  template.Random
+	written sets.Set[manifest.ID] // see noteWritten
 	err     error
 	retryAt time.Time
 }
@@ -92,11 +103,13 @@ func (p *pass) render(ctx context.Context) error {
 	}
 	p.desired, p.partial.desired = template.SplitPartial(objects)
 	p.ids = qualifiedIDs(p.desired)
+	p.preserveLiveValues()
+	p.setRandom()
 	return p.checkChildren(ctx)
 }
 
 func (p *pass) newRendering(ctx context.Context, inputs string) rendering {
-	objects, err := p.renderObjects(ctx)
+	objects, random, err := p.renderObjects(ctx)
 	if err != nil {
 		failed := rendering{inputs: inputs, err: err}
 		if _, overrun := errors.AsType[*worker.Overrun](err); overrun || fault.CodeOf(err) == fault.Invalid {
@@ -104,7 +117,7 @@ func (p *pass) newRendering(ctx context.Context, inputs string) rendering {
 		}
 		return failed
 	}
-	return rendering{inputs: inputs, objects: objects}
+	return rendering{inputs: inputs, objects: objects, random: random, written: sets.New[manifest.ID]()}
 }
 
 // lossless prepares parameters for hashing. A key of a Secret or ConfigMap can hold bytes that are not valid UTF-8, all
@@ -119,23 +132,24 @@ func lossless(parameters map[string]any) map[string]any {
 	return out
 }
 
-func (p *pass) renderObjects(ctx context.Context) ([]byte, error) {
+func (p *pass) renderObjects(ctx context.Context) ([]byte, template.Random, error) {
 	start := time.Now()
 	renderer := p.Renderer
 	charts := &instanceCharts{shared: p.Renderer.Charts, deployed: p.status.ChartDigest}
 	renderer.Charts = charts
-	objects, err := renderer.Render(ctx, p.source(), &p.template, p.instance, p.parameters)
+	objects, random, err := renderer.Render(ctx, p.source(), &p.template, p.instance, p.parameters)
 	p.state.chart = charts.fetched // the chart's warning and the metric also cover a failed render
 	p.Telemetry.Rendered(time.Since(start), err)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	for _, o := range objects {
 		if !template.IsPartial(o) {
-			p.mark(o)
+			p.mark(o, random)
 		}
 	}
-	return json.Marshal(objects)
+	encoded, err := json.Marshal(objects)
+	return encoded, random, err
 }
 
 // checkChildren refuses instances that would never be reconciled, be nested too deeply or form a cycle.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -17,8 +18,10 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/lastwrite"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/telemetry"
+	"zaentrum.io/zae/internal/template"
 )
 
 // Limits that keep the status far below the size that etcd accepts.
@@ -50,11 +53,7 @@ func (p *pass) report(ctx context.Context, err error) time.Duration {
 			limit = min(limit, failedPullTTL/2)
 		}
 	case err != nil && !isConflict(err):
-		message := err.Error()
-		if f, ok := errors.AsType[*fault.Fault](err); ok && f.Hint != "" {
-			message += "; " + f.Hint
-		}
-		p.setPhase(v1alpha1.PhaseFailed, reasonOf(err), message+p.serverReason(err))
+		p.setPhase(v1alpha1.PhaseFailed, reasonOf(err), err.Error()+hintFor(err)+p.serverReason(err))
 	}
 	writeErr := p.writeStatus(ctx)
 	if writeErr != nil && !isConflict(writeErr) {
@@ -66,6 +65,17 @@ func (p *pass) report(ctx context.Context, err error) time.Duration {
 	}
 	p.state.failures++
 	return exponential(50*time.Millisecond, p.state.failures, limit)
+}
+
+// hintFor returns the next step as a suffix for the message of an error, or "".
+func hintFor(err error) string {
+	if reasonOf(err) == apply.ReasonMissingPermission {
+		return "; ServiceAccount " + Name + " needs the role from zae template render --rbac"
+	}
+	if f, ok := errors.AsType[*fault.Fault](err); ok && f.Hint != "" {
+		return "; " + f.Hint
+	}
+	return ""
 }
 
 // serverReason returns the API server's message for a failed request, unless it could quote a Secret or adds nothing.
@@ -89,6 +99,7 @@ func (p *pass) setPhase(phase v1alpha1.Phase, reason, message string) {
 	s := p.status
 	s.Phase = phase
 	s.Message = message
+	s.MessageRoutine = false
 	s.ObservedGeneration = p.instance.Generation
 	s.Plan = nil
 	s.HeldPrune = nil
@@ -123,7 +134,21 @@ func (p *pass) addCondition(kind string, value bool, reason string) *metav1.Cond
 // setReady reports that the objects are applied. pending may be nil.
 func (p *pass) setReady(pending *v1alpha1.PendingPrune) {
 	p.setPhase(v1alpha1.PhaseReady, "Applied", "applied "+countObjects(p.status.Objects)+p.describePending(pending))
+	p.status.MessageRoutine = pending == nil && p.state.chart.warning == ""
 	p.setPending(pending)
+}
+
+// setAppliedObjects lists objects in the status, for readers who have no permission to find them by label.
+func (p *pass) setAppliedObjects(live manifest.Set) {
+	var names []string
+	for _, o := range live {
+		if id := o.QualifiedID(); !template.IsInstance(id) {
+			names = append(names, id.String())
+		}
+	}
+	slices.Sort(names)
+	p.status.AppliedObjects = first(names, maxListed)
+	p.status.AppliedObjectsOmitted = len(names) - len(p.status.AppliedObjects)
 }
 
 // setWaiting reports a wait that a watch event ends. pending may be nil.

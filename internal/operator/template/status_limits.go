@@ -36,6 +36,8 @@ func shrinkStatus(s *v1alpha1.TemplateInstanceStatus, room int) {
 			return
 		}
 		shrunk = halve(&s.Failures)
+		shrunk = halveCounted(&s.AppliedObjects, &s.AppliedObjectsOmitted) || shrunk
+		shrunk = halveCounted(&s.Random, &s.RandomOmitted) || shrunk
 		if s.Plan != nil {
 			shrunk = halve(&s.Plan.Changes) || shrunk
 		}
@@ -57,4 +59,10 @@ func halve[T any](list *[]T) bool {
 	n := len(*list)
 	*list = (*list)[:n/2]
 	return n > 0
+}
+
+// halveCounted is halve for a list whose dropped items are counted.
+func halveCounted[T any](list *[]T, omitted *int) bool {
+	*omitted += len(*list) - len(*list)/2
+	return halve(list)
 }

@@ -160,7 +160,7 @@ func TestViolation(t *testing.T) {
 		before := (&fixture{ns: "ns"}).ref(instanceKind, "child")
 		p := pass{instance: &v1alpha1.TemplateInstance{}}
 		p.template.Spec = v1alpha1.TemplateSpec{Sync: v1alpha1.SyncStrict, IgnoreFields: []string{"metadata.annotations"}}
-		p.mark(manifest.Object{Tree: before.Object})
+		p.mark(manifest.Object{Tree: before.Object}, nil)
 		if tt.setup != nil {
 			tt.setup(before)
 		}

@@ -39,6 +39,8 @@ type response struct {
 	Chart  *Chart
 	Result *Result
 	Lint   *lintResult
+	// Draws is part of a TemplateResult.
+	Draws *Draws
 }
 
 type lintResult struct{ Findings []render.HelmFinding }

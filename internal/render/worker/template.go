@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
@@ -26,30 +27,54 @@ type TemplateJob struct {
 	// Verbatim keeps the original message in template errors; see render.Input.
 	Verbatim              bool
 	MaxObjects, MaxOutput int
+	// Avoid, if set, repeats an earlier render at the same time, but with other random results.
+	Avoid *Draws
+}
+
+// TemplateResult is the outcome of a TemplateJob.
+type TemplateResult struct {
+	Objects manifest.Set
+	// Draws is nil if the objects cannot have a random part.
+	Draws *Draws
+}
+
+// Draws holds the clock and the random results of a render.
+type Draws struct {
+	UnixNano int64
+	Calls    []render.Call
+}
+
+// tape returns a tape with the same clock that avoids the results.
+func (d *Draws) tape() *render.Tape {
+	tape := &render.Tape{Now: time.Unix(0, d.UnixNano), Avoid: map[render.CallID]render.Draw{}}
+	for _, call := range d.Calls {
+		tape.Avoid[call.ID] = call.Draw
+	}
+	return tape
 }
 
 // RenderTemplate renders a tenant template. a is nil unless the template uses a chart. An error in the template is a
 // fault.Invalid; an exceeded time or memory limit is an *Overrun.
-func (p *Pool) RenderTemplate(ctx context.Context, a *chart.Archive, j TemplateJob) (manifest.Set, error) {
+func (p *Pool) RenderTemplate(ctx context.Context, a *chart.Archive, j TemplateJob) (TemplateResult, error) {
 	a = cmp.Or(a, &chart.Archive{})
 	job, err := sorted.Marshal(j)
 	if err != nil {
-		return nil, fault.New(fault.Invalid, "cannot encode the parameters for the renderer").WithCause(err)
+		return TemplateResult{}, fault.New(fault.Invalid, "cannot encode the parameters for the renderer").WithCause(err)
 	}
 	if len(job)+len(a.Bytes) > maxFrame {
-		return nil, fault.New(fault.TooLarge, "the parameters exceed %d MiB; use jsonPath to select less data", maxFrame>>20)
+		return TemplateResult{}, fault.New(fault.TooLarge, "the parameters exceed %d MiB; use jsonPath to select less data", maxFrame>>20)
 	}
 	sum := sha256.Sum256(job)
 	r, err := p.submit(ctx, a, &request{Digest: a.Digest, Job: job, Template: true, MaxOutput: j.MaxOutput}, a.Digest+string(sum[:]))
 	switch {
 	case err != nil:
-		return nil, err
+		return TemplateResult{}, err
 	case r.Result == nil:
-		return nil, errInvalidResponse
+		return TemplateResult{}, errInvalidResponse
 	case len(r.Result.ValuesErrors) > 0:
-		return nil, fault.New(fault.Invalid, "%s", r.Result.ValuesErrors[0])
+		return TemplateResult{}, fault.New(fault.Invalid, "%s", r.Result.ValuesErrors[0])
 	}
-	return r.Result.Objects, nil
+	return TemplateResult{Objects: r.Result.Objects, Draws: r.Draws}, nil
 }
 
 // renderTemplate handles a TemplateJob. l is nil unless the template uses a chart.
@@ -58,20 +83,38 @@ func (s *server) renderTemplate(q *request, l *loaded) *response {
 	if decoding.Unmarshal(q.Job, &j) != nil {
 		return &response{}
 	}
-	set, err := s.templateObjects(j, l)
+	run := &templateRun{TemplateJob: j}
+	if run.Avoid == nil {
+		run.Avoid = &Draws{UnixNano: time.Now().UnixNano()}
+	}
+	set, err := s.templateObjects(run, l)
 	if len(set) > j.MaxObjects {
 		err = fmt.Errorf("the template renders %d objects, the limit is %d", len(set), j.MaxObjects)
 	}
 	if err != nil {
 		return &response{Result: &Result{ValuesErrors: values.Errors{{Message: display.Truncate(err.Error(), maxText)}}}}
 	}
-	return &response{Result: &Result{Objects: set}}
+	return &response{Result: &Result{Objects: set}, Draws: run.draws}
+}
+
+// templateRun is a TemplateJob in progress.
+type templateRun struct {
+	TemplateJob
+	draws *Draws
+}
+
+// addDraws marks the result as random, and adds the calls on a tape.
+func (j *templateRun) addDraws(tape *render.Tape) {
+	if j.draws == nil {
+		j.draws = &Draws{UnixNano: j.Avoid.UnixNano}
+	}
+	j.draws.Calls = append(j.draws.Calls, tape.Calls...)
 }
 
 // maxParsed limits the total source size of the Go templates that a worker caches.
 const maxParsed = 1 << 20
 
-func (s *server) templateObjects(j TemplateJob, l *loaded) (manifest.Set, error) {
+func (s *server) templateObjects(j *templateRun, l *loaded) (manifest.Set, error) {
 	name := "gotemplate"
 	if l != nil {
 		name = "valuesTemplate"
@@ -84,6 +127,12 @@ func (s *server) templateObjects(j TemplateJob, l *loaded) (manifest.Set, error)
 		}
 		s.parsed.put(name+j.Text, t, len(j.Text), maxParsed)
 	}
+	t.Tape = j.Avoid.tape()
+	defer func() {
+		if len(t.Tape.Calls) > 0 {
+			j.addDraws(t.Tape)
+		}
+	}()
 	if l == nil {
 		return t.Objects(j.Data, j.MaxOutput, j.Verbatim)
 	}
@@ -97,11 +146,11 @@ func (s *server) templateObjects(j TemplateJob, l *loaded) (manifest.Set, error)
 			return nil, errors.New("valuesTemplate must render a single YAML mapping")
 		}
 	}
-	return l.renderValues(j, overrides)
+	return l.renderValues(j, overrides, len(t.Tape.Calls) > 0)
 }
 
 // renderValues validates the values of a TemplateJob and renders the chart.
-func (l *loaded) renderValues(j TemplateJob, overrides map[string]any) (manifest.Set, error) {
+func (l *loaded) renderValues(j *templateRun, overrides map[string]any, randomValues bool) (manifest.Set, error) {
 	if l.chart.Type == "library" {
 		return nil, errors.New("a library chart cannot be rendered")
 	}
@@ -117,9 +166,28 @@ func (l *loaded) renderValues(j TemplateJob, overrides map[string]any) (manifest
 	if errs := render.Validate(in, l.schema); len(errs) > 0 {
 		return nil, errors.New("invalid chart values: " + fault.JoinFirst(errs.Strings()))
 	}
+	// After a random values template, the tape is needed to stop the chart's clock.
+	if randomValues || render.MentionsRandom(in) {
+		in.Tape = j.Avoid.tape()
+	}
 	set, errs := render.Render(context.Background(), in)
 	if len(errs) > 0 {
-		return nil, errors.New(fault.JoinFirst(errs.Strings()))
+		return nil, errors.New(fault.JoinFirst(untapedErrors(in, errs).Strings()))
+	}
+	if in.Tape != nil {
+		j.addDraws(in.Tape) // even without calls, because the tape does not see those in tpl
 	}
 	return set, nil
+}
+
+// untapedErrors returns the errors of the original templates, because a tape shifts their columns.
+func untapedErrors(in render.Input, errs values.Errors) values.Errors {
+	if in.Tape == nil {
+		return errs
+	}
+	in.Tape = nil
+	if _, original := render.Render(context.Background(), in); len(original) > 0 {
+		return original
+	}
+	return errs
 }

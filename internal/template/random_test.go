@@ -1,0 +1,63 @@
+package template
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"zaentrum.io/zae/internal/chart"
+)
+
+// fakeChartDir serves a directory under every name.
+type fakeChartDir string
+
+func (dir fakeChartDir) FetchFromRepository(context.Context, string, string, string, string) (*chart.Archive, error) {
+	return chart.ReadLocal(string(dir))
+}
+
+func TestRender_FindsRandomFields(t *testing.T) {
+	t.Parallel()
+	object := func(kind, value string) string {
+		return `{apiVersion: v1, kind: ` + kind + `, metadata: {name: a}, data: {fixed: YQ==, time: "{{ now | toString | b64enc }}", key: "{{ ` + value + ` | toString | b64enc }}"}}`
+	}
+	secret := func(value string) string { return object("Secret", value) }
+	withSpec := func(field string) string {
+		return strings.Replace(goTemplate("t", secret("uuidv4")), "spec: {", "spec: {"+field+", ", 1)
+	}
+	const kept = "[{Secret home a [key] false []}]"
+	r := newRenderer(t, Limits{})
+	for name, test := range map[string]struct {
+		template, chart, want string
+		renders               int
+	}{
+		"no random function":  {goTemplate("t", secret("1")), "", "[]", 1},
+		"two possible values": {goTemplate("t", secret("randInt 0 2")), "", kept, 2},
+		"derived in tpl":      {goTemplate("t", secret(`tpl "{{ uuidv4 }}" . | sha256sum`)), "", kept, 2},
+		"unused default":      {goTemplate("t", secret(".parameters.p | default uuidv4")), "", "[]", 2},
+		"immutable":           {goTemplate("t", object("Secret, immutable: true", "uuidv4")), "", "[{Secret home a [key] true []}]", 2},
+		"outside a Secret":    {goTemplate("t", object("ConfigMap", "uuidv4")), "", "[{ConfigMap home a [] false [data.key]}]", 2},
+		"ignored":             {withSpec("ignoreFields: [data.key]"), "", "[]", 2},
+		"applied once":        {withSpec("sync: once"), "", "[]", 1},
+		"plain chart":         {helmTemplate(""), secret("1"), "[]", 1},
+		"chart":               {helmTemplate(""), secret("randInt 0 2"), kept, 2},
+		"values template":     {helmTemplate("v: {{ uuidv4 }}"), secret(".Values.v"), kept, 2},
+		"tpl in a chart":      {helmTemplate(`v: '{{ "{{ uuidv4 }}" }}'`), secret("tpl .Values.v ."), kept, 2},
+	} {
+		dir := t.TempDir()
+		check(t, os.Mkdir(dir+"/templates", 0o750))
+		check(t, os.WriteFile(dir+"/Chart.yaml", []byte("{apiVersion: v2, name: c, version: 1.0.0}"), 0o600))
+		check(t, os.WriteFile(dir+"/templates/a.yaml", []byte(test.chart), 0o600))
+		r.Charts = fakeChartDir(dir)
+		s, resources := load(t, test.template+instanceOf("t", "i", "value: set"))
+		before := r.Workers.Stats().Jobs
+		results, err := r.RenderTree(t.Context(), s, resources, false)
+		check(t, err)
+		check(t, results[0].Err)
+		got := fmt.Sprint(results[0].Random.List())
+		if renders := int(r.Workers.Stats().Jobs - before); got != test.want || renders != test.renders {
+			t.Errorf("%s: got %s in %d renders, want %s in %d", name, got, renders, test.want, test.renders)
+		}
+	}
+}
