@@ -8,8 +8,6 @@ spec:
   parameters:
     - name: namespaces
       required: true
-  outputs:
-    - {name: childPhase, apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, jsonPath: .status.phase}
   gotemplate: |
     {{- $byTenant := dict }}
     {{- range .parameters.namespaces }}

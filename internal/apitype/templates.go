@@ -24,6 +24,8 @@ type TemplateInstanceSummary struct {
 	// One of Pending, Planned, Ready, Failed or Deleting.
 	Phase   string `json:"phase"`
 	Message string `json:"message,omitempty"`
+	// Whether the message only repeats the phase and the number of objects.
+	MessageRoutine bool `json:"messageRoutine,omitempty"`
 	// The number of managed objects.
 	Objects int `json:"objects"`
 	// The number of deletions that are waiting for approval.
@@ -37,6 +39,14 @@ type TemplateInstanceSummary struct {
 type TemplateInstance struct {
 	TemplateInstanceSummary
 	Namespace string `json:"namespace"`
+	// The first objects of the last apply, apart from child instances, as Kind/namespace/name or Kind/name.
+	AppliedObjects []string `json:"appliedObjects,omitempty"`
+	// The number of further applied objects.
+	AppliedObjectsOmitted int `json:"appliedObjectsOmitted,omitempty"`
+	// The first objects that have fields with a random part.
+	Random []TemplateRandomFields `json:"random,omitempty"`
+	// The number of further objects with such fields.
+	RandomOmitted int `json:"randomOmitted,omitempty"`
 	// The first of the objects that dataDeletions counts.
 	DataToDelete []string `json:"dataToDelete,omitempty"`
 	// The end of the grace period for that data. Absent if the deletions need approval.
@@ -52,4 +62,13 @@ type TemplateOutput struct {
 	Name   string `json:"name"`
 	Object string `json:"object"`
 	Value  string `json:"value"`
+}
+
+// TemplateRandomFields names the fields of a rendered object that have a random part.
+type TemplateRandomFields struct {
+	Object string `json:"object"`
+	// The keys of a Secret that keep their live value.
+	Kept []string `json:"kept,omitempty"`
+	// The paths of the fields that change whenever the instance is rendered.
+	Unkept []string `json:"unkept,omitempty"`
 }

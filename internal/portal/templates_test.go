@@ -36,6 +36,7 @@ func TestTemplateInstances_Search(t *testing.T) {
 	failed := create("zeta", true)
 	failed.Status = templatesv1.TemplateInstanceStatus{
 		Phase: templatesv1.PhaseFailed, Message: "CRD is missing", Outputs: map[string]map[string]string{"synced": {"acme/app": "False"}},
+		AppliedObjects: []string{"Secret/acme/db"}, Random: []templatesv1.RandomFields{{Kind: "Secret", Namespace: "acme", Name: "db", Kept: []string{"key"}}},
 	}
 	b.must(b.cluster.Status().Update(t.Context(), failed))
 
@@ -61,6 +62,9 @@ func TestTemplateInstances_Search(t *testing.T) {
 	b.expect("GET", apitype.PathTemplateInstances+"/zeta", nil, 200, &one)
 	if one.Parent != "root" || !slices.Equal(one.Outputs, []apitype.TemplateOutput{{Name: "synced", Object: "acme/app", Value: "False"}}) {
 		t.Errorf("got %+v", one)
+	}
+	if got := fmt.Sprint(one.AppliedObjects, one.Random); got != "[Secret/acme/db] [{Secret/acme/db [key] []}]" {
+		t.Errorf("objects and random fields = %s", got)
 	}
 	failed.Status.HeldPrune = &templatesv1.HeldPrune{Count: 3, Nested: 9, Data: &templatesv1.DataList{Count: 2, Objects: []string{"Namespace/a"}}}
 	b.must(b.cluster.Status().Update(t.Context(), failed))

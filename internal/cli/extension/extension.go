@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/template"
 )
 
 // extension describes a built-in extension.
@@ -58,5 +59,5 @@ func find(name string) (extension, error) {
 			return e, nil
 		}
 	}
-	return extension{}, fault.New(fault.NotFound, "unknown extension %q", name).WithHint("available: %s", strings.Join(names(), ", "))
+	return extension{}, fault.New(fault.NotFound, "unknown extension %q%s", name, template.DidYouMean(name, names())).WithHint("available: %s", strings.Join(names(), ", "))
 }

@@ -56,7 +56,7 @@ func runInstall(ctx context.Context, a *cmdutil.App, name string, o *installOpti
 	plan := helmcmd.Diff(r.Stored.Objects, desired.Objects)
 	helmcmd.ListData(plan, nil)
 	r.PrintPlan(a.Err, plan)
-	if err := r.checkPrerequisites(ctx, a.Err, desired.Objects); err != nil {
+	if err := r.checkPrerequisites(ctx, a, desired.Objects); err != nil {
 		return err
 	}
 	if err := r.checkTornDown(ctx); err != nil {

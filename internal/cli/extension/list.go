@@ -1,6 +1,7 @@
 package extension
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -60,7 +61,7 @@ func runList(ctx context.Context, a *cmdutil.App, o *helmcmd.Flags) error {
 		}
 		t.Print(a.Out)
 		if o.Namespace == "" && !slices.ContainsFunc(list, func(s summary) bool { return s.Version != "" }) {
-			a.Err.Printf("no extensions in namespace %s; pass -n to check another\n", c.Namespace)
+			a.Err.Notef("%s", cmp.Or(namespaceHint(ctx, a, c), "no extensions in namespace "+c.Namespace+"; pass -n to check another"))
 		}
 	})
 }

@@ -83,12 +83,12 @@ func (p prerequisites) addObject(o manifest.Object) error {
 }
 
 // checkPrerequisites prints every missing prerequisite, and fails if there is one.
-func (r *release) checkPrerequisites(ctx context.Context, p *ui.Printer, objects manifest.Set) error {
+func (r *release) checkPrerequisites(ctx context.Context, a *cmdutil.App, objects manifest.Set) error {
 	needs, err := prerequisitesOf(objects)
 	if err != nil {
 		return err
 	}
-	missing, err := r.operator.check(ctx, r.Kube, p, slices.ContainsFunc(objects, requestsCapability))
+	missing, err := r.operator.check(ctx, r.Kube, a.Err, slices.ContainsFunc(objects, requestsCapability))
 	if err != nil {
 		return cmdutil.KubeError(err)
 	}
@@ -103,11 +103,12 @@ func (r *release) checkPrerequisites(ctx context.Context, p *ui.Printer, objects
 		case !apierrors.IsNotFound(err):
 			return cmdutil.KubeError(err)
 		}
-		p.Printf("%s %s: %s\n", ui.Style(ui.Bad, "missing"), what, fix)
+		a.Err.Printf("%s %s: %s\n", ui.Style(ui.Bad, "missing"), what, fix)
 		missing++
 	}
 	if missing > 0 {
-		return fault.New(fault.Refused, "%s missing; nothing was changed", display.Count(missing, "prerequisite")).WithHint("%s", r.valuesHint())
+		hint := cmp.Or(namespaceHint(ctx, a, r.Cluster), r.valuesHint())
+		return fault.New(fault.Refused, "%s missing; nothing was changed", display.Count(missing, "prerequisite")).WithHint("%s", hint)
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
+	templatecmd "zaentrum.io/zae/internal/cli/template"
 )
 
 const namespaceUsage = "template `NAMESPACE` (default: from the kubeconfig context)"
@@ -30,4 +31,9 @@ func open(ctx context.Context, a *cmdutil.App, f *helmcmd.Flags, name string) (*
 	}
 	r, err := f.Open(ctx, a, e.releaseName())
 	return &release{r, e}, err
+}
+
+// namespaceHint returns the user's command with the right namespace, or "" unless the selected one is known to be wrong.
+func namespaceHint(ctx context.Context, a *cmdutil.App, c *helmcmd.Cluster) string {
+	return templatecmd.FindController(ctx, a, c.Config).NamespaceHint(a, c.Namespace)
 }

@@ -1,6 +1,7 @@
 package extension
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -46,7 +47,8 @@ func runUninstall(ctx context.Context, a *cmdutil.App, name string, o *uninstall
 		return err
 	}
 	if r.Record == nil {
-		return fault.New(fault.NotFound, "%s is not installed in namespace %q", name, r.Namespace).WithHint("pass its namespace with -n")
+		hint := cmp.Or(namespaceHint(ctx, a, r.Cluster), "pass its namespace with -n")
+		return fault.New(fault.NotFound, "%s is not installed in namespace %q", name, r.Namespace).WithHint("%s", hint)
 	}
 	plan := helmcmd.Diff(r.Stored.Objects, nil)
 	data, err := r.tenantData(ctx)

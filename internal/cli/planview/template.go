@@ -6,32 +6,52 @@ import (
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	addonplan "zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
-// PrintTemplateChanges prints one row per change in the plan of a template instance.
-func PrintTemplateChanges(p *ui.Printer, plan *templates.Plan) {
-	t := ui.Table{Indent: "  "}
+// TemplateRows returns one row per change in the plan of a template instance.
+func TemplateRows(plan *templates.Plan) (rows []Row) {
 	why := "no longer rendered"
 	if plan.Create+plan.Update+plan.Replace+plan.Unchanged == 0 { // an uninstall or a teardown
 		why = ""
 	}
 	for _, c := range plan.Changes {
 		id := manifest.ID{Kind: c.Kind, Namespace: c.Namespace, Name: c.Name}
+		row := Row{Action: string(c.Action), Object: id.String()}
 		switch c.Action {
 		case templates.ActionCreate:
-			t.Row(ui.Style(ui.Good, "add"), id)
+			row.Action = "add"
 		case templates.ActionDelete:
-			t.Row(ui.Style(ui.Bad, "delete"), id, why)
+			row.Change = why
 		case templates.ActionOrphan:
-			t.Row(ui.Style(ui.Changed, "orphan"), id, "kept, but no longer managed")
+			row.Change = "kept, but no longer managed"
 		default:
-			t.Row(ui.Style(ui.Changed, string(c.Action)), id, strings.Join(addonplan.SummarizeFields(c.Fields, 0), ", "))
+			row.Change = strings.Join(addonplan.SummarizeFields(c.Fields, 0), ", ")
 		}
+		rows = append(rows, row)
 	}
-	t.Print(p)
+	return rows
+}
+
+// PrintTemplateChanges prints the rows of a template plan.
+func PrintTemplateChanges(p *ui.Printer, plan *templates.Plan) {
+	PrintRows(p, TemplateRows(plan))
 	p.Omitted(plan.Create + plan.Update + plan.Replace + plan.Delete + plan.Orphan - len(plan.Changes))
+}
+
+// PrintTemplateAlerts prints the data that a template plan deletes.
+func PrintTemplateAlerts(p *ui.Printer, plan *templates.Plan) {
+	if plan.Data == nil {
+		return
+	}
+	var effects []effect.Effect
+	for _, name := range plan.Data.Objects {
+		effects = append(effects, effect.Effect{Kind: effect.Data, Message: "deletes " + name})
+	}
+	PrintAlerts(p, effects)
+	p.Omitted(plan.Data.Count - len(effects))
 }
 
 // PrintTemplateSummary prints the last line of a template plan.

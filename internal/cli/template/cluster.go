@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
@@ -35,14 +36,17 @@ func (f *clusterFlags) register(flags *pflag.FlagSet) {
 }
 
 // command returns a zae template command line that reaches the same cluster.
-func (f *clusterFlags) command(args ...string) string {
+func (f *clusterFlags) command(args ...string) string { return f.commandLine("zae template", args...) }
+
+// commandLine is like command, for any program with kubectl's flags.
+func (f *clusterFlags) commandLine(program string, args ...string) string {
 	if f.Kubeconfig != "" {
 		args = append(args, "--kubeconfig", f.Kubeconfig)
 	}
 	if f.Context != "" {
 		args = append(args, "--context", f.Context)
 	}
-	return "zae template " + strings.Join(cmdutil.Names(args, ui.ShellQuote), " ")
+	return ui.CommandLine(program, args...)
 }
 
 // cluster is a connection with the caller's credentials.
@@ -92,20 +96,27 @@ func (c *cluster) instance(ctx context.Context, name string) (*templates.Templat
 	return instance, clusterError(err)
 }
 
-// hintElsewhere names the other namespaces that have an instance of that name, or else any instances.
+// hintElsewhere suggests the instance with the nearest name, or else the namespaces that have any instances.
 func (c *cluster) hintElsewhere(ctx context.Context, name string) string {
-	var list metav1.PartialObjectMetadataList
-	list.SetGroupVersionKind(templates.GroupVersion.WithKind(templates.KindTemplateInstance + "List"))
-	err := c.client.List(ctx, &list)
-	all, named := sets.New[string](), sets.New[string]()
-	for _, item := range list.Items {
-		if all.Insert(item.Namespace); item.Name == name {
-			named.Insert(item.Namespace)
+	items, err := c.instanceMetadata(ctx, "")
+	if err != nil {
+		items, _ = c.instanceMetadata(ctx, c.namespace) // the hint is optional
+	}
+	all := sets.New[string]()
+	namespaceOf := map[string]string{}
+	for _, item := range items {
+		all.Insert(item.Namespace)
+		if namespaceOf[item.Name] != c.namespace {
+			namespaceOf[item.Name] = item.Namespace
 		}
 	}
+	near := display.Nearest(name, sets.List(sets.KeySet(namespaceOf)))
+	status := c.command("status", near, "-n", namespaceOf[near])
 	switch namespaces := sets.List(all); {
-	case len(named) == 1:
-		return fmt.Sprintf("it is in namespace %s; pass -n %[1]s", sets.List(named)[0])
+	case namespaceOf[name] != "":
+		return fmt.Sprintf("it is in namespace %s; see: %s", namespaceOf[name], status)
+	case near != "":
+		return fmt.Sprintf("did you mean %s? See: %s", near, status)
 	case err != nil, all.Has(c.namespace):
 		return "see: " + c.command("list", "-A")
 	case len(namespaces) == 0:
@@ -115,6 +126,13 @@ func (c *cluster) hintElsewhere(ctx context.Context, name string) string {
 	default:
 		return fmt.Sprintf("namespaces %s have template instances; see: %s", fault.JoinFirst(namespaces), c.command("list", "-A"))
 	}
+}
+
+func (c *cluster) instanceMetadata(ctx context.Context, namespace string) ([]metav1.PartialObjectMetadata, error) {
+	var list metav1.PartialObjectMetadataList
+	list.SetGroupVersionKind(templates.GroupVersion.WithKind(templates.KindTemplateInstance + "List"))
+	err := c.client.List(ctx, &list, client.InNamespace(namespace))
+	return list.Items, err
 }
 
 // instances lists the instances in a namespace, or in all namespaces for "".

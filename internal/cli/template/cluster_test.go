@@ -92,35 +92,41 @@ func TestClusterCommands(t *testing.T) {
 			return run(t, strings.NewReplacer(pairs...).Replace(original), "diff -f -"+k)
 		}
 		diff().expect(t, 0, "0 of 25 instances would change", "0 add, 0 update, 0 delete, 0 orphan, 72 keep")
-		diff("small: 10", "small: 20").expect(t, 0, "update ResourceQuota/ns-0/tenant hard.pods", "4 more instances", "24 of 25")
+		diff("small: 10", "small: 20").expect(t, 0, "Plan for 24 instances of tenant (tenant-t00, tenant-t01 and 22 more)",
+			"update ResourceQuota/tenant in 23 namespaces hard.pods 10 → 20", "ResourceQuota/ns-23/tenant hard.pods (masked) → 20", "24 of 25")
 		diff("small: 10", "small: 20", "  outputs:", "  ignoreFields: [spec.hard]\n  outputs:").expect(t, 0, "0 of 25")
 		diff("small: 10", "small: 20", "  outputs:", "  sync: once\n  outputs:").expect(t, 0, "0 of 25")
 		diff(`"small" .metadata`, `"large" .metadata`).expect(t, 0, "25 of 25", "48 update")
-		diff("name: view", "name: edit").expect(t, 0, "replace RoleBinding/ns-0/tenant-viewers roleRef.name", "0 add, 0 update, 24 replace, 0 delete")
+		diff("name: view", "name: edit").expect(t, 0, "replace RoleBinding/tenant-viewers in 23 namespaces roleRef.name view → edit", "0 add, 0 update, 24 replace, 0 delete")
 		diff("tenant-viewers", "renamed").expect(t, 0, "24 add, 0 update, 24 delete")
 		diff("io/tenant", "io/typo").expect(t, 0, "would be held", "72 delete")
 		diff("small: 10", "tiny: 10").expect(t, 1, "would fail:", "23 instances would fail")
 		diff("kind: Namespace", "kind: secret").expect(t, 1, "must be spelled Secret")
 		child := strings.Replace(strings.Split(original, "\n---\n")[1], "small: 10", "small: 20", 1)
 		run(t, child, "diff -o json -f -"+k).expect(t, 0, `"checked": 24, "changed": 24`, "spec.hard.pods")
+		run(t, child, "diff --all -f -"+k).expect(t, 0, "Plan for zaentrum/tenant-t22 update ResourceQuota/ns-22/tenant hard.pods 10 → 20")
+		run(t, strings.Replace(child, "name: tenant", "name: tennant", 1), "diff -f -"+k).expect(t, 0, "did you mean zaentrum/tenant?")
 	})
 	t.Run("list and status", func(t *testing.T) {
 		run(t, "", "list"+k).expect(t, 0, "MESSAGE tenant-t23 tenant tenants Failed 2 broken[2J tenant-t00")
 		run(t, "", "list -A -n other -o json"+k).expect(t, 0, `"parent": "zaentrum/tenants"`)
-		run(t, "", "status tenants"+k).expect(t, 0, "tenants Ready 24 |- tenant-t23", "|- 4 more")
+		run(t, "", "status tenants"+k).expect(t, 0, "is Ready; 1 of 24 child instances failed", "MESSAGE tenant-t23 tenant Failed", "4 more")
 		run(t, "", "status zaentrum/tenants --all"+k).expect(t, 0, "tenant-t22")
 		run(t, "", "status missing"+k).expect(t, 3, "not found")
 		run(t, "", "list -n default"+k).expect(t, 0, "namespace zaentrum has template instances", "zae template list -n zaentrum")
-		run(t, "", "status tenants -n default"+k).expect(t, 3, "it is in namespace zaentrum")
+		run(t, "", "status tenants -n default"+k).expect(t, 3, "it is in namespace zaentrum").followHint(t, "").expect(t, 0, "is Ready")
+		run(t, "", "status tenatns"+k).expect(t, 3, "did you mean tenants?").followHint(t, "").expect(t, 0, "is Ready")
 		updateStatus(t, c, "tenant-t23", func(i *templates.TemplateInstance) {
 			i.Status.FailedObjects, i.Status.Failures = 3, []templates.ObjectFailure{{Object: "A/a", Reason: "ApplyFailed", Message: "A/a: refused"}}
 		})
 		run(t, "", "status tenant-t23"+k).expect(t, 0, "Failed objects A/a: refused … and 2 more")
 		updateStatus(t, c, "tenant-t00", func(i *templates.TemplateInstance) {
+			i.Status.AppliedObjects = []string{"ResourceQuota/ns-0/tenant"}
+			i.Status.AppliedObjectsOmitted = 1
 			i.Status.Outputs = map[string]map[string]string{"podsUsed": {"ns-0/tenant": "3"}}
 			i.Status.Plan = &templates.Plan{Create: 3, Changes: []templates.Change{{Action: templates.ActionCreate, Kind: "Namespace", Name: "a"}}}
 		})
-		run(t, "", "status tenant-t00"+k).expect(t, 0, "podsUsed ns-0/tenant 3", "add Namespace/a … and 2 more plan: 3 add")
+		run(t, "", "status tenant-t00"+k).expect(t, 0, "Objects ResourceQuota/ns-0/tenant … and 1 more", "podsUsed ns-0/tenant 3", "add Namespace/a … and 2 more plan: 3 add")
 		updateStatus(t, c, "tenant-t00", func(i *templates.TemplateInstance) { i.Status.ObservedGeneration = 0 })
 		run(t, "", "status tenant-t00"+k).expect(t, 0, "Pending")
 	})
@@ -133,7 +139,7 @@ func TestClusterCommands(t *testing.T) {
 		adopted := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "Namespace", "metadata": map[string]any{"name": "adopted"}}}
 		check(t, c.Patch(t.Context(), adopted, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"`+templates.AnnotationAdopted+`":"true"}}}`))))
 		run(t, fmt.Sprintf(homes, "# nothing"), "diff -f -"+k).
-			expect(t, 0, "Data that would be deleted: Namespace/created Plan for zaentrum/homes delete Namespace/created", "orphan Namespace/adopted")
+			expect(t, 0, "Plan for zaentrum/homes delete Namespace/created", "orphan Namespace/adopted", "Data at risk deletes Namespace/created 1 of 1")
 	})
 	t.Run("diff does not list data that is handed over", func(t *testing.T) {
 		const document = "---\n{apiVersion: templates.zaentrum.io/v1alpha1, kind: %s, metadata: {name: %s, namespace: zaentrum}, spec: %s}\n"
@@ -149,8 +155,8 @@ func TestClusterCommands(t *testing.T) {
 				`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: {{ . }} }, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}\n{{ end }}"}`))
 		const pvc = "PersistentVolumeClaim/zaentrum/"
 		edit := labs(lab("red", "r1"), lab("blue", "r2", "g1"))
-		run(t, edit, "diff -f -"+k).expect(t, 0, "Data that would be deleted: "+pvc+"g2 Plan for", "orphan "+pvc+"g1", "orphan "+pvc+"r2",
-			"update "+pvc+"r2", "update "+pvc+"g1", "1 add, 3 update, 2 delete, 2 orphan")
+		run(t, edit, "diff -f -"+k).expect(t, 0, "orphan "+pvc+"g1", "orphan "+pvc+"r2",
+			"update "+pvc+"r2", "update "+pvc+"g1", "Data at risk deletes "+pvc+"g2 4 of 4", "1 add, 3 update, 2 delete, 2 orphan")
 
 		other, err := template.DecodeFile("input", []byte(lab("other", "g2")))
 		check(t, err)
@@ -181,6 +187,8 @@ func TestClusterCommands(t *testing.T) {
 		})
 		diff(pvc, "ReadWriteOnce").expect(t, 0, "release Namespace/ns-1", "0 delete")
 	})
+	t.Run("diff masks secrets", func(t *testing.T) { checkDiffMasksSecrets(t, c, k) })
+	t.Run("a wait names its cause", func(t *testing.T) { checkWaitsAreExplained(t, c, config) })
 	t.Run("approve", func(t *testing.T) {
 		expectApproval := func(want string) {
 			var i templates.TemplateInstance

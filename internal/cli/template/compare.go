@@ -21,16 +21,10 @@ import (
 // because live objects also hold defaults and other writers' fields.
 func compare(live map[manifest.ID]manifest.Object, handedOver sets.Set[manifest.ID], before, after template.Result, ignoreFields []string) (plan templates.Plan, obsolete manifest.Set, err error) {
 	add := func(action templates.Action, o manifest.Object, fields []string) {
-		for i, field := range fields {
-			fields[i] = before.Parameters.Redact(after.Parameters.Redact(field))
-		}
-		plan.Add(change(action, o, fields))
+		plan.Add(change(action, o, redactAll(fields, after, before)))
 	}
 	ignored, _ := ignore.Parse(ignoreFields) // validated before the render
-	deployed := map[manifest.ID]map[string]any{}
-	for _, o := range before.Objects {
-		deployed[o.QualifiedID().Unversioned()] = template.AsStored(o)
-	}
+	deployed := template.StoredByID(before.Objects)
 	stale := maps.Clone(live)
 	whole, _ := template.SplitPartial(after.Objects)
 	for _, o := range whole {
@@ -49,9 +43,14 @@ func compare(live map[manifest.ID]manifest.Object, handedOver sets.Set[manifest.
 			current, _ = project(live[id].Tree, desired).(map[string]any)
 		}
 		ignored.Copy(desired, current)
+		if after.Random.Keeps(o) {
+			after.Random.Preserve(current, live[id].Tree)
+			after.Random.Preserve(desired, live[id].Tree)
+		}
 		fields := apply.ChangedFields(current, desired)
+		replaceable := func() bool { return !after.Random.Keeps(o) && template.Replaceable(o, live[id], ignoreFields) }
 		switch immutable := template.ImmutableChanges(live[id], fields); {
-		case len(immutable) > 0 && (object.IsJob(o) || template.Replaceable(o, live[id], ignoreFields)):
+		case len(immutable) > 0 && (object.IsJob(o) || replaceable()):
 			add(templates.ActionReplace, o, fields)
 		case len(immutable) > 0:
 			message := fmt.Sprintf("%s: %s cannot be changed, and the object is not replaced because it may hold data", id, immutable[0])

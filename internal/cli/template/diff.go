@@ -2,16 +2,20 @@ package template
 
 import (
 	"context"
+	"maps"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/discovery"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 )
 
@@ -30,8 +34,9 @@ func newDiff(a *cmdutil.App) *cobra.Command {
 		Short: "show what applying edited templates would change",
 		Long: `Show which instances and objects would change if you applied the Templates and TemplateInstances in
 the files. The command renders locally and only reads from the cluster, so it cannot predict
-admission errors, ownership conflicts or missing controller permissions. It prints field paths,
-never values. The exit status is 1 if the edit would make an instance fail.`,
+admission errors, ownership conflicts or missing controller permissions. It prints old and new
+values, with secrets masked, and the same change to many instances once. The exit status is 1 if the
+edit would make an instance fail.`,
 		Example: `  zae template diff -f templates.yaml
   zae template diff -f templates.yaml -o json`,
 		Args: cobra.ArbitraryArgs, // more files, as in -f *.yaml
@@ -46,7 +51,7 @@ never values. The exit status is 1 if the edit would make an instance fail.`,
 	o.renderer.register(cmd.Flags())
 	o.files.register(cmd.Flags())
 	o.output.Register(cmd.Flags(), "json", "yaml", "table")
-	cmd.Flags().BoolVar(&o.all, "all", false, "show every changed instance, not only the first 20")
+	cmd.Flags().BoolVar(&o.all, "all", false, "show each changed instance and object separately")
 	return cmd
 }
 
@@ -59,6 +64,7 @@ func runDiff(ctx context.Context, a *cmdutil.App, r template.Renderer, o *diffOp
 	if err != nil {
 		return err
 	}
+	setsNamespace := slices.ContainsFunc(objects, func(o manifest.Object) bool { return o.QualifiedID().Namespace != "" })
 	_, edited, err := load(objects, c.namespace)
 	if err != nil {
 		return err
@@ -82,16 +88,56 @@ func runDiff(ctx context.Context, a *cmdutil.App, r template.Renderer, o *diffOp
 		return err
 	}
 	if report.Checked == 0 {
-		a.Err.Warnf("no instance uses these templates; check their names and namespace")
+		a.Err.Warnf("no instance uses these templates%s", suggestTemplate(edited, live))
 	}
 	err = a.Print(o.output, report, nil, func() {
 		a.Out.Printf("%s\n", ui.Style(ui.Strong, "Cluster "+c.Cluster()))
-		report.print(a.Out, o.all)
+		report.print(a.Out, c.clusterFlags, o.all)
 	})
-	if err != nil || report.Failed == 0 {
+	if err != nil {
 		return err
 	}
+	c.warnIfIgnored(ctx, a, edited, setsNamespace)
+	if report.Failed == 0 {
+		return nil
+	}
 	return fault.New(fault.PlanBlocked, "%s would fail", display.Count(report.Failed, "instance"))
+}
+
+// suggestTemplate returns the suffix of a message about Templates that no instance uses.
+func suggestTemplate(edited template.Resources, live []*templates.TemplateInstance) string {
+	used := cmdutil.Names(live, func(i *templates.TemplateInstance) string { return i.TemplateKey().String() })
+	for _, key := range templateKeys(edited) {
+		if suggestion := template.DidYouMean(key.String(), used); suggestion != "" {
+			return suggestion
+		}
+	}
+	return "; check their names and namespace"
+}
+
+func templateKeys(r template.Resources) []types.NamespacedName {
+	return slices.SortedFunc(maps.Keys(r.Templates), func(a, b types.NamespacedName) int { return strings.Compare(a.String(), b.String()) })
+}
+
+// warnIfIgnored reports the first reason why no controller would act on an edit.
+func (c *cluster) warnIfIgnored(ctx context.Context, a *cmdutil.App, edited template.Resources, setsNamespace bool) {
+	namespaces := cmdutil.Names(edited.Instances, (*templates.TemplateInstance).GetNamespace)
+	for _, key := range templateKeys(edited) {
+		namespaces = append(namespaces, key.Namespace)
+	}
+	controller := FindController(ctx, a, c.config)
+	for _, namespace := range namespaces {
+		found := controller.obstacle(c.clusterFlags, namespace)
+		if found.reason == "" {
+			continue
+		}
+		if controller.ignores(namespace) && !setsNamespace {
+			found.hint = "pass its namespace, also when you apply the files: " + controller.repeatCommand(a)
+		}
+		a.Err.Warnf("found no controller to apply this plan: %s", found.reason)
+		printHints(a.Err, found.hint)
+		return
+	}
 }
 
 // diffReport is the predicted effect of an edit.
@@ -104,6 +150,8 @@ type diffReport struct {
 	Objects templates.Plan `json:"objects"`
 	// Instances are those that would change or fail, most severe first.
 	Instances []instanceDiff `json:"instances"`
+	// Random holds the random fields of all checked instances.
+	Random []templates.RandomFields `json:"random,omitempty"`
 }
 
 type instanceDiff struct {
@@ -114,6 +162,9 @@ type instanceDiff struct {
 	Suspended bool           `json:"suspended,omitempty"`
 	PruneHeld bool           `json:"pruneHeld,omitempty"`
 	Plan      templates.Plan `json:"plan"`
+
+	template types.NamespacedName
+	values   map[int][]string // see describeChanges
 }
 
 func (d instanceDiff) severity() int {
@@ -144,29 +195,4 @@ func (r *diffReport) add(d instanceDiff) {
 		r.Failed++
 	}
 	r.Instances = append(r.Instances, d)
-}
-
-func (r *diffReport) print(p *ui.Printer, all bool) {
-	planview.PrintDataList(p, "Data that would be deleted:", r.Objects.Data)
-	for i, d := range r.Instances {
-		if i == shownInstances && !all {
-			p.Printf("… and %s; pass --all to show them\n", display.Count(len(r.Instances)-i, "more instance"))
-			break
-		}
-		p.Printf("%s\n", ui.Style(ui.Strong, "Plan for "+d.Instance))
-		if d.AlreadyFailing {
-			p.Printf("  still fails: %s\n", d.Error)
-		} else if d.Error != "" {
-			p.Printf("  %s %s\n", ui.Style(ui.Bad, "would fail:"), d.Error)
-		}
-		planview.PrintTemplateChanges(p, &d.Plan)
-		if d.PruneHeld {
-			p.Printf("  the deletions would be held until you run zae template approve\n")
-		}
-		if d.Suspended {
-			p.Printf("  suspended: nothing changes until it is resumed\n")
-		}
-	}
-	p.Printf("%d of %s would change, %d would fail\n", r.Changed, display.Count(r.Checked, "instance"), r.Failed)
-	planview.PrintTemplateSummary(p, &r.Objects)
 }

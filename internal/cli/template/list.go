@@ -1,6 +1,7 @@
 package template
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -47,25 +48,40 @@ func runList(ctx context.Context, a *cmdutil.App, o *listOptions) error {
 	if err != nil {
 		return err
 	}
+	waits := c.explainWaits(ctx, a, all...)
 	list := make([]summary, len(all))
 	for i, instance := range all {
-		list[i] = summarize(instance)
+		list[i] = summarize(instance, waits)
 	}
 	sortFailuresFirst(list)
-	short := func(key string) string { return strings.TrimPrefix(key, namespace+"/") }
 	return a.Print(o.output, map[string]any{"instances": list}, cmdutil.Names(list, summary.key), func() {
 		if len(list) == 0 {
 			a.Err.Printf("no template instances in %s\n", where)
 			if !o.allNamespaces {
-				a.Err.Printf("hint: %s\n", c.hintElsewhere(ctx, ""))
+				printHints(a.Err, cmp.Or(FindController(ctx, a, c.config).NamespaceHint(a, namespace), c.hintElsewhere(ctx, "")))
 			}
 			return
 		}
-		var t ui.Table
-		t.Header("NAME", "TEMPLATE", "PARENT", "PHASE", "OBJECTS", "MESSAGE")
-		for _, s := range list {
-			t.Row(short(s.key()), s.Template, ui.OrDash(short(s.Parent)), s.phase(), s.Objects, s.Message)
-		}
-		t.Print(a.Out)
+		printInstances(a.Out, list, namespace)
+		printHints(a.Err, waits.hints...)
 	})
+}
+
+// printInstances omits namespace from the names. On a terminal, it also omits what a row would repeat.
+func printInstances(p *ui.Printer, list []summary, namespace string) {
+	var t ui.Table
+	t.Header("NAME", "TEMPLATE", "PARENT", "PHASE", "OBJECTS", "MESSAGE")
+	for _, s := range list {
+		parent := strings.TrimPrefix(s.Parent, namespace+"/")
+		message := s.Message
+		if p.TTY {
+			parent = strings.TrimPrefix(s.Parent, s.Namespace+"/")
+			message = s.notableMessage()
+		}
+		t.Row(strings.TrimPrefix(s.key(), namespace+"/"), s.Template, ui.OrDash(parent), s.phase(), s.Objects, message)
+	}
+	if p.TTY {
+		t.DropEmptyColumns(p)
+	}
+	t.Print(p)
 }

@@ -35,7 +35,7 @@ func run(t *testing.T, stdin, args string) outcome {
 	var stdout, stderr strings.Builder
 	a := cmdutil.NewApp(cmdutil.Process{
 		Env: func(string) (string, bool) { return "", false }, Stdin: strings.NewReader(stdin), Stdout: &stdout, Stderr: &stderr,
-		Now: time.Now,
+		Now: time.Now, Args: strings.Fields("template " + args),
 	}, cmdutil.DefaultTiming)
 	cmd := New(a)
 	cmd.SilenceErrors, cmd.SilenceUsage = true, true
@@ -63,6 +63,16 @@ func (o outcome) expect(t *testing.T, exit int, parts ...string) outcome {
 		}
 	}
 	return o
+}
+
+// followHint runs the zae template command that ends the output.
+func (o outcome) followHint(t *testing.T, stdin string) outcome {
+	t.Helper()
+	_, args, found := strings.Cut(o.stderr, "zae template ")
+	if !found {
+		t.Fatalf("no command is suggested in:\n%s", o.stderr)
+	}
+	return run(t, stdin, args)
 }
 
 func check(tb testing.TB, err error) {

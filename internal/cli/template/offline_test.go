@@ -25,6 +25,7 @@ func TestRender(t *testing.T) {
 	run(t, readExample(t, "tests/invalid-size.yaml"), render+"-f -").
 		expect(t, 1, "# Instance: zaentrum/tenant-globex", "1 of 3 instances failed", "zaentrum/tenant-acme:", `got "huge"`)
 	run(t, tenantNamespaces(3, 1), render+"-f - --template-max-objects 2").expect(t, 1, "renders 3 objects, the limit is 2")
+	run(t, "", render).expect(t, 0, `zaentrum/tenants renders no objects: parameter "namespaces" matches no Namespace`)
 	run(t, "", render+"missing.yaml").expect(t, 2, "missing.yaml cannot be read")
 	run(t, "", render+example).expect(t, 1, "defined more than once")
 	run(t, "", "render").expect(t, 2, "-f FILE is required")
@@ -32,6 +33,7 @@ func TestRender(t *testing.T) {
 	run(t, "", "render -f -").expect(t, 1, "stdin is empty", "no TemplateInstance")
 	run(t, "{apiVersion: v1, kind: namespace, metadata: {name: a}}", render+"-f -").expect(t, 1, `no matches for kind "namespace"`)
 	edit := func(from, to string) string { return strings.Replace(readExample(t, "templates.yaml"), from, to, 1) }
+	run(t, edit("- name: namespaces", "- name: namespace"), "render -f -").expect(t, 1, "did you mean namespace?")
 	run(t, edit("required:", "require:"), "render -f -").expect(t, 1, `stdin: Template/tenants: unknown field "spec.parameters[0].require"`)
 	run(t, edit("v1, kind: Namespace", "example.org/v1, kind: Tennant"), "render -f -").expect(t, 0, "warning", "Tennant.example.org")
 }

@@ -17,16 +17,17 @@ import (
 
 // predictor follows an edit through the tree of instances.
 type predictor struct {
-	renderer template.Renderer
-	source   *liveSource
-	edited   map[types.NamespacedName]*templates.Template // from the files, or rendered by an affected instance
-	inFiles  map[string]*templates.TemplateInstance
-	live     map[string]*templates.TemplateInstance
-	children map[string][]*templates.TemplateInstance
-	visited  map[string]bool
-	family   template.Family
-	now      time.Time
-	report   diffReport
+	renderer  template.Renderer
+	source    *liveSource
+	edited    map[types.NamespacedName]*templates.Template // from the files, or rendered by an affected instance
+	inFiles   map[string]*templates.TemplateInstance
+	live      map[string]*templates.TemplateInstance
+	children  map[string][]*templates.TemplateInstance
+	visited   map[string]bool
+	sensitive map[string]bool // instances that can pass a secret or random value to their children
+	family    template.Family
+	now       time.Time
+	report    diffReport
 
 	data       manifest.Set          // deleted by any instance
 	rendered   sets.Set[manifest.ID] // by the affected instances
@@ -40,9 +41,12 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, live 
 			renderer: r, source: source, edited: maps.Clone(edited.Templates), inFiles: byKey(edited.Instances), live: byKey(live),
 			children: byParent(live), visited: map[string]bool{}, report: diffReport{Instances: []instanceDiff{}}, now: now,
 			family:   template.NewFamily(live, func(i *templates.TemplateInstance) (manifest.Set, error) { return source.data(ctx, i) }),
-			rendered: sets.New[manifest.ID](),
+			rendered: sets.New[manifest.ID](), sensitive: map[string]bool{},
 		}
 		p.family.HandedOver = handedOver
+		for _, i := range live {
+			p.sensitive[i.Key()] = passesSecrets(i, i.Status.Random)
+		}
 		p.visitExisting(ctx, append(template.Roots(live), edited.Instances...), nil)
 		return p
 	}
@@ -114,33 +118,67 @@ func (p *predictor) visit(ctx context.Context, desired *templates.TemplateInstan
 		p.report.add(instanceDiff{Instance: key, Plan: templates.Plan{Unchanged: live.Status.Objects}})
 		return
 	}
-	after := p.renderer.Evaluate(ctx, p.source, t, desired, ancestors)
-	if after.Err != nil {
-		p.report.add(instanceDiff{Instance: key, Error: after.Err.Error(), AlreadyFailing: live.Status.Phase == templates.PhaseFailed})
+	after := p.evaluate(ctx, p.renderer, t, desired, ancestors)
+	d := instanceDiff{Instance: key, template: desired.TemplateKey()}
+	if err := p.plan(ctx, &d, t, live, after); err != nil {
+		d.Error = err.Error()
+		d.AlreadyFailing = live.Status.Phase == templates.PhaseFailed
+		p.report.add(d)
 		return
 	}
-	maps.Copy(p.rendered, after.OwnedIDs())
-	owned := p.source.owned(ctx, live)
-	_, partial := template.SplitPartial(after.Objects)
-	plan, obsolete, err := compare(owned, p.family.HandedOver, p.deployed(ctx, live, ancestors), after, t.Spec.IgnoreFields)
-	var releases manifest.Set
-	if err == nil {
-		releases, err = p.planPartial(ctx, &plan, live, after, t.Spec.IgnoreFields)
-	}
-	held := false
-	if err == nil {
-		held, err = p.planRemoval(&plan, live, sortedObjects(owned), obsolete, partial, releases)
-	}
-	if err != nil {
-		p.report.add(instanceDiff{Instance: key, Error: err.Error(), AlreadyFailing: live.Status.Phase == templates.PhaseFailed})
-		return
-	}
-	p.report.add(instanceDiff{Instance: key, Plan: plan, Suspended: desired.Spec.Suspend, PruneHeld: held})
+	p.report.add(d)
+	p.report.Random = append(p.report.Random, randomOf(after.Result)...)
 	maps.Copy(p.edited, after.Nested.Templates)
 	for _, child := range after.Nested.Instances {
 		p.visit(ctx, child, after.Path())
 	}
-	p.visitDeleted(ctx, plan)
+	p.visitDeleted(ctx, d.Plan)
+}
+
+// evaluate renders an instance. Below a sensitive ancestor it has no decoy, which masks all of its values.
+func (p *predictor) evaluate(ctx context.Context, r template.Renderer, t *templates.Template, instance *templates.TemplateInstance, ancestors []string) version {
+	result := r.Evaluate(ctx, p.source, t, instance, ancestors)
+	if passesSecrets(instance, result.Random.List()) {
+		p.sensitive[instance.Key()] = true
+	}
+	if result.Err != nil || slices.ContainsFunc(ancestors, func(key string) bool { return p.sensitive[key] }) {
+		return newVersion(result, nil)
+	}
+	return newVersion(result, r.Decoy(ctx, p.source, t, result))
+}
+
+func passesSecrets(instance *templates.TemplateInstance, random []templates.RandomFields) bool {
+	return template.ReadsSecrets(instance) || slices.ContainsFunc(random, func(f templates.RandomFields) bool {
+		return f.Kind == templates.KindTemplateInstance || f.Kind == templates.KindTemplate
+	})
+}
+
+// plan completes the diff of an instance, or returns why the instance would fail.
+func (p *predictor) plan(ctx context.Context, d *instanceDiff, t *templates.Template, live *templates.TemplateInstance, after version) error {
+	if after.Err != nil {
+		return after.Err
+	}
+	maps.Copy(p.rendered, after.OwnedIDs())
+	owned := p.source.owned(ctx, live)
+	before := p.deployed(ctx, live, after.Ancestors)
+	plan, obsolete, err := compare(owned, p.family.HandedOver, before.Result, after.Result, t.Spec.IgnoreFields)
+	if err != nil {
+		return err
+	}
+	releases, err := p.planPartial(ctx, &plan, live, after.Result, t.Spec.IgnoreFields)
+	if err != nil {
+		return err
+	}
+	_, partial := template.SplitPartial(after.Objects)
+	held, err := p.planRemoval(&plan, live, sortedObjects(owned), obsolete, partial, releases)
+	if err != nil {
+		return err
+	}
+	d.Plan = plan
+	d.values = describeChanges(plan.Changes, before, after)
+	d.Suspended = after.Instance.Spec.Suspend
+	d.PruneHeld = held
+	return nil
 }
 
 // planRemoval adds the obsolete objects of an instance to its plan, and reports whether the brake would hold them.
@@ -171,18 +209,18 @@ func (p *predictor) planRemoval(plan *templates.Plan, live *templates.TemplateIn
 
 // deployed renders an instance without the edit. The result is empty unless that render can be assumed to match what
 // the controller has applied.
-func (p *predictor) deployed(ctx context.Context, live *templates.TemplateInstance, ancestors []string) template.Result {
-	if summarize(live).Phase != templates.PhaseReady {
-		return template.Result{}
+func (p *predictor) deployed(ctx context.Context, live *templates.TemplateInstance, ancestors []string) version {
+	if summarize(live, waits{}).Phase != templates.PhaseReady {
+		return version{}
 	}
 	t, r := p.source.template(ctx, live.TemplateKey()), p.renderer
 	if t == nil || t.Spec.Sync == templates.SyncOnce {
-		return template.Result{}
+		return version{}
 	}
 	if charts, ok := r.Charts.(localCharts); ok {
 		r.Charts = charts.fallback // --chart is part of the edit
 	}
-	return r.Evaluate(ctx, p.source, t, live, ancestors)
+	return p.evaluate(ctx, r, t, live, ancestors)
 }
 
 // visitDeleted plans the teardown of the instances that plan deletes.
@@ -191,7 +229,8 @@ func (p *predictor) visitDeleted(ctx context.Context, plan templates.Plan) {
 		key := c.Namespace + "/" + c.Name
 		isInstance := c.APIVersion == templates.GroupVersion.String() && c.Kind == templates.KindTemplateInstance
 		if c.Action == templates.ActionDelete && isInstance && p.live[key] != nil && p.enter(ctx, key) {
-			teardown, owned := instanceDiff{Instance: key}, sortedObjects(p.source.owned(ctx, p.live[key]))
+			teardown := instanceDiff{Instance: key, template: p.live[key].TemplateKey()}
+			owned := sortedObjects(p.source.owned(ctx, p.live[key]))
 			p.planRelease(ctx, &teardown.Plan, p.live[key], nil)
 			if _, err := p.planRemoval(&teardown.Plan, p.live[key], owned, owned, nil, nil); err != nil {
 				teardown.Error = err.Error()

@@ -29,10 +29,7 @@ func (p *predictor) planPartial(ctx context.Context, plan *templates.Plan, insta
 		if err != nil {
 			return nil, errors.New(after.Parameters.Redact(err.Error()))
 		}
-		fields := owner.Changed(live, merged.Object)
-		for i, field := range fields {
-			fields[i] = after.Parameters.Redact(field)
-		}
+		fields := redactAll(owner.Changed(live, merged.Object), after)
 		if len(fields) > 0 {
 			plan.Add(change(templates.ActionUpdate, want, fields))
 		} else {

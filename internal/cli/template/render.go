@@ -2,6 +2,7 @@ package template
 
 import (
 	"context"
+	"fmt"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -84,6 +85,7 @@ func runRender(ctx context.Context, a *cmdutil.App, r template.Renderer, o *rend
 	switch {
 	case !o.rbac:
 		err = printRendered(a, o.output, results, func() error { return writeYAML(a.Out.Raw, results) })
+		printRenderNotes(a.Err, results)
 	case len(failures) == 0: // otherwise the role would be incomplete, and applying it could revoke permissions
 		err = printRBAC(a, o.output, objects, results)
 	}
@@ -91,6 +93,31 @@ func runRender(ctx context.Context, a *cmdutil.App, r template.Renderer, o *rend
 		return err
 	}
 	return &ui.DetailedError{Fault: fault.New(fault.Invalid, "%d of %s failed", len(failures), display.Count(len(results), "instance")), Details: failures}
+}
+
+// printRenderNotes names the random fields, and the root instances that render nothing.
+func printRenderNotes(p *ui.Printer, results []template.Result) {
+	var random []templates.RandomFields
+	for _, result := range results {
+		random = append(random, randomOf(result)...)
+		if result.Err == nil && len(result.Objects) == 0 && len(result.Ancestors) == 0 {
+			p.Notef("%s renders no objects%s", result.Instance.Key(), describeEmptyInput(result))
+		}
+	}
+	printRandom(p, clusterFlags{}, random, false)
+}
+
+// describeEmptyInput names the first parameter that lists objects and found none, as the suffix of a message.
+func describeEmptyInput(result template.Result) string {
+	for _, p := range result.Instance.Spec.Parameters {
+		if p.ValueFrom == nil || p.ValueFrom.ObjectFieldRef == nil {
+			continue
+		}
+		if items, isList := result.Parameters.Values[p.Name].([]any); isList && len(items) == 0 {
+			return fmt.Sprintf(": parameter %q matches no %s in the input; pass them with -f", p.Name, p.ValueFrom.ObjectFieldRef.Kind)
+		}
+	}
+	return ""
 }
 
 func printRBAC(a *cmdutil.App, format cmdutil.Format, input manifest.Set, results []template.Result) error {

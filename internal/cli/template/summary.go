@@ -19,14 +19,18 @@ type summary struct {
 	Children []summary `json:"children,omitempty"`
 }
 
-func summarize(i *templates.TemplateInstance) summary {
+func summarize(i *templates.TemplateInstance, w waits) summary {
 	s := summary{
 		Namespace: i.Namespace, Name: i.Name, Template: i.Spec.TemplateRef.Name, Parent: i.Parent(),
 		Suspended: i.Spec.Suspend, TemplateInstanceStatus: i.Status,
 	}
-	if s.ObservedGeneration != i.Generation {
-		s.Phase, s.Message, s.Plan = templates.PhasePending, "waiting for the controller", nil
-		s.FailedObjects, s.Failures = 0, nil
+	if awaitsController(i) {
+		s.Phase = templates.PhasePending
+		s.Message = cmp.Or(w.reasons[i.Namespace], "waiting for the controller")
+		s.MessageRoutine = false
+		s.Plan = nil
+		s.FailedObjects = 0
+		s.Failures = nil
 	}
 	if i.DeletionTimestamp != nil {
 		s.Phase = templates.PhaseDeleting
@@ -35,6 +39,14 @@ func summarize(i *templates.TemplateInstance) summary {
 }
 
 func (s summary) key() string { return s.Namespace + "/" + s.Name }
+
+// notableMessage returns the message, unless it only repeats the phase and the number of objects.
+func (s summary) notableMessage() string {
+	if s.MessageRoutine {
+		return ""
+	}
+	return s.Message
+}
 
 // Ranks order instances by how much attention they need.
 const (
@@ -86,11 +98,12 @@ func byParent(all []*templates.TemplateInstance) map[string][]*templates.Templat
 
 // summarizeTree summarizes an instance and its descendants. It deletes visited entries from children, so that a cycle
 // cannot cause infinite recursion.
-func summarizeTree(i *templates.TemplateInstance, children map[string][]*templates.TemplateInstance) summary {
-	s, own := summarize(i), children[i.Key()]
+func summarizeTree(i *templates.TemplateInstance, children map[string][]*templates.TemplateInstance, w waits) summary {
+	s := summarize(i, w)
+	own := children[i.Key()]
 	delete(children, i.Key())
 	for _, child := range own {
-		s.Children = append(s.Children, summarizeTree(child, children))
+		s.Children = append(s.Children, summarizeTree(child, children, w))
 	}
 	sortFailuresFirst(s.Children)
 	return s

@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -25,3 +26,10 @@ tenant. render and test work offline; the other commands use your kubeconfig.`,
 
 // invalid reports an error in the user's files or templates.
 func invalid(err error) error { return fault.New(fault.Invalid, "%s", err).WithCause(err) }
+
+// printHints skips empty hints.
+func printHints(p *ui.Printer, hints ...string) {
+	for _, hint := range ui.NonEmpty(hints...) {
+		p.Message(ui.Style(ui.Normal, "hint:"), hint)
+	}
+}

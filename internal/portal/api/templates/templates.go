@@ -13,6 +13,7 @@ import (
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
@@ -110,8 +111,14 @@ func document(i *templatesv1.TemplateInstance) apitype.TemplateInstance {
 		TemplateInstanceSummary: apitype.TemplateInstanceSummary{
 			Name: i.Name, Template: i.Spec.TemplateRef.Name, Parent: strings.TrimPrefix(i.Parent(), i.Namespace+"/"),
 			Phase: string(cmp.Or(status.Phase, templatesv1.PhasePending)), Message: status.Message, Objects: status.Objects,
+			MessageRoutine: status.MessageRoutine,
 		},
 		Namespace: i.Namespace, Outputs: []apitype.TemplateOutput{}, OutputsOmitted: status.OutputsOmitted,
+		AppliedObjects: status.AppliedObjects, AppliedObjectsOmitted: status.AppliedObjectsOmitted, RandomOmitted: status.RandomOmitted,
+	}
+	for _, fields := range status.Random {
+		id := manifest.ID{Kind: fields.Kind, Namespace: fields.Namespace, Name: fields.Name}
+		out.Random = append(out.Random, apitype.TemplateRandomFields{Object: id.String(), Kept: fields.Kept, Unkept: fields.Unkept})
 	}
 	if held := status.HeldPrune; held != nil {
 		out.HeldDeletions = held.Count + held.Nested

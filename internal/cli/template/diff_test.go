@@ -1,0 +1,133 @@
+package template
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"fmt"
+	"strings"
+	"testing"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+func TestDiff_ThousandTenantsFitTwentyRows(t *testing.T) {
+	t.Parallel()
+	// A # stands for the tenant's number.
+	for _, test := range []struct{ name, pods, want string }{
+		{"tenant", "10", "  update  ResourceQuota/tenant in 1000 namespaces  hard.pods 10 → 20\n"},
+		{"quota-#", "10", "  update  ResourceQuota/ns-0/quota-0 and 999 more  hard.pods 10 → 20\n"},
+		{"tenant", "10#", "  update  … and 995 more with other changes\n"},
+	} {
+		var report diffReport
+		for i := range 1000 {
+			numbered := func(text string) string { return strings.ReplaceAll(text, "#", fmt.Sprint(i)) }
+			quota := func(pods string) version {
+				objects := manifest.Set{{Tree: map[string]any{
+					"apiVersion": "v1", "kind": "ResourceQuota",
+					"metadata": map[string]any{"name": numbered(test.name), "namespace": numbered("ns-#")},
+					"spec":     map[string]any{"hard": map[string]any{"pods": numbered(pods)}},
+				}}}
+				return newVersion(template.Result{Objects: objects}, objects)
+			}
+			before := quota(test.pods)
+			after := quota("20")
+			live := map[manifest.ID]manifest.Object{before.Objects[0].QualifiedID().Unversioned(): before.Objects[0]}
+			plan, _, err := compare(live, nil, before.Result, after.Result, nil)
+			check(t, err)
+			report.add(instanceDiff{
+				Instance: numbered("zaentrum/tenant-#"), Plan: plan,
+				template: client.ObjectKey{Name: "tenant"}, values: describeChanges(plan.Changes, before, after),
+			})
+		}
+		var out strings.Builder
+		report.print(&ui.Printer{Writer: &out, Redactor: ui.NewRedactor(), Width: 80}, clusterFlags{}, false)
+		rows := 1 // the cluster's name
+		for line := range strings.Lines(out.String()) {
+			rows += 1 + (ui.Width(line)-1)/80
+		}
+		t.Logf("%d rows:\n%s", rows, out.String())
+		if rows > 20 || !strings.Contains(out.String(), test.want) {
+			t.Errorf("want at most 20 rows, with %q", test.want)
+		}
+	}
+}
+
+func TestDescribeValues_ShowsALateDifference(t *testing.T) {
+	t.Parallel()
+	prefix := strings.Repeat("é", 500)
+	if got := describeValues(prefix+"old", prefix+"new"); !strings.Contains(got, "éold → …é") || !strings.HasSuffix(got, "énew") {
+		t.Errorf("got %s", got)
+	}
+}
+
+// The edit changes v1 to v2 in every field.
+const secretTemplates = `apiVersion: templates.zaentrum.io/v1alpha1
+kind: Template
+metadata: {name: login}
+spec:
+  parameters: [{name: p}]
+  gotemplate: |
+    {{- $p := .parameters.p }}
+    apiVersion: v1
+    kind: ConfigMap
+    metadata: {name: login}
+    data:
+      encoded: {{ print $p "-v1" | b64enc }}
+      hash: {{ sha256sum $p }}-v1
+      literal: {{ $p }}-v1
+      part: {{ trunc 6 $p }}-v1
+      plain: plain-v1
+      random: {{ randAlpha 9 }}-v1
+    ---
+    {apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {fixed: hidden-v1, key: {{ randAlpha 9 }}-v1}}
+    ---
+    apiVersion: templates.zaentrum.io/v1alpha1
+    kind: TemplateInstance
+    metadata: {name: login-child}
+    spec: {templateRef: {name: login-child}, parameters: [{name: p, value: {{ trunc 6 $p }}-v1}]}
+---
+apiVersion: templates.zaentrum.io/v1alpha1
+kind: Template
+metadata: {name: login-child}
+spec:
+  parameters: [{name: p}]
+  gotemplate: "{apiVersion: v1, kind: ConfigMap, metadata: {name: login-child}, data: {p: {{ .parameters.p }}-v1}}"
+---
+apiVersion: templates.zaentrum.io/v1alpha1
+kind: TemplateInstance
+metadata: {name: login}
+spec: {templateRef: {name: login}, parameters: [{name: p, valueFrom: {secretKeyRef: {name: canary, key: k}}}]}
+`
+
+// checkDiffMasksSecrets is a part of TestClusterCommands.
+func checkDiffMasksSecrets(t *testing.T, c client.Client, kubeconfig string) {
+	const canary = "c4n4ry-s3cret-value"
+	input := secretTemplates + "---\n{apiVersion: v1, kind: Secret, metadata: {name: canary}, stringData: {k: " + canary + "}}"
+	run(t, input, "render -f -").expect(t, 0, "no longer follow the parameters Secret/default/login: key", "kubectl patch secret login")
+	fakeController(t, c, input)
+	diff := func(input, flags string) outcome {
+		t.Helper()
+		got := run(t, strings.ReplaceAll(input, "-v1", "-v2"), "diff -f - "+flags+kubeconfig).expect(t, 0)
+		encode := func(text string) string { return base64.StdEncoding.EncodeToString([]byte(text)) }
+		for _, secret := range []string{canary, encode(canary), fmt.Sprintf("%x", sha256.Sum256([]byte(canary))), "hidden", encode("hidden"), "sha256:"} {
+			if strings.Contains(got.stdout+got.stderr, secret[:6]) {
+				t.Errorf("the diff reveals %s:\n%s%s", secret, got.stdout, got.stderr)
+			}
+		}
+		return got
+	}
+	diff(secretTemplates, "--all").expect(t, 0, "data.hash changed (masked)", "data.plain plain-v1 → plain-v2 data.random changed (masked)",
+		"Secret/zaentrum/login data.fixed changed (masked) update TemplateInstance", "Secret/zaentrum/login: key", "ConfigMap/zaentrum/login: data.random")
+	diff(secretTemplates, "-o json")
+	diff(strings.Split(secretTemplates, "\n---\n")[1], "").expect(t, 0, "data.p changed (masked)")
+
+	t.Log("the live values of a failed instance are masked, even if the edit no longer reads the Secret")
+	updateStatus(t, c, "login", func(i *templates.TemplateInstance) { i.Status.Phase = templates.PhaseFailed })
+	public := strings.Replace(secretTemplates, "valueFrom: {secretKeyRef: {name: canary, key: k}}", "value: public", 1)
+	diff(public, "").expect(t, 0, "data.literal (masked) → public-v2")
+}

@@ -1,0 +1,155 @@
+package template
+
+import (
+	"encoding/json"
+	"reflect"
+	"slices"
+	"strings"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	addonplan "zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
+	"zaentrum.io/zae/internal/values"
+)
+
+const (
+	masked = "(masked)"
+	// maxValue limits a printed value, in characters.
+	maxValue = 120
+)
+
+// version is an instance before or after an edit. Its objects are indexed by unversioned ID.
+type version struct {
+	template.Result
+	objects map[manifest.ID]map[string]any
+	// decoys are the objects with other secrets and random values. A value is printed only if its decoy has it too.
+	decoys map[manifest.ID]map[string]any
+}
+
+func newVersion(result template.Result, decoy manifest.Set) version {
+	return version{result, template.StoredByID(result.Objects), template.StoredByID(decoy)}
+}
+
+// describeChanges returns the described fields of the changes, by index.
+func describeChanges(changes []templates.Change, before, after version) map[int][]string {
+	out := map[int][]string{}
+	for i, c := range changes {
+		if len(c.Fields) > 0 {
+			id := manifest.ID{APIVersion: c.APIVersion, Kind: c.Kind, Namespace: c.Namespace, Name: c.Name}
+			out[i] = describeFields(id.Unversioned(), c.Fields, before, after)
+		}
+	}
+	return out
+}
+
+// describeFields returns "path old → new" for each changed field of an object. Only values that the template renders are
+// printed, so without a render from before the edit, the old ones are masked.
+func describeFields(id manifest.ID, fields []string, before, after version) []string {
+	desired := after.objects[id]
+	current, rendered := before.objects[id]
+	currentDecoy := before.decoys[id]
+	if !rendered {
+		current = outline(desired)
+		currentDecoy = current
+	}
+	changes := apply.ChangedValues(current, desired)
+	decoyChanges := apply.ChangedValues(currentDecoy, after.decoys[id])
+
+	var out []string
+	for _, path := range fields {
+		name := addonplan.SummarizeFields([]string{path}, 0)[0]
+		change, found := changes[path]
+		if !found { // the path is redacted, or is that of a live list
+			out = append(out, name)
+			continue
+		}
+		secret := holdsSecrets(current, path) || holdsSecrets(desired, path)
+		format := func(value, decoy any) string {
+			if value == nil {
+				return "(none)"
+			}
+			if secret || !reflect.DeepEqual(value, decoy) || containsSecret(value, before.Result, after.Result) {
+				return masked
+			}
+			return formatValue(value)
+		}
+		from := masked
+		if rendered {
+			from = format(change.From, decoyChanges[path].From)
+		}
+		out = append(out, name+" "+describeValues(from, format(change.To, decoyChanges[path].To)))
+	}
+	return out
+}
+
+// holdsSecrets reports whether a field is the data of a Secret, or belongs to an instance with sensitive parameters.
+func holdsSecrets(tree map[string]any, path string) bool {
+	if object.IsSecret(tree) {
+		return strings.HasPrefix(path, "data")
+	}
+	_, sensitive := values.Get(tree, []string{"metadata", "annotations", templates.AnnotationSensitiveParameters})
+	return sensitive && strings.HasPrefix(path, "spec.parameters")
+}
+
+// outline returns the nested maps of a tree without their other values.
+func outline(tree map[string]any) map[string]any {
+	out := map[string]any{}
+	for key, value := range tree {
+		if fields := object.Map(value); fields != nil {
+			out[key] = outline(fields)
+		}
+	}
+	return out
+}
+
+// containsSecret finds the secrets that a decoy does not alter, such as numbers and keys.
+func containsSecret(value any, results ...template.Result) bool {
+	texts := append(values.Strings([]any{value}), formatValue(value))
+	return !slices.Equal(redactAll(texts, results...), texts)
+}
+
+// redactAll masks the secret parameters of the results.
+func redactAll(texts []string, results ...template.Result) []string {
+	texts = slices.Clone(texts)
+	for i := range texts {
+		for _, result := range results {
+			texts[i] = result.Parameters.Redact(texts[i])
+		}
+	}
+	return texts
+}
+
+// formatValue returns a single word as it is, and anything else as JSON.
+func formatValue(value any) string {
+	if text, _ := value.(string); text != "" && !strings.ContainsAny(text, " \t\r\n") {
+		return text
+	}
+	var out strings.Builder
+	encoder := json.NewEncoder(&out)
+	encoder.SetEscapeHTML(false)
+	_ = encoder.Encode(value) // it was decoded from JSON
+	return strings.TrimSpace(out.String())
+}
+
+// describeValues cuts long values so that their first difference is visible.
+func describeValues(from, to string) string {
+	if from == masked && to == masked {
+		return "changed " + masked
+	}
+	const context = maxValue / 4
+	before := []rune(from)
+	after := []rune(to)
+	common := 0
+	for common < min(len(before), len(after)) && before[common] == after[common] {
+		common++
+	}
+	if max(len(before), len(after)) > maxValue && common > context {
+		from = "…" + string(before[common-context:])
+		to = "…" + string(after[common-context:])
+	}
+	return display.TruncateRunes(from, maxValue) + " → " + display.TruncateRunes(to, maxValue)
+}
