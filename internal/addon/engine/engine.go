@@ -68,8 +68,8 @@ type Request struct {
 	Generated Generator
 	// Random is the stored record of the random fields.
 	Random random.Record
-	// LiveSecrets, if set, reads the fields that have or had a random part.
-	LiveSecrets FieldReader
+	// LiveFields, if set, reads the fields that have or had a random part.
+	LiveFields FieldReader
 	// Verbatim includes the chart's own message in template errors. It can quote secrets, so the operator never sets
 	// it.
 	Verbatim bool

@@ -18,8 +18,8 @@ import (
 // FieldReader returns the deployed values of those fields whose objects the addon owns or adopts.
 type FieldReader func(context.Context, []random.Field) (map[random.Field]string, error)
 
-// SecretsOf returns the FieldReader of an addon. adopt is the value of its annotation zaentrum.io/adopt.
-func (e *Engine) SecretsOf(owner apply.Owner, adopt string) FieldReader {
+// FieldsOf returns the FieldReader of an addon. adopt is the value of its annotation zaentrum.io/adopt.
+func (e *Engine) FieldsOf(owner apply.Owner, adopt string) FieldReader {
 	owner.Adopt = parseAdopt(adopt)
 	return func(ctx context.Context, fields []random.Field) (map[random.Field]string, error) {
 		var ids []manifest.ID
@@ -39,10 +39,10 @@ func (e *Engine) SecretsOf(owner apply.Owner, adopt string) FieldReader {
 }
 
 func (r Request) readFields(ctx context.Context, fields []random.Field) (map[random.Field]string, error) {
-	if len(fields) == 0 || r.LiveSecrets == nil {
+	if len(fields) == 0 || r.LiveFields == nil {
 		return map[random.Field]string{}, nil
 	}
-	return r.LiveSecrets(ctx, fields)
+	return r.LiveFields(ctx, fields)
 }
 
 // renderWithKeys renders with the recorded keys, and compares them with the deployed ones. A key that is deployed but not

@@ -59,7 +59,7 @@ func (d *fakeDeployment) setChart(tb testing.TB, template string) {
 func (d *fakeDeployment) apply(tb testing.TB, spec map[string]any) *engine.Checked {
 	tb.Helper()
 	checked, err := (&engine.Engine{Fetch: d, Worker: d.worker}).Check(tb.Context(), engine.Request{
-		Name: "vault", Namespace: "zaentrum", Platform: values.DefaultPlatform(), Spec: spec, Random: d.record, LiveSecrets: d.readFields,
+		Name: "vault", Namespace: "zaentrum", Platform: values.DefaultPlatform(), Spec: spec, Random: d.record, LiveFields: d.readFields,
 	})
 	if err != nil {
 		tb.Fatal(err)

@@ -91,7 +91,7 @@ func planOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 		o.plan.Warnings = append(o.plan.Warnings, lost)
 	}
 	o.plan.Warnings = append(o.plan.Warnings, ignoredVersionWarning(a, p.Chart.Facts)...)
-	o.plan.Warnings = append(o.plan.Warnings, unknownKeyWarnings(a, o.plan)...)
+	o.plan.Warnings = append(o.plan.Warnings, unknownKeyWarnings(a, o.plan, p.LeakedInputs)...)
 	addPolicyEffects(a, p)
 	o.noteInheritedRoute(a, p.Checked)
 	p.CompareWithKept(o.plan)

@@ -282,7 +282,7 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	return engine.Request{
 		Name: a.Name, Namespace: a.Namespace, Chart: src, Platform: platform, Jobs: a.Status.Jobs, Components: a.Status.Components,
 		Spec: spec, From: from.from, FromErrors: from.problems, Generated: r.generator(a, known),
-		Random: record, LiveSecrets: r.engine.SecretsOf(owner(a), a.Annotations[v1alpha1.AnnotationAdopt]),
+		Random: record, LiveFields: r.engine.FieldsOf(owner(a), a.Annotations[v1alpha1.AnnotationAdopt]),
 		DeployedDigest: cmp.Or(a.Status.LastAppliedChart, &v1alpha1.AppliedChart{}).Digest,
 		Adopt:          a.Annotations[v1alpha1.AnnotationAdopt], UID: a.UID, Workloads: workloads, Annotations: a.Annotations,
 		Route: a.DesiredRoute().Inherit(kept), KeptRoute: kept, KeptRevision: inherited.RevisionBefore(a.UID), Apps: r.apps,

@@ -39,8 +39,9 @@ func plainValues(a *v1alpha1.ZaentrumAddon) (map[string]any, error) {
 
 const maxUnknownKeys = 20
 
-// unknownKeyWarnings reports the keys in the spec that the chart does not declare, which are usually typos.
-func unknownKeyWarnings(a *v1alpha1.ZaentrumAddon, p *v1alpha1.Plan) (warnings []string) {
+// unknownKeyWarnings reports the keys in the spec that the chart does not declare, which are usually typos. It
+// skips the rendered ones.
+func unknownKeyWarnings(a *v1alpha1.ZaentrumAddon, p *v1alpha1.Plan, rendered []string) (warnings []string) {
 	tree, _ := plainValues(a) // buildRequest reports the error
 	tree = values.CloneTree(tree)
 	for _, src := range a.Spec.ValuesFrom {
@@ -56,6 +57,9 @@ func unknownKeyWarnings(a *v1alpha1.ZaentrumAddon, p *v1alpha1.Plan) (warnings [
 		return nil
 	}
 	for _, key := range schema.UnknownKeys(tree) {
+		if slices.Contains(rendered, key) {
+			continue
+		}
 		warnings = append(warnings, key+" is not in the chart's schema or values.yaml, and may have no effect")
 	}
 	return display.LimitLines(warnings, maxUnknownKeys)
