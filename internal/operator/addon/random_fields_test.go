@@ -108,13 +108,19 @@ kind: ConfigMap
 metadata: {name: keys}
 data:
   copy: {{ quote $key }}
+  input: {{ quote .Values.undeclared }}
   own: {{ randAlpha 20 }}
   unkept: {{ tpl "{{ randAlpha 20 }}" . }}
 ---
 `+setupJob)
 	a := h.addon("notes", "notes", "1.0.0")
 	a.Spec.Values = rawValues(`{"job":true,"tag":1}`)
+	input := h.secret("zaentrum-addon-notes-input", "notes", map[string]string{"key": "an-exposed-input"})
+	a.Spec.ValuesFrom = []v1alpha1.ValuesSource{{Kind: v1alpha1.ValuesFromSecret, Name: input.Name, ValuesKey: "key", TargetPath: "undeclared"}}
 	a = h.create(a, v1alpha1.PhaseReady)
+	if warnings := fmt.Sprint(a.Status.Plan.Warnings); !strings.Contains(warnings, "undeclared is exposed") || strings.Contains(warnings, "undeclared is not") {
+		t.Errorf("got the warnings %s, want the input to be exposed but not unused", warnings)
+	}
 	const exposed = "ConfigMap/keys: the random key of Secret/notes KEY is exposed outside a Secret's data (data.copy)"
 	if !slices.Contains(a.Status.Plan.Warnings, exposed) {
 		t.Errorf("got the warnings %q, want %q", a.Status.Plan.Warnings, exposed)

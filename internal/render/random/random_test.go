@@ -387,6 +387,7 @@ func FuzzRecord(f *testing.F) {
 	f.Fuzz(func(t *testing.T, entry string) {
 		k := *original
 		k.State.Record = random.Record{".random.s_a": entry, ".random.last-render": entry}
+		k.State.Live = map[random.Field]string{field("a"): entry}
 		if objects, _, errs := k.Render(t.Context()); (len(errs) == 0) == (len(objects) == 0) {
 			t.Errorf("got %d objects and the errors %v", len(objects), errs)
 		}
