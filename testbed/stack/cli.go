@@ -10,7 +10,6 @@ import (
 	"os/exec"
 	"regexp"
 	"strings"
-	"sync"
 )
 
 // Result is the outcome of a CLI command.
@@ -30,7 +29,8 @@ type Call struct {
 	Args  []string
 	Env   []string // added to Stack.Env
 	Stdin string
-	// Echo, if set, receives stdout and stderr as they are written.
+	// Echo, if set, receives stdout and stderr as they are written. Only a shared pipe keeps their order, so
+	// Result.Stdout then has both.
 	Echo io.Writer
 }
 
@@ -42,8 +42,8 @@ func (s *Stack) Zae(ctx context.Context, c Call) (Result, error) {
 	var stdout, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
 	if c.Echo != nil {
-		both := &syncWriter{w: c.Echo}
-		cmd.Stdout, cmd.Stderr = io.MultiWriter(&stdout, both), io.MultiWriter(&stderr, both)
+		cmd.Stdout = io.MultiWriter(&stdout, c.Echo)
+		cmd.Stderr = cmd.Stdout
 	}
 	err := cmd.Run()
 	r := Result{Args: c.Args, Stdout: stdout.String(), Stderr: stderr.String(), Exit: cmd.ProcessState.ExitCode()}
@@ -52,17 +52,6 @@ func (s *Stack) Zae(ctx context.Context, c Call) (Result, error) {
 		return r, err
 	}
 	return r, nil
-}
-
-type syncWriter struct {
-	mu sync.Mutex
-	w  io.Writer
-}
-
-func (l *syncWriter) Write(p []byte) (int, error) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.w.Write(p)
 }
 
 var userCode = regexp.MustCompile(`\b[A-Z0-9]{4}-[A-Z0-9]{4}\b`)
