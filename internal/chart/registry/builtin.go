@@ -85,7 +85,7 @@ func (f *Fetcher) fetchWithoutRegistry(req request) (*chart.Archive, outcome, er
 			return nil, failed, builtin.noSuchVersion(req.version)
 		}
 		if !found {
-			hint := "upload it with zae addon upgrade NAME --chart ./DIRECTORY"
+			hint := "upload it again: pass ./DIRECTORY to zae addon add, or to zae addon upgrade NAME --chart"
 			if chart.IsBuiltin(req.ref.String()) {
 				hint = "this release of zae does not include that chart; see: zae addon search"
 			}

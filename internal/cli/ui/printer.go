@@ -74,7 +74,7 @@ func (p *Printer) Printf(format string, args ...any) {
 
 // suggestedCommand matches the start of a suggested command that talks to a server.
 var suggestedCommand = lazy.Regexp(`\bzae addon (list\b|outdated\b|search\b|upgrade --all|backups?\b|restore\b|(plan|inputs) --addon |` +
-	`(add|adopt|auto-update|diff|discard|events|export|history|install|logs|open|refresh|remove|rerun|restart|resume|rollback|show|status|suspend|upgrade|values) [a-z0-9'])` +
+	`(add|adopt|auto-update|diff|discard|events|export|history|install|logs|open|refresh|remove|rerun|restart|resume|rollback|show|status|suspend|upgrade|values) [a-z0-9'.])` +
 	`|\bzae (service|capability) (list\b|(create|status|show) [a-z])`)
 
 // WithServerURL adds --url to the commands suggested in text, so that they reach the same server.
