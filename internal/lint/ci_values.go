@@ -121,6 +121,7 @@ func (l *linter) addInvalidCIValues(file string, problems values.Errors) {
 		if l.isAuthorValue(problem) {
 			continue // reported once, for the baseline
 		}
-		l.findings.add(report.Finding{Rule: "ci-refused", File: file, Path: problem.Path, Message: problem.String()}.At(doc.Position(strings.Split(problem.Path, "."))), explore.Always)
+		f := report.Finding{Rule: "ci-refused", File: file, Path: problem.Path, Message: problem.String()}
+		l.findings.add(f.At(doc.Position(strings.Split(problem.Path, "."))), explore.Always).failure = problem
 	}
 }

@@ -56,7 +56,7 @@ func (l *linter) fullyChecked(rule string) bool {
 	if slices.Contains(compare.Held, rule) && l.previous == nil {
 		return false
 	}
-	return l.rendered && l.omitted+l.omittedFiles+l.overruns == 0 && l.probedAll
+	return l.rendered && l.budget.complete() && l.probedAll
 }
 
 // parseConfig parses .zaelint.yaml strictly. Invalid entries are reported and have no effect.

@@ -27,8 +27,11 @@ func (l *linter) isDependencyValue(path []string) bool {
 }
 
 // reportsCall reports whether a discouraged call is a finding. In a dependency, comparing two renders shows whether a
-// call matters, except for the clock.
-func (l *linter) reportsCall(f report.Finding) bool {
+// call matters, except for the clock. varies is set if the template's output differs between renders.
+func (l *linter) reportsCall(f report.Finding, varies bool) bool {
+	if f.Rule == "random-function" && !varies {
+		return false // zae keeps the result, or it is unused
+	}
 	return f.Rule == "reads-clock" || !l.isInDependency(f.File)
 }
 

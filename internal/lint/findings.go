@@ -48,7 +48,7 @@ type entry struct {
 	values    *explore.ValueSet // values that reproduce a probe's finding
 	located   bool              // the position was found by rendering with markers
 	ignored   bool
-	failure   values.Error // the render error that the finding reports, if any
+	failure   values.Error // the render or schema error that the finding reports, if any
 	preamble  string       // the part of the message before that error
 }
 
@@ -122,6 +122,7 @@ func (l *linter) addLocated(f report.Finding, index int) *entry {
 
 // finish builds the report from the collected findings.
 func (l *linter) finish() *report.Report {
+	l.out.Renders = l.budget.renders
 	if l.space != nil {
 		l.out.Space = l.coverageSummary()
 	}
@@ -181,22 +182,9 @@ func (l *linter) coverageSummary() string {
 	if l.rejected > 0 {
 		text += fmt.Sprintf(" (%d rejected by the schema)", l.rejected)
 	}
-	var omitted []string
-	if l.rendered && !l.probedAll && len(l.space.Inputs) > 0 && l.remaining() < rendersPerProbe {
-		omitted = append(omitted, "edge-case strings and numbers")
-	}
-	if l.omittedFiles > 0 {
-		omitted = append(omitted, fmt.Sprintf("%d of the value sets in ci/", l.omittedFiles))
-	}
-	if l.omitted > 0 {
-		omitted = append(omitted, fmt.Sprintf("%d values and value pairs", l.omitted))
-	}
-	if len(omitted) == 0 {
-		return text
-	}
-	text += "; " + strings.Join(omitted, ", ") + " not checked"
-	if !l.opts.Exhaustive {
-		text += " (use --exhaustive)"
+	unprobed := l.rendered && !l.probedAll && len(l.space.Inputs) > 0
+	if omitted := l.budget.summary(unprobed); omitted != "" {
+		text += "; " + omitted
 	}
 	return text
 }

@@ -181,11 +181,6 @@ func fixes() map[string][]step {
 			{secret, "type: Opaque", "type: kubernetes.io/dockerconfigjson"},
 			{secret, "{{ .Values.registry | quote }}", `{{ dict "auths" (dict "registry.example.org" (dict "username" "puller" "password" .Values.registry)) | toJson | quote }}`},
 		}},
-		"random": {{
-			{schema, "", `{"$schema": "http://json-schema.org/draft-07/schema#", "type": "object",
-				"properties": {"password": {"type": "string", "writeOnly": true, "x-zaentrum-generate": "random-base64-32"}}}`},
-			{secret, "randAlphaNum 24", ".Values.password"},
-		}},
 		"unkept-random": {{
 			{schema, "", schemaOf(`"password": {"type": "string", "writeOnly": true, "x-zaentrum-generate": "random-hex-32"}`)},
 			{secret, `tpl "{{ randAlphaNum 24 }}" .`, ".Values.password"},

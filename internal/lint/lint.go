@@ -44,7 +44,7 @@ type Options struct {
 	Worker Worker
 	// Against is the previous version to compare with, or nil.
 	Against *chart.Archive
-	// MaxRenders limits the renders per chart; 0 selects the default. With 1, only the baseline is rendered.
+	// MaxRenders limits the renders per chart; 0 selects the default. The baseline and ci/ are always rendered.
 	MaxRenders int
 	// Exhaustive raises the default render limit and also combines the booleans of a chart without a schema. MaxRenders
 	// still applies.
@@ -91,8 +91,7 @@ type linter struct {
 	space    *explore.Space
 	previous *explore.Space // input space of the previous version, or nil
 	config   config
-	scaled   bool // the render limit was lowered because the chart is expensive to render
-	keyCost  int  // cost in renders of generating one private key; 0 unless the default limit applies
+	budget   budget
 
 	previousChart *worker.Chart
 
@@ -101,12 +100,7 @@ type linter struct {
 	rendered     bool          // some scenario renders
 	schemaErrors values.Errors // schema errors of the first scenario
 
-	expected      int // expected renders, for progress
-	pending       int // scenarios not yet rendered
 	rejected      int // scenarios that the schema rejects
-	omitted       int // values and pairs that no scenario covers
-	omittedFiles  int // files in ci/ that were not rendered
-	overruns      int // renders aborted at a resource limit
 	secretRenders int // renders with different secrets
 	auxiliary     int // scenarios that exist only to reproduce a finding
 
@@ -143,7 +137,7 @@ func (l *linter) run(ctx context.Context) error {
 		l.checkGuardrails(nil, true, explore.Always, l.platform)
 		return nil
 	}
-	l.setBudget(loaded)
+	l.budget = newBudget(l.opts, renderSize(loaded, l.checker.Defaults))
 	l.space = l.newSpace(ctx, l.checker.Schema, loaded, l.checker.Usage)
 	if l.opts.Against != nil {
 		if l.previous, err = l.loadPrevious(ctx); err != nil {
@@ -152,11 +146,13 @@ func (l *linter) run(ctx context.Context) error {
 		l.compareCharts()
 	}
 	base, err := l.checkScenarios(ctx)
-	if err == nil && base != nil && l.overruns < maxOverruns {
-		err = l.checkBaseline(ctx, base)
-	}
 	if err != nil {
 		return err
+	}
+	if base != nil && !l.budget.aborted() {
+		if err := l.checkBaseline(ctx, base); err != nil {
+			return err
+		}
 	}
 	return l.locateFindings(ctx)
 }

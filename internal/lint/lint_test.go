@@ -323,16 +323,20 @@ func TestCheck_StopsAfterOverruns(t *testing.T) {
 		t.Fatal(err)
 	}
 	files = append(files, chart.File{Name: "values.schema.json", Data: []byte(`{"properties": {"mode": {"enum": ["a", "b", "c", "d", "e", "f"]}}}`)})
+	files = append(files, chart.File{Name: "ci/a-values.yaml", Data: []byte("mode: a")}, chart.File{Name: "ci/b-values.yaml", Data: []byte("mode: b")})
 	archive, err := chart.Repack("memory", files)
 	if err != nil {
 		t.Fatal(err)
 	}
 	pool := workertest.Pool(t, worker.Options{Limits: worker.Limits{CPU: time.Minute, Wall: 5 * time.Minute}}) // only the memory limit can trigger
 	rep := check(t, pool, lint.Source{Label: "memory", Archive: archive}, lint.Options{})
-	if rep.Renders != 2 || !strings.Contains(rep.Space, "5 values and value pairs not checked") {
+	if rep.Renders != 2 || !strings.Contains(rep.Space, "1 of the value sets in ci/, 6 values and value pairs not checked") {
 		t.Errorf("%s", rep.Space)
 	}
-	if n := len(rep.Findings); n != 2 || rep.Count(rules.Error) != 1 { // the overrun and input-unused
+	if !slices.ContainsFunc(rep.Findings, func(f report.Finding) bool { return f.Rule == "not-rendered" && f.File == "ci/b-values.yaml" }) {
+		t.Errorf("the skipped file is not named:\n%s", lines(rep))
+	}
+	if n := len(rep.Findings); n != 3 || rep.Count(rules.Error) != 1 { // also the overrun and input-unused
 		t.Errorf("findings:\n%s", lines(rep))
 	}
 }

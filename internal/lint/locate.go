@@ -14,15 +14,9 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// maxLocateRenders limits the renders spent on locating findings.
-const maxLocateRenders = 8
-
 // locateFindings maps findings about rendered output to template lines by rendering again with markers.
 func (l *linter) locateFindings(ctx context.Context) error {
-	left := maxLocateRenders
-	if l.scaled {
-		left = min(left, l.opts.MaxRenders/3)
-	}
+	left := l.budget.locateRenders()
 	for _, named := range []bool{true, false} {
 		batches := l.unlocated()
 		batches = batches[:min(len(batches), left)]

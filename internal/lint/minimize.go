@@ -120,7 +120,7 @@ func (n *minimizer) reproduces(ctx context.Context, e *entry, settings []explore
 	if known {
 		return slices.Contains(e.scenarios, at), nil
 	}
-	if n.remaining() <= n.keep || n.overruns >= maxOverruns {
+	if !n.budget.allows(n.keep + 1) {
 		return false, nil
 	}
 	at = n.addScenario(r)

@@ -50,7 +50,7 @@ func (l *linter) checkPortability(ctx context.Context, vals explore.ValueSet) er
 func (l *linter) checkReleaseName(ctx context.Context, base *worker.Result, vals explore.ValueSet) error {
 	primary := manifest.ID{APIVersion: "v1", Kind: "Service", Name: l.primary()}
 	service, found := base.Objects.Find(primary)
-	if l.remaining() < 1 || !found || !strings.Contains(l.Text[service.Source], "elease") && !l.helpersReadRelease() {
+	if !l.budget.allows(1) || !found || !strings.Contains(l.Text[service.Source], "elease") && !l.helpersReadRelease() {
 		return nil // nothing depends on the name
 	}
 	result, _, err := l.runJob(ctx, l.src.Archive, vals.Job("zs-other-name", l.platform))

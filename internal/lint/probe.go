@@ -68,7 +68,7 @@ func (l *linter) runProbes(ctx context.Context) error {
 	for _, v := range l.coverage {
 		maps.Copy(left, v.fields)
 	}
-	for n := 0; n < maxProbed && len(left) > 0 && l.remaining() >= rendersPerProbe && l.overruns < maxOverruns; n++ {
+	for n := 0; n < maxProbed && len(left) > 0 && l.budget.allows(rendersPerProbe); n++ {
 		best, bestCount := 0, 0
 		for i, v := range l.coverage {
 			if shows := overlap(v.fields, left); shows > bestCount {

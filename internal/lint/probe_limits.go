@@ -183,7 +183,7 @@ type trialProbe struct {
 
 // run applies all trials at once, then one at a time if rendering fails.
 func (p *trialProbe) run(ctx context.Context, rule, cause string, trials []trial) error {
-	if len(trials) == 0 || p.remaining() < 1 {
+	if len(trials) == 0 || !p.budget.allows(1) {
 		return nil
 	}
 	problems, err := p.renderTrials(ctx, rule, cause, trials)
@@ -195,7 +195,7 @@ func (p *trialProbe) run(ctx context.Context, rule, cause string, trials []trial
 		return nil
 	}
 	for i, t := range trials {
-		if i >= maxRetries || p.remaining() < 1 || p.overruns >= maxOverruns {
+		if i >= maxRetries || !p.budget.allows(1) {
 			break
 		}
 		problems, err := p.renderTrials(ctx, rule, cause, []trial{t})

@@ -256,7 +256,7 @@ func (p *quotingProbe) isolateFailure(ctx context.Context, slots []slot, others 
 	for _, s := range slots {
 		text, ok := others[s.text]
 		narrowed := class == anyClass && !strings.HasPrefix(text, specialChars) // the schema already constrains it
-		if !ok || narrowed || p.probed[s.path] || tried == maxRetries || p.remaining() < 1 {
+		if !ok || narrowed || p.probed[s.path] || tried == maxRetries || !p.budget.allows(1) {
 			continue
 		}
 		alone := p.values.Replace(map[string]string{s.text: text})

@@ -46,7 +46,7 @@ func (l *linter) probeZeroValues(ctx context.Context, r explore.Scenario) error 
 	left := maxRetries
 	var tryBatch func(subset []explore.Choice) error
 	tryBatch = func(subset []explore.Choice) error {
-		if len(subset) == 0 || l.remaining() < 1 || left == 0 || l.overruns >= maxOverruns {
+		if len(subset) == 0 || !l.budget.allows(1) || left == 0 {
 			return nil
 		}
 		left--

@@ -1,87 +1,46 @@
 package lint
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"fmt"
+	"slices"
 
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
-	"zaentrum.io/zae/internal/lint/static"
 	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/render/worker"
 )
 
-const (
-	maxRepairs   = 20 // invalid defaults to replace with samples
-	maxOverruns  = 2  // aborted renders before giving up, since each takes seconds
-	extraRenders = 2  // for the alternate platform and for another version
-	maxReserve   = 50 // renders reserved for checkBaseline
+// maxRepairs limits the invalid defaults that are replaced with samples.
+const maxRepairs = 20
 
-	minRenders        = 12        // default limit for the largest charts
-	exhaustiveRenders = 5000      // limit with Options.Exhaustive
-	budgetBytes       = 5 << 20   // default limit on chart size multiplied by the number of renders
-	keyBytes          = 512 << 10 // template size that takes as long to render as one private key to generate
-)
-
-// setBudget chooses the render limit. Render time is roughly proportional to the size of the templates, defaults and
-// schema. Using size instead of a timer gives the same findings on every machine.
-func (l *linter) setBudget(c *chart.Chart) {
-	switch {
-	case l.opts.MaxRenders > 0:
-	case l.opts.Exhaustive:
-		l.opts.MaxRenders = exhaustiveRenders
-	default:
-		size := 1 + len(fmt.Sprint(l.checker.Defaults)) + len(c.Schema)/2
-		for _, s := range render.Sources(c) {
-			size += len(s.Text)
-		}
-		l.opts.MaxRenders = min(max(budgetBytes/size, minRenders), DefaultMaxRenders)
-		l.scaled = l.opts.MaxRenders < DefaultMaxRenders
-		l.keyCost = 1 + l.opts.MaxRenders*keyBytes/budgetBytes
+// checkScenarios checks the defaults, the author's files, and as many derived scenarios as the budget allows. It returns
+// the first successful render, the baseline.
+func (l *linter) checkScenarios(ctx context.Context) (*worker.Result, error) {
+	base, others, err := l.checkDefaults(ctx)
+	if err != nil {
+		return nil, err
 	}
-}
-
-// chargeKeys lowers the default render limit for each key or certificate that a render generated.
-func (l *linter) chargeKeys(objects manifest.Set) {
-	for _, o := range objects {
-		for _, f := range l.checker.Calls(o.Source) {
-			if l.keyCost > 0 && static.GeneratesKey(f) {
-				l.opts.MaxRenders, l.scaled = max(l.opts.MaxRenders-l.keyCost, extraRenders+1), true
-			}
+	for _, scenario := range others {
+		if !l.budget.admit(scenario.File != "") {
+			l.skip(scenario)
+			continue
 		}
-	}
-}
-
-// checkScenarios checks as many scenarios as the budget allows. It returns the first successful render, the baseline.
-func (l *linter) checkScenarios(ctx context.Context) (base *worker.Result, err error) {
-	files := l.ciScenarios()
-	l.planScenarios(files)
-	for i := 0; i < len(l.scenarios); i++ {
-		if l.overruns >= maxOverruns || l.scaled && l.out.Renders >= l.opts.MaxRenders {
-			for _, skipped := range l.scenarios[i:] {
-				l.omitted += max(len(l.space.Settings(skipped)), 1)
-			}
-			l.scenarios = l.scenarios[:i]
-			break
-		}
-		l.pending = len(l.scenarios) - i - 1
-		result, err := l.checkScenario(ctx, i)
-		switch {
-		case err != nil:
+		index := l.addScenario(scenario)
+		result, err := l.checkScenario(ctx, index)
+		if err != nil {
 			return nil, err
-		case result != nil && base == nil:
-			base, l.baseline, l.rendered = result, i, true
-		case result == nil && l.scenarios[i].Batch:
-			l.omitted += len(l.space.Settings(l.scenarios[i])) // one value's failure hides the others
-		case result == nil && i == 0 && l.opts.MaxRenders > 1 && len(l.space.Overrides) < maxRepairs && l.space.Repair(l.schemaErrors, l.Files):
-			l.planScenarios(files)
-			l.schemaErrors, l.rejected, i = nil, 0, -1 // start over
+		}
+		if result == nil && scenario.Batch {
+			l.skip(scenario) // one value's failure hides the others
+		}
+		if result != nil && base == nil {
+			base = result
+			l.baseline = index
 		}
 	}
+	l.rendered = base != nil
 	if base == nil {
 		l.addNotRendered()
 		l.checkGuardrails(nil, true, explore.Always, l.platform)
@@ -89,15 +48,39 @@ func (l *linter) checkScenarios(ctx context.Context) (base *worker.Result, err e
 	return base, nil
 }
 
-// planScenarios chooses the scenarios, reserving part of the budget for checkBaseline.
-func (l *linter) planScenarios(files []explore.Scenario) {
-	room := l.opts.MaxRenders - min(max(extraRenders, l.opts.MaxRenders/3), maxReserve)
-	if l.scaled && len(files) > room/2 {
-		files, l.omittedFiles = files[:room/2], len(files)-room/2
+// checkDefaults checks the first scenario, and replaces the defaults that the schema rejects with samples. It also
+// returns the other scenarios, which depend on those repairs.
+func (l *linter) checkDefaults(ctx context.Context) (*worker.Result, []explore.Scenario, error) {
+	files := l.ciScenarios()
+	for {
+		derived, omitted := l.space.Scenarios(l.budget.scenarioRoom(len(files)))
+		others := slices.Concat(files, derived[1:])
+		l.budget.plan(len(others), omitted)
+		l.scenarios = []explore.Scenario{derived[0]}
+		l.schemaErrors = nil
+		l.rejected = 0
+		result, err := l.checkScenario(ctx, 0)
+		if err != nil {
+			return nil, nil, err
+		}
+		mayRepair := result == nil && l.budget.allowsRepair() && len(l.space.Overrides) < maxRepairs
+		if !mayRepair || !l.space.Repair(l.schemaErrors, l.Files) {
+			return result, others, nil
+		}
 	}
-	l.scenarios, l.omitted = l.space.Scenarios(max(room-len(files), 1))
-	l.scenarios = append(l.scenarios, files...)
-	l.expected = min(len(l.scenarios)+extraRenders, l.opts.MaxRenders)
+}
+
+// skip records a scenario that was not checked.
+func (l *linter) skip(scenario explore.Scenario) {
+	if scenario.File == "" {
+		l.budget.skipValues(max(len(l.space.Settings(scenario)), 1))
+		return
+	}
+	l.budget.skipFile()
+	l.findings.add(report.Finding{
+		Rule: "not-rendered", File: scenario.File, Message: "the file was not rendered, because earlier renders were aborted",
+		Fix: "Correct the render-fails finding, and run lint again.",
+	}, explore.Always)
 }
 
 // addScenario appends a scenario and returns its index.
@@ -131,8 +114,9 @@ func (l *linter) checkScenario(ctx context.Context, index int) (*worker.Result, 
 // checkTemplates reports the renderer's notes, and discouraged calls in the templates that produced an object.
 func (l *linter) checkTemplates(result *worker.Result, index int) {
 	for _, o := range result.Objects {
+		varies := slices.ContainsFunc(result.Warnings, func(v render.Variation) bool { return v.Source == o.Source && v.Cause != render.ReadsClock })
 		for _, f := range l.checker.Calls(o.Source) {
-			if l.reportsCall(f) {
+			if l.reportsCall(f, varies) {
 				l.findings.add(f, index)
 			}
 		}
@@ -145,7 +129,7 @@ func (l *linter) checkTemplates(result *worker.Result, index int) {
 // checkBaseline runs the checks that need a successful render.
 func (l *linter) checkBaseline(ctx context.Context, base *worker.Result) error {
 	vals := l.space.Values(l.scenarios[l.baseline])
-	hasBudget := l.opts.MaxRenders > extraRenders
+	hasBudget := l.budget.allowsExtras()
 	for _, step := range []struct {
 		enabled bool
 		run     func() error
@@ -155,7 +139,7 @@ func (l *linter) checkBaseline(ctx context.Context, base *worker.Result) error {
 		{hasBudget, func() error { return l.checkVersionStability(ctx, base, vals) }},
 		{hasBudget, func() error { return l.checkReleaseName(ctx, base, vals) }},
 		{l.previous != nil, func() error { return l.checkUpgrade(ctx, base) }},
-		{hasBudget, func() error { return l.minimize(ctx, l.remaining()/2) }},
+		{hasBudget, func() error { return l.minimize(ctx, l.budget.remaining()/2) }},
 		{hasBudget, func() error { return l.runProbes(ctx) }},
 		{hasBudget, func() error { return l.minimize(ctx, 0) }},
 	} {
@@ -168,9 +152,6 @@ func (l *linter) checkBaseline(ctx context.Context, base *worker.Result) error {
 	return nil
 }
 
-// remaining returns the renders left after reserving one for each pending scenario.
-func (l *linter) remaining() int { return l.opts.MaxRenders - l.out.Renders - l.pending }
-
 // overrunOf describes the resource limit that err reports, or returns "".
 func overrunOf(err error) string {
 	if over := (*worker.Overrun)(nil); errors.As(err, &over) {
@@ -182,18 +163,22 @@ func overrunOf(err error) string {
 // runJob renders once and charges the budget. If the chart exceeds a limit, overrun is set instead of result.
 func (l *linter) runJob(ctx context.Context, a *chart.Archive, job worker.Job) (result *worker.Result, overrun string, err error) {
 	result, err = l.opts.Worker.Render(ctx, a, job)
-	l.out.Renders++
+	overrun = overrunOf(err)
+	keys := 0
 	if result != nil {
-		l.chargeKeys(result.Objects)
+		keys = result.Random.PrivateKeys
 	}
+	l.budget.charge(keys, overrun != "")
 	if l.opts.Progress != nil {
-		l.opts.Progress(l.out.Renders, max(l.expected, l.out.Renders))
+		l.opts.Progress(l.budget.progress())
 	}
-	if overrun = overrunOf(err); overrun != "" {
-		l.overruns++
-		err = nil
+	if ctx.Err() != nil {
+		return nil, "", ctx.Err()
 	}
-	return result, overrun, cmp.Or(ctx.Err(), err)
+	if overrun != "" {
+		return nil, overrun, nil
+	}
+	return result, "", err
 }
 
 // renderValues renders a value set. If validation or rendering fails, it records why and returns no result.

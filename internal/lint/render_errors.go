@@ -31,7 +31,7 @@ func (l *linter) renderFailure(e values.Error) report.Finding {
 	if m == nil {
 		if resolved, _ := l.Resolve(e.Path); l.Text[resolved] != "" {
 			f.File = e.Path
-			return f.At(l.locateSwallowedError(resolved, f.Message))
+			return f.At(l.locateSwallowedError(resolved, e))
 		}
 		return f
 	}
@@ -48,17 +48,12 @@ func (l *linter) renderFailure(e values.Error) report.Finding {
 	return f
 }
 
-// swallowedBy matches the renderer's error about a template function that wrote its error into the output instead of
-// failing.
-var swallowedBy = lazy.Regexp(`: an error of ([A-Za-z0-9]+)(?:(?:, | or )([A-Za-z0-9]+))?(?: or ([A-Za-z0-9]+))? was rendered`)
-
 // locateSwallowedError finds the call that rendered an error, if there is only one candidate.
-func (l *linter) locateSwallowedError(file, text string) source.Position {
-	m := swallowedBy().FindStringSubmatch(text)
-	if m == nil {
+func (l *linter) locateSwallowedError(file string, e values.Error) source.Position {
+	if e.Functions == "" {
 		return source.Position{}
 	}
-	return l.FindUnique(file, `\b(`+strings.Join(slices.DeleteFunc(m[1:], func(s string) bool { return s == "" }), "|")+`)\b`)
+	return l.FindUnique(file, `\b(`+e.Functions+`)\b`)
 }
 
 // runeColumn converts a byte offset in a line to a 1-based character column.
@@ -124,7 +119,7 @@ func (l *linter) isAuthorValue(problem values.Error) bool {
 func (l *linter) addInvalidDefaults(problems values.Errors) {
 	for _, problem := range problems {
 		if l.isAuthorValue(problem) {
-			l.findings.add(report.Finding{Rule: "ci-refused", File: l.schemaOrChart(), Message: "--values or --set: " + problem.String()}, explore.Always)
+			l.findings.add(report.Finding{Rule: "ci-refused", File: l.schemaOrChart(), Message: "--values or --set: " + problem.String()}, explore.Always).failure = problem
 			continue
 		}
 		keys := strings.Split(problem.Path, ".")
@@ -137,7 +132,7 @@ func (l *linter) addInvalidDefaults(problems values.Errors) {
 		if v == nil {
 			f.Fix = "A key without a value is null. Remove it from values.yaml, set a value, or allow null in the schema."
 		}
-		l.findings.add(f, explore.Always)
+		l.findings.add(f, explore.Always).failure = problem
 	}
 }
 
@@ -149,7 +144,7 @@ func (l *linter) addNotRendered() {
 		return
 	}
 	problems := slices.DeleteFunc(l.schemaErrors, func(problem values.Error) bool {
-		return slices.ContainsFunc(l.findings.list, func(e *entry) bool { return strings.HasSuffix(e.Message, problem.String()) })
+		return slices.ContainsFunc(l.findings.list, func(e *entry) bool { return e.failure == problem })
 	})
 	if len(problems) == 0 {
 		return

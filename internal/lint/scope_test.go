@@ -166,3 +166,33 @@ func TestCheck_BudgetCountsGeneratedKeys(t *testing.T) {
 		t.Error(rep.Space)
 	}
 }
+
+func TestCheck_AlwaysRendersCIFiles(t *testing.T) {
+	t.Parallel()
+	defaults, _ := switchesOf(12)
+	src := lint.Source{Archive: withFiles(t, "tiny", map[string]string{
+		"values.yaml":        defaults,
+		"ci/lan-values.yaml": "network: lan",
+		"templates/pod.yaml": `{{ if .Values.network }}{apiVersion: v1, kind: Pod, metadata: {name: lan}}{{ end }}`,
+		"templates/key.yaml": `{apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {key: {{ genPrivateKey "ecdsa" | quote }} }}`,
+	})}
+	pool := newPool(t)
+	for _, limit := range []int{0, 1} {
+		got := lines(check(t, pool, src, lint.Options{MaxRenders: limit}))
+		if !strings.Contains(got, "allowed-kind Pod/lan") || strings.Contains(got, "random-function") {
+			t.Errorf("limit %d: want a finding for the Pod, and none for the kept key:\n%s", limit, got)
+		}
+	}
+}
+
+func TestCheck_BudgetIgnoresKeysInUnusedBranches(t *testing.T) {
+	t.Parallel()
+	defaults, _ := switchesOf(12)
+	_, space := scan(t, newPool(t), map[string]string{
+		"values.yaml":         defaults,
+		"templates/more.yaml": configMap("all", "a: {{ toJson .Values | quote }}", `{{ if false }}b: {{ genCA "a" 1 }}{{ end }}`),
+	}, lint.Options{})
+	if strings.Contains(space, "not checked") {
+		t.Error(space)
+	}
+}

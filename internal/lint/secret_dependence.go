@@ -23,7 +23,7 @@ const (
 
 // checkSecretDependence renders a scenario again with different secrets, if it rendered anything new.
 func (l *linter) checkSecretDependence(ctx context.Context, result *worker.Result, vals explore.ValueSet, index int) error {
-	if len(vals.Secrets) == 0 || l.remaining() < 1 {
+	if len(vals.Secrets) == 0 || !l.budget.allows(1) {
 		return nil
 	}
 	if l.minimizing == "" {

@@ -51,7 +51,7 @@ const maxCompared = 25
 func (l *linter) checkUpgrade(ctx context.Context, base *worker.Result) error {
 	scenarios, _ := l.previous.Scenarios(maxCompared)
 	for i, r := range scenarios {
-		if i > 0 && (l.opts.MaxRenders <= extraRenders || l.remaining() < 2+rendersPerProbe || l.overruns >= maxOverruns) {
+		if i > 0 && !l.budget.allows(2+rendersPerProbe) {
 			break
 		}
 		if err := l.compareScenario(ctx, r, i, base); err != nil {

@@ -197,7 +197,7 @@ func TestRender_MatchesHelmOnItsTestCharts(t *testing.T) {
 			if strings.HasPrefix(path, filepath.Join("../../examples", "hostile")) {
 				continue // safe to render only in a worker
 			}
-			if path == filepath.Join("../../examples", "lint", "random") || path == filepath.Join("../../examples", "lint", "unkept-random") {
+			if path == filepath.Join("../../examples", "lint", "unkept-random") {
 				continue // nondeterministic
 			}
 			name := filepath.ToSlash(filepath.Join(prefix, strings.TrimPrefix(path, dir)))

@@ -43,7 +43,7 @@ current directory.
 ` + chartHelp + `
 
 Lint renders each chart with its defaults, each ci/*values.yaml, and values derived from the schema:
-enum members, booleans, limits, optional inputs and edge cases. The number of renders is limited
+enum members, booleans, limits, optional inputs and edge cases. The number of derived values is limited
 unless you pass --exhaustive.
 
 A violation is an error if it occurs with the defaults, with --values or --set, or with an input
@@ -84,7 +84,7 @@ pulled, the others are still checked and the status is that of the failed pull.`
 	flags.BoolVar(&o.exhaustive, "exhaustive", false, "try every input value and pair of values; slow on large charts")
 	flags.StringVar(&o.against, "against", "", "check the upgrade from a previous version, `CHART`; without a tag, from the newest published one")
 	flags.BoolVar(&o.strict, "strict", false, "fail on warnings too")
-	flags.IntVar(&o.maxRenders, "max-renders", 0, "render each chart at most `N` times (default: depends on the chart's size)")
+	flags.IntVar(&o.maxRenders, "max-renders", 0, "render each chart at most `N` times, or as often as ci/ needs (default: depends on the chart's size)")
 	o.output.Register(flags, "json", "yaml", "table", "sarif", "junit", "github")
 	return cmd
 }

@@ -25,8 +25,6 @@ type Finding struct {
 	Path     string         `json:"path,omitempty"`   // field path or input path
 	Message  string         `json:"message"`
 	Fix      string         `json:"fix,omitempty"`
-	// Function is the template function that the finding is about, if any.
-	Function string `json:"-"`
 	// With lists the inputs that trigger the finding, such as "worker.mode=host". It is empty if the default values
 	// trigger it.
 	With []string `json:"with,omitempty"`

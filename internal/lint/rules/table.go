@@ -171,9 +171,9 @@ func Rules() []Rule {
 			Fix: "Remove the repeated entry, or pipe the number through int.",
 		},
 		{
-			ID: "random-function", Title: "no random functions", Severity: Warning,
-			Why: "Functions such as rand*, uuidv4, gen* and htpasswd return a different value on every render. zae keeps only those in Secrets.",
-			Fix: "Declare a generated input: \"x-zaentrum-generate\": \"random-base64-32\".",
+			ID: "random-function", Title: "random values can be kept", Severity: Warning,
+			Why: "Functions such as rand*, uuidv4, gen* and htpasswd return a different value on every render. zae cannot keep one in a name or an annotation, or one that tpl renders.",
+			Fix: "Call the function outside tpl and write its result to a Secret, or remove the call.",
 		},
 		{
 			ID: "reads-clock", Title: "no template reads the clock", Severity: Warning,

@@ -38,7 +38,7 @@ func (s *Checker) Calls(file string) []report.Finding {
 			case isFunction && functionRules[name] != "":
 				at := source.PositionAt(d.src.Text, int(offset))
 				message := fmt.Sprintf("the template calls %s (line %d)", name, at.Line)
-				found = append(found, report.Finding{Rule: functionRules[name], File: d.src.File, Message: message, Function: name}.At(at))
+				found = append(found, report.Finding{Rule: functionRules[name], File: d.src.File, Message: message}.At(at))
 			case !isFunction && !seen[name]:
 				seen[name] = true
 				queue = append(queue, s.Usage.defines[name]...)
@@ -48,9 +48,6 @@ func (s *Checker) Calls(file string) []report.Finding {
 	s.calls[file] = found
 	return found
 }
-
-// GeneratesKey reports whether a finding from Calls is about genCA, genPrivateKey or a similar, slow function.
-func GeneratesKey(f report.Finding) bool { return strings.HasPrefix(f.Function, "gen") }
 
 const maxTplDepth = 3
 

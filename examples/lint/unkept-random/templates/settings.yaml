@@ -2,5 +2,5 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: unkept-random
-data:
-  instance: {{ uuidv4 | quote }}
+  annotations:
+    instance: {{ uuidv4 | quote }}

@@ -1,7 +1,0 @@
-apiVersion: v1
-kind: Secret
-metadata:
-  name: random
-type: Opaque
-stringData:
-  password: {{ randAlphaNum 24 | quote }}
