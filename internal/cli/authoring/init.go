@@ -166,10 +166,10 @@ func runInit(a *cmdutil.App, app scaffold.Application, dir string, out cmdutil.F
 }
 
 func printNextSteps(a *cmdutil.App, dir string, installable bool) {
-	a.Err.Printf("to see what it would install: %s\n", ui.CommandLine("zae addon plan", dir))
 	if cmdutil.IsCatalogName(dir) {
 		dir = "./" + dir
 	}
+	a.Err.Printf("to see what it would install: %s\n", ui.CommandLine("zae addon plan", dir))
 	if installable {
 		a.Err.Printf("to install it: %s\n", ui.CommandLine("zae addon add", dir))
 	}
