@@ -1,8 +1,10 @@
 package wrap
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -49,11 +51,16 @@ func serviceKind(name string) string {
 }
 
 // checkDatabase reports the databases that the chart runs, and how to bind those that it needs. It also returns the
-// values that it advises to bind.
+// values that it advises to bind or set.
 func (s *search) checkDatabase(ctx context.Context, addon string) (items []Item, bound []string, _ error) {
 	for _, kind := range []string{"postgres", "redis"} {
-		if server := s.current.databaseServer(kind); server != "" {
-			items = append(items, done(topicDatabase, "the chart runs %s", server))
+		if server, runs := s.current.databaseServer(kind); runs {
+			item, credentials, err := s.checkBundled(ctx, server)
+			if err != nil {
+				return nil, nil, err
+			}
+			items = append(items, item)
+			bound = append(bound, credentials...)
 			continue
 		}
 		paths, err := s.connectionPaths(ctx, kind)
@@ -77,6 +84,40 @@ func (s *search) checkDatabase(ctx context.Context, addon string) (items []Item,
 	return items, bound, nil
 }
 
+var (
+	emptyPassword  = lazy.Regexp(`(postgres|postgresql|mysql|mariadb|mongodb)://[^\s:/@]*:@`)
+	probedLogin    = lazy.Regexp(`://[^\s/@]*` + regexp.QuoteMeta(probeHost) + `[^\s/@]*@`)
+	credentialName = lazy.Regexp(`(?i)(user|username|password)$`)
+)
+
+// checkBundled reports a server that the chart runs. If the chart connects to it without a password, it also returns
+// the values that complete the URL.
+func (s *search) checkBundled(ctx context.Context, server workload) (_ Item, credentials []string, _ error) {
+	lacksPassword := serviceKind(server.database()) != "redis" && emptyPassword().MatchString(s.current.configuration())
+	if !lacksPassword {
+		return s.current.unlessRefused(server, done(topicDatabase, "the chart runs %s", server.ID())), nil, nil
+	}
+	var paths [][]string
+	for _, path := range s.activePaths() {
+		if !credentialName().MatchString(last(path)) || !isEmpty(at[any](s.defaults, path...)) {
+			continue
+		}
+		got, err := s.probe(ctx, path, probeHost)
+		if err != nil {
+			return Item{}, nil, err
+		}
+		if probedLogin().MatchString(got.configuration()) {
+			paths = append(paths, path)
+			credentials = append(credentials, values.JoinPath(path))
+		}
+	}
+	item := todo(topicDatabase, "the chart runs %s, but its connection URL has an empty password", server.ID())
+	if len(paths) > 0 {
+		item.Text += ": install with " + setFlags(paths)
+	}
+	return item, credentials, nil
+}
+
 var serverVariable = lazy.Regexp(`(^|_)(DB|DATABASE|POSTGRES|MYSQL|REDIS)_HOST(NAME)?$`)
 
 // describeUnknownServers is for a chart that neither runs a database nor has a value for one.
@@ -89,42 +130,58 @@ func (s *search) describeUnknownServers() Item {
 			}
 		}
 	}
-	return done(topicDatabase, "no server found in the chart's values")
+	return todo(topicDatabase, "no database was found in the chart's values: if the application needs one, pass its address%s", s.variableHint())
 }
 
-// databaseServer returns the Kind/name of the workload that a service of the kind would replace, or "".
-func (o outcome) databaseServer(kind string) string {
+// databaseServer returns the workload that a service of the kind would replace.
+func (o outcome) databaseServer(kind string) (workload, bool) {
 	for _, w := range o.servers() {
 		if w.database() != "" && serviceKind(w.database()) == kind {
-			return w.ID().String()
+			return w, true
 		}
 	}
-	return ""
+	return workload{}, false
 }
 
 func (s *search) describeConnection(kind, addon string, paths [][]string) (_ Item, relevant bool) {
-	removed := s.initial.databaseServer(kind)
+	removed, wasRemoved := s.initial.databaseServer(kind)
+	offered := s.offeredServers(kind)
+	if paths == nil && wasRemoved {
+		return todo(topicDatabase, "%s is turned off: pass the address of another server%s", removed.ID(), s.variableHint()), true
+	}
 	if paths == nil {
-		where := s.variableHint()
-		return todo(topicDatabase, "%s is turned off: pass the address of another server%s", removed, where), removed != ""
+		const advice = "the chart offers %s, which is off: if the application needs it, pass the address of another server%s"
+		return todo(topicDatabase, advice, strings.Join(offered, " or "), s.variableHint()), len(offered) > 0
 	}
 	service := kind + "/" + addon
 	steps := fmt.Sprintf("run zae service create %s, and install with %s", service, bindFlags(paths, service))
-	product := "PostgreSQL"
-	if other := s.otherDatabase(removed, paths[0]); other != "" {
+	product := serviceProducts[kind]
+	if other := s.otherDatabase(kind, paths[0]); other != "" {
 		product = other
 		steps = fmt.Sprintf("run a %s server outside zae, and install with %s", other, setFlags(paths))
 	}
 	switch {
 	case !isEmpty(at[any](s.chart.Defaults, paths[0]...)):
-		return done(topicDatabase, "set in %s", values.JoinPath(paths[0])), true
-	case removed != "":
-		return todo(topicDatabase, "%s is turned off: %s", removed, steps), true
+		return done(topicDatabase, "the wrapper passes %s", values.JoinPath(paths[0])), true
+	case wasRemoved:
+		return todo(topicDatabase, "%s is turned off: %s", removed.ID(), steps), true
 	case slices.ContainsFunc(paths, func(path []string) bool { return isSet(s.samples, path) }):
 		return todo(topicDatabase, "%s", steps), true
 	}
-	return todo(topicDatabase, "if the application needs %s, %s", product, steps), kind == "postgres"
+	return todo(topicDatabase, "if the application needs %s, %s", product, steps), kind == "postgres" || len(offered) > 0
 }
+
+// offeredServers returns the databases that the chart can run, but that are off.
+func (s *search) offeredServers(kind string) (servers []string) {
+	for _, database := range s.databaseSwitches(false) {
+		if serviceKind(database.server) == kind && !slices.Contains(servers, database.server) {
+			servers = append(servers, database.server)
+		}
+	}
+	return servers
+}
+
+var serviceProducts = map[string]string{"postgres": "PostgreSQL", "redis": "Redis"}
 
 // The databases that zae has no service for, by their images and ports.
 var (
@@ -133,15 +190,18 @@ var (
 )
 
 // otherDatabase returns the name of such a database, or "". The server that was removed decides, or else the default
-// port beside the value for the address.
-func (s *search) otherDatabase(removed string, address []string) string {
-	for _, w := range s.initial.servers() {
-		if w.ID().String() == removed {
-			return otherDatabaseImages[w.database()]
-		}
+// port beside the value for the address, or else the only server that the chart offers.
+func (s *search) otherDatabase(kind string, address []string) string {
+	if removed, found := s.initial.databaseServer(kind); found {
+		return otherDatabaseImages[removed.database()]
 	}
-	port := at[any](s.defaults, child(parent(address), "port")...)
-	return otherDatabasePorts[fmt.Sprint(port)]
+	if port := at[any](s.defaults, child(parent(address), "port")...); !isEmpty(port) {
+		return otherDatabasePorts[fmt.Sprint(port)]
+	}
+	if offered := s.offeredServers(kind); len(offered) == 1 {
+		return otherDatabaseImages[offered[0]]
+	}
+	return ""
 }
 
 // connectionPaths returns the value for a service's URL, or else those for its host and the other parts.
@@ -204,7 +264,7 @@ func setFlags(paths [][]string) string {
 		if isSecret(path) || isDatabaseURL(path) {
 			flags = append(flags, "--set-secret "+values.JoinPath(path))
 		} else {
-			flags = append(flags, "--set "+values.JoinPath(path)+"="+strings.ToUpper(connectionKey(path)))
+			flags = append(flags, "--set "+values.JoinPath(path)+"="+strings.ToUpper(cmp.Or(connectionKey(path), "name")))
 		}
 	}
 	return strings.Join(flags, " ")

@@ -21,8 +21,9 @@ func isSecret(path []string) bool {
 }
 
 // checkKeys reports where the application's keys and passwords come from, except those that a service will set.
-func (s *search) checkKeys(final outcome, bound []string) (items []Item) {
-	var generated, prompted, public, empty []string
+func (s *search) checkKeys(final outcome, bound []string) []Item {
+	items, generated := s.checkGenerated(final.Random.Kept, bound)
+	var prompted, public, empty []string
 	declared := map[string]bool{}
 	for _, in := range final.Chart.Inputs {
 		declared[in.Path] = in.Secret || in.Generate != ""
@@ -31,9 +32,6 @@ func (s *search) checkKeys(final outcome, bound []string) (items []Item) {
 		} else if in.Secret && in.Required && !slices.Contains(bound, in.Path) {
 			prompted = append(prompted, in.Path)
 		}
-	}
-	for _, field := range final.Random.Kept {
-		generated = append(generated, field.String())
 	}
 	for _, field := range final.Random.Unkept {
 		items = append(items, todo(topicKeys, "%s", field))
@@ -66,7 +64,7 @@ func (s *search) checkKeys(final outcome, bound []string) (items []Item) {
 	if len(items) > 0 {
 		return items
 	}
-	const advice = "the chart has no secret key. A restart replaces any key that the image creates outside a PVC. " +
+	const advice = "no secret key was found in the chart. A restart replaces any key that the image creates outside a PVC. " +
 		"If it creates one, or has a default key, pass your own%s"
 	return []Item{todo(topicKeys, advice, s.variableHint())}
 }

@@ -18,6 +18,10 @@ func (o outcome) refusals() []guard.Finding {
 	return slices.DeleteFunc(guard.Refused(o.Findings), func(f guard.Finding) bool { return f.Kind == guard.ChartKind })
 }
 
+func (o outcome) refuses(w workload) bool {
+	return slices.ContainsFunc(o.refusals(), func(f guard.Finding) bool { return f.Kind == w.ID().Kind && f.Name == w.name() })
+}
+
 // workload is an object with a pod template. Its name identifies it across renders, because a value can change its kind.
 type workload struct{ manifest.Object }
 

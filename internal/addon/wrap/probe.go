@@ -12,12 +12,17 @@ import (
 // probeHost marks a value in a render.
 const probeHost = "probe.invalid"
 
+// probe renders the chart with one more value.
+func (s *search) probe(ctx context.Context, path []string, value string) (outcome, error) {
+	trial := s.fork()
+	values.Set(trial.samples, path, value)
+	return trial.try(ctx, nil)
+}
+
 // findEffective returns the first value that reaches a container when it is set, or nil.
 func (s *search) findEffective(ctx context.Context, paths [][]string, probe string) ([]string, error) {
 	for _, path := range paths {
-		trial := *s
-		trial.samples = withSettings(s.samples, change{{Path: path, Value: probe}})
-		got, err := trial.try(ctx, nil)
+		got, err := s.probe(ctx, path, probe)
 		if err != nil {
 			return nil, err
 		}

@@ -1,6 +1,7 @@
 package wrap
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -116,7 +117,7 @@ func alternative(key string, value any) any {
 func (s *search) describeRefusals(final outcome) []string {
 	all := append([]string{}, final.ValuesErrors.Strings()...)
 	for _, f := range guard.Refused(final.Findings) {
-		all = append(all, f.Rule+": "+f.String()+s.remedy(f)+s.harmfulRemedy(f))
+		all = append(all, f.Rule+": "+f.String()+s.remedy(f)+cmp.Or(s.databaseRemedy(f), s.harmfulRemedy(f)))
 	}
 	return all
 }

@@ -31,7 +31,7 @@ func (w *wrapper) startSearch(ctx context.Context) (*search, error) {
 	}
 	var missing []string
 	for _, r := range required {
-		if isSecret(r.path) || isDatabaseURL(r.path) || connectionKey(r.path) != "" {
+		if isInput(r.path) {
 			if err := w.declareRequired(r.path); err != nil {
 				return nil, err
 			}
@@ -53,6 +53,11 @@ func (w *wrapper) startSearch(ctx context.Context) (*search, error) {
 		return nil, w.renderFault(s.current.ValuesErrors, nil)
 	}
 	return s, nil
+}
+
+// isInput reports whether a required value is for the admin to set, instead of the author.
+func isInput(path []string) bool {
+	return isSecret(path) || isDatabaseURL(path) || connectionKey(path) != ""
 }
 
 func (w *wrapper) searchAuthorsPart(ctx context.Context) (*search, error) {
@@ -156,7 +161,8 @@ func (s *search) suspects(problem values.Error) [][]string {
 			}
 		}
 	}
-	return paths
+	// A chart may accept either a secret or the name of an existing Secret, which an addon cannot use.
+	return append(matching(paths, isInput), matching(paths, func(path []string) bool { return !isInput(path) })...)
 }
 
 // sampleInputs returns a value for each required input that the admin will set.

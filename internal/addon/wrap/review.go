@@ -25,7 +25,7 @@ func (r Review) Decisions() []string {
 	all := append([]string{}, r.Warnings...)
 	for _, item := range r.Checklist {
 		if !item.Done {
-			all = append(all, item.Text)
+			all = append(all, strings.TrimSpace(item.Text+" "+item.Command))
 		}
 	}
 	return all
@@ -36,6 +36,8 @@ type Item struct {
 	Topic string `json:"topic"`
 	Done  bool   `json:"done"`
 	Text  string `json:"text"`
+	// Command follows Text, and is printed without line breaks.
+	Command string `json:"command,omitempty"`
 }
 
 const (
@@ -52,6 +54,14 @@ func done(topic, format string, args ...any) Item {
 
 func todo(topic, format string, args ...any) Item {
 	return Item{Topic: topic, Text: fmt.Sprintf(format, args...)}
+}
+
+// unlessRefused reopens a line about a workload that cannot be installed.
+func (o outcome) unlessRefused(w workload, item Item) Item {
+	if o.refuses(w) {
+		return todo(item.Topic, "%s (the workload is refused)", item.Text)
+	}
+	return item
 }
 
 // review examines the render of the finished wrapper.
@@ -83,7 +93,7 @@ func (w *wrapper) checklist(ctx context.Context, s *search, final outcome) ([]It
 	if err != nil {
 		return nil, err
 	}
-	address, err := s.checkAddress(ctx, final, w.Name)
+	address, err := s.checkAddress(ctx, final, w.Options)
 	if err != nil {
 		return nil, err
 	}

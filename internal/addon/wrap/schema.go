@@ -48,7 +48,10 @@ func tagInput(defaultTag any) *values.JSONNode {
 
 // isDerivedInput reports whether an input is exactly as declareImage writes it. Any other is the author's.
 func isDerivedInput(input *values.JSONNode) bool {
-	forms := []*values.JSONNode{repositoryInput(), tagInput(nil), tagInput(""), tagInput("1")}
+	return isAnyOf(input, repositoryInput(), tagInput(nil), tagInput(""), tagInput("1"))
+}
+
+func isAnyOf(input *values.JSONNode, forms ...*values.JSONNode) bool {
 	return slices.ContainsFunc(forms, func(form *values.JSONNode) bool { return reflect.DeepEqual(form.Value(), input.Value()) })
 }
 
@@ -140,14 +143,28 @@ func propertiesOf(object *values.JSONNode) *values.JSONNode {
 func group(object *values.JSONNode, key string) *values.JSONNode {
 	properties := propertiesOf(object)
 	if !properties.Field(key).Is(values.JSONObject) {
-		properties.Set(key, literal(`{"type": "object", "additionalProperties": true}`))
+		properties.Set(key, newGroup())
 	}
 	return properties.Field(key)
 }
 
+func newGroup() *values.JSONNode { return literal(`{"type": "object", "additionalProperties": true}`) }
+
+func withoutBOM(text []byte) []byte { return bytes.TrimPrefix(text, []byte("\ufeff")) }
+
+// isSameSchema reports whether two schemas are valid, and differ at most in order and format.
+func isSameSchema(a, b []byte) bool {
+	first, err := values.ParseJSON(withoutBOM(a))
+	if err != nil {
+		return false
+	}
+	second, err := values.ParseJSON(withoutBOM(b))
+	return err == nil && isAnyOf(first, second)
+}
+
 // editSchema creates or reformats values.schema.json only if edit changes it.
 func (w *wrapper) editSchema(edit func(root *values.JSONNode)) error {
-	text := bytes.TrimPrefix(w.files[schemaFile], []byte("\ufeff"))
+	text := withoutBOM(w.files[schemaFile])
 	if len(bytes.TrimSpace(text)) == 0 {
 		text = []byte(`{"type": "object"}`)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/render"
+	"zaentrum.io/zae/internal/render/random"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -16,16 +17,21 @@ type search struct {
 	check    Checker
 	archive  *chart.Archive
 	chart    *chart.Chart
+	upstream Upstream
 	key      string
 	defaults map[string]any // with the author's values
 	paths    [][]string     // the dependency's values, with or without a default
 	samples  map[string]any // stand in for the required inputs
+	previous []setting      // derived before this update
 
 	application string  // the workload that serves requests, or ""
 	initial     outcome // without any setting
 	settings    []setting
 	current     outcome
 	rejected    []attempt // the changes that would avoid a remaining refusal, but do harm
+
+	replacements []replacement             // for the databases that are still refused
+	passwords    map[random.Field][]string // the value that sets each generated password
 }
 
 // change is a group of settings that work only together.
@@ -40,7 +46,7 @@ func (w *wrapper) newSearch(ctx context.Context, contents files) (*search, error
 	if err != nil {
 		return nil, err
 	}
-	s := &search{check: w.Try, archive: archive, chart: loaded, key: w.key, defaults: render.Defaults(loaded)}
+	s := &search{check: w.Try, archive: archive, chart: loaded, upstream: w.Upstream, key: w.key, previous: w.previous.Values, defaults: render.Defaults(loaded)}
 	for _, path := range shallowFirst(slices.Concat(values.LeafPaths(s.defaults), mentionedPaths(loaded))) {
 		if len(path) > 1 && path[0] == w.key {
 			s.paths = append(s.paths, path)
@@ -52,6 +58,14 @@ func (w *wrapper) newSearch(ctx context.Context, contents files) (*search, error
 		return nil, err
 	}
 	return s, nil
+}
+
+// fork returns a copy for trials.
+func (s *search) fork() *search {
+	trial := *s
+	trial.settings = slices.Clone(s.settings)
+	trial.samples = values.CloneTree(s.samples)
+	return &trial
 }
 
 func (s *search) render(ctx context.Context, settings []setting) (outcome, error) {

@@ -34,6 +34,10 @@ func (s *search) storageSwitches() (all []setting) {
 		switch at[any](current, path...) {
 		case false:
 			all = append(all, setting{Path: path, Value: true})
+		case nil, "":
+			if strings.HasSuffix(strings.ToLower(last(path)), "size") {
+				all = append(all, setting{Path: path, Value: claimDefaults["size"]})
+			}
 		case "emptyDir":
 			all = append(all, setting{Path: path, Value: "pvc"}, setting{Path: path, Value: "persistentVolumeClaim"})
 		}
@@ -56,7 +60,8 @@ func (s *search) isInLibrary(path []string) bool {
 // claimDefaults are for the charts that leave these values of a volume to the user.
 var claimDefaults = map[string]any{"accessMode": "ReadWriteOnce", "size": "10Gi"}
 
-// enableStorage turns on each volume that the chart offers, even if that causes a refusal.
+// enableStorage turns on each volume that may hold data, even if that causes a refusal. A volume that was on before an
+// update stays on, because an upgrade would delete its PVC.
 func (s *search) enableStorage(ctx context.Context) error {
 	for _, one := range s.storageSwitches() {
 		if !s.mayApply(change{one}) {
@@ -66,11 +71,29 @@ func (s *search) enableStorage(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if gained := s.gainedStorage(a.got); len(gained) > 0 {
+		gained := s.gainedStorage(a.got)
+		wasOn := one.isIn(withSettings(nil, s.previous))
+		if len(gained) > 0 && (wasOn || !s.seemsUnneeded(one, gained, a.got)) {
 			s.adopt(a.change, a.got, "keeps "+joinOutermost(gained))
 		}
 	}
 	return nil
+}
+
+// disposablePath is narrower than scratchPath, because some programs keep their data below /tmp.
+var disposablePath = lazy.Regexp(`(?i)^/var/log/|/(logs?|te?mp)/?$`)
+
+// seemsUnneeded reports whether a volume holds only logs and temporary files, or is a default that the chart imports
+// from a library and never refers to.
+func (s *search) seemsUnneeded(one setting, paths []string, got outcome) bool {
+	_, isOwn := values.Get(s.upstream.Defaults, parent(one.Path)[1:])
+	isImported := !isOwn && slices.ContainsFunc(s.paths, func(path []string) bool {
+		return s.isInLibrary(path) && strings.HasSuffix(withinChart(path), "."+withinChart(one.Path))
+	})
+	if isImported && !got.refersToAny(paths) {
+		return true
+	}
+	return !slices.ContainsFunc(paths, func(path string) bool { return !disposablePath().MatchString(path) })
 }
 
 func (s *search) tryStorage(ctx context.Context, one setting) (attempt, error) {
@@ -83,7 +106,7 @@ func (s *search) tryStorage(ctx context.Context, one setting) (attempt, error) {
 	if hasDefaults && len(got.ValuesErrors) == 0 {
 		return attempt{c, got}, nil
 	}
-	c = append(c, s.missingClaimValues(parent(one.Path))...)
+	c = append(c, except(s.missingClaimValues(parent(one.Path)), c)...)
 	got, err = s.try(ctx, c)
 	return attempt{c, got}, err
 }

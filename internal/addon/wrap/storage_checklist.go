@@ -26,7 +26,11 @@ func (s *search) checkFiles(ctx context.Context) (items []Item, _ error) {
 			return nil, err
 		}
 		if gained := s.gainedStorage(a.got); len(gained) > 0 {
-			items = append(items, todo(topicFiles, "to keep %s, set %s", joinOutermost(gained), a.change))
+			item := todo(topicFiles, "to keep %s, set %s", joinOutermost(gained), a.change)
+			if s.seemsUnneeded(one, gained, a.got) {
+				item.Text += ". It probably holds no data"
+			}
+			items = append(items, item)
 		} else if len(a.got.ValuesErrors) > 0 && last(one.Path) == "enabled" {
 			items = append(items, todo(topicFiles, "this storage is off, and needs more values than %s", one))
 		}
@@ -61,9 +65,10 @@ func (s *search) describeFiles(w workload) Item {
 		return todo(topicFiles, "%s. %s", text, s.volumeAdvice(w))
 	}
 	if s.mayIgnoreVolumes(w, kept) {
-		return todo(topicFiles, "%s. Check that it stores its data on that PVC, not in memory: the chart does not pass it the path", text)
+		return todo(topicFiles, "%s. Check that it stores its data on that PVC, not in memory: the chart does not pass it the path. "+
+			"If it stores nothing there, turn that storage off in values.yaml", text)
 	}
-	return done(topicFiles, "%s", text)
+	return s.current.unlessRefused(w, done(topicFiles, "%s", text))
 }
 
 // mayIgnoreVolumes reports whether the search added all of a workload's storage, and no configuration refers to it. Some
@@ -73,8 +78,12 @@ func (s *search) mayIgnoreVolumes(w workload, paths []string) bool {
 	if len(before.persistentVolumes()) > 0 {
 		return false
 	}
-	configuration := s.current.configuration()
-	return !slices.ContainsFunc(paths, func(path string) bool { return strings.Contains(configuration, strings.TrimSuffix(path, "/")) })
+	return !s.current.refersToAny(paths)
+}
+
+func (o outcome) refersToAny(paths []string) bool {
+	configuration := o.configuration()
+	return slices.ContainsFunc(paths, func(path string) bool { return strings.Contains(configuration, strings.TrimSuffix(path, "/")) })
 }
 
 func (s *search) volumeAdvice(w workload) string {

@@ -21,10 +21,7 @@ import (
 // Update derives an existing wrapper again, for any version of its dependency. It raises the wrapper's own version if
 // that changes a file.
 func Update(ctx context.Context, o Options, existing []chart.File) (*Result, error) {
-	before := files{}
-	for _, f := range existing {
-		before[f.Name] = f.Data
-	}
+	before := filesOf(existing)
 	w := &wrapper{Options: o, files: maps.Clone(before)}
 	if err := w.readRecord(); err != nil {
 		return nil, err

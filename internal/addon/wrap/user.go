@@ -79,7 +79,13 @@ func (s *search) securityChanges(name string, id int64) []change {
 			paths = append(paths, child(path[:i+1], name))
 		}
 	}
-	var pods, others []change
+	var pods, others, switches []change
+	for _, path := range s.activePaths() {
+		isSwitch := strings.HasSuffix(strings.ToLower(withinChart(path)), "securitycontext.enabled")
+		if isSwitch && at[any](s.defaults, path...) == false {
+			switches = append(switches, change{{Path: path, Value: true}})
+		}
+	}
 	for _, path := range shallowFirst(paths) {
 		if strings.Contains(strings.ToLower(withinChart(path)), "pod") {
 			pods = append(pods, change{{Path: path, Value: id}})
@@ -87,16 +93,16 @@ func (s *search) securityChanges(name string, id int64) []change {
 			others = append(others, change{{Path: path, Value: id}})
 		}
 	}
-	return append(pods, others...)
+	return slices.Concat(pods, others, switches)
 }
 
 // checkUser reports the user of each workload, and the values that are proven to set the missing ones.
 func (s *search) checkUser(ctx context.Context, requested int64) (items []Item, _ error) {
 	application, _ := s.current.server(s.application)
-	trial := *s
-	trial.settings = slices.Clone(s.settings)
+	guess := cmp.Or(application.user(), exampleUser)
+	trial := s.fork()
 	if requested == 0 {
-		if err := trial.setUser(ctx, cmp.Or(application.user(), exampleUser)); err != nil {
+		if err := trial.setUser(ctx, guess); err != nil {
 			return nil, err
 		}
 	}
@@ -107,7 +113,7 @@ func (s *search) checkUser(ctx context.Context, requested int64) (items []Item, 
 		switch {
 		case requested != 0 && w.name() == s.application && w.user() != requested:
 			items = append(items, todo(topicUser, "--user has no effect on %s: the chart has no value for it, or values.yaml sets another", w.ID()))
-		case !w.needsUser():
+		case !w.needsUser() && !s.current.refuses(w):
 			solved = append(solved, fmt.Sprintf("%s runs as %d", w.ID(), w.user()))
 		case workload{fixed}.needsUser():
 			unfixable = append(unfixable, workload{fixed})
@@ -120,10 +126,19 @@ func (s *search) checkUser(ctx context.Context, requested int64) (items []Item, 
 		items = append(items, done(topicUser, "%s", strings.Join(solved, "; ")))
 	}
 	if len(fixable) > 0 {
-		items = append(items, todo(topicUser, "%s: in values.yaml, set %s", describeUserProblem(fixable...), change(except(trial.settings, s.settings))))
+		fix := change(except(trial.settings, s.settings))
+		item := todo(topicUser, "%s: in values.yaml, set %s", describeUserProblem(fixable...), fix)
+		if slices.ContainsFunc(fix, func(one setting) bool { return one.Value == guess }) {
+			item.Text += fmt.Sprintf(". %d is a guess: use the ID that the image expects", guess)
+		}
+		items = append(items, item)
 	}
 	if len(unfixable) > 0 {
 		items = append(items, todo(topicUser, "%s, and no value was found to change that", describeUserProblem(unfixable...)))
+	}
+	mayNeedRoot := requested != 0 || len(fixable)+len(unfixable) > 0
+	if mayNeedRoot && len(items) > 0 {
+		items[len(items)-1].Text += ". An image that needs root cannot run"
 	}
 	return items, nil
 }

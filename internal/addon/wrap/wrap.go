@@ -49,6 +49,8 @@ type Options struct {
 	// Check reviews the finished wrapper. Try is called for each trial of the search, and may omit warnings.
 	Check, Try Checker
 	Sample     Sampler
+	// Address, if set, returns the addon's URL on the user's server, or "" if that is unknown.
+	Address func(context.Context) string
 }
 
 // Result is a wrapper that has not been written yet.
@@ -106,14 +108,15 @@ type wrapper struct {
 
 // derive replaces the derived part of the files, and reviews the result.
 func (w *wrapper) derive(ctx context.Context) (*Result, error) {
+	schema := w.files[schemaFile]
+	if err := w.editSchema(removePasswordInputs); err != nil {
+		return nil, err
+	}
 	if err := w.declareImage(); err != nil {
 		return nil, err
 	}
-	s, err := w.startSearch(ctx)
+	s, err := w.findSettings(ctx)
 	if err != nil {
-		return nil, err
-	}
-	if err := s.run(ctx, w.User); err != nil {
 		return nil, err
 	}
 	if err := w.editValues(w.previous.Values, s.settings); err != nil {
@@ -122,6 +125,16 @@ func (w *wrapper) derive(ctx context.Context) (*Result, error) {
 	final, err := w.addPrimary(ctx, s)
 	if err != nil {
 		return nil, err
+	}
+	s.passwords, err = s.findPasswords(ctx, final.Random.Kept)
+	if err != nil {
+		return nil, err
+	}
+	if err := w.declarePasswords(s, final.Random.Kept); err != nil {
+		return nil, err
+	}
+	if isSameSchema(schema, w.files[schemaFile]) {
+		w.files[schemaFile] = schema // with the author's order and format
 	}
 	w.record = record{Version: w.Upstream.Version, User: w.User, Primary: digest(w.files[primaryFile]), Values: s.settings}
 	w.files[recordFile], err = w.record.encode()
@@ -139,6 +152,37 @@ func (w *wrapper) derive(ctx context.Context) (*Result, error) {
 	return &Result{Archive: archive, Review: review}, nil
 }
 
+// findSettings runs the search. If a refused database can be turned off once its address is an input, it declares that
+// input and searches again.
+func (w *wrapper) findSettings(ctx context.Context) (*search, error) {
+	s, err := w.runSearch(ctx)
+	if err != nil {
+		return nil, err
+	}
+	required := s.replacementInputs()
+	if len(required) == 0 {
+		return s, nil
+	}
+	for _, r := range required {
+		if err := w.declareRequired(r.path); err != nil {
+			return nil, err
+		}
+	}
+	return w.runSearch(ctx)
+}
+
+func (w *wrapper) runSearch(ctx context.Context) (*search, error) {
+	s, err := w.startSearch(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.run(ctx, w.User); err != nil {
+		return nil, err
+	}
+	s.replacements, err = s.findReplacements(ctx)
+	return s, err
+}
+
 // render checks the files as they are, with samples for the required inputs.
 func (w *wrapper) render(ctx context.Context, samples map[string]any) (outcome, error) {
 	archive, err := chart.Repack(w.Name, w.files.list())
@@ -151,6 +195,14 @@ func (w *wrapper) render(ctx context.Context, samples map[string]any) (outcome, 
 
 // files holds the contents of a chart by file name.
 type files map[string][]byte
+
+func filesOf(list []chart.File) files {
+	contents := files{}
+	for _, f := range list {
+		contents[f.Name] = f.Data
+	}
+	return contents
+}
 
 func (f files) list() (all []chart.File) {
 	for _, name := range slices.Sorted(maps.Keys(f)) {

@@ -5,11 +5,13 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/addon/wrap"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -74,6 +76,7 @@ func runWrap(ctx context.Context, a *cmdutil.App, name, dir string, o *wrapOptio
 	options := wrap.Options{
 		Name: name, Upstream: upstream, User: o.user, Sample: sampleInput,
 		Check: env.checker(name, env.pool), Try: env.checker(name, trialWorker{env.pool}),
+		Address: func(ctx context.Context) string { return addressOnServer(ctx, a, name) },
 	}
 	var result *wrap.Result
 	if o.update {
@@ -86,6 +89,33 @@ func runWrap(ctx context.Context, a *cmdutil.App, name, dir string, o *wrapOptio
 	}
 	a.Err.Printf("%s wraps %s %s\n", dir, upstream.Name, upstream.Version)
 	return reportWrapper(a, name, dir, result, o.update, out)
+}
+
+const addressTimeout = 3 * time.Second
+
+// addressOnServer returns the URL that an addon would have on the current server. init needs no server, so any failure
+// returns "", and the checklist prints a placeholder.
+func addressOnServer(ctx context.Context, a *cmdutil.App, name string) string {
+	ctx, cancel := context.WithTimeout(ctx, addressTimeout)
+	defer cancel()
+	instance, err := a.Instance()
+	if err != nil {
+		return ""
+	}
+	c, err := a.Connect(ctx)
+	if err != nil {
+		return ""
+	}
+	server, err := c.Availability(ctx)
+	if err != nil || server.Doc.AppsDomain == "" {
+		return ""
+	}
+	apps := route.Apps{Scheme: "https", Domain: server.Doc.AppsDomain}
+	isLocal := strings.HasSuffix("."+route.Hostname(apps.Domain), ".localhost") // no other domain may use HTTP
+	if isLocal && strings.HasPrefix(instance.String(), "http:") {
+		apps.Scheme = "http"
+	}
+	return apps.URL(name)
 }
 
 func (o *wrapOptions) loadUpstream(ctx context.Context, env *offlineEnv) (u wrap.Upstream, err error) {

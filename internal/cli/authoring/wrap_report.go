@@ -68,6 +68,9 @@ func printChecklist(p *ui.Printer, items []wrap.Item) {
 			box = "[x]"
 		}
 		p.Wrapped(fmt.Sprintf("  %s %-9s", box, item.Topic), item.Text)
+		if item.Command != "" {
+			p.Printf("      %s\n", item.Command)
+		}
 	}
 	p.Wrapped("  ", "zae cannot see inside an image: check its user, paths and keys in its manual.")
 }
