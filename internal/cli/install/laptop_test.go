@@ -40,7 +40,7 @@ func TestExport_Localhost(t *testing.T) {
 		"http://Localhost:9000/ --image zae --set operator.replicas=3": {"--apps-url=http://apps.localhost:9000", "port: 9000", "replicas: 3"},
 		"localhost:80 --image zae":                                     {"--public-origin=http://zae.localhost\n", "!name: forwarded"},
 		"localhost --image zae --set apps.domain=apps.invalid":         {"requires an https url"},
-		"localhost --image zae --url http://zae.invalid":               {"portForward requires"},
+		"localhost --image zae --set url=http://zae.invalid":           {"portForward requires"},
 		"localhost --image-archive " + fakeArchive(t, "other"):         {"is not an image of zae"},
 		"localhost --image-archive laptop_test.go":                     {"is not an uncompressed image archive"},
 		"localhost --image-archive x --image zae":                      {"mutually exclusive"},

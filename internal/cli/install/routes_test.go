@@ -93,7 +93,7 @@ func TestPreflight_WildcardHost(t *testing.T) {
 
 func TestPreflight_BackupSecret(t *testing.T) {
 	t.Parallel()
-	for backups, warns := range map[string]bool{"": false, "repository: 's3:x'": true, "repository: 's3:x', secretName: mine": false} {
+	for backups, warns := range map[string]bool{"": false, "repository: 's3:x/b'": true, "repository: 's3:x/b', secretName: mine": false} {
 		p, out := newPreflight(t, "url: 'https://media.example.com', addonBackups: {"+backups+"}", &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "zaentrum", Name: "mine"}})
 		if err := p.checkBackupSecret(t.Context()); err != nil || strings.Contains(out.String(), "does not exist") != warns {
 			t.Errorf("%s: got %v: %s", backups, err, out)

@@ -100,7 +100,7 @@ func TestUninstall_PlansAndKeptValues(t *testing.T) {
 	const install = required + "--yes --wait=false --skip-issuer-check "
 	const database = "postgres://zae@db.invalid/zae"
 	c.run(NewInstall, install+"--set services.enabled=true,platform.media.create=false,postgresql.url="+database+",postgresql.passwordSecret.name=db",
-		"Helm release zaentrum/zae on cluster "+c.name, "zae installed")
+		"Plan for zaentrum/zae on "+c.name, "zae installed")
 	c.create("apiVersion: services.zaentrum.io/v1alpha1, kind: PostgresCluster, metadata: {name: main, finalizers: [example.com/hold]}, spec: {}")
 	const addon = "apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, spec: {chart: {ref: 'oci://registry.invalid/a', version: 1.0.0}}, metadata: "
 	const pvc = "apiVersion: v1, kind: PersistentVolumeClaim, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}, metadata: "
