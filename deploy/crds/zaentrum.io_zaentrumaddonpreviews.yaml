@@ -700,7 +700,8 @@ spec:
                           - name
                           type: object
                         owner:
-                          description: Owner is the other addon that controls the object.
+                          description: Owner is the other addon that controls the
+                            object.
                           type: string
                         path:
                           description: Path is the dotted path of a value, or of a
@@ -716,7 +717,8 @@ spec:
                         to:
                           type: string
                         unchanged:
-                          description: Unchanged marks a warning that the deployed revision has too.
+                          description: Unchanged marks a warning that the deployed
+                            revision has too.
                           type: boolean
                       required:
                       - id

@@ -318,6 +318,11 @@ spec:
                         description: AddonUID distinguishes addons that had the same
                           name.
                         type: string
+                      beforeLoss:
+                        description: |-
+                          BeforeLoss is set if one of its databases had lost its data, and had not been restored since. It is the ID of the last
+                          backup before that loss.
+                        type: string
                       bytes:
                         description: Bytes is the size of the files and dumps, before
                           compression and deduplication.
@@ -491,6 +496,11 @@ spec:
                       addonUID:
                         description: AddonUID distinguishes addons that had the same
                           name.
+                        type: string
+                      beforeLoss:
+                        description: |-
+                          BeforeLoss is set if one of its databases had lost its data, and had not been restored since. It is the ID of the last
+                          backup before that loss.
                         type: string
                       bytes:
                         description: Bytes is the size of the files and dumps, before
@@ -699,6 +709,10 @@ spec:
                         - reason
                         - since
                         type: object
+                      unappliedValues:
+                        description: UnappliedValues is the ID of a lost installation
+                          whose values a restore has recovered, until they are applied.
+                        type: string
                     type: object
                   restoredFrom:
                     description: RestoredFrom is the ID of the last backup of another
@@ -741,6 +755,11 @@ spec:
                       addonUID:
                         description: AddonUID distinguishes addons that had the same
                           name.
+                        type: string
+                      beforeLoss:
+                        description: |-
+                          BeforeLoss is set if one of its databases had lost its data, and had not been restored since. It is the ID of the last
+                          backup before that loss.
                         type: string
                       bytes:
                         description: Bytes is the size of the files and dumps, before
@@ -1560,7 +1579,8 @@ spec:
                           - name
                           type: object
                         owner:
-                          description: Owner is the other addon that controls the object.
+                          description: Owner is the other addon that controls the
+                            object.
                           type: string
                         path:
                           description: Path is the dotted path of a value, or of a
@@ -1576,7 +1596,8 @@ spec:
                         to:
                           type: string
                         unchanged:
-                          description: Unchanged marks a warning that the deployed revision has too.
+                          description: Unchanged marks a warning that the deployed
+                            revision has too.
                           type: boolean
                       required:
                       - id

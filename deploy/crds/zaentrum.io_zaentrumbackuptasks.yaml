@@ -190,6 +190,11 @@ spec:
                   addonUID:
                     description: AddonUID distinguishes addons that had the same name.
                     type: string
+                  beforeLoss:
+                    description: |-
+                      BeforeLoss is set if one of its databases had lost its data, and had not been restored since. It is the ID of the last
+                      backup before that loss.
+                    type: string
                   bytes:
                     description: Bytes is the size of the files and dumps, before
                       compression and deduplication.
@@ -294,6 +299,11 @@ spec:
                     addonUID:
                       description: AddonUID distinguishes addons that had the same
                         name.
+                      type: string
+                    beforeLoss:
+                      description: |-
+                        BeforeLoss is set if one of its databases had lost its data, and had not been restored since. It is the ID of the last
+                        backup before that loss.
                       type: string
                     bytes:
                       description: Bytes is the size of the files and dumps, before
@@ -455,6 +465,11 @@ spec:
                       addonUID:
                         description: AddonUID distinguishes addons that had the same
                           name.
+                        type: string
+                      beforeLoss:
+                        description: |-
+                          BeforeLoss is set if one of its databases had lost its data, and had not been restored since. It is the ID of the last
+                          backup before that loss.
                         type: string
                       bytes:
                         description: Bytes is the size of the files and dumps, before

@@ -45,7 +45,7 @@ func TestRetention_KeepsLastBackupBeforeLoss(t *testing.T) {
 	// S of version 0.7.0).
 	tags := map[rune]string{
 		'b': "losses=none", 'a': "losses=1 repaired=false", 'r': "losses=1 repaired=true",
-		's': "losses=1 repaired=false cause=Restore", 'S': "losses=1 cause=Restore",
+		's': "losses=1 repaired=false cause=Restore", 'S': "losses=1 repaired= cause=Restore",
 	}
 	for history, want := range map[string]string{"aaaabb": "4 [3 5]", "aaasbb": "4 [3 5]", "rrrrbb": " [3 4 5]", "aaaSbb": " [4 5]"} {
 		var snapshots []snapshot
