@@ -385,6 +385,9 @@ components:
           type: string
         name:
           type: string
+        networkUnverified:
+          description: Why that enforcement has not been verified.
+          type: string
         networkWarning:
           description: Set if other pods can connect to an isolated addon, because
             the cluster does not enforce its NetworkPolicy.
@@ -779,6 +782,10 @@ components:
         summary:
           description: A one-line description of the changes.
           type: string
+        superseded:
+          description: Set on a dry run if the next entry is the same request by the
+            same caller, without the dry run.
+          type: boolean
         time:
           format: date-time
           type: string
@@ -944,6 +951,11 @@ components:
           type: string
         addonUID:
           description: AddonUID distinguishes addons that had the same name.
+          type: string
+        beforeLoss:
+          description: BeforeLoss is set if one of its databases had lost its data,
+            and had not been restored since. It is the ID of the last backup before
+            that loss.
           type: string
         bytes:
           description: Bytes is the size of the files and dumps, before compression
@@ -3057,6 +3069,9 @@ components:
         note:
           description: An explanation of the result.
           type: string
+        outage:
+          description: Whether the problem in the note is an outage.
+          type: boolean
         state:
           type: string
       required:
@@ -4112,6 +4127,10 @@ components:
           $ref: '#/components/schemas/TaskFailure'
           description: SyncFailure and SyncError are set while changes to the users,
             the installation's values or the removals are not saved.
+        unappliedValues:
+          description: UnappliedValues is the ID of a lost installation whose values
+            a restore has recovered, until they are applied.
+          type: string
       type: object
     RerunRequest:
       additionalProperties: false
@@ -4577,12 +4596,27 @@ components:
           $ref: '#/components/schemas/ServiceStatus'
           description: The resource's status. The phase is Progressing or Deleting
             until the controller has observed the latest change.
+        summary:
+          $ref: '#/components/schemas/ServiceSummary'
       required:
       - kind
       - name
       - generation
       - spec
       - status
+      type: object
+    ServiceAddonBackup:
+      description: ServiceAddonBackup is a backup of an addon that includes a service's
+        data.
+      properties:
+        addon:
+          type: string
+        time:
+          format: date-time
+          type: string
+      required:
+      - addon
+      - time
       type: object
     ServiceAdoption:
       description: Adoption keeps zae from taking the place of an operator that is
@@ -5089,6 +5123,8 @@ components:
             $ref: '#/components/schemas/ServiceStep'
           type: array
         warnings:
+          description: Warnings includes those that are also effects, with the same
+            message.
           items:
             type: string
           type: array
@@ -5219,6 +5255,10 @@ components:
     ServiceStatus:
       description: ServiceStatus is the observed state of a service.
       properties:
+        address:
+          description: Address is the HOST:PORT in the connection Secret. It is not
+            set for an external datastore, whose URI is secret.
+          type: string
         applied:
           $ref: '#/components/schemas/ServiceApplied'
         backup:
@@ -5246,6 +5286,10 @@ components:
         dataLossID:
           description: DataLossID is the value of spec.acceptDataLoss with which a
             held service continues.
+          type: string
+        databaseName:
+          description: DatabaseName is the database at that address, if the datastore
+            has databases.
           type: string
         datastore:
           $ref: '#/components/schemas/ServiceDatastore'
@@ -5279,6 +5323,10 @@ components:
           type: boolean
         detail:
           type: string
+        implied:
+          description: 'Implied marks a step that needs no row: it changes nothing,
+            or another step or an alert states it.'
+          type: boolean
         kind:
           type: string
         name:
@@ -5287,6 +5335,44 @@ components:
       - action
       - kind
       - name
+      type: object
+    ServiceSummary:
+      description: ServiceSummary describes a service for people. Its wording may
+        change.
+      properties:
+        addonBackup:
+          $ref: '#/components/schemas/ServiceAddonBackup'
+          description: The latest backup of a bound addon that includes the service's
+            data.
+        controllerProblem:
+          description: Set if no controller acts on the service, so that its status
+            may be out of date.
+          type: string
+        deletion:
+          description: What deleting the service does to its data.
+          type: string
+        engine:
+          description: The product and, if known, its version, such as PostgreSQL
+            18.1.
+          type: string
+        server:
+          description: The datastore, and who manages it.
+          type: string
+        size:
+          description: The size of each instance's volume.
+          type: string
+        state:
+          description: The phase, or Degraded or Unavailable instead of Progressing
+            if the service has stopped working.
+          type: string
+        toBeDeleted:
+          description: The objects that an unfinished migration will delete.
+          items:
+            type: string
+          type: array
+      required:
+      - state
+      - engine
       type: object
     ServiceTarget:
       description: Target identifies a datastore. A change of target is a migration.
@@ -5609,6 +5695,15 @@ components:
         Parameters are never returned, because a parent can pass secret values to
         its children.
       properties:
+        appliedObjects:
+          description: The first objects of the last apply, apart from child instances,
+            as Kind/namespace/name or Kind/name.
+          items:
+            type: string
+          type: array
+        appliedObjectsOmitted:
+          description: The number of further applied objects.
+          type: integer
         dataDeletions:
           description: The number of objects with stored data that are deleted on
             approval or after the grace period.
@@ -5628,6 +5723,10 @@ components:
           type: integer
         message:
           type: string
+        messageRoutine:
+          description: Whether the message only repeats the phase and the number of
+            objects.
+          type: boolean
         name:
           type: string
         namespace:
@@ -5650,6 +5749,14 @@ components:
         phase:
           description: One of Pending, Planned, Ready, Failed or Deleting.
           type: string
+        random:
+          description: The first objects that have fields with a random part.
+          items:
+            $ref: '#/components/schemas/TemplateRandomFields'
+          type: array
+        randomOmitted:
+          description: The number of further objects with such fields.
+          type: integer
         template:
           type: string
       required:
@@ -5672,6 +5779,10 @@ components:
           type: integer
         message:
           type: string
+        messageRoutine:
+          description: Whether the message only repeats the phase and the number of
+            objects.
+          type: boolean
         name:
           type: string
         objects:
@@ -5725,6 +5836,26 @@ components:
       - name
       - object
       - value
+      type: object
+    TemplateRandomFields:
+      description: TemplateRandomFields names the fields of a rendered object that
+        have a random part.
+      properties:
+        kept:
+          description: The keys of a Secret that keep their live value.
+          items:
+            type: string
+          type: array
+        object:
+          type: string
+        unkept:
+          description: The paths of the fields that change whenever the instance is
+            rendered.
+          items:
+            type: string
+          type: array
+      required:
+      - object
       type: object
     TestNotification:
       description: TestNotification is the response to POST /api/portal/problems/test-notification.
