@@ -42,7 +42,7 @@ func (in *installation) checkBackupStorage(ctx context.Context, a *cmdutil.App, 
 	return nil
 }
 
-// listBackups returns the task as it was last read.
+// listBackups returns the task as it was last read. The operator deletes it later, so that the log of a failure can be read.
 func (in *installation) listBackups(ctx context.Context, a *cmdutil.App, timeout time.Duration) (*unstructured.Unstructured, error) {
 	task := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"action": string(v1alpha1.ActionList)}}}
 	task.SetGroupVersionKind(addonKind.GroupVersion().WithKind(v1alpha1.KindZaentrumBackupTask))
@@ -51,7 +51,6 @@ func (in *installation) listBackups(ctx context.Context, a *cmdutil.App, timeout
 	if err := in.Kube.Create(ctx, task); err != nil {
 		return task, err
 	}
-	defer func() { _ = in.Kube.Delete(ctx, task.DeepCopy()) }() // otherwise the operator deletes it later
 	defer a.Err.StatusLine("")
 	_, err := watch.Until(ctx, a, timeout, in.progress(a), func() (string, error) {
 		if err := in.Kube.Get(ctx, client.ObjectKeyFromObject(task), task); err != nil {
