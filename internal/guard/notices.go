@@ -1,6 +1,7 @@
 package guard
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 
@@ -47,8 +48,13 @@ func serviceAccountToken(_ *scope, o *object) []hit {
 	return hits
 }
 
-func hostAliases(_ *scope, o *object) []hit {
-	return forbidSet("overrides DNS with host aliases", o.pod().at("hostAliases"))
+// hostAliases ignores the aliases that zae itself passes to the chart.
+func hostAliases(s *scope, o *object) []hit {
+	aliases := o.pod().at("hostAliases")
+	if reflect.DeepEqual(aliases.raw, s.Route.HostAliases) {
+		return nil
+	}
+	return forbidSet("overrides DNS with host aliases", aliases)
 }
 
 // mediaWritable checks volume mounts rather than volumes, because an unmounted volume cannot be written.

@@ -20,6 +20,7 @@ type RouteFacts struct {
 	New  bool            // the addon has never been deployed
 
 	PortalHost, Issuer string // the platform's
+	HostAliases        []any  // zaentrum.oidc.hostAliases
 }
 
 func sharedOrigin(s *scope) []hit {

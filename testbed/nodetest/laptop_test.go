@@ -49,6 +49,9 @@ func TestLaptop(t *testing.T) {
 	l.wantOutput(added, []string{"open it at " + laptopMiniflux})
 	plan, _, _ := strings.Cut(added, "[Y/n]")
 	l.wantRows("Miniflux's first plan", plan, 22)
+	if strings.Contains(plan, "host-aliases") {
+		t.Error("the plan warns about the alias that zae provides")
+	}
 	l.wantNoRestart("miniflux")
 	l.visitCategories(laptopMiniflux, "/category/create", laptopCategory)
 	devPassword := dex.Password(l.shell("zae user add dev@example.org; zae check"))
@@ -133,7 +136,9 @@ func (l *laptop) startPortForward(command string) {
 		_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // it may have exited
 		_ = cmd.Wait()
 	})
-	dial := func(ctx context.Context, network, _ string) (net.Conn, error) { return l.dial(ctx, network, "127.0.0.1:8080") }
+	dial := func(ctx context.Context, network, _ string) (net.Conn, error) {
+		return l.dial(ctx, network, "127.0.0.1:8080")
+	}
 	browser := &http.Client{Transport: &http.Transport{DialContext: dial, DisableKeepAlives: true}}
 	ready := testbed.HTTPReady(browser, "http://zae.localhost:8080/api/portal/cli/discovery")
 	wait.For(l, "the port is forwarded", func() error { return ready(l.ctx) })

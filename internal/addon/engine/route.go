@@ -20,6 +20,7 @@ func (r Request) routeFacts(platform map[string]any) guard.RouteFacts {
 	facts := guard.RouteFacts{Spec: r.Route, PortalHost: stringAt(platform, "hostname"), Issuer: stringAt(platform, "issuer")}
 	if r.Apps.Enabled() {
 		facts.URL = r.Apps.URL(r.Name)
+		facts.HostAliases = r.Apps.HostAliases(r.Name)
 	}
 	return facts
 }

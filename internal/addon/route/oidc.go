@@ -54,15 +54,19 @@ func (a *Apps) SetCA(text []byte) {
 // OIDCIssuer returns an addon's OpenID Connect issuer.
 func (a Apps) OIDCIssuer(addon string) string { return a.URL(addon) + OIDCPath }
 
+// HostAliases returns the list for a pod's spec with which it reaches its addon's host.
+func (a Apps) HostAliases(addon string) []any {
+	if a.IngressIP == "" {
+		return []any{}
+	}
+	return []any{map[string]any{"ip": a.IngressIP, "hostnames": []any{addon + "." + Hostname(a.Domain)}}}
+}
+
 // AddOIDC adds the values of an addon's OpenID Connect client to the platform's. values.Layers.Merged replaces the secret's
 // placeholder with the generated value.
 func (a Apps) AddOIDC(platform map[string]any, addon string) {
-	aliases := []any{}
-	if a.IngressIP != "" {
-		aliases = append(aliases, map[string]any{"ip": a.IngressIP, "hostnames": []any{addon + "." + Hostname(a.Domain)}})
-	}
 	platform[values.OIDCKey] = map[string]any{
 		"issuer": a.OIDCIssuer(addon), "discoveryUrl": a.OIDCIssuer(addon) + "/.well-known/openid-configuration",
-		"clientID": addon, "clientSecret": SecretHash("placeholder"), "hostAliases": aliases, "ca": a.CA,
+		"clientID": addon, "clientSecret": SecretHash("placeholder"), "hostAliases": a.HostAliases(addon), "ca": a.CA,
 	}
 }
