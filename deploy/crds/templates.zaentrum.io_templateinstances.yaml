@@ -283,6 +283,16 @@ spec:
               applied:
                 description: Applied is true once an apply has succeeded.
                 type: boolean
+              appliedObjects:
+                description: AppliedObjects names the first objects of the last apply,
+                  apart from child instances, as in ObjectFailure.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
+              appliedObjectsOmitted:
+                description: AppliedObjectsOmitted counts the rest.
+                type: integer
               brake:
                 description: Brake is the state of the mass-deletion brake.
                 properties:
@@ -481,6 +491,10 @@ spec:
               message:
                 description: Message is a one-line summary.
                 type: string
+              messageRoutine:
+                description: MessageRoutine is true if the message only repeats the
+                  phase and the number of objects.
+                type: boolean
               needsDeletion:
                 description: |-
                   NeedsDeletion names objects whose immutable fields would have to change, and which may hold data. They are
@@ -610,6 +624,46 @@ spec:
                 - unchanged
                 - update
                 type: object
+              random:
+                description: Random describes the first objects that have fields with
+                  a random part.
+                items:
+                  description: RandomFields names the fields of a rendered object
+                    that have a random part.
+                  properties:
+                    kept:
+                      description: Kept are the keys of a Secret that keep their live
+                        value. A key that is removed or emptied gets a new one.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    kind:
+                      type: string
+                    name:
+                      type: string
+                    namespace:
+                      type: string
+                    recreate:
+                      description: Recreate is true if the Secret's keys cannot be
+                        emptied, so that only its deletion replaces them.
+                      type: boolean
+                    unkept:
+                      description: Unkept are the paths of the other fields, which
+                        change whenever the instance is rendered.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
+                  required:
+                  - kind
+                  - name
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
+              randomOmitted:
+                description: RandomOmitted counts the rest.
+                type: integer
             type: object
         required:
         - spec
