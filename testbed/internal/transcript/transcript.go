@@ -27,6 +27,7 @@ var (
 		`\b[0-9a-f]{8}\b`,           // the ID of a backup or its origin
 		`\d{4}-\d\d-\d\dT[\d:]+Z`,   // a time
 		`\b((\d+[hms])+ ago|now)\b`, // an age
+		`https://127\.0\.0\.1:\d+`,  // the API server
 		`\bdowntime (\d+[hms])+`,
 		`-values-[a-z0-9]{10}\b`, // the random suffix of a values Secret
 		`\b\d+\.\d [KM]iB\b`,     // a measured size
