@@ -67,5 +67,5 @@ func replaceHint(flags clusterFlags, secret templates.RandomFields) string {
 		data[key] = ""
 	}
 	patch, _ := json.Marshal(map[string]any{"data": data}) // strings always encode
-	return "to replace a key, empty it: " + flags.commandLine("kubectl", "patch", "secret", secret.Name, "-n", secret.Namespace, "-p", string(patch))
+	return "to replace keys, empty them: " + flags.commandLine("kubectl", "patch", "secret", secret.Name, "-n", secret.Namespace, "-p", string(patch))
 }
