@@ -57,6 +57,16 @@ describe('template instances', () => {
     expect(queries()).toEqual(['?q=&limit=100&parent=root'])
   })
 
+  it('lists the objects and random keys of an instance, without a routine message', async () => {
+    const object = 'Secret/acme/db'
+    const status = { phase: 'Ready', message: 'all is well', messageRoutine: true, objects: 3, outputs: [] }
+    const lists = { appliedObjects: ['LimitRange/acme/a', object], appliedObjectsOmitted: 1, random: [{ object, kept: ['password'] }] }
+    server.always('GET /template-instances/acme', () => json({ name: 'acme', namespace: 'zaentrum', template: 'keys', ...status, ...lists }))
+    visit(server, { page: 'template', name: 'acme' })
+    for (const text of ['LimitRange/acme/a', /^1 more object/, 'password', /^Written once/]) await screen.findByText(text)
+    expect(screen.queryByText(/is well/)).toBeNull()
+  })
+
   it('names the data whose grace period is running', async () => {
     visit(server, { page: 'template', name: 'homes' })
     for (const text of [/^Data will be deleted after/, 'PersistentVolumeClaim/acme/db', 'Deleting data soon']) await screen.findByText(text)

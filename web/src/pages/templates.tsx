@@ -11,7 +11,7 @@ import { Loaded } from './loaded'
 const pageSize = 100
 const tones: Record<string, Tone> = { Ready: 'good', Failed: 'bad', Planned: 'neutral' }
 
-/** Shows all template instances, or one instance with its outputs and children. */
+/** Shows all template instances, or one instance with its children, objects and outputs. */
 export default function TemplatesPage({ name }: { name: string | undefined }) {
   if (name !== undefined) return <InstancePage name={name} />
   return (
@@ -37,8 +37,10 @@ function InstancePage({ name }: { name: string }) {
         {(doc) => (
           <>
             <Overview doc={doc} onRefresh={instance.reload} />
+            <InstanceList key={name} title="Children" parent={name} />
+            <Objects doc={doc} />
+            <RandomFields doc={doc} />
             <Outputs doc={doc} />
-            <InstanceList title="Children" parent={name} />
           </>
         )}
       </Loaded>
@@ -64,7 +66,7 @@ function Overview({ doc, onRefresh }: { doc: TemplateInstance; onRefresh: () => 
         </Notice>
       ) : null}
       <Card title="Overview" aside={<Refresh onClick={onRefresh} />}>
-        <Facts facts={{ Template: doc.template, Parent: instanceLink(doc.parent), Objects: String(doc.objects), Message: message(doc) }} />
+        <Facts facts={{ Template: doc.template, Parent: doc.parent && instanceLink(doc.parent), Objects: String(doc.objects), Message: message(doc) }} />
       </Card>
     </>
   )
@@ -87,10 +89,51 @@ function DataToDelete({ doc }: { doc: TemplateInstance }) {
   )
 }
 
+/** Counts the items that a list in the status leaves out. */
+function omitted(n: number | undefined, noun: string) {
+  return n ? `${count(n, `more ${noun}`)} did not fit in the status` : undefined
+}
+
+function Objects({ doc }: { doc: TemplateInstance }) {
+  if (!doc.appliedObjects) return null
+  return (
+    <Card title="Objects" foot={omitted(doc.appliedObjectsOmitted, 'object')}>
+      <ul>
+        {doc.appliedObjects.map((name, i) => (
+          <li key={i}>{sanitize(name)}</li>
+        ))}
+      </ul>
+    </Card>
+  )
+}
+
+function RandomFields({ doc }: { doc: TemplateInstance }) {
+  if (!doc.random) return null
+  const rows = doc.random.flatMap(({ object, kept = [], unkept = [] }) => [
+    ...kept.map((field) => ({ object, field, value: 'Written once; no longer follows the parameters' })),
+    ...unkept.map((field) => ({ object, field, value: 'Changes with every render and restart of the controller' })),
+  ])
+  return (
+    <Card title="Random fields" foot={omitted(doc.randomOmitted, 'object')}>
+      <div className="stack">
+        <Table
+          label="Random fields"
+          rows={rows}
+          rowKey={(r) => `${r.object} ${r.field}`}
+          columns={{ Object: (r) => sanitize(r.object), Field: (r) => sanitize(r.field), Value: (r) => r.value }}
+        />
+        <p>
+          To see how to replace or keep one, run <code>{`zae template status ${doc.name} --namespace ${doc.namespace}`}</code>
+        </p>
+      </div>
+    </Card>
+  )
+}
+
 function Outputs({ doc }: { doc: TemplateInstance }) {
   if (doc.outputs.length === 0 && !doc.outputsOmitted) return null
   return (
-    <Card title="Outputs" foot={doc.outputsOmitted ? `${count(doc.outputsOmitted, 'more value')} did not fit in the status` : undefined}>
+    <Card title="Outputs" foot={omitted(doc.outputsOmitted, 'value')}>
       <Table
         label="Outputs"
         rows={doc.outputs}
@@ -112,13 +155,15 @@ const columns = {
 /** The server searches and sorts, so only the visible rows are downloaded. */
 function InstanceList({ title, parent }: { title: string; parent?: string }) {
   const { api } = useServices()
-  const [typed, setTyped] = useState('')
-  const q = useDebounced(typed)
+  const [typed, setTyped] = useState<string>()
+  const q = useDebounced(typed ?? '')
   const [expanded, setExpanded] = useState({ q, limit: pageSize })
   const limit = expanded.q === q ? expanded.limit : pageSize
   const list = useFetch(
     useCallback((signal: AbortSignal) => api.templateInstances({ q, limit: String(limit), ...(parent ? { parent } : {}) }, signal), [api, q, limit, parent]),
   )
+  const childless = parent !== undefined && typed === undefined && list.doc?.matched === 0
+  if (childless) return null
   return (
     <Loaded from={list}>
       {({ instances, matched, failed }) => (
@@ -132,7 +177,7 @@ function InstanceList({ title, parent }: { title: string; parent?: string }) {
               type="search"
               label="Search"
               placeholder="Name, template, state, message or output"
-              value={typed}
+              value={typed ?? ''}
               onChange={(e) => setTyped(e.target.value)}
             />
             <p role="status" className="small soft">
@@ -171,6 +216,6 @@ function instanceLink(name: string | undefined) {
 
 /** Omits a message that only repeats the number of objects. */
 function message(instance: TemplateInstanceSummary) {
-  if (!instance.message || instance.message === `applied ${count(instance.objects, 'object')}`) return ''
+  if (!instance.message || instance.messageRoutine) return ''
   return <span className={instance.phase === 'Failed' ? 'bad-text' : 'soft'}>{sentence(instance.message, instance.name)}</span>
 }
