@@ -50,7 +50,7 @@ var fieldEffects = map[string]struct{ value, kind string }{
 	"skipVerify":            {"true", "object"},
 	"copyData":              {"true", "object"},
 	"copyAttempt":           {"2", "object"},
-	"passwordRevision":      {"2", "object"},
+	"passwordRevision":      {"2", "downtime"},
 	"managed.instances":     {"2", "object"},
 	"deletionPolicy":        {"Retain", "object"},
 	"managed.storage":       {"2Gi", "object"},
