@@ -28,11 +28,11 @@ var installationGuides = []guide{
 ---
 {apiVersion: v1, kind: Secret, metadata: {name: regcred}, type: kubernetes.io/dockerconfigjson, stringData: {.dockerconfigjson: "{}"}}`)
 	}, after: steps{
+		"apply -f greeting.yaml":     leaves("templateinstance/blue", ".status.phase", "Ready"),
+		"delete -f greeting.yaml":    deletes("configmap/greeting-blue -n default"),
 		"kubectl apply -f rbac.yaml": leaves("templateinstances", ".items[*].status.phase", "Ready Ready Ready"),
-		"size=huge":                  leaves("templateinstances", ".items[*].status.phase", "Failed Ready Ready"),
-		"template status":            prints(`size must be large or small, got "huge"`),
+		"size=huge":                  leaves("templateinstances", ".items[*].status.phase", "Ready Failed Ready"),
 		"size-":                      leaves("templateinstances", ".items[*].status.phase", "Ready Ready Ready"),
-		"template diff":              prints("ResourceQuota/acme-prod/tenant", "hard.pods"),
 		"delete -f templates.yaml":   deletes("resourcequota/tenant -n acme-prod"),
 		"apply -f recipe.yaml":       leaves("serviceaccount/default -n pulls", ".imagePullSecrets[0].name", "regcred"),
 	}},
