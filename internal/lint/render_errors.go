@@ -161,14 +161,13 @@ func (l *linter) addNotRendered() {
 func (l *linter) addRenderWarnings(result *worker.Result, index int) {
 	variations := slices.Clone(result.Warnings)
 	for _, key := range result.Random.Unkept {
-		isKey := func(v render.Variation) bool { return render.IsSecretField(v, key.Secret, key.Key) }
 		f := report.Finding{Rule: "key-replaced", Message: key.String()}
-		if i := slices.IndexFunc(variations, isKey); i >= 0 {
+		if i := slices.IndexFunc(variations, key.Covers); i >= 0 {
 			f.File = variations[i].Source
 			f = f.At(l.LocateField(f.File, variations[i].Path))
 		}
 		l.findings.add(f, index)
-		variations = slices.DeleteFunc(variations, isKey)
+		variations = slices.DeleteFunc(variations, key.Covers)
 	}
 	for _, v := range variations {
 		if v.Cause == render.ReadsClock || v.Cause == render.ContentDiffers && l.orderOnly() {
