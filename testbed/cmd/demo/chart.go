@@ -1,6 +1,12 @@
 package main
 
-import "strings"
+import (
+	"regexp"
+	"strings"
+)
+
+// referenceLine matches the result of zae addon push -o name among its messages.
+var referenceLine = regexp.MustCompile(`(?m)^oci://\S+$`)
 
 // installChart pushes the user's chart, installs it, waits until it is Ready and returns the addon's name.
 func (d *demo) installChart(path, valuesFile string) string {
@@ -10,7 +16,7 @@ func (d *demo) installChart(path, valuesFile string) string {
 	title("Install your chart")
 	registry := d.stack.Bed.Registry
 	repository := "oci://" + registry + "/yours"
-	ref := strings.TrimSpace(d.zae("addon", "push", path, repository, "--allow-loopback-registry", registry, "-o", "name"))
+	ref := referenceLine.FindString(d.zae("addon", "push", path, repository, "--allow-loopback-registry", registry, "-o", "name"))
 	name, _, _ := strings.Cut(strings.TrimPrefix(ref, repository+"/"), ":")
 	args := []string{"addon", "add", ref, "--name", name, "--yes"}
 	if valuesFile != "" {
