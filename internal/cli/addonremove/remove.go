@@ -286,9 +286,9 @@ func reinstallChart(doc *apitype.AddonChart) []string {
 	}
 	if builtin, ok := strings.CutPrefix(ref, chart.BuiltinRepository+"/"); ok {
 		if builtin == doc.Name {
-			return []string{builtin}
+			name = nil
 		}
-		return append([]string{builtin}, name...)
+		return append([]string{"builtin/" + builtin}, name...) // another catalog source may have the bare name
 	}
 	pin := addonargs.PinChart(ref, &v1alpha1.AppliedChart{Ref: ref, Version: doc.Chart.Version, Digest: doc.Chart.Digest})
 	return slices.Concat([]string{ref}, pin, name)

@@ -10,8 +10,8 @@ import (
 
 func TestReinstallChart_NamesNoStoredArchive(t *testing.T) {
 	for ref, want := range map[string]string{
-		chart.BuiltinRepository + "/gitea":  "gitea",
-		chart.BuiltinRepository + "/webdav": "webdav --name gitea",
+		chart.BuiltinRepository + "/gitea":  "builtin/gitea",
+		chart.BuiltinRepository + "/webdav": "builtin/webdav --name gitea",
 		chart.LocalRepository + "/gitea":    "./DIRECTORY --name gitea",
 		"oci://example.org/gitea":           "oci://example.org/gitea --version 1.0.0 --name gitea",
 	} {
