@@ -54,14 +54,17 @@ func TestReinstall_StartsFromTheLastDeployedState(t *testing.T) {
 	h.run(0, "init crm --image registry.invalid/crm:1.0.0 --postgres --dir "+crm)
 	add = "add " + crm + " --create-services --yes --wait"
 	h.run(0, add+" --role zaentrum-admin")
-	database := h.uid(clusterResource + "/crm")
+	databaseUID := func() string { return h.kubectl("get", clusterResource+"/crm", "-o", "jsonpath={.metadata.uid}") }
+	original := databaseUID()
 	h.run(0, "upgrade crm --set image.tag=2.0.0 --role board --yes --wait")
 	for _, flag := range []string{"--keep-data=false", "--keep-data"} {
 		h.removeAndWait("crm", flag)
 		h.run(0, "add "+crm+" --create-services --reset-values --dry-run", "downgraded from 2.0.0 to 1.0.0")
 		h.run(0, add)
 		h.waitField("deploy/crm", ".spec.template.spec.containers[0].image", "registry.invalid/crm:2.0.0")
-		h.waitField(clusterResource+"/crm", ".metadata.uid", database)
+		if databaseUID() != original {
+			t.Error("the database was replaced")
+		}
 		h.waitExcluded("crm")
 	}
 

@@ -66,11 +66,6 @@ func TestKeptData_KeepsVersionValuesAndKeys(t *testing.T) {
 			wait.For(h, "the objects are deleted", func() error { return wait.Len(h.list("zaddon,deploy,service", ""), 0) })
 			h.pushAlmanac(t, "1.1.0")
 
-			if apps { // what failed must not become the next starting point
-				h.run(1, add+" --version 1.1.0 --set selects=board --atomic --timeout 3s --yes")
-				wait.For(h, "the install is undone", func() error { return wait.Len(h.list("zaddon,deploy,service", ""), 0) })
-			}
-
 			const downgrade = "downgraded from 29.0.0 to 28.4.0"
 			h.run(0, add+" --dry-run", "starts from the kept version 1.0.0 and values: image.tag, memory")
 			h.run(0, add+" --dry-run --unset image.tag", downgrade)
@@ -85,6 +80,17 @@ func TestKeptData_KeepsVersionValuesAndKeys(t *testing.T) {
 			if key == "" || h.get("secret/almanac", ".data.KEY") != key {
 				t.Error("the random key was replaced")
 			}
+			if !apps {
+				return
+			}
+
+			t.Log("an install that is undone does not become the next starting point")
+			h.run(0, "remove almanac --keep-values --yes")
+			h.waitObjectsDeleted("almanac")
+			h.run(1, add+" --version 1.1.0 --set selects=board --atomic --timeout 3s --yes")
+			h.waitField("zaddon/almanac", ".metadata.name", "")
+			h.waitObjectsDeleted("almanac")
+			h.run(0, add+" --dry-run", "starts from the kept version 1.0.0")
 		})
 	}
 }
