@@ -81,12 +81,11 @@ func (f *Fetcher) fetchWithoutRegistry(req request) (*chart.Archive, outcome, er
 			return nil, failed, err
 		}
 		builtin, found := charts[req.ref.String()]
-		if found && builtin.Version != req.version {
-			return nil, failed, builtin.noSuchVersion(req.version)
-		}
-		if !found {
+		if !found || builtin.Version != req.version {
 			hint := "upload it again: pass ./DIRECTORY to zae addon add, or to zae addon upgrade NAME --chart"
-			if chart.IsBuiltin(req.ref.String()) {
+			if found {
+				hint = "this release of zae has version " + builtin.Version + " of the chart; to choose the application's version, pass --set image.tag=TAG"
+			} else if chart.IsBuiltin(req.ref.String()) {
 				hint = "this release of zae does not include that chart; see: zae addon search"
 			}
 			return nil, failed, fault.New(fault.ChartMissing, "chart %s is not stored in the cluster", req).WithHint("%s", hint)
@@ -98,10 +97,4 @@ func (f *Fetcher) fetchWithoutRegistry(req request) (*chart.Archive, outcome, er
 		return nil, failed, digestMismatch(req, record{Archive: digest})
 	}
 	return f.parsed.Archive(data, digest), cached, nil
-}
-
-// noSuchVersion explains the chart's two versions, because users often pass that of the application.
-func (c builtinChart) noSuchVersion(version string) error {
-	return fault.New(fault.ChartMissing, "this release of zae has the chart %s %s (application %s), not %s", c.Name, c.Version, c.AppVersion, version).
-		WithHint("--version selects the chart; for a version of the application, pass --set image.tag=TAG instead")
 }
