@@ -71,6 +71,7 @@ func TestOutput_FirstPlanFitsTheScreen(t *testing.T) {
 	plan := s.screen(add) // its last line takes the place of the question
 	t.Log(plan)
 	s.checkRows(plan, 22, "(application ", h.AppURL("miniflux"), "any signed-in user", "/fever", "1 GiB", "cloudnative-pg", "miniflux/miniflux:", "admin.password")
+	h.checkOutput(h.zae(1, "addon", "add", "oci://zae.alt/builtin/gitea", "--version", "28.4.0", "--dry-run"), "--set image.tag=")
 	details := s.screen(add + " --details")
 	for _, wiring := range []string{"NetworkPolicy", "/oauth2/oidc/callback", "zaentrum.oidc.clientSecret"} {
 		if strings.Contains(plan, wiring) || !strings.Contains(details, wiring) {
