@@ -327,12 +327,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
             </Button>
           ) : null}
           {doc?.features?.includes('atomic') ? (
-            <Checkbox
-              label={atomicLabel(stored, draft)}
-              checked={atomic}
-              disabled={frozen !== undefined}
-              onChange={(e) => setAtomic(e.target.checked)}
-            />
+            <Checkbox label={atomicLabel(stored, draft)} checked={atomic} disabled={frozen !== undefined} onChange={(e) => setAtomic(e.target.checked)} />
           ) : null}
           <p className="bar-status small soft" aria-live="polite">
             {own.waitingFor
