@@ -21,7 +21,7 @@ async function manage(person: object) {
   server.always('GET /users', () => json({ users: [user], adminRole: 'admin', viewerRole: 'viewer' }))
   visit(server, { page: 'people' })
   await click('Manage user')
-  return () => server.writes().map((request) => request.body)
+  return () => server.writes().map((request) => request.at(-1))
 }
 
 const createdAt = '2026-01-01T00:00:00Z'

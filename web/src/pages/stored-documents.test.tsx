@@ -16,7 +16,7 @@ it('saves every setting of automatic updates unchanged', async () => {
   expect(await screen.findByText('72 h')).toBeTruthy()
   await click('Edit automatic updates')
   await click('Save')
-  await waitFor(() => expect(server.writes().map((request) => request.body)).toEqual([policy]))
+  await waitFor(() => expect(server.writes().map((request) => request.at(-1))).toEqual([policy]))
 })
 
 it('changes only the edited field of a route', async () => {
