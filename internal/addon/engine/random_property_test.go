@@ -171,7 +171,8 @@ func keysByName(objects manifest.Set) map[string]string {
 }
 
 func TestRandomKeys_NeverChangeOrMoveUnannounced(t *testing.T) {
-	for seed := range 2 * len(keyLayouts) {
+	// One seed for each layout, and two that override a key, rename its object and roll back.
+	for _, seed := range []int{0, 1, 2, 3, 4, 5, 6, 7, 8, 47, 89} {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			source := rand.New(rand.NewPCG(uint64(seed), 0))
 			d := &fakeDeployment{worker: &worker.Direct{}, record: random.Record{}}

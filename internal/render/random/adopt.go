@@ -55,7 +55,7 @@ func (k *Keeper) adoptResults(t *trace, r *rendering) (adopted bool) {
 			if known || mayBeOutdated || found == nil {
 				continue
 			}
-			deployed := k.counterpart(r.fields[field], k.State.Live[field], found.text, u.setting)
+			deployed := k.counterpart(r.fields[field], k.State.Live[field], found.text, u)
 			servesAnotherCall := k.entries[field] != nil && r.contains(deployed)
 			drawn, err := found.decode(deployed)
 			if err == nil && len(drawn) > 0 && !servesAnotherCall {
@@ -68,7 +68,7 @@ func (k *Keeper) adoptResults(t *trace, r *rendering) (adopted bool) {
 }
 
 // counterpart returns what deployed has where rendered has text, or "" if that is uncertain.
-func (k *Keeper) counterpart(rendered, deployed, text string, s setting) string {
+func (k *Keeper) counterpart(rendered, deployed, text string, u *use) string {
 	if rendered == text || deployed == "" {
 		return deployed
 	}
@@ -76,9 +76,9 @@ func (k *Keeper) counterpart(rendered, deployed, text string, s setting) string 
 		before, _, _ := strings.Cut(rendered, text)
 		return deployed[len(before):][:len(text)]
 	}
-	now := parse(rendered, nil).valuesOf(s)
-	old := parse(deployed, nil).valuesOf(s)
-	if len(now) != 1 || len(old) != 1 || len(now[0]) != len(old[0]) {
+	now := parse(rendered, nil).valuesOf(u.setting)
+	old := parse(deployed, nil).valuesOf(u.setting)
+	if u.inList || len(now) != 1 || len(old) != 1 || len(now[0]) != len(old[0]) {
 		return ""
 	}
 	unpadded := strings.TrimRight(text, "=")

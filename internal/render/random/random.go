@@ -182,7 +182,7 @@ func (k *Keeper) traceAndRender(ctx context.Context) (*rendering, Outcome, value
 		}
 	}
 	k.current = k.updatedEntries(t, final, recalled)
-	outcome.Record = k.record(final, outcome.Derived)
+	outcome.Record = k.record(final, outcome)
 	return final, outcome, nil
 }
 

@@ -123,15 +123,18 @@ func (k *Keeper) followRenames(t *trace) (renames []Rename) {
 	return renames
 }
 
-// inherit adds the results that the last revision used in another entry to that of a field.
+// inherit adds the results of another entry to that of a field. Those that are not in use mark the settings that had a key.
 func (k *Keeper) inherit(field Field, from *entry) {
-	e := cmp.Or(k.entries[field], &entry{Substitutions: from.Substitutions})
+	e := cmp.Or(k.entries[field], &entry{field.Kind, field.Name, field.Key, nil, from.Substitutions})
 	for _, stored := range from.Results {
+		inherited := *stored
+		inherited.Revisions = nil
 		if k.last.uses(stored) {
-			inherited := *stored
 			inherited.Revisions = stored.Revisions[len(stored.Revisions)-1:]
-			e.Results = append(e.Results, &inherited)
+		} else if slices.ContainsFunc(e.Results, func(r *result) bool { return r.Path == stored.Path }) {
+			continue
 		}
+		e.Results = append(e.Results, &inherited)
 	}
 	k.entries[field] = e
 }

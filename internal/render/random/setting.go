@@ -38,6 +38,9 @@ type document struct {
 	tokens []string
 	starts []position // of each token
 	lines  []line
+
+	searched map[string]bool // the labels whose settings are in indexes
+	indexes  map[setting][]int
 }
 
 type position struct{ line, column int }
@@ -64,7 +67,7 @@ func tokensOf(value string) []string { return tokenPattern().FindAllString(norma
 // parse masks the tokens with the indexes in random, which are sorted, and PEM blocks.
 func parse(value string, random []int) *document {
 	value = normalize(value)
-	d := &document{}
+	d := &document{searched: map[string]bool{}, indexes: map[setting][]int{}}
 	var text strings.Builder
 	var end, lineNumber, lineStart int
 	for i, span := range tokenPattern().FindAllStringIndex(value, -1) {
@@ -173,14 +176,26 @@ func (d *document) itemName(opener, child int) (name string) {
 	return name
 }
 
-// valuesOf returns the tokens that have a setting.
-func (d *document) valuesOf(s setting) (found []string) {
-	for i, token := range d.tokens {
-		if d.labelOf(i) == s.Label && d.settingOf(i) == s {
-			found = append(found, token)
+// indexesOf returns the indexes of the tokens that have a setting.
+func (d *document) indexesOf(s setting) []int {
+	if d.searched[s.Label] {
+		return d.indexes[s]
+	}
+	d.searched[s.Label] = true
+	for i := range d.tokens {
+		if d.labelOf(i) == s.Label {
+			found := d.settingOf(i)
+			d.indexes[found] = append(d.indexes[found], i)
 		}
 	}
-	return found
+	return d.indexes[s]
+}
+
+func (d *document) valuesOf(s setting) (tokens []string) {
+	for _, i := range d.indexesOf(s) {
+		tokens = append(tokens, d.tokens[i])
+	}
+	return tokens
 }
 
 // has reports whether a setting has a key, which may span several tokens.

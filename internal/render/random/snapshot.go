@@ -72,12 +72,17 @@ func encode(v any) string {
 	return string(text)
 }
 
-// record returns the current entries and their snapshot, or nil if the addon never had a random field.
-func (k *Keeper) record(final *rendering, derived []string) Record {
+// record returns the current and renamed entries with a snapshot, or nil if the addon never had a random field.
+func (k *Keeper) record(final *rendering, outcome Outcome) Record {
 	if len(k.current) == 0 && len(k.entries) == 0 {
 		return nil
 	}
 	record := Record{}
+	for field, e := range k.entries {
+		if slices.ContainsFunc(outcome.Renames, func(r Rename) bool { return r.To == field.Object() }) {
+			record[recordKey(field)] = encode(e)
+		}
+	}
 	for field, e := range k.current {
 		record[recordKey(field)] = encode(e)
 	}
@@ -87,7 +92,7 @@ func (k *Keeper) record(final *rendering, derived []string) Record {
 			s.Calls = append(s.Calls, replayedCall{call.ID.Site, call.ID.Index, draw.Args, []byte(call.Result)})
 		}
 	}
-	for _, text := range derived {
+	for _, text := range outcome.Derived {
 		s.Derived = append(s.Derived, digest(text))
 	}
 	s.Seal = k.seal(s, record)

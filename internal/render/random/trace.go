@@ -2,7 +2,6 @@ package random
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"reflect"
 	"slices"
@@ -45,6 +44,8 @@ type use struct {
 	render.Call
 	setting
 	token int
+	// inList is set if only its position tells the key from others on its line.
+	inList bool
 	// places each identify the use with certainty; see locate.
 	places []string
 }
@@ -82,8 +83,8 @@ func (k *Keeper) trace(ctx context.Context, first *rendering) (*trace, values.Er
 		return nil, errs
 	}
 	t.classify(influences)
-	for field, uses := range t.uses {
-		k.locate(uses, first.fields[field], other.fields[field])
+	for field := range t.uses {
+		k.locate(t, field, other.fields[field])
 	}
 	return t, nil
 }
@@ -185,10 +186,12 @@ func (t *trace) classify(influences []influence) {
 	}
 }
 
+func (f Field) mayBeChecksum() bool { return f.Kind != "Secret" && checksumName().MatchString(f.Key) }
+
 // isOnlyOnChecksums reports whether a call can get the result of another without revealing it.
 func (in influence) isOnlyOnChecksums() bool {
 	for field := range in.tokens {
-		if field.Kind == "Secret" || !checksumName().MatchString(field.Key) {
+		if !field.mayBeChecksum() {
 			return false
 		}
 	}
@@ -200,37 +203,6 @@ func (in influence) isOnlyOnChecksums() bool {
 		}
 	}
 	return len(in.public) > 0
-}
-
-// locate sets the setting and the places of the uses of a field, which has value in one render and other in another.
-// A setting is a place if only one call has it. Calls with the same setting can still be told apart within one chart if
-// their sites differ, and by their order while the rest of the field is unchanged.
-func (k *Keeper) locate(uses []*use, value, other string) {
-	random := changedTokens(tokensOf(value), tokensOf(other))
-	for _, u := range uses {
-		random = append(random, u.token)
-	}
-	slices.Sort(random)
-	d := parse(value, random)
-	layout := digest(slices.Compact(slices.Clone(d.tokens))...)
-	callsByPlace := map[string]sets.Set[render.CallID]{}
-	callsInToken := map[string]int{}
-	for i, u := range uses {
-		u.Path = digest("")
-		if u.token < len(d.tokens) {
-			u.setting = d.settingOf(u.token)
-		}
-		token := fmt.Sprint(u.Function, u.token)
-		name := fmt.Sprintln(u.Path, u.Function, callsInToken[token])
-		callsInToken[token]++
-		u.places = []string{digest(name), digest(name, k.ChartDigest, u.ID.Site), digest(name, layout, fmt.Sprint(i, len(uses)))}
-		for _, place := range u.places {
-			callsByPlace[place] = sets.New(u.ID).Union(callsByPlace[place])
-		}
-	}
-	for _, u := range uses {
-		u.places = slices.DeleteFunc(u.places, func(place string) bool { return len(callsByPlace[place]) > 1 })
-	}
 }
 
 // fieldsWithout returns the fields that depend on a call which is not in draws.

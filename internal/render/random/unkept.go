@@ -22,6 +22,8 @@ const clockShift = 400*24*time.Hour + time.Hour + time.Minute + time.Second
 // timePattern matches the parts of a formatted time that change.
 var timePattern = lazy.Regexp(`(?:[\d ]|\b(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec|Mon|Tue|Wed|Thu|Fri|Sat|Sun)[a-z]*|[AP]M\b|\b[A-Z]{2,3}T\b)+`)
 
+var fullDigestPattern = lazy.Regexp(`[0-9a-f]{32}`)
+
 // Unkept is a key that differs between renders, because it derives from the clock or from a random call inside tpl, or
 // because its object has a random name. Name is empty in the last case.
 type Unkept struct {
@@ -96,7 +98,8 @@ func (k *Keeper) FindUnkept(ctx context.Context, objects, again manifest.Set) (u
 	for _, field := range sortedFields(unstable) {
 		value, hasFixedName := same.fields[field]
 		onlyRenamed := !hasFixedName && same.contains(fields[field])
-		if onlyRenamed || isReordered(fields[field], value) {
+		isChecksum := field.mayBeChecksum() && fullDigestPattern().MatchString(value)
+		if onlyRenamed || isChecksum || isReordered(fields[field], value) {
 			continue
 		}
 		found := Unkept{Field: field, Secret: field.Name}
