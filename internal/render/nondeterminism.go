@@ -40,11 +40,6 @@ func (v Variation) String() string {
 	return v.Message + " (" + v.Source + ")"
 }
 
-// IsSecretField reports whether a variation is about a key of a Secret.
-func IsSecretField(v Variation, secret, key string) bool {
-	return v.Object == shown("Secret/"+secret) && (v.Path == fieldPath("data", key) || v.Path == fieldPath("stringData", key))
-}
-
 // IsAboutKey reports whether a variation is about a key of a Secret or ConfigMap.
 func (v Variation) IsAboutKey(id manifest.ID, key string) bool {
 	hasKey := func(section string) bool { return v.Path == fieldPath(section, key) }

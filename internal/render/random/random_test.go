@@ -338,8 +338,8 @@ func TestKeeper_ReportsUnkeptFields(t *testing.T) {
 	again, _ := k.Repeat(t.Context())
 	a.equal("kept", []random.Field{field("kept"), field("stamped")}, outcome.Kept)
 	a.equal("unkept", []random.Unkept{
-		{Field: field("SECRET_KEY"), Secret: "s", Input: "auth.secretKey"},
-		{Field: field("day"), Secret: "s", Input: "own"},
+		{Field: field("SECRET_KEY"), Input: "auth.secretKey"},
+		{Field: field("day"), Input: "own"},
 	}, k.FindUnkept(t.Context(), objects, again))
 }
 

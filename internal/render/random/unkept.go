@@ -28,8 +28,6 @@ var fullDigestPattern = lazy.Regexp(`[0-9a-f]{32}`)
 // because its object has a random name. Name is empty in the last case.
 type Unkept struct {
 	Field
-	// Secret is Name, for lint.
-	Secret string
 	// Input is the path of the value that probably sets the field, or "".
 	Input string
 }
@@ -102,7 +100,7 @@ func (k *Keeper) FindUnkept(ctx context.Context, objects, again manifest.Set) (u
 		if onlyRenamed || isChecksum || isReordered(fields[field], value) {
 			continue
 		}
-		found := Unkept{Field: field, Secret: field.Name}
+		found := Unkept{Field: field}
 		if len(unkept) < maxProbes {
 			found.Input = cmp.Or(k.likelyInputs(field)...)
 		}
