@@ -8,6 +8,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"zaentrum.io/zae/testbed"
@@ -15,6 +16,9 @@ import (
 
 // guideHeading starts the README's section on running real applications.
 const guideHeading = "# On a laptop's cluster\n"
+
+// markupLine matches the README's comments and code fences, which the plain-text guide omits.
+var markupLine = regexp.MustCompile("(?m)^(<!--.*-->|```.*)\n")
 
 var (
 	//go:embed placeholder.html
@@ -54,5 +58,5 @@ func serveGuide(w http.ResponseWriter) {
 	_, rest, _ := strings.Cut(string(readme), guideHeading)
 	section, _, _ := strings.Cut(rest, "\n##")
 	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
-	fmt.Fprint(w, "From README.md in the checkout:\n\n", guideHeading, section)
+	fmt.Fprint(w, "From README.md in the checkout:\n\n", guideHeading, markupLine.ReplaceAllString(section, ""))
 }
