@@ -104,7 +104,7 @@ func (p *Plan) addLastBackup(s *services.Service, cluster string, archives []ser
 		return a.Spec.Service == s.Name && a.Spec.Cluster == cluster && a.Status.LastSuccessfulAt != nil && current
 	})
 	if i < 0 {
-		p.risk("zae has no backup of %s/%s, apart from any backups of its addons", KindCluster, cluster)
+		p.risk("no backup of %s/%s is known, apart from any backups of its addons", KindCluster, cluster)
 		return
 	}
 	archive := archives[i]
