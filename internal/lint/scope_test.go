@@ -192,7 +192,7 @@ func TestCheck_BudgetIgnoresKeysInUnusedBranches(t *testing.T) {
 		"values.yaml":         defaults,
 		"templates/more.yaml": configMap("all", "a: {{ toJson .Values | quote }}", `{{ if false }}b: {{ genCA "a" 1 }}{{ end }}`),
 	}, lint.Options{})
-	if strings.Contains(space, "not checked") {
-		t.Error(space)
+	if !strings.Contains(space, "value sets: 13;") {
+		t.Errorf("want the defaults and all 12 switches, got %s", space)
 	}
 }
