@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -86,7 +85,7 @@ func (s *search) checkDatabase(ctx context.Context, addon string) (items []Item,
 
 var (
 	emptyPassword  = lazy.Regexp(`(postgres|postgresql|mysql|mariadb|mongodb)://[^\s:/@]*:@`)
-	probedLogin    = lazy.Regexp(`://[^\s/@]*` + regexp.QuoteMeta(probeHost) + `[^\s/@]*@`)
+	probedLogin    = lazy.Regexp(`://[^\s/@]*probe\.invalid[^\s/@]*@`) // see probeHost
 	credentialName = lazy.Regexp(`(?i)(user|username|password)$`)
 )
 
@@ -154,7 +153,7 @@ func (s *search) describeConnection(kind, addon string, paths [][]string) (_ Ite
 		return todo(topicDatabase, advice, strings.Join(offered, " or "), s.variableHint()), len(offered) > 0
 	}
 	service := kind + "/" + addon
-	steps := fmt.Sprintf("run zae service create %s, and install with %s", service, bindFlags(paths, service))
+	steps := fmt.Sprintf("run zae service create %s --wait, and install with %s", service, bindFlags(paths, service))
 	product := serviceProducts[kind]
 	if other := s.otherDatabase(kind, paths[0]); other != "" {
 		product = other

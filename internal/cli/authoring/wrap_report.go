@@ -85,6 +85,6 @@ func printWrapperStep(p *ui.Printer, name, dir string, archive *chart.Archive, u
 	case updated:
 		p.Printf("to see what an upgrade would change: %s\n", ui.CommandLine("zae addon diff", name, "--chart", dir))
 	default:
-		p.Printf("to install it: %s\n", ui.CommandLine("zae addon add", dir))
+		p.Printf("to install it, add the open lines' flags to: %s\n", ui.CommandLine("zae addon add", dir))
 	}
 }
