@@ -201,7 +201,7 @@ const allKinds = "deploy,job,svc,cm,pvc,sa,secret"
 func (h *harness) owned(name string) []string {
 	h.Helper()
 	return slices.DeleteFunc(h.list(allKinds, "zaentrum.io/addon="+name), func(object string) bool {
-		return strings.HasPrefix(object, "secret/zaentrum-addon-") || object == "configmap/"+recordPrefix+name
+		return strings.HasPrefix(object, "secret/zaentrum-addon-") || object == "cm/"+recordPrefix+name
 	})
 }
 
