@@ -163,6 +163,9 @@ func (t *Table) overflowLines(p *Printer, c any, label string) []string {
 	if text == "" || text == "-" {
 		return nil
 	}
+	if first, _, _ := strings.Cut(text, ","); first+": " == label { // the cell names its own column
+		label = ""
+	}
 	indent := strings.Repeat(" ", min(Width(t.Indent)+Indent, max(p.Width-8, 0)))
 	parts := Wrap(label+text, max(1, p.Width-Width(indent)))
 	for i, part := range parts {
