@@ -70,7 +70,8 @@ func TestOutput_FirstPlanFitsTheScreen(t *testing.T) {
 	const add = "zae addon add miniflux --create-services --dry-run"
 	plan := s.screen(add) // its last line takes the place of the question
 	t.Log(plan)
-	s.checkRows(plan, 22, "(application ", h.AppURL("miniflux"), "any signed-in user", "/fever", "1 GiB", "cloudnative-pg", "miniflux/miniflux:", "admin.password")
+	s.checkRows(plan, 22, "(application ", h.AppURL("miniflux"), "any signed-in user", "/fever", "1 GiB", "cloudnative-pg", "miniflux/miniflux:", "admin.password",
+		"backups are off")
 	h.checkOutput(h.zae(1, "addon", "add", "oci://zae.alt/builtin/gitea", "--version", "28.4.0", "--dry-run"), "--set image.tag=")
 	details := s.screen(add + " --details")
 	for _, wiring := range []string{"NetworkPolicy", "/oauth2/oidc/callback", "zaentrum.oidc.clientSecret"} {
@@ -91,14 +92,14 @@ func TestOutput_LocalChart(t *testing.T) {
 	t.Log("a mistyped path and a second instance leave no addon")
 	h.checkOutput(h.zae(1, "addon", "add", dir, "--set", "memroy=1Gi", "--yes"), "did you mean memory")
 	h.checkNoAddons()
-	s.checkRows(s.screen("zae addon add ./hello --wait=false"), 22, "size 1Gi", "pinned-digest")
+	s.checkRows(s.screen("zae addon add ./hello --wait=false"), 22, "size 10Gi", "pinned-digest")
 	h.waitPhase("hello", "Ready")
 	h.checkOutput(h.zae(1, "addon", "add", dir, "--name", "second", "--yes"), "by the addon hello", "needs its own namespace")
 	h.zae(3, "addon", "status", "second")
-	h.checkOutput(h.zae(0, "addon", "inputs", "hello", "--skeleton"), `# memory: "?\d+Mi`)
+	h.checkOutput(h.zae(0, "addon", "inputs", "hello", "--skeleton"), `# memory: "1Gi"`)
 
 	t.Log("an upgrade does not repeat a warning")
-	s.run("zae addon upgrade hello --set image.tag=2 --set memory=1Gi --access public --plan-only --yes")
+	s.run("zae addon upgrade hello --set image.tag=2 --set memory=2Gi --access public --plan-only --yes")
 	h.checkOutput(h.zae(0, "addon", "plan", "hello"), `Unchanged: .* 1 warning`)
 
 	t.Log("a directory of the addon's name does not hide its pending plan")

@@ -84,7 +84,10 @@ func TestProblems_Addon(t *testing.T) {
 	r.release("1.0.1", "fault: none", "fault: image-pull", "  strategy:", "  progressDeadlineSeconds: 2\n  strategy:")
 	r.run(0, "upgrade --version 1.0.1 --yes")
 	h.awaitProblem("addon-degraded/diary")
-	h.checkOutput(h.zae(0, "problem", "list", "-o", "json"), `"reason": "ImagePullBackOff"`)
+	wait.For(h, "the problem names the pod's failure", func() error { // the short deadline can pass before the pod exists
+		listed := h.zae(0, "problem", "list", "-o", "json").Stdout
+		return wait.Equal(strings.Contains(listed, `"reason": "ImagePullBackOff"`), true)
+	})
 	h.checkOutput(h.zae(0, "addon", "status", "diary"), "zae addon rollback diary")
 	h.checkOutput(h.zae(0, "check"), "addon diary is degraded") // a script can go on to repair it
 	h.zae(1, "check", "--strict")

@@ -95,7 +95,9 @@ func TestSuggestions_Lifecycle(t *testing.T) {
 	claim := "pvc/" + h.get("zaddon/notes", ".status.volumeClaims[0]")
 	uid := h.get(claim, ".metadata.uid")
 	keep := strings.Fields(h.suggestion(h.zae(2, "addon", "remove", "notes", "--keep"), "--keep-"))[0]
-	h.follow(0, h.zae(0, "addon", "remove", "notes", keep, "--yes"), "zae addon add", "--yes", "--wait")
+	removed := h.zae(0, "addon", "remove", "notes", keep, "--yes")
+	removed.Stderr = strings.ReplaceAll(removed.Stderr, "./DIRECTORY", notes) // only the user knows where the chart is
+	h.follow(0, removed, "zae addon add", "--yes", "--wait")
 	h.waitField(claim, ".metadata.uid", uid)
 	h.waitField("deploy/notes", memory, "2Gi")
 }

@@ -243,7 +243,7 @@ fail:
   - "requires resourceClaims, which are not allowed (@.resources.claims)"
   - "unknown resource: use cpu, memory, ephemeral-storage or a name such as example.org/device (@.resources.limits.gpu)"
   - "must not be negative (@.resources.limits.memory)"
-  - "exceeds the limit (@.resources.requests.cpu)"
+  - "the request is higher than the limit; raise the limit (@.resources.requests.cpu)"
   - "must be the same as the limit (@.resources.requests[example.org/gpu])"
   - "required for this resource, and must equal the request (@.resources.limits[example.org/other])"
 - case: probes and hooks
