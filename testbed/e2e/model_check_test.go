@@ -127,6 +127,9 @@ func (w *model) diff() string {
 		if problem == "" {
 			problem = w.diffSecrets(m, s, expected)
 		}
+		if problem == "" {
+			problem = diffRecord(m, s, expected)
+		}
 		if problem != "" {
 			return m.name + ": " + problem
 		}
@@ -139,6 +142,22 @@ func (w *model) diff() string {
 	for id, o := range s.objects {
 		if !expected[id] {
 			return fmt.Sprintf("unexpected %s, labelled for %s and owned by %v", id, o.GetLabels()["zaentrum.io/addon"], o.GetOwnerReferences())
+		}
+	}
+	return ""
+}
+
+// diffRecord requires the record of an installed addon. It allows that of any other only beside a kept Secret.
+func diffRecord(m *modelAddon, s *snapshot, expected map[string]bool) string {
+	id := "ConfigMap/" + recordPrefix + m.name
+	installed := m.exists && m.applied != nil
+	if installed && s.objects[id] == nil {
+		return id + " is missing"
+	}
+	expected[id] = installed
+	for _, secret := range s.secrets {
+		if secret.Labels["zaentrum.io/addon"] == m.name && secret.Labels["zaentrum.io/keep"] == "true" {
+			expected[id] = true
 		}
 	}
 	return ""

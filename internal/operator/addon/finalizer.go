@@ -76,8 +76,10 @@ func (r *reconciler) finalize(ctx context.Context, a *v1alpha1.ZaentrumAddon) er
 		if err := r.cleanUp(ctx, a); err != nil {
 			return err
 		}
-		// The operator may be uninstalled as soon as the addon is gone. Otherwise, releaseRecord retries a failure.
-		_ = r.recordStore(client.ObjectKeyFromObject(a)).ReleaseLive(ctx)
+		// The operator may be uninstalled as soon as the addon is gone. A refusal is left to releaseRecord.
+		if err := r.recordStore(client.ObjectKeyFromObject(a)).ReleaseLive(ctx); err != nil && !apierrors.IsForbidden(err) {
+			return err
+		}
 	}
 	if err := r.client.Patch(ctx, released, operator.OptimisticPatch(a)); err != nil && !resources.IsStale(err) {
 		return fmt.Errorf("finalizer: %w", err)
