@@ -75,15 +75,15 @@ func TestLaptop(t *testing.T) {
 	}
 
 	t.Log("the move to a real domain")
-	l.must(l.UseDomain(node.Domain))
+	const moved = "https://miniflux." + appsDomain
 	l.shell(fmt.Sprintf("zae install --domain %s --email admin@%[1]s --yes", node.Domain),
-		laptopMiniflux+" -> "+l.AddonURL("miniflux"), portalHost+" is reachable", "existing users keep")
+		laptopMiniflux+" -> "+moved, portalHost+" is reachable", "existing users keep")
 	l.confirm = func(address string) error { return dex.SignIn(l.ctx, l.HTTP, address, "dev@example.org", devPassword) }
-	l.shell("zae login --url "+l.URL, "as dev")
+	l.shell("zae login", "signed in to https://"+portalHost+" as dev")
 	wait.For(l, "only a pod with the new address remains", func() error {
-		return wait.Equal(l.kubectl("get", "pods", "-l", "app=miniflux", "-o", `jsonpath={..env[?(@.name=="BASE_URL")].value}`), l.AddonURL("miniflux"))
+		return wait.Equal(l.kubectl("get", "pods", "-l", "app=miniflux", "-o", `jsonpath={..env[?(@.name=="BASE_URL")].value}`), moved)
 	})
-	l.visitCategories(l.AddonURL("miniflux"), "/categories", "")
+	l.visitCategories(moved, "/categories", "")
 	l.checkStorageCredentials()
 }
 

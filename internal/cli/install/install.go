@@ -43,6 +43,16 @@ published release, it also needs an image.
 To try zae on a laptop's cluster, pass --domain localhost, or localhost:PORT for another port than
 8080. It is then served over plain HTTP through a port-forward, and --email is optional.
 
+To turn on backups, put RESTIC_PASSWORD and the storage's credentials in FILE:
+
+    kubectl -n zaentrum create secret generic zae-backups --from-env-file=FILE
+    zae install --set addonBackups.repository=s3:https://HOST/BUCKET
+
+To turn on notifications, store a URL under the key ntfy, slack or webhook:
+
+    kubectl -n zaentrum create secret generic zae-notifications --from-literal=ntfy=URL
+    zae install --set notifications.secretName=zae-notifications
+
 Run it again to upgrade; the previous values are kept, also after zae uninstall. --export=values
 lists all options.`,
 		Example: `  zae install --push-image registry.example.org/tools --domain example.org --email admin@example.org
@@ -50,15 +60,7 @@ lists all options.`,
     --issuer https://id.example.org/realms/zaentrum --set ingress.enabled=true
   zae install --image-archive bin/zae.image.tar --domain localhost
   zae install --set templates.enabled=true --dry-run --details
-  zae install -f values.yaml --export > zae.yaml
-
-  # Turn on backups. FILE sets RESTIC_PASSWORD and the storage's credentials.
-  kubectl -n zaentrum create secret generic zae-backups --from-env-file=FILE
-  zae install --set addonBackups.repository=s3:https://HOST/BUCKET
-
-  # Turn on notifications. The key is ntfy, slack or webhook.
-  kubectl -n zaentrum create secret generic zae-notifications --from-literal=ntfy=URL
-  zae install --set notifications.secretName=zae-notifications`,
+  zae install -f values.yaml --export > zae.yaml`,
 		Args: noArgs("zae addon add"),
 		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error { return runInstall(ctx, a, &o) }),
 	}
@@ -174,23 +176,19 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 			return err
 		}
 	}
+	return in.finish(ctx, a, o, plan, result)
+}
+
+// finish waits for the applied release, and prints what the user needs to sign in.
+func (in *installation) finish(ctx context.Context, a *cmdutil.App, o *installOptions, plan installPlan, result string) error {
 	if server, err := client.ParseInstance(text(in.spec.Values, "url")); err == nil && o.domain != "" {
-		a.SaveContext(ctx, server) // zae login then needs no URL
+		a.MoveContext(ctx, text(in.Stored.Values, "url"), server) // zae login then needs no URL
 	}
 	if o.wait {
 		if err := in.awaitReady(ctx, a, o.timeout); err != nil {
 			return err
 		}
 	}
-	if err := in.printNextSteps(ctx, a, o); err != nil {
-		return err
-	}
-	return o.PrintResult(a, in.Release, releaseName, plan, result)
-}
-
-// printNextSteps prints the chart's notes only if they are news to the user. A run that creates the first admin completes a
-// first installation that had failed.
-func (in *installation) printNextSteps(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 	if portForwarded(in.spec.Values) {
 		if err := in.checkPortForward(ctx, a, o); err != nil {
 			return err
@@ -200,9 +198,13 @@ func (in *installation) printNextSteps(ctx context.Context, a *cmdutil.App, o *i
 	if err != nil {
 		return err
 	}
+	if created && in.recorded() { // this run completes a first installation that had failed
+		result = "installed"
+	}
 	losesRoute := routed(in.Stored) && !routed(in.desired)
-	if created || losesRoute || in.changesAddress() || in.details {
+	notesAreNew := created || losesRoute || in.changesAddress()
+	if notesAreNew || in.details {
 		helmcmd.PrintNotes(a.Err, in.desired.Notes)
 	}
-	return nil
+	return o.PrintResult(a, in.Release, releaseName, plan, result)
 }
