@@ -63,7 +63,7 @@ func TestOutput_ExampleFitsTheScreen(t *testing.T) {
 
 // The operator charts are stand-ins.
 func TestOutput_FirstPlanFitsTheScreen(t *testing.T) {
-	h := newHarnessWith(t, options{services: true, apps: true})
+	h := newHarnessWith(t, options{services: true, apps: true, apiArgs: []string{"--backups-off"}}) // as in zae's chart
 	h.login()
 	h.startServices()
 	s := newShell(h)

@@ -117,7 +117,7 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 	if d.err != nil {
 		return d.err
 	}
-	title("Check that only the kept Secrets remain")
+	title("Check that only the kept Secrets and the addon's record remain")
 	d.kubectl("get", "deploy,job,svc,configmap,pvc,serviceaccount", "-l", "zaentrum.io/addon=example")
 	kept := d.kubectl("get", "secret", "-l", "zaentrum.io/addon=example,zaentrum.io/keep=true", "-o", "custom-columns=KEPT:.metadata.name,OWNERS:.metadata.ownerReferences")
 	if d.err == nil && strings.Count(kept, "zaentrum-addon-example-") != 2 {
@@ -243,7 +243,7 @@ func (d *demo) waitDeleted(addon string) {
 	deadline := time.Now().Add(90 * time.Second)
 	for {
 		left, err := d.stack.Kubectl(d.ctx, "", "get", "deploy,job,svc,configmap,pvc,serviceaccount,pod,secret", "-o", "name",
-			"-l", "zaentrum.io/addon="+addon+",zaentrum.io/keep!=true")
+			"-l", "zaentrum.io/addon="+addon+",zaentrum.io/keep!=true", "--field-selector", "metadata.name!=zaentrum-addon-record."+addon)
 		if err != nil || left == "" {
 			d.err = err
 			return
