@@ -139,10 +139,12 @@ func TestRecord_StatelessAddon(t *testing.T) {
 	}
 
 	t.Log("a record that cannot be read blocks a new addon")
+	h.stop() // a reconcile of the deleted addon may still run, and would replace the record
 	future := recordObject(h.namespace, "web")
 	future.Labels = map[string]string{v1alpha1.LabelAddon: "web"}
 	future.Data = map[string]string{"record.json": `{"formatVersion":2,"route":[]}`}
 	h.must(h.Create(t.Context(), future))
 	h.must(h.Create(t.Context(), h.isolated("web")))
+	h.start()
 	h.waitMessage("web", v1alpha1.PhaseFailed, "has format version 2")
 }
