@@ -61,7 +61,9 @@ describe('template instances', () => {
     const object = 'Secret/acme/db'
     const status = { phase: 'Ready', message: 'all is well', messageRoutine: true, objects: 3, outputs: [] }
     const lists = { appliedObjects: ['LimitRange/acme/a', object], appliedObjectsOmitted: 1, random: [{ object, kept: ['password'] }] }
+    server = new FakeServer()
     server.always('GET /template-instances/acme', () => json({ name: 'acme', namespace: 'zaentrum', template: 'keys', ...status, ...lists }))
+    server.always('GET /template-instances', () => json({ instances: [], matched: 0, failed: 0 }))
     visit(server, { page: 'template', name: 'acme' })
     for (const text of ['LimitRange/acme/a', /^1 more object/, 'password', /^Written once/]) await screen.findByText(text)
     expect(screen.queryByText(/is well/)).toBeNull()
