@@ -9,7 +9,7 @@ import (
 const (
 	// RecoverySecret holds the values that a restore has recovered from lost installations.
 	RecoverySecret = v1alpha1.ReservedPrefix + "recovery"
-	// MissingValuesKey, followed by the ID of an installation, is the key with the values to apply.
+	// MissingValuesKey starts the key with the values to apply. The ID of an installation follows it.
 	MissingValuesKey = "missing-"
 )
 

@@ -50,7 +50,9 @@ func (v statusView) print(s summary) {
 	}
 }
 
-func (v statusView) shortName(key string) string { return strings.TrimPrefix(key, v.flags.namespace+"/") }
+func (v statusView) shortName(key string) string {
+	return strings.TrimPrefix(key, v.flags.namespace+"/")
+}
 
 func (v statusView) printHeadline(s summary) {
 	origin := "template " + s.Template

@@ -79,7 +79,7 @@ func (b *driftBackoff) record(now time.Time) {
 	if now.Sub(b.last) > 2*maxRevertDelay {
 		b.reverts = 0
 	}
-	b.reverts = b.reverts + 1
+	b.reverts++
 	b.last = now
 }
 
