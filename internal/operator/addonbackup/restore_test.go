@@ -250,7 +250,7 @@ func TestRestore_RefusedWhileServerIsDown(t *testing.T) {
 	c.must(c.api.Update(t.Context(), u))
 
 	unconfirmed := c.start(taskSpec{Action: v1alpha1.ActionRestore, Addon: "notes"})
-	c.contains(c.finish(unconfirmed, v1alpha1.BackupUnavailable).Message, "#replace-a-database-server")
+	c.contains(c.finish(unconfirmed, v1alpha1.BackupUnavailable).Message, "if it cannot be repaired, see zae addon restore --help")
 	c.expect("current")
 }
 
