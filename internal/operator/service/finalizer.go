@@ -36,11 +36,12 @@ func (p *pass) setFinalizers(ctx context.Context, finalizers []string) error {
 		return err
 	}
 	u, err := p.Dynamic.Resource(p.Service.Kind.GVR()).Namespace(p.Service.Namespace).Patch(ctx, p.Service.Name, types.MergePatchType, patch, metav1.PatchOptions{})
-	if err == nil {
-		p.Service.ResourceVersion = u.GetResourceVersion()
-		p.Service.Finalizers = finalizers
+	if err != nil {
+		return err
 	}
-	return err
+	p.Service.ResourceVersion = u.GetResourceVersion()
+	p.Service.Finalizers = finalizers
+	return nil
 }
 
 // finalize handles a service that is being deleted. It returns nil once the finalizer has been removed. referenced

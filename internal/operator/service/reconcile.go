@@ -91,8 +91,10 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 		if err == nil {
 			err = referenced
 		}
-	} else if err = p.cancelCopy(ctx); err == nil {
-		if err = p.finalize(ctx, referenced); err == nil {
+	} else {
+		finalize := func(ctx context.Context) error { return p.finalize(ctx, referenced) }
+		err = runSteps(ctx, p.cancelCopy, finalize)
+		if err == nil { // the finalizer is removed, so there is no status to report
 			return 0, nil
 		}
 	}
