@@ -39,13 +39,14 @@ not installed. This takes a few seconds, because a Job reads the repository.
 every file and loads each dump into a temporary server, which needs ephemeral storage for it. Neither
 affects an addon.
 
-To repair a damaged repository, run restic with its variables, and back up every addon. Do not run
-restic repair snapshots, after which incomplete backups appear to be complete.
+To repair a damaged repository, run restic with its variables, and back up every addon:
 
   restic repair index
   restic check --read-data   # may print a restic repair packs command; run it
   zae addon backup example
-  zae addon backups --check`,
+  zae addon backups --check
+
+Do not run restic repair snapshots, after which incomplete backups appear to be complete.`,
 		Example: `  zae addon backups
   zae addon backups example -o json
   zae addon backups --check
