@@ -134,7 +134,7 @@ func TestUninstall_PlansAndKeptValues(t *testing.T) {
 	c.run(NewUninstall, "--yes", "Kept: the install values", "!Data that", "zae uninstalled",
 		"warning: addon notes has an atomic install in progress", "!addon archive has an atomic")
 	c.run(NewInstall, install+"--dry-run --reset-values", "discards the values", "the API server's database changes", "would have no controller")
-	c.run(NewInstall, install, "using the values that zae uninstall kept", "add Deployment/zae-services/zae-services", "!zae-api-registry", "zae installed")
+	c.run(NewInstall, install+"--details", "using the values that zae uninstall kept", "add Deployment/zae-services/zae-services", "!zae-api-registry", "zae installed")
 	api, err := get(t.Context(), c.kube, manifest.ID{APIVersion: "apps/v1", Kind: kindDeployment, Namespace: "zaentrum", Name: apiName})
 	c.must(err)
 	if got := serverFlags(api.Object)["--database"]; len(got) != 1 || got[0] != database || c.exists("v1", "Secret", keptValuesSecret) {
@@ -148,5 +148,5 @@ func TestUninstall_PlansAndKeptValues(t *testing.T) {
 		c.must(c.kube.Delete(t.Context(), o.Unstructured()))
 	}
 	c.run(NewUninstall, "--yes --timeout 1m --delete-data", "!Kept: the install values", "zae uninstalled")
-	c.run(NewInstall, install+"--dry-run", "!zae uninstall kept", "add PersistentVolumeClaim/zaentrum/zae-api-registry")
+	c.run(NewInstall, install+"--dry-run --details", "!zae uninstall kept", "add PersistentVolumeClaim/zaentrum/zae-api-registry")
 }
