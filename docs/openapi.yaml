@@ -1832,6 +1832,10 @@ components:
         reason:
           description: Reason explains why the component is not ready.
           type: string
+        restartDowntime:
+          description: RestartDowntime is true if a restart stops all pods before
+            a new one is ready.
+          type: boolean
         restartedAt:
           description: RestartedAt is the time of the last restart request that was
             applied.

@@ -471,6 +471,10 @@ type Component struct {
 	// +optional
 	Crashes int32 `json:"crashes,omitempty"`
 
+	// RestartDowntime is true if a restart stops all pods before a new one is ready.
+	// +optional
+	RestartDowntime bool `json:"restartDowntime,omitempty"`
+
 	// RestartedAt is the time of the last restart request that was applied.
 	// +optional
 	RestartedAt *metav1.Time `json:"restartedAt,omitempty"`

@@ -60,8 +60,18 @@ func Assess(live manifest.Set, pods []*corev1.Pod, recorded Recorded, now time.T
 		r := rolloutOf(o.Unstructured())
 		v := r.assess(pods, live, recorded.eviction(id.Name), grace)
 		c := v1alpha1.Component{
-			Name: id.Name, Kind: id.Kind, Ready: int32(r.ready), Desired: int32(r.desired), Reason: v.Reason + v.advice, Eviction: v.eviction,
-			Code: v.code, Failing: v.Failing, RollingOut: v.RollingOut, Crashes: v.crashes, RestartedAt: restartedAt(o),
+			Name:            id.Name,
+			Kind:            id.Kind,
+			Ready:           int32(r.ready),
+			Desired:         int32(r.desired),
+			Reason:          v.Reason + v.advice,
+			Code:            v.code,
+			Eviction:        v.eviction,
+			Failing:         v.Failing,
+			RollingOut:      v.RollingOut,
+			Crashes:         v.crashes,
+			RestartDowntime: restartCausesDowntime(o, int(r.desired)),
+			RestartedAt:     restartedAt(o),
 		}
 		if v.advice != "" {
 			c.Cause = v.Reason

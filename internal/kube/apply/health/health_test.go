@@ -129,3 +129,22 @@ func TestAssess_Deployments(t *testing.T) {
 		})
 	}
 }
+
+func TestAssess_RestartDowntime(t *testing.T) {
+	for spec, want := range map[string]bool{
+		"replicas: 1":                                                    false,
+		"strategy: {type: Recreate}":                                     true,
+		"replicas: 3, strategy: {type: Recreate}":                        true,
+		"replicas: 0, strategy: {type: Recreate}":                        false,
+		"replicas: 1, strategy: {rollingUpdate: {maxUnavailable: 1}}":    true,
+		"replicas: 2, strategy: {rollingUpdate: {maxUnavailable: 1}}":    false,
+		"replicas: 2, strategy: {rollingUpdate: {maxUnavailable: 100%}}": true,
+		"replicas: 1, strategy: {rollingUpdate: {maxSurge: 0}}":          true,
+		"replicas: 2, strategy: {rollingUpdate: {maxSurge: 0}}":          false,
+	} {
+		status := health.Assess(applytest.Parse(t, deployment("d", spec, "")), nil, health.Recorded{}, now)
+		if got := status.Components[0].RestartDowntime; got != want {
+			t.Errorf("%s: RestartDowntime = %t, want %t", spec, got, want)
+		}
+	}
+}
