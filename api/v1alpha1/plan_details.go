@@ -73,6 +73,9 @@ const (
 	DetailGuardrail   = "guardrail"
 	DetailRejected    = "rejected-by-cluster"
 	DetailRepublished = "chart-republished"
+
+	DetailDowngrade     = "downgrade"           // the application is older than the deployed one
+	DetailKeptDowngrade = "kept-data-downgrade" // the application or the chart is older than that of the kept data
 )
 
 // The IDs of effects.

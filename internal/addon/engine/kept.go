@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/base/imageref"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
@@ -21,7 +22,7 @@ func (c *Checked) CompareWithKept(p *v1alpha1.Plan) {
 		return
 	}
 	if isOtherChart(kept, p) {
-		p.Warnings = append(p.Warnings, fmt.Sprintf("the kept data is from another chart, %s %s", kept.ChartName, kept.Version))
+		plan.Warn(p, fmt.Sprintf("the kept data is from another chart, %s %s", kept.ChartName, kept.Version))
 		return
 	}
 	p.Kept = kept
@@ -34,19 +35,19 @@ func (c *Checked) CompareWithKept(p *v1alpha1.Plan) {
 		inherited = append(inherited, "values: "+fault.JoinFirst(same))
 	}
 	if len(inherited) > 0 {
-		p.Effects = append(p.Effects, "starts from the kept "+strings.Join(inherited, " and "))
+		plan.Announce(p, "starts from the kept "+strings.Join(inherited, " and "))
 	}
 	if chart.IsNewer(p.Chart.Version, kept.Version) {
-		p.Effects = append(p.Effects, "upgrades the kept data from version "+kept.Version)
+		plan.Announce(p, "upgrades the kept data from version "+kept.Version)
 	}
 	if warning := c.KeptDowngrade(p); warning != "" {
-		p.Warnings = append(p.Warnings, warning)
+		plan.Add(p, warning, v1alpha1.PlanDetail{List: v1alpha1.PlanWarnings, ID: v1alpha1.DetailKeptDowngrade})
 	}
 	if len(unset) > 0 {
-		p.Warnings = append(p.Warnings, "the removed addon had values that are not set now: "+fault.JoinFirst(unset))
+		plan.Warn(p, "the removed addon had values that are not set now: "+fault.JoinFirst(unset))
 	}
 	if kept.ValuesLeftOut {
-		p.Warnings = append(p.Warnings, "the removed addon's plain values were not kept, because they were too large or contained a secret")
+		plan.Warn(p, "the removed addon's plain values were not kept, because they were too large or contained a secret")
 	}
 }
 

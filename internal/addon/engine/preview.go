@@ -177,15 +177,12 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 	return out, nil
 }
 
-// setForeignOwners names the other addon in each violation about one of its objects.
 func setForeignOwners(p *v1alpha1.Plan, owners map[manifest.ID]string) {
+	byRef := map[v1alpha1.ObjectRef]string{}
 	for id, owner := range owners {
-		for i, d := range p.Details {
-			if d.List == v1alpha1.PlanViolations && d.Object == plan.Ref(id) {
-				p.Details[i].Owner = owner
-			}
-		}
+		byRef[plan.Ref(id)] = owner
 	}
+	plan.SetOwners(p, byRef)
 }
 
 // Plan computes the part of the plan that needs no cluster. owned are the deployed objects, if any.
@@ -225,7 +222,9 @@ var ruleTitles = sync.OnceValue(func() map[string]string {
 func setFindings(p *v1alpha1.Plan, c *Checked) {
 	plan.Clear(p, v1alpha1.PlanViolations)
 	plan.Clear(p, v1alpha1.PlanWarnings)
-	p.Warnings, p.Findings = append(plan.ImageWarnings(p), c.Warnings...), nil
+	plan.AddImageWarnings(p)
+	plan.Warn(p, c.Warnings...)
+	p.Findings = nil
 	for _, list := range [][]guard.Finding{c.Findings, c.Notices} {
 		for _, f := range list {
 			object, level := v1alpha1.ObjectRef{Kind: f.Kind, Name: f.Name}, v1alpha1.FindingWarns

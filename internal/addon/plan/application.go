@@ -53,25 +53,24 @@ func AppVersion(appImage, chartAppVersion string) string {
 	return cmp.Or(tag, chartAppVersion)
 }
 
-// ImageWarnings reports a downgrade of the application, and a chosen tag that is older than the chart's default.
-func ImageWarnings(p *v1alpha1.Plan) (warnings []string) {
+// AddImageWarnings reports a downgrade of the application, and a chosen tag that is older than the chart's default.
+func AddImageWarnings(p *v1alpha1.Plan) {
 	if warning := downgradeWarning(p, nil); warning != "" {
-		warnings = append(warnings, warning)
+		Add(p, warning, v1alpha1.PlanDetail{List: v1alpha1.PlanWarnings, ID: v1alpha1.DetailDowngrade})
 	}
 	_, tag, _ := imageref.Parse(p.AppImage)
 	_, tagInput := ImageInputs(p.Chart.Annotations)
 	if standard, _ := chartDefault(p, tagInput); imageref.Older(tag, standard) {
-		warnings = append(warnings, fmt.Sprintf("%s holds the application at %s, but the chart's default is %s; to follow the chart, pass --unset %[1]s",
+		Warn(p, fmt.Sprintf("%s holds the application at %s, but the chart's default is %s; to follow the chart, pass --unset %[1]s",
 			tagInput, tag, standard))
 	}
-	return warnings
 }
 
 // OmitFalseDowngrade removes the warning of a downgrade from a version that never ran. neverStarted lists the Deployments
 // that could not pull an image.
 func OmitFalseDowngrade(p *v1alpha1.Plan, neverStarted []string) {
 	if downgradeWarning(p, neverStarted) == "" {
-		removeWarning(p, downgradeWarning(p, nil))
+		load(p).without(func(m message) bool { return m.ID == v1alpha1.DetailDowngrade }).store(p)
 	}
 }
 

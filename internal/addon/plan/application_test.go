@@ -26,7 +26,8 @@ func TestImageWarnings(t *testing.T) {
 			Changes:   v1alpha1.Changes{Images: []v1alpha1.ImageChange{{From: tc.deployed, To: tc.rendered}}},
 		}
 		p.AppImage = plan.AppImage(p, tc.repository)
-		got := strings.Join(plan.ImageWarnings(p), "\n")
+		plan.AddImageWarnings(p)
+		got := strings.Join(p.Warnings, "\n")
 		if p.AppImage != tc.rendered || strings.Contains(got, "downgraded") != tc.downgrade || strings.Contains(got, "--unset image.tag") != tc.heldBack {
 			t.Errorf("%s: got the image %q and the warnings %q", name, p.AppImage, got)
 		}
@@ -44,10 +45,10 @@ func TestOmitFalseDowngrade(t *testing.T) {
 		"a sidecar's pull may have failed":     {v1alpha1.ImageChange{Kind: "Deployment", Name: "web", From: "proxy:2", To: "proxy:1"}, true},
 	} {
 		p := &v1alpha1.Plan{AppImage: web.To, Changes: v1alpha1.Changes{Images: []v1alpha1.ImageChange{web, tc.other}}}
-		p.Warnings = plan.ImageWarnings(p)
+		plan.AddImageWarnings(p)
 		plan.Add(p, "no digest", v1alpha1.PlanDetail{List: v1alpha1.PlanWarnings, ID: v1alpha1.DetailGuardrail})
 		plan.OmitFalseDowngrade(p, []string{"web"})
-		if strings.Contains(p.Warnings[0], "downgraded") != tc.warns || p.Warnings[p.Details[0].Index] != "no digest" {
+		if strings.Contains(p.Warnings[0], "downgraded") != tc.warns || p.Warnings[p.Details[len(p.Details)-1].Index] != "no digest" {
 			t.Errorf("%s: got %q with %+v", name, p.Warnings, p.Details)
 		}
 	}

@@ -20,7 +20,7 @@ func AddDataRisk(p *v1alpha1.Plan, d v1alpha1.Difference) {
 		detail.Object = d.Object
 	}
 	Add(p, d.Message, detail)
-	sortEffects(p)
+	load(p).seriousFirst().store(p)
 }
 
 func risksData(d v1alpha1.Difference) bool { return effectKinds[d.ID] == effect.Data }

@@ -23,35 +23,22 @@ var effectKinds = map[string]effect.Kind{
 	v1alpha1.DifferenceGeneratedDropped: effect.Data,
 }
 
-// decodeEffect joins the message and the detail in which a status stores an effect.
-func decodeEffect(text string, d v1alpha1.PlanDetail) effect.Effect {
+func (m message) asEffect() effect.Effect {
 	e := effect.Effect{
-		Kind: cmp.Or(effectKinds[d.ID], effect.Other), Message: text, Subject: d.Path,
-		From: d.From, To: d.To, Widens: d.ID == v1alpha1.DetailAccessWidened,
+		Kind: cmp.Or(effectKinds[m.ID], effect.Other), Message: m.sentence, Subject: m.Path,
+		From: m.From, To: m.To, Widens: m.ID == v1alpha1.DetailAccessWidened,
 	}
-	if d.Object.Name != "" {
-		e.Subject = d.Object.String()
+	if m.Object.Name != "" {
+		e.Subject = m.Object.String()
 	}
 	return e
 }
 
-// sortEffects moves the most serious effects to the top, where they also survive the truncation of a status.
-func sortEffects(p *v1alpha1.Plan) {
-	type stored struct {
-		effect.Effect
-		detail v1alpha1.PlanDetail
-	}
-	var all []stored
-	for text, d := range described(p, v1alpha1.PlanEffects, p.Details) {
-		all = append(all, stored{decodeEffect(text, d), d})
-	}
-	slices.SortStableFunc(all, func(a, b stored) int { return effect.Compare(a.Effect, b.Effect) })
-	Clear(p, v1alpha1.PlanEffects)
-	for _, e := range all {
-		if e.detail.ID == "" {
-			p.Effects = append(p.Effects, e.Message)
-		} else {
-			Add(p, e.Message, e.detail)
-		}
-	}
+// seriousFirst orders the effects so that the most serious ones survive the truncation of a status. Their order is part of
+// the plan's digest.
+func (all messages) seriousFirst() messages {
+	effects := all.in(v1alpha1.PlanEffects)
+	slices.SortStableFunc(effects, func(a, b message) int { return effect.Compare(a.asEffect(), b.asEffect()) })
+	others := all.without(func(m message) bool { return m.List == v1alpha1.PlanEffects })
+	return append(others, effects...)
 }

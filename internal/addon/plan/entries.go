@@ -54,15 +54,15 @@ func DataLoss(p *v1alpha1.Plan) string {
 }
 
 // addEntries builds the list from which every format of a plan is printed. s has its rows and warnings.
-func (s *Summary) addEntries(p *v1alpha1.Plan, known []v1alpha1.PlanDetail) {
-	for text, d := range described(p, v1alpha1.PlanEffects, known) {
-		s.addStoredEffect(p, text, d)
+func (s *Summary) addEntries(p *v1alpha1.Plan, stored messages) {
+	for _, m := range stored.in(v1alpha1.PlanEffects) {
+		s.addStoredEffect(p, m)
 	}
 	for _, row := range s.Rows {
 		s.addRowEntries(row)
 	}
 	s.addDifferences(p)
-	s.addWarningEntries(p, known)
+	s.addWarningEntries(p, stored.in(v1alpha1.PlanWarnings))
 	s.ClassifyAlerts()
 	slices.SortStableFunc(s.Entries, func(a, b Entry) int { return effect.Compare(a.Effect, b.Effect) })
 }
@@ -80,9 +80,9 @@ func (s *Summary) ClassifyAlerts() {
 	}
 }
 
-func (s *Summary) addStoredEffect(p *v1alpha1.Plan, text string, d v1alpha1.PlanDetail) {
-	e := Entry{Effect: decodeEffect(text, d), ID: d.ID, Place: PlaceNote}
-	row := s.row(d.Object)
+func (s *Summary) addStoredEffect(p *v1alpha1.Plan, m message) {
+	e := Entry{Effect: m.asEffect(), ID: m.ID, Place: PlaceNote}
+	row := s.row(m.Object)
 	interrupts := e.Kind == effect.Address || e.Kind == effect.Downtime
 	startsShared := e.IsFirstRoute() && !plannedRoute(p).Isolated()
 	allNew := len(p.Changes.Added) == len(p.Objects) // so isolation cuts off no client
@@ -91,9 +91,9 @@ func (s *Summary) addStoredEffect(p *v1alpha1.Plan, text string, d v1alpha1.Plan
 		e.Place = PlaceAlert
 	case e.isWiring() && allNew:
 		e.Place = PlaceDetail
-	case row != nil && d.ID != v1alpha1.DetailStaleEnv:
+	case row != nil && m.ID != v1alpha1.DetailStaleEnv:
 		e.Place = PlaceRow
-		row.addEffect(d)
+		row.addEffect(m.PlanDetail)
 	}
 	s.Entries = append(s.Entries, e)
 
@@ -101,9 +101,9 @@ func (s *Summary) addStoredEffect(p *v1alpha1.Plan, text string, d v1alpha1.Plan
 	if e.Place == PlaceRow || deletedWithRow {
 		return
 	}
-	s.Effects = append(s.Effects, text)
+	s.Effects = append(s.Effects, m.sentence)
 	if e.Serious() {
-		s.Serious = append(s.Serious, text)
+		s.Serious = append(s.Serious, m.sentence)
 	}
 }
 

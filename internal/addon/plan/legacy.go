@@ -31,24 +31,23 @@ func legacyOmitted(fields []string) (omitted int) {
 	return omitted
 }
 
-// legacyDetails derives the details of a plan that has none from its messages.
-func legacyDetails(p *v1alpha1.Plan) (all []v1alpha1.PlanDetail) {
-	add := func(list v1alpha1.PlanList, index int, d v1alpha1.PlanDetail) {
-		if d.List, d.Index = list, int32(index); d.ID != "" { //nolint:gosec // the size of a status is limited
-			all = append(all, d)
-		}
+// legacyMessages derives the details of a plan that has none from its sentences.
+func legacyMessages(p *v1alpha1.Plan) (all messages) {
+	add := func(list v1alpha1.PlanList, sentence string, d v1alpha1.PlanDetail) {
+		d.List = list
+		all = append(all, message{d, sentence})
 	}
-	for i, text := range p.ValuesErrors {
-		add(v1alpha1.PlanValuesErrors, i, legacyValuesError(text))
+	for _, text := range p.ValuesErrors {
+		add(v1alpha1.PlanValuesErrors, text, legacyValuesError(text))
 	}
 	for i, d := range legacyViolations(p) {
-		add(v1alpha1.PlanViolations, i, d)
+		add(v1alpha1.PlanViolations, p.Violations[i], d)
 	}
 	for i, d := range legacyWarnings(p) {
-		add(v1alpha1.PlanWarnings, i, d)
+		add(v1alpha1.PlanWarnings, p.Warnings[i], d)
 	}
-	for i, text := range p.Effects {
-		add(v1alpha1.PlanEffects, i, legacyEffect(text))
+	for _, text := range p.Effects {
+		add(v1alpha1.PlanEffects, text, legacyEffect(text))
 	}
 	return all
 }

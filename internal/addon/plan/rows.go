@@ -34,7 +34,7 @@ type Row struct {
 	Effects []string `json:"effects,omitempty"`
 }
 
-func rows(p *v1alpha1.Plan, known []v1alpha1.PlanDetail) (all []Row) {
+func rows(p *v1alpha1.Plan, stored messages) (all []Row) {
 	data, waitsFor := p.DeletesData, "a healthy revision"
 	if len(data) == 0 { // an older operator neither lists the data nor waits
 		data, waitsFor = Data(p.Changes.Removed), "deletion"
@@ -43,7 +43,7 @@ func rows(p *v1alpha1.Plan, known []v1alpha1.PlanDetail) (all []Row) {
 		all = append(all, Row{Op: OpDelete, Object: o, Change: "no longer in the chart; its data may be lost", WaitsFor: waitsFor, DeletesData: true})
 	}
 	for _, o := range p.Objects {
-		if op, change, waitsFor := classify(p, known, o); op != "" {
+		if op, change, waitsFor := classify(p, stored, o); op != "" {
 			all = append(all, Row{Op: op, Object: o, Change: change, WaitsFor: waitsFor})
 		}
 	}
@@ -56,7 +56,7 @@ func rows(p *v1alpha1.Plan, known []v1alpha1.PlanDetail) (all []Row) {
 }
 
 // classify returns an empty operation if a rendered object does not change.
-func classify(p *v1alpha1.Plan, known []v1alpha1.PlanDetail, o v1alpha1.ObjectRef) (op, change, waitsFor string) {
+func classify(p *v1alpha1.Plan, stored messages, o v1alpha1.ObjectRef) (op, change, waitsFor string) {
 	var m v1alpha1.ModifiedObject
 	i := slices.IndexFunc(p.Changes.Modified, func(m v1alpha1.ModifiedObject) bool { return m.Ref() == o })
 	modified := i >= 0
@@ -64,7 +64,7 @@ func classify(p *v1alpha1.Plan, known []v1alpha1.PlanDetail, o v1alpha1.ObjectRe
 		m = p.Changes.Modified[i]
 	}
 	has := func(id string) bool {
-		return slices.ContainsFunc(known, func(d v1alpha1.PlanDetail) bool { return d.ID == id && d.Object == o })
+		return slices.ContainsFunc(stored, func(msg message) bool { return msg.ID == id && msg.Object == o })
 	}
 	change = strings.Join(append(imageTexts(p.Changes.Images, o), changedFields(p.Changes, m)...), ", ")
 	switch {

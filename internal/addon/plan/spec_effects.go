@@ -24,13 +24,13 @@ func AddSpecEffects(p *v1alpha1.Plan, addon *v1alpha1.ZaentrumAddon, droppedRevi
 	if droppedRevisions > 0 {
 		addEffect(p, v1alpha1.DetailHistoryTrimmed, "drops "+display.Count(droppedRevisions, "revision")+" from the history")
 	}
-	sortEffects(p)
+	load(p).seriousFirst().store(p)
 }
 
 // AddDataLoss adds the deletion of data that is not among the addon's objects.
 func AddDataLoss(p *v1alpha1.Plan, text string) {
 	addEffect(p, v1alpha1.DetailDataDeleted, text)
-	sortEffects(p)
+	load(p).seriousFirst().store(p)
 }
 
 func addEffect(p *v1alpha1.Plan, id, text string) {

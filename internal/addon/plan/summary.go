@@ -2,7 +2,6 @@ package plan
 
 import (
 	"cmp"
-	"iter"
 
 	"zaentrum.io/zae/api/v1alpha1"
 )
@@ -64,43 +63,26 @@ func Summarize(p *v1alpha1.Plan) *Summary {
 	if p == nil {
 		return nil
 	}
-	known := details(p)
-	s := &Summary{AppVersion: AppVersion(p.AppImage, p.Chart.AppVersion), Rows: rows(p, known)}
-	for text, d := range described(p, v1alpha1.PlanValuesErrors, known) {
+	stored := loadAnyRelease(p)
+	s := &Summary{AppVersion: AppVersion(p.AppImage, p.Chart.AppVersion), Rows: rows(p, stored)}
+	for _, m := range stored.in(v1alpha1.PlanValuesErrors) {
 		s.ValuesErrors = append(s.ValuesErrors, ValuesError{
-			Path: d.Path, Message: cmp.Or(d.Text, text), MissingSecret: d.Object.Name,
-			Missing: d.ID == v1alpha1.DetailRequired || d.ID == v1alpha1.DetailEmpty, Withheld: d.ID == v1alpha1.DetailTemplateWithheld,
+			Path: m.Path, Message: cmp.Or(m.Text, m.sentence), MissingSecret: m.Object.Name,
+			Missing: m.ID == v1alpha1.DetailRequired || m.ID == v1alpha1.DetailEmpty, Withheld: m.ID == v1alpha1.DetailTemplateWithheld,
 		})
 	}
-	for text, d := range described(p, v1alpha1.PlanViolations, known) {
-		s.Violations = append(s.Violations, Notice{Text: text, Rule: d.Rule})
+	for _, m := range stored.in(v1alpha1.PlanViolations) {
+		s.Violations = append(s.Violations, Notice{Text: m.sentence, Rule: m.Rule})
 	}
-	for text, d := range described(p, v1alpha1.PlanWarnings, known) {
-		notice := Notice{Text: text}
-		if d.ID == v1alpha1.DetailGuardrail {
-			notice = Notice{text, d.Rule, subject(d.Object), d.Text}
+	for _, m := range stored.in(v1alpha1.PlanWarnings) {
+		notice := Notice{Text: m.sentence}
+		if m.ID == v1alpha1.DetailGuardrail {
+			notice = Notice{m.sentence, m.Rule, subject(m.Object), m.Text}
 		}
 		s.Warnings = append(s.Warnings, notice)
 	}
-	s.addEntries(p, known)
+	s.addEntries(p, stored)
 	return s
-}
-
-// described yields each message of a list with its detail, which is zero if it has none.
-func described(p *v1alpha1.Plan, list v1alpha1.PlanList, known []v1alpha1.PlanDetail) iter.Seq2[string, v1alpha1.PlanDetail] {
-	byIndex := map[int]v1alpha1.PlanDetail{}
-	for _, d := range known {
-		if d.List == list {
-			byIndex[int(d.Index)] = d
-		}
-	}
-	return func(yield func(string, v1alpha1.PlanDetail) bool) {
-		for i, text := range *messages(p, list) {
-			if !yield(text, byIndex[i]) {
-				return
-			}
-		}
-	}
 }
 
 // subject returns an object as a guardrail's message names it.

@@ -22,15 +22,15 @@ func (s *Summary) AddWarning(text string) {
 }
 
 // addWarningEntries adds the plan's warnings, with one entry per guardrail and place.
-func (s *Summary) addWarningEntries(p *v1alpha1.Plan, known []v1alpha1.PlanDetail) {
+func (s *Summary) addWarningEntries(p *v1alpha1.Plan, warnings messages) {
 	byPlace := map[string][]v1alpha1.PlanDetail{}
-	for text, d := range described(p, v1alpha1.PlanWarnings, known) {
-		if d.ID != v1alpha1.DetailGuardrail {
-			s.addMessage(effect.Warning, PlaceWarning, text)
+	for _, m := range warnings {
+		if m.ID != v1alpha1.DetailGuardrail {
+			s.addMessage(effect.Warning, PlaceWarning, m.sentence)
 			continue
 		}
-		place := s.guardrailPlace(p, d)
-		byPlace[place] = append(byPlace[place], d)
+		place := s.guardrailPlace(p, m.PlanDetail)
+		byPlace[place] = append(byPlace[place], m.PlanDetail)
 	}
 	for _, place := range []string{PlaceWarning, PlaceUnchanged, PlaceDetail} {
 		for _, e := range groupByRule(byPlace[place]) {
@@ -103,19 +103,21 @@ func MarkUnchangedWarnings(p *v1alpha1.Plan, deployed []v1alpha1.Finding) {
 		rule   string
 		object v1alpha1.ObjectRef
 	}
-	isWarning := func(d v1alpha1.PlanDetail) bool {
-		return d.List == v1alpha1.PlanWarnings && d.ID == v1alpha1.DetailGuardrail
+	isWarning := func(m message) bool {
+		return m.List == v1alpha1.PlanWarnings && m.ID == v1alpha1.DetailGuardrail
 	}
 	added := map[topic]int{}
 	for _, f := range deployed {
 		added[topic{f.ID, f.Object}]--
 	}
-	for _, d := range p.Details {
-		if isWarning(d) {
-			added[topic{d.Rule, d.Object}]++
+	all := load(p)
+	for _, m := range all {
+		if isWarning(m) {
+			added[topic{m.Rule, m.Object}]++
 		}
 	}
-	for i, d := range p.Details {
-		p.Details[i].Unchanged = isWarning(d) && added[topic{d.Rule, d.Object}] <= 0
+	for i, m := range all {
+		all[i].Unchanged = isWarning(m) && added[topic{m.Rule, m.Object}] <= 0
 	}
+	all.store(p)
 }

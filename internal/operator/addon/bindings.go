@@ -83,7 +83,7 @@ func (r *reconciler) reviewBindings(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	added, dropped := bindingChanges(a)
 	for _, ref := range added {
 		warn := func(format string, args ...any) {
-			p.Warnings = append(p.Warnings, "service "+ref.String()+" "+fmt.Sprintf(format, args...))
+			plan.Warn(p, "service "+ref.String()+" "+fmt.Sprintf(format, args...))
 		}
 		service, err := r.getService(ctx, a.Namespace, ref)
 		if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
@@ -115,9 +115,9 @@ func (r *reconciler) reviewBindings(ctx context.Context, a *v1alpha1.ZaentrumAdd
 			plan.AddDataLoss(p, text+"; it "+serviceplan.PendingLoss)
 			continue
 		}
-		p.Warnings = append(p.Warnings, text)
+		plan.Warn(p, text)
 	}
-	p.Warnings = append(p.Warnings, r.databaseWarnings(ctx, a, declared)...)
+	plan.Warn(p, r.databaseWarnings(ctx, a, declared)...)
 }
 
 // databaseWarnings reports what the chart asks of a bound database that the service is not known to have.

@@ -56,7 +56,7 @@ func (o *outcome) addComparison(a *v1alpha1.ZaentrumAddon, deployed *engine.Chec
 func (o *outcome) addDataRisks(a *v1alpha1.ZaentrumAddon, deployed, planned *compare.Version) {
 	if deployed == nil || deployed.Objects == nil {
 		if len(a.Status.VolumeClaims) > 0 {
-			o.plan.Warnings = append(o.plan.Warnings, "cannot check that the PVCs stay mounted, because the deployed revision cannot be rendered")
+			plan.Warn(o.plan, "cannot check that the PVCs stay mounted, because the deployed revision cannot be rendered")
 		}
 		return
 	}

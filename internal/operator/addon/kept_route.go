@@ -3,6 +3,7 @@ package addon
 import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/addon/route"
 )
 
@@ -10,11 +11,11 @@ import (
 func (o *outcome) noteInheritedRoute(a *v1alpha1.ZaentrumAddon, c *engine.Checked) {
 	switch planned := c.PlannedRoute(); {
 	case c.KeptRoute != nil && c.KeptRoute.Equal(planned):
-		o.plan.Effects = append(o.plan.Effects, "inherits the removed addon's access: "+route.Describe(planned))
+		plan.Announce(o.plan, "inherits the removed addon's access: "+route.Describe(planned))
 	case c.KeptRoute != nil:
-		o.plan.Warnings = append(o.plan.Warnings, "the access differs from the removed addon's; it was "+route.Describe(c.KeptRoute))
+		plan.Warn(o.plan, "the access differs from the removed addon's; it was "+route.Describe(c.KeptRoute))
 	case !planned.Equal(a.Spec.Route):
-		o.plan.Warnings = append(o.plan.Warnings, "the spec omits the access rule or part of it, so the addon stays "+route.Describe(planned)+
+		plan.Warn(o.plan, "the spec omits the access rule or part of it, so the addon stays "+route.Describe(planned)+
 			"; set spec.route in full, and lift a restriction explicitly, as with access: SignedIn or signInPaths: []")
 	}
 }

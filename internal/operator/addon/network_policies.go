@@ -141,19 +141,19 @@ func addPolicyEffects(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) {
 	switch desired := netpol.UsesVPN(p.Objects); {
 	case desired == netpol.UsesVPN(p.Observed.Owned):
 	case desired:
-		p.Plan.Effects = append(p.Plan.Effects, vpn+" allows VPN pods to connect only to destinations inside the cluster")
+		plan.Announce(p.Plan, vpn+" allows VPN pods to connect only to destinations inside the cluster")
 	default:
-		p.Plan.Effects = append(p.Plan.Effects, vpn+" is deleted: no pod uses the VPN any more")
+		plan.Announce(p.Plan, vpn+" is deleted: no pod uses the VPN any more")
 	}
 	switch desired, deployed := p.PlannedRoute(), a.DeployedRoute(); {
 	case !desired.Isolated() && deployed.Isolated():
-		p.Plan.Effects = append(p.Plan.Effects, ingress+" is deleted: every pod can connect to the addon, and any signed-in user can call its API")
+		plan.Announce(p.Plan, ingress+" is deleted: every pod can connect to the addon, and any signed-in user can call its API")
 	case !desired.Isolated(), deployed.Isolated() && slices.EqualFunc(desired.Peers, deployed.Peers, samePeer):
 	case len(desired.Peers) == 0:
 		detail := v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: v1alpha1.DetailIsolated}
 		plan.Add(p.Plan, ingress+" admits only zae's API server and the addon's own pods", detail)
 	default:
-		p.Plan.Effects = append(p.Plan.Effects, ingress+" admits only zae's API server, the addon's own pods and the listed peers, which can claim to be any user; "+
+		plan.Announce(p.Plan, ingress+" admits only zae's API server, the addon's own pods and the listed peers, which can claim to be any user; "+
 			"to list another addon, select its label "+v1alpha1.LabelAddon)
 	}
 }

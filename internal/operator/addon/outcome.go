@@ -88,10 +88,10 @@ func planOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 	o.plan.Chart.Stale = p.Stale != ""
 	o.setOwned(a, p.Observed.Owned)
 	if lost := terminatingData(p); lost != "" {
-		o.plan.Warnings = append(o.plan.Warnings, lost)
+		plan.Warn(o.plan, lost)
 	}
-	o.plan.Warnings = append(o.plan.Warnings, ignoredVersionWarning(a, p.Chart.Facts)...)
-	o.plan.Warnings = append(o.plan.Warnings, unknownKeyWarnings(a, o.plan, p.LeakedInputs)...)
+	plan.Warn(o.plan, ignoredVersionWarning(a, p.Chart.Facts)...)
+	plan.Warn(o.plan, unknownKeyWarnings(a, o.plan, p.LeakedInputs)...)
 	addPolicyEffects(a, p)
 	o.noteInheritedRoute(a, p.Checked)
 	p.CompareWithKept(o.plan)
@@ -159,7 +159,7 @@ func convergeOutcome(a *v1alpha1.ZaentrumAddon, c *engine.Converged) *outcome {
 		o.plan.Changes, o.plan.DeletesData = v1alpha1.Changes{}, nil
 		plan.Clear(o.plan, v1alpha1.PlanEffects)
 		for _, unkept := range c.Random.Unkept { // it happens again at every resync
-			o.plan.Warnings = append(o.plan.Warnings, unkept.String())
+			plan.Warn(o.plan, unkept.String())
 		}
 		o.planned.message = summarizePlan(o.plan)
 		o.applied, o.pendingPrune = deployedChart(a, c.Chart.Facts), dataFirst(c.PendingPrune)
@@ -209,7 +209,7 @@ func (o *outcome) markUnchanged(p *engine.Previewed) {
 
 // addWarning adds text to the plan's warnings and to the message.
 func (o *outcome) addWarning(text string) {
-	o.plan.Warnings = append(o.plan.Warnings, display.Fit(text, statuslimit.MaxMessage))
+	plan.Warn(o.plan, display.Fit(text, statuslimit.MaxMessage))
 	o.appendMessage(text)
 }
 

@@ -21,6 +21,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
@@ -319,7 +320,7 @@ func (r *reconciler) planForReview(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	o := previewOutcome(a, previewed)
 	o.markReviewed(a)
 	o.omitFalseDowngrade(a)
-	o.plan.Effects = append(o.plan.Effects, r.backupEffects(a, previewed)...)
+	plan.Announce(o.plan, r.backupEffects(a, previewed)...)
 	r.addCertificateEffect(a, previewed)
 	return o, previewed, nil
 }
