@@ -68,8 +68,19 @@ func TestReinstall_StartsFromTheLastDeployedState(t *testing.T) {
 		h.waitExcluded("crm")
 	}
 
+	t.Log("so does a database that outlives its service")
+	h.removeAndWait("crm")
+	h.zae(0, "service", "update", "postgres/crm", "--deletion-policy", "Retain", "--yes")
+	h.kubectl("delete", "postgrescluster/crm")
+	h.waitField("configmap/"+recordPrefix+"crm", ".metadata.ownerReferences[*].uid", original) // the garbage collector has run
+	h.zae(0, "service", "create", "postgres/crm", "--adopt", "crm", "--yes", "--wait")
+	h.run(0, add)
+	h.waitField("deploy/crm", ".spec.template.spec.containers[0].image", "registry.invalid/crm:2.0.0")
+	h.waitExcluded("crm")
+
 	t.Log("the record is deleted with the database")
 	h.run(0, "remove crm --yes", "zae addon add ./DIRECTORY --name crm")
 	h.kubectl("delete", "postgrescluster/crm")
+	h.kubectl("delete", clusterResource+"/crm")
 	h.waitField("configmap/"+recordPrefix+"crm", ".metadata.name", "")
 }

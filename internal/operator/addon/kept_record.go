@@ -81,7 +81,7 @@ func (r *reconciler) recordRevision(ctx context.Context, a *v1alpha1.ZaentrumAdd
 			return false, err
 		}
 		if previous != nil {
-			first = kept.Record{AddonUID: a.UID, Route: previous.Route, Inherited: previous.Revision, Services: previous.Services}
+			first = kept.Record{AddonUID: a.UID, Route: previous.Route, Inherited: previous.Revision, Services: previous.Services, Retained: previous.Retained}
 		}
 	}
 	installed := a.Status.LastAppliedChart != nil
@@ -136,7 +136,7 @@ func (r *reconciler) backfillRecord(ctx context.Context, a *v1alpha1.ZaentrumAdd
 		if record.AddonUID == a.UID {
 			return
 		}
-		*record = kept.Record{AddonUID: a.UID, Route: a.DeployedRoute(), Revision: r.deployedRevision(ctx, a), Services: record.Services}
+		*record = kept.Record{AddonUID: a.UID, Route: a.DeployedRoute(), Revision: r.deployedRevision(ctx, a), Services: record.Services, Retained: record.Retained}
 		for _, revision := range a.Status.History {
 			record.AddServices(a.Name, revision.ValuesFrom)
 		}

@@ -125,6 +125,9 @@ func (p *pass) cleanUp(ctx context.Context) error {
 }
 
 func (p *pass) removeConnection(ctx context.Context) error {
+	if err := p.retainRecordsOfTarget(ctx); err != nil {
+		return err
+	}
 	return p.remove(ctx, scope.SecretRef(p.Service.Ref().ConnectionSecretName()))
 }
 

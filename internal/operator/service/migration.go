@@ -128,6 +128,9 @@ func (p *pass) removeOrphans(ctx context.Context) error {
 		reason := "GarbageCollected"
 		message := "Deleted " + o.String()
 		if serviceplan.HandsOver(p.Service, o) {
+			if err := p.retainRecords(ctx, serviceplan.PrimaryOf(p.Service, o)); err != nil {
+				return err
+			}
 			act = p.handOver
 			reason = "HandedOver"
 			message = o.String() + " is no longer managed by zae"

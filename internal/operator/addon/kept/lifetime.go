@@ -14,7 +14,8 @@ import (
 )
 
 // A record lasts as long as the addon's data: its own objects (PVCs and kept values Secrets) and its datastores. A
-// datastore is represented by its connection Secret, which the services controller deletes last.
+// datastore is represented by its connection Secret, which the services controller deletes last. Before that, it calls
+// Retain for a datastore that stays.
 
 // Find returns the record of an addon name, or nil if none of its data exists.
 func Find(ctx context.Context, live client.Reader, addon client.ObjectKey) (*Record, error) {
@@ -148,9 +149,10 @@ func (s Store) hasCachedData(ctx context.Context) (bool, error) {
 	return false, nil
 }
 
-// datastores returns a reference to the connection Secret of each recorded service that exists.
+// datastores returns a reference to the connection Secret of each recorded service that exists, and to each retained
+// datastore. The operator may not read those, so the garbage collector decides whether they exist.
 func (r *Record) datastores(ctx context.Context, live client.Reader, namespace string) ([]metav1.OwnerReference, error) {
-	var found []metav1.OwnerReference
+	found := slices.Clone(r.Retained)
 	for _, service := range r.Services {
 		ref, _ := services.ParseRef(service) // decode has checked it
 		secret, err := getConnection(ctx, live, namespace, ref)

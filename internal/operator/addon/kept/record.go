@@ -33,6 +33,8 @@ type Record struct {
 	Inherited *Revision `json:"inherited,omitempty"`
 	// Services are the datastores that may hold the addon's data, as KIND/NAME.
 	Services []string `json:"services,omitempty"`
+	// Retained are the datastores that have outlived those services.
+	Retained []metav1.OwnerReference `json:"retained,omitempty"`
 }
 
 // Revision is a chart version with its plain values.

@@ -9,7 +9,8 @@ import (
 const formatOne = `{"formatVersion":1,"updatedAt":"2027-01-01T00:00:00Z","addonUID":"a",` +
 	`"route":{"mode":"Isolated","access":"Roles","roles":["staff"]},` +
 	`"revision":{"chartName":"crm","version":"2.0.0","appImage":"example.org/crm:5","values":{"id":9007199254740993,"unset":null}},` +
-	`"inherited":{"chartName":"crm","version":"1.0.0","valuesLeftOut":true},"services":["postgres/crm"]}`
+	`"inherited":{"chartName":"crm","version":"1.0.0","valuesLeftOut":true},"services":["postgres/crm"],` +
+	`"retained":[{"apiVersion":"postgresql.cnpg.io/v1","kind":"Cluster","name":"old","uid":"c"}]}`
 
 func TestDecode_FormatOne(t *testing.T) {
 	record, err := decode("crm", formatOne)

@@ -18,7 +18,7 @@ const dataKey = "record.json"
 
 var configMapKind = corev1.SchemeGroupVersion.WithKind("ConfigMap")
 
-// Store accesses the record of one addon name. Only that name's reconciles write it, so writes never overlap.
+// Store accesses the record of one addon name. A write fails with a conflict if it overlaps with Retain.
 type Store struct {
 	Client client.Client // reads from the cache
 	Live   client.Reader
@@ -71,6 +71,10 @@ func (s Store) fill(object *unstructured.Unstructured, record *Record) {
 	object.SetName(v1alpha1.RecordName(s.Addon.Name))
 	object.SetLabels(map[string]string{v1alpha1.LabelAddon: s.Addon.Name})
 	object.SetOwnerReferences(nil) // those that Release set
+	setRecord(object, record)
+}
+
+func setRecord(object *unstructured.Unstructured, record *Record) {
 	object.Object["data"] = map[string]any{dataKey: record.encode()}
 }
 
