@@ -193,6 +193,9 @@ func (r *reconciler) deployedRevision(ctx context.Context, a *v1alpha1.ZaentrumA
 
 // recordFault makes a refused write visible in the status. Conflicts and lost responses are only retried.
 func recordFault(a *v1alpha1.ZaentrumAddon, err error) error {
+	if invalid, ok := errors.AsType[*kept.InvalidError](err); ok {
+		return &preconditionError{reasonUndecodable, invalid}
+	}
 	_, refused := errors.AsType[*apierrors.StatusError](err)
 	if !refused || apierrors.IsConflict(err) {
 		return err

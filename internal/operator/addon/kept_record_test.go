@@ -121,6 +121,22 @@ func TestRecord_FailuresHalfway(t *testing.T) {
 	h.waitPhase("db", v1alpha1.PhaseInstalling)
 	wantRecord("guests", `{"claim":"new"}`)
 
+	t.Log("a record of a newer format is not overwritten")
+	const newer = `{"formatVersion":2}`
+	future := recordObject(h.namespace, "db")
+	future.Labels = map[string]string{v1alpha1.LabelAddon: "db"}
+	future.Data = map[string]string{"record.json": newer}
+	h.must(h.Update(t.Context(), future))
+	setRole("board", `{"claim":"new"}`)
+	h.waitMessage("db", v1alpha1.PhaseFailed, "has format version 2")
+	h.must(h.Get(t.Context(), h.key(future.Name), future))
+	if got := future.Data["record.json"]; got != newer {
+		t.Errorf("the record was replaced by %s", got)
+	}
+	h.must(h.Delete(t.Context(), future))
+	h.waitPhase("db", v1alpha1.PhaseInstalling)
+	wantRecord("board", `{"claim":"new"}`)
+
 	h.must(h.Delete(t.Context(), h.getAddon("db")))
 	h.waitDeleted("db")
 	if h.exists(&corev1.ConfigMap{}, v1alpha1.RecordName("db")) {

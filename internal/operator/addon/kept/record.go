@@ -95,20 +95,28 @@ func (r *Record) AddServices(addon string, sources []v1alpha1.ValuesSource) {
 }
 
 // InvalidError reports a record that cannot be read. Ignoring it could widen access.
-type InvalidError struct{ message string }
+type InvalidError struct {
+	message string
+	// newer means that a later release wrote the record.
+	newer bool
+}
 
 func (e *InvalidError) Error() string { return e.message }
 
-func invalidf(format string, args ...any) error { return &InvalidError{fmt.Sprintf(format, args...)} }
+func invalidf(format string, args ...any) error {
+	return &InvalidError{message: fmt.Sprintf(format, args...)}
+}
 
 func decode(configMap, text string) (*Record, error) {
+	const startOver = "delete it and set the addon's version, values and access yourself"
 	var record Record
 	err := json.Unmarshal([]byte(text), &record)
 	if record.FormatVersion > formatVersion { // its fields may have other types
-		return nil, invalidf("ConfigMap %s has format version %d; upgrade zae to read it", configMap, record.FormatVersion)
+		message := fmt.Sprintf("ConfigMap %s has format version %d; upgrade zae, or %s", configMap, record.FormatVersion, startOver)
+		return nil, &InvalidError{message: message, newer: true}
 	}
 	if err != nil || !record.valid() {
-		return nil, invalidf("ConfigMap %s is not a valid record; correct it, or delete it and set the addon's version, values and access yourself", configMap)
+		return nil, invalidf("ConfigMap %s is not a valid record; correct it, or %s", configMap, startOver)
 	}
 	return &record, nil
 }

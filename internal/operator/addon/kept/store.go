@@ -2,6 +2,7 @@ package kept
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -31,14 +32,18 @@ func (s Store) Cached(ctx context.Context) (*unstructured.Unstructured, error) {
 	return getConfigMap(ctx, s.Client, s.Addon)
 }
 
-// Update passes the record to edit, and stores the result. A missing or invalid record is passed as an empty one. Update
-// sends no request if edit leaves the cached record unchanged.
+// Update passes the record to edit, and stores the result. A missing or damaged record is passed as an empty one, and one
+// of a newer format is an InvalidError. Update sends no request if edit leaves the cached record unchanged.
 func (s Store) Update(ctx context.Context, edit func(*Record)) error {
 	cached, err := s.Cached(ctx)
 	if err != nil {
 		return err
 	}
-	if _, changed := edited(cached, edit); !changed {
+	record, err := editable(cached)
+	if err != nil {
+		return err
+	}
+	if !record.apply(edit) {
 		return nil
 	}
 	return s.UpdateLive(ctx, edit)
@@ -50,8 +55,11 @@ func (s Store) UpdateLive(ctx context.Context, edit func(*Record)) error {
 	if err != nil {
 		return err
 	}
-	record, changed := edited(object, edit)
-	if !changed {
+	record, err := editable(object)
+	if err != nil {
+		return err
+	}
+	if !record.apply(edit) {
 		return nil
 	}
 	record.FormatVersion = formatVersion
@@ -78,16 +86,23 @@ func setRecord(object *unstructured.Unstructured, record *Record) {
 	object.Object["data"] = map[string]any{dataKey: record.encode()}
 }
 
-func edited(object *unstructured.Unstructured, edit func(*Record)) (_ *Record, changed bool) {
-	record := &Record{}
-	if object != nil {
-		if stored, err := recordIn(object); err == nil {
-			record = stored
-		}
+// editable returns the record that an update starts from. object may be nil.
+func editable(object *unstructured.Unstructured) (*Record, error) {
+	if object == nil {
+		return &Record{}, nil
 	}
-	before := record.encode()
-	edit(record)
-	return record, record.encode() != before
+	record, err := recordIn(object)
+	if invalid, ok := errors.AsType[*InvalidError](err); ok && !invalid.newer {
+		return &Record{}, nil
+	}
+	return record, err
+}
+
+// apply runs edit, and reports whether it changed the record.
+func (r *Record) apply(edit func(*Record)) bool {
+	before := r.encode()
+	edit(r)
+	return r.encode() != before
 }
 
 func getConfigMap(ctx context.Context, from client.Reader, addon client.ObjectKey) (*unstructured.Unstructured, error) {
