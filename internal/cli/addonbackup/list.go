@@ -54,7 +54,8 @@ Do not run restic repair snapshots, after which incomplete backups appear to be 
 		Args: func(cmd *cobra.Command, args []string) error {
 			switch changed := cmd.Flags().Changed; {
 			case changed("delete") || changed("delete-database"):
-				if o.check || o.verify || (o.deletion.Backup == "") == (o.deletion.Database == "") {
+				oneTarget := (o.deletion.Backup == "") != (o.deletion.Database == "")
+				if o.check || o.verify || !oneTarget {
 					return fault.New(fault.Usage, "pass either --delete ID or --delete-database DATABASE, without --check and --verify")
 				}
 			case o.acceptLoss && !o.check:

@@ -30,7 +30,8 @@ type RestoreOptions struct {
 }
 
 func newRestore(a *cmdutil.App, waitReady WaitReadyFunc) *cobra.Command {
-	o, all := RestoreOptions{WaitReady: waitReady}, false
+	o := RestoreOptions{WaitReady: waitReady}
+	var all bool
 	cmd := &cobra.Command{
 		Use:   "restore NAME",
 		Short: "restore an addon from a backup",
@@ -171,18 +172,23 @@ func (r *restorer) showPlan(ctx context.Context, task *apitype.BackupTask) error
 	err := r.wait(ctx, task)
 	if task.Status.Plan != nil {
 		r.printPlan(task.Status.Plan)
-	} else if err == nil {
-		err = fault.New(fault.NoPlan, "the %s has no plan", describe(task))
 	}
 	r.printWarnings(task.Status.Warnings)
-	if err == nil && r.a.Out.Err() != nil {
-		return fault.New(fault.Internal, "cannot print the plan; nothing was restored").WithCause(r.a.Out.Err())
+	if err != nil {
+		return err
 	}
-	return err
+	if task.Status.Plan == nil {
+		return fault.New(fault.NoPlan, "the %s has no plan", describe(task))
+	}
+	if err := r.a.Out.Err(); err != nil {
+		return fault.New(fault.Internal, "cannot print the plan; nothing was restored").WithCause(err)
+	}
+	return nil
 }
 
 func (r *restorer) printPlan(plan *v1alpha1.RestorePlan) {
-	p, backup := r.a.Out, &plan.Backup
+	backup := &plan.Backup
+	p := r.a.Out
 	if r.Output != cmdutil.FormatTable {
 		p = r.a.Err
 	}
@@ -235,11 +241,12 @@ func (r *restorer) printPlan(plan *v1alpha1.RestorePlan) {
 
 // ask asks for confirmation unless --yes is set. If data is lost, the user must type word.
 func (r *restorer) ask(ctx context.Context, word, question string, losesData bool) (err error) {
-	switch {
-	case r.o.Yes:
-	case losesData:
+	if r.o.Yes {
+		return nil
+	}
+	if losesData {
 		err = r.a.ConfirmDataLoss(ctx, word)
-	default:
+	} else {
 		err = r.a.Confirm(ctx, question)
 	}
 	if err != nil {
@@ -262,7 +269,9 @@ func (r *restorer) confirm(ctx context.Context, task *apitype.BackupTask) error 
 
 // finish waits for a confirmed restore, and then until the addon is Ready.
 func (r *restorer) finish(ctx context.Context, task *apitype.BackupTask) error {
-	name, restored, shown := task.Spec.Addon, task.Status.Plan.Backup.ID, task.Status.Warnings
+	name := task.Spec.Addon
+	restored := task.Status.Plan.Backup.ID
+	shown := task.Status.Warnings
 	err := r.wait(ctx, task)
 	r.noteValues(task)
 	r.printWarnings(slices.DeleteFunc(slices.Clone(task.Status.Warnings), func(w string) bool { return slices.Contains(shown, w) }))

@@ -56,7 +56,9 @@ func restoreAll(ctx context.Context, a *cmdutil.App, o *RestoreOptions) error {
 	filled := map[string]bool{} // a shared database gets the dump of the first addon, which is the newest
 	r.forEachPlanned(ctx, all, func(addon *bulkRestore) (err error) {
 		request := o.Request
-		request.Addon, request.Backup, request.Origin = addon.Name, addon.Backup, ""
+		request.Addon = addon.Name
+		request.Backup = addon.Backup
+		request.Origin = ""
 		for _, part := range addon.backup.Data {
 			if filled[part] && !strings.HasPrefix(part, "pvc/") {
 				request.Shared = append(request.Shared, part)
@@ -91,12 +93,16 @@ func restoreAll(ctx context.Context, a *cmdutil.App, o *RestoreOptions) error {
 
 // await waits for a confirmed restore. It returns an error only if the restore has failed, or the addon is not Ready.
 func (r *restorer) await(ctx context.Context, addon *bulkRestore) error {
-	task := addon.Task
 	addon.Result = resultRestored
-	err := r.finish(ctx, task)
-	if err == nil {
-		return nil
+	if err := r.finish(ctx, addon.Task); err != nil {
+		return addon.classifyWaitError(err)
 	}
+	return nil
+}
+
+// classifyWaitError returns err if it is the restore's outcome. Otherwise it records that only the wait has ended.
+func (addon *bulkRestore) classifyWaitError(err error) error {
+	task := addon.Task
 	canceled := fault.CodeOf(err) == fault.Refused
 	hasOutcome := task.Status.Phase.Finished() || task.Status.Reason != "" || undecided(task)
 	switch {
@@ -149,15 +155,18 @@ func (r *restorer) selectBackup(ctx context.Context, newest []v1alpha1.Backup, i
 	remaining := slices.DeleteFunc(slices.Clone(newest), func(b v1alpha1.Backup) bool { return b.Removed })
 	switch {
 	case installed:
-		addon.Result, addon.Message = resultSkipped, "it is installed; to replace its data: zae addon restore "+addon.Name
+		addon.Result = resultSkipped
+		addon.Message = "it is installed; to replace its data: zae addon restore " + addon.Name
 	case len(remaining) == 0:
-		addon.Result, addon.Message = resultSkipped, "it was removed; to restore it anyway: zae addon restore "+addon.Name
+		addon.Result = resultSkipped
+		addon.Message = "it was removed; to restore it anyway: zae addon restore " + addon.Name
 	case len(remaining) == 1 && (len(newest) == 1 || r.o.Request.Origin != ""):
 		addon.backup = remaining[0]
 	default:
 		var err error
 		if addon.backup, err = r.chooseBackup(ctx, newest); err != nil {
-			addon.Result, addon.Message = resultFailed, fault.From(err).Message
+			addon.Result = resultFailed
+			addon.Message = fault.From(err).Message
 		}
 	}
 	addon.Backup = addon.backup.ID
@@ -172,7 +181,8 @@ func (r *restorer) forEachPlanned(ctx context.Context, all []*bulkRestore, step 
 		}
 		if err := step(addon); err != nil && ctx.Err() == nil {
 			f := fault.From(err)
-			addon.Result, addon.Message = resultFailed, f.Message
+			addon.Result = resultFailed
+			addon.Message = f.Message
 			r.a.Err.Message(ui.Style(ui.Bad, "error:"), strings.Join(ui.NonEmpty(f.Message, f.Hint), "; "))
 		}
 	}

@@ -55,7 +55,10 @@ func (f *Flags) connect(ctx context.Context, a *cmdutil.App) (*taskRunner, error
 		return nil, err
 	}
 	c, err := a.Connect(ctx)
-	return &taskRunner{Flags: *f, a: a, c: c}, err
+	if err != nil {
+		return nil, err
+	}
+	return &taskRunner{Flags: *f, a: a, c: c}, nil
 }
 
 // send makes a request that an interrupt does not cut short, so that its outcome is known.
@@ -70,7 +73,9 @@ func send[T any](ctx context.Context, r *taskRunner, request func(context.Contex
 
 // poll updates task and prints its progress until done returns true.
 func (r *taskRunner) poll(ctx context.Context, task *apitype.BackupTask, done func() bool) error {
-	name, subject, shown := task.Name, cmp.Or(task.Spec.Addon, "repository"), ""
+	name := task.Name
+	subject := cmp.Or(task.Spec.Addon, "repository")
+	var shown string
 	view := watch.Progress{Printer: r.a.Err, Now: r.a.Process.Now}
 	var phase watch.Timer[string]
 	defer r.a.Err.StatusLine("")
@@ -82,7 +87,8 @@ func (r *taskRunner) poll(ctx context.Context, task *apitype.BackupTask, done fu
 		return latest, err
 	}
 	err := watch.Poll(ctx, r.a, r.Timeout, get, func(latest *apitype.BackupTask) (bool, error) {
-		if *task = *latest; done() {
+		*task = *latest
+		if done() {
 			return true, nil
 		}
 		slow := phase.Lasted(phaseTexts[task.Status.Phase], r.a.Process.Now(), briefDelay)
@@ -213,7 +219,8 @@ func failure(task *apitype.BackupTask) error {
 	f := fault.New(fault.Refused, "the %s failed (%s): %s", describe(task), status.Reason, cmp.Or(status.Message, status.Error))
 	switch status.Reason {
 	case v1alpha1.BackupNotConfigured:
-		f.Code, f.Hint = fault.Unavailable, "backups need addonBackups.repository and a Secret; see zae install --help"
+		f.Code = fault.Unavailable
+		f.Hint = "backups need addonBackups.repository and a Secret; see zae install --help"
 	case v1alpha1.BackupNotFound:
 		f.Code = fault.NotFound
 	}
@@ -244,7 +251,8 @@ func addCancel(a *cmdutil.App, cmd *cobra.Command, f *Flags) {
 // addTaskFlag adds a flag that names a task, and replaces the command's arguments and action.
 func addTaskFlag(cmd *cobra.Command, flag, usage string, action func(context.Context, string) error) {
 	name := cmd.Flags().String(flag, "", usage)
-	checkArgs, run := cmd.Args, cmd.RunE
+	checkArgs := cmd.Args
+	run := cmd.RunE
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		switch {
 		case !cmd.Flags().Changed(flag):
@@ -273,10 +281,13 @@ func runCancel(ctx context.Context, a *cmdutil.App, name string, f *Flags) error
 	if err != nil {
 		return err
 	}
-	if err := r.poll(ctx, task, func() bool { return blocked(task) }); err == nil {
-		return failure(task)
-	} else if fault.CodeOf(err) != fault.NotFound {
+	err = r.poll(ctx, task, func() bool { return blocked(task) })
+	deleted := fault.CodeOf(err) == fault.NotFound
+	if err != nil && !deleted {
 		return fault.From(err).WithHint("the cancellation continues; to check: zae addon status %s", task.Spec.Addon)
+	}
+	if !deleted {
+		return failure(task)
 	}
 	return a.Print(f.Output, task, []string{name}, func() {
 		if task.Status.Phase == v1alpha1.BackupSucceeded {

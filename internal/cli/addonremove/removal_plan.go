@@ -28,21 +28,19 @@ func loadRemoval(ctx context.Context, c *client.Client, doc *apitype.AddonChart,
 	if doc == nil {
 		return l, nil
 	}
-	got, err := c.Removal(ctx, doc.Name)
-	switch code := fault.CodeOf(err); {
-	case err == nil && got.Doc.Impact != nil:
-		l.Removal, l.RemovalImpact = got.Doc, *got.Doc.Impact
-	case err != nil && code != fault.NotFound && code != fault.Unavailable:
+	described, err := describeRemoval(ctx, c, doc.Name)
+	if err != nil {
 		return nil, err
+	}
+	switch {
+	case described.Impact != nil:
+		l.Removal = described
+		l.RemovalImpact = *described.Impact
 	case o.KeepData != nil && *o.KeepData:
 		return nil, fault.New(fault.Unavailable, "this server does not support --keep-data; %s was not removed", doc.Name).
 			WithHint("upgrade zae in the cluster")
 	default: // an older server, or the platform's API
-		var claims []string
-		if err == nil {
-			claims = got.Doc.PVCs
-		}
-		l.Removal, l.RemovalImpact = apitype.RemovalOf(doc, claims, keptSecrets(ctx, c, doc.Name))
+		l.Removal, l.RemovalImpact = apitype.RemovalOf(doc, described.PVCs, keptSecrets(ctx, c, doc.Name))
 	}
 	l.keepData = l.KeepData
 	if o.KeepData != nil {
@@ -53,6 +51,18 @@ func loadRemoval(ctx context.Context, c *client.Client, doc *apitype.AddonChart,
 		return nil, err
 	}
 	return l, context.Cause(ctx)
+}
+
+// describeRemoval returns an empty description if the server offers none.
+func describeRemoval(ctx context.Context, c *client.Client, name string) (apitype.Removal, error) {
+	got, err := c.Removal(ctx, name)
+	if code := fault.CodeOf(err); code == fault.NotFound || code == fault.Unavailable {
+		return apitype.Removal{}, nil
+	}
+	if err != nil {
+		return apitype.Removal{}, err
+	}
+	return got.Doc, nil
 }
 
 // keptSecrets returns the Secrets that survive even without --keep-values. It is best effort: an error must not block
@@ -72,7 +82,9 @@ func keptSecrets(ctx context.Context, c *client.Client, name string) (names []st
 
 // losesData reports whether something irreplaceable is deleted.
 func (l *removal) losesData() bool {
-	return (l.LosesVolumes && !l.keepData) || (l.LosesKeys && !l.keepValues) || len(l.DeletedServices) > 0
+	losesVolumes := l.LosesVolumes && !l.keepData
+	losesKeys := l.LosesKeys && !l.keepValues
+	return losesVolumes || losesKeys || len(l.DeletedServices) > 0
 }
 
 // claims returns the PVCs that are deleted and those that are kept.
@@ -178,7 +190,8 @@ func (l *removal) printDryRun(a *cmdutil.App, f cmdutil.Format, name string, tab
 		Objects: append([]v1alpha1.ObjectRef{}, slices.Concat(deleted, l.Objects)...), KeptData: kept, KeptServices: l.Services,
 	}
 	if !l.keepValues {
-		doc.SecretInputs, doc.GeneratedValues = l.SecretInputs, l.GeneratedValues
+		doc.SecretInputs = l.SecretInputs
+		doc.GeneratedValues = l.GeneratedValues
 	}
 	defer a.Err.Printf("dry run: nothing was removed\n")
 	return a.Print(f, doc, []string{name}, table)

@@ -2,7 +2,6 @@
 package addonremove
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -77,7 +76,10 @@ An addon that was registered by address is only unregistered and keeps running.`
 }
 
 func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOptions) error {
-	if err := cmp.Or(cmdutil.CheckTimeout(o.timeout), a.RequireConfirmable(o.yes || o.dryRun)); err != nil {
+	if err := cmdutil.CheckTimeout(o.timeout); err != nil {
+		return err
+	}
+	if err := a.RequireConfirmable(o.yes || o.dryRun); err != nil {
 		return err
 	}
 	c, err := a.Connect(ctx)
@@ -85,11 +87,12 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 		return err
 	}
 	before, err := cmdutil.GetIfExists(ctx, c, name)
-	if code := fault.CodeOf(err); before == nil && (err == nil || code == fault.Unavailable) {
-		if list, readErr := c.List(ctx); readErr == nil {
-			if external := cmdutil.FindExternal(list, name); external != nil {
-				return removeExternal(ctx, a, c, external, o)
-			}
+	if err != nil && fault.CodeOf(err) != fault.Unavailable {
+		return err
+	}
+	if before == nil { // a server without chart addons can still have external ones
+		if external := findExternal(ctx, c, name); external != nil {
+			return removeExternal(ctx, a, c, external, o)
 		}
 	}
 	if err != nil {
@@ -322,6 +325,15 @@ func reinstallValues(doc *apitype.AddonChart) (flags []string, file string) {
 		return nil, ""
 	}
 	return []string{"--values", "values.yaml"}, text
+}
+
+// findExternal returns nil unless the server lists an addon of that name that was registered by address.
+func findExternal(ctx context.Context, c *client.Client, name string) *cmdutil.ExternalAddonError {
+	list, err := c.List(ctx)
+	if err != nil {
+		return nil
+	}
+	return cmdutil.FindExternal(list, name)
 }
 
 func removeExternal(ctx context.Context, a *cmdutil.App, c *client.Client, external *cmdutil.ExternalAddonError, o *removeOptions) error {

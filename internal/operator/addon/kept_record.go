@@ -129,8 +129,11 @@ func (r *reconciler) backfillRecord(ctx context.Context, a *v1alpha1.ZaentrumAdd
 		return nil
 	}
 	needed, err := r.needsRecord(ctx, a)
-	if err != nil || !needed {
+	if err != nil {
 		return err
+	}
+	if !needed {
+		return nil
 	}
 	return recordFault(a, r.recordStore(client.ObjectKeyFromObject(a)).Update(ctx, func(record *kept.Record) {
 		if record.AddonUID == a.UID {

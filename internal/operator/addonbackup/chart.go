@@ -68,19 +68,26 @@ func (r chartStore) ensure(ctx context.Context, target *record) error {
 // check reports a chart that the operator could not install, before any data is replaced.
 func (r chartStore) check(ctx context.Context, target *record, p *v1alpha1.RestorePlan) error {
 	err := r.ensure(ctx, target)
-	if err == nil {
-		r.checkSpec(ctx, target, p)
+	if err != nil {
+		if _, waits := errors.AsType[waiting](err); waits || ctx.Err() != nil {
+			return err
+		}
+		p.Needs = append(p.Needs, chartNeed(target, err))
 		return nil
 	}
-	if _, waits := errors.AsType[waiting](err); waits || ctx.Err() != nil {
-		return err
-	}
+	r.checkSpec(ctx, target, p)
+	return nil
+}
+
+// chartNeed describes a chart that cannot be fetched, for the plan.
+func chartNeed(target *record, err error) string {
 	need := fmt.Sprintf("its chart (%v)", err)
-	if code := fault.CodeOf(err); (code == fault.ChartMissing || code == fault.Digest) && !slices.Contains(target.Backup.LeftOut, leftOutChart) {
+	code := fault.CodeOf(err)
+	unpublished := code == fault.ChartMissing || code == fault.Digest
+	if unpublished && !slices.Contains(target.Backup.LeftOut, leftOutChart) {
 		need += fmt.Sprintf("; publish it there again from the backup: restic dump --tag %s latest /%s > %[2]s", strings.Join([]string{tagBackup + target.Backup.ID, tagPart + partRecord}, ","), blobChart)
 	}
-	p.Needs = append(p.Needs, display.Fit(need, maxMessage))
-	return nil
+	return display.Fit(need, maxMessage)
 }
 
 // checkSpec renders the backup's chart with its values, and checks the result as the operator will after the switch. While the

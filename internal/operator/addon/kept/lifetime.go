@@ -62,8 +62,11 @@ func (s Store) AnyCached(ctx context.Context) (bool, error) {
 // Release is ReleaseLive, but sends no request if the cache shows nothing to do.
 func (s Store) Release(ctx context.Context) error {
 	object, err := s.Cached(ctx)
-	if err != nil || object == nil {
+	if err != nil {
 		return err
+	}
+	if object == nil {
+		return nil
 	}
 	hasData, err := s.hasCachedData(ctx)
 	if err != nil {
@@ -80,8 +83,11 @@ func (s Store) Release(ctx context.Context) error {
 // If only they remain, they become the record's owners, so that it is garbage collected with the last one.
 func (s Store) ReleaseLive(ctx context.Context) error {
 	object, err := getConfigMap(ctx, s.Live, s.Addon)
-	if err != nil || object == nil {
+	if err != nil {
 		return err
+	}
+	if object == nil {
+		return nil
 	}
 	record, err := recordIn(object)
 	if err != nil {
