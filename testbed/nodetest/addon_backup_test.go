@@ -90,20 +90,20 @@ func (b *backupHarness) loseNode(o node.Options) *harness {
 	return wrap(b.T, r, err)
 }
 
-func (b *backupHarness) signInToMiniflux(user string) {
-	b.Helper()
-	client := *b.HTTP
+func (h *harness) signInToMiniflux(user string) {
+	h.Helper()
+	client := *h.HTTP
 	client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
-	token, err := b.Node.Identity.Token(user, "zae")
-	b.must(err)
-	req, err := http.NewRequestWithContext(b.ctx, http.MethodGet, b.AddonURL("miniflux"), nil)
-	b.must(err)
+	token, err := h.Node.Identity.Token(user, "zae")
+	h.must(err)
+	req, err := http.NewRequestWithContext(h.ctx, http.MethodGet, h.AddonURL("miniflux"), nil)
+	h.must(err)
 	req.Header.Set("Authorization", "Bearer "+token)
 	resp, err := client.Do(req)
-	b.must(err)
+	h.must(err)
 	defer resp.Body.Close()
 	if resp.StatusCode != http.StatusFound {
-		b.Fatalf("%s cannot sign in to Miniflux: %s", user, resp.Status)
+		h.Fatalf("%s cannot sign in to Miniflux: %s", user, resp.Status)
 	}
 }
 

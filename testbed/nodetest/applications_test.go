@@ -141,6 +141,24 @@ func TestMiniflux_FromCLI(t *testing.T) {
 	if got := h.psql("miniflux", "select count(*) from users where username = 'viewer'"); got != "1" {
 		t.Errorf("the retained database has the user %s times", got)
 	}
+
+	t.Log("a reinstall on the retained database alone has its values and its rows")
+	h.psql("miniflux", "insert into categories (user_id, title) select id, 'Kept' from users where username = 'viewer'")
+	h.kubectl("delete", "secret", "--ignore-not-found", "-l", "zaentrum.io/addon=miniflux")
+	wait.For(h, "only the database owns the record", func() error {
+		return wait.Equal(h.get("configmap/zaentrum-addon-record.miniflux", ".metadata.ownerReferences[*].kind"), "Cluster")
+	})
+	h.run(0, "service create postgres/miniflux --adopt miniflux --yes --wait")
+	h.run(0, "addon add miniflux --bind database.url=postgres/miniflux --yes --wait")
+	if got := h.get("zaddon/miniflux", ".spec.values.admin.username"); got != "auditor" {
+		t.Errorf("admin.username is %q after the reinstall, want auditor", got)
+	}
+	h.psql("miniflux", "update users set last_login_at = null")
+	h.signInToMiniflux("viewer")
+	const categories = "select username, title from categories join users on users.id = user_id where last_login_at is not null order by 2"
+	if got, want := h.psql("miniflux", categories), "viewer|All\nviewer|Kept"; got != want {
+		t.Errorf("the user who signed in again has the categories %q, want %q", got, want)
+	}
 }
 
 func TestWebDAV_KeepsFileAcrossRestart(t *testing.T) {

@@ -15,9 +15,9 @@ import (
 func TestDeletion_AddonRecordFollowsTheDatastore(t *testing.T) {
 	// The server has no garbage collector, so the test checks the owners.
 	deleteService := func(f *fixture, datastore string) {
-		removed := f.createRecord("removed", "postgres/db")
+		removed := f.createRecord("removed", db)
 		f.must(removed.ReleaseLive(f.Context()))
-		installed := f.createRecord("installed", "postgres/db")
+		installed := f.createRecord("installed", db)
 		unrelated := f.createRecord("unrelated", "postgres/other")
 		f.remove(db)
 
@@ -35,18 +35,18 @@ func TestDeletion_AddonRecordFollowsTheDatastore(t *testing.T) {
 	startCluster(t).parallel(map[string]func(*fixture){
 		"Retain": func(f *fixture) {
 			f.provision(db, "deletionPolicy: Retain")
-			deleteService(f, "Cluster/db")
+			deleteService(f, "Cluster/main")
 			f.checkExists(true, recordRef("installed"))
 		},
 		"abandoned": func(f *fixture) {
 			f.provision(db, "")
 			f.patch(db, `metadata: {annotations: {zaentrum.io/abandon: "true"}}`)
-			deleteService(f, "Cluster/db")
+			deleteService(f, "Cluster/main")
 			f.checkExists(true, recordRef("installed"))
 		},
 		"Delete": func(f *fixture) {
 			f.provision(db, "")
-			deleteService(f, "Cluster/db")
+			deleteService(f, "Cluster/main")
 			f.checkExists(false, recordRef("installed"))
 		},
 	})
