@@ -62,6 +62,7 @@ const (
 	DetailInvalid          = "values-invalid" // any other error
 	DetailRequired         = "value-required"
 	DetailEmpty            = "value-empty"
+	DetailPattern          = "value-pattern-mismatch"
 	DetailTooComplex       = "validation-too-complex"
 	DetailSecretNotFound   = "secret-not-found"
 	DetailTemplateFailed   = "template-failed"

@@ -26,6 +26,8 @@ type Entry struct {
 	Place string `json:"place"`
 	// The ID of the plan's detail or difference that the entry describes, if any.
 	ID string `json:"id,omitempty"`
+	// For a guardrail's warning, the message without the rule's ID.
+	Problem string `json:"problem,omitempty"`
 	// The route that would apply a restriction which the new chart suggests.
 	SuggestedRoute *v1alpha1.Route `json:"suggestedRoute,omitempty"`
 }

@@ -33,6 +33,8 @@ type ValuesError struct {
 	Message string `json:"message"`
 	// Whether a required input, or its whole group, has no value.
 	Missing bool `json:"missing,omitempty"`
+	// Whether the value does not match the schema's pattern.
+	PatternMismatch bool `json:"patternMismatch,omitempty"`
 	// The name of a Secret in valuesFrom that does not exist.
 	MissingSecret string `json:"missingSecret,omitempty"`
 	// Whether a template failed, and its own message is withheld because it may contain values.
@@ -68,7 +70,9 @@ func Summarize(p *v1alpha1.Plan) *Summary {
 	for _, m := range stored.in(v1alpha1.PlanValuesErrors) {
 		s.ValuesErrors = append(s.ValuesErrors, ValuesError{
 			Path: m.Path, Message: cmp.Or(m.Text, m.sentence), MissingSecret: m.Object.Name,
-			Missing: m.ID == v1alpha1.DetailRequired || m.ID == v1alpha1.DetailEmpty, Withheld: m.ID == v1alpha1.DetailTemplateWithheld,
+			Missing:         m.ID == v1alpha1.DetailRequired || m.ID == v1alpha1.DetailEmpty,
+			PatternMismatch: m.ID == v1alpha1.DetailPattern,
+			Withheld:        m.ID == v1alpha1.DetailTemplateWithheld,
 		})
 	}
 	for _, m := range stored.in(v1alpha1.PlanViolations) {

@@ -27,6 +27,7 @@ func warningEntry(rule, message string) Entry {
 	e := Entry{Effect: effect.Effect{Kind: effect.Warning, Subject: rule, Message: message}, Place: PlaceWarning}
 	if rule != "" {
 		e.ID = v1alpha1.DetailGuardrail
+		e.Problem = strings.TrimPrefix(message, rule+": ")
 	}
 	return e
 }

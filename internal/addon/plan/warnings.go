@@ -33,13 +33,11 @@ func (s *Summary) addWarningEntries(p *v1alpha1.Plan, warnings messages) {
 		byPlace[place] = append(byPlace[place], m.PlanDetail)
 	}
 	for _, place := range []string{PlaceWarning, PlaceUnchanged, PlaceDetail} {
-		for _, e := range groupByRule(byPlace[place]) {
-			s.Entries = append(s.Entries, Entry{Effect: e, ID: v1alpha1.DetailGuardrail, Place: place})
-		}
+		s.Entries = append(s.Entries, groupByRule(byPlace[place], place)...)
 	}
 }
 
-func groupByRule(warnings []v1alpha1.PlanDetail) (effects []effect.Effect) {
+func groupByRule(warnings []v1alpha1.PlanDetail, place string) (entries []Entry) {
 	objects := map[string]map[string][]string{} // by rule and message
 	for _, w := range warnings {
 		if objects[w.Rule] == nil {
@@ -53,9 +51,11 @@ func groupByRule(warnings []v1alpha1.PlanDetail) (effects []effect.Effect) {
 			names := slices.Compact(slices.Sorted(slices.Values(objects[rule][message])))
 			parts = append(parts, message+" ("+strings.Join(names, ", ")+")")
 		}
-		effects = append(effects, effect.Effect{Kind: effect.Warning, Subject: rule, Message: rule + ": " + strings.Join(parts, "; ")})
+		problem := strings.Join(parts, "; ")
+		warning := effect.Effect{Kind: effect.Warning, Subject: rule, Message: rule + ": " + problem}
+		entries = append(entries, Entry{Effect: warning, ID: v1alpha1.DetailGuardrail, Place: place, Problem: problem})
 	}
-	return effects
+	return entries
 }
 
 func (s *Summary) guardrailPlace(p *v1alpha1.Plan, warning v1alpha1.PlanDetail) string {
