@@ -63,7 +63,9 @@ kept, it starts from the version and the plain values that it had.`,
 				if err := o.check(); err != nil {
 					return err
 				}
-				o.address.Yes, o.address.DryRun, o.address.Output = o.yes, o.dryRun, o.output
+				o.address.Yes = o.yes
+				o.address.DryRun = o.dryRun
+				o.address.Output = o.output
 				return address.Add(cmd, a, args[0], o.address)
 			}
 			o.chart.ref = args[0]
@@ -117,7 +119,7 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	if o.reviewsPreview || len(ch.services) > 0 {
 		return ch.addAfterReview(ctx, *body)
 	}
-	return ch.run(ctx, ch.create(ctx, *body))
+	return ch.createAndReview(ctx, *body)
 }
 
 // addonName returns --name, or the name that the resolved chart implies.
@@ -159,8 +161,7 @@ func (o *addOptions) prepare(ctx context.Context, ch *change, src v1alpha1.Chart
 		Name: o.name, Chart: src.Ref, Version: src.Version, Digest: src.Digest, Repo: o.chart.repo, Adopt: o.adopt,
 		Values: ch.values.Merged, SecretValues: ch.values.Secrets, SecretRefs: ch.values.Refs,
 	}
-	neverInstalled := ch.before == nil || ch.before.LastAppliedChart == nil
-	if neverInstalled {
+	if !ch.wasInstalled() {
 		ch.kind = kindAdd
 		ch.canCreateServices = !o.planOnly && o.adopt == ""
 		ch.keptStart = &keptStart{request: body, anyVersion: o.anyVersion && o.chart.local == nil, resetValues: o.resetValues}

@@ -52,50 +52,50 @@ type changeFlags struct {
 	rollback bool
 }
 
-func (g *changeFlags) register(flags *pflag.FlagSet) {
-	flags.BoolVarP(&g.yes, "yes", "y", false, "skip the confirmation prompt; a refused plan is never installed")
-	flags.BoolVar(&g.wait, "wait", false, "wait until the addon is Ready and registered and its Jobs have completed")
-	flags.BoolVar(&g.refuseDeletion, "no-delete-data", false, "refuse a plan that deletes data, unmounts a PVC or drops a generated value, which --yes would confirm")
-	flags.BoolVar(&g.details, "details", false, planview.DetailsUsage)
-	g.waitFlag = flags.Lookup("wait")
-	flags.DurationVar(&g.timeout, "timeout", cmdutil.ChangeTimeout, "maximum `DURATION` of each wait, such as 90s")
-	g.timeoutFlag = flags.Lookup("timeout")
-	g.output.Register(flags)
+func (f *changeFlags) register(flags *pflag.FlagSet) {
+	flags.BoolVarP(&f.yes, "yes", "y", false, "skip the confirmation prompt; a refused plan is never installed")
+	flags.BoolVar(&f.wait, "wait", false, "wait until the addon is Ready and registered and its Jobs have completed")
+	flags.BoolVar(&f.refuseDeletion, "no-delete-data", false, "refuse a plan that deletes data, unmounts a PVC or drops a generated value, which --yes would confirm")
+	flags.BoolVar(&f.details, "details", false, planview.DetailsUsage)
+	f.waitFlag = flags.Lookup("wait")
+	flags.DurationVar(&f.timeout, "timeout", cmdutil.ChangeTimeout, "maximum `DURATION` of each wait, such as 90s")
+	f.timeoutFlag = flags.Lookup("timeout")
+	f.output.Register(flags)
 }
 
 // registerModes adds the flags that decide what happens to a new plan.
-func (g *changeFlags) registerModes(flags *pflag.FlagSet) {
-	flags.BoolVar(&g.planOnly, "plan-only", false, "store the change and suspend the addon; apply it later with zae addon install")
-	g.registerDryRun(flags)
-	g.registerAtomic(flags)
-	g.registerIncludePending(flags)
+func (f *changeFlags) registerModes(flags *pflag.FlagSet) {
+	flags.BoolVar(&f.planOnly, "plan-only", false, "store the change and suspend the addon; apply it later with zae addon install")
+	f.registerDryRun(flags)
+	f.registerAtomic(flags)
+	f.registerIncludePending(flags)
 }
 
-func (g *changeFlags) registerDryRun(flags *pflag.FlagSet) {
-	flags.BoolVar(&g.dryRun, "dry-run", false, "show what would happen without changing anything")
+func (f *changeFlags) registerDryRun(flags *pflag.FlagSet) {
+	flags.BoolVar(&f.dryRun, "dry-run", false, "show what would happen without changing anything")
 }
 
-func (g *changeFlags) registerAtomic(flags *pflag.FlagSet) {
-	flags.BoolVar(&g.atomic, "atomic", false, "wait (by default for 5m); on failure, roll back, or remove the addon if new")
+func (f *changeFlags) registerAtomic(flags *pflag.FlagSet) {
+	flags.BoolVar(&f.atomic, "atomic", false, "wait (by default for 5m); on failure, roll back, or remove the addon if new")
 }
 
-func (g *changeFlags) registerIncludePending(flags *pflag.FlagSet) {
-	flags.BoolVar(&g.includePending, "include-pending", false, "include a change that was planned earlier but not installed")
+func (f *changeFlags) registerIncludePending(flags *pflag.FlagSet) {
+	flags.BoolVar(&f.includePending, "include-pending", false, "include a change that was planned earlier but not installed")
 }
 
 // check validates the flags and applies what --atomic implies.
-func (g *changeFlags) check() error {
-	if g.atomic {
-		if g.planOnly {
+func (f *changeFlags) check() error {
+	if f.atomic {
+		if f.planOnly {
 			return fault.New(fault.Usage, "--plan-only and --atomic are mutually exclusive").WithHint("pass --atomic to zae addon install instead")
 		}
-		g.wait = true
-		if !g.timeoutFlag.Changed {
-			g.timeout = cmdutil.AtomicTimeout
+		f.wait = true
+		if !f.timeoutFlag.Changed {
+			f.timeout = cmdutil.AtomicTimeout
 		}
 	}
-	if g.planOnly && g.wait {
+	if f.planOnly && f.wait {
 		return fault.New(fault.Usage, "--plan-only and --wait are mutually exclusive").WithHint("pass --wait to zae addon install instead")
 	}
-	return cmdutil.CheckTimeout(g.timeout)
+	return cmdutil.CheckTimeout(f.timeout)
 }

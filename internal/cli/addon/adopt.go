@@ -52,12 +52,14 @@ func runAdopt(ctx context.Context, a *cmdutil.App, name string, o *upgradeOption
 	if err != nil {
 		return err
 	}
-	switch existing, err := cmdutil.GetIfExists(ctx, c, name); {
-	case err != nil:
+	existing, err := cmdutil.GetIfExists(ctx, c, name)
+	if err != nil {
 		return err
-	case existing != nil:
+	}
+	if existing != nil {
 		return runUpgrade(ctx, a, name, o)
-	case o.chart.ref == "":
+	}
+	if o.chart.ref == "" {
 		return fault.New(fault.NotFound, "addon %s not found", name).WithHint("to create it, pass --chart")
 	}
 	return runAdd(ctx, a, &addOptions{changeFlags: o.changeFlags, values: o.values, chart: o.chart, route: o.route, name: name, adopt: o.adopt, resetValues: o.resetValues})

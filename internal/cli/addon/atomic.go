@@ -45,10 +45,13 @@ func (ch *change) awaitAtomic(ctx context.Context) error {
 	if errors.Is(err, watch.ErrTimeout) {
 		return fault.New(fault.Conflict, "the atomic install of %s is still undecided; %s", ch.name, valueflags.NothingSent).WithHint("%s", hint)
 	}
-	if status := ch.before.Atomic; err == nil && status != nil && status.State == v1alpha1.AtomicRolledBack {
+	if err != nil {
+		return err
+	}
+	if status := ch.before.Atomic; status != nil && status.State == v1alpha1.AtomicRolledBack {
 		ch.a.Err.Notef("%s was rolled back to %s because it %s", ch.name, beforeText(ch.before), status.Reason)
 	}
-	return err
+	return nil
 }
 
 // changeWaits reports whether a change has to wait. It reads the fields that older servers have too.
@@ -64,7 +67,7 @@ func changeWaits(doc *apitype.AddonChart) bool {
 
 // prepareAtomic decides whether the server can restore the deployed revision. If it cannot, the CLI has to.
 func (ch *change) prepareAtomic(ctx context.Context) error {
-	if !ch.flags.atomic || ch.before == nil || ch.before.LastAppliedChart == nil {
+	if !ch.flags.atomic || !ch.wasInstalled() {
 		return nil
 	}
 	if ch.before.Supports(apitype.FeatureAtomic) {
@@ -78,8 +81,11 @@ func (ch *change) prepareAtomic(ctx context.Context) error {
 
 // atomicOnServer reports whether the server carries out --atomic for the planned change.
 func (ch *change) atomicOnServer() bool {
-	return ch.flags.atomic && ch.planned != nil && ch.planned.Supports(apitype.FeatureAtomic) &&
-		(ch.serverRestores || ch.planned.LastAppliedChart == nil)
+	if !ch.flags.atomic || ch.planned == nil {
+		return false
+	}
+	canUndo := ch.serverRestores || ch.planned.LastAppliedChart == nil
+	return canUndo && ch.planned.Supports(apitype.FeatureAtomic)
 }
 
 // sendInstall installs the plan with the given ETag.
@@ -107,24 +113,23 @@ func (ch *change) followAtomic(ctx context.Context, installed int64) error {
 		})
 	}
 	err := follow()
-	// The server postpones the deadline while the operator waits for a backup or a service.
-	for errors.Is(err, watch.ErrTimeout) && f.status.State == v1alpha1.AtomicPending && f.status.Deadline.After(ch.a.Process.Now()) {
+	for errors.Is(err, watch.ErrTimeout) && f.deadlinePostponed() {
 		err = follow()
 	}
 	f.view.End()
-	if err == nil && f.status.State == v1alpha1.AtomicSucceeded {
-		registered := f.last.RegistrationState == apitype.RegistrationSucceeded
-		if !registered {
-			ch.a.Err.Notef("%s is not registered, so it has no route: %s", ch.name, cmp.Or(f.last.RegistrationError, "its manifest was not fetched yet"))
-		}
-		if err := ch.waitCertificate(ctx, f.last); err != nil {
-			ch.emitEnd(ui.EndInstalled, "")
-			return err
-		}
-		ch.printReady(f.last, f.last.DeployedVersion, registered)
-		return nil
+	if err != nil || f.status.State != v1alpha1.AtomicSucceeded {
+		return f.failure(err)
 	}
-	return f.failure(err)
+	registered := f.last.RegistrationState == apitype.RegistrationSucceeded
+	if !registered {
+		ch.a.Err.Notef("%s is not registered, so it has no route: %s", ch.name, cmp.Or(f.last.RegistrationError, "its manifest was not fetched yet"))
+	}
+	if err := ch.waitCertificate(ctx, f.last); err != nil {
+		ch.emitEnd(ui.EndInstalled, "")
+		return err
+	}
+	ch.printReady(f.last, f.last.DeployedVersion, registered)
+	return nil
 }
 
 // atomicFollower follows the state of one atomic install.
@@ -140,6 +145,16 @@ type atomicFollower struct {
 	printedLogs bool
 }
 
+// deadlinePostponed reports, after a timeout, whether the server is still waiting. It postpones the deadline while the
+// operator waits for a backup or a service.
+func (f *atomicFollower) deadlinePostponed() bool {
+	return f.status.State == v1alpha1.AtomicPending && f.status.Deadline.After(f.ch.a.Process.Now())
+}
+
+func (f *atomicFollower) undecided() bool {
+	return f.status.State == "" || f.status.State == v1alpha1.AtomicPending
+}
+
 func (f *atomicFollower) observe(ctx context.Context, doc *apitype.AddonChart) (bool, error) {
 	ch := f.ch
 	switch {
@@ -149,8 +164,9 @@ func (f *atomicFollower) observe(ctx context.Context, doc *apitype.AddonChart) (
 		return false, fault.From(watch.ConflictError(ch.name, doc.Generation, f.installed)).
 			WithHint("that change ends --atomic, so nothing more is rolled back; see: zae addon status %s", ch.name)
 	}
-	wasPending := f.status.State == "" || f.status.State == v1alpha1.AtomicPending
-	f.last, f.status = doc, *doc.Atomic
+	wasPending := f.undecided()
+	f.last = doc
+	f.status = *doc.Atomic
 	switch f.status.State {
 	case v1alpha1.AtomicPending, v1alpha1.AtomicSucceeded:
 		f.view.Update(doc, f.installed)
@@ -191,8 +207,8 @@ func (f *atomicFollower) printLogs(ctx context.Context, doc *apitype.AddonChart)
 	expiring := f.ch.a.Process.Now().Sub(f.start) >= f.ch.flags.timeout-logsLead
 	// The server rolls a crash loop back before the deadline, and without a change of phase.
 	crashing := slices.ContainsFunc(doc.Components, func(c v1alpha1.Component) bool { return c.Code == "CrashLoopBackOff" })
-	doomed := doc.Phase == v1alpha1.PhaseDegraded || crashing || (failing && expiring)
-	if f.printedLogs || !doc.PlanCurrent() || !doomed {
+	rollbackImminent := doc.Phase == v1alpha1.PhaseDegraded || crashing || (failing && expiring)
+	if f.printedLogs || !doc.PlanCurrent() || !rollbackImminent {
 		return
 	}
 	f.printedLogs = true
@@ -205,18 +221,21 @@ func (f *atomicFollower) rolledBack(doc *apitype.AddonChart) bool {
 	if !doc.PlanCurrent() {
 		return false
 	}
-	healthy := f.status.State == v1alpha1.AtomicRolledBack && doc.Phase == v1alpha1.PhaseReady && watch.ActiveJobs(doc) == 0 &&
-		doc.RegistrationState != apitype.RegistrationPending
+	settled := watch.ActiveJobs(doc) == 0 && doc.RegistrationState != apitype.RegistrationPending
+	healthy := f.status.State == v1alpha1.AtomicRolledBack && doc.Phase == v1alpha1.PhaseReady && settled
 	broken := doc.Phase == v1alpha1.PhaseFailed || doc.Phase == v1alpha1.PhaseDegraded
 	return healthy || f.broken.Lasted(broken, f.ch.a.Process.Now(), f.ch.a.Timing.Degraded)
 }
 
 // failure emits the outcome of an install that did not succeed, and returns its error. err is the error of the watch.
 func (f *atomicFollower) failure(err error) error {
-	ch, state := f.ch, f.status.State
-	undecided := state == "" || state == v1alpha1.AtomicPending
+	ch := f.ch
+	state := f.status.State
+	undecided := f.undecided()
+	rollbackTimedOut := errors.Is(err, watch.ErrTimeout) && !undecided && state != v1alpha1.AtomicRemoving
+	lastSeenUnready := f.last != nil && f.last.Phase != v1alpha1.PhaseReady
 	// The server deletes the addon right after its verdict, which a client that polls can miss.
-	missedRemoval := undecided && ch.planned.LastAppliedChart == nil && f.last != nil && f.last.Phase != v1alpha1.PhaseReady
+	missedRemoval := undecided && ch.planned.LastAppliedChart == nil && lastSeenUnready
 	failed := func(outcome ui.Outcome, format string, args ...any) *fault.Fault {
 		ch.emitEnd(outcome, "")
 		reason := f.status.Reason
@@ -233,7 +252,7 @@ func (f *atomicFollower) failure(err error) error {
 		return failed(ui.EndLeft, "--atomic could not undo the change: %s", f.status.Note).WithHint(check, ch.name)
 	case err == nil && f.last.Phase == v1alpha1.PhaseReady:
 		return failed(ui.EndReverted, "it was rolled back because --atomic is set")
-	case err == nil, errors.Is(err, watch.ErrTimeout) && !undecided && state != v1alpha1.AtomicRemoving:
+	case err == nil, rollbackTimedOut:
 		return failed(ui.EndLeft, "--atomic restored the previous spec, but %s is %s: %s", ch.name, f.last.Phase, f.last.Message).WithHint(check, ch.name)
 	case code == fault.Conflict && (state == v1alpha1.AtomicRollingBack || state == v1alpha1.AtomicRolledBack):
 		// A change that waited for this install starts before the restored revision is Ready.

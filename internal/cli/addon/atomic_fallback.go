@@ -23,7 +23,8 @@ import (
 // prepareFallback records the revision to restore if the install fails.
 func (ch *change) prepareFallback(ctx context.Context) error {
 	before := ch.before
-	if !before.Suspended && before.PlanCurrent() && before.Phase != v1alpha1.PhaseFailed {
+	specIsDeployed := !before.Suspended && before.PlanCurrent() && before.Phase != v1alpha1.PhaseFailed
+	if specIsDeployed {
 		ch.deployed = &apitype.Install{
 			Revision: cmp.Or(ch.deployed, &apitype.Install{}).Revision,
 			Chart:    *before.LastAppliedChart, Values: before.Values, SecretRefs: before.SecretRefs, ValuesFrom: before.ValuesFrom,
@@ -41,9 +42,11 @@ type unreadyRollbackError struct{ error }
 
 // undoFailed implements --atomic for an install that failed with cause. It always returns an error.
 func (ch *change) undoFailed(ctx context.Context, cause error) error {
-	undo, outcome := ch.rollBackFailed, "rolled back"
-	if ch.before == nil || ch.before.LastAppliedChart == nil {
-		undo, outcome = ch.removeFailed, "removed"
+	undo := ch.rollBackFailed
+	outcome := "rolled back"
+	if !ch.wasInstalled() {
+		undo = ch.removeFailed
+		outcome = "removed"
 	}
 	err := undo(ctx)
 	if unready, ok := errors.AsType[unreadyRollbackError](err); ok {
@@ -73,27 +76,30 @@ func (ch *change) rollBackFailed(ctx context.Context) error {
 	}
 	ch.a.Err.Printf("%s did not become Ready; rolling back to %s\n", ch.name, cmp.Or(ch.deployed.Chart.Version, "the previous chart"))
 	ch.noteDataKept(&now.Doc, ch.planned.DesiredVersion, ch.before.DeployedVersion, ch.deployed.Revision)
-	back := &change{
+	rollback := &change{
 		a: ch.a, c: ch.c, name: ch.name, before: &now.Doc, values: &valueflags.Values{},
 		flags: changeFlags{yes: true, timeout: ch.flags.timeout, output: ch.flags.output},
 	}
-	patch := revisionPatch(back.before, *ch.deployed)
+	patch := revisionPatch(rollback.before, *ch.deployed)
 	if now.Doc.Supports(apitype.FeatureRollback) {
-		patch.RollbackTo, patch.Digest = ch.deployed.Revision, &ch.deployed.Chart.Digest
+		patch.RollbackTo = ch.deployed.Revision
+		patch.Digest = &ch.deployed.Chart.Digest
 	}
 	if route := ch.before.Deployed(); !route.Equal(now.Doc.Route) {
-		patch.Route, patch.ClearRoute = route, route == nil
+		patch.Route = route
+		patch.ClearRoute = route == nil
 	}
-	if err := back.installRevision(ctx, patch, ch.deployed.Chart.Digest, ch.before.Chart.Digest != ""); err != nil {
-		if back.reached(stageWritten) {
-			back.abort(ctx) // do not leave the addon suspended
+	if err := rollback.installRevision(ctx, patch, ch.deployed.Chart.Digest, ch.before.Chart.Digest != ""); err != nil {
+		if rollback.reached(stageWritten) {
+			rollback.abort(ctx) // do not leave the addon suspended
 		}
 		return err
 	}
-	if err := back.clearTemporary(ctx); err != nil {
+	if err := rollback.clearTemporary(ctx); err != nil {
 		return err
 	}
-	if err = back.waitReady(ctx); fault.CodeOf(err) == fault.NotReady {
+	err = rollback.waitReady(ctx)
+	if fault.CodeOf(err) == fault.NotReady {
 		return unreadyRollbackError{err}
 	}
 	return err

@@ -47,7 +47,8 @@ func rollBackWithData(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, n
 	revision := int64(o.revision) // its backups can outlast its entry in the history
 	if revision == 0 {
 		var err error
-		if revision, err = rollbackRevision(ctx, a, name); err != nil {
+		revision, err = rollbackRevision(ctx, a, name)
+		if err != nil {
 			return err
 		}
 	}

@@ -31,9 +31,11 @@ func (ch *change) resolveBindings(ctx context.Context) error {
 	}
 	for _, path := range slices.Sorted(maps.Keys(ch.values.Bindings)) {
 		b := ch.values.Bindings[path]
-		switch got, err := ch.c.Service(ctx, b.Service); {
-		case err != nil:
+		got, err := ch.c.Service(ctx, b.Service)
+		if err != nil {
 			return err
+		}
+		switch {
 		case got.Doc.Status.Phase == servicesv1.PhaseDeleting:
 			return fault.New(fault.Deleting, "service %s is being deleted; %s", b.Service, valueflags.NothingSent)
 		case got.Doc.Status.Binding == nil:

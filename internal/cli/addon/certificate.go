@@ -32,7 +32,8 @@ func (ch *change) waitCertificate(ctx context.Context, doc *apitype.AddonChart) 
 	}
 	var printed string
 	err := watch.Addon(ctx, ch.a, ch.c, ch.name, ch.flags.timeout, func(got *client.Response[apitype.AddonChart]) (bool, error) {
-		if doc = &got.Doc; !lacksCertificate(doc) || ch.certificate.Failed(ch.a, *doc.Certificate) {
+		doc = &got.Doc
+		if !lacksCertificate(doc) || ch.certificate.Failed(ch.a, *doc.Certificate) {
 			return true, nil
 		}
 		if doc.Certificate.Message != printed {
@@ -41,11 +42,14 @@ func (ch *change) waitCertificate(ctx context.Context, doc *apitype.AddonChart) 
 		}
 		return false, nil
 	})
-	if lacksCertificate(doc) && (err == nil || errors.Is(err, watch.ErrTimeout)) {
+	if errors.Is(err, watch.ErrTimeout) && lacksCertificate(doc) {
 		return certificateError(doc)
 	}
-	if err == nil {
-		err = watch.ServedCertificate(ctx, ch.a, doc.URL)
+	if err != nil {
+		return ch.withContinueHint(ctx, err)
 	}
-	return ch.withContinueHint(ctx, err)
+	if lacksCertificate(doc) {
+		return certificateError(doc)
+	}
+	return ch.withContinueHint(ctx, watch.ServedCertificate(ctx, ch.a, doc.URL))
 }

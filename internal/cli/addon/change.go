@@ -47,20 +47,33 @@ type change struct {
 	deployed *apitype.Install    // the deployed revision, loaded on demand; may be nil
 }
 
-// run completes a change after its first write. err is the result of that write and may be nil.
-func (ch *change) run(ctx context.Context, err error) error {
-	if err == nil {
-		err = ch.reviewPlan(ctx)
+// wasInstalled reports whether the addon had a deployed revision before this change.
+func (ch *change) wasInstalled() bool {
+	return ch.before != nil && ch.before.LastAppliedChart != nil
+}
+
+// createAndReview stores a whole addon, and completes the change.
+func (ch *change) createAndReview(ctx context.Context, body apitype.CreateRequest) error {
+	if err := ch.create(ctx, body); err != nil {
+		return ch.fail(ctx, err)
 	}
-	return ch.finish(ctx, err)
+	return ch.reviewAndFinish(ctx)
+}
+
+// reviewAndFinish completes a change after its first write.
+func (ch *change) reviewAndFinish(ctx context.Context) error {
+	if err := ch.reviewPlan(ctx); err != nil {
+		return ch.fail(ctx, err)
+	}
+	return ch.finish(ctx)
 }
 
 // newChange validates the flags and credentials. It sends nothing to the server and does not prompt.
-func newChange(ctx context.Context, a *cmdutil.App, name string, flags *changeFlags, typed *valueflags.Flags) (*change, error) {
+func newChange(ctx context.Context, a *cmdutil.App, name string, flags *changeFlags, valueFlags *valueflags.Flags) (*change, error) {
 	if err := flags.check(); err != nil {
 		return nil, err
 	}
-	parsed, err := typed.Parse()
+	parsed, err := valueFlags.Parse()
 	if err != nil {
 		return nil, err
 	}
@@ -72,16 +85,16 @@ func newChange(ctx context.Context, a *cmdutil.App, name string, flags *changeFl
 	if err != nil {
 		return nil, err
 	}
-	ch := &change{a: a, c: c, name: name, flags: *flags}
-	if ch.values, err = valueflags.Load(ctx, a, parsed); err != nil {
+	loaded, err := valueflags.Load(ctx, a, parsed)
+	if err != nil {
 		return nil, err
 	}
-	return ch, nil
+	return &change{a: a, c: c, name: name, flags: *flags, values: loaded}, nil
 }
 
 // newChangeToExisting is like newChange, and also reads the addon's current state.
-func newChangeToExisting(ctx context.Context, a *cmdutil.App, name string, flags *changeFlags, typed *valueflags.Flags) (*change, error) {
-	ch, err := newChange(ctx, a, name, flags, typed)
+func newChangeToExisting(ctx context.Context, a *cmdutil.App, name string, flags *changeFlags, valueFlags *valueflags.Flags) (*change, error) {
+	ch, err := newChange(ctx, a, name, flags, valueFlags)
 	if err != nil {
 		return nil, err
 	}
@@ -99,13 +112,7 @@ func (ch *change) start(ctx context.Context, before *apitype.AddonChart) error {
 		return err
 	}
 	ch.values.DefaultsUnknown = len(ch.values.FromFlags) > 0 && ch.c.IsPlatform(ctx)
-	switch {
-	case ch.flags.dryRun:
-	case ch.flags.planOnly:
-		cmdutil.WarnManaged(ch.a, before, reapplyWaits+"; --dry-run shows the plan without suspending it")
-	default:
-		cmdutil.WarnManaged(ch.a, before, reapplyReverts)
-	}
+	ch.warnManaged()
 	if err := ch.prepareAtomic(ctx); err != nil {
 		return err
 	}

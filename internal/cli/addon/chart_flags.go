@@ -55,7 +55,8 @@ func (f chartFlags) addTo(patch *apitype.PatchRequest, addon *apitype.AddonChart
 	if f.empty() {
 		return nil
 	}
-	if f.ref == "" && f.version != "" && !strings.HasPrefix(addon.Chart.Ref, "oci://") {
+	versionNeedsRepo := f.version != "" && !strings.HasPrefix(addon.Chart.Ref, "oci://")
+	if f.ref == "" && versionNeedsRepo {
 		f.repo = cmp.Or(f.repo, addon.Repo)
 	}
 	switched := f.ref != "" || f.repo != ""
@@ -63,11 +64,12 @@ func (f chartFlags) addTo(patch *apitype.PatchRequest, addon *apitype.AddonChart
 		if chart.IsLocal(addon.Chart.Ref) && f.digest == "" && f.version != addon.Chart.Version {
 			return noOtherVersions(addon.Name)
 		}
-		if f.version != "" && !strings.HasPrefix(addon.Chart.Ref, "oci://") {
+		if versionNeedsRepo {
 			return fault.New(fault.Usage, "cannot use --version: %s was installed from an archive URL; %s", addon.Name, valueflags.NothingSent).
 				WithHint("pass --chart with the URL of the new archive, or --repo")
 		}
-		f.ref, f.version = addon.Chart.Ref, cmp.Or(f.version, addon.Chart.Version)
+		f.ref = addon.Chart.Ref
+		f.version = cmp.Or(f.version, addon.Chart.Version)
 	}
 	src, err := f.source()
 	if err != nil {

@@ -29,11 +29,11 @@ func (ch *change) checkDataDeletion(doc *apitype.AddonChart) error {
 
 // install confirms and installs the plan with the given ETag. If that plan was replaced within the same generation, it
 // installs nothing and returns true.
-func (ch *change) install(ctx context.Context, tag string, confirmed bool) (replanned bool, _ error) {
+func (ch *change) install(ctx context.Context, tag string, confirmed bool) (bool, error) {
 	if err := ch.checkBulkPlan(ch.planned); err != nil {
 		return false, err
 	}
-	if ch.before != nil && ch.before.LastAppliedChart != nil && ch.before.Supports(apitype.FeatureRestore) {
+	if ch.wasInstalled() && ch.before.Supports(apitype.FeatureRestore) {
 		ch.deployedRevision(ctx) // for the undo command
 	}
 	if !confirmed {
@@ -41,29 +41,38 @@ func (ch *change) install(ctx context.Context, tag string, confirmed bool) (repl
 			return false, err
 		}
 	}
-	if replanned, err := ch.planChanged(ctx, tag); replanned || err != nil {
+	if replanned, err := ch.planChanged(ctx, tag); err != nil || replanned {
 		return replanned, err
 	}
-	planned, previous := ch.generation, ch.stage
+	return ch.writeInstall(ctx, tag)
+}
+
+// writeInstall sends the install and records how far it got. Its results are those of install.
+func (ch *change) writeInstall(ctx context.Context, tag string) (bool, error) {
+	previous := ch.progress
 	ch.stage = stageInstallSent
 	err := ch.write(ctx, func(ctx context.Context) (*client.Response[apitype.WriteAnswer], error) {
 		return ch.sendInstall(ctx, tag)
 	})
-	switch {
-	case err != nil && ch.generation == 0: // outcome unknown
-		ch.generation = planned
-		return false, err
-	case err != nil && ch.generation == planned: // rejected
-		ch.stage = previous
-		if fault.CodeOf(err) == fault.Conflict {
-			if replanned, cause := ch.planChanged(ctx, tag); replanned || fault.CodeOf(cause) == fault.Conflict {
-				return replanned, cause
-			}
-		}
+	outcomeUnknown := err != nil && ch.generation == 0
+	if outcomeUnknown {
+		ch.generation = previous.generation
 		return false, err
 	}
-	ch.stage = stageInstalled // even if interrupted; the caller reports both
-	return false, nil
+	rejected := err != nil && ch.generation == previous.generation
+	if !rejected {
+		ch.stage = stageInstalled // even if interrupted; the caller reports both
+		return false, nil
+	}
+	ch.stage = previous.stage
+	if fault.CodeOf(err) != fault.Conflict {
+		return false, err
+	}
+	replanned, cause := ch.planChanged(ctx, tag)
+	if replanned || fault.CodeOf(cause) == fault.Conflict {
+		return replanned, cause
+	}
+	return false, err
 }
 
 // planChanged reports whether the plan's ETag differs from tag. It returns a conflict error if the generation changed,

@@ -1,17 +1,11 @@
 package addon
 
 import (
-	"cmp"
 	"context"
-	"time"
-
-	"github.com/spf13/pflag"
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/async"
-	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/planview"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/values/inputs"
@@ -24,14 +18,18 @@ func (ch *change) dryRun(ctx context.Context, req apitype.PreviewRequest) error 
 		return err
 	}
 	v := ch.previewView(ctx, got.Doc.Addon)
-	if ch.printPlan(v); ch.flags.bulk {
+	ch.printPlan(v)
+	if ch.flags.bulk {
 		return v.Refusal()
 	}
 	if err := ch.a.Print(ch.flags.output, got.Raw, []string{ch.name}, func() {}); err != nil {
 		return err
 	}
 	ch.a.Err.Printf("dry run: nothing was changed\n")
-	return cmp.Or(v.Refusal(), ch.checkDataDeletion(v.Doc))
+	if err := v.Refusal(); err != nil {
+		return err
+	}
+	return ch.checkDataDeletion(v.Doc)
 }
 
 func (ch *change) previewView(ctx context.Context, doc apitype.AddonChart) *planview.View {
@@ -141,53 +139,4 @@ func (ch *change) refusePlainSecrets(schema *inputs.Schema) error {
 		return ch.blockedIfCreated(err) // the same exit code as without a preview
 	}
 	return nil
-}
-
-// proposal lets zae addon diff preview a rollback, or a change that is described by the flags of zae addon upgrade.
-type proposal struct {
-	upgradeOptions
-	revision     int64
-	revisionFlag *pflag.Flag
-}
-
-func (p *proposal) Register(flags *pflag.FlagSet) {
-	p.registerSpec(flags)
-	flags.Int64Var(&p.revision, "revision", 0, "show what a rollback to revision `NUMBER` would change")
-	p.revisionFlag = flags.Lookup("revision")
-}
-
-func (p *proposal) Empty() bool { return p.empty() && !p.revisionFlag.Changed }
-
-func (p *proposal) Preview(ctx context.Context, a *cmdutil.App, name string, timeout time.Duration) (*client.Response[apitype.Preview], error) {
-	if p.revisionFlag.Changed && (p.revision < 1 || !p.empty()) {
-		return nil, fault.New(fault.Usage, "--revision must be at least 1 and cannot be combined with flags that change the chart or values")
-	}
-	if err := p.chart.readLocal(a, &p.values); err != nil {
-		return nil, err
-	}
-	ch, err := newChangeToExisting(ctx, a, name, &changeFlags{dryRun: true, timeout: timeout}, &p.values)
-	if fault.CodeOf(err) == fault.NotFound && p.chart.ref != "" {
-		add := ui.CommandLine("zae addon add", chartForHint(cmp.Or(p.chart.path, p.chart.ref)), "--name", name, "--dry-run")
-		return nil, fault.From(err).WithHint("to plan its first install: %s", add)
-	}
-	if err != nil {
-		return nil, err
-	}
-	patch, err := p.request(ctx, ch)
-	if err != nil {
-		return nil, err
-	}
-	return ch.preview(ctx, apitype.PreviewRequest{Name: name, Patch: &patch})
-}
-
-func (p *proposal) request(ctx context.Context, ch *change) (apitype.PatchRequest, error) {
-	if p.revision == 0 {
-		return p.prepare(ctx, ch)
-	}
-	rollback, err := ch.planRollback(ctx, p.revision, 0)
-	if err != nil {
-		return apitype.PatchRequest{}, err
-	}
-	ch.printNotes(rollback)
-	return rollback.Patch, nil
 }

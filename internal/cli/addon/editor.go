@@ -31,11 +31,11 @@ func editorCommand(a *cmdutil.App) (string, error) {
 			return text, nil
 		}
 	}
-	if _, err := exec.LookPath("vi"); err == nil {
-		return "vi", nil
+	if _, err := exec.LookPath("vi"); err != nil {
+		return "", fault.New(fault.Usage, "no editor found; %s", valueflags.NothingSent).
+			WithHint("set EDITOR (for example EDITOR=nano), or pass --set, --unset or --values")
 	}
-	return "", fault.New(fault.Usage, "no editor found; %s", valueflags.NothingSent).
-		WithHint("set EDITOR (for example EDITOR=nano), or pass --set, --unset or --values")
+	return "vi", nil
 }
 
 // edit is an editing session for plain values. The file is kept until they are installed, so no work is lost.
@@ -45,7 +45,7 @@ type edit struct {
 	file      string
 	before    map[string]any // the values before the edit
 	original  string         // the file content before the edit
-	temporary bool           // we created the file and its directory
+	temporary bool           // zae created the file and its directory
 	schema    *inputs.Schema
 }
 
@@ -73,7 +73,9 @@ func newEdit(ch *change, editor, resume string) (*edit, error) {
 	if err != nil {
 		return nil, fault.New(fault.Usage, "cannot create a temporary file").WithCause(err).WithHint("set TMPDIR to a writable directory")
 	}
-	e.file, e.temporary, e.original = filepath.Join(dir, ch.name+".yaml"), true, text
+	e.file = filepath.Join(dir, ch.name+".yaml")
+	e.temporary = true
+	e.original = text
 	if err := os.WriteFile(e.file, []byte(text), 0o600); err != nil {
 		return nil, errors.Join(fault.New(fault.Usage, "cannot create a temporary file").WithCause(err), os.RemoveAll(dir))
 	}
@@ -82,7 +84,6 @@ func newEdit(ch *change, editor, resume string) (*edit, error) {
 
 // loop edits, validates and plans until the values are accepted or the user cancels.
 func (e *edit) loop(ctx context.Context) error {
-	a := e.ch.a
 	for {
 		if err := e.run(ctx); err != nil {
 			return err
@@ -97,35 +98,50 @@ func (e *edit) loop(ctx context.Context) error {
 		case tree == nil:
 			return fault.New(fault.Declined, "edit cancelled: the file is empty")
 		case reflect.DeepEqual(tree, e.before) && !e.ch.reached(stageWritten):
-			a.Err.Printf("no changes; nothing was sent\n")
+			e.ch.a.Err.Printf("no changes; nothing was sent\n")
 			return nil
 		default:
 			e.ch.values.FromFiles = tree
 			err = e.submit(ctx, tree)
-			if err == nil || fault.CodeOf(err) != fault.PlanBlocked && fault.CodeOf(err) != fault.Invalid {
+			fixable := fault.CodeOf(err) == fault.PlanBlocked || fault.CodeOf(err) == fault.Invalid
+			if !fixable {
 				return err
 			}
 		}
-		a.PrintError(fault.From(err), err, nil)
-		if again := a.Confirm(ctx, "Edit again?"); again != nil {
-			if fault.CodeOf(again) == fault.Declined {
-				again = fault.New(fault.CodeOf(err), "the values were not applied")
-			}
-			return again
-		}
-		if err := e.annotate(ctx, err); err != nil {
+		if err := e.offerRetry(ctx, err); err != nil {
 			return err
 		}
 	}
 }
 
+// offerRetry prints why the values were refused. It returns nil if the user wants to edit them again.
+func (e *edit) offerRetry(ctx context.Context, refusal error) error {
+	e.ch.a.PrintError(fault.From(refusal), refusal, nil)
+	err := e.ch.a.Confirm(ctx, "Edit again?")
+	if fault.CodeOf(err) == fault.Declined {
+		return fault.New(fault.CodeOf(refusal), "the values were not applied")
+	}
+	if err != nil {
+		return err
+	}
+	return e.annotate(ctx, refusal)
+}
+
 // keep prints how to resume the edit. An empty or unmodified file is deleted instead.
 func (e *edit) keep() {
-	if text, err := os.ReadFile(e.file); e.temporary && err == nil && (strings.TrimSpace(string(text)) == "" || string(text) == e.original) {
+	if e.temporary && e.emptyOrUnmodified() {
 		_ = e.cleanup() // best effort
 		return
 	}
 	e.ch.a.Err.Printf("your edit is saved in %s; to resume: %s\n", e.file, ui.CommandLine("zae addon values", e.ch.name, "--resume", e.file))
+}
+
+func (e *edit) emptyOrUnmodified() bool {
+	text, err := os.ReadFile(e.file)
+	if err != nil {
+		return false
+	}
+	return strings.TrimSpace(string(text)) == "" || string(text) == e.original
 }
 
 func (e *edit) cleanup() error {
@@ -139,7 +155,9 @@ func (e *edit) cleanup() error {
 func (e *edit) run(ctx context.Context) error {
 	a := e.ch.a
 	cmd := exec.CommandContext(ctx, "sh", "-c", e.editor+` "$@"`, "sh", e.file)
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = a.Process.Stdin, a.Process.Stderr, a.Process.Stderr
+	cmd.Stdin = a.Process.Stdin
+	cmd.Stdout = a.Process.Stderr
+	cmd.Stderr = a.Process.Stderr
 	cmd.Cancel = func() error {
 		if fault.CodeOf(context.Cause(ctx)) == fault.Terminated {
 			return cmd.Process.Signal(syscall.SIGTERM)
@@ -159,11 +177,15 @@ func (e *edit) run(ctx context.Context) error {
 // errorMark prefixes the error comments at the top of the file.
 const errorMark = "#! "
 
+func (e *edit) readError(err error) error {
+	return cmdutil.ReadError(err, fault.New(fault.Usage, "the values file %s %s", display.Printable(e.file), cmdutil.ReadFailure(err)))
+}
+
 // read parses and validates the file. All results are nil if it is empty.
 func (e *edit) read(ctx context.Context) (map[string]any, []ui.Detail, error) {
 	text, err := cmdutil.ReadFile(ctx, e.file)
 	if err != nil {
-		return nil, nil, cmdutil.ReadError(err, fault.New(fault.Usage, "the values file %s %s", display.Printable(e.file), cmdutil.ReadFailure(err)))
+		return nil, nil, e.readError(err)
 	}
 	if strings.TrimSpace(string(text)) == "" {
 		return nil, nil, nil
@@ -176,6 +198,12 @@ func (e *edit) read(ctx context.Context) (map[string]any, []ui.Detail, error) {
 	if line := valueflags.RoundedLine(text); line > 0 && valueflags.RoundedLine([]byte(e.original)) == 0 {
 		problems = append(problems, ui.Detail{Message: fmt.Sprintf("line %d: integer is too large to represent exactly", line), Fix: "quote it if the chart expects a string"})
 	}
+	return tree, append(problems, e.validate(tree)...), nil
+}
+
+// validate lists reserved keys, secrets, invalid values and likely typos.
+func (e *edit) validate(tree map[string]any) []ui.Detail {
+	var problems []ui.Detail
 	if _, found := tree[v1alpha1.PlatformKey]; found {
 		problems = append(problems, ui.Detail{Message: v1alpha1.PlatformKey + ": this key is reserved for the platform"})
 	}
@@ -187,15 +215,17 @@ func (e *edit) read(ctx context.Context) (map[string]any, []ui.Detail, error) {
 		problems = append(problems, ui.Detail{Message: path + ": is a secret and must not be stored in this file", Fix: fix})
 	}
 	for _, in := range e.schema.Inputs() {
-		if in.Secret || in.Generate != "" || in.Unaddressable || in.Type == inputs.TypeJSON {
+		isPlain := !in.Secret && in.Generate == ""
+		isCheckable := !in.Unaddressable && in.Type != inputs.TypeJSON
+		if !isPlain || !isCheckable {
 			continue
 		}
 		v, found := values.Get(tree, strings.Split(in.Path, "."))
 		if !found || v == nil {
 			continue
 		}
-		if what := prompt.ValidateValue(in, v); what != "" {
-			problems = append(problems, ui.Detail{Message: in.Path + ": " + what, Fix: strings.Join(prompt.Constraints(in), ", ")})
+		if problem := prompt.ValidateValue(in, v); problem != "" {
+			problems = append(problems, ui.Detail{Message: in.Path + ": " + problem, Fix: strings.Join(prompt.Constraints(in), ", ")})
 		}
 	}
 	for _, path := range values.LeafPaths(tree) {
@@ -207,17 +237,17 @@ func (e *edit) read(ctx context.Context) (map[string]any, []ui.Detail, error) {
 			problems = append(problems, ui.Detail{Message: dotted + ": not in the chart's schema", Fix: "did you mean " + near + "?"})
 		}
 	}
-	return tree, problems, nil
+	return problems
 }
 
 // annotate writes the errors as comments at the top of the file.
-func (e *edit) annotate(ctx context.Context, why error) error {
+func (e *edit) annotate(ctx context.Context, refusal error) error {
 	text, err := cmdutil.ReadFile(ctx, e.file)
 	if err != nil {
-		return cmdutil.ReadError(err, fault.New(fault.Usage, "the values file %s %s", display.Printable(e.file), cmdutil.ReadFailure(err)))
+		return e.readError(err)
 	}
 	var out strings.Builder
-	for _, line := range errorLines(why) {
+	for _, line := range errorLines(refusal) {
 		out.WriteString(errorMark + e.ch.a.Err.Sanitize(line) + "\n")
 	}
 	for line := range strings.Lines(string(text)) {
@@ -232,12 +262,13 @@ func (e *edit) annotate(ctx context.Context, why error) error {
 }
 
 func errorLines(err error) []string {
-	lines := []string{fault.From(err).Message}
-	if d, ok := errors.AsType[*ui.DetailedError](err); ok {
-		lines = []string{d.Fault.Message + ":"}
-		for _, l := range d.Details {
-			lines = append(lines, "  "+strings.Join(ui.NonEmpty(l.Message, l.Fix), "; "))
-		}
+	detailed, ok := errors.AsType[*ui.DetailedError](err)
+	if !ok {
+		return []string{fault.From(err).Message}
+	}
+	lines := []string{detailed.Fault.Message + ":"}
+	for _, detail := range detailed.Details {
+		lines = append(lines, "  "+strings.Join(ui.NonEmpty(detail.Message, detail.Fix), "; "))
 	}
 	return lines
 }
@@ -266,16 +297,27 @@ func editValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOptio
 		e.keep()
 		return err
 	}
-	if err == nil && !ch.reached(stageWritten) {
-		return e.cleanup()
-	}
-	if !ch.reached(stageWritten) {
+	if err != nil && !ch.reached(stageWritten) {
 		a.Err.Printf("nothing was sent; %s is unchanged\n", name)
 		e.keep()
 		return err
 	}
-	err = ch.finish(ctx, err)
-	if err == nil || ch.reached(stageInstalled) && !o.atomic {
+	if err != nil {
+		ch.abort(ctx)
+		return e.closeAfterFailure(err)
+	}
+	if !ch.reached(stageWritten) {
+		return e.cleanup()
+	}
+	if err := ch.finish(ctx); err != nil {
+		return e.closeAfterFailure(err)
+	}
+	return e.cleanup()
+}
+
+// closeAfterFailure keeps the file unless its values stay installed. The result includes err.
+func (e *edit) closeAfterFailure(err error) error {
+	if e.ch.reached(stageInstalled) && !e.ch.flags.atomic {
 		return errors.Join(err, e.cleanup())
 	}
 	e.keep()

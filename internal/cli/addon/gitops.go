@@ -5,6 +5,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/fault"
 )
@@ -15,15 +16,27 @@ const (
 	reapplyWaits   = "while it is suspended, changes to the manifest may be planned but not deployed"
 )
 
+// warnManaged warns before a write to an addon that another tool manages.
+func (ch *change) warnManaged() {
+	if ch.flags.dryRun {
+		return
+	}
+	consequence := reapplyReverts
+	if ch.flags.planOnly {
+		consequence = reapplyWaits + "; --dry-run shows the plan without suspending it"
+	}
+	cmdutil.WarnManaged(ch.a, ch.before, consequence)
+}
+
 // clearTemporary removes the digest and the adoption annotation if only this install needed them. A re-applied manifest
 // would not remove them. The operator keeps using the reviewed archive after the digest is removed.
 func (ch *change) clearTemporary(ctx context.Context) error {
-	doc := ch.planned
 	patch := apitype.PatchRequest{Suspend: new(false)}
 	if ch.pinned {
 		patch.Digest = new("")
 	}
-	if doc.Adopt != "" && (ch.before == nil || ch.before.ManagedBy == "" || ch.before.Adopt == "") {
+	manifestAdopts := ch.before != nil && ch.before.ManagedBy != "" && ch.before.Adopt != ""
+	if ch.planned.Adopt != "" && !manifestAdopts {
 		patch.Adopt = new("")
 	}
 	if patch.Digest == nil && patch.Adopt == nil {
@@ -44,8 +57,11 @@ func (ch *change) clearTemporary(ctx context.Context) error {
 // waitApplied waits until the operator has applied the installed plan.
 func (ch *change) waitApplied(ctx context.Context) error {
 	got, err := watch.Plan(ctx, ch.a, ch.c, ch.name, ch.generation, ch.flags.timeout)
-	if err == nil && got.Doc.Phase == v1alpha1.PhaseFailed {
+	if err != nil {
+		return err
+	}
+	if got.Doc.Phase == v1alpha1.PhaseFailed {
 		return ch.notReady("%s is Failed: %s", ch.name, got.Doc.Message)
 	}
-	return err
+	return nil
 }

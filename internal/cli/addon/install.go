@@ -39,10 +39,16 @@ func runInstall(ctx context.Context, a *cmdutil.App, name string, o *changeFlags
 		a.Err.Printf("%s is already installed and has no pending plan\n", name)
 		return ch.afterNoop(ctx)
 	}
-	err = ch.reviewPlan(ctx)
+	if err := ch.reviewPlan(ctx); err != nil {
+		ch.reportNotInstalled(err)
+		return err
+	}
+	return ch.afterInstall(ctx)
+}
+
+// reportNotInstalled prints the state in which a failed zae addon install leaves the pending plan.
+func (ch *change) reportNotInstalled(err error) {
 	switch {
-	case err == nil:
-		return ch.afterInstall(ctx)
 	case ch.reached(stageInstallSent):
 		ch.leave(ui.EndLeft, "", "the install may have been accepted")
 	case isCancelled(err), fault.CodeOf(err) == fault.PlanBlocked, fault.CodeOf(err) == fault.NotReady:
@@ -52,7 +58,6 @@ func runInstall(ctx context.Context, a *cmdutil.App, name string, o *changeFlags
 		ch.printPending(ch.planned, nil)
 		ch.emitEnd(ui.EndPlanned, "")
 	}
-	return err
 }
 
 // suggestAdd adds a hint to err if name is not an addon, but a chart in the working directory or the catalog.

@@ -41,9 +41,10 @@ func (f *chartFlags) readLocal(a *cmdutil.App, inputs *valueflags.Flags) error {
 		return err
 	}
 	src, err := chart.LocalSource(archive)
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
+	}
+	switch {
 	case f.version != "" && f.version != src.Version:
 		return fault.New(fault.Usage, "chart %s has version %s", f.ref, src.Version).WithHint("omit --version for a local chart")
 	case f.digest != "" && f.digest != src.Digest:
@@ -69,9 +70,12 @@ func (f *chartFlags) upload(ctx context.Context, ch *change) error {
 	ch.values.ChartPath = f.path
 	if ch.flags.dryRun {
 		server, err := ch.availability(ctx)
-		if err != nil || server.Supports(apitype.FeaturePreviewArchive) {
-			ch.previewArchive = f.local.Bytes
+		if err != nil {
 			return err
+		}
+		if server.Supports(apitype.FeaturePreviewArchive) {
+			ch.previewArchive = f.local.Bytes
+			return nil
 		}
 		ch.a.Err.Notef("this server stores the chart even for a dry run")
 	}

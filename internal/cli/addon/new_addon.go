@@ -73,7 +73,7 @@ func (o *addOptions) defaultRoute(suggested *v1alpha1.Route) *v1alpha1.Route {
 	if suggested != nil && fitsFlags {
 		return suggested
 	}
-	if o.adopt != "" && o.route.empty() { // isolating adopted objects unasked would cut off their clients
+	if o.adopt != "" && o.route.empty() { // isolating adopted objects by default would cut off their clients
 		return &v1alpha1.Route{Mode: v1alpha1.RouteShared}
 	}
 	return &v1alpha1.Route{Mode: v1alpha1.RouteIsolated}
@@ -130,5 +130,6 @@ func (ch *change) withPreviewTimeout(ctx context.Context) (context.Context, cont
 // lowRisk reports whether a plan only adds a new isolated addon that requires sign-in, so that Enter may confirm it.
 func lowRisk(doc *apitype.AddonChart) bool {
 	needsSignIn := doc.Route.Isolated() && doc.Route.Access != v1alpha1.AccessPublic && !doc.Route.PassThrough
-	return doc.LastAppliedChart == nil && doc.Adopt == "" && onlyAdds(doc.Plan) && needsSignIn
+	isNew := doc.LastAppliedChart == nil && doc.Adopt == ""
+	return isNew && onlyAdds(doc.Plan) && needsSignIn
 }

@@ -8,8 +8,8 @@ import (
 	"zaentrum.io/zae/internal/cli/valueflags"
 )
 
-// printPending prints the state of a suspended addon and the next steps. g may be nil.
-func (ch *change) printPending(doc *apitype.AddonChart, g *valueflags.Values) {
+// printPending prints the state of a suspended addon and the next steps. flagValues may be nil.
+func (ch *change) printPending(doc *apitype.AddonChart, flagValues *valueflags.Values) {
 	if doc.DeployedVersion != "" && doc.Pending == nil {
 		ch.a.Err.Printf("%s is suspended; to resume it: zae addon resume %s\n", ch.name, ch.name)
 		return
@@ -19,7 +19,7 @@ func (ch *change) printPending(doc *apitype.AddonChart, g *valueflags.Values) {
 	} else {
 		ch.a.Err.Printf("%s has a pending change; the deployed version is still running\n", ch.name)
 	}
-	switch fix := ch.fixHint(doc, g); {
+	switch fix := ch.fixHint(doc, flagValues); {
 	case ch.isRefusedAdd():
 		ch.a.Err.Printf("fix the error and run it again; %s\n", ch.discardHint(doc))
 	case !doc.PlanCurrent():
@@ -36,14 +36,14 @@ func (ch *change) printPending(doc *apitype.AddonChart, g *valueflags.Values) {
 func (ch *change) isRefusedAdd() bool { return ch.kind == kindAdd && ch.refused }
 
 // fixHint explains how to make a refused plan installable. It is empty if the plan is fine.
-func (ch *change) fixHint(doc *apitype.AddonChart, g *valueflags.Values) string {
-	v := planview.New(doc, nil, g)
-	switch problems := g.UnknownPaths(v.Schema); {
+func (ch *change) fixHint(doc *apitype.AddonChart, flagValues *valueflags.Values) string {
+	v := planview.New(doc, nil, flagValues)
+	switch problems := flagValues.UnknownPaths(v.Schema); {
 	case len(problems) > 0:
-		return "to fix it: " + ui.CommandLine("zae addon upgrade", append([]string{ch.name}, g.Corrections(problems, v.Schema)...)...)
-	case g.CheckPlainSecrets(v.Schema, "") != nil:
+		return "to fix it: " + ui.CommandLine("zae addon upgrade", append([]string{ch.name}, flagValues.Corrections(problems, v.Schema)...)...)
+	case flagValues.CheckPlainSecrets(v.Schema, "") != nil:
 		var args []string
-		for _, path := range v.Schema.PlainSecrets(g.Merged) {
+		for _, path := range v.Schema.PlainSecrets(flagValues.Merged) {
 			if in, known := v.Schema.Input(path); known && !in.Unaddressable {
 				args = append(args, "--unset", path, "--set-secret", path)
 			}
@@ -67,17 +67,18 @@ func (ch *change) fixHint(doc *apitype.AddonChart, g *valueflags.Values) string 
 
 // discardHint explains how to discard a pending plan.
 func (ch *change) discardHint(doc *apitype.AddonChart) string {
-	deployed, back := doc.LastAppliedChart, ch.rollbackCommand(doc)
+	deployed := doc.LastAppliedChart
+	revert := ch.rollbackCommand(doc)
 	if ch.before != nil && !ch.before.Suspended { // the previous spec is the deployed one
-		back = reverseUpgradeCommand(ch.before, doc)
+		revert = reverseUpgradeCommand(ch.before, doc)
 	}
 	switch {
 	case deployed == nil:
 		return "to discard it: zae addon remove " + ch.name
 	case doc.Pending != nil:
 		return "to discard it: zae addon discard " + ch.name
-	case back != "":
-		return "to revert: " + back
+	case revert != "":
+		return "to revert: " + revert
 	case !chartChanged(doc, deployed):
 		return "to change it: zae addon upgrade " + ch.name + ", with --set, --unset or another flag"
 	case deployed.Ref != doc.Chart.Ref && addonargs.HasQuery(deployed.Ref):

@@ -190,7 +190,7 @@ func (ch *change) addAfterReview(ctx context.Context, body apitype.CreateRequest
 			return err
 		}
 	}
-	return ch.run(ctx, ch.create(ctx, body))
+	return ch.createAndReview(ctx, body)
 }
 
 // reviewPreview is like reviewPlan for a request that is not stored yet. It adds the missing inputs to body.

@@ -16,7 +16,7 @@ import (
 // checkPending refuses to install a pending change as a side effect. replaced lists the parts of the spec, such as
 // apitype.PendingChart, that the command replaces entirely.
 func (ch *change) checkPending(ctx context.Context, replaced ...string) error {
-	if ch.before == nil || !ch.before.Suspended || ch.before.LastAppliedChart == nil {
+	if !ch.wasInstalled() || !ch.before.Suspended {
 		return nil
 	}
 	pending := pendingChange(ch.before)
@@ -45,8 +45,13 @@ func (ch *change) checkPending(ctx context.Context, replaced ...string) error {
 // pending changes, only a different chart is detected.
 func pendingChange(doc *apitype.AddonChart) *apitype.PendingChange {
 	deployed := doc.LastAppliedChart
-	if doc.Pending != nil || doc.DeployedVersion != "" || doc.Chart.Ref == deployed.Ref && (doc.Chart.Version == "" || doc.Chart.Version == deployed.Version) {
+	serverReportsPending := doc.Pending != nil || doc.DeployedVersion != ""
+	if serverReportsPending {
 		return doc.Pending
+	}
+	sameVersion := doc.Chart.Version == "" || doc.Chart.Version == deployed.Version
+	if doc.Chart.Ref == deployed.Ref && sameVersion {
+		return nil
 	}
 	return &apitype.PendingChange{
 		Changes: []string{apitype.PendingChart}, Summary: "chart " + cmp.Or(doc.Chart.Version, chart.DisplayRef(doc.Chart.Ref)),
@@ -67,7 +72,8 @@ func (ch *change) overrides(ctx context.Context, part string) bool {
 	if part == apitype.PendingValues {
 		return !deployed.ValuesLeftOut && ch.values.Overrides(deployed.Values, ch.before.Values)
 	}
-	old, pending := withDefaultKeys(deployed.SecretRefs), withDefaultKeys(ch.before.SecretRefs)
+	old := withDefaultKeys(deployed.SecretRefs)
+	pending := withDefaultKeys(ch.before.SecretRefs)
 	if maps.Equal(old, pending) { // the change is in a values source that flags cannot override
 		return false
 	}
@@ -80,10 +86,13 @@ func (ch *change) overrides(ctx context.Context, part string) bool {
 
 // deployedRevision returns the latest revision, or nil if the history is unavailable.
 func (ch *change) deployedRevision(ctx context.Context) *apitype.Install {
-	if ch.deployed == nil {
-		if history, err := ch.c.History(ctx, ch.name); err == nil && len(history.Doc.Installs) > 0 {
-			ch.deployed = &history.Doc.Installs[0]
-		}
+	if ch.deployed != nil {
+		return ch.deployed
 	}
+	history, err := ch.c.History(ctx, ch.name)
+	if err != nil || len(history.Doc.Installs) == 0 {
+		return nil
+	}
+	ch.deployed = &history.Doc.Installs[0]
 	return ch.deployed
 }

@@ -26,7 +26,8 @@ func (ch *change) printPlan(v *planview.View) {
 	v.Rollback = ch.flags.rollback
 	v.Details = ch.flags.details
 	v.PrintBody(to)
-	if v.Doc.Plan.ChangesNothing() && v.Doc.LastAppliedChart != nil && !ch.isNoopPlan(v.Doc) && !v.Doc.PlanIncomplete {
+	keepsObjects := v.Doc.Plan.ChangesNothing() && !v.Doc.PlanIncomplete
+	if keepsObjects && v.Doc.LastAppliedChart != nil && !ch.isNoopPlan(v.Doc) {
 		ch.a.Err.Notef("no objects of %s will change", ch.name)
 	}
 	for _, note := range ch.values.Notes(v.Schema) {

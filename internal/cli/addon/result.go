@@ -8,86 +8,114 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// finish reports the outcome, and reverts the change if err is not nil.
-func (ch *change) finish(ctx context.Context, err error) error {
+// finish reports the outcome of a change whose plan passed the review.
+func (ch *change) finish(ctx context.Context) error {
 	switch {
-	case err == nil && ch.noop:
+	case ch.noop:
 		return ch.finishNoop(ctx)
-	case err == nil && ch.flags.planOnly:
+	case ch.flags.planOnly:
 		return ch.leavePlanned(ctx)
-	case err == nil:
-		return ch.afterInstall(ctx)
-	case !ch.reached(stageWritten):
-		return ch.noteCancelled(err)
 	default:
-		ch.abort(ctx)
-		return err
+		return ch.afterInstall(ctx)
 	}
+}
+
+// fail reverts what the change has written, and returns err.
+func (ch *change) fail(ctx context.Context, err error) error {
+	if !ch.reached(stageWritten) {
+		return ch.noteCancelled(err)
+	}
+	ch.abort(ctx)
+	return err
 }
 
 // afterInstall waits if --wait is set, and prints the result.
 func (ch *change) afterInstall(ctx context.Context) error {
-	undo, installed := ch.undo(), ch.generation
-	err := ch.clearTemporary(ctx)
 	if ch.atomicOnServer() {
-		if fault.CodeOf(err) == fault.NotReady {
-			err = nil // the server decides that
-		}
-		if failure := ch.followAtomic(ctx, installed); failure != nil {
-			return failure
-		}
-	} else if err == nil && ch.flags.wait {
-		err = ch.waitReady(ctx)
+		return ch.afterAtomicInstall(ctx)
 	}
-	if ch.flags.atomic && !ch.reached(stageHealthy) && fault.CodeOf(err) == fault.NotReady {
+	if err := ch.clearTemporary(ctx); err != nil {
+		return ch.failAfterInstall(ctx, err)
+	}
+	if ch.flags.wait {
+		if err := ch.waitReady(ctx); err != nil {
+			return ch.failAfterInstall(ctx, err)
+		}
+	}
+	return ch.reportInstalled(ctx)
+}
+
+// afterAtomicInstall is afterInstall for an install that the server decides.
+func (ch *change) afterAtomicInstall(ctx context.Context) error {
+	installed := ch.generation
+	clearErr := ch.clearTemporary(ctx) // the server continues the install even if this fails
+	if err := ch.followAtomic(ctx, installed); err != nil {
+		return err
+	}
+	if clearErr != nil && fault.CodeOf(clearErr) != fault.NotReady { // the server decides readiness
+		return ch.failAfterInstall(ctx, clearErr)
+	}
+	return ch.reportInstalled(ctx)
+}
+
+// failAfterInstall handles an error that occurred after the server accepted the install. It always returns an error.
+func (ch *change) failAfterInstall(ctx context.Context, err error) error {
+	neverReady := fault.CodeOf(err) == fault.NotReady && !ch.reached(stageHealthy)
+	if ch.flags.atomic && neverReady {
 		return ch.undoFailed(ctx, err)
 	}
 	if fault.CodeOf(err) == fault.Conflict { // the undo command would revert another client's change
 		ch.emitEnd(ui.EndInstalled, "")
 		return err
 	}
-	result := ui.EndInstalled
-	if ch.flags.wait && err == nil {
-		result = ui.EndReady
-	}
-	defer ch.emitEnd(result, undo)
-	switch {
-	case ch.flags.output != cmdutil.FormatTable:
-	case ch.flags.wait: // the plan was installed even if the wait failed
-		ch.printUndo()
-	case err == nil:
-		ch.a.Out.Printf("%s\n", ch.inProgress())
-		ch.a.Err.Printf("to check progress: zae addon status %s\n", ch.name)
+	if ch.flags.wait && ch.flags.output == cmdutil.FormatTable {
 		ch.printUndo()
 	}
-	return ch.printResult(ctx, err)
+	ch.emitEnd(ui.EndInstalled, ch.undo())
+	return err
+}
+
+// reportInstalled prints the result of a successful install.
+func (ch *change) reportInstalled(ctx context.Context) error {
+	outcome := ui.EndInstalled
+	if ch.flags.wait {
+		outcome = ui.EndReady
+	}
+	defer ch.emitEnd(outcome, ch.undo())
+	if ch.flags.output == cmdutil.FormatTable {
+		if !ch.flags.wait {
+			ch.a.Out.Printf("%s\n", ch.inProgress())
+			ch.a.Err.Printf("to check progress: zae addon status %s\n", ch.name)
+		}
+		ch.printUndo()
+	}
+	return ch.printResult(ctx)
 }
 
 // afterNoop is afterInstall for an addon that needed no change.
-func (ch *change) afterNoop(ctx context.Context) (err error) {
+func (ch *change) afterNoop(ctx context.Context) error {
 	defer ch.emitEnd(ui.EndUnchanged, "")
 	if ch.flags.wait {
-		err = ch.waitReady(ctx)
+		if err := ch.waitReady(ctx); err != nil {
+			return err
+		}
 	} else if ch.flags.output == cmdutil.FormatTable {
 		ch.printStatusHint()
 	}
-	return ch.printResult(ctx, err)
+	return ch.printResult(ctx)
 }
 
-// printResult prints the addon in the -o format unless err is set, and returns the command's error.
-func (ch *change) printResult(ctx context.Context, err error) error {
-	switch {
-	case err != nil:
-		return err
-	case ch.flags.output != cmdutil.FormatTable:
-		return ch.withContinueHint(ctx, ch.printAddon(ctx))
+// printResult prints the addon if -o is set. It fails if the command was interrupted.
+func (ch *change) printResult(ctx context.Context) error {
+	if ch.flags.output == cmdutil.FormatTable {
+		return context.Cause(ctx)
 	}
-	return context.Cause(ctx)
+	return ch.withContinueHint(ctx, ch.printAddon(ctx))
 }
 
 // inProgress describes a change that the server has accepted.
 func (ch *change) inProgress() string {
-	if ch.before != nil && ch.before.LastAppliedChart != nil {
+	if ch.wasInstalled() {
 		return "the change to " + ch.name + " is being applied"
 	}
 	return ch.name + " is being installed"

@@ -16,7 +16,7 @@ import (
 
 // noteCancelled prints that nothing was sent if the user canceled before the first write. It returns err.
 func (ch *change) noteCancelled(err error) error {
-	if err != nil && isCancelled(err) {
+	if isCancelled(err) {
 		ch.a.Err.Printf("nothing was sent; %s is unchanged\n", ch.name)
 	}
 	return err
@@ -36,39 +36,75 @@ func (ch *change) abort(ctx context.Context) {
 		ch.reportNew(now, err)
 		return
 	}
-	var done bool
-	if err == nil {
-		done, err = ch.revert(ctx, &now.Doc)
+	if err != nil {
+		ch.reportRevertFailed(ch.planned, err)
+		return
 	}
-	switch {
-	case err != nil:
-		undo := ""
-		defer func() { ch.emitEnd(ui.EndLeft, undo) }()
-		ch.a.Err.Printf("cannot revert %s: %s\n", ch.name, err)
-		left := ch.planned
-		if now != nil {
-			left = &now.Doc
-		}
-		if left != nil && left.Suspended {
-			deployed := "nothing is deployed"
-			if left.LastAppliedChart != nil {
-				deployed = "the previous version is still running"
-			}
-			ch.a.Err.Printf("%s is left suspended with desired version %s; %s\n", ch.name, ui.OrDash(left.Chart.Version), deployed)
-		}
-		ch.printStatusHint()
-		if undo = reverseUpgradeCommand(ch.before, left); undo != "" {
-			ch.a.Err.Printf("to revert it manually: %s\n", undo)
-		}
-	case done:
-		ch.printReverted()
-		if ch.suspendedMeanwhile(&now.Doc) && !ch.before.Suspended {
-			ch.a.Err.Printf("%s stays suspended, because another admin suspended it; to resume it: zae addon resume %[1]s\n", ch.name)
-		} else {
-			ch.printEarlierPending()
-		}
-		ch.emitEnd(ui.EndReverted, "")
+	switch ch.recovery(ch.before, &now.Doc) {
+	case recoverUnchanged:
+		ch.reportUnchanged()
+	case recoverInstalled:
+		ch.stage = stageInstalled
+		ch.leave(ui.EndInstalled, ch.undo(), "the install was accepted: %s", ch.inProgress())
+	case recoverConflict:
+		ch.reportConflict()
+	case recoverRevert:
+		ch.revert(ctx, &now.Doc)
 	}
+}
+
+// revert restores the spec from before the first write, and prints the resulting state.
+func (ch *change) revert(ctx context.Context, now *apitype.AddonChart) {
+	patch := restorePatch(now, ch.before)
+	patch.Generation = &now.Generation
+	_, err := ch.c.Patch(ctx, ch.name, patch)
+	if fault.CodeOf(err) == fault.Conflict && ch.modifiedSince(ctx, now.Generation) {
+		ch.reportConflict()
+		return
+	}
+	if err != nil {
+		ch.reportRevertFailed(now, err)
+		return
+	}
+	ch.printReverted()
+	if ch.suspendedMeanwhile(now) && !ch.before.Suspended {
+		ch.a.Err.Printf("%s stays suspended, because another admin suspended it; to resume it: zae addon resume %[1]s\n", ch.name)
+	} else {
+		ch.printEarlierPending()
+	}
+	ch.emitEnd(ui.EndReverted, "")
+}
+
+// modifiedSince reports whether the addon is known to have another generation.
+func (ch *change) modifiedSince(ctx context.Context, generation int64) bool {
+	now, err := ch.c.Get(ctx, ch.name)
+	return err == nil && now.Doc.Generation != generation
+}
+
+func (ch *change) reportUnchanged() {
+	if !ch.isRefusedAdd() {
+		ch.a.Err.Printf("%s is unchanged (%s); nothing was installed\n", ch.name, beforeText(ch.before))
+	}
+	ch.printEarlierPending()
+	ch.emitEnd(ui.EndReverted, "")
+}
+
+// reportRevertFailed prints the addon's last known state, which may be nil, and how to revert it manually.
+func (ch *change) reportRevertFailed(last *apitype.AddonChart, err error) {
+	ch.a.Err.Printf("cannot revert %s: %s\n", ch.name, err)
+	if last != nil && last.Suspended {
+		deployed := "nothing is deployed"
+		if last.LastAppliedChart != nil {
+			deployed = "the previous version is still running"
+		}
+		ch.a.Err.Printf("%s is left suspended with desired version %s; %s\n", ch.name, ui.OrDash(last.Chart.Version), deployed)
+	}
+	ch.printStatusHint()
+	undo := reverseUpgradeCommand(ch.before, last)
+	if undo != "" {
+		ch.a.Err.Printf("to revert it manually: %s\n", undo)
+	}
+	ch.emitEnd(ui.EndLeft, undo)
 }
 
 // reportNew prints the state of a new addon after an aborted change.
@@ -107,37 +143,6 @@ func (ch *change) printStatusHint() {
 	ch.a.Err.Printf("to check: zae addon status %s\n", ch.name)
 }
 
-// revert restores the spec from before the first write, unless another client has changed it. It reports whether it
-// wrote.
-func (ch *change) revert(ctx context.Context, now *apitype.AddonChart) (bool, error) {
-	switch ch.recovery(ch.before, now) {
-	case recoverUnchanged:
-		if !ch.isRefusedAdd() {
-			ch.a.Err.Printf("%s is unchanged (%s); nothing was installed\n", ch.name, beforeText(ch.before))
-		}
-		ch.printEarlierPending()
-		ch.emitEnd(ui.EndReverted, "")
-		return false, nil
-	case recoverInstalled:
-		ch.stage = stageInstalled
-		ch.leave(ui.EndInstalled, ch.undo(), "the install was accepted: %s", ch.inProgress())
-		return false, nil
-	case recoverConflict:
-		ch.reportConflict()
-		return false, nil
-	}
-	patch := restorePatch(now, ch.before)
-	patch.Generation = &now.Generation
-	_, err := ch.c.Patch(ctx, ch.name, patch)
-	if fault.CodeOf(err) == fault.Conflict {
-		if again, readErr := ch.c.Get(ctx, ch.name); readErr == nil && again.Doc.Generation != now.Generation {
-			ch.reportConflict()
-			return false, nil
-		}
-	}
-	return err == nil, err
-}
-
 // leave reports a state that the command cannot change any more, and how to check it.
 func (ch *change) leave(outcome ui.Outcome, undo, format string, args ...any) {
 	ch.a.Err.Printf(format+"\n", args...)
@@ -157,11 +162,13 @@ func restorePatch(now, before *apitype.AddonChart) apitype.PatchRequest {
 		patch.Adopt = &before.Adopt
 	}
 	if !now.Route.Equal(before.Route) {
-		patch.Route, patch.ClearRoute = before.Route, before.Route == nil
+		patch.Route = before.Route
+		patch.ClearRoute = before.Route == nil
 	}
 	if now.Chart != before.Chart {
 		c := before.Chart
-		patch.Chart, patch.Digest = &c.Ref, &c.Digest
+		patch.Chart = &c.Ref
+		patch.Digest = &c.Digest
 		if c.Version != "" || now.Chart.Version != "" {
 			patch.Version = &c.Version
 		}

@@ -20,48 +20,57 @@ import (
 // result.
 const maxReplans = 5
 
+// review tracks what the user has confirmed while the operator replans.
+type review struct {
+	replanned     bool   // a confirmed plan or preview was replaced, and its successor is not confirmed yet
+	announced     bool   // that replacement was reported
+	confirmedPlan string // the fingerprint of the last confirmed plan
+	replans       int    // how often a confirmation was reused
+}
+
+// reuseConfirmation carries an earlier confirmation over to an identical plan, and reports whether it did.
+func (r *review) reuseConfirmation(v *planview.View, confirmedPreview string) bool {
+	if !r.replanned || r.replans >= maxReplans {
+		return false
+	}
+	matchesPreview := r.confirmedPlan == "" && v.Doc.PlanDigest == confirmedPreview
+	if !matchesPreview && v.Fingerprint() != r.confirmedPlan {
+		return false
+	}
+	r.replanned = false
+	r.replans++
+	return true
+}
+
 // reviewPlan shows the plan and installs it. If the operator replans meanwhile, because the tag moved or the cluster
 // changed, a plan that differs must be confirmed again.
 func (ch *change) reviewPlan(ctx context.Context) error {
-	replanned, announced, confirmedPlan, replans := ch.confirmedPreview != "", false, "", 0
+	r := review{replanned: ch.confirmedPreview != ""}
 	for {
 		got, err := ch.waitForPlan(ctx)
 		if err != nil {
 			return err
 		}
-		v := planview.New(&got.Doc, ch.before, ch.values)
-		if ran := v.LoadDeployed(ctx, ch.c); ran != nil {
-			ch.deployed = ran
-		}
-		v.CanCreateServices = ch.canCreateServices
-		v.LoadKeptSecrets(ctx, ch.c)
 		ch.planned = &got.Doc
-		resent, err := ch.resendFromKept(ctx, got.Doc.Plan)
+		v := ch.plannedView(ctx)
+		resent, err := ch.resendAdjusted(ctx, v.Schema)
 		if err != nil {
 			return err
 		}
 		if resent {
 			continue
 		}
-		if changed := ch.values.Retype(v.Schema); len(changed) > 0 {
-			if err := ch.resendRetyped(ctx, &got.Doc, changed); err != nil {
-				return err
-			}
-			continue
-		}
-		if ch.repeatsSecrets(&got.Doc) { // its plan would announce a revision
+		if ch.repeatsSecrets(ch.planned) { // its plan would announce a revision
 			return ch.discardNoop(ctx)
 		}
-		previewed := confirmedPlan == "" && got.Doc.PlanDigest == ch.confirmedPreview
-		confirmed := replanned && replans < maxReplans && (previewed || v.Fingerprint() == confirmedPlan)
-		asksFirst := v.OnlyMissing() && ch.mayPrompt()
-		if confirmed {
-			replanned, replans = false, replans+1
-		} else if !asksFirst {
-			if replanned && !announced {
+
+		confirmed := r.reuseConfirmation(v, ch.confirmedPreview)
+		promptsFirst := v.OnlyMissing() && ch.mayPrompt()
+		if !confirmed && !promptsFirst {
+			if r.replanned && !r.announced {
 				ch.a.Err.Printf("the plan has changed; the new plan is:\n")
 			}
-			announced = replanned
+			r.announced = r.replanned
 			ch.printPlan(v)
 		}
 		if err := ch.checkPrinted(); err != nil {
@@ -70,35 +79,72 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 		if err := ch.checkValues(v.Schema, "nothing was installed"); err != nil {
 			return ch.blockedIfCreated(err)
 		}
-		refusal := v.Refusal()
-		if err := ch.checkDataDeletion(&got.Doc); err != nil && refusal == nil {
+		if refusal := v.Refusal(); refusal != nil {
+			if !promptsFirst {
+				ch.refused = true
+				return refusal
+			}
+			if err := ch.sendMissing(ctx, v); err != nil {
+				return err
+			}
+			continue
+		}
+		if err := ch.checkDataDeletion(ch.planned); err != nil {
 			return err
 		}
+
 		switch {
-		case refusal == nil && ch.flags.planOnly:
+		case ch.flags.planOnly:
 			return nil
-		case refusal == nil && ch.isNoopPlan(&got.Doc):
+		case ch.isNoopPlan(ch.planned):
 			return ch.discardNoop(ctx)
-		case refusal == nil && replanned && ch.flags.yes:
+		case r.replanned && ch.flags.yes:
 			return ch.planChangedError()
-		case refusal == nil:
-			if replanned, err = ch.install(ctx, got.ETag, confirmed); !replanned || err != nil {
-				return err
-			}
-			announced, confirmedPlan = false, v.Fingerprint()
-		case !asksFirst:
-			ch.refused = true
-			return refusal
-		default:
-			answers, err := ch.askMissing(ctx, v)
-			if err != nil {
-				return err
-			}
-			if err := ch.patch(ctx, answers); err != nil {
-				return err
-			}
 		}
+		r.replanned, err = ch.install(ctx, got.ETag, confirmed)
+		if err != nil {
+			return err
+		}
+		if !r.replanned {
+			return nil
+		}
+		r.announced = false
+		r.confirmedPlan = v.Fingerprint()
 	}
+}
+
+// plannedView returns the view of the latest plan, and records the deployed revision if the view loads it.
+func (ch *change) plannedView(ctx context.Context) *planview.View {
+	v := planview.New(ch.planned, ch.before, ch.values)
+	if deployed := v.LoadDeployed(ctx, ch.c); deployed != nil {
+		ch.deployed = deployed
+	}
+	v.CanCreateServices = ch.canCreateServices
+	v.LoadKeptSecrets(ctx, ch.c)
+	return v
+}
+
+// resendAdjusted writes the change again if its plan reveals a kept revision, or other types for the --set flags. It
+// reports whether it wrote.
+func (ch *change) resendAdjusted(ctx context.Context, schema *inputs.Schema) (bool, error) {
+	resent, err := ch.resendFromKept(ctx, ch.planned.Plan)
+	if err != nil || resent {
+		return resent, err
+	}
+	changed := ch.values.Retype(schema)
+	if len(changed) == 0 {
+		return false, nil
+	}
+	return true, ch.resendRetyped(ctx, ch.planned, changed)
+}
+
+// sendMissing prompts for the missing inputs and stores the answers.
+func (ch *change) sendMissing(ctx context.Context, v *planview.View) error {
+	answers, err := ch.askMissing(ctx, v)
+	if err != nil {
+		return err
+	}
+	return ch.patch(ctx, answers)
 }
 
 // discardNoop restores the spec after a write that turned out to change nothing.

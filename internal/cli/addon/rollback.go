@@ -48,7 +48,8 @@ The operator keeps the last 10 revisions: list them with zae addon history and s
 		if cmd.Flags().Changed("to") && o.to < 1 {
 			return fault.New(fault.Usage, "--to must be at least 1").WithHint("to list revisions: zae addon rollback %s --list", display.Printable(args[0]))
 		}
-		if cmd.Flags().Changed("revision") && (o.revision < 1 || o.to != 0 || o.list) {
+		usesPositions := o.to != 0 || o.list
+		if cmd.Flags().Changed("revision") && (o.revision < 1 || usesPositions) {
 			return fault.New(fault.Usage, "--revision must be at least 1 and cannot be combined with --to or --list")
 		}
 		if o.withData {
@@ -73,7 +74,8 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 	case o.list:
 		return addonview.ListHistory(ctx, a, name, o.output, true)
 	}
-	o.rollback, o.skipAtomicWait = true, true // a rollback needs no other rollback
+	o.rollback = true
+	o.skipAtomicWait = true // a rollback needs no other rollback
 	ch, err := newChangeToExisting(ctx, a, name, &o.changeFlags, &valueflags.Flags{})
 	if err != nil {
 		return err
@@ -82,7 +84,8 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 	if err != nil {
 		return ch.noteCancelled(err)
 	}
-	target, patch := rollback.Target, rollback.Patch
+	target := rollback.Target
+	patch := rollback.Patch
 	if err := ch.checkRestores(rollback); err != nil {
 		return err
 	}
@@ -102,7 +105,11 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 	if o.dryRun {
 		return ch.dryRun(ctx, apitype.PreviewRequest{Name: name, Patch: &patch})
 	}
-	return ch.run(ctx, ch.sendRollback(ctx, patch, target.Chart.Digest, ch.before.Chart.Digest != ""))
+	keepPin := ch.before.Chart.Digest != ""
+	if err := ch.sendRollback(ctx, patch, target.Chart.Digest, keepPin); err != nil {
+		return ch.fail(ctx, err)
+	}
+	return ch.reviewAndFinish(ctx)
 }
 
 // discardsPending reports whether a rollback replaces the whole pending change with something else.
@@ -131,10 +138,14 @@ func (ch *change) sendRollback(ctx context.Context, patch apitype.PatchRequest, 
 		return err
 	}
 	got, err := ch.waitForPlan(ctx)
-	if err != nil || got.Doc.Plan != nil && got.Doc.Plan.Chart.Digest == digest {
+	if err != nil {
 		return err
 	}
-	ch.planned, ch.pinned = &got.Doc, true
+	if got.Doc.Plan != nil && got.Doc.Plan.Chart.Digest == digest {
+		return nil
+	}
+	ch.planned = &got.Doc
+	ch.pinned = true
 	if ch.flags.planOnly {
 		ch.a.Err.Notef("the registry no longer serves this revision's archive, so spec.chart.digest pins it")
 	}
@@ -149,47 +160,53 @@ func (ch *change) planRollback(ctx context.Context, number int64, position int) 
 		if err != nil {
 			return nil, err
 		}
-		if number = revision.Revision; number == 0 {
+		number = revision.Revision
+		if number == 0 { // an older server does not number revisions
 			return ch.rollbackFromHistory(revision), nil
 		}
 	}
 	got, err := ch.c.Rollback(ctx, ch.name, number)
 	switch code := fault.CodeOf(err); {
-	case err == nil:
-		got.Doc.Patch.Generation = nil // the change is conditional on the state that it started from
-		return &got.Doc, nil
 	case code == fault.NotFound: // the addon exists, so the server lacks the endpoint
 		revision, err := ch.findRevision(ctx, number, 0)
-		return ch.rollbackFromHistory(revision), err
+		if err != nil {
+			return nil, err
+		}
+		return ch.rollbackFromHistory(revision), nil
 	case code == fault.Invalid && number == 0:
 		return nil, noHealthyRevision(ch.name)
+	case err != nil:
+		return nil, err
 	}
-	return nil, err
+	got.Doc.Patch.Generation = nil // the change is conditional on the state that it started from
+	return &got.Doc, nil
 }
 
 // findRevision looks a revision up in the history. If number and position are 0, it returns the newest healthy revision
 // other than the running one.
-func (ch *change) findRevision(ctx context.Context, number int64, position int) (revision apitype.Install, _ error) {
+func (ch *change) findRevision(ctx context.Context, number int64, position int) (apitype.Install, error) {
 	history, err := ch.c.History(ctx, ch.name)
 	if err != nil {
-		return revision, err
+		return apitype.Install{}, err
 	}
+	selectsDefault := number == 0 && position == 0
 	for i, revision := range history.Doc.Installs {
-		previous := number == 0 && position == 0 && revision.Ready && differsFrom(ch.before, &revision)
-		if previous || i+1 == position || number != 0 && revision.Revision == number {
+		isDefault := selectsDefault && revision.Ready && differsFrom(ch.before, &revision)
+		hasNumber := number != 0 && revision.Revision == number
+		if isDefault || hasNumber || i+1 == position {
 			return revision, nil
 		}
 	}
 	switch {
 	case number != 0:
-		return revision, fault.New(fault.Usage, "--revision %d: not in the history of %s; %s", number, ch.name, valueflags.NothingSent).
+		return apitype.Install{}, fault.New(fault.Usage, "--revision %d: not in the history of %s; %s", number, ch.name, valueflags.NothingSent).
 			WithHint("to list revisions: zae addon history %s", ch.name)
 	case position != 0:
 		count := display.Count(len(history.Doc.Installs), "revision")
-		return revision, fault.New(fault.Usage, "--to %d: %s has only %s; %s", position, ch.name, count, valueflags.NothingSent).
+		return apitype.Install{}, fault.New(fault.Usage, "--to %d: %s has only %s; %s", position, ch.name, count, valueflags.NothingSent).
 			WithHint("to list revisions: zae addon rollback %s --list", ch.name)
 	}
-	return revision, noHealthyRevision(ch.name)
+	return apitype.Install{}, noHealthyRevision(ch.name)
 }
 
 func noHealthyRevision(name string) error {
@@ -205,7 +222,8 @@ func (ch *change) rollbackFromHistory(revision apitype.Install) *apitype.Rollbac
 		revision.Values = ch.before.Values
 		rollback.Notes = []string{"the revision's plain values were not recorded; keeping the current values"}
 	}
-	rollback.Patch, rollback.Unchanged = revisionPatch(ch.before, revision), !differsFrom(ch.before, &revision)
+	rollback.Patch = revisionPatch(ch.before, revision)
+	rollback.Unchanged = !differsFrom(ch.before, &revision)
 	return rollback
 }
 
@@ -221,6 +239,7 @@ func revisionPatch(now *apitype.AddonChart, revision apitype.Install) apitype.Pa
 func (ch *change) checkRestores(rollback *apitype.Rollback) error {
 	switch {
 	case !rollback.Unchanged:
+		return nil
 	case len(rollback.Notes) > 0:
 		return fault.New(fault.Invalid, "cannot roll back: nothing of that revision can be restored (%s); %s", strings.Join(rollback.Notes, "; "), valueflags.NothingSent).
 			WithHint("to see what differs between revisions: zae addon history %s", ch.name)
@@ -237,7 +256,7 @@ func (ch *change) printNotes(rollback *apitype.Rollback) {
 }
 
 func printRollbackTarget(a *cmdutil.App, target apitype.Install) {
-	if target.Revision == 0 { // an older server numbers none
+	if target.Revision == 0 { // an older server does not number revisions
 		a.Err.Printf("rolling back to %s\n", cmdutil.RevisionText(target))
 		return
 	}

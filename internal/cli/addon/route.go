@@ -52,7 +52,8 @@ func (f *routeFlags) apply(base *v1alpha1.Route) (*v1alpha1.Route, error) {
 		return base, nil
 	}
 	route := base.DeepCopy()
-	mode, access := routeModes[strings.ToLower(f.mode)], accessRules[strings.ToLower(f.access)]
+	mode := routeModes[strings.ToLower(f.mode)]
+	access := accessRules[strings.ToLower(f.access)]
 	if mode != "" && (route == nil || route.Mode != mode) {
 		route = &v1alpha1.Route{Mode: mode}
 	}
@@ -65,26 +66,42 @@ func (f *routeFlags) apply(base *v1alpha1.Route) (*v1alpha1.Route, error) {
 		return nil, fault.New(fault.Usage, "--passwords, --sign-in-path, --user-header, --group, --own-client, --oidc-callback and --pass-through require --mode isolated")
 	case f.needIsolation() && !route.Isolated():
 		return nil, fault.New(fault.Usage, "--access, --role, --public-path and --peer require --mode isolated")
-	case f.roles != nil && (len(f.roles) == 0 || slices.Contains(f.roles, "")): // an unset variable must not widen the access
-		return nil, fault.New(fault.Usage, "--role is empty").WithHint("to admit every user, pass --access signed-in")
-	case f.roles != nil && access != "" && access != v1alpha1.AccessRoles:
-		return nil, fault.New(fault.Usage, "--role and --access %s are mutually exclusive", f.access)
-	case f.roles != nil:
-		route.Access, route.Roles = v1alpha1.AccessRoles, f.roles
-	case access == v1alpha1.AccessRoles && len(route.Roles) == 0:
-		return nil, fault.New(fault.Usage, "--access roles requires --role")
-	case access != "" && access != v1alpha1.AccessRoles:
-		route.Access, route.Roles = access, nil
+	}
+	if err := f.applyAccess(route, access); err != nil {
+		return nil, err
 	}
 	if f.publicPaths != nil {
 		route.PublicPaths = f.publicPaths
 	}
 	f.identity.apply(route)
-	var err error
 	if f.peers != nil {
-		route.Peers, err = parsePeers(f.peers)
+		peers, err := parsePeers(f.peers)
+		if err != nil {
+			return nil, err
+		}
+		route.Peers = peers
 	}
-	return route, err
+	return route, nil
+}
+
+// applyAccess applies --role, and access, which is the parsed --access.
+func (f *routeFlags) applyAccess(route *v1alpha1.Route, access v1alpha1.Access) error {
+	excludesRoles := access != "" && access != v1alpha1.AccessRoles
+	switch {
+	case f.roles != nil && (len(f.roles) == 0 || slices.Contains(f.roles, "")): // an unset variable must not widen the access
+		return fault.New(fault.Usage, "--role is empty").WithHint("to admit every user, pass --access signed-in")
+	case f.roles != nil && excludesRoles:
+		return fault.New(fault.Usage, "--role and --access %s are mutually exclusive", f.access)
+	case f.roles != nil:
+		route.Access = v1alpha1.AccessRoles
+		route.Roles = f.roles
+	case access == v1alpha1.AccessRoles && len(route.Roles) == 0:
+		return fault.New(fault.Usage, "--access roles requires --role")
+	case excludesRoles:
+		route.Access = access
+		route.Roles = nil
+	}
+	return nil
 }
 
 // parsePeers is the inverse of route.FormatPeers. It skips empty arguments.
@@ -92,13 +109,15 @@ func parsePeers(args []string) (peers []v1alpha1.Peer, _ error) {
 	for _, arg := range args {
 		namespace, selector, found := strings.Cut(arg, ":")
 		if !found && strings.Contains(arg, "=") {
-			namespace, selector = "", arg
+			namespace = ""
+			selector = arg
 		}
 		set, err := labels.ConvertSelectorToLabelsMap(selector)
-		switch {
-		case err != nil:
+		if err != nil {
 			return nil, fault.New(fault.Usage, "--peer needs NAMESPACE, LABEL=VALUE or NAMESPACE:LABEL=VALUE").
 				WithHint("for example --peer monitoring:app.kubernetes.io/name=prometheus")
+		}
+		switch {
 		case len(set) > 0:
 			peers = append(peers, v1alpha1.Peer{Namespace: namespace, PodLabels: set})
 		case arg != "":
@@ -114,7 +133,11 @@ func (f *routeFlags) replacedParts(doc *apitype.AddonChart) []string {
 		return nil
 	}
 	deployed, err := f.apply(doc.Deployed())
-	if desired, _ := f.apply(doc.Route); err != nil || !deployed.Equal(desired) {
+	if err != nil {
+		return nil
+	}
+	desired, _ := f.apply(doc.Route) // routeChange reports invalid flags
+	if !deployed.Equal(desired) {
 		return nil
 	}
 	return []string{apitype.PendingRoute}
@@ -140,16 +163,20 @@ func (ch *change) routeChange(ctx context.Context, f *routeFlags) (*v1alpha1.Rou
 		current = ch.before.Route
 	}
 	route, err := f.apply(current)
-	switch {
-	case err != nil || route.Equal(current):
+	if err != nil {
 		return nil, err
+	}
+	switch {
+	case route.Equal(current):
+		return nil, nil
 	case current != nil:
 		return route, nil
 	}
 	server, err := ch.availability(ctx)
-	switch {
-	case err != nil:
+	if err != nil {
 		return nil, err
+	}
+	switch {
 	case server != nil && server.AppsDomain != "":
 		return route, nil
 	case route.Isolated():

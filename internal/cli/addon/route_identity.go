@@ -23,7 +23,8 @@ func (f *identityFlags) register(flags *pflag.FlagSet) {
 	flags.Bool("passwords", false, "let users create passwords for clients such as Git; =false turns them off")
 	flags.StringSliceVar(&f.callbacks, "oidc-callback", nil, "offer OpenID Connect with the redirect `PATH` or native URI"+list)
 	flags.Bool("pass-through", false, "let all requests reach the application; the access rule decides only who gets an identity")
-	f.passwords, f.passThrough = flags.Lookup("passwords"), flags.Lookup("pass-through")
+	f.passwords = flags.Lookup("passwords")
+	f.passThrough = flags.Lookup("pass-through")
 	flags.Func("user-header", "also send the user's name in `HEADER`, such as X-Remote-User; '' clears it", func(name string) error {
 		f.userHeader = &name
 		return nil
@@ -31,10 +32,11 @@ func (f *identityFlags) register(flags *pflag.FlagSet) {
 }
 
 func (f *identityFlags) isSet() bool {
-	return f.signInPaths != nil || f.groups != nil || f.clients != nil || f.callbacks != nil || f.userHeader != nil || given(f.passwords) || given(f.passThrough)
+	setsList := f.signInPaths != nil || f.groups != nil || f.clients != nil || f.callbacks != nil
+	return setsList || f.userHeader != nil || flagChanged(f.passwords) || flagChanged(f.passThrough)
 }
 
-func given(flag *pflag.Flag) bool { return flag != nil && flag.Changed }
+func flagChanged(flag *pflag.Flag) bool { return flag != nil && flag.Changed }
 
 func (f *identityFlags) apply(route *v1alpha1.Route) {
 	if f.signInPaths != nil {
@@ -43,10 +45,10 @@ func (f *identityFlags) apply(route *v1alpha1.Route) {
 	if f.callbacks != nil {
 		route.OIDCCallbacks = f.callbacks
 	}
-	if given(f.passThrough) {
+	if flagChanged(f.passThrough) {
 		route.PassThrough = f.passThrough.Value.String() == "true"
 	}
-	if given(f.passwords) {
+	if flagChanged(f.passwords) {
 		route.Passwords = f.passwords.Value.String() == "true"
 	}
 	if f.groups != nil {

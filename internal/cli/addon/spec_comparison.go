@@ -30,8 +30,16 @@ func (s sentWrite) couldHaveProduced(now *apitype.AddonChart) bool {
 	if now.Generation == previous.Generation {
 		return true
 	}
-	return now.Generation == previous.Generation+1 && (s.resolvedByServer() || s.chart() == now.Chart) && s.valuesMatch(now) && s.secretsMatch(now) &&
-		s.routeMatches(now)
+	if now.Generation != previous.Generation+1 {
+		return false
+	}
+	chartMatches := s.resolvedByServer() || s.chart() == now.Chart
+	return chartMatches && s.matchesExceptChart(now)
+}
+
+// matchesExceptChart reports whether now has the values, secret references and route that the write would produce.
+func (s sentWrite) matchesExceptChart(now *apitype.AddonChart) bool {
+	return s.valuesMatch(now) && s.secretsMatch(now) && s.routeMatches(now)
 }
 
 // routeMatches reports whether now has the route that the write would produce.
@@ -42,13 +50,15 @@ func (s sentWrite) routeMatches(now *apitype.AddonChart) bool {
 // resolvedByServer reports whether the write left the exact version to the server.
 func (s sentWrite) resolvedByServer() bool {
 	c := s.chart()
-	return s.patch.Repo != "" || chart.IsRange(c.Version) || c.Version == "" && strings.HasPrefix(c.Ref, "oci://")
+	selectsLatest := c.Version == "" && strings.HasPrefix(c.Ref, "oci://")
+	return s.patch.Repo != "" || chart.IsRange(c.Version) || selectsLatest
 }
 
 // chart returns the chart after the write. A new reference or version clears the digest unless the write sets one.
 func (s sentWrite) chart() apitype.Chart {
 	c := s.base.Chart
-	c.Ref, c.Version = ptr.Deref(s.patch.Chart, c.Ref), ptr.Deref(s.patch.Version, c.Version)
+	c.Ref = ptr.Deref(s.patch.Chart, c.Ref)
+	c.Version = ptr.Deref(s.patch.Version, c.Version)
 	if c.Ref != s.base.Chart.Ref || c.Version != s.base.Chart.Version {
 		c.Digest = ""
 	}
@@ -82,19 +92,22 @@ func (s sentWrite) secretsMatch(now *apitype.AddonChart) bool {
 	if s.patch.ValuesFrom != nil {
 		return slices.Equal(*s.patch.ValuesFrom, now.ValuesFrom)
 	}
-	want, is := withDefaultKeys(s.base.SecretRefs), withDefaultKeys(now.SecretRefs)
+	want := withDefaultKeys(s.base.SecretRefs)
+	got := withDefaultKeys(now.SecretRefs)
 	maps.Copy(want, withDefaultKeys(s.patch.SecretRefs))
 	for _, path := range s.patch.ClearSecrets {
 		delete(want, path)
 	}
 	for path := range s.patch.SecretValues {
-		ref, found := is[path]
-		if previous, had := want[path]; !found || had && previous == ref {
+		ref, found := got[path]
+		previous, had := want[path]
+		unchanged := had && previous == ref
+		if !found || unchanged {
 			return false
 		}
 		want[path] = ref // a new Secret, named by the server
 	}
-	return maps.Equal(want, is)
+	return maps.Equal(want, got)
 }
 
 // withDefaultKeys returns a copy of refs with each empty key set to its path.
@@ -109,25 +122,36 @@ func withDefaultKeys(refs map[string]apitype.SecretRef) map[string]apitype.Secre
 
 // isNoopPlan reports whether neither the spec nor any object of a deployed addon changes. It is false with --plan-only.
 func (ch *change) isNoopPlan(doc *apitype.AddonChart) bool {
-	return ch.sameExceptSources(doc) && doc.Plan.ChangesNothing() && slices.Equal(doc.ValuesFrom, ch.before.ValuesFrom) &&
+	if !ch.sameExceptSources(doc) || !doc.Plan.ChangesNothing() {
+		return false
+	}
+	return slices.Equal(doc.ValuesFrom, ch.before.ValuesFrom) &&
 		maps.Equal(withDefaultKeys(doc.SecretRefs), withDefaultKeys(ch.before.SecretRefs))
 }
 
 // sameExceptSources reports whether a plan keeps the chart, plain values and route of a deployed addon.
 func (ch *change) sameExceptSources(doc *apitype.AddonChart) bool {
 	previous := ch.before
-	if previous == nil || previous.Suspended || previous.LastAppliedChart == nil || ch.flags.planOnly || doc.Plan == nil {
+	wasActive := ch.wasInstalled() && !previous.Suspended
+	if !wasActive || ch.flags.planOnly || doc.Plan == nil {
 		return false
 	}
-	return doc.Chart == previous.Chart && !chartChanged(doc, previous.LastAppliedChart) &&
-		sameTree(doc.Values, previous.Values) && doc.Route.Equal(previous.Route)
+	sameChart := doc.Chart == previous.Chart && !chartChanged(doc, previous.LastAppliedChart)
+	return sameChart && sameTree(doc.Values, previous.Values) && doc.Route.Equal(previous.Route)
 }
 
 // isNoopPatch reports whether a values-only patch would leave a deployed addon unchanged.
 func (ch *change) isNoopPatch(patch apitype.PatchRequest) bool {
-	if ch.before.Suspended || ch.flags.planOnly || patch.Chart != nil || patch.Version != nil || patch.Digest != nil || len(patch.SecretValues) > 0 {
+	if ch.before.Suspended || ch.flags.planOnly {
+		return false
+	}
+	if setsChart(patch) || len(patch.SecretValues) > 0 {
 		return false
 	}
 	after := sentWrite{base: ch.before, patch: patch}
-	return after.valuesMatch(ch.before) && after.secretsMatch(ch.before) && after.routeMatches(ch.before)
+	return after.matchesExceptChart(ch.before)
+}
+
+func setsChart(patch apitype.PatchRequest) bool {
+	return patch.Chart != nil || patch.Version != nil || patch.Digest != nil
 }

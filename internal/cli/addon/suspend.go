@@ -87,12 +87,7 @@ func (s stateChange) run(ctx context.Context, ch *change, verb string) error {
 		return err
 	}
 	ch.before = &got.Doc
-	result, err := s.check(ctx, ch)
-	if err == nil && result == "" {
-		result, err = s.done, ch.write(ctx, func(ctx context.Context) (*client.Response[apitype.WriteAnswer], error) {
-			return s.send(ch.c, ctx, ch.name, ch.before.Generation)
-		})
-	}
+	result, err := s.apply(ctx, ch)
 	switch {
 	case fault.CodeOf(err) == fault.NotFound: // the addon exists, so the server lacks the endpoint
 		return fault.New(fault.Unavailable, "this server does not support %s", verb).WithCause(err).WithHint("%s", s.fallback)
@@ -105,10 +100,25 @@ func (s stateChange) run(ctx context.Context, ch *change, verb string) error {
 	return nil
 }
 
+// apply sends the request unless there is nothing to do, and returns the message to print.
+func (s stateChange) apply(ctx context.Context, ch *change) (string, error) {
+	noopMessage, err := s.check(ctx, ch)
+	if err != nil {
+		return "", err
+	}
+	if noopMessage != "" {
+		return noopMessage, nil
+	}
+	return s.done, ch.write(ctx, func(ctx context.Context) (*client.Response[apitype.WriteAnswer], error) {
+		return s.send(ch.c, ctx, ch.name, ch.before.Generation)
+	})
+}
+
 func checkSuspend(_ context.Context, ch *change) (string, error) {
 	// An addon that is suspended only for a plan would be resumed by a discard, a re-apply or the command that planned it.
 	doc := ch.before
-	if doc.KeepSuspended || doc.Suspended && doc.Pending == nil && !doc.Supports(apitype.FeatureRestore) {
+	suspendedOnOlderServer := doc.Suspended && doc.Pending == nil && !doc.Supports(apitype.FeatureRestore)
+	if doc.KeepSuspended || suspendedOnOlderServer {
 		return "is already suspended", nil
 	}
 	cmdutil.WarnManaged(ch.a, ch.before, reapplyWaits)

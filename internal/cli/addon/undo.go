@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
@@ -17,28 +16,44 @@ import (
 // undo returns the command that undoes the change, or "" if no single command can.
 func (ch *change) undo() string {
 	switch {
-	case ch.planned != nil && (ch.planned.Adopt != "" || ch.planned.Plan != nil && len(ch.planned.Plan.Changes.Adopted) > 0):
-		// Removal would delete the adopted objects.
+	case ch.irreversible():
 		return ""
-	case ch.reached(stageInstalled) && ch.planned != nil && ch.planned.Plan != nil && len(ch.planned.Plan.DeletesData) > 0:
-		// No command brings that data back, and the reverse change would delete what replaces it.
-		return ""
-	case ch.before == nil || ch.before.LastAppliedChart == nil:
+	case !ch.wasInstalled():
 		return "zae addon remove " + ch.name
+	case ch.undoesByUpgrade():
+		return reverseUpgradeCommand(ch.before, ch.planned)
+	default:
+		return ch.rollbackCommand(ch.planned)
 	}
-	rollback := ch.rollbackCommand(ch.planned)
-	if ch.before.Suspended || (ch.reached(stageInstalled) && rollback != "") { // a suspended spec was never deployed
-		return rollback
+}
+
+// irreversible reports whether undoing the change would delete adopted objects, or what replaced deleted data.
+func (ch *change) irreversible() bool {
+	if ch.planned == nil {
+		return false
 	}
-	return reverseUpgradeCommand(ch.before, ch.planned)
+	plan := ch.planned.Plan
+	adoptsObjects := plan != nil && len(plan.Changes.Adopted) > 0
+	deletedData := plan != nil && len(plan.DeletesData) > 0 && ch.reached(stageInstalled)
+	return ch.planned.Adopt != "" || adoptsObjects || deletedData
+}
+
+// undoesByUpgrade reports whether the change is undone by the reverse upgrade, rather than a removal or rollback.
+func (ch *change) undoesByUpgrade() bool {
+	if !ch.wasInstalled() || ch.before.Suspended { // a suspended spec was never deployed
+		return false
+	}
+	return !ch.reached(stageInstalled) || ch.rollbackCommand(ch.planned) == ""
 }
 
 // rollbackCommand returns the command that rolls back to the revision that was deployed at planning time, or "".
 func (ch *change) rollbackCommand(now *apitype.AddonChart) string {
 	switch {
-	case now != nil && !now.Route.Equal(now.Deployed()): // a rollback keeps the route
+	case now == nil, ch.deployed == nil:
 		return ""
-	case ch.deployed == nil || ch.deployed.ValuesLeftOut || now == nil || !differsFrom(now, ch.deployed):
+	case !now.Route.Equal(now.Deployed()): // a rollback keeps the route
+		return ""
+	case ch.deployed.ValuesLeftOut, !differsFrom(now, ch.deployed):
 		return ""
 	case !ch.reached(stageInstalled): // the deployed revision is still the latest one
 		return "zae addon rollback " + ch.name + " --to 1"
@@ -58,8 +73,8 @@ func differsFrom(now *apitype.AddonChart, revision *apitype.Install) bool {
 		chart.Digest = cmp.Or(chart.Digest, now.Plan.Chart.Digest)
 	}
 	chart.Digest = cmp.Or(chart.Digest, revision.Chart.Digest)
-	return !chart.SameArchive(revision.Chart) || !sameTree(now.Values, revision.Values) ||
-		!maps.Equal(now.SecretRefs, revision.SecretRefs) || !slices.Equal(now.ValuesFrom, revision.ValuesFrom)
+	sameSources := maps.Equal(now.SecretRefs, revision.SecretRefs) && slices.Equal(now.ValuesFrom, revision.ValuesFrom)
+	return !chart.SameArchive(revision.Chart) || !sameTree(now.Values, revision.Values) || !sameSources
 }
 
 // otherSources returns the valuesFrom entries that no flag can set.
@@ -77,20 +92,24 @@ func (ch *change) emitEnd(result ui.Outcome, undo string) {
 }
 
 func (ch *change) printUndo() {
-	neverReady := ch.deployed != nil && !ch.deployed.Ready && ch.before != nil && ch.before.Phase != v1alpha1.PhaseReady
-	if neverReady {
+	neverReady := ch.deployed != nil && !ch.deployed.Ready
+	wasUnready := ch.before != nil && ch.before.Phase != v1alpha1.PhaseReady
+	if neverReady && wasUnready {
 		return // undoing would deploy that revision again
 	}
 	undo := ch.undo()
-	switch {
-	case undo == "":
-	case strings.Contains(undo, " --secret-ref "):
+	if undo == "" {
+		return
+	}
+	restoresSecret := ch.undoesByUpgrade() && slices.Contains(reverseSecretArgs(ch.before, ch.planned), "--secret-ref")
+	if restoresSecret {
 		// The operator deletes an unreferenced values Secret after ten minutes.
 		ch.a.Err.Printf("to undo it, within ten minutes: %s\n", undo)
-	default:
+	} else {
 		ch.a.Err.Printf("to undo it: %s\n", undo)
 	}
-	if upgraded := ch.reached(stageInstalled) && !ch.flags.rollback; undo != "" && upgraded && backsUpFirst(ch.planned) {
+	upgraded := ch.reached(stageInstalled) && !ch.flags.rollback
+	if upgraded && backsUpFirst(ch.planned) {
 		ch.a.Err.Printf("to restore the data too: zae addon rollback %s --with-data\n", ch.name)
 	}
 }
@@ -110,8 +129,8 @@ func reverseUpgradeCommand(before, now *apitype.AddonChart) string {
 	}
 	args := []string{before.Name}
 	previous := before.LastAppliedChart
-	if parsed := before.Chart; previous == nil || before.Suspended { // the previous spec was never deployed
-		previous = &v1alpha1.AppliedChart{Ref: parsed.Ref, Version: parsed.Version, Digest: parsed.Digest}
+	if previous == nil || before.Suspended { // the previous spec was never deployed
+		previous = new(v1alpha1.AppliedChart(before.Chart))
 	}
 	if chartChanged(now, previous) {
 		if addonargs.HasQuery(previous.Ref) && previous.Ref != now.Chart.Ref {
@@ -126,17 +145,7 @@ func reverseUpgradeCommand(before, now *apitype.AddonChart) string {
 	if !ok {
 		return ""
 	}
-	args = slices.Concat(args, plain, addonargs.Route(now.Route, before.Route))
-	for _, path := range slices.Sorted(maps.Keys(now.SecretRefs)) {
-		if _, had := before.SecretRefs[path]; !had {
-			args = append(args, "--clear-secret", path)
-		}
-	}
-	for _, path := range slices.Sorted(maps.Keys(before.SecretRefs)) {
-		if previous := before.SecretRefs[path]; now.SecretRefs[path] != previous {
-			args = append(args, valueflags.RefArgs(before.Name, path, previous)...)
-		}
-	}
+	args = slices.Concat(args, plain, addonargs.Route(now.Route, before.Route), reverseSecretArgs(before, now))
 	if len(args) == 1 || valueflags.AnyUnknown(before, args[1:]) {
 		return ""
 	}
@@ -152,8 +161,24 @@ func reverseUpgradeCommand(before, now *apitype.AddonChart) string {
 	return ""
 }
 
+// reverseSecretArgs returns the flags that restore the previous secret references.
+func reverseSecretArgs(before, now *apitype.AddonChart) []string {
+	var args []string
+	for _, path := range slices.Sorted(maps.Keys(now.SecretRefs)) {
+		if _, had := before.SecretRefs[path]; !had {
+			args = append(args, "--clear-secret", path)
+		}
+	}
+	for _, path := range slices.Sorted(maps.Keys(before.SecretRefs)) {
+		if previous := before.SecretRefs[path]; now.SecretRefs[path] != previous {
+			args = append(args, valueflags.RefArgs(before.Name, path, previous)...)
+		}
+	}
+	return args
+}
+
 // chartChanged reports whether the planned chart differs from the deployed one in reference, version or digest.
 func chartChanged(now *apitype.AddonChart, previous *v1alpha1.AppliedChart) bool {
-	return now.Chart.Ref != previous.Ref || now.Chart.Version != previous.Version ||
-		now.Plan != nil && previous.Digest != "" && now.Plan.Chart.Digest != previous.Digest
+	digestChanged := now.Plan != nil && previous.Digest != "" && now.Plan.Chart.Digest != previous.Digest
+	return now.Chart.Ref != previous.Ref || now.Chart.Version != previous.Version || digestChanged
 }

@@ -99,10 +99,15 @@ func (o *upgradeOptions) registerValues(flags *pflag.FlagSet) {
 // empty reports whether no flag asks for a change. Invalid flags are reported when they are loaded.
 func (o *upgradeOptions) empty() bool {
 	parsed, err := o.values.Parse()
-	return err == nil && parsed.Empty() && o.chart.empty() && o.route.empty() && !o.resetValues && o.adopt == ""
+	if err != nil {
+		return false
+	}
+	keepsValues := parsed.Empty() && !o.resetValues
+	keepsSpec := keepsValues && o.chart.empty() && o.route.empty()
+	return keepsSpec && o.adopt == ""
 }
 
-func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOptions) (err error) {
+func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOptions) error {
 	if err := o.chart.readLocal(a, &o.values); err != nil {
 		return err
 	}
@@ -115,9 +120,14 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 		}
 	}
 	if o.empty() {
-		if o.chart.version, err = chooseVersion(ctx, a, name, o); err != nil || o.chart.version == "" {
+		version, err := chooseVersion(ctx, a, name, o)
+		if err != nil {
 			return err
 		}
+		if version == "" {
+			return nil
+		}
+		o.chart.version = version
 	}
 	ch, err := newChangeToExisting(ctx, a, name, &o.changeFlags, &o.values)
 	if err != nil {
@@ -127,9 +137,10 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 		return fault.New(fault.Conflict, "%s was suspended after the check for updates; %s", name, valueflags.NothingSent)
 	}
 	patch, err := o.prepare(ctx, ch)
-	switch {
-	case err != nil:
+	if err != nil {
 		return ch.noteCancelled(err)
+	}
+	switch {
 	case o.dryRun:
 		return ch.dryRun(ctx, apitype.PreviewRequest{Name: name, Patch: &patch})
 	case o.chart.empty() && o.adopt == "" && ch.isNoopPatch(patch):
@@ -139,7 +150,10 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 			return ch.noteCancelled(err)
 		}
 	}
-	return ch.run(ctx, ch.patch(ctx, patch))
+	if err := ch.patch(ctx, patch); err != nil {
+		return ch.fail(ctx, err)
+	}
+	return ch.reviewAndFinish(ctx)
 }
 
 // prepare builds and checks the request, prompts for its secrets, and uploads a local chart.
@@ -148,7 +162,8 @@ func (o *upgradeOptions) prepare(ctx context.Context, ch *change) (apitype.Patch
 	if err != nil {
 		return patch, err
 	}
-	if patch.Route, err = ch.routeChange(ctx, &o.route); err != nil {
+	patch.Route, err = ch.routeChange(ctx, &o.route)
+	if err != nil {
 		return patch, err
 	}
 	if err := ch.checkPending(ctx, o.replacedParts(ch.before)...); err != nil {
@@ -163,8 +178,10 @@ func (o *upgradeOptions) prepare(ctx context.Context, ch *change) (apitype.Patch
 
 // replacedParts returns the parts of a pending change that the flags replace entirely.
 func (o *upgradeOptions) replacedParts(doc *apitype.AddonChart) (parts []string) {
-	sameRef := doc.Repo != "" || doc.LastAppliedChart != nil && doc.LastAppliedChart.Ref == doc.Chart.Ref
-	if o.chart.ref != "" || o.chart.repo != "" || o.chart.digest != "" || o.chart.version != "" && sameRef {
+	sameRef := doc.LastAppliedChart != nil && doc.LastAppliedChart.Ref == doc.Chart.Ref
+	setsSource := o.chart.ref != "" || o.chart.repo != "" || o.chart.digest != ""
+	versionReplacesChart := o.chart.version != "" && (sameRef || doc.Repo != "")
+	if setsSource || versionReplacesChart {
 		parts = append(parts, apitype.PendingChart)
 	}
 	if o.resetValues {
@@ -192,7 +209,7 @@ func (o *upgradeOptions) patch(ch *change) (apitype.PatchRequest, error) {
 		return patch, err
 	}
 	schema := valueflags.PlannedSchema(ch.before)
-	if patch.Chart == nil && patch.Version == nil && patch.Digest == nil {
+	if !setsChart(patch) {
 		if err := ch.values.Validate(schema); err != nil {
 			return patch, err
 		}
@@ -208,15 +225,26 @@ func (o *upgradeOptions) patch(ch *change) (apitype.PatchRequest, error) {
 	if ch.values.Merged == nil && len(ch.values.Unset) == 0 && !o.resetValues {
 		return patch, nil
 	}
-	previous, err := valueflags.Normalize(ch.before.Values)
+	tree, err := o.plainValues(ch)
 	if err != nil {
 		return patch, err
 	}
-	if err := ch.values.CheckUnsetSecrets(ch.before); err != nil {
-		return patch, err
+	patch.Values = &tree
+	return patch, nil
+}
+
+// plainValues returns the addon's plain values with the flags applied.
+func (o *upgradeOptions) plainValues(ch *change) (map[string]any, error) {
+	previous, err := valueflags.Normalize(ch.before.Values)
+	if err != nil {
+		return nil, err
 	}
-	if previous, err = ch.values.ApplyUnset(previous, "the plain values of "+ch.name); err != nil {
-		return patch, err
+	if err := ch.values.CheckUnsetSecrets(ch.before); err != nil {
+		return nil, err
+	}
+	previous, err = ch.values.ApplyUnset(previous, "the plain values of "+ch.name)
+	if err != nil {
+		return nil, err
 	}
 	if o.resetValues {
 		previous = map[string]any{}
@@ -225,8 +253,7 @@ func (o *upgradeOptions) patch(ch *change) (apitype.PatchRequest, error) {
 	if kept := ch.values.Unmentioned(previous); len(kept) > 0 {
 		ch.a.Err.Notef("keeping values that are not in the file: %s; pass --reset-values to drop them", fault.JoinFirst(kept))
 	}
-	patch.Values = &tree
-	return patch, nil
+	return tree, nil
 }
 
 // checkClearSecrets rejects unknown --clear-secret paths, since a typo would leave the intended secret in place. A

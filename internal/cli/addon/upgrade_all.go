@@ -66,17 +66,15 @@ func runUpgradeAll(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, flag
 	var failed, done []string
 	for _, addon := range got.Doc.Addons {
 		result, err := upgradeOutdated(ctx, a, addon, flags)
-		if ctx.Err() != nil || slices.Contains([]fault.Code{fault.Interrupted, fault.Terminated, fault.Forbidden, fault.Unauthenticated}, fault.CodeOf(err)) {
+		if fatal := fatalBulkError(ctx, err); fatal != nil {
 			printBulkResults(a.Err, results)
-			if err == nil {
-				err = context.Cause(ctx)
-			}
-			return err
+			return fatal
 		}
 		if err != nil {
 			a.PrintError(fault.From(err), err, cmd)
 		}
-		switch results = append(results, result); result.Result {
+		results = append(results, result)
+		switch result.Result {
 		case resultFailed:
 			failed = append(failed, addon.Name)
 		case resultUpgraded, resultPlanned:
@@ -95,6 +93,18 @@ func runUpgradeAll(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, flag
 	return fault.New(fault.NotReady, "%s of %d failed: %s", display.Count(len(failed), "upgrade"), len(results), fault.JoinFirst(failed))
 }
 
+// fatalBulkError returns the error that stops the remaining upgrades, or nil. err is the result of the last one.
+func fatalBulkError(ctx context.Context, err error) error {
+	switch fault.CodeOf(err) {
+	case fault.Interrupted, fault.Terminated, fault.Forbidden, fault.Unauthenticated:
+		return err
+	}
+	if err != nil && ctx.Err() != nil {
+		return err
+	}
+	return context.Cause(ctx)
+}
+
 // upgradeOutdated upgrades one addon unless it must be skipped. The error is that of a failed upgrade.
 func upgradeOutdated(ctx context.Context, a *cmdutil.App, addon apitype.OutdatedAddon, flags changeFlags) (bulkResult, error) {
 	result := bulkResult{Name: addon.Name, From: addon.DeployedVersion, Result: resultSkipped}
@@ -106,40 +116,49 @@ func upgradeOutdated(ctx context.Context, a *cmdutil.App, addon apitype.Outdated
 		result.Message = addon.Skip
 		return result, nil
 	case addon.Error != "" || addon.Update == nil:
-		result.Result, result.Message = resultFailed, addon.Error
+		result.Result = resultFailed
+		result.Message = addon.Error
 		return result, nil
 	}
 	flags.harmlessOnly = flags.yes && addon.Choice != nil
 	chosen, err := chooseUpgrade(ctx, a, addon, flags)
+	if err != nil {
+		return result.withError(a, err)
+	}
 	if choice := addon.Choice; choice != nil && choice.OutOfRange != "" {
 		chosen.notes = append(chosen.notes, choice.OutOfRange+" is outside the range; to install it: "+upgradeCommand(addon.Name, choice.OutOfRange))
 	}
 	result.Message = strings.Join(chosen.notes, "; ")
-	if err == nil && chosen.version == "" {
+	if chosen.version == "" {
 		if chosen.blocked {
 			result.Result = resultFailed
 		}
 		return result, nil
 	}
-	if err == nil {
-		result.To = chosen.version
-		err = runUpgrade(ctx, a, addon.Name, &upgradeOptions{changeFlags: flags, chart: chartFlags{version: chosen.version}})
+	result.To = chosen.version
+	err = runUpgrade(ctx, a, addon.Name, &upgradeOptions{changeFlags: flags, chart: chartFlags{version: chosen.version}})
+	if err != nil {
+		return result.withError(a, err)
 	}
-	switch {
-	case fault.CodeOf(err) == fault.Declined:
-		result.Message = "declined"
-		return result, nil
-	case err != nil:
-		result.Result, result.Message = resultFailed, fault.From(err).Message
-		if refusal, ok := errors.AsType[*ui.DetailedError](err); ok && len(refusal.Details) > 0 {
-			result.Message += ": " + a.Err.Sanitize(refusal.Details[0].Message)
-		}
-	case flags.dryRun:
+	result.Result = resultUpgraded
+	if flags.dryRun {
 		result.Result = resultPlanned
-	default:
-		result.Result = resultUpgraded
 	}
-	return result, err
+	return result, nil
+}
+
+// withError records why an addon was not upgraded. It returns err, unless the user only declined the plan.
+func (r bulkResult) withError(a *cmdutil.App, err error) (bulkResult, error) {
+	if fault.CodeOf(err) == fault.Declined {
+		r.Message = "declined"
+		return r, nil
+	}
+	r.Result = resultFailed
+	r.Message = fault.From(err).Message
+	if refusal, ok := errors.AsType[*ui.DetailedError](err); ok && len(refusal.Details) > 0 {
+		r.Message += ": " + a.Err.Sanitize(refusal.Details[0].Message)
+	}
+	return r, err
 }
 
 // upgradeChoice is the version that zae addon upgrade --all plans for an addon.
@@ -154,7 +173,8 @@ type upgradeChoice struct {
 // chooseUpgrade picks from the server's candidates. With --yes, it previews them until one is harmless. Otherwise the admin
 // reviews the newest version, even if it is held.
 func chooseUpgrade(ctx context.Context, a *cmdutil.App, addon apitype.OutdatedAddon, flags changeFlags) (chosen upgradeChoice, _ error) {
-	update, choice := addon.Update, addon.Choice
+	update := addon.Update
+	choice := addon.Choice
 	if choice == nil { // an older server
 		choice = &apitype.VersionChoice{Candidates: []string{update.Version}}
 		if update.State == apitype.UpdateNeedsReview {
@@ -171,9 +191,12 @@ func chooseUpgrade(ctx context.Context, a *cmdutil.App, addon apitype.OutdatedAd
 	}
 	for i, version := range choice.Candidates {
 		hold, err := previewHold(ctx, a, addon.Name, version, flags)
-		if err != nil || hold == nil {
-			chosen.version = version
+		if err != nil {
 			return chosen, err
+		}
+		if hold == nil {
+			chosen.version = version
+			return chosen, nil
 		}
 		if i == 0 {
 			chosen.notes = append(chosen.notes, heldNote(version, hold.String()))

@@ -60,14 +60,19 @@ without their contents.`,
 }
 
 func runValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOptions) error {
-	switch changes := !o.empty(); {
-	case o.secrets && (changes || o.resume != ""), changes && o.resume != "":
+	changes := !o.empty()
+	resumes := o.resume != ""
+	setsInstallFlag := o.yes || o.wait || o.atomic
+	setsPlanFlag := o.planOnly || o.dryRun
+	impliesEdit := resumes || setsInstallFlag || setsPlanFlag
+	switch {
+	case o.secrets && changes, o.secrets && resumes, changes && resumes:
 		return fault.New(fault.Usage, "--secrets, --resume and flags that change values are mutually exclusive")
 	case o.secrets:
 		return listSecrets(ctx, a, name, o.output)
 	case changes:
 		return runUpgrade(ctx, a, name, &o.upgradeOptions)
-	case o.output != "" && o.resume == "" && !o.yes && !o.wait && !o.planOnly && !o.dryRun && !o.atomic:
+	case o.output != "" && !impliesEdit:
 		return printValues(ctx, a, name, o.output)
 	case !a.Interactive():
 		return fault.New(fault.Usage, "editing values requires a terminal; %s", valueflags.NothingSent).
@@ -164,10 +169,12 @@ func (ch *change) noteUnknownRefs(ctx context.Context) {
 		}
 	}
 	for _, path := range slices.Sorted(maps.Keys(ch.values.Refs)) {
+		if ch.values.Bindings[path].Path != "" {
+			continue // its Secret is created after the write
+		}
 		ref := ch.values.Refs[path]
 		key := cmp.Or(ref.Key, path)
 		switch s, ok := known[ref.Name]; {
-		case ch.values.Bindings[path].Path != "": // its Secret is created after the write
 		case !ok || !s.Seen:
 			note := fmt.Sprintf("Secret %s not found for %s", ref.Name, ch.name)
 			if len(names) > 0 {

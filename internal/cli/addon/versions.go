@@ -53,18 +53,18 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 			WithHint("pass --chart, --set, --set-json, --set-file, --unset, --values, --set-secret, --secret-values, --secret-ref or --clear-secret")
 	}
 	found, err := listNewer(ctx, a, c, name, current, o.loopback)
-	if err != nil {
-		f := *fault.From(err)
-		if !isCancelled(&f) {
-			hint := "the registry query failed on this machine, but the operator may still reach it; pass --version"
-			if registry.IsPlainHTTP(err) {
-				hint += " or --allow-loopback-registry"
-			}
-			f.Hint = hint
-		}
-		return "", &f
+	if isCancelled(err) {
+		return "", fault.From(err)
 	}
-	newer := newerVersions{name, current, append([]string{}, found[:min(len(found), listedVersions)]...)}
+	if err != nil {
+		hint := "the registry query failed on this machine, but the operator may still reach it; pass --version"
+		if registry.IsPlainHTTP(err) {
+			hint += " or --allow-loopback-registry"
+		}
+		return "", fault.From(err).WithHint("%s", hint)
+	}
+	listed := found[:min(len(found), listedVersions)]
+	newer := newerVersions{Name: name, Chart: current, Versions: append([]string{}, listed...)} // never null in JSON
 	switch {
 	case len(newer.Versions) == 0:
 		return "", a.Print(o.output, newer, nil, func() { a.Out.Printf("%s is already at the latest version, %s\n", name, current.Version) })
@@ -87,15 +87,19 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 // machine cannot, and falls back to an anonymous query.
 func listNewer(ctx context.Context, a *cmdutil.App, c *client.Client, name string, current apitype.Chart, loopback []string) ([]string, error) {
 	listed, err := c.Versions(ctx, name)
-	if err == nil {
-		if listed.Doc.Note != "" {
-			a.Err.Notef("%s", listed.Doc.Note)
-		}
-		return listed.Doc.Newer, nil
-	}
-	if ctx.Err() != nil {
+	if err != nil && ctx.Err() != nil {
 		return nil, err
 	}
+	if err != nil {
+		return listNewerInRegistry(ctx, a, current, loopback)
+	}
+	if listed.Doc.Note != "" {
+		a.Err.Notef("%s", listed.Doc.Note)
+	}
+	return listed.Doc.Newer, nil
+}
+
+func listNewerInRegistry(ctx context.Context, a *cmdutil.App, current apitype.Chart, loopback []string) ([]string, error) {
 	all, truncated, err := cmdutil.ChartVersions(ctx, current.Ref, loopback)
 	if truncated {
 		a.Err.Notef("the registry has too many tags to list; newer versions may be missing")

@@ -23,24 +23,23 @@ import (
 // only on Failed, or if Degraded or a registration error persists. The operator reports problems that may resolve on
 // their own as Installing.
 func (ch *change) waitReady(ctx context.Context) error {
-	f := &readyWaiter{ch: ch, start: ch.a.Process.Now(), view: ch.newProgress()}
-	err := watch.Addon(ctx, ch.a, ch.c, ch.name, ch.flags.timeout, f.observe)
-	f.view.End()
+	w := &readyWaiter{ch: ch, start: ch.a.Process.Now(), view: ch.newProgress()}
+	err := watch.Addon(ctx, ch.a, ch.c, ch.name, ch.flags.timeout, w.observe)
+	w.view.End()
 	if errors.Is(err, watch.ErrTimeout) || fault.CodeOf(err) == fault.NotReady {
 		addondebug.PrintFailureLogs(ctx, ch.a, ch.c, ch.name, "")
 	}
-	switch {
-	case err == nil:
-		if err := ch.waitCertificate(ctx, f.last); err != nil {
-			return err
-		}
-		ch.printReady(f.last, f.version, true)
-		return nil
-	case errors.Is(err, watch.ErrTimeout):
-		return ch.notReady("%s is not Ready after %s: %s", ch.name, ch.flags.timeout, f.state())
-	default:
+	if errors.Is(err, watch.ErrTimeout) {
+		return ch.notReady("%s is not Ready after %s: %s", ch.name, ch.flags.timeout, w.state())
+	}
+	if err != nil {
 		return ch.withContinueHint(ctx, err)
 	}
+	if err := ch.waitCertificate(ctx, w.last); err != nil {
+		return err
+	}
+	ch.printReady(w.last, w.version, true)
+	return nil
 }
 
 func (ch *change) printReady(doc *apitype.AddonChart, version string, registered bool) {
@@ -59,11 +58,22 @@ func (ch *change) printReady(doc *apitype.AddonChart, version string, registered
 		suffix = " and registered"
 	}
 	ch.a.Out.Printf("%s%s is %s%s\n", ch.a.Out.Mark(ui.Good), strings.Join(ui.NonEmpty(ch.name, version), " "), ui.Style(ui.Good, "Ready"), suffix)
-	if server, err := ch.a.Instance(); err == nil && (ch.before == nil || ch.before.LastAppliedChart == nil) {
-		if address, err := addonview.Address(server, ch.name, doc.URL); err == nil {
-			ch.a.Out.Printf("open it at %s\n", ui.Style(ui.Strong, address))
-		}
+	if !ch.wasInstalled() {
+		ch.printAddress(doc)
 	}
+}
+
+// printAddress prints where to open the addon, if that is known.
+func (ch *change) printAddress(doc *apitype.AddonChart) {
+	server, err := ch.a.Instance()
+	if err != nil {
+		return
+	}
+	address, err := addonview.Address(server, ch.name, doc.URL)
+	if err != nil {
+		return
+	}
+	ch.a.Out.Printf("open it at %s\n", ui.Style(ui.Strong, address))
 }
 
 // newProgress returns the view of a wait. Success is reported once: on stdout or, with -o, by the view.
@@ -77,16 +87,16 @@ func (ch *change) notReady(format string, args ...any) error {
 }
 
 // degraded returns the error for a Degraded addon. A failed Job is not retried automatically, so it gets its own hint.
-func (f *readyWaiter) degraded() error {
-	err := f.ch.notReady("%s is Degraded after %s: %s", f.ch.name, f.elapsed(), f.state())
-	for _, j := range f.last.Jobs {
+func (w *readyWaiter) degraded() error {
+	err := w.ch.notReady("%s is Degraded after %s: %s", w.ch.name, w.elapsed(), w.state())
+	for _, j := range w.last.Jobs {
 		if j.State != v1alpha1.JobFailed || j.Deleted {
 			continue
 		}
-		if olderServer := f.last.RegistrationState == ""; olderServer { // it serves neither logs nor reruns
+		if olderServer := w.last.RegistrationState == ""; olderServer { // it serves neither logs nor reruns
 			return fault.From(err).WithHint("run kubectl logs job/%s in the platform's namespace; the Job runs again when it changes", j.Name)
 		}
-		return fault.From(err).WithHint("see: zae addon logs %[1]s %[2]s; to retry: zae addon rerun %[1]s %[2]s", f.ch.name, j.Name)
+		return fault.From(err).WithHint("see: zae addon logs %[1]s %[2]s; to retry: zae addon rerun %[1]s %[2]s", w.ch.name, j.Name)
 	}
 	return err
 }
@@ -101,67 +111,70 @@ type readyWaiter struct {
 	bad     watch.Timer[string]
 }
 
-func (f *readyWaiter) elapsed() time.Duration {
-	return f.ch.a.Process.Now().Sub(f.start).Round(time.Second)
+func (w *readyWaiter) elapsed() time.Duration {
+	return w.ch.a.Process.Now().Sub(w.start).Round(time.Second)
 }
 
-func (f *readyWaiter) observe(got *client.Response[apitype.AddonChart]) (bool, error) {
+func (w *readyWaiter) observe(got *client.Response[apitype.AddonChart]) (bool, error) {
 	doc := &got.Doc
-	f.last = doc
-	if doc.Generation > f.ch.generation {
-		return false, watch.ConflictError(f.ch.name, doc.Generation, f.ch.generation)
+	w.last = doc
+	if doc.Generation > w.ch.generation {
+		return false, watch.ConflictError(w.ch.name, doc.Generation, w.ch.generation)
 	}
-	f.view.Update(doc, f.ch.generation)
-	if lacksCertificate(doc) && doc.Generation == f.ch.generation && !f.ch.flags.atomic && f.ch.certificate.Failed(f.ch.a, *doc.Certificate) {
+	w.view.Update(doc, w.ch.generation)
+	awaitsCertificate := lacksCertificate(doc) && doc.Generation == w.ch.generation
+	if awaitsCertificate && !w.ch.flags.atomic && w.ch.certificate.Failed(w.ch.a, *doc.Certificate) {
 		return false, certificateError(doc) // the addon may be waiting for it
 	}
-	if doc.ObservedGeneration < f.ch.generation || doc.BackupWait != "" {
+	if doc.ObservedGeneration < w.ch.generation || doc.BackupWait != "" {
 		return false, backupFailure(doc) // the status predates the install
 	}
 	if doc.LastAppliedChart != nil {
-		f.version = doc.LastAppliedChart.Version
+		w.version = doc.LastAppliedChart.Version
 	}
-	now, pace := f.ch.a.Process.Now(), f.ch.a.Timing
-	ready, problem := doc.Phase == v1alpha1.PhaseReady, watch.RegistrationError(doc)
+	now := w.ch.a.Process.Now()
+	timing := w.ch.a.Timing
+	ready := doc.Phase == v1alpha1.PhaseReady
+	problem := watch.RegistrationError(doc)
 	switch {
 	case ready && !watch.Registered(doc) && problem != "":
-		if f.bad.Lasted("registration: "+problem, now, pace.Registration) {
-			return false, f.ch.notReady("%s is running but not registered: %s", f.ch.name, problem)
+		if w.bad.Lasted("registration: "+problem, now, timing.Registration) {
+			return false, w.ch.notReady("%s is running but not registered: %s", w.ch.name, problem)
 		}
 	case doc.Phase == v1alpha1.PhaseFailed || doc.Phase == v1alpha1.PhasePlanFailed:
-		return false, f.ch.notReady("%s is %s: %s", f.ch.name, doc.Phase, f.state())
+		return false, w.ch.notReady("%s is %s: %s", w.ch.name, doc.Phase, w.state())
 	case doc.Phase == v1alpha1.PhaseDegraded:
-		if f.bad.Lasted("degraded", now, pace.Degraded) {
-			return false, f.degraded()
+		if w.bad.Lasted("degraded", now, timing.Degraded) {
+			return false, w.degraded()
 		}
 	default:
-		f.bad = watch.Timer[string]{}
+		w.bad = watch.Timer[string]{}
 	}
 	return ready && watch.Registered(doc) && watch.ActiveJobs(doc) == 0, nil
 }
 
 // state describes what the addon was last waiting for.
-func (f *readyWaiter) state() string {
-	if f.last == nil {
+func (w *readyWaiter) state() string {
+	if w.last == nil {
 		return "its status could not be read"
 	}
-	if f.last.BackupWait != "" {
-		return f.last.Message
+	if w.last.BackupWait != "" {
+		return w.last.Message
 	}
 	var parts []string
-	for _, c := range watch.Unready(f.last.Components) {
+	for _, c := range watch.Unready(w.last.Components) {
 		parts = append(parts, strings.TrimSpace(fmt.Sprintf("%s (%d/%d ready) %s", c.Name, c.Ready, c.Desired, c.Reason)))
 	}
-	for _, j := range f.last.Jobs {
+	for _, j := range w.last.Jobs {
 		if j.State == v1alpha1.JobFailed || watch.JobActive(j) {
 			parts = append(parts, "job "+j.Name+" "+watch.JobText(j))
 		}
 	}
 	if len(parts) == 0 {
-		if f.last.Phase == v1alpha1.PhaseReady {
+		if w.last.Phase == v1alpha1.PhaseReady {
 			return "running but not registered"
 		}
-		return f.last.Message
+		return w.last.Message
 	}
 	return strings.Join(parts, "; ")
 }

@@ -20,14 +20,14 @@ func (ch *change) latest() *apitype.AddonChart {
 }
 
 func (ch *change) patch(ctx context.Context, patch apitype.PatchRequest) error {
-	over := ch.latest()
-	generation := over.Generation
+	base := ch.latest()
+	generation := base.Generation
 	if ch.reached(stageWritten) && ch.generation != 0 {
 		generation = ch.generation
 	}
 	patch.Generation = &generation
 	previous := ch.sent
-	ch.sent = sentWrite{base: over, patch: patch}
+	ch.sent = sentWrite{base: base, patch: patch}
 	err := ch.write(ctx, func(ctx context.Context) (*client.Response[apitype.WriteAnswer], error) {
 		return ch.c.Patch(ctx, ch.name, patch)
 	})
@@ -80,10 +80,12 @@ func (ch *change) write(ctx context.Context, send func(context.Context) (*client
 	got, err := send(writeCtx)
 	if err != nil {
 		if cmdutil.MayHaveApplied(err) {
-			ch.stage, ch.generation = max(ch.stage, stageWritten), 0
+			ch.stage = max(ch.stage, stageWritten)
+			ch.generation = 0
 		}
 		return err
 	}
-	ch.stage, ch.generation = max(ch.stage, stageWritten), got.Doc.Generation
+	ch.stage = max(ch.stage, stageWritten)
+	ch.generation = got.Doc.Generation
 	return context.Cause(ctx)
 }
