@@ -33,17 +33,21 @@ func (c *Client) Updates(ctx context.Context) (*Response[apitype.Updates], error
 // UpdatesWithImages is like Updates, and also lists newer tags of the addons' images.
 func (c *Client) UpdatesWithImages(ctx context.Context) (*Response[apitype.Updates], error) {
 	got, err := call[apitype.Updates](ctx, c, request{method: http.MethodGet, path: apitype.PathUpdates, query: url.Values{"images": {"true"}}})
-	if err == nil && got.Doc.Images == nil {
+	if err != nil {
+		return nil, explainMissingEndpoint(err, "checking images for updates", upgradeHint)
+	}
+	if got.Doc.Images == nil {
 		return nil, fault.New(fault.Unavailable, "this server cannot check images for updates").WithHint(upgradeHint)
 	}
-	return got, explainMissingEndpoint(err, "checking images for updates", upgradeHint)
+	return got, nil
 }
 
 // SetAutoUpdate replaces the addon's policy for automatic updates. A nil policy turns them off.
 func (c *Client) SetAutoUpdate(ctx context.Context, name string, policy *apitype.AutoUpdatePolicy) (*Response[apitype.WriteAnswer], error) {
 	r := request{method: http.MethodDelete, path: addonPath(name) + "/auto-update"}
 	if policy != nil {
-		r.method, r.body = http.MethodPut, *policy
+		r.method = http.MethodPut
+		r.body = *policy
 	}
 	got, err := call[apitype.WriteAnswer](ctx, c, r)
 	return got, explainMissingEndpoint(err, "automatic updates", upgradeHint)

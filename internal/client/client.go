@@ -40,9 +40,10 @@ const (
 	// DefaultIdleTimeout is three times the server's heartbeat interval.
 	DefaultIdleTimeout = 45 * time.Second
 
-	maxResponse = 8 << 20   // a list can hold many statuses of up to 512 KiB
-	maxProblem  = 256 << 10 // an error body
-	maxText     = 4 << 10   // one string in an error body
+	maxResponse   = 8 << 20   // a list can hold many statuses of up to 512 KiB
+	maxProblem    = 256 << 10 // an error body
+	maxText       = 4 << 10   // one string in an error body
+	maxIdentifier = 200       // an ETag or an event ID
 )
 
 // Options configures a Client. Only Instance is required.
@@ -159,16 +160,13 @@ func call[T any](ctx context.Context, c *Client, r request) (*Response[T], error
 	if err != nil {
 		return nil, err
 	}
-	var got *Response[T]
 	raw, header, err := c.sendWithRetry(ctx, sent)
-	if err == nil {
-		got, err = decodeResponse[T](c, r, raw)
-	}
 	if err != nil {
-		if r.platformCall() == "" && fault.CodeOf(err) != fault.Unauthenticated && header != nil && c.IsPlatform(ctx) {
-			return nil, c.unsupportedCall(r)
-		}
-		return nil, err
+		return nil, c.explainUnsupported(ctx, r, header, err)
+	}
+	got, err := decodeResponse[T](c, r, raw)
+	if err != nil {
+		return nil, c.explainUnsupported(ctx, r, header, err)
 	}
 	c.reached.Store(true)
 	got.ETag = strongETag(header.Get("ETag"))
@@ -180,6 +178,18 @@ func call[T any](ctx context.Context, c *Client, r request) (*Response[T], error
 		}
 	}
 	return got, nil
+}
+
+// explainUnsupported replaces err if the platform's portal-api answered a call that it does not serve. header is nil
+// if there was no answer.
+func (c *Client) explainUnsupported(ctx context.Context, r request, header http.Header, err error) error {
+	if header == nil || fault.CodeOf(err) == fault.Unauthenticated {
+		return err
+	}
+	if r.platformCall() == "" && c.IsPlatform(ctx) {
+		return c.unsupportedCall(r)
+	}
+	return err
 }
 
 // adapt restricts a request to what the server supports. No write is sent to an unidentified server.
@@ -214,7 +224,8 @@ func decode(raw []byte, into any) error {
 // but it still identifies the same plan.
 func strongETag(tag string) string {
 	tag = strings.TrimPrefix(tag, "W/")
-	if len(tag) < 2 || len(tag) > 200 || tag[0] != '"' || tag[len(tag)-1] != '"' || !ValidToken(tag) || strings.Contains(tag[1:len(tag)-1], `"`) {
+	quoted := strings.HasPrefix(tag, `"`) && strings.HasSuffix(tag, `"`) && strings.Count(tag, `"`) == 2
+	if !quoted || len(tag) > maxIdentifier || !ValidToken(tag) {
 		return ""
 	}
 	return tag
@@ -238,8 +249,10 @@ func (c *Client) send(ctx context.Context, r request) (json.RawMessage, http.Hea
 		if ctx.Err() != nil {
 			return nil, nil, context.Cause(ctx)
 		}
-		if fault.CodeOf(err) == fault.Unreachable && (res.StatusCode >= 500 || res.StatusCode < 300 && mediaType(res) == "application/json") {
-			return nil, nil, &ambiguousError{redactToken(err, token)} // a gateway error or a truncated response
+		gatewayError := res.StatusCode >= 500
+		truncated := res.StatusCode < 300 && mediaType(res) == "application/json"
+		if fault.CodeOf(err) == fault.Unreachable && (gatewayError || truncated) {
+			return nil, nil, &ambiguousError{redactToken(err, token)}
 		}
 		return nil, res.Header, redactToken(err, token)
 	}
@@ -250,7 +263,8 @@ func (c *Client) send(ctx context.Context, r request) (json.RawMessage, http.Hea
 // cancel that step.
 func (c *Client) prepare(ctx, limited context.Context, r request) (_ *http.Request, token string, err error) {
 	if c.o.Bearer != nil && !r.anonymous {
-		if token, err = c.o.Bearer(ctx); err != nil {
+		token, err = c.o.Bearer(ctx)
+		if err != nil {
 			return nil, "", err
 		}
 		if !ValidToken(token) {
@@ -262,8 +276,8 @@ func (c *Client) prepare(ctx, limited context.Context, r request) (_ *http.Reque
 		return nil, "", err
 	}
 	if c.o.Trace != nil {
-		if here := c.o.Trace(); here.Valid() {
-			req.Header.Set(trace.HeaderParent, here.String())
+		if span := c.o.Trace(); span.Valid() {
+			req.Header.Set(trace.HeaderParent, span.String())
 		}
 	}
 	return req, token, nil
@@ -307,45 +321,49 @@ func (c *Client) build(ctx context.Context, r request, token string) (*http.Requ
 
 // read returns the JSON body of a successful response, or the fault for any other.
 func (c *Client) read(ctx context.Context, r request, res *http.Response) (json.RawMessage, error) {
-	what := r.method + " " + r.path
+	endpoint := r.method + " " + r.path
 	switch {
 	case res.StatusCode >= 300 && res.StatusCode < 400:
-		to := "another location"
-		if u, err := res.Location(); err == nil && u.Host != "" {
-			to = u.Scheme + "://" + u.Host
-		}
-		return nil, c.unreachable("redirected %s to %s; redirects are not followed", what, to).
+		return nil, c.unreachable("redirected %s to %s; redirects are not followed", endpoint, redirectOrigin(res)).
 			WithHint("set --url to the platform's own URL")
 	case res.StatusCode >= 400:
-		return nil, c.problem(ctx, what, res)
+		return nil, c.problem(ctx, endpoint, res)
 	case res.StatusCode < 200:
-		return nil, c.unreachable("responded to %s with status %d", what, res.StatusCode)
+		return nil, c.unreachable("responded to %s with status %d", endpoint, res.StatusCode)
 	}
 	kind := mediaType(res)
 	if kind != "application/json" {
-		return nil, c.unreachable("responded to %s with %s instead of JSON", what, describeMediaType(kind)).
+		return nil, c.unreachable("responded to %s with %s instead of JSON", endpoint, describeMediaType(kind)).
 			WithHint("%s", c.o.Instance.notFoundHint())
 	}
-	raw, err := c.readBody(what, res.Body, maxResponse)
+	raw, err := c.readBody(endpoint, res.Body, maxResponse)
 	if err != nil {
 		return nil, err
 	}
 	if !json.Valid(raw) {
-		return nil, c.unreachable("responded to %s with invalid JSON", what)
+		return nil, c.unreachable("responded to %s with invalid JSON", endpoint)
 	}
 	return raw, nil
 }
 
-func (c *Client) readBody(what string, body io.Reader, limit int64) ([]byte, error) {
+func redirectOrigin(res *http.Response) string {
+	u, err := res.Location()
+	if err != nil || u.Host == "" {
+		return "another location"
+	}
+	return u.Scheme + "://" + u.Host
+}
+
+func (c *Client) readBody(endpoint string, body io.Reader, limit int64) ([]byte, error) {
 	raw, err := io.ReadAll(io.LimitReader(body, limit+1))
 	if err != nil {
 		if errors.Is(err, context.DeadlineExceeded) {
-			return nil, c.unreachable("did not finish responding to %s within %s", what, c.o.Timeout).WithCause(err)
+			return nil, c.unreachable("did not finish responding to %s within %s", endpoint, c.o.Timeout).WithCause(err)
 		}
-		return nil, c.unreachable("sent a truncated response to %s", what).WithCause(err)
+		return nil, c.unreachable("sent a truncated response to %s", endpoint).WithCause(err)
 	}
 	if int64(len(raw)) > limit {
-		return nil, c.unreachable("responded to %s with more than %d KiB", what, limit>>10)
+		return nil, c.unreachable("responded to %s with more than %d KiB", endpoint, limit>>10)
 	}
 	return raw, nil
 }
@@ -354,18 +372,23 @@ func (c *Client) readBody(what string, body io.Reader, limit int64) ([]byte, err
 func (c *Client) roundTrip(req *http.Request) (*http.Response, error) {
 	start := time.Now()
 	res, err := c.http.Do(req)
-	if c.o.Debug != nil {
-		status := "no response"
-		if err == nil {
-			status = strconv.Itoa(res.StatusCode)
-		}
-		line := fmt.Sprintf("%s %s %s %s", req.Method, req.URL.RequestURI(), status, time.Since(start).Round(time.Millisecond))
-		if here, ok := trace.Parse(req.Header.Get(trace.HeaderParent)); ok {
-			line += " trace " + here.ID()
-		}
-		c.o.Debug(line)
+	if err != nil {
+		c.logCall(req, "no response", start)
+		return nil, err
 	}
-	return res, err
+	c.logCall(req, strconv.Itoa(res.StatusCode), start)
+	return res, nil
+}
+
+func (c *Client) logCall(req *http.Request, status string, start time.Time) {
+	if c.o.Debug == nil {
+		return
+	}
+	line := fmt.Sprintf("%s %s %s %s", req.Method, req.URL.RequestURI(), status, time.Since(start).Round(time.Millisecond))
+	if span, ok := trace.Parse(req.Header.Get(trace.HeaderParent)); ok {
+		line += " trace " + span.ID()
+	}
+	c.o.Debug(line)
 }
 
 // ValidToken reports whether token is non-empty and valid in a header.

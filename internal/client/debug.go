@@ -90,10 +90,13 @@ func (c *Client) FollowLogs(ctx context.Context, name string, o LogOptions, onLo
 			return false, onLogs(fresh)
 		},
 	}
-	for failures, opened := 0, false; ; {
+	failures := 0
+	opened := false
+	for {
 		resumed = maps.Clone(last)
 		start := time.Now()
 		_, end, err := w.stream(ctx)
+		retryable := opened && isTransient(err) && failures < maxLogFailures
 		switch {
 		case errors.Is(err, errStop):
 			return w.result
@@ -105,7 +108,7 @@ func (c *Client) FollowLogs(ctx context.Context, name string, o LogOptions, onLo
 			return nil
 		case end == apitype.EndLimit:
 			return fault.New(fault.TooLarge, "the log stream reached the server's size limit").WithHint("select fewer containers, or run the command again")
-		case err != nil && (!isTransient(err) || failures >= maxLogFailures || !opened):
+		case err != nil && !retryable:
 			return explainNoLogs(err, name)
 		case time.Since(start) > maxBackoff: // short streams back off, because each one is audited
 			failures = 0
@@ -113,7 +116,8 @@ func (c *Client) FollowLogs(ctx context.Context, name string, o LogOptions, onLo
 		if !async.Sleep(ctx, min(time.Second/4<<failures, maxBackoff)) {
 			return context.Cause(ctx)
 		}
-		failures, opened = min(failures+1, maxLogFailures), true
+		failures = min(failures+1, maxLogFailures)
+		opened = true
 	}
 }
 

@@ -22,7 +22,7 @@ import (
 var traceID = lazy.Regexp(`^[0-9a-f]{32}$`)
 
 // problem converts an error response to a fault.
-func (c *Client) problem(ctx context.Context, what string, res *http.Response) error {
+func (c *Client) problem(ctx context.Context, endpoint string, res *http.Response) error {
 	kind := mediaType(res)
 	if kind == apitype.ProblemType {
 		c.server.CompareAndSwap(serverUnknown, serverZae)
@@ -30,9 +30,9 @@ func (c *Client) problem(ctx context.Context, what string, res *http.Response) e
 	// Only the platform sends API errors as plain text. Any other plain text is from a proxy or an unrelated server.
 	plain := (kind == "text/plain" || kind == "") && c.IsPlatform(ctx)
 	if kind != apitype.ProblemType && kind != "application/json" && !plain {
-		return c.foreignError(what, res.StatusCode, kind, res.Request.Header.Get("Authorization"))
+		return c.foreignError(endpoint, res.StatusCode, kind, res.Request.Header.Get("Authorization"))
 	}
-	raw, err := c.readBody(what, res.Body, maxProblem)
+	raw, err := c.readBody(endpoint, res.Body, maxProblem)
 	if err != nil {
 		return err
 	}
@@ -44,7 +44,7 @@ func (c *Client) problem(ctx context.Context, what string, res *http.Response) e
 	if plain {
 		p.Detail = strings.TrimSpace(string(raw))
 	} else if json.Unmarshal(raw, &p) != nil {
-		return c.unreachable("responded to %s with status %d and invalid JSON", what, res.StatusCode)
+		return c.unreachable("responded to %s with status %d and invalid JSON", endpoint, res.StatusCode)
 	}
 	code := codeOf(p.Code, res.StatusCode)
 	text := firstNonBlank(p.Detail, p.Note, p.Message, p.Error, p.Title, strings.ToLower(http.StatusText(res.StatusCode)), fmt.Sprintf("status %d", res.StatusCode))
@@ -62,16 +62,20 @@ func (c *Client) problem(ctx context.Context, what string, res *http.Response) e
 }
 
 // foreignError describes an error response that is not from the API, but from a proxy or an unrelated server.
-func (c *Client) foreignError(what string, status int, kind, authorization string) *fault.Fault {
-	if status >= http.StatusBadGateway && status <= http.StatusGatewayTimeout {
-		return c.unreachable("responded to %s with status %d: the API server behind the ingress is not responding", what, status).
+func (c *Client) foreignError(endpoint string, status int, kind, authorization string) *fault.Fault {
+	if isGatewayError(status) {
+		return c.unreachable("responded to %s with status %d: the API server behind the ingress is not responding", endpoint, status).
 			WithHint("try again later; if the error persists, check the pods of the Deployment zae-api")
 	}
-	f := c.unreachable("responded to %s with status %d and %s instead of an API error", what, status, describeMediaType(kind))
+	f := c.unreachable("responded to %s with status %d and %s instead of an API error", endpoint, status, describeMediaType(kind))
 	if len(authorization) > headerLimit && (status == http.StatusBadRequest || status == http.StatusRequestHeaderFieldsTooLarge) {
 		return withTokenSizeHint(f, authorization)
 	}
 	return f.WithHint("check that --url points to a zaentrum platform")
+}
+
+func isGatewayError(status int) bool {
+	return status >= http.StatusBadGateway && status <= http.StatusGatewayTimeout
 }
 
 // headerLimit is slightly below the 8 KiB that nginx and other proxies allow for one header by default.
@@ -80,12 +84,19 @@ const headerLimit = 8000
 // explainClosedConnection adds a hint if a large token is the likely reason why a server closed the connection, which is
 // how proxies refuse it over HTTP/2.
 func explainClosedConnection(err error, token string) error {
-	op, isOp := errors.AsType[*net.OpError](err)
-	notSent := (isOp && op.Op == "dial") || errors.As(err, new(*tls.CertificateVerificationError))
-	if len(token) <= headerLimit || fault.CodeOf(err) != fault.Unreachable || notSent || errors.Is(err, context.DeadlineExceeded) {
+	if len(token) <= headerLimit || fault.CodeOf(err) != fault.Unreachable {
+		return err
+	}
+	notSent := isDialError(err) || errors.As(err, new(*tls.CertificateVerificationError))
+	if notSent || errors.Is(err, context.DeadlineExceeded) {
 		return err
 	}
 	return withTokenSizeHint(fault.From(err), token)
+}
+
+func isDialError(err error) bool {
+	op, ok := errors.AsType[*net.OpError](err)
+	return ok && op.Op == "dial"
 }
 
 func withTokenSizeHint(f *fault.Fault, token string) *fault.Fault {
@@ -117,11 +128,11 @@ func (c *Client) transportError(ctx context.Context, err error) error {
 	if errors.Is(err, context.DeadlineExceeded) {
 		return c.unreachable("did not respond within %s", c.o.Timeout).WithCause(err)
 	}
-	why := err
+	cause := err
 	if ue, ok := errors.AsType[*url.Error](err); ok { // its message repeats the method and URL
-		why = ue.Err
+		cause = ue.Err
 	}
-	return fault.New(fault.Unreachable, "%s cannot be reached: %s", c.o.Instance, display.Truncate(why.Error(), maxText)).
+	return fault.New(fault.Unreachable, "%s cannot be reached: %s", c.o.Instance, display.Truncate(cause.Error(), maxText)).
 		WithHint("%s", fault.From(err).Hint).WithCause(err)
 }
 
@@ -169,10 +180,10 @@ func redactToken(err error, token string) error {
 	if token == "" || !strings.Contains(f.Message+f.Hint, token) {
 		return err
 	}
-	g := *f
-	g.Message = strings.ReplaceAll(f.Message, token, "[bearer]")
-	g.Hint = strings.ReplaceAll(f.Hint, token, "[bearer]")
-	return &g
+	redacted := *f
+	redacted.Message = strings.ReplaceAll(f.Message, token, "[bearer]")
+	redacted.Hint = strings.ReplaceAll(f.Hint, token, "[bearer]")
+	return &redacted
 }
 
 func describeMediaType(kind string) string {

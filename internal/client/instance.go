@@ -23,7 +23,8 @@ func (i Instance) notFoundHint() string {
 		return "check that --url points to a zaentrum platform"
 	}
 	path := u.EscapedPath()
-	u.Path, u.RawPath = "", ""
+	u.Path = ""
+	u.RawPath = ""
 	return "try the URL without " + path + ": --url " + u.String()
 }
 
@@ -33,35 +34,38 @@ func ParseInstance(raw string) (Instance, error) { return parseInstance(raw, fal
 // ParsePublicInstance is like ParseInstance but allows http. It is for clients that have no token.
 func ParsePublicInstance(raw string) (Instance, error) { return parseInstance(raw, true) }
 
+var defaultPorts = map[string]string{"http": "80", "https": "443"}
+
 func parseInstance(raw string, allowHTTP bool) (Instance, error) {
-	bad := func(why string) (Instance, error) {
-		return Instance{}, fault.New(fault.Usage, "the server URL %s", why).
+	invalid := func(reason string) (Instance, error) {
+		return Instance{}, fault.New(fault.Usage, "the server URL %s", reason).
 			WithHint("set it to https://host with --url, ZAE_URL or url in the config file")
 	}
 	trimmed := strings.TrimSpace(raw)
 	if trimmed == "" {
-		return bad("is empty")
+		return invalid("is empty")
 	}
-	if with, ok := withScheme(trimmed); ok {
-		return Instance{}, fault.New(fault.Usage, "the server URL has no scheme").WithHint("use %s", with)
+	if suggestion, ok := withScheme(trimmed); ok {
+		return Instance{}, fault.New(fault.Usage, "the server URL has no scheme").WithHint("use %s", suggestion)
 	}
 	u, err := url.Parse(trimmed)
 	switch {
 	case err != nil:
-		return bad("is invalid") // the parse error quotes the URL, which may contain a password
+		return invalid("is invalid") // the parse error quotes the URL, which may contain a password
 	case u.User != nil:
-		return bad("must not contain a user or password")
+		return invalid("must not contain a user or password")
 	case u.Scheme != "https" && u.Scheme != "http":
-		return bad("must start with https://")
+		return invalid("must start with https://")
 	case u.Hostname() == "":
-		return bad("has no host")
+		return invalid("has no host")
 	case u.RawQuery != "" || u.ForceQuery || u.Fragment != "":
-		return bad("must not contain a query or fragment")
+		return invalid("must not contain a query or fragment")
 	case !allowHTTP && !SafeScheme(u):
-		return bad("must use https, or the token would be sent unencrypted")
+		return invalid("must use https, or the token would be sent unencrypted")
 	}
 	host := strings.ToLower(u.Host)
-	if port := u.Port(); port == "" || u.Scheme == "https" && port == "443" || u.Scheme == "http" && port == "80" {
+	port := u.Port()
+	if port == "" || port == defaultPorts[u.Scheme] {
 		host = strings.TrimSuffix(strings.TrimSuffix(host, port), ":")
 	}
 	return Instance{base: u.Scheme + "://" + host + strings.TrimRight(u.EscapedPath(), "/")}, nil
@@ -87,7 +91,7 @@ var bareAddress = lazy.Regexp(`^([A-Za-z0-9-]{1,63}(\.[A-Za-z0-9-]{1,63})+|local
 
 // SafeScheme reports whether tokens may be sent to u: over https, or over http to loopback.
 func SafeScheme(u *url.URL) bool {
-	return u.Scheme == "https" || u.Scheme == "http" && loopback(u.Hostname())
+	return u.Scheme == "https" || (u.Scheme == "http" && loopback(u.Hostname()))
 }
 
 // loopback reports whether host is a loopback address or a localhost name (RFC 6761).
@@ -96,8 +100,6 @@ func loopback(host string) bool {
 	if host == "localhost" || underLocalhost(host) {
 		return true
 	}
-	if a, err := netip.ParseAddr(host); err == nil {
-		return a.Unmap().IsLoopback()
-	}
-	return false
+	address, err := netip.ParseAddr(host)
+	return err == nil && address.Unmap().IsLoopback()
 }

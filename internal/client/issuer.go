@@ -18,8 +18,14 @@ func (c *Client) IssuerProblem(ctx context.Context) string {
 	o := c.o
 	o.Bearer = func(context.Context) (string, error) { return unsignedToken, nil }
 	res, err := New(o).Do(ctx, http.MethodGet, apitype.PathMe, nil, nil)
+	if err != nil {
+		return ""
+	}
 	var problem apitype.Problem
-	if err != nil || json.Unmarshal(res.Body, &problem) != nil || problem.Code != string(fault.SignIn) {
+	if err := json.Unmarshal(res.Body, &problem); err != nil {
+		return ""
+	}
+	if problem.Code != string(fault.SignIn) {
 		return ""
 	}
 	return problem.Detail

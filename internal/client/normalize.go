@@ -60,7 +60,10 @@ func normalizeRow(row object) {
 func normalizeChanges(addon object) bool {
 	plan, _ := addon["plan"].(object)
 	changes, _ := plan["changes"].(object)
-	isString := func(item any) bool { _, ok := item.(string); return ok }
+	isString := func(item any) bool {
+		_, ok := item.(string)
+		return ok
+	}
 	for _, field := range changes {
 		if list, _ := field.([]any); slices.ContainsFunc(list, isString) {
 			var typed v1alpha1.Changes // decodes both shapes
@@ -80,7 +83,8 @@ func normalizeRegistration(body object, r request) bool {
 	}
 	for _, kind := range []string{"tile", "slot"} {
 		if n, ok := body[kind+"s"].(json.Number); ok {
-			body[kind+"Count"], body[kind+"s"] = n, []any{}
+			body[kind+"Count"] = n
+			body[kind+"s"] = []any{}
 		}
 	}
 	sent, _ := r.body.(apitype.AddressRequest)
@@ -121,7 +125,8 @@ func completePlan(addon *apitype.AddonChart) {
 	schema, _ := inputs.DescribeWithOutline([]byte(plan.ValuesSchema), "") // the plan already reports schema errors
 	for _, in := range schema.Inputs() {
 		value, _ := values.Get(addon.Values, strings.Split(in.Path, "."))
-		if in.Generate != "" && (value == nil || value == "") && !slices.Contains(addon.SecretKeys, in.Path) {
+		isEmpty := value == nil || value == ""
+		if in.Generate != "" && isEmpty && !slices.Contains(addon.SecretKeys, in.Path) {
 			plan.Inputs = append(plan.Inputs, v1alpha1.PlanInput{Path: in.Path, State: v1alpha1.InputGenerated})
 		}
 	}

@@ -33,18 +33,20 @@ func (c *Client) identify(ctx context.Context) error {
 	}
 	const path = apitype.PathOpenAPI + ".json"
 	res, err := c.Fetch(ctx, path)
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
+	}
+	switch {
 	case res.MediaType == apitype.ProblemType || bytes.Contains(res.Body, []byte(`/{name}/values-secrets"`)):
 		c.server.Store(serverZae)
 		return nil
-	case res.Status >= http.StatusBadGateway && res.Status <= http.StatusGatewayTimeout:
+	case isGatewayError(res.Status):
 		return c.foreignError("GET "+path, res.Status, res.MediaType, "")
 	case res.Status >= 500 || res.Status == http.StatusTooManyRequests:
 		return c.unreachable("responded to GET %s with status %d", path, res.Status)
 	}
-	if res, err = c.Fetch(ctx, apitype.PathDiscovery); err != nil {
+	res, err = c.Fetch(ctx, apitype.PathDiscovery)
+	if err != nil {
 		return err
 	}
 	var doc struct{ CapabilityVersion int }

@@ -55,8 +55,7 @@ func (c *Client) restrict(ctx context.Context, r request) (request, error) {
 	}
 	var body map[string]any
 	if r.body != nil {
-		raw, err := json.Marshal(r.body)
-		if err = errors.Join(err, decode(raw, &body)); err != nil {
+		if err := convert(r.body, &body); err != nil {
 			return r, fault.New(fault.Internal, "cannot encode the request for %s %s as JSON", r.method, r.path).WithCause(err)
 		}
 		r.body = body
@@ -87,13 +86,23 @@ func (c *Client) restrict(ctx context.Context, r request) (request, error) {
 	return r, c.checkGeneration(ctx, name, generation)
 }
 
+// convert copies a value into another type through JSON.
+func convert(from, into any) error {
+	raw, err := json.Marshal(from)
+	if err != nil {
+		return err
+	}
+	return decode(raw, into)
+}
+
 var versionRange = lazy.Regexp(`[^\w.+-]|^(v?\d+\.)*[xX](\.|$)`)
 
 // exactVersion reports whether the body leaves no version for the server to resolve.
 func exactVersion(method string, body map[string]any) bool {
 	ref, _ := body["chart"].(string)
 	version, set := body["version"].(string)
-	if version == "" && (set || method == http.MethodPost) && strings.HasPrefix(ref, "oci://") {
+	omitted := version == "" && (set || method == http.MethodPost)
+	if omitted && strings.HasPrefix(ref, "oci://") {
 		return strings.Contains(path.Base(ref), ":")
 	}
 	return !versionRange().MatchString(version)
@@ -109,10 +118,13 @@ func (c *Client) checkGeneration(ctx context.Context, name, want string) error {
 	if want == "0" && fault.CodeOf(err) == fault.NotFound {
 		return nil
 	}
-	if err == nil && strconv.FormatInt(got.Doc.Generation, 10) != want {
+	if err != nil {
+		return err
+	}
+	if strconv.FormatInt(got.Doc.Generation, 10) != want {
 		return fault.New(fault.Conflict, "addon %s was modified by another client", name)
 	}
-	return err
+	return nil
 }
 
 // extensions describes the endpoints that only zae serves, keyed by a segment of their path.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"net"
 	"net/http"
 	"time"
 
@@ -21,11 +20,11 @@ const (
 // ambiguousError marks a failure after which a write may or may not have been applied.
 type ambiguousError struct{ error }
 
-func (l *ambiguousError) Unwrap() error { return l.error }
+func (e *ambiguousError) Unwrap() error { return e.error }
 
 // markAmbiguous wraps reported in an ambiguousError, unless err shows that the request was never sent.
 func markAmbiguous(err, reported error) error {
-	if op, ok := errors.AsType[*net.OpError](err); ok && op.Op == "dial" {
+	if isDialError(err) {
 		return reported
 	}
 	return &ambiguousError{reported}
@@ -34,18 +33,21 @@ func markAmbiguous(err, reported error) error {
 // sendWithRetry sends a request. If the response to a write is lost, it retries with the same idempotency key, within
 // the call's timeout. The platform has no idempotency keys, so its writes are sent once.
 func (c *Client) sendWithRetry(ctx context.Context, r request) (json.RawMessage, http.Header, error) {
-	if r.method != http.MethodPost && r.method != http.MethodPatch || c.knownPlatform() {
+	needsKey := r.method == http.MethodPost || r.method == http.MethodPatch
+	if !needsKey || c.knownPlatform() {
 		return c.send(ctx, r)
 	}
 	r.key = c.o.NewKey()
 	start := time.Now()
-	for sent := 1; ; sent++ {
+	for attempt := 1; ; attempt++ {
 		raw, header, err := c.send(ctx, r)
-		_, unknown := errors.AsType[*ambiguousError](err)
-		if busy := sent > 1 && fault.CodeOf(err) == fault.InFlight; !unknown && !busy || sent == maxAttempts || ctx.Err() != nil {
+		_, ambiguous := errors.AsType[*ambiguousError](err)
+		stillRunning := attempt > 1 && fault.CodeOf(err) == fault.InFlight
+		retryable := ambiguous || stillRunning
+		if !retryable || attempt == maxAttempts || ctx.Err() != nil {
 			return raw, header, err
 		}
-		pause := retryDelay << sent
+		pause := retryDelay << attempt
 		if time.Since(start)+pause > c.o.Timeout || !async.Sleep(ctx, pause) {
 			return nil, nil, err
 		}

@@ -67,7 +67,8 @@ type watcher[T any] struct {
 }
 
 func (w *watcher[T]) run(ctx context.Context) error {
-	pause, failures := time.Duration(0), 0
+	pause := time.Duration(0)
+	failures := 0
 	for failures < maxFailures && !w.c.knownPlatform() {
 		if !async.Sleep(ctx, pause) {
 			return context.Cause(ctx)
@@ -86,7 +87,8 @@ func (w *watcher[T]) run(ctx context.Context) error {
 			w.c.recordOutage(err)
 		}
 		if gotEvent || end == apitype.EndShutdown {
-			pause, failures = 0, 0
+			pause = 0
+			failures = 0
 		} else {
 			failures++
 		}
@@ -104,7 +106,11 @@ func (c *Client) Outage() error {
 }
 
 func (c *Client) recordOutage(err error) {
-	if c.reached.Load() && c.outage.Swap(&err) == nil && c.o.OnOutage != nil {
+	if !c.reached.Load() {
+		return
+	}
+	previous := c.outage.Swap(&err)
+	if previous == nil && c.o.OnOutage != nil {
 		c.o.OnOutage(err)
 	}
 }
@@ -114,8 +120,8 @@ func (w *watcher[T]) stop(err error) error {
 	return errStop
 }
 
-func (w *watcher[T]) emit(a *Response[T]) error {
-	if done, err := w.onUpdate(a); done || err != nil {
+func (w *watcher[T]) emit(update *Response[T]) error {
+	if done, err := w.onUpdate(update); err != nil || done {
 		return w.stop(err)
 	}
 	return nil
@@ -125,20 +131,22 @@ func (w *watcher[T]) poll(ctx context.Context) error {
 	failed := 0
 	for {
 		got, err := w.read(ctx)
-		switch {
-		case ctx.Err() != nil:
+		if ctx.Err() != nil {
 			return context.Cause(ctx)
-		case err == nil:
+		}
+		if err != nil {
+			neverAnswered := failed >= maxFailures && !w.c.reached.Load()
+			if !isTransient(err) || neverAnswered {
+				return err
+			}
+			failed++
+			w.c.recordOutage(err)
+		} else {
 			failed = 0
 			w.c.outage.Store(nil)
 			if w.emit(got) != nil {
 				return w.result
 			}
-		case !isTransient(err), failed >= maxFailures && !w.c.reached.Load():
-			return err
-		default:
-			failed++
-			w.c.recordOutage(err)
 		}
 		if !async.Sleep(ctx, w.interval) {
 			return context.Cause(ctx)
@@ -173,16 +181,20 @@ func (w *watcher[T]) stream(ctx context.Context) (gotEvent bool, end apitype.End
 	w.c.reached.Store(true)
 	w.c.outage.Store(nil)
 	gotData := false
-	body := &notifyingReader{Reader: res.Body, onRead: func() { gotData = true; watchdog.Reset(w.c.o.IdleTimeout) }}
+	body := &notifyingReader{Reader: res.Body, onRead: func() {
+		gotData = true
+		watchdog.Reset(w.c.o.IdleTimeout)
+	}}
 	err = readEvents(body, func(kind, id string, data []byte) error {
 		switch {
 		case kind == w.kind:
-			a, err := decodeResponse[T](w.c, r, data)
+			update, err := decodeResponse[T](w.c, r, data)
 			if err != nil {
 				return w.c.unreachable("sent a malformed event").WithCause(err)
 			}
-			w.lastID, gotEvent = id, true
-			return w.emit(a)
+			w.lastID = id
+			gotEvent = true
+			return w.emit(update)
 		case kind == apitype.EventDeleted && w.errDeleted != nil:
 			return w.stop(w.errDeleted)
 		case kind == apitype.EventEnd:
@@ -206,19 +218,21 @@ func (w *watcher[T]) stream(ctx context.Context) (gotEvent bool, end apitype.End
 // it checks with a plain read.
 func (w *watcher[T]) handleNonStream(ctx context.Context, r request, res *http.Response, token string) error {
 	_, err := w.c.read(ctx, r, res)
-	if err == nil || res.StatusCode < 400 {
+	if res.StatusCode < 400 {
 		return errNoStream
 	}
-	if err = redactToken(err, token); w.read == nil {
+	err = redactToken(err, token)
+	if w.read == nil {
 		return err
 	}
 	switch fault.CodeOf(err) {
 	case fault.NotFound:
 		got, err := w.read(ctx)
+		addonExisted := w.lastID != "" && w.errDeleted != nil
+		if fault.CodeOf(err) == fault.NotFound && addonExisted {
+			return w.stop(w.errDeleted)
+		}
 		if err != nil {
-			if w.lastID != "" && w.errDeleted != nil && fault.CodeOf(err) == fault.NotFound {
-				return w.stop(w.errDeleted)
-			}
 			return err
 		}
 		if err := w.emit(got); err != nil {
@@ -236,10 +250,10 @@ type notifyingReader struct {
 	onRead func()
 }
 
-func (a *notifyingReader) Read(p []byte) (int, error) {
-	n, err := a.Reader.Read(p)
+func (r *notifyingReader) Read(p []byte) (int, error) {
+	n, err := r.Reader.Read(p)
 	if n > 0 {
-		a.onRead()
+		r.onRead()
 	}
 	return n, err
 }
@@ -258,7 +272,8 @@ func readEvents(from io.Reader, handle func(kind, id string, data []byte) error)
 					return err
 				}
 			}
-			kind, data = "", nil
+			kind = ""
+			data = nil
 			continue
 		}
 		field, value, _ := strings.Cut(line, ":")
@@ -267,7 +282,7 @@ func readEvents(from io.Reader, handle func(kind, id string, data []byte) error)
 		case "event":
 			kind = value
 		case "id":
-			if !strings.ContainsRune(value, 0) && len(value) <= 200 {
+			if !strings.ContainsRune(value, 0) && len(value) <= maxIdentifier {
 				id = value
 			}
 		case "data":
