@@ -47,7 +47,8 @@ func (f *Fetcher) explain(req request, err error) (flt *fault.Fault, outage bool
 	hint := "check that the reference points to a chart"
 	switch {
 	case status == 0:
-		return networkFault(req, err, f.timeout), true
+		flt = networkFault(req, err, f.timeout)
+		return flt.WithHint("%s", cmp.Or(flt.Hint, hintWait)), true
 	case isMissing(status):
 		flt, hint = fault.New(fault.ChartMissing, "%s not found", req.subject()), "check the chart reference and version"
 		if req.index {
@@ -90,7 +91,7 @@ func explainPush(req request, err error) error {
 	resp, ok := errors.AsType[*transport.Error](err)
 	if !ok {
 		flt := networkFault(req, err, pushTimeout)
-		if flt.Hint == hintWait {
+		if flt.Hint == "" {
 			return flt.WithHint("retry; if the error persists, check the registry and your Docker credential configuration")
 		}
 		return flt
@@ -113,11 +114,13 @@ func explainPush(req request, err error) error {
 		WithHint("%s", cmp.Or(hint, "check the registry's logs")).WithCause(err)
 }
 
+// networkFault describes a request that got no response. It has no hint if the cause is unknown.
 func networkFault(req request, err error, timeout time.Duration) *fault.Fault {
 	var dns *net.DNSError
 	var netErr net.Error
 	var op *net.OpError
-	what, hint := "failed: the connection broke or the response was invalid", hintWait
+	var hint string
+	what := "failed: the connection broke or the response was invalid"
 	switch {
 	case errors.Is(err, context.DeadlineExceeded):
 		what, hint = "did not respond within "+timeout.String(), hintReach

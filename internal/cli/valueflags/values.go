@@ -58,7 +58,11 @@ func Load(ctx context.Context, a *cmdutil.App, p *Parsed) (*Values, error) {
 				return nil, reserved("the values file " + shownName(name))
 			}
 			delete(doc, v1alpha1.PlatformKey)
-			a.Err.Notef("ignoring the zaentrum block in %s; use --platform to set platform values", strings.TrimPrefix(shownName(name), "on "))
+			source := name
+			if name == "-" {
+				source = "stdin"
+			}
+			a.Err.Notef("ignoring the zaentrum block in %s; use --platform to set platform values", source)
 		}
 		g.FromFiles = values.Overlay(g.FromFiles, doc)
 	}

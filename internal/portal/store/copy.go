@@ -70,22 +70,30 @@ func openExisting(ctx context.Context, dsn string) (*sqlStore, error) {
 	if err != nil {
 		return nil, err
 	}
-	p, err := provider(s.db, s.dialect)
-	if err == nil {
-		var current int64
-		sources := p.ListSources()
-		target := sources[len(sources)-1].Version
-		current, err = s.schemaVersion(ctx)
-		if err == nil && (current < oldestCopySchema || current > target) {
-			err = fault.New(fault.Invalid, "database %s has schema version %d, but this release uses %d", s.name, current, target).
-				WithHint("run the copy with the zae release that uses this database")
-		}
-	}
-	if err != nil {
+	if err := s.checkCopyable(ctx); err != nil {
 		_ = s.db.Close()
-		return nil, s.startupError(err)
+		return nil, err
 	}
 	return s, nil
+}
+
+// checkCopyable fails unless Copy can read the database's schema.
+func (s *sqlStore) checkCopyable(ctx context.Context) error {
+	p, err := provider(s.db, s.dialect)
+	if err != nil {
+		return s.startupError(err)
+	}
+	current, err := s.schemaVersion(ctx)
+	if err != nil {
+		return s.startupError(err)
+	}
+	sources := p.ListSources()
+	target := sources[len(sources)-1].Version
+	if current < oldestCopySchema || current > target {
+		return fault.New(fault.Invalid, "database %s has schema version %d, but this release uses %d", s.name, current, target).
+			WithHint("run the copy with the zae release that uses this database")
+	}
+	return nil
 }
 
 func copyRows(ctx context.Context, source, target *sqlStore) (total int, _ error) {

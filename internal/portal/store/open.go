@@ -40,11 +40,8 @@ func Open(ctx context.Context, dsn string) (Store, error) {
 // startupError includes the driver's message, because at startup the user sees the error instead of a log.
 func (s *sqlStore) startupError(err error) error {
 	err = s.classify(err)
-	switch f, ok := errors.AsType[*fault.Fault](err); {
-	case ok && f.Code == fault.Database:
+	if f, ok := errors.AsType[*fault.Fault](err); ok && f.Code == fault.Database {
 		return fault.New(fault.Database, "database %s: %s", s.name, Cause(err)).WithHint("%s", f.Hint).WithCause(err)
-	case ok && strings.Contains(f.Message, s.name):
-		return err
 	}
 	return fmt.Errorf("database %s: %w", s.name, err)
 }
