@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/base/netguard"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -97,7 +98,7 @@ func SafeScheme(u *url.URL) bool {
 // loopback reports whether host is a loopback address or a localhost name (RFC 6761).
 func loopback(host string) bool {
 	host = strings.ToLower(strings.TrimSuffix(host, "."))
-	if host == "localhost" || underLocalhost(host) {
+	if netguard.IsLocalhost(host) {
 		return true
 	}
 	address, err := netip.ParseAddr(host)

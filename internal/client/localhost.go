@@ -7,27 +7,24 @@ import (
 	"net/url"
 	"strings"
 
+	"zaentrum.io/zae/internal/base/netguard"
 	"zaentrum.io/zae/internal/fault"
 )
 
-func underLocalhost(host string) bool {
-	return strings.HasSuffix(strings.ToLower(strings.TrimSuffix(host, ".")), ".localhost")
-}
-
 // proxy exempts the names under localhost, which net/http would send to a proxy.
 func proxy(r *http.Request) (*url.URL, error) {
-	if underLocalhost(r.URL.Hostname()) {
+	if netguard.IsLocalhost(r.URL.Hostname()) {
 		return nil, nil //nolint:nilnil // nil means no proxy
 	}
 	return http.ProxyFromEnvironment(r)
 }
 
-// dial connects to loopback for a name under localhost, as browsers do. SafeScheme relies on that: DNS could return any
+// dial connects to loopback for a localhost name, as browsers do. SafeScheme relies on that: DNS could return any
 // address.
 func dial(ctx context.Context, network, address string) (net.Conn, error) {
 	var dialer net.Dialer
 	host, port, _ := net.SplitHostPort(address) // net/http always adds a port
-	if !underLocalhost(host) {
+	if !netguard.IsLocalhost(host) {
 		return dialer.DialContext(ctx, network, address)
 	}
 	conn, err := dialer.DialContext(ctx, network, "127.0.0.1:"+port)

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/validation"
+
+	"zaentrum.io/zae/internal/base/netguard"
 )
 
 // The addresses on each isolated addon's host that sign a browser in and out.
@@ -34,7 +36,7 @@ func (a *Apps) SetURL(raw string) error {
 		return errors.New("must look like https://apps.example.org")
 	}
 	// Browsers accept the session cookie only in a secure context.
-	local := u.Scheme == "http" && strings.HasSuffix("."+u.Hostname(), ".localhost")
+	local := u.Scheme == "http" && netguard.IsLocalhost(u.Hostname())
 	if u.Scheme != "https" && !local {
 		return errors.New("must use https, unless the domain is under localhost")
 	}

@@ -13,6 +13,7 @@ import (
 	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/addon/wrap"
+	"zaentrum.io/zae/internal/base/netguard"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/fault"
@@ -111,7 +112,7 @@ func addressOnServer(ctx context.Context, a *cmdutil.App, name string) string {
 		return ""
 	}
 	apps := route.Apps{Scheme: "https", Domain: server.Doc.AppsDomain}
-	isLocal := strings.HasSuffix("."+route.Hostname(apps.Domain), ".localhost") // no other domain may use HTTP
+	isLocal := netguard.IsLocalhost(route.Hostname(apps.Domain)) // no other domain may use HTTP
 	if isLocal && strings.HasPrefix(instance.String(), "http:") {
 		apps.Scheme = "http"
 	}

@@ -11,6 +11,7 @@ import (
 	networkingv1 "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 
+	"zaentrum.io/zae/internal/base/netguard"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/values"
 )
@@ -49,7 +50,7 @@ func parseDomain(typed string) (domain, error) {
 
 func (d domain) local() bool {
 	name, _, _ := strings.Cut(string(d), ":")
-	return strings.HasSuffix("."+name, ".localhost")
+	return netguard.IsLocalhost(name)
 }
 
 func (d domain) url(label string) string {

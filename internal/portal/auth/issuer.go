@@ -17,6 +17,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/base/netguard"
 	"zaentrum.io/zae/internal/portal/memo"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/telemetry/trace"
@@ -299,7 +300,7 @@ func InsecureURL(address string) bool {
 		return false
 	}
 	host := strings.ToLower(strings.TrimSuffix(u.Hostname(), "."))
-	if host == "localhost" || strings.HasSuffix(host, ".localhost") {
+	if netguard.IsLocalhost(host) {
 		return false
 	}
 	addr, err := netip.ParseAddr(host)
