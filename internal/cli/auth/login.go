@@ -149,7 +149,7 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 		}
 	}
 	tested.print(a)
-	a.SaveContext(ctx, i)
+	a.SaveContext(ctx, i, "")
 	return a.Print(o.output, doc, ui.NonEmpty(doc.User), func() {})
 }
 

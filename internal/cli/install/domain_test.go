@@ -3,12 +3,17 @@ package install
 import (
 	"context"
 	"fmt"
+	"io"
 	"net"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/configfile"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/kube/apply/object"
 )
 
@@ -97,6 +102,33 @@ func TestPreflight_RequestedCertificates(t *testing.T) {
 		p.certificates.print(p.app.Err)
 		if err != nil || p.failures != tc.failures || !strings.Contains(out.String(), tc.want) {
 			t.Errorf("%+v: got %v:\n%s", tc, err, out)
+		}
+	}
+}
+
+func TestDomain_CurrentContextFollowsTheServer(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	a := &cmdutil.App{Err: &ui.Printer{Writer: io.Discard, Redactor: new(ui.Redactor)}}
+	a.Process.ConfigDir = func() (string, error) { return dir, nil }
+	for _, step := range []struct{ previous, url, want string }{
+		{"", "https://a.test", "a.test"},
+		{"", "https://b.test", "a.test"},
+		{"https://b.test", "https://c.test", "a.test"},
+		{"https://a.test", "https://d.test", "d.test"},
+		{"https://d.test", "https://a.test", "a.test"},
+	} {
+		server, err := client.ParseInstance(step.url)
+		if err != nil {
+			t.Fatal(err)
+		}
+		a.SaveContext(t.Context(), server, step.previous)
+		config, err := a.Config()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := config.Get(configfile.KeyContext); got != step.want {
+			t.Errorf("after a move from %q to %s, the current context is %q, want %q", step.previous, step.url, got, step.want)
 		}
 	}
 }

@@ -182,7 +182,7 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 // finish waits for the applied release, and prints what the user needs to sign in.
 func (in *installation) finish(ctx context.Context, a *cmdutil.App, o *installOptions, plan installPlan, result string) error {
 	if server, err := client.ParseInstance(text(in.spec.Values, "url")); err == nil && o.domain != "" {
-		a.MoveContext(ctx, text(in.Stored.Values, "url"), server) // zae login then needs no URL
+		a.SaveContext(ctx, server, text(in.Stored.Values, "url")) // zae login then needs no URL
 	}
 	if o.wait {
 		if err := in.awaitReady(ctx, a, o.timeout); err != nil {
