@@ -37,7 +37,8 @@ func (ch *change) awaitAtomic(ctx context.Context) error {
 		return nil
 	}
 	hint := "to roll back now: zae addon rollback " + ch.name + "; to end the install without a rollback: zae addon suspend " + ch.name
-	ch.a.Err.Printf("waiting for the atomic install of %s, because a change would end its automatic rollback\n%s\n", ch.name, hint)
+	ch.a.Err.WaitingFor("the atomic install of " + ch.name + ", because a change would end its automatic rollback")
+	ch.a.Err.Printf("%s\n", hint)
 	err := watch.Addon(ctx, ch.a, ch.c, ch.name, ch.flags.timeout, func(got *client.Response[apitype.AddonChart]) (bool, error) {
 		ch.before = &got.Doc
 		return !changeWaits(ch.before), nil

@@ -38,7 +38,7 @@ func (ch *change) waitCertificate(ctx context.Context, doc *apitype.AddonChart) 
 		}
 		if doc.Certificate.Message != printed {
 			printed = doc.Certificate.Message
-			ch.a.Err.Printf("waiting for the certificate: %s\n", printed)
+			ch.a.Err.WaitingFor("the certificate: " + printed)
 		}
 		return false, nil
 	})

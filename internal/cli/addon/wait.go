@@ -163,7 +163,7 @@ func (w *readyWaiter) state() string {
 	}
 	var parts []string
 	for _, c := range watch.Unready(w.last.Components) {
-		parts = append(parts, strings.TrimSpace(fmt.Sprintf("%s (%d/%d ready) %s", c.Name, c.Ready, c.Desired, c.Reason)))
+		parts = append(parts, strings.TrimSpace(fmt.Sprintf("%s (%s ready) %s", c.Name, watch.ReadyCount(c), c.Reason)))
 	}
 	for _, j := range w.last.Jobs {
 		if j.State == v1alpha1.JobFailed || watch.JobActive(j) {

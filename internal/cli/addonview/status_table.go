@@ -249,7 +249,7 @@ func printComponents(a *cmdutil.App, doc *apitype.AddonChart) {
 	var t ui.Table
 	t.Header("COMPONENT", "READY", "REASON")
 	for _, c := range doc.Components {
-		t.Row(c.Name, fmt.Sprintf("%d/%d", c.Ready, c.Desired), c.Reason)
+		t.Row(c.Name, watch.ReadyCount(c), c.Reason)
 	}
 	for _, j := range doc.Jobs {
 		state := ui.Style(ui.Normal, strings.TrimSpace(string(j.State)+" "+a.Since(cmp.Or(j.FinishTime, j.StartTime))))

@@ -22,7 +22,7 @@ func await(ctx context.Context, a *cmdutil.App, timeout time.Duration, hint stri
 
 func printWaiting(a *cmdutil.App, reason string) {
 	a.Err.StatusLine("")
-	a.Err.Printf("waiting for %s\n", reason)
+	a.Err.WaitingFor(reason)
 }
 
 // progress reports the normal steps of an installation in a status line, which the caller clears. Without a terminal, it

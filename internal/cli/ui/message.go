@@ -42,6 +42,11 @@ func (p *Printer) Notef(format string, args ...any) {
 	p.Message(Style(Normal, "note:"), fmt.Sprintf(format, args...))
 }
 
+// WaitingFor prints what a command is waiting for as a Message.
+func (p *Printer) WaitingFor(reason string) {
+	p.Message(Style(Normal, "waiting for"), reason)
+}
+
 // unbreakableParts splits text after each space up to its first command.
 func unbreakableParts(text string) []string {
 	at := commandStart().FindStringIndex(text)

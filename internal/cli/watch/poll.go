@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 )
@@ -29,7 +30,7 @@ func Poll[T any](ctx context.Context, a *cmdutil.App, timeout time.Duration, get
 			case !fault.CodeOf(err).Meaning().Retry:
 				return err
 			case outage == nil || outage.Error() != err.Error():
-				a.Err.Printf("%s %v\n", Timestamp(a.Err, a.Process.Now()), err)
+				a.Err.Message(ui.Style(ui.Normal, Timestamp(a.Err, a.Process.Now())), err.Error())
 			}
 			outage = err
 			if !async.Sleep(ctx, a.Timing.Poll) {

@@ -75,7 +75,7 @@ func (g *Progress) Update(doc *apitype.AddonChart, generation int64) {
 	for _, r := range rows {
 		state := r.Status
 		if g.Printer.Events != nil && r.component != nil {
-			state += r.component.Reason // Status hides the rollout steps, but each one gets an event
+			state += fmt.Sprint(r.component.Ready, r.component.Reason) // Status hides the rollout steps, but each one gets an event
 		}
 		if g.shown[r.Subject] == state {
 			continue
@@ -112,13 +112,14 @@ func (g *Progress) lines(rows []Row) []string {
 	return out
 }
 
-// Line prints a line with a timestamp.
+// Line prints a line with a timestamp. On a terminal, a long status wraps.
 func (g *Progress) Line(subject, status string) {
 	if g.Printer.Events != nil {
 		g.Printer.Printf("%s: %s\n", subject, status)
 		return
 	}
-	g.Printer.Printf("%s %-24s %s\n", Timestamp(g.Printer, g.Now()), subject, status)
+	label := fmt.Sprintf("%s %-24s", Timestamp(g.Printer, g.Now()), g.Printer.Sanitize(subject))
+	g.Printer.Message(ui.Style(ui.Normal, label), status)
 }
 
 // Timestamp formats the time of a progress line: the time of day on a terminal, otherwise RFC 3339.
@@ -199,8 +200,13 @@ func ActiveJobs(doc *apitype.AddonChart) int {
 	return n
 }
 
+// ReadyCount formats a component's ready and desired replicas. It does not count the surplus pods of a rolling update.
+func ReadyCount(c v1alpha1.Component) string {
+	return fmt.Sprintf("%d/%d", min(c.Ready, c.Desired), c.Desired)
+}
+
 func componentText(c v1alpha1.Component) string {
-	text := fmt.Sprintf("%d/%d ready", c.Ready, c.Desired)
+	text := ReadyCount(c) + " ready"
 	switch {
 	case c.Reason == "":
 		return text
