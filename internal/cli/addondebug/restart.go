@@ -33,8 +33,8 @@ func newRestart(a *cmdutil.App) *cobra.Command {
 		Use:   "restart NAME [COMPONENT]",
 		Short: "replace an addon's pods with a rollout",
 		Long: `Restart all of an addon's components, or one of them. Pods are replaced according to each
-Deployment's strategy, which by default is a rolling update. A restart creates no revision, and is
-refused while the addon is suspended or has a pending change.`,
+Deployment's strategy; with Recreate, the component is down until its new pods are ready. A restart
+creates no revision, and is refused while the addon is suspended or has a pending change.`,
 		Example: `  zae addon restart example
   zae addon restart example example-worker --wait`,
 		Args: nameAndOptional("COMPONENT"),
