@@ -97,10 +97,9 @@ func SafeScheme(u *url.URL) bool {
 
 // loopback reports whether host is a loopback address or a localhost name (RFC 6761).
 func loopback(host string) bool {
-	host = strings.ToLower(strings.TrimSuffix(host, "."))
 	if netguard.IsLocalhost(host) {
 		return true
 	}
-	address, err := netip.ParseAddr(host)
+	address, err := netip.ParseAddr(strings.TrimSuffix(host, "."))
 	return err == nil && address.Unmap().IsLoopback()
 }

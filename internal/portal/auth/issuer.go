@@ -299,11 +299,11 @@ func InsecureURL(address string) bool {
 	if err != nil || u.Scheme != "http" {
 		return false
 	}
-	host := strings.ToLower(strings.TrimSuffix(u.Hostname(), "."))
+	host := u.Hostname()
 	if netguard.IsLocalhost(host) {
 		return false
 	}
-	addr, err := netip.ParseAddr(host)
+	addr, err := netip.ParseAddr(strings.TrimSuffix(host, "."))
 	return err != nil || !addr.Unmap().IsLoopback()
 }
 
