@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/values/inputs"
@@ -58,8 +59,8 @@ func normalizeRow(row object) {
 
 // normalizeChanges converts plan.changes from strings to objects.
 func normalizeChanges(addon object) bool {
-	plan, _ := addon["plan"].(object)
-	changes, _ := plan["changes"].(object)
+	p, _ := addon["plan"].(object)
+	changes, _ := p["changes"].(object)
 	isString := func(item any) bool {
 		_, ok := item.(string)
 		return ok
@@ -67,7 +68,7 @@ func normalizeChanges(addon object) bool {
 	for _, field := range changes {
 		if list, _ := field.([]any); slices.ContainsFunc(list, isString) {
 			var typed v1alpha1.Changes // decodes both shapes
-			plan["changes"] = &typed
+			p["changes"] = &typed
 			raw, err := json.Marshal(changes)
 			return err == nil && json.Unmarshal(raw, &typed) == nil
 		}
@@ -114,20 +115,20 @@ func normalizeRemoval(body object, r request) bool {
 
 // completePlan adds what the platform's plans lack and the CLI needs to warn about restarts and data loss.
 func completePlan(addon *apitype.AddonChart) {
-	plan := addon.Plan
-	if plan == nil || len(plan.Inputs)+len(plan.Changes.Modified) > 0 {
+	p := addon.Plan
+	if p == nil || len(p.Inputs)+len(p.Changes.Modified) > 0 {
 		return
 	}
 	if addon.Suspended && addon.LastAppliedChart != nil {
 		addon.PlanIncomplete = true // the plan would suggest that a change of values has no effect
-		plan.Warnings = append(plan.Warnings, "the platform lists only added and removed objects and new images; other objects may change too, and new values restart the pods")
+		plan.Warn(p, "the platform lists only added and removed objects and new images; other objects may change too, and new values restart the pods")
 	}
-	schema, _ := inputs.DescribeWithOutline([]byte(plan.ValuesSchema), "") // the plan already reports schema errors
+	schema, _ := inputs.DescribeWithOutline([]byte(p.ValuesSchema), "") // the plan already reports schema errors
 	for _, in := range schema.Inputs() {
 		value, _ := values.Get(addon.Values, strings.Split(in.Path, "."))
 		isEmpty := value == nil || value == ""
 		if in.Generate != "" && isEmpty && !slices.Contains(addon.SecretKeys, in.Path) {
-			plan.Inputs = append(plan.Inputs, v1alpha1.PlanInput{Path: in.Path, State: v1alpha1.InputGenerated})
+			p.Inputs = append(p.Inputs, v1alpha1.PlanInput{Path: in.Path, State: v1alpha1.InputGenerated})
 		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/addon/engine/decorate"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/planview"
@@ -100,7 +101,7 @@ func (c *offlineChart) plan(checked *engine.Checked) *v1alpha1.Plan {
 		w.Ports = slices.DeleteFunc(w.Ports, func(port int32) bool { return slices.Contains(c.derivedNumbers, int64(port)) })
 	}
 	for _, w := range checked.Chart.SchemaWarnings {
-		p.Warnings = append(p.Warnings, "values.schema.json: "+w.String()+": "+w.Fix)
+		plan.Warn(p, "values.schema.json: "+w.String()+": "+w.Fix)
 	}
 	return p
 }
