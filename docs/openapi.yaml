@@ -3545,6 +3545,9 @@ components:
             that the deployed revision has too) or detail (on request). Show an unknown
             place as a note.'
           type: string
+        problem:
+          description: For a guardrail's warning, the message without the rule's ID.
+          type: string
         subject:
           description: Subject is an object, an operator, an addon or the path of
             a setting.
@@ -3692,6 +3695,9 @@ components:
         path:
           description: The path of the value. Empty for an error about the whole document.
           type: string
+        patternMismatch:
+          description: Whether the value does not match the schema's pattern.
+          type: boolean
         withheld:
           description: Whether a template failed, and its own message is withheld
             because it may contain values.
