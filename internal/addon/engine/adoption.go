@@ -55,8 +55,10 @@ func hasForeignHook(obs *apply.Observation) bool {
 
 // adoptionWarnings returns the warnings for a value of the adoption annotation.
 func adoptionWarnings(value string, obs *apply.Observation) []string {
+	if value == "" {
+		return nil
+	}
 	switch origin := parseAdopt(value); {
-	case value == "":
 	case origin == object.Origin{}:
 		return []string{fmt.Sprintf("the annotation %s is ignored: its value must be %s or %sRELEASE",
 			v1alpha1.AnnotationAdopt, v1alpha1.AdoptRestored, v1alpha1.AdoptHelmPrefix)}

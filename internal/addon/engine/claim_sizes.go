@@ -23,7 +23,9 @@ func (c *Checked) keepClaimSizes(owned manifest.Set, r Request) (kept []string) 
 		rendered, valid := claimSize(o)
 		deployed, _ := claimSize(live)
 		claim := o.ID().Name + "=" + rendered.String()
-		if allowed := r.Reverts || slices.Contains(r.KeptClaims, claim); !allowed || !found || !valid || deployed.Cmp(rendered) <= 0 {
+		allowed := r.Reverts || slices.Contains(r.KeptClaims, claim)
+		shrinks := found && valid && deployed.Cmp(rendered) > 0
+		if !allowed || !shrinks {
 			continue
 		}
 		// The rendered objects and the warnings are shared with the render cache.

@@ -21,8 +21,12 @@ func (c *Checked) Version() *compare.Version {
 		return nil
 	}
 	v := VersionOf(c.Chart)
-	v.OtherTag, v.Unsupported = c.otherTag, c.unsupported
-	v.States, v.Values, v.Generated, v.Objects = c.Inputs, c.spec, c.generated, c.rendered
+	v.OtherTag = c.otherTag
+	v.Unsupported = c.unsupported
+	v.States = c.Inputs
+	v.Values = c.spec
+	v.Generated = c.generated
+	v.Objects = c.rendered
 	v.SetPaths = c.setPaths
 	v.Warnings = slices.DeleteFunc(slices.Concat(c.Findings, c.Notices), isRefusal)
 	if c.Route != nil {

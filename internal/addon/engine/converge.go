@@ -59,10 +59,13 @@ func (e *Engine) apply(ctx context.Context, owner apply.Owner, out *Converged) (
 	end := e.step(ctx, StepApply)
 	out.Report, err = e.Cluster.Apply(ctx, owner, out.Changeset)
 	end(err)
-	if err == nil && len(out.Report.Refused) == 0 {
+	if err != nil {
+		return err
+	}
+	if len(out.Report.Refused) == 0 {
 		out.Live = out.Report.Live
 	}
-	return err
+	return nil
 }
 
 // prune deletes obsolete workloads and Services at once, and other objects only when the revision is healthy. Until
@@ -74,13 +77,14 @@ func (e *Engine) prune(ctx context.Context, r Request, owner apply.Owner, out *C
 	end := e.step(ctx, StepPrune)
 	defer func() { end(err) }()
 	for _, o := range e.Cluster.Obsolete(owner, desired, out.Observed) {
+		prunedAtOnce := object.IsDeployment(o) || object.IsJob(o) || object.Is(o, "", "Service")
 		switch id := o.ID(); {
 		case r.reasonToKeep(out.Plan, o) != "":
 			if err := e.Cluster.Keep(ctx, owner, o); err != nil {
 				return err
 			}
 			out.Kept = append(out.Kept, id)
-		case !accepted && !object.IsDeployment(o) && !object.IsJob(o) && !object.Is(o, "", "Service"):
+		case !accepted && !prunedAtOnce:
 			out.PendingPrune = append(out.PendingPrune, id)
 		}
 	}

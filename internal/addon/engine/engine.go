@@ -219,7 +219,8 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	routeFacts := r.routeFacts(platform)
 	if r.Route.Isolated() {
 		apps := cmp.Or(r.Apps, route.ExampleApps(routeFacts.PortalHost, r.Namespace)) // without a domain, the plan is blocked
-		if platform = apps.Isolate(platform, r.Name); r.Route.HasOIDC() {
+		platform = apps.Isolate(platform, r.Name)
+		if r.Route.HasOIDC() {
 			apps.AddOIDC(platform, r.Name)
 		}
 	}
@@ -239,13 +240,43 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	if refused := r.refuseShared(c, routeFacts); refused != nil {
 		return refused, nil
 	}
-	out := &Checked{
-		Chart: c, Stale: archive.Stale, ValuesErrors: slices.Clone(r.FromErrors), PartOf: stringAt(platform, "partOf"),
-	}
 	generated, err := e.generated(ctx, r, c.Inputs)
 	if err != nil {
 		return nil, err
 	}
+	result, retryable, err := e.renderStep(ctx, r, archive, generated, platform)
+	if err != nil {
+		return nil, err
+	}
+	if err := e.dropFixedUser(ctx, r.Namespace, c.Facts.Annotations, result.Objects); err != nil {
+		return nil, err
+	}
+
+	out := &Checked{
+		Chart:       c,
+		Stale:       archive.Stale,
+		Retryable:   retryable,
+		PartOf:      stringAt(platform, "partOf"),
+		Warnings:    signatureWarnings(r.Chart, archive, c.Facts.Version),
+		generated:   generated,
+		unsupported: len(versionWarnings) > 0,
+	}
+	out.addRequest(r)
+	out.addRender(result, versionWarnings)
+	out.setRoutes(routeFacts, r.KeptRoute)
+	out.Warnings = append(out.Warnings, out.signInWarnings(r)...)
+
+	facts := Facts(r.Name, r.Namespace, c, out.Objects, platform, len(out.ValuesErrors) == 0)
+	facts.Route = routeFacts
+	facts.Route.New = !r.Established
+	out.Findings = e.AllowRules.Apply(guard.Check(facts))
+	out.Notices = guard.Notices(facts)
+	out.checkPrimary(r.Name)
+	return out, nil
+}
+
+// renderStep renders the chart. A render that exceeds a limit becomes a values error, which may be retryable.
+func (e *Engine) renderStep(ctx context.Context, r Request, archive *chart.Archive, generated map[string]string, platform map[string]any) (_ *worker.Result, retryable bool, _ error) {
 	end := e.step(ctx, StepRender)
 	result, err := e.renderWithKeys(ctx, r, archive, worker.Job{
 		Name: r.Name, Namespace: r.Namespace, Spec: r.Spec, From: r.From, Generated: generated, Platform: platform,
@@ -254,50 +285,48 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 		Taint:        true,
 	})
 	end(err)
-	var over *worker.Overrun
-	switch {
-	case errors.As(err, &over):
-		out.Retryable = over.Retryable
-		result = &worker.Result{ValuesErrors: values.Errors{{Message: "rendering the chart was stopped: " + over.Message}}}
-	case err != nil:
-		return nil, err
+	if over, ok := errors.AsType[*worker.Overrun](err); ok {
+		stopped := values.Error{Message: "rendering the chart was stopped: " + over.Message}
+		return &worker.Result{ValuesErrors: values.Errors{stopped}}, over.Retryable, nil
 	}
-	if err := e.dropFixedUser(ctx, r.Namespace, c.Facts.Annotations, result.Objects); err != nil {
-		return nil, err
+	return result, false, err
+}
+
+// addRequest records the parts of the request that the plan and the comparison need.
+func (c *Checked) addRequest(r Request) {
+	c.ValuesErrors = slices.Clone(r.FromErrors)
+	c.spec = r.Spec
+	c.setPaths = r.setPaths()
+	repositoryInput, _ := plan.ImageInputs(c.Chart.Facts.Annotations)
+	lookup := values.Layers{Spec: r.Spec, From: r.From}.Lookup()
+	repository, _ := lookup(strings.Split(repositoryInput, "."))
+	c.imageRepository, _ = repository.(string)
+	if registry.IsOtherVersion(r.Chart, c.Chart.Facts.Version) {
+		c.otherTag = r.Chart.Version
 	}
-	out.Checksum, out.Inputs, out.Taint = result.Checksum, result.Inputs, result.Taint
-	out.Random = result.Random
-	out.LeakedInputs = result.LeakedInputs
-	out.setPaths = r.setPaths()
-	out.Nondeterministic = len(result.Warnings) > 0
-	out.Warnings = signatureWarnings(r.Chart, archive, c.Facts.Version)
-	out.Warnings = slices.Concat(out.Warnings, variationWarnings(result), result.Leaks, result.Notes.Strings(), c.Notes, versionWarnings, misspellings(c))
-	if out.Taint != nil && out.Taint.Omitted > 0 {
-		out.Warnings = append(out.Warnings, fmt.Sprintf("too many rendered strings derive from secrets; %d of them cannot be redacted", out.Taint.Omitted))
-	}
-	out.ValuesErrors = append(out.ValuesErrors, result.ValuesErrors...)
-	if len(out.ValuesErrors) == 0 {
-		out.Objects, out.rendered = result.Objects, result.Objects
-	}
-	out.spec, out.generated, out.unsupported = r.Spec, generated, len(versionWarnings) > 0
-	repositoryInput, _ := plan.ImageInputs(c.Facts.Annotations)
-	repository, _ := values.Layers{Spec: r.Spec, From: r.From}.Lookup()(strings.Split(repositoryInput, "."))
-	out.imageRepository, _ = repository.(string)
-	if registry.IsOtherVersion(r.Chart, c.Facts.Version) {
-		out.otherTag = r.Chart.Version
-	}
-	out.ValuesErrors = out.ValuesErrors.Sorted()
-	facts := Facts(r.Name, r.Namespace, c, out.Objects, platform, len(out.ValuesErrors) == 0)
-	facts.Route = routeFacts
-	facts.Route.New = !r.Established
 	if !r.Established { // a restore replaces the kept data
-		out.keptRevision = r.KeptRevision
+		c.keptRevision = r.KeptRevision
 	}
-	out.setRoutes(routeFacts, r.KeptRoute)
-	out.Warnings = append(out.Warnings, out.signInWarnings(r)...)
-	out.Findings, out.Notices = e.AllowRules.Apply(guard.Check(facts)), guard.Notices(facts)
-	out.checkPrimary(r.Name)
-	return out, nil
+}
+
+// addRender records the result of the render, with its warnings and the chart's.
+func (c *Checked) addRender(result *worker.Result, versionWarnings []string) {
+	c.Checksum = result.Checksum
+	c.Inputs = result.Inputs
+	c.Taint = result.Taint
+	c.Random = result.Random
+	c.LeakedInputs = result.LeakedInputs
+	c.Nondeterministic = len(result.Warnings) > 0
+	c.ValuesErrors = append(c.ValuesErrors, result.ValuesErrors...).Sorted()
+	if len(c.ValuesErrors) == 0 {
+		c.Objects = result.Objects
+		c.rendered = result.Objects
+	}
+	c.Warnings = slices.Concat(c.Warnings, variationWarnings(result), result.Leaks, result.Notes.Strings(),
+		c.Chart.Notes, versionWarnings, misspellings(c.Chart))
+	if c.Taint != nil && c.Taint.Omitted > 0 {
+		c.Warnings = append(c.Warnings, fmt.Sprintf("too many rendered strings derive from secrets; %d of them cannot be redacted", c.Taint.Omitted))
+	}
 }
 
 // inspectError converts a worker.Overrun into a fault and returns other errors unchanged.

@@ -21,7 +21,10 @@ func (r Request) predates(version int32, a *chart.Archive) bool {
 
 // isDeployed reports whether the addon already runs this archive. One that adopts its workloads has no recorded archive.
 func (r Request) isDeployed(a *chart.Archive) bool {
-	return slices.Contains(r.Deployed, a.Digest) || len(r.Deployed) == 0 && len(r.Workloads)+len(r.Jobs) > 0
+	if len(r.Deployed) == 0 {
+		return len(r.Workloads)+len(r.Jobs) > 0
+	}
+	return slices.Contains(r.Deployed, a.Digest)
 }
 
 // inspect loads the chart's metadata and inputs, and checks its kubeVersion.

@@ -40,7 +40,7 @@ func without(set manifest.Set, ids []manifest.ID) manifest.Set {
 
 func withoutRefs(refs []v1alpha1.ObjectRef, ids []manifest.ID) []v1alpha1.ObjectRef {
 	return slices.DeleteFunc(refs, func(r v1alpha1.ObjectRef) bool {
-		return slices.ContainsFunc(ids, func(id manifest.ID) bool { return id.Kind == r.Kind && id.Name == r.Name })
+		return slices.ContainsFunc(ids, func(id manifest.ID) bool { return plan.Ref(id) == r })
 	})
 }
 
@@ -59,12 +59,12 @@ func (c *Converged) currentRuns(r Request, owner apply.Owner) []v1alpha1.JobRun 
 	if c.Blocked() || len(c.Report.Refused) > 0 || len(r.Jobs) == 0 {
 		return r.Jobs
 	}
-	marks := c.Decoration(owner)
-	wanted := map[string]bool{}
+	decoration := c.Decoration(owner)
+	desired := map[string]bool{}
 	for _, o := range c.Objects {
 		if o.ID().Kind == "Job" {
-			wanted[decorate.RunID(o, marks)] = true
+			desired[decorate.RunID(o, decoration)] = true
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(r.Jobs), func(j v1alpha1.JobRun) bool { return !wanted[j.Run] })
+	return slices.DeleteFunc(slices.Clone(r.Jobs), func(j v1alpha1.JobRun) bool { return !desired[j.Run] })
 }

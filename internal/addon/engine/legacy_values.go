@@ -26,21 +26,32 @@ func (e *Engine) render(ctx context.Context, r Request, archive *chart.Archive, 
 		}
 	}
 	current, err := e.Worker.Render(ctx, archive, job)
+	if err != nil {
+		return nil, err
+	}
 	for _, key := range []string{"vpn", "url"} {
-		if err == nil && forbidsKey(current.ValuesErrors, key) {
-			job.Platform = maps.Clone(job.Platform)
-			delete(job.Platform, key)
-			current, err = e.Worker.Render(ctx, archive, job)
+		if !forbidsKey(current.ValuesErrors, key) {
+			continue
+		}
+		job.Platform = maps.Clone(job.Platform)
+		delete(job.Platform, key)
+		current, err = e.Worker.Render(ctx, archive, job)
+		if err != nil {
+			return nil, err
 		}
 	}
-	if err != nil || len(current.ValuesErrors) > 0 || !r.deployedWith(current.LegacyChecksum, current.Objects) {
-		return current, err
+	if len(current.ValuesErrors) > 0 || !r.deployedWith(current.LegacyChecksum, current.Objects) {
+		return current, nil
 	}
 	sameMeaning := stringAt(job.Platform, "vpn", "proxy") == "" && job.Platform["issuer"] == job.LegacyPlatform["issuer"]
 	job.Platform = job.LegacyPlatform
 	legacy, err := e.Worker.Render(ctx, archive, job)
-	if err != nil || len(legacy.ValuesErrors) == 0 && (sameMeaning || reflect.DeepEqual(legacy.Objects, current.Objects)) {
-		return legacy, err
+	if err != nil {
+		return nil, err
+	}
+	equivalent := sameMeaning || reflect.DeepEqual(legacy.Objects, current.Objects)
+	if equivalent && len(legacy.ValuesErrors) == 0 {
+		return legacy, nil
 	}
 	return current, nil
 }
@@ -53,6 +64,9 @@ func forbidsKey(valuesErrors values.Errors, key string) bool {
 
 // deployedWith reports whether a live workload, or the recorded run of a rendered Job, has the values checksum.
 func (r Request) deployedWith(checksum string, rendered manifest.Set) bool {
+	if checksum == "" {
+		return false
+	}
 	hasChecksum := func(o manifest.Object) bool {
 		return stringAt(o.Tree, "spec", "template", "metadata", "annotations", v1alpha1.AnnotationValuesChecksum) == checksum
 	}
@@ -64,5 +78,5 @@ func (r Request) deployedWith(checksum string, rendered manifest.Set) bool {
 		return slices.ContainsFunc(r.Jobs, func(j v1alpha1.JobRun) bool { return j.Run == run })
 	}
 	recorded := Request{Jobs: r.Jobs} // a pending rerun is not part of a recorded run
-	return checksum != "" && (slices.ContainsFunc(r.Workloads, hasChecksum) || slices.ContainsFunc(recorded.withRestarts(rendered, nil), hasRun))
+	return slices.ContainsFunc(r.Workloads, hasChecksum) || slices.ContainsFunc(recorded.withRestarts(rendered, nil), hasRun)
 }

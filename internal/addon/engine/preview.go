@@ -60,12 +60,12 @@ func Decoration(owner apply.Owner, partOf, checksum string) decorate.Options {
 
 // Decoration returns the decoration for the checked objects.
 func (c *Checked) Decoration(owner apply.Owner) decorate.Options {
-	marks := Decoration(owner, c.PartOf, c.Checksum)
+	decoration := Decoration(owner, c.PartOf, c.Checksum)
 	if c.Route != nil && c.Route.Isolated() {
 		// Every isolated addon admits the proxy and trusts its headers, so the proxy must reach only this addon's pods.
-		marks.PinnedService = c.Chart.Facts.Annotations[v1alpha1.ChartAnnotationPrimary]
+		decoration.PinnedService = c.primary()
 	}
-	return marks
+	return decoration
 }
 
 // Preview computes the plan with dry runs, which are cached while nothing changes. It writes nothing.
@@ -115,27 +115,24 @@ type observer func(context.Context, apply.Owner, []manifest.ID) (*apply.Observat
 // plan compares a checked chart with the cluster.
 func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked Checked, observe observer, reuse reusable) (_ *Previewed, err error) {
 	out := &Previewed{Checked: &checked}
-	marks := checked.Decoration(owner)
+	decoration := checked.Decoration(owner)
 	checked.Objects = r.withRestarts(checked.Objects, nil)
 	// Finished Jobs need no live lookup: they are either cached, or deleted and not to be recreated.
-	ids := without(checked.Objects, skippedJobs(checked.Objects, marks, r.Jobs, nil)).IDs()
+	ids := without(checked.Objects, skippedJobs(checked.Objects, decoration, r.Jobs, nil)).IDs()
 	end := e.step(ctx, StepObserve)
-	out.Observed, err = observe(ctx, owner, ids)
-	if err == nil && owner.Adopt.HelmRelease != "" && hasForeignHook(out.Observed) {
-		if owner.Hooks, err = e.Cluster.HelmHooks(ctx, owner.Namespace, owner.Adopt.HelmRelease); err == nil {
-			out.Observed, err = observe(ctx, owner, ids)
-		}
-	}
+	out.Observed, err = e.observeWithHooks(ctx, &owner, ids, observe)
 	end(err)
 	if err != nil {
 		return nil, err
 	}
 	checked.Objects = r.withRestarts(checked.Objects, out.Observed.Owned)
-	out.SkippedJobs = skippedJobs(checked.Objects, marks, r.Jobs, out.Observed.Owned)
-	if n := len(out.Observed.Foreign); n > 0 && n == len(out.Observed.ForeignTerminating) && !checked.Blocked() {
-		// The only conflicts are objects that are about to be deleted.
+	out.SkippedJobs = skippedJobs(checked.Objects, decoration, r.Jobs, out.Observed.Owned)
+	foreign := len(out.Observed.Foreign)
+	allForeignTerminating := foreign > 0 && foreign == len(out.Observed.ForeignTerminating)
+	if allForeignTerminating && !checked.Blocked() {
 		return nil, &Waiting{Reason: fmt.Sprintf("waiting for the previous %s to be deleted", out.Observed.ForeignTerminating[0]), After: deletionPollInterval}
 	}
+
 	checked.Findings = slices.Concat(checked.Findings, checkOwnership(owner, out.Observed))
 	if checked.Objects != nil {
 		checked.Warnings = slices.Concat(adoptionWarnings(r.Adopt, out.Observed), unusedKeptWarnings(out.Observed), checked.Warnings)
@@ -151,7 +148,8 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 		setForeignOwners(out.Plan, out.Observed.ForeignOwners)
 		return out, nil
 	}
-	out.Desired = decorate.Objects(without(checked.Objects, out.SkippedJobs), marks)
+
+	out.Desired = decorate.Objects(without(checked.Objects, out.SkippedJobs), decoration)
 	conflicts, err := e.checkTraffic(ctx, owner, out.Desired, out.Observed, reuse)
 	if err != nil {
 		return nil, err
@@ -162,6 +160,7 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 		out.Desired = nil
 		return out, nil
 	}
+
 	end = e.step(ctx, StepDryRun)
 	out.Changeset, err = e.Cluster.DryRun(ctx, owner, out.Desired, out.Observed, reuse.results)
 	end(err)
@@ -177,6 +176,23 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 	return out, nil
 }
 
+// observeWithHooks reads the live objects. If the addon adopts a Helm release and one of them is a hook, it sets
+// owner.Hooks and reads them again.
+func (e *Engine) observeWithHooks(ctx context.Context, owner *apply.Owner, ids []manifest.ID, observe observer) (*apply.Observation, error) {
+	observed, err := observe(ctx, *owner, ids)
+	if err != nil {
+		return nil, err
+	}
+	if owner.Adopt.HelmRelease == "" || !hasForeignHook(observed) {
+		return observed, nil
+	}
+	owner.Hooks, err = e.Cluster.HelmHooks(ctx, owner.Namespace, owner.Adopt.HelmRelease)
+	if err != nil {
+		return nil, err
+	}
+	return observe(ctx, *owner, ids)
+}
+
 func setForeignOwners(p *v1alpha1.Plan, owners map[manifest.ID]string) {
 	byRef := map[v1alpha1.ObjectRef]string{}
 	for id, owner := range owners {
@@ -190,8 +206,10 @@ func (c *Checked) Plan(owned manifest.Set) *v1alpha1.Plan {
 	p := plan.Compute(plan.Input{
 		Chart: c.Chart.Facts, Schema: string(inputs.WithoutSecretDefaults(c.Chart.Schema)), ValuesErrors: c.ValuesErrors, Desired: c.Objects, Owned: owned,
 	})
-	p.Inputs, p.ValuesOutline = c.Inputs, c.Chart.ValuesOutline
-	p.Route, p.SuggestedRoute = c.Route, c.SuggestedRoute
+	p.Inputs = c.Inputs
+	p.ValuesOutline = c.Chart.ValuesOutline
+	p.Route = c.Route
+	p.SuggestedRoute = c.SuggestedRoute
 	p.AppImage = plan.AppImage(p, c.imageRepository)
 	c.addReplacedKeys(p)
 	c.addUnreachable(p)
@@ -203,7 +221,7 @@ func changes(r *apply.Changeset) []plan.Change {
 	var out []plan.Change
 	for _, ch := range r.Changes {
 		out = append(out, plan.Change{
-			Ref:    v1alpha1.ObjectRef{Kind: ch.ID.Kind, Name: ch.ID.Name},
+			Ref:    plan.Ref(ch.ID),
 			Fields: ch.Fields, Rerun: ch.Rerun, Terminating: ch.Terminating, Unknown: ch.Unknown, Refused: ch.Refused,
 		})
 	}
@@ -225,18 +243,18 @@ func setFindings(p *v1alpha1.Plan, c *Checked) {
 	plan.AddImageWarnings(p)
 	plan.Warn(p, c.Warnings...)
 	p.Findings = nil
-	for _, list := range [][]guard.Finding{c.Findings, c.Notices} {
-		for _, f := range list {
-			object, level := v1alpha1.ObjectRef{Kind: f.Kind, Name: f.Name}, v1alpha1.FindingWarns
-			detail := v1alpha1.PlanDetail{List: v1alpha1.PlanWarnings, ID: v1alpha1.DetailGuardrail, Rule: f.Rule, Object: object, Text: f.Message}
-			if isRefusal(f) {
-				level, detail.List = v1alpha1.FindingRefuses, v1alpha1.PlanViolations
-			}
-			isEffect := c.unreachable && c.isAboutPrimarySelector(f)
-			if !isEffect {
-				plan.Add(p, f.String(), detail)
-			}
-			p.Findings = append(p.Findings, v1alpha1.Finding{ID: f.Rule, Level: level, Object: object, Path: f.Path, Title: ruleTitles()[f.Rule]})
+	for _, f := range slices.Concat(c.Findings, c.Notices) {
+		object := v1alpha1.ObjectRef{Kind: f.Kind, Name: f.Name}
+		level := v1alpha1.FindingWarns
+		detail := v1alpha1.PlanDetail{List: v1alpha1.PlanWarnings, ID: v1alpha1.DetailGuardrail, Rule: f.Rule, Object: object, Text: f.Message}
+		if isRefusal(f) {
+			level = v1alpha1.FindingRefuses
+			detail.List = v1alpha1.PlanViolations
 		}
+		isEffect := c.unreachable && c.isAboutPrimarySelector(f)
+		if !isEffect {
+			plan.Add(p, f.String(), detail)
+		}
+		p.Findings = append(p.Findings, v1alpha1.Finding{ID: f.Rule, Level: level, Object: object, Path: f.Path, Title: ruleTitles()[f.Rule]})
 	}
 }

@@ -96,13 +96,15 @@ func manifestError(addon string, annotations map[string]string) string {
 	if len(annotations[v1alpha1.ChartAnnotationManifest]) > worker.MaxManifestBytes {
 		return fmt.Sprintf("it is larger than %d KiB; serve the manifest instead", worker.MaxManifestBytes>>10)
 	}
-	if _, declared := annotations[v1alpha1.ChartAnnotationManifest]; declared {
-		switch m, err := appmanifest.Declared(addon, annotations); {
-		case err != nil:
-			return fault.From(err).Message
-		case m.Service != addon:
-			return "service must be the addon's name, " + addon + "; omit it"
-		}
+	if _, declared := annotations[v1alpha1.ChartAnnotationManifest]; !declared {
+		return ""
+	}
+	m, err := appmanifest.Declared(addon, annotations)
+	if err != nil {
+		return fault.From(err).Message
+	}
+	if m.Service != addon {
+		return "service must be the addon's name, " + addon + "; omit it"
 	}
 	return ""
 }

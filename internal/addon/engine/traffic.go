@@ -67,28 +67,33 @@ func (e *Engine) neighbors(ctx context.Context, owner apply.Owner, live manifest
 	if err != nil {
 		return near, err
 	}
-	own, missingOwners := idSet(live), map[manifest.ID]bool{}
+	own := idSet(live)
+	missingOwners := map[manifest.ID]bool{}
 	for _, p := range pods {
 		missingOwners[p.Owner] = true
 	}
 	for _, o := range others {
-		switch {
-		case own[o.ID]: // about to be adopted
-		case o.Kind == "Service":
+		if own[o.ID] { // about to be adopted
+			continue
+		}
+		// A restore fills a PVC before the addon takes it. No chart can set this label.
+		isBackupJob := o.Labels[v1alpha1.LabelBackupTask] != ""
+		if o.Kind == "Service" {
 			near.Services = append(near.Services, o.Neighbor)
-		case o.Labels[v1alpha1.LabelBackupTask] != "": // a restore fills a PVC before the addon takes it; no chart can set this label
-		default:
+		} else if !isBackupJob {
 			delete(missingOwners, o.ID)
 			near.Workloads = append(near.Workloads, o.Neighbor)
 		}
 	}
 	for _, p := range pods {
-		if own[p.Owner] || missingOwners[p.Owner] && awaitsCollection(p) {
+		isGarbage := missingOwners[p.Owner] && awaitsCollection(p)
+		if own[p.Owner] || isGarbage {
 			continue
 		}
 		n := guard.Neighbor{Kind: p.Owner.Kind, Name: p.Owner.Name, Labels: p.Labels}
 		if n.Kind == "" {
-			n.Kind, n.Name = "Pod", p.Name
+			n.Kind = "Pod"
+			n.Name = p.Name
 		}
 		near.Workloads = append(near.Workloads, n)
 	}

@@ -35,11 +35,15 @@ func AppImage(p *v1alpha1.Plan, repository string) string {
 	}
 	standard, _ := chartDefault(p, repositoryInput)
 	repository, _, _ = imageref.Parse(cmp.Or(repository, standard))
+	if repository == "" {
+		return ""
+	}
 	for _, w := range p.Workloads {
 		for _, image := range w.Images {
 			// Many charts take the registry from a separate value.
 			rendered, _, _ := imageref.Parse(image)
-			if _, inRegistry, _ := strings.Cut(rendered, "/"); repository != "" && (rendered == repository || inRegistry == repository) {
+			_, inRegistry, _ := strings.Cut(rendered, "/")
+			if rendered == repository || inRegistry == repository {
 				return image
 			}
 		}

@@ -33,7 +33,7 @@ func AddChanges(p *v1alpha1.Plan, changes []Change, desired manifest.Set) {
 		m := v1alpha1.ModifiedObject{Kind: ch.Ref.Kind, Name: ch.Ref.Name, Fields: ch.Fields}
 		LimitFields(&m, MaxFields)
 		p.Changes.Modified = append(p.Changes.Modified, m)
-		recreatesPods := slices.ContainsFunc(desired, func(o manifest.Object) bool { return Ref(o.ID()) == ch.Ref && usesRecreate(o) })
+		recreatesPods := slices.ContainsFunc(desired, func(o manifest.Object) bool { return Ref(o.ID()) == ch.Ref && o.UsesRecreate() })
 		if id, text := effectOf(ch, recreatesPods); id != "" {
 			AddEffect(p, id, ch.Ref, text)
 		}
@@ -58,17 +58,19 @@ func (ch Change) mayChange(image v1alpha1.ImageChange) bool {
 
 // effectOf returns the side effect of a change, if any.
 func effectOf(ch Change, recreatesPods bool) (id, text string) {
+	if ch.Refused {
+		return "", ""
+	}
 	template, others := splitTemplateFields(ch.Fields)
 	switch {
-	case ch.Refused:
 	case ch.Terminating && ch.Rerun:
 		return v1alpha1.DetailRecreated, "runs again: the current Job is being deleted"
 	case ch.Terminating:
 		return v1alpha1.DetailRecreated, "is being deleted and will be recreated"
 	case ch.Rerun && len(template) > 0:
-		return v1alpha1.DetailRerun, "runs again: its pod template changes (" + list(template) + ")"
+		return v1alpha1.DetailRerun, "runs again: its pod template changes (" + shortList(template) + ")"
 	case ch.Rerun && len(others) > 0:
-		return v1alpha1.DetailRerun, "runs again: immutable fields change (" + list(others) + ")"
+		return v1alpha1.DetailRerun, "runs again: immutable fields change (" + shortList(others) + ")"
 	case ch.Rerun:
 		return v1alpha1.DetailRerun, "runs again"
 	case ch.Unknown && ch.Ref.Kind == "Job":
@@ -76,9 +78,9 @@ func effectOf(ch Change, recreatesPods bool) (id, text string) {
 	case ch.Unknown && ch.Ref.Kind == "Deployment":
 		return v1alpha1.DetailNoDryRun, "may roll its pods: the cluster does not support dry runs"
 	case recreatesPods && len(template) > 0:
-		return v1alpha1.DetailRollout, "replaces its pods: " + list(template)
+		return v1alpha1.DetailRollout, "replaces its pods: " + shortList(template)
 	case ch.Ref.Kind == "Deployment" && len(template) > 0:
-		return v1alpha1.DetailRollout, "rolls its pods: " + list(template)
+		return v1alpha1.DetailRollout, "rolls its pods: " + shortList(template)
 	}
 	return "", ""
 }
@@ -98,7 +100,7 @@ func splitTemplateFields(fields []string) (template, others []string) {
 	return template, others
 }
 
-func list(paths []string) string {
+func shortList(paths []string) string {
 	return strings.Join(display.LimitLines(paths, maxEffectFields), ", ")
 }
 

@@ -61,13 +61,15 @@ func legacyValuesError(text string) v1alpha1.PlanDetail {
 	case message == "must not be empty":
 		d.ID = v1alpha1.DetailEmpty
 	case secret != nil:
-		d.ID, d.Object = v1alpha1.DetailSecretNotFound, v1alpha1.ObjectRef{Kind: "Secret", Name: secret[1]}
+		d.ID = v1alpha1.DetailSecretNotFound
+		d.Object = v1alpha1.ObjectRef{Kind: "Secret", Name: secret[1]}
 	case !found && strings.HasPrefix(text, "template error"):
 		return v1alpha1.PlanDetail{ID: v1alpha1.DetailTemplateWithheld}
 	case !found, strings.Contains(path, " "):
 		return d
 	}
-	d.Path, d.Text = path, message
+	d.Path = path
+	d.Text = message
 	return d
 }
 
@@ -84,7 +86,8 @@ func legacyViolations(p *v1alpha1.Plan) []v1alpha1.PlanDetail {
 	remaining := slices.DeleteFunc(slices.Clone(p.Findings), func(f v1alpha1.Finding) bool { return f.Level != v1alpha1.FindingRefuses })
 	for i, text := range p.Violations {
 		if len(remaining) > 0 && strings.HasPrefix(text, subject(remaining[0].Object)+": ") {
-			all[i], remaining = v1alpha1.PlanDetail{ID: v1alpha1.DetailGuardrail, Rule: remaining[0].ID, Object: remaining[0].Object}, remaining[1:]
+			all[i] = v1alpha1.PlanDetail{ID: v1alpha1.DetailGuardrail, Rule: remaining[0].ID, Object: remaining[0].Object}
+			remaining = remaining[1:]
 		} else if o, _, found := legacyObject(text, ": "); found {
 			all[i] = v1alpha1.PlanDetail{ID: v1alpha1.DetailRejected, Object: o}
 		}
@@ -101,10 +104,14 @@ func legacyWarnings(p *v1alpha1.Plan) []v1alpha1.PlanDetail {
 		}
 	}
 	for _, f := range slices.Backward(p.Findings) {
+		if f.Level != v1alpha1.FindingWarns {
+			continue
+		}
 		for i, text := range slices.Backward(p.Warnings) {
 			text, sameObject := strings.CutPrefix(text, subject(f.Object)+": ")
 			text, samePath := strings.CutSuffix(text, " ("+f.Path+")")
-			if f.Level == v1alpha1.FindingWarns && all[i].ID == "" && sameObject && (samePath || f.Path == "") {
+			matches := sameObject && (samePath || f.Path == "")
+			if matches && all[i].ID == "" {
 				all[i] = v1alpha1.PlanDetail{ID: v1alpha1.DetailGuardrail, Rule: f.ID, Object: f.Object, Text: text}
 				break
 			}

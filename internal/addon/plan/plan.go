@@ -93,7 +93,8 @@ func index(set manifest.Set) map[key]manifest.Object {
 
 func changes(desired, owned manifest.Set) v1alpha1.Changes {
 	var c v1alpha1.Changes
-	before, after := index(owned), index(desired)
+	before := index(owned)
+	after := index(desired)
 	seen := map[key]bool{}
 	for _, o := range desired {
 		k := keyOf(o)

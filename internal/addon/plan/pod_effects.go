@@ -16,18 +16,14 @@ func addPodEffects(p *v1alpha1.Plan, changes []Change, desired manifest.Set) {
 		if ref.Kind != "Deployment" || hasNoPods {
 			continue
 		}
-		id, _ := effectOf(changeOf(changes, ref), usesRecreate(o))
-		if id == v1alpha1.DetailRollout && usesRecreate(o) {
+		id, _ := effectOf(changeOf(changes, ref), o.UsesRecreate())
+		if id == v1alpha1.DetailRollout && o.UsesRecreate() {
 			AddEffect(p, v1alpha1.DetailPodsStopped, ref, "stops until its new pods are ready (strategy Recreate)")
 		}
 		if sources := changedEnvSources(o, changes); id == "" && len(sources) > 0 {
-			AddEffect(p, v1alpha1.DetailStaleEnv, ref, "keeps the old variables from "+list(sources)+" until its pods restart")
+			AddEffect(p, v1alpha1.DetailStaleEnv, ref, "keeps the old variables from "+shortList(sources)+" until its pods restart")
 		}
 	}
-}
-
-func usesRecreate(o manifest.Object) bool {
-	return field(field(o.Tree, "spec"), "strategy")["type"] == "Recreate"
 }
 
 // changeOf returns the zero value if an object does not change.
@@ -55,15 +51,15 @@ func changedEnvSources(workload manifest.Object, changes []Change) (sources []st
 			sources = append(sources, ref.String())
 		}
 	}
-	pod := field(field(field(workload.Tree, "spec"), "template"), "spec")
+	pod := field(workload.Tree, "spec", "template", "spec")
 	for _, c := range slices.Concat(items(pod, "initContainers"), items(pod, "containers")) {
 		for _, source := range items(c, "envFrom") {
 			check("ConfigMap", field(source, "configMapRef"))
 			check("Secret", field(source, "secretRef"))
 		}
 		for _, variable := range items(c, "env") {
-			check("ConfigMap", field(field(variable, "valueFrom"), "configMapKeyRef"))
-			check("Secret", field(field(variable, "valueFrom"), "secretKeyRef"))
+			check("ConfigMap", field(variable, "valueFrom", "configMapKeyRef"))
+			check("Secret", field(variable, "valueFrom", "secretKeyRef"))
 		}
 	}
 	slices.Sort(sources)

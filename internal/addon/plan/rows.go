@@ -35,9 +35,11 @@ type Row struct {
 }
 
 func rows(p *v1alpha1.Plan, stored messages) (all []Row) {
-	data, waitsFor := p.DeletesData, "a healthy revision"
+	data := p.DeletesData
+	waitsFor := "a healthy revision"
 	if len(data) == 0 { // an older operator neither lists the data nor waits
-		data, waitsFor = Data(p.Changes.Removed), "deletion"
+		data = Data(p.Changes.Removed)
+		waitsFor = "deletion"
 	}
 	for _, o := range data {
 		all = append(all, Row{Op: OpDelete, Object: o, Change: "no longer in the chart; its data may be lost", WaitsFor: waitsFor, DeletesData: true})
@@ -100,7 +102,8 @@ const shownFields = 3
 
 // changedFields summarizes an object's fields. Images are listed separately.
 func changedFields(changes v1alpha1.Changes, m v1alpha1.ModifiedObject) []string {
-	fields, omitted := m.Fields, cmp.Or(int(m.Omitted), legacyOmitted(m.Fields))
+	fields := m.Fields
+	omitted := cmp.Or(int(m.Omitted), legacyOmitted(m.Fields))
 	if omitted > 0 && len(fields) > 0 {
 		fields = fields[:len(fields)-1]
 	}
@@ -215,16 +218,20 @@ func imageTexts(all []v1alpha1.ImageChange, o v1alpha1.ObjectRef) []string {
 	var out []string
 	for _, c := range all {
 		if c.Kind == o.Kind && c.Name == o.Name {
-			from, to := c.From, c.To
-			if fr, ft, ok := splitImage(from); ok {
-				if tr, tt, ok := splitImage(to); ok && fr == tr {
-					from, to = ft, tt
-				}
-			}
-			out = append(out, "image "+from+" → "+to)
+			out = append(out, imageText(c))
 		}
 	}
 	return slices.Compact(out) // an init container often runs the same image
+}
+
+// imageText omits a repository that stays the same.
+func imageText(c v1alpha1.ImageChange) string {
+	oldRepository, oldTag, hadTag := splitImage(c.From)
+	newRepository, newTag, hasTag := splitImage(c.To)
+	if hadTag && hasTag && oldRepository == newRepository {
+		return "image " + oldTag + " → " + newTag
+	}
+	return "image " + c.From + " → " + c.To
 }
 
 // splitImage separates the repository from the tag or digest.

@@ -64,7 +64,8 @@ func addFirstRoute(p *v1alpha1.Plan) {
 }
 
 func addRouteChanges(p *v1alpha1.Plan, addon *v1alpha1.ZaentrumAddon) {
-	planned, deployed := plannedRoute(p), addon.DeployedRoute()
+	planned := plannedRoute(p)
+	deployed := addon.DeployedRoute()
 	for _, c := range route.Changes(deployed, &planned.Route) {
 		addRouteEffect(p, c, cmp.Or(c.From, "none")+" → "+cmp.Or(c.To, "none"))
 	}
@@ -81,7 +82,8 @@ func revisionChanges(p *v1alpha1.Plan, addon *v1alpha1.ZaentrumAddon) (parts []s
 	if len(addon.Status.History) == 0 {
 		return nil
 	}
-	spec, deployed := &addon.Spec, &addon.Status.History[0]
+	spec := &addon.Spec
+	deployed := &addon.Status.History[0]
 	if deployed.Chart.Digest != p.Chart.Digest {
 		parts = append(parts, "chart")
 	} else if !deployed.Chart.SameArchive(v1alpha1.AppliedChart{Ref: spec.Chart.Ref, Version: spec.Chart.Version, Digest: p.Chart.Digest}) {

@@ -10,7 +10,7 @@ const kindClaim = "PersistentVolumeClaim"
 // volumes returns the sizes of the rendered PVCs. It skips a size that is not a string, because only strings are redacted.
 func volumes(desired manifest.Set) (all []v1alpha1.PlanVolume) {
 	for _, o := range desired {
-		size, isString := field(field(field(o.Tree, "spec"), "resources"), "requests")["storage"].(string)
+		size, isString := field(o.Tree, "spec", "resources", "requests")["storage"].(string)
 		if isString && o.ID().Kind == kindClaim {
 			all = append(all, v1alpha1.PlanVolume{Name: o.ID().Name, Size: size})
 		}

@@ -37,7 +37,7 @@ type container struct {
 
 // containers returns init containers, then containers. It skips malformed fields, which the guardrails report.
 func containers(o manifest.Object) []container {
-	spec := field(field(field(o.Tree, "spec"), "template"), "spec")
+	spec := field(o.Tree, "spec", "template", "spec")
 	var out []container
 	for _, list := range []string{"initContainers", "containers"} {
 		for _, item := range items(spec, list) {
@@ -55,9 +55,12 @@ func containers(o manifest.Object) []container {
 	return out
 }
 
-func field(tree map[string]any, name string) map[string]any {
-	m, _ := tree[name].(map[string]any)
-	return m
+// field returns the object at a path, or nil.
+func field(tree map[string]any, path ...string) map[string]any {
+	for _, name := range path {
+		tree, _ = tree[name].(map[string]any)
+	}
+	return tree
 }
 
 func items(tree map[string]any, name string) []map[string]any {

@@ -11,7 +11,7 @@ import (
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
-// Options says what to add. Empty strings disable the corresponding feature.
+// Options selects what to add. Empty strings disable the corresponding feature.
 type Options struct {
 	Owner object.Owner
 	// Labels are set on every object.
@@ -30,56 +30,56 @@ type Options struct {
 
 // Objects returns a decorated copy of set in apply order, ready to apply. Fields of the wrong type are left for the
 // API server to reject.
-func Objects(set manifest.Set, m Options) manifest.Set {
+func Objects(set manifest.Set, opts Options) manifest.Set {
 	out := set.Clone().InApplyOrder()
 	for _, o := range out {
-		decorate(o, m)
+		decorate(o, opts)
 	}
 	return out
 }
 
-func decorate(o manifest.Object, m Options) {
-	object.Prepare(o, m.Owner)
+func decorate(o manifest.Object, opts Options) {
+	object.Prepare(o, opts.Owner)
 	labels := object.Child(o.Tree, "metadata", "labels")
-	m.dropReserved(labels)
-	for k, v := range m.Labels {
+	opts.dropReserved(labels)
+	for k, v := range opts.Labels {
 		labels[k] = v
 	}
 	switch {
 	case object.IsDeployment(o):
-		podLabels := decorateTemplate(o, m)
-		if m.ComponentLabel != "" {
-			labels[m.ComponentLabel] = o.ID().Name
-			podLabels[m.ComponentLabel] = o.ID().Name
+		podLabels := decorateTemplate(o, opts)
+		if opts.ComponentLabel != "" {
+			labels[opts.ComponentLabel] = o.ID().Name
+			podLabels[opts.ComponentLabel] = o.ID().Name
 		}
-	case m.PinnedService != "" && o.ID().Name == m.PinnedService && object.Is(o, "", "Service"):
-		object.Child(o.Tree, "spec", "selector")[m.PodLabel] = m.Labels[m.PodLabel]
+	case opts.PinnedService != "" && o.ID().Name == opts.PinnedService && object.Is(o, "", "Service"):
+		object.Child(o.Tree, "spec", "selector")[opts.PodLabel] = opts.Labels[opts.PodLabel]
 	case object.IsJob(o):
 		delete(object.Child(o.Tree, "spec"), "ttlSecondsAfterFinished") // a finished Job must stay, or it would run again
-		decorateTemplate(o, m)
-		object.Child(o.Tree, "metadata", "annotations")[v1alpha1.AnnotationRun] = runID(o, m.Owner)
+		decorateTemplate(o, opts)
+		object.Child(o.Tree, "metadata", "annotations")[v1alpha1.AnnotationRun] = runID(o, opts.Owner)
 	}
 	object.Stamp(o)
 }
 
-func (m Options) dropReserved(labels map[string]any) {
-	maps.DeleteFunc(labels, func(k string, _ any) bool { return m.LabelPrefix != "" && strings.HasPrefix(k, m.LabelPrefix) })
+func (opts Options) dropReserved(labels map[string]any) {
+	maps.DeleteFunc(labels, func(k string, _ any) bool { return opts.LabelPrefix != "" && strings.HasPrefix(k, opts.LabelPrefix) })
 }
 
 // decorateTemplate decorates a workload's pod template and returns the template's labels.
-func decorateTemplate(o manifest.Object, m Options) map[string]any {
+func decorateTemplate(o manifest.Object, opts Options) map[string]any {
 	template := object.Child(o.Tree, "spec", "template")
 	labels := object.Child(template, "metadata", "labels")
 	vpn := labels[v1alpha1.LabelVPN] == "true"
-	m.dropReserved(labels)
+	opts.dropReserved(labels)
 	if vpn { // the one reserved label that a chart may set
 		labels[v1alpha1.LabelVPN] = "true"
 	}
-	if label, ok := m.Labels[m.PodLabel]; ok {
-		labels[m.PodLabel] = label
+	if label, ok := opts.Labels[opts.PodLabel]; ok {
+		labels[opts.PodLabel] = label
 	}
-	if m.ChecksumAnnotation != "" && m.Checksum != "" {
-		object.Child(template, "metadata", "annotations")[m.ChecksumAnnotation] = m.Checksum
+	if opts.ChecksumAnnotation != "" && opts.Checksum != "" {
+		object.Child(template, "metadata", "annotations")[opts.ChecksumAnnotation] = opts.Checksum
 	}
 	podDefaults(object.Child(template, "spec"))
 	return labels
@@ -92,8 +92,8 @@ var mutableJobFields = []string{
 
 // RunID identifies a run of a rendered Job: a hash of its owner and of every field whose change reruns the Job,
 // including the values checksum.
-func RunID(job manifest.Object, m Options) string {
-	return Objects(manifest.Set{job}, m)[0].Unstructured().GetAnnotations()[v1alpha1.AnnotationRun]
+func RunID(job manifest.Object, opts Options) string {
+	return Objects(manifest.Set{job}, opts)[0].Unstructured().GetAnnotations()[v1alpha1.AnnotationRun]
 }
 
 func runID(job manifest.Object, owner object.Owner) string {
