@@ -19,10 +19,11 @@ import (
 // awaitBackup holds a change of chart or image until the addon is backed up. An automatic rollback must not depend on the
 // repository, and returns to a revision that was backed up just before.
 func (r *reconciler) awaitBackup(ctx context.Context, a *v1alpha1.ZaentrumAddon, p *engine.Previewed) error {
-	switch request := a.AtomicRequest(); {
-	case !needsBackup(a, p) || request.IsRollback():
+	request := a.AtomicRequest()
+	if !needsBackup(a, p) || request.IsRollback() {
 		return nil
-	case a.Status.Backups != nil && request.MissedWindow(metav1.NewTime(r.now())):
+	}
+	if a.Status.Backups != nil && request.MissedWindow(metav1.NewTime(r.now())) {
 		if err := r.cancelUpgradeBackups(ctx, a); err != nil {
 			return err
 		}
@@ -38,7 +39,9 @@ func (r *reconciler) cancelUpgradeBackups(ctx context.Context, a *v1alpha1.Zaent
 		return err
 	}
 	for _, t := range tasks.Items {
-		if t.Spec.Addon == a.Name && t.Spec.Cause == v1alpha1.CauseUpgrade && t.Status.StoppedAt == nil && !t.Status.Phase.Finished() {
+		forUpgrade := t.Spec.Addon == a.Name && t.Spec.Cause == v1alpha1.CauseUpgrade
+		willStop := t.Status.StoppedAt == nil && !t.Status.Phase.Finished()
+		if forUpgrade && willStop {
 			if err := r.client.Delete(ctx, &t); client.IgnoreNotFound(err) != nil {
 				return err
 			}
@@ -59,8 +62,10 @@ func needsBackup(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) bool {
 // appliedImage reports whether the current spec has been applied with an image. Setting it again only corrects drift, or
 // completes that rollout.
 func appliedImage(a *v1alpha1.ZaentrumAddon, image string) bool {
-	deployed, plan := a.Status.History[0], a.Status.Plan
-	if a.Spec.Suspend || a.Status.ObservedGeneration != a.Generation || plan == nil || plan.Blocked() {
+	deployed := a.Status.History[0]
+	plan := a.Status.Plan
+	specPending := a.Spec.Suspend || a.Status.ObservedGeneration != a.Generation
+	if specPending || plan == nil || plan.Blocked() {
 		return false
 	}
 	sameInputs := deployed.HasValues(a.Spec.Values) && slices.Equal(deployed.ValuesFrom, a.Spec.ValuesFrom)
@@ -68,7 +73,7 @@ func appliedImage(a *v1alpha1.ZaentrumAddon, image string) bool {
 	return planned && (sameInputs || deployed.Generation == a.Generation)
 }
 
-// backupEffects announces that backup in a plan. For a new addon, it names the backups of an earlier one.
+// backupEffects announces the backup before a change. For a new addon, it names the backups of an earlier one.
 func (r *reconciler) backupEffects(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) []string {
 	if a.Status.LastAppliedChart == nil {
 		return r.backups.InstallEffects(a)

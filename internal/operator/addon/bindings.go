@@ -20,8 +20,6 @@ import (
 	"zaentrum.io/zae/internal/values/inputs"
 )
 
-// A new spec waits up to 30 seconds for the Secret of a new binding before its plan fails.
-
 // bindingGrace is how long a new spec waits for the services controller to create its binding Secrets.
 const bindingGrace = 30 * time.Second
 
@@ -33,9 +31,11 @@ func bindingChanges(a *v1alpha1.ZaentrumAddon) (added, dropped []services.Ref) {
 		deployed = a.Status.History[0].ValuesFrom
 	}
 	for _, b := range services.Bindings(a) {
+		if slices.Contains(added, b.Service) || slices.Contains(dropped, b.Service) {
+			continue
+		}
 		binds := func(src v1alpha1.ValuesSource) bool { return src.Name == b.Service.BindingSecretName(a.Name) }
 		switch {
-		case slices.Contains(added, b.Service), slices.Contains(dropped, b.Service):
 		case !slices.ContainsFunc(a.Spec.ValuesFrom, binds):
 			dropped = append(dropped, b.Service)
 		case !slices.ContainsFunc(deployed, binds):
@@ -61,17 +61,24 @@ func (r *reconciler) waitForBindings(ctx context.Context, a *v1alpha1.ZaentrumAd
 	}
 	s := r.state(a)
 	if s.generation != a.Generation {
-		s.generation, s.generationSeenAt = a.Generation, r.now()
+		s.generation = a.Generation
+		s.generationSeenAt = r.now()
 	}
 	remaining := bindingGrace - r.now().Sub(s.generationSeenAt)
+	if remaining <= 0 {
+		return nil
+	}
 	added, _ := bindingChanges(a)
 	for _, ref := range added {
 		secret := client.ObjectKey{Namespace: a.Namespace, Name: ref.BindingSecretName(a.Name)}
-		if remaining <= 0 || !apierrors.IsNotFound(r.client.Get(ctx, secret, resources.New(resources.SecretKind))) {
+		if err := r.client.Get(ctx, secret, resources.New(resources.SecretKind)); !apierrors.IsNotFound(err) {
 			continue
 		}
 		service, err := r.getService(ctx, a.Namespace, ref)
-		if err == nil && service.Status.Phase != services.PhaseBlocked && service.Status.Phase != services.PhaseDeleting {
+		if err != nil {
+			continue // the plan reports the missing Secret
+		}
+		if service.Status.Phase != services.PhaseBlocked && service.Status.Phase != services.PhaseDeleting {
 			return &engine.Waiting{Reason: "waiting for the connection to service " + ref.String(), After: remaining}
 		}
 	}
@@ -82,42 +89,56 @@ func (r *reconciler) waitForBindings(ctx context.Context, a *v1alpha1.ZaentrumAd
 func (r *reconciler) reviewBindings(ctx context.Context, a *v1alpha1.ZaentrumAddon, declared []inputs.Input, p *v1alpha1.Plan) {
 	added, dropped := bindingChanges(a)
 	for _, ref := range added {
-		warn := func(format string, args ...any) {
-			plan.Warn(p, "service "+ref.String()+" "+fmt.Sprintf(format, args...))
-		}
-		service, err := r.getService(ctx, a.Namespace, ref)
-		if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
-			// Clients preview an addon's own service before they create it.
-			if own := ref.Name == a.Name && slices.ContainsFunc(declared, func(in inputs.Input) bool { return in.Service == ref.Kind.Alias() }); !own {
-				warn("does not exist yet; the plan uses placeholder values")
-			}
-			continue
-		} else if err != nil {
-			warn("cannot be read (%s), so its state and other consumers are unknown", reasonOf(err))
-			continue
-		}
-		if service.Status.Phase != services.PhaseReady {
-			warn("is not ready")
-		}
-		others := slices.DeleteFunc(service.Status.UsedBy, func(consumer string) bool { return consumer == serviceplan.AddonPrefix+a.Name })
-		if len(others) > 0 && ref.Kind.IsDatastore() {
-			warn("is also used by %s: all consumers share its credentials and data, and a restore affects them all; prefer one service per addon",
-				display.JoinFirst(others, 10))
-		}
+		r.reviewAddedBinding(ctx, a, ref, declared, p)
 	}
 	for _, ref := range dropped {
-		text := "service " + ref.String() + " is no longer bound"
-		switch service, err := r.getService(ctx, a.Namespace, ref); {
-		case apierrors.IsNotFound(err) || meta.IsNoMatchError(err):
-		case err != nil:
-			text += fmt.Sprintf("; it cannot be read (%s), so it is unknown whether it is being deleted", reasonOf(err))
-		case serviceplan.LosesDataOnceUnused(service):
-			plan.AddDataLoss(p, text+"; it "+serviceplan.PendingLoss)
-			continue
-		}
-		plan.Warn(p, text)
+		r.reviewDroppedBinding(ctx, a, ref, p)
 	}
 	plan.Warn(p, r.databaseWarnings(ctx, a, declared)...)
+}
+
+func isMissingService(err error) bool { return apierrors.IsNotFound(err) || meta.IsNoMatchError(err) }
+
+func (r *reconciler) reviewAddedBinding(ctx context.Context, a *v1alpha1.ZaentrumAddon, ref services.Ref, declared []inputs.Input, p *v1alpha1.Plan) {
+	warn := func(format string, args ...any) {
+		plan.Warn(p, "service "+ref.String()+" "+fmt.Sprintf(format, args...))
+	}
+	service, err := r.getService(ctx, a.Namespace, ref)
+	if isMissingService(err) {
+		// Clients preview an addon's own service before they create it.
+		own := ref.Name == a.Name && slices.ContainsFunc(declared, func(in inputs.Input) bool { return in.Service == ref.Kind.Alias() })
+		if !own {
+			warn("does not exist yet; the plan uses placeholder values")
+		}
+		return
+	}
+	if err != nil {
+		warn("cannot be read (%s), so its state and other consumers are unknown", reasonOf(err))
+		return
+	}
+	if service.Status.Phase != services.PhaseReady {
+		warn("is not ready")
+	}
+	others := slices.DeleteFunc(service.Status.UsedBy, func(consumer string) bool { return consumer == serviceplan.AddonPrefix+a.Name })
+	if len(others) > 0 && ref.Kind.IsDatastore() {
+		warn("is also used by %s: all consumers share its credentials and data, and a restore affects them all; prefer one service per addon",
+			display.JoinFirst(others, 10))
+	}
+}
+
+func (r *reconciler) reviewDroppedBinding(ctx context.Context, a *v1alpha1.ZaentrumAddon, ref services.Ref, p *v1alpha1.Plan) {
+	text := "service " + ref.String() + " is no longer bound"
+	service, err := r.getService(ctx, a.Namespace, ref)
+	switch {
+	case isMissingService(err):
+		plan.Warn(p, text)
+	case err != nil:
+		plan.Warn(p, fmt.Sprintf("%s; it cannot be read (%s), so it is unknown whether it is being deleted", text, reasonOf(err)))
+	case serviceplan.LosesDataOnceUnused(service):
+		plan.AddDataLoss(p, text+"; it "+serviceplan.PendingLoss)
+	default:
+		plan.Warn(p, text)
+	}
 }
 
 // databaseWarnings reports what the chart asks of a bound database that the service is not known to have.
@@ -128,10 +149,12 @@ func (r *reconciler) databaseWarnings(ctx context.Context, a *v1alpha1.ZaentrumA
 		if !bound || i < 0 {
 			continue
 		}
-		if service, err := r.getService(ctx, a.Namespace, b.Service); err == nil {
-			needs := declared[i].ServiceSettings
-			warnings = append(warnings, serviceplan.Unmet(service, needs.Extensions, needs.Locale)...)
+		service, err := r.getService(ctx, a.Namespace, b.Service)
+		if err != nil {
+			continue
 		}
+		needs := declared[i].ServiceSettings
+		warnings = append(warnings, serviceplan.Unmet(service, needs.Extensions, needs.Locale)...)
 	}
 	return warnings
 }

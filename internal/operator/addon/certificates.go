@@ -32,7 +32,8 @@ func (c addonController) setupHosts(r *reconciler) error {
 	key := client.ObjectKey{Namespace: r.shard.Namespace, Name: certmanager.Settings}
 	controller := &hosts.Controller{Client: r.client, Live: r.live, Settings: key, Now: c.Now, Log: c.Log}
 	if c.Certificates == CertificatesAddons {
-		controller.Apps, controller.Changed = c.Apps, make(chan event.GenericEvent)
+		controller.Apps = c.Apps
+		controller.Changed = make(chan event.GenericEvent)
 		r.hosts = controller
 	}
 	enqueue := handler.EnqueueRequestsFromMapFunc(func(context.Context, client.Object) []reconcile.Request {
@@ -68,7 +69,8 @@ func (r *reconciler) setCertificateCondition(s *v1alpha1.ZaentrumAddonStatus, a 
 
 // addCertificateEffect announces an addon's certificate in the plan that isolates it.
 func (r *reconciler) addCertificateEffect(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) {
-	if r.hosts == nil || p.Blocked() || !p.PlannedRoute().Isolated() || a.DeployedRoute().Isolated() {
+	becomesIsolated := p.PlannedRoute().Isolated() && !a.DeployedRoute().Isolated()
+	if r.hosts == nil || p.Blocked() || !becomesIsolated {
 		return
 	}
 	text := r.hosts.Host(a.Name) + " gets a certificate; with a public CA, this name becomes public in certificate logs"

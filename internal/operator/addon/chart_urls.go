@@ -26,10 +26,11 @@ func (r *reconciler) storeChartURLs(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	if err != nil {
 		r.warnOnce(ctx, a, reasonURLNotStored, fmt.Sprintf("cannot store the chart URL in a Secret, so a rollback cannot restore its query: %s", reasonOf(err)))
 	}
+	stored := err == nil
 	for _, c := range status.Charts() {
-		if err == nil || c.Ref == a.Spec.Chart.Ref {
+		if stored || c.Ref == a.Spec.Chart.Ref {
 			c.Ref = v1alpha1.HideQuery(c.Ref)
 		}
 	}
-	return err == nil
+	return stored
 }

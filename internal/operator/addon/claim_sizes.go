@@ -12,8 +12,11 @@ import (
 // reverts reports whether the spec returns to a recorded revision.
 func reverts(a *v1alpha1.ZaentrumAddon) bool {
 	return slices.ContainsFunc(a.Status.History, func(revision v1alpha1.Installation) bool {
-		return revision.Generation != a.Generation && revision.Chart.SameArchive(*chartAt(a, revision.Chart.Digest)) &&
-			(revision.HasValues(a.Spec.Values) || !revision.ValuesKnown())
+		if revision.Generation == a.Generation {
+			return false
+		}
+		sameChart := revision.Chart.SameArchive(*chartAt(a, revision.Chart.Digest))
+		return sameChart && (revision.HasValues(a.Spec.Values) || !revision.ValuesKnown())
 	})
 }
 

@@ -78,7 +78,8 @@ func (r *reconciler) checkDeployed(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	a = a.DeepCopy()
 	r.loadDeployedValues(ctx, a)
 	if history := a.Status.History; len(history) > 0 && !history[0].ValuesLeftOut {
-		a.Spec.Values, a.Spec.ValuesFrom = history[0].Values, history[0].ValuesFrom
+		a.Spec.Values = history[0].Values
+		a.Spec.ValuesFrom = history[0].ValuesFrom
 	}
 	a.Spec.Chart = v1alpha1.ChartSource(*a.Status.LastAppliedChart)
 	from, err := r.resolveValuesFrom(ctx, a, known)
@@ -91,9 +92,13 @@ func (r *reconciler) checkDeployed(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	if request.Spec, err = plainValues(a); err != nil {
 		return nil
 	}
-	request.From, request.FromErrors, request.Route = from.from, from.problems, a.DeployedRoute()
-	request.Legacy, request.Generated = legacyDigests(a), r.storedGenerated(a)
-	checked, err := (&engine.Engine{Fetch: r.charts, Worker: w, AllowRules: r.engine.AllowRules, ServerVersion: r.engine.ServerVersion}).Check(ctx, request)
+	request.From = from.from
+	request.FromErrors = from.problems
+	request.Route = a.DeployedRoute()
+	request.Legacy = legacyDigests(a)
+	request.Generated = r.storedGenerated(a)
+	renderer := &engine.Engine{Fetch: r.charts, Worker: w, AllowRules: r.engine.AllowRules, ServerVersion: r.engine.ServerVersion}
+	checked, err := renderer.Check(ctx, request)
 	if err != nil {
 		return nil
 	}
@@ -105,7 +110,7 @@ func (r *reconciler) checkDeployed(ctx context.Context, a *v1alpha1.ZaentrumAddo
 func (r *reconciler) storedGenerated(a *v1alpha1.ZaentrumAddon) engine.Generator {
 	return func(ctx context.Context, wanted []inputs.Input) (map[string]string, error) {
 		secret, err := r.generatedSecret(ctx, a)
-		if secret == nil {
+		if err != nil || secret == nil {
 			return nil, err
 		}
 		stored := map[string]string{}

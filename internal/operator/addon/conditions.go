@@ -12,16 +12,7 @@ import (
 // setConditions writes the outcome's conditions to the next status, following kstatus: Ready is true only if the spec
 // is deployed and healthy.
 func setConditions(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, o *outcome, now metav1.Time) {
-	ready, next := o.ready, *a
-	next.Status = *s
-	if a.Spec.Suspend && s.LastAppliedChart != nil && s.Plan != nil {
-		if o.planned.status == metav1.ConditionFalse {
-			ready = condition{metav1.ConditionFalse, reasonNotPlanned, o.planned.message}
-		} else if next.HasPendingChange() || !s.Plan.Changes.Empty() {
-			ready = condition{metav1.ConditionFalse, v1alpha1.ReasonPlanPending, "the addon is suspended and its plan is not applied; " +
-				cmp.Or(next.DeployedVersion(), "the previous revision") + " is deployed: " + ready.message}
-		}
-	}
+	ready := readyCondition(s, a, o)
 	setCondition(s, a, v1alpha1.ConditionPlanned, o.planned, now)
 	setCondition(s, a, v1alpha1.ConditionReady, ready, now)
 
@@ -30,6 +21,24 @@ func setConditions(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, o
 		cause = o.planned
 	}
 	setAbnormalConditions(s, a, cause, now)
+}
+
+// readyCondition is the outcome's, unless a deployed addon is suspended with a plan that failed or is pending.
+func readyCondition(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, o *outcome) condition {
+	if !a.Spec.Suspend || s.LastAppliedChart == nil || s.Plan == nil {
+		return o.ready
+	}
+	if o.planned.status == metav1.ConditionFalse {
+		return condition{metav1.ConditionFalse, reasonNotPlanned, o.planned.message}
+	}
+	next := *a
+	next.Status = *s
+	if !next.HasPendingChange() && s.Plan.Changes.Empty() {
+		return o.ready
+	}
+	deployed := cmp.Or(next.DeployedVersion(), "the previous revision")
+	message := "the addon is suspended and its plan is not applied; " + deployed + " is deployed: " + o.ready.message
+	return condition{metav1.ConditionFalse, v1alpha1.ReasonPlanPending, message}
 }
 
 func setCondition(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, conditionType string, c condition, now metav1.Time) {

@@ -104,17 +104,19 @@ func (addonController) CacheOptions() cache.Options {
 // last wrote an addon's spec. It checks before writing because it is also called on objects that are already cached and
 // shared.
 func stripMetadata(o any) (any, error) {
-	if m, ok := o.(metav1.Object); ok {
-		if entries := m.GetManagedFields(); len(entries) > 0 && entries[0].Operation != "" {
-			entries = nil
-			if a, isAddon := o.(*v1alpha1.ZaentrumAddon); isAddon {
-				entries = []metav1.ManagedFieldsEntry{{Manager: specManager(a)}}
-			}
-			m.SetManagedFields(entries)
+	m, ok := o.(metav1.Object)
+	if !ok {
+		return o, nil
+	}
+	if entries := m.GetManagedFields(); len(entries) > 0 && entries[0].Operation != "" {
+		entries = nil
+		if a, isAddon := o.(*v1alpha1.ZaentrumAddon); isAddon {
+			entries = []metav1.ManagedFieldsEntry{{Manager: specManager(a)}}
 		}
-		if m.GetAnnotations()[corev1.LastAppliedConfigAnnotation] != "" {
-			delete(m.GetAnnotations(), corev1.LastAppliedConfigAnnotation)
-		}
+		m.SetManagedFields(entries)
+	}
+	if m.GetAnnotations()[corev1.LastAppliedConfigAnnotation] != "" {
+		delete(m.GetAnnotations(), corev1.LastAppliedConfigAnnotation)
 	}
 	return o, nil
 }
@@ -157,7 +159,8 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 		return nil, err
 	}
 	blocking := charts.Stored{Next: c.Fetcher, Client: r.client, Live: r.live}
-	if r.backups, err = addonbackup.Setup(s, c.newBuilder(mgr, "backup-tasks", 1), c.Backups, c.backupSources(r, blocking, pods), c.Now); err != nil {
+	r.backups, err = addonbackup.Setup(s, c.newBuilder(mgr, "backup-tasks", 1), c.Backups, c.backupSources(r, blocking, pods), c.Now)
+	if err != nil {
 		return nil, err
 	}
 	collector := &secretgc.Collector{Client: r.client, Live: r.live, Cache: s.Cache, Now: c.Now, Log: c.Log, References: references}
@@ -173,7 +176,7 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 		r.probes.running.Wait()
 	}
 	return wait, errors.Join(
-		r.register(c.newBuilder(mgr, "addon", c.Workers).WatchesRawSource(r.policies.Source(resources.AddonByLabel)).WatchesRawSource(r.backups.Source()), pods),
+		r.register(c.newBuilder(mgr, "addon", c.Workers), pods),
 		registerCollector(c.newBuilder(mgr, "values-secrets", 1), collector),
 		mgr.Add(&charts.Prefetcher{Cache: s.Cache, Live: s.Live, Charts: c.Fetcher, Elected: mgr.Elected(), Interval: c.Resync}),
 	)

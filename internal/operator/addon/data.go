@@ -42,7 +42,8 @@ func (r *reconciler) removeDataOwnerReferences(ctx context.Context, a *v1alpha1.
 
 // markData sets the owner annotation of a data object and removes the addon's owner reference.
 func (r *reconciler) markData(ctx context.Context, a *v1alpha1.ZaentrumAddon, m *metav1.PartialObjectMetadata, mark string) error {
-	id, before := resources.IDOf(m), operator.OptimisticPatch(m)
+	id := resources.IDOf(m)
+	before := operator.OptimisticPatch(m)
 	m.OwnerReferences = withoutOwner(m.OwnerReferences, a)
 	marks.MarkData(m, mark)
 	if err := r.client.Patch(ctx, m, before); client.IgnoreNotFound(err) != nil {
@@ -82,7 +83,7 @@ func (r *reconciler) deleteData(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 			withValues = false
 		}
 	}
-	doomed := slices.DeleteFunc(data, func(m *metav1.PartialObjectMetadata) bool { return !owner(a).Controls(resources.IDOf(m), m) })
+	toDelete := slices.DeleteFunc(data, func(m *metav1.PartialObjectMetadata) bool { return !owner(a).Controls(resources.IDOf(m), m) })
 	if withValues {
 		secrets, err := r.listLive(ctx, a, resources.SecretKind)
 		if err != nil {
@@ -90,17 +91,18 @@ func (r *reconciler) deleteData(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 		}
 		for _, s := range secrets {
 			if resources.IsValuesSecret(s, a.Name) && !resources.IsKept(s) && everReferenced(a, s.Name) {
-				doomed = append(doomed, s)
+				toDelete = append(toDelete, s)
 			}
 		}
 	}
-	for _, m := range doomed {
+	for _, m := range toDelete {
 		// As in garbage collection, another owner keeps the object.
 		if m.DeletionTimestamp != nil || len(withoutOwner(m.OwnerReferences, a)) > 0 {
 			continue
 		}
 		kind := m.Kind
-		if err := r.client.Delete(ctx, m, client.Preconditions{UID: &m.UID, ResourceVersion: &m.ResourceVersion}); client.IgnoreNotFound(err) != nil {
+		unmodified := client.Preconditions{UID: &m.UID, ResourceVersion: &m.ResourceVersion}
+		if err := r.client.Delete(ctx, m, unmodified); client.IgnoreNotFound(err) != nil {
 			return fmt.Errorf("delete a %s: %w", kind, err)
 		}
 	}
@@ -110,11 +112,8 @@ func (r *reconciler) deleteData(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 // everReferenced reports whether the addon uses a values Secret, or a recorded revision did. Any other Secret may be meant
 // for the addon's successor, and is left to expire.
 func everReferenced(a *v1alpha1.ZaentrumAddon, secret string) bool {
-	reads := func(src v1alpha1.ValuesSource) bool {
-		return src.Kind == v1alpha1.ValuesFromSecret && src.Name == secret
-	}
 	return references(a, secret) || slices.ContainsFunc(a.Status.History, func(revision v1alpha1.Installation) bool {
-		return slices.ContainsFunc(revision.ValuesFrom, reads)
+		return readsSecret(revision.ValuesFrom, secret)
 	})
 }
 

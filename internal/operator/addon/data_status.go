@@ -28,13 +28,15 @@ func (o *outcome) setOwned(a *v1alpha1.ZaentrumAddon, objects manifest.Set) {
 		}
 	}
 	slices.Sort(o.claims)
-	o.claims, o.pendingPrune = slices.Compact(o.claims), dataFirst(pending)
+	o.claims = slices.Compact(o.claims)
+	o.pendingPrune = dataFirst(pending)
 }
 
 // setObjects writes the PVCs and the objects that are pending deletion to the status, if the reconcile observed them.
 func (o *outcome) setObjects(s *v1alpha1.ZaentrumAddonStatus) {
 	if o.claims != nil {
-		s.VolumeClaims, s.PendingPrune = o.claims, o.pendingPrune
+		s.VolumeClaims = o.claims
+		s.PendingPrune = o.pendingPrune
 	}
 }
 

@@ -34,14 +34,17 @@ func (r *reconciler) resolveChart(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		return resolvedChart{}, err
 	}
 	archive, err := r.charts.Resolve(ctx, src)
-	if fault.CodeOf(err) == fault.ChartMissing && !a.Spec.Suspend && src.Digest == "" && specIsDeployed(a) {
+	followsDeployedTag := !a.Spec.Suspend && src.Digest == "" && specIsDeployed(a)
+	if fault.CodeOf(err) == fault.ChartMissing && followsDeployedTag {
 		// Retention policies, expired URLs and firewalls also cause 403 and 404, so keep maintaining a deployed addon.
 		// The fetcher serves a pinned digest from its cache.
 		src.Digest = plannedDigest(a)
 		stale := fmt.Sprintf("%s; %s, %s", err, registry.StaleMarker, src.Digest)
-		if archive, err = r.charts.Resolve(ctx, src); err == nil {
-			return newResolvedChart(src.Digest, stale, archive.Signature), nil
+		cached, err := r.charts.Resolve(ctx, src)
+		if err != nil {
+			return resolvedChart{}, err
 		}
+		return newResolvedChart(src.Digest, stale, cached.Signature), nil
 	}
 	if err != nil {
 		return resolvedChart{}, err
@@ -64,7 +67,9 @@ func (r *reconciler) pinDigest(ctx context.Context, a *v1alpha1.ZaentrumAddon) (
 	if a.Spec.Chart.Digest != "" || planned == "" {
 		return digestPin{digest: a.Spec.Chart.Digest}, nil
 	}
-	if deployed := a.Status.LastAppliedChart; a.RollbackTo() != 0 && deployed != nil && deployed.Digest != planned {
+	deployed := a.Status.LastAppliedChart
+	replacesArchive := deployed != nil && deployed.Digest != planned
+	if a.RollbackTo() != 0 && replacesArchive {
 		return digestPin{digest: planned}, nil // a rollback is planned by digest, and must work without its tag or registry
 	}
 	current, err := r.resolveChart(ctx, a)
@@ -73,12 +78,15 @@ func (r *reconciler) pinDigest(ctx context.Context, a *v1alpha1.ZaentrumAddon) (
 	}
 	// Always pin, so that the engine applies this decision even if the tag moves again, and needs no second request.
 	pin := digestPin{digest: planned, resolved: current}
+	if current.digest == planned {
+		return pin, nil
+	}
 	switch {
-	case current.digest == planned:
 	case a.Status.Reviewed != nil:
 		pin.republished = &republished{planned, current.digest, "keeping the reviewed content; " + replanHint(a)}
 	case current.stale != "":
 		// This replica's cached archive may be older than the one that another replica deployed.
+		return pin, nil
 	case current.signature.Refused() && slices.Contains(deployedDigests(a), planned):
 		pin.republished = &republished{planned, current.digest, "keeping the deployed content, because the new one is " + current.signature.String()}
 	default:
@@ -122,13 +130,17 @@ func (o *outcome) addPin(a *v1alpha1.ZaentrumAddon, pin digestPin) {
 // markReviewed records the archive that a suspended addon was planned from, and warns if the tag has moved. The
 // warning carries over to later plans of the same archive.
 func (o *outcome) markReviewed(a *v1alpha1.ZaentrumAddon) {
-	previous, digest := plannedDigest(a), o.plan.Chart.Digest
+	previous := plannedDigest(a)
+	digest := o.plan.Chart.Digest
 	o.reviewed = chartAt(a, digest)
 	if previous != "" && previous != digest && a.Spec.Chart.Digest == "" {
 		o.republished = &republished{previous, digest, "this plan uses the new content"}
 		o.warnRepublished(o.republished.message(a), digest)
-	} else if w := republishedWarning(a.Status.Plan, digest); w != "" && previous == digest && a.Status.Plan.Chart.Digest == digest {
-		o.warnRepublished(w, digest)
+		return
+	}
+	earlier := republishedWarning(a.Status.Plan, digest)
+	if earlier != "" && previous == digest && a.Status.Plan.Chart.Digest == digest {
+		o.warnRepublished(earlier, digest)
 	}
 }
 
@@ -168,7 +180,8 @@ func matchesSpec(a *v1alpha1.ZaentrumAddon, c *v1alpha1.AppliedChart) bool {
 // specIsDeployed reports whether the spec selects the deployed chart. The version does not select an https archive.
 func specIsDeployed(a *v1alpha1.ZaentrumAddon) bool {
 	deployed := a.Status.LastAppliedChart
-	return matchesSpec(a, deployed) || (deployed != nil && v1alpha1.SameRef(deployed.Ref, a.Spec.Chart.Ref) && isArchiveURL(deployed.Ref))
+	sameURL := deployed != nil && isArchiveURL(deployed.Ref) && v1alpha1.SameRef(deployed.Ref, a.Spec.Chart.Ref)
+	return sameURL || matchesSpec(a, deployed)
 }
 
 // republished describes a chart whose content changed under the same reference and version.

@@ -42,26 +42,35 @@ func (r *reconciler) outcomeOfError(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	}
 	if hold, ok := errors.AsType[*addonbackup.Hold](err); ok {
 		o, err := r.heldOutcome(ctx, a, hold.Reason, hold.Message)
-		if err == nil {
-			o.retryAfter = slowRetry // no event reports that a failed backup may be tried again
+		if err != nil {
+			return nil, err
 		}
-		return o, err
+		o.retryAfter = slowRetry // no event reports that a failed backup may be tried again
+		return o, nil
 	}
-	var o *outcome
 	if e, ok := errors.AsType[*preconditionError](err); ok {
-		o = failedOutcome(a, e.reason, e.Error(), 0)
-		o.phase = v1alpha1.PhaseFailed
-		if e.reason == v1alpha1.ReasonControllerConflict {
-			o.ready = o.planned
-		}
-	} else if permission, ok := apply.MissingPermission(err); ok {
-		o = failedOutcome(a, reasonRBAC, r.shard.RBAC.Explain(permission), operator.RBACRetry)
-	} else if f, ok := errors.AsType[*fault.Fault](err); ok && f.Code != fault.Conflict {
-		o = faultOutcome(a, err.Error(), f)
-	} else {
-		return nil, err
+		return r.withDeployedHealth(ctx, a, preconditionOutcome(a, e))
 	}
-	return r.withDeployedHealth(ctx, a, o)
+	if permission, ok := apply.MissingPermission(err); ok {
+		return r.withDeployedHealth(ctx, a, r.deniedOutcome(a, permission))
+	}
+	if f, ok := errors.AsType[*fault.Fault](err); ok && f.Code != fault.Conflict {
+		return r.withDeployedHealth(ctx, a, faultOutcome(a, err.Error(), f))
+	}
+	return nil, err
+}
+
+func preconditionOutcome(a *v1alpha1.ZaentrumAddon, e *preconditionError) *outcome {
+	o := failedOutcome(a, e.reason, e.Error(), 0)
+	o.phase = v1alpha1.PhaseFailed
+	if e.reason == v1alpha1.ReasonControllerConflict {
+		o.ready = o.planned
+	}
+	return o
+}
+
+func (r *reconciler) deniedOutcome(a *v1alpha1.ZaentrumAddon, permission apply.Permission) *outcome {
+	return failedOutcome(a, reasonRBAC, r.shard.RBAC.Explain(permission), operator.RBACRetry)
 }
 
 // withDeployedHealth completes an outcome that applies nothing. The deployed objects keep running, so it reports their health.
@@ -105,10 +114,12 @@ func faultOutcome(a *v1alpha1.ZaentrumAddon, message string, f *fault.Fault) *ou
 // missing permission.
 func (r *reconciler) finish(ctx context.Context, a *v1alpha1.ZaentrumAddon, span *telemetry.ReconcileSpan, result *ctrl.Result, err *error) {
 	if p := recover(); p != nil { // controller-runtime would log the panic value, which may contain a secret
-		*result, *err = ctrl.Result{}, fault.Recovered(p, "reconcile panicked; see the previous log line for the stack")
+		*result = ctrl.Result{}
+		*err = fault.Recovered(p, "reconcile panicked; see the previous log line for the stack")
 		r.logPanic(ctx, a, *err)
 	}
-	if errors.Is(*err, errShuttingDown) || ctx.Err() != nil && errors.Is(*err, ctx.Err()) {
+	canceled := ctx.Err() != nil && errors.Is(*err, ctx.Err())
+	if canceled || errors.Is(*err, errShuttingDown) {
 		*err = nil
 	}
 	*err = span.End(a.Status.Phase, *err)
@@ -119,10 +130,11 @@ func (r *reconciler) finish(ctx context.Context, a *v1alpha1.ZaentrumAddon, span
 
 // reportDenial reports a missing permission in the status or, if patching the status is denied, in an event.
 func (r *reconciler) reportDenial(ctx context.Context, a *v1alpha1.ZaentrumAddon, permission apply.Permission) (ctrl.Result, error) {
-	o := failedOutcome(a, reasonRBAC, r.shard.RBAC.Explain(permission), operator.RBACRetry)
+	o := r.deniedOutcome(a, permission)
 	patch, err := r.patchStatus(ctx, a, o, &redaction.Secrets{}) // the outcome contains nothing rendered
 	if permission, denied := apply.MissingPermission(err); denied {
-		if s, message := r.state(a), r.shard.RBAC.Explain(permission); s.reportedDenial != message {
+		message := r.shard.RBAC.Explain(permission)
+		if s := r.state(a); s.reportedDenial != message {
 			s.reportedDenial = message
 			r.recordEvent(a, nil, corev1.EventTypeWarning, reasonRBAC, message)
 		}

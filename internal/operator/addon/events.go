@@ -74,10 +74,12 @@ func (r *reconciler) recordPhaseChange(ctx context.Context, a *v1alpha1.Zaentrum
 		r.recordEvictions(a, before)
 		return
 	}
-	kind, level := corev1.EventTypeNormal, slog.LevelInfo
+	kind := corev1.EventTypeNormal
+	level := slog.LevelInfo
 	switch a.Status.Phase {
 	case v1alpha1.PhasePlanFailed, v1alpha1.PhaseDegraded, v1alpha1.PhaseFailed:
-		kind, level = corev1.EventTypeWarning, slog.LevelWarn
+		kind = corev1.EventTypeWarning
+		level = slog.LevelWarn
 	}
 	r.logAddon(ctx, a, level, "phase changed", slog.String("from", string(before.Phase)), slog.String("phase", string(a.Status.Phase)),
 		slog.String("reason", a.Status.Message))
@@ -133,7 +135,8 @@ func (r *reconciler) recordApply(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 	var related runtime.Object
 	if id := reports[0].ID; len(reports) == 1 && redactor.Line(id.Name) == id.Name {
 		o := resources.Metadata(id.GVK())
-		o.Namespace, o.Name = a.Namespace, id.Name
+		o.Namespace = a.Namespace
+		o.Name = id.Name
 		related = o
 	}
 	r.logAddon(ctx, a, slog.LevelWarn, "drift corrected", slog.Int("objects", len(reports)), slog.String("reason", text))

@@ -32,12 +32,12 @@ func (r *reconciler) syncFinalizers(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	if err != nil {
 		return false, err
 	}
-	hasData = hasData || slices.ContainsFunc(desired.IDs(), manifest.ID.IsDataKind)
+	desiresData := slices.ContainsFunc(desired.IDs(), manifest.ID.IsDataKind)
 	// The data finalizer stays once it is set, because the cache may not show a new PVC yet.
-	hasData = hasData || controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerData)
+	guardsData := hasData || desiresData || controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerData)
 	active := !r.cachedNamespaceTerminating(a.Namespace)
 	patched := a.DeepCopy()
-	operator.SetFinalizer(patched, v1alpha1.FinalizerData, active && hasData)
+	operator.SetFinalizer(patched, v1alpha1.FinalizerData, active && guardsData)
 	operator.SetFinalizer(patched, v1alpha1.FinalizerValues, active && a.KeepsValues())
 	if slices.Equal(patched.Finalizers, a.Finalizers) {
 		return false, nil
@@ -128,8 +128,12 @@ func (r *reconciler) hasPlatform(ctx context.Context, namespace string) (bool, e
 
 func (r *reconciler) namespaceTerminating(ctx context.Context, namespace string) (bool, error) {
 	var ns corev1.Namespace
-	if err := r.live.Get(ctx, client.ObjectKey{Name: namespace}, &ns); err != nil {
-		return apierrors.IsNotFound(err), client.IgnoreNotFound(err)
+	err := r.live.Get(ctx, client.ObjectKey{Name: namespace}, &ns)
+	if apierrors.IsNotFound(err) {
+		return true, nil
+	}
+	if err != nil {
+		return false, err
 	}
 	return ns.DeletionTimestamp != nil, nil
 }
@@ -144,8 +148,9 @@ func (r *reconciler) orphanValuesSecrets(ctx context.Context, a *v1alpha1.Zaentr
 	}
 	for _, s := range secrets {
 		inputs := deployedInputs(a, s.Name)
-		done := !ownedBy(s, a) && (!keep || (resources.IsKept(s) && s.Annotations[v1alpha1.AnnotationKeptInputs] == inputs))
-		if done || !resources.IsValuesSecret(s, a.Name) || !references(a, s.Name) {
+		markedKept := resources.IsKept(s) && s.Annotations[v1alpha1.AnnotationKeptInputs] == inputs
+		needsPatch := ownedBy(s, a) || (keep && !markedKept)
+		if !needsPatch || !resources.IsValuesSecret(s, a.Name) || !references(a, s.Name) {
 			continue
 		}
 		before := operator.OptimisticPatch(s)

@@ -34,7 +34,8 @@ func preserveModes(d *appsv1.Deployment, needed bool) bool {
 // policyManagers returns the field managers of fsGroupChangePolicy.
 func policyManagers(entries []metav1.ManagedFieldsEntry) (managers []string) {
 	for _, entry := range entries {
-		if fields, _ := json.Marshal(entry.FieldsV1); bytes.Contains(fields, []byte(`"f:fsGroupChangePolicy"`)) { // it is JSON already
+		fields, _ := json.Marshal(entry.FieldsV1) // decoded from JSON, so it cannot fail
+		if bytes.Contains(fields, []byte(`"f:fsGroupChangePolicy"`)) {
 			managers = append(managers, entry.Manager)
 		}
 	}

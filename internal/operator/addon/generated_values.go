@@ -64,20 +64,20 @@ func (r *reconciler) generator(a *v1alpha1.ZaentrumAddon, known *redaction.Secre
 		} else {
 			err = r.extendGenerated(ctx, secret, missing)
 		}
-		if err == nil {
-			for path := range missing {
-				r.state(a).unapplied[path] = true
-			}
+		if err != nil {
+			return nil, err
 		}
-		return out, err
+		for path := range missing {
+			r.state(a).unapplied[path] = true
+		}
+		return out, nil
 	}
 }
 
 // inPlanEffects reports whether the stored plan lists path as newly generated. This survives an operator restart.
 func inPlanEffects(a *v1alpha1.ZaentrumAddon, path string) bool {
-	return a.Spec.Suspend && plan.Find(a.Status.Plan, func(d v1alpha1.PlanDetail) bool {
-		return d.ID == v1alpha1.DetailGenerated && d.Path == path
-	}) != ""
+	generates := func(d v1alpha1.PlanDetail) bool { return d.ID == v1alpha1.DetailGenerated && d.Path == path }
+	return a.Spec.Suspend && plan.Find(a.Status.Plan, generates) != ""
 }
 
 // listGenerated adds newly generated values to the plan's effects until they are applied.
@@ -102,7 +102,8 @@ func (r *reconciler) generatedSecret(ctx context.Context, a *v1alpha1.ZaentrumAd
 	// attempt.
 	if state := r.state(a); !state.lookedUpGenerated && a.Status.Phase == "" && !a.Spec.Suspend {
 		state.lookedUpGenerated = true
-		if apierrors.IsNotFound(r.client.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: name}, resources.New(resources.SecretKind))) {
+		err := r.client.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: name}, resources.New(resources.SecretKind))
+		if apierrors.IsNotFound(err) {
 			return nil, nil
 		}
 	}
@@ -111,7 +112,7 @@ func (r *reconciler) generatedSecret(ctx context.Context, a *v1alpha1.ZaentrumAd
 		return nil, fault.New(fault.NameTaken, "Secret %s already exists without the label %s=%s", name, v1alpha1.LabelAddon, a.Name).
 			WithHint("add the label or delete the Secret")
 	}
-	if s == nil {
+	if err != nil || s == nil {
 		return nil, err
 	}
 	if mayUseGenerated(a, s) {
@@ -140,13 +141,14 @@ func (r *reconciler) createGenerated(ctx context.Context, a *v1alpha1.ZaentrumAd
 		s.OwnerReferences = []metav1.OwnerReference{resources.OwnerReference(a)}
 	}
 	// The Secret may have been garbage collected because the addon was deleted, which the cache may not show yet.
-	switch there, err := r.engine.Cluster.OwnerExists(ctx, owner(a)); {
-	case err != nil:
+	exists, err := r.engine.Cluster.OwnerExists(ctx, owner(a))
+	if err != nil {
 		return storeError(s.Name, err)
-	case !there:
+	}
+	if !exists {
 		return &engine.Waiting{Reason: "waiting for the addon to be deleted", After: 100 * time.Millisecond}
 	}
-	err := r.client.Create(ctx, s)
+	err = r.client.Create(ctx, s)
 	if apierrors.IsAlreadyExists(err) {
 		return errGeneratedConflict
 	}

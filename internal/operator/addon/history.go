@@ -29,32 +29,42 @@ func updateHistory(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, o
 	unchanged := len(history) > 0 && history[0].Chart.SameArchive(*o.applied) &&
 		slices.Equal(history[0].ValuesFrom, a.Spec.ValuesFrom) && history[0].HasValues(a.Spec.Values)
 	if !unchanged && !isDeployed(history, a.Generation, o.applied) {
-		revision := v1alpha1.Installation{
-			Chart: *o.applied, ValuesFrom: slices.Clone(a.Spec.ValuesFrom), InstalledAt: now, Generation: a.Generation, RollbackTo: a.RollbackTo(),
-			ChangedBy: display.Fit(display.Visible(cmp.Or(a.ChangedBy(), specManager(a))), maxChangedBy),
-		}
-		revision.RenderVersion = renderVersionOf(a, o.applied.Digest)
-		if o.plan != nil {
-			revision.ChartVersion = display.Fit(display.Visible(o.plan.Chart.Version), statuslimit.MaxChartText)
-		}
-		recordValues(&revision, a, o.plan)
-		history = slices.Insert(history, 0, revision)
+		history = slices.Insert(history, 0, newRevision(a, o, now))
 		v1alpha1.NumberRevisions(history)
 	} else if (history[0].ValuesLeftOut || !unchanged) && o.plan != nil {
 		// This records values that an earlier release left out or stored without their nulls, and recreates a deleted ConfigMap.
 		recordValues(&history[0], a, o.plan)
 	}
 	// Without DigestPinned, discarding a pending change would drop the digest from the spec.
-	history[0].DigestPinned, history[0].KeptClaims = a.Spec.Chart.Digest != "", o.keptClaims
+	history[0].DigestPinned = a.Spec.Chart.Digest != ""
+	history[0].KeptClaims = o.keptClaims
 	if p := o.plan; p != nil { // also for a revision that an earlier release recorded
-		history[0].ChartName, history[0].AppVersion, history[0].AppImage = p.Chart.Name, p.Chart.AppVersion, p.AppImage
+		history[0].ChartName = p.Chart.Name
+		history[0].AppVersion = p.Chart.AppVersion
+		history[0].AppImage = p.AppImage
 	}
 	return history
 }
 
+func newRevision(a *v1alpha1.ZaentrumAddon, o *outcome, now metav1.Time) v1alpha1.Installation {
+	revision := v1alpha1.Installation{
+		Chart: *o.applied, ValuesFrom: slices.Clone(a.Spec.ValuesFrom), InstalledAt: now, Generation: a.Generation, RollbackTo: a.RollbackTo(),
+		ChangedBy: display.Fit(display.Visible(cmp.Or(a.ChangedBy(), specManager(a))), maxChangedBy),
+	}
+	revision.RenderVersion = renderVersionOf(a, o.applied.Digest)
+	if o.plan != nil {
+		revision.ChartVersion = display.Fit(display.Visible(o.plan.Chart.Version), statuslimit.MaxChartText)
+	}
+	recordValues(&revision, a, o.plan)
+	return revision
+}
+
 // recordValues copies the addon's plain values to a revision, unless they may contain a secret.
 func recordValues(revision *v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, plan *v1alpha1.Plan) {
-	revision.Values, revision.ValuesLeftOut, revision.ValuesDigest, revision.ValuesConfigMaps = nil, false, "", nil
+	revision.Values = nil
+	revision.ValuesLeftOut = false
+	revision.ValuesDigest = ""
+	revision.ValuesConfigMaps = nil
 	if a.Spec.Values == nil || len(a.Spec.Values.Raw) == 0 {
 		return
 	}
@@ -75,15 +85,17 @@ func markHealthy(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon) {
 	if len(s.History) == 0 {
 		return
 	}
-	deployed, request := &s.History[0], a.LastAtomicRequest()
+	deployed := &s.History[0]
+	request := a.LastAtomicRequest()
 	// The addon may have been suspended since the request succeeded.
 	accepted := request != nil && request.State == v1alpha1.AtomicSucceeded &&
 		request.Generation <= deployed.Generation && deployed.Generation <= request.Current
 	jobFailed := slices.ContainsFunc(s.Jobs, func(j v1alpha1.JobRun) bool { return j.State == v1alpha1.JobFailed })
+	healthy := s.Phase == v1alpha1.PhaseReady && v1alpha1.JobsFinished(s.Jobs) && !a.AtomicPending()
 	switch {
 	case s.Phase == v1alpha1.PhaseDegraded && jobFailed: // earlier releases did not wait for Jobs
 		deployed.Ready = false
-	case accepted, s.Phase == v1alpha1.PhaseReady && v1alpha1.JobsFinished(s.Jobs) && !a.AtomicPending():
+	case accepted, healthy:
 		deployed.Ready = true
 	}
 }
@@ -92,19 +104,25 @@ func markHealthy(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon) {
 // the history, and their values Secrets are kept.
 func restorable(a *v1alpha1.ZaentrumAddon, history []v1alpha1.Installation) (revisions []v1alpha1.Installation) {
 	request := a.AtomicRequest()
-	var healthy, target bool
+	newestHealthy := slices.IndexFunc(history, func(revision v1alpha1.Installation) bool { return revision.Ready })
+	rollbackTarget := rollbackIndex(history)
 	for i, revision := range history {
-		keep := i == 0 || a.AtomicPending() && revision.Revision == request.Revision
-		if revision.Ready && !target {
-			target = i > 0 && !sameInstallation(&revision, &history[0])
-			keep = keep || target || !healthy
-			healthy = true
-		}
-		if keep {
+		atomicTarget := a.AtomicPending() && revision.Revision == request.Revision
+		if atomicTarget || slices.Contains([]int{0, newestHealthy, rollbackTarget}, i) {
 			revisions = append(revisions, revision)
 		}
 	}
 	return revisions
+}
+
+// rollbackIndex returns the position of the newest healthy revision that differs from the deployed one, or -1.
+func rollbackIndex(history []v1alpha1.Installation) int {
+	for i := 1; i < len(history); i++ {
+		if history[i].Ready && !sameInstallation(&history[i], &history[0]) {
+			return i
+		}
+	}
+	return -1
 }
 
 func sameInstallation(a, b *v1alpha1.Installation) bool {
@@ -115,7 +133,10 @@ func sameInstallation(a, b *v1alpha1.Installation) bool {
 // trimHistory drops the oldest revisions beyond limit or maxHistoryBytes, except restorable ones.
 func trimHistory(a *v1alpha1.ZaentrumAddon, history []v1alpha1.Installation, limit int) []v1alpha1.Installation {
 	protected := restorable(a, history)
-	for i := len(history) - 1; i > 0 && (len(history) > limit || sizeWithoutValues(history) > maxHistoryBytes); i-- {
+	for i := len(history) - 1; i > 0; i-- {
+		if len(history) <= limit && sizeWithoutValues(history) <= maxHistoryBytes {
+			break
+		}
 		if !slices.ContainsFunc(protected, func(p v1alpha1.Installation) bool { return p.Revision == history[i].Revision }) {
 			history = slices.Delete(history, i, i+1)
 		}
@@ -153,7 +174,8 @@ func specManager(a *v1alpha1.ZaentrumAddon) string {
 	var last metav1.ManagedFieldsEntry
 	for _, e := range a.ManagedFields {
 		fields, _ := json.Marshal(e.FieldsV1) // decoded from JSON, so it cannot fail
-		if (e.FieldsV1 == nil || bytes.Contains(fields, []byte(`"f:spec"`))) && !e.Time.Before(last.Time) {
+		wroteSpec := e.FieldsV1 == nil || bytes.Contains(fields, []byte(`"f:spec"`))
+		if wroteSpec && !e.Time.Before(last.Time) {
 			last = e
 		}
 	}
@@ -175,8 +197,14 @@ func hasPlainSecret(a *v1alpha1.ZaentrumAddon, p *v1alpha1.Plan) bool {
 		return true
 	}
 	schema, err := inputs.Describe([]byte(p.ValuesSchema))
-	tree, valuesErr := plainValues(a)
-	return err != nil || valuesErr != nil || len(schema.PlainSecrets(tree)) > 0
+	if err != nil {
+		return true
+	}
+	tree, err := plainValues(a)
+	if err != nil {
+		return true
+	}
+	return len(schema.PlainSecrets(tree)) > 0
 }
 
 // deployedChartName returns the name of the deployed chart, or "". For a revision that did not record it, another

@@ -56,7 +56,8 @@ func (r *reconciler) awaitIssuer(a *v1alpha1.ZaentrumAddon, p *engine.Previewed)
 		message += ": " + result.message
 	}
 	o := planOutcome(a, p)
-	o.phase, o.message = v1alpha1.PhaseInstalling, message
+	o.phase = v1alpha1.PhaseInstalling
+	o.message = message
 	o.ready = condition{metav1.ConditionFalse, reasonProgressing, message}
 	return o
 }
@@ -67,7 +68,11 @@ func (r *reconciler) refreshIssuer(a *v1alpha1.ZaentrumAddon) {
 		return
 	}
 	reported := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionIssuerReachable)
-	if result := r.probeIssuer(a, slowRetry); result != nil && (reported == nil || reported.Reason != result.reason) {
+	result := r.probeIssuer(a, slowRetry)
+	if result == nil {
+		return
+	}
+	if reported == nil || reported.Reason != result.reason {
 		r.state(a).steady = nil
 	}
 }
@@ -75,7 +80,8 @@ func (r *reconciler) refreshIssuer(a *v1alpha1.ZaentrumAddon) {
 // setIssuerCondition sets IssuerReachable in the next status. Until a probe has a result, the status keeps its own.
 func (r *reconciler) setIssuerCondition(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon) {
 	deployed := s.Route != nil && s.Route.HasOIDC()
-	if awaited := s.Phase == v1alpha1.PhaseInstalling && !r.state(a).issuer.waitingSince.IsZero(); !deployed && !awaited {
+	awaited := s.Phase == v1alpha1.PhaseInstalling && !r.state(a).issuer.waitingSince.IsZero()
+	if !deployed && !awaited {
 		meta.RemoveStatusCondition(&s.Conditions, v1alpha1.ConditionIssuerReachable)
 	} else if result := r.state(a).issuer.result.Load(); result != nil {
 		setCondition(s, a, v1alpha1.ConditionIssuerReachable, *result, metav1.NewTime(r.now()))
@@ -84,8 +90,10 @@ func (r *reconciler) setIssuerCondition(s *v1alpha1.ZaentrumAddonStatus, a *v1al
 
 // probeIssuer returns the latest result or nil, and starts a probe if one is due. A failed one is due again after retry.
 func (r *reconciler) probeIssuer(a *v1alpha1.ZaentrumAddon, retry time.Duration) *condition {
-	s, request := &r.state(a).issuer, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(a)}
-	last, interval := s.result.Load(), r.resync
+	s := &r.state(a).issuer
+	request := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(a)}
+	last := s.result.Load()
+	interval := r.resync
 	if last == nil || last.status != metav1.ConditionTrue {
 		interval = min(retry, r.maxRetryDelay)
 		r.probes.queue.AddAfter(request, interval)
@@ -137,7 +145,8 @@ func (r *reconciler) fetchIssuerKeys(ctx context.Context, issuer string) conditi
 	}
 	defer func() { _ = response.Body.Close() }()
 	var set struct{ Keys []any }
-	if json.NewDecoder(io.LimitReader(response.Body, 1<<20)).Decode(&set) != nil || len(set.Keys) == 0 {
+	err = json.NewDecoder(io.LimitReader(response.Body, 1<<20)).Decode(&set)
+	if err != nil || len(set.Keys) == 0 {
 		return failed("UnexpectedResponse", fmt.Sprintf("it answers %d without its keys; check the ingress and zae's API server", response.StatusCode))
 	}
 	return condition{metav1.ConditionTrue, "Reachable", "pods can reach " + issuer}

@@ -114,7 +114,8 @@ func deployedInputs(a *v1alpha1.ZaentrumAddon, secret string) string {
 	}
 	var paths []string
 	for _, src := range sources {
-		if src.Kind == v1alpha1.ValuesFromSecret && src.Name == secret && src.TargetPath != "" && src.ValuesKey == src.TargetPath {
+		isInput := src.TargetPath != "" && src.ValuesKey == src.TargetPath
+		if isInput && src.Kind == v1alpha1.ValuesFromSecret && src.Name == secret {
 			paths = append(paths, src.TargetPath)
 		}
 	}

@@ -27,11 +27,16 @@ type policyVersions struct{ vpn, ingress string }
 func (r *reconciler) vpnEnsurer(a *v1alpha1.ZaentrumAddon, config *v1alpha1.ZaentrumVPN) func(context.Context, manifest.Set) error {
 	done := config == nil || config.Proxy == ""
 	return func(ctx context.Context, workloads manifest.Set) (err error) {
-		if !done && netpol.UsesVPN(workloads) {
-			r.state(a).policies.vpn, err = r.policies.Ensure(ctx, client.ObjectKeyFromObject(a), netpol.VPN, netpol.VPNSpec(a.Name, config.ClusterCIDRs))
-			done = err == nil
+		if done || !netpol.UsesVPN(workloads) {
+			return nil
 		}
-		return err
+		spec := netpol.VPNSpec(a.Name, config.ClusterCIDRs)
+		r.state(a).policies.vpn, err = r.policies.Ensure(ctx, client.ObjectKeyFromObject(a), netpol.VPN, spec)
+		if err != nil {
+			return err
+		}
+		done = true
+		return nil
 	}
 }
 
@@ -52,7 +57,8 @@ func (r *reconciler) ensureIngressPolicy(ctx context.Context, a *v1alpha1.Zaentr
 	if !route.Isolated() {
 		return nil
 	}
-	key, spec := client.ObjectKeyFromObject(a), netpol.IngressSpec(a.Name, route.Peers)
+	key := client.ObjectKeyFromObject(a)
+	spec := netpol.IngressSpec(a.Name, route.Peers)
 	if deployed && r.policies.UpToDate(key, netpol.Ingress, spec) { // the first pod must not depend on the cache
 		return nil
 	}
@@ -62,8 +68,10 @@ func (r *reconciler) ensureIngressPolicy(ctx context.Context, a *v1alpha1.Zaentr
 
 // checkPolicyDrift ends the steady state if a policy or the result of its probe has changed since the last reconcile.
 func (r *reconciler) checkPolicyDrift(a *v1alpha1.ZaentrumAddon) {
-	if s, versions := r.state(a), r.policyVersions(client.ObjectKeyFromObject(a)); versions != s.policies {
-		s.steady, s.policies = nil, versions
+	s := r.state(a)
+	if versions := r.policyVersions(client.ObjectKeyFromObject(a)); versions != s.policies {
+		s.steady = nil
+		s.policies = versions
 	} else if a.DeployedRoute().Isolated() && r.latestNetwork(a) != reportedNetwork(&a.Status) {
 		s.steady = nil
 	}
@@ -79,7 +87,8 @@ func anyPod(*corev1.Pod) bool { return true }
 // create pods that need them. A failure is only a warning, because the addon itself is applied.
 func (r *reconciler) releasePolicies(ctx context.Context, a *v1alpha1.ZaentrumAddon, c *engine.Converged, o *outcome) {
 	release := func(kind netpol.Kind, rolledOut bool, needs func(*corev1.Pod) bool) {
-		if o.unchanged = nil; o.phase != v1alpha1.PhaseReady || !rolledOut {
+		o.unchanged = nil
+		if o.phase != v1alpha1.PhaseReady || !rolledOut {
 			return
 		}
 		done, err := r.policies.Release(ctx, client.ObjectKeyFromObject(a), kind, needs)
@@ -120,9 +129,11 @@ func (r *reconciler) releaseOrphanedPolicies(ctx context.Context, key types.Name
 		unused = append(unused, netpol.Ingress)
 	}
 	for _, kind := range unused {
-		if done, err := r.policies.Release(ctx, key, kind, anyPod); err != nil {
+		done, err := r.policies.Release(ctx, key, kind, anyPod)
+		if err != nil {
 			return requeue(0, err)
-		} else if !done {
+		}
+		if !done {
 			result.RequeueAfter = min(clusterRetry, r.maxRetryDelay)
 		}
 	}
@@ -137,18 +148,35 @@ func addPolicyEffects(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) {
 	if p.Blocked() {
 		return
 	}
-	vpn, ingress := "NetworkPolicy/"+v1alpha1.VPNPolicyName(a.Name), "NetworkPolicy/"+v1alpha1.IngressPolicyName(a.Name)
-	switch desired := netpol.UsesVPN(p.Objects); {
-	case desired == netpol.UsesVPN(p.Observed.Owned):
-	case desired:
+	addVPNEffect(a, p)
+	addIngressEffect(a, p)
+}
+
+func addVPNEffect(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) {
+	desired := netpol.UsesVPN(p.Objects)
+	if desired == netpol.UsesVPN(p.Observed.Owned) {
+		return
+	}
+	vpn := "NetworkPolicy/" + v1alpha1.VPNPolicyName(a.Name)
+	if desired {
 		plan.Announce(p.Plan, vpn+" allows VPN pods to connect only to destinations inside the cluster")
-	default:
+	} else {
 		plan.Announce(p.Plan, vpn+" is deleted: no pod uses the VPN any more")
 	}
-	switch desired, deployed := p.PlannedRoute(), a.DeployedRoute(); {
-	case !desired.Isolated() && deployed.Isolated():
+}
+
+func addIngressEffect(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) {
+	desired := p.PlannedRoute()
+	deployed := a.DeployedRoute()
+	staysShared := !desired.Isolated() && !deployed.Isolated()
+	samePolicy := desired.Isolated() && deployed.Isolated() && slices.EqualFunc(desired.Peers, deployed.Peers, samePeer)
+	if staysShared || samePolicy {
+		return
+	}
+	ingress := "NetworkPolicy/" + v1alpha1.IngressPolicyName(a.Name)
+	switch {
+	case !desired.Isolated():
 		plan.Announce(p.Plan, ingress+" is deleted: every pod can connect to the addon, and any signed-in user can call its API")
-	case !desired.Isolated(), deployed.Isolated() && slices.EqualFunc(desired.Peers, deployed.Peers, samePeer):
 	case len(desired.Peers) == 0:
 		detail := v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: v1alpha1.DetailIsolated}
 		plan.Add(p.Plan, ingress+" admits only zae's API server and the addon's own pods", detail)

@@ -44,7 +44,8 @@ type probeRunner struct {
 
 // Start implements source.Source. It is called before the first reconcile.
 func (p *probeRunner) Start(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
-	p.ctx, p.queue = ctx, queue
+	p.ctx = ctx
+	p.queue = queue
 	return nil
 }
 
@@ -64,11 +65,13 @@ func (r *reconciler) probeNetwork(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	s := r.state(a)
 	ready := r.probes.prober != nil && a.DeployedRoute().Isolated() && a.Status.Phase == v1alpha1.PhaseReady && a.Status.Plan != nil
 	if last := s.probe; last != nil {
-		interval, result := r.resync, last.result.Load()
+		interval := r.resync
+		result := last.result.Load()
 		if result != nil && result.Status == metav1.ConditionTrue {
 			interval = enforcedProbeInterval
 		}
-		if ready && last.policyVersion == s.policies.ingress && (result == nil || r.now().Sub(last.started) < interval) {
+		expired := result != nil && r.now().Sub(last.started) >= interval
+		if ready && !expired && last.policyVersion == s.policies.ingress {
 			return
 		}
 		last.cancel() // during a rollout, a failed connection proves nothing
@@ -82,7 +85,8 @@ func (r *reconciler) probeNetwork(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		return // the next reconcile tries again
 	}
 	background, cancel := context.WithCancel(r.probes.ctx)
-	run, key := &probeRun{policyVersion: s.policies.ingress, started: r.now(), cancel: cancel}, client.ObjectKeyFromObject(a)
+	run := &probeRun{policyVersion: s.policies.ingress, started: r.now(), cancel: cancel}
+	key := client.ObjectKeyFromObject(a)
 	s.probe = run
 	r.probes.running.Go(func() {
 		defer cancel()
@@ -98,8 +102,12 @@ func (r *reconciler) probeTarget(ctx context.Context, a *v1alpha1.ZaentrumAddon)
 	if err != nil {
 		return target, err
 	}
-	target.Peers, target.Control = a.DeployedRoute().DeepCopy().Peers, net.JoinHostPort(api.Hostname(), cmp.Or(api.Port(), api.Scheme))
+	target.Peers = a.DeployedRoute().DeepCopy().Peers
+	target.Control = net.JoinHostPort(api.Hostname(), cmp.Or(api.Port(), api.Scheme))
 	objects, err := resources.Cached(ctx, r.client, client.ObjectKeyFromObject(a), "Service", "Deployment")
+	if err != nil {
+		return target, err
+	}
 	for _, o := range objects {
 		var into any = &target.Service
 		if id := o.ID(); id.Kind == "Deployment" {
@@ -112,7 +120,7 @@ func (r *reconciler) probeTarget(ctx context.Context, a *v1alpha1.ZaentrumAddon)
 			return target, err
 		}
 	}
-	return target, err
+	return target, nil
 }
 
 // reportedNetwork returns the condition NetworkIsolated of a status.

@@ -11,7 +11,9 @@ import (
 func assignsUsers(live client.Reader) func(context.Context, string) (bool, error) {
 	return func(ctx context.Context, name string) (bool, error) {
 		var namespace corev1.Namespace
-		err := live.Get(ctx, client.ObjectKey{Name: name}, &namespace)
-		return namespace.Annotations["openshift.io/sa.scc.uid-range"] != "", err
+		if err := live.Get(ctx, client.ObjectKey{Name: name}, &namespace); err != nil {
+			return false, err
+		}
+		return namespace.Annotations["openshift.io/sa.scc.uid-range"] != "", nil
 	}
 }

@@ -84,7 +84,9 @@ func planOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 	if p.Blocked() {
 		o = blockedOutcome(a, p)
 	}
-	o.plan, o.health, o.keptClaims = p.Plan, &p.Health, p.KeptClaims
+	o.plan = p.Plan
+	o.health = &p.Health
+	o.keptClaims = p.KeptClaims
 	o.plan.Chart.Stale = p.Stale != ""
 	o.setOwned(a, p.Observed.Owned)
 	if lost := terminatingData(p); lost != "" {
@@ -95,8 +97,9 @@ func planOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 	addPolicyEffects(a, p)
 	o.noteInheritedRoute(a, p.Checked)
 	p.CompareWithKept(o.plan)
-	if history := a.Status.History; !p.Blocked() {
-		plan.AddSpecEffects(o.plan, a, len(history)-len(trimHistory(a, slices.Clone(history), historyLimit(a))))
+	if !p.Blocked() {
+		retained := trimHistory(a, slices.Clone(a.Status.History), historyLimit(a))
+		plan.AddSpecEffects(o.plan, a, len(a.Status.History)-len(retained))
 	}
 	o.plan.Chart.Requested = chartAt(a, a.Spec.Chart.Digest)
 	o.plan.Adopt = display.Fit(a.Annotations[v1alpha1.AnnotationAdopt], statuslimit.MaxMessage)
@@ -149,54 +152,75 @@ func convergeOutcome(a *v1alpha1.ZaentrumAddon, c *engine.Converged) *outcome {
 		return o
 	}
 	if refused := c.Report.Refused; len(refused) > 0 {
-		o.phase, o.retryAfter = v1alpha1.PhaseFailed, slowRetry
+		o.phase = v1alpha1.PhaseFailed
+		o.retryAfter = slowRetry
 		o.message = "the API server rejected " + countAndFirst(len(refused), "object", refused[0].String())
 		o.ready = condition{metav1.ConditionFalse, reasonRefused, o.message}
 		return o
 	}
 	if c.Applied {
-		// Clearing the applied changes now saves the next reconcile a status write.
-		o.plan.Changes, o.plan.DeletesData = v1alpha1.Changes{}, nil
-		plan.Clear(o.plan, v1alpha1.PlanEffects)
-		for _, unkept := range c.Random.Unkept { // it happens again at every resync
-			plan.Warn(o.plan, unkept.String())
-		}
-		o.planned.message = summarizePlan(o.plan)
-		o.applied, o.pendingPrune = deployedChart(a, c.Chart.Facts), dataFirst(c.PendingPrune)
-		o.route = c.AppliedRoute()
-		if c.Settled() {
-			o.markUnchanged(c.Previewed)
-		}
+		o.markApplied(a, c)
 	}
-	h := c.Health
-	if len(c.Report.Waiting) > 0 {
-		h.State, h.Advice, h.Reason = health.Installing, "", fmt.Sprintf("waiting for the previous %s to terminate", c.Report.Waiting[0])
-	}
-	if lost := terminatingData(c.Previewed); lost != "" {
-		h.State, h.Advice, h.Reason = health.Degraded, "", lost
-	}
-	o.setHealth(a, h)
+	o.setHealth(a, healthAfterApply(c))
 	o.notes = staleNote(c.Stale) + terminatingNote(c) + pendingPruneNote(o.pendingPrune)
 	o.message += o.notes
 	return o
 }
 
+// markApplied records a complete apply.
+func (o *outcome) markApplied(a *v1alpha1.ZaentrumAddon, c *engine.Converged) {
+	// Clearing the applied changes now saves the next reconcile a status write.
+	o.plan.Changes = v1alpha1.Changes{}
+	o.plan.DeletesData = nil
+	plan.Clear(o.plan, v1alpha1.PlanEffects)
+	for _, unkept := range c.Random.Unkept { // it happens again at every resync
+		plan.Warn(o.plan, unkept.String())
+	}
+	o.planned.message = summarizePlan(o.plan)
+	o.applied = deployedChart(a, c.Chart.Facts)
+	o.pendingPrune = dataFirst(c.PendingPrune)
+	o.route = c.AppliedRoute()
+	if c.Settled() {
+		o.markUnchanged(c.Previewed)
+	}
+}
+
+// healthAfterApply adds the deletions that are in progress to the health of the workloads.
+func healthAfterApply(c *engine.Converged) health.Status {
+	h := c.Health
+	if len(c.Report.Waiting) > 0 {
+		h.State = health.Installing
+		h.Advice = ""
+		h.Reason = fmt.Sprintf("waiting for the previous %s to terminate", c.Report.Waiting[0])
+	}
+	if lost := terminatingData(c.Previewed); lost != "" {
+		h.State = health.Degraded
+		h.Advice = ""
+		h.Reason = lost
+	}
+	return h
+}
+
 // setHealth sets the Ready condition and, unless the addon is suspended, the phase and message.
 func (o *outcome) setHealth(a *v1alpha1.ZaentrumAddon, h health.Status) {
-	phase, ready := v1alpha1.PhaseDegraded, condition{metav1.ConditionFalse, reasonDegraded, h.Reason}
+	phase := v1alpha1.PhaseDegraded
+	ready := condition{metav1.ConditionFalse, reasonDegraded, h.Reason}
 	switch h.State {
 	case health.Ready:
 		phase = v1alpha1.PhaseReady
 		ready = condition{metav1.ConditionTrue, reasonReady, operation.ReadyMessage(len(h.Components))}
 	case health.Installing:
-		phase, ready.reason = v1alpha1.PhaseInstalling, reasonProgressing
+		phase = v1alpha1.PhaseInstalling
+		ready.reason = reasonProgressing
 	}
 	if !a.Spec.Suspend {
-		o.phase, o.message = phase, ready.message+h.Advice
+		o.phase = phase
+		o.message = ready.message + h.Advice
 	} else if a.Status.LastAppliedChart == nil {
 		ready = condition{metav1.ConditionFalse, reasonNotApplied, "not installed"}
 	}
-	o.health, o.ready = &h, ready
+	o.health = &h
+	o.ready = ready
 }
 
 // markUnchanged lets later reconciles skip planning while nothing changes (the steady state), unless the plan depends
@@ -216,7 +240,8 @@ func (o *outcome) addWarning(text string) {
 // appendMessage adds text to the message and to the Planned condition.
 func (o *outcome) appendMessage(text string) {
 	text = "; " + display.Fit(text, statuslimit.MaxMessage/2)
-	o.message, o.notes = display.Fit(o.message, statuslimit.MaxMessage-len(text))+text, o.notes+text
+	o.message = display.Fit(o.message, statuslimit.MaxMessage-len(text)) + text
+	o.notes += text
 	o.planned.message = display.Fit(o.planned.message, statuslimit.MaxMessage-len(text)) + text
 }
 

@@ -6,7 +6,7 @@ import (
 	"zaentrum.io/zae/internal/operator"
 )
 
-// Permissions lists what the addon controller needs. The table in the docs is generated from it.
+// Permissions lists what the addon controller needs.
 func (c addonController) Permissions() []operator.Permission {
 	const (
 		noList  = "none if the API server supports streaming lists (default since Kubernetes 1.34), otherwise the same as without watch"

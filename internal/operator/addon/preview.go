@@ -41,7 +41,9 @@ func (c addonController) setupPreviews(ctx context.Context, r *reconciler, pods 
 		key := client.ObjectKey{Namespace: p.Namespace, Name: p.Spec.Addon}
 		current := &v1alpha1.ZaentrumAddon{}
 		if err := r.live.Get(ctx, key, current); apierrors.IsNotFound(err) {
-			current.Namespace, current.Name, current.UID = key.Namespace, key.Name, p.UID
+			current.Namespace = key.Namespace
+			current.Name = key.Name
+			current.UID = p.UID
 		} else if err != nil {
 			return v1alpha1.PreviewStatus{}, err
 		}
@@ -51,11 +53,15 @@ func (c addonController) setupPreviews(ctx context.Context, r *reconciler, pods 
 }
 
 func (c addonController) newPreviewRun(r *reconciler, pods *podwatch.Watch, dryRun client.Client, fetcher charts.Fetcher, current *v1alpha1.ZaentrumAddon) previewRun {
-	recorder, e := &preview.Recorder{Worker: c.Worker}, *r.engine
+	recorder := &preview.Recorder{Worker: c.Worker}
+	e := *r.engine
 	e.Fetch = charts.Stored{Next: fetcher, Client: dryRun, Live: r.live}
-	e.Worker, e.Cluster, e.OnStep = recorder, c.newCluster(r.shard.Manager, pods), nil
+	e.Worker = recorder
+	e.Cluster = c.newCluster(r.shard.Manager, pods)
+	e.OnStep = nil
 	e.Cluster.OwnerExists = func(context.Context, apply.Owner) (bool, error) { return true, nil }
-	e.Cluster.Client, e.Cluster.OwnerExistsCached = dryRun, nil
+	e.Cluster.Client = dryRun
+	e.Cluster.OwnerExistsCached = nil
 	deployed := charts.Stored{Next: c.Fetcher, Client: dryRun, Live: r.live}
 	run := previewRun{reconciler: &reconciler{
 		environment: r.environment, client: dryRun, charts: deployed, engine: &e, states: map[types.NamespacedName]*addonState{},
@@ -71,7 +77,8 @@ func (c addonController) newPreviewRun(r *reconciler, pods *podwatch.Watch, dryR
 // status plans a suspended copy of the addon, and redacts the result like a stored plan.
 func (r previewRun) status(ctx context.Context, spec v1alpha1.PreviewSpec) (out v1alpha1.PreviewStatus, err error) {
 	a := r.current.DeepCopy()
-	a.Spec, a.SpecError = spec.Proposed, ""
+	a.Spec = spec.Proposed
+	a.SpecError = ""
 	a.Spec.Suspend = true
 	for key, value := range spec.Annotations {
 		metav1.SetMetaDataAnnotation(&a.ObjectMeta, key, value)
@@ -118,8 +125,11 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	request.Reverts = r.restores || reverts(a)
 	request.Established = r.restores || request.Established
 	o, previewed, err := r.planForReview(ctx, a, request, known)
-	if err != nil || r.restores {
-		return o, nil, err
+	if err != nil {
+		return nil, nil, err
+	}
+	if r.restores {
+		return o, nil, nil
 	}
 	r.reviewBindings(ctx, a, previewed.Chart.Inputs, o.plan)
 	r.listGenerated(a, o, known.Generated)
@@ -127,7 +137,8 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	var proposed, deployed manifest.Set
 	changes := o.plan.Changes
 	if previewed.Changeset != nil && len(changes.Added)+len(changes.Modified) > 0 {
-		if proposed = r.recorder.PublicRender(ctx, previewed.Checked, owner(a)); proposed == nil {
+		proposed = r.recorder.PublicRender(ctx, previewed.Checked, owner(a))
+		if proposed == nil {
 			o.addWarning(v1alpha1.DiffWarningPrefix + "all new values, because the chart does not render with placeholder secrets")
 		}
 	}

@@ -80,7 +80,7 @@ const (
 // Reconcile moves one addon toward its spec and patches its status at most once.
 func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (result ctrl.Result, err error) {
 	a, result, err := r.getAddon(ctx, req.NamespacedName)
-	if a == nil {
+	if err != nil || a == nil {
 		return result, err
 	}
 	ctx, span := r.telemetry.Begin(charts.ForAddon(ctx, a), a)
@@ -89,8 +89,12 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (result ct
 	if a.DeletionTimestamp != nil {
 		return requeue(0, r.finalize(ctx, a))
 	}
-	if patched, err := r.syncFinalizers(ctx, a, nil); patched || err != nil {
-		return requeue(staleCacheRetry, err)
+	patched, err := r.syncFinalizers(ctx, a, nil)
+	if err != nil {
+		return requeue(0, err)
+	}
+	if patched {
+		return requeue(staleCacheRetry, nil)
 	}
 	r.checkPolicyDrift(a)
 	defer r.probeNetwork(ctx, a) // after the status is written
@@ -99,13 +103,22 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (result ct
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	if after, err := r.refreshIfSteady(ctx, a, versions); after > 0 || err != nil {
-		return requeue(after, err)
+	after, err := r.refreshIfSteady(ctx, a, versions)
+	if err != nil {
+		return requeue(0, err)
 	}
-	if after := r.state(a).drift.Backoff(r.now()); after > 0 && a.Status.ObservedGeneration == a.Generation {
+	if after > 0 {
 		return requeue(after, nil)
 	}
+	backoff := r.state(a).drift.Backoff(r.now())
+	if backoff > 0 && a.Status.ObservedGeneration == a.Generation { // a new spec does not wait
+		return requeue(backoff, nil)
+	}
+	return r.reconcileFully(ctx, a, versions)
+}
 
+// reconcileFully plans and applies an addon that is not in its steady state, and writes the outcome to the status.
+func (r *reconciler) reconcileFully(ctx context.Context, a *v1alpha1.ZaentrumAddon, versions inputVersions) (ctrl.Result, error) {
 	backfillErr := r.backfillRecord(ctx, a)
 	if backfillErr != nil {
 		r.warnOnce(ctx, a, reasonRecordNotStored, backfillErr.Error())
@@ -271,8 +284,8 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if err != nil {
 		return engine.Request{}, err
 	}
-	kept := inherited.IsolatedRoute()
-	record, err := r.cachedRandom(ctx, a)
+	keptRoute := inherited.IsolatedRoute()
+	randomFields, err := r.cachedRandom(ctx, a)
 	if err != nil {
 		return engine.Request{}, err
 	}
@@ -280,15 +293,41 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if err != nil {
 		from.refuse("values", "%v", err)
 	}
+	adopt := a.Annotations[v1alpha1.AnnotationAdopt]
 	return engine.Request{
-		Name: a.Name, Namespace: a.Namespace, Chart: src, Platform: platform, Jobs: a.Status.Jobs, Components: a.Status.Components,
-		Spec: spec, From: from.from, FromErrors: from.problems, Generated: r.generator(a, known),
-		Random: record, LiveFields: r.engine.FieldsOf(owner(a), a.Annotations[v1alpha1.AnnotationAdopt]),
+		Name:        a.Name,
+		Namespace:   a.Namespace,
+		UID:         a.UID,
+		Annotations: a.Annotations,
+		Adopt:       adopt,
+		Chart:       src,
+		Platform:    platform,
+		Apps:        r.apps,
+		Route:       a.DesiredRoute().Inherit(keptRoute),
+
+		// The values.
+		Spec:       spec,
+		From:       from.from,
+		FromErrors: from.problems,
+		Generated:  r.generator(a, known),
+		Random:     randomFields,
+		LiveFields: r.engine.FieldsOf(owner(a), adopt),
+
+		// What is deployed.
+		Established:    a.Status.LastAppliedChart != nil || specManager(a) == v1alpha1.RestoreFieldManager,
+		Deployed:       deployedDigests(a),
+		DeployedName:   deployedChartName(a),
 		DeployedDigest: cmp.Or(a.Status.LastAppliedChart, &v1alpha1.AppliedChart{}).Digest,
-		Adopt:          a.Annotations[v1alpha1.AnnotationAdopt], UID: a.UID, Workloads: workloads, Annotations: a.Annotations,
-		Route: a.DesiredRoute().Inherit(kept), KeptRoute: kept, KeptRevision: inherited.RevisionBefore(a.UID), Apps: r.apps,
-		Established: a.Status.LastAppliedChart != nil || specManager(a) == v1alpha1.RestoreFieldManager, DeployedName: deployedChartName(a),
-		Deployed: deployedDigests(a), Legacy: legacyDigests(a), KeptClaims: keptClaims(a), Reverts: reverts(a) || r.backups.Restores(a),
+		Legacy:         legacyDigests(a),
+		Workloads:      workloads,
+		Jobs:           a.Status.Jobs,
+		Components:     a.Status.Components,
+		KeptClaims:     keptClaims(a),
+		Reverts:        reverts(a) || r.backups.Restores(a),
+
+		// What a removed addon of this name left.
+		KeptRoute:    keptRoute,
+		KeptRevision: inherited.RevisionBefore(a.UID),
 	}, nil
 }
 
@@ -332,7 +371,8 @@ func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, req
 		return nil, err
 	}
 	if needsComparison(a, previewed) {
-		o.addComparison(a, r.checkDeployed(ctx, a, request, r.engine.Worker, known), previewed)
+		deployed := r.checkDeployed(ctx, a, request, r.engine.Worker, known)
+		o.addComparison(a, deployed, previewed)
 	}
 	if !previewed.Blocked() {
 		r.reviewBindings(ctx, a, previewed.Chart.Inputs, o.plan)
@@ -362,7 +402,8 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 	if err != nil {
 		return nil, err
 	}
-	if prepared.Changeset != nil {
+
+	if prepared.Changeset != nil { // objects are about to be written
 		if held := r.awaitIssuer(a, prepared); held != nil {
 			return held, nil
 		}
@@ -383,8 +424,9 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 	if err != nil {
 		return nil, err
 	}
+
 	converged, err := r.engine.Converge(ctx, request, prepared, owner(a))
-	if prepared.Changeset != nil {
+	if prepared.Changeset != nil { // also after an error, which may follow some writes
 		r.recordApply(ctx, a, known, converged.Report)
 	}
 	if err != nil {

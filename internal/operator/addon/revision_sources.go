@@ -11,7 +11,7 @@ import (
 )
 
 // trackSources compares the valuesFrom objects of each revision with the content that it read. If applied is set, the
-// newest revision has just read them. The API server cannot read these objects, so it relies on the result to tell what
+// newest revision has just read them. The API server cannot read these objects, so it relies on the result to report what
 // a rollback cannot restore.
 func trackSources(history []v1alpha1.Installation, objects valuesObjects, applied bool) {
 	if applied && len(history) > 0 {
@@ -26,7 +26,8 @@ func trackSources(history []v1alpha1.Installation, objects valuesObjects, applie
 	}
 	for _, revision := range history {
 		for i := range revision.Sources {
-			switch source := &revision.Sources[i]; objects.contentDigest(*source, revision.ValuesFrom) {
+			source := &revision.Sources[i]
+			switch objects.contentDigest(*source, revision.ValuesFrom) {
 			case source.Digest:
 				source.State = ""
 			case "":

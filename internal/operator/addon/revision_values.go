@@ -74,7 +74,7 @@ func (all valuesObjects) storedValues(revision *v1alpha1.Installation) *runtime.
 	return &runtime.RawExtension{Raw: raw}
 }
 
-// loadDeployedValues puts the deployed revision's values back in a's history if they are stored in ConfigMaps.
+// loadDeployedValues loads the deployed revision's values into a's history if they are stored in ConfigMaps.
 func (r *reconciler) loadDeployedValues(ctx context.Context, a *v1alpha1.ZaentrumAddon) {
 	if len(a.Status.History) == 0 {
 		return
@@ -82,7 +82,8 @@ func (r *reconciler) loadDeployedValues(ctx context.Context, a *v1alpha1.Zaentru
 	objects, _ := r.valuesObjects(ctx, a) // on failure, the values stay left out
 	deployed := &a.Status.History[0]
 	if stored := objects.storedValues(deployed); stored != nil && deployed.HasValues(stored) {
-		deployed.Values, deployed.ValuesLeftOut = stored, false
+		deployed.Values = stored
+		deployed.ValuesLeftOut = false
 	}
 }
 
@@ -111,7 +112,8 @@ func (r *reconciler) storeValues(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 			parts := values.Compress(revision.Values.Raw)
 			statuslimit.OmitValues(revision)
 			var err error
-			if revision.ValuesConfigMaps, err = r.createValuesConfigMaps(ctx, a, revision.ValuesDigest, parts, objects); err != nil {
+			revision.ValuesConfigMaps, err = r.createValuesConfigMaps(ctx, a, revision.ValuesDigest, parts, objects)
+			if err != nil {
 				stored = false
 				r.warnOnce(ctx, a, reasonValuesNotStored,
 					fmt.Sprintf("cannot store the values of revision %d in a ConfigMap, so a rollback cannot restore them: %s", revision.Revision, reasonOf(err)))
@@ -157,7 +159,8 @@ func (r *reconciler) deleteUnusedValues(ctx context.Context, history []v1alpha1.
 			continue
 		}
 		unused := resources.Metadata(configMapKind)
-		unused.Namespace, unused.Name = u.GetNamespace(), u.GetName()
+		unused.Namespace = u.GetNamespace()
+		unused.Name = u.GetName()
 		if err := resources.IgnoreStale(r.client.Delete(ctx, unused, client.Preconditions{UID: new(u.GetUID())})); err != nil {
 			return fmt.Errorf("delete ConfigMap %s: %w", id.name, err)
 		}

@@ -77,5 +77,6 @@ func (r *reconciler) forget(key types.NamespacedName) {
 }
 
 func (s *addonState) recordWrite(a *v1alpha1.ZaentrumAddon, now time.Time) {
-	s.lastWrite, s.lastWriteAt = lastwrite.Of(a), now
+	s.lastWrite = lastwrite.Of(a)
+	s.lastWriteAt = now
 }

@@ -33,15 +33,20 @@ func computeStatus(a *v1alpha1.ZaentrumAddon, o *outcome, secrets []v1alpha1.Val
 		}
 		return s
 	}
-	s.Phase, s.Message, s.ObservedGeneration = o.phase, o.message, a.Generation
-	s.Plan, s.ValuesSecrets = o.plan, secrets
+	s.Phase = o.phase
+	s.Message = o.message
+	s.ObservedGeneration = a.Generation
+	s.Plan = o.plan
+	s.ValuesSecrets = secrets
 	s.Reviewed = cmp.Or(o.reviewed, s.Reviewed)
 	if o.health != nil {
-		s.Components, s.Jobs = o.health.Components, o.health.Jobs
+		s.Components = o.health.Components
+		s.Jobs = o.health.Jobs
 	}
 	o.setObjects(&s)
 	if o.applied != nil {
-		s.LastAppliedChart, s.Route = o.applied, o.route
+		s.LastAppliedChart = o.applied
+		s.Route = o.route
 		s.History = updateHistory(s.History, a, o, now)
 	}
 	s = *s.DeepCopy()
@@ -72,10 +77,14 @@ func (r *reconciler) patchStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 	message := r.format.ExplainRejection(err)
 	r.warnOnce(ctx, a, v1alpha1.ReasonStatusRejected, message)
 	rejected := failedOutcome(a, v1alpha1.ReasonStatusRejected, message, 0)
-	rejected.ready, rejected.health, rejected.applied, rejected.keptClaims = rejected.planned, o.health, o.applied, o.keptClaims
+	rejected.ready = rejected.planned
+	rejected.health = o.health
+	rejected.applied = o.applied
+	rejected.keptClaims = o.keptClaims
 	rejected.route = o.route
 	r.state(a).steady = nil
-	if _, err = r.writeStatus(ctx, a, rejected, known, max(len(a.Status.History), v1alpha1.MaxHistory)); apierrors.IsInvalid(err) {
+	_, err = r.writeStatus(ctx, a, rejected, known, max(len(a.Status.History), v1alpha1.MaxHistory))
+	if apierrors.IsInvalid(err) {
 		err = nil // only the event and the log can report it
 	}
 	return patchResult{deferredFor: r.maxRetryDelay}, err
@@ -104,7 +113,8 @@ func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 	known.RedactStatus(&status)
 	var result patchResult
 	urlsStored := r.storeChartURLs(ctx, a, &status)
-	if !r.storeValues(ctx, a, &status, objects) || !urlsStored {
+	valuesStored := r.storeValues(ctx, a, &status, objects)
+	if !valuesStored || !urlsStored {
 		result.deferredFor = r.maxRetryDelay
 	}
 	result.truncated = statuslimit.Shrink(&status, statuslimit.Room(a))
@@ -113,13 +123,16 @@ func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 
 	history := status.DeepCopy().History // the installed CRD may not store all of it
 	deferredFor, err := r.sendStatus(ctx, a, o, status)
+	if err != nil {
+		return result, err
+	}
 	result.onlyProgress = deferredFor > 0 && result.deferredFor == 0
 	result.deferredFor = cmp.Or(deferredFor, result.deferredFor)
 	// With a CRD that drops the history, only the status of an apply names the ConfigMaps that are in use.
-	if err == nil && deferredFor == 0 && o.applied != nil && o.plan != nil {
-		err = r.deleteUnusedValues(ctx, history, objects)
+	if deferredFor == 0 && o.applied != nil && o.plan != nil {
+		return result, r.deleteUnusedValues(ctx, history, objects)
 	}
-	return result, err
+	return result, nil
 }
 
 // sendStatus patches the status if it has changed, updates a, and records events. If the patch is rate-limited, it

@@ -93,14 +93,21 @@ func (r *reconciler) readVersions(ctx context.Context, a *v1alpha1.ZaentrumAddon
 // 0 if a full reconcile is needed.
 func (r *reconciler) refreshIfSteady(ctx context.Context, a *v1alpha1.ZaentrumAddon, versions inputVersions) (time.Duration, error) {
 	last := r.state(a).steady
-	if last == nil || last.addonVersion != a.ResourceVersion || !maps.Equal(last.versions, versions) ||
-		r.now().Sub(last.since) > maxSteadyResyncs*r.resync {
+	if last == nil {
+		return 0, nil
+	}
+	sameInputs := last.addonVersion == a.ResourceVersion && maps.Equal(last.versions, versions)
+	expired := r.now().Sub(last.since) > maxSteadyResyncs*r.resync
+	if !sameInputs || expired {
 		return 0, nil
 	}
 	// A suspended addon's plan lists individual fields, so its objects must match exactly.
 	owned, ok, err := r.engine.Cluster.Cached(ctx, owner(a))
-	if err != nil || !ok || !last.objects.Matches(r.engine.Cluster, owned, a.Spec.Suspend) {
+	if err != nil {
 		return 0, err
+	}
+	if !ok || !last.objects.Matches(r.engine.Cluster, owned, a.Spec.Suspend) {
+		return 0, nil
 	}
 	current, err := r.resolveChart(ctx, a)
 	wait, slow := errors.AsType[*engine.Waiting](err)
@@ -121,11 +128,14 @@ func (r *reconciler) refreshIfSteady(ctx context.Context, a *v1alpha1.ZaentrumAd
 		return 0, err
 	}
 	patch, err := r.patchStatus(ctx, a, o, known)
-	if err == nil && patch.deferredFor == 0 {
+	if err != nil {
+		return 0, err
+	}
+	if patch.deferredFor == 0 {
 		last.addonVersion = a.ResourceVersion
 		last.health = o.health
 	}
-	return r.nextReconcile(o, patch), err
+	return r.nextReconcile(o, patch), nil
 }
 
 // outcome repeats the addon's current status with new health.

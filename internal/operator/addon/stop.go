@@ -56,8 +56,11 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 	}
 	starting := &outcome{waiting: "starting the stopped Deployments", retryAfter: staleCacheRetry}
 	remaining, err := r.resume(ctx, a, func(s resumeState) bool { return s.Bindings == bindings })
-	if err != nil || !remaining {
-		return starting, err
+	if err != nil {
+		return nil, err
+	}
+	if !remaining {
+		return starting, nil
 	}
 	// Addons and Secrets are cached separately, so a may lack a change that was made before the stop ended.
 	if err := r.checkCurrent(ctx, a); err != nil {
@@ -174,7 +177,8 @@ func setHeld(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, o *outc
 	if !a.Spec.Suspend {
 		s.Phase = v1alpha1.PhaseInstalling
 	}
-	s.Components, s.Jobs = slices.Clone(o.health.Components), slices.Clone(o.health.Jobs)
+	s.Components = slices.Clone(o.health.Components)
+	s.Jobs = slices.Clone(o.health.Jobs)
 	setCondition(s, a, v1alpha1.ConditionReady, o.ready, now)
 	setAbnormalConditions(s, a, o.ready, now)
 }

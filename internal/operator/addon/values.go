@@ -30,11 +30,14 @@ func plainValues(a *v1alpha1.ZaentrumAddon) (map[string]any, error) {
 		return nil, nil
 	}
 	decoded, err := values.DecodeJSON(a.Spec.Values.Raw)
+	if err != nil {
+		return nil, err
+	}
 	tree, isObject := decoded.(map[string]any)
 	if decoded != nil && !isObject {
 		return nil, errors.New("not a JSON object")
 	}
-	return tree, err
+	return tree, nil
 }
 
 const maxUnknownKeys = 20
@@ -79,7 +82,8 @@ func (r *reconciler) resolveValuesFrom(ctx context.Context, a *v1alpha1.Zaentrum
 	out := &resolved{known: known}
 	read := map[string]*unstructured.Unstructured{}
 	for i, src := range a.Spec.ValuesFrom {
-		where, id := fmt.Sprintf("valuesFrom[%d]", i), string(src.Kind)+"/"+src.Name
+		where := fmt.Sprintf("valuesFrom[%d]", i)
+		id := string(src.Kind) + "/" + src.Name
 		if !strings.HasPrefix(src.Name, v1alpha1.ValuesObjectPrefix(a.Name)) {
 			out.refuse(where, "%s refused: its name must start with %s", id, v1alpha1.ValuesObjectPrefix(a.Name))
 			continue
@@ -87,10 +91,12 @@ func (r *reconciler) resolveValuesFrom(ctx context.Context, a *v1alpha1.Zaentrum
 		u, seen := read[id]
 		if !seen {
 			var err error
-			if u, err = r.getValuesObject(ctx, a, src.Kind, src.Name); errors.Is(err, errNotLabeled) {
+			u, err = r.getValuesObject(ctx, a, src.Kind, src.Name)
+			if errors.Is(err, errNotLabeled) {
 				out.refuse(where, "%s refused: it must have the label %s=%s", id, v1alpha1.LabelAddon, a.Name)
 				continue
-			} else if err != nil {
+			}
+			if err != nil {
 				return nil, err
 			}
 			read[id] = u
@@ -117,7 +123,8 @@ func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.
 	if u == nil {
 		missing := values.Error{Path: where, Message: id + " not found"}
 		if src.Kind == v1alpha1.ValuesFromSecret {
-			missing.ID, missing.Secret = v1alpha1.DetailSecretNotFound, src.Name
+			missing.ID = v1alpha1.DetailSecretNotFound
+			missing.Secret = src.Name
 		}
 		if !src.Optional {
 			o.problems = append(o.problems, missing)
@@ -161,19 +168,22 @@ var errNotLabeled = errors.New("the object does not have the addon's label")
 // behind, so a miss falls back to the API server, where the label is checked before any data is read.
 func (r *reconciler) getValuesObject(ctx context.Context, a *v1alpha1.ZaentrumAddon, kind v1alpha1.ValuesSourceKind, name string) (*unstructured.Unstructured, error) {
 	get := func(from client.Reader, o client.Object) error {
-		err := from.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: name}, o)
-		if err == nil && o.GetLabels()[v1alpha1.LabelAddon] != a.Name {
+		if err := from.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: name}, o); err != nil {
+			return err
+		}
+		if o.GetLabels()[v1alpha1.LabelAddon] != a.Name {
 			return errNotLabeled
 		}
-		return err
+		return nil
 	}
 	gvk := corev1.SchemeGroupVersion.WithKind(string(kind))
 	u := resources.New(gvk)
 	err := get(r.client, u)
 	if apierrors.IsNotFound(err) {
-		if err = get(r.live, resources.Metadata(gvk)); err == nil {
-			err = get(r.live, u)
+		if err := get(r.live, resources.Metadata(gvk)); err != nil {
+			return nil, client.IgnoreNotFound(err)
 		}
+		err = get(r.live, u)
 	}
 	if err != nil {
 		return nil, client.IgnoreNotFound(err)
@@ -185,37 +195,46 @@ func (r *reconciler) getValuesObject(ctx context.Context, a *v1alpha1.ZaentrumAd
 // decides about them, it removes the ownership instead, because a foreground deletion does not wait for finalizers.
 // Secrets with the keep label are skipped.
 func (r *reconciler) syncSecretOwners(ctx context.Context, a *v1alpha1.ZaentrumAddon, secrets []*unstructured.Unstructured) error {
-	if a.Status.LastAppliedChart == nil && !finalizerHandlesValues(a) { // a restored PVC would outlive the addon, so its Secrets must too
-		if restored, err := resources.HasRestoredData(ctx, r.client, client.ObjectKeyFromObject(a)); restored || err != nil {
+	shouldOwn := !finalizerHandlesValues(a)
+	if a.Status.LastAppliedChart == nil && shouldOwn { // a restored PVC would outlive the addon, so its Secrets must too
+		if restored, err := resources.HasRestoredData(ctx, r.client, client.ObjectKeyFromObject(a)); err != nil || restored {
 			return err
 		}
 	}
 	generated := resources.New(resources.SecretKind)
-	switch err := r.client.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: v1alpha1.GeneratedSecretName(a.Name)}, generated); {
-	case err == nil && resources.IsValuesSecret(generated, a.Name) && (ownedBy(generated, a) || len(generated.GetOwnerReferences()) == 0):
-		secrets = append(slices.Clone(secrets), generated)
-	case client.IgnoreNotFound(err) != nil:
+	err := r.client.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: v1alpha1.GeneratedSecretName(a.Name)}, generated)
+	if client.IgnoreNotFound(err) != nil {
 		return err
 	}
+	exists := err == nil
+	hasOtherOwner := !ownedBy(generated, a) && len(generated.GetOwnerReferences()) > 0
+	if exists && !hasOtherOwner && resources.IsValuesSecret(generated, a.Name) {
+		secrets = append(slices.Clone(secrets), generated)
+	}
 	for _, s := range secrets {
-		if resources.IsKept(s) || ownedBy(s, a) == !finalizerHandlesValues(a) || s.GetDeletionTimestamp() != nil {
+		if resources.IsKept(s) || ownedBy(s, a) == shouldOwn || s.GetDeletionTimestamp() != nil {
 			continue
 		}
-		meta := resources.MetadataOf(s)
-		before := operator.OptimisticPatch(meta)
-		if finalizerHandlesValues(a) {
-			meta.SetOwnerReferences(withoutOwner(meta.GetOwnerReferences(), a))
-		} else {
-			meta.SetOwnerReferences(append(meta.GetOwnerReferences(), resources.OwnerReference(a)))
+		if err := r.setSecretOwner(ctx, a, s, shouldOwn); err != nil {
+			return err
 		}
-		err := r.client.Patch(ctx, meta, before)
-		switch {
-		case err == nil || resources.IsStale(err):
-		case apierrors.ReasonForError(err) == metav1.StatusReasonUnknown: // no response: retry without failing the addon
+	}
+	return nil
+}
+
+// setSecretOwner adds or removes the addon's owner reference.
+func (r *reconciler) setSecretOwner(ctx context.Context, a *v1alpha1.ZaentrumAddon, s *unstructured.Unstructured, owned bool) error {
+	meta := resources.MetadataOf(s)
+	before := operator.OptimisticPatch(meta)
+	meta.OwnerReferences = withoutOwner(meta.OwnerReferences, a)
+	if owned {
+		meta.OwnerReferences = append(meta.OwnerReferences, resources.OwnerReference(a))
+	}
+	if err := r.client.Patch(ctx, meta, before); resources.IgnoreStale(err) != nil {
+		if apierrors.ReasonForError(err) == metav1.StatusReasonUnknown { // no response: retry without failing the addon
 			return fmt.Errorf("owner of Secret %s: %w", s.GetName(), err)
-		default:
-			return fault.New(fault.Cluster, "cannot update the owners of values Secret %s: %s", s.GetName(), reasonOf(err)).WithCause(err)
 		}
+		return fault.New(fault.Cluster, "cannot update the owners of values Secret %s: %s", s.GetName(), reasonOf(err)).WithCause(err)
 	}
 	return nil
 }
@@ -226,8 +245,7 @@ func references(a *v1alpha1.ZaentrumAddon, name string) bool {
 	if name == v1alpha1.GeneratedSecretName(a.Name) || a.Undecodable() {
 		return true
 	}
-	reads := func(src v1alpha1.ValuesSource) bool { return src.Kind == v1alpha1.ValuesFromSecret && src.Name == name }
-	if slices.ContainsFunc(a.Spec.ValuesFrom, reads) {
+	if readsSecret(a.Spec.ValuesFrom, name) {
 		return true
 	}
 	if a.Status.LastAppliedChart == nil {
@@ -236,7 +254,11 @@ func references(a *v1alpha1.ZaentrumAddon, name string) bool {
 	if len(a.Status.History) == 0 {
 		return a.Spec.Suspend // deployed before history was recorded, so it may use any values Secret
 	}
-	return slices.ContainsFunc(restorableSources(a), reads)
+	return readsSecret(restorableSources(a), name)
+}
+
+func readsSecret(sources []v1alpha1.ValuesSource, name string) bool {
+	return slices.ContainsFunc(sources, func(src v1alpha1.ValuesSource) bool { return src.Kind == v1alpha1.ValuesFromSecret && src.Name == name })
 }
 
 // restorableSources returns the valuesFrom entries of the deployed revision and the rollback target.

@@ -26,7 +26,10 @@ func (r *reconciler) register(b *builder.Builder, pods *podwatch.Watch) error {
 	b = b.For(&v1alpha1.ZaentrumAddon{}, builder.WithPredicates(onUpdate(specOrMetadataChanged), r.markQueued())).
 		Watches(&v1alpha1.Zaentrum{}, handler.EnqueueRequestsFromMapFunc(r.addonsInNamespace),
 			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		WatchesRawSource(pods).WatchesRawSource(r.probes)
+		WatchesRawSource(r.policies.Source(resources.AddonByLabel)).
+		WatchesRawSource(r.backups.Source()).
+		WatchesRawSource(pods).
+		WatchesRawSource(r.probes)
 	for _, gvk := range resources.Kinds {
 		b = b.Watches(resources.New(gvk), handler.EnqueueRequestsFromMapFunc(resources.AddonByLabel))
 	}

@@ -60,7 +60,8 @@ func (f *Async) Resolve(ctx context.Context, src v1alpha1.ChartSource) (*chart.A
 }
 
 func (f *Async) get(ctx context.Context, key fetchKey, fetch func(context.Context, v1alpha1.ChartSource) (*chart.Archive, error)) (*chart.Archive, error) {
-	name, origins := DisplayRef(key.src), chart.OriginsIn(ctx)
+	name := DisplayRef(key.src)
+	origins := chart.OriginsIn(ctx)
 	key.origin = origins.Of(key.src.Ref)
 	key.stored = chart.StoredIn(ctx)
 	archive, err := f.Do(ctx, key, name, func(background context.Context) (*chart.Archive, error) {

@@ -54,7 +54,7 @@ func (s *Prefetcher) fetch(ctx context.Context, previous map[v1alpha1.AppliedCha
 			continue
 		}
 		if !previous[*deployed] {
-			if s.fetchDeployed(ctx, &list.Items[i]) != nil {
+			if err := s.fetchDeployed(ctx, &list.Items[i]); err != nil {
 				continue // the leader reports fetch errors
 			}
 		}
@@ -65,8 +65,9 @@ func (s *Prefetcher) fetch(ctx context.Context, previous map[v1alpha1.AppliedCha
 
 func (s *Prefetcher) fetchDeployed(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
 	src, err := new(URLs).Restore(ctx, s.Live, a, v1alpha1.ChartSource(*a.Status.LastAppliedChart))
-	if err == nil {
-		_, err = s.Charts.Fetch(chart.WithOrigins(ctx, chart.OriginsOf(a)), src)
+	if err != nil {
+		return err
 	}
+	_, err = s.Charts.Fetch(chart.WithOrigins(ctx, chart.OriginsOf(a)), src)
 	return err
 }

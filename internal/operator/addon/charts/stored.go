@@ -36,19 +36,25 @@ func Store(ctx context.Context, c client.Writer, addon types.NamespacedName, src
 		return err
 	}
 	err = client.IgnoreAlreadyExists(c.Create(ctx, object, client.FieldOwner(v1alpha1.FieldManager)))
-	if _, denied := apply.MissingPermission(err); err == nil || denied {
+	if _, denied := apply.MissingPermission(err); denied {
 		return err
 	}
-	return fault.New(fault.Cluster, "cannot store chart %s in a ConfigMap: %s", DisplayRef(src), err).WithCause(err)
+	if err != nil {
+		return fault.New(fault.Cluster, "cannot store chart %s in a ConfigMap: %s", DisplayRef(src), err).WithCause(err)
+	}
+	return nil
 }
 
 // ListStored returns an addon's cached archives, oldest first. They must not be modified.
 func ListStored(ctx context.Context, cache client.Reader, addon types.NamespacedName) ([]unstructured.Unstructured, error) {
 	all, err := resources.ListCached(ctx, cache, addon, StoredKind, client.UnsafeDisableDeepCopy)
+	if err != nil {
+		return nil, err
+	}
 	all = slices.DeleteFunc(all, func(u unstructured.Unstructured) bool { return !IsStored(&u) })
 	order := func(u unstructured.Unstructured) string { return u.GetCreationTimestamp().UTC().String() + u.GetName() }
 	slices.SortFunc(all, func(a, b unstructured.Unstructured) int { return strings.Compare(order(a), order(b)) })
-	return all, err
+	return all, nil
 }
 
 // IsStored reports whether a ConfigMap holds an archive. Charts cannot render an object with such a name.
@@ -80,8 +86,12 @@ func (s Stored) Fetch(ctx context.Context, src v1alpha1.ChartSource) (*chart.Arc
 		return nil, err
 	}
 	archive, err := s.Next.Fetch(chart.WithStored(ctx, stored), src)
-	if err != nil || stored != "" || !chart.IsBuiltin(src.Ref) || addon.Name == "" {
+	if err != nil {
 		return archive, err
+	}
+	needsStoring := stored == "" && chart.IsBuiltin(src.Ref) && addon.Name != ""
+	if !needsStoring {
+		return archive, nil
 	}
 	src.Digest = archive.Digest
 	return archive, Store(ctx, s.Client, addon, src, archive.Bytes)

@@ -64,12 +64,15 @@ func (s *URLs) Restore(ctx context.Context, live client.Reader, a *v1alpha1.Zaen
 		return src, nil
 	}
 	urls, err := s.get(ctx, live, a)
-	if err == nil && urls[id] == "" {
+	if err != nil {
+		return src, err
+	}
+	if urls[id] == "" {
 		return src, fault.New(fault.Chart, "chart %s: the URL's query is not stored for this addon", DisplayRef(src)).
 			WithHint("set the full URL again, with its original query")
 	}
 	src.Ref = urls[id]
-	return src, err
+	return src, nil
 }
 
 // Write makes the Secret hold exactly those of refs that have a query.
@@ -82,28 +85,37 @@ func (s *URLs) Write(ctx context.Context, c client.Client, live client.Reader, a
 	if err != nil {
 		return err
 	}
-	desired, data := map[string]string{}, map[string]any{}
+	desired := map[string]string{}
 	for _, ref := range refs {
 		id := queryID(ref)
 		if v1alpha1.HiddenQueryID(ref) != "" {
 			ref = stored[id]
 		}
 		if ref != "" {
-			desired[id], data[id] = ref, base64.StdEncoding.EncodeToString([]byte(ref))
+			desired[id] = ref
 		}
 	}
+	if maps.Equal(desired, stored) {
+		return nil
+	}
+	if err := writeChartURLs(ctx, c, a, desired); err != nil {
+		return err
+	}
+	s.cached = desired
+	return nil
+}
+
+// writeChartURLs replaces the stored URLs, and deletes the Secret if there are none.
+func writeChartURLs(ctx context.Context, c client.Client, a *v1alpha1.ZaentrumAddon, urls map[string]string) error {
 	u := chartURLSecret(a)
-	switch {
-	case maps.Equal(desired, stored):
-	case len(desired) == 0:
-		err = client.IgnoreNotFound(c.Delete(ctx, u))
-	default:
-		u.SetOwnerReferences([]metav1.OwnerReference{resources.OwnerReference(a)})
-		u.Object["data"] = data
-		err = c.Apply(ctx, client.ApplyConfigurationFromUnstructured(u), client.FieldOwner(v1alpha1.FieldManager), client.ForceOwnership)
+	if len(urls) == 0 {
+		return client.IgnoreNotFound(c.Delete(ctx, u))
 	}
-	if err == nil {
-		s.cached = desired
+	data := map[string]any{}
+	for id, ref := range urls {
+		data[id] = base64.StdEncoding.EncodeToString([]byte(ref))
 	}
-	return err
+	u.SetOwnerReferences([]metav1.OwnerReference{resources.OwnerReference(a)})
+	u.Object["data"] = data
+	return c.Apply(ctx, client.ApplyConfigurationFromUnstructured(u), client.FieldOwner(v1alpha1.FieldManager), client.ForceOwnership)
 }

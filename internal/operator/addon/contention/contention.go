@@ -87,7 +87,8 @@ func (d *Detector) overwritten(o manifest.Object, now time.Time) bool {
 	}
 	d.losses = append(d.losses, loss{u.GetUID(), now})
 	delete(d.applied, u.GetUID()) // count one loss per apply
-	return last > ours.at || len(slices.DeleteFunc(slices.Clone(d.losses), func(l loss) bool { return l.uid != u.GetUID() })) >= repeatLimit
+	ofObject := slices.DeleteFunc(slices.Clone(d.losses), func(l loss) bool { return l.uid != u.GetUID() })
+	return last > ours.at || len(ofObject) >= repeatLimit
 }
 
 func annotated(o manifest.Object) bool {

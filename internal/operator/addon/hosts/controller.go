@@ -90,7 +90,8 @@ func (c *Controller) Reconcile(ctx context.Context, _ reconcile.Request) (reconc
 	snapshot, readErr := certmanager.Read(ctx, c.Live, c.Settings.Namespace)
 	problem := errors.Join(writeErr, readErr)
 	next := reconcile.Result{RequeueAfter: idleInterval}
-	if c.logOnce(problem); problem != nil {
+	c.logOnce(problem)
+	if problem != nil {
 		next.RequeueAfter = busyInterval
 	}
 	results := map[types.UID]result{}
@@ -107,17 +108,21 @@ func (c *Controller) Reconcile(ctx context.Context, _ reconcile.Request) (reconc
 		} else if problem != nil && !status.Ready {
 			status = apitype.CertificateStatus{Reason: v1alpha1.ReasonCertificateBlocked, Message: problem.Error()}
 		}
-		switch {
-		case status.Reason == v1alpha1.ReasonCertificateIssued, status.Reason == v1alpha1.ReasonCertificateFailed:
-		case status.Ready:
-			next.RequeueAfter = min(next.RequeueAfter, renewalInterval)
-		default:
-			next.RequeueAfter = busyInterval
-		}
+		next.RequeueAfter = min(next.RequeueAfter, pollInterval(status))
 		results[a.UID] = result{a.Generation, status}
 	}
 	c.publish(ctx, addons, results)
 	return next, nil
+}
+
+func pollInterval(status apitype.CertificateStatus) time.Duration {
+	switch {
+	case status.Reason == v1alpha1.ReasonCertificateIssued, status.Reason == v1alpha1.ReasonCertificateFailed:
+		return idleInterval
+	case status.Ready:
+		return renewalInterval
+	}
+	return busyInterval
 }
 
 func (c *Controller) logOnce(err error) {

@@ -1,7 +1,6 @@
 package hosts
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -68,17 +67,31 @@ func (c *Controller) sync(ctx context.Context, settings *corev1.ConfigMap, kind 
 		desired.SetOwnerReferences([]metav1.OwnerReference{
 			{APIVersion: "v1", Kind: "ConfigMap", Name: settings.Name, UID: settings.UID, Controller: new(true)},
 		})
-		err := unstructured.SetNestedField(desired.Object, settings.ResourceVersion, "metadata", "annotations", annotationSettings)
 		live := remaining[desired.GetName()]
 		delete(remaining, desired.GetName())
-		if err == nil && (live == nil || !equality.Semantic.DeepDerivative(desired.Object, live.Object)) {
-			object := client.ApplyConfigurationFromUnstructured(desired)
-			err = c.Client.Apply(ctx, object, client.FieldOwner(v1alpha1.FieldManager), client.ForceOwnership)
+		if err := c.apply(ctx, desired, live, settings.ResourceVersion); err != nil {
+			problems = append(problems, err)
 		}
-		problems = append(problems, err)
 	}
 	for _, live := range remaining { // cert-manager keeps the Secret, so an addon that is added again reuses its certificate
-		problems = append(problems, client.IgnoreNotFound(c.Client.Delete(ctx, live)))
+		if err := c.Client.Delete(ctx, live); client.IgnoreNotFound(err) != nil {
+			problems = append(problems, err)
+		}
 	}
-	return cmp.Or(problems...)
+	if len(problems) > 0 {
+		return problems[0] // the others usually have the same cause
+	}
+	return nil
+}
+
+// apply writes an object unless it is up to date. live may be nil.
+func (c *Controller) apply(ctx context.Context, desired, live *unstructured.Unstructured, settingsVersion string) error {
+	if err := unstructured.SetNestedField(desired.Object, settingsVersion, "metadata", "annotations", annotationSettings); err != nil {
+		return err
+	}
+	if live != nil && equality.Semantic.DeepDerivative(desired.Object, live.Object) {
+		return nil
+	}
+	object := client.ApplyConfigurationFromUnstructured(desired)
+	return c.Client.Apply(ctx, object, client.FieldOwner(v1alpha1.FieldManager), client.ForceOwnership)
 }

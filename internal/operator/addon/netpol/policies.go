@@ -74,7 +74,8 @@ func (p *Policies) cached(addon types.NamespacedName, kind Kind) *networkingv1.N
 // Ensure creates or repairs an addon's policy, and returns its resource version. It does not rely on the cache. It
 // replaces the whole spec, because server-side apply would keep a label that another manager added to the selector.
 func (p *Policies) Ensure(ctx context.Context, addon types.NamespacedName, kind Kind, spec networkingv1.NetworkPolicySpec) (string, error) {
-	policies, name := p.client.NetworkPolicies(addon.Namespace), kind.name(addon.Name)
+	policies := p.client.NetworkPolicies(addon.Namespace)
+	name := kind.name(addon.Name)
 	live, err := policies.Get(ctx, name, metav1.GetOptions{})
 	switch {
 	case apierrors.IsNotFound(err):
@@ -93,7 +94,8 @@ func (p *Policies) Ensure(ctx context.Context, addon types.NamespacedName, kind 
 	}
 	if apierrors.IsConflict(err) {
 		return "", err
-	} else if err != nil {
+	}
+	if err != nil {
 		return "", apply.RequestError(err, "apply NetworkPolicy/%s", name)
 	}
 	return live.ResourceVersion, nil
@@ -102,7 +104,8 @@ func (p *Policies) Ensure(ctx context.Context, addon types.NamespacedName, kind 
 // withSpec returns the desired state of a policy.
 func withSpec(live *networkingv1.NetworkPolicy, addon string, spec networkingv1.NetworkPolicySpec) *networkingv1.NetworkPolicy {
 	desired := live.DeepCopy()
-	desired.Spec, desired.OwnerReferences = spec, nil
+	desired.Spec = spec
+	desired.OwnerReferences = nil
 	metav1.SetMetaDataLabel(&desired.ObjectMeta, v1alpha1.LabelAddon, addon)
 	metav1.SetMetaDataLabel(&desired.ObjectMeta, v1alpha1.LabelManagedBy, v1alpha1.ManagedBy)
 	return desired
@@ -127,7 +130,9 @@ func (p *Policies) Release(ctx context.Context, addon types.NamespacedName, kind
 		return false, apply.RequestError(err, "list the pods of NetworkPolicy/%s", policy.Name)
 	}
 	for i := range pods.Items {
-		if phase := pods.Items[i].Status.Phase; phase != corev1.PodSucceeded && phase != corev1.PodFailed && needs(&pods.Items[i]) {
+		pod := &pods.Items[i]
+		finished := pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
+		if !finished && needs(pod) {
 			return false, nil
 		}
 	}

@@ -76,10 +76,7 @@ func (p *Prober) Probe(ctx context.Context, t Target) Result {
 	case slices.ContainsFunc(t.Peers, func(peer v1alpha1.Peer) bool { return p.matches(peer, t.Service.Namespace) }):
 		return inconclusive("a peer admits the operator")
 	}
-	var err error
-	for i := 0; i < attempts && err == nil && async.Sleep(ctx, cmp.Or(p.Delay, 10*time.Second)); i++ {
-		err = p.connect(ctx, net.JoinHostPort(t.Service.Spec.ClusterIP, "80"))
-	}
+	err := p.connectRepeatedly(ctx, net.JoinHostPort(t.Service.Spec.ClusterIP, "80"))
 	// Network plugins either drop or reject a connection. A rejection looks the same as a closed port.
 	timeout, ok := errors.AsType[net.Error](err)
 	dropped := ok && timeout.Timeout()
@@ -97,14 +94,28 @@ func (p *Prober) Probe(ctx context.Context, t Target) Result {
 	return enforced
 }
 
+// connectRepeatedly returns the error of the first attempt that fails.
+func (p *Prober) connectRepeatedly(ctx context.Context, address string) error {
+	for range attempts {
+		if !async.Sleep(ctx, cmp.Or(p.Delay, 10*time.Second)) {
+			break
+		}
+		if err := p.connect(ctx, address); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 func (p *Prober) connect(ctx context.Context, address string) error {
 	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
 	defer cancel()
 	conn, err := p.Dial(ctx, "tcp", address)
-	if err == nil {
-		_ = conn.Close()
+	if err != nil {
+		return err
 	}
-	return err
+	_ = conn.Close()
+	return nil
 }
 
 // matches reports whether a peer of an addon in namespace selects the operator's pod.
@@ -141,6 +152,7 @@ func probesPort(c corev1.Container, target intstr.IntOrString) bool {
 	}
 	switch probe := c.ReadinessProbe; {
 	case probe == nil:
+		return false
 	case probe.HTTPGet != nil:
 		return number(probe.HTTPGet.Port) == number(target)
 	case probe.TCPSocket != nil:

@@ -63,7 +63,8 @@ const labelName = "app.kubernetes.io/name"
 
 // IngressSpec admits the addon's own pods, zae's API server and the peers.
 func IngressSpec(addon string, peers []v1alpha1.Peer) networkingv1.NetworkPolicySpec {
-	own, api := v1alpha1.Peer{PodLabels: Ingress.podLabels(addon)}, v1alpha1.Peer{PodLabels: map[string]string{labelName: "zae-api"}}
+	own := v1alpha1.Peer{PodLabels: Ingress.podLabels(addon)}
+	api := v1alpha1.Peer{PodLabels: map[string]string{labelName: "zae-api"}}
 	var from []networkingv1.NetworkPolicyPeer
 	for _, peer := range slices.Concat([]v1alpha1.Peer{own, api}, peers) {
 		from = append(from, policyPeer(peer))

@@ -96,7 +96,9 @@ func (w *Watch) setState(ctx context.Context, err error) {
 	if err != nil && !denied {
 		return
 	}
-	if w.usable.Swap(!denied) == denied {
+	usable := !denied
+	wasUsable := w.usable.Swap(usable)
+	if usable != wasUsable {
 		for _, p := range w.pods.List() { // earlier reconciles saw the other state
 			w.changed(nil, p)
 		}

@@ -115,7 +115,8 @@ type Derived struct {
 
 // Update records the result of a render. found is nil if the render failed or used no secret.
 func (d *Derived) Update(found *worker.Taint) {
-	if d.secretFree = found == nil; d.secretFree {
+	d.secretFree = found == nil
+	if d.secretFree {
 		return
 	}
 	if !slices.Equal(d.current.Strings, found.Strings) || !slices.Equal(d.current.Numbers, found.Numbers) {
@@ -211,7 +212,8 @@ func (s *Secrets) AddDerived(found *worker.Taint) {
 	if found == nil {
 		return
 	}
-	s.derived, s.numbers = append(s.derived, found.Strings...), append(s.numbers, found.Numbers...)
+	s.derived = append(s.derived, found.Strings...)
+	s.numbers = append(s.numbers, found.Numbers...)
 	for name, independent := range found.Independent {
 		s.independent[name] = s.independent[name] || independent
 	}

@@ -57,7 +57,10 @@ func CachedData(ctx context.Context, c client.Reader, addon types.NamespacedName
 // addon's values, so the values must not be deleted while the PVC exists. Call it only for an addon that owns no PVC.
 func HasRestoredData(ctx context.Context, c client.Reader, addon types.NamespacedName) (bool, error) {
 	data, err := CachedData(ctx, c, addon)
-	return slices.ContainsFunc(data, AwaitsAdoption(apply.Owner{Name: addon.Name})), err
+	if err != nil {
+		return false, err
+	}
+	return slices.ContainsFunc(data, AwaitsAdoption(apply.Owner{Name: addon.Name})), nil
 }
 
 // AwaitsAdoption matches the objects that have the addon's labels but no owner, and were not kept.

@@ -19,7 +19,10 @@ import (
 // ValuesSecrets lists an addon's cached values Secrets, including generated and unreferenced ones.
 func ValuesSecrets(ctx context.Context, c client.Reader, addon types.NamespacedName, opts ...client.ListOption) ([]unstructured.Unstructured, error) {
 	secrets, err := ListCached(ctx, c, addon, SecretKind, opts...)
-	return slices.DeleteFunc(secrets, func(u unstructured.Unstructured) bool { return !IsValuesSecret(&u, addon.Name) }), err
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(secrets, func(u unstructured.Unstructured) bool { return !IsValuesSecret(&u, addon.Name) }), nil
 }
 
 // IsValuesSecret distinguishes values Secrets from rendered ones, which cannot use the reserved prefix.

@@ -138,7 +138,7 @@ func (c *Collector) collect(ctx context.Context, a *v1alpha1.ZaentrumAddon, req 
 	limit := unreferencedTTL
 	if a == nil {
 		limit = orphanTTL
-		if restored, err := resources.HasRestoredData(ctx, c.Client, req.NamespacedName); restored || err != nil {
+		if restored, err := resources.HasRestoredData(ctx, c.Client, req.NamespacedName); err != nil || restored {
 			return limit, err
 		}
 	}
@@ -156,20 +156,29 @@ func (c *Collector) collect(ctx context.Context, a *v1alpha1.ZaentrumAddon, req 
 	if left := since.Add(limit).Sub(c.Now()); left > 0 {
 		return left, nil
 	}
+	return c.deleteExpired(ctx, a, req, s)
+}
+
+// deleteExpired deletes an object whose grace period has ended, or returns when to check it again.
+func (c *Collector) deleteExpired(ctx context.Context, a *v1alpha1.ZaentrumAddon, req ctrl.Request, s *unstructured.Unstructured) (time.Duration, error) {
 	// Deletion is irreversible, so do not rely on the cache.
 	live := &v1alpha1.ZaentrumAddon{}
-	switch err := c.Live.Get(ctx, req.NamespacedName, live); {
-	case err == nil && c.needs(live, s):
-		return time.Minute, nil
-	case err == nil && a == nil:
-		return unreferencedTTL, nil // the addon exists again
-	case err != nil && !apierrors.IsNotFound(err):
+	err := c.Live.Get(ctx, req.NamespacedName, live)
+	if client.IgnoreNotFound(err) != nil {
 		return 0, err
+	}
+	exists := err == nil
+	if exists && c.needs(live, s) {
+		return time.Minute, nil
+	}
+	if exists && a == nil {
+		return unreferencedTTL, nil // the addon exists again
 	}
 	err = c.Client.Delete(ctx, resources.MetadataOf(s), client.Preconditions{UID: ptr.To(s.GetUID()), ResourceVersion: ptr.To(s.GetResourceVersion())})
 	if err != nil && !resources.IsStale(err) {
 		return 0, err
 	}
+	stamp := s.GetAnnotations()[v1alpha1.AnnotationUnreferencedSince]
 	log := c.Log.With(telemetry.KeyNamespace, req.Namespace, telemetry.KeyAddon, req.Name, "since", stamp)
 	if charts.IsStored(s) {
 		log.Info("stored chart deleted", "configMap", s.GetName())
@@ -181,10 +190,13 @@ func (c *Collector) collect(ctx context.Context, a *v1alpha1.ZaentrumAddon, req 
 
 // trackUnreferenced rebuilds an addon's entry in firstSeen.
 func (c *Collector) trackUnreferenced(key types.NamespacedName, a *v1alpha1.ZaentrumAddon, secrets []unstructured.Unstructured) {
-	now, current := c.Now(), unreferenced{}
+	now := c.Now()
+	current := unreferenced{}
 	for _, s := range secrets {
 		_, err := time.Parse(time.RFC3339, s.GetAnnotations()[v1alpha1.AnnotationUnreferencedSince])
-		if err == nil || resources.IsKept(&s) || (a != nil && c.needs(a, &s)) {
+		annotated := err == nil
+		needed := a != nil && c.needs(a, &s)
+		if annotated || needed || resources.IsKept(&s) {
 			continue
 		}
 		since, ok := c.firstSeen[key][s.GetUID()]

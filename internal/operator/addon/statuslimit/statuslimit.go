@@ -69,8 +69,9 @@ func Shrink(s *v1alpha1.ZaentrumAddonStatus, room int) bool {
 	}
 	full := *s // each attempt starts from the full status, to keep the counts correct
 	for limit := maxListEntries; limit > 0; limit /= 2 {
-		if truncateStatus(s, full, limit, limit < minEntriesWithSchema); Size(s) <= room {
-			return true
+		truncateStatus(s, full, limit, limit < minEntriesWithSchema)
+		if Size(s) <= room {
+			break
 		}
 	}
 	return true
@@ -176,6 +177,7 @@ func Size(s *v1alpha1.ZaentrumAddonStatus) int {
 func OmitValues(revision *v1alpha1.Installation) {
 	if revision.Values != nil {
 		revision.ValuesDigest = v1alpha1.ValuesDigest(revision.Values)
-		revision.Values, revision.ValuesLeftOut = nil, true
+		revision.Values = nil
+		revision.ValuesLeftOut = true
 	}
 }
