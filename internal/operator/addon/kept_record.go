@@ -29,7 +29,7 @@ func (r *reconciler) recordStore(addon client.ObjectKey) kept.Store {
 	return kept.Store{Client: r.client, Live: r.live, Addon: addon, Now: r.now}
 }
 
-// inheritedRecord returns the record that a new addon starts from, or nil.
+// inheritedRecord returns the record that a new addon starts from, or nil. It may send requests, so a reconcile calls it once.
 func (r *reconciler) inheritedRecord(ctx context.Context, a *v1alpha1.ZaentrumAddon) (*kept.Record, error) {
 	if a.Status.LastAppliedChart != nil {
 		return nil, nil
@@ -62,7 +62,7 @@ func (r *reconciler) needsRecord(ctx context.Context, a *v1alpha1.ZaentrumAddon)
 
 // recordRevision stores the revision that is about to be applied, because even an incomplete apply can migrate the data.
 // It reports whether the addon has a record.
-func (r *reconciler) recordRevision(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, p *engine.Previewed, known *redaction.Secrets) (bool, error) {
+func (r *reconciler) recordRevision(ctx context.Context, a *v1alpha1.ZaentrumAddon, inherited *kept.Record, p *engine.Previewed, known *redaction.Secrets) (bool, error) {
 	if p.Changeset == nil || p.Blocked() {
 		return false, nil
 	}
@@ -70,19 +70,13 @@ func (r *reconciler) recordRevision(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	if err != nil {
 		return false, err
 	}
-	inherits := request.KeptRoute != nil || request.KeptRevision != nil
+	inherits := inherited.IsolatedRoute() != nil || inherited.RevisionBefore(a.UID) != nil
 	if !needed && !inherits {
 		return false, nil
 	}
 	first := kept.Record{AddonUID: a.UID, Route: p.PlannedRoute()}
 	if inherits {
-		previous, err := r.inheritedRecord(ctx, a)
-		if err != nil {
-			return false, err
-		}
-		if previous != nil {
-			first = kept.Record{AddonUID: a.UID, Route: previous.Route, Inherited: previous.Revision, Services: previous.Services, Retained: previous.Retained}
-		}
+		first = kept.Record{AddonUID: a.UID, Route: inherited.Route, Inherited: inherited.Revision, Services: inherited.Services, Retained: inherited.Retained}
 	}
 	installed := a.Status.LastAppliedChart != nil
 	revision := plannedRevision(a, p.Plan, known)

@@ -15,6 +15,7 @@ import (
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/operator/addon/kept"
 	"zaentrum.io/zae/internal/operator/addon/netpol"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 )
@@ -42,15 +43,12 @@ func (r *reconciler) vpnEnsurer(a *v1alpha1.ZaentrumAddon, config *v1alpha1.Zaen
 
 // ensureIngressPolicy applies the policy of an addon that is isolated or about to be. It runs before anything else,
 // because deployed pods trust the identity headers even while the addon is suspended or cannot be planned.
-func (r *reconciler) ensureIngressPolicy(ctx context.Context, a *v1alpha1.ZaentrumAddon) (err error) {
+func (r *reconciler) ensureIngressPolicy(ctx context.Context, a *v1alpha1.ZaentrumAddon, inherited *kept.Record) (err error) {
 	route := a.DeployedRoute()
 	deployed := route.Isolated()
 	if !a.Spec.Suspend && a.SpecError == "" && r.apps.Enabled() {
-		inherited, err := r.inheritedRecord(ctx, a)
-		if err != nil {
-			return err
-		}
-		if desired := a.DesiredRoute().Inherit(inherited.IsolatedRoute()); desired.Isolated() && guard.ValidPeers(desired.Peers) {
+		desired := a.DesiredRoute().Inherit(inherited.IsolatedRoute())
+		if desired.Isolated() && guard.ValidPeers(desired.Peers) {
 			route = desired
 		}
 	}

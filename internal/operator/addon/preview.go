@@ -118,7 +118,11 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	if err != nil {
 		return nil, nil, err
 	}
-	request, err := r.buildRequest(ctx, a, platform, known)
+	inherited, err := r.inheritedRecord(ctx, a)
+	if err != nil {
+		return nil, nil, err
+	}
+	request, err := r.buildRequest(ctx, a, platform, inherited, known)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -29,6 +29,7 @@ import (
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/charts"
 	"zaentrum.io/zae/internal/operator/addon/hosts"
+	"zaentrum.io/zae/internal/operator/addon/kept"
 	"zaentrum.io/zae/internal/operator/addon/netpol"
 	"zaentrum.io/zae/internal/operator/addon/redaction"
 	"zaentrum.io/zae/internal/operator/addon/resources"
@@ -186,11 +187,11 @@ func (r *reconciler) checkCurrent(ctx context.Context, a *v1alpha1.ZaentrumAddon
 
 // planAndApply resolves the addon's inputs, plans it and, unless it is suspended, applies the plan. It adds the secret
 // values that it reads or generates to known.
-func (r *reconciler) planAndApply(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *redaction.Secrets) (*outcome, error) {
+func (r *reconciler) planAndApply(ctx context.Context, a *v1alpha1.ZaentrumAddon, inherited *kept.Record, known *redaction.Secrets) (*outcome, error) {
 	if err := chart.CheckName(a.Name); err != nil {
 		return nil, &preconditionError{reasonName, err}
 	}
-	if err := r.ensureIngressPolicy(ctx, a); err != nil {
+	if err := r.ensureIngressPolicy(ctx, a, inherited); err != nil {
 		return nil, err
 	}
 	if a.SpecError != "" {
@@ -206,7 +207,7 @@ func (r *reconciler) planAndApply(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if err := r.waitForBindings(ctx, a); err != nil {
 		return nil, err
 	}
-	request, err := r.buildRequest(ctx, a, platform, known)
+	request, err := r.buildRequest(ctx, a, platform, inherited, known)
 	if err != nil {
 		return nil, err
 	}
@@ -214,7 +215,7 @@ func (r *reconciler) planAndApply(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if a.Spec.Suspend {
 		o, err = r.preview(ctx, a, request, known)
 	} else {
-		o, err = r.converge(ctx, a, request, known)
+		o, err = r.converge(ctx, a, request, inherited, known)
 	}
 	if err != nil {
 		return nil, err
@@ -264,7 +265,7 @@ func (r *reconciler) getPlatform(ctx context.Context, namespace string) (*v1alph
 }
 
 // buildRequest resolves the addon's values and takes ownership of the Secrets they come from.
-func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon, platform *v1alpha1.Zaentrum, known *redaction.Secrets) (engine.Request, error) {
+func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon, platform *v1alpha1.Zaentrum, inherited *kept.Record, known *redaction.Secrets) (engine.Request, error) {
 	from, err := r.resolveValuesFrom(ctx, a, known)
 	if err != nil {
 		return engine.Request{}, err
@@ -277,10 +278,6 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		return engine.Request{}, err
 	}
 	src, err := r.chartSource(ctx, a)
-	if err != nil {
-		return engine.Request{}, err
-	}
-	inherited, err := r.inheritedRecord(ctx, a)
 	if err != nil {
 		return engine.Request{}, err
 	}
@@ -381,7 +378,7 @@ func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, req
 }
 
 // converge plans and applies an addon.
-func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, known *redaction.Secrets) (*outcome, error) {
+func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, inherited *kept.Record, known *redaction.Secrets) (*outcome, error) {
 	// Deployed pods need their VPN policy even if the chart cannot be fetched or the plan is blocked.
 	ensurePolicy := r.vpnEnsurer(a, request.Platform.Spec.VPN)
 	if err := ensurePolicy(ctx, request.Workloads); err != nil {
@@ -420,7 +417,7 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 			return nil, err
 		}
 	}
-	hasRecord, err := r.recordRevision(ctx, a, request, prepared, known)
+	hasRecord, err := r.recordRevision(ctx, a, inherited, prepared, known)
 	if err != nil {
 		return nil, err
 	}

@@ -44,14 +44,18 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 	if len(requests) > 0 {
 		return r.stop(ctx, a, requests, bindings)
 	}
+	inherited, err := r.inheritedRecord(ctx, a)
+	if err != nil {
+		return nil, err
+	}
 	deployments, err := resources.Cached(ctx, r.client, key, "Deployment")
 	if err != nil {
 		return nil, err
 	}
 	if !slices.ContainsFunc(deployments, func(d manifest.Object) bool { return isStopped(a, d.Unstructured()) }) {
-		return r.planAndApply(ctx, a, known)
+		return r.planAndApply(ctx, a, inherited, known)
 	}
-	if err := r.ensureIngressPolicy(ctx, a); err != nil {
+	if err := r.ensureIngressPolicy(ctx, a, inherited); err != nil {
 		return nil, err
 	}
 	starting := &outcome{waiting: "starting the stopped Deployments", retryAfter: staleCacheRetry}
@@ -66,7 +70,7 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 	if err := r.checkCurrent(ctx, a); err != nil {
 		return nil, err
 	}
-	o, err := r.planAndApply(ctx, a, known)
+	o, err := r.planAndApply(ctx, a, inherited, known)
 	if err != nil {
 		return nil, err
 	}
