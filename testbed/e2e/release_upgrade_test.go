@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -88,6 +89,56 @@ func (h *upgradeHarness) metadata(field string, kinds ...string) (lines string) 
 	return regexp.MustCompile(regexp.QuoteMeta(recordPrefix)+`[^;]*;`).ReplaceAllString(lines, "")
 }
 
+const pendingPlanObjects = `apiVersion: v1
+kind: Service
+metadata: {name: pending}
+spec: {selector: {app: pending}, ports: [{port: 80}]}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: pending}
+spec:
+  strategy: {type: Recreate}
+  selector: {matchLabels: {app: pending}}
+  template:
+    metadata: {labels: {app: pending}}
+    spec:
+      containers: [{name: app, image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"}]
+`
+
+// leavePendingPlan stores a plan with several warnings and effects. Call install after the upgrade: it checks that the
+// plan is the same, and installs it.
+func (h *upgradeHarness) leavePendingPlan() (install func()) {
+	h.Helper()
+	h.push("pending", "1.0.0", map[string]string{
+		"values.yaml": "image: {repository: ghcr.io/example/tiny, tag: 2.0.0}\n",
+		"values.schema.json": `{"type": "object", "properties": {"image": {"type": "object",
+			"properties": {"repository": {"type": "string"}, "tag": {"type": "string"}}}}}`,
+		"templates/objects.yaml": pendingPlanObjects,
+	})
+	h.zae(0, "addon", "add", h.ref("pending"), "--version", "1.0.0", "--yes")
+	h.waitPhase("pending", "Ready")
+	h.zae(0, "addon", "upgrade", "pending", "--set", "image.tag=1.0.0", "--plan-only", "--yes")
+	describe := func() string {
+		digest := h.api(200, "admin", http.MethodGet, "/api/portal/addon-charts/pending", nil)["planDigest"]
+		return fmt.Sprintln(digest, h.get("zaddon/pending", ".status.plan.effects"), h.get("zaddon/pending", ".status.plan.warnings"))
+	}
+	before := describe()
+	h.must(wait.Contains(before, "sha256:", "replaces its pods", "strategy Recreate", "is downgraded", "has no digest"))
+
+	return func() {
+		h.Helper()
+		wait.For(h, "the new operator has planned the addon", func() error { // the release stores no ID for this warning
+			return wait.Contains(h.get("zaddon/pending", ".status.plan.details[*].id"), "downgrade")
+		})
+		if after := describe(); after != before {
+			h.Errorf("the upgrade changed the pending plan:\nbefore:\n%safter:\n%s", before, after)
+		}
+		h.zae(0, "addon", "install", "pending", "--yes")
+		h.waitField("deploy/pending", ".spec.template.spec.containers[0].image", "ghcr.io/example/tiny:1.0.0")
+	}
+}
+
 func TestUpgradeFromRelease_Latest(t *testing.T) { upgradeControllers(t, latestRelease, true) }
 
 func TestUpgradeFromRelease_LatestWithoutDomain(t *testing.T) {
@@ -139,6 +190,10 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 	h.zae(0, "addon", "add", h.ref("example"), "--version", "1.2.0", "--bind", "database.url=postgres/main", "--yes", "--wait")
 	firstImage := h.get("deploy/example", ".spec.template.spec.containers[0].image")
 	h.zae(0, "addon", "upgrade", "example", "--version", "1.3.0", "--yes", "--wait")
+	installPending := func() {}
+	if release == latestRelease { // earlier releases list other effects
+		installPending = h.leavePendingPlan()
+	}
 	h.waitJob("example", "example-migrate Complete")
 	h.waitField("postgresclusters", ".items[*].status.phase", "Ready Ready")
 	h.waitField("templateinstance/stores", ".status.phase", "Ready")
@@ -180,6 +235,7 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 	}
 
 	checkRoutes()
+	installPending()
 	if withDomain {
 		t.Log("only a new addon would get a host of its own")
 		h.checkOutput(h.zae(0, "addon", "add", h.ref("tiny"), "--version", "1.0.0", "--dry-run"), h.AppURL("tiny"))
