@@ -59,21 +59,21 @@ const (
 
 // The IDs of values errors.
 const (
-	DetailInvalid          = "values-invalid" // any other error
-	DetailRequired         = "value-required"
-	DetailEmpty            = "value-empty"
-	DetailPattern          = "value-pattern-mismatch"
-	DetailTooComplex       = "validation-too-complex"
-	DetailSecretNotFound   = "secret-not-found"
-	DetailTemplateFailed   = "template-failed"
-	DetailTemplateWithheld = "template-failed-withheld" // the template's message is omitted, because it may quote a value
+	DetailInvalid          = "values-invalid"           // a value has an error that no other ID describes
+	DetailRequired         = "value-required"           // a required input is not set
+	DetailEmpty            = "value-empty"              // an input must not be empty
+	DetailPattern          = "value-pattern-mismatch"   // a value does not match the schema's pattern
+	DetailTooComplex       = "validation-too-complex"   // validation against the schema takes too long
+	DetailSecretNotFound   = "secret-not-found"         // a Secret in valuesFrom does not exist
+	DetailTemplateFailed   = "template-failed"          // a template fails
+	DetailTemplateWithheld = "template-failed-withheld" // a template fails, and its message is omitted because it may quote a value
 )
 
 // The IDs of violations and warnings.
 const (
-	DetailGuardrail   = "guardrail"
-	DetailRejected    = "rejected-by-cluster"
-	DetailRepublished = "chart-republished"
+	DetailGuardrail   = "guardrail"           // a guardrail refuses the chart or warns about it
+	DetailRejected    = "rejected-by-cluster" // the cluster rejects an object
+	DetailRepublished = "chart-republished"   // the chart's version now has other content
 
 	DetailDowngrade     = "downgrade"           // the application is older than the deployed one
 	DetailKeptDowngrade = "kept-data-downgrade" // the application or the chart is older than that of the kept data
@@ -81,25 +81,25 @@ const (
 
 // The IDs of effects.
 const (
-	DetailRerun       = "job-rerun"
-	DetailRecreated   = "object-recreated" // it is, or was, deleted outside the plan
-	DetailRollout     = "pods-rolled"
-	DetailPodsStopped = "pods-stopped"      // the old pods stop before the new ones start
-	DetailStaleEnv    = "environment-stale" // running pods keep variables whose source changes
-	DetailNoDryRun    = "dry-run-unsupported"
-	DetailDataDeleted = "data-deleted"
-	DetailKept        = "object-kept"
-	DetailTakenBack   = "object-taken-back"
-	DetailOverwritten = "secret-overwritten"
-	DetailGenerated   = "value-generated"
-	DetailKeyReplaced = "key-replaced" // a random field of a Secret gets another value
-	DetailUnreachable = "primary-without-pods"
+	DetailRerun       = "job-rerun"            // a Job runs again
+	DetailRecreated   = "object-recreated"     // an object that was deleted outside the plan is recreated
+	DetailRollout     = "pods-rolled"          // a Deployment's pods are replaced
+	DetailPodsStopped = "pods-stopped"         // the old pods stop before the new ones start
+	DetailStaleEnv    = "environment-stale"    // running pods keep variables whose source changes
+	DetailNoDryRun    = "dry-run-unsupported"  // the effect is unknown, because the cluster does not support dry runs
+	DetailDataDeleted = "data-deleted"         // data is deleted
+	DetailKept        = "object-kept"          // an object is kept instead of deleted
+	DetailTakenBack   = "object-taken-back"    // an object that was kept earlier is used again, with its data
+	DetailOverwritten = "secret-overwritten"   // an adopted Secret gets different data
+	DetailGenerated   = "value-generated"      // a value is generated
+	DetailKeyReplaced = "key-replaced"         // a deployed random key gets another value
+	DetailUnreachable = "primary-without-pods" // the primary Service selects no pods
 
-	DetailAccessWidened  = "access-widened"
-	DetailRouteChanged   = "route-changed" // any other change of the route
-	DetailAddressRemoved = "address-removed"
-	DetailIsolated       = "ingress-restricted" // only zae and the addon's own pods can connect
-	DetailCertificate    = "certificate-requested"
-	DetailRevision       = "revision-recorded" // the chart or the values change, but no object does
-	DetailHistoryTrimmed = "history-trimmed"
+	DetailAccessWidened  = "access-widened"        // the route admits more users or requests
+	DetailRouteChanged   = "route-changed"         // any other change of the route
+	DetailAddressRemoved = "address-removed"       // the addon's current address stops working
+	DetailIsolated       = "ingress-restricted"    // only zae and the addon's own pods can connect
+	DetailCertificate    = "certificate-requested" // a certificate is requested for the addon's host
+	DetailRevision       = "revision-recorded"     // the chart or the values change, but no object does
+	DetailHistoryTrimmed = "history-trimmed"       // revisions are dropped from the history
 )
