@@ -59,7 +59,7 @@ func primaryPort(s *scope, o *object) []hit {
 	}
 	ports := o.root.at("spec", "ports")
 	for _, p := range ports.items() {
-		if p.at("port").raw == int64(80) && (p.at("protocol").blank() || p.at("protocol").is("TCP")) {
+		if p.at("port").raw == int64(80) && p.at("protocol").anyOf("TCP") {
 			return nil
 		}
 	}

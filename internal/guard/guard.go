@@ -54,7 +54,7 @@ func Notices(f Facts) []Finding {
 	return check(slices.DeleteFunc(Rules(), func(r Rule) bool { return !r.Notice }), f)
 }
 
-// check repeats a rule with paths only if the object breaks it.
+// check runs each rule without paths, which are expensive, and again with them if the object breaks it.
 func check(rules []Rule, f Facts) []Finding {
 	s := newScope(f)
 	var found []Finding
@@ -70,7 +70,10 @@ func check(rules []Rule, f Facts) []Finding {
 		named := o.withPaths()
 		for i := range rules {
 			r := &rules[i]
-			if r.object == nil || !r.covers(o.id.Kind) || len(r.object(s, o)) == 0 {
+			if r.object == nil || !r.covers(o.id.Kind) {
+				continue
+			}
+			if len(r.object(s, o)) == 0 {
 				continue
 			}
 			for _, h := range r.object(s, named) {
@@ -128,7 +131,7 @@ func newScope(f Facts) *scope {
 	}
 	seen := map[[2]string]bool{}
 	for _, m := range f.Objects {
-		o := &object{source: m.Source, id: m.ID(), root: value{raw: m.Tree, unnamed: true}}
+		o := &object{source: m.Source, id: m.ID(), root: value{raw: m.Tree, skipPaths: true}}
 		if o.id.Name != "" {
 			key := [2]string{o.id.Kind, o.id.Name}
 			o.duplicate = seen[key]
@@ -194,7 +197,8 @@ func (o *object) template() value {
 
 // metadataMaps returns the annotation and label maps of the object and its pod template.
 func (o *object) metadataMaps() []value {
-	metadata, pods := o.root.at("metadata"), o.template().at("metadata")
+	metadata := o.root.at("metadata")
+	pods := o.template().at("metadata")
 	return []value{metadata.at("annotations"), metadata.at("labels"), pods.at("annotations"), pods.at("labels")}
 }
 

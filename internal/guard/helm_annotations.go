@@ -6,7 +6,8 @@ import "strings"
 func deleteHook(_ *scope, o *object) []hit {
 	hook := o.root.at("metadata", "annotations", "helm.sh/hook")
 	has := func(event string) bool { return strings.Contains(strings.ToLower(hook.text()), event) }
-	return hook.hitIf((has("-delete") || has("-rollback")) && !has("-install"),
+	isCleanup := has("-delete") || has("-rollback")
+	return hook.hitIf(isCleanup && !has("-install"),
 		"this delete or rollback hook runs at install, because hooks are applied as ordinary objects")
 }
 

@@ -24,6 +24,10 @@ type Neighbor struct {
 	References [][2]string
 }
 
+func (n Neighbor) displayName() string {
+	return sanitize(n.Kind, maxKind) + "/" + sanitize(n.Name, maxName)
+}
+
 // CheckNeighbors reports interference with other workloads: misrouted traffic, anti-affinity and name collisions. Pass
 // the decorated objects that NeedNeighborCheck returns; unchanged objects were checked before they were deployed.
 func CheckNeighbors(objects manifest.Set, n Neighbors) []Finding {
@@ -97,19 +101,31 @@ func NeedNeighborCheck(desired, live manifest.Set) manifest.Set {
 		liveByID[o.ID()] = o
 	}
 	return slices.DeleteFunc(slices.Clone(desired), func(o manifest.Object) bool {
-		current := Selector(o)
-		old, ok := liveByID[o.ID()]
-		switch kind := o.ID().Kind; {
-		case kind == kindServiceAccount, kind == kindSecret, kind == kindConfigMap, kind == kindClaim:
-			return ok
-		case len(current)+len(AntiAffinity(o)) == 0:
-			return true
-		case kind == kindService: // removing a key widens the selector
-			return ok && maps.Equal(current, Selector(old))
-		default: // other controllers may have added pod labels
-			return ok && (len(current) == 0 || selectorMatches(current, Selector(old))) && reflect.DeepEqual(AntiAffinity(o), AntiAffinity(old))
-		}
+		old, exists := liveByID[o.ID()]
+		return !mayAffectNeighbors(o, old, exists)
 	})
+}
+
+func mayAffectNeighbors(desired, live manifest.Object, exists bool) bool {
+	kind := desired.ID().Kind
+	switch kind {
+	case kindServiceAccount, kindSecret, kindConfigMap, kindClaim:
+		return !exists
+	}
+	selector := Selector(desired)
+	antiAffinity := AntiAffinity(desired)
+	if len(selector) == 0 && len(antiAffinity) == 0 {
+		return false
+	}
+	if !exists {
+		return true
+	}
+	if kind == kindService { // removing a key widens the selector
+		return !maps.Equal(selector, Selector(live))
+	}
+	// Other controllers may have added pod labels.
+	hasNewLabels := len(selector) > 0 && !selectorMatches(selector, Selector(live))
+	return hasNewLabels || !reflect.DeepEqual(antiAffinity, AntiAffinity(live))
 }
 
 func noForeignTraffic(n Neighbors, o *object) []hit {
@@ -118,7 +134,7 @@ func noForeignTraffic(n Neighbors, o *object) []hit {
 	var hits []hit
 	for _, s := range n.Services {
 		if selectorMatches(s.Labels, podLabels) {
-			hits = append(hits, pods.hit("its pods would receive traffic for %s/%s", sanitize(s.Kind, maxKind), sanitize(s.Name, maxName)))
+			hits = append(hits, pods.hit("its pods would receive traffic for %s", s.displayName()))
 		}
 	}
 	return hits
@@ -132,7 +148,7 @@ func noForeignPods(n Neighbors, o *object) []hit {
 	for _, w := range n.Workloads {
 		if id := [2]string{w.Kind, w.Name}; selectorMatches(want, w.Labels) && !seen[id] {
 			seen[id] = true
-			hits = append(hits, selector.hit("selects pods of %s/%s", sanitize(w.Kind, maxKind), sanitize(w.Name, maxName)))
+			hits = append(hits, selector.hit("selects pods of %s", w.displayName()))
 		}
 	}
 	return hits
@@ -142,15 +158,18 @@ func noForeignAntiAffinity(n Neighbors, o *object) []hit {
 	var hits []hit
 	for _, t := range o.antiAffinityTerms() {
 		selector := t.at("labelSelector")
+		if selector.raw == nil {
+			continue
+		}
 		want, err := selector.selector()
-		if selector.raw == nil || err != nil {
+		if err != nil {
 			continue
 		}
 		seen := map[[2]string]bool{}
 		for _, w := range n.Workloads {
 			if id := [2]string{w.Kind, w.Name}; !seen[id] && want.Matches(labels.Set(w.Labels)) {
 				seen[id] = true
-				hits = append(hits, selector.hit("blocks scheduling of the pods of %s/%s", sanitize(w.Kind, maxKind), sanitize(w.Name, maxName)))
+				hits = append(hits, selector.hit("blocks scheduling of the pods of %s", w.displayName()))
 			}
 		}
 	}
@@ -160,7 +179,7 @@ func noForeignAntiAffinity(n Neighbors, o *object) []hit {
 func noReferencedName(n Neighbors, o *object) []hit {
 	for _, w := range n.Workloads {
 		if slices.Contains(w.References, [2]string{o.id.Kind, o.id.Name}) {
-			return []hit{o.root.at("metadata", "name").hit("%s/%s already references this name and would use this object", sanitize(w.Kind, maxKind), sanitize(w.Name, maxName))}
+			return []hit{o.root.at("metadata", "name").hit("%s already references this name and would use this object", w.displayName())}
 		}
 	}
 	return nil

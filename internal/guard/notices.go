@@ -15,7 +15,7 @@ func pinnedDigest(_ *scope, o *object) []hit {
 	for _, c := range o.containers() {
 		image := c.at("image")
 		name, digest, pinned := strings.Cut(image.text(), "@")
-		if name == "" || pinned && imageDigest().MatchString(digest) {
+		if name == "" || (pinned && imageDigest().MatchString(digest)) {
 			continue
 		}
 		_, tag, _ := strings.Cut(name[strings.LastIndexByte(name, '/')+1:], ":")
@@ -63,7 +63,8 @@ func mediaWritable(s *scope, o *object) []hit {
 	for _, v := range o.pod().at("volumes").items() {
 		claim := v.at("persistentVolumeClaim")
 		name := claim.at("claimName").text()
-		if name != "" && name == s.MediaClaim && !s.claims[name] && claim.at("readOnly").raw != true {
+		isMedia := name != "" && name == s.MediaClaim && !s.claims[name]
+		if isMedia && claim.at("readOnly").raw != true {
 			media[v.at("name").text()] = true
 		}
 	}
@@ -173,11 +174,12 @@ func primaryReachable(s *scope, o *object) []hit {
 
 // primaryObject returns the primary Service, or an empty value.
 func (s *scope) primaryObject() value {
-	if s.primary() != "" {
-		for _, o := range s.objects {
-			if o.id.Kind == kindService && o.id.Name == s.primary() {
-				return o.root
-			}
+	if s.primary() == "" {
+		return value{}
+	}
+	for _, o := range s.objects {
+		if o.id.Kind == kindService && o.id.Name == s.primary() {
+			return o.root
 		}
 	}
 	return value{}

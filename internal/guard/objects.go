@@ -54,7 +54,7 @@ func validName(_ *scope, o *object) []hit {
 func ownNamespace(s *scope, o *object) []hit {
 	var hits []hit
 	for _, meta := range []value{o.root.at("metadata"), o.template().at("metadata")} {
-		if ns := meta.at("namespace"); !ns.blank() && !ns.is(s.Namespace) {
+		if ns := meta.at("namespace"); !ns.anyOf(s.Namespace) {
 			hits = append(hits, ns.hit("must be the addon's namespace"))
 		}
 	}
@@ -111,7 +111,9 @@ func noWellKnownName(s *scope, o *object) []hit {
 	var hits []hit
 	labels := o.root.at("metadata", "labels")
 	for _, k := range labels.keys() {
-		if v := labels.at(k); strings.EqualFold(k, "owner") && (strings.EqualFold(v.text(), "helm") || strings.EqualFold(v.text(), "tiller")) {
+		v := labels.at(k)
+		namesHelm := strings.EqualFold(v.text(), "helm") || strings.EqualFold(v.text(), "tiller")
+		if strings.EqualFold(k, "owner") && namesHelm {
 			hits = append(hits, v.hit("label is reserved for Helm release records"))
 		}
 	}
@@ -204,23 +206,38 @@ func validObject(s *scope, o *object) []hit {
 	if o.id.Kind != kindSecret || !o.root.at("type").is("kubernetes.io/dockerconfigjson") {
 		return hits
 	}
-	const key = ".dockerconfigjson"
-	config := o.root.at("stringData", key)
-	text, ok := config.raw.(string)
-	if config.raw == nil {
-		config = o.root.at("data", key)
-		decoded, err := base64.StdEncoding.DecodeString(config.text())
-		text, ok = string(decoded), err == nil && config.raw != nil
+	config, text, ok := secretValue(o, ".dockerconfigjson")
+	if !ok {
+		return hits
 	}
-	if ok && (s.IsPlaceholder == nil || !s.IsPlaceholder(text)) && json.Unmarshal([]byte(text), &map[string]any{}) != nil {
+	if s.IsPlaceholder != nil && s.IsPlaceholder(text) {
+		return hits
+	}
+	if err := json.Unmarshal([]byte(text), &map[string]any{}); err != nil {
 		hits = append(hits, config.hit("must be a JSON object"))
 	}
 	return hits
 }
 
+// secretValue returns the field that sets a Secret's key, and its decoded text. stringData takes precedence over data.
+func secretValue(secret *object, key string) (field value, text string, ok bool) {
+	field = secret.root.at("stringData", key)
+	if field.raw != nil {
+		text, ok = field.raw.(string)
+		return field, text, ok
+	}
+	field = secret.root.at("data", key)
+	decoded, err := base64.StdEncoding.DecodeString(field.text())
+	if err != nil {
+		return field, "", false
+	}
+	return field, string(decoded), field.raw != nil
+}
+
 func (s *scope) schemaHits(o *object, of schemaErrorKind) []hit {
 	if !o.validated {
-		o.validated, o.schemaErrors = true, validateSchema(o.id, o.root, s.IsPlaceholder)
+		o.validated = true
+		o.schemaErrors = validateSchema(o.id, o.root, s.IsPlaceholder)
 	}
 	var hits []hit
 	for _, f := range o.schemaErrors {

@@ -104,7 +104,9 @@ func noControlPlane(_ *scope, o *object) []hit {
 		}
 	}
 	for _, t := range pod.at("tolerations").items() {
-		if key := t.at("key").text(); isControlPlaneKey(key) || controlPlaneRole(key, t.at("value")) || roleLabel(key) && t.at("operator").is("Exists") {
+		key := t.at("key").text()
+		toleratesEveryRole := roleLabel(key) && t.at("operator").is("Exists")
+		if isControlPlaneKey(key) || controlPlaneRole(key, t.at("value")) || toleratesEveryRole {
 			hits = append(hits, t.hit("toleration for control-plane nodes not allowed"))
 		}
 	}
@@ -114,11 +116,11 @@ func noControlPlane(_ *scope, o *object) []hit {
 // targetsControlPlane reports whether a requirement selects control-plane nodes, directly or by excluding workers.
 func targetsControlPlane(requirement value) bool {
 	key := requirement.at("key").text()
-	role := slices.ContainsFunc(requirement.at("values").items(), func(v value) bool { return controlPlaneRole(key, v) })
+	namesControlPlane := slices.ContainsFunc(requirement.at("values").items(), func(v value) bool { return controlPlaneRole(key, v) })
 	if excludesNodes(requirement) {
-		return isWorkerLabel(key) || roleLabel(key) && !role
+		return isWorkerLabel(key) || (roleLabel(key) && !namesControlPlane)
 	}
-	return role || isControlPlaneKey(key)
+	return namesControlPlane || isControlPlaneKey(key)
 }
 
 // controlPlaneRole handles clusters that store the node role in a label's value.

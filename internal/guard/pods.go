@@ -91,7 +91,7 @@ func noUnconfinedAppArmor(_ *scope, o *object) []hit {
 		}
 		return hits
 	})
-	return append(hits, annotated(o, "AppArmor profile must be runtime/default or localhost/…",
+	return append(hits, profileAnnotations(o, "AppArmor profile must be runtime/default or localhost/…",
 		func(key string) bool {
 			return strings.HasPrefix(key, "container.apparmor.security.beta.kubernetes.io/")
 		},
@@ -102,7 +102,7 @@ func noUnconfinedSeccomp(_ *scope, o *object) []hit {
 	hits := contextHits(o, func(sc value) []hit {
 		return unconfined(sc.at("seccompProfile"), "seccomp profile must be RuntimeDefault or Localhost")
 	})
-	return append(hits, annotated(o, "seccomp profile must be runtime/default or localhost/…",
+	return append(hits, profileAnnotations(o, "seccomp profile must be runtime/default or localhost/…",
 		func(key string) bool {
 			return key == "seccomp.security.alpha.kubernetes.io/pod" ||
 				strings.HasPrefix(key, "container.seccomp.security.alpha.kubernetes.io/")
@@ -117,14 +117,15 @@ func unconfined(profile value, message string) []hit {
 	return t.hitIf(profile.raw != nil && !t.is("RuntimeDefault") && !t.is("Localhost"), message)
 }
 
-// annotated checks profiles set through the legacy pod annotations.
-func annotated(o *object, message string, about func(key string) bool, allowed ...string) []hit {
+// profileAnnotations checks profiles set through the legacy pod annotations.
+func profileAnnotations(o *object, message string, setsProfile func(key string) bool, allowed ...string) []hit {
 	var hits []hit
 	annotations := o.template().at("metadata", "annotations")
 	for _, k := range annotations.keys() {
 		v := annotations.at(k)
 		local, isLocal := strings.CutPrefix(v.text(), "localhost/")
-		if about(k) && !v.anyOf(allowed...) && (!isLocal || namedUnconfined(local)) {
+		confined := v.anyOf(allowed...) || (isLocal && !namedUnconfined(local))
+		if setsProfile(k) && !confined {
 			hits = append(hits, v.hit("%s", message))
 		}
 	}
@@ -176,13 +177,17 @@ func linuxPods(_ *scope, o *object) []hit {
 	}
 	selector := pod.at("nodeSelector")
 	for _, k := range selector.keys() {
-		if v := selector.at(k); isOSLabel(k) && !v.is("linux") || k == windowsBuild {
+		v := selector.at(k)
+		selectsOtherOS := isOSLabel(k) && !isLinux(v)
+		if selectsOtherOS || k == windowsBuild {
 			hits = append(hits, v.hit(what))
 		}
 	}
 	for _, e := range nodeRequirements(pod) {
 		key := e.at("key").text()
-		if isOSLabel(key) && e.at("operator").is("In") && !slices.ContainsFunc(e.at("values").items(), isLinux) || key == windowsBuild && !excludesNodes(e) {
+		selectsOtherOS := isOSLabel(key) && e.at("operator").is("In") && !slices.ContainsFunc(e.at("values").items(), isLinux)
+		selectsWindows := key == windowsBuild && !excludesNodes(e)
+		if selectsOtherOS || selectsWindows {
 			hits = append(hits, e.hit(what))
 		}
 	}

@@ -38,13 +38,13 @@ const (
 
 // schema is a schema node. Exactly one of fields, values, items and scalar is set.
 type schema struct {
-	fields      map[string]*schema         // struct fields
-	constraints map[string]constraint      // per-field constraints
-	constrained []string                   // their keys, sorted
-	validate    validator                  // optional cross-field validation
-	values      *schema                    // map values
-	items       *schema                    // list items
-	scalar      func(v any) (fault string) // returns the expected type, or "" if v matches
+	fields      map[string]*schema    // struct fields
+	constraints map[string]constraint // per-field constraints
+	constrained []string              // their keys, sorted
+	validate    validator             // optional cross-field validation
+	values      *schema               // map values
+	items       *schema               // list items
+	scalar      func(v any) string    // returns the expected type, or "" if v matches
 }
 
 // schemas holds the schemas of the allowed kinds, derived from the Kubernetes Go types. Unreviewed fields are omitted so
@@ -160,11 +160,13 @@ func (s *schema) suggestField(key string) string {
 	if len(key) > maxKind {
 		return ""
 	}
-	best, nearest := "", 1+max(1, min(3, len(key)/3))
+	best := ""
+	nearest := 1 + max(1, min(3, len(key)/3))
 	for _, name := range slices.Sorted(maps.Keys(s.fields)) {
 		switch d := display.Distance(strings.ToLower(key), strings.ToLower(name)); {
 		case d < nearest:
-			best, nearest = name, d
+			best = name
+			nearest = d
 		case d == nearest:
 			best = ""
 		}
@@ -198,7 +200,9 @@ func (b *schemaBuilder) build(t reflect.Type) *schema {
 	case reflect.PointerTo(t).Implements(reflect.TypeFor[json.Unmarshaler]()):
 		s.scalar = unsupported // its custom JSON format is unknown
 	case t.Kind() == reflect.Struct:
-		s.fields, s.constraints, s.validate = map[string]*schema{}, b.constraints[t], b.validators[t]
+		s.fields = map[string]*schema{}
+		s.constraints = b.constraints[t]
+		s.validate = b.validators[t]
 		s.constrained = slices.Sorted(maps.Keys(s.constraints))
 		b.addFields(s.fields, t, b.reviewed[t])
 	case t.Kind() == reflect.Map:
@@ -257,9 +261,9 @@ func customTypeCheck(t reflect.Type) func(any) string {
 			return "a quantity"
 		}
 	case reflect.TypeFor[intstr.IntOrString]():
-		whole := primitiveTypeCheck(reflect.TypeFor[int32]())
+		checkInteger := primitiveTypeCheck(reflect.TypeFor[int32]())
 		return func(v any) string {
-			if _, ok := v.(string); ok || whole(v) == "" {
+			if _, ok := v.(string); ok || checkInteger(v) == "" {
 				return ""
 			}
 			return "an integer or a string"

@@ -67,19 +67,26 @@ func serviceSelectsOwnPods(s *scope, o *object) []hit {
 
 // selects reports whether a selector matches the pods of w, including the labels that the operator adds.
 func (s *scope) selects(selector value, w *object) bool {
-	labels := w.template().at("metadata", "labels")
 	for _, k := range selector.keys() {
-		want := selector.at(k)
-		fits := want.text() == labels.at(k).text() && labels.at(k).raw != nil
-		if droppedFromPods(k) {
-			fits = k == v1alpha1.LabelAddon && want.is(s.Addon) ||
-				k == v1alpha1.LabelComponent && w.id.Kind == kindDeployment && want.is(w.id.Name)
-		}
-		if !fits {
+		if !s.podsHaveLabel(w, k, selector.at(k)) {
 			return false
 		}
 	}
 	return true
+}
+
+func (s *scope) podsHaveLabel(w *object, key string, want value) bool {
+	if !droppedFromPods(key) {
+		label := w.template().at("metadata", "labels", key)
+		return label.raw != nil && label.text() == want.text()
+	}
+	switch key {
+	case v1alpha1.LabelAddon:
+		return want.is(s.Addon)
+	case v1alpha1.LabelComponent:
+		return w.id.Kind == kindDeployment && want.is(w.id.Name)
+	}
+	return false
 }
 
 func serviceAccountSecrets(s *scope, o *object) []hit {
@@ -87,7 +94,7 @@ func serviceAccountSecrets(s *scope, o *object) []hit {
 	for _, list := range []string{"secrets", "imagePullSecrets"} {
 		for _, e := range o.root.at(list).items() {
 			hits = append(hits, s.foreignSecret(e.at("name"))...)
-			if ns := e.at("namespace"); !ns.blank() && !ns.is(s.Namespace) {
+			if ns := e.at("namespace"); !ns.anyOf(s.Namespace) {
 				hits = append(hits, ns.hit("must be the addon's namespace"))
 			}
 			if kind := e.at("kind"); !kind.anyOf("Secret") {

@@ -22,7 +22,7 @@ import (
 // the rest.
 func fieldConstraints() map[reflect.Type]map[string]constraint {
 	out := map[reflect.Type]map[string]constraint{}
-	for _, l := range []struct {
+	for _, entry := range []struct {
 		of     any
 		fields string
 	}{
@@ -111,13 +111,13 @@ func fieldConstraints() map[reflect.Type]map[string]constraint {
 		{corev1.ClusterTrustBundleProjection{}, "path! file-path; name bundle"},
 	} {
 		fields := map[string]constraint{}
-		for field := range strings.SplitSeq(l.fields, ";") {
+		for field := range strings.SplitSeq(entry.fields, ";") {
 			name, want, _ := strings.Cut(strings.TrimSpace(field), " ")
-			name, filled := strings.CutSuffix(name, "+")
+			name, nonEmpty := strings.CutSuffix(name, "+")
 			name, required := strings.CutSuffix(name, "!")
-			fields[name] = constraint{required: required, nonEmpty: filled, format: parseValidator(want)}
+			fields[name] = constraint{required: required, nonEmpty: nonEmpty, format: parseValidator(want)}
 		}
-		out[reflect.TypeOf(l.of)] = fields
+		out[reflect.TypeOf(entry.of)] = fields
 	}
 	return out
 }
@@ -129,9 +129,9 @@ type constraint struct {
 	format   validator // optional
 }
 
-func (l constraint) validate(field value, isPlaceholder func(string) bool) []hit {
+func (c constraint) validate(field value, isPlaceholder func(string) bool) []hit {
 	switch {
-	case l.required && field.absent():
+	case c.required && field.absent():
 		return []hit{field.hit("missing")}
 	case field.raw == nil:
 		return nil
@@ -143,10 +143,10 @@ func (l constraint) validate(field value, isPlaceholder func(string) bool) []hit
 	var hits []hit
 	for _, v := range places {
 		switch {
-		case l.nonEmpty && v.is(""):
+		case c.nonEmpty && v.is(""):
 			hits = append(hits, v.hit("must not be empty: set a value or omit the field"))
-		case l.format != nil && (isPlaceholder == nil || !isPlaceholder(v.text())):
-			hits = append(hits, l.format(v)...)
+		case c.format != nil && (isPlaceholder == nil || !isPlaceholder(v.text())):
+			hits = append(hits, c.format(v)...)
 		}
 	}
 	return hits
@@ -176,10 +176,11 @@ func parseValidator(want string) validator {
 }
 
 func number(text string, fallback int64) int64 {
-	if n, err := strconv.ParseInt(text, 10, 64); err == nil {
-		return n
+	n, err := strconv.ParseInt(text, 10, 64)
+	if err != nil {
+		return fallback
 	}
-	return fallback
+	return n
 }
 
 func between(least, most int64) validator {

@@ -20,12 +20,12 @@ var formats = map[string]validator{
 	"env-name":    stringFormat("must be printable ASCII characters other than =", validation.IsRelaxedEnvVarName),
 	"data-key":    stringFormat(msgDataKey, validation.IsConfigMapKey),
 	"header":      stringFormat("must be a valid HTTP header name", validation.IsHTTPHeaderName),
-	"address":     stringFormat("must be an IP address", rejectIf(func(s string) bool { _, err := netip.ParseAddr(s); return err != nil })),
+	"address":     stringFormat("must be an IP address", rejectIf(isInvalidIP)),
 	"inner-path":  stringFormat("must be a relative path without ..", rejectIf(escapesDir)),
 	"file-path": stringFormat("must be a relative path that does not start with .. or contain a .. segment",
 		rejectIf(func(s string) bool { return escapesDir(s) || strings.HasPrefix(s, "..") })),
 
-	"straight-path": stringFormat("must not contain ..", rejectIf(func(s string) bool { return slices.Contains(strings.Split(s, "/"), "..") })),
+	"straight-path": stringFormat("must not contain ..", rejectIf(hasParentSegment)),
 	"search": stringFormat("must be a domain", rejectIf(func(s string) bool {
 		return s != "." && len(validation.IsDNS1123SubdomainWithUnderscore(strings.TrimSuffix(s, "."))) > 0
 	})),
@@ -66,9 +66,14 @@ func rejectIf(is func(string) bool) func(string) []string {
 	}
 }
 
-func escapesDir(s string) bool {
-	return path.IsAbs(s) || slices.Contains(strings.Split(s, "/"), "..")
+func isInvalidIP(s string) bool {
+	_, err := netip.ParseAddr(s)
+	return err != nil
 }
+
+func escapesDir(s string) bool { return path.IsAbs(s) || hasParentSegment(s) }
+
+func hasParentSegment(s string) bool { return slices.Contains(strings.Split(s, "/"), "..") }
 
 // validatePort accepts a port number or name.
 func validatePort(v value) []hit {

@@ -77,7 +77,8 @@ const maxData = 1 << 20
 
 // secretKeys checks the size and the keys that the Secret's type requires, in data or stringData.
 func secretKeys(v value) []hit {
-	data, text := v.at("data"), v.at("stringData")
+	data := v.at("data")
+	text := v.at("stringData")
 	has := func(key string) bool { return data.at(key).raw != nil || text.at(key).raw != nil }
 	var hits []hit
 	want := func(key string) {
@@ -96,7 +97,12 @@ func secretKeys(v value) []hit {
 			want("username")
 		}
 	case "kubernetes.io/ssh-auth":
-		if key := "ssh-privatekey"; text.at(key).text() == "" && (text.at(key).raw != nil || data.at(key).text() == "") {
+		const key = "ssh-privatekey"
+		effective := text.at(key)
+		if effective.raw == nil {
+			effective = data.at(key)
+		}
+		if effective.text() == "" {
 			hits = append(hits, data.at(key).hit("must not be empty for this Secret type"))
 		}
 	}
@@ -121,7 +127,8 @@ func validateDataSize(at value, size int) []hit {
 }
 
 func configMapKeys(v value) []hit {
-	data, binary := v.at("data"), v.at("binaryData")
+	data := v.at("data")
+	binary := v.at("binaryData")
 	var hits []hit
 	size := 0
 	for _, k := range data.keys() {

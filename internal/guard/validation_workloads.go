@@ -45,14 +45,14 @@ func validateSelector(selector, template value) []hit {
 	if err != nil {
 		return nil // reported by the field constraints
 	}
-	of := stringMap(template)
-	maps.DeleteFunc(of, func(k, _ string) bool { return droppedFromPods(k) })
+	podLabels := stringMap(template)
+	maps.DeleteFunc(podLabels, func(k, _ string) bool { return droppedFromPods(k) })
 	for _, k := range []string{v1alpha1.LabelComponent, v1alpha1.LabelAddon} {
-		if mark := selector.at("matchLabels", k).text(); mark != "" {
-			of[k] = mark
+		if selected := selector.at("matchLabels", k).text(); selected != "" {
+			podLabels[k] = selected
 		}
 	}
-	return selector.hitIf(!want.Matches(labels.Set(of)), "does not match the pod template's labels")
+	return selector.hitIf(!want.Matches(labels.Set(podLabels)), "does not match the pod template's labels")
 }
 
 func (v value) selector() (labels.Selector, error) {
@@ -89,10 +89,8 @@ func validateStrategy(v value) []hit {
 	if none(unavailable) && none(rolling.at("maxSurge")) {
 		hits = append(hits, unavailable.hit("must not be 0 when maxSurge is 0"))
 	}
-	if share, ok := strings.CutSuffix(unavailable.text(), "%"); ok {
-		if n, err := strconv.Atoi(share); err == nil && n > 100 {
-			hits = append(hits, unavailable.hit("must be at most 100%%"))
-		}
+	if percent, ok := strings.CutSuffix(unavailable.text(), "%"); ok && number(percent, 0) > 100 {
+		hits = append(hits, unavailable.hit("must be at most 100%%"))
 	}
 	return hits
 }
@@ -109,7 +107,7 @@ func jobSpec(v value) []hit {
 	if replace := v.at("podReplacementPolicy"); v.at("podFailurePolicy").raw != nil && !replace.anyOf("Failed") {
 		hits = append(hits, replace.hit("must be Failed when podFailurePolicy is set"))
 	}
-	hits = append(hits, failingContainers(v)...)
+	hits = append(hits, validateFailurePolicy(v)...)
 	if v.at("completionMode").is("Indexed") {
 		return append(hits, indexedJob(v)...)
 	}
@@ -125,7 +123,8 @@ func jobSpec(v value) []hit {
 const maxIndexed = 100_000
 
 func indexedJob(v value) []hit {
-	parallelism, completions := v.at("parallelism"), v.at("completions")
+	parallelism := v.at("parallelism")
+	completions := v.at("completions")
 	if completions.raw == nil && parallelism.raw != nil {
 		return []hit{completions.hit("required when an indexed Job sets parallelism")}
 	}
@@ -134,7 +133,8 @@ func indexedJob(v value) []hit {
 	if parallelism.intOr(1) > maxIndexed {
 		hits = append(hits, parallelism.hit("must be at most %d in an indexed Job", maxIndexed))
 	}
-	failed, perIndex := v.at("maxFailedIndexes"), v.at("backoffLimitPerIndex")
+	failed := v.at("maxFailedIndexes")
+	perIndex := v.at("backoffLimitPerIndex")
 	if failed.intOr(0) > min(total, maxIndexed) {
 		hits = append(hits, failed.hit("must not exceed spec.completions"))
 	}
@@ -153,7 +153,7 @@ func indexedJob(v value) []hit {
 	return hits
 }
 
-func failingContainers(v value) []hit {
+func validateFailurePolicy(v value) []hit {
 	pod := v.at("template", "spec")
 	names := map[string]bool{}
 	for _, c := range append(pod.at("containers").items(), pod.at("initContainers").items()...) {
@@ -222,8 +222,10 @@ func validateMounts(volumes map[string]value, c value) []hit {
 	for _, list := range []string{"volumeMounts", "volumeDevices"} {
 		for _, m := range c.at(list).items() {
 			name := m.at("name")
+			if name.text() == "" {
+				continue // reported as missing
+			}
 			switch volume, ok := volumes[name.text()]; {
-			case name.text() == "": // reported as missing
 			case !ok:
 				hits = append(hits, name.hit("no volume with this name in the pod"))
 			case list == "volumeDevices" && volume.at("persistentVolumeClaim").raw == nil:
@@ -292,8 +294,8 @@ func fieldPath(v value, more ...string) []hit {
 func downwardFile(v value) []hit {
 	hits := exactlyOne("fieldRef", "resourceFieldRef")(v)
 	hits = append(hits, fieldPath(v.at("fieldRef", "fieldPath"), "metadata.labels", "metadata.annotations")...)
-	if of := v.at("resourceFieldRef"); of.raw != nil && of.at("containerName").absent() {
-		hits = append(hits, of.at("containerName").hit("missing"))
+	if ref := v.at("resourceFieldRef"); ref.raw != nil && ref.at("containerName").absent() {
+		hits = append(hits, ref.at("containerName").hit("missing"))
 	}
 	return hits
 }
@@ -301,7 +303,8 @@ func downwardFile(v value) []hit {
 func resourceField(v value) []hit {
 	at := v.at("resource")
 	kind, name, _ := strings.Cut(at.text(), ".")
-	if !at.absent() && (kind != "limits" && kind != "requests" || !standardResource(name)) {
+	valid := (kind == "limits" || kind == "requests") && standardResource(name)
+	if !at.absent() && !valid {
 		return []hit{at.hit("must be limits or requests of cpu, memory, ephemeral-storage or huge pages")}
 	}
 	units := []string{"1", "1k", "1M", "1G", "1T", "1P", "1E", "1Ki", "1Mi", "1Gi", "1Ti", "1Pi", "1Ei"}
@@ -383,7 +386,8 @@ func validateSpread(v value) []hit {
 // resources compares requests with limits. They must be equal for resources that cannot be overcommitted.
 func resources(v value) []hit {
 	var hits []hit
-	requests, limits := v.at("requests"), v.at("limits")
+	requests := v.at("requests")
+	limits := v.at("limits")
 	if claims := v.at("claims"); len(claims.items()) > 0 {
 		hits = append(hits, claims.hit("requires resourceClaims, which are not allowed"))
 	}
@@ -397,16 +401,20 @@ func resources(v value) []hit {
 		}
 	}
 	for _, k := range requests.keys() {
-		shared := k == "cpu" || k == "memory" || k == "ephemeral-storage"
-		request, ok := requests.at(k).quantity()
-		limit, limited := limits.at(k).quantity()
-		switch {
-		case limits.at(k).raw == nil && !shared:
+		canOvercommit := k == "cpu" || k == "memory" || k == "ephemeral-storage"
+		if limits.at(k).raw == nil && !canOvercommit {
 			hits = append(hits, limits.at(k).hit("required for this resource, and must equal the request"))
-		case !ok || !limited:
+			continue
+		}
+		request, hasRequest := requests.at(k).quantity()
+		limit, hasLimit := limits.at(k).quantity()
+		if !hasRequest || !hasLimit {
+			continue
+		}
+		switch {
 		case request.Cmp(limit) > 0:
 			hits = append(hits, requests.at(k).hit("the request is higher than the limit; raise the limit"))
-		case request.Cmp(limit) < 0 && !shared:
+		case request.Cmp(limit) < 0 && !canOvercommit:
 			hits = append(hits, requests.at(k).hit("must be the same as the limit"))
 		}
 	}

@@ -14,14 +14,15 @@ import (
 type value struct {
 	path string
 	raw  any
-	// unnamed skips building the paths of fields and items, which costs more than the rules do.
-	unnamed bool
+	// skipPaths avoids building the paths of fields and items, which costs more than the rules do.
+	skipPaths bool
 }
 
 func (v value) at(keys ...string) value {
 	for _, k := range keys {
 		m, _ := v.raw.(map[string]any)
-		if v.raw = m[k]; !v.unnamed {
+		v.raw = m[k]
+		if !v.skipPaths {
 			v.path = join(v.path, k)
 		}
 	}
@@ -33,7 +34,8 @@ func (v value) items() []value {
 	list, _ := v.raw.([]any)
 	out := make([]value, len(list))
 	for i, e := range list {
-		if out[i] = (value{raw: e, unnamed: v.unnamed}); !v.unnamed {
+		out[i] = value{raw: e, skipPaths: v.skipPaths}
+		if !v.skipPaths {
 			out[i].path = v.path + "[" + strconv.Itoa(i) + "]"
 		}
 	}
@@ -104,11 +106,11 @@ type hit struct{ path, message string }
 
 // join appends a key to a path: a.b for alphanumeric keys, a[x/y] for others.
 func join(path, key string) string {
-	plain := key != "" && strings.IndexFunc(key, func(r rune) bool {
+	hasSymbol := strings.ContainsFunc(key, func(r rune) bool {
 		return (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') && (r < '0' || r > '9')
-	}) < 0
+	})
 	switch {
-	case !plain || len(key) > maxName:
+	case key == "" || hasSymbol || len(key) > maxName:
 		return path + "[" + sanitize(key, maxName) + "]"
 	case path == "":
 		return key

@@ -16,24 +16,27 @@ func noHostPath(_ *scope, o *object) []hit {
 	return hits
 }
 
+var (
+	allowedVolumeSources = []string{"configMap", "secret", "emptyDir", "projected", "downwardAPI", "persistentVolumeClaim"}
+	allowedProjections   = []string{"configMap", "secret", "downwardAPI", "serviceAccountToken", "clusterTrustBundle"}
+)
+
 // allowedVolume accepts a volume without a source, which defaults to emptyDir. clusterTrustBundle is allowed because it
 // holds only public certificates; podCertificate is not, because it issues the pod an identity.
 func allowedVolume(_ *scope, o *object) []hit {
 	var hits []hit
 	for _, v := range o.pod().at("volumes").items() {
 		for _, k := range sources(v) {
-			switch k {
-			case "configMap", "secret", "emptyDir", "projected", "downwardAPI", "persistentVolumeClaim":
-			case "hostPath": // reported by noHostPath
-			default:
+			if k == "hostPath" {
+				continue // reported by noHostPath
+			}
+			if !slices.Contains(allowedVolumeSources, k) {
 				hits = append(hits, v.hit("%s volume not allowed", sanitize(k, maxKind)))
 			}
 		}
 		for _, p := range v.at("projected", "sources").items() {
 			for _, k := range sources(p) {
-				switch k {
-				case "configMap", "secret", "downwardAPI", "serviceAccountToken", "clusterTrustBundle":
-				default:
+				if !slices.Contains(allowedProjections, k) {
 					hits = append(hits, p.hit("projected %s not allowed", sanitize(k, maxKind)))
 				}
 			}
@@ -72,7 +75,9 @@ func ownClaims(s *scope, o *object) []hit {
 			continue
 		}
 		name := claim.at("claimName")
-		if n := name.text(); n == "" || !s.claims[n] && n != s.MediaClaim {
+		n := name.text()
+		provided := s.claims[n] || n == s.MediaClaim
+		if n == "" || !provided {
 			hits = append(hits, name.foreign("PersistentVolumeClaim"))
 		}
 	}
@@ -161,7 +166,8 @@ func references(o *object, source, volumeName, keyRef, wholeRef string) []value 
 // foreignSecret reports a Secret that neither the chart nor the platform provides.
 func (s *scope) foreignSecret(name value) []hit {
 	n := name.text()
-	if n != "" && (s.secrets[n] || n == s.EventsTLSSecret || slices.Contains(s.ImagePullSecrets, n)) {
+	provided := s.secrets[n] || n == s.EventsTLSSecret || slices.Contains(s.ImagePullSecrets, n)
+	if n != "" && provided {
 		return nil
 	}
 	return []hit{name.foreign("Secret")}
