@@ -30,8 +30,9 @@ func (c *Cluster) Cached(ctx context.Context, o Owner) (owned manifest.Set, ok b
 			return nil, false, err
 		}
 		for i := range items {
-			if u := &items[i]; !c.reserved(u.GetName()) && c.controls(o, c.id(manifest.Object{Tree: u.Object}), u) {
-				owned = append(owned, manifest.Object{Tree: u.Object})
+			obj := manifest.Object{Tree: items[i].Object}
+			if !c.reserved(items[i].GetName()) && c.controls(o, c.id(obj), &items[i]) {
+				owned = append(owned, obj)
 			}
 		}
 	}
@@ -47,10 +48,13 @@ func (c *Cluster) list(ctx context.Context, o Owner, gvk schema.GroupVersionKind
 		opts = append(opts, client.MatchingLabels{c.OwnerLabel: c.labelValue(o)})
 	}
 	items, _, err := listKind(ctx, c.Cache, gvk, opts...)
+	if err != nil {
+		return nil, err
+	}
 	for i := range items {
 		items[i].Object = Unpack(items[i].Object)
 	}
-	return items, err
+	return items, nil
 }
 
 // listKind returns one page of objects and the continue token. A kind that is not served has no objects.
@@ -94,7 +98,8 @@ func (p Fingerprint) Matches(c *Cluster, owned manifest.Set, exact bool) bool {
 		return false
 	}
 	for _, o := range owned {
-		id, u := c.id(o), o.Unstructured()
+		id := c.id(o)
+		u := o.Unstructured()
 		was, known := p[id]
 		if !known {
 			return false
@@ -117,24 +122,27 @@ func versionOf(u *unstructured.Unstructured) string {
 
 // hash covers everything that upToDate and prunable read from a live object.
 func (c *Cluster) hash(u *unstructured.Unstructured) [sha256.Size]byte {
-	state := struct {
-		UID, Label, Mark string
-		Prune            []string
-		Terminating      bool
-		Owners           []metav1.OwnerReference
-		Held             [][]string
-		Data             any
-	}{
-		UID: string(u.GetUID()), Label: u.GetLabels()[c.OwnerLabel], Mark: u.GetAnnotations()[v1alpha1.AnnotationApplied],
-		Terminating: u.GetDeletionTimestamp() != nil, Owners: u.GetOwnerReferences(),
-	}
 	labels := u.GetLabels()
+	state := struct {
+		UID, OwnerLabel, Digest string
+		PruneLabels             []string
+		Terminating             bool
+		Owners                  []metav1.OwnerReference
+		ManagedFields           [][]string
+		Data                    any
+	}{
+		UID:         string(u.GetUID()),
+		OwnerLabel:  labels[c.OwnerLabel],
+		Digest:      u.GetAnnotations()[v1alpha1.AnnotationApplied],
+		Terminating: u.GetDeletionTimestamp() != nil,
+		Owners:      u.GetOwnerReferences(),
+	}
 	for _, key := range slices.Sorted(maps.Keys(c.PruneLabels)) {
-		state.Prune = append(state.Prune, labels[key])
+		state.PruneLabels = append(state.PruneLabels, labels[key])
 	}
 	for _, e := range managedEntries(u) {
 		if e.manager == c.FieldManager {
-			state.Held = append(state.Held, []string{e.operation, e.apiVersion, e.subresource, e.fields})
+			state.ManagedFields = append(state.ManagedFields, []string{e.operation, e.apiVersion, e.subresource, e.fields})
 		}
 	}
 	if object.IsSecret(u.Object) {

@@ -58,11 +58,15 @@ func digests(secret map[string]any) any {
 	out := make(map[string]any, len(data))
 	for key, value := range data {
 		out[key] = value
-		if text, ok := value.(string); ok && !strings.HasPrefix(text, digestPrefix) {
-			if plain, err := base64.StdEncoding.DecodeString(text); err == nil {
-				out[key] = valueDigest(plain)
-			}
+		text, ok := value.(string)
+		if !ok || strings.HasPrefix(text, digestPrefix) {
+			continue
 		}
+		plain, err := base64.StdEncoding.DecodeString(text)
+		if err != nil {
+			continue
+		}
+		out[key] = valueDigest(plain)
 	}
 	return out
 }

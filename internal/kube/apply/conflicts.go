@@ -31,7 +31,9 @@ func (c *Cluster) resolveConflicts(ctx context.Context, s *step) (*unstructured.
 	if err := c.Live.Get(ctx, client.ObjectKeyFromObject(s.live), live); client.IgnoreNotFound(err) != nil {
 		return nil, RequestError(err, "get %s", s.id)
 	}
-	if live.GetUID() != s.live.GetUID() || s.version != "" && s.version != live.GetResourceVersion() {
+	replaced := live.GetUID() != s.live.GetUID()
+	modified := s.version != "" && s.version != live.GetResourceVersion()
+	if replaced || modified {
 		return nil, conflictError(s.id)
 	}
 	from := live
@@ -47,15 +49,23 @@ func (c *Cluster) resolveConflicts(ctx context.Context, s *step) (*unstructured.
 	var failure error
 	accepts := func(target map[string]any) bool {
 		response, err := c.dryRunPatch(ctx, s, live, target)
-		if _, failure = c.interpret(err, *s, "dry-run"); err == nil {
-			result = response
+		if err != nil {
+			_, failure = c.interpret(err, *s, "dry-run") // nil for a refusal, which does not end the search
+			return false
 		}
-		return err == nil
+		result = response
+		return true
 	}
 	// The API server decides what conflicts, so this needs no table of mutually exclusive fields.
 	minimize(leftovers, func(remove []fieldpath.Path) bool {
+		if failure != nil {
+			return false
+		}
 		merged, err := base.RemoveItems(fieldpath.NewSet(remove...)).Merge(desired)
-		return failure == nil && err == nil && accepts(object.Map(merged.AsValue().Unstructured()))
+		if err != nil {
+			return false
+		}
+		return accepts(object.Map(merged.AsValue().Unstructured()))
 	})
 	if failure == nil && result != nil {
 		if target, found := s.withoutRenamedItems(result); found {
@@ -76,10 +86,11 @@ func (c *Cluster) dryRunPatch(ctx context.Context, s *step, live *unstructured.U
 		return nil, err
 	}
 	response := live.DeepCopy()
-	if err = c.patch(ctx, response, patch, client.DryRunAll); err == nil {
-		s.patch = patch
+	if err := c.patch(ctx, response, patch, client.DryRunAll); err != nil {
+		return nil, err
 	}
-	return response, err
+	s.patch = patch
+	return response, nil
 }
 
 func (c *Cluster) patch(ctx context.Context, u *unstructured.Unstructured, patch []byte, opts ...client.PatchOption) error {
@@ -88,7 +99,8 @@ func (c *Cluster) patch(ctx context.Context, u *unstructured.Unstructured, patch
 
 // patchable returns a shallow copy of an object without status and managed fields.
 func patchable(tree map[string]any) *unstructured.Unstructured {
-	out, metadata := maps.Clone(tree), maps.Clone(object.Map(tree["metadata"]))
+	out := maps.Clone(tree)
+	metadata := maps.Clone(object.Map(tree["metadata"]))
 	delete(out, "status")
 	delete(metadata, "managedFields")
 	out["metadata"] = metadata
@@ -98,9 +110,12 @@ func patchable(tree map[string]any) *unstructured.Unstructured {
 // splitFields returns base (live without the fields that an apply would prune), desired (want in typed form) and
 // leftovers (the paths in base that want does not set). base is nil if either object does not match our schema.
 func (c *Cluster) splitFields(live *unstructured.Unstructured, want manifest.Object) (base, desired *typed.TypedValue, leftovers []fieldpath.Path) {
-	base, liveErr := c.types().ObjectToTyped(patchable(live.Object), typed.AllowDuplicates)
-	desired, wantErr := c.types().ObjectToTyped(want.Unstructured())
-	if liveErr != nil || wantErr != nil {
+	base, err := c.types().ObjectToTyped(patchable(live.Object), typed.AllowDuplicates)
+	if err != nil {
+		return nil, nil, nil
+	}
+	desired, err = c.types().ObjectToTyped(want.Unstructured())
+	if err != nil {
 		return nil, nil, nil
 	}
 	withParents := func(s *fieldpath.Set) *fieldpath.Set {
@@ -119,7 +134,8 @@ func (c *Cluster) splitFields(live *unstructured.Unstructured, want manifest.Obj
 	roots := fieldpath.NewSet()
 	withParents(baseFields).Difference(desiredFields).Iterate(func(p fieldpath.Path) { // visits parents first
 		name := ptr.Deref(p[len(p)-1].FieldName, "")
-		if *p[0].FieldName != "metadata" && !slices.Contains(freeFormMaps, name) && !hasAncestor(roots, p) {
+		removable := *p[0].FieldName != "metadata" && !slices.Contains(freeFormMaps, name)
+		if removable && !hasAncestor(roots, p) {
 			leftovers = append(leftovers, p.Copy())
 			roots.Insert(p.Copy())
 		}
@@ -136,7 +152,9 @@ func minimize[T any](items []T, ok func([]T) bool) {
 	for size := (len(items) + 1) / 2; ; size = (size + 1) / 2 {
 		before := len(items)
 		for i := 0; i < len(items); {
-			if rest := slices.Concat(items[:i], items[min(i+size, len(items)):]); ok(rest) {
+			end := min(i+size, len(items))
+			rest := slices.Concat(items[:i], items[end:])
+			if ok(rest) {
 				items = rest
 			} else {
 				i += size
@@ -171,8 +189,11 @@ func dropRenamed(target, live, want map[string]any) {
 		targetItems, _ := target[name].([]any)
 		desired, _ := byKey(name, wantItems)
 		before, keyed := byKey(name, liveItems)
+		if !keyed {
+			continue
+		}
 		after, _ := byKey(name, targetItems)
-		for i := 0; keyed && i < len(wantItems); i++ {
+		for i := range wantItems {
 			key, _ := mergeKey(name, object.Map(wantItems[i]))
 			dropRenamed(object.Map(after[key]), object.Map(before[key]), object.Map(wantItems[i]))
 			if before[key] != nil || i >= len(liveItems) {
@@ -183,7 +204,8 @@ func dropRenamed(target, live, want map[string]any) {
 			maps.DeleteFunc(content, func(field string, _ any) bool { return slices.Contains(mergeKeys[name], field) })
 			// An item with only a merge key, such as a pull secret, cannot be distinguished from one that another
 			// manager added.
-			if desired[other] == nil && len(content) > 0 && len(mismatches("", content, after[other])) == 0 {
+			renamed := desired[other] == nil && len(content) > 0 && len(mismatches("", content, after[other])) == 0
+			if renamed {
 				targetItems = slices.DeleteFunc(targetItems, func(item any) bool { return reflect.DeepEqual(item, after[other]) })
 				target[name] = targetItems
 			}

@@ -37,6 +37,7 @@ func ChangedValues(live, next map[string]any) map[string]ValueChange {
 	for _, key := range keys(live, next) {
 		switch key {
 		case "apiVersion", "kind", "status":
+			continue
 		case "metadata":
 			d.metadata(object.Map(live[key]), object.Map(next[key]))
 		case "data":
@@ -74,7 +75,9 @@ func (d *differ) compare(path, name string, a, b any) {
 	}
 	am, aIsMap := a.(map[string]any)
 	bm, bIsMap := b.(map[string]any)
-	if aIsMap && bIsMap || slices.Contains(freeFormMaps, name) && (a == nil && bIsMap || b == nil && aIsMap) {
+	bothMaps := aIsMap && bIsMap
+	mapAddedOrRemoved := (a == nil && bIsMap) || (b == nil && aIsMap)
+	if bothMaps || (mapAddedOrRemoved && slices.Contains(freeFormMaps, name)) {
 		for _, key := range keys(am, bm) {
 			d.compare(fieldAt(path, key), key, am[key], bm[key])
 		}
@@ -82,19 +85,22 @@ func (d *differ) compare(path, name string, a, b any) {
 	}
 	al, aIsList := a.([]any)
 	bl, bIsList := b.([]any)
-	switch {
-	case (aIsList || a == nil) && (bIsList || b == nil) && d.keyed(path, name, al, bl):
-	case aIsList && bIsList && len(al) == len(bl) && areMaps(al) && areMaps(bl):
+	listsOrUnset := (aIsList || a == nil) && (bIsList || b == nil)
+	if listsOrUnset && d.compareByKey(path, name, al, bl) {
+		return
+	}
+	sameLength := aIsList && bIsList && len(al) == len(bl)
+	if sameLength && areMaps(al) && areMaps(bl) {
 		for i := range al {
 			d.compare(fmt.Sprintf("%s[%d]", path, i), "", al[i], bl[i])
 		}
-	default:
-		d.add(path, a, b)
+		return
 	}
+	d.add(path, a, b)
 }
 
-// keyed compares two lists by merge key. It returns false if they have none.
-func (d *differ) keyed(path, list string, a, b []any) bool {
+// compareByKey compares two lists by merge key. It returns false if they have none.
+func (d *differ) compareByKey(path, list string, a, b []any) bool {
 	before, ok := byKey(list, a)
 	if !ok {
 		return false
@@ -169,9 +175,10 @@ func mergeKey(list string, item map[string]any) (string, bool) {
 func portKey(port map[string]any) (string, bool) {
 	n, ok := port["containerPort"].(int64)
 	if !ok {
-		if n, ok = port["port"].(int64); !ok {
-			return "", false
-		}
+		n, ok = port["port"].(int64)
+	}
+	if !ok {
+		return "", false
 	}
 	key := fmt.Sprint(n)
 	if protocol, _ := port["protocol"].(string); protocol != "" && protocol != "TCP" {
@@ -211,7 +218,12 @@ func userAnnotations(annotations any) any {
 }
 
 func areMaps(list []any) bool {
-	return !slices.ContainsFunc(list, func(v any) bool { _, ok := v.(map[string]any); return !ok })
+	for _, v := range list {
+		if _, ok := v.(map[string]any); !ok {
+			return false
+		}
+	}
+	return true
 }
 
 // jobLabels are added to a Job by the API server.

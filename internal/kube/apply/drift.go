@@ -53,7 +53,9 @@ func (c *Cluster) drift(want manifest.Object, live *unstructured.Unstructured) *
 	found := map[string]string{}
 	lost.Iterate(func(p fieldpath.Path) {
 		manager := managerOf(others, p)
-		if hasAncestor(lost, p) || p.Equals(annotation) && lost.Size() > 1 || manager == "" && !unchanged {
+		redundant := hasAncestor(lost, p) || (p.Equals(annotation) && lost.Size() > 1)
+		maybeNewlyDesired := manager == "" && !unchanged
+		if redundant || maybeNewlyDesired {
 			return
 		}
 		if path := pathOf(p); found[path] == "" {
@@ -114,27 +116,22 @@ func hasAncestor(s *fieldpath.Set, p fieldpath.Path) bool {
 
 // pathOf formats a field path for a plan. It stops before a set element, because that would reveal a value.
 func pathOf(p fieldpath.Path) string {
-	path, list := "", ""
+	var path string
+	var list string // the name of the previous element, if that is a field
 	for _, e := range p {
 		switch {
 		case e.FieldName != nil && path == "":
-			path, list = *e.FieldName, *e.FieldName
+			path = *e.FieldName
+			list = *e.FieldName
 		case e.FieldName != nil:
-			path, list = fieldAt(path, *e.FieldName), *e.FieldName
+			path = fieldAt(path, *e.FieldName)
+			list = *e.FieldName
 		case e.Key != nil:
-			fields := map[string]any{}
-			var all []string
-			for _, f := range *e.Key {
-				fields[f.Name] = f.Value.Unstructured()
-				all = append(all, fmt.Sprint(f.Value.Unstructured()))
-			}
-			key, ok := mergeKey(list, fields)
-			if !ok {
-				key = strings.Join(all, "/")
-			}
-			path, list = item(path, key), ""
+			path = item(path, formatKey(list, e))
+			list = ""
 		case e.Index != nil:
-			path, list = fmt.Sprintf("%s[%d]", path, *e.Index), ""
+			path = fmt.Sprintf("%s[%d]", path, *e.Index)
+			list = ""
 		default:
 			return display.Truncate(path, maxPath)
 		}
@@ -142,9 +139,24 @@ func pathOf(p fieldpath.Path) string {
 	return display.Truncate(path, maxPath)
 }
 
+// formatKey returns the merge key of the list item that e selects.
+func formatKey(list string, e fieldpath.PathElement) string {
+	fields := map[string]any{}
+	var values []string
+	for _, f := range *e.Key {
+		fields[f.Name] = f.Value.Unstructured()
+		values = append(values, fmt.Sprint(f.Value.Unstructured()))
+	}
+	if key, ok := mergeKey(list, fields); ok {
+		return key
+	}
+	return strings.Join(values, "/")
+}
+
 // isDrift reports whether a step only restores an existing object to what was last applied.
 func (c *Cluster) isDrift(s step) bool {
-	if s.live == nil || s.adopts || s.rerun || !sameDigest(s.want, s.live) {
+	updatesInPlace := s.live != nil && !s.adopts && !s.rerun
+	if !updatesInPlace || !sameDigest(s.want, s.live) {
 		return false
 	}
 	if !object.IsSecret(s.want.Tree) {
@@ -166,6 +178,11 @@ func (c *Cluster) isDrift(s step) bool {
 // or nothing, but drift is corrected per object. Missing objects are recreated only if no step looks like part of an
 // upgrade.
 func (c *Cluster) driftRepairs(steps []step) []step {
-	upgrade := slices.ContainsFunc(steps, func(s step) bool { return (s.live != nil || s.refusal != nil) && !c.isDrift(s) })
-	return slices.DeleteFunc(slices.Clone(steps), func(s step) bool { return s.refusal != nil || upgrade && !c.isDrift(s) })
+	upgrade := slices.ContainsFunc(steps, func(s step) bool {
+		acceptedCreate := s.live == nil && s.refusal == nil
+		return !acceptedCreate && !c.isDrift(s)
+	})
+	return slices.DeleteFunc(slices.Clone(steps), func(s step) bool {
+		return s.refusal != nil || (upgrade && !c.isDrift(s))
+	})
 }

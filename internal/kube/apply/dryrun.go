@@ -1,7 +1,6 @@
 package apply
 
 import (
-	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/json"
@@ -12,7 +11,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
@@ -116,13 +114,14 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 		}
 		u, exists := owned[id]
 		s, upToDate, err := c.newStep(ctx, o, want, u)
-		switch {
-		case err != nil:
+		if err != nil {
 			return nil, err
+		}
+		switch {
 		case exists && u.GetDeletionTimestamp() != nil:
 			r.waiting = append(r.waiting, id)
 			changes[id] = Change{ID: id, Terminating: true, Rerun: object.IsJob(want)}
-		case !exists && object.IsJob(want) && slices.ContainsFunc(pods, func(p *corev1.Pod) bool { return object.ActiveJob(p) == id.Name }):
+		case !exists && object.IsJob(want) && hasActivePod(pods, id.Name):
 			// The previous Job is deleted but its pods still run. Two runs must not overlap.
 			r.waiting = append(r.waiting, id)
 		case upToDate:
@@ -143,7 +142,7 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 		})
 	}
 	if c.Isolate {
-		r.setFailuresAside()
+		r.isolateFailures()
 	}
 	for _, s := range r.steps {
 		if s.live == nil {
@@ -165,11 +164,18 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 	return r, nil
 }
 
+func hasActivePod(pods []*corev1.Pod, job string) bool {
+	return slices.ContainsFunc(pods, func(p *corev1.Pod) bool { return object.ActiveJob(p) == job })
+}
+
 // newStep returns the write that turns live, which may be nil, into want.
 func (c *Cluster) newStep(ctx context.Context, o Owner, want manifest.Object, live *unstructured.Unstructured) (s step, upToDate bool, err error) {
 	s = step{id: c.id(want), want: want, live: live}
-	if live == nil || c.upToDate(want, live) {
-		return s, live != nil, nil
+	if live == nil {
+		return s, false, nil
+	}
+	if c.upToDate(want, live) {
+		return s, true, nil
 	}
 	if c.Preserve != nil || !c.controls(o, s.id, live) {
 		s.version = live.GetResourceVersion()
@@ -207,14 +213,20 @@ func (c *Cluster) dryRunSteps(ctx context.Context, o Owner, steps []step, anyAge
 			break
 		}
 		group.Go(func() error {
-			if errs[i] = c.dryRunStep(ctx, o, &steps[i], anyAge); errs[i] != nil {
+			errs[i] = c.dryRunStep(ctx, o, &steps[i], anyAge)
+			if errs[i] != nil {
 				failed.Store(true)
 			}
 			return nil
 		})
 	}
 	_ = group.Wait() // errors are in errs
-	return cmp.Or(errs...)
+	for _, err := range errs {
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (s step) change() Change {
@@ -239,32 +251,52 @@ func (c *Cluster) dryRunStep(ctx context.Context, o Owner, s *step, anyAge bool)
 			return failure
 		}
 		if resolved != nil {
-			result, err = resolved, nil
+			result = resolved
+			err = nil
 		}
 	}
-	switch {
-	case err == nil && s.live != nil:
+	if err != nil {
+		return c.handleDryRunError(ctx, o, s, err)
+	}
+	if s.live != nil {
 		s.fields = ChangedFields(s.live.Object, result.Object)
-		return nil
+	}
+	return nil
+}
+
+// handleDryRunError records in s what a failed dry run means. It returns an error for a conflict or a failed request.
+func (c *Cluster) handleDryRunError(ctx context.Context, o Owner, s *step, err error) error {
+	switch {
 	case isDryRunUnsupported(err):
 		s.unknown = true
 		return nil
-	case s.changesJob() && apierrors.IsInvalid(err) && classify(err) == refused:
-		// Most of a Job is immutable, so replace it if the desired one is valid.
-		result, err = c.dryRunJobCreate(ctx, o, s.want)
-		switch {
-		case err == nil:
-			s.rerun, s.fields = true, ChangedFields(withoutGeneratedFields(s.live.Object), withoutGeneratedFields(result.Object))
-			return nil
-		case isDryRunUnsupported(err), isQuotaExceeded(err): // deleting the old Job frees the quota
-			s.rerun = true
-			return nil
-		}
+	case s.changesJob() && isInvalidObject(err):
+		return c.dryRunJobReplacement(ctx, o, s)
 	case c.replaces(ctx, o, s, err):
 		return nil
 	case c.Isolate && s.live == nil && classify(err) == conflict:
 		return c.checkForeign(ctx, o, s)
 	}
+	return c.recordRefusal(s, err)
+}
+
+// dryRunJobReplacement turns s into a rerun if the desired Job is valid, because most of a Job is immutable.
+func (c *Cluster) dryRunJobReplacement(ctx context.Context, o Owner, s *step) error {
+	result, err := c.dryRunJobCreate(ctx, o, s.want)
+	if isDryRunUnsupported(err) || isQuotaExceeded(err) { // deleting the old Job frees the quota
+		s.rerun = true
+		return nil
+	}
+	if err != nil {
+		return c.recordRefusal(s, err)
+	}
+	s.rerun = true
+	s.fields = ChangedFields(withoutGeneratedFields(s.live.Object), withoutGeneratedFields(result.Object))
+	return nil
+}
+
+// recordRefusal stores the error of a dry run in s if it is a refusal, and returns an error otherwise.
+func (c *Cluster) recordRefusal(s *step, err error) error {
 	s.missing = s.missingPrerequisite(err)
 	s.refusal, err = c.interpret(err, *s, "dry-run")
 	return err
@@ -285,11 +317,11 @@ func (c *Cluster) mayConflict(s step, result *unstructured.Unstructured, err err
 	if s.live == nil || s.changesJob() {
 		return false
 	}
-	if err == nil {
-		_, found := s.withoutRenamedItems(result)
-		return found
+	if err != nil {
+		return isInvalidObject(err) && !c.refusal(s.want, s.live, err).Immutable
 	}
-	return apierrors.IsInvalid(err) && classify(err) == refused && !c.refusal(s.want, s.live, err).Immutable
+	_, found := s.withoutRenamedItems(result)
+	return found
 }
 
 // withoutEmptyPullSecrets drops an empty imagePullSecrets from a ServiceAccount. That list is atomic, so applying it
@@ -354,7 +386,8 @@ func cacheable(steps []step) map[dryRunKey]dryRunResult {
 	const maxObjects, maxFields = 2048, 256
 	results := map[dryRunKey]dryRunResult{}
 	for _, s := range steps {
-		if s.refusal == nil && s.patch == nil && len(s.fields) <= maxFields && len(results) < maxObjects {
+		acceptedAsIs := s.refusal == nil && s.patch == nil
+		if acceptedAsIs && len(s.fields) <= maxFields && len(results) < maxObjects {
 			results[s.key()] = s.dryRunResult
 		}
 	}

@@ -13,6 +13,7 @@ func WalkFields(tree map[string]any, visit func(path string, value any, leaf boo
 	for key, value := range tree {
 		switch key {
 		case "apiVersion", "kind", "status":
+			continue
 		case "metadata":
 			metadata := object.Map(value)
 			w.walk(key, key, map[string]any{
@@ -35,7 +36,8 @@ func (w fieldWalker) walk(path, name string, value any) {
 	fields := object.Map(value)
 	list, _ := value.([]any)
 	leaf := len(fields) == 0 && (len(list) == 0 || !areMaps(list))
-	if w(path, value, leaf); leaf {
+	w(path, value, leaf)
+	if leaf {
 		return
 	}
 	for key, field := range fields {

@@ -54,7 +54,8 @@ func (c *Cluster) ForeignObjects(ctx context.Context, o Owner, since time.Time, 
 		if err != nil {
 			return nil, err
 		}
-		if out = append(out, uncached...); !c.manages(gvk) {
+		out = append(out, uncached...)
+		if !c.manages(gvk) {
 			continue
 		}
 		// This runs for every new addon over the objects of all others, so it avoids a selector, which copies their labels.
@@ -72,7 +73,10 @@ func (c *Cluster) ForeignObjects(ctx context.Context, o Owner, since time.Time, 
 			out = append(out, f)
 		}
 	}
-	return slices.DeleteFunc(out, func(f *ForeignObject) bool { return f.terminating || f.controller == o.UID && o.UID != "" }), nil
+	return slices.DeleteFunc(out, func(f *ForeignObject) bool {
+		controlled := o.UID != "" && f.controller == o.UID
+		return f.terminating || controlled
+	}), nil
 }
 
 func (c *Cluster) listUncached(ctx context.Context, namespace string, gvk schema.GroupVersionKind) ([]*ForeignObject, error) {
@@ -83,12 +87,16 @@ func (c *Cluster) listUncached(ctx context.Context, namespace string, gvk schema
 	var out []*ForeignObject
 	for token := ""; ; {
 		items, next, err := listKind(ctx, c.Live, gvk, append(opts, client.Continue(token))...)
+		if err != nil {
+			return nil, err
+		}
 		for i := range items {
 			out = append(out, summarize(&items[i]))
 		}
-		if token = next; token == "" {
-			return out, err
+		if next == "" {
+			return out, nil
 		}
+		token = next
 	}
 }
 
@@ -129,7 +137,8 @@ func (c *Cluster) listPods(ctx context.Context, namespace string) ([]Pod, error)
 				out = append(out, Pod{Name: pod.Name, Labels: pod.Labels, Owner: ownerOfPod(pod)})
 			}
 		}
-		if next = list.GetContinue(); next == "" {
+		next = list.GetContinue()
+		if next == "" {
 			return out, nil
 		}
 	}
@@ -148,7 +157,8 @@ func ownerOfPod(pod metav1.Object) manifest.ID {
 	id := manifest.ID{APIVersion: ref.APIVersion, Kind: ref.Kind, Name: ref.Name}
 	if hash := pod.GetLabels()["pod-template-hash"]; id.Kind == "ReplicaSet" && hash != "" {
 		if name, ok := strings.CutSuffix(id.Name, "-"+hash); ok {
-			id.Kind, id.Name = "Deployment", name
+			id.Kind = "Deployment"
+			id.Name = name
 		}
 	}
 	return id

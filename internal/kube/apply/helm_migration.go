@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // dryRunFromHelm dry-runs the adoption of an object from Helm. A plain apply would leave behind the fields that only
@@ -17,10 +18,8 @@ import (
 // changes.
 func (c *Cluster) dryRunFromHelm(ctx context.Context, o Owner, s *step) (*unstructured.Unstructured, error) {
 	migrated := c.withHelmFields(s.live)
-	if base, desired, _ := c.splitFields(migrated, s.want); base != nil {
-		if merged, err := base.Merge(desired); err == nil {
-			return c.dryRunPatch(ctx, s, s.live, object.Map(merged.AsValue().Unstructured()))
-		}
+	if target, ok := c.applyLocally(migrated, s.want); ok {
+		return c.dryRunPatch(ctx, s, s.live, target)
 	}
 	// The object has fields that our schema lacks. The patch only moves ownership, and the apply removes the fields.
 	want := s.want.Unstructured()
@@ -34,15 +33,30 @@ func (c *Cluster) dryRunFromHelm(ctx context.Context, o Owner, s *step) (*unstru
 	return c.write(ctx, o, *s, client.DryRunAll)
 }
 
+// applyLocally computes the result of applying want to live. It returns false if either does not match our schema.
+func (c *Cluster) applyLocally(live *unstructured.Unstructured, want manifest.Object) (map[string]any, bool) {
+	base, desired, _ := c.splitFields(live, want)
+	if base == nil {
+		return nil, false
+	}
+	merged, err := base.Merge(desired)
+	if err != nil {
+		return nil, false
+	}
+	return object.Map(merged.AsValue().Unstructured()), true
+}
+
 // withHelmFields returns a copy of live in which Helm's fields belong to our field manager, whether Helm used
 // client-side or server-side apply. The copy has no Helm release annotations.
 func (c *Cluster) withHelmFields(live *unstructured.Unstructured) *unstructured.Unstructured {
-	out, entries := live.DeepCopy(), live.GetManagedFields()
+	out := live.DeepCopy()
+	entries := live.GetManagedFields()
 	mine := fieldpath.NewSet()
 	var others []metav1.ManagedFieldsEntry
 	for i, e := range managedEntries(live) {
 		// Helm names its field manager after its executable, such as helm3 or helm.exe.
-		if set, ok := e.set(); ok && (c.ours(e) || strings.HasPrefix(e.manager, "helm") && e.subresource == "") {
+		isHelm := strings.HasPrefix(e.manager, "helm") && e.subresource == ""
+		if set, ok := e.set(); ok && (c.ours(e) || isHelm) {
 			mine = mine.Union(set)
 		} else {
 			others = append(others, entries[i])

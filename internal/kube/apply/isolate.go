@@ -43,8 +43,8 @@ func (r *Changeset) failed() sets.Set[manifest.ID] {
 	return ids
 }
 
-// setFailuresAside moves the steps that must not be applied to Foreign and Refused.
-func (r *Changeset) setFailuresAside() {
+// isolateFailures moves the steps that must not be applied to Foreign and Refused.
+func (r *Changeset) isolateFailures() {
 	r.notOwned = r.failed()
 	for _, s := range r.steps {
 		if s.foreign || (s.refusal != nil && s.live == nil) {

@@ -60,7 +60,10 @@ func (e managedEntry) set() (*fieldpath.Set, bool) {
 // desired fields. An edit by another manager always removes our ownership of the field, so there are no false
 // positives. A false negative costs one redundant write.
 func (c *Cluster) upToDate(want manifest.Object, live *unstructured.Unstructured) bool {
-	if !sameDigest(want, live) || object.IsSecret(want.Tree) && !sameData(want.Tree, live.Object) {
+	if !sameDigest(want, live) {
+		return false
+	}
+	if object.IsSecret(want.Tree) && !sameData(want.Tree, live.Object) {
 		return false
 	}
 	mine, ok := ownedFields(live, c.FieldManager, want.ID().APIVersion)
@@ -71,7 +74,10 @@ func (c *Cluster) upToDate(want manifest.Object, live *unstructured.Unstructured
 		return intact(want.Tree, live.Object, mine) && !c.needsTakeover(live, mine)
 	}
 	fields, err := c.fieldSet(want)
-	return err == nil && fields.Equals(mine) && !c.needsTakeover(live, mine)
+	if err != nil {
+		return false
+	}
+	return fields.Equals(mine) && !c.needsTakeover(live, mine)
 }
 
 // sameDigest reports whether want was the last object applied, apart from a Secret's values.
@@ -103,10 +109,11 @@ func ownedFields(live *unstructured.Unstructured, manager, apiVersion string) (*
 		if set != nil || e.apiVersion != apiVersion {
 			return nil, false
 		}
-		var ok bool
-		if set, ok = e.set(); !ok {
+		fields, ok := e.set()
+		if !ok {
 			return nil, false
 		}
+		set = fields
 	}
 	return set, set != nil
 }

@@ -54,7 +54,8 @@ func (c *Cluster) ObserveCached(ctx context.Context, o Owner, desired []manifest
 
 func (c *Cluster) observe(ctx context.Context, o Owner, desired []manifest.ID, assumeAbsent bool) (*Observation, error) {
 	obs := &Observation{Adoptable: map[manifest.ID]object.Origin{}}
-	seen, listed := map[manifest.ID]bool{}, map[manifest.ID]bool{}
+	seen := map[manifest.ID]bool{}
+	listed := map[manifest.ID]bool{}
 	for _, gvk := range c.Kinds {
 		items, err := c.list(ctx, o, gvk)
 		if err != nil {
@@ -64,13 +65,17 @@ func (c *Cluster) observe(ctx context.Context, o Owner, desired []manifest.ID, a
 			id := c.id(manifest.Object{Tree: items[i].Object})
 			listed[id] = true
 			u := c.newest(o, id, &items[i])
-			if u != nil && c.Ownership == nil && o.OriginOf(id, u).Kept && !slices.Contains(desired, id) {
-				obs.UnusedKept = append(obs.UnusedKept, id)
-			}
-			if u == nil || c.reserved(id.Name) || c.adopts(o, id, u) { // adoption needs the current, complete object
+			if u == nil {
 				continue
 			}
-			if c.controls(o, id, u) || c.mayWrite(o, id, u) && slices.Contains(desired, id) {
+			kept := c.Ownership == nil && o.OriginOf(id, u).Kept
+			if kept && !slices.Contains(desired, id) {
+				obs.UnusedKept = append(obs.UnusedKept, id)
+			}
+			if c.reserved(id.Name) || c.adopts(o, id, u) { // adoption needs the current, complete object
+				continue
+			}
+			if c.controls(o, id, u) || (c.mayWrite(o, id, u) && slices.Contains(desired, id)) {
 				seen[id] = true
 				obs.addOwned(id, u)
 			} else if slices.Contains(desired, id) {
@@ -79,6 +84,7 @@ func (c *Cluster) observe(ctx context.Context, o Owner, desired []manifest.ID, a
 			}
 		}
 	}
+	// Forget the deletions that the cache has seen.
 	c.state(o.UID).writes.Pending(func(id manifest.ID, w write) bool { return w.object == "" && !listed[id] })
 	for _, id := range desired {
 		if seen[id] {
@@ -115,7 +121,8 @@ func (c *Cluster) reserved(name string) bool {
 // getLive looks up an uncached object. It may be absent, foreign, too new for the cache, or missing its label.
 func (c *Cluster) getLive(ctx context.Context, o Owner, id manifest.ID, obs *Observation) error {
 	gvk := id.GVK()
-	if !c.manages(gvk) || id.Name == "" || len(content.IsPathSegmentName(id.Name)) > 0 {
+	validName := id.Name != "" && len(content.IsPathSegmentName(id.Name)) == 0
+	if !c.manages(gvk) || !validName {
 		return nil
 	}
 	key := client.ObjectKey{Namespace: c.namespace(o, id), Name: id.Name}

@@ -24,8 +24,11 @@ func Pack(keep, ownerLabel string) func(any) (any, error) {
 		if !ok || object.Map(u.Object["metadata"])[packedField] != nil {
 			return o, nil
 		}
-		if _, err := compact(u); err != nil || strings.HasPrefix(u.GetName(), keep) {
+		if _, err := compact(u); err != nil {
 			return u, err
+		}
+		if strings.HasPrefix(u.GetName(), keep) {
+			return u, nil
 		}
 		encoded, err := encode(u.Object)
 		if err != nil {
@@ -42,12 +45,19 @@ func Pack(keep, ownerLabel string) func(any) (any, error) {
 
 func encode(tree map[string]any) (string, error) {
 	encoded, err := cbor.Marshal(tree)
-	return string(s2.EncodeBetter(nil, encoded)), err
+	if err != nil {
+		return "", err
+	}
+	return string(s2.EncodeBetter(nil, encoded)), nil
 }
 
 // decode reverses encode. It returns nil for any other input.
 func decode(compressed string) (tree map[string]any) {
-	if encoded, err := s2.Decode(nil, []byte(compressed)); err != nil || cbor.Unmarshal(encoded, &tree) != nil {
+	encoded, err := s2.Decode(nil, []byte(compressed))
+	if err != nil {
+		return nil
+	}
+	if err := cbor.Unmarshal(encoded, &tree); err != nil {
 		return nil
 	}
 	return tree

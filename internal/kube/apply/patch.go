@@ -34,7 +34,8 @@ func (c *Cluster) Patch(ctx context.Context, live, target manifest.Object, opts 
 	if apierrors.IsNotFound(err) {
 		return manifest.Object{}, nil, conflictError(s.id)
 	}
-	if err == nil && !slices.Contains(opts, client.PatchOption(client.DryRunAll)) {
+	stored := err == nil && !slices.Contains(opts, client.PatchOption(client.DryRunAll))
+	if stored {
 		err = c.disownContent(ctx, response, manager)
 	}
 	refusal, err := c.interpret(err, s, "patch")
@@ -45,8 +46,11 @@ func (c *Cluster) Patch(ctx context.Context, live, target manifest.Object, opts 
 // over all of it, which would make every later server-side apply of the object conflict.
 func (c *Cluster) disownContent(ctx context.Context, u *unstructured.Unstructured, manager string) error {
 	for i, e := range managedEntries(u) {
+		if e.manager != manager {
+			continue
+		}
 		var fields map[string]json.RawMessage
-		if e.manager != manager || json.Unmarshal([]byte(e.fields), &fields) != nil {
+		if err := json.Unmarshal([]byte(e.fields), &fields); err != nil {
 			continue
 		}
 		entry := fmt.Sprint("/metadata/managedFields/", i)
@@ -54,19 +58,24 @@ func (c *Cluster) disownContent(ctx context.Context, u *unstructured.Unstructure
 		if metadata := fields["f:metadata"]; metadata != nil {
 			change = fmt.Sprintf(`{"op": "replace", "path": "%s/fieldsV1", "value": {"f:metadata": %s}}`, entry, metadata)
 		}
-		if delete(fields, "f:metadata"); len(fields) > 0 {
-			patch := fmt.Appendf(nil, `[{"op": "test", "path": "%s/manager", "value": %q}, %s]`, entry, manager, change)
-			disowned := u.DeepCopy()
-			err := c.Client.Patch(ctx, disowned, client.RawPatch(types.JSONPatchType, patch), client.FieldOwner(manager))
-			// This patch has no lock. Another writer's change must not pass for the result of the caller's patch.
-			if err == nil && len(ChangedFields(u.Object, disowned.Object)) == 0 {
-				*u = *disowned
-			}
-			if classify(err) == refused { // the entries have changed; the next patch tries again
-				return nil
-			}
+		delete(fields, "f:metadata")
+		if len(fields) == 0 {
+			continue
+		}
+		patch := fmt.Appendf(nil, `[{"op": "test", "path": "%s/manager", "value": %q}, %s]`, entry, manager, change)
+		disowned := u.DeepCopy()
+		err := c.Client.Patch(ctx, disowned, client.RawPatch(types.JSONPatchType, patch), client.FieldOwner(manager))
+		if classify(err) == refused { // the entries have changed; the next patch tries again
+			return nil
+		}
+		if err != nil {
 			return err
 		}
+		// This patch has no lock. Another writer's change must not pass for the result of the caller's patch.
+		if len(ChangedFields(u.Object, disowned.Object)) == 0 {
+			*u = *disowned
+		}
+		return nil
 	}
 	return nil
 }

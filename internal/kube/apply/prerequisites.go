@@ -47,16 +47,20 @@ func deferDependents(steps []step) []step {
 			provided[prerequisite{kind: schema.GroupKind{Group: group, Kind: kind}}] = i
 		}
 	}
-	ordered, after := make([]step, 0, len(steps)), map[int][]step{}
+	ordered := make([]step, 0, len(steps))
+	after := map[int][]step{} // the deferred steps, by the index of their provider
 	for i, s := range steps {
 		if provider, ok := provided[s.missing]; ok && s.missing != (prerequisite{}) {
-			s.refusal, s.unknown = nil, true
+			s.refusal = nil
+			s.unknown = true
 			if provider > i {
-				after[provider] = append(append(after[provider], s), after[i]...)
+				after[provider] = append(after[provider], s)
+				after[provider] = append(after[provider], after[i]...)
 				continue
 			}
 		}
-		ordered = append(append(ordered, s), after[i]...)
+		ordered = append(ordered, s)
+		ordered = append(ordered, after[i]...)
 	}
 	return ordered
 }

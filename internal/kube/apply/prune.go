@@ -54,7 +54,8 @@ const pruneTries = 5
 
 // disown deletes or releases a prunable object with send, and reports whether the owner lost it.
 func (c *Cluster) disown(ctx context.Context, o Owner, live manifest.Object, send func(client.Object) error) (bool, error) {
-	id, u := c.id(live), client.Object(live.Unstructured())
+	id := c.id(live)
+	u := client.Object(live.Unstructured())
 	for try := 1; ; try++ {
 		if !c.prunable(o, id, u) {
 			return false, nil
@@ -63,7 +64,8 @@ func (c *Cluster) disown(ctx context.Context, o Owner, live manifest.Object, sen
 		if err == nil {
 			return true, nil
 		}
-		if fault.CodeOf(err) != fault.Conflict || try == pruneTries {
+		retry := fault.CodeOf(err) == fault.Conflict && try < pruneTries
+		if !retry {
 			return false, err
 		}
 		// The object changed, so check its labels and owner again.
@@ -110,7 +112,8 @@ func (c *Cluster) Keep(ctx context.Context, o Owner, live manifest.Object) error
 // ConfirmKept turns the kept data that a healthy revision uses into ordinary data, which Prune deletes.
 func (c *Cluster) ConfirmKept(ctx context.Context, o Owner, desired []manifest.ID, live manifest.Set) error {
 	for _, obj := range live {
-		id, u := c.id(obj), obj.Unstructured()
+		id := c.id(obj)
+		u := obj.Unstructured()
 		if !object.WasKept(id, u) || !c.controls(o, id, u) || !slices.Contains(desired, id) {
 			continue
 		}
@@ -125,15 +128,14 @@ func (c *Cluster) ConfirmKept(ctx context.Context, o Owner, desired []manifest.I
 
 func (c *Cluster) patchMetadata(ctx context.Context, o Owner, id manifest.ID, before, after client.Object) error {
 	err := c.Client.Patch(ctx, after, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}), client.FieldOwner(c.FieldManager))
-	switch {
-	case err == nil, apierrors.IsNotFound(err):
-		c.state(o.UID).writes.Record(id, write{Write: lastwrite.Of(after)})
-		return nil
-	case apierrors.IsConflict(err):
+	if apierrors.IsConflict(err) {
 		return conflictError(id)
-	default:
+	}
+	if client.IgnoreNotFound(err) != nil {
 		return RequestError(err, "update the metadata of %s", id)
 	}
+	c.state(o.UID).writes.Record(id, write{Write: lastwrite.Of(after)})
+	return nil
 }
 
 func (c *Cluster) prunable(o Owner, id manifest.ID, u client.Object) bool {

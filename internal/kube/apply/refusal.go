@@ -101,6 +101,11 @@ func isSchemaError(err error) bool {
 	return apierrors.IsInternalError(err) && schemaError().MatchString(err.Error())
 }
 
+// isInvalidObject excludes a failed UID precondition, which the API server also reports as Invalid.
+func isInvalidObject(err error) bool {
+	return apierrors.IsInvalid(err) && classify(err) == refused
+}
+
 func isDryRunUnsupported(err error) bool {
 	return apierrors.IsBadRequest(err) && strings.Contains(err.Error(), "does not support dry run")
 }
@@ -117,7 +122,8 @@ func hasCause(s metav1.Status, field string) bool {
 func (c *Cluster) refusal(want manifest.Object, live *unstructured.Unstructured, err error) Refusal {
 	r := Refusal{ID: c.id(want)}
 	if permission, missing := MissingPermission(err); missing {
-		r.Reason, r.Hint = ReasonMissingPermission, "missing permission to "+permission.String()
+		r.Reason = ReasonMissingPermission
+		r.Hint = "missing permission to " + permission.String()
 		return r
 	}
 	if c.ShowMessages && !object.IsSecret(want.Tree) {
@@ -129,49 +135,57 @@ func (c *Cluster) refusal(want manifest.Object, live *unstructured.Unstructured,
 		r.Reason = "NotServed"
 	case isSchemaError(err):
 		r.Reason = "Malformed"
-		if r.Paths = c.schemaErrors(want); len(r.Paths) == 0 {
+		r.Paths = c.schemaErrors(want)
+		if len(r.Paths) == 0 {
 			r.addMalformed(want, err)
 		}
 	case errors.As(err, &status):
-		s := status.Status()
-		if strings.Contains(s.Message, "is attempting to grant RBAC permissions not currently held") {
-			r.Hint = "the controller needs the bind or escalate permission on the role"
-		}
-		if live != nil && strings.Contains(s.Message, "only dynamically provisioned pvc can be resized") {
-			size := storageRequest(live.Object)
-			r.Hint = fmt.Sprintf("its storage class does not allow expansion: set the size in the values to %s", &size)
-		}
-		r.Reason = object.SafeReason(string(s.Reason))
-		if s.Details == nil {
-			break
-		}
-		if apierrors.IsNotFound(err) && s.Details.Kind == "namespaces" {
-			r.Hint = "its namespace does not exist"
-		}
-		immutable := 0
-		for _, cause := range s.Details.Causes {
-			if cause.Type == "NamespaceTerminating" {
-				r.Reason = string(cause.Type)
-			}
-			if p := fieldPath(cause.Field); p != "" && !slices.Contains(r.Paths, p) {
-				r.Paths = append(r.Paths, p)
-			}
-			// A value quoted in the message could cause a false match, but then it cannot be created either.
-			if immutableCause().MatchString(cause.Message) {
-				immutable++
-			}
-		}
-		if live != nil && immutable > 0 && immutable == len(s.Details.Causes) {
-			r.explainImmutable(want, live)
-		}
+		r.addStatus(status.Status(), want, live)
 	}
 	return r
+}
+
+// addStatus adds the reason and the rejected fields of an API error, and a hint for the causes that it recognizes.
+func (r *Refusal) addStatus(s metav1.Status, want manifest.Object, live *unstructured.Unstructured) {
+	if strings.Contains(s.Message, "is attempting to grant RBAC permissions not currently held") {
+		r.Hint = "the controller needs the bind or escalate permission on the role"
+	}
+	if live != nil && strings.Contains(s.Message, "only dynamically provisioned pvc can be resized") {
+		size := storageRequest(live.Object)
+		r.Hint = fmt.Sprintf("its storage class does not allow expansion: set the size in the values to %s", &size)
+	}
+	r.Reason = object.SafeReason(string(s.Reason))
+	if s.Details == nil {
+		return
+	}
+	if apierrors.IsNotFound(&apierrors.StatusError{ErrStatus: s}) && s.Details.Kind == "namespaces" {
+		r.Hint = "its namespace does not exist"
+	}
+	immutable := 0
+	for _, cause := range s.Details.Causes {
+		if cause.Type == "NamespaceTerminating" {
+			r.Reason = string(cause.Type)
+		}
+		if p := fieldPath(cause.Field); p != "" && !slices.Contains(r.Paths, p) {
+			r.Paths = append(r.Paths, p)
+		}
+		// A value quoted in the message could cause a false match, but then it cannot be created either.
+		if immutableCause().MatchString(cause.Message) {
+			immutable++
+		}
+	}
+	onlyImmutable := immutable > 0 && immutable == len(s.Details.Causes)
+	if live != nil && onlyImmutable {
+		r.explainImmutable(want, live)
+	}
 }
 
 // explainImmutable marks r as immutable and adds a hint. If the API server reported a different field than the one that
 // want sets, it corrects the path.
 func (r *Refusal) explainImmutable(want manifest.Object, live *unstructured.Unstructured) {
-	r.Immutable, r.Message, r.Hint = true, "", "keep the current value, or delete the object so that it is recreated"
+	r.Immutable = true
+	r.Message = ""
+	r.Hint = "keep the current value, or delete the object so that it is recreated"
 	spec := object.Map(want.Tree["spec"])
 	if i := slices.Index(r.Paths, "spec.clusterIPs[0]"); i >= 0 && spec["clusterIPs"] == nil {
 		r.Paths[i] = "spec.clusterIP"

@@ -22,9 +22,11 @@ func (c *Cluster) replaces(ctx context.Context, o Owner, s *step, err error) boo
 	// The API server reports that the name is taken only after authorization, validation and admission have passed.
 	u := s.want.Clone().Unstructured()
 	u.SetNamespace(c.namespace(o, s.id))
-	if !apierrors.IsAlreadyExists(c.Client.Create(ctx, u, client.DryRunAll, client.FieldOwner(c.FieldManager))) {
+	err = c.Client.Create(ctx, u, client.DryRunAll, client.FieldOwner(c.FieldManager))
+	if !apierrors.IsAlreadyExists(err) {
 		return false
 	}
-	s.rerun, s.fields = true, refusal.Paths
+	s.rerun = true
+	s.fields = refusal.Paths
 	return true
 }

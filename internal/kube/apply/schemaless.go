@@ -45,7 +45,10 @@ func ownsFields(mine *fieldpath.Set, want map[string]any) bool {
 	for key, field := range want {
 		element := fieldpath.PathElement{FieldName: &key}
 		children, nested := mine.Children.Get(element)
-		if nested && !ownsFields(children, object.Map(field)) || !nested && !mine.Members.Has(element) {
+		if nested && !ownsFields(children, object.Map(field)) {
+			return false
+		}
+		if !nested && !mine.Members.Has(element) {
 			return false
 		}
 	}

@@ -39,7 +39,9 @@ func ServerMessage(err error) string {
 	if !errors.As(err, &status) || errors.As(err, &secretError{}) {
 		return ""
 	}
-	return display.Truncate(messagePrefix().ReplaceAllString(display.OneLine(status.Status().Message), ""), maxServerMessage)
+	message := display.OneLine(status.Status().Message)
+	message = messagePrefix().ReplaceAllString(message, "")
+	return display.Truncate(message, maxServerMessage)
 }
 
 // addMalformed adds the fields that our copy of the schema does not find: unknown fields of a custom kind, and values
@@ -59,7 +61,7 @@ func (r *Refusal) addMalformed(want manifest.Object, err error) {
 		return runtime.DefaultUnstructuredConverter.FromUnstructured(tree.(map[string]any), into) == nil
 	}
 	findUndecodable("", want.Tree, decodes, func(path string, value any) {
-		if path = fieldPath(path); path != "" {
+		if path := fieldPath(path); path != "" {
 			r.Paths = append(r.Paths, path)
 		}
 		if r.Message != "" && len(r.Paths) == 1 {

@@ -50,10 +50,12 @@ func (s *sharedResults[K, V]) get(key K, since time.Time, load func() (V, error)
 	}
 	started := time.Now()
 	value, err := load()
-	if err == nil {
-		e.started, e.value = started, value
+	if err != nil {
+		return value, err
 	}
-	return value, err
+	e.started = started
+	e.value = value
+	return value, nil
 }
 
 func (s *sharedResults[K, V]) entry(key K) *sharedResult[V] {

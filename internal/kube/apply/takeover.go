@@ -40,7 +40,8 @@ func (c *Cluster) takeOver(ctx context.Context, u *unstructured.Unstructured) er
 	var rest []metav1.ManagedFieldsEntry
 	for i, e := range managedEntries(u) {
 		if set, ok := e.set(); ok && e.isUpdate() {
-			if set = set.Difference(mine); set.Empty() || e.manager == c.FieldManager {
+			set = set.Difference(mine)
+			if set.Empty() || e.manager == c.FieldManager {
 				continue
 			}
 			fields, err := set.ToJSON()

@@ -85,30 +85,12 @@ func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Repo
 		} else if err := c.checkOwnerExists(ctx, o, s); err != nil {
 			return err
 		}
-		var written *unstructured.Unstructured
-		var err error
-		if s.patch != nil {
-			patched := s.live.DeepCopy()
-			if err = c.patch(ctx, patched, s.patch); s.adopts {
-				s.version = "" // it is ours now
-			} else if s.version != "" {
-				s.version = patched.GetResourceVersion()
-			}
-		}
-		if err == nil && !s.rerun {
-			written, err = c.write(ctx, o, s)
-			// Without dry-run support, only the write reveals that the Job must be replaced.
-			s.rerun = s.changesJob() && classify(err) == refused && c.refusal(s.want, s.live, err).Immutable
-		}
+		written, err := c.send(ctx, o, &s)
 		if s.rerun {
 			// Whether an object is replaceable depends on its content, so that must not have changed.
-			if err = c.remove(ctx, o, id, s.live, s.adopts || !s.changesJob()); err == nil {
-				delete(live, id)
-				r.Rerun = append(r.Rerun, id)
-				r.Waiting = append(r.Waiting, id)
-				continue
-			}
-			if !c.isolates(err) {
+			matchVersion := s.adopts || !s.changesJob()
+			err = c.remove(ctx, o, id, s.live, matchVersion)
+			if err != nil && !c.isolates(err) {
 				return err
 			}
 		}
@@ -122,6 +104,12 @@ func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Repo
 				continue
 			}
 			return nil
+		}
+		if s.rerun {
+			delete(live, id)
+			r.Rerun = append(r.Rerun, id)
+			r.Waiting = append(r.Waiting, id)
+			continue
 		}
 		if s.live != nil {
 			if err := c.takeOver(ctx, written); err != nil {
@@ -137,6 +125,31 @@ func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Repo
 		r.addApplied(id, drifted, s.live == nil)
 	}
 	return nil
+}
+
+// send sends the step's patch, if any, and then applies its object unless that is to be replaced. It may set s.rerun.
+func (c *Cluster) send(ctx context.Context, o Owner, s *step) (*unstructured.Unstructured, error) {
+	if s.patch != nil {
+		patched := s.live.DeepCopy()
+		if err := c.patch(ctx, patched, s.patch); err != nil {
+			return nil, err
+		}
+		if s.adopts {
+			s.version = "" // it is ours now
+		} else if s.version != "" {
+			s.version = patched.GetResourceVersion()
+		}
+	}
+	if s.rerun {
+		return nil, nil
+	}
+	written, err := c.write(ctx, o, *s)
+	if err != nil {
+		// Without dry-run support, only the write reveals that the Job must be replaced.
+		s.rerun = s.changesJob() && classify(err) == refused && c.refusal(s.want, s.live, err).Immutable
+		return nil, err
+	}
+	return written, nil
 }
 
 // checkOwnerExists returns a conflict if the owner is deleted or terminating.
@@ -225,21 +238,18 @@ func (c *Cluster) interpret(err error, s step, verb string) (*Refusal, error) {
 
 // remove deletes u with background propagation, with preconditions on its UID and optionally its version. NotFound is
 // not an error.
-func (c *Cluster) remove(ctx context.Context, o Owner, id manifest.ID, u client.Object, version bool) error {
-	uid := u.GetUID()
-	only := client.Preconditions{UID: &uid}
-	if version {
-		rv := u.GetResourceVersion()
-		only.ResourceVersion = &rv
+func (c *Cluster) remove(ctx context.Context, o Owner, id manifest.ID, u client.Object, matchVersion bool) error {
+	preconditions := client.Preconditions{UID: new(u.GetUID())}
+	if matchVersion {
+		preconditions.ResourceVersion = new(u.GetResourceVersion())
 	}
-	err := c.Client.Delete(ctx, u.DeepCopyObject().(client.Object), only, client.PropagationPolicy(metav1.DeletePropagationBackground))
-	switch {
-	case err == nil, apierrors.IsNotFound(err):
-		c.state(o.UID).writes.Record(id, write{Write: lastwrite.Deletion(u)})
-		return nil
-	case apierrors.IsConflict(err):
+	err := c.Client.Delete(ctx, u.DeepCopyObject().(client.Object), preconditions, client.PropagationPolicy(metav1.DeletePropagationBackground))
+	if apierrors.IsConflict(err) {
 		return conflictError(id)
-	default:
+	}
+	if client.IgnoreNotFound(err) != nil {
 		return RequestError(err, "delete %s", id)
 	}
+	c.state(o.UID).writes.Record(id, write{Write: lastwrite.Deletion(u)})
+	return nil
 }

@@ -63,13 +63,15 @@ func (r rollout) assess(all []*corev1.Pod, live manifest.Set, recorded string, g
 	}
 	progress := r.progress()
 	if progress == "" {
-		if n := len(filter(own, func(p *corev1.Pod) bool { return r.stillServes(p, grace) })); n > 0 {
-			return rollingOut(fmt.Sprintf("old pods terminating: %d", n))
+		draining := filter(own, func(p *corev1.Pod) bool { return r.stillServes(p, grace) })
+		if len(draining) > 0 {
+			return rollingOut(fmt.Sprintf("old pods terminating: %d", len(draining)))
 		}
 		return verdict{state: Ready}
 	}
 
-	worst := worse(worstProblem(filter(pods, isActive), live), diagnoseStartup(r.podSpec, pods, live, grace))
+	worst := worstProblem(filter(pods, isActive), live)
+	worst = worse(worst, diagnoseStartup(r.podSpec, pods, live, grace))
 	worst = worse(worst, r.creationProblem(all, grace))
 	rolledOut := r.rolledOut(pods, grace)
 	evicted := r.unreplacedEviction(pods, grace)
@@ -104,7 +106,10 @@ func (r rollout) assess(all []*corev1.Pod, live manifest.Set, recorded string, g
 // creationProblem explains the ReplicaFailure condition. One from before the last change may be about an old
 // ReplicaSet, so the controller gets time to clear it. It keeps its timestamp if the new ReplicaSet fails too.
 func (r rollout) creationProblem(all []*corev1.Pod, grace *gracePeriods) problem {
-	if r.failing.status != "True" || r.failing.predates(r.changed) && !grace.expired(r.changed, podCreationGrace) {
+	if r.failing.status != "True" {
+		return problem{}
+	}
+	if r.failing.predates(r.changed) && !grace.expired(r.changed, podCreationGrace) {
 		return problem{}
 	}
 	terminating := slices.ContainsFunc(all, func(p *corev1.Pod) bool {

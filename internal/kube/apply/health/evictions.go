@@ -125,7 +125,10 @@ func (r rollout) unreplacedEviction(pods []*corev1.Pod, grace *gracePeriods) str
 			return false
 		}
 		at := stoppedAt(evicted)
-		return !grace.expired(at, podCreationGrace) || slices.ContainsFunc(pods, func(p *corev1.Pod) bool {
+		if !grace.expired(at, podCreationGrace) {
+			return true
+		}
+		return slices.ContainsFunc(pods, func(p *corev1.Pod) bool {
 			return isActive(p) && p.CreationTimestamp.Time.Before(at.Add(podCreationGrace)) && r.isStarting(p, grace)
 		})
 	}))

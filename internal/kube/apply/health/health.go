@@ -126,12 +126,16 @@ func restartedAt(o manifest.Object) *metav1.Time {
 // gracePeriods evaluates deadlines and tracks the next one to expire.
 type gracePeriods struct{ now, next time.Time }
 
+// expired reports whether a period has ended. If not, it schedules a recheck, so the order of a condition matters.
 func (g *gracePeriods) expired(start time.Time, period time.Duration) bool {
 	end := start.Add(period)
-	if end.After(g.now) && (g.next.IsZero() || end.Before(g.next)) {
+	if !end.After(g.now) {
+		return true
+	}
+	if g.next.IsZero() || end.Before(g.next) {
 		g.next = end
 	}
-	return !end.After(g.now)
+	return false
 }
 
 // MarkWaiting marks the Jobs among ids as waiting for their predecessor to terminate.
@@ -148,7 +152,9 @@ func (h *Status) MarkWaiting(ids []manifest.ID) {
 
 func (h *Status) worsen(state State, reason, advice string) {
 	if state > h.State {
-		h.State, h.Reason, h.Advice = state, reason, advice
+		h.State = state
+		h.Reason = reason
+		h.Advice = advice
 	}
 }
 
@@ -174,7 +180,8 @@ func condition(u *unstructured.Unstructured, kind string) statusCondition {
 		reason, _ := m["reason"].(string)
 		c.reason = object.SafeReason(reason)
 		c.message, _ = m["message"].(string)
-		c.since, c.updated = timeOf(m["lastTransitionTime"]), timeOf(m["lastUpdateTime"])
+		c.since = timeOf(m["lastTransitionTime"])
+		c.updated = timeOf(m["lastUpdateTime"])
 		return c
 	}
 	return statusCondition{}

@@ -22,7 +22,8 @@ const (
 // FinishedRuns returns the runs that completed or failed. These stay on record after their Job is deleted.
 func FinishedRuns(runs []v1alpha1.JobRun) []v1alpha1.JobRun {
 	return slices.DeleteFunc(slices.Clone(runs), func(j v1alpha1.JobRun) bool {
-		return j.Run == "" || j.State != v1alpha1.JobComplete && j.State != v1alpha1.JobFailed
+		finished := j.State == v1alpha1.JobComplete || j.State == v1alpha1.JobFailed
+		return j.Run == "" || !finished
 	})
 }
 
@@ -74,7 +75,9 @@ func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set, grace *grac
 	failed := condition(u, "Failed")
 	suspended, _, _ := unstructured.NestedBool(u.Object, "spec", "suspend")
 	started := timeOf(status["startTime"]) // reset when a suspended Job resumes
-	noPods := len(pods) == 0 && intAt(u, 0, "status", "active")+intAt(u, 0, "status", "succeeded")+intAt(u, 0, "status", "failed") == 0
+	counted := intAt(u, 0, "status", "active") + intAt(u, 0, "status", "succeeded") + intAt(u, 0, "status", "failed")
+	awaitsFirstPod := len(pods) == 0 && counted == 0 && intAt(u, 1, "spec", "parallelism") > 0
+	activeFor := func(period time.Duration) bool { return started != nil && grace.expired(started.Time, period) }
 	j.failing = condition(u, "FailureTarget").status == "True"
 	if complete.status != "True" && failed.status != "True" && !j.failing {
 		worst = worse(worst, diagnoseStartup(podSpecOf(u), pods, live, grace))
@@ -82,22 +85,28 @@ func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set, grace *grac
 	switch {
 	case complete.status == "True":
 		// The two timestamps can differ by a second, and an external controller may set only the condition.
-		j.State, j.FinishTime = v1alpha1.JobComplete, cmp.Or(timeOf(status["completionTime"]), complete.since)
+		j.State = v1alpha1.JobComplete
+		j.FinishTime = cmp.Or(timeOf(status["completionTime"]), complete.since)
 	case failed.status == "True":
-		j.State, j.FinishTime, j.Reason = v1alpha1.JobFailed, failed.since, failed.reason
-		if j.unexplained = worst.severity <= starting; !j.unexplained {
+		j.State = v1alpha1.JobFailed
+		j.FinishTime = failed.since
+		j.Reason = failed.reason
+		j.unexplained = worst.severity <= starting
+		if !j.unexplained {
 			j.Reason = failureReason(j.Reason, cmp.Or(worst.exit, worst.text)) // the Job controller deletes a crashing pod and its logs
 		}
 	case suspended:
 		j.State = v1alpha1.JobSuspended
 	case worst.severity > starting:
-		j.Reason, j.LastExit = worst.text+worst.advice, worst.exit
+		j.Reason = worst.text + worst.advice
+		j.LastExit = worst.exit
 		// A Job with failing or crashing pods fails by itself when it reaches its backoff limit.
 		endsByItself := worst.severity == podFailed || worst.severity == crashLooping
-		j.stuck = worst.permanent || j.failing || !endsByItself && started != nil && grace.expired(started.Time, jobStartGrace)
-	case noPods && started != nil && intAt(u, 1, "spec", "parallelism") > 0 && grace.expired(started.Time, podCreationGrace):
+		j.stuck = worst.permanent || j.failing || (!endsByItself && activeFor(jobStartGrace))
+	case awaitsFirstPod && activeFor(podCreationGrace):
 		// Jobs have no ReplicaFailure condition; the cause is only in an event.
-		j.stuck, j.Reason = true, "FailedCreate: no pod has been created: see kubectl describe job "+j.Name
+		j.stuck = true
+		j.Reason = "FailedCreate: no pod has been created: see kubectl describe job " + j.Name
 	default:
 		j.unexplained = !slices.ContainsFunc(pods, isActive) && (j.failing || intAt(u, 0, "status", "active") == 0)
 	}
@@ -110,14 +119,19 @@ func failureReason(condition, cause string) string { return cmp.Or(condition, "F
 // withRecordedReason keeps the cause of a failure after the pods that explained it are deleted.
 func (j job) withRecordedReason(recorded []v1alpha1.JobRun) job {
 	i := slices.IndexFunc(recorded, func(r v1alpha1.JobRun) bool {
-		return r.Name == j.Name && r.Run == j.Run && r.StartTime.Equal(j.StartTime) && r.Reason != ""
+		sameRun := r.Name == j.Name && r.Run == j.Run && r.StartTime.Equal(j.StartTime)
+		return sameRun && r.Reason != ""
 	})
 	if i < 0 || !j.unexplained {
 		return j
 	}
-	switch r := recorded[i]; {
-	case r.State == j.State && strings.HasPrefix(r.Reason, j.Reason):
-		j.Reason, j.LastExit = r.Reason, r.LastExit
+	r := recorded[i]
+	// The reason of an unexplained Job is empty, or Kubernetes' own, such as BackoffLimitExceeded.
+	sameCondition := strings.HasPrefix(r.Reason, j.Reason)
+	switch {
+	case r.State == j.State && sameCondition:
+		j.Reason = r.Reason
+		j.LastExit = r.LastExit
 		j.stuck = j.stuck || j.failing
 	case r.State == v1alpha1.JobRunning && j.State == v1alpha1.JobFailed:
 		j.Reason = failureReason(j.Reason, cmp.Or(r.LastExit, r.Reason))

@@ -50,8 +50,14 @@ func permanent(s severity, text string) problem {
 // worse returns the more severe problem. Permanent problems rank highest, so that a transient one never hides them.
 // Crashes and text break ties.
 func worse(a, b problem) problem {
+	if a.permanent && !b.permanent {
+		return a
+	}
+	if b.permanent && !a.permanent {
+		return b
+	}
 	rank := cmp.Or(cmp.Compare(b.severity, a.severity), cmp.Compare(b.crashes, a.crashes), cmp.Compare(a.text+a.advice, b.text+b.advice))
-	if b.permanent && !a.permanent || a.permanent == b.permanent && rank > 0 {
+	if rank > 0 {
 		return b
 	}
 	return a
@@ -133,15 +139,16 @@ func diagnoseExits(p *corev1.Pod) problem {
 func diagnoseContainer(p *corev1.Pod, c *corev1.ContainerStatus) problem {
 	container := "container " + c.Name
 	last := c.LastTerminationState.Terminated
+	unready := c.State.Running != nil && !c.Ready
 	switch s := c.State; {
 	case s.Waiting != nil:
 		return diagnoseWaiting(p, c, s.Waiting)
 	case s.Terminated != nil && !hasCompleted(p, c):
 		return diagnoseCrash(p, c, s.Terminated)
 	// A restarted container counts as crashing until it is ready; otherwise every restart would look like a recovery.
-	case s.Running != nil && !c.Ready && c.RestartCount >= crashLoopRestarts && last != nil:
+	case unready && c.RestartCount >= crashLoopRestarts && last != nil:
 		return diagnoseCrash(p, c, last)
-	case s.Running != nil && !c.Ready:
+	case unready:
 		return transient(starting, container+" is running but not ready")
 	}
 	return problem{}
@@ -202,7 +209,8 @@ func diagnoseCrash(p *corev1.Pod, c *corev1.ContainerStatus, last *corev1.Contai
 	case c.RestartCount < crashLoopRestarts:
 		return transient(starting, container+" "+describeExit(last))
 	}
-	exit, crashes := container+" "+describeExit(last), c.RestartCount
+	exit := container + " " + describeExit(last)
+	crashes := c.RestartCount
 	if c.State.Running == nil {
 		crashes++
 	}
@@ -251,20 +259,25 @@ type pattern struct {
 	summary string
 }
 
+// summarize returns the summary of the first pattern that matches, or "".
 func summarize(list []pattern, text string) string {
-	text = strings.ToLower(text)
 	for _, p := range list {
-		if slices.ContainsFunc(p.words, func(w string) bool { return strings.Contains(text, w) }) {
+		if containsAny(text, p.words) {
 			return p.summary
 		}
 	}
 	return ""
 }
 
-const needsPullSecret = "requires a pull secret: set the platform's spec.imagePullSecrets"
+// containsAny reports whether text, in any case, contains one of the lower-case words.
+func containsAny(text string, words []string) bool {
+	text = strings.ToLower(text)
+	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(text, word) })
+}
+
+var pullDenials = []string{"unauthorized", "authentication required", "access denied", "authorization failed", "forbidden", "denied:"}
 
 var permanentPullErrors = []pattern{
-	{[]string{"unauthorized", "authentication required", "access denied", "authorization failed", "forbidden", "denied:"}, needsPullSecret},
 	{[]string{"no match for platform", "no matching manifest"}, "is not built for the node's architecture"},
 	{[]string{"manifest unknown", "name unknown", "not found"}, "not found: check its name and tag"},
 	{[]string{"x509", "certificate"}, "cannot be pulled: the node does not trust the registry's certificate"},
@@ -285,11 +298,16 @@ func diagnosePull(p *corev1.Pod, image, text string) problem {
 	if cause := summarize(transientPullErrors, text); cause != "" {
 		return transient(pullFailed, prefix+cause)
 	}
-	cause := summarize(permanentPullErrors, text)
-	if cause == needsPullSecret && !isAddonPod(p) {
-		cause = "requires a pull secret: set the value imagePullSecrets"
+	if containsAny(text, pullDenials) {
+		if isAddonPod(p) {
+			return permanent(pullFailed, prefix+"requires a pull secret: set the platform's spec.imagePullSecrets")
+		}
+		return permanent(pullFailed, prefix+"requires a pull secret: set the value imagePullSecrets")
 	}
-	return problem{severity: pullFailed, text: prefix + cmp.Or(cause, "cannot be pulled"), permanent: cause != ""}
+	if cause := summarize(permanentPullErrors, text); cause != "" {
+		return permanent(pullFailed, prefix+cause)
+	}
+	return transient(pullFailed, prefix+"cannot be pulled")
 }
 
 // These capture only valid object names and keys.
@@ -374,8 +392,8 @@ func diagnoseScheduling(reason, text string, live manifest.Set) problem {
 		why = append(why, "not enough "+strings.Join(slices.Compact(short), ", "))
 	}
 	for _, p := range schedulingErrors {
-		if summary := summarize([]pattern{p}, text); summary != "" {
-			why = append(why, summary)
+		if containsAny(text, p.words) {
+			why = append(why, p.summary)
 		}
 	}
 	switch {
@@ -414,7 +432,7 @@ func diagnoseCreate(reason, text string, terminating bool) problem {
 	} else if m := noAccount().FindStringSubmatch(text); m != nil {
 		summary = "ServiceAccount " + m[1] + " not found"
 	}
-	recovers := strings.Contains(text, "failed calling webhook") || terminating && exceeded().MatchString(text)
+	recovers := strings.Contains(text, "failed calling webhook") || (terminating && exceeded().MatchString(text))
 	text = cmp.Or(reason, "FailedCreate") + ": cannot create pods: " + cmp.Or(summary, "see the ReplicaSet's events")
 	return problem{severity: createFailed, text: text, permanent: !recovers}
 }

@@ -48,7 +48,8 @@ func SlimPod(p *corev1.Pod) *corev1.Pod {
 		kept := corev1.PodCondition{Type: c.Type, Status: c.Status, LastTransitionTime: c.LastTransitionTime}
 		unscheduled := c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse
 		if unscheduled || c.Type == corev1.DisruptionTarget {
-			kept.Reason, kept.Message = c.Reason, truncate(c.Message)
+			kept.Reason = c.Reason
+			kept.Message = truncate(c.Message)
 		} else if c.Type != corev1.PodReady && !object.HasExited(p) {
 			continue
 		}

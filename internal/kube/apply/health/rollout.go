@@ -84,7 +84,10 @@ func deploymentOf(replicaSet string) string {
 // owns reports whether p belongs to the Deployment. Pods that stopped before its last change are history.
 func (r rollout) owns(p *corev1.Pod) bool {
 	ref := controller(p)
-	return ref.Kind == "ReplicaSet" && deploymentOf(ref.Name) == r.name && (!object.HasExited(p) || !stoppedAt(p).Before(r.changed))
+	if ref.Kind != "ReplicaSet" || deploymentOf(ref.Name) != r.name {
+		return false
+	}
+	return !object.HasExited(p) || !stoppedAt(p).Before(r.changed)
 }
 
 // isCurrent reports whether one of the Deployment's pods belongs to the current ReplicaSet, or may belong to it.
@@ -100,21 +103,29 @@ func (r *rollout) identify(own []*corev1.Pod, grace *gracePeriods) {
 			newest = p
 		}
 	}
-	onlyCurrentPods := r.updated == r.total
-	switch {
-	case newest == nil:
-	case onlyCurrentPods:
+	if newest == nil {
+		return
+	}
+	newestSet := controller(newest).Name
+	if r.updated == r.total { // all pods are current
+		namesOtherSet := r.replicaSet != "" && r.replicaSet != newestSet
 		// Timestamps have whole seconds, so a quick rollback shows only in the pod that followed the completed rollout.
 		followed := r.progressing.reason == rolloutComplete && !newest.CreationTimestamp.Before(r.progressing.updated)
-		if name := controller(newest).Name; r.replicaSet != "" && name != r.replicaSet && (r.outdated || followed) {
-			r.outdated, r.replicaSet = true, name
+		if namesOtherSet && (r.outdated || followed) {
+			r.outdated = true
+			r.replicaSet = newestSet
 		}
-	case !r.outdated:
-	case !newest.CreationTimestamp.Time.Before(r.changed):
-		r.replicaSet = controller(newest).Name
-	default:
-		r.replicaSet, r.settling = "", !grace.expired(r.changed, podCreationGrace)
+		return
 	}
+	if !r.outdated {
+		return
+	}
+	if newest.CreationTimestamp.Time.Before(r.changed) {
+		r.replicaSet = ""
+		r.settling = !grace.expired(r.changed, podCreationGrace)
+		return
+	}
+	r.replicaSet = newestSet
 }
 
 // newer orders pods by age. Within a second, a pod of the ReplicaSet that Progressing names counts as newer.

@@ -47,7 +47,8 @@ func diagnoseStartup(podSpec map[string]any, pods []*corev1.Pod, live manifest.S
 		return problem{}
 	}
 	text := "ContainerCreating: the pod is still waiting for its volumes, network or image: "
-	if slices.Sort(foreign); len(foreign) > 0 {
+	if len(foreign) > 0 {
+		slices.Sort(foreign)
 		text += "check " + strings.Join(slices.Compact(foreign), ", ") + " and "
 	}
 	return transient(slowStart, text+"see the pod's events")

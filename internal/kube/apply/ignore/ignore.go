@@ -27,27 +27,51 @@ var segment = lazy.Regexp(`^(?:\.([\w/-]+)|\[([\w./-]+|\*)\]|\["([^"*]+)"\]|\['(
 func Parse(paths []string) (Fields, error) {
 	var fields Fields
 	for _, text := range paths {
-		var p path
-		for rest := "." + strings.TrimPrefix(text, "."); rest != ""; {
-			m := segment().FindStringSubmatch(rest)
-			if m == nil {
-				return nil, fmt.Errorf("invalid path %q: expected a path such as spec.roles[*].jwtTokens or metadata.labels[example.com/team]", text)
-			}
-			if _, err := strconv.Atoi(m[2]); err == nil {
-				return nil, fmt.Errorf("invalid path %q: list indexes are not supported; use [*]", text)
-			}
-			p, rest = append(p, strings.Join(m[1:], "")), rest[len(m[0]):]
+		p, err := parsePath(text)
+		if err != nil {
+			return nil, err
 		}
-		for p[len(p)-1] == anyItem {
-			p = p[:len(p)-1]
-		}
-		editable := len(p) > 1 && slices.Contains([]string{"labels", "annotations", "finalizers", "ownerReferences"}, p[1])
-		if p[0] == "apiVersion" || p[0] == "kind" || p[0] == "metadata" && !editable {
+		if !p.ignorable() {
 			return nil, fmt.Errorf("%q cannot be ignored", text)
 		}
 		fields = append(fields, p)
 	}
 	return fields, nil
+}
+
+func parsePath(text string) (path, error) {
+	var p path
+	for rest := "." + strings.TrimPrefix(text, "."); rest != ""; {
+		m := segment().FindStringSubmatch(rest)
+		if m == nil {
+			return nil, fmt.Errorf("invalid path %q: expected a path such as spec.roles[*].jwtTokens or metadata.labels[example.com/team]", text)
+		}
+		if isInteger(m[2]) {
+			return nil, fmt.Errorf("invalid path %q: list indexes are not supported; use [*]", text)
+		}
+		p = append(p, strings.Join(m[1:], ""))
+		rest = rest[len(m[0]):]
+	}
+	for p[len(p)-1] == anyItem {
+		p = p[:len(p)-1]
+	}
+	return p, nil
+}
+
+func isInteger(text string) bool {
+	_, err := strconv.Atoi(text)
+	return err == nil
+}
+
+// ignorable is false for the fields that identify an object, and for metadata that the API server sets.
+func (p path) ignorable() bool {
+	switch p[0] {
+	case "apiVersion", "kind":
+		return false
+	case "metadata":
+		return len(p) > 1 && slices.Contains([]string{"labels", "annotations", "finalizers", "ownerReferences"}, p[1])
+	}
+	return true
 }
 
 // Copy makes the ignored fields of dst equal to those of src, removing the ones that src lacks. List items are matched
@@ -62,7 +86,8 @@ func (f Fields) Copy(dst, src map[string]any) {
 // server-side apply keeps those anyway, and applying another controller's finalizer would make us its co-owner.
 func (f Fields) Preserve(want, live map[string]any) {
 	for _, p := range f {
-		if p[0] != "metadata" && p[0] != "status" || p.setIn(want) {
+		isContent := p[0] != "metadata" && p[0] != "status"
+		if isContent || p.setIn(want) {
 			p.copy(want, live)
 		}
 	}

@@ -31,11 +31,15 @@ type Origin struct {
 
 // OriginOf returns the origin under which the owner could adopt an object.
 func (o Owner) OriginOf(id manifest.ID, m metav1.Object) Origin {
-	labels, annotations := m.GetLabels(), m.GetAnnotations()
+	labels := m.GetLabels()
+	annotations := m.GetAnnotations()
 	addon := labels[v1alpha1.LabelAddon]
+	hasOwner := len(m.GetOwnerReferences()) > 0 || o.Controls(id, m)
+	managedElsewhere := labels[fluxRelease] != "" || (addon != "" && addon != o.Name)
+	if hasOwner || managedElsewhere || m.GetDeletionTimestamp() != nil {
+		return Origin{}
+	}
 	switch {
-	case len(m.GetOwnerReferences()) > 0, m.GetDeletionTimestamp() != nil, labels[fluxRelease] != "", o.Controls(id, m):
-	case addon != "" && addon != o.Name:
 	case addon != "" && labels[v1alpha1.LabelManagedBy] == v1alpha1.ManagedBy:
 		kept := id.IsDataKind() && annotations[v1alpha1.AnnotationOwner] == v1alpha1.OwnerKept
 		return Origin{Kept: kept, Restored: !kept}

@@ -35,7 +35,8 @@ func Child(tree map[string]any, path ...string) map[string]any {
 		if tree[key] == nil {
 			tree[key] = map[string]any{}
 		}
-		if tree = Map(tree[key]); tree == nil {
+		tree = Map(tree[key])
+		if tree == nil {
 			return map[string]any{}
 		}
 	}
