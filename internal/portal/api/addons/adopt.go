@@ -13,7 +13,8 @@ const maxReleaseName = 53
 // checkAdopt validates a value for the adopt annotation. An empty value is valid.
 func checkAdopt(value string) error {
 	release, helm := strings.CutPrefix(value, v1alpha1.AdoptHelmPrefix)
-	if value == "" || value == v1alpha1.AdoptRestored || helm && httpx.ValidName(release) && len(release) <= maxReleaseName {
+	validRelease := helm && httpx.ValidName(release) && len(release) <= maxReleaseName
+	if value == "" || value == v1alpha1.AdoptRestored || validRelease {
 		return nil
 	}
 	return httpx.Invalid("adopt must be %s, or %s followed by a release name", v1alpha1.AdoptRestored, v1alpha1.AdoptHelmPrefix)
@@ -28,5 +29,8 @@ func adoptionUnplanned(a *v1alpha1.ZaentrumAddon) bool {
 
 // adopts reports whether applying the addon may take over existing objects.
 func adopts(a *v1alpha1.ZaentrumAddon) bool {
-	return adoptionUnplanned(a) || a.Annotations[v1alpha1.AnnotationAdopt] != "" && len(a.Status.Plan.Changes.Adopted) > 0
+	if a.Annotations[v1alpha1.AnnotationAdopt] == "" {
+		return false
+	}
+	return adoptionUnplanned(a) || len(a.Status.Plan.Changes.Adopted) > 0
 }

@@ -52,12 +52,17 @@ func (s *Service) NewAtomicRequest(ctx context.Context, a *v1alpha1.ZaentrumAddo
 			WithHint("install the plan without automatic rollback")
 	}
 	owner, err := s.Store.Owner(ctx, a.Name)
-	request.Revision, request.Registered = a.Status.History[0].Revision, owner == store.OwnedByChart
+	if err != nil {
+		return nil, err
+	}
+	request.Revision = a.Status.History[0].Revision
+	request.Registered = owner == store.OwnedByChart
 	request.VolumeClaims = a.Status.VolumeClaims
 	if !a.DesiredRoute().Equal(a.DeployedRoute()) {
-		request.ChangesRoute, request.Route = true, a.DeployedRoute()
+		request.ChangesRoute = true
+		request.Route = a.DeployedRoute()
 	}
-	return request, err
+	return request, nil
 }
 
 // checkReversible fails if undoing a's plan could delete objects that the install does not create.
@@ -94,7 +99,8 @@ func SetAtomicRequest(r *cluster.Resource, request *v1alpha1.AtomicRequest) {
 // carryAtomicRequest extends the addon's atomic request to the next generation if that only removes the digest, as an
 // older client does after a rollback to a republished version. Every other change ends the request.
 func carryAtomicRequest(r *cluster.Resource, next v1alpha1.ZaentrumAddonSpec) {
-	request, spec := r.Addon.AtomicRequest(), r.Addon.Spec
+	request := r.Addon.AtomicRequest()
+	spec := r.Addon.Spec
 	if request == nil || spec.Chart.Digest == "" {
 		return
 	}

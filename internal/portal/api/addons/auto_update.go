@@ -1,7 +1,6 @@
 package addons
 
 import (
-	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -37,7 +36,11 @@ type UpdateStatus struct {
 
 // UpdateStatusOf decodes the status of the addon's automatic updates. An invalid status is treated as empty.
 func UpdateStatusOf(a *v1alpha1.ZaentrumAddon) (status UpdateStatus) {
-	if text := a.Annotations[v1alpha1.AnnotationAutoUpdateStatus]; text == "" || json.Unmarshal([]byte(text), &status) != nil {
+	text := a.Annotations[v1alpha1.AnnotationAutoUpdateStatus]
+	if text == "" {
+		return UpdateStatus{}
+	}
+	if err := json.Unmarshal([]byte(text), &status); err != nil {
 		return UpdateStatus{}
 	}
 	// Earlier releases record a review only as the last outcome, with the generation that it was planned for.
@@ -79,11 +82,12 @@ func AutoUpdateOf(a *v1alpha1.ZaentrumAddon) *apitype.AutoUpdate {
 	if text == "" {
 		return nil
 	}
-	status := UpdateStatusOf(a)
-	auto := &apitype.AutoUpdate{Last: status.Last}
-	if httpx.DecodeStrict([]byte(text), &auto.AutoUpdatePolicy) != nil || checkPolicy(auto.AutoUpdatePolicy) != nil {
+	policy, err := parsePolicy(text)
+	if err != nil {
 		return &apitype.AutoUpdate{Skipped: "the annotation " + v1alpha1.AnnotationAutoUpdate + " is invalid"}
 	}
+	status := UpdateStatusOf(a)
+	auto := &apitype.AutoUpdate{AutoUpdatePolicy: policy, Last: status.Last}
 	// An admin may have installed a held version since.
 	current := currentVersion(a)
 	if needsReview(auto.Last) && !chart.IsNewer(auto.Last.Version, current) {
@@ -91,7 +95,8 @@ func AutoUpdateOf(a *v1alpha1.ZaentrumAddon) *apitype.AutoUpdate {
 	}
 	for _, c := range status.Planned {
 		if c.Review != nil && chart.IsNewer(c.Version, current) {
-			auto.Review, current = c.Review, c.Version
+			auto.Review = c.Review
+			current = c.Version
 		}
 	}
 	if auto.Review == nil && leftUnhealthy(a, status.Last) {
@@ -143,6 +148,14 @@ func AutoUpdateObstacle(a *v1alpha1.ZaentrumAddon) string {
 	return ""
 }
 
+func parsePolicy(text string) (apitype.AutoUpdatePolicy, error) {
+	var policy apitype.AutoUpdatePolicy
+	if err := httpx.DecodeStrict([]byte(text), &policy); err != nil {
+		return policy, err
+	}
+	return policy, checkPolicy(policy)
+}
+
 func checkPolicy(p apitype.AutoUpdatePolicy) error {
 	switch {
 	case p.Range == "":
@@ -154,13 +167,17 @@ func checkPolicy(p apitype.AutoUpdatePolicy) error {
 	case len(p.Window) > maxWindow:
 		return httpx.Invalid("invalid window: it is longer than %d characters", maxWindow)
 	}
+	if err := chart.CheckRange(p.Range); err != nil {
+		return err
+	}
 	_, err := parseWindow(p.Window)
-	return cmp.Or(chart.CheckRange(p.Range), err)
+	return err
 }
 
 // SetAutoUpdate serves PUT /api/portal/addon-charts/{name}/auto-update.
 func (s *Service) SetAutoUpdate(c *httpx.Call, in apitype.AutoUpdatePolicy) (apitype.WriteAnswer, error) {
-	in.Range, in.Window = strings.Join(strings.Fields(in.Range), " "), strings.Join(strings.Fields(in.Window), " ")
+	in.Range = strings.Join(strings.Fields(in.Range), " ")
+	in.Window = strings.Join(strings.Fields(in.Window), " ")
 	if err := checkPolicy(in); err != nil {
 		return apitype.WriteAnswer{}, err
 	}

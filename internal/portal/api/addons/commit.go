@@ -38,7 +38,10 @@ func (s *Service) Commit(ctx context.Context, observed *v1alpha1.ZaentrumAddon, 
 	_, err := s.write(ctx, mutation{
 		name: observed.Name, user: step.User, rollbackTo: step.RollbackTo, stamp: step.Annotate,
 		validate: func(live *v1alpha1.ZaentrumAddon) error {
-			if !isCurrent(observed, live) || (step.Precondition != nil && !step.Precondition(live)) {
+			if !isCurrent(observed, live) {
+				return errStale
+			}
+			if step.Precondition != nil && !step.Precondition(live) {
 				return errStale
 			}
 			return nil
@@ -47,7 +50,9 @@ func (s *Service) Commit(ctx context.Context, observed *v1alpha1.ZaentrumAddon, 
 			if step.Spec == nil {
 				return
 			}
-			live.Chart, live.ValuesFrom, live.Route = step.Spec.Chart, step.Spec.ValuesFrom, step.Spec.Route
+			live.Chart = step.Spec.Chart
+			live.ValuesFrom = step.Spec.ValuesFrom
+			live.Route = step.Spec.Route
 			if v1alpha1.ValuesDigest(live.Values) != v1alpha1.ValuesDigest(step.Spec.Values) {
 				live.Values = step.Spec.Values
 			}

@@ -79,7 +79,10 @@ func (s *Service) createMutation(ctx context.Context, in apitype.CreateRequest) 
 			return rejectPlainSecrets(addon, source.Ref, in.Values)
 		},
 		change: func(spec *v1alpha1.ZaentrumAddonSpec) {
-			spec.Chart, spec.Values, spec.Route, spec.Suspend = source, tree, cmp.Or(in.Route, spec.Route), true
+			spec.Chart = source
+			spec.Values = tree
+			spec.Route = cmp.Or(in.Route, spec.Route)
+			spec.Suspend = true
 		},
 		annotate: func(r *cluster.Resource) {
 			from.record(r, source.Ref)

@@ -36,7 +36,9 @@ func (s *Service) Delete(c *httpx.Call, _ httpx.Empty) (apitype.DeleteAnswer, er
 		return out, err
 	}
 	if deleted != nil {
-		out.Resource, out.KeptValues, out.KeptData = true, deleted.values, deleted.data
+		out.Resource = true
+		out.KeptValues = deleted.values
+		out.KeptData = deleted.data
 	}
 	if out.Removed, err = s.Store.Remove(c.WriteCtx, c.Name, store.SourceChart); err != nil {
 		return out, err
@@ -100,32 +102,36 @@ func (s *Service) deleteAddon(ctx context.Context, name string, d deletion) (res
 		}
 	}()
 	action := "delete addon " + name
-	var first types.UID
+	var firstUID types.UID
 	var keep retention
 	for attempt := range maxAttempts {
 		if err := backoff(ctx, attempt); err != nil {
 			return nil, cluster.Fault(err, action)
 		}
 		r, err := s.Cluster.Get(ctx, name)
-		switch missing := fault.CodeOf(err) == fault.NotFound; {
-		case missing && first == "":
-			return nil, nil
-		case missing && keep.values: // deleted concurrently, so nothing may have been kept
-			return nil, fault.New(fault.Conflict, "addon %s was deleted during the request", name)
-		case missing:
+		if fault.CodeOf(err) == fault.NotFound {
+			if firstUID == "" {
+				return nil, nil
+			}
+			if keep.values { // deleted concurrently, so nothing may have been kept
+				return nil, fault.New(fault.Conflict, "addon %s was deleted during the request", name)
+			}
 			return &keep, nil
-		case err != nil:
+		}
+		if err != nil {
 			return nil, err
 		}
 		audit.From(ctx).SetBefore(&r.Addon)
 		uid := r.Object.GetUID()
-		if first != "" && uid != first {
+		if firstUID != "" && uid != firstUID {
 			return nil, fault.New(fault.Conflict, "addon %s was deleted and recreated during the request", name)
 		}
-		first, keep = uid, d.retention(&r.Addon)
+		firstUID = uid
+		keep = d.retention(&r.Addon)
 		if r.Addon.DeletionTimestamp != nil {
 			// What is kept cannot safely change once the deletion has started.
-			if kept := (retention{r.Addon.KeepsValues(), r.Addon.KeepsData()}); kept != keep {
+			kept := retention{values: r.Addon.KeepsValues(), data: r.Addon.KeepsData()}
+			if kept != keep {
 				return nil, fault.New(fault.Deleting, "addon %s is being deleted with keepValues=%t and keepData=%t", name, kept.values, kept.data)
 			}
 			return &keep, nil
@@ -138,31 +144,35 @@ func (s *Service) deleteAddon(ctx context.Context, name string, d deletion) (res
 				return nil, err
 			}
 		}
-		if keep.record(r) {
-			r.SetTrace(ctx) // deletion increments the generation
-			if err := s.Cluster.Save(ctx, r); cluster.IsWriteConflict(err) {
-				continue
-			} else if err != nil {
-				return nil, s.Cluster.Diagnose(ctx, err, action)
-			}
-		}
-		err = s.Cluster.Delete(ctx, r)
-		switch {
-		case err == nil:
-			return &keep, nil
-		case cluster.IsWriteConflict(err):
+		err = s.recordAndDelete(ctx, r, keep)
+		if cluster.IsWriteConflict(err) {
 			continue
 		}
-		return nil, s.Cluster.Diagnose(ctx, err, action)
+		if err != nil {
+			return nil, s.Cluster.Diagnose(ctx, err, action)
+		}
+		return &keep, nil
 	}
 	return nil, fault.New(fault.Conflict, "too many concurrent changes to addon %s", name)
+}
+
+// recordAndDelete deletes the addon only after what it keeps is stored.
+func (s *Service) recordAndDelete(ctx context.Context, r *cluster.Resource, keep retention) error {
+	if changed := keep.record(r); changed {
+		r.SetTrace(ctx) // deletion increments the generation
+		if err := s.Cluster.Save(ctx, r); err != nil {
+			return err
+		}
+	}
+	return s.Cluster.Delete(ctx, r)
 }
 
 // record sets the annotations together with their finalizers, which the operator might not add before the deletion. It
 // reports whether the addon changed.
 func (keep retention) record(r *cluster.Resource) (changed bool) {
 	for key, want := range map[string]bool{v1alpha1.AnnotationKeepValues: keep.values, v1alpha1.AnnotationKeepData: keep.data} {
-		if (r.Addon.Annotations[key] == "true") != want {
+		recorded := r.Addon.Annotations[key] == "true"
+		if recorded != want {
 			r.SetAnnotation(key, strconv.FormatBool(want))
 			changed = true
 		}

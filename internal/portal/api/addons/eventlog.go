@@ -47,10 +47,10 @@ func (s *Service) EventLog(c *httpx.Call, _ httpx.Empty) (apitype.EventLog, erro
 	for i := range list.Items {
 		e := &list.Items[i]
 		ours := e.ReportingController == operatorName || e.ReportingController == apiName
-		if !ours || e.Regarding.UID != r.Addon.UID || !strings.HasPrefix(e.Regarding.APIVersion, v1alpha1.GroupVersion.Group+"/") {
-			continue
+		aboutAddon := e.Regarding.UID == r.Addon.UID && strings.HasPrefix(e.Regarding.APIVersion, v1alpha1.GroupVersion.Group+"/")
+		if ours && aboutAddon {
+			out.Events = append(out.Events, loggedEvent(e))
 		}
-		out.Events = append(out.Events, loggedEvent(e))
 	}
 	slices.SortStableFunc(out.Events, func(a, b apitype.LoggedEvent) int {
 		return cmp.Or(a.At.Compare(b.At.Time), cmp.Compare(a.Reason, b.Reason), cmp.Compare(a.Note, b.Note))
@@ -83,7 +83,8 @@ func loggedEvent(e *eventsv1.Event) apitype.LoggedEvent {
 		out.Count = e.Series.Count
 		if last := e.Series.LastObservedTime.Time; last.After(first) {
 			since := metav1.NewTime(first)
-			out.At, out.Since = metav1.NewTime(last), &since
+			out.At = metav1.NewTime(last)
+			out.Since = &since
 		}
 	}
 	return out

@@ -30,6 +30,9 @@ func (s *Service) Get(c *httpx.Call, _ httpx.Empty) (apitype.AddonChart, error) 
 	}
 	c.Header.Set("ETag", planETag(&r.Addon))
 	doc, err := Document(&r.Addon, registered)
+	if err != nil {
+		return apitype.AddonChart{}, err
+	}
 	if doc.Suspended {
 		WarnLockout(&doc, c.PersonRoles)
 	}
@@ -37,34 +40,67 @@ func (s *Service) Get(c *httpx.Call, _ httpx.Empty) (apitype.AddonChart, error) 
 		doc.Usage = s.Usage(c.Ctx, &r.Addon)
 		doc.Problems = s.Problems(c.Ctx, &r.Addon)
 	}
-	return doc, err
+	return doc, nil
 }
 
-// Document returns the API representation of an addon.
+// Document returns the API representation of an addon. With an error, only its values are missing.
 func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.AddonChart, error) {
 	out := apitype.AddonChart{
-		Name: a.Name, Chart: apitype.Chart(a.Spec.Chart), Suspended: a.Spec.Suspend, Deleting: a.DeletionTimestamp != nil,
-		Phase: a.Status.Phase, Message: cmp.Or(a.SpecError, a.StatusError, a.Status.Message),
-		Generation: a.Generation, ObservedGeneration: a.Status.ObservedGeneration,
-		Plan: a.Status.Plan, Components: nonNil(a.Status.Components), Jobs: nonNil(a.Status.Jobs), LastAppliedChart: a.Status.LastAppliedChart,
-		SecretKeys: cluster.SecretKeys(a.Spec.ValuesFrom), SecretRefs: cluster.SecretRefs(a.Spec.ValuesFrom),
-		Registered: registered.Registered, RegistrationError: registered.Error,
-		DeployedVersion: a.DeployedVersion(), DesiredVersion: desiredVersion(a), Pending: pendingChange(a), ManagedBy: cluster.ManagedBy(a),
-		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], PendingPrune: a.Status.PendingPrune,
-		ValuesFrom: a.Spec.ValuesFrom, KeepSuspended: keepSuspended(a), Atomic: atomicStatus(a),
-		Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore, apitype.FeatureRollback, apitype.FeatureUsage}, Replanning: replanning(a),
-		AutoUpdate: AutoUpdateOf(a), ReleaseNotes: plannedReleaseNotes(a), AppVersion: appVersion(a),
-		Route: a.DesiredRoute(), DeployedRoute: a.Status.Route, URL: registered.URL, HasSetup: registered.HasSetup,
-		NetworkWarning: networkWarning(a), NetworkUnverified: NetworkUnverified(a),
-		IssuerWarning: conditionWarning(a, v1alpha1.ConditionIssuerReachable), Certificate: CertificateOf(a),
+		Name:       a.Name,
+		Generation: a.Generation,
+		Deleting:   a.DeletionTimestamp != nil,
+		ManagedBy:  cluster.ManagedBy(a),
+		Features:   []string{apitype.FeatureAtomic, apitype.FeatureRestore, apitype.FeatureRollback, apitype.FeatureUsage},
+
+		Chart:          apitype.Chart(a.Spec.Chart),
+		DesiredVersion: desiredVersion(a),
+		ValuesFrom:     a.Spec.ValuesFrom,
+		SecretKeys:     cluster.SecretKeys(a.Spec.ValuesFrom),
+		SecretRefs:     cluster.SecretRefs(a.Spec.ValuesFrom),
+		Suspended:      a.Spec.Suspend,
+		KeepSuspended:  keepSuspended(a),
+		Adopt:          a.Annotations[v1alpha1.AnnotationAdopt],
+
+		Plan:         a.Status.Plan,
+		PlanDigest:   apitype.PlanDigest(a.Status.Plan),
+		PlanSummary:  plan.Summarize(a.Status.Plan),
+		Pending:      pendingChange(a),
+		Replanning:   replanning(a),
+		ReleaseNotes: plannedReleaseNotes(a),
+
+		ObservedGeneration: a.Status.ObservedGeneration,
+		Phase:              a.Status.Phase,
+		Message:            cmp.Or(a.SpecError, a.StatusError, a.Status.Message),
+		Components:         nonNil(a.Status.Components),
+		Jobs:               nonNil(a.Status.Jobs),
+		LastAppliedChart:   a.Status.LastAppliedChart,
+		DeployedVersion:    a.DeployedVersion(),
+		AppVersion:         appVersion(a),
+		PendingPrune:       a.Status.PendingPrune,
+		Operations:         operation.Current(a),
+		Atomic:             atomicStatus(a),
+		AutoUpdate:         AutoUpdateOf(a),
+
+		Registered:        registered.Registered,
+		RegistrationError: registered.Error,
+		RegistrationState: registration.StateOf(a, registered.Attempt),
+		URL:               registered.URL,
+		HasSetup:          registered.HasSetup,
+
+		Route:             a.DesiredRoute(),
+		DeployedRoute:     a.Status.Route,
+		NetworkWarning:    networkWarning(a),
+		NetworkUnverified: NetworkUnverified(a),
+		IssuerWarning:     conditionWarning(a, v1alpha1.ConditionIssuerReachable),
+		Certificate:       CertificateOf(a),
+
+		Backups:       backupsOf(a),
+		BackupWait:    a.BackupWait(),
+		BackupWarning: backupWarning(a),
 	}
-	out.Backups, out.BackupWait, out.BackupWarning = backupsOf(a), a.BackupWait(), backupWarning(a)
 	out.RouteUnconfirmed = !access.Confirmed(a).Equal(out.Route)
-	out.Operations = operation.Current(a)
 	out.Repo, _, _ = strings.Cut(originOf(a).Repo, "?") // the query may be a credential
-	out.RegistrationState = registration.StateOf(a, registered.Attempt)
 	out.Inputs, out.Groups = chartInputs(a.Status.Plan)
-	out.PlanDigest, out.PlanSummary = apitype.PlanDigest(a.Status.Plan), plan.Summarize(a.Status.Plan)
 	var err error
 	out.Values, err = apiValues(a.Name, a.Spec.Values)
 	return out, err

@@ -37,7 +37,7 @@ func (s *Service) History(c *httpx.Call, _ httpx.Empty) (apitype.History, error)
 		_ = s.LoadValues(c.Ctx, &r.Addon, &history[i])
 	}
 	desired := slices.IndexFunc(history, func(revision v1alpha1.Installation) bool { return len(differences(&r.Addon, revision)) == 0 })
-	room := maxHistoryValuesBytes
+	remainingBytes := maxHistoryValuesBytes
 	for i, revision := range history {
 		item, err := apiInstall(c.Name, revision)
 		if err != nil {
@@ -51,8 +51,11 @@ func (s *Service) History(c *httpx.Call, _ httpx.Empty) (apitype.History, error)
 			item.Changes = slices.Insert(item.Changes, 0, fmt.Sprintf("rolled back to revision %d", revision.RollbackTo))
 		}
 		if revision.Values != nil {
-			if room -= len(revision.Values.Raw); room < 0 {
-				item.Values, item.ValuesLeftOut, item.ValuesStored = map[string]any{}, true, true
+			remainingBytes -= len(revision.Values.Raw)
+			if remainingBytes < 0 {
+				item.Values = map[string]any{}
+				item.ValuesLeftOut = true
+				item.ValuesStored = true
 			}
 		}
 		out.Installs = append(out.Installs, item)
@@ -62,11 +65,14 @@ func (s *Service) History(c *httpx.Call, _ httpx.Empty) (apitype.History, error)
 
 func apiInstall(name string, revision v1alpha1.Installation) (apitype.Install, error) {
 	tree, err := apiValues(name, revision.Values)
+	if err != nil {
+		return apitype.Install{}, err
+	}
 	return apitype.Install{
 		Revision: revision.Revision, Chart: revision.Chart, Values: tree, ValuesLeftOut: revision.ValuesLeftOut,
 		SecretRefs: cluster.SecretRefs(revision.ValuesFrom), InstalledAt: revision.InstalledAt, Ready: revision.Ready,
 		ChartVersion: revision.ChartVersion, ValuesFrom: revision.ValuesFrom, ChangedBy: revision.ChangedBy, RollbackTo: revision.RollbackTo,
-	}, err
+	}, nil
 }
 
 // LoadValues fills in the values that the status leaves out of a revision, from the spec or from the revision's
@@ -76,7 +82,8 @@ func (s *Service) LoadValues(ctx context.Context, a *v1alpha1.ZaentrumAddon, rev
 		return nil
 	}
 	if revision.HasValues(a.Spec.Values) {
-		revision.Values, revision.ValuesLeftOut = a.Spec.Values, false
+		revision.Values = a.Spec.Values
+		revision.ValuesLeftOut = false
 		return nil
 	}
 	var parts [][]byte
@@ -95,8 +102,13 @@ func (s *Service) LoadValues(ctx context.Context, a *v1alpha1.ZaentrumAddon, rev
 		parts = append(parts, stored.BinaryData[v1alpha1.RevisionValuesKey])
 	}
 	raw, err := values.Decompress(parts)
-	if stored := (&runtime.RawExtension{Raw: raw}); err == nil && revision.HasValues(stored) {
-		revision.Values, revision.ValuesLeftOut = stored, false
+	if err != nil {
+		return nil //nolint:nilerr // damaged values count as not recorded
+	}
+	stored := &runtime.RawExtension{Raw: raw}
+	if revision.HasValues(stored) {
+		revision.Values = stored
+		revision.ValuesLeftOut = false
 	}
 	return nil
 }
@@ -104,11 +116,13 @@ func (s *Service) LoadValues(ctx context.Context, a *v1alpha1.ZaentrumAddon, rev
 // describeChanges lists what differs between two revisions. It names paths and objects, never values.
 func describeChanges(name string, from, to *v1alpha1.Installation) (changes []string) {
 	add := func(what string, names []string) {
-		if slices.Sort(names); len(names) > 0 {
+		if len(names) > 0 {
+			slices.Sort(names)
 			changes = append(changes, what+": "+fault.JoinFirst(slices.Compact(names)))
 		}
 	}
-	before, after := cmp.Or(from.ChartVersion, from.Chart.Version), cmp.Or(to.ChartVersion, to.Chart.Version)
+	before := cmp.Or(from.ChartVersion, from.Chart.Version)
+	after := cmp.Or(to.ChartVersion, to.Chart.Version)
 	switch {
 	case before != after && before != "" && after != "":
 		changes = append(changes, "version "+before+" to "+after)
@@ -117,22 +131,23 @@ func describeChanges(name string, from, to *v1alpha1.Installation) (changes []st
 	case from.Chart != to.Chart:
 		changes = append(changes, "chart archive")
 	}
-	switch {
-	case from.SameValues(to):
-	case from.ValuesLeftOut || to.ValuesLeftOut:
-		changes = append(changes, "values: not recorded")
-	default:
-		old, _ := apiValues(name, from.Values) // History reports the error
-		updated, _ := apiValues(name, to.Values)
-		add("values", audit.ChangedPaths(old, updated))
+	if !from.SameValues(to) {
+		if from.ValuesLeftOut || to.ValuesLeftOut {
+			changes = append(changes, "values: not recorded")
+		} else {
+			old, _ := apiValues(name, from.Values) // History reports the error
+			updated, _ := apiValues(name, to.Values)
+			add("values", audit.ChangedPaths(old, updated))
+		}
 	}
 	var inputs, objects []string
 	for _, entry := range slices.Concat(from.ValuesFrom, to.ValuesFrom) {
-		switch {
-		case slices.Contains(from.ValuesFrom, entry) && slices.Contains(to.ValuesFrom, entry):
-		case cluster.IsSecretInput(entry):
+		if slices.Contains(from.ValuesFrom, entry) && slices.Contains(to.ValuesFrom, entry) {
+			continue
+		}
+		if cluster.IsSecretInput(entry) {
 			inputs = append(inputs, entry.TargetPath)
-		default:
+		} else {
 			objects = append(objects, sourceName(entry))
 		}
 	}

@@ -43,8 +43,11 @@ func (s *Service) Install(c *httpx.Call, in apitype.InstallRequest) (apitype.Wri
 				return fault.New(fault.Conflict, "the plan of addon %s changed since it was read", addon.Name).
 					WithHint("review the new plan and install it with its ETag")
 			}
-			if err := checkInstallable(addon); err != nil || in.Atomic == nil {
+			if err := checkInstallable(addon); err != nil {
 				return err
+			}
+			if in.Atomic == nil {
+				return nil
 			}
 			atomic, err = s.NewAtomicRequest(c.WriteCtx, addon, *in.Atomic)
 			return err

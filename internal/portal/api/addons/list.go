@@ -60,7 +60,10 @@ func (s *Service) All(ctx context.Context) (apitype.Addons, error) {
 		}
 		item.Message = cmp.Or(a.SpecError, a.StatusError, item.Message)
 		if ok && known.Source == store.SourceChart {
-			item.Registered, item.Title, item.URL, item.HasSetup = true, known.Title, urls[a.Name], hasSetup(known)
+			item.Registered = true
+			item.Title = known.Title
+			item.URL = urls[a.Name]
+			item.HasSetup = hasSetup(known)
 			delete(registered, a.Name)
 		} else if a.Status.Plan != nil {
 			item.Title = a.Status.Plan.Chart.Annotations[v1alpha1.ChartAnnotationTitle]
@@ -69,7 +72,8 @@ func (s *Service) All(ctx context.Context) (apitype.Addons, error) {
 	}
 	for _, a := range registered {
 		item := apitype.Addon{Name: a.Key, Title: a.Title, Registered: true, Address: a.Address, Components: []v1alpha1.Component{}}
-		item.URL, item.HasSetup = urls[a.Key], hasSetup(a)
+		item.URL = urls[a.Key]
+		item.HasSetup = hasSetup(a)
 		if !a.RegisteredAt.IsZero() {
 			item.ChangedAt = &metav1.Time{Time: a.RegisteredAt}
 		}

@@ -57,10 +57,15 @@ func (s *Service) SetNeedsNoBackup(ctx context.Context, name string, needsNone b
 // gone, since the repository may return.
 func backupsOf(addon *v1alpha1.ZaentrumAddon) *v1alpha1.AddonBackups {
 	backups := addon.Status.Backups
-	if backups == nil || backups.Last == nil || len(backups.Missing) > 0 || !backups.Last.Time.Before(backups.Repository.LostAt) {
+	if backups == nil || backups.Last == nil || len(backups.Missing) > 0 {
+		return backups
+	}
+	predatesLoss := backups.Last.Time.Before(backups.Repository.LostAt)
+	if !predatesLoss {
 		return backups
 	}
 	backups = backups.DeepCopy()
-	backups.Last, backups.BeforeUpgrade = nil, nil
+	backups.Last = nil
+	backups.BeforeUpgrade = nil
 	return backups
 }

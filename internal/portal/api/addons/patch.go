@@ -1,7 +1,6 @@
 package addons
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -30,7 +29,6 @@ func (s *Service) Patch(c *httpx.Call, in apitype.PatchRequest) (apitype.WriteAn
 	return s.write(c.WriteCtx, m)
 }
 
-// patchMutation validates a patch. Its version is resolved once the addon has been read.
 func setsAnything(in apitype.PatchRequest) bool {
 	setsChart := in.Chart != nil || in.Repo != "" || in.Version != nil || in.Digest != nil
 	setsValues := in.Values != nil || in.ValuesFrom != nil || in.ValuesRevision != 0
@@ -39,10 +37,14 @@ func setsAnything(in apitype.PatchRequest) bool {
 	return setsChart || setsValues || setsSecrets || setsRoute || in.Suspend != nil || in.Adopt != nil
 }
 
+// patchMutation validates a patch. Its version is resolved once the addon has been read.
 func (s *Service) patchMutation(ctx context.Context, name string, in apitype.PatchRequest) (mutation, error) {
 	var zero mutation
 	adopt := ptr.Deref(in.Adopt, "")
-	if err := cmp.Or(checkPrecondition(in.Generation), checkAdopt(adopt)); err != nil {
+	if err := checkPrecondition(in.Generation); err != nil {
+		return zero, err
+	}
+	if err := checkAdopt(adopt); err != nil {
 		return zero, err
 	}
 	if in.Route != nil && in.ClearRoute {
@@ -85,8 +87,11 @@ func (s *Service) patchMutation(ctx context.Context, name string, in apitype.Pat
 			if exact, from, err = s.resolvePatch(ctx, addon, in); err != nil {
 				return err
 			}
-			if source, err = patchedSource(addon.Spec.Chart, exact); err != nil || in.Values == nil {
+			if source, err = patchedSource(addon.Spec.Chart, exact); err != nil {
 				return err
+			}
+			if in.Values == nil {
+				return nil
 			}
 			return rejectPlainSecrets(addon, source.Ref, *in.Values)
 		},
@@ -115,7 +120,7 @@ func (s *Service) patchMutation(ctx context.Context, name string, in apitype.Pat
 
 // checkRestore validates the fields that restore a revision. The CRD validates the rest of each valuesFrom entry.
 func checkRestore(a *v1alpha1.ZaentrumAddon, in apitype.PatchRequest) error {
-	if in.ValuesRevision < 0 || in.ValuesRevision > 0 && in.Values != nil {
+	if in.ValuesRevision < 0 || (in.ValuesRevision > 0 && in.Values != nil) {
 		return httpx.Invalid("valuesRevision must be at least 1 and cannot be combined with values")
 	}
 	for i, entry := range ptr.Deref(in.ValuesFrom, nil) {
@@ -150,17 +155,15 @@ func patchedSource(old v1alpha1.ChartSource, in apitype.PatchRequest) (v1alpha1.
 	if in.Chart == nil && in.Version == nil && in.Digest == nil {
 		return old, nil // an unchanged source is not validated again
 	}
-	ref, version := old.Ref, old.Version
+	ref := old.Ref
+	version := old.Version
 	if in.Chart != nil {
 		ref = *in.Chart
 		parsed, err := chart.ParseReference(ref)
 		if err != nil {
 			return old, err
 		}
-		oldRef, err := chart.ParseReference(old.Ref)
-		// The old version does not apply to a tagged reference or a different archive.
-		if parsed.Tag != "" || err != nil || parsed.Scheme != oldRef.Scheme ||
-			parsed.Scheme == chart.SchemeHTTPS && parsed.String() != oldRef.String() {
+		if !inheritsVersion(parsed, old.Ref) {
 			version = ""
 		}
 	}
@@ -169,8 +172,9 @@ func patchedSource(old v1alpha1.ChartSource, in apitype.PatchRequest) (v1alpha1.
 	if err != nil {
 		return old, err
 	}
-	if same, err := chart.Source(old.Ref, old.Version, ""); err == nil && same == updated {
-		updated.Ref, updated.Version = old.Ref, old.Version // equivalent, so keep the existing spelling
+	if isEquivalent(old, updated) { // keep the existing spelling
+		updated.Ref = old.Ref
+		updated.Version = old.Version
 	}
 	digest := old.Digest
 	if updated.Ref != old.Ref || updated.Version != old.Version {
@@ -184,4 +188,26 @@ func patchedSource(old v1alpha1.ChartSource, in apitype.PatchRequest) (v1alpha1.
 	}
 	updated.Digest = digest
 	return updated, nil
+}
+
+// inheritsVersion reports whether the version of the old reference applies to the new one. It does not apply to a tagged
+// reference or a different archive.
+func inheritsVersion(next chart.Reference, oldRef string) bool {
+	old, err := chart.ParseReference(oldRef)
+	if err != nil {
+		return false
+	}
+	if next.Tag != "" || next.Scheme != old.Scheme {
+		return false
+	}
+	return next.Scheme != chart.SchemeHTTPS || next.String() == old.String()
+}
+
+// isEquivalent reports whether a stored source, without its digest, is another spelling of a normalized one.
+func isEquivalent(stored, normalized v1alpha1.ChartSource) bool {
+	source, err := chart.Source(stored.Ref, stored.Version, "")
+	if err != nil {
+		return false
+	}
+	return source == normalized
 }

@@ -39,7 +39,8 @@ func pendingChange(a *v1alpha1.ZaentrumAddon) *apitype.PendingChange {
 		if len(a.Status.History) > 0 {
 			deployed = a.Status.History[0]
 		}
-		if changes = differences(a, deployed); len(changes) == 0 {
+		changes = differences(a, deployed)
+		if len(changes) == 0 {
 			changes = []string{apitype.PendingValues} // the only part that may be unrecorded
 		}
 	}
@@ -53,7 +54,10 @@ func pendingChange(a *v1alpha1.ZaentrumAddon) *apitype.PendingChange {
 		return nil
 	}
 	summary := slices.Clone(changes)
-	if from, to := a.DeployedVersion(), desiredVersion(a); changes[0] == apitype.PendingChart && from != "" && to != "" && from != to {
+	from := a.DeployedVersion()
+	to := desiredVersion(a)
+	changesVersion := from != "" && to != "" && from != to
+	if changes[0] == apitype.PendingChart && changesVersion {
 		summary[0] = "version " + from + " to " + to
 	}
 	return &apitype.PendingChange{Changes: changes, Summary: strings.Join(summary, ", "), Installable: checkInstallable(a) == nil}
@@ -65,7 +69,8 @@ func differences(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) (par
 	if plan := currentPlan(a); plan != nil { // the spec may have a manifest digest, but a plan has the archive's
 		desired.Digest = cmp.Or(plan.Chart.Digest, desired.Digest)
 	}
-	if desired.Digest = cmp.Or(desired.Digest, revision.Chart.Digest); !desired.SameArchive(revision.Chart) {
+	desired.Digest = cmp.Or(desired.Digest, revision.Chart.Digest)
+	if !desired.SameArchive(revision.Chart) {
 		parts = append(parts, apitype.PendingChart)
 	}
 	if revision.ValuesKnown() && !revision.HasValues(a.Spec.Values) {

@@ -3,7 +3,6 @@ package addons
 import (
 	"cmp"
 	"context"
-	"slices"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
@@ -25,15 +24,25 @@ func (s *Service) Propose(ctx context.Context, in apitype.PreviewRequest, suffix
 	for key, value := range in.Annotations {
 		r.SetAnnotation(key, value)
 	}
-	return &r.Addon, m.secrets.set, r.Decode()
+	if err := r.Decode(); err != nil {
+		return nil, nil, err
+	}
+	return &r.Addon, m.secrets.set, nil
 }
 
 func (s *Service) proposedMutation(ctx context.Context, in apitype.PreviewRequest) (mutation, error) {
-	if len(slices.DeleteFunc([]bool{in.Create != nil, in.Patch != nil, in.Spec != nil}, func(set bool) bool { return !set })) != 1 {
+	changes := 0
+	for _, set := range []bool{in.Create != nil, in.Patch != nil, in.Spec != nil} {
+		if set {
+			changes++
+		}
+	}
+	if changes != 1 {
 		return mutation{}, httpx.Invalid("set exactly one of create, patch and spec")
 	}
 	if in.Create != nil {
-		if in.Create.Name = cmp.Or(in.Create.Name, in.Name); in.Name != "" && in.Name != in.Create.Name {
+		in.Create.Name = cmp.Or(in.Create.Name, in.Name)
+		if in.Name != "" && in.Name != in.Create.Name {
 			return mutation{}, httpx.Invalid("name and create.name differ")
 		}
 		return s.createMutation(ctx, *in.Create)
@@ -57,6 +66,9 @@ func (s *Service) specMutation(name string, in apitype.ResourceSpec) (mutation, 
 		return mutation{}, err
 	}
 	tree, err := checkValues(in.Values)
+	if err != nil {
+		return mutation{}, err
+	}
 	return mutation{
 		name: name, create: true,
 		validate: func(addon *v1alpha1.ZaentrumAddon) error {
@@ -71,5 +83,5 @@ func (s *Service) specMutation(name string, in apitype.ResourceSpec) (mutation, 
 				Values: tree, ValuesFrom: in.ValuesFrom, Route: in.Route, Suspend: in.Suspend, RevisionHistoryLimit: in.RevisionHistoryLimit,
 			}
 		},
-	}, err
+	}, nil
 }

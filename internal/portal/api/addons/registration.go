@@ -36,10 +36,13 @@ func (s *Service) RegistrationOf(ctx context.Context, name string) (out Registra
 		return out, err
 	}
 	failure, err := s.Store.Failure(ctx, name)
+	if err != nil {
+		return out, err
+	}
 	if failure != nil {
 		out.Error = failure.Message
 	}
-	return out, err
+	return out, nil
 }
 
 // Registrations reads all registrations at once, and returns a function that looks one up.
@@ -53,24 +56,32 @@ func (s *Service) Registrations(ctx context.Context) (func(name string) Registra
 		return nil, err
 	}
 	urls, err := s.urls(ctx)
+	if err != nil {
+		return nil, err
+	}
 	return func(name string) Registration {
 		out := Registration{Error: failures[name].Message, Attempt: attempts[name]}
 		if addon := registered[name]; addon.Source == store.SourceChart {
-			out.Registered, out.URL, out.HasSetup = true, urls[name], hasSetup(addon)
+			out.Registered = true
+			out.URL = urls[name]
+			out.HasSetup = hasSetup(addon)
 		}
 		return out
-	}, err
+	}, nil
 }
 
 // urls returns the target of each app's first tile.
 func (s *Service) urls(ctx context.Context) (map[string]string, error) {
 	tiles, err := s.Store.Tiles(ctx)
+	if err != nil {
+		return nil, err
+	}
 	slices.SortStableFunc(tiles, func(a, b appmanifest.TileRow) int { return cmp.Compare(a.Ord, b.Ord) })
 	urls := map[string]string{}
 	for _, tile := range slices.Backward(tiles) {
 		urls[tile.App] = tile.Target
 	}
-	return urls, err
+	return urls, nil
 }
 
 func hasSetup(a store.Addon) bool {

@@ -40,7 +40,8 @@ func (s *Service) Removal(c *httpx.Call, _ httpx.Empty) (apitype.Removal, error)
 		impact.LosesKeys = true
 	}
 	impact.KeepData = addon.KeepsData()
-	out.ValuesSecrets, out.Impact = deleted, &impact
+	out.ValuesSecrets = deleted
+	out.Impact = &impact
 	out.Services, out.DeletedServices, _ = s.boundServices(c.Ctx, addon) // the notes report a failure
 	out.Rows, err = s.Store.Rows(c.Ctx, c.Name, store.SourceChart)
 	return out, err
@@ -63,9 +64,13 @@ func (s *Service) boundServices(ctx context.Context, addon *v1alpha1.ZaentrumAdd
 	for _, binding := range servicesv1.Bindings(addon) {
 		refs[binding.Service.String()] = binding.Service
 	}
+	handlers := &services.Handlers{Cluster: s.Cluster}
 	for _, id := range slices.Sorted(maps.Keys(refs)) {
-		switch service, err := (&services.Handlers{Cluster: s.Cluster}).Read(ctx, refs[id]); {
-		case fault.CodeOf(err) == fault.NotFound:
+		service, err := handlers.Read(ctx, refs[id])
+		if fault.CodeOf(err) == fault.NotFound {
+			continue
+		}
+		switch {
 		case err != nil:
 			kept = append(kept, apitype.KeptService{Service: id, Note: noteDataStays + " unless it is being deleted, which could not be checked"})
 			if fault.CodeOf(err) != fault.Unavailable {

@@ -69,7 +69,8 @@ func (s *Service) resolve(ctx context.Context, from origin, version, digest stri
 		if !listable && version == apitype.LatestVersion {
 			version = "" // an archive or a tag is its own latest version
 		}
-		if !listable || version != "" && !chart.IsRange(version) {
+		exact := version != "" && !chart.IsRange(version)
+		if !listable || exact {
 			return chart.Source(from.Chart, version, digest)
 		}
 	}
@@ -85,27 +86,42 @@ func (s *Service) resolve(ctx context.Context, from origin, version, digest stri
 
 // resolvePatch replaces a patch's repository or version range with an exact chart and version.
 func (s *Service) resolvePatch(ctx context.Context, a *v1alpha1.ZaentrumAddon, in apitype.PatchRequest) (apitype.PatchRequest, origin, error) {
-	from, version := originOf(a), ptr.Deref(in.Version, "")
-	switch {
-	case in.Chart != nil:
-		from = origin{Repo: in.Repo, Chart: *in.Chart}
-	case in.Repo == "":
-	case from.Repo != "":
-		from.Repo = in.Repo
-	case a.Status.Plan != nil:
-		from = origin{Repo: in.Repo, Chart: a.Status.Plan.Chart.Name}
-	default:
-		return in, from, httpx.Invalid("chart is required with repo, because addon %s has no plan", a.Name)
+	from, err := patchedOrigin(a, in)
+	if err != nil {
+		return in, origin{}, err
 	}
-	if in.Repo == "" && !chart.IsRange(version) && (from.Repo == "" || version == "") {
+	version := ptr.Deref(in.Version, "")
+	needsRepoLookup := in.Repo != "" || (from.Repo != "" && version != "")
+	if !needsRepoLookup && !chart.IsRange(version) {
 		return in, origin{}, nil
 	}
 	source, err := s.resolve(ctx, from, version, "")
-	in.Chart, in.Version = &source.Ref, &source.Version
-	if source.Digest != "" && (in.Digest == nil || *in.Digest == "") {
+	if err != nil {
+		return in, origin{}, err
+	}
+	in.Chart = &source.Ref
+	in.Version = &source.Version
+	if source.Digest != "" && ptr.Deref(in.Digest, "") == "" {
 		in.Digest = &source.Digest
 	}
-	return in, from, err
+	return in, from, nil
+}
+
+// patchedOrigin returns where the addon's chart is listed after a patch.
+func patchedOrigin(a *v1alpha1.ZaentrumAddon, in apitype.PatchRequest) (origin, error) {
+	from := originOf(a)
+	switch {
+	case in.Chart != nil:
+		return origin{Repo: in.Repo, Chart: *in.Chart}, nil
+	case in.Repo == "":
+		return from, nil
+	case from.Repo != "":
+		from.Repo = in.Repo
+		return from, nil
+	case a.Status.Plan != nil:
+		return origin{Repo: in.Repo, Chart: a.Status.Plan.Chart.Name}, nil
+	}
+	return origin{}, httpx.Invalid("chart is required with repo, because addon %s has no plan", a.Name)
 }
 
 // Installed returns the names of the installed addons, by where their charts are listed. It is empty if the cluster is

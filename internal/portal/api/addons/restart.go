@@ -47,6 +47,7 @@ type restart struct {
 // requestRestart stores the request in annotations, so that the spec and its generation stay the same.
 func (s *Service) requestRestart(c *httpx.Call, request restart) (apitype.RestartAnswer, error) {
 	out := apitype.RestartAnswer{Name: c.Name}
+	defer func() { audit.From(c.WriteCtx).SetWorkloads(out.Workloads) }()
 	_, err := s.write(c.WriteCtx, mutation{
 		name: c.Name,
 		validate: func(a *v1alpha1.ZaentrumAddon) (err error) {
@@ -67,17 +68,22 @@ func (s *Service) requestRestart(c *httpx.Call, request restart) (apitype.Restar
 		annotate: func(r *cluster.Resource) {
 			// The time must increase, even within one second or if this replica's clock is behind.
 			next := request.latest(&r.Addon, out.Workloads).Add(time.Second)
-			out.RequestedAt = metav1.NewTime(slices.MaxFunc([]time.Time{next, s.Now()}, time.Time.Compare)).Rfc3339Copy()
+			if now := s.Now(); now.After(next) {
+				next = now
+			}
+			out.RequestedAt = metav1.NewTime(next).Rfc3339Copy()
 			for _, name := range out.Workloads {
 				r.SetAnnotation(request.prefix+name, out.RequestedAt.UTC().Format(time.RFC3339))
 			}
 			idempotency.From(c.WriteCtx).Annotate(r)
 		},
 	})
-	if err == nil && out.RequestedAt.IsZero() { // an earlier attempt with the same idempotency key stored the request
+	if err != nil {
+		return out, err
+	}
+	if out.RequestedAt.IsZero() { // an earlier attempt with the same idempotency key stored the request
 		out, err = s.storedRestart(c, request)
 	}
-	audit.From(c.WriteCtx).SetWorkloads(out.Workloads)
 	return out, err
 }
 
@@ -87,7 +93,10 @@ func (s *Service) storedRestart(c *httpx.Call, request restart) (apitype.Restart
 		return apitype.RestartAnswer{}, err
 	}
 	workloads, err := request.workloads(&r.Addon)
-	return apitype.RestartAnswer{Name: c.Name, Workloads: workloads, RequestedAt: request.latest(&r.Addon, workloads)}, err
+	if err != nil {
+		return apitype.RestartAnswer{}, err
+	}
+	return apitype.RestartAnswer{Name: c.Name, Workloads: workloads, RequestedAt: request.latest(&r.Addon, workloads)}, nil
 }
 
 // latest returns the time of the last request for any of the workloads, whether pending or applied.

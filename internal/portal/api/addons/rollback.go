@@ -55,12 +55,13 @@ func (s *Service) Rollback(c *httpx.Call, _ httpx.Empty) (apitype.Rollback, erro
 		Chart: &spec.Chart.Ref, Version: &spec.Chart.Version, Digest: &spec.Chart.Digest, Suspend: new(true), Generation: &a.Generation,
 		RollbackTo: target.Revision,
 	}
-	switch encoded, _ := json.Marshal(out.Target.Values); {
-	case target.ValuesLeftOut:
-	case len(encoded) > maxPatchValuesBytes:
-		out.Patch.ValuesRevision = target.Revision
-	default:
-		out.Patch.Values = &out.Target.Values
+	if !target.ValuesLeftOut {
+		encoded, _ := json.Marshal(out.Target.Values) // they were decoded from JSON
+		if len(encoded) > maxPatchValuesBytes {
+			out.Patch.ValuesRevision = target.Revision
+		} else {
+			out.Patch.Values = &out.Target.Values
+		}
 	}
 	patchSources(&out.Patch, a, spec.ValuesFrom)
 	return out, nil
@@ -96,7 +97,11 @@ func continueRollback(a *v1alpha1.ZaentrumAddon, next *v1alpha1.ZaentrumAddonSpe
 	if !sameInputs(a.Spec, *next) { // a client is reverting the plan
 		return 0
 	}
-	if revision, err := RollbackTarget(a, number); err == nil && !revision.DigestPinned && checkInstallable(a) == nil {
+	revision, err := RollbackTarget(a, number)
+	if err != nil { // it has left the history
+		return number
+	}
+	if !revision.DigestPinned && checkInstallable(a) == nil {
 		next.Chart.Digest = ""
 	}
 	return number
@@ -232,7 +237,8 @@ func sourceState(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation, entr
 	// The revision was recorded by an earlier release.
 	listed := slices.ContainsFunc(a.Status.ValuesSecrets, func(s v1alpha1.ValuesSecret) bool { return s.Name == entry.Name })
 	isRequiredSecret := entry.Kind == v1alpha1.ValuesFromSecret && !entry.Optional
-	if exists := listed || slices.Contains(a.Spec.ValuesFrom, entry); isRequiredSecret && !exists {
+	exists := listed || slices.Contains(a.Spec.ValuesFrom, entry)
+	if isRequiredSecret && !exists {
 		return v1alpha1.SourceDeleted
 	}
 	return ""
@@ -241,7 +247,8 @@ func sourceState(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation, entr
 // patchSources adds the fields that change the addon's valuesFrom to from. It prefers secretRefs and clearSecrets, which
 // clients can show as inputs.
 func patchSources(patch *apitype.PatchRequest, a *v1alpha1.ZaentrumAddon, from []v1alpha1.ValuesSource) {
-	current, refs := cluster.SecretRefs(a.Spec.ValuesFrom), cluster.SecretRefs(from)
+	current := cluster.SecretRefs(a.Spec.ValuesFrom)
+	refs := cluster.SecretRefs(from)
 	var cleared []string
 	for _, path := range slices.Sorted(maps.Keys(current)) {
 		if ref, kept := refs[path]; !kept {
@@ -250,11 +257,20 @@ func patchSources(patch *apitype.PatchRequest, a *v1alpha1.ZaentrumAddon, from [
 			delete(refs, path)
 		}
 	}
-	if changes, err := newSecretChanges(a.Name, nil, refs, cleared); err == nil {
-		if result, err := changes.apply(a.Spec.ValuesFrom, ""); err == nil && slices.Equal(result, from) {
-			patch.SecretRefs, patch.ClearSecrets = refs, cleared
-			return
-		}
+	result, err := changedSources(a, refs, cleared)
+	if err != nil || !slices.Equal(result, from) {
+		patch.ValuesFrom = new(nonNil(from))
+		return
 	}
-	patch.ValuesFrom = new(nonNil(from))
+	patch.SecretRefs = refs
+	patch.ClearSecrets = cleared
+}
+
+// changedSources returns the addon's valuesFrom after a patch with these secretRefs and clearSecrets.
+func changedSources(a *v1alpha1.ZaentrumAddon, refs map[string]apitype.SecretRef, cleared []string) ([]v1alpha1.ValuesSource, error) {
+	changes, err := newSecretChanges(a.Name, nil, refs, cleared)
+	if err != nil {
+		return nil, err
+	}
+	return changes.apply(a.Spec.ValuesFrom, "")
 }

@@ -14,8 +14,11 @@ import (
 
 // checkRoute validates a requested route, which may be nil, for this installation.
 func (s *Service) checkRoute(addon *v1alpha1.ZaentrumAddon, requested *v1alpha1.Route) error {
-	if err := route.Validate(requested); err != nil || !requested.Isolated() {
+	if err := route.Validate(requested); err != nil {
 		return err
+	}
+	if !requested.Isolated() {
+		return nil
 	}
 	if !s.Apps.Enabled() && !addon.DeployedRoute().Isolated() {
 		return httpx.Invalid("the isolated mode needs a domain for applications, and this installation has none").

@@ -75,8 +75,14 @@ func rejectPlainSecrets(a *v1alpha1.ZaentrumAddon, ref string, tree map[string]a
 	return nil
 }
 
-func jsonEqual(old, now any) bool {
-	before, errBefore := json.Marshal(old)
-	after, errNow := json.Marshal(now)
-	return errBefore == nil && errNow == nil && string(before) == string(after)
+func jsonEqual(a, b any) bool {
+	encodedA, err := json.Marshal(a)
+	if err != nil {
+		return false
+	}
+	encodedB, err := json.Marshal(b)
+	if err != nil {
+		return false
+	}
+	return string(encodedA) == string(encodedB)
 }

@@ -38,6 +38,9 @@ type Service struct {
 // Availability serves GET /api/portal/addon-charts.
 func (s *Service) Availability(c *httpx.Call, _ httpx.Empty) (apitype.Availability, error) {
 	note, err := s.Cluster.Availability(c.Ctx)
+	if err != nil {
+		return apitype.Availability{}, err
+	}
 	features := []string{apitype.FeatureSharedRoute, apitype.FeaturePreviewArchive}
-	return apitype.Availability{Available: note == "", Note: note, AppsDomain: s.Apps.Domain, Features: features}, err
+	return apitype.Availability{Available: note == "", Note: note, AppsDomain: s.Apps.Domain, Features: features}, nil
 }

@@ -22,6 +22,21 @@ func suspendedExternally(a *v1alpha1.ZaentrumAddon) bool {
 	return a.Spec.Suspend && a.Annotations[annotationKeepSuspended] == "" && cluster.ManagedBy(a) != ""
 }
 
+// updateKeepSuspended updates annotationKeepSuspended for a write that sets spec.suspend to suspend.
+func updateKeepSuspended(r *cluster.Resource, suspend bool) {
+	// The annotation can be stale: an external apply that resumes the addon does not remove it, and a later apply may
+	// have suspended the addon again.
+	committed := !keepSuspended(&r.Addon) && pendingChange(&r.Addon) == nil && slices.Contains(r.DeclaredFields(), "suspend")
+	staysSuspended := r.Addon.Spec.Suspend && suspend
+	if !staysSuspended || committed {
+		r.SetAnnotation(annotationKeepSuspended, "")
+	}
+	becomesSuspended := !r.Addon.Spec.Suspend && suspend
+	if becomesSuspended && cluster.ManagedBy(r.Object) != "" {
+		r.SetAnnotation(annotationKeepSuspended, "false")
+	}
+}
+
 // Suspend serves POST /api/portal/addon-charts/{name}/suspend.
 func (s *Service) Suspend(c *httpx.Call, in apitype.InstallRequest) (apitype.WriteAnswer, error) {
 	return s.act(c, in, mutation{
@@ -109,7 +124,8 @@ func revertedByReapply(a *v1alpha1.ZaentrumAddon, declared []string) []string {
 	}
 	declared = slices.DeleteFunc(slices.Clone(declared), func(field string) bool { return field == "suspend" })
 	pending := pendingChange(a)
-	if history := a.Status.History; len(history) == 0 || !history[0].ValuesKnown() || pending == nil || keepSuspended(a) {
+	deployedValuesKnown := len(a.Status.History) > 0 && a.Status.History[0].ValuesKnown()
+	if !deployedValuesKnown || pending == nil || keepSuspended(a) {
 		return declared
 	}
 	fields := map[string]string{
@@ -137,6 +153,7 @@ func (s *Service) act(c *httpx.Call, in apitype.InstallRequest, m mutation) (api
 	if in.Atomic != nil {
 		return apitype.WriteAnswer{}, httpx.Invalid("atomic applies only to an install")
 	}
-	m.name, m.generation = c.Name, in.Generation
+	m.name = c.Name
+	m.generation = in.Generation
 	return s.write(c.WriteCtx, m)
 }

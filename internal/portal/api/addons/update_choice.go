@@ -38,13 +38,15 @@ func (c Candidate) Reverted() bool {
 // Eligible reports whether the version is old enough and not held.
 func (c Candidate) Eligible(policy apitype.AutoUpdatePolicy, now time.Time) bool {
 	minAge := time.Duration(policy.MinAgeSeconds) * time.Second
-	return c.Review == nil && (minAge == 0 || (!c.FirstSeen.IsZero() && now.Sub(c.FirstSeen) >= minAge))
+	oldEnough := minAge == 0 || (!c.FirstSeen.IsZero() && now.Sub(c.FirstSeen) >= minAge)
+	return c.Review == nil && oldEnough
 }
 
 // Candidates returns the versions in a range that the addon may be updated to, newest first. It omits the older patches
 // of a version that was rolled back: they probably fail too, and each attempt can be an outage.
 func Candidates(a *v1alpha1.ZaentrumAddon, published *registry.Catalog, versionRange string) (candidates []Candidate) {
-	status, reverted := UpdateStatusOf(a), ""
+	status := UpdateStatusOf(a)
+	reverted := ""
 	for _, version := range published.Upgrades(versionRange, currentVersion(a)) {
 		if chart.SameMinor(version, reverted) {
 			continue
@@ -80,10 +82,12 @@ func (s *Service) updateOf(a *v1alpha1.ZaentrumAddon) (*apitype.Update, *apitype
 	if !ok {
 		return nil, nil
 	}
-	published, auto := cmp.Or(s.published.get(from).catalog, &registry.Catalog{}), AutoUpdateOf(a)
+	published := cmp.Or(s.published.get(from).catalog, &registry.Catalog{})
+	auto := AutoUpdateOf(a)
 	policy := cmp.Or(auto, &apitype.AutoUpdate{}).AutoUpdatePolicy
 	candidates := Candidates(a, published, policy.Range)
-	update, choice := &apitype.Update{State: apitype.UpdateAvailable}, &apitype.VersionChoice{Candidates: []string{}}
+	update := &apitype.Update{State: apitype.UpdateAvailable}
+	choice := &apitype.VersionChoice{Candidates: []string{}}
 	for _, c := range candidates {
 		if c.Eligible(policy, s.Now()) {
 			choice.Candidates = append(choice.Candidates, c.Version)
@@ -92,10 +96,12 @@ func (s *Service) updateOf(a *v1alpha1.ZaentrumAddon) (*apitype.Update, *apitype
 	if len(candidates) > 0 {
 		update.Version = candidates[0].Version
 		if review := candidates[0].Review; review != nil {
-			choice.Held, update.Message = review.Version, review.Message
+			choice.Held = review.Version
+			update.Message = review.Message
 		}
 	}
-	if all := published.Upgrades("", currentVersion(a)); len(all) > 0 && (update.Version == "" || chart.IsNewer(all[0], update.Version)) {
+	all := published.Upgrades("", currentVersion(a))
+	if len(all) > 0 && (update.Version == "" || chart.IsNewer(all[0], update.Version)) {
 		choice.OutOfRange = all[0]
 	}
 	if auto != nil {
@@ -115,7 +121,8 @@ func (s *Service) updateOf(a *v1alpha1.ZaentrumAddon) (*apitype.Update, *apitype
 func (s *Service) describeAutoUpdate(auto *apitype.AutoUpdate, candidates []Candidate, outOfRange string) (version string, _ apitype.UpdateState, message string) {
 	review := auto.Review
 	if len(candidates) > 0 {
-		version, review = candidates[0].Version, candidates[0].Review
+		version = candidates[0].Version
+		review = candidates[0].Review
 	}
 	switch last := auto.Last; {
 	case last != nil && last.Outcome == apitype.AutoUpdateStarted:

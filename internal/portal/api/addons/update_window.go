@@ -19,7 +19,9 @@ type window struct {
 // parseWindow parses "[DAYS] HH:MM-HH:MM [ZONE]". An empty text is a window that is always open.
 func parseWindow(text string) (window, error) {
 	w := window{days: [7]bool{true, true, true, true, true, true, true}, zone: time.UTC}
-	fields := strings.Fields(strings.NewReplacer(" - ", "-", " utc", " UTC").Replace(strings.Join(strings.Fields(text), " ")))
+	text = strings.Join(strings.Fields(text), " ")
+	text = strings.NewReplacer(" - ", "-", " utc", " UTC").Replace(text)
+	fields := strings.Fields(text)
 	if len(fields) == 0 {
 		return w, nil
 	}
@@ -39,15 +41,18 @@ func parseWindow(text string) (window, error) {
 		return invalid("the times must have the form HH:MM-HH:MM")
 	}
 	if at > 0 {
-		if w.days, ok = parseDays(strings.NewReplacer(" , ", ",", ", ", ",", " ,", ",", " ", ",").Replace(strings.Join(fields[:at], " "))); !ok {
+		separators := strings.NewReplacer(" , ", ",", ", ", ",", " ,", ",", " ", ",")
+		w.days, ok = parseDays(separators.Replace(strings.Join(fields[:at], " ")))
+		if !ok {
 			return invalid("the days must be names such as Sat,Sun or Mon-Fri")
 		}
 	}
 	if len(fields) > at+1 {
-		var err error
-		if w.zone, err = time.LoadLocation(fields[at+1]); err != nil || w.zone == time.Local {
+		zone, err := time.LoadLocation(fields[at+1])
+		if err != nil || zone == time.Local {
 			return invalid("unknown time zone")
 		}
+		w.zone = zone
 	}
 	return w, nil
 }
@@ -64,7 +69,8 @@ func parseDays(text string) (days [7]bool, ok bool) {
 		if !isRange {
 			to = from
 		}
-		first, last := parseWeekday(from), parseWeekday(to)
+		first := parseWeekday(from)
+		last := parseWeekday(to)
 		if first < 0 || last < 0 {
 			return days, false
 		}
@@ -87,11 +93,13 @@ func parseWeekday(text string) int {
 
 func (w window) contains(t time.Time) bool {
 	t = t.In(w.zone)
-	minute, today := t.Hour()*60+t.Minute(), t.Weekday()
+	minute := t.Hour()*60 + t.Minute()
+	today := t.Weekday()
 	if w.start < w.end {
 		return w.days[today] && w.start <= minute && minute < w.end
 	}
-	return (w.days[today] && minute >= w.start) || (w.days[(today+6)%7] && minute < w.end)
+	yesterday := (today + 6) % 7
+	return (w.days[today] && minute >= w.start) || (w.days[yesterday] && minute < w.end)
 }
 
 // WindowOpen reports whether a policy allows an update to start at t.
@@ -103,7 +111,10 @@ func WindowOpen(policy apitype.AutoUpdatePolicy, t time.Time) bool {
 // WindowEnd returns when the window that is open at t closes, or the zero time if it never does.
 func WindowEnd(policy apitype.AutoUpdatePolicy, t time.Time) time.Time {
 	w, err := parseWindow(policy.Window)
-	for end := t.Truncate(time.Minute); err == nil && end.Sub(t) < 8*24*time.Hour; end = end.Add(time.Minute) {
+	if err != nil {
+		return time.Time{}
+	}
+	for end := t.Truncate(time.Minute); end.Sub(t) < 8*24*time.Hour; end = end.Add(time.Minute) {
 		if !w.contains(end) {
 			return end
 		}

@@ -100,10 +100,11 @@ func (s *Service) checkOrigin(ctx context.Context, from origin) versionCheck {
 // Published returns the versions of the deployed chart as of the last check, or nil if that check failed.
 func (s *Service) Published(a *v1alpha1.ZaentrumAddon) *registry.Catalog {
 	from, _, _ := deployedOrigin(a)
-	if check := s.published.get(from); check.err == nil {
-		return check.catalog
+	check := s.published.get(from)
+	if check.err != nil {
+		return nil
 	}
-	return nil
+	return check.catalog
 }
 
 // Recheck lists the versions of the deployed chart again.
@@ -137,13 +138,18 @@ func (s *Service) Updates(c *httpx.Call, _ httpx.Empty) (apitype.Updates, error)
 		if !ok {
 			continue
 		}
-		item, check := &items[i], s.published.get(from)
+		item := &items[i]
+		check := s.published.get(from)
 		*item = apitype.OutdatedAddon{Name: a.Name, DeployedVersion: currentVersion(a), Skip: upgradeObstacle(a)}
 		item.Update, item.Choice = s.updateOf(a)
-		switch {
-		case check.err != nil:
+		if check.err != nil {
 			item.Error = check.err.Error()
-		case check.catalog == nil:
+			continue
+		}
+		if check.catalog == nil {
+			continue
+		}
+		switch {
 		case item.Update != nil:
 			downloads.Go(func() (err error) {
 				item.ReleaseNotes, err = s.VersionCache.releaseNotes(ctx, check.catalog, item.Update.Version)
@@ -181,7 +187,10 @@ func versionOf(revision v1alpha1.Installation) string {
 // IsUnverified reports whether the trust policy rejects a chart. In enforce mode, its preview has no plan to report that.
 func (l *VersionCache) IsUnverified(ctx context.Context, source v1alpha1.ChartSource) bool {
 	archive, err := l.fetcher.Fetch(ctx, source)
-	return err == nil && archive.Signature != nil && !archive.Signature.Verified
+	if err != nil {
+		return false
+	}
+	return archive.Signature != nil && !archive.Signature.Verified
 }
 
 // upgradeObstacle explains why only a command that names the addon may upgrade it, or returns "".
@@ -197,7 +206,10 @@ func upgradeObstacle(a *v1alpha1.ZaentrumAddon) string {
 
 func (l *VersionCache) releaseNotes(ctx context.Context, published *registry.Catalog, version string) ([]apitype.ReleaseNote, error) {
 	source, err := published.Select(version)
-	if err = cmp.Or(err, ctx.Err()); err != nil {
+	if err != nil {
+		return nil, err
+	}
+	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
 	archive, err := l.fetcher.Fetch(ctx, source)

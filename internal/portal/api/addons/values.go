@@ -150,13 +150,13 @@ func (in secretChanges) apply(old []v1alpha1.ValuesSource, secret string) ([]v1a
 	var updated []v1alpha1.ValuesSource
 	for i, v := range old {
 		replacement, replaced := desired[v.TargetPath]
+		cleared := cluster.IsSecretInput(v) && slices.Contains(in.clear, v.TargetPath)
 		switch {
 		case v.TargetPath == "":
 			updated = append(updated, v)
 		case replaced && last[v.TargetPath] == i:
 			updated = append(updated, replacement)
-		case replaced, cluster.IsSecretInput(v) && slices.Contains(in.clear, v.TargetPath):
-		default:
+		case !replaced && !cleared:
 			updated = append(updated, v)
 		}
 	}
@@ -165,10 +165,10 @@ func (in secretChanges) apply(old []v1alpha1.ValuesSource, secret string) ([]v1a
 			updated = append(updated, desired[path])
 		}
 	}
-	if len(desired) > 0 && len(cluster.SecretKeys(updated)) > maxSecretInputs {
+	keys := cluster.SecretKeys(updated)
+	if len(desired) > 0 && len(keys) > maxSecretInputs {
 		return nil, tooManySecrets()
 	}
-	keys := cluster.SecretKeys(updated)
 	for _, path := range slices.Sorted(maps.Keys(desired)) {
 		if outer, inner := nested(keys, path); outer != "" {
 			return nil, httpx.Invalid("secret input %s is nested inside secret input %s", inner, outer).

@@ -43,7 +43,9 @@ func (s *Service) Versions(c *httpx.Call, _ httpx.Empty) (apitype.ChartVersions,
 	}
 	out.Chart = apitype.Chart(r.Addon.Spec.Chart)
 	from := originOf(&r.Addon)
-	if deployed := r.Addon.Status.LastAppliedChart; deployed != nil && (deployed.Ref == out.Chart.Ref || recordedOrigin(&r.Addon, deployed.Ref) == from) {
+	deployed := r.Addon.Status.LastAppliedChart
+	sameChart := deployed != nil && (deployed.Ref == out.Chart.Ref || recordedOrigin(&r.Addon, deployed.Ref) == from)
+	if sameChart {
 		out.Running = deployed.Version
 	}
 	ref, err := chart.ParseReference(out.Chart.Ref)
@@ -85,7 +87,8 @@ type VersionCache struct {
 
 // NewVersionCache returns a cache that applies the same network restrictions as the operator.
 func NewVersionCache(o registry.FetcherOptions, now func() time.Time) (*VersionCache, error) {
-	o.Timeout, o.CacheBytes = versionsTimeout, archiveCacheBytes
+	o.Timeout = versionsTimeout
+	o.CacheBytes = archiveCacheBytes
 	f, err := registry.NewFetcher(o)
 	if err != nil {
 		return nil, fault.New(fault.Usage, "%s", err).WithHint("see --fetch-proxy, --registry-config and --allow-loopback-registry")
@@ -123,7 +126,9 @@ func (l *VersionCache) get(ctx context.Context, from origin, usable func(*regist
 	if entry.err != nil {
 		ttl = versionsErrorTTL
 	}
-	if age := l.now().Sub(entry.fetchedAt); !entry.fetchedAt.IsZero() && age >= 0 && age < ttl && usable(entry.catalog) {
+	age := l.now().Sub(entry.fetchedAt)
+	fresh := !entry.fetchedAt.IsZero() && age >= 0 && age < ttl
+	if fresh && usable(entry.catalog) {
 		return entry.catalog, entry.err
 	}
 	entry.catalog, entry.err = l.fetcher.Catalog(ctx, from.Repo, from.Chart)

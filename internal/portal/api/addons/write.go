@@ -86,8 +86,9 @@ func (s *Service) write(ctx context.Context, m mutation) (apitype.WriteAnswer, e
 		return response, nil
 	}
 	action := "write addon " + m.name
-	secret, stored := m.secrets.secret(s.Cluster.Namespace), false
-	var first types.UID
+	secret := m.secrets.secret(s.Cluster.Namespace)
+	stored := false
+	var firstUID types.UID
 	for attempt := range maxAttempts {
 		if err := backoff(ctx, attempt); err != nil {
 			return zero, cluster.Fault(err, action)
@@ -95,12 +96,12 @@ func (s *Service) write(ctx context.Context, m mutation) (apitype.WriteAnswer, e
 		if !stored {
 			secret.Name = v1alpha1.ValuesSecretPrefix(m.name) + keyed.SecretSuffix()
 		}
-		r, changed, err := s.prepare(ctx, m, first, secret.Name)
+		r, changed, err := s.prepare(ctx, m, firstUID, secret.Name)
 		if err != nil {
 			return zero, err
 		}
-		first = r.Object.GetUID()
-		if !changed && first != "" {
+		firstUID = r.Object.GetUID()
+		if !changed && firstUID != "" {
 			return m.finish(ctx, r)
 		}
 		if err := s.Cluster.CheckRouteSupported(ctx, r); err != nil {
@@ -108,31 +109,35 @@ func (s *Service) write(ctx context.Context, m mutation) (apitype.WriteAnswer, e
 		}
 		if len(secret.Data) > 0 && !stored {
 			err := s.Cluster.DryRun(ctx, r)
-			if err == nil {
-				keyed.MarkWriting()
-				err = keyed.IgnoreAlreadyExists(s.Cluster.API.Create(ctx, secret, cluster.FieldManager))
-				action = "create a values Secret"
-			}
-			switch {
-			case err == nil:
-				stored, action = true, "write addon "+m.name
-			case cluster.IsWriteConflict(err):
+			if cluster.IsWriteConflict(err) {
 				continue
-			default:
+			}
+			if err != nil {
 				return zero, s.Cluster.Diagnose(ctx, err, action)
 			}
+			keyed.MarkWriting()
+			action = "create a values Secret"
+			err = keyed.IgnoreAlreadyExists(s.Cluster.API.Create(ctx, secret, cluster.FieldManager))
+			if cluster.IsWriteConflict(err) {
+				continue
+			}
+			if err != nil {
+				return zero, s.Cluster.Diagnose(ctx, err, action)
+			}
+			stored = true
+			action = "write addon " + m.name
 		}
 		keyed.MarkWriting()
 		declared := r.DeclaredFields()
 		err = s.Cluster.Save(ctx, r)
-		switch {
-		case err == nil:
-			s.handOver(ctx, r, declared)
-			return m.finish(ctx, r)
-		case cluster.IsWriteConflict(err):
+		if cluster.IsWriteConflict(err) {
 			continue
 		}
-		return zero, s.Cluster.Diagnose(ctx, err, action)
+		if err != nil {
+			return zero, s.Cluster.Diagnose(ctx, err, action)
+		}
+		s.handOver(ctx, r, declared)
+		return m.finish(ctx, r)
 	}
 	return zero, fault.New(fault.Conflict, "too many concurrent changes to addon %s", m.name)
 }
@@ -140,12 +145,16 @@ func (s *Service) write(ctx context.Context, m mutation) (apitype.WriteAnswer, e
 // handOver transfers the written fields to the addon's external manager, such as Flux, so that its next apply reverts
 // the write. The write has already succeeded, so a failure is only logged.
 func (s *Service) handOver(ctx context.Context, r *cluster.Resource, declared []string) {
+	if len(declared) == 0 {
+		return
+	}
 	before := r.Addon.Spec.Values
-	if len(declared) == 0 || r.Decode() != nil {
+	if err := r.Decode(); err != nil {
 		return
 	}
 	pending := pendingChange(&r.Addon)
-	if reflect.DeepEqual(before, r.Addon.Spec.Values) && (pending == nil || !slices.Contains(pending.Changes, apitype.PendingValues)) {
+	valuesPending := pending != nil && slices.Contains(pending.Changes, apitype.PendingValues)
+	if reflect.DeepEqual(before, r.Addon.Spec.Values) && !valuesPending {
 		// This write did not change the values. Handing them over would make the next apply delete deployed values that
 		// the manager's file never contained.
 		declared = slices.DeleteFunc(declared, func(field string) bool { return field == "values" })
@@ -163,22 +172,12 @@ func backoff(ctx context.Context, attempt int) error {
 	return ctx.Err()
 }
 
-// prepare reads the addon and applies the mutation in memory. first is the UID from an earlier attempt, if any, and
+// prepare reads the addon and applies the mutation in memory. firstUID is the UID from an earlier attempt, if any, and
 // secret is the name of the request's Secret.
-func (s *Service) prepare(ctx context.Context, m mutation, first types.UID, secret string) (_ *cluster.Resource, changed bool, _ error) {
-	r, err := s.Cluster.Get(ctx, m.name)
-	missing := fault.CodeOf(err) == fault.NotFound
-	switch {
-	case missing && first != "", err == nil && first != "" && r.Object.GetUID() != first:
-		return nil, false, fault.New(fault.Conflict, "addon %s was deleted during the request", m.name)
-	case missing && m.create:
-		r = cluster.NewResource(s.Cluster.Namespace, m.name)
-	case err != nil:
+func (s *Service) prepare(ctx context.Context, m mutation, firstUID types.UID, secret string) (_ *cluster.Resource, changed bool, _ error) {
+	r, err := s.getWritable(ctx, m, firstUID)
+	if err != nil {
 		return nil, false, err
-	case r.Addon.DeletionTimestamp != nil:
-		return nil, false, fault.New(fault.Deleting, "addon %s is being deleted", m.name).WithHint("retry after the deletion finishes")
-	case r.Addon.SpecError != "":
-		return nil, false, httpx.Invalid("addon %s: %s", m.name, r.Addon.SpecError).WithHint("fix the resource with kubectl, or remove the addon")
 	}
 	audit.From(ctx).SetBefore(&r.Addon)
 	if err := checkGeneration(&r.Addon, m.generation); err != nil {
@@ -196,15 +195,7 @@ func (s *Service) prepare(ctx context.Context, m mutation, first types.UID, secr
 	if spec.ValuesFrom, err = m.secrets.apply(spec.ValuesFrom, secret); err != nil {
 		return nil, false, err
 	}
-	// The annotation can be stale: an external apply that resumes the addon does not remove it, and a later apply may
-	// have suspended the addon again.
-	committed := !keepSuspended(&r.Addon) && pendingChange(&r.Addon) == nil && slices.Contains(r.DeclaredFields(), "suspend")
-	if !r.Addon.Spec.Suspend || !spec.Suspend || committed {
-		r.SetAnnotation(annotationKeepSuspended, "")
-	}
-	if spec.Suspend && !r.Addon.Spec.Suspend && cluster.ManagedBy(r.Object) != "" {
-		r.SetAnnotation(annotationKeepSuspended, "false")
-	}
+	updateKeepSuspended(r, spec.Suspend)
 	if m.annotate != nil {
 		m.annotate(r)
 	}
@@ -215,7 +206,11 @@ func (s *Service) prepare(ctx context.Context, m mutation, first types.UID, secr
 	}
 	r.SetAnnotation(access.AnnotationPlanned, access.Planned(&r.Addon, spec))
 	generation := r.Addon.Generation
-	if changed, err = r.SetSpec(spec); changed {
+	specChanged, err := r.SetSpec(spec)
+	if err != nil {
+		return nil, false, err
+	}
+	if specChanged {
 		generation++
 		recordRollback(ctx, r, generation, rollbackTo)
 		r.SetTrace(ctx)
@@ -223,11 +218,35 @@ func (s *Service) prepare(ctx context.Context, m mutation, first types.UID, secr
 		r.SetAnnotation(v1alpha1.AnnotationChangedBy, fmt.Sprintf("%d:%s", generation, cmp.Or(m.user, audit.From(ctx).User())))
 		carryAtomicRequest(r, spec)
 	}
-	requestReplan(r, changed)
+	requestReplan(r, specChanged)
 	if m.stamp != nil {
 		m.stamp(r, generation)
 	}
-	return r, changed || !maps.Equal(r.Object.GetAnnotations(), r.Addon.Annotations), err
+	annotationsChanged := !maps.Equal(r.Object.GetAnnotations(), r.Addon.Annotations)
+	return r, specChanged || annotationsChanged, nil
+}
+
+// getWritable returns the addon to change, which is new if it does not exist and the mutation may create it.
+func (s *Service) getWritable(ctx context.Context, m mutation, firstUID types.UID) (*cluster.Resource, error) {
+	r, err := s.Cluster.Get(ctx, m.name)
+	missing := fault.CodeOf(err) == fault.NotFound
+	if err != nil && !missing {
+		return nil, err
+	}
+	deleted := firstUID != "" && (missing || r.Object.GetUID() != firstUID)
+	switch {
+	case deleted:
+		return nil, fault.New(fault.Conflict, "addon %s was deleted during the request", m.name)
+	case missing && m.create:
+		return cluster.NewResource(s.Cluster.Namespace, m.name), nil
+	case missing:
+		return nil, err
+	case r.Addon.DeletionTimestamp != nil:
+		return nil, fault.New(fault.Deleting, "addon %s is being deleted", m.name).WithHint("retry after the deletion finishes")
+	case r.Addon.SpecError != "":
+		return nil, httpx.Invalid("addon %s: %s", m.name, r.Addon.SpecError).WithHint("fix the resource with kubectl, or remove the addon")
+	}
+	return r, nil
 }
 
 // finish audits the written addon and builds the response.
