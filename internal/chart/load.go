@@ -16,6 +16,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/route"
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/values"
 )
@@ -159,7 +160,7 @@ func (l *chartLoader) chart(files []File, at string, depth int) (*helmchart.Char
 		}
 	}
 	if h.Values, err = values.DecodeFile(defaults); err != nil {
-		return nil, invalidChart("", "%s: %s", Printable(at+"values.yaml"), err)
+		return nil, malformedFile(at+"values.yaml", err)
 	}
 	for _, name := range slices.Sorted(maps.Keys(subcharts)) {
 		if strings.HasPrefix(name, "_") || strings.HasPrefix(name, ".") {
@@ -207,22 +208,38 @@ func (l *chartLoader) subchart(files []File, at string, depth int) (*helmchart.C
 func decodeMapping(path string, data []byte) (map[string]any, error) {
 	tree, err := values.Decode(data)
 	if err != nil {
-		return nil, invalidChart("", "%s: %s", Printable(path), err)
+		return nil, malformedFile(path, err)
 	}
 	return tree, nil
 }
 
+// malformedFile adds the file's path to a decoding error.
+func malformedFile(path string, err error) *fault.Fault {
+	return invalidFile(fault.Position{File: path, Line: fault.PositionOf(err).Line}, err.Error())
+}
+
+func invalidFile(at fault.Position, problem string) *fault.Fault {
+	return invalidChart("", "%s: %s", Printable(at.File), problem).WithPosition(at)
+}
+
+// helmMetadataKey matches the key that one of Helm's validation errors names.
+var helmMetadataKey = lazy.Regexp(`chart\.metadata\.([A-Za-z]+)`)
+
 // badMetadata translates Helm's error for invalid chart metadata.
 func badMetadata(path string, err error) *fault.Fault {
+	at := fault.Position{File: path}
 	var ve helmchart.ValidationError
 	var te *json.UnmarshalTypeError
 	switch {
 	case errors.As(err, &ve):
-		return invalidChart("", "%s: %s", Printable(path), strings.TrimPrefix(ve.Error(), "validation: "))
+		if match := helmMetadataKey().FindStringSubmatch(ve.Error()); match != nil {
+			at.Key = match[1]
+		}
+		return invalidFile(at, strings.TrimPrefix(ve.Error(), "validation: "))
 	case errors.As(err, &te) && te.Field != "":
-		return invalidChart("", "%s: %s has the wrong type", Printable(path), Printable(te.Field))
+		return invalidFile(at, Printable(te.Field)+" has the wrong type")
 	default:
-		return invalidChart("", "%s: invalid chart metadata", Printable(path))
+		return invalidFile(at, "invalid chart metadata")
 	}
 }
 

@@ -121,12 +121,20 @@ func (c Code) Meaning() Meaning {
 
 // Fault is an error with a code and a suggested fix.
 type Fault struct {
-	Code    Code
-	Message string   // lower case, no trailing period
-	Hint    string   // suggested fix; optional
-	Trace   string   // trace ID in the server's log; optional
-	Fields  []string // paths of the request's fields at fault, so that a client can name its flags; optional
-	cause   error    // for errors.Is and errors.As only; its text is never shown
+	Code     Code
+	Message  string   // lower case, no trailing period
+	Hint     string   // suggested fix; optional
+	Trace    string   // trace ID in the server's log; optional
+	Fields   []string // paths of the request's fields at fault, so that a client can name its flags; optional
+	Position Position // where a file is invalid; optional, and not sent to other processes
+	cause    error    // for errors.Is and errors.As only; its text is never shown
+}
+
+// Position is a place in a file. Each part is optional.
+type Position struct {
+	File string
+	Line int    // 1-based
+	Key  string // a top-level key in YAML, or a JSON pointer that starts with #
 }
 
 // New returns a fault. The message must not contain an input value or Secret data.
@@ -145,6 +153,13 @@ func (f *Fault) WithHint(format string, args ...any) *Fault {
 func (f *Fault) WithFields(paths ...string) *Fault {
 	g := *f
 	g.Fields = paths
+	return &g
+}
+
+// WithPosition returns a copy of f with the place at which a file is invalid.
+func (f *Fault) WithPosition(at Position) *Fault {
+	g := *f
+	g.Position = at
 	return &g
 }
 
@@ -183,6 +198,14 @@ func From(err error) *Fault {
 		return f
 	}
 	return &Fault{Code: Internal, Message: err.Error(), cause: err}
+}
+
+// PositionOf returns the position of From(err), or the zero Position for nil.
+func PositionOf(err error) Position {
+	if err == nil {
+		return Position{}
+	}
+	return From(err).Position
 }
 
 // CodeOf returns the code of From(err), or "" for nil.

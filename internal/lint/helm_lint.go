@@ -1,7 +1,6 @@
 package lint
 
 import (
-	"cmp"
 	"context"
 	"strings"
 
@@ -28,7 +27,10 @@ func (l *linter) runHelmLint(ctx context.Context, vals explore.ValueSet) error {
 	for _, h := range all {
 		l.findings.add(report.Finding{Rule: "helm-lint", Severity: rules.Severity(h.Severity), File: h.File, Message: h.Message}.At(l.locateHelmFinding(h.File, h.Message)), explore.Always)
 	}
-	return cmp.Or(ctx.Err(), err)
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	return err
 }
 
 // helmKeys maps the prefix of a helm lint message to the key that it is about.

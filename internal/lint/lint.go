@@ -3,7 +3,6 @@
 package lint
 
 import (
-	"cmp"
 	"context"
 	"strings"
 
@@ -126,7 +125,10 @@ func (l *linter) run(ctx context.Context) error {
 	loaded, err := l.load(ctx)
 	l.config = parseConfig(l.auxFiles(ConfigFile)[ConfigFile])
 	if err != nil {
-		return cmp.Or(ctx.Err(), l.addLoadError(err))
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		return l.addLoadError(err)
 	}
 	l.chooseModes()
 	l.checkPrivateFiles()

@@ -302,6 +302,23 @@ func TestCheck_UnreadableChart(t *testing.T) {
 	}
 }
 
+func TestCheck_LocatesLoadErrors(t *testing.T) {
+	t.Parallel()
+	pool := newPool(t)
+	const badVersion = "apiVersion: v2\nname: tiny\nversion: one\n"
+	for want, files := range map[string]map[string]string{
+		"values.yaml:2":             {"values.yaml": "a: 1\nb: \xff\n"},
+		"values.yaml:3":             {"values.yaml": "a: 1\nb: 2\na: 3\n"},
+		"Chart.yaml:3:1":            {"Chart.yaml": badVersion},
+		"charts/sub/Chart.yaml:3:1": {"charts/sub/Chart.yaml": badVersion},
+	} {
+		rep := check(t, pool, lint.Source{Label: "tiny", Archive: withFiles(t, "tiny", files)}, lint.Options{})
+		if len(rep.Findings) != 1 || rep.Findings[0].Location() != want {
+			t.Errorf("got %+v, want one finding at %s", rep.Findings, want)
+		}
+	}
+}
+
 func TestCheck_Cancellation(t *testing.T) {
 	t.Parallel()
 	ctx, cancel := context.WithCancel(t.Context())

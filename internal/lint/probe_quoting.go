@@ -200,10 +200,11 @@ func (l *linter) probeQuoting(ctx context.Context, vals explore.ValueSet) error 
 
 // addQuotingFinding reports a field that does not preserve a class of strings.
 func (l *linter) addQuotingFinding(o sink, class int, vals explore.ValueSet) {
-	f := report.Finding{Rule: "text-unquoted", Object: o.object, File: o.file, Path: o.path, Message: o.slot.path + ": " + stringClasses[class].message}
-	if strings.Contains(f.Message, "%q") {
-		f.Message = fmt.Sprintf(f.Message, o.text)
+	message := stringClasses[class].message
+	if class == typeClass || class == plainClass { // their messages quote the text
+		message = fmt.Sprintf(message, o.text)
 	}
+	f := report.Finding{Rule: "text-unquoted", Object: o.object, File: o.file, Path: o.path, Message: o.slot.path + ": " + message}
 	switch {
 	case o.slot.secret:
 		f.Rule = "secret-text"

@@ -3,7 +3,6 @@ package lint
 import (
 	"errors"
 	"fmt"
-	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -66,31 +65,24 @@ func (l *linter) runeColumn(file string, line, at int) int {
 	return 1 + utf8.RuneCountInString(lines[line-1][:at])
 }
 
-// Patterns for the subchart directory, file, and line or key in a load error.
-var (
-	loadFile = lazy.Regexp(`^chart: (?:([^: ]+): )?([A-Za-z0-9_.-]+\.(?:yaml|json|tgz)): (?:line ([0-9]+): )?`)
-	loadKey  = lazy.Regexp(`chart\.metadata\.([A-Za-z]+)|: ([A-Za-z]+): `)
-)
-
-// locateLoadError sets a finding's position from the load error in its message.
+// locateLoadError sets a finding's position to that of the chart's load error. A worker does not send positions, so this
+// repeats the load, which the worker has finished within its limits.
 func (l *linter) locateLoadError(one report.Finding) report.Finding {
-	m := loadFile().FindStringSubmatch(one.Message)
-	if m == nil {
-		return one
-	}
-	one.File = path.Join(m[1], m[2])
-	one.Line, _ = strconv.Atoi(m[3])
 	files, err := chart.Files(l.src.Archive)
-	i := slices.IndexFunc(files, func(f chart.File) bool { return f.Name == one.File })
-	if err != nil || i < 0 || one.Line > 0 {
+	if err != nil {
 		return one
 	}
-	for _, key := range loadKey().FindAllStringSubmatch(one.Message, -1) {
-		at := source.ParseYAML(files[i].Data).Position([]string{key[1] + key[2]})
-		if at.Line > 0 {
-			one.Line, one.Column = at.Line, at.Column
-		}
+	_, err = chart.Load(l.src.Archive)
+	at := fault.PositionOf(err)
+	i := slices.IndexFunc(files, func(f chart.File) bool { return f.Name == at.File })
+	if i < 0 { // the error has no position, or it is inside a subchart's archive
+		return one
 	}
+	one.File = at.File
+	if at.Key != "" {
+		return one.At(source.ParseYAML(files[i].Data).Position([]string{at.Key}))
+	}
+	one.Line = at.Line
 	return one
 }
 

@@ -35,7 +35,11 @@ func Documents(data []byte) ([]any, error) {
 	}
 	docs, err := manifest.Decode(data)
 	if err != nil {
-		return nil, fault.New(fault.Malformed, "%s%s%s", err, syntaxCause(data), pasteError(data)).WithCause(err)
+		malformed := fault.New(fault.Malformed, "%s%s%s", err, syntaxCause(data), pasteError(data)).WithCause(err)
+		if decodeErr, ok := errors.AsType[*manifest.DecodeError](err); ok {
+			malformed.Position.Line = decodeErr.Line
+		}
+		return nil, malformed
 	}
 	return docs, nil
 }

@@ -26,7 +26,7 @@ func ToUTF8(data []byte) ([]byte, error) {
 	n := 0
 	for line := range bytes.Lines(data) {
 		if n++; !utf8.Valid(line) {
-			return nil, fault.New(fault.Malformed, "line %d: not UTF-8 text; save the file as UTF-8", n)
+			return nil, fault.New(fault.Malformed, "line %d: not UTF-8 text; save the file as UTF-8", n).WithPosition(fault.Position{Line: n})
 		}
 	}
 	return bytes.TrimPrefix(data, []byte("\ufeff")), nil

@@ -4,7 +4,6 @@ package static
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/Masterminds/semver/v3"
@@ -12,8 +11,8 @@ import (
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/route"
-	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/rules"
 	"zaentrum.io/zae/internal/lint/source"
@@ -55,8 +54,18 @@ func NewChecker(facts *worker.Chart, loaded *chart.Chart, files *source.Files, a
 	return s, err
 }
 
-// schemaLine matches the line number in a schema error.
-var schemaLine = lazy.Regexp(`^values\.schema\.json line ([0-9]+): `)
+// locateSchemaError parses the schema again, because a worker does not send positions.
+func (s *Checker) locateSchemaError() source.Position {
+	_, err := inputs.Parse(s.facts.Schema)
+	at := fault.PositionOf(err)
+	if at.Line > 0 {
+		return source.Position{Line: at.Line, Column: 1}
+	}
+	if strings.HasPrefix(at.Key, "#") {
+		return s.document.Position(s.document.Pointer(at.Key))
+	}
+	return source.Position{}
+}
 
 // Run runs all static checks and reports whether the schema is usable.
 func (s *Checker) Run() bool {
@@ -84,18 +93,7 @@ func (s *Checker) Run() bool {
 	}
 	s.checkYAML11Keys()
 	if s.facts.SchemaError != "" {
-		at := source.Position{}
-		if m := schemaLine().FindStringSubmatch(s.facts.SchemaError); m != nil {
-			at.Line, _ = strconv.Atoi(m[1])
-			at.Column = 1
-		}
-		for _, word := range strings.Fields(s.facts.SchemaError) {
-			if word := strings.Trim(word, ":,"); strings.HasPrefix(word, "#") {
-				at = s.document.Position(s.document.Pointer(word))
-				break
-			}
-		}
-		s.Add(report.Finding{Rule: "schema-invalid", File: source.SchemaFile, Message: s.facts.SchemaError}, at)
+		s.Add(report.Finding{Rule: "schema-invalid", File: source.SchemaFile, Message: s.facts.SchemaError}, s.locateSchemaError())
 		return false
 	}
 	if s.rejectsObjects() {

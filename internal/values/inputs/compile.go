@@ -6,7 +6,6 @@ import (
 	"errors"
 	"io"
 	"math/big"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -41,7 +40,7 @@ func compile(g *graph, m *meter) (*compiled, error) {
 		doc = e.emitInPlace(g.root.doc)
 	}
 	if len(e.refused) > 0 {
-		return nil, e.notInDialect(slices.Min(e.refused))
+		return nil, e.notInDialect(e.refused)
 	}
 	if own, separate := e.resources[document]; separate {
 		doc = own
@@ -89,7 +88,7 @@ type emitter struct {
 	number    map[*subschema]int // position in tops
 	visits    map[string]*visit  // by synthetic format name
 	resources map[string]any     // the documents for the compiler, by URI
-	refused   []string           // errors for patterns that are unsafe to compile
+	refused   values.Errors      // errors for patterns that are unsafe to compile
 }
 
 func newEmitter(g *graph, m *meter) *emitter {
@@ -161,7 +160,7 @@ var draft07Keywords = func() map[string]bool {
 func (e *emitter) checkPatterns(s *subschema) {
 	check := func(tail, pattern string) {
 		if err := e.meter.accept(pattern); err != nil {
-			e.refused = append(e.refused, displayPath(s.pointer()+tail)+": does not match the required format")
+			e.refused = append(e.refused, values.Error{Path: displayPath(s.pointer() + tail), Message: "does not match the required format"})
 		}
 	}
 	if pattern, ok := s.src.Field("pattern").AsString(); ok {
@@ -268,22 +267,23 @@ func (e *emitter) explain(doc any, err error) *fault.Fault {
 	}
 	meta, err := e.graph.dialect.meta()
 	if err != nil {
-		return e.notInDialect("").WithCause(err)
+		return e.notInDialect(nil).WithCause(err)
 	}
 	_, empty := longest(doc)
 	r := reader{index{}, doc, empty}
 	r.index.add(meta, false)
 	m := &messages{pathOf: e.placeOf}
 	m.collect(r.read(verr))
-	list := m.list.Sorted().Strings()
-	if len(list) == 0 {
-		return e.notInDialect("").WithCause(verr)
-	}
-	return e.notInDialect(list[0])
+	return e.notInDialect(m.list).WithCause(verr)
 }
 
-func (e *emitter) notInDialect(place string) *fault.Fault {
-	return invalid(place, "not a %s schema", e.graph.dialect.name)
+// notInDialect names the first of the schema's problems, if any are known.
+func (e *emitter) notInDialect(problems values.Errors) *fault.Fault {
+	if len(problems) == 0 {
+		return invalid("", "not a %s schema", e.graph.dialect.name)
+	}
+	first := problems.Sorted()[0]
+	return invalid(first.Path, "%s: not a %s schema", first.Message, e.graph.dialect.name)
 }
 
 // placeOf maps a location in the rewritten schema to a JSON pointer into the original.

@@ -3,6 +3,7 @@ package inputs
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"math"
 	"slices"
 	"strconv"
@@ -75,10 +76,10 @@ func read(text []byte) (*node, error) {
 // checkLimits rejects deep nesting, numbers with too many digits, and duplicate keys.
 func checkLimits(n *node, text []byte, depth int) error {
 	if depth > maxDepth {
-		return invalid(line(text, int64(n.End)), "nested deeper than %d levels", maxDepth)
+		return invalidAtOffset(text, n.End, "nested deeper than %d levels", maxDepth)
 	}
 	if n.Kind == values.JSONNumber && !numberInRange(n.Text) {
-		return invalid(line(text, int64(n.End)), "number has too many digits")
+		return invalidAtOffset(text, n.End, "number has too many digits")
 	}
 	for _, item := range n.Items {
 		if err := checkLimits(item, text, depth+1); err != nil {
@@ -88,7 +89,7 @@ func checkLimits(n *node, text []byte, depth int) error {
 	for _, key := range n.Keys {
 		field := n.Fields[key]
 		if field.Repeated { // parsers disagree on which one wins
-			return invalid(line(text, int64(field.Offset)), "duplicate key %s", displayKey(key))
+			return invalidAtOffset(text, field.Offset, "duplicate key %s", displayKey(key))
 		}
 		if err := checkLimits(field, text, depth+1); err != nil {
 			return err
@@ -140,16 +141,18 @@ func measureNode(n *node) (count, bytes int) {
 	return count, bytes
 }
 
-// line formats an offset as "line N".
-func line(text []byte, offset int64) string {
-	offset = min(max(offset, 0), int64(len(text)))
-	return "line " + strconv.Itoa(1+bytes.Count(text[:offset], []byte("\n")))
+// invalidAtOffset returns a schema error that names the line of a byte offset.
+func invalidAtOffset(text []byte, offset int, format string, args ...any) *fault.Fault {
+	offset = min(max(offset, 0), len(text))
+	line := 1 + bytes.Count(text[:offset], []byte("\n"))
+	return invalid("line "+strconv.Itoa(line), format, args...).WithPosition(fault.Position{Line: line})
 }
 
-// invalid returns a schema error with an optional location.
+// invalid returns a schema error with an optional place, which is usually a JSON pointer.
 func invalid(place, format string, args ...any) *fault.Fault {
+	subject := "values.schema.json"
 	if place != "" {
-		place = " " + place
+		subject += " " + place
 	}
-	return fault.New(fault.Chart, "values.schema.json"+strings.ReplaceAll(place, "%", "%%")+": "+format, args...)
+	return fault.New(fault.Chart, "%s: %s", subject, fmt.Sprintf(format, args...)).WithPosition(fault.Position{Key: place})
 }

@@ -11,7 +11,7 @@ import (
 // notJSON describes the first syntax error, without quoting the text.
 func notJSON(text []byte) error {
 	valid := validPrefix(text)
-	return invalid(line(text, int64(valid)), "not valid JSON: %s", syntaxCause(text[:valid], text[valid:]))
+	return invalidAtOffset(text, valid, "not valid JSON: %s", syntaxCause(text[:valid], text[valid:]))
 }
 
 // validPrefix returns the length of the longest start of text that JSON can begin with. It does not use encoding/json,
