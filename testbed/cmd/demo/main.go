@@ -78,7 +78,7 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 	defer placeholder.Close()
 	s, err := stack.Start(ctx, stack.Options{
 		Bed: bed, Zae: zae, Namespace: namespace, Primary: primary, SetUpPrimary: true, Apps: true, Progress: os.Stdout,
-		APIArgs: []string{"--resolve", "*=" + placeholder.Listener.Addr().String()},
+		APIArgs: []string{"--backups-off", "--resolve", "*=" + placeholder.Listener.Addr().String()},
 	})
 	if err != nil {
 		return err
