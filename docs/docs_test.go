@@ -18,7 +18,7 @@ import (
 	"zaentrum.io/zae/internal/cli"
 )
 
-var update = flag.Bool("update", false, "regenerate commands.md")
+var update = flag.Bool("update", false, "regenerate the generated pages and tables")
 
 var (
 	codeBlock   = regexp.MustCompile("(?ms)^ *```(\\w*)\n(.*?)^ *```$")

@@ -39,25 +39,7 @@ import (
 //
 // zae stores only hashes of codes and access tokens. It has no refresh tokens, public clients or introspection.
 //
-// The issuer is not certified. It differs from OpenID Connect Core 1.0 and the OAuth security practices of RFC 9700 as
-// follows.
-//
-//   - Core §2 (sub is never reassigned): An admin can reassign it, together with the name.
-//   - Core §15.1 (prompt=login, max_age and auth_time): zae asks the provider once, and repeats its auth_time. Without that
-//     claim, the two parameters get login_required.
-//   - Core §3.1.2.1 (other prompts): consent and select_account are ignored; the admin consents by confirming the route. none
-//     needs a session on the addon's host, and fails in a frame.
-//   - Core §3.1.2.2 (validation): The scope openid is not required. The subject of id_token_hint is compared, but its
-//     signature is not checked.
-//   - Core §3.1.2.6 (errors): A user who is not admitted sees zae's page instead of returning with access_denied. The
-//     response modes are query and form_post; a service worker can intercept the latter.
-//   - Core §5.3 and §5.4 (userinfo): It has no CORS headers, and scopes do not limit the claims.
-//   - RFC 9700 §2.1.1 (PKCE or a nonce): Both are optional, because applications such as Gitea send neither. A challenge must
-//     use S256, and is then enforced; a verifier without one is refused.
-//   - RFC 9700 §2.2.1 and §2.5 (proof of possession): Access tokens are bearer tokens, and the client has a shared secret.
-//   - RFC 9700 §2.6 (no CORS at the authorization endpoint): Its second step, on the addon's host, allows zae's own sign-in
-//     pages.
-//   - RFC 9700 §2.6 (TLS): A domain under localhost may use plain HTTP.
+// docs/addons/openid-connect.md lists where the issuer deviates from the standards.
 
 const (
 	// EntryPrefix and an addon's name form the path of its authorization endpoint, on the portal's host.

@@ -22,7 +22,7 @@ const consolePolicy = "default-src 'self'; style-src 'self' 'unsafe-inline'; img
 const apiPolicy = "default-src 'none'; sandbox; frame-ancestors 'none'"
 
 // proxyHeaders are the prefixes of headers that a backend might trust to come from its proxy: the user, the client's
-// address, or the request's real target.
+// address, or the request's real target. docs/reference/proxy.md lists them.
 var proxyHeaders = []string{
 	"remote-", "x-remote-", "x-auth-request-", "x-webauth-", "x-zaentrum-", "x-ssl-", "x-envoy-", "x-accel-", "x-sendfile-",
 	"forwarded", "x-forwarded-", "x-real-", "x-client-ip", "x-cluster-client-", "cf-connecting-", "true-client-", "x-original-", "x-rewrite-",
