@@ -97,7 +97,10 @@ func (r *reconciler) checkDeployed(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	request.Route = a.DeployedRoute()
 	request.Legacy = legacyDigests(a)
 	request.Generated = r.storedGenerated(a)
-	renderer := &engine.Engine{Fetch: r.charts, Worker: w, AllowRules: r.engine.AllowRules, ServerVersion: r.engine.ServerVersion}
+	renderer := *r.engine
+	renderer.Fetch = r.charts
+	renderer.Worker = w
+	renderer.OnStep = nil
 	checked, err := renderer.Check(ctx, request)
 	if err != nil {
 		return nil

@@ -44,4 +44,12 @@ func TestAnyUser_LetsOpenShiftAssignIt(t *testing.T) {
 		s := security()
 		return s.RunAsUser == nil && s.RunAsGroup == nil && s.FSGroup == nil && *s.RunAsNonRoot
 	})
+
+	h.registry.Push("../../../catalog/webdav")
+	mirrored := h.addon("webdav", "webdav", metadata.Version)
+	mirrored.Spec.Route = a.Spec.Route
+	comparison := h.waitPreview(h.createPreview(mirrored, ""), v1alpha1.PhasePlanned).Plan.Comparison
+	if !comparison.Harmless {
+		t.Errorf("the same chart from another source differs from the deployed one: %+v", comparison)
+	}
 }
