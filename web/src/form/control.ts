@@ -1,7 +1,7 @@
 import { stringify } from '../api/json'
 import { escapeInvisible } from '../ui/text'
 import type { Field, ControlKind } from './fields'
-import { hasType, validate, formatJson, formatValue, parseInput, parseEntry, type ParseResult } from './validate'
+import { hasType, typeOf, validate, validateType, withArticle, formatJson, formatValue, parseInput, parseEntry, type ParseResult } from './validate'
 import { isObject } from './tree'
 
 // Conversions between values and the contents of form controls.
@@ -38,16 +38,12 @@ export function fromText(field: Field, control: ControlKind, text: string): Pars
     if (text.trim() === '') return { cleared: true }
     const read = parseInput({ ...field.input, type: 'json', enum: [] }, text)
     if (!('value' in read)) return read
+    const wrongType = validateType(field.input.type, read.value)
+    if (wrongType) return { problem: `${wrongType}, not ${withArticle(typeOf(read.value))}` }
     const problem = validate(field.input, read.value)
     return problem ? { problem } : read
   }
-  const read = parseInput(field.input, control === 'json' && text.trim() === '' ? '' : text)
-  return control === 'number' ? withoutActualType(read) : read
-}
-
-/** Drops the ", not a string" suffix, which is confusing for text that the user typed. */
-function withoutActualType(read: ParseResult): ParseResult {
-  return 'problem' in read ? { problem: read.problem.replace(/, not an? \w+$/, '') } : read
+  return parseInput(field.input, control === 'json' && text.trim() === '' ? '' : text)
 }
 
 /** Whether an empty string is known to be valid, and differs from the default. Only the server checks patterns and formats. */
@@ -85,16 +81,17 @@ export function rowsOf(control: 'list' | 'map', value: unknown): Row[] {
 export function fromRows(field: Field, control: 'list' | 'map', rows: Row[]): ParseResult {
   const type = (control === 'list' ? field.input.listOf : field.input.mapOf) ?? 'string'
   const entries: [string, unknown][] = []
+  const noun = control === 'list' ? 'item' : 'entry'
   const names = new Set<string>()
   for (const [i, row] of rows.entries()) {
     if (!row.given) continue
-    const where = control === 'list' ? `item ${i + 1}` : `entry ${i + 1}`
-    if (control === 'map' && row.name === '') return { problem: `${where} has no name` }
-    if (names.has(row.name) && control === 'map') return { problem: `${where} has a duplicate name` }
+    const invalid = (problem: string) => ({ problem: `${noun} ${i + 1} ${problem}`, row: i })
+    if (control === 'map' && row.name === '') return invalid('has no name')
+    if (names.has(row.name) && control === 'map') return invalid('has a duplicate name')
     names.add(row.name)
-    if (row.text === '' && type !== 'string') return { problem: `${where} is empty: fill it in or remove it` }
-    const one = type === 'string' ? { value: row.text } : withoutActualType(parseEntry(type, row.text))
-    if ('problem' in one) return { problem: `${where} ${one.problem}` }
+    if (row.text === '' && type !== 'string') return invalid('is empty: fill it in or remove it')
+    const one = type === 'string' ? { value: row.text } : parseEntry(type, row.text)
+    if ('problem' in one) return invalid(one.problem)
     if ('value' in one) entries.push([row.name, one.value])
   }
   if (control === 'list') {

@@ -16,7 +16,7 @@ beforeEach(() => {
   return () => vi.useRealTimers()
 })
 
-const base = (values: Values): EditContext => ({ form, values, onChange: (c) => sent.push(c), announceError: (_, problem) => announced.push(problem) })
+const base = (values: Values): EditContext => ({ form, values, onChange: (c) => sent.push(c), announceError: (_, { problem }) => announced.push(problem) })
 const type = (e: EditBuffer, path: string, text: string) => e.edit(`input-${path}`, path.split('.'), 'text', text, { value: text })
 
 it('debounces edits', () => {

@@ -1,7 +1,7 @@
 import { deepEqual } from '../api/json'
 import type { Change, Values } from '../api/types'
 import type { Form, ControlKind } from './fields'
-import type { ParseResult } from './validate'
+import type { FieldError, ParseResult } from './validate'
 import { getIn, isObject, setIn, deleteIn, type Keys } from './tree'
 
 /** A local edit of one field. */
@@ -58,7 +58,7 @@ export interface EditContext {
   values: Values
   onChange: (change: Change) => void
   /** Announces a validation error to screen readers. */
-  announceError: (id: string, problem: string) => void
+  announceError: (id: string, error: FieldError) => void
 }
 
 /** How long typing must pause before the text is passed on. */
@@ -132,7 +132,7 @@ export class EditBuffer {
     this.timer = undefined
     const { base } = this
     if (!base) return true
-    for (const [id, { result, flushed }] of this.edits) if (!flushed && 'problem' in result) base.announceError(id, result.problem)
+    for (const [id, { result, flushed }] of this.edits) if (!flushed && 'problem' in result) base.announceError(id, result)
     if ([...this.edits.values()].some((e) => !e.flushed)) this.set(new Map([...this.edits].map(([id, e]) => [id, { ...e, flushed: true }])))
     const next = applyEdits(base.form, base.values, this.edits)
     if (!deepEqual(next, base.values)) base.onChange({ values: next })

@@ -3,14 +3,14 @@ import type { Values } from '../api/types'
 import { extraValuesId, extraValues, validateExtraValues, type Edit } from './edit-buffer'
 import type { Form } from './fields'
 import { FieldLayout, DocumentArea } from './field-layout'
-import { formatJson, parseInput, type ParseResult } from './validate'
+import { formatJson, parseInput, type FieldError, type ParseResult } from './validate'
 import { toJson } from './yaml'
 
 interface Props {
   form: Form
   values: Values
   edit: Edit | undefined
-  error: string | undefined
+  errors: FieldError[] | undefined
   disabled: boolean
   onEdit: (draft: string, result: ParseResult) => void
   onEnter: (id: string) => void
@@ -30,12 +30,13 @@ export function parseExtraValues(form: Form, text: string): ParseResult {
 }
 
 /** Editor for values that have no field, so that every value is visible. */
-export function ExtraValues({ form, values, edit, error, disabled, onEdit, onEnter, onLeave }: Props) {
+export function ExtraValues({ form, values, edit, errors, disabled, onEdit, onEnter, onLeave }: Props) {
   const others = extraValues(form, values)
   const keys = Object.keys(others)
   const text = typeof edit?.draft === 'string' ? edit.draft : keys.length === 0 ? '' : formatJson(others)
-  const problem = edit?.flushed && 'problem' in edit.result ? edit.result.problem : undefined
+  const invalid = edit?.flushed && 'problem' in edit.result ? edit.result.problem : undefined
   const refused = edit === undefined && keys.length > 0 ? validateExtraValues(form, others) : undefined
+  const problem = invalid ?? refused
   const noFields = form.fields.length === 0
   return (
     <div role="presentation" onFocus={() => onEnter(extraValuesId)} onBlur={() => onLeave(extraValuesId)}>
@@ -45,7 +46,7 @@ export function ExtraValues({ form, values, edit, error, disabled, onEdit, onEnt
         path="YAML or JSON"
         required=""
         changed={false}
-        error={problem ?? refused ?? error}
+        errors={problem ? [{ problem }] : errors}
         status={keys.length === 0 ? '' : `Set: ${keys.map((k) => stringify(k)).join(', ')}`}
         help={noFields ? 'The chart declares no inputs' : 'Extra values not covered by the form'}
       >

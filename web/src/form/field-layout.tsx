@@ -1,6 +1,7 @@
 import { useId, type ReactNode, type TextareaHTMLAttributes } from 'react'
 import { Badge, Icon } from '../ui'
-import { formatError } from './messages'
+import { formatErrors } from './messages'
+import type { FieldError } from './validate'
 
 /** Attributes that link a control to its label and descriptions. */
 export interface ControlAttributes {
@@ -17,8 +18,8 @@ export interface FieldLayoutProps {
   required: string
   changed: boolean
   missing?: boolean
-  /** Replaces the status line, to avoid layout shift. */
-  error: string | undefined
+  /** These replace the status line, to avoid layout shift. */
+  errors: FieldError[] | undefined
   status: string
   help?: string | undefined
   actions?: ReactNode
@@ -28,14 +29,14 @@ export interface FieldLayoutProps {
 }
 
 /** Renders the label, status, help and actions around a control. */
-export function FieldLayout({ id, label, path, required, changed, missing, error, status, help, actions, group, children }: FieldLayoutProps) {
+export function FieldLayout({ id, label, path, required, changed, missing, errors, status, help, actions, group, children }: FieldLayoutProps) {
   const own = useId()
   const labelId = `${own}-label`
   const statusId = `${own}-said`
   const requiredId = `${own}-required`
   const helpId = `${own}-help`
   const described = [statusId, required ? requiredId : '', help ? helpId : ''].filter((one) => one !== '').join(' ')
-  const wiring: ControlAttributes = { id, 'aria-describedby': described, 'aria-invalid': error ? true : undefined }
+  const wiring: ControlAttributes = { id, 'aria-describedby': described, 'aria-invalid': errors ? true : undefined }
   const marks = (
     <>
       {path !== label ? <code className="field-mark">{path}</code> : null}
@@ -49,7 +50,7 @@ export function FieldLayout({ id, label, path, required, changed, missing, error
           Changed
         </Badge>
       ) : null}
-      {missing && !error ? (
+      {missing && !errors ? (
         <Badge tone="busy" plain>
           Missing
         </Badge>
@@ -74,9 +75,9 @@ export function FieldLayout({ id, label, path, required, changed, missing, error
         </p>
       ) : null}
       <div className="form-control">{children(wiring)}</div>
-      <p className={error ? 'form-status field-error' : 'form-status field-help'} id={statusId}>
-        {error ? <Icon name="bad" /> : null}
-        <span>{error ? formatError(error) : status}</span>
+      <p className={errors ? 'form-status field-error' : 'form-status field-help'} id={statusId}>
+        {errors ? <Icon name="bad" /> : null}
+        <span>{errors ? formatErrors(errors) : status}</span>
       </p>
       {actions ? <div className="form-actions">{actions}</div> : null}
     </div>

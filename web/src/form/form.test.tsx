@@ -258,7 +258,7 @@ it('shows group errors on a relevant field', () => {
   })
   const message = (id: string) => document.getElementById(document.getElementById(id)?.getAttribute('aria-describedby')?.split(' ')[0] ?? '')?.textContent
   expect(message('input-base.url')).toBe('Value is missing: base is required')
-  expect(message('inputs-rest')).toBe('Value is invalid at base.extra: is not in the schema')
+  expect(message('inputs-rest')).toBe('Value is invalid at base.extra: is not in the schema (additionalProperties)')
 })
 
 it('edits extra values', () => {
@@ -483,8 +483,8 @@ it('marks invalid rows', async () => {
   const errors = [
     { path: 'ports[1]', message: 'must be at least 1024' },
     { path: 'headers.b', message: 'must not be empty' },
-    { path: 'name', message: 'does not match the required pattern' },
-    { path: 'memory', message: 'does not match the required pattern' },
+    { path: 'name', message: 'does not match the required pattern', patternMismatch: true },
+    { path: 'memory', message: 'does not match the required pattern', patternMismatch: true },
   ]
   const { user, debounce } = renderForm(addonOf('flat', { inputs, groups: [], values }), { errors })
   const message = (path: string) => control(path).closest('.form-field')?.querySelector('.field-error')?.textContent

@@ -6,13 +6,14 @@ import { fieldId } from '../ui/text'
 import { EditBuffer, applyEdits, extraValuesId, extraValues, type Edits } from './edit-buffer'
 import { fieldAt, fieldsIn, isRequired, buildForm, type Field, type Form, type ControlKind, type Part, type Section } from './fields'
 import { Action, FieldLayout, Warning } from './field-layout'
-import type { ParseResult } from './validate'
+import { errorsByField, fieldOfGroup } from './field-errors'
+import type { FieldError, ParseResult } from './validate'
 import { PlainField } from './plain-field'
 import { ExtraValues } from './extra-values'
 import { SecretField } from './secret-field'
 import { getIn, isObject } from './tree'
 import { UnsavedTracker } from './unsaved'
-import { formatSubpath, formatError, withExamples } from './messages'
+import { formatErrors } from './messages'
 import './form.css'
 
 /** The deployed values, which edits are compared with. */
@@ -54,7 +55,7 @@ export function InstallForm(props: InstallFormProps) {
   const [ownTracker] = useState(() => new UnsavedTracker())
   const unsaved = props.unsaved ?? ownTracker
   const announceError = useCallback(
-    (id: string, problem: string) => announce(`${form.fields.find((f) => f.id === id)?.label ?? 'Extra values'}: ${formatError(problem)}`),
+    (id: string, error: FieldError) => announce(`${form.fields.find((f) => f.id === id)?.label ?? 'Extra values'}: ${formatErrors([error])}`),
     [announce, form],
   )
   // A layout effect runs before the user can type.
@@ -124,7 +125,7 @@ export function InstallForm(props: InstallFormProps) {
                 label={path}
                 path={path}
                 why={form.fields.length > 0 ? 'This secret is not in the chart’s schema' : 'A secret; the chart declares no inputs'}
-                error={undefined}
+                errors={undefined}
                 set
                 disabled={disabled}
                 onChange={onChange}
@@ -134,7 +135,7 @@ export function InstallForm(props: InstallFormProps) {
               form={form}
               values={values}
               edit={edits.get(extraValuesId)}
-              error={byField.get(extraValuesId)}
+              errors={byField.get(extraValuesId)}
               disabled={disabled}
               onEdit={(draft, result) => editing.edit(extraValuesId, [], 'json', draft, result)}
               onEnter={onEnter}
@@ -174,37 +175,6 @@ function isUnfilled(form: Form, { path, missing }: PlanValuesError, before: Depl
   return !before || (getIn(before.values, field.keys) === undefined && !Object.hasOwn(before.secretRefs, field.input.path))
 }
 
-function errorsByField(form: Form, errors: PlanValuesError[]): Map<string, string> {
-  const out = new Map<string, string>()
-  for (const error of errors) {
-    const { path, missing } = error
-    const message = withExamples(error, form)
-    if (path === '') continue // shown only in the error summary
-    const field = fieldAt(form, path)
-    const inGroup = field ? undefined : fieldOfGroup(form, path)
-    const inside = field ? path.slice(field.input.path.length).replace(/^\./, '') : path
-    const text = inGroup ? (missing ? 'is missing: ' : 'is invalid: ') + `${path} ${message}` : inside ? nestedErrorText(field, inside, message) : message
-    const id = field?.id ?? inGroup?.id ?? extraValuesId
-    const others = out.get(id)
-    out.set(id, others ? `${others}; ${text}` : text)
-  }
-  return out
-}
-
-/** Describes an error nested inside a field, naming the row if there is one. */
-function nestedErrorText(field: Field | undefined, inside: string, message: string): string {
-  const item = field?.kind === 'list' ? /^\[(\d+)\]$/.exec(inside) : undefined
-  if (item) return `item ${Number(item[1]) + 1} ${message}`
-  if (field?.kind === 'map' && !inside.startsWith('[')) return `entry ${inside} ${message}`
-  return `is invalid at ${field ? formatSubpath(inside) : inside}: ${message}`
-}
-
-/** Picks the field on which to show a group's error. */
-function fieldOfGroup(form: Form, path: string): Field | undefined {
-  const fields = form.fields.filter((f) => f.kind !== 'none' && f.input.path.startsWith(`${path}.`))
-  return fields.find((f) => f.input.requiredInGroup) ?? fields[0]
-}
-
 function isChanged(field: Field, now: Values, doc: AddonChart, before: DeployedValues): boolean {
   if (field.input.secret) return !deepEqual(getOwn(before.secretRefs, field.input.path), getOwn(doc.secretRefs, field.input.path))
   return !deepEqual(getIn(now, field.keys), getIn(before.values, field.keys))
@@ -220,9 +190,9 @@ interface FormProps {
   disabled: boolean
   stale: boolean
   unsaved: UnsavedTracker
-  byField: Map<string, string>
+  byField: Map<string, FieldError[]>
   /** The required fields that are not filled in yet, by ID. */
-  needed: Map<string, string>
+  needed: Map<string, FieldError[]>
   onEdit: (field: Field, control: ControlKind, draft: unknown, result: ParseResult) => void
   onEnter: (id: string) => void
   onLeave: (id: string) => void
@@ -289,7 +259,7 @@ function FormField({
     group,
     state: stalePlan ? ('set' as const) : state,
     disabled,
-    error: stalePlan ? undefined : byField.get(field.id),
+    errors: stalePlan ? undefined : byField.get(field.id),
     compared: before !== undefined,
   }
   const fresh = doc.lastAppliedChart === undefined
@@ -301,7 +271,7 @@ function FormField({
         path={input.path}
         why={field.why ?? ''}
         help={input.description}
-        error={shared.error}
+        errors={shared.errors}
         set={ref !== undefined}
         disabled={disabled}
         onChange={onChange}
@@ -348,7 +318,7 @@ interface UnsupportedFieldProps {
   path: string
   why: string
   help?: string | undefined
-  error?: string | undefined
+  errors?: FieldError[] | undefined
   /** The addon has a Secret reference at this path. */
   set: boolean
   disabled: boolean
@@ -356,10 +326,10 @@ interface UnsupportedFieldProps {
 }
 
 /** An input that the form can clear but not set. */
-function UnsupportedField({ id, label, path, why, help, error, set, disabled, onChange }: UnsupportedFieldProps) {
+function UnsupportedField({ id, label, path, why, help, errors, set, disabled, onChange }: UnsupportedFieldProps) {
   const clear = <Action text="Clear" label={label} disabled={disabled} onPress={() => onChange({ clearSecrets: [path] })} />
   return (
-    <FieldLayout id={id} label={label} path={path} required="" changed={false} error={error} status={why} help={help} actions={set ? clear : undefined} group>
+    <FieldLayout id={id} label={label} path={path} required="" changed={false} errors={errors} status={why} help={help} actions={set ? clear : undefined} group>
       {(wiring) => (
         <p {...wiring} aria-invalid={undefined} tabIndex={-1} className="form-secret">
           <Icon name={set ? 'key' : 'info'} />

@@ -2,15 +2,12 @@ import { deepEqual } from '../api/json'
 import type { Input, InputState, PlanValuesError } from '../api/types'
 import { capitalize } from '../ui/text'
 import type { Field, Form } from './fields'
-import { formatValue } from './validate'
+import { formatValue, type FieldError } from './validate'
 
-/** Removes the JSON Schema keyword from a validation error. */
-export const withoutKeyword = (problem: string) => problem.replace(/ \([A-Za-z]+\)(?=$|;)/g, '')
-
-/** Turns a validation error into a sentence. */
-export function formatError(problem: string): string {
-  const text = withoutKeyword(problem)
-  return capitalize(/^(?:item|entry) /.test(text) ? text : `value ${text}`)
+/** Turns a field's errors into a sentence. */
+export function formatErrors(errors: FieldError[]): string {
+  const text = errors.map((error) => error.problem).join('; ')
+  return errors[0]?.row === undefined ? `Value ${text}` : capitalize(text)
 }
 
 /** Formats "[0].path" as "item 1, path". */
@@ -47,9 +44,9 @@ const maxExamples = 3
 const examplesText = (input: Input | undefined) => input?.examples?.slice(0, maxExamples).map(formatValue).join(' or ')
 
 /** Replaces a pattern error with the examples of the input at its path, if it has any. */
-export function withExamples({ path, message }: PlanValuesError, form: Form): string {
+export function withExamples({ path, message, patternMismatch }: PlanValuesError, form: Form): string {
   const examples = examplesText(form.fields.find((field) => field.input.path === path)?.input)
-  return examples && message.includes('required pattern') ? `must look like ${examples}` : message
+  return examples && patternMismatch ? `must look like ${examples}` : message
 }
 
 /** Explains an input with its description, constraints and examples. */

@@ -1,7 +1,7 @@
 import type { InputState } from '../api/types'
 import type { Edit } from './edit-buffer'
 import type { Field, ControlKind } from './fields'
-import type { ParseResult } from './validate'
+import type { FieldError, ParseResult } from './validate'
 
 /** Shared by PlainField and its controls. */
 export interface PlainProps {
@@ -16,8 +16,8 @@ export interface PlainProps {
   /** The addon has never been installed. */
   fresh: boolean
   edit: Edit | undefined
-  /** The plan's error for this field. */
-  error: string | undefined
+  /** The plan's errors for this field. */
+  errors: FieldError[] | undefined
   state: InputState | undefined
   /** The plan predates this field's edit. */
   stale: boolean

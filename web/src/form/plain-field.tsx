@@ -4,7 +4,7 @@ import { controlOf, fromText, offersEmptyString, optionsOf, textOf, type Option 
 import { RowEditor } from './row-editor'
 import type { ControlKind } from './fields'
 import { Action, FieldLayout, type ControlAttributes, Warning, DocumentArea } from './field-layout'
-import { validate, formatValue, type ParseResult } from './validate'
+import { validate, formatValue, type FieldError, type ParseResult } from './validate'
 import { isMultiline, SingleLineInput } from './single-line-input'
 import type { PlainProps } from './plain-field-props'
 import { defaultLabel, schemaDefaultLabel, defaultHint, helpText, requiredText, statusText } from './messages'
@@ -17,7 +17,7 @@ export const PlainField = memo(function PlainField(props: PlainProps) {
   const value = edit ? ('value' in edit.result ? edit.result.value : 'cleared' in edit.result ? undefined : props.value) : props.value
   const isSet = value !== undefined || (edit !== undefined && 'problem' in edit.result)
   const changed = compared && !deepEqual(value, before)
-  const error = errorOf(props)
+  const errors = errorsOf(props)
   const applyAndFocus = (result: ParseResult, draft: unknown, as: ControlKind = field.kind) => {
     onEdit(field, as, draft, result)
     // Wait for the render, which may replace the control.
@@ -55,7 +55,7 @@ export const PlainField = memo(function PlainField(props: PlainProps) {
         required={requiredText(field, group)}
         changed={changed}
         missing={state === 'missing' && !isSet}
-        error={error}
+        errors={errors}
         status={statusText(field, { value, before, changed, fresh, state })}
         help={helpText(field)}
         actions={actions}
@@ -63,7 +63,7 @@ export const PlainField = memo(function PlainField(props: PlainProps) {
       >
         {(wiring) =>
           composite ? (
-            <RowEditor {...props} error={error} control={control} value={value} wiring={wiring} />
+            <RowEditor {...props} errors={errors} control={control} value={value} wiring={wiring} />
           ) : (
             <Control {...props} control={control} value={value} wiring={wiring} />
           )
@@ -73,12 +73,12 @@ export const PlainField = memo(function PlainField(props: PlainProps) {
   )
 })
 
-/** Returns the error of the text in the control. The plan's error applies only once the plan includes that text. */
-function errorOf({ edit, error, stale }: PlainProps): string | undefined {
-  if (!edit) return error
+/** Returns the errors of the text in the control. The plan's errors apply only once the plan includes that text. */
+function errorsOf({ edit, errors, stale }: PlainProps): FieldError[] | undefined {
+  if (!edit) return errors
   if (!edit.flushed) return undefined
-  if ('problem' in edit.result) return edit.result.problem
-  return stale ? undefined : error
+  if ('problem' in edit.result) return [edit.result]
+  return stale ? undefined : errors
 }
 
 type ControlProps = PlainProps & { control: ControlKind; wiring: ControlAttributes }

@@ -11,7 +11,7 @@ export function RowEditor({
   control,
   value,
   edit,
-  error,
+  errors,
   disabled,
   wiring,
   onEdit,
@@ -28,9 +28,7 @@ export function RowEditor({
   const put = (id: number, part: Partial<Row>) => change(rows.map((r) => (r.id === id ? { ...r, given: true, ...part } : r)))
   /** Links an invalid row to the error message below the editor. */
   const errorAttributes = (row: Row, i: number) => {
-    const invalid = (error ?? '')
-      .split('; ')
-      .some((e) => e.startsWith(`${noun} ${i + 1} `) || (control === 'map' && row.name !== '' && e.startsWith(`entry ${row.name} `)))
+    const invalid = errors?.some((error) => error.row === i || error.row === row.name)
     return invalid ? { 'aria-invalid': true as const, 'aria-describedby': wiring['aria-describedby'].split(' ')[0] } : {}
   }
   const textAttributes = (row: Row, i: number) => ({

@@ -6,7 +6,7 @@ import { debounceMs } from './edit-buffer'
 import type { Field } from './fields'
 import { Action, FieldLayout } from './field-layout'
 import { Bindable, canBind, ServicePicker, Picker, useOwnService, type PickerProps } from './service-picker'
-import { parseInput } from './validate'
+import { parseInput, type FieldError } from './validate'
 import type { UnsavedTracker } from './unsaved'
 import { helpText, requiredText } from './messages'
 import { afterMouseRelease } from './mouse'
@@ -24,7 +24,7 @@ export interface SecretProps {
   plain: unknown
   /** Existing Secrets that the input can reference. */
   kept: ValuesSecret[]
-  error: string | undefined
+  errors: FieldError[] | undefined
   disabled: boolean
   unsaved: UnsavedTracker
   onChange: (change: Change) => void
@@ -181,7 +181,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
         required={requiredText(field, group)}
         changed={changed}
         missing={state === 'missing' && !filled}
-        error={problem ?? props.error}
+        errors={problem ? [{ problem }] : props.errors}
         status={
           creates ? 'Nothing is created until you confirm the plan' : filled ? 'Hidden when you leave the field' : statusOf({ set, state, changed, before })
         }

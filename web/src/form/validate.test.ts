@@ -103,7 +103,7 @@ it('round-trips list and map rows', () => {
   const list = fieldOf({ listOf: 'integer' })
   expect(fromRows(list, 'list', rowsOf('list', [1, 9007199254740993n]))).toEqual({ value: [1, 9007199254740993n] })
   expect(fromRows(list, 'list', [])).toEqual({ value: [] })
-  expect(fromRows(list, 'list', [{ id: 0, name: '', text: '1.5', given: true }])).toEqual({ problem: 'item 1 must be an integer' })
+  expect(fromRows(list, 'list', [{ id: 0, name: '', text: '1.5', given: true }])).toEqual({ problem: 'item 1 must be an integer', row: 0 })
   const map = fieldOf({ mapOf: 'string' })
   expect(fromRows(map, 'map', rowsOf('map', { a: '', 'b.c': 'x', ['__proto__']: 'y' }))).toEqual({
     value: Object.fromEntries([
@@ -114,8 +114,8 @@ it('round-trips list and map rows', () => {
   })
   expect(fromRows(map, 'map', [])).toEqual({ cleared: true })
   const row = { id: 0, name: 'a', text: 'x', given: true }
-  expect(fromRows(map, 'map', [row, { ...row, id: 1 }])).toEqual({ problem: 'entry 2 has a duplicate name' })
-  expect(fromRows(map, 'map', [{ ...row, name: '' }])).toEqual({ problem: 'entry 1 has no name' })
+  expect(fromRows(map, 'map', [row, { ...row, id: 1 }])).toEqual({ problem: 'entry 2 has a duplicate name', row: 1 })
+  expect(fromRows(map, 'map', [{ ...row, name: '' }])).toEqual({ problem: 'entry 1 has no name', row: 0 })
   expect(fromRows(map, 'map', [row, { id: 1, name: '', text: '', given: false }])).toEqual({ value: { a: 'x' } })
 })
 

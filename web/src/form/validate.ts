@@ -8,8 +8,16 @@ import { isObject } from './tree'
 // Validates single inputs like the CLI does. Patterns and formats are left to the server, because a chart's regular
 // expression could hang the browser.
 
+/** A reason why a field's value is invalid. */
+export interface FieldError {
+  /** Continues a sentence about the value. If row is set, it starts by naming that row instead. */
+  problem: string
+  /** The index or the name of the invalid row in a list or map. */
+  row?: number | string
+}
+
 /** The outcome of parsing a field. Error messages never repeat the typed value. */
-export type ParseResult = { value: unknown } | { cleared: true } | { problem: string }
+export type ParseResult = { value: unknown } | { cleared: true } | FieldError
 
 /** Parses and validates a field's text. String inputs are never coerced. */
 export function parseInput(input: Input, text: string): ParseResult {
@@ -64,9 +72,9 @@ function holdsInfinity(v: unknown): boolean {
 /** Returns the first constraint that the value violates, if any. */
 export function validate(input: Input, value: unknown): string | undefined {
   const found: string[] = []
-  const wrongType = input.type === 'json' ? undefined : validateType(input.type, value)
+  const wrongType = validateType(input.type, value)
   if (wrongType) found.push(wrongType)
-  if (input.enum && input.enum.length > 0 && !input.enum.some((e) => deepEqual(e, value))) found.push('must be one of the allowed values (enum)')
+  if (input.enum && input.enum.length > 0 && !input.enum.some((e) => deepEqual(e, value))) found.push('must be one of the allowed values')
   if (typeof value === 'string') found.push(...validateLength(input, Array.from(value).length))
   if (isNumber(value)) found.push(...validateNumber(input, value))
   return found.sort()[0]
@@ -90,8 +98,8 @@ function validateNumber(input: Input, value: number | bigint): string[] {
   return found
 }
 
-function validateType(type: InputType, value: unknown): string | undefined {
-  return hasType(type, value) ? undefined : `must be ${withArticle(type)}, not ${withArticle(typeOf(value))}`
+export function validateType(type: InputType, value: unknown): string | undefined {
+  return type === 'json' || hasType(type, value) ? undefined : `must be ${withArticle(type)}`
 }
 
 export const isNumber = (v: unknown): v is number | bigint => typeof v === 'number' || typeof v === 'bigint'

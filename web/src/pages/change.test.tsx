@@ -55,7 +55,16 @@ const cleanSummary = {
       effects: ['rolls its pods'],
     },
   ],
-  entries: [{ kind: 'warning', place: 'warning', id: 'guardrail', subject: 'resource-limits', message: 'resource-limits: no limits (Deployment/example)' }],
+  entries: [
+    {
+      kind: 'warning',
+      place: 'warning',
+      id: 'guardrail',
+      subject: 'resource-limits',
+      message: 'resource-limits: no limits (Deployment/example)',
+      problem: 'no limits (Deployment/example)',
+    },
+  ],
 }
 
 let instance: FakeServer

@@ -5,7 +5,7 @@ import { useDraft } from '../flow/draft-context'
 import { chartFailed, valuesErrors, countMissingInputs, countBlockers } from '../flow/plan-errors'
 import { extraValuesId } from '../form/edit-buffer'
 import { buildForm, fieldAt, type Form } from '../form/fields'
-import { withExamples, withoutKeyword } from '../form/messages'
+import { withExamples } from '../form/messages'
 import { Link } from '../router'
 import { useServices } from '../services'
 import { count, Notice } from '../ui'
@@ -55,7 +55,7 @@ function Blockers({ doc, plan }: { doc: AddonChart; plan: Plan }) {
         {errors.map((e, i) => (
           <li key={`e${i}`}>
             <FieldLink path={e.path} form={form} />
-            {e.path === '' ? sentence(e.message, doc.name) : withoutKeyword(withExamples(e, form))}
+            {e.path === '' ? sentence(e.message, doc.name) : withExamples(e, form)}
           </li>
         ))}
         {doc.planSummary?.violations?.map((v, i) => (

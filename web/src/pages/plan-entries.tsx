@@ -16,11 +16,11 @@ export function EntryList({ label, addon, entries, onChange }: Props) {
   if (entries.length === 0) return null
   return (
     <ul className={entries.length > 1 ? 'list-plain bullets' : 'list-plain'} aria-label={label}>
-      {entries.map(({ id, subject, message, suggestedRoute }, i) => {
+      {entries.map(({ id, subject, message, problem, suggestedRoute }, i) => {
         const rule = id === 'guardrail' ? subject : undefined
         return (
           <li key={i}>
-            {sentence(rule ? message.replace(`${rule}: `, '') : message, addon)} <RuleLink id={rule} />
+            {sentence(problem ?? message, addon)} <RuleLink id={rule} />
             {suggestedRoute && onChange ? (
               <Button small onClick={() => onChange({ route: suggestedRoute })}>
                 Use the suggestion

@@ -12,9 +12,9 @@ export function sentence(text: string, name?: string): string {
   return sanitize(startsWithName ? text : capitalize(text))
 }
 
-/** Shows the timestamps in a server's message in the user's time zone and format. */
+/** Shows the timestamps in a server's message in the user's time zone and format, except a flag's argument. */
 export const withLocalTimes = (text: string) =>
-  text.replace(/(?<= (?:at|on|since|until) )\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ/g, (time) => new Date(time).toLocaleString())
+  text.replace(/(?<= )(?<!--[\w-]+ )\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ/g, (time) => new Date(time).toLocaleString())
 
 /** The DOM ID of an input's control, which errors link to. */
 export function fieldId(path: string): string {
