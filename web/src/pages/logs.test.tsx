@@ -92,4 +92,21 @@ describe('restart and rerun', () => {
     act(() => instance.put('crash', { suspended: true }))
     expect(await screen.findByRole('button', { name: 'Restart crash', description: 'The addon is suspended' })).toBeTruthy()
   })
+
+  it.each([
+    ['app', /^app will be down/],
+    ['proxy', /causes no downtime/],
+    ['all components', /^app and worker will be down/],
+  ])('state the downtime of %s', async (target, text) => {
+    const running = { kind: 'Deployment', ready: 1, desired: 1 }
+    const components = [
+      { ...running, name: 'app', restartDowntime: true },
+      { ...running, name: 'proxy' },
+      { ...running, name: 'worker', restartDowntime: true },
+    ]
+    instance.put('notes', { components })
+    visit(instance, { page: 'addon', name: 'notes' })
+    await click(`Restart ${target}`)
+    expect(within(screen.getByRole('dialog')).getByText(text)).toBeTruthy()
+  })
 })

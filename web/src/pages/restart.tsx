@@ -35,6 +35,14 @@ function blockedReason({ doc, job }: Props): string | undefined {
   return undefined
 }
 
+/** States which of the restarted components will be down. */
+function downtimeText({ doc, component }: Props): string {
+  const restarted = doc.components.filter(({ name }) => component === undefined || name === component)
+  const down = restarted.filter((c) => c.restartDowntime).map((c) => c.name)
+  if (down.length === 0) return 'The pods are replaced with a rolling update, so the restart causes no downtime.'
+  return `${new Intl.ListFormat('en').format(down)} will be down until the new pods are ready.`
+}
+
 /** Restarts components or reruns a Job, after a confirmation. */
 export function RestartButton(props: Props) {
   const { doc, component, job } = props
@@ -75,7 +83,7 @@ export function RestartButton(props: Props) {
           <p>
             {job
               ? 'The Job runs again. Its previous run is deleted, together with its logs.'
-              : 'The pods are replaced with a rolling update, unless the chart sets another strategy. Their logs are deleted with them.'}
+              : `${downtimeText(props)} The logs of the old pods are deleted with them.`}
           </p>
           {error ? <ErrorNotice error={error} /> : null}
         </Dialog>
