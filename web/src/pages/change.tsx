@@ -1,28 +1,27 @@
-import { useCallback, useEffect, useLayoutEffect, useState, useSyncExternalStore, type MouseEvent } from 'react'
+import { useCallback, useEffect, useLayoutEffect, useState, useSyncExternalStore } from 'react'
 import { asApiError, type ApiError } from '../api/problem'
 import type { AddonChart, Change } from '../api/types'
 import { boundService } from '../flow/binding'
-import { applyChange, canRebase, originOf, rebase, type Draft } from '../flow/draft'
+import { applyChange, originOf, rebase, type Draft } from '../flow/draft'
 import { useDraft, useReloadableDraft, useUnloadWarning } from '../flow/draft-context'
+import { editorState, type EditorStep } from '../flow/editor-state'
 import { useFocusInView } from '../flow/focus-in-view'
-import { installReviewed, installVerb, saveDraft } from '../flow/install'
+import { installReviewed, saveDraft } from '../flow/install'
 import { useOwnServices } from '../flow/own-services'
-import { valuesErrors, countBlockers } from '../flow/plan-errors'
 import { versionChange } from '../flow/plan-rows'
-import { usePreview, type Review } from '../flow/preview'
+import { usePreview } from '../flow/preview'
 import { withSuggestions } from '../flow/suggestions'
 import { useAddon, useDelayedFlag } from '../flow/watch'
 import { UnsavedTracker } from '../form'
 import { useIsCurrentPage, useRouter } from '../router'
 import { useServices } from '../services'
-import { Skeleton, Button, Checkbox, count, Dialog, Notice, useAnnounce } from '../ui'
-import { sentence } from '../ui/text'
-import { RollbackWithData } from './backups/restore'
-import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice, ManagedNotice } from './common'
-import { EffectAlerts, needsConfirmation } from './effects'
+import { Skeleton, Notice, useAnnounce } from '../ui'
+import { ActionBar, ConfirmationDialog } from './change-actions'
+import { ConflictNotice, PreviewError, RollbackNotices, StoredNotices } from './change-notices'
+import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice } from './common'
+import { needsConfirmation } from './effects'
 import { Inputs } from './inputs'
-import { ServicePlans, ServiceProgress } from './own-services'
-import { PendingNotice } from './pending'
+import { ServicePlans } from './own-services'
 import { PlanView } from './plan'
 import { revealAndFocus, ChangeChart, PlanAlerts } from './plan-alerts'
 
@@ -69,11 +68,6 @@ function titleOf(name: string, mode: Mode, draft: Draft | undefined): string {
   return revision ? `Plan for revision ${revision} of ${name}` : `Plan for ${name}`
 }
 
-function atomicLabel(stored: AddonChart | undefined, draft: Draft | undefined): string {
-  if (!stored?.lastAppliedChart) return 'Remove it if it fails'
-  return draft?.rollback ? 'Return to the current revision if it fails' : 'Roll back if it fails'
-}
-
 function Loading() {
   return (
     <div className="card">
@@ -103,8 +97,9 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
   const typing = useSyncExternalStore(unsaved.subscribe, unsaved.getSnapshot)
   useUnloadWarning(typing)
   // From the click on Install, live updates are ignored so that the plan cannot change under the confirmation.
-  const [frozen, setFrozen] = useState<{ step: 'confirming' | 'writing'; stored: AddonChart | undefined }>()
+  const [frozen, setFrozen] = useState<{ step: Exclude<EditorStep, 'editing'>; stored: AddonChart | undefined }>()
   const stored = frozen ? frozen.stored : live
+  const step = frozen?.step ?? 'editing'
   /** The generation whose stored change the user chose to install. Opening its plan counts as that choice. */
   const [accepted, setAccepted] = useState(mode === 'plan' && !draft ? live?.generation : undefined)
   const [mismatch, setMismatch] = useState(false)
@@ -119,34 +114,17 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
     if (suggested !== draft) setDraft((now) => (now === draft ? suggested : now))
   }, [draft, suggested, setDraft])
 
-  const baseGeneration = draft?.base?.generation ?? 0
-  const conflict = draft !== undefined && ((stored?.generation ?? 0) > baseGeneration || (current && doc?.generation !== baseGeneration))
-  const superseded = !draft && accepted !== undefined && stored?.suspended === true && stored.generation > accepted
-  const replacesPending = draft?.rollback?.notes.length === 0
-  const undecided = stored?.pending !== undefined && accepted !== stored.generation && !replacesPending
-  const hasPlan = draft !== undefined || stored?.suspended === true
-  const writeBlocker = blockerOf({ deleting: stored?.deleting === true, writing: frozen?.step === 'writing', conflict, undecided })
-  const reviewBlocker = planBlocker(review) ?? own.blocker
-  const installBlocker = writeBlocker ?? reviewBlocker
-  const locked = stored?.deleting === true || frozen !== undefined || conflict
-  // A suggested route is derived from the planned one, so it would overwrite newer edits.
-  const canSuggest = current && !typing && !locked
-  const verb = installVerb(stored, draft, doc)
-
-  const waiting = draft ? doc === stored : !doc?.plan && !current
-  const shown = hasPlan && !waiting ? doc : undefined
-  // A new addon's first plan lacks the suggested route, and may be refused for that alone.
-  const awaitsRoute = !stored && draft?.patch.route !== undefined && !doc?.route && !current
+  const state = editorState({ stored, draft, review, accepted, step, typing, mismatch, serviceBlocker: own.blocker })
+  const { hasPlan, shown, notices, announcement } = state
   const versions = shown && versionChange(shown)
   useLayoutEffect(() => onVersions(versions), [onVersions, versions])
   // The last plan is dimmed if its replacement is slow.
   const dimmed = useDelayedFlag(hasPlan && !current, 1) ? 'stale' : ''
   const form = useFocusInView()
 
-  const status = hasPlan && current ? (reviewBlocker ?? 'The plan is ready to install') : ''
   useEffect(() => {
-    if (status) announce(status)
-  }, [status, announce])
+    if (announcement) announce(announcement)
+  }, [announcement, announce])
 
   const edit = useCallback(
     (change: Change) => {
@@ -206,7 +184,9 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
       const valid = unsaved.send()
       announce(valid ? 'Review the updated plan before installing' : 'Fix this input before installing')
       if (!valid) requestAnimationFrame(focusInvalidInput)
-    } else if (needsConfirmation(reviewed?.planSummary?.entries)) setFrozen({ step: 'confirming', stored })
+      return
+    }
+    if (needsConfirmation(reviewed?.planSummary?.entries)) setFrozen({ step: 'confirming', stored })
     else void write(reviewed)
   }
 
@@ -219,69 +199,23 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
     else if (mode === 'plan' && !stored.suspended) go({ page: 'addon', name })
   }
 
+  const afterPendingDiscarded = () => {
+    if (draft || mode === 'values') void loadLatest()
+    else go({ page: 'addon', name })
+  }
+
   return (
     <>
-      {conflict ? (
-        <Notice kind="warn" live title={`${name} was changed by another user`}>
-          <p>Nothing was overwritten. Loading the latest changes {canRebase(draft) ? 'keeps your edits on top of them' : 'discards your edits'}.</p>
-          <div className="row">
-            <Button small onClick={() => void loadLatest()}>
-              Load latest changes
-            </Button>
-          </div>
-        </Notice>
-      ) : null}
-      {mismatch || superseded ? <Notice kind="warn" live title="The plan has changed. Review it again." /> : null}
-      {error && !conflict ? <ErrorNotice error={error} /> : null}
-      {review.error?.code === 'unavailable' ? (
-        <Notice kind="warn" title="This change cannot be previewed">
-          <p>{sentence([review.error.message, review.error.hint].filter(Boolean).join('; '))}</p>
-          <p>Save it to see its plan. That suspends {name} until you install or discard the change.</p>
-          <div className="row">
-            <Button small showReason disabledReason={writeBlocker} onClick={() => submit()}>
-              Save and plan
-            </Button>
-          </div>
-        </Notice>
-      ) : review.error ? (
-        <ErrorNotice error={review.error} title="The preview failed" onRetry={review.retry} />
-      ) : null}
+      {draft && notices.conflict ? <ConflictNotice draft={draft} onLoadLatest={() => void loadLatest()} /> : null}
+      {notices.planChanged ? <Notice kind="warn" live title="The plan has changed. Review it again." /> : null}
+      {error && !notices.conflict ? <ErrorNotice error={error} /> : null}
+      <PreviewError name={name} review={review} writeBlocker={state.writeBlocker} onSave={() => submit()} />
       {stored ? <OperatorLagNotice doc={stored} /> : null}
       <div className="columns plan-layout">
         <div className={`plan-alerts stack tight ${dimmed}`}>
-          {shown && !awaitsRoute ? <PlanAlerts doc={shown} /> : null}
-          {stored ? <ManagedNotice addon={stored} /> : null}
-          {stored?.pending ? (
-            <PendingNotice doc={stored} onDiscarded={() => (draft || mode === 'values' ? void loadLatest() : go({ page: 'addon', name }))}>
-              {replacesPending ? (
-                <p>The rollback replaces it.</p>
-              ) : (
-                <Checkbox
-                  label="Include the pending change"
-                  checked={!undecided}
-                  onChange={(e) => setAccepted(e.target.checked ? stored.generation : undefined)}
-                />
-              )}
-            </PendingNotice>
-          ) : stored?.suspended && stored.lastAppliedChart ? (
-            <Notice kind="warn" title={`${name} is suspended. Applying a plan resumes it.`} />
-          ) : null}
-          {stored?.pending && stored.keepSuspended ? <Notice kind="warn" title={`An admin suspended ${name}. Applying a plan resumes it.`} /> : null}
-          {draft && !draft.rollback && stored?.atomic?.state === 'Pending' ? (
-            <Notice kind="warn" title={`An atomic install of ${name} is in progress`}>
-              <p>Applying a change now ends its automatic rollback, even if the new version fails. Wait for its outcome first.</p>
-            </Notice>
-          ) : null}
-          {draft?.rollback && draft.base && (draft.base.backups || draft.rollback.target?.chart.digest !== draft.base.lastAppliedChart?.digest) ? (
-            <Notice title="This plan does not roll back the data">
-              <RollbackWithData doc={draft.base} revision={draft.rollback.target?.revision} />
-            </Notice>
-          ) : null}
-          {draft?.rollback?.notes.length ? (
-            <Notice kind="warn" title="This revision cannot be fully restored">
-              <p>{sentence(draft.rollback.notes.join('; '), name)}</p>
-            </Notice>
-          ) : null}
+          {shown && state.showsAlerts ? <PlanAlerts doc={shown} /> : null}
+          {stored ? <StoredNotices stored={stored} notices={notices} onAccept={setAccepted} onDiscarded={afterPendingDiscarded} /> : null}
+          {draft ? <RollbackNotices draft={draft} notices={notices} /> : null}
         </div>
         <div className="plan-form stack" ref={form}>
           {doc ? (
@@ -293,7 +227,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
               services={own.services}
               stale={!current}
               unsaved={unsaved}
-              disabled={locked}
+              disabled={state.locked}
               onChange={edit}
             />
           ) : null}
@@ -301,7 +235,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
         {hasPlan ? (
           <div className={`stack tight ${dimmed}`} aria-busy={!current && !review.error} role="group" aria-label="plan">
             {shown ? (
-              <PlanView doc={shown} diff={review.diff} onChange={canSuggest ? edit : undefined}>
+              <PlanView doc={shown} diff={review.diff} onChange={state.canSuggest ? edit : undefined}>
                 <ServicePlans own={own} />
               </PlanView>
             ) : review.error ? (
@@ -317,76 +251,26 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
         )}
       </div>
       {hasPlan ? (
-        <div className="bar" role="group" aria-label="plan actions">
-          <Button {...focusOnRelease} variant="primary" disabledReason={installBlocker} onClick={() => submit(doc)}>
-            {verb}
-          </Button>
-          {draft || !stored?.lastAppliedChart ? (
-            <Button {...focusOnRelease} disabledReason={frozen ? 'Please wait' : undefined} onClick={draft ? discardEdits : () => go({ page: 'remove', name })}>
-              {!draft ? 'Cancel install' : stored && !draft.rollback && !draft.patch.version ? 'Discard edits' : 'Cancel'}
-            </Button>
-          ) : null}
-          {doc?.features?.includes('atomic') ? (
-            <Checkbox label={atomicLabel(stored, draft)} checked={atomic} disabled={frozen !== undefined} onChange={(e) => setAtomic(e.target.checked)} />
-          ) : null}
-          <p className="bar-status small soft" aria-live="polite">
-            {own.waitingFor
-              ? 'Keep this tab open. The installation continues when the service is ready.'
-              : (installBlocker ?? (own.created.length > 0 ? `Select ${verb} to continue.` : `Nothing changes until you select ${verb}.`))}
-          </p>
-          <ServiceProgress own={own} />
-        </div>
+        <ActionBar
+          state={state}
+          stored={stored}
+          draft={draft}
+          own={own}
+          busy={step !== 'editing'}
+          atomic={doc?.features?.includes('atomic') ? atomic : undefined}
+          onAtomic={setAtomic}
+          onInstall={() => submit(doc)}
+          onCancel={draft ? discardEdits : () => go({ page: 'remove', name })}
+        />
       ) : null}
-      {frozen?.step === 'confirming' && doc ? (
-        <ConfirmationDialog doc={doc} verb={verb} onConfirm={() => void write(doc)} onClose={() => setFrozen(undefined)} />
+      {step === 'confirming' && doc ? (
+        <ConfirmationDialog doc={doc} verb={state.verb} onConfirm={() => void write(doc)} onClose={() => setFrozen(undefined)} />
       ) : null}
     </>
   )
 }
 
-/** A field can change its height when it loses the focus. During a press, that would move the button from under the pointer. */
-const focusOnRelease = {
-  onMouseDown: (e: MouseEvent) => e.preventDefault(),
-  onMouseUp: (e: MouseEvent<HTMLElement>) => e.currentTarget.focus(),
-}
-
 function focusInvalidInput() {
   const invalid = document.querySelector<HTMLElement>('.form [aria-invalid="true"]')
   if (invalid) revealAndFocus(invalid)
-}
-
-function ConfirmationDialog({ doc, verb, onConfirm, onClose }: { doc: AddonChart; verb: string; onConfirm: () => void; onClose: () => void }) {
-  return (
-    <Dialog
-      title={`Confirm the plan for ${doc.name}`}
-      onClose={onClose}
-      actions={
-        <Button variant="danger" onClick={onConfirm}>
-          {verb}
-        </Button>
-      }
-    >
-      <EffectAlerts effects={doc.planSummary?.entries} name={doc.name} />
-    </Dialog>
-  )
-}
-
-/** Returns why nothing may be written, if that is so. */
-function blockerOf(state: Record<'deleting' | 'writing' | 'conflict' | 'undecided', boolean>): string | undefined {
-  if (state.deleting) return 'The addon is being removed'
-  if (state.writing) return 'Saving the change and checking its plan'
-  if (state.conflict) return 'Another user changed the addon. Load their changes first.'
-  return state.undecided ? 'Include or discard the pending change first' : undefined
-}
-
-/** Returns why the plan cannot be installed, if that is so. The plan view shows the details. */
-function planBlocker({ doc, current, error }: Review): string | undefined {
-  if (!current && !error) return 'Planning in progress'
-  if (error || !doc?.plan) return 'No plan available'
-  if (doc.phase === 'Failed') return 'The plan could not be applied'
-  const errors = valuesErrors(doc.planSummary)
-  const refused = countBlockers(doc.plan)
-  if (refused === 0) return doc.phase === 'PlanFailed' ? 'The plan is refused' : undefined
-  if (errors.length === refused) return errors.every((e) => e.missing) ? `${count(errors.length, 'input')} missing` : count(errors.length, 'values error')
-  return `The plan is refused (${refused})`
 }
