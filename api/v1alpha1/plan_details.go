@@ -19,6 +19,10 @@ type PlanDetail struct {
 	// +optional
 	Path string `json:"path,omitempty"`
 
+	// Keyword is the schema keyword that a value violates. So far, it is set only for pattern.
+	// +optional
+	Keyword string `json:"keyword,omitempty"`
+
 	// From and To describe a setting before and after the change. Each is omitted if the setting is off.
 	// +optional
 	From string `json:"from,omitempty"`
@@ -62,7 +66,6 @@ const (
 	DetailInvalid          = "values-invalid"           // a value has an error that no other ID describes
 	DetailRequired         = "value-required"           // a required input is not set
 	DetailEmpty            = "value-empty"              // an input must not be empty
-	DetailPattern          = "value-pattern-mismatch"   // a value does not match the schema's pattern
 	DetailTooComplex       = "validation-too-complex"   // validation against the schema takes too long
 	DetailSecretNotFound   = "secret-not-found"         // a Secret in valuesFrom does not exist
 	DetailTemplateFailed   = "template-failed"          // a template fails

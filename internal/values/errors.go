@@ -12,6 +12,8 @@ type Error struct {
 	// Path is a value's dotted path, or the file of a template whose output is invalid. It may be empty.
 	Path    string
 	Message string
+	// Keyword is the schema keyword that the value violates. It is set only for pattern.
+	Keyword string
 	// Location is where a template failed, as file[:line[:offset]], if that is known.
 	Location string
 	// Secret names the Secret that was not found.

@@ -120,7 +120,7 @@ func AddGenerated(p *v1alpha1.Plan, path string) {
 }
 
 func addValuesError(p *v1alpha1.Plan, e values.Error) {
-	d := v1alpha1.PlanDetail{List: v1alpha1.PlanValuesErrors, ID: cmp.Or(e.ID, v1alpha1.DetailInvalid), Path: e.Path}
+	d := v1alpha1.PlanDetail{List: v1alpha1.PlanValuesErrors, ID: cmp.Or(e.ID, v1alpha1.DetailInvalid), Path: e.Path, Keyword: e.Keyword}
 	if e.Path != "" {
 		d.Text = e.Message
 	}

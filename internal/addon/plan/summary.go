@@ -71,7 +71,7 @@ func Summarize(p *v1alpha1.Plan) *Summary {
 		s.ValuesErrors = append(s.ValuesErrors, ValuesError{
 			Path: m.Path, Message: cmp.Or(m.Text, m.sentence), MissingSecret: m.Object.Name,
 			Missing:         m.ID == v1alpha1.DetailRequired || m.ID == v1alpha1.DetailEmpty,
-			PatternMismatch: m.ID == v1alpha1.DetailPattern,
+			PatternMismatch: m.Keyword == "pattern",
 			Withheld:        m.ID == v1alpha1.DetailTemplateWithheld,
 		})
 	}

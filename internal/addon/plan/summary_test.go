@@ -197,6 +197,17 @@ func TestSummarize_ReadsDetails(t *testing.T) {
 	}
 }
 
+func TestSummarize_PatternMismatch(t *testing.T) {
+	t.Parallel()
+	p := Compute(Input{ValuesErrors: values.Errors{{Path: "a", Message: "b", Keyword: "pattern"}}})
+	if got := p.Details[0].ID; got != v1alpha1.DetailInvalid {
+		t.Errorf("got the ID %s, want the released %s", got, v1alpha1.DetailInvalid)
+	}
+	if got := Summarize(p).ValuesErrors[0]; !got.PatternMismatch {
+		t.Errorf("got %#v, want a pattern mismatch", got)
+	}
+}
+
 func TestImageTexts(t *testing.T) {
 	t.Parallel()
 	o := v1alpha1.ObjectRef{Kind: "Deployment", Name: "d"}

@@ -105,6 +105,8 @@ func (m *messages) collect(p *problem) {
 		}
 	case p.keyword == "minLength" && p.schema.MinLength == 1:
 		m.list = append(m.list, values.Error{ID: v1alpha1.DetailEmpty, Path: m.pathOf(p.at), Message: "must not be empty"})
+	case p.keyword == "pattern":
+		m.list = append(m.list, values.Error{Keyword: p.keyword, Path: m.pathOf(p.at), Message: p.message()})
 	default:
 		m.add(p.at, p.message())
 	}
