@@ -3,7 +3,9 @@ import { expect } from 'vitest'
 import { waitVisible, type Visitor } from './browser'
 import { control, testbed } from './testbed'
 
-const { appOrigins } = (await (await fetch(`${testbed.url.replace('zaentrum.localhost', '127.0.0.1')}/config.json`)).json()) as { appOrigins: string }
+const { appOrigins } = (await (
+  await fetch(`${testbed.url.replace('zaentrum.localhost', '127.0.0.1')}/config.json`)
+).json()) as { appOrigins: string }
 
 export const originOf = (addon: string) => appOrigins.replace('*', addon)
 

@@ -41,7 +41,9 @@ test('creates the addon’s database, binds it and installs, in one step', async
   await v.screenshot('application')
   expect(await v.page.getByText('PlanFailed').count()).toBe(0)
   expect((await control({ do: 'secret-holds', name: 'feeds', path: 'admin.password' })).holds).toBe(true)
-  expect((await api('GET', '/addon-charts/feeds')).body).toMatchObject({ deployedRoute: { mode: 'Isolated', publicPaths: ['/v1'] } })
+  expect((await api('GET', '/addon-charts/feeds')).body).toMatchObject({
+    deployedRoute: { mode: 'Isolated', publicPaths: ['/v1'] },
+  })
   const { out = '' } = await control({ do: 'kubectl', args: ['get', 'secret/feeds', '-o', 'jsonpath={.data.url}'] })
   expect(new URL(atob(out)).hostname).toMatch(/^feeds-rw/)
 })

@@ -17,13 +17,17 @@ interface Task {
 
 const tasks = async () => (JSON.parse(await kubectl('get', 'zbackup', '-o', 'json')) as { items: Task[] }).items
 
-const setStatus = (resource: string, status: object) => kubectl('patch', resource, '--subresource=status', '--type=merge', '-p', JSON.stringify({ status }))
+const setStatus = (resource: string, status: object) =>
+  kubectl('patch', resource, '--subresource=status', '--type=merge', '-p', JSON.stringify({ status }))
 
 const fakeController = {
   /** Waits for a new task with this spec, and sets its first status. */
   async accept(spec: BackupTaskSpec, status: BackupTaskStatus): Promise<string> {
     let task: Task | undefined
-    await eventually(`a ${spec.action} task exists`, async () => (task = (await tasks()).find((t) => !t.status)) !== undefined)
+    await eventually(
+      `a ${spec.action} task exists`,
+      async () => (task = (await tasks()).find((t) => !t.status)) !== undefined,
+    )
     expect(task?.spec).toEqual(spec)
     const name = task?.metadata.name ?? ''
     await this.update(name, status)
@@ -53,10 +57,21 @@ test('backs up, skips, rolls back with data and restores an addon that is not in
   const ready = (version: string) =>
     eventually(`${version} is a healthy revision`, async () => {
       return (
-        (await kubectl('get', 'zaddon/example', '-o', 'jsonpath={.status.history[0].chart.version} {.status.history[0].ready}')).trim() === `${version} true`
+        (
+          await kubectl(
+            'get',
+            'zaddon/example',
+            '-o',
+            'jsonpath={.status.history[0].chart.version} {.status.history[0].ready}',
+          )
+        ).trim() === `${version} true`
       )
     })
-  await api('POST', '/addon-charts', { chart: `${testbed.registry}example`, version: '1.2.0', secretValues: { 'database.url': testbed.canary } })
+  await api('POST', '/addon-charts', {
+    chart: `${testbed.registry}example`,
+    version: '1.2.0',
+    secretValues: { 'database.url': testbed.canary },
+  })
   await api('PATCH', '/addon-charts/example', { suspend: false })
   await ready('1.2.0')
   await api('PATCH', '/addon-charts/example', { version: '1.3.0', suspend: false })
@@ -65,8 +80,20 @@ test('backs up, skips, rolls back with data and restores an addon that is not in
 
   const v = await visit()
   const text = (what: string | RegExp) => waitVisible(v.page.getByText(what))
-  await fakeController.report({ last: backup, beforeUpgrade: backup, dueAt: hoursAgo(6), failedAt: hoursAgo(6), error: 'the repository is full' })
-  const condition = { type: 'Ready', status: 'False', reason: 'BackupFailed', message: '', lastTransitionTime: hoursAgo(0) }
+  await fakeController.report({
+    last: backup,
+    beforeUpgrade: backup,
+    dueAt: hoursAgo(6),
+    failedAt: hoursAgo(6),
+    error: 'the repository is full',
+  })
+  const condition = {
+    type: 'Ready',
+    status: 'False',
+    reason: 'BackupFailed',
+    message: '',
+    lastTransitionTime: hoursAgo(0),
+  }
   await setStatus('zaddon/example', { conditions: [condition], message: 'the upgrade to 1.4.0 waits for a backup' })
   await v.signIn('admin', '/addon/example')
   await text(/6 h ago: the repository is full/)
@@ -74,7 +101,10 @@ test('backs up, skips, rolls back with data and restores an addon that is not in
   await text('The upgrade to 1.4.0 waits for a backup')
 
   await v.button('Back up now').click()
-  const running = await fakeController.accept({ action: 'Backup', addon: 'example' }, { phase: 'Saving', message: 'copying pvc/files: 42%' })
+  const running = await fakeController.accept(
+    { action: 'Backup', addon: 'example' },
+    { phase: 'Saving', message: 'copying pvc/files: 42%' },
+  )
   await text('Copying pvc/files: 42%')
   await v.checkPage()
   await v.screenshot('backup-running')
@@ -84,7 +114,10 @@ test('backs up, skips, rolls back with data and restores an addon that is not in
 
   await v.button('Skip backup').click()
   await v.button('Proceed').click()
-  await fakeController.accept({ action: 'Skip', addon: 'example' }, { phase: 'Succeeded', message: 'the upgrade proceeds' })
+  await fakeController.accept(
+    { action: 'Skip', addon: 'example' },
+    { phase: 'Succeeded', message: 'the upgrade proceeds' },
+  )
   await text('The upgrade proceeds')
 
   await v.selectAction('example', 'Remove')
@@ -93,8 +126,16 @@ test('backs up, skips, rolls back with data and restores an addon that is not in
 
   await v.selectAction('example', 'Roll back')
   await v.button('Roll back with data').click()
-  const plan = { backup, deployedVersion: '1.3.0', replaces: ['pvc/files', 'postgres/main'], deletes: ['pvc/thumbnails'] }
-  const restore = await fakeController.accept({ action: 'Restore', addon: 'example', revision: 1 }, { phase: 'Planned', plan })
+  const plan = {
+    backup,
+    deployedVersion: '1.3.0',
+    replaces: ['pvc/files', 'postgres/main'],
+    deletes: ['pvc/thumbnails'],
+  }
+  const restore = await fakeController.accept(
+    { action: 'Restore', addon: 'example', revision: 1 },
+    { phase: 'Planned', plan },
+  )
   await text('Deletes pvc/thumbnails')
   expect(await v.button('Restore example').isDisabled()).toBe(true)
   await v.checkPage()
@@ -102,7 +143,11 @@ test('backs up, skips, rolls back with data and restores an addon that is not in
   await v.page.getByRole('dialog').getByRole('textbox').fill('example')
   await v.button('Restore example').click()
   await waitVisible(v.button('Cancel and undo'))
-  await fakeController.update(restore, { phase: 'Succeeded', message: 'restored', backup: { ...backup, id: '0000beef' } })
+  await fakeController.update(restore, {
+    phase: 'Succeeded',
+    message: 'restored',
+    backup: { ...backup, id: '0000beef' },
+  })
   await text('Backup 0000beef holds the replaced state.')
   await v.button('Go to example').click()
   await v.link('Addons').last().click()
@@ -121,6 +166,9 @@ test('backs up, skips, rolls back with data and restores an addon that is not in
   await v.enabledButton('Restore notes')
   await v.button('Cancel').click()
   await v.link('Addons').last().click()
-  await eventually('the list and the declined plan are deleted', async () => !(await specOf(list)) && !(await specOf(declined)))
+  await eventually(
+    'the list and the declined plan are deleted',
+    async () => !(await specOf(list)) && !(await specOf(declined)),
+  )
   expect(await specOf(restore)).toMatchObject({ confirmed: true })
 })

@@ -34,13 +34,25 @@ async function launch(): Promise<Browser> {
   return chromium.launch({
     executablePath: testbed.chromium,
     timeout: 120_000,
-    args: ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync'],
+    args: [
+      '--disable-gpu',
+      '--disable-quic',
+      '--no-first-run',
+      '--disable-background-networking',
+      '--disable-component-update',
+      '--disable-sync',
+    ],
   })
 }
 
 /** The encodings in which a secret could leak: raw, JSON, URL, and base64 at each alignment. */
 function encodings(secret: string): string[] {
-  const out = [secret, JSON.stringify(secret).slice(1, -1), encodeURIComponent(secret), new URLSearchParams({ s: secret }).toString().slice(2)]
+  const out = [
+    secret,
+    JSON.stringify(secret).slice(1, -1),
+    encodeURIComponent(secret),
+    new URLSearchParams({ s: secret }).toString().slice(2),
+  ]
   for (let pad = 0; pad < 3; pad++) {
     const text = Buffer.from('x'.repeat(pad) + secret).toString('base64')
     // Trim the ends, which depend on the surrounding bytes.
@@ -50,7 +62,16 @@ function encodings(secret: string): string[] {
 }
 
 /** The screenshots in docs/screenshots. */
-const documented = new Set(['addons', 'builtin-catalog', 'catalog', 'home', 'install-form', 'plan', 'services', 'templates'])
+const documented = new Set([
+  'addons',
+  'builtin-catalog',
+  'catalog',
+  'home',
+  'install-form',
+  'plan',
+  'services',
+  'templates',
+])
 
 /** Runs in the page, and replaces the testbed's loopback hosts with those of the manual. The result restores them. */
 function showExampleHosts(): () => void {
@@ -90,7 +111,12 @@ export class Visitor {
   }
 
   static async create(browser: Browser, options: Parameters<Browser['newContext']>[0] = {}): Promise<Visitor> {
-    const context = await browser.newContext({ viewport: { width: 1280, height: 900 }, locale: 'en-GB', reducedMotion: 'reduce', ...options })
+    const context = await browser.newContext({
+      viewport: { width: 1280, height: 900 },
+      locale: 'en-GB',
+      reducedMotion: 'reduce',
+      ...options,
+    })
     context.setDefaultTimeout(60_000)
     return new Visitor(context, await context.newPage())
   }
@@ -166,7 +192,10 @@ export class Visitor {
       await this.page.emulateMedia({ colorScheme })
       await this.page.setViewportSize({ width, height: 480 })
       // Grow the viewport so that the sticky footer does not cover content.
-      await this.page.setViewportSize({ width, height: height ?? (await this.page.evaluate(() => document.documentElement.scrollHeight)) })
+      await this.page.setViewportSize({
+        width,
+        height: height ?? (await this.page.evaluate(() => document.documentElement.scrollHeight)),
+      })
       await this.page.screenshot({ path, animations: 'disabled' })
       await this.page.setViewportSize(size)
     }
@@ -211,10 +240,13 @@ export class Visitor {
     const out = await this.page.evaluate(() => {
       const { scrollWidth, clientWidth } = document.documentElement
       const found = scrollWidth > clientWidth ? [`${String(scrollWidth)} px in ${String(clientWidth)}`] : []
-      for (const e of document.querySelectorAll('main :is(.control, .button, .form-secret, .form-group, .notice, .card)')) {
+      for (const e of document.querySelectorAll(
+        'main :is(.control, .button, .form-secret, .form-group, .notice, .card)',
+      )) {
         const around = e.parentElement?.closest('.form-group, .notice, .card, dialog, main')
         const over = e.getBoundingClientRect().right - (around?.getBoundingClientRect().right ?? Infinity)
-        if (over > 1 && !e.closest('.table-frame')) found.push(`${String(Math.round(over))} px over: ${e.outerHTML.slice(0, 200)}`)
+        if (over > 1 && !e.closest('.table-frame'))
+          found.push(`${String(Math.round(over))} px over: ${e.outerHTML.slice(0, 200)}`)
       }
       return found
     })

@@ -7,7 +7,8 @@ import { control } from './testbed'
 
 const visit = browserFixture()
 
-const memoryLimit = async () => (await control({ do: 'kubectl', args: ['get', 'deployment/gitea', '-o', 'jsonpath={..limits.memory}'] })).out
+const memoryLimit = async () =>
+  (await control({ do: 'kubectl', args: ['get', 'deployment/gitea', '-o', 'jsonpath={..limits.memory}'] })).out
 
 test('lists each chart with its own icon and one version', async () => {
   const charts = readdirSync('../catalog', { withFileTypes: true }).filter((entry) => entry.isDirectory())

@@ -57,7 +57,12 @@ const applications: Record<string, Application> = {
       if (v.page.url() === `${origin}/unread`) await v.page.goto(`${origin}/categories`)
     },
   },
-  gitea: { link: '/auditor/notes', own: shows(text), other: shows('404 Not Found'), step: (v) => clickIfShown(v.link(/Sign in with zae/)) },
+  gitea: {
+    link: '/auditor/notes',
+    own: shows(text),
+    other: shows('404 Not Found'),
+    step: (v) => clickIfShown(v.link(/Sign in with zae/)),
+  },
   webdav: { link: '/note.txt', own: shows(text), other: shows(text) },
   radicale: {
     link: '/.web/',
@@ -83,7 +88,10 @@ const applications: Record<string, Application> = {
       await v.page.evaluate(async () => (await navigator.serviceWorker.ready).scope)
     },
     resume: async (v) => {
-      const synced = v.context.waitForEvent('response', (response) => response.url() === `${origin}/sync/sync` && response.ok())
+      const synced = v.context.waitForEvent(
+        'response',
+        (response) => response.url() === `${origin}/sync/sync` && response.ok(),
+      )
       await Promise.all([synced, v.page.reload()])
     },
   },
@@ -125,7 +133,10 @@ test('a deep link opens in a new browser, and again after the session has ended'
   await app.leave?.(v)
   await v.page.goto('about:blank')
   await promisify(execFile)('env', [...env, zae, 'user', 'sign-out', 'admin'])
-  await eventually('the session has ended', async () => !(await v.context.request.get(`${origin}/.zae/session`, { ignoreHTTPSErrors: true })).ok())
+  await eventually(
+    'the session has ended',
+    async () => !(await v.context.request.get(`${origin}/.zae/session`, { ignoreHTTPSErrors: true })).ok(),
+  )
   await open(v, 'admin', app.own(v))
   await app.resume?.(v)
 })

@@ -7,7 +7,8 @@ import { api, control } from './testbed'
 const visit = browserFixture()
 const name = 'bulletin'
 
-const deployedImage = async () => (await control({ do: 'kubectl', args: ['get', `deployment/${name}`, '-o', 'jsonpath={..image}'] })).out
+const deployedImage = async () =>
+  (await control({ do: 'kubectl', args: ['get', `deployment/${name}`, '-o', 'jsonpath={..image}'] })).out
 const autoUpdate = async () => (await api('GET', `/addon-charts/${name}`)).body?.autoUpdate
 
 test('goes from an empty list to a Ready addon without typing', async () => {
@@ -20,7 +21,9 @@ test('goes from an empty list to a Ready addon without typing', async () => {
   await v.screenshot('add')
   await waitVisible(v.textbox('Chart'))
   await v.button('Reading').click()
-  await expect.poll(async () => v.page.getByRole('list', { name: 'catalog' }).getByRole('link').allTextContents()).toEqual(['Miniflux'])
+  await expect
+    .poll(async () => v.page.getByRole('list', { name: 'catalog' }).getByRole('link').allTextContents())
+    .toEqual(['Miniflux'])
   await v.button('All').click()
   await v.link(name).click()
 

@@ -19,7 +19,10 @@ const read = (file: string) => readFileSync(join(home, file), 'utf8')
 
 /** Runs the client, and answers its questions with yes. */
 async function client(...args: string[]): Promise<string> {
-  const running = promisify(execFile)(program, args, { cwd: home, env: { PATH: process.env.PATH, HOME: home, SSL_CERT_FILE: ca, GIT_SSL_CAINFO: ca } })
+  const running = promisify(execFile)(program, args, {
+    cwd: home,
+    env: { PATH: process.env.PATH, HOME: home, SSL_CERT_FILE: ca, GIT_SSL_CAINFO: ca },
+  })
   running.child.stdin?.on('error', () => undefined).end('y\n') // most commands do not read it
   return (await running).stdout.trim()
 }
@@ -50,7 +53,10 @@ async function revoke(v: Visitor, command: () => Promise<string>, failure: RegEx
 test.runIf(addon === 'webdav')('rclone copies a file until its password is revoked', async () => {
   const v = await visit()
   await v.signIn('viewer', '/home')
-  write('.rclone.conf', `[zae]\ntype = webdav\nurl = ${origin}\nuser = viewer\npass = ${await client('obscure', await createPassword(v))}\n`)
+  write(
+    '.rclone.conf',
+    `[zae]\ntype = webdav\nurl = ${origin}\nuser = viewer\npass = ${await client('obscure', await createPassword(v))}\n`,
+  )
   write('ferry.txt', 'It leaves at seven.')
   await client('copy', 'ferry.txt', 'zae:harbor')
   const cat = () => client('cat', 'zae:harbor/ferry.txt')
@@ -64,14 +70,22 @@ test.runIf(addon === 'radicale')('vdirsyncer syncs two devices until its passwor
   const server = `[storage server]\ntype = "caldav"\nurl = "${origin}"\nusername = "viewer"\npassword = "${await createPassword(v)}"\nverify = "${ca}"\n`
   mkdirSync(join(home, 'laptop/trips'), { recursive: true })
   mkdirSync(join(home, 'phone/trips'), { recursive: true })
-  write('laptop/trips/a.ics', 'BEGIN:VCALENDAR\nVERSION:2.0\nBEGIN:VEVENT\nUID:a\nDTSTART:20300101T070000Z\nSUMMARY:Ferry\nEND:VEVENT\nEND:VCALENDAR\n')
+  write(
+    'laptop/trips/a.ics',
+    'BEGIN:VCALENDAR\nVERSION:2.0\nBEGIN:VEVENT\nUID:a\nDTSTART:20300101T070000Z\nSUMMARY:Ferry\nEND:VEVENT\nEND:VCALENDAR\n',
+  )
   for (const device of ['laptop', 'phone']) {
     const pair = `[pair ${device}]\na = "local"\nb = "server"\ncollections = ["trips"]\n`
-    write('config', `[general]\nstatus_path = "${home}/status"\n${pair}${server}[storage local]\ntype = "filesystem"\npath = "${device}"\nfileext = ".ics"\n`)
+    write(
+      'config',
+      `[general]\nstatus_path = "${home}/status"\n${pair}${server}[storage local]\ntype = "filesystem"\npath = "${device}"\nfileext = ".ics"\n`,
+    )
     await client('-c', 'config', 'discover')
     await client('-c', 'config', 'sync')
   }
-  expect(readdirSync(join(home, 'phone/trips')).map((file) => read(`phone/trips/${file}`))).toEqual([expect.stringContaining('SUMMARY:Ferry')])
+  expect(readdirSync(join(home, 'phone/trips')).map((file) => read(`phone/trips/${file}`))).toEqual([
+    expect.stringContaining('SUMMARY:Ferry'),
+  ])
   await revoke(v, () => client('-c', 'config', 'sync'), /401/)
 })
 

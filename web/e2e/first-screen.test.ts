@@ -28,7 +28,11 @@ test.each([laptop, phone])('shows a plan’s versions, lost data and button at $
   await v.signIn('admin', '/addon/photos/upgrade')
   await v.button('Review plan').click()
   const upgrade = await v.enabledButton('Upgrade')
-  await v.expectInView(v.heading('Plan for photos 1.0.0 → 2.0.0'), v.page.getByRole('list', { name: 'Data at risk' }), upgrade)
+  await v.expectInView(
+    v.heading('Plan for photos 1.0.0 → 2.0.0'),
+    v.page.getByRole('list', { name: 'Data at risk' }),
+    upgrade,
+  )
   await v.checkPage()
   if (viewport === laptop) await v.screenshot('plan')
   await upgrade.click()
@@ -65,5 +69,7 @@ test('ends the outage with the offered rollback', async () => {
   await v.button('Roll back wiki').click()
   await waitVisible(v.heading(/^Plan for revision 1 of wiki 1.1.0 → 1.0.0/))
   await (await v.enabledButton('Roll back')).click()
-  await expect.poll(async () => (await api('GET', '/addon-charts/wiki')).body).toMatchObject({ phase: 'Ready', deployedVersion: '1.0.0' })
+  await expect
+    .poll(async () => (await api('GET', '/addon-charts/wiki')).body)
+    .toMatchObject({ phase: 'Ready', deployedVersion: '1.0.0' })
 })

@@ -26,7 +26,8 @@ async function addon(): Promise<Chart> {
 /** The password input, which exists only while the secret is being edited. */
 const secret = (v: Visitor): Locator => v.page.locator('input[id="input-database.url"]')
 
-const secretField = (v: Visitor): Locator => v.page.locator('.form-field').filter({ has: v.page.locator('[id="input-database.url"]') })
+const secretField = (v: Visitor): Locator =>
+  v.page.locator('.form-field').filter({ has: v.page.locator('[id="input-database.url"]') })
 
 /** Types the secret and submits it. */
 async function enterSecret(v: Visitor): Promise<void> {
@@ -101,7 +102,9 @@ test('saves a secret once without leaking it, then installs', async () => {
   await v.checkPage()
   await v.unfold('Workloads')
   await v.unfold('Objects')
-  await waitVisible(v.page.getByRole('region', { name: 'Images and ports table' }).getByText('ghcr.io/example/example-worker:4.1.0'))
+  await waitVisible(
+    v.page.getByRole('region', { name: 'Images and ports table' }).getByText('ghcr.io/example/example-worker:4.1.0'),
+  )
   await waitVisible(v.page.getByRole('list', { name: 'Objects that change' }).getByText('Deployment/example-worker'))
   await v.button('Install').click()
   await waitInstalled(v)
@@ -159,7 +162,10 @@ test('leaves the addon unchanged if the user types Replicas 0 and walks away', a
   expect(await addon()).toMatchObject({ generation: before.generation, suspended: false, phase: 'Ready' })
   await eventually(
     'no preview is left',
-    async () => (await control({ do: 'kubectl', args: ['get', 'zaentrumaddonpreviews,secrets', '-o', 'name'] })).out?.includes('preview') === false,
+    async () =>
+      (await control({ do: 'kubectl', args: ['get', 'zaentrumaddonpreviews,secrets', '-o', 'name'] })).out?.includes(
+        'preview',
+      ) === false,
   )
 })
 
@@ -263,7 +269,9 @@ test('confirms removal and keeps values on request', async () => {
   await waitVisible(v.heading('Addons'))
   await waitVisible(v.page.getByText(`${name} was removed; its secrets and generated values were kept`))
   await waitVisible(v.page.getByText('No addons yet'))
-  expect(v.requestLog.filter((a) => a.startsWith('DELETE ')).every((a) => a.includes('?keepValues=true&generation='))).toBe(true)
+  expect(
+    v.requestLog.filter((a) => a.startsWith('DELETE ')).every((a) => a.includes('?keepValues=true&generation=')),
+  ).toBe(true)
   await v.link('Data kept by removed addons').click()
   await waitVisible(v.page.getByRole('row', { name: /Secret\/zaentrum-addon-example-/ }))
   await v.checkPage()

@@ -56,7 +56,10 @@ function status(page: Page, url: string, init: RequestInit = {}): Promise<number
   )
 }
 
-const statusOnReplicas = async (page: Page) => [await status(page, '/?replica=first'), await status(page, '/?replica=second')]
+const statusOnReplicas = async (page: Page) => [
+  await status(page, '/?replica=first'),
+  await status(page, '/?replica=second'),
+]
 
 /** Opens a WebSocket, and reports whether that worked. The page's title changes when it closes. */
 function connects(page: Page, url: string): Promise<boolean> {
@@ -77,37 +80,54 @@ function connects(page: Page, url: string): Promise<boolean> {
 /** Adds a script or a frame to the page, and waits until it has loaded or failed. */
 function embed(page: Page, tag: 'script' | 'iframe', src: string): Promise<unknown> {
   return page.evaluate(
-    ([tag, src]) => new Promise((resolve) => document.body.append(Object.assign(document.createElement(tag), { src, onload: resolve, onerror: resolve }))),
+    ([tag, src]) =>
+      new Promise((resolve) =>
+        document.body.append(Object.assign(document.createElement(tag), { src, onload: resolve, onerror: resolve })),
+      ),
     [tag, src] as const,
   )
 }
 
-const setting = (...headers: string[]) => `/?${new URLSearchParams(headers.map((header) => ['set', header])).toString()}`
+const setting = (...headers: string[]) =>
+  `/?${new URLSearchParams(headers.map((header) => ['set', header])).toString()}`
 
 test('an addon learns who its user is, but none of their credentials', async () => {
   const v = await signedIn('admin', `${spy}/a%2Fb?c=d#e`)
   expect(v.page.url()).toBe(`${spy}/a%2Fb?c=d#e`)
   expect(await v.page.title()).toBe('inline script ran')
-  expect(await status(v.page, '/forged', { headers: { 'Remote-User': 'root', Remote_User: 'root', 'X-Forwarded-User': 'root' } })).toBe(200)
+  expect(
+    await status(v.page, '/forged', {
+      headers: { 'Remote-User': 'root', Remote_User: 'root', 'X-Forwarded-User': 'root' },
+    }),
+  ).toBe(200)
   expect(await lastHeader('/forged', 'Remote-User')).toBe('admin')
-  expect(await v.page.evaluate(() => [document.cookie, sessionStorage.length, document.referrer.includes('challenge')])).toEqual(['', 0, false])
+  expect(
+    await v.page.evaluate(() => [document.cookie, sessionStorage.length, document.referrer.includes('challenge')]),
+  ).toEqual(['', 0, false])
   const own = await lastHeader('/forged', 'X-Zaentrum-Token')
 
   await v.go('/home')
   await waitVisible(v.link('spy'))
-  const provider = await v.page.evaluate(() => /"access_token":"([^"]+)"/.exec(Object.values(sessionStorage).join())?.[1] ?? '')
+  const provider = await v.page.evaluate(
+    () => /"access_token":"([^"]+)"/.exec(Object.values(sessionStorage).join())?.[1] ?? '',
+  )
   const bearer = (token: string) => ({ headers: { Authorization: `Bearer ${token}` } })
   for (const path of ['/api/portal/me', '/api/portal/apps/notes/called']) {
     expect(await status(v.page, path, bearer(provider))).toBe(200)
     expect(await status(v.page, path, bearer(own))).toBe(401)
   }
-  const secrets = (await v.context.cookies()).filter((cookie) => cookie.name.startsWith('__Host-zae-')).map((cookie) => cookie.value)
+  const secrets = (await v.context.cookies())
+    .filter((cookie) => cookie.name.startsWith('__Host-zae-'))
+    .map((cookie) => cookie.value)
   expect(secrets).toHaveLength(3)
   const received = JSON.stringify(await recorded())
   for (const secret of [provider, ...secrets, 'root']) expect(received).not.toContain(secret)
 
   // Nothing that it returns runs on the portal's origin.
-  const policy = await v.page.evaluate(async (init) => (await fetch('/api/portal/apps/spy/', init)).headers.get('Content-Security-Policy'), bearer(provider))
+  const policy = await v.page.evaluate(
+    async (init) => (await fetch('/api/portal/apps/spy/', init)).headers.get('Content-Security-Policy'),
+    bearer(provider),
+  )
   expect(policy).toContain('sandbox')
   expect((await v.page.goto(`${portal}/api/portal/apps/spy/x.js`))?.status()).toBe(401)
   await open(v.page, `${portal}/portal/app/spy/console`)
@@ -125,17 +145,27 @@ test('an addon cannot use the session of a sibling', async () => {
     await embed(v.page, 'iframe', `${notes}/${tag}-frame`)
     await status(v.page, `${notes}/public/${tag}`, { method: 'POST' })
     const action = `${notes}/${tag}-form`
-    await v.page.evaluate((action) => document.body.appendChild(Object.assign(document.createElement('form'), { method: 'post', action })).submit(), action)
+    await v.page.evaluate(
+      (action) =>
+        document.body.appendChild(Object.assign(document.createElement('form'), { method: 'post', action })).submit(),
+      action,
+    )
     await v.page.waitForURL(action)
     return (await recorded(`/${tag}-`)).map((request) => request.target.replace(`/${tag}-`, ''))
   }
   await status(v.page, setting('Set-Cookie: login=1'))
   expect(await attempts('own')).toEqual(['write', 'read', 'socket', 'script.js', 'frame', 'form'])
-  expect([await lastHeader('/public/own', 'Remote-User'), await lastHeader('/public/own', 'Cookie')]).toEqual(['viewer', 'login=1'])
+  expect([await lastHeader('/public/own', 'Remote-User'), await lastHeader('/public/own', 'Cookie')]).toEqual([
+    'viewer',
+    'login=1',
+  ])
 
   await open(v.page, spy)
   expect(await attempts('sibling')).toEqual([])
-  expect([await lastHeader('/public/sibling', 'Remote-User'), await lastHeader('/public/sibling', 'Cookie')]).toEqual(['', ''])
+  expect([await lastHeader('/public/sibling', 'Remote-User'), await lastHeader('/public/sibling', 'Cookie')]).toEqual([
+    '',
+    '',
+  ])
 
   await open(v.page, spy)
   await v.page.evaluate((url) => location.assign(url), `${notes}/link`)
@@ -148,8 +178,14 @@ test('the cookies of an addon stay its own', async () => {
   const zae = async () => (await v.context.cookies()).filter((cookie) => cookie.name.startsWith('__Host-zae-'))
   const before = await zae()
   const session = '__Host-zae-session=mine; Secure; Path=/'
-  await status(v.page, setting('Set-Cookie: csrftoken=abc', 'Set-Cookie: wide=1; Domain=zaentrum.localhost', `Set-Cookie: ${session}`))
-  await v.page.evaluate((cookies) => cookies.forEach((cookie) => (document.cookie = cookie)), ['lang=de', session, `${session}; Domain=zaentrum.localhost`])
+  await status(
+    v.page,
+    setting('Set-Cookie: csrftoken=abc', 'Set-Cookie: wide=1; Domain=zaentrum.localhost', `Set-Cookie: ${session}`),
+  )
+  await v.page.evaluate(
+    (cookies) => cookies.forEach((cookie) => (document.cookie = cookie)),
+    ['lang=de', session, `${session}; Domain=zaentrum.localhost`],
+  )
   await status(v.page, setting('Clear-Site-Data: "cookies"'))
   expect(await zae()).toEqual(before)
   expect(await v.page.evaluate(() => document.cookie)).toBe('csrftoken=abc; wide=1; lang=de')
@@ -197,5 +233,8 @@ test('signing out ends the sessions and their streams', async () => {
   await tab.goto(`${notes}/next-user`)
   await tab.getByRole('button', { name: 'Sign in as viewer' }).click()
   await waitVisible(tab.getByRole('heading', { name: 'Recorder' }))
-  expect([await lastHeader('/next-user', 'Remote-User'), await lastHeader('/next-user', 'Cookie')]).toEqual(['viewer', ''])
+  expect([await lastHeader('/next-user', 'Remote-User'), await lastHeader('/next-user', 'Cookie')]).toEqual([
+    'viewer',
+    '',
+  ])
 })

@@ -98,7 +98,9 @@ test('stays live behind a buffering proxy and after disconnects', async () => {
   // Also disconnect the stream of a single addon.
   await v.link('tiny').click()
   await waitVisible(v.heading('tiny'))
-  await eventually('the stream opens', () => Promise.resolve(v.requests('GET /api/portal/addon-charts/tiny/events') > 0))
+  await eventually('the stream opens', () =>
+    Promise.resolve(v.requests('GET /api/portal/addon-charts/tiny/events') > 0),
+  )
   await control({ do: 'cut' })
   await api('DELETE', '/addon-charts/tiny?keepValues=false')
   await waitVisible(v.page.getByText('Addon tiny not found'))
@@ -188,7 +190,8 @@ test('reports a stalled rollout and its recovery', async () => {
   await waitVisible(parts)
   await waitVisible(v.page.locator('.badge', { hasText: 'Degraded' }))
   await v.checkPage()
-  for (const name of ['example', 'stalling']) await api('POST', '/problems/silence', { id: `no-backup/${name}`, forever: true })
+  for (const name of ['example', 'stalling'])
+    await api('POST', '/problems/silence', { id: `no-backup/${name}`, forever: true })
   await v.go('')
   await waitVisible(v.row('stalling').filter({ hasText: 'Degraded' }))
   await waitVisible(v.page.getByRole('group', { name: /\/stalling$/ }).getByText('stalling: ImagePullBackOff'))
@@ -196,7 +199,10 @@ test('reports a stalled rollout and its recovery', async () => {
   await waitVisible(v.row('stalling'))
   expect(await v.row('example').count()).toBe(0)
   await v.checkPage()
-  await control({ do: 'kubectl', args: ['annotate', 'pod', '-l', 'zaentrum.io/addon=stalling', 'testbed.zaentrum.io/fault-'] })
+  await control({
+    do: 'kubectl',
+    args: ['annotate', 'pod', '-l', 'zaentrum.io/addon=stalling', 'testbed.zaentrum.io/fault-'],
+  })
   await v.row('stalling').waitFor({ state: 'detached', timeout: 120_000 })
   await v.page.getByLabel('Show').selectOption('ready')
   await waitVisible(v.row('stalling').filter({ hasText: 'Ready' }))
@@ -220,7 +226,9 @@ test('registers, sets up and removes an address addon', async () => {
   await v.button('Register').click()
   // The manifest's title must be rendered as text.
   const row = v.page.getByRole('list', { name: 'addons' }).getByRole('listitem').filter({ hasText: 'http://radio' })
-  await waitVisible(row.filter({ hasText: 'By address' }).filter({ hasText: 'registered' }).filter({ hasText: 'Radio <b>4</b>' }))
+  await waitVisible(
+    row.filter({ hasText: 'By address' }).filter({ hasText: 'registered' }).filter({ hasText: 'Radio <b>4</b>' }),
+  )
   await v.checkPage()
   const actions = row.getByRole('button', { name: /^Actions for/ })
   await actions.click()
@@ -242,10 +250,17 @@ test('registers, sets up and removes an address addon', async () => {
 test('stays responsive with 500 addons', async () => {
   const some = (await api('GET', '/addons')).body as unknown as { addons: { name: string }[] }
   const [one] = some.addons
-  const addons = Array.from({ length: 500 }, (_, i) => ({ ...one, name: `addon-${String(i)}`, title: `Addon ${String(i)}` }))
+  const addons = Array.from({ length: 500 }, (_, i) => ({
+    ...one,
+    name: `addon-${String(i)}`,
+    title: `Addon ${String(i)}`,
+  }))
   const v = await visit()
   await v.context.route('**/api/portal/addons/events', (route) =>
-    route.fulfill({ contentType: 'text/event-stream', body: `event: addons\nid: 1\ndata: ${JSON.stringify({ addons })}\n\n` }),
+    route.fulfill({
+      contentType: 'text/event-stream',
+      body: `event: addons\nid: 1\ndata: ${JSON.stringify({ addons })}\n\n`,
+    }),
   )
   await v.context.route('**/api/portal/addons', (route) => route.fulfill({ json: { addons } }))
   await v.signIn()

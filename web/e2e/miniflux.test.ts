@@ -70,8 +70,13 @@ test('opens from a bookmark after the upgrade, shows the entry, and serves its A
   const key = await v.page.getByRole('alert').locator('code').innerText()
   // These requests do not come from the browser, so they have no session.
   const get = (path: string, headers: Record<string, string>) => fetch(miniflux + path, { headers, redirect: 'manual' })
-  expect(await (await get('/v1/entries', { 'X-Auth-Token': key })).json()).toMatchObject({ total: 1, entries: [{ title: entry }] })
-  expect(await (await get('/v1/entries', { 'Remote-User': 'viewer' })).json()).toEqual({ error_message: 'access unauthorized' })
+  expect(await (await get('/v1/entries', { 'X-Auth-Token': key })).json()).toMatchObject({
+    total: 1,
+    entries: [{ title: entry }],
+  })
+  expect(await (await get('/v1/entries', { 'Remote-User': 'viewer' })).json()).toEqual({
+    error_message: 'access unauthorized',
+  })
   expect((await get('/unread', { 'X-Auth-Token': key })).status).toBe(401)
 })
 

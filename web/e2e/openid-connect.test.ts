@@ -8,7 +8,8 @@ import { eventually } from './testbed'
 
 const visit = browserFixture()
 const originOf = (addon: string) => `https://${addon}.apps.zae.test`
-const kubectl = async (args: string) => (await promisify(execFile)('kubectl', ['-n', 'zaentrum', ...args.split(' ')])).stdout
+const kubectl = async (args: string) =>
+  (await promisify(execFile)('kubectl', ['-n', 'zaentrum', ...args.split(' ')])).stdout
 const clientSecret = async () => atob(await kubectl('get secret static -o jsonpath={.data.OAUTH2_CLIENT_SECRET}'))
 const issuer = `${originOf('static')}/.zae/oidc`
 
@@ -51,7 +52,11 @@ function signIns(): void {
   test('openid-client verifies an admitted user, and another gets no code', async () => {
     const config = await openid.discovery(new URL(issuer), 'static', await clientSecret())
     openid.enableNonRepudiationChecks(config)
-    const checks = { pkceCodeVerifier: openid.randomPKCECodeVerifier(), expectedState: openid.randomState(), expectedNonce: openid.randomNonce() }
+    const checks = {
+      pkceCodeVerifier: openid.randomPKCECodeVerifier(),
+      expectedState: openid.randomState(),
+      expectedNonce: openid.randomNonce(),
+    }
     const url = openid.buildAuthorizationUrl(config, {
       redirect_uri: `${originOf('static')}/callback.html`,
       scope: 'openid profile',
@@ -72,7 +77,9 @@ function signIns(): void {
     const admin = { preferred_username: 'admin', zae_roles: ['admin', 'user'] }
     expect(tokens.claims()).toMatchObject(admin)
     expect(await openid.fetchUserInfo(config, tokens.access_token, tokens.claims()?.sub ?? '')).toMatchObject(admin)
-    await expect(openid.authorizationCodeGrant(config, callback, checks)).rejects.toMatchObject({ error: 'invalid_grant' })
+    await expect(openid.authorizationCodeGrant(config, callback, checks)).rejects.toMatchObject({
+      error: 'invalid_grant',
+    })
     await open('viewer', 'do not have a role')
   })
 }

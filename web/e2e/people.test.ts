@@ -19,7 +19,8 @@ test('a name in Miniflux belongs to one person, whom an admin can block', async 
     return (await page.goto(`${miniflux}/users`))?.status() === 200
   }
   expect(await isAdministrator('sam')).toBe(true)
-  for (const user of ['second-sam', 'third-sam']) await waitVisible((await open(user)).page.getByText('Ask an admin to assign you a name'))
+  for (const user of ['second-sam', 'third-sam'])
+    await waitVisible((await open(user)).page.getByText('Ask an admin to assign you a name'))
   expect(await isAdministrator('samuel')).toBe(true)
   expect((await zae('user', 'list', 'sam')).match(/needs-name/g)).toHaveLength(2)
   await zae('user', 'set-name', '2', 'sam.lee', '--yes')

@@ -36,7 +36,8 @@ test('explains guardrail violations', async () => {
   await lines.getByRole('link', { name: rule, exact: true }).first().click()
   await waitVisible(v.heading(rule))
   const explained = await control({ do: 'zae', args: ['addon', 'explain', rule] })
-  const why = (await v.page.locator('dt', { hasText: 'why' }).locator('xpath=following-sibling::dd[1]').textContent()) ?? ''
+  const why =
+    (await v.page.locator('dt', { hasText: 'why' }).locator('xpath=following-sibling::dd[1]').textContent()) ?? ''
   expect(why).not.toBe('')
   expect(explained.stdout?.replace(/\s+/g, ' ')).toContain(why.replace(/\s+/g, ' '))
   await v.checkPage()
@@ -99,7 +100,10 @@ values:
   expect(await (await v.input('worker.replicas')).inputValue()).toBe('2')
   await (await v.enabledButton('Install')).click()
   await v.page.waitForURL('**/addon/pasted')
-  const now = (await api('GET', '/addon-charts/pasted')).body as unknown as { values: unknown; secretRefs: Record<string, unknown> }
+  const now = (await api('GET', '/addon-charts/pasted')).body as unknown as {
+    values: unknown
+    secretRefs: Record<string, unknown>
+  }
   expect(now.values).toEqual({ worker: { replicas: 2 } })
   expect(Object.keys(now.secretRefs)).toEqual(['database.url'])
   await api('DELETE', '/addon-charts/pasted?keepValues=false')
@@ -197,7 +201,12 @@ test('supports keyboard-only use', async () => {
 })
 
 test('fits a phone in dark mode with reduced motion', async () => {
-  const v = await visit({ viewport: { width: 360, height: 740 }, colorScheme: 'dark', reducedMotion: 'reduce', hasTouch: true })
+  const v = await visit({
+    viewport: { width: 360, height: 740 },
+    colorScheme: 'dark',
+    reducedMotion: 'reduce',
+    hasTouch: true,
+  })
   await v.signIn()
   await waitVisible(v.row('example'))
   await v.checkPage()
@@ -245,7 +254,10 @@ test('installs through a saved plan if previews are unavailable', async () => {
 test('lists addons when the server cannot install charts', async () => {
   await revoke('secrets')
   const v = await visit()
-  await eventually('the API reports that charts are unavailable', async () => (await api('GET', '/addon-charts')).body?.available === false)
+  await eventually(
+    'the API reports that charts are unavailable',
+    async () => (await api('GET', '/addon-charts')).body?.available === false,
+  )
   await v.signIn()
   await waitVisible(v.page.getByText('This server cannot install charts').first())
   await waitVisible(v.row('example'))

@@ -10,7 +10,13 @@ const visit = browserFixture()
 const row = (v: Visitor, text: RegExp): Locator => v.page.getByRole('row', { name: text })
 
 /** The number of instances in the CloudNativePG Cluster. */
-const instances = async () => (await control({ do: 'kubectl', args: ['get', 'clusters.postgresql.cnpg.io/main', '-o', 'jsonpath={.spec.instances}'] })).out
+const instances = async () =>
+  (
+    await control({
+      do: 'kubectl',
+      args: ['get', 'clusters.postgresql.cnpg.io/main', '-o', 'jsonpath={.spec.instances}'],
+    })
+  ).out
 
 test('creates and edits a service, binds an addon to it, and deletes it once unused', async () => {
   const v = await visit()
@@ -58,13 +64,18 @@ test('creates and edits a service, binds an addon to it, and deletes it once unu
   await waitVisible(v.page.getByText('Bound to postgres/main (uri)'))
   // The field's buttons must not squeeze its label.
   const field = await v.field('database.url')
-  expect((await field.locator('.field-label').boundingBox())?.width).toBe((await field.locator('.form-control').boundingBox())?.width)
+  expect((await field.locator('.field-label').boundingBox())?.width).toBe(
+    (await field.locator('.form-control').boundingBox())?.width,
+  )
   await v.checkPage()
   await v.enabledButton('Install')
   await v.waitForIdle()
   await v.button('Install').click()
   await waitVisible(v.page.getByText('Ready and registered'))
-  const { out = '' } = await control({ do: 'kubectl', args: ['get', 'secret/example-env', '-o', 'jsonpath={.data.database-url}'] })
+  const { out = '' } = await control({
+    do: 'kubectl',
+    args: ['get', 'secret/example-env', '-o', 'jsonpath={.data.database-url}'],
+  })
   expect(new URL(atob(out)).hostname).toMatch(/^main-rw/)
 
   await v.link('Services').click()
@@ -91,7 +102,10 @@ test('creates and edits a service, binds an addon to it, and deletes it once unu
 
 test('lists failed template instances first, searches them and shows outputs', async () => {
   await control({ do: 'kubectl', args: ['annotate', 'namespace/globex-dev', 'example.zaentrum.io/size=huge'] })
-  await control({ do: 'kubectl', args: ['wait', 'templateinstance/tenant-globex', '--for=jsonpath={.status.phase}=Failed', '--timeout=2m'] })
+  await control({
+    do: 'kubectl',
+    args: ['wait', 'templateinstance/tenant-globex', '--for=jsonpath={.status.phase}=Failed', '--timeout=2m'],
+  })
   const v = await visit()
   await v.signIn('admin', '/templates')
   expect(

@@ -29,7 +29,9 @@ async function openInNewTab(v: Visitor, url: string): Promise<void> {
 }
 
 async function hoursLeft(): Promise<number[]> {
-  const { sessions } = JSON.parse(await zae('user', 'show', 'admin', '-o', 'json')) as { sessions: { expiresAt: string }[] }
+  const { sessions } = JSON.parse(await zae('user', 'show', 'admin', '-o', 'json')) as {
+    sessions: { expiresAt: string }[]
+  }
   return sessions.map(({ expiresAt }) => Math.round((Date.parse(expiresAt) - Date.now()) / 3_600_000))
 }
 
@@ -92,9 +94,20 @@ test('a service worker cannot intercept an OpenID Connect sign-in', async () => 
   await v.page.waitForFunction(() => navigator.serviceWorker.controller !== null)
   await zae('user', 'sign-out', 'admin')
   for (const state of ['without-session', 'with-session']) {
-    const query = new URLSearchParams({ client_id: 'offline', response_type: 'code', scope: 'openid', redirect_uri: `${offline}/api/me`, state })
-    await v.page.evaluate((url) => location.assign(url), new URL(`/api/portal/authorize/offline?${query.toString()}`, testbed.url).href)
-    await v.page.waitForURL((url) => url.pathname === '/api/me' && url.searchParams.has('code') && url.searchParams.get('state') === state)
+    const query = new URLSearchParams({
+      client_id: 'offline',
+      response_type: 'code',
+      scope: 'openid',
+      redirect_uri: `${offline}/api/me`,
+      state,
+    })
+    await v.page.evaluate(
+      (url) => location.assign(url),
+      new URL(`/api/portal/authorize/offline?${query.toString()}`, testbed.url).href,
+    )
+    await v.page.waitForURL(
+      (url) => url.pathname === '/api/me' && url.searchParams.has('code') && url.searchParams.get('state') === state,
+    )
     expect(await v.page.innerText('body')).toBe('Hello admin')
   }
 })

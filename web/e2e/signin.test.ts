@@ -39,7 +39,11 @@ test('refreshes silently and keeps tokens per tab', async () => {
   const before = [tokens(v), v.requests('GET /api/portal/addons/events')] as const
   // The stream closes when the token expires and reconnects with a new one.
   await eventually('the token is renewed', () => Promise.resolve(tokens(v) > before[0]), 60_000)
-  await eventually('the stream reconnects', () => Promise.resolve(v.requests('GET /api/portal/addons/events') > before[1]), 60_000)
+  await eventually(
+    'the stream reconnects',
+    () => Promise.resolve(v.requests('GET /api/portal/addons/events') > before[1]),
+    60_000,
+  )
   await waitVisible(v.page.getByText('Live updates are on'))
   await waitVisible(v.row('tiny'))
   const kept = await v.page.evaluate(() => JSON.stringify([Object.entries(localStorage), document.cookie]))
@@ -56,7 +60,10 @@ test('signs a duplicated tab in separately', async () => {
   await v.signIn()
   await waitVisible(v.row('tiny'))
   // Like duplicating a tab, window.open copies sessionStorage.
-  const [copy] = await Promise.all([v.context.waitForEvent('page'), v.page.evaluate(() => void window.open(location.href))])
+  const [copy] = await Promise.all([
+    v.context.waitForEvent('page'),
+    v.page.evaluate(() => void window.open(location.href)),
+  ])
   await waitVisible(copy.getByRole('button', { name: /^sign in/i }).first())
   expect(await copy.evaluate(() => JSON.stringify(Object.entries(sessionStorage)))).not.toContain('refresh_token')
   await copy.close()
@@ -111,7 +118,10 @@ test('keeps form input while reauthenticating', async () => {
   const dialog = v.page.getByRole('dialog', { name: 'Your session has expired' })
   await waitVisible(dialog)
   await v.checkPage()
-  const [other] = await Promise.all([v.context.waitForEvent('page'), dialog.getByRole('button', { name: 'Sign in again' }).click()])
+  const [other] = await Promise.all([
+    v.context.waitForEvent('page'),
+    dialog.getByRole('button', { name: 'Sign in again' }).click(),
+  ])
   await other.getByRole('button', { name: 'Sign in as admin', exact: true }).click()
   await dialog.waitFor({ state: 'detached' })
   if (!other.isClosed()) await other.close()

@@ -21,7 +21,8 @@ export const testbed = JSON.parse(config) as Testbed
 
 /** An action or fault for the control server to perform. */
 export interface Command {
-  do: 'ingress' | 'cut' | 'operator-stop' | 'operator-start' | 'zae' | 'api' | 'kubectl' | 'secret-holds' | 'end-sessions'
+  do:
+    'ingress' | 'cut' | 'operator-stop' | 'operator-start' | 'zae' | 'api' | 'kubectl' | 'secret-holds' | 'end-sessions'
   args?: string[]
   method?: string
   path?: string

@@ -1,4 +1,14 @@
-import { lazy, Suspense, useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore, type ComponentType } from 'react'
+import {
+  lazy,
+  Suspense,
+  useCallback,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+  useSyncExternalStore,
+  type ComponentType,
+} from 'react'
 import { Api, type TokenSource } from './api/client'
 import { ApiError } from './api/problem'
 import { signedInAgain } from './api/auth-events'
@@ -59,7 +69,9 @@ export function App() {
   const { doc: config, error, reload } = useFetch(readConfig)
   return (
     <Announcer>
-      <RouterProvider>{config ? <Entry config={config} /> : error ? <ConfigError error={error} onRetry={reload} /> : <Waiting />}</RouterProvider>
+      <RouterProvider>
+        {config ? <Entry config={config} /> : error ? <ConfigError error={error} onRetry={reload} /> : <Waiting />}
+      </RouterProvider>
     </Announcer>
   )
 }
@@ -112,10 +124,15 @@ function AuthGate({ config }: { config: PageConfig }) {
   }, [session])
 
   // Without a session, redirect to the provider for single sign-on, unless the user just signed out.
-  const leaving = signIn.state === 'out' && (signIn.why === 'unknown' ? route.page !== 'signed-out' : signIn.why === 'ended' && route.page === 'open')
+  const leaving =
+    signIn.state === 'out' &&
+    (signIn.why === 'unknown' ? route.page !== 'signed-out' : signIn.why === 'ended' && route.page === 'open')
   // The renewal of an addon's session asks the user nothing. If it fails, they continue with the session that they have.
   const [fallback] = useState(() => renewalFallback(config.appOrigins))
-  const ended = signIn.state === 'failed' || (signIn.state === 'out' && signIn.why === 'ended') || (signIn.state === 'in' && signIn.ended !== undefined)
+  const ended =
+    signIn.state === 'failed' ||
+    (signIn.state === 'out' && signIn.why === 'ended') ||
+    (signIn.state === 'in' && signIn.ended !== undefined)
   const returnTo = ended ? fallback : undefined
   useEffect(() => {
     if (returnTo) window.location.replace(returnTo)
@@ -129,11 +146,31 @@ function AuthGate({ config }: { config: PageConfig }) {
     case 'checking':
       return <Waiting />
     case 'failed':
-      return <SignInPage title="Not signed in" what={signIn.what} hint={signIn.hint} onSignIn={() => void session.signIn()} />
+      return (
+        <SignInPage
+          title="Not signed in"
+          what={signIn.what}
+          hint={signIn.hint}
+          onSignIn={() => void session.signIn()}
+        />
+      )
     case 'out':
       if (leaving) return <Waiting label="Contacting the sign-in provider" />
-      if (signIn.why === 'ended') return <SignInPage title="Your session has expired" what="Sign in again to continue" onSignIn={() => void session.signIn()} />
-      return <SignInPage title="Signed out" what="You have been signed out" onSignIn={() => void session.signIn(pathOf({ page: 'home' }))} />
+      if (signIn.why === 'ended')
+        return (
+          <SignInPage
+            title="Your session has expired"
+            what="Sign in again to continue"
+            onSignIn={() => void session.signIn()}
+          />
+        )
+      return (
+        <SignInPage
+          title="Signed out"
+          what="You have been signed out"
+          onSignIn={() => void session.signIn(pathOf({ page: 'home' }))}
+        />
+      )
     case 'leaving':
       return <Waiting label="Contacting the sign-in provider" />
     case 'forwarded':
@@ -151,7 +188,13 @@ function AuthGate({ config }: { config: PageConfig }) {
               onDismiss={session.dismissPrompt}
             />
           ) : null}
-          <AuthenticatedApp key={signIn.sub} session={session} userName={signIn.userName} appOrigins={config.appOrigins} fallback={fallback} />
+          <AuthenticatedApp
+            key={signIn.sub}
+            session={session}
+            userName={signIn.userName}
+            appOrigins={config.appOrigins}
+            fallback={fallback}
+          />
         </>
       )
   }
@@ -211,9 +254,21 @@ export function AuthenticatedApp({ session, userName, appOrigins, fallback }: Au
   )
 }
 
-function Settings({ api, userName, onSignOut, onDenied }: { api: Api; userName: string; onSignOut: () => void; onDenied: (error: ApiError) => void }) {
+function Settings({
+  api,
+  userName,
+  onSignOut,
+  onDenied,
+}: {
+  api: Api
+  userName: string
+  onSignOut: () => void
+  onDenied: (error: ApiError) => void
+}) {
   const [flashes, setFlashes] = useState<Flash[]>([])
-  const server = useFetch(useCallback((signal: AbortSignal) => Promise.all([api.availability(signal), api.me(signal)]), [api]))
+  const server = useFetch(
+    useCallback((signal: AbortSignal) => Promise.all([api.availability(signal), api.me(signal)]), [api]),
+  )
   const { doc: [availability, me] = [], error, reload } = server
   const isViewer = me?.isViewer ?? false
   useEvent(window, signedInAgain, reload)
@@ -266,14 +321,32 @@ function Settings({ api, userName, onSignOut, onDenied }: { api: Api; userName: 
   )
 }
 
-const viewerPages = new Set<Route['page']>(['list', 'addon', 'services', 'service', 'templates', 'template', 'audit', 'rules', 'rule', 'not-found'])
+const viewerPages = new Set<Route['page']>([
+  'list',
+  'addon',
+  'services',
+  'service',
+  'templates',
+  'template',
+  'audit',
+  'rules',
+  'rule',
+  'not-found',
+])
 
 function Page({ availability }: { availability: Availability | undefined }) {
   const { route } = useRouter()
   const { isAdmin } = useServices()
   if (!isAdmin && route.page === 'plan') return <StoredPlanPage name={route.name} />
   if (!isAdmin && !viewerPages.has(route.page)) {
-    return <PageHeader title="Admin access required" pageKey="forbidden" back={backToList} sub="You can view status, plans, history and the audit log." />
+    return (
+      <PageHeader
+        title="Admin access required"
+        pageKey="forbidden"
+        back={backToList}
+        sub="You can view status, plans, history and the audit log."
+      />
+    )
   }
   switch (route.page) {
     case 'list':

@@ -10,7 +10,9 @@ beforeEach(fakeClock)
 
 it('reports a failed lazy import and resets on navigation', async () => {
   vi.spyOn(console, 'error').mockImplementation(() => undefined)
-  const Gone = lazy(() => Promise.reject<{ default: () => null }>(new TypeError('failed to fetch dynamically imported module')))
+  const Gone = lazy(() =>
+    Promise.reject<{ default: () => null }>(new TypeError('failed to fetch dynamically imported module')),
+  )
   const page = (of: string, what: React.ReactNode) => (
     <Announcer>
       <RouterProvider>

@@ -67,7 +67,8 @@ export function routeOf(address: string): Route {
     return { page: 'not-found' }
   }
   const [first, second, third, ...more] = segments
-  if (first === 'addon' && second !== undefined && third === 'logs' && more.length < 2) return { page: 'logs', name: second, workload: more[0] ?? '' }
+  if (first === 'addon' && second !== undefined && third === 'logs' && more.length < 2)
+    return { page: 'logs', name: second, workload: more[0] ?? '' }
   if (first === 'services' && second !== undefined && third !== undefined && more.join('/') === 'edit')
     return { page: 'edit-service', kind: second, name: third }
   if (more.length > 0) return { page: 'not-found' }
@@ -76,8 +77,10 @@ export function routeOf(address: string): Route {
     if (third === undefined) return { page: 'addon', name: second }
     return parts.has(third) ? { page: third as 'plan', name: second } : { page: 'not-found' }
   }
-  if (first === 'services' && second !== undefined && third !== undefined) return { page: 'service', kind: second, name: third }
-  if (first === 'catalog' && second !== undefined && third !== undefined) return { page: 'catalog', source: second, name: third }
+  if (first === 'services' && second !== undefined && third !== undefined)
+    return { page: 'service', kind: second, name: third }
+  if (first === 'catalog' && second !== undefined && third !== undefined)
+    return { page: 'catalog', source: second, name: third }
   if (third !== undefined) return { page: 'not-found' }
   if (first === 'open' && second !== undefined) return { page: 'open', name: second }
   if (first === 'templates' && second !== undefined) return { page: 'template', name: second }

@@ -128,9 +128,16 @@ function useFeature(probe: (signal: AbortSignal) => Promise<unknown>): boolean {
 function Tabs() {
   const { api, isAdmin, appsDomain } = useServices()
   const services = useFeature(api.services)
-  const templates = useFeature(useCallback((signal: AbortSignal) => api.templateInstances({ limit: '1' }, signal), [api]))
+  const templates = useFeature(
+    useCallback((signal: AbortSignal) => api.templateInstances({ limit: '1' }, signal), [api]),
+  )
   const current = tabOf[useRouter().route.page] ?? 'list'
-  const optional: Partial<Record<Tab, boolean>> = { services, templates, people: isAdmin && Boolean(appsDomain), tokens: isAdmin }
+  const optional: Partial<Record<Tab, boolean>> = {
+    services,
+    templates,
+    people: isAdmin && Boolean(appsDomain),
+    tokens: isAdmin,
+  }
   const shown = (Object.keys(tabs) as Tab[]).filter((tab) => tab === current || optional[tab] !== false)
   return (
     <nav aria-label="settings" className="tabs">

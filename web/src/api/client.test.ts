@@ -19,7 +19,12 @@ function instance(answers: (Response | 'nothing')[], bearer: Partial<TokenSource
     newKey: () => `key-${++keys}`,
     sleep: () => Promise.resolve(),
     fetch: (path, init) => {
-      sent.push({ method: init?.method ?? '', path: path as string, headers: init?.headers as Record<string, string>, body: init?.body as string | undefined })
+      sent.push({
+        method: init?.method ?? '',
+        path: path as string,
+        headers: init?.headers as Record<string, string>,
+        body: init?.body as string | undefined,
+      })
       const answer = answers.shift() ?? 'nothing'
       return answer === 'nothing' ? Promise.reject(new TypeError('failed to fetch')) : Promise.resolve(answer)
     },
@@ -29,7 +34,12 @@ function instance(answers: (Response | 'nothing')[], bearer: Partial<TokenSource
 
 const ok = (doc: unknown, headers: Record<string, string> = {}) =>
   new Response(JSON.stringify(doc), { headers: { 'Content-Type': 'application/json', ...headers } })
-const problem = (status: number, code: string, more: Record<string, unknown> = {}, headers: Record<string, string> = {}) =>
+const problem = (
+  status: number,
+  code: string,
+  more: Record<string, unknown> = {},
+  headers: Record<string, string> = {},
+) =>
   new Response(JSON.stringify({ type: 'about:blank', title: code, status, code, ...more }), {
     status,
     headers: { 'Content-Type': 'application/problem+json', ...headers },
@@ -80,7 +90,10 @@ describe('requests', () => {
   })
 
   it('keeps the session when the provider is unavailable', async () => {
-    const { api, sent, ended } = instance([], { token: () => undefined, renew: () => Promise.reject(providerUnavailable()) })
+    const { api, sent, ended } = instance([], {
+      token: () => undefined,
+      renew: () => Promise.reject(providerUnavailable()),
+    })
     const err = await refused(api.patch('example', { suspend: true }))
     expect(err.code).toBe('no-provider')
     expect(await api.renew()).toBe(true)
@@ -88,7 +101,14 @@ describe('requests', () => {
   })
 
   it('exposes the message, hint and trace ID', async () => {
-    const { api } = instance([problem(409, 'conflict', { detail: 'changed meanwhile', hint: 'read it again', trace: 'abc' }, { 'Retry-After': '3' })])
+    const { api } = instance([
+      problem(
+        409,
+        'conflict',
+        { detail: 'changed meanwhile', hint: 'read it again', trace: 'abc' },
+        { 'Retry-After': '3' },
+      ),
+    ])
     expect(await refused(api.tiles())).toMatchObject({
       status: 409,
       code: 'conflict',
@@ -101,7 +121,11 @@ describe('requests', () => {
 
   it.each([
     ['no response', undefined, 'unreachable'],
-    ['a proxy error page', new Response('<html>', { status: 502, headers: { 'Content-Type': 'text/html' } }), 'foreign'],
+    [
+      'a proxy error page',
+      new Response('<html>', { status: 502, headers: { 'Content-Type': 'text/html' } }),
+      'foreign',
+    ],
     ['a non-JSON success', new Response('hello', { headers: { 'Content-Type': 'application/json' } }), 'foreign'],
   ])('classifies %s', async (_, answer, code) => {
     const { api } = instance(answer ? [answer] : [])
@@ -119,7 +143,10 @@ describe('writes', () => {
 
   it('reports an unknown outcome if the retry cannot be sent', async () => {
     let attempt = 0
-    const { api, ended } = instance(['nothing'], { token: () => (attempt++ === 0 ? 'one' : undefined), renew: () => Promise.reject(providerUnavailable()) })
+    const { api, ended } = instance(['nothing'], {
+      token: () => (attempt++ === 0 ? 'one' : undefined),
+      renew: () => Promise.reject(providerUnavailable()),
+    })
     expect((await refused(api.patch('example', { suspend: true }))).code).toBe('unreachable')
     expect(ended).toEqual([])
   })
@@ -146,14 +173,22 @@ describe('writes', () => {
   it('pins an install to its plan', async () => {
     const { api, sent } = instance([ok(written)])
     await api.install('example', 7, '"tag"')
-    expect(sent[0]).toMatchObject({ method: 'POST', path: '/api/portal/addon-charts/example/install', body: '{"generation":7}' })
+    expect(sent[0]).toMatchObject({
+      method: 'POST',
+      path: '/api/portal/addon-charts/example/install',
+      body: '{"generation":7}',
+    })
     expect(sent[0]?.headers['If-Match']).toBe('"tag"')
   })
 
   it('deletes without a key or body', async () => {
     const { api, sent } = instance([ok({ name: 'example', resource: true, keptValues: true, removed: [] })])
     await api.remove('example', true, 4)
-    expect(sent[0]).toMatchObject({ method: 'DELETE', path: '/api/portal/addon-charts/example?keepValues=true&generation=4', body: undefined })
+    expect(sent[0]).toMatchObject({
+      method: 'DELETE',
+      path: '/api/portal/addon-charts/example?keepValues=true&generation=4',
+      body: undefined,
+    })
     expect(sent[0]?.headers).not.toHaveProperty('Idempotency-Key')
   })
 })
@@ -171,9 +206,13 @@ describe('timeouts', () => {
       newKey: () => 'key',
       fetch: (_, init) => {
         keys.push((init?.headers as Record<string, string> | undefined)?.['Idempotency-Key'])
-        const aborted = new Promise<never>((_done, fail) => init?.signal?.addEventListener('abort', () => fail(new DOMException('aborted', 'AbortError'))))
+        const aborted = new Promise<never>((_done, fail) =>
+          init?.signal?.addEventListener('abort', () => fail(new DOMException('aborted', 'AbortError'))),
+        )
         if (how === 'no headers') return aborted
-        return Promise.resolve(new Response(new ReadableStream({ start: (c) => void aborted.catch((err: unknown) => c.error(err)) })))
+        return Promise.resolve(
+          new Response(new ReadableStream({ start: (c) => void aborted.catch((err: unknown) => c.error(err)) })),
+        )
       },
     })
     return { api, keys }
@@ -187,7 +226,10 @@ describe('timeouts', () => {
     await vi.advanceTimersByTimeAsync(requestTimeoutMs - 1)
     expect(keys).toEqual(['key'])
     await vi.advanceTimersByTimeAsync(2 * requestTimeoutMs + 3000)
-    expect(await outcome).toMatchObject({ code: 'unreachable', message: 'The server did not respond within 30 seconds' })
+    expect(await outcome).toMatchObject({
+      code: 'unreachable',
+      message: 'The server did not respond within 30 seconds',
+    })
     expect(keys).toEqual(['key', 'key', 'key'])
   })
 

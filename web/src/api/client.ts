@@ -115,7 +115,8 @@ const retryDelaysMs = [400, 1600]
 
 const charts = (name: string) => `${root}/addon-charts/${encodeURIComponent(name)}`
 const registered = (name: string) => `${root}/addons/${encodeURIComponent(name)}`
-const servicePath = (kind: string, name: string) => `${root}/services/${encodeURIComponent(kind)}/${encodeURIComponent(name)}`
+const servicePath = (kind: string, name: string) =>
+  `${root}/services/${encodeURIComponent(kind)}/${encodeURIComponent(name)}`
 const backupTaskPath = (name: string) => `${root}/addon-backups/tasks/${encodeURIComponent(name)}`
 const withQuery = (path: string, query: Record<string, string>) => `${path}?${new URLSearchParams(query).toString()}`
 
@@ -141,9 +142,12 @@ export class Api {
   addons = (signal?: AbortSignal) => this.read<Addons>(`${root}/addons`, signal)
   tiles = (signal?: AbortSignal) => this.read<Tiles>(`${root}/tiles`, signal)
   me = (signal?: AbortSignal) => this.read<Me>(`${root}/me`, signal)
-  audit = (query: Record<string, string>, signal?: AbortSignal) => this.read<Audit>(withQuery(`${root}/audit`, query), signal)
-  catalog = (query: Record<string, string>, signal?: AbortSignal) => this.read<Catalog>(withQuery(`${root}/addon-catalog`, query), signal)
-  catalogChart = (query: Record<string, string>, signal?: AbortSignal) => this.read<CatalogChart>(withQuery(`${root}/addon-catalog/chart`, query), signal)
+  audit = (query: Record<string, string>, signal?: AbortSignal) =>
+    this.read<Audit>(withQuery(`${root}/audit`, query), signal)
+  catalog = (query: Record<string, string>, signal?: AbortSignal) =>
+    this.read<Catalog>(withQuery(`${root}/addon-catalog`, query), signal)
+  catalogChart = (query: Record<string, string>, signal?: AbortSignal) =>
+    this.read<CatalogChart>(withQuery(`${root}/addon-catalog/chart`, query), signal)
   /** Checks the registries for newer chart versions. */
   updates = () => this.read<Updates>(`${root}/addon-updates`)
   kept = (signal?: AbortSignal) => this.read<KeptObjects>(`${root}/addon-kept-objects`, signal)
@@ -152,21 +156,25 @@ export class Api {
   pods = (name: string, signal?: AbortSignal) => this.read<Pods>(`${charts(name)}/pods`, signal)
   history = (name: string, signal?: AbortSignal) => this.read<History>(`${charts(name)}/history`, signal)
   versions = (name: string, signal?: AbortSignal) => this.read<ChartVersions>(`${charts(name)}/versions`, signal)
-  valuesSecrets = (name: string, signal?: AbortSignal) => this.read<ValuesSecrets>(`${charts(name)}/values-secrets`, signal)
+  valuesSecrets = (name: string, signal?: AbortSignal) =>
+    this.read<ValuesSecrets>(`${charts(name)}/values-secrets`, signal)
   removal = (name: string, signal?: AbortSignal) => this.read<Removal>(`${charts(name)}/removal`, signal)
   /** Returns the patch that restores a revision, by default the previous healthy one. It changes nothing. */
-  rollback = (name: string, revision?: number) => this.read<Rollback>(`${charts(name)}/rollback${revision ? `?revision=${revision}` : ''}`)
+  rollback = (name: string, revision?: number) =>
+    this.read<Rollback>(`${charts(name)}/rollback${revision ? `?revision=${revision}` : ''}`)
   setup = async (name: string, signal?: AbortSignal) =>
     readJson<Setup>(await this.send({ method: 'GET', path: `${registered(name)}/setup`, signal, forwarded: true }))
   problems = (signal?: AbortSignal) => this.read<HealthProblems>(`${root}/problems`, signal)
   addonWithUsage = (name: string, signal?: AbortSignal) => this.read<AddonChart>(`${charts(name)}?usage=true`, signal)
   services = (signal?: AbortSignal) => this.read<ServiceList>(`${root}/services`, signal)
   service = (kind: string, name: string, signal?: AbortSignal) => this.read<Service>(servicePath(kind, name), signal)
-  backups = (query: Record<string, string>, signal?: AbortSignal) => this.read<BackupList>(withQuery(`${root}/backups`, query), signal)
+  backups = (query: Record<string, string>, signal?: AbortSignal) =>
+    this.read<BackupList>(withQuery(`${root}/backups`, query), signal)
   capabilities = (signal?: AbortSignal) => this.read<CapabilityList>(`${root}/capabilities`, signal)
   templateInstances = (query: Record<string, string>, signal?: AbortSignal) =>
     this.read<TemplateInstances>(withQuery(`${root}/template-instances`, query), signal)
-  templateInstance = (name: string, signal?: AbortSignal) => this.read<TemplateInstance>(`${root}/template-instances/${encodeURIComponent(name)}`, signal)
+  templateInstance = (name: string, signal?: AbortSignal) =>
+    this.read<TemplateInstance>(`${root}/template-instances/${encodeURIComponent(name)}`, signal)
 
   async addon(name: string, signal?: AbortSignal): Promise<WithETag<AddonChart>> {
     const res = await this.send({ method: 'GET', path: charts(name), signal })
@@ -192,42 +200,65 @@ export class Api {
   claimBrowser = (browser: string) => this.send({ method: 'PUT', path: `${root}/sessions/browser`, body: { browser } })
 
   passwords = (signal?: AbortSignal) => this.read<Passwords>(`${root}/passwords`, signal)
-  createPassword = async (body: PasswordRequest) => readJson<NewPassword>(await this.send({ method: 'POST', path: `${root}/passwords`, body }))
+  createPassword = async (body: PasswordRequest) =>
+    readJson<NewPassword>(await this.send({ method: 'POST', path: `${root}/passwords`, body }))
   revokePassword = (id: string) => this.send({ method: 'DELETE', path: withQuery(`${root}/passwords`, { id }) })
-  revokeUserPassword = (user: string, id: string) => this.send({ method: 'DELETE', path: withQuery(`${root}/users/${user}/passwords`, { id }) })
+  revokeUserPassword = (user: string, id: string) =>
+    this.send({ method: 'DELETE', path: withQuery(`${root}/users/${user}/passwords`, { id }) })
 
-  users = (query: Record<string, string>, signal?: AbortSignal) => this.read<Users>(withQuery(`${root}/users`, query), signal)
-  patchUser = (id: string, body: PatchUserRequest) => this.write<User>({ method: 'PATCH', path: `${root}/users/${id}`, body })
+  users = (query: Record<string, string>, signal?: AbortSignal) =>
+    this.read<Users>(withQuery(`${root}/users`, query), signal)
+  patchUser = (id: string, body: PatchUserRequest) =>
+    this.write<User>({ method: 'PATCH', path: `${root}/users/${id}`, body })
   endUserSessions = async (id: string, session?: string) =>
-    readJson<SessionsEnded>(await this.send({ method: 'DELETE', path: withQuery(`${root}/users/${id}/sessions`, session ? { session } : {}) }))
-  changeAccount = (body: AccountChange) => this.write<Account>({ method: 'POST', path: `${root}/account-changes`, body })
+    readJson<SessionsEnded>(
+      await this.send({
+        method: 'DELETE',
+        path: withQuery(`${root}/users/${id}/sessions`, session ? { session } : {}),
+      }),
+    )
+  changeAccount = (body: AccountChange) =>
+    this.write<Account>({ method: 'POST', path: `${root}/account-changes`, body })
 
   signIns = (signal?: AbortSignal) => this.read<SignIns>(`${root}/sign-ins`, signal)
   endSignIn = (id: string) => this.send({ method: 'DELETE', path: `${root}/sign-ins/${id}` })
-  changePassword = async (password: string) => readJson<Account>(await this.send({ method: 'PUT', path: `${root}/me/password`, body: { password } }))
+  changePassword = async (password: string) =>
+    readJson<Account>(await this.send({ method: 'PUT', path: `${root}/me/password`, body: { password } }))
 
   tokens = (signal?: AbortSignal) => this.read<Tokens>(`${root}/tokens`, signal)
-  createToken = async (body: TokenRequest) => readJson<Token>(await this.send({ method: 'POST', path: `${root}/tokens`, body }))
+  createToken = async (body: TokenRequest) =>
+    readJson<Token>(await this.send({ method: 'POST', path: `${root}/tokens`, body }))
   revokeToken = (id: string) => this.send({ method: 'DELETE', path: `${root}/tokens/${id}` })
 
   create = (body: CreateRequest) => this.write<WriteAnswer>({ method: 'POST', path: `${root}/addon-charts`, body })
   addAddress = (body: AddressRequest) => this.write<AddressAnswer>({ method: 'POST', path: `${root}/addons`, body })
-  discard = (name: string, generation: number) => this.write<WriteAnswer>({ method: 'POST', path: `${charts(name)}/discard`, body: { generation } })
-  suspend = (name: string, generation?: number) => this.write<WriteAnswer>({ method: 'POST', path: `${charts(name)}/suspend`, body: { generation } })
-  resume = (name: string, generation?: number) => this.write<WriteAnswer>({ method: 'POST', path: `${charts(name)}/resume`, body: { generation } })
+  discard = (name: string, generation: number) =>
+    this.write<WriteAnswer>({ method: 'POST', path: `${charts(name)}/discard`, body: { generation } })
+  suspend = (name: string, generation?: number) =>
+    this.write<WriteAnswer>({ method: 'POST', path: `${charts(name)}/suspend`, body: { generation } })
+  resume = (name: string, generation?: number) =>
+    this.write<WriteAnswer>({ method: 'POST', path: `${charts(name)}/resume`, body: { generation } })
   restart = (name: string, component?: string) =>
     this.write<RestartAnswer>({ method: 'POST', path: `${charts(name)}/restart`, body: component ? { component } : {} })
-  rerun = (name: string, job: string) => this.write<RestartAnswer>({ method: 'POST', path: `${charts(name)}/rerun`, body: { job } })
+  rerun = (name: string, job: string) =>
+    this.write<RestartAnswer>({ method: 'POST', path: `${charts(name)}/rerun`, body: { job } })
   silence = (body: SilenceRequest) => this.write<Silence>({ method: 'POST', path: `${root}/problems/silence`, body })
   unsilence = (id: string) => this.write<Silence>({ method: 'POST', path: `${root}/problems/unsilence`, body: { id } })
-  setAutoUpdate = (name: string, body: AutoUpdatePolicy) => this.write<WriteAnswer>({ method: 'PUT', path: `${charts(name)}/auto-update`, body })
-  disableAutoUpdate = (name: string) => this.write<WriteAnswer>({ method: 'DELETE', path: `${charts(name)}/auto-update` })
+  setAutoUpdate = (name: string, body: AutoUpdatePolicy) =>
+    this.write<WriteAnswer>({ method: 'PUT', path: `${charts(name)}/auto-update`, body })
+  disableAutoUpdate = (name: string) =>
+    this.write<WriteAnswer>({ method: 'DELETE', path: `${charts(name)}/auto-update` })
   patch = (name: string, body: PatchRequest) => this.write<WriteAnswer>({ method: 'PATCH', path: charts(name), body })
 
   /** Installs the plan of a generation. With an ETag, fails if the plan has changed. */
   install(name: string, generation: number, etag: string | undefined, atomic = false) {
     const headers: Record<string, string> = etag ? { 'If-Match': etag } : {}
-    return this.write<WriteAnswer>({ method: 'POST', path: `${charts(name)}/install`, body: atomic ? { generation, atomic: {} } : { generation }, headers })
+    return this.write<WriteAnswer>({
+      method: 'POST',
+      path: `${charts(name)}/install`,
+      body: atomic ? { generation, atomic: {} } : { generation },
+      headers,
+    })
   }
 
   /** Deletes the addon if it is still at this generation. DELETE is idempotent, so it needs no key. */
@@ -244,28 +275,37 @@ export class Api {
     return readJson<DeleteAnswer>(await this.send({ method: 'DELETE', path: registered(name) }))
   }
 
-  backUpAddon = (addon: string) => this.write<BackupTask>({ method: 'POST', path: `${root}/addon-backups/backup`, body: { addon } })
-  skipAddonBackup = (addon: string) => this.write<BackupTask>({ method: 'POST', path: `${root}/addon-backups/skip`, body: { addon } })
-  listAddonBackups = (addon?: string) => this.write<BackupTask>({ method: 'POST', path: `${root}/addon-backups/list`, body: { addon } })
-  planRestore = (body: RestoreRequest) => this.write<BackupTask>({ method: 'POST', path: `${root}/addon-backups/restore`, body })
+  backUpAddon = (addon: string) =>
+    this.write<BackupTask>({ method: 'POST', path: `${root}/addon-backups/backup`, body: { addon } })
+  skipAddonBackup = (addon: string) =>
+    this.write<BackupTask>({ method: 'POST', path: `${root}/addon-backups/skip`, body: { addon } })
+  listAddonBackups = (addon?: string) =>
+    this.write<BackupTask>({ method: 'POST', path: `${root}/addon-backups/list`, body: { addon } })
+  planRestore = (body: RestoreRequest) =>
+    this.write<BackupTask>({ method: 'POST', path: `${root}/addon-backups/restore`, body })
   checkRepository = () => this.write<BackupTask>({ method: 'POST', path: `${root}/addon-backups/check`, body: {} })
-  verifyBackup = (addon: string, backup: string) => this.write<BackupTask>({ method: 'POST', path: `${root}/addon-backups/verify`, body: { addon, backup } })
+  verifyBackup = (addon: string, backup: string) =>
+    this.write<BackupTask>({ method: 'POST', path: `${root}/addon-backups/verify`, body: { addon, backup } })
   acceptRestore = (name: string) => this.write<BackupTask>({ method: 'POST', path: `${backupTaskPath(name)}/accept` })
   giveUpRestore = (name: string) => this.write<BackupTask>({ method: 'POST', path: `${backupTaskPath(name)}/give-up` })
   backupTask = (name: string) => this.read<BackupTask>(backupTaskPath(name))
   confirmRestore = (name: string) => this.write<BackupTask>({ method: 'POST', path: `${backupTaskPath(name)}/confirm` })
-  cancelBackupTask = (name: string) => this.write<BackupTask>({ method: 'POST', path: `${backupTaskPath(name)}/cancel` })
+  cancelBackupTask = (name: string) =>
+    this.write<BackupTask>({ method: 'POST', path: `${backupTaskPath(name)}/cancel` })
   /** Deletes a list task or an unconfirmed restore. The server refuses any other task. */
   deleteBackupTask = (name: string) => this.send({ method: 'DELETE', path: backupTaskPath(name) })
 
   createService = (body: CreateServiceRequest, mode: WriteMode) =>
     this.write<ServiceChange>({ method: 'POST', path: withQuery(`${root}/services`, mode), body })
-  requestBackup = (kind: string, name: string) => this.write<unknown>({ method: 'POST', path: `${servicePath(kind, name)}/backups` })
+  requestBackup = (kind: string, name: string) =>
+    this.write<unknown>({ method: 'POST', path: `${servicePath(kind, name)}/backups` })
   patchService = (kind: string, name: string, body: PatchServiceRequest, mode: WriteMode) =>
     this.write<ServiceChange>({ method: 'PATCH', path: withQuery(servicePath(kind, name), mode), body })
 
   async deleteService(kind: string, name: string, mode: WriteMode): Promise<ServiceChange> {
-    return readJson<ServiceChange>(await this.send({ method: 'DELETE', path: withQuery(servicePath(kind, name), mode) }))
+    return readJson<ServiceChange>(
+      await this.send({ method: 'DELETE', path: withQuery(servicePath(kind, name), mode) }),
+    )
   }
 
   /** Opens an event stream. The caller reads the body. */
@@ -299,7 +339,8 @@ export class Api {
       } catch (err) {
         const { code, status } = asApiError(err)
         const lost = code === 'unreachable' || code === 'in-flight' || status === 502 || status === 504
-        if (delay === undefined || (!lost && !(sent && code === 'no-provider'))) throw sent && code === 'no-provider' ? unreachable() : err
+        if (delay === undefined || (!lost && !(sent && code === 'no-provider')))
+          throw sent && code === 'no-provider' ? unreachable() : err
         sent ||= lost
       }
       await this.sleep(delay)
@@ -330,7 +371,11 @@ export class Api {
   }
 
   private async attempt(call: ApiRequest, token: string): Promise<Response> {
-    const headers: Record<string, string> = { Accept: 'application/json, application/problem+json', ...call.headers, Authorization: `Bearer ${token}` }
+    const headers: Record<string, string> = {
+      Accept: 'application/json, application/problem+json',
+      ...call.headers,
+      Authorization: `Bearer ${token}`,
+    }
     headers['Zae-Shapes'] = 'native' // overrides serve-api --compat=platform
     const credentials = token.startsWith('zaeck_') ? 'same-origin' : 'omit' // see auth/lasting.ts
     const init: RequestInit = { method: call.method, headers, cache: 'no-store', credentials, redirect: 'error' }
@@ -351,7 +396,11 @@ export class Api {
     try {
       const res = await this.fetchOrThrow(call, init)
       const text = await res.text() // read the body before the timeout is cleared
-      return new Response(text === '' ? null : text, { status: res.status, statusText: res.statusText, headers: res.headers })
+      return new Response(text === '' ? null : text, {
+        status: res.status,
+        statusText: res.statusText,
+        headers: res.headers,
+      })
     } catch (err) {
       if (call.signal?.aborted) throw err
       throw unreachable(limit.signal.aborted ? requestTimeoutMs : undefined)

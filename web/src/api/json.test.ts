@@ -2,12 +2,14 @@ import { expect, it } from 'vitest'
 import { getOwn, parse, deepEqual, stringify } from './json'
 
 it('round-trips 64-bit integers', () => {
-  const text = '{"a":9223372036854775807,"b":[-9007199254740993,1.5,{"c":"9223372036854775807","d\\"":18014398509481985}],"e":[],"f":{}}'
+  const text =
+    '{"a":9223372036854775807,"b":[-9007199254740993,1.5,{"c":"9223372036854775807","d\\"":18014398509481985}],"e":[],"f":{}}'
   expect(stringify(parse(text))).toBe(text)
 })
 
 it('matches JSON.parse otherwise', () => {
-  const text = '{"long":"1234567890123456789", "n": 1e3, "t": true, "u": null, "s": "\\u00e9\\\\", "safe": 4503599627370496}'
+  const text =
+    '{"long":"1234567890123456789", "n": 1e3, "t": true, "u": null, "s": "\\u00e9\\\\", "safe": 4503599627370496}'
   expect(parse(text)).toEqual(JSON.parse(text))
 })
 

@@ -33,7 +33,15 @@ export class ApiError extends Error {
   /** In seconds. */
   readonly retryAfter: number | undefined
 
-  constructor(p: { status: number; code: Code; detail: string; hint?: string; note?: string; trace?: string; retryAfter?: number }) {
+  constructor(p: {
+    status: number
+    code: Code
+    detail: string
+    hint?: string
+    note?: string
+    trace?: string
+    retryAfter?: number
+  }) {
     super(p.detail)
     this.name = 'ApiError'
     this.status = p.status
@@ -46,7 +54,8 @@ export class ApiError extends Error {
 }
 
 export function unreachable(after?: number): ApiError {
-  const detail = after === undefined ? 'The server did not respond' : `The server did not respond within ${after / 1000} seconds`
+  const detail =
+    after === undefined ? 'The server did not respond' : `The server did not respond within ${after / 1000} seconds`
   return new ApiError({ status: 0, code: 'unreachable', detail, hint: 'Check your network connection and try again' })
 }
 

@@ -1,13 +1,24 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { ApiError, providerUnavailable } from './problem'
 import { signedInAgain } from './auth-events'
-import { firstByteTimeoutMs, openStream, Parser, idleTimeoutMs, type StreamEvent, type StreamState, hiddenTimeoutMs } from './stream'
+import {
+  firstByteTimeoutMs,
+  openStream,
+  Parser,
+  idleTimeoutMs,
+  type StreamEvent,
+  type StreamState,
+  hiddenTimeoutMs,
+} from './stream'
 
 /** A stream that the test writes to. */
 class FakeConnection {
   private out!: ReadableStreamDefaultController<Uint8Array>
   closed = false
-  readonly body = new ReadableStream<Uint8Array>({ start: (c) => void (this.out = c), cancel: () => void (this.closed = true) })
+  readonly body = new ReadableStream<Uint8Array>({
+    start: (c) => void (this.out = c),
+    cancel: () => void (this.closed = true),
+  })
 
   constructor(
     readonly lastId: string | undefined,
@@ -30,7 +41,10 @@ class FakeConnection {
   }
 }
 
-function watch(answer: (n: number) => 'stream' | 'hang' | ApiError = () => 'stream', renew = () => Promise.resolve(true)) {
+function watch(
+  answer: (n: number) => 'stream' | 'hang' | ApiError = () => 'stream',
+  renew = () => Promise.resolve(true),
+) {
   const wires: FakeConnection[] = []
   const events: StreamEvent[] = []
   const states: StreamState[] = []
@@ -40,7 +54,10 @@ function watch(answer: (n: number) => 'stream' | 'hang' | ApiError = () => 'stre
     open: (lastId, signal) => {
       const how = answer(opened++)
       if (how instanceof ApiError) return Promise.reject(how)
-      if (how === 'hang') return new Promise((_, fail) => signal.addEventListener('abort', () => fail(new DOMException('aborted', 'AbortError'))))
+      if (how === 'hang')
+        return new Promise((_, fail) =>
+          signal.addEventListener('abort', () => fail(new DOMException('aborted', 'AbortError'))),
+        )
       const wire = new FakeConnection(lastId, signal)
       wires.push(wire)
       return Promise.resolve(new Response(wire.body, { headers: { 'Content-Type': 'text/event-stream' } }))
@@ -51,7 +68,15 @@ function watch(answer: (n: number) => 'stream' | 'hang' | ApiError = () => 'stre
     onNoEvents: () => fallbacks++,
     random: () => 1,
   })
-  return { wires, events, states, close, opened: () => opened, fallbacks: () => fallbacks, last: () => wires[wires.length - 1] as FakeConnection }
+  return {
+    wires,
+    events,
+    states,
+    close,
+    opened: () => opened,
+    fallbacks: () => fallbacks,
+    last: () => wires[wires.length - 1] as FakeConnection,
+  }
 }
 
 const addon = (id: string, generation: number) => `event: addon\nid: ${id}\ndata: {"generation":${generation}}\n\n`

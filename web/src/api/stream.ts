@@ -265,7 +265,8 @@ export class Parser {
 
   private line(line: string): RawEvent | undefined {
     if (line === '') {
-      const event = this.data.length > 0 ? { kind: this.kind || 'message', id: this.id, data: this.data.join('\n') } : undefined
+      const event =
+        this.data.length > 0 ? { kind: this.kind || 'message', id: this.id, data: this.data.join('\n') } : undefined
       this.kind = ''
       this.data = []
       return event

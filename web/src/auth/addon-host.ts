@@ -42,7 +42,11 @@ export function browserId(create: boolean): string | undefined {
 /** Fetches a step and returns the next URL. On failure it returns the step itself, because navigating to it shows the reason. */
 async function fetchStep(url: string): Promise<string> {
   try {
-    const response = await fetch(url, { credentials: 'include', redirect: 'error', signal: AbortSignal.timeout(requestTimeoutMs) })
+    const response = await fetch(url, {
+      credentials: 'include',
+      redirect: 'error',
+      signal: AbortSignal.timeout(requestTimeoutMs),
+    })
     const next = ((await response.json()) as SessionLink).url
     return /^https?:\/\//.test(next) ? next : url
   } catch {
@@ -51,7 +55,12 @@ async function fetchStep(url: string): Promise<string> {
 }
 
 /** Signs the user in to an addon, as far as this page can, and returns the URL to go to. */
-export async function signInToAddon(api: Api, addon: string, origin: string | undefined, signal: AbortSignal): Promise<string | undefined> {
+export async function signInToAddon(
+  api: Api,
+  addon: string,
+  origin: string | undefined,
+  signal: AbortSignal,
+): Promise<string | undefined> {
   const { to, fragment } = destination()
   let challenge = new URLSearchParams(window.location.search).get('challenge')
   if (challenge === null && origin) {
@@ -59,7 +68,10 @@ export async function signInToAddon(api: Api, addon: string, origin: string | un
     challenge = new URL(next).searchParams.get('challenge')
     if (challenge === null) return next + fragment
   }
-  const { url } = await api.startSession({ addon, challenge: challenge ?? '', to, browser: browserId(origin !== undefined) }, signal)
+  const { url } = await api.startSession(
+    { addon, challenge: challenge ?? '', to, browser: browserId(origin !== undefined) },
+    signal,
+  )
   if (!safeLink(url)) return undefined
   return (origin ? await fetchStep(url) : url) + fragment
 }
@@ -67,7 +79,10 @@ export async function signInToAddon(api: Api, addon: string, origin: string | un
 /** If this page was loaded to renew a session, also by way of the provider, returns where to go if that fails. */
 export function renewalFallback(appOrigins: string | undefined): string | undefined {
   const route = routeOf(window.location.pathname)
-  const origin = route.page === 'open' && new URLSearchParams(window.location.search).has('renew') ? originOf(appOrigins, route.name) : undefined
+  const origin =
+    route.page === 'open' && new URLSearchParams(window.location.search).has('renew')
+      ? originOf(appOrigins, route.name)
+      : undefined
   const { to, fragment } = destination()
   const url = origin && to.startsWith('/') ? origin + to + fragment : undefined
   try {

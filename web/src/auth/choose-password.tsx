@@ -61,7 +61,10 @@ export default function ChoosePasswordPage({ api }: { api?: Api }) {
   if (!api && !link.doc) return <Waiting label="Checking your link" />
   return (
     <AuthCard title="Choose a password">
-      <PasswordForm email={(link.doc ?? me.doc)?.email} save={(password) => (api ? api.changePassword(password) : redeemLink(password)).then(setAccount)}>
+      <PasswordForm
+        email={(link.doc ?? me.doc)?.email}
+        save={(password) => (api ? api.changePassword(password) : redeemLink(password)).then(setAccount)}
+      >
         {api ? (
           <a className="button" href={home}>
             Cancel
@@ -72,7 +75,15 @@ export default function ChoosePasswordPage({ api }: { api?: Api }) {
   )
 }
 
-function PasswordForm({ email, save, children }: { email: string | undefined; save: (password: string) => Promise<void>; children: ReactNode }) {
+function PasswordForm({
+  email,
+  save,
+  children,
+}: {
+  email: string | undefined
+  save: (password: string) => Promise<void>
+  children: ReactNode
+}) {
   const { run, busy, error } = useRequest()
   const [password, setPassword] = useState('')
   const [repeated, setRepeated] = useState('')

@@ -6,12 +6,22 @@ import { Session } from './session'
 const meta = Object.assign(document.createElement('meta'), { name: 'zae-sign-in', content: 'zaeck_page' })
 
 function respond(status: number) {
-  const body = { hasPassword: true, subject: 's', username: 'ada', token: meta.content, expiresAt: '2030-01-01T00:00:00Z' }
+  const body = {
+    hasPassword: true,
+    subject: 's',
+    username: 'ada',
+    token: meta.content,
+    expiresAt: '2030-01-01T00:00:00Z',
+  }
   vi.stubGlobal('fetch', () => Promise.resolve(Response.json(body, { status })))
 }
 
 async function openTab(reload: () => void = vi.fn()) {
-  const session = new Session({ issuer: 'https://id.example.org', clientId: 'zaentrum-web', bundled: true }, window.location.origin, reload)
+  const session = new Session(
+    { issuer: 'https://id.example.org', clientId: 'zaentrum-web', bundled: true },
+    window.location.origin,
+    reload,
+  )
   await session.start()
   return session
 }

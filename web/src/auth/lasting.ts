@@ -52,10 +52,17 @@ export async function startLasting(bearer: string, accessToken: string): Promise
 }
 
 async function exchange(bearer: string, accessToken: string): Promise<Lasting | undefined> {
-  const init = { headers: { Authorization: `Bearer ${bearer}`, 'Content-Type': 'application/json' }, signal: AbortSignal.timeout(timeoutMs) }
+  const init = {
+    headers: { Authorization: `Bearer ${bearer}`, 'Content-Type': 'application/json' },
+    signal: AbortSignal.timeout(timeoutMs),
+  }
   const me = (await (await fetch('/api/portal/me', init)).json()) as Me
   if (!me.hasPassword) return undefined
-  const response = await fetch('/api/portal/sign-ins', { ...init, method: 'POST', body: JSON.stringify({ cookie: true, accessToken }) })
+  const response = await fetch('/api/portal/sign-ins', {
+    ...init,
+    method: 'POST',
+    body: JSON.stringify({ cookie: true, accessToken }),
+  })
   return response.ok ? { ...((await response.json()) as NewSignIn), sub: me.subject, userName: me.username } : undefined
 }
 

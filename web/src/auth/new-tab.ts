@@ -1,4 +1,11 @@
-import { InMemoryWebStorage, UserManager, WebStorageStateStore, type INavigator, type User, type UserManagerSettings } from 'oidc-client-ts'
+import {
+  InMemoryWebStorage,
+  UserManager,
+  WebStorageStateStore,
+  type INavigator,
+  type User,
+  type UserManagerSettings,
+} from 'oidc-client-ts'
 
 /** Carries authorization responses between tabs. A code is useless without its verifier, which is never shared. */
 const channelName = 'zae.sign-in'
@@ -39,7 +46,10 @@ export class NewTabSignIn {
         }),
       callback: () => Promise.resolve(),
     }
-    this.manager = new UserManager({ ...settings, stateStore: new WebStorageStateStore({ store: new InMemoryWebStorage() }) }, tabNavigator)
+    this.manager = new UserManager(
+      { ...settings, stateStore: new WebStorageStateStore({ store: new InMemoryWebStorage() }) },
+      tabNavigator,
+    )
   }
 
   /** Must be called from a click handler, or the browser blocks the tab. */

@@ -32,7 +32,17 @@ export function Waiting({ label = 'Checking your session' }: { label?: string })
   )
 }
 
-export function SignInPage({ title, what, hint, onSignIn }: { title: string; what: string; hint?: string; onSignIn: () => void }) {
+export function SignInPage({
+  title,
+  what,
+  hint,
+  onSignIn,
+}: {
+  title: string
+  what: string
+  hint?: string
+  onSignIn: () => void
+}) {
   return (
     <AuthCard title={title}>
       <p role="alert">{what}</p>

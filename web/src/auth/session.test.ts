@@ -44,7 +44,8 @@ function provider(token: () => Response) {
 let heard: MockInstance<typeof window.addEventListener>
 afterEach(() => {
   vi.useRealTimers()
-  for (const [kind, listener] of heard.mock.calls) if (kind.startsWith('page')) window.removeEventListener(kind, listener)
+  for (const [kind, listener] of heard.mock.calls)
+    if (kind.startsWith('page')) window.removeEventListener(kind, listener)
 })
 
 /** Advances the clock until an operation that is expected to time out has finished. */
@@ -80,10 +81,16 @@ describe('Session', () => {
 
   it('shares one refresh between callers', async () => {
     stored(600)
-    const renewals = provider(() => Response.json({ access_token: 'second', refresh_token: 'again2', token_type: 'Bearer', expires_in: 300 }))
+    const renewals = provider(() =>
+      Response.json({ access_token: 'second', refresh_token: 'again2', token_type: 'Bearer', expires_in: 300 }),
+    )
     const session = new Session(config)
     await session.start(pageUrl)
-    expect(await Promise.all([session.renew(), session.renew(), session.renew()])).toEqual(['second', 'second', 'second'])
+    expect(await Promise.all([session.renew(), session.renew(), session.renew()])).toEqual([
+      'second',
+      'second',
+      'second',
+    ])
     expect(renewals()).toBe(1)
     expect(session.token()).toBe('second')
     expect(session.getSnapshot()).toEqual({ state: 'in', userName: 'ada', sub: 's' })
@@ -91,7 +98,9 @@ describe('Session', () => {
 
   it('does not use the refresh token while the page unloads', async () => {
     stored(600)
-    const renewals = provider(() => Response.json({ access_token: 'second', refresh_token: 'again2', token_type: 'Bearer', expires_in: 300 }))
+    const renewals = provider(() =>
+      Response.json({ access_token: 'second', refresh_token: 'again2', token_type: 'Bearer', expires_in: 300 }),
+    )
     const session = new Session(config)
     await session.start(pageUrl)
     window.dispatchEvent(new Event('pagehide'))
@@ -145,7 +154,11 @@ describe('Session', () => {
   ])('recovers from a provider %s', async (_, answer) => {
     stored(600)
     let back = false
-    provider(() => (back ? Response.json({ access_token: 'second', refresh_token: 'again2', token_type: 'Bearer', expires_in: 300 }) : answer()))
+    provider(() =>
+      back
+        ? Response.json({ access_token: 'second', refresh_token: 'again2', token_type: 'Bearer', expires_in: 300 })
+        : answer(),
+    )
     const session = new Session(config)
     await session.start(pageUrl)
     vi.setSystemTime(Date.now() + 700_000)
@@ -204,7 +217,9 @@ describe('Session', () => {
         response_mode: 'query',
       }),
     )
-    const path = await session.start(`${pageUrl}signed-in?error=access_denied&error_description=no+entry&state=${state}`)
+    const path = await session.start(
+      `${pageUrl}signed-in?error=access_denied&error_description=no+entry&state=${state}`,
+    )
     expect(session.getSnapshot()).toMatchObject({ state: 'failed', what: 'Sign-in was denied: no entry' })
     expect(path).toBe(`${base}/`)
   })
@@ -212,7 +227,10 @@ describe('Session', () => {
   it('reports a sign-in from another tab', async () => {
     const session = new Session(config)
     await runOutClock(session.start(`${pageUrl}signed-in?code=c&state=unknown`))
-    expect(session.getSnapshot()).toMatchObject({ state: 'failed', what: 'This sign-in has expired or was started in another tab' })
+    expect(session.getSnapshot()).toMatchObject({
+      state: 'failed',
+      what: 'This sign-in has expired or was started in another tab',
+    })
   })
 
   it('stays signed out after logout', async () => {
@@ -225,7 +243,8 @@ describe('Session', () => {
 })
 
 describe('reauthentication in a new tab', () => {
-  const signInAddress = (tab: { location: { replace: ReturnType<typeof vi.fn> } }) => new URL(String(tab.location.replace.mock.lastCall?.[0]))
+  const signInAddress = (tab: { location: { replace: ReturnType<typeof vi.fn> } }) =>
+    new URL(String(tab.location.replace.mock.lastCall?.[0]))
   const opens = () => {
     const tab = { opener: 'this', location: { replace: vi.fn() }, close: vi.fn() }
     vi.spyOn(window, 'open').mockReturnValue(tab as unknown as Window)
@@ -236,10 +255,18 @@ describe('reauthentication in a new tab', () => {
   const tokens = (sub: string) => {
     const part = (doc: unknown) => btoa(JSON.stringify(doc)).replaceAll('=', '')
     const now = Math.floor(Date.now() / 1000)
-    const id = [part({ alg: 'RS256' }), part({ iss: config.issuer, aud: config.clientId, sub, preferred_username: sub, iat: now, exp: now + 300 }), 'x'].join(
-      '.',
-    )
-    return Response.json({ access_token: `of-${sub}`, refresh_token: 'again3', id_token: id, token_type: 'Bearer', expires_in: 300 })
+    const id = [
+      part({ alg: 'RS256' }),
+      part({ iss: config.issuer, aud: config.clientId, sub, preferred_username: sub, iat: now, exp: now + 300 }),
+      'x',
+    ].join('.')
+    return Response.json({
+      access_token: `of-${sub}`,
+      refresh_token: 'again3',
+      id_token: id,
+      token_type: 'Bearer',
+      expires_in: 300,
+    })
   }
   const endedSession = async () => {
     stored(600)
@@ -285,7 +312,9 @@ describe('reauthentication in a new tab', () => {
     const tab = opens()
     const session = await endedSession()
     await session.signInWithNewTab()
-    await new Session(config).start(`${pageUrl}signed-in?error=access_denied&state=${signInAddress(tab).searchParams.get('state')}`)
+    await new Session(config).start(
+      `${pageUrl}signed-in?error=access_denied&state=${signInAddress(tab).searchParams.get('state')}`,
+    )
     await expect.poll(() => session.getSnapshot()).toMatchObject({ ended: { asking: true, tab: 'failed' } })
   })
 
@@ -296,7 +325,10 @@ describe('reauthentication in a new tab', () => {
     await session.signInWithNewTab()
     const other = new Session(config)
     await runOutClock(other.start(`${pageUrl}signed-in?code=c&state=made-up`))
-    expect(other.getSnapshot()).toMatchObject({ state: 'failed', what: 'This sign-in has expired or was started in another tab' })
+    expect(other.getSnapshot()).toMatchObject({
+      state: 'failed',
+      what: 'This sign-in has expired or was started in another tab',
+    })
     expect(session.getSnapshot()).toMatchObject({ ended: { asking: true } })
     expect(asked()).toBe(0)
   })
@@ -317,7 +349,11 @@ describe('duplicated tabs', () => {
   /** Fakes Web Locks. Calls `waited` when a lock is contended. The browser takes `delayMs` to answer. */
   const locks = (waited = () => {}, delayMs = 0) => {
     const held = new Set<string>()
-    const request = (name: string, { signal, ifAvailable }: LockOptions, hold: (lock: object | null) => Promise<void>) =>
+    const request = (
+      name: string,
+      { signal, ifAvailable }: LockOptions,
+      hold: (lock: object | null) => Promise<void>,
+    ) =>
       new Promise<void>((done, fail) => {
         const answerAt = Date.now() + delayMs
         const go = () => {
@@ -412,7 +448,9 @@ describe('silent sign-in', () => {
     const address = `${base}/open/notes?challenge=c&to=%2Fa%3Fb#top`
     const session = await lapse(address)
     void session.signIn()
-    await expect.poll(() => asking().map((s) => s.data)).toEqual(expect.arrayContaining([{ path: address, quiet: true }, { path: address }]))
+    await expect
+      .poll(() => asking().map((s) => s.data))
+      .toEqual(expect.arrayContaining([{ path: address, quiet: true }, { path: address }]))
   })
 
   it('is skipped on pages with input', async () => {

@@ -1,11 +1,27 @@
-import { ErrorResponse, InMemoryWebStorage, UserManager, WebStorageStateStore, type User, type UserManagerSettings } from 'oidc-client-ts'
+import {
+  ErrorResponse,
+  InMemoryWebStorage,
+  UserManager,
+  WebStorageStateStore,
+  type User,
+  type UserManagerSettings,
+} from 'oidc-client-ts'
 import { NewTabSignIn, forwardResponse } from './new-tab'
 import type { TokenSource } from '../api/client'
 import { errorFromResponse, providerUnavailable } from '../api/problem'
 import { signedInAgain } from '../api/auth-events'
 import type { PageConfig } from '../api/types'
 import { currentAddress, pathOf, routeOf, type Route } from '../router'
-import { announceSignOut, lastingKey, loadedLasting, signedOutKey, startLasting, storedLasting, type Lasting, type StoredLasting } from './lasting'
+import {
+  announceSignOut,
+  lastingKey,
+  loadedLasting,
+  signedOutKey,
+  startLasting,
+  storedLasting,
+  type Lasting,
+  type StoredLasting,
+} from './lasting'
 import { TabLock } from './tab-lock'
 
 export type AuthState =
@@ -83,7 +99,9 @@ const fatalErrors = new Set([
 
 /** Dex reports an expired refresh token as invalid_request. */
 function endsSession({ error, error_description: description }: ErrorResponse): boolean {
-  return fatalErrors.has(error ?? '') || (error === 'invalid_request' && description?.startsWith('Refresh token ') === true)
+  return (
+    fatalErrors.has(error ?? '') || (error === 'invalid_request' && description?.startsWith('Refresh token ') === true)
+  )
 }
 
 /** OpenID Connect session (authorization code with PKCE). The provider's tokens are kept only in this tab's sessionStorage. */
@@ -223,7 +241,12 @@ export class Session implements TokenSource {
 
   /** Makes the provider authenticate the user again. With max_age, it must state when it did. */
   private forceLogin(path: string): Promise<void> {
-    return this.manager.signinRedirect({ state: { ...redirectState(path), forced: true }, prompt: 'login', max_age: 0, redirectMethod: 'replace' })
+    return this.manager.signinRedirect({
+      state: { ...redirectState(path), forced: true },
+      prompt: 'login',
+      max_age: 0,
+      redirectMethod: 'replace',
+    })
   }
 
   private async adopt(user: User) {
@@ -273,7 +296,10 @@ export class Session implements TokenSource {
   /** Gets a token of the provider before a link opens a console in this tab. */
   onClick = (event: Event) => {
     const { target, ctrlKey, metaKey, shiftKey } = event as MouseEvent
-    const path = target instanceof Element ? target.closest(`a[href^="${consolePrefix}"]:not([target])`)?.getAttribute('href') : undefined
+    const path =
+      target instanceof Element
+        ? target.closest(`a[href^="${consolePrefix}"]:not([target])`)?.getAttribute('href')
+        : undefined
     const newTab = ctrlKey || metaKey || shiftKey
     if (!this.lasting || !path || newTab) return
     event.preventDefault()
@@ -308,7 +334,11 @@ export class Session implements TokenSource {
     }).catch(() => undefined)
     if (res?.status !== 401) return undefined
     const { message, hint } = await errorFromResponse(res)
-    return { state: 'failed', what: `The server refused the sign-in: ${message}`, hint: hint ?? 'Ask an admin to check the sign-in settings' }
+    return {
+      state: 'failed',
+      what: `The server refused the sign-in: ${message}`,
+      hint: hint ?? 'Ask an admin to check the sign-in settings',
+    }
   }
 
   private async forget() {
@@ -367,7 +397,9 @@ export class Session implements TokenSource {
     await this.forget()
     try {
       // An ID token that the server accepts is a credential, so it must not appear in a URL.
-      await this.manager.signoutRedirect(held?.id_token && this.bearer(held) === held.access_token ? { id_token_hint: held.id_token } : {})
+      await this.manager.signoutRedirect(
+        held?.id_token && this.bearer(held) === held.access_token ? { id_token_hint: held.id_token } : {},
+      )
     } catch {
       // The provider is unreachable or has no logout endpoint. The local session is already cleared.
       this.setState({ state: 'out', why: 'left' })
@@ -396,7 +428,9 @@ export class Session implements TokenSource {
   private storedToken(): string | undefined {
     const { authority, client_id: client } = this.manager.settings
     try {
-      return (JSON.parse(this.store.getItem(`oidc.user:${authority}:${client}`) ?? 'null') as { access_token?: string } | null)?.access_token
+      return (
+        JSON.parse(this.store.getItem(`oidc.user:${authority}:${client}`) ?? 'null') as { access_token?: string } | null
+      )?.access_token
     } catch {
       return undefined
     }
@@ -438,7 +472,8 @@ export class Session implements TokenSource {
     const outcome = await this.refresh()
     const held = this.user
     // An unexpired token is still usable if the refresh failed.
-    if (held && (this.secondsLeft(held) ?? Infinity) > 0 && this.bearer(held) !== rejectedToken) return this.bearer(held)
+    if (held && (this.secondsLeft(held) ?? Infinity) > 0 && this.bearer(held) !== rejectedToken)
+      return this.bearer(held)
     if (outcome === 'unavailable') throw providerUnavailable()
     return undefined
   }
@@ -483,7 +518,8 @@ export class Session implements TokenSource {
     void this.manager.removeUser()
     if (current.ended?.asking) return
     const path = currentAddress()
-    if (this.endedByProvider && !current.ended && withoutInput.has(routeOf(path).page) && this.maySignInSilently()) void this.signInSilently(path, current)
+    if (this.endedByProvider && !current.ended && withoutInput.has(routeOf(path).page) && this.maySignInSilently())
+      void this.signInSilently(path, current)
     else this.setPrompt({ ...current.ended, asking: true })
   }
 
@@ -498,7 +534,11 @@ export class Session implements TokenSource {
   private async signInSilently(path: string, was: AuthState) {
     this.setState({ state: 'checking' })
     try {
-      await this.manager.signinRedirect({ prompt: 'none', redirectMethod: 'replace', state: { path, quiet: true } satisfies RedirectState })
+      await this.manager.signinRedirect({
+        prompt: 'none',
+        redirectMethod: 'replace',
+        state: { path, quiet: true } satisfies RedirectState,
+      })
     } catch {
       this.setState(was)
       this.setPrompt({ asking: true })

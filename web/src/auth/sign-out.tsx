@@ -14,7 +14,9 @@ export function useSignOut(session: Pick<Session, 'token' | 'renew' | 'signOut' 
     setFailure(undefined)
     try {
       // An expired session must not start a new sign-in here.
-      await new Api({ bearer: { token: session.token, renew: session.renew, ended: () => undefined } }).endSessions(browserId(false) ?? randomKey())
+      await new Api({ bearer: { token: session.token, renew: session.renew, ended: () => undefined } }).endSessions(
+        browserId(false) ?? randomKey(),
+      )
     } catch (err) {
       const error = asApiError(err)
       // A server without the endpoint has no sessions, and neither has a blocked user.
@@ -41,7 +43,9 @@ export function useSignOut(session: Pick<Session, 'token' | 'renew' | 'signOut' 
         }
       >
         <p role="alert">{capitalize(failure.error.message)}</p>
-        <p className="soft">If you sign out anyway, applications that you opened stay signed in until their sessions expire.</p>
+        <p className="soft">
+          If you sign out anyway, applications that you opened stay signed in until their sessions expire.
+        </p>
       </Dialog>
     ) : null,
   }

@@ -22,7 +22,8 @@ export function useAction(subject?: string) {
         const problem = asApiError(err)
         setBusy(false)
         setError(problem)
-        if (!isCurrentPage()) flash({ kind: 'bad', text: subject ? `${subject}: ${problem.message}` : problem.message, hint: problem.hint })
+        if (!isCurrentPage())
+          flash({ kind: 'bad', text: subject ? `${subject}: ${problem.message}` : problem.message, hint: problem.hint })
       },
     )
   }

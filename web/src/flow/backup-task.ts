@@ -8,13 +8,18 @@ const pollIntervalMs = 1000
 /** How long after its scheduled time a backup may complete. It matches apitype.BackupGrace. */
 const graceMs = 3600_000
 
-export const isOverdue = ({ dueAt }: AddonBackups, now: number) => dueAt !== undefined && now - Date.parse(dueAt) > graceMs
+export const isOverdue = ({ dueAt }: AddonBackups, now: number) =>
+  dueAt !== undefined && now - Date.parse(dueAt) > graceMs
 
 export const isFinished = ({ status }: BackupTask) => status.phase === 'Succeeded' || status.phase === 'Failed'
 
 /** Names the installation that took a backup, and distinguishes addons that had the same name. */
 export function describeOrigin({ installation, addonUID, foreign, removed }: Backup): string {
-  const where = installation ? (foreign ? `Another installation (${installation})` : 'This installation') : 'Unknown installation'
+  const where = installation
+    ? foreign
+      ? `Another installation (${installation})`
+      : 'This installation'
+    : 'Unknown installation'
   return [where, addonUID && `addon ${addonUID.slice(0, 8)}`, removed && 'removed'].filter(Boolean).join(', ')
 }
 

@@ -1,9 +1,22 @@
-import { createContext, useContext, useEffect, useLayoutEffect, useRef, useState, type Dispatch, type ReactNode, type SetStateAction } from 'react'
+import {
+  createContext,
+  useContext,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+  type Dispatch,
+  type ReactNode,
+  type SetStateAction,
+} from 'react'
 import { useRouter, type Route } from '../router'
 import type { Draft } from './draft'
 import { useEvent } from '../ui'
 
-const DraftContext = createContext<[Draft | undefined, Dispatch<SetStateAction<Draft | undefined>>]>([undefined, () => undefined])
+const DraftContext = createContext<[Draft | undefined, Dispatch<SetStateAction<Draft | undefined>>]>([
+  undefined,
+  () => undefined,
+])
 
 export const useDraft = () => useContext(DraftContext)
 
@@ -43,7 +56,8 @@ export function useReloadableDraft(name: string, missing: boolean) {
     if (!draft || draft.base) return
     const { chart = '', version, digest } = draft.patch
     const start: Draft = { name, base: undefined, patch: { chart, version, digest }, catalog: draft.catalog }
-    if (!/[?#]/.test(chart + (draft.catalog?.repo ?? ''))) window.history.replaceState({ ...(window.history.state as object | null), draft: start }, '')
+    if (!/[?#]/.test(chart + (draft.catalog?.repo ?? '')))
+      window.history.replaceState({ ...(window.history.state as object | null), draft: start }, '')
   }, [draft, name])
 }
 

@@ -10,11 +10,21 @@ const empty: Draft = { name: base.name, base, patch: {} }
 it.each<[string, Change[], Change | undefined]>([
   ['an undone value', [{ values: {} }, { values: base.values }], undefined],
   ['a reverted secret', [{ secretValues: { a: 'x' } }, { secretRefs: { a: ref } }], undefined],
-  ['a typed secret that is cleared', [{ secretValues: { constructor: 'x' } }, { clearSecrets: ['constructor'] }], undefined],
-  ['a cleared secret that is typed', [{ clearSecrets: ['a'] }, { secretValues: { a: 'x' } }], { secretValues: { a: 'x' } }],
+  [
+    'a typed secret that is cleared',
+    [{ secretValues: { constructor: 'x' } }, { clearSecrets: ['constructor'] }],
+    undefined,
+  ],
+  [
+    'a cleared secret that is typed',
+    [{ clearSecrets: ['a'] }, { secretValues: { a: 'x' } }],
+    { secretValues: { a: 'x' } },
+  ],
   ['independent edits', [{ clearSecrets: ['a'] }, { values: {} }], { clearSecrets: ['a'], values: {} }],
 ])('merges %s', (_, changes, patch) => {
-  expect(changes.reduce<Draft | undefined>((draft, change) => applyChange(draft ?? empty, change), empty)?.patch).toEqual(patch)
+  expect(
+    changes.reduce<Draft | undefined>((draft, change) => applyChange(draft ?? empty, change), empty)?.patch,
+  ).toEqual(patch)
 })
 
 it.each([

@@ -1,5 +1,14 @@
 import { deepEqual, getOwn } from '../api/json'
-import type { AddonChart, CatalogEntry, Change, CreateRequest, Install, PatchRequest, SecretRef, Values } from '../api/types'
+import type {
+  AddonChart,
+  CatalogEntry,
+  Change,
+  CreateRequest,
+  Install,
+  PatchRequest,
+  SecretRef,
+  Values,
+} from '../api/types'
 import { isObject } from '../form/tree'
 import type { Route } from '../router'
 import { boundService } from './binding'
@@ -30,7 +39,13 @@ export const originOf = (draft: Draft | undefined): Route =>
 export const builtinSource = 'builtin'
 
 /** Starts a new addon from a chart in the catalog, with the default name and version. */
-export function catalogDraft({ source, name, repo, chart, version }: Pick<CatalogEntry, 'source' | 'name' | 'repo' | 'chart' | 'version'>): Draft {
+export function catalogDraft({
+  source,
+  name,
+  repo,
+  chart,
+  version,
+}: Pick<CatalogEntry, 'source' | 'name' | 'repo' | 'chart' | 'version'>): Draft {
   return { name, base: undefined, patch: { chart, version }, catalog: { source, name, repo }, versionIsDefault: true }
 }
 
@@ -54,7 +69,9 @@ export function carriedOver(draft: Draft | undefined, name: string): PatchReques
 function startingRefs({ base, patch }: Draft): Record<string, SecretRef> {
   if (!patch.valuesFrom) return base?.secretRefs ?? {}
   return Object.fromEntries(
-    patch.valuesFrom.flatMap(({ kind, name, valuesKey, targetPath }) => (kind === 'Secret' && targetPath ? [[targetPath, { name, key: valuesKey }]] : [])),
+    patch.valuesFrom.flatMap(({ kind, name, valuesKey, targetPath }) =>
+      kind === 'Secret' && targetPath ? [[targetPath, { name, key: valuesKey }]] : [],
+    ),
   )
 }
 
@@ -63,12 +80,19 @@ export function applyChange(draft: Draft, change: Change): Draft | undefined {
   const { base, patch: old } = draft
   const stored = startingRefs(draft)
   // Each path is in only one of the three secret fields; the later edit wins.
-  const edited = new Set([...Object.keys({ ...change.secretValues, ...change.secretRefs }), ...(change.clearSecrets ?? [])])
-  const merge = <T>(a: Record<string, T> = {}, b: Record<string, T> = {}) => [...Object.entries(a).filter(([path]) => !edited.has(path)), ...Object.entries(b)]
+  const edited = new Set([
+    ...Object.keys({ ...change.secretValues, ...change.secretRefs }),
+    ...(change.clearSecrets ?? []),
+  ])
+  const merge = <T>(a: Record<string, T> = {}, b: Record<string, T> = {}) => [
+    ...Object.entries(a).filter(([path]) => !edited.has(path)),
+    ...Object.entries(b),
+  ]
   const toRecord = <T>(entries: [string, T][]) => (entries.length > 0 ? Object.fromEntries(entries) : undefined)
-  const cleared = [...(old.clearSecrets ?? []).filter((path) => !edited.has(path)), ...(change.clearSecrets ?? [])].filter((path) =>
-    Object.hasOwn(stored, path),
-  )
+  const cleared = [
+    ...(old.clearSecrets ?? []).filter((path) => !edited.has(path)),
+    ...(change.clearSecrets ?? []),
+  ].filter((path) => Object.hasOwn(stored, path))
   const values = change.values ?? old.values
   const route = change.route ?? old.route
   const patch: PatchRequest = {
@@ -77,7 +101,9 @@ export function applyChange(draft: Draft, change: Change): Draft | undefined {
     values: deepEqual(values, base?.values ?? {}) ? undefined : values,
     valuesRevision: change.values ? undefined : old.valuesRevision,
     secretValues: toRecord(merge(old.secretValues, change.secretValues)),
-    secretRefs: toRecord(merge(old.secretRefs, change.secretRefs).filter(([path, ref]) => !deepEqual(ref, getOwn(stored, path)))),
+    secretRefs: toRecord(
+      merge(old.secretRefs, change.secretRefs).filter(([path, ref]) => !deepEqual(ref, getOwn(stored, path))),
+    ),
     clearSecrets: cleared.length > 0 ? cleared : undefined,
   }
   return deepEqual(patch, {}) ? undefined : { ...draft, patch }
@@ -89,7 +115,10 @@ export function draftInputs(draft: Draft): { values: Values; secretRefs: Record<
   const values = patch.valuesRevision ? rollback?.target?.values : patch.values
   const kept = Object.entries(startingRefs(draft)).filter(([path]) => !patch.clearSecrets?.includes(path))
   const typed = Object.keys(patch.secretValues ?? {}).map((path): [string, SecretRef] => [path, { name: '' }])
-  return { values: values ?? base?.values ?? {}, secretRefs: { ...Object.fromEntries([...kept, ...typed]), ...patch.secretRefs } }
+  return {
+    values: values ?? base?.values ?? {},
+    secretRefs: { ...Object.fromEntries([...kept, ...typed]), ...patch.secretRefs },
+  }
 }
 
 /** Whether the draft still has the same meaning on top of another generation. */

@@ -8,12 +8,20 @@ import { mergeAddons } from './watch'
 
 describe('chart references', () => {
   it.each([
-    ['oci://ghcr.io/example/charts/example:1.2.0', '', { ref: 'oci://ghcr.io/example/charts/example', version: '1.2.0' }],
+    [
+      'oci://ghcr.io/example/charts/example:1.2.0',
+      '',
+      { ref: 'oci://ghcr.io/example/charts/example', version: '1.2.0' },
+    ],
     ['oci://localhost:5000/example', '1.0.0', { ref: 'oci://localhost:5000/example', version: '1.0.0' }],
     ['oci://localhost:5000/a', '', { ref: 'oci://localhost:5000/a', version: '' }],
     ['oci://r/a', '>=1 <2', { ref: 'oci://r/a', version: '>=1 <2' }],
     [' oci://r/a ', ' 1.0.0 ', { ref: 'oci://r/a', version: '1.0.0' }],
-    ['https://example.org/charts/Example-1.2.0.tgz', '', { ref: 'https://example.org/charts/Example-1.2.0.tgz', version: '' }],
+    [
+      'https://example.org/charts/Example-1.2.0.tgz',
+      '',
+      { ref: 'https://example.org/charts/Example-1.2.0.tgz', version: '' },
+    ],
   ])('accepts %s %s', (ref, version, want) => {
     expect(parseReference(ref, version)).toEqual(want)
   })
@@ -44,7 +52,14 @@ describe('chart references', () => {
 })
 
 describe('addon list', () => {
-  const row = (name: string, more: Partial<Addon> = {}): Addon => ({ name, suspended: false, registered: false, components: [], phase: 'Installing', ...more })
+  const row = (name: string, more: Partial<Addon> = {}): Addon => ({
+    name,
+    suspended: false,
+    registered: false,
+    components: [],
+    phase: 'Installing',
+    ...more,
+  })
 
   it('preserves unchanged rows and describes changes', () => {
     const was = mergeAddons(undefined, { addons: [row('a'), row('b'), row('c')] }, 1)
@@ -79,7 +94,11 @@ describe('addon list', () => {
     })
     const writes = lastWrites([
       entry({ outcome: 'refused' }),
-      entry({ user: 'ada', before: { chart: { ref: 'r', version: '1' } }, after: { chart: { ref: 'r', version: '2' } } }),
+      entry({
+        user: 'ada',
+        before: { chart: { ref: 'r', version: '1' } },
+        after: { chart: { ref: 'r', version: '2' } },
+      }),
       entry({ verb: 'installAddonChart' }),
       entry({ addon: 'b', changed: ['x', 'y', 'z'] }),
     ])
@@ -89,7 +108,12 @@ describe('addon list', () => {
 
   describe('installed and pending changes', () => {
     const chart = (version: string) => ({ ref: 'r', version })
-    const entry = (verb: string, before: AuditEntry['before'], after: AuditEntry['after'], changed: string[] = []): AuditEntry => ({
+    const entry = (
+      verb: string,
+      before: AuditEntry['before'],
+      after: AuditEntry['after'],
+      changed: string[] = [],
+    ): AuditEntry => ({
       id: 1,
       time: '2031-01-01T00:00:00Z',
       subject: 's',
@@ -113,17 +137,23 @@ describe('addon list', () => {
           entry('patchAddonChart', runs, waits('1'), ['x']),
         ),
       ).toBe('1 → 2')
-      expect(said(entry('installAddonChart', waits('1'), runs), entry('patchAddonChart', runs, waits('1'), ['x']))).toBe('x changed')
+      expect(
+        said(entry('installAddonChart', waits('1'), runs), entry('patchAddonChart', runs, waits('1'), ['x'])),
+      ).toBe('x changed')
     })
 
     it('reports what the server did by itself', () => {
       const update = { ...entry('autoUpdateStarted', runs, { chart: chart('2') }), user: 'zae' }
       expect(said(update, entry('installAddonChart', waits('1'), runs))).toBe('automatic update to 2')
-      expect(said({ ...entry('atomicRollback', { chart: chart('2') }, runs), user: 'ada' }, update)).toBe('rolled back to 1')
+      expect(said({ ...entry('atomicRollback', { chart: chart('2') }, runs), user: 'ada' }, update)).toBe(
+        'rolled back to 1',
+      )
     })
 
     it('names the version of a first install', () => {
-      expect(said(entry('installAddonChart', waits('1'), runs), entry('createAddonChart', undefined, waits('1')))).toBe('installed 1')
+      expect(said(entry('installAddonChart', waits('1'), runs), entry('createAddonChart', undefined, waits('1')))).toBe(
+        'installed 1',
+      )
     })
 
     it('marks pending edits as planned', () => {
@@ -132,11 +162,15 @@ describe('addon list', () => {
     })
 
     it('recognizes a change that was never installed', () => {
-      expect(said(entry('patchAddonChart', waits('9'), runs), entry('patchAddonChart', runs, waits('9')))).toBe('pending change discarded')
+      expect(said(entry('patchAddonChart', waits('9'), runs), entry('patchAddonChart', runs, waits('9')))).toBe(
+        'pending change discarded',
+      )
     })
 
     it('does not describe a recreated addon by its predecessor', () => {
-      expect(said(entry('deleteAddonChart', runs, undefined), entry('installAddonChart', waits('1'), runs))).toBeUndefined()
+      expect(
+        said(entry('deleteAddonChart', runs, undefined), entry('installAddonChart', waits('1'), runs)),
+      ).toBeUndefined()
     })
 
     it('describes live transitions', () => {
@@ -157,7 +191,9 @@ describe('addon list', () => {
       })
       expect(describeTransition(at({}), planned)).toBe('change planned')
       expect(describeTransition(at({}), { ...planned, phase: 'PlanFailed' })).toBe('change refused')
-      expect(describeTransition(planned, at({ phase: 'Installing', chart: { ...chart('2'), lastApplied: chart('2') } }))).toBe('1 → 2')
+      expect(
+        describeTransition(planned, at({ phase: 'Installing', chart: { ...chart('2'), lastApplied: chart('2') } })),
+      ).toBe('1 → 2')
       expect(describeTransition(planned, at({}))).toBe('Ready again')
     })
   })
@@ -173,7 +209,9 @@ it('gives disabled buttons no hover style', () => {
   const css = readFileSync('src/ui/components.css', 'utf8')
   const hover = css.indexOf(".button[aria-disabled='true']:hover")
   // Among equally specific rules, the last one wins.
-  expect(hover).toBeGreaterThan(Math.max(...['.button.primary:hover', '.button.quiet:hover', '.button:hover'].map((rule) => css.indexOf(rule))))
+  expect(hover).toBeGreaterThan(
+    Math.max(...['.button.primary:hover', '.button.quiet:hover', '.button:hover'].map((rule) => css.indexOf(rule))),
+  )
 })
 
 it.each([
@@ -192,5 +230,8 @@ it.each([
 })
 
 it('explains how to register an http:// address', () => {
-  expect(parseReference('http://my-addon', '')).toMatchObject({ field: 'ref', invalid: expect.stringContaining('under Address') as string })
+  expect(parseReference('http://my-addon', '')).toMatchObject({
+    field: 'ref',
+    invalid: expect.stringContaining('under Address') as string,
+  })
 })

@@ -11,12 +11,18 @@ const maxPolls = 120
 const failedPolls = 60
 
 /** Names what installing a plan does, for its button. */
-export function installVerb(stored: AddonChart | undefined, draft: Draft | undefined, planned: AddonChart | undefined): string {
+export function installVerb(
+  stored: AddonChart | undefined,
+  draft: Draft | undefined,
+  planned: AddonChart | undefined,
+): string {
   if (!stored?.lastAppliedChart) return 'Install'
   if (draft?.rollback) return 'Roll back'
   const { chart, version, digest } = draft?.patch ?? {}
   if (chart || version || digest || stored.pending?.changes.includes('chart')) {
-    return isOlder(planned?.plan?.chart?.version, stored.deployedVersion ?? stored.lastAppliedChart.version) ? 'Downgrade' : 'Upgrade'
+    return isOlder(planned?.plan?.chart?.version, stored.deployedVersion ?? stored.lastAppliedChart.version)
+      ? 'Downgrade'
+      : 'Upgrade'
   }
   return draft || stored.pending ? 'Apply changes' : 'Resume'
 }
@@ -25,7 +31,10 @@ export function installVerb(stored: AddonChart | undefined, draft: Draft | undef
 export async function saveDraft(api: Api, draft: Draft, previewed?: AddonChart): Promise<number> {
   const { name, base, patch } = draft
   // A range may resolve to a newer version by now.
-  const version = previewed && (!base || patch.version) ? (previewed.chart.version ?? previewed.desiredVersion ?? patch.version) : patch.version
+  const version =
+    previewed && (!base || patch.version)
+      ? (previewed.chart.version ?? previewed.desiredVersion ?? patch.version)
+      : patch.version
   const answer = base
     ? await api.patch(name, { ...patch, version, suspend: true, generation: base.generation })
     : await api.create({ ...createRequest(draft), version, generation: 0 })
@@ -33,7 +42,12 @@ export async function saveDraft(api: Api, draft: Draft, previewed?: AddonChart):
 }
 
 /** Waits for the plan of a generation and installs it. Returns false, without installing, if it is not the reviewed plan. */
-export async function installReviewed(api: Api, reviewed: AddonChart, generation: number, atomic = false): Promise<boolean> {
+export async function installReviewed(
+  api: Api,
+  reviewed: AddonChart,
+  generation: number,
+  atomic = false,
+): Promise<boolean> {
   const { name } = reviewed
   let failure = new ApiError({
     status: 0,

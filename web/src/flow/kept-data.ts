@@ -8,7 +8,9 @@ export function withKeptData(draft: Draft, review: Review): Draft {
   const { patch } = draft
   if (draft.kept) {
     const { replaced } = draft.kept
-    return replaced && cannotFetch(review) ? { ...draft, kept: {}, patch: { ...patch, version: replaced.version } } : draft
+    return replaced && cannotFetch(review)
+      ? { ...draft, kept: {}, patch: { ...patch, version: replaced.version } }
+      : draft
   }
   const plan = review.current ? review.doc?.plan : undefined
   if (!plan?.kept) return draft

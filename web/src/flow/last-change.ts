@@ -23,7 +23,10 @@ export function lastWrites(entries: AuditEntry[]): Map<string, LastChange> {
     // If a removed addon is listed, another tool has recreated it, and the entries describe its predecessor.
     if (!last || removalVerbs.has(last.verb)) continue
     const what = describeWrite(last, all)
-    out.set(name, { text: last.user && !automaticVerbs.has(last.verb) ? `${what} by ${last.user}` : what, at: Date.parse(last.time) })
+    out.set(name, {
+      text: last.user && !automaticVerbs.has(last.verb) ? `${what} by ${last.user}` : what,
+      at: Date.parse(last.time),
+    })
   }
   return out
 }
@@ -109,12 +112,14 @@ export function describeTransition(prev: Addon, next: Addon): string {
     if (deployedHealth(next) && !next.pending) return 'suspended'
     if (deployedHealth(next)) return next.phase === 'Planned' ? 'change planned' : 'change refused'
     // The addon kept running, so "Planned → Ready" would be misleading.
-    if (from !== '' && (prev.phase === 'Planned' || prev.phase === 'PlanFailed')) return next.phase === 'Ready' ? 'Ready again' : next.phase || 'waiting'
+    if (from !== '' && (prev.phase === 'Planned' || prev.phase === 'PlanFailed'))
+      return next.phase === 'Ready' ? 'Ready again' : next.phase || 'waiting'
     return `${prev.phase || 'new'} → ${next.phase || 'waiting'}`
   }
   if (prev.registered !== next.registered) return next.registered ? 'registered' : 'no longer registered'
   if (readyCount(prev) !== readyCount(next)) return `${readyCount(next)} ready`
-  if ((prev.registrationError ?? '') !== (next.registrationError ?? '') && next.registrationError) return 'registration failed'
+  if ((prev.registrationError ?? '') !== (next.registrationError ?? '') && next.registrationError)
+    return 'registration failed'
   return ''
 }
 

@@ -24,7 +24,8 @@ export function useLogs(name: string, query: string, follow: boolean): LogView &
   const key = `${name} ${query} ${follow} ${attempt}`
   const [state, setState] = useState<{ key: string; view: LogView }>()
   useEffect(() => {
-    const update: Update = (change) => setState((was) => ({ key, view: change(was?.key === key ? was.view : { notes: [] }) }))
+    const update: Update = (change) =>
+      setState((was) => ({ key, view: change(was?.key === key ? was.view : { notes: [] }) }))
     return (follow ? followLogs : readLogs)(api, name, query, update)
   }, [api, name, query, follow, key])
   const reload = useCallback(() => setAttempt((n) => n + 1), [])

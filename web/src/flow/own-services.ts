@@ -25,7 +25,10 @@ function creationOf(id: string, inputs: Input[]): CreateServiceRequest {
   if (settings.length === 0) return ref
   const extensions = settings.flatMap((s) => s.extensions ?? [])
   const locale = settings.find((s) => s.locale)?.locale
-  return { ...ref, spec: { managed: { ...settings[0], ...(extensions.length > 0 && { extensions }), ...(locale && { locale }) } } }
+  return {
+    ...ref,
+    spec: { managed: { ...settings[0], ...(extensions.length > 0 && { extensions }), ...(locale && { locale }) } },
+  }
 }
 
 const stepId = (step: ServiceStep) => `${step.action} ${step.kind}/${step.name}`
@@ -34,7 +37,12 @@ const stepId = (step: ServiceStep) => `${step.action} ${step.kind}/${step.name}`
  * Creates a service, unless its plan has steps that the user has not seen. `sent` collects the
  * services whose creation was requested, and may have succeeded even if the response was lost.
  */
-async function createReviewed(api: Api, { service, plan }: ServiceChange, inputs: Input[], sent: Set<string>): Promise<Service> {
+async function createReviewed(
+  api: Api,
+  { service, plan }: ServiceChange,
+  inputs: Input[],
+  sent: Set<string>,
+): Promise<Service> {
   const id = serviceId(service)
   const request = creationOf(id, inputs)
   const existing = sent.has(id) ? (await api.services()).services.find((s) => serviceId(s) === id) : undefined
@@ -54,7 +62,10 @@ function useDryRuns(requests: CreateServiceRequest[]) {
   const key = JSON.stringify(requests) // stable across renders
   const { api } = useServices()
   const plan = useCallback(
-    () => Promise.all((JSON.parse(key) as CreateServiceRequest[]).map((request) => api.createService(request, { dryRun: 'true' }))),
+    () =>
+      Promise.all(
+        (JSON.parse(key) as CreateServiceRequest[]).map((request) => api.createService(request, { dryRun: 'true' })),
+      ),
     [api, key],
   )
   return useFetch(requests.length > 0 ? plan : undefined)
@@ -72,7 +83,11 @@ export function useOwnServices(doc: AddonChart | undefined, draft: Draft | undef
   const list = useFetch(inputs.some((i) => i.secret) ? api.services : undefined)
   const [created, setCreated] = useState<Service[]>([])
   const services = useMemo(
-    () => list.doc && [...list.doc.services, ...created.filter((s) => !list.doc?.services.some((other) => serviceId(other) === serviceId(s)))],
+    () =>
+      list.doc && [
+        ...list.doc.services,
+        ...created.filter((s) => !list.doc?.services.some((other) => serviceId(other) === serviceId(s))),
+      ],
     [list.doc, created],
   )
   const own = services ? ownServices(draft) : []

@@ -15,7 +15,11 @@ const names = new Intl.Collator('en', { numeric: true })
 /** Groups by kind in order of appearance, then sorts names naturally (number-2 before number-10). */
 export function sortObjects<T>(list: T[], objectOf: (one: T) => ObjectRef): T[] {
   const kinds = [...new Set(list.map((one) => objectOf(one).kind))]
-  return [...list].sort((a, b) => kinds.indexOf(objectOf(a).kind) - kinds.indexOf(objectOf(b).kind) || names.compare(objectOf(a).name, objectOf(b).name))
+  return [...list].sort(
+    (a, b) =>
+      kinds.indexOf(objectOf(a).kind) - kinds.indexOf(objectOf(b).kind) ||
+      names.compare(objectOf(a).name, objectOf(b).name),
+  )
 }
 
 const places = ['alert', 'row', 'note', 'warning', 'unchanged', 'detail'] as const

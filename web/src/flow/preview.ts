@@ -57,6 +57,16 @@ export function usePreview(name: string, stored: AddonChart | undefined, draft: 
       error,
       retry,
     }
-  const matches = current && preview && preview.addon.generation === stored?.generation && preview.addon.planDigest === stored.planDigest
-  return { doc: stored, diff: matches ? preview.diff : [], current: stored !== undefined && isPlanned(stored), error: undefined, retry }
+  const matches =
+    current &&
+    preview &&
+    preview.addon.generation === stored?.generation &&
+    preview.addon.planDigest === stored.planDigest
+  return {
+    doc: stored,
+    diff: matches ? preview.diff : [],
+    current: stored !== undefined && isPlanned(stored),
+    error: undefined,
+    retry,
+  }
 }

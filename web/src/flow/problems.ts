@@ -37,7 +37,9 @@ const none: ProblemGroup[] = []
 /** A group of several addons has only a command as its step, so this adds the addons whose own step is a backup. */
 function withBackupTargets(group: ProblemGroup, problems: HealthProblem[]): ProblemGroup & { toBackUp?: string[] } {
   if (group.ids.length < 2) return group
-  const members = problems.filter(({ id, kind, next }) => next.action === 'backup' && kind === group.kind && group.ids.includes(id))
+  const members = problems.filter(
+    ({ id, kind, next }) => next.action === 'backup' && kind === group.kind && group.ids.includes(id),
+  )
   return members.length > 1 ? { ...group, toBackUp: members.map(({ object }) => object.name) } : group
 }
 
@@ -61,7 +63,9 @@ export const isShownElsewhere = (problem: HealthProblem) => problem.kind === 'ch
 /** Returns the problems of each addon and of the services that it uses, outages first. */
 export function problemsByAddon(problems: HealthProblem[]): Map<string, HealthProblem[]> {
   const byAddon = new Map<string, HealthProblem[]>()
-  const sorted = problems.filter((problem) => !isShownElsewhere(problem)).sort((a, b) => Number(isOutage(b)) - Number(isOutage(a)))
+  const sorted = problems
+    .filter((problem) => !isShownElsewhere(problem))
+    .sort((a, b) => Number(isOutage(b)) - Number(isOutage(a)))
   for (const problem of sorted) {
     const names = problem.object.kind === 'addon' ? [problem.object.name] : (problem.affects ?? [])
     for (const name of names) byAddon.set(name, [...(byAddon.get(name) ?? []), problem])
@@ -76,7 +80,10 @@ export function pageTakesStep({ action, view, command }: HealthProblem['next']):
 }
 
 /** Returns the page for a problem's next step, if there is one. A viewer can only open the status. */
-export function nextPage({ object: { kind, name }, next: { view } }: HealthProblem, isAdmin: boolean): { label: string; to: Route } | undefined {
+export function nextPage(
+  { object: { kind, name }, next: { view } }: HealthProblem,
+  isAdmin: boolean,
+): { label: string; to: Route } | undefined {
   if (!view) return undefined
   if (kind === 'template') return { label: 'Status', to: { page: 'template', name } }
   if (kind === 'service') {

@@ -21,22 +21,27 @@ export interface Source {
 export function parseReference(text: string, version: string): Source | { invalid: string; field: 'ref' | 'version' } {
   const ref = text.trim()
   const requested = version.trim()
-  if (ref === '') return { invalid: 'Enter oci://registry/path/chart or the https:// URL of a chart archive', field: 'ref' }
+  if (ref === '')
+    return { invalid: 'Enter oci://registry/path/chart or the https:// URL of a chart archive', field: 'ref' }
   if (ref.length > 2048) return { invalid: 'Reference must be at most 2,048 characters long', field: 'ref' }
   if (/\s/.test(ref)) return { invalid: 'Reference must not contain spaces', field: 'ref' }
-  if (/^[a-z+]+:\/\/[^/]*@/.test(ref)) return { invalid: 'Reference must not contain credentials: anyone who can view the addon can see it', field: 'ref' }
-  if (!/^[\w.+*^~<>=!|, -]{0,128}$/.test(requested)) return { invalid: 'Enter a version such as 1.2.0, or a range such as ^1.2', field: 'version' }
+  if (/^[a-z+]+:\/\/[^/]*@/.test(ref))
+    return { invalid: 'Reference must not contain credentials: anyone who can view the addon can see it', field: 'ref' }
+  if (!/^[\w.+*^~<>=!|, -]{0,128}$/.test(requested))
+    return { invalid: 'Enter a version such as 1.2.0, or a range such as ^1.2', field: 'version' }
   if (ref.startsWith('https://')) return { ref, version: requested }
   if (ref.startsWith('http://'))
     return {
-      invalid: 'Charts must use oci:// or https://. To register an addon that already runs at an http:// address, enter it under Address on the Add page.',
+      invalid:
+        'Charts must use oci:// or https://. To register an addon that already runs at an http:// address, enter it under Address on the Add page.',
       field: 'ref',
     }
   if (!ref.startsWith('oci://')) return { invalid: 'Reference must start with oci:// or https://', field: 'ref' }
   if (ref.includes('@')) return { invalid: 'Enter the digest in the Digest field', field: 'ref' }
   const tag = /^(oci:\/\/[^/]+\/.*?):([^/:]+)$/.exec(ref)
   if (tag?.[1] !== undefined && tag[2] !== undefined) {
-    if (requested !== '' && requested !== tag[2]) return { invalid: `Version conflicts with tag ${tag[2]} in the reference`, field: 'version' }
+    if (requested !== '' && requested !== tag[2])
+      return { invalid: `Version conflicts with tag ${tag[2]} in the reference`, field: 'version' }
     return { ref: tag[1], version: tag[2] }
   }
   return { ref, version: requested }
@@ -44,7 +49,9 @@ export function parseReference(text: string, version: string): Source | { invali
 
 /** Returns an error message, or undefined if the digest is valid or empty. */
 export function validateDigest(digest: string): string | undefined {
-  return /^(sha256:[0-9a-f]{64})?$/.test(digest.trim()) ? undefined : 'Digest must be sha256: followed by 64 lowercase hex digits'
+  return /^(sha256:[0-9a-f]{64})?$/.test(digest.trim())
+    ? undefined
+    : 'Digest must be sha256: followed by 64 lowercase hex digits'
 }
 
 /** Derives an addon name from a reference, or returns '' if the result is invalid. */

@@ -7,11 +7,14 @@ export const isIsolated = (route: AddonRoute | undefined) => route?.mode === 'Is
 /** Leaves out empty fields, which have no effect. */
 const withDefaults = (route: AddonRoute = { mode: 'Shared' }) => ({
   access: 'SignedIn',
-  ...Object.fromEntries(Object.entries<unknown>(route).filter(([, value]) => (Array.isArray(value) ? value.length > 0 : Boolean(value)))),
+  ...Object.fromEntries(
+    Object.entries<unknown>(route).filter(([, value]) => (Array.isArray(value) ? value.length > 0 : Boolean(value))),
+  ),
 })
 
 /** Whether two routes have the same effect. An addon without one is shared. */
-export const sameRoute = (a: AddonRoute | undefined, b: AddonRoute | undefined) => deepEqual(withDefaults(a), withDefaults(b))
+export const sameRoute = (a: AddonRoute | undefined, b: AddonRoute | undefined) =>
+  deepEqual(withDefaults(a), withDefaults(b))
 
 function accessText({ access, roles = [] }: AddonRoute): string {
   if (access === 'Roles') return `Users with the role ${sanitize(roles.join(' or '))}`
@@ -30,7 +33,10 @@ export function splitRouteFacts(route: AddonRoute | undefined): { access: RouteF
 export function routeFacts(route: AddonRoute | undefined): RouteFacts {
   if (!route) return {}
   if (!isIsolated(route))
-    return { Mode: 'Shared: it runs on the portal’s origin and can act as its users', Access: 'Anyone can read its pages, without sign-in' }
+    return {
+      Mode: 'Shared: it runs on the portal’s origin and can act as its users',
+      Access: 'Anyone can read its pages, without sign-in',
+    }
   const peers = route.peers?.map(({ namespace, podLabels = {} }) =>
     [namespace, ...Object.entries(podLabels).map((label) => label.join('='))].filter(Boolean).join(' '),
   )

@@ -106,7 +106,9 @@ function useWatched<R, T>(source: Source<R, T>): Watched<T> {
     if (gone && document.visibilityState === 'visible') refresh()
   })
 
-  return gone ? { doc: undefined, stream: 'over', error, gone, refresh, reload } : { doc, stream, error, gone, refresh, reload }
+  return gone
+    ? { doc: undefined, stream: 'over', error, gone, refresh, reload }
+    : { doc, stream, error, gone, refresh, reload }
 }
 
 /** Watches one chart addon. */

@@ -1,7 +1,18 @@
 import { stringify } from '../api/json'
 import { escapeInvisible } from '../ui/text'
 import type { Field, ControlKind } from './fields'
-import { hasType, typeOf, validate, validateType, withArticle, formatJson, formatValue, parseInput, parseEntry, type ParseResult } from './validate'
+import {
+  hasType,
+  typeOf,
+  validate,
+  validateType,
+  withArticle,
+  formatJson,
+  formatValue,
+  parseInput,
+  parseEntry,
+  type ParseResult,
+} from './validate'
 import { isObject } from './tree'
 
 // Conversions between values and the contents of form controls.
@@ -18,9 +29,13 @@ export function controlOf(field: Field, value: unknown): ControlKind {
     case 'check':
       return typeof value === 'boolean' ? kind : 'json'
     case 'list':
-      return Array.isArray(value) && input.listOf && value.every((v) => hasType(input.listOf ?? 'string', v)) ? kind : 'json'
+      return Array.isArray(value) && input.listOf && value.every((v) => hasType(input.listOf ?? 'string', v))
+        ? kind
+        : 'json'
     case 'map':
-      return isObject(value) && input.mapOf && Object.values(value).every((v) => hasType(input.mapOf ?? 'string', v)) ? kind : 'json'
+      return isObject(value) && input.mapOf && Object.values(value).every((v) => hasType(input.mapOf ?? 'string', v))
+        ? kind
+        : 'json'
     default:
       return kind
   }
@@ -60,7 +75,10 @@ export interface Option {
 /** Labels enum values, using JSON where two would look alike, such as 1 and "1". */
 export function optionsOf(values: unknown[]): Option[] {
   const plain = values.map(formatValue)
-  return values.map((value, i) => ({ value, text: plain.filter((p) => p === plain[i]).length > 1 ? escapeInvisible(stringify(value)) : (plain[i] ?? '') }))
+  return values.map((value, i) => ({
+    value,
+    text: plain.filter((p) => p === plain[i]).length > 1 ? escapeInvisible(stringify(value)) : (plain[i] ?? ''),
+  }))
 }
 
 /** A row of a list or map editor. The id is only a React key. */
@@ -73,7 +91,11 @@ export interface Row {
 }
 
 export function rowsOf(control: 'list' | 'map', value: unknown): Row[] {
-  const entries: [string, unknown][] = Array.isArray(value) ? value.map((v) => ['', v]) : control === 'map' && isObject(value) ? Object.entries(value) : []
+  const entries: [string, unknown][] = Array.isArray(value)
+    ? value.map((v) => ['', v])
+    : control === 'map' && isObject(value)
+      ? Object.entries(value)
+      : []
   return entries.map(([name, v], id) => ({ id, name, text: typeof v === 'string' ? v : stringify(v), given: true }))
 }
 

@@ -27,7 +27,9 @@ interface Case {
 beforeEach(() => vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'requestAnimationFrame'] }))
 afterEach(() => vi.useRealTimers())
 
-const cases = corpus().flatMap((name) => (parse(readFileSync(`corpus/${name}/edits.json`, 'utf8')) as Case[]).map((one, i) => ({ name, i, one })))
+const cases = corpus().flatMap((name) =>
+  (parse(readFileSync(`corpus/${name}/edits.json`, 'utf8')) as Case[]).map((one, i) => ({ name, i, one })),
+)
 
 it.each(cases)('$name, case $i', ({ name, one }) => {
   const doc = addonOf(name)
@@ -63,7 +65,8 @@ it.each(cases)('$name, case $i', ({ name, one }) => {
 })
 
 /** Strips the suffixes that the form omits. */
-const asShown = (problem: string) => problem.replace(/ \([A-Za-z]+\)$/, '').replace(/(?<=must be an? (?:number|integer)), not an? \w+$/, '')
+const asShown = (problem: string) =>
+  problem.replace(/ \([A-Za-z]+\)$/, '').replace(/(?<=must be an? (?:number|integer)), not an? \w+$/, '')
 
 const control = ({ id }: Field) => document.getElementById(id) as HTMLElement
 
@@ -76,7 +79,9 @@ function problemOf(field: Field): string {
 function answer(field: Field, edit: Edit) {
   const el = control(field)
   if (edit.clear) {
-    const clear = [...(el.closest('.form-field')?.querySelectorAll('button') ?? [])].find((b) => b.textContent === 'Clear')
+    const clear = [...(el.closest('.form-field')?.querySelectorAll('button') ?? [])].find(
+      (b) => b.textContent === 'Clear',
+    )
     if (clear) fireEvent.click(clear)
   } else if (edit.choose !== undefined) {
     if (el instanceof HTMLSelectElement) fireEvent.change(el, { target: { value: String(edit.choose) } })
@@ -95,7 +100,9 @@ function fill(field: Field, value: unknown[] | Values) {
   for (let remove; (remove = box.querySelector('.form-row button'));) fireEvent.click(remove)
   for (const [name, item] of isObject(value) ? Object.entries(value) : value.map((v) => ['', v])) {
     fireEvent.click(control(field))
-    const [first, second] = [...([...box.querySelectorAll('.form-row')].at(-1)?.querySelectorAll<HTMLElement>('.control') ?? [])]
+    const [first, second] = [
+      ...([...box.querySelectorAll('.form-row')].at(-1)?.querySelectorAll<HTMLElement>('.control') ?? []),
+    ]
     const text = typeof item === 'string' ? item : stringify(item)
     if (second && first) fireEvent.change(first, { target: { value: name } })
     const at = second ?? first

@@ -1,10 +1,24 @@
 import { beforeEach, expect, it, vi } from 'vitest'
 import type { Change, Input, Values } from '../api/types'
-import { EditBuffer, applyEdits, extraValuesId, extraValues, validateExtraValues, type EditContext } from './edit-buffer'
+import {
+  EditBuffer,
+  applyEdits,
+  extraValuesId,
+  extraValues,
+  validateExtraValues,
+  type EditContext,
+} from './edit-buffer'
 import { buildForm } from './fields'
 import { parseExtraValues } from './extra-values'
 
-const input = (path: string, order: number): Input => ({ path, order, type: 'string', required: false, requiredInGroup: false, secret: false })
+const input = (path: string, order: number): Input => ({
+  path,
+  order,
+  type: 'string',
+  required: false,
+  requiredInGroup: false,
+  secret: false,
+})
 const form = buildForm([input('a.b', 0), input('c', 1)], [])
 
 let sent: Change[]
@@ -16,8 +30,14 @@ beforeEach(() => {
   return () => vi.useRealTimers()
 })
 
-const base = (values: Values): EditContext => ({ form, values, onChange: (c) => sent.push(c), announceError: (_, { problem }) => announced.push(problem) })
-const type = (e: EditBuffer, path: string, text: string) => e.edit(`input-${path}`, path.split('.'), 'text', text, { value: text })
+const base = (values: Values): EditContext => ({
+  form,
+  values,
+  onChange: (c) => sent.push(c),
+  announceError: (_, { problem }) => announced.push(problem),
+})
+const type = (e: EditBuffer, path: string, text: string) =>
+  e.edit(`input-${path}`, path.split('.'), 'text', text, { value: text })
 
 it('debounces edits', () => {
   const e = new EditBuffer()

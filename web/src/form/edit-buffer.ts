@@ -132,8 +132,10 @@ export class EditBuffer {
     this.timer = undefined
     const { base } = this
     if (!base) return true
-    for (const [id, { result, flushed }] of this.edits) if (!flushed && 'problem' in result) base.announceError(id, result)
-    if ([...this.edits.values()].some((e) => !e.flushed)) this.set(new Map([...this.edits].map(([id, e]) => [id, { ...e, flushed: true }])))
+    for (const [id, { result, flushed }] of this.edits)
+      if (!flushed && 'problem' in result) base.announceError(id, result)
+    if ([...this.edits.values()].some((e) => !e.flushed))
+      this.set(new Map([...this.edits].map(([id, e]) => [id, { ...e, flushed: true }])))
     const next = applyEdits(base.form, base.values, this.edits)
     if (!deepEqual(next, base.values)) base.onChange({ values: next })
     return ![...this.edits.values()].some((e) => 'problem' in e.result)
@@ -165,5 +167,7 @@ export class EditBuffer {
 function isSaved(base: EditContext, id: string, { keys, result }: Edit): boolean {
   if ('problem' in result) return false
   const value = 'value' in result ? result.value : undefined
-  return id === extraValuesId ? deepEqual(extraValues(base.form, base.values), value ?? {}) : deepEqual(getIn(base.values, keys), value)
+  return id === extraValuesId
+    ? deepEqual(extraValues(base.form, base.values), value ?? {})
+    : deepEqual(getIn(base.values, keys), value)
 }

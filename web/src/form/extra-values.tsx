@@ -51,7 +51,12 @@ export function ExtraValues({ form, values, edit, errors, disabled, onEdit, onEn
         help={noFields ? 'The chart declares no inputs' : 'Extra values not covered by the form'}
       >
         {(wiring) => (
-          <DocumentArea {...wiring} value={text} readOnly={disabled} onChange={(e) => onEdit(e.target.value, parseExtraValues(form, e.target.value))} />
+          <DocumentArea
+            {...wiring}
+            value={text}
+            readOnly={disabled}
+            onChange={(e) => onEdit(e.target.value, parseExtraValues(form, e.target.value))}
+          />
         )}
       </FieldLayout>
     </div>

@@ -29,7 +29,20 @@ export interface FieldLayoutProps {
 }
 
 /** Renders the label, status, help and actions around a control. */
-export function FieldLayout({ id, label, path, required, changed, missing, errors, status, help, actions, group, children }: FieldLayoutProps) {
+export function FieldLayout({
+  id,
+  label,
+  path,
+  required,
+  changed,
+  missing,
+  errors,
+  status,
+  help,
+  actions,
+  group,
+  children,
+}: FieldLayoutProps) {
   const own = useId()
   const labelId = `${own}-label`
   const statusId = `${own}-said`
@@ -58,7 +71,11 @@ export function FieldLayout({ id, label, path, required, changed, missing, error
     </>
   )
   return (
-    <div className={changed ? 'field form-field changed' : 'field form-field'} role={group ? 'group' : undefined} aria-labelledby={group ? labelId : undefined}>
+    <div
+      className={changed ? 'field form-field changed' : 'field form-field'}
+      role={group ? 'group' : undefined}
+      aria-labelledby={group ? labelId : undefined}
+    >
       <div className="field-label">
         {group ? (
           <span id={labelId}>{label}</span>
@@ -112,7 +129,15 @@ export function Action({ text, label, disabled, stays, onPress }: ActionProps) {
 
 /** An editor for JSON or YAML that grows with its text. */
 export function DocumentArea(props: TextareaHTMLAttributes<HTMLTextAreaElement> & { value: string }) {
-  return <textarea className="control" rows={Math.min(16, Math.max(3, props.value.split('\n').length))} autoComplete="off" spellCheck={false} {...props} />
+  return (
+    <textarea
+      className="control"
+      rows={Math.min(16, Math.max(3, props.value.split('\n').length))}
+      autoComplete="off"
+      spellCheck={false}
+      {...props}
+    />
+  )
 }
 
 export function Warning({ children }: { children: string }) {

@@ -127,7 +127,8 @@ export function fieldAt(form: Form, path: string): Field | undefined {
   let best: Field | undefined
   for (const field of form.fields) {
     const own = field.input.path
-    const inside = path.length > own.length && path.startsWith(own) && (path[own.length] === '.' || path[own.length] === '[')
+    const inside =
+      path.length > own.length && path.startsWith(own) && (path[own.length] === '.' || path[own.length] === '[')
     if (path !== own && !inside) continue
     // If two fields share a path, prefer the one whose keys contain no dots.
     if (!best || own.length > best.input.path.length || (own === best.input.path && !field.input.keys)) best = field

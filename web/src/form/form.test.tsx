@@ -13,13 +13,21 @@ beforeEach(fakeClock)
 /** Renders the form with optimistic updates, like the real page. */
 function renderForm(doc: AddonChart, more: Partial<InstallFormProps> = {}) {
   const sent: Change[] = []
-  let set: (next: { doc: AddonChart; values?: AddonChart['values'] | undefined; more?: Partial<InstallFormProps> }) => void = () => undefined
+  let set: (next: {
+    doc: AddonChart
+    values?: AddonChart['values'] | undefined
+    more?: Partial<InstallFormProps>
+  }) => void = () => undefined
   const onChange = (change: Change) => {
     sent.push(change)
     if (change.values) set({ doc, values: change.values })
   }
   function Page() {
-    const [state, setState] = useState<{ doc: AddonChart; values?: AddonChart['values'] | undefined; more?: Partial<InstallFormProps> }>({ doc })
+    const [state, setState] = useState<{
+      doc: AddonChart
+      values?: AddonChart['values'] | undefined
+      more?: Partial<InstallFormProps>
+    }>({ doc })
     set = setState
     return (
       <Announcer>
@@ -50,7 +58,8 @@ function renderForm(doc: AddonChart, more: Partial<InstallFormProps> = {}) {
         vi.advanceTimersByTime(1000)
       })
     },
-    answer: (next: Partial<AddonChart>, props: Partial<InstallFormProps> = {}) => act(() => set({ doc: { ...doc, ...next }, more: props })),
+    answer: (next: Partial<AddonChart>, props: Partial<InstallFormProps> = {}) =>
+      act(() => set({ doc: { ...doc, ...next }, more: props })),
   }
 }
 
@@ -162,7 +171,14 @@ it('cancels replacing a secret, then clears it', async () => {
 })
 
 it('labels generated secrets and offers existing Secrets', async () => {
-  const secret = { name: 'zaentrum-addon-example-values-old', keys: ['config.key', 'database.url'], kept: true, generated: false, referenced: [], seen: true }
+  const secret = {
+    name: 'zaentrum-addon-example-values-old',
+    keys: ['config.key', 'database.url'],
+    kept: true,
+    generated: false,
+    referenced: [],
+    seen: true,
+  }
   const { sent, user } = renderForm(addonOf('contract'), { kept: [secret] })
   expect(control('config.key').textContent).toBe('Generated')
   await user.click(screen.getByRole('button', { name: 'Use existing Secret: Connection URL' }))
@@ -173,18 +189,29 @@ it('labels generated secrets and offers existing Secrets', async () => {
 it('collapses empty optional groups until they have errors', () => {
   const doc = addonOf('secrets-in-groups')
   const { container, answer } = renderForm(doc)
-  const open = () => [...container.querySelectorAll('details')].filter((d) => d.open).map((d) => d.querySelector('.form-group-title')?.textContent)
+  const open = () =>
+    [...container.querySelectorAll('details')]
+      .filter((d) => d.open)
+      .map((d) => d.querySelector('.form-group-title')?.textContent)
   expect(open()).toEqual(['Mail', 'vault'])
   answer({}, { errors: [{ path: 'tls.key', message: 'is required', missing: true }] })
   expect(open()).toEqual(['Mail', 'vault', 'tls'])
   // It is an error only if the user removed the deployed value.
   expect(control('tls.key').getAttribute('aria-invalid')).toBeNull()
-  answer({}, { errors: [{ path: 'tls.key', message: 'is required', missing: true }], before: { values: {}, secretRefs: { 'tls.key': { name: 's' } } } })
+  answer(
+    {},
+    {
+      errors: [{ path: 'tls.key', message: 'is required', missing: true }],
+      before: { values: {}, secretRefs: { 'tls.key': { name: 's' } } },
+    },
+  )
   expect(control('tls.key').getAttribute('aria-invalid')).toBe('true')
 })
 
 it('shows nested errors on their JSON field', () => {
-  renderForm(addonOf('arrays-of-objects'), { errors: [{ path: 'mounts[0].path', message: 'is required', missing: true }] })
+  renderForm(addonOf('arrays-of-objects'), {
+    errors: [{ path: 'mounts[0].path', message: 'is required', missing: true }],
+  })
   const message = control('mounts').getAttribute('aria-describedby')?.split(' ')[0] ?? ''
   expect(document.getElementById(message)?.textContent).toBe('Value is invalid at item 1, path: is required')
 })
@@ -223,7 +250,9 @@ it('preserves pasted line breaks', async () => {
   await user.click(screen.getByRole('button', { name: 'elsewhere' }))
   expect(sent).toEqual([{ secretValues: { 'tls.key': '-----BEGIN KEY-----\ncanary\n-----END KEY-----\n' } }])
   await user.type(control('smtp.password'), 'begun')
-  await user.click(within(control('smtp.password').closest('.form-field') as HTMLElement).getByRole('button', { name: 'Multiline' }))
+  await user.click(
+    within(control('smtp.password').closest('.form-field') as HTMLElement).getByRole('button', { name: 'Multiline' }),
+  )
   expect(control('smtp.password').tagName).toBe('TEXTAREA')
   expect(control('smtp.password').value).toBe('begun')
   await user.click(control('oidc.clientId'))
@@ -233,7 +262,9 @@ it('preserves pasted line breaks', async () => {
 })
 
 it('hides a plain value at a secret path and converts it', async () => {
-  const { sent, user, container } = renderForm(addonOf('contract', { values: { database: { url: 'canary', pool: 1 } } }))
+  const { sent, user, container } = renderForm(
+    addonOf('contract', { values: { database: { url: 'canary', pool: 1 } } }),
+  )
   expect(control('database.url').textContent).toBe('Set as a plain value')
   expect(container.innerHTML).not.toContain('canary')
   await user.click(screen.getByRole('button', { name: 'Convert to secret: Connection URL' }))
@@ -241,7 +272,9 @@ it('hides a plain value at a secret path and converts it', async () => {
 })
 
 it('can clear secrets that the schema does not declare', async () => {
-  const { sent, user } = renderForm(addonOf('nested', { secretRefs: { 'a.f': { name: 's', key: 'a.f' }, 'gone.path': { name: 's', key: 'x' } } }))
+  const { sent, user } = renderForm(
+    addonOf('nested', { secretRefs: { 'a.f': { name: 's', key: 'a.f' }, 'gone.path': { name: 's', key: 'x' } } }),
+  )
   expect(control('a.f').textContent).toBe('Set')
   await user.click(screen.getByRole('button', { name: 'Clear: f' }))
   await user.click(screen.getByRole('button', { name: 'Clear: gone.path' }))
@@ -256,7 +289,9 @@ it('shows group errors on a relevant field', () => {
       { path: 'base.extra', message: 'is not in the schema (additionalProperties)' },
     ],
   })
-  const message = (id: string) => document.getElementById(document.getElementById(id)?.getAttribute('aria-describedby')?.split(' ')[0] ?? '')?.textContent
+  const message = (id: string) =>
+    document.getElementById(document.getElementById(id)?.getAttribute('aria-describedby')?.split(' ')[0] ?? '')
+      ?.textContent
   expect(message('input-base.url')).toBe('Value is missing: base is required')
   expect(message('inputs-rest')).toBe('Value is invalid at base.extra: is not in the schema (additionalProperties)')
 })
@@ -278,7 +313,9 @@ it('renders chart text without markup', () => {
 
 it('blocks editing while disabled', () => {
   const { container } = renderForm(addonOf('lists'), { disabled: true })
-  for (const el of container.querySelectorAll<HTMLInputElement>('.form-field input, .form-field textarea, .form-field select'))
+  for (const el of container.querySelectorAll<HTMLInputElement>(
+    '.form-field input, .form-field textarea, .form-field select',
+  ))
     expect(el.readOnly || el.disabled).toBe(true)
 })
 
@@ -286,7 +323,15 @@ it('limits group indentation', () => {
   const path = Array.from({ length: 90 }, (_, i) => `g${i}`)
   const groups = path.map((_, i) => ({ path: path.slice(0, i + 1).join('.'), required: true }))
   const inputs = [
-    { path: [...path, 'x'].join('.'), type: 'string' as const, required: true, requiredInGroup: true, secret: false, order: 0, group: path.join('.') },
+    {
+      path: [...path, 'x'].join('.'),
+      type: 'string' as const,
+      required: true,
+      requiredInGroup: true,
+      secret: false,
+      order: 0,
+      group: path.join('.'),
+    },
   ]
   const { container } = renderForm(addonOf('flat', { inputs, groups }))
   expect(container.querySelectorAll('.form-group:not(.deep)').length).toBe(5) // including the extra values group
@@ -302,7 +347,13 @@ it('ignores a stale plan after setting a secret', () => {
   answer({ inputs, secretRefs: { 'database.url': { name: 's' } }, secretKeys: ['database.url'] }, { stale: true })
   expect(field()).toContain('Set')
   expect(field()).not.toContain('Missing')
-  answer({ inputs, secretRefs: { 'database.url': { name: 's' } }, secretKeys: ['database.url'], generation: 4, observedGeneration: 4 })
+  answer({
+    inputs,
+    secretRefs: { 'database.url': { name: 's' } },
+    secretKeys: ['database.url'],
+    generation: 4,
+    observedGeneration: 4,
+  })
   expect(field()).toContain('Missing') // the plan is current, so the Secret really is missing
   expect(container).toBeTruthy()
 })
@@ -323,11 +374,26 @@ it('neutralizes bidirectional control characters', () => {
       order: 0,
       group: 'g',
     },
-    { path: 'g.b', type: 'string' as const, title: mark, default: `c${mark}`, required: false, requiredInGroup: false, secret: false, order: 1, group: 'g' },
+    {
+      path: 'g.b',
+      type: 'string' as const,
+      title: mark,
+      default: `c${mark}`,
+      required: false,
+      requiredInGroup: false,
+      secret: false,
+      order: 1,
+      group: 'g',
+    },
   ]
   const { container } = renderForm(addonOf('flat', { inputs, groups, values: {} }))
   expect(container.innerHTML).not.toMatch(/[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/)
-  expect([...container.querySelectorAll('option')].slice(1).map((o) => o.textContent)).toEqual(['\\u202e', 'b\\u202e', 'b', '\\u200b'])
+  expect([...container.querySelectorAll('option')].slice(1).map((o) => o.textContent)).toEqual([
+    '\\u202e',
+    'b\\u202e',
+    'b',
+    '\\u200b',
+  ])
   expect(screen.getByLabelText('title\ufffdz')).toBeTruthy()
   expect(screen.getByLabelText('b')).toBeTruthy() // an invisible title falls back to the key
 })
@@ -337,7 +403,15 @@ it('shows chart defaults without sending them', async () => {
   const inputs = [
     { ...base, path: 'on', type: 'boolean' as const, order: 0, chartValue: true },
     { ...base, path: 'n', type: 'integer' as const, order: 1, default: 7, chartValue: 1 },
-    { ...base, path: 'level', type: 'string' as const, order: 2, enum: ['info', 'debug'], default: 'info', chartValue: 'info' },
+    {
+      ...base,
+      path: 'level',
+      type: 'string' as const,
+      order: 2,
+      enum: ['info', 'debug'],
+      default: 'info',
+      chartValue: 'info',
+    },
     { ...base, path: 'l', type: 'json' as const, listOf: 'string' as const, order: 3, chartValue: ['a'] },
     { ...base, path: 'empty', type: 'string' as const, order: 4, chartValue: '' },
     { ...base, path: 'gone', type: 'boolean' as const, order: 5, state: 'unset' as const, chartValue: true },
@@ -451,7 +525,17 @@ it('preserves inserted line breaks in fields and list items', async () => {
 })
 
 it('distinguishes a blank row from an emptied list', async () => {
-  const inputs = [{ path: 'l', type: 'json' as const, listOf: 'string' as const, required: false, requiredInGroup: false, secret: false, order: 0 }]
+  const inputs = [
+    {
+      path: 'l',
+      type: 'json' as const,
+      listOf: 'string' as const,
+      required: false,
+      requiredInGroup: false,
+      secret: false,
+      order: 0,
+    },
+  ]
   const { sent, user, debounce } = renderForm(addonOf('flat', { inputs, groups: [], values: {} }))
   const field = () => control('l').closest('.form-field')?.textContent ?? ''
   await user.click(control('l'))
@@ -488,7 +572,8 @@ it('marks invalid rows', async () => {
   ]
   const { user, debounce } = renderForm(addonOf('flat', { inputs, groups: [], values }), { errors })
   const message = (path: string) => control(path).closest('.form-field')?.querySelector('.field-error')?.textContent
-  const invalid = () => [...document.querySelectorAll('.form-row [aria-invalid=true]')].map((el) => el.getAttribute('aria-label'))
+  const invalid = () =>
+    [...document.querySelectorAll('.form-row [aria-invalid=true]')].map((el) => el.getAttribute('aria-label'))
   expect(message('ports')).toBe('Item 2 must be at least 1024')
   expect(message('headers')).toBe('Entry b must not be empty')
   expect(message('name')).toBe('Value does not match the required pattern')
@@ -503,7 +588,14 @@ it('marks invalid rows', async () => {
 })
 
 it('lists required inputs first, and shows a pattern only as a last resort', () => {
-  const base = { type: 'string' as const, required: false, requiredInGroup: false, secret: false, state: 'chart' as const, pattern: '^[0-9]+Gi$' }
+  const base = {
+    type: 'string' as const,
+    required: false,
+    requiredInGroup: false,
+    secret: false,
+    state: 'chart' as const,
+    pattern: '^[0-9]+Gi$',
+  }
   const inputs = [
     { ...base, path: 'memory', order: 0, description: 'The limit', examples: ['1Gi', '2Gi'] },
     { ...base, path: 'disk', order: 1, required: true },

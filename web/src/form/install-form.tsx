@@ -1,10 +1,29 @@
-import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore, type ReactNode } from 'react'
+import {
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  useSyncExternalStore,
+  type ReactNode,
+} from 'react'
 import { getOwn, deepEqual } from '../api/json'
 import type { AddonChart, Change, Group, Input, SecretRef, Values, ValuesSecret, PlanValuesError } from '../api/types'
 import { Badge, Card, count, Icon, useAnnounce } from '../ui'
 import { fieldId } from '../ui/text'
 import { EditBuffer, applyEdits, extraValuesId, extraValues, type Edits } from './edit-buffer'
-import { fieldAt, fieldsIn, isRequired, buildForm, type Field, type Form, type ControlKind, type Part, type Section } from './fields'
+import {
+  fieldAt,
+  fieldsIn,
+  isRequired,
+  buildForm,
+  type Field,
+  type Form,
+  type ControlKind,
+  type Part,
+  type Section,
+} from './fields'
 import { Action, FieldLayout, Warning } from './field-layout'
 import { errorsByField, fieldOfGroup } from './field-errors'
 import type { FieldError, ParseResult } from './validate'
@@ -55,7 +74,8 @@ export function InstallForm(props: InstallFormProps) {
   const [ownTracker] = useState(() => new UnsavedTracker())
   const unsaved = props.unsaved ?? ownTracker
   const announceError = useCallback(
-    (id: string, error: FieldError) => announce(`${form.fields.find((f) => f.id === id)?.label ?? 'Extra values'}: ${formatErrors([error])}`),
+    (id: string, error: FieldError) =>
+      announce(`${form.fields.find((f) => f.id === id)?.label ?? 'Extra values'}: ${formatErrors([error])}`),
     [announce, form],
   )
   // A layout effect runs before the user can type.
@@ -68,12 +88,16 @@ export function InstallForm(props: InstallFormProps) {
   useLayoutEffect(() => unsaved.setDirty('values', dirty), [unsaved, dirty])
 
   const onEdit = useCallback(
-    (field: Field, control: ControlKind, draft: unknown, result: ParseResult) => editing.edit(field.id, field.keys, control, draft, result),
+    (field: Field, control: ControlKind, draft: unknown, result: ParseResult) =>
+      editing.edit(field.id, field.keys, control, draft, result),
     [editing],
   )
   const onEnter = useCallback((id: string) => editing.enter(id), [editing])
   const onLeave = useCallback((id: string) => editing.leave(id), [editing])
-  const onMove = useCallback((field: Field, secret: string | undefined) => editing.moveToSecret(field.input.path, field.keys, secret), [editing])
+  const onMove = useCallback(
+    (field: Field, secret: string | undefined) => editing.moveToSecret(field.input.path, field.keys, secret),
+    [editing],
+  )
   const { byField, needed } = useMemo(() => {
     const unfilled = errors.filter((e) => isUnfilled(form, e, before))
     return {
@@ -110,7 +134,10 @@ export function InstallForm(props: InstallFormProps) {
   const undeclared = undeclaredSecrets(form, doc)
   const others = Object.keys(extraValues(form, values)).length > 0 || undeclared.length > 0
   return (
-    <Card title="Inputs" aside={<span className="small faint">{changed > 0 ? `${count(changed, 'input')} changed` : ''}</span>}>
+    <Card
+      title="Inputs"
+      aside={<span className="small faint">{changed > 0 ? `${count(changed, 'input')} changed` : ''}</span>}
+    >
       <div className="form">
         <SectionContents section={form.root} {...parts} />
         <details className="form-group" open={others || form.fields.length === 0}>
@@ -124,7 +151,11 @@ export function InstallForm(props: InstallFormProps) {
                 id={fieldId(path)}
                 label={path}
                 path={path}
-                why={form.fields.length > 0 ? 'This secret is not in the chart’s schema' : 'A secret; the chart declares no inputs'}
+                why={
+                  form.fields.length > 0
+                    ? 'This secret is not in the chart’s schema'
+                    : 'A secret; the chart declares no inputs'
+                }
                 errors={undefined}
                 set
                 disabled={disabled}
@@ -172,11 +203,14 @@ function isUnfilled(form: Form, { path, missing }: PlanValuesError, before: Depl
   const exact = fieldAt(form, path)
   const field = exact ?? fieldOfGroup(form, path)
   if (!field || !missing || (exact && exact.input.path !== path)) return false
-  return !before || (getIn(before.values, field.keys) === undefined && !Object.hasOwn(before.secretRefs, field.input.path))
+  return (
+    !before || (getIn(before.values, field.keys) === undefined && !Object.hasOwn(before.secretRefs, field.input.path))
+  )
 }
 
 function isChanged(field: Field, now: Values, doc: AddonChart, before: DeployedValues): boolean {
-  if (field.input.secret) return !deepEqual(getOwn(before.secretRefs, field.input.path), getOwn(doc.secretRefs, field.input.path))
+  if (field.input.secret)
+    return !deepEqual(getOwn(before.secretRefs, field.input.path), getOwn(doc.secretRefs, field.input.path))
   return !deepEqual(getIn(now, field.keys), getIn(before.values, field.keys))
 }
 
@@ -221,7 +255,10 @@ function SectionContents({ section, ...props }: FormProps & { section: Section }
       {required.map(render)}
       {isRoot && optional.length > 0 ? <h3 className="form-optional">Optional</h3> : null}
       {ungrouped.length > 0 ? (
-        <FieldGroup section={{ id: section.id, keys: [], title: isRoot ? 'General' : 'Optional', open: false, parts: ungrouped }} {...props}>
+        <FieldGroup
+          section={{ id: section.id, keys: [], title: isRoot ? 'General' : 'Optional', open: false, parts: ungrouped }}
+          {...props}
+        >
           {ungrouped.map(render)}
         </FieldGroup>
       ) : null}
@@ -294,7 +331,8 @@ function FormField({
     )
   }
   // Show the chart default as soon as a value is cleared, without waiting for the next plan.
-  const usesDefault = state === 'set' && input.chartValue !== undefined && (getIn(doc.values, field.keys) !== undefined || stale)
+  const usesDefault =
+    state === 'set' && input.chartValue !== undefined && (getIn(doc.values, field.keys) !== undefined || stale)
   return (
     <PlainField
       {...shared}
@@ -327,9 +365,22 @@ interface UnsupportedFieldProps {
 
 /** An input that the form can clear but not set. */
 function UnsupportedField({ id, label, path, why, help, errors, set, disabled, onChange }: UnsupportedFieldProps) {
-  const clear = <Action text="Clear" label={label} disabled={disabled} onPress={() => onChange({ clearSecrets: [path] })} />
+  const clear = (
+    <Action text="Clear" label={label} disabled={disabled} onPress={() => onChange({ clearSecrets: [path] })} />
+  )
   return (
-    <FieldLayout id={id} label={label} path={path} required="" changed={false} errors={errors} status={why} help={help} actions={set ? clear : undefined} group>
+    <FieldLayout
+      id={id}
+      label={label}
+      path={path}
+      required=""
+      changed={false}
+      errors={errors}
+      status={why}
+      help={help}
+      actions={set ? clear : undefined}
+      group
+    >
       {(wiring) => (
         <p {...wiring} aria-invalid={undefined} tabIndex={-1} className="form-secret">
           <Icon name={set ? 'key' : 'info'} />
@@ -357,7 +408,9 @@ function FieldGroup({ section, children, ...parts }: FormProps & { section: Sect
   const fields = fieldsIn(section.parts)
   const errorCount = fields.filter((f) => byField.has(f.id)).length
   const unresolved = errorCount + fields.filter((f) => needed.has(f.id)).length
-  const given = fields.some((f) => getIn(values, f.keys) !== undefined || (f.input.secret && Object.hasOwn(doc.secretRefs, f.input.path)))
+  const given = fields.some(
+    (f) => getIn(values, f.keys) !== undefined || (f.input.secret && Object.hasOwn(doc.secretRefs, f.input.path)),
+  )
   const [open] = useState(isRequired({ section }) || given || unresolved > 0)
   const changed = before ? fields.some((f) => isChanged(f, now, doc, before)) : false
   const box = useRef<HTMLDetailsElement>(null)
@@ -379,7 +432,9 @@ function FieldGroup({ section, children, ...parts }: FormProps & { section: Sect
       </summary>
       <div className="form-group-body stack tight" role="group" aria-label={section.title}>
         {section.description ? <p className="field-help">{section.description}</p> : null}
-        {there !== undefined && !isObject(there) ? <Warning>The current value is not an object. Setting a field in this group replaces it.</Warning> : null}
+        {there !== undefined && !isObject(there) ? (
+          <Warning>The current value is not an object. Setting a field in this group replaces it.</Warning>
+        ) : null}
         {children}
       </div>
     </details>

@@ -45,7 +45,8 @@ export function scan(text: string): ScanResult {
   for (;;) {
     at += next(space)?.length ?? 0
     const word = next(token)
-    if (word === undefined) return { whole: expected === 'end' && at === text.length, end: at, duplicateKey, inexact, depth }
+    if (word === undefined)
+      return { whole: expected === 'end' && at === text.length, end: at, duplicateKey, inexact, depth }
     const then = step(expected, word, stack)
     if (then === undefined) return { whole: false, end: at, duplicateKey, inexact, depth }
     depth = Math.max(depth, stack.length)

@@ -12,7 +12,9 @@ export function formatErrors(errors: FieldError[]): string {
 
 /** Formats "[0].path" as "item 1, path". */
 export function formatSubpath(inside: string): string {
-  return (inside.match(/\[\d+\]|[^.[\]]+/g) ?? [inside]).map((step) => (step.startsWith('[') ? `item ${Number(step.slice(1, -1)) + 1}` : step)).join(', ')
+  return (inside.match(/\[\d+\]|[^.[\]]+/g) ?? [inside])
+    .map((step) => (step.startsWith('[') ? `item ${Number(step.slice(1, -1)) + 1}` : step))
+    .join(', ')
 }
 
 /** Summarizes an input's type and constraints. A pattern is hard to read, so it appears only if nothing else explains the input. */
@@ -94,7 +96,9 @@ export function defaultLabel(field: Field): string {
 }
 
 export function defaultHint(field: Field): string {
-  return field.input.chartValue === undefined ? defaultLabel(field) : `Default: ${displayValue(field, field.input.chartValue)}`
+  return field.input.chartValue === undefined
+    ? defaultLabel(field)
+    : `Default: ${displayValue(field, field.input.chartValue)}`
 }
 
 function displayValue({ kind }: Field, v: unknown): string {
@@ -122,7 +126,11 @@ export function statusText(field: Field, { value, before, changed, fresh, state 
   }
   const parts: string[] = []
   const given = value !== undefined
-  if (changed) parts.push(`Current: ${display(before)}`, `New: ${!given && state === 'chart' ? defaultLabel(field) : display(value)}`)
+  if (changed)
+    parts.push(
+      `Current: ${display(before)}`,
+      `New: ${!given && state === 'chart' ? defaultLabel(field) : display(value)}`,
+    )
   else if (!given) parts.push(unsetText(field, state))
   else if (value === '') parts.push('Set to an empty string')
   else if (value === null) parts.push('Set to null, which removes the chart default')

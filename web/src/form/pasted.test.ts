@@ -72,7 +72,9 @@ it('imports a ZaentrumAddon', () => {
     spec: {
       chart: { ref, version: '1.2.0' },
       values: { a: 1 },
-      valuesFrom: [{ kind: 'Secret', name: 'zaentrum-addon-example-values', valuesKey: 'k', targetPath: 'database.url' }],
+      valuesFrom: [
+        { kind: 'Secret', name: 'zaentrum-addon-example-values', valuesKey: 'k', targetPath: 'database.url' },
+      ],
     },
   }
   expect(parseOk(doc)).toMatchObject({
@@ -87,7 +89,9 @@ it('imports a ZaentrumAddon', () => {
 })
 
 it('imports bare values with any keys', () => {
-  expect(parseOk({ name: 'x', chart: 'big', version: 3 })).toMatchObject({ values: { name: 'x', chart: 'big', version: 3 } })
+  expect(parseOk({ name: 'x', chart: 'big', version: 3 })).toMatchObject({
+    values: { name: 'x', chart: 'big', version: 3 },
+  })
   expect(parseOk({ values: { a: 1 } })).toMatchObject({ values: { a: 1 } })
   expect(parseOk({ values: { a: 1 }, more: 1 })).toMatchObject({ values: { values: { a: 1 }, more: 1 } })
 })
@@ -116,7 +120,11 @@ it('extracts suspected secrets', () => {
   }
   const read = parseOk(doc)
   expect(read.moved).toEqual(['database.url', 'smtp.password', 'tls.privateKey'])
-  expect(read.secretValues).toEqual({ 'database.url': 'postgres://me:pass@db/x', 'smtp.password': 'hunter22', 'tls.privateKey': 'y' })
+  expect(read.secretValues).toEqual({
+    'database.url': 'postgres://me:pass@db/x',
+    'smtp.password': 'hunter22',
+    'tls.privateKey': 'y',
+  })
   expect(read.values).toEqual({ database: { pool: 3 }, smtp: { host: 'mail' }, tls: { cert: 'x' }, secretName: 'kept' })
 })
 
@@ -135,7 +143,11 @@ it('prefers the schema to heuristics', () => {
 it('reports secrets that cannot be extracted', () => {
   const read = parseOk({ users: [{ name: 'a', password: 'x' }], 'odd.key': { password: 'y' }, pin: { secret: 5 } })
   expect(read.left).toEqual(['users[0].password', 'odd.key.password', 'pin.secret'])
-  expect(read.values).toEqual({ users: [{ name: 'a', password: 'x' }], 'odd.key': { password: 'y' }, pin: { secret: 5 } })
+  expect(read.values).toEqual({
+    users: [{ name: 'a', password: 'x' }],
+    'odd.key': { password: 'y' },
+    pin: { secret: 5 },
+  })
 })
 
 it('detects short secret names', () => {
@@ -154,18 +166,30 @@ it.each([
   ['password: "canary', 'Invalid YAML at line 1, column 18: missing char'],
   ['{"a": {"b": 1, "b": 2}}', 'Duplicate key "b"'],
   [{ chart: ref, secretValue: { a: 'canary' } }, 'Unknown field "secretValue"'],
-  [{ chart: { ref }, phase: 'Ready', valuesHidden: true }, 'The document has no values, because it was read by a viewer'],
+  [
+    { chart: { ref }, phase: 'Ready', valuesHidden: true },
+    'The document has no values, because it was read by a viewer',
+  ],
   [
     { chart: { ref }, phase: 'Ready', valuesFrom: [{ kind: 'ConfigMap', name: 'a' }] },
     'valuesFrom[0] must reference a single Secret key; set other sources directly on the resource',
   ],
   [{ chart: ref, values: [] }, 'values must be an object'],
   [{ chart: ref, version: 1.2 }, 'version must be a string'],
-  [{ chart: ref, secretValues: { 'canary value': 'x' } }, 'secretValues: keys must be input paths, such as database.url'],
+  [
+    { chart: ref, secretValues: { 'canary value': 'x' } },
+    'secretValues: keys must be input paths, such as database.url',
+  ],
   [{ chart: ref, secretValues: { a: 1 } }, 'secretValues: a must be a quoted string'],
   [{ chart: ref, secretValues: { a: '' } }, 'secretValues: a must not be empty'],
-  [{ chart: ref, secretValues: { a: 'x' }, secretRefs: { a: { name: 'y' } } }, 'a is in both secretValues and secretRefs'],
-  [{ chart: ref, secretValues: { 'a.b': 'x' }, values: { a: { b: 'x' } } }, 'a.b is set as both a secret and a plain value; remove it from values'],
+  [
+    { chart: ref, secretValues: { a: 'x' }, secretRefs: { a: { name: 'y' } } },
+    'a is in both secretValues and secretRefs',
+  ],
+  [
+    { chart: ref, secretValues: { 'a.b': 'x' }, values: { a: { b: 'x' } } },
+    'a.b is set as both a secret and a plain value; remove it from values',
+  ],
   ['{"a": 1,\n "b": 1e400}', 'The number at line 2, column 7 would lose precision'],
   ['{"a": [9007199254740993.0]}', 'The number at line 1, column 8 would lose precision'],
   ['{"a": 1e-400}', 'The number at line 1, column 7 would lose precision'],

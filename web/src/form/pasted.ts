@@ -26,7 +26,17 @@ export interface Pasted {
 
 const maxLength = 1 << 20 // the API's request size limit
 
-const requestFields = new Set(['name', 'chart', 'ref', 'version', 'digest', 'values', 'secretValues', 'secretRefs', 'route'])
+const requestFields = new Set([
+  'name',
+  'chart',
+  'ref',
+  'version',
+  'digest',
+  'values',
+  'secretValues',
+  'secretRefs',
+  'route',
+])
 
 /** Extra nesting allowed for the document that wraps the values. */
 const wrapperDepth = 20
@@ -59,15 +69,24 @@ function read(source: string): Document {
   if (typeof text !== 'string') throw new ImportError(`Invalid YAML at ${text.problem}`)
   const { whole, end, duplicateKey, inexact, depth } = scan(text)
   if (!whole) {
-    throw new ImportError(`Invalid JSON at ${formatPosition(text, end)}${end >= text.trimEnd().length ? ': unexpected end of input' : ''}`)
+    throw new ImportError(
+      `Invalid JSON at ${formatPosition(text, end)}${end >= text.trimEnd().length ? ': unexpected end of input' : ''}`,
+    )
   }
   if (duplicateKey !== undefined) throw new ImportError(`Duplicate key ${JSON.stringify(duplicateKey)}`)
-  if (inexact !== undefined) throw new ImportError(`The number at ${formatPosition(text, inexact)} would lose precision`)
+  if (inexact !== undefined)
+    throw new ImportError(`The number at ${formatPosition(text, inexact)} would lose precision`)
   if (depth > maxDepth + wrapperDepth) throw new ImportError(`The document is nested more than ${maxDepth} levels deep`)
   const doc = parse(text)
   if (!isObject(doc)) throw new ImportError('The document must be a YAML mapping or a JSON object')
-  const out = doc.kind === 'ZaentrumAddon' ? fromResource(doc) : isRequest(doc) ? fromRequest(doc) : { values: doc, secretValues: {}, secretRefs: {} }
-  if (Object.hasOwn(out.values, 'zaentrum')) throw new ImportError('values: the key zaentrum is reserved for the platform')
+  const out =
+    doc.kind === 'ZaentrumAddon'
+      ? fromResource(doc)
+      : isRequest(doc)
+        ? fromRequest(doc)
+        : { values: doc, secretValues: {}, secretRefs: {} }
+  if (Object.hasOwn(out.values, 'zaentrum'))
+    throw new ImportError('values: the key zaentrum is reserved for the platform')
   if (depthOf(out.values) > maxDepth) throw new ImportError(`Values are nested more than ${maxDepth} levels deep`)
   return out
 }
@@ -75,8 +94,13 @@ function read(source: string): Document {
 function isRequest(doc: Values): boolean {
   const has = (key: string) => Object.hasOwn(doc, key)
   if (isObject(doc.chart)) return typeof doc.chart.ref === 'string'
-  if (typeof doc.chart === 'string' || typeof doc.ref === 'string') return isReference(doc.chart ?? doc.ref) || has('values') || has('secretValues')
-  return has('secretValues') || has('secretRefs') || (isObject(doc.values) && Object.keys(doc).every((key) => requestFields.has(key)))
+  if (typeof doc.chart === 'string' || typeof doc.ref === 'string')
+    return isReference(doc.chart ?? doc.ref) || has('values') || has('secretValues')
+  return (
+    has('secretValues') ||
+    has('secretRefs') ||
+    (isObject(doc.values) && Object.keys(doc).every((key) => requestFields.has(key)))
+  )
 }
 
 const isReference = (v: unknown) => typeof v === 'string' && /^(?:oci|https):\/\//.test(v)
@@ -88,7 +112,9 @@ function fromRequest(doc: Values): Document {
   if (unknown !== undefined) throw new ImportError(`Unknown field ${JSON.stringify(unknown)}`)
   if (doc.chart !== undefined && doc.ref !== undefined) throw new ImportError('Set either chart or ref, not both')
   if (doc.valuesHidden === true) throw new ImportError('The document has no values, because it was read by a viewer')
-  const chart = isObject(doc.chart) ? doc.chart : { ref: doc.chart ?? doc.ref, version: doc.version, digest: doc.digest }
+  const chart = isObject(doc.chart)
+    ? doc.chart
+    : { ref: doc.chart ?? doc.ref, version: doc.version, digest: doc.digest }
   return {
     ...stringFields({ ref: chart.ref, version: chart.version, digest: chart.digest, name: doc.name }),
     ...routeField(doc.route),
@@ -103,7 +129,9 @@ function sources(field: string, from: unknown): Record<string, SecretRef> {
   const secretRefs: [string, unknown][] = []
   for (const [i, source] of from.entries()) {
     if (!isObject(source) || source.kind !== 'Secret' || typeof source.targetPath !== 'string') {
-      throw new ImportError(`${field}[${i}] must reference a single Secret key; set other sources directly on the resource`)
+      throw new ImportError(
+        `${field}[${i}] must reference a single Secret key; set other sources directly on the resource`,
+      )
     }
     secretRefs.push([source.targetPath, { name: source.name, key: source.valuesKey ?? 'values.yaml' }])
   }
@@ -114,7 +142,12 @@ function fromResource(doc: Values): Document {
   const spec = object('spec', doc.spec)
   const chart = object('spec.chart', spec.chart)
   return {
-    ...stringFields({ ref: chart.ref, version: chart.version, digest: chart.digest, name: object('metadata', doc.metadata).name }),
+    ...stringFields({
+      ref: chart.ref,
+      version: chart.version,
+      digest: chart.digest,
+      name: object('metadata', doc.metadata).name,
+    }),
     ...routeField(spec.route),
     values: object('spec.values', spec.values),
     secretValues: {},
@@ -126,8 +159,11 @@ function fromResource(doc: Values): Document {
 function routeField(value: unknown): Pick<Document, 'route'> {
   if (value === undefined || value === null) return {}
   const route = object('route', value)
-  if (route.mode !== 'Isolated' && route.mode !== 'Shared') throw new ImportError('route.mode must be Isolated or Shared')
-  for (const list of [route.roles, route.publicPaths, route.signInPaths, route.oidcCallbacks, route.groups].map((field) => field ?? [])) {
+  if (route.mode !== 'Isolated' && route.mode !== 'Shared')
+    throw new ImportError('route.mode must be Isolated or Shared')
+  for (const list of [route.roles, route.publicPaths, route.signInPaths, route.oidcCallbacks, route.groups].map(
+    (field) => field ?? [],
+  )) {
     if (!Array.isArray(list) || list.some((item) => typeof item !== 'string'))
       throw new ImportError('the roles, paths, callbacks and groups of route must be lists of strings')
   }
@@ -135,7 +171,9 @@ function routeField(value: unknown): Pick<Document, 'route'> {
   return { route: { ...route, mode: route.mode } }
 }
 
-function stringFields(fields: Record<'ref' | 'version' | 'digest' | 'name', unknown>): Pick<Document, 'ref' | 'version' | 'digest' | 'name'> {
+function stringFields(
+  fields: Record<'ref' | 'version' | 'digest' | 'name', unknown>,
+): Pick<Document, 'ref' | 'version' | 'digest' | 'name'> {
   const out: Pick<Document, 'ref' | 'version' | 'digest' | 'name'> = {}
   for (const [name, value] of Object.entries(fields)) {
     if (value === undefined || value === null || value === '') continue
@@ -173,7 +211,8 @@ function references(v: unknown): Record<string, SecretRef> {
 
 /** An invalid path is not echoed, because it may be a misplaced secret. */
 function checkPath(field: string, path: string) {
-  if (path.length > 250 || !secretPath.test(path)) throw new ImportError(`${field}: keys must be input paths, such as database.url`)
+  if (path.length > 250 || !secretPath.test(path))
+    throw new ImportError(`${field}: keys must be input paths, such as database.url`)
   if (path.split('.')[0] === 'zaentrum') throw new ImportError(`${field}: ${path} is reserved for the platform`)
 }
 
@@ -183,11 +222,18 @@ function extractSecrets(doc: Document, inputs: Input[] | undefined): Pasted {
     if (Object.hasOwn(doc.secretRefs, path)) throw new ImportError(`${path} is in both secretValues and secretRefs`)
   }
   for (const path of [...Object.keys(doc.secretValues), ...Object.keys(doc.secretRefs)]) {
-    if (getIn(doc.values, path.split('.')) !== undefined) throw new ImportError(`${path} is set as both a secret and a plain value; remove it from values`)
+    if (getIn(doc.values, path.split('.')) !== undefined)
+      throw new ImportError(`${path} is set as both a secret and a plain value; remove it from values`)
   }
   for (const { keys, value, inList } of findSecrets(doc.values, [], inputs)) {
     const path = keys.join('.')
-    if (value === undefined || inList || path.length > 250 || keys.some((key) => key === '' || key.includes('.')) || !secretPath.test(path)) {
+    if (
+      value === undefined ||
+      inList ||
+      path.length > 250 ||
+      keys.some((key) => key === '' || key.includes('.')) ||
+      !secretPath.test(path)
+    ) {
       out.left.push(path)
       continue
     }
@@ -206,9 +252,12 @@ interface Leaf {
 }
 
 function findSecrets(v: unknown, keys: Keys, inputs: Input[] | undefined, inList = false): Leaf[] {
-  if (Array.isArray(v)) return v.flatMap((item, i) => findSecrets(item, [...keys.slice(0, -1), `${keys.at(-1) ?? ''}[${i}]`], inputs, true))
+  if (Array.isArray(v))
+    return v.flatMap((item, i) => findSecrets(item, [...keys.slice(0, -1), `${keys.at(-1) ?? ''}[${i}]`], inputs, true))
   if (isObject(v)) return Object.entries(v).flatMap(([key, item]) => findSecrets(item, [...keys, key], inputs, inList))
   if ((typeof v !== 'string' && !isNumber(v)) || v === '') return []
   const input = inputs?.find((i) => deepEqual(inputKeys(i), keys))
-  return (input ? input.secret : looksSecret(keys, String(v))) ? [{ keys, value: typeof v === 'string' ? v : undefined, inList }] : []
+  return (input ? input.secret : looksSecret(keys, String(v)))
+    ? [{ keys, value: typeof v === 'string' ? v : undefined, inList }]
+    : []
 }

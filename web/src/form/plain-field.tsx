@@ -14,7 +14,13 @@ export const PlainField = memo(function PlainField(props: PlainProps) {
   const { field, group, before, compared, fresh, edit, state, disabled, onEdit, onEnter, onLeave } = props
   const { input, id } = field
   const control = edit?.control ?? controlOf(field, props.value)
-  const value = edit ? ('value' in edit.result ? edit.result.value : 'cleared' in edit.result ? undefined : props.value) : props.value
+  const value = edit
+    ? 'value' in edit.result
+      ? edit.result.value
+      : 'cleared' in edit.result
+        ? undefined
+        : props.value
+    : props.value
   const isSet = value !== undefined || (edit !== undefined && 'problem' in edit.result)
   const changed = compared && !deepEqual(value, before)
   const errors = errorsOf(props)
@@ -23,11 +29,26 @@ export const PlainField = memo(function PlainField(props: PlainProps) {
     // Wait for the render, which may replace the control.
     requestAnimationFrame(() => document.getElementById(id)?.focus())
   }
-  const suggests = !isSet && input.default !== undefined && (state === 'default' || state === 'missing') && validate(input, input.default) === undefined
-  const mayBeEmpty = control === 'text' && !isSet && (state === 'chart' || state === 'default' || state === 'missing') && offersEmptyString(field)
+  const suggests =
+    !isSet &&
+    input.default !== undefined &&
+    (state === 'default' || state === 'missing') &&
+    validate(input, input.default) === undefined
+  const mayBeEmpty =
+    control === 'text' &&
+    !isSet &&
+    (state === 'chart' || state === 'default' || state === 'missing') &&
+    offersEmptyString(field)
   const actions = (
     <>
-      {mayBeEmpty ? <Action text="Set to empty string" label={field.label} disabled={disabled} onPress={() => applyAndFocus({ value: '' }, '')} /> : null}
+      {mayBeEmpty ? (
+        <Action
+          text="Set to empty string"
+          label={field.label}
+          disabled={disabled}
+          onPress={() => applyAndFocus({ value: '' }, '')}
+        />
+      ) : null}
       {suggests ? (
         <Action
           text="Use suggested value"
@@ -36,7 +57,14 @@ export const PlainField = memo(function PlainField(props: PlainProps) {
           onPress={() => applyAndFocus({ value: input.default }, undefined, controlOf(field, input.default))}
         />
       ) : null}
-      {isSet ? <Action text="Clear" label={field.label} disabled={disabled} onPress={() => applyAndFocus({ cleared: true }, undefined)} /> : null}
+      {isSet ? (
+        <Action
+          text="Clear"
+          label={field.label}
+          disabled={disabled}
+          onPress={() => applyAndFocus({ cleared: true }, undefined)}
+        />
+      ) : null}
     </>
   )
   const composite = control === 'list' || control === 'map'
@@ -102,7 +130,9 @@ function TextControl({ field, control, value, edit, state, disabled, wiring, onE
   const draft = typeof edit?.draft === 'string' ? edit.draft : textOf(control, value)
   const [multiline, setMultiline] = useState(false)
   // An <input> would strip line breaks.
-  const lines = control === 'text' && (multiline || isMultiline(draft) || (typeof input.default === 'string' && isMultiline(input.default)))
+  const lines =
+    control === 'text' &&
+    (multiline || isMultiline(draft) || (typeof input.default === 'string' && isMultiline(input.default)))
   const change = (text: string) => onEdit(field, control, text, fromText(field, control, text))
   const common = {
     ...wiring,
@@ -113,7 +143,14 @@ function TextControl({ field, control, value, edit, state, disabled, wiring, onE
     readOnly: disabled,
     placeholder: state === 'chart' && value === undefined ? defaultHint(field) : undefined,
   }
-  if (lines) return <textarea {...common} rows={Math.min(12, draft.split('\n').length + 1)} onChange={(e) => change(e.target.value)} />
+  if (lines)
+    return (
+      <textarea
+        {...common}
+        rows={Math.min(12, draft.split('\n').length + 1)}
+        onChange={(e) => change(e.target.value)}
+      />
+    )
   return (
     <SingleLineInput
       {...common}
@@ -229,12 +266,20 @@ function JsonControl({ field, control, value, edit, state, disabled, wiring, onE
         value={draft}
         readOnly={disabled}
         placeholder={
-          state === 'chart' ? defaultHint(field) : field.input.default === undefined ? undefined : `${schemaDefaultLabel}: ${stringify(field.input.default)}`
+          state === 'chart'
+            ? defaultHint(field)
+            : field.input.default === undefined
+              ? undefined
+              : `${schemaDefaultLabel}: ${stringify(field.input.default)}`
         }
         onChange={(e) => onEdit(field, control, e.target.value, fromText(field, control, e.target.value))}
       />
-      {replaced ? <Warning>The current value has the wrong type and is shown as JSON. Clear it to start over.</Warning> : null}
-      {field.input.holdsSecrets ? <Warning>Parts of this value are secret. The plan is refused if you set them here.</Warning> : null}
+      {replaced ? (
+        <Warning>The current value has the wrong type and is shown as JSON. Clear it to start over.</Warning>
+      ) : null}
+      {field.input.holdsSecrets ? (
+        <Warning>Parts of this value are secret. The plan is refused if you set them here.</Warning>
+      ) : null}
     </>
   )
 }

@@ -65,7 +65,8 @@ function parse({ mode, access, roles, publicPaths, passwords, ...more }: Fields,
     publicPaths: pathError(route.publicPaths),
     signInPaths: pathError(route.signInPaths),
     oidcCallbacks: invalid && `${invalid} is not a path such as /oauth/callback, or a native application’s URI`,
-    userHeader: route.userHeader && !userHeader.test(route.userHeader) ? 'Enter a header that starts with X-' : undefined,
+    userHeader:
+      route.userHeader && !userHeader.test(route.userHeader) ? 'Enter a header that starts with X-' : undefined,
   }
   return { route, errors, valid: !Object.values(errors).some(Boolean) }
 }
@@ -136,13 +137,24 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
         </Select>
         {fields.mode === 'Isolated' ? (
           <>
-            <Select label="Access" value={fields.access} disabled={disabled} onChange={(e) => finish({ ...fields, access: e.target.value })}>
+            <Select
+              label="Access"
+              value={fields.access}
+              disabled={disabled}
+              onChange={(e) => finish({ ...fields, access: e.target.value })}
+            >
               <option value="SignedIn">Any signed-in user</option>
               <option value="Roles">Users with a role</option>
               <option value="Public">Anyone, without sign-in</option>
             </Select>
             {fields.access === 'Roles' ? (
-              <TextArea label="Roles" help="One per line. A user needs any one of them." rows={2} error={errors.roles} {...text('roles')} />
+              <TextArea
+                label="Roles"
+                help="One per line. A user needs any one of them."
+                rows={2}
+                error={errors.roles}
+                {...text('roles')}
+              />
             ) : null}
             <details>
               <summary>Public paths and sign-in</summary>
@@ -178,8 +190,18 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
                   error={errors.signInPaths}
                   {...text('signInPaths')}
                 />
-                <TextInput label="User header" help="Also carries the user’s name" error={errors.userHeader} {...text('userHeader')} />
-                <TextArea label="Groups" help="One per line. If set, the addon learns only these of a user’s groups." rows={2} {...text('groups')} />
+                <TextInput
+                  label="User header"
+                  help="Also carries the user’s name"
+                  error={errors.userHeader}
+                  {...text('userHeader')}
+                />
+                <TextArea
+                  label="Groups"
+                  help="One per line. If set, the addon learns only these of a user’s groups."
+                  rows={2}
+                  {...text('groups')}
+                />
               </div>
             </details>
           </>

@@ -25,11 +25,14 @@ export function RowEditor({
     const nothing = value === undefined && next.every((r) => !r.given)
     onEdit(field, control, next, nothing ? { cleared: true } : fromRows(field, control, next))
   }
-  const put = (id: number, part: Partial<Row>) => change(rows.map((r) => (r.id === id ? { ...r, given: true, ...part } : r)))
+  const put = (id: number, part: Partial<Row>) =>
+    change(rows.map((r) => (r.id === id ? { ...r, given: true, ...part } : r)))
   /** Links an invalid row to the error message below the editor. */
   const errorAttributes = (row: Row, i: number) => {
     const invalid = errors?.some((error) => error.row === i || error.row === row.name)
-    return invalid ? { 'aria-invalid': true as const, 'aria-describedby': wiring['aria-describedby'].split(' ')[0] } : {}
+    return invalid
+      ? { 'aria-invalid': true as const, 'aria-describedby': wiring['aria-describedby'].split(' ')[0] }
+      : {}
   }
   const textAttributes = (row: Row, i: number) => ({
     ...errorAttributes(row, i),
@@ -45,7 +48,10 @@ export function RowEditor({
   })
   const add = () => {
     const id = Math.max(-1, ...rows.map((r) => r.id)) + 1
-    change([...rows, { id, name: '', text: type === 'boolean' ? 'true' : '', given: type === 'boolean' && control === 'list' }])
+    change([
+      ...rows,
+      { id, name: '', text: type === 'boolean' ? 'true' : '', given: type === 'boolean' && control === 'list' },
+    ])
     focusRow(rows.length)
   }
   const remove = (at: number) => {
@@ -111,7 +117,14 @@ export function RowEditor({
         </div>
       ))}
       <div className="row tight">
-        <button type="button" {...wiring} aria-invalid={undefined} className="button small" disabled={disabled} onClick={add}>
+        <button
+          type="button"
+          {...wiring}
+          aria-invalid={undefined}
+          className="button small"
+          disabled={disabled}
+          onClick={add}
+        >
           Add {control === 'list' ? 'an item' : 'an entry'}
         </button>
       </div>

@@ -33,7 +33,8 @@ const ambiguousWords: [RegExp, (value: string) => boolean][] = [
 const webhook = /\bweb ?hooks?(?: ?ur[il]s?)?\b/
 
 /** Groups in which a field named "key" is always a secret. */
-const keyGroups = /\b(?:aes|api|auth|cipher|credentials?|crypto|encryption|hmac|jwt|licen[cs]e|master|private|secrets?|session|signing|ssl|tls)$/
+const keyGroups =
+  /\b(?:aes|api|auth|cipher|credentials?|crypto|encryption|hmac|jwt|licen[cs]e|master|private|secrets?|session|signing|ssl|tls)$/
 
 /** Words that indicate metadata about a secret, such as its location or lifetime. */
 const metadataWords =

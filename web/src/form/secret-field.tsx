@@ -1,4 +1,15 @@
-import { memo, useCallback, useContext, useEffect, useId, useLayoutEffect, useRef, useState, type KeyboardEvent, type RefObject } from 'react'
+import {
+  memo,
+  useCallback,
+  useContext,
+  useEffect,
+  useId,
+  useLayoutEffect,
+  useRef,
+  useState,
+  type KeyboardEvent,
+  type RefObject,
+} from 'react'
 import type { Change, InputState, SecretRef, ValuesSecret } from '../api/types'
 import { boundService } from '../flow/binding'
 import { Icon, Select } from '../ui'
@@ -34,7 +45,20 @@ export interface SecretProps {
 
 /** A write-only field. The typed text is passed on when typing pauses. On blur, it is also erased and never shown again. */
 export const SecretField = memo(function SecretField(props: SecretProps) {
-  const { field, group, state, secretRef: ref, before, compared, plain, kept, disabled, unsaved, onChange, onMove } = props
+  const {
+    field,
+    group,
+    state,
+    secretRef: ref,
+    before,
+    compared,
+    plain,
+    kept,
+    disabled,
+    unsaved,
+    onChange,
+    onMove,
+  } = props
   const { input, id } = field
   const path = input.path
   const control = useRef<HTMLInputElement | HTMLTextAreaElement>(null)
@@ -101,7 +125,10 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
   useLayoutEffect(() => {
     part.current = { send, submit, drop }
   })
-  useEffect(() => unsaved.register(id, { send: () => part.current.submit(), drop: () => part.current.drop() }), [unsaved, id])
+  useEffect(
+    () => unsaved.register(id, { send: () => part.current.submit(), drop: () => part.current.drop() }),
+    [unsaved, id],
+  )
   useEffect(() => () => clearTimeout(pause.current), [])
 
   const onInput = (text: string) => {
@@ -153,16 +180,35 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
         />
       ) : null}
       {choices.length > 0 && !choosing ? (
-        <Action text="Use existing Secret" label={field.label} disabled={disabled} onPress={() => setChoosing('secret')} />
+        <Action
+          text="Use existing Secret"
+          label={field.label}
+          disabled={disabled}
+          onPress={() => setChoosing('secret')}
+        />
       ) : null}
-      {own && own.id !== bound && !choosing ? <Action text={own.action} label={field.label} disabled={disabled} onPress={() => choose(own.ref)} /> : null}
+      {own && own.id !== bound && !choosing ? (
+        <Action text={own.action} label={field.label} disabled={disabled} onPress={() => choose(own.ref)} />
+      ) : null}
       {services?.some(canBind) && !choosing ? (
         <Action text="Bind to service" label={field.label} disabled={disabled} onPress={() => setChoosing('service')} />
       ) : null}
       {changed && before !== undefined ? (
-        <Action text="Revert" label={field.label} disabled={disabled} onPress={() => reset({ secretRefs: { [path]: before } })} />
+        <Action
+          text="Revert"
+          label={field.label}
+          disabled={disabled}
+          onPress={() => reset({ secretRefs: { [path]: before } })}
+        />
       ) : null}
-      {set ? <Action text={bound ? 'Unbind' : 'Clear'} label={field.label} disabled={disabled} onPress={() => reset({ clearSecrets: [path] })} /> : null}
+      {set ? (
+        <Action
+          text={bound ? 'Unbind' : 'Clear'}
+          label={field.label}
+          disabled={disabled}
+          onPress={() => reset({ clearSecrets: [path] })}
+        />
+      ) : null}
     </>
   )
   return (
@@ -170,7 +216,11 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
       role="presentation"
       onBlur={(e) => {
         // Do not save when the window loses focus, or when focus moves to one of this field's editing buttons.
-        if (e.target === document.activeElement || (e.relatedTarget instanceof HTMLElement && e.relatedTarget.dataset.stays === path)) return
+        if (
+          e.target === document.activeElement ||
+          (e.relatedTarget instanceof HTMLElement && e.relatedTarget.dataset.stays === path)
+        )
+          return
         afterMouseRelease(() => part.current.submit())
       }}
     >
@@ -183,7 +233,11 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
         missing={state === 'missing' && !filled}
         errors={problem ? [{ problem }] : props.errors}
         status={
-          creates ? 'Nothing is created until you confirm the plan' : filled ? 'Hidden when you leave the field' : statusOf({ set, state, changed, before })
+          creates
+            ? 'Nothing is created until you confirm the plan'
+            : filled
+              ? 'Hidden when you leave the field'
+              : statusOf({ set, state, changed, before })
         }
         help={helpText(field)}
         actions={actions}
@@ -211,11 +265,23 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
       </FieldLayout>
       {plain !== undefined ? (
         <div className="row tight form-note">
-          <span className="small warn-text">Anyone who can view the addon can read this value, so the plan is refused.</span>
+          <span className="small warn-text">
+            Anyone who can view the addon can read this value, so the plan is refused.
+          </span>
           {typeof plain === 'string' && plain !== '' ? (
-            <Action text="Convert to secret" label={field.label} disabled={disabled} onPress={() => onMove(field, plain)} />
+            <Action
+              text="Convert to secret"
+              label={field.label}
+              disabled={disabled}
+              onPress={() => onMove(field, plain)}
+            />
           ) : null}
-          <Action text="Remove value" label={field.label} disabled={disabled} onPress={() => onMove(field, undefined)} />
+          <Action
+            text="Remove value"
+            label={field.label}
+            disabled={disabled}
+            onPress={() => onMove(field, undefined)}
+          />
         </div>
       ) : null}
       {choosing === 'secret' ? <SecretPicker {...picker} choices={choices} /> : null}
@@ -236,7 +302,16 @@ interface SecretInputProps {
 }
 
 /** Uncontrolled, so the secret never appears in an attribute. */
-function SecretInput({ wiring, multiline, stays, disabled, controlRef, onMultiline, onInput, onCancel }: SecretInputProps) {
+function SecretInput({
+  wiring,
+  multiline,
+  stays,
+  disabled,
+  controlRef,
+  onMultiline,
+  onInput,
+  onCancel,
+}: SecretInputProps) {
   const kept = useRef('')
   const common = {
     ...wiring,
@@ -276,7 +351,10 @@ function SecretInput({ wiring, multiline, stays, disabled, controlRef, onMultili
     if (e.key === 'Escape') onCancel()
     if (e.key === 'Enter' && !multiline) e.currentTarget.blur()
   }
-  if (multiline) return <textarea {...common} ref={attach} className="control form-masked" autoComplete="off" rows={5} onKeyDown={keys} />
+  if (multiline)
+    return (
+      <textarea {...common} ref={attach} className="control form-masked" autoComplete="off" rows={5} onKeyDown={keys} />
+    )
   return (
     <div className="form-row">
       <input
@@ -292,7 +370,12 @@ function SecretInput({ wiring, multiline, stays, disabled, controlRef, onMultili
           if (disabled || !/[\r\n]./s.test(text)) return
           e.preventDefault()
           const { value, selectionStart, selectionEnd } = e.currentTarget
-          swap(true, value.slice(0, selectionStart ?? 0) + text.replace(/\r\n?/g, '\n') + value.slice(selectionEnd ?? value.length))
+          swap(
+            true,
+            value.slice(0, selectionStart ?? 0) +
+              text.replace(/\r\n?/g, '\n') +
+              value.slice(selectionEnd ?? value.length),
+          )
         }}
       />
       <button
@@ -330,7 +413,13 @@ const createdAt = (s: ValuesSecret) => Date.parse(s.createdAt ?? '') || 0
 function choiceText({ name, key, of }: Choice, path: string): string {
   const made = createdAt(of)
   const has = of.keys.length > 1 || key !== path ? `has ${of.keys.join(', ')}` : ''
-  const texts = [made ? new Date(made).toLocaleString() : '', key === path ? '' : `key ${key}`, has, of.kept ? 'kept' : '', name]
+  const texts = [
+    made ? new Date(made).toLocaleString() : '',
+    key === path ? '' : `key ${key}`,
+    has,
+    of.kept ? 'kept' : '',
+    name,
+  ]
   return texts.filter((t) => t !== '').join(' · ')
 }
 
@@ -345,7 +434,12 @@ function SecretPicker({ label, path, choices, disabled, onChoose, onCancel }: Pi
   useEffect(() => document.getElementById(id)?.focus(), [id])
   const c = choices[chosen]
   return (
-    <Picker verb="Use Secret" disabled={disabled} onChoose={() => c && onChoose({ name: c.name, key: c.key })} onCancel={onCancel}>
+    <Picker
+      verb="Use Secret"
+      disabled={disabled}
+      onChoose={() => c && onChoose({ name: c.name, key: c.key })}
+      onCancel={onCancel}
+    >
       <Select
         id={id}
         label={`Secret to read ${label} from (newest first)`}
@@ -364,8 +458,26 @@ function SecretPicker({ label, path, choices, disabled, onChoose, onCancel }: Pi
   )
 }
 
-function statusOf({ set, state, changed, before }: { set: boolean; state: InputState | undefined; changed: boolean; before: SecretRef | undefined }): string {
-  const now = set ? 'The value is never shown' : state === 'generated' ? 'Generated once and then kept' : 'Hidden when you leave the field'
+function statusOf({
+  set,
+  state,
+  changed,
+  before,
+}: {
+  set: boolean
+  state: InputState | undefined
+  changed: boolean
+  before: SecretRef | undefined
+}): string {
+  const now = set
+    ? 'The value is never shown'
+    : state === 'generated'
+      ? 'Generated once and then kept'
+      : 'Hidden when you leave the field'
   if (!changed) return now
-  return set ? (before === undefined ? 'Current: not set · New: set' : 'Current: set · New: replaced') : 'Current: set · New: not set'
+  return set
+    ? before === undefined
+      ? 'Current: not set · New: set'
+      : 'Current: set · New: replaced'
+    : 'Current: set · New: not set'
 }

@@ -4,7 +4,10 @@ import { bindingRef, connectionKeys, serviceId } from '../flow/binding'
 import { Select } from '../ui'
 
 /** The services that the addon's secret inputs can be bound to. Undefined if they are unavailable. */
-export const Bindable = createContext<{ addon: string; services: Service[] | undefined }>({ addon: '', services: undefined })
+export const Bindable = createContext<{ addon: string; services: Service[] | undefined }>({
+  addon: '',
+  services: undefined,
+})
 
 export const canBind = (service: Service) => Boolean(service.status.binding) && service.status.phase !== 'Deleting'
 
@@ -40,8 +43,19 @@ export function ServicePicker({ label, path, disabled, onChoose, onCancel }: Pic
   useEffect(() => document.getElementById(id)?.focus(), [id])
   const service = services[chosen]
   return (
-    <Picker verb="Bind" disabled={disabled} onChoose={() => service && onChoose(bindingRef(addon, service, key))} onCancel={onCancel}>
-      <Select id={id} label={`Service for ${label}`} value={chosen} disabled={disabled} onChange={(e) => setChosen(Number(e.target.value))}>
+    <Picker
+      verb="Bind"
+      disabled={disabled}
+      onChoose={() => service && onChoose(bindingRef(addon, service, key))}
+      onCancel={onCancel}
+    >
+      <Select
+        id={id}
+        label={`Service for ${label}`}
+        value={chosen}
+        disabled={disabled}
+        onChange={(e) => setChosen(Number(e.target.value))}
+      >
         {services.map((s, i) => (
           <option key={serviceId(s)} value={i}>
             {serviceId(s)}

@@ -16,7 +16,11 @@ export function SingleLineInput({ onMultiline, ...props }: Props) {
     const el = input.current
     // Ignore a trailing newline, which copied lines often have.
     if (!onMultiline || !el || text === null || el.readOnly || !/[\r\n]./s.test(text)) return false
-    onMultiline(el.value.slice(0, el.selectionStart ?? 0) + text.replace(/\r\n?/g, '\n') + el.value.slice(el.selectionEnd ?? el.value.length))
+    onMultiline(
+      el.value.slice(0, el.selectionStart ?? 0) +
+        text.replace(/\r\n?/g, '\n') +
+        el.value.slice(el.selectionEnd ?? el.value.length),
+    )
     return true
   }
   const interceptRef = useRef(intercept)

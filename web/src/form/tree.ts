@@ -41,7 +41,8 @@ export function deleteIn(tree: Values, keys: Keys): Values {
 // These use Object.fromEntries because assigning to __proto__ would not create a property.
 
 function withKey(tree: Values, key: string, value: unknown): Values {
-  if (Object.hasOwn(tree, key)) return Object.fromEntries(Object.entries(tree).map(([k, v]) => [k, k === key ? value : v]))
+  if (Object.hasOwn(tree, key))
+    return Object.fromEntries(Object.entries(tree).map(([k, v]) => [k, k === key ? value : v]))
   return Object.fromEntries([...Object.entries(tree), [key, value]])
 }
 

@@ -9,7 +9,15 @@ import { scan } from './json-scanner'
 import { secretChoices } from './secret-field'
 import { getIn, setIn, deleteIn } from './tree'
 
-const input = (over: Partial<Input>): Input => ({ path: 'x', type: 'json', required: false, requiredInGroup: false, secret: false, order: 0, ...over })
+const input = (over: Partial<Input>): Input => ({
+  path: 'x',
+  type: 'json',
+  required: false,
+  requiredInGroup: false,
+  secret: false,
+  order: 0,
+  ...over,
+})
 const fieldOf = (over: Partial<Input>) => {
   const [field] = buildForm([input(over)], []).fields
   if (!field) throw new Error('no field')
@@ -21,13 +29,21 @@ it('compares numbers exactly', () => {
   expect(compare(0.1, 1e-1)).toBe(0)
   expect(compare(-1e300, -Infinity)).toBeGreaterThan(0)
   expect(compare(5n, Infinity)).toBeLessThan(0)
-  expect([isMultiple(0.3, 0.1), isMultiple(1e-7, 1e-8), isMultiple(0.35, 0.1), isMultiple(9007199254740993n, 2)]).toEqual([true, true, false, false])
+  expect([
+    isMultiple(0.3, 0.1),
+    isMultiple(1e-7, 1e-8),
+    isMultiple(0.35, 0.1),
+    isMultiple(9007199254740993n, 2),
+  ]).toEqual([true, true, false, false])
 })
 
-it.each(['{"a":[1,2,{"b":null}],"c":"\\u0041\\n","d":-1.5e+10,"e":true}', ' [ ] ', '"x"', '0', '{"a":{}}'])('scan accepts %s like JSON.parse', (text) => {
-  JSON.parse(text)
-  expect(scan(text).whole).toBe(true)
-})
+it.each(['{"a":[1,2,{"b":null}],"c":"\\u0041\\n","d":-1.5e+10,"e":true}', ' [ ] ', '"x"', '0', '{"a":{}}'])(
+  'scan accepts %s like JSON.parse',
+  (text) => {
+    JSON.parse(text)
+    expect(scan(text).whole).toBe(true)
+  },
+)
 
 it.each([
   '',
@@ -63,15 +79,21 @@ it('finds duplicate keys per object', () => {
 })
 
 it('reports JSON errors without quoting values', () => {
-  expect(parseInput(input({}), '{"a": canary}')).toEqual({ problem: 'is not valid JSON: syntax error at line 1, column 7' })
+  expect(parseInput(input({}), '{"a": canary}')).toEqual({
+    problem: 'is not valid JSON: syntax error at line 1, column 7',
+  })
   expect(parseInput(input({}), '{"a": 1, "a": 2}')).toEqual({ problem: 'has duplicate key a' })
   expect(parseInput(input({}), '[1e400]')).toEqual({ problem: 'cannot be held in JSON' })
-  expect(parseInput(input({}), '[0.1,\n 9007199254740993.0]')).toEqual({ problem: 'has a number that would lose precision at line 2, column 2' })
+  expect(parseInput(input({}), '[0.1,\n 9007199254740993.0]')).toEqual({
+    problem: 'has a number that would lose precision at line 2, column 2',
+  })
   for (const text of ['9007199254740993.0', '1e-400', '0.10000000000000000001']) {
     expect(parseInput(input({ type: 'number' }), text)).toEqual({ problem: 'would lose precision' })
     expect(parseEntry('number', text)).toEqual({ problem: 'would lose precision' })
   }
-  expect(parseInput(input({}), '['.repeat(20_000) + ']'.repeat(20_000))).toEqual({ problem: 'must not be nested more than 100 levels deep' })
+  expect(parseInput(input({}), '['.repeat(20_000) + ']'.repeat(20_000))).toEqual({
+    problem: 'must not be nested more than 100 levels deep',
+  })
 })
 
 it('round-trips formatted JSON', () => {
@@ -103,7 +125,10 @@ it('round-trips list and map rows', () => {
   const list = fieldOf({ listOf: 'integer' })
   expect(fromRows(list, 'list', rowsOf('list', [1, 9007199254740993n]))).toEqual({ value: [1, 9007199254740993n] })
   expect(fromRows(list, 'list', [])).toEqual({ value: [] })
-  expect(fromRows(list, 'list', [{ id: 0, name: '', text: '1.5', given: true }])).toEqual({ problem: 'item 1 must be an integer', row: 0 })
+  expect(fromRows(list, 'list', [{ id: 0, name: '', text: '1.5', given: true }])).toEqual({
+    problem: 'item 1 must be an integer',
+    row: 0,
+  })
   const map = fieldOf({ mapOf: 'string' })
   expect(fromRows(map, 'map', rowsOf('map', { a: '', 'b.c': 'x', ['__proto__']: 'y' }))).toEqual({
     value: Object.fromEntries([
@@ -170,7 +195,19 @@ it('lists matching Secret keys first and skips generated Secrets', () => {
 })
 
 it('lists the newest Secret first', () => {
-  const made = (name: string, createdAt: string) => ({ name, keys: ['a'], createdAt, kept: true, generated: false, referenced: [], seen: true })
-  const secrets = [made('old', '2026-01-01T00:00:00Z'), made('new', '2026-03-01T00:00:00Z'), made('mid', '2026-02-01T00:00:00Z')]
+  const made = (name: string, createdAt: string) => ({
+    name,
+    keys: ['a'],
+    createdAt,
+    kept: true,
+    generated: false,
+    referenced: [],
+    seen: true,
+  })
+  const secrets = [
+    made('old', '2026-01-01T00:00:00Z'),
+    made('new', '2026-03-01T00:00:00Z'),
+    made('mid', '2026-02-01T00:00:00Z'),
+  ]
   expect(secretChoices(secrets, 'a', undefined).map((c) => c.name)).toEqual(['new', 'mid', 'old'])
 })

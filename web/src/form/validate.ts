@@ -36,7 +36,12 @@ export function parseEntry(type: InputType, text: string): ParseResult {
 }
 
 /** `level` is the input's nesting depth within the values. */
-function read(type: InputType | undefined, text: string, problemOf: (value: unknown) => string | undefined, level = 0): ParseResult {
+function read(
+  type: InputType | undefined,
+  text: string,
+  problemOf: (value: unknown) => string | undefined,
+  level = 0,
+): ParseResult {
   let value: unknown = text
   if (type !== 'string') {
     const json = type === undefined ? text : text.trim()
@@ -49,7 +54,12 @@ function read(type: InputType | undefined, text: string, problemOf: (value: unkn
     value = jsonOrText(json)
     if (holdsInfinity(value)) return { problem: 'cannot be held in JSON' }
     if (whole && inexact !== undefined)
-      return { problem: type === undefined ? `has a number that would lose precision at ${formatPosition(text, inexact)}` : 'would lose precision' }
+      return {
+        problem:
+          type === undefined
+            ? `has a number that would lose precision at ${formatPosition(text, inexact)}`
+            : 'would lose precision',
+      }
   }
   const problem = problemOf(value)
   return problem ? { problem } : { value }
@@ -74,7 +84,8 @@ export function validate(input: Input, value: unknown): string | undefined {
   const found: string[] = []
   const wrongType = validateType(input.type, value)
   if (wrongType) found.push(wrongType)
-  if (input.enum && input.enum.length > 0 && !input.enum.some((e) => deepEqual(e, value))) found.push('must be one of the allowed values')
+  if (input.enum && input.enum.length > 0 && !input.enum.some((e) => deepEqual(e, value)))
+    found.push('must be one of the allowed values')
   if (typeof value === 'string') found.push(...validateLength(input, Array.from(value).length))
   if (isNumber(value)) found.push(...validateNumber(input, value))
   return found.sort()[0]
@@ -82,7 +93,8 @@ export function validate(input: Input, value: unknown): string | undefined {
 
 function validateLength({ minLength: min, maxLength: max }: Input, length: number): string[] {
   const found = []
-  if (min !== undefined && compare(length, min) < 0) found.push(compare(min, 1) === 0 ? 'must not be empty' : `must be at least ${min} characters long`)
+  if (min !== undefined && compare(length, min) < 0)
+    found.push(compare(min, 1) === 0 ? 'must not be empty' : `must be at least ${min} characters long`)
   if (max !== undefined && compare(length, max) > 0) found.push(`must be at most ${count(max, 'character')} long`)
   return found
 }
@@ -92,8 +104,10 @@ function validateNumber(input: Input, value: number | bigint): string[] {
   const found = []
   if (minimum !== undefined && compare(value, minimum) < 0) found.push(`must be at least ${minimum}`)
   if (maximum !== undefined && compare(value, maximum) > 0) found.push(`must be at most ${maximum}`)
-  if (exclusiveMinimum !== undefined && compare(value, exclusiveMinimum) <= 0) found.push(`must be more than ${exclusiveMinimum}`)
-  if (exclusiveMaximum !== undefined && compare(value, exclusiveMaximum) >= 0) found.push(`must be less than ${exclusiveMaximum}`)
+  if (exclusiveMinimum !== undefined && compare(value, exclusiveMinimum) <= 0)
+    found.push(`must be more than ${exclusiveMinimum}`)
+  if (exclusiveMaximum !== undefined && compare(value, exclusiveMaximum) >= 0)
+    found.push(`must be less than ${exclusiveMaximum}`)
   if (multipleOf !== undefined && !isMultiple(value, multipleOf)) found.push(`must be a multiple of ${multipleOf}`)
   return found
 }
@@ -150,7 +164,8 @@ const maxShown = 60
 
 /** Formats a value on one line. Strings are quoted only if they are empty or have surrounding whitespace. */
 export function formatValue(value: unknown): string {
-  const text = typeof value === 'string' && value.trim() === value && value !== '' ? value.replace(/\s+/g, ' ') : stringify(value)
+  const text =
+    typeof value === 'string' && value.trim() === value && value !== '' ? value.replace(/\s+/g, ' ') : stringify(value)
   return escapeInvisible(
     text.length > maxShown
       ? `${Array.from(text)

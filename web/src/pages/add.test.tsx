@@ -108,13 +108,17 @@ describe('adding a chart', () => {
     await open()
     type('Chart', 'oci://registry.example.org/charts/example:1.2.0')
     plan()
-    expect((await screen.findByRole('link', { name: 'Change chart or version' })).getAttribute('href')).toBe('/portal/settings/addons/addon/example/upgrade')
+    expect((await screen.findByRole('link', { name: 'Change chart or version' })).getAttribute('href')).toBe(
+      '/portal/settings/addons/addon/example/upgrade',
+    )
     expect(instance.charts.get('example')?.generation).toBe(before)
   })
 
   it('shows server errors', async () => {
     instance.once('POST /addon-previews', () =>
-      problem(409, 'name-taken', 'the name example belongs to an app that was registered by hand', { hint: 'give it another name' }),
+      problem(409, 'name-taken', 'the name example belongs to an app that was registered by hand', {
+        hint: 'give it another name',
+      }),
     )
     await open()
     type('Chart', 'oci://registry.example.org/charts/example:1.2.0')
@@ -161,7 +165,11 @@ spec:
     expect(list.textContent).toContain('Moved to secret inputs: database.password')
     expect(allPageText()).not.toContain('canary-93')
     plan()
-    expect(await install()).toEqual({ ...created, values: { worker: { replicas: 2 } }, secretValues: { 'database.password': secret } })
+    expect(await install()).toEqual({
+      ...created,
+      values: { worker: { replicas: 2 } },
+      secretValues: { 'database.password': secret },
+    })
     expect(allPageText()).not.toContain('canary-93')
   })
 
@@ -170,12 +178,18 @@ spec:
     paste({ values: Object.fromEntries(Array.from({ length: 22 }, (_, i) => [`v${i}`, i])) })
     const list = await screen.findByRole('list', { name: 'from the document' })
     expect(list.querySelector('details summary')?.textContent).toBe('and 10 more')
-    expect(list.querySelector('li details code')?.textContent).toBe(Array.from({ length: 10 }, (_, i) => `v${i + 12}`).join(', '))
+    expect(list.querySelector('li details code')?.textContent).toBe(
+      Array.from({ length: 10 }, (_, i) => `v${i + 12}`).join(', '),
+    )
   })
 
   it('requires confirmation to send secrets as plain values', async () => {
     await open()
-    paste({ chart: 'oci://registry.example.org/charts/example', version: '1.2.0', values: { accounts: [{ password: secret }] } })
+    paste({
+      chart: 'oci://registry.example.org/charts/example',
+      version: '1.2.0',
+      values: { accounts: [{ password: secret }] },
+    })
     await screen.findByRole('list', { name: 'from the document' })
     plan()
     await waitFor(() => expect(document.activeElement?.id).toBe('add-plain'))
@@ -204,7 +218,9 @@ spec:
 })
 
 it('registers an address after a dry run', async () => {
-  instance.always('POST /addons', () => json({ name: 'radio', address: 'http://radio', tiles: [{ title: 'Stations' }], slots: [], components: [] }))
+  instance.always('POST /addons', () =>
+    json({ name: 'radio', address: 'http://radio', tiles: [{ title: 'Stations' }], slots: [], components: [] }),
+  )
   await open()
   type('Address', ' http://radio ')
   await click('Review')

@@ -56,7 +56,8 @@ export default function AddPage({ availability }: { availability: Availability |
     const addonName = name.trim() || proposed
     if (!found.ref && addonName === '') found.name = 'Cannot derive a name from the reference. Enter a name.'
     else if (addonName !== '' && validateName(addonName)) found.name = validateName(addonName)
-    if (pasted && pasted.left.length > 0 && !plain) found.plain = 'Confirm this, or remove these values from the document'
+    if (pasted && pasted.left.length > 0 && !plain)
+      found.plain = 'Confirm this, or remove these values from the document'
     setInvalid(found)
     if ('invalid' in source || Object.values(found).some(Boolean)) return
     // Inputs entered earlier are kept only for the same chart.
@@ -72,7 +73,12 @@ export default function AddPage({ availability }: { availability: Availability |
 
   return (
     <>
-      <PageHeader title="Add an addon" pageKey="add" back={backToList} sub="You will review a plan before anything is installed." />
+      <PageHeader
+        title="Add an addon"
+        pageKey="add"
+        back={backToList}
+        sub="You will review a plan before anything is installed."
+      />
       <UnavailableNotice availability={availability} />
       <div className="columns">
         {unavailable ? null : <CatalogSearch onUnavailable={unfold} />}
@@ -81,7 +87,12 @@ export default function AddPage({ availability }: { availability: Availability |
             <Card
               title="Install by reference"
               actions={
-                <Button type="submit" variant="primary" showReason disabledReason={unavailable ? 'This server cannot install charts' : disabledReason}>
+                <Button
+                  type="submit"
+                  variant="primary"
+                  showReason
+                  disabledReason={unavailable ? 'This server cannot install charts' : disabledReason}
+                >
                   Review plan
                 </Button>
               }
@@ -139,7 +150,11 @@ export default function AddPage({ availability }: { availability: Availability |
               </div>
             </Card>
           </form>
-          <details className="other-ways" open={unfolded || unavailable} onToggle={(e) => setUnfolded(e.currentTarget.open)}>
+          <details
+            className="other-ways"
+            open={unfolded || unavailable}
+            onToggle={(e) => setUnfolded(e.currentTarget.open)}
+          >
             <summary>Other ways to add an addon</summary>
             <div className="stack">
               <Paste onImport={importDocument} />

@@ -38,9 +38,14 @@ export function AddonActions({ doc, problems }: { doc: AddonChart; problems: Hea
   const buttons = [...new Set([primary, 'values'])].flatMap((id) => actions.filter((action) => action.id === id))
   return (
     <>
-      {problems.some(isOutage) && primary !== 'open' ? null : <OpenLink url={doc.url} className={primary === 'open' ? 'primary' : 'plain'} />}
+      {problems.some(isOutage) && primary !== 'open' ? null : (
+        <OpenLink url={doc.url} className={primary === 'open' ? 'primary' : 'plain'} />
+      )}
       {buttons.map((action) => {
-        const press = 'to' in action ? { onClick: () => go(action.to) } : { onClick: action.run, disabledReason: lifecycle.disabledReason }
+        const press =
+          'to' in action
+            ? { onClick: () => go(action.to) }
+            : { onClick: action.run, disabledReason: lifecycle.disabledReason }
         return (
           <Button key={action.id} variant={action.id === primary ? 'primary' : 'plain'} {...press}>
             {action.id === 'plan' && countBlockers(doc.plan) > 0 ? 'View plan' : action.text}

@@ -14,7 +14,13 @@ beforeEach(() => {
 })
 
 describe('install progress', () => {
-  const component = (name: string, ready: number, reason?: string) => ({ name, kind: 'Deployment', ready, desired: 1, ...(reason ? { reason } : {}) })
+  const component = (name: string, ready: number, reason?: string) => ({
+    name,
+    kind: 'Deployment',
+    ready,
+    desired: 1,
+    ...(reason ? { reason } : {}),
+  })
 
   it('follows components until Ready and registered', async () => {
     instance.put('example', {
@@ -26,7 +32,15 @@ describe('install progress', () => {
     instance.always('GET /addon-charts/example/event-log', () =>
       json({
         name: 'example',
-        events: [{ at: new Date().toISOString(), count: 2, type: 'Warning', reason: 'NotReady', note: 'worker cannot pull its image' }],
+        events: [
+          {
+            at: new Date().toISOString(),
+            count: 2,
+            type: 'Warning',
+            reason: 'NotReady',
+            note: 'worker cannot pull its image',
+          },
+        ],
       }),
     )
     visit(instance, { page: 'addon', name: 'example' })
@@ -49,7 +63,9 @@ describe('install progress', () => {
     const console = await screen.findByRole('link', { name: 'Open' })
     expect(console.getAttribute('href')).toBe('/apps/example/')
     await waitFor(() =>
-      expect([...document.querySelectorAll('[aria-live="polite"]')].map((e) => e.textContent).join()).toContain('example: Ready and registered'),
+      expect([...document.querySelectorAll('[aria-live="polite"]')].map((e) => e.textContent).join()).toContain(
+        'example: Ready and registered',
+      ),
     )
   })
 
@@ -57,7 +73,9 @@ describe('install progress', () => {
     instance.put('example', {
       phase: 'Installing',
       registered: true,
-      components: [{ name: 'example', kind: 'Deployment', ready: 1, desired: 1, reason: 'the rollout has not started' }],
+      components: [
+        { name: 'example', kind: 'Deployment', ready: 1, desired: 1, reason: 'the rollout has not started' },
+      ],
     })
     visit(instance, { page: 'addon', name: 'example' })
     const reason = await screen.findByText('The rollout has not started')
@@ -66,10 +84,19 @@ describe('install progress', () => {
     expect(within(line).getByText('Rolling out')).toBeTruthy()
     expect(within(line).getByRole('progressbar').hasAttribute('value')).toBe(false)
     act(() =>
-      instance.put('example', { phase: 'Degraded', components: [{ name: 'example', kind: 'Deployment', ready: 0, desired: 1, reason: 'ImagePullBackOff' }] }),
+      instance.put('example', {
+        phase: 'Degraded',
+        components: [{ name: 'example', kind: 'Deployment', ready: 0, desired: 1, reason: 'ImagePullBackOff' }],
+      }),
     )
     expect((await screen.findByText('ImagePullBackOff', { selector: 'span' })).className).toContain('warn-text')
-    act(() => instance.put('example', { phase: 'Ready', registered: false, components: [{ name: 'example', kind: 'Deployment', ready: 1, desired: 1 }] }))
+    act(() =>
+      instance.put('example', {
+        phase: 'Ready',
+        registered: false,
+        components: [{ name: 'example', kind: 'Deployment', ready: 1, desired: 1 }],
+      }),
+    )
     await waitFor(() => expect(screen.getAllByText('Ready').map((e) => e.className)).toEqual(['badge good']))
   })
 
@@ -79,7 +106,10 @@ describe('install progress', () => {
     expect((await screen.findAllByText('Ready'))[0]?.className).toBe('badge good')
     expect(screen.getAllByText('Change planned').length).toBeGreaterThan(0)
     act(() =>
-      instance.put('example', { phase: 'PlanFailed', components: [{ name: 'example', kind: 'Deployment', ready: 0, desired: 1, reason: 'ImagePullBackOff' }] }),
+      instance.put('example', {
+        phase: 'PlanFailed',
+        components: [{ name: 'example', kind: 'Deployment', ready: 0, desired: 1, reason: 'ImagePullBackOff' }],
+      }),
     )
     expect((await screen.findAllByText('Degraded'))[0]?.className).toBe('badge warn')
     expect(screen.getAllByText('Change refused')[0]?.className).toBe('badge bad')
@@ -118,7 +148,9 @@ describe('install progress', () => {
   })
 
   it('says what the addon waits for, and how to end that', async () => {
-    instance.put('example', { operations: [{ kind: 'BackupHold', state: 'waits for a backup', exit: 'to continue: skip it' }] })
+    instance.put('example', {
+      operations: [{ kind: 'BackupHold', state: 'waits for a backup', exit: 'to continue: skip it' }],
+    })
     visit(instance, { page: 'addon', name: 'example' })
     expect(await screen.findByText('example waits for a backup')).toBeTruthy()
     expect(screen.getByText('To continue: skip it')).toBeTruthy()
@@ -149,13 +181,16 @@ describe('previous revisions', () => {
     ready: true,
     ...more,
   })
-  const had = (...installs: Install[]) => instance.always('GET /addon-charts/example/history', () => json({ name: 'example', installs }))
+  const had = (...installs: Install[]) =>
+    instance.always('GET /addon-charts/example/history', () => json({ name: 'example', installs }))
 
   it('previews and installs a rollback', async () => {
     instance.put('example', { values: { size: 2 } })
     had(installed('1.0.0', 'a'), installed('0.9.0', 'b', { revision: 7 }), installed('0.8.0', 'c', { ready: false }))
     const patch = { suspend: true, generation: 1, chart: ref, version: '0.9.0', digest: at('b'), values: { size: 1 } }
-    instance.once('GET /addon-charts/example/rollback', (request) => json({ patch, notes: [`a note for ${request.query}`] }))
+    instance.once('GET /addon-charts/example/rollback', (request) =>
+      json({ patch, notes: [`a note for ${request.query}`] }),
+    )
     visit(instance, { page: 'addon', name: 'example' })
     await screen.findByText('never became Ready')
     await click('Roll back to 0.9.0 (revision 7)')
@@ -194,7 +229,8 @@ it.each(['addon', 'plan', 'values'] as const)('clears the status on the %s page 
   await screen.findByText('Live updates are on')
   act(() => instance.drop('example'))
   await screen.findByText('Addon example not found')
-  for (const badge of ['Change planned', 'Ready', 'Live updates are on', 'Live updates interrupted']) expect(screen.queryByText(badge)).toBeNull()
+  for (const badge of ['Change planned', 'Ready', 'Live updates are on', 'Live updates interrupted'])
+    expect(screen.queryByText(badge)).toBeNull()
 })
 
 it('watches a recreated addon', async () => {
@@ -210,9 +246,12 @@ it('watches a recreated addon', async () => {
   expect((await screen.findAllByText('Ready and registered')).length).toBeGreaterThan(0)
 })
 
-it.each(['/apps/example/', '/apps/example/a%20b?x=y#z', '/äpp/', 'https://example.apps.example.org/'])('accepts the link %s', (path) => {
-  expect(safeLink(path)).toBe(path)
-})
+it.each(['/apps/example/', '/apps/example/a%20b?x=y#z', '/äpp/', 'https://example.apps.example.org/'])(
+  'accepts the link %s',
+  (path) => {
+    expect(safeLink(path)).toBe(path)
+  },
+)
 
 it.each([
   '//evil.example.org/',
@@ -237,7 +276,16 @@ it.each([
 describe('address addons', () => {
   it('shows details', async () => {
     instance.addresses = [
-      { name: 'far', title: 'Far away', address: 'http://far', url: '/apps/far/', hasSetup: true, suspended: false, registered: true, components: [] },
+      {
+        name: 'far',
+        title: 'Far away',
+        address: 'http://far',
+        url: '/apps/far/',
+        hasSetup: true,
+        suspended: false,
+        registered: true,
+        components: [],
+      },
     ]
     visit(instance, { page: 'list' })
     fireEvent.click(await screen.findByRole('link', { name: 'Far away' }))
@@ -251,7 +299,16 @@ describe('address addons', () => {
   })
 
   it('shows a registration error and no links', async () => {
-    instance.addresses = [{ name: 'far', address: 'http://far', suspended: false, registered: false, registrationError: 'connection refused', components: [] }]
+    instance.addresses = [
+      {
+        name: 'far',
+        address: 'http://far',
+        suspended: false,
+        registered: false,
+        registrationError: 'connection refused',
+        components: [],
+      },
+    ]
     visit(instance, { page: 'addon', name: 'far' })
     expect((await screen.findByText('connection refused')).className).toContain('bad-text')
     expect(screen.queryByRole('link', { name: 'Setup' })).toBeNull()
@@ -269,9 +326,24 @@ describe('removal', () => {
   }
 
   function answerRemoval(pvcs: string[], impact: Partial<RemovalImpact>) {
-    const defaults = { keepData: false, losesVolumes: pvcs.length > 0, losesKeys: false, secretInputs: [], generatedValues: [], keptSecrets: [] }
+    const defaults = {
+      keepData: false,
+      losesVolumes: pvcs.length > 0,
+      losesKeys: false,
+      secretInputs: [],
+      generatedValues: [],
+      keptSecrets: [],
+    }
     instance.always('GET /addon-charts/example/removal', () =>
-      json({ name: 'example', generation: 1, objects: [], pvcs, valuesSecrets: [], rows: [], impact: { ...defaults, ...impact } }),
+      json({
+        name: 'example',
+        generation: 1,
+        objects: [],
+        pvcs,
+        valuesSecrets: [],
+        rows: [],
+        impact: { ...defaults, ...impact },
+      }),
     )
   }
 
@@ -279,11 +351,15 @@ describe('removal', () => {
     instance.put('example', { plan })
     visit(instance, { page: 'remove', name: 'example' })
     fireEvent.click(await screen.findByLabelText('Keep data'))
-    expect(screen.getByText('PersistentVolumeClaim/data').closest('p')?.textContent).toBe('Kept: PersistentVolumeClaim/data')
+    expect(screen.getByText('PersistentVolumeClaim/data').closest('p')?.textContent).toBe(
+      'Kept: PersistentVolumeClaim/data',
+    )
     expect(screen.queryByLabelText(/Type "example"/)).toBeNull()
     fireEvent.click(screen.getByRole('button', { name: 'Remove example' }))
     await waitForPage('Addons')
-    expect(instance.writes()).toEqual([['DELETE /addon-charts/example?keepValues=true&generation=1&keepData=true', undefined]])
+    expect(instance.writes()).toEqual([
+      ['DELETE /addon-charts/example?keepValues=true&generation=1&keepData=true', undefined],
+    ])
   })
 
   it('follows the keep-data annotation until it is unchecked', async () => {
@@ -296,7 +372,9 @@ describe('removal', () => {
     fireEvent.change(screen.getByLabelText(/Type "example"/), { target: { value: 'example' } })
     fireEvent.click(screen.getByRole('button', { name: 'Remove example' }))
     await waitForPage('Addons')
-    expect(instance.writes()).toEqual([['DELETE /addon-charts/example?keepValues=false&generation=1&keepData=false', undefined]])
+    expect(instance.writes()).toEqual([
+      ['DELETE /addon-charts/example?keepValues=false&generation=1&keepData=false', undefined],
+    ])
   })
 
   it('excludes kept Secrets', async () => {
@@ -304,13 +382,19 @@ describe('removal', () => {
     instance.put('example', { plan: { ...plan, objects: [{ kind: 'Deployment', name: 'example' }] } })
     visit(instance, { page: 'remove', name: 'example' })
     await waitForPage('Remove example')
-    expect((await screen.findByText('zaentrum-addon-example-generated')).closest('p')?.textContent).toContain('Kept from a previous install')
+    expect((await screen.findByText('zaentrum-addon-example-generated')).closest('p')?.textContent).toContain(
+      'Kept from a previous install',
+    )
     expect(screen.queryByText(/becomes unreadable/)).toBeNull()
     expect(screen.queryByLabelText(/Type "example"/)).toBeNull()
   })
 
   it('lists deletions and requires the name', async () => {
-    instance.put('example', { plan, secretKeys: ['database.url'], secretRefs: { 'database.url': { name: 'zaentrum-addon-example-values-1' } } })
+    instance.put('example', {
+      plan,
+      secretKeys: ['database.url'],
+      secretRefs: { 'database.url': { name: 'zaentrum-addon-example-values-1' } },
+    })
     visit(instance, { page: 'remove', name: 'example' })
     await waitForPage('Remove example')
     const list = (await screen.findByText('PersistentVolumeClaim/data')).closest('ul') as HTMLElement
@@ -378,12 +462,22 @@ describe('removal', () => {
 describe('setup checklist', () => {
   it('links only to the same origin', async () => {
     instance.put('example')
-    const section = (key: string, target: string) => ({ key, title: `do ${key}`, required: key === 'a', target, state: 'needs-setup' as const })
+    const section = (key: string, target: string) => ({
+      key,
+      title: `do ${key}`,
+      required: key === 'a',
+      target,
+      state: 'needs-setup' as const,
+    })
     instance.always('GET /addons/example/setup', () =>
       json({
         name: 'example',
         state: 'needs-setup',
-        sections: [section('a', '/apps/example/setup'), section('b', 'https://evil.example.org/'), section('c', '//evil.example.org/')],
+        sections: [
+          section('a', '/apps/example/setup'),
+          section('b', 'https://evil.example.org/'),
+          section('c', '//evil.example.org/'),
+        ],
       }),
     )
     visit(instance, { page: 'setup', name: 'example' })

@@ -17,7 +17,15 @@ import { RegisterDialog } from './address'
 import { UpdatesCard } from './auto-update'
 import { BackupsCard } from './backups/card'
 import { Deployed, signerOf } from './chart-facts'
-import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice, ManagedNotice, backToList } from './common'
+import {
+  StreamStatus,
+  PageHeader,
+  OperatorLagNotice,
+  PhaseBadge,
+  ErrorNotice,
+  ManagedNotice,
+  backToList,
+} from './common'
 import { OpenLink } from './open-link'
 import { PendingNotice, PendingPruneNotice, SuspendedNotice } from './pending'
 import { ProblemList, ProblemsUnknown } from './problems'
@@ -65,14 +73,20 @@ export default function AddonPage({ name }: { name: string }) {
           <ProblemsUnknown error={health.error} />
           <ProblemList label="Problems" problems={problems} onChanged={health.reload} />
           {doc.certificate?.reason === 'Pending' ? (
-            <Notice title={doc.certificate.ready ? 'The certificate is not renewed yet' : `${name} has no certificate yet`}>
+            <Notice
+              title={doc.certificate.ready ? 'The certificate is not renewed yet' : `${name} has no certificate yet`}
+            >
               <p>{sentence(doc.certificate.message)}</p>
             </Notice>
           ) : null}
           <OperationNotices doc={doc} />
           <AtomicNotice doc={doc} />
           {doc.suspended ? <ManagedNotice addon={doc} /> : null}
-          {doc.pending ? <PendingNotice doc={doc} /> : doc.suspended && !planned ? <SuspendedNotice name={name} /> : null}
+          {doc.pending ? (
+            <PendingNotice doc={doc} />
+          ) : doc.suspended && !planned ? (
+            <SuspendedNotice name={name} />
+          ) : null}
           <PendingPruneNotice doc={doc} />
           <div className="columns">
             <div className="stack wide">
@@ -126,9 +140,13 @@ function AddressAddonPage({ name, onRetry }: { name: string; onRetry: () => void
       >
         <OpenLink url={addon?.url} className="primary" />
         {addon && isAdmin ? <Button onClick={() => setRefreshing(true)}>Refresh manifest</Button> : null}
-        {addon && isAdmin ? <ActionMenu name={name} entries={[{ id: 'remove', text: 'Remove', to: { page: 'remove', name } }]} /> : null}
+        {addon && isAdmin ? (
+          <ActionMenu name={name} entries={[{ id: 'remove', text: 'Remove', to: { page: 'remove', name } }]} />
+        ) : null}
       </PageHeader>
-      {refreshing && addon?.address ? <RegisterDialog proxyUrl={addon.address} onClose={() => setRefreshing(false)} /> : null}
+      {refreshing && addon?.address ? (
+        <RegisterDialog proxyUrl={addon.address} onClose={() => setRefreshing(false)} />
+      ) : null}
       {addon ? (
         <Address addon={addon} />
       ) : doc ? (
@@ -208,9 +226,13 @@ function summaryOf(doc: AddonChart): string | undefined {
       return waiting > 0 ? `Applied, waiting for ${count(waiting, 'component')}` : 'Installing'
     case 'Ready':
       if (doc.registered) return 'Ready and registered'
-      return doc.registrationError ? `Ready, not registered: ${doc.registrationError}` : 'Running, waiting for registration'
+      return doc.registrationError
+        ? `Ready, not registered: ${doc.registrationError}`
+        : 'Running, waiting for registration'
     case 'Planned':
-      return doc.lastAppliedChart ? `${doc.pending ? 'Change planned' : 'Suspended'}; the deployed version is still running` : 'Planned but not installed'
+      return doc.lastAppliedChart
+        ? `${doc.pending ? 'Change planned' : 'Suspended'}; the deployed version is still running`
+        : 'Planned but not installed'
     case 'PlanFailed':
       return countMissingInputs(doc) > 0 ? `${count(countMissingInputs(doc), 'input')} needed to plan` : undefined
     default:
@@ -240,10 +262,14 @@ function Progress({ doc }: { doc: AddonChart }) {
               </span>
               <div className="stack tight">
                 <span>{c.name}</span>
-                {c.reason ? <span className={invalid ? 'small warn-text' : 'small soft'}>{sentence(c.reason, c.name)}</span> : null}
+                {c.reason ? (
+                  <span className={invalid ? 'small warn-text' : 'small soft'}>{sentence(c.reason, c.name)}</span>
+                ) : null}
                 <WorkloadActions doc={doc} component={c.name} />
               </div>
-              <span className="small faint">{progressing && c.ready >= c.desired ? 'Rolling out' : `${c.ready}/${c.desired} ready`}</span>
+              <span className="small faint">
+                {progressing && c.ready >= c.desired ? 'Rolling out' : `${c.ready}/${c.desired} ready`}
+              </span>
               {progressing && c.ready >= c.desired ? (
                 // The ready pods belong to the previous revision.
                 <progress className="meter" aria-label={`${c.name}: rolling out`} />
@@ -266,7 +292,9 @@ function Progress({ doc }: { doc: AddonChart }) {
             <div className="stack tight">
               <span>Job {j.name}</span>
               {j.reason ? (
-                <span className={`small ${j.state === 'Failed' ? 'bad-text' : j.state === 'Running' ? 'warn-text' : 'soft'}`}>
+                <span
+                  className={`small ${j.state === 'Failed' ? 'bad-text' : j.state === 'Running' ? 'warn-text' : 'soft'}`}
+                >
                   {sentence(j.reason, j.name)}
                 </span>
               ) : null}
@@ -284,7 +312,9 @@ function Progress({ doc }: { doc: AddonChart }) {
               <span>Registration</span>
               {doc.registrationError ? <span className="small bad-text">{doc.registrationError}</span> : null}
             </div>
-            <span className="small faint">{doc.registrationError ? 'Refused' : doc.phase === 'Ready' ? 'In progress' : 'Waiting for Ready'}</span>
+            <span className="small faint">
+              {doc.registrationError ? 'Refused' : doc.phase === 'Ready' ? 'In progress' : 'Waiting for Ready'}
+            </span>
           </li>
         )}
       </ul>
@@ -315,7 +345,8 @@ function Details({ doc }: { doc: AddonChart }) {
     'Signed by': !doc.pending && signerOf(doc.plan?.chart?.signature),
     'Managed by': doc.managedBy,
     'Secret inputs': secrets.length > 0 && `${secrets.join(', ')} set`,
-    Message: doc.phase !== 'Ready' && !doc.backupWait && summaryOf(doc) !== undefined && sentence(doc.message ?? '', doc.name),
+    Message:
+      doc.phase !== 'Ready' && !doc.backupWait && summaryOf(doc) !== undefined && sentence(doc.message ?? '', doc.name),
   }
   return (
     <Card
@@ -343,7 +374,9 @@ function Events({ doc }: { doc: AddonChart }) {
   const now = useNow(15_000)
   const settled = useDebounced(doc, eventsDebounceMs)
   // An error is ignored, because the page works without events.
-  const { doc: log } = useFetch(useCallback((signal: AbortSignal) => api.eventLog(settled.name, signal), [api, settled]))
+  const { doc: log } = useFetch(
+    useCallback((signal: AbortSignal) => api.eventLog(settled.name, signal), [api, settled]),
+  )
   const events = log?.events
   return (
     <Card title="Events">

@@ -35,21 +35,37 @@ export function AddressForm() {
               value={address}
               onChange={(e) => setAddress(e.target.value)}
             />
-            <Checkbox label="Move the addon if it is registered at another address" checked={move} onChange={(e) => setMove(e.target.checked)} />
+            <Checkbox
+              label="Move the addon if it is registered at another address"
+              checked={move}
+              onChange={(e) => setMove(e.target.checked)}
+            />
           </div>
         </Card>
       </form>
-      {reviewing ? <RegisterDialog proxyUrl={address.trim()} replaceAddress={move} onClose={() => setReviewing(false)} /> : null}
+      {reviewing ? (
+        <RegisterDialog proxyUrl={address.trim()} replaceAddress={move} onClose={() => setReviewing(false)} />
+      ) : null}
     </>
   )
 }
 
 /** Shows what the manifest at an address declares, and registers it on confirmation. */
-export function RegisterDialog({ proxyUrl, replaceAddress, onClose }: { proxyUrl: string; replaceAddress?: boolean; onClose: () => void }) {
+export function RegisterDialog({
+  proxyUrl,
+  replaceAddress,
+  onClose,
+}: {
+  proxyUrl: string
+  replaceAddress?: boolean
+  onClose: () => void
+}) {
   const { api, flash } = useServices()
   const { go } = useRouter()
   const { run, error, disabledReason } = useAction()
-  const dryRun = useFetch(useCallback(() => api.addAddress({ proxyUrl, replaceAddress, dryRun: true }), [api, proxyUrl, replaceAddress]))
+  const dryRun = useFetch(
+    useCallback(() => api.addAddress({ proxyUrl, replaceAddress, dryRun: true }), [api, proxyUrl, replaceAddress]),
+  )
   const register = () =>
     run(api.addAddress({ proxyUrl, replaceAddress }), ({ name }) => {
       flash({ kind: 'good', text: `${name} was registered` })
@@ -61,7 +77,11 @@ export function RegisterDialog({ proxyUrl, replaceAddress, onClose }: { proxyUrl
       title="Register this addon?"
       onClose={onClose}
       actions={
-        <Button variant="primary" disabledReason={dryRun.doc ? disabledReason : 'The manifest is not loaded'} onClick={register}>
+        <Button
+          variant="primary"
+          disabledReason={dryRun.doc ? disabledReason : 'The manifest is not loaded'}
+          onClick={register}
+        >
           Register
         </Button>
       }

@@ -33,7 +33,9 @@ beforeEach(() => {
 
 async function add() {
   visit(server, { page: 'add' })
-  fireEvent.change(await screen.findByLabelText('Chart', { selector: 'input' }), { target: { value: `${chart}:1.0.0` } })
+  fireEvent.change(await screen.findByLabelText('Chart', { selector: 'input' }), {
+    target: { value: `${chart}:1.0.0` },
+  })
   await click('Review plan')
   await waitForPage('Plan for feeds')
 }
@@ -57,7 +59,14 @@ describe('the route of a new addon', () => {
 
   it('is not reported as missing while its plan is computed', async () => {
     const plan = { ...server.plan, valuesErrors: ['this chart needs the isolated mode'] }
-    const addon = { name: 'feeds', chart: { ref: chart }, generation: 0, observedGeneration: 0, phase: 'PlanFailed', plan }
+    const addon = {
+      name: 'feeds',
+      chart: { ref: chart },
+      generation: 0,
+      observedGeneration: 0,
+      phase: 'PlanFailed',
+      plan,
+    }
     server.once('POST /addon-previews', () => json({ addon }))
     server.once('POST /addon-previews', () => new Promise(() => undefined))
     await add()
@@ -67,7 +76,11 @@ describe('the route of a new addon', () => {
 
   it('follows the suggestion of a warning on request', async () => {
     const restricted: AddonRoute = { mode: 'Isolated', access: 'Roles', roles: ['staff'] }
-    server.summary = { entries: [{ kind: 'warning', place: 'warning', message: 'a suggestion is not applied', suggestedRoute: restricted }] }
+    server.summary = {
+      entries: [
+        { kind: 'warning', place: 'warning', message: 'a suggestion is not applied', suggestedRoute: restricted },
+      ],
+    }
     await add()
     await waitFor(() => plan().getByText('/v1'))
     await click('Use the suggestion')
@@ -106,7 +119,11 @@ describe('the route of a new addon', () => {
     await fill('Roles', 'cn=readers,ou=groups\n editors \n')
     await fill('Public paths', '')
     await waitFor(() => plan().getByText('Users with the role cn=readers,ou=groups or editors'))
-    expect((await install()).route).toEqual({ mode: 'Isolated', access: 'Roles', roles: ['cn=readers,ou=groups', 'editors'] })
+    expect((await install()).route).toEqual({
+      mode: 'Isolated',
+      access: 'Roles',
+      roles: ['cn=readers,ou=groups', 'editors'],
+    })
   })
 
   it('can offer OpenID Connect and let all requests through', async () => {
@@ -116,7 +133,10 @@ describe('the route of a new addon', () => {
     await fill('OpenID Connect callbacks', '/callback, org.example:/done')
     fireEvent.click(screen.getByLabelText('Let all requests through'))
     await waitFor(() => plan().getByText('All requests, without sign-in'))
-    expect((await install()).route).toMatchObject({ passThrough: true, oidcCallbacks: ['/callback', 'org.example:/done'] })
+    expect((await install()).route).toMatchObject({
+      passThrough: true,
+      oidcCallbacks: ['/callback', 'org.example:/done'],
+    })
   })
 
   it('comes from a pasted resource instead of the suggestion', async () => {
@@ -130,7 +150,12 @@ describe('the route of a new addon', () => {
 })
 
 describe('the route of an installed addon', () => {
-  const route: AddonRoute = { mode: 'Isolated', access: 'Roles', roles: ['readers'], peers: [{ namespace: 'monitoring' }] }
+  const route: AddonRoute = {
+    mode: 'Isolated',
+    access: 'Roles',
+    roles: ['readers'],
+    peers: [{ namespace: 'monitoring' }],
+  }
 
   it('keeps its peers and takes no suggestion', async () => {
     server.put('feeds', { route })
@@ -142,7 +167,11 @@ describe('the route of an installed addon', () => {
     await waitFor(() => plan().getByText('Anyone, without sign-in'))
     await click('Apply changes')
     await waitForPage('feeds')
-    expect(server.writes()[0]?.[1]).toEqual({ route: { mode: 'Isolated', access: 'Public', peers: route.peers }, suspend: true, generation: 1 })
+    expect(server.writes()[0]?.[1]).toEqual({
+      route: { mode: 'Isolated', access: 'Public', peers: route.peers },
+      suspend: true,
+      generation: 1,
+    })
   })
 
   it('is shown with the address, the network warning and the bound services', async () => {
@@ -156,7 +185,9 @@ describe('the route of an installed addon', () => {
     expect(open.previousElementSibling).toBeNull()
     const about = within(screen.getByRole('region', { name: 'About' }))
     for (const text of [url, 'Users with the role readers', 'monitoring']) expect(about.getByText(text)).toBeTruthy()
-    expect(about.getByRole('link', { name: 'postgres/feeds' }).getAttribute('href')).toMatch(/\/services\/postgres\/feeds$/)
+    expect(about.getByRole('link', { name: 'postgres/feeds' }).getAttribute('href')).toMatch(
+      /\/services\/postgres\/feeds$/,
+    )
     expect(await screen.findByText('The cluster does not enforce NetworkPolicies')).toBeTruthy()
     expect(screen.queryByRole('link', { name: 'Setup' })).toBeNull()
   })
@@ -166,7 +197,13 @@ describe('a service of its own', () => {
   let services: Service[]
   let losesResponses: boolean
   let steps: { action: string; kind: string; name: string }[]
-  const service = (status: Service['status']): Service => ({ kind: 'postgres', name: 'feeds', generation: 1, spec: {}, status })
+  const service = (status: Service['status']): Service => ({
+    kind: 'postgres',
+    name: 'feeds',
+    generation: 1,
+    spec: {},
+    status,
+  })
   const ready = () => service({ phase: 'Ready', binding: { name: 'feeds-postgres-connection' } })
   const create = 'POST /services?confirm=token'
   const changes = () => server.writes().flatMap(([what]) => (String(what).includes('dryRun') ? [] : [what]))
@@ -347,14 +384,20 @@ it('says that a removal keeps the bound services', async () => {
   )
   visit(server, { page: 'remove', name: 'feeds' })
   const link = await screen.findByRole('link', { name: 'postgres/feeds' })
-  expect(link.closest('p')?.textContent).toBe(`Kept: postgres/feeds; ${note}. Nothing else uses it, so you can delete it afterwards.`)
+  expect(link.closest('p')?.textContent).toBe(
+    `Kept: postgres/feeds; ${note}. Nothing else uses it, so you can delete it afterwards.`,
+  )
 })
 
 it('requires the name if a removal lets a service lose its data', async () => {
   server.put('feeds')
   server.always('GET /addon-charts/feeds/removal', async (request) => {
     const removal = (await server.handle(request).json()) as { impact: object }
-    return json({ ...removal, impact: { ...removal.impact, losesVolumes: false, losesKeys: false }, deletedServices: ['postgres/feeds'] })
+    return json({
+      ...removal,
+      impact: { ...removal.impact, losesVolumes: false, losesKeys: false },
+      deletedServices: ['postgres/feeds'],
+    })
   })
   visit(server, { page: 'remove', name: 'feeds' })
   const link = await screen.findByRole('link', { name: 'postgres/feeds' })
@@ -368,7 +411,10 @@ it('offers Open first in the list, and Setup only with a checklist', async () =>
   server.always('GET /services', () => json({ services: [] }))
   visit(server, { page: 'list' })
   const open = await screen.findByRole('link', { name: 'Open' })
-  expect([open.getAttribute('href'), open.previousElementSibling]).toEqual(['/portal/settings/addons/open/feeds?to=%2F', null])
+  expect([open.getAttribute('href'), open.previousElementSibling]).toEqual([
+    '/portal/settings/addons/open/feeds?to=%2F',
+    null,
+  ])
   await click('Actions for feeds')
   expect(screen.queryByRole('link', { name: 'Setup' })).toBeNull()
   act(() => server.put('feeds', { hasSetup: true }))

@@ -15,9 +15,19 @@ export default function AuditPage() {
   const addon = useDebounced(typed.trim())
   return (
     <>
-      <PageHeader title="Audit log" pageKey="audit" sub="Changes and reads of logs, newest first. Values are never recorded." />
+      <PageHeader
+        title="Audit log"
+        pageKey="audit"
+        sub="Changes and reads of logs, newest first. Values are never recorded."
+      />
       <div className="narrow">
-        <TextInput type="search" label="Addon" placeholder="All addons and services" value={typed} onChange={(e) => setTyped(e.target.value)} />
+        <TextInput
+          type="search"
+          label="Addon"
+          placeholder="All addons and services"
+          value={typed}
+          onChange={(e) => setTyped(e.target.value)}
+        />
       </div>
       <Entries key={addon} addon={addon} />
     </>
@@ -32,7 +42,11 @@ function Entries({ addon }: { addon: string }) {
   const before = cursors.at(-1)
   const log = useFetch(
     useCallback(
-      (signal: AbortSignal) => api.audit({ limit: String(pageSize), ...(addon ? { addon } : {}), ...(before ? { before: String(before) } : {}) }, signal),
+      (signal: AbortSignal) =>
+        api.audit(
+          { limit: String(pageSize), ...(addon ? { addon } : {}), ...(before ? { before: String(before) } : {}) },
+          signal,
+        ),
       [api, addon, before],
     ),
   )
@@ -54,13 +68,24 @@ function Entries({ addon }: { addon: string }) {
         <Card
           foot={
             <div className="row">
-              {before ? <Button onClick={() => setCursors(cursors.slice(0, -1))}>Newer</Button> : <Button onClick={log.reload}>Refresh</Button>}
-              {next ? <Button onClick={() => setCursors(next === before ? cursors : [...cursors, next])}>Older</Button> : null}
+              {before ? (
+                <Button onClick={() => setCursors(cursors.slice(0, -1))}>Newer</Button>
+              ) : (
+                <Button onClick={log.reload}>Refresh</Button>
+              )}
+              {next ? (
+                <Button onClick={() => setCursors(next === before ? cursors : [...cursors, next])}>Older</Button>
+              ) : null}
             </div>
           }
         >
           {entries.length > 0 ? (
-            <Table label="Audit log" rows={entries.filter((e) => !e.superseded)} rowKey={(e) => String(e.id)} columns={columns} />
+            <Table
+              label="Audit log"
+              rows={entries.filter((e) => !e.superseded)}
+              rowKey={(e) => String(e.id)}
+              columns={columns}
+            />
           ) : (
             <p className="soft">No entries</p>
           )}

@@ -35,12 +35,20 @@ export function UpdatesCard({ doc, onChanged }: { doc: AddonChart; onChanged: ()
     <Card
       title="Updates"
       foot={
-        isAdmin && !doc.deleting ? <Button onClick={() => setEditing(true)}>{autoUpdate ? 'Edit automatic updates' : 'Set up automatic updates'}</Button> : null
+        isAdmin && !doc.deleting ? (
+          <Button onClick={() => setEditing(true)}>
+            {autoUpdate ? 'Edit automatic updates' : 'Set up automatic updates'}
+          </Button>
+        ) : null
       }
     >
       <div className="stack">
         <div className="cell-update">
-          {update ? <UpdateStatus name={name} update={update} /> : <span className="soft">{list.doc ? 'No newer version is known' : '–'}</span>}
+          {update ? (
+            <UpdateStatus name={name} update={update} />
+          ) : (
+            <span className="soft">{list.doc ? 'No newer version is known' : '–'}</span>
+          )}
         </div>
         <Facts facts={facts} />
       </div>
@@ -58,7 +66,11 @@ function ageText(seconds: number): string {
 
 /** Omits the status, so that a save keeps the settings that the dialog does not edit. */
 function policyOf(stored: AutoUpdate): AutoUpdatePolicy {
-  const status: Record<Exclude<keyof AutoUpdate, keyof AutoUpdatePolicy>, undefined> = { last: undefined, review: undefined, skipped: undefined }
+  const status: Record<Exclude<keyof AutoUpdate, keyof AutoUpdatePolicy>, undefined> = {
+    last: undefined,
+    review: undefined,
+    skipped: undefined,
+  }
   return { ...stored, ...status }
 }
 
@@ -95,8 +107,8 @@ function PolicyDialog({ doc, onChanged, onClose }: { doc: AddonChart; onChanged:
   return (
     <Dialog title={`Automatic updates for ${name}`} actions={actions} onClose={onClose}>
       <p className="soft">
-        zae installs a version only if its plan deletes no data, needs no input, adds no warning and satisfies the trust policy. It rolls back a version that
-        does not become healthy.
+        zae installs a version only if its plan deletes no data, needs no input, adds no warning and satisfies the trust
+        policy. It rolls back a version that does not become healthy.
       </p>
       <form id={form} onSubmit={save} className="stack">
         <TextInput

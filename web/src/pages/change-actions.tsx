@@ -35,7 +35,12 @@ export function ActionBar({ state, stored, draft, own, busy, atomic, onAtomic, o
         </Button>
       ) : null}
       {atomic === undefined ? null : (
-        <Checkbox label={atomicLabel(stored, draft)} checked={atomic} disabled={busy} onChange={(e) => onAtomic(e.target.checked)} />
+        <Checkbox
+          label={atomicLabel(stored, draft)}
+          checked={atomic}
+          disabled={busy}
+          onChange={(e) => onAtomic(e.target.checked)}
+        />
       )}
       <p className="bar-status small soft" aria-live="polite">
         {statusText(state, own)}
@@ -68,7 +73,17 @@ const focusOnRelease = {
   onMouseUp: (e: MouseEvent<HTMLElement>) => e.currentTarget.focus(),
 }
 
-export function ConfirmationDialog({ doc, verb, onConfirm, onClose }: { doc: AddonChart; verb: string; onConfirm: () => void; onClose: () => void }) {
+export function ConfirmationDialog({
+  doc,
+  verb,
+  onConfirm,
+  onClose,
+}: {
+  doc: AddonChart
+  verb: string
+  onConfirm: () => void
+  onClose: () => void
+}) {
   return (
     <Dialog
       title={`Confirm the plan for ${doc.name}`}

@@ -74,10 +74,15 @@ export function StoredNotices({ stored, notices, onAccept, onDiscarded }: Stored
         </PendingNotice>
       ) : null}
       {notices.resumes ? <Notice kind="warn" title={`${name} is suspended. Applying a plan resumes it.`} /> : null}
-      {notices.suspendedByAdmin ? <Notice kind="warn" title={`An admin suspended ${name}. Applying a plan resumes it.`} /> : null}
+      {notices.suspendedByAdmin ? (
+        <Notice kind="warn" title={`An admin suspended ${name}. Applying a plan resumes it.`} />
+      ) : null}
       {notices.endsAtomicInstall ? (
         <Notice kind="warn" title={`An atomic install of ${name} is in progress`}>
-          <p>Applying a change now ends its automatic rollback, even if the new version fails. Wait for its outcome first.</p>
+          <p>
+            Applying a change now ends its automatic rollback, even if the new version fails. Wait for its outcome
+            first.
+          </p>
         </Notice>
       ) : null}
     </>

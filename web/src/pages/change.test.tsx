@@ -8,7 +8,16 @@ import { click, waitForPage, allPageText, visit } from '../testing/visit'
 const secret = 'postgres://example:canary-93@db/x'
 
 const inputs: Input[] = [
-  { path: 'database.url', type: 'string', title: 'Connection URL', required: true, requiredInGroup: true, secret: true, order: 0, group: 'database' },
+  {
+    path: 'database.url',
+    type: 'string',
+    title: 'Connection URL',
+    required: true,
+    requiredInGroup: true,
+    secret: true,
+    order: 0,
+    group: 'database',
+  },
   {
     path: 'worker.replicas',
     type: 'integer',
@@ -36,12 +45,26 @@ const clean: Plan = {
   workloads: [{ kind: 'Deployment', name: 'example', images: ['ghcr.io/example/example:4.2.0'], ports: [8080] }],
   changes: {
     modified: [{ kind: 'Deployment', name: 'example', fields: ['spec.replicas'] }],
-    images: [{ kind: 'Deployment', name: 'example', container: 'main', from: 'ghcr.io/example/example:4.1.0', to: 'ghcr.io/example/example:4.2.0' }],
+    images: [
+      {
+        kind: 'Deployment',
+        name: 'example',
+        container: 'main',
+        from: 'ghcr.io/example/example:4.1.0',
+        to: 'ghcr.io/example/example:4.2.0',
+      },
+    ],
   },
   effects: ['Deployment/example rolls its pods: containers[main].image'],
   warnings: ['Deployment/example: spec.template.spec.containers[main] has no limits'],
   findings: [
-    { id: 'resource-limits', level: 'warn', object: { kind: 'Deployment', name: 'example' }, path: 'spec.template.spec.containers[main]', title: 'x' },
+    {
+      id: 'resource-limits',
+      level: 'warn',
+      object: { kind: 'Deployment', name: 'example' },
+      path: 'spec.template.spec.containers[main]',
+      title: 'x',
+    },
   ],
 }
 
@@ -89,7 +112,10 @@ function planned(plan: Plan = clean) {
   instance.setPlan('example', plan)
 }
 
-const install = () => within(screen.getByRole('group', { name: 'plan actions' })).getByRole('button', { name: /^(Install|Upgrade|Apply changes|Resume)$/ })
+const install = () =>
+  within(screen.getByRole('group', { name: 'plan actions' })).getByRole('button', {
+    name: /^(Install|Upgrade|Apply changes|Resume)$/,
+  })
 const installBlocker = () => document.getElementById(install().getAttribute('aria-describedby') ?? '')?.textContent
 const ready = () => waitFor(() => expect(install().getAttribute('aria-disabled')).toBeNull())
 
@@ -129,7 +155,9 @@ describe('plan', () => {
     planned()
     visit(instance, { page: 'plan', name: 'example' })
     await waitForPage('Plan for example 1.0.0 → 1.3.0')
-    expect([...document.querySelectorAll('.plan-alerts :is(.notice-title, li)')].map((e) => e.textContent.trim())).toEqual([
+    expect(
+      [...document.querySelectorAll('.plan-alerts :is(.notice-title, li)')].map((e) => e.textContent.trim()),
+    ).toEqual([
       'Data at risk',
       'PVC data moves to <b>/srv</b>',
       'Wider access',
@@ -139,7 +167,8 @@ describe('plan', () => {
       'example has a pending change',
     ])
     expect(screen.getByText('Generates config.key').closest('details')).toBeNull()
-    for (const text of [/rolls its pods/i, 'No probe', /^sha256:/]) expect(screen.getByText(text).closest('details')?.open).toBe(false)
+    for (const text of [/rolls its pods/i, 'No probe', /^sha256:/])
+      expect(screen.getByText(text).closest('details')?.open).toBe(false)
   })
 
   it.each([
@@ -155,7 +184,10 @@ describe('plan', () => {
   })
 
   it('names the signer and lists the release notes', async () => {
-    planned({ ...clean, chart: { ...clean.chart, signature: { verified: true, method: 'cosign-key', signer: 'release-key' } } })
+    planned({
+      ...clean,
+      chart: { ...clean.chart, signature: { verified: true, method: 'cosign-key', signer: 'release-key' } },
+    })
     instance.put('example', { releaseNotes: [{ kind: 'fixed', description: 'A crash at startup' }] })
     visit(instance, { page: 'plan', name: 'example' })
     await screen.findByText('release-key (cosign-key)')
@@ -164,8 +196,17 @@ describe('plan', () => {
 
   it('lists deletions first, and the other objects in natural order', async () => {
     const many = Array.from({ length: 13 }, (_, i) => ({ kind: 'Secret', name: `number-${13 - i}` }))
-    instance.summary = { rows: [...many.map((object) => ({ op: 'add', object })), { op: 'delete', object: { kind: 'Service', name: 'old' } }] }
-    planned({ ...clean, objects: [...many, { kind: 'Deployment', name: 'example' }], changes: { added: many, removed: [{ kind: 'Service', name: 'old' }] } })
+    instance.summary = {
+      rows: [
+        ...many.map((object) => ({ op: 'add', object })),
+        { op: 'delete', object: { kind: 'Service', name: 'old' } },
+      ],
+    }
+    planned({
+      ...clean,
+      objects: [...many, { kind: 'Deployment', name: 'example' }],
+      changes: { added: many, removed: [{ kind: 'Service', name: 'old' }] },
+    })
     visit(instance, { page: 'plan', name: 'example' })
     const objects = await screen.findByRole('list', { name: 'Objects that change' })
     const names = [...objects.querySelectorAll('.change-object')].map((e) => e.textContent)
@@ -179,13 +220,18 @@ describe('plan', () => {
     await screen.findByRole('region', { name: 'Images and ports table' })
     for (const table of document.querySelectorAll('table')) {
       const columns = [...table.querySelectorAll('th')].map((e) => e.textContent)
-      for (const row of table.querySelectorAll('tbody tr')) expect([...row.querySelectorAll('td')].map((e) => e.dataset.label)).toEqual(columns)
+      for (const row of table.querySelectorAll('tbody tr'))
+        expect([...row.querySelectorAll('td')].map((e) => e.dataset.label)).toEqual(columns)
     }
   })
 
   it('does not color refused operations', async () => {
     instance.summary = { rows: [{ op: 'add', object: { kind: 'Secret', name: 'example-env' } }] }
-    planned({ ...clean, changes: { added: [{ kind: 'Secret', name: 'example-env' }] }, violations: ['the cluster has no room'] })
+    planned({
+      ...clean,
+      changes: { added: [{ kind: 'Secret', name: 'example-env' }] },
+      violations: ['the cluster has no room'],
+    })
     visit(instance, { page: 'plan', name: 'example' })
     expect((await screen.findByText('add', { selector: '.op' })).className).toBe('op op-inactive')
   })
@@ -199,7 +245,12 @@ describe('plan', () => {
     expect(screen.getByText('Inputs needed')).toBeTruthy()
     expect(screen.queryByText('PlanFailed')).toBeNull()
     expect(document.querySelector('[aria-invalid], .field-error, .badge.bad')).toBeNull()
-    act(() => instance.setPlan('example', { ...clean, valuesErrors: ['database.url: is required', 'worker.replicas: is more than 4'] }))
+    act(() =>
+      instance.setPlan('example', {
+        ...clean,
+        valuesErrors: ['database.url: is required', 'worker.replicas: is more than 4'],
+      }),
+    )
     expect((await screen.findByText('The plan is refused (2)')).closest('.notice')?.className).toBe('notice bad')
     expect(screen.getByText('PlanFailed')).toBeTruthy()
   })
@@ -259,7 +310,9 @@ describe('plan', () => {
     visit(instance, { page: 'plan', name: 'example' })
     await screen.findByRole('region', { name: 'Images and ports table' })
     await ready()
-    instance.once('POST /addon-charts/example/install', () => problem(409, 'plan-blocked', 'the plan of example is refused', { hint: 'look at it again' }))
+    instance.once('POST /addon-charts/example/install', () =>
+      problem(409, 'plan-blocked', 'the plan of example is refused', { hint: 'look at it again' }),
+    )
     fireEvent.click(install())
     const alert = await screen.findByRole('alert')
     expect(alert.textContent).toContain('The plan of example is refused')
@@ -321,7 +374,14 @@ const three = { worker: { replicas: 3 } }
 
 describe('editing', () => {
   it('previews edits and writes them only on Install', async () => {
-    instance.diff = [{ kind: 'Deployment', name: 'example', action: 'update', fields: [{ path: 'spec.replicas', old: '1', new: '3' }] }]
+    instance.diff = [
+      {
+        kind: 'Deployment',
+        name: 'example',
+        action: 'update',
+        fields: [{ path: 'spec.replicas', old: '1', new: '3' }],
+      },
+    ]
     await editReplicas()
     enter('Connection URL', secret)
     expect(installBlocker()).toBe('Planning in progress')
@@ -443,7 +503,12 @@ describe('editing', () => {
   it.each([true, false])('keeps another user’s change (streamed: %s)', async (streamed) => {
     await editReplicas()
     await ready()
-    instance.charts.set('example', { ...instance.get('example'), generation: 9, observedGeneration: 9, values: { theirs: 1 } })
+    instance.charts.set('example', {
+      ...instance.get('example'),
+      generation: 9,
+      observedGeneration: 9,
+      values: { theirs: 1 },
+    })
     if (streamed) act(() => instance.notify('example'))
     else fireEvent.click(install())
     await click('Load latest changes')
@@ -530,10 +595,17 @@ describe('upgrade', () => {
 
     it('can be selected or typed', async () => {
       instance.always(versions, () =>
-        Response.json({ name: 'example', chart: instance.get('example').chart, versions: ['1.10.0', '1.2.0', '1.0.0'], newer: ['1.10.0', '1.2.0'] }),
+        Response.json({
+          name: 'example',
+          chart: instance.get('example').chart,
+          versions: ['1.10.0', '1.2.0', '1.0.0'],
+          newer: ['1.10.0', '1.2.0'],
+        }),
       )
       const newer = await opened()
-      await waitFor(() => expect([...newer.options].map((o) => o.text)).toEqual(['2 versions available', '1.10.0', '1.2.0']))
+      await waitFor(() =>
+        expect([...newer.options].map((o) => o.text)).toEqual(['2 versions available', '1.10.0', '1.2.0']),
+      )
       const version = screen.getByLabelText<HTMLInputElement>('Version')
       fireEvent.change(newer, { target: { value: '1.10.0' } })
       expect([version.value, newer.value]).toEqual(['1.10.0', '1.10.0'])
@@ -552,7 +624,9 @@ describe('upgrade', () => {
     })
 
     it('reports registry errors', async () => {
-      instance.always(versions, () => problem(502, 'registry', 'the registry r cannot be reached', { hint: 'name the version that is wanted' }))
+      instance.always(versions, () =>
+        problem(502, 'registry', 'the registry r cannot be reached', { hint: 'name the version that is wanted' }),
+      )
       const newer = await opened()
       expect(await screen.findByText('the registry r cannot be reached. name the version that is wanted')).toBeTruthy()
       expect(newer.disabled).toBe(true)
@@ -560,7 +634,9 @@ describe('upgrade', () => {
 
     it('are hidden for a different chart', async () => {
       await opened()
-      fireEvent.change(screen.getByLabelText('Chart', { selector: 'input' }), { target: { value: 'oci://registry.example.org/charts/other' } })
+      fireEvent.change(screen.getByLabelText('Chart', { selector: 'input' }), {
+        target: { value: 'oci://registry.example.org/charts/other' },
+      })
       expect(screen.queryByLabelText('Newer versions')).toBeNull()
     })
   })
@@ -632,7 +708,9 @@ describe('missing chart', () => {
   it('shows the error once for a deployed addon', async () => {
     mistyped()
     visit(instance, { page: 'plan', name: 'example' })
-    expect((await screen.findByRole('link', { name: 'Change chart or version' })).getAttribute('href')).toBe('/portal/settings/addons/addon/example/upgrade')
+    expect((await screen.findByRole('link', { name: 'Change chart or version' })).getAttribute('href')).toBe(
+      '/portal/settings/addons/addon/example/upgrade',
+    )
     expect(screen.getAllByText(/9.9.9 not found/).length).toBe(1)
     expect(installBlocker()).toBe('No plan available')
   })
@@ -653,7 +731,11 @@ describe('missing chart', () => {
 describe('chart URL query string', () => {
   const link = 'https://charts.example.org/example-1.0.0.tgz?sig=canary-94'
   beforeEach(() => {
-    instance.put('example', { suspended: true, chart: { ref: link }, lastAppliedChart: { ref: link, digest: `sha256:${'a'.repeat(64)}` } })
+    instance.put('example', {
+      suspended: true,
+      chart: { ref: link },
+      lastAppliedChart: { ref: link, digest: `sha256:${'a'.repeat(64)}` },
+    })
   })
 
   it.each(['list', 'addon', 'plan', 'upgrade'] as const)('is hidden on the %s page', async (page) => {
@@ -696,13 +778,18 @@ it('offers Secrets kept from a previous install', async () => {
     referenced: [],
     seen: true,
   })
-  const secrets = [made('a', '2026-01-01T00:00:00Z', ['database.url']), made('b', '2026-02-01T00:00:00Z', ['database.url', 'mail.password'])]
+  const secrets = [
+    made('a', '2026-01-01T00:00:00Z', ['database.url']),
+    made('b', '2026-02-01T00:00:00Z', ['database.url', 'mail.password']),
+  ]
   instance.always('GET /addon-charts/again/values-secrets', () => Response.json({ name: 'again', secrets }))
   visit(instance, { page: 'plan', name: 'again' })
   expect(await screen.findByText('Secrets were kept from a previous install of again')).toBeTruthy()
   fireEvent.click(screen.getByRole('button', { name: 'Use existing Secret: Connection URL' }))
   const options = [...screen.getByLabelText<HTMLSelectElement>(/^Secret to read/).options].map((o) => o.text)
-  expect(options[0]).toBe(`${new Date('2026-02-01T00:00:00Z').toLocaleString()} · has database.url, mail.password · kept · zaentrum-addon-again-values-b`)
+  expect(options[0]).toBe(
+    `${new Date('2026-02-01T00:00:00Z').toLocaleString()} · has database.url, mail.password · kept · zaentrum-addon-again-values-b`,
+  )
   expect(options[1]).toBe(`${new Date('2026-01-01T00:00:00Z').toLocaleString()} · kept · zaentrum-addon-again-values-a`)
   fireEvent.click(screen.getByRole('button', { name: 'Use Secret' }))
   await waitFor(() => expect(screen.queryByText('Secrets were kept from a previous install of again')).toBeNull())

@@ -40,7 +40,11 @@ export default function ChangePage({ name, mode }: { name: string; mode: Mode })
         title={titleOf(name, mode, draft)}
         versions={versions}
         pageKey={`${mode}/${name}`}
-        back={isNew ? { to: originOf(draft), text: draft.catalog?.name ?? 'Add an addon' } : { to: { page: 'addon', name }, text: name }}
+        back={
+          isNew
+            ? { to: originOf(draft), text: draft.catalog?.name ?? 'Add an addon' }
+            : { to: { page: 'addon', name }, text: name }
+        }
         badge={
           <>
             {doc?.suspended ? <PhaseBadge addon={doc} /> : null}
@@ -146,7 +150,11 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
 
   /** Unbinds a planned service that another user has created, so that sharing it is an explicit choice. */
   const unbind = (id: string) =>
-    edit({ clearSecrets: Object.entries(draft?.patch.secretRefs ?? {}).flatMap(([path, ref]) => (boundService(ref) === id ? [path] : [])) })
+    edit({
+      clearSecrets: Object.entries(draft?.patch.secretRefs ?? {}).flatMap(([path, ref]) =>
+        boundService(ref) === id ? [path] : [],
+      ),
+    })
 
   /** Stores the draft and, if a reviewed plan is passed, creates its services first and installs it afterwards. */
   const write = async (reviewed?: AddonChart) => {
@@ -167,7 +175,12 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
     } catch (err) {
       failure = asApiError(err)
     }
-    if (!isCurrentPage()) flash({ kind: 'warn', text: `${name} was not installed: ${failure?.message ?? 'its plan needs review'}`, hint: failure?.hint })
+    if (!isCurrentPage())
+      flash({
+        kind: 'warn',
+        text: `${name} was not installed: ${failure?.message ?? 'its plan needs review'}`,
+        hint: failure?.hint,
+      })
     await reload()
     if (saved !== undefined) {
       setDraft((now) => (now === draft ? undefined : now))
@@ -214,7 +227,14 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
       <div className="columns plan-layout">
         <div className={`plan-alerts stack tight ${dimmed}`}>
           {shown && state.showsAlerts ? <PlanAlerts doc={shown} /> : null}
-          {stored ? <StoredNotices stored={stored} notices={notices} onAccept={setAccepted} onDiscarded={afterPendingDiscarded} /> : null}
+          {stored ? (
+            <StoredNotices
+              stored={stored}
+              notices={notices}
+              onAccept={setAccepted}
+              onDiscarded={afterPendingDiscarded}
+            />
+          ) : null}
           {draft ? <RollbackNotices draft={draft} notices={notices} /> : null}
         </div>
         <div className="plan-form stack" ref={form}>
@@ -264,7 +284,12 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
         />
       ) : null}
       {step === 'confirming' && doc ? (
-        <ConfirmationDialog doc={doc} verb={state.verb} onConfirm={() => void write(doc)} onClose={() => setFrozen(undefined)} />
+        <ConfirmationDialog
+          doc={doc}
+          verb={state.verb}
+          onConfirm={() => void write(doc)}
+          onClose={() => setFrozen(undefined)}
+        />
       ) : null}
     </>
   )

@@ -61,13 +61,23 @@ export function PageHeader({
 }
 
 /** Shows an API error and its hint. The trace ID is omitted for invalid requests and conflicts. */
-export function ErrorNotice({ error, title, onRetry }: { error: ApiError; title?: string; onRetry?: (() => void) | undefined }) {
+export function ErrorNotice({
+  error,
+  title,
+  onRetry,
+}: {
+  error: ApiError
+  title?: string
+  onRetry?: (() => void) | undefined
+}) {
   return (
     <Notice kind="bad" live title={title ?? sentence(error.message)}>
       {title ? <p>{sentence(error.message)}</p> : null}
       {error.hint ? <p className="soft">{sentence(error.hint)}</p> : null}
       {error.note ? <p className="soft">{sentence(error.note)}</p> : null}
-      {error.trace && error.status !== 400 && error.status !== 409 ? <p className="small faint">Trace ID: {error.trace}</p> : null}
+      {error.trace && error.status !== 400 && error.status !== 409 ? (
+        <p className="small faint">Trace ID: {error.trace}</p>
+      ) : null}
       {onRetry ? (
         <div className="row">
           <Button small icon="again" onClick={onRetry}>
@@ -92,7 +102,8 @@ const tones: Record<Phase, Tone> = {
 /** Shows the addon's phase. For a suspended addon, shows the deployed health and the state of any pending change. */
 export function PhaseBadge({ addon }: { addon: Addon | AddonChart }) {
   if ('deleting' in addon && addon.deleting) return <Badge tone="busy">Removing</Badge>
-  if ('address' in addon && addon.address !== undefined) return <Badge>{addon.registered ? 'Registered' : 'Not registered'}</Badge>
+  if ('address' in addon && addon.address !== undefined)
+    return <Badge>{addon.registered ? 'Registered' : 'Not registered'}</Badge>
   const phase = addon.phase ?? ''
   const health = deployedHealth(addon)
   if (health) {
@@ -100,12 +111,17 @@ export function PhaseBadge({ addon }: { addon: Addon | AddonChart }) {
       <span className="row tight">
         <Badge tone={tones[health]}>{health}</Badge>
         <Badge tone="warn">Suspended</Badge>
-        {!addon.pending ? null : phase === 'Planned' ? <Badge>Change planned</Badge> : <Badge tone="bad">Change refused</Badge>}
+        {!addon.pending ? null : phase === 'Planned' ? (
+          <Badge>Change planned</Badge>
+        ) : (
+          <Badge tone="bad">Change refused</Badge>
+        )}
       </span>
     )
   }
   if ('plan' in addon && phase === 'PlanFailed' && countMissingInputs(addon) > 0) return <Badge>Inputs needed</Badge>
-  if (phase === 'Installing' && addon.components.some((c) => c.failing)) return <Badge tone="warn">Installing, failing</Badge>
+  if (phase === 'Installing' && addon.components.some((c) => c.failing))
+    return <Badge tone="warn">Installing, failing</Badge>
   return <Badge tone={tones[phase]}>{phase || 'Waiting for the operator'}</Badge>
 }
 
@@ -149,12 +165,16 @@ export function ManagedNotice({ addon }: { addon: AddonChart }) {
 
 /** Warns when the operator is slow to observe the latest generation. */
 export function OperatorLagNotice({ doc }: { doc: AddonChart }) {
-  const lagging = useDelayedFlag(doc.observedGeneration < doc.generation && !doc.deleting && !doc.backupWait && !doc.backups?.task, 15)
+  const lagging = useDelayedFlag(
+    doc.observedGeneration < doc.generation && !doc.deleting && !doc.backupWait && !doc.backups?.task,
+    15,
+  )
   if (!lagging) return null
   return (
     <Notice kind="warn" live title={`The operator has not reconciled ${doc.name} yet`}>
       <p>
-        The addon is at generation {doc.generation}, but the operator last observed {doc.observedGeneration}. It will catch up when the operator is available.
+        The addon is at generation {doc.generation}, but the operator last observed {doc.observedGeneration}. It will
+        catch up when the operator is available.
       </p>
       <p className="soft">
         To diagnose this, run <code>zae check</code>

@@ -12,7 +12,8 @@ export function FieldDiffs({ label, fields }: { label: string; fields: FieldDiff
     <ul className="diff" aria-label={label}>
       {fields.map((f) => (
         <li key={f.path}>
-          <code>{sanitize(f.path)}</code>: {f.old ? <del className="mono soft">{sanitize(f.old)}</del> : <span className="faint">not set</span>} →{' '}
+          <code>{sanitize(f.path)}</code>:{' '}
+          {f.old ? <del className="mono soft">{sanitize(f.old)}</del> : <span className="faint">not set</span>} →{' '}
           {f.new ? <ins className="mono">{sanitize(f.new)}</ins> : <span className="faint">not set</span>}
         </li>
       ))}

@@ -24,42 +24,56 @@ async function expectAlert(title: string, effects: Effect[] = []) {
   expect(alert.textContent.toLowerCase()).toContain(effects[0]?.message.toLowerCase())
 }
 
-it.each(plans.filter((plan) => plan.addon))('shows $name in an addon’s plan, and asks if data is at risk', async ({ title, addon = {} }) => {
-  const server = new FakeServer()
-  server.summary = addon
-  server.put('example', { suspended: true, pending })
-  server.setPlan('example', {})
-  visit(server, { page: 'plan', name: 'example' })
-  await expectAlert(title, addon.entries)
-  await click('Apply changes')
-  const asks = title === 'Data at risk'
-  await (asks ? screen.findByRole('dialog') : waitForPage('example'))
-  expect(server.writes()).toHaveLength(asks ? 0 : 1)
-})
+it.each(plans.filter((plan) => plan.addon))(
+  'shows $name in an addon’s plan, and asks if data is at risk',
+  async ({ title, addon = {} }) => {
+    const server = new FakeServer()
+    server.summary = addon
+    server.put('example', { suspended: true, pending })
+    server.setPlan('example', {})
+    visit(server, { page: 'plan', name: 'example' })
+    await expectAlert(title, addon.entries)
+    await click('Apply changes')
+    const asks = title === 'Data at risk'
+    await (asks ? screen.findByRole('dialog') : waitForPage('example'))
+    expect(server.writes()).toHaveLength(asks ? 0 : 1)
+  },
+)
 
-it.each(plans.filter((plan) => plan.service))('shows $name in a service’s plan, and asks if data is at risk', async ({ title, service: plan }) => {
-  const server = new FakeServer()
-  const service = { kind: 'postgres', name: 'main', generation: 1, spec: {}, status: { phase: 'Ready' } }
-  server.always('GET /services/postgres/main', () => json(service))
-  // All changes of a service share one dialog.
-  server.always('DELETE', () => json({ service, plan, fields: [], confirm: 'c1' }))
-  visit(server, { page: 'service', kind: 'postgres', name: 'main' })
-  await click('Delete')
-  await expectAlert(title, plan?.effects)
-  expect(screen.queryAllByLabelText(/to confirm/)).toHaveLength(title === 'Data at risk' ? 1 : 0)
-})
+it.each(plans.filter((plan) => plan.service))(
+  'shows $name in a service’s plan, and asks if data is at risk',
+  async ({ title, service: plan }) => {
+    const server = new FakeServer()
+    const service = { kind: 'postgres', name: 'main', generation: 1, spec: {}, status: { phase: 'Ready' } }
+    server.always('GET /services/postgres/main', () => json(service))
+    // All changes of a service share one dialog.
+    server.always('DELETE', () => json({ service, plan, fields: [], confirm: 'c1' }))
+    visit(server, { page: 'service', kind: 'postgres', name: 'main' })
+    await click('Delete')
+    await expectAlert(title, plan?.effects)
+    expect(screen.queryAllByLabelText(/to confirm/)).toHaveLength(title === 'Data at risk' ? 1 : 0)
+  },
+)
 
 it('describes the application in a first plan, and folds zae’s own wiring', async () => {
   const server = new FakeServer()
-  server.summary = { entries: [{ kind: 'access', place: 'note', message: 'the addon is isolated, with the callback /callback' }] }
+  server.summary = {
+    entries: [{ kind: 'access', place: 'note', message: 'the addon is isolated, with the callback /callback' }],
+  }
   server.put('example', { suspended: true, lastAppliedChart: undefined })
   server.setPlan('example', {
-    route: { mode: 'Isolated', url: 'https://example.apps.example.org', publicPaths: ['/v1'], oidcCallbacks: ['/callback'] },
+    route: {
+      mode: 'Isolated',
+      url: 'https://example.apps.example.org',
+      publicPaths: ['/v1'],
+      oidcCallbacks: ['/callback'],
+    },
     workloads: [{ kind: 'Deployment', name: 'example', images: ['example:1', 'proxy:2'] }],
     volumes: [{ name: 'data', size: '5Gi' }],
   })
   visit(server, { page: 'plan', name: 'example' })
   const overview = (await screen.findByText('data (5Gi)')).closest('dl')?.textContent
-  for (const fact of ['https://example.apps.example.org', 'Any signed-in user', '/v1', 'example:1, proxy:2']) expect(overview).toContain(fact)
+  for (const fact of ['https://example.apps.example.org', 'Any signed-in user', '/v1', 'example:1, proxy:2'])
+    expect(overview).toContain(fact)
   expect(screen.getByText(/\/callback/).closest('details')?.open).toBe(false)
 })

@@ -13,7 +13,14 @@ beforeEach(() => {
   server = new FakeServer()
 })
 
-const tile = (title: string, more: Partial<Tile> = {}): Tile => ({ key: title, app: title, title, target: `/portal/app/${title}/`, ord: 0, ...more })
+const tile = (title: string, more: Partial<Tile> = {}): Tile => ({
+  key: title,
+  app: title,
+  title,
+  target: `/portal/app/${title}/`,
+  ord: 0,
+  ...more,
+})
 
 function withoutRole() {
   server.always('GET /me', () => json({ isAdmin: false }))
@@ -38,15 +45,20 @@ describe('the home page', () => {
     expect(server.requests.map((r) => r.path).sort()).toEqual(['/me', '/passwords', '/tiles'])
   })
 
-  it.each(['javascript:alert(1)', 'data:text/html,x', '//example.org', '/\\example.org', '/\t/example.org', 'notes', ''])(
-    'does not link to %j',
-    async (target) => {
-      server.tiles = [tile('notes', { target })]
-      visit(server, { page: 'home' })
-      await screen.findByText('This tile has an invalid address')
-      expect(screen.queryByRole('link', { name: 'notes' })).toBeNull()
-    },
-  )
+  it.each([
+    'javascript:alert(1)',
+    'data:text/html,x',
+    '//example.org',
+    '/\\example.org',
+    '/\t/example.org',
+    'notes',
+    '',
+  ])('does not link to %j', async (target) => {
+    server.tiles = [tile('notes', { target })]
+    visit(server, { page: 'home' })
+    await screen.findByText('This tile has an invalid address')
+    expect(screen.queryByRole('link', { name: 'notes' })).toBeNull()
+  })
 
   it.each([false, true])('links to the settings (viewer: %s)', async (isViewer) => {
     server.isViewer = isViewer
@@ -128,8 +140,13 @@ describe('opening an isolated addon', () => {
     server.once('POST /sessions', () => json({ url: 'https://miniflux.apps.example.org/.zae/callback?code=1' }))
     const { replace } = open()
     await click('Try again')
-    await expect.poll(() => replace.mock.calls).toEqual([['https://miniflux.apps.example.org/.zae/callback?code=1#top']])
-    expect(server.writes().at(-1)).toEqual(['POST /sessions', { addon: 'miniflux', challenge: 'abc', to: '/entry?id=1' }])
+    await expect
+      .poll(() => replace.mock.calls)
+      .toEqual([['https://miniflux.apps.example.org/.zae/callback?code=1#top']])
+    expect(server.writes().at(-1)).toEqual([
+      'POST /sessions',
+      { addon: 'miniflux', challenge: 'abc', to: '/entry?id=1' },
+    ])
   })
 
   it('offers a refused user to switch accounts', async () => {
@@ -137,7 +154,9 @@ describe('opening an isolated addon', () => {
     const { session, replace } = open()
     await screen.findByRole('heading', { name: 'You do not have access to miniflux' })
     await click('Sign in as another user')
-    await expect.poll(() => session.signInAsOther).toHaveBeenCalledWith(pathOf({ page: 'open', name: 'miniflux' }) + suffix)
+    await expect
+      .poll(() => session.signInAsOther)
+      .toHaveBeenCalledWith(pathOf({ page: 'open', name: 'miniflux' }) + suffix)
     expect(replace).not.toHaveBeenCalled()
   })
 
@@ -150,14 +169,17 @@ describe('opening an isolated addon', () => {
 })
 
 describe('signing out', () => {
-  it.each(['Try again', 'Sign out anyway'])('reports that addon sessions were not ended, and offers to %s', async (choice) => {
-    server.once('DELETE /sessions', () => problem(503, 'busy', 'the database is unavailable'))
-    const { session } = visit(server, { page: 'home' })
-    await click('Sign out')
-    await screen.findByText('The database is unavailable')
-    expect(session.signOut).not.toHaveBeenCalled()
-    await click(choice)
-    await expect.poll(() => session.signOut).toHaveBeenCalledOnce()
-    expect(server.writes().length).toBe(choice === 'Try again' ? 2 : 1)
-  })
+  it.each(['Try again', 'Sign out anyway'])(
+    'reports that addon sessions were not ended, and offers to %s',
+    async (choice) => {
+      server.once('DELETE /sessions', () => problem(503, 'busy', 'the database is unavailable'))
+      const { session } = visit(server, { page: 'home' })
+      await click('Sign out')
+      await screen.findByText('The database is unavailable')
+      expect(session.signOut).not.toHaveBeenCalled()
+      await click(choice)
+      await expect.poll(() => session.signOut).toHaveBeenCalledOnce()
+      expect(server.writes().length).toBe(choice === 'Try again' ? 2 : 1)
+    },
+  )
 })

@@ -79,7 +79,9 @@ export default function HomePage({ api, userName, denied, onSignOut, onSwitchUse
           </div>
         </Notice>
       ) : null}
-      <Loaded from={{ ...tiles, reload }}>{(doc) => (doc.tiles.length === 0 ? <Empty isAdmin={me?.isAdmin === true} /> : <Spaces tiles={doc.tiles} />)}</Loaded>
+      <Loaded from={{ ...tiles, reload }}>
+        {(doc) => (doc.tiles.length === 0 ? <Empty isAdmin={me?.isAdmin === true} /> : <Spaces tiles={doc.tiles} />)}
+      </Loaded>
       <OwnPasswords api={api} from={passwords} />
       {me?.signIn || me?.hasPassword ? <OwnSignIns api={api} hasPassword={me.hasPassword === true} /> : null}
     </Layout>

@@ -33,7 +33,9 @@ export function Inputs({ doc: planned, stored, draft, previewSecrets, services, 
   const before = useDeployedValues(name, stored)
   const secret = (planned.inputs ?? []).some((i) => i.secret)
   const listed = secret && stored !== undefined
-  const kept = useFetch(useMemo(() => (listed ? (signal: AbortSignal) => api.valuesSecrets(name, signal) : undefined), [api, name, listed]))
+  const kept = useFetch(
+    useMemo(() => (listed ? (signal: AbortSignal) => api.valuesSecrets(name, signal) : undefined), [api, name, listed]),
+  )
   const errors = useMemo(() => valuesErrors(planned.planSummary), [planned.planSummary])
   const secrets = kept.doc?.secrets ?? previewSecrets ?? none
   const bindable = useMemo(() => ({ addon: name, services }), [name, services])
@@ -60,7 +62,9 @@ export function Inputs({ doc: planned, stored, draft, previewSecrets, services, 
 function useDeployedValues(name: string, stored: AddonChart | undefined): DeployedValues | undefined {
   const { api } = useServices()
   const pending = stored?.pending !== undefined
-  const history = useFetch(useMemo(() => (pending ? (signal: AbortSignal) => api.history(name, signal) : undefined), [api, name, pending]))
+  const history = useFetch(
+    useMemo(() => (pending ? (signal: AbortSignal) => api.history(name, signal) : undefined), [api, name, pending]),
+  )
   if (!pending) return stored?.lastAppliedChart ? stored : undefined
   const deployed = history.doc?.installs[0]
   return deployed?.valuesLeftOut ? undefined : deployed
@@ -69,7 +73,9 @@ function useDeployedValues(name: string, stored: AddonChart | undefined): Deploy
 /** Points out unused secrets that were kept from a previous install with the same name. */
 function KeptSecretsNotice({ doc, secrets }: { doc: AddonChart; secrets: ValuesSecret[] }) {
   const there = new Set(secrets.filter((s) => s.kept && !s.generated).flatMap((s) => s.keys))
-  const left = (doc.inputs ?? []).filter((i) => i.secret && !i.keys && there.has(i.path) && !Object.hasOwn(doc.secretRefs, i.path)).map((i) => i.path)
+  const left = (doc.inputs ?? [])
+    .filter((i) => i.secret && !i.keys && there.has(i.path) && !Object.hasOwn(doc.secretRefs, i.path))
+    .map((i) => i.path)
   if (left.length === 0) return null
   return (
     <Notice title={`Secrets were kept from a previous install of ${doc.name}`}>

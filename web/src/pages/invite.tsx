@@ -19,7 +19,10 @@ interface Link {
 async function createLink(api: Api, change: AccountChange): Promise<Link> {
   const secret = randomKey()
   const digest = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(secret))
-  const account = await api.changeAccount({ ...change, linkHash: Array.from(new Uint8Array(digest), (b) => b.toString(16).padStart(2, '0')).join('') })
+  const account = await api.changeAccount({
+    ...change,
+    linkHash: Array.from(new Uint8Array(digest), (b) => b.toString(16).padStart(2, '0')).join(''),
+  })
   return { url: `${window.location.origin}${pathOf({ page: 'welcome' })}#${secret}`, account }
 }
 
@@ -62,7 +65,12 @@ export function AddPersonDialog({ own, onClose }: { own: OwnRoles; onClose: () =
   return (
     <Dialog title="Add a person" busy={busy} onClose={onClose} actions={action}>
       <TextInput label="Email address" type="email" value={email} onChange={(e) => setEmail(e.target.value)} />
-      <TextInput label="Name in applications" help="Leave empty for the part before the @" value={name} onChange={(e) => setName(e.target.value)} />
+      <TextInput
+        label="Name in applications"
+        help="Leave empty for the part before the @"
+        value={name}
+        onChange={(e) => setName(e.target.value)}
+      />
       {fields}
       {error ? <ErrorNotice error={error} /> : null}
     </Dialog>
@@ -76,13 +84,20 @@ export function ResetPasswordDialog({ user, onClose }: { user: User; onClose: ()
   const [link, setLink] = useState<Link>()
   if (link) return <LinkDialog link={link} onClose={onClose} />
   const action = (
-    <Button variant="danger" disabledReason={busy} onClick={() => run(createLink(api, { action: 'reset-password', user: email }), setLink)}>
+    <Button
+      variant="danger"
+      disabledReason={busy}
+      onClick={() => run(createLink(api, { action: 'reset-password', user: email }), setLink)}
+    >
       Reset
     </Button>
   )
   return (
     <Dialog title={`Reset the password of ${email}?`} busy={busy} onClose={onClose} actions={action}>
-      <p>Their password, sign-ins and passwords for other clients end now. You get a link with which they choose a new password.</p>
+      <p>
+        Their password, sign-ins and passwords for other clients end now. You get a link with which they choose a new
+        password.
+      </p>
       <TokenWarning user={user} />
       {error ? <ErrorNotice error={error} /> : null}
     </Dialog>

@@ -13,7 +13,8 @@ const columns = {
   Version: (k: KeptObject) => k.version ?? '',
   Size: (k: KeptObject) => k.size ?? '',
   Access: (k: KeptObject) => sentence(k.access ?? ''),
-  'To reuse it': (k: KeptObject) => (k.needsAdoption ? <code>{`zae addon adopt ${k.addon} --chart REF`}</code> : `Add an addon named ${k.addon}`),
+  'To reuse it': (k: KeptObject) =>
+    k.needsAdoption ? <code>{`zae addon adopt ${k.addon} --chart REF`}</code> : `Add an addon named ${k.addon}`,
 }
 
 /** Lists the PVCs and values Secrets that removed addons left. */
@@ -21,7 +22,12 @@ export default function KeptPage() {
   const kept = useFetch(useServices().api.kept)
   return (
     <>
-      <PageHeader title="Kept data" pageKey="kept" back={backToList} sub="Volumes and secrets that removed addons left in the cluster." />
+      <PageHeader
+        title="Kept data"
+        pageKey="kept"
+        back={backToList}
+        sub="Volumes and secrets that removed addons left in the cluster."
+      />
       <Loaded from={kept}>
         {({ objects }) =>
           objects.length === 0 ? (
@@ -32,8 +38,9 @@ export default function KeptPage() {
             <Card
               foot={
                 <p className="small soft">
-                  The new addon inherits the listed access. It starts from the listed version and its values; without one, enter the removed addon’s version and
-                  values. To delete an object permanently, run <code>kubectl delete</code> in the platform’s namespace.
+                  The new addon inherits the listed access. It starts from the listed version and its values; without
+                  one, enter the removed addon’s version and values. To delete an object permanently, run{' '}
+                  <code>kubectl delete</code> in the platform’s namespace.
                 </p>
               }
             >

@@ -63,15 +63,31 @@ export function useLifecycle(name: string, generation?: number) {
 
 export type Action = { id: string; text: string } & ({ to: Route } | { run: () => void })
 
-type Subject = Pick<Addon, 'name' | 'suspended' | 'pending'> & { deployed: boolean; external?: boolean; setup?: boolean }
+type Subject = Pick<Addon, 'name' | 'suspended' | 'pending'> & {
+  deployed: boolean
+  external?: boolean
+  setup?: boolean
+}
 
 /** Returns the actions that an addon's page and its row in the list offer. The last one removes it. */
-export function actionsOf({ name, suspended, pending, deployed, external, setup }: Subject, lifecycle: ReturnType<typeof useLifecycle>): Action[] {
-  const link = (text: string, page: 'plan' | 'upgrade' | 'values' | 'logs' | 'setup' | 'remove'): Action => ({ id: page, text, to: { page, name } })
+export function actionsOf(
+  { name, suspended, pending, deployed, external, setup }: Subject,
+  lifecycle: ReturnType<typeof useLifecycle>,
+): Action[] {
+  const link = (text: string, page: 'plan' | 'upgrade' | 'values' | 'logs' | 'setup' | 'remove'): Action => ({
+    id: page,
+    text,
+    to: { page, name },
+  })
   const setupLink = setup ? [link('Setup', 'setup')] : []
   if (external) return [...setupLink, link('Remove', 'remove')]
   if (suspended && !deployed)
-    return [link('Review plan', 'plan'), link('Change chart or version', 'upgrade'), link('Edit values', 'values'), link('Cancel install', 'remove')]
+    return [
+      link('Review plan', 'plan'),
+      link('Change chart or version', 'upgrade'),
+      link('Edit values', 'values'),
+      link('Cancel install', 'remove'),
+    ]
   return [
     ...(pending ? [link('Review plan', 'plan')] : []),
     link('Upgrade', 'upgrade'),
@@ -79,7 +95,15 @@ export function actionsOf({ name, suspended, pending, deployed, external, setup 
     link('Logs', 'logs'),
     ...setupLink,
     ...(deployed ? [{ id: 'rollback', text: 'Roll back', run: () => lifecycle.rollBack() }] : []),
-    ...(pending ? [] : [{ id: suspended ? 'resume' : 'suspend', text: suspended ? 'Resume' : 'Suspend', run: () => lifecycle.setSuspended(!suspended) }]),
+    ...(pending
+      ? []
+      : [
+          {
+            id: suspended ? 'resume' : 'suspend',
+            text: suspended ? 'Resume' : 'Suspend',
+            run: () => lifecycle.setSuspended(!suspended),
+          },
+        ]),
     link('Remove', 'remove'),
   ]
 }

@@ -27,7 +27,16 @@ describe('addon list', () => {
       ],
     })
     instance.put('gamma', { registered: false, registrationError: 'the manifest names another service' })
-    instance.addresses = [{ name: 'delta', address: 'http://delta', access: 'anyone (shared)', suspended: false, registered: true, components: [] }]
+    instance.addresses = [
+      {
+        name: 'delta',
+        address: 'http://delta',
+        access: 'anyone (shared)',
+        suspended: false,
+        registered: true,
+        components: [],
+      },
+    ]
     instance.problems = [
       healthProblem('addon', 'beta', { detail: 'beta-worker: ImagePullBackOff: not found' }),
       healthProblem('addon', 'gamma', { detail: 'the manifest names another service' }),
@@ -79,12 +88,27 @@ describe('addon list', () => {
   it('shows the last change without an audit entry', async () => {
     instance.put('alpha')
     instance.put('beta')
-    instance.addresses = [{ name: 'delta', address: 'http://delta', suspended: false, registered: true, components: [] }]
+    instance.addresses = [
+      { name: 'delta', address: 'http://delta', suspended: false, registered: true, components: [] },
+    ]
     const time = new Date(Date.now() - 3 * 86_400_000).toISOString()
     const { addons } = instance.list()
     instance.always('GET /addons/events', () => problem(404, 'not-found', 'there is no such call'))
     instance.always('GET /addons', () => json({ addons: addons.map((a) => ({ ...a, changedAt: time })) }))
-    instance.audit = { entries: [{ id: 1, time, subject: 's', client: 'c', user: 'ada', verb: 'installAddonChart', addon: 'alpha', outcome: 'done' }] }
+    instance.audit = {
+      entries: [
+        {
+          id: 1,
+          time,
+          subject: 's',
+          client: 'c',
+          user: 'ada',
+          verb: 'installAddonChart',
+          addon: 'alpha',
+          outcome: 'done',
+        },
+      ],
+    }
     visit(instance, { page: 'list' })
     await screen.findByRole('link', { name: 'alpha' })
     await waitFor(() => expect(row('alpha').textContent).toContain('Installed by ada3 d ago'))
@@ -119,9 +143,15 @@ describe('addon list', () => {
     expect(window.location.search).toBe('?q=charts%2F+BET')
     fireEvent.change(screen.getByRole('searchbox'), { target: { value: '' } })
     fireEvent.change(screen.getByRole('combobox'), { target: { value: 'attention' } })
-    await waitFor(() => expect(screen.getAllByRole('link', { name: /^(alpha|beta|gamma)$/ }).map((a) => a.textContent)).toEqual(['beta']))
+    await waitFor(() =>
+      expect(screen.getAllByRole('link', { name: /^(alpha|beta|gamma)$/ }).map((a) => a.textContent)).toEqual(['beta']),
+    )
     fireEvent.change(screen.getByRole('combobox'), { target: { value: 'planned' } })
-    await waitFor(() => expect(screen.getAllByRole('link', { name: /^(alpha|beta|gamma)$/ }).map((a) => a.textContent)).toEqual(['gamma']))
+    await waitFor(() =>
+      expect(screen.getAllByRole('link', { name: /^(alpha|beta|gamma)$/ }).map((a) => a.textContent)).toEqual([
+        'gamma',
+      ]),
+    )
     fireEvent.change(screen.getByRole('searchbox'), { target: { value: 'nothing' } })
     fireEvent.click(await screen.findByRole('button', { name: 'Show all' }))
     await waitFor(() => expect(screen.getAllByRole('link', { name: /^(alpha|beta|gamma)$/ }).length).toBe(3))
@@ -136,7 +166,10 @@ describe('addon list', () => {
       message: 'Deployment/gamma: ImagePullBackOff',
       components: [{ name: 'gamma', kind: 'Deployment', ready: 0, desired: 1, reason: 'ImagePullBackOff' }],
     })
-    instance.problems = [healthProblem('addon', 'beta', { detail: message }), healthProblem('addon', 'gamma', { detail: 'ImagePullBackOff' })]
+    instance.problems = [
+      healthProblem('addon', 'beta', { detail: message }),
+      healthProblem('addon', 'gamma', { detail: 'ImagePullBackOff' }),
+    ]
     visit(instance, { page: 'list' })
     expect((await screen.findByText(/^Chart oci.* 9.9.9 not found/)).closest('li')).toBe(row('beta'))
     expect(within(row('gamma')).getAllByText(/ImagePullBackOff/).length).toBe(1)
@@ -153,9 +186,15 @@ describe('addon list', () => {
     await waitFor(() => expect(one('addon-499')).toBeTruthy())
     const touched = new Set<Element | null>()
     const observer = new MutationObserver((records) => {
-      for (const r of records) touched.add((r.target instanceof Element ? r.target : r.target.parentElement)?.closest('.list-row') ?? null)
+      for (const r of records)
+        touched.add((r.target instanceof Element ? r.target : r.target.parentElement)?.closest('.list-row') ?? null)
     })
-    observer.observe(screen.getByRole('list', { name: 'addons' }), { subtree: true, childList: true, characterData: true, attributes: true })
+    observer.observe(screen.getByRole('list', { name: 'addons' }), {
+      subtree: true,
+      childList: true,
+      characterData: true,
+      attributes: true,
+    })
     act(() => instance.put('addon-250', { phase: 'Installing' }))
     await waitFor(() => expect(one('addon-250')?.textContent).toContain('Installing'))
     observer.disconnect()
@@ -163,10 +202,17 @@ describe('addon list', () => {
   })
 
   it('puts other objects’ problems above the list, and addons with problems at its top', async () => {
-    instance.updates.set('held', { version: '2.0.0', latest: '2.0.0', state: 'NeedsReview', message: 'it deletes data' })
+    instance.updates.set('held', {
+      version: '2.0.0',
+      latest: '2.0.0',
+      state: 'NeedsReview',
+      message: 'it deletes data',
+    })
     for (const name of ['healthy', 'held', 'draft']) instance.put(name)
     instance.problems = [
-      healthProblem('addon', 'held', { next: { text: 'Review its plan', command: 'zae addon upgrade held', view: 'upgrade' } }),
+      healthProblem('addon', 'held', {
+        next: { text: 'Review its plan', command: 'zae addon upgrade held', view: 'upgrade' },
+      }),
       healthProblem('addon', 'draft', { severity: 'info' }),
       healthProblem('service', 'postgres/main'),
       ...['a', 'b', 'c', 'd', 'e'].map((name) => healthProblem('template', name)),
@@ -188,7 +234,9 @@ describe('addon list', () => {
   })
 
   it('lists the data that removed addons kept', async () => {
-    instance.always('GET /addon-kept-objects', () => json({ objects: [{ addon: 'notes', kind: 'PersistentVolumeClaim', name: 'notes-data', size: '1Gi' }] }))
+    instance.always('GET /addon-kept-objects', () =>
+      json({ objects: [{ addon: 'notes', kind: 'PersistentVolumeClaim', name: 'notes-data', size: '1Gi' }] }),
+    )
     visit(instance, { page: 'list' })
     fireEvent.click(await screen.findByRole('link', { name: 'Data kept by removed addons' }))
     await screen.findByRole('row', { name: 'notes PersistentVolumeClaim/notes-data 1Gi Add an addon named notes' })
@@ -279,7 +327,9 @@ describe('scroll restoration', () => {
 describe('row actions', () => {
   const actions = async (name: string) => {
     fireEvent.click(await screen.findByRole('button', { name: `Actions for ${name}` }))
-    const menu = document.getElementById(screen.getByRole('button', { name: `Actions for ${name}` }).getAttribute('aria-controls') ?? '')
+    const menu = document.getElementById(
+      screen.getByRole('button', { name: `Actions for ${name}` }).getAttribute('aria-controls') ?? '',
+    )
     return within(menu as HTMLElement)
       .getAllByRole('listitem')
       .map((a) => a.textContent)
@@ -291,12 +341,26 @@ describe('row actions', () => {
     instance.put('paused', { suspended: true, phase: 'Planned' })
     instance.put('planned', { suspended: true, phase: 'Planned', registered: false })
     delete instance.get('planned').lastAppliedChart
-    instance.addresses = [{ name: 'address', address: 'http://address', hasSetup: true, suspended: false, registered: true, components: [] }]
+    instance.addresses = [
+      {
+        name: 'address',
+        address: 'http://address',
+        hasSetup: true,
+        suspended: false,
+        registered: true,
+        components: [],
+      },
+    ]
     visit(instance, { page: 'list' })
     expect(await actions('runs')).toEqual(['Upgrade', 'Edit values', 'Logs', 'Setup', 'Roll back', 'Suspend', 'Remove'])
     expect(await actions('paused')).toContain('Resume')
     expect(await actions('changed')).toEqual(['Review plan', 'Upgrade', 'Edit values', 'Logs', 'Roll back', 'Remove'])
-    expect(await actions('planned')).toEqual(['Review plan', 'Change chart or version', 'Edit values', 'Cancel install'])
+    expect(await actions('planned')).toEqual([
+      'Review plan',
+      'Change chart or version',
+      'Edit values',
+      'Cancel install',
+    ])
     expect(await actions('address')).toEqual(['Setup', 'Remove'])
   })
 

@@ -1,6 +1,13 @@
 import { memo, useCallback, useDeferredValue, useEffect, useId, useMemo, useState } from 'react'
 import type { Addon, Availability, HealthProblem, ProblemGroup } from '../api/types'
-import { isInstallationNotice, isOutage, isShownElsewhere, needsAction, problemsByAddon, useProblems } from '../flow/problems'
+import {
+  isInstallationNotice,
+  isOutage,
+  isShownElsewhere,
+  needsAction,
+  problemsByAddon,
+  useProblems,
+} from '../flow/problems'
 import { describeReference } from '../flow/reference'
 import { lastWrites, readyCount, deployedHealth, changeFromStatus, type LastChange } from '../flow/last-change'
 import { initialSearch, useScrollRestoration } from '../flow/scroll-restoration'
@@ -30,7 +37,9 @@ export function ListPage({ availability }: { availability: Availability | undefi
   const { go } = useRouter()
   const [query, setQuery] = useState(() => new URLSearchParams(initialSearch()).get('q') ?? '')
   const [show, setShow] = useState<Filter>(() => parseFilter(new URLSearchParams(initialSearch()).get('show')))
-  const audit = useFetch(useCallback((signal: AbortSignal) => api.audit({ limit: String(auditEntries) }, signal), [api]))
+  const audit = useFetch(
+    useCallback((signal: AbortSignal) => api.audit({ limit: String(auditEntries) }, signal), [api]),
+  )
   const { problems, groups, error: problemsError, reload: reloadProblems } = useProblems(doc)
   const byAddon = useMemo(() => problemsByAddon(problems), [problems])
   const inRows = useMemo(() => problemsByAddon(groups.filter(belongsInRow)), [groups])
@@ -49,7 +58,10 @@ export function ListPage({ availability }: { availability: Availability | undefi
   const writes = useMemo(() => lastWrites(audit.doc?.entries ?? []), [audit.doc])
   const asked = useDeferredValue(query)
   const shown = useMemo(
-    () => (doc?.addons ?? []).filter((a) => matches(a, asked, byAddon.get(a.name)) && matchesFilter(a, show, byAddon.get(a.name))),
+    () =>
+      (doc?.addons ?? []).filter(
+        (a) => matches(a, asked, byAddon.get(a.name)) && matchesFilter(a, show, byAddon.get(a.name)),
+      ),
     [doc, asked, show, byAddon],
   )
   const all = doc?.addons.length ?? 0
@@ -123,7 +135,11 @@ export function ListPage({ availability }: { availability: Availability | undefi
           />
         </div>
         <div className="show">
-          <Select label={<span className="sr-only">Show</span>} value={show} onChange={(e) => setShow(parseFilter(e.target.value))}>
+          <Select
+            label={<span className="sr-only">Show</span>}
+            value={show}
+            onChange={(e) => setShow(parseFilter(e.target.value))}
+          >
             <option value="all">All</option>
             <option value="attention">Needs attention</option>
             <option value="planned">Planned or suspended</option>
@@ -172,7 +188,11 @@ export function ListPage({ availability }: { availability: Availability | undefi
       ) : (
         <div className="card list-card">{rows}</div>
       )}
-      <ProblemList label="Other notices" problems={outsideRows.filter((group) => !needsAction(group))} onChanged={reloadProblems} />
+      <ProblemList
+        label="Other notices"
+        problems={outsideRows.filter((group) => !needsAction(group))}
+        onChanged={reloadProblems}
+      />
       {isAdmin ? (
         <p className="small row">
           <Link to={{ page: 'kept' }}>Data kept by removed addons</Link>
@@ -189,7 +209,8 @@ function belongsInRow(group: ProblemGroup): boolean {
   return ofOneAddon && !isOutage(group) && !isInstallationNotice(group)
 }
 
-const needsAttention = (problems: HealthProblem[]) => problems.some((problem) => needsAction(problem) && !isInstallationNotice(problem))
+const needsAttention = (problems: HealthProblem[]) =>
+  problems.some((problem) => needsAction(problem) && !isInstallationNotice(problem))
 
 function rank(problems: HealthProblem[] = []): number {
   if (problems.some(isOutage)) return 0
@@ -201,7 +222,16 @@ function parseFilter(text: string | null): Filter {
 }
 
 function matches(a: Addon, query: string, problems: HealthProblem[] = []): boolean {
-  const text = [a.name, a.title, a.chart?.ref, a.chart?.version, a.address, ...problems.flatMap((p) => [p.summary, p.detail])].join(' ').toLowerCase()
+  const text = [
+    a.name,
+    a.title,
+    a.chart?.ref,
+    a.chart?.version,
+    a.address,
+    ...problems.flatMap((p) => [p.summary, p.detail]),
+  ]
+    .join(' ')
+    .toLowerCase()
   return query
     .toLowerCase()
     .split(/\s+/)
@@ -284,7 +314,10 @@ const AddonRow = memo(function AddonRow({ addon, last, problems, outage, onSilen
 
 function RowActions({ addon }: { addon: Addon }) {
   const lifecycle = useLifecycle(addon.name)
-  const entries = actionsOf({ ...addon, external: !addon.chart, deployed: addon.chart?.lastApplied !== undefined, setup: addon.hasSetup }, lifecycle)
+  const entries = actionsOf(
+    { ...addon, external: !addon.chart, deployed: addon.chart?.lastApplied !== undefined, setup: addon.hasSetup },
+    lifecycle,
+  )
   return (
     <>
       <ActionMenu name={addon.name} entries={entries} inRow />

@@ -5,7 +5,13 @@ import { capitalize } from '../ui/text'
 import { ErrorNotice } from './common'
 
 /** Renders a fetched document. After a failed refresh, the last document stays visible below the error. */
-export function Loaded<T>({ from: { doc, error, reload }, children }: { from: Fetched<T>; children: (doc: T) => ReactNode }) {
+export function Loaded<T>({
+  from: { doc, error, reload },
+  children,
+}: {
+  from: Fetched<T>
+  children: (doc: T) => ReactNode
+}) {
   if (error?.code === 'unavailable' || error?.code === 'not-found') {
     return (
       <Notice kind="warn" live title={capitalize(error.message)}>

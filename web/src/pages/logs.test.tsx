@@ -14,21 +14,39 @@ const line = (text: string, fraction = '1'): LogLine => ({
   container: 'app',
   text,
 })
-const queries = (path: string) => instance.requests.filter((r) => r.path === `/addon-charts/crash/${path}`).map((r) => r.query)
-const crashing = { name: 'crash', kind: 'Deployment', ready: 0, desired: 1, reason: 'CrashLoopBackOff: container app exited', failing: true }
+const queries = (path: string) =>
+  instance.requests.filter((r) => r.path === `/addon-charts/crash/${path}`).map((r) => r.query)
+const crashing = {
+  name: 'crash',
+  kind: 'Deployment',
+  ready: 0,
+  desired: 1,
+  reason: 'CrashLoopBackOff: container app exited',
+  failing: true,
+}
 
 beforeEach(() => {
   instance = new FakeServer()
   instance.put('crash', { phase: 'Installing', components: [crashing], jobs: [{ name: 'migrate', state: 'Failed' }] })
-  instance.always('GET /addon-charts/crash/pods', () => json({ name: 'crash', pods: [{ name: 'crash-1', workload: 'crash', containers: ['init', 'app'] }] }))
+  instance.always('GET /addon-charts/crash/pods', () =>
+    json({ name: 'crash', pods: [{ name: 'crash-1', workload: 'crash', containers: ['init', 'app'] }] }),
+  )
 })
 
 describe('a crash loop', () => {
   it('needs attention, with its logs one click away', async () => {
-    instance.put('starting', { phase: 'Installing', components: [{ ...crashing, reason: '0 of 1 pods available', failing: false }] })
-    instance.always('GET /addon-charts/crash/logs', () => json({ lines: [line('<b>panic</b>')], notes: ['crash-2/app has not started'] }))
+    instance.put('starting', {
+      phase: 'Installing',
+      components: [{ ...crashing, reason: '0 of 1 pods available', failing: false }],
+    })
+    instance.always('GET /addon-charts/crash/logs', () =>
+      json({ lines: [line('<b>panic</b>')], notes: ['crash-2/app has not started'] }),
+    )
     instance.problems = [
-      healthProblem('addon', 'crash', { detail: crashing.reason, next: { text: 'Read its logs', command: 'zae addon logs crash', view: 'logs' } }),
+      healthProblem('addon', 'crash', {
+        detail: crashing.reason,
+        next: { text: 'Read its logs', command: 'zae addon logs crash', view: 'logs' },
+      }),
     ]
     visit(instance, { page: 'list' })
     await screen.findByRole('link', { name: 'starting' })
@@ -48,7 +66,9 @@ describe('a crash loop', () => {
 
 describe('logs', () => {
   it('shows the kubectl command if they are turned off', async () => {
-    instance.always('GET /addon-charts/crash/logs', () => problem(503, 'unavailable', 'logs are turned off', { hint: 'run kubectl logs' }))
+    instance.always('GET /addon-charts/crash/logs', () =>
+      problem(503, 'unavailable', 'logs are turned off', { hint: 'run kubectl logs' }),
+    )
     visit(instance, { page: 'logs', name: 'crash' })
     expect((await screen.findByRole('alert')).textContent).toMatch(/kubectl logs/)
   })
@@ -61,7 +81,9 @@ describe('logs', () => {
     instance.once('GET /addon-charts/crash/logs', () => json({ lines: [] }))
     visit(instance, { page: 'logs', name: 'crash', workload: 'migrate' })
     await screen.findByText('No log lines found')
-    instance.once('GET /addon-charts/crash/logs/events', () => stream(['logs', { lines: [line('one')] }], ['end', { reason: 'shutdown' }]))
+    instance.once('GET /addon-charts/crash/logs/events', () =>
+      stream(['logs', { lines: [line('one')] }], ['end', { reason: 'shutdown' }]),
+    )
     instance.once('GET /addon-charts/crash/logs/events', () =>
       stream(['logs', { lines: [line('one'), line('two', '100000001')] }], ['end', { reason: 'finished' }]),
     )
@@ -90,7 +112,9 @@ describe('restart and rerun', () => {
       ['POST /addon-charts/crash/rerun', { job: 'migrate' }],
     ])
     act(() => instance.put('crash', { suspended: true }))
-    expect(await screen.findByRole('button', { name: 'Restart crash', description: 'The addon is suspended' })).toBeTruthy()
+    expect(
+      await screen.findByRole('button', { name: 'Restart crash', description: 'The addon is suspended' }),
+    ).toBeTruthy()
   })
 
   it.each([

@@ -17,12 +17,21 @@ export default function LogsPage({ name, workload = '' }: { name: string; worklo
   const [tail, setTail] = useState('200')
   const [mode, setMode] = useState<'current' | 'follow' | 'previous'>('current')
 
-  const query = Object.entries({ workload, container, since, tail, previous: mode === 'previous' ? 'true' : '' }).filter(([, value]) => value !== '')
+  const query = Object.entries({
+    workload,
+    container,
+    since,
+    tail,
+    previous: mode === 'previous' ? 'true' : '',
+  }).filter(([, value]) => value !== '')
   const { lines, notes, error, reload } = useLogs(name, new URLSearchParams(query).toString(), mode === 'follow')
   const pods = useFetch(useCallback((signal: AbortSignal) => api.pods(name, signal), [api, name]))
   const allPods = pods.doc?.pods ?? []
   const workloads = choices(workload, ...allPods.map((p) => p.workload))
-  const containers = choices(container, ...allPods.filter((p) => workload === '' || p.workload === workload).flatMap((p) => p.containers))
+  const containers = choices(
+    container,
+    ...allPods.filter((p) => workload === '' || p.workload === workload).flatMap((p) => p.containers),
+  )
 
   const refresh = () => {
     reload()
@@ -41,7 +50,11 @@ export default function LogsPage({ name, workload = '' }: { name: string; worklo
         </Button>
       </PageHeader>
       <div className="log-options">
-        <Select label="Component or Job" value={workload} onChange={(e) => go({ page: 'logs', name, workload: e.target.value }, { replace: true })}>
+        <Select
+          label="Component or Job"
+          value={workload}
+          onChange={(e) => go({ page: 'logs', name, workload: e.target.value }, { replace: true })}
+        >
           <option value="">All</option>
           {workloads}
         </Select>
@@ -60,8 +73,16 @@ export default function LogsPage({ name, workload = '' }: { name: string; worklo
           <option>1000</option>
           <option>{maxLines}</option>
         </Select>
-        <Checkbox label="Follow" checked={mode === 'follow'} onChange={(e) => setMode(e.target.checked ? 'follow' : 'current')} />
-        <Checkbox label="Previous run" checked={mode === 'previous'} onChange={(e) => setMode(e.target.checked ? 'previous' : 'current')} />
+        <Checkbox
+          label="Follow"
+          checked={mode === 'follow'}
+          onChange={(e) => setMode(e.target.checked ? 'follow' : 'current')}
+        />
+        <Checkbox
+          label="Previous run"
+          checked={mode === 'previous'}
+          onChange={(e) => setMode(e.target.checked ? 'previous' : 'current')}
+        />
       </div>
       {error ? <ErrorNotice error={error} onRetry={refresh} /> : null}
       {lines ? (

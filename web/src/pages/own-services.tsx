@@ -17,7 +17,9 @@ export function ServicePlans({ own: { plans, created, error, retry } }: { own: O
       {plans.map(({ service, plan }) => (
         <Card key={serviceId(service)} title={`New service ${serviceId(service)}`}>
           <div className="stack tight">
-            <p className="soft">It is created first, with the default settings, which you can change later under Services.</p>
+            <p className="soft">
+              It is created first, with the default settings, which you can change later under Services.
+            </p>
             {plan.warnings?.map((text) => (
               <p key={text} className="small warn-text">
                 {capitalize(text)}
@@ -28,7 +30,8 @@ export function ServicePlans({ own: { plans, created, error, retry } }: { own: O
                 <li key={i}>
                   <span className="op op-add">{action}</span>
                   <p>
-                    <span className="change-object mono">{`${kind}/${name}`}</span> <span className="soft">{detail}</span>
+                    <span className="change-object mono">{`${kind}/${name}`}</span>{' '}
+                    <span className="soft">{detail}</span>
                   </p>
                 </li>
               ))}
@@ -47,7 +50,9 @@ export function ServiceProgress({ own: { waitingFor, stopWaiting } }: { own: Own
   return (
     <div className="bar-progress">
       <p role="status" className={phase === 'Blocked' ? 'bar-status small bad-text' : 'bar-status small'}>
-        {sanitize(`${serviceId(waitingFor)} is ${phase === 'Blocked' ? 'blocked' : 'starting'}${message ? `: ${message}` : ''}`)}
+        {sanitize(
+          `${serviceId(waitingFor)} is ${phase === 'Blocked' ? 'blocked' : 'starting'}${message ? `: ${message}` : ''}`,
+        )}
       </p>
       <Button small onClick={stopWaiting}>
         Stop waiting

@@ -22,15 +22,23 @@ export function PasswordTable({ passwords, busy, onRevoke }: TableProps) {
     Created: (p: Password) => <Ago at={p.createdAt} now={now} />,
     Used: (p: Password) => (p.usedAt ? <Ago at={p.usedAt} now={now} /> : 'Never'),
     Actions: (p: Password) => (
-      <Button small disabledReason={busy} aria-label={`Revoke ${sanitize(p.name)} for ${p.addon}`} onClick={() => onRevoke(p)}>
+      <Button
+        small
+        disabledReason={busy}
+        aria-label={`Revoke ${sanitize(p.name)} for ${p.addon}`}
+        onClick={() => onRevoke(p)}
+      >
         Revoke
       </Button>
     ),
   }
-  return passwords.length > 0 ? <Table label="Passwords" rows={passwords} rowKey={(p) => p.id} columns={columns} /> : null
+  return passwords.length > 0 ? (
+    <Table label="Passwords" rows={passwords} rowKey={(p) => p.id} columns={columns} />
+  ) : null
 }
 
-const durationText = (hours: number) => (hours >= 48 ? count(Math.floor(hours / 24), 'day') : count(Math.ceil(hours), 'hour'))
+const durationText = (hours: number) =>
+  hours >= 48 ? count(Math.floor(hours / 24), 'day') : count(Math.ceil(hours), 'hour')
 
 /** Lets a user create and revoke their passwords. It is hidden if no application of theirs accepts one. */
 export function OwnPasswords({ api, from: { doc, error, reload } }: { api: Api; from: Fetched<Passwords> }) {
@@ -45,11 +53,15 @@ export function OwnPasswords({ api, from: { doc, error, reload } }: { api: Api; 
       <div className="stack">
         <p className="soft">
           Git, calendar apps and file managers need a password of their own.
-          {doc.lifetimeSeconds ? ` Sign in here every ${durationText(doc.lifetimeSeconds / 3600)} to keep them working.` : null}
+          {doc.lifetimeSeconds
+            ? ` Sign in here every ${durationText(doc.lifetimeSeconds / 3600)} to keep them working.`
+            : null}
         </p>
         {error ? <ErrorNotice error={error} onRetry={reload} /> : null}
         <PasswordTable passwords={doc.passwords} onRevoke={setDialog} />
-        <div className="row">{doc.addons.length > 0 ? <Button onClick={() => setDialog('create')}>Create a password</Button> : null}</div>
+        <div className="row">
+          {doc.addons.length > 0 ? <Button onClick={() => setDialog('create')}>Create a password</Button> : null}
+        </div>
       </div>
       {dialog === 'create' ? <CreateDialog api={api} addons={doc.addons} onClose={close} /> : null}
       {typeof dialog === 'object' ? <RevokeDialog api={api} password={dialog} onClose={close} /> : null}
@@ -73,7 +85,12 @@ function CreateDialog({ api, addons, onClose }: { api: Api; addons: PasswordAddo
   )
   return (
     <Dialog title="Create a password" busy={busy} onClose={onClose} actions={action}>
-      <Select label="Application" value={addon.name} disabled={Boolean(busy)} onChange={(e) => setAddon(addons.find((a) => a.name === e.target.value))}>
+      <Select
+        label="Application"
+        value={addon.name}
+        disabled={Boolean(busy)}
+        onChange={(e) => setAddon(addons.find((a) => a.name === e.target.value))}
+      >
         {addons.map((a) => (
           <option key={a.name} value={a.name}>
             {sanitize(a.title)}
@@ -94,9 +111,22 @@ function CreateDialog({ api, addons, onClose }: { api: Api; addons: PasswordAddo
   )
 }
 
-function CreatedDialog({ addon, created, onClose }: { addon: PasswordAddon; created: NewPassword; onClose: () => void }) {
+function CreatedDialog({
+  addon,
+  created,
+  onClose,
+}: {
+  addon: PasswordAddon
+  created: NewPassword
+  onClose: () => void
+}) {
   return (
-    <SecretDialog title={`Connect a client to ${sanitize(addon.title)}`} label="Password" secret={created.password} onClose={onClose}>
+    <SecretDialog
+      title={`Connect a client to ${sanitize(addon.title)}`}
+      label="Password"
+      secret={created.password}
+      onClose={onClose}
+    >
       {addon.help ? <p>{sanitize(addon.help)}</p> : null}
       <Facts facts={{ Address: <code>{addon.url}</code>, 'User name': <code>{sanitize(created.username)}</code> }} />
     </SecretDialog>

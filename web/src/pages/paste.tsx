@@ -44,7 +44,15 @@ export function Paste({ onImport }: { onImport: (pasted: Pasted) => void }) {
 const shownPaths = 12
 
 /** Lists the imported paths, never their values. */
-export function ImportSummary({ pasted, onDrop, children }: { pasted: Pasted; onDrop: () => void; children: ReactNode }) {
+export function ImportSummary({
+  pasted,
+  onDrop,
+  children,
+}: {
+  pasted: Pasted
+  onDrop: () => void
+  children: ReactNode
+}) {
   const values = pathsOf(pasted.values).filter((path) => !pasted.left.includes(path))
   const given = Object.keys(pasted.secretValues).filter((path) => !pasted.moved.includes(path))
   const refs = Object.entries(pasted.secretRefs)
@@ -74,10 +82,13 @@ export function ImportSummary({ pasted, onDrop, children }: { pasted: Pasted; on
         ))}
         {pasted.left.length > 0 ? (
           <li className="warn-text">
-            These look like secrets but will be stored as plain values, visible to anyone who can view the addon: <Paths of={pasted.left} />
+            These look like secrets but will be stored as plain values, visible to anyone who can view the addon:{' '}
+            <Paths of={pasted.left} />
           </li>
         ) : null}
-        {values.length + given.length + pasted.moved.length + refs.length + pasted.left.length === 0 ? <li>No values</li> : null}
+        {values.length + given.length + pasted.moved.length + refs.length + pasted.left.length === 0 ? (
+          <li>No values</li>
+        ) : null}
       </ul>
       {children}
       <div className="row">

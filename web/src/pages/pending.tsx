@@ -8,7 +8,15 @@ import { ErrorNotice } from './common'
 import { ObjectList } from './plan-changes'
 
 /** Describes a change that is stored but not installed, and offers to discard it. */
-export function PendingNotice({ doc, onDiscarded, children }: { doc: AddonChart; onDiscarded?: () => void; children?: ReactNode }) {
+export function PendingNotice({
+  doc,
+  onDiscarded,
+  children,
+}: {
+  doc: AddonChart
+  onDiscarded?: () => void
+  children?: ReactNode
+}) {
   const { api, flash, isAdmin } = useServices()
   const { run, error, disabledReason } = useAction()
   /** The addon when the dialog opened. Only that generation is discarded. */
@@ -25,7 +33,9 @@ export function PendingNotice({ doc, onDiscarded, children }: { doc: AddonChart;
     <>
       <Notice kind="warn" title={`${doc.name} has a pending change`}>
         <p>Not installed: {sanitize(doc.pending?.summary ?? '')}</p>
-        <p className="soft">The deployed revision keeps running, but the addon is suspended, so drift is not corrected.</p>
+        <p className="soft">
+          The deployed revision keeps running, but the addon is suspended, so drift is not corrected.
+        </p>
         {children}
         {isAdmin ? (
           <div className="row">
@@ -46,7 +56,10 @@ export function PendingNotice({ doc, onDiscarded, children }: { doc: AddonChart;
             </Button>
           }
         >
-          <p>The chart, values, secrets and route revert to the deployed revision. This discards: {sanitize(confirming.pending?.summary ?? '')}</p>
+          <p>
+            The chart, values, secrets and route revert to the deployed revision. This discards:{' '}
+            {sanitize(confirming.pending?.summary ?? '')}
+          </p>
         </Dialog>
       ) : null}
     </>
@@ -56,7 +69,9 @@ export function PendingNotice({ doc, onDiscarded, children }: { doc: AddonChart;
 export function SuspendedNotice({ name }: { name: string }) {
   return (
     <Notice kind="warn" title={`${name} is suspended`}>
-      <p className="soft">It keeps running, but until it is resumed, drift is not corrected and updates are not installed.</p>
+      <p className="soft">
+        It keeps running, but until it is resumed, drift is not corrected and updates are not installed.
+      </p>
     </Notice>
   )
 }
@@ -66,7 +81,10 @@ export function PendingPruneNotice({ doc }: { doc: AddonChart }) {
   if (!doc.pendingPrune?.length) return null
   return (
     <Notice kind="warn" title="Pending deletion">
-      <p>The chart no longer renders these objects. They are deleted once this revision is healthy; until then, a rollback finds them intact.</p>
+      <p>
+        The chart no longer renders these objects. They are deleted once this revision is healthy; until then, a
+        rollback finds them intact.
+      </p>
       <ObjectList label="objects pending deletion" objects={doc.pendingPrune} />
     </Notice>
   )

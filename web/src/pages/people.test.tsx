@@ -8,7 +8,9 @@ it.each([
   ['removed', ['Close']],
 ])('offers the actions that apply to a person who is %s', async (status, actions) => {
   const server = new FakeServer()
-  server.always('GET /users', () => json({ users: [{ id: '1', subject: 'user', status, hasPassword: true, sessions: [] }] }))
+  server.always('GET /users', () =>
+    json({ users: [{ id: '1', subject: 'user', status, hasPassword: true, sessions: [] }] }),
+  )
   visit(server, { page: 'people' })
   await click('Manage user')
   const buttons = within(await screen.findByRole('dialog')).getAllByRole('button')

@@ -20,7 +20,13 @@ export default function PeoplePage() {
     <>
       <PageHeader title="People" pageKey="people" sub="Everyone who has signed in or was added." />
       <div className="narrow">
-        <TextInput type="search" label="Search" placeholder="Name or email address" value={typed} onChange={(e) => setTyped(e.target.value)} />
+        <TextInput
+          type="search"
+          label="Search"
+          placeholder="Name or email address"
+          value={typed}
+          onChange={(e) => setTyped(e.target.value)}
+        />
       </div>
       <People key={search} search={search} />
     </>
@@ -35,7 +41,8 @@ function People({ search }: { search: string }) {
   const [adding, setAdding] = useState(false)
   const list = useFetch(
     useCallback(
-      (signal: AbortSignal) => api.users({ search, limit: String(pageSize), ...(offset ? { offset: String(offset) } : {}) }, signal),
+      (signal: AbortSignal) =>
+        api.users({ search, limit: String(pageSize), ...(offset ? { offset: String(offset) } : {}) }, signal),
       [api, search, offset],
     ),
   )
@@ -60,7 +67,11 @@ function People({ search }: { search: string }) {
           <Card
             foot={
               <div className="row">
-                {offset ? <Button onClick={() => setOffset(offset - pageSize)}>Previous</Button> : <Button onClick={list.reload}>Refresh</Button>}
+                {offset ? (
+                  <Button onClick={() => setOffset(offset - pageSize)}>Previous</Button>
+                ) : (
+                  <Button onClick={list.reload}>Refresh</Button>
+                )}
                 {next ? <Button onClick={() => setOffset(next)}>Next</Button> : null}
                 {bundled ? (
                   <Button variant="primary" onClick={() => setAdding(true)}>
@@ -72,7 +83,11 @@ function People({ search }: { search: string }) {
               </div>
             }
           >
-            {users.length > 0 ? <Table label="People" rows={users} rowKey={(user) => user.id} columns={columns} /> : <p className="soft">No people found</p>}
+            {users.length > 0 ? (
+              <Table label="People" rows={users} rowKey={(user) => user.id} columns={columns} />
+            ) : (
+              <p className="soft">No people found</p>
+            )}
           </Card>
           {adding ? (
             <AddPersonDialog
@@ -83,7 +98,9 @@ function People({ search }: { search: string }) {
               }}
             />
           ) : null}
-          {managed ? <PersonDialog own={own} user={managed} onChanged={list.reload} onClose={() => setManaged(undefined)} /> : null}
+          {managed ? (
+            <PersonDialog own={own} user={managed} onChanged={list.reload} onClose={() => setManaged(undefined)} />
+          ) : null}
         </>
       )}
     </Loaded>

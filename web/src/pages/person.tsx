@@ -27,7 +27,17 @@ function linkText(expiresAt: string) {
 }
 
 /** Shows everything that gives a person access, and lets an admin change or end it. */
-export function PersonDialog({ user, own, onChanged, onClose }: { user: User; own: OwnRoles; onChanged: () => void; onClose: () => void }) {
+export function PersonDialog({
+  user,
+  own,
+  onChanged,
+  onClose,
+}: {
+  user: User
+  own: OwnRoles
+  onChanged: () => void
+  onClose: () => void
+}) {
   const { api, flash } = useServices()
   const label = labelOf(user)
   const { run, error, disabledReason: busy } = useAction(label)
@@ -49,9 +59,11 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
     finish()
     flash({ kind: 'good', text })
   }
-  const change = (request: Promise<{ accessEnded?: AccessEnded }>, text: string) => run(request, ({ accessEnded }) => succeed(text, accessEnded))
+  const change = (request: Promise<{ accessEnded?: AccessEnded }>, text: string) =>
+    run(request, ({ accessEnded }) => succeed(text, accessEnded))
   const signOut = () => change(api.endUserSessions(user.id), `${label} is signed out`)
-  const toggleBlock = () => change(api.patchUser(user.id, { blocked: !blocked }), `${label} is ${blocked ? 'unblocked' : 'blocked'}`)
+  const toggleBlock = () =>
+    change(api.patchUser(user.id, { blocked: !blocked }), `${label} is ${blocked ? 'unblocked' : 'blocked'}`)
   const blockDeletesCredentials = !blocked && Boolean(user.tokens ?? user.passwords)
   if (result) {
     return (
@@ -62,7 +74,14 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
   }
   if (step === 'reset') return <ResetPasswordDialog user={user} onClose={finish} />
   if (step === 'roles') return <RolesDialog user={user} label={label} own={own} onClose={finish} />
-  if (step === 'remove') return <RemoveDialog user={user} onRemoved={({ accessEnded }) => succeed(`${label} is removed`, accessEnded)} onClose={onClose} />
+  if (step === 'remove')
+    return (
+      <RemoveDialog
+        user={user}
+        onRemoved={({ accessEnded }) => succeed(`${label} is removed`, accessEnded)}
+        onClose={onClose}
+      />
+    )
   if (step === 'block') {
     const confirm = (
       <Button variant="danger" disabledReason={busy} onClick={toggleBlock}>
@@ -80,7 +99,11 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
     Application: (session: UserSession) => session.addon,
     Expires: (session: UserSession) => new Date(session.expiresAt).toLocaleString(),
     Actions: (session: UserSession) => (
-      <Button small disabledReason={busy} onClick={() => change(api.endUserSessions(user.id, session.id), `A session of ${label} was ended`)}>
+      <Button
+        small
+        disabledReason={busy}
+        onClick={() => change(api.endUserSessions(user.id, session.id), `A session of ${label} was ended`)}
+      >
         End
       </Button>
     ),
@@ -90,7 +113,11 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
       <Button disabledReason={busy} onClick={signOut}>
         End all sign-ins
       </Button>
-      <Button variant={blocked ? 'primary' : 'danger'} disabledReason={busy} onClick={blockDeletesCredentials ? () => setStep('block') : toggleBlock}>
+      <Button
+        variant={blocked ? 'primary' : 'danger'}
+        disabledReason={busy}
+        onClick={blockDeletesCredentials ? () => setStep('block') : toggleBlock}
+      >
         {blocked ? 'Unblock' : 'Block'}
       </Button>
     </>
@@ -100,7 +127,9 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
       <Facts
         facts={{
           Status: statusOf(user),
-          'At the provider': sanitize([...new Set([user.providerName, user.fullName, user.email])].filter(Boolean).join(', ')),
+          'At the provider': sanitize(
+            [...new Set([user.providerName, user.fullName, user.email])].filter(Boolean).join(', '),
+          ),
           Subject: !user.hasPassword && sanitize(user.subject),
           Roles: rolesText(user.roles, own),
           Invitation: user.linkExpiresAt && linkText(user.linkExpiresAt),
@@ -109,7 +138,8 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
       {user.emailWithheld ? (
         <Notice kind="warn" title="Applications do not receive this email address, because another person had it first">
           <p className="soft">
-            To pass it on, with the accounts that applications find by it, run <code>zae user take-email {user.id}</code>.
+            To pass it on, with the accounts that applications find by it, run{' '}
+            <code>zae user take-email {user.id}</code>.
           </p>
         </Notice>
       ) : null}
@@ -127,7 +157,11 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
         </div>
       ) : null}
       {user.signIns ? <h3>Sign-ins</h3> : null}
-      <SignInTable signIns={user.signIns ?? []} busy={busy} onEnd={({ id }) => change(api.endUserSessions(user.id, id), `A sign-in of ${label} was ended`)} />
+      <SignInTable
+        signIns={user.signIns ?? []}
+        busy={busy}
+        onEnd={({ id }) => change(api.endUserSessions(user.id, id), `A sign-in of ${label} was ended`)}
+      />
       {user.sessions.length > 0 ? (
         <>
           <h3>Sessions on applications</h3>
@@ -138,7 +172,9 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
       <PasswordTable
         passwords={user.passwords ?? []}
         busy={busy}
-        onRevoke={({ id }) => run(api.revokeUserPassword(user.id, id), () => succeed(`A password of ${label} was revoked`))}
+        onRevoke={({ id }) =>
+          run(api.revokeUserPassword(user.id, id), () => succeed(`A password of ${label} was revoked`))
+        }
       />
       {user.tokens ? (
         <>
@@ -165,8 +201,13 @@ export function PersonDialog({ user, own, onChanged, onClose }: { user: User; ow
       ) : null}
       {name !== (user.name ?? '') ? (
         <div className="row">
-          <p className="soft">An application that finds its users by name, and not through OpenID Connect, then opens another account.</p>
-          <Button disabledReason={busy} onClick={() => change(api.patchUser(user.id, { name, take }), `Applications now see ${sanitize(name)}`)}>
+          <p className="soft">
+            An application that finds its users by name, and not through OpenID Connect, then opens another account.
+          </p>
+          <Button
+            disabledReason={busy}
+            onClick={() => change(api.patchUser(user.id, { name, take }), `Applications now see ${sanitize(name)}`)}
+          >
             Set name
           </Button>
         </div>
@@ -193,11 +234,23 @@ function DeletedCredentials({ user }: { user: User }) {
   )
 }
 
-function RemoveDialog({ user, onRemoved, onClose }: { user: User; onRemoved: (account: Account) => void; onClose: () => void }) {
+function RemoveDialog({
+  user,
+  onRemoved,
+  onClose,
+}: {
+  user: User
+  onRemoved: (account: Account) => void
+  onClose: () => void
+}) {
   const { api } = useServices()
   const { run, error, disabledReason: busy } = useAction(labelOf(user))
   const action = (
-    <Button variant="danger" disabledReason={busy} onClick={() => run(api.changeAccount({ action: 'remove', user: user.id }), onRemoved)}>
+    <Button
+      variant="danger"
+      disabledReason={busy}
+      onClick={() => run(api.changeAccount({ action: 'remove', user: user.id }), onRemoved)}
+    >
       Remove
     </Button>
   )

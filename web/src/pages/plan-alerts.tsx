@@ -50,7 +50,10 @@ function Blockers({ doc, plan }: { doc: AddonChart; plan: Plan }) {
   // An upgrade can need new inputs, too.
   const needed = countMissingInputs({ ...doc, lastAppliedChart: undefined })
   return (
-    <Notice kind={needed > 0 ? 'info' : 'bad'} title={needed > 0 ? `${count(needed, 'input')} needed to plan` : `The plan is refused (${countBlockers(plan)})`}>
+    <Notice
+      kind={needed > 0 ? 'info' : 'bad'}
+      title={needed > 0 ? `${count(needed, 'input')} needed to plan` : `The plan is refused (${countBlockers(plan)})`}
+    >
       <ul className="list-plain" aria-label="blocking problems">
         {errors.map((e, i) => (
           <li key={`e${i}`}>
@@ -84,7 +87,8 @@ function FieldLink({ path, form }: { path: string; form: Form }) {
   if (path === '') return null
   if (!isAdmin) return `${path}: `
   // An error about a group links to its first field.
-  const field = (fieldAt(form, path) ?? form.fields.find((f) => f.input.path.startsWith(`${path}.`)))?.id ?? extraValuesId
+  const field =
+    (fieldAt(form, path) ?? form.fields.find((f) => f.input.path.startsWith(`${path}.`)))?.id ?? extraValuesId
   const go = (e: MouseEvent) => {
     const control = document.getElementById(field)
     if (!control) return

@@ -11,7 +11,17 @@ const ops = ['add', 'adopt', 'update', 're-run', 'delete', 'keep', 'refused']
 const maxExpandedFields = 6
 
 /** Lists each changed object once, with its effects and fields. Deletions and rejections come first. */
-export function ObjectChanges({ plan, summary, diff, open }: { plan: Plan; summary: PlanSummary; diff: ObjectDiff[]; open: boolean }) {
+export function ObjectChanges({
+  plan,
+  summary,
+  diff,
+  open,
+}: {
+  plan: Plan
+  summary: PlanSummary
+  diff: ObjectDiff[]
+  open: boolean
+}) {
   const rows = sortObjects(summary.rows ?? [], (r) => r.object)
   const changed = new Set(rows.map((r) => nameOf(r.object)))
   const kept = sortObjects(plan.objects ?? [], (o) => o).filter((o) => !changed.has(nameOf(o)))
@@ -25,7 +35,11 @@ export function ObjectChanges({ plan, summary, diff, open }: { plan: Plan; summa
   const others = rows.filter((r) => !critical.includes(r))
   return (
     <Fold title="Objects" summary={counts.join(', ')} open={open}>
-      {rows.length === 0 ? <p className="soft">No object changes</p> : <Objects rows={[...critical, ...others]} plan={plan} diff={diff} />}
+      {rows.length === 0 ? (
+        <p className="soft">No object changes</p>
+      ) : (
+        <Objects rows={[...critical, ...others]} plan={plan} diff={diff} />
+      )}
       {kept.length > 0 ? (
         <details className="small">
           <summary>{count(kept.length, 'object')} unchanged</summary>
@@ -55,17 +69,21 @@ function Change({ row, plan, diff }: { row: PlanRow; plan: Plan; diff: ObjectDif
   // The operations of a refused plan are not colored, since none of them will run.
   const inactive = countBlockers(plan) > 0 && row.op !== 'refused'
   // The checksum is always masked.
-  const fields = (diff?.fields ?? []).filter((f) => f.path !== checksumField).map((f) => ({ ...f, path: shortField(f.path) }))
+  const fields = (diff?.fields ?? [])
+    .filter((f) => f.path !== checksumField)
+    .map((f) => ({ ...f, path: shortField(f.path) }))
   const total = fields.length + (diff?.omitted ?? 0)
   // The reason summarizes the same fields.
-  const reason = fields.length > 0 || row.op === 'add' ? '' : (row.change ?? (row.op === 'adopt' ? 'existing object' : ''))
+  const reason =
+    fields.length > 0 || row.op === 'add' ? '' : (row.change ?? (row.op === 'adopt' ? 'existing object' : ''))
   const notes = [reason, ...(row.effects ?? [])].filter(Boolean)
   const list = <FieldDiffs label={`Fields of ${nameOf(row.object)}`} fields={fields} />
   return (
     <li>
       <span className={`op op-${inactive ? 'inactive' : row.op}`}>{row.op}</span>
       <p>
-        <span className="change-object mono">{nameOf(row.object)}</span> <span className="soft">{sanitize(notes.join('; '))}</span>
+        <span className="change-object mono">{nameOf(row.object)}</span>{' '}
+        <span className="soft">{sanitize(notes.join('; '))}</span>
       </p>
       {total > maxExpandedFields || diff?.omitted ? (
         <details>

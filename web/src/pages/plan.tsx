@@ -47,7 +47,8 @@ function Overview({ doc, plan, onChange }: { doc: AddonChart; plan: Plan; onChan
   const isNew = !doc.lastAppliedChart
   const appVersion = sanitize(doc.planSummary?.appVersion ?? chart.appVersion ?? '')
   // A refused plan may not have rendered the application's image.
-  const appChanges = countBlockers(plan) === 0 && doc.appVersion !== undefined && appVersion !== '' && doc.appVersion !== appVersion
+  const appChanges =
+    countBlockers(plan) === 0 && doc.appVersion !== undefined && appVersion !== '' && doc.appVersion !== appVersion
   const facts = isNew
     ? { Version: appVersion || chart.version, ...applicationFacts(doc, plan) }
     : { Application: appChanges && sanitize(`${doc.appVersion} → ${appVersion}`) }
@@ -98,7 +99,12 @@ function Details({ doc, plan: { chart = {}, route } }: { doc: AddonChart; plan: 
     'Signed by': signerOf(chart.signature),
     ...(accessInOverview(doc) ? splitRouteFacts(route).wiring : routeFacts(route)),
   }
-  const contents = ['Chart', chart.digest && 'digest', route && 'access', unchanged.length > 0 && count(unchanged.length, 'unchanged warning')]
+  const contents = [
+    'Chart',
+    chart.digest && 'digest',
+    route && 'access',
+    unchanged.length > 0 && count(unchanged.length, 'unchanged warning'),
+  ]
   return (
     <Fold title="Details" summary={contents.filter(Boolean).join(', ')} open={chart.signature?.verified === false}>
       <div className="stack small">

@@ -59,7 +59,13 @@ it('shows an addon’s own problems and its usage', async () => {
   instance.put('notes', {
     features: ['usage'],
     usage: [
-      { resource: 'disk', name: 'data', usedBytes: 2 ** 29, limitBytes: 2 ** 30, measuredAt: new Date(Date.now() - 120_000).toISOString() },
+      {
+        resource: 'disk',
+        name: 'data',
+        usedBytes: 2 ** 29,
+        limitBytes: 2 ** 30,
+        measuredAt: new Date(Date.now() - 120_000).toISOString(),
+      },
       { resource: 'memory', name: 'notes/app', limitBytes: 2 ** 28, unknown: 'the cluster has no metrics-server' },
     ],
   })
@@ -87,12 +93,17 @@ it('shows an outage first, and a notice about several addons once', async () => 
   visit(instance, { page: 'list' })
   await screen.findByRole('button', { name: 'Roll back wiki' })
   await screen.findByRole('link', { name: 'wiki' })
-  const order = () => [...document.querySelectorAll<HTMLElement>('.problem, .list-row')].map((e) => e.dataset.name ?? e.getAttribute('aria-label'))
+  const order = () =>
+    [...document.querySelectorAll<HTMLElement>('.problem, .list-row')].map(
+      (e) => e.dataset.name ?? e.getAttribute('aria-label'),
+    )
   expect(order()).toEqual([outage.id, 'no-backup/notes', 'wiki', 'notes'])
   expect(screen.queryByText(rollback.command)).toBeNull()
   fireEvent.change(screen.getByRole('combobox'), { target: { value: 'attention' } })
   await waitFor(() => expect(order()).not.toContain('notes'))
-  fireEvent.click(within(screen.getByRole('group', { name: 'no-backup/notes' })).getByRole('button', { name: 'Silence for a week' }))
+  fireEvent.click(
+    within(screen.getByRole('group', { name: 'no-backup/notes' })).getByRole('button', { name: 'Silence for a week' }),
+  )
   await waitFor(() => expect(instance.writes().map(([, body]) => body)).toMatchObject(ids.map((id) => ({ id }))))
 })
 
@@ -110,7 +121,11 @@ it.each([
 })
 
 it('starts the backup that a problem asks for', async () => {
-  instance.problems = [healthProblem('addon', 'notes', { next: { text: 'Back it up', command: 'zae addon backup notes', action: 'backup' } })]
+  instance.problems = [
+    healthProblem('addon', 'notes', {
+      next: { text: 'Back it up', command: 'zae addon backup notes', action: 'backup' },
+    }),
+  ]
   instance.once('POST', () => json({ name: 'task' }))
   visit(instance, { page: 'list' })
   await click('Back up notes')
@@ -120,7 +135,9 @@ it('starts the backup that a problem asks for', async () => {
 
 it('backs up every addon of a group, instead of showing a command', async () => {
   const next = { text: 'Back it up', command: 'zae addon backup notes' }
-  instance.problems = ['notes', 'wiki'].map((name) => healthProblem('addon', name, { next: { ...next, action: 'backup' } }))
+  instance.problems = ['notes', 'wiki'].map((name) =>
+    healthProblem('addon', name, { next: { ...next, action: 'backup' } }),
+  )
   instance.groups = [{ ...healthProblem('addon', 'notes', { next }), ids: instance.problems.map(({ id }) => id) }]
   instance.always('POST /addon-backups/backup', () => json({ name: 'task' }))
   visit(instance, { page: 'list' })

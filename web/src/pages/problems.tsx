@@ -23,7 +23,15 @@ interface Props {
 }
 
 /** Shows the first problems, and the rest on request. There can be one for each of a thousand template instances. */
-export function ProblemList({ label, problems, onChanged }: { label: string; problems: Shown[]; onChanged: () => void }) {
+export function ProblemList({
+  label,
+  problems,
+  onChanged,
+}: {
+  label: string
+  problems: Shown[]
+  onChanged: () => void
+}) {
   const [expanded, setExpanded] = useState(false)
   if (problems.length === 0) return null
   const shown = expanded ? problems : problems.slice(0, firstProblems)
@@ -52,7 +60,11 @@ export function ProblemItem({ problem, onChanged }: Props) {
   const needsCommand = !problem.toBackUp && !pageTakesStep(next)
   if (isInstallationNotice(problem)) return <BackupsOff problem={problem} onChanged={onChanged} />
   return (
-    <div className={`problem problem-${look} ${outage ? 'problem-outage' : 'small'}`} role="group" aria-label={problem.id}>
+    <div
+      className={`problem problem-${look} ${outage ? 'problem-outage' : 'small'}`}
+      role="group"
+      aria-label={problem.id}
+    >
       <Icon name={look} />
       <div className="problem-text">
         <p>
@@ -65,7 +77,9 @@ export function ProblemItem({ problem, onChanged }: Props) {
         {impact ? <p className="small">{sentence(impact, object.name)}</p> : null}
         {detail ? <p className="small soft">{sentence(withLocalTimes(detail), object.name)}</p> : null}
         {needsCommand ? <Command next={next} /> : null}
-        {!next.action && (next.view === 'values' || next.view === 'upgrade') ? <p className="small soft">{next.text}</p> : null}
+        {!next.action && (next.view === 'values' || next.view === 'upgrade') ? (
+          <p className="small soft">{next.text}</p>
+        ) : null}
       </div>
       <div className="row tight problem-actions">
         {needsCommand && !next.view ? <CopyButton command={next.command} /> : <NextStep problem={problem} />}
@@ -130,7 +144,12 @@ function RollbackButton({ name }: { name: string }) {
   const { rollBack, dialog, disabledReason } = useLifecycle(name)
   return (
     <>
-      <Button variant="primary" aria-label={`Roll back ${name}`} disabledReason={disabledReason} onClick={() => rollBack()}>
+      <Button
+        variant="primary"
+        aria-label={`Roll back ${name}`}
+        disabledReason={disabledReason}
+        onClick={() => rollBack()}
+      >
         Roll back
       </Button>
       {dialog}
@@ -190,8 +209,12 @@ function SilenceButton({ problem, onChanged, offerForever }: Props & { offerFore
   if (!problem.silencedUntil && !needsAction(problem)) return null
   return (
     <>
-      {problem.silencedUntil ? button('Unsilence', (id) => api.unsilence(id)) : button('Silence for a week', (id) => api.silence({ id, seconds: weekSeconds }))}
-      {offerForever && !problem.silencedUntil ? button('Silence permanently', (id) => api.silence({ id, forever: true })) : null}
+      {problem.silencedUntil
+        ? button('Unsilence', (id) => api.unsilence(id))
+        : button('Silence for a week', (id) => api.silence({ id, seconds: weekSeconds }))}
+      {offerForever && !problem.silencedUntil
+        ? button('Silence permanently', (id) => api.silence({ id, forever: true }))
+        : null}
       {error ? <span role="alert">{sentence(error.message)}</span> : null}
     </>
   )

@@ -29,9 +29,11 @@ export default function RemovePage({ name }: { name: string }) {
   }, [gone, successMessage, flash, go])
 
   let body: ReactNode
-  if (doc && !gone) body = <RemoveChart doc={doc} planned={planned} onRequested={setSuccessMessage} onChanged={refresh} />
+  if (doc && !gone)
+    body = <RemoveChart doc={doc} planned={planned} onRequested={setSuccessMessage} onChanged={refresh} />
   else if (row && row.address !== undefined) body = <RemoveAddress addon={row} />
-  else if (gone && list.doc && successMessage === undefined) body = <Notice kind="warn" live title={`Addon ${name} not found`} />
+  else if (gone && list.doc && successMessage === undefined)
+    body = <Notice kind="warn" live title={`Addon ${name} not found`} />
   else if (error && !gone) body = <ErrorNotice error={error} onRetry={refresh} />
   else body = <Skeleton label="Loading" />
   return (
@@ -70,14 +72,21 @@ function RemoveChart({
   const [conflict, setConflict] = useState(false)
   const [sending, setSending] = useState(false)
   const { name } = doc
-  // oxlint-disable-next-line react/exhaustive-deps -- reload when the deployed objects may have changed
-  const listing = useFetch(useCallback((signal: AbortSignal) => api.removal(name, signal), [api, name, doc.generation, doc.observedGeneration]))
+  const listing = useFetch(
+    useCallback(
+      (signal: AbortSignal) => api.removal(name, signal),
+      // oxlint-disable-next-line react/exhaustive-deps -- reload when the deployed objects may have changed
+      [api, name, doc.generation, doc.observedGeneration],
+    ),
+  )
   const removal = listing.doc
   const impact = removal?.impact
-  if (!removal || !impact) return listing.error ? <ErrorNotice error={listing.error} onRetry={listing.reload} /> : <Skeleton label="Loading" />
+  if (!removal || !impact)
+    return listing.error ? <ErrorNotice error={listing.error} onRetry={listing.reload} /> : <Skeleton label="Loading" />
   const keepData = dataChecked ?? impact.keepData
   const keepValues = valuesChecked || keepData
-  const data = (impact.losesVolumes && !keepData) || (impact.losesKeys && !keepValues) || removal.deletedServices !== undefined
+  const data =
+    (impact.losesVolumes && !keepData) || (impact.losesKeys && !keepValues) || removal.deletedServices !== undefined
   const deleting = doc.deleting === true
 
   const submit = async (e: SyntheticEvent) => {
@@ -92,14 +101,19 @@ function RemoveChart({
     setError(undefined)
     setConflict(false)
     setSending(true)
-    const kept = keepData ? '; its data, secrets and generated values were kept' : keepValues ? '; its secrets and generated values were kept' : ''
+    const kept = keepData
+      ? '; its data, secrets and generated values were kept'
+      : keepValues
+        ? '; its secrets and generated values were kept'
+        : ''
     onRequested(planned ? `${name} was cancelled; nothing was installed` : `${name} was removed${kept}`)
     try {
       await api.remove(name, keepValues, removal.generation, keepData || dataChecked)
     } catch (err) {
       onRequested(undefined)
       const problem = asApiError(err)
-      if (!isCurrentPage()) flash({ kind: 'bad', text: `${name} was not removed: ${problem.message}`, hint: problem.hint })
+      if (!isCurrentPage())
+        flash({ kind: 'bad', text: `${name} was not removed: ${problem.message}`, hint: problem.hint })
       if (problem.code !== 'conflict') setError(problem)
       else {
         // The list of deletions may have changed, so require confirmation again.
@@ -144,7 +158,13 @@ function RemoveChart({
                 <Button
                   type="submit"
                   variant="danger"
-                  disabledReason={deleting || sending ? 'The addon is being removed' : data && typed.trim() !== name ? 'Type the name to confirm' : undefined}
+                  disabledReason={
+                    deleting || sending
+                      ? 'The addon is being removed'
+                      : data && typed.trim() !== name
+                        ? 'Type the name to confirm'
+                        : undefined
+                  }
                   showReason={data}
                 >
                   {planned ? `Cancel ${name}` : `Remove ${name}`}
@@ -188,7 +208,17 @@ function RemoveChart({
 }
 
 /** Lists what is deleted, data first, and then what is kept. */
-function Deletions({ removal, impact, keepData, keepValues }: { removal: Removal; impact: RemovalImpact; keepData: boolean; keepValues: boolean }) {
+function Deletions({
+  removal,
+  impact,
+  keepData,
+  keepValues,
+}: {
+  removal: Removal
+  impact: RemovalImpact
+  keepData: boolean
+  keepValues: boolean
+}) {
   const pvcs = removal.pvcs.map((name) => nameOf({ kind: 'PersistentVolumeClaim', name }))
   const generated = impact.generatedValues.join(', ')
   return (
@@ -201,17 +231,25 @@ function Deletions({ removal, impact, keepData, keepValues }: { removal: Removal
         ))}
         {removal.deletedServices?.map((service) => (
           <li key={service} className="bad-text">
-            <Link to={{ page: 'service', ...parseServiceId(service) }}>{service}</Link>: it is being deleted, and loses its data with its last consumer
+            <Link to={{ page: 'service', ...parseServiceId(service) }}>{service}</Link>: it is being deleted, and loses
+            its data with its last consumer
           </li>
         ))}
         {removal.incomplete && impact.losesVolumes && !keepData ? (
-          <li className="bad-text">Any other objects of this addon, including PVCs. It has no usable plan, so this list may be incomplete.</li>
+          <li className="bad-text">
+            Any other objects of this addon, including PVCs. It has no usable plan, so this list may be incomplete.
+          </li>
         ) : null}
         {!keepValues && impact.losesKeys ? (
-          <li className="bad-text">{generated ? `Generated values: ${generated}` : 'Any generated values'} (data encrypted with them becomes unreadable)</li>
+          <li className="bad-text">
+            {generated ? `Generated values: ${generated}` : 'Any generated values'} (data encrypted with them becomes
+            unreadable)
+          </li>
         ) : null}
         {!keepValues && !impact.losesKeys && generated ? <li>Generated values: {generated} (never used)</li> : null}
-        {!keepValues && impact.secretInputs.length > 0 ? <li>Secret inputs: {impact.secretInputs.join(', ')}</li> : null}
+        {!keepValues && impact.secretInputs.length > 0 ? (
+          <li>Secret inputs: {impact.secretInputs.join(', ')}</li>
+        ) : null}
         {removal.objects.map((o) => (
           <li key={nameOf(o)} className="mono">
             {nameOf(o)}
@@ -243,7 +281,8 @@ function RemoveAddress({ addon }: { addon: Addon }) {
   const { api, flash } = useServices()
   const { go } = useRouter()
   const { run, error, disabledReason } = useAction(`${addon.name} was not removed`)
-  const remove = () => api.removeAddress(addon.name).then(() => flash({ kind: 'good', text: `${addon.name} was removed` }))
+  const remove = () =>
+    api.removeAddress(addon.name).then(() => flash({ kind: 'good', text: `${addon.name} was removed` }))
   const leave = () => go({ page: 'list' })
   return (
     <div className="narrow stack">
@@ -252,7 +291,12 @@ function RemoveAddress({ addon }: { addon: Addon }) {
         title={`Removing ${addon.name} deletes`}
         foot={
           <div className="row">
-            <Button variant="danger" showReason disabledReason={disabledReason && 'The addon is being removed'} onClick={() => run(remove(), leave)}>
+            <Button
+              variant="danger"
+              showReason
+              disabledReason={disabledReason && 'The addon is being removed'}
+              onClick={() => run(remove(), leave)}
+            >
               Remove {addon.name}
             </Button>
             <Button onClick={leave}>Back</Button>

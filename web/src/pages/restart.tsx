@@ -19,7 +19,11 @@ export function WorkloadActions(props: Props) {
   if (!useServices().isAdmin) return null
   return (
     <div className="row tight workload-actions">
-      <Link className="button quiet small" aria-label={`Logs of ${workload}`} to={{ page: 'logs', name: props.doc.name, workload }}>
+      <Link
+        className="button quiet small"
+        aria-label={`Logs of ${workload}`}
+        to={{ page: 'logs', name: props.doc.name, workload }}
+      >
         Logs
       </Link>
       <RestartButton {...props} />

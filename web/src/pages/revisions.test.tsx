@@ -27,7 +27,9 @@ it('shows what each revision changed, and a rollback that would change nothing',
   instance.always('GET /addon-charts/example/history', () =>
     Response.json({ installs: [revision(2, { changes: ['values: level'], changedBy: 'ada' }), revision(1)] }),
   )
-  instance.once('GET /addon-charts/example/rollback', () => Response.json({ patch: {}, unchanged: true, notes: ['ConfigMap/old no longer exists'] }))
+  instance.once('GET /addon-charts/example/rollback', () =>
+    Response.json({ patch: {}, unchanged: true, notes: ['ConfigMap/old no longer exists'] }),
+  )
   visit(instance, { page: 'addon', name: 'example' })
   await screen.findByText('Values: level; by ada')
   await click('Roll back to 1.1.0 (revision 1)')
@@ -38,8 +40,12 @@ it('shows what each revision changed, and a rollback that would change nothing',
 
 it('lets the server choose the revision to roll back to', async () => {
   instance.put('example')
-  instance.once('GET /addon-charts/example/rollback', () => problem(400, 'invalid', 'addon example has no previous healthy revision'))
-  instance.once('GET /addon-charts/example/rollback', () => Response.json({ patch: { version: '0.9.0' }, notes: [], target: revision(1) }))
+  instance.once('GET /addon-charts/example/rollback', () =>
+    problem(400, 'invalid', 'addon example has no previous healthy revision'),
+  )
+  instance.once('GET /addon-charts/example/rollback', () =>
+    Response.json({ patch: { version: '0.9.0' }, notes: [], target: revision(1) }),
+  )
   visit(instance, { page: 'addon', name: 'example' })
   await selectAction('example', 'Roll back')
   await screen.findByText('Addon example has no previous healthy revision')
@@ -70,7 +76,13 @@ it('requests an atomic install', async () => {
 
 it('reports an automatic rollback with its reason', async () => {
   instance.put('example', {
-    atomic: { state: 'RolledBack', generation: 3, revision: 4, deadline: '2026-01-02T00:00:00Z', reason: 'failed: Job migrate failed' },
+    atomic: {
+      state: 'RolledBack',
+      generation: 3,
+      revision: 4,
+      deadline: '2026-01-02T00:00:00Z',
+      reason: 'failed: Job migrate failed',
+    },
   })
   visit(instance, { page: 'addon', name: 'example' })
   await screen.findByText('The install failed and was rolled back to revision 4')

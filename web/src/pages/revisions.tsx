@@ -16,8 +16,10 @@ export function Revisions({ doc }: { doc: AddonChart }) {
   const { rollBack, dialog, disabledReason: busy } = useLifecycle(name)
   // The operator updates the history together with the status.
   const statusKey = `${doc.observedGeneration} ${doc.phase} ${doc.jobs.map((j) => j.state).join()}`
-  // oxlint-disable-next-line react/exhaustive-deps -- reload when the status changes
-  const { doc: history } = useFetch(useCallback((signal: AbortSignal) => api.history(name, signal), [api, name, statusKey]))
+  const { doc: history } = useFetch(
+    // oxlint-disable-next-line react/exhaustive-deps -- reload when the status changes
+    useCallback((signal: AbortSignal) => api.history(name, signal), [api, name, statusKey]),
+  )
   const installs = history?.installs ?? []
   if (installs.length < 2) return null
 
@@ -59,7 +61,11 @@ function Summary({ revision, deployed }: { revision: Install; deployed: boolean 
     <div className="stack tight">
       <span>
         {label(revision)} <code className="small faint">{shortDigest(revision.chart.digest)}</code>
-        {deployed ? <span className="soft"> deployed</span> : revision.ready ? null : <span className="warn-text"> never became Ready</span>}
+        {deployed ? (
+          <span className="soft"> deployed</span>
+        ) : revision.ready ? null : (
+          <span className="warn-text"> never became Ready</span>
+        )}
       </span>
       {details.length > 0 ? <span className="small soft">{capitalize(sanitize(details.join('; ')))}</span> : null}
     </div>
@@ -73,16 +79,28 @@ export function AtomicNotice({ doc }: { doc: AddonChart }) {
   if (atomic.state === 'Pending') {
     const undo = atomic.revision ? `rolls back to revision ${atomic.revision}` : 'removes it'
     return (
-      <Notice title={atomic.irreversible ? 'This install cannot be undone automatically' : `If ${name} does not become healthy, the server ${undo}`}>
+      <Notice
+        title={
+          atomic.irreversible
+            ? 'This install cannot be undone automatically'
+            : `If ${name} does not become healthy, the server ${undo}`
+        }
+      >
         <p className="soft">
-          {atomic.irreversible ? sanitize(atomic.note ?? '') : `The deadline is ${new Date(atomic.deadline).toLocaleTimeString()}. You can close this page.`}
+          {atomic.irreversible
+            ? sanitize(atomic.note ?? '')
+            : `The deadline is ${new Date(atomic.deadline).toLocaleTimeString()}. You can close this page.`}
         </p>
       </Notice>
     )
   }
   const outcomes: Record<string, string> = { Failed: 'was not undone', Removing: 'the addon is being removed' }
   return (
-    <Notice kind="warn" live title={`The install failed and ${outcomes[atomic.state] ?? `was rolled back to revision ${atomic.revision}`}`}>
+    <Notice
+      kind="warn"
+      live
+      title={`The install failed and ${outcomes[atomic.state] ?? `was rolled back to revision ${atomic.revision}`}`}
+    >
       <p>{sanitize(`${name} ${atomic.reason ?? ''}`)}</p>
       {atomic.note ? <p className="soft">{sanitize(atomic.note)}</p> : null}
       {atomic.state === 'RolledBack' ? <p>The data was not rolled back.</p> : null}

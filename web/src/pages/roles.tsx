@@ -48,7 +48,17 @@ export function useRoleFields(initial: string[], own: OwnRoles) {
   return { roles, fields }
 }
 
-export function RolesDialog({ user, label, own, onClose }: { user: User; label: string; own: OwnRoles; onClose: () => void }) {
+export function RolesDialog({
+  user,
+  label,
+  own,
+  onClose,
+}: {
+  user: User
+  label: string
+  own: OwnRoles
+  onClose: () => void
+}) {
   const { api, flash } = useServices()
   const { run, error, disabledReason: busy } = useAction(label)
   const before = user.roles ?? []

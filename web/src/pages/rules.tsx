@@ -26,7 +26,8 @@ export default function RulesPage({ id }: { id: string | undefined }) {
 /** Links back to the referring plan, or else to the rule list. */
 function backLink(): { to: Route; text: string } {
   const from = previousRoute()
-  if (from?.page === 'plan' || from?.page === 'values') return { to: from, text: from.page === 'plan' ? `Plan for ${from.name}` : `Values for ${from.name}` }
+  if (from?.page === 'plan' || from?.page === 'values')
+    return { to: from, text: from.page === 'plan' ? `Plan for ${from.name}` : `Values for ${from.name}` }
   return { to: { page: 'rules' }, text: 'Rules' }
 }
 
@@ -59,13 +60,18 @@ function RuleDetails({ id }: { id: string }) {
 
 function meaning(rule: Rule): string {
   if (rule.notice) return 'This notice appears in plans but does not block installation.'
-  if (rule.guardrail && rule.fixed) return 'If a chart violates this guardrail, the operator refuses the plan. The chart author must fix it.'
+  if (rule.guardrail && rule.fixed)
+    return 'If a chart violates this guardrail, the operator refuses the plan. The chart author must fix it.'
   if (rule.guardrail) return 'This guardrail adds a warning to the plan but does not block installation.'
   return 'This rule is for chart authors. Only zae addon lint reports it.'
 }
 
 function Severity({ rule }: { rule: Rule }) {
-  return <Badge tone={rule.severity === 'error' ? 'bad' : rule.severity === 'warning' ? 'warn' : 'neutral'}>{capitalize(rule.severity)}</Badge>
+  return (
+    <Badge tone={rule.severity === 'error' ? 'bad' : rule.severity === 'warning' ? 'warn' : 'neutral'}>
+      {capitalize(rule.severity)}
+    </Badge>
+  )
 }
 
 function RuleIndex() {
@@ -73,7 +79,11 @@ function RuleIndex() {
   const notices = rules.filter((r) => r.notice)
   return (
     <>
-      <PageHeader title="Rules" pageKey="rules" sub="The operator checks every chart against these rules before applying it." />
+      <PageHeader
+        title="Rules"
+        pageKey="rules"
+        sub="The operator checks every chart against these rules before applying it."
+      />
       <List title="Guardrails" of={guardrails} />
       {notices.length > 0 ? <List title="Notices" of={notices} /> : null}
     </>

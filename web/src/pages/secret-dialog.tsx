@@ -28,7 +28,13 @@ export function SecretDialog({ title, label, secret, onClose, children }: Props)
   return (
     <Dialog title={title} closeText="Done" onClose={onClose} actions={action}>
       {children}
-      <TextInput label={label} help="It is shown only this once" readOnly value={secret} onFocus={(e) => e.target.select()} />
+      <TextInput
+        label={label}
+        help="It is shown only this once"
+        readOnly
+        value={secret}
+        onFocus={(e) => e.target.select()}
+      />
     </Dialog>
   )
 }

@@ -7,7 +7,12 @@ import { sentence } from '../ui/text'
 import { PageHeader, ErrorNotice, backToList } from './common'
 
 const tones: Record<string, Tone> = { ready: 'good', degraded: 'warn', 'needs-setup': 'warn', unknown: 'neutral' }
-const labels: Record<string, string> = { ready: 'Ready', degraded: 'Degraded', 'needs-setup': 'Needs setup', unknown: 'Unknown' }
+const labels: Record<string, string> = {
+  ready: 'Ready',
+  degraded: 'Degraded',
+  'needs-setup': 'Needs setup',
+  unknown: 'Unknown',
+}
 
 /** Shows the setup checklist that the addon reports. */
 export default function SetupPage({ name }: { name: string }) {
@@ -25,7 +30,13 @@ export default function SetupPage({ name }: { name: string }) {
           Check again
         </Button>
       </PageHeader>
-      {error ? error.status === 404 ? <Notice title={`${name} has no checklist`} /> : <ErrorNotice error={error} onRetry={reload} /> : null}
+      {error ? (
+        error.status === 404 ? (
+          <Notice title={`${name} has no checklist`} />
+        ) : (
+          <ErrorNotice error={error} onRetry={reload} />
+        )
+      ) : null}
       {doc?.note ? (
         <Notice kind="warn" title="Setup status unknown">
           <p>{sentence(doc.note, name)}</p>

@@ -7,7 +7,15 @@ import { Ago, Button, Card, Table, useNow } from '../ui'
 import { ErrorNotice } from './common'
 import { Loaded } from './loaded'
 
-export function SignInTable({ signIns, busy, onEnd }: { signIns: SignIn[]; busy: string | undefined; onEnd: (signIn: SignIn) => void }) {
+export function SignInTable({
+  signIns,
+  busy,
+  onEnd,
+}: {
+  signIns: SignIn[]
+  busy: string | undefined
+  onEnd: (signIn: SignIn) => void
+}) {
   const now = useNow(15_000)
   const columns = {
     Device: (s: SignIn) => s.device,
@@ -33,7 +41,9 @@ export function OwnSignIns({ api, hasPassword }: { api: Api; hasPassword: boolea
     <Card title="Your devices">
       <div className="stack">
         <Loaded from={list}>
-          {({ signIns }) => <SignInTable signIns={signIns} busy={busy} onEnd={({ id }) => run(api.endSignIn(id).then(list.reload))} />}
+          {({ signIns }) => (
+            <SignInTable signIns={signIns} busy={busy} onEnd={({ id }) => run(api.endSignIn(id).then(list.reload))} />
+          )}
         </Loaded>
         {error ? <ErrorNotice error={error} /> : null}
         {hasPassword ? (

@@ -9,9 +9,17 @@ import { click, fill, visit } from '../testing/visit'
 // The documents are Required, so a new field fails the type check until it is tested here.
 
 it('saves every setting of automatic updates unchanged', async () => {
-  const policy: Required<AutoUpdatePolicy> = { range: '^1.2', window: 'Sat 02:00-05:00', timeoutSeconds: 600, minAgeSeconds: 72 * 3600 }
+  const policy: Required<AutoUpdatePolicy> = {
+    range: '^1.2',
+    window: 'Sat 02:00-05:00',
+    timeoutSeconds: 600,
+    minAgeSeconds: 72 * 3600,
+  }
   const server = new FakeServer()
-  server.put('example', { lastAppliedChart: { ref: 'oci://example.org/example' }, autoUpdate: { ...policy, skipped: 'a change is pending' } })
+  server.put('example', {
+    lastAppliedChart: { ref: 'oci://example.org/example' },
+    autoUpdate: { ...policy, skipped: 'a change is pending' },
+  })
   visit(server, { page: 'addon', name: 'example' })
   expect(await screen.findByText('72 h')).toBeTruthy()
   await click('Edit automatic updates')
@@ -35,7 +43,16 @@ it('changes only the edited field of a route', async () => {
     peers: [{ namespace: 'monitoring', podLabels: { app: 'prometheus' } }],
   }
   const onChange = vi.fn()
-  render(<RouteForm route={route} initial={undefined} host="example.org" disabled={false} unsaved={new UnsavedTracker()} onChange={onChange} />)
+  render(
+    <RouteForm
+      route={route}
+      initial={undefined}
+      host="example.org"
+      disabled={false}
+      unsaved={new UnsavedTracker()}
+      onChange={onChange}
+    />,
+  )
   fireEvent.blur(screen.getByLabelText('User header'))
   expect(onChange).not.toHaveBeenCalled()
   await fill('User header', 'X-Name')

@@ -18,7 +18,11 @@ export default function StoredPlanPage({ name }: { name: string }) {
         back={{ to: { page: 'addon', name }, text: name }}
         badge={doc && <PhaseBadge addon={doc} />}
       />
-      {gone ? <Notice kind="warn" live title={`Addon ${name} not found`} /> : error ? <ErrorNotice error={error} onRetry={refresh} /> : null}
+      {gone ? (
+        <Notice kind="warn" live title={`Addon ${name} not found`} />
+      ) : error ? (
+        <ErrorNotice error={error} onRetry={refresh} />
+      ) : null}
       {doc?.pending ? <PendingNotice doc={doc} /> : null}
       {doc ? (
         <div className="stack">

@@ -4,7 +4,13 @@ import { fakeClock } from '../testing/clock'
 import { FakeServer, json } from '../testing/fake-server'
 import { visit } from '../testing/visit'
 
-const children = Array.from({ length: 1000 }, (_, n) => ({ name: `tenant-${n}`, template: 'quota', parent: 'root', phase: 'Ready', objects: 8 }))
+const children = Array.from({ length: 1000 }, (_, n) => ({
+  name: `tenant-${n}`,
+  template: 'quota',
+  parent: 'root',
+  phase: 'Ready',
+  objects: 8,
+}))
 
 let server: FakeServer
 
@@ -26,9 +32,21 @@ beforeEach(() => {
       outputs,
     }),
   )
-  const pending = { dataDeletions: 1, dataToDelete: ['PersistentVolumeClaim/acme/db'], deleteAfter: '2030-01-01T00:00:00Z' }
+  const pending = {
+    dataDeletions: 1,
+    dataToDelete: ['PersistentVolumeClaim/acme/db'],
+    deleteAfter: '2030-01-01T00:00:00Z',
+  }
   server.always('GET /template-instances/homes', () =>
-    json({ name: 'homes', namespace: 'zaentrum', template: 'homes', phase: 'Ready', objects: 2, outputs: [], ...pending }),
+    json({
+      name: 'homes',
+      namespace: 'zaentrum',
+      template: 'homes',
+      phase: 'Ready',
+      objects: 2,
+      outputs: [],
+      ...pending,
+    }),
   )
   server.always('GET /template-instances', ({ query }) => {
     const params = new URLSearchParams(query)
@@ -38,7 +56,8 @@ beforeEach(() => {
 })
 
 /** Omits the request that decides whether the tab is shown. */
-const queries = () => server.requests.filter((r) => r.path === '/template-instances' && r.query !== '?limit=1').map((r) => r.query)
+const queries = () =>
+  server.requests.filter((r) => r.path === '/template-instances' && r.query !== '?limit=1').map((r) => r.query)
 
 describe('template instances', () => {
   it('pages through 1,000 children and searches once typing pauses', async () => {
@@ -53,24 +72,40 @@ describe('template instances', () => {
 
   it('shows the failure, outputs and children of an instance', async () => {
     visit(server, { page: 'template', name: 'root' })
-    for (const text of ['Forbidden', 'acme/app', '12 deletions waiting for approval', 'Namespace/acme', 'and 2 more', 'tenant-0']) await screen.findByText(text)
+    for (const text of [
+      'Forbidden',
+      'acme/app',
+      '12 deletions waiting for approval',
+      'Namespace/acme',
+      'and 2 more',
+      'tenant-0',
+    ])
+      await screen.findByText(text)
     expect(queries()).toEqual(['?q=&limit=100&parent=root'])
   })
 
   it('lists the objects and random keys of an instance, without a routine message', async () => {
     const object = 'Secret/acme/db'
     const status = { phase: 'Ready', message: 'all is well', messageRoutine: true, objects: 3, outputs: [] }
-    const lists = { appliedObjects: ['LimitRange/acme/a', object], appliedObjectsOmitted: 1, random: [{ object, kept: ['password'] }] }
+    const lists = {
+      appliedObjects: ['LimitRange/acme/a', object],
+      appliedObjectsOmitted: 1,
+      random: [{ object, kept: ['password'] }],
+    }
     server = new FakeServer()
-    server.always('GET /template-instances/acme', () => json({ name: 'acme', namespace: 'zaentrum', template: 'keys', ...status, ...lists }))
+    server.always('GET /template-instances/acme', () =>
+      json({ name: 'acme', namespace: 'zaentrum', template: 'keys', ...status, ...lists }),
+    )
     server.always('GET /template-instances', () => json({ instances: [], matched: 0, failed: 0 }))
     visit(server, { page: 'template', name: 'acme' })
-    for (const text of ['LimitRange/acme/a', /^1 more object/, 'password', /^Written once/]) await screen.findByText(text)
+    for (const text of ['LimitRange/acme/a', /^1 more object/, 'password', /^Written once/])
+      await screen.findByText(text)
     expect(screen.queryByText(/is well/)).toBeNull()
   })
 
   it('names the data whose grace period is running', async () => {
     visit(server, { page: 'template', name: 'homes' })
-    for (const text of [/^Data will be deleted after/, 'PersistentVolumeClaim/acme/db', 'Deleting data soon']) await screen.findByText(text)
+    for (const text of [/^Data will be deleted after/, 'PersistentVolumeClaim/acme/db', 'Deleting data soon'])
+      await screen.findByText(text)
   })
 })

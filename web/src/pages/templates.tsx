@@ -16,7 +16,11 @@ export default function TemplatesPage({ name }: { name: string | undefined }) {
   if (name !== undefined) return <InstancePage name={name} />
   return (
     <>
-      <PageHeader title="Template instances" pageKey="templates" sub="This view is read-only. Use kubectl or zae template to make changes." />
+      <PageHeader
+        title="Template instances"
+        pageKey="templates"
+        sub="This view is read-only. Use kubectl or zae template to make changes."
+      />
       <InstanceList title="Instances" />
     </>
   )
@@ -66,7 +70,14 @@ function Overview({ doc, onRefresh }: { doc: TemplateInstance; onRefresh: () => 
         </Notice>
       ) : null}
       <Card title="Overview" aside={<Refresh onClick={onRefresh} />}>
-        <Facts facts={{ Template: doc.template, Parent: doc.parent && instanceLink(doc.parent), Objects: String(doc.objects), Message: message(doc) }} />
+        <Facts
+          facts={{
+            Template: doc.template,
+            Parent: doc.parent && instanceLink(doc.parent),
+            Objects: String(doc.objects),
+            Message: message(doc),
+          }}
+        />
       </Card>
     </>
   )
@@ -123,7 +134,8 @@ function RandomFields({ doc }: { doc: TemplateInstance }) {
           columns={{ Object: (r) => sanitize(r.object), Field: (r) => sanitize(r.field), Value: (r) => r.value }}
         />
         <p>
-          To see how to replace or keep one, run <code>{`zae template status ${doc.name} --namespace ${doc.namespace}`}</code>
+          To see how to replace or keep one, run{' '}
+          <code>{`zae template status ${doc.name} --namespace ${doc.namespace}`}</code>
         </p>
       </div>
     </Card>
@@ -160,7 +172,11 @@ function InstanceList({ title, parent }: { title: string; parent?: string }) {
   const [expanded, setExpanded] = useState({ q, limit: pageSize })
   const limit = expanded.q === q ? expanded.limit : pageSize
   const list = useFetch(
-    useCallback((signal: AbortSignal) => api.templateInstances({ q, limit: String(limit), ...(parent ? { parent } : {}) }, signal), [api, q, limit, parent]),
+    useCallback(
+      (signal: AbortSignal) =>
+        api.templateInstances({ q, limit: String(limit), ...(parent ? { parent } : {}) }, signal),
+      [api, q, limit, parent],
+    ),
   )
   const childless = parent !== undefined && typed === undefined && list.doc?.matched === 0
   if (childless) return null
@@ -170,7 +186,11 @@ function InstanceList({ title, parent }: { title: string; parent?: string }) {
         <Card
           title={title}
           aside={<Refresh onClick={list.reload} />}
-          foot={instances.length < matched && <Button onClick={() => setExpanded({ q, limit: limit + pageSize })}>Show more</Button>}
+          foot={
+            instances.length < matched && (
+              <Button onClick={() => setExpanded({ q, limit: limit + pageSize })}>Show more</Button>
+            )
+          }
         >
           <div className="stack">
             <TextInput
@@ -181,7 +201,9 @@ function InstanceList({ title, parent }: { title: string; parent?: string }) {
               onChange={(e) => setTyped(e.target.value)}
             />
             <p role="status" className="small soft">
-              {matched === 0 ? 'No instances found' : `Showing ${instances.length} of ${count(matched, 'instance')}, ${failed} failed`}
+              {matched === 0
+                ? 'No instances found'
+                : `Showing ${instances.length} of ${count(matched, 'instance')}, ${failed} failed`}
             </p>
             {matched > 0 ? <Table label={title} rows={instances} rowKey={(i) => i.name} columns={columns} /> : null}
           </div>
@@ -217,5 +239,9 @@ function instanceLink(name: string | undefined) {
 /** Omits a message that only repeats the number of objects. */
 function message(instance: TemplateInstanceSummary) {
   if (!instance.message || instance.messageRoutine) return ''
-  return <span className={instance.phase === 'Failed' ? 'bad-text' : 'soft'}>{sentence(instance.message, instance.name)}</span>
+  return (
+    <span className={instance.phase === 'Failed' ? 'bad-text' : 'soft'}>
+      {sentence(instance.message, instance.name)}
+    </span>
+  )
 }

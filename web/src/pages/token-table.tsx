@@ -11,5 +11,12 @@ export const usageColumns = (now: number) => ({
 /** Lists the API tokens of one person. */
 export function TokenTable({ tokens }: { tokens: Token[] }) {
   const now = useNow(15_000)
-  return <Table label="API tokens" rows={tokens} rowKey={(t) => t.id} columns={{ Name: (t: Token) => t.name, ...usageColumns(now) }} />
+  return (
+    <Table
+      label="API tokens"
+      rows={tokens}
+      rowKey={(t) => t.id}
+      columns={{ Name: (t: Token) => t.name, ...usageColumns(now) }}
+    />
+  )
 }

@@ -37,7 +37,11 @@ export default function TokensPage() {
   }
   return (
     <>
-      <PageHeader title="API tokens" pageKey="tokens" sub="Scripts pass a token in ZAE_TOKEN. It never has more rights than the admin who created it." />
+      <PageHeader
+        title="API tokens"
+        pageKey="tokens"
+        sub="Scripts pass a token in ZAE_TOKEN. It never has more rights than the admin who created it."
+      />
       <Loaded from={list}>
         {({ tokens }) => (
           <Card
@@ -47,7 +51,11 @@ export default function TokensPage() {
               </Button>
             }
           >
-            {tokens.length > 0 ? <Table label="API tokens" rows={tokens} rowKey={(t) => t.id} columns={columns} /> : <p className="soft">No tokens yet</p>}
+            {tokens.length > 0 ? (
+              <Table label="API tokens" rows={tokens} rowKey={(t) => t.id} columns={columns} />
+            ) : (
+              <p className="soft">No tokens yet</p>
+            )}
           </Card>
         )}
       </Loaded>
@@ -73,7 +81,15 @@ function CreateDialog({ onClose }: { onClose: () => void }) {
     )
   }
   const create = () =>
-    run(api.createToken({ name: name.trim(), role, days, addons: role === 'admin' ? addons.split(/[\s,]+/).filter(Boolean) : [] }), setCreated)
+    run(
+      api.createToken({
+        name: name.trim(),
+        role,
+        days,
+        addons: role === 'admin' ? addons.split(/[\s,]+/).filter(Boolean) : [],
+      }),
+      setCreated,
+    )
   const action = (
     <Button variant="primary" disabledReason={busy ?? (name.trim() ? undefined : 'Name the token')} onClick={create}>
       Create
@@ -81,7 +97,12 @@ function CreateDialog({ onClose }: { onClose: () => void }) {
   )
   return (
     <Dialog title="Create a token" busy={busy} onClose={onClose} actions={action}>
-      <TextInput label="Name" help="It appears in the audit log" value={name} onChange={(e) => setName(e.target.value)} />
+      <TextInput
+        label="Name"
+        help="It appears in the audit log"
+        value={name}
+        onChange={(e) => setName(e.target.value)}
+      />
       <Select label="Role" value={role} onChange={(e) => setRole(e.target.value)}>
         <option value="admin">Admin</option>
         <option value="viewer">Viewer</option>

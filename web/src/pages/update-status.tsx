@@ -19,14 +19,21 @@ export function UpdateStatus({ name, update: { version, state, message } }: { na
   const { upgrade, dialog, disabledReason } = useLifecycle(name)
   return (
     <>
-      <span className={state === 'NeedsReview' ? 'warn-text' : undefined}>{`${version} ${states[state] ?? state}`}</span>
+      <span
+        className={state === 'NeedsReview' ? 'warn-text' : undefined}
+      >{`${version} ${states[state] ?? state}`}</span>
       {message ? (
         <span className="soft update-message" title={sanitize(message)}>
           {sanitize(message)}
         </span>
       ) : null}
       {isAdmin && state !== 'Installing' ? (
-        <Button small aria-label={`Review upgrade of ${name} to ${version}`} disabledReason={disabledReason} onClick={() => upgrade(version)}>
+        <Button
+          small
+          aria-label={`Review upgrade of ${name} to ${version}`}
+          disabledReason={disabledReason}
+          onClick={() => upgrade(version)}
+        >
           Review upgrade
         </Button>
       ) : null}
@@ -46,7 +53,12 @@ export function CheckUpdatesButton() {
       const errors = addons.flatMap((a) => (a.error ? [`${a.name}: ${sanitize(a.error)}`] : []))
       const found = outdated > 0 ? `${count(outdated, 'update')} available` : 'No updates found'
       if (errors.length === 0) flash({ kind: 'info', text: found })
-      else flash({ kind: 'warn', text: `${found}; ${count(errors.length, 'addon')} could not be checked`, hint: errors.slice(0, 3).join('; ') })
+      else
+        flash({
+          kind: 'warn',
+          text: `${found}; ${count(errors.length, 'addon')} could not be checked`,
+          hint: errors.slice(0, 3).join('; '),
+        })
     } catch (err) {
       flash({ kind: 'bad', text: `Cannot check for updates: ${asApiError(err).message}` })
     }

@@ -48,7 +48,8 @@ function UpgradeForm({ doc }: { doc: AddonChart }) {
   const name = doc.name
   const ref = shown.trim() === redactReference(doc.chart.ref) ? doc.chart.ref : shown
   // A digest belongs to one version, so it does not select the latest.
-  const defaultsToLatest = (ref.trim().startsWith('oci://') || (doc.repo !== undefined && ref === doc.chart.ref)) && !digest.trim()
+  const defaultsToLatest =
+    (ref.trim().startsWith('oci://') || (doc.repo !== undefined && ref === doc.chart.ref)) && !digest.trim()
 
   const submit = (e: SyntheticEvent) => {
     e.preventDefault()
@@ -72,7 +73,8 @@ function UpgradeForm({ doc }: { doc: AddonChart }) {
   }
 
   const applied = doc.lastAppliedChart
-  const desired = applied && applied.version === doc.chart.version ? undefined : (doc.chart.version ?? redactReference(doc.chart.ref))
+  const desired =
+    applied && applied.version === doc.chart.version ? undefined : (doc.chart.version ?? redactReference(doc.chart.ref))
   const targetVersion = version.trim() || /:([^/:]+)$/.exec(ref.trim())?.[1]
   const older = ref.trim().replace(/:[^/:]+$/, '') === applied?.ref && isOlder(targetVersion, applied.version)
   return (
@@ -84,7 +86,12 @@ function UpgradeForm({ doc }: { doc: AddonChart }) {
           title="Chart"
           foot={
             <div className="row">
-              <Button type="submit" variant="primary" showReason disabledReason={doc.deleting ? 'The addon is being removed' : undefined}>
+              <Button
+                type="submit"
+                variant="primary"
+                showReason
+                disabledReason={doc.deleting ? 'The addon is being removed' : undefined}
+              >
                 Review plan
               </Button>
               <Button onClick={() => go({ page: 'addon', name })}>Back</Button>
@@ -92,7 +99,13 @@ function UpgradeForm({ doc }: { doc: AddonChart }) {
           }
         >
           <div className="stack">
-            <Facts facts={{ Deployed: <Deployed doc={doc} />, Desired: desired, Chart: <code>{describeReference(doc.chart.ref)}</code> }} />
+            <Facts
+              facts={{
+                Deployed: <Deployed doc={doc} />,
+                Desired: desired,
+                Chart: <code>{describeReference(doc.chart.ref)}</code>,
+              }}
+            />
             <TextInput
               id="up-version"
               label="Version"
@@ -106,11 +119,18 @@ function UpgradeForm({ doc }: { doc: AddonChart }) {
               error={invalid.version}
             />
             {ref === doc.chart.ref ? (
-              <NewerVersions key={`${ref} ${doc.chart.version ?? ''}`} name={name} desired={doc.chart} chosen={version.trim()} onChoose={setVersion} />
+              <NewerVersions
+                key={`${ref} ${doc.chart.version ?? ''}`}
+                name={name}
+                desired={doc.chart}
+                chosen={version.trim()}
+                onChoose={setVersion}
+              />
             ) : null}
             {older ? (
               <p className="warn-text" role="status">
-                This is a downgrade: {targetVersion} is older than the deployed version, {applied.version}, and may not be able to read its data.
+                This is a downgrade: {targetVersion} is older than the deployed version, {applied.version}, and may not
+                be able to read its data.
               </p>
             ) : null}
             <TextInput
@@ -140,7 +160,17 @@ function UpgradeForm({ doc }: { doc: AddonChart }) {
 }
 
 /** Offers the newer versions in the registry, or explains why there are none. */
-function NewerVersions({ name, desired, chosen, onChoose }: { name: string; desired: Chart; chosen: string; onChoose: (version: string) => void }) {
+function NewerVersions({
+  name,
+  desired,
+  chosen,
+  onChoose,
+}: {
+  name: string
+  desired: Chart
+  chosen: string
+  onChoose: (version: string) => void
+}) {
   const { api } = useServices()
   const { doc, error } = useFetch(useCallback((signal: AbortSignal) => api.versions(name, signal), [api, name]))
   const newer = doc?.newer ?? []

@@ -25,16 +25,23 @@ export function UsageCard({ doc: { name, phase } }: { doc: AddonChart }) {
   )
 }
 
-function UsageRow({ usage: { resource, name, usedBytes = 0, limitBytes, measuredAt, unknown = '' } }: { usage: Usage }) {
+function UsageRow({
+  usage: { resource, name, usedBytes = 0, limitBytes, measuredAt, unknown = '' },
+}: {
+  usage: Usage
+}) {
   const now = useNow(15_000)
   const label = name ? `${capitalize(resource)} of ${name}` : capitalize(resource)
   return (
     <div className="stack tight small">
       <span>{label}</span>
-      {measuredAt && limitBytes ? <progress className="meter" value={usedBytes} max={limitBytes} aria-label={label} /> : null}
+      {measuredAt && limitBytes ? (
+        <progress className="meter" value={usedBytes} max={limitBytes} aria-label={label} />
+      ) : null}
       {measuredAt ? (
         <span className="soft">
-          {formatBytes(usedBytes)} {limitBytes ? `of ${formatBytes(limitBytes)}` : 'without a limit'}, measured <Ago at={measuredAt} now={now} />
+          {formatBytes(usedBytes)} {limitBytes ? `of ${formatBytes(limitBytes)}` : 'without a limit'}, measured{' '}
+          <Ago at={measuredAt} now={now} />
         </span>
       ) : (
         <span className="soft">{`${limitBytes ? `Limit ${formatBytes(limitBytes)}, use unknown` : 'Unknown'}: ${unknown}`}</span>

@@ -21,8 +21,18 @@ beforeEach(() => {
     plan: { valuesErrors: ['url: is required'] },
     planSummary: { valuesErrors: [{ path: 'url', message: 'is required', missing: true }] },
   })
-  const revision = (number: number) => ({ revision: number, chart: { version: '1.0.0' }, installedAt: '2026-01-02T00:00:00Z', ready: true })
-  const service = { kind: 'postgres', name: 'main', spec: {}, status: { phase: 'Ready', backup: { archive: 'main-1' } } }
+  const revision = (number: number) => ({
+    revision: number,
+    chart: { version: '1.0.0' },
+    installedAt: '2026-01-02T00:00:00Z',
+    ready: true,
+  })
+  const service = {
+    kind: 'postgres',
+    name: 'main',
+    spec: {},
+    status: { phase: 'Ready', backup: { archive: 'main-1' } },
+  }
   server.always('GET /addon-charts/notes/history', () => json({ installs: [revision(2), revision(1)] }))
   server.always('GET /services/postgres/main', () => json(service))
   server.always('GET /services', () => json({ services: [service] }))
@@ -46,10 +56,24 @@ it.each<[Route, string, string[]]>([
 })
 
 it('pages through the audit log', async () => {
-  const entry = { time: new Date().toISOString(), subject: 's', client: 'c', user: 'ada', addon: 'notes', outcome: 'done' }
-  const newest = { entries: [{ ...entry, id: 2, verb: 'patchAddonChart', action: 'change addon', summary: 'changed: a.b' }], next: 2 }
+  const entry = {
+    time: new Date().toISOString(),
+    subject: 's',
+    client: 'c',
+    user: 'ada',
+    addon: 'notes',
+    outcome: 'done',
+  }
+  const newest = {
+    entries: [{ ...entry, id: 2, verb: 'patchAddonChart', action: 'change addon', summary: 'changed: a.b' }],
+    next: 2,
+  }
   server.always('GET /audit', ({ query }) =>
-    json(query.includes('before=2') ? { entries: [{ ...entry, id: 1, verb: 'createAddonChart', action: 'create addon' }] } : newest),
+    json(
+      query.includes('before=2')
+        ? { entries: [{ ...entry, id: 1, verb: 'createAddonChart', action: 'create addon' }] }
+        : newest,
+    ),
   )
   visit(server, { page: 'audit' })
   await screen.findByRole('row', { name: /ada Change addon notes Done Changed: a.b/ })

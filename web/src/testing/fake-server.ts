@@ -63,7 +63,9 @@ export class FakeServer {
 
   /** Returns the requests that change something. */
   writes() {
-    return this.requests.filter((a) => a.method !== 'GET' && a.path !== '/addon-previews').map((a) => [`${a.method} ${a.path}${a.query}`, a.body])
+    return this.requests
+      .filter((a) => a.method !== 'GET' && a.path !== '/addon-previews')
+      .map((a) => [`${a.method} ${a.path}${a.query}`, a.body])
   }
 
   previews() {
@@ -88,12 +90,19 @@ export class FakeServer {
       phase: 'Ready',
       generation: 1,
       observedGeneration: 1,
-      plan: { chart: { name, version: '1.0.0', digest: `sha256:${'a'.repeat(64)}` }, objects: [{ kind: 'Deployment', name }] },
+      plan: {
+        chart: { name, version: '1.0.0', digest: `sha256:${'a'.repeat(64)}` },
+        objects: [{ kind: 'Deployment', name }],
+      },
       inputs: [],
       groups: [],
       components: [{ name, kind: 'Deployment', ready: 1, desired: 1 }],
       jobs: [],
-      lastAppliedChart: { ref: `oci://registry.example.org/charts/${name}`, version: '1.0.0', digest: `sha256:${'a'.repeat(64)}` },
+      lastAppliedChart: {
+        ref: `oci://registry.example.org/charts/${name}`,
+        version: '1.0.0',
+        digest: `sha256:${'a'.repeat(64)}`,
+      },
       values: {},
       secretKeys: [],
       secretRefs: {},
@@ -212,7 +221,10 @@ export class FakeServer {
       case 'GET /addon-catalog':
         return json(this.catalog)
       case 'GET /problems':
-        return json({ problems: this.problems, groups: this.groups ?? this.problems.map((p) => ({ ...p, ids: [p.id] })) })
+        return json({
+          problems: this.problems,
+          groups: this.groups ?? this.problems.map((p) => ({ ...p, ids: [p.id] })),
+        })
       case 'GET /audit':
         return json(this.audit)
       case 'POST /addon-charts':
@@ -244,7 +256,14 @@ export class FakeServer {
         const pvcs = objects.filter((o) => o.kind === 'PersistentVolumeClaim')
         const generatedValues = (doc.plan?.inputs ?? []).filter((i) => i.state === 'generated').map((i) => i.path)
         const losesKeys = doc.lastAppliedChart !== undefined && generatedValues.length > 0
-        const impact = { keepData: false, losesVolumes: pvcs.length > 0, losesKeys, secretInputs: doc.secretKeys, generatedValues, keptSecrets: [] }
+        const impact = {
+          keepData: false,
+          losesVolumes: pvcs.length > 0,
+          losesKeys,
+          secretInputs: doc.secretKeys,
+          generatedValues,
+          keptSecrets: [],
+        }
         return json({
           name,
           generation: doc.generation,
@@ -256,7 +275,10 @@ export class FakeServer {
         })
       }
       case 'POST discard':
-        return this.install({ ...doc, chart: doc.lastAppliedChart ?? doc.chart, values: {} }, request.body as { generation?: number })
+        return this.install(
+          { ...doc, chart: doc.lastAppliedChart ?? doc.chart, values: {} },
+          request.body as { generation?: number },
+        )
       case 'PATCH ':
         return this.change(doc, request.body as PatchRequest)
       case 'POST suspend':
@@ -280,7 +302,10 @@ export class FakeServer {
 
   private preview({ name = '', create, patch = {} }: PreviewRequest): Response {
     const doc = create ? this.created(create) : this.patched(this.get(name), patch)
-    return json({ addon: withPlan({ ...doc, generation: this.charts.get(doc.name)?.generation ?? 0 }, this.plan, this.summary), diff: this.diff })
+    return json({
+      addon: withPlan({ ...doc, generation: this.charts.get(doc.name)?.generation ?? 0 }, this.plan, this.summary),
+      diff: this.diff,
+    })
   }
 
   private create(body: CreateRequest): Response {
@@ -320,7 +345,8 @@ export class FakeServer {
   }
 
   private change(doc: AddonChart, body: PatchRequest): Response {
-    if (body.generation !== undefined && body.generation !== doc.generation) return problem(409, 'conflict', 'the addon was changed since')
+    if (body.generation !== undefined && body.generation !== doc.generation)
+      return problem(409, 'conflict', 'the addon was changed since')
     this.charts.set(doc.name, withPlan(this.patched(doc, body), this.plan, this.summary))
     return this.wrote(doc.name)
   }
@@ -349,7 +375,8 @@ export class FakeServer {
   }
 
   private install(doc: AddonChart, body: { generation?: number }): Response {
-    if (body.generation !== undefined && body.generation !== doc.generation) return problem(409, 'conflict', 'the addon was changed since')
+    if (body.generation !== undefined && body.generation !== doc.generation)
+      return problem(409, 'conflict', 'the addon was changed since')
     this.charts.set(doc.name, { ...doc, suspended: false, pending: undefined, generation: doc.generation + 1 })
     return this.wrote(doc.name)
   }
@@ -375,13 +402,24 @@ function withPlan(doc: AddonChart, plan: Plan, summary: PlanSummary): AddonChart
     }),
     violations: plan.violations?.map((text) => ({ text })),
     entries: [
-      ...(plan.effects ?? []).map((message) => ({ kind: 'other', place: message.includes('/') ? 'row' : 'note', message })),
+      ...(plan.effects ?? []).map((message) => ({
+        kind: 'other',
+        place: message.includes('/') ? 'row' : 'note',
+        message,
+      })),
       ...(plan.warnings ?? []).map((message) => ({ kind: 'warning', place: 'warning', message })),
     ],
     ...summary,
   }
   if (doc.route) plan = { ...plan, route: doc.route }
-  return { ...doc, plan, planSummary, planDigest: JSON.stringify(plan), observedGeneration: doc.generation, phase: refused ? 'PlanFailed' : 'Planned' }
+  return {
+    ...doc,
+    plan,
+    planSummary,
+    planDigest: JSON.stringify(plan),
+    observedGeneration: doc.generation,
+    phase: refused ? 'PlanFailed' : 'Planned',
+  }
 }
 
 function frame(kind: string, data: unknown): Uint8Array {

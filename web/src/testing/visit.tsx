@@ -41,7 +41,8 @@ export async function fill(label: string | RegExp, value: string) {
 
 /** Clicks a button as soon as it is enabled. */
 export async function click(name: string) {
-  const enabled = () => screen.getByRole('button', { name: (text, el) => text === name && !el.hasAttribute('aria-disabled') })
+  const enabled = () =>
+    screen.getByRole('button', { name: (text, el) => text === name && !el.hasAttribute('aria-disabled') })
   fireEvent.click(await waitFor(enabled))
 }
 
@@ -54,7 +55,13 @@ export async function selectAction(addon: string, action: string) {
 /** Returns all text in the DOM, inputs, URL and storage, for leak checks. */
 export function allPageText(): string {
   const typed = [...document.querySelectorAll<HTMLInputElement>('input, textarea')].map((e) => e.value)
-  return [document.documentElement.outerHTML, ...typed, window.location.href, ...kept(sessionStorage), ...kept(localStorage)].join('\n')
+  return [
+    document.documentElement.outerHTML,
+    ...typed,
+    window.location.href,
+    ...kept(sessionStorage),
+    ...kept(localStorage),
+  ].join('\n')
 }
 
 function kept(storage: Storage): string[] {

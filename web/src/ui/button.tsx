@@ -12,7 +12,17 @@ interface Props extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'disabled'
   children: ReactNode
 }
 
-export function Button({ variant = 'plain', small, icon, disabledReason, showReason, children, onClick, className, ...rest }: Props) {
+export function Button({
+  variant = 'plain',
+  small,
+  icon,
+  disabledReason,
+  showReason,
+  children,
+  onClick,
+  className,
+  ...rest
+}: Props) {
   const why = useId()
   const press = (e: MouseEvent<HTMLButtonElement>) => {
     if (disabledReason) {

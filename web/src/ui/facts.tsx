@@ -4,7 +4,9 @@ import type { ReactNode } from 'react'
 export function Facts({ facts }: { facts: Record<string, ReactNode> }) {
   return (
     <dl className="facts">
-      {Object.entries(facts).flatMap(([label, value]) => (value ? [<dt key={label}>{label}</dt>, <dd key={`${label} value`}>{value}</dd>] : []))}
+      {Object.entries(facts).flatMap(([label, value]) =>
+        value ? [<dt key={label}>{label}</dt>, <dd key={`${label} value`}>{value}</dd>] : [],
+      )}
     </dl>
   )
 }

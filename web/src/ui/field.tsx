@@ -1,4 +1,10 @@
-import { useId, type InputHTMLAttributes, type ReactNode, type SelectHTMLAttributes, type TextareaHTMLAttributes } from 'react'
+import {
+  useId,
+  type InputHTMLAttributes,
+  type ReactNode,
+  type SelectHTMLAttributes,
+  type TextareaHTMLAttributes,
+} from 'react'
 import { Icon } from './icon'
 
 export interface FieldProps {
@@ -24,7 +30,11 @@ function useField({ label, marks, help, error, id }: FieldProps) {
   const helpId = `${control}-help`
   const errorId = `${control}-error`
   const described = [error ? errorId : '', help ? helpId : ''].filter(Boolean).join(' ')
-  const wiring: ControlAttributes = { id: control, 'aria-describedby': described || undefined, 'aria-invalid': error ? true : undefined }
+  const wiring: ControlAttributes = {
+    id: control,
+    'aria-describedby': described || undefined,
+    'aria-invalid': error ? true : undefined,
+  }
   const heading = (
     <div className="field-label">
       <label htmlFor={control}>{label}</label>
@@ -60,23 +70,49 @@ export function Field({ children, ...field }: FieldProps & { children: (wiring: 
   )
 }
 
-export function TextInput({ label, marks, help, error, id, ...rest }: FieldProps & Omit<InputHTMLAttributes<HTMLInputElement>, 'id'>) {
+export function TextInput({
+  label,
+  marks,
+  help,
+  error,
+  id,
+  ...rest
+}: FieldProps & Omit<InputHTMLAttributes<HTMLInputElement>, 'id'>) {
   return (
     <Field label={label} marks={marks} help={help} error={error} id={id}>
-      {(wiring) => <input type="text" autoComplete="off" spellCheck={false} {...rest} {...wiring} className="control" />}
+      {(wiring) => (
+        <input type="text" autoComplete="off" spellCheck={false} {...rest} {...wiring} className="control" />
+      )}
     </Field>
   )
 }
 
-export function TextArea({ label, marks, help, error, id, ...rest }: FieldProps & Omit<TextareaHTMLAttributes<HTMLTextAreaElement>, 'id'>) {
+export function TextArea({
+  label,
+  marks,
+  help,
+  error,
+  id,
+  ...rest
+}: FieldProps & Omit<TextareaHTMLAttributes<HTMLTextAreaElement>, 'id'>) {
   return (
     <Field label={label} marks={marks} help={help} error={error} id={id}>
-      {(wiring) => <textarea autoComplete="off" spellCheck={false} rows={6} {...rest} {...wiring} className="control" />}
+      {(wiring) => (
+        <textarea autoComplete="off" spellCheck={false} rows={6} {...rest} {...wiring} className="control" />
+      )}
     </Field>
   )
 }
 
-export function Select({ label, marks, help, error, id, children, ...rest }: FieldProps & Omit<SelectHTMLAttributes<HTMLSelectElement>, 'id'>) {
+export function Select({
+  label,
+  marks,
+  help,
+  error,
+  id,
+  children,
+  ...rest
+}: FieldProps & Omit<SelectHTMLAttributes<HTMLSelectElement>, 'id'>) {
   return (
     <Field label={label} marks={marks} help={help} error={error} id={id}>
       {(wiring) => (
@@ -88,7 +124,14 @@ export function Select({ label, marks, help, error, id, children, ...rest }: Fie
   )
 }
 
-export function Checkbox({ label, marks, help, error, id, ...rest }: FieldProps & Omit<InputHTMLAttributes<HTMLInputElement>, 'id' | 'type'>) {
+export function Checkbox({
+  label,
+  marks,
+  help,
+  error,
+  id,
+  ...rest
+}: FieldProps & Omit<InputHTMLAttributes<HTMLInputElement>, 'id' | 'type'>) {
   const { wiring, heading, messages } = useField({ label, marks, help, error, id })
   return (
     <div className="field">

@@ -15,7 +15,8 @@ export const paths = {
   puzzle: 'M4 8h4a2.5 2.5 0 1 1 5 0h4v4a2.5 2.5 0 1 1 0 5v4H4z',
   close: 'M6 6l12 12M18 6L6 18',
   clock: 'M12 7v5l3.5 2M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18',
-  offline: 'M3 3l18 18M8.5 16a5 5 0 0 1 7 0M5 12.5a10 10 0 0 1 4-2.4M19 12.5a10 10 0 0 0-5-2.7M2 9a15 15 0 0 1 4-2.7M22 9a15 15 0 0 0-11-4M12 19.5v.5',
+  offline:
+    'M3 3l18 18M8.5 16a5 5 0 0 1 7 0M5 12.5a10 10 0 0 1 4-2.4M19 12.5a10 10 0 0 0-5-2.7M2 9a15 15 0 0 1 4-2.7M22 9a15 15 0 0 0-11-4M12 19.5v.5',
 } as const
 
 export type IconName = keyof typeof paths

@@ -3,5 +3,7 @@
  * from URLs and treat \ as /, so backslashes, whitespace and control characters are rejected.
  */
 export function safeLink(target: string | undefined): string | undefined {
-  return target !== undefined && /^(?:https?:\/\/[^/]|\/(?!\/))/i.test(target) && !/[\\\p{C}\p{Z}]/u.test(target) ? target : undefined
+  return target !== undefined && /^(?:https?:\/\/[^/]|\/(?!\/))/i.test(target) && !/[\\\p{C}\p{Z}]/u.test(target)
+    ? target
+    : undefined
 }

@@ -5,11 +5,20 @@ import Markdown from './markdown'
 const html = (text: string) => render(<Markdown text={text} />).container.firstElementChild?.innerHTML
 
 it.each([
-  ['# Title\n\n*a* **b** `c<d>` &amp;', '<h3>Title</h3><p><em>a</em> <strong>b</strong> <code>c&lt;d&gt;</code> &amp;</p>'],
+  [
+    '# Title\n\n*a* **b** `c<d>` &amp;',
+    '<h3>Title</h3><p><em>a</em> <strong>b</strong> <code>c&lt;d&gt;</code> &amp;</p>',
+  ],
   ['3. a\n4. b', '<ol start="3"><li>a</li><li>b</li></ol>'],
   ['```html\n<script>\n```', '<pre><code>&lt;script&gt;\n</code></pre>'],
-  ['a | b\n:-: | -\n1 | 2', '<table><thead><tr><th>a</th><th>b</th></tr></thead><tbody><tr><td>1</td><td>2</td></tr></tbody></table>'],
-  ['[a](https://example.org)', '<p><a href="https://example.org" title="https://example.org" target="_blank" rel="noopener noreferrer nofollow">a</a></p>'],
+  [
+    'a | b\n:-: | -\n1 | 2',
+    '<table><thead><tr><th>a</th><th>b</th></tr></thead><tbody><tr><td>1</td><td>2</td></tr></tbody></table>',
+  ],
+  [
+    '[a](https://example.org)',
+    '<p><a href="https://example.org" title="https://example.org" target="_blank" rel="noopener noreferrer nofollow">a</a></p>',
+  ],
   ['<script>alert(1)</script>\n\n<img src="https://example.org/a.png">', ''],
   ['a <b onclick="alert(1)">b</b>', '<p>a b</p>'],
   [

@@ -9,7 +9,22 @@ const parser = new MarkdownIt({ html: true })
 
 type Token = ReturnType<typeof parser.parse>[number]
 
-const elements = new Set(['p', 'blockquote', 'ul', 'ol', 'li', 'em', 'strong', 's', 'table', 'thead', 'tbody', 'tr', 'th', 'td'])
+const elements = new Set([
+  'p',
+  'blockquote',
+  'ul',
+  'ol',
+  'li',
+  'em',
+  'strong',
+  's',
+  'table',
+  'thead',
+  'tbody',
+  'tr',
+  'th',
+  'td',
+])
 
 /** Renders untrusted Markdown. It has no HTML and no images, and links only to absolute http and https URLs. */
 export default function Markdown({ text }: { text: string }) {
@@ -81,7 +96,11 @@ function leaf(token: Token, key: number): ReactNode {
     case 'html_block': {
       const content = htmlText(token.content, decodeEntity).trim()
       if (!content) return null
-      return /^\s*<pre\b/i.test(token.content) ? <pre key={key}>{sanitize(content)}</pre> : <p key={key}>{withBreaks(content, key)}</p>
+      return /^\s*<pre\b/i.test(token.content) ? (
+        <pre key={key}>{sanitize(content)}</pre>
+      ) : (
+        <p key={key}>{withBreaks(content, key)}</p>
+      )
     }
     default:
       return null
@@ -91,5 +110,7 @@ function leaf(token: Token, key: number): ReactNode {
 const decodeEntity = (entity: string) => parser.utils.unescapeAll(entity)
 
 function withBreaks(text: string, key: number): ReactNode[] {
-  return text.split('\n').flatMap((line, i) => (i === 0 ? [sanitize(line)] : [<br key={`${key}.${i}`} />, sanitize(line)]))
+  return text
+    .split('\n')
+    .flatMap((line, i) => (i === 0 ? [sanitize(line)] : [<br key={`${key}.${i}`} />, sanitize(line)]))
 }

@@ -14,7 +14,9 @@ it('a disabled button exposes its reason and ignores clicks', () => {
   fireEvent.click(button)
   expect(press).not.toHaveBeenCalled()
   expect(button.getAttribute('aria-disabled')).toBe('true')
-  expect(document.getElementById(button.getAttribute('aria-describedby') ?? '')?.textContent).toBe('The plan is refused')
+  expect(document.getElementById(button.getAttribute('aria-describedby') ?? '')?.textContent).toBe(
+    'The plan is refused',
+  )
 })
 
 it('a field announces its error before its help', () => {
@@ -32,7 +34,9 @@ it('a table omits a column without content', () => {
 
 it('timestamps are shown in local time, except in a command', () => {
   const time = '2027-01-01T03:00:00Z'
-  expect(withLocalTimes(`due at ${time}; pass --at ${time}`)).toBe(`due at ${new Date(time).toLocaleString()}; pass --at ${time}`)
+  expect(withLocalTimes(`due at ${time}; pass --at ${time}`)).toBe(
+    `due at ${new Date(time).toLocaleString()}; pass --at ${time}`,
+  )
 })
 
 it('count pluralizes', () => {

@@ -7,12 +7,20 @@ import { click, visit } from '../../testing/visit'
 
 let server: FakeServer
 
-const backup: Backup = { id: '4f2a91c0', addon: 'example', time: '2026-01-01T00:00:00Z', installation: '0a0a0a0a', foreign: true, removed: true }
+const backup: Backup = {
+  id: '4f2a91c0',
+  addon: 'example',
+  time: '2026-01-01T00:00:00Z',
+  installation: '0a0a0a0a',
+  foreign: true,
+  removed: true,
+}
 
 function serveTask(name: string, spec: BackupTaskSpec, status: BackupTaskStatus) {
   const answer = () => json({ name, spec, status })
   const path = `/addon-backups/tasks/${name}`
-  for (const route of [`POST /addon-backups/${name}`, `GET ${path}`, `DELETE ${path}`, `POST ${path}/give-up`]) server.always(route, answer)
+  for (const route of [`POST /addon-backups/${name}`, `GET ${path}`, `DELETE ${path}`, `POST ${path}/give-up`])
+    server.always(route, answer)
 }
 
 beforeEach(fakeClock)
@@ -37,20 +45,36 @@ it('shows the route of a restore, and plans again with an option', async () => {
   serveTask(
     'restore',
     { action: 'Restore' },
-    { phase: 'Planned', plan: { backup, replaces: ['pvc/files'], route: { mode: 'Isolated', publicPaths: ['/feed'] } } },
+    {
+      phase: 'Planned',
+      plan: { backup, replaces: ['pvc/files'], route: { mode: 'Isolated', publicPaths: ['/feed'] } },
+    },
   )
   visit(server, { page: 'backups', name: 'example' })
   await click('Restore example from 4f2a91c0')
   await screen.findByText(/\/feed/)
   fireEvent.click(screen.getByLabelText('Restore in place'))
-  await waitFor(() => expect(server.writes()).toContainEqual(['POST /addon-backups/restore', { addon: 'example', backup: backup.id, inPlace: true }]))
+  await waitFor(() =>
+    expect(server.writes()).toContainEqual([
+      'POST /addon-backups/restore',
+      { addon: 'example', backup: backup.id, inPlace: true },
+    ]),
+  )
 })
 
 it('marks a bad backup, and shows what a recovery brings back', async () => {
   server = new FakeServer()
-  serveTask('list', { action: 'List' }, { phase: 'Succeeded', backups: [{ ...backup, healthy: false, trialFailedAt: backup.time }] })
+  serveTask(
+    'list',
+    { action: 'List' },
+    { phase: 'Succeeded', backups: [{ ...backup, healthy: false, trialFailedAt: backup.time }] },
+  )
   const recovery = { leftOut: ['API tokens'], commands: ['zae install -f values.yaml'] }
-  serveTask('restore', { action: 'Restore', confirmed: true }, { phase: 'Succeeded', plan: { backup, recovery }, restore: { valuesStored: true } })
+  serveTask(
+    'restore',
+    { action: 'Restore', confirmed: true },
+    { phase: 'Succeeded', plan: { backup, recovery }, restore: { valuesStored: true } },
+  )
   visit(server, { page: 'backups', name: 'example' })
   await screen.findByText('No')
   await screen.findByText('Failed')
@@ -69,7 +93,9 @@ it('marks a backup that follows a loss, and offers the choice that the operator 
   await click('Restore example from 0000beef')
   await screen.findByText('Taken after a database lost its data')
   await click('Use 4f2a91c0')
-  await waitFor(() => expect(server.writes()).toContainEqual(['POST /addon-backups/restore', { addon: 'example', backup: backup.id }]))
+  await waitFor(() =>
+    expect(server.writes()).toContainEqual(['POST /addon-backups/restore', { addon: 'example', backup: backup.id }]),
+  )
 })
 
 it('reports damage, and gives up a blocked restore', async () => {
@@ -80,7 +106,9 @@ it('reports damage, and gives up a blocked restore', async () => {
   await screen.findByText('The volume is read-only')
   fireEvent.click(screen.getByLabelText(/may be incomplete/))
   await click('Give up')
-  await waitFor(() => expect(server.writes().map(([route]) => route)).toEqual(['POST /addon-backups/tasks/restore/give-up']))
+  await waitFor(() =>
+    expect(server.writes().map(([route]) => route)).toEqual(['POST /addon-backups/tasks/restore/give-up']),
+  )
 })
 
 it.each([
@@ -88,7 +116,11 @@ it.each([
   ['Accept the restore', 'accept'],
 ])('ends an unhealthy restore with %s', async (button, action) => {
   const route = `POST /addon-backups/tasks/restore/${action}`
-  serveTask('restore', { action: 'Restore', confirmed: true }, { phase: 'Unhealthy', restore: { lastError: 'the pod crashes' } })
+  serveTask(
+    'restore',
+    { action: 'Restore', confirmed: true },
+    { phase: 'Unhealthy', restore: { lastError: 'the pod crashes' } },
+  )
   server.always(route, () => json({ name: 'restore', spec: { action: 'Restore' }, status: {} }))
   server.put('example', { backups: { task: 'restore' } })
   visit(server, { page: 'addon', name: 'example' })

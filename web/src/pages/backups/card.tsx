@@ -51,7 +51,10 @@ export function BackupsCard({ doc, backups }: { doc: AddonChart; backups: AddonB
   const busy = running && backups.taskPhase !== 'Unhealthy'
   const actions = (
     <>
-      <Button disabledReason={busy ? 'A backup or restore is in progress' : disabledReason} onClick={() => start(api.backUpAddon(name))}>
+      <Button
+        disabledReason={busy ? 'A backup or restore is in progress' : disabledReason}
+        onClick={() => start(api.backUpAddon(name))}
+      >
         Back up now
       </Button>
       <Link className="button" to={{ page: 'backups', name }}>
@@ -82,17 +85,27 @@ export function BackupsCard({ doc, backups }: { doc: AddonChart; backups: AddonB
                 <Ago at={backups.trial.time} now={now} />: {sanitize(backups.trial.error ?? 'passed')}
               </span>
             ),
-            'Old databases': backups.retainedDatabases?.map((database) => `${database.name} on ${database.service}`).join(', '),
+            'Old databases': backups.retainedDatabases
+              ?.map((database) => `${database.name} on ${database.service}`)
+              .join(', '),
             'Repository checked': repository.checkedAt && <Ago at={repository.checkedAt} now={now} />,
-            'Unsaved changes': repository.syncError && <span className="warn-text">{sanitize(repository.syncError)}</span>,
+            'Unsaved changes': repository.syncError && (
+              <span className="warn-text">{sanitize(repository.syncError)}</span>
+            ),
             'In progress': !isAdmin && running,
           }}
         />
-        {repository.lostAt ? <Notice kind="bad" title="The repository is missing or was replaced, and its backups are gone" /> : null}
+        {repository.lostAt ? (
+          <Notice kind="bad" title="The repository is missing or was replaced, and its backups are gone" />
+        ) : null}
         {repository.damagedAt || repository.error ? (
           <Notice
             kind={repository.damagedAt ? 'bad' : 'warn'}
-            title={repository.damagedAt ? 'The repository is damaged, so some backups may not restore' : 'The repository cannot be checked'}
+            title={
+              repository.damagedAt
+                ? 'The repository is damaged, so some backups may not restore'
+                : 'The repository cannot be checked'
+            }
           >
             <p>{sanitize(repository.error ?? '')}</p>
           </Notice>

@@ -38,7 +38,9 @@ export default function BackupsPage({ name }: { name: string | undefined }) {
     Data: (b: Backup) => (
       <>
         {sanitize(b.data?.join(', ') ?? '–')}
-        {b.beforeLoss ? <p className="bad-text">Lacks the data that a database lost; {sanitize(b.beforeLoss)} has it</p> : null}
+        {b.beforeLoss ? (
+          <p className="bad-text">Lacks the data that a database lost; {sanitize(b.beforeLoss)} has it</p>
+        ) : null}
         {b.leftOut ? <p className="soft">Left out: {sanitize(b.leftOut.join(', '))}</p> : null}
       </>
     ),
@@ -46,7 +48,12 @@ export default function BackupsPage({ name }: { name: string | undefined }) {
     Verified: (b: Backup) => <Trial backup={b} now={now} />,
     Action: (b: Backup) => (
       <div className="row tight nowrap">
-        <Button small aria-label={`Verify ${b.id}`} disabledReason={disabledReason} onClick={() => start(api.verifyBackup(b.addon, b.id))}>
+        <Button
+          small
+          aria-label={`Verify ${b.id}`}
+          disabledReason={disabledReason}
+          onClick={() => start(api.verifyBackup(b.addon, b.id))}
+        >
           Verify
         </Button>
         <RestoreButton request={{ addon: b.addon, backup: b.id }} aria-label={`Restore ${b.addon} from ${b.id}`}>
@@ -72,7 +79,11 @@ export default function BackupsPage({ name }: { name: string | undefined }) {
       {followed ? <FollowedTask key={followed} name={followed} /> : null}
       {status?.phase === 'Succeeded' ? (
         <Card>
-          {status.backups ? <Table label="Backups" rows={status.backups} rowKey={(b) => b.id} columns={columns} /> : <p className="soft">No backups found.</p>}
+          {status.backups ? (
+            <Table label="Backups" rows={status.backups} rowKey={(b) => b.id} columns={columns} />
+          ) : (
+            <p className="soft">No backups found.</p>
+          )}
         </Card>
       ) : null}
     </>

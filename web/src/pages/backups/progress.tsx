@@ -42,7 +42,11 @@ function BlockedNotice({ task, cause }: { task: string; cause: string }) {
     <Notice live kind="bad" title="The restore cannot continue, and the addon stays stopped">
       <p>{capitalize(sanitize(cause))}</p>
       <p className="soft">Fix the cause, restore another backup, or give up.</p>
-      <Checkbox label="Start the addon although its data may be incomplete" checked={accepted} onChange={(e) => setAccepted(e.target.checked)} />
+      <Checkbox
+        label="Start the addon although its data may be incomplete"
+        checked={accepted}
+        onChange={(e) => setAccepted(e.target.checked)}
+      />
       {error ? <ErrorNotice error={error} /> : null}
       <div className="row">
         <Button
@@ -67,8 +71,14 @@ function UnhealthyNotice({ task, cause }: { task: string; cause: string }) {
   return (
     <Notice live kind="bad" title="The restored addon is not healthy, so its previous data is kept">
       <p>{capitalize(sanitize(cause))}</p>
-      <p className="soft">Switching back discards what the addon has written since the restore. Accepting deletes the previous data.</p>
-      <Checkbox label="Delete the other copy of the data" checked={confirmed} onChange={(e) => setConfirmed(e.target.checked)} />
+      <p className="soft">
+        Switching back discards what the addon has written since the restore. Accepting deletes the previous data.
+      </p>
+      <Checkbox
+        label="Delete the other copy of the data"
+        checked={confirmed}
+        onChange={(e) => setConfirmed(e.target.checked)}
+      />
       {error ? <ErrorNotice error={error} /> : null}
       <div className="row">
         <Button small disabledReason={disabled} onClick={() => run(api.cancelBackupTask(task))}>
@@ -88,23 +98,35 @@ function TaskNotice({ state: { task, deleted } }: { state: TaskState }) {
   if (!task) return null
   const { spec, status } = task
   const subject = subjects[spec.action] ?? 'The task'
-  const message = <p>{capitalize(sanitize(status.error || status.message || status.phase || 'Waiting for the operator'))}</p>
+  const message = (
+    <p>{capitalize(sanitize(status.error || status.message || status.phase || 'Waiting for the operator'))}</p>
+  )
   if (deleted) return <Notice live kind="warn" title={`${subject} was canceled`} />
   if (status.phase === 'Failed' || status.phase === 'Succeeded') {
     const failed = status.phase === 'Failed'
     if (!failed && spec.action === 'List') return null
     return (
-      <Notice live kind={failed ? 'bad' : 'good'} title={failed ? `${subject} failed (${status.reason ?? ''})` : `${subject} succeeded`}>
+      <Notice
+        live
+        kind={failed ? 'bad' : 'good'}
+        title={failed ? `${subject} failed (${status.reason ?? ''})` : `${subject} succeeded`}
+      >
         {message}
-        {spec.action === 'Restore' && !failed && status.backup ? <p className="soft">Backup {status.backup.id} holds the replaced state.</p> : null}
+        {spec.action === 'Restore' && !failed && status.backup ? (
+          <p className="soft">Backup {status.backup.id} holds the replaced state.</p>
+        ) : null}
       </Notice>
     )
   }
   if (status.phase === 'Planned' && !spec.confirmed) return null
   if (status.phase === 'Blocked' && !spec.giveUp) return <BlockedNotice task={task.name} cause={status.message ?? ''} />
-  if (status.phase === 'Unhealthy' && !spec.accept && !task.deleting) return <UnhealthyNotice task={task.name} cause={status.restore?.lastError ?? ''} />
+  if (status.phase === 'Unhealthy' && !spec.accept && !task.deleting)
+    return <UnhealthyNotice task={task.name} cause={status.restore?.lastError ?? ''} />
   const cancelable = spec.action === 'Backup' || (spec.confirmed && !status.restore?.accepted)
-  const title = spec.action === 'Restore' && !spec.confirmed ? 'Planning the restore' : `${subject} is ${task.deleting ? 'being canceled' : 'in progress'}`
+  const title =
+    spec.action === 'Restore' && !spec.confirmed
+      ? 'Planning the restore'
+      : `${subject} is ${task.deleting ? 'being canceled' : 'in progress'}`
   return (
     <Notice live title={title}>
       {message}

@@ -17,12 +17,27 @@ export function RestoreButton({ request, ...button }: { request: RestoreRequest 
   return (
     <>
       <Button small {...button} onClick={() => setOpen(request)} />
-      {open ? <RestoreDialog key={JSON.stringify(open)} request={open} onChange={setOpen} onClose={() => setOpen(undefined)} /> : null}
+      {open ? (
+        <RestoreDialog
+          key={JSON.stringify(open)}
+          request={open}
+          onChange={setOpen}
+          onClose={() => setOpen(undefined)}
+        />
+      ) : null}
     </>
   )
 }
 
-function RestoreDialog({ request, onChange, onClose }: { request: RestoreRequest; onChange: (request: RestoreRequest) => void; onClose: () => void }) {
+function RestoreDialog({
+  request,
+  onChange,
+  onClose,
+}: {
+  request: RestoreRequest
+  onChange: (request: RestoreRequest) => void
+  onClose: () => void
+}) {
   const { api } = useServices()
   const { route, go } = useRouter()
   const { run, error, disabledReason: busy } = useAction()
@@ -50,12 +65,26 @@ function RestoreDialog({ request, onChange, onClose }: { request: RestoreRequest
     </Button>
   ) : null
   return (
-    <Dialog title={`Restore ${name}`} onClose={onClose} closeText={confirmable ? 'Cancel' : 'Close'} busy={busy} actions={actions}>
+    <Dialog
+      title={`Restore ${name}`}
+      onClose={onClose}
+      closeText={confirmable ? 'Cancel' : 'Close'}
+      busy={busy}
+      actions={actions}
+    >
       {plan ? <Plan plan={plan} /> : !task && !state.error && <Skeleton label="Planning the restore" />}
-      {plan?.recovery ? <RecoveryPlan recovery={plan.recovery} valuesStored={task?.status.restore?.valuesStored === true} /> : null}
-      {choices ? <Choices backups={choices} onChoose={(backup) => onChange({ addon: name, backup })} /> : <TaskProgress state={state} />}
+      {plan?.recovery ? (
+        <RecoveryPlan recovery={plan.recovery} valuesStored={task?.status.restore?.valuesStored === true} />
+      ) : null}
+      {choices ? (
+        <Choices backups={choices} onChoose={(backup) => onChange({ addon: name, backup })} />
+      ) : (
+        <TaskProgress state={state} />
+      )}
       {error ? <ErrorNotice error={error} /> : null}
-      {losesData && (confirmable || task?.status.phase === 'Failed') ? <Options request={request} onChange={onChange} /> : null}
+      {losesData && (confirmable || task?.status.phase === 'Failed') ? (
+        <Options request={request} onChange={onChange} />
+      ) : null}
       {confirmable && losesData ? (
         <TextInput
           label={`This replaces data. Type "${name}" to confirm`}
@@ -64,7 +93,9 @@ function RestoreDialog({ request, onChange, onClose }: { request: RestoreRequest
           onChange={(e) => setTyped(e.target.value)}
         />
       ) : null}
-      {confirmed && !state.deleted && task && !isFinished(task) ? <p className="small soft">The restore continues if you close this dialog.</p> : null}
+      {confirmed && !state.deleted && task && !isFinished(task) ? (
+        <p className="small soft">The restore continues if you close this dialog.</p>
+      ) : null}
     </Dialog>
   )
 }
@@ -95,12 +126,25 @@ function flawOf(backup: Backup): string {
 /** Changing an option plans the restore again. */
 function Options({ request, onChange }: { request: RestoreRequest; onChange: (request: RestoreRequest) => void }) {
   const option = (key: 'inPlace' | 'allowUnsaved', label: string, help: string) => (
-    <Checkbox label={label} help={help} checked={request[key] ?? false} onChange={(e) => onChange({ ...request, [key]: e.target.checked })} />
+    <Checkbox
+      label={label}
+      help={help}
+      checked={request[key] ?? false}
+      onChange={(e) => onChange({ ...request, [key]: e.target.checked })}
+    />
   )
   return (
     <>
-      {option('inPlace', 'Restore in place', 'Deletes the current data first. Use this if a volume has no room for two copies.')}
-      {option('allowUnsaved', 'Continue if the current data cannot be backed up', 'Whatever cannot be saved is permanently lost.')}
+      {option(
+        'inPlace',
+        'Restore in place',
+        'Deletes the current data first. Use this if a volume has no room for two copies.',
+      )}
+      {option(
+        'allowUnsaved',
+        'Continue if the current data cannot be backed up',
+        'Whatever cannot be saved is permanently lost.',
+      )}
     </>
   )
 }
@@ -125,7 +169,11 @@ function Plan({ plan }: { plan: RestorePlan }) {
         {rows('Overwrites in place:', plan.inPlace, 'bad-text')}
         {rows('Deletes', plan.deletes, 'bad-text')}
         {rows('Creates', plan.creates)}
-        <li>{sanitize(`${deployedVersion ? 'Restores' : 'Installs'} version ${backup.version ?? ''} with its values and secrets${replaced}`)}</li>
+        <li>
+          {sanitize(
+            `${deployedVersion ? 'Restores' : 'Installs'} version ${backup.version ?? ''} with its values and secrets${replaced}`,
+          )}
+        </li>
         {rows('Not in the backup:', backup.leftOut, 'soft')}
         {rows('Needs', plan.needs, 'bad-text')}
       </ul>
@@ -157,7 +205,13 @@ function RecoveryPlan({ recovery, valuesStored }: { recovery: Recovery; valuesSt
 }
 
 /** Offers to restore a revision together with its data, if the installation has a repository. */
-export function RollbackWithData({ doc: { name, backups }, revision }: { doc: AddonChart; revision: number | undefined }) {
+export function RollbackWithData({
+  doc: { name, backups },
+  revision,
+}: {
+  doc: AddonChart
+  revision: number | undefined
+}) {
   if (!useServices().isAdmin || !backups || !revision) return null
   const request = { addon: name, revision }
   return (

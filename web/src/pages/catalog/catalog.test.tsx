@@ -5,7 +5,14 @@ import { fakeClock } from '../../testing/clock'
 import { FakeServer, json, problem } from '../../testing/fake-server'
 import { click, fill, visit, waitForPage } from '../../testing/visit'
 
-const notes: CatalogEntry = { id: 'main/notes', source: 'main', name: 'notes', chart: 'notes', repo: 'https://charts.example.org', version: '2.0.0' }
+const notes: CatalogEntry = {
+  id: 'main/notes',
+  source: 'main',
+  name: 'notes',
+  chart: 'notes',
+  repo: 'https://charts.example.org',
+  version: '2.0.0',
+}
 
 let server: FakeServer
 
@@ -21,7 +28,12 @@ beforeEach(() => {
     ],
   }
   server.always('GET /addon-catalog/chart', () =>
-    json({ ...notes, versions: ['2.0.0', '1.0.0'], inputs: [], signature: { verified: false, enforced: true, message: 'no signature' } }),
+    json({
+      ...notes,
+      versions: ['2.0.0', '1.0.0'],
+      inputs: [],
+      signature: { verified: false, enforced: true, message: 'no signature' },
+    }),
   )
 })
 
@@ -40,11 +52,19 @@ it('installs the chosen version from a repository while another source is down',
   await click('Review plan')
   await click('Install')
   await waitForPage('notes')
-  expect(server.writes()[0]).toEqual(['POST /addon-charts', { name: 'notes', chart: 'notes', repo: notes.repo, version: '1.0.0', generation: 0 }])
+  expect(server.writes()[0]).toEqual([
+    'POST /addon-charts',
+    { name: 'notes', chart: 'notes', repo: notes.repo, version: '1.0.0', generation: 0 },
+  ])
 })
 
 it('says once why charts cannot be installed', async () => {
-  server.catalog.charts = ['notes', 'wiki'].map((name) => ({ ...notes, id: name, name, unavailable: 'a domain is missing' }))
+  server.catalog.charts = ['notes', 'wiki'].map((name) => ({
+    ...notes,
+    id: name,
+    name,
+    unavailable: 'a domain is missing',
+  }))
   visit(server, { page: 'add' })
   await screen.findByText('A domain is missing', { selector: '.notice p' })
   expect(screen.getByRole('button', { name: 'Review plan for wiki' }).getAttribute('aria-disabled')).toBe('true')
@@ -90,7 +110,11 @@ describe('with kept data', () => {
 const otherWays = () => screen.getByText('Other ways to add an addon').closest('details')
 
 it('marks installed charts, filters by category and folds the other forms', async () => {
-  server.catalog = { ...server.catalog, charts: [{ ...notes, installedAs: 'notes' }], categories: ['Office', 'Reading'] }
+  server.catalog = {
+    ...server.catalog,
+    charts: [{ ...notes, installedAs: 'notes' }],
+    categories: ['Office', 'Reading'],
+  }
   visit(server, { page: 'add' })
   await screen.findByText('Installed')
   expect(otherWays()?.open).toBe(false)
@@ -127,5 +151,8 @@ it('edits automatic updates and keeps the timeout', async () => {
   await fill('Time window', 'Sat 02:00-05:00')
   await click('Save')
   await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
-  expect(server.writes()[1]).toEqual(['PUT /addon-charts/notes/auto-update', { range: '^1', window: 'Sat 02:00-05:00', timeoutSeconds: 900 }])
+  expect(server.writes()[1]).toEqual([
+    'PUT /addon-charts/notes/auto-update',
+    { range: '^1', window: 'Sat 02:00-05:00', timeoutSeconds: 900 },
+  ])
 })

@@ -47,7 +47,15 @@ export default function CatalogChartPage({ source, name }: { source: string; nam
   )
 }
 
-function InstallForm({ chart, chosen, onVersion }: { chart: CatalogChart; chosen: string; onVersion: (version: string) => void }) {
+function InstallForm({
+  chart,
+  chosen,
+  onVersion,
+}: {
+  chart: CatalogChart
+  chosen: string
+  onVersion: (version: string) => void
+}) {
   const [draft] = useDraft()
   const [name, setName] = useState(draft?.name ?? chart.name)
   const [invalid, setInvalid] = useState('')
@@ -92,7 +100,11 @@ function InstallForm({ chart, chosen, onVersion }: { chart: CatalogChart; chosen
           ) : null}
           <TextInput
             label="Name"
-            help={isBuiltin ? 'The first part of the application’s address' : 'Keep the default unless the chart supports other names'}
+            help={
+              isBuiltin
+                ? 'The first part of the application’s address'
+                : 'Keep the default unless the chart supports other names'
+            }
             value={name}
             onChange={(e) => setName(e.target.value)}
             error={invalid}

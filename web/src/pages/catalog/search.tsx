@@ -23,7 +23,10 @@ export function CatalogSearch({ onUnavailable }: { onUnavailable: () => void }) 
   const [expanded, setExpanded] = useState({ q, limit: pageSize })
   const limit = expanded.q === q ? expanded.limit : pageSize
   const catalog = useFetch(
-    useCallback((signal: AbortSignal) => api.catalog({ q, limit: String(limit), ...(category ? { category } : {}) }, signal), [api, q, limit, category]),
+    useCallback(
+      (signal: AbortSignal) => api.catalog({ q, limit: String(limit), ...(category ? { category } : {}) }, signal),
+      [api, q, limit, category],
+    ),
   )
   const unavailable = catalog.error !== undefined || catalog.doc?.sources.length === 0
   useEffect(() => {
@@ -72,7 +75,12 @@ export function CatalogSearch({ onUnavailable }: { onUnavailable: () => void }) 
               {notices}
               <ul className="catalog" aria-label="catalog">
                 {charts.map((entry) => (
-                  <Tile key={entry.id} entry={entry} disabledReason={disabledReason} onReview={() => review(catalogDraft(entry))} />
+                  <Tile
+                    key={entry.id}
+                    entry={entry}
+                    disabledReason={disabledReason}
+                    onReview={() => review(catalogDraft(entry))}
+                  />
                 ))}
               </ul>
               <div className="row">
@@ -93,7 +101,15 @@ export function CatalogSearch({ onUnavailable }: { onUnavailable: () => void }) 
   )
 }
 
-function Tile({ entry, disabledReason, onReview }: { entry: CatalogEntry; disabledReason: string | undefined; onReview: () => void }) {
+function Tile({
+  entry,
+  disabledReason,
+  onReview,
+}: {
+  entry: CatalogEntry
+  disabledReason: string | undefined
+  onReview: () => void
+}) {
   const { source, name, description, installedAs, unavailable } = entry
   const title = sanitize(entry.title || name)
   const version = entry.appVersion || entry.version
@@ -108,11 +124,18 @@ function Tile({ entry, disabledReason, onReview }: { entry: CatalogEntry; disabl
         {description ? <p className="small soft truncate-2">{sanitize(description)}</p> : null}
       </div>
       <div className="row spread catalog-foot">
-        <span className="small faint">{sanitize(source === builtinSource ? version : `${version} from ${source}`)}</span>
+        <span className="small faint">
+          {sanitize(source === builtinSource ? version : `${version} from ${source}`)}
+        </span>
         {installedAs ? (
           <Badge plain>Installed</Badge>
         ) : (
-          <Button small aria-label={`Review plan for ${title}`} disabledReason={unavailable ? sentence(unavailable) : disabledReason} onClick={onReview}>
+          <Button
+            small
+            aria-label={`Review plan for ${title}`}
+            disabledReason={unavailable ? sentence(unavailable) : disabledReason}
+            onClick={onReview}
+          >
             Review plan
           </Button>
         )}
@@ -125,7 +148,11 @@ function Tile({ entry, disabledReason, onReview }: { entry: CatalogEntry; disabl
 function UnavailableNotices({ charts }: { charts: CatalogEntry[] }) {
   const reasons = charts.flatMap((chart) => chart.unavailable ?? [])
   return [...new Set(reasons)].map((reason) => (
-    <Notice key={reason} kind="warn" title={`${count(reasons.filter((other) => other === reason).length, 'chart')} cannot be installed yet`}>
+    <Notice
+      key={reason}
+      kind="warn"
+      title={`${count(reasons.filter((other) => other === reason).length, 'chart')} cannot be installed yet`}
+    >
       <p className="soft">{sentence(reason)}</p>
     </Notice>
   ))

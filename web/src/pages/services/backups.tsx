@@ -40,11 +40,16 @@ export function BackupsCard({ service }: { service: Service }) {
   const list = usePolled(useCallback((signal: AbortSignal) => api.backups({ service: name }, signal), [api, name]))
   const problem = failedCondition(service)
   const first = status.backup?.firstRecoverableAt
-  const backUp = () => run(api.requestBackup(kind, name), () => flash({ kind: 'good', text: `A backup of ${serviceId(service)} was requested` }))
+  const backUp = () =>
+    run(api.requestBackup(kind, name), () =>
+      flash({ kind: 'good', text: `A backup of ${serviceId(service)} was requested` }),
+    )
   const columns = {
     Started: (b: ServiceBackupRun) => <Ago at={b.startedAt} now={now} />,
     State: (b: ServiceBackupRun) => (
-      <span className={b.phase === 'Failed' ? 'bad-text' : undefined}>{sanitize([b.phase, b.message].filter(Boolean).join(': '))}</span>
+      <span className={b.phase === 'Failed' ? 'bad-text' : undefined}>
+        {sanitize([b.phase, b.message].filter(Boolean).join(': '))}
+      </span>
     ),
     Name: (b: ServiceBackupRun) => <span className="mono">{b.name}</span>,
   }
@@ -74,7 +79,9 @@ export function BackupsCard({ service }: { service: Service }) {
         <Loaded from={list}>
           {({ archives }) => {
             const runs = archives.find((a) => a.name === status.backup?.archive)?.status.backups ?? []
-            return runs.length > 0 ? <Table label="Latest backups" rows={runs.slice(0, shownRuns)} rowKey={(b) => b.name} columns={columns} /> : null
+            return runs.length > 0 ? (
+              <Table label="Latest backups" rows={runs.slice(0, shownRuns)} rowKey={(b) => b.name} columns={columns} />
+            ) : null
           }}
         </Loaded>
       </div>

@@ -54,7 +54,9 @@ const capabilityColumns = {
 export function CapabilityTable({ capabilities }: { capabilities: CapabilityStatus[] }) {
   return (
     <div className="stack">
-      <p className="small soft">zae upgrades and uninstalls the operators that it owns. It never changes an adopted operator.</p>
+      <p className="small soft">
+        zae upgrades and uninstalls the operators that it owns. It never changes an adopted operator.
+      </p>
       <Table label="Capabilities" rows={capabilities} rowKey={(c) => c.name} columns={capabilityColumns} />
     </div>
   )

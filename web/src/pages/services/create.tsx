@@ -35,7 +35,14 @@ function Form({ services, onSubmit }: { services: Service[]; onSubmit: (request:
   // If backups are unavailable, the form offers no restore.
   const backups = useFetch(useCallback((signal: AbortSignal) => api.backups({}, signal), [api]))
   const archives = (backups.doc?.archives ?? []).flatMap(({ name, spec, status: { lastSuccessfulAt } }) =>
-    lastSuccessfulAt ? [[name, `postgres/${spec.service}, last backup ${new Date(lastSuccessfulAt).toLocaleString()} (${name})`] as const] : [],
+    lastSuccessfulAt
+      ? [
+          [
+            name,
+            `postgres/${spec.service}, last backup ${new Date(lastSuccessfulAt).toLocaleString()} (${name})`,
+          ] as const,
+        ]
+      : [],
   )
   const { kind = 'postgres', name = '' } = draft
   const fields = specFields({ kind, services, archives: Object.fromEntries(archives) }, draft)
@@ -52,5 +59,13 @@ function Form({ services, onSubmit }: { services: Service[]; onSubmit: (request:
 function Review({ request, onClose }: { request: CreateServiceRequest; onClose: () => void }) {
   const { api } = useServices()
   const send = useCallback((mode: WriteMode) => api.createService(request, mode), [api, request])
-  return <PlanDialog action="create" id={serviceId(request)} send={send} next={{ page: 'service', kind: request.kind, name: request.name }} onClose={onClose} />
+  return (
+    <PlanDialog
+      action="create"
+      id={serviceId(request)}
+      send={send}
+      next={{ page: 'service', kind: request.kind, name: request.name }}
+      onClose={onClose}
+    />
+  )
 }

@@ -21,7 +21,12 @@ export default function ServicePage({ kind, name }: ServiceRef) {
   const current = service.error ? undefined : service.doc
   return (
     <>
-      <PageHeader title={id} pageKey={`services/${id}`} back={backToServices} badge={current && <ServicePhase service={current} />}>
+      <PageHeader
+        title={id}
+        pageKey={`services/${id}`}
+        back={backToServices}
+        badge={current && <ServicePhase service={current} />}
+      >
         {isAdmin && service.doc && service.error?.status !== 404 ? <Actions service={service.doc} /> : null}
       </PageHeader>
       <Loaded from={service}>{(doc) => <Details service={doc} />}</Loaded>
@@ -48,9 +53,19 @@ function Actions({ service }: { service: Service }) {
       ) : null}
       {/* A deletion that protection holds is resolved by editing. */}
       <Button onClick={() => go({ page: 'edit-service', kind, name })}>Edit</Button>
-      {active && rotates ? <Button onClick={() => setPatch({ action: 'rotate', spec: { passwordRevision } })}>Rotate password</Button> : null}
+      {active && rotates ? (
+        <Button onClick={() => setPatch({ action: 'rotate', spec: { passwordRevision } })}>Rotate password</Button>
+      ) : null}
       {active ? <Button onClick={() => setDeleting(true)}>Delete</Button> : null}
-      {deleting ? <PlanDialog action="delete" id={serviceId(service)} send={remove} next={backToServices.to} onClose={() => setDeleting(false)} /> : null}
+      {deleting ? (
+        <PlanDialog
+          action="delete"
+          id={serviceId(service)}
+          send={remove}
+          next={backToServices.to}
+          onClose={() => setDeleting(false)}
+        />
+      ) : null}
       {patch ? <PatchDialog {...patch} service={service} onClose={() => setPatch(undefined)} /> : null}
     </>
   )
@@ -73,7 +88,9 @@ function Details({ service }: { service: Service }) {
     'Used by': <Consumers ids={status.usedBy} />,
     Network: managed?.consumersOnly ? 'Only its consumers can connect' : undefined,
     Backup: hasOwnBackups ? undefined : <LastBackup service={service} />,
-    'Restored from': status.restore?.archive ? [status.restore.archive, status.restore.reached ?? status.restore.time].filter(Boolean).join(' at ') : undefined,
+    'Restored from': status.restore?.archive
+      ? [status.restore.archive, status.restore.reached ?? status.restore.time].filter(Boolean).join(' at ')
+      : undefined,
     Server: capitalize(summary?.server ?? ''),
     Deletion: capitalize(summary?.deletion ?? ''),
     'To be deleted': summary?.toBeDeleted?.join(', '),

@@ -12,7 +12,13 @@ let refusal: Response | undefined
 beforeEach(fakeClock)
 
 function open(page: 'service' | 'edit-service', kind: string, spec: Service['spec'], status: Service['status'] = {}) {
-  const service: Service = { kind, name: 'main', generation: 1, spec: { deletionPolicy: 'Delete', ...spec }, status: { phase: 'Ready', ...status } }
+  const service: Service = {
+    kind,
+    name: 'main',
+    generation: 1,
+    spec: { deletionPolicy: 'Delete', ...spec },
+    status: { phase: 'Ready', ...status },
+  }
   server = new FakeServer()
   refusal = undefined
   server.always(`GET /services/${kind}/main`, () => json(service))
@@ -20,7 +26,14 @@ function open(page: 'service' | 'edit-service', kind: string, spec: Service['spe
   server.always('GET /backups', () => json({ archives: [] }))
   server.always(
     'PATCH',
-    () => refusal ?? json({ service, plan: { steps: [], deletesData: false }, fields: [{ path: 'managed.storage', from: '1Gi', to: '2Gi' }], confirm: 'c1' }),
+    () =>
+      refusal ??
+      json({
+        service,
+        plan: { steps: [], deletesData: false },
+        fields: [{ path: 'managed.storage', from: '1Gi', to: '2Gi' }],
+        confirm: 'c1',
+      }),
   )
   visit(server, { page, kind, name: 'main' })
 }
@@ -51,7 +64,13 @@ it.each<[string, string, Service['spec'], Record<string, string>, unknown]>([
     { backup: { destination: 's3://b', secretName: 's3' } },
   ],
   ['no backups', 'postgres', { backup }, { 'Backup retention': '8w', Backups: '' }, { backup: null }],
-  ['a move that copies by default', 'postgres', { backup }, { Storage: '9Gi', Mode: 'external', 'Secret name': 'db' }, { ...external, copyData: true }],
+  [
+    'a move that copies by default',
+    'postgres',
+    { backup },
+    { Storage: '9Gi', Mode: 'external', 'Secret name': 'db' },
+    { ...external, copyData: true },
+  ],
   [
     'a move without a copy',
     'postgres',
@@ -66,7 +85,13 @@ it.each<[string, string, Service['spec'], Record<string, string>, unknown]>([
     { Mode: 'external', 'Secret name': 'db', 'When the datastore is no longer needed': 'Retain' },
     { ...external, deletionPolicy: 'Retain' },
   ],
-  ['a single Redis', 'redis', { type: 'replication', managed: { instances: 3 } }, { Type: 'standalone' }, { type: 'standalone', managed: { instances: null } }],
+  [
+    'a single Redis',
+    'redis',
+    { type: 'replication', managed: { instances: 3 } },
+    { Type: 'standalone' },
+    { type: 'standalone', managed: { instances: null } },
+  ],
   [
     'a removed reference',
     'chatui',
@@ -82,11 +107,15 @@ it.each<[string, string, Service['spec'], Record<string, string>, unknown]>([
   expect((await screen.findByRole('list', { name: 'Changed settings' })).textContent).toBe('managed.storage: 1Gi → 2Gi')
   await click('Apply changes')
   await waitForPage(`${kind}/main`)
-  expect(server.writes()).toEqual(['dryRun=true', 'confirm=c1'].map((query) => [`PATCH /services/${kind}/main?${query}`, { spec }]))
+  expect(server.writes()).toEqual(
+    ['dryRun=true', 'confirm=c1'].map((query) => [`PATCH /services/${kind}/main?${query}`, { spec }]),
+  )
 })
 
 // Its type requires every field, so that a new one is tested too.
-const populated: Required<Service['spec']> & { managed: Required<Omit<NonNullable<Service['spec']['managed']>, 'overrides'>> } = {
+const populated: Required<Service['spec']> & {
+  managed: Required<Omit<NonNullable<Service['spec']['managed']>, 'overrides'>>
+} = {
   mode: 'managed',
   type: 'replication',
   managed: {
@@ -117,18 +146,22 @@ const populated: Required<Service['spec']> & { managed: Required<Omit<NonNullabl
   passwordRevision: 4,
 }
 
-it.each([...Object.keys(kinds).map((kind) => ({ kind, mode: 'managed' })), { kind: 'postgres', mode: 'adopt' }, { kind: 'postgres', mode: 'external' }])(
-  'keeps every unedited field of a fully populated $kind in mode $mode',
-  async ({ kind, mode }) => {
-    open('edit-service', kind, { ...populated, mode })
-    await screen.findByText('No changes yet')
-    await fill('When the datastore is no longer needed', 'Delete')
-    await click('Review plan')
-    await click('Apply changes')
-    await waitForPage(`${kind}/main`)
-    expect(server.writes().at(-1)).toEqual([`PATCH /services/${kind}/main?confirm=c1`, { spec: { deletionPolicy: 'Delete' } }])
-  },
-)
+it.each([
+  ...Object.keys(kinds).map((kind) => ({ kind, mode: 'managed' })),
+  { kind: 'postgres', mode: 'adopt' },
+  { kind: 'postgres', mode: 'external' },
+])('keeps every unedited field of a fully populated $kind in mode $mode', async ({ kind, mode }) => {
+  open('edit-service', kind, { ...populated, mode })
+  await screen.findByText('No changes yet')
+  await fill('When the datastore is no longer needed', 'Delete')
+  await click('Review plan')
+  await click('Apply changes')
+  await waitForPage(`${kind}/main`)
+  expect(server.writes().at(-1)).toEqual([
+    `PATCH /services/${kind}/main?confirm=c1`,
+    { spec: { deletionPolicy: 'Delete' } },
+  ])
+})
 
 it('shows why a change cannot work, and keeps the edit', async () => {
   open('edit-service', 'postgres', { managed: { storage: '2Gi' } })
@@ -143,7 +176,15 @@ it('shows why a change cannot work, and keeps the edit', async () => {
 
 it('shows the age of the last good backup next to a failure, and requests a backup', async () => {
   const lastSuccessfulAt = new Date(Date.now() - 3 * 86_400_000).toISOString()
-  const conditions = [{ type: 'BackedUp', status: 'False', reason: 'BackupFailed', message: 'the latest backup failed', lastTransitionTime: lastSuccessfulAt }]
+  const conditions = [
+    {
+      type: 'BackedUp',
+      status: 'False',
+      reason: 'BackupFailed',
+      message: 'the latest backup failed',
+      lastTransitionTime: lastSuccessfulAt,
+    },
+  ]
   open('service', 'postgres', { backup }, { backup: { archive: 'main-1', lastSuccessfulAt }, conditions })
   server.always('POST /services/postgres/main/backups', () => json({}))
   await screen.findByText('3 d ago')
@@ -155,5 +196,7 @@ it('shows the age of the last good backup next to a failure, and requests a back
 it('rotates to a revision that was not used before', async () => {
   open('service', 'postgres', { passwordRevision: 1 }, { passwordRevision: 4 })
   await click('Rotate password')
-  await waitFor(() => expect(server.writes()).toEqual([['PATCH /services/postgres/main?dryRun=true', { spec: { passwordRevision: 5 } }]]))
+  await waitFor(() =>
+    expect(server.writes()).toEqual([['PATCH /services/postgres/main?dryRun=true', { spec: { passwordRevision: 5 } }]]),
+  )
 })

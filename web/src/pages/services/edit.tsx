@@ -14,7 +14,12 @@ import { SpecForm } from './spec-form'
 export default function EditServicePage({ kind, name }: ServiceRef) {
   const { api } = useServices()
   const id = serviceId({ kind, name })
-  const loaded = useFetch(useCallback((signal: AbortSignal) => Promise.all([api.service(kind, name, signal), api.services(signal)]), [api, kind, name]))
+  const loaded = useFetch(
+    useCallback(
+      (signal: AbortSignal) => Promise.all([api.service(kind, name, signal), api.services(signal)]),
+      [api, kind, name],
+    ),
+  )
   return (
     <>
       <PageHeader
@@ -45,7 +50,9 @@ function Form({ current, services }: { current: Service; services: Service[] }) 
         onChange={setDraft}
         onSubmit={() => setReviewing(patch)}
       />
-      {reviewing ? <PatchDialog action="update" service={current} spec={reviewing} onClose={() => setReviewing(undefined)} /> : null}
+      {reviewing ? (
+        <PatchDialog action="update" service={current} spec={reviewing} onClose={() => setReviewing(undefined)} />
+      ) : null}
     </>
   )
 }

@@ -67,16 +67,26 @@ export function PlanDialog({ action, id, send, next, onClose }: Props) {
   return (
     <Dialog title={`${title} ${id}`} actions={confirmButton} busy={busy} onClose={onClose}>
       {error ? <ErrorNotice error={error} /> : null}
-      <Loaded from={planned}>{({ plan, fields }) => <Steps plan={plan} fields={action === 'update' ? fields : []} />}</Loaded>
+      <Loaded from={planned}>
+        {({ plan, fields }) => <Steps plan={plan} fields={action === 'update' ? fields : []} />}
+      </Loaded>
       {doc && destructive && !isRefused(doc.plan) ? (
-        <TextInput label={`This permanently deletes data. Type "${id}" to confirm`} value={typed} onChange={(e) => setTyped(e.target.value)} />
+        <TextInput
+          label={`This permanently deletes data. Type "${id}" to confirm`}
+          value={typed}
+          onChange={(e) => setTyped(e.target.value)}
+        />
       ) : null}
     </Dialog>
   )
 }
 
 /** Plans and applies a merge patch for a service's spec. The patch must be memoized. */
-export function PatchDialog({ service: { kind, name }, spec, ...rest }: Pick<Props, 'action' | 'onClose'> & { service: ServiceRef; spec: Values }) {
+export function PatchDialog({
+  service: { kind, name },
+  spec,
+  ...rest
+}: Pick<Props, 'action' | 'onClose'> & { service: ServiceRef; spec: Values }) {
   const { api } = useServices()
   const send = useCallback((mode: WriteMode) => api.patchService(kind, name, { spec }, mode), [api, kind, name, spec])
   return <PlanDialog {...rest} id={serviceId({ kind, name })} send={send} next={{ page: 'service', kind, name }} />
@@ -126,7 +136,9 @@ function Steps({ plan, fields }: Pick<ServiceChange, 'plan' | 'fields'>) {
           <p>{text}</p>
         </Notice>
       ))}
-      {fields.length > 0 ? <FieldDiffs label="Changed settings" fields={fields.map((f) => ({ path: f.path, old: f.from, new: f.to }))} /> : null}
+      {fields.length > 0 ? (
+        <FieldDiffs label="Changed settings" fields={fields.map((f) => ({ path: f.path, old: f.from, new: f.to }))} />
+      ) : null}
       {steps.length > 0 ? (
         <Table label="Plan" rows={steps} rowKey={(s) => `${s.action} ${s.kind}/${s.name}`} columns={columns} />
       ) : (

@@ -62,7 +62,10 @@ describe('services', () => {
   })
 
   it('creates from the visible fields after showing the plan', async () => {
-    server.always('POST /services', planned({ deletesData: false, steps: [{ action: 'install', kind: 'Capability', name: 'cloudnative-pg' }] }, 'c1'))
+    server.always(
+      'POST /services',
+      planned({ deletesData: false, steps: [{ action: 'install', kind: 'Capability', name: 'cloudnative-pg' }] }, 'c1'),
+    )
     visit(server, { page: 'create-service' })
     await fill('Name', 'main')
     await fill('Mode', 'external')
@@ -73,7 +76,11 @@ describe('services', () => {
     await fill('Deletion protection', 'on')
     await press('Review plan')
     await screen.findByText('Capability/cloudnative-pg')
-    const body = { kind: 'postgres', name: 'main', spec: { mode: 'managed', managed: { instances: 2, storage: '5Gi' }, deletionProtection: true } }
+    const body = {
+      kind: 'postgres',
+      name: 'main',
+      spec: { mode: 'managed', managed: { instances: 2, storage: '5Gi' }, deletionProtection: true },
+    }
     expect(server.writes()).toEqual([['POST /services?dryRun=true', body]])
     await press('Create service')
     await waitForPage('postgres/main')
@@ -104,7 +111,10 @@ describe('services', () => {
     const message = 'any pod can connect to Cluster/main'
     const effects = [{ kind: 'access', message, widens: true, alert: 'Wider access' }]
     const steps = [{ action: 'use', kind: 'Capability', name: 'cert-manager', implied: true }]
-    server.always('DELETE', planned({ effects, warnings: [message, 'another warning'], deletesData: false, steps }, 'c1'))
+    server.always(
+      'DELETE',
+      planned({ effects, warnings: [message, 'another warning'], deletesData: false, steps }, 'c1'),
+    )
     visit(server, { page: 'service', kind: 'postgres', name: 'main' })
     await press('Delete')
     await screen.findByRole('list', { name: 'Wider access' })
@@ -127,7 +137,16 @@ describe('services', () => {
       },
     }
     visit(server, { page: 'service', kind: 'postgres', name: 'main' })
-    for (const text of ['Unavailable', 'Its pod crashes', 'PostgreSQL 18', '1 GiB', /svc:5432/, /With notes/, /owned by zae/, /deletes its data/]) {
+    for (const text of [
+      'Unavailable',
+      'Its pod crashes',
+      'PostgreSQL 18',
+      '1 GiB',
+      /svc:5432/,
+      /With notes/,
+      /owned by zae/,
+      /deletes its data/,
+    ]) {
       await screen.findByText(text)
     }
     expect(screen.queryByText('Progressing')).toBeNull()
@@ -143,7 +162,13 @@ describe('services', () => {
 
   it('shows a failed connection, and does not offer to delete protected data', async () => {
     const conditions = [
-      { type: 'Connected', status: 'False', reason: 'Unreachable', message: 'connection refused', lastTransitionTime: '2026-01-01T00:00:00Z' },
+      {
+        type: 'Connected',
+        status: 'False',
+        reason: 'Unreachable',
+        message: 'connection refused',
+        lastTransitionTime: '2026-01-01T00:00:00Z',
+      },
     ]
     shown = { ...main, spec: { deletionProtection: true }, status: { phase: 'Ready', conditions } }
     server.always('DELETE', planned({ ...destructive, protected: true }, 'c1'))
@@ -165,7 +190,9 @@ describe('services', () => {
     expect(screen.queryByText('redis/cache')).toBeNull() // it has no connection yet
     await press('Bind')
     await screen.findByText('Bound to postgres/main (uri)')
-    expect(server.previews().at(-1)?.patch?.secretRefs).toEqual({ dsn: { name: 'zaentrum-addon-notes-bind.postgres.main', key: 'uri' } })
+    expect(server.previews().at(-1)?.patch?.secretRefs).toEqual({
+      dsn: { name: 'zaentrum-addon-notes-bind.postgres.main', key: 'uri' },
+    })
     await press(/Unbind/)
     await waitFor(() => expect(screen.queryByText(/Bound to/)).toBeNull())
     expect(server.writes()).toEqual([])

@@ -34,7 +34,11 @@ export type Draft = Record<string, string>
 const mode = {
   path: 'mode',
   label: 'Mode',
-  options: { managed: 'Managed: zae runs the datastore', adopt: 'Adopt: use one in this namespace', external: 'External: connect to one elsewhere' },
+  options: {
+    managed: 'Managed: zae runs the datastore',
+    adopt: 'Adopt: use one in this namespace',
+    external: 'External: connect to one elsewhere',
+  },
 }
 const redisType = { path: 'type', label: 'Type', options: { standalone: 'Standalone', replication: 'Replication' } }
 const adopt = {
@@ -49,10 +53,23 @@ const external = {
   help: 'An existing Secret in this namespace, with the connection URI in the key uri',
   required: true,
 }
-const instances = { path: 'managed.instances', label: 'Instances', help: 'Default: 1, or 2 for Redis replication', numeric: true }
+const instances = {
+  path: 'managed.instances',
+  label: 'Instances',
+  help: 'Default: 1, or 2 for Redis replication',
+  numeric: true,
+}
 const storage = { path: 'managed.storage', label: 'Storage', help: 'Volume size per instance. Default: 1Gi' }
-const storageClass = { path: 'managed.storageClass', label: 'Storage class', help: "Default: the cluster's default class" }
-const version = { path: 'managed.version', label: 'Version', help: 'Leave empty for the default. A running service keeps its version until you change it.' }
+const storageClass = {
+  path: 'managed.storageClass',
+  label: 'Storage class',
+  help: "Default: the cluster's default class",
+}
+const version = {
+  path: 'managed.version',
+  label: 'Version',
+  help: 'Leave empty for the default. A running service keeps its version until you change it.',
+}
 const policy = {
   path: 'deletionPolicy',
   label: 'When the datastore is no longer needed',
@@ -65,15 +82,29 @@ const protection = {
   options: { '': 'Off', on: 'On: refuse changes that delete its data' },
 }
 
-const backups = { path: 'backup', label: 'Backups', section: true, options: { '': 'Off', on: 'On: back up to S3 on a schedule' } }
+const backups = {
+  path: 'backup',
+  label: 'Backups',
+  section: true,
+  options: { '': 'Off', on: 'On: back up to S3 on a schedule' },
+}
 const backupSettings = [
   { path: 'backup.destination', label: 'Backup destination', help: 's3://BUCKET or s3://BUCKET/PATH', required: true },
   { path: 'backup.endpoint', label: 'S3 endpoint', help: 'The URL of the S3 server. Default: Amazon S3' },
-  { path: 'backup.secretName', label: 'S3 Secret', help: 'An existing Secret with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY', required: true },
+  {
+    path: 'backup.secretName',
+    label: 'S3 Secret',
+    help: 'An existing Secret with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY',
+    required: true,
+  },
   { path: 'backup.schedule', label: 'Backup schedule', help: 'A cron expression in UTC. Default: 0 3 * * *' },
   { path: 'backup.retention', label: 'Backup retention', help: 'Days, weeks or months, such as 8w. Default: 30d' },
 ]
-const restoreTime = { path: 'restore.time', label: 'Point in time', help: 'Such as 2026-01-31T14:00:00Z. Leave empty for the latest state.' }
+const restoreTime = {
+  path: 'restore.time',
+  label: 'Point in time',
+  help: 'Such as 2026-01-31T14:00:00Z. Leave empty for the latest state.',
+}
 const copyData = {
   path: 'copyData',
   label: 'Existing data',
@@ -117,17 +148,31 @@ export function specFields({ kind, services, current, archives = {} }: FormConte
   if (draft.mode === 'adopt') return [...common, adopt, ...copy, ...deletion]
 
   const scales = kind === 'redis' ? draft.type === 'replication' : kind !== 'meilisearch'
-  const managed = [{ ...version, placeholder: current?.status.datastore?.version }, ...(scales ? [instances] : []), storage, storageClass]
+  const managed = [
+    { ...version, placeholder: current?.status.datastore?.version },
+    ...(scales ? [instances] : []),
+    storage,
+    storageClass,
+  ]
   if (kind !== 'postgres') return [...common, ...managed, ...deletion]
-  const restoreArchive = { path: 'restore.archive', label: 'Restore from', options: { '': 'Nothing: start empty', ...archives } }
-  const restore = Object.keys(archives).length > 0 ? [restoreArchive, ...(draft[restoreArchive.path] ? [restoreTime] : [])] : []
+  const restoreArchive = {
+    path: 'restore.archive',
+    label: 'Restore from',
+    options: { '': 'Nothing: start empty', ...archives },
+  }
+  const restore =
+    Object.keys(archives).length > 0 ? [restoreArchive, ...(draft[restoreArchive.path] ? [restoreTime] : [])] : []
   return [...common, ...copy, ...restore, ...managed, backups, ...(draft.backup ? backupSettings : []), ...deletion]
 }
 
 function movesDatastore(current: Service, draft: Draft): boolean {
   const was = draftOf(current.spec)
   const changed = (path: string) => (draft[path] ?? '').trim() !== (was[path] ?? '')
-  return changed(mode.path) || (draft.mode === 'external' && changed(external.path)) || (draft.mode === 'adopt' && changed(adopt.path))
+  return (
+    changed(mode.path) ||
+    (draft.mode === 'external' && changed(external.path)) ||
+    (draft.mode === 'adopt' && changed(adopt.path))
+  )
 }
 
 /** Returns the text of every field of a stored spec. */
@@ -159,6 +204,7 @@ export function specOf(fields: SpecField[], draft: Draft, stored?: Service['spec
     else if (!section) spec = setIn(spec, path.split('.'), numeric ? Number(text) : text)
   }
   // A standalone Redis has one instance, and no field for it.
-  if (getIn(spec, ['type']) === 'standalone' && stored?.managed?.instances) spec = setIn(spec, instances.path.split('.'), null)
+  if (getIn(spec, ['type']) === 'standalone' && stored?.managed?.instances)
+    spec = setIn(spec, instances.path.split('.'), null)
   return spec
 }

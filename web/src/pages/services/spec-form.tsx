@@ -27,7 +27,12 @@ export function SpecForm({ fields, draft, disabledReason, onChange, onSubmit }: 
       >
         <div className="stack">
           {fields.map((field) => (
-            <Control key={field.path} field={field} value={draft[field.path]} onChange={(text) => onChange({ ...draft, [field.path]: text })} />
+            <Control
+              key={field.path}
+              field={field}
+              value={draft[field.path]}
+              onChange={(text) => onChange({ ...draft, [field.path]: text })}
+            />
           ))}
         </div>
       </Card>
@@ -35,7 +40,15 @@ export function SpecForm({ fields, draft, disabledReason, onChange, onSubmit }: 
   )
 }
 
-function Control({ field, value, onChange }: { field: SpecField; value: string | undefined; onChange: (text: string) => void }) {
+function Control({
+  field,
+  value,
+  onChange,
+}: {
+  field: SpecField
+  value: string | undefined
+  onChange: (text: string) => void
+}) {
   const { label, help, required, numeric, placeholder, options } = field
   if (!options) {
     return (
@@ -51,7 +64,12 @@ function Control({ field, value, onChange }: { field: SpecField; value: string |
     )
   }
   return (
-    <Select label={label} required={required} value={value ?? Object.keys(options)[0]} onChange={(e) => onChange(e.target.value)}>
+    <Select
+      label={label}
+      required={required}
+      value={value ?? Object.keys(options)[0]}
+      onChange={(e) => onChange(e.target.value)}
+    >
       {Object.entries(options).map(([option, text]) => (
         <option key={option} value={option}>
           {text}
