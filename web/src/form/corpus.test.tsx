@@ -66,7 +66,7 @@ it.each(cases)('$name, case $i', ({ name, one }) => {
 
 /** Strips the suffixes that the form omits. */
 const asShown = (problem: string) =>
-  problem.replace(/ \([A-Za-z]+\)$/, '').replace(/(?<=must be an? (?:number|integer)), not an? \w+$/, '')
+  problem.replace(/ \([A-Za-z]+\)$/, '').replace(/(?<=must be an? (?:number|integer)), not .+$/, '')
 
 const control = ({ id }: Field) => document.getElementById(id) as HTMLElement
 
