@@ -30,7 +30,7 @@ const (
 // key and its password. It logs whether the provider is the real Dex.
 func TestGuides_Backups(t *testing.T) {
 	tier.Slow(t)
-	g := newGuideNode(newNodeWith(t, node.Options{ACME: true}), t.TempDir(), "docs/start/tutorial.md")
+	g := newGuideNode(newNodeWith(t, node.Options{ACME: true}), t.TempDir(), "docs/start/tutorial.md", "admin")
 	g.passwords = map[string]string{"admin": dex.Password(g.page.follow("Install zae"))}
 	g.page.follow("Sign in")
 	g.page.followSession("Add the application")
@@ -46,10 +46,14 @@ func TestGuides_Backups(t *testing.T) {
 	g = g.recoverOnNewNode()
 	g.checkState("first")
 	g.page.shell("zae install --set addonBackups.retention=77d --yes")
+	g.replaceFirstAdmin()
 	g.addState("second")
 
 	g = g.recoverOnNewNode()
 	g.checkState("first", "second")
+	if _, err := g.signIn("admin"); err == nil || !strings.Contains(err.Error(), "Invalid Email Address") {
+		t.Errorf("the sign-in of the removed first admin: %v", err)
+	}
 	if args := g.get("deploy/zae-operator", ".spec.template.spec.containers[0].args"); !strings.Contains(args, "--backup-retention=77d") {
 		t.Errorf("the retention has not returned: %s", args)
 	}
@@ -59,16 +63,17 @@ func TestGuides_Backups(t *testing.T) {
 type guideNode struct {
 	*backupHarness
 	page     *tutorial
+	admin    string // who uses the CLI
 	messages atomic.Int32
 }
 
-func newGuideNode(h *harness, storage, page string) *guideNode {
+func newGuideNode(h *harness, storage, page, admin string) *guideNode {
 	h.Helper()
 	values, provider, err := h.PushTutorial(h.ctx)
 	h.must(err)
 	h.Log("counterpart:", provider)
 	h.must(h.UseDomain(node.Domain))
-	g := &guideNode{backupHarness: &backupHarness{harness: h, storage: storage, stopS3: func() {}}}
+	g := &guideNode{backupHarness: &backupHarness{harness: h, storage: storage, stopS3: func() {}}, admin: admin}
 	g.startS3Server()
 	h.Cleanup(g.stopS3)
 	h.Cleanup(g.dumpTasks)
@@ -81,7 +86,7 @@ func newGuideNode(h *harness, storage, page string) *guideNode {
 	h.Cleanup(ntfy.Close)
 
 	g.page = newTutorial(h, page, tutorialNames(values, "http://"+s3Address, ntfy.URL)...)
-	g.page.confirm = h.confirmAs("admin")
+	g.page.confirm = h.confirmAs(admin)
 	return g
 }
 
@@ -95,10 +100,23 @@ func (g *guideNode) checkRecordedSessions() {
 	}
 }
 
+func (g *guideNode) signIn(user string) (token string, _ error) {
+	return dex.Token(g.ctx, g.HTTP, "https://id."+node.Domain, user+"@"+node.Domain, g.passwords[user])
+}
+
+// replaceFirstAdmin signs in as a new admin, who blocks and removes the one who installed zae.
+func (g *guideNode) replaceFirstAdmin() {
+	g.Helper()
+	g.admin = "successor"
+	g.passwords[g.admin] = dex.Password(g.run(0, "user add "+g.admin+"@"+node.Domain+" --role zaentrum-admin").Stdout)
+	g.page.confirm = g.confirmAs(g.admin)
+	g.page.shell("zae login; zae user block admin; zae user remove admin --yes", "as "+g.admin)
+}
+
 // requestFile signs in with a user's password, and sends a request to WebDAV.
 func (g *guideNode) requestFile(user, method, name, content string) (status int, answer string) {
 	g.Helper()
-	token, err := dex.Token(g.ctx, g.HTTP, "https://id."+node.Domain, user+"@"+node.Domain, g.passwords[user])
+	token, err := g.signIn(user)
 	g.must(err)
 	status, answer, err = g.send(method, g.AddonURL("webdav")+"/"+name, content, "Authorization", "Bearer "+token)
 	g.must(err)
@@ -142,7 +160,7 @@ func (g *guideNode) checkState(names ...string) {
 		g.Errorf("dev has the categories %q, want %q", got, names)
 	}
 	for _, name := range names {
-		if status, answer := g.requestFile("admin", http.MethodGet, name, ""); answer != name {
+		if status, answer := g.requestFile(g.admin, http.MethodGet, name, ""); answer != name {
 			g.Errorf("the file %s: %d %s", name, status, answer)
 		}
 		if status, _ := g.requestFile(name, http.MethodGet, name, ""); status != http.StatusForbidden {
@@ -163,14 +181,15 @@ var valuesCommands = regexp.MustCompile(`(?m)^  kubectl .*\n  zae install .*`)
 // recoverOnNewNode loses the node, and runs the guide's commands and then those that the restore prints.
 func (g *guideNode) recoverOnNewNode() *guideNode {
 	g.Helper()
-	next := newGuideNode(g.loseNode(node.Options{ACME: true}), g.storage, backupsGuide)
+	next := newGuideNode(g.loseNode(node.Options{ACME: true}), g.storage, backupsGuide, g.admin)
 	next.passwords = g.passwords
 	section := next.page.takeSection("After the loss of a cluster")
 	blocks := shellBlock.FindAllStringSubmatch(section, -1)
 	if len(blocks) != 2 {
 		g.Fatalf("the guide has %d blocks of commands, want one that installs and one that restores", len(blocks))
 	}
-	next.passwords["admin"] = dex.Password(next.page.shell(blocks[0][1]))
+	install := strings.Replace(blocks[0][1], "--email admin@", "--email "+g.admin+"@", 1)
+	next.passwords[g.admin] = dex.Password(next.page.shell(install))
 	output := next.page.shell(blocks[1][1], "users and blocks", "API tokens")
 	commands := valuesCommands.FindString(output)
 	if commands == "" {
