@@ -51,9 +51,11 @@ func uses(o client.Object) (keys []key) {
 			keys = append(keys, scope.CapabilityKey(id))
 		}
 	case *unstructured.Unstructured:
-		if s, err := services.FromUnstructured(o); err == nil {
-			return serviceUses(s)
+		s, err := services.FromUnstructured(o)
+		if err != nil {
+			return nil
 		}
+		return serviceUses(s)
 	}
 	return keys
 }
@@ -63,9 +65,11 @@ func serviceUses(s *services.Service) (keys []key) {
 		keys = append(keys, scope.ServiceKey(s.Namespace, ref))
 	}
 	for deployed := range serviceplan.Applied(s).References {
-		if ref, err := services.ParseRef(deployed); err == nil {
-			keys = append(keys, scope.ServiceKey(s.Namespace, ref))
+		ref, err := services.ParseRef(deployed)
+		if err != nil {
+			continue
 		}
+		keys = append(keys, scope.ServiceKey(s.Namespace, ref))
 	}
 	if s.Mode() == services.ModeAdopt {
 		target := serviceplan.Primary(s)

@@ -177,9 +177,11 @@ func (r *reconciler) snapshot(ctx context.Context) (all []*services.Service, _ [
 		return nil, nil
 	}
 	for _, kind := range services.Kinds() {
-		if list, err := scope.ListServices(ctx, r.shard.Cache, kind); err == nil {
-			all = append(all, list...)
+		list, err := scope.ListServices(ctx, r.shard.Cache, kind)
+		if err != nil {
+			continue
 		}
+		all = append(all, list...)
 	}
 	return all, capabilities.Items
 }

@@ -41,8 +41,8 @@ func servesHost(datastore, namespace, host string, all []corev1.Service) bool {
 		names = append(names, datastore+suffix)
 	}
 	for _, s := range all {
-		if slices.Contains(names, s.Name) || s.Labels[upstream.LabelCluster] == datastore || s.Spec.Selector[upstream.LabelCluster] == datastore ||
-			resolvesTo(s.Spec.ExternalName, namespace, names) {
+		labeled := s.Labels[upstream.LabelCluster] == datastore || s.Spec.Selector[upstream.LabelCluster] == datastore
+		if labeled || slices.Contains(names, s.Name) || resolvesTo(s.Spec.ExternalName, namespace, names) {
 			if hasAddress(&s, host) {
 				return true
 			}

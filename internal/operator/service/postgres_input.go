@@ -47,7 +47,8 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 	p.restoresAddon = published != nil && metav1.HasAnnotation(published.ObjectMeta, services.AnnotationSuperuserAccess)
 	out.superuserAccess = p.restoresAddon
 	image := upstream.StringAt(in.overrides, "imageName")
-	if out.restore != nil && out.restore.Database != nil && image == "" && in.overrides["imageCatalogRef"] == nil {
+	overridesImage := image != "" || in.overrides["imageCatalogRef"] != nil
+	if out.restore != nil && out.restore.Database != nil && !overridesImage {
 		image = out.restore.Database.Image
 		out.image = out.restore.Database.Image
 	}

@@ -157,7 +157,9 @@ func (p *pass) creationProblem(ctx context.Context, name string, pods []corev1.P
 func (p *pass) replaceStuckPods(ctx context.Context, pods []corev1.Pod) error {
 	for _, pod := range pods {
 		owner := metav1.GetControllerOf(&pod)
-		if owner == nil || owner.Kind != scope.KindStatefulSet || pod.Status.Phase != corev1.PodPending || pod.DeletionTimestamp != nil {
+		inStatefulSet := owner != nil && owner.Kind == scope.KindStatefulSet
+		waiting := pod.Status.Phase == corev1.PodPending && pod.DeletionTimestamp == nil
+		if !inStatefulSet || !waiting {
 			continue
 		}
 		set, err := p.GetStatefulSet(ctx, owner.Name)

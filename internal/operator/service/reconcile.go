@@ -88,7 +88,7 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 	}
 	if s.DeletionTimestamp == nil {
 		err = runSteps(ctx, p.addFinalizer, p.findConsumers, p.admit, p.serve, p.completeMigration)
-		if err == nil {
+		if err == nil { // the error of a step takes precedence
 			err = referenced
 		}
 	} else {

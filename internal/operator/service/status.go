@@ -17,11 +17,11 @@ import (
 
 // setResult sets a condition that is true if err is nil.
 func (p *pass) setResult(name string, err error) bool {
-	if err == nil {
-		return p.SetCondition(name, true, "Ready", "")
+	if err != nil {
+		e := pending.Classify(err)
+		return p.SetCondition(name, false, e.Reason, e.Message)
 	}
-	e := pending.Classify(err)
-	return p.SetCondition(name, false, e.Reason, e.Message)
+	return p.SetCondition(name, true, "Ready", "")
 }
 
 // setProgress sets the conditions of kstatus. GitOps tools stop waiting when they see Stalled, so a service that waits

@@ -162,9 +162,10 @@ func (r *reconciler) watchUpstream(ctx context.Context) (wait func(), _ error) {
 			resources := informer.New(informer.Select(c.Resource(resource), "", ""), informer.Options[client.Object]{
 				Name: kind, Transform: compact, OnChange: r.dependencyChanged(kind),
 				OnState: func(_ context.Context, err error) {
-					if err == nil {
-						r.tracker.NotifyKind(kind) // covers deletions from before the watch began
+					if err != nil {
+						return
 					}
+					r.tracker.NotifyKind(kind) // covers deletions from before the watch began
 				},
 			})
 			running.Go(func() { resources.Run(ctx) })

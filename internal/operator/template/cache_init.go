@@ -22,8 +22,12 @@ const (
 func (t cacheInitRetries) RoundTrip(r *http.Request) (*http.Response, error) {
 	for delay := firstCacheInitDelay; ; delay *= 2 {
 		response, err := t.next.RoundTrip(r)
-		if err != nil || response.StatusCode != http.StatusTooManyRequests || r.Method != http.MethodGet || delay > maxCacheInitDelay {
+		if err != nil {
 			return response, err
+		}
+		throttledRead := response.StatusCode == http.StatusTooManyRequests && r.Method == http.MethodGet
+		if !throttledRead || delay > maxCacheInitDelay {
+			return response, nil
 		}
 		body, err := io.ReadAll(io.LimitReader(response.Body, 64<<10))
 		_ = response.Body.Close()

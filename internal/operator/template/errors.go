@@ -29,10 +29,10 @@ func (e reasonError) Unwrap() error { return e.error }
 
 // because attaches a reason to err, which may be nil.
 func because(reason string, err error) error {
-	if err == nil {
-		return nil
+	if err != nil {
+		return reasonError{err, reason}
 	}
-	return reasonError{err, reason}
+	return nil
 }
 
 func reasonOf(err error) string {

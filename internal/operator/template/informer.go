@@ -52,7 +52,8 @@ const (
 
 func (s scope) labelIndex(o any) (entries []string, _ error) {
 	for key, value := range o.(client.Object).GetLabels() {
-		if key == v1alpha1.LabelOwner || (!s.owned && (s.kind == namespaceKind || strings.HasPrefix(key, v1alpha1.PrefixFields))) {
+		selectable := !s.owned && (s.kind == namespaceKind || strings.HasPrefix(key, v1alpha1.PrefixFields))
+		if key == v1alpha1.LabelOwner || selectable {
 			entries = append(entries, key+"="+value)
 		}
 	}

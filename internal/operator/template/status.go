@@ -59,12 +59,12 @@ func (p *pass) report(ctx context.Context, err error) time.Duration {
 	if writeErr != nil && !isConflict(writeErr) {
 		p.Log.Error("cannot write the status", "instance", p.instance.Key(), telemetry.KeyError, writeErr)
 	}
-	if err == nil && writeErr == nil {
-		p.state.failures = 0
-		return 0
+	if err != nil || writeErr != nil {
+		p.state.failures++
+		return exponential(50*time.Millisecond, p.state.failures, limit)
 	}
-	p.state.failures++
-	return exponential(50*time.Millisecond, p.state.failures, limit)
+	p.state.failures = 0
+	return 0
 }
 
 // hintFor returns the next step as a suffix for the message of an error, or "".
@@ -82,7 +82,8 @@ func hintFor(err error) string {
 func (p *pass) serverReason(err error) string {
 	message := apply.ServerMessage(err)
 	_, described := apply.MissingPermission(err)
-	if message == "" || described || !p.cluster.ShowMessages || strings.Contains(err.Error(), message) {
+	addsNothing := message == "" || described || strings.Contains(err.Error(), message)
+	if addsNothing || !p.cluster.ShowMessages {
 		return ""
 	}
 	return ": " + message

@@ -88,16 +88,19 @@ func (p *pass) teardown(ctx context.Context) error {
 // observeForTeardown fails if a kind cannot be listed, because other deletions could cascade to unseen data. It still
 // deletes the grants.
 func (p *pass) observeForTeardown(ctx context.Context, scopes inventory) error {
-	err := p.observe(ctx, scopes, p.listLive)
-	if err == nil {
-		return nil
+	if err := p.observe(ctx, scopes, p.listLive); err != nil {
+		p.deleteListableGrants(ctx, scopes)
+		return err
 	}
+	return nil
+}
+
+func (p *pass) deleteListableGrants(ctx context.Context, scopes inventory) {
 	for _, s := range sorted(ownedScopes(scopes)) {
 		if p.observe(ctx, sets.New(s), p.listLive) == nil && p.loadFamily(ctx) == nil {
 			_, _ = p.delete(ctx, p.family.Grants(p.obsolete())) // the first error is reported, and the pass is retried
 		}
 	}
-	return err
 }
 
 func (p *pass) finalize(ctx context.Context, orphaned bool) error {

@@ -77,7 +77,7 @@ func (w *watches) listError(kind schema.GroupVersionKind, err error) error {
 	if !apierrors.IsNotFound(err) {
 		return apply.RequestError(err, "list %s objects", kind.Kind)
 	}
-	if mapper, err := w.newMapper(); err == nil {
+	if mapper, err := w.newMapper(); err == nil { // otherwise the next failed list refreshes it
 		w.mapper.Store(mapper)
 	}
 	return fmt.Errorf("the cluster no longer serves %s %s", kind.GroupVersion(), kind.Kind)

@@ -125,7 +125,7 @@ func (p Manager) observeBackups(ctx context.Context, archive *services.PostgresA
 			Name: backup.GetName(), Phase: cmp.Or(backupPhases[upstream.StringAt(backup.Object, "status.phase")], services.BackupPending),
 			StartedAt: backup.GetCreationTimestamp(),
 		}
-		if stopped, err := time.Parse(time.RFC3339, upstream.StringAt(backup.Object, "status.stoppedAt")); err == nil {
+		if stopped, err := time.Parse(time.RFC3339, upstream.StringAt(backup.Object, "status.stoppedAt")); err == nil { // unset while it runs
 			run.CompletedAt = &metav1.Time{Time: stopped}
 		}
 		if run.Phase == services.BackupFailed {

@@ -46,23 +46,30 @@ func (p Manager) writeManifest(ctx context.Context, archive *services.PostgresAr
 	}
 	ctx, cancel := context.WithTimeout(ctx, bucketTimeout)
 	defer cancel()
-	var last string
-	store, err := p.OpenStore(ctx, spec.ObjectStorage)
-	if err == nil {
-		last, err = store.LastWAL(ctx, archive.Name)
-	}
-	status.LastWAL = max(status.LastWAL, last)
-	if err == nil {
-		err = store.WriteManifest(ctx, archive.Name, pgarchive.Manifest{
-			Namespace: archive.Namespace, Service: spec.Service, Version: spec.Version, Storage: spec.Storage, Database: spec.Database, LastWAL: status.LastWAL,
-		})
-	}
-	if err != nil {
+	if err := p.uploadManifest(ctx, archive); err != nil {
 		p.RequeueWithin(manifestRetry)
 		p.Event(corev1.EventTypeWarning, "ManifestNotWritten", "backup", fmt.Sprintf("Cannot write zae.json to archive %s, which a restore on another cluster needs: %v", archive.Name, err))
 		return
 	}
 	status.Manifest = checksum
+}
+
+// uploadManifest also records the last WAL file in the archive's status.
+func (p Manager) uploadManifest(ctx context.Context, archive *services.PostgresArchive) error {
+	spec := archive.Spec
+	status := &archive.Status
+	store, err := p.OpenStore(ctx, spec.ObjectStorage)
+	if err != nil {
+		return err
+	}
+	last, err := store.LastWAL(ctx, archive.Name)
+	status.LastWAL = max(status.LastWAL, last) // an incomplete listing counts too
+	if err != nil {
+		return err
+	}
+	return store.WriteManifest(ctx, archive.Name, pgarchive.Manifest{
+		Namespace: archive.Namespace, Service: spec.Service, Version: spec.Version, Storage: spec.Storage, Database: spec.Database, LastWAL: status.LastWAL,
+	})
 }
 
 // Unreadable reports that a check of the object store failed. It returns nil if the spec accepts that.

@@ -116,7 +116,7 @@ func (r *Reconciler) claim(ctx context.Context, c *services.Capability) error {
 
 func (r *Reconciler) refreshCapability(ctx context.Context, c *services.Capability) error {
 	users, err := r.allConsumers(ctx, c.Name)
-	if err == nil {
+	if err == nil { // after an error, the status is still refreshed, but nothing is released
 		err = r.trackOwnership(ctx, c, len(users) > 0)
 	}
 	s, detectErr := r.ensureRequested(ctx, c.Name)

@@ -71,7 +71,9 @@ func (r *Reconciler) allConsumers(ctx context.Context, id string) (names []strin
 		if !slices.Contains(r.Catalog.WithPrerequisites(d.ID), id) {
 			continue
 		}
-		if s, err := r.Installer.Status(ctx, d.ID); d.ID != id && err == nil && s.Provenance == capability.Adopted {
+		s, err := r.Installer.Status(ctx, d.ID)
+		adopted := err == nil && s.Provenance == capability.Adopted // if that is unknown, its consumers count
+		if adopted && d.ID != id {
 			continue
 		}
 		direct, err := r.DirectConsumers(ctx, d.ID)

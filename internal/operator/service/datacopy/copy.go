@@ -106,17 +106,21 @@ func (p Copier) startCopy(ctx context.Context) error {
 	return nil
 }
 
+func sourceEnvironment(published scope.SecretData) (scope.SecretData, error) {
+	source, err := connection.Postgres.FromSecret(published)
+	if err != nil {
+		return nil, err
+	}
+	return copyEnvironment("SOURCE", source)
+}
+
 // writeCopySecret stores both connections for the Jobs. The source is what the consumers use.
 func (p Copier) writeCopySecret(ctx context.Context, target scope.SecretData) error {
 	published, err := p.RequireSecret(ctx, p.Service.Ref().ConnectionSecretName(), services.KeyURI)
 	if err != nil {
 		return err
 	}
-	var environment scope.SecretData
-	source, err := connection.Postgres.FromSecret(published)
-	if err == nil {
-		environment, err = copyEnvironment("SOURCE", source)
-	}
+	environment, err := sourceEnvironment(published)
 	if err != nil {
 		return p.failCopy(ctx, "cannot use the old connection: %v", err)
 	}

@@ -218,12 +218,7 @@ func (p Copier) toolsPod(ctx context.Context) (*corev1.PodSpec, error) {
 // removeCopyObjects deletes the Secret and the Jobs of a copy. With keepFailed, a failed Job stays for its log.
 func (p Copier) removeCopyObjects(ctx context.Context, keepFailed bool) error {
 	for _, name := range []copyJob{jobCopy, jobCheck} {
-		job := &batchv1.Job{}
-		err := p.Live.Get(ctx, p.copyJobKey(name), job)
-		if err == nil && (!keepFailed || job.Status.Failed == 0) {
-			err = p.Live.Delete(ctx, job, client.PropagationPolicy(metav1.DeletePropagationBackground))
-		}
-		if client.IgnoreNotFound(err) != nil {
+		if err := p.removeJob(ctx, name, keepFailed); client.IgnoreNotFound(err) != nil {
 			return err
 		}
 	}
@@ -235,4 +230,15 @@ func (p Copier) removeCopyObjects(ctx context.Context, keepFailed bool) error {
 		return nil
 	}
 	return client.IgnoreNotFound(p.DeleteObject(ctx, secret))
+}
+
+func (p Copier) removeJob(ctx context.Context, name copyJob, keepFailed bool) error {
+	job := &batchv1.Job{}
+	if err := p.Live.Get(ctx, p.copyJobKey(name), job); err != nil {
+		return err
+	}
+	if keepFailed && job.Status.Failed > 0 {
+		return nil
+	}
+	return p.Live.Delete(ctx, job, client.PropagationPolicy(metav1.DeletePropagationBackground))
 }

@@ -36,10 +36,10 @@ func Blocked(reason, format string, args ...any) *Error {
 
 // Rejected reports a spec that cannot work. It returns nil if err is nil.
 func Rejected(err error) error {
-	if err == nil {
-		return nil
+	if err != nil {
+		return Blocked("Rejected", "%v", err)
 	}
-	return Blocked("Rejected", "%v", err)
+	return nil
 }
 
 // Failed reports an error that is retried.
