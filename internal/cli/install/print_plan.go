@@ -103,20 +103,14 @@ func (in *installation) shorten(image string) string {
 
 // summarizeObjects adds one row for each action. It names every object that zae takes over, and otherwise prefers a Deployment.
 func summarizeObjects(t *ui.Table, changes []templates.Change) {
-	for _, row := range []struct {
-		action templates.Action
-		label  ui.Styled
-	}{
-		{templates.ActionCreate, ui.Style(ui.Good, "add")},
-		{templates.ActionUpdate, ui.Style(ui.Changed, "update")},
-		{actionAdopt, ui.Style(ui.Changed, "adopt")},
-		{actionTakeOver, ui.Style(ui.Changed, "take-over")},
-		{templates.ActionOrphan, ui.Style(ui.Changed, "orphan")},
-		{templates.ActionDelete, ui.Style(ui.Bad, "delete")},
+	for _, action := range []templates.Action{
+		templates.ActionCreate, templates.ActionUpdate, actionAdopt, actionTakeOver, templates.ActionOrphan, templates.ActionDelete,
 	} {
+		verb := planview.Verb(action)
+		label := ui.Style(planview.ActionRole(verb), verb)
 		var deployments, others []string
 		for _, c := range changes {
-			if c.Action != row.action {
+			if c.Action != action {
 				continue
 			}
 			name := manifest.ID{Kind: c.Kind, Name: c.Name}.String()
@@ -127,10 +121,10 @@ func summarizeObjects(t *ui.Table, changes []templates.Change) {
 			}
 		}
 		names := slices.Concat(deployments, others)
-		if len(names) > 2 && row.action != actionTakeOver {
-			t.Row(row.label, display.JoinFirst(names, 1)+" (see --details)")
+		if len(names) > 2 && action != actionTakeOver {
+			t.Row(label, display.JoinFirst(names, 1)+" (see --details)")
 		} else if len(names) > 0 {
-			t.Row(row.label, strings.Join(names, ", "))
+			t.Row(label, strings.Join(names, ", "))
 		}
 	}
 }

@@ -26,6 +26,9 @@ var actionRoles = map[string]ui.Role{
 	"keep": ui.Faint, "use": ui.Faint,
 }
 
+// ActionRole returns the style of an action in a plan.
+func ActionRole(action string) ui.Role { return cmp.Or(actionRoles[action], ui.Changed) }
+
 // PrintRows prints one line per row. A change that does not fit beside its object is printed below it.
 func PrintRows(p *ui.Printer, rows []Row) {
 	var actionWidth, objectWidth int
@@ -37,7 +40,7 @@ func PrintRows(p *ui.Printer, rows []Row) {
 	}
 	below := strings.Repeat(" ", actionWidth+ui.ColumnGap+ui.Indent)
 	for _, row := range rows {
-		action := ui.Style(cmp.Or(actionRoles[row.Action], ui.Changed), fmt.Sprintf("%-*s", actionWidth, row.Action))
+		action := ui.Style(ActionRole(row.Action), fmt.Sprintf("%-*s", actionWidth, row.Action))
 		line := strings.TrimSpace(fmt.Sprintf("%-*s  %s", objectWidth, p.Plain(row.Object), row.Change))
 		fits := p.Width == 0 || actionWidth+2*ui.ColumnGap+ui.Width(p.Sanitize(line)) <= p.Width
 		if fits || row.Change == "" {

@@ -11,6 +11,14 @@ import (
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
+// Verb returns the word that a plan prints for an action.
+func Verb(action templates.Action) string {
+	if action == templates.ActionCreate {
+		return "add"
+	}
+	return string(action)
+}
+
 // TemplateRows returns one row per change in the plan of a template instance.
 func TemplateRows(plan *templates.Plan) (rows []Row) {
 	why := "no longer rendered"
@@ -19,10 +27,8 @@ func TemplateRows(plan *templates.Plan) (rows []Row) {
 	}
 	for _, c := range plan.Changes {
 		id := manifest.ID{Kind: c.Kind, Namespace: c.Namespace, Name: c.Name}
-		row := Row{Action: string(c.Action), Object: id.String()}
+		row := Row{Action: Verb(c.Action), Object: id.String()}
 		switch c.Action {
-		case templates.ActionCreate:
-			row.Action = "add"
 		case templates.ActionDelete:
 			row.Change = why
 		case templates.ActionOrphan:

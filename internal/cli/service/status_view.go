@@ -36,7 +36,9 @@ func printStatus(a *cmdutil.App, s apitype.Service) {
 	t.Field("backup", backupText(a, s))
 	t.Field("restored", labeled("from", restoreText(s)))
 	t.Field("server", strings.Join(ui.NonEmpty(summary.Server, summary.Deletion), "; "))
-	if applied, d := s.Status.Applied, s.Status.Datastore; applied != nil && d != nil && applied.Target != d.Target {
+	applied := s.Status.Applied
+	desired := s.Status.Datastore
+	if applied != nil && desired != nil && applied.Target != desired.Target {
 		t.Field("still points to", applied.Ref)
 	}
 	t.Field("to be deleted", summary.ToBeDeleted...)

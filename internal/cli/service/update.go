@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
@@ -80,14 +81,13 @@ func restoreCommands(ctx context.Context, c *client.Client, usedBy []string) (co
 		if !isAddon {
 			continue
 		}
-		command := "zae addon restore " + addon
 		got, err := cmdutil.FindAddon(ctx, c, addon)
 		if err != nil { // without an ID, the restore asks
-			commands = append(commands, command)
+			commands = append(commands, "zae addon restore "+addon)
 			continue
 		}
 		if backups := got.Doc.Backups; backups != nil && backups.Last != nil {
-			commands = append(commands, command+" --backup "+backups.Last.ID)
+			commands = append(commands, operation.RestoreCommand(addon, backups.Last.ID))
 		}
 	}
 	return commands

@@ -102,7 +102,7 @@ func (f *waitFlags) follow(ctx context.Context, a *cmdutil.App, c *client.Client
 			view.update(got.Doc)
 		}
 		stopped := got.Doc.Summarize().ControllerProblem != "" && last.Summarize().ControllerProblem == ""
-		if stopped && !done { // the wait goes on, because the controller may be restarting
+		if stopped && !done { // the wait continues, because the controller may be restarting
 			a.Err.Notef("%s", controllerHint)
 		}
 		last = got.Doc
@@ -120,14 +120,14 @@ func (f *waitFlags) waitReady(ctx context.Context, a *cmdutil.App, c *client.Cli
 	var blocked watch.Timer[bool]
 	err := f.follow(ctx, a, c, ref, func(s apitype.Service) (bool, error) {
 		doc = s
-		switch {
-		case !blocked.Lasted(s.Status.Phase == servicesv1.PhaseBlocked, time.Now(), a.Timing.Degraded):
-		case copyFailed(s): // the message has the next step
-			return false, fault.New(fault.NotReady, "%s", stateText(s))
-		default:
-			return false, fault.New(fault.NotReady, "%s", stateText(s)).WithHint("it recovers once the cause is fixed; %s", statusHint(ref))
+		if !blocked.Lasted(s.Status.Phase == servicesv1.PhaseBlocked, time.Now(), a.Timing.Degraded) {
+			return s.Status.Phase == servicesv1.PhaseReady, nil
 		}
-		return s.Status.Phase == servicesv1.PhaseReady, nil
+		failure := fault.New(fault.NotReady, "%s", stateText(s))
+		if copyFailed(s) { // the message has the next step
+			return false, failure
+		}
+		return false, failure.WithHint("it recovers once the cause is fixed; %s", statusHint(ref))
 	})
 	return doc, err
 }

@@ -17,14 +17,8 @@ func (m *Monitor) ServicesControllerDown(ctx context.Context) bool {
 	ctx, cancel := context.WithTimeout(ctx, m.o.Timeouts.Problems)
 	defer cancel()
 	lease, err := m.sources.lease(ctx, client.ObjectKey{Namespace: m.o.ServicesNamespace, Name: problem.ServicesController})
-	if err != nil {
+	if err != nil || lease == nil {
 		return false
 	}
-	in := &problem.Input{Now: m.o.Addons.Cluster.Now(), Controllers: []problem.Controller{{Name: problem.ServicesController, Lease: lease}}}
-	for _, p := range problem.Find(in) {
-		if p.Object.Name == problem.ServicesController {
-			return p.NeedsAction()
-		}
-	}
-	return false
+	return problem.ControllerDown(lease, m.o.Addons.Cluster.Now())
 }

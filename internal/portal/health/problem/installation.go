@@ -62,6 +62,12 @@ func addressUnreachable(in *Input, report func(string, *finding)) {
 	report("zae", f)
 }
 
+// ControllerDown reports whether a Lease shows that its controller has stopped for longer than a handover takes.
+func ControllerDown(lease *coordinationv1.Lease, now time.Time) bool {
+	f := leaseExpired(&Input{Now: now}, lease)
+	return f != nil && f.severity != apitype.SeverityInfo
+}
+
 // leaseExpired infers liveness from a controller's Lease, which it renews even when idle.
 func leaseExpired(in *Input, lease *coordinationv1.Lease) *finding {
 	renewed := ptr.Deref(lease.Spec.RenewTime, metav1.MicroTime(lease.CreationTimestamp)).Time
