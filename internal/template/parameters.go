@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -126,4 +127,16 @@ func literal(raw *runtime.RawExtension) (any, error) {
 		return nil, errors.New("the value is not valid JSON")
 	}
 	return v, nil
+}
+
+// Lossless prepares the values for hashing. A key of a Secret or ConfigMap can hold bytes that are not valid UTF-8, all
+// of which JSON would encode as the same character.
+func (p *Parameters) Lossless() map[string]any {
+	out := maps.Clone(p.Values)
+	for name, value := range out {
+		if text, ok := value.(string); ok {
+			out[name] = []byte(text)
+		}
+	}
+	return out
 }

@@ -18,7 +18,56 @@ import (
 // Random holds the fields with a random part, by qualified ID. Such a key of a Secret is written once, and then keeps its
 // live value. Nothing is recorded, so that also holds for a Secret that an earlier version wrote. It is nil if the
 // template calls no random function.
-type Random map[manifest.ID]templates.RandomFields
+type Random map[manifest.ID]RandomObject
+
+// RandomObject holds the random fields of one object.
+type RandomObject struct {
+	templates.RandomFields
+	// Inputs is a digest of the template and of everything that it reads. It must not be stored without a salt.
+	Inputs string
+
+	copies []scalarPath // their only random parts are kept keys
+	unkept []scalarPath // the scalars in Unkept
+}
+
+// UseKeys replaces the rendered keys in an object's other fields with the live keys.
+func (o RandomObject) UseKeys(tree map[string]any, keys Keys) {
+	for _, path := range slices.Concat(o.copies, o.unkept) {
+		path.replace(tree, keys.substitute(path.get(tree)))
+	}
+}
+
+// CopyUnkept copies the unkept fields that both objects have.
+func (o RandomObject) CopyUnkept(dst, src map[string]any) {
+	for _, path := range o.unkept {
+		if value := path.get(src); value != nil {
+			path.replace(dst, value)
+		}
+	}
+}
+
+// DigestUnkept returns a digest of the inputs and of an object's unkept fields, or "" if there are none. It is stored, so
+// a change to its computation rolls pods.
+func (o RandomObject) DigestUnkept(tree map[string]any, salt string) string {
+	if len(o.unkept) == 0 {
+		return ""
+	}
+	parts := []any{salt, o.Inputs}
+	for _, path := range o.unkept {
+		parts = append(parts, path.get(tree))
+	}
+	return object.Hash(parts)
+}
+
+// HasFieldsOutsideKeys reports whether any value other than a kept key has a random part.
+func (r Random) HasFieldsOutsideKeys() bool {
+	for _, o := range r {
+		if len(o.copies)+len(o.unkept) > 0 {
+			return true
+		}
+	}
+	return false
+}
 
 // List returns the entries, sorted by object.
 func (r Random) List() (list []templates.RandomFields) {
@@ -57,21 +106,25 @@ func (r Renderer) findRandom(ctx context.Context, src Source, spec templates.Tem
 	if err := prepare(second.Objects, src, instance.Namespace, params); err != nil {
 		return nil, err
 	}
-	ignored, _ := ignore.Parse(spec.IgnoreFields) // validated by Resolve
-	others := StoredByID(second.Objects)
-	random := Random{}
-	for _, o := range first.Objects {
-		id := o.QualifiedID()
-		fields := compareDraws(AsStored(o), others[id.Unversioned()], ignored)
-		if len(fields.Kept)+len(fields.Unkept) == 0 {
-			continue
-		}
-		fields.Kind = id.Kind
-		fields.Namespace = id.Namespace
-		fields.Name = id.Name
-		random[id] = fields
+	inputs, err := r.digestInputs(ctx, spec, instance, params)
+	if err != nil {
+		return nil, err
 	}
-	return random, nil
+	ignored, _ := ignore.Parse(spec.IgnoreFields) // validated by Resolve
+	return compareDraws(first.Objects, second.Objects, ignored, inputs), nil
+}
+
+func (r Renderer) digestInputs(ctx context.Context, spec templates.TemplateSpec, instance *templates.TemplateInstance, params *Parameters) (string, error) {
+	inputs := []any{spec.GoTemplate, UserLabels(instance), params.Lossless()}
+	if h := spec.Helm; h != nil {
+		repo := h.Chart.Repository
+		archive, err := r.Charts.FetchFromRepository(ctx, repo.URL, repo.Name, repo.Version, "") // cached by the render
+		if err != nil {
+			return "", err
+		}
+		inputs = append(inputs, h.ValuesTemplate, h.ReleaseName, archive.Digest)
+	}
+	return object.Hash(inputs), nil
 }
 
 // StoredByID returns AsStored of each object, by unversioned ID.
@@ -83,25 +136,64 @@ func StoredByID(objects manifest.Set) map[manifest.ID]map[string]any {
 	return trees
 }
 
-// compareDraws returns the fields that differ between two renders of an object. It modifies other.
-func compareDraws(tree, other map[string]any, ignored ignore.Fields) (fields templates.RandomFields) {
-	if other == nil {
-		return templates.RandomFields{Unkept: []string{"metadata.name"}}
-	}
-	ignored.Copy(other, tree)
-	if object.IsSecret(tree) {
-		data := object.Map(tree["data"])
-		otherData := object.Map(other["data"])
-		for _, key := range slices.Sorted(maps.Keys(data)) {
-			if value, isString := otherData[key].(string); isString && value != data[key] {
-				fields.Kept = append(fields.Kept, key)
-				otherData[key] = data[key]
-			}
+// compareDraws returns the fields that differ between two renders. It modifies second.
+func compareDraws(first, second manifest.Set, ignored ignore.Fields, inputs string) Random {
+	trees := StoredByID(first)
+	others := StoredByID(second)
+	random := Random{}
+	for _, o := range first {
+		id := o.QualifiedID()
+		tree := trees[id.Unversioned()]
+		other := others[id.Unversioned()]
+		fields := templates.RandomFields{Kind: id.Kind, Namespace: id.Namespace, Name: id.Name}
+		if other != nil {
+			ignored.Copy(other, tree)
 		}
-		fields.Recreate = refusesEmptyKeys(tree)
+		if other != nil && object.IsSecret(tree) {
+			fields.Kept = differingKeys(tree, other)
+			fields.Recreate = refusesEmptyKeys(tree)
+		}
+		random[id] = RandomObject{RandomFields: fields, Inputs: inputs}
 	}
-	fields.Unkept = apply.ChangedFields(tree, other)
-	return fields
+	keys := random.Keys(trees, others)
+	for id, o := range random {
+		o.findOtherFields(trees[id.Unversioned()], others[id.Unversioned()], keys)
+		random[id] = o
+	}
+	maps.DeleteFunc(random, func(_ manifest.ID, o RandomObject) bool { return len(o.Kept)+len(o.Unkept)+len(o.copies) == 0 })
+	return random
+}
+
+func differingKeys(secret, other map[string]any) (keys []string) {
+	data := object.Map(secret["data"])
+	for _, key := range slices.Sorted(maps.Keys(data)) {
+		if value, isString := object.Map(other["data"])[key].(string); isString && value != data[key] {
+			keys = append(keys, key)
+		}
+	}
+	return keys
+}
+
+// findOtherFields classifies the differences apart from kept keys. A field is a copy if substituting the keys of the other
+// render yields that render's value. It modifies other.
+func (o *RandomObject) findOtherFields(tree, other map[string]any, keys Keys) {
+	if other == nil {
+		o.Unkept = []string{"metadata.name"}
+		return
+	}
+	for _, key := range o.Kept {
+		object.Map(other["data"])[key] = object.Map(tree["data"])[key]
+	}
+	for _, path := range (scalarPath{}).differences(tree, other) {
+		value := path.get(tree)
+		if keys.substitute(value) == path.get(other) {
+			o.copies = append(o.copies, path)
+			path.replace(other, value)
+		} else {
+			o.unkept = append(o.unkept, path)
+		}
+	}
+	o.Unkept = apply.ChangedFields(tree, other)
 }
 
 func refusesEmptyKeys(secret map[string]any) bool {

@@ -26,6 +26,7 @@ func TestRender_FindsRandomFields(t *testing.T) {
 	withSpec := func(field string) string {
 		return strings.Replace(goTemplate("t", secret("uuidv4")), "spec: {", "spec: {"+field+", ", 1)
 	}
+	const pod = "\n---\n{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, args: [a, '--key={{ b64enc $key }}']}]}}"
 	const kept = "[{Secret home a [key] false []}]"
 	r := newRenderer(t, Limits{})
 	for name, test := range map[string]struct {
@@ -38,6 +39,7 @@ func TestRender_FindsRandomFields(t *testing.T) {
 		"unused default":      {goTemplate("t", secret(".parameters.p | default uuidv4")), "", "[]", 2},
 		"immutable":           {goTemplate("t", object("Secret, immutable: true", "uuidv4")), "", "[{Secret home a [key] true []}]", 2},
 		"outside a Secret":    {goTemplate("t", object("ConfigMap", "uuidv4")), "", "[{ConfigMap home a [] false [data.key]}]", 2},
+		"copy in a list":      {goTemplate("t", "{{ $key := uuidv4 }}"+secret("$key")+pod), "", "[{Secret home a [key] false []} {Pod home a [] false []}]", 2},
 		"ignored":             {withSpec("ignoreFields: [data.key]"), "", "[]", 2},
 		"applied once":        {withSpec("sync: once"), "", "[]", 1},
 		"plain chart":         {helmTemplate(""), secret("1"), "[]", 1},

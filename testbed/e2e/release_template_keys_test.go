@@ -19,6 +19,21 @@ spec:
     metadata: {name: blue}
     data: {id: {{ uuidv4 | b64enc }} }
     stringData: {password: {{ quote $password }}, db.url: "postgres://blue:{{ $password }}@db", user: blue}
+    ---
+    {apiVersion: v1, kind: Secret, metadata: {name: green}, immutable: true, stringData: {key: {{ uuidv4 }} }}
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: blue}
+    spec:
+      replicas: 0
+      selector: {matchLabels: {app: blue}}
+      template:
+        metadata:
+          labels: {app: blue}
+          annotations: {checksum: {{ print $password .instance.name | sha256sum | quote }} }
+        spec:
+          containers: [{name: blue, image: blue, env: [{name: PASSWORD, value: {{ quote $password }} }]}]
 ---
 apiVersion: templates.zaentrum.io/v1alpha1
 kind: TemplateInstance
@@ -39,18 +54,23 @@ func TestUpgradeFromRelease_TemplateKeys(t *testing.T) {
 	h.waitField("templateinstance/blue", ".status.conditions[0].reason", "MissingPermission")
 	s.run(s.suggested("kubectl get", s.run("zae template status blue")) + " | kubectl apply -f -")
 	h.waitField("templateinstance/blue", ".status.phase", "Ready")
-	before := h.get("secret/blue", ".data")
+	deployed := func() string { return h.get("secret/blue", ".data") + h.get("deploy/blue", ".spec.template") }
+	before := deployed()
 
 	t.Log("upgrade")
 	h.must(controller.Stop())
-	prints("the template controller is not running")(s, s.run("zae template diff -f keys.yaml"))
+	stopped := s.run("zae template diff -f keys.yaml")
+	prints("the template controller is not running")(s, stopped)
+	s.run(s.suggested("kubectl get pods", stopped))
 	h.use(zae)
 	upgraded, err := h.StartTemplates(h.ctx)
 	h.must(err)
 	*controller = *upgraded
-	h.waitField("templateinstance/blue", ".status.appliedObjects[*]", "Secret/"+h.Namespace+"/blue")
-	if after := h.get("secret/blue", ".data"); after != before {
-		t.Fatalf("the upgrade changed the Secret from %s to %s", before, after)
+	wait.For(h, "the new controller has applied the objects", func() error {
+		return wait.NotEqual(h.get("templateinstance/blue", ".status.appliedObjects[*]"), "")
+	})
+	if after := deployed(); after != before {
+		t.Fatalf("the upgrade changed the Secret or the pods from %s to %s", before, after)
 	}
 
 	t.Log("a diff in another namespace leads to this one, where nothing changes")
@@ -65,6 +85,16 @@ func TestUpgradeFromRelease_TemplateKeys(t *testing.T) {
 	if h.get("secret/blue", ".data.password") == password {
 		t.Error("the replaced password came back")
 	}
+	h.waitField("deploy/blue", ".spec.template.spec.containers[0].env[0].value", h.secretValue("blue", "password"))
+
+	t.Log("the hint for an immutable Secret deletes it")
+	key := h.get("secret/green", ".data.key")
+	s.write("keys.yaml", strings.ReplaceAll(keysTemplate, "kind: Secret\n    metadata: {name: blue}", "kind: Secret\n    metadata: {name: red}"))
+	s.run(s.suggested("kubectl delete secret", s.run("zae template diff -f keys.yaml")))
+	wait.For(h, "the Secret has a new key", func() error {
+		got := h.get("secret/green", ".data.key")
+		return wait.That(got != "" && got != key, "the key is missing or unchanged")
+	})
 }
 
 // suggested returns the command in output that starts with prefix.

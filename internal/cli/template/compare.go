@@ -24,7 +24,8 @@ func compare(live map[manifest.ID]manifest.Object, handedOver sets.Set[manifest.
 		plan.Add(change(action, o, redactAll(fields, after, before)))
 	}
 	ignored, _ := ignore.Parse(ignoreFields) // validated before the render
-	deployed := template.StoredByID(before.Objects)
+	deployed := withLiveKeys(before, live)
+	edited := withLiveKeys(after, live)
 	stale := maps.Clone(live)
 	whole, _ := template.SplitPartial(after.Objects)
 	for _, o := range whole {
@@ -38,7 +39,8 @@ func compare(live map[manifest.ID]manifest.Object, handedOver sets.Set[manifest.
 			continue
 		}
 		delete(stale, id)
-		current, desired := deployed[id], template.AsStored(o.Clone())
+		current := deployed[id]
+		desired := manifest.Object{Tree: edited[id]}.Clone().Tree
 		if current == nil {
 			current, _ = project(live[id].Tree, desired).(map[string]any)
 		}
@@ -46,6 +48,9 @@ func compare(live map[manifest.ID]manifest.Object, handedOver sets.Set[manifest.
 		if after.Random.Keeps(o) {
 			after.Random.Preserve(current, live[id].Tree)
 			after.Random.Preserve(desired, live[id].Tree)
+		}
+		if random := after.Random[o.QualifiedID()]; random.Inputs == before.Random[o.QualifiedID()].Inputs {
+			random.CopyUnkept(desired, current)
 		}
 		fields := apply.ChangedFields(current, desired)
 		replaceable := func() bool { return !after.Random.Keeps(o) && template.Replaceable(o, live[id], ignoreFields) }
@@ -62,6 +67,22 @@ func compare(live map[manifest.ID]manifest.Object, handedOver sets.Set[manifest.
 		}
 	}
 	return plan, sortedObjects(stale), nil
+}
+
+// withLiveKeys is like template.StoredByID, but copies of kept keys have the live values. The result is not modified, so
+// that those are never printed.
+func withLiveKeys(result template.Result, live map[manifest.ID]manifest.Object) map[manifest.ID]map[string]any {
+	trees := template.StoredByID(result.Objects)
+	if !result.Random.HasFieldsOutsideKeys() {
+		return trees
+	}
+	keys := result.Random.Keys(trees, template.StoredByID(sortedObjects(live)))
+	for id, fields := range result.Random {
+		tree := manifest.Object{Tree: trees[id.Unversioned()]}.Clone().Tree
+		fields.UseKeys(tree, keys)
+		trees[id.Unversioned()] = tree
+	}
+	return trees
 }
 
 func change(action templates.Action, o manifest.Object, fields []string) templates.Change {

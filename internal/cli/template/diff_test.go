@@ -124,6 +124,7 @@ func checkDiffMasksSecrets(t *testing.T, c client.Client, kubeconfig string) {
 	diff(secretTemplates, "--all").expect(t, 0, "data.hash changed (masked)", "data.plain plain-v1 → plain-v2 data.random changed (masked)",
 		"Secret/zaentrum/login data.fixed changed (masked) update TemplateInstance", "Secret/zaentrum/login: key", "ConfigMap/zaentrum/login: data.random")
 	diff(secretTemplates, "-o json")
+	run(t, secretTemplates, "diff -f -"+kubeconfig).expect(t, 0, "0 add, 0 update")
 	diff(strings.Split(secretTemplates, "\n---\n")[1], "").expect(t, 0, "data.p changed (masked)")
 
 	t.Log("the live values of a failed instance are masked, even if the edit no longer reads the Secret")

@@ -53,8 +53,8 @@ func printRandom(p *ui.Printer, flags clusterFlags, list []templates.RandomField
 	if at := slices.IndexFunc(list, func(f templates.RandomFields) bool { return len(f.Kept) > 0 }); at >= 0 {
 		section("Random keys, which are written once and then no longer follow the parameters", kept, replaceHint(flags, list[at]))
 	}
-	section("Random fields that change with every render and restart of the controller", unkept,
-		"to keep one, move it to a Secret or add it to the Template's ignoreFields")
+	section("Random fields that change with the template, its parameters or a kept key", unkept,
+		"a new value does not match a kept key; to keep one, move it to a Secret or add it to the Template's ignoreFields")
 }
 
 // replaceHint replaces all random keys of a Secret, because they may belong together, as a certificate and its key do.

@@ -208,6 +208,7 @@ func (p *pass) write(ctx context.Context, changes *apply.Changeset) (apply.Repor
 func (p *pass) announceWrites(changes *apply.Changeset, report apply.Report) {
 	p.Telemetry.Changed("applied", report.Applied)
 	p.announce("Replaced", "replacing ", report.Rerun)
+	p.announceRandomChanges(changes.Changes, report.Applied)
 	drift := &p.state.drift
 	restored := slices.DeleteFunc(slices.Clone(report.Applied), drift.except.Has)
 	visible := len(changes.Creates)+len(changes.Changes)+len(p.partial.patches) > 0

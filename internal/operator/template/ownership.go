@@ -33,12 +33,14 @@ const (
 	// annotationObject holds the object's own ID. Many controllers copy labels and annotations to the objects that they
 	// create, and those copies must be neither pruned nor protected.
 	annotationObject = markPrefix + "object"
+	// annotationRandom is a digest of an object's random fields, and of the inputs and keys that they were written for.
+	annotationRandom = markPrefix + "random"
 )
 
 // ownerAnnotations describe an object that an instance owns as a whole.
 var ownerAnnotations = []string{
 	v1alpha1.AnnotationOwner, v1alpha1.AnnotationOwnership, v1alpha1.AnnotationAdopted, v1alpha1.AnnotationFamily,
-	addonv1alpha1.AnnotationApplied, annotationObject, annotationIgnore,
+	addonv1alpha1.AnnotationApplied, annotationObject, annotationIgnore, annotationRandom,
 }
 
 // ownership implements apply.Ownership.
@@ -137,7 +139,7 @@ func (p *pass) mark(o manifest.Object, random template.Random) {
 	}
 	if p.template.Spec.Sync == v1alpha1.SyncStrict {
 		set[labelStrict] = "true"
-		annotations[annotationIgnore] = strings.Join(slices.Concat(p.template.Spec.IgnoreFields, keptPaths(random[id])), "\n")
+		annotations[annotationIgnore] = strings.Join(slices.Concat(p.template.Spec.IgnoreFields, keptPaths(random[id].RandomFields)), "\n")
 	}
 	if id.GVK() == instanceKind { // saves one write per child
 		controllerutil.AddFinalizer(o.Unstructured(), finalizerTeardown)

@@ -1,9 +1,15 @@
 package template
 
 import (
+	"crypto/sha256"
+	"encoding/base64"
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
+
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/test/wait"
 )
@@ -60,4 +66,60 @@ func TestRandomKeys_KeepTheirLiveValue(t *testing.T) {
 	f.template("x", fmt.Sprintf(secret, "example.org/key"))
 	f.equal(f.await("x", "Failed").NeedsDeletion, "[Secret/"+f.ns+"/s]")
 	f.equal(value("key"), key)
+}
+
+func TestRandomFields_FollowTheirInputsAndKeys(t *testing.T) {
+	f := newFixture(t)
+	f.grant(f.ns, allVerbs, "secrets", "configmaps")
+	stop := f.start()
+	f.template("x", `{{ $key := randAlphaNum 32 }}{{ $host := first .parameters.names }}
+{apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {key: {{ quote $key }} }}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: c},
+  data: {url: "{{ $key }}@{{ $host }}", hash: "{{ sha256sum $key }}", checksum: "{{ print $key $host | sha256sum }}"}}`)
+	value := func(key string) any { return f.field(configMapKind, "c", "data", key) }
+	awaitCopies := func(key, host string) {
+		f.awaitField(key+"@"+host, configMapKind, "c", "data", "url")
+		f.equal(value("hash"), fmt.Sprintf("%x", sha256.Sum256([]byte(key))))
+	}
+	// A running controller restores the status that this removes.
+	restart := func(status string) {
+		patch := client.RawPatch(types.MergePatchType, []byte(`{"status": `+status+`}`))
+		f.must(f.admin.Status().Patch(t.Context(), f.ref(instanceKind, "x"), patch))
+		stop = f.start()
+		f.await("x", "Ready")
+	}
+	f.instance("x", literal("a"))
+	f.equal(f.await("x", "Ready").Random, fmt.Sprintf("[{Secret %s s [key] false []} {ConfigMap %[1]s c [] false [data.checksum]}]", f.ns))
+	key, err := base64.StdEncoding.DecodeString(f.field(secretKind, "s", "data", "key").(string))
+	f.must(err)
+	checksum := value("checksum")
+
+	t.Log("an upgrade keeps the values, which have no annotation yet")
+	stop()
+	f.must(f.patch(configMapKind, "c", "metadata: {annotations: {"+annotationRandom+": null}}"))
+	restart(`{"phase": "Pending", "conditions": null, "appliedObjects": null}`)
+	awaitCopies(string(key), "a")
+	f.equal(value("checksum"), checksum)
+
+	t.Log("a restart writes nothing")
+	stop()
+	version := f.field(configMapKind, "c", "metadata", "resourceVersion")
+	restart(`{"phase": "Pending", "conditions": null}`)
+	f.equal(f.field(configMapKind, "c", "metadata", "resourceVersion"), version)
+
+	t.Log("a parameter changes the checksum, even while the controller is down, and the copies keep the key")
+	stop()
+	f.instance("x", literal("b"))
+	f.start()
+	awaitCopies(string(key), "b")
+	f.equal(value("checksum") != checksum, true)
+	f.equal(strings.Contains(f.awaitEvent("RandomValueChanged"), "data.checksum"), true)
+
+	t.Log("drift is corrected, and the copies follow the admin's own key")
+	checksum = value("checksum")
+	f.must(f.patch(configMapKind, "c", "data: {checksum: edited}"))
+	f.awaitField(checksum, configMapKind, "c", "data", "checksum")
+	f.must(f.patch(secretKind, "s", "data: {key: b3du}"))
+	awaitCopies("own", "b")
 }

@@ -123,6 +123,9 @@ func (p *pass) sync(ctx context.Context) error {
 	if err := p.render(ctx); err != nil {
 		return because("RenderFailed", err)
 	}
+	if err := p.stabilizeRandomFields(ctx); err != nil {
+		return err
+	}
 	if scopes, err = p.observeRendered(ctx, scopes); err != nil {
 		return err
 	}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -85,7 +84,7 @@ const brokenRetry = 10 * time.Minute
 // render sets p.desired, p.ids and p.partial.desired.
 func (p *pass) render(ctx context.Context) error {
 	last := &p.state.rendered
-	inputs := object.Hash([]any{p.template.Spec, p.instance.Generation, p.instance.Labels, p.parameters.Sensitive(), lossless(p.parameters.Values)})
+	inputs := object.Hash([]any{p.template.Spec, p.instance.Generation, p.instance.Labels, p.parameters.Sensitive(), p.parameters.Lossless()})
 	retryDue := last.err != nil && !p.Now().Before(last.retryAt)
 	if inputs != last.inputs || retryDue {
 		next := p.newRendering(ctx, inputs)
@@ -118,18 +117,6 @@ func (p *pass) newRendering(ctx context.Context, inputs string) rendering {
 		return failed
 	}
 	return rendering{inputs: inputs, objects: objects, random: random, written: sets.New[manifest.ID]()}
-}
-
-// lossless prepares parameters for hashing. A key of a Secret or ConfigMap can hold bytes that are not valid UTF-8, all
-// of which JSON would encode as the same character.
-func lossless(parameters map[string]any) map[string]any {
-	out := maps.Clone(parameters)
-	for name, value := range out {
-		if text, ok := value.(string); ok {
-			out[name] = []byte(text)
-		}
-	}
-	return out
 }
 
 func (p *pass) renderObjects(ctx context.Context) ([]byte, template.Random, error) {
