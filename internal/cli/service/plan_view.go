@@ -15,15 +15,7 @@ import (
 
 func printPlan(p *ui.Printer, id string, plan serviceplan.Plan, fields []apitype.FieldChange) {
 	p.Printf("%s\n", ui.Style(ui.Strong, "Plan for "+id))
-	var rows []planview.Row
-	unchanged := 0
-	for _, step := range plan.Steps {
-		if !step.Implied {
-			rows = append(rows, planview.Row{Action: string(step.Action), Object: step.Kind + "/" + step.Name, Change: step.Detail})
-		} else if step.Kind == serviceplan.KindCapability {
-			unchanged++
-		}
-	}
+	rows, unchanged := rowsOf(plan.Steps)
 	planview.PrintRows(p, rows)
 	var settings []string
 	for _, f := range fields {
@@ -37,6 +29,33 @@ func printPlan(p *ui.Printer, id string, plan serviceplan.Plan, fields []apitype
 	}
 	planview.PrintEffects(p, "Warnings", plainWarnings(plan))
 	planview.PrintAlerts(p, effectsOf(plan))
+}
+
+// rowsOf also counts the unchanged operators that have no row. Several uninstalled operators share one row, and several
+// kept ones are only counted.
+func rowsOf(steps []serviceplan.Step) (rows []planview.Row, unchanged int) {
+	operators := map[serviceplan.Action][]string{}
+	for _, step := range steps {
+		if step.Kind == serviceplan.KindCapability {
+			operators[step.Action] = append(operators[step.Action], step.Name)
+		}
+	}
+	for _, step := range steps {
+		isOperator := step.Kind == serviceplan.KindCapability
+		names := operators[step.Action]
+		grouped := isOperator && len(names) > 1
+		switch {
+		case isOperator && step.Implied, grouped && step.Action == serviceplan.Keep:
+			unchanged++
+		case grouped && step.Action == serviceplan.Uninstall:
+			if step.Name == names[0] {
+				rows = append(rows, planview.Row{Action: string(step.Action), Object: strings.Join(names, ", ") + " (unless in use)"})
+			}
+		case !step.Implied:
+			rows = append(rows, planview.Row{Action: string(step.Action), Object: step.Kind + "/" + step.Name, Change: step.Detail})
+		}
+	}
+	return rows, unchanged
 }
 
 // plainWarnings omits the warnings that are also effects.

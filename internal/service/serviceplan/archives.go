@@ -177,6 +177,11 @@ func (p *Plan) addBackupSettings(current, desired *services.Service, now metav1.
 	from, to := cmp.Or(current, &services.Service{}).Spec.Backup, desired.Spec.Backup
 	if current != nil && BacksUp(current) && desired.Mode() != services.ModeManaged {
 		p.warn("backups end when the consumers switch; existing ones stay, and do not expire")
+		for i, step := range p.Steps {
+			if step.Kind == KindArchive { // the warning states that it is kept
+				p.Steps[i].Implied = true
+			}
+		}
 	}
 	if to != nil && desired.Mode() == services.ModeManaged && (from == nil || from.ObjectStorage != to.ObjectStorage) {
 		p.Steps = append(p.Steps, Step{Action: Use, Kind: KindSecret, Name: to.SecretName, Detail: "backs up to " + to.Destination + " at " + cmp.Or(to.Endpoint, "Amazon S3")})

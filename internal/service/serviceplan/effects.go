@@ -44,7 +44,7 @@ func (p *planner) listEffects(current, desired *services.Service) {
 	effect.Classify(p.Effects)
 }
 
-// markImplied marks the operators that the service already uses, and the steps that a copy and its downtime state.
+// markImplied marks the operators that the service already uses, and the steps that a copy and its alerts state.
 func (p *planner) markImplied(current, desired *services.Service) {
 	if current == nil {
 		return
@@ -63,6 +63,8 @@ func (p *planner) markImplied(current, desired *services.Service) {
 		switch step.Action {
 		case Use, Adopt:
 			p.Steps[i].Implied = slices.Contains(used, services.ObjectReference{Kind: step.Kind, Name: step.Name})
+		case Delete:
+			p.Steps[i].Implied = step.DeletesData && StartsCopy(current, desired)
 		case Stop, Start:
 			p.Steps[i].Implied = true
 		}
