@@ -58,6 +58,7 @@ func TestServiceSummary_CountsOnlyAddonBackupsWithItsData(t *testing.T) {
 	for name, spoil := range map[string]func(*v1alpha1.AddonBackups){
 		"without the database":  func(s *v1alpha1.AddonBackups) { s.Last.Data = []string{"pvc/files"} },
 		"of an earlier service": func(s *v1alpha1.AddonBackups) { s.Last.Time = metav1.NewTime(s.Last.Time.Add(-time.Hour)) },
+		"after a data loss":     func(s *v1alpha1.AddonBackups) { s.Last.BeforeLoss = "4567cdef" },
 		"that has vanished":     func(s *v1alpha1.AddonBackups) { s.Missing = []string{s.Last.ID} },
 	} {
 		b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) {

@@ -79,6 +79,8 @@ func TestProblems_Services(t *testing.T) {
 	h.finishBackup("failed")
 	step := h.awaitProblem("service-backup-failed/postgres/main")
 
+	s := newShell(h)
+	s.run(s.suggested("zae service update", s.run("zae service status postgres/main")) + " --dry-run")
 	h.followStep("datastore-outdated/postgres/main", "--yes", "--wait")
 	h.awaitEnd("datastore-outdated/postgres/main")
 

@@ -29,6 +29,9 @@ func printStatus(a *cmdutil.App, s apitype.Service) {
 	if hint := nextStep(s); hint != "" {
 		a.Out.Message(ui.Style(ui.Normal, " "), hint)
 	}
+	if summary.PatchedVersion != "" {
+		a.Out.Message(ui.Style(ui.Normal, " "), "it lacks security fixes; to upgrade: zae service update "+s.ID()+" --version "+summary.PatchedVersion)
+	}
 	var t ui.Table
 	t.Field("address", strings.Join(ui.NonEmpty(s.Status.Address, labeled("database", s.Status.DatabaseName)), ", "))
 	t.Field("login", loginText(a, s))
@@ -137,6 +140,10 @@ func backupText(a *cmdutil.App, s apitype.Service) string {
 	}
 	if b := s.Summary.AddonBackup; b != nil {
 		parts = append(parts, "with "+b.Addon+", "+a.Since(&b.Time))
+	}
+	lostData := s.Spec.AcceptDataLoss != "" && s.Spec.AcceptDataLoss != servicesv1.AcceptUnverified
+	if len(parts) == 0 && lostData {
+		return "its data was lost; for earlier backups, see: zae addon backups"
 	}
 	return cmp.Or(strings.Join(parts, "; "), "none taken by zae")
 }

@@ -34,6 +34,30 @@ func Older(a, b string, numbers int) bool {
 	return slices.Compare(first[:n], second[:n]) < 0
 }
 
+// patchedVersions has, for each release line, the oldest version without a serious flaw that the default has fixed. Review it
+// when a default changes. The first line of Redis also stands for older ones.
+var patchedVersions = map[services.Kind][]string{
+	services.KindPostgres: {"18.7"},
+	services.KindRedis:    {"7.2.11", "7.4.6", "8.0.4", "8.2.2"},
+}
+
+// PatchedVersion returns the version with the security fixes that a managed datastore lacks, or "" if none are known.
+func PatchedVersion(s *services.Service) string {
+	datastore := s.Status.Datastore
+	if datastore == nil || s.Mode() != services.ModeManaged {
+		return ""
+	}
+	for i, patched := range patchedVersions[s.Kind] {
+		line := patched[:strings.LastIndex(patched, ".")+1]
+		coversOlderLines := i == 0 && s.Kind == services.KindRedis
+		applies := coversOlderLines || strings.HasPrefix(datastore.Version, line)
+		if applies && Older(datastore.Version, patched, 3) {
+			return patched
+		}
+	}
+	return ""
+}
+
 // CheckVersion returns an error if a datastore cannot change from the running version, which may be unknown, to another.
 func CheckVersion(kind services.Kind, running, to string) error {
 	// Redis images have no shorter tags, and Meilisearch's would change the engine on a restart.

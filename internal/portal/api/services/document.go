@@ -28,6 +28,7 @@ func document(s *servicesv1.Service) apitype.Service {
 		out.Status.Phase = servicesv1.PhaseDeleting
 	}
 	out.Summary = out.Summarize()
+	out.Summary.PatchedVersion = serviceplan.PatchedVersion(s)
 	if out.Spec.Managed != nil {
 		out.Spec.Managed.Overrides = nil
 	}
@@ -59,7 +60,8 @@ func (h *Handlers) documents(ctx context.Context, all ...*servicesv1.Service) ([
 	return docs, nil
 }
 
-// lastAddonBackup ignores the backups of an earlier service with the same name, and those that have vanished.
+// lastAddonBackup ignores the backups of an earlier service with the same name, those that have vanished, and those that
+// lack the data that a database has lost.
 func lastAddonBackup(s *servicesv1.Service, addons []*v1alpha1.ZaentrumAddon) (latest *apitype.ServiceAddonBackup) {
 	since := s.CreationTimestamp
 	for _, addon := range addons {
@@ -69,7 +71,7 @@ func lastAddonBackup(s *servicesv1.Service, addons []*v1alpha1.ZaentrumAddon) (l
 		}
 		last := backups.Last
 		hasData := slices.Contains(last.Data, s.Ref().String()) && !slices.Contains(backups.Missing, last.ID)
-		if hasData && !last.Time.Before(&since) {
+		if hasData && last.BeforeLoss == "" && !last.Time.Before(&since) {
 			latest = &apitype.ServiceAddonBackup{Addon: addon.Name, Time: last.Time}
 			since = last.Time
 		}

@@ -2,7 +2,6 @@ package problem
 
 import (
 	"fmt"
-	"strings"
 	"time"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
@@ -17,30 +16,15 @@ const (
 	tokenNotice = 14 * 24 * time.Hour
 )
 
-// patchedVersions has, for each release line, the oldest version without a serious flaw that the default has fixed. Review it
-// when a default changes. The first line of Redis also stands for older ones.
-var patchedVersions = map[servicesv1.Kind][]string{
-	servicesv1.KindPostgres: {"18.7"},
-	servicesv1.KindRedis:    {"7.2.11", "7.4.6", "8.0.4", "8.2.2"},
-}
-
 func datastoreOutdated(_ *Input, service *servicesv1.Service) *finding {
-	datastore := service.Status.Datastore
-	if datastore == nil || service.Mode() != servicesv1.ModeManaged {
+	patched := serviceplan.PatchedVersion(service)
+	if patched == "" {
 		return nil
 	}
-	for i, patched := range patchedVersions[service.Kind] {
-		line := patched[:strings.LastIndex(patched, ".")+1]
-		coversOlderLines := i == 0 && service.Kind == servicesv1.KindRedis
-		applies := coversOlderLines || strings.HasPrefix(datastore.Version, line)
-		if applies && serviceplan.Older(datastore.Version, patched, 3) {
-			return &finding{
-				detail: "it runs version " + datastore.Version,
-				next:   step("Upgrade it to version "+patched+" or later", "zae service update NAME --version "+patched, ""),
-			}
-		}
+	return &finding{
+		detail: "it runs version " + service.Status.Datastore.Version,
+		next:   step("Upgrade it to version "+patched+" or later", "zae service update NAME --version "+patched, ""),
 	}
-	return nil
 }
 
 // patchedCharts has the oldest version without a serious flaw, for each built-in chart that had one.
