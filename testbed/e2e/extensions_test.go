@@ -3,6 +3,7 @@ package e2e
 import (
 	"testing"
 
+	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -32,7 +33,7 @@ func TestVaultExtension_RequestsItsOperators(t *testing.T) {
 	slow(t)
 	h := newHarnessWith(t, options{services: true})
 	h.startServices()
-	h.startController(&templatesLock, h.StartTemplates)
+	controller := h.startController(&templatesLock, h.StartTemplates)
 	h.apply(`---
 {apiVersion: tenancy.zaentrum.io/v1alpha1, kind: Tenant, metadata: {name: shop}, spec: {}}
 ---
@@ -41,9 +42,11 @@ func TestVaultExtension_RequestsItsOperators(t *testing.T) {
 	registry := "oci://" + h.chartPrefix + "/charts"
 
 	h.zae(0, "extension", "push", "vault", registry, "--allow-loopback-registry", bed.Registry)
-	h.extension("install", "vault",
-		"--set", "vault.address=https://vault.example.org,tenantChart.registry="+registry,
-		"--set", "tenants.apiVersion=tenancy.zaentrum.io/v1alpha1,capabilities.request=true")
+	s := newShell(h)
+	install := "zae extension install vault --yes --set vault.address=https://vault.example.org,tenantChart.registry=" + registry +
+		" --set tenants.apiVersion=tenancy.zaentrum.io/v1alpha1,capabilities.request=true"
+	wait.For(h, "the controller holds its Lease", func() error { return wait.NotEqual(h.get("lease/zae-templates", ".spec.holderIdentity"), "") })
+	s.run(s.suggested("zae extension install", s.runOnTerminal(install+" -n default", wideColumns, 1)))
 	operators := []string{"capability/vault-config-operator", "capability/external-secrets"}
 	for _, operator := range operators {
 		h.waitField(operator, ".status.provenance", "owned")
@@ -52,11 +55,23 @@ func TestVaultExtension_RequestsItsOperators(t *testing.T) {
 	h.waitField("templateinstances", ".items[*].status.phase", "Ready Ready Ready")
 	h.waitField("configmap/vault-config-web", ".data.VAULT_NAMESPACE", "shop")
 
-	h.checkOutput(h.uninstallVaultExtension(),
+	s.run(s.suggested("zae extension uninstall", s.runOnTerminal("zae extension uninstall vault --dry-run -n default", wideColumns, 3)))
+
+	t.Log("while the teardown waits, the hints lead to its cause")
+	h.must(controller.Stop())
+	uninstalled := h.zae(1, "extension", "uninstall", "vault", "--yes", "--timeout=3s", "--kubeconfig", bed.Kubeconfig, "-n", h.Namespace)
+	const cause = "the template controller is not running"
+	prints(cause)(s, s.run(s.suggested("zae template list", uninstalled.Stderr)))
+	prints(cause)(s, s.run(s.suggested("zae template status", s.runOnTerminal(install, wideColumns, 1))))
+	restarted, err := h.StartTemplates(h.ctx)
+	h.must(err)
+	*controller = *restarted
+
+	h.checkOutput(uninstalled,
 		`on cluster https://`, `Data that would be deleted:\s+Namespace/\S+/shared`, `SecretEngineMount/\S+/shop-kv`)
 	h.waitField("templateinstances", ".items[*].metadata.name", "")
 	h.waitField("configmap/vault-config-web", ".metadata.name", "")
-	h.kubectl("delete", "tenant/shop")
+	h.kubectl("delete", "tenant/shop", "clusterrole/zae-vault", "clusterrolebinding/zae-vault")
 	for _, operator := range operators {
 		h.waitField(operator, ".status.provenance", "absent")
 	}

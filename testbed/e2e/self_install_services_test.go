@@ -36,8 +36,24 @@ func TestSelfInstall_ServicesWithCatalog(t *testing.T) {
 		t.Errorf("the upgrade is held back, but the plan has it:\n%s", out)
 	}
 
+	h.checkControllerHints()
 	h.addExample()
 	h.checkCompleteRemoval()
+}
+
+// checkControllerHints runs the hints for a controller that is stopped, and for one that is not installed.
+func (h *installHarness) checkControllerHints() {
+	s := newShell(h.harness)
+	s.settle = func() { h.must(h.empty.Pods.Ready(h.ctx)) }
+	h.kubectl("scale", "deploy/zae-services", "-n", "zae-services", "--replicas=0")
+	s.settle()
+	timedOut := s.runOnTerminal("zae service create postgres/other --external other --yes --wait --timeout 3s", wideColumns, 1)
+	prints("deployment.apps/zae-services")(s, s.run(s.suggested("kubectl get", timedOut)))
+	h.kubectl("delete", "postgresclusters/other")
+
+	// The installation also restores the replicas.
+	s.run(s.suggested("zae install", s.runOnTerminal("zae template list", wideColumns, 3)))
+	s.run("zae template list")
 }
 
 // checkCompleteRemoval follows the manual, and compares what stays with the plan.

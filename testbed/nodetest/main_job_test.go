@@ -5,9 +5,11 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
+	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/internal/wait"
 )
 
@@ -24,7 +26,7 @@ func TestMainJob(t *testing.T) {
 	h.run(0, "service create postgres/main --yes --wait")
 	h.run(0, "addon add "+chart+" --version 1.2.0 --bind database.url=postgres/main --yes --wait")
 	h.addNote("before the upgrade")
-	if got := h.psql("main", "select text from notes"); got != "before the upgrade" {
+	if got := h.psqlFromGuide("select current_user, text from notes"); got != "app|before the upgrade" {
 		t.Fatalf("the database has %q", got)
 	}
 
@@ -60,4 +62,19 @@ func (h *harness) addNote(text string) {
 	if status, body, err := h.request("POST", notesPath, `{"text":"`+text+`"}`); status != http.StatusCreated {
 		h.Fatalf("adding a note: %d %s %v", status, body, err)
 	}
+}
+
+// psqlFromGuide enters a query into the session that the guide's command opens.
+func (h *harness) psqlFromGuide(query string) string {
+	h.Helper()
+	guide, err := os.ReadFile(filepath.Join(testbed.Root(), "docs/services/databases.md"))
+	h.must(err)
+	command := regexp.MustCompile(`(?m)^kubectl (exec .* psql) "(.*)"$`).FindStringSubmatch(string(guide))
+	if command == nil {
+		h.Fatal("the guide has no psql command")
+	}
+	args := append(strings.Fields(strings.ReplaceAll(command[1], "zaentrum", h.Namespace)), command[2])
+	out, err := h.Kubectl(h.ctx, query+` \g (format=unaligned tuples_only=on)`+"\n", args...)
+	h.must(err)
+	return strings.TrimSpace(out)
 }

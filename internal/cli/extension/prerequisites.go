@@ -28,22 +28,22 @@ import (
 // stands for a kind that the cluster must serve.
 type prerequisites map[manifest.ID]string
 
-const enableTemplates = "run zae install --set templates.enabled=true"
-
 // groupFixes maps an API group to the fix for its missing CRDs.
-var groupFixes = map[string]string{
-	"templates.zaentrum.io":       enableTemplates,
-	"services.zaentrum.io":        "run zae install --set services.enabled=true",
-	"tenancy.zaentrum.io":         "run zae install --export=tenancy-crds | kubectl apply -f -",
-	"tenantoperator.stakater.com": "install Multi-Tenant Operator, set tenants.source to capsule or namespaces, or pass --zae-tenancy",
-	"capsule.clastix.io":          "install Capsule",
+func (r *release) groupFixes() map[string]string {
+	return map[string]string{
+		"templates.zaentrum.io":       r.enableHint("templates"),
+		"services.zaentrum.io":        r.enableHint("services"),
+		"tenancy.zaentrum.io":         "run zae install --export=tenancy-crds | " + r.command("kubectl apply -f -"),
+		"tenantoperator.stakater.com": "install Multi-Tenant Operator, set tenants.source to capsule or namespaces, or pass --zae-tenancy",
+		"capsule.clastix.io":          "install Capsule",
+	}
 }
 
 // prerequisitesOf derives the prerequisites from the rendered objects, so that they reflect the release's values.
-func prerequisitesOf(objects manifest.Set) (prerequisites, error) {
+func (r *release) prerequisitesOf(objects manifest.Set) (prerequisites, error) {
 	needs := prerequisites{}
 	for _, o := range objects {
-		if err := needs.addObject(o); err != nil {
+		if err := needs.addObject(o, r.enableHint("templates")); err != nil {
 			return nil, err
 		}
 	}
@@ -63,7 +63,7 @@ func prerequisitesOf(objects manifest.Set) (prerequisites, error) {
 func requestsCapability(o manifest.Object) bool { return o.ID().GVK().Group == "services.zaentrum.io" }
 
 // addObject adds an object's kind, its namespace and the ServiceAccounts that it binds.
-func (p prerequisites) addObject(o manifest.Object) error {
+func (p prerequisites) addObject(o manifest.Object, enableTemplates string) error {
 	id := o.QualifiedID()
 	p[manifest.ID{APIVersion: id.APIVersion, Kind: id.Kind}] = "install its CRD"
 	if id.Namespace != "" {
@@ -84,7 +84,7 @@ func (p prerequisites) addObject(o manifest.Object) error {
 
 // checkPrerequisites prints every missing prerequisite, and fails if there is one.
 func (r *release) checkPrerequisites(ctx context.Context, a *cmdutil.App, objects manifest.Set) error {
-	needs, err := prerequisitesOf(objects)
+	needs, err := r.prerequisitesOf(objects)
 	if err != nil {
 		return err
 	}
@@ -99,7 +99,7 @@ func (r *release) checkPrerequisites(ctx context.Context, a *cmdutil.App, object
 			continue
 		case meta.IsNoMatchError(err):
 			what = fmt.Sprintf("kind %s (%s)", id.Kind, id.APIVersion)
-			fix = cmp.Or(groupFixes[id.GVK().Group], fix)
+			fix = cmp.Or(r.groupFixes()[id.GVK().Group], fix)
 		case !apierrors.IsNotFound(err):
 			return cmdutil.KubeError(err)
 		}

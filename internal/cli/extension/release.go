@@ -16,6 +16,16 @@ const namespaceUsage = "template `NAMESPACE` (default: from the kubeconfig conte
 type release struct {
 	*helmcmd.Release
 	extension
+	kubeFlags cmdutil.KubeFlags
+}
+
+// command returns a command line that reaches the release's cluster.
+func (r *release) command(program string, args ...string) string {
+	return templatecmd.CommandLine(r.kubeFlags, program, args...)
+}
+
+func (r *release) enableHint(component string) string {
+	return "run " + templatecmd.EnableCommand(r.kubeFlags, component)
 }
 
 func (e extension) releaseName() string { return "zae-" + e.name }
@@ -30,7 +40,7 @@ func open(ctx context.Context, a *cmdutil.App, f *helmcmd.Flags, name string) (*
 		return nil, err
 	}
 	r, err := f.Open(ctx, a, e.releaseName())
-	return &release{r, e}, err
+	return &release{r, e, f.Kube}, err
 }
 
 // namespaceHint returns the user's command with the right namespace, or "" unless the selected one is known to be wrong.

@@ -84,7 +84,7 @@ func (r *release) awaitTeardown(ctx context.Context, a *cmdutil.App, timeout tim
 	err := watch.Poll(ctx, a, timeout, list, func(left *int) (bool, error) { return *left == 0, nil })
 	if errors.Is(err, watch.ErrTimeout) {
 		return fault.New(fault.NotReady, "the release was deleted, but teardown is still running after %s", timeout).
-			WithHint("see: zae template list -n %s", r.Namespace)
+			WithHint("see: %s", r.command("zae template list", "-n", r.Namespace))
 	}
 	return err
 }

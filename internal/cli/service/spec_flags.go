@@ -101,7 +101,7 @@ func specFromFlags(flags *pflag.FlagSet) (map[string]any, error) {
 			value = n
 		case f.name == "external" && len(validation.IsDNS1123Subdomain(text)) > 0:
 			return nil, fault.New(fault.Usage, "--external takes the name of a Secret; nothing was sent").
-				WithHint("to create one: kubectl create secret generic NAME --from-file=uri=FILE")
+				WithHint("to create one in zae's namespace: kubectl create secret generic NAME -n NAMESPACE --from-file=uri=FILE")
 		case strings.HasSuffix(f.name, "-secret") && len(validation.IsDNS1123Subdomain(text)) > 0:
 			return nil, fault.New(fault.Usage, "--%s takes the name of a Secret; nothing was sent", f.name)
 		case isURLFlag(f.name) && strings.ContainsAny(text, "@?"):

@@ -74,7 +74,7 @@ func runApprove(ctx context.Context, a *cmdutil.App, name string, o *approveOpti
 	approved := instance.DeepCopy()
 	metav1.SetMetaDataAnnotation(&approved.ObjectMeta, templates.AnnotationApprovePrune, held.Digest)
 	if err := c.client.Patch(ctx, approved, client.MergeFrom(instance)); err != nil {
-		return clusterError(err)
+		return c.clusterError(err)
 	}
 	return a.Print(o.output, map[string]any{"cluster": c.Cluster(), "namespace": instance.Namespace, "name": instance.Name, "approved": held}, []string{key}, func() {
 		a.Out.Printf("approved the deletion of %s\n", display.Count(held.Count, "object"))

@@ -40,6 +40,16 @@ func (f *clusterFlags) command(args ...string) string { return f.commandLine("za
 
 // commandLine is like command, for any program with kubectl's flags.
 func (f *clusterFlags) commandLine(program string, args ...string) string {
+	return CommandLine(f.KubeFlags, program, args...)
+}
+
+// EnableCommand returns the command that installs a component of zae, such as templates, in the selected cluster.
+func EnableCommand(f cmdutil.KubeFlags, component string) string {
+	return CommandLine(f, "zae install", "--set", component+".enabled=true")
+}
+
+// CommandLine returns a command line that reaches the selected cluster.
+func CommandLine(f cmdutil.KubeFlags, program string, args ...string) string {
 	if f.Kubeconfig != "" {
 		args = append(args, "--kubeconfig", f.Kubeconfig)
 	}
@@ -93,7 +103,7 @@ func (c *cluster) instance(ctx context.Context, name string) (*templates.Templat
 	if apierrors.IsNotFound(err) {
 		return nil, fault.New(fault.NotFound, "instance %q not found in namespace %q", name, c.namespace).WithHint("%s", c.hintElsewhere(ctx, name))
 	}
-	return instance, clusterError(err)
+	return instance, c.clusterError(err)
 }
 
 // hintElsewhere suggests the instance with the nearest name, or else the namespaces that have any instances.
@@ -143,7 +153,7 @@ func (c *cluster) instances(ctx context.Context, namespace string) ([]*templates
 	for i := range out {
 		out[i] = &list.Items[i]
 	}
-	return out, clusterError(err)
+	return out, c.clusterError(err)
 }
 
 // InstanceNames returns the instances in the namespace that a command's flags select, or nothing on an error.
@@ -170,9 +180,9 @@ func (c *cluster) visibleInstances(ctx context.Context, a *cmdutil.App) ([]*temp
 }
 
 // clusterError assigns an exit code to an error from the Kubernetes client.
-func clusterError(err error) error {
+func (f *clusterFlags) clusterError(err error) error {
 	if meta.IsNoMatchError(err) {
-		return fault.New(fault.Unavailable, "the cluster does not serve %s", templates.GroupVersion).WithHint("run zae install --set templates.enabled=true")
+		return fault.New(fault.Unavailable, "the cluster does not serve %s", templates.GroupVersion).WithHint("run: %s", EnableCommand(f.KubeFlags, "templates"))
 	}
 	return cmdutil.KubeError(err)
 }

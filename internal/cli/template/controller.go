@@ -91,7 +91,7 @@ func (c Controller) obstacle(flags clusterFlags, namespace string) obstacle {
 	case c.namespace == "":
 		return obstacle{
 			"the template controller is not installed, or has leader election disabled",
-			"to install it: " + flags.commandLine("zae", "install", "--set", "templates.enabled=true"),
+			"to install it: " + EnableCommand(flags.KubeFlags, "templates"),
 		}
 	case !c.running:
 		return obstacle{

@@ -81,7 +81,7 @@ func runDiff(ctx context.Context, a *cmdutil.App, r template.Renderer, o *diffOp
 	}
 	documents, err := discovery.NewDiscoveryClientForConfig(c.config)
 	if err != nil {
-		return clusterError(err)
+		return c.clusterError(err)
 	}
 	report, err := predict(ctx, r, &liveSource{client: c.client, schemas: template.NewSchemas(documents.OpenAPIV3())}, live, edited, a.Process.Now())
 	if err != nil {

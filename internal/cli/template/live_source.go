@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 )
@@ -38,7 +39,7 @@ type readKey struct {
 
 func (s *liveSource) record(err error) error {
 	if s.err == nil && !apierrors.IsNotFound(err) && !meta.IsNoMatchError(err) {
-		s.err = clusterError(err)
+		s.err = cmdutil.KubeError(err)
 	}
 	return err
 }

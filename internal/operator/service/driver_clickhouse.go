@@ -162,7 +162,7 @@ func redefinesDefaultUser(d *datastore) bool {
 // or a quorum, whichever spec it runs.
 func checkClickHouse(d *datastore) error {
 	if upstream.Condition(d.object, "VersionInSync")["reason"] == "VersionProbeFailed" && !d.adopted {
-		return notReady(d.ObjectReference, "its version probe failed; see kubectl describe jobs -l app="+d.Name+"-clickhouse")
+		return notReady(d.ObjectReference, "its version probe failed; see kubectl describe jobs -n "+d.object.GetNamespace()+" -l app="+d.Name+"-clickhouse")
 	}
 	if err := d.checkReady(); err != nil {
 		return err

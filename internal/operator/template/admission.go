@@ -58,11 +58,19 @@ func (r *reconciler) exempt(ctx context.Context, owner string, o *unstructured.U
 		return apierrors.IsNotFound(err) // deleted without a teardown
 	}
 	id := manifest.Object{Tree: o.Object}.QualifiedID()
-	if operation == admissionv1.Delete && slices.Contains(instance.Status.NeedsDeletion, id.String()) {
+	if operation == admissionv1.Delete && needsDeletion(instance.Status, id) {
 		return true
 	}
 	var tmpl v1alpha1.Template
 	return r.live.Get(ctx, instance.TemplateKey(), &tmpl) == nil && tmpl.Spec.Sync != v1alpha1.SyncStrict
+}
+
+// needsDeletion includes a Secret whose random keys cannot be replaced in any other way.
+func needsDeletion(status v1alpha1.TemplateInstanceStatus, id manifest.ID) bool {
+	return slices.Contains(status.NeedsDeletion, id.String()) || slices.ContainsFunc(status.Random, func(f v1alpha1.RandomFields) bool {
+		sameObject := f.Kind == id.Kind && f.Namespace == id.Namespace && f.Name == id.Name
+		return sameObject && f.Recreate && len(f.Kept) > 0
+	})
 }
 
 // violation describes why strict sync forbids a change, or returns "" if it is allowed. For a delete, after is empty.

@@ -86,7 +86,8 @@ func TestCompute_LostDatastore(t *testing.T) {
 func TestCompute_DeletingClickHouseNamesItsVolumes(t *testing.T) {
 	s := postgres(t, "mode: managed")
 	s.Kind = services.KindClickHouse
-	if got := fmt.Sprint(serviceplan.Compute(s, nil, nil).Warnings); !strings.Contains(got, "kubectl delete pvc -l 'app in (main-clickhouse,main-keeper)'") {
+	s.Namespace = "apps"
+	if got := fmt.Sprint(serviceplan.Compute(s, nil, nil).Warnings); !strings.Contains(got, "kubectl delete pvc -n apps -l 'app in (main-clickhouse,main-keeper)'") {
 		t.Errorf("got the warnings %s", got)
 	}
 }

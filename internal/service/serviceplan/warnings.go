@@ -19,7 +19,7 @@ func (p *Plan) warn(format string, args ...any) {
 // addWarnings warns about effects that the plan's steps do not show. current is nil for a creation, and desired is nil
 // for a deletion.
 func (p *planner) addWarnings(current, desired *services.Service) {
-	p.warnAboutKeptVolumes()
+	p.warnAboutKeptVolumes(cmp.Or(current, desired).Namespace)
 	if desired == nil {
 		return
 	}
@@ -110,11 +110,11 @@ func (p *planner) warnAboutVersion(current *services.Service, to string) {
 }
 
 // warnAboutKeptVolumes covers the ClickHouse operator, the only one that leaves the volumes of a deleted datastore.
-func (p *planner) warnAboutKeptVolumes() {
+func (p *planner) warnAboutKeptVolumes(namespace string) {
 	for _, step := range p.Steps {
 		if step.Action == Delete && step.Kind == KindClickHouse {
 			p.warn("the ClickHouse operator does not delete volumes, and a new datastore named %s would reuse them and their data; "+
-				"to delete them, run kubectl delete pvc -l 'app in (%[1]s-clickhouse,%[1]s-keeper)'", step.Name)
+				"to delete them, run kubectl delete pvc -n %s -l 'app in (%[1]s-clickhouse,%[1]s-keeper)'", step.Name, namespace)
 		}
 	}
 }
