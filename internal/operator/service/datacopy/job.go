@@ -52,19 +52,33 @@ const (
 // firstReportingCode is the first exit code with which copy.sh names its findings in the termination message.
 const firstReportingCode = 17
 
+type copyFailure struct{ problem, fix string }
+
+// describe puts the findings, if any, between the problem and its fix.
+func (f copyFailure) describe(findings string) string {
+	text := f.problem
+	if findings != "" {
+		text += " (" + findings + ")"
+	}
+	if f.fix != "" {
+		text += "; " + f.fix
+	}
+	return text
+}
+
 // copyExitCodes explains the exit codes of copy.sh. Its output is never read, since a server's errors can quote data.
-var copyExitCodes = map[int32]string{
-	10: "cannot connect to the old database",
-	11: "cannot connect to the new database, or it is a standby",
-	12: "the new database is not empty; empty it (--copy-data=false switches without the data, and the deletion policy Delete then deletes the old database)",
-	13: "the old server has a newer major version than the new one",
-	14: "cannot dump the old database",
-	15: "the new database rejected the dump",
-	16: "the old database changed during the copy; stop the clients that are not bound addons",
-	17: "the old server would be deleted, and has other databases that are not copied; set the deletion policy to Retain, or move and drop them",
-	18: "the new database would compare text differently; create it with the old locale, or for a managed one accept another with --locale",
-	19: "only a superuser can copy some settings; apply them to the new database with ALTER DATABASE, or reset them in the old one",
-	20: "row security hides rows from the service's user; turn it off for the copy with ALTER TABLE NAME NO FORCE ROW LEVEL SECURITY",
+var copyExitCodes = map[int32]copyFailure{
+	10: {problem: "cannot connect to the old database"},
+	11: {problem: "cannot connect to the new database, or it is a standby"},
+	12: {problem: "the new database is not empty", fix: "empty it (--copy-data=false switches without the data, and the deletion policy Delete then deletes the old database)"},
+	13: {problem: "the old server has a newer major version than the new one"},
+	14: {problem: "cannot dump the old database"},
+	15: {problem: "the new database rejected the dump"},
+	16: {problem: "the old database changed during the copy", fix: "stop the clients that are not bound addons"},
+	17: {problem: "the old server would be deleted, and has other databases that are not copied", fix: "set the deletion policy to Retain, or move and drop them"},
+	18: {problem: "the new database would compare text differently", fix: "create it with the old locale, or for a managed one accept another with --locale"},
+	19: {problem: "only a superuser can copy some settings", fix: "apply them to the new database with ALTER DATABASE, or reset them in the old one"},
+	20: {problem: "row security hides rows from the service's user", fix: "turn it off for the copy with ALTER TABLE NAME NO FORCE ROW LEVEL SECURITY"},
 }
 
 func (p Copier) copySecretName() string { return p.Service.Name + "-postgres-copy" }
@@ -129,17 +143,25 @@ func copyJobFailure(pods []corev1.Pod) string {
 	for _, pod := range pods {
 		for _, container := range pod.Status.ContainerStatuses {
 			if exit := container.State.Terminated; exit != nil && exit.ExitCode != 0 {
-				if cause := pgload.Rejection(exit.Message); cause != "" {
-					return copyExitCodes[exit.ExitCode] + " (" + cause + ")"
-				}
-				if names := strings.TrimSpace(exit.Message); names != "" && exit.ExitCode >= firstReportingCode && copyExitCodes[exit.ExitCode] != "" {
-					return strings.Replace(copyExitCodes[exit.ExitCode], ";", " ("+display.Truncate(names, 400)+");", 1)
-				}
-				return cmp.Or(copyExitCodes[exit.ExitCode], fmt.Sprintf("its pod exited with code %d (%s)", exit.ExitCode, cmp.Or(pod.Status.Reason, exit.Reason)))
+				return describeExit(exit, pod.Status.Reason)
 			}
 		}
 	}
 	return "its pod was deleted or evicted"
+}
+
+func describeExit(exit *corev1.ContainerStateTerminated, podReason string) string {
+	failure, known := copyExitCodes[exit.ExitCode]
+	if cause := pgload.Rejection(exit.Message); cause != "" {
+		return failure.describe(cause)
+	}
+	if !known {
+		return fmt.Sprintf("its pod exited with code %d (%s)", exit.ExitCode, cmp.Or(podReason, exit.Reason))
+	}
+	if exit.ExitCode < firstReportingCode {
+		return failure.describe("")
+	}
+	return failure.describe(display.Truncate(strings.TrimSpace(exit.Message), 400))
 }
 
 func (p Copier) createCopyJob(ctx context.Context, name copyJob) (*batchv1.Job, error) {
