@@ -5365,6 +5365,9 @@ components:
           description: The product and, if known, its version, such as PostgreSQL
             18.1.
           type: string
+        patchedVersion:
+          description: The version with the security fixes that the engine lacks.
+          type: string
         server:
           description: The datastore, and who manages it.
           type: string
@@ -5859,8 +5862,8 @@ components:
         object:
           type: string
         unkept:
-          description: The paths of the fields that change whenever the instance is
-            rendered.
+          description: The paths of the fields that change with the template, its
+            parameters or a kept key.
           items:
             type: string
           type: array

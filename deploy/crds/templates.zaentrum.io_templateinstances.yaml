@@ -650,7 +650,7 @@ spec:
                       type: boolean
                     unkept:
                       description: Unkept are the paths of the other fields, which
-                        change whenever the instance is rendered.
+                        change with the template, its parameters or a kept key.
                       items:
                         type: string
                       type: array

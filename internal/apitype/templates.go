@@ -69,6 +69,6 @@ type TemplateRandomFields struct {
 	Object string `json:"object"`
 	// The keys of a Secret that keep their live value.
 	Kept []string `json:"kept,omitempty"`
-	// The paths of the fields that change whenever the instance is rendered.
+	// The paths of the fields that change with the template, its parameters or a kept key.
 	Unkept []string `json:"unkept,omitempty"`
 }

@@ -260,7 +260,7 @@ type RandomFields struct {
 	// Recreate is true if the Secret's keys cannot be emptied, so that only its deletion replaces them.
 	Recreate bool `json:"recreate,omitempty"`
 
-	// Unkept are the paths of the other fields, which change whenever the instance is rendered.
+	// Unkept are the paths of the other fields, which change with the template, its parameters or a kept key.
 	// +listType=atomic
 	Unkept []string `json:"unkept,omitempty"`
 }

@@ -122,7 +122,7 @@ function RandomFields({ doc }: { doc: TemplateInstance }) {
   if (!doc.random) return null
   const rows = doc.random.flatMap(({ object, kept = [], unkept = [] }) => [
     ...kept.map((field) => ({ object, field, value: 'Written once; no longer follows the parameters' })),
-    ...unkept.map((field) => ({ object, field, value: 'Changes with every render and restart of the controller' })),
+    ...unkept.map((field) => ({ object, field, value: 'Changes with the template, its parameters or a kept key' })),
   ])
   return (
     <Card title="Random fields" foot={omitted(doc.randomOmitted, 'object')}>

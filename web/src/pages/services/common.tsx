@@ -22,6 +22,9 @@ export function problemsOf({ status, summary }: Service): string[] {
     if (condition.type === 'Connected' && failed) problems.push(`the controller cannot connect: ${condition.message}`)
     if (['PasswordRotated', 'Licensed'].includes(condition.type) && failed) problems.push(condition.message)
   }
+  if (summary?.patchedVersion) {
+    problems.push(`it lacks security fixes; upgrade it to version ${summary.patchedVersion} or later`)
+  }
   return [...new Set(problems)].flatMap((text) => (text ? [text] : []))
 }
 
