@@ -93,13 +93,11 @@ func newFailure(a *cmdutil.App, f *fault.Fault, exit int, err error) failure {
 		return out
 	}
 	for _, l := range d.Details {
-		what := show(l.Message)
-		if hint, more := strings.CutPrefix(what, "  "); more && len(out.Findings) > 0 { // an indented line is a hint for the previous finding
-			last := &out.Findings[len(out.Findings)-1]
-			last.Hint = strings.Join(ui.NonEmpty(last.Hint, strings.TrimSpace(hint)), "; ")
-			continue
+		hints := ui.NonEmpty(show(strings.Join(ui.NonEmpty(l.Source, l.Fix), ": ")))
+		for _, hint := range l.Hints {
+			hints = append(hints, strings.TrimSpace(show(hint)))
 		}
-		out.Findings = append(out.Findings, finding{show(l.Rule), what, show(strings.Join(ui.NonEmpty(l.Source, l.Fix), ": "))})
+		out.Findings = append(out.Findings, finding{show(l.Rule), show(l.Message), strings.Join(hints, "; ")})
 	}
 	if out.Hint == "" {
 		out.Hint = d.ExplainHint()

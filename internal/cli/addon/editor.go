@@ -269,6 +269,9 @@ func errorLines(err error) []string {
 	lines := []string{detailed.Fault.Message + ":"}
 	for _, detail := range detailed.Details {
 		lines = append(lines, "  "+strings.Join(ui.NonEmpty(detail.Message, detail.Fix), "; "))
+		for _, hint := range detail.Hints {
+			lines = append(lines, "    "+hint)
+		}
 	}
 	return lines
 }

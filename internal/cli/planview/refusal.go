@@ -34,10 +34,7 @@ func (v *View) Refusal() error {
 	lines := v.violationDetails()
 	shown := map[string]bool{}
 	for _, problem := range v.summary().ValuesErrors {
-		lines = append(lines, ui.Detail{Message: problem.String(), Fix: v.templateErrorHint(problem)})
-		for _, hint := range v.inputHints(problem, shown) {
-			lines = append(lines, ui.Detail{Message: "  " + hint})
-		}
+		lines = append(lines, ui.Detail{Message: problem.String(), Fix: v.templateErrorHint(problem), Hints: v.inputHints(problem, shown)})
 	}
 	return &ui.DetailedError{Fault: fault.New(fault.PlanBlocked, "the plan is refused (%d)", v.refusals()), Details: lines}
 }

@@ -52,7 +52,7 @@ func newProgress(a *cmdutil.App, p *ui.Printer) *progress {
 func (g *progress) print(state string) {
 	if state != g.shown {
 		g.shown = state
-		g.printer.Printf("%s %s\n", ui.Style(ui.Faint, watch.Timestamp(g.printer, g.now())), state)
+		g.printer.Message(ui.Style(ui.Faint, watch.Timestamp(g.printer, g.now())), state)
 	}
 }
 

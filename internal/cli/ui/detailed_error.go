@@ -16,8 +16,9 @@ type DetailedError struct {
 // Detail is one problem and its fix.
 type Detail struct {
 	Message, Fix string
-	Rule         string // the violated guardrail, if any
-	Source       string // the template, if known
+	Rule         string   // the violated guardrail, if any
+	Source       string   // the template, if known
+	Hints        []string // further fixes, one per line
 }
 
 func (d *DetailedError) Error() string { return d.Fault.Error() }
@@ -37,9 +38,12 @@ func (d *DetailedError) Print(p *Printer) {
 	for i, problem := range d.Details {
 		p.Message(Style(Normal, " "), problem.Message)
 		advice := problem.advice()
-		repeated := i+1 < len(d.Details) && d.Details[i+1].advice() == advice
+		repeated := len(problem.Hints) == 0 && i+1 < len(d.Details) && d.Details[i+1].advice() == advice
 		if advice != "" && !repeated {
 			p.Message(Style(Normal, "   "), advice)
+		}
+		for _, hint := range problem.Hints {
+			p.Message(Style(Normal, "   "), hint)
 		}
 	}
 	if see := d.ExplainHint(); see != "" {
