@@ -66,31 +66,20 @@ const maxTplDepth = 3
 
 // scan reports each clock call in a template.
 func scan(text string, depth int, report func(function string, line int)) {
-	set := map[string]*parse.Tree{}
-	tree := parse.New("template")
-	tree.Mode = parse.SkipFuncCheck
-	if _, err := tree.Parse(text, "", "", set); err != nil {
-		return
-	}
 	line := func(n parse.Node) int {
 		at := min(max(int(n.Position()), 0), len(text))
 		return 1 + strings.Count(text[:at], "\n")
 	}
-	for _, t := range set {
-		if t.Root == nil {
-			continue
-		}
-		WalkTemplate(t.Root, func(n parse.Node) {
-			switch n := n.(type) {
-			case *parse.IdentifierNode:
-				if slices.Contains(clockFunctions, n.Ident) {
-					report(n.Ident, line(n))
-				}
-			case *parse.StringNode:
-				if depth < maxTplDepth && strings.Contains(n.Text, "{{") {
-					scan(n.Text, depth+1, func(function string, _ int) { report(function, line(n)) })
-				}
+	walkSource(text, func(n parse.Node) {
+		switch n := n.(type) {
+		case *parse.IdentifierNode:
+			if slices.Contains(clockFunctions, n.Ident) {
+				report(n.Ident, line(n))
 			}
-		})
-	}
+		case *parse.StringNode:
+			if depth < maxTplDepth && strings.Contains(n.Text, "{{") {
+				scan(n.Text, depth+1, func(function string, _ int) { report(function, line(n)) })
+			}
+		}
+	})
 }

@@ -86,9 +86,9 @@ func markDeleted(values, defaults map[string]any, top bool) {
 		case v == nil && def == nil && top:
 			delete(values, key)
 		default:
-			over, ok1 := v.(map[string]any)
-			under, ok2 := def.(map[string]any)
-			if ok1 && ok2 {
+			over, valueIsMap := v.(map[string]any)
+			under, defaultIsMap := def.(map[string]any)
+			if valueIsMap && defaultIsMap {
 				markDeleted(over, under, false)
 			}
 		}

@@ -34,7 +34,8 @@ func pruneDisabled(h *helmchart.Chart, values map[string]any, path string) error
 	}
 	off := map[string]bool{}
 	for _, d := range deps {
-		if d.Enabled = enabled(d, seen, path); !d.Enabled {
+		d.Enabled = enabled(d, seen, path)
+		if !d.Enabled {
 			off[d.Name] = true
 		}
 	}
@@ -84,22 +85,25 @@ func matchesDependency(d *helmchart.Dependency, sub *helmchart.Chart) bool {
 // enabled reports whether a dependency is enabled. The first condition path that holds a boolean decides; if there is
 // none, the tags do. The default is true.
 func enabled(d *helmchart.Dependency, values map[string]any, path string) bool {
-	for _, c := range strings.Split(strings.TrimSpace(d.Condition), ",") {
-		if c == "" {
-			continue
-		}
+	for _, c := range conditionsOf(d) {
 		if on, ok := lookup(values, path+c).(bool); ok {
 			return on
 		}
 	}
 	tags, _ := values["tags"].(map[string]any)
-	var yes, no bool
+	var anyOn, anyOff bool
 	for _, tag := range d.Tags {
 		if on, ok := tags[tag].(bool); ok {
-			yes, no = yes || on, no || !on
+			anyOn = anyOn || on
+			anyOff = anyOff || !on
 		}
 	}
-	return yes || !no
+	return anyOn || !anyOff
+}
+
+// conditionsOf returns the dotted paths in the condition of a dependency.
+func conditionsOf(d *helmchart.Dependency) []string {
+	return strings.FieldsFunc(strings.TrimSpace(d.Condition), func(r rune) bool { return r == ',' })
 }
 
 // lookup returns the value at a dotted path, or nil.
@@ -132,7 +136,8 @@ func importValues(h *helmchart.Chart) error {
 			case string:
 				from = "exports." + item
 			case map[string]any:
-				from, to = fmt.Sprint(item["child"]), fmt.Sprint(item["parent"])
+				from = fmt.Sprint(item["child"])
+				to = fmt.Sprint(item["parent"])
 			default:
 				continue
 			}

@@ -116,9 +116,11 @@ func addNilChecks(lists ...*parse.ListNode) {
 func (g *GoTemplate) Execute(data any, limit int, verbatim bool) ([]any, error) {
 	g.limit = limit
 	out := limitedBuffer{limit: limit}
-	if err := g.t.Execute(&out, data); errors.Is(err, errOutputLimit) {
+	err := g.t.Execute(&out, data)
+	if errors.Is(err, errOutputLimit) {
 		return nil, fmt.Errorf("%s: the output exceeds the limit of %d bytes", g.t.Name(), limit)
-	} else if err != nil {
+	}
+	if err != nil {
 		return nil, goTemplateError(g.t.Name(), err, verbatim)
 	}
 	docs, err := manifest.DecodeRendered(out.text.String())
@@ -148,9 +150,11 @@ func (g *GoTemplate) Objects(data any, limit int, verbatim bool) (manifest.Set, 
 
 // goTemplateError shortens a text/template error to its location and cause.
 func goTemplateError(name string, err error, verbatim bool) error {
-	location, message := name, strings.TrimPrefix(err.Error(), "template: "+name)
+	location := name
+	message := strings.TrimPrefix(err.Error(), "template: "+name)
 	if match := position().FindStringSubmatch(message); match != nil {
-		location, message = name+match[1], strings.TrimPrefix(message[len(match[0]):], `executing "`+name+`" `)
+		location += match[1]
+		message = strings.TrimPrefix(message[len(match[0]):], `executing "`+name+`" `)
 	}
 	var failed failError
 	switch {

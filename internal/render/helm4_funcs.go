@@ -69,7 +69,7 @@ func durationOrZero(v any) time.Duration {
 
 // toDuration accepts a duration, a string such as 1h30m, or a number of seconds.
 func toDuration(v any) (time.Duration, error) {
-	const most = math.MaxInt64 / int64(time.Second)
+	const maxSeconds = math.MaxInt64 / int64(time.Second)
 	if d, ok := v.(time.Duration); ok {
 		return d, nil
 	}
@@ -83,9 +83,9 @@ func toDuration(v any) (time.Duration, error) {
 		}
 	}
 	switch n := reflect.ValueOf(v); {
-	case n.CanInt() && n.Int() <= most && n.Int() >= -most:
+	case n.CanInt() && n.Int() <= maxSeconds && n.Int() >= -maxSeconds:
 		return time.Duration(n.Int()) * time.Second, nil
-	case n.CanFloat() && math.Abs(n.Float()) <= float64(most):
+	case n.CanFloat() && math.Abs(n.Float()) <= float64(maxSeconds):
 		return time.Duration(n.Float() * float64(time.Second)), nil
 	}
 	return 0, errors.New("not a duration")

@@ -71,9 +71,9 @@ func HelmLint(root string, values map[string]any, namespace string) (found []Hel
 	return found
 }
 
-// helmMessages maps Helm's messages to replacements that quote no values. The field theirs matches a prefix of Helm's
+// helmMessages maps Helm's messages to replacements that quote no values. The field pattern matches a prefix of Helm's
 // message or, if it starts with …, any substring.
-var helmMessages = []struct{ theirs, ours string }{
+var helmMessages = []struct{ pattern, replacement string }{
 	{"name is required", "the chart has no name"},
 	{"chart name ", "the chart's name is invalid"},
 	{"apiVersion is required", "apiVersion is missing"},
@@ -113,7 +113,9 @@ var helmMessages = []struct{ theirs, ours string }{
 
 func helmFinding(root string, m support.Message) (HelmFinding, bool) {
 	text := m.Err.Error()
-	if strings.HasPrefix(text, "icon is recommended") || m.Severity == support.InfoSev && strings.HasPrefix(text, "file does not exist") {
+	lacksIcon := strings.HasPrefix(text, "icon is recommended")
+	lacksValues := m.Severity == support.InfoSev && strings.HasPrefix(text, "file does not exist")
+	if lacksIcon || lacksValues {
 		return HelmFinding{}, false // an addon's icon is an annotation, and values.yaml is optional
 	}
 	f := HelmFinding{Severity: "info", File: m.Path, Message: "helm lint reported a problem; run it for details"}
@@ -128,9 +130,9 @@ func helmFinding(root string, m support.Message) (HelmFinding, bool) {
 	}
 	f.File = display.Name(strings.TrimSuffix(f.File, "/"))
 	for _, w := range helmMessages {
-		part, inside := strings.CutPrefix(w.theirs, "…")
-		if strings.HasPrefix(text, part) || inside && strings.Contains(text, part) {
-			f.Message = w.ours
+		part, inside := strings.CutPrefix(w.pattern, "…")
+		if strings.HasPrefix(text, part) || (inside && strings.Contains(text, part)) {
+			f.Message = w.replacement
 			break
 		}
 	}

@@ -73,8 +73,10 @@ type differences struct {
 }
 
 func (d *differences) add(message Variation) {
+	if slices.Contains(d.messages, message) {
+		return
+	}
 	switch {
-	case slices.Contains(d.messages, message):
 	case len(d.messages) < maxDifferences:
 		d.messages = append(d.messages, message)
 	case len(d.messages) == maxDifferences:
@@ -85,7 +87,8 @@ func (d *differences) add(message Variation) {
 func (d *differences) object(a, b manifest.Object) {
 	fields := &fields{}
 	manifest.Comparison{Join: fieldPath}.Walk(a.Tree, b.Tree, fields.visit)
-	object, source := shown(a.ID().String()), shown(a.Source)
+	object := shown(a.ID().String())
+	source := shown(a.Source)
 	for _, path := range fields.paths {
 		d.add(Variation{Object: object, Path: path, Source: source, Message: object + " " + path + " differs each time it is rendered"})
 	}
@@ -115,13 +118,14 @@ type fields struct {
 
 func (f *fields) add(path string) {
 	path = display.TruncateRunes(path, maxShown)
-	switch {
-	case slices.Contains(f.paths, path): // truncated paths can repeat
-	case len(f.paths) < maxFields:
-		f.paths = append(f.paths, path)
-	default:
-		f.more = true
+	if slices.Contains(f.paths, path) { // truncated paths can repeat
+		return
 	}
+	if len(f.paths) >= maxFields {
+		f.more = true
+		return
+	}
+	f.paths = append(f.paths, path)
 }
 
 func (f *fields) visit(field manifest.Field) bool {
@@ -145,11 +149,9 @@ func (f *fields) visit(field manifest.Field) bool {
 
 // fieldPath appends a key in the guardrails' notation: a.b for alphanumeric keys, a[x/y] for others.
 func fieldPath(path, key string) string {
-	plain := key != "" && strings.IndexFunc(key, func(r rune) bool {
-		return (r < '0' || r > '9') && (r < 'A' || r > 'Z') && (r < 'a' || r > 'z')
-	}) < 0
+	isSpecial := func(r rune) bool { return (r < '0' || r > '9') && (r < 'A' || r > 'Z') && (r < 'a' || r > 'z') }
 	switch {
-	case !plain:
+	case key == "" || strings.ContainsFunc(key, isSpecial):
 		return path + "[" + display.Name(key) + "]"
 	case path == "":
 		return key

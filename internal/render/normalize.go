@@ -68,7 +68,8 @@ func dedupe(parent map[string]any, field, key string, drop func(first, next map[
 	list := asList(parent[field])
 	var kept []any
 	for i, entry := range list {
-		id, rest := asMap(entry)[key], list[i+1:]
+		id := asMap(entry)[key]
+		rest := list[i+1:]
 		j := slices.IndexFunc(rest, func(e any) bool { return id != nil && reflect.DeepEqual(asMap(e)[key], id) })
 		if j < 0 || !drop(asMap(entry), asMap(rest[j]), rest[:j+1]) {
 			kept = append(kept, entry)
@@ -85,12 +86,15 @@ func inlineEnv(name string, env map[string]any, following []any) bool {
 	value, _ := env["value"].(string)
 	expand := strings.NewReplacer("$$", "$$", "$("+name+")", value)
 	for _, e := range following {
-		if text, _ := asMap(e)["value"].(string); expand.Replace(text) != text {
-			if env["valueFrom"] != nil || strings.Contains(value, "$") {
-				return false
-			}
-			asMap(e)["value"] = expand.Replace(text)
+		text, _ := asMap(e)["value"].(string)
+		expanded := expand.Replace(text)
+		if expanded == text {
+			continue
 		}
+		if env["valueFrom"] != nil || strings.Contains(value, "$") {
+			return false
+		}
+		asMap(e)["value"] = expanded
 	}
 	return true
 }

@@ -44,7 +44,8 @@ func executeWithNumbers(in Input) output {
 	}
 	for _, limit := range limits {
 		out := output{chart: cloneChart(in.Chart.Helm()), values: layers.CloneTree(in.Values)}
-		if out.err = prepareValues(out.chart, out.values); out.err != nil {
+		out.err = prepareValues(out.chart, out.values)
+		if out.err != nil {
 			return out
 		}
 		converted := 0
@@ -64,10 +65,12 @@ func executeWithNumbers(in Input) output {
 			out.warnings = []string{integerWarning}
 		}
 		if n := out.problems(); n < fewest {
-			best, fewest = out, n
+			best = out
+			fewest = n
 		}
 		// The error for runaway includes holds hundreds of megabytes, so a retry would hit the memory limit.
-		if fewest == 0 || out.err != nil && strings.Contains(out.err.Error(), "nested reference name") {
+		isRunaway := out.err != nil && strings.Contains(out.err.Error(), "nested reference name")
+		if fewest == 0 || isRunaway {
 			break
 		}
 	}

@@ -59,7 +59,9 @@ type Input struct {
 // Objects are ordered by file name and then by document. Lists are expanded and objects normalized; notes, partials
 // and test hooks are skipped. If ctx is canceled, Render returns while the templates finish in the background.
 func Render(ctx context.Context, in Input) (manifest.Set, layers.Errors) {
-	in.Values, in.PlainValues = layers.CloneTree(in.Values), layers.CloneTree(in.PlainValues) // the goroutine may outlive this call
+	// The goroutine may outlive this call.
+	in.Values = layers.CloneTree(in.Values)
+	in.PlainValues = layers.CloneTree(in.PlainValues)
 	var warnings Notes
 	set, errs := runDetached(ctx, func() (manifest.Set, layers.Errors) {
 		out, errs := renderFiles(in)

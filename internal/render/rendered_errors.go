@@ -4,6 +4,7 @@ import (
 	"encoding/base64"
 	"slices"
 	"strings"
+	"sync"
 
 	helmchart "helm.sh/helm/v3/pkg/chart"
 
@@ -29,16 +30,17 @@ func findRenderedErrors(files map[string]string, h *helmchart.Chart, values map[
 	var out layers.Errors
 	reported := map[string]bool{}
 	for _, e := range renderedErrors {
-		checked, forms := false, withBase64(e.message)
+		isInInput := sync.OnceValue(func() bool { return chartContains(h, e.message) || valuesContain(values, e.message) })
+		forms := withBase64(e.message)
 		for name, text := range files {
 			contains := func(form string) bool { return strings.Contains(text, form) }
 			if reported[name] || !slices.ContainsFunc(forms, contains) || strings.HasSuffix(name, notesSuffix) {
 				continue
 			}
-			if !checked && (chartContains(h, e.message) || valuesContain(values, e.message)) {
+			if isInInput() {
 				break
 			}
-			checked, reported[name] = true, true
+			reported[name] = true
 			out = append(out, layers.Error{
 				Path:      display.Name(strings.TrimPrefix(name, h.Name()+"/")),
 				Message:   "an error of " + strings.ReplaceAll(e.functions, "|", " or ") + " was rendered in place of a value: check the format of its input",

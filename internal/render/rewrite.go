@@ -50,20 +50,12 @@ func rewriteCalls(h *helmchart.Chart, tape *Tape) (found bool) {
 
 // functionCalls returns the names of the functions that a template calls, by offset.
 func functionCalls(text string) map[int]string {
-	trees := map[string]*parse.Tree{}
-	tree := parse.New("")
-	tree.Mode = parse.SkipFuncCheck
-	if _, err := tree.Parse(text, "", "", trees); err != nil {
-		return nil // Helm reports it
-	}
 	calls := map[int]string{}
-	for _, t := range trees {
-		WalkTemplate(t.Root, func(n parse.Node) {
-			if call, ok := n.(*parse.IdentifierNode); ok {
-				calls[int(call.Pos)] = call.Ident
-			}
-		})
-	}
+	walkSource(text, func(n parse.Node) {
+		if call, ok := n.(*parse.IdentifierNode); ok {
+			calls[int(call.Pos)] = call.Ident
+		}
+	})
 	return calls
 }
 

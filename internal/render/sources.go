@@ -42,7 +42,7 @@ func sources(h *helmchart.Chart, prefix string, at []string, out *[]Source) {
 	}
 	for _, sub := range h.Dependencies() {
 		for _, key := range keysOf(h, sub.Name()) {
-			sources(sub, prefix, append(at[:len(at):len(at)], key), out)
+			sources(sub, prefix, append(slices.Clip(at), key), out)
 		}
 	}
 }
@@ -70,10 +70,8 @@ func Switches(c *chart.Chart) [][]string {
 
 func switches(h *helmchart.Chart, at []string, out *[][]string) {
 	for _, d := range h.Metadata.Dependencies {
-		for _, condition := range strings.Split(strings.TrimSpace(d.Condition), ",") {
-			if condition != "" {
-				*out = append(*out, append(slices.Clone(at), strings.Split(condition, ".")...))
-			}
+		for _, condition := range conditionsOf(d) {
+			*out = append(*out, append(slices.Clone(at), strings.Split(condition, ".")...))
 		}
 		for _, tag := range d.Tags {
 			*out = append(*out, []string{"tags", tag})
@@ -81,7 +79,7 @@ func switches(h *helmchart.Chart, at []string, out *[][]string) {
 	}
 	for _, sub := range h.Dependencies() {
 		for _, key := range keysOf(h, sub.Name()) {
-			switches(sub, append(at[:len(at):len(at)], key), out)
+			switches(sub, append(slices.Clip(at), key), out)
 		}
 	}
 }
@@ -99,10 +97,8 @@ func Conditions(c *chart.Chart) []Condition {
 	var out []Condition
 	for i, d := range c.Helm().Metadata.Dependencies {
 		one := Condition{Index: i, Name: cmp.Or(d.Alias, d.Name)}
-		for _, condition := range strings.Split(strings.TrimSpace(d.Condition), ",") {
-			if condition != "" {
-				one.Paths = append(one.Paths, strings.Split(condition, "."))
-			}
+		for _, condition := range conditionsOf(d) {
+			one.Paths = append(one.Paths, strings.Split(condition, "."))
 		}
 		if len(one.Paths) > 0 {
 			out = append(out, one)
@@ -115,12 +111,14 @@ func Conditions(c *chart.Chart) []Condition {
 func Defaults(c *chart.Chart) map[string]any {
 	h := cloneChart(c.Helm())
 	instantiateAll(h)
-	if importValues(h) == nil {
-		if values, err := coalesce(h, nil, false); err == nil {
-			return values
-		}
+	if err := importValues(h); err != nil {
+		return layers.CloneTree(c.Defaults) // Render reports the error
 	}
-	return layers.CloneTree(c.Defaults) // Render reports the error
+	values, err := coalesce(h, nil, false)
+	if err != nil {
+		return layers.CloneTree(c.Defaults)
+	}
+	return values
 }
 
 func instantiateAll(h *helmchart.Chart) {

@@ -38,7 +38,8 @@ func engineError(err error, h *helmchart.Chart, verbatim bool) layers.Error {
 		e.Message += preposition + e.Location
 	}
 	if verbatim {
-		e.ID, e.Message = v1alpha1.DetailTemplateFailed, withMessage(e.Message, message)
+		e.ID = v1alpha1.DetailTemplateFailed
+		e.Message = withMessage(e.Message, message)
 	}
 	return e
 }
@@ -66,7 +67,9 @@ func splitError(err error, h *helmchart.Chart) (name, pos, message string) {
 				continue
 			}
 			if match := position().FindStringSubmatch(after); match != nil {
-				name, pos, message = n, match[1], strings.TrimPrefix(after[len(match[0]):], ":")
+				name = n
+				pos = match[1]
+				message = strings.TrimPrefix(after[len(match[0]):], ":")
 			}
 		}
 		if name != "" {

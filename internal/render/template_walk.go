@@ -2,6 +2,19 @@ package render
 
 import "text/template/parse"
 
+// walkSource visits the nodes of a template and of its definitions. It skips one that does not parse, which Helm reports.
+func walkSource(text string, visit func(parse.Node)) {
+	trees := map[string]*parse.Tree{}
+	tree := parse.New("")
+	tree.Mode = parse.SkipFuncCheck
+	if _, err := tree.Parse(text, "", "", trees); err != nil {
+		return
+	}
+	for _, t := range trees {
+		WalkTemplate(t.Root, visit)
+	}
+}
+
 // WalkTemplate visits n and its descendants in document order. An absent list or pipeline is visited as a nil pointer.
 func WalkTemplate(n parse.Node, visit func(parse.Node)) {
 	visit(n)

@@ -26,15 +26,18 @@ type renderKey struct {
 // stabilize returns the objects to apply. For a nondeterministic chart it reuses the previous output until the next
 // resync, or until the spec, chart or values change.
 func (l *lastRender) stabilize(generation int64, c *engine.Checked, now time.Time, resync time.Duration) manifest.Set {
-	key := renderKey{generation, c.Chart.Facts.Digest, c.Checksum}
-	switch {
-	case c.Blocked():
-	case !c.Nondeterministic:
+	if c.Blocked() {
+		return c.Objects
+	}
+	if !c.Nondeterministic {
 		*l = lastRender{}
-	case l.key == key && maps.Equal(l.record, c.Random.Record) && now.Sub(l.at) < resync*3/4: // jitter makes a resync up to 20% early
-		return l.objects
-	default:
+		return c.Objects
+	}
+	key := renderKey{generation, c.Chart.Facts.Digest, c.Checksum}
+	sameInputs := l.key == key && maps.Equal(l.record, c.Random.Record)
+	resyncIsDue := now.Sub(l.at) >= resync*3/4 // jitter makes a resync up to 20% early
+	if !sameInputs || resyncIsDue {
 		*l = lastRender{key, now, c.Objects, c.Random.Record}
 	}
-	return c.Objects
+	return l.objects
 }

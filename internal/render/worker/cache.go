@@ -32,7 +32,8 @@ func (m *cache[T]) put(key string, v T, bytes, limit int) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.entries == nil || len(m.entries) >= maxCacheEntries || m.bytes+bytes > limit {
-		m.entries, m.bytes = make(map[string]T), 0
+		m.entries = make(map[string]T)
+		m.bytes = 0
 	}
 	m.entries[key] = v
 	m.bytes += bytes
@@ -47,8 +48,11 @@ func (c *chartCache) load(a *chart.Archive) (*loaded, error) {
 		return l, nil
 	}
 	l, err := load(a)
-	if err == nil && a.Digest != "" {
+	if err != nil {
+		return nil, err
+	}
+	if a.Digest != "" {
 		c.put(a.Digest, l, int(l.chart.Weight()), maxLoaded)
 	}
-	return l, err
+	return l, nil
 }

@@ -3,6 +3,7 @@ package worker
 import (
 	"encoding/json"
 	"regexp"
+	"slices"
 	"strings"
 
 	"zaentrum.io/zae/internal/base/lazy"
@@ -30,16 +31,19 @@ type decoy struct {
 }
 
 func newDecoy(secret string) *decoy {
-	l := &decoy{secret: []rune(secret)}
-	l.structural, l.replaced = make([]bool, len(l.secret)), make([]bool, len(l.secret))
+	d := &decoy{secret: []rune(secret)}
+	d.structural = make([]bool, len(d.secret))
+	d.replaced = make([]bool, len(d.secret))
 	patterns := structuralPatterns
-	switch trimmed := strings.TrimSpace(secret); {
-	case (strings.HasPrefix(trimmed, "{") || strings.HasPrefix(trimmed, "[")) && json.Valid([]byte(secret)):
-		patterns = append(patterns[:len(patterns):len(patterns)], fieldNames)
+	trimmed := strings.TrimSpace(secret)
+	opensCollection := strings.HasPrefix(trimmed, "{") || strings.HasPrefix(trimmed, "[")
+	switch {
+	case opensCollection && json.Valid([]byte(secret)):
+		patterns = append(slices.Clip(patterns), fieldNames)
 	case strings.Contains(trimmed, "\n"):
-		patterns = append(patterns[:len(patterns):len(patterns)], lineNames)
+		patterns = append(slices.Clip(patterns), lineNames)
 	}
-	index := make(map[int]int, len(l.secret)) // byte offset to rune index
+	index := make(map[int]int, len(d.secret)) // byte offset to rune index
 	n := 0
 	for at := range secret {
 		index[at] = n
@@ -49,35 +53,35 @@ func newDecoy(secret string) *decoy {
 	for _, p := range patterns {
 		for _, found := range p().FindAllStringIndex(secret, -1) {
 			for i := index[found[0]]; i < index[found[1]]; i++ {
-				l.structural[i] = true
+				d.structural[i] = true
 			}
 		}
 	}
-	return l
+	return d
 }
 
 // changeable returns the positions that can be replaced.
-func (l *decoy) changeable() []int {
+func (d *decoy) changeable() []int {
 	var out []int
-	for i, r := range l.secret {
-		if !l.structural[i] && redact.Substitute(r) != r {
+	for i, r := range d.secret {
+		if !d.structural[i] && redact.Substitute(r) != r {
 			out = append(out, i)
 		}
 	}
 	return out
 }
 
-func (l *decoy) change(positions []int, to bool) {
+func (d *decoy) change(positions []int, to bool) {
 	for _, i := range positions {
-		l.replaced[i] = to
+		d.replaced[i] = to
 	}
 }
 
 // text returns the secret with the current replacements.
-func (l *decoy) text() string {
-	out := make([]rune, len(l.secret))
-	for i, r := range l.secret {
-		if out[i] = r; l.replaced[i] {
+func (d *decoy) text() string {
+	out := slices.Clone(d.secret)
+	for i, r := range d.secret {
+		if d.replaced[i] {
 			out[i] = redact.Substitute(r)
 		}
 	}
@@ -88,15 +92,15 @@ func (l *decoy) text() string {
 const minKept = 4
 
 // kept returns the fragments that are neither replaced nor structural.
-func (l *decoy) kept() []string {
+func (d *decoy) kept() []string {
 	var out []string
 	from := 0
-	for i := range len(l.secret) + 1 {
-		if i < len(l.secret) && !l.structural[i] && !l.replaced[i] {
+	for i := range len(d.secret) + 1 {
+		if i < len(d.secret) && !d.structural[i] && !d.replaced[i] {
 			continue
 		}
 		if i-from >= minKept {
-			out = append(out, string(l.secret[from:i]))
+			out = append(out, string(d.secret[from:i]))
 		}
 		from = i + 1
 	}

@@ -2,54 +2,19 @@ package worker
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
-	"unicode/utf8"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/render/random"
 	"zaentrum.io/zae/internal/values"
-	"zaentrum.io/zae/internal/values/inputs"
 )
-
-// Chart is a chart's metadata and schema. It is shared and must not be modified.
-type Chart struct {
-	Facts      v1alpha1.PlanChart
-	APIVersion string
-	Type       string
-	// CRDs are the sorted paths under crds/ in the chart and its subcharts.
-	CRDs []string
-	// Schema is values.schema.json with the subchart schemas that have secret or generated inputs, or nil if it is
-	// missing or too large.
-	Schema []byte
-	// SchemaError explains why the schema is unusable.
-	SchemaError string
-	// Inputs are the schema's inputs, in document order.
-	Inputs []inputs.Input
-	// ValuesOutline holds the keys and types of the default values; see values.Outline.
-	ValuesOutline string
-	// SchemaWarnings are for the chart's author.
-	SchemaWarnings []inputs.Warning
-	// KubeVersion is the constraint in Chart.yaml.
-	KubeVersion string
-	// Deprecated is the field of Chart.yaml.
-	Deprecated bool
-	// Truncated lists zae's annotations that are too long, and so are incomplete in Facts.
-	Truncated []string
-	// Notes report what this description omits or truncates.
-	Notes []string
-	// Legacy is the chart as Job.Legacy reads it, if that differs.
-	Legacy *Chart
-}
 
 // Job holds the values and options of one render.
 type Job struct {
@@ -110,119 +75,11 @@ type Result struct {
 	LegacyChecksum string
 }
 
-// Overrun reports that a worker was stopped because a chart exceeded a limit.
-type Overrun struct {
-	// Message is the message for users.
-	Message string
-	// Cause is one of OverrunCauses.
-	Cause string
-	// Retryable means that a retry may succeed, because the cause may be an overloaded machine, not the chart.
-	Retryable bool
-
-	retryFresh bool // something other than this job may have killed the process
-}
-
-// OverrunCauses lists the causes of an Overrun, for use as metric labels.
-var OverrunCauses = []string{boundTime, boundProcessor, boundMemory, boundRecursion, boundCrash, boundKilled}
-
-const (
-	boundTime      = "time"
-	boundProcessor = "processor"
-	boundMemory    = "memory"
-	boundRecursion = "recursion"
-	boundCrash     = "crash"
-	boundKilled    = "killed"
-)
-
-// Error implements error.
-func (o *Overrun) Error() string { return o.Message }
-
 // Limits on a chart's rendered objects and on their total fields and list items.
 const (
 	MaxObjects = 500
 	MaxNodes   = 100_000
 )
-
-func (l *loaded) describe() *Chart {
-	c := l.chart
-	out := &Chart{Facts: c.Facts(), APIVersion: c.APIVersion, Type: c.Type, CRDs: c.CRDs, KubeVersion: c.Helm().Metadata.KubeVersion}
-	out.limit()
-	out.Deprecated = c.Helm().Metadata.Deprecated
-	out.ValuesOutline = values.Outline(l.defaults())
-	if len(l.schemaText) <= inputs.MaxSchemaBytes {
-		out.Schema = l.schemaText
-	}
-	if l.legacy != nil {
-		out.Legacy = l.legacy.describe()
-	}
-	if l.schemaErr != nil {
-		out.SchemaError = l.schemaErr.Error()
-		return out
-	}
-	out.Inputs = l.schema.Inputs()
-	out.SchemaWarnings = l.schema.Warnings()
-	return out
-}
-
-// Limits on chart-controlled strings and lists in a response. Whatever exceeds them is reported.
-const (
-	maxText   = 8 << 10
-	maxListed = 256
-)
-
-// MaxManifestBytes limits the manifest annotation. A longer one is truncated, but still exceeds the limit.
-const MaxManifestBytes = 64 << 10
-
-// limit applies the limits to the chart's metadata.
-func (c *Chart) limit() {
-	var long []string
-	truncate := func(field string, text *string, limit int) (truncated bool) {
-		if truncated = len(*text) > limit; truncated {
-			*text, long = display.Truncate(*text, limit), append(long, field)
-		}
-		return truncated
-	}
-	f := &c.Facts
-	for field, text := range map[string]*string{"name": &f.Name, "version": &f.Version, "appVersion": &f.AppVersion, "description": &f.Description, "kubeVersion": &c.KubeVersion} {
-		truncate(field, text, maxText)
-	}
-	kept := make(map[string]string, min(len(f.Annotations), maxListed))
-	for _, key := range slices.Sorted(maps.Keys(f.Annotations)) {
-		text, limit := f.Annotations[key], maxText
-		if key == v1alpha1.ChartAnnotationManifest {
-			limit = MaxManifestBytes + utf8.UTFMax
-		}
-		if ours := strings.HasPrefix(key, v1alpha1.GroupVersion.Group+"/"); ours || len(kept) < maxListed && len(key) <= maxText {
-			if truncate("annotations["+display.Name(key)+"]", &text, limit) && ours {
-				c.Truncated = append(c.Truncated, key)
-			}
-			kept[key] = text
-		}
-	}
-	if slices.Sort(long); len(long) > 0 {
-		c.Notes = append(c.Notes, "Chart.yaml has fields that are too long, and are truncated: "+fault.JoinFirst(long))
-	}
-	if omitted := len(f.Annotations) - len(kept); omitted > 0 {
-		c.Notes = append(c.Notes, "Chart.yaml has too many or too long annotations; "+display.Count(omitted, "annotation")+" of other tools omitted")
-	}
-	if len(c.CRDs) > maxListed {
-		c.Notes = append(c.Notes, fmt.Sprintf("the chart has %d files under crds/; only the first %d are listed", len(c.CRDs), maxListed))
-		c.CRDs = c.CRDs[:maxListed]
-	}
-	f.Annotations = kept
-}
-
-// weight estimates the size in bytes.
-func (c *Chart) weight() int {
-	n := 1024 + len(c.Schema) + len(c.ValuesOutline) + textSize(c.Notes)
-	for k, v := range c.Facts.Annotations {
-		n += len(k) + len(v)
-	}
-	if c.Legacy != nil {
-		n += c.Legacy.weight()
-	}
-	return n + 512*len(c.Inputs) + 128*len(c.SchemaWarnings)
-}
 
 func (l *loaded) layers(j Job) values.Layers {
 	return values.Layers{
@@ -262,8 +119,11 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 		out.Inputs = l.schema.States(l.defaults(), layers.Lookup())
 	}
 	out.ValuesErrors = l.validate(j, in)
+	if len(out.ValuesErrors) > 0 || j.ValidateOnly {
+		out.ValuesErrors = out.ValuesErrors.Sorted()
+		return out
+	}
 	switch {
-	case len(out.ValuesErrors) > 0 || j.ValidateOnly:
 	case j.Texts:
 		out.Texts, out.ValuesErrors = render.Texts(ctx, in)
 	case j.Trial:
@@ -346,27 +206,4 @@ func (d *Direct) Render(ctx context.Context, a *chart.Archive, j Job) (*Result, 
 		return nil, err
 	}
 	return l.render(ctx, j, false, newBudget(0)), nil
-}
-
-// wireFault is the serializable part of a fault.
-type wireFault struct {
-	Code    fault.Code
-	Message string
-	Hint    string
-}
-
-func toWire(err error) *wireFault {
-	var f *fault.Fault
-	if !errors.As(err, &f) { // other errors may quote chart content
-		return &wireFault{Code: fault.Chart, Message: "the chart cannot be loaded"}
-	}
-	return &wireFault{f.Code, f.Message, f.Hint}
-}
-
-func (w *wireFault) fault() error {
-	f := fault.New(w.Code, "%s", w.Message)
-	if w.Hint != "" {
-		f = f.WithHint("%s", w.Hint)
-	}
-	return f
 }

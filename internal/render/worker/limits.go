@@ -69,3 +69,30 @@ const (
 	exitMemory = 82
 	exitWire   = 83
 )
+
+// Overrun reports that a worker was stopped because a chart exceeded a limit.
+type Overrun struct {
+	// Message is the message for users.
+	Message string
+	// Cause is one of OverrunCauses.
+	Cause string
+	// Retryable means that a retry may succeed, because the cause may be an overloaded machine, not the chart.
+	Retryable bool
+
+	retryFresh bool // something other than this job may have killed the process
+}
+
+// OverrunCauses lists the causes of an Overrun, for use as metric labels.
+var OverrunCauses = []string{causeTime, causeProcessor, causeMemory, causeRecursion, causeCrash, causeKilled}
+
+const (
+	causeTime      = "time"
+	causeProcessor = "processor"
+	causeMemory    = "memory"
+	causeRecursion = "recursion"
+	causeCrash     = "crash"
+	causeKilled    = "killed"
+)
+
+// Error implements error.
+func (o *Overrun) Error() string { return o.Message }

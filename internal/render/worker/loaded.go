@@ -70,7 +70,9 @@ func (l *loaded) nextChangeNotes(j Job, in render.Input) (notes []string) {
 		notes = append(notes, "the next change will be refused unless this is corrected: "+problem.String())
 	}
 	for _, input := range l.current.schema.Inputs() {
-		if before, _ := l.schema.Input(input.Path); input.Generate != "" && before.Generate == "" && !l.layers(j).IsSet(input.Path) {
+		before, _ := l.schema.Input(input.Path)
+		becomesGenerated := input.Generate != "" && before.Generate == ""
+		if becomesGenerated && !l.layers(j).IsSet(input.Path) {
 			notes = append(notes, input.Path+" will be generated at the next change; to keep its value, pass it with --set-secret")
 		}
 	}

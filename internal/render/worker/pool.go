@@ -62,9 +62,9 @@ type Pool struct {
 
 // analysis holds the results that are computed only on a job's first render.
 type analysis struct {
-	warnings   []render.Variation
-	dependence *Taint
-	unkept     []random.Unkept
+	warnings []render.Variation
+	taint    *Taint
+	unkept   []random.Unkept
 }
 
 func (t analysis) size() int {
@@ -72,7 +72,7 @@ func (t analysis) size() int {
 	for _, w := range t.warnings {
 		n += textSize([]string{w.Object, w.Path, w.Source, w.Message})
 	}
-	if d := t.dependence; d != nil {
+	if d := t.taint; d != nil {
 		n += textSize(d.Strings) + textSize(d.Untraceable) + 8*len(d.Numbers)
 		for name := range d.Independent {
 			n += len(name)
@@ -170,7 +170,8 @@ func (p *Pool) Render(ctx context.Context, a *chart.Archive, j Job) (*Result, er
 		return nil, errInvalidResponse
 	}
 	if known {
-		r.Result.Warnings, r.Result.Taint = slices.Clone(before.warnings), before.dependence
+		r.Result.Warnings = slices.Clone(before.warnings)
+		r.Result.Taint = before.taint
 		r.Result.Random.Unkept = before.unkept
 	} else {
 		first := analysis{slices.Clone(r.Result.Warnings), r.Result.Taint, r.Result.Random.Unkept}
@@ -210,15 +211,17 @@ func (p *Pool) submit(ctx context.Context, a *chart.Archive, q *request, key str
 	p.updateStats(func(s *Stats) { s.Waiting++ })
 	select {
 	case p.slots <- struct{}{}:
-		p.updateStats(func(s *Stats) { s.Waiting--; s.Working++ })
+		p.updateStats(func(s *Stats) {
+			s.Waiting--
+			s.Working++
+		})
 	case <-ctx.Done():
 		p.updateStats(func(s *Stats) { s.Waiting-- })
 		return nil, ctx.Err()
 	}
 	defer func() { <-p.slots }()
-	r, err := p.run(ctx, a, q)
-	var over *Overrun
-	errors.As(err, &over)
+	r, err := p.run(ctx, a, q, false)
+	over, _ := errors.AsType[*Overrun](err)
 	p.updateStats(func(s *Stats) {
 		s.Working--
 		s.Jobs++
@@ -230,40 +233,41 @@ func (p *Pool) submit(ctx context.Context, a *chart.Archive, q *request, key str
 		switch {
 		case !over.Retryable:
 			p.overruns.put(key, overrun{over, p.o.Now().Add(overrunTTL)}, 256, maxCacheBytes)
-		case over.Cause == boundTime:
+		case over.Cause == causeTime:
 			p.overruns.put(key, overrun{over, p.o.Now().Add(timeoutTTL)}, 256, maxCacheBytes)
 		}
 	}
-	if err == nil && r.Fault != nil {
+	if err != nil {
+		return nil, err
+	}
+	if r.Fault != nil {
 		return nil, r.Fault.fault()
 	}
-	return r, err
+	return r, nil
 }
 
 // run runs a request. If a reused process fails for a reason that earlier jobs may have caused, it retries in a new
 // one.
-func (p *Pool) run(ctx context.Context, a *chart.Archive, q *request) (*response, error) {
-	for again := false; ; again = true {
-		w, fresh, err := p.acquire(again)
-		if err != nil {
-			return nil, err
-		}
-		r, err := w.call(ctx, a, q, p.o.Limits.Wall)
-		if err == nil {
-			p.release(w, r.Retire)
-			return r, nil
-		}
-		dead := w.reap()
+func (p *Pool) run(ctx context.Context, a *chart.Archive, q *request, mustBeNew bool) (*response, error) {
+	w, fresh, err := p.acquire(mustBeNew)
+	if err != nil {
+		return nil, err
+	}
+	r, err := w.call(ctx, a, q, p.o.Limits.Wall)
+	if err != nil {
+		over := w.reap()
 		switch {
 		case ctx.Err() != nil:
 			return nil, ctx.Err()
-		case !fresh && (dead == nil || dead.retryFresh):
-			continue
-		case dead == nil:
+		case !fresh && (over == nil || over.retryFresh):
+			return p.run(ctx, a, q, true)
+		case over == nil:
 			return nil, errInvalidResponse
 		}
-		return nil, dead
+		return nil, over
 	}
+	p.release(w, r.Retire)
+	return r, nil
 }
 
 // acquire returns an idle process or starts one.
@@ -274,7 +278,8 @@ func (p *Pool) acquire(mustBeNew bool) (w *process, fresh bool, err error) {
 		return nil, false, errClosed
 	}
 	if n := len(p.idle); n > 0 && !mustBeNew {
-		w, p.idle = p.idle[n-1], p.idle[:n-1]
+		w = p.idle[n-1]
+		p.idle = p.idle[:n-1]
 		w.idleTimer.Stop()
 		return w, false, nil
 	}
@@ -294,10 +299,10 @@ func (p *Pool) acquire(mustBeNew bool) (w *process, fresh bool, err error) {
 }
 
 // release returns a process to the pool, or kills it if it holds too much memory.
-func (p *Pool) release(w *process, spent bool) {
+func (p *Pool) release(w *process, retire bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.closed || spent {
+	if p.closed || retire {
 		w.kill()
 		return
 	}
@@ -334,7 +339,8 @@ func (p *Pool) Stats() Stats {
 	defer p.mu.Unlock()
 	s := p.counts
 	s.Overruns = maps.Clone(s.Overruns)
-	s.Processes, s.Max = int64(len(p.live)), int64(p.o.Max)
+	s.Processes = int64(len(p.live))
+	s.Max = int64(p.o.Max)
 	return s
 }
 

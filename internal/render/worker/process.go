@@ -45,7 +45,8 @@ func start(cmd *exec.Cmd) (*process, error) {
 	if err != nil {
 		return nil, err
 	}
-	w.in, w.out = in, bufio.NewReaderSize(out, 64<<10)
+	w.in = in
+	w.out = bufio.NewReaderSize(out, 64<<10)
 	if err := cmd.Start(); err != nil {
 		return nil, err
 	}
@@ -62,11 +63,11 @@ func (w *process) kill() {
 
 // call runs one request. After an error the process cannot be reused.
 func (w *process) call(ctx context.Context, a *chart.Archive, q *request, wall time.Duration) (*response, error) {
-	late := time.AfterFunc(wall, func() {
-		w.killed.Store(&Overrun{Message: "timed out after " + wall.String(), Cause: boundTime, Retryable: true})
+	timeout := time.AfterFunc(wall, func() {
+		w.killed.Store(&Overrun{Message: "timed out after " + wall.String(), Cause: causeTime, Retryable: true})
 		w.kill()
 	})
-	defer late.Stop()
+	defer timeout.Stop()
 	stop := context.AfterFunc(ctx, w.kill)
 	defer stop()
 	if !w.digests[q.Digest] {
@@ -74,12 +75,15 @@ func (w *process) call(ctx context.Context, a *chart.Archive, q *request, wall t
 	}
 	w.sent = false
 	r, err := w.exchange(q)
-	if err == nil && r.NeedArchive {
-		q.Archive = a.Bytes
-		r, err = w.exchange(q)
-	}
 	if err != nil {
 		return nil, err
+	}
+	if r.NeedArchive {
+		q.Archive = a.Bytes
+		r, err = w.exchange(q)
+		if err != nil {
+			return nil, err
+		}
 	}
 	w.digests[q.Digest] = true
 	q.Archive = nil
@@ -105,11 +109,11 @@ func (w *process) exchange(q *request) (*response, error) {
 // reap stops a failed process and returns the limit that it exceeded, or nil if the job was not the cause.
 func (w *process) reap() *Overrun {
 	// Let a crashing process exit on its own, because its exit code explains the failure.
-	ours := false // we sent the SIGKILL
+	killedHere := false
 	select {
 	case <-w.exited:
 	case <-time.After(time.Second):
-		ours = true
+		killedHere = true
 		w.kill()
 		<-w.exited
 	}
@@ -122,7 +126,7 @@ func (w *process) reap() *Overrun {
 	state := w.cmd.ProcessState
 	switch state.ExitCode() {
 	case exitCPU:
-		return &Overrun{Message: "CPU time limit exceeded", Cause: boundProcessor}
+		return &Overrun{Message: "CPU time limit exceeded", Cause: causeProcessor}
 	case exitMemory:
 		return tooMuchMemory()
 	case exitGo:
@@ -130,21 +134,23 @@ func (w *process) reap() *Overrun {
 		contains := func(what string) bool { return strings.Contains(text, what) }
 		switch {
 		case slices.ContainsFunc(stackErrors, contains):
-			return &Overrun{Message: "recursion limit exceeded", Cause: boundRecursion}
+			return &Overrun{Message: "recursion limit exceeded", Cause: causeRecursion}
 		case slices.ContainsFunc(memoryErrors, contains):
 			return tooMuchMemory()
 		}
-		return &Overrun{Message: "the renderer crashed", Cause: boundCrash, Retryable: true}
+		return &Overrun{Message: "the renderer crashed", Cause: causeCrash, Retryable: true}
 	}
-	if status, ok := state.Sys().(syscall.WaitStatus); ok && status.Signaled() && status.Signal() == syscall.SIGKILL && !ours {
-		return &Overrun{Message: "the renderer was killed, probably for lack of memory", Cause: boundKilled, Retryable: true, retryFresh: true}
+	status, ok := state.Sys().(syscall.WaitStatus)
+	wasKilled := ok && status.Signaled() && status.Signal() == syscall.SIGKILL
+	if wasKilled && !killedHere {
+		return &Overrun{Message: "the renderer was killed, probably for lack of memory", Cause: causeKilled, Retryable: true, retryFresh: true}
 	}
 	return nil
 }
 
 // tooMuchMemory returns an overrun that is retried in a new process, because earlier jobs may hold some of the memory.
 func tooMuchMemory() *Overrun {
-	return &Overrun{Message: "memory limit exceeded", Cause: boundMemory, retryFresh: true}
+	return &Overrun{Message: "memory limit exceeded", Cause: causeMemory, retryFresh: true}
 }
 
 // exitGo is the exit status of a Go program that crashed.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/render"
 )
 
@@ -100,4 +101,27 @@ func receive(r io.Reader, v any, limit int) error {
 		return fmt.Errorf("worker: %w", err)
 	}
 	return nil
+}
+
+// wireFault is the serializable part of a fault.
+type wireFault struct {
+	Code    fault.Code
+	Message string
+	Hint    string
+}
+
+func toWire(err error) *wireFault {
+	var f *fault.Fault
+	if !errors.As(err, &f) { // other errors may quote chart content
+		return &wireFault{Code: fault.Chart, Message: "the chart cannot be loaded"}
+	}
+	return &wireFault{f.Code, f.Message, f.Hint}
+}
+
+func (w *wireFault) fault() error {
+	f := fault.New(w.Code, "%s", w.Message)
+	if w.Hint != "" {
+		f = f.WithHint("%s", w.Hint)
+	}
+	return f
 }

@@ -66,9 +66,15 @@ func limitsOf(args []string) (Limits, bool) {
 	if !Requested(args) {
 		return Limits{}, false
 	}
-	cpu, err1 := strconv.ParseInt(args[1], 10, 64)
-	memory, err2 := strconv.ParseInt(args[2], 10, 64)
-	return Limits{CPU: time.Duration(cpu), Memory: memory}, err1 == nil && err2 == nil && cpu > 0 && memory > 0
+	cpu, err := strconv.ParseInt(args[1], 10, 64)
+	if err != nil {
+		return Limits{}, false
+	}
+	memory, err := strconv.ParseInt(args[2], 10, 64)
+	if err != nil {
+		return Limits{}, false
+	}
+	return Limits{CPU: time.Duration(cpu), Memory: memory}, cpu > 0 && memory > 0
 }
 
 type server struct {
@@ -85,7 +91,8 @@ func (s *server) handle(q *request) bool {
 	go s.watchdog(cpu, done)
 	before := allocated()
 	r := s.do(q, cpu)
-	if allocated()-before > uint64(s.limits.Memory)/2 && peakMemory() > s.limits.Memory && !raceDetector {
+	isLargeJob := allocated()-before > uint64(s.limits.Memory)/2
+	if isLargeJob && peakMemory() > s.limits.Memory && !raceDetector {
 		os.Exit(exitMemory) // on a busy machine the job can finish before the watchdog runs
 	}
 	r.Retire = inUse() > s.limits.Memory/3

@@ -101,7 +101,8 @@ func (l *loaded) secretsIn(j Job, merged map[string]any) map[string]string {
 // documents also hold ordinary settings, so it skips words from the chart's source, such as enum values, whose decoys
 // the chart would reject.
 func (l *loaded) documentSecrets(j Job) map[string]string {
-	out, seen := map[string]string{}, map[string]bool{j.Name: true}
+	out := map[string]string{}
+	seen := map[string]bool{j.Name: true}
 	source := sync.OnceValue(l.sourceText)
 	var walk func(at string, v any)
 	walk = func(at string, v any) {
@@ -115,8 +116,12 @@ func (l *loaded) documentSecrets(j Job) map[string]string {
 				walk(fmt.Sprintf("%s[%d]", at, i), item)
 			}
 		case string:
-			if len(v) >= redact.MinSecret && !seen[v] && !containsWord(source(), v) && len(newDecoy(v).changeable()) > 0 {
-				out[at], seen[v] = v, true
+			if len(v) < redact.MinSecret || seen[v] {
+				return
+			}
+			if !containsWord(source(), v) && len(newDecoy(v).changeable()) > 0 {
+				out[at] = v
+				seen[v] = true
 			}
 		}
 	}
@@ -164,11 +169,13 @@ func (l *loaded) findTaint(ctx context.Context, in render.Input, set manifest.Se
 	for i, o := range set {
 		c.object(o, counterparts[i].Tree)
 		name := o.ID().Name
-		out.Independent[name] = out.Independent[name] || (name == counterparts[i].ID().Name && !c.hasKeptPart(name))
+		isIndependent := name == counterparts[i].ID().Name && !c.hasKeptPart(name)
+		out.Independent[name] = out.Independent[name] || isIndependent
 	}
 	out.Strings, out.Numbers = c.result()
 	if len(out.Strings) > maxTainted {
-		out.Strings, out.Omitted = out.Strings[:maxTainted], len(out.Strings)-maxTainted
+		out.Omitted = len(out.Strings) - maxTainted
+		out.Strings = out.Strings[:maxTainted]
 	}
 	return out
 }
@@ -232,25 +239,26 @@ func (t *decoySearch) changeWhole(ctx context.Context, paths []string) (rejected
 	return slices.Concat(t.changeWhole(ctx, paths[:len(paths)/2]), t.changeWhole(ctx, paths[len(paths)/2:]))
 }
 
-func (t *decoySearch) bisect(ctx context.Context, l *decoy, positions []int) {
+func (t *decoySearch) bisect(ctx context.Context, d *decoy, positions []int) {
 	if len(positions) == 0 {
 		return
 	}
-	l.change(positions, true)
+	d.change(positions, true)
 	if t.renders(ctx) {
 		return
 	}
-	l.change(positions, false)
+	d.change(positions, false)
 	if len(positions) < minKept {
 		return
 	}
 	// Try the second half first: charts usually check prefixes, and attempts are limited.
-	t.bisect(ctx, l, positions[len(positions)/2:])
-	t.bisect(ctx, l, positions[:len(positions)/2])
+	t.bisect(ctx, d, positions[len(positions)/2:])
+	t.bisect(ctx, d, positions[:len(positions)/2])
 }
 
 func (t *decoySearch) renders(ctx context.Context) bool {
-	if t.tries++; t.tries > maxTries || cpuTime() > t.until {
+	t.tries++
+	if t.tries > maxTries || cpuTime() > t.until {
 		return false
 	}
 	in := t.in
@@ -385,7 +393,8 @@ func containsWord(source, text string) bool {
 		if i < 0 {
 			return false
 		}
-		if at += i; redact.IsWord(source, at, at+len(text)) {
+		at += i
+		if redact.IsWord(source, at, at+len(text)) {
 			break
 		}
 	}

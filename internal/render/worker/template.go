@@ -142,7 +142,8 @@ func (s *server) templateObjects(j *templateRun, l *loaded) (manifest.Set, error
 	}
 	var overrides map[string]any
 	if len(docs) > 0 {
-		if overrides, ok = docs[0].(map[string]any); !ok || len(docs) > 1 {
+		overrides, ok = docs[0].(map[string]any)
+		if !ok || len(docs) > 1 {
 			return nil, errors.New("valuesTemplate must render a single YAML mapping")
 		}
 	}

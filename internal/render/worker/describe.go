@@ -1,0 +1,134 @@
+package worker
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
+)
+
+// Chart is a chart's metadata and schema. It is shared and must not be modified.
+type Chart struct {
+	Facts      v1alpha1.PlanChart
+	APIVersion string
+	Type       string
+	// CRDs are the sorted paths under crds/ in the chart and its subcharts.
+	CRDs []string
+	// Schema is values.schema.json with the subchart schemas that have secret or generated inputs, or nil if it is
+	// missing or too large.
+	Schema []byte
+	// SchemaError explains why the schema is unusable.
+	SchemaError string
+	// Inputs are the schema's inputs, in document order.
+	Inputs []inputs.Input
+	// ValuesOutline holds the keys and types of the default values; see values.Outline.
+	ValuesOutline string
+	// SchemaWarnings are for the chart's author.
+	SchemaWarnings []inputs.Warning
+	// KubeVersion is the constraint in Chart.yaml.
+	KubeVersion string
+	// Deprecated is the field of Chart.yaml.
+	Deprecated bool
+	// Truncated lists zae's annotations that are too long, and so are incomplete in Facts.
+	Truncated []string
+	// Notes report what this description omits or truncates.
+	Notes []string
+	// Legacy is the chart as Job.Legacy reads it, if that differs.
+	Legacy *Chart
+}
+
+func (l *loaded) describe() *Chart {
+	c := l.chart
+	out := &Chart{Facts: c.Facts(), APIVersion: c.APIVersion, Type: c.Type, CRDs: c.CRDs, KubeVersion: c.Helm().Metadata.KubeVersion}
+	out.limit()
+	out.Deprecated = c.Helm().Metadata.Deprecated
+	out.ValuesOutline = values.Outline(l.defaults())
+	if len(l.schemaText) <= inputs.MaxSchemaBytes {
+		out.Schema = l.schemaText
+	}
+	if l.legacy != nil {
+		out.Legacy = l.legacy.describe()
+	}
+	if l.schemaErr != nil {
+		out.SchemaError = l.schemaErr.Error()
+		return out
+	}
+	out.Inputs = l.schema.Inputs()
+	out.SchemaWarnings = l.schema.Warnings()
+	return out
+}
+
+// Limits on chart-controlled strings and lists in a response. Whatever exceeds them is reported.
+const (
+	maxText   = 8 << 10
+	maxListed = 256
+)
+
+// MaxManifestBytes limits the manifest annotation. A longer one is truncated, but still exceeds the limit.
+const MaxManifestBytes = 64 << 10
+
+// limit applies the limits to the chart's metadata.
+func (c *Chart) limit() {
+	var long []string
+	truncate := func(field string, text *string, limit int) (truncated bool) {
+		if len(*text) <= limit {
+			return false
+		}
+		*text = display.Truncate(*text, limit)
+		long = append(long, field)
+		return true
+	}
+	f := &c.Facts
+	for field, text := range map[string]*string{"name": &f.Name, "version": &f.Version, "appVersion": &f.AppVersion, "description": &f.Description, "kubeVersion": &c.KubeVersion} {
+		truncate(field, text, maxText)
+	}
+	kept := make(map[string]string, min(len(f.Annotations), maxListed))
+	for _, key := range slices.Sorted(maps.Keys(f.Annotations)) {
+		isOurs := strings.HasPrefix(key, v1alpha1.GroupVersion.Group+"/")
+		fits := len(kept) < maxListed && len(key) <= maxText
+		if !isOurs && !fits {
+			continue
+		}
+		text := f.Annotations[key]
+		limit := maxText
+		if key == v1alpha1.ChartAnnotationManifest {
+			limit = MaxManifestBytes + utf8.UTFMax
+		}
+		truncated := truncate("annotations["+display.Name(key)+"]", &text, limit)
+		if truncated && isOurs {
+			c.Truncated = append(c.Truncated, key)
+		}
+		kept[key] = text
+	}
+	slices.Sort(long)
+	if len(long) > 0 {
+		c.Notes = append(c.Notes, "Chart.yaml has fields that are too long, and are truncated: "+fault.JoinFirst(long))
+	}
+	if omitted := len(f.Annotations) - len(kept); omitted > 0 {
+		c.Notes = append(c.Notes, "Chart.yaml has too many or too long annotations; "+display.Count(omitted, "annotation")+" of other tools omitted")
+	}
+	if len(c.CRDs) > maxListed {
+		c.Notes = append(c.Notes, fmt.Sprintf("the chart has %d files under crds/; only the first %d are listed", len(c.CRDs), maxListed))
+		c.CRDs = c.CRDs[:maxListed]
+	}
+	f.Annotations = kept
+}
+
+// weight estimates the size in bytes.
+func (c *Chart) weight() int {
+	n := 1024 + len(c.Schema) + len(c.ValuesOutline) + textSize(c.Notes)
+	for k, v := range c.Facts.Annotations {
+		n += len(k) + len(v)
+	}
+	if c.Legacy != nil {
+		n += c.Legacy.weight()
+	}
+	return n + 512*len(c.Inputs) + 128*len(c.SchemaWarnings)
+}
