@@ -48,7 +48,8 @@ func (r Request) readFields(ctx context.Context, fields []random.Field) (map[ran
 // renderWithKeys renders with the recorded keys, and compares them with the deployed ones. A key that is deployed but not
 // recorded, because an earlier release or Helm rendered it, keeps its value through a second render.
 func (e *Engine) renderWithKeys(ctx context.Context, r Request, archive *chart.Archive, job worker.Job) (*worker.Result, error) {
-	live, err := r.readFields(ctx, r.Random.Fields())
+	recorded := r.Random.Fields()
+	live, err := r.readFields(ctx, recorded)
 	if err != nil {
 		return nil, err
 	}
@@ -57,13 +58,15 @@ func (e *Engine) renderWithKeys(ctx context.Context, r Request, archive *chart.A
 	if err != nil {
 		return nil, err
 	}
-	unrecorded, err := r.readFields(ctx, result.Random.New)
+	unread := slices.DeleteFunc(slices.Clone(result.Random.New), func(f random.Field) bool { return slices.Contains(recorded, f) })
+	unrecorded, err := r.readFields(ctx, unread)
 	if err != nil {
 		return nil, err
 	}
-	if len(unrecorded) > 0 {
-		maps.Copy(live, unrecorded)
-		job.Random.SameInputs = r.hasSameInputs(archive, result)
+	maps.Copy(live, unrecorded)
+	hasDeployedValue := slices.ContainsFunc(result.Random.New, func(f random.Field) bool { return live[f] != "" })
+	job.Random.SameInputs = hasDeployedValue && r.hasSameInputs(archive, result)
+	if len(unrecorded) > 0 || job.Random.SameInputs {
 		result, err = e.render(ctx, r, archive, job)
 		if err != nil {
 			return nil, err

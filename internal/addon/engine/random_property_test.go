@@ -229,6 +229,27 @@ func TestRandomKeys_NeverChangeOrMoveUnannounced(t *testing.T) {
 	}
 }
 
+type countingWorker struct {
+	worker.Direct
+	renders int
+}
+
+func (w *countingWorker) Render(ctx context.Context, a *chart.Archive, j worker.Job) (*worker.Result, error) {
+	w.renders++
+	return w.Direct.Render(ctx, a, j)
+}
+
+func TestRandomKeys_NewKeyInARecordedFieldRendersOnce(t *testing.T) {
+	w := &countingWorker{}
+	d := &fakeDeployment{worker: w, record: random.Record{}}
+	d.setChart(t, dataHead("Secret", "stringData")+" file: {{ range .Values.names }}{{ . }}={{ randAlpha 20 }} {{ end }}")
+	d.apply(t, map[string]any{"names": []any{"one"}})
+	d.apply(t, map[string]any{"names": []any{"one", "two"}})
+	if w.renders != 2 {
+		t.Errorf("two revisions took %d renders", w.renders)
+	}
+}
+
 // BenchmarkKeptKeys checks a deployed chart of 72 objects, with 30 random keys and with constants in their place.
 func BenchmarkKeptKeys(b *testing.B) {
 	for name, key := range map[string]string{"random": "{{ randAlpha 32 }}", "constant": "{{ repeat 32 `x` }}"} {

@@ -2,8 +2,6 @@ package worker
 
 import (
 	"bytes"
-	"crypto/sha256"
-	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -36,7 +34,7 @@ func load(a *chart.Archive) (*loaded, error) {
 		return nil, err
 	}
 	l := &loaded{chart: c, schemaText: render.Schema(c), defaults: sync.OnceValue(func() map[string]any { return render.Defaults(c) })}
-	l.digest = fmt.Sprintf("%x", sha256.Sum256(a.Bytes))
+	l.digest = a.Digest
 	l.mayGenerateRSA = slices.ContainsFunc(render.Sources(c), func(s render.Source) bool { return strings.Contains(s.Text, "genPrivateKey") })
 	l.schema, l.schemaErr = inputs.Parse(l.schemaText)
 	if !bytes.Equal(l.schemaText, c.Schema) || !render.OnlyDraft07(c) {
