@@ -25,7 +25,8 @@ func rewriteCalls(h *helmchart.Chart, tape *Tape) (found bool) {
 	for i, file := range h.Templates {
 		mentions := func(function string) bool { return bytes.Contains(file.Data, []byte(function)) }
 		needsTape := tape != nil && slices.ContainsFunc(tapeFunctions, mentions)
-		if !needsTape && !mentionsHelm4(file.Data) {
+		needsLoops := tape.tracksLoops() && mentions("range")
+		if !needsTape && !needsLoops && !mentionsHelm4(file.Data) {
 			continue
 		}
 		text := string(file.Data)
@@ -39,6 +40,10 @@ func rewriteCalls(h *helmchart.Chart, tape *Tape) (found bool) {
 				text = text[:at] + replacement + text[at+len(calls[at]):]
 				found = true
 			}
+		}
+		if needsLoops {
+			text = rewriteLoops(text)
+			found = true
 		}
 		h.Templates[i] = &helmchart.File{Name: file.Name, Data: []byte(text)}
 	}
@@ -73,6 +78,9 @@ func (c functionsClient) GetClientFor(apiVersion, kind string) (dynamic.Namespac
 func (c functionsClient) Get(_ context.Context, name string, _ metav1.GetOptions, _ ...string) (*unstructured.Unstructured, error) {
 	if c.kind == functionsKind {
 		return &unstructured.Unstructured{Object: durationFunctions()}, nil
+	}
+	if c.kind == loopKind && c.tape.tracksLoops() {
+		return &unstructured.Unstructured{Object: c.tape.iterators()}, nil
 	}
 	// A template can write this lookup itself, so it must not reach Sprig's other functions, such as env.
 	if c.kind == tapeKind && c.tape != nil && slices.Contains(tapeFunctions, c.apiVersion) {

@@ -48,10 +48,14 @@ type Tape struct {
 
 	// Calls are the random calls of the last render, in order.
 	Calls []Call
+	// Items, unless it is nil, receives the names of the loop items in which each call was made, outermost first.
+	Items map[CallID][]string
 	// ReadsClock is set once a template has called now.
 	ReadsClock bool
 	// Attached is set once a template was rewritten to use the tape. An error may then have the wrong column.
 	Attached bool
+
+	loops []loopItem // the current item of each running loop
 }
 
 // CallID identifies a call across renders of one chart with the same values.
@@ -121,6 +125,9 @@ func (t *Tape) function(name, site string) any {
 		}
 		call.Result = encodeResult(results[0])
 		t.Calls = append(t.Calls, call)
+		if t.tracksLoops() {
+			t.Items[call.ID] = t.currentItems()
+		}
 		return results
 	}).Interface()
 }

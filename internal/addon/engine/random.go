@@ -67,6 +67,7 @@ func (e *Engine) renderWithKeys(ctx context.Context, r Request, archive *chart.A
 	hasDeployedValue := slices.ContainsFunc(result.Random.New, func(f random.Field) bool { return live[f] != "" })
 	job.Random.SameInputs = hasDeployedValue && r.hasSameInputs(archive, result)
 	if len(unrecorded) > 0 || job.Random.SameInputs {
+		job.Random.Checksums = random.PodChecksums(r.Workloads)
 		result, err = e.render(ctx, r, archive, job)
 		if err != nil {
 			return nil, err

@@ -3,6 +3,7 @@ package engine_test
 import (
 	"context"
 	"crypto/sha256"
+	"flag"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -92,7 +93,12 @@ var keyLayouts = []struct {
 	{head: dataHead("ConfigMap", "data") + " app.ini: |\n", item: "  [NAME]\n  secret = KEY\n"},
 	{head: containerHead + "     env:\n", item: "     - {name: NAME, value: KEY}\n"},
 	{head: containerHead + "     args:\n", item: "     - --NAME\n     - KEY\n"},
+	{head: dataHead("Secret", "stringData") + " unnamed: |\n  ", item: "KEY,", ambiguous: true},
+	{head: dataHead("Secret", "stringData") + " unnamed: |\n", item: "  KEY\n", ambiguous: true},
 }
+
+// namedLayouts counts the layouts that render NAME. In the others, only a loop relates a key to a name.
+const namedLayouts = 9
 
 // keyGroup is the settings of one layout. A loop reads their names from the values; otherwise the chart has them.
 type keyGroup struct {
@@ -119,7 +125,7 @@ func (r keyRevision) chartAndValues() (template string, spec map[string]any) {
 		template += strings.ReplaceAll(layout.head, "OBJECT", group.object)
 		if group.loop {
 			spec[fmt.Sprint("names", i)] = strings.Join(group.names, " ")
-			template += fmt.Sprintf("{{ range splitList ` ` .Values.names%d }}%s{{ end }}", i, item("."))
+			template += fmt.Sprintf("{{ range splitList ` ` .Values.names%d }}%s{{ end }}\n", i, item("."))
 			continue
 		}
 		for _, name := range group.names {
@@ -160,8 +166,16 @@ func (r *keyRevision) change(source *rand.Rand, newName string) (harmless bool) 
 
 var namedKey = regexp.MustCompile(`(?s)(setting\d+).*?(\w{20})`)
 
-func keysByName(objects manifest.Set) map[string]string {
+// keysByName assigns the keys without a name to the items of the loop, in order.
+func keysByName(objects manifest.Set, items []string) map[string]string {
 	keys := map[string]string{}
+	for field, value := range random.Fields(objects) {
+		if field.Key == "unnamed" {
+			for i, key := range strings.Fields(strings.ReplaceAll(value, ",", " ")) {
+				keys[items[i]] = key
+			}
+		}
+	}
 	for _, o := range objects {
 		for _, match := range namedKey.FindAllStringSubmatch(fmt.Sprint(o.Tree), -1) {
 			keys[match[1]] = match[2]
@@ -170,15 +184,21 @@ func keysByName(objects manifest.Set) map[string]string {
 	return keys
 }
 
+var extraKeySeeds = flag.Int("extra-key-seeds", 0, "additional seeds for the property test of random keys")
+
 func TestRandomKeys_NeverChangeOrMoveUnannounced(t *testing.T) {
 	// One seed for each layout, and two that override a key, rename its object and roll back.
-	for _, seed := range []int{0, 1, 2, 3, 4, 5, 6, 7, 8, 47, 89} {
+	layouts := map[int]int{47: 2, 89: 8} // by seed
+	for seed := range len(keyLayouts) + *extraKeySeeds {
+		layouts[seed] = seed % len(keyLayouts)
+	}
+	for seed, layout := range layouts {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			source := rand.New(rand.NewPCG(uint64(seed), 0))
 			d := &fakeDeployment{worker: &worker.Direct{}, record: random.Record{}}
 			next := keyRevision{own: map[string]any{}, groups: [2]keyGroup{
-				{seed % len(keyLayouts), "first", true, []string{"setting100", "setting101", "setting102"}},
-				{source.IntN(len(keyLayouts)), "second", false, []string{"setting200", "setting201"}},
+				{layout, "first", true, []string{"setting100", "setting101", "setting102"}},
+				{source.IntN(namedLayouts), "second", false, []string{"setting200", "setting201"}},
 			}}
 			var history []keyRevision
 			owners := map[string]string{} // by key
@@ -196,7 +216,7 @@ func TestRandomKeys_NeverChangeOrMoveUnannounced(t *testing.T) {
 				d.setChart(t, template)
 				p := d.apply(t, spec).Plan(nil)
 				atRisk := plan.DataLoss(p) != ""
-				keys := keysByName(d.objects)
+				keys := keysByName(d.objects, next.groups[0].names)
 				t.Logf("step %d: %v %v: %q", step, next.groups, next.own, p.Effects)
 
 				if len(keys) != len(next.groups[0].names)+len(next.groups[1].names) {

@@ -50,7 +50,8 @@ func (k *Keeper) adoptResults(t *trace, r *rendering) (adopted bool) {
 	for _, field := range t.fieldsWithout(k.kept) {
 		for _, u := range t.uses[field] {
 			_, known := k.kept[u.ID]
-			mayBeOutdated := !u.CreatesKey() && !k.State.SameInputs
+			mayBeOfOtherItem := len(u.unnamedItems) > 0 && k.entries[field] != nil
+			mayBeOutdated := !k.State.SameInputs && (!u.CreatesKey() || mayBeOfOtherItem)
 			found := findLiteral(r.fields[field], draws[u.ID].Result)
 			if known || mayBeOutdated || found == nil {
 				continue
@@ -58,10 +59,11 @@ func (k *Keeper) adoptResults(t *trace, r *rendering) (adopted bool) {
 			deployed := k.counterpart(r.fields[field], k.State.Live[field], found.text, u)
 			servesAnotherCall := k.entries[field] != nil && r.contains(deployed)
 			drawn, err := found.decode(deployed)
-			if err == nil && len(drawn) > 0 && !servesAnotherCall {
-				k.kept[u.ID] = render.Draw{Result: string(drawn)}
-				adopted = true
+			if err != nil || len(drawn) == 0 || servesAnotherCall {
+				continue
 			}
+			k.kept[u.ID] = render.Draw{Result: string(drawn)}
+			adopted = true
 		}
 	}
 	return adopted
@@ -78,7 +80,8 @@ func (k *Keeper) counterpart(rendered, deployed, text string, u *use) string {
 	}
 	now := parse(rendered, nil).valuesOf(u.setting)
 	old := parse(deployed, nil).valuesOf(u.setting)
-	if u.inList || len(now) != 1 || len(old) != 1 || len(now[0]) != len(old[0]) {
+	isUnique := !u.inList && len(now) == 1 && len(old) == 1
+	if !isUnique || len(now[0]) != len(old[0]) {
 		return ""
 	}
 	unpadded := strings.TrimRight(text, "=")
@@ -93,6 +96,15 @@ func (k *Keeper) counterpart(rendered, deployed, text string, u *use) string {
 type substitution struct {
 	Rendered []byte `json:"rendered"`
 	Deployed []byte `json:"deployed"`
+	// Annotation, if set, is the only annotation of a pod to which it applies.
+	Annotation Field `json:"annotation,omitzero"`
+}
+
+func (s substitution) applyToPod(objects manifest.Set) {
+	workload, _ := objects.Find(s.Annotation.Object())
+	if annotations := podAnnotations(workload); annotations[s.Annotation.Key] == string(s.Rendered) {
+		annotations[s.Annotation.Key] = string(s.Deployed)
+	}
 }
 
 // adoptOutput adds substitutions for the unrecorded fields that still differ from the deployed ones. It reports whether
@@ -114,6 +126,24 @@ func (k *Keeper) adoptOutput(t *trace, final *rendering) (adopted bool) {
 	return adopted
 }
 
+// adoptChecksums keeps the pods' deployed checksums until what they cover changes. zae 0.7 kept no keys outside Secrets, so
+// it computed their checksums from results that were never deployed. fresh are the fields with an unrecorded result.
+func (k *Keeper) adoptChecksums(final *rendering, fresh []Field) {
+	at := slices.IndexFunc(fresh, func(f Field) bool { return f.Kind != "Secret" })
+	isReplaced := func(f Field) bool { return final.fields[f] != k.State.Live[f] }
+	if at < 0 || !k.State.SameInputs || slices.ContainsFunc(fresh, isReplaced) {
+		return
+	}
+	owner := fresh[at]
+	for annotation, rendered := range PodChecksums(final.objects) {
+		if deployed := k.State.Checksums[annotation]; deployed != "" && deployed != rendered {
+			s := substitution{Rendered: []byte(rendered), Deployed: []byte(deployed), Annotation: annotation}
+			s.applyToPod(final.objects)
+			k.substitutions[owner] = append(k.substitutions[owner], s)
+		}
+	}
+}
+
 // isWord reports whether a value is a single key, without any text around it.
 func isWord(value string) bool {
 	return wordPattern().FindString(value) == strings.TrimRight(value, "=\n")
@@ -121,7 +151,7 @@ func isWord(value string) bool {
 
 // substitutionsFor replaces single words if it can, so that the rest of the field still follows its inputs.
 func substitutionsFor(rendered, deployed string) (words []substitution) {
-	whole := []substitution{{[]byte(rendered), []byte(deployed)}}
+	whole := []substitution{{Rendered: []byte(rendered), Deployed: []byte(deployed)}}
 	if wordPattern().ReplaceAllString(rendered, "w") != wordPattern().ReplaceAllString(deployed, "w") {
 		return whole
 	}
@@ -133,7 +163,7 @@ func substitutionsFor(rendered, deployed string) (words []substitution) {
 		if len(word) < minLiteral {
 			return whole
 		}
-		words = append(words, substitution{[]byte(word), []byte(deployedWords[i])})
+		words = append(words, substitution{Rendered: []byte(word), Deployed: []byte(deployedWords[i])})
 	}
 	return words
 }
@@ -142,6 +172,10 @@ func substitutionsFor(rendered, deployed string) (words []substitution) {
 func substitute(objects manifest.Set, all map[Field][]substitution) {
 	for _, owner := range sortedFields(all) {
 		for _, s := range all[owner] {
+			if s.Annotation.Key != "" {
+				s.applyToPod(objects)
+				continue
+			}
 			replace := strings.NewReplacer(string(s.Rendered), string(s.Deployed)).Replace
 			everywhere := len(s.Rendered) >= minLiteral
 			editFields(objects, func(field Field, value string) string {

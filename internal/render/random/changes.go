@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
 )
 
 // Change is a field in which a deployed key is replaced, moved or removed.
@@ -52,49 +54,62 @@ func (k *Keeper) SecretKeys() map[string]Field {
 func (k *Keeper) changes(ctx context.Context, final *rendering, fresh []Field) (changes []Change) {
 	all := maps.Clone(k.entries)
 	maps.Copy(all, k.current)
-	probe := &inputProbe{keeper: k, fields: map[string]map[Field]string{}}
 	for _, field := range sortedFields(all) {
 		deployed, isDeployed := k.State.Live[field]
 		rendered := final.fields[field]
 		if isDeployed && deployed == rendered {
 			continue
 		}
-		if key := k.replacedKey(field, all[field], deployed, rendered); key != nil {
-			changes = append(changes, Change{Field: field, Input: probe.inputOf(ctx, field, key)})
+		before := all[field].parse(deployed)
+		after := all[field].parse(rendered)
+		if key := all[field].replacedKey(k.currentKeys(field), before, after); key != nil {
+			changes = append(changes, Change{Field: field, Input: k.inputOf(ctx, field, key)})
 			continue
 		}
-		lost := k.lostKey(field, final, len(fresh) > 0)
+		lost := k.lostKey(field, final, before, after, len(fresh) > 0)
 		if lost == nil {
 			continue
 		}
-		settingRemains := len(parse(rendered, nil).valuesOf(lost.setting)) > 0 || (lost.isLegacy() && rendered != "")
+		settingRemains := len(after.valuesOf(lost.setting)) > 0 || (lost.isLegacy() && rendered != "")
 		change := Change{Field: field, Removed: !settingRemains}
 		if successor, found := k.successorOf(field, fresh); found {
-			change.Input = probe.inputOf(ctx, successor, k.currentKeys(successor)[0])
+			change.Input = k.inputOf(ctx, successor, k.currentKeys(successor)[0])
 		}
 		changes = append(changes, change)
+	}
+	if k.last.revision != k.revision() {
+		for _, field := range k.last.Pinned {
+			changes = append(changes, Change{Field: field})
+		}
 	}
 	return changes
 }
 
-// replacedKey returns a result whose setting gets another value, whether either value is random or not.
-func (k *Keeper) replacedKey(field Field, e *entry, deployed, rendered string) *result {
-	if deployed == "" {
-		return nil
+// parse masks the stored keys in a value, so that its settings have the names that they had in a trace.
+func (e *entry) parse(value string) *document {
+	keys := sets.New[string]()
+	for _, stored := range e.Results {
+		keys.Insert(tokenPattern().FindString(string(stored.Output)))
 	}
-	before := parse(deployed, nil)
-	after := parse(rendered, nil)
+	return parse(value, func(_ int, token string) bool { return len(token) >= minLiteral && keys.Has(token) })
+}
+
+// replacedKey returns a result whose setting gets another value, whether either value is random or not.
+func (e *entry) replacedKey(current []*result, before, after *document) *result {
 	for _, key := range slices.Backward(e.Results) {
 		old := before.valuesOf(key.setting)
 		now := after.valuesOf(key.setting)
-		if len(key.Output) == 0 || len(old) == 0 || len(now) == 0 || slices.Equal(old, now) {
+		keepsAllValues := slices.Equal(old, now[:min(len(old), len(now))])
+		if len(key.Output) == 0 || len(now) == 0 || keepsAllValues {
 			continue
 		}
 		// A token can also hold other text, such as the host of a URL.
-		keepsItsKey := len(old) == 1 && slices.ContainsFunc(k.currentKeys(field), func(current *result) bool {
-			return current.Path == key.Path && current.isIn(old[0]) && current.isIn(now[0])
-		})
-		if !keepsItsKey {
+		staysInPlace := func(r *result) bool {
+			at := slices.IndexFunc(old, r.isIn)
+			return r.Path == key.Path && at >= 0 && at == slices.IndexFunc(now, r.isIn)
+		}
+		keepsAnotherKey := len(old) == 1 && slices.ContainsFunc(current, staysInPlace)
+		if !staysInPlace(key) && !keepsAnotherKey {
 			return key
 		}
 	}
@@ -103,10 +118,8 @@ func (k *Keeper) replacedKey(field Field, e *entry, deployed, rendered string) *
 
 // lostKey returns a deployed key of a field that final has nowhere. If nothing is deployed, kept data may still depend
 // on the keys of the last revision.
-func (k *Keeper) lostKey(field Field, final *rendering, drawsKeys bool) *result {
+func (k *Keeper) lostKey(field Field, final *rendering, before, after *document, drawsKeys bool) *result {
 	isLost := func(text string) bool { return !strings.Contains(final.fields[field], text) && !final.contains(text) }
-	before := parse(k.State.Live[field], nil)
-	after := parse(final.fields[field], nil)
 	for _, key := range cmp.Or(k.entries[field], &entry{}).Results {
 		inUse := key.isIn(k.State.Live[field])
 		if len(k.State.Live) == 0 {

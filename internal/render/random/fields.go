@@ -25,6 +25,9 @@ var apiVersions = map[string]string{"Secret": "v1", "ConfigMap": "v1", "Deployme
 type Field struct{ Kind, Name, Key string }
 
 func (f Field) String() string {
+	if f.Name == "" {
+		return display.Name(f.Key) + " in a " + f.Kind + " with a random name"
+	}
 	return f.Kind + "/" + display.Name(f.Name) + " " + display.Name(f.Key)
 }
 
@@ -41,6 +44,25 @@ func Fields(objects manifest.Set) map[Field]string {
 		return value
 	})
 	return fields
+}
+
+// PodChecksums returns the annotations of pod templates that contain a digest. Key is the annotation's.
+func PodChecksums(workloads manifest.Set) map[Field]string {
+	checksums := map[Field]string{}
+	for _, o := range workloads {
+		for key, value := range podAnnotations(o) {
+			if text, _ := value.(string); fullDigestPattern().MatchString(text) {
+				checksums[Field{o.ID().Kind, o.ID().Name, key}] = text
+			}
+		}
+	}
+	return checksums
+}
+
+func podAnnotations(o manifest.Object) map[string]any {
+	tree, _ := values.Get(o.Tree, []string{"spec", "template", "metadata", "annotations"})
+	annotations, _ := tree.(map[string]any)
+	return annotations
 }
 
 type editor func(key, value string) string

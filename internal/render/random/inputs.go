@@ -48,25 +48,20 @@ func (k *Keeper) likelyInputs(field Field, words ...string) (paths []string) {
 	return paths
 }
 
-// inputProbe finds the value that sets a key by rendering with it.
-type inputProbe struct {
-	keeper *Keeper
-	fields map[string]map[Field]string // by the path that was set
-}
-
-// inputOf returns "" if no likely input reaches the setting of a key unchanged.
-func (p *inputProbe) inputOf(ctx context.Context, field Field, key *result) string {
-	for _, path := range p.keeper.likelyInputs(field, key.Function, key.Label) {
-		if _, tried := p.fields[path]; !tried && len(p.fields) < maxProbes {
-			in := p.keeper.Input
+// inputOf finds the value that sets a key by rendering with it. It returns "" if no likely input reaches the key's setting
+// unchanged.
+func (k *Keeper) inputOf(ctx context.Context, field Field, key *result) string {
+	for _, path := range k.likelyInputs(field, key.Function, key.Label) {
+		if _, tried := k.probes[path]; !tried && len(k.probes) < maxProbes {
+			in := k.Input
 			in.Values = values.CloneTree(in.Values)
 			values.Set(in.Values, strings.Split(path, "."), probeValue)
-			in.Tape = &render.Tape{Now: p.keeper.Now, StandIns: true}
+			in.Tape = &render.Tape{Now: k.Now, StandIns: true}
 			in.Warn = nil
 			objects, _ := render.Render(ctx, in) // a value that fails is not the input
-			p.fields[path] = Fields(objects)
+			k.probes[path] = Fields(objects)
 		}
-		if value := p.fields[path][field]; strings.Contains(value, probeValue) && parse(value, nil).has(key.setting, probeValue) {
+		if parse(k.probes[path][field], nil).has(key.setting, probeValue) {
 			return path
 		}
 	}

@@ -26,6 +26,8 @@ type State struct {
 	Record Record
 	// Live are the deployed fields. A key that is not in Record keeps the value that it has there.
 	Live map[Field]string
+	// Checksums are the PodChecksums of the deployed workloads.
+	Checksums map[Field]string
 	// SameInputs is set if Live was rendered from the same chart and values.
 	SameInputs bool
 }
@@ -36,7 +38,7 @@ type Outcome struct {
 	Kept []Field
 	// New are the kept fields that have a result which was not recorded.
 	New []Field
-	// Unkept are the fields that still differ between renders.
+	// Unkept are the fields that an upgrade replaces.
 	Unkept []Unkept
 	// Held are those of them that have their deployed value; see Hold.
 	Held []Field
@@ -67,6 +69,8 @@ type Keeper struct {
 	kept          map[render.CallID]render.Draw
 	drawn         map[render.CallID]render.Draw // of all calls
 	substitutions map[Field][]substitution
+	pinned        []Field
+	probes        map[string]map[Field]string // the fields of a render, by the input that was set
 	readsClock    bool
 	attached      bool
 }
@@ -129,6 +133,8 @@ func (k *Keeper) run(ctx context.Context, tape *render.Tape) (*rendering, values
 }
 
 func (k *Keeper) reset() {
+	k.pinned = nil
+	k.probes = map[string]map[Field]string{}
 	k.current = map[Field]*entry{}
 	k.kept = map[render.CallID]render.Draw{}
 	k.substitutions = map[Field][]substitution{}
@@ -147,6 +153,9 @@ func (k *Keeper) keep(ctx context.Context) (_ manifest.Set, _ Outcome, errs valu
 		}
 	}
 	k.drawn = final.draws()
+	if k.last.revision == k.revision() {
+		outcome.Held = k.last.Pinned
+	}
 	for _, call := range final.calls {
 		if strings.HasPrefix(call.Function, "gen") {
 			outcome.PrivateKeys++
@@ -175,6 +184,11 @@ func (k *Keeper) traceAndRender(ctx context.Context) (*rendering, Outcome, value
 	if len(errs) > 0 {
 		return nil, Outcome{}, errs
 	}
+	k.adoptChecksums(final, outcome.New)
+	k.pinned, errs = k.findPinned(ctx, t, final)
+	if len(errs) > 0 {
+		return nil, Outcome{}, errs
+	}
 	if t.public && len(t.uses) > 0 {
 		outcome.Derived, errs = k.derivedStrings(ctx, final)
 		if len(errs) > 0 {
@@ -183,6 +197,9 @@ func (k *Keeper) traceAndRender(ctx context.Context) (*rendering, Outcome, value
 	}
 	k.current = k.updatedEntries(t, final, recalled)
 	outcome.Record = k.record(final, outcome)
+	if len(k.pinned) > 0 {
+		k.kept = final.draws()
+	}
 	return final, outcome, nil
 }
 
@@ -192,7 +209,9 @@ func (k *Keeper) complete(ctx context.Context, t *trace) (*rendering, values.Err
 		k.kept = standIns(t.idle)
 		return t.first, nil
 	}
-	final, errs := k.runOver(ctx, standIns(slices.Concat(t.idle, t.echoes)))
+	draws := k.pinnedDraws()
+	maps.Copy(draws, standIns(slices.Concat(t.idle, t.echoes)))
+	final, errs := k.runOver(ctx, draws)
 	if len(errs) > 0 {
 		return nil, errs
 	}

@@ -106,19 +106,20 @@ func (a *addon) equal(what string, want, got any) {
 }
 
 var idioms = map[string]string{
-	"lookup":    `a: {{ (lookup "v1" "Secret" "n" "s").data | default (randAlpha 32) }}`,
-	"encodings": "a: {{ randBytes 32 | quote }}\nb: {{ randAscii 32 | b64enc | quote }}\nc: {{ printf `%x` (randAlphaNum 32) | quote }}",
-	"argument":  `a: {{ default uuidv4 .Values.own | quote }}`,
-	"hash":      `a: {{ randAlphaNum 32 | sha256sum | quote }}`,
-	"helper":    "a: {{ include `key` . }}\nb: {{ include `key` . }}",
-	"loop":      `a: "{{ range until 12 }}{{ randInt 0 16 | printf "%x" }}{{ end }}"`,
-	"map order": "{{ range keys (dict `a` 1 `b` 1 `c` 1) }}\n{{ . }}: {{ randAlpha 16 }}{{ end }}",
-	"shuffle":   `a: {{ print (randAlpha 12) (randNumeric 4) | shuffle | quote }}`,
-	"derived":   "{{ $p := randAlpha 20 }}\na: {{ $p }}\nb: db://app:{{ $p }}@{{ .Values.host }}\nc: x{{ sha256sum $p }}",
-	"in a URL":  `a: db://app:{{ randAlpha 20 | sha1sum }}@{{ .Values.host }}`,
-	"file":      "a: |\n  session={{ randAlpha 20 }}:{{ randAlpha 20 }}\n  host={{ .Values.host }}\n  cipher={{ randAlpha 20 }}",
-	"strong":    "a: {{ print (lower (randAlpha 1)) `_` (regexReplaceAllLiteral `\\W` (randAscii 16) `@`) | shuffle | quote }}",
-	"key pair":  `a: {{ genPrivateKey "ecdsa" | quote }}`,
+	"lookup":       `a: {{ (lookup "v1" "Secret" "n" "s").data | default (randAlpha 32) }}`,
+	"encodings":    "a: {{ randBytes 32 | quote }}\nb: {{ randAscii 32 | b64enc | quote }}\nc: {{ printf `%x` (randAlphaNum 32) | quote }}",
+	"argument":     `a: {{ default uuidv4 .Values.own | quote }}`,
+	"hash":         `a: {{ randAlphaNum 32 | sha256sum | quote }}`,
+	"helper":       "a: {{ include `key` . }}\nb: {{ include `key` . }}",
+	"loop":         `a: "{{ range until 12 }}{{ randInt 0 16 | printf "%x" }}{{ end }}"`,
+	"map order":    "{{ range keys (dict `a` 1 `b` 1 `c` 1) }}\n{{ . }}: {{ randAlpha 16 }}{{ end }}",
+	"shuffle":      `a: {{ print (randAlpha 12) (randNumeric 4) | shuffle | quote }}`,
+	"derived":      "{{ $p := randAlpha 20 }}\na: {{ $p }}\nb: db://app:{{ $p }}@{{ .Values.host }}\nc: x{{ sha256sum $p }}",
+	"in a URL":     `a: db://app:{{ randAlpha 20 | sha1sum }}@{{ .Values.host }}`,
+	"file":         "a: |\n  session={{ randAlpha 20 }}:{{ randAlpha 20 }}\n  host={{ .Values.host }}\n  cipher={{ randAlpha 20 }}",
+	"two in a URL": `a: db://{{ randAlpha 20 }}:{{ randAlpha 20 }}@{{ .Values.host }}`,
+	"strong":       "a: {{ print (lower (randAlpha 1)) `_` (regexReplaceAllLiteral `\\W` (randAscii 16) `@`) | shuffle | quote }}",
+	"key pair":     `a: {{ genPrivateKey "ecdsa" | quote }}`,
 }
 
 func withNewHost(data map[string]string) map[string]string {
@@ -264,7 +265,7 @@ func TestKeeper_KeysFollowTheirAccounts(t *testing.T) {
 var keyPattern = regexp.MustCompile(`[A-Za-z]{20}`)
 
 func TestKeeper_ReplacesKeysThatItCannotTellApart(t *testing.T) {
-	const lines = "a: |{{ range splitList ` ` .Values.names }}\n  # {{ . }}\n  key={{ randAlpha 20 }}{{ end }}"
+	const lines = "a: |{{ range until 2 }}\n  # {{ index (splitList ` ` $.Values.names) . }}\n  key={{ randAlpha 20 }}{{ end }}"
 	a := newAddon(t)
 	first := a.apply(lines, "names=x y")
 	a.equal("after an unrelated change", first, a.apply(lines, "names=x y", "host=db"))
@@ -273,6 +274,80 @@ func TestKeeper_ReplacesKeysThatItCannotTellApart(t *testing.T) {
 	}
 	a.equal("changes", []random.Change{{Field: field("a")}}, a.outcome.Changes)
 	a.equal("after a rollback", first, a.apply(lines, "names=x y"))
+}
+
+func TestKeeper_UnnamedKeysFollowTheirItems(t *testing.T) {
+	const head = "{{ $names := splitList ` ` .Values.names }}a: |\n  host={{ .Values.host }}\n  "
+	for name, loop := range map[string]string{
+		"one line":     "{{ range $i, $_ := $names -}} {{ if $i }},{{ end }}{{ randAlpha 20 }}{{ end }}",
+		"one per line": "{{ range without $names `}}` }}{{ include `key` . }}\n  {{ end }}",
+		"joined":       "{{ $all := list }}{{ range $names }}{{ $all = append $all (randAlpha 20) }}{{ end }}{{ join `,` $all }}",
+		"objects":      "{{ range $i := until (len $names) }}{{ range list (dict `name` (index $names $i) `host` $.Values.host) }}{{ randAlpha 20 }},{{ end }}{{ end }}",
+		"maps":         "{{ range $i := until (len $names) }}{{ range dict (index $names $i) $.Values.host }}{{ randAlpha 20 }},{{ end }}{{ end }}",
+		"other loops":  "{{ range list .Values.host }}{{ break }}{{ end }}{{ range .Values.none }}{{ else }}{{ range $names }}{{ randAlpha 20 }},{{ end }}{{ end }}",
+	} {
+		t.Run(name, func(t *testing.T) {
+			a := newAddon(t)
+			apply := func(settings ...string) []string {
+				return keyPattern.FindAllString(a.apply(head+loop, settings...)["a"], -1)
+			}
+			keys := apply("names=guest admin")
+			a.equal("with another host and account", keys, apply("names=guest admin backup", "host=db")[:2])
+			a.equal("changes", 0, len(a.outcome.Changes))
+			a.equal("reordered", []string{keys[1], keys[0]}, apply("names=admin guest"))
+			a.equal("alone", keys[:1], apply("names=guest"))
+			a.equal("a new account has an old key", false, slices.Contains(keys, apply("names=reports")[0]))
+			a.equal("changes", 1, len(a.outcome.Changes))
+		})
+	}
+}
+
+func TestKeeper_PinsKeysInObjectsWithRandomNames(t *testing.T) {
+	const lines = "a: {{ $key }}"
+	pinned := random.Field{Kind: "Secret", Key: "a"}
+	for _, suffix := range []string{"randAlpha 8", "sha1sum $key"} {
+		a := newAddon(t)
+		a.head = "{{ $key := randAlpha 20 }}" + strings.Replace(secretHead, "name: s", "name: s{{ "+suffix+" }} ", 1)
+		a.apply(lines)
+		first := a.objects
+		a.apply(lines)
+		a.equal("after a resync", first, a.objects)
+		a.equal("traces", 1, a.traces)
+		a.equal("held", []random.Field{pinned}, a.outcome.Held)
+
+		k := a.keeper(lines)
+		k.Input.Values["zaentrum"] = "changed"
+		objects, outcome, _ := k.Render(t.Context())
+		a.equal("after a change of the platform", first, objects)
+		a.equal("changes", 0, len(outcome.Changes))
+		a.equal("unkept", []random.Unkept{{Field: pinned}}, k.FindUnkept(t.Context(), objects, objects))
+
+		a.head = secretHead
+		a.apply("a: fixed")
+		a.equal("an upgrade reports the key", true, slices.Contains(a.outcome.Changes, random.Change{Field: pinned}))
+		a.apply("a: fixed")
+		a.equal("changes after the upgrade", 0, len(a.outcome.Changes))
+	}
+}
+
+func TestKeeper_AdoptsTheChecksumsOfARandomConfigMap(t *testing.T) {
+	const lines = "a: {{ randAlpha 20 }}\nhost: {{ .Values.host }}"
+	a := newAddon(t)
+	a.head = "kind: ConfigMap\nmetadata: {name: c}\ndata:\n"
+	a.other = "{{ range list `web` `worker` }}\n---\napiVersion: apps/v1\nkind: Deployment\nmetadata: {name: {{ . }} }\n" +
+		"spec: {template: {metadata: {annotations: {sum: x{{ include `notes/templates/secret.yaml` $ | sha256sum }} }}}}{{ end }}"
+	live, errs := render.Render(t.Context(), a.keeper(lines).Input)
+	if len(errs) > 0 {
+		t.Fatal(errs)
+	}
+	deployed := random.PodChecksums(live)
+	a.state = random.State{Record: random.Record{}, Live: random.Fields(live), Checksums: deployed, SameInputs: true}
+	for _, step := range []string{"adopted", "replayed"} {
+		a.apply(lines)
+		a.equal(step, live, a.objects)
+	}
+	a.apply(lines, "host=db")
+	a.equal("a changed ConfigMap has the same checksums", false, maps.Equal(deployed, random.PodChecksums(a.objects)))
 }
 
 func TestKeeper_IndependentCallsShareNoKey(t *testing.T) {

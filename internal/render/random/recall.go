@@ -60,16 +60,21 @@ func (k *Keeper) recall(t *trace) (map[render.CallID]*result, values.Errors) {
 		}
 		recalled[c.call] = c.stored
 		taken.Insert(c.stored.ID)
-		draw := render.Draw{Result: string(c.stored.Value), Args: c.stored.Args}
-		if expiresSoon(draw.Result, k.Now) {
-			draw.Args = "expired"
-		}
-		if !substituted.Has(c.call) { // otherwise another private key is deployed
-			draw.PrivateKey = certificateOf(draw.Result).Key
+		draw := k.storedDraw(c.stored.Value, c.stored.Args)
+		if substituted.Has(c.call) { // another private key is deployed
+			draw.PrivateKey = ""
 		}
 		k.kept[c.call] = draw
 	}
 	return recalled, nil
+}
+
+// storedDraw returns a stored result for a tape. A certificate that is due for renewal is issued again with its key.
+func (k *Keeper) storedDraw(value []byte, args string) render.Draw {
+	if expiresSoon(string(value), k.Now) {
+		args = "expired"
+	}
+	return render.Draw{Result: string(value), Args: args, PrivateKey: certificateOf(string(value)).Key}
 }
 
 // candidates returns the results that have had the place of a use, newest first. index is that of the use in its field.

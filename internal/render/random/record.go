@@ -186,7 +186,9 @@ func (t *trace) outputOf(u *use, field Field, final *rendering, drawn string) st
 		return found.text
 	}
 	output := value
-	if tokens := tokensOf(value); u.token < len(tokens) && len(tokens) == len(tokensOf(t.first.fields[field])) {
+	tokens := tokensOf(value)
+	hasTracedTokens := len(tokens) == len(tokensOf(t.first.fields[field]))
+	if hasTracedTokens && u.token < len(tokens) {
 		output = tokens[u.token]
 	}
 	if strings.HasSuffix(output, "PRIVATE KEY-----") {

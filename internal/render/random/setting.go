@@ -29,18 +29,18 @@ var (
 type setting struct {
 	// Path is the digest of the words before the position, the enclosing keys and section, and the names of enclosing items.
 	Path string `json:"path,omitempty"`
-	// Label is the token just before the position. It only narrows a search.
+	// Label is the token just before the position. After another key, it is mask and the delimiter.
 	Label string `json:"label,omitempty"`
 }
 
 // document is a field as lines and tokens. One syntax covers YAML, JSON, INI, TOML, XML, URLs and arguments.
 type document struct {
 	tokens []string
+	masked []string   // the tokens, with mask for the random ones
 	starts []position // of each token
 	lines  []line
 
-	searched map[string]bool // the labels whose settings are in indexes
-	indexes  map[setting][]int
+	settings map[int]setting // a cache, by token
 }
 
 type position struct{ line, column int }
@@ -64,10 +64,10 @@ func normalize(value string) string {
 
 func tokensOf(value string) []string { return tokenPattern().FindAllString(normalize(value), -1) }
 
-// parse masks the tokens with the indexes in random, which are sorted, and PEM blocks.
-func parse(value string, random []int) *document {
+// parse masks PEM blocks and the random tokens. isRandom may be nil.
+func parse(value string, isRandom func(index int, token string) bool) *document {
 	value = normalize(value)
-	d := &document{searched: map[string]bool{}, indexes: map[setting][]int{}}
+	d := &document{settings: map[int]setting{}}
 	var text strings.Builder
 	var end, lineNumber, lineStart int
 	for i, span := range tokenPattern().FindAllStringIndex(value, -1) {
@@ -79,10 +79,11 @@ func parse(value string, random []int) *document {
 		text.WriteString(gap)
 		end = span[1]
 		token := value[span[0]:end]
-		if _, isRandom := slices.BinarySearch(random, i); isRandom {
+		d.tokens = append(d.tokens, token)
+		if isRandom != nil && isRandom(i, token) {
 			token = mask
 		}
-		d.tokens = append(d.tokens, token)
+		d.masked = append(d.masked, token)
 		d.starts = append(d.starts, position{lineNumber, text.Len() - lineStart})
 		text.WriteString(inLine(token))
 	}
@@ -107,10 +108,17 @@ func inLine(token string) string {
 
 // settingOf returns the setting of a token.
 func (d *document) settingOf(token int) setting {
+	if _, cached := d.settings[token]; !cached {
+		d.settings[token] = setting{Path: digest(d.pathOf(token)...), Label: d.labelOf(token)}
+	}
+	return d.settings[token]
+}
+
+func (d *document) pathOf(token int) []string {
 	start := d.starts[token]
 	text := d.lines[start.line].text
 	before := text[:start.column]
-	after := text[start.column+len(inLine(d.tokens[token])):]
+	after := text[start.column+len(inLine(d.masked[token])):]
 	path := []string{nameOf(before, before+mask+after)}
 	child := start.line
 	for i, parent := range slices.Backward(d.lines[:start.line]) {
@@ -124,14 +132,18 @@ func (d *document) settingOf(token int) setting {
 			break
 		}
 	}
-	return setting{Path: digest(path...), Label: d.labelOf(token)}
+	return path
 }
 
 func (d *document) labelOf(token int) string {
 	if token == 0 || d.starts[token-1].line != d.starts[token].line {
 		return ""
 	}
-	return inLine(d.tokens[token-1])
+	if label := inLine(d.masked[token-1]); label != mask {
+		return label
+	}
+	start := d.starts[token]
+	return d.lines[start.line].text[d.starts[token-1].column:start.column]
 }
 
 // nameOf returns the words of text without other settings, and the identities in its line.
@@ -177,18 +189,13 @@ func (d *document) itemName(opener, child int) (name string) {
 }
 
 // indexesOf returns the indexes of the tokens that have a setting.
-func (d *document) indexesOf(s setting) []int {
-	if d.searched[s.Label] {
-		return d.indexes[s]
-	}
-	d.searched[s.Label] = true
+func (d *document) indexesOf(s setting) (indexes []int) {
 	for i := range d.tokens {
-		if d.labelOf(i) == s.Label {
-			found := d.settingOf(i)
-			d.indexes[found] = append(d.indexes[found], i)
+		if d.labelOf(i) == s.Label && d.settingOf(i) == s { // the label is cheaper
+			indexes = append(indexes, i)
 		}
 	}
-	return d.indexes[s]
+	return indexes
 }
 
 func (d *document) valuesOf(s setting) (tokens []string) {

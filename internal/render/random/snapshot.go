@@ -32,22 +32,24 @@ func (r revision) uses(stored *result) bool {
 	return n > 0 && strings.HasPrefix(stored.Revisions[n-1], digest(r.Chart, r.Values))
 }
 
-// snapshot repeats a render without tracing it. The entries have all keys, so none is lost with it.
+// snapshot repeats a render without tracing it. The entries have all keys but the pinned ones.
 type snapshot struct {
 	revision
 	// Seal is the digest of the inputs, the entries of Fields, and Calls.
 	Seal   string         `json:"seal"`
 	Fields []Field        `json:"fields"`
 	Calls  []replayedCall `json:"calls"`
+	// Pinned are the fields with a key in objects with random names.
+	Pinned []Field `json:"pinned,omitempty"`
 	// Derived are the digests of Outcome.Derived.
 	Derived []string `json:"derived,omitempty"`
 }
 
 type replayedCall struct {
-	Site  string `json:"site"`
-	Index int    `json:"index,omitempty"`
-	Args  string `json:"args,omitempty"`
-	Value []byte `json:"value"`
+	render.CallID
+	Pinned bool   `json:"pinned,omitempty"`
+	Args   string `json:"args,omitempty"`
+	Value  []byte `json:"value"`
 }
 
 // snapshot returns the zero value if the record has no valid one.
@@ -74,7 +76,8 @@ func encode(v any) string {
 
 // record returns the current and renamed entries with a snapshot, or nil if the addon never had a random field.
 func (k *Keeper) record(final *rendering, outcome Outcome) Record {
-	if len(k.current) == 0 && len(k.entries) == 0 {
+	hasPinned := len(k.pinned) > 0 || len(k.last.Pinned) > 0
+	if len(k.current) == 0 && len(k.entries) == 0 && !hasPinned {
 		return nil
 	}
 	record := Record{}
@@ -86,10 +89,12 @@ func (k *Keeper) record(final *rendering, outcome Outcome) Record {
 	for field, e := range k.current {
 		record[recordKey(field)] = encode(e)
 	}
-	s := snapshot{revision: k.revision(), Fields: sortedFields(k.current)}
+	s := snapshot{revision: k.revision(), Fields: sortedFields(k.current), Pinned: k.pinned}
 	for _, call := range final.calls {
 		if draw, isKept := k.kept[call.ID]; isKept {
-			s.Calls = append(s.Calls, replayedCall{call.ID.Site, call.ID.Index, draw.Args, []byte(call.Result)})
+			s.Calls = append(s.Calls, replayedCall{CallID: call.ID, Args: draw.Args, Value: []byte(call.Result)})
+		} else if len(k.pinned) > 0 {
+			s.Calls = append(s.Calls, replayedCall{CallID: call.ID, Args: call.Args, Value: []byte(call.Result), Pinned: true})
 		}
 	}
 	for _, text := range outcome.Derived {
@@ -109,8 +114,9 @@ func (k *Keeper) replaySnapshot(ctx context.Context) (*rendering, Outcome) {
 		if expiresSoon(string(call.Value), k.Now) {
 			return nil, Outcome{}
 		}
-		k.kept[render.CallID{Site: call.Site, Index: call.Index}] = render.Draw{Result: string(call.Value), Args: call.Args}
+		k.kept[call.CallID] = render.Draw{Result: string(call.Value), Args: call.Args}
 	}
+	k.pinned = k.last.Pinned
 	outcome := Outcome{Kept: k.last.Fields, Record: Record{snapshotKey: k.State.Record[snapshotKey]}}
 	for _, field := range k.last.Fields {
 		e := k.entries[field]

@@ -25,8 +25,10 @@ const batchSize = 16
 
 // trace is what each random call affects.
 type trace struct {
-	// first is the traced render. Its results are stand-ins.
-	first *rendering
+	// first is the traced render. Its results are stand-ins. other has different ones, and a different time.
+	first, other *rendering
+	// items holds the loop items of each call.
+	items map[render.CallID][]string
 	// uses holds the calls that each field depends on, in order.
 	uses map[Field][]*use
 	// anchored are all calls in uses, in order.
@@ -46,6 +48,8 @@ type use struct {
 	token int
 	// inList is set if only its position tells the key from others on its line.
 	inList bool
+	// unnamedItems are the loop items of the call that neither the field nor the setting names.
+	unnamedItems []string
 	// places each identify the use with certainty; see locate.
 	places []string
 }
@@ -61,7 +65,7 @@ type influence struct {
 
 // trace changes the result of one call at a time, and compares the output. This follows a result through any function.
 func (k *Keeper) trace(ctx context.Context, first *rendering) (*trace, values.Errors) {
-	t := &trace{first: first, uses: map[Field][]*use{}}
+	t := &trace{first: first, other: first, items: map[render.CallID][]string{}, uses: map[Field][]*use{}}
 	if len(first.calls) == 0 {
 		return t, nil
 	}
@@ -72,25 +76,36 @@ func (k *Keeper) trace(ctx context.Context, first *rendering) (*trace, values.Er
 	if len(errs) > 0 {
 		return nil, errs
 	}
+	t.other = other
 	if reflect.DeepEqual(first.objects, other.objects) {
 		t.idle = first.calls
 	}
 	if maps.Equal(first.fields, other.fields) {
 		return t, nil
 	}
-	influences, errs := k.findInfluences(ctx, t, other)
+	influences, errs := k.findInfluences(ctx, t)
 	if len(errs) > 0 {
 		return nil, errs
 	}
 	t.classify(influences)
+	_, errs = k.run(ctx, &render.Tape{Replay: first.draws(), Now: k.Now, StandIns: true, Items: t.items})
+	if len(errs) > 0 {
+		return nil, errs
+	}
 	for field := range t.uses {
-		k.locate(t, field, other.fields[field])
+		k.locate(t, field)
 	}
 	return t, nil
 }
 
+func (t *trace) hasFixedName(field Field) bool {
+	_, inFirst := t.first.fields[field]
+	_, inOther := t.other.fields[field]
+	return inFirst && inOther
+}
+
 // findInfluences returns the influence of each call that has one, and adds the others to t.idle.
-func (k *Keeper) findInfluences(ctx context.Context, t *trace, other *rendering) (found []influence, errs values.Errors) {
+func (k *Keeper) findInfluences(ctx context.Context, t *trace) (found []influence, errs values.Errors) {
 	first := t.first
 	same, unstable, errs := k.findUnstable(ctx, first.fields, first.draws())
 	if len(errs) > 0 {
@@ -101,7 +116,7 @@ func (k *Keeper) findInfluences(ctx context.Context, t *trace, other *rendering)
 	for len(pending) > 0 {
 		batch := pending[0]
 		pending = pending[1:]
-		changed, errs := k.vary(ctx, first, other, batch)
+		changed, errs := k.vary(ctx, t, batch)
 		if len(errs) > 0 {
 			return nil, errs
 		}
@@ -111,8 +126,7 @@ func (k *Keeper) findInfluences(ctx context.Context, t *trace, other *rendering)
 		}
 		tokens := map[Field][]int{}
 		for field, value := range first.fields {
-			_, hasFixedName := other.fields[field]
-			if hasFixedName && !unstable.Has(field) && changed.fields[field] != value {
+			if t.hasFixedName(field) && !unstable.Has(field) && changed.fields[field] != value {
 				tokens[field] = changedTokens(tokensOf(value), tokensOf(changed.fields[field]))
 			}
 		}
@@ -148,17 +162,17 @@ func isLoop(batch []render.Call) bool {
 	return len(batch) == batchSize && !slices.ContainsFunc(batch, func(c render.Call) bool { return c.ID.Site != batch[0].ID.Site })
 }
 
-// vary repeats first with the results that some calls have in other.
-func (k *Keeper) vary(ctx context.Context, first, other *rendering, calls []render.Call) (*rendering, values.Errors) {
-	draws := first.draws()
-	otherDraws := other.draws()
+// vary repeats a render with other results for some calls. Their stand-ins are reused, because a password hash is slow.
+func (k *Keeper) vary(ctx context.Context, t *trace, calls []render.Call) (*rendering, values.Errors) {
+	draws := t.first.draws()
+	otherDraws := standIns(t.other.calls)
 	for _, call := range calls {
 		delete(draws, call.ID)
 		if draw, found := otherDraws[call.ID]; found {
-			draws[call.ID] = render.Draw{Result: draw.Result}
+			draws[call.ID] = draw
 		}
 	}
-	return k.run(ctx, &render.Tape{Replay: draws, Avoid: first.draws(), Now: k.Now, StandIns: true})
+	return k.run(ctx, &render.Tape{Replay: draws, Avoid: t.first.draws(), Now: k.Now, StandIns: true})
 }
 
 // classify divides the calls into echoes, anchored ones, and those that stay random.

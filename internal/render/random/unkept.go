@@ -9,7 +9,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/render"
@@ -24,18 +23,20 @@ var timePattern = lazy.Regexp(`(?:[\d ]|\b(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep
 
 var fullDigestPattern = lazy.Regexp(`[0-9a-f]{32}`)
 
-// Unkept is a key that differs between renders, because it derives from the clock or from a random call inside tpl, or
+// Unkept is a key that an upgrade replaces, because it derives from the clock or from a random call inside tpl, or
 // because its object has a random name. Name is empty in the last case.
 type Unkept struct {
 	Field
 	// Input is the path of the value that probably sets the field, or "".
 	Input string
+	// AtResync is set if a resync replaces it too, because neither the key nor the name of its object can be stored.
+	AtResync bool
 }
 
 func (u Unkept) String() string {
 	problem := u.Field.String() + " cannot be kept, and is replaced at every upgrade; "
-	if u.Name == "" {
-		problem = display.Name(u.Key) + " in a " + u.Kind + " with a random name cannot be kept, and is replaced every few minutes; "
+	if u.AtResync {
+		problem = u.Field.String() + " cannot be kept, and is replaced every few minutes; "
 	}
 	if u.Input == "" {
 		return problem + "the chart must take it from a generated input"
@@ -48,7 +49,7 @@ func (u Unkept) Covers(v render.Variation) bool { return v.IsAboutKey(u.Object()
 
 // Hold sets unkept fields of objects to their deployed values.
 func (o *Outcome) Hold(objects manifest.Set, live map[Field]string) {
-	o.Held = sortedFields(live)
+	o.Held = append(o.Held, sortedFields(live)...)
 	editFields(objects, func(field Field, value string) string {
 		if deployed, isDeployed := live[field]; isDeployed {
 			return deployed
@@ -85,13 +86,16 @@ func (k *Keeper) findUnstable(ctx context.Context, fields map[Field]string, draw
 
 // FindUnkept compares the results of Render and Repeat.
 func (k *Keeper) FindUnkept(ctx context.Context, objects, again manifest.Set) (unkept []Unkept) {
+	for _, field := range k.pinned {
+		unkept = append(unkept, Unkept{Field: field, Input: cmp.Or(k.likelyInputs(field)...)})
+	}
 	fields := Fields(objects)
 	if !k.readsClock && maps.Equal(fields, Fields(again)) {
-		return nil
+		return unkept
 	}
 	same, unstable, errs := k.findUnstable(ctx, fields, k.kept)
 	if len(errs) > 0 {
-		return nil // the differences remain among the render's warnings
+		return unkept // the differences remain among the render's warnings
 	}
 	for _, field := range sortedFields(unstable) {
 		value, hasFixedName := same.fields[field]
@@ -106,6 +110,7 @@ func (k *Keeper) FindUnkept(ctx context.Context, objects, again manifest.Set) (u
 		}
 		if !hasFixedName {
 			found.Name = ""
+			found.AtResync = true
 		}
 		unkept = append(unkept, found)
 	}
