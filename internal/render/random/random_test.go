@@ -262,6 +262,25 @@ func TestKeeper_KeysFollowTheirAccounts(t *testing.T) {
 	}
 }
 
+func TestKeeper_KeysSurviveReformatting(t *testing.T) {
+	const file = "[auth]\n  - name: ann\n    secret: %s\n"
+	a := newAddon(t)
+	keyIn := func(text string) string {
+		return keyPattern.FindString(a.apply(fmt.Sprintf("a: {{ printf %q (randAlpha 20) | quote }}", text))["a"])
+	}
+	key := keyIn(file)
+	for name, variant := range map[string]string{
+		"BOM":      "\uFEFF" + file,
+		"CRLF":     strings.ReplaceAll(file, "\n", "\r\n"),
+		"CR":       strings.ReplaceAll(file, "\n", "\r"),
+		"tabs":     strings.ReplaceAll(file, "\n  ", "\n\t"),
+		"comments": strings.ReplaceAll(file, "\n", " # checked\n"),
+	} {
+		a.equal(name, key, keyIn(variant))
+		a.equal("changes", 0, len(a.outcome.Changes))
+	}
+}
+
 var keyPattern = regexp.MustCompile(`[A-Za-z]{20}`)
 
 func TestKeeper_ReplacesKeysThatItCannotTellApart(t *testing.T) {

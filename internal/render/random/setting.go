@@ -21,7 +21,8 @@ var (
 	identityPattern = lazy.Regexp(`(?i)(?:^|[\s"'<{,;&?])(?:name|id|user|username|login|email|account|client_?id)["']?\s*[:=>]\s*["']?[^\s"',;&<@]+`)
 	// otherSettingPattern matches a complete NAME=VALUE, or the host of a URL.
 	otherSettingPattern = lazy.Regexp(`[\w.-]+=(?:"[^"]*"|[^\s,;&">]+)[\s,;&>]|://[^/@\s]*/`)
-	dashPattern         = lazy.Regexp(`(?m)^( *)- `)
+	dashPattern         = lazy.Regexp(`(?m)^([ \t]*)-[ \t]`)
+	commentPattern      = lazy.Regexp(`\s#\s.*`)
 	sectionPattern      = lazy.Regexp(`^\[.+\]$`)
 )
 
@@ -47,6 +48,7 @@ type position struct{ line, column int }
 
 type line struct {
 	text      string
+	code      string // text without its indentation and trailing comment
 	indent    int
 	isSection bool
 	isIgnored bool
@@ -54,6 +56,7 @@ type line struct {
 
 // normalize expresses all structure as lines and indentation.
 func normalize(value string) string {
+	value = strings.NewReplacer("\uFEFF", "", "\r\n", "\n", "\r", "\n").Replace(value)
 	var indented bytes.Buffer
 	if json.Indent(&indented, []byte(value), "", " ") == nil {
 		return indented.String()
@@ -88,12 +91,13 @@ func parse(value string, isRandom func(index int, token string) bool) *document 
 		text.WriteString(inLine(token))
 	}
 	for content := range strings.SplitSeq(text.String()+value[end:], "\n") {
-		trimmed := strings.TrimSpace(content)
+		code := strings.TrimSpace(commentPattern().ReplaceAllString(content, ""))
 		d.lines = append(d.lines, line{
 			text:      content,
+			code:      code,
 			indent:    len(content) - len(strings.TrimLeft(content, " \t")),
-			isSection: sectionPattern().MatchString(trimmed),
-			isIgnored: trimmed == "" || strings.HasPrefix(trimmed, "#"),
+			isSection: sectionPattern().MatchString(code),
+			isIgnored: code == "" || strings.HasPrefix(code, "#"),
 		})
 	}
 	return d
@@ -125,7 +129,7 @@ func (d *document) pathOf(token int) []string {
 		isSection := parent.isSection && parent.indent <= d.lines[child].indent
 		isOutdented := !parent.isIgnored && parent.indent < d.lines[child].indent
 		if isSection || isOutdented {
-			path = append(path, nameOf(parent.text, parent.text), d.itemName(i, child))
+			path = append(path, nameOf(parent.code, parent.code), d.itemName(i, child))
 			child = i
 		}
 		if isSection {
@@ -160,7 +164,7 @@ func wordsOf(text string) string {
 // if the line opens no item.
 func (d *document) itemName(opener, child int) (name string) {
 	parent := d.lines[opener]
-	text := strings.TrimSpace(parent.text)
+	text := parent.code
 	isNested := parent.indent > 0
 	isItem := strings.HasPrefix(text, "[[") || (isNested && (text == "-" || text == "{"))
 	mayBeItem := isNested && strings.HasPrefix(text, "<")
@@ -175,14 +179,14 @@ func (d *document) itemName(opener, child int) (name string) {
 		if sibling.isSection || sibling.indent < d.lines[child].indent {
 			break
 		}
-		if i == child || sibling.indent > d.lines[child].indent || strings.Contains(sibling.text, mask) {
+		if i == child || sibling.indent > d.lines[child].indent || strings.Contains(sibling.code, mask) {
 			continue
 		}
-		if identityPattern().MatchString(sibling.text) {
-			return wordsOf(sibling.text)
+		if identityPattern().MatchString(sibling.code) {
+			return wordsOf(sibling.code)
 		}
 		if isItem && name == "" {
-			name = wordsOf(sibling.text)
+			name = wordsOf(sibling.code)
 		}
 	}
 	return name
