@@ -130,6 +130,6 @@ func (c *Checked) addReplacedKeys(p *v1alpha1.Plan) {
 		}
 	}
 	for _, rename := range c.Random.Renames {
-		p.Effects = append(p.Effects, fmt.Sprintf("%s gets the random keys of %s, which it replaces", rename.To, rename.From))
+		plan.Announce(p, fmt.Sprintf("%s gets the random keys of %s, which it replaces", rename.To, rename.From))
 	}
 }
