@@ -74,24 +74,33 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if p.Complete() {
 		return ctrl.Result{RequeueAfter: remaining}, nil
 	}
-	status, err := r.answer(ctx, p)
-	if wait, ok := errors.AsType[*engine.Waiting](err); ok {
-		if err = nil; wait.Reason != p.Status.Message {
-			err = r.patchStatus(ctx, p, v1alpha1.PreviewStatus{Message: wait.Reason})
-		}
-		remaining = min(remaining, wait.After)
-	} else if err == nil {
-		if err = r.patchStatus(ctx, p, status); client.IgnoreNotFound(err) == nil {
-			err = r.deleteSecret(ctx, p)
-		}
+	after, err := r.advance(ctx, p, remaining)
+	if apierrors.IsConflict(err) || fault.CodeOf(err) == fault.Conflict {
+		return ctrl.Result{RequeueAfter: operator.CacheRetry}, nil
 	}
-	switch {
-	case apierrors.IsConflict(err), fault.CodeOf(err) == fault.Conflict:
-		remaining = operator.CacheRetry
-	case client.IgnoreNotFound(err) != nil && ctx.Err() == nil:
+	if err != nil && ctx.Err() == nil {
 		return ctrl.Result{}, err
 	}
-	return ctrl.Result{RequeueAfter: remaining}, nil
+	return ctrl.Result{RequeueAfter: after}, nil
+}
+
+// advance stores a preview's plan, or what the plan is waiting for. It returns when to reconcile the preview again.
+func (r *reconciler) advance(ctx context.Context, p *v1alpha1.ZaentrumAddonPreview, remaining time.Duration) (time.Duration, error) {
+	status, err := r.answer(ctx, p)
+	if wait, ok := errors.AsType[*engine.Waiting](err); ok {
+		after := min(remaining, wait.After)
+		if wait.Reason == p.Status.Message {
+			return after, nil
+		}
+		return after, r.patchStatus(ctx, p, v1alpha1.PreviewStatus{Message: wait.Reason})
+	}
+	if err != nil {
+		return 0, err
+	}
+	if err := r.patchStatus(ctx, p, status); err != nil {
+		return 0, err
+	}
+	return remaining, r.deleteSecret(ctx, p)
 }
 
 func (r *reconciler) answer(ctx context.Context, p *v1alpha1.ZaentrumAddonPreview) (status v1alpha1.PreviewStatus, err error) {
@@ -138,9 +147,10 @@ func (r *reconciler) countOlder(p *v1alpha1.ZaentrumAddonPreview) (n int) {
 	return n
 }
 
+// patchStatus ignores a preview that its client has deleted.
 func (r *reconciler) patchStatus(ctx context.Context, p *v1alpha1.ZaentrumAddonPreview, status v1alpha1.PreviewStatus) error {
 	patched := p.DeepCopy()
 	patched.Status = status
 	patched.Status.ObservedGeneration = p.Generation
-	return r.live.Status().Patch(ctx, patched, operator.OptimisticPatch(p))
+	return client.IgnoreNotFound(r.live.Status().Patch(ctx, patched, operator.OptimisticPatch(p)))
 }
