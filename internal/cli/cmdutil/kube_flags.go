@@ -5,12 +5,15 @@ import (
 	"errors"
 	"net/url"
 	"path/filepath"
+	"sync"
 	"time"
 
+	"github.com/go-logr/logr"
 	"github.com/spf13/pflag"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
+	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"zaentrum.io/zae/internal/fault"
 )
@@ -45,11 +48,16 @@ func (f *KubeFlags) Register(flags *pflag.FlagSet) {
 	flags.StringVar(&f.Context, "context", "", "`NAME` of the kubeconfig context (default: the current one)")
 }
 
+// discardClientLogs keeps controller-runtime from printing a stack trace, as it does if it has no logger after 30 seconds.
+// The servers set their own logger, and do not use KubeFlags.
+var discardClientLogs = sync.OnceFunc(func() { ctrllog.SetLogger(logr.Discard()) })
+
 // Load returns the client configuration and the context's namespace.
 func (f *KubeFlags) Load(a *App) (config *rest.Config, namespace string, err error) {
 	if err := RefuseURL(a); err != nil && !f.UsesURL {
 		return nil, "", err
 	}
+	discardClientLogs()
 	rules := &clientcmd.ClientConfigLoadingRules{
 		ExplicitPath: f.Kubeconfig,
 		Precedence:   filepath.SplitList(cmp.Or(a.Env("KUBECONFIG"), clientcmd.RecommendedHomeFile)),
