@@ -3485,6 +3485,10 @@ components:
         index:
           description: Index is the message's position in that list.
           type: integer
+        keyword:
+          description: Keyword is the schema keyword that a value violates. So far,
+            it is set only for pattern.
+          type: string
         list:
           description: List is the field of the plan that has the message.
           type: string
