@@ -50,7 +50,7 @@ func (r *restorer) chooseBackup(ctx context.Context, choices []v1alpha1.Backup) 
 		return v1alpha1.Backup{}, fault.New(fault.Refused, "%s has no safe default backup; select one with --backup", name)
 	}
 	ids := cmdutil.Names(choices, func(b v1alpha1.Backup) string { return b.ID })
-	i, err := r.a.Prompter().Choose(ctx, prompt.Question{Label: "Backup to restore"}, ids)
+	i, err := r.a.Prompter().Choose(ctx, prompt.Question{Label: "Backup to restore:"}, ids)
 	if err != nil {
 		return v1alpha1.Backup{}, err
 	}

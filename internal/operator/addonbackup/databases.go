@@ -192,7 +192,7 @@ func (r databaseJobs) readerJob(rec *record, ref services.Ref) job {
 // trialJob loads a dump into a server that exists only in the Job's pod.
 func (r databaseJobs) trialJob(rec *record, recorded *services.Service) job {
 	ref := recorded.Ref()
-	return job{step: stepTryDump, part: ref.String(), activity: "loading " + ref.String(), pod: func(ctx context.Context) (*corev1.PodSpec, error) {
+	return job{step: stepTryDump, part: ref.String(), activity: "verifying the dump of " + ref.String(), pod: func(ctx context.Context) (*corev1.PodSpec, error) {
 		s, err := r.findServer(ctx, ref)
 		if err != nil {
 			return nil, err
