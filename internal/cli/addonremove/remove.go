@@ -331,7 +331,7 @@ func reinstallValues(doc *apitype.AddonChart) (flags []string, file string) {
 func findExternal(ctx context.Context, c *client.Client, name string) *cmdutil.ExternalAddonError {
 	list, err := c.List(ctx)
 	if err != nil {
-		return nil
+		return nil //nolint:nilerr // the result describes an addon, and the lookup is best effort
 	}
 	return cmdutil.FindExternal(list, name)
 }

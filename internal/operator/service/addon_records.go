@@ -35,7 +35,7 @@ func (p *pass) retainRecords(ctx context.Context, primary services.ObjectReferen
 
 // retainRecordsOfTarget calls retainRecords for the datastore whose connection is published, if there is one.
 func (p *pass) retainRecordsOfTarget(ctx context.Context) error {
-	kind, name, published := strings.Cut(serviceplan.Applied(p.Service).Target.Ref, "/")
+	kind, name, published := strings.Cut(serviceplan.Applied(p.Service).Ref, "/")
 	if !published {
 		return nil
 	}
