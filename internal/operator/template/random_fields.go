@@ -31,6 +31,15 @@ func (p *pass) stabilizeRandomFields(ctx context.Context) error {
 		return err
 	}
 	keys := random.Keys(template.StoredByID(p.desired), secrets)
+	last := &p.state.rendered
+	if last.keys != "" && last.keys != keys.Digest() { // the cached render would repeat the checksum of the former key
+		last.inputs = ""
+		if err := p.render(ctx); err != nil {
+			return because("RenderFailed", err)
+		}
+		return p.stabilizeRandomFields(ctx)
+	}
+	last.keys = keys.Digest()
 	stored := p.instance.Status
 	stable := stableFields{
 		random: random,

@@ -116,10 +116,11 @@ func TestRandomFields_FollowTheirInputsAndKeys(t *testing.T) {
 	f.equal(value("checksum") != checksum, true)
 	f.equal(strings.Contains(f.awaitEvent("RandomValueChanged"), "data.checksum"), true)
 
-	t.Log("drift is corrected, and the copies follow the admin's own key")
+	t.Log("drift is corrected, and the copies and the checksum follow the admin's own key")
 	checksum = value("checksum")
 	f.must(f.patch(configMapKind, "c", "data: {checksum: edited}"))
 	f.awaitField(checksum, configMapKind, "c", "data", "checksum")
 	f.must(f.patch(secretKind, "s", "data: {key: b3du}"))
 	awaitCopies("own", "b")
+	f.equal(value("checksum") != checksum, true)
 }

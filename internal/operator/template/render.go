@@ -72,6 +72,7 @@ type rendering struct {
 	inputs  string
 	objects []byte // JSON, which needs a fraction of the memory of decoded objects
 	random  template.Random
+	keys    string                // a digest of the kept keys that it was used with
 	written sets.Set[manifest.ID] // see noteWritten
 	err     error
 	retryAt time.Time
