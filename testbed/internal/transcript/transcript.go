@@ -77,10 +77,16 @@ func findOutput(page, command string) (spans []span) {
 	return spans
 }
 
+// wrapIndent is the least indentation with which a timed line continues on a terminal: the width of its time.
+const wrapIndent = "         "
+
 func withoutTimedLines(output string) string {
 	var kept strings.Builder
+	timed := false
 	for line := range strings.Lines(output) {
-		if !timedLine.MatchString(line) {
+		continued := timed && strings.HasPrefix(line, wrapIndent)
+		timed = continued || timedLine.MatchString(line)
+		if !timed {
 			kept.WriteString(strings.TrimRight(line, " \n") + "\n")
 		}
 	}

@@ -28,6 +28,7 @@ func TestCheck(t *testing.T) {
 	}{
 		"another age":     {"notes 1.0.0, 1m4s ago\nReady\n", true},
 		"progress":        {"10:04:05 notes applied\n" + recorded, true},
+		"long progress":   {"10:04:05 notes is waiting\n         for its pods\n" + recorded, true},
 		"another version": {"notes  1.0.1, 3s ago\nReady\n", false},
 		"a new line":      {recorded + "warning\n", false},
 		"a missing line":  {"Ready\n", false},
