@@ -47,10 +47,7 @@ func (in *installation) awaitCertificates(ctx context.Context, a *cmdutil.App, t
 			}
 		}
 		for _, host := range snapshot.Hosts() {
-			status := snapshot.Status(host, a.Process.Now())
-			// A new certificate is briefly in this state too, until cert-manager clears its Issuing condition.
-			renewing := status.Ready && status.Reason == v1alpha1.ReasonCertificatePending
-			if status.Reason != v1alpha1.ReasonCertificateIssued && !renewing {
+			if status := snapshot.Status(host, a.Process.Now()); status.Reason != v1alpha1.ReasonCertificateIssued {
 				a.Err.StatusLine("")
 				a.Err.Warnf("the certificate of %s: %s", host, status.Message)
 			}

@@ -42,6 +42,7 @@ type resource struct {
 	Status struct {
 		Conditions      []metav1.Condition `json:"conditions"`
 		Reason          string             `json:"reason"`
+		Revision        int64              `json:"revision"`
 		NotAfter        metav1.Time        `json:"notAfter"`
 		LastFailureTime metav1.Time        `json:"lastFailureTime"`
 	} `json:"status"`

@@ -33,15 +33,26 @@ func (s Snapshot) Status(host string, now time.Time) apitype.CertificateStatus {
 		return status
 	}
 	date := expiry.UTC().Format(time.DateOnly)
-	switch status.Ready = expiry.After(now); {
+	status.Ready = expiry.After(now)
+	switch {
 	case !status.Ready:
-		status.Reason, status.Message = blocked, "expired on "+date+"; check that cert-manager is running"
-	case certificate.condition(conditionIssuing).Status == "":
-		status.Reason, status.Message = v1alpha1.ReasonCertificateIssued, "valid until "+date
-	default:
+		status.Reason = blocked
+		status.Message = "expired on " + date + "; check that cert-manager is running"
+	case s.needsRenewal(certificate):
 		status.Message = "valid until " + date + "; renewal: " + status.Message
+	default:
+		status.Reason = v1alpha1.ReasonCertificateIssued
+		status.Message = "valid until " + date
 	}
 	return status
+}
+
+// needsRenewal reports whether a Ready certificate has a pending or failed renewal. A first certificate becomes Ready
+// shortly before cert-manager sets its revision and removes the Issuing condition.
+func (s Snapshot) needsRenewal(certificate *resource) bool {
+	signed := s.childOf(certificate).condition(conditionReady).Status == metav1.ConditionTrue
+	justIssued := certificate.Status.Revision == 0 && signed
+	return certificate.condition(conditionIssuing).Status != "" && !justIssued
 }
 
 func (s Snapshot) progress(host string, certificate *resource) (reason, message string) {

@@ -54,3 +54,30 @@ func TestStatus(t *testing.T) {
 		}
 	}
 }
+
+func TestStatus_FirstIssuanceIsNotARenewal(t *testing.T) {
+	for name, tc := range map[string]struct {
+		revision     int
+		signed, want string
+	}{
+		"the first certificate":            {0, "True", "Issued"},
+		"a renewal before its request":     {1, "True", "Pending"},
+		"a renewal":                        {1, "False", "Pending"},
+		"the renewal of a restored Secret": {0, "False", "Pending"},
+	} {
+		var s Snapshot
+		err := yaml.Unmarshal(fmt.Appendf(nil, `
+- kind: Certificate
+  metadata: {name: zaentrum-addon-tls.a.test, uid: c}
+  status: {revision: %d, notAfter: "2030-01-01T00:00:00Z", conditions: [{type: Ready, status: 'True'}, {type: Issuing, status: 'True'}]}
+- {metadata: {uid: r, ownerReferences: [{uid: c, controller: true}]}, status: {conditions: [{type: Ready, status: %q}]}}
+`, tc.revision, tc.signed), &s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := s.Status("a.test", time.Date(2029, 1, 1, 0, 0, 0, 0, time.UTC))
+		if !got.Ready || got.Reason != tc.want {
+			t.Errorf("%s: got %+v, want %s", name, got, tc.want)
+		}
+	}
+}
