@@ -201,7 +201,7 @@ func Printable(name string) string { return display.Name(display.Truncate(name, 
 type Archive struct {
 	Bytes  []byte
 	Digest string // sha256:… of Bytes
-	// Stale is a warning, set when the archive came from the cache because the registry was unavailable.
+	// Stale is the registry's error, if the archive came from the cache because of it.
 	Stale string
 	// Signature is set if a rule of the trust policy covers the chart.
 	Signature *v1alpha1.ChartSignature

@@ -339,15 +339,12 @@ type result struct {
 	outcome outcome
 }
 
-// StaleMarker is part of Archive.Stale. Older clients search the status message for it.
-const StaleMarker = "using the cached archive"
-
-// staleArchive returns the newest cached archive with a warning, or nil if there is none.
+// staleArchive returns the newest cached archive, or nil if there is none.
 func (f *Fetcher) staleArchive(known []record, req request, why *fault.Fault) *chart.Archive {
 	for _, r := range known {
 		if data, ok := f.cache.blob(r.Archive, req); ok {
 			a := f.parsed.Archive(data, r.Archive)
-			a.Stale = fmt.Sprintf("%s; "+StaleMarker+", %s", why.Message, r.Archive)
+			a.Stale = why.Message
 			return a
 		}
 	}

@@ -5,7 +5,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -64,7 +63,7 @@ func TestResolve_DoesNotReadArchive(t *testing.T) {
 			reg.fail(http.StatusServiceUnavailable)
 			reg.requests()
 			a, err := f.Resolve(t.Context(), src)
-			if err != nil || a.Digest != chart.DigestOf(two) || a.Bytes != nil || !strings.Contains(a.Stale, "cached") {
+			if err != nil || a.Digest != chart.DigestOf(two) || a.Bytes != nil || a.Stale == "" {
 				t.Errorf("%+v, %v", a, err)
 			}
 			if a := mustFetch(t, f, src, two); a.Stale == "" {

@@ -4,14 +4,12 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"k8s.io/utils/ptr"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/operator/addon/charts"
 )
@@ -39,7 +37,7 @@ func (r *reconciler) resolveChart(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		// Retention policies, expired URLs and firewalls also cause 403 and 404, so keep maintaining a deployed addon.
 		// The fetcher serves a pinned digest from its cache.
 		src.Digest = plannedDigest(a)
-		stale := fmt.Sprintf("%s; %s, %s", err, registry.StaleMarker, src.Digest)
+		stale := err.Error()
 		cached, err := r.charts.Resolve(ctx, src)
 		if err != nil {
 			return resolvedChart{}, err
@@ -123,7 +121,7 @@ func (o *outcome) addPin(a *v1alpha1.ZaentrumAddon, pin digestPin) {
 		o.warnRepublished(pin.republished.message(a), pin.republished.newDigest)
 	} else if pin.resolved.stale != "" {
 		o.plan.Chart.Stale = true
-		o.appendMessage(strings.ReplaceAll(pin.resolved.stale, pin.resolved.digest, pin.digest))
+		o.appendMessage(staleMessage(pin.resolved.stale, pin.digest))
 	}
 }
 

@@ -135,7 +135,7 @@ func previewOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 		return o
 	}
 	o.phase = v1alpha1.PhasePlanned
-	o.message = fmt.Sprintf("%s %s is planned: %s", p.Plan.Chart.Name, p.Plan.Chart.Version, summarizePlan(p.Plan)) + staleNote(p.Stale)
+	o.message = fmt.Sprintf("%s %s is planned: %s", p.Plan.Chart.Name, p.Plan.Chart.Version, summarizePlan(p.Plan)) + staleNote(p.Stale, p.Chart.Facts.Digest)
 	o.planned.message = o.message
 	o.markUnchanged(p)
 	return o
@@ -162,7 +162,7 @@ func convergeOutcome(a *v1alpha1.ZaentrumAddon, c *engine.Converged) *outcome {
 		o.markApplied(a, c)
 	}
 	o.setHealth(a, healthAfterApply(c))
-	o.notes = staleNote(c.Stale) + terminatingNote(c) + pendingPruneNote(o.pendingPrune)
+	o.notes = staleNote(c.Stale, c.Chart.Facts.Digest) + terminatingNote(c) + pendingPruneNote(o.pendingPrune)
 	o.message += o.notes
 	return o
 }
@@ -299,11 +299,16 @@ func terminatingNote(c *engine.Converged) string {
 	return display.Fit("; pruned but still terminating: "+strings.Join(terminating, ", "), statuslimit.MaxMessage/2)
 }
 
-func staleNote(stale string) string {
-	if stale == "" {
+// staleMessage must keep its wording, because older clients search the status message for it.
+func staleMessage(cause, digest string) string {
+	return cause + "; using the cached archive, " + digest
+}
+
+func staleNote(cause, digest string) string {
+	if cause == "" {
 		return ""
 	}
-	return " (" + stale + ")"
+	return " (" + staleMessage(cause, digest) + ")"
 }
 
 func summarizePlan(p *v1alpha1.Plan) string {

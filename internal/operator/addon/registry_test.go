@@ -18,7 +18,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/test/tier"
 	"zaentrum.io/zae/internal/test/wait"
 )
@@ -49,6 +48,7 @@ func TestRegistry_StandbyPrefetchesCharts(t *testing.T) {
 	h := newFixture(t, func(h *fixture) { h.elect = true })
 	h.pushChart("tidy", "1.0.0", configMap("tidy"))
 	h.create(h.addon("tidy", "tidy", "1.0.0"), v1alpha1.PhaseReady)
+	deployed := h.waitPhase("tidy", v1alpha1.PhaseReady).Status.LastAppliedChart
 	first := h.stop
 	h.stop = h.startOperator(t.TempDir())
 	wait.For(h, func() error {
@@ -59,7 +59,7 @@ func TestRegistry_StandbyPrefetchesCharts(t *testing.T) {
 	})
 	h.registry.Close()
 	first()
-	h.waitMessage("tidy", v1alpha1.PhaseReady, registry.StaleMarker)
+	h.waitMessage("tidy", v1alpha1.PhaseReady, "; using the cached archive, "+deployed.Digest)
 }
 
 func TestRegistry_SlowDoesNotBlockOthers(t *testing.T) {
@@ -113,7 +113,7 @@ func TestRegistry_MissingChartIsMaintainedFromCache(t *testing.T) {
 			failure.Store(int64(code))
 			h.must(h.Delete(t.Context(), &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "tiny"}}))
 			h.waitCorrections(1)
-			h.waitMessage("tiny", v1alpha1.PhaseReady, registry.StaleMarker)
+			h.waitMessage("tiny", v1alpha1.PhaseReady, "using the cached archive")
 			h.waitMessage("tiny", v1alpha1.PhaseReady, "not found")
 			h.waitSteady("tiny")
 			if events := h.eventsOf("tiny", "Failed"); len(events) > 0 || !h.exists(&corev1.Service{}, "tiny") {
