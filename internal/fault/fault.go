@@ -126,7 +126,7 @@ type Fault struct {
 	Hint     string   // suggested fix; optional
 	Trace    string   // trace ID in the server's log; optional
 	Fields   []string // paths of the request's fields at fault, so that a client can name its flags; optional
-	Position Position // where a file is invalid; optional, and not sent to other processes
+	Position Position // where a file is invalid; optional, and not sent to API clients
 	cause    error    // for errors.Is and errors.As only; its text is never shown
 }
 

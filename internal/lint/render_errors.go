@@ -65,15 +65,12 @@ func (l *linter) runeColumn(file string, line, at int) int {
 	return 1 + utf8.RuneCountInString(lines[line-1][:at])
 }
 
-// locateLoadError sets a finding's position to that of the chart's load error. A worker does not send positions, so this
-// repeats the load, which the worker has finished within its limits.
-func (l *linter) locateLoadError(one report.Finding) report.Finding {
+// locateLoadError sets a finding's position to that of the chart's load error.
+func (l *linter) locateLoadError(one report.Finding, at fault.Position) report.Finding {
 	files, err := chart.Files(l.src.Archive)
 	if err != nil {
 		return one
 	}
-	_, err = chart.Load(l.src.Archive)
-	at := fault.PositionOf(err)
 	i := slices.IndexFunc(files, func(f chart.File) bool { return f.Name == at.File })
 	if i < 0 { // the error has no position, or it is inside a subchart's archive
 		return one
@@ -93,7 +90,8 @@ func (l *linter) addLoadError(err error) error {
 	case overrunOf(err) != "":
 		l.findings.add(report.Finding{Rule: "chart-unreadable", Message: "loading the chart was aborted: " + overrunOf(err)}, explore.Always)
 	case errors.As(err, &f) && f.Code == fault.Chart:
-		l.findings.add(l.locateLoadError(report.Finding{Rule: "chart-unreadable", Message: f.Message, Fix: f.Hint}), explore.Always)
+		finding := report.Finding{Rule: "chart-unreadable", Message: f.Message, Fix: f.Hint}
+		l.findings.add(l.locateLoadError(finding, f.Position), explore.Always)
 	default:
 		return err
 	}

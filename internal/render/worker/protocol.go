@@ -105,9 +105,10 @@ func receive(r io.Reader, v any, limit int) error {
 
 // wireFault is the serializable part of a fault.
 type wireFault struct {
-	Code    fault.Code
-	Message string
-	Hint    string
+	Code     fault.Code
+	Message  string
+	Hint     string
+	Position fault.Position
 }
 
 func toWire(err error) *wireFault {
@@ -115,11 +116,11 @@ func toWire(err error) *wireFault {
 	if !errors.As(err, &f) { // other errors may quote chart content
 		return &wireFault{Code: fault.Chart, Message: "the chart cannot be loaded"}
 	}
-	return &wireFault{f.Code, f.Message, f.Hint}
+	return &wireFault{f.Code, f.Message, f.Hint, f.Position}
 }
 
 func (w *wireFault) fault() error {
-	f := fault.New(w.Code, "%s", w.Message)
+	f := fault.New(w.Code, "%s", w.Message).WithPosition(w.Position)
 	if w.Hint != "" {
 		f = f.WithHint("%s", w.Hint)
 	}
