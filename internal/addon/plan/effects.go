@@ -90,7 +90,7 @@ func splitTemplateFields(fields []string) (template, others []string) {
 	for _, f := range fields {
 		switch {
 		case strings.HasPrefix(f, "spec.template."):
-			template = append(template, shortField(f))
+			template = append(template, podField(f))
 		case f == "spec.template":
 			template = append(template, f)
 		default:

@@ -121,7 +121,7 @@ func changedFields(changes v1alpha1.Changes, m v1alpha1.ModifiedObject) []string
 	}
 	if len(main) == 0 && !changesImage {
 		for _, f := range fields { // an object and its pod template have the same labels
-			if short := shortField(f); !slices.Contains(main, short) {
+			if short := podField(f); !slices.Contains(main, short) {
 				main = append(main, short)
 			}
 		}
@@ -177,13 +177,16 @@ func shortField(path string) string {
 	if path == checksumField {
 		return "values checksum"
 	}
-	for _, prefix := range []string{"spec.template.spec.", "spec.template.", "spec."} {
+	for _, prefix := range []string{"spec.template.spec.", "spec."} {
 		if short, ok := strings.CutPrefix(path, prefix); ok {
 			return short
 		}
 	}
 	return path
 }
+
+// podField is like shortField, but does not distinguish a pod's metadata from its workload's.
+func podField(path string) string { return strings.TrimPrefix(shortField(path), "template.") }
 
 // WaitsFor returns what an install waits for after applying an object, or "".
 func WaitsFor(o v1alpha1.ObjectRef) string {

@@ -236,3 +236,11 @@ func TestChangedFields_AdoptionOmitsOwnership(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestSummarizeFields_DistinguishesPodMetadata(t *testing.T) {
+	t.Parallel()
+	got := strings.Join(SummarizeFields([]string{"metadata.annotations.a", "spec.template.metadata.annotations.a"}, 0), ", ")
+	if want := "metadata.annotations.a, template.metadata.annotations.a"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
