@@ -36,15 +36,17 @@ func (ch *change) awaitAtomic(ctx context.Context) error {
 		ch.a.Err.Notef("an atomic install of %s is undecided, and this plan is outdated if it is rolled back", ch.name)
 		return nil
 	}
-	hint := "to roll back now: zae addon rollback " + ch.name + "; to end the install without a rollback: zae addon suspend " + ch.name
+	rollbackHint := "to roll back now: zae addon rollback " + ch.name
+	suspendHint := "to end the install without a rollback: zae addon suspend " + ch.name
 	ch.a.Err.WaitingFor("the atomic install of " + ch.name + ", because a change would end its automatic rollback")
-	ch.a.Err.Printf("%s\n", hint)
+	ch.a.Err.Printf("%s\n%s\n", rollbackHint, suspendHint)
 	err := watch.Addon(ctx, ch.a, ch.c, ch.name, ch.flags.timeout, func(got *client.Response[apitype.AddonChart]) (bool, error) {
 		ch.before = &got.Doc
 		return !changeWaits(ch.before), nil
 	})
 	if errors.Is(err, watch.ErrTimeout) {
-		return fault.New(fault.Conflict, "the atomic install of %s is still undecided; %s", ch.name, valueflags.NothingSent).WithHint("%s", hint)
+		return fault.New(fault.Conflict, "the atomic install of %s is still undecided; %s", ch.name, valueflags.NothingSent).
+			WithHint("%s; %s", rollbackHint, suspendHint)
 	}
 	if err != nil {
 		return err

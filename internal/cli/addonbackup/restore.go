@@ -3,6 +3,7 @@ package addonbackup
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -194,8 +195,9 @@ func (r *restorer) printPlan(plan *v1alpha1.RestorePlan) {
 	}
 	r.printRecovery(p, plan)
 	server, _ := r.a.Instance() // connect has checked it
-	p.Printf("restoring %s on %s from backup %s (%s, %s):\n", ui.Style(ui.Strong, backup.Addon), server.String(), backup.ID,
-		backup.Time.UTC().Format(time.RFC3339), causeText(backup))
+	taken := backup.Time.UTC().Format(time.RFC3339)
+	title := fmt.Sprintf("restoring %s on %s from backup %s (%s, %s):", backup.Addon, server.String(), backup.ID, taken, causeText(backup))
+	p.Wrapped("", ui.Style(ui.Strong, title))
 	t := ui.Table{Indent: "  "}
 	for _, data := range plan.Replaces {
 		t.Row(ui.Style(ui.Bad, "replaces"), data)
@@ -232,7 +234,7 @@ func (r *restorer) printPlan(plan *v1alpha1.RestorePlan) {
 	}
 	t.Print(p)
 	if len(plan.Needs) == 0 && len(plan.Replaces)+len(plan.Deletes) > 0 {
-		p.Printf("changes to this data since the backup are lost; the current state is backed up first\n")
+		p.Wrapped("", "changes to this data since the backup are lost; the current state is backed up first")
 		if r.o.Request.AllowUnsaved {
 			p.Printf("%s\n", ui.Style(ui.Bad, "current data that cannot be backed up is deleted permanently"))
 		}
