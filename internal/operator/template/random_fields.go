@@ -31,20 +31,21 @@ func (p *pass) stabilizeRandomFields(ctx context.Context) error {
 		return err
 	}
 	keys := random.Keys(template.StoredByID(p.desired), secrets)
+	digest := keys.Digest()
 	last := &p.state.rendered
-	if last.keys != "" && last.keys != keys.Digest() { // the cached render would repeat the checksum of the former key
+	if last.keys != "" && last.keys != digest { // the cached render would repeat the checksum of the former key
 		last.inputs = ""
 		if err := p.render(ctx); err != nil {
 			return because("RenderFailed", err)
 		}
 		return p.stabilizeRandomFields(ctx)
 	}
-	last.keys = keys.Digest()
+	last.keys = digest
 	stored := p.instance.Status
 	stable := stableFields{
 		random: random,
 		// Tenants cannot read the Template's UID, so they cannot use the digest to guess a secret parameter.
-		basis: string(p.template.UID) + keys.Digest(),
+		basis: string(p.template.UID) + digest,
 		// Version 0.7.0 wrote neither the annotation nor the list of objects.
 		upgraded: stored.Applied && len(stored.AppliedObjects) == 0 && stored.ObservedGeneration == p.instance.Generation,
 	}
