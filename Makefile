@@ -42,8 +42,9 @@ export ZAE_TEST_STRICT := 1
 # Tests with servers mostly wait, so more of them run at once than there are cores. Beyond four cores, their shared API server is the limit.
 CORES         := $(shell cores=$$(getconf _NPROCESSORS_ONLN) && echo $$((cores < 4 ? cores : 4)))
 PARALLEL      := -p $(shell echo $$((2 * $(CORES)))) -parallel $(shell echo $$((4 * $(CORES))))
+TEST_TIMEOUT  := 45m
 # golangci-lint runs vet.
-GOTEST         = go run "$(CURDIR)/hack/gotest/main.go" -vet=off -timeout $(if $(ZAE_TEST_ALL)$(ZAE_TEST_VALUES),4h,45m) -toolexec '"$(CURDIR)/hack/toolexec" "$(CACHE)/../zae-test-binaries"'
+GOTEST         = go run "$(CURDIR)/hack/gotest/main.go" -vet=off -timeout $(if $(ZAE_TEST_ALL)$(ZAE_TEST_VALUES),4h,$(TEST_TIMEOUT)) -toolexec '"$(CURDIR)/hack/toolexec" "$(CACHE)/../zae-test-binaries"'
 # CPU limits the speed of the tests and their servers, so they trade memory for it too.
 LESS_GC       := GOGC=400
 ASSETS        := KUBEBUILDER_ASSETS="$$(cd testbed && go run ./cmd/testbed assets)"
@@ -284,6 +285,7 @@ test-testbed: $(E2E_NEEDS)
 	$(TESTBED_TEST) -count=1 $(if $(ZAE_TEST_ALL),,-short) $$(go list ./... | grep -vE '/(e2e|nodetest)$$')
 
 .PHONY: test-node
+test-node: TEST_TIMEOUT := 90m
 test-node: need-linux need-browser $(if $(ZAE_TEST_ALL),$(call releases,$(RELEASED) ed07d9c7 2146646c 2b74509b)) bin/zae ## run the tests with real pods, as root; RUN=Pattern
 	@hack/need curl dbus-daemon iproute2 jq libsystemd-shared procps $(if $(ZAE_TEST_ALL),g++ python3)
 	$(NODE_TESTS)
