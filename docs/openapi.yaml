@@ -5371,6 +5371,7 @@ components:
           type: string
         patchedVersion:
           description: The version with the security fixes that the engine lacks.
+            Set only while the service is Ready.
           type: string
         server:
           description: The datastore, and who manages it.

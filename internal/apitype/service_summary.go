@@ -17,7 +17,7 @@ type ServiceSummary struct {
 	State string `json:"state"`
 	// The product and, if known, its version, such as PostgreSQL 18.1.
 	Engine string `json:"engine"`
-	// The version with the security fixes that the engine lacks.
+	// The version with the security fixes that the engine lacks. Set only while the service is Ready.
 	PatchedVersion string `json:"patchedVersion,omitempty"`
 	// The size of each instance's volume.
 	Size string `json:"size,omitempty"`

@@ -125,14 +125,17 @@ func checkInstances(d *datastore, pods []corev1.Pod) error {
 }
 
 func instanceCurrent(d *datastore, pod *corev1.Pod) bool {
-	ready := podReady(*pod)
-	// Only versions are compared, because admission webhooks may rewrite the registry or replace the tag by a digest.
-	version := upstream.ImageVersion(d.stringField("spec.imageName"))
-	outdated := slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool {
+	outdated := hasOtherVersion(pod, "postgres", d.stringField("spec.imageName")) || sidecarOutdated(d, pod)
+	return podReady(*pod) && !outdated && pod.DeletionTimestamp == nil
+}
+
+// hasOtherVersion compares only versions, because admission webhooks may rewrite the registry or replace the tag by a digest.
+func hasOtherVersion(pod *corev1.Pod, container, image string) bool {
+	version := upstream.ImageVersion(image)
+	return slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool {
 		running := upstream.ImageVersion(c.Image)
-		return c.Name == "postgres" && running != "" && version != "" && running != version
+		return c.Name == container && running != "" && version != "" && running != version
 	})
-	return ready && !outdated && !sidecarOutdated(d, pod) && pod.DeletionTimestamp == nil
 }
 
 // sidecarOutdated reports whether a pod must be replaced to add, remove or reconfigure the backup plugin's sidecar.

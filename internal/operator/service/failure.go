@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/kube/apply/health"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
@@ -41,9 +42,16 @@ func (p *pass) reportDatastore(result error) {
 		meta.RemoveStatusCondition(conditions, services.ConditionUnavailable)
 		return
 	}
-	if hasWorked {
+	if hasWorked || p.updateFailed() {
 		p.reportFailure(pending.Classify(result))
 	}
+}
+
+// updateFailed reports whether a datastore that has been ready cannot pull the image of its new spec.
+func (p *pass) updateFailed() bool {
+	datastore := p.Service.Status.Datastore
+	hasBeenReady := datastore != nil && datastore.Version != ""
+	return hasBeenReady && p.pods != nil && p.pods.reason == health.CodePullFailed
 }
 
 func (p *pass) reportFailure(failure *pending.Error) {

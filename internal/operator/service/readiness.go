@@ -3,12 +3,10 @@ package service
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -19,7 +17,6 @@ import (
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/health"
 	"zaentrum.io/zae/internal/operator/service/pending"
-	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
@@ -118,7 +115,7 @@ func (p *pass) diagnose(ctx context.Context, result error) error {
 	p.pods = &podState{anyReady: slices.ContainsFunc(pods, podReady), reason: diagnosis.Code}
 	problem := diagnosis.Text + diagnosis.Advice
 	if p.Service.Mode() == services.ModeManaged {
-		e.Cause = p.replaceStuckPods(ctx, pods)
+		e.Cause = p.replaceStuckPods(ctx, e.Subject, pods)
 	}
 	if e.Cause == nil && problem == "" {
 		problem, e.Cause = p.creationProblem(ctx, e.Subject.Name, pods)
@@ -150,30 +147,4 @@ func (p *pass) creationProblem(ctx context.Context, name string, pods []corev1.P
 		}
 	}
 	return problem, nil
-}
-
-// replaceStuckPods deletes the pods that never started and belong to an earlier revision of a StatefulSet. Kubernetes
-// would wait for them forever, so correcting a wrong version would have no effect.
-func (p *pass) replaceStuckPods(ctx context.Context, pods []corev1.Pod) error {
-	for _, pod := range pods {
-		owner := metav1.GetControllerOf(&pod)
-		inStatefulSet := owner != nil && owner.Kind == scope.KindStatefulSet
-		waiting := pod.Status.Phase == corev1.PodPending && pod.DeletionTimestamp == nil
-		if !inStatefulSet || !waiting {
-			continue
-		}
-		set, err := p.GetStatefulSet(ctx, owner.Name)
-		if err != nil {
-			return err
-		}
-		revision := set.Status.UpdateRevision
-		if revision == "" || set.Status.ObservedGeneration != set.Generation || pod.Labels[appsv1.StatefulSetRevisionLabel] == revision {
-			continue
-		}
-		err = p.Live.Delete(ctx, &pod, client.Preconditions{UID: &pod.UID, ResourceVersion: &pod.ResourceVersion})
-		if client.IgnoreNotFound(err) != nil && !pending.IsStale(err) {
-			return fmt.Errorf("replace pod %s: %w", pod.Name, err)
-		}
-	}
-	return nil
 }

@@ -210,6 +210,20 @@ var readinessTests = map[string]func(*fixture){
 		f.waitField("Pod/earlier", "metadata.uid", nil)
 		f.checkExists(true, "Pod/current")
 	},
+	"readiness/replaces only the stuck instance of an earlier version": func(f *fixture) {
+		f.provision(db, "")
+		owner := `{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, name: main, controller: true, uid: ` + string(f.get("Cluster/main").GetUID()) + `}`
+		for name, version := range map[string]string{"earlier": "18.98", "current": "18.97", "starting": "18.98"} {
+			f.create("Pod/"+name, `metadata: {labels: {cnpg.io/cluster: main}, ownerReferences: [`+owner+`]},
+				spec: {containers: [{name: postgres, image: 'postgresql:`+version+`'}]}`)
+		}
+		f.must(f.fakeStatus("Pod/earlier", imageNotFound))
+		f.must(f.fakeStatus("Pod/current", imageNotFound))
+		f.must(f.fakeStatus("Cluster/main", "image: 'postgresql:18.97', conditions: ["+condition("Ready", "False")+"]"))
+		f.waitMessage(db, "DatastoreNotReady", "Pod/current: ImagePullBackOff")
+		f.waitField("Pod/earlier", "metadata.uid", nil)
+		f.checkExists(true, "Pod/current", "Pod/starting")
+	},
 	"readiness/clickhouse waits until every replica has the spec": func(f *fixture) {
 		const ref = "clickhouse/olap"
 		f.provision(ref, "")

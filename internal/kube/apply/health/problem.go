@@ -14,6 +14,9 @@ type Diagnosis struct {
 	Code string
 }
 
+// CodePullFailed is the Code of an image that cannot be pulled.
+const CodePullFailed = "ImagePullBackOff"
+
 // codes has the fixed name of each problem that is not a normal step of starting a pod.
 var codes = map[severity]string{
 	unboundVolume: "VolumeNotBound",
@@ -21,7 +24,7 @@ var codes = map[severity]string{
 	podFailed:     "PodFailed",
 	unschedulable: "Unschedulable",
 	crashLooping:  "CrashLoopBackOff",
-	pullFailed:    "ImagePullBackOff",
+	pullFailed:    CodePullFailed,
 	startFailed:   "StartError",
 	createFailed:  "FailedCreate",
 }

@@ -28,7 +28,9 @@ func document(s *servicesv1.Service) apitype.Service {
 		out.Status.Phase = servicesv1.PhaseDeleting
 	}
 	out.Summary = out.Summarize()
-	out.Summary.PatchedVersion = serviceplan.PatchedVersion(s)
+	if s.Status.Phase == servicesv1.PhaseReady { // otherwise that upgrade may be running, or have failed
+		out.Summary.PatchedVersion = serviceplan.PatchedVersion(s)
+	}
 	if out.Spec.Managed != nil {
 		out.Spec.Managed.Overrides = nil
 	}
