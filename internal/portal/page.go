@@ -13,11 +13,13 @@ import (
 	"io/fs"
 	"mime"
 	"net/http"
+	"net/url"
 	"path"
 	"strconv"
 	"strings"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/netguard"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/httpx"
@@ -137,7 +139,7 @@ func pagePolicy(origins []string) string {
 
 func (p *page) register(mux *http.ServeMux) {
 	for _, path := range []string{"/{$}", "/portal", "/portal/{$}", "/portal/app", "/portal/app/{$}"} {
-		mux.Handle("GET "+path, http.RedirectHandler(apitype.PathHomePage, http.StatusFound))
+		mux.HandleFunc("GET "+path, p.redirectHome)
 	}
 	for _, pattern := range []string{apitype.PathSettingsPage, apitype.PathSettingsPage + "/{file...}"} {
 		mux.HandleFunc("GET "+pattern, p.get)
@@ -145,6 +147,17 @@ func (p *page) register(mux *http.ServeMux) {
 			httpx.Reject(p.s.log, w, r, httpx.MethodNotAllowed("GET, HEAD"))
 		})
 	}
+}
+
+// redirectHome names the public origin if that is under localhost. kubectl port-forward prints the address 127.0.0.1, at
+// which the page cannot sign in.
+func (p *page) redirectHome(w http.ResponseWriter, r *http.Request) {
+	home := apitype.PathHomePage
+	origin, _ := url.Parse(p.s.o.PublicOrigin) // trustPublicOrigin has checked it
+	if netguard.IsLocalhost(origin.Hostname()) {
+		home = origin.JoinPath(home).String()
+	}
+	http.Redirect(w, r, home, http.StatusFound)
 }
 
 // get serves a file, falling back to index.html for client-side routes.

@@ -72,6 +72,16 @@ func TestPage_SecurityHeaders(t *testing.T) {
 	}
 }
 
+func TestPage_LoopbackAddressLeadsToLocalhostOrigin(t *testing.T) {
+	t.Parallel()
+	const origin = "http://zae.localhost:8080"
+	b := newClusterlessFixture(t, withPage, func(o *portal.Options) { o.PublicOrigin = origin })
+	r := b.do(http.MethodGet, "/", nil, asABrowser)
+	if got := r.header.Get("Location"); got != origin+apitype.PathHomePage {
+		t.Errorf("got %s with the location %q", r, got)
+	}
+}
+
 func TestPagePolicy_UsesIssuerOrigin(t *testing.T) {
 	t.Parallel()
 	for issuer, connect := range map[string]string{
