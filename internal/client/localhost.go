@@ -39,5 +39,5 @@ func dial(ctx context.Context, network, address string) (net.Conn, error) {
 		return nil, err
 	}
 	return nil, fault.New(fault.Unreachable, "nothing listens on port %s", port).WithCause(err).
-		WithHint("keep this running, with your installation's namespace: kubectl -n zaentrum port-forward svc/zae-api %s:80", port)
+		WithHint("keep this running, with your installation's namespace: while sleep 1; do kubectl -n zaentrum port-forward svc/zae-api %s:80; done", port)
 }

@@ -28,7 +28,7 @@ func TestClient_DialsLoopbackUnderLocalhost(t *testing.T) {
 	for host, wantForward := range map[string]bool{"zae.localhost": true, "id.localhost": true, "other.localhost": false} {
 		_, err := dial(t.Context(), "tcp", host+":0")
 		hint := fault.From(c.transportError(t.Context(), err)).Hint
-		if strings.HasSuffix(hint, "port-forward svc/zae-api 0:80") != wantForward {
+		if strings.HasSuffix(hint, "port-forward svc/zae-api 0:80; done") != wantForward {
 			t.Errorf("%s: got %v with the hint %q", host, err, hint)
 		}
 	}

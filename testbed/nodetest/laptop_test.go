@@ -42,7 +42,7 @@ func TestLaptop(t *testing.T) {
 	l.shell(build + "\n" + load)
 	installed := l.runWithin(35, install, "for trying zae", forward)
 	l.password = dex.Password(installed)
-	l.shell(login+" || echo exit $?", "kubectl -n zaentrum port-forward svc/zae-api 8080:80", "exit 4")
+	l.shell(login+" || echo exit $?", forward, "exit 4")
 	l.startPortForward(forward)
 	l.shell(login, "signed in to http://zae.localhost:8080")
 	added := l.runOnTerminal(add, narrowColumns)
@@ -77,7 +77,7 @@ func TestLaptop(t *testing.T) {
 	t.Log("the move to a real domain")
 	const moved = "https://miniflux." + appsDomain
 	l.shell(fmt.Sprintf("zae install --domain %s --email admin@%[1]s --yes", node.Domain),
-		laptopMiniflux+" -> "+moved, portalHost+" is reachable", "existing users keep")
+		laptopMiniflux+" -> "+moved, portalHost+" is reachable", "sign in as before")
 	l.confirm = func(address string) error { return dex.SignIn(l.ctx, l.HTTP, address, "dev@example.org", devPassword) }
 	l.shell("zae login", "signed in to https://"+portalHost+" as dev")
 	wait.For(l, "only a pod with the new address remains", func() error {

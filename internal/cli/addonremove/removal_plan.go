@@ -152,7 +152,7 @@ func (l *removal) print(p *ui.Printer, name string, doc *apitype.AddonChart) {
 func (l *removal) printServiceHints(p *ui.Printer) {
 	for _, s := range l.Services {
 		if s.DeleteCommand != "" {
-			p.Printf("%s has no other consumer; to delete it: %s\n", s.Service, s.DeleteCommand)
+			p.Message(ui.Style(ui.Normal, s.Service), "has no other consumer; to delete it: "+s.DeleteCommand)
 		}
 	}
 }

@@ -62,7 +62,7 @@ func (in *installation) createFirstAdmin(ctx context.Context, a *cmdutil.App, o 
 	}
 	if password == "" {
 		if in.changes("dex.adminEmail") {
-			a.Err.Notef("no admin was added; the existing users keep their email and password")
+			a.Err.Notef("%s was not added, because users exist; sign in as before", email)
 		}
 		return false, nil
 	}

@@ -54,9 +54,9 @@ func printEffects(p *ui.Printer, effects []effect.Effect) {
 		if e.Kind != effect.Warning {
 			label = strings.ToUpper(label[:1]) + label[1:]
 		}
-		p.Printf("%s %s\n", ui.Style(ui.Changed, label), e.Message)
+		p.Message(ui.Style(ui.Changed, label), e.Message)
 		if repeated := i+1 < len(effects) && effects[i+1].Hint == e.Hint; e.Hint != "" && !repeated {
-			p.Printf("  %s\n", e.Hint)
+			p.Message(ui.Style(ui.Normal, " "), e.Hint)
 		}
 	}
 }

@@ -16,6 +16,7 @@ func TestMessage_WrapsOnlyProse(t *testing.T) {
 		{0, "the operator keeps retrying the rollout", "hint: the operator keeps retrying the rollout\n"},
 		{24, "the operator keeps retrying the rollout", "hint: the operator keeps\n      retrying the\n      rollout\n"},
 		{30, "to retry: " + command, "hint: to retry:\n      " + command + "\n"},
+		{30, "load it: kind load image-archive zae.tar", "hint: load it:\n      kind load image-archive zae.tar\n"},
 		{30, command, "hint: " + command + "\n"},
 		{30, "check " + address + " again", "hint: check\n      " + address + "\n      again\n"},
 	} {

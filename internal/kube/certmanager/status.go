@@ -91,6 +91,8 @@ func (s Snapshot) progress(host string, certificate *resource) (reason, message 
 	case strings.Contains(selfCheck, "failed to perform self check"):
 		return blocked, "cert-manager cannot connect to port 80 of " + host + " (" + detail + "); open the port, " +
 			"or install zae with certificates.selfCheck=false if only the cluster cannot reach it"
+	case cause == "Successfully authorized domain":
+		return pending, "waiting for the ACME service to issue it"
 	case strings.HasSuffix(cause, "without self-check"): // a countdown
 		return pending, Requested.Message
 	case checking:

@@ -32,6 +32,7 @@ func TestStatus(t *testing.T) {
 		{failed, "True", "", "400 urn:ietf:params:acme:error:connection: Timeout", 2029, "false Failed the ACME service cannot connect to port 80"},
 		{failed, "True", "", "", 2029, "false Failed will be retried"},
 		{issuing, "True", "", "Waiting 1.9s before accepting HTTP-01 challenge without self-check", 2029, "false Pending requested"},
+		{issuing, "True", "", "Successfully authorized domain", 2029, "false Pending waiting for the ACME service"},
 		{issuing, "False", "", "", 2029, "false Blocked the Issuer zae is not ready: invalid contact"},
 		{issuing, "True", "", selfCheck + "dial tcp: lookup a.test on 10.0.0.1:53: no such host", 2029, "false Blocked cert-manager cannot resolve a.test (no such host)"},
 		{issuing, "True", "", selfCheck + "dial tcp 10.0.0.1:80: connect: connection refused", 2029, "false Blocked cert-manager cannot connect to port 80"},

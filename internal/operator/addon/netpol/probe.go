@@ -27,7 +27,7 @@ type Result struct {
 
 // The results that depend on no details.
 var (
-	Pending        = Result{metav1.ConditionUnknown, "NotChecked", "the NetworkPolicy is checked once the addon is ready"}
+	Pending        = Result{metav1.ConditionUnknown, "NotChecked", "the NetworkPolicy is checked shortly after the addon is ready"}
 	OutsideCluster = inconclusive("the operator does not run in the pod network")
 
 	enforced    = Result{metav1.ConditionTrue, "Enforced", "the NetworkPolicy blocked a connection from the operator"}
