@@ -113,17 +113,18 @@ func TestPostgres_RecoversFromWrongVersion(t *testing.T) {
 			return wait.Contains(h.get("postgresclusters/mistyped", ".status.message"), ":18.98 not found")
 		})
 	}
-	const correct = "service update postgres/mistyped --version 18.97 --yes --wait --timeout 5m"
+	const correct = "service update postgres/mistyped --version 18.97"
 
 	h.run(0, "service create postgres/mistyped --version 18.98 --yes")
 	waitForPullError()
-	h.run(0, correct)
+	h.run(0, correct+" --yes --wait --timeout 5m")
 	h.psql("mistyped", "CREATE TABLE entries AS SELECT 7 AS n")
 
 	h.run(0, "service update postgres/mistyped --version 18.98 --yes")
 	waitForPullError()
-	h.Log(h.run(0, "service status postgres/mistyped", "is Unavailable"))
-	h.run(0, correct)
+	h.run(0, "service status postgres/mistyped", "is Unavailable", "to revert the version: zae "+correct)
+	h.run(0, "problem list", "service-not-ready/postgres/mistyped")
+	h.run(0, correct+" --yes --wait --timeout 5m")
 	if got := h.psql("mistyped", "SELECT n FROM entries"); got != "7" {
 		h.Errorf("the table has %q", got)
 	}

@@ -13,6 +13,7 @@ import (
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/kube/apply/health"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
@@ -93,11 +94,26 @@ func nextStep(s apitype.Service) string {
 			return "see: zae capability show " + c.Name
 		}
 	}
+	degraded := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionDegraded)
+	if degraded != nil && degraded.Reason == health.CodePullFailed { // the data is intact
+		return revertVersionHint(s)
+	}
 	replaceable := s.Kind == servicesv1.KindPostgres.Alias() && isManaged(s)
 	if replaceable && meta.IsStatusConditionTrue(s.Status.Conditions, servicesv1.ConditionUnavailable) {
 		return "to replace a server that cannot be repaired, see: zae addon restore --help"
 	}
 	return ""
+}
+
+// revertVersionHint returns "" unless the version has changed since the datastore was last ready.
+func revertVersionHint(s apitype.Service) string {
+	previous := cmp.Or(s.Status.Datastore, &servicesv1.Datastore{}).Version
+	requested := managedSpec(s).Version
+	pinned := previous != "" && previous != serviceplan.VersionLatest
+	if !pinned || requested == "" || requested == previous {
+		return ""
+	}
+	return "to revert the version: zae service update " + s.ID() + " --version " + previous
 }
 
 func loginText(a *cmdutil.App, s apitype.Service) string {
