@@ -57,8 +57,9 @@ try {
     if (await ownStep.isVisible()) {
       await ownStep.click()
       await ownStep.waitFor({ state: 'detached' })
-      // waitForLoadState could still see the state of the previous document.
-      await page.waitForFunction(() => document.readyState === 'complete')
+      // zae's own page loads in between, and waitForLoadState could still see the state of the previous document.
+      const hasReturned = (origin) => location.origin === origin && document.readyState === 'complete'
+      await page.waitForFunction(hasReturned, new URL(application).origin)
     }
     if (path) await page.goto(application + path)
     if (input) {
