@@ -52,6 +52,9 @@ type AddonBackups struct {
 	// RestoredFrom is the ID of the last backup of another origin that the addon was restored from.
 	// +optional
 	RestoredFrom string `json:"restoredFrom,omitempty"`
+	// LostDataRestored is true if Last lacks the data that a database lost, and a later restore has brought that data back.
+	// +optional
+	LostDataRestored bool `json:"lostDataRestored,omitempty"`
 	// Missing lists the IDs of backups that this status named and that have vanished from the repository, and MissingAt is
 	// when that was first found. Both stay until an admin accepts the loss.
 	// +optional

@@ -597,6 +597,10 @@ spec:
                     - id
                     - time
                     type: object
+                  lostDataRestored:
+                    description: LostDataRestored is true if Last lacks the data that
+                      a database lost, and a later restore has brought that data back.
+                    type: boolean
                   missing:
                     description: |-
                       Missing lists the IDs of backups that this status named and that have vanished from the repository, and MissingAt is

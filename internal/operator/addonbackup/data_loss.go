@@ -79,6 +79,18 @@ func (r restoreSteps) noteRepairs(ctx context.Context) error {
 	return nil
 }
 
+// lostDataRestored returns status.backups.lostDataRestored. Once the restore's task is deleted, the previous status decides.
+func lostDataRestored(previous *v1alpha1.AddonBackups, last *v1alpha1.Backup, tasks []*v1alpha1.ZaentrumBackupTask) bool {
+	if last == nil || last.BeforeLoss == "" {
+		return false
+	}
+	if restore := restoreAfter(last, tasks); restore != nil {
+		return restore.Status.Plan.Backup.BeforeLoss == ""
+	}
+	sameBackup := previous != nil && previous.Last != nil && previous.Last.ID == last.ID
+	return sameBackup && previous.LostDataRestored
+}
+
 func (b stored) followsLoss() bool { return b.losses != "" && b.losses != noLosses }
 
 // isLegacyRepair reports whether this is the safety backup of a restore that followed a loss in version 0.7.0, which did not

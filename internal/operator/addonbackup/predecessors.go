@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 )
 
 // The predecessor of an addon had the same name, and was removed or lost with its cluster. Only a Job can read the repository,
@@ -57,9 +58,8 @@ func (c *Controller) InstallEffects(a *v1alpha1.ZaentrumAddon) []string {
 	if b == nil {
 		return nil
 	}
-	return []string{fmt.Sprintf("does not use the backup of an earlier addon with this name, which was taken on %[2]s; "+
-		"to restore it: zae addon restore %[1]s --backup %[3]s",
-		a.Name, b.Time.UTC().Format(time.DateOnly), b.ID)}
+	return []string{fmt.Sprintf("does not use the backup of an earlier addon with this name, which was taken on %s; to restore it: %s",
+		b.Time.UTC().Format(time.DateOnly), operation.RestoreCommand(a.Name, b.ID))}
 }
 
 // startFirstListing reads the repository of a new installation, which may replace a lost one. After a failure, it tries again

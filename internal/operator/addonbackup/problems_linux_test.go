@@ -6,6 +6,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
@@ -184,11 +185,16 @@ func TestProblems_LostDatabase(t *testing.T) {
 	repair := "zae addon restore notes --backup " + good
 	if tier.Pick(false, true) { // restoring the empty database repairs nothing
 		c.contains(c.restore(taskSpec{Backup: empty}, "").Warnings, repair)
+		c.equal("the step after that restore", c.nextCommand("data-unrestored/notes"), repair)
 		c.wantChoice(taskSpec{Revision: 1}, c.backUp(), good)
 	}
 	c.equal("the next step", c.nextCommand("data-unrestored/notes"), repair)
 	c.restore(taskSpec{Backup: good}, "")
 	c.expect("saved")
+	c.equal("the step after the repair", c.nextCommand("data-unrestored/notes"), "zae addon backup notes")
+	c.must(c.api.DeleteAllOf(c.Context(), &v1alpha1.ZaentrumBackupTask{}, client.InNamespace(namespace)))
+	c.settle()
+	c.equal("the step without the restore's task", c.nextCommand("data-unrestored/notes"), "zae addon backup notes")
 	c.equal("the warnings after the repair", c.do(v1alpha1.ActionBackup, taskSpec{Live: true}, "").Warnings, "[]")
 	c.wantEnded("data-unrestored/notes")
 }

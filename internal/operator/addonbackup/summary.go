@@ -33,6 +33,7 @@ func (c *Controller) Summary(a *v1alpha1.ZaentrumAddon) *v1alpha1.AddonBackups {
 		s.RetainedDatabases = known.Retained[a.Name]
 		withdraw(s, gone)
 	}
+	s.LostDataRestored = lostDataRestored(a.Status.Backups, s.Last, tasks)
 	s.Predecessor = nil
 	if s.Last == nil {
 		s.Predecessor = known.predecessor(a, c.options.Repository)
@@ -90,17 +91,26 @@ func (c *Controller) nextDue(s *v1alpha1.AddonBackups, a *v1alpha1.ZaentrumAddon
 // recovery would return to the state that the admin has rejected.
 func dueAfterRestore(last *v1alpha1.Backup, tasks []*v1alpha1.ZaentrumBackupTask) *metav1.Time {
 	const delay = time.Minute // a backup stops the addon, and the client is still waiting for it to be Ready
+	restore := restoreAfter(last, tasks)
+	if restore == nil {
+		return nil
+	}
+	if isDefault := restore.Status.Plan.Backup.ID == last.ID && last.Cause != v1alpha1.CauseRestore; isDefault {
+		return nil
+	}
+	return new(metav1.NewTime(restore.Status.Since.Add(delay)))
+}
+
+// restoreAfter returns the last restore that has succeeded since a backup was taken, or nil. b may be nil.
+func restoreAfter(b *v1alpha1.Backup, tasks []*v1alpha1.ZaentrumBackupTask) *v1alpha1.ZaentrumBackupTask {
+	if b == nil {
+		return nil
+	}
 	for _, t := range slices.Backward(tasks) {
-		if t.Spec.Action != v1alpha1.ActionRestore || t.Status.Phase != v1alpha1.BackupSucceeded {
-			continue
+		restored := t.Spec.Action == v1alpha1.ActionRestore && t.Status.Phase == v1alpha1.BackupSucceeded
+		if restored && b.Time.Before(&t.Status.Since) {
+			return t
 		}
-		if last == nil || !last.Time.Before(&t.Status.Since) {
-			return nil
-		}
-		if isDefault := t.Status.Plan.Backup.ID == last.ID && last.Cause != v1alpha1.CauseRestore; isDefault {
-			return nil
-		}
-		return new(metav1.NewTime(t.Status.Since.Add(delay)))
 	}
 	return nil
 }

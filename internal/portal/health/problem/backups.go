@@ -183,9 +183,12 @@ func dataUnrestored(_ *Input, backups *v1alpha1.AddonBackups) *finding {
 	if last == nil || last.BeforeLoss == "" {
 		return nil
 	}
+	if backups.LostDataRestored {
+		return &finding{detail: "that data has been restored since", impact: impactUnsaved, next: backUpNow}
+	}
 	return &finding{
 		detail: "backup " + last.BeforeLoss + " has that data; if it is not needed: zae problem silence ID --forever",
-		next:   step("Restore the earlier backup, and then take a new one", operation.RestoreCommand("NAME", last.BeforeLoss), viewStatus),
+		next:   step("Restore the earlier backup", operation.RestoreCommand("NAME", last.BeforeLoss), viewStatus),
 	}
 }
 
