@@ -107,7 +107,7 @@ func TestClient_NonAPIResponseIsUnreachable(t *testing.T) {
 			w.(http.Flusher).Flush()
 			panic(http.ErrAbortHandler)
 		}, "truncated response"},
-		"a closed connection": {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, "cannot be reached"},
+		"a closed connection": {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, "cannot be reached: the connection was closed"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -6,11 +6,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
 	"net/url"
 	"slices"
 	"strings"
+	"syscall"
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/display"
@@ -61,11 +63,13 @@ func (c *Client) problem(ctx context.Context, endpoint string, res *http.Respons
 	return f
 }
 
+const serverDownHint = "try again later; if the error persists, check the pods of the Deployment zae-api"
+
 // foreignError describes an error response that is not from the API, but from a proxy or an unrelated server.
 func (c *Client) foreignError(endpoint string, status int, kind, authorization string) *fault.Fault {
 	if isGatewayError(status) {
 		return c.unreachable("responded to %s with status %d: the API server behind the ingress is not responding", endpoint, status).
-			WithHint("try again later; if the error persists, check the pods of the Deployment zae-api")
+			WithHint(serverDownHint)
 	}
 	f := c.unreachable("responded to %s with status %d and %s instead of an API error", endpoint, status, describeMediaType(kind))
 	if len(authorization) > headerLimit && (status == http.StatusBadRequest || status == http.StatusRequestHeaderFieldsTooLarge) {
@@ -127,6 +131,9 @@ func (c *Client) transportError(ctx context.Context, err error) error {
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
 		return c.unreachable("did not respond within %s", c.o.Timeout).WithCause(err)
+	}
+	if errors.Is(err, io.EOF) || errors.Is(err, syscall.ECONNRESET) { // as from a port-forward whose pod was deleted
+		return c.unreachable("cannot be reached: the connection was closed without a response").WithHint(serverDownHint).WithCause(err)
 	}
 	cause := err
 	if ue, ok := errors.AsType[*url.Error](err); ok { // its message repeats the method and URL

@@ -68,7 +68,8 @@ func TestLaptop(t *testing.T) {
 
 	t.Log("a rebuilt image of the same version")
 	_, rebuilt, _ := strings.Cut(strings.TrimSpace(l.shell(build)), "has the image ")
-	l.shell(install+" --yes || echo exit $?", rebuilt+" is not loaded", "images import bin/zae.image.tar", "exit 1")
+	l.shell(install+" --yes || echo exit $?", rebuilt+" is not loaded", "so zae and all applications are unavailable",
+		"images import bin/zae.image.tar", "exit 1")
 	l.shell(load + "\n" + install + " --yes")
 	if got := l.kubectl("get", "pods", "-l", "app.kubernetes.io/name=zae-api", "-o", "jsonpath={..containers[0].image}"); got != rebuilt {
 		t.Errorf("the API server runs %s, want %s", got, rebuilt)

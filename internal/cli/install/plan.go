@@ -89,25 +89,35 @@ func (in *installation) planObjects() *templates.Plan {
 	return plan
 }
 
+// apiTarget returns the Deployment of the API server, or nil if it is disabled.
+func (in *installation) apiTarget() *target {
+	i := slices.IndexFunc(in.targets, func(t target) bool { return t.ID().Kind == kindDeployment && t.ID().Name == apiName })
+	if i < 0 {
+		return nil
+	}
+	return &in.targets[i]
+}
+
+func (t target) stopsBeforeRollout() bool { return field(t.Tree, "spec.strategy.type") == "Recreate" }
+
 // interruption describes how the plan interrupts applications, all of which the API server proxies, or returns "".
 func (in *installation) interruption() string {
 	const stopped = "all applications become unavailable, because no API server remains"
-	i := slices.IndexFunc(in.targets, func(t target) bool { return t.ID().Kind == kindDeployment && t.ID().Name == apiName })
-	if i < 0 {
+	api := in.apiTarget()
+	if api == nil {
 		if deploys(in.Stored, apiName) {
 			return stopped
 		}
 		return ""
 	}
-	api := in.targets[i]
 	scaledDown := func(deployment map[string]any) bool { return fmt.Sprint(field(deployment, "spec.replicas")) == "0" }
-	rolls := slices.ContainsFunc(in.changedFields(api), func(path string) bool { return strings.HasPrefix(path, "spec.template") })
+	rolls := slices.ContainsFunc(in.changedFields(*api), func(path string) bool { return strings.HasPrefix(path, "spec.template") })
 	switch {
 	case api.live == nil || scaledDown(api.live.Object):
 		return ""
 	case scaledDown(api.Tree):
 		return stopped
-	case rolls && field(api.Tree, "spec.strategy.type") == "Recreate":
+	case rolls && api.stopsBeforeRollout():
 		return "all applications are unavailable while the API server restarts"
 	}
 	return ""
