@@ -47,7 +47,7 @@ func (b *backupHarness) testHintsAroundRemoval() {
 
 	b.Log("a removal does not offer a backup that has vanished")
 	id := b.runTask("action: Backup, addon: webdav, live: true", "").Backup.ID
-	b.runRestic("forget", "--retry-lock", "1m", "--tag", "backup="+id, "--unsafe-allow-remove-all")
+	b.runRestic("forget", "--tag", "backup="+id, "--unsafe-allow-remove-all")
 	removal := b.run(0, "addon remove webdav --dry-run", "the last backup is gone")
 	if strings.Contains(removal.Stderr, "--backup "+id) {
 		b.Errorf("the backup is still offered: %s", removal)

@@ -115,10 +115,10 @@ func (b *backupHarness) resticCommand(args ...string) *exec.Cmd {
 	return cmd
 }
 
-// runRestic runs restic as an admin would, without zae.
+// runRestic runs restic as an admin would, without zae. It waits for the lock, which zae may hold after a backup.
 func (b *backupHarness) runRestic(args ...string) string {
 	b.Helper()
-	out, err := b.resticCommand(args...).Output()
+	out, err := b.resticCommand(append(args, "--retry-lock", "10m")...).Output()
 	b.must(err)
 	return string(out)
 }

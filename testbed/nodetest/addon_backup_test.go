@@ -114,7 +114,7 @@ func (b *backupHarness) checkReadableWithoutZae() {
 	postgres, err := images.PostgresPrefix(b.ctx, nil)
 	b.must(err)
 	restore := exec.CommandContext(b.ctx, filepath.Join(postgres, "bin", "pg_restore"), "--file", "-")
-	restore.Stdin = strings.NewReader(b.runRestic("dump", "--tag", id+",part=postgres/ledger", "latest", "/ledger.dump"))
+	restore.Stdin = strings.NewReader(b.runRestic("dump", "--quiet", "--tag", id+",part=postgres/ledger", "latest", "/ledger.dump"))
 	if sql, err := restore.Output(); !strings.Contains(string(sql), "20\tkept") {
 		b.Errorf("pg_restore printed %s: %v", sql, err)
 	}
@@ -123,7 +123,7 @@ func (b *backupHarness) checkReadableWithoutZae() {
 	if data, err := os.ReadFile(filepath.Join(dir, "entries", "20")); string(data) != "20\n" {
 		b.Errorf("the restored file has %q: %v", data, err)
 	}
-	if record := b.runRestic("dump", "--tag", id+",part=record", "latest", "/record.json"); !strings.Contains(record, base64.StdEncoding.EncodeToString([]byte(ledgerToken))) {
+	if record := b.runRestic("dump", "--quiet", "--tag", id+",part=record", "latest", "/record.json"); !strings.Contains(record, base64.StdEncoding.EncodeToString([]byte(ledgerToken))) {
 		b.Errorf("the record lacks the secret input: %s", record)
 	}
 }
