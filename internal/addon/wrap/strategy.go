@@ -5,7 +5,7 @@ import "zaentrum.io/zae/internal/base/lazy"
 // countRollingWithPVC counts the Deployments whose new pod would wait for a PVC that the only old pod holds.
 func countRollingWithPVC(o outcome) (n int) {
 	for _, w := range o.servers() {
-		isRolling := w.ID().Kind == "Deployment" && at[string](w.Tree, "spec", "strategy", "type") != "Recreate"
+		isRolling := w.ID().Kind == "Deployment" && !w.UsesRecreate()
 		if isRolling && at[int64](w.Tree, "spec", "replicas") <= 1 && len(w.persistentVolumes()) > 0 {
 			n++
 		}

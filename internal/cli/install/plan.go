@@ -98,8 +98,6 @@ func (in *installation) apiTarget() *target {
 	return &in.targets[i]
 }
 
-func (t target) stopsBeforeRollout() bool { return field(t.Tree, "spec.strategy.type") == "Recreate" }
-
 // interruption describes how the plan interrupts applications, all of which the API server proxies, or returns "".
 func (in *installation) interruption() string {
 	const stopped = "all applications become unavailable, because no API server remains"
@@ -117,7 +115,7 @@ func (in *installation) interruption() string {
 		return ""
 	case scaledDown(api.Tree):
 		return stopped
-	case rolls && api.stopsBeforeRollout():
+	case rolls && api.UsesRecreate():
 		return "all applications are unavailable while the API server restarts"
 	}
 	return ""
