@@ -117,12 +117,8 @@ func everReferenced(a *v1alpha1.ZaentrumAddon, secret string) bool {
 	})
 }
 
-// dataDeletionRequested reports whether the addon's deletion includes its dependents. It reads from the API server,
-// because keep-data may have been set, or the finalizer removed, after the cached version.
+// dataDeletionRequested reports whether the addon's deletion includes its dependents.
 func (r *reconciler) dataDeletionRequested(ctx context.Context, a *v1alpha1.ZaentrumAddon) (bool, error) {
-	if err := r.checkCurrent(ctx, a); err != nil {
-		return false, client.IgnoreNotFound(err)
-	}
 	if slices.Contains(a.Finalizers, metav1.FinalizerOrphanDependents) {
 		return false, nil
 	}

@@ -68,6 +68,10 @@ func (r *reconciler) finalize(ctx context.Context, a *v1alpha1.ZaentrumAddon) er
 	if len(released.Finalizers) == len(a.Finalizers) {
 		return nil
 	}
+	// Since the cached version, keep-data may have been set, or the finalizers removed.
+	if err := r.checkCurrent(ctx, a); err != nil {
+		return client.IgnoreNotFound(err)
+	}
 	terminating, err := r.namespaceTerminating(ctx, a.Namespace)
 	if err != nil {
 		return err

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"strings"
 	"sync"
+	"sync/atomic"
 )
 
 // interceptor records the operator's API requests and injects failures.
@@ -14,6 +15,8 @@ type interceptor struct {
 	seen   []request
 	before func(*http.Request) *http.Response
 	lost   func(*http.Request) bool
+	// addonsFrozen hides all further changes of addons from the operator's cache.
+	addonsFrozen atomic.Bool
 }
 
 type request struct {
@@ -57,12 +60,33 @@ func (r *interceptor) wrap(next http.RoundTripper) http.RoundTripper {
 			return fakeAllowed(req), nil
 		}
 		response, err := next.RoundTrip(req)
-		if loses && err == nil {
+		if err != nil {
+			return nil, err
+		}
+		if loses {
 			_ = response.Body.Close()
 			return nil, errLost
 		}
-		return response, err
+		if req.URL.Query().Has("watch") && resourcePath(req) == "zaentrumaddons" {
+			response.Body = freezableWatch{response.Body, &r.addonsFrozen}
+		}
+		return response, nil
 	})
+}
+
+// freezableWatch drops the events that arrive once it is frozen.
+type freezableWatch struct {
+	io.ReadCloser
+	frozen *atomic.Bool
+}
+
+func (w freezableWatch) Read(p []byte) (int, error) {
+	for {
+		n, err := w.ReadCloser.Read(p)
+		if err != nil || !w.frozen.Load() {
+			return n, err
+		}
+	}
 }
 
 var errLost = errors.New("the connection was cut")

@@ -3,6 +3,7 @@ package addon_test
 import (
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -142,6 +143,32 @@ func TestRecord_FailuresHalfway(t *testing.T) {
 	if h.exists(&corev1.ConfigMap{}, v1alpha1.RecordName("db")) {
 		t.Error("the record outlives the data")
 	}
+}
+
+// Deleting the data queues the addon again, possibly before the cache shows that the addon is gone.
+func TestRecord_NotRecreatedFromStaleCache(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.installStateful()
+	var rechecked atomic.Bool
+	h.api.hook(func(r *http.Request) *http.Response {
+		finalized := h.api.addonsFrozen.Load()
+		if finalized && isWrite(r) && resourcePath(r) == "configmaps" {
+			t.Error("the record was created again")
+		}
+		if resourcePath(r) != "zaentrumaddons/db" {
+			return nil
+		}
+		if finalized {
+			rechecked.Store(true)
+		} else if isWrite(r) { // it removes the finalizer
+			h.api.addonsFrozen.Store(true)
+		}
+		return nil
+	})
+	h.must(h.Delete(t.Context(), h.getAddon("db")))
+	h.waitDeleted("db")
+	h.waitFor("a reconcile of the stale addon", rechecked.Load)
 }
 
 func TestRecord_StatelessAddon(t *testing.T) {
