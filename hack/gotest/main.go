@@ -157,9 +157,28 @@ func (r *report) finish(test testID, result string) {
 		r.note("skipped: "+lastMessage, test)
 	case "fail":
 		r.note("failed: "+test.Package, test)
+		r.repeatMessages(test)
 	}
 	r.results[result]++
 	delete(r.running, test)
+}
+
+// repeatMessages ends a long output with the first line of its last messages. Many tests dump a server's log after a
+// failure, which would hide the failed assertion from someone who sees only the end.
+func (r *report) repeatMessages(test testID) {
+	const longOutput, maxRepeated = 20, 8
+	if len(r.running[test]) < longOutput {
+		return
+	}
+	var messages []string
+	for _, line := range r.running[test] {
+		if message := logged.FindString(line); message != "" {
+			messages = append(messages, message)
+		}
+	}
+	for _, message := range messages[max(0, len(messages)-maxRepeated):] {
+		fmt.Fprintf(r.out, "%.300s\n", message)
+	}
 }
 
 func (r *report) note(text string, test testID) {

@@ -12,6 +12,7 @@ func TestRun(t *testing.T) {
 	}{
 		{"-run=Passes|Skips", "counterpart: a fake (sample.TestPasses)\nskipped: needs a server (sample.TestSkips)\ngo: 1 passed, 0 failed, 1 skipped\n", false},
 		{"-run=Passes|Fails", "got 1, want 2", true},
+		{"-run=DumpsLog", "s)\n    sample_test.go:28: the assertion\n", true},
 		{"-run=Passes|Exits", "the last words", true},
 		{"-run=Passes -v", "a detail", false},
 		{"./testdata/absent", "directory not found", true},

@@ -2,6 +2,7 @@ package sample
 
 import (
 	"os"
+	"strings"
 	"testing"
 )
 
@@ -21,4 +22,9 @@ func TestFails(t *testing.T) { t.Error("got 1, want 2") }
 func TestExits(t *testing.T) {
 	t.Log("the last words")
 	os.Exit(3)
+}
+
+func TestDumpsLog(t *testing.T) {
+	t.Error("the assertion")
+	t.Log(strings.Repeat("a line of the log\n", 30))
 }
