@@ -387,6 +387,9 @@ components:
           type: string
         message:
           type: string
+        messageRoutine:
+          description: Whether the message only says that all components are ready.
+          type: boolean
         name:
           type: string
         networkUnverified:
@@ -2959,6 +2962,10 @@ components:
           type: string
         command:
           type: string
+        printsStatus:
+          description: Whether the command only prints the status of the problem's
+            object.
+          type: boolean
         text:
           type: string
         view:

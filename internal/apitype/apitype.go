@@ -166,9 +166,11 @@ type AddonChart struct {
 	Chart     Chart  `json:"chart"`
 	Suspended bool   `json:"suspended"`
 	// Whether the addon is being deleted. If so, writes fail with 409.
-	Deleting           bool                 `json:"deleting,omitempty"`
-	Phase              v1alpha1.Phase       `json:"phase"`
-	Message            string               `json:"message,omitempty"`
+	Deleting bool           `json:"deleting,omitempty"`
+	Phase    v1alpha1.Phase `json:"phase"`
+	Message  string         `json:"message,omitempty"`
+	// Whether the message only says that all components are ready.
+	MessageRoutine     bool                 `json:"messageRoutine,omitempty"`
 	Generation         int64                `json:"generation"`
 	ObservedGeneration int64                `json:"observedGeneration"`
 	Plan               *v1alpha1.Plan       `json:"plan,omitempty"`

@@ -96,6 +96,8 @@ type NextStep struct {
 	View string `json:"view,omitempty"`
 	// What the command does to the problem's addon, if a client can offer that as a button: rollback or backup.
 	Action string `json:"action,omitempty"`
+	// Whether the command only prints the status of the problem's object.
+	PrintsStatus bool `json:"printsStatus,omitempty"`
 }
 
 // MaxSilence limits how long a problem can be silenced.

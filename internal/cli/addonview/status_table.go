@@ -85,7 +85,7 @@ func (t *statusTable) addWarning(label, text string) {
 
 func (t *statusTable) addProblems() {
 	doc := t.doc
-	if t.details || doc.Message != operation.ReadyMessage(len(doc.Components)) { // the components' own rows show that
+	if t.details || !doc.MessageRoutine {
 		t.Field("message", doc.Message)
 	}
 	problemcmd.AddStatusRows(&t.Table, doc)

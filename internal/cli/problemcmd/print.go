@@ -65,7 +65,8 @@ func AddStatusRows(t *ui.Table, doc *apitype.AddonChart) {
 		if p.Object.Kind == "service" {
 			t.Row("service", ui.Style(ui.Bad, p.Object.Name+": "+p.Detail))
 		}
-		shown := p.Next.Command == "zae addon status "+doc.Name || p.Next.View == "logs"
+		printsThisStatus := p.Next.PrintsStatus && p.Object.Kind == "addon"
+		shown := printsThisStatus || p.Next.View == "logs"
 		if next.Command == "" && !shown {
 			next = p.Next
 		}

@@ -10,10 +10,13 @@ import (
 
 func TestAddStatusRows_NamesTheServiceAndDoesNotSuggestItself(t *testing.T) {
 	doc := &apitype.AddonChart{Name: "notes", Problems: []apitype.HealthProblem{
-		{Next: apitype.NextStep{Text: "Read its status", Command: "zae addon status notes"}},
+		{
+			Object: apitype.ProblemObject{Kind: "addon", Name: "notes"},
+			Next:   apitype.NextStep{Text: "Read its status", Command: "zae addon status notes", PrintsStatus: true},
+		},
 		{
 			Object: apitype.ProblemObject{Kind: "service", Name: "postgres/main"}, Detail: "Cluster/main is not ready",
-			Next: apitype.NextStep{Text: "Repair it", Command: "zae service status postgres/main"},
+			Next: apitype.NextStep{Text: "Repair it", Command: "zae service status postgres/main", PrintsStatus: true},
 		},
 	}}
 	var table ui.Table

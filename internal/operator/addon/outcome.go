@@ -10,7 +10,6 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
-	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/kube/apply/health"
@@ -208,7 +207,7 @@ func (o *outcome) setHealth(a *v1alpha1.ZaentrumAddon, h health.Status) {
 	switch h.State {
 	case health.Ready:
 		phase = v1alpha1.PhaseReady
-		ready = condition{metav1.ConditionTrue, reasonReady, operation.ReadyMessage(len(h.Components))}
+		ready = condition{metav1.ConditionTrue, reasonReady, fmt.Sprintf("%d of %[1]d components are ready", len(h.Components))}
 	case health.Installing:
 		phase = v1alpha1.PhaseInstalling
 		ready.reason = reasonProgressing

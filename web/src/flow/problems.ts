@@ -74,9 +74,9 @@ export function problemsByAddon(problems: HealthProblem[]): Map<string, HealthPr
 }
 
 /** Whether the page can do what the step's command does. A status page replaces only a command that prints the status. */
-export function pageTakesStep({ action, view, command }: HealthProblem['next']): boolean {
+export function pageTakesStep({ action, view, command, printsStatus }: HealthProblem['next']): boolean {
   if (action || command === '') return true
-  return view === 'status' ? /^zae \w+ status /.test(command) : Boolean(view)
+  return view === 'status' ? Boolean(printsStatus) : Boolean(view)
 }
 
 /** Returns the page for a problem's next step, if there is one. A viewer can only open the status. */

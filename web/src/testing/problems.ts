@@ -9,7 +9,7 @@ export function healthProblem(kind: string, name: string, parts: Partial<HealthP
     object: { kind, name },
     since: '2026-01-02T03:04:05Z',
     summary: `${kind} ${name} has failed`,
-    next: { text: 'Read the status', command: `zae ${kind} status ${name}`, view: 'status' },
+    next: { text: 'Read the status', command: `zae ${kind} status ${name}`, view: 'status', printsStatus: true },
     ...parts,
   }
 }

@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -98,12 +100,19 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 		BackupWait:    a.BackupWait(),
 		BackupWarning: backupWarning(a),
 	}
+	out.MessageRoutine = repeatsReady(a, out.Message)
 	out.RouteUnconfirmed = !access.Confirmed(a).Equal(out.Route)
 	out.Repo, _, _ = strings.Cut(originOf(a).Repo, "?") // the query may be a credential
 	out.Inputs, out.Groups = chartInputs(a.Status.Plan)
 	var err error
 	out.Values, err = apiValues(a.Name, a.Spec.Values)
 	return out, err
+}
+
+// repeatsReady reports whether a message adds nothing to a true Ready condition, which has no warnings or notes.
+func repeatsReady(a *v1alpha1.ZaentrumAddon, message string) bool {
+	ready := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionReady)
+	return ready != nil && ready.Status == metav1.ConditionTrue && ready.Message == message
 }
 
 // nonNil makes a nil slice encode as [] instead of null.

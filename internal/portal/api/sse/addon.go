@@ -273,6 +273,7 @@ func addonEvent(a *v1alpha1.ZaentrumAddon, reg addons.Registration) *event {
 	doc, err := addons.Document(a, reg)
 	if err != nil { // publish the addon without its undecodable values
 		doc.Message = err.Error()
+		doc.MessageRoutine = false
 	}
 	return documentEvent(apitype.EventAddon, string(a.UID), doc)
 }

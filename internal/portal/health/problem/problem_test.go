@@ -218,6 +218,9 @@ func TestFind_ReportsEachFaultOnce(t *testing.T) {
 		if !fixedName.MatchString(p.Reason) || p.Impact == "" || strings.Contains(p.Next.Text, "NAME") {
 			t.Errorf("a message would lack its reason, its impact or its step: %+v", p)
 		}
+		if want := strings.HasPrefix(p.Next.Command, "zae "+p.Object.Kind+" status "); p.Next.PrintsStatus != want {
+			t.Errorf("%s: PrintsStatus must be %t for %q", p.ID, want, p.Next.Command)
+		}
 		if end := Resolution(p.ID); !saysEnded.MatchString(end) || strings.Contains(end, p.ID) {
 			t.Errorf("the end of %s reads %q", p.ID, end)
 		}

@@ -33,6 +33,10 @@ func step(text, command, view string) apitype.NextStep {
 	return apitype.NextStep{Text: text, Command: command, View: view}
 }
 
+func readStatus(text, command string) apitype.NextStep {
+	return apitype.NextStep{Text: text, Command: command, View: viewStatus, PrintsStatus: true}
+}
+
 func backUp(text string) apitype.NextStep {
 	return apitype.NextStep{Text: text, Command: "zae addon backup NAME", View: viewStatus, Action: "backup"}
 }
@@ -46,8 +50,8 @@ const (
 )
 
 var (
-	addonStatus     = step("Correct the cause that the status shows", "zae addon status NAME", viewStatus)
-	serviceStatus   = step("Correct the cause that the status shows", "zae service status NAME", viewStatus)
+	addonStatus     = readStatus("Correct the cause that the status shows", "zae addon status NAME")
+	serviceStatus   = readStatus("Correct the cause that the status shows", "zae service status NAME")
 	backUpNow       = backUp("Back it up")
 	rollBack        = apitype.NextStep{Text: "Roll back the failed change", Command: "zae addon rollback NAME", View: viewStatus, Action: "rollback"}
 	acceptLoss      = step("Restore the storage's content, or accept the loss", "zae addon backups --check --accept-loss", "")
@@ -93,7 +97,7 @@ var rules = []rule{
 		resolved: "addon NAME is no longer stopped",
 		reason:   "Stopped",
 		impact:   impactUnusable,
-		next:     step("Find the operation that stopped it", "zae addon status NAME", viewStatus),
+		next:     readStatus("Find the operation that stopped it", "zae addon status NAME"),
 	},
 	{
 		kind: "addon-condition", check: checkAddons, finder: eachAddon(addonCondition),
@@ -234,7 +238,7 @@ var rules = []rule{
 		resolved: "the restore of addon NAME no longer needs a decision",
 		reason:   "DecisionNeeded",
 		impact:   "people may be unable to use the application until you decide",
-		next:     step("Choose one of the commands in the status", "zae addon status NAME", viewStatus),
+		next:     readStatus("Choose one of the commands in the status", "zae addon status NAME"),
 	},
 	{
 		kind: "database-retained", check: checkBackups, finder: eachBackup(databaseRetained),
@@ -329,7 +333,7 @@ var rules = []rule{
 		resolved: "template instance NAME is no longer failing",
 		reason:   "NotApplied",
 		impact:   "tenants do not receive changes",
-		next:     step("Correct the cause that the status shows", "zae template status NAME -n NAMESPACE", viewStatus),
+		next:     readStatus("Correct the cause that the status shows", "zae template status NAME -n NAMESPACE"),
 	},
 	{
 		kind: "template-held", check: checkTemplates, finder: eachTemplate(templateHeld),
