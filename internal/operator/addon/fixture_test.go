@@ -75,6 +75,8 @@ func configure(env *envtest.Environment) {
 	env.CRDDirectoryPaths, env.ErrorIfCRDPathMissing = []string{"../../../deploy/crds", "../../../deploy/crds/services"}, true
 	// This plugin requires extra permissions, and some distributions enable it.
 	env.ControlPlane.GetAPIServer().Configure().Append("enable-admission-plugins", "OwnerReferencesPermissionEnforcement")
+	// Nothing collects the tests' Services, and the default range has only 254 addresses.
+	env.ControlPlane.GetAPIServer().Configure().Set("service-cluster-ip-range", "10.0.0.0/16")
 }
 
 var admin struct {
