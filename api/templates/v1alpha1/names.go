@@ -16,6 +16,9 @@ const (
 	AnnotationAdopt = "templates.zaentrum.io/adopt"
 	// AnnotationAdopted is "true" on data that existed before the instance managed it. The controller sets it.
 	AnnotationAdopted = "templates.zaentrum.io/adopted"
+	// AnnotationInherited holds the namespace/name of the instance that a Secret was first taken over from. Its keys are
+	// not copied to the other Secrets of its new instance. The controller sets it.
+	AnnotationInherited = "templates.zaentrum.io/inherited-from"
 	// AnnotationFamily holds the namespace/name of the root of the instance that orphaned data. That root and its
 	// descendants may take the data over. The controller sets it.
 	AnnotationFamily = "templates.zaentrum.io/family"

@@ -184,6 +184,10 @@ type TemplateInstanceStatus struct {
 	// ObservedGeneration is the generation that the status describes.
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
+	// ObservedTemplate is the version of the Template that the status describes. It is empty if the Template is missing.
+	// +optional
+	ObservedTemplate ObservedTemplate `json:"observedTemplate,omitzero"`
+
 	// Applied is true once an apply has succeeded.
 	Applied bool `json:"applied,omitempty"`
 
@@ -247,22 +251,10 @@ type TemplateInstanceStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// RandomFields names the fields of a rendered object that have a random part.
-type RandomFields struct {
-	Kind      string `json:"kind"`
-	Namespace string `json:"namespace,omitempty"`
-	Name      string `json:"name"`
-
-	// Kept are the keys of a Secret that keep their live value. A key that is removed or emptied gets a new one.
-	// +listType=atomic
-	Kept []string `json:"kept,omitempty"`
-
-	// Recreate is true if the Secret's keys cannot be emptied, so that only its deletion replaces them.
-	Recreate bool `json:"recreate,omitempty"`
-
-	// Unkept are the paths of the other fields, which change with the template, its parameters or a kept key.
-	// +listType=atomic
-	Unkept []string `json:"unkept,omitempty"`
+// ObservedTemplate identifies one version of a Template.
+type ObservedTemplate struct {
+	UID        types.UID `json:"uid,omitempty"`
+	Generation int64     `json:"generation,omitempty"`
 }
 
 // ObjectFailure describes an object that could not be applied.
@@ -274,6 +266,9 @@ type ObjectFailure struct {
 	Reason string `json:"reason"`
 
 	Message string `json:"message"`
+
+	// Owner is the namespace/name of the instance that manages a conflicting object, if there is one.
+	Owner string `json:"owner,omitempty"`
 }
 
 // RenderedKind is a kind of object that an instance may manage.

@@ -1,0 +1,21 @@
+package template
+
+import "zaentrum.io/zae/api/templates/v1alpha1"
+
+// FromAnotherInstance reports whether the live Secret with these annotations may hold the keys of another instance than
+// the one with this key.
+func FromAnotherInstance(key string, annotations map[string]string) bool {
+	return FormerOwner(key, annotations) != ""
+}
+
+// FormerOwner returns the value of AnnotationInherited for a live Secret that the instance with this key manages or
+// takes over. It is "" if the Secret has had no other owner.
+func FormerOwner(key string, annotations map[string]string) string {
+	if first := annotations[v1alpha1.AnnotationInherited]; first != "" {
+		return first
+	}
+	if owner := annotations[v1alpha1.AnnotationOwner]; owner != key {
+		return owner
+	}
+	return ""
+}
