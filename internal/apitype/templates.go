@@ -24,6 +24,8 @@ type TemplateInstanceSummary struct {
 	// One of Pending, Planned, Ready, Failed or Deleting.
 	Phase   string `json:"phase"`
 	Message string `json:"message,omitempty"`
+	// The reason of the Ready condition if the instance has failed, such as RenderFailed.
+	Reason string `json:"reason,omitempty"`
 	// Whether the message only repeats the phase and the number of objects.
 	MessageRoutine bool `json:"messageRoutine,omitempty"`
 	// The number of managed objects.
@@ -32,6 +34,10 @@ type TemplateInstanceSummary struct {
 	HeldDeletions int `json:"heldDeletions,omitempty"`
 	// The number of objects with stored data that are deleted on approval or after the grace period.
 	DataDeletions int `json:"dataDeletions,omitempty"`
+	// The number of child instances that have failed or have a failed descendant.
+	FailedChildren int `json:"failedChildren,omitempty"`
+	// The number of other child instances whose deletions, or those of a descendant, are waiting for approval.
+	HeldChildren int `json:"heldChildren,omitempty"`
 }
 
 // TemplateInstance is the response to GET /api/portal/template-instances/{name}. Parameters are never returned, because
