@@ -6,7 +6,8 @@ type RandomFields struct {
 	Namespace string `json:"namespace,omitempty"`
 	Name      string `json:"name"`
 
-	// Kept are the keys of a Secret that keep their live value. A key that is removed or emptied gets a new one.
+	// Kept are the keys of a Secret that keep their live value. A key that is removed or emptied gets the value of
+	// its copies, or else a new one.
 	// +listType=atomic
 	Kept []string `json:"kept,omitempty"`
 
@@ -16,4 +17,19 @@ type RandomFields struct {
 	// Unkept are the paths of the other fields, which change with the template, its parameters or a kept key.
 	// +listType=atomic
 	Unkept []string `json:"unkept,omitempty"`
+
+	// Group is the same positive number for the Secrets of an instance that share keys.
+	Group int `json:"group,omitempty"`
+
+	// Differing are the kept keys whose live value does not match their copies.
+	// +listType=atomic
+	Differing []DifferingKey `json:"differing,omitempty"`
+}
+
+// DifferingKey is a key of a Secret that shares a random value with others in the template, but not in the cluster.
+type DifferingKey struct {
+	Key string `json:"key"`
+
+	// Source names the Secret whose value the key gets if it is emptied. Without one, all copies must be replaced.
+	Source string `json:"source,omitempty"`
 }
