@@ -81,7 +81,12 @@ type Call struct {
 	Draw
 	ID       CallID
 	Function string
+	// Password is the hashed argument, if the call hashes one.
+	Password string
 }
+
+// HashesPassword reports whether the result contains a bcrypt hash of Password.
+func (c Call) HashesPassword() bool { return c.Function == "bcrypt" || c.Function == "htpasswd" }
 
 // CreatesKey reports whether data may depend on the exact result. A password hash or a certificate can be issued again.
 func (c Call) CreatesKey() bool {
@@ -118,6 +123,9 @@ func (t *Tape) function(name, site string) any {
 		call := Call{ID: t.nextID(site), Function: name}
 		if slices.Contains(derivingFunctions, name) {
 			call.Args = digestArgs(args)
+		}
+		if call.HashesPassword() {
+			call.Password = args[len(args)-1].String()
 		}
 		results := t.replay(call, original.Type())
 		if results == nil {
