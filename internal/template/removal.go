@@ -28,26 +28,42 @@ func Keeps(instance metav1.Object, o manifest.Object) (bool, error) {
 
 // Family predicts what removing an instance's objects does, including the teardown of its descendants.
 type Family struct {
-	// HandedOver holds the unversioned IDs of data that is orphaned because another instance renders it.
+	// HandedOver holds the unversioned IDs of the objects that are not deleted, because another instance renders them.
 	HandedOver sets.Set[manifest.ID]
+	// Rendered, if set, returns the IDs that an instance rendered last, including those that it has handed over since.
+	Rendered func(*templates.TemplateInstance) []manifest.ID
 
 	children map[types.UID][]*templates.TemplateInstance
 	byUID    map[types.UID]*templates.TemplateInstance
-	listData func(*templates.TemplateInstance) (manifest.Set, error)
+	list     func(*templates.TemplateInstance) (manifest.Set, error)
 }
 
-// NewFamily indexes instances by their parent. listData returns the live objects of an instance that hold data.
-func NewFamily(all []*templates.TemplateInstance, listData func(*templates.TemplateInstance) (manifest.Set, error)) Family {
-	f := Family{children: map[types.UID][]*templates.TemplateInstance{}, byUID: map[types.UID]*templates.TemplateInstance{}, listData: listData}
+// NewFamily indexes instances by their parent. list returns the live objects of an instance.
+func NewFamily(all []*templates.TemplateInstance, list func(*templates.TemplateInstance) (manifest.Set, error)) Family {
+	f := Family{children: map[types.UID][]*templates.TemplateInstance{}, byUID: map[types.UID]*templates.TemplateInstance{}, list: list}
 	for _, i := range all {
 		parent := types.UID(i.Labels[templates.LabelOwner])
-		f.children[parent], f.byUID[i.UID] = append(f.children[parent], i), i
+		f.children[parent] = append(f.children[parent], i)
+		f.byUID[i.UID] = i
 	}
 	return f
 }
 
+func (f Family) listData(instance *templates.TemplateInstance) (manifest.Set, error) {
+	owned, err := f.list(instance)
+	if err != nil {
+		return nil, err
+	}
+	return DataIn(owned), nil
+}
+
+// DataIn returns the objects that hold data and are not being deleted.
+func DataIn(objects manifest.Set) manifest.Set {
+	return slices.DeleteFunc(slices.Clone(objects), func(o manifest.Object) bool { return !o.IsData() || isTerminating(o) })
+}
+
 func (f Family) keeps(instance metav1.Object, o manifest.Object) (bool, error) {
-	if f.HandedOver.Has(o.QualifiedID().Unversioned()) {
+	if f.IsHandedOver(o) {
 		return true, nil
 	}
 	if child := f.instance(o); child != nil && inherited(instance, child) && !HasDeletionPolicy(child) {
@@ -109,18 +125,6 @@ func (f Family) Classify(instance *templates.TemplateInstance, owned, obsolete m
 	return r, nil
 }
 
-// HandedOver returns the obsolete data that another instance renders, and the obsolete Namespaces and CRDs that hold it.
-// The IDs are unversioned.
-func HandedOver(obsolete manifest.Set, renderedElsewhere sets.Set[manifest.ID]) manifest.Set {
-	kept := holders{}
-	for id := range renderedElsewhere {
-		kept.add(id)
-	}
-	return slices.DeleteFunc(slices.Clone(obsolete), func(o manifest.Object) bool {
-		return !renderedElsewhere.Has(o.QualifiedID().Unversioned()) && !kept.contains(o)
-	})
-}
-
 // PolicyError reports an invalid deletion policy on a live object.
 type PolicyError struct {
 	id  manifest.ID
@@ -180,7 +184,8 @@ func (f Family) childrenOf(instance *templates.TemplateInstance, depth int) []*t
 
 // Impact is the effect of deleting objects.
 type Impact struct {
-	// Objects counts the objects and everything beneath the instances among them, whatever its deletion policy.
+	// Objects counts the objects and everything beneath the instances among them, whatever its deletion policy, unless
+	// it is handed over.
 	Objects int
 	// Data is the data that is lost, directly or by the teardown of an instance.
 	Data manifest.Set
@@ -213,7 +218,6 @@ func (f Family) teardownData(instance *templates.TemplateInstance, depth int) (m
 	if err != nil {
 		return nil, err
 	}
-	owned = slices.DeleteFunc(owned, isTerminating)
 	// An invalid policy blocks only that instance's teardown, and may yet be corrected to Delete.
 	var valid, invalid manifest.Set
 	for _, o := range owned {
@@ -249,10 +253,11 @@ func (f Family) Size(instance *templates.TemplateInstance, owned manifest.Set) i
 	if applied := instance.Status.Objects; applied > 0 {
 		size = min(size, applied)
 	}
+	f.HandedOver = nil
 	return size + f.Beneath(owned)
 }
 
-// Beneath returns the number of objects beneath the instances in a set.
+// Beneath returns the number of objects beneath the instances in a set, except for those that are handed over.
 func (f Family) Beneath(objects manifest.Set) (n int) {
 	for _, o := range objects {
 		if child := f.instance(o); child != nil {
@@ -263,7 +268,7 @@ func (f Family) Beneath(objects manifest.Set) (n int) {
 }
 
 func (f Family) beneath(instance *templates.TemplateInstance, depth int) int {
-	n := instance.Status.Objects
+	n := f.countNotHandedOver(instance)
 	for _, child := range f.childrenOf(instance, depth) {
 		n += f.beneath(child, depth-1)
 	}

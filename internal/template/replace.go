@@ -28,7 +28,7 @@ func Replaceable(want, live manifest.Object, ignoreFields []string) bool {
 		}
 	}
 	switch {
-	case live.IsData():
+	case live.IsData(), want.IsData():
 		return false
 	case id.GVK() == secretKind, id.GVK() == configMapKind:
 		ignoresKeys := slices.ContainsFunc(ignoreFields, func(path string) bool { return within(path, "data", "binaryData") })

@@ -19,9 +19,12 @@ const (
 	// AnnotationInherited holds the namespace/name of the instance that a Secret was first taken over from. Its keys are
 	// not copied to the other Secrets of its new instance. The controller sets it.
 	AnnotationInherited = "templates.zaentrum.io/inherited-from"
-	// AnnotationFamily holds the namespace/name of the root of the instance that orphaned data. That root and its
-	// descendants may take the data over. The controller sets it.
+	// AnnotationFamily holds the namespace/name of the root of the instance that orphaned an object. That root and its
+	// descendants may take the object over. The controller sets it.
 	AnnotationFamily = "templates.zaentrum.io/family"
+	// AnnotationData is "true" on an object that holds data, whatever its kind. The controller sets it on a Secret with a
+	// random key.
+	AnnotationData = "templates.zaentrum.io/data"
 	// AnnotationDeletionPolicy is DeletionPolicyDelete or DeletionPolicyOrphan. The default is Orphan for adopted data,
 	// and Delete otherwise.
 	AnnotationDeletionPolicy = "templates.zaentrum.io/deletion-policy"
@@ -62,10 +65,16 @@ const (
 	AnnotationApprovePrune = "templates.zaentrum.io/approve-prune"
 	// AnnotationCheckpoint holds what the controller needs for a teardown if the status is lost. Its format is internal.
 	AnnotationCheckpoint = "templates.zaentrum.io/checkpoint"
+	// AnnotationRetired holds the UID of the parent that no longer renders this child, but cannot delete it yet. The child
+	// then revokes its grants and hands its objects over. The controller sets it.
+	AnnotationRetired = "templates.zaentrum.io/retired"
 	// AnnotationSensitiveParameters lists, separated by commas, the parameters to treat like values from a Secret. It
 	// is set on a child instance when its parent passes it a sensitive value.
 	AnnotationSensitiveParameters = "templates.zaentrum.io/sensitive-parameters"
 )
+
+// ReasonOwnershipConflict is the reason of a failure to apply an object, or fields, that the instance does not own.
+const ReasonOwnershipConflict = "OwnershipConflict"
 
 // MaxDepth is the longest allowed chain of nested instances, including the root.
 const MaxDepth = 4

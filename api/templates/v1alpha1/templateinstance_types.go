@@ -40,6 +40,12 @@ func (i *TemplateInstance) Parent() string {
 	return i.Annotations[AnnotationOwner]
 }
 
+// Retired reports whether the instance's parent no longer renders it, and waits to delete it. See AnnotationRetired.
+func (i *TemplateInstance) Retired() bool {
+	parent := i.Labels[LabelOwner]
+	return parent != "" && i.Annotations[AnnotationRetired] == parent
+}
+
 // TemplateKey returns the namespace and name of the instance's Template.
 func (i *TemplateInstance) TemplateKey() types.NamespacedName {
 	return types.NamespacedName{Namespace: cmp.Or(i.Spec.TemplateRef.Namespace, i.Namespace), Name: i.Spec.TemplateRef.Name}
@@ -62,7 +68,7 @@ type TemplateInstanceSpec struct {
 	// Suspend computes status.plan without changing any object.
 	Suspend bool `json:"suspend,omitempty"`
 
-	// IsolateFailures applies the other objects if some conflict or are refused. By default, nothing is applied then.
+	// IsolateFailures applies the other objects if some conflict or are refused. By default, only access is revoked.
 	IsolateFailures bool `json:"isolateFailures,omitempty"`
 
 	// Parameters set parameters that the Template declares.
@@ -239,6 +245,13 @@ type TemplateInstanceStatus struct {
 	// Brake is the state of the mass-deletion brake.
 	// +optional
 	Brake BrakeStatus `json:"brake,omitzero"`
+
+	// ChildBrake is the state of the brake that counts the data of all child instances together.
+	// +optional
+	ChildBrake BrakeStatus `json:"childBrake,omitzero"`
+
+	// AccessRemains is true if a failure or the brake may be keeping access that is no longer rendered.
+	AccessRemains bool `json:"accessRemains,omitempty"`
 
 	// Outputs holds the values of each output by namespace/name, or by name for cluster-scoped objects.
 	Outputs map[string]map[string]string `json:"outputs,omitempty"`

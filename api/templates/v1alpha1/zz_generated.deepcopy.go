@@ -529,6 +529,7 @@ func (in *TemplateInstanceStatus) DeepCopyInto(out *TemplateInstanceStatus) {
 		(*in).DeepCopyInto(*out)
 	}
 	in.Brake.DeepCopyInto(&out.Brake)
+	in.ChildBrake.DeepCopyInto(&out.ChildBrake)
 	if in.Outputs != nil {
 		in, out := &in.Outputs, &out.Outputs
 		*out = make(map[string]map[string]string, len(*in))
