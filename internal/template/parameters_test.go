@@ -64,7 +64,7 @@ func TestResolve(t *testing.T) {
 		{accounts("jsonPath: items") + fallback, "invalid jsonPath"},
 		{accounts("name: other, jsonPath: ."), `{"p":{"apiVersion":"v1"`},
 		{accounts("name: other, jsonPath: .secrets"), "does not exist or is null"},
-		{accounts("name: web, jsonPath: .kind"), "ServiceAccount/home/web does not exist"},
+		{accounts("name: web, jsonPath: .kind"), "ServiceAccount/home/web is not in the input"},
 	} {
 		s, r := load(t, goTemplate("t", "x")+instanceOf("t", "i", c.parameter))
 		expect(t, resolve(t, s, r), c.want)

@@ -29,8 +29,12 @@ var (
 	instanceKind  = templates.GroupVersion.WithKind(templates.KindTemplateInstance)
 )
 
-// errAbsent is the only error that makes a parameter fall back to its defaultValue.
-var errAbsent = errors.New("does not exist")
+// These are the only errors that make a parameter fall back to its defaultValue.
+var (
+	errAbsent = errors.New("does not exist")
+	// ErrNotInInput means that a Snapshot lacks an object, which may still exist in the cluster.
+	ErrNotInInput = errors.New("is not in the input")
+)
 
 // resolver reads the parameters of one instance.
 type resolver struct {
@@ -52,7 +56,8 @@ func (r resolver) value(ctx context.Context, p templates.Parameter) (v any, err 
 	default:
 		v, err = r.field(ctx, from.ObjectFieldRef)
 	}
-	if errors.Is(err, errAbsent) && p.DefaultValue != nil {
+	absent := errors.Is(err, errAbsent) || errors.Is(err, ErrNotInInput)
+	if absent && p.DefaultValue != nil {
 		return literal(p.DefaultValue)
 	}
 	return v, err
@@ -124,6 +129,9 @@ func (r resolver) get(ctx context.Context, id manifest.ID) (map[string]any, erro
 	u, err := r.src.Get(ctx, id.GVK(), id.Namespace, id.Name)
 	// A 404 without a Status body means that the kind is no longer served.
 	if apierrors.IsNotFound(err) && !apierrors.IsUnexpectedServerError(err) {
+		if _, offline := r.src.(*Snapshot); offline {
+			return nil, fmt.Errorf("%s %w", id, ErrNotInInput)
+		}
 		return nil, fmt.Errorf("%s %w", id, errAbsent)
 	}
 	if err != nil {

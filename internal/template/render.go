@@ -42,7 +42,12 @@ type Renderer struct {
 	Workers *worker.Pool
 	Charts  Charts
 	Limits  Limits
+	// Verbatim keeps the details of template errors even if they may derive from a Secret.
+	Verbatim bool
 }
+
+// ErrHidden is the cause of a template error whose details are omitted.
+var ErrHidden = errors.New("details are hidden because a parameter comes from a Secret")
 
 // Render returns an instance's objects in apply order, and their random fields. Namespaced objects default to the
 // instance's namespace, and cluster-scoped objects have none.
@@ -91,7 +96,7 @@ func (r Renderer) execute(ctx context.Context, spec templates.TemplateSpec, inst
 		},
 		Avoid:      avoid,
 		Namespace:  instance.Namespace,
-		Verbatim:   !params.Sensitive(),
+		Verbatim:   r.Verbatim || !params.Sensitive(),
 		MaxObjects: cmp.Or(r.Limits.Objects, DefaultLimits.Objects),
 		MaxOutput:  int(cmp.Or(r.Limits.OutputBytes, DefaultLimits.OutputBytes)),
 	}
@@ -110,8 +115,8 @@ func (r Renderer) execute(ctx context.Context, spec templates.TemplateSpec, inst
 	case errors.As(err, &overrun):
 		limits := r.Limits.Worker()
 		return worker.TemplateResult{}, fmt.Errorf("%w (--template-max-cpu is %s, --template-max-memory is %dMi)", err, limits.CPU, limits.Memory>>20)
-	case err != nil && params.Sensitive() && fault.CodeOf(err) == fault.Invalid:
-		return worker.TemplateResult{}, fault.New(fault.Invalid, "%s (details are hidden because a parameter comes from a Secret)", params.Redact(err.Error()))
+	case err != nil && !job.Verbatim && fault.CodeOf(err) == fault.Invalid:
+		return worker.TemplateResult{}, fault.New(fault.Invalid, "%s (%s; see zae template render)", params.Redact(err.Error()), ErrHidden).WithCause(ErrHidden)
 	}
 	return result, err
 }

@@ -23,9 +23,10 @@ func TestTemplates_Tutorial(t *testing.T) {
 
 	t.Log("preview and apply an edit")
 	edited := h.tutorialFile("templates.yaml", "large: 50", "large: 80")
-	h.checkOutput(h.template("diff", "-f", edited), `1 of \d instances would change, 0 would fail`, "acme-prod")
+	h.checkOutput(h.template("diff", "-f", edited), `1 of \d instances would change`, "with 1 dry run", "acme-prod")
 	h.waitQuotas("10 10 50")
 	h.kubectl("apply", "-f", edited)
+	h.template("status", "tenants", "--wait")
 	h.waitQuotas("10 10 80")
 
 	t.Log("a broken tenant is listed first and keeps its objects")

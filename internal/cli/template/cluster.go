@@ -65,6 +65,7 @@ type cluster struct {
 	config       *rest.Config
 	client       client.Client
 	namespaceSet bool // by --namespace
+	restricted   bool // instances cannot be listed cluster-wide
 }
 
 func (f *clusterFlags) connect(a *cmdutil.App) (*cluster, error) {
@@ -170,9 +171,13 @@ func InstanceNames(ctx context.Context, a *cmdutil.App, cmd *cobra.Command) []st
 // visibleInstances lists instances cluster-wide, since children can be in other namespaces. If that is forbidden, it
 // lists only those in c.namespace.
 func (c *cluster) visibleInstances(ctx context.Context, a *cmdutil.App) ([]*templates.TemplateInstance, error) {
+	if c.restricted {
+		return c.instances(ctx, c.namespace)
+	}
 	all, err := c.instances(ctx, "")
 	if apierrors.IsForbidden(err) {
 		if all, err = c.instances(ctx, c.namespace); err == nil {
+			c.restricted = true
 			a.Err.Warnf("no permission to list instances cluster-wide; only namespace %s is included", c.namespace)
 		}
 	}

@@ -60,8 +60,11 @@ func fakeController(t *testing.T, c client.Client, input string) {
 			for _, o := range result.Objects {
 				u := o.Unstructured()
 				u.SetLabels(map[string]string{templates.LabelOwner: string(i.UID)})
-				u.SetAnnotations(map[string]string{templates.AnnotationOwner: i.Key()})
-				check(t, c.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(u), client.FieldOwner("fake")))
+				u.SetAnnotations(map[string]string{templates.AnnotationOwner: i.Key(), template.AnnotationObject: o.QualifiedID().String()})
+				if result.Random.Keeps(o) {
+					check(t, unstructured.SetNestedField(u.Object, "true", "metadata", "annotations", templates.AnnotationData))
+				}
+				check(t, c.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(u), client.FieldOwner(template.FieldManager)))
 				i.Status.Kinds = append(i.Status.Kinds, templates.RenderedKind{APIVersion: u.GetAPIVersion(), Kind: u.GetKind()})
 			}
 		})
@@ -110,7 +113,7 @@ func TestClusterCommands(t *testing.T) {
 	t.Run("list and status", func(t *testing.T) {
 		run(t, "", "list"+k).expect(t, 0, "MESSAGE tenant-t23 tenant tenants Failed 2 broken[2J tenant-t00")
 		run(t, "", "list -A -n other -o json"+k).expect(t, 0, `"parent": "zaentrum/tenants"`)
-		run(t, "", "status tenants"+k).expect(t, 0, "is Ready; 1 of 24 child instances failed", "MESSAGE tenant-t23 tenant Failed", "4 more")
+		run(t, "", "status tenants"+k).expect(t, 0, "is Ready; 1 of 24 child instances failed", "MESSAGE tenant-t23 tenant Failed", "21 more")
 		run(t, "", "status zaentrum/tenants --all"+k).expect(t, 0, "tenant-t22")
 		run(t, "", "status missing"+k).expect(t, 3, "not found")
 		run(t, "", "list -n default"+k).expect(t, 0, "namespace zaentrum has template instances", "zae template list -n zaentrum")
@@ -189,6 +192,9 @@ func TestClusterCommands(t *testing.T) {
 	})
 	t.Run("diff masks secrets", func(t *testing.T) { checkDiffMasksSecrets(t, c, k) })
 	t.Run("a wait names its cause", func(t *testing.T) { checkWaitsAreExplained(t, c, config) })
+	fakeController(t, c, crews)
+	t.Run("diff sends dry runs and finds conflicts", func(t *testing.T) { checkDryRuns(t, c, config) })
+	t.Run("status covers the children", func(t *testing.T) { checkFamilyStatus(t, c, k) })
 	t.Run("approve", func(t *testing.T) {
 		expectApproval := func(want string) {
 			var i templates.TemplateInstance

@@ -19,7 +19,7 @@ import (
 // compare plans the creates and updates from an instance's live objects to the objects rendered after an edit, and
 // returns the obsolete objects. Where possible, it finds updates by comparing the renders before and after the edit,
 // because live objects also hold defaults and other writers' fields.
-func compare(live map[manifest.ID]manifest.Object, handedOver sets.Set[manifest.ID], before, after template.Result, ignoreFields []string) (plan templates.Plan, obsolete manifest.Set, err error) {
+func compare(live map[manifest.ID]manifest.Object, adoptable sets.Set[manifest.ID], before, after template.Result, ignoreFields []string) (plan templates.Plan, obsolete manifest.Set, err error) {
 	add := func(action templates.Action, o manifest.Object, fields []string) {
 		plan.Add(change(action, o, redactAll(fields, after, before)))
 	}
@@ -31,7 +31,7 @@ func compare(live map[manifest.ID]manifest.Object, handedOver sets.Set[manifest.
 	for _, o := range whole {
 		id := o.QualifiedID().Unversioned()
 		if _, exists := live[id]; !exists {
-			if handedOver.Has(id) {
+			if adoptable.Has(id) {
 				add(templates.ActionUpdate, o, []string{"metadata.annotations." + templates.AnnotationOwner})
 			} else {
 				add(templates.ActionCreate, o, nil)
@@ -88,6 +88,11 @@ func withLiveKeys(result template.Result, live map[manifest.ID]manifest.Object) 
 func change(action templates.Action, o manifest.Object, fields []string) templates.Change {
 	id := o.QualifiedID()
 	return templates.Change{Action: action, APIVersion: id.APIVersion, Kind: id.Kind, Namespace: id.Namespace, Name: id.Name, Fields: fields}
+}
+
+// changeID returns the unversioned ID of a changed object.
+func changeID(c templates.Change) manifest.ID {
+	return manifest.ID{APIVersion: c.APIVersion, Kind: c.Kind, Namespace: c.Namespace, Name: c.Name}.Unversioned()
 }
 
 func sortedObjects(objects map[manifest.ID]manifest.Object) (set manifest.Set) {

@@ -33,10 +33,11 @@ func newDiff(a *cmdutil.App) *cobra.Command {
 		Use:   "diff -f FILE…",
 		Short: "show what applying edited templates would change",
 		Long: `Show which instances and objects would change if you applied the Templates and TemplateInstances in
-the files. The command renders locally and only reads from the cluster, so it cannot predict
-admission errors, ownership conflicts or missing controller permissions. It prints old and new
-values, with secrets masked, and the same change to many instances once. The exit status is 1 if the
-edit would make an instance fail.`,
+the files. It prints old and new values, with secrets masked, and the same change to many instances
+once. It looks for ownership conflicts, and sends a server-side dry run with your credentials for each
+group of equal changes. It reports what it could not check, and never checks the controller's
+permissions. The exit status is 1 if the edit would make an instance fail, or an object conflicts or
+is refused.`,
 		Example: `  zae template diff -f templates.yaml
   zae template diff -f templates.yaml -o json`,
 		Args: cobra.ArbitraryArgs, // more files, as in -f *.yaml
@@ -51,7 +52,7 @@ edit would make an instance fail.`,
 	o.renderer.register(cmd.Flags())
 	o.files.register(cmd.Flags())
 	o.output.Register(cmd.Flags(), "json", "yaml", "table")
-	cmd.Flags().BoolVar(&o.all, "all", false, "show each changed instance and object separately")
+	cmd.Flags().BoolVar(&o.all, "all", false, "show each instance and object separately, and do not limit dry runs")
 	return cmd
 }
 
@@ -83,7 +84,8 @@ func runDiff(ctx context.Context, a *cmdutil.App, r template.Renderer, o *diffOp
 	if err != nil {
 		return c.clusterError(err)
 	}
-	report, err := predict(ctx, r, &liveSource{client: c.client, schemas: template.NewSchemas(documents.OpenAPIV3())}, live, edited, a.Process.Now())
+	source := &liveSource{client: c.client, schemas: template.NewSchemas(documents.OpenAPIV3())}
+	report, err := predict(ctx, r, source, newDryRunner(c.client, o.all), live, edited, a.Process.Now())
 	if err != nil {
 		return err
 	}
@@ -101,7 +103,13 @@ func runDiff(ctx context.Context, a *cmdutil.App, r template.Renderer, o *diffOp
 	if report.Failed == 0 {
 		return nil
 	}
-	return fault.New(fault.PlanBlocked, "%s would fail", display.Count(report.Failed, "instance"))
+	failure := fault.New(fault.PlanBlocked, "%s would fail", display.Count(report.Failed, "instance"))
+	for _, d := range report.Instances {
+		if len(d.unowned) > 0 {
+			return failure.WithHint("%s", c.adoptHint(d.Instance, d.unowned))
+		}
+	}
+	return failure
 }
 
 // suggestTemplate returns the suffix of a message about Templates that no instance uses.
@@ -138,61 +146,4 @@ func (c *cluster) warnIfIgnored(ctx context.Context, a *cmdutil.App, edited temp
 		printHints(a.Err, found.hint)
 		return
 	}
-}
-
-// diffReport is the predicted effect of an edit.
-type diffReport struct {
-	Checked int `json:"checked"`
-	Changed int `json:"changed"`
-	// Failed excludes the instances that already fail.
-	Failed int `json:"failed"`
-	// Objects holds the totals of all plans.
-	Objects templates.Plan `json:"objects"`
-	// Instances are those that would change or fail, most severe first.
-	Instances []instanceDiff `json:"instances"`
-	// Random holds the random fields of all checked instances.
-	Random []templates.RandomFields `json:"random,omitempty"`
-}
-
-type instanceDiff struct {
-	Instance       string `json:"instance"`
-	Error          string `json:"error,omitempty"`
-	AlreadyFailing bool   `json:"alreadyFailing,omitempty"`
-	// Suspended means that the plan applies only once the instance is resumed.
-	Suspended bool           `json:"suspended,omitempty"`
-	PruneHeld bool           `json:"pruneHeld,omitempty"`
-	Plan      templates.Plan `json:"plan"`
-
-	template types.NamespacedName
-	values   map[int][]string // see describeChanges
-}
-
-func (d instanceDiff) severity() int {
-	switch {
-	case d.Error != "" && !d.AlreadyFailing:
-		return 3
-	case d.PruneHeld:
-		return 2
-	default:
-		return min(d.Plan.Delete, 1)
-	}
-}
-
-func (r *diffReport) add(d instanceDiff) {
-	r.Checked++
-	r.Objects.Create += d.Plan.Create
-	r.Objects.Update += d.Plan.Update
-	r.Objects.Replace += d.Plan.Replace
-	r.Objects.Delete += d.Plan.Delete
-	r.Objects.Orphan += d.Plan.Orphan
-	r.Objects.Unchanged += d.Plan.Unchanged
-	switch {
-	case len(d.Plan.Changes) > 0:
-		r.Changed++
-	case d.Error == "":
-		return
-	case !d.AlreadyFailing:
-		r.Failed++
-	}
-	r.Instances = append(r.Instances, d)
 }

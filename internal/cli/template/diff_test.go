@@ -11,19 +11,27 @@ import (
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 )
 
-func TestDiff_ThousandTenantsFitTwentyRows(t *testing.T) {
+func TestDiff_ThousandTenantsFitTwentyRowsAndTenDryRuns(t *testing.T) {
 	t.Parallel()
 	// A # stands for the tenant's number.
-	for _, test := range []struct{ name, pods, want string }{
-		{"tenant", "10", "  update  ResourceQuota/tenant in 1000 namespaces  hard.pods 10 → 20\n"},
-		{"quota-#", "10", "  update  ResourceQuota/ns-0/quota-0 and 999 more  hard.pods 10 → 20\n"},
-		{"tenant", "10#", "  update  … and 995 more with other changes\n"},
+	for _, test := range []struct {
+		name, from, to string
+		dryRuns        int
+		want           string
+	}{
+		{"tenant", "10", "20", 1, "  update  ResourceQuota/tenant in 1000 namespaces  hard.pods 10 → 20\n"},
+		{"quota-#", "10", "20", 1, "  update  ResourceQuota/ns-0/quota-0 and 999 more  hard.pods 10 → 20\n"},
+		{"tenant", "10#", "20", 1, "  update  … and 995 more with other changes\n"},
+		{"tenant", "10", "20#", 10, "Not checked: 990 objects"},
 	} {
 		var report diffReport
+		var server countingClient
+		dryRuns := newDryRunner(&server, false)
 		for i := range 1000 {
 			numbered := func(text string) string { return strings.ReplaceAll(text, "#", fmt.Sprint(i)) }
 			quota := func(pods string) version {
@@ -34,26 +42,36 @@ func TestDiff_ThousandTenantsFitTwentyRows(t *testing.T) {
 				}}}
 				return newVersion(template.Result{Objects: objects}, objects)
 			}
-			before := quota(test.pods)
-			after := quota("20")
+			before := quota(test.from)
+			after := quota(test.to)
 			live := map[manifest.ID]manifest.Object{before.Objects[0].QualifiedID().Unversioned(): before.Objects[0]}
 			plan, _, err := compare(live, nil, before.Result, after.Result, nil)
 			check(t, err)
-			report.add(instanceDiff{
+			d := instanceDiff{
 				Instance: numbered("zaentrum/tenant-#"), Plan: plan,
 				template: client.ObjectKey{Name: "tenant"}, values: describeChanges(plan.Changes, before, after),
-			})
+				owner: apply.Owner{UID: "uid"}, writes: plannedWrites(plan, existingObjects{writable: live}, after.Result, nil),
+			}
+			dryRuns.check(t.Context(), &d)
+			report.add(d)
 		}
+		if server.patches != test.dryRuns {
+			t.Errorf("%s → %s sent %d dry runs, want %d", test.from, test.to, server.patches, test.dryRuns)
+		}
+		report.DryRuns = dryRuns.report
 		var out strings.Builder
 		report.print(&ui.Printer{Writer: &out, Redactor: ui.NewRedactor(), Width: 80}, clusterFlags{}, false)
-		rows := 1 // the cluster's name
-		for line := range strings.Lines(out.String()) {
-			rows += 1 + (ui.Width(line)-1)/80
+		outcome{stdout: "Cluster\n" + out.String()}.expectRows(t, 20)
+		if !strings.Contains(out.String(), test.want) {
+			t.Errorf("missing %q", test.want)
 		}
-		t.Logf("%d rows:\n%s", rows, out.String())
-		if rows > 20 || !strings.Contains(out.String(), test.want) {
-			t.Errorf("want at most 20 rows, with %q", test.want)
-		}
+	}
+}
+
+func TestChangedItems_DoesNotHideAReordering(t *testing.T) {
+	t.Parallel()
+	if _, _, ok := changedItems(apply.ValueChange{From: []any{"a", "b"}, To: []any{"b", "a", "c"}}); ok {
+		t.Error("a reordered list is described only by its added item")
 	}
 }
 
@@ -84,7 +102,7 @@ spec:
       plain: plain-v1
       random: {{ randAlpha 9 }}-v1
     ---
-    {apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {fixed: hidden-v1, key: {{ randAlpha 9 }}-v1}}
+    {apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {fixed: covert-v1, key: {{ randAlpha 9 }}-v1}}
     ---
     apiVersion: templates.zaentrum.io/v1alpha1
     kind: TemplateInstance
@@ -110,25 +128,28 @@ func checkDiffMasksSecrets(t *testing.T, c client.Client, kubeconfig string) {
 	input := secretTemplates + "---\n{apiVersion: v1, kind: Secret, metadata: {name: canary}, stringData: {k: " + canary + "}}"
 	run(t, input, "render -f -").expect(t, 0, "no longer follow the parameters Secret/default/login: key", "kubectl patch secret login")
 	fakeController(t, c, input)
-	diff := func(input, flags string) outcome {
+	diff := func(input, flags string, exit int) outcome {
 		t.Helper()
-		got := run(t, strings.ReplaceAll(input, "-v1", "-v2"), "diff -f - "+flags+kubeconfig).expect(t, 0)
+		got := run(t, strings.ReplaceAll(input, "-v1", "-v2"), "diff -f - "+flags+kubeconfig).expect(t, exit)
 		encode := func(text string) string { return base64.StdEncoding.EncodeToString([]byte(text)) }
-		for _, secret := range []string{canary, encode(canary), fmt.Sprintf("%x", sha256.Sum256([]byte(canary))), "hidden", encode("hidden"), "sha256:"} {
+		for _, secret := range []string{canary, encode(canary), fmt.Sprintf("%x", sha256.Sum256([]byte(canary))), "covert", encode("covert"), "sha256:"} {
 			if strings.Contains(got.stdout+got.stderr, secret[:6]) {
 				t.Errorf("the diff reveals %s:\n%s%s", secret, got.stdout, got.stderr)
 			}
 		}
 		return got
 	}
-	diff(secretTemplates, "--all").expect(t, 0, "data.hash changed (masked)", "data.plain plain-v1 → plain-v2 data.random changed (masked)",
+	diff(secretTemplates, "--all", 0).expect(t, 0, "data.hash changed (masked)", "data.plain plain-v1 → plain-v2 data.random changed (masked)",
 		"Secret/zaentrum/login data.fixed changed (masked) update TemplateInstance", "Secret/zaentrum/login: key", "ConfigMap/zaentrum/login: data.random")
-	diff(secretTemplates, "-o json")
+	diff(secretTemplates, "-o json", 0)
+	invalid := strings.Replace(secretTemplates, "{name: login}\n    data:", "{name: login, labels: {a: {{ trunc 6 $p }}!}}\n    data:", 1)
+	diff(invalid, "-o json", 1).expect(t, 1, "metadata.labels not accepted")
+	diff(strings.Replace(secretTemplates, "sha256sum $p", "trunc 6 $p | fail", 1), "", 1).expect(t, 1, "see zae template render")
 	run(t, secretTemplates, "diff -f -"+kubeconfig).expect(t, 0, "0 add, 0 update")
-	diff(strings.Split(secretTemplates, "\n---\n")[1], "").expect(t, 0, "data.p changed (masked)")
+	diff(strings.Split(secretTemplates, "\n---\n")[1], "", 0).expect(t, 0, "data.p changed (masked)")
 
 	t.Log("the live values of a failed instance are masked, even if the edit no longer reads the Secret")
 	updateStatus(t, c, "login", func(i *templates.TemplateInstance) { i.Status.Phase = templates.PhaseFailed })
 	public := strings.Replace(secretTemplates, "valueFrom: {secretKeyRef: {name: canary, key: k}}", "value: public", 1)
-	diff(public, "").expect(t, 0, "data.literal (masked) → public-v2")
+	diff(public, "", 0).expect(t, 0, "data.literal (masked) → public-v2")
 }

@@ -34,13 +34,12 @@ func newVersion(result template.Result, decoy manifest.Set) version {
 	return version{result, template.StoredByID(result.Objects), template.StoredByID(decoy)}
 }
 
-// describeChanges returns the described fields of the changes, by index.
-func describeChanges(changes []templates.Change, before, after version) map[int][]string {
-	out := map[int][]string{}
-	for i, c := range changes {
+// describeChanges returns the described fields of the changes, by unversioned ID.
+func describeChanges(changes []templates.Change, before, after version) map[manifest.ID][]string {
+	out := map[manifest.ID][]string{}
+	for _, c := range changes {
 		if len(c.Fields) > 0 {
-			id := manifest.ID{APIVersion: c.APIVersion, Kind: c.Kind, Namespace: c.Namespace, Name: c.Name}
-			out[i] = describeFields(id.Unversioned(), c.Fields, before, after)
+			out[changeID(c)] = describeFields(changeID(c), c.Fields, before, after)
 		}
 	}
 	return out
@@ -81,7 +80,12 @@ func describeFields(id manifest.ID, fields []string, before, after version) []st
 		if rendered {
 			from = format(change.From, decoyChanges[path].From)
 		}
-		out = append(out, name+" "+describeValues(from, format(change.To, decoyChanges[path].To)))
+		to := format(change.To, decoyChanges[path].To)
+		if removed, added, isList := changedItems(change); isList && from != masked && to != masked {
+			out = slices.Concat(out, describeItems(name, "remove", removed), describeItems(name, "add", added))
+			continue
+		}
+		out = append(out, name+" "+describeValues(from, to))
 	}
 	return out
 }

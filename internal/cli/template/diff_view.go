@@ -2,6 +2,7 @@ package template
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -34,23 +35,49 @@ type diffView struct {
 
 func (r *diffReport) print(p *ui.Printer, flags clusterFlags, all bool) {
 	v := &diffView{Printer: p, all: all}
-	groups := groupBy(r.Instances, v.instanceKey)
+	groups := groupMessages(r.Instances, v.instanceKey, func(d instanceDiff) string { return d.Error })
+	remaining := len(r.Instances)
 	for i, group := range groups {
 		if i == shownInstances && !all {
-			p.Printf("… and %s\n", display.Count(len(slices.Concat(groups[i:]...)), "more instance"))
+			p.Printf("… and %s\n", display.Count(remaining, "more instance"))
 			v.shortened = true
 			break
 		}
-		v.printGroup(group)
+		v.printGroup(group.items, group.varied)
+		remaining -= len(group.items)
 	}
-	printRandom(p, flags, r.Random, all)
+	random := r.changedRandom
+	if all {
+		random = r.Random
+	}
+	printRandom(p, flags, random, all)
 	planview.PrintTemplateAlerts(p, &r.Objects)
-	line := fmt.Sprintf("%d of %s would change, %d would fail", r.Changed, display.Count(r.Checked, "instance"), r.Failed)
+	for _, parent := range r.HeldParents {
+		p.Notef("the data beneath %s would be held until you run %s", parent, flags.command("approve", parent))
+	}
+	if r.Changed > 0 {
+		r.DryRuns.print(p)
+	}
+	line := fmt.Sprintf("%d of %s would change", r.Changed, display.Count(r.Checked, "instance"))
+	if r.Failed > 0 {
+		line += fmt.Sprintf(", %d would fail", r.Failed)
+	}
 	if v.shortened {
 		line += " (see --all for each change)"
 	}
 	p.Wrapped("", line)
 	planview.PrintTemplateSummary(p, &r.Objects)
+}
+
+func (r dryRunReport) print(p *ui.Printer) {
+	for _, reason := range slices.Sorted(maps.Keys(r.Unchecked)) {
+		p.Message(ui.Style(ui.Changed, "Not checked:"), fmt.Sprintf("%s (%s)", display.Count(r.Unchecked[reason], "object"), skipExplanations[reason]))
+	}
+	if r.Covered == 0 {
+		p.Printf("Not checked: the controller's permissions\n")
+		return
+	}
+	p.Wrapped("", fmt.Sprintf("Checked %s with %s, but not the controller's permissions", display.Count(r.Covered, "object"), display.Count(r.Sent, "dry run")))
 }
 
 // instanceKey is equal for instances of one template with the same outcome and the same actions on the same kinds.
@@ -62,23 +89,27 @@ func (v *diffView) instanceKey(d instanceDiff) string {
 	for _, o := range d.objects() {
 		actions.Insert(o.actionAndKind())
 	}
-	return fmt.Sprintln(d.template, d.Error, d.AlreadyFailing, d.Suspended, sets.List(actions))
+	return fmt.Sprintln(d.template, d.Error != "", failureCauses(d.Failures), d.isolated, d.AlreadyFailing, d.Suspended, sets.List(actions))
 }
 
 func (o objectDiff) actionAndKind() string { return string(o.Action) + " " + o.Kind }
 
 func (d instanceDiff) objects() (out []objectDiff) {
 	for i, row := range planview.TemplateRows(&d.Plan) {
-		if values := d.values[i]; len(values) > 0 {
+		c := d.Plan.Changes[i]
+		if values := d.values[changeID(c)]; isWrite(c) && len(values) > 0 {
 			row.Change = values[0]
 			row.Details = values[1:]
 		}
-		out = append(out, objectDiff{d.Plan.Changes[i], row})
+		if c.Action == templates.ActionOrphan && d.handedOver.Has(changeID(c)) {
+			row.Change = "kept for another instance"
+		}
+		out = append(out, objectDiff{c, row})
 	}
 	return out
 }
 
-func (v *diffView) printGroup(group []instanceDiff) {
+func (v *diffView) printGroup(group []instanceDiff, varied bool) {
 	var names []string
 	var objects []objectDiff
 	for _, d := range group {
@@ -89,25 +120,41 @@ func (v *diffView) printGroup(group []instanceDiff) {
 	d := group[0]
 	title := d.Instance
 	if len(group) > 1 {
-		title = fmt.Sprintf("%d instances of %s (%s)", len(group), d.template.Name, display.JoinFirst(names, 2))
+		title = describeInstances(d.template.Name, names)
 		v.shortened = true
 	}
 	v.Wrapped("", ui.Style(ui.Strong, "Plan for "+title))
-	if d.AlreadyFailing {
-		v.Message(ui.Style(ui.Normal, "  still fails:"), d.Error)
-	} else if d.Error != "" {
-		v.Message(ui.Style(ui.Bad, "  would fail:"), d.Error)
+	v.printErrors(d)
+	if varied {
+		v.Wrapped("  ", describeVaried(names[0]))
 	}
 	var rows []planview.Row
 	for _, similar := range groupBy(objects, objectDiff.actionAndKind) {
 		rows = append(rows, v.rows(similar)...)
 	}
 	planview.PrintRows(v.Printer, rows)
+	if len(d.Failures) > 0 && len(rows) > 0 && !d.isolated {
+		v.Printf("  without isolateFailures, only revocations are applied while an object fails\n")
+	}
 	if d.PruneHeld {
 		v.Printf("  the deletions would be held until you run zae template approve\n")
 	}
 	if d.Suspended {
 		v.Printf("  suspended: nothing changes until it is resumed\n")
+	}
+}
+
+func (v *diffView) printErrors(d instanceDiff) {
+	label := ui.Style(ui.Bad, "  would fail:")
+	if d.AlreadyFailing {
+		label = ui.Style(ui.Normal, "  still fails:")
+	}
+	messages := ui.NonEmpty(d.Error)
+	if len(d.Failures) > 0 {
+		messages = describeFailures(d.Failures, v.all)
+	}
+	for _, message := range messages {
+		v.Message(label, message)
 	}
 }
 
@@ -152,18 +199,4 @@ func describeObjects(objects []objectDiff) string {
 		return first.row.Object
 	}
 	return fmt.Sprintf("%s/%s in %d namespaces", first.Kind, first.Name, len(namespaces))
-}
-
-// groupBy returns the items with equal keys, in the order of their first appearance.
-func groupBy[T any](items []T, keyOf func(T) string) (groups [][]T) {
-	index := map[string]int{}
-	for _, item := range items {
-		key := keyOf(item)
-		if _, seen := index[key]; !seen {
-			index[key] = len(groups)
-			groups = append(groups, nil)
-		}
-		groups[index[key]] = append(groups[index[key]], item)
-	}
-	return groups
 }

@@ -2,7 +2,6 @@ package template
 
 import (
 	"context"
-	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -26,6 +25,7 @@ type liveSource struct {
 	schemas *template.Schemas
 	objects memo[readKey, *unstructured.Unstructured]
 	lists   memo[readKey, *template.Snapshot]
+	named   memo[readKey, map[string]*unstructured.Unstructured] // by namespace
 	managed memo[readKey, map[types.UID]manifest.Set]
 	// err is the first read error. Reads use the caller's credentials, so it does not mean that the controller would
 	// fail.
@@ -80,6 +80,30 @@ func (s *liveSource) listed(ctx context.Context, id manifest.ID) (*unstructured.
 	return snapshot.Get(ctx, id.GVK(), id.Namespace, id.Name)
 }
 
+// lookUp returns an object, or nil if it does not exist. One request finds its name in all namespaces, because tenants
+// usually share names. A failed read does not set s.err.
+func (s *liveSource) lookUp(ctx context.Context, id manifest.ID) (*unstructured.Unstructured, error) {
+	list := func(namespace string) (map[string]*unstructured.Unstructured, error) {
+		key := readKey{id.GVK(), namespace, id.Name}
+		return s.named.get(key, func() (map[string]*unstructured.Unstructured, error) {
+			set, err := s.list(ctx, key, client.MatchingFields{"metadata.name": id.Name})
+			byNamespace := map[string]*unstructured.Unstructured{}
+			for _, o := range set {
+				byNamespace[o.QualifiedID().Namespace] = o.Unstructured()
+			}
+			return byNamespace, err
+		})
+	}
+	found, err := list("")
+	if apierrors.IsForbidden(err) {
+		found, err = list(id.Namespace)
+	}
+	if meta.IsNoMatchError(err) {
+		return nil, nil
+	}
+	return found[id.Namespace], err
+}
+
 func (s *liveSource) snapshot(ctx context.Context, key readKey) (*template.Snapshot, error) {
 	return s.lists.get(key, func() (*template.Snapshot, error) {
 		set, err := s.list(ctx, key)
@@ -96,6 +120,7 @@ func (s *liveSource) snapshot(ctx context.Context, key readKey) (*template.Snaps
 // owned returns the live objects of an instance by unversioned ID. A failed read sets s.err.
 func (s *liveSource) owned(ctx context.Context, instance *templates.TemplateInstance) map[manifest.ID]manifest.Object {
 	out := map[manifest.ID]manifest.Object{}
+	owner := template.OwnerOf(instance)
 	for _, kind := range template.RenderedKinds(instance) {
 		if kind.Partial {
 			continue
@@ -108,16 +133,19 @@ func (s *liveSource) owned(ctx context.Context, instance *templates.TemplateInst
 			key := readKey{gvk: schema.FromAPIVersionAndKind(kind.APIVersion, kind.Kind), namespace: namespace}
 			byOwner, _ := s.managed.get(key, func() (map[types.UID]manifest.Set, error) { return s.listByOwner(ctx, key) })
 			for _, o := range byOwner[instance.UID] {
-				out[o.QualifiedID().Unversioned()] = o
+				if (template.Ownership{}).Controls(owner, o.QualifiedID(), o.Unstructured()) { // not a copy with the same labels
+					out[o.QualifiedID().Unversioned()] = o
+				}
 			}
 		}
 	}
 	return out
 }
 
-// data returns the live objects of an instance that hold data.
-func (s *liveSource) data(ctx context.Context, instance *templates.TemplateInstance) (manifest.Set, error) {
-	return slices.DeleteFunc(sortedObjects(s.owned(ctx, instance)), func(o manifest.Object) bool { return !o.IsData() }), s.err
+// ownedSet is like owned, but returns a sorted set.
+func (s *liveSource) ownedSet(ctx context.Context, instance *templates.TemplateInstance) (manifest.Set, error) {
+	owned := sortedObjects(s.owned(ctx, instance))
+	return owned, s.err
 }
 
 func (s *liveSource) listByOwner(ctx context.Context, key readKey) (map[types.UID]manifest.Set, error) {

@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/test/clustertest"
 	"zaentrum.io/zae/internal/test/workertest"
@@ -32,11 +33,21 @@ type outcome struct {
 // run runs zae template with space-separated arguments.
 func run(t *testing.T, stdin, args string) outcome {
 	t.Helper()
+	return runAt(t, 0, stdin, args)
+}
+
+// runAt is like run, with the output wrapped at a width.
+func runAt(t *testing.T, width int, stdin, args string) outcome {
+	t.Helper()
 	var stdout, stderr strings.Builder
 	a := cmdutil.NewApp(cmdutil.Process{
 		Env: func(string) (string, bool) { return "", false }, Stdin: strings.NewReader(stdin), Stdout: &stdout, Stderr: &stderr,
 		Now: time.Now, Args: strings.Fields("template " + args),
 	}, cmdutil.DefaultTiming)
+	a.Timing.Poll = 20 * time.Millisecond
+	a.Timing.Degraded = 0
+	a.Out.Width = width
+	a.Err.Width = width
 	cmd := New(a)
 	cmd.SilenceErrors, cmd.SilenceUsage = true, true
 	cmd.SetArgs(strings.Fields(args))
@@ -61,6 +72,20 @@ func (o outcome) expect(t *testing.T, exit int, parts ...string) outcome {
 			t.Errorf("missing %q in:\n%s%s", part, o.stdout, o.stderr)
 			break
 		}
+	}
+	return o
+}
+
+// expectRows checks the height of the output at 80 columns.
+func (o outcome) expectRows(t *testing.T, limit int) outcome {
+	t.Helper()
+	rows := 0
+	for line := range strings.Lines(o.stdout + o.stderr) {
+		rows += 1 + (ui.Width(line)-1)/80
+	}
+	t.Logf("%d rows:\n%s%s", rows, o.stdout, o.stderr)
+	if rows > limit {
+		t.Errorf("got %d rows, want at most %d", rows, limit)
 	}
 	return o
 }

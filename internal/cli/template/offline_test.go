@@ -36,6 +36,21 @@ func TestRender(t *testing.T) {
 	run(t, edit("- name: namespaces", "- name: namespace"), "render -f -").expect(t, 1, "did you mean namespace?")
 	run(t, edit("required:", "require:"), "render -f -").expect(t, 1, `stdin: Template/tenants: unknown field "spec.parameters[0].require"`)
 	run(t, edit("v1, kind: Namespace", "example.org/v1, kind: Tennant"), "render -f -").expect(t, 0, "warning", "Tennant.example.org")
+	broken := edit("small: 10", "tiny: 10") + tenantNamespaces(20, 1)
+	runAt(t, 80, broken, "render --rbac -f -").expect(t, 1, "20 instances of tenant", "namespace ns-0", "--all").expectRows(t, 20)
+	run(t, broken, "render --rbac --all -f -").expect(t, 1, "namespace ns-19")
+}
+
+func TestRender_SecretParameter(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	write(t, dir+"/_templates.yaml", strings.Replace(secretTemplates, ".parameters.p", ".parameters.taem", 1))
+	run(t, "", "render -f "+dir+"/_templates.yaml").expect(t, 1, "Secret/default/canary is not in the input",
+		"kubectl get secret/canary -n default --ignore-not-found -o json | zae template render -f", "-f -")
+	write(t, dir+"/secret.yaml", "{apiVersion: v1, kind: Secret, metadata: {name: canary}, stringData: {k: placeholder}}")
+	run(t, "", "render -f "+dir).expect(t, 1, `no entry for key "taem"`)
+	run(t, "", "render --rbac -f "+dir).expect(t, 1, "details are hidden", "omit --rbac")
+	run(t, "", "test --update "+dir).expect(t, 0, `no entry for key "taem"`)
 }
 
 func TestRender_RBAC(t *testing.T) {
@@ -44,7 +59,7 @@ func TestRender_RBAC(t *testing.T) {
 	run(t, tenantNamespaces(2, 1), render).expect(t, 0, "kind: ClusterRole", `aggregate-to-controller: "true"`,
 		"- namespaces verbs: - list - watch", "- resourcequotas verbs: - create - delete - get - list - patch - watch",
 		"resourceNames: - view resources: - clusterroles verbs: - bind", "- rolebindings")
-	run(t, tenantNamespaces(0, 0), render).expect(t, 0, "Template zaentrum/tenants renders nothing")
+	run(t, tenantNamespaces(0, 0), render).expect(t, 0, "Template zaentrum/tenants renders nothing", "kubectl get namespace -A -o json")
 	if got := run(t, readExample(t, "tests/invalid-size.yaml"), render).expect(t, 1, `got "huge"`); got.stdout != "" {
 		t.Errorf("a failed render printed a role:\n%s", got.stdout)
 	}

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 )
@@ -29,21 +30,25 @@ type predictor struct {
 	now       time.Time
 	report    diffReport
 
-	data       manifest.Set          // deleted by any instance
-	rendered   sets.Set[manifest.ID] // by the affected instances
-	unaffected []template.Result     // not evaluated
+	diffs      []instanceDiff
+	data       manifest.Set // deleted by any instance
+	obsolete   []obsoleteObject
+	handovers  map[manifest.ID]obsoleteObject // see findHandovers
+	rendered   map[manifest.ID][]string       // the roots of the affected instances that render an object
+	newOwners  map[manifest.ID]string         // the instance that creates or adopts an object
+	unaffected []template.Result              // not evaluated
 }
 
 // predict reports what the controller would do if edited were applied.
-func predict(ctx context.Context, r template.Renderer, source *liveSource, live []*templates.TemplateInstance, edited template.Resources, now time.Time) (*diffReport, error) {
-	run := func(handedOver sets.Set[manifest.ID]) *predictor {
+func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRuns *dryRunner, live []*templates.TemplateInstance, edited template.Resources, now time.Time) (*diffReport, error) {
+	run := func(handovers map[manifest.ID]obsoleteObject) *predictor {
 		p := &predictor{
 			renderer: r, source: source, edited: maps.Clone(edited.Templates), inFiles: byKey(edited.Instances), live: byKey(live),
 			children: byParent(live), visited: map[string]bool{}, report: diffReport{Instances: []instanceDiff{}}, now: now,
-			family:   template.NewFamily(live, func(i *templates.TemplateInstance) (manifest.Set, error) { return source.data(ctx, i) }),
-			rendered: sets.New[manifest.ID](), sensitive: map[string]bool{},
+			family:    template.NewFamily(live, func(i *templates.TemplateInstance) (manifest.Set, error) { return source.ownedSet(ctx, i) }),
+			handovers: handovers, rendered: map[manifest.ID][]string{}, newOwners: map[manifest.ID]string{}, sensitive: map[string]bool{},
 		}
-		p.family.HandedOver = handedOver
+		p.family.HandedOver = sets.KeySet(handovers)
 		for _, i := range live {
 			p.sensitive[i.Key()] = passesSecrets(i, i.Status.Random)
 		}
@@ -51,27 +56,27 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, live 
 		return p
 	}
 	p := run(nil)
-	if handedOver := p.findHandedOver(ctx); len(handedOver) > 0 { // known only once all instances are rendered
-		p = run(handedOver)
+	if handovers := p.findHandovers(ctx); len(handovers) > 0 { // known only once all instances are rendered
+		p = run(handovers)
 	}
-	slices.SortStableFunc(p.report.Instances, func(a, b instanceDiff) int { return b.severity() - a.severity() })
-	p.report.Objects.Data = template.ListData(p.data, len(p.data))
-	return &p.report, cmp.Or(ctx.Err(), source.err)
-}
-
-// findHandedOver returns the unversioned IDs of the deleted data that another instance renders.
-func (p *predictor) findHandedOver(ctx context.Context) sets.Set[manifest.ID] {
-	names := sets.New[string]()
-	for _, o := range p.data {
-		names.Insert(o.QualifiedID().String())
-	}
-	for _, r := range p.unaffected { // an instance that already renders the data fails with a conflict
-		if slices.ContainsFunc(r.Instance.Status.Failures, func(f templates.ObjectFailure) bool { return names.Has(f.Object) }) {
-			t := p.source.template(ctx, r.Instance.TemplateKey())
-			maps.Copy(p.rendered, p.renderer.Evaluate(ctx, p.source, t, r.Instance, r.Ancestors).OwnedIDs())
+	for _, i := range live {
+		if p.holdsChildData(ctx, i) {
+			p.report.HeldParents = append(p.report.HeldParents, i.Key())
 		}
 	}
-	return template.UnversionedIDs(p.data).Intersection(p.rendered)
+	if source.err != nil {
+		return nil, cmp.Or(ctx.Err(), source.err)
+	}
+	for _, d := range p.diffs {
+		dryRuns.check(ctx, &d)
+		d.excludeFailures()
+		d.handedOver = p.family.HandedOver
+		p.report.add(d)
+	}
+	p.report.DryRuns = dryRuns.report
+	slices.SortStableFunc(p.report.Instances, func(a, b instanceDiff) int { return b.severity() - a.severity() })
+	p.report.Objects.Data = template.ListData(p.data, len(p.data))
+	return &p.report, ctx.Err()
 }
 
 func byKey(instances []*templates.TemplateInstance) map[string]*templates.TemplateInstance {
@@ -115,24 +120,22 @@ func (p *predictor) visit(ctx context.Context, desired *templates.TemplateInstan
 	live := cmp.Or(p.live[key], new(templates.TemplateInstance))
 	t := cmp.Or(p.edited[desired.TemplateKey()], p.source.template(ctx, desired.TemplateKey()))
 	if t != nil && t.Spec.Sync == templates.SyncOnce && live.Status.Applied {
-		p.report.add(instanceDiff{Instance: key, Plan: templates.Plan{Unchanged: live.Status.Objects}})
+		p.diffs = append(p.diffs, instanceDiff{Instance: key, Plan: templates.Plan{Unchanged: live.Status.Objects}})
 		return
 	}
 	after := p.evaluate(ctx, p.renderer, t, desired, ancestors)
-	d := instanceDiff{Instance: key, template: desired.TemplateKey()}
-	if err := p.plan(ctx, &d, t, live, after); err != nil {
-		d.Error = err.Error()
-		d.AlreadyFailing = live.Status.Phase == templates.PhaseFailed
-		p.report.add(d)
+	d, err := p.plan(ctx, t, live, after)
+	if err != nil {
+		alreadyFailing := live.Status.Phase == templates.PhaseFailed
+		p.diffs = append(p.diffs, instanceDiff{Instance: key, Error: err.Error(), AlreadyFailing: alreadyFailing, template: desired.TemplateKey()})
 		return
 	}
-	p.report.add(d)
-	p.report.Random = append(p.report.Random, randomOf(after.Result)...)
+	p.diffs = append(p.diffs, d)
 	maps.Copy(p.edited, after.Nested.Templates)
 	for _, child := range after.Nested.Instances {
 		p.visit(ctx, child, after.Path())
 	}
-	p.visitDeleted(ctx, d.Plan)
+	p.visitDeleted(ctx, d.Plan, after.Path()[0])
 }
 
 // evaluate renders an instance. Below a sensitive ancestor it has no decoy, which masks all of its values.
@@ -153,32 +156,50 @@ func passesSecrets(instance *templates.TemplateInstance, random []templates.Rand
 	})
 }
 
-// plan completes the diff of an instance, or returns why the instance would fail.
-func (p *predictor) plan(ctx context.Context, d *instanceDiff, t *templates.Template, live *templates.TemplateInstance, after version) error {
-	if after.Err != nil {
-		return after.Err
+// newDiff returns the diff of a rendered instance, without a plan.
+func (p *predictor) newDiff(live *templates.TemplateInstance, before, after template.Result) instanceDiff {
+	i := after.Instance
+	path := after.Path()
+	readsSecrets := slices.ContainsFunc(path, func(key string) bool { return p.sensitive[key] })
+	return instanceDiff{
+		Instance: i.Key(), path: path, Suspended: i.Spec.Suspend, template: i.TemplateKey(), isolated: i.Spec.IsolateFailures,
+		owner:     apply.Owner{Namespace: i.Namespace, Name: i.Name, UID: cmp.Or(live.UID, "new")},
+		ownership: template.Ownership{Root: func() string { return path[0] }},
+		sensitive: readsSecrets || before.Random.HasFieldsOutsideKeys() || after.Random.HasFieldsOutsideKeys(),
+		redact:    after.Parameters.Redact,
 	}
-	maps.Copy(p.rendered, after.OwnedIDs())
+}
+
+// plan returns the diff of an instance, or why the instance would fail as a whole.
+func (p *predictor) plan(ctx context.Context, t *templates.Template, live *templates.TemplateInstance, after version) (instanceDiff, error) {
+	if after.Err != nil {
+		return instanceDiff{}, after.Err
+	}
+	p.recordRendered(after.Result)
 	owned := p.source.owned(ctx, live)
 	before := p.deployed(ctx, live, after.Ancestors)
-	plan, obsolete, err := compare(owned, p.family.HandedOver, before.Result, after.Result, t.Spec.IgnoreFields)
+	d := p.newDiff(live, before.Result, after.Result)
+	existing := p.findExisting(ctx, &d, owned, after.Result)
+	plan, obsolete, err := compare(owned, sets.KeySet(existing.writable), before.Result, after.Result, t.Spec.IgnoreFields)
 	if err != nil {
-		return err
+		return d, err
 	}
 	releases, err := p.planPartial(ctx, &plan, live, after.Result, t.Spec.IgnoreFields)
 	if err != nil {
-		return err
+		return d, err
 	}
 	_, partial := template.SplitPartial(after.Objects)
-	held, err := p.planRemoval(&plan, live, sortedObjects(owned), obsolete, partial, releases)
+	d.PruneHeld, err = p.planRemoval(&plan, live, sortedObjects(owned), obsolete, partial, releases)
 	if err != nil {
-		return err
+		return d, err
 	}
+	p.recordObsolete(obsolete, after.Path()[0])
 	d.Plan = plan
-	d.values = describeChanges(plan.Changes, before, after)
-	d.Suspended = after.Instance.Spec.Suspend
-	d.PruneHeld = held
-	return nil
+	d.excludeFailures()
+	d.values = describeChanges(d.Plan.Changes, before, after)
+	d.writes = plannedWrites(d.Plan, existing, after.Result, t.Spec.IgnoreFields)
+	p.report.addRandom(d.Plan, before.Result, after.Result)
+	return d, nil
 }
 
 // planRemoval adds the obsolete objects of an instance to its plan, and reports whether the brake would hold them.
@@ -207,6 +228,23 @@ func (p *predictor) planRemoval(plan *templates.Plan, live *templates.TemplateIn
 	return brake.Holds(impact, p.now), nil
 }
 
+// holdsChildData reports whether a parent's brake would hold the data that its descendants delete together.
+func (p *predictor) holdsChildData(ctx context.Context, parent *templates.TemplateInstance) bool {
+	if len(p.data) == 0 || len(p.children[parent.Key()]) == 0 {
+		return false
+	}
+	deleted := template.UnversionedIDs(p.data)
+	affected := slices.ContainsFunc(p.diffs, func(d instanceDiff) bool { return d.Plan.Data != nil && slices.Contains(d.path, parent.Key()) })
+	if !affected { // the caller may not be able to read the objects of another family
+		return false
+	}
+	all := template.DataIn(p.family.ObjectsBeneath(sortedObjects(p.source.owned(ctx, parent))...))
+	brake := template.Brake(parent.Status.ChildBrake)
+	brake.Baseline = cmp.Or(brake.Baseline, len(all))
+	lost := slices.DeleteFunc(all, func(o manifest.Object) bool { return !deleted.Has(o.QualifiedID().Unversioned()) })
+	return brake.Holds(template.Impact{Objects: len(lost), Data: lost}, p.now)
+}
+
 // deployed renders an instance without the edit. The result is empty unless that render can be assumed to match what
 // the controller has applied.
 func (p *predictor) deployed(ctx context.Context, live *templates.TemplateInstance, ancestors []string) version {
@@ -224,7 +262,7 @@ func (p *predictor) deployed(ctx context.Context, live *templates.TemplateInstan
 }
 
 // visitDeleted plans the teardown of the instances that plan deletes.
-func (p *predictor) visitDeleted(ctx context.Context, plan templates.Plan) {
+func (p *predictor) visitDeleted(ctx context.Context, plan templates.Plan, root string) {
 	for _, c := range plan.Changes {
 		key := c.Namespace + "/" + c.Name
 		isInstance := c.APIVersion == templates.GroupVersion.String() && c.Kind == templates.KindTemplateInstance
@@ -235,8 +273,9 @@ func (p *predictor) visitDeleted(ctx context.Context, plan templates.Plan) {
 			if _, err := p.planRemoval(&teardown.Plan, p.live[key], owned, owned, nil, nil); err != nil {
 				teardown.Error = err.Error()
 			}
-			p.report.add(teardown)
-			p.visitDeleted(ctx, teardown.Plan)
+			p.recordObsolete(owned, root)
+			p.diffs = append(p.diffs, teardown)
+			p.visitDeleted(ctx, teardown.Plan, root)
 		}
 	}
 }

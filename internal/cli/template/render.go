@@ -2,7 +2,9 @@ package template
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -35,7 +37,7 @@ func (f *offlineFlags) register(flags *pflag.FlagSet, formats ...string) {
 
 type renderOptions struct {
 	offlineFlags
-	recursive, rbac bool
+	recursive, rbac, all bool
 }
 
 func newRender(a *cmdutil.App) *cobra.Command {
@@ -64,6 +66,7 @@ edit, add the role with kubectl auth reconcile, and replace it only once the ins
 	o.register(cmd.Flags(), "json", "yaml", "name")
 	cmd.Flags().BoolVar(&o.recursive, "recursive", false, "also render the child instances that templates produce")
 	cmd.Flags().BoolVar(&o.rbac, "rbac", false, "print the role that the templates need instead of their objects")
+	cmd.Flags().BoolVar(&o.all, "all", false, "show the error of each instance separately")
 	return cmd
 }
 
@@ -72,16 +75,12 @@ func runRender(ctx context.Context, a *cmdutil.App, r template.Renderer, o *rend
 	if err != nil {
 		return err
 	}
+	r.Verbatim = !o.rbac && o.output != cmdutil.FormatName // the other outputs include Secrets anyway
 	results, err := renderOffline(ctx, a, r, objects, o.namespace, o.recursive || o.rbac)
 	if err != nil {
 		return err
 	}
-	var failures []ui.Detail
-	for _, result := range results {
-		if result.Err != nil {
-			failures = append(failures, ui.Detail{Message: result.Instance.Key() + ": " + result.Err.Error()})
-		}
-	}
+	failures := slices.DeleteFunc(slices.Clone(results), func(r template.Result) bool { return r.Err == nil })
 	switch {
 	case !o.rbac:
 		err = printRendered(a, o.output, results, func() error { return writeYAML(a.Out.Raw, results) })
@@ -89,10 +88,62 @@ func runRender(ctx context.Context, a *cmdutil.App, r template.Renderer, o *rend
 	case len(failures) == 0: // otherwise the role would be incomplete, and applying it could revoke permissions
 		err = printRBAC(a, o.output, objects, results)
 	}
-	if err != nil || len(failures) == 0 {
+	if err != nil {
 		return err
 	}
-	return &ui.DetailedError{Fault: fault.New(fault.Invalid, "%d of %s failed", len(failures), display.Count(len(results), "instance")), Details: failures}
+	hint := o.inputHint(a, objects, results)
+	if len(failures) == 0 {
+		printHints(a.Err, hint)
+		return nil
+	}
+	if !r.Verbatim && slices.ContainsFunc(failures, func(r template.Result) bool { return errors.Is(r.Err, template.ErrHidden) }) {
+		hint = "to see the details, omit --rbac and -o name; the output then includes Secrets"
+	}
+	failure := fault.New(fault.Invalid, "%d of %s failed", len(failures), display.Count(len(results), "instance"))
+	return &ui.DetailedError{Fault: failure.WithHint("%s", hint), Details: o.describeErrors(failures)}
+}
+
+func (o *renderOptions) describeErrors(failures []template.Result) (details []ui.Detail) {
+	key := func(r template.Result) string { return r.Instance.Key() }
+	cause := func(r template.Result) string { return r.Instance.TemplateKey().String() }
+	if o.all {
+		cause = key
+	}
+	for _, group := range groupMessages(failures, cause, func(r template.Result) string { return r.Err.Error() }) {
+		first := group.items[0]
+		subject := key(first)
+		if len(group.items) > 1 {
+			subject = describeInstances(first.Instance.Spec.TemplateRef.Name, cmdutil.Names(group.items, key))
+		}
+		details = append(details, ui.Detail{Message: subject + ": " + first.Err.Error()})
+		if group.varied {
+			details = append(details, ui.Detail{Message: describeVaried(key(first))})
+		}
+	}
+	return details
+}
+
+// inputHint returns the command that adds the missing sources of parameters from a cluster, if they cause an error or an
+// incomplete role.
+func (o *renderOptions) inputHint(a *cmdutil.App, input manifest.Set, results []template.Result) string {
+	var instances []*templates.TemplateInstance
+	for _, r := range results {
+		uncovered := o.rbac && r.Err == nil && len(r.Objects) == 0
+		if uncovered || errors.Is(r.Err, template.ErrNotInInput) {
+			instances = append(instances, r.Instance)
+		}
+	}
+	missing := slices.DeleteFunc(parameterSources(instances), func(source manifest.ID) bool {
+		return slices.ContainsFunc(input, func(o manifest.Object) bool { return isSource(o.QualifiedID(), source) })
+	})
+	get := new(clusterFlags).getCommand(missing)
+	if get == "" {
+		return ""
+	}
+	if slices.Contains(o.files, "-") {
+		return "also pass the output of " + get
+	}
+	return "to read the missing objects from the cluster: " + get + " | " + ui.CommandLine("zae", a.Process.Args...) + " -f -"
 }
 
 // printRenderNotes names the random fields, and the root instances that render nothing.

@@ -2,20 +2,18 @@ package template
 
 import (
 	"context"
-	"slices"
+	"time"
 
 	"github.com/spf13/cobra"
-	"k8s.io/apimachinery/pkg/api/meta"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/kube/apply"
 )
 
 type statusOptions struct {
 	clusterFlags
-	all    bool
-	output cmdutil.Format
+	all, wait bool
+	timeout   time.Duration
+	output    cmdutil.Format
 }
 
 func newStatus(a *cmdutil.App) *cobra.Command {
@@ -26,58 +24,48 @@ func newStatus(a *cmdutil.App) *cobra.Command {
 		Short:   "show an instance with its children and objects",
 		Long: `Show a TemplateInstance and its descendants, failures first, followed by its objects, outputs and
 random fields, its plan if it is suspended, and any deletions that are pending or need approval.
-Ready means that the objects were applied.`,
+Ready means that the objects were applied.
+
+With --wait, first wait until the instance and its descendants have settled on the current Templates.
+The exit status is then 1 if one of them has failed or holds deletions.`,
 		Example: `  zae template status tenants -n zaentrum
+  zae template status tenants -n zaentrum --wait
   zae template status zaentrum/tenant-acme -o json`,
 		Args: cmdutil.ExactArgs("INSTANCE"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runStatus(ctx, a, args[0], &o) }),
 	}
 	o.register(cmd.Flags())
 	o.output.Register(cmd.Flags(), "json", "yaml", "table")
-	cmd.Flags().BoolVar(&o.all, "all", false, "show every Ready child, object and output, not only the first 20")
+	cmd.Flags().BoolVar(&o.all, "all", false, "show every child, failure, object and output separately")
+	cmd.Flags().BoolVar(&o.wait, "wait", false, "wait until the instances have settled, and fail if one has failed or is held")
+	cmd.Flags().DurationVar(&o.timeout, "timeout", 5*time.Minute, "maximum `DURATION` of the wait, such as 90s")
 	return cmd
 }
 
 func runStatus(ctx context.Context, a *cmdutil.App, name string, o *statusOptions) error {
+	if err := cmdutil.CheckTimeout(o.timeout); err != nil {
+		return err
+	}
 	c, err := o.connect(a)
 	if err != nil {
 		return err
 	}
-	instance, err := c.instance(ctx, name)
+	var state *familyState
+	if o.wait {
+		state, err = c.waitForFamily(ctx, a, name, o.timeout)
+	} else {
+		state, err = c.observeFamily(ctx, a, name)
+	}
 	if err != nil {
 		return err
 	}
-	all, err := c.visibleInstances(ctx, a)
-	if err != nil {
-		return err
-	}
-	waits := c.explainWaits(ctx, a, instance)
-	root := summarizeTree(instance, byParent(all), waits)
-	return a.Print(o.output, root, nil, func() {
-		statusView{a.Out, c.clusterFlags, o.all}.print(root)
-		printHints(a.Err, waits.hints...)
-		printHints(a.Err, c.rbacHint(instance))
-		if root.PendingPrune != nil {
-			printHints(a.Err, "to keep it, restore its source or set spec.suspend to true")
-		}
-		if root.HeldPrune != nil {
-			printHints(a.Err, "to keep them, restore their sources; to delete them, run "+c.command("approve", root.key()))
-		}
+	err = a.Print(o.output, state.root, nil, func() {
+		statusView{a.Out, c.clusterFlags, o.all}.print(state.root)
+		printHints(a.Err, state.waits.hints...)
+		printHints(a.Err, c.statusHints(state.root)...)
 	})
-}
-
-// rbacHint returns the command that prints the role which an instance lacks, or "" if that needs the user's files.
-func (c *cluster) rbacHint(i *templates.TemplateInstance) string {
-	ready := meta.FindStatusCondition(i.Status.Conditions, templates.ConditionReady)
-	if ready == nil || ready.Reason != apply.ReasonMissingPermission || awaitsController(i) {
-		return ""
+	if err != nil || !o.wait {
+		return err
 	}
-	readsObjects := slices.ContainsFunc(i.Spec.Parameters, func(p templates.Parameter) bool { return p.ValueFrom != nil })
-	if readsObjects || i.TemplateKey().Namespace != i.Namespace {
-		return ""
-	}
-	// OpenShift has another resource named templates.
-	template := "templates." + templates.GroupVersion.Group + "/" + i.Spec.TemplateRef.Name
-	get := c.commandLine("kubectl", "get", template, "zti/"+i.Name, "-n", i.Namespace, "-o", "yaml")
-	return "to print that role: " + get + " | zae template render --rbac -f -"
+	return state.waitError(o.timeout)
 }

@@ -7,14 +7,21 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
 )
 
-// shownInstances limits the entries of a list that are shown without --all, apart from failures.
-const shownInstances = 20
+// Limits that apply without --all.
+const (
+	shownInstances     = 20  // entries of a list, apart from failures
+	shownBesideStalled = 3   // children, if one has failed or is held
+	maxSharedMessage   = 480 // characters of the message of a group of children
+)
 
 // statusView prints an instance.
 type statusView struct {
@@ -59,15 +66,9 @@ func (v statusView) printHeadline(s summary) {
 	if s.Parent != "" {
 		origin += ", child of " + v.shortName(s.Parent)
 	}
-	failed := 0
-	for _, child := range s.Children {
-		if child.rank() == rankFailed {
-			failed++
-		}
-	}
-	children := ""
-	if failed > 0 {
-		children = fmt.Sprintf("; %d of %s failed", failed, display.Count(len(s.Children), "child instance"))
+	children := countStalled(s.Children, summary.rank, "child instance")
+	if children != "" {
+		children = "; " + children
 	}
 	v.Printf("%s (%s) is %s%s\n", ui.Style(ui.Strong, s.Name), origin, s.phase(), children)
 	if message := s.notableMessage(); message != "" {
@@ -81,32 +82,110 @@ func (v statusView) printFailures(s summary) {
 		return
 	}
 	v.Printf("\n%s\n", ui.Style(ui.Bad, "Failed objects"))
-	for _, failure := range s.Failures {
-		v.Wrapped("  ", failure.Message)
+	for _, line := range describeFailures(s.Failures, v.all) {
+		v.Wrapped("  ", line)
 	}
 	v.Omitted(s.FailedObjects - len(s.Failures))
 }
 
+// describeFailures omits the advice to adopt an object, which a hint replaces, and counts similar failures.
+func describeFailures(failures []templates.ObjectFailure, all bool) (lines []string) {
+	cause := failureCause
+	if all {
+		cause = func(f templates.ObjectFailure) string { return f.Object }
+	}
+	for _, group := range groupMessages(failures, cause, func(f templates.ObjectFailure) string { return f.Object }) {
+		first := group.items[0]
+		line := first.Message
+		if isAdoptable(first) {
+			line = first.Object + ": " + describeConflict("")
+		}
+		if group.varied {
+			line += fmt.Sprintf(" (and %d more of this kind; see --all)", len(group.items)-1)
+		}
+		lines = append(lines, line)
+	}
+	return lines
+}
+
+func failureCause(f templates.ObjectFailure) string { return f.Reason + " " + failedID(f).Kind }
+
+// failureCauses is equal for instances in which the same kinds fail for the same reasons.
+func failureCauses(failures []templates.ObjectFailure) []string {
+	return sets.List(sets.New(cmdutil.Names(failures, failureCause)...))
+}
+
 func (v statusView) printChildren(s summary) {
-	if len(s.Children) == 0 {
+	children := s.Children
+	if !v.all {
+		children = withoutPrinted(children, v.printSharedMessages(s.members()[1:]))
+	}
+	if len(children) == 0 {
 		return
+	}
+	limit := shownInstances
+	if s.rank() <= rankHeld {
+		limit = shownBesideStalled
 	}
 	var t ui.Table
 	t.Header("CHILD", "TEMPLATE", "PHASE", "OBJECTS", "MESSAGE")
-	v.addChildren(&t, s.Children, "")
+	v.addChildren(&t, children, "", limit)
 	t.DropEmptyColumns(v.Printer)
 	v.Printf("\n")
 	t.Print(v.Printer)
 }
 
-func (v statusView) addChildren(t *ui.Table, children []summary, prefix string) {
+// printSharedMessages prints each problem that several instances have once, and returns their keys.
+func (v statusView) printSharedMessages(list []summary) sets.Set[string] {
+	list = slices.DeleteFunc(list, func(s summary) bool { return s.ownRank() == rankReady })
+	cause := func(s summary) string {
+		return fmt.Sprintln(s.instance.TemplateKey(), s.Phase, s.ownRank(), s.reason(), s.AccessRemains, failureCauses(s.Failures))
+	}
+	printed := sets.New[string]()
+	for _, group := range groupMessages(list, cause, summary.notableMessage) {
+		if len(group.items) == 1 {
+			continue
+		}
+		var names []string
+		for _, s := range group.items {
+			printed.Insert(s.key())
+			names = append(names, v.shortName(s.key()))
+		}
+		first := group.items[0]
+		v.Printf("\n%s: %s\n", first.phase(), describeInstances(first.Template, names))
+		message := display.TruncateRunes(first.Message, maxSharedMessage)
+		v.Wrapped("  ", message)
+		if first.AccessRemains && first.Message != message {
+			v.Wrapped("  ", "Access that is no longer rendered may remain.")
+		}
+		if group.varied {
+			v.Wrapped("  ", describeVaried(names[0]))
+		}
+	}
+	return printed
+}
+
+// withoutPrinted drops the printed instances from a tree, unless another problem is beneath them.
+func withoutPrinted(children []summary, printed sets.Set[string]) (rest []summary) {
+	for _, child := range children {
+		child.Children = withoutPrinted(child.Children, printed)
+		hasProblem := len(child.Children) > 0 && child.Children[0].rank() != rankReady
+		if hasProblem || !printed.Has(child.key()) {
+			rest = append(rest, child)
+		}
+	}
+	sortFailuresFirst(rest)
+	return rest
+}
+
+func (v statusView) addChildren(t *ui.Table, children []summary, prefix string, limit int) {
 	for i, child := range children {
-		if i >= shownInstances && !v.all && child.rank() == rankReady {
+		if i >= limit && !v.all && child.rank() == rankReady {
 			t.Row(fmt.Sprintf("%s%d more", prefix, len(children)-i), "", child.phase(), "", "pass --all to show them")
 			return
 		}
 		t.Row(prefix+v.shortName(child.key()), child.Template, child.phase(), child.Objects, child.notableMessage())
-		v.addChildren(t, child.Children, strings.ReplaceAll(prefix, "-", " ")+"|- ")
+		v.addChildren(t, child.Children, strings.ReplaceAll(prefix, "-", " ")+"|- ", limit)
 	}
 }
 

@@ -2,9 +2,13 @@ package template
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/ui"
 )
 
@@ -17,12 +21,14 @@ type summary struct {
 	Suspended bool   `json:"suspended"`
 	templates.TemplateInstanceStatus
 	Children []summary `json:"children,omitempty"`
+
+	instance *templates.TemplateInstance
 }
 
 func summarize(i *templates.TemplateInstance, w waits) summary {
 	s := summary{
 		Namespace: i.Namespace, Name: i.Name, Template: i.Spec.TemplateRef.Name, Parent: i.Parent(),
-		Suspended: i.Spec.Suspend, TemplateInstanceStatus: i.Status,
+		Suspended: i.Spec.Suspend, TemplateInstanceStatus: i.Status, instance: i,
 	}
 	if awaitsController(i) {
 		s.Phase = templates.PhasePending
@@ -52,25 +58,49 @@ func (s summary) notableMessage() string {
 const (
 	rankFailed = iota
 	rankHeld
+	rankPruning
 	rankUnready
 	rankReady
 )
 
 // rank returns the lowest rank of s and its descendants.
 func (s summary) rank() int {
-	rank := rankUnready
+	if len(s.Children) > 0 {
+		return min(s.ownRank(), s.Children[0].rank()) // children are sorted
+	}
+	return s.ownRank()
+}
+
+func (s summary) ownRank() int {
 	switch {
 	case s.Phase == templates.PhaseFailed:
-		rank = rankFailed
-	case s.HeldPrune != nil, s.PendingPrune != nil:
-		rank = rankHeld
+		return rankFailed
+	case s.HeldPrune != nil:
+		return rankHeld
+	case s.PendingPrune != nil:
+		return rankPruning
 	case s.Phase == templates.PhaseReady:
-		rank = rankReady
+		return rankReady
 	}
-	if len(s.Children) > 0 {
-		return min(rank, s.Children[0].rank()) // children are sorted
+	return rankUnready
+}
+
+// reason returns the reason of the Ready condition, unless it is outdated.
+func (s summary) reason() string {
+	ready := meta.FindStatusCondition(s.Conditions, templates.ConditionReady)
+	if ready == nil || awaitsController(s.instance) {
+		return ""
 	}
-	return rank
+	return ready.Reason
+}
+
+// members returns s, followed by its descendants.
+func (s summary) members() []summary {
+	members := []summary{s}
+	for _, child := range s.Children {
+		members = append(members, child.members()...)
+	}
+	return members
 }
 
 func sortFailuresFirst(list []summary) {
@@ -107,4 +137,24 @@ func summarizeTree(i *templates.TemplateInstance, children map[string][]*templat
 	}
 	sortFailuresFirst(s.Children)
 	return s
+}
+
+// countStalled counts the failed and held instances. It returns "" if there are none.
+func countStalled(list []summary, rank func(summary) int, noun string) string {
+	counts := map[int]int{}
+	for _, s := range list {
+		counts[rank(s)]++
+	}
+	failed := counts[rankFailed]
+	held := counts[rankHeld]
+	total := display.Count(len(list), noun)
+	switch {
+	case failed > 0 && held > 0:
+		return fmt.Sprintf("%d of %s failed, %d held", failed, total, held)
+	case failed > 0:
+		return fmt.Sprintf("%d of %s failed", failed, total)
+	case held > 0:
+		return fmt.Sprintf("%d of %s held", held, total)
+	}
+	return ""
 }

@@ -99,6 +99,7 @@ func (o *testOptions) runFixture(ctx context.Context, a *cmdutil.App, r template
 	if err != nil {
 		return out, err
 	}
+	r.Verbatim = true // golden files include Secrets anyway
 	results, err := renderOffline(ctx, a, r, append(shared.Clone(), objects...), o.namespace, true)
 	if err != nil {
 		return out, err

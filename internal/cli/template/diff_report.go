@@ -1,0 +1,126 @@
+package template
+
+import (
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+// diffReport is the predicted effect of an edit.
+type diffReport struct {
+	Checked int `json:"checked"`
+	Changed int `json:"changed"`
+	// Failed excludes the instances that already fail, unless an object conflicts or is refused.
+	Failed int `json:"failed"`
+	// Objects holds the totals of all plans.
+	Objects templates.Plan `json:"objects"`
+	// Instances are those that would change or fail, most severe first.
+	Instances []instanceDiff `json:"instances"`
+	// Random holds the random fields of all checked instances.
+	Random  []templates.RandomFields `json:"random,omitempty"`
+	DryRuns dryRunReport             `json:"dryRuns"`
+	// HeldParents would hold the data that their children delete together.
+	HeldParents []string `json:"heldParents,omitempty"`
+
+	changedRandom []templates.RandomFields // of the objects that change, or whose random fields do
+}
+
+type instanceDiff struct {
+	Instance       string `json:"instance"`
+	Error          string `json:"error,omitempty"`
+	AlreadyFailing bool   `json:"alreadyFailing,omitempty"`
+	// Suspended means that the plan applies only once the instance is resumed.
+	Suspended bool           `json:"suspended,omitempty"`
+	PruneHeld bool           `json:"pruneHeld,omitempty"`
+	Plan      templates.Plan `json:"plan"`
+	// Failures are the objects that conflict or are refused. Plan omits them, and Error repeats the first.
+	Failures []templates.ObjectFailure `json:"failures,omitempty"`
+
+	template   types.NamespacedName
+	values     map[manifest.ID][]string // see describeChanges
+	path       []string                 // see template.Result.Path
+	handedOver sets.Set[manifest.ID]    // by any instance
+	isolated   bool                     // see spec.isolateFailures
+	unowned    []manifest.ID            // the conflicting objects that no instance manages
+
+	// The inputs of the dry runs.
+	owner     apply.Owner
+	ownership template.Ownership
+	writes    []plannedWrite
+	sensitive bool // the API server's messages may quote a secret
+	redact    func(string) string
+}
+
+// excludeFailures removes the failed objects from the plan.
+func (d *instanceDiff) excludeFailures() {
+	if len(d.Failures) == 0 {
+		return
+	}
+	failed := sets.New[string]()
+	for _, f := range d.Failures {
+		failed.Insert(f.Object)
+	}
+	plan := templates.Plan{Unchanged: d.Plan.Unchanged, Data: d.Plan.Data}
+	for _, c := range d.Plan.Changes {
+		if !failed.Has(changeID(c).String()) {
+			plan.Add(c)
+		}
+	}
+	d.Plan = plan
+	d.Error = d.Failures[0].Message
+}
+
+func (d instanceDiff) severity() int {
+	switch {
+	case d.Error != "" && !d.AlreadyFailing:
+		return 3
+	case d.PruneHeld:
+		return 2
+	default:
+		return min(d.Plan.Delete, 1)
+	}
+}
+
+func (r *diffReport) add(d instanceDiff) {
+	r.Checked++
+	r.Objects.Create += d.Plan.Create
+	r.Objects.Update += d.Plan.Update
+	r.Objects.Replace += d.Plan.Replace
+	r.Objects.Delete += d.Plan.Delete
+	r.Objects.Orphan += d.Plan.Orphan
+	r.Objects.Unchanged += d.Plan.Unchanged
+	changed := len(d.Plan.Changes) > 0
+	if changed {
+		r.Changed++
+	}
+	if d.Error != "" && !d.AlreadyFailing {
+		r.Failed++
+	}
+	if changed || d.Error != "" {
+		r.Instances = append(r.Instances, d)
+	}
+}
+
+// addRandom records the random fields of an instance. before is empty if the deployed version is unknown.
+func (r *diffReport) addRandom(plan templates.Plan, before, after template.Result) {
+	changed := sets.New[manifest.ID]()
+	for _, c := range plan.Changes {
+		changed.Insert(manifest.ID{Kind: c.Kind, Namespace: c.Namespace, Name: c.Name})
+	}
+	known := sets.New[string]()
+	for _, fields := range randomOf(before) {
+		known.Insert(object.Hash(fields))
+	}
+	for _, fields := range randomOf(after) {
+		r.Random = append(r.Random, fields)
+		isNew := before.Instance != nil && !known.Has(object.Hash(fields))
+		if isNew || changed.Has(manifest.ID{Kind: fields.Kind, Namespace: fields.Namespace, Name: fields.Name}) {
+			r.changedRandom = append(r.changedRandom, fields)
+		}
+	}
+}

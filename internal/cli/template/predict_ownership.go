@@ -1,0 +1,106 @@
+package template
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+// obsoleteObject is a live object that its instance no longer renders.
+type obsoleteObject struct {
+	manifest.Object
+	root string // of the instance's family
+}
+
+// findHandovers returns the obsolete objects that pass to another instance, by unversioned ID.
+func (p *predictor) findHandovers(ctx context.Context) map[manifest.ID]obsoleteObject {
+	names := sets.New[string]()
+	for _, o := range p.obsolete {
+		names.Insert(o.QualifiedID().String())
+	}
+	for _, r := range p.unaffected { // an instance that already renders such an object fails with a conflict
+		if slices.ContainsFunc(r.Instance.Status.Failures, func(f templates.ObjectFailure) bool { return names.Has(f.Object) }) {
+			t := p.source.template(ctx, r.Instance.TemplateKey())
+			p.recordRendered(p.renderer.Evaluate(ctx, p.source, t, r.Instance, r.Ancestors))
+		}
+	}
+	handovers := map[manifest.ID]obsoleteObject{}
+	for _, o := range p.obsolete {
+		id := o.QualifiedID().Unversioned()
+		roots := p.rendered[id]
+		if slices.Contains(roots, o.root) || (len(roots) > 0 && o.IsData()) {
+			handovers[id] = o
+		}
+	}
+	return handovers
+}
+
+func (p *predictor) recordRendered(r template.Result) {
+	root := r.Path()[0]
+	for id := range r.OwnedIDs() {
+		p.rendered[id] = append(p.rendered[id], root)
+	}
+}
+
+func (p *predictor) recordObsolete(objects manifest.Set, root string) {
+	for _, o := range objects {
+		p.obsolete = append(p.obsolete, obsoleteObject{o, root})
+	}
+}
+
+// existingObjects is what the cluster has of an instance's objects, by unversioned ID.
+type existingObjects struct {
+	writable   map[manifest.ID]manifest.Object // owned, adopted or handed over
+	unreadable sets.Set[manifest.ID]
+}
+
+// findExisting looks up the rendered objects that an instance does not own yet, and records the conflicts in d.
+func (p *predictor) findExisting(ctx context.Context, d *instanceDiff, owned map[manifest.ID]manifest.Object, after template.Result) existingObjects {
+	existing := existingObjects{writable: maps.Clone(owned), unreadable: sets.New[manifest.ID]()}
+	root := after.Path()[0]
+	whole, _ := template.SplitPartial(after.Objects)
+	for _, o := range whole {
+		id := o.QualifiedID().Unversioned()
+		if _, isOwned := owned[id]; isOwned {
+			continue
+		}
+		if other := p.newOwners[id]; other != "" {
+			d.addConflict(id, other)
+			continue
+		}
+		live, err := p.source.lookUp(ctx, o.QualifiedID())
+		if err != nil {
+			existing.unreadable.Insert(id)
+		}
+		if live != nil {
+			if p.handovers[id].root != root && !d.ownership.Adopts(d.owner, live) {
+				d.addConflict(o.QualifiedID(), template.ManagerOf(id, live))
+				continue
+			}
+			existing.writable[id] = manifest.Object{Tree: live.Object}
+		}
+		p.newOwners[id] = d.Instance
+	}
+	return existing
+}
+
+func (d *instanceDiff) addConflict(id manifest.ID, owner string) {
+	if owner == "" {
+		d.unowned = append(d.unowned, id)
+	}
+	message := id.String() + ": " + describeConflict(owner)
+	d.Failures = append(d.Failures, templates.ObjectFailure{Object: id.String(), Reason: templates.ReasonOwnershipConflict, Message: message, Owner: owner})
+}
+
+func describeConflict(owner string) string {
+	if owner != "" {
+		return "belongs to instance " + owner
+	}
+	return "already exists and is not managed by this instance"
+}
