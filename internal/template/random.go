@@ -4,8 +4,10 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
@@ -16,8 +18,8 @@ import (
 )
 
 // Random holds the fields with a random part, by qualified ID. Such a key of a Secret is written once, and then keeps its
-// live value. Nothing is recorded, so that also holds for a Secret that an earlier version wrote. It is nil if the
-// template calls no random function.
+// live value, unless its only random parts are the salts of hashes. Nothing is recorded, so that also holds for a Secret
+// that an earlier version wrote. It is nil if the template calls no random function.
 type Random map[manifest.ID]RandomObject
 
 // RandomObject holds the random fields of one object.
@@ -26,16 +28,14 @@ type RandomObject struct {
 	// Inputs is a digest of the template and of everything that it reads. It must not be stored without a salt.
 	Inputs string
 
-	copies []scalarPath // their only random parts are kept keys
-	unkept []scalarPath // the scalars in Unkept
+	keys   []randomKey   // of a Secret, sorted by name
+	hashes *saltedHashes // of the whole render
+	copies []scalarPath  // their only random parts are kept keys
+	unkept []scalarPath  // the scalars in Unkept
 }
 
-// UseKeys replaces the rendered keys in an object's other fields with the live keys.
-func (o RandomObject) UseKeys(tree map[string]any, keys Keys) {
-	for _, path := range slices.Concat(o.copies, o.unkept) {
-		path.replace(tree, keys.substitute(path.get(tree)))
-	}
-}
+// HasKeys reports whether the object is a Secret with kept keys or salted hashes.
+func (o RandomObject) HasKeys() bool { return len(o.keys) > 0 }
 
 // CopyUnkept copies the unkept fields that both objects have.
 func (o RandomObject) CopyUnkept(dst, src map[string]any) {
@@ -69,9 +69,27 @@ func (r Random) HasFieldsOutsideKeys() bool {
 	return false
 }
 
+// NeedsLiveKeys reports whether any desired value depends on a live key in a way that Preserve does not cover.
+func (r Random) NeedsLiveKeys() bool {
+	seen := sets.New[string]()
+	for _, o := range r {
+		for _, key := range o.keys {
+			if key.isHash || seen.HasAny(key.parts...) {
+				return true
+			}
+			seen.Insert(key.parts...)
+		}
+	}
+	return r.HasFieldsOutsideKeys()
+}
+
+func (r Random) sortedIDs() []manifest.ID {
+	return slices.SortedFunc(maps.Keys(r), manifest.CompareIDs)
+}
+
 // List returns the entries, sorted by object.
 func (r Random) List() (list []templates.RandomFields) {
-	for _, id := range slices.SortedFunc(maps.Keys(r), manifest.CompareIDs) {
+	for _, id := range r.sortedIDs() {
 		fields := r[id]
 		list = append(list, *fields.DeepCopy())
 	}
@@ -111,7 +129,7 @@ func (r Renderer) findRandom(ctx context.Context, src Source, spec templates.Tem
 		return nil, err
 	}
 	ignored, _ := ignore.Parse(spec.IgnoreFields) // validated by Resolve
-	return compareDraws(first.Objects, second.Objects, ignored, inputs), nil
+	return compareDraws(first, second, ignored, inputs), nil
 }
 
 func (r Renderer) digestInputs(ctx context.Context, spec templates.TemplateSpec, instance *templates.TemplateInstance, params *Parameters) (string, error) {
@@ -137,56 +155,55 @@ func StoredByID(objects manifest.Set) map[manifest.ID]map[string]any {
 }
 
 // compareDraws returns the fields that differ between two renders. It modifies second.
-func compareDraws(first, second manifest.Set, ignored ignore.Fields, inputs string) Random {
-	trees := StoredByID(first)
-	others := StoredByID(second)
+func compareDraws(first, second worker.TemplateResult, ignored ignore.Fields, inputs string) Random {
+	trees := StoredByID(first.Objects)
+	others := StoredByID(second.Objects)
 	random := Random{}
-	for _, o := range first {
+	for _, o := range first.Objects {
 		id := o.QualifiedID()
 		tree := trees[id.Unversioned()]
 		other := others[id.Unversioned()]
-		fields := templates.RandomFields{Kind: id.Kind, Namespace: id.Namespace, Name: id.Name}
+		fields := RandomObject{RandomFields: templates.RandomFields{Kind: id.Kind, Namespace: id.Namespace, Name: id.Name}, Inputs: inputs}
 		if other != nil {
 			ignored.Copy(other, tree)
 		}
 		if other != nil && object.IsSecret(tree) {
-			fields.Kept = differingKeys(tree, other)
+			fields.keys = randomKeysOf(tree, other)
 			fields.Recreate = refusesEmptyKeys(tree)
 		}
-		random[id] = RandomObject{RandomFields: fields, Inputs: inputs}
+		random[id] = fields
 	}
-	keys := random.Keys(trees, others)
+	keys := random.allKeys()
+	hashes := classifyKeys(keys, pairCalls(first.Draws, second.Draws))
+	redrawn := substitution{}
+	for _, key := range keys {
+		redrawn.addCopyable(key.rendered, key.redrawn)
+	}
+	replacer := redrawn.replacer()
 	for id, o := range random {
-		o.findOtherFields(trees[id.Unversioned()], others[id.Unversioned()], keys)
+		o.hashes = hashes
+		o.Kept = keptNames(o.keys)
+		o.findOtherFields(trees[id.Unversioned()], others[id.Unversioned()], replacer)
 		random[id] = o
 	}
-	maps.DeleteFunc(random, func(_ manifest.ID, o RandomObject) bool { return len(o.Kept)+len(o.Unkept)+len(o.copies) == 0 })
+	maps.DeleteFunc(random, func(_ manifest.ID, o RandomObject) bool { return len(o.keys)+len(o.Unkept)+len(o.copies) == 0 })
+	random.numberGroups()
 	return random
 }
 
-func differingKeys(secret, other map[string]any) (keys []string) {
-	data := object.Map(secret["data"])
-	for _, key := range slices.Sorted(maps.Keys(data)) {
-		if value, isString := object.Map(other["data"])[key].(string); isString && value != data[key] {
-			keys = append(keys, key)
-		}
-	}
-	return keys
-}
-
-// findOtherFields classifies the differences apart from kept keys. A field is a copy if substituting the keys of the other
+// findOtherFields classifies the differences apart from a Secret's keys. A field is a copy if substituting the keys of the other
 // render yields that render's value. It modifies other.
-func (o *RandomObject) findOtherFields(tree, other map[string]any, keys Keys) {
+func (o *RandomObject) findOtherFields(tree, other map[string]any, redrawn *strings.Replacer) {
 	if other == nil {
 		o.Unkept = []string{"metadata.name"}
 		return
 	}
-	for _, key := range o.Kept {
-		object.Map(other["data"])[key] = object.Map(tree["data"])[key]
+	for _, key := range o.keys {
+		object.Map(other["data"])[key.name] = object.Map(tree["data"])[key.name]
 	}
 	for _, path := range (scalarPath{}).differences(tree, other) {
-		value := path.get(tree)
-		if keys.substitute(value) == path.get(other) {
+		value, isString := path.get(tree).(string)
+		if isString && redrawn.Replace(value) == path.get(other) {
 			o.copies = append(o.copies, path)
 			path.replace(other, value)
 		} else {

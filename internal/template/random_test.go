@@ -17,6 +17,14 @@ func (dir fakeChartDir) FetchFromRepository(context.Context, string, string, str
 	return chart.ReadLocal(string(dir))
 }
 
+func chartWith(t *testing.T, text string) fakeChartDir {
+	dir := t.TempDir()
+	check(t, os.Mkdir(dir+"/templates", 0o750))
+	check(t, os.WriteFile(dir+"/Chart.yaml", []byte("{apiVersion: v2, name: c, version: 1.0.0}"), 0o600))
+	check(t, os.WriteFile(dir+"/templates/a.yaml", []byte(text), 0o600))
+	return fakeChartDir(dir)
+}
+
 func TestRender_FindsRandomFields(t *testing.T) {
 	t.Parallel()
 	object := func(kind, value string) string {
@@ -27,7 +35,7 @@ func TestRender_FindsRandomFields(t *testing.T) {
 		return strings.Replace(goTemplate("t", secret("uuidv4")), "spec: {", "spec: {"+field+", ", 1)
 	}
 	const pod = "\n---\n{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, args: [a, '--key={{ b64enc $key }}']}]}}"
-	const kept = "[{Secret home a [key] false []}]"
+	const kept = "[{Secret home a [key] false [] 0 []}]"
 	r := newRenderer(t, Limits{})
 	for name, test := range map[string]struct {
 		template, chart, want string
@@ -37,21 +45,18 @@ func TestRender_FindsRandomFields(t *testing.T) {
 		"two possible values": {goTemplate("t", secret("randInt 0 2")), "", kept, 2},
 		"derived in tpl":      {goTemplate("t", secret(`tpl "{{ uuidv4 }}" . | sha256sum`)), "", kept, 2},
 		"unused default":      {goTemplate("t", secret(".parameters.p | default uuidv4")), "", "[]", 2},
-		"immutable":           {goTemplate("t", object("Secret, immutable: true", "uuidv4")), "", "[{Secret home a [key] true []}]", 2},
-		"outside a Secret":    {goTemplate("t", object("ConfigMap", "uuidv4")), "", "[{ConfigMap home a [] false [data.key]}]", 2},
-		"copy in a list":      {goTemplate("t", "{{ $key := uuidv4 }}"+secret("$key")+pod), "", "[{Secret home a [key] false []} {Pod home a [] false []}]", 2},
+		"immutable":           {goTemplate("t", object("Secret, immutable: true", "uuidv4")), "", "[{Secret home a [key] true [] 0 []}]", 2},
+		"outside a Secret":    {goTemplate("t", object("ConfigMap", "uuidv4")), "", "[{ConfigMap home a [] false [data.key] 0 []}]", 2},
+		"copy in a list":      {goTemplate("t", "{{ $key := uuidv4 }}"+secret("$key")+pod), "", "[{Secret home a [key] false [] 0 []} {Pod home a [] false [] 0 []}]", 2},
 		"ignored":             {withSpec("ignoreFields: [data.key]"), "", "[]", 2},
 		"applied once":        {withSpec("sync: once"), "", "[]", 1},
+		"hash of a lost key":  {goTemplate("t", secret("bcrypt uuidv4")), "", kept, 2},
 		"plain chart":         {helmTemplate(""), secret("1"), "[]", 1},
 		"chart":               {helmTemplate(""), secret("randInt 0 2"), kept, 2},
 		"values template":     {helmTemplate("v: {{ uuidv4 }}"), secret(".Values.v"), kept, 2},
 		"tpl in a chart":      {helmTemplate(`v: '{{ "{{ uuidv4 }}" }}'`), secret("tpl .Values.v ."), kept, 2},
 	} {
-		dir := t.TempDir()
-		check(t, os.Mkdir(dir+"/templates", 0o750))
-		check(t, os.WriteFile(dir+"/Chart.yaml", []byte("{apiVersion: v2, name: c, version: 1.0.0}"), 0o600))
-		check(t, os.WriteFile(dir+"/templates/a.yaml", []byte(test.chart), 0o600))
-		r.Charts = fakeChartDir(dir)
+		r.Charts = chartWith(t, test.chart)
 		s, resources := load(t, test.template+instanceOf("t", "i", "value: set"))
 		before := r.Workers.Stats().Jobs
 		results, err := r.RenderTree(t.Context(), s, resources, false)

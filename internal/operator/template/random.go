@@ -1,10 +1,17 @@
 package template
 
 import (
+	"context"
+	"fmt"
 	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 )
@@ -38,26 +45,100 @@ func (r *rendering) noteWritten(ids []manifest.ID) {
 }
 
 // wouldRestoreKey reports whether applying the rendering again would bring back a random key that was since removed.
-func (r *rendering) wouldRestoreKey(live manifest.Set) bool {
-	if len(r.written) == 0 {
-		return false
-	}
-	intact := 0
-	for _, o := range live {
-		id := o.QualifiedID()
-		lacksKey := slices.ContainsFunc(r.random[id].Kept, func(key string) bool { return !apply.HasSecretValue(o.Tree, key) })
-		if r.written.Has(id) && !lacksKey {
-			intact++
+func (r *rendering) wouldRestoreKey(secrets map[manifest.ID]manifest.Object) bool {
+	for id := range r.written {
+		live := secrets[id.Unversioned()].Tree
+		if slices.ContainsFunc(r.random[id].Kept, func(key string) bool { return !apply.HasSecretValue(live, key) }) {
+			return true
 		}
 	}
-	return intact < len(r.written)
+	return false
 }
 
-// setRandom lists the random fields in the status.
-func (p *pass) setRandom() {
-	all := p.state.rendered.random.List()
+// useLiveKeys makes the desired objects agree with the live keys. If the cached render would bring back a removed key or
+// its checksum, it draws new random values instead, and the pass must end.
+func (p *pass) useLiveKeys(ctx context.Context) (redrawn bool, _ error) {
+	last := &p.state.rendered
+	secrets := map[manifest.ID]manifest.Object{}
+	for _, o := range p.observed.Owned {
+		if object.IsSecret(o.Tree) {
+			secrets[o.QualifiedID().Unversioned()] = o
+		}
+	}
+	var keys *template.Keys
+	var digest string
+	if last.random.NeedsLiveKeys() {
+		if err := p.readKeys(ctx, secrets); err != nil {
+			return false, err
+		}
+		keys = last.random.Resolve(p.instance.Key(), secrets)
+		digest = keys.Digest()
+	}
+	outdated := last.keys != "" && last.keys != digest && last.random.HasFieldsOutsideKeys()
+	if outdated {
+		p.state.drift = driftBackoff{} // following a new key is not a correction of drift
+	}
+	if outdated || last.wouldRestoreKey(secrets) {
+		*last = p.newRendering(ctx, last.inputs)
+		p.requeue(0)
+		return true, nil
+	}
+	last.keys = digest
+	if keys == nil {
+		p.setRandom(last.random.List()...)
+		return false, nil
+	}
+	last.differing = keys.Differing()
+	p.setRandom(keys.List()...)
+	p.stabilizeRandomFields(keys)
+	return false, nil
+}
+
+// readKeys replaces the cached Secrets, which hold only digests, with those from the API server. The Secret of another
+// owner gets an empty entry, because its keys must not be copied.
+func (p *pass) readKeys(ctx context.Context, secrets map[manifest.ID]manifest.Object) error {
+	random := p.state.rendered.random
+	copiesDeployed := p.status.Applied && random.HasFieldsOutsideKeys()
+	for id, fields := range random {
+		if !fields.HasKeys() {
+			continue
+		}
+		live := &unstructured.Unstructured{}
+		live.SetGroupVersionKind(id.GVK())
+		err := p.live.Get(ctx, client.ObjectKey{Namespace: id.Namespace, Name: id.Name}, live)
+		_, cached := secrets[id.Unversioned()]
+		awaitsGrant := apierrors.IsForbidden(err) && !cached && !copiesDeployed // the same render may grant the permission
+		if apierrors.IsNotFound(err) || awaitsGrant {
+			delete(secrets, id.Unversioned())
+			continue
+		}
+		if err != nil {
+			return apply.RequestError(err, "get %s", id)
+		}
+		secrets[id.Unversioned()] = manifest.Object{}
+		if p.cluster.Ownership.Controls(p.owner, id, live) || p.cluster.Ownership.Adopts(p.owner, live) {
+			secrets[id.Unversioned()] = manifest.Object{Tree: live.Object}
+		}
+	}
+	return nil
+}
+
+// setRandom lists the random fields in the status. Differing keys come first, so that they survive truncation.
+func (p *pass) setRandom(all ...v1alpha1.RandomFields) {
+	slices.SortStableFunc(all, func(a, b v1alpha1.RandomFields) int { return len(b.Differing) - len(a.Differing) })
 	p.status.Random = first(all, maxListed)
 	p.status.RandomOmitted = len(all) - len(p.status.Random)
+}
+
+// reportDifferingKeys adds the copies of keys that differ to the status message.
+func (p *pass) reportDifferingKeys() {
+	secrets := p.state.rendered.differing
+	if len(secrets) == 0 {
+		return
+	}
+	p.status.MessageRoutine = false
+	p.status.Message += fmt.Sprintf("; a shared key differs in %s; to make its copies equal, see: zae template status %s -n %s",
+		summarize(secrets), p.instance.Name, p.instance.Namespace)
 }
 
 // keptPaths returns the kept keys in the syntax of ignoreFields.

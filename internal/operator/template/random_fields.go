@@ -1,14 +1,10 @@
 package template
 
 import (
-	"context"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/apply"
@@ -21,74 +17,33 @@ import (
 // gets the live key. Any other random field keeps its live value for as long as annotationRandom matches.
 
 // stabilizeRandomFields applies these rules to the desired objects, and to the applier.
-func (p *pass) stabilizeRandomFields(ctx context.Context) error {
+func (p *pass) stabilizeRandomFields(keys *template.Keys) {
 	random := p.state.rendered.random
-	if !random.HasFieldsOutsideKeys() {
-		return nil
-	}
-	secrets, err := p.readKeptSecrets(ctx)
-	if err != nil {
-		return err
-	}
-	keys := random.Keys(template.StoredByID(p.desired), secrets)
-	digest := keys.Digest()
-	last := &p.state.rendered
-	if last.keys != "" && last.keys != digest { // the cached render would repeat the checksum of the former key
-		last.inputs = ""
-		if err := p.render(ctx); err != nil {
-			return because("RenderFailed", err)
-		}
-		return p.stabilizeRandomFields(ctx)
-	}
-	last.keys = digest
 	stored := p.instance.Status
 	stable := stableFields{
 		random: random,
 		// Tenants cannot read the Template's UID, so they cannot use the digest to guess a secret parameter.
-		basis: string(p.template.UID) + digest,
+		basis: string(p.template.UID) + p.state.rendered.keys,
 		// Version 0.7.0 wrote neither the annotation nor the list of objects.
 		upgraded: stored.Applied && len(stored.AppliedObjects) == 0 && stored.ObservedGeneration == p.instance.Generation,
 	}
 	for _, o := range p.partial.desired {
-		random[o.QualifiedID()].UseKeys(o.Tree, keys)
+		keys.Apply(o)
 	}
 	for _, o := range p.desired {
-		if fields, found := random[o.QualifiedID()]; found {
-			fields.UseKeys(o.Tree, keys)
+		if _, found := random[o.QualifiedID()]; found {
+			keys.Apply(o)
 			stable.stamp(o)
 		}
 	}
 	preserveOthers := p.cluster.Preserve
 	p.cluster.Preserve = func(want, live map[string]any) {
+		if keys.KeepWithheld(want, live) {
+			object.Stamp(manifest.Object{Tree: want})
+		}
 		stable.preserve(manifest.Object{Tree: want}, manifest.Object{Tree: live})
 		preserveOthers(want, live)
 	}
-	return nil
-}
-
-// readKeptSecrets reads from the API server, because the cache holds only digests. It omits the Secrets of other owners,
-// whose keys must not be copied.
-func (p *pass) readKeptSecrets(ctx context.Context) (map[manifest.ID]map[string]any, error) {
-	secrets := map[manifest.ID]map[string]any{}
-	for id, fields := range p.state.rendered.random {
-		if len(fields.Kept) == 0 {
-			continue
-		}
-		live := &unstructured.Unstructured{}
-		live.SetGroupVersionKind(id.GVK())
-		err := p.live.Get(ctx, client.ObjectKey{Namespace: id.Namespace, Name: id.Name}, live)
-		awaitsGrant := apierrors.IsForbidden(err) && !p.status.Applied // the same render may grant the permission
-		if apierrors.IsNotFound(err) || awaitsGrant {
-			continue
-		}
-		if err != nil {
-			return nil, apply.RequestError(err, "get %s", id)
-		}
-		if p.cluster.Ownership.Controls(p.owner, id, live) || p.cluster.Ownership.Adopts(p.owner, live) {
-			secrets[id.Unversioned()] = live.Object
-		}
-	}
-	return secrets, nil
 }
 
 // stableFields keeps the random fields that are neither keys nor copies of keys.

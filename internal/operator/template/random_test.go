@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"golang.org/x/crypto/bcrypt"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -90,7 +91,7 @@ func TestRandomFields_FollowTheirInputsAndKeys(t *testing.T) {
 		f.await("x", "Ready")
 	}
 	f.instance("x", literal("a"))
-	f.equal(f.await("x", "Ready").Random, fmt.Sprintf("[{Secret %s s [key] false []} {ConfigMap %[1]s c [] false [data.checksum]}]", f.ns))
+	f.equal(f.await("x", "Ready").Random, fmt.Sprintf("[{Secret %s s [key] false [] 0 []} {ConfigMap %[1]s c [] false [data.checksum] 0 []}]", f.ns))
 	key, err := base64.StdEncoding.DecodeString(f.field(secretKind, "s", "data", "key").(string))
 	f.must(err)
 	checksum := value("checksum")
@@ -123,4 +124,56 @@ func TestRandomFields_FollowTheirInputsAndKeys(t *testing.T) {
 	f.must(f.patch(secretKind, "s", "data: {key: b3du}"))
 	awaitCopies("own", "b")
 	f.equal(value("checksum") != checksum, true)
+}
+
+func TestRandomKeys_CopiesAndHashesAgree(t *testing.T) {
+	f := newFixture(t)
+	f.grant(f.ns, allVerbs, "secrets")
+	f.start()
+	f.template("x", `{{ $key := randAlphaNum 24 }}
+{apiVersion: v1, kind: Secret, metadata: {name: auth}, stringData: {key: "{{ htpasswd (last .parameters.names) $key }}"}}
+{{ range .parameters.names }}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: {{ . }} }, stringData: {key: {{ quote $key }} }}
+{{ end }}`)
+	value := func(name string) string {
+		encoded, _ := f.field(secretKind, name, "data", "key").(string)
+		decoded, err := base64.StdEncoding.DecodeString(encoded)
+		f.must(err)
+		return string(decoded)
+	}
+	awaitCopy := func(key string) {
+		wait.For(f, func() error { return wait.Equal("the copy", value("b"), key) })
+		f.equal(value("a"), key)
+		f.must(bcrypt.CompareHashAndPassword([]byte(strings.TrimPrefix(value("auth"), "b:")), []byte(key)))
+	}
+	f.instance("x", literal("a"))
+	f.await("x", "Ready")
+	key := value("a")
+
+	t.Log("a new and a deleted copy get the live key")
+	f.instance("x", literal("a", "b"))
+	f.await("x", "Ready")
+	awaitCopy(key)
+	f.must(f.delete(secretKind, "b"))
+	awaitCopy(key)
+
+	t.Log("a copy that differs is reported, and stays until it is emptied")
+	f.must(f.patch(secretKind, "b", "data: {key: b3du}"))
+	status := f.await("x", "Ready", "differs in Secret/"+f.ns+"/b")
+	f.equal(status.Random[0].Differing, "[{key Secret/"+f.ns+"/a}]")
+	f.equal(value("b"), "own")
+	f.must(f.patch(secretKind, "b", `data: {key: ""}`))
+	awaitCopy(key)
+
+	t.Log("emptying all copies of a suspended instance replaces the key")
+	f.instance("x", literal("a", "b"), "suspend: true")
+	f.await("x", "Planned")
+	f.must(f.patch(secretKind, "a", `data: {key: ""}`))
+	f.must(f.patch(secretKind, "b", `data: {key: ""}`))
+	f.instance("x", literal("a", "b"))
+	f.equal(f.await("x", "Ready").MessageRoutine, true)
+	wait.For(f, func() error { return wait.Equal("the length of the key", len(value("a")), len(key)) })
+	f.equal(value("a") != key, true)
+	awaitCopy(value("a"))
 }

@@ -123,22 +123,21 @@ func (p *pass) sync(ctx context.Context) error {
 	if err := p.render(ctx); err != nil {
 		return because("RenderFailed", err)
 	}
-	if err := p.stabilizeRandomFields(ctx); err != nil {
-		return err
-	}
 	if scopes, err = p.observeRendered(ctx, scopes); err != nil {
 		return err
+	}
+	redrawn, err := p.useLiveKeys(ctx)
+	if err != nil {
+		return err
+	}
+	if redrawn {
+		return nil
 	}
 	if p.instance.Spec.Suspend {
 		return p.plan(ctx, scopes)
 	}
 	if delay := p.state.drift.remaining(p.Now()); delay > 0 {
 		p.requeue(delay)
-		return nil
-	}
-	if last := &p.state.rendered; last.wouldRestoreKey(p.observed.Owned) {
-		*last = p.newRendering(ctx, last.inputs)
-		p.requeue(0)
 		return nil
 	}
 	return p.converge(ctx, scopes)

@@ -69,13 +69,14 @@ func (p *pass) resolve(ctx context.Context) (err error) {
 
 // rendering is the result of the last render. Reusing it also keeps random functions from causing an update loop.
 type rendering struct {
-	inputs  string
-	objects []byte // JSON, which needs a fraction of the memory of decoded objects
-	random  template.Random
-	keys    string                // a digest of the kept keys that it was used with
-	written sets.Set[manifest.ID] // see noteWritten
-	err     error
-	retryAt time.Time
+	inputs    string
+	objects   []byte // JSON, which needs a fraction of the memory of decoded objects
+	random    template.Random
+	keys      string                // a digest of the kept keys that it was used with
+	written   sets.Set[manifest.ID] // see noteWritten
+	differing []manifest.ID         // see Keys.Differing
+	err       error
+	retryAt   time.Time
 }
 
 // brokenRetry is the delay before retrying a template that is invalid or exceeded a worker's limits. A change to its
@@ -104,7 +105,6 @@ func (p *pass) render(ctx context.Context) error {
 	p.desired, p.partial.desired = template.SplitPartial(objects)
 	p.ids = qualifiedIDs(p.desired)
 	p.preserveLiveValues()
-	p.setRandom()
 	return p.checkChildren(ctx)
 }
 

@@ -136,6 +136,7 @@ func (p *pass) addCondition(kind string, value bool, reason string) *metav1.Cond
 func (p *pass) setReady(pending *v1alpha1.PendingPrune) {
 	p.setPhase(v1alpha1.PhaseReady, "Applied", "applied "+countObjects(p.status.Objects)+p.describePending(pending))
 	p.status.MessageRoutine = pending == nil && p.state.chart.warning == ""
+	p.reportDifferingKeys()
 	p.setPending(pending)
 }
 
