@@ -60,7 +60,7 @@ spec:
             properties:
               isolateFailures:
                 description: IsolateFailures applies the other objects if some conflict
-                  or are refused. By default, nothing is applied then.
+                  or are refused. By default, only access is revoked.
                 type: boolean
               parameters:
                 description: Parameters set parameters that the Template declares.
@@ -280,6 +280,10 @@ spec:
             description: Status has a default so that kstatus does not report a new
               resource as current before its first reconcile.
             properties:
+              accessRemains:
+                description: AccessRemains is true if a failure or the brake may be
+                  keeping access that is no longer rendered.
+                type: boolean
               applied:
                 description: Applied is true once an apply has succeeded.
                 type: boolean
@@ -334,6 +338,44 @@ spec:
                 description: ChartDigest identifies the Helm chart archive that was
                   last applied. The trust policy does not refuse it.
                 type: string
+              childBrake:
+                description: ChildBrake is the state of the brake that counts the
+                  data of all child instances together.
+                properties:
+                  baseline:
+                    description: Baseline is the number of objects that the instance
+                      had when the outstanding deletions began.
+                    type: integer
+                  engaged:
+                    description: Engaged is true from the time that deletions are
+                      held until they are approved or no longer need approval.
+                    type: boolean
+                  recent:
+                    description: Recent counts past deletions, oldest first.
+                    items:
+                      description: RecentDeletions counts the objects that were pruned
+                        at about the same time.
+                      properties:
+                        count:
+                          description: Count is the number of deleted objects.
+                          type: integer
+                        expires:
+                          description: Expires is the time after which the deletions
+                            no longer count, unless the brake is engaged.
+                          format: date-time
+                          type: string
+                        total:
+                          description: Total is the number of objects that the instance
+                            had before.
+                          type: integer
+                      required:
+                      - count
+                      - expires
+                      - total
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               conditions:
                 items:
                   description: Condition contains details for one aspect of the current
@@ -408,6 +450,10 @@ spec:
                     object:
                       description: Object is Kind/namespace/name, or Kind/name for
                         a cluster-scoped object.
+                      type: string
+                    owner:
+                      description: Owner is the namespace/name of the instance that
+                        manages a conflicting object, if there is one.
                       type: string
                     reason:
                       description: Reason is OwnershipConflict, MissingPermission
@@ -511,6 +557,20 @@ spec:
                   describes.
                 format: int64
                 type: integer
+              observedTemplate:
+                description: ObservedTemplate is the version of the Template that
+                  the status describes. It is empty if the Template is missing.
+                properties:
+                  generation:
+                    format: int64
+                    type: integer
+                  uid:
+                    description: |-
+                      UID is a type that holds unique ID values, including UUIDs.  Because we
+                      don't ONLY use UUIDs, this is an alias to string.  Being a type captures
+                      intent and helps make sure that UIDs and names do not get conflated.
+                    type: string
+                type: object
               outputs:
                 additionalProperties:
                   additionalProperties:
@@ -631,9 +691,34 @@ spec:
                   description: RandomFields names the fields of a rendered object
                     that have a random part.
                   properties:
+                    differing:
+                      description: Differing are the kept keys whose live value does
+                        not match their copies.
+                      items:
+                        description: DifferingKey is a key of a Secret that shares
+                          a random value with others in the template, but not in the
+                          cluster.
+                        properties:
+                          key:
+                            type: string
+                          source:
+                            description: Source names the Secret whose value the key
+                              gets if it is emptied. Without one, all copies must
+                              be replaced.
+                            type: string
+                        required:
+                        - key
+                        type: object
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    group:
+                      description: Group is the same positive number for the Secrets
+                        of an instance that share keys.
+                      type: integer
                     kept:
-                      description: Kept are the keys of a Secret that keep their live
-                        value. A key that is removed or emptied gets a new one.
+                      description: |-
+                        Kept are the keys of a Secret that keep their live value. A key that is removed or emptied gets the value of
+                        its copies, or else a new one.
                       items:
                         type: string
                       type: array
