@@ -5747,6 +5747,14 @@ components:
             need approval.
           format: date-time
           type: string
+        failedChildren:
+          description: The number of child instances that have failed or have a failed
+            descendant.
+          type: integer
+        heldChildren:
+          description: The number of other child instances whose deletions, or those
+            of a descendant, are waiting for approval.
+          type: integer
         heldDeletions:
           description: The number of deletions that are waiting for approval.
           type: integer
@@ -5786,6 +5794,10 @@ components:
         randomOmitted:
           description: The number of further objects with such fields.
           type: integer
+        reason:
+          description: The reason of the Ready condition if the instance has failed,
+            such as RenderFailed.
+          type: string
         template:
           type: string
       required:
@@ -5802,6 +5814,14 @@ components:
         dataDeletions:
           description: The number of objects with stored data that are deleted on
             approval or after the grace period.
+          type: integer
+        failedChildren:
+          description: The number of child instances that have failed or have a failed
+            descendant.
+          type: integer
+        heldChildren:
+          description: The number of other child instances whose deletions, or those
+            of a descendant, are waiting for approval.
           type: integer
         heldDeletions:
           description: The number of deletions that are waiting for approval.
@@ -5823,6 +5843,10 @@ components:
           type: string
         phase:
           description: One of Pending, Planned, Ready, Failed or Deleting.
+          type: string
+        reason:
+          description: The reason of the Ready condition if the instance has failed,
+            such as RenderFailed.
           type: string
         template:
           type: string

@@ -72,6 +72,20 @@ func TestTemplateInstances_Search(t *testing.T) {
 	if one.HeldDeletions != 12 || one.DataDeletions != 2 || !slices.Equal(one.DataToDelete, []string{"Namespace/a"}) {
 		t.Errorf("with held deletions, got %+v", one)
 	}
+	expectChildren := func(failed, held int) {
+		t.Helper()
+		var root apitype.TemplateInstance
+		b.expect("GET", apitype.PathTemplateInstances+"/root", nil, 200, &root)
+		var list apitype.TemplateInstances
+		b.expect("GET", apitype.PathTemplateInstances+"?q=root", nil, 200, &list)
+		if root.FailedChildren != failed || root.HeldChildren != held || list.Instances[0] != root.TemplateInstanceSummary {
+			t.Errorf("got %+v and %+v, want %d failed and %d held children", root, list, failed, held)
+		}
+	}
+	expectChildren(1, 0)
+	failed.Status.Phase = templatesv1.PhasePending
+	b.must(b.cluster.Status().Update(t.Context(), failed))
+	expectChildren(0, 1)
 	b.expectProblem(b.do("GET", apitype.PathTemplateInstances+"/other", nil), 404, "not-found")
 	b.expectProblem(b.do("GET", apitype.PathTemplateInstances+"?limit=0", nil), 400, "malformed")
 	b.expectProblem(b.do("DELETE", apitype.PathTemplateInstances+"/zeta", nil), 405, "malformed")

@@ -103,6 +103,22 @@ describe('template instances', () => {
     expect(screen.queryByText(/is well/)).toBeNull()
   })
 
+  it('counts the failed and held children of a parent, and shows their error once', async () => {
+    const failed = children
+      .slice(0, 20)
+      .map((c) => ({ ...c, phase: 'Failed', reason: 'ApplyFailed', message: `invalid quota in ${c.name}` }))
+    const other = { ...children[20], phase: 'Failed', reason: 'RenderFailed', message: 'unknown size' }
+    const root = { name: 'root', template: 'parent', phase: 'Ready', objects: 22, failedChildren: 21, heldChildren: 1 }
+    server = new FakeServer()
+    server.always('GET /template-instances', () =>
+      json({ instances: [...failed, other, root], matched: 22, failed: 21 }),
+    )
+    visit(server, { page: 'templates' })
+    for (const text of ['21 children failed', '1 child held', /^tenant-0 and 19 other/, 'Unknown size'])
+      await screen.findByText(text)
+    expect(screen.getAllByText(/Invalid quota/)).toHaveLength(1)
+  })
+
   it('names the data whose grace period is running', async () => {
     visit(server, { page: 'template', name: 'homes' })
     for (const text of [/^Data will be deleted after/, 'PersistentVolumeClaim/acme/db', 'Deleting data soon'])

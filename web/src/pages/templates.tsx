@@ -161,7 +161,57 @@ const columns = {
   State: (i: TemplateInstanceSummary) => <InstanceState instance={i} />,
   Parent: (i: TemplateInstanceSummary) => instanceLink(i.parent),
   Objects: (i: TemplateInstanceSummary) => i.objects,
-  Message: message,
+}
+
+/** More messages than this for one reason usually differ only in a tenant's name. */
+const shownMessages = 3
+
+function groupBy<T>(items: T[], keyOf: (item: T) => string): [T, ...T[]][] {
+  const groups = new Map<string, [T, ...T[]]>()
+  for (const item of items) {
+    const group = groups.get(keyOf(item))
+    if (group) group.push(item)
+    else groups.set(keyOf(item), [item])
+  }
+  return [...groups.values()]
+}
+
+/** Returns the groups of instances that fail in the same way. */
+function sharedFailures(instances: TemplateInstanceSummary[]) {
+  const failed = instances.filter((i) => i.phase === 'Failed')
+  return groupBy(failed, (i) => `${i.template} ${i.reason ?? ''}`)
+    .flatMap((related) => {
+      const byMessage = groupBy(related, (i) => i.message ?? '')
+      return byMessage.length > shownMessages ? [related] : byMessage
+    })
+    .filter((group) => group.length > 1)
+}
+
+/** Shows a failure that several instances share once, above their rows. */
+function InstanceTable({ title, instances }: { title: string; instances: TemplateInstanceSummary[] }) {
+  const groups = sharedFailures(instances)
+  const firstOf = new Map(groups.flatMap((group) => group.map((i) => [i, group[0]] as const)))
+  const rowMessage = (i: TemplateInstanceSummary) => {
+    const first = firstOf.get(i)
+    return first ? <span className="soft">{`See ${first.name} above`}</span> : message(i)
+  }
+  return (
+    <>
+      {groups.map(([first, ...others]) => (
+        <Notice
+          key={first.name}
+          kind="warn"
+          title={`${first.name} and ${count(others.length, 'other instance')} in this list failed`}
+        >
+          <p>{sentence(first.message ?? '', first.name)}</p>
+          {others.some((i) => i.message !== first.message) ? (
+            <p>The messages differ. Open an instance to see its own.</p>
+          ) : null}
+        </Notice>
+      ))}
+      <Table label={title} rows={instances} rowKey={(i) => i.name} columns={{ ...columns, Message: rowMessage }} />
+    </>
+  )
 }
 
 /** The server searches and sorts, so only the visible rows are downloaded. */
@@ -205,7 +255,7 @@ function InstanceList({ title, parent }: { title: string; parent?: string }) {
                 ? 'No instances found'
                 : `Showing ${instances.length} of ${count(matched, 'instance')}, ${failed} failed`}
             </p>
-            {matched > 0 ? <Table label={title} rows={instances} rowKey={(i) => i.name} columns={columns} /> : null}
+            {matched > 0 ? <InstanceTable title={title} instances={instances} /> : null}
           </div>
         </Card>
       )}
@@ -214,13 +264,21 @@ function InstanceList({ title, parent }: { title: string; parent?: string }) {
 }
 
 function InstanceState({ instance }: { instance: TemplateInstanceSummary }) {
+  const { phase, failedChildren = 0, heldChildren = 0 } = instance
+  const stalled = phase === 'Ready' && failedChildren + heldChildren > 0
   return (
     <span className="row tight">
-      <Badge tone={tones[instance.phase] ?? 'busy'}>{instance.phase}</Badge>
+      <Badge tone={stalled ? 'neutral' : (tones[phase] ?? 'busy')}>{phase}</Badge>
+      {failedChildren ? <Badge tone="bad">{`${countChildren(failedChildren)} failed`}</Badge> : null}
+      {heldChildren ? <Badge tone="warn">{`${countChildren(heldChildren)} held`}</Badge> : null}
       {instance.heldDeletions ? <Badge tone="warn">Needs approval</Badge> : null}
       {instance.dataDeletions && !instance.heldDeletions ? <Badge tone="warn">Deleting data soon</Badge> : null}
     </span>
   )
+}
+
+function countChildren(n: number) {
+  return n === 1 ? '1 child' : `${n} children`
 }
 
 function Refresh({ onClick }: { onClick: () => void }) {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
@@ -36,7 +37,13 @@ func (h *Handlers) Get(c *httpx.Call, _ httpx.Empty) (out apitype.TemplateInstan
 	case err != nil:
 		return out, cluster.Templates.Fault(err, "get template instances")
 	}
-	return document(&instance), nil
+	children := childIndex{}
+	if err := h.each(c.Ctx, children.add); err != nil {
+		return out, err
+	}
+	out = document(&instance)
+	children.count(&out.TemplateInstanceSummary, templatesv1.MaxDepth)
+	return out, nil
 }
 
 // List serves GET /api/portal/template-instances.
@@ -48,7 +55,9 @@ func (h *Handlers) List(c *httpx.Call, _ httpx.Empty) (apitype.TemplateInstances
 		return out, err
 	}
 	words := strings.Fields(strings.ToLower(query.Get("q")))
+	children := childIndex{}
 	err = h.each(c.Ctx, func(doc apitype.TemplateInstance) {
+		children.add(doc)
 		if c.Viewer {
 			doc.Outputs = nil // a search would reveal them
 		}
@@ -65,6 +74,9 @@ func (h *Handlers) List(c *httpx.Call, _ httpx.Empty) (apitype.TemplateInstances
 	})
 	out.Matched = len(out.Instances)
 	out.Instances = out.Instances[:min(out.Matched, int(limit))]
+	for i := range out.Instances {
+		children.count(&out.Instances[i], templatesv1.MaxDepth)
+	}
 	return out, err
 }
 
@@ -115,6 +127,9 @@ func document(i *templatesv1.TemplateInstance) apitype.TemplateInstance {
 		},
 		Namespace: i.Namespace, Outputs: []apitype.TemplateOutput{}, OutputsOmitted: status.OutputsOmitted,
 		AppliedObjects: status.AppliedObjects, AppliedObjectsOmitted: status.AppliedObjectsOmitted, RandomOmitted: status.RandomOmitted,
+	}
+	if ready := meta.FindStatusCondition(status.Conditions, templatesv1.ConditionReady); ready != nil && status.Phase == templatesv1.PhaseFailed {
+		out.Reason = ready.Reason
 	}
 	for _, fields := range status.Random {
 		id := manifest.ID{Kind: fields.Kind, Namespace: fields.Namespace, Name: fields.Name}
