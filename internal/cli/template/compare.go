@@ -69,22 +69,6 @@ func compare(live map[manifest.ID]manifest.Object, adoptable sets.Set[manifest.I
 	return plan, sortedObjects(stale), nil
 }
 
-// withLiveKeys is like template.StoredByID, but copies of kept keys have the live values. The result is not modified, so
-// that those are never printed.
-func withLiveKeys(result template.Result, live map[manifest.ID]manifest.Object) map[manifest.ID]map[string]any {
-	trees := template.StoredByID(result.Objects)
-	if !result.Random.HasFieldsOutsideKeys() {
-		return trees
-	}
-	keys := result.Random.Keys(trees, template.StoredByID(sortedObjects(live)))
-	for id, fields := range result.Random {
-		tree := manifest.Object{Tree: trees[id.Unversioned()]}.Clone().Tree
-		fields.UseKeys(tree, keys)
-		trees[id.Unversioned()] = tree
-	}
-	return trees
-}
-
 func change(action templates.Action, o manifest.Object, fields []string) templates.Change {
 	id := o.QualifiedID()
 	return templates.Change{Action: action, APIVersion: id.APIVersion, Kind: id.Kind, Namespace: id.Namespace, Name: id.Name, Fields: fields}

@@ -1,8 +1,8 @@
 package template
 
 import (
+	"cmp"
 	"encoding/json"
-	"slices"
 	"strings"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
@@ -18,6 +18,8 @@ import (
 // shownRandom limits the objects that each list of random fields shows without --all.
 const shownRandom = 3
 
+const sharedTitle = "Secrets that share random keys, which are written once"
+
 // randomOf returns the random fields of a result, without secrets in their names.
 func randomOf(result template.Result) []templates.RandomFields {
 	list := result.Random.List()
@@ -28,44 +30,90 @@ func randomOf(result template.Result) []templates.RandomFields {
 	return list
 }
 
-// printRandom names the fields with a random part, and explains what happens to them.
+// withLiveKeys is like template.StoredByID, but has the keys and hashes that the controller would write. The result is
+// not modified, so that those are never printed.
+func withLiveKeys(result template.Result, live map[manifest.ID]manifest.Object) map[manifest.ID]map[string]any {
+	trees := template.StoredByID(result.Objects)
+	if !result.Random.NeedsLiveKeys() {
+		return trees
+	}
+	keys := result.Random.Resolve(result.Instance.Key(), live)
+	for id := range result.Random {
+		o := manifest.Object{Tree: trees[id.Unversioned()]}.Clone()
+		keys.Apply(o)
+		keys.KeepWithheld(o.Tree, live[id.Unversioned()].Tree)
+		trees[id.Unversioned()] = o.Tree
+	}
+	return trees
+}
+
+func randomObjectName(fields templates.RandomFields) string {
+	return manifest.ID{Kind: fields.Kind, Namespace: fields.Namespace, Name: fields.Name}.String()
+}
+
+// printRandom names the random fields of any number of instances.
 func printRandom(p *ui.Printer, flags clusterFlags, list []templates.RandomFields, all bool) {
+	printRandomFields(p, flags, list, all)
+	var shared []string
+	for _, secret := range list {
+		if secret.Group > 0 {
+			shared = append(shared, describeKept(secret))
+		}
+	}
+	printRandomSection(p, sharedTitle, shared, "the instance's status has the commands that replace them", all)
+}
+
+func describeKept(secret templates.RandomFields) string {
+	return randomObjectName(secret) + ": " + strings.Join(secret.Kept, ", ")
+}
+
+// printRandomFields explains what happens to random fields, apart from the keys of Secrets that share some.
+func printRandomFields(p *ui.Printer, flags clusterFlags, list []templates.RandomFields, all bool) {
 	var kept, unkept []string
+	var hint string
 	for _, fields := range list {
-		object := manifest.ID{Kind: fields.Kind, Namespace: fields.Namespace, Name: fields.Name}.String()
-		if len(fields.Kept) > 0 {
-			kept = append(kept, object+": "+strings.Join(fields.Kept, ", "))
+		if len(fields.Kept) > 0 && fields.Group == 0 {
+			kept = append(kept, describeKept(fields))
+			hint = cmp.Or(hint, replaceHint(flags, fields))
 		}
 		if len(fields.Unkept) > 0 {
-			unkept = append(unkept, object+": "+fault.JoinFirst(fields.Unkept))
+			unkept = append(unkept, randomObjectName(fields)+": "+fault.JoinFirst(fields.Unkept))
 		}
 	}
-	section := func(title string, lines []string, hint string) {
-		if !all {
-			lines = display.LimitLines(lines, shownRandom)
-		}
-		var effects []effect.Effect
-		for _, line := range lines {
-			effects = append(effects, effect.Effect{Message: line, Hint: hint})
-		}
-		planview.PrintEffects(p, title, effects)
+	printRandomSection(p, "Random keys, which are written once and then no longer follow the parameters", kept, hint, all)
+	printRandomSection(p, "Random fields that change with the template, its parameters or a kept key", unkept,
+		"a new value may not match a kept key; to keep one, move it to a Secret or add it to the Template's ignoreFields", all)
+}
+
+func printRandomSection(p *ui.Printer, title string, lines []string, hint string, all bool) {
+	if !all {
+		lines = display.LimitLines(lines, shownRandom)
 	}
-	if at := slices.IndexFunc(list, func(f templates.RandomFields) bool { return len(f.Kept) > 0 }); at >= 0 {
-		section("Random keys, which are written once and then no longer follow the parameters", kept, replaceHint(flags, list[at]))
+	var effects []effect.Effect
+	for _, line := range lines {
+		effects = append(effects, effect.Effect{Message: line, Hint: hint})
 	}
-	section("Random fields that change with the template, its parameters or a kept key", unkept,
-		"a new value does not match a kept key; to keep one, move it to a Secret or add it to the Template's ignoreFields")
+	planview.PrintEffects(p, title, effects)
 }
 
 // replaceHint replaces all random keys of a Secret, because they may belong together, as a certificate and its key do.
 func replaceHint(flags clusterFlags, secret templates.RandomFields) string {
+	command := clearCommand(flags, secret, secret.Kept...)
 	if secret.Recreate {
-		return "to replace them, delete their Secret: " + flags.commandLine("kubectl", "delete", "secret", secret.Name, "-n", secret.Namespace)
+		return "to replace them, delete their Secret: " + command
+	}
+	return "to replace keys, empty them: " + command
+}
+
+// clearCommand empties keys of a Secret, or deletes the Secret if that is not possible.
+func clearCommand(flags clusterFlags, secret templates.RandomFields, keys ...string) string {
+	if secret.Recreate {
+		return flags.commandLine("kubectl", "delete", "secret", secret.Name, "-n", secret.Namespace)
 	}
 	data := map[string]string{}
-	for _, key := range secret.Kept {
+	for _, key := range keys {
 		data[key] = ""
 	}
 	patch, _ := json.Marshal(map[string]any{"data": data}) // strings always encode
-	return "to replace keys, empty them: " + flags.commandLine("kubectl", "patch", "secret", secret.Name, "-n", secret.Namespace, "-p", string(patch))
+	return flags.commandLine("kubectl", "patch", "secret", secret.Name, "-n", secret.Namespace, "-p", string(patch))
 }

@@ -36,11 +36,7 @@ func (v statusView) print(s summary) {
 	v.printChildren(s)
 	v.printObjects(s)
 	v.printOutputs(s)
-	if len(s.Random) > 0 {
-		v.Printf("\n")
-		printRandom(v.Printer, v.flags, s.Random, v.all)
-		v.Omitted(s.RandomOmitted)
-	}
+	v.printRandom(s)
 	if s.Plan != nil {
 		v.Printf("\n%s  generation %d\n", ui.Style(ui.Strong, "Plan for "+s.key()), s.ObservedGeneration)
 		planview.PrintTemplateChanges(v.Printer, s.Plan)

@@ -1,0 +1,81 @@
+package template
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/base/effect"
+	"zaentrum.io/zae/internal/cli/planview"
+)
+
+// printRandom names an instance's random fields, with the commands that replace its keys or make their copies equal.
+func (v statusView) printRandom(s summary) {
+	if !slices.ContainsFunc(s.Random, func(f templates.RandomFields) bool { return len(f.Kept)+len(f.Unkept) > 0 }) {
+		return
+	}
+	v.Printf("\n")
+	printRandomFields(v.Printer, v.flags, s.Random, v.all)
+	groups := map[int][]templates.RandomFields{}
+	for _, secret := range s.Random {
+		if secret.Group > 0 {
+			groups[secret.Group] = append(groups[secret.Group], secret)
+		}
+	}
+	for i, group := range slices.Sorted(maps.Keys(groups)) {
+		if i > 0 && !v.all {
+			v.Wrapped("  ", "other Secrets share other keys; --all lists them")
+			break
+		}
+		v.printSharedKeys(s, groups[group])
+	}
+	v.Omitted(s.RandomOmitted)
+	v.printDifferingKeys(s.Random)
+}
+
+func (v statusView) printSharedKeys(s summary, secrets []templates.RandomFields) {
+	var lines, commands []string
+	for _, secret := range secrets {
+		lines = append(lines, describeKept(secret))
+		commands = append(commands, clearCommand(v.flags, secret, secret.Kept...))
+	}
+	if len(secrets) > shownRandom && !v.all {
+		printRandomSection(v.Printer, sharedTitle, lines, "--all prints the commands that replace them", false)
+		return
+	}
+	hint := "to replace all these keys, clear them while the instance is suspended:"
+	if s.RandomOmitted > 0 {
+		hint = "the status may omit copies, which you must clear too; " + hint
+	}
+	printRandomSection(v.Printer, sharedTitle, lines, hint, true)
+	if !s.Suspended { // otherwise the controller would restore each copy from the others
+		commands = slices.Concat([]string{v.suspendCommand(s, true)}, commands, []string{v.suspendCommand(s, false)})
+	}
+	for _, command := range commands {
+		v.Printf("      %s\n", command)
+	}
+}
+
+func (v statusView) suspendCommand(s summary, suspend bool) string {
+	patch := fmt.Sprintf(`{"spec":{"suspend":%t}}`, suspend)
+	return v.flags.commandLine("kubectl", "patch", "templateinstances."+templates.GroupVersion.Group, s.Name, "-n", s.Namespace, "--type=merge", "-p", patch)
+}
+
+func (v statusView) printDifferingKeys(list []templates.RandomFields) {
+	var effects []effect.Effect
+	for _, secret := range list {
+		for _, key := range secret.Differing {
+			hint := "no copy can be used for the others; to make them equal, replace the keys"
+			if key.Source != "" {
+				hint = "to use the value of " + key.Source + " instead: " + clearCommand(v.flags, secret, key.Key)
+			}
+			effects = append(effects, effect.Effect{Message: randomObjectName(secret) + ": " + key.Key, Hint: hint})
+		}
+	}
+	if len(effects) > shownRandom && !v.all {
+		more := fmt.Sprintf("and %d more; --all lists them", len(effects)-shownRandom)
+		effects = append(effects[:shownRandom], effect.Effect{Message: more})
+	}
+	planview.PrintEffects(v.Printer, "Keys that differ from their copies", effects)
+}
