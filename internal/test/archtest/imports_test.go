@@ -31,7 +31,7 @@ var layers = [][]string{
 	{"internal/values/inputs", "internal/guard", "internal/addon/plan", "internal/addon/operation", "internal/service/serviceplan"},
 	{"internal/addon/route"},
 	{"internal/values"},
-	{"hack/epoch", "internal/fault", "internal/redact", "internal/kube/manifest", "internal/kube/crdschema", "internal/telemetry/trace", "internal/base/imageref", "internal/base/lru", "internal/base/async", "internal/kube/lastwrite", "internal/base/netguard", "internal/base/atomicfile", "api"},
+	{"hack/epoch", "internal/fault", "internal/redact", "internal/kube/manifest", "internal/kube/crdschema", "internal/telemetry/trace", "internal/base/imageref", "internal/base/lru", "internal/base/async", "internal/kube/lastwrite", "internal/kube/lostnode", "internal/base/netguard", "internal/base/atomicfile", "api"},
 	{"internal/base/display", "internal/base/effect", "internal/base/lazy"},
 	{"web", "docs", "examples", "catalog", "internal/cli/scaffold"}, // embedded files
 }
