@@ -142,7 +142,7 @@ func TestClusterCommands(t *testing.T) {
 		adopted := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "Namespace", "metadata": map[string]any{"name": "adopted"}}}
 		check(t, c.Patch(t.Context(), adopted, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"`+templates.AnnotationAdopted+`":"true"}}}`))))
 		run(t, fmt.Sprintf(homes, "# nothing"), "diff -f -"+k).
-			expect(t, 0, "Plan for zaentrum/homes delete Namespace/created", "orphan Namespace/adopted", "Data at risk deletes Namespace/created 1 of 1")
+			expect(t, 0, "Plan for zaentrum/homes delete Namespace/created", "orphan Namespace/adopted", "Data at risk deletes Namespace/created Not checked", "1 of 1")
 	})
 	t.Run("diff does not list data that is handed over", func(t *testing.T) {
 		const document = "---\n{apiVersion: templates.zaentrum.io/v1alpha1, kind: %s, metadata: {name: %s, namespace: zaentrum}, spec: %s}\n"
@@ -159,7 +159,7 @@ func TestClusterCommands(t *testing.T) {
 		const pvc = "PersistentVolumeClaim/zaentrum/"
 		edit := labs(lab("red", "r1"), lab("blue", "r2", "g1"))
 		run(t, edit, "diff -f -"+k).expect(t, 0, "orphan "+pvc+"g1", "orphan "+pvc+"r2",
-			"update "+pvc+"r2", "update "+pvc+"g1", "Data at risk deletes "+pvc+"g2 4 of 4", "1 add, 3 update, 2 delete, 2 orphan")
+			"update "+pvc+"r2", "update "+pvc+"g1", "Data at risk deletes "+pvc+"g2 Checked", "4 of 4", "1 add, 3 update, 2 delete, 2 orphan")
 
 		other, err := template.DecodeFile("input", []byte(lab("other", "g2")))
 		check(t, err)

@@ -103,6 +103,9 @@ func (w plannedWrite) digest() string {
 		if _, added, isList := changedItems(change); isList {
 			values[path] = added
 		}
+		if object.Is(w.want, "", "PersistentVolumeClaim") { // one size can grow one PVC and shrink another
+			values[path] = change
+		}
 	}
 	return object.Hash(values)
 }
