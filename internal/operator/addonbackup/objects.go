@@ -78,18 +78,21 @@ func (r objectReader) addonPods(ctx context.Context) ([]corev1.Pod, error) {
 	return r.activePods(ctx, map[string]string{v1alpha1.LabelAddon: r.owner.addon})
 }
 
-// podUsing returns a scheduled pod of the addon that mounts a PVC, or nil.
+// podUsing returns a scheduled pod of the addon that mounts a PVC, or nil. It prefers one that is not terminating,
+// because a pod on a lost node remains beside its replacement.
 func (r objectReader) podUsing(ctx context.Context, claim string) (*corev1.Pod, error) {
 	pods, err := r.addonPods(ctx)
 	if err != nil {
 		return nil, err
 	}
+	var user *corev1.Pod
 	for _, pod := range pods {
-		if pod.Spec.NodeName != "" && mounter(&pod.Spec, claim) != nil {
-			return &pod, nil
+		mounts := pod.Spec.NodeName != "" && mounter(&pod.Spec, claim) != nil
+		if mounts && (user == nil || user.DeletionTimestamp != nil) {
+			user = &pod
 		}
 	}
-	return nil, nil
+	return user, nil
 }
 
 // getClaim returns a PVC of the addon, or one that is being deleted, or nil if there is none.

@@ -73,10 +73,14 @@ func (r stopper) awaitStoppable(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if blocker := operation.CheckStop(r.task.Spec.Addon, pods); blocker != nil {
-		return waitf("waiting, because %v", blocker)
+	blocker := operation.CheckStop(r.task.Spec.Addon, pods, metav1.NewTime(r.now()))
+	if blocker == nil {
+		return nil
 	}
-	return nil
+	if blocker.Verdict == operation.Refuse {
+		return failf(v1alpha1.BackupUnavailable, "%v", blocker)
+	}
+	return waitf("waiting, because %v", blocker)
 }
 
 // awaitPods describes a stop that has not completed.
@@ -88,7 +92,7 @@ func (r stopper) awaitPods(ctx context.Context) error {
 	if len(pods) == 0 {
 		return waitf("stopping the addon")
 	}
-	if blocker := operation.CheckStop(r.task.Spec.Addon, pods); blocker != nil {
+	if blocker := operation.CheckStop(r.task.Spec.Addon, pods, metav1.NewTime(r.now())); blocker != nil {
 		return waitf("stopping the addon: %v", blocker)
 	}
 	var names []string

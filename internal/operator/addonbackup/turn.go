@@ -8,6 +8,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -83,7 +84,7 @@ func (r turnSteps) isReadyRestore(ctx context.Context, t *v1alpha1.ZaentrumBacku
 	if err != nil {
 		return true
 	}
-	if operation.CheckStop(addon.Name, pods) != nil {
+	if operation.CheckStop(addon.Name, pods, metav1.NewTime(r.now())) != nil {
 		return false
 	}
 	blocker := operation.Check(addon, operation.Restore)

@@ -113,6 +113,16 @@ func TestCapability_AdoptedOperatorIsNeverModified(t *testing.T) {
 	f.patch(cnpg, "metadata: {annotations: {zaentrum.io/claim: first}}")
 	f.waitField(cnpg, "status.claim.request", "first")
 	f.equal("claim refused", true, f.field(cnpg, "status.claim.error") != nil)
+
+	// The operator is lost together with the primary.
+	f.createLostPod("Pod/main-1", "cnpg.io/cluster: main, cnpg.io/instanceRole: primary")
+	f.create("Pod/main-2", "metadata: {labels: {cnpg.io/cluster: main, cnpg.io/instanceRole: replica}}, spec: {containers: [{name: a, image: a}]}")
+	f.must(f.fakeStatus("Pod/main-2", `conditions: [{type: Ready, status: "True"}]`))
+	f.patch(deployment, "spec: {replicas: 0}")
+	f.waitMessage(db, "WaitingForCapability", "Pod/main-1: node worker-2 is not responding")
+	f.equal("down", true, f.service(db).IsDown())
+	f.delete("Pod/main-1")
+	f.delete("Pod/main-2")
 	f.remove(db)
 }
 

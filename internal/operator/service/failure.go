@@ -15,7 +15,7 @@ import (
 
 // podState describes the pods of a datastore that is not ready.
 type podState struct {
-	anyReady bool
+	anyServes bool
 	// reason is the fixed name of their worst problem, if they have one.
 	reason string
 }
@@ -24,6 +24,11 @@ func podReady(pod corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
 		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
 	})
+}
+
+// podServes reports whether a pod accepts the published connection. A PostgreSQL replica does not until it is promoted.
+func podServes(pod corev1.Pod) bool {
+	return podReady(pod) && pod.Labels["cnpg.io/instanceRole"] != "replica"
 }
 
 // reportDatastore sets DatastoreReady, and the conditions that distinguish a failure from a rollout. Those stay until the
@@ -59,7 +64,7 @@ func (p *pass) reportFailure(failure *pending.Error) {
 	down := reason == services.ReasonDatastoreLost
 	if p.pods != nil {
 		reason = cmp.Or(p.pods.reason, reason)
-		down = !p.pods.anyReady
+		down = !p.pods.anyServes
 	}
 	p.SetCondition(services.ConditionDegraded, true, reason, failure.Message)
 	if down {

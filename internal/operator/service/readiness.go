@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -95,6 +96,18 @@ func (p *pass) podsOf(ctx context.Context, o services.ObjectReference) ([]corev1
 	return p.ListPods(ctx, selector(o.Name))
 }
 
+// awaitOperator is ensureCapability, but also examines the pods of a published datastore while its operator is down. One
+// lost node can take both, and the datastore's own status is then outdated.
+func (p *pass) awaitOperator(ctx context.Context) error {
+	err := p.ensureCapability(ctx)
+	published := serviceplan.Applied(p.Service).Target == serviceplan.Target(p.Service)
+	if e, ok := errors.AsType[*pending.Error](err); ok && published && e.Cause == nil {
+		e.Subject = serviceplan.Primary(p.Service)
+		return p.diagnose(ctx, e)
+	}
+	return err
+}
+
 // diagnose adds the problem of a datastore's pods to an error from notReady, and schedules the next check.
 func (p *pass) diagnose(ctx context.Context, result error) error {
 	e, ok := errors.AsType[*pending.Error](result)
@@ -112,8 +125,8 @@ func (p *pass) diagnose(ctx context.Context, result error) error {
 		return e
 	}
 	diagnosis := health.DiagnosePods(pods)
-	p.pods = &podState{anyReady: slices.ContainsFunc(pods, podReady), reason: diagnosis.Code}
-	problem := diagnosis.Text + diagnosis.Advice
+	p.pods = &podState{anyServes: slices.ContainsFunc(pods, podServes), reason: diagnosis.Code}
+	problem := cmp.Or(diagnosis.Text+diagnosis.Advice, health.UnreadyPod(pods, p.Now()))
 	if p.Service.Mode() == services.ModeManaged {
 		e.Cause = p.replaceStuckPods(ctx, e.Subject, pods)
 	}

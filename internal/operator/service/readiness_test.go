@@ -39,6 +39,12 @@ const imageNotFound = `containerStatuses: [{name: a, image: "redis:9.9.9", image
 const crashLoop = `containerStatuses: [{name: a, image: a, imageID: "", ready: false, restartCount: 3,
 	state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}]`
 
+// createLostPod creates a pod on a node that does not respond.
+func (f *fixture) createLostPod(ref, labels string) {
+	f.create(ref, "metadata: {labels: {"+labels+"}}, spec: {nodeName: worker-2, terminationGracePeriodSeconds: 0, containers: [{name: a, image: a}]}")
+	f.must(f.fakeStatus(ref, `phase: Running, conditions: [{type: Ready, status: "False"}, {type: ContainersReady, status: "True"}]`))
+}
+
 var readinessTests = map[string]func(*fixture){
 	"readiness/clickhouse is published once its schema is in sync": func(f *fixture) {
 		const ref = "clickhouse/slow"
@@ -75,6 +81,10 @@ var readinessTests = map[string]func(*fixture){
 			return wait.Equal("without one, after a change of the spec", failure(), `"CrashLoopBackOff", down: true`)
 		})
 		f.waitMessage(ref, "DatastoreNotReady", "kubectl logs --namespace "+f.namespace+" slow-1")
+
+		f.must(f.fakeStatus("Pod/slow-1", `conditions: [{type: Ready, status: "False", lastTransitionTime: "2020-01-01T00:00:00Z"}],
+			containerStatuses: [{name: a, image: a, imageID: "", ready: false, restartCount: 0, state: {running: {}}}]`))
+		f.waitMessage(ref, "DatastoreNotReady", "Pod/slow-1 is running but not ready")
 
 		f.delete("Pod/slow-1")
 		f.patch("Cluster/slow", "metadata: {annotations: {cnpg.io/hibernation: 'on'}}")

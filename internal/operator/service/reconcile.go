@@ -124,7 +124,7 @@ func (p *pass) provision(ctx context.Context) error {
 		return err
 	}
 	p.startMigration()
-	return runSteps(ctx, p.findTakenOver, p.holdProtectedMigration, p.ensureCapability, p.resolveReferences, p.recordObjects,
+	return runSteps(ctx, p.findTakenOver, p.holdProtectedMigration, p.awaitOperator, p.resolveReferences, p.recordObjects,
 		p.checkNotLost, p.applyObjects, p.connect, p.recordReferences)
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/lostnode"
 )
 
 // ReasonEvicted starts the reason of a component that lost a pod to an eviction.
@@ -56,6 +57,9 @@ func evictionOf(p *corev1.Pod) eviction {
 		return describeEviction(p.Status.Message)
 	}
 	if disruption.Status == corev1.ConditionTrue {
+		if lostnode.Has(p) {
+			return eviction{cause: lostnode.Describe(p)}
+		}
 		if cause, known := disruptions[disruption.Reason]; known {
 			return eviction{cause: cause}
 		}

@@ -2,6 +2,7 @@ package health_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -26,7 +27,9 @@ func disrupted(reason, message string) string {
 
 func TestAssess_EvictionCauses(t *testing.T) {
 	stopped := func(status string) *corev1.Pod { return podAged(t, "d-1", 20, status) }
+	lost := "phase: Running\n" + strings.Replace(disrupted("DeletionByTaintManager", "c4n4ry"), "[", "["+lostConditions+", ", 1)
 	for want, p := range map[string]*corev1.Pod{
+		"node worker-2 is not responding":                                               health.SlimPod(deletedAgo(stopped(lost), 1)),
 		"emptyDir volume www exceeded its sizeLimit":                                    stopped(evictedStatus(emptyDirMessage, 1)),
 		"container w exceeded its ephemeral-storage limit":                              stopped(evictedStatus(`Container w exceeded its local ephemeral storage limit "1Mi". `, 1)),
 		"the pod exceeded its ephemeral-storage limit":                                  stopped(evictedStatus("Pod ephemeral local storage usage exceeds the total limit of containers 1Mi. ", 1)),

@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/lostnode"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -36,6 +37,7 @@ const (
 	slowStart
 	podFailed // a Job retries up to its backoff limit
 	unschedulable
+	nodeLost
 	crashLooping
 	pullFailed
 	startFailed
@@ -88,6 +90,8 @@ func diagnose(p *corev1.Pod, live manifest.Set) problem {
 		return diagnoseExits(p)
 	case p.Status.Phase == corev1.PodFailed:
 		return diagnoseFailed(p)
+	case lostnode.Has(p):
+		return transient(nodeLost, lostnode.Describe(p))
 	}
 	if c := podCondition(p, corev1.PodScheduled); c.Status == corev1.ConditionFalse {
 		return diagnoseScheduling(c.Reason, c.Message, live)

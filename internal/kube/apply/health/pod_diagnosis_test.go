@@ -36,12 +36,16 @@ func podOf(t *testing.T, kind, controller, status string) *corev1.Pod {
 		{Kind: "Other", Name: "other"},
 		{APIVersion: "x", Kind: kind, Name: controller, UID: "uid-of-" + "controller", Controller: &yes},
 	}
+	p.Spec.NodeName = "worker-2"
 	p.Spec.Containers = []corev1.Container{{Name: "w", Image: "example/w:1", Env: []corev1.EnvVar{{Name: "KEY", Value: "c4n4ry"}}}}
 	return p
 }
 
 // rolling is the status of a Deployment that is rolling out ReplicaSet d-1 and has no available pod.
 const rolling = `observedGeneration: 2, replicas: 1, updatedReplicas: 1, conditions: [{type: Progressing, status: "True", reason: ReplicaSetUpdated, message: 'ReplicaSet "d-1" is progressing.'}]`
+
+// lostConditions are those of a pod whose node has stopped responding.
+const lostConditions = "{type: Ready, status: 'False'}, {type: ContainersReady, status: 'True'}"
 
 // waitingStatus returns the status of a pod with a waiting container.
 func waitingStatus(reason, message string) string {
@@ -114,6 +118,9 @@ func TestAssess_PodProblems(t *testing.T) {
 		"timeout on a signed URL":                  {waitingStatus("ErrImagePull", "Get /blob?Signature=c4n4ry: i/o timeout"), installing, pull + "cannot be pulled: the node cannot reach the registry"},
 		"permanent problem wins":                   {"containerStatuses: [{name: a, state: {waiting: {reason: CreateContainerError}}}, {name: w, image: 'example/w:1', state: {waiting: {reason: ErrImagePull, message: not found}}}]", degraded, pull + "not found: check its name and tag"},
 		"a gate is transient":                      {"conditions: [{type: PodScheduled, status: 'False', reason: SchedulingGated, message: c4n4ry}]", installing, waits},
+
+		"a lost node":      {"phase: Running\nconditions: [" + lostConditions + "]", installing, "node worker-2 is not responding"},
+		"a readiness gate": {"phase: Running\nconditions: [{type: Ready, status: 'False', reason: ReadinessGatesNotReady}, {type: ContainersReady, status: 'True'}]", installing, waits},
 
 		"being created is transient":     {waitingStatus("ContainerCreating", ""), installing, waits},
 		"an unknown reason is transient": {waitingStatus("SomethingNew", "c4n4ry"), installing, waits},

@@ -12,6 +12,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/lostnode"
 )
 
 var podLabels = []string{v1alpha1.LabelAddon, v1alpha1.LabelComponent, "batch.kubernetes.io/job-name"}
@@ -44,13 +45,18 @@ func SlimPod(p *corev1.Pod) *corev1.Pod {
 	if p.Status.Reason == ReasonEvicted {
 		slim.Status.Message = truncate(p.Status.Message)
 	}
+	onLostNode := lostnode.Has(p)
+	if onLostNode {
+		slim.Spec.NodeName = p.Spec.NodeName
+	}
+	keepAllConditions := onLostNode || object.HasExited(p)
 	for _, c := range p.Status.Conditions {
 		kept := corev1.PodCondition{Type: c.Type, Status: c.Status, LastTransitionTime: c.LastTransitionTime}
 		unscheduled := c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse
 		if unscheduled || c.Type == corev1.DisruptionTarget {
 			kept.Reason = c.Reason
 			kept.Message = truncate(c.Message)
-		} else if c.Type != corev1.PodReady && !object.HasExited(p) {
+		} else if c.Type != corev1.PodReady && !keepAllConditions {
 			continue
 		}
 		slim.Status.Conditions = append(slim.Status.Conditions, kept)

@@ -1,6 +1,10 @@
 package health
 
-import corev1 "k8s.io/api/core/v1"
+import (
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+)
 
 // PodProblem describes the most severe problem among pods that zae did not create, with the name of the pod or of its
 // Job. It returns "" if the pods are healthy or starting normally.
@@ -14,8 +18,11 @@ type Diagnosis struct {
 	Code string
 }
 
-// CodePullFailed is the Code of an image that cannot be pulled.
-const CodePullFailed = "ImagePullBackOff"
+// The codes that other packages act on.
+const (
+	CodePullFailed = "ImagePullBackOff"
+	CodeCrashLoop  = "CrashLoopBackOff"
+)
 
 // codes has the fixed name of each problem that is not a normal step of starting a pod.
 var codes = map[severity]string{
@@ -23,7 +30,8 @@ var codes = map[severity]string{
 	slowStart:     "ContainerCreating",
 	podFailed:     "PodFailed",
 	unschedulable: "Unschedulable",
-	crashLooping:  "CrashLoopBackOff",
+	nodeLost:      "NodeNotResponding",
+	crashLooping:  CodeCrashLoop,
 	pullFailed:    CodePullFailed,
 	startFailed:   "StartError",
 	createFailed:  "FailedCreate",
@@ -46,4 +54,19 @@ func DiagnosePods(pods []corev1.Pod) Diagnosis {
 		worst = worse(worst, p)
 	}
 	return Diagnosis{Text: worst.text, Advice: worst.advice, Code: codes[worst.severity]}
+}
+
+// readinessGrace is how long a running pod without a progress deadline may be unready before it is named.
+const readinessGrace = 2 * time.Minute
+
+// UnreadyPod describes the first pod that runs but does not become ready, or returns "".
+func UnreadyPod(pods []corev1.Pod, now time.Time) string {
+	for _, pod := range pods {
+		ready := podCondition(&pod, corev1.PodReady)
+		overdue := ready.Status == corev1.ConditionFalse && now.Sub(ready.LastTransitionTime.Time) > readinessGrace
+		if overdue && isRunning(&pod) {
+			return "Pod/" + pod.Name + " is running but not ready: run " + logsCommand(&pod, pod.Status.ContainerStatuses[0].Name)
+		}
+	}
+	return ""
 }

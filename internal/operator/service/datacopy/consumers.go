@@ -1,16 +1,19 @@
 package datacopy
 
 import (
+	"cmp"
 	"context"
 	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
 	addons "zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
@@ -51,7 +54,15 @@ func (p Copier) checkStoppable(ctx context.Context) error {
 		return err
 	}
 	for _, a := range bound {
-		switch blocker := operation.Check(a, operation.Copy); {
+		pods, err := p.ActivePods(ctx, labels.Set{addons.LabelAddon: a.Name})
+		if err != nil {
+			return err
+		}
+		podBlocker := operation.CheckStop(a.Name, pods, metav1.NewTime(p.Now()))
+		if podBlocker != nil {
+			p.RequeueWithin(scope.RolloutPoll) // pods are not watched
+		}
+		switch blocker := cmp.Or(operation.Check(a, operation.Copy), podBlocker); {
 		case blocker == nil:
 			continue
 		case blocker.Verdict == operation.Refuse:
