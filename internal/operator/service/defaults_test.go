@@ -56,6 +56,19 @@ var defaultsTests = map[string]func(*fixture){
 		f.equal("an existing database's limits", nil, f.field("Cluster/main", "spec.resources.limits"))
 		f.waitField("Redis/cache-redis", "spec.kubernetesConfig.resources", nil)
 	},
+	"defaults/a database stops quickly, unless the user has set a timeout": func(f *fixture) {
+		const timeout = "spec.smartShutdownTimeout"
+		f.provision(db, "")
+		f.equal("default", 10, f.field("Cluster/main", timeout))
+		f.patch("Cluster/main", "metadata: {annotations: {zaentrum.io/defaults: null}}")
+		f.update(db, "managed: {overrides: {smartShutdownTimeout: 60}}", "Ready")
+		f.equal("overridden", 60, f.field("Cluster/main", timeout))
+		f.update(db, "managed: null", "Ready")
+		f.equal("of an existing database", 10, f.field("Cluster/main", timeout))
+		f.patch("Cluster/main", "spec: {smartShutdownTimeout: 90}")
+		f.update(db, "managed: {instances: 2}", "Ready")
+		f.equal("set on the Cluster", 90, f.field("Cluster/main", timeout))
+	},
 	"defaults/superuser access lasts as long as its request": func(f *fixture) {
 		f.provision(db, "managed: {overrides: {enableSuperuserAccess: false}}")
 		f.patch("Secret/main-postgres-connection", "metadata: {annotations: {zaentrum.io/superuser-access: task}}")

@@ -33,12 +33,19 @@ var postgresDriver = driver{
 	limitsResources: true,
 }
 
+// smartShutdownSeconds is how long a stopping server refuses new connections while it waits for open ones. A pool never
+// closes them, so CloudNativePG's 180 seconds would always pass. Changing it restarts no pod.
+const smartShutdownSeconds int64 = 10
+
 // postgresSpec sets no image unless the service has, or had, a version. CloudNativePG writes its default to the Cluster
 // on creation, so a new operator version does not change it.
 func postgresSpec(in input, _ string) tree {
 	defaults := tree{"instances": in.replicas(1), "storage": in.withStorageClass("storageClass", tree{"size": in.Storage})}
 	if resources := in.resources("resources", "postgresql.parameters.shared_buffers"); len(resources) > 0 {
 		defaults["resources"] = resources
+	}
+	if !setByOthers(in.live, "smartShutdownTimeout") {
+		defaults["smartShutdownTimeout"] = smartShutdownSeconds
 	}
 	spec := in.merge(values.Overlay(defaults, values.CloneTree(in.postgres.defaults)), nil)
 	if in.hasResourceDefaults() && spec["instances"] == int64(1) && spec["enablePDB"] == nil {

@@ -93,8 +93,20 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 // applied reports whether zae has set a field of the Cluster.
 func applied(cluster *unstructured.Unstructured, field string) bool {
 	return slices.ContainsFunc(cluster.GetManagedFields(), func(f metav1.ManagedFieldsEntry) bool {
-		return f.Manager == LeaderElectionID && f.FieldsV1 != nil && bytes.Contains(f.FieldsV1.GetRawBytes(), []byte(`"f:`+field+`"`))
+		return f.Manager == LeaderElectionID && manages(f, field)
 	})
+}
+
+// setByOthers reports whether another client has set a field of the Cluster, which may be nil. A default of the CRD has
+// no manager.
+func setByOthers(cluster *unstructured.Unstructured, field string) bool {
+	return cluster != nil && slices.ContainsFunc(cluster.GetManagedFields(), func(f metav1.ManagedFieldsEntry) bool {
+		return f.Manager != LeaderElectionID && manages(f, field)
+	})
+}
+
+func manages(f metav1.ManagedFieldsEntry, field string) bool {
+	return f.FieldsV1 != nil && bytes.Contains(f.FieldsV1.GetRawBytes(), []byte(`"f:`+field+`"`))
 }
 
 // defaultPostgresImage asks CloudNativePG for its default image, which an admin may have pointed to a mirror.
