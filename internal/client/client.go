@@ -2,7 +2,7 @@
 //
 // Timeouts and responses that are not from the API, such as a login page, are fault.Unreachable, so that scripts can
 // distinguish a rejection from an unknown outcome. The client retries a write only if its response was lost, using the
-// same idempotency key. It never follows redirects or includes the token in an error.
+// same idempotency key, and a read after a gateway error. It never follows redirects or includes the token in an error.
 //
 // It also works with the platform's own portal-api: see platform.go, platform_calls.go and normalize.go.
 package client
@@ -195,7 +195,7 @@ func (c *Client) explainUnsupported(ctx context.Context, r request, header http.
 // adapt restricts a request to what the server supports. No write is sent to an unidentified server.
 func (c *Client) adapt(ctx context.Context, r request) (request, error) {
 	if r.method != http.MethodGet {
-		if err := c.identify(ctx); err != nil {
+		if err := c.identifyWithRetry(ctx); err != nil {
 			return r, err
 		}
 	}
@@ -249,10 +249,13 @@ func (c *Client) send(ctx context.Context, r request) (json.RawMessage, http.Hea
 		if ctx.Err() != nil {
 			return nil, nil, context.Cause(ctx)
 		}
-		gatewayError := res.StatusCode >= 500
+		serverError := res.StatusCode >= 500
 		truncated := res.StatusCode < 300 && mediaType(res) == "application/json"
-		if fault.CodeOf(err) == fault.Unreachable && (gatewayError || truncated) {
-			return nil, nil, &ambiguousError{redactToken(err, token)}
+		// Some gateways send their errors as JSON.
+		foreignJSON := res.StatusCode == http.StatusBadGateway && mediaType(res) == "application/json"
+		foreign := fault.CodeOf(err) == fault.Unreachable || foreignJSON
+		if foreign && (serverError || truncated) {
+			return nil, nil, &ambiguousError{error: redactToken(err, token), gateway: isGatewayError(res.StatusCode)}
 		}
 		return nil, res.Header, redactToken(err, token)
 	}

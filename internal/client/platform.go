@@ -41,7 +41,7 @@ func (c *Client) identify(ctx context.Context) error {
 		c.server.Store(serverZae)
 		return nil
 	case isGatewayError(res.Status):
-		return c.foreignError("GET "+path, res.Status, res.MediaType, "")
+		return &ambiguousError{error: c.foreignError("GET "+path, res.Status, res.MediaType, ""), gateway: true}
 	case res.Status >= 500 || res.Status == http.StatusTooManyRequests:
 		return c.unreachable("responded to GET %s with status %d", path, res.Status)
 	}

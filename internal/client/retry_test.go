@@ -76,6 +76,16 @@ func TestRetry_AfterLostResponse(t *testing.T) {
 	}
 }
 
+func TestRetry_ReadAfterGatewayError(t *testing.T) {
+	t.Parallel()
+	var k keyRecorder
+	c := k.client(t, send(502, "text/html", "<html>"), send(502, "application/json", `{"message":"no upstream"}`), send(200, "application/json", accepted))
+	if _, err := c.Get(t.Context(), "example"); err != nil {
+		t.Error(err)
+	}
+	k.want(t, "", "", "")
+}
+
 func TestRetry_NewKeyPerWrite(t *testing.T) {
 	t.Parallel()
 	var k keyRecorder
