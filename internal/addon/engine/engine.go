@@ -51,6 +51,8 @@ type Request struct {
 	Route     *v1alpha1.Route // spec.route, with what it inherits
 	KeptRoute *v1alpha1.Route // that of the data which a removed addon of this name left, or nil
 	Apps      route.Apps
+	// FailedInstall is set if KeptRoute is only that of a first install that failed.
+	FailedInstall *route.FailedInstall
 	// KeptRevision is what that removed addon had deployed, or nil.
 	KeptRevision *v1alpha1.KeptRevision
 	// Established is set for an addon that is deployed, or restored from a backup. Its chart does not limit its route.
@@ -263,7 +265,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	}
 	out.addRequest(r)
 	out.addRender(result, versionWarnings)
-	out.setRoutes(routeFacts, r.KeptRoute)
+	out.setRoutes(routeFacts, r)
 	out.Warnings = append(out.Warnings, out.signInWarnings(r)...)
 
 	facts := Facts(r.Name, r.Namespace, c, out.Objects, platform, len(out.ValuesErrors) == 0)

@@ -38,14 +38,14 @@ func (r Request) refuseShared(c *worker.Chart, facts guard.RouteFacts) *Checked 
 		message = "this chart needs the isolated mode; pass --mode isolated, or set spec.route"
 	}
 	refused := &Checked{Chart: c, ValuesErrors: values.Errors{{Message: message}}}
-	refused.setRoutes(facts, r.KeptRoute)
+	refused.setRoutes(facts, r)
 	refused.Warnings = nil // they would repeat the error
 	return refused
 }
 
 // setRoutes records the planned route and the suggested one, which is the chart's unless kept data has one.
-func (c *Checked) setRoutes(facts guard.RouteFacts, kept *v1alpha1.Route) {
-	c.KeptRoute = kept
+func (c *Checked) setRoutes(facts guard.RouteFacts, r Request) {
+	c.KeptRoute = r.KeptRoute
 	if facts.Spec != nil {
 		c.Route = &v1alpha1.RouteStatus{Route: *facts.Spec.DeepCopy()}
 		if facts.Spec.Isolated() {
@@ -63,7 +63,11 @@ func (c *Checked) setRoutes(facts guard.RouteFacts, kept *v1alpha1.Route) {
 	if facts.URL == "" {
 		return
 	}
-	c.SuggestedRoute = cmp.Or(kept, route.ForNewAddon(c.Chart.Facts.Annotations))
+	suggested := route.ForNewAddon(c.Chart.Facts.Annotations)
+	c.SuggestedRoute = cmp.Or(r.KeptRoute, suggested)
+	if r.FailedInstall != nil {
+		c.SuggestedRoute = r.FailedInstall.Retry(suggested)
+	}
 	_, invalid := route.Suggested(c.Chart.Facts.Annotations)
 	for _, suggestion := range invalid {
 		c.Warnings = append(c.Warnings, suggestion.String())

@@ -78,6 +78,11 @@ func (r *reconciler) recordRevision(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	if inherits {
 		first = kept.Record{AddonUID: a.UID, Route: inherited.Route, Inherited: inherited.Revision, Services: inherited.Services, Retained: inherited.Retained}
 	}
+	if inherited.FailedInstall(a.UID) != nil {
+		first.Route = p.PlannedRoute()
+	} else {
+		first.InheritedRoute = inherited.IsolatedRoute()
+	}
 	installed := a.Status.LastAppliedChart != nil
 	revision := plannedRevision(a, p.Plan, known)
 	var exists bool
@@ -88,6 +93,7 @@ func (r *reconciler) recordRevision(ctx context.Context, a *v1alpha1.ZaentrumAdd
 		}
 		if installed && !a.AtomicOpen() {
 			record.Inherited = nil
+			record.InheritedRoute = nil
 		}
 		record.Revision = revision
 		record.AddServices(a.Name, a.Spec.ValuesFrom)
@@ -140,7 +146,7 @@ func (r *reconciler) backfillRecord(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	}))
 }
 
-// finalizeRecord completes the record of a deleted addon. A failed atomic install returns to the revision that it
+// finalizeRecord completes the record of a deleted addon. A failed atomic install returns to what it
 // inherited, so that the next attempt does not start from what failed.
 func (r *reconciler) finalizeRecord(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
 	if err := r.backfillRecord(ctx, a); err != nil {
@@ -151,7 +157,7 @@ func (r *reconciler) finalizeRecord(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	}
 	return recordFault(a, r.recordStore(client.ObjectKeyFromObject(a)).UpdateLive(ctx, func(record *kept.Record) {
 		if record.AddonUID == a.UID {
-			record.Revision = record.Inherited
+			record.UndoInstall(a.Status.Plan)
 		}
 	}))
 }

@@ -323,8 +323,9 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		Reverts:        reverts(a) || r.backups.Restores(a),
 
 		// What a removed addon of this name left.
-		KeptRoute:    keptRoute,
-		KeptRevision: inherited.RevisionBefore(a.UID),
+		KeptRoute:     keptRoute,
+		FailedInstall: inherited.FailedInstall(a.UID),
+		KeptRevision:  inherited.RevisionBefore(a.UID),
 	}, nil
 }
 

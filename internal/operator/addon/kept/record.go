@@ -13,6 +13,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 )
 
 // formatVersion changes only if an earlier release would misread a record. Unknown fields are ignored.
@@ -31,6 +32,10 @@ type Record struct {
 	Revision *Revision       `json:"revision,omitempty"`
 	// Inherited is the revision of the addon's predecessor, until the first install can no longer be undone.
 	Inherited *Revision `json:"inherited,omitempty"`
+	// InheritedRoute is the route of the predecessor's data, for as long as Inherited.
+	InheritedRoute *v1alpha1.Route `json:"inheritedRoute,omitempty"`
+	// FailedSuggestion is set if Route is only that of a first install that was undone. It is what its chart suggested.
+	FailedSuggestion *v1alpha1.Route `json:"failedSuggestion,omitempty"`
 	// Services are the datastores that may hold the addon's data, as KIND/NAME.
 	Services []string `json:"services,omitempty"`
 	// Retained are the datastores that have outlived those services.
@@ -62,6 +67,29 @@ func (r *Record) IsolatedRoute() *v1alpha1.Route {
 		return nil
 	}
 	return r.Route
+}
+
+// FailedInstall returns the attempt that left the route for an addon that has never been installed, or nil if the route
+// belongs to kept data. r may be nil.
+func (r *Record) FailedInstall(addon types.UID) *route.FailedInstall {
+	if r.IsolatedRoute() == nil {
+		return nil
+	}
+	partlyApplied := r.AddonUID == addon && r.InheritedRoute == nil && r.Inherited == nil
+	if r.FailedSuggestion == nil && !partlyApplied {
+		return nil
+	}
+	return &route.FailedInstall{Route: r.Route, Suggested: r.FailedSuggestion}
+}
+
+// UndoInstall returns to what the addon inherited, but keeps the restrictions that an admin added. plan may be nil.
+func (r *Record) UndoInstall(plan *v1alpha1.Plan) {
+	r.Revision = r.Inherited
+	if r.InheritedRoute != nil {
+		r.Route = route.FailedInstall{Route: r.Route, Suggested: r.InheritedRoute}.Retry(r.InheritedRoute)
+	} else if plan != nil {
+		r.FailedSuggestion = route.ForNewAddon(plan.Chart.Annotations)
+	}
 }
 
 // RevisionBefore returns the revision that an addon's predecessor left, or nil. r may be nil.
@@ -133,8 +161,8 @@ func (r *Record) valid() bool {
 	return validRoute(r.Route) && r.Revision.valid() && r.Inherited.valid()
 }
 
-func validRoute(route *v1alpha1.Route) bool {
-	return route == nil || route.Isolated() || route.Mode == v1alpha1.RouteShared
+func validRoute(r *v1alpha1.Route) bool {
+	return r == nil || r.Isolated() || r.Mode == v1alpha1.RouteShared
 }
 
 func (r *Revision) valid() bool {

@@ -3,6 +3,8 @@ package kept
 import (
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/api/v1alpha1"
 )
 
 // formatOne is a record as the first release with records stores it. Every later release must read it.
@@ -45,6 +47,17 @@ func TestDecode_RefusesDamage(t *testing.T) {
 	for _, text := range damaged {
 		if _, err := decode("crm", text); err == nil {
 			t.Errorf("accepted %s", text)
+		}
+	}
+}
+
+func TestUndoInstall_KeptDataKeepsItsRestriction(t *testing.T) {
+	staff := &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessRoles, Roles: []string{"staff"}}
+	for _, attempted := range []*v1alpha1.Route{staff, {Mode: v1alpha1.RouteShared}, {Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessPublic}} {
+		record := &Record{AddonUID: "failed", Route: attempted, InheritedRoute: staff}
+		record.UndoInstall(&v1alpha1.Plan{})
+		if !record.Route.Equal(staff) || record.FailedInstall("next") != nil {
+			t.Errorf("after an attempt with %+v, the record is %s", attempted, record.encode())
 		}
 	}
 }

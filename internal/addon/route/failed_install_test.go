@@ -1,0 +1,62 @@
+package route
+
+import (
+	"testing"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+func TestFailedInstall(t *testing.T) {
+	isolated := func(access v1alpha1.Access, roles ...string) *v1alpha1.Route {
+		return &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: access, Roles: roles}
+	}
+	shared := &v1alpha1.Route{Mode: v1alpha1.RouteShared}
+	unreadable := isolated("")
+	public := isolated(v1alpha1.AccessPublic)
+	signedIn := isolated(v1alpha1.AccessSignedIn)
+	hr := isolated(v1alpha1.AccessRoles, "hr")
+	finance := isolated(v1alpha1.AccessRoles, "finance")
+	openAPI := isolated(v1alpha1.AccessSignedIn)
+	openAPI.PublicPaths = []string{"/api"}
+	hrOpenAPI := isolated(v1alpha1.AccessRoles, "hr")
+	hrOpenAPI.PublicPaths = openAPI.PublicPaths
+
+	for name, tc := range map[string]struct{ suggested, route, corrected, retry, restrict *v1alpha1.Route }{
+		"a stricter chart":           {openAPI, openAPI, finance, finance, finance},
+		"a wider chart":              {signedIn, signedIn, openAPI, openAPI, signedIn},
+		"other roles":                {hr, hr, finance, finance, hr},
+		"no roles":                   {hr, hr, public, hr, hr},
+		"a chart that was shared":    {shared, shared, finance, finance, finance},
+		"a chart that is shared":     {signedIn, hr, shared, hr, hr},
+		"the admin's role":           {openAPI, hrOpenAPI, finance, hr, hr},
+		"the admin's closed path":    {openAPI, signedIn, openAPI, signedIn, signedIn},
+		"the admin's weaker rule":    {public, signedIn, finance, finance, signedIn},
+		"the admin's opening":        {signedIn, public, signedIn, signedIn, public},
+		"an unknown suggestion":      {nil, hrOpenAPI, finance, hr, hrOpenAPI},
+		"an unreadable restriction":  {openAPI, openAPI, unreadable, unreadable, openAPI},
+		"an attempt without a route": {signedIn, nil, finance, finance, nil},
+	} {
+		failed := FailedInstall{Route: tc.route, Suggested: tc.suggested}
+		if got := failed.Retry(tc.corrected); !got.Equal(tc.retry) || Chosen(got) != Chosen(tc.retry) {
+			t.Errorf("%s: Retry returned %+v, want %+v", name, got, tc.retry)
+		}
+		if got := failed.Restrict(tc.corrected); !got.Equal(tc.restrict) {
+			t.Errorf("%s: Restrict returned %+v, want %+v", name, got, tc.restrict)
+		}
+	}
+}
+
+func TestCopySetting_CoversEverySetting(t *testing.T) {
+	list := []string{"/a"}
+	full := &v1alpha1.Route{
+		Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessRoles, Roles: list, PublicPaths: list, PassThrough: true, OIDCCallbacks: list,
+		SignInPaths: list, Passwords: true, UserHeader: "X-User", Groups: list, Clients: list, Peers: []v1alpha1.Peer{{Namespace: "a"}},
+	}
+	for _, s := range Settings {
+		got := &v1alpha1.Route{Mode: v1alpha1.RouteIsolated}
+		copySetting(got, full, s.Field)
+		if s.Text(got) == "" || s.Text(got) != s.Text(full) {
+			t.Errorf("%s is not copied", s.Field)
+		}
+	}
+}
