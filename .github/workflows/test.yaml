@@ -97,5 +97,5 @@ jobs:
       - name: actionlint
         run: |
           micromamba create -qy --override-channels -c conda-forge -p "$RUNNER_TEMP/actionlint" actionlint
-          "$RUNNER_TEMP/actionlint/bin/actionlint"
+          "$RUNNER_TEMP/actionlint/bin/actionlint" .github/workflows/*.yaml examples/pipeline/.github/workflows/*.yaml
       - run: go run golang.org/x/vuln/cmd/govulncheck@latest ./cmd/zae

@@ -106,28 +106,3 @@ func TestAuthors_AccessIsNeverWidenedUnseen(t *testing.T) {
 		h.checkOutput(h.zae(1, append(diff, format)...), "users with the role staff → anyone, without sign-in")
 	}
 }
-
-const pipelineHeading = "## A pipeline"
-
-func TestGuides_Pipeline(t *testing.T) {
-	h := newHarness(t)
-	h.login()
-	s := newShell(h)
-	const page, steps = "docs/reference/scripting.md", "On a pull request"
-	guide{page: page, from: pipelineHeading, until: steps}.run(s)
-	s.env = append(s.env, "ZAE_TOKEN="+strings.TrimSpace(s.read("token.txt")))
-	h.zae(0, "logout")
-	h.editFile(s.path("wiki/values.yaml"), `tag: .*`, "tag: 1.1.0")
-
-	state := func() string {
-		guide{page: page, from: steps}.run(s)
-		return h.get("zaddon/wiki", ".spec} {.status.history[*].revision") + h.get("deploy/wiki", ".metadata.generation") + s.read("pushed.txt")
-	}
-	first := state()
-	prints("wiki:1.1.0")(s, s.read("comment.md"))
-	h.waitField("deploy/wiki", ".spec.template.spec.containers[0].image", "ghcr.io/example/wiki:1.1.0")
-	h.checkOutput(h.zae(5, "addon", "list"), "zae login")
-	if second := state(); second != first {
-		t.Errorf("the second run changed\n%s\nto\n%s", first, second)
-	}
-}

@@ -216,7 +216,7 @@ var addonGuides = []guide{
 		"addon adopt":    leaves("deploy/example-worker", ".metadata.ownerReferences[0].kind", "ZaentrumAddon"),
 		"kubectl delete": workers("2"),
 	}},
-	{page: "docs/reference/scripting.md", until: pipelineHeading, setup: installExampleWithToken, after: steps{
+	{page: "docs/reference/scripting.md", setup: installExampleWithToken, after: steps{
 		"addon upgrade": func(s *shell, _ string) {
 			prints(`"phase": "Ready"`)(s, s.read("example.json"))
 			prints(`"event":"plan"`, `"outcome":"ready"`)(s, s.read("progress.jsonl"))
@@ -263,6 +263,7 @@ func runAddonGuides(t *testing.T, recorded bool) {
 func TestGuides_CoverTheManual(t *testing.T) {
 	covered := []string{
 		"docs/reference/commands.md", "docs/start/tutorial.md", "docs/addons/backups.md", "docs/development/testing.md", "docs/reference/performance.md",
+		pipelineGuide, // TestPipeline_CommentDescribesDeploy runs it
 	}
 	for _, g := range slices.Concat(addonGuides, serviceGuides, installationGuides) {
 		covered = append(covered, g.page)

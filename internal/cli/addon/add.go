@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/address"
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/diff"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/fault"
@@ -32,7 +33,7 @@ type addOptions struct {
 }
 
 func newAdd(a *cmdutil.App) *cobra.Command {
-	var o addOptions
+	o := addOptions{changeFlags: changeFlags{rerunFailed: true}}
 	cmd := &cobra.Command{
 		Use:     "add REF",
 		Aliases: []string{"create"},
@@ -48,7 +49,9 @@ you confirm. REF is one of:
 
 If the server has a domain for applications, a new addon gets its own host, with the access that its
 chart suggests. If the addon already exists, its chart and plain values are replaced. If its data was
-kept, it starts from the version and the plain values that it had.`,
+kept, it starts from the version and the plain values that it had.
+
+With --dry-run, -o markdown describes what the same command would do, for a pull request.`,
 		Example: `  zae addon add example
   zae addon add ./notes
   zae addon add miniflux --create-services --role readers --yes --wait
@@ -59,6 +62,9 @@ kept, it starts from the version and the plain values that it had.`,
 		Annotations: map[string]string{cmdutil.AnnotationCatalogArg: "true"},
 		Args:        addArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if o.output == diff.FormatMarkdown && (!o.dryRun || address.Is(args[0])) {
+				return fault.New(fault.Usage, "-o markdown requires a chart and --dry-run")
+			}
 			if address.Is(args[0]) {
 				if err := o.check(); err != nil {
 					return err
@@ -79,8 +85,9 @@ kept, it starts from the version and the plain values that it had.`,
 	o.values.RegisterUnset(flags, "the kept values")
 	flags.BoolVar(&o.resetValues, "reset-values", false, "ignore the plain values that a removal kept")
 	o.route.register(flags)
-	flags.BoolVar(&o.createServices, "create-services", false, "create and bind a service for each required input that asks for one")
-	o.register(flags)
+	flags.BoolVar(&o.createServices, "create-services", false, "at the first install, create and bind a service for each required input that asks for one")
+	o.register(flags, "json", "yaml", "table", "name", diff.FormatMarkdown)
+	o.registerNoResume(flags)
 	o.registerModes(flags)
 	o.address.Register(flags)
 	return cmd
@@ -143,7 +150,9 @@ func (o *addOptions) prepare(ctx context.Context, ch *change, src v1alpha1.Chart
 	if err != nil {
 		return nil, err
 	}
-	warnExisting(ch.a, existing)
+	if !o.yes && !o.dryRun { // a script repeats the command on purpose, and the plan lists each dropped value
+		warnExisting(ch.a, existing)
+	}
 	if err := ch.start(ctx, existing); err != nil {
 		return nil, err
 	}
@@ -171,7 +180,7 @@ func (o *addOptions) prepare(ctx context.Context, ch *change, src v1alpha1.Chart
 		return nil, fault.New(fault.Usage, "--unset applies only to kept values, and %s is installed", ch.name).WithHint("omit it, because add replaces all plain values")
 	}
 	ch.kind = kindReplace
-	body.Route, err = ch.routeChange(ctx, &o.route)
+	body.Route, err = ch.routeForChart(ctx, &o.route, apitype.PreviewRequest{Create: body})
 	if err != nil {
 		return nil, err
 	}

@@ -37,6 +37,7 @@ type changeFlags struct {
 	atomic         bool
 	includePending bool
 	refuseDeletion bool
+	refuseResume   bool
 	details        bool
 	waitFlag       *pflag.Flag
 	timeoutFlag    *pflag.Flag
@@ -48,11 +49,14 @@ type changeFlags struct {
 	harmlessOnly bool
 	// skipAtomicWait is set by the commands that need not wait for an undecided atomic install.
 	skipAtomicWait bool
+	// rerunFailed is set by the commands whose wait first reruns the Jobs that had failed.
+	rerunFailed bool
 	// rollback is set by zae addon rollback.
 	rollback bool
 }
 
-func (f *changeFlags) register(flags *pflag.FlagSet) {
+// register adds the common flags. formats replaces the default choices of -o.
+func (f *changeFlags) register(flags *pflag.FlagSet, formats ...string) {
 	flags.BoolVarP(&f.yes, "yes", "y", false, "skip the confirmation prompt; a refused plan is never installed")
 	flags.BoolVar(&f.wait, "wait", false, "wait until the addon is Ready and registered and its Jobs have completed")
 	flags.BoolVar(&f.refuseDeletion, "no-delete-data", false, "refuse a plan that deletes data, unmounts a PVC or drops a generated value, which --yes would confirm")
@@ -60,7 +64,7 @@ func (f *changeFlags) register(flags *pflag.FlagSet) {
 	f.waitFlag = flags.Lookup("wait")
 	flags.DurationVar(&f.timeout, "timeout", cmdutil.ChangeTimeout, "maximum `DURATION` of each wait, such as 90s")
 	f.timeoutFlag = flags.Lookup("timeout")
-	f.output.Register(flags)
+	f.output.Register(flags, formats...)
 }
 
 // registerModes adds the flags that decide what happens to a new plan.
@@ -69,6 +73,10 @@ func (f *changeFlags) registerModes(flags *pflag.FlagSet) {
 	f.registerDryRun(flags)
 	f.registerAtomic(flags)
 	f.registerIncludePending(flags)
+}
+
+func (f *changeFlags) registerNoResume(flags *pflag.FlagSet) {
+	flags.BoolVar(&f.refuseResume, "no-resume", false, "refuse to change an addon that was suspended with zae addon suspend")
 }
 
 func (f *changeFlags) registerDryRun(flags *pflag.FlagSet) {

@@ -33,7 +33,7 @@ func (ch *change) awaitAtomic(ctx context.Context) error {
 		return nil
 	}
 	if ch.flags.dryRun {
-		ch.a.Err.Notef("an atomic install of %s is undecided, and this plan is outdated if it is rolled back", ch.name)
+		ch.notef("an atomic install of %s is undecided, and this plan is outdated if it is rolled back", ch.name)
 		return nil
 	}
 	rollbackHint := "to roll back now: zae addon rollback " + ch.name
@@ -166,6 +166,9 @@ func (f *atomicFollower) observe(ctx context.Context, doc *apitype.AddonChart) (
 	case doc.Atomic == nil || doc.Atomic.Generation != f.installed:
 		return false, fault.From(watch.ConflictError(ch.name, doc.Generation, f.installed)).
 			WithHint("that change ends --atomic, so nothing more is rolled back; see: zae addon status %s", ch.name)
+	}
+	if doc.Atomic.State == v1alpha1.AtomicPending && ch.predatesRerun(doc) {
+		return false, nil
 	}
 	wasPending := f.undecided()
 	f.last = doc

@@ -2,6 +2,7 @@ package addon
 
 import (
 	"context"
+	"fmt"
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -41,6 +42,13 @@ type change struct {
 	// previewArchive is the local chart of a dry run.
 	previewArchive []byte
 
+	// effects are what the command does besides applying the operator's plan.
+	effects []string
+	// notes were printed to stderr, and are repeated in a diff or a comment.
+	notes []string
+	// reruns are the accepted requests to rerun a Job, by its name.
+	reruns map[string]apitype.RestartAnswer
+
 	certificate watch.CertificateTimer
 
 	planned  *apitype.AddonChart // the latest plan; nil until there is one
@@ -50,6 +58,12 @@ type change struct {
 // wasInstalled reports whether the addon had a deployed revision before this change.
 func (ch *change) wasInstalled() bool {
 	return ch.before != nil && ch.before.LastAppliedChart != nil
+}
+
+// notef prints a note that a reviewer needs too.
+func (ch *change) notef(format string, args ...any) {
+	ch.notes = append(ch.notes, fmt.Sprintf(format, args...))
+	ch.a.Err.Notef(format, args...)
 }
 
 // createAndReview stores a whole addon, and completes the change.
@@ -109,6 +123,9 @@ func newChangeToExisting(ctx context.Context, a *cmdutil.App, name string, flags
 func (ch *change) start(ctx context.Context, before *apitype.AddonChart) error {
 	ch.before = before
 	if err := ch.awaitAtomic(ctx); err != nil {
+		return err
+	}
+	if err := ch.checkResumption(); err != nil && !ch.flags.dryRun { // a dry run prints its plan first
 		return err
 	}
 	ch.values.DefaultsUnknown = len(ch.values.FromFlags) > 0 && ch.c.IsPlatform(ctx)

@@ -3,14 +3,15 @@ package addon
 import (
 	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	"github.com/spf13/pflag"
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/diff"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -29,7 +30,7 @@ func (p *proposal) Register(flags *pflag.FlagSet) {
 
 func (p *proposal) Empty() bool { return p.empty() && !p.revisionFlag.Changed }
 
-func (p *proposal) Preview(ctx context.Context, a *cmdutil.App, name string, timeout time.Duration) (*client.Response[apitype.Preview], error) {
+func (p *proposal) Preview(ctx context.Context, a *cmdutil.App, name string, timeout time.Duration) (*diff.Result, error) {
 	if p.revisionFlag.Changed && (p.revision < 1 || !p.empty()) {
 		return nil, fault.New(fault.Usage, "--revision must be at least 1 and cannot be combined with flags that change the chart or values")
 	}
@@ -48,7 +49,15 @@ func (p *proposal) Preview(ctx context.Context, a *cmdutil.App, name string, tim
 	if err != nil {
 		return nil, err
 	}
-	return ch.preview(ctx, apitype.PreviewRequest{Name: name, Patch: &patch})
+	got, err := ch.preview(ctx, apitype.PreviewRequest{Name: name, Patch: &patch})
+	if err != nil {
+		return nil, err
+	}
+	result := &diff.Result{Preview: &got.Doc}
+	if !p.Empty() { // otherwise there is no command to describe
+		result.Warnings = slices.Concat(ch.effects, ch.notes)
+	}
+	return result, nil
 }
 
 func (p *proposal) request(ctx context.Context, ch *change) (apitype.PatchRequest, error) {

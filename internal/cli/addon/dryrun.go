@@ -5,6 +5,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/async"
+	"zaentrum.io/zae/internal/cli/diff"
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
@@ -22,20 +23,30 @@ func (ch *change) dryRun(ctx context.Context, req apitype.PreviewRequest) error 
 	if ch.flags.bulk {
 		return v.Refusal()
 	}
-	if err := ch.a.Print(ch.flags.output, got.Raw, []string{ch.name}, func() {}); err != nil {
+	refusal := ch.checkGuards(v.Doc)
+	if ch.flags.output == diff.FormatMarkdown {
+		ch.printComment(v, got.Doc.Diff, refusal)
+	} else if err := ch.a.Print(ch.flags.output, got.Raw, []string{ch.name}, func() {}); err != nil {
 		return err
 	}
 	ch.a.Err.Printf("dry run: nothing was changed\n")
 	if err := v.Refusal(); err != nil {
 		return err
 	}
-	return ch.checkDataDeletion(v.Doc)
+	return refusal
+}
+
+// checkGuards returns the error with which --no-resume or --no-delete-data would refuse a plan.
+func (ch *change) checkGuards(doc *apitype.AddonChart) error {
+	if err := ch.checkResumption(); err != nil {
+		return err
+	}
+	return ch.checkDataDeletion(doc)
 }
 
 func (ch *change) previewView(ctx context.Context, doc apitype.AddonChart) *planview.View {
 	doc.Generation = 0 // the plan belongs to no generation
-	v := planview.New(&doc, ch.before, ch.values)
-	v.CanCreateServices = ch.canCreateServices
+	v := ch.newView(&doc)
 	v.LoadDeployed(ctx, ch.c)
 	v.LoadKeptSecrets(ctx, ch.c)
 	return v

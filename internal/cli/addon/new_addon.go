@@ -17,7 +17,7 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 	if err != nil {
 		return err
 	}
-	suggestRoute := server != nil && server.AppsDomain != "" && !hasChosenRoute(ch.before)
+	suggestRoute := server != nil && server.AppsDomain != ""
 	installs := !o.dryRun && !o.planOnly
 	interactive := server != nil && installs && ch.mayPrompt()
 	needsPreview := suggestRoute || o.createServices || len(ch.values.Unset) > 0 // the chart may suggest less access than the default
@@ -50,7 +50,7 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 	}
 	o.reviewsPreview = interactive && o.adopt == ""
 	if suggestRoute {
-		body.Route, err = o.route.apply(o.defaultRoute(v.Doc.Plan.SuggestedRoute))
+		body.Route, err = o.firstRoute(ch, v.Doc.Plan.SuggestedRoute)
 		if err != nil {
 			return err
 		}
@@ -65,6 +65,22 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 		return nil
 	}
 	return ch.bindOwnServices(ctx, v, o.createServices)
+}
+
+// firstRoute returns the route of an addon that has never been installed. suggested may be nil.
+func (o *addOptions) firstRoute(ch *change, suggested *v1alpha1.Route) (*v1alpha1.Route, error) {
+	attempt := ch.earlierAttempt()
+	base := o.defaultRoute(suggested)
+	first, err := o.route.apply(attempt.Retry(base))
+	if err != nil {
+		return nil, err
+	}
+	if fresh, _ := o.route.apply(base); !first.Equal(fresh) {
+		ch.notef("keeping the earlier attempt's restrictions; pass access flags to lift them")
+	} else if attempt.Route != nil && !first.Equal(attempt.Route) {
+		ch.notef("replacing the earlier attempt's access, which was %s", route.Describe(attempt.Route))
+	}
+	return first, nil
 }
 
 // defaultRoute returns the route of a new addon before the flags are applied. suggested may be nil.
@@ -93,10 +109,6 @@ func (ch *change) checkChart(ctx context.Context, body *apitype.CreateRequest) e
 	ch.printPlan(v)
 	return v.Refusal()
 }
-
-// hasChosenRoute reports whether an earlier attempt to add an addon stored a route. One without an access rule does not
-// count: it is what remains of a restriction that could not be read.
-func hasChosenRoute(doc *apitype.AddonChart) bool { return doc != nil && route.Chosen(doc.Route) }
 
 // previewChart previews a request to learn about its chart, and interprets the --set flags for it.
 func (ch *change) previewChart(ctx context.Context, req apitype.PreviewRequest) (*planview.View, error) {

@@ -44,6 +44,9 @@ func (ch *change) bindOwnServices(ctx context.Context, v *planview.View, all boo
 		if err != nil && all {
 			f := fault.From(err)
 			instead := "to use a server of your own, pass --set-secret " + paths[kind][0]
+			if f.Code == fault.Forbidden {
+				instead = planview.BindHint(paths[kind][0], kind)
+			}
 			return f.WithHint("%s", strings.Join(ui.NonEmpty(f.Hint, instead), "; "))
 		}
 		if err != nil {
@@ -121,14 +124,11 @@ func (ch *change) describeServices(p *ui.Printer) (facts []planview.Fact) {
 		if own.created {
 			continue
 		}
-		switch {
-		case own.creation == nil:
-			facts = append(facts, planview.Fact{Label: "service", Text: "existing " + own.ref.String() + ", with any data in it"})
-		case ch.flags.details || !isRoutine(own.creation.Plan):
+		if own.creation != nil && (ch.flags.details || !isRoutine(own.creation.Plan)) {
 			service.PrintChange(p, own.ref, own.creation)
-		default:
-			facts = append(facts, own.creationFacts()...)
+			continue
 		}
+		facts = append(facts, own.facts()...)
 	}
 	return facts
 }
@@ -140,7 +140,10 @@ func isRoutine(plan serviceplan.Plan) bool {
 	return len(plan.Warnings) == 0 && !slices.ContainsFunc(plan.Steps, needsReview)
 }
 
-func (own *ownService) creationFacts() []planview.Fact {
+func (own *ownService) facts() []planview.Fact {
+	if own.creation == nil {
+		return []planview.Fact{{Label: "service", Text: "existing " + own.ref.String() + ", with any data in it"}}
+	}
 	var settings, operators []string
 	for _, step := range own.creation.Plan.Steps {
 		if step.Action == serviceplan.Install {

@@ -21,7 +21,7 @@ func (ch *change) checkPending(ctx context.Context, replaced ...string) error {
 	}
 	pending := pendingChange(ch.before)
 	if pending == nil || ch.before.KeepSuspended {
-		ch.a.Err.Notef("%s is suspended; installing this change resumes it", ch.name)
+		ch.effects = append(ch.effects, ch.name+" is suspended; installing this change resumes it")
 	}
 	if pending == nil {
 		return nil
@@ -32,13 +32,42 @@ func (ch *change) checkPending(ctx context.Context, replaced ...string) error {
 	refused := ch.before.PlanCurrent() && !pending.Installable // this command probably fixes the refused plan
 	switch {
 	case !inherited:
+		if !ch.flags.rollback { // it has a note of its own
+			ch.effects = append(ch.effects, "replaces the pending change ("+pending.Summary+")")
+		}
 		return nil
 	case ch.flags.includePending || ch.flags.dryRun || refused:
-		ch.a.Err.Notef("the plan includes the pending change (%s)", pending.Summary)
+		ch.notef("the plan includes the pending change (%s)", pending.Summary)
+		if !ch.flags.includePending && !refused {
+			ch.notef("without --include-pending, add and upgrade refuse to install it")
+		}
 		return nil
 	}
 	return fault.New(fault.Conflict, "%s has a pending change (%s); %s", ch.name, pending.Summary, valueflags.NothingSent).
 		WithHint("pass --include-pending to include it, or discard it first: zae addon discard %s", ch.name)
+}
+
+// checkResumption implements --no-resume. A killed command also leaves the addon suspended, but without KeepSuspended.
+func (ch *change) checkResumption() error {
+	if !ch.flags.refuseResume || ch.before == nil || !suspendedByAdmin(ch.before) {
+		return nil
+	}
+	refusal := fault.New(fault.Conflict, "an admin suspended %s, and --no-resume is set; %s", ch.name, valueflags.NothingSent)
+	switch {
+	case !ch.wasInstalled():
+		return refusal.WithHint("omit the flag to install it")
+	case ch.before.Pending != nil:
+		return refusal.WithHint("to drop its pending change: zae addon discard %s; to resume it: zae addon resume %[1]s", ch.name)
+	}
+	return refusal.WithHint("to resume it: zae addon resume %s", ch.name)
+}
+
+// suspendedByAdmin is false for an addon that is suspended only for a plan, as far as the server records that.
+func suspendedByAdmin(doc *apitype.AddonChart) bool {
+	if doc.KeepSuspended || doc.Supports(apitype.FeatureRestore) {
+		return doc.KeepSuspended
+	}
+	return doc.Suspended && doc.LastAppliedChart != nil && pendingChange(doc) == nil
 }
 
 // pendingChange returns the pending change of an installed, suspended addon, or nil. If the server does not report

@@ -1,9 +1,23 @@
 package addon
 
 import (
+	"slices"
+
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/addonview"
 	"zaentrum.io/zae/internal/cli/planview"
 )
+
+// newView returns the view of a plan, with what the command does in addition.
+func (ch *change) newView(doc *apitype.AddonChart) *planview.View {
+	v := planview.New(doc, ch.before, ch.values)
+	v.CanCreateServices = ch.canCreateServices
+	v.CommandEffects = slices.Clone(ch.effects)
+	for _, job := range ch.jobsToRerun(doc.Plan) {
+		v.CommandEffects = append(v.CommandEffects, job.String()+" runs again: its last run failed")
+	}
+	return v
+}
 
 // printPlan prints to stdout. With -o it prints to stderr, and only in an interactive session.
 func (ch *change) printPlan(v *planview.View) {
@@ -16,6 +30,9 @@ func (ch *change) printPlan(v *planview.View) {
 	to := ch.a.Out
 	if ch.flags.output != "" {
 		if !ch.a.Interactive() {
+			for _, text := range ch.effects {
+				ch.a.Err.Notef("%s", text)
+			}
 			ch.warnNotAtomic(v.Doc)
 			return
 		}
@@ -26,7 +43,7 @@ func (ch *change) printPlan(v *planview.View) {
 	v.Rollback = ch.flags.rollback
 	v.Details = ch.flags.details
 	v.PrintBody(to)
-	keepsObjects := v.Doc.Plan.ChangesNothing() && !v.Doc.PlanIncomplete
+	keepsObjects := v.Doc.Plan.ChangesNothing() && !v.Doc.PlanIncomplete && len(ch.jobsToRerun(v.Doc.Plan)) == 0
 	if keepsObjects && v.Doc.LastAppliedChart != nil && !ch.isNoopPlan(v.Doc) {
 		ch.a.Err.Notef("no objects of %s will change", ch.name)
 	}

@@ -38,6 +38,7 @@ func (ch *change) afterInstall(ctx context.Context) error {
 		return ch.failAfterInstall(ctx, err)
 	}
 	if ch.flags.wait {
+		ch.rerunFailedJobs(ctx)
 		if err := ch.waitReady(ctx); err != nil {
 			return ch.failAfterInstall(ctx, err)
 		}
@@ -49,6 +50,7 @@ func (ch *change) afterInstall(ctx context.Context) error {
 func (ch *change) afterAtomicInstall(ctx context.Context) error {
 	installed := ch.generation
 	clearErr := ch.clearTemporary(ctx) // the server continues the install even if this fails
+	ch.rerunFailedJobs(ctx)
 	if err := ch.followAtomic(ctx, installed); err != nil {
 		return err
 	}
@@ -96,6 +98,7 @@ func (ch *change) reportInstalled(ctx context.Context) error {
 func (ch *change) afterNoop(ctx context.Context) error {
 	defer ch.emitEnd(ui.EndUnchanged, "")
 	if ch.flags.wait {
+		ch.rerunFailedJobs(ctx)
 		if err := ch.waitReady(ctx); err != nil {
 			return err
 		}

@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
@@ -34,6 +35,10 @@ func (ch *change) abort(ctx context.Context) {
 	now, err := ch.c.Get(ctx, ch.name)
 	if ch.before == nil {
 		ch.reportNew(now, err)
+		return
+	}
+	if err != nil && ch.reached(stageInstallSent) {
+		ch.leave(ui.EndLeft, "", "the install may have been accepted")
 		return
 	}
 	if err != nil {
@@ -92,7 +97,9 @@ func (ch *change) reportUnchanged() {
 // reportRevertFailed prints the addon's last known state, which may be nil, and how to revert it manually.
 func (ch *change) reportRevertFailed(last *apitype.AddonChart, err error) {
 	ch.a.Err.Printf("cannot revert %s: %s\n", ch.name, err)
-	if last != nil && last.Suspended {
+	if cmdutil.MayHaveApplied(err) {
+		ch.a.Err.Printf("the state of %s is unknown; it may be left suspended\n", ch.name)
+	} else if last != nil && last.Suspended {
 		deployed := "nothing is deployed"
 		if last.LastAppliedChart != nil {
 			deployed = "the previous version is still running"

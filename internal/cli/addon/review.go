@@ -115,11 +115,10 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 
 // plannedView returns the view of the latest plan, and records the deployed revision if the view loads it.
 func (ch *change) plannedView(ctx context.Context) *planview.View {
-	v := planview.New(ch.planned, ch.before, ch.values)
+	v := ch.newView(ch.planned)
 	if deployed := v.LoadDeployed(ctx, ch.c); deployed != nil {
 		ch.deployed = deployed
 	}
-	v.CanCreateServices = ch.canCreateServices
 	v.LoadKeptSecrets(ctx, ch.c)
 	return v
 }

@@ -17,7 +17,8 @@ func (ch *change) repeatsSecrets(doc *apitype.AddonChart) bool {
 		return false
 	}
 	// Otherwise the previous Secrets may be lost or not deployed, or another source may override the new value.
-	wasDeployed := ch.before.Phase == v1alpha1.PhaseReady && ch.before.PlanCurrent() && !ch.before.Plan.Blocked()
+	applied := ch.before.Phase == v1alpha1.PhaseReady || ch.before.Phase == v1alpha1.PhaseDegraded
+	wasDeployed := applied && ch.before.PlanCurrent() && !ch.before.Plan.Blocked()
 	if !wasDeployed || len(otherSources(doc))+len(otherSources(ch.before)) > 0 {
 		return false
 	}

@@ -27,7 +27,7 @@ type upgradeOptions struct {
 }
 
 func newUpgrade(a *cmdutil.App) *cobra.Command {
-	var o upgradeOptions
+	o := upgradeOptions{changeFlags: changeFlags{rerunFailed: true}}
 	var all, reuseValues bool
 	cmd := &cobra.Command{
 		Use:     "upgrade NAME",
@@ -37,7 +37,8 @@ func newUpgrade(a *cmdutil.App) *cobra.Command {
 ones, unless you pass --reset-values. The deployed version keeps running until you confirm the plan;
 if the plan is not installed, the change is reverted.
 
-The route changes only with an access flag, such as --role, never because a new version suggests it.
+After a successful install, the route changes only with an access flag, such as --role, never
+because a new version suggests it.
 
 If you specify no change, zae offers the newer versions in the chart's registry. Without a terminal,
 it lists them and exits with status 2. If the server cannot list versions, zae queries the registry
@@ -80,6 +81,7 @@ version whose changes are known to be harmless.`,
 	o.registerSpec(flags)
 	o.register(flags)
 	o.registerModes(flags)
+	o.registerNoResume(flags)
 	return cmd
 }
 
@@ -173,7 +175,14 @@ func (o *upgradeOptions) prepare(ctx context.Context, ch *change) (apitype.Patch
 	if err := valueflags.PromptSecrets(ctx, ch.a, ch.values, valueflags.PlannedSchema(ch.before)); err != nil { // also fills patch.SecretValues, the same map
 		return patch, err
 	}
-	return patch, o.chart.upload(ctx, ch)
+	if err := o.chart.upload(ctx, ch); err != nil {
+		return patch, err
+	}
+	if !setsChart(patch) || o.bulk {
+		return patch, nil
+	}
+	patch.Route, err = ch.routeForChart(ctx, &o.route, apitype.PreviewRequest{Name: ch.name, Patch: &patch})
+	return patch, err
 }
 
 // replacedParts returns the parts of a pending change that the flags replace entirely.
@@ -251,7 +260,7 @@ func (o *upgradeOptions) plainValues(ch *change) (map[string]any, error) {
 	}
 	tree := ch.values.ApplyTo(previous)
 	if kept := ch.values.Unmentioned(previous); len(kept) > 0 {
-		ch.a.Err.Notef("keeping values that are not in the file: %s; pass --reset-values to drop them", fault.JoinFirst(kept))
+		ch.notef("keeping values that are not in the file: %s; pass --reset-values to drop them", fault.JoinFirst(kept))
 	}
 	return tree, nil
 }

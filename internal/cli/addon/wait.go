@@ -121,6 +121,9 @@ func (w *readyWaiter) observe(got *client.Response[apitype.AddonChart]) (bool, e
 	if doc.Generation > w.ch.generation {
 		return false, watch.ConflictError(w.ch.name, doc.Generation, w.ch.generation)
 	}
+	if w.ch.predatesRerun(doc) {
+		return false, nil
+	}
 	w.view.Update(doc, w.ch.generation)
 	awaitsCertificate := lacksCertificate(doc) && doc.Generation == w.ch.generation
 	if awaitsCertificate && !w.ch.flags.atomic && w.ch.certificate.Failed(w.ch.a, *doc.Certificate) {

@@ -4,6 +4,7 @@ package diff
 import (
 	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -14,16 +15,24 @@ import (
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
-	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 )
+
+// FormatMarkdown is the value of -o that prints a comment for a pull request.
+const FormatMarkdown = "markdown"
 
 // Proposal is a change described by the flags of zae addon upgrade.
 type Proposal interface {
 	Register(*pflag.FlagSet)
 	// Empty reports whether none of the upgrade flags is set.
 	Empty() bool
-	Preview(ctx context.Context, a *cmdutil.App, name string, timeout time.Duration) (*client.Response[apitype.Preview], error)
+	Preview(ctx context.Context, a *cmdutil.App, name string, timeout time.Duration) (*Result, error)
+}
+
+// Result is a preview, with warnings about the command that requested it.
+type Result struct {
+	Preview  *apitype.Preview
+	Warnings []string
 }
 
 type options struct {
@@ -57,23 +66,23 @@ Secrets and values that may derive from them are masked. A refused plan exits wi
 	flags.StringVar(&o.file, "file", "", "`FILE` with a ZaentrumAddon resource, or - for stdin")
 	flags.BoolVar(&o.exitCode, "exit-code", false, "exit with status 1 if anything would change")
 	flags.DurationVar(&o.timeout, "timeout", time.Minute, "maximum `DURATION` to wait for the diff")
-	o.output.Register(flags, "json", "yaml", "table", "markdown")
+	o.output.Register(flags, "json", "yaml", "table", FormatMarkdown)
 	return cmd
 }
 
 func run(ctx context.Context, a *cmdutil.App, name string, o *options) error {
-	got, warning, err := o.preview(ctx, a, name)
+	got, err := o.preview(ctx, a, name)
 	if err != nil {
 		return err
 	}
-	r := newReport(&got.Doc)
-	r.Warnings = append(ui.NonEmpty(warning), r.Warnings...)
-	if o.output == "markdown" {
+	r := newReport(got.Preview)
+	r.Warnings = slices.Concat(got.Warnings, r.Warnings)
+	if o.output == FormatMarkdown {
 		a.Out.Raw(r.markdown(a.Out.Sanitize))
 	} else if err := a.Print(o.output, r, nil, func() { r.print(a.Out) }); err != nil {
 		return err
 	}
-	view := planview.New(&got.Doc.Addon, nil, &valueflags.Values{})
+	view := planview.New(&got.Preview.Addon, nil, &valueflags.Values{})
 	view.FromFile = o.file != ""
 	if err := view.Refusal(); err != nil {
 		return err
@@ -84,30 +93,33 @@ func run(ctx context.Context, a *cmdutil.App, name string, o *options) error {
 	return nil
 }
 
-func (o *options) preview(ctx context.Context, a *cmdutil.App, name string) (_ *client.Response[apitype.Preview], warning string, _ error) {
+func (o *options) preview(ctx context.Context, a *cmdutil.App, name string) (*Result, error) {
 	if err := cmdutil.CheckTimeout(o.timeout); err != nil {
-		return nil, "", err
+		return nil, err
 	}
 	if o.file == "" {
 		if cmdutil.CheckName(name) != nil {
-			return nil, "", fault.New(fault.Usage, "diff takes an addon name, or a ZaentrumAddon resource with --file").
+			return nil, fault.New(fault.Usage, "diff takes an addon name, or a ZaentrumAddon resource with --file").
 				WithHint("-f passes a values file, as in zae addon upgrade")
 		}
-		got, err := o.proposal.Preview(ctx, a, name, o.timeout)
-		return got, "", err
+		return o.proposal.Preview(ctx, a, name, o.timeout)
 	}
 	if !o.proposal.Empty() {
-		return nil, "", fault.New(fault.Usage, "--file cannot be combined with flags that change the chart or values")
+		return nil, fault.New(fault.Usage, "--file cannot be combined with flags that change the chart or values")
 	}
 	file, err := readRequest(ctx, a, o.file, name)
 	if err != nil {
-		return nil, "", err
+		return nil, err
 	}
 	c, err := a.Connect(ctx)
 	if err != nil {
-		return nil, "", err
+		return nil, err
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, o.timeout, fault.New(fault.NotReady, "the diff timed out after %s", o.timeout))
 	defer cancel()
-	return file.previewApply(ctx, c)
+	got, warning, err := file.previewApply(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	return &Result{Preview: &got.Doc, Warnings: ui.NonEmpty(warning)}, nil
 }

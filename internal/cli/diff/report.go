@@ -50,6 +50,18 @@ func newReport(p *apitype.Preview) *report {
 	return r
 }
 
+// PrintMarkdown prints a command's dry run as a comment. refusal is why the command would refuse a valid plan, or nil.
+func PrintMarkdown(p *ui.Printer, v *planview.View, objects []v1alpha1.ObjectDiff, warnings []string, refusal error) {
+	r := newReport(&apitype.Preview{Addon: *v.Doc, Diff: objects})
+	r.Changed = r.Changed || len(v.CommandEffects) > 0
+	r.Effects = append(r.Effects, v.CommandEffects...)
+	r.Warnings = slices.Concat(warnings, r.Warnings)
+	if refusal != nil {
+		r.Errors = append(r.Errors, refusal.Error())
+	}
+	p.Raw(r.markdown(p.Sanitize))
+}
+
 func (r *report) versions() string {
 	return strings.Join(slices.Compact(ui.NonEmpty(r.DeployedVersion, r.Version)), " → ")
 }

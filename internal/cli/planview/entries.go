@@ -75,13 +75,21 @@ func (v *View) Effects() []string {
 // Warnings returns all of the plan's warnings, grouped by guardrail.
 func (v *View) Warnings() []string { return v.lines(isWarning) }
 
+func (v *View) withCommandEffects(effects []effect.Effect) []effect.Effect {
+	for _, text := range v.CommandEffects {
+		effects = append(effects, effect.Effect{Kind: effect.Other, Message: text})
+	}
+	return effects
+}
+
 func (v *View) printNotices(p *ui.Printer) {
-	PrintEffects(p, "Effects", v.effects(func(e addonplan.Entry) bool {
+	notes := v.effects(func(e addonplan.Entry) bool {
 		if e.Place == addonplan.PlaceDetail {
 			return v.Details && !isWarning(e)
 		}
 		return isNote(e) && !v.shownElsewhere(e)
-	}))
+	})
+	PrintEffects(p, "Effects", v.withCommandEffects(notes))
 	warnings := v.effects(at(addonplan.PlaceWarning))
 	if v.Details {
 		warnings = v.effects(isWarning)

@@ -129,6 +129,11 @@ func (v *View) inputHints(problem addonplan.ValuesError, shown map[string]bool) 
 	return hints
 }
 
+// BindHint explains how to set an input from a new service of a kind.
+func BindHint(path, kind string) string {
+	return "to use a service, run zae service create " + kind + "/NAME as an admin, and pass --bind " + path + "=" + kind + "/NAME"
+}
+
 // inputHint explains which flag sets an input and what it accepts.
 func (v *View) inputHint(in inputs.Input) string {
 	switch b, bound := v.Doc.SecretRefs[in.Path].Binding(v.Doc.Name, in.Path); {
@@ -140,8 +145,12 @@ func (v *View) inputHint(in inputs.Input) string {
 		return "set spec.values." + in.Path + " (" + strings.Join(prompt.Constraints(in), ", ") + ")"
 	case in.Secret:
 		hint := "pass --set-secret " + in.Path + " (prompt), " + valueflags.SecretSources
-		if in.Service != "" && v.CanCreateServices && v.missing(in) {
+		needsService := in.Service != "" && v.missing(in)
+		onServer := v.Doc.Generation > 0 || !v.isFirstInstall()
+		if needsService && v.CanCreateServices {
 			hint = "pass --create-services to create and bind " + in.Service + "/" + v.Doc.Name
+		} else if needsService && onServer {
+			hint += "; " + BindHint(in.Path, in.Service)
 		}
 		if ref := v.Kept[in.Path]; ref != "" {
 			hint += "; to reuse the value kept from a previous install, pass " + ui.CommandLine("--secret-ref", ref)

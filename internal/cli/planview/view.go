@@ -45,6 +45,8 @@ type View struct {
 	Kept map[string]string
 	// Services describes the services that are created with the addon.
 	Services []Fact
+	// CommandEffects are what the command does besides applying the plan, such as resuming the addon.
+	CommandEffects []string
 	// FromFile is true if the spec comes from a manifest, which flags cannot change.
 	FromFile bool
 	// CanCreateServices is true if the command would accept --create-services.
@@ -235,7 +237,8 @@ type planEvent struct {
 
 // EmitPlan emits a plan event.
 func EmitPlan(e *ui.Emitter, v *View) {
-	c, effects := v.counts(), effect.Sanitize(addonplan.Effects(v.Doc.Plan), e.Printer.Sanitize)
+	c := v.counts()
+	effects := effect.Sanitize(v.withCommandEffects(addonplan.Effects(v.Doc.Plan)), e.Printer.Sanitize)
 	e.Emit(planEvent{
 		e.Head("plan"), e.Printer.Sanitize(v.Doc.Name), v.Doc.Generation, c["add"], c["update"], c["re-run"], c["delete"], c["keep"], v.refusals(), c["adopt"],
 		len(effects), effects,

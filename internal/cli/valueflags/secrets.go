@@ -104,7 +104,9 @@ func readSecret(ctx context.Context, a *cmdutil.App, s source) (text string, err
 	if s.kind == "env" {
 		var ok bool
 		if text, ok = a.Process.Env(s.name); !ok {
-			return "", fault.New(fault.Usage, "--set-secret %s: the variable %s is not set", s.path, s.name)
+			// After env:$NAME, the name is the secret.
+			return "", fault.New(fault.Usage, "--set-secret %s: the environment variable is not set", s.path).
+				WithHint("export it, and write its name without a $, as in env:NAME")
 		}
 	} else {
 		var data []byte

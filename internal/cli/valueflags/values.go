@@ -70,10 +70,20 @@ func Load(ctx context.Context, a *cmdutil.App, p *Parsed) (*Values, error) {
 		return nil, err
 	}
 	g.Layer(p.Set)
+	g.warnEmpty(a.Err)
 	if err := g.readSecrets(ctx, a, p); err != nil {
 		return nil, err
 	}
 	return g, nil
+}
+
+// warnEmpty warns of the values that may come from an unset shell variable. Many charts replace those with a default.
+func (g *Values) warnEmpty(p *ui.Printer) {
+	for _, set := range g.assigned {
+		if set.value == "" && set.flag != flagSetJSON && set.flag != flagSetFile {
+			p.Warnf("%s %s has an empty value", set.flag, set.path)
+		}
+	}
 }
 
 func (g *Values) readSetFiles(ctx context.Context, a *cmdutil.App, settings []setting) error {

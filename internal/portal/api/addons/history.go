@@ -140,23 +140,32 @@ func describeChanges(name string, from, to *v1alpha1.Installation) (changes []st
 			add("values", audit.ChangedPaths(old, updated))
 		}
 	}
-	var inputs, objects []string
+	var inputs, setAgain, objects []string
 	for _, entry := range slices.Concat(from.ValuesFrom, to.ValuesFrom) {
 		if slices.Contains(from.ValuesFrom, entry) && slices.Contains(to.ValuesFrom, entry) {
 			continue
 		}
-		if cluster.IsSecretInput(entry) {
-			inputs = append(inputs, entry.TargetPath)
-		} else {
+		switch {
+		case !cluster.IsSecretInput(entry):
 			objects = append(objects, sourceName(entry))
+		case storesSecret(name, from, entry.TargetPath) && storesSecret(name, to, entry.TargetPath):
+			setAgain = append(setAgain, entry.TargetPath) // the API server cannot read the values to compare them
+		default:
+			inputs = append(inputs, entry.TargetPath)
 		}
 	}
 	add("secrets", inputs)
+	add("secrets set again", setAgain)
 	add("valuesFrom", objects)
-	if len(inputs)+len(objects) == 0 && !slices.Equal(from.ValuesFrom, to.ValuesFrom) {
+	if len(inputs)+len(setAgain)+len(objects) == 0 && !slices.Equal(from.ValuesFrom, to.ValuesFrom) {
 		changes = append(changes, "order of valuesFrom")
 	}
 	return changes
+}
+
+// storesSecret reports whether a revision reads an input from one of the addon's own values Secrets.
+func storesSecret(addon string, revision *v1alpha1.Installation, path string) bool {
+	return strings.HasPrefix(cluster.SecretRefs(revision.ValuesFrom)[path].Name, v1alpha1.ValuesSecretPrefix(addon))
 }
 
 func sourceName(entry v1alpha1.ValuesSource) string { return string(entry.Kind) + "/" + entry.Name }

@@ -32,12 +32,13 @@ const (
 func progressOf(a *v1alpha1.ZaentrumAddon, registration apitype.RegistrationState) progress {
 	status := a.Status
 	retrying := meta.IsStatusConditionTrue(status.Conditions, v1alpha1.ConditionReconciling) // such as a registry outage
+	rerunning := slices.ContainsFunc(status.Jobs, func(j v1alpha1.JobRun) bool { return j.State == v1alpha1.JobFailed && a.RerunPending(j) })
 	switch {
 	case a.Stopped():
 		return stopped
 	case a.BackupWait() != "":
 		return backingUp
-	case status.ObservedGeneration < a.Generation:
+	case status.ObservedGeneration < a.Generation, rerunning:
 		return rollingOut
 	case status.Phase == v1alpha1.PhaseDegraded, status.Phase == v1alpha1.PhaseFailed && !retrying:
 		return broken

@@ -1,0 +1,71 @@
+name: deploy
+
+on:
+  pull_request:
+  push:
+    branches: [main]
+  workflow_dispatch:
+    inputs:
+      revision:
+        description: The revision to roll back to, from zae addon history
+        required: true
+
+permissions:
+  contents: read
+  pull-requests: write
+
+concurrency: deploy-${{ github.event.pull_request.number || 'production' }}
+
+jobs:
+  pipeline:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    env:
+      ZAE_URL: ${{ vars.ZAE_URL }}
+      IMAGE_TAG: ${{ github.sha }}
+    steps:
+      - uses: actions/checkout@v7
+
+      - name: Install zae
+        env:
+          ARCHIVE_URL: ${{ vars.ZAE_ARCHIVE_URL }}
+          ARCHIVE_SHA256: ${{ vars.ZAE_ARCHIVE_SHA256 }}
+        working-directory: ${{ runner.temp }}
+        run: |
+          curl -fsSL "$ARCHIVE_URL" -o zae.tar.gz
+          echo "$ARCHIVE_SHA256  zae.tar.gz" | sha256sum --check
+          sudo tar -xzf zae.tar.gz -C /usr/local/bin zae
+
+      - run: ./pipeline.sh lint
+
+      # Build and push the application's image here, with the tag $IMAGE_TAG.
+
+      # Pull requests from forks and from Dependabot have no secrets.
+      - name: Comment
+        if: github.event.pull_request.head.repo.full_name == github.repository && github.actor != 'dependabot[bot]'
+        env:
+          ZAE_TOKEN: ${{ secrets.ZAE_TOKEN }}
+          DATABASE_URL: ${{ secrets.DATABASE_URL }}
+          GH_TOKEN: ${{ github.token }}
+          NUMBER: ${{ github.event.pull_request.number }}
+        run: |
+          status=0
+          ./pipeline.sh comment > comment.md || status=$?
+          [ -s comment.md ] || echo "The preview failed; see the job's log." > comment.md
+          printf '\nThe deploy plans again after the merge, with that commit as the image tag.\n' >> comment.md
+          gh pr comment "$NUMBER" --body-file comment.md
+          exit "$status"
+
+      - name: Deploy
+        if: github.event_name == 'push'
+        env:
+          ZAE_TOKEN: ${{ secrets.ZAE_TOKEN }}
+          DATABASE_URL: ${{ secrets.DATABASE_URL }}
+        run: ./pipeline.sh deploy
+
+      - name: Roll back
+        if: github.event_name == 'workflow_dispatch'
+        env:
+          ZAE_TOKEN: ${{ secrets.ZAE_TOKEN }}
+          REVISION: ${{ inputs.revision }}
+        run: ./pipeline.sh rollback "$REVISION"

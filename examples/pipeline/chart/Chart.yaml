@@ -1,0 +1,8 @@
+apiVersion: v2
+name: shop
+description: A web application with a database migration
+version: 0.1.0
+annotations:
+  zaentrum.io/addon: "true"
+  zaentrum.io/primary: shop
+  zaentrum.io/manifest: "{}"

@@ -1,0 +1,21 @@
+# Runs again with every change of values, so it must be safe to repeat.
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: shop-migrate
+spec:
+  backoffLimit: 2
+  template:
+    spec:
+      restartPolicy: Never
+      containers:
+        - name: migrate
+          image: "ghcr.io/example/shop:{{ .Values.image.tag }}"
+          args: [migrate]
+          envFrom:
+            - secretRef:
+                name: shop
+          resources:
+            requests:
+              cpu: 10m
+              memory: 16Mi

@@ -1,0 +1,25 @@
+package addon
+
+import (
+	"slices"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/cli/diff"
+	"zaentrum.io/zae/internal/cli/planview"
+)
+
+// printComment prints a dry run as a comment for a pull request. refusal is that of checkGuards.
+func (ch *change) printComment(v *planview.View, objects []v1alpha1.ObjectDiff, refusal error) {
+	for _, job := range ch.jobsToRerun(v.Doc.Plan) {
+		objects = append(objects, v1alpha1.ObjectDiff{Kind: job.Kind, Name: job.Name, Action: v1alpha1.DiffUpdate})
+	}
+	for _, own := range ch.services {
+		for _, fact := range own.facts() {
+			v.CommandEffects = append(v.CommandEffects, fact.Label+": "+fact.Text)
+		}
+		if own.creation != nil {
+			ch.notes = append(ch.notes, own.creation.Plan.Warnings...)
+		}
+	}
+	diff.PrintMarkdown(ch.a.Out, v, objects, slices.Concat(ch.notes, ch.values.Notes(v.Schema)), refusal)
+}
