@@ -66,11 +66,7 @@ func (v statusView) printDifferingKeys(list []templates.RandomFields) {
 	var effects []effect.Effect
 	for _, secret := range list {
 		for _, key := range secret.Differing {
-			hint := "no copy can be used for the others; to make them equal, replace the keys"
-			if key.Source != "" {
-				hint = "to use the value of " + key.Source + " instead: " + clearCommand(v.flags, secret, key.Key)
-			}
-			effects = append(effects, effect.Effect{Message: randomObjectName(secret) + ": " + key.Key, Hint: hint})
+			effects = append(effects, effect.Effect{Message: randomObjectName(secret) + ": " + key.Key, Hint: v.equalizeHint(secret, key)})
 		}
 	}
 	if len(effects) > shownRandom && !v.all {
@@ -78,4 +74,15 @@ func (v statusView) printDifferingKeys(list []templates.RandomFields) {
 		effects = append(effects[:shownRandom], effect.Effect{Message: more})
 	}
 	planview.PrintEffects(v.Printer, "Keys that differ from their copies", effects)
+}
+
+func (v statusView) equalizeHint(secret templates.RandomFields, key templates.DifferingKey) string {
+	if key.Source == "" {
+		return "no copy can be used for the others; to make them equal, replace the keys"
+	}
+	hint := "to use the value of " + key.Source + " instead"
+	if secret.Recreate && len(secret.Kept) > 1 {
+		hint += ", which also replaces this Secret's unshared keys"
+	}
+	return hint + ": " + clearCommand(v.flags, secret, key.Key)
 }
