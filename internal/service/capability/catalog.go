@@ -218,6 +218,11 @@ func mergeEntry(entries []map[string]any, override map[string]any) []map[string]
 			maps.DeleteFunc(base, func(name string, _ any) bool { return slices.Contains(obsolete, name) })
 		}
 	}
+	// Built-in values take precedence over initialValues, but the user's tolerations decide where the pods can run.
+	if initial, _ := override["initialValues"].(map[string]any); initial["tolerations"] != nil {
+		builtin, _ := entries[i]["values"].(map[string]any)
+		delete(builtin, "tolerations")
+	}
 	entries[i] = values.Merge(entries[i], override)
 	return entries
 }

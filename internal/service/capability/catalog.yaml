@@ -46,6 +46,11 @@ capabilities:
       repo: https://cloudnative-pg.github.io/charts
       version: 0.29.2
       digest: sha256:9df3f074ecaa8af10277ad155899470618ea9a565d7c7c48187bdc7887655960
+    values:
+      # Only the operator promotes a replica. It is replaced once its node has not responded for a minute, instead of six.
+      tolerations: &leaveLostNode
+        - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 10}
+        - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 10}
     initialValues: # OpenShift assigns the user; elsewhere, the image's applies
       containerSecurityContext: {runAsUser: null, runAsGroup: null}
     identity:
@@ -73,6 +78,8 @@ capabilities:
       repo: https://cloudnative-pg.github.io/charts
       version: 0.7.0
       digest: sha256:683494c04cc94f7d33c4ac5f3d8d64c209634b48bd0e84da31d7d1fad22cdcdb
+    values:
+      tolerations: *leaveLostNode # CloudNativePG does not reconcile a Cluster whose plugin is down
     prerequisites: [cloudnative-pg]
     identity:
       labels: [{app.kubernetes.io/name: plugin-barman-cloud}]

@@ -2,6 +2,7 @@ package capability
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -10,7 +11,7 @@ import (
 )
 
 func TestInitialValues_ApplyOnlyToNewReleases(t *testing.T) {
-	catalog, err := parseCatalog([]byte("capabilities: [{id: cloudnative-pg, timeout: 1m}]"))
+	catalog, err := parseCatalog([]byte("capabilities: [{id: cloudnative-pg, values: {tolerations: null}}]"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -28,6 +29,26 @@ func TestInitialValues_ApplyOnlyToNewReleases(t *testing.T) {
 			record.Values = deployed
 			if got := d.valuesFor(&record); helmrelease.Checksum(got) != helmrelease.Checksum(deployed) {
 				t.Errorf("%s is reconfigured from %v to %v", id, deployed, got)
+			}
+		}
+	}
+}
+
+func TestTolerations_YieldToTheUser(t *testing.T) {
+	for override, wantDefault := range map[string]bool{
+		"timeout: 1m":                                 true,
+		"values: {tolerations: [{key: mine}]}":        false,
+		"initialValues: {tolerations: [{key: mine}]}": false,
+	} {
+		catalog, err := parseCatalog([]byte("capabilities: [{id: cloudnative-pg, " + override + "}]"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		d, _ := catalog.Get(CloudNativePG)
+		for _, record := range []*helmrelease.Record{nil, {}} {
+			got := fmt.Sprint(d.valuesFor(record)["tolerations"])
+			if strings.Contains(got, "node.kubernetes.io/unreachable") != wantDefault {
+				t.Errorf("with %s, the tolerations are %s", override, got)
 			}
 		}
 	}
