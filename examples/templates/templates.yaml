@@ -28,6 +28,7 @@ spec:
     spec:
       templateRef:
         name: tenant
+      isolateFailures: true
       parameters:
         - name: tenant
           value: {{ $tenant | quote }}
@@ -89,6 +90,7 @@ metadata:
 spec:
   templateRef:
     name: tenants
+  isolateFailures: true
   parameters:
     - name: namespaces
       valueFrom:

@@ -6,11 +6,9 @@ import (
 	"strings"
 
 	rbacv1 "k8s.io/api/rbac/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
-	addons "zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -39,21 +37,27 @@ func NamespaceOf(id manifest.ID) string {
 	return id.Namespace
 }
 
+// IsRBAC reports whether id is a role or a binding.
+func IsRBAC(id manifest.ID) bool { return id.GVK().Group == rbacv1.GroupName }
+
 // IsBinding reports whether id is a RoleBinding or ClusterRoleBinding.
-func IsBinding(id manifest.ID) bool { return id.GVK().Group == rbacv1.GroupName && !isRole(id) }
+func IsBinding(id manifest.ID) bool { return IsRBAC(id) && !isRole(id) }
+
+// GrantsAccess reports whether an object is a binding or has AnnotationGrant.
+func GrantsAccess(o manifest.Object) bool {
+	return IsBinding(o.ID()) || o.Unstructured().GetAnnotations()[templates.AnnotationGrant] == "true"
+}
 
 // IsGrant reports whether deleting an object revokes access and deletes no data, so that no other failure may delay it.
 func (f Family) IsGrant(o manifest.Object) bool {
-	if o.Unstructured().GetAnnotations()[templates.AnnotationGrant] != "true" {
-		return IsBinding(o.ID())
+	if IsBinding(o.ID()) {
+		return true
+	}
+	if !GrantsAccess(o) {
+		return false
 	}
 	impact, err := f.Impact(o)
 	return err == nil && len(impact.Data) == 0
-}
-
-// Grants returns the objects for which IsGrant is true.
-func (f Family) Grants(objects manifest.Set) manifest.Set {
-	return slices.DeleteFunc(slices.Clone(objects), func(o manifest.Object) bool { return !f.IsGrant(o) })
 }
 
 // Keeps reports whether a failed object may be the successor of an obsolete one, or may still use it.
@@ -84,41 +88,6 @@ func (i Isolation) KeepsFields(id manifest.ID) bool {
 // Prunable returns the obsolete objects that the instance does not keep.
 func (i Isolation) Prunable(obsolete manifest.Set) manifest.Set {
 	return slices.DeleteFunc(slices.Clone(obsolete), i.Keeps)
-}
-
-// Revocations returns the obsolete grants that no desired object can be meant to replace. owned are the live objects.
-func (f Family) Revocations(obsolete, desired, owned manifest.Set) manifest.Set {
-	applied := map[manifest.ID]manifest.Object{}
-	for _, o := range owned {
-		applied[o.QualifiedID()] = o
-	}
-	pending := sets.New[string]() // the namespaces in which a grant may be waiting to be applied
-	for _, o := range desired {
-		id := o.QualifiedID()
-		if live, exists := applied[id]; IsInstance(id) && !exists {
-			pending.Insert("")
-		} else if f.IsGrant(o) && (!exists || describeGrant(live) != describeGrant(o)) {
-			pending.Insert(id.Namespace)
-		}
-	}
-	return slices.DeleteFunc(f.Grants(obsolete), func(o manifest.Object) bool {
-		id := o.QualifiedID()
-		return pending.HasAny("", id.Namespace) || (id.Namespace == "" && len(pending) > 0)
-	})
-}
-
-// describeGrant identifies the content of a grant, without the fields that the API server defaults.
-func describeGrant(o manifest.Object) string {
-	if !IsBinding(o.ID()) {
-		return o.Unstructured().GetAnnotations()[addons.AnnotationApplied]
-	}
-	var binding rbacv1.RoleBinding
-	_ = runtime.DefaultUnstructuredConverter.FromUnstructured(o.Tree, &binding) // a malformed one differs from any that is live
-	parts := []string{binding.RoleRef.Kind, binding.RoleRef.Name}
-	for _, s := range binding.Subjects {
-		parts = append(parts, s.Kind, s.Namespace, s.Name)
-	}
-	return fmt.Sprintf("%q", parts)
 }
 
 // Requirements returns the objects that AnnotationRequires names.

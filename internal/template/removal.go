@@ -66,7 +66,7 @@ func (f Family) keeps(instance metav1.Object, o manifest.Object) (bool, error) {
 	if f.IsHandedOver(o) {
 		return true, nil
 	}
-	if child := f.instance(o); child != nil && inherited(instance, child) && !HasDeletionPolicy(child) {
+	if child := f.Instance(o); child != nil && inherited(instance, child) && !HasDeletionPolicy(child) {
 		data, err := f.TeardownData(child)
 		return len(data) > 0, err
 	}
@@ -197,7 +197,7 @@ func (f Family) Impact(deletes ...manifest.Object) (Impact, error) {
 	for _, o := range deletes {
 		if o.IsData() {
 			impact.Data = append(impact.Data, o)
-		} else if child := f.instance(o); child != nil {
+		} else if child := f.Instance(o); child != nil {
 			data, err := f.TeardownData(child)
 			if err != nil {
 				return Impact{}, err
@@ -260,7 +260,7 @@ func (f Family) Size(instance *templates.TemplateInstance, owned manifest.Set) i
 // Beneath returns the number of objects beneath the instances in a set, except for those that are handed over.
 func (f Family) Beneath(objects manifest.Set) (n int) {
 	for _, o := range objects {
-		if child := f.instance(o); child != nil {
+		if child := f.Instance(o); child != nil {
 			n += f.beneath(child, templates.MaxDepth)
 		}
 	}
@@ -288,13 +288,23 @@ func (f Family) Descendants(objects manifest.Set) sets.Set[types.UID] {
 		}
 	}
 	for _, o := range objects {
-		add(f.instance(o))
+		add(f.Instance(o))
 	}
 	return uids
 }
 
-// instance returns the instance that o is, or nil.
-func (f Family) instance(o manifest.Object) *templates.TemplateInstance {
+// Children returns the child instances of an instance.
+func (f Family) Children(instance *templates.TemplateInstance) []*templates.TemplateInstance {
+	return f.children[instance.UID]
+}
+
+// CountData returns the amount of data among live objects and beneath them.
+func (f Family) CountData(objects manifest.Set) int {
+	return len(DataIn(objects)) + len(DataIn(f.ObjectsBeneath(objects...)))
+}
+
+// Instance returns the instance that o is, or nil.
+func (f Family) Instance(o manifest.Object) *templates.TemplateInstance {
 	if !IsInstance(o.ID()) {
 		return nil
 	}
@@ -317,9 +327,18 @@ func ListData(data manifest.Set, limit int) *templates.DataList {
 	if len(data) == 0 {
 		return nil
 	}
-	names := make([]string, len(data))
+	ids := make([]manifest.ID, len(data))
 	for i, o := range data {
-		names[i] = o.QualifiedID().String()
+		ids[i] = o.QualifiedID()
+	}
+	return ListIDs(ids, limit)
+}
+
+// ListIDs is ListData for qualified IDs.
+func ListIDs(ids []manifest.ID, limit int) *templates.DataList {
+	names := make([]string, len(ids))
+	for i, id := range ids {
+		names[i] = id.String()
 	}
 	slices.Sort(names)
 	return &templates.DataList{Count: len(names), Objects: names[:min(len(names), limit)]}

@@ -7,6 +7,7 @@ metadata:
   name: tenant-acme
   namespace: zaentrum
 spec:
+  isolateFailures: true
   parameters:
     - name: tenant
       value: acme
@@ -23,6 +24,7 @@ metadata:
   name: tenant-globex
   namespace: zaentrum
 spec:
+  isolateFailures: true
   parameters:
     - name: tenant
       value: globex

@@ -6,6 +6,7 @@ metadata:
   name: tenant-acme
   namespace: zaentrum
 spec:
+  isolateFailures: true
   parameters:
     - name: tenant
       value: acme

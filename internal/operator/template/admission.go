@@ -20,6 +20,7 @@ import (
 	"zaentrum.io/zae/internal/kube/apply/ignore"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
 )
 
 // admit allows or denies an update or delete of an object managed with sync: strict. The webhook's match conditions
@@ -77,7 +78,7 @@ func needsDeletion(status v1alpha1.TemplateInstanceStatus, id manifest.ID) bool 
 // For an update, violation modifies after.
 func violation(before, after *unstructured.Unstructured) string {
 	annotations := before.GetAnnotations()
-	if before.GetLabels()[labelStrict] == "" || annotations[annotationObject] != (manifest.Object{Tree: before.Object}).QualifiedID().String() {
+	if before.GetLabels()[template.LabelStrict] == "" || annotations[template.AnnotationObject] != (manifest.Object{Tree: before.Object}).QualifiedID().String() {
 		return ""
 	}
 	terminating := before.GetDeletionTimestamp() != nil

@@ -58,8 +58,8 @@ func (p *pass) weigh(ctx context.Context, objects manifest.Set) (n int) {
 		}
 		beneath := p.family.Beneath(manifest.Set{o})
 		deleted := 0
-		if template.IsInstance(o.ID()) {
-			for _, id := range p.renderedBy(o.Unstructured()).ids {
+		if child := p.family.Instance(o); child != nil {
+			for _, id := range p.results.get(child).ids {
 				if p.inDeletedNamespace(ctx, id) {
 					deleted++
 				}
@@ -94,14 +94,10 @@ func (p *pass) inDeletedNamespace(ctx context.Context, id manifest.ID) bool {
 
 // digest identifies a set of deletions by UID, so that an old approval never covers recreated objects or new data.
 func digest(r template.Removal, impact template.Impact) string {
-	var uids, nested []types.UID
-	for _, o := range r.Counted() {
-		uids = append(uids, o.Unstructured().GetUID())
-	}
+	uids := uidsOf(r.Counted())
+	var nested []types.UID
 	if impact.Objects > len(r.Deletes) {
-		for _, o := range impact.Data {
-			nested = append(nested, o.Unstructured().GetUID())
-		}
+		nested = uidsOf(impact.Data)
 		slices.Sort(nested)
 	}
 	return object.Hash(append(uids, nested...))

@@ -104,6 +104,7 @@ func (c templateController) Setup(ctx context.Context, s *operator.Shard) (wait 
 		return nil, err
 	}
 	r := &reconciler{Options: c.Options, shard: s, client: mgr.GetClient(), live: mgr.GetAPIReader()}
+	r.results = newResults(r.wake)
 	if r.watches, err = newWatches(ctx, mgr); err != nil {
 		return nil, err
 	}

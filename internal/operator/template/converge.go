@@ -26,17 +26,14 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 			return because("WebhookUnavailable", err)
 		}
 	}
-	if err := p.handOver(ctx); err != nil {
+	if err := p.handOverData(ctx); err != nil {
 		return err
 	}
 	changes, err := p.dryRun(ctx)
 	if err != nil {
-		if revokeErr := p.revoke(ctx); revokeErr != nil {
-			return revokeErr
-		}
 		return err
 	}
-	obsolete, err := p.classifyWithHandover(ctx, changes)
+	obsolete, err := p.classify(ctx)
 	if err != nil {
 		return err
 	}
@@ -46,6 +43,14 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	report, err := p.apply(ctx, changes)
 	if err != nil {
 		return err
+	}
+	if err := p.resumeChildren(ctx, report.Live); err != nil {
+		return err
+	}
+	if len(p.result.children) > 0 { // the children that were just written may render the obsolete objects
+		if obsolete, err = p.classify(ctx); err != nil {
+			return err
+		}
 	}
 	p.status.ChartDigest = p.state.chart.digest
 	p.setAppliedObjects(report.Live)
@@ -71,6 +76,8 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	case len(p.partial.missing) > 0:
 		p.status.Objects = p.countRendered() - len(p.partial.missing)
 		p.setWaiting("waiting for "+summarize(p.partial.missing)+" to exist, because the instance owns only its fields", pending)
+	case p.awaitsRelatives():
+		p.setWaiting("applied "+countObjects(p.countRendered()), pending)
 	default:
 		p.status.Applied = true
 		p.status.Objects = p.countRendered()
@@ -87,6 +94,10 @@ func (p *pass) countRendered() int { return len(p.ids) + len(p.partial.desired) 
 
 // removeObsolete prunes objects and releases fields, except for those that an unfinished apply could explain.
 func (p *pass) removeObsolete(ctx context.Context, obsolete template.Removal, waiting []manifest.ID) (*v1alpha1.HeldPrune, *v1alpha1.PendingPrune, error) {
+	p.reportObsoleteData(obsolete)
+	if err := p.revokeHandedOver(ctx, obsolete); err != nil {
+		return nil, nil, err
+	}
 	isolation := p.isolation()
 	keepsHeldData := p.status.Brake.Engaged && slices.ContainsFunc(obsolete.Deletes, func(o manifest.Object) bool { return mayHoldData(o) && isolation.Keeps(o) })
 	if keepsHeldData { // pruning without that data would disengage the brake
@@ -96,7 +107,7 @@ func (p *pass) removeObsolete(ctx context.Context, obsolete template.Removal, wa
 	// replacing. Other kinds are pruned now, so that revoking access is not delayed.
 	removal := p.withoutKept(obsolete)
 	removal.Deletes = p.exceptKindsOf(removal.Deletes, waiting)
-	removal.Orphans = p.exceptKindsOf(removal.Orphans, waiting)
+	removal.Orphans = slices.DeleteFunc(p.exceptKindsOf(removal.Orphans, waiting), p.awaitsTakeover)
 	held, pending, err := p.prune(ctx, removal)
 	if err != nil {
 		return nil, nil, err

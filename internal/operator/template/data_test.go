@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/test/wait"
 )
 
@@ -40,14 +41,19 @@ const childInstances = `{{ range .parameters.names }}
 {{ end }}`
 
 // newDataFixture returns a fixture whose grace period ends only when the test calls advance. That also reconciles the
-// instance x, whose timer runs on the real clock.
+// instances, whose timers run on the real clock.
 func newDataFixture(t *testing.T) (f *fixture, advance func(time.Duration)) {
 	f = newFixture(t)
 	f.grant("", allVerbs, "persistentvolumeclaims", "namespaces")
 	var offset atomic.Int64
 	f.options.Now = func() time.Time { return time.Now().Add(time.Duration(offset.Load())) }
 	f.options.GracePeriod, f.options.BrakeWindow = time.Hour, 10*time.Hour
-	return f, func(d time.Duration) { f.annotate(instanceKind, "x", "clock", fmt.Sprint(offset.Add(int64(d)))) }
+	return f, func(d time.Duration) {
+		patch := fmt.Sprintf(`metadata: {annotations: {clock: "%d"}}`, offset.Add(int64(d)))
+		for _, u := range f.list(instanceKind) {
+			f.must(client.IgnoreNotFound(f.patch(instanceKind, u.GetName(), patch)))
+		}
+	}
 }
 
 // alive returns the objects that exist and are not terminating. There is no controller manager to finish a deletion.
@@ -257,7 +263,7 @@ func TestAdoptedData_OfAnEarlierVersion(t *testing.T) {
 		}
 		u := f.ref(namespaceKind, name)
 		u.SetLabels(map[string]string{v1alpha1.LabelOwner: fmt.Sprint(f.field(instanceKind, "x", "metadata", "uid"))})
-		u.SetAnnotations(map[string]string{v1alpha1.AnnotationOwner: f.ns + "/x", annotationObject: "Namespace/" + name})
+		u.SetAnnotations(map[string]string{v1alpha1.AnnotationOwner: f.ns + "/x", template.AnnotationObject: "Namespace/" + name})
 		f.must(f.admin.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(u), client.FieldOwner(Name)))
 	}
 	f.must(f.patch(namespaceKind, f.ns+"-no-longer-annotated", "metadata: {annotations: {"+v1alpha1.AnnotationAdopt+": null}}"))

@@ -7,7 +7,11 @@ import (
 
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/template"
 )
+
+// errPostponed ends a pass that has scheduled the next one, and leaves the status as it is.
+var errPostponed = errors.New("the pass is postponed")
 
 // waitingError ends a pass without failing the instance.
 type waitingError string
@@ -42,10 +46,16 @@ func reasonOf(err error) string {
 	if e, ok := errors.AsType[reasonError](err); ok {
 		return e.reason
 	}
-	return reasonApplyFailed
+	return template.ReasonApplyFailed
 }
 
 func isConflict(err error) bool { return err != nil && fault.CodeOf(err) == fault.Conflict }
+
+// isTransient reports whether the next pass is likely to get further than the one that ended with err.
+func isTransient(err error) bool {
+	_, loading := errors.AsType[loadingError](err)
+	return loading || isConflict(err) || errors.Is(err, errPostponed)
+}
 
 // patchError wraps the error, if any, from patching a cached object. NotFound counts as a conflict.
 func patchError(err error, what string) error {

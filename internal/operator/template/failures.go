@@ -10,6 +10,7 @@ import (
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
@@ -17,34 +18,41 @@ import (
 
 // An object that failed may replace an obsolete one, so a failure postpones pruning as follows:
 //
-//   - A grant is pruned, unless a grant in its namespace is waiting to be applied. With isolateFailures it is always pruned,
-//     subject to the brake.
+//   - A grant is pruned, subject to the brake; see revoke.
 //   - Data and cluster-scoped objects are kept.
 //   - A child instance is kept. With isolateFailures, that holds only if the failed object is another child, is
 //     cluster-scoped, or is in a namespace where this child has data.
 //   - Any other object is kept. With isolateFailures, that holds only if the failed object is in its namespace.
 
-const (
-	reasonConflict    = "OwnershipConflict"
-	reasonApplyFailed = "ApplyFailed"
-
-	maxFailures = 25 // in the status
-)
+const maxFailures = 25 // in the status
 
 // failure is why one desired object cannot be applied.
 type failure struct {
 	id              manifest.ID
 	reason, message string
-	foreign         bool // the whole object belongs to another owner
-	immutable       bool // only a deletion can update it
-	skipped         bool // because of another failure
+	foreign         bool   // the whole object exists, and no instance manages it
+	owner           string // the key of the instance that manages it instead
+	awaited         bool   // that instance is about to hand it over
+	immutable       bool   // only a deletion can update it
+	skipped         bool   // because of another failure
 }
 
 func (f failure) String() string { return f.message }
 
 func (p *pass) recordForeign(ids ...manifest.ID) {
 	for _, id := range ids {
-		p.failures[id] = failure{id: id, reason: reasonConflict, message: p.describeForeign(id), foreign: true}
+		owner := p.takeover.managerOf(id)
+		if owner == "" {
+			p.failures[id] = failure{id: id, reason: v1alpha1.ReasonOwnershipConflict, message: p.describeForeign(id), foreign: true}
+			continue
+		}
+		p.failures[id] = failure{
+			id: id, reason: v1alpha1.ReasonOwnershipConflict, owner: owner, awaited: p.takeover.claimOf(owner, id) != claimKept,
+			message: fmt.Sprintf("%s: already exists and is managed by instance %s", id, owner),
+		}
+		_, _ = p.state.subscriber.subscribe(scopeOf(id), func(e *event) bool { // a failed pass is also retried
+			return !e.statusOnly && e.namespace == id.Namespace && e.name == id.Name
+		})
 	}
 }
 
@@ -59,7 +67,7 @@ func (p *pass) describeForeign(ids ...manifest.ID) string {
 
 func (p *pass) recordRefused(refusals ...apply.Refusal) {
 	for _, r := range refusals {
-		f := failure{id: r.ID, reason: reasonApplyFailed, message: r.String(), immutable: r.Immutable, skipped: r.Needs != manifest.ID{}}
+		f := failure{id: r.ID, reason: template.ReasonApplyFailed, message: r.String(), immutable: r.Immutable, skipped: r.Needs != manifest.ID{}}
 		switch {
 		case r.Reason == apply.ReasonMissingPermission:
 			f.reason = r.Reason
@@ -72,17 +80,35 @@ func (p *pass) recordRefused(refusals ...apply.Refusal) {
 	}
 }
 
-// sortedFailures puts causes before the objects that were skipped because of them.
+// sortedFailures puts causes before the objects that were skipped because of them. It omits the awaited objects,
+// and is empty if there is no other cause.
 func (p *pass) sortedFailures() []failure {
 	var causes, skipped []failure
 	for _, id := range slices.SortedFunc(maps.Keys(p.failures), manifest.CompareIDs) {
 		if f := p.failures[id]; f.skipped {
 			skipped = append(skipped, f)
-		} else {
+		} else if !f.awaited {
 			causes = append(causes, f)
 		}
 	}
+	if len(causes) == 0 && len(skipped) < len(p.failures) {
+		return nil
+	}
 	return append(causes, skipped...)
+}
+
+// describeAwaited names the objects that relatives are about to hand over.
+func (p *pass) describeAwaited() string {
+	var ids []manifest.ID
+	owners := sets.New[string]()
+	for _, f := range p.failures {
+		if f.awaited {
+			ids = append(ids, f.id)
+			owners.Insert(f.owner)
+		}
+	}
+	slices.SortFunc(ids, manifest.CompareIDs)
+	return fmt.Sprintf("waiting for %s to hand over %s", fault.JoinFirst(sets.List(owners)), summarize(ids))
 }
 
 // checkFailures ends the pass if an object has failed, unless the instance isolates failures.
@@ -96,6 +122,9 @@ func (p *pass) checkFailures() error {
 // failuresError summarizes the failures, of which there must be at least one.
 func (p *pass) failuresError(prefix string) error {
 	all := p.sortedFailures()
+	if len(all) == 0 {
+		return waitingError(prefix + p.describeAwaited())
+	}
 	var foreign []manifest.ID
 	var others []failure
 	for _, f := range all {
@@ -108,7 +137,7 @@ func (p *pass) failuresError(prefix string) error {
 	reason := all[0].reason
 	var parts []string
 	if len(foreign) > 0 {
-		reason = reasonConflict
+		reason = v1alpha1.ReasonOwnershipConflict
 		parts = append(parts, p.describeForeign(foreign...))
 	}
 	if len(others) > 0 {
@@ -120,12 +149,13 @@ func (p *pass) failuresError(prefix string) error {
 // setFailures lists the failures in the status.
 func (p *pass) setFailures() {
 	s := p.status
-	s.FailedObjects = len(p.failures)
+	failures := p.sortedFailures()
+	s.FailedObjects = len(failures)
 	s.Failures = nil
 	s.NeedsDeletion = nil
-	for _, f := range p.sortedFailures() {
+	for _, f := range failures {
 		if len(s.Failures) < maxFailures {
-			s.Failures = append(s.Failures, v1alpha1.ObjectFailure{Object: f.id.String(), Reason: f.reason, Message: f.message})
+			s.Failures = append(s.Failures, v1alpha1.ObjectFailure{Object: f.id.String(), Reason: f.reason, Message: f.message, Owner: f.owner})
 		}
 		if f.immutable && len(s.NeedsDeletion) < maxListed {
 			s.NeedsDeletion = append(s.NeedsDeletion, f.id.String())
@@ -182,7 +212,7 @@ func (p *pass) skipDependents(creates []manifest.ID) bool {
 		id := o.QualifiedID()
 		for _, name := range template.Requirements(o) {
 			if needs, ok := failed[name]; ok && isNew.Has(id) {
-				p.failures[id] = failure{id: id, reason: reasonApplyFailed, message: fmt.Sprintf("%s: requires %s", id, needs), skipped: true}
+				p.failures[id] = failure{id: id, reason: template.ReasonApplyFailed, message: fmt.Sprintf("%s: requires %s", id, needs), skipped: true}
 				return true
 			}
 		}

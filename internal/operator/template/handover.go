@@ -1,72 +1,47 @@
 package template
 
 import (
-	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 )
 
-// Obsolete data that another instance renders is orphaned at once. A root instance and its descendants form a family, whose
-// members adopt each other's orphaned data. For example, a Namespace that moves from one tenant's child instance to
-// another's is not deleted. Plans list that data as orphaned, and a child that loses no other data is pruned without a grace
-// period. While an instance cannot render, its family deletes no data, since that may have moved to it. A pruned child then
-// loses its other objects, and stays Deleting.
+// An obsolete object that a relative renders is not deleted, and the brake does not count it. It keeps its owner until the
+// successor's apply takes it over, so it is still pruned if the successor drops it first. Plans list it as orphaned.
+//
+//   - Data is orphaned at once instead, together with the Namespace or CRD that holds it, and the family may adopt it. That
+//     also protects data which an instance outside the family renders.
+//   - A grant is deleted if it is not taken over within maxGrantWait.
+//   - While a relative cannot render, any object may have moved to it, so only grants and roles are deleted.
 
-// renderedIDs are the objects that an instance rendered last, and the generation that it has reconciled.
-type renderedIDs struct {
-	generation int64
-	ids        []manifest.ID
-	outdated   bool // its last pass failed before it had rendered
-}
+// maxGrantWait spares the subjects that both owners of a binding admit a gap in their access.
+const maxGrantWait = 2 * time.Second
 
-// publish shares the result of a pass with other instances. ids is nil if the pass rendered nothing.
-func (s *instanceState) publish(generation int64, ids []manifest.ID, err error) {
-	outdated := ids == nil && err != nil
-	if last := s.published.Load(); last != nil && ids == nil {
-		ids = last.ids
-	}
-	s.published.Store(&renderedIDs{generation, ids, outdated})
-}
-
-// renderedBy returns the zero value for an instance that this process has not reconciled.
-func (r *reconciler) renderedBy(instance client.Object) renderedIDs {
-	if s, ok := r.states.Load(client.ObjectKeyFromObject(instance)); ok && s.(*instanceState).uid == instance.GetUID() {
-		if published := s.(*instanceState).published.Load(); published != nil {
-			return *published
-		}
-	}
-	return renderedIDs{}
-}
-
-// handOver orphans the obsolete data that another instance renders, which lets an instance of the same family adopt it.
-// It precedes the dry run, because two instances that swap objects each fail until the other has let go.
-func (p *pass) handOver(ctx context.Context) error {
+// handOverData orphans the obsolete data that another instance renders. It precedes the dry run, because two instances
+// that swap data each fail until the other has let go.
+func (p *pass) handOverData(ctx context.Context) error {
 	if !slices.ContainsFunc(p.observed.Owned, manifest.Object.IsData) {
 		return nil
 	}
 	obsolete := p.obsolete()
-	data := template.UnversionedIDs(slices.DeleteFunc(slices.Clone(obsolete), func(o manifest.Object) bool { return !o.IsData() }))
+	data := template.UnversionedIDs(template.DataIn(obsolete))
 	if len(data) == 0 {
 		return nil
 	}
-	others, err := p.consultOthers(ctx, data, nil)
+	others, err := p.consultOthers(ctx, data, data, nil)
 	if err != nil {
 		return err
 	}
-	p.unsettled = p.unsettled || others.unsettled
-	p.unrendered = others.unrendered
-	handed := template.HandedOver(obsolete, others.rendered)
+	handed := template.HandedOver(obsolete, sets.KeySet(others.successors))
 	if err := p.orphan(ctx, handed); err != nil {
 		return err
 	}
@@ -75,75 +50,106 @@ func (p *pass) handOver(ctx context.Context) error {
 	return nil
 }
 
-// otherInstances is what other instances have published about some obsolete data.
-type otherInstances struct {
-	rendered   sets.Set[manifest.ID] // the unversioned IDs of the data that they rendered last
-	unsettled  bool                  // one of them has changed since
-	unrendered string                // the key of one in the family that cannot render, and to which any data may have moved
-}
-
-// consultOthers reads each instance's result once, so that one that recovers meanwhile is not missed.
-func (p *pass) consultOthers(ctx context.Context, data sets.Set[manifest.ID], except sets.Set[types.UID]) (otherInstances, error) {
-	instances, err := p.instances(ctx)
-	if err != nil {
-		return otherInstances{}, err
-	}
-	out := otherInstances{rendered: sets.New[manifest.ID]()}
-	root := p.lineage(ctx, p.instance.Key(), p.instance.Parent())[0]
-	for i := range instances {
-		other := &instances[i]
-		if other.UID == p.instance.UID || other.DeletionTimestamp != nil || except.Has(other.UID) {
-			continue
-		}
-		result := p.renderedBy(other)
-		out.unsettled = out.unsettled || result.generation < other.Generation
-		if result.outdated && p.lineage(ctx, other.Key(), other.Parent())[0] == root {
-			out.unrendered = min(cmp.Or(out.unrendered, other.Key()), other.Key())
-		}
-		for _, id := range result.ids {
-			if data.Has(id.Unversioned()) {
-				out.rendered.Insert(id.Unversioned())
-			}
-		}
-	}
-	return out, nil
-}
-
-// classifyWithHandover is like classify, but also sets the data that the removal would hand over in p.family, so that
-// plans, the brake and the grace period do not count it as lost. If in doubt, data counts as lost.
-func (p *pass) classifyWithHandover(ctx context.Context, changes *apply.Changeset) (template.Removal, error) {
-	removal, err := p.classify(ctx)
-	if err != nil {
-		return removal, err
-	}
-	impact, err := p.family.Impact(removal.Deletes...)
-	if err != nil {
-		return removal, nil //nolint:nilerr // pruning reports the error, so that it does not stop the apply
-	}
-	if len(impact.Data) == 0 {
-		return removal, nil
-	}
-	data := template.UnversionedIDs(impact.Data)
-	outdated := removal.Deletes
-	if p.instance.Spec.Suspend {
+// findSuccessors sets p.others and p.family.HandedOver for the obsolete objects and everything beneath them.
+func (p *pass) findSuccessors(ctx context.Context, obsolete manifest.Set) error {
+	ids := template.UnversionedIDs(obsolete).Union(p.family.IDsBeneath(obsolete))
+	data := template.DataIn(slices.Concat(obsolete, p.family.ObjectsBeneath(obsolete...)))
+	planning := p.instance.Spec.Suspend && len(p.desired) > 0
+	outdated := obsolete
+	if planning {
 		outdated = p.observed.Owned // the children are rendered below
-	} else if slices.ContainsFunc(changes.Changes, func(c apply.Change) bool { return c.ID.GVK().Group == instanceKind.Group }) {
-		return removal, nil // the children may stop rendering the data; their update triggers another pass
 	}
-	others, err := p.consultOthers(ctx, data, p.family.Descendants(outdated))
+	others, err := p.consultOthers(ctx, ids, template.UnversionedIDs(data), p.family.Descendants(outdated))
 	if err != nil {
-		return removal, err
+		return err
 	}
-	if others.unsettled {
-		p.requeue(time.Second)
-		return removal, nil
-	}
-	if p.instance.Spec.Suspend {
+	p.others = others
+	p.family.HandedOver = sets.KeySet(others.successors)
+	if planning {
 		nested, _ := template.FindResources(p.desired) // the dry run reports an invalid child
-		maps.Copy(others.rendered, p.renderDescendants(ctx, nested, p.lineage(ctx, p.instance.Key(), p.instance.Parent())).Intersection(data))
+		planned := p.renderDescendants(ctx, nested, p.lineage(ctx, p.instance.Key(), p.instance.Parent()))
+		maps.Copy(p.family.HandedOver, planned.Intersection(ids))
 	}
-	p.family.HandedOver = others.rendered
-	return p.classifyObjects(p.obsolete())
+	return nil
+}
+
+// awaitsTakeover reports whether an obsolete object stays with the instance until its successor applies it.
+func (p *pass) awaitsTakeover(o manifest.Object) bool {
+	return p.family.IsHandedOver(o) && !o.IsData()
+}
+
+// mayMove reports whether deleting an obsolete object now could delete something that a relative needs.
+func (p *pass) mayMove(o manifest.Object) bool {
+	moving := p.others.unsettled || p.family.IsHandedOver(o) || slices.ContainsFunc(p.family.ObjectsBeneath(o), p.family.IsHandedOver)
+	if !p.isGrant(o) {
+		return moving || p.blockerOf(o) != ""
+	}
+	wait := time.Until(p.state.grants.since[o.Unstructured().GetUID()].Add(maxGrantWait))
+	if !moving || wait <= 0 {
+		return false
+	}
+	p.requeue(wait)
+	return true
+}
+
+// blockerOf returns the key of a relative to which an obsolete object may have moved, but which cannot show that.
+func (p *pass) blockerOf(o manifest.Object) string {
+	if template.IsRBAC(o.ID()) {
+		return ""
+	}
+	if template.IsInstance(o.ID()) && p.result.unwritten != "" {
+		return p.result.unwritten
+	}
+	return p.others.unrendered
+}
+
+// withoutMoving returns the objects that may be deleted now, and adds the others to p.staying.
+func (p *pass) withoutMoving(objects manifest.Set) (due manifest.Set) {
+	for _, o := range objects {
+		if p.mayMove(o) {
+			p.staying = append(p.staying, o)
+		} else {
+			due = append(due, o)
+		}
+	}
+	return due
+}
+
+// revokeHandedOver deletes the grants that their successor has not taken over in time.
+func (p *pass) revokeHandedOver(ctx context.Context, removal template.Removal) error {
+	handed := slices.DeleteFunc(slices.Clone(removal.Orphans), func(o manifest.Object) bool { return !p.awaitsTakeover(o) })
+	_, err := p.delete(ctx, p.withoutMoving(handed))
+	return err
+}
+
+// awaitsRelatives reports whether obsolete objects remain only for a moment, so that the instance is not Ready yet.
+func (p *pass) awaitsRelatives() bool {
+	return slices.ContainsFunc(p.staying, func(o manifest.Object) bool { return p.others.unsettled || p.isGrant(o) })
+}
+
+// describeStaying returns a suffix for the status message, or "".
+func (p *pass) describeStaying() string {
+	if len(p.staying) == 0 {
+		return ""
+	}
+	text := "; keeping " + summarize(qualifiedIDs(p.staying))
+	successors := sets.New[string]()
+	blocker := ""
+	for _, o := range slices.Concat(p.staying, p.family.ObjectsBeneath(p.staying...)) {
+		if key := p.others.successors[o.QualifiedID().Unversioned()]; key != "" {
+			successors.Insert(key)
+		} else if blocker == "" {
+			blocker = p.blockerOf(o)
+		}
+	}
+	switch {
+	case blocker != "":
+		return fmt.Sprintf("%s until instance %s renders again, because objects may have moved to it", text, blocker)
+	case len(successors) > 0:
+		return fmt.Sprintf("%s for a handover from %s to %s", text, p.instance.Key(), fault.JoinFirst(sets.List(successors)))
+	default:
+		return text + " until the other instances are reconciled"
+	}
 }
 
 // renderDescendants returns the unversioned IDs that instances and their descendants would own once they are applied. It

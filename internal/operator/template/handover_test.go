@@ -91,7 +91,8 @@ func TestHandover_WaitsForARelativeThatCannotRender(t *testing.T) {
 	f.await("blue", "Failed")
 	f.instance("x", literal("red", "blue.broken.moved.last"))
 	f.await("red", "Ready", "once instance "+f.ns+"/blue renders again")
-	f.await("green", "Deleting", "once instance "+f.ns+"/blue renders again")
+	f.await("x", "Ready", "/last will be deleted", "once instance "+f.ns+"/blue renders again")
+	f.await("green", "Pending", "no longer rendered by "+f.ns+"/x")
 	wait.For(f, func() error { return wait.Equal("owned objects", f.owned(bindingKind), "[red]") })
 	f.equal(f.alive(pvcKind), "[dropped last moved]")
 
@@ -99,6 +100,54 @@ func TestHandover_WaitsForARelativeThatCannotRender(t *testing.T) {
 	f.await("blue", "Ready")
 	f.awaitGone(instanceKind, "green")
 	f.awaitAlive(pvcKind, "[last moved]")
+}
+
+func TestHandover_ToAFailingSuccessorEndsOnlyTheGrants(t *testing.T) {
+	f, _ := newCrewFixture(t, false)
+	moved := numbered("moved", 4)
+	for _, name := range append(moved, "stays") {
+		f.setTeam(name, "red")
+	}
+	f.setTeam("taken", "gold")
+	f.apply("{apiVersion: v1, kind: ResourceQuota, metadata: {name: crew, namespace: $NS-taken}}")
+	f.start()
+	f.await("red", "Ready", "25 objects")
+	policy := f.ns + "-" + moved[0] + "/crew"
+	uid := f.field(modelPolicyKind, policy, "metadata", "uid")
+	for _, name := range moved {
+		f.setTeam(name, "gold")
+	}
+	for _, name := range moved {
+		wait.For(f, func() error { return wait.Equal("access", f.allows("red", f.ns+"-"+name), false) })
+	}
+	f.await("red", "Ready", "5 objects", "for a handover from "+f.ns+"/red to "+f.ns+"/gold")
+
+	t.Log("what the successor drops before it has recovered is still pruned")
+	f.setTeam(moved[1], "")
+	f.awaitGone(modelPolicyKind, f.ns+"-"+moved[1]+"/crew")
+	f.must(f.delete(modelQuotaKind, f.ns+"-taken/crew"))
+	f.awaitField(f.ns+"/gold", modelPolicyKind, policy, "metadata", "annotations", v1alpha1.AnnotationOwner)
+	f.equal(f.field(modelPolicyKind, policy, "metadata", "uid"), uid)
+}
+
+// The children select their namespaces themselves, so their specs do not show a move.
+func TestHandover_BetweenChildrenThatReadTheSameSource(t *testing.T) {
+	f := newFixture(t)
+	f.grant("", readVerbs, "namespaces")
+	f.options.Workers = 1
+	f.start()
+	f.template("child", `{{ range .parameters.names }}{{ if eq (get .labels "$NS/team") $.instance.name }}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: settings, namespace: {{ .name }} }}
+{{ end }}{{ end }}`)
+	f.template("x", strings.Replace(childInstances, "value: [{{ . }}-1, {{ . }}-2, {{ . }}-3]", selectNamespaces, 1))
+	f.instance("x", literal("red", "blue"))
+	uids := map[any]bool{}
+	for _, team := range []string{"red", "blue", "red", "blue", "red", "blue"} {
+		f.setTeam("home", team)
+		f.awaitField(f.ns+"/"+team, configMapKind, f.ns+"-home/settings", "metadata", "annotations", v1alpha1.AnnotationOwner)
+		uids[f.field(configMapKind, f.ns+"-home/settings", "metadata", "uid")] = true
+	}
+	f.equal(len(uids), 1)
 }
 
 func TestHandover_IsNotPredictedBetweenDeletedChildren(t *testing.T) {

@@ -38,13 +38,17 @@ type inventory = sets.Set[scope]
 func inventoryOf(ids []manifest.ID) inventory {
 	out := inventory{}
 	for _, id := range ids {
-		s := scope{kind: id.GVK(), owned: true}
-		if s.kind == secretKind {
-			s.namespace = id.Namespace
-		}
-		out.Insert(s)
+		out.Insert(scopeOf(id))
 	}
 	return out
+}
+
+func scopeOf(id manifest.ID) scope {
+	s := scope{kind: id.GVK(), owned: true}
+	if s.kind == secretKind {
+		s.namespace = id.Namespace
+	}
+	return s
 }
 
 func partialInventoryOf(objects manifest.Set) inventory {
@@ -259,6 +263,15 @@ func (p *pass) observe(ctx context.Context, scopes inventory, list lister) (err 
 	p.cluster.Kinds = slices.Collect(maps.Keys(objects))
 	p.observed, err = p.cluster.Observe(ctx, p.owner, nil)
 	return err
+}
+
+// observeListable is like observe, but skips the scopes that cannot be listed. That is safe only for revoking access,
+// because other deletions could cascade to unseen data.
+func (p *pass) observeListable(ctx context.Context, scopes inventory, list lister) error {
+	return p.observe(ctx, scopes, func(ctx context.Context, s scope) ([]unstructured.Unstructured, error) {
+		items, _ := list(ctx, s) // the pass reports the error of its complete observation
+		return items, nil
+	})
 }
 
 // shrinkInventory forgets the scopes that are no longer rendered, once the API server confirms that they are empty.

@@ -11,7 +11,6 @@ import (
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	addonv1alpha1 "zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
@@ -26,51 +25,16 @@ const (
 	finalizerTeardown = markPrefix + "teardown"
 	finalizerInUse    = markPrefix + "in-use"
 
-	// labelStrict selects the objects that the webhook protects.
-	labelStrict = markPrefix + "strict"
 	// annotationIgnore holds ignoreFields, one per line, so that the webhook needs no Template.
 	annotationIgnore = markPrefix + "ignore-fields"
-	// annotationObject holds the object's own ID. Many controllers copy labels and annotations to the objects that they
-	// create, and those copies must be neither pruned nor protected.
-	annotationObject = markPrefix + "object"
 	// annotationRandom is a digest of an object's random fields, and of the inputs and keys that they were written for.
 	annotationRandom = markPrefix + "random"
 )
 
 // ownerAnnotations describe an object that an instance owns as a whole.
 var ownerAnnotations = []string{
-	v1alpha1.AnnotationOwner, v1alpha1.AnnotationOwnership, v1alpha1.AnnotationAdopted, v1alpha1.AnnotationFamily,
-	addonv1alpha1.AnnotationApplied, annotationObject, annotationIgnore, annotationRandom,
-}
-
-// ownership implements apply.Ownership.
-type ownership struct {
-	root func() string // returns the key of the root of the instance's family
-}
-
-func ownerOf(instance *v1alpha1.TemplateInstance) apply.Owner {
-	return apply.Owner{Namespace: instance.Namespace, Name: instance.Name, UID: instance.UID}
-}
-
-// Controls also accepts what a predecessor of the same namespace and name still owned, as after the restore of a
-// cluster. An orphan has no owner label.
-func (ownership) Controls(o apply.Owner, id manifest.ID, m metav1.Object) bool {
-	owner := m.GetLabels()[v1alpha1.LabelOwner]
-	annotations := m.GetAnnotations()
-	if owner == "" || annotations[annotationObject] != id.String() {
-		return false
-	}
-	return owner == string(o.UID) || annotations[v1alpha1.AnnotationOwner] == o.Namespace+"/"+o.Name
-}
-
-func (w ownership) Adopts(o apply.Owner, m metav1.Object) bool {
-	key := o.Namespace + "/" + o.Name
-	annotations := m.GetAnnotations()
-	if family := annotations[v1alpha1.AnnotationFamily]; family != "" && m.GetLabels()[v1alpha1.LabelOwner] == "" && family == w.root() {
-		return true
-	}
-	return annotations[v1alpha1.AnnotationOwner] == key || annotations[v1alpha1.AnnotationAdopt] == key ||
-		m.GetLabels()[v1alpha1.LabelOwner] == string(o.UID) || template.FieldOwner(key).IsFormerOwner(annotations)
+	v1alpha1.AnnotationOwner, v1alpha1.AnnotationOwnership, v1alpha1.AnnotationAdopted, v1alpha1.AnnotationFamily, v1alpha1.AnnotationInherited,
+	addonv1alpha1.AnnotationApplied, template.AnnotationObject, annotationIgnore, annotationRandom,
 }
 
 // orphaning decides which removed objects are orphaned instead of deleted.
@@ -78,12 +42,12 @@ type orphaning struct {
 	all      bool
 	instance metav1.Object // unless all is set, the objects that it keeps are orphaned
 	siblings manifest.Set  // the instance's other objects
-	root     func() string // see ownership
+	root     func() string // see template.Ownership
 }
 
 // release removes the owner and strict labels if the object is to be orphaned. It keeps the annotations, so that an
-// instance with the same name can adopt the object again, unless the record of its fields now serves that purpose. Data
-// can also be adopted by the rest of the family, and loses its owner references to the instance's other objects, whose
+// instance with the same name can adopt the object again, unless the record of its fields now serves that purpose. The
+// rest of the family can adopt it too. Data loses its owner references to the instance's other objects, whose
 // deletion would otherwise garbage collect it.
 func (w orphaning) release(m metav1.Object) (bool, error) {
 	tree, err := runtime.DefaultUnstructuredConverter.ToUnstructured(m) // after a conflict, m has only metadata
@@ -102,14 +66,14 @@ func (w orphaning) release(m metav1.Object) (bool, error) {
 	}
 	set := m.GetLabels()
 	delete(set, v1alpha1.LabelOwner)
-	delete(set, labelStrict)
+	delete(set, template.LabelStrict)
 	m.SetLabels(set)
 	annotations := m.GetAnnotations()
 	if template.FieldOwner(annotations[v1alpha1.AnnotationOwner]).IsFormerOwner(annotations) {
 		for _, key := range ownerAnnotations {
 			delete(annotations, key)
 		}
-	} else if o.IsData() {
+	} else {
 		annotations[v1alpha1.AnnotationFamily] = w.root()
 	}
 	m.SetAnnotations(annotations)
@@ -129,16 +93,21 @@ func (p *pass) mark(o manifest.Object, random template.Random) {
 	annotations := object.Child(o.Tree, "metadata", "annotations")
 	set[v1alpha1.LabelOwner] = string(p.instance.UID)
 	annotations[v1alpha1.AnnotationOwner] = p.instance.Key()
-	annotations[annotationObject] = id.String()
-	delete(set, labelStrict) // these may have been copied from a source object
+	annotations[template.AnnotationObject] = id.String()
+	delete(set, template.LabelStrict) // these may have been copied from a source object
 	delete(annotations, v1alpha1.AnnotationAdopted)
 	delete(annotations, v1alpha1.AnnotationFamily)
+	delete(annotations, v1alpha1.AnnotationInherited)
+	delete(annotations, v1alpha1.AnnotationRetired)
 	delete(annotations, v1alpha1.AnnotationCheckpoint)
+	if template.HoldsRandomKey(o, p.template.Spec, random) {
+		annotations[v1alpha1.AnnotationData] = "true"
+	}
 	if mayHoldData(o) && !deletesExplicitly(o) { // garbage collection would bypass the brake and the grace period
 		o.Unstructured().SetOwnerReferences(nil)
 	}
 	if p.template.Spec.Sync == v1alpha1.SyncStrict {
-		set[labelStrict] = "true"
+		set[template.LabelStrict] = "true"
 		annotations[annotationIgnore] = strings.Join(slices.Concat(p.template.Spec.IgnoreFields, keptPaths(random[id].RandomFields)), "\n")
 	}
 	if id.GVK() == instanceKind { // saves one write per child
@@ -152,23 +121,38 @@ func deletesExplicitly(o manifest.Object) bool {
 	return template.HasDeletionPolicy(o.Unstructured()) && !orphaned
 }
 
-// markAdopted annotates the desired data that existed before the instance managed it. The write that adopts an object
-// therefore also protects it.
+// markAdopted annotates the desired data that existed before the instance managed it, and the Secrets that another
+// instance wrote. The write that adopts an object therefore also protects it.
 func (p *pass) markAdopted() {
-	adopted := map[manifest.ID]bool{}
-	for _, o := range p.observed.Owned {
-		if o.IsData() {
-			id := o.QualifiedID()
-			live := o.Unstructured()
-			adopted[id.Unversioned()] = !(ownership{}).Controls(p.owner, id, live) || template.Adopted(p.instance, live)
+	owned := byUnversionedID(p.observed.Owned)
+	for _, want := range p.desired {
+		o, exists := owned[want.QualifiedID().Unversioned()]
+		if !exists {
+			continue
+		}
+		live := o.Unstructured()
+		added := map[string]any{}
+		isData := o.IsData() || want.IsData()
+		if isData && (!p.takeover.Controls(p.owner, o.QualifiedID(), live) || template.Adopted(p.instance, live)) {
+			added[v1alpha1.AnnotationAdopted] = "true"
+		}
+		if object.IsSecret(o.Tree) && template.FromAnotherInstance(p.instance.Key(), live.GetAnnotations()) {
+			added[v1alpha1.AnnotationInherited] = template.FormerOwner(p.instance.Key(), live.GetAnnotations())
+		}
+		if len(added) > 0 {
+			maps.Copy(object.Child(want.Tree, "metadata", "annotations"), added)
+			object.Stamp(want)
 		}
 	}
-	for _, o := range p.desired {
-		if adopted[o.QualifiedID().Unversioned()] {
-			object.Child(o.Tree, "metadata", "annotations")[v1alpha1.AnnotationAdopted] = "true"
-			object.Stamp(o)
-		}
+}
+
+// byUnversionedID indexes objects by their unversioned ID.
+func byUnversionedID(objects manifest.Set) map[manifest.ID]manifest.Object {
+	byID := make(map[manifest.ID]manifest.Object, len(objects))
+	for _, o := range objects {
+		byID[o.QualifiedID().Unversioned()] = o
 	}
+	return byID
 }
 
 // marks returns zae's own labels or annotations, to which ignoreFields never applies.

@@ -150,9 +150,9 @@ func (p *pass) dryRunPartial(ctx context.Context, changes *apply.Changeset) erro
 	for _, patch := range patches {
 		switch id := patch.live.QualifiedID(); {
 		case patch.invalid != nil:
-			p.failures[id] = failure{id: id, reason: reasonApplyFailed, message: patch.invalid.Error()}
+			p.failures[id] = failure{id: id, reason: template.ReasonApplyFailed, message: patch.invalid.Error()}
 			if _, conflict := errors.AsType[*template.ConflictError](patch.invalid); conflict {
-				p.failures[id] = failure{id: id, reason: reasonConflict, message: patch.invalid.Error()}
+				p.failures[id] = failure{id: id, reason: v1alpha1.ReasonOwnershipConflict, message: patch.invalid.Error()}
 			}
 		case patch.refusal != nil:
 			p.recordRefused(*patch.refusal)

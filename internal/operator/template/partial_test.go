@@ -30,7 +30,7 @@ func TestPartial_Lifecycle(t *testing.T) {
 
 	t.Log("a conflict or a refusal changes nothing")
 	set("data: {theirs: taken}")
-	f.equal(f.await("x", "Failed", "data.theirs already has another value").Failures[0].Reason, reasonConflict)
+	f.equal(f.await("x", "Failed", "data.theirs already has another value").Failures[0].Reason, v1alpha1.ReasonOwnershipConflict)
 	set("typo: 1")
 	f.await("x", "Failed", `unknown field "typo"`)
 	f.equal(f.field(quotaKind, "q", "spec", "hard"), nil)

@@ -14,11 +14,12 @@ import (
 func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	p.state.drift = driftBackoff{}
 	p.state.grace = graceTimers{}
+	p.result.obsolete = obsoleteData{}
 	changes, err := p.dryRun(ctx)
 	if err != nil {
 		return err
 	}
-	removal, err := p.classifyWithHandover(ctx, changes)
+	removal, err := p.classify(ctx)
 	if err != nil {
 		return err
 	}
@@ -64,9 +65,6 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	message := fmt.Sprintf("suspended: %d to create, %d to update, %d to delete, %d to orphan", plan.Create, plan.Update, plan.Delete, plan.Orphan)
 	if plan.Replace > 0 {
 		message += fmt.Sprintf(", %d to replace", plan.Replace)
-	}
-	if plan.Data != nil || len(p.family.HandedOver) > 0 {
-		p.requeue(p.MaxRetryDelay) // no event reports what other instances render
 	}
 	if plan.Data != nil {
 		message += "; the deletions include " + describeData(plan.Data)

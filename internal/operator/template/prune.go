@@ -6,9 +6,13 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"sync"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -28,17 +32,18 @@ func (p *pass) obsolete() manifest.Set {
 
 // classify decides what happens to the obsolete objects.
 func (p *pass) classify(ctx context.Context) (template.Removal, error) {
-	objects := p.obsolete()
-	if len(objects) == 0 {
+	obsolete := p.obsolete()
+	p.others = otherInstances{}
+	p.state.grants.update(uidsOf(obsolete), time.Now())
+	if len(obsolete) == 0 {
 		return template.Removal{}, nil
 	}
 	if err := p.loadFamily(ctx); err != nil {
 		return template.Removal{}, err
 	}
-	return p.classifyObjects(objects)
-}
-
-func (p *pass) classifyObjects(obsolete manifest.Set) (template.Removal, error) {
+	if err := p.findSuccessors(ctx, obsolete); err != nil {
+		return template.Removal{}, err
+	}
 	removal, err := p.family.Classify(p.instance, p.observed.Owned, obsolete)
 	if _, invalid := errors.AsType[*template.PolicyError](err); invalid {
 		return template.Removal{}, because("InvalidDeletionPolicy", err)
@@ -51,7 +56,7 @@ func (p *pass) classifyObjects(obsolete manifest.Set) (template.Removal, error) 
 
 // loadFamily sets p.family from the caches, if the instance has children.
 func (p *pass) loadFamily(ctx context.Context) error {
-	if !slices.ContainsFunc(p.observed.Owned, func(o manifest.Object) bool { return template.IsInstance(o.ID()) }) {
+	if !p.hasChildren() {
 		return nil
 	}
 	items, err := p.instances(ctx)
@@ -59,15 +64,24 @@ func (p *pass) loadFamily(ctx context.Context) error {
 		return err
 	}
 	all := make([]*v1alpha1.TemplateInstance, len(items))
+	objects := make(map[types.UID]func() (manifest.Set, error), len(items))
 	for i := range items {
 		all[i] = &items[i]
+		objects[items[i].UID] = sync.OnceValues(func() (manifest.Set, error) { return p.objectsOf(ctx, &items[i]) })
 	}
-	p.family = template.NewFamily(all, func(i *v1alpha1.TemplateInstance) (manifest.Set, error) { return p.dataOf(ctx, i) })
+	p.family = template.NewFamily(all, func(i *v1alpha1.TemplateInstance) (manifest.Set, error) { return objects[i.UID]() })
+	p.family.Rendered = func(i *v1alpha1.TemplateInstance) []manifest.ID { return p.results.get(i).ids }
 	return nil
 }
 
-// dataOf returns the cached objects of a descendant that hold data.
-func (p *pass) dataOf(ctx context.Context, instance *v1alpha1.TemplateInstance) (data manifest.Set, _ error) {
+// hasChildren reports whether the instance may own instances.
+func (p *pass) hasChildren() bool {
+	recorded := slices.ContainsFunc(p.status.Kinds, func(k v1alpha1.RenderedKind) bool { return k.Kind == instanceKind.Kind })
+	return recorded || slices.Contains(p.cluster.Kinds, instanceKind)
+}
+
+// objectsOf returns the cached objects of a descendant.
+func (p *pass) objectsOf(ctx context.Context, instance *v1alpha1.TemplateInstance) (objects manifest.Set, _ error) {
 	scopes, err := p.scopesOf(template.RenderedKinds(instance))
 	if err != nil {
 		return nil, err
@@ -79,61 +93,61 @@ func (p *pass) dataOf(ctx context.Context, instance *v1alpha1.TemplateInstance) 
 		}
 		for _, u := range items {
 			o := manifest.Object{Tree: u.Object}
-			if o.IsData() && (ownership{}).Controls(ownerOf(instance), o.QualifiedID(), &u) {
-				data = append(data, o)
+			if p.takeover.Controls(template.OwnerOf(instance), o.QualifiedID(), &u) {
+				objects = append(objects, o)
 			}
 		}
 	}
-	return data, nil
+	return objects, nil
+}
+
+// without returns the live objects that are not among the others.
+func without(objects, others manifest.Set) manifest.Set {
+	uids := sets.New(uidsOf(others)...)
+	return slices.DeleteFunc(slices.Clone(objects), func(o manifest.Object) bool { return uids.Has(o.Unstructured().GetUID()) })
+}
+
+func uidsOf(objects manifest.Set) []types.UID {
+	uids := make([]types.UID, len(objects))
+	for i, o := range objects {
+		uids[i] = o.Unstructured().GetUID()
+	}
+	return uids
 }
 
 func (p *pass) exceptKindsOf(objects manifest.Set, ids []manifest.ID) manifest.Set {
 	return slices.DeleteFunc(objects, func(o manifest.Object) bool {
 		sameKind := func(id manifest.ID) bool { return id.GVK().GroupKind() == o.ID().GVK().GroupKind() }
-		return slices.ContainsFunc(ids, sameKind) && !p.family.IsGrant(o)
+		return slices.ContainsFunc(ids, sameKind) && !p.isGrant(o)
 	})
-}
-
-// revoke prunes the grants that have no successor, although a failure prevents the apply. It leaves a removal that needs
-// approval to a pass that can report it.
-func (p *pass) revoke(ctx context.Context) error {
-	if len(p.failures) == 0 {
-		return nil
-	}
-	removal, err := p.classify(ctx)
-	if err != nil {
-		return err
-	}
-	revoked := template.Removal{Deletes: p.family.Revocations(removal.Deletes, slices.Concat(p.desired, p.partial.desired), p.observed.Owned)}
-	if len(revoked.Deletes) == 0 || p.status.Brake.Engaged {
-		return nil
-	}
-	p.status.Brake.Baseline = p.baseline(removal.Deletes)
-	if p.brake().Holds(template.Impact{Objects: p.weigh(ctx, removal.Deletes)}, p.Now()) {
-		return nil
-	}
-	return p.deleteCounted(ctx, revoked)
 }
 
 // prune removes obsolete objects, unless the brake holds them. Data waits for its grace period.
 func (p *pass) prune(ctx context.Context, removal template.Removal) (*v1alpha1.HeldPrune, *v1alpha1.PendingPrune, error) {
+	removal, err := p.deleteApprovedData(ctx, removal)
+	if err != nil {
+		return nil, nil, err
+	}
 	impact, err := p.family.Impact(removal.Deletes...)
 	if err != nil {
 		return nil, nil, err
 	}
 	approved := p.approved(removal, impact)
 	held := !approved && p.brakeHolds(ctx, removal, impact)
+	engages := held && !p.status.Brake.Engaged
+	if p.others.unsettled && (approved || engages) { // the removal may yet prove to be a handover
+		p.staying = append(p.staying, removal.Deletes...)
+		return nil, nil, nil
+	}
 	p.status.Brake.Engaged = held
 	if held {
 		p.state.grace = graceTimers{}
-		if len(impact.Data)+len(p.family.HandedOver) > 0 { // no event reports what other instances render
-			p.requeue(p.MaxRetryDelay)
-		}
+		p.noteRemainingAccess(removal.Counted()...)
 		return p.describeHeld(removal, impact), nil, nil
 	}
 	if err := p.orphan(ctx, removal.Orphans); err != nil {
 		// Other deletions could cascade to the objects that were to be orphaned.
-		removal.Deletes = p.family.Grants(removal.Deletes)
+		removal.Deletes = p.grants(removal.Deletes)
 		_, _ = p.deleteDue(ctx, removal, approved) // the first error is reported, and the pass is retried
 		return nil, nil, err
 	}
@@ -141,7 +155,7 @@ func (p *pass) prune(ctx context.Context, removal template.Removal) (*v1alpha1.H
 	if err != nil {
 		return nil, nil, err
 	}
-	if pending == nil {
+	if pending == nil && len(p.staying) == 0 {
 		p.status.Brake.Baseline = 0
 	}
 	return nil, pending, nil
@@ -151,15 +165,20 @@ func (p *pass) prune(ctx context.Context, removal template.Removal) (*v1alpha1.H
 func (p *pass) deleteDue(ctx context.Context, removal template.Removal, approved bool) (*v1alpha1.PendingPrune, error) {
 	if approved { // the user has seen the data by name, and the approval also covers the deletions that led to the hold
 		p.status.Brake.Recent = nil
+		p.result.obsolete = obsoleteData{}
 		_, err := p.deleteAndRelease(ctx, removal)
 		return nil, err
 	}
-	due, pending, err := p.deferData(removal.Deletes)
+	obsolete := removal.Deletes
+	due, pending, err := p.deferData(ctx, obsolete)
 	if err != nil {
 		return nil, err
 	}
-	removal.Deletes = due
-	return pending, p.deleteCounted(ctx, removal)
+	removal.Deletes = p.withoutMoving(due)
+	if err := p.deleteCounted(ctx, removal); err != nil {
+		return nil, err
+	}
+	return pending, p.retireChildren(ctx, without(obsolete, removal.Deletes))
 }
 
 // orphan releases objects that are sorted by stage. It starts with Namespaces and CRDs: after a restart, nothing would
@@ -191,7 +210,7 @@ func (p *pass) remove(ctx context.Context, objects manifest.Set, policy orphanin
 	var ids []manifest.ID
 	var firstErr error
 	for _, o := range slices.Backward(objects) {
-		if firstErr != nil && !p.family.IsGrant(o) {
+		if firstErr != nil && !p.isGrant(o) {
 			continue
 		}
 		removed, err := p.cluster.DeleteOrOrphan(ctx, p.owner, o, policy.release)

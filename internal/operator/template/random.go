@@ -31,7 +31,7 @@ func (p *pass) preserveLiveValues() {
 		})
 	}
 	p.cluster.Replaceable = func(want, live manifest.Object) bool {
-		return !random.Keeps(want) && template.Replaceable(want, live, ignoreFields)
+		return template.Replaceable(want, live, ignoreFields)
 	}
 }
 

@@ -5,6 +5,8 @@ import (
 	"sync"
 	"time"
 
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -24,6 +26,7 @@ type reconciler struct {
 	live    client.Reader
 	queue   queue
 	watches *watches
+	results *results
 	charts  *sharedCharts
 	schemas *template.Schemas
 	webhook *webhookServer // nil if disabled
@@ -36,10 +39,13 @@ type pass struct {
 	state      *instanceState
 	cluster    *apply.Cluster
 	owner      apply.Owner
-	root       func() string                    // see ownership
+	root       func() string // see template.Ownership
+	takeover   takeover
+	start      time.Time
 	instance   *v1alpha1.TemplateInstance       // as stored
 	status     *v1alpha1.TemplateInstanceStatus // to be stored
 	checkpoint template.Checkpoint              // to be stored
+	result     result                           // to be published
 
 	template   v1alpha1.Template
 	ignored    ignore.Fields
@@ -50,9 +56,17 @@ type pass struct {
 	observed   *apply.Observation
 	failures   map[manifest.ID]failure
 	family     template.Family
-	unwatched  bool   // a kind was not served, so no event will report its objects
-	unsettled  bool   // an instance that has not been reconciled yet may render the obsolete data
-	unrendered string // the key of an instance of the family that may too, but cannot render
+	unwatched  bool // a kind was not served, so no event will report its objects
+
+	childrenPublished bool // see publishApplied
+	others            otherInstances
+	staying           manifest.Set        // obsolete objects that a relative may take over
+	dueData           sets.Set[types.UID] // see obsoleteData
+	heldBy            string              // the key of the parent, if its brake holds this instance's data
+	heldData          *v1alpha1.HeldPrune // the data of the children that this instance holds
+
+	remainingAccess  sets.Set[manifest.ID] // see noteRemainingAccess
+	brakeKeepsAccess bool
 
 	deletedNamespaces map[string]bool // see inDeletedNamespace
 }
@@ -74,25 +88,40 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	defer state.subscriber.commit()
 	p := &pass{
 		reconciler: r, state: state, cluster: state.cluster, instance: instance, status: instance.Status.DeepCopy(),
-		owner: ownerOf(instance), checkpoint: template.CheckpointOf(instance),
-		failures: map[manifest.ID]failure{},
+		owner: template.OwnerOf(instance), checkpoint: template.CheckpointOf(instance),
+		start: time.Now(), result: r.results.get(instance).result,
+		failures: map[manifest.ID]failure{}, dueData: sets.New[types.UID](), remainingAccess: sets.New[manifest.ID](),
 	}
+	p.root = func() string { return r.lineage(ctx, instance.Key(), instance.Parent())[0] }
+	p.takeover = p.newTakeover(ctx)
 	p.cluster.Isolate = instance.Spec.IsolateFailures
 	p.cluster.ShowMessages = !template.ReadsSecrets(instance)
-	key := instance.Key()
-	parent := instance.Parent() // the cluster outlives the pass
-	p.root = func() string { return r.lineage(ctx, key, parent)[0] }
-	p.cluster.Ownership = ownership{root: p.root}
+	p.cluster.Ownership = p.takeover
+	defer func() { p.cluster.Ownership = nil }() // the cluster outlives the pass
 	p.restoreStatus()
+	delay := p.run(ctx)
+	state.brake = p.status.Brake
+	state.childBrake = p.status.ChildBrake
+	return ctrl.Result{RequeueAfter: delay}, nil
+}
+
+// run returns the delay before a retry, or 0 if none is needed.
+func (p *pass) run(ctx context.Context) time.Duration {
 	step := p.sync
-	if instance.DeletionTimestamp != nil {
+	if p.instance.DeletionTimestamp != nil {
 		step = p.teardown
+	} else if p.instance.Retired() {
+		step = p.retire
 	}
 	err := step(ctx)
+	if isTransient(err) {
+		return p.report(ctx, err)
+	}
+	p.publishOutcome(err)
+	verdict := p.brakeChildren(ctx)
 	delay := p.report(ctx, err)
-	state.brake = p.status.Brake
-	state.publish(instance.Generation, p.ids, err)
-	return ctrl.Result{RequeueAfter: delay}, nil
+	p.publishVerdict(verdict)
+	return delay
 }
 
 func (p *pass) sync(ctx context.Context) error {
@@ -113,6 +142,7 @@ func (p *pass) sync(ctx context.Context) error {
 			return err
 		}
 		p.state.rendered = rendering{} // it may be from another sync mode
+		p.result.obsolete = obsoleteData{}
 		p.setRandom()
 		p.setReady(nil)
 		return p.refreshOutputs(ctx, scopes)
@@ -121,9 +151,26 @@ func (p *pass) sync(ctx context.Context) error {
 		return err
 	}
 	if err := p.render(ctx); err != nil {
+		p.ids = nil
 		return because("RenderFailed", err)
 	}
-	if scopes, err = p.observeRendered(ctx, scopes); err != nil {
+	p.publishRendered()
+	err = p.syncRendered(ctx, scopes)
+	incomplete := err != nil || len(p.failures) > 0
+	if !incomplete || isTransient(err) || p.instance.Spec.Suspend {
+		return err
+	}
+	revokeErr := p.revoke(ctx, scopes.Union(p.renderedScopes()))
+	if isTransient(revokeErr) { // retry it without the backoff of the lasting failure
+		p.requeue(coalesceDelay)
+	}
+	return err
+}
+
+// syncRendered plans or applies the rendered objects.
+func (p *pass) syncRendered(ctx context.Context, recorded inventory) error {
+	scopes, err := p.observeRendered(ctx, recorded)
+	if err != nil {
 		return err
 	}
 	redrawn, err := p.useLiveKeys(ctx)
@@ -131,14 +178,15 @@ func (p *pass) sync(ctx context.Context) error {
 		return err
 	}
 	if redrawn {
-		return nil
+		return errPostponed
 	}
 	if p.instance.Spec.Suspend {
 		return p.plan(ctx, scopes)
 	}
-	if delay := p.state.drift.remaining(p.Now()); delay > 0 {
+	delay := p.state.drift.remaining(p.Now())
+	if delay > 0 && !p.revocationIsDue() {
 		p.requeue(delay)
-		return nil
+		return errPostponed
 	}
 	return p.converge(ctx, scopes)
 }

@@ -10,6 +10,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/test/wait"
 )
 
@@ -59,7 +61,7 @@ func TestIsolation_NeverPostponesARevocation(t *testing.T) {
 	f.awaitGone(configMapKind, f.ns+"-left/blue")
 }
 
-func TestFailure_PrunesOnlyBindingsWithoutASuccessor(t *testing.T) {
+func TestFailure_PrunesOnlyBindings(t *testing.T) {
 	f := newFixture(t)
 	f.grantBindings()
 	for _, name := range []string{"left", "moved", "stays"} {
@@ -77,11 +79,82 @@ func TestFailure_PrunesOnlyBindingsWithoutASuccessor(t *testing.T) {
 	f.setTeam("moved", "red")
 	f.setTeam("left", "")
 	f.awaitGone(bindingKind, f.ns+"-left/blue")
+	f.awaitGone(bindingKind, f.ns+"-moved/blue")
 	f.await("x", "Failed", "green: already exists")
 	exists := func(kind schema.GroupVersionKind, name string) bool {
 		return f.field(kind, f.ns+"-"+name, "metadata", "uid") != nil
 	}
-	f.equal([]bool{exists(bindingKind, "moved/blue"), exists(bindingKind, "moved/red"), exists(configMapKind, "left/blue")}, "[true false true]")
+	f.equal([]bool{exists(bindingKind, "stays/blue"), exists(bindingKind, "moved/red"), exists(configMapKind, "left/blue")}, "[true false true]")
+}
+
+// Each name is BINDING.ROLE.GROUP..., or names a way to fail.
+const bindingsAndFailures = `{{ range .parameters.names }}{{ $words := splitList "." . }}
+---
+{{ if eq . "conflict" }}{apiVersion: v1, kind: ConfigMap, metadata: {name: taken}}
+{{ else if eq . "refusal" }}{apiVersion: v1, kind: ConfigMap, metadata: {name: invalid}, data: {"a b": c}}
+{{ else if eq . "permission" }}{apiVersion: v1, kind: LimitRange, metadata: {name: forbidden}}
+{{ else }}{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: {{ index $words 0 }} },
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ index $words 1 }} },
+  subjects: [{{ range slice $words 2 }}{kind: Group, name: {{ . }} }, {{ end }}]}
+{{ end }}{{ end }}`
+
+func TestFailure_RemovesSubjectsAndAddsNone(t *testing.T) {
+	f := newFixture(t)
+	f.grantBindings()
+	f.apply("{apiVersion: v1, kind: ConfigMap, metadata: {name: taken}}")
+	f.start()
+	f.template("x", bindingsAndFailures)
+	awaitBindings := func(want ...string) {
+		t.Helper()
+		wait.For(f, func() error {
+			var got []string
+			for _, u := range f.list(bindingKind, client.HasLabels{v1alpha1.LabelOwner}) {
+				text := fmt.Sprint(u.GetName(), ".", object.Map(u.Object["roleRef"])["name"])
+				for _, subject := range object.Items(u.Object["subjects"]) {
+					text += fmt.Sprint(".", subject["name"])
+				}
+				got = append(got, text)
+			}
+			return wait.Equal("bindings", got, want)
+		})
+	}
+	before := []string{"demoted.admin.a", "dropped.view.gone", "members.edit.a.gone", "old.edit.b.gone", "promoted.view.a"}
+	for _, failure := range []string{"conflict", "refusal", "permission"} {
+		f.instance("x", literal(before...))
+		awaitBindings(before...)
+		f.await("x", "Ready")
+		f.instance("x", literal(failure, "demoted.view.a", "members.edit.a.new", "renamed.edit.b", "promoted.edit.a"))
+		awaitBindings("demoted.admin", "members.edit.a", "old.edit.b", "promoted.view.a")
+		f.equal(f.await("x", "Failed").AccessRemains, false)
+	}
+	f.template("x", `{{ fail "broken" }}`)
+	f.equal(f.await("x", "Failed", "broken; existing access remains").AccessRemains, true)
+}
+
+func TestRetiredChild_RevokesDuringTheGracePeriod(t *testing.T) {
+	f, _ := newCrewFixture(t, true)
+	home := f.ns + "-home"
+	f.setTeam("home", "red")
+	stop := f.start()
+	f.await("x", "Ready", "1 object")
+	f.await("red", "Ready")
+	key := f.field(secretKind, home+"/crew", "data", "key")
+	f.setTeam("home", "")
+	f.await("x", "the data in Secret/"+home+"/crew will be deleted after")
+	wait.For(f, func() error { return wait.Equal("access", f.allows("red", home), false) })
+
+	t.Log("a restart restores nothing, even if the parent cannot render")
+	stop()
+	f.template("x", `{{ fail "broken" }}`)
+	f.wipeStatus("red")
+	f.start()
+	f.await("red", "no longer rendered")
+	f.equal(f.allows("red", home), false)
+
+	f.setTeam("home", "red")
+	f.template("x", strings.ReplaceAll(crewParent, "$ISOLATE", "true"))
+	wait.For(f, func() error { return wait.Equal("access", f.allows("red", home), true) })
+	f.equal(f.field(secretKind, home+"/crew", "data", "key"), key)
 }
 
 func TestBrake_IgnoresTerminatingNamespaces(t *testing.T) {

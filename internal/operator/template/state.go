@@ -1,7 +1,6 @@
 package template
 
 import (
-	"sync/atomic"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -27,11 +26,11 @@ type instanceState struct {
 	records    map[manifest.ID]fieldRecord
 	drift      driftBackoff
 	grace      graceTimers
+	grants     graceTimers          // on the real clock; see maxGrantWait
 	brake      v1alpha1.BrakeStatus // a copy, in case the status is lost
+	childBrake v1alpha1.BrakeStatus // likewise
 	failures   int
 	loadBy     time.Time // the end of loadGrace; zero once a pass has had an outcome
-
-	published atomic.Pointer[renderedIDs] // the only field that other instances read, apart from uid
 }
 
 // coalesceDelay turns a burst of events into one reconcile.
@@ -44,12 +43,17 @@ func (r *reconciler) stateOf(instance *v1alpha1.TemplateInstance) *instanceState
 	}
 	r.forget(key)
 	s := &instanceState{
-		uid:        instance.UID,
-		loadBy:     r.Now().Add(loadGrace),
-		patched:    map[manifest.ID]appliedFields{},
-		records:    map[manifest.ID]fieldRecord{},
-		subscriber: r.watches.newSubscriber(func() { r.queue.AddAfter(reconcile.Request{NamespacedName: key}, coalesceDelay) }),
-		cluster:    &apply.Cluster{Live: r.live, Client: r.client, FieldManager: Name, OwnerLabel: v1alpha1.LabelOwner},
+		uid:     instance.UID,
+		loadBy:  r.Now().Add(loadGrace),
+		patched: map[manifest.ID]appliedFields{},
+		records: map[manifest.ID]fieldRecord{},
+		subscriber: r.watches.newSubscriber(func(changed scope) {
+			if !changed.owned {
+				r.results.noteEvent(key.String())
+			}
+			r.wake(key.String())
+		}),
+		cluster: &apply.Cluster{Live: r.live, Client: r.client, FieldManager: Name, OwnerLabel: v1alpha1.LabelOwner},
 	}
 	r.states.Store(key, s)
 	return s
@@ -58,7 +62,13 @@ func (r *reconciler) stateOf(instance *v1alpha1.TemplateInstance) *instanceState
 func (r *reconciler) forget(key client.ObjectKey) {
 	if s, ok := r.states.LoadAndDelete(key); ok {
 		s.(*instanceState).subscriber.commit() // nothing was read, so this releases every watch
+		r.results.forget(key.String())
 	}
+}
+
+// wake schedules a pass of the instance with this key.
+func (r *reconciler) wake(key string) {
+	r.queue.AddAfter(reconcile.Request{NamespacedName: parseKey(key)}, coalesceDelay)
 }
 
 // driftBackoff slows down drift correction when another writer keeps changing the objects. It is reset when the

@@ -36,7 +36,7 @@ const loadGrace = 30 * time.Second
 
 // report writes the outcome of a pass to the status. It returns the delay before a retry, or 0 if none is needed.
 func (p *pass) report(ctx context.Context, err error) time.Duration {
-	if errors.Is(err, errFinalized) || ctx.Err() != nil {
+	if errors.Is(err, errFinalized) || errors.Is(err, errPostponed) || ctx.Err() != nil {
 		return 0
 	}
 	limit := p.MaxRetryDelay
@@ -55,6 +55,9 @@ func (p *pass) report(ctx context.Context, err error) time.Duration {
 	case err != nil && !isConflict(err):
 		p.setPhase(v1alpha1.PhaseFailed, reasonOf(err), err.Error()+hintFor(err)+p.serverReason(err))
 	}
+	if !isTransient(err) {
+		p.addOutstanding()
+	}
 	writeErr := p.writeStatus(ctx)
 	if writeErr != nil && !isConflict(writeErr) {
 		p.Log.Error("cannot write the status", "instance", p.instance.Key(), telemetry.KeyError, writeErr)
@@ -65,6 +68,38 @@ func (p *pass) report(ctx context.Context, err error) time.Duration {
 	}
 	p.state.failures = 0
 	return 0
+}
+
+// addOutstanding adds what remains to be removed to the status, whatever its phase.
+func (p *pass) addOutstanding() {
+	s := p.status
+	if p.heldData != nil && s.HeldPrune == nil {
+		if s.Phase == v1alpha1.PhaseReady {
+			p.setHeld(p.heldData)
+		} else {
+			p.extendMessage("; " + p.describeApproval(p.heldData))
+			p.addHeld(p.heldData)
+		}
+	}
+	access := p.describeRemainingAccess()
+	s.AccessRemains = access != ""
+	p.extendMessage(access + p.describeStaying())
+}
+
+// extendMessage appends to the message and its copies in the conditions. It shortens the message to make room.
+func (p *pass) extendMessage(suffix string) {
+	if suffix == "" {
+		return
+	}
+	s := p.status
+	extended := display.Truncate(p.redact(s.Message), max(maxMessage-len(suffix), maxMessage/2)) + suffix
+	for i := range s.Conditions {
+		if s.Conditions[i].Message == s.Message {
+			s.Conditions[i].Message = extended
+		}
+	}
+	s.Message = extended
+	s.MessageRoutine = false
 }
 
 // hintFor returns the next step as a suffix for the message of an error, or "".
@@ -102,6 +137,8 @@ func (p *pass) setPhase(phase v1alpha1.Phase, reason, message string) {
 	s.Message = message
 	s.MessageRoutine = false
 	s.ObservedGeneration = p.instance.Generation
+	s.ObservedTemplate = versionOf(&p.template)
+	s.AccessRemains = false
 	s.Plan = nil
 	s.HeldPrune = nil
 	s.PendingPrune = nil
@@ -170,25 +207,39 @@ func (p *pass) describePending(pending *v1alpha1.PendingPrune) string {
 	if pending == nil {
 		return ""
 	}
+	if p.heldBy != "" {
+		return fmt.Sprintf("; deleting %s needs the approval of instance %s", describeData(&pending.Data), p.heldBy)
+	}
 	return fmt.Sprintf("; %s will be deleted after %s", describeData(&pending.Data), pending.DeleteAfter.UTC().Format(time.RFC3339)) +
 		p.describeUnrendered()
 }
 
 func (p *pass) describeUnrendered() string {
-	if p.unrendered == "" {
+	if p.others.unrendered == "" {
 		return ""
 	}
-	return " once instance " + p.unrendered + " renders again, because the data may have moved to it"
+	return " once instance " + p.others.unrendered + " renders again, because the data may have moved to it"
 }
 
 func (p *pass) setHeld(held *v1alpha1.HeldPrune) {
+	p.setPhase(v1alpha1.PhasePending, v1alpha1.ConditionPruneHeld, p.describeApproval(held))
+	p.addHeld(held)
+}
+
+func (p *pass) addHeld(held *v1alpha1.HeldPrune) {
+	p.addCondition(v1alpha1.ConditionPruneHeld, true, "MassDeletion")
+	p.status.HeldPrune = held
+}
+
+func (p *pass) describeApproval(held *v1alpha1.HeldPrune) string {
 	message := fmt.Sprintf("deleting %s needs approval: run zae template approve %s -n %s", countObjects(held.Count+held.Nested), p.instance.Name, p.instance.Namespace)
 	if held.Data != nil {
 		message += "; this deletes " + describeData(held.Data)
 	}
-	p.setPhase(v1alpha1.PhasePending, v1alpha1.ConditionPruneHeld, message)
-	p.addCondition(v1alpha1.ConditionPruneHeld, true, "MassDeletion")
-	p.status.HeldPrune = held
+	if p.others.unrendered != "" {
+		message += "; first correct instance " + p.others.unrendered + ", because objects may have moved to it"
+	}
+	return message
 }
 
 func describeData(data *v1alpha1.DataList) string {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/util/sets"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -24,6 +23,7 @@ var errFinalized = errors.New("the instance is finalized")
 // teardown removes the instance's objects stage by stage. It relies only on the recorded inventory, and lists from the
 // API server, since a lagging cache could leak an object.
 func (p *pass) teardown(ctx context.Context) error {
+	p.result.obsolete = obsoleteData{}
 	scopes, err := p.recorded()
 	if err != nil {
 		return err
@@ -37,14 +37,8 @@ func (p *pass) teardown(ctx context.Context) error {
 	// nothing else.
 	releaseErr := p.releaseAll(ctx, scopes)
 	for {
-		if err := p.observeForTeardown(ctx, scopes); err != nil {
+		if err := p.observeForRemoval(ctx, scopes, p.listLive); err != nil {
 			return err
-		}
-		if err := p.handOver(ctx); err != nil {
-			return err
-		}
-		if p.unsettled {
-			return waitingError("waiting for other instances, which may render the same data, to be reconciled")
 		}
 		if len(p.observed.Owned) == 0 {
 			if releaseErr != nil {
@@ -56,6 +50,14 @@ func (p *pass) teardown(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+		if p.others.anyUnsettled && len(template.DataIn(p.observed.Owned)) > 0 {
+			p.deleteGrants(ctx)
+			return waitingError("waiting for other instances, which may render the same data, to be reconciled")
+		}
+		// A teardown does not wait for successors. It orphans their objects, but never a grant.
+		handed := slices.DeleteFunc(p.grants(removal.Orphans), func(o manifest.Object) bool { return !p.awaitsTakeover(o) })
+		removal.Orphans = without(removal.Orphans, handed)
+		removal.Deletes = append(removal.Deletes, handed...)
 		if keepData {
 			removal = removal.Orphaning(mayHoldData)
 		}
@@ -73,7 +75,7 @@ func (p *pass) teardown(ctx context.Context) error {
 		if len(objects) == 0 {
 			return waitingError("waiting for the finalizers of " + summarize(p.observed.Terminating))
 		}
-		if p.unrendered != "" {
+		if p.others.unrendered != "" {
 			objects = slices.DeleteFunc(objects, manifest.Object.IsData)
 			if len(objects) == 0 {
 				return waitingError("its data will be deleted" + p.describeUnrendered())
@@ -85,21 +87,20 @@ func (p *pass) teardown(ctx context.Context) error {
 	}
 }
 
-// observeForTeardown fails if a kind cannot be listed, because other deletions could cascade to unseen data. It still
+// observeForRemoval fails if a kind cannot be listed, because other deletions could cascade to unseen data. It still
 // deletes the grants.
-func (p *pass) observeForTeardown(ctx context.Context, scopes inventory) error {
-	if err := p.observe(ctx, scopes, p.listLive); err != nil {
-		p.deleteListableGrants(ctx, scopes)
-		return err
+func (p *pass) observeForRemoval(ctx context.Context, scopes inventory, list lister) error {
+	err := p.observe(ctx, scopes, list)
+	if err != nil && p.observeListable(ctx, scopes, list) == nil {
+		p.deleteGrants(ctx)
 	}
-	return nil
+	return err
 }
 
-func (p *pass) deleteListableGrants(ctx context.Context, scopes inventory) {
-	for _, s := range sorted(ownedScopes(scopes)) {
-		if p.observe(ctx, sets.New(s), p.listLive) == nil && p.loadFamily(ctx) == nil {
-			_, _ = p.delete(ctx, p.family.Grants(p.obsolete())) // the first error is reported, and the pass is retried
-		}
+// deleteGrants is for a removal that cannot continue. The pass reports why, and is retried.
+func (p *pass) deleteGrants(ctx context.Context) {
+	if p.loadFamily(ctx) == nil {
+		_, _ = p.delete(ctx, p.grants(p.obsolete()))
 	}
 }
 

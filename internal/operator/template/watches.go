@@ -115,7 +115,7 @@ func (w *watches) notify(s scope, before, after *unstructured.Unstructured) {
 	if shared := w.scopes[s]; shared != nil {
 		for sub, filters := range shared.subscribers {
 			if e.labels == nil || slices.ContainsFunc(filters, func(affects filter) bool { return affects(e) }) {
-				sub.wake()
+				sub.wake(s)
 			}
 		}
 	}
@@ -133,11 +133,11 @@ func statusOnly(before, after *unstructured.Unstructured) bool {
 // subscriber is woken by a change to anything that it read in its last reconcile. It is not safe for concurrent use.
 type subscriber struct {
 	watches           *watches
-	wake              func()
+	wake              func(changed scope)
 	previous, current map[scope][]filter
 }
 
-func (w *watches) newSubscriber(wake func()) *subscriber {
+func (w *watches) newSubscriber(wake func(changed scope)) *subscriber {
 	return &subscriber{watches: w, wake: wake, current: map[scope][]filter{}}
 }
 

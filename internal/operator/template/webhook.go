@@ -24,6 +24,7 @@ import (
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/telemetry"
+	"zaentrum.io/zae/internal/template"
 )
 
 const certificateSecret = Name + "-webhook"
@@ -74,7 +75,7 @@ func (*webhookServer) NeedLeaderElection() bool { return false }
 // Start keeps the certificate and the configuration up to date until ctx is canceled.
 func (w *webhookServer) Start(ctx context.Context) error {
 	changed := make(chan struct{}, 1)
-	sub := w.watches.newSubscriber(func() { async.Signal(changed) })
+	sub := w.watches.newSubscriber(func(scope) { async.Signal(changed) })
 	for elected := w.shard.Manager.Elected(); ctx.Err() == nil; {
 		leader := w.shard.IsLeader()
 		err := w.refresh(ctx, sub, leader)
@@ -164,12 +165,12 @@ func (w *webhookServer) definition(bundle []byte) registrationv1.ValidatingWebho
 			Operations: []registrationv1.OperationType{registrationv1.Update, registrationv1.Delete},
 			Rule:       registrationv1.Rule{APIGroups: all, APIVersions: all, Resources: all, Scope: new(registrationv1.AllScopes)},
 		}},
-		ObjectSelector: &metav1.LabelSelector{MatchLabels: map[string]string{labelStrict: "true"}},
+		ObjectSelector: &metav1.LabelSelector{MatchLabels: map[string]string{template.LabelStrict: "true"}},
 		// The API server evaluates these itself, so they also apply while the webhook is unavailable.
 		MatchConditions: []registrationv1.MatchCondition{
 			{Name: "not-the-controller", Expression: fmt.Sprintf("request.userInfo.username != %q", w.username)},
 			{Name: "not-namespace-deletion", Expression: `request.userInfo.username != "system:serviceaccount:kube-system:namespace-controller"`},
-			{Name: "not-a-copy", Expression: fmt.Sprintf(`oldObject.metadata.?annotations[?%q].orValue("").startsWith(request.kind.kind + "/")`, annotationObject)},
+			{Name: "not-a-copy", Expression: fmt.Sprintf(`oldObject.metadata.?annotations[?%q].orValue("").startsWith(request.kind.kind + "/")`, template.AnnotationObject)},
 		},
 		FailurePolicy:           new(registrationv1.Fail),
 		MatchPolicy:             new(registrationv1.Equivalent),

@@ -21,6 +21,7 @@ import (
 	addonv1alpha1 "zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/test/tier"
 	"zaentrum.io/zae/internal/test/wait"
 )
@@ -56,7 +57,7 @@ func TestStrict(t *testing.T) {
 	})
 	f.denied(f.delete(projectKind, "p"), "cannot delete", f.ns+"/x")
 	f.denied(f.patch(projectKind, "p", "spec: {description: edited}"), "spec.description", f.ns+"/x")
-	f.denied(f.patch(projectKind, "p", "metadata: {labels: null}"), labelStrict)
+	f.denied(f.patch(projectKind, "p", "metadata: {labels: null}"), template.LabelStrict)
 	f.must(f.patch(projectKind, "p", "{metadata: {labels: {a: b}, finalizers: [example.com/f]}, status: {jwtTokensByRole: {}}}"))
 
 	t.Log("an empty list can be dropped, as Argo CD does on every write, but not filled")

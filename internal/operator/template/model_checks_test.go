@@ -1,0 +1,237 @@
+package template
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	authorizationv1 "k8s.io/api/authorization/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/json"
+	"k8s.io/apimachinery/pkg/watch"
+	toolscache "k8s.io/client-go/tools/cache"
+	watchtools "k8s.io/client-go/tools/watch"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/test/wait"
+)
+
+// watch checks every change of a policy, a quota or a key until the test ends.
+func (m *tenantModel) watch() {
+	var running sync.WaitGroup
+	m.Cleanup(running.Wait)
+	creators := map[string]string{} // the instance that first wrote each key
+	for _, kind := range []schema.GroupVersionKind{modelPolicyKind, modelQuotaKind, secretKind} {
+		list := &unstructured.UnstructuredList{}
+		list.SetGroupVersionKind(kind)
+		m.must(m.admin.List(m.Context(), list, client.InNamespace(m.ns)))
+		events, err := watchtools.NewRetryWatcherWithContext(m.Context(), list.GetResourceVersion(), &toolscache.ListWatch{
+			WatchFuncWithContext: func(ctx context.Context, options metav1.ListOptions) (watch.Interface, error) {
+				return m.admin.Watch(ctx, list, &client.ListOptions{Raw: &options})
+			},
+		})
+		m.must(err)
+		running.Go(func() {
+			for e := range events.ResultChan() {
+				if u, ok := e.Object.(*unstructured.Unstructured); ok {
+					m.checkEvent(e.Type, u, creators)
+				}
+			}
+			if m.Context().Err() == nil {
+				m.Errorf("the watch of %s ended early", kind.Kind)
+			}
+		})
+	}
+}
+
+func (m *tenantModel) checkEvent(kind watch.EventType, u *unstructured.Unstructured, creators map[string]string) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	i := slices.IndexFunc(m.spaces, func(s *space) bool { return s.name == u.GetNamespace() })
+	if i < 0 {
+		return
+	}
+	s := m.spaces[i]
+	if kind == watch.Deleted && s.team != "" && !m.disposals.Has(string(u.GetUID())) {
+		m.Errorf("%s lost its %s, although it belongs to %s", s.name, u.GetKind(), s.team)
+	}
+	if u.GroupVersionKind() != secretKind {
+		return
+	}
+	key, _, _ := unstructured.NestedString(u.Object, "data", "key")
+	if creators[key] == "" {
+		creators[key] = ownerKey(u)
+	}
+	if s.key == "" && creators[key] != ownerKey(u) {
+		m.Errorf("%s copied a key of %s to %s", ownerKey(u), creators[key], s.name)
+	}
+	if s.key != "" && s.key != key {
+		m.Errorf("the key of %s changed", s.name)
+	}
+	s.key = key
+}
+
+func (m *tenantModel) allowDeletion(kind schema.GroupVersionKind, s *space) {
+	uid := m.field(kind, s.name+"/crew", "metadata", "uid")
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.disposals.Insert(fmt.Sprint(uid))
+}
+
+// eventually is wait.For, except that it ends the test as soon as a watch has failed it.
+func (m *tenantModel) eventually(check func(map[string]*v1alpha1.TemplateInstance) error) {
+	m.Helper()
+	wait.For(m, func() error {
+		var list v1alpha1.TemplateInstanceList
+		m.must(m.admin.List(m.Context(), &list, client.InNamespace(m.ns)))
+		instances := map[string]*v1alpha1.TemplateInstance{}
+		states := ""
+		for _, i := range list.Items {
+			instances[i.Name] = &i
+			states += fmt.Sprintf("\n%s is %s: %s", i.Name, i.Status.Phase, i.Status.Message)
+		}
+		if m.Failed() {
+			m.Fatal(states)
+		}
+		if err := check(instances); err != nil {
+			return fmt.Errorf("%w%s", err, states)
+		}
+		return nil
+	})
+}
+
+// check waits until the controller has acted on the last step, and access reviews refuse everyone who was removed.
+func (m *tenantModel) check() {
+	m.Helper()
+	m.eventually(func(instances map[string]*v1alpha1.TemplateInstance) error {
+		if err := m.checkObserved(instances); err != nil {
+			return err
+		}
+		for _, s := range m.spaces {
+			for group := range s.groups {
+				if !s.admits(group) && m.allows(group, s.name) && !m.reportsAccess(instances, s, group) {
+					return fmt.Errorf("%s still has access to %s", group, s.name)
+				}
+			}
+		}
+		return nil
+	})
+}
+
+func (s *space) admits(group string) bool {
+	return s.team != "" && (group == s.team || slices.Contains(s.guests, group))
+}
+
+// checkObserved returns nil once the status of each tenant describes its current namespaces and Template.
+func (m *tenantModel) checkObserved(instances map[string]*v1alpha1.TemplateInstance) error {
+	templateGeneration := m.field(templateKind, "child", "metadata", "generation")
+	for team, spaces := range m.byTeam() {
+		i := instances[team]
+		if i == nil || i.Status.ObservedGeneration != i.Generation || i.Status.ObservedTemplate.Generation != templateGeneration {
+			return fmt.Errorf("%s has not been reconciled", team)
+		}
+		var got []map[string]string
+		m.must(json.Unmarshal(i.Spec.Parameters[0].Value.Raw, &got))
+		if !slices.EqualFunc(got, spaces, func(got map[string]string, s *space) bool {
+			return got["name"] == s.name && got["guests"] == strings.Join(s.guests, " ") && (got["size"] != "small") == s.broken
+		}) {
+			return fmt.Errorf("%s still has the namespaces %v", team, got)
+		}
+		if i.Status.Phase == v1alpha1.PhasePending && i.Status.HeldPrune == nil {
+			return fmt.Errorf("%s is still in progress", team)
+		}
+	}
+	return nil
+}
+
+// reportsAccess reports whether every binding of a group belongs to an instance that cannot render or is held, and whose
+// status says that access remains.
+func (m *tenantModel) reportsAccess(instances map[string]*v1alpha1.TemplateInstance, s *space, group string) bool {
+	excused := func(i *v1alpha1.TemplateInstance) bool {
+		if i == nil || len(i.Status.Conditions) == 0 {
+			return false
+		}
+		held := i.Status.Brake.Engaged || strings.Contains(i.Status.Message, "will need approval")
+		blocked := held || i.Status.Conditions[0].Reason == "RenderFailed"
+		return blocked && i.Status.AccessRemains && strings.Contains(i.Status.Message, "access remains")
+	}
+	var bindings rbacv1.RoleBindingList
+	m.must(m.admin.List(m.Context(), &bindings, client.InNamespace(s.name)))
+	found := false
+	for _, b := range bindings.Items {
+		if !slices.ContainsFunc(b.Subjects, func(subject rbacv1.Subject) bool { return subject.Name == group }) {
+			continue
+		}
+		found = true
+		owner := parseKey(b.Annotations[v1alpha1.AnnotationOwner]).Name
+		heldByParent := m.byTeam()[owner] == nil && excused(instances["x"])
+		if !excused(instances[owner]) && !heldByParent {
+			return false
+		}
+	}
+	return found
+}
+
+// allows sends an access review.
+func (f *fixture) allows(group, namespace string) bool {
+	review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
+		User: "member", Groups: []string{group},
+		ResourceAttributes: &authorizationv1.ResourceAttributes{Namespace: namespace, Verb: "get", Resource: "secrets"},
+	}}
+	f.must(f.admin.Create(f.Context(), review))
+	return review.Status.Allowed
+}
+
+// checkConverged approves what the brake holds, and waits until exactly the current tenants have their objects and access.
+func (m *tenantModel) checkConverged() {
+	m.check()
+	m.eventually(func(instances map[string]*v1alpha1.TemplateInstance) error {
+		for name, i := range instances {
+			if held := i.Status.HeldPrune; held != nil {
+				m.must(client.IgnoreNotFound(m.patch(instanceKind, name, fmt.Sprintf("metadata: {annotations: {%s: %q}}", v1alpha1.AnnotationApprovePrune, held.Digest))))
+			}
+			if pending := i.Status.PendingPrune; pending != nil && pending.DeleteAfter.After(m.options.Now()) {
+				m.endGracePeriod()
+			}
+		}
+		for name, i := range instances {
+			if i.Status.Phase != v1alpha1.PhaseReady || !i.Status.MessageRoutine {
+				return fmt.Errorf("%s has not converged", name)
+			}
+		}
+		for _, s := range m.spaces {
+			if err := m.checkSpace(s); err != nil {
+				return err
+			}
+		}
+		return wait.Equal("instances", len(instances), len(m.byTeam())+1)
+	})
+}
+
+func (m *tenantModel) checkSpace(s *space) error {
+	kinds := []schema.GroupVersionKind{modelPolicyKind, modelQuotaKind, secretKind}
+	var want any
+	if s.team != "" {
+		want = m.ns + "/" + s.team
+	} else if len(s.teams) > 1 {
+		kinds = kinds[:2] // data that was handed over is orphaned
+	}
+	for _, kind := range kinds {
+		owner := m.field(kind, s.name+"/crew", "metadata", "annotations", v1alpha1.AnnotationOwner)
+		if err := wait.Equal("the owner of the "+kind.Kind+" in "+s.name, owner, want); err != nil {
+			return err
+		}
+	}
+	for group := range s.groups {
+		if err := wait.Equal("the access of "+group+" to "+s.name, m.allows(group, s.name), s.admits(group)); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,278 @@
+package template
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/internal/test/tier"
+)
+
+var (
+	modelQuotaKind  = corev1.SchemeGroupVersion.WithKind("ResourceQuota")
+	modelPolicyKind = networkingv1.SchemeGroupVersion.WithKind("NetworkPolicy")
+)
+
+// crewParent is the guide's parent. A namespace's annotations stand for its tenant's settings.
+const crewParent = `{{ $teams := dict }}
+{{ range .parameters.names }}{{ $team := get .labels "$NS/team" }}
+{{ $namespace := dict "name" .name "guests" (dig "annotations" "guests" "" .) "size" (dig "annotations" "size" "small" .) }}
+{{ $_ := set $teams $team (append (get $teams $team | default list) $namespace) }}{{ end }}
+{{ range $team, $namespaces := $teams }}
+---
+{apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, metadata: {name: {{ $team }} },
+  spec: {templateRef: {name: child}, isolateFailures: $ISOLATE, parameters: [{name: names, value: {{ toJson $namespaces }} }]}}
+{{ end }}`
+
+// crewChild shares one key between a tenant's namespaces. Only one of its bindings has the same name for all tenants.
+const crewChild = `{{ $key := randAlphaNum 32 }}{{ range dig "names" list .parameters }}
+{{ if ne .size "small" }}{{ fail "invalid size" }}{{ end }}
+---
+{apiVersion: v1, kind: ResourceQuota, metadata: {name: crew, namespace: {{ .name }} }, spec: {hard: {requests.memory: 8Gi}}}
+---
+{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: crew, namespace: {{ .name }} }, spec: {podSelector: {}}}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: crew, namespace: {{ .name }} }, stringData: {key: {{ quote $key }} }}
+---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: crew, namespace: {{ .name }} },
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin},
+  subjects: [{{ range splitList " " .guests | compact }}{kind: Group, name: {{ . }} }, {{ end }}{kind: Group, name: {{ $.instance.name }} }]}
+---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: {{ $.instance.name }}, namespace: {{ .name }} },
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}, subjects: [{kind: Group, name: {{ $.instance.name }} }]}
+{{ end }}`
+
+// newCrewFixture applies the parent x and its Templates.
+func newCrewFixture(t *testing.T, isolated bool) (f *fixture, advance func(time.Duration)) {
+	f, advance = newDataFixture(t)
+	f.grantBindings()
+	f.grant("", allVerbs, "secrets", "resourcequotas", "networkpolicies.networking.k8s.io")
+	f.template("child", crewChild)
+	f.template("x", strings.ReplaceAll(crewParent, "$ISOLATE", fmt.Sprint(isolated)))
+	f.instance("x", selectNamespaces)
+	return f, advance
+}
+
+// space is what the model knows about one namespace.
+type space struct {
+	name     string
+	team     string // "" once it is offboarded
+	guests   []string
+	groups   sets.Set[string] // all that ever had access
+	teams    sets.Set[string] // all that it ever belonged to
+	broken   bool             // its tenant cannot render
+	conflict bool             // its quota was replaced by hand
+	key      string
+}
+
+// tenantModel makes a platform team's ordinary changes at random.
+type tenantModel struct {
+	*fixture
+	random   *rand.Rand
+	isolated bool
+	advance  func(time.Duration)
+	stop     func()
+	teams    int
+
+	mu        sync.Mutex // guards what the watches read
+	spaces    []*space
+	disposals sets.Set[string] // the UIDs that may be deleted, although their namespace has a tenant
+}
+
+// Odd seeds isolate failures, as the guide does. SEEDS sets their number, and SEED the first.
+func TestModel_TenantsLoseNothing(t *testing.T) {
+	for i := range envInt("SEEDS", tier.Pick(2, 20)) {
+		seed := envInt("SEED", 1) + i
+		t.Run(fmt.Sprint("SEED=", seed), func(t *testing.T) {
+			m := &tenantModel{random: rand.New(rand.NewPCG(uint64(seed), 0)), isolated: seed%2 == 1, disposals: sets.New[string]()}
+			m.fixture, m.advance = newCrewFixture(t, m.isolated)
+			m.options.MaxRetryDelay = 2 * time.Second
+			m.run()
+		})
+	}
+}
+
+func (m *tenantModel) run() {
+	m.watch()
+	for _, size := range []int{4, 1} {
+		team := m.newTeam()
+		for range size {
+			m.add(team)
+		}
+	}
+	m.stop = m.start()
+	m.check()
+	steps := []func(){
+		m.onboard, m.move, m.move, m.split, m.offboard, m.removeGuest, m.removeGuest, m.causeConflict,
+		m.breakTenant, m.repair, m.revertBrokenTemplate, m.endGracePeriod,
+	}
+	for _, i := range m.random.Perm(len(steps)) {
+		steps[i]()
+		if m.random.IntN(4) == 0 {
+			m.restart()
+		}
+		m.check()
+	}
+	m.repair()
+	m.checkConverged()
+}
+
+func (m *tenantModel) newTeam() string {
+	m.teams++
+	return fmt.Sprint("team", m.teams)
+}
+
+func (m *tenantModel) active() []*space {
+	return slices.DeleteFunc(slices.Clone(m.spaces), func(s *space) bool { return s.team == "" })
+}
+
+func (m *tenantModel) pick() *space {
+	active := m.active()
+	return active[m.random.IntN(len(active))]
+}
+
+func (m *tenantModel) byTeam() map[string][]*space {
+	teams := map[string][]*space{}
+	for _, s := range m.active() {
+		teams[s.team] = append(teams[s.team], s)
+	}
+	return teams
+}
+
+func (m *tenantModel) add(team string) {
+	s := &space{name: fmt.Sprint(m.ns, "-", len(m.spaces)), guests: []string{"auditors", "contractors"}, teams: sets.New[string]()}
+	s.groups = sets.New(s.guests...)
+	m.mu.Lock()
+	m.spaces = append(m.spaces, s)
+	m.mu.Unlock()
+	m.assign(s, team)
+}
+
+// assign writes a namespace.
+func (m *tenantModel) assign(s *space, team string) {
+	label := ""
+	m.mu.Lock()
+	s.team = team
+	if team != "" {
+		label = "$NS/team: " + team
+		s.teams.Insert(team)
+		s.groups.Insert(team)
+	}
+	m.mu.Unlock()
+	size := "small"
+	if s.broken {
+		size = "huge"
+	}
+	m.Logf("%s: team %q, guests %v, size %s", s.name, team, s.guests, size)
+	m.apply(fmt.Sprintf("{apiVersion: v1, kind: Namespace, metadata: {name: %s, labels: {%s}, annotations: {guests: %q, size: %s}}}",
+		s.name, label, strings.Join(s.guests, " "), size))
+}
+
+func (m *tenantModel) onboard() { m.add(m.pick().team) }
+
+func (m *tenantModel) move() {
+	s := m.pick()
+	teams := m.byTeam()
+	delete(teams, s.team)
+	others := append(slices.Sorted(maps.Keys(teams)), m.newTeam())
+	m.assign(s, others[m.random.IntN(len(others))])
+}
+
+// split moves all but one of a tenant's namespaces to a new tenant, or renames a tenant that has only one.
+func (m *tenantModel) split() {
+	spaces := m.byTeam()[m.pick().team]
+	team := m.newTeam()
+	for _, s := range spaces[:max(1, len(spaces)-1)] {
+		m.assign(s, team)
+	}
+}
+
+// offboard removes one namespace, or all of a tenant.
+func (m *tenantModel) offboard() {
+	teams := m.byTeam()
+	spaces := teams[m.pick().team]
+	if len(teams) == 1 || m.random.IntN(2) == 0 {
+		spaces = spaces[:1]
+	}
+	for _, s := range spaces {
+		m.assign(s, "")
+	}
+}
+
+func (m *tenantModel) removeGuest() {
+	for _, s := range m.byTeam()[m.pick().team] {
+		s.guests = s.guests[:max(0, len(s.guests)-1)]
+		m.assign(s, s.team)
+	}
+}
+
+// causeConflict removes zae's marks from a quota, as kubectl replace does.
+func (m *tenantModel) causeConflict() {
+	s := m.pick()
+	m.Logf("%s: the quota is replaced", s.name)
+	err := m.patch(modelQuotaKind, s.name+"/crew", "metadata: {labels: null, annotations: null}")
+	m.must(client.IgnoreNotFound(err))
+	s.conflict = err == nil
+}
+
+func (m *tenantModel) breakTenant() {
+	s := m.pick()
+	s.broken = true
+	m.assign(s, s.team)
+}
+
+// repair corrects the sizes, and has the replaced quotas recreated.
+func (m *tenantModel) repair() {
+	for _, s := range m.spaces {
+		if s.broken {
+			s.broken = false
+			m.assign(s, s.team)
+		}
+		if s.conflict {
+			m.Logf("%s: the replaced quota is deleted", s.name)
+			s.conflict = false
+			m.allowDeletion(modelQuotaKind, s)
+			m.must(m.delete(modelQuotaKind, s.name+"/crew"))
+		}
+	}
+}
+
+// revertBrokenTemplate applies a child that fails or that renders nothing, until the controller has acted on it. The
+// second asks for deletions, so only the keys must survive it.
+func (m *tenantModel) revertBrokenTemplate() {
+	text := crewChild + "{{ .parameters.mistyped }}"
+	if m.random.IntN(2) == 0 {
+		text = strings.Replace(crewChild, `dig "names"`, `dig "name"`, 1)
+		for _, s := range m.active() {
+			m.allowDeletion(modelQuotaKind, s)
+			m.allowDeletion(modelPolicyKind, s)
+		}
+	}
+	m.Logf("the child's Template is broken (fails: %t) and reverted", len(text) > len(crewChild))
+	m.template("child", text)
+	m.check()
+	m.template("child", crewChild)
+}
+
+func (m *tenantModel) endGracePeriod() {
+	m.Log("the grace period ends")
+	m.advance(2 * m.options.GracePeriod)
+}
+
+// restart interrupts the controller at a random point of its reaction to the last step.
+func (m *tenantModel) restart() {
+	m.Log("the controller restarts")
+	time.Sleep(time.Duration(m.random.IntN(500)) * time.Millisecond)
+	m.stop()
+	m.stop = m.start()
+}

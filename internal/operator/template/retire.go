@@ -1,0 +1,111 @@
+package template
+
+import (
+	"context"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+// A parent retires an obsolete child that it cannot delete yet, because of a grace period, a handover or a failure. The
+// mark is stored, so that a restart does not bring the child's grants back.
+
+// retire is the pass of a retired instance. It revokes all access and lets relatives take the objects that they render.
+// The parent's brake has counted these deletions.
+func (p *pass) retire(ctx context.Context) error {
+	scopes, err := p.recorded()
+	if err != nil {
+		return err
+	}
+	if p.result.ids == nil && p.loadTemplate(ctx) == nil && p.resolve(ctx) == nil && p.render(ctx) == nil {
+		p.result.ids = p.ids // after a restart, the parent needs them to count what was handed over
+	}
+	p.ids = nil
+	p.desired = nil
+	p.partial.desired = nil
+	p.result.obsolete = obsoleteData{}
+	p.state.drift = driftBackoff{}
+	p.state.grace = graceTimers{}
+
+	releaseErr := p.releaseAll(ctx, partialBindings(scopes)) // checked last, so that it delays no other revocation
+	if err := p.observeForRemoval(ctx, scopes, p.listCached); err != nil {
+		return err
+	}
+	if err := p.handOverData(ctx); err != nil {
+		return err
+	}
+	removal, err := p.classify(ctx)
+	if err != nil {
+		return err
+	}
+	if err := p.revokeHandedOver(ctx, removal); err != nil {
+		return err
+	}
+	revoked := p.withoutMoving(p.grants(removal.Deletes))
+	if _, err := p.delete(ctx, revoked); err != nil {
+		return err
+	}
+	if err := p.retireChildren(ctx, without(removal.Deletes, revoked)); err != nil {
+		return err
+	}
+	p.setWaiting("no longer rendered by "+p.instance.Parent()+", which will delete it", nil)
+	return releaseErr
+}
+
+// retireChildren marks the instances among the obsolete objects.
+func (p *pass) retireChildren(ctx context.Context, obsolete manifest.Set) error {
+	for _, child := range instancesIn(obsolete) {
+		if err := p.markRetired(ctx, child, ownerUID(child.Unstructured())); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// resumeChildren removes the mark from the children that were applied, and publishes their versions. A child whose update
+// failed stays retired, because its old spec could restore access.
+func (p *pass) resumeChildren(ctx context.Context, live manifest.Set) error {
+	written := slices.DeleteFunc(instancesIn(live), func(o manifest.Object) bool { return p.failed(o.QualifiedID()) })
+	for _, child := range written {
+		if err := p.markRetired(ctx, child, ""); err != nil {
+			return err
+		}
+	}
+	p.publishApplied(written)
+	return nil
+}
+
+// upToDateChildren returns the live children that have their rendered spec, although the pass has applied nothing.
+func (p *pass) upToDateChildren() manifest.Set {
+	desired := byUnversionedID(instancesIn(p.desired))
+	return slices.DeleteFunc(instancesIn(p.observed.Owned), func(live manifest.Object) bool {
+		want, found := desired[live.QualifiedID().Unversioned()]
+		return !found || stampOf(want) != stampOf(live) || live.Unstructured().GetDeletionTimestamp() != nil
+	})
+}
+
+// markRetired sets AnnotationRetired, or removes it if the value is empty.
+func (p *pass) markRetired(ctx context.Context, child manifest.Object, value string) error {
+	current, _, _ := unstructured.NestedString(child.Tree, "metadata", "annotations", v1alpha1.AnnotationRetired)
+	if current == value {
+		return nil
+	}
+	marked := child.Clone()
+	annotations := object.Child(marked.Tree, "metadata", "annotations")
+	annotations[v1alpha1.AnnotationRetired] = value
+	if value == "" {
+		delete(annotations, v1alpha1.AnnotationRetired)
+	}
+	err := p.client.Patch(ctx, marked.Unstructured(), client.MergeFrom(child.Unstructured()), client.FieldOwner(Name+"-retirement"))
+	return patchError(err, child.QualifiedID().String())
+}
+
+func instancesIn(objects manifest.Set) manifest.Set {
+	return slices.DeleteFunc(slices.Clone(objects), func(o manifest.Object) bool { return !template.IsInstance(o.ID()) })
+}

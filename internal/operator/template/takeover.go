@@ -1,0 +1,103 @@
+package template
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+// takeover is the successor's side of a handover. It extends an instance's ownership to the objects that a relative still
+// owns but no longer renders.
+type takeover struct {
+	template.Ownership
+	pass     *pass
+	view     func() (instanceView, error) // the same throughout the pass
+	managers *sync.Map                    // manifest.ID to string
+}
+
+func (p *pass) newTakeover(ctx context.Context) takeover {
+	return takeover{
+		Ownership: template.Ownership{Root: p.root},
+		pass:      p,
+		managers:  new(sync.Map),
+		view:      sync.OnceValues(func() (instanceView, error) { return p.viewInstances(ctx) }),
+	}
+}
+
+func (t takeover) Adopts(owner apply.Owner, m metav1.Object) bool {
+	if t.Ownership.Adopts(owner, m) {
+		return true
+	}
+	tree, err := runtime.DefaultUnstructuredConverter.ToUnstructured(m)
+	if err != nil {
+		return false
+	}
+	o := manifest.Object{Tree: tree}
+	id := o.QualifiedID()
+	manager := template.ManagerOf(id, m)
+	t.managers.Store(id, manager)
+	mayKeepAccess := len(t.pass.ignored) > 0 && template.GrantsAccess(o) // in an ignored field
+	if o.IsData() || mayKeepAccess {
+		return false
+	}
+	return t.claimOf(manager, id) == claimReleased
+}
+
+// claim is an instance's interest in an object that it owns.
+type claim int
+
+const (
+	claimKept      claim = iota // also for any instance outside the family
+	claimUndecided              // it is about to render again, or to be retired
+	claimReleased
+)
+
+func (t takeover) claimOf(ownerKey string, id manifest.ID) claim {
+	if ownerKey == "" {
+		return claimKept
+	}
+	view, err := t.view()
+	if err != nil { // only on shutdown
+		return claimKept
+	}
+	owner := view.instances[ownerKey]
+	if owner == nil || view.rootOf(owner) != view.rootOf(t.pass.instance) {
+		return claimKept
+	}
+	if owner.Retired() || owner.DeletionTimestamp != nil {
+		return claimReleased
+	}
+	result := view.resultOf(owner)
+	id = id.Unversioned()
+	if result.prunes && !slices.ContainsFunc(result.ids, func(other manifest.ID) bool { return other.Unversioned() == id }) {
+		return claimReleased
+	}
+	if !view.isCurrent(owner) {
+		return claimUndecided
+	}
+	parent := view.instances[owner.Parent()]
+	if parent == nil {
+		return claimKept
+	}
+	wanted := view.resultOf(parent)
+	dropped := wanted.prunes && !slices.ContainsFunc(wanted.ids, func(id manifest.ID) bool { return template.IsInstance(id) && id.Key() == ownerKey })
+	retiring := dropped && !parent.Status.Brake.Engaged
+	if retiring || wanted.writesChildren() || view.awaitsChild(wanted, ownerKey) {
+		return claimUndecided
+	}
+	return claimKept
+}
+
+// managerOf returns the key of the instance that managed a foreign object when the applier read it, or "".
+func (t takeover) managerOf(id manifest.ID) string {
+	manager, _ := t.managers.Load(id)
+	key, _ := manager.(string)
+	return key
+}
