@@ -14,7 +14,7 @@ import (
 // The operator charts are stand-ins, and neither Vault nor Argo CD runs.
 func TestUpgradeFromRelease_Extensions(t *testing.T) {
 	slow(t)
-	h := newUpgradeHarness(t, secondRelease)
+	h := newUpgradeHarness(t, release020)
 	h.must(h.UpgradeManifests(h.ctx))
 	h.use(zae)
 	h.startServices() // only to install the operator's CRDs

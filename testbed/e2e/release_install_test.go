@@ -15,15 +15,17 @@ import (
 
 func TestUpgradeFromRelease_Installation(t *testing.T) { upgradeInstallation(t, latestRelease) }
 
-func TestUpgradeFromRelease_SixthInstallation(t *testing.T) { upgradeInstallation(t, sixthRelease) }
+func TestUpgradeFromRelease_0_7_0_Installation(t *testing.T) { upgradeInstallation(t, release070) }
 
-func TestUpgradeFromRelease_FifthInstallation(t *testing.T) { upgradeInstallation(t, fifthRelease) }
+func TestUpgradeFromRelease_0_6_0_Installation(t *testing.T) { upgradeInstallation(t, release060) }
 
-func TestUpgradeFromRelease_FourthInstallation(t *testing.T) { upgradeInstallation(t, fourthRelease) }
+func TestUpgradeFromRelease_0_5_0_Installation(t *testing.T) { upgradeInstallation(t, release050) }
 
-func TestUpgradeFromRelease_ThirdInstallation(t *testing.T) { upgradeInstallation(t, thirdRelease) }
+func TestUpgradeFromRelease_0_4_0_Installation(t *testing.T) { upgradeInstallation(t, release040) }
 
-func TestUpgradeFromRelease_SecondInstallation(t *testing.T) { upgradeInstallation(t, secondRelease) }
+func TestUpgradeFromRelease_0_3_0_Installation(t *testing.T) { upgradeInstallation(t, release030) }
+
+func TestUpgradeFromRelease_0_2_0_Installation(t *testing.T) { upgradeInstallation(t, release020) }
 
 // upgradeInstallation runs a release's zae install with every component, both extensions and one resource of each kind,
 // and then the current one. The operator charts are stand-ins, and CloudNativePG is a fake.
@@ -35,7 +37,7 @@ func upgradeInstallation(t *testing.T, release string) {
 	h.must(os.Symlink(filepath.Join(releaseDir(t, release), "bin", "zae"), binary))
 	h.must(h.empty.UseStandIns(h.ctx))
 	values := "services.enabled=true,templates.enabled=true,operator.replicas=1,services.replicas=1,templates.replicas=1"
-	if release != secondRelease {
+	if release != release020 {
 		values += ",catalog.updateInterval=2s"
 	}
 	h.install(0, h.pushFlags()+" --yes --set "+values)
@@ -58,7 +60,7 @@ func upgradeInstallation(t *testing.T, release string) {
 	waitReady()
 	h.run(0, "addon add oci://"+h.Bed.Registry+"/charts/example --version 1.2.0 --bind database.url=postgres/main --yes --wait")
 	useRecords := func() {}
-	if release != secondRelease {
+	if release != release020 {
 		useRecords = h.createRecords(release)
 	}
 	if file := os.Getenv("RECORD_OBJECTS"); file != "" {
@@ -92,7 +94,7 @@ func upgradeInstallation(t *testing.T, release string) {
 	switch release {
 	case latestRelease: // it warns only once a CRD has gained a field
 		h.install(0, h.pushFlags()+" --yes")
-	case sixthRelease:
+	case release060, release070:
 		h.install(0, h.pushFlags()+" --yes", "zaentrumaddons.zaentrum.io is newer and is kept")
 	default:
 		h.install(1, h.pushFlags()+" --yes", "zaentrumaddons.zaentrum.io exists and is not part of this installation")

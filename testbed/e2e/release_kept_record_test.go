@@ -17,13 +17,19 @@ const (
 	removedFixture  = "removed-objects.yaml"
 )
 
-// TestRecordRelease_KeptData has the latest release install, upgrade and remove three addons with random keys. ledger
-// keeps its data and its database, drafts only its values, and feeds only its database.
-func TestRecordRelease_KeptData(t *testing.T) {
+func recordingDir(t *testing.T) string {
+	t.Helper()
 	dir := os.Getenv("RECORD_KEPT")
 	if dir == "" {
 		t.Skip("records fixtures: needs their directory in RECORD_KEPT")
 	}
+	return dir
+}
+
+// TestRecordRelease_KeptData has the latest release install, upgrade and remove three addons with random keys. ledger
+// keeps its data and its database, drafts only its values, and feeds only its database.
+func TestRecordRelease_KeptData(t *testing.T) {
+	dir := recordingDir(t)
 	released := releaseDir(t, latestRelease)
 	h := dayTwo{newHarnessWith(t, options{binary: filepath.Join(released, "bin", "zae"), manifests: filepath.Join(released, "deploy"), apps: true, services: true})}
 	h.startServices()
@@ -45,7 +51,7 @@ func TestRecordRelease_KeptData(t *testing.T) {
 			" --role "+name+"-staff --public-path /health --yes --wait")
 	}
 	h.readoptKeys("drafts", "hashed-key", "app.ini")
-	h.writeObjects(filepath.Join(dir, deployedFixture), "zaddon", "deploy,pvc,secrets -l zaentrum.io/addon")
+	h.writeObjects(filepath.Join(dir, deployedFixture), "zaddon", "deploy,pvc,configmaps,secrets -l zaentrum.io/addon")
 
 	h.run(0, "remove ledger --keep-data --yes --wait")
 	h.run(0, "remove drafts --keep-values --yes --wait")

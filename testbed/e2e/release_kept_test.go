@@ -58,7 +58,7 @@ func addRemovedAddons(t *testing.T, dir string) {
 	h.checkRecorded(deployed, "zaentrumaddon/feeds", "spec.route")
 	h.waitExcluded("feeds")
 
-	t.Log("the record replaces the release's annotations")
+	t.Log("a new record replaces what the release stored")
 	h.run(0, "upgrade feeds --role board --yes --wait")
 	h.removeAndWait("feeds")
 	h.run(0, addFeeds+" --dry-run", "users with the role board")
@@ -90,30 +90,39 @@ func (r recordedObjects) valuesSecret(addon string) string {
 }
 
 // createRecorded creates the objects without the fields that their cluster had assigned. The databases are provisioned
-// again, so their connection Secrets get only the recorded route.
+// again, so their connection Secrets get only the recorded route, and the records that they owned have no owner.
 func (h *harness) createRecorded(objects recordedObjects) {
 	h.Helper()
-	var documents []string
+	var data, records []string
 	var connections []*unstructured.Unstructured
 	for _, o := range objects {
 		if strings.HasSuffix(o.GetName(), "-postgres-connection") {
 			connections = append(connections, o)
 			continue
 		}
-		for path := range strings.FieldsSeq("status metadata.uid metadata.resourceVersion spec.volumeName") {
+		for path := range strings.FieldsSeq("status metadata.uid metadata.resourceVersion metadata.ownerReferences spec.volumeName") {
 			unstructured.RemoveNestedField(o.Object, strings.Split(path, ".")...)
 		}
 		unstructured.RemoveNestedField(o.Object, "metadata", "annotations", "pv.kubernetes.io/bind-completed")
 		text, err := yaml.Marshal(o.Object)
 		h.must(err)
-		documents = append(documents, string(text))
+		if strings.HasPrefix(o.GetName(), recordPrefix) {
+			records = append(records, string(text))
+		} else {
+			data = append(data, string(text))
+		}
 	}
-	_, err := h.Kubectl(h.ctx, strings.Join(documents, "---\n"), "create", "-f", "-")
+	_, err := h.Kubectl(h.ctx, strings.Join(data, "---\n"), "create", "-f", "-")
 	h.must(err)
 	h.waitField("postgresclusters", ".items[*].status.phase", "Ready Ready")
+	for _, record := range records { // last, because the operator deletes a record without data
+		h.apply(record)
+	}
 	for _, secret := range connections {
 		const key = "zaentrum.io/kept-route"
-		h.kubectl("annotate", "secret/"+secret.GetName(), key+"="+secret.GetAnnotations()[key])
+		if route, found := secret.GetAnnotations()[key]; found { // only 0.7.0 has it
+			h.kubectl("annotate", "secret/"+secret.GetName(), key+"="+route)
+		}
 	}
 }
 

@@ -85,7 +85,7 @@ func (h *installHarness) createRecords(release string) (use func()) {
 
 	h.kubectl("create", "secret", "generic", "s3", "--from-literal=AWS_ACCESS_KEY_ID=id", "--from-literal=AWS_SECRET_ACCESS_KEY=key")
 	bucket := "--backup-destination s3://backups/zae --backup-endpoint http://127.0.0.1:9 --backup-secret s3"
-	if release != thirdRelease { // later ones first read the bucket, which has no server here
+	if release != release030 { // later ones first read the bucket, which has no server here
 		bucket += " --accept-data-loss unverified"
 	}
 	h.run(0, "service create postgres/archived "+bucket+" --yes --wait")

@@ -41,9 +41,9 @@ metadata: {name: blue}
 spec: {templateRef: {name: keys}}
 `
 
-func TestUpgradeFromRelease_TemplateKeys(t *testing.T) {
+func TestUpgradeFromRelease_0_7_0_TemplateKeys(t *testing.T) {
 	slow(t)
-	h := newUpgradeHarness(t, latestRelease)
+	h := newUpgradeHarness(t, release070)
 	controller := h.startController(&templatesLock, h.StartTemplates)
 	h.Cleanup(func() { h.kubectl("delete", "templateinstance/blue", "--timeout="+wait.Timeout.String()) })
 	s := newShell(h.harness) // it runs the current binary

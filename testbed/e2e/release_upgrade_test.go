@@ -2,7 +2,6 @@ package e2e
 
 import (
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -13,17 +12,19 @@ import (
 
 	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/internal/wait"
+	"zaentrum.io/zae/testbed/stack"
 )
 
 // The commits that upgrades are tested from.
 const (
-	firstRelease  = "4a91e65"
-	secondRelease = "4e9ff69"
-	thirdRelease  = "e70cd4f4"
-	fourthRelease = "2b74509b"
-	fifthRelease  = "2146646c"
-	sixthRelease  = "ed07d9c7"
-	latestRelease = "ac1d291a"
+	release010    = "4a91e65"
+	release020    = "4e9ff69"
+	release030    = "e70cd4f4"
+	release040    = "2b74509b"
+	release050    = "2146646c"
+	release060    = "ed07d9c7"
+	release070    = "ac1d291a"
+	latestRelease = "3504a1b1"
 )
 
 // releaseDir returns the checkout of a release, in which the Makefile has built bin/zae.
@@ -46,13 +47,19 @@ type upgradeHarness struct {
 
 func newUpgradeHarness(t *testing.T, commit string) *upgradeHarness {
 	t.Helper()
+	return newUpgradeHarnessWith(t, commit, options{services: commit != release010}) // 0.1.0 has no services controller
+}
+
+func newUpgradeHarnessWith(t *testing.T, commit string, o options) *upgradeHarness {
+	t.Helper()
 	dir, link := releaseDir(t, commit), filepath.Join(t.TempDir(), "zae")
 	released := filepath.Join(dir, "bin", "zae")
 	if err := os.Symlink(released, link); err != nil {
 		t.Fatal(err)
 	}
-	o := options{binary: link, manifests: filepath.Join(dir, "deploy"), operatorArgs: []string{"--resync", "500ms"}}
-	o.services = commit != firstRelease // which has no services controller
+	o.binary = link
+	o.manifests = filepath.Join(dir, "deploy")
+	o.operatorArgs = []string{"--resync", "500ms"}
 	return &upgradeHarness{harness: newHarnessWith(t, o), released: released}
 }
 
@@ -77,6 +84,15 @@ func (h *upgradeHarness) upgrade() {
 	}
 	wait.For(h, "the new operator has reconciled", func() error { return wait.AtLeast(h.reconciles(), 10) })
 	h.waitIdle(4)
+}
+
+// upgradeTemplates replaces the templates controller. It starts from scratch, because the current binary may need other flags.
+func (h *upgradeHarness) upgradeTemplates(controller *stack.Operator) {
+	h.Helper()
+	h.must(controller.Stop())
+	upgraded, err := h.StartTemplates(h.ctx)
+	h.must(err)
+	*controller = *upgraded
 }
 
 // metadata returns the name, the UID and one more metadata field of every object of the kinds.
@@ -128,7 +144,7 @@ func (h *upgradeHarness) leavePendingPlan() (install func()) {
 
 	return func() {
 		h.Helper()
-		wait.For(h, "the new operator has planned the addon", func() error { // the release stores no ID for this warning
+		wait.For(h, "the new operator has planned the addon", func() error { // 0.7.0 stores no ID for this warning
 			return wait.Contains(h.get("zaddon/pending", ".status.plan.details[*].id"), "downgrade")
 		})
 		if after := describe(); after != before {
@@ -146,29 +162,34 @@ func TestUpgradeFromRelease_LatestWithoutDomain(t *testing.T) {
 	upgradeControllers(t, latestRelease, false)
 }
 
-func TestUpgradeFromRelease_Sixth(t *testing.T) {
+func TestUpgradeFromRelease_0_7_0(t *testing.T) {
 	slow(t)
-	upgradeControllers(t, sixthRelease, true)
+	upgradeControllers(t, release070, true)
 }
 
-func TestUpgradeFromRelease_Fifth(t *testing.T) {
+func TestUpgradeFromRelease_0_6_0(t *testing.T) {
 	slow(t)
-	upgradeControllers(t, fifthRelease, true)
+	upgradeControllers(t, release060, true)
 }
 
-func TestUpgradeFromRelease_Fourth(t *testing.T) {
+func TestUpgradeFromRelease_0_5_0(t *testing.T) {
 	slow(t)
-	upgradeControllers(t, fourthRelease, true)
+	upgradeControllers(t, release050, true)
 }
 
-func TestUpgradeFromRelease_Third(t *testing.T) {
+func TestUpgradeFromRelease_0_4_0(t *testing.T) {
 	slow(t)
-	upgradeControllers(t, thirdRelease, true)
+	upgradeControllers(t, release040, true)
 }
 
-func TestUpgradeFromRelease_Second(t *testing.T) {
+func TestUpgradeFromRelease_0_3_0(t *testing.T) {
 	slow(t)
-	upgradeControllers(t, secondRelease, false)
+	upgradeControllers(t, release030, true)
+}
+
+func TestUpgradeFromRelease_0_2_0(t *testing.T) {
+	slow(t)
+	upgradeControllers(t, release020, false)
 }
 
 // upgradeControllers upgrades the API server and all controllers. The operator charts are stand-ins, and CloudNativePG is
@@ -191,7 +212,7 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 	firstImage := h.get("deploy/example", ".spec.template.spec.containers[0].image")
 	h.zae(0, "addon", "upgrade", "example", "--version", "1.3.0", "--yes", "--wait")
 	installPending := func() {}
-	if release == latestRelease { // earlier releases list other effects
+	if release == latestRelease || release == release070 { // earlier releases list other effects
 		installPending = h.leavePendingPlan()
 	}
 	h.waitJob("example", "example-migrate Complete")
@@ -209,20 +230,18 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 			h.kubectl("get", "secrets,pods", "-n", "cnpg-system", "-o", "name")
 	}
 	dataBefore, before, checkRoutes := data(), snapshot(), h.recordRoutes()
-	if owners := datastores("ownerReferences[*].name"); release == secondRelease && owners != "unbound" {
+	if owners := datastores("ownerReferences[*].name"); release == release020 && owners != "unbound" {
 		t.Fatalf("the release left datastores with the owners %q, want unbound", owners)
 	}
 
 	t.Log("upgrade")
 	h.must(h.UpgradeManifests(h.ctx))
 	h.upgrade()
-	// The current binary may need other flags, so the controllers are started from scratch.
-	h.must(errors.Join(services.Stop(), templates.Stop()))
+	h.upgradeTemplates(templates)
+	h.must(services.Stop())
 	newServices, err := h.StartServices(h.ctx)
 	h.must(err)
-	newTemplates, err := h.StartTemplates(h.ctx)
-	h.must(err)
-	*services, *templates = *newServices, *newTemplates
+	*services = *newServices
 	wait.For(h, "no datastore has an owner reference", func() error { return wait.Equal(datastores("ownerReferences"), "") })
 	// Each of these changes proves that a new controller has reconciled an object of the release.
 	h.zae(0, "service", "update", "postgres/main", "--instances", "2", "--yes", "--wait")
@@ -268,10 +287,10 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 	h.waitField("pvc", ".items[*].metadata.deletionTimestamp", "")
 }
 
-// TestUpgradeFromRelease_First keeps the RBAC rules of the release, and drives the current API with the released CLI.
-func TestUpgradeFromRelease_First(t *testing.T) {
+// TestUpgradeFromRelease_0_1_0 keeps the RBAC rules of the release, and drives the current API with the released CLI.
+func TestUpgradeFromRelease_0_1_0(t *testing.T) {
 	slow(t)
-	h := newUpgradeHarness(t, firstRelease)
+	h := newUpgradeHarness(t, release010)
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.waitJob("example", "example-migrate Complete")

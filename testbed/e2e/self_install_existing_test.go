@@ -92,7 +92,7 @@ func TestSelfInstall_BesidePlatformThenTakeOver(t *testing.T) {
 func TestSelfInstall_UpgradesReleasedManifests(t *testing.T) {
 	slow(t)
 	runParallel(t, false)
-	released := releaseDir(t, firstRelease)
+	released := releaseDir(t, release010)
 	h := newEmptyCluster(t, zae)
 	exported := h.install(0, h.pushFlags()+" --export=objects --image-binary "+filepath.Join(released, "bin", "zae"))
 	h.kubectl("create", "namespace", h.Namespace)

@@ -25,13 +25,12 @@ const resticAtMountPath = `#!/bin/sh
 root=${0%%/*/*}
 case " $* " in *" backup "*) ;; *) DATA= ;; esac
 [ -d "$DATA" ] || exec "$root/bin/restic" "$@"
-for arg; do shift; set -- "$@" "$(printf %%s "$arg" | sed "s|$DATA|/data/ledger|")"; done
+for arg; do shift; set -- "$@" "$(printf %%s "$arg" | sed "s|$DATA|/data/${DATA##*/}|")"; done
 exec %s --ro-bind /usr /usr --ro-bind /lib /lib --ro-bind-try /lib64 /lib64 --tmpfs /tmp --bind "$root" "$root" \
-	--ro-bind "$DATA" /data/ledger "$root/bin/restic" "$@"`
+	--ro-bind "$DATA" "/data/${DATA##*/}" "$root/bin/restic" "$@"`
 
-// TestRecordRelease_Recovery writes a repository with the installation's values, a healthy backup of ledger with three
-// entries and a later, unhealthy one. It also writes the tasks of those backups and of a recovery.
-func TestRecordRelease_Recovery(t *testing.T) {
+// recordingCluster returns an empty cluster and the directory of the fixtures, or skips the test.
+func recordingCluster(t *testing.T) (*fakeCluster, string) {
 	dir := os.Getenv("RECORD_BACKUPS")
 	if dir == "" {
 		t.Skip("records fixtures: needs their directory in RECORD_BACKUPS")
@@ -40,6 +39,40 @@ func TestRecordRelease_Recovery(t *testing.T) {
 	bwrap, err := exec.LookPath("bwrap")
 	c.must(err)
 	c.wrapRestic(fmt.Sprintf(resticAtMountPath, bwrap))
+	return c, dir
+}
+
+// TestRecordRelease_Reinstall writes a repository with a backup of each of two successive addons named notes. Each addon
+// is restricted after its backup. The last restriction is only in the ledger, as if the Sync had not run yet.
+func TestRecordRelease_Reinstall(t *testing.T) {
+	c, dir := recordingCluster(t)
+	backUpAndRestrict := func(content, role string) {
+		c.requireRole()
+		c.write(content)
+		c.backUp()
+		c.requireRole(role)
+		c.maintain()
+	}
+	c.addAddon("notes")
+	backUpAndRestrict("removed", "family")
+	c.must(c.api.Delete(t.Context(), c.addon("notes")))
+	c.maintain()
+
+	c.create(&v1alpha1.ZaentrumAddon{ObjectMeta: named("notes", v1alpha1.LabelAddon, "notes")})
+	backUpAndRestrict("reinstalled", "finance")
+	c.must(os.CopyFS(filepath.Join(dir, reinstallFixture), os.DirFS(filepath.Join(c.dir, "repository"))))
+
+	c.requireRole("audit")
+	c.maintain()
+	state := &corev1.ConfigMap{}
+	c.equal("the ledger exists", c.get(ledgerName, state), true)
+	c.must(os.WriteFile(filepath.Join(dir, ledgerFixture), []byte(state.Data[ledgerKey]), 0o644))
+}
+
+// TestRecordRelease_Recovery writes a repository with the installation's values, a healthy backup of ledger with three
+// entries and a later, unhealthy one. It also writes the tasks of those backups and of a recovery.
+func TestRecordRelease_Recovery(t *testing.T) {
+	c, dir := recordingCluster(t)
 	c.addAddon("notes") // withDatabase binds it
 	c.withDatabase(postgrestest.Start(t), managed)
 	c.must(c.api.Delete(t.Context(), c.addon("notes")))

@@ -15,8 +15,12 @@ import (
 	"zaentrum.io/zae/internal/addon/operation"
 )
 
-// recoveryFixture is the repository that TestRecordRelease_Recovery writes.
-const recoveryFixture = "recovery-repository"
+// The fixtures that the TestRecordRelease tests write.
+const (
+	recoveryFixture  = "recovery-repository"
+	reinstallFixture = "reinstall-repository"
+	ledgerFixture    = "reinstall-ledger.json"
+)
 
 // The settings of the recorded installation.
 const (
@@ -38,25 +42,60 @@ operator: {replicas: 1}
 
 // resticFromMountPath restores a volume from the path at which a real kubelet mounts it.
 const resticFromMountPath = `#!/bin/sh
-for arg; do shift; case $arg in latest:*) arg=latest:/data/ledger ;; esac; set -- "$@" "$arg"; done
+for arg; do shift; case $arg in latest:*) arg=latest:/data/${arg##*/} ;; esac; set -- "$@" "$arg"; done
 exec "${0%/*}/../bin/restic" "$@"`
 
-func TestRecovery_FromEarlierRelease(t *testing.T) {
+// forEachRelease runs test with the directory of each release that has a fixture.
+func forEachRelease(t *testing.T, fixture string, test func(t *testing.T, dir string)) {
 	t.Parallel()
-	repositories, _ := filepath.Glob("../../test/compat/testdata/*/" + recoveryFixture) // the pattern is valid
-	if len(repositories) == 0 {
-		t.Fatal("no release has recorded a repository")
+	paths, _ := filepath.Glob("../../test/compat/testdata/*/" + fixture) // the pattern is valid
+	if len(paths) == 0 {
+		t.Fatalf("no release has the fixture %s", fixture)
 	}
-	for _, repository := range repositories {
-		dir := filepath.Dir(repository)
-		t.Run(filepath.Base(dir), func(t *testing.T) { testRecordedRecovery(t, dir) })
+	for _, path := range paths {
+		dir := filepath.Dir(path)
+		t.Run(filepath.Base(dir), func(t *testing.T) { test(t, dir) })
 	}
+}
+
+func (c *fakeCluster) useRecordedRepository(path string) {
+	c.wrapRestic(resticFromMountPath)
+	c.shell(`cp -r "$2"/. "$1"; chmod -R a+rwX "$1"`, filepath.Join(c.dir, "repository"), path)
+}
+
+func TestRecovery_ReinstallByEarlierRelease(t *testing.T) {
+	forEachRelease(t, reinstallFixture, testRecordedReinstall)
+}
+
+func testRecordedReinstall(t *testing.T, dir string) {
+	c := newCluster(t).successor()
+	c.useRecordedRepository(filepath.Join(dir, reinstallFixture))
+	choices := c.restore(taskSpec{}, v1alpha1.BackupAmbiguous).Backups
+	c.equal("the number of origins", len(choices), 2)
+	c.equal("which were removed", []bool{choices[0].Removed, choices[1].Removed}, "[false true]")
+
+	t.Log("the repository has a later route than the backup")
+	c.restore(taskSpec{Backup: choices[1].ID}, "")
+	c.expect("removed")
+	c.wantOnlyRole("family")
+
+	t.Log("the ledger has a later route than the repository")
+	state, err := os.ReadFile(filepath.Join(dir, ledgerFixture))
+	c.must(err)
+	c = c.successor()
+	c.create(&corev1.ConfigMap{ObjectMeta: named(ledgerName), Data: map[string]string{ledgerKey: string(state)}})
+	c.restore(taskSpec{Backup: choices[0].ID}, "")
+	c.expect("reinstalled")
+	c.wantOnlyRole("audit")
+}
+
+func TestRecovery_FromEarlierRelease(t *testing.T) {
+	forEachRelease(t, recoveryFixture, testRecordedRecovery)
 }
 
 func testRecordedRecovery(t *testing.T, dir string) {
 	c := withPostgres(t, managed).successor()
-	c.wrapRestic(resticFromMountPath)
-	c.shell(`cp -r "$2"/. "$1"; chmod -R a+rwX "$1"`, filepath.Join(c.dir, "repository"), filepath.Join(dir, recoveryFixture))
+	c.useRecordedRepository(filepath.Join(dir, recoveryFixture))
 	c.installZae("url: https://new.example.org")
 
 	choices := c.restore(taskSpec{Addon: "ledger"}, v1alpha1.BackupChoiceNeeded).Backups

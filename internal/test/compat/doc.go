@@ -14,8 +14,10 @@
 //	tar -xf $dir/../ac1d291a/wrapper/charts/notes-1.0.0.tgz -C bin
 //	bin/zae addon init notes --dir $dir/wrapper --chart bin/notes --set title=Minutes
 //
-// That backup, recovery-repository, is written by the release's controller and Job scripts with the real restic and
-// PostgreSQL, but with a fake API server and kubelet. It is the only one of ac1d291a. Each directory named repository was
+// Omit the wrapper if it equals the previous one.
+//
+// The backups in recovery-repository and reinstall-repository are written by the release's controller and Job scripts with
+// the real restic and PostgreSQL, but with a fake API server and kubelet. Each directory named repository was
 // recorded on the real node, with images.PostgresVersion set to Debian's version so that the tests can load its dump:
 //
 //	RECORD_BACKUPS=$dir make test-node RUN=TestRecordRelease

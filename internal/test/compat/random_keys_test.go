@@ -75,6 +75,38 @@ func TestRandomKeys_RollbackGetsEarlierKey(t *testing.T) {
 	})
 }
 
+// A key is recalled by any one of its places, so an unchanged chart would hide the loss of the others.
+func TestRandomKeys_KeepTheirPlaces(t *testing.T) {
+	forEachRelease(t, deployedFixture, func(t *testing.T, path string) {
+		if strings.Contains(path, "ac1d291a") {
+			t.Skip("this release stores no places")
+		}
+		keeper, deployed := releasedKeeper(t, path, "ledger")
+		released := maps.Clone(keeper.State.Record)
+		renderKept(t, keeper)
+		for field := range keyFields(deployed) {
+			if field.Key == "encryption-key" {
+				continue // random bytes can contain delimiters, so their layout differs between renders
+			}
+			want := placesOf(t, released, field)
+			got := placesOf(t, keeper.State.Record, field)
+			if len(want) == 0 || len(without(want, got)) > 0 {
+				t.Errorf("the keys in %s have the places %v, but the release stored %v", field, got, want)
+			}
+		}
+	})
+}
+
+func placesOf(t *testing.T, record random.Record, field random.Field) (places []string) {
+	t.Helper()
+	var stored struct{ Results []struct{ Places []string } }
+	must(t, json.Unmarshal([]byte(record[".random."+field.Name+"_"+field.Key]), &stored))
+	for _, result := range stored.Results {
+		places = append(places, result.Places...)
+	}
+	return places
+}
+
 // releasedKeeper returns a keeper with an addon's record and plain values, and the objects that the release deployed. The
 // keeper does not get those objects, so the record is its only source of keys.
 func releasedKeeper(t *testing.T, path, name string) (keeper *random.Keeper, deployed manifest.Set) {
@@ -93,6 +125,7 @@ func releasedKeeper(t *testing.T, path, name string) (keeper *random.Keeper, dep
 				value, _ := values.Get(plain, leaf)
 				values.Set(tree, leaf, value)
 			}
+			keeper.ChartDigest = decodeAddon(t, o).Status.LastAppliedChart.Digest
 			keeper.Input.Namespace = o.GetNamespace()
 			keeper.Now = o.GetCreationTimestamp().Time // the certificates must not be due for renewal
 		}
