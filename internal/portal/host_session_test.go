@@ -168,6 +168,7 @@ func TestHost_DatabaseOutageSignsNoOneOut(t *testing.T) {
 	}
 	h.expectMe(bearer(h.token), http.StatusOK)
 	h.expectMe(bearer(blocked), http.StatusForbidden)
+	h.must(h.bodyContains(chartPath("notes")+"?usage=true", `"registrationError":"not verified, because`))
 	h.must(socket.echoes())
 	database.Resume(t)
 	h.eventually("the recovery", func() error { return h.visit("notes", "GET", "/", ada).wantStatus(http.StatusOK) })

@@ -118,6 +118,7 @@ func New(o Options) (*Server, error) {
 		return nil, err
 	}
 	s.addons = &addons.Service{Cluster: s.cluster, VersionCache: versions, UpdateInterval: o.UpdateInterval, Apps: o.Apps, Now: o.Now}
+	s.addons.RegistrationTimeout = o.Timing.Timeouts.Registration
 	s.addons.Usage = (&logs.Service{Cluster: s.cluster}).Usage
 	s.catalog.Installed = s.addons.Installed
 	s.catalog.HasDomain = o.Apps.Enabled()

@@ -51,17 +51,15 @@ func runStatus(ctx context.Context, a *cmdutil.App, name string, o *viewOptions)
 		}
 		return err
 	}
-	got, err := cmdutil.FindAddon(ctx, c, name)
+	got, err := c.GetWithUsage(ctx, name)
+	if code := fault.CodeOf(err); code == fault.NotFound || code == fault.Unavailable {
+		got, err = cmdutil.FindAddon(ctx, c, name)
+	}
 	if external, ok := errors.AsType[*cmdutil.ExternalAddonError](err); ok {
 		return a.Print(o.output, external.Raw, []string{external.Doc.Name}, func() { printExternal(a, &external.Doc) })
 	}
 	if err != nil {
 		return err
-	}
-	if got.Doc.Supports(apitype.FeatureUsage) {
-		if got, err = c.GetWithUsage(ctx, name); err != nil {
-			return err
-		}
 	}
 	return a.Print(o.output, document(o, got), []string{got.Doc.Name}, func() {
 		printStatus(a, &got.Doc, o.details)

@@ -186,6 +186,7 @@ func (m *Monitor) collect(ctx context.Context) (*problem.Input, *state, error) {
 	}
 	m.sources.fill(ctx, in)
 	in.Now = c.Now().UTC()
+	m.sources.fillComponentPods(ctx, in)
 	return in, stored, err
 }
 

@@ -99,6 +99,20 @@ func (s *sources) fill(ctx context.Context, in *problem.Input) {
 	}
 }
 
+// fillComponentPods reads the pods of the components that are down. They only add a detail, so errors are ignored.
+func (s *sources) fillComponentPods(ctx context.Context, in *problem.Input) {
+	if in.PodsHidden {
+		return
+	}
+	for _, name := range in.DownComponents() {
+		var pods corev1.PodList
+		err := s.cluster.API.List(ctx, &pods, client.InNamespace(in.Namespace), client.MatchingLabels{problem.LabelComponent: name})
+		if err == nil {
+			in.ComponentPods = append(in.ComponentPods, pods.Items...)
+		}
+	}
+}
+
 func (s *sources) fillServices(ctx context.Context, in *problem.Input) {
 	for _, kind := range s.services {
 		in.Services = append(in.Services, readInto(ctx, in, problem.Services, kind)...)

@@ -24,11 +24,18 @@ func TestFallback_HungDatabase(t *testing.T) {
 		}
 		want, _ := c.Get(t.Context(), "a", found)
 		time.Sleep(10 * time.Second)
-		for _, wait := range []time.Duration{c.ReloadTimeout, 0} {
+		for _, wait := range []time.Duration{c.ReloadTimeout, 0, 0, 0, 0, 0, 0} {
+			time.Sleep(1500 * time.Millisecond)
 			start := time.Now()
 			if got, err := c.Get(t.Context(), "a", hang); got != want || time.Since(start) != wait {
 				t.Errorf("got %v, %v after %s; want the cached value after %s", got, err, time.Since(start), wait)
 			}
+		}
+		time.Sleep(5 * time.Second)
+		_, _ = c.Get(t.Context(), "a", found)
+		synctest.Wait()
+		if got, _ := c.Get(t.Context(), "a", hang); got == want {
+			t.Error("after the recovery: got the old value")
 		}
 		time.Sleep(time.Minute)
 		if got, err := c.Get(t.Context(), "a", hang); got != nil || err == nil {

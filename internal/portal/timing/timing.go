@@ -17,6 +17,7 @@ type Timeouts struct {
 	CacheReload     time.Duration // reloading a row, if there is a cached value to fall back on
 	Idempotency     time.Duration // storing the outcome of a request
 	OptionalSession time.Duration // reading the session for a public path, which then continues anonymously
+	Registration    time.Duration // reading an addon's registration for its status, which is then served without it
 
 	// The Kubernetes API server.
 	Availability  time.Duration // checking the CRD and the Role
@@ -59,6 +60,7 @@ var Default = Timing{
 		CacheReload:     2 * time.Second,
 		Idempotency:     5 * time.Second,
 		OptionalSession: 3 * time.Second,
+		Registration:    3 * time.Second,
 
 		Availability:  10 * time.Second,
 		LogBacklog:    3 * time.Second,

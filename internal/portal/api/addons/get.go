@@ -26,7 +26,12 @@ func (s *Service) Get(c *httpx.Call, _ httpx.Empty) (apitype.AddonChart, error) 
 	if err != nil {
 		return apitype.AddonChart{}, err
 	}
-	registered, err := s.RegistrationOf(c.Ctx, c.Name)
+	diagnostic := c.Request.URL.Query().Get("usage") == "true"
+	readRegistration := s.RegistrationOf
+	if diagnostic {
+		readRegistration = s.registrationOrOutage
+	}
+	registered, err := readRegistration(c.Ctx, c.Name)
 	if err != nil {
 		return apitype.AddonChart{}, err
 	}
@@ -38,7 +43,7 @@ func (s *Service) Get(c *httpx.Call, _ httpx.Empty) (apitype.AddonChart, error) 
 	if doc.Suspended {
 		WarnLockout(&doc, c.PersonRoles)
 	}
-	if c.Request.URL.Query().Get("usage") == "true" {
+	if diagnostic {
 		doc.Usage = s.Usage(c.Ctx, &r.Addon)
 		doc.Problems = s.Problems(c.Ctx, &r.Addon)
 	}

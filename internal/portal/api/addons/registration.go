@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"zaentrum.io/zae/internal/addon/appmanifest"
+	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/store"
 )
 
@@ -43,6 +44,18 @@ func (s *Service) RegistrationOf(ctx context.Context, name string) (out Registra
 		out.Error = failure.Message
 	}
 	return out, nil
+}
+
+// registrationOrOutage reports an outage of the database as the registration's error. The rest of an addon's status is in
+// the cluster, and an admin needs it most when a lost node has taken both the addon and the database.
+func (s *Service) registrationOrOutage(ctx context.Context, name string) (Registration, error) {
+	ctx, cancel := context.WithTimeout(ctx, s.RegistrationTimeout)
+	defer cancel()
+	registered, err := s.RegistrationOf(ctx, name)
+	if err != nil && fault.CodeOf(err) == fault.Database {
+		return Registration{Error: "not verified, because " + err.Error()}, nil
+	}
+	return registered, err
 }
 
 // Registrations reads all registrations at once, and returns a function that looks one up.

@@ -24,6 +24,8 @@ type Service struct {
 	VersionCache *VersionCache
 	// UpdateInterval is how often the update controller checks for newer versions. Zero turns off automatic updates.
 	UpdateInterval time.Duration
+	// RegistrationTimeout is how long an addon's status waits for the database.
+	RegistrationTimeout time.Duration
 	// Usage measures an addon's volumes and containers.
 	Usage func(context.Context, *v1alpha1.ZaentrumAddon) []apitype.Usage
 	// Problems explains why an addon does not work.

@@ -36,6 +36,9 @@ const (
 	Provider            = "zae-dex"
 )
 
+// LabelComponent holds the name of a component on its pods.
+const LabelComponent = "app.kubernetes.io/name"
+
 // Input is a snapshot of an installation. Its objects come from caches, and must not be modified.
 type Input struct {
 	Now       time.Time
@@ -47,6 +50,8 @@ type Input struct {
 	Capabilities []*servicesv1.Capability
 	Templates    []*templatesv1.TemplateInstance
 	Controllers  []Controller
+	// ComponentPods are the pods of zae itself. They are read only while a component is down.
+	ComponentPods []corev1.Pod
 	// Renewals has the time at which the certificate of each host is to be issued or renewed.
 	Renewals map[string]time.Time
 	// Registrations has the failures by addon.

@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/kube/lostnode"
 	"zaentrum.io/zae/internal/portal/api/addons"
 )
 
@@ -32,14 +33,39 @@ var controllerImpacts = map[string]string{
 func componentsDown(in *Input, report func(string, *finding)) {
 	for _, controller := range in.Controllers {
 		if controller.Lease != nil {
-			report(controller.Name, leaseExpired(in, controller.Lease))
+			report(controller.Name, in.withLostNode(controller.Name, leaseExpired(in, controller.Lease)))
 		}
 	}
 	if f := in.Provider.failure(); f != nil {
 		f.outage = true
 		f.impact = "people cannot sign in"
-		report(Provider, f)
+		report(Provider, in.withLostNode(Provider, f))
 	}
+}
+
+// DownComponents returns the names of the components that are down.
+func (in *Input) DownComponents() (names []string) {
+	componentsDown(in, func(name string, f *finding) {
+		if f != nil {
+			names = append(names, name)
+		}
+	})
+	return names
+}
+
+// withLostNode adds the lost node of a component's pod to its finding, which may be nil.
+func (in *Input) withLostNode(component string, f *finding) *finding {
+	if f == nil {
+		return nil
+	}
+	for _, pod := range in.ComponentPods {
+		if pod.Labels[LabelComponent] == component && lostnode.Has(&pod) {
+			f.detail += "; " + lostnode.Describe(&pod)
+			f.nextText = "Start that node, or wait for a new pod on another"
+			break
+		}
+	}
+	return f
 }
 
 // addressDown ignores an address that has never answered, because in some networks pods cannot reach it at all.

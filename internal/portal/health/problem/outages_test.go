@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
@@ -148,6 +149,22 @@ func TestAddonDegraded_IsNotAnOutageWhileOldPodsServe(t *testing.T) {
 func (i *installation) check(name string) apitype.PartCheck {
 	checks := Checks(&i.Input, Find(&i.Input))
 	return checks[slices.IndexFunc(checks, func(c apitype.PartCheck) bool { return c.Name == name })]
+}
+
+func TestComponentDown_NamesALostNode(t *testing.T) {
+	i := healthy()
+	i.Provider = &Endpoint{Error: "its Service does not respond"}
+	i.ComponentPods = []corev1.Pod{{
+		ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{LabelComponent: Provider}},
+		Spec:       corev1.PodSpec{NodeName: "worker-2"},
+		Status: corev1.PodStatus{
+			Phase:      corev1.PodRunning,
+			Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: "False"}, {Type: corev1.ContainersReady, Status: "True"}},
+		},
+	}}
+	if got := i.check(checkProvider).Note; !strings.HasSuffix(got, "node worker-2 is not responding") {
+		t.Errorf("the note is %q, want the node", got)
+	}
 }
 
 func TestChecks_NameTheOutageFirst(t *testing.T) {
