@@ -63,7 +63,13 @@ func (c *Client) problem(ctx context.Context, endpoint string, res *http.Respons
 	return f
 }
 
-const serverDownHint = "try again later; if the error persists, check the pods of the Deployment zae-api"
+const (
+	// ListServerPods is the command that shows whether the API server runs.
+	ListServerPods = "kubectl get pods -A -l app.kubernetes.io/name=zae-api"
+	serverDownHint = "try again later; if the error persists, check the API server: " + ListServerPods
+	// NoServerHint is for a response that is not from zae. Traefik answers 404 for a Service without a ready pod.
+	NoServerHint = "check --url, and that the API server runs: " + ListServerPods
+)
 
 // foreignError describes an error response that is not from the API, but from a proxy or an unrelated server.
 func (c *Client) foreignError(endpoint string, status int, kind, authorization string) *fault.Fault {
@@ -75,7 +81,7 @@ func (c *Client) foreignError(endpoint string, status int, kind, authorization s
 	if len(authorization) > headerLimit && (status == http.StatusBadRequest || status == http.StatusRequestHeaderFieldsTooLarge) {
 		return withTokenSizeHint(f, authorization)
 	}
-	return f.WithHint("check that --url points to a zaentrum platform")
+	return f.WithHint(NoServerHint)
 }
 
 func isGatewayError(status int) bool {

@@ -21,7 +21,7 @@ func (i Instance) String() string { return i.base }
 func (i Instance) notFoundHint() string {
 	u, err := url.Parse(i.base)
 	if err != nil || u.Path == "" {
-		return "check that --url points to a zaentrum platform"
+		return NoServerHint
 	}
 	path := u.EscapedPath()
 	u.Path = ""

@@ -47,10 +47,15 @@ func checkServer(ctx context.Context, a *cmdutil.App, i client.Instance, realm s
 	issuer := cmp.Or(named.OIDCIssuer, i.String()+"/auth/realms/"+url.PathEscape(cmp.Or(realm, "zaentrum")))
 	// An Ingress that routes only zae's paths answers for the platform's pages itself.
 	standalone := catalogErr == nil && configErr == nil && config.Status == http.StatusNotFound && !c.IsPlatform(ctx)
+	issuerResult := checkIssuer(ctx, a, issuer)
+	guessed := named.OIDCIssuer == "" && realm == ""
+	if guessed && catalogErr != nil && issuerResult.State == apitype.CheckFailed {
+		issuerResult = skipped("issuer", "unknown without discovery")
+	}
 	results := []result{
 		checkCertificate(home.TLS, a.Process.Now()), checkPage("/", home, nil, standalone),
 		checkPage("/portal", portal, portalErr, standalone), checkPage("/api/config", config, configErr, standalone),
-		checkDiscovery(catalog, catalogErr), checkIssuer(ctx, a, issuer),
+		checkDiscovery(catalog, catalogErr), issuerResult,
 	}
 	if problem := c.IssuerProblem(ctx); problem != "" {
 		results = append(results, failure("sign-in", problem, "the API server's log has the details"))
@@ -121,7 +126,7 @@ func checkDiscovery(c *discovery.Catalog, err error) result {
 	case f.Code == fault.NewerSchema:
 		return warning("discovery", f.Message, f.Hint)
 	default:
-		return failure("discovery", f.Message, "check portal-api and the route for /api/portal")
+		return failure("discovery", f.Message, "check the route for /api/portal, and the API server: "+client.ListServerPods)
 	}
 }
 

@@ -58,7 +58,7 @@ func Load(ctx context.Context, a *cmdutil.App) (*Catalog, error) {
 }
 
 func parse(i client.Instance, res *client.RawResponse) (*Catalog, error) {
-	const hint = "check that --url points to a zaentrum platform"
+	const hint = client.NoServerHint
 	c := &Catalog{raw: res.Body}
 	switch err := json.Unmarshal(res.Body, c); {
 	case res.Status != http.StatusOK:

@@ -99,10 +99,19 @@ func nextStep(s apitype.Service) string {
 		return revertVersionHint(s)
 	}
 	replaceable := s.Kind == servicesv1.KindPostgres.Alias() && isManaged(s)
-	if replaceable && meta.IsStatusConditionTrue(s.Status.Conditions, servicesv1.ConditionUnavailable) {
+	if replaceable && mayBeDamaged(s) {
 		return "to replace a server that cannot be repaired, see: zae addon restore --help"
 	}
 	return ""
+}
+
+// mayBeDamaged returns false for a server that is only evicted, starting or waiting for its node.
+func mayBeDamaged(s apitype.Service) bool {
+	down := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionUnavailable)
+	if down == nil || down.Status != metav1.ConditionTrue {
+		return false
+	}
+	return down.Reason == health.CodeCrashLoop || down.Reason == servicesv1.ReasonDatastoreLost
 }
 
 // revertVersionHint returns "" unless the version has changed since the datastore was last ready.
