@@ -23,14 +23,14 @@ func (n *Node) startCluster(ctx context.Context, b *boot, started time.Time) err
 		return err
 	}
 	if err := b.await(ctx, "the API server and containerd", func() error {
-		if _, err := os.Stat(fmt.Sprintf("/proc/%d/root%s", b.pid, containerdSocket)); err != nil {
+		if err := b.checkContainerd(); err != nil {
 			return err
 		}
 		return n.client.Discovery().RESTClient().Get().AbsPath("/readyz").Do(ctx).Error()
 	}); err != nil {
 		return err
 	}
-	if err := b.run(n.apiClients()); err != nil {
+	if err := b.run(append(n.apiClients(), n.agents(nodeIP)...)); err != nil {
 		return err
 	}
 	if err := n.createStorageClasses(ctx); err != nil {
@@ -40,10 +40,8 @@ func (n *Node) startCluster(ctx context.Context, b *boot, started time.Time) err
 	if err := b.await(ctx, "the node", func() error { return n.checkReady(ctx, started) }); err != nil {
 		return err
 	}
-	if !n.options.IgnoreNetworkPolicies { // the controller needs the Node's address
-		if err := b.run([]program{{Name: "netpol", Args: []string{n.programs.netpol, n.Kubeconfig, serviceCIDR}}}); err != nil {
-			return err
-		}
+	if err := n.enforcePolicies(b); err != nil {
+		return err
 	}
 	if n.options.ACME {
 		if err := n.startACME(ctx, b); err != nil {
@@ -64,15 +62,25 @@ func (n *Node) firstPrograms() []program {
 			"--kubelet-preferred-address-types=InternalIP",
 			"--allow-privileged=true",
 		}, n.pki.APIServerArgs()...)},
-		{
-			Name: "containerd", Env: []string{"SSL_CERT_FILE=" + n.CAFile},
-			Args: []string{filepath.Join(n.programs.debian, "usr/bin/containerd"), "--config=" + n.path("etc/containerd.toml")},
-		},
+		n.containerd(n.Dir),
 	}
 }
 
+func (n *Node) containerd(dir string) program {
+	return program{
+		Name: "containerd", Env: []string{"SSL_CERT_FILE=" + n.CAFile},
+		Args: []string{filepath.Join(n.programs.debian, "usr/bin/containerd"), "--config=" + filepath.Join(dir, "etc/containerd.toml")},
+	}
+}
+
+func (b *boot) checkContainerd() error {
+	_, err := os.Stat(fmt.Sprintf("/proc/%d/root%s", b.pid, containerdSocket))
+	return err
+}
+
+func (n *Node) conda(name string) string { return filepath.Join(n.programs.conda, "bin", name) }
+
 func (n *Node) apiClients() []program {
-	conda := func(name string) string { return filepath.Join(n.programs.conda, "bin", name) }
 	common := []string{"--secure-port=0", "--leader-elect=false", "--kube-api-qps=200", "--kube-api-burst=400"}
 	return []program{
 		{Name: "kube-controller-manager", Args: slices.Concat([]string{
@@ -82,16 +90,29 @@ func (n *Node) apiClients() []program {
 			"--pvclaimbinder-sync-period=3s",
 		}, common, n.pki.ControllerManagerArgs())},
 		{Name: "kube-scheduler", Args: append([]string{n.programs.Scheduler, "--kubeconfig=" + n.path("etc/kube-scheduler.kubeconfig")}, common...)},
-		{Name: "kubelet", Args: []string{conda("kubelet"), "--config=" + n.path("etc/kubelet.yaml"), "--kubeconfig=" + n.Kubeconfig, "--node-ip=" + nodeIP}},
-		{Name: "kube-proxy", Args: []string{conda("kube-proxy"), "--config=" + n.path("etc/kube-proxy.yaml")}},
-		{Name: "coredns", Args: []string{conda("coredns"), "-conf", n.path("etc/Corefile")}},
+		{Name: "coredns", Args: []string{n.conda("coredns"), "-conf", n.path("etc/Corefile")}},
 	}
 }
 
-// checkReady returns why pods cannot run yet.
-func (n *Node) checkReady(ctx context.Context, started time.Time) error {
-	core := n.client.CoreV1()
-	node, err := core.Nodes().Get(ctx, hostname, metav1.GetOptions{})
+// agents returns the Kubernetes components of the node with this address.
+func (n *Node) agents(address string) []program {
+	return []program{
+		{Name: "kubelet", Args: []string{n.conda("kubelet"), "--config=" + n.path("etc/kubelet.yaml"), "--kubeconfig=" + n.Kubeconfig, "--node-ip=" + address}},
+		{Name: "kube-proxy", Args: []string{n.conda("kube-proxy"), "--config=" + n.path("etc/kube-proxy.yaml")}},
+	}
+}
+
+// enforcePolicies starts the NetworkPolicy controller, which needs the Node's address.
+func (n *Node) enforcePolicies(b *boot) error {
+	if n.options.IgnoreNetworkPolicies {
+		return nil
+	}
+	return b.run([]program{{Name: "netpol", Args: []string{n.programs.netpol, n.Kubeconfig, serviceCIDR}}})
+}
+
+// checkSchedulable returns why a node does not accept pods yet.
+func (n *Node) checkSchedulable(ctx context.Context, name string, started time.Time) error {
+	node, err := n.client.CoreV1().Nodes().Get(ctx, name, metav1.GetOptions{})
 	if err != nil {
 		return err
 	}
@@ -102,7 +123,15 @@ func (n *Node) checkReady(ctx context.Context, started time.Time) error {
 	if !ready || len(node.Spec.Taints) > 0 {
 		return fmt.Errorf("the node is not ready; taints: %v", node.Spec.Taints)
 	}
-	if _, err := core.ServiceAccounts("default").Get(ctx, "default", metav1.GetOptions{}); err != nil {
+	return nil
+}
+
+// checkReady returns why pods cannot run yet.
+func (n *Node) checkReady(ctx context.Context, started time.Time) error {
+	if err := n.checkSchedulable(ctx, Name, started); err != nil {
+		return err
+	}
+	if _, err := n.client.CoreV1().ServiceAccounts("default").Get(ctx, "default", metav1.GetOptions{}); err != nil {
 		return err
 	}
 	conn, err := n.Dial(ctx, "tcp", "kubernetes.default.svc.cluster.local:443") // needs DNS and kube-proxy

@@ -12,7 +12,8 @@ import (
 	"syscall"
 )
 
-const hostname = "node"
+// Name is the name of the first node, which runs the control plane, DNS and Traefik.
+const Name = "node"
 
 // runInit is PID 1 of the node. It returns when its standard input is closed or one of its programs exits.
 func runInit(dir string) error {
@@ -22,7 +23,7 @@ func runInit(dir string) error {
 	if err := setUpMounts(dir); err != nil {
 		return err
 	}
-	if err := setUpNetwork(); err != nil {
+	if err := setUpNetwork(dir); err != nil {
 		return err
 	}
 	exits := make(chan os.Signal, 1)
@@ -104,8 +105,33 @@ func reap(running map[int]string) string {
 	}
 }
 
+const firstNodeNetwork = `link set lo up
+link add eth0 type veth peer name void
+link set void up
+link set eth0 up
+address add ` + nodeIP + `/24 dev eth0
+address add ` + edgeIP + `/24 dev eth0
+route add ` + serviceCIDR + ` dev eth0 src ` + nodeIP + `
+route add ` + clusterCIDR + ` dev eth0 src ` + nodeIP // the pods of a lost worker time out
+
+// runIP runs commands of ip in the network namespace of the calling thread.
+func runIP(commands string) error {
+	cmd := exec.Command("ip", "-batch", "-") //nolint:noctx // it returns at once
+	cmd.Stdin = strings.NewReader(commands + "\n")
+	if output, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("ip: %w: %s", err, output)
+	}
+	return nil
+}
+
 // setUpNetwork creates no default route, so that nothing in the node can reach the host or the internet.
-func setUpNetwork() error {
+func setUpNetwork(dir string) error {
+	hostname := Name
+	commands := firstNodeNetwork
+	if isWorker := clusterDir(dir) != dir; isWorker {
+		hostname = filepath.Base(dir)
+		commands = "link set lo up" // the first node connects it
+	}
 	if err := syscall.Sethostname([]byte(hostname)); err != nil {
 		return err
 	}
@@ -113,16 +139,8 @@ func setUpNetwork() error {
 	if err := writeValue("/proc/sys/net", "ipv6/conf/default/disable_ipv6", "1"); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
-	cmd := exec.Command("ip", "-batch", "-") //nolint:noctx // it returns at once
-	cmd.Stdin = strings.NewReader(`link set lo up
-link add eth0 type veth peer name void
-link set void up
-link set eth0 up
-address add ` + nodeIP + `/24 dev eth0
-address add ` + edgeIP + `/24 dev eth0
-route add ` + serviceCIDR + ` dev eth0 src ` + nodeIP + "\n")
-	if output, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("ip: %w: %s", err, output)
+	if err := runIP(commands); err != nil {
+		return err
 	}
 	if err := writeValue("/proc/sys/net", "bridge/bridge-nf-call-iptables", "1"); err != nil {
 		return fmt.Errorf("the real node needs the kernel module br_netfilter: %w", err)

@@ -25,7 +25,7 @@ func setUpMounts(dir string) error {
 		flags                uintptr
 	}{
 		{target: "/", flags: unix.MS_REC | unix.MS_PRIVATE},
-		{source: dir, target: dir, flags: unix.MS_BIND},
+		{source: clusterDir(dir), target: clusterDir(dir), flags: unix.MS_BIND}, // has the volumes of all nodes
 		{source: "proc", target: "/proc", kind: "proc"},
 		{source: "/proc/sys", target: "/proc/sys", flags: unix.MS_BIND},
 		{source: "/proc/sys/net", target: "/proc/sys/net", flags: unix.MS_BIND}, // belongs to the network namespace

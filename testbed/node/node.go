@@ -1,4 +1,4 @@
-// Package node runs a one-node Kubernetes with a real kubelet, containerd, kube-proxy, DNS, a NetworkPolicy
+// Package node runs Kubernetes with a real kubelet, containerd, kube-proxy, DNS, a NetworkPolicy
 // controller and Traefik. It needs root, but no container engine. The node has its own namespaces and cgroup subtree and
 // no route out, and it never outlives the process that started it.
 //
@@ -31,6 +31,7 @@ const (
 	nodeIP      = "10.200.0.1" // the API server, the kubelet, DNS and Traefik
 	edgeIP      = "10.200.0.2" // the registry and the OpenID provider
 	serviceCIDR = "10.96.0.0/16"
+	clusterCIDR = "10.244.0.0/16"
 	podCIDR     = "10.244.0.0/24"
 	apiServer   = "https://" + nodeIP + ":6443"
 
@@ -54,6 +55,8 @@ type Options struct {
 	// ACME runs Pebble, its DNS server for the names under [Domain], and a fake of k3s's Helm controller.
 	// It cannot be combined with Publish.
 	ACME bool
+	// Workers is the number of additional nodes, which run only pods. See [Node.KillWorker].
+	Workers int
 }
 
 // Node is a running cluster. Its fields are set by [Start] and must not be changed.
@@ -76,6 +79,7 @@ type Node struct {
 	client    kubernetes.Interface
 	removeDir func() error
 	boot      atomic.Pointer[boot] // nil while the node is down
+	workers   []*worker
 }
 
 // Start starts a node and waits until pods can be scheduled. ctx covers only startup. On error, nothing is left running.
@@ -105,6 +109,9 @@ func Start(ctx context.Context, o Options) (_ *Node, err error) {
 		return nil, err
 	}
 	if err := n.writeConfig(); err != nil {
+		return nil, err
+	}
+	if err := n.prepareWorkers(); err != nil {
 		return nil, err
 	}
 	if err := n.pushPause(ctx); err != nil {
@@ -199,18 +206,26 @@ func (n *Node) Boot(ctx context.Context) error {
 	if err := n.startCluster(ctx, b, start); err != nil {
 		return errors.Join(err, n.Kill())
 	}
+	for _, w := range n.workers {
+		if err := n.bootWorker(ctx, b, w); err != nil {
+			return errors.Join(fmt.Errorf("%s: %w", w.name, err), n.Kill())
+		}
+	}
 	if n.options.Progress != nil {
 		fmt.Fprintf(n.options.Progress, "the node is ready after %.1f s\n", time.Since(start).Seconds())
 	}
 	return nil
 }
 
-// Kill kills all of the node's processes at once, and keeps its data.
-func (n *Node) Kill() error {
+// Kill kills all processes of the node and its workers, and keeps their data.
+func (n *Node) Kill() (err error) {
 	if b := n.boot.Swap(nil); b != nil {
-		return b.kill()
+		err = b.kill()
 	}
-	return nil
+	for _, w := range n.workers {
+		err = errors.Join(err, w.kill())
+	}
+	return err
 }
 
 // Stop kills the node and deletes its data.

@@ -75,7 +75,8 @@ func (n *Node) createVolume(ctx context.Context, claim *corev1.PersistentVolumeC
 	} else if !os.IsExist(err) {
 		return err
 	}
-	onNode := corev1.NodeSelectorRequirement{Key: corev1.LabelHostname, Operator: corev1.NodeSelectorOpIn, Values: []string{hostname}}
+	selected := claim.Annotations["volume.kubernetes.io/selected-node"]
+	onNode := corev1.NodeSelectorRequirement{Key: corev1.LabelHostname, Operator: corev1.NodeSelectorOpIn, Values: []string{selected}}
 	_, err := n.client.CoreV1().PersistentVolumes().Create(ctx, &corev1.PersistentVolume{
 		ObjectMeta: metav1.ObjectMeta{Name: name, Annotations: map[string]string{annotationProvisionedBy: provisioner}},
 		Spec: corev1.PersistentVolumeSpec{

@@ -265,13 +265,18 @@ type appVisit struct {
 // visitApp signs in as a browser and the portal's page do. It returns nil if the user is not admitted.
 func visitApp(h *harness, addon, user string) *appVisit {
 	h.Helper()
+	return visitAppWithToken(h, addon, h.userToken(user))
+}
+
+func visitAppWithToken(h *harness, addon, token string) *appVisit {
+	h.Helper()
 	client, installation, own := *h.HTTP, *h.Real, *h
 	var err error
 	client.Jar, err = cookiejar.New(nil)
 	h.must(err)
 	installation.HTTP = &client
 	own.Real = &installation
-	installation.Token = h.userToken(user)
+	installation.Token = token
 	v := &appVisit{harness: &own, origin: h.AddonURL(addon)}
 	challenge := v.follow(v.origin + "/.zae/sign-in").Query().Get("challenge")
 	status, answer, err := v.request(http.MethodPost, "/api/portal/sessions", `{"addon": "`+addon+`", "challenge": "`+challenge+`"}`)

@@ -146,7 +146,7 @@ func (r *Real) PushCloudNativePG(ctx context.Context) (installArgs []string, err
 var operatorResources = regexp.MustCompile(`(?m)^        resources:\n(          .*\n)+`)
 
 // cloudNativePGChart wraps the operator's release manifest in a chart. Like the official chart, it keeps the CRDs,
-// creates no namespace and sets no resource limits.
+// creates no namespace, sets no resource limits and has the value tolerations.
 func cloudNativePGChart(cnpg images.CloudNativePG, postgresImage string) (fs.FS, error) {
 	release, err := os.ReadFile(filepath.Join(cnpg.Source, "releases", "cnpg-"+cnpg.Version+".yaml"))
 	if err != nil {
@@ -159,10 +159,12 @@ func cloudNativePGChart(cnpg images.CloudNativePG, postgresImage string) (fs.FS,
 	objects = strings.ReplaceAll(objects, "    controller-gen.kubebuilder.io/version:", "    helm.sh/resource-policy: keep\n    controller-gen.kubebuilder.io/version:")
 	deployment := strings.Index(objects, "\nkind: Deployment\n")
 	objects = objects[:deployment] + operatorResources.ReplaceAllString(objects[deployment:], "")
+	const account = "      serviceAccountName: cnpg-manager\n"
+	objects = strings.Replace(objects, account, account+"      tolerations: TOLERATIONS\n", 1)
 	return fstest.MapFS{
 		"Chart.yaml":              {Data: fmt.Appendf(nil, "{apiVersion: v2, name: cloudnative-pg, version: 0.1.0, appVersion: %q}", cnpg.Version)},
 		"operator.yaml":           {Data: []byte(objects)},
-		"templates/operator.yaml": {Data: []byte(`{{ .Files.Get "operator.yaml" }}`)},
+		"templates/operator.yaml": {Data: []byte(`{{ .Files.Get "operator.yaml" | replace "TOLERATIONS" (toJson .Values.tolerations) }}`)},
 		"templates/config.yaml": {Data: fmt.Appendf(nil, `apiVersion: v1
 kind: ConfigMap
 metadata: {name: cnpg-controller-manager-config}

@@ -20,13 +20,14 @@ func upNode(ctx context.Context, args []string, stdout, _ io.Writer) (err error)
 	ignore := fs.Bool("ignore-network-policies", false, "run no NetworkPolicy controller")
 	acme := fs.Bool("acme", false, "run Pebble and provide cert-manager, for zae install --domain")
 	catalog := fs.Bool("catalog", false, "provide the images of all built-in charts, not only Miniflux and WebDAV")
+	workers := fs.Int("workers", 0, "add this many nodes that run only pods")
 	if _, err := parse(fs, args, 0); err != nil {
 		return err
 	}
 	if _, err := exec.LookPath("zae"); err != nil {
 		return fmt.Errorf("%w; run make build, and add the directory bin to PATH", err)
 	}
-	n, err := node.Start(ctx, node.Options{Progress: stdout, Publish: *publish, IgnoreNetworkPolicies: *ignore, ACME: *acme})
+	n, err := node.Start(ctx, node.Options{Progress: stdout, Publish: *publish, IgnoreNetworkPolicies: *ignore, ACME: *acme, Workers: *workers})
 	if err != nil {
 		return err
 	}
