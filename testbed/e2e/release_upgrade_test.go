@@ -227,7 +227,7 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 	snapshot := func() string {
 		return data() + h.metadata("generation", "deploy", "rs", "pod", "job", "secret", "cm", "networkpolicies", "zaddon", "templateinstances") +
 			h.get("zaddon/example", "range .status.history[*]}{.revision} {.chart.digest}; {end") +
-			h.kubectl("get", "secrets,pods", "-n", "cnpg-system", "-o", "name")
+			h.kubectl("get", "pods", "-n", "cnpg-system", "-o", "name")
 	}
 	dataBefore, before, checkRoutes := data(), snapshot(), h.recordRoutes()
 	if owners := datastores("ownerReferences[*].name"); release == release020 && owners != "unbound" {
@@ -252,6 +252,9 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 	if after := snapshot(); after != before {
 		t.Errorf("the upgrade changed objects:\nbefore:\n%s\nafter:\n%s", before, after)
 	}
+	wait.For(h, "CloudNativePG is reconfigured once, for its tolerations", func() error {
+		return wait.Equal(h.kubectl("get", "secrets", "-n", "cnpg-system", "-l", "name=cnpg", "-o", "jsonpath={.items[*].metadata.labels.version}"), "1 2")
+	})
 
 	checkRoutes()
 	installPending()

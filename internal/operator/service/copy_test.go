@@ -96,7 +96,13 @@ func (f *fixture) waitResumed(uri string) {
 var copyTests = map[string]func(*fixture){
 	"copy/fails, is retried and switches": func(f *fixture) {
 		f.prepareCopy()
-		job := f.startCopying(copyOut)
+		f.createLostPod("Pod/lost", "zaentrum.io/addon: notes")
+		f.patch(db, "spec: {"+copyOut+"}")
+		f.fakeJobExit(f.waitJob("check"), 0)
+		f.waitMessage(db, "CopyRefused", "node worker-2 is not responding")
+		f.equal("replicas while a pod cannot stop", 1, f.field(notesPods, "spec.replicas"))
+		f.delete("Pod/lost")
+		job := f.waitJob("copy")
 		if strings.Contains(fmt.Sprint(job.Spec), canary) {
 			f.Error("the Job's spec contains a password")
 		}
