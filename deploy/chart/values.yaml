@@ -220,7 +220,10 @@ httpRoute:
 
 # An existing database to use instead of SQLite.
 postgresql:
-  # postgres://USER@HOST:5432/NAME, without the password.
+  # The name of a postgres service in this namespace. zae install moves the data there, and sets api.replicas to 2 unless you
+  # have set it. Helm does neither; see docs/operate/servers.md.
+  service: ""
+  # For any other database: postgres://USER@HOST:5432/NAME, without the password.
   url: ""
   passwordSecret: {name: "", key: password}
 

@@ -7,7 +7,7 @@ Arguments: root, component (its key in the values), namespace, container, args, 
 {{- $own := get $all .component }}
 {{- $name := print "zae-" .component }}
 {{- $api := eq .component "api" }}
-{{- $sqlite := and $api (not $all.postgresql.url) }}
+{{- $sqlite := and $api (not (include "zae.usesPostgres" .root)) }}
 {{- $drain := $all.api.drainSeconds | default (ternary 10 60 $sqlite) | int }}
 {{- $trust := ternary (toYaml $all.trust) "" (not (empty $all.trust.rules)) }}
 {{- $notifications := and $api ($all.notifications).secretName }}

@@ -47,3 +47,20 @@ staticClients:
     redirectURIs: [{{ print (include "zae.url" .) "/portal/settings/addons/signed-in" | quote }}]
 connectors: {{ toJson .Values.dex.connectors }}
 {{- end }}
+
+{{/* Dex has one pod, so it leaves a lost node after 30 seconds instead of 300, unless the values tolerate that taint. */}}
+{{- define "zae.dexTolerations" -}}
+{{- $all := .Values.tolerations | default list }}
+{{- range $key := list "node.kubernetes.io/not-ready" "node.kubernetes.io/unreachable" }}
+{{- $tolerated := false }}
+{{- range $.Values.tolerations }}
+{{- if and (eq (.key | default $key) $key) (eq (.effect | default "NoExecute") "NoExecute") }}
+{{- $tolerated = true }}
+{{- end }}
+{{- end }}
+{{- if not $tolerated }}
+{{- $all = append $all (dict "key" $key "operator" "Exists" "effect" "NoExecute" "tolerationSeconds" 30) }}
+{{- end }}
+{{- end }}
+{{- toYaml $all }}
+{{- end }}

@@ -7,10 +7,19 @@
 
 {{- define "zae.issuer" }}{{ required "issuer is required" .Values.issuer }}{{ end }}
 
-{{- define "zae.database" }}{{ .Values.postgresql.url | default "/var/lib/zae/registry.db" }}{{ end }}
+{{- define "zae.database" -}}
+{{- if .Values.postgresql.service }}env://DATABASE_URL{{ else }}{{ .Values.postgresql.url | default "/var/lib/zae/registry.db" }}{{ end }}
+{{- end }}
+
+{{/* Empty with SQLite. */}}
+{{- define "zae.usesPostgres" }}{{ if or .Values.postgresql.url .Values.postgresql.service }}true{{ end }}{{ end }}
 
 {{- define "zae.databaseEnv" -}}
-{{- if .Values.postgresql.passwordSecret.name -}}
+{{- if .Values.postgresql.service -}}
+- name: DATABASE_URL
+  valueFrom:
+    secretKeyRef: {name: {{ .Values.postgresql.service }}-postgres-connection, key: uri}
+{{- else if .Values.postgresql.passwordSecret.name -}}
 - name: PGPASSWORD
   valueFrom:
     secretKeyRef: {{ toJson .Values.postgresql.passwordSecret }}

@@ -86,10 +86,26 @@ subjects:
     name: zae-api
 ---
 {{ include "zae.apiService" (dict "name" "zae-api" "namespace" $ns "annotations" .Values.api.serviceAnnotations "port" $forwardedPort) }}
-{{- if not .Values.postgresql.url }}
-{{- if gt (int .Values.api.replicas) 1 }}
-{{- fail "api.replicas above 1 requires postgresql.url" }}
+{{- if .Values.postgresql.service }}
+{{- if .Values.postgresql.url }}
+{{- fail "postgresql.service and postgresql.url are mutually exclusive" }}
+{{- else if not (regexMatch "^[a-z0-9][-a-z0-9]*$" .Values.postgresql.service) }}
+{{- fail "postgresql.service must be a name, such as zae for the service postgres/zae" }}
+{{- else if not (or .Values.services.enabled .Values.services.useExisting) }}
+{{- fail "postgresql.service requires services.enabled or services.useExisting" }}
 {{- end }}
+{{- /* Without a cluster, lookup finds nothing. The API server then refuses the empty database. */}}
+{{- with (lookup "apps/v1" "Deployment" .Release.Namespace "zae-api").spec }}
+{{- if and .replicas (eq .strategy.type "Recreate") }}
+{{- fail "zae runs on SQLite, and Helm cannot move its data to postgresql.service; first scale zae-api to zero and run zae registry copy" }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- if not .Values.postgresql.url }}
+{{- if and (gt (int .Values.api.replicas) 1) (not .Values.postgresql.service) }}
+{{- fail "api.replicas above 1 requires postgresql.url or postgresql.service" }}
+{{- end }}
+{{- /* The PVC stays with postgresql.service, because Argo CD would prune it before its data has moved. */}}
 ---
 {{ include "zae.pvc" (dict "name" "zae-api-registry" "namespace" $ns "values" .Values.api.storage) }}
 {{- else if regexMatch "^[^/]*//[^@]*:.*@|[?&]password=" .Values.postgresql.url }}
@@ -103,6 +119,9 @@ subjects:
   (print "--public-origin=" (include "zae.url" .))
   (print "--database=" (include "zae.database" .))
   "--metrics-addr=:9090" }}
+{{- with .Values.postgresql.service }}
+{{- $args = append $args (print "--database-service=" .) }}
+{{- end }}
 {{- range $key, $value := include "zae.signIn" . | fromYaml }}
 {{- if $value }}
 {{- $args = append $args (printf "--%s=%s" (kebabcase $key) (join "," $value)) }}

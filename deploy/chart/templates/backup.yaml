@@ -1,5 +1,5 @@
 {{- if and .Values.api.enabled .Values.backup.claimName }}
-{{- $sqlite := not .Values.postgresql.url }}
+{{- $sqlite := not (include "zae.usesPostgres" .) }}
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -13,6 +13,11 @@ spec:
     spec:
       backoffLimit: 2
       template:
+        {{- if not $sqlite }}
+        metadata:
+          labels:
+            app.kubernetes.io/name: zae-backup # for the NetworkPolicy of a service
+        {{- end }}
         spec:
           restartPolicy: Never
           automountServiceAccountToken: false

@@ -133,7 +133,8 @@ spec:
         checksum/config: {{ print $config $pages .Values.privateCA | sha256sum | quote }}
     spec:
       serviceAccountName: zae-dex
-      {{- include "zae.podSettings" . | nindent 6 }}
+      {{- $tolerations := include "zae.dexTolerations" . | fromYamlArray }}
+      {{- include "zae.podSettings" (dict "Values" (set (omit .Values "tolerations") "tolerations" $tolerations)) | nindent 6 }}
       {{- with .Values.affinity }}
       affinity: {{ toJson . }}
       {{- end }}

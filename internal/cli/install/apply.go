@@ -7,13 +7,22 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 )
 
-// apply prepares the objects that Helm would refuse or not create, then installs or upgrades the release.
+// apply carries out the plan.
 func (in *installation) apply(ctx context.Context) error {
+	if in.move != nil {
+		return in.move.run(ctx, in.spec.Timeout)
+	}
+	return cmdutil.KubeError(in.applyRelease(ctx))
+}
+
+// applyRelease prepares the objects that Helm would refuse or not create, then installs or upgrades the release.
+func (in *installation) applyRelease(ctx context.Context) error {
 	var crds []string
 	for _, t := range in.targets {
 		var err error

@@ -7,6 +7,7 @@ import (
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/kube/helmrelease"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 func TestExport_Dex(t *testing.T) {
@@ -36,6 +37,19 @@ func TestExport_Dex(t *testing.T) {
 	}
 	if out, err := export(t, required+"--export=all"); err != nil || strings.Contains(out, "zae-dex") || strings.Contains(out, "dex.coreos") {
 		t.Errorf("an installation without Dex has its objects, or failed: %v", err)
+	}
+}
+
+func TestDex_Tolerations(t *testing.T) {
+	t.Parallel()
+	p, _ := newPreflight(t, dexValues+", tolerations: [{key: node.kubernetes.io/not-ready, operator: Exists}]")
+	const own = `{"key":"node.kubernetes.io/not-ready","operator":"Exists"}`
+	const added = `{"effect":"NoExecute","key":"node.kubernetes.io/unreachable","operator":"Exists","tolerationSeconds":30}`
+	for name, want := range map[string]string{"zae-dex": own + "," + added, apiName: own} {
+		o, _ := p.desired.Objects.Find(manifest.ID{APIVersion: "apps/v1", Kind: kindDeployment, Name: name})
+		if got := encode(field(o.Tree, "spec.template.spec.tolerations")); got != "["+want+"]" {
+			t.Errorf("%s tolerates %s, want [%s]", name, got, want)
+		}
 	}
 }
 

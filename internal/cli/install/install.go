@@ -53,6 +53,11 @@ To turn on notifications, store a URL under the key ntfy, slack or webhook:
     kubectl -n zaentrum create secret generic zae-notifications --from-literal=ntfy=URL
     zae install --set notifications.secretName=zae-notifications
 
+To survive the loss of a node, move zae's database to PostgreSQL, with two API servers:
+
+    zae service create postgres/zae --instances 2
+    zae install --set postgresql.service=zae
+
 Run it again to upgrade; the previous values are kept, also after zae uninstall. --export=values
 lists all options.`,
 		Example: `  zae install --push-image registry.example.org/tools --domain example.org --email admin@example.org
@@ -170,7 +175,7 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 	}
 	if !unchanged {
 		if err := in.apply(ctx); err != nil {
-			return cmp.Or(context.Cause(ctx), cmdutil.KubeError(err))
+			return cmp.Or(context.Cause(ctx), err)
 		}
 		if err := in.storeLogin(ctx, o.push.login); err != nil { // for the namespaces that are new
 			return err

@@ -57,6 +57,10 @@ func TestExport_Options(t *testing.T) {
 		"--set fetchProxy.url=http://proxy.invalid,fetchProxy.noProxy={a,b},fetchProxy.credentialsSecret=proxy": {
 			"--fetch-proxy=http://proxy.invalid", "--fetch-no-proxy=a,b", "name: ZAE_PROXY_PASSWORD",
 		},
+		"--set postgresql.service=zae,services.enabled=true,backup.claimName=b": {
+			"--database-service=zae", "- copy - env://DATABASE_URL", "key: uri name: zae-postgres-connection", "PodDisruptionBudget", "--shutdown-delay",
+			"name: zae-api-registry", "!claimName: zae-api-registry", "!Recreate",
+		},
 		"--set api.drainSeconds=300":                      {"--drain-timeout=300s", "terminationGracePeriodSeconds: 320"},
 		"--set-literal apps.domain=*.Apps.Example.org.":   {"--apps-url=https://apps.example.org "},
 		"--set backup.schedule=@daily":                    {"backup.schedule has no effect without backup.claimName", "addonBackups.schedule"},
@@ -137,6 +141,9 @@ func TestExport_RejectsInvalidInput(t *testing.T) {
 		required + "--set services.enabled=true,services.extraArgs={--capability-upgrade=all}":                "invalid services.extraArgs[0]",
 		required + "--set templates.enabled=true,templates.extraArgs={--resync=1m}":                           "requires --controllers=addons",
 		required + "--set apps.domain=apps_1.invalid":                                                         "apps.domain must be a domain name, such as",
+		required + "--set postgresql.service=zae":                                                             "requires services.enabled",
+		required + "--set postgresql.service=postgres/zae":                                                    "must be a name",
+		required + "--set postgresql.service=zae,postgresql.url=postgres://db/zae":                            "mutually exclusive",
 		required + "--set api.replicas=2":                                                                     "requires postgresql.url",
 		required + "--set postgresql.url=postgres://zae:s3cret@db/zae":                                        "must not contain a password",
 		required + "--set api.enabled=false,operator.enabled=false":                                           "all components are disabled",

@@ -28,6 +28,7 @@ type installation struct {
 	lacksBackupSecret bool         // reported by preflight
 	addresses         []addressChange
 	certificates      *certificatePlan // nil if zae requests none
+	move              *databaseMove    // planned by preflight, or nil
 
 	kubeContext, archivePath string // for the hint about a missing image
 	details                  bool

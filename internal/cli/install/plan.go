@@ -57,7 +57,11 @@ func (in *installation) plan(ctx context.Context) (installPlan, error) {
 		}
 		effects = slices.Concat(effects, operators, routes)
 	}
-	plan.releasePlan = newReleasePlan(objects, effects)
+	ofDatabase, err := in.databaseEffects(ctx)
+	if err != nil {
+		return plan, err
+	}
+	plan.releasePlan = newReleasePlan(objects, slices.Concat(effects, ofDatabase))
 	return plan, nil
 }
 
@@ -111,6 +115,8 @@ func (in *installation) interruption() string {
 	scaledDown := func(deployment map[string]any) bool { return fmt.Sprint(field(deployment, "spec.replicas")) == "0" }
 	rolls := slices.ContainsFunc(in.changedFields(*api), func(path string) bool { return strings.HasPrefix(path, "spec.template") })
 	switch {
+	case in.move != nil:
+		return "all applications are unavailable while zae's database moves to " + in.move.service.String() + ", usually for under a minute"
 	case api.live == nil || scaledDown(api.live.Object):
 		return ""
 	case scaledDown(api.Tree):

@@ -38,7 +38,7 @@ func (in *installation) preflight(ctx context.Context, a *cmdutil.App, o *instal
 	p := &preflight{installation: in, app: a, options: o, lookupHost: net.DefaultResolver.LookupHost}
 	for _, check := range []func(context.Context) error{
 		p.checkVersion, p.checkCRDVersions, p.checkPermissions, p.checkAdmission, p.checkStorage, p.checkImage, p.checkIssuer, p.checkOtherOperators, p.checkLeases,
-		p.checkReferences, p.checkBackupSecret, p.checkRoutes, p.checkCertificates, p.checkWildcardHost, p.checkUnmanaged,
+		p.checkDatabase, p.checkReferences, p.checkBackupSecret, p.checkRoutes, p.checkCertificates, p.checkWildcardHost, p.checkUnmanaged,
 		p.findAddressChanges, p.checkOpenShift, p.checkNetworkPolicies,
 	} {
 		if err := check(ctx); err != nil {
@@ -49,7 +49,6 @@ func (in *installation) preflight(ctx context.Context, a *cmdutil.App, o *instal
 	p.checkTakeOver()
 	p.checkKeptValues()
 	p.checkURLChange()
-	p.checkDatabaseChange()
 	if p.failures == 0 {
 		return nil
 	}

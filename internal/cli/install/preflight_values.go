@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/kube/apply/object"
@@ -40,22 +41,14 @@ func (p *preflight) checkURLChange() {
 	}
 }
 
-func (p *preflight) checkDatabaseChange() {
-	database := func(values map[string]any) string {
-		url, _ := field(values, "postgresql.url").(string)
-		url, _, _ = strings.Cut(url, "?")
-		return url
-	}
-	hadAPI := deploys(p.Stored, apiName) || (p.resumed && field(p.Stored.Values, "api.enabled") != false)
-	if hadAPI && deploys(p.desired, apiName) && database(p.Stored.Values) != database(p.spec.Values) {
-		p.warn("the API server's database changes, and its data is not copied", "to keep the audit log and manual registrations, run zae registry copy first")
-	}
-}
-
 // checkReferences reports missing Secrets and PVCs that the pods use. It only warns, because the user cannot create
 // them until the namespace exists.
 func (p *preflight) checkReferences(ctx context.Context) error {
+	connection := services.Ref{Kind: services.KindPostgres, Name: databaseOf(p.spec.Values).service}.ConnectionSecretName()
 	for _, id := range externalReferences(p.desired.Objects) {
+		if id.Name == connection && p.changes("postgresql.service") { // checkDatabase checks its service
+			continue
+		}
 		switch live, err := get(ctx, p.Kube, id); {
 		case ignoreForbidden(err) != nil:
 			return err

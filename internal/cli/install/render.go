@@ -49,6 +49,7 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, previous map[
 	if err := normalizeDomain(spec.Values); err != nil {
 		return spec, err
 	}
+	defaultReplicas(previous, spec.Values)
 	warnIgnoredValues(a, spec.Values)
 	if err := checkTrustPolicy(a, spec.Values); err != nil {
 		return spec, err

@@ -117,6 +117,7 @@ type removal struct {
 	localServices      []services.Ref // in the namespace, whether deleted or kept
 	operators          []string       // that the services controller uninstalls
 	indirectData       manifest.Set   // deleted by a controller
+	apiServer          manifest.Set   // its Deployment, if it uses one of services
 	keptAddons         manifest.Set
 	effects            []effect.Effect
 }
@@ -155,7 +156,7 @@ func (r *removal) find(ctx context.Context, o *uninstallOptions) error {
 	if err := r.findAddonData(ctx); err != nil {
 		return cmdutil.KubeError(err)
 	}
-	if err := r.findServices(ctx, o.services); err != nil {
+	if err := r.findServices(ctx, o); err != nil {
 		return err
 	}
 	if !o.data {

@@ -24,7 +24,8 @@ import (
 )
 
 // findServices plans which services and operators are deleted, and which stay.
-func (r *removal) findServices(ctx context.Context, remove bool) error {
+func (r *removal) findServices(ctx context.Context, o *uninstallOptions) error {
+	remove := o.services
 	all, err := listServices(ctx, r.Kube)
 	if apierrors.IsForbidden(err) && !remove {
 		r.keep("", "any services and their operators, which you may not list")
@@ -40,6 +41,9 @@ func (r *removal) findServices(ctx context.Context, remove bool) error {
 		}
 		switch {
 		case local && remove:
+			if err := r.findAPIServer(ctx, s, o.data); err != nil {
+				return err
+			}
 			if err := r.addService(s); err != nil {
 				return err
 			}
@@ -63,6 +67,29 @@ func (r *removal) findServices(ctx context.Context, remove bool) error {
 		}
 	}
 	return cmdutil.KubeError(r.findOperators(ctx, remove, removed))
+}
+
+// findAPIServer plans to delete the API server before the service that holds its database, which would wait for it.
+func (r *removal) findAPIServer(ctx context.Context, s *services.Service, deleteData bool) error {
+	api, deployed := r.Stored.Objects.Find(manifest.ID{APIVersion: "apps/v1", Kind: kindDeployment, Name: apiName})
+	if !deployed {
+		return nil
+	}
+	template, err := podTemplate(api.Tree)
+	if err != nil {
+		return err
+	}
+	if !serviceplan.IsDatabaseOf(s, &template.Spec) {
+		return nil
+	}
+	if !deleteData {
+		return fault.New(fault.Refused, "service %s holds zae's own database", s.Ref()).WithHint("also pass --delete-data, or omit --delete-services")
+	}
+	live, err := get(ctx, r.Kube, api.QualifiedID())
+	if live != nil {
+		r.apiServer = manifest.Set{{Tree: live.Object}}
+	}
+	return cmdutil.KubeError(err)
 }
 
 func (r *removal) addService(s *services.Service) error {
@@ -111,7 +138,7 @@ func (r *removal) deleteServices(ctx context.Context, a *cmdutil.App, o *uninsta
 	if err := r.deleteCertificates(ctx, a, o); err != nil {
 		return err
 	}
-	if err := r.delete(ctx, a, o, r.services); err != nil {
+	if err := r.delete(ctx, a, o, slices.Concat(r.apiServer, r.services)); err != nil {
 		return err
 	}
 	var blocked []effect.Effect

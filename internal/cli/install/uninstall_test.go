@@ -129,6 +129,7 @@ func TestUninstall_PlansAndKeptValues(t *testing.T) {
 
 	c.checkConsequences(install, addons["notes"])
 	c.checkSecondInstallation(install)
+	c.checkMove(install)
 
 	t.Log("a reinstall resumes with the database and the components")
 	c.run(NewUninstall, "--yes", "Kept: the install values", "!Data that", "zae uninstalled",

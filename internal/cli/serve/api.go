@@ -25,7 +25,6 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/lenient"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/web"
 )
 
@@ -35,10 +34,10 @@ func NewAPI(a *cmdutil.App) *cobra.Command { return newAPI(a, false) }
 func newAPI(a *cmdutil.App, checkOnly bool) *cobra.Command {
 	var cmd *cobra.Command
 	var (
-		kubeconfig, listen, metrics, database, traces, compat string
-		shutdown                                              shutdownTimes
-		elect                                                 bool
-		o                                                     portal.Options
+		kubeconfig, listen, metrics, database, service, traces, compat string
+		shutdown                                                       shutdownTimes
+		elect                                                          bool
+		o                                                              portal.Options
 	)
 	cmd = &cobra.Command{
 		Use:   "serve-api",
@@ -103,7 +102,7 @@ cluster the server still starts, but chart addons are unavailable.`,
 				}
 			}
 			stop := serveWhileMigrating(ctx, o.Log, listen, slowStartup)
-			db, err := store.Open(ctx, database)
+			db, err := openDatabase(ctx, o, resolveDatabase(a, database), service)
 			stop()
 			if err != nil {
 				return ignoreShutdown(ctx, err)
@@ -124,7 +123,8 @@ cluster the server still starts, but chart addons are unavailable.`,
 	flags.BoolVar(&elect, "leader-elect", true, "elect one replica to register addons")
 	flags.DurationVar(&o.Audit.Age, "audit-age", 365*24*time.Hour, "`DURATION` to keep audit entries")
 	flags.IntVar(&o.Audit.Entries, "audit-entries", 100_000, "maximum `NUMBER` of audit entries")
-	flags.StringVar(&database, "database", "registry.db", "SQLite `FILE` or postgres://USER@HOST:5432/NAME; put the password in PGPASSWORD")
+	flags.StringVar(&database, "database", "registry.db", "SQLite `FILE` or postgres://USER@HOST:5432/NAME; put the password in PGPASSWORD, or pass env://VARIABLE")
+	flags.StringVar(&service, "database-service", "", "`NAME` of the postgres service that holds --database, which must not be empty")
 	flags.StringVar(&o.Auth.Issuer, "issuer", "", "OpenID issuer `URL` whose tokens are accepted")
 	flags.StringVar(&o.Auth.ClientID, "client-id", "zae", "`CLIENT` ID for CLI sign-in")
 	flags.StringVar(&o.WebClient, "web-client", "zaentrum-web", "`CLIENT` ID for settings page sign-in")

@@ -2,6 +2,8 @@ package serve
 
 import (
 	"context"
+	"errors"
+	"os"
 
 	"github.com/spf13/cobra"
 
@@ -24,6 +26,7 @@ database directly, and use neither the zae server nor your kubeconfig.`,
 
 func newRegistryCopy(a *cmdutil.App) *cobra.Command {
 	var out cmdutil.Format
+	var serviceUID, errorFile string
 	cmd := &cobra.Command{
 		Use:   "copy FROM TO",
 		Short: "copy the database to an empty one",
@@ -35,11 +38,16 @@ passwords that users created for their clients are not copied.`,
   zae registry copy /var/lib/zae/registry.db postgres://zae@db:5432/zae`,
 		Args: cmdutil.ExactArgs("FROM", "TO"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error {
-			tokens, err := store.UncopiedTokens(ctx, args[0])
+			from := resolveDatabase(a, args[0])
+			to := resolveDatabase(a, args[1])
+			if serviceUID != "" {
+				return moveDatabase(ctx, a, from, to, serviceUID, errorFile)
+			}
+			tokens, err := store.UncopiedTokens(ctx, from)
 			if err != nil {
 				return err
 			}
-			rows, err := store.Copy(ctx, args[0], args[1])
+			rows, err := store.Copy(ctx, from, to)
 			if err != nil {
 				return err
 			}
@@ -50,6 +58,21 @@ passwords that users created for their clients are not copied.`,
 			return a.Print(out, map[string]int{"rows": rows}, nil, func() {})
 		}),
 	}
-	out.Register(cmd.Flags())
+	flags := cmd.Flags()
+	out.Register(flags)
+	flags.StringVar(&serviceUID, "move-to", "", "move everything to the service with this `UID`, and retire FROM")
+	flags.StringVar(&errorFile, "error-file", "", "also write the error of a move to `FILE`")
+	_ = flags.MarkHidden("move-to") // both are for the Job of zae install
+	_ = flags.MarkHidden("error-file")
+	cmd.MarkFlagsRequiredTogether("move-to", "error-file")
 	return cmd
+}
+
+func moveDatabase(ctx context.Context, a *cmdutil.App, from, to, serviceUID, errorFile string) error {
+	rows, err := store.Move(ctx, from, to, serviceUID)
+	if err != nil { // the store's errors contain no password and no row
+		return errors.Join(err, os.WriteFile(errorFile, []byte(err.Error()), 0o600))
+	}
+	a.Err.Printf("moved %d rows\n", rows)
+	return nil
 }

@@ -67,6 +67,9 @@ func (f *writeFlags) review(ctx context.Context, a *cmdutil.App, id string, plan
 func refusalOf(id string, plan serviceplan.Plan) error {
 	if len(plan.BlockedBy) > 0 {
 		inUse := fault.New(fault.PlanBlocked, "service %s is in use by %s", id, fault.JoinFirst(plan.BlockedBy))
+		if slices.Contains(plan.BlockedBy, serviceplan.APIServer) {
+			return inUse.WithHint(serviceplan.HintDeleteOwnDatabase)
+		}
 		if addon, isAddon := strings.CutPrefix(plan.BlockedBy[0], serviceplan.AddonPrefix); isAddon {
 			return inUse.WithHint("upgrade %[1]s with --unbind and wait for its rollout, or remove it: zae addon remove %[1]s", addon)
 		}

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
+	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/operator"
@@ -31,9 +32,24 @@ var clusterValues = []string{
 	"ingress.className", "platform.create", "platform.media", "portForward",
 }
 
+// usesService reports whether values keep zae's database in a service, which is lost with its cluster.
+func usesService(tree map[string]any) bool {
+	text := func(path ...string) string {
+		value, _ := values.Get(tree, path)
+		s, _ := value.(string)
+		return s
+	}
+	connectionSuffix := services.Ref{Kind: services.KindPostgres}.ConnectionSecretName()
+	return text("postgresql", "service") != "" || strings.HasSuffix(text("postgresql", "passwordSecret", "name"), connectionSuffix)
+}
+
 // missingValues returns the saved values that can be added to the current ones, and the paths of the others that differ.
 func missingValues(saved, current map[string]any) (missing map[string]any, skipped []string) {
 	missing = map[string]any{}
+	local := clusterValues
+	if usesService(saved) || usesService(current) {
+		local = slices.Concat(local, []string{"postgresql", "api.replicas"})
+	}
 	for _, path := range values.LeafPaths(saved) {
 		savedValue, _ := values.Get(saved, path)
 		currentValue, isSet := values.Get(current, path)
@@ -41,7 +57,7 @@ func missingValues(saved, current map[string]any) (missing map[string]any, skipp
 			continue
 		}
 		name := values.JoinPath(path)
-		describesCluster := slices.ContainsFunc(clusterValues, func(parent string) bool { return strings.HasPrefix(name+".", parent+".") })
+		describesCluster := slices.ContainsFunc(local, func(parent string) bool { return strings.HasPrefix(name+".", parent+".") })
 		if isSet || describesCluster {
 			skipped = append(skipped, name)
 			continue

@@ -92,6 +92,19 @@ func TestRecovery_TwoLosses(t *testing.T) {
 	c.equal("an existing Secret", c.secretValue("messages", "ntfy"), "own")
 }
 
+func TestMissingValues_SkipsLostService(t *testing.T) {
+	for postgresql, want := range map[string]string{
+		`{"service": "zae"}`: "api.replicas postgresql.service",
+		`{"url": "postgres://app@zae-rw/app", "passwordSecret": {"name": "zae-postgres-connection"}}`: "api.replicas postgresql.passwordSecret.name postgresql.url",
+		`{"url": "postgres://zae@db.invalid/zae"}`:                                                    "",
+	} {
+		saved := decodeValues([]byte(`{"values": {"api": {"replicas": 2, "logs": false}, "postgresql": ` + postgresql + `}}`))
+		if _, skipped := missingValues(saved.Values, nil); strings.Join(skipped, " ") != want {
+			t.Errorf("%s: skipped %q, want %q", postgresql, skipped, want)
+		}
+	}
+}
+
 func FuzzSavedValues(f *testing.F) {
 	f.Add([]byte(`{"values": {"url": {"a": 1}, "api": {"storage": {"size": "1Gi"}}, "dex": null}}`))
 	f.Fuzz(func(t *testing.T, data []byte) {

@@ -21,6 +21,7 @@ type consumers struct {
 	addons     []addons.ZaentrumAddon
 	dependents []*services.Service // refer to the service
 	adopters   []*services.Service // adopt one of its objects
+	apiServer  apiServerUse
 }
 
 const addonPrefix = serviceplan.AddonPrefix
@@ -32,6 +33,9 @@ func (c consumers) names() []string {
 	}
 	for _, s := range slices.Concat(c.dependents, c.adopters) {
 		names.Insert(s.Ref().String())
+	}
+	if c.apiServer.isConsumer() {
+		names.Insert(serviceplan.APIServer)
 	}
 	return sets.List(names)
 }
@@ -166,6 +170,11 @@ func (p *pass) findConsumers(ctx context.Context) error {
 		others := slices.DeleteFunc(all, func(s *services.Service) bool { return s.Name == p.Service.Name })
 		p.consumers.adopters = append(p.consumers.adopters, others...)
 	}
+	apiServer, err := p.findAPIServer(ctx)
+	if err != nil {
+		return err
+	}
+	p.consumers.apiServer = apiServer
 	names := p.consumers.names()
 	if err := p.pruneBindings(ctx, names); err != nil {
 		return err

@@ -13,7 +13,7 @@ func TestServices(t *testing.T) {
 	f := startCluster(t)
 	f.provision(db, "")
 	for _, tests := range []map[string]func(*fixture){
-		verificationTests, copyTests, bindingTests, rotationTests, keyTests, readinessTests,
+		verificationTests, copyTests, bindingTests, rotationTests, apiServerTests, keyTests, readinessTests,
 		driverTests, migrationTests, finalizerTests, dataTests, defaultsTests, adoptionTests,
 	} {
 		f.parallel(tests)

@@ -20,7 +20,7 @@ import (
 
 // A service's NetworkPolicy admits the bound addons, its own instances, zae's backup, restore and copy Jobs, and the
 // namespaces of its operator and of the services controller. If a gateway uses it, the namespace's gateways are admitted
-// too.
+// too, and likewise zae's API server.
 //
 // The cluster must enforce NetworkPolicies, and may refuse a new pod's connections for about a second. zae deletes the
 // policy when it hands the datastore over.
@@ -106,6 +106,9 @@ func policySpec(instances labels.Set, consumers, namespaces []string) *networkin
 	for _, consumer := range sets.List(sets.New(consumers...)) {
 		if name, ok := strings.CutPrefix(consumer, addonPrefix); ok {
 			peers = append(peers, networkingv1.NetworkPolicyPeer{PodSelector: metav1.SetAsLabelSelector(labels.Set{addons.LabelAddon: name})})
+		} else if consumer == serviceplan.APIServer {
+			named := metav1.LabelSelectorRequirement{Key: labelName, Operator: metav1.LabelSelectorOpIn, Values: []string{apiServerName, apiBackupName}}
+			peers = append(peers, networkingv1.NetworkPolicyPeer{PodSelector: &metav1.LabelSelector{MatchExpressions: requirements{named, notAddon}}})
 		} else if ref, _ := services.ParseRef(consumer); ref.Kind == services.KindGateway {
 			peers = append(peers, labeled(labelGateway))
 		}

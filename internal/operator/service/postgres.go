@@ -20,7 +20,7 @@ import (
 // This file connects the reconciler to the processes that only PostgreSQL has.
 
 func (p *pass) copier() datacopy.Copier {
-	return datacopy.Copier{Scope: p.Scope, Addons: p.consumers.addons}
+	return datacopy.Copier{Scope: p.Scope, Addons: p.consumers.addons, APIServerRuns: p.consumers.apiServer.mayWrite()}
 }
 
 func (p *pass) backups() archive.Manager { return archive.Manager{Scope: p.Scope} }

@@ -28,6 +28,9 @@ func (p *pass) holdProtectedMigration(ctx context.Context) error {
 	if !p.switching() {
 		return nil
 	}
+	if err := p.checkAPIServerMigration(); err != nil {
+		return err
+	}
 	return p.checkProtection(ctx)
 }
 

@@ -79,6 +79,10 @@ func (p *pass) rotatePassword(ctx context.Context, c connection.Connection, d *d
 
 // checkRotatable returns the reason why a new password would not reach every consumer, or "".
 func (p *pass) checkRotatable(ctx context.Context, c connection.Connection) (refusal string, _ error) {
+	if p.consumers.apiServer.scaledUp {
+		own := serviceplan.RefuseOwnRotation(p.Service)
+		return own.Error() + "; " + own.Hint, nil
+	}
 	bound, err := p.LiveAddons(ctx, p.consumers.addons)
 	if err != nil {
 		return "", err

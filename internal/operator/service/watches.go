@@ -81,6 +81,7 @@ func (r *reconciler) watch(ctx context.Context) error {
 	}
 	handlers[metadataOnly("v1", serviceplan.KindSecret)] = r.dependencyChanged(serviceplan.KindSecret)
 	handlers[metadataOnly("apps/v1", scope.KindStatefulSet)] = r.dependencyChanged(scope.KindStatefulSet)
+	handlers[metadataOnly("apps/v1", kindDeployment)] = r.dependencyChanged(kindDeployment)
 	handlers[metadataOnly("networking.k8s.io/v1", serviceplan.KindNetworkPolicy)] = r.dependencyChanged(serviceplan.KindNetworkPolicy)
 	handlers[metadataOnly("storage.k8s.io/v1", kindStorageClass)] = r.dependencyChanged(kindStorageClass)
 	handlers[&services.CapabilityRequest{}] = r.requestChanged

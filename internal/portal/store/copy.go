@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 
 	"zaentrum.io/zae/internal/fault"
@@ -18,11 +19,22 @@ var tables = []string{
 	"oidc_keys", "identities", "addresses",
 }
 
+var (
+	// credentialTables are copied only by a move.
+	credentialTables = []string{"sessions", "public_keys", "oidc_grants", "passwords", "credentials"}
+	movedTables      = slices.Concat(tables, credentialTables)
+	// changeTables are never copied, because they only invalidate the caches of running servers.
+	changeTables = []string{"changes", "change_counter"}
+)
+
 // oldestCopySchema is the oldest schema that Copy reads, so that backups from earlier releases can be restored.
 const oldestCopySchema = 11
 
 // tableSince is the schema version that added each table after oldestCopySchema.
-var tableSince = map[string]int64{"registration_attempts": 12, "users": 14, "role_clients": 14, "oidc_keys": 15, "identities": 17, "addresses": 17}
+var tableSince = map[string]int64{
+	"registration_attempts": 12, "users": 14, "role_clients": 14, "oidc_keys": 15, "identities": 17, "addresses": 17,
+	"sessions": 13, "public_keys": 13, "oidc_grants": 15, "passwords": 16, "credentials": 17,
+}
 
 // Copy copies a snapshot of one database into another and returns the number of rows. The source may be in use and is
 // not migrated. The target is created if needed and must be empty. On error no rows are copied.
@@ -37,13 +49,12 @@ func Copy(ctx context.Context, from, to string) (int, error) {
 		return 0, err
 	}
 	target := opened.(*sqlStore)
-	rows, err := copyRows(ctx, source, target)
+	rows, err := copyRows(ctx, source, target, tables, func(querier) error { return nil })
 	return rows, errors.Join(err, target.db.Close())
 }
 
 // UncopiedTokens returns the API tokens that Copy leaves behind in a database.
 func UncopiedTokens(ctx context.Context, from string) ([]Credential, error) {
-	const credentialsSince = 17
 	source, err := openExisting(ctx, from)
 	if err != nil {
 		return nil, err
@@ -53,7 +64,7 @@ func UncopiedTokens(ctx context.Context, from string) ([]Credential, error) {
 	if err != nil {
 		return nil, err
 	}
-	if version < credentialsSince {
+	if version < tableSince["credentials"] {
 		return nil, nil
 	}
 	return source.APITokens(ctx)
@@ -96,7 +107,8 @@ func (s *sqlStore) checkCopyable(ctx context.Context) error {
 	return nil
 }
 
-func copyRows(ctx context.Context, source, target *sqlStore) (total int, _ error) {
+// copyRows fills empty tables in one transaction, which starts with begin.
+func copyRows(ctx context.Context, source, target *sqlStore, names []string, begin func(querier) error) (total int, _ error) {
 	version, err := source.schemaVersion(ctx)
 	if err != nil {
 		return 0, source.startupError(err)
@@ -111,14 +123,16 @@ func copyRows(ctx context.Context, source, target *sqlStore) (total int, _ error
 		return 0, target.startupError(err)
 	}
 	defer func() { _ = out.Rollback() }() // a no-op after Commit
-	for _, table := range tables {
-		var existing int
-		if err := out.QueryRowContext(ctx, "SELECT COUNT(*) FROM "+table).Scan(&existing); err != nil {
+	if err := begin(out); err != nil {
+		return 0, target.startupError(err)
+	}
+	for _, table := range names {
+		existing, err := countRows(ctx, out, table)
+		if err != nil {
 			return 0, target.startupError(err)
 		}
 		if existing > 0 {
-			return 0, fault.New(fault.Usage, "database %s is not empty: it has %d rows in %s", target.name, existing, table).
-				WithHint("copy into a new database")
+			return 0, target.notEmpty(fmt.Sprintf("%d rows in %s", existing, table))
 		}
 		if version < tableSince[table] {
 			continue
@@ -133,6 +147,15 @@ func copyRows(ctx context.Context, source, target *sqlStore) (total int, _ error
 		return 0, target.startupError(err)
 	}
 	return total, nil
+}
+
+func countRows(ctx context.Context, q querier, table string) (rows int, err error) {
+	err = q.QueryRowContext(ctx, "SELECT COUNT(*) FROM "+table).Scan(&rows)
+	return rows, err
+}
+
+func (s *sqlStore) notEmpty(content string) error {
+	return fault.New(fault.Usage, "database %s is not empty: it has %s", s.name, content).WithHint("copy into a new database")
 }
 
 func copyTable(ctx context.Context, in, out *sql.Tx, table string) (copied int, _ error) {

@@ -54,7 +54,7 @@ func fill(t *testing.T, s Store) {
 func content(t *testing.T, s Store) string {
 	t.Helper()
 	var lines []string
-	for _, table := range tables {
+	for _, table := range movedTables {
 		rows, err := s.(*sqlStore).db.QueryContext(t.Context(), "SELECT * FROM "+table)
 		lines = append(lines, rowTexts(t, table, rows, err)...)
 	}
@@ -165,6 +165,9 @@ func TestCopy_CoversAllTables(t *testing.T) {
 	rows, err := s.(*sqlStore).db.QueryContext(t.Context(), "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' AND name <> 'zae_schema_version'")
 	there := rowTexts(t, "", rows, err)
 	want := slices.Concat(tables, []string{"sessions", "public_keys", "oidc_grants", "passwords", "credentials", "changes", "change_counter"}) // these must not be restored
+	if known := slices.Concat(movedTables, changeTables); !slices.Equal(known, want) {
+		t.Errorf("a move knows the tables %v, want %v", known, want)
+	}
 	slices.Sort(there)
 	slices.Sort(want)
 	if !slices.Equal(there, want) {

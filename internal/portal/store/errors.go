@@ -42,16 +42,16 @@ func (s *sqlStore) classify(err error) error {
 	dbErr := &driverError{text: s.secrets.Redact(describeError(err)), err: err}
 	switch {
 	case errors.Is(err, context.DeadlineExceeded), pgconn.Timeout(err):
-		return fault.New(fault.Database, "the database timed out").WithCause(dbErr)
+		return fault.New(fault.Database, "zae's database timed out").WithCause(dbErr)
 	case errors.Is(err, context.Canceled):
 		return fault.New(fault.Database, "the request was cancelled before the database responded").WithCause(dbErr)
 	case isConnectionError(err):
-		return fault.New(fault.Database, "the database is unreachable").WithCause(dbErr)
+		return fault.New(fault.Database, "zae's database is unreachable").WithCause(dbErr)
 	case isPoolerError(err):
 		return fault.New(fault.Database, "the database connection does not keep prepared statements").
 			WithHint("PgBouncer's transaction mode is not supported; use pool_mode = session, or connect to PostgreSQL directly").WithCause(dbErr)
 	case isUnavailable(err):
-		return fault.New(fault.Database, "the database rejected the request").WithCause(dbErr)
+		return fault.New(fault.Database, "zae's database rejected the request").WithCause(dbErr)
 	}
 	return dbErr
 }

@@ -238,7 +238,7 @@ func TestStore_RecoversFromOutage(t *testing.T) {
 			"failures": second(s.Failures(t.Context())),
 			"remove":   second(s.Remove(t.Context(), "example", store.SourceChart)),
 		} {
-			if fault.CodeOf(err) != fault.Database || err.Error() != "the database is unreachable" || store.Cause(err) == "" {
+			if fault.CodeOf(err) != fault.Database || err.Error() != "zae's database is unreachable" || store.Cause(err) == "" {
 				t.Errorf("%s, %s: %v (%s)", name, call, err, store.Cause(err))
 			}
 			noPassword(t, err)

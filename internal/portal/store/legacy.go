@@ -50,7 +50,7 @@ func (s *sqlStore) recordLegacyVersions(ctx context.Context) error {
 
 // schemaVersion returns the latest applied migration without writing to the database.
 func (s *sqlStore) schemaVersion(ctx context.Context) (version int64, _ error) {
-	if s.db.QueryRowContext(ctx, "SELECT MAX(version_id) FROM "+versionTable).Scan(&version) == nil {
+	if s.db.QueryRowContext(ctx, "SELECT MAX(version_id) FROM "+versionTable+" WHERE version_id < $1", retiredVersion).Scan(&version) == nil {
 		return version, nil
 	}
 	versions, err := s.legacyVersions(ctx)

@@ -24,21 +24,32 @@ const migrationTimeout = 5 * time.Minute
 
 // Open opens and migrates the database. dsn is an SQLite path or postgres://USER@HOST:PORT/NAME; several processes may
 // share a PostgreSQL database. Open returns fault.Invalid for a schema from a newer release, which it leaves unchanged,
-// fault.Usage for a bad dsn, and fault.Database if the database is unreachable. Errors never contain the password.
+// fault.Refused for a database that Move has retired or not finished, fault.Usage for a bad dsn, and fault.Database if the
+// database is unreachable. Errors never contain the password.
 func Open(ctx context.Context, dsn string) (Store, error) {
 	s, err := open(dsn)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.migrate(ctx); err != nil {
+	if err := s.prepare(ctx); err != nil {
 		_ = s.db.Close()
 		return nil, s.startupError(err)
 	}
 	return s, nil
 }
 
+func (s *sqlStore) prepare(ctx context.Context) error {
+	if err := s.query(ctx, s.checkServable); err != nil {
+		return err
+	}
+	return s.migrate(ctx)
+}
+
 // startupError includes the driver's message, because at startup the user sees the error instead of a log.
 func (s *sqlStore) startupError(err error) error {
+	if err == nil {
+		return nil
+	}
 	err = s.classify(err)
 	if f, ok := errors.AsType[*fault.Fault](err); ok && f.Code == fault.Database {
 		return fault.New(fault.Database, "database %s: %s", s.name, Cause(err)).WithHint("%s", f.Hint).WithCause(err)

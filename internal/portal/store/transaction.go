@@ -20,6 +20,8 @@ type sqlStore struct {
 	// secrets are removed from errors.
 	secrets redact.Redactor
 	dialect dialect
+	// awaitsSwitchover makes a call reconnect until its deadline, because a service replaces a drained primary within seconds.
+	awaitsSwitchover bool
 
 	mu        sync.Mutex
 	lastAudit int64 // the last audit id that this process assigned
@@ -104,18 +106,15 @@ func (s *sqlStore) retry(ctx context.Context, do func() (bool, error)) error {
 		if err == nil {
 			return nil
 		}
-		switch {
-		case ctx.Err() != nil:
+		if ctx.Err() != nil {
 			return s.classifyInterrupted(ctx, err)
-		case attempt == maxAttempts:
-			return s.classify(err)
-		case isTxConflict(err):
-		case isConnectionError(err) && safeToRetry && connects < maxConnects:
-			connects++
-		default:
-			return s.classify(err)
 		}
-		if !backoff(ctx, attempt) {
+		again := isTxConflict(err) && attempt < maxAttempts
+		if isConnectionError(err) && safeToRetry {
+			again = s.awaitsSwitchover || connects < maxConnects
+			connects++
+		}
+		if !again || !backoff(ctx, attempt) {
 			return s.classify(err)
 		}
 	}

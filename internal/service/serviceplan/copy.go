@@ -42,10 +42,11 @@ func CopyCluster(s *services.Service, from services.Target) (string, error) {
 		"copy to mode managed first, or copy the data yourself and pass --copy-data=false")
 }
 
-// CheckStoppable returns an error if one of the consumers in status.usedBy cannot be stopped for a copy.
+// CheckStoppable returns an error if one of the consumers in status.usedBy cannot be stopped for a copy. For APIServer,
+// see CheckOwnDatabase.
 func CheckStoppable(usedBy []string) error {
 	for _, consumer := range usedBy {
-		if !strings.HasPrefix(consumer, AddonPrefix) {
+		if consumer != APIServer && !strings.HasPrefix(consumer, AddonPrefix) {
 			return fmt.Errorf("%s uses the database and cannot be stopped, so its writes could be lost; delete it and create it again after the copy", consumer)
 		}
 	}

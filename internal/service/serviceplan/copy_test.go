@@ -18,6 +18,7 @@ func TestCopyAndRotation(t *testing.T) {
 		copied   = "stop notes, copy %s, start notes"
 	)
 	failed := func(s *services.Service) { s.Status.Copy = &services.CopyStatus{Phase: services.CopyFailed} }
+	ownDatabase := func(s *services.Service) { s.Status.UsedBy = []string{serviceplan.APIServer} }
 	kind := func(k services.Kind) func(*services.Service) { return func(s *services.Service) { s.Kind = k } }
 	for name, test := range map[string]struct {
 		published, from, to string // from defaults to published
@@ -47,6 +48,11 @@ func TestCopyAndRotation(t *testing.T) {
 				s.Status.Applied = &services.Applied{Orphans: []services.ObjectReference{{Kind: "Cluster", Name: "main"}}}
 			}},
 
+		"zae's own, migrated": {published: managed, to: external, edit: ownDatabase, want: "a migration would disconnect zae"},
+		"zae's own, rotated":  {published: managed, to: "passwordRevision: 1", edit: ownDatabase, want: "a new password would disconnect zae"},
+		"zae's own, reverted": {published: managed, from: external, to: managed, edit: ownDatabase, want: "update main"},
+		"zae's own, resized":  {published: managed, to: "managed: {instances: 3}", edit: ownDatabase, want: "update main"},
+
 		"rotation during a migration": {published: managed, from: external, to: external + ", passwordRevision: 1", want: "being created or migrated"},
 		"rotation":                    {published: managed, to: managed + ", passwordRevision: 1", want: "rotate main-app, restart notes", absent: "update"},
 		"rotation of Redis":           {published: managed, to: "passwordRevision: 1", edit: kind(services.KindRedis), want: "rotate main-redis-auth, restart main-redis"},
@@ -69,7 +75,7 @@ func TestCopyAndRotation(t *testing.T) {
 				parts = append(parts, string(step.Action)+" "+step.Name)
 			}
 			got := strings.Join(append(parts, plan.Warnings...), ", ")
-			if err := cmp.Or(serviceplan.CheckCopy(current, desired), serviceplan.CheckRotation(current, desired)); err != nil {
+			if err := cmp.Or(serviceplan.CheckOwnDatabase(current, desired), serviceplan.CheckCopy(current, desired), serviceplan.CheckRotation(current, desired)); err != nil {
 				got = "refused: " + err.Error()
 			}
 			if !strings.Contains(got, test.want) || (test.absent != "" && strings.Contains(got, test.absent)) {

@@ -46,7 +46,7 @@ func (p Copier) RequestStop(s *corev1.Secret) {
 // checkStoppable holds a copy, before it stops anything, until every consumer can be stopped and can then be started
 // with the new connection. Any change to a consumer triggers a reconcile.
 func (p Copier) checkStoppable(ctx context.Context) error {
-	if err := serviceplan.CheckStoppable(p.Service.Status.UsedBy); err != nil {
+	if err := p.checkOtherConsumers(); err != nil {
 		return pending.Blocked(reasonCopyRefused, "%v", err)
 	}
 	bound, err := p.LiveAddons(ctx, p.Addons)
@@ -107,7 +107,7 @@ func (p Copier) awaitStopped(ctx context.Context) error {
 
 // checkStillStopped fails the copy if a consumer could be writing to the old datastore.
 func (p Copier) checkStillStopped(ctx context.Context) error {
-	if err := serviceplan.CheckStoppable(p.Service.Status.UsedBy); err != nil {
+	if err := p.checkOtherConsumers(); err != nil {
 		return p.failCopy(ctx, "%v", err)
 	}
 	for _, a := range p.Addons {

@@ -30,6 +30,8 @@ import (
 type Copier struct {
 	*scope.Scope
 	Addons []addons.ZaentrumAddon // bound to the service
+	// APIServerRuns is true while zae's API server may write to the database. Only the user stops it.
+	APIServerRuns bool
 }
 
 // Progress is what the reconcile has found out about the new datastore so far.

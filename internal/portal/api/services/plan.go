@@ -24,6 +24,9 @@ func planChange(current, desired *servicesv1.Service, capabilities []servicesv1.
 	if !reflect.DeepEqual(overrides(before), overrides(after)) {
 		return apitype.ServiceChange{}, httpx.Invalid("managed.overrides cannot be changed through the API").WithHint("use kubectl")
 	}
+	if err := serviceplan.CheckOwnDatabase(current, desired); err != nil {
+		return apitype.ServiceChange{}, err
+	}
 	if err := cmp.Or(serviceplan.Check(current, desired), serviceplan.CheckCopy(current, desired), serviceplan.CheckRotation(current, desired)); err != nil {
 		return apitype.ServiceChange{}, fault.New(fault.PlanBlocked, "%v", err)
 	}
@@ -48,7 +51,11 @@ func confirmation(before *servicesv1.Service, change apitype.ServiceChange) stri
 func checkConfirmed(change apitype.ServiceChange, confirm string) error {
 	switch id := change.Service.ID(); {
 	case len(change.Plan.BlockedBy) > 0:
-		return fault.New(fault.PlanBlocked, "service %s is in use by %s", id, fault.JoinFirst(change.Plan.BlockedBy)).WithHint("unbind or remove its consumers first")
+		hint := "unbind or remove its consumers first"
+		if slices.Contains(change.Plan.BlockedBy, serviceplan.APIServer) {
+			hint = serviceplan.HintDeleteOwnDatabase
+		}
+		return fault.New(fault.PlanBlocked, "service %s is in use by %s", id, fault.JoinFirst(change.Plan.BlockedBy)).WithHint("%s", hint)
 	case change.Plan.Protected:
 		return fault.New(fault.PlanBlocked, "service %s has deletion protection, and this change deletes its data", id).
 			WithHint("set deletionProtection to false, or keep the data by setting deletionPolicy to Retain")

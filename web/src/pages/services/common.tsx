@@ -35,6 +35,7 @@ export function Consumers({ ids = [] }: { ids: string[] | undefined }) {
     <span className="row tight">
       {ids.map((id) => {
         const [kind = '', name = ''] = id.split('/')
+        if (!name) return <span key={id}>{id}</span> // zae itself
         return (
           <Link key={id} to={kind === 'addon' ? { page: 'addon', name } : { page: 'service', kind, name }}>
             {id}
