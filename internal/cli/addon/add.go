@@ -150,9 +150,7 @@ func (o *addOptions) prepare(ctx context.Context, ch *change, src v1alpha1.Chart
 	if err != nil {
 		return nil, err
 	}
-	if !o.yes && !o.dryRun { // a script repeats the command on purpose, and the plan lists each dropped value
-		warnExisting(ch.a, existing)
-	}
+	o.warnExisting(ch.a, existing)
 	if err := ch.start(ctx, existing); err != nil {
 		return nil, err
 	}
@@ -225,12 +223,15 @@ func (ch *change) waitsByDefault(route *v1alpha1.Route) bool {
 	return neverOpened && (route.Isolated() || len(ch.services) > 0)
 }
 
-func warnExisting(a *cmdutil.App, doc *apitype.AddonChart) {
+func (o *addOptions) warnExisting(a *cmdutil.App, doc *apitype.AddonChart) {
 	if doc == nil {
 		return
 	}
 	if doc.LastAppliedChart == nil {
 		a.Err.Printf("addon %s already exists (%s); its chart and values will be replaced\n", doc.Name, strings.Join(ui.NonEmpty(doc.Chart.Version, string(doc.Phase)), ", "))
+		return
+	}
+	if o.yes || o.dryRun { // a script repeats the command on purpose, and the plan lists each dropped value
 		return
 	}
 	state := strings.Join(ui.NonEmpty(cmp.Or(doc.DeployedVersion, doc.LastAppliedChart.Version), string(doc.Phase)), ", ")
