@@ -445,6 +445,10 @@ spec:
                   description: ObjectFailure describes an object that could not be
                     applied.
                   properties:
+                    adoptable:
+                      description: Adoptable is true if no instance manages a conflicting
+                        object.
+                      type: boolean
                     message:
                       type: string
                     object:
@@ -587,6 +591,10 @@ spec:
                 description: PendingPrune describes data that is deleted after a grace
                   period.
                 properties:
+                  blockedBy:
+                    description: BlockedBy is the namespace/name of an instance that
+                      must first be corrected or approved.
+                    type: string
                   data:
                     description: Data includes the data of child instances.
                     properties:

@@ -38,6 +38,9 @@ type PendingPrune struct {
 
 	// DeleteAfter is the earliest time at which any of the data is deleted.
 	DeleteAfter metav1.Time `json:"deleteAfter"`
+
+	// BlockedBy is the namespace/name of an instance that must first be corrected or approved.
+	BlockedBy string `json:"blockedBy,omitempty"`
 }
 
 // BrakeStatus is the state of the mass-deletion brake. All counts include the objects beneath child instances.

@@ -282,6 +282,9 @@ type ObjectFailure struct {
 
 	// Owner is the namespace/name of the instance that manages a conflicting object, if there is one.
 	Owner string `json:"owner,omitempty"`
+
+	// Adoptable is true if no instance manages a conflicting object.
+	Adoptable bool `json:"adoptable,omitempty"`
 }
 
 // RenderedKind is a kind of object that an instance may manage.

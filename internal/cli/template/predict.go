@@ -240,7 +240,7 @@ func (p *predictor) holdsChildData(ctx context.Context, parent *templates.Templa
 	}
 	all := template.DataIn(p.family.ObjectsBeneath(sortedObjects(p.source.owned(ctx, parent))...))
 	brake := template.Brake(parent.Status.ChildBrake)
-	brake.Baseline = cmp.Or(brake.Baseline, len(all))
+	brake.Baseline = cmp.Or(brake.Baseline, p.family.CountData(all))
 	lost := slices.DeleteFunc(all, func(o manifest.Object) bool { return !deleted.Has(o.QualifiedID().Unversioned()) })
 	return brake.Holds(template.Impact{Objects: len(lost), Data: lost}, p.now)
 }

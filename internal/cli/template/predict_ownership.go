@@ -95,7 +95,7 @@ func (d *instanceDiff) addConflict(id manifest.ID, owner string) {
 		d.unowned = append(d.unowned, id)
 	}
 	message := id.String() + ": " + describeConflict(owner)
-	d.Failures = append(d.Failures, templates.ObjectFailure{Object: id.String(), Reason: templates.ReasonOwnershipConflict, Message: message, Owner: owner})
+	d.Failures = append(d.Failures, templates.ObjectFailure{Object: id.String(), Reason: templates.ReasonOwnershipConflict, Message: message, Owner: owner, Adoptable: owner == ""})
 }
 
 func describeConflict(owner string) string {

@@ -19,8 +19,11 @@ func (f *clusterFlags) statusHints(root summary) []string {
 			break
 		}
 	}
-	if root.PendingPrune != nil {
-		hints = append(hints, "to keep it, restore its source or set spec.suspend to true")
+	if pending := root.PendingPrune; pending != nil && pending.BlockedBy != "" {
+		hints = append(hints, "see: "+f.command("status", pending.BlockedBy))
+	} else if pending != nil {
+		suspend := f.commandLine("kubectl patch", "templateinstance."+templates.GroupVersion.Group, root.Name, "-n", root.Namespace, "--type=merge", "-p", `{"spec":{"suspend":true}}`)
+		hints = append(hints, "to keep it, restore its source, or suspend "+root.Name+": "+suspend)
 	}
 	if root.HeldPrune != nil {
 		hints = append(hints, "to keep them, restore their sources; to delete them, run "+f.command("approve", root.key()))
@@ -52,14 +55,9 @@ func (f *clusterFlags) rbacHint(members []summary) string {
 	return "to print that role: " + get + " | zae template render --rbac -f -"
 }
 
-// isAdoptable reports whether the controller offers to adopt a failed object. A conflict over a field has the same reason.
-func isAdoptable(f templates.ObjectFailure) bool {
-	return f.Reason == templates.ReasonOwnershipConflict && f.Owner == "" && strings.Contains(f.Message, templates.AnnotationAdopt)
-}
-
 func adoptable(s summary) (ids []manifest.ID) {
 	for _, f := range s.Failures {
-		if !isAdoptable(f) {
+		if !f.Adoptable {
 			continue
 		}
 		id := failedID(f)

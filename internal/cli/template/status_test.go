@@ -20,7 +20,7 @@ func checkFamilyStatus(t *testing.T, c client.Client, k string) {
 			object := fmt.Sprintf("NetworkPolicy/ns-%d/crew", n)
 			i.Status.Phase = templates.PhaseFailed
 			i.Status.Message = object + ": " + message
-			i.Status.Failures = []templates.ObjectFailure{{Object: object, Reason: reason, Message: i.Status.Message}}
+			i.Status.Failures = []templates.ObjectFailure{{Object: object, Reason: reason, Message: i.Status.Message, Adoptable: reason == templates.ReasonOwnershipConflict}}
 			i.Status.Conditions = []metav1.Condition{{Type: templates.ConditionReady, Status: metav1.ConditionFalse, Reason: reason, LastTransitionTime: metav1.Now()}}
 		})
 	}
@@ -40,7 +40,7 @@ func checkFamilyStatus(t *testing.T, c client.Client, k string) {
 		i.Status.HeldPrune = &templates.HeldPrune{Digest: "abc", Count: 12}
 	})
 	run(t, "", "status crews --wait"+k).expect(t, 1, "is Ready; 1 of 20 child instances held", "error: 1 of 21 instances held")
-	fail(3, templates.ReasonOwnershipConflict, "annotate it with "+templates.AnnotationAdopt)
+	fail(3, templates.ReasonOwnershipConflict, "already exists")
 	runAt(t, 80, "", "status crews"+k).expectRows(t, 20).expect(t, 0, "is Ready; 1 of 20 child instances failed, 1 held",
 		"kubectl annotate networkpolicy.networking.k8s.io/crew templates.zaentrum.io/adopt=zaentrum/crew-3 --overwrite -n ns-3")
 

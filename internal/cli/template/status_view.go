@@ -45,7 +45,11 @@ func (v statusView) print(s summary) {
 	}
 	if pending := s.PendingPrune; pending != nil {
 		v.Printf("\n")
-		planview.PrintDataList(v.Printer, "Data that will be deleted after "+pending.DeleteAfter.UTC().Format(time.RFC3339)+":", &pending.Data)
+		title := "Data that will be deleted after " + pending.DeleteAfter.UTC().Format(time.RFC3339) + ":"
+		if pending.BlockedBy != "" {
+			title = "Data that is no longer rendered, and waits for " + v.shortName(pending.BlockedBy) + ":"
+		}
+		planview.PrintDataList(v.Printer, title, &pending.Data)
 	}
 	if s.HeldPrune != nil {
 		v.Printf("\n")
@@ -93,7 +97,7 @@ func describeFailures(failures []templates.ObjectFailure, all bool) (lines []str
 	for _, group := range groupMessages(failures, cause, func(f templates.ObjectFailure) string { return f.Object }) {
 		first := group.items[0]
 		line := first.Message
-		if isAdoptable(first) {
+		if first.Adoptable {
 			line = first.Object + ": " + describeConflict("")
 		}
 		if group.varied {

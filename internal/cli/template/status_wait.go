@@ -15,6 +15,7 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/kube/apply"
 )
 
 // familyState is one observation of an instance and its descendants.
@@ -76,6 +77,14 @@ func (s summary) inProgress() bool {
 	return s.Phase != templates.PhaseReady && s.Phase != templates.PhasePlanned
 }
 
+// retryPeriods times Timing.Degraded exceeds the controller's longest delay between two retries.
+const retryPeriods = 5
+
+// awaitsRetry reports whether the instance has a failure whose fix the controller notices only when it retries.
+func (s summary) awaitsRetry() bool {
+	return s.reason() == apply.ReasonMissingPermission || s.reason() == templates.ReasonOwnershipConflict
+}
+
 func (s *familyState) stalled() bool { return s.root.rank() <= rankHeld }
 
 // waitForFamily returns the state once it has settled, or the last one after the timeout. A result must persist briefly,
@@ -96,6 +105,12 @@ func (c *cluster) waitForFamily(ctx context.Context, a *cmdutil.App, name string
 				a.Err.Message(ui.Style(ui.Faint, watch.Timestamp(a.Err, state.readAt)), state.describeWaiting())
 			}
 			return false, nil
+		}
+		if slices.ContainsFunc(state.root.members(), summary.awaitsRetry) {
+			if changed {
+				a.Err.Message(ui.Style(ui.Faint, watch.Timestamp(a.Err, state.readAt)), "waiting for the controller to retry a failure")
+			}
+			return state.readAt.Sub(since) >= retryPeriods*a.Timing.Degraded, nil
 		}
 		if state.root.rank() <= rankPruning {
 			return state.readAt.Sub(since) >= a.Timing.Degraded, nil

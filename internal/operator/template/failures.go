@@ -155,7 +155,7 @@ func (p *pass) setFailures() {
 	s.NeedsDeletion = nil
 	for _, f := range failures {
 		if len(s.Failures) < maxFailures {
-			s.Failures = append(s.Failures, v1alpha1.ObjectFailure{Object: f.id.String(), Reason: f.reason, Message: f.message, Owner: f.owner})
+			s.Failures = append(s.Failures, v1alpha1.ObjectFailure{Object: f.id.String(), Reason: f.reason, Message: f.message, Owner: f.owner, Adoptable: f.foreign})
 		}
 		if f.immutable && len(s.NeedsDeletion) < maxListed {
 			s.NeedsDeletion = append(s.NeedsDeletion, f.id.String())

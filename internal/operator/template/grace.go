@@ -96,8 +96,11 @@ func (p *pass) deferData(ctx context.Context, deletes manifest.Set) (due manifes
 	if len(waiting) == 0 {
 		return due, nil, nil
 	}
-	if parent, _ := p.parentResult(ctx); parent.verdict.held {
-		p.heldBy = p.instance.Parent()
+	pending := &v1alpha1.PendingPrune{
+		Data: *template.ListData(waiting, maxListed), DeleteAfter: metav1.NewTime(now.Add(next)).Rfc3339Copy(), BlockedBy: p.others.unrendered,
 	}
-	return due, &v1alpha1.PendingPrune{Data: *template.ListData(waiting, maxListed), DeleteAfter: metav1.NewTime(now.Add(next)).Rfc3339Copy()}, nil
+	if parent, _ := p.parentResult(ctx); parent.verdict.held && !blocked {
+		pending.BlockedBy = p.instance.Parent()
+	}
+	return due, pending, nil
 }

@@ -21,7 +21,8 @@ import (
 //   - Data is orphaned at once instead, together with the Namespace or CRD that holds it, and the family may adopt it. That
 //     also protects data which an instance outside the family renders.
 //   - A grant is deleted if it is not taken over within maxGrantWait.
-//   - While a relative cannot render, any object may have moved to it, so only grants and roles are deleted.
+//   - While a relative cannot render, any object may have moved to it, so only grants, roles and the objects of
+//     an instance that is itself a grant are deleted.
 
 // maxGrantWait spares the subjects that both owners of a binding admit a gap in their access.
 const maxGrantWait = 2 * time.Second
@@ -94,7 +95,7 @@ func (p *pass) mayMove(o manifest.Object) bool {
 
 // blockerOf returns the key of a relative to which an obsolete object may have moved, but which cannot show that.
 func (p *pass) blockerOf(o manifest.Object) string {
-	if template.IsRBAC(o.ID()) {
+	if template.IsRBAC(o.ID()) || p.isGrantInstance() { // access must not wait for another tenant's repair
 		return ""
 	}
 	if template.IsInstance(o.ID()) && p.result.unwritten != "" {
@@ -144,7 +145,7 @@ func (p *pass) describeStaying() string {
 	}
 	switch {
 	case blocker != "":
-		return fmt.Sprintf("%s until instance %s renders again, because objects may have moved to it", text, blocker)
+		return text + untilRendered(blocker)
 	case len(successors) > 0:
 		return fmt.Sprintf("%s for a handover from %s to %s", text, p.instance.Key(), fault.JoinFirst(sets.List(successors)))
 	default:

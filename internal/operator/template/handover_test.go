@@ -90,8 +90,8 @@ func TestHandover_WaitsForARelativeThatCannotRender(t *testing.T) {
 	f.await("green", "Ready")
 	f.await("blue", "Failed")
 	f.instance("x", literal("red", "blue.broken.moved.last"))
-	f.await("red", "Ready", "once instance "+f.ns+"/blue renders again")
-	f.await("x", "Ready", "/last will be deleted", "once instance "+f.ns+"/blue renders again")
+	f.await("red", "Ready", "until instance "+f.ns+"/blue renders again")
+	f.await("x", "Ready", "keeping the data in PersistentVolumeClaim/"+f.ns+"/last", "until instance "+f.ns+"/blue renders again")
 	f.await("green", "Pending", "no longer rendered by "+f.ns+"/x")
 	wait.For(f, func() error { return wait.Equal("owned objects", f.owned(bindingKind), "[red]") })
 	f.equal(f.alive(pvcKind), "[dropped last moved]")
@@ -100,6 +100,21 @@ func TestHandover_WaitsForARelativeThatCannotRender(t *testing.T) {
 	f.await("blue", "Ready")
 	f.awaitGone(instanceKind, "green")
 	f.awaitAlive(pvcKind, "[last moved]")
+}
+
+func TestHandover_AGrantDoesNotWaitForARelativeThatCannotRender(t *testing.T) {
+	f := newFixture(t)
+	f.start()
+	const broken = `{{ if eq .instance.name "broken" }}{{ fail "broken" }}{{ end }}`
+	f.template("child", broken+configMaps)
+	f.template("x", strings.Replace(childInstances, "{{ . }} }", `{{ . }}, annotations: {templates.zaentrum.io/grant: "{{ eq . "grant" }}"}}`, 1))
+	f.instance("x", literal("broken", "grant", "plain"))
+	f.await("grant", "Ready")
+	f.await("plain", "Ready")
+	f.template("child", broken)
+	f.await("grant", "Ready", "0 objects")
+	f.await("plain", "Ready", "until instance "+f.ns+"/broken renders again")
+	f.equal(f.owned(configMapKind), "[plain-1 plain-2 plain-3]")
 }
 
 func TestHandover_ToAFailingSuccessorEndsOnlyTheGrants(t *testing.T) {

@@ -62,7 +62,6 @@ type pass struct {
 	others            otherInstances
 	staying           manifest.Set        // obsolete objects that a relative may take over
 	dueData           sets.Set[types.UID] // see obsoleteData
-	heldBy            string              // the key of the parent, if its brake holds this instance's data
 	heldData          *v1alpha1.HeldPrune // the data of the children that this instance holds
 
 	remainingAccess  sets.Set[manifest.ID] // see noteRemainingAccess

@@ -54,6 +54,7 @@ func (p *pass) retire(ctx context.Context) error {
 	if err := p.retireChildren(ctx, without(removal.Deletes, revoked)); err != nil {
 		return err
 	}
+	p.setAppliedObjects(without(p.observed.Owned, revoked))
 	p.setWaiting("no longer rendered by "+p.instance.Parent()+", which will delete it", nil)
 	return releaseErr
 }

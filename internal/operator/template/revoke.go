@@ -64,8 +64,12 @@ func partialBindings(scopes inventory) inventory {
 // isGrant reports whether nothing but the brake may delay the deletion of an obsolete object. If a retired instance is
 // itself a grant, that holds for all of its objects without data.
 func (p *pass) isGrant(o manifest.Object) bool {
-	inherited := p.instance.Retired() && p.instance.Annotations[v1alpha1.AnnotationGrant] == "true"
+	inherited := p.instance.Retired() && p.isGrantInstance()
 	return p.family.IsGrant(o) || (inherited && !mayHoldData(o) && !p.family.IsHandedOver(o))
+}
+
+func (p *pass) isGrantInstance() bool {
+	return p.instance.Annotations[v1alpha1.AnnotationGrant] == "true"
 }
 
 func (p *pass) grants(objects manifest.Set) manifest.Set {
@@ -173,7 +177,7 @@ func (p *pass) describeRemainingAccess() string {
 		}
 		return text
 	}
-	hasGrants := p.instance.Annotations[v1alpha1.AnnotationGrant] == "true" || slices.ContainsFunc(p.status.Kinds, func(k v1alpha1.RenderedKind) bool {
+	hasGrants := p.isGrantInstance() || slices.ContainsFunc(p.status.Kinds, func(k v1alpha1.RenderedKind) bool {
 		id := manifest.ID{APIVersion: k.APIVersion, Kind: k.Kind}
 		return template.IsRBAC(id) || template.IsInstance(id)
 	})

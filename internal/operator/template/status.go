@@ -207,18 +207,19 @@ func (p *pass) describePending(pending *v1alpha1.PendingPrune) string {
 	if pending == nil {
 		return ""
 	}
-	if p.heldBy != "" {
-		return fmt.Sprintf("; deleting %s needs the approval of instance %s", describeData(&pending.Data), p.heldBy)
+	data := describeData(&pending.Data)
+	switch {
+	case p.others.unrendered != "":
+		return "; keeping " + data + untilRendered(p.others.unrendered)
+	case pending.BlockedBy != "":
+		return fmt.Sprintf("; deleting %s needs the approval of instance %s", data, pending.BlockedBy)
+	default:
+		return fmt.Sprintf("; %s will be deleted after %s", data, pending.DeleteAfter.UTC().Format(time.RFC3339))
 	}
-	return fmt.Sprintf("; %s will be deleted after %s", describeData(&pending.Data), pending.DeleteAfter.UTC().Format(time.RFC3339)) +
-		p.describeUnrendered()
 }
 
-func (p *pass) describeUnrendered() string {
-	if p.others.unrendered == "" {
-		return ""
-	}
-	return " once instance " + p.others.unrendered + " renders again, because the data may have moved to it"
+func untilRendered(key string) string {
+	return " until instance " + key + " renders again, in case of a handover"
 }
 
 func (p *pass) setHeld(held *v1alpha1.HeldPrune) {

@@ -78,7 +78,7 @@ func (p *pass) teardown(ctx context.Context) error {
 		if p.others.unrendered != "" {
 			objects = slices.DeleteFunc(objects, manifest.Object.IsData)
 			if len(objects) == 0 {
-				return waitingError("its data will be deleted" + p.describeUnrendered())
+				return waitingError("keeping its data" + untilRendered(p.others.unrendered))
 			}
 		}
 		if _, err := p.delete(ctx, objects); err != nil {

@@ -66,7 +66,7 @@ function Overview({ doc, onRefresh }: { doc: TemplateInstance; onRefresh: () => 
       {doc.deleteAfter ? (
         <Notice kind="warn" title={`Data will be deleted after ${new Date(doc.deleteAfter).toLocaleString()}`}>
           <DataToDelete doc={doc} />
-          <p>To keep it, restore its source or suspend the instance.</p>
+          <p>To keep it, restore its source or suspend this instance.</p>
         </Notice>
       ) : null}
       <Card title="Overview" aside={<Refresh onClick={onRefresh} />}>

@@ -142,7 +142,11 @@ func document(i *templatesv1.TemplateInstance) apitype.TemplateInstance {
 		}
 	}
 	if pending := status.PendingPrune; pending != nil {
-		out.DataDeletions, out.DataToDelete, out.DeleteAfter = pending.Data.Count, pending.Data.Objects, &pending.DeleteAfter
+		out.DataDeletions = pending.Data.Count
+		out.DataToDelete = pending.Data.Objects
+		if pending.BlockedBy == "" { // otherwise there is no deadline, and the message says why
+			out.DeleteAfter = &pending.DeleteAfter
+		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(status.Outputs)) {
 		for _, object := range slices.Sorted(maps.Keys(status.Outputs[name])) {
