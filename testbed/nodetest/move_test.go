@@ -46,15 +46,21 @@ func (d *dexHarness) checkMoveToPostgres(adminPassword string) {
 			d.Errorf("the audit log has lost %s", entry)
 		}
 	}
-	nodes := strings.Fields(d.kubectl("get", "pods", "-l", "app.kubernetes.io/name=zae-api", "-o", "jsonpath={.items[*].spec.nodeName}"))
-	if len(nodes) != 2 || nodes[0] == nodes[1] {
-		d.Errorf("the API servers run on %v, want two nodes", nodes)
-	}
+	d.checkSpread()
 
 	d.checkRetiredFile()
 	d.checkManualCopy()
 	d.checkOwnService()
 	checkCredentials()
+	d.checkSpread()
+}
+
+func (d *dexHarness) checkSpread() {
+	wait.For(d, "the old pods are gone", func() error { return wait.Len(d.list("pod", "app.kubernetes.io/name=zae-api"), 2) })
+	nodes := strings.Fields(d.kubectl("get", "pods", "-l", "app.kubernetes.io/name=zae-api", "-o", "jsonpath={.items[*].spec.nodeName}"))
+	if len(nodes) != 2 || nodes[0] == nodes[1] {
+		d.Errorf("the API servers run on %v, want two nodes", nodes)
+	}
 }
 
 // createCredentials returns a function that uses a session, an API token and a client password.

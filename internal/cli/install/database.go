@@ -17,7 +17,8 @@ import (
 
 const (
 	sqliteClaim = "zae-api-registry"
-	sqliteFile  = "/var/lib/zae/registry.db"
+	sqliteDir   = "/var/lib/zae"
+	sqliteFile  = sqliteDir + "/registry.db"
 )
 
 // database is the API server's database. The zero value is SQLite.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
@@ -83,7 +82,7 @@ func (m *databaseMove) advance(ctx context.Context) (string, error) {
 		case awaitService:
 			return "service " + m.service.String() + " to become ready", nil
 		case stopServer:
-			err = m.scale(ctx, &o.server, 0)
+			err = m.patchServer(ctx, &o.server, `{"spec": {"replicas": 0}}`)
 		case awaitStop:
 			return "the API server to stop", nil
 		case startJob:
@@ -101,9 +100,9 @@ func (m *databaseMove) advance(ctx context.Context) (string, error) {
 			err = m.Kube.Delete(ctx, &o.liveJob, client.PropagationPolicy(metav1.DeletePropagationBackground))
 		case upgradeRelease:
 			m.failure = nil // the Job can succeed just after a timeout
-			return "", nil
+			return "", m.patchServer(ctx, &o.server, withoutSQLiteVolume)
 		case resumeSQLite:
-			return "", m.scale(ctx, &o.server, 1)
+			return "", m.patchServer(ctx, &o.server, `{"spec": {"replicas": 1}}`)
 		}
 		if err != nil {
 			return "", err
@@ -111,11 +110,18 @@ func (m *databaseMove) advance(ctx context.Context) (string, error) {
 	}
 }
 
-func (m *databaseMove) scale(ctx context.Context, server *appsv1.Deployment, replicas int) error {
+// withoutSQLiteVolume removes the volume that ties the API server to one node. Helm keeps it if kubectl rollout undo has
+// added it again.
+const withoutSQLiteVolume = `{"spec": {"template": {"spec": {
+	"volumes": [{"$patch": "delete", "name": "registry"}],
+	"containers": [{"name": "api", "volumeMounts": [{"$patch": "delete", "mountPath": "` + sqliteDir + `"}]}]
+}}}}`
+
+func (m *databaseMove) patchServer(ctx context.Context, server *appsv1.Deployment, patch string) error {
 	if server.UID == "" {
 		return nil
 	}
-	return m.Kube.Patch(ctx, server, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec":{"replicas":%d}}`, replicas)))
+	return m.Kube.Patch(ctx, server, client.RawPatch(types.StrategicMergePatchType, []byte(patch)))
 }
 
 func (m *databaseMove) observeMove(ctx context.Context) (*moveObservation, error) {

@@ -2,7 +2,6 @@ package install
 
 import (
 	"crypto/rand"
-	"path"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -40,7 +39,7 @@ func (in *installation) moveJob(service *services.Service) (*batchv1.Job, error)
 	server := pod.Containers[0]
 	pod.Containers = []corev1.Container{{
 		Name: "move", Image: server.Image, Env: server.Env, Resources: server.Resources, SecurityContext: server.SecurityContext,
-		VolumeMounts: append(server.VolumeMounts, corev1.VolumeMount{Name: "registry", MountPath: path.Dir(sqliteFile)}),
+		VolumeMounts: append(server.VolumeMounts, corev1.VolumeMount{Name: "registry", MountPath: sqliteDir}),
 		Args: []string{
 			"registry", "copy", sqliteFile, serverFlags(api.Tree)["--database"][0],
 			"--move-to=" + string(service.UID), "--error-file=" + corev1.TerminationMessagePathDefault,

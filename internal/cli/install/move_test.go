@@ -89,10 +89,20 @@ func (c *moveCluster) reset() {
 	c.must(c.kube.Create(c.Context(), pod))
 }
 
-func (c *moveCluster) replicas() int32 {
+func (c *moveCluster) server() *appsv1.Deployment {
 	var server appsv1.Deployment
 	c.must(c.in.getLocal(c.Context(), apiName, &server))
-	return *server.Spec.Replicas
+	return &server
+}
+
+func (c *moveCluster) replicas() int32 { return *c.server().Spec.Replicas }
+
+func (c *moveCluster) wantServer(replicas int32, hasVolume bool) {
+	c.Helper()
+	volumes := encode(c.server().Spec.Template.Spec.Volumes)
+	if c.replicas() != replicas || strings.Contains(volumes, sqliteClaim) != hasVolume {
+		c.Errorf("got %d replicas with the volumes %s", c.replicas(), volumes)
+	}
 }
 
 // attempt runs a new move for at most a number of steps, and returns why it did not succeed.
@@ -191,6 +201,7 @@ func (c *testCluster) checkMove(install string) {
 		c.Fatalf("the move does not wait for the service: %v", err)
 	}
 	c.must(c.kube.Status().Patch(c.Context(), service, mergePatch(`{"status": {"phase": "Ready"}}`)))
+	onSQLite := m.server().Spec.Template
 	m.checkInterruptions()
 
 	c.Log("a database with other contents is refused, and zae resumes")
@@ -206,14 +217,24 @@ func (c *testCluster) checkMove(install string) {
 	_ = m.attempt(3) // until the Job has run
 	c.run(NewInstall, install, "was interrupted", value, "nothing was changed")
 	c.run(NewInstall, install+value, "Downtime: all applications are unavailable", "api.replicas: 1 → 2", "zae upgraded", "!not copied")
-	if m.replicas() != 2 {
-		c.Errorf("got %d replicas", m.replicas())
-	}
+	m.wantServer(2, false)
+	undone := m.server() // as by kubectl rollout undo
+	undone.Spec.Template = onSQLite
+	c.must(c.kube.Update(c.Context(), undone))
+	c.run(NewInstall, install, "zae upgraded")
+	m.wantServer(2, false)
 	c.run(NewInstall, install+"--unset postgresql.service", "would revive revoked credentials", "nothing was changed")
 	c.run(NewUninstall, "-n other --yes --delete-services", "holds zae's own database")
 	c.run(NewUninstall, "-n other --yes", "zae uninstalled")
 	c.run(NewInstall, install, "zae installed", "!Downtime", "!copied")
 	c.run(NewUninstall, "-n other --dry-run --delete-services --delete-data", "Data that would be deleted: Cluster/other/zae")
+
+	c.Log("zae returns to SQLite once the file is deleted")
+	claim := &corev1.PersistentVolumeClaim{ObjectMeta: inOther(sqliteClaim)}
+	c.must(c.kube.Patch(c.Context(), claim, mergePatch(`{"metadata": {"finalizers": null}}`)))
+	c.must(c.kube.Delete(c.Context(), claim))
+	c.run(NewInstall, install+"--unset postgresql.service", "its data is not copied", "zae upgraded")
+	m.wantServer(1, true)
 	c.must(c.kube.Delete(c.Context(), service))
 }
 
