@@ -34,6 +34,7 @@ const (
 	ServicesController  = "zae-services"
 	TemplatesController = "zae-templates"
 	Provider            = "zae-dex"
+	apiServer           = "zae-api"
 )
 
 // LabelComponent holds the name of a component on its pods.

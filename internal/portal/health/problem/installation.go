@@ -50,6 +50,9 @@ func (in *Input) DownComponents() (names []string) {
 			names = append(names, name)
 		}
 	})
+	if in.addressDown() { // the ingress may have chosen a replica that is down
+		names = append(names, apiServer)
+	}
 	return names
 }
 
@@ -61,7 +64,6 @@ func (in *Input) withLostNode(component string, f *finding) *finding {
 	for _, pod := range in.ComponentPods {
 		if pod.Labels[LabelComponent] == component && lostnode.Has(&pod) {
 			f.detail += "; " + lostnode.Describe(&pod)
-			f.nextText = "Start that node, or wait for a new pod on another"
 			break
 		}
 	}
@@ -85,7 +87,7 @@ func addressUnreachable(in *Input, report func(string, *finding)) {
 	f := in.Address.failure()
 	f.outage = true
 	f.next = addressSteps[f.reason]
-	report("zae", f)
+	report("zae", in.withLostNode(apiServer, f))
 }
 
 // ControllerDown reports whether a Lease shows that its controller has stopped for longer than a handover takes.

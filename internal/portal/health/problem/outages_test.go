@@ -165,6 +165,14 @@ func TestComponentDown_NamesALostNode(t *testing.T) {
 	if got := i.check(checkProvider).Note; !strings.HasSuffix(got, "node worker-2 is not responding") {
 		t.Errorf("the note is %q, want the node", got)
 	}
+	i.closeIngress()
+	i.ComponentPods[0].Labels[LabelComponent] = apiServer
+	if got := i.check(checkAddress).Note; !strings.HasSuffix(got, "node worker-2 is not responding") {
+		t.Errorf("the note of the address is %q, want the node", got)
+	}
+	if got := i.DownComponents(); !slices.Equal(got, []string{Provider, apiServer}) {
+		t.Errorf("the pods of %v are read, want both components'", got)
+	}
 }
 
 func TestChecks_NameTheOutageFirst(t *testing.T) {
