@@ -66,6 +66,9 @@ const maxTplDepth = 3
 
 // scan reports each clock call in a template.
 func scan(text string, depth int, report func(function string, line int)) {
+	if !mentionsAny(text, clockFunctions) {
+		return
+	}
 	line := func(n parse.Node) int {
 		at := min(max(int(n.Position()), 0), len(text))
 		return 1 + strings.Count(text[:at], "\n")

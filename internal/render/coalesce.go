@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"maps"
+	"slices"
 	"sync"
 
 	helmchart "helm.sh/helm/v3/pkg/chart"
@@ -33,45 +35,81 @@ func (m *subchartTypeError) Error() string {
 
 // coalesce returns a copy of values with the defaults of the chart and its subcharts. A null deletes the default. If keep
 // is set, the null is preserved for a later pass instead.
+//
+// It has the results of Helm's CoalesceValues and MergeValues, which copy by reflection and take longer than the templates.
 func coalesce(h *helmchart.Chart, values map[string]any, keep bool) (merged map[string]any, err error) {
-	if !keep && len(h.Dependencies()) == 0 {
-		return coalesceLeaf(layers.CloneTree(values), layers.CloneTree(h.Values)), nil
-	}
-	merge := chartutil.CoalesceValues
-	if keep {
-		merge = chartutil.MergeValues
-	}
-	quietly(func() { merged, err = merge(h, values) })
-	if err != nil { // Helm's error quotes the value
-		return nil, &subchartTypeError{mistypedSubchart(h, merged)}
-	}
-	return merged, nil
+	merged = layers.CloneTree(values)
+	quietly(func() { err = coalesceInto(merged, h, "", keep) })
+	return merged, err
 }
 
-// coalesceLeaf is coalesce, in place, for a chart without subcharts. It avoids Helm's slow copy by reflection.
-func coalesceLeaf(values, defaults map[string]any) map[string]any {
-	for key, v := range values {
-		if _, found := defaults[key]; found && v == nil { // at the top level, a null also deletes a null default
-			delete(values, key)
-			delete(defaults, key)
-		}
-	}
-	quietly(func() { chartutil.CoalesceTables(values, defaults) })
-	return values
-}
-
-// mistypedSubchart returns the path of the first subchart whose values are not a map, or "".
-func mistypedSubchart(h *helmchart.Chart, values map[string]any) string {
+// coalesceInto is coalesce in place. path is the chart's values prefix, ending in a dot.
+func coalesceInto(values map[string]any, h *helmchart.Chart, path string, keep bool) error {
+	addDefaults(values, h, keep)
 	for _, sub := range h.Dependencies() {
-		lower, ok := values[sub.Name()].(map[string]any)
-		if !ok {
-			return sub.Name()
+		lower, isMap := mapOrEmpty(values, sub.Name())
+		if !isMap {
+			return &subchartTypeError{path + sub.Name()}
 		}
-		if path := mistypedSubchart(sub, lower); path != "" {
-			return sub.Name() + "." + path
+		values[sub.Name()] = lower
+		inheritGlobals(lower, values)
+		if err := coalesceInto(lower, sub, path+sub.Name()+".", keep); err != nil {
+			return err
 		}
 	}
-	return ""
+	return nil
+}
+
+func addDefaults(values map[string]any, h *helmchart.Chart, keep bool) {
+	for key, def := range layers.CloneTree(h.Values) {
+		value, isSet := values[key]
+		over, valueIsMap := value.(map[string]any)
+		under, defaultIsMap := def.(map[string]any)
+		areMaps := valueIsMap && defaultIsMap
+		isSubchart := slices.ContainsFunc(h.Dependencies(), func(sub *helmchart.Chart) bool { return sub.Name() == key })
+		switch {
+		case !isSet:
+			values[key] = def
+		case value == nil && !keep:
+			delete(values, key)
+		case areMaps && (keep || isSubchart): // a null must also reach the subchart's own defaults
+			chartutil.MergeTables(over, under)
+		case areMaps:
+			chartutil.CoalesceTables(over, under)
+		}
+	}
+}
+
+// inheritGlobals overrides a subchart's globals with its parent's, except where only one of them is a map.
+func inheritGlobals(values, parent map[string]any) {
+	own, ownIsMap := mapOrEmpty(values, chartutil.GlobalKey)
+	inherited, inheritedIsMap := mapOrEmpty(parent, chartutil.GlobalKey)
+	if !ownIsMap || !inheritedIsMap {
+		return
+	}
+	for key, value := range inherited {
+		current, isSet := own[key]
+		over, valueIsMap := value.(map[string]any)
+		under, currentIsMap := current.(map[string]any)
+		if isSet && valueIsMap != currentIsMap {
+			continue
+		}
+		if valueIsMap {
+			value = chartutil.MergeTables(maps.Clone(over), under) // as in Helm, deeper maps stay shared
+		}
+		own[key] = value
+	}
+	values[chartutil.GlobalKey] = own
+}
+
+// mapOrEmpty returns the map under a key, or a new one if the key is missing.
+func mapOrEmpty(tree map[string]any, key string) (m map[string]any, isMap bool) {
+	value, found := tree[key]
+	if !found {
+		return map[string]any{}, true
+	}
+	m, isMap = value.(map[string]any)
+	return m, isMap
 }
 
 // markDeleted prepares already merged values for coalescing. It sets deleted defaults to null so that coalescing does

@@ -208,7 +208,7 @@ func capabilities() *chartutil.Capabilities {
 	return c
 }
 
-// cloneChart copies the parts that rendering modifies. Templates and files are read-only and stay shared.
+// cloneChart copies the parts that rendering modifies. Templates, files and defaults are read-only and stay shared.
 func cloneChart(h *helmchart.Chart) *helmchart.Chart {
 	m := *h.Metadata
 	m.Annotations = maps.Clone(m.Annotations)
@@ -221,7 +221,7 @@ func cloneChart(h *helmchart.Chart) *helmchart.Chart {
 	out := &helmchart.Chart{
 		Metadata:  &m,
 		Templates: withoutNotes(h.Templates),
-		Values:    layers.CloneTree(h.Values),
+		Values:    h.Values,
 		Schema:    h.Schema,
 		Files:     h.Files,
 	}

@@ -1,11 +1,11 @@
 package render
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"text/template/parse"
 
 	helmchart "helm.sh/helm/v3/pkg/chart"
@@ -14,6 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic"
+
+	"zaentrum.io/zae/internal/base/lru"
 )
 
 // Helm 3's engine accepts no additional functions, so calls to those of Helm 4 and of a Tape are rewritten. The
@@ -23,14 +25,12 @@ import (
 // be nil.
 func rewriteCalls(h *helmchart.Chart, tape *Tape) (found bool) {
 	for i, file := range h.Templates {
-		mentions := func(function string) bool { return bytes.Contains(file.Data, []byte(function)) }
-		needsTape := tape != nil && slices.ContainsFunc(tapeFunctions, mentions)
-		needsLoops := tape.tracksLoops() && mentions("range")
-		if !needsTape && !needsLoops && !mentionsHelm4(file.Data) {
+		text := string(file.Data)
+		calls := replaceableCalls(text)
+		needsLoops := tape.tracksLoops() && strings.Contains(text, "range")
+		if len(calls) == 0 && !needsLoops {
 			continue
 		}
-		text := string(file.Data)
-		calls := functionCalls(text)
 		for _, at := range slices.Backward(slices.Sorted(maps.Keys(calls))) {
 			replacement := helm4Replacement(calls[at])
 			if replacement == "" {
@@ -51,6 +51,32 @@ func rewriteCalls(h *helmchart.Chart, tape *Tape) (found bool) {
 		found = rewriteCalls(sub, tape) || found
 	}
 	return found
+}
+
+// callsByTemplate caches replaceableCalls, because one plan renders a chart many times.
+var callsByTemplate = lru.New[map[int]string](4 << 20)
+
+// replaceableCalls is functionCalls for the functions of Helm 4 and of a Tape. The result must not be modified.
+func replaceableCalls(text string) map[int]string {
+	if calls, found := callsByTemplate.Get(text); found {
+		return calls
+	}
+	calls := map[int]string{}
+	if mentionsAny(text, tapeFunctions) || mentionsHelm4([]byte(text)) {
+		for at, function := range functionCalls(text) {
+			if slices.Contains(tapeFunctions, function) || helm4Replacement(function) != "" {
+				calls[at] = function
+			}
+		}
+	}
+	const entryBytes = 256
+	callsByTemplate.Put(text, calls, int64(len(text)+entryBytes*(1+len(calls))))
+	return calls
+}
+
+// mentionsAny rules out most templates without parsing them.
+func mentionsAny(text string, functions []string) bool {
+	return slices.ContainsFunc(functions, func(function string) bool { return strings.Contains(text, function) })
 }
 
 // functionCalls returns the names of the functions that a template calls, by offset.

@@ -7,9 +7,25 @@ import (
 	helmchart "helm.sh/helm/v3/pkg/chart"
 
 	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/base/lru"
 	layers "zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/values/inputs"
 )
+
+// subchartSchemas caches compiled schemas by their text, because the schema of a wrapped chart can be large.
+var subchartSchemas = lru.New[*inputs.Schema](2 * inputs.MaxSchemaBytes)
+
+func parseCached(text []byte) (*inputs.Schema, error) {
+	if schema, found := subchartSchemas.Get(string(text)); found {
+		return schema, nil
+	}
+	schema, err := inputs.Parse(text)
+	if err != nil {
+		return nil, err
+	}
+	subchartSchemas.Put(string(text), schema, int64(len(text)))
+	return schema, nil
+}
 
 // Validate checks values against the schemas of the chart and its enabled subcharts and returns sorted errors. As in
 // Helm, it validates after subchart defaults and imports are merged.
@@ -19,7 +35,7 @@ func Validate(in Input, schema *inputs.Schema) layers.Errors {
 	if err := prepareValues(h, values); err != nil {
 		return layers.Errors{engineError(err, h, false)}
 	}
-	parse := inputs.Parse
+	parse := parseCached
 	if in.Legacy {
 		parse = inputs.ParseDraft07
 	}

@@ -27,6 +27,8 @@ const batchSize = 16
 type trace struct {
 	// first is the traced render. Its results are stand-ins. other has different ones, and a different time.
 	first, other *rendering
+	// varied holds the known results of vary for a single call.
+	varied map[render.CallID]*rendering
 	// items holds the loop items of each call.
 	items map[render.CallID][]string
 	// uses holds the calls that each field depends on, in order.
@@ -112,7 +114,8 @@ func (k *Keeper) findInfluences(ctx context.Context, t *trace) (found []influenc
 		return nil, errs
 	}
 	repeatable := publicStrings(first.objects).Intersection(publicStrings(same.objects))
-	pending := slices.Collect(slices.Chunk(first.calls, batchSize))
+	t.varied = k.varyJointly(ctx, t)
+	pending := t.batches()
 	for len(pending) > 0 {
 		batch := pending[0]
 		pending = pending[1:]
@@ -142,6 +145,18 @@ func (k *Keeper) findInfluences(ctx context.Context, t *trace) (found []influenc
 	return found, nil
 }
 
+// batches divides the calls. A batch saves nothing if each of its calls has already been varied.
+func (t *trace) batches() (batches [][]render.Call) {
+	for batch := range slices.Chunk(t.first.calls, batchSize) {
+		if slices.ContainsFunc(batch, func(c render.Call) bool { return t.varied[c.ID] == nil }) {
+			batches = append(batches, batch)
+		} else {
+			batches = slices.AppendSeq(batches, slices.Chunk(batch, 1))
+		}
+	}
+	return batches
+}
+
 // changedTokens returns the indexes of the tokens that differ in other. If they cannot be paired, or only delimiters
 // differ, it returns one index, which may be past the last token.
 func changedTokens(tokens, other []string) (indexes []int) {
@@ -164,6 +179,9 @@ func isLoop(batch []render.Call) bool {
 
 // vary repeats a render with other results for some calls. Their stand-ins are reused, because a password hash is slow.
 func (k *Keeper) vary(ctx context.Context, t *trace, calls []render.Call) (*rendering, values.Errors) {
+	if known := t.varied[calls[0].ID]; known != nil && len(calls) == 1 {
+		return known, nil
+	}
 	draws := t.first.draws()
 	otherDraws := standIns(t.other.calls)
 	for _, call := range calls {

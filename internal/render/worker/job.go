@@ -127,7 +127,7 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 	case j.Texts:
 		out.Texts, out.ValuesErrors = render.Texts(ctx, in)
 	case j.Trial:
-		out.Objects, out.ValuesErrors = render.Render(ctx, in)
+		out.Objects, out.ValuesErrors = renderTrial(ctx, in)
 		out.limitSize()
 	default:
 		in.Tape = l.objects(ctx, j, in, out, twice, cpu)
@@ -138,6 +138,17 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 	}
 	out.ValuesErrors = out.ValuesErrors.Sorted()
 	return out
+}
+
+// renderTrial uses a tape only because that sorts the result of keys, as in the render that is applied.
+func renderTrial(ctx context.Context, in render.Input) (manifest.Set, values.Errors) {
+	taped := in
+	taped.Tape = &render.Tape{Now: time.Now()}
+	objects, errs := render.Render(ctx, taped)
+	if len(errs) > 0 && ctx.Err() == nil && taped.Tape.Attached {
+		return render.Render(ctx, in) // only the original templates have errors with the right column
+	}
+	return objects, errs
 }
 
 // objects renders the chart and fills in the objects and warnings. It returns a tape with the kept random results.
