@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/guard"
@@ -18,8 +20,17 @@ func (o outcome) refusals() []guard.Finding {
 	return slices.DeleteFunc(guard.Refused(o.Findings), func(f guard.Finding) bool { return f.Kind == guard.ChartKind })
 }
 
+// refusedObjects returns their kinds and names.
+func (o outcome) refusedObjects() sets.Set[manifest.ID] {
+	refused := sets.New[manifest.ID]()
+	for _, f := range o.refusals() {
+		refused.Insert(manifest.ID{Kind: f.Kind, Name: f.Name})
+	}
+	return refused
+}
+
 func (o outcome) refuses(w workload) bool {
-	return slices.ContainsFunc(o.refusals(), func(f guard.Finding) bool { return f.Kind == w.ID().Kind && f.Name == w.name() })
+	return o.refusedObjects().Has(manifest.ID{Kind: w.ID().Kind, Name: w.name()})
 }
 
 // workload is an object with a pod template. Its name identifies it across renders, because a value can change its kind.

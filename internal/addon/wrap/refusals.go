@@ -32,6 +32,7 @@ func (s *search) avoidRefusals(ctx context.Context) error {
 			}
 			if s.hasFewerRefusals(got) && s.isHarmless(got) {
 				s.adopt(a.change, got, "otherwise refused: "+s.avoidedBy(got))
+				s.switches = append(s.switches, a.change...)
 			}
 		}
 		if len(s.settings) == before {
@@ -41,16 +42,41 @@ func (s *search) avoidRefusals(ctx context.Context) error {
 	return nil
 }
 
+// dropIneffectiveSwitches keeps only the switches that end an object's refusal. The author must correct any other object
+// anyway, and may then need the part that was turned off, such as a migration that reads the same missing Secret.
+func (s *search) dropIneffectiveSwitches(ctx context.Context) error {
+	refused := s.current.refusedObjects()
+	if len(refused) == 0 {
+		return nil
+	}
+	before := len(s.settings)
+	for _, one := range s.switches {
+		others := except(s.settings, change{one})
+		got, err := s.render(ctx, others)
+		if err != nil {
+			return err
+		}
+		if s.isHarmless(got) && refused.IsSuperset(got.refusedObjects()) {
+			s.settings = others
+			s.current = got
+		}
+	}
+	if len(s.settings) == before || len(s.rejected) == 0 {
+		return nil
+	}
+	_, err := s.findHelpful(ctx) // the rejected changes were tried with the dropped switches
+	return err
+}
+
 // findHelpful returns the harmless changes that avoid a refusal, starting with those that remove the least.
 func (s *search) findHelpful(ctx context.Context) (helpful []attempt, _ error) {
 	s.rejected = nil
-	current := s.effective()
-	for _, path := range s.activePaths() {
-		other := alternative(last(path), at[any](current, path...))
-		c := change{{Path: path, Value: other}}
-		if other == nil || isSet(s.chart.Defaults, path) {
-			continue
-		}
+	candidates, err := s.candidateSwitches(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, one := range candidates {
+		c := change{one}
 		got, err := s.try(ctx, c)
 		if err != nil {
 			return nil, err

@@ -27,6 +27,7 @@ type search struct {
 	application string  // the workload that serves requests, or ""
 	initial     outcome // without any setting
 	settings    []setting
+	switches    []setting // the settings that avoid a refusal
 	current     outcome
 	rejected    []attempt // the changes that would avoid a remaining refusal, but do harm
 
@@ -120,6 +121,9 @@ func (s *search) run(ctx context.Context, user int64) error {
 		if err := s.avoidRefusals(ctx); err != nil {
 			return err
 		}
+	}
+	if err := s.dropIneffectiveSwitches(ctx); err != nil {
+		return err
 	}
 	if err := s.reduce(ctx, s.strategyChanges(), countRollingWithPVC, "one pod at a time uses the PVC"); err != nil {
 		return err
