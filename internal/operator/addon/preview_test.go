@@ -227,6 +227,25 @@ func (h *fixture) expirePreviews() int {
 	return len(secrets.Items)
 }
 
+func TestPreview_IsAnsweredWhileSlowOneRuns(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	small := h.addon("tiny", "tiny", "0.1.0")
+	large := h.example()
+	h.counting.stalled.Store(&large.Name)
+	slow := h.createPreview(large, "")
+	wait.For(h, func() error { return wait.Equal("renders", h.counting.renders.Load(), int64(1)) })
+	retry := h.createPreview(large, "")
+
+	h.waitPreview(h.createPreview(small, ""), v1alpha1.PhasePlanned)
+	for _, p := range []*v1alpha1.ZaentrumAddonPreview{slow, retry} {
+		h.must(h.Get(h.Context(), h.key(p.Name), p))
+		if p.Complete() {
+			t.Errorf("the small preview was answered only after %s: %s", p.Name, p.Status.Message)
+		}
+	}
+}
+
 func TestPreview_AbandonedAreLimitedAndExpire(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)

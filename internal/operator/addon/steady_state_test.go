@@ -31,6 +31,8 @@ type counting struct {
 	fetched          atomic.Int64 // completed fetches
 	// failing names an addon whose render panics with the canary.
 	failing atomic.Pointer[string]
+	// stalled names an addon whose render blocks until it is canceled.
+	stalled atomic.Pointer[string]
 	// busy makes renders time out.
 	busy atomic.Bool
 	// cutOff blocks fetches until they are canceled, then fails them with a registry error.
@@ -43,6 +45,9 @@ func (c *counting) Render(ctx context.Context, a *chart.Archive, j worker.Job) (
 	c.renders.Add(1)
 	if name := c.failing.Load(); name != nil && *name == j.Name {
 		panic("cannot render " + canary)
+	}
+	if name := c.stalled.Load(); name != nil && *name == j.Name {
+		<-ctx.Done()
 	}
 	if c.busy.Load() {
 		return nil, &worker.Overrun{Message: "it took longer than 30s", Cause: "time", Retryable: true}

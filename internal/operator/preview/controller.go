@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"log/slog"
 	"runtime/debug"
+	"sync"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -27,8 +28,13 @@ import (
 	"zaentrum.io/zae/internal/telemetry"
 )
 
-// planTimeout keeps one preview from blocking the others.
-const planTimeout = 30 * time.Second
+const (
+	// planTimeout keeps slow previews from blocking the others.
+	planTimeout = 30 * time.Second
+	// workers is the number of addons that are previewed at once. It is low because they share the render workers with
+	// the addons' reconciles.
+	workers = 2
+)
 
 // Planner computes the status of a preview. Its client reads from the cache and turns every write into a dry run. If it
 // returns an *engine.Waiting error, the preview is retried. That error's reason is written to the status, so it must
@@ -42,10 +48,11 @@ type reconciler struct {
 	plan     Planner
 	now      func() time.Time
 	log      *slog.Logger
+	// planning has the keys of the addons that occupy a worker.
+	planning sync.Map
 }
 
-// Setup registers the controller. It has its own queue and a single worker, so previews occupy no addon worker and at
-// most one render worker.
+// Setup registers the controller. It has its own queue, so previews occupy no addon worker.
 func Setup(s *operator.Shard, o operator.Options, plan Planner) error {
 	mgr := s.Manager
 	// Unlike the manager's cache, this does not block startup if the CRD or a permission is missing.
@@ -55,7 +62,7 @@ func Setup(s *operator.Shard, o operator.Options, plan Planner) error {
 	r := &reconciler{shard: s, live: s.Live, previews: previews, plan: plan, now: o.Now, log: o.Log}
 	return errors.Join(
 		mgr.Add(previews),
-		ctrl.NewControllerManagedBy(mgr).Named("previews").WithOptions(controller.Options{MaxConcurrentReconciles: 1}).
+		ctrl.NewControllerManagedBy(mgr).Named("previews").WithOptions(controller.Options{MaxConcurrentReconciles: workers}).
 			WatchesRawSource(&source.Informer{Informer: previews, Handler: &handler.EnqueueRequestForObject{}}).Complete(r),
 	)
 }
@@ -118,6 +125,12 @@ func (r *reconciler) answer(ctx context.Context, p *v1alpha1.ZaentrumAddonPrevie
 	case r.countOlder(p) >= v1alpha1.MaxPreviews:
 		return failed(fmt.Sprintf("the namespace already has %d previews; retry later", v1alpha1.MaxPreviews)), nil
 	}
+	// A client repeats a slow preview, which would otherwise occupy every worker.
+	addon := client.ObjectKey{Namespace: p.Namespace, Name: p.Spec.Addon}
+	if _, busy := r.planning.LoadOrStore(addon, true); busy {
+		return status, &engine.Waiting{Reason: "waiting for another preview of this addon", After: operator.CacheRetry}
+	}
+	defer r.planning.Delete(addon)
 	ctx, cancel := context.WithTimeout(ctx, planTimeout)
 	defer cancel()
 	c, err := r.clientFor(ctx, p)
