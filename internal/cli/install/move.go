@@ -99,7 +99,10 @@ func (m *databaseMove) advance(ctx context.Context) (string, error) {
 			}
 			err = m.Kube.Delete(ctx, &o.liveJob, client.PropagationPolicy(metav1.DeletePropagationBackground))
 		case upgradeRelease:
-			m.failure = nil // the Job can succeed just after a timeout
+			m.failure = nil                             // the Job can succeed just after a timeout
+			if databaseOf(m.Stored.Values).isSQLite() { // Helm removes the volume, without a ReplicaSet in between
+				return "", nil
+			}
 			return "", m.patchServer(ctx, &o.server, withoutSQLiteVolume)
 		case resumeSQLite:
 			return "", m.patchServer(ctx, &o.server, `{"spec": {"replicas": 1}}`)

@@ -19,6 +19,7 @@ import (
 
 	"zaentrum.io/zae/internal/addon/appmanifest"
 	"zaentrum.io/zae/internal/cli/serve"
+	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/test/postgrestest"
@@ -195,6 +196,7 @@ func (c *testCluster) checkMove(install string) {
 	m := &moveCluster{testCluster: c, postgres: postgrestest.Start(c.T), serviceUID: string(service.GetUID())}
 	m.in, _ = newPreflight(c.T, "url: https://media.invalid, services: {useExisting: true}, postgresql: {service: zae}")
 	m.in.Kube = c.kube
+	m.in.Stored = &helmrelease.Rendered{}
 	m.in.Namespace = "other"
 	m.in.targets = []target{{Object: desiredAPI(m.in.installation)}}
 	if err := m.attempt(3); !errors.Is(err, errKilled) || m.replicas() != 1 {
