@@ -77,6 +77,14 @@ func TestPipeline_CommentDescribesDeploy(t *testing.T) {
 	p.zae(0, "addon", "resume", "shop")
 	p.waitPhase("shop", "Ready")
 
+	t.Log("a pending change of the access, which the deploy does not replace")
+	p.zae(0, "addon", "upgrade", "shop", "--role", "finance", "--plan-only", "--yes")
+	prints("the plan is refused", "has a pending change")(p.shell, p.script(1, "comment").Stdout)
+	p.checkOutput(p.script(1, "deploy"), "zae addon discard shop")
+	p.script(0, "comment", "--include-pending")
+	p.zae(0, "addon", "discard", "shop", "--yes")
+	p.waitPhase("shop", "Ready")
+
 	t.Log("a rollback, and its retry")
 	p.script(0, "rollback", "2")
 	p.checkOutput(p.script(2, "rollback", "2"), "already at that revision")

@@ -46,6 +46,8 @@ type change struct {
 	effects []string
 	// notes were printed to stderr, and are repeated in a diff or a comment.
 	notes []string
+	// pendingConflict is the error with which the command would refuse a pending change, if it were not a dry run.
+	pendingConflict error
 	// reruns are the accepted requests to rerun a Job, by its name.
 	reruns map[string]apitype.RestartAnswer
 

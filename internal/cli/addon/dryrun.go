@@ -36,10 +36,13 @@ func (ch *change) dryRun(ctx context.Context, req apitype.PreviewRequest) error 
 	return refusal
 }
 
-// checkGuards returns the error with which --no-resume or --no-delete-data would refuse a plan.
+// checkGuards returns the error with which --no-resume, --no-delete-data or a pending change would refuse a plan.
 func (ch *change) checkGuards(doc *apitype.AddonChart) error {
 	if err := ch.checkResumption(); err != nil {
 		return err
+	}
+	if ch.pendingConflict != nil && ch.flags.output == diff.FormatMarkdown { // other dry runs keep their released exit status
+		return ch.pendingConflict
 	}
 	return ch.checkDataDeletion(doc)
 }

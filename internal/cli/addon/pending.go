@@ -20,7 +20,8 @@ func (ch *change) checkPending(ctx context.Context, replaced ...string) error {
 		return nil
 	}
 	pending := pendingChange(ch.before)
-	if pending == nil || ch.before.KeepSuspended {
+	resumes := pending == nil || ch.before.KeepSuspended
+	if resumes && ch.checkResumption() == nil {
 		ch.effects = append(ch.effects, ch.name+" is suspended; installing this change resumes it")
 	}
 	if pending == nil {
@@ -36,15 +37,19 @@ func (ch *change) checkPending(ctx context.Context, replaced ...string) error {
 			ch.effects = append(ch.effects, "replaces the pending change ("+pending.Summary+")")
 		}
 		return nil
-	case ch.flags.includePending || ch.flags.dryRun || refused:
+	case ch.flags.includePending || refused:
 		ch.notef("the plan includes the pending change (%s)", pending.Summary)
-		if !ch.flags.includePending && !refused {
-			ch.notef("without --include-pending, add and upgrade refuse to install it")
-		}
 		return nil
 	}
-	return fault.New(fault.Conflict, "%s has a pending change (%s); %s", ch.name, pending.Summary, valueflags.NothingSent).
+	conflict := fault.New(fault.Conflict, "%s has a pending change (%s); %s", ch.name, pending.Summary, valueflags.NothingSent).
 		WithHint("pass --include-pending to include it, or discard it first: zae addon discard %s", ch.name)
+	if !ch.flags.dryRun {
+		return conflict
+	}
+	ch.pendingConflict = conflict
+	ch.notef("the plan includes the pending change (%s)", pending.Summary)
+	ch.notef("without --include-pending, add and upgrade refuse to install it")
+	return nil
 }
 
 // checkResumption implements --no-resume. A killed command also leaves the addon suspended, but without KeepSuspended.
