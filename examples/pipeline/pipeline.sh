@@ -4,23 +4,30 @@ set -eu
 cd "$(dirname "$0")"
 
 addon=shop
+values=${VALUES_FILE:-production.yaml}
 
 # The comment and the deploy share these flags, so the comment describes the deploy.
 add() {
   exec zae addon add ./chart --name "$addon" \
-    --reset-values --values "${VALUES_FILE:-production.yaml}" \
+    --reset-values --values "$values" \
     --set-string "image.tag=${IMAGE_TAG:?}" \
     --set-secret databaseUrl=env:DATABASE_URL \
     --atomic --no-delete-data --no-resume --yes "$@"
 }
 
-case "${1:-}" in
-  lint) exec zae addon lint ./chart --strict ;;
-  comment) add --dry-run -o markdown ;;
-  deploy) add ;;
-  rollback) exec zae addon rollback "$addon" --revision "${2:?pass a revision from zae addon history}" --no-delete-data --yes --wait ;;
+command=${1:-}
+[ $# -eq 0 ] || shift
+case $command in
+  lint) exec zae addon lint ./chart --strict --values "$values" "$@" ;;
+  comment) add --dry-run -o markdown "$@" ;;
+  deploy) add "$@" ;;
+  rollback)
+    revision=${1:?pass a revision from zae addon history}
+    shift
+    exec zae addon rollback "$addon" --revision "$revision" --no-delete-data --yes --wait "$@"
+    ;;
   *)
-    echo "usage: $0 lint | comment | deploy | rollback REVISION" >&2
+    echo "usage: $0 lint | comment | deploy | rollback REVISION, followed by any flags for zae" >&2
     exit 2
     ;;
 esac
