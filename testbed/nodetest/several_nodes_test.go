@@ -104,6 +104,7 @@ func (w *workersHarness) testLostNode() {
 	w.awaitDex()
 	w.Token = w.tokenOf(dexAdmin, w.password)
 	w.must(w.tryWrite(w.ctx))
+	w.visitEachServer()
 
 	w.underLoad("webdav", "/", func() {
 		w.must(w.Node.KillWorker(lost))
@@ -121,6 +122,16 @@ func (w *workersHarness) testLostNode() {
 	w.kubectl("delete", "pvc,pod", primary, "--ignore-not-found", "--timeout=4m")
 	w.awaitSettled()
 	w.cli(0, "addon backup miniflux")
+}
+
+// visitEachServer makes the new API servers fetch Dex's keys, which they do for their first token.
+func (w *workersHarness) visitEachServer() {
+	for _, pod := range w.list("pod", "app.kubernetes.io/name=zae-api") {
+		status, _, err := w.requestURL(http.MethodGet, "http://"+w.get(pod, ".status.podIP")+":8080/api/portal/me", "")
+		if status != http.StatusOK {
+			w.Errorf("%s: status %d, %v", pod, status, err)
+		}
+	}
 }
 
 // timeUntil repeats try in the background. The returned function waits for its first success.
