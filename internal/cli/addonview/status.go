@@ -51,10 +51,7 @@ func runStatus(ctx context.Context, a *cmdutil.App, name string, o *viewOptions)
 		}
 		return err
 	}
-	got, err := c.GetWithUsage(ctx, name)
-	if code := fault.CodeOf(err); code == fault.NotFound || code == fault.Unavailable {
-		got, err = cmdutil.FindAddon(ctx, c, name)
-	}
+	got, err := readStatus(ctx, c, name)
 	if external, ok := errors.AsType[*cmdutil.ExternalAddonError](err); ok {
 		return a.Print(o.output, external.Raw, []string{external.Doc.Name}, func() { printExternal(a, &external.Doc) })
 	}
@@ -118,4 +115,20 @@ func printExternal(a *cmdutil.App, doc *apitype.Addon) {
 	t.Row("registered", registeredText(doc.Registered, doc.RegistrationError))
 	t.Print(a.Out)
 	a.Err.Printf("to reload its manifest: %s\n", ui.CommandLine("zae addon refresh", doc.Name))
+}
+
+// readStatus asks for the usage only once the server is known to support it. That request also works while zae's database
+// is down.
+func readStatus(ctx context.Context, c *client.Client, name string) (*client.Response[apitype.AddonChart], error) {
+	got, err := cmdutil.FindAddon(ctx, c, name)
+	if fault.CodeOf(err) == fault.Database && !c.IsPlatform(ctx) {
+		return c.GetWithUsage(ctx, name)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if got.Doc.Supports(apitype.FeatureUsage) {
+		return c.GetWithUsage(ctx, name)
+	}
+	return got, nil
 }
