@@ -58,6 +58,9 @@ func (m *tenantModel) checkEvent(kind watch.EventType, u *unstructured.Unstructu
 		return
 	}
 	s := m.spaces[i]
+	if m.emptied.Load() && u.GroupVersionKind() != secretKind { // the previous step may have only just created it
+		m.disposals.Insert(string(u.GetUID()))
+	}
 	if kind == watch.Deleted && s.team != "" && !m.disposals.Has(string(u.GetUID())) {
 		m.Errorf("%s lost its %s, although it belongs to %s", s.name, u.GetKind(), s.team)
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -82,6 +83,7 @@ type tenantModel struct {
 	isolated bool
 	advance  func(time.Duration)
 	stop     func()
+	emptied  atomic.Bool // the child's Template renders nothing
 	teams    int
 
 	mu        sync.Mutex // guards what the watches read
@@ -242,7 +244,7 @@ func (m *tenantModel) repair() {
 			m.Logf("%s: the replaced quota is deleted", s.name)
 			s.conflict = false
 			m.allowDeletion(modelQuotaKind, s)
-			m.must(m.delete(modelQuotaKind, s.name+"/crew"))
+			m.must(client.IgnoreNotFound(m.delete(modelQuotaKind, s.name+"/crew")))
 		}
 	}
 }
@@ -253,6 +255,8 @@ func (m *tenantModel) revertBrokenTemplate() {
 	text := crewChild + "{{ .parameters.mistyped }}"
 	if m.random.IntN(2) == 0 {
 		text = strings.Replace(crewChild, `dig "names"`, `dig "name"`, 1)
+		m.emptied.Store(true)
+		defer m.emptied.Store(false)
 		for _, s := range m.active() {
 			m.allowDeletion(modelQuotaKind, s)
 			m.allowDeletion(modelPolicyKind, s)
