@@ -3,8 +3,6 @@ package extensions
 
 import (
 	"embed"
-	"io/fs"
-	"strings"
 
 	"sigs.k8s.io/yaml"
 
@@ -16,21 +14,7 @@ import (
 var charts embed.FS
 
 // Archive packages the chart in the directory dir.
-func Archive(dir string) (*chart.Archive, error) {
-	var files []chart.File
-	err := fs.WalkDir(charts, dir, func(path string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() {
-			return err
-		}
-		data, err := charts.ReadFile(path)
-		files = append(files, chart.File{Name: strings.TrimPrefix(path, dir+"/"), Data: data})
-		return err
-	})
-	if err != nil {
-		return nil, err
-	}
-	return chart.Repack(dir, files)
-}
+func Archive(dir string) (*chart.Archive, error) { return chart.PackFS(charts, dir) }
 
 // Schema returns the values schema of the chart in the directory dir.
 func Schema(dir string) (*inputs.Schema, error) {

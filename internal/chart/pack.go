@@ -63,6 +63,23 @@ func Pack(dir string, secretFiles ...string) (*Archive, error) {
 	return archive, err
 }
 
+// PackFS packages every file in the directory dir of an embedded file system.
+func PackFS(fsys fs.FS, dir string) (*Archive, error) {
+	var files []File
+	err := fs.WalkDir(fsys, dir, func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		data, err := fs.ReadFile(fsys, name)
+		files = append(files, File{Name: strings.TrimPrefix(name, dir+"/"), Data: data})
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return Repack(dir, files)
+}
+
 // Repack builds a reproducible archive with the files under the top-level directory root.
 func Repack(root string, files []File) (*Archive, error) {
 	data, err := writeArchive(root, files, gzip.DefaultCompression)

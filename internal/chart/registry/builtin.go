@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
-	"strings"
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
@@ -36,19 +35,7 @@ func packBuiltin(charts fs.FS) (map[string]builtinChart, error) {
 }
 
 func packEmbedded(charts fs.FS, dir string) (builtinChart, error) {
-	var files []chart.File
-	err := fs.WalkDir(charts, dir, func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() {
-			return err
-		}
-		data, err := fs.ReadFile(charts, name)
-		files = append(files, chart.File{Name: strings.TrimPrefix(name, dir+"/"), Data: data})
-		return err
-	})
-	if err != nil {
-		return builtinChart{}, err
-	}
-	archive, err := chart.Repack(dir, files)
+	archive, err := chart.PackFS(charts, dir)
 	if err != nil {
 		return builtinChart{}, err
 	}
