@@ -38,7 +38,7 @@ version is known to be harmless. A version that does not become healthy is rolle
 again. Any other version waits for review, and the next older one is tried; see zae addon outdated.
 
 Flags that you omit keep their values. Without flags, zae shows the policy and the last outcome.`,
-		Example: `  zae addon auto-update example --range ^1.2
+		Example: `  zae addon auto-update example --range "^1.2"
   zae addon auto-update example --range "~1.2" --window "Sat,Sun 02:00-05:00 Europe/Zurich"
   zae addon auto-update example --off`,
 		Args: cmdutil.AddonArg,
