@@ -40,7 +40,7 @@ func (h *harness) awaitOnly(expected func(object string) bool) {
 // original is the inventory from before the installation.
 func (h *harness) followRemoval(original []string) {
 	u := newTutorial(h, "docs/operate/install.md")
-	commands := regexp.MustCompile(`(?m)^(zae uninstall --delete-addons.*)\n(kubectl delete namespace [^#\n]*)`).FindStringSubmatch(u.text)
+	commands := regexp.MustCompile(`(?m)^(zae uninstall --delete-addons.*)\n(kubectl delete namespace .*)`).FindStringSubmatch(u.text)
 	if commands == nil {
 		h.Fatal("the manual has no complete removal")
 	}
@@ -60,7 +60,7 @@ func (h *harness) followRemoval(original []string) {
 	}
 
 	h.Log("deleting the listed namespaces and CRDs restores the original cluster")
-	u.shell(commands[2] + "--timeout=3m")
+	u.shell(commands[2] + " --timeout=3m")
 	namespaced := func(object string) bool { return strings.Count(object, "/") == 2 }
 	h.kubectl(append([]string{"delete", "--ignore-not-found", "--timeout=3m"}, slices.DeleteFunc(kept, namespaced)...)...)
 	h.awaitOnly(func(object string) bool { return slices.Contains(original, object) })
