@@ -18,7 +18,7 @@ type Chart struct {
 	APIVersion  string
 	Type        string // empty means application
 	Annotations map[string]string
-	// Digest is sha256:… of the archive; empty for a chart from a directory.
+	// Digest is sha256:… of the archive.
 	Digest string
 	// Schema is values.schema.json; nil when there is none.
 	Schema []byte

@@ -17,16 +17,6 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// LoadDir loads a local chart directory within the limits of Load. Like Helm, it honors .helmignore and follows symlinks.
-func LoadDir(dir string) (*Chart, error) {
-	b := newBudget()
-	w, err := walk(dir, b)
-	if err != nil {
-		return nil, err
-	}
-	return load(w.files, b)
-}
-
 const gitDir = ".git"
 
 type dirWalker struct {
@@ -38,8 +28,9 @@ type dirWalker struct {
 	ignored []string // by .helmignore
 }
 
-func walk(dir string, b *budget) (*dirWalker, error) {
-	w := &dirWalker{root: dir, rules: ignore.Empty(), budget: b}
+// walk reads a chart directory within the limits of Load. Like Helm, it honors .helmignore and follows symlinks.
+func walk(dir string) (*dirWalker, error) {
+	w := &dirWalker{root: dir, rules: ignore.Empty(), budget: newBudget()}
 	if data, err := os.ReadFile(filepath.Join(dir, ignore.HelmIgnore)); err == nil {
 		if w.rules, err = ignore.Parse(bytes.NewReader(data)); err != nil {
 			return nil, w.fail(ignore.HelmIgnore, "is invalid: "+Printable(err.Error()))

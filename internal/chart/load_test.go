@@ -220,7 +220,16 @@ func TestLoad_DependencyWithoutVersion(t *testing.T) {
 	}
 }
 
-func TestLoadDir(t *testing.T) {
+// loadDir loads a directory without packaging it.
+func loadDir(dir string) (*Chart, error) {
+	w, err := walk(dir)
+	if err != nil {
+		return nil, err
+	}
+	return load(w.files, w.budget)
+}
+
+func TestLoad_Directory(t *testing.T) {
 	dir := t.TempDir()
 	write := func(name, text string) {
 		t.Helper()
@@ -240,7 +249,7 @@ func TestLoadDir(t *testing.T) {
 	write("templates/.hidden.yaml", "x")
 	write("templates/a.yaml", "x")
 	write("crds/a.yaml", "x")
-	c, err := LoadDir(dir)
+	c, err := loadDir(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -264,7 +273,7 @@ func TestLoadDir(t *testing.T) {
 	if d := cmp.Diff(map[string]any{"x": int64(1), "z": int64(2)}, c.Defaults["a"]); d != "" {
 		t.Error("documents were not merged:", d)
 	}
-	_, err = LoadDir(filepath.Join(dir, "absent"))
+	_, err = loadDir(filepath.Join(dir, "absent"))
 	tartest.WantFault(t, err, fault.Chart, "cannot be read")
 }
 

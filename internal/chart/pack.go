@@ -25,7 +25,7 @@ func Pack(dir string, secretFiles ...string) (*Archive, error) {
 	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
 		return nil, fault.New(fault.Chart, "chart %s is not a readable directory", Printable(dir)).WithCause(err)
 	}
-	w, err := walk(dir, newBudget())
+	w, err := walk(dir)
 	if err != nil {
 		return nil, err
 	}

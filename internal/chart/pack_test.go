@@ -121,7 +121,7 @@ func TestPack_LoadsLikeDirectory(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		want, err := LoadDir(dir)
+		want, err := loadDir(dir)
 		if err != nil {
 			t.Fatal(err)
 		}

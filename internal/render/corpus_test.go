@@ -14,7 +14,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
-	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/values"
@@ -49,7 +48,7 @@ func compareWithHelm(t *testing.T, dir, valuesFile string) {
 			t.Fatal(err)
 		}
 	}
-	c, err := chart.LoadDir(dir)
+	c, err := ourChart(dir)
 	check(err)
 	text, err := os.ReadFile(valuesFile)
 	check(err)

@@ -173,14 +173,11 @@ func chartsIn(t *testing.T, dir string) []string {
 }
 
 func ourChart(path string) (*chart.Chart, error) {
-	if !strings.HasSuffix(path, ".tgz") {
-		return chart.LoadDir(path)
-	}
-	text, err := os.ReadFile(path)
+	archive, err := chart.ReadLocal(path)
 	if err != nil {
 		return nil, err
 	}
-	return chart.Load(&chart.Archive{Bytes: text})
+	return chart.Load(archive)
 }
 
 // Covers every chart in Helm's test data and in examples/.

@@ -23,7 +23,7 @@ var platform = map[string]any{
 // input loads a chart from testdata and merges overrides into its defaults.
 func input(t testing.TB, name string, overrides map[string]any) Input {
 	t.Helper()
-	c, err := chart.LoadDir(filepath.Join("testdata", name))
+	c, err := ourChart(filepath.Join("testdata", name))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -229,7 +229,7 @@ func TestRender_DoesNotModifyInput(t *testing.T) {
 		if d := cmp.Diff(first, second); d != "" {
 			t.Errorf("%s: rendering again differs:\n%s", name, d)
 		}
-		fresh, err := chart.LoadDir(filepath.Join("testdata", name))
+		fresh, err := ourChart(filepath.Join("testdata", name))
 		if err != nil {
 			t.Fatal(err)
 		}
