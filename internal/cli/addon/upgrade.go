@@ -51,7 +51,7 @@ continues after a failure. It keeps to the range and minimum age of an addon's a
 skips addons that are suspended or managed by another tool. With --yes, it installs the newest
 version whose changes are known to be harmless.`,
 		Example: `  zae addon upgrade example --version 1.3.0 --wait
-  zae addon upgrade example --version "^1.2" --reset-values --values values.yaml --dry-run
+  zae addon upgrade example --version '^1.2' --reset-values --values values.yaml --dry-run
   zae addon upgrade example --set worker.replicas=3 --unset worker.logLevel --yes
   zae addon upgrade example --set-secret database.url=env:DATABASE_URL --yes
   zae addon upgrade notes --chart ./notes
