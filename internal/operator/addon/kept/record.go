@@ -22,7 +22,7 @@ const formatVersion = 1
 // maxValuesBytes leaves room for the values in the plan of a new addon.
 const maxValuesBytes = 128 << 10
 
-// Record is the stored format, which docs/operate/data.md describes.
+// Record is the stored format, which docs/reference/status.md describes.
 type Record struct {
 	FormatVersion int         `json:"formatVersion"`
 	UpdatedAt     metav1.Time `json:"updatedAt"`
