@@ -2174,6 +2174,9 @@ components:
       properties:
         from:
           type: string
+        implied:
+          description: Implied marks a default that has no effect in this mode.
+          type: boolean
         path:
           type: string
         to:
@@ -5353,6 +5356,9 @@ components:
             or another step or an alert states it.'
           type: boolean
         kind:
+          type: string
+        label:
+          description: Label is shown in place of the kind and name.
           type: string
         name:
           type: string
