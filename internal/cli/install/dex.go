@@ -62,7 +62,7 @@ func (in *installation) createFirstAdmin(ctx context.Context, a *cmdutil.App, o 
 	}
 	if password == "" {
 		if in.changes("dex.adminEmail") {
-			a.Err.Notef("%s was not added, because users exist; sign in as before", email)
+			a.Err.Notef("%s was not added, because users exist; sign in as before, or run zae user reset-password USER --direct", email)
 		}
 		return false, nil
 	}

@@ -116,6 +116,7 @@ func (o *accountOptions) run(ctx context.Context, a *cmdutil.App) (err error) {
 		apply = o.applyDirectly
 	}
 	if result.Account, err = apply(ctx, a); err != nil {
+		o.suggestDirect(a, err)
 		return err
 	}
 	return a.Print(o.output, result, []string{result.Email}, func() {
@@ -134,6 +135,18 @@ func (o *accountOptions) run(ctx context.Context, a *cmdutil.App) (err error) {
 		}
 		o.printEffects(a, result.Account)
 	})
+}
+
+// suggestDirect names --direct if a reset failed for lack of a sign-in, since the lost password may be the only admin's.
+func (o *accountOptions) suggestDirect(a *cmdutil.App, err error) {
+	if o.direct || o.change.Action != apitype.AccountResetPassword {
+		return
+	}
+	code := fault.CodeOf(err)
+	_, serverErr := a.Instance() // no server is configured before the first sign-in
+	if serverErr != nil || code == fault.Unauthenticated || code == fault.Forbidden {
+		a.Err.Notef("if no admin can sign in, use your kubeconfig: %s", ui.CommandLine("zae user reset-password", o.change.User, "--direct"))
+	}
 }
 
 // allEnded stands in for the server's report, as with --direct.
