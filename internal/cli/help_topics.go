@@ -79,10 +79,11 @@ const environmentText = `Environment variables:
   HTTPS_PROXY, HTTP_PROXY, NO_PROXY
                     proxy settings
   SSL_CERT_FILE, SSL_CERT_DIR
-                    certificate authorities to use instead of the system's
+                    on Linux, certificate authorities to use instead of the system's trust store
   XDG_CONFIG_HOME, HOME
                     config and sessions are stored in $XDG_CONFIG_HOME/zae or ~/.config/zae
-  XDG_CACHE_HOME    cache directory
+                    (macOS: ~/Library/Application Support/zae; Windows: %AppData%\zae)
+  XDG_CACHE_HOME    cache directory on Linux
   GITHUB_WORKSPACE  repository root for file names in lint reports
 
 To read a secret input from any variable, pass --set-secret PATH=env:NAME.

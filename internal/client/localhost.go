@@ -5,6 +5,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"runtime"
 	"strings"
 
 	"zaentrum.io/zae/internal/base/netguard"
@@ -39,5 +40,13 @@ func dial(ctx context.Context, network, address string) (net.Conn, error) {
 		return nil, err
 	}
 	return nil, fault.New(fault.Unreachable, "nothing listens on port %s", port).WithCause(err).
-		WithHint("keep this running, with your installation's namespace: while sleep 1; do kubectl -n zaentrum port-forward svc/zae-api %s:80; done", port)
+		WithHint("keep this running, with your installation's namespace: %s", ShellLoop("kubectl -n zaentrum port-forward svc/zae-api "+port+":80"))
+}
+
+// ShellLoop returns a line that restarts a command whenever it exits, for PowerShell on Windows and sh elsewhere.
+func ShellLoop(command string) string {
+	if runtime.GOOS == "windows" {
+		return "while ($true) { " + command + "; sleep 1 }"
+	}
+	return "while sleep 1; do " + command + "; done"
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"os"
 	"strings"
 	"time"
 
@@ -42,14 +43,20 @@ func (r remoteCommand) run(ctx context.Context, a *cmdutil.App, config *rest.Con
 	if r.stdin {
 		streams.Stdin = a.Process.Stdin
 	}
-	if file, ok := a.Process.Stdin.(interface{ Fd() uintptr }); ok && r.tty {
+	if file, ok := a.Process.Stdin.(*os.File); ok && r.tty {
 		fd := int(file.Fd())
 		previous, err := term.MakeRaw(fd)
 		if err != nil {
 			return err
 		}
 		defer func() { _ = term.Restore(fd, previous) }()
-		streams.Tty, streams.Stderr, streams.TerminalSizeQueue = true, nil, &terminalSizes{ctx: ctx, fd: fd}
+		sizes := &terminalSizes{ctx: ctx, fd: fd}
+		if out, ok := a.Process.Stdout.(*os.File); ok && a.Out.TTY {
+			sizes.fd = int(out.Fd()) // on Windows, only the output has a size
+		}
+		streams.Tty = true
+		streams.Stderr = nil
+		streams.TerminalSizeQueue = sizes
 	}
 	return r.explain(executor.StreamWithContext(ctx, streams))
 }

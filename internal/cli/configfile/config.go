@@ -52,7 +52,7 @@ type Config struct {
 func readError(path string, err error) error {
 	if pe, ok := errors.AsType[*fs.PathError](err); ok {
 		return fault.New(fault.Usage, "cannot read config file %s: %s", path, pe.Err).WithCause(err).
-			WithHint("set HOME or XDG_CONFIG_HOME to a readable directory, or pass --url and set ZAE_TOKEN")
+			WithHint("pass --url and set ZAE_TOKEN, or choose another directory; see zae help environment")
 	}
 	return syntaxError(path, err)
 }

@@ -47,6 +47,6 @@ func (in *installation) checkPortForward(ctx context.Context, a *cmdutil.App, o 
 		args = append(args, "--context", o.Kube.Context)
 	}
 	args = append(args, "-n", in.Namespace, "port-forward", "svc/"+apiName, port+":80")
-	a.Err.Printf("Keep this running in another terminal:\n  while sleep 1; do %s; done\n", ui.CommandLine("kubectl", args...))
+	a.Err.Printf("Keep this running in another terminal:\n  %s\n", client.ShellLoop(ui.CommandLine("kubectl", args...)))
 	return nil
 }

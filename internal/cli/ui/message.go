@@ -8,7 +8,7 @@ import (
 )
 
 // commandStart matches the beginning of a command that a message suggests.
-var commandStart = lazy.Regexp(`\b(zae|kubectl|helm|restic|docker|git|ctr|k3d|minikube|kind load|while sleep) `)
+var commandStart = lazy.Regexp(`\b(zae|kubectl|helm|restic|docker|git|ctr|k3d|minikube|kind load|while sleep|while \(\$true\)) `)
 
 // Message prints text after a label and a space. On a terminal, it wraps between words with a hanging indent. It never breaks a word,
 // or the text from a command onward, so that both can be copied.

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 
+	"charm.land/lipgloss/v2"
 	"github.com/charmbracelet/x/ansi"
 	"golang.org/x/term"
 
@@ -47,6 +48,9 @@ func (p *Printer) DetectTerminal(plain, utf bool) {
 	}
 	p.color = !plain
 	p.Live = !plain
+	if !plain {
+		lipgloss.EnableLegacyWindowsANSI(f)
+	}
 }
 
 // Flush writes any incomplete event.
