@@ -3,12 +3,19 @@ package e2e
 import (
 	"fmt"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
-
-	"zaentrum.io/zae/testbed"
 )
+
+var templateGuide = guide{page: "docs/tenants/templates.md", setup: linkExamples, after: steps{
+	"apply -f greeting.yaml":     leaves("templateinstance/blue", ".status.phase", "Ready"),
+	"delete -f greeting.yaml":    deletes("configmap/greeting-blue -n default"),
+	"kubectl apply -f rbac.yaml": leaves("templateinstances", ".items[*].status.phase", "Ready Ready Ready"),
+	"size=huge":                  leaves("templateinstances", ".items[*].status.phase", "Ready Failed Ready"),
+	"size-":                      leaves("templateinstances", ".items[*].status.phase", "Ready Ready Ready"),
+	"delete -f templates.yaml":   deletes("resourcequota/tenant -n acme-prod"),
+	"apply -f recipe.yaml":       leaves("serviceaccount/default -n pulls", ".imagePullSecrets[0].name", "regcred"),
+}}
 
 // installationGuides run in this order on one empty cluster, like that of "testbed up --run-pods". Its third-party
 // operators are stand-ins, and neither Argo CD nor Vault runs.
@@ -20,28 +27,13 @@ var installationGuides = []guide{
   spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`)
 	}, after: steps{"kubectl create job": leaves("job/before-upgrade", ".status.succeeded", "1")}},
 	{page: "docs/services/databases.md", from: enableServices, after: steps{"capability scan": prints("cloudnative-pg")}},
-	{page: "docs/tenants/templates.md", setup: func(s *shell) {
-		s.must(os.CopyFS(s.dir, os.DirFS(filepath.Join(testbed.Root(), "examples", "templates"))))
-		s.write("recipe.yaml", readPage(s.T, "examples/recipes/pull-secret.yaml"))
-		s.apply(`---
-{apiVersion: v1, kind: Namespace, metadata: {name: pulls, labels: {example.com/pull-secret: "true"}}}
----
-{apiVersion: v1, kind: Secret, metadata: {name: regcred}, type: kubernetes.io/dockerconfigjson, stringData: {.dockerconfigjson: "{}"}}`)
-	}, after: steps{
-		"apply -f greeting.yaml":     leaves("templateinstance/blue", ".status.phase", "Ready"),
-		"delete -f greeting.yaml":    deletes("configmap/greeting-blue -n default"),
-		"kubectl apply -f rbac.yaml": leaves("templateinstances", ".items[*].status.phase", "Ready Ready Ready"),
-		"size=huge":                  leaves("templateinstances", ".items[*].status.phase", "Ready Failed Ready"),
-		"size-":                      leaves("templateinstances", ".items[*].status.phase", "Ready Ready Ready"),
-		"delete -f templates.yaml":   deletes("resourcequota/tenant -n acme-prod"),
-		"apply -f recipe.yaml":       leaves("serviceaccount/default -n pulls", ".imagePullSecrets[0].name", "regcred"),
-	}},
+	templateGuide,
 	{page: "docs/reference/templates.md"},
 	{page: "docs/tenants/argocd.md", setup: func(s *shell) {
 		s.installArgoCRDs()
 		s.kubectl("create", "namespace", "argocd")
 	}, after: steps{
-		"kubectl wait":        leaves("appproject/acme -n argocd", ".spec.destinations[*].namespace", "acme-dev"),
+		"kubectl wait":        leaves("appproject/acme -n argocd", ".spec.destinations[*].namespace", "acme-apps"),
 		"extension uninstall": leaves("appproject/acme -n argocd", ".metadata.name", "acme"),
 	}},
 	{page: "docs/tenants/vault.md", setup: func(s *shell) {
@@ -49,7 +41,7 @@ var installationGuides = []guide{
 		s.apply(strings.Replace(request, "[external-secrets]", "[external-secrets, vault-config-operator]", 1))
 		s.kubectl("wait", "--for=condition=Ready", "--timeout=2m", "capability/external-secrets", "capability/vault-config-operator")
 	}, after: steps{
-		"annotate serviceaccount": leaves("configmap/vault-config-web -n acme-dev", ".data.VAULT_NAMESPACE", "acme"),
+		"annotate serviceaccount": leaves("configmap/vault-config-web -n acme-apps", ".data.VAULT_NAMESPACE", "acme"),
 		"extension uninstall":     leaves("secretenginemounts/acme-kv -n zae-vault", ".metadata.name", "acme-kv"),
 	}},
 	{page: "docs/operate/install.md", setup: func(s *shell) {

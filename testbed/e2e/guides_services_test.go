@@ -7,20 +7,20 @@ import (
 
 const enableServices = "## Enable services"
 
+var databaseGuide = guide{page: "docs/services/databases.md", until: enableServices, after: steps{
+	"addon add": leaves("postgresclusters/main", ".status.usedBy[*]", "addon/miniflux"),
+	"service status": func(s *shell, _ string) {
+		s.checkServiceRows("zae service status postgres/main", 12)
+		s.write("manifests.yaml", s.localize(yamlBlock(s, "docs/services/databases.md", "PostgresCluster")))
+		s.run("kubectl apply --dry-run=server --validate=strict -f manifests.yaml")
+	},
+	"--storage":  leaves("clusters.postgresql.cnpg.io/main", ".spec.storage.size", "10Gi"),
+	"--external": leaves("postgresclusters/company", ".status.phase}{.status.address", "Ready"),
+}}
+
 // serviceGuides run in this order, on what the demo has: stand-in operator charts and a fake CloudNativePG.
 var serviceGuides = []guide{
-	{page: "docs/services/databases.md", until: enableServices, setup: func(s *shell) {
-		s.write("uri.txt", "postgresql://app:unused@db.example.org/app")
-	}, after: steps{
-		"addon add": leaves("postgresclusters/main", ".status.usedBy[*]", "addon/miniflux"),
-		"service status": func(s *shell, _ string) {
-			s.checkServiceRows("zae service status postgres/main", 12)
-			s.write("manifests.yaml", s.localize(yamlBlock(s, "docs/services/databases.md", "PostgresCluster")))
-			s.run("kubectl apply --dry-run=server --validate=strict -f manifests.yaml")
-		},
-		"--storage":  leaves("clusters.postgresql.cnpg.io/main", ".spec.storage.size", "10Gi"),
-		"--external": leaves("postgresclusters/company", ".status.phase}{.status.address", "Ready"),
-	}},
+	databaseGuide,
 	{page: "docs/services/migrate.md", setup: waitForOneConsumer, after: steps{"--dry-run": func(s *shell, _ string) {
 		const migrate = "zae service update postgres/main --external prod-db --dry-run"
 		prints("to copy it, pass --copy-data")(s, s.checkServiceRows(migrate, 12))

@@ -21,7 +21,7 @@ import (
 type shell struct {
 	*harness
 	dir string
-	// state is a file that carries variables from one command to the next.
+	// state is a file that carries the variables and the working directory from one command to the next.
 	state string
 	env   []string
 	// settle, if set, runs after each zae install.
@@ -72,7 +72,7 @@ func (s *shell) localize(text string) string {
 	).Replace(text)
 	for _, match := range address.FindAllStringSubmatch(text, -1) {
 		switch host := match[1] + match[2]; host {
-		case "127.0.0.1", "localhost", "git.example.org", "vault.example.org":
+		case "127.0.0.1", "localhost", "db.example.org", "git.example.org", "vault.example.org":
 		default:
 			s.Fatalf("%s is not on the testbed; use registry.example.org, or mark the block as not run:\n%s", host, text)
 		}
@@ -105,7 +105,7 @@ func (s *shell) runOnTerminal(command string, columns uint16, exit int) string {
 	s.Helper()
 	ctx, cancel := context.WithTimeout(s.ctx, 5*time.Minute)
 	defer cancel()
-	script := fmt.Sprintf(". %q\nset -aeo pipefail\n%s\nexport -p > %[1]q", s.state, s.localize(command))
+	script := fmt.Sprintf(". %q\ncd \"$PWD\"\nset -aeo pipefail\n%s\nexport -p > %[1]q", s.state, s.localize(command))
 	cmd := exec.CommandContext(ctx, "bash", "-c", script)
 	cmd.Dir, cmd.Env = s.dir, s.env
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }

@@ -137,27 +137,37 @@ func installExampleWithToken(s *shell) {
 	s.env = append(s.env, "ZAE_TOKEN="+s.token("admin", "zae"))
 }
 
+// linkExamples makes the shell's directory stand in for the checkout.
+func linkExamples(s *shell) {
+	s.Helper()
+	s.must(os.Symlink(filepath.Join(testbed.Root(), "examples"), s.path("examples")))
+}
+
 const tryTheInstallation = "## Try the installation"
 
-var gettingStarted = guide{page: "docs/start/try-locally.md", until: tryTheInstallation, setup: installExample, after: steps{
+var gettingStarted = guide{page: "docs/start/try-locally.md", until: "## Services", setup: func(s *shell) {
+	s.zae(0, s.addArgs("--yes", "--wait")...)
+}, after: steps{
 	"addon upgrade":            workers("3"),
-	"addon rollback":           workers("1"),
+	"addon rollback":           workers("2"),
 	"kubectl delete configmap": leaves("configmap/example-settings", ".metadata.name", "example-settings"),
 	"addon add":                leaves("zaddon/hello", ".status.phase", "Ready"),
 	"addon remove":             deletes("deploy/hello"),
 }}
 
+var readme = guide{page: "README.md", apps: true, setup: linkExamples, after: steps{"addon add": leaves("zaddon/notes", ".status.phase", "Ready")}}
+
+var installGuide = guide{page: "docs/addons/install.md", apps: true, mistake: "worker.replica=", after: steps{
+	"addon add":     workers("2"),
+	"--plan-only":   workers("2"),
+	"addon install": workers("3"),
+	"--kept":        prints("example-data"),
+}}
+
 // addonGuides each start with an operator, an API server and a signed-in admin.
 var addonGuides = []guide{
-	{page: "README.md", apps: true, setup: func(s *shell) {
-		s.must(os.Symlink(filepath.Join(testbed.Root(), "examples"), s.path("examples")))
-	}, after: steps{"addon add": leaves("zaddon/notes", ".status.phase", "Ready")}},
-	{page: "docs/addons/install.md", apps: true, mistake: "worker.replica=", after: steps{
-		"addon add":     workers("2"),
-		"--plan-only":   workers("2"),
-		"addon install": workers("3"),
-		"--kept":        prints("example-data"),
-	}},
+	readme,
+	installGuide,
 	{page: "docs/addons/values.md", setup: func(s *shell) {
 		installExample(s)
 		s.apply(`{apiVersion: v1, kind: Secret, metadata: {name: kept, labels: {zaentrum.io/addon: example, zaentrum.io/keep: "true"}}}`)
