@@ -23,7 +23,9 @@ export function Shell({ userName, onSignOut, flashes, onDismiss, error, onRetry,
     <>
       <Link to={{ page: 'list' }} className="brand">
         <Icon name="puzzle" />
-        <span>{window.location.hostname}</span>
+        <span>
+          zae <small>{window.location.hostname}</small>
+        </span>
       </Link>
       <Tabs />
     </>

@@ -51,7 +51,7 @@ it('names the installation and a built-in chart', async () => {
   instance.put('notes', { chart: { ref: 'oci://zae.alt/builtin/gitea', version: '1.0.0' } })
   visit(instance, { page: 'list' })
   await screen.findByText('gitea (built-in)')
-  expect(document.querySelector('.brand')?.textContent).toBe(window.location.hostname)
+  expect(document.querySelector('.brand')?.textContent).toBe(`zae ${window.location.hostname}`)
 })
 
 it('shows an addon’s own problems and its usage', async () => {
