@@ -32,7 +32,17 @@ type RemovalImpact struct {
 	GeneratedValues []string `json:"generatedValues"`
 	// The values Secrets in use that are never deleted, such as those kept from an earlier addon of the same name.
 	KeptSecrets []string `json:"keptSecrets"`
+	// When a new addon of this name inherits the access: always, withValues (if keepValues or keepData is set) or withData
+	// (if keepData is set). Omitted if it does not.
+	KeptAccess string `json:"keptAccess,omitempty"`
 }
+
+// The values of RemovalImpact.KeptAccess.
+const (
+	KeptAlways     = "always"
+	KeptWithValues = "withValues"
+	KeptWithData   = "withData"
+)
 
 // RemovalOf computes what deleting an addon would delete. The server calls it with the PVCs and kept Secrets in the
 // addon's status. A client calls it only for a server that does not report the impact itself.

@@ -42,6 +42,28 @@ func TestRemoval_ListsKeptServices(t *testing.T) {
 	}
 }
 
+func TestRemoval_KeptDatabaseKeepsIsolatedAccess(t *testing.T) {
+	t.Parallel()
+	b := newBoundFixture(t)
+	check := func(when, want string) {
+		t.Helper()
+		var got apitype.Removal
+		b.expect(http.MethodGet, chartPath("example")+"/removal", nil, http.StatusOK, &got)
+		if got.Impact.KeptAccess != want {
+			t.Errorf("%s: keptAccess is %q, want %q", when, got.Impact.KeptAccess, want)
+		}
+	}
+	check("shared", "")
+	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) {
+		running(a)
+		a.Status.Route = &v1alpha1.RouteStatus{Route: v1alpha1.Route{Mode: v1alpha1.RouteIsolated}}
+		a.Status.VolumeClaims = []string{"data"}
+	})
+	check("isolated", apitype.KeptAlways)
+	b.must(b.cluster.Delete(t.Context(), b.postgres()))
+	check("without the database", apitype.KeptWithData)
+}
+
 func TestRemoval_ServiceIsBeingDeleted(t *testing.T) {
 	t.Parallel()
 	for name, test := range map[string]struct {

@@ -87,6 +87,17 @@ func (l *removal) losesData() bool {
 	return losesVolumes || losesKeys || len(l.DeletedServices) > 0
 }
 
+// keepsAccess reports whether a new addon of the same name inherits the access.
+func (l *removal) keepsAccess() bool {
+	switch l.KeptAccess {
+	case apitype.KeptWithValues:
+		return l.keepValues
+	case apitype.KeptWithData:
+		return l.keepData
+	}
+	return l.KeptAccess == apitype.KeptAlways
+}
+
 // claims returns the PVCs that are deleted and those that are kept.
 func (l *removal) claims() (deleted, kept []v1alpha1.ObjectRef) {
 	for _, name := range l.PVCs {
@@ -105,6 +116,22 @@ func (l *removal) printIncomplete(p *ui.Printer, name string) {
 	if l.mayDeleteUnlisted() {
 		p.Warnf("%s has no usable plan, so the list may be incomplete; to check its PVCs: kubectl get pvc -l %s=%s", name, v1alpha1.LabelAddon, name)
 	}
+}
+
+// printLosses names what is irreplaceable, for a removal without a confirmation.
+func (l *removal) printLosses(p *ui.Printer, name string) {
+	deleted, _ := l.claims()
+	for _, claim := range deleted {
+		p.Printf("deleting %s; its data may be lost\n", claim)
+	}
+	if l.LosesKeys && !l.keepValues {
+		generated := cmp.Or(strings.Join(l.GeneratedValues, ", "), "if any")
+		p.Printf("deleting generated values (%s); data encrypted with them becomes unreadable\n", generated)
+	}
+	for _, id := range l.DeletedServices {
+		p.Printf("service %s %s\n", id, serviceplan.PendingLoss)
+	}
+	l.printIncomplete(p, name)
 }
 
 // print lists what will be deleted, data last. doc is nil if the addon has no resource; it may still be registered.

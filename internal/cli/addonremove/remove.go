@@ -21,7 +21,6 @@ import (
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 type removeOptions struct {
@@ -123,7 +122,7 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 	if l.keepData { // as shown, even if the annotation is removed meanwhile
 		request.KeepData = new(true)
 	}
-	deletedClaims, keptClaims := l.claims()
+	_, keptClaims := l.claims()
 	if !o.yes {
 		request.Generation = l.Generation // the one that the user confirms
 		l.print(a.Err, name, before)
@@ -132,13 +131,7 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 			return err
 		}
 	} else {
-		for _, claim := range deletedClaims {
-			a.Err.Printf("deleting %s; its data may be lost\n", claim)
-		}
-		for _, id := range l.DeletedServices {
-			a.Err.Printf("service %s %s\n", id, serviceplan.PendingLoss)
-		}
-		l.printIncomplete(a.Err, name)
+		l.printLosses(a.Err, name)
 	}
 	writeCtx, cancel := a.WriteContext(ctx)
 	removed, err := c.Remove(writeCtx, name, request)
@@ -168,7 +161,7 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 		printRemoved(a, &removed.Doc, keptClaims, rows, l.Services)
 		l.printServiceHints(a.Err)
 		if before != nil {
-			printReinstall(a, before, kept)
+			printReinstall(a, before, kept, l.keepsAccess())
 		}
 	})
 }
@@ -244,7 +237,7 @@ func valuesSecrets(doc *apitype.AddonChart, retained []string) []keptSecret {
 }
 
 // printReinstall prints the command that adds the addon again.
-func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret string) bool) {
+func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret string) bool, inheritsAccess bool) {
 	args := reinstallChart(doc)
 	var missing []string
 	if addonargs.HasQuery(doc.Chart.Ref) {
@@ -252,7 +245,10 @@ func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret st
 		missing = append(missing, "the URL's query string")
 	}
 	plain, file := reinstallValues(doc)
-	args = slices.Concat(args, plain, reinstallRoute(doc))
+	args = append(args, plain...)
+	if !inheritsAccess {
+		args = append(args, reinstallRoute(doc)...)
+	}
 	anyKept := kept(v1alpha1.GeneratedSecretName(doc.Name))
 	for _, path := range slices.Sorted(maps.Keys(doc.SecretRefs)) {
 		if bound := cmdutil.IsBound(doc, path); bound || kept(doc.SecretRefs[path].Name) {
@@ -276,6 +272,9 @@ func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret st
 	}
 	if len(missing) > 0 {
 		a.Err.Printf("not shown, but also needed: %s\n", strings.Join(missing, "; "))
+	}
+	if inheritsAccess {
+		a.Err.Printf("it inherits its access as long as the kept data exists\n")
 	}
 }
 

@@ -43,8 +43,31 @@ func (s *Service) Removal(c *httpx.Call, _ httpx.Empty) (apitype.Removal, error)
 	out.ValuesSecrets = deleted
 	out.Impact = &impact
 	out.Services, out.DeletedServices, _ = s.boundServices(c.Ctx, addon) // the notes report a failure
+	impact.KeptAccess = keptAccess(addon, out)
 	out.Rows, err = s.Store.Rows(c.Ctx, c.Name, store.SourceChart)
 	return out, err
+}
+
+// keptAccess returns when the addon's route outlives it. The operator's record stays as long as any data does.
+func keptAccess(addon *v1alpha1.ZaentrumAddon, removal apitype.Removal) string {
+	impact := removal.Impact
+	switch {
+	case !addon.DeployedRoute().Isolated():
+		return ""
+	case len(impact.KeptSecrets) > 0, slices.ContainsFunc(removal.Services, isKeptDatastore):
+		return apitype.KeptAlways
+	case len(impact.SecretInputs)+len(impact.GeneratedValues) > 0:
+		return apitype.KeptWithValues
+	case len(removal.PVCs) > 0:
+		return apitype.KeptWithData
+	}
+	return ""
+}
+
+func isKeptDatastore(kept apitype.KeptService) bool {
+	ref, _ := servicesv1.ParseRef(kept.Service) // boundServices has formatted it
+	knownToStay := kept.DeleteCommand != "" || len(kept.UsedBy) > 0
+	return knownToStay && ref.Kind.IsDatastore()
 }
 
 // deletedRandomKeys names the random fields whose record is deleted with the addon.
