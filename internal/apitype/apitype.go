@@ -384,6 +384,10 @@ type Addon struct {
 	// When the addon was last installed, or when it was created if it was never installed. For an addon registered by
 	// address, when it was last registered.
 	ChangedAt *metav1.Time `json:"changedAt,omitempty"`
+	// The author of the newest revision, as in the history.
+	ChangedBy string `json:"changedBy,omitempty"`
+	// What the newest revision changed, as in the history, but without the paths of large values.
+	Changes []string `json:"changes,omitempty"`
 	// The deployed chart's version. Omitted until the addon is installed.
 	DeployedVersion string `json:"deployedVersion,omitempty"`
 	// The deployed application's version: the tag of its image if the chart has the input image.tag, or else the chart's appVersion.

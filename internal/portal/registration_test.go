@@ -444,7 +444,10 @@ func TestList_IncludesBothSources(t *testing.T) {
 	b.createAddon("zeta", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	zeta := b.setStatus("zeta", func(a *v1alpha1.ZaentrumAddon) {
 		running(a)
-		a.Status.History = []v1alpha1.Installation{{Chart: *a.Status.LastAppliedChart, InstalledAt: installed, Generation: 1}}
+		a.Status.History = []v1alpha1.Installation{
+			{Chart: *a.Status.LastAppliedChart, InstalledAt: installed, Generation: 1, ChangedBy: "kubectl-patch"},
+			{Chart: v1alpha1.AppliedChart{Ref: exampleRef, Version: "1.3.0", Digest: digestB}, InstalledAt: registered, ChangedBy: "admin"},
+		}
 	})
 	b.createAddon("beta", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	beta := b.setStatus("beta", running)
@@ -460,6 +463,12 @@ func TestList_IncludesBothSources(t *testing.T) {
 	asked := func(a *v1alpha1.ZaentrumAddon) *apitype.AddonListChart {
 		return &apitype.AddonListChart{Ref: exampleRef, Version: "1.2.0", LastApplied: a.Status.LastAppliedChart}
 	}
+	changes := []string{"version 1.3.0 to 1.2.0"}
+	var history apitype.History
+	b.expect(http.MethodGet, chartPath("zeta")+"/history", nil, http.StatusOK, &history)
+	if diff := cmp.Diff(changes, history.Installs[0].Changes); diff != "" {
+		t.Errorf("the history: %s", diff)
+	}
 	const shared = "anyone (shared)"
 	want := []apitype.Addon{
 		{
@@ -473,7 +482,7 @@ func TestList_IncludesBothSources(t *testing.T) {
 		},
 		{
 			Name: "zeta", Title: "Zeta", Chart: asked(zeta), Phase: v1alpha1.PhaseReady, Registered: true, Components: zeta.Status.Components,
-			ChangedAt: &installed, DeployedVersion: "1.2.0", DesiredVersion: "1.2.0", Access: shared,
+			ChangedAt: &installed, ChangedBy: "kubectl-patch", Changes: changes, DeployedVersion: "1.2.0", DesiredVersion: "1.2.0", Access: shared,
 		},
 	}
 	for i := range got.Addons {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import type { Addon, AuditEntry } from '../api/types'
-import { lastWrites, describeTransition } from './last-change'
+import type { Addon } from '../api/types'
+import { describeTransition } from './last-change'
 import { defaultName, isOlder, parseReference } from './reference'
 import { sortObjects } from './plan-rows'
 import { mergeAddons } from './watch'
@@ -81,97 +81,8 @@ describe('addon list', () => {
     ).toBe('1/1 ready')
   })
 
-  it('finds the last successful write', () => {
-    const entry = (more: Partial<AuditEntry>): AuditEntry => ({
-      id: 1,
-      time: '2031-01-01T00:00:00Z',
-      subject: 's',
-      client: 'c',
-      verb: 'patchAddonChart',
-      outcome: 'done',
-      addon: 'a',
-      ...more,
-    })
-    const writes = lastWrites([
-      entry({ outcome: 'refused' }),
-      entry({
-        user: 'ada',
-        before: { chart: { ref: 'r', version: '1' } },
-        after: { chart: { ref: 'r', version: '2' } },
-      }),
-      entry({ verb: 'installAddonChart' }),
-      entry({ addon: 'b', changed: ['x', 'y', 'z'] }),
-    ])
-    expect(writes.get('a')?.text).toBe('1 → 2 by ada')
-    expect(writes.get('b')?.text).toBe('3 inputs changed')
-  })
-
   describe('installed and pending changes', () => {
     const chart = (version: string) => ({ ref: 'r', version })
-    const entry = (
-      verb: string,
-      before: AuditEntry['before'],
-      after: AuditEntry['after'],
-      changed: string[] = [],
-    ): AuditEntry => ({
-      id: 1,
-      time: '2031-01-01T00:00:00Z',
-      subject: 's',
-      client: 'c',
-      outcome: 'done',
-      addon: 'a',
-      verb,
-      changed,
-      ...(before ? { before } : {}),
-      ...(after ? { after } : {}),
-    })
-    const runs = { chart: chart('1'), suspended: false }
-    const waits = (version: string) => ({ chart: chart(version), suspended: true })
-    const said = (...entries: AuditEntry[]) => lastWrites(entries).get('a')?.text
-
-    it('summarizes a multi-step upgrade', () => {
-      expect(
-        said(
-          entry('installAddonChart', waits('2'), { chart: chart('2') }),
-          entry('patchAddonChart', waits('1'), waits('2')),
-          entry('patchAddonChart', runs, waits('1'), ['x']),
-        ),
-      ).toBe('1 → 2')
-      expect(
-        said(entry('installAddonChart', waits('1'), runs), entry('patchAddonChart', runs, waits('1'), ['x'])),
-      ).toBe('x changed')
-    })
-
-    it('reports what the server did by itself', () => {
-      const update = { ...entry('autoUpdateStarted', runs, { chart: chart('2') }), user: 'zae' }
-      expect(said(update, entry('installAddonChart', waits('1'), runs))).toBe('automatic update to 2')
-      expect(said({ ...entry('atomicRollback', { chart: chart('2') }, runs), user: 'ada' }, update)).toBe(
-        'rolled back to 1',
-      )
-    })
-
-    it('names the version of a first install', () => {
-      expect(said(entry('installAddonChart', waits('1'), runs), entry('createAddonChart', undefined, waits('1')))).toBe(
-        'installed 1',
-      )
-    })
-
-    it('marks pending edits as planned', () => {
-      expect(said(entry('patchAddonChart', runs, waits('9')))).toBe('planned: 1 → 9')
-      expect(said(entry('patchAddonChart', runs, waits('1'), ['x']))).toBe('planned: x changed')
-    })
-
-    it('recognizes a change that was never installed', () => {
-      expect(said(entry('patchAddonChart', waits('9'), runs), entry('patchAddonChart', runs, waits('9')))).toBe(
-        'pending change discarded',
-      )
-    })
-
-    it('does not describe a recreated addon by its predecessor', () => {
-      expect(
-        said(entry('deleteAddonChart', runs, undefined), entry('installAddonChart', waits('1'), runs)),
-      ).toBeUndefined()
-    })
 
     it('describes live transitions', () => {
       const at = (more: Partial<Addon>): Addon => ({

@@ -41,31 +41,15 @@ describe('addon list', () => {
       healthProblem('addon', 'beta', { detail: 'beta-worker: ImagePullBackOff: not found' }),
       healthProblem('addon', 'gamma', { detail: 'the manifest names another service' }),
     ]
-    instance.audit = {
-      entries: [
-        {
-          id: 1,
-          time: new Date(Date.now() - 120_000).toISOString(),
-          subject: 's',
-          client: 'c',
-          user: 'ada',
-          verb: 'installAddonChart',
-          addon: 'alpha',
-          outcome: 'done',
-        },
-      ],
-    }
     visit(instance, { page: 'list' })
     await waitForPage('Addons')
     await screen.findByRole('link', { name: 'alpha' })
     expect(row('alpha').textContent).toContain('Ready')
     expect(row('alpha').textContent).toContain('1/1 ready')
     expect(row('alpha').textContent).toContain('1.0.0')
-    await waitFor(() => expect(row('alpha').textContent).toContain('Installed by ada'))
-    expect(row('alpha').textContent).toContain('2 min ago')
     expect(row('beta').textContent).toContain('1/2 ready')
     expect(row('beta').textContent).toContain('1.0.0 deployed, 1.1.0 desired')
-    expect(row('beta').textContent).toContain('beta-worker: ImagePullBackOff: not found')
+    await waitFor(() => expect(row('beta').textContent).toContain('beta-worker: ImagePullBackOff: not found'))
     expect(row('gamma').textContent).toContain('The manifest names another service')
     expect(screen.getByText('By address')).toBeTruthy()
     expect(row('delta').textContent).toContain('Access: anyone (shared)')
@@ -78,14 +62,13 @@ describe('addon list', () => {
     ).toEqual([
       'GET /addon-charts',
       'GET /addons/events',
-      'GET /audit',
       'GET /me',
       'GET /services', // for its tab
       'GET /template-instances',
     ])
   })
 
-  it('shows the last change without an audit entry', async () => {
+  it('shows the newest revision as the last change', async () => {
     instance.put('alpha')
     instance.put('beta')
     instance.addresses = [
@@ -94,24 +77,12 @@ describe('addon list', () => {
     const time = new Date(Date.now() - 3 * 86_400_000).toISOString()
     const { addons } = instance.list()
     instance.always('GET /addons/events', () => problem(404, 'not-found', 'there is no such call'))
-    instance.always('GET /addons', () => json({ addons: addons.map((a) => ({ ...a, changedAt: time })) }))
-    instance.audit = {
-      entries: [
-        {
-          id: 1,
-          time,
-          subject: 's',
-          client: 'c',
-          user: 'ada',
-          verb: 'installAddonChart',
-          addon: 'alpha',
-          outcome: 'done',
-        },
-      ],
-    }
+    const revision = { changes: ['version 1.3.0 to 1.0.0', 'values: level'], changedBy: 'kubectl-patch' }
+    const listed = addons.map((a) => ({ ...a, changedAt: time, ...(a.name === 'alpha' ? revision : {}) }))
+    instance.always('GET /addons', () => json({ addons: listed }))
     visit(instance, { page: 'list' })
     await screen.findByRole('link', { name: 'alpha' })
-    await waitFor(() => expect(row('alpha').textContent).toContain('Installed by ada3 d ago'))
+    expect(row('alpha').textContent).toContain('Version 1.3.0 to 1.0.0; values: level by kubectl-patch3 d ago')
     expect(row('beta').textContent).toContain('Installed3 d ago')
     expect(row('delta').textContent).toContain('Registered3 d ago')
   })

@@ -1,4 +1,4 @@
-import { memo, useCallback, useDeferredValue, useEffect, useId, useMemo, useState } from 'react'
+import { memo, useDeferredValue, useEffect, useId, useMemo, useState } from 'react'
 import type { Addon, Availability, HealthProblem, ProblemGroup } from '../api/types'
 import {
   isInstallationNotice,
@@ -9,9 +9,9 @@ import {
   useProblems,
 } from '../flow/problems'
 import { describeReference } from '../flow/reference'
-import { lastWrites, readyCount, deployedHealth, changeFromStatus, type LastChange } from '../flow/last-change'
+import { lastRevision, readyCount, deployedHealth, type LastChange } from '../flow/last-change'
 import { initialSearch, useScrollRestoration } from '../flow/scroll-restoration'
-import { useAddons, useFetch } from '../flow/watch'
+import { useAddons } from '../flow/watch'
 import { Link, useRouter, type Route } from '../router'
 import { useServices } from '../services'
 import { ago, Skeleton, Button, count, Icon, Select, useAnnounce, useNow } from '../ui'
@@ -27,19 +27,13 @@ import './list.css'
 
 type Filter = 'all' | 'attention' | 'planned' | 'ready'
 
-/** Number of audit entries to read for the "Last change" column. */
-const auditEntries = 500
-
 /** Shows a live list of all addons. */
 export function ListPage({ availability }: { availability: Availability | undefined }) {
-  const { api, isAdmin } = useServices()
+  const { isAdmin } = useServices()
   const { doc, stream, error, refresh } = useAddons()
   const { go } = useRouter()
   const [query, setQuery] = useState(() => new URLSearchParams(initialSearch()).get('q') ?? '')
   const [show, setShow] = useState<Filter>(() => parseFilter(new URLSearchParams(initialSearch()).get('show')))
-  const audit = useFetch(
-    useCallback((signal: AbortSignal) => api.audit({ limit: String(auditEntries) }, signal), [api]),
-  )
   const { problems, groups, error: problemsError, reload: reloadProblems } = useProblems(doc)
   const byAddon = useMemo(() => problemsByAddon(problems), [problems])
   const inRows = useMemo(() => problemsByAddon(groups.filter(belongsInRow)), [groups])
@@ -55,7 +49,6 @@ export function ListPage({ availability }: { availability: Availability | undefi
     window.history.replaceState(window.history.state, '', window.location.pathname + (text ? `?${text}` : ''))
   }, [query, show])
 
-  const writes = useMemo(() => lastWrites(audit.doc?.entries ?? []), [audit.doc])
   const asked = useDeferredValue(query)
   const shown = useMemo(
     () =>
@@ -93,7 +86,7 @@ export function ListPage({ availability }: { availability: Availability | undefi
           <AddonRow
             key={a.name}
             addon={a}
-            last={latest(writes.get(a.name), doc?.seen.get(a.name))}
+            seen={doc?.seen.get(a.name)}
             problems={inRows.get(a.name)}
             outage={byAddon.get(a.name)?.some(isOutage) ?? false}
             onSilenced={reloadProblems}
@@ -258,21 +251,22 @@ function latest(a: LastChange | undefined, b: LastChange | undefined): LastChang
 
 interface RowProps {
   addon: Addon
-  last: LastChange | undefined
+  /** The last transition since the page loaded. */
+  seen: LastChange | undefined
   problems: HealthProblem[] | undefined
   outage: boolean
   onSilenced: () => void
 }
 
 /** Memoized so that an update re-renders only the affected row. */
-const AddonRow = memo(function AddonRow({ addon, last, problems, outage, onSilenced }: RowProps) {
+const AddonRow = memo(function AddonRow({ addon, seen, problems, outage, onSilenced }: RowProps) {
   const to: Route = { page: 'addon', name: addon.name }
   const title = sanitize(addon.title || addon.name)
   const where = addon.chart ? describeReference(addon.chart.ref) : addon.address
   const needsName = title !== addon.name && !where?.startsWith(`${addon.name} `)
   const { isAdmin } = useServices()
   const progress = addon.phase === 'Installing' ? addon.components.find((c) => c.reason && !c.failing) : undefined
-  const change = last ?? changeFromStatus(addon)
+  const change = latest(lastRevision(addon), seen)
   return (
     <li className={outage ? 'list-row list-outage' : 'list-row'} data-name={addon.name}>
       <div className="cell-name">
@@ -349,7 +343,7 @@ function LastChangeCell({ change }: { change: LastChange }) {
   const now = useNow(30_000)
   return (
     <>
-      <span className="truncate-2">{sentence(change.text)}</span>
+      <span className="truncate-2">{sentence(sanitize(change.text))}</span>
       <time className="faint" dateTime={new Date(change.at).toISOString()}>
         {ago(change.at, now)}
       </time>

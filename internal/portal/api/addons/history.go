@@ -44,12 +44,7 @@ func (s *Service) History(c *httpx.Call, _ httpx.Empty) (apitype.History, error)
 			return out, err
 		}
 		item.Desired = i == desired
-		if i+1 < len(history) {
-			item.Changes = describeChanges(c.Name, &history[i+1], &revision)
-		}
-		if revision.RollbackTo != 0 {
-			item.Changes = slices.Insert(item.Changes, 0, fmt.Sprintf("rolled back to revision %d", revision.RollbackTo))
-		}
+		item.Changes = latestChanges(c.Name, history[i:], "values: not recorded")
 		if revision.Values != nil {
 			remainingBytes -= len(revision.Values.Raw)
 			if remainingBytes < 0 {
@@ -113,8 +108,19 @@ func (s *Service) LoadValues(ctx context.Context, a *v1alpha1.ZaentrumAddon, rev
 	return nil
 }
 
+// latestChanges describes the newest revision of a history. leftOut stands for a change of values that are left out.
+func latestChanges(name string, history []v1alpha1.Installation, leftOut string) (changes []string) {
+	if target := history[0].RollbackTo; target != 0 {
+		changes = append(changes, fmt.Sprintf("rolled back to revision %d", target))
+	}
+	if len(history) > 1 {
+		changes = append(changes, describeChanges(name, &history[1], &history[0], leftOut)...)
+	}
+	return changes
+}
+
 // describeChanges lists what differs between two revisions. It names paths and objects, never values.
-func describeChanges(name string, from, to *v1alpha1.Installation) (changes []string) {
+func describeChanges(name string, from, to *v1alpha1.Installation, leftOut string) (changes []string) {
 	add := func(what string, names []string) {
 		if len(names) > 0 {
 			slices.Sort(names)
@@ -133,7 +139,7 @@ func describeChanges(name string, from, to *v1alpha1.Installation) (changes []st
 	}
 	if !from.SameValues(to) {
 		if from.ValuesLeftOut || to.ValuesLeftOut {
-			changes = append(changes, "values: not recorded")
+			changes = append(changes, leftOut)
 		} else {
 			old, _ := apiValues(name, from.Values) // History reports the error
 			updated, _ := apiValues(name, to.Values)

@@ -49,9 +49,14 @@ func (s *Service) All(ctx context.Context) (apitype.Addons, error) {
 			},
 			Phase: a.Status.Phase, Suspended: a.Spec.Suspend,
 			RegistrationError: failures[a.Name].Message, Components: nonNil(a.Status.Components),
-			ChangedAt:       changedAt(a),
+			ChangedAt:       &a.CreationTimestamp,
 			DeployedVersion: a.DeployedVersion(), DesiredVersion: desiredVersion(a), Pending: pendingChange(a), ManagedBy: cluster.ManagedBy(a),
 			AutoUpdate: AutoUpdateOf(a), Backups: backupsOf(a), Access: access.Describe(a), AppVersion: appVersion(a),
+		}
+		if history := a.Status.History; len(history) > 0 {
+			item.ChangedAt = &history[0].InstalledAt
+			item.ChangedBy = history[0].ChangedBy
+			item.Changes = latestChanges(a.Name, history, "values") // loading large values would take requests for each addon
 		}
 		item.Update, _ = s.updateOf(a)
 		switch item.Phase {
@@ -92,13 +97,6 @@ func (s *Service) All(ctx context.Context) (apitype.Addons, error) {
 		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(b.Address, a.Address))
 	})
 	return out, nil
-}
-
-func changedAt(a *v1alpha1.ZaentrumAddon) *metav1.Time {
-	if len(a.Status.History) > 0 {
-		return &a.Status.History[0].InstalledAt
-	}
-	return &a.CreationTimestamp
 }
 
 func (s *Service) registered(ctx context.Context) (map[string]store.Addon, map[string]store.Failure, error) {
