@@ -131,6 +131,7 @@ func TestBackup_Changes(t *testing.T) {
 		"a new destination starts a new archive": func(f *fixture, old string) {
 			f.update(db, "backup: {schedule: '0 4 * * *', retention: 7d}", "Ready")
 			f.waitField("ObjectStore/"+old, "spec.retentionPolicy", "7d")
+			f.waitEvents("DataAtRisk")
 			f.update(db, "backup: {destination: 's3://other'}", "Ready")
 			f.waitBackedUp(services.ReasonNoBackupYet)
 			archive := f.fakeBackup("completed", time.Now())

@@ -144,6 +144,9 @@ func (p *pass) removeOrphans(ctx context.Context) error {
 				return err
 			}
 			p.Event(corev1.EventTypeNormal, reason, o.String(), message)
+			if serviceplan.IsData(o) && !serviceplan.HandsOver(p.Service, o) {
+				p.Event(corev1.EventTypeWarning, "DataAtRisk", o.String(), "Deleted the data in "+o.String())
+			}
 		}
 		record.Orphans = record.Orphans[:i]
 	}

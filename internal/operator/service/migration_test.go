@@ -33,7 +33,7 @@ var migrationTests = map[string]func(*fixture){
 	"migration/adopt to external":   migrate(adopt, external, "db.example.org", "their-db"),
 	"migration/managed to external": func(f *fixture) {
 		migrate(managed, external, "db.example.org", "their-db")(f)
-		f.waitEvents("GarbageCollected", "CapabilityReleased")
+		f.waitEvents("GarbageCollected", "DataAtRisk", "CapabilityReleased")
 	},
 	"migration/managed to adopt of the same object": func(f *fixture) {
 		migrate(managed, "mode: adopt, adopt: {name: main}", "main-rw.NS.svc", "main", "their-db")(f)

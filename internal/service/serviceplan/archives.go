@@ -210,10 +210,10 @@ func (p *Plan) addBackupSettings(current, desired *services.Service, now metav1.
 	return nil
 }
 
-func retentionDays(b *services.Backup) int {
+func retentionDays(retention string) int {
 	var n int
 	var unit rune
-	_, _ = fmt.Sscanf(b.Retention, "%d%c", &n, &unit) // validated by the CRD
+	_, _ = fmt.Sscanf(retention, "%d%c", &n, &unit) // validated by the CRD
 	return n * map[rune]int{'d': 1, 'w': 7, 'm': 31}[unit]
 }
 

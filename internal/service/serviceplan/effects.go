@@ -22,8 +22,7 @@ func (p *planner) listEffects(current, desired *services.Service) {
 		}
 		p.Effects = append(p.Effects, loss)
 	}
-	if current != nil && desired != nil && shortensRetention(current, desired) {
-		message := "deletes the backups that are only needed to restore a time more than " + desired.Spec.Backup.Retention + " ago"
+	if message := archiveLoss(current, desired); message != "" {
 		p.alert(effect.Effect{Kind: effect.Data, Subject: "backup.retention", Message: message})
 	}
 	if current != nil {
@@ -71,12 +70,23 @@ func (p *planner) markImplied(current, desired *services.Service) {
 	}
 }
 
-func shortensRetention(current, desired *services.Service) bool {
-	from, to := current.Spec.Backup, desired.Spec.Backup
-	if from == nil || to == nil || desired.Mode() != services.ModeManaged || Primary(current) != Primary(desired) {
-		return false
+func archiveLoss(current, desired *services.Service) string {
+	if current == nil || desired == nil {
+		return ""
 	}
-	return sameArchive(from, to) && retentionDays(to) < retentionDays(from)
+	from, to := current.Spec.Backup, desired.Spec.Backup
+	if from == nil || to == nil || desired.Mode() != services.ModeManaged || Primary(current) != Primary(desired) || !sameArchive(from, to) {
+		return ""
+	}
+	return RetentionLoss(from.Retention, to.Retention)
+}
+
+// RetentionLoss describes what a change of an archive's retention deletes, or returns "".
+func RetentionLoss(from, to string) string {
+	if retentionDays(to) >= retentionDays(from) {
+		return ""
+	}
+	return "deletes the backups that are only needed to restore a time more than " + to + " ago"
 }
 
 func sameArchive(a, b *services.Backup) bool {

@@ -73,12 +73,7 @@ func (p Manager) applyBackupObjects(ctx context.Context, cluster *unstructured.U
 	if !p.archiveMatchesSpec(cluster) {
 		return nil, pending.Waiting(services.ReasonNoBackupYet, "the new backup settings are not in effect yet")
 	}
-	store, err := p.ObjectStoreSpec(ctx, b.ObjectStorage)
-	if err != nil {
-		return nil, err
-	}
-	store["retentionPolicy"] = b.Retention
-	if _, err := p.Apply(ctx, cluster, serviceplan.KindObjectStore, archive, store); err != nil {
+	if err := p.applyStore(ctx, cluster, archive); err != nil {
 		return nil, err
 	}
 	if !ready {
@@ -88,6 +83,30 @@ func (p Manager) applyBackupObjects(ctx context.Context, cluster *unstructured.U
 	spec["schedule"] = serviceplan.OperatorSchedule(b)
 	spec["backupOwnerReference"] = "self"
 	return p.Apply(ctx, cluster, serviceplan.KindScheduledBackup, archive, spec)
+}
+
+// applyStore applies the archive's ObjectStore, and warns if that shortens its retention.
+func (p Manager) applyStore(ctx context.Context, cluster *unstructured.Unstructured, archive string) error {
+	b := p.Service.Spec.Backup
+	store, err := p.ObjectStoreSpec(ctx, b.ObjectStorage)
+	if err != nil {
+		return err
+	}
+	store["retentionPolicy"] = b.Retention
+	before, err := p.GetObject(ctx, services.ObjectReference{Kind: serviceplan.KindObjectStore, Name: archive})
+	if err != nil {
+		return err
+	}
+	if _, err := p.Apply(ctx, cluster, serviceplan.KindObjectStore, archive, store); err != nil {
+		return err
+	}
+	if before == nil {
+		return nil
+	}
+	if loss := serviceplan.RetentionLoss(upstream.StringAt(before.Object, "spec.retentionPolicy"), b.Retention); loss != "" {
+		p.Event(corev1.EventTypeWarning, "DataAtRisk", "backup", "The shorter retention "+loss)
+	}
+	return nil
 }
 
 // advance carries out the next action. It returns the reason why the database is not backed up, or nil.
