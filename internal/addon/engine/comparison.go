@@ -38,6 +38,11 @@ func (c *Checked) Version() *compare.Version {
 	return v
 }
 
+// ChangesValues reports whether the deployed workloads have other values than c, from whichever source.
+func (r Request) ChangesValues(c *Checked) bool {
+	return len(r.Workloads) > 0 && !r.deployedWith(c.Checksum, c.Objects)
+}
+
 // setPaths returns the paths of the plain values and of valuesFrom.
 func (r Request) setPaths() [][]string {
 	paths := values.LeafPaths(r.Spec)

@@ -51,6 +51,29 @@ func (c *Checked) CompareWithKept(p *v1alpha1.Plan) {
 	}
 }
 
+// NewKeyWarnings warns if a plan starts from kept data with keys that were not kept. generated are the paths of the newly
+// generated values.
+func (c *Checked) NewKeyWarnings(p *v1alpha1.Plan, generated []string) []string {
+	if c.keptRevision == nil || isOtherChart(c.keptRevision, p) {
+		return nil
+	}
+	var keys []string
+	for _, input := range generated {
+		if !strings.HasPrefix(input, "zaentrum.") { // a platform value encrypts no data
+			keys = append(keys, input)
+		}
+	}
+	for _, field := range c.Random.New {
+		if field.Kind == "Secret" {
+			keys = append(keys, field.String())
+		}
+	}
+	if len(keys) == 0 {
+		return nil
+	}
+	return []string{"the kept data may be unreadable without the earlier value of what is generated now: " + fault.JoinFirst(keys)}
+}
+
 func isOtherChart(kept *v1alpha1.KeptRevision, p *v1alpha1.Plan) bool {
 	return kept.ChartName != "" && kept.ChartName != p.Chart.Name
 }

@@ -23,6 +23,17 @@ var effectKinds = map[string]effect.Kind{
 	v1alpha1.DifferenceGeneratedDropped: effect.Data,
 }
 
+// DataEffectIDs returns the IDs of the effects that put data at risk.
+func DataEffectIDs() (ids []string) {
+	for id, kind := range effectKinds {
+		if kind == effect.Data {
+			ids = append(ids, id)
+		}
+	}
+	slices.Sort(ids)
+	return ids
+}
+
 func (m message) asEffect() effect.Effect {
 	e := effect.Effect{
 		Kind: cmp.Or(effectKinds[m.ID], effect.Other), Message: m.sentence, Subject: m.Path,

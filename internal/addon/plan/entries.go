@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -45,15 +46,18 @@ func Effects(p *v1alpha1.Plan) (effects []effect.Effect) {
 	return effects
 }
 
-// DataLoss returns the first effect that deletes data or makes it unusable, or "". p may be nil.
-func DataLoss(p *v1alpha1.Plan) string {
+// DataEffects returns the effects that delete data or make it unusable. p may be nil.
+func DataEffects(p *v1alpha1.Plan) (messages []string) {
 	for _, e := range Effects(p) {
 		if e.Kind == effect.Data {
-			return e.Message
+			messages = append(messages, e.Message)
 		}
 	}
-	return ""
+	return messages
 }
+
+// DataLoss returns the first of DataEffects, or "".
+func DataLoss(p *v1alpha1.Plan) string { return cmp.Or(DataEffects(p)...) }
 
 // addEntries builds the list from which every format of a plan is printed. s has its rows and warnings.
 func (s *Summary) addEntries(p *v1alpha1.Plan, stored messages) {

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/addonargs"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -109,17 +110,10 @@ func (ch *change) printUndo() {
 		ch.a.Err.Printf("to undo it: %s\n", undo)
 	}
 	upgraded := ch.reached(stageInstalled) && !ch.flags.rollback
-	if upgraded && backsUpFirst(ch.planned) {
+	isBackup := func(d v1alpha1.PlanDetail) bool { return d.ID == "backup-first" }
+	if upgraded && ch.planned != nil && plan.Find(ch.planned.Plan, isBackup) != "" {
 		ch.a.Err.Printf("to restore the data too: zae addon rollback %s --with-data\n", ch.name)
 	}
-}
-
-// backsUpFirst reports whether a plan runs another version on an addon that is backed up.
-func backsUpFirst(planned *apitype.AddonChart) bool {
-	if planned == nil || planned.DeployedVersion == "" || planned.DeployedVersion == planned.DesiredVersion {
-		return false
-	}
-	return planned.Backups != nil
 }
 
 // reverseUpgradeCommand returns the upgrade that restores the previous spec, or "" if flags cannot express it.

@@ -10,6 +10,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/operator/addon/charts"
 	"zaentrum.io/zae/internal/operator/addon/podwatch"
 	"zaentrum.io/zae/internal/operator/addonbackup"
@@ -73,15 +74,18 @@ func appliedImage(a *v1alpha1.ZaentrumAddon, image string) bool {
 	return planned && (sameInputs || deployed.Generation == a.Generation)
 }
 
-// backupEffects announces the backup before a change. For a new addon, it names the backups of an earlier one.
-func (r *reconciler) backupEffects(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) []string {
+// addBackupEffects announces the backup before a change. For a new addon, it names the backups of an earlier one.
+func (r *reconciler) addBackupEffects(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) {
 	if a.Status.LastAppliedChart == nil {
-		return r.backups.InstallEffects(a)
+		plan.Announce(p.Plan, r.backups.InstallEffects(a)...)
+		return
 	}
 	if p.Blocked() || !needsBackup(a, p) {
-		return nil
+		return
 	}
-	return r.backups.Effects(a)
+	for _, text := range r.backups.Effects(a) {
+		plan.Add(p.Plan, text, v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: "backup-first"})
+	}
 }
 
 // heldOutcome reports an addon whose spec is not applied for now, with the health of what is deployed.

@@ -91,6 +91,10 @@ func TestBinding_PlanReportsUnboundService(t *testing.T) {
 	if p := h.waitPreview(h.createPreview(a, ""), v1alpha1.PhasePlanned).Plan; plan.DataLoss(p) != lost || p.Effects[0] != lost {
 		t.Errorf("effects: %q, want %q first", p.Effects, lost)
 	}
+	h.change("example", func(live *v1alpha1.ZaentrumAddon) { live.Spec.ValuesFrom = a.Spec.ValuesFrom })
+	if note := h.waitDataRisks("example", 1); !strings.Contains(note, lost) {
+		t.Errorf("got the event %q, want %q", note, lost)
+	}
 }
 
 func TestBinding_OwnServiceNeedNotExistInAPreview(t *testing.T) {

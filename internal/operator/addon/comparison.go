@@ -18,6 +18,8 @@ import (
 // replaces that chart.
 const deployedRenderTimeout = 8 * time.Second
 
+const mountsUnknownWarning = "cannot check that the PVCs stay mounted, because the deployed revision cannot be rendered"
+
 // changesChart reports whether a plan replaces the deployed chart.
 func changesChart(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) bool {
 	deployed := a.Status.LastAppliedChart
@@ -56,7 +58,7 @@ func (o *outcome) addComparison(a *v1alpha1.ZaentrumAddon, deployed *engine.Chec
 func (o *outcome) addDataRisks(a *v1alpha1.ZaentrumAddon, deployed, planned *compare.Version) {
 	if deployed == nil || deployed.Objects == nil {
 		if len(a.Status.VolumeClaims) > 0 {
-			plan.Warn(o.plan, "cannot check that the PVCs stay mounted, because the deployed revision cannot be rendered")
+			plan.Warn(o.plan, mountsUnknownWarning)
 		}
 		return
 	}

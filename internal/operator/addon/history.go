@@ -26,12 +26,10 @@ const (
 // storeValues moves large ones out of the status.
 func updateHistory(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, o *outcome, now metav1.Time) []v1alpha1.Installation {
 	history = slices.Clone(history)
-	unchanged := len(history) > 0 && history[0].Chart.SameArchive(*o.applied) &&
-		slices.Equal(history[0].ValuesFrom, a.Spec.ValuesFrom) && history[0].HasValues(a.Spec.Values)
-	if !unchanged && !isDeployed(history, a.Generation, o.applied) {
+	if isNewRevision(history, a, o.applied) {
 		history = slices.Insert(history, 0, newRevision(a, o, now))
 		v1alpha1.NumberRevisions(history)
-	} else if (history[0].ValuesLeftOut || !unchanged) && o.plan != nil {
+	} else if (history[0].ValuesLeftOut || !revisionMatches(history[0], a, o.applied)) && o.plan != nil {
 		// This records values that an earlier release left out or stored without their nulls, and recreates a deleted ConfigMap.
 		recordValues(&history[0], a, o.plan)
 	}
@@ -44,6 +42,18 @@ func updateHistory(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, o
 		history[0].AppImage = p.AppImage
 	}
 	return history
+}
+
+// isNewRevision reports whether applying the spec with chart adds a revision to the history.
+func isNewRevision(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, chart *v1alpha1.AppliedChart) bool {
+	if len(history) == 0 {
+		return true
+	}
+	return !isDeployed(history, a.Generation, chart) && !revisionMatches(history[0], a, chart)
+}
+
+func revisionMatches(revision v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, chart *v1alpha1.AppliedChart) bool {
+	return revision.Chart.SameArchive(*chart) && slices.Equal(revision.ValuesFrom, a.Spec.ValuesFrom) && revision.HasValues(a.Spec.Values)
 }
 
 func newRevision(a *v1alpha1.ZaentrumAddon, o *outcome, now metav1.Time) v1alpha1.Installation {

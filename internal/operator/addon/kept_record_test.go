@@ -43,6 +43,9 @@ func TestKeptRevision_ResourceInheritsNothing(t *testing.T) {
 			t.Errorf("the warnings %q lack %q", p.Warnings, want)
 		}
 	}
+	if strings.Contains(strings.Join(p.Warnings, "\n"), "generated now") {
+		t.Errorf("the warnings %q name a key that was kept", p.Warnings)
+	}
 
 	h.change("db", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = false })
 	if deployed := h.waitPhase("db", v1alpha1.PhaseInstalling).Status.History[0]; deployed.ChartVersion != "0.9.0" || !deployed.HasValues(nil) {

@@ -357,7 +357,8 @@ func (r *reconciler) planForReview(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	o := previewOutcome(a, previewed)
 	o.markReviewed(a)
 	o.omitFalseDowngrade(a)
-	plan.Announce(o.plan, r.backupEffects(a, previewed)...)
+	plan.Warn(o.plan, previewed.NewKeyWarnings(o.plan, known.Generated)...)
+	r.addBackupEffects(a, previewed)
 	r.addCertificateEffect(a, previewed)
 	return o, previewed, nil
 }
@@ -423,9 +424,11 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 		return nil, err
 	}
 
+	risks := r.findDataRisks(ctx, a, request, prepared, known)
 	converged, err := r.engine.Converge(ctx, request, prepared, owner(a))
 	if prepared.Changeset != nil { // also after an error, which may follow some writes
 		r.recordApply(ctx, a, known, converged.Report)
+		r.recordDataRisks(ctx, a, known, risks, converged)
 	}
 	if err != nil {
 		return nil, err

@@ -44,6 +44,7 @@ type addonState struct {
 
 	// These suppress duplicate events.
 	reportedDigest, reportedDenial, reportedWarning string
+	reportedChange                                  renderKey
 }
 
 // state returns the state of a, creating it if needed.

@@ -1,0 +1,139 @@
+package addon_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/test/wait"
+)
+
+const keysTemplate = `apiVersion: v1
+kind: Secret
+metadata: {name: db}
+stringData:
+  KEY: {{ quote .Values.key }}
+  start.sh: exec app --workers {{ .Values.workers | default 2 }} --secret-key {{ randAlphaNum 24 }}
+`
+
+// waitDataRisks waits until the addon has had exactly n warnings about its data, and returns the last.
+func (h *fixture) waitDataRisks(addon string, n int) string {
+	h.Helper()
+	wait.For(h, func() error { return wait.Equal("DataAtRisk events", len(h.eventsOf(addon, "DataAtRisk")), n) })
+	last := h.eventsOf(addon, "DataAtRisk")[n-1]
+	if last.Type != corev1.EventTypeWarning || last.Series != nil {
+		h.Errorf("got %+v, want a single warning", last)
+	}
+	return last.Note
+}
+
+func TestDataAtRisk_EachEffectIsReportedOnce(t *testing.T) {
+	t.Parallel()
+	changes := map[string]struct{ value, want string }{
+		v1alpha1.DetailDataDeleted:          {`"claim":"new"`, "PersistentVolumeClaim/db-old is deleted"},
+		v1alpha1.DetailKeyReplaced:          {`"workers":4`, "replaces a key in Secret/db start.sh"},
+		v1alpha1.DifferenceMountChanged:     {`"mount":"/moved"`, "/moved"},
+		v1alpha1.DifferenceGeneratedDropped: {`"key":"my-own-key"`, "key: "},
+	}
+	const mount = `volumeMounts: [{name: data, mountPath: {{ .Values.mount | default "/data" }}}], envFrom:`
+	template := strings.Replace(statefulTemplate, "envFrom:", mount, 1) + "---\n" + keysTemplate
+	schema := strings.Replace(generatedKeySchema, `"writeOnly":true,`, "", 1)
+	h := newFixture(t)
+	h.pushChartWithSchema("db", "1.0.0", schema, template)
+	h.pushChartWithSchema("db", "1.1.0", schema, strings.Replace(template, "mountPath:", "subPath: sub, mountPath:", 1))
+	h.create(h.addon("db", "db", "1.0.0"), v1alpha1.PhaseInstalling)
+
+	var reported int
+	wantEvent := func(want string) {
+		t.Helper()
+		h.waitPhase("db", v1alpha1.PhaseInstalling)
+		h.stop()
+		h.start()
+		h.waitReconciled("db")
+		h.rollout("db", 1, 1)
+		h.waitPhase("db", v1alpha1.PhaseReady)
+		h.waitReconciled("db")
+		reported++
+		if logged := h.lines("data at risk"); len(logged) != reported {
+			t.Fatalf("%d changes were reported as %v", reported, logged)
+		}
+		note := h.waitDataRisks("db", reported)
+		t.Log(note)
+		if !strings.Contains(note, want) || !strings.Contains(note, "a rollback restores") {
+			t.Errorf("got the event %q, want it to name %q and the rollback", note, want)
+		}
+	}
+	values := `"harmless":true`
+	h.setDBValues("{" + values + "}")
+	h.waitPhase("db", v1alpha1.PhaseInstalling)
+	for _, id := range plan.DataEffectIDs() {
+		change, listed := changes[id]
+		if !listed {
+			t.Fatalf("add a change with the effect %s, and make sure that findDataRisks finds it", id)
+		}
+		values += "," + change.value
+		h.setDBValues("{" + values + "}")
+		wantEvent(change.want)
+	}
+	h.change("db", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version = "1.1.0" })
+	wantEvent("sub")
+}
+
+func TestDataAtRisk_EditedSourceAndIncompleteApply(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.pushChartWithSchema("db", "1.0.0", generatedKeySchema, statefulTemplate+"---\n"+keysTemplate)
+	source := h.secret("zaentrum-addon-db-source", "db", map[string]string{"workers": "several"})
+	a := h.addon("db", "db", "1.0.0")
+	a.Spec.ValuesFrom = []v1alpha1.ValuesSource{{Kind: v1alpha1.ValuesFromSecret, Name: source.Name, ValuesKey: "workers", TargetPath: "workers"}}
+	h.create(a, v1alpha1.PhaseInstalling)
+
+	h.refuseWrites("deployments/db")
+	source = h.getSecret(source.Name)
+	source.Data["workers"] = []byte(canary)
+	h.must(h.Update(t.Context(), source))
+	h.waitMessage("db", v1alpha1.PhaseFailed, "Deployment/db")
+	if note := h.waitDataRisks("db", 1); !strings.Contains(note, "start.sh") {
+		t.Errorf("got the event %q, want the replaced key", note)
+	}
+
+	t.Log("the deployed revision cannot be rendered without its source")
+	h.must(h.Delete(t.Context(), source))
+	h.waitMessage("db", v1alpha1.PhaseFailed, "not found")
+	h.api.hook(nil)
+	h.change("db", func(a *v1alpha1.ZaentrumAddon) { a.Spec.ValuesFrom = nil })
+	h.waitFor("the event DataNotChecked", func() bool { return len(h.eventsOf("db", "DataNotChecked")) == 1 })
+}
+
+func TestDataAtRisk_KeptDatabaseWithoutItsKeys(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.pushChartWithSchema("example", "9.0.0", generatedKeySchema, keysTemplate)
+	a := h.boundExample()
+	a.Spec.Chart.Version = "9.0.0"
+	a.Spec.Suspend = false
+	h.secret(services.Bindings(a)[0].Service.ConnectionSecretName(), "", nil)
+	h.secret(a.Spec.ValuesFrom[0].Name, "example", map[string]string{"uri": canary})
+	removed := h.create(a.DeepCopy(), v1alpha1.PhaseReady)
+	h.must(h.Delete(t.Context(), removed))
+	h.waitDeleted("example")
+	named := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Name: name} }
+	h.collect(removed.UID, &corev1.Service{ObjectMeta: named("example")}, &corev1.Secret{ObjectMeta: named("db")},
+		&corev1.Secret{ObjectMeta: named(v1alpha1.GeneratedSecretName("example"))})
+
+	const want = "what is generated now: key, Secret/db start.sh"
+	a.Spec.ValuesFrom = nil // no services controller recreates the binding
+	if warnings := fmt.Sprint(h.waitPreview(h.createPreview(a, ""), v1alpha1.PhasePlanned).Plan.Warnings); !strings.Contains(warnings, want) {
+		t.Errorf("got the warnings %s, want %q", warnings, want)
+	}
+	h.create(a, v1alpha1.PhaseReady)
+	if note := h.waitDataRisks("example", 1); !strings.HasSuffix(note, want) {
+		t.Errorf("got the event %q, want %q", note, want)
+	}
+}
