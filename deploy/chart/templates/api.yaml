@@ -170,6 +170,9 @@ subjects:
 {{- if and .Values.operator.enabled (not (.Values.addonBackups).repository) }}
 {{- $args = append $args "--backups-off" }}
 {{- end }}
+{{- if and .Values.backup.claimName .Values.backup.schedule }}
+{{- $args = append $args "--database-backed-up" }}
+{{- end }}
 {{- if (.Values.notifications).secretName }}
 {{- $args = append $args "--notification-dir=/etc/zae/notifications" }}
 {{- end }}

@@ -19,6 +19,7 @@ func registerHealth(flags *pflag.FlagSet, c *health.Config) {
 		return c.IngressIP.UnmarshalText([]byte(ip))
 	})
 	flags.BoolVar(&c.BackupsOff, "backups-off", false, "warn in the preview of a new addon that the operator has no backup repository")
+	flags.BoolVar(&c.DatabaseBackedUp, "database-backed-up", false, "do not report that the service with zae's database has no backup")
 	flags.StringVar(&c.SecretDir, "notification-dir", "", "`DIRECTORY` with a URL in the file webhook, slack or ntfy, and optionally in heartbeat")
 	flags.DurationVar(&c.Delay, "notification-delay", health.DefaultDelay, "`DURATION` that a problem lasts before it is sent")
 }

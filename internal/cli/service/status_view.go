@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/kube/apply/health"
+	"zaentrum.io/zae/internal/kube/lostnode"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
@@ -89,12 +90,15 @@ func nextStep(s apitype.Service) string {
 	if s.Summarize().ControllerProblem != "" {
 		return controllerHint
 	}
+	degraded := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionDegraded)
+	if degraded != nil && degraded.Reason == lostnode.Reason {
+		return "see: " + lostnode.Command
+	}
 	for _, c := range s.Status.Capabilities {
 		if !c.Ready {
 			return "see: zae capability show " + c.Name
 		}
 	}
-	degraded := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionDegraded)
 	if degraded != nil && degraded.Reason == health.CodePullFailed { // the data is intact
 		return revertVersionHint(s)
 	}

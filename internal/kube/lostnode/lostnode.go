@@ -3,6 +3,13 @@ package lostnode
 
 import corev1 "k8s.io/api/core/v1"
 
+const (
+	// Reason is the fixed name of this fault in a status.
+	Reason = "NodeNotResponding"
+	// Command shows which nodes are lost. Unlike zae's commands, it needs neither the API server nor its database.
+	Command = "kubectl get nodes"
+)
+
 // Has reports whether a pod is on a lost node. Kubernetes then clears Ready without a reason, and no kubelet updates
 // ContainersReady. A kubelet always sets a reason, also for a readiness gate.
 func Has(pod *corev1.Pod) bool {

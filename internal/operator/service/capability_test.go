@@ -119,7 +119,7 @@ func TestCapability_AdoptedOperatorIsNeverModified(t *testing.T) {
 	f.create("Pod/main-2", "metadata: {labels: {cnpg.io/cluster: main, cnpg.io/instanceRole: replica}}, spec: {containers: [{name: a, image: a}]}")
 	f.must(f.fakeStatus("Pod/main-2", `conditions: [{type: Ready, status: "True"}]`))
 	f.patch(deployment, "spec: {replicas: 0}")
-	f.waitMessage(db, "WaitingForCapability", "Pod/main-1: node worker-2 is not responding")
+	f.waitMessage(db, "WaitingForCapability", "Pod/main-1: node worker-2 is not responding; ready: main-2 (replica)")
 	f.equal("down", true, f.service(db).IsDown())
 	f.delete("Pod/main-1")
 	f.delete("Pod/main-2")
@@ -143,7 +143,7 @@ func TestCapability_ClaimAndBlockedUninstall(t *testing.T) {
 func TestCapability_AdoptsHelmInstallations(t *testing.T) {
 	upstreamtest.NeedHelm(t)
 	f, config := startCluster(t), clustertest.Config(t)
-	for _, id := range []string{capability.CloudNativePG, capability.Meilisearch} {
+	for _, id := range []string{"cloudnative-pg", capability.Meilisearch} {
 		upstreamtest.Helm(t, config, "install", "-n", f.namespace, "their-"+id, upstreamtest.ChartDir(t, id), "--set", "standIn.crds=null")
 		defer upstreamtest.Helm(t, config, "uninstall", "-n", f.namespace, "their-"+id)
 	}

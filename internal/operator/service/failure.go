@@ -9,9 +9,12 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/health"
+	"zaentrum.io/zae/internal/kube/lostnode"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
+
+const labelInstanceRole = "cnpg.io/instanceRole"
 
 // podState describes the pods of a datastore that is not ready.
 type podState struct {
@@ -28,7 +31,21 @@ func podReady(pod corev1.Pod) bool {
 
 // podServes reports whether a pod accepts the published connection. A PostgreSQL replica does not until it is promoted.
 func podServes(pod corev1.Pod) bool {
-	return podReady(pod) && pod.Labels["cnpg.io/instanceRole"] != "replica"
+	return podReady(pod) && pod.Labels[labelInstanceRole] != "replica"
+}
+
+// survivors returns the ready PostgreSQL instances, if another one is on a lost node. An admin needs them to decide
+// whether that one's volume may be deleted.
+func survivors(pods []corev1.Pod) (instances []string) {
+	if !slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return lostnode.Has(&pod) }) {
+		return nil
+	}
+	for _, pod := range pods {
+		if role := pod.Labels[labelInstanceRole]; role != "" && podReady(pod) {
+			instances = append(instances, pod.Name+" ("+role+")")
+		}
+	}
+	return instances
 }
 
 // reportDatastore sets DatastoreReady, and the conditions that distinguish a failure from a rollout. Those stay until the

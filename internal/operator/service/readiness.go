@@ -136,6 +136,9 @@ func (p *pass) diagnose(ctx context.Context, result error) error {
 	if problem != "" {
 		e.Message += "; " + problem
 	}
+	if ready := survivors(pods); len(ready) > 0 {
+		e.Message += "; ready: " + strings.Join(ready, ", ")
+	}
 	return e
 }
 

@@ -44,6 +44,8 @@ type Config struct {
 	IngressIP net.IP
 	// BackupsOff is true if the operator is known to have no repository. An addon that exists has that in its status.
 	BackupsOff bool
+	// DatabaseBackedUp is true if snapshots of zae's database are scheduled.
+	DatabaseBackedUp bool
 	// PinnedAt is when the versions that this release installs were chosen.
 	PinnedAt time.Time
 	// SecretDir is where the Secret with the destinations is mounted. Without it, nothing is sent.
@@ -165,6 +167,7 @@ func (m *Monitor) OfAddon(ctx context.Context, addon *v1alpha1.ZaentrumAddon) []
 func (m *Monitor) collect(ctx context.Context) (*problem.Input, *state, error) {
 	c := m.o.Addons.Cluster
 	in := &problem.Input{Namespace: c.Namespace, PinnedAt: m.o.PinnedAt, Unread: map[problem.Source]string{}, Provider: m.provider.last(ctx)}
+	in.DatabaseBackedUp = m.o.DatabaseBackedUp
 	if err := m.readDatabase(ctx, in); err != nil {
 		in.Unread[problem.Database] = "the API server cannot read its database"
 		m.logging.Do(func() {

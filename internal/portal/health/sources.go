@@ -99,12 +99,12 @@ func (s *sources) fill(ctx context.Context, in *problem.Input) {
 	}
 }
 
-// fillComponentPods reads the pods of the components that are down. They only add a detail, so errors are ignored.
+// fillComponentPods reads the pods that can explain a component's fault. They only add a detail, so errors are ignored.
 func (s *sources) fillComponentPods(ctx context.Context, in *problem.Input) {
 	if in.PodsHidden {
 		return
 	}
-	for _, name := range in.DownComponents() {
+	for _, name := range in.ComponentsToRead() {
 		var pods corev1.PodList
 		err := s.cluster.API.List(ctx, &pods, client.InNamespace(in.Namespace), client.MatchingLabels{problem.LabelComponent: name})
 		if err == nil {

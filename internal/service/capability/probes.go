@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/kube/lostnode"
 )
 
 // needsPolling reports whether a problem depends on objects that are not watched: pods, webhooks or other releases.
@@ -60,7 +61,7 @@ func (c *cluster) hasReadyEndpoint(ctx context.Context, service *admissionv1.Ser
 	}), err
 }
 
-// diagnosePods returns the reason why a pod of w is waiting, or "". It only adds detail, so it ignores failed reads.
+// diagnosePods returns the reason why a pod of w is unavailable, or "". It only adds detail, so it ignores failed reads.
 func (c *cluster) diagnosePods(ctx context.Context, w *liveWorkload) string {
 	var pods corev1.PodList
 	_ = c.kube.List(ctx, &pods, client.InNamespace(w.Namespace), client.MatchingLabels(w.pod.Labels))
@@ -74,6 +75,11 @@ func (c *cluster) diagnosePods(ctx context.Context, w *liveWorkload) string {
 			if waiting := container.State.Waiting; waiting != nil {
 				return c.explainWaiting(ctx, &pod, waiting.Reason)
 			}
+		}
+	}
+	for _, pod := range pods.Items { // last, because such a pod remains after it is replaced
+		if lostnode.Has(&pod) {
+			return lostnode.Describe(&pod) + ": run " + lostnode.Command
 		}
 	}
 	return ""

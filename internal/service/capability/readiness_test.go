@@ -99,6 +99,7 @@ func TestEnsure_WaitsForPodsAndWebhook(t *testing.T) {
 
 	metadata := metav1.ObjectMeta{Namespace: theirs.Namespace, Name: "theirs", Labels: theirs.Spec.Template.Labels}
 	pod := &corev1.Pod{ObjectMeta: metadata, Spec: theirs.Spec.Template.Spec}
+	pod.Spec.NodeName = "worker-2"
 	f.create(pod)
 	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{
 		Name: "main", State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ContainerCreating"}},
@@ -109,6 +110,11 @@ func TestEnsure_WaitsForPodsAndWebhook(t *testing.T) {
 		Reason: "FailedMount", Message: `MountVolume.SetUp failed for volume "webhook-cert" : secret "tls" not found`,
 	})
 	waitFor("FailedMount webhook-cert")
+	pod.Status.Phase = corev1.PodRunning
+	pod.Status.ContainerStatuses = nil
+	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: "False"}, {Type: corev1.ContainersReady, Status: "True"}}
+	f.check(f.admin.kube.Status().Update(t.Context(), pod))
+	waitFor("node worker-2 is not responding: run kubectl get nodes")
 
 	upstreamtest.FakeRollouts(t, f.config, theirs.Namespace)
 	waitFor("is not registered")

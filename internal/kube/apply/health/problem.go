@@ -4,6 +4,8 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"zaentrum.io/zae/internal/kube/lostnode"
 )
 
 // PodProblem describes the most severe problem among pods that zae did not create, with the name of the pod or of its
@@ -30,7 +32,7 @@ var codes = map[severity]string{
 	slowStart:     "ContainerCreating",
 	podFailed:     "PodFailed",
 	unschedulable: "Unschedulable",
-	nodeLost:      "NodeNotResponding",
+	nodeLost:      lostnode.Reason,
 	crashLooping:  CodeCrashLoop,
 	pullFailed:    CodePullFailed,
 	startFailed:   "StartError",
@@ -45,6 +47,9 @@ func DiagnosePods(pods []corev1.Pod) Diagnosis {
 		p := reportable(pod)
 		if p.text == "" {
 			continue
+		}
+		if lostnode.Has(pod) { // also once Kubernetes has evicted it
+			p.severity = nodeLost
 		}
 		subject := "Pod/" + pod.Name
 		if owner := controller(pod); owner.Kind == "Job" {

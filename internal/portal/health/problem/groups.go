@@ -2,7 +2,6 @@ package problem
 
 import (
 	"slices"
-	"strings"
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/display"
@@ -97,7 +96,7 @@ func merge(members []apitype.HealthProblem) apitype.HealthProblem {
 	r, _ := parseID(merged.ID)
 	merged.Summary = withName(r.plural, display.JoinFirst(names, maxNames))
 	if first := merged.Next; first.Command != members[1].Next.Command {
-		merged.Next = step("For each one, "+strings.ToLower(first.Text[:1])+first.Text[1:], first.Command, "")
+		merged.Next = step("For each one, "+lowerFirst(first.Text), first.Command, "")
 	}
 	return merged
 }

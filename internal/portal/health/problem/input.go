@@ -64,6 +64,8 @@ type Input struct {
 	// Address is nil unless zae's public address has been probed, and AddressWorked is true if it has ever answered.
 	Address       *Endpoint
 	AddressWorked bool
+	// DatabaseBackedUp is true if snapshots of zae's database are scheduled.
+	DatabaseBackedUp bool
 	// PinnedAt is when the versions that this release installs were chosen.
 	PinnedAt time.Time
 

@@ -12,7 +12,6 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/kube/lostnode"
 	"zaentrum.io/zae/internal/portal/api/addons"
 )
 
@@ -43,33 +42,6 @@ func componentsDown(in *Input, report func(string, *finding)) {
 	}
 }
 
-// DownComponents returns the names of the components that are down.
-func (in *Input) DownComponents() (names []string) {
-	componentsDown(in, func(name string, f *finding) {
-		if f != nil {
-			names = append(names, name)
-		}
-	})
-	if in.addressDown() { // the ingress may have chosen a replica that is down
-		names = append(names, apiServer)
-	}
-	return names
-}
-
-// withLostNode adds the lost node of a component's pod to its finding, which may be nil.
-func (in *Input) withLostNode(component string, f *finding) *finding {
-	if f == nil {
-		return nil
-	}
-	for _, pod := range in.ComponentPods {
-		if pod.Labels[LabelComponent] == component && lostnode.Has(&pod) {
-			f.detail += "; " + lostnode.Describe(&pod)
-			break
-		}
-	}
-	return f
-}
-
 // addressDown ignores an address that has never answered, because in some networks pods cannot reach it at all.
 func (in *Input) addressDown() bool { return in.AddressWorked && in.Address.failure() != nil }
 
@@ -87,7 +59,10 @@ func addressUnreachable(in *Input, report func(string, *finding)) {
 	f := in.Address.failure()
 	f.outage = true
 	f.next = addressSteps[f.reason]
-	report("zae", in.withLostNode(apiServer, f))
+	if f.reason == ReasonConnectionFailed || f.reason == ReasonUnexpectedResponse { // the ingress may have chosen a lost replica
+		f = in.withLostNode(apiServer, f)
+	}
+	report("zae", f)
 }
 
 // ControllerDown reports whether a Lease shows that its controller has stopped for longer than a handover takes.
@@ -209,7 +184,7 @@ func notExamined(in *Input, report func(string, *finding)) {
 	for source, cause := range in.Unread {
 		f := &finding{severity: apitype.SeverityUnknown, detail: cause}
 		if source == Database {
-			f.next = step("Correct the cause that the API server logs", "kubectl -n NAMESPACE logs deployment/zae-api", "")
+			in.explainDatabase(f)
 		}
 		report(string(source), f)
 	}

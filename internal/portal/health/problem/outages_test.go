@@ -1,12 +1,14 @@
 package problem
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
@@ -151,27 +153,52 @@ func (i *installation) check(name string) apitype.PartCheck {
 	return checks[slices.IndexFunc(checks, func(c apitype.PartCheck) bool { return c.Name == name })]
 }
 
-func TestComponentDown_NamesALostNode(t *testing.T) {
-	i := healthy()
-	i.Provider = &Endpoint{Error: "its Service does not respond"}
-	i.ComponentPods = []corev1.Pod{{
-		ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{LabelComponent: Provider}},
-		Spec:       corev1.PodSpec{NodeName: "worker-2"},
+func componentPod(component, node string, ready corev1.ConditionStatus) corev1.Pod {
+	return corev1.Pod{
+		ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{LabelComponent: component}},
+		Spec:       corev1.PodSpec{NodeName: node},
 		Status: corev1.PodStatus{
 			Phase:      corev1.PodRunning,
-			Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: "False"}, {Type: corev1.ContainersReady, Status: "True"}},
+			Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: ready}, {Type: corev1.ContainersReady, Status: "True"}},
 		},
-	}}
-	if got := i.check(checkProvider).Note; !strings.HasSuffix(got, "node worker-2 is not responding") {
-		t.Errorf("the note is %q, want the node", got)
 	}
-	i.closeIngress()
-	i.ComponentPods[0].Labels[LabelComponent] = apiServer
-	if got := i.check(checkAddress).Note; !strings.HasSuffix(got, "node worker-2 is not responding") {
-		t.Errorf("the note of the address is %q, want the node", got)
+}
+
+func TestComponentDown_NamesALostNode(t *testing.T) {
+	for name, tc := range map[string]struct {
+		node         string
+		ready        corev1.ConditionStatus
+		detail, next string
+	}{
+		"noticed":         {"worker-2", "False", "node worker-2 is not responding", "^Start the node .*: kubectl get nodes$"},
+		"not noticed yet": {"worker-2", "True", "does not respond", "^Check kubectl get nodes, .*, (repair|restore) "},
+		"a single node":   {"worker-1", "True", "does not respond", "^(Repair|Restore) "},
+	} {
+		i := healthy()
+		i.Provider.Error = "its Service does not respond"
+		i.ComponentPods = []corev1.Pod{componentPod(apiServer, "worker-1", "True")}
+		for _, component := range i.ComponentsToRead() {
+			i.ComponentPods = append(i.ComponentPods, componentPod(component, tc.node, tc.ready))
+		}
+		i.closeIngress()
+		for _, got := range i.wantGroups(t, "address-unreachable/zae", "component-down/zae-dex") {
+			next := got.Next.Text + ": " + got.Next.Command
+			if !strings.HasSuffix(got.Detail, tc.detail) || !regexp.MustCompile(tc.next).MatchString(next) {
+				t.Errorf("%s: got %q and %q, want %q and %q", name, got.Detail, next, tc.detail, tc.next)
+			}
+		}
 	}
-	if got := i.DownComponents(); !slices.Equal(got, []string{Provider, apiServer}) {
-		t.Errorf("the pods of %v are read, want both components'", got)
+}
+
+func TestGroups_ALostNodeExplainsTheDatabase(t *testing.T) {
+	i := healthy()
+	i.crashDatabase()
+	i.moveToPostgres()
+	i.DatabaseBackedUp = true
+	i.Unread[Database] = "timed out"
+	meta.FindStatusCondition(i.service.Conditions, servicesv1.ConditionDegraded).Reason = "NodeNotResponding"
+	if got := i.wantGroups(t, "service-not-ready/postgres/main not-examined/database")[0].Next; got != restoreNode {
+		t.Errorf("the next step is %+v", got)
 	}
 }
 

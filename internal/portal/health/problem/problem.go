@@ -10,6 +10,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/kube/lostnode"
 )
 
 // rule defines a kind of problem. In its sentences and its command, NAME stands for the object's name and NAMESPACE for its
@@ -44,6 +45,8 @@ type finding struct {
 	affects []string
 	// causedBy is the ID of an outage that explains this finding.
 	causedBy string
+	// nodeSuspected is set if a lost node would look the same at first.
+	nodeSuspected bool
 	// These replace the rule's defaults.
 	reason    string
 	impact    string
@@ -90,13 +93,21 @@ func (r rule) problem(in *Input, name string, f *finding) apitype.HealthProblem 
 	if !in.Silences[f.causedBy].After(in.Now) {
 		p.CausedBy = f.causedBy
 	}
+	if p.Reason == lostnode.Reason {
+		p.Next = restoreNode
+	}
 	p.Next.Text = strings.ReplaceAll(cmp.Or(f.nextText, p.Next.Text), "NAMESPACE", in.Namespace)
+	if f.nodeSuspected {
+		p.Next.Text = checkNodesFirst + lowerFirst(p.Next.Text)
+	}
 	p.Next.Command = withName(strings.ReplaceAll(p.Next.Command, "NAMESPACE", cmp.Or(f.namespace, in.Namespace)), name)
 	if until := in.Silences[p.ID]; until.After(in.Now) {
 		p.SilencedUntil = until
 	}
 	return p
 }
+
+func lowerFirst(text string) string { return strings.ToLower(text[:1]) + text[1:] }
 
 func withName(text, name string) string { return strings.ReplaceAll(text, "NAME", name) }
 

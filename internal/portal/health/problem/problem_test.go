@@ -97,6 +97,8 @@ func (i *installation) useOnlyDatabase() {
 	i.addon.Status.Backups, i.addon.Status.VolumeClaims = nil, nil
 }
 
+func (i *installation) moveToPostgres() { i.service.UsedBy = []string{serviceplan.APIServer} }
+
 // faults has at least one case for each rule: the ID that it causes, and the line of zae check that reports it.
 var faults = []struct {
 	id, line string
@@ -155,6 +157,7 @@ var faults = []struct {
 	{"service-condition/postgres/main", "warning services", func(i *installation) { setFalse(&i.service.Conditions, "Connected", "Unreachable", 0) }},
 	{"service-condition/postgres/main", "warning services", func(i *installation) { setFalse(&i.service.Conditions, "PasswordRotated", "RotationRefused", day) }},
 	{"service-backup-failed/postgres/main", "warning backups", func(i *installation) { setFalse(&i.service.Conditions, "BackedUp", "ArchivingFailed", 0) }},
+	{"database-unsaved/postgres/main", "warning backups", (*installation).moveToPostgres},
 	{"capability-failed/cloudnative-pg", "warning services", func(i *installation) { i.capability.Ready, i.capability.Reason = false, "InstallFailed" }},
 	{"capability-failed/cloudnative-pg", "warning services", func(i *installation) {
 		i.capability.Conditions = []metav1.Condition{{Type: "UpgradeHeld", Status: metav1.ConditionTrue}}

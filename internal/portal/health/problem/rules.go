@@ -310,6 +310,14 @@ var rules = []rule{
 		next:     step("Correct the cause, and back it up", "zae service backup NAME --wait", viewStatus),
 	},
 	{
+		kind: "database-unsaved", check: checkBackups, finder: eachService(databaseUnsaved),
+		summary:  "zae's own database in NAME has no backup",
+		resolved: "zae's own database in NAME no longer lacks a backup",
+		reason:   "NotScheduled",
+		impact:   "a lost audit log cannot be restored",
+		next:     step("Create a PVC, and schedule snapshots", "zae install -n NAMESPACE --set backup.claimName=PVC,backup.schedule=@daily", ""),
+	},
+	{
 		kind: "datastore-outdated", check: checkServices, finder: eachService(datastoreOutdated),
 		summary:  "service NAME lacks security fixes",
 		plural:   "services NAME lack security fixes",

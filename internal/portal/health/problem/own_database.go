@@ -1,0 +1,37 @@
+package problem
+
+import (
+	"slices"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/service/serviceplan"
+)
+
+func isOwnDatabase(service *servicesv1.Service) bool {
+	return slices.Contains(service.Status.UsedBy, serviceplan.APIServer)
+}
+
+// databaseUnsaved ignores adopted and external servers, whose backups zae cannot see.
+func databaseUnsaved(in *Input, service *servicesv1.Service) *finding {
+	if !isOwnDatabase(service) || service.Mode() != servicesv1.ModeManaged {
+		return nil
+	}
+	if in.DatabaseBackedUp || service.Spec.Backup != nil {
+		return nil
+	}
+	return &finding{detail: "it has neither scheduled snapshots nor an archive, and addon backups omit it"}
+}
+
+// explainDatabase completes the finding that the API server cannot read its database.
+func (in *Input) explainDatabase(f *finding) {
+	f.next = step("Correct the cause that the API server logs", "kubectl -n NAMESPACE logs deployment/zae-api", "")
+	for _, service := range in.Services {
+		if !isOwnDatabase(service) {
+			continue
+		}
+		f.nodeSuspected = true
+		if service.IsDown() {
+			f.causedBy = kindServiceNotReady + "/" + service.Ref().String()
+		}
+	}
+}
