@@ -124,6 +124,15 @@ components:
             last registered.
           format: date-time
           type: string
+        changedBy:
+          description: The author of the newest revision, as in the history.
+          type: string
+        changes:
+          description: What the newest revision changed, as in the history, but without
+            the paths of large values.
+          items:
+            type: string
+          type: array
         chart:
           $ref: '#/components/schemas/AddonListChart'
           description: Set for chart addons.
@@ -4091,6 +4100,11 @@ components:
           description: Whether the addon has the annotation zaentrum.io/keep-data,
             which makes keepData the default.
           type: boolean
+        keptAccess:
+          description: 'When a new addon of this name inherits the access: always,
+            withValues (if keepValues or keepData is set) or withData (if keepData
+            is set). Omitted if it does not.'
+          type: string
         keptSecrets:
           description: The values Secrets in use that are never deleted, such as those
             kept from an earlier addon of the same name.
