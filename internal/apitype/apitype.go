@@ -364,6 +364,8 @@ type DeleteAnswer struct {
 // Addons is the response to GET /api/portal/addons.
 type Addons struct {
 	Addons []Addon `json:"addons"`
+	// What a partial list lacks, and why.
+	Warning string `json:"warning,omitempty"`
 }
 
 // Addon is an entry in the addon list.

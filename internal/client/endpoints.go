@@ -97,6 +97,12 @@ func (c *Client) List(ctx context.Context) (*Response[apitype.Addons], error) {
 	return call[apitype.Addons](ctx, c, request{method: http.MethodGet, path: apitype.PathAddons})
 }
 
+// ListPartial is like List, but also works while zae's database is down. The result then has a warning.
+func (c *Client) ListPartial(ctx context.Context) (*Response[apitype.Addons], error) {
+	query := setParameters(map[string]any{"partial": new(true)})
+	return call[apitype.Addons](ctx, c, request{method: http.MethodGet, path: apitype.PathAddons, query: query})
+}
+
 // Discovery returns the sign-in settings. It sends no token.
 func (c *Client) Discovery(ctx context.Context) (*Response[apitype.Discovery], error) {
 	got, err := call[apitype.Discovery](ctx, c, request{method: http.MethodGet, path: apitype.PathDiscovery, anonymous: true})

@@ -51,6 +51,9 @@ func (c *Client) problem(ctx context.Context, endpoint string, res *http.Respons
 	code := codeOf(p.Code, res.StatusCode)
 	text := firstNonBlank(p.Detail, p.Note, p.Message, p.Error, p.Title, strings.ToLower(http.StatusText(res.StatusCode)), fmt.Sprintf("status %d", res.StatusCode))
 	f := fault.New(code, "%s", display.Truncate(text, maxText)).WithFields(p.Fields...)
+	if code == fault.Database {
+		f = f.WithHint(databaseDownHint)
+	}
 	if p.Hint != "" {
 		f = f.WithHint("%s", display.Truncate(p.Hint, maxText))
 	}
@@ -66,7 +69,9 @@ func (c *Client) problem(ctx context.Context, endpoint string, res *http.Respons
 const (
 	// ListServerPods is the command that shows whether the API server runs.
 	ListServerPods = "kubectl get pods -A -l app.kubernetes.io/name=zae-api"
-	serverDownHint = "try again later; if the error persists, check the API server: " + ListServerPods
+	serverDownHint = "try again later; if the error persists, run kubectl get nodes, and check the API server: " + ListServerPods
+	// databaseDownHint uses kubectl, because the server may be unable to verify a sign-in.
+	databaseDownHint = "try again in two minutes, or find a lost node or a stopped database: kubectl get nodes,pods -A"
 	// NoServerHint is for a response that is not from zae. Traefik answers 404 for a Service without a ready pod.
 	NoServerHint = "check --url, and that the API server runs: " + ListServerPods
 )
@@ -136,7 +141,7 @@ func (c *Client) transportError(ctx context.Context, err error) error {
 		return context.Cause(ctx)
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
-		return c.unreachable("did not respond within %s", c.o.Timeout).WithCause(err)
+		return c.unreachable("did not respond within %s", c.o.Timeout).WithHint(serverDownHint).WithCause(err)
 	}
 	if errors.Is(err, io.EOF) || errors.Is(err, syscall.ECONNRESET) { // as from a port-forward whose pod was deleted
 		return c.unreachable("cannot be reached: the connection was closed without a response").WithHint(serverDownHint).WithCause(err)

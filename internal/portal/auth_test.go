@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
 	"zaentrum.io/zae/internal/portal/auth"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // bearer sets the Authorization header, or removes it if token is empty.
@@ -184,6 +185,26 @@ func TestAuth_IssuerOutage(t *testing.T) {
 	if r := b.do(http.MethodGet, apitype.PathAddons, nil); r.status != http.StatusOK {
 		t.Errorf("got %s", r)
 	}
+}
+
+func TestAuth_FetchesKeysBeforeTheFirstToken(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	b.issuer.setDown(true)
+	b.run()
+	awaitRequests := func(path string, want int) {
+		b.eventually(path, func() error { return wait.Equal("requested", b.issuer.requestCount(path) >= want, true) })
+	}
+	awaitRequests("/.well-known/openid-configuration", 1)
+	b.issuer.setDown(false)
+	awaitRequests("/keys", 1)
+	b.issuer.rotate()
+	b.skew.Add(int64(10 * time.Minute))
+	awaitRequests("/keys", 2)
+	b.issuer.setDown(true)
+	b.eventually("the new key is used", func() error {
+		return b.do(http.MethodGet, apitype.PathAddons, nil, bearer(b.issuer.token(nil))).wantStatus(http.StatusOK)
+	})
 }
 
 func TestAuth_KeyRotation(t *testing.T) {

@@ -169,6 +169,13 @@ func TestHost_DatabaseOutageSignsNoOneOut(t *testing.T) {
 	h.expectMe(bearer(h.token), http.StatusOK)
 	h.expectMe(bearer(blocked), http.StatusForbidden)
 	h.must(h.bodyContains(chartPath("notes")+"?usage=true", `"registrationError":"not verified, because`))
+	h.must(h.bodyContains(apitype.PathAddons+"?partial=true", `"name":"notes"`))
+	h.must(h.bodyContains(apitype.PathAddons+"?partial=true", `"warning":"the list lacks`))
+	h.expectProblem(h.do("GET", apitype.PathAddons, nil), http.StatusServiceUnavailable, "database-failed")
+	r = h.do("GET", apitype.PathAddons+"?partial=true", nil, bearer("zaesi_uncached"))
+	if r.status != http.StatusServiceUnavailable || !strings.Contains(string(r.body), "cannot verify your sign-in or token: zae's database") {
+		t.Errorf("a sign-in that is not cached: got %s", r)
+	}
 	h.must(socket.echoes())
 	database.Resume(t)
 	h.eventually("the recovery", func() error { return h.visit("notes", "GET", "/", ada).wantStatus(http.StatusOK) })

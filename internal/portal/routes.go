@@ -87,6 +87,7 @@ func (s *Server) coreRoutes() []route {
 		endpoint(s, route{
 			method: "GET", path: apitype.PathAddons, id: "listAddons", access: admin, status: http.StatusOK,
 			summary: "List all addons, whether installed from a chart or registered by address.",
+			query:   []parameter{{"partial", "If true, list the chart addons with a warning while the database is down."}},
 		}, s.addons.List),
 		streamEndpoint(s, route{
 			method: "GET", path: apitype.PathAddons + "/events", id: "watchAddons", access: admin, status: http.StatusOK,

@@ -215,6 +215,7 @@ func (s *Server) RunAndDrain(ctx context.Context, drain func()) error {
 	})
 	group.Go(func() { s.events.Run(ctx, watch) })
 	group.Go(func() { watch.Run(watching) })
+	group.Go(func() { s.auth.PrefetchKeys(ctx, s.o.Timing.Intervals.IssuerKeys) })
 	if s.o.Apps.Enabled() {
 		group.Go(func() { s.cluster.WatchConfigMap(watching, people.MirrorName) })
 		group.Go(func() { s.cluster.WatchConfigMap(watching, openid.KeyConfigMap) })

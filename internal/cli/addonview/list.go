@@ -17,6 +17,7 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/fault"
 )
 
 // NewList returns the zae addon list command.
@@ -62,8 +63,15 @@ func runList(ctx context.Context, a *cmdutil.App, o *viewOptions) error {
 		return watchList(ctx, a, c, o)
 	}
 	got, err := c.List(ctx)
+	isTable := o.output == cmdutil.FormatTable // a script would take a partial list for the whole
+	if fault.CodeOf(err) == fault.Database && isTable && !c.IsPlatform(ctx) {
+		got, err = c.ListPartial(ctx)
+	}
 	if err != nil {
 		return err
+	}
+	if got.Doc.Warning != "" {
+		a.Err.Warnf("%s", got.Doc.Warning)
 	}
 	names := cmdutil.Names(got.Doc.Addons, func(addon apitype.Addon) string { return addon.Name })
 	return a.Print(o.output, o.listDocument(got), names, func() { printList(a, &got.Doc, o.details) })
@@ -136,8 +144,12 @@ func listTable(doc *apitype.Addons) ui.Table {
 		if addon.Chart != nil {
 			from = chart.DisplayRef(addon.Chart.Ref)
 		}
+		registered := registeredText(addon.Registered, addon.RegistrationError)
+		if doc.Warning != "" {
+			registered = "unknown"
+		}
 		t.Row(addon.Name, phaseText(addon.Phase, addon.Suspended), ui.OrDash(desired), ui.OrDash(deployed), readyText(addon.Components),
-			registeredText(addon.Registered, addon.RegistrationError), from, updateText(addon.Update), ui.OrDash(addon.Access), ui.OrDash(addon.AppVersion))
+			registered, from, updateText(addon.Update), ui.OrDash(addon.Access), ui.OrDash(addon.AppVersion))
 	}
 	return t
 }

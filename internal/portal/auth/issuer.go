@@ -74,11 +74,15 @@ func newIssuer(a Config, now func() time.Time, tracing *telemetry.Tracing) *issu
 	return i
 }
 
-func (i *issuer) close() {
+// keySet returns nil until discovery has succeeded.
+func (i *issuer) keySet() *keySet {
 	i.mu.Lock()
-	keys := i.keys
-	i.mu.Unlock()
-	if keys != nil {
+	defer i.mu.Unlock()
+	return i.keys
+}
+
+func (i *issuer) close() {
+	if keys := i.keySet(); keys != nil {
 		keys.background.Wait()
 	}
 	i.client.CloseIdleConnections()
@@ -132,9 +136,7 @@ func (i *issuer) checkValidity(token *oidc.IDToken, claims map[string]any) error
 }
 
 func (i *issuer) keyFetchFailed() bool {
-	i.mu.Lock()
-	keys := i.keys
-	i.mu.Unlock()
+	keys := i.keySet()
 	if keys == nil {
 		return false
 	}
@@ -163,18 +165,14 @@ func (i *issuer) loadVerifier(ctx context.Context) *oidc.IDTokenVerifier {
 		// The result is shared, so one caller's cancellation must not abort it.
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), i.config.Timeouts.Issuer)
 		defer cancel()
-		verifier, keys, origins, err := i.discover(ctx)
+		err := i.discover(ctx)
 		i.failure.record(err)
 		i.mu.Lock()
 		defer i.mu.Unlock()
 		if err != nil {
 			i.failedAt = i.now()
-			return nil, err
 		}
-		i.verifier = verifier
-		i.keys = keys
-		i.origins = origins
-		return verifier, nil
+		return i.verifier, err
 	})
 	select {
 	case <-ctx.Done():
@@ -185,10 +183,11 @@ func (i *issuer) loadVerifier(ctx context.Context) *oidc.IDTokenVerifier {
 	}
 }
 
-func (i *issuer) discover(ctx context.Context) (*oidc.IDTokenVerifier, *keySet, []string, error) {
+// discover reads the issuer's metadata, and sets up the verifier.
+func (i *issuer) discover(ctx context.Context) error {
 	provider, err := oidc.NewProvider(oidc.ClientContext(ctx, i.client), i.config.Issuer)
 	if err != nil {
-		return nil, nil, nil, err
+		return err
 	}
 	var doc struct {
 		Keys       string `json:"jwks_uri"`
@@ -197,31 +196,36 @@ func (i *issuer) discover(ctx context.Context) (*oidc.IDTokenVerifier, *keySet, 
 		Revocation string `json:"revocation_endpoint"`
 	}
 	if err := provider.Claims(&doc); err != nil {
-		return nil, nil, nil, err
+		return err
 	}
 	issuer, err := url.Parse(i.config.Issuer)
 	if err != nil {
-		return nil, nil, nil, err
+		return err
 	}
 	secure := func(endpoint string) bool {
 		u, err := url.Parse(endpoint)
 		return err == nil && u.Host != "" && (u.Scheme == "https" || u.Scheme == issuer.Scheme)
 	}
 	if !secure(doc.Keys) {
-		return nil, nil, nil, responseError("its jwks_uri is invalid or insecure")
+		return responseError("its jwks_uri is invalid or insecure")
 	}
 	if i.config.ClaimsFrom == apitype.ClaimsFromUserInfo && !secure(doc.UserInfo) {
-		return nil, nil, nil, responseError("its userinfo_endpoint, which signIn.claimsFrom=userinfo requires, is missing or insecure")
+		return responseError("its userinfo_endpoint, which signIn.claimsFrom=userinfo requires, is missing or insecure")
 	}
 	i.mu.Lock()
+	defer i.mu.Unlock()
+	if i.verifier != nil { // a concurrent call was faster, and may have keys already
+		return nil
+	}
 	i.provider = provider
-	i.mu.Unlock()
-	keys := &keySet{client: i.client, url: doc.Keys, now: i.now, failure: i.failure}
-	return oidc.NewVerifier(i.config.Issuer, keys, &oidc.Config{
+	i.origins = originsOf(doc.Token, doc.UserInfo, doc.Keys, doc.Revocation)
+	i.keys = &keySet{client: i.client, url: doc.Keys, now: i.now, failure: i.failure}
+	i.verifier = oidc.NewVerifier(i.config.Issuer, i.keys, &oidc.Config{
 		SkipClientIDCheck:    true, // checkPurpose checks the audience
 		SupportedSigningAlgs: algorithmNames(),
 		SkipExpiryCheck:      true, // checkValidity applies the same leeway to exp and nbf
-	}), keys, originsOf(doc.Token, doc.UserInfo, doc.Keys, doc.Revocation), nil
+	})
+	return nil
 }
 
 // browserOrigins returns the issuer's origin and, if discovery finishes in time, those of its endpoints.

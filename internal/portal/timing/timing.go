@@ -17,7 +17,7 @@ type Timeouts struct {
 	CacheReload     time.Duration // reloading a row, if there is a cached value to fall back on
 	Idempotency     time.Duration // storing the outcome of a request
 	OptionalSession time.Duration // reading the session for a public path, which then continues anonymously
-	Registration    time.Duration // reading an addon's registration for its status, which is then served without it
+	Registration    time.Duration // reading registrations for a status or a list, which is then served without them
 
 	// The Kubernetes API server.
 	Availability  time.Duration // checking the CRD and the Role
@@ -45,6 +45,7 @@ type Timeouts struct {
 
 // Intervals are the pauses of background loops.
 type Intervals struct {
+	IssuerKeys   time.Duration // between checks for missing or outdated keys of the identity provider
 	KeyRetry     time.Duration // between attempts to prepare the signing key
 	LogPoll      time.Duration // between checks for new pods and restarted containers
 	PeopleSync   time.Duration // between checks for users to import or mirror
@@ -83,6 +84,7 @@ var Default = Timing{
 		SigningKey:    4 * time.Second,
 	},
 	Intervals: Intervals{
+		IssuerKeys:   5 * time.Second,
 		KeyRetry:     10 * time.Second,
 		LogPoll:      2 * time.Second,
 		PeopleSync:   2 * time.Second,

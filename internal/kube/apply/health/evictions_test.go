@@ -45,6 +45,9 @@ func TestAssess_EvictionCauses(t *testing.T) {
 	} {
 		rolloutCase{changedDeployment(60, counts(0, 0, 0), completed("d-1", 10)), pods{p}, health.Degraded, "Evicted: " + want}.check(t, health.Recorded{})
 	}
+	if got := health.DiagnosePods([]corev1.Pod{*deletedAgo(stopped(lost), 1)}); got.Code != "NodeNotResponding" {
+		t.Errorf("a pod that was evicted from a lost node: got %+v", got)
+	}
 }
 
 func TestAssess_Evictions(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/gateway/access"
 	"zaentrum.io/zae/internal/portal/httpx"
@@ -16,11 +17,45 @@ import (
 )
 
 // List serves GET /api/portal/addons.
-func (s *Service) List(c *httpx.Call, _ httpx.Empty) (apitype.Addons, error) { return s.All(c.Ctx) }
+func (s *Service) List(c *httpx.Call, _ httpx.Empty) (apitype.Addons, error) {
+	if c.Request.URL.Query().Get("partial") == "true" {
+		return s.list(c.Ctx, s.listRowsOrOutage)
+	}
+	return s.All(c.Ctx)
+}
 
 // All returns both chart addons and addons registered by address. If chart addons are unavailable, the registered
 // ones are listed from the database.
-func (s *Service) All(ctx context.Context) (apitype.Addons, error) {
+func (s *Service) All(ctx context.Context) (apitype.Addons, error) { return s.list(ctx, s.listRows) }
+
+// rows is what the database adds to the list.
+type rows struct {
+	registered map[string]store.Addon
+	failures   map[string]store.Failure
+	urls       map[string]string
+	outage     string // why the others are empty
+}
+
+func (s *Service) listRows(ctx context.Context) (out rows, err error) {
+	if out.registered, out.failures, err = s.registered(ctx); err != nil {
+		return out, err
+	}
+	out.urls, err = s.urls(ctx)
+	return out, err
+}
+
+// listRowsOrOutage is like registrationOrOutage.
+func (s *Service) listRowsOrOutage(ctx context.Context) (rows, error) {
+	ctx, cancel := context.WithTimeout(ctx, s.RegistrationTimeout)
+	defer cancel()
+	stored, err := s.listRows(ctx)
+	if err != nil && fault.CodeOf(err) == fault.Database {
+		return rows{outage: err.Error()}, nil
+	}
+	return stored, err
+}
+
+func (s *Service) list(ctx context.Context, readRows func(context.Context) (rows, error)) (apitype.Addons, error) {
 	out := apitype.Addons{Addons: []apitype.Addon{}}
 	note, err := s.Cluster.Availability(ctx)
 	if err != nil {
@@ -32,23 +67,22 @@ func (s *Service) All(ctx context.Context) (apitype.Addons, error) {
 			return out, err
 		}
 	}
-	registered, failures, err := s.registered(ctx)
+	stored, err := readRows(ctx)
 	if err != nil {
 		return out, err
 	}
-	urls, err := s.urls(ctx)
-	if err != nil {
-		return out, err
+	if stored.outage != "" {
+		out.Warning = "the list lacks registrations and addons that were added by address, because " + stored.outage
 	}
 	for _, a := range inCluster {
-		known, ok := registered[a.Name]
+		known, ok := stored.registered[a.Name]
 		item := apitype.Addon{
 			Name: a.Name,
 			Chart: &apitype.AddonListChart{
 				Ref: a.Spec.Chart.Ref, Version: a.Spec.Chart.Version, Digest: a.Spec.Chart.Digest, LastApplied: a.Status.LastAppliedChart,
 			},
 			Phase: a.Status.Phase, Suspended: a.Spec.Suspend,
-			RegistrationError: failures[a.Name].Message, Components: nonNil(a.Status.Components),
+			RegistrationError: stored.failures[a.Name].Message, Components: nonNil(a.Status.Components),
 			ChangedAt:       &a.CreationTimestamp,
 			DeployedVersion: a.DeployedVersion(), DesiredVersion: desiredVersion(a), Pending: pendingChange(a), ManagedBy: cluster.ManagedBy(a),
 			AutoUpdate: AutoUpdateOf(a), Backups: backupsOf(a), Access: access.Describe(a), AppVersion: appVersion(a),
@@ -67,17 +101,17 @@ func (s *Service) All(ctx context.Context) (apitype.Addons, error) {
 		if ok && known.Source == store.SourceChart {
 			item.Registered = true
 			item.Title = known.Title
-			item.URL = urls[a.Name]
+			item.URL = stored.urls[a.Name]
 			item.HasSetup = hasSetup(known)
-			delete(registered, a.Name)
+			delete(stored.registered, a.Name)
 		} else if a.Status.Plan != nil {
 			item.Title = a.Status.Plan.Chart.Annotations[v1alpha1.ChartAnnotationTitle]
 		}
 		out.Addons = append(out.Addons, item)
 	}
-	for _, a := range registered {
+	for _, a := range stored.registered {
 		item := apitype.Addon{Name: a.Key, Title: a.Title, Registered: true, Address: a.Address, Components: []v1alpha1.Component{}}
-		item.URL = urls[a.Key]
+		item.URL = stored.urls[a.Key]
 		item.HasSetup = hasSetup(a)
 		if !a.RegisteredAt.IsZero() {
 			item.ChangedAt = &metav1.Time{Time: a.RegisteredAt}

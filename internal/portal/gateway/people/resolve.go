@@ -118,6 +118,9 @@ func (s *Service) ForAPI(ctx context.Context, c auth.Credential) (user *auth.Per
 	} else {
 		user, err = s.tokenForAPI(context.WithoutCancel(ctx), c)
 	}
+	if outage, ok := errors.AsType[*fault.Fault](err); ok && outage.Code == fault.Database {
+		return nil, fault.New(fault.Database, "cannot verify your sign-in or token: %s", outage.Message).WithHint("%s", outage.Hint).WithCause(err)
+	}
 	if err != nil {
 		return nil, err
 	}
