@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -15,31 +16,58 @@ import (
 	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/node"
+	"zaentrum.io/zae/testbed/stack"
 )
 
 // workersHarness is an installation on three workers. The first node is cordoned, and runs only the addon webdav.
 type workersHarness struct {
 	*dexHarness
 	password string // of dexAdmin
+	link     string // to the CLI in use
 }
 
+// installOnWorkers installs release 0.8.0.
 func installOnWorkers(t *testing.T) *workersHarness {
-	w := &workersHarness{dexHarness: prepareDexNode(newNodeWith(t, node.Options{Workers: 3}), seededStorage(t))}
-	t.Log("to enter the cluster:", w.Node.Enter)
-	w.pushDex()
-	services, err := w.PushCloudNativePG(w.ctx)
-	w.must(err)
+	h := newNodeWith(t, node.Options{Workers: 3})
+	t.Log("to enter the cluster:", h.Node.Enter)
+	link := filepath.Join(t.TempDir(), "zae")
+	h.must(os.Symlink(filepath.Join(os.Getenv("ZAE_RELEASES"), "zae-3504a1b1", "bin", "zae"), link))
+	var err error
+	h.Real, err = stack.OnNode(h.Node, stack.Options{Zae: link, Namespace: h.Namespace})
+	h.must(err)
+	w := &workersHarness{dexHarness: prepareDexNode(h, seededStorage(t)), link: link}
 	w.scheduleOn(w.Node.Workers()...)
-	values := "operator.replicas=2,services.replicas=2,apps.sessionLifetime=8h," + noSchedule +
-		",addonBackups.postgresImage=" + w.Image("cloudnative-pg/postgresql:"+images.PostgresVersion)
-	w.password = dex.Password(w.cli(0, w.installArgs+" "+strings.Join(services, " ")+" --set "+values).Stdout)
-	w.awaitDex()
-	w.loginAsAdmin(w.password)
-	w.cli(0, "service create postgres/zae --instances 2 --yes --wait --timeout 10m")
+	w.password = w.installWithServices("operator.replicas=2", "services.replicas=2")
+	w.cli(0, createOwnDatabase)
 	w.scheduleOn(node.Name)
 	w.cli(0, "addon add webdav --yes --wait")
 	w.scheduleOn(w.Node.Workers()...)
 	return w
+}
+
+// installWithServices signs in as the admin, and returns their password.
+func (d *dexHarness) installWithServices(values ...string) string {
+	d.pushDex()
+	services, err := d.PushCloudNativePG(d.ctx)
+	d.must(err)
+	values = append(values, "apps.sessionLifetime=8h", noSchedule,
+		"addonBackups.postgresImage="+d.Image("cloudnative-pg/postgresql:"+images.PostgresVersion))
+	password := dex.Password(d.cli(0, d.installArgs+" "+strings.Join(services, " ")+" --set "+strings.Join(values, ",")).Stdout)
+	d.awaitDex()
+	d.loginAsAdmin(password)
+	return password
+}
+
+// upgradeTo installs a program's image, and makes it the CLI.
+func (w *workersHarness) upgradeTo(program string) {
+	const image = ".spec.template.spec.containers[0].image"
+	before := w.get("deploy/zae-api", image)
+	w.must(os.Remove(w.link))
+	w.must(os.Symlink(program, w.link))
+	w.cli(0, "install --yes --push-image "+w.Registry+"/tools")
+	w.must(wait.NotEqual(w.get("deploy/zae-api", image), before))
+	w.must(w.WaitForAPI(w.ctx))
+	w.awaitDex()
 }
 
 // step runs a subtest. Steps run in sequence, and share the harness.
@@ -48,7 +76,9 @@ func (w *workersHarness) step(name string, test func()) {
 	parent.Run(name, func(t *testing.T) {
 		w.T = t
 		defer func() { w.T = parent }()
+		w.dumped = false
 		defer w.dumpIfFailed()
+		w.kubectl("uncordon", "-l", "kubernetes.io/hostname!="+node.Name) // after a step that failed
 		test()
 	})
 }

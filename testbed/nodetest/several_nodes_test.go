@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -18,6 +19,8 @@ import (
 const (
 	ownCluster   = "clusters.postgresql.cnpg.io/zae"
 	minifluxPods = "zaentrum.io/addon=miniflux"
+
+	createOwnDatabase = "service create postgres/zae --instances 2 --yes --wait --timeout 10m"
 )
 
 // TestSeveralNodes follows docs/operate/nodes.md, with Kubernetes' default timers. Each step can run alone. With BENCH=1,
@@ -25,14 +28,22 @@ const (
 func TestSeveralNodes(t *testing.T) {
 	tier.Slow(t)
 	w := installOnWorkers(t)
+	processes := w.describeProcesses()
+	w.must(wait.Equal(w.get(ownCluster, ".spec.smartShutdownTimeout"), "180"))
+	w.upgradeTo(zae)
+	w.step("new defaults", w.testNewDefaults)
 	w.step("move", func() { w.checkMoveToPostgres(w.password) })
-	w.cli(0, "install --yes --set postgresql.service=zae") // changes nothing after that step
+	w.cli(0, moveCommand) // changes nothing after that step
 	w.awaitSettled()
+	w.step("new image", w.testNewImage)
+	w.step("no restart", func() { w.must(wait.Equal(w.describeProcesses(), processes)) })
+	saved := t.TempDir()
+	w.step("backups for the recovery", func() { w.testBackups(saved) })
 	w.step("drain", w.testDrains)
-	w.step("upgrade", w.testUpgrade)
 	w.step("single database", w.testSingleDatabase)
 	w.step("lost node", w.testLostNode)
 	w.step("uninstall", func() { w.cli(0, "uninstall --yes --delete-addons --delete-services --delete-data --timeout 5m") })
+	w.step("recovery", func() { w.testRecovery(saved) })
 }
 
 func (w *workersHarness) drain(name string, flags ...string) {
@@ -58,12 +69,35 @@ func (w *workersHarness) testDrains() {
 	}
 }
 
-// testUpgrade replaces all of zae's pods, as a new image would.
-func (w *workersHarness) testUpgrade() {
+// describeProcesses changes when the addon or an instance of zae's database restarts, even within its pod.
+func (w *workersHarness) describeProcesses() string {
+	pods := w.list("pod", "app=webdav")
+	w.must(wait.Len(pods, 1))
+	text := w.get(pods[0], ".status.containerStatuses[*].containerID")
+	for _, instance := range []string{"zae-1", "zae-2"} {
+		text += " " + w.kubectl("exec", instance, "-c", "postgres", "--", "psql", "-Atc", "SELECT pg_postmaster_start_time()")
+	}
+	return text
+}
+
+func (w *workersHarness) testNewDefaults() {
+	wait.For(w, "PostgreSQL stops sooner", func() error { return wait.Equal(w.get(ownCluster, ".spec.smartShutdownTimeout"), "10") })
+	wait.For(w, "its operator leaves a lost node", func() error {
+		seconds, err := w.Reader.JSONPath(w.ctx, "cnpg-system", "pods", ".items[*].spec.tolerations[*].tolerationSeconds")
+		w.must(err)
+		return wait.Equal(seconds, "10 10")
+	})
+	w.awaitSettled()
+}
+
+// testNewImage upgrades two replicas to the same program with another digest.
+func (w *workersHarness) testNewImage() {
+	program, err := os.ReadFile(zae)
+	w.must(err)
+	next := w.link + "-next"
+	w.must(os.WriteFile(next, append(program, 0), 0o700))
 	w.awaitDex()
-	w.wantNoFailure("the upgrade", func() { w.cli(0, "install --yes --set podAnnotations.release=next") })
-	releases := w.kubectl("get", "pods", "-l", "app.kubernetes.io/name=zae-api", "-o", "jsonpath={.items[*].metadata.annotations.release}")
-	w.must(wait.Equal(releases, "next next"))
+	w.wantNoFailure("the upgrade", func() { w.upgradeTo(next) })
 }
 
 func (w *workersHarness) testSingleDatabase() {
@@ -104,10 +138,10 @@ func (w *workersHarness) testLostNode() {
 	w.awaitDex()
 	w.Token = w.tokenOf(dexAdmin, w.password)
 	w.must(w.tryWrite(w.ctx))
-	w.visitEachServer()
 
 	w.underLoad("webdav", "/", func() {
 		w.must(w.Node.KillWorker(lost))
+		w.Log("killed", lost)
 		writes := w.timeUntil(w.tryWrite)
 		signIns := w.timeUntil(w.trySignIn)
 		w.checkNamed(lost)
@@ -115,6 +149,9 @@ func (w *workersHarness) testLostNode() {
 		w.report("until sign-ins work", signIns(), 2*time.Minute)
 	})
 	visitAppWithToken(w.harness, "webdav", w.tokenOf(dexAdmin, w.password)).do(http.MethodPut, "/after.txt", "the failover")
+	ready := "ready: " + w.get(ownCluster, ".status.currentPrimary") + " (primary)"
+	wait.For(w, "the service names its new primary", func() error { return wait.Contains(w.get("postgrescluster/zae", ".status.message"), ready) })
+	w.cli(0, "service status postgres/zae", ready, "kubectl get nodes")
 	w.checkBackupRefused(lost)
 
 	w.Log("the node never returns")
@@ -122,16 +159,6 @@ func (w *workersHarness) testLostNode() {
 	w.kubectl("delete", "pvc,pod", primary, "--ignore-not-found", "--timeout=4m")
 	w.awaitSettled()
 	w.cli(0, "addon backup miniflux")
-}
-
-// visitEachServer makes the new API servers fetch Dex's keys, which they do for their first token.
-func (w *workersHarness) visitEachServer() {
-	for _, pod := range w.list("pod", "app.kubernetes.io/name=zae-api") {
-		status, _, err := w.requestURL(http.MethodGet, "http://"+w.get(pod, ".status.podIP")+":8080/api/portal/me", "")
-		if status != http.StatusOK {
-			w.Errorf("%s: status %d, %v", pod, status, err)
-		}
-	}
 }
 
 // timeUntil repeats try in the background. The returned function waits for its first success.
@@ -181,7 +208,12 @@ func (w *workersHarness) checkNamed(lost string) {
 	want := "node " + lost + " is not responding"
 	w.waitPhase("miniflux", "Degraded")
 	wait.For(w, "the service names the node", func() error { return wait.Contains(w.get("postgrescluster/zae", ".status.message"), want) })
-	var list struct{ Groups []struct{ ID, Detail string } }
+	var list struct {
+		Groups []struct {
+			ID, Detail string
+			Next       struct{ Command string }
+		}
+	}
 	r, err := w.Zae(w.ctx, stack.Call{Args: []string{"problem", "list", "-o", "json"}, Env: []string{"ZAE_TOKEN=" + w.Token}})
 	w.must(err)
 	if err := json.Unmarshal([]byte(r.Stdout), &list); err != nil {
@@ -190,7 +222,10 @@ func (w *workersHarness) checkNamed(lost string) {
 	w.Logf("problems: %q", list.Groups)
 	if len(list.Groups) == 0 || !strings.Contains(list.Groups[0].Detail, want) {
 		w.Errorf("the first problem lacks %q", want)
+	} else if next := list.Groups[0].Next.Command; next != "kubectl get nodes" {
+		w.Errorf("its next step is %q", next)
 	}
+	w.script(w.Token, 0, "addon list", "Degraded")
 	w.script(w.Token, 0, "addon status miniflux", want)
 }
 

@@ -1,0 +1,51 @@
+package nodetest
+
+import (
+	"net/http"
+	"os"
+
+	"zaentrum.io/zae/testbed/internal/wait"
+	"zaentrum.io/zae/testbed/node"
+)
+
+const databaseUnsaved = "database-unsaved/postgres/zae"
+
+// testBackups backs up zae's database and the addon. It copies the repository, in which the uninstall would record the
+// addon as removed.
+func (w *workersHarness) testBackups(copyTo string) {
+	w.cli(0, "problem list", databaseUnsaved, "backup.claimName=PVC,backup.schedule=@daily")
+	w.apply(`---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: snapshots}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`)
+	w.cli(0, "install --yes --set backup.claimName=snapshots,backup.schedule=@daily,notifications.delay=4m")
+	w.kubectl("create", "job", "snapshot", "--from=cronjob/zae-backup")
+
+	visitAppWithToken(w.harness, "webdav", w.tokenOf(dexAdmin, w.password)).do(http.MethodPut, "/saved.txt", "before the loss")
+	w.kubectl("uncordon", node.Name)
+	defer w.kubectl("cordon", node.Name)
+	w.cli(0, "addon backup webdav --live")
+	w.awaitSavedUsers()
+	wait.For(w, "no task uses the repository", func() error {
+		return wait.Equal(w.get("zaentrumbackuptasks", ".items[*].metadata.finalizers"), "")
+	})
+	w.must(os.CopyFS(copyTo, os.DirFS(w.storage)))
+
+	w.kubectl("wait", "--for=condition=Complete", "--timeout=2m", "job/snapshot")
+	w.kubectl("delete", "job/snapshot")
+	w.awaitSettled()
+	w.must(wait.NotContains(w.cli(0, "problem list").Stdout, databaseUnsaved))
+}
+
+// testRecovery follows the manual on a new cluster, which lacks the service that the saved values name.
+func (w *workersHarness) testRecovery(storage string) {
+	d := prepareDexNode(w.loseNode(node.Options{}), storage)
+	password := d.installWithServices()
+	restored := d.cli(0, "addon restore --all --yes", "values skipped", "postgresql.service")
+	d.Log(restored)
+	newTutorial(d.harness, "docs/addons/backups.md").shell(valuesCommands.FindString(restored.Stderr) + " --yes")
+	d.cli(0, createOwnDatabase)
+	d.cli(0, moveCommand)
+	d.must(d.WaitForAPI(d.ctx))
+	visitAppWithToken(d.harness, "webdav", d.tokenOf(dexAdmin, password)).find("/saved.txt", "^before the loss$")
+	d.must(wait.Contains(d.get("deploy/zae-api", ".spec.template.spec.containers[0].args"), "--notification-delay=4m", "--database-service=zae"))
+	d.cli(0, "problem list", databaseUnsaved) // the PVC is lost too
+}
