@@ -68,7 +68,7 @@ func TestVaultExtension_RequestsItsOperators(t *testing.T) {
 	*controller = *restarted
 
 	h.checkOutput(uninstalled,
-		`on cluster https://`, `Data that would be deleted:\s+Namespace/\S+/shared`, `SecretEngineMount/\S+/shop-kv`)
+		`on cluster https://`, `Data at risk\s+deletes Namespace/\S+/shared`, `SecretEngineMount/\S+/shop-kv`)
 	h.waitField("templateinstances", ".items[*].metadata.name", "")
 	h.waitField("configmap/vault-config-web", ".metadata.name", "")
 	h.kubectl("delete", "tenant/shop", "clusterrole/zae-vault", "clusterrolebinding/zae-vault")

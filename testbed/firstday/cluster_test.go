@@ -88,7 +88,7 @@ func TestPushImage_PrivateRegistry(t *testing.T) {
 	c.helmLogin(registry, "other.invalid")
 	push := "--push-image " + registry + "/me --allow-loopback-registry " + registry
 	c.install(push, "cannot be pulled without a login", "--store-registry-login")
-	c.install(push+" --store-registry-login --set services.enabled=true", "your registry login will be stored", "Downtime: all applications")
+	c.install(push+" --store-registry-login --set services.enabled=true", "your registry login will be stored", "Downtime", "all applications are unavailable")
 	for namespace, deployment := range map[string]string{"zaentrum": "zae-api", "zae-services": "zae-services"} {
 		secret := c.kubectl("get -n " + namespace + " deploy/" + deployment + " -o jsonpath={..imagePullSecrets[0].name}")
 		config, err := base64.StdEncoding.DecodeString(c.kubectl("get -n " + namespace + " secret/" + secret + " -o jsonpath={.data.*}"))

@@ -42,12 +42,12 @@ func ListData(plan *templates.Plan, indirect manifest.Set) {
 	}
 }
 
-// PrintPlan prints the cluster, the data that is deleted and the changes to a release.
+// PrintPlan prints the cluster, the changes to a release and the data that is deleted.
 func (r *Release) PrintPlan(p *ui.Printer, plan *templates.Plan) {
 	p.Printf("%s\n", ui.Style(ui.Strong, "Helm release "+r.Key.String()+" on cluster "+r.Name))
-	planview.PrintDataList(p, "Data that would be deleted:", plan.Data)
 	planview.PrintTemplateChanges(p, plan)
 	planview.PrintTemplateSummary(p, plan)
+	planview.PrintTemplateAlerts(p, plan)
 }
 
 // PrintNotes prints a chart's NOTES.txt.

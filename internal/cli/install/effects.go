@@ -2,11 +2,11 @@ package install
 
 import (
 	"cmp"
-	"strings"
+	"slices"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/base/effect"
-	"zaentrum.io/zae/internal/cli/helmcmd"
+	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
@@ -31,32 +31,15 @@ func newReleasePlan(objects *templates.Plan, consequences []effect.Effect) relea
 	return releasePlan{objects, effects}
 }
 
-func (plan releasePlan) print(p *ui.Printer, r *helmcmd.Release) {
-	var before, after []effect.Effect
-	for _, e := range plan.Effects {
-		switch e.Kind {
-		case effect.Data, effect.Object: // PrintPlan lists them
-		case effect.Access:
-			before = append(before, e)
-		default:
-			after = append(after, e)
-		}
-	}
-	printEffects(p, before)
-	r.PrintPlan(p, plan.Plan)
-	printEffects(p, after)
+// printConsequences ends a plan. The rows above it have the objects and settings.
+func (plan releasePlan) printConsequences(p *ui.Printer) {
+	planview.PrintEffects(p, "Kept", plan.effectsOf(effect.Kept))
+	planview.PrintEffects(p, "Effects", plan.effectsOf(effect.Backups, effect.Operator, effect.Other))
+	planview.PrintEffects(p, "Warnings", plan.effectsOf(effect.Warning))
+	planview.PrintTemplateSummary(p, plan.Plan)
+	planview.PrintAlerts(p, plan.Effects)
 }
 
-// printEffects prints a hint that consecutive effects share only once.
-func printEffects(p *ui.Printer, effects []effect.Effect) {
-	for i, e := range effects {
-		label := string(e.Kind) + ":"
-		if e.Kind != effect.Warning {
-			label = strings.ToUpper(label[:1]) + label[1:]
-		}
-		p.Message(ui.Style(ui.Changed, label), e.Message)
-		if repeated := i+1 < len(effects) && effects[i+1].Hint == e.Hint; e.Hint != "" && !repeated {
-			p.Message(ui.Style(ui.Normal, " "), e.Hint)
-		}
-	}
+func (plan releasePlan) effectsOf(kinds ...effect.Kind) []effect.Effect {
+	return slices.DeleteFunc(slices.Clone(plan.Effects), func(e effect.Effect) bool { return !slices.Contains(kinds, e.Kind) })
 }

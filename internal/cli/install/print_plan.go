@@ -39,11 +39,7 @@ func (in *installation) printPlan(p *ui.Printer, plan installPlan) {
 	if in.details || in.changesCertificates() {
 		plan.Certificates.print(p)
 	}
-	printEffects(p, slices.DeleteFunc(slices.Clone(plan.Effects), func(e effect.Effect) bool {
-		return e.Kind == effect.Data || e.Kind == effect.Object || e.Kind == effect.Setting
-	}))
-	planview.PrintDataList(p, "Data that would be deleted:", plan.Data)
-	planview.PrintTemplateSummary(p, plan.Plan)
+	plan.printConsequences(p)
 }
 
 func (in *installation) overview() ui.Table {

@@ -22,6 +22,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
+	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/portal/auth"
@@ -190,16 +191,16 @@ func TestPlan_NamesAddonsThatLoseTheirAddress(t *testing.T) {
 	}
 	const url, domain = "url: 'https://media.example.org'", ", apps: {domain: apps.example.org}"
 	for _, tc := range []struct{ previous, desired, want string }{
-		{domain, "", "notes: https://notes.apps.example.org -> none\n  their pods keep"},
-		{domain, ", apps: {domain: 'example.net:8443'}", "notes: https://notes.apps.example.org -> https://notes.example.net:8443\n  the old addresses"},
+		{domain, "", "notes: https://notes.apps.example.org -> none\n    their pods keep"},
+		{domain, ", apps: {domain: 'example.net:8443'}", "notes: https://notes.apps.example.org -> https://notes.example.net:8443\n    the old addresses"},
 		{domain, domain, ""},
 		{"", domain, ""},
 	} {
 		p, out := newPreflight(t, url+tc.desired, addon("zaentrum", "notes", "Isolated"), addon("zaentrum", "console", "Shared"), addon("other", "wiki", "Isolated"))
 		p.Stored = &helmrelease.Rendered{Values: parse(t, url+tc.previous).Tree}
 		err := p.findAddressChanges(t.Context())
-		printEffects(p.app.Err, addressEffects(p.addresses))
-		if _, got, _ := strings.Cut(out.String(), "Address: "); err != nil || !strings.HasPrefix(got, tc.want) || (got == "") != (tc.want == "") {
+		planview.PrintAlerts(p.app.Err, addressEffects(p.addresses))
+		if _, got, _ := strings.Cut(out.String(), "Address change\n  "); err != nil || !strings.HasPrefix(got, tc.want) || (got == "") != (tc.want == "") {
 			t.Errorf("from %q to %q: got %v\n%s\nwant %q", tc.previous, tc.desired, err, out, tc.want)
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
+	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -69,7 +70,8 @@ func runUninstall(ctx context.Context, a *cmdutil.App, o *uninstallOptions) erro
 		return err
 	}
 	plan := r.plan()
-	plan.print(a.Err, release)
+	planview.PrintTemplateChanges(a.Err, plan.Plan)
+	plan.printConsequences(a.Err)
 	if o.DryRun {
 		return o.PrintResult(a, release, releaseName, plan, "planned")
 	}

@@ -16,6 +16,7 @@ import (
 	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
+	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/certmanager"
 	"zaentrum.io/zae/internal/kube/helmrelease"
@@ -147,7 +148,7 @@ func (r *removal) deleteServices(ctx context.Context, a *cmdutil.App, o *uninsta
 		pending, blocked = pendingUninstall(capabilities, r.operators)
 		return pending, err
 	})
-	printEffects(a.Err, blocked)
+	planview.PrintEffects(a.Err, "Kept", blocked)
 	return err
 }
 

@@ -70,7 +70,7 @@ func PrintTemplateSummary(p *ui.Printer, plan *templates.Plan) {
 	p.Printf("%s\n", ui.Style(ui.Strong, line))
 }
 
-// PrintDataList prints the data that a template or installer plan deletes. It prints nothing if data is nil.
+// PrintDataList prints the data that a held or pending prune deletes. It prints nothing if data is nil.
 func PrintDataList(p *ui.Printer, title string, data *templates.DataList) {
 	if data == nil {
 		return
