@@ -371,3 +371,34 @@ func (d *openAPIGenerator) problem(status int, codes []string, header func(map[s
 	}
 	return p
 }
+
+// problems returns the sorted error codes that the endpoint can return.
+func (r route) problems() []fault.Code {
+	if isProbe(r.path) {
+		return r.codes
+	}
+	all := append([]fault.Code{fault.Internal}, r.codes...)
+	if r.access != public {
+		all = append(all, fault.Unauthenticated, fault.Forbidden, fault.SignIn, fault.Database)
+	}
+	if r.access >= admin {
+		all = append(all, fault.Cluster)
+	}
+	if r.access >= inClusterAdmin {
+		all = append(all, fault.Unavailable)
+	}
+	if strings.Contains(r.path, "{name}") {
+		all = append(all, fault.NotFound)
+	}
+	if isWriteMethod(r.method) {
+		all = append(all, fault.RateLimited, fault.Malformed)
+	}
+	if r.in != nil {
+		all = append(all, fault.Malformed, fault.Invalid, fault.TooLarge, fault.NotJSON)
+	}
+	if r.idempotent() {
+		all = append(all, fault.KeyReused, fault.InFlight)
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}

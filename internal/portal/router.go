@@ -39,7 +39,7 @@ type route struct {
 	media           string
 	query, header   []parameter
 	responseHeaders []parameter
-	// codes lists error codes in addition to those that the problems method infers from the route.
+	// codes lists error codes in addition to those that the OpenAPI generator infers from the route.
 	codes []fault.Code
 	// in and out are the body types, or nil.
 	in, out reflect.Type
@@ -47,37 +47,6 @@ type route struct {
 }
 
 type parameter struct{ name, description string }
-
-// problems returns the sorted error codes that the endpoint can return.
-func (r route) problems() []fault.Code {
-	if isProbe(r.path) {
-		return r.codes
-	}
-	all := append([]fault.Code{fault.Internal}, r.codes...)
-	if r.access != public {
-		all = append(all, fault.Unauthenticated, fault.Forbidden, fault.SignIn, fault.Database)
-	}
-	if r.access >= admin {
-		all = append(all, fault.Cluster)
-	}
-	if r.access >= inClusterAdmin {
-		all = append(all, fault.Unavailable)
-	}
-	if strings.Contains(r.path, "{name}") {
-		all = append(all, fault.NotFound)
-	}
-	if isWriteMethod(r.method) {
-		all = append(all, fault.RateLimited, fault.Malformed)
-	}
-	if r.in != nil {
-		all = append(all, fault.Malformed, fault.Invalid, fault.TooLarge, fault.NotJSON)
-	}
-	if r.idempotent() {
-		all = append(all, fault.KeyReused, fault.InFlight)
-	}
-	slices.Sort(all)
-	return slices.Compact(all)
-}
 
 // idempotent reports whether the endpoint accepts an Idempotency-Key.
 func (r route) idempotent() bool {
