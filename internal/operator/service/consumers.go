@@ -175,10 +175,5 @@ func (p *pass) findConsumers(ctx context.Context) error {
 		return err
 	}
 	p.consumers.apiServer = apiServer
-	names := p.consumers.names()
-	if err := p.pruneBindings(ctx, names); err != nil {
-		return err
-	}
-	p.Service.Status.UsedBy = names
 	return nil
 }

@@ -75,7 +75,7 @@ func (p *pass) checkDeletable(ctx context.Context) error {
 	if scope.ReasonOf(status.Conditions, services.ConditionDeleting) == reasonCleaningUp {
 		return nil
 	}
-	if err := p.findConsumers(ctx); err != nil {
+	if err := p.syncConsumers(ctx); err != nil {
 		return err
 	}
 	refusal := p.deletionRefusal(ctx)
@@ -150,7 +150,7 @@ func (p *pass) abandon(ctx context.Context) error {
 }
 
 func (p *pass) removeUnusedConnection(ctx context.Context) error {
-	if err := p.findConsumers(ctx); err != nil {
+	if err := p.syncConsumers(ctx); err != nil {
 		return err
 	}
 	if len(p.Service.Status.UsedBy) > 0 {

@@ -51,7 +51,7 @@ func (p *pass) cancelCopy(ctx context.Context) error {
 	if p.Service.Status.Applied == nil || (p.Service.Status.Copy == nil && !p.Service.Spec.CopyData) {
 		return nil
 	}
-	if err := runSteps(ctx, p.advanceCopy, p.findConsumers, p.syncBindings); err != nil && pending.Classify(err).Cause != nil {
+	if err := runSteps(ctx, p.advanceCopy, p.syncConsumers, p.syncBindings); err != nil && pending.Classify(err).Cause != nil {
 		return err // only a failed request holds the deletion
 	}
 	return nil

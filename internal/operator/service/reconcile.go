@@ -87,7 +87,7 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 		p.RequeueWithin(scope.RolloutPoll)
 	}
 	if s.DeletionTimestamp == nil {
-		err = runSteps(ctx, p.addFinalizer, p.findConsumers, p.admit, p.serve, p.completeMigration)
+		err = runSteps(ctx, p.addFinalizer, p.syncConsumers, p.admit, p.serve, p.completeMigration)
 		if err == nil { // the error of a step takes precedence
 			err = referenced
 		}
@@ -100,6 +100,19 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 	}
 	err = p.report(ctx, err)
 	return p.RequeueAfter, err
+}
+
+// syncConsumers updates status.usedBy. It prunes first, because only that list records which addons have a binding.
+func (p *pass) syncConsumers(ctx context.Context) error {
+	if err := p.findConsumers(ctx); err != nil {
+		return err
+	}
+	names := p.consumers.names()
+	if err := p.pruneBindings(ctx, names); err != nil {
+		return err
+	}
+	p.Service.Status.UsedBy = names
+	return nil
 }
 
 // serve provisions the datastore and copies its connection to the bound addons. They receive the last published
