@@ -2,7 +2,6 @@
 package install
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -175,7 +174,10 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 	}
 	if !unchanged {
 		if err := in.apply(ctx); err != nil {
-			return cmp.Or(context.Cause(ctx), err)
+			if ctx.Err() != nil {
+				return context.Cause(ctx)
+			}
+			return err
 		}
 		if err := in.storeLogin(ctx, o.push.login); err != nil { // for the namespaces that are new
 			return err

@@ -64,8 +64,11 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 			p.report.HeldParents = append(p.report.HeldParents, i.Key())
 		}
 	}
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
 	if source.err != nil {
-		return nil, cmp.Or(ctx.Err(), source.err)
+		return nil, source.err
 	}
 	for _, d := range p.diffs {
 		dryRuns.check(ctx, &d)
