@@ -16,6 +16,7 @@ import (
 	"zaentrum.io/zae/internal/kube/apply/ignore"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/template"
 )
 
@@ -91,7 +92,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		start: time.Now(), result: r.results.get(instance).result,
 		failures: map[manifest.ID]failure{}, dueData: sets.New[types.UID](), remainingAccess: sets.New[manifest.ID](),
 	}
-	p.root = func() string { return r.lineage(ctx, instance.Key(), instance.Parent())[0] }
+	p.root = func() string { return p.lineage(ctx)[0] }
 	p.takeover = p.newTakeover(ctx)
 	p.cluster.Isolate = instance.Spec.IsolateFailures
 	p.cluster.ShowMessages = !template.ReadsSecrets(instance)
@@ -162,6 +163,8 @@ func (p *pass) sync(ctx context.Context) error {
 	revokeErr := p.revoke(ctx, scopes.Union(p.renderedScopes()))
 	if isTransient(revokeErr) { // retry it without the backoff of the lasting failure
 		p.requeue(coalesceDelay)
+	} else if revokeErr != nil && ctx.Err() == nil { // the status reports the failure of the apply
+		p.Log.Error("cannot revoke obsolete access", "instance", p.instance.Key(), telemetry.KeyError, p.redact(revokeErr.Error()))
 	}
 	return err
 }

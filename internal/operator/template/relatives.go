@@ -119,12 +119,7 @@ func (v instanceView) resultOf(instance *v1alpha1.TemplateInstance) publishedRes
 
 // rootOf is the first key of an instance's lineage.
 func (v instanceView) rootOf(instance *v1alpha1.TemplateInstance) string {
-	root := instance.Key()
-	for depth := 0; instance != nil && instance.Parent() != "" && depth < v1alpha1.MaxDepth; depth++ {
-		root = instance.Parent()
-		instance = v.instances[root]
-	}
-	return root
+	return lineageOf(instance, func(key string) *v1alpha1.TemplateInstance { return v.instances[key] })[0]
 }
 
 // isCurrent reports whether an instance's result reflects its spec, its Template and its parameter sources.

@@ -142,7 +142,7 @@ func (p *pass) renderObjects(ctx context.Context) ([]byte, template.Random, erro
 
 // checkChildren refuses instances that would never be reconciled, be nested too deeply or form a cycle.
 func (p *pass) checkChildren(ctx context.Context) error {
-	lineage := sync.OnceValue(func() []string { return p.lineage(ctx, p.instance.Key(), p.instance.Parent()) })
+	lineage := sync.OnceValue(func() []string { return p.lineage(ctx) })
 	for _, id := range p.ids {
 		if id.GVK() != instanceKind {
 			continue
@@ -157,18 +157,25 @@ func (p *pass) checkChildren(ctx context.Context) error {
 	return nil
 }
 
-// lineage returns the keys of an instance and its ancestors, root first.
-func (r *reconciler) lineage(ctx context.Context, instanceKey, parentKey string) []string {
-	keys := []string{instanceKey}
-	for key := parentKey; key != "" && len(keys) <= v1alpha1.MaxDepth; {
-		keys = slices.Insert(keys, 0, key)
-		var parent v1alpha1.TemplateInstance
-		if r.client.Get(ctx, parseKey(key), &parent) != nil {
-			break
-		}
-		key = parent.Parent()
+// lineageOf returns the keys of an instance and its ancestors, root first. find returns nil for a missing instance.
+func lineageOf(instance *v1alpha1.TemplateInstance, find func(key string) *v1alpha1.TemplateInstance) []string {
+	keys := []string{instance.Key()}
+	for instance != nil && instance.Parent() != "" && len(keys) <= v1alpha1.MaxDepth {
+		keys = slices.Insert(keys, 0, instance.Parent())
+		instance = find(instance.Parent())
 	}
 	return keys
+}
+
+// lineage reads the instance's ancestors from the cache.
+func (p *pass) lineage(ctx context.Context) []string {
+	return lineageOf(p.instance, func(key string) *v1alpha1.TemplateInstance {
+		var parent v1alpha1.TemplateInstance
+		if p.client.Get(ctx, parseKey(key), &parent) != nil {
+			return nil
+		}
+		return &parent
+	})
 }
 
 func parseKey(key string) client.ObjectKey {

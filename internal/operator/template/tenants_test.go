@@ -175,8 +175,15 @@ func TestHelm_OneDownloadAndTeardownWithoutRegistry(t *testing.T) {
 
 func TestTutorial_WorksWithItsOwnRole(t *testing.T) {
 	f := newFixture(t)
+	// Namespaces outlive a test, so each run has its own, and its own label to select them.
+	unique := strings.NewReplacer(
+		"namespace: zaentrum", "namespace: $NS",
+		"name: acme-", "name: $NS-acme-",
+		"name: globex-", "name: $NS-globex-",
+		"example.zaentrum.io/tenant", "example.zaentrum.io/$NS",
+	)
 	for _, name := range []string{"rbac", "tenants", "templates"} {
-		f.apply(strings.ReplaceAll(f.file("../../../examples/templates/"+name+".yaml"), "namespace: zaentrum", "namespace: $NS"))
+		f.apply(unique.Replace(f.file("../../../examples/templates/" + name + ".yaml")))
 	}
 	// Stands in for role aggregation, which needs the controller manager.
 	f.apply(`{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: $NS},
