@@ -65,6 +65,8 @@ type FieldChange struct {
 	Path string `json:"path"`
 	From string `json:"from,omitempty"`
 	To   string `json:"to,omitempty"`
+	// Implied marks a default that has no effect in this mode.
+	Implied bool `json:"implied,omitempty"`
 }
 
 // CapabilityList is the response to GET /api/portal/capabilities.
@@ -89,10 +91,13 @@ func (r SecretRef) Binding(addon, path string) (servicesv1.Binding, bool) {
 // NewServiceChange returns the change that a plan describes, without its confirmation.
 func NewServiceChange(service Service, plan serviceplan.Plan) ServiceChange {
 	change := ServiceChange{Service: service, Plan: plan, Fields: []FieldChange{}}
+	neverDeleted := service.Spec.Mode == servicesv1.ModeAdopt || service.Spec.Mode == servicesv1.ModeExternal
 	for _, e := range plan.Effects {
-		if e.Kind == effect.Setting {
-			change.Fields = append(change.Fields, FieldChange{Path: e.Subject, From: e.From, To: e.To})
+		if e.Kind != effect.Setting {
+			continue
 		}
+		defaultPolicy := e.Subject == "deletionPolicy" && e.From == "" && service.Spec.DeletionPolicy != servicesv1.DeletionRetain
+		change.Fields = append(change.Fields, FieldChange{Path: e.Subject, From: e.From, To: e.To, Implied: defaultPolicy && neverDeleted})
 	}
 	return change
 }

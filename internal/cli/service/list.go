@@ -57,10 +57,15 @@ func runList(ctx context.Context, a *cmdutil.App, output cmdutil.Format) error {
 }
 
 func listTable(list apitype.ServiceList) (t ui.Table) {
-	t.Header("SERVICE", "MODE", "PHASE", "USED BY", "MESSAGE")
+	t.Header("SERVICE", "MODE", "PHASE", "USED BY", "SIZE", "MESSAGE")
 	for _, s := range list.Services {
-		message := strings.Join(ui.NonEmpty(s.Summarize().ControllerProblem, s.Status.Message, connectionProblem(s), backupProblem(s)), "; ")
-		t.Row(s.ID(), modeText(s), styledState(s), listText(s.Status.UsedBy), ui.OrDash(message))
+		summary := s.Summarize()
+		progress := s.Status.Message
+		if s.Status.Phase == servicesv1.PhaseReady { // the message only names the datastore
+			progress = ""
+		}
+		message := strings.Join(ui.NonEmpty(summary.ControllerProblem, progress, connectionProblem(s), backupProblem(s)), "; ")
+		t.Row(s.ID(), modeText(s), styledState(s), listText(s.Status.UsedBy), ui.OrDash(summary.Size), ui.OrDash(message))
 	}
 	return t
 }

@@ -19,6 +19,9 @@ func printPlan(p *ui.Printer, id string, plan serviceplan.Plan, fields []apitype
 	planview.PrintRows(p, rows)
 	var settings []string
 	for _, f := range fields {
+		if f.Implied {
+			continue
+		}
 		settings = append(settings, f.Path+" "+strings.Join(ui.NonEmpty(f.From, cmp.Or(f.To, "not set")), " → "))
 	}
 	if len(settings) > 0 {
@@ -52,7 +55,7 @@ func rowsOf(steps []serviceplan.Step) (rows []planview.Row, unchanged int) {
 				rows = append(rows, planview.Row{Action: string(step.Action), Object: strings.Join(names, ", ") + " (unless in use)"})
 			}
 		case !step.Implied:
-			rows = append(rows, planview.Row{Action: string(step.Action), Object: step.Kind + "/" + step.Name, Change: step.Detail})
+			rows = append(rows, planview.Row{Action: string(step.Action), Object: cmp.Or(step.Label, step.Kind+"/"+step.Name), Change: step.Detail})
 		}
 	}
 	return rows, unchanged

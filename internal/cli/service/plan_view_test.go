@@ -60,3 +60,29 @@ func TestPlan_MigrationWithBackupsFitsTwelveRows(t *testing.T) {
 		}
 	}
 }
+
+func TestPlan_UsesPlainTerms(t *testing.T) {
+	const external = "{mode: external, external: {secretName: prod-db}, copyData: true}"
+	for _, tc := range []struct{ from, to, want string }{
+		{"", "{mode: adopt, adopt: {name: theirs}, deletionPolicy: Delete}", "Settings: adopt.name theirs, mode adopt\n"},
+		{"", "{mode: managed, deletionPolicy: Delete}", "deletionPolicy Delete"},
+		{"{mode: adopt, deletionPolicy: Retain}", "{mode: adopt, deletionPolicy: Delete}", "deletionPolicy Retain → Delete"},
+		{"{}", "{managed: {storage: 5Gi}}", "1 GiB → 5 GiB"},
+		{"{}", "{managed: {storage: 1Gi}}", "Cluster/main\n"},
+		{"{}", external, "the data to the server named in Secret/prod-db"},
+		{external, "{copyData: true}", "from the server named in Secret/prod-db"},
+	} {
+		var current *servicesv1.Service
+		if tc.from != "" {
+			current = serviceWithSpec(t, servicesv1.KindPostgres, decode[map[string]any](t, tc.from))
+			current.Status.Applied = &servicesv1.Applied{Target: serviceplan.Target(current), Objects: serviceplan.Desired(current)}
+		}
+		desired := serviceWithSpec(t, servicesv1.KindPostgres, decode[map[string]any](t, tc.to))
+		change := apitype.NewServiceChange(apitype.Service{Spec: desired.Spec}, serviceplan.Compute(current, desired, nil))
+		var out strings.Builder
+		printPlan(&ui.Printer{Writer: &out, Redactor: new(ui.Redactor)}, "postgres/main", change.Plan, change.Fields)
+		if !strings.Contains(out.String(), tc.want) {
+			t.Errorf("from %s to %s: want %q in:\n%s", tc.from, tc.to, tc.want, out.String())
+		}
+	}
+}

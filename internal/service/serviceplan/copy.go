@@ -98,7 +98,8 @@ func CheckCopy(current, desired *services.Service) error {
 // copyData plans a copy, which comes between the creation of the new datastore and the deletion of the old one.
 func (p *planner) copyData(current, desired *services.Service) {
 	from := Applied(current).Target
-	if to := Primary(desired); from != Target(desired) && slices.ContainsFunc(Applied(current).Orphans, to.Is) {
+	to := Primary(desired)
+	if from != Target(desired) && slices.ContainsFunc(Applied(current).Orphans, to.Is) {
 		p.risk("%s still has its old data, and lacks the writes since the consumers switched to %s; to copy them back, migrate to a new name", to, from.Ref)
 	}
 	if !StartsCopy(current, desired) {
@@ -108,7 +109,11 @@ func (p *planner) copyData(current, desired *services.Service) {
 		return
 	}
 	p.addConsumers(Stop, current, "unavailable until the copy has finished")
-	p.add(Copy, Primary(desired), "from "+from.Ref+", into an empty database; roles are not copied")
+	p.Steps = append(p.Steps, Step{
+		Action: Copy, Kind: to.Kind, Name: to.Name,
+		Label:  "the data to " + describeTarget(Target(desired)),
+		Detail: "from " + describeTarget(from) + ", into an empty database; roles are not copied",
+	})
 	p.addConsumers(Start, current, "with the new connection, or with the old one if the copy fails")
 	if usedBy := current.Status.UsedBy; len(usedBy) > 0 {
 		p.interrupt("stops %s for the whole copy; stop other clients yourself", strings.Join(usedBy, ", "))

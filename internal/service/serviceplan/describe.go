@@ -29,6 +29,30 @@ func RequestedSize(s *services.Service) string {
 	return SizeText(cmp.Or(m.Storage, DefaultStorage))
 }
 
+// describeResize returns the old and the new size of a datastore's volumes, or "" unless both are known and differ.
+func describeResize(current, desired *services.Service) string {
+	if !keepsDatastore(current, desired) || managed(current).Storage == managed(desired).Storage {
+		return ""
+	}
+	from := RequestedSize(current)
+	if observed := observedDatastore(current).Storage; observed != nil {
+		from = SizeText(observed.Size)
+	}
+	to := RequestedSize(desired)
+	if from == "" || to == "" || from == to {
+		return ""
+	}
+	return from + " → " + to
+}
+
+// describeTarget names one side of a copy.
+func describeTarget(t services.Target) string {
+	if t.Mode == services.ModeExternal {
+		return "the server named in " + t.Ref
+	}
+	return t.Ref
+}
+
 // DescribeServer names the datastore that the spec selects, and who manages it.
 func DescribeServer(s *services.Service) string {
 	primary := Primary(s)

@@ -49,6 +49,8 @@ type Step struct {
 	DeletesData bool   `json:"deletesData,omitempty"`
 	// Implied marks a step that needs no row: it changes nothing, or another step or an alert states it.
 	Implied bool `json:"implied,omitempty"`
+	// Label is shown in place of the kind and name.
+	Label string `json:"label,omitempty"`
 }
 
 // Plan is the predicted effect of a change.
@@ -185,9 +187,12 @@ func newSettings(before, s *services.Service, o services.ObjectReference) string
 		return ""
 	}
 	settings := settingsOf(s)
+	size := RequestedSize(s)
 	if before != nil {
 		settings = slices.DeleteFunc(settings, func(setting string) bool { return slices.Contains(settingsOf(before), setting) })
-	} else if size := RequestedSize(s); size != "" {
+		size = describeResize(before, s)
+	}
+	if size != "" {
 		settings = slices.Insert(settings, 0, size)
 	}
 	return strings.Join(settings, "; ")

@@ -104,7 +104,7 @@ const columns = {
   ),
   Object: (s: ServiceStep) => (
     <>
-      <p className="mono">{`${s.kind}/${s.name}`}</p>
+      {s.label ? <p>{s.label}</p> : <p className="mono">{`${s.kind}/${s.name}`}</p>}
       {s.detail ? <p className="soft">{s.detail}</p> : null}
     </>
   ),
@@ -127,6 +127,7 @@ function Steps({ plan, fields }: Pick<ServiceChange, 'plan' | 'fields'>) {
     )
   }
   const steps = plan.steps.filter((step) => !step.implied)
+  const settings = fields.filter((f) => !f.implied).map((f) => ({ path: f.path, old: f.from, new: f.to }))
   const warnings = plan.warnings?.filter((text) => !plan.effects?.some((effect) => effect.message === text))
   return (
     <>
@@ -136,9 +137,7 @@ function Steps({ plan, fields }: Pick<ServiceChange, 'plan' | 'fields'>) {
           <p>{text}</p>
         </Notice>
       ))}
-      {fields.length > 0 ? (
-        <FieldDiffs label="Changed settings" fields={fields.map((f) => ({ path: f.path, old: f.from, new: f.to }))} />
-      ) : null}
+      {settings.length > 0 ? <FieldDiffs label="Changed settings" fields={settings} /> : null}
       {steps.length > 0 ? (
         <Table label="Plan" rows={steps} rowKey={(s) => `${s.action} ${s.kind}/${s.name}`} columns={columns} />
       ) : (
