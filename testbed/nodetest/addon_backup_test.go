@@ -18,7 +18,7 @@ import (
 	"zaentrum.io/zae/testbed/stack"
 )
 
-// TestAddonBackup_Drill loses a cluster with three addons, and restores them on a new one.
+// TestAddonBackup_Drill loses a cluster with three addons, of which two were reinstalled, and restores them on a new one.
 func TestAddonBackup_Drill(t *testing.T) {
 	storage := t.TempDir()
 	b := withBackups(newNode(t), storage)
@@ -45,11 +45,12 @@ func TestAddonBackup_Drill(t *testing.T) {
 			b.get("pvc/ledger", ".spec.storageClassName} {.spec.resources"), b.psql("ledger", "select earth(), datcollate, encoding from pg_database where datname = 'app'"),
 		}, "\n")
 	}
-	before := describe(b)
 	for _, name := range []string{"miniflux", "webdav", "ledger"} {
 		t.Log(b.run(0, "addon backup "+name))
 	}
 	b.checkReadableWithoutZae()
+	b.reinstallAndRestrict()
+	before := describe(b)
 	b.checkNoSecrets(b.exec(b.ledgerPod(), `echo "$KEY"`))
 
 	b = withBackups(b.loseNode(node.Options{}), storage)
@@ -70,11 +71,41 @@ func TestAddonBackup_Drill(t *testing.T) {
 		t.Errorf("GET: %d %s %v", status, body, err)
 	}
 	b.checkNamesAndBlocks()
+	b.checkWebDAVExcludes("auditor")
 	b.signInToMiniflux("auditor")
 	if got := b.psql("miniflux", "select count(*) from users"); got != "1" {
 		t.Errorf("Miniflux has %s users, so the restored one did not sign in", got)
 	}
 	b.checkNoSecrets(b.exec(b.ledgerPod(), `echo "$KEY"`))
+}
+
+// reinstallAndRestrict reinstalls two addons on their data. Only Miniflux is backed up again, so only a Sync saves that WebDAV
+// runs, and for whom.
+func (b *backupHarness) reinstallAndRestrict() {
+	b.Helper()
+	for _, name := range []string{"webdav", "miniflux"} {
+		lastBackup := func() string { return b.get("zaddon/"+name, ".status.backups.last.id") }
+		id := lastBackup()
+		b.run(0, "addon remove "+name+" --keep-data --yes --wait")
+		b.Log(b.run(0, "addon add "+name+" --create-services --yes --wait", "continues the backups"))
+		wait.For(b, name+" has its last backup", func() error { return wait.Equal(lastBackup(), id) })
+	}
+	b.run(0, "addon upgrade webdav --role zaentrum-admin --yes --wait")
+	b.run(0, "addon backup miniflux --live")
+	b.checkWebDAVExcludes("auditor")
+	wait.For(b, "the repository has the restriction", func() error {
+		return wait.Contains(b.runRestic("dump", "--quiet", "--no-lock", "--tag", "part=installation", "latest", "/routes"), "zaentrum-admin")
+	})
+}
+
+func (b *backupHarness) checkWebDAVExcludes(user string) {
+	b.Helper()
+	token, err := b.Node.Identity.Token(user, "zae")
+	b.must(err)
+	status, _, err := b.send(http.MethodGet, b.AddonURL("webdav")+"/photo%20%C3%A9.jpg", "", "Authorization", "Bearer "+token)
+	if status != http.StatusForbidden {
+		b.Errorf("%s got the status %d from WebDAV, want 403: %v", user, status, err)
+	}
 }
 
 // loseNode stops the node and the S3 server, and returns an empty node.

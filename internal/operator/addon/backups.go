@@ -75,17 +75,31 @@ func appliedImage(a *v1alpha1.ZaentrumAddon, image string) bool {
 }
 
 // addBackupEffects announces the backup before a change. For a new addon, it names the backups of an earlier one.
-func (r *reconciler) addBackupEffects(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) {
+func (r *reconciler) addBackupEffects(ctx context.Context, a *v1alpha1.ZaentrumAddon, p *engine.Previewed) error {
 	if a.Status.LastAppliedChart == nil {
-		plan.Announce(p.Plan, r.backups.InstallEffects(a)...)
-		return
+		effects, err := r.backups.InstallEffects(ctx, a, renderedClaims(p))
+		if err != nil {
+			return err
+		}
+		plan.Announce(p.Plan, effects...)
+		return nil
 	}
 	if p.Blocked() || !needsBackup(a, p) {
-		return
+		return nil
 	}
 	for _, text := range r.backups.Effects(a) {
 		plan.Add(p.Plan, text, v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: "backup-first"})
 	}
+	return nil
+}
+
+func renderedClaims(p *engine.Previewed) (names []string) {
+	for _, object := range p.Objects {
+		if id := object.ID(); id.IsDataKind() {
+			names = append(names, id.Name)
+		}
+	}
+	return names
 }
 
 // heldOutcome reports an addon whose spec is not applied for now, with the health of what is deployed.

@@ -358,7 +358,9 @@ func (r *reconciler) planForReview(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	o.markReviewed(a)
 	o.omitFalseDowngrade(a)
 	plan.Warn(o.plan, previewed.NewKeyWarnings(o.plan, known.Generated)...)
-	r.addBackupEffects(a, previewed)
+	if err := r.addBackupEffects(ctx, a, previewed); err != nil {
+		return nil, nil, err
+	}
 	r.addCertificateEffect(a, previewed)
 	return o, previewed, nil
 }
@@ -407,6 +409,9 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 			return held, nil
 		}
 		if err := r.awaitBackup(ctx, a, prepared); err != nil {
+			return nil, err
+		}
+		if err := r.backups.AssignOrigin(ctx, a, renderedClaims(prepared)); err != nil {
 			return nil, err
 		}
 		if _, err := r.syncFinalizers(ctx, a, prepared.Desired); err != nil {

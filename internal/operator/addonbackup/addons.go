@@ -59,7 +59,7 @@ func (c *Controller) Source() source.Source {
 			if !equality.Semantic.DeepEqual(inStatus(previous), inStatus(current)) {
 				enqueueAll(namespace)
 			}
-			for _, name := range changedNewest(previous, current) {
+			for _, name := range changedNames(previous, current) {
 				queue.Add(reconcile.Request{NamespacedName: client.ObjectKey{Namespace: namespace, Name: name}})
 			}
 		}))

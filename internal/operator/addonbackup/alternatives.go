@@ -19,9 +19,9 @@ func (r readSteps) alternative(backups []stored, b stored) *stored {
 	}
 	spec := r.task.Spec
 	selectsRevision := spec.BeforeUpgrade || spec.Revision > 0
-	selectsOrigin := selectsRevision || spec.Origin != ""
 	selected := slices.DeleteFunc(slices.Clone(backups), func(other stored) bool {
-		return (selectsOrigin && other.AddonUID != b.AddonUID) || (selectsRevision && other.Revision != b.Revision)
+		sameRevision := other.resource == b.resource && other.Revision == b.Revision
+		return (spec.Origin != "" && other.AddonUID != b.AddonUID) || (selectsRevision && !sameRevision)
 	})
 	return findBackup(backups, lastHealthy(selected, b))
 }

@@ -254,6 +254,9 @@ func (r backupSteps) record(ctx context.Context) error {
 		r.warnOfLimits(complete[i], rec)
 		r.warnOfExceededVolumes(complete[i])
 		r.task.Status.Databases = databaseUsage(complete[i], rec)
+		if err := r.ledger.noteHandover(ctx, r.addon, &complete[i].Backup, rec.RestoredFrom); err != nil {
+			return err
+		}
 		err = r.selectExpired(ctx, out.Snapshots)
 	}
 	if err != nil {
@@ -297,7 +300,10 @@ func (r backupSteps) selectExpired(ctx context.Context, snapshots []snapshot) er
 	if err != nil {
 		return err
 	}
-	policy := retention{addon: r.addon, period: r.options.retentionPeriod(), now: r.now(), verified: known.Verified, inUse: backupsInUse(others)}
+	policy := retention{
+		addon: r.addon, origin: known.originOf(r.addon), period: r.options.retentionPeriod(), now: r.now(),
+		verified: known.Verified, inUse: backupsInUse(others),
+	}
 	var ids []string
 	r.task.Status.Expired, ids = policy.unneeded(snapshots)
 	return r.blobs.put(ctx, blobExpired, []byte(strings.Join(ids, " ")))

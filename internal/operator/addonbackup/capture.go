@@ -51,6 +51,7 @@ func (r capturer) capture(ctx context.Context, target, earlier *record) (*record
 		spec.Route = withPendingRestriction(a, spec.Route)
 		rec.Addon = v1alpha1.ZaentrumAddon{ObjectMeta: portable(a), Spec: spec}
 		rec.Addon.UID = a.UID
+		rec.Origin = remembered.originOf(a)
 		rec.Addon.Generation = a.Generation
 		rec.Digest = a.Status.LastAppliedChart.Digest
 		rec.Backup.Version = a.DeployedVersion()

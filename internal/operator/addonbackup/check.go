@@ -108,7 +108,7 @@ func (r checkSteps) startTrials(ctx context.Context, known *ledger, snapshots []
 	}
 	backups, _ := completeBackups(snapshots, r.task.Namespace)
 	backups = slices.DeleteFunc(backups, func(b stored) bool {
-		installed := slices.ContainsFunc(addons.Items, func(a v1alpha1.ZaentrumAddon) bool { return a.UID == b.AddonUID })
+		installed := slices.ContainsFunc(addons.Items, func(a v1alpha1.ZaentrumAddon) bool { return known.originOf(&a) == b.AddonUID })
 		return !installed || b.Cause == v1alpha1.CauseRestore
 	})
 	for _, b := range known.dueTrials(backups, r.now()) {

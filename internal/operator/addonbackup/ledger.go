@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -35,7 +36,7 @@ type ledger struct {
 	// FailedTrials has the backups whose last trial failed.
 	FailedTrials map[string]*metav1.Time `json:"failedTrials,omitempty"`
 	TrialRetry   *trialRetry             `json:"trialRetry,omitempty"`
-	// Addons and Removed have the short UIDs of addons with backups.
+	// Addons and Removed have the short origins of the addons whose name has backups.
 	Addons  []string `json:"addons,omitempty"`
 	Removed []string `json:"removed,omitempty"`
 	// Routes has the last route of each of those that has had one.
@@ -53,7 +54,9 @@ type ledger struct {
 	Sequence int64 `json:"sequence,omitempty"`
 	// Newest has the newest backup of each name in the last listing, whether or not such an addon is installed.
 	Newest map[string]newestBackup `json:"newest,omitempty"`
-	// Gone and Trials are by the UID of the addon. Retained is by its name, since a service can outlive it.
+	// Handovers is by the name of the addon.
+	Handovers map[string]handover `json:"handovers,omitempty"`
+	// Gone is by the UID of the addon, and Trials by its origin. Retained is by its name, since a service can outlive it.
 	Gone     map[types.UID][]goneBackup             `json:"gone,omitempty"`
 	Trials   map[types.UID]*v1alpha1.BackupTrial    `json:"trials,omitempty"`
 	Retained map[string][]v1alpha1.RetainedDatabase `json:"retained,omitempty"`
@@ -63,7 +66,7 @@ func decodeLedger(object *corev1.ConfigMap) *ledger {
 	l := &ledger{
 		Verified: map[string]*metav1.Time{}, Gone: map[types.UID][]goneBackup{}, Trials: map[types.UID]*v1alpha1.BackupTrial{},
 		Retained: map[string][]v1alpha1.RetainedDatabase{}, FailedTrials: map[string]*metav1.Time{}, Newest: map[string]newestBackup{},
-		Routes: savedRoutes{}, Repaired: map[string]string{},
+		Routes: savedRoutes{}, Repaired: map[string]string{}, Handovers: map[string]handover{},
 	}
 	if object != nil {
 		_ = json.Unmarshal([]byte(object.Data[ledgerKey]), l) // what cannot be read is learned again
@@ -152,6 +155,9 @@ func (c *Controller) maintain(ctx context.Context, addons []v1alpha1.ZaentrumAdd
 	}
 	for namespace, addons := range byNamespace {
 		err = errors.Join(err, c.maintainNamespace(ctx, namespace, addons))
+		if known, exists := c.cachedLedger(namespace); exists {
+			err = errors.Join(err, ledgerStore{c.live, namespace}.backfillHandovers(ctx, known, addons))
+		}
 	}
 	return err
 }
@@ -234,15 +240,21 @@ func (c *Controller) trackAddons(l *ledger, addons []*v1alpha1.ZaentrumAddon) (c
 	var current []string
 	for _, a := range addons {
 		last := cmp.Or(a.Status.Backups, &v1alpha1.AddonBackups{}).Last
-		backedUp := last != nil && (c.options.Schedule != "" || cmp.Or(last.AddonUID, a.UID) == a.UID)
-		if backedUp || slices.Contains(l.Addons, shortID(a.UID)) {
-			current = append(current, shortID(a.UID))
+		origin := l.originOf(a)
+		backedUp := last != nil && (c.options.Schedule != "" || cmp.Or(last.AddonUID, origin) == origin)
+		if backedUp || slices.Contains(l.Addons, shortID(origin)) {
+			current = append(current, shortID(origin))
+		}
+		if earlier := l.recoveryOrigin(a); earlier != "" { // a recovery needs this addon's route, and must not skip its name
+			current = append(current, shortID(origin), earlier)
 		}
 	}
-	slices.Sort(current)
+	current = distinct(current)
 	changed = !slices.Equal(current, l.Addons)
 	removed := slices.DeleteFunc(slices.Concat(l.Removed, l.Addons), func(uid string) bool { return slices.Contains(current, uid) })
 	l.Addons = current
 	l.Removed = removed[max(0, len(removed)-maxRemembered):]
+	oldest := removed[:max(0, len(removed)-maxRemovedHandovers)]
+	maps.DeleteFunc(l.Handovers, func(_ string, h handover) bool { return slices.Contains(oldest, shortID(h.Origin)) })
 	return changed
 }

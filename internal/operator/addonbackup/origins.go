@@ -7,11 +7,12 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/base/display"
 )
 
-// The origin of a backup is the addon resource that it was taken of. A name can have several: a removed addon and its
-// successor, or the addons of two clusters that share a repository.
+// The origin of a backup is the UID of the first addon that had its storage; see handover. A name can have several: a removed
+// addon and its empty successor, or the addons of two clusters that share a repository.
 
 func shortID(uid types.UID) string { return string(uid[:min(len(uid), 8)]) }
 
@@ -25,10 +26,7 @@ func (r readSteps) describeBackups(ctx context.Context, snapshots []snapshot) (c
 	if err != nil {
 		return nil, nil, err
 	}
-	removed := known.Removed
-	for _, s := range snapshots {
-		removed = append(removed, s.values(tagRemoved)...)
-	}
+	removed := removedOrigins(known, snapshots)
 	complete, damaged = completeBackups(snapshots, r.task.Namespace)
 	for i := range complete {
 		b := &complete[i]
@@ -40,6 +38,22 @@ func (r readSteps) describeBackups(ctx context.Context, snapshots []snapshot) (c
 		}
 	}
 	return complete, damaged, nil
+}
+
+// removedOrigins reads only each installation's last Sync, because a reinstall withdraws a removal.
+func removedOrigins(known *ledger, snapshots []snapshot) []string {
+	lastSync := map[string]snapshot{}
+	for _, s := range snapshots {
+		installation := s.value(tagInstallation)
+		if s.value(tagPart) == partInstallation && !s.Time.Before(lastSync[installation].Time) {
+			lastSync[installation] = s
+		}
+	}
+	removed := slices.Clone(known.Removed)
+	for _, s := range lastSync {
+		removed = append(removed, s.values(tagRemoved)...)
+	}
+	return slices.DeleteFunc(removed, func(origin string) bool { return slices.Contains(known.Addons, origin) })
 }
 
 // candidates returns the backups that "the last backup" of an addon could mean: the newest of each origin. An origin does not
@@ -73,13 +87,13 @@ func (r readSteps) chooseOrigin(backups []stored) (string, error) {
 	case 1:
 		return found[0].ID, nil
 	}
-	var ids []string
+	var commands []string
 	for _, b := range found {
-		ids = append(ids, b.ID)
+		commands = append(commands, operation.RestoreCommand(b.Addon, b.ID))
 	}
 	r.task.Status.Backups = r.withAlternatives(backups, found)
-	return "", failf(v1alpha1.BackupAmbiguous, "%d addons named %s have backups, of which the newest are %s; select one with --backup",
-		len(found), r.task.Spec.Addon, display.JoinFirst(ids, 10))
+	return "", failf(v1alpha1.BackupAmbiguous, "%d addons named %s have backups; select one, newest first: %s",
+		len(found), r.task.Spec.Addon, display.JoinFirst(commands, 10))
 }
 
 // warnOfSafetyBackups names the newer backups that the last ordinary one passes over. After an undone restore, one of them

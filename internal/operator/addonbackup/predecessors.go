@@ -16,11 +16,12 @@ import (
 
 type newestBackup struct {
 	v1alpha1.BackupRef
-	// Origin is the short UID of the addon.
+	// Origin is shortened.
 	Origin string `json:"origin,omitempty"`
 }
 
-// noteNewest records a listing, newest first, of one addon's backups or, without a name, of all.
+// noteNewest records a listing, newest first, of one addon's backups or, without a name, of all. It passes over
+// those that follow the loss of a database.
 func (l *ledger) noteNewest(addon string, backups []stored) {
 	maps.DeleteFunc(l.Newest, func(name string, _ newestBackup) bool { return addon == "" || name == addon })
 	for _, b := range backups {
@@ -28,38 +29,55 @@ func (l *ledger) noteNewest(addon string, backups []stored) {
 		if hasNewer || b.Cause == v1alpha1.CauseRestore || len(l.Newest) >= maxRemembered {
 			continue
 		}
+		if intact := findBackup(backups, b.BeforeLoss); intact != nil {
+			b = *intact
+		}
 		l.Newest[b.Addon] = newestBackup{BackupRef: v1alpha1.BackupRef{ID: b.ID, Time: b.Time}, Origin: shortID(b.AddonUID)}
 	}
 }
 
-// changedNewest returns the names whose newest backup differs.
-func changedNewest(before, after *ledger) []string {
+// changedNames returns the names whose newest backup differs, or whose origin has passed to another addon.
+func changedNames(before, after *ledger) []string {
 	names := slices.Collect(maps.Keys(before.Newest))
 	names = slices.AppendSeq(names, maps.Keys(after.Newest))
-	return slices.DeleteFunc(distinct(names), func(name string) bool { return before.Newest[name].ID == after.Newest[name].ID })
+	return slices.DeleteFunc(distinct(names), func(name string) bool {
+		return before.Newest[name].ID == after.Newest[name].ID && before.Handovers[name].Addon == after.Handovers[name].Addon
+	})
 }
 
 // predecessor returns the newest backup with an addon's name, unless it is the addon's own.
 func (l *ledger) predecessor(a *v1alpha1.ZaentrumAddon, repository string) *v1alpha1.BackupRef {
 	newest, found := l.Newest[a.Name]
-	if !found || l.Repository.Address != repository || newest.Origin == shortID(a.UID) {
+	if !found || l.Repository.Address != repository || newest.Origin == shortID(l.originOf(a)) {
 		return nil
 	}
 	return &newest.BackupRef
 }
 
-// InstallEffects names the backup of a predecessor, for the plan of a new addon.
-func (c *Controller) InstallEffects(a *v1alpha1.ZaentrumAddon) []string {
+// InstallEffects describes what a new addon with these PVCs does with the backups of a predecessor, for its plan.
+func (c *Controller) InstallEffects(ctx context.Context, a *v1alpha1.ZaentrumAddon, claims []string) ([]string, error) {
 	if !c.enabled() {
-		return nil
+		return nil, nil
 	}
 	known, _ := c.cachedLedger(a.Namespace)
+	h := known.Handovers[a.Name]
+	continues, err := ledgerStore{c.live, a.Namespace}.continues(ctx, h, a, claims)
+	if err != nil {
+		return nil, err
+	}
+	if continues && h.Last != nil {
+		effect := "continues the backups of the removed addon"
+		if h.Last.BeforeLoss != "" {
+			effect += fmt.Sprintf("; the last one %s; %s", h.Last.Flaw(), otherBackupHint(h.Last, ""))
+		}
+		return []string{effect}, nil
+	}
 	b := known.predecessor(a, c.options.Repository)
 	if b == nil {
-		return nil
+		return nil, nil
 	}
-	return []string{fmt.Sprintf("does not use the backup of an earlier addon with this name, which was taken on %s; to restore it: %s",
-		b.Time.UTC().Format(time.DateOnly), operation.RestoreCommand(a.Name, b.ID))}
+	return []string{fmt.Sprintf("does not use the backup of an earlier addon with this name, which was taken on %s; to replace the data with it: %s",
+		b.Time.UTC().Format(time.DateOnly), operation.RestoreCommand(a.Name, b.ID))}, nil
 }
 
 // startFirstListing reads the repository of a new installation, which may replace a lost one. After a failure, it tries again

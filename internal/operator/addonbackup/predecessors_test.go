@@ -12,8 +12,9 @@ func TestPredecessor_IsNamedWhileItsBackupExists(t *testing.T) {
 	c := newCluster(t)
 	id := c.diverge()
 	planned := &v1alpha1.ZaentrumAddon{ObjectMeta: named("notes")}
-	c.equal("the addon's own backup", c.controller.InstallEffects(c.addon("notes")), "[]")
-	c.contains(c.controller.InstallEffects(planned), "zae addon restore notes --backup "+id)
+	c.equal("the addon's own backup", c.summary("notes").Predecessor != nil, false)
+	c.must(c.api.Delete(t.Context(), &corev1.PersistentVolumeClaim{ObjectMeta: named("notes")}))
+	c.contains(c.installEffects(planned), "zae addon restore notes --backup "+id)
 
 	c = c.successor()
 	secret := &corev1.Secret{}
@@ -25,10 +26,20 @@ func TestPredecessor_IsNamedWhileItsBackupExists(t *testing.T) {
 	c.kill()
 	secret.ResourceVersion = "corrected"
 	c.maintain()
-	c.contains(c.controller.InstallEffects(planned), "zae addon restore notes --backup "+id)
+	c.contains(c.installEffects(planned), "zae addon restore notes --backup "+id)
 
 	c.addAddon("notes")
 	c.contains(c.summary("notes").Predecessor, id)
 	c.do(v1alpha1.ActionDelete, taskSpec{Backup: id}, "")
 	c.equal("the deleted backup is named", c.summary("notes").Predecessor != nil, false)
+}
+
+func TestPredecessor_PrecedesTheLossOfADatabase(t *testing.T) {
+	l := decodeLedger(nil)
+	l.noteNewest("", []stored{
+		{Backup: v1alpha1.Backup{ID: "empty", Addon: "notes", BeforeLoss: "intact"}}, {Backup: v1alpha1.Backup{ID: "intact", Addon: "notes"}},
+	})
+	if got := l.Newest["notes"].ID; got != "intact" {
+		t.Errorf("a new addon is offered the backup %q, want the one before the loss", got)
+	}
 }

@@ -1,12 +1,14 @@
 package addonbackup
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
@@ -27,6 +29,8 @@ type record struct {
 	Volumes    []volume               `json:"volumes,omitempty"`
 	// Services are the bound PostgreSQL services, with their status.
 	Services []services.Service `json:"services,omitempty"`
+	// Origin is empty in older records, whose origin is the UID of Addon.
+	Origin types.UID `json:"origin,omitempty"`
 	// RestoredFrom is the backup of another origin that the addon continues.
 	RestoredFrom string `json:"restoredFrom,omitempty"`
 	// Repaired is true if each database that has lost its data has been restored since.
@@ -34,6 +38,8 @@ type record struct {
 	// Contents describes each part. It is not in the repository's record; a restore takes it from the snapshots.
 	Contents map[string]content `json:"contents,omitempty"`
 }
+
+func (rec *record) origin() types.UID { return cmp.Or(rec.Origin, rec.Addon.UID) }
 
 // only returns a copy of the record with the data that keep accepts.
 func (rec *record) only(keep func(part string) bool) *record {

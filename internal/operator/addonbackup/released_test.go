@@ -74,10 +74,10 @@ func testRecordedReinstall(t *testing.T, dir string) {
 	c.equal("the number of origins", len(choices), 2)
 	c.equal("which were removed", []bool{choices[0].Removed, choices[1].Removed}, "[false true]")
 
-	t.Log("the repository has a later route than the backup")
+	t.Log("the repository has a later route for the name, in the other origin")
 	c.restore(taskSpec{Backup: choices[1].ID}, "")
 	c.expect("removed")
-	c.wantOnlyRole("family")
+	c.wantOnlyRole("finance")
 
 	t.Log("the ledger has a later route than the repository")
 	state, err := os.ReadFile(filepath.Join(dir, ledgerFixture))

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"zaentrum.io/zae/api/v1alpha1"
 )
@@ -15,6 +16,7 @@ const minBackups = 3
 // retention decides which backups of an addon have expired.
 type retention struct {
 	addon    *v1alpha1.ZaentrumAddon
+	origin   types.UID
 	period   time.Duration
 	now      time.Time
 	verified map[string]*metav1.Time
@@ -22,10 +24,10 @@ type retention struct {
 }
 
 // expired returns the IDs of the backups whose successor is older than the period, so that every moment within it can still be
-// restored. Only backups of this installation of the addon expire, so an empty successor never displaces the data of a removed
+// restored. Only backups of the addon's origin expire, so an empty successor never displaces the data of a removed
 // addon or a lost cluster. backups is sorted newest first.
 func (r retention) expired(backups []stored) (ids []string) {
-	own := slices.DeleteFunc(slices.Clone(backups), func(b stored) bool { return b.AddonUID != r.addon.UID })
+	own := slices.DeleteFunc(slices.Clone(backups), func(b stored) bool { return b.AddonUID != r.origin })
 	protected := r.protected(own)
 	var successors int
 	var successorIsOld bool
@@ -65,6 +67,13 @@ func (r retention) protected(own []stored) []string {
 	for _, b := range own {
 		if b.BeforeLoss != "" {
 			ids = append(ids, b.BeforeLoss)
+		}
+		// A reinstall on the same storage can still lose data: the removal may have deleted an encryption key, or an admin
+		// may have emptied a database. So each earlier addon keeps its last backup, and its last good one.
+		if b.resource != r.addon.UID {
+			sameAddon := func(other stored) bool { return other.resource == b.resource && other.Cause != v1alpha1.CauseRestore }
+			keepNewest(sameAddon)
+			keepNewest(func(other stored) bool { return sameAddon(other) && !other.WasUnhealthy() })
 		}
 	}
 	history := r.addon.Status.History

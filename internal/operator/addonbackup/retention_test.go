@@ -18,7 +18,7 @@ const day = 24 * time.Hour
 
 func monthOfRetention(now time.Time) retention {
 	a := &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Namespace: "media", Name: "notes", UID: "now"}}
-	return retention{addon: a, period: Options{Retention: "30d"}.retentionPeriod(), now: now}
+	return retention{addon: a, origin: a.UID, period: Options{Retention: "30d"}.retentionPeriod(), now: now}
 }
 
 func TestRetention_KeepsProtectedBackups(t *testing.T) {

@@ -72,12 +72,20 @@ func TestRecovery_UsesTheRuleOfANewerBackupIfNoSyncHasIt(t *testing.T) {
 func TestRoutes_PreferTheRestriction(t *testing.T) {
 	open := &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessSignedIn}
 	finance := &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessRoles, Roles: []string{"finance"}}
+	withPasswords := finance.DeepCopy()
+	withPasswords.Passwords = true
+	financeAnd := func(role string) *v1alpha1.Route {
+		return &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessRoles, Roles: []string{"finance", role}}
+	}
 	desiring := func(r *v1alpha1.Route) *v1alpha1.ZaentrumAddon {
 		return &v1alpha1.ZaentrumAddon{Spec: v1alpha1.ZaentrumAddonSpec{Route: r}}
 	}
 	for name, got := range map[string]*v1alpha1.Route{
 		"pending restriction": withPendingRestriction(desiring(finance), open),
 		"pending opening":     withPendingRestriction(desiring(open), finance),
+		"common role":         intersectRoutes(financeAnd("family"), financeAnd("audit")),
+		"partly wider":        intersectRoutes(withPasswords, open),
+		"partly narrower":     intersectRoutes(open, withPasswords),
 		"later drill":         savedRoutes{"own": {Route: finance}, "drill": {Route: open, Time: metav1.Now()}}.last("own"),
 	} {
 		if !got.Equal(finance) {

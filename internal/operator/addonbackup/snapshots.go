@@ -35,6 +35,7 @@ const (
 
 	// These are only on records.
 	tagUID          = "uid="
+	tagOrigin       = "origin=" // if it is not the UID
 	tagCause        = "cause="
 	tagVersion      = "version="
 	tagRevision     = "revision="
@@ -95,6 +96,9 @@ func recordTags(rec *record) []string {
 		tagVersion+strings.ReplaceAll(b.Version, ",", " "), tagRevision+strconv.FormatInt(b.Revision, 10))
 	tags = append(tags, tagInstallation+b.Installation, tagSequence+strconv.FormatInt(b.Sequence, 10))
 	tags = append(tags, tagLosses+acceptedLosses(rec), tagRepaired+strconv.FormatBool(rec.Repaired))
+	if rec.origin() != rec.Addon.UID {
+		tags = append(tags, tagOrigin+string(rec.origin()))
+	}
 	if rec.RestoredFrom != "" {
 		tags = append(tags, tagRestoredFrom+rec.RestoredFrom)
 	}
@@ -116,9 +120,10 @@ func recordTags(rec *record) []string {
 	return tags
 }
 
-// stored is a complete backup in the repository.
+// stored is a complete backup in the repository. Its AddonUID is its origin.
 type stored struct {
 	v1alpha1.Backup
+	resource types.UID          // of the addon; each one numbers its revisions from 1
 	contents map[string]content // by part
 	losses   string             // empty in older backups
 	repaired string             // likewise
@@ -129,6 +134,16 @@ func findBackup(backups []stored, id string) *stored {
 	for i := range backups {
 		if backups[i].ID == id {
 			return &backups[i]
+		}
+	}
+	return nil
+}
+
+// lastOf returns the newest backup of an origin that is not a safety backup, or nil. backups is sorted newest first.
+func lastOf(origin types.UID, backups []stored) *v1alpha1.Backup {
+	for _, b := range backups {
+		if b.AddonUID == origin && b.Cause != v1alpha1.CauseRestore {
+			return &b.Backup
 		}
 	}
 	return nil
@@ -185,8 +200,10 @@ func completeBackups(snapshots []snapshot, namespace string) (complete []stored,
 		b := stored{contents: map[string]content{}, Backup: v1alpha1.Backup{
 			ID: id, Addon: s.value(tagAddon), Time: metav1.NewTime(s.Time), Cause: v1alpha1.BackupCause(s.value(tagCause)),
 			Version: s.value(tagVersion), Live: slices.Contains(s.Tags, tagLive), Data: s.values(tagData), LeftOut: s.values(tagLeftOut),
-			Installation: s.value(tagInstallation), AddonUID: types.UID(s.value(tagUID)), RestoredFrom: s.value(tagRestoredFrom),
+			Installation: s.value(tagInstallation), RestoredFrom: s.value(tagRestoredFrom),
 		}}
+		b.resource = types.UID(s.value(tagUID))
+		b.AddonUID = cmp.Or(types.UID(s.value(tagOrigin)), b.resource)
 		b.losses = s.value(tagLosses)
 		b.repaired = s.value(tagRepaired)
 		b.Revision, _ = strconv.ParseInt(s.value(tagRevision), 10, 64) // 0 is unknown

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"zaentrum.io/zae/api/v1alpha1"
 )
@@ -23,13 +24,19 @@ func (c *Controller) Summary(a *v1alpha1.ZaentrumAddon) *v1alpha1.AddonBackups {
 	secretMissingAt := c.secretMissingAt(a.Namespace, s.Repository.SecretMissingAt)
 	known, hasLedger := c.cachedLedger(a.Namespace)
 	gone := known.Gone[a.UID]
+	origin := known.originOf(a)
+	h := known.Handovers[a.Name]
+	if inherits := h.Inherited && h.belongsTo(a) && a.Status.LastAppliedChart != nil; inherits && s.Last == nil {
+		s.Last = h.Last
+		s.RestoredFrom = cmp.Or(s.RestoredFrom, h.RestoredFrom)
+	}
 	tasks := c.tasksOf(a)
 	for _, t := range tasks {
-		addTask(s, a, t, gone)
+		addTask(s, origin, t, gone)
 	}
 	if hasLedger {
 		s.Repository = known.health()
-		s.Trial = known.Trials[a.UID]
+		s.Trial = known.Trials[origin]
 		s.RetainedDatabases = known.Retained[a.Name]
 		withdraw(s, gone)
 	}
@@ -126,7 +133,7 @@ func isNewer(b, than *v1alpha1.Backup) bool {
 }
 
 // addTask adds a task's result or progress to a summary.
-func addTask(s *v1alpha1.AddonBackups, a *v1alpha1.ZaentrumAddon, t *v1alpha1.ZaentrumBackupTask, gone []goneBackup) {
+func addTask(s *v1alpha1.AddonBackups, origin types.UID, t *v1alpha1.ZaentrumBackupTask, gone []goneBackup) {
 	status := &t.Status
 	isBackup := t.Spec.Action == v1alpha1.ActionBackup
 	replaces := func(b, kept *v1alpha1.Backup) bool {
@@ -147,7 +154,7 @@ func addTask(s *v1alpha1.AddonBackups, a *v1alpha1.ZaentrumAddon, t *v1alpha1.Za
 		if replaces(restored, s.Last) {
 			s.Last = restored.DeepCopy()
 		}
-		if restored.AddonUID != a.UID {
+		if restored.AddonUID != origin {
 			s.RestoredFrom = restored.ID
 		}
 	}

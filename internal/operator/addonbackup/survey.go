@@ -77,18 +77,19 @@ func (l *ledger) identify(address, id string, now metav1.Time) (lost bool) {
 	if address != known.Address || id != known.ID {
 		clear(l.Newest)
 	}
+	if lost {
+		l.refreshHandovers("", nil)
+	}
 	known.Address = address
 	known.ID = id
 	return lost
 }
 
 // compare records which of the backups that an addon's status names do not exist.
-func (l *ledger) compare(uid types.UID, named *v1alpha1.AddonBackups, existing []stored, now metav1.Time) {
+func (l *ledger) compare(a *v1alpha1.ZaentrumAddon, named *v1alpha1.AddonBackups, existing []stored, now metav1.Time) {
 	exists := func(id string) bool { return slices.ContainsFunc(existing, func(b stored) bool { return b.ID == id }) }
-	var fallback *v1alpha1.Backup
-	if i := slices.IndexFunc(existing, func(b stored) bool { return b.AddonUID == uid && b.Cause != v1alpha1.CauseRestore }); i >= 0 {
-		fallback = &existing[i].Backup
-	}
+	uid := a.UID
+	fallback := lastOf(l.originOf(a), existing)
 	// Until it expires, a backup's task would name it again.
 	gone := slices.DeleteFunc(l.Gone[uid], func(g goneBackup) bool { return exists(g.ID) || (g.Accepted && now.Sub(g.Since.Time) > 2*taskTTL) })
 	for _, b := range []*v1alpha1.Backup{named.Last, named.BeforeUpgrade} {
@@ -165,6 +166,7 @@ func (r surveyor) compare(ctx context.Context, listing result) error {
 	return r.ledger.note(ctx, func(l *ledger) {
 		lost := l.identify(r.options.Repository, listing.Repository, now)
 		l.noteNewest(spec.Addon, existing)
+		l.refreshHandovers(spec.Addon, existing)
 		isLastSync := func(s snapshot) bool { return s.Host == r.task.Namespace && s.value(tagDigest) == l.Synced }
 		if !slices.ContainsFunc(listing.Snapshots, isLastSync) {
 			l.Synced = ""
@@ -176,8 +178,9 @@ func (r surveyor) compare(ctx context.Context, listing result) error {
 		for i := range addons.Items {
 			a := &addons.Items[i]
 			installed[a.UID] = true
+			installed[l.originOf(a)] = true
 			if listed := spec.Addon == "" || spec.Addon == a.Name; listed || lost {
-				l.compare(a.UID, r.cached.Summary(a), existing, now)
+				l.compare(a, r.cached.Summary(a), existing, now)
 			}
 		}
 		maps.DeleteFunc(l.Gone, func(uid types.UID, _ []goneBackup) bool { return !installed[uid] })

@@ -31,9 +31,9 @@ func (c *Controller) cachedUsers(namespace string) []byte {
 	return object.BinaryData[usersKey]
 }
 
-// syncDigest identifies what a Sync would save. It is empty if there is nothing.
+// syncDigest identifies what a Sync would save. It is empty if there is nothing to save or to withdraw.
 func syncDigest(l *ledger, users []byte, release *corev1.Secret) string {
-	if len(l.Removed)+len(l.Routes)+len(users) == 0 && release == nil {
+	if len(l.Removed)+len(l.Routes)+len(users) == 0 && release == nil && l.Synced == "" {
 		return ""
 	}
 	content := append(fmt.Append(nil, l.Removed), users...)

@@ -95,7 +95,7 @@ func (r surveyor) noteAddonTrial(l *ledger, trial *v1alpha1.BackupTrial) {
 	}
 	last := r.cached.Summary(r.addon).Last
 	if r.task.Spec.Cause == v1alpha1.CauseSchedule || (last != nil && last.ID == trial.Backup) {
-		l.Trials[r.addon.UID] = trial
+		l.Trials[l.originOf(r.addon)] = trial
 	}
 }
 
