@@ -24,14 +24,14 @@ func TestSelfInstall_ServicesWithCatalog(t *testing.T) {
 	h.install(0, "--dry-run --set postgresql.url=postgres://zae@db.invalid/zae,postgresql.passwordSecret.name=db,registrySecret=charts,backup.claimName=b",
 		"its data is not copied", "Secret/zaentrum/db does not exist", "Secret/zae-services/charts does not exist", "PersistentVolumeClaim/zaentrum/b does not exist")
 	h.install(1, "--dry-run --take-over crd,service --set operator.enabled=false,api.enabled=false", "crd has no effect", "service has no effect")
-	h.run(0, "uninstall --dry-run --delete-crds", "warning: 1 PostgresCluster resource", "Kept: CRD capabilities", "Kept: operator cloudnative-pg")
+	h.run(0, "uninstall --dry-run --delete-crds --details", "1 PostgresCluster resource cannot", "CRD capabilities.services.zaentrum.io, used by", "operator cloudnative-pg")
 
 	t.Log("the plan names the upgrade of an operator")
 	catalog := filepath.Join(t.TempDir(), "catalog.yaml")
 	current := h.kubectl("get", "-n", "zae-services", "configmap/zae-services-catalog", "-o", `jsonpath={.data.catalog\.yaml}`)
 	h.must(os.WriteFile(catalog, []byte("---\n"+current+"\n---\ncapabilities: [{id: cloudnative-pg, chart: {version: 0.2.0}}]\n"), 0o600))
 	raise := "--dry-run -o json --set-file services.catalog=" + catalog
-	h.install(0, raise, "Operator: upgrade cloudnative-pg 0.1.0 -> 0.2.0, used by zaentrum/postgres/main", "--capability-upgrade=none", `"to": "0.2.0"`)
+	h.install(0, raise, "upgrade cloudnative-pg 0.1.0 -> 0.2.0, used by zaentrum/postgres/main", "--capability-upgrade=none", `"to": "0.2.0"`)
 	if out := h.install(0, raise+" --set services.extraArgs={--capability-upgrade=none}"); strings.Contains(out, `"kind": "operator"`) {
 		t.Errorf("the upgrade is held back, but the plan has it:\n%s", out)
 	}
@@ -63,8 +63,8 @@ func (h *installHarness) checkCompleteRemoval() {
 			Effects []struct{ Kind, Subject string }
 		}
 	}
-	out := h.run(0, "uninstall --delete-addons --delete-services --delete-data --delete-crds --yes -o json",
-		"Cluster/zaentrum/main", "Operator: uninstall cloudnative-pg", "Operator: uninstall cert-manager", "Kept: Namespace/cnpg-system")
+	out := h.run(0, "uninstall --delete-addons --delete-services --delete-data --delete-crds --details --yes -o json",
+		"Cluster/zaentrum/main", "uninstall cloudnative-pg", "uninstall cert-manager", "Namespace/cnpg-system")
 	h.must(json.Unmarshal([]byte(out), &result))
 	want := []string{"ConfigMap/zaentrum/kube-root-ca.crt"}
 	for _, e := range result.Plan.Effects {

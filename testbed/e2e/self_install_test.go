@@ -123,7 +123,7 @@ func TestSelfInstall_AllComponents(t *testing.T) {
 	image := h.kubectl("get", "deploy/zae-api", "-o", "jsonpath={..image}")
 	h.run(1, "uninstall --yes --delete-data", "also pass --delete-addons")
 	h.checkUndisturbed(func() {
-		h.run(0, "uninstall --yes --delete-crds", "Kept: CRD zaentrumaddons.zaentrum.io, used by ZaentrumAddon/zaentrum/example")
+		h.run(0, "uninstall --yes --delete-crds --details", "CRD zaentrumaddons.zaentrum.io, used by ZaentrumAddon/zaentrum/example")
 		h.install(0, "--yes --image "+image)
 	})
 	h.install(1, "--yes --timeout 2s --set nodeSelector.disk=none", "timed out after 2s waiting for Deployment/zaentrum/zae-api")

@@ -266,7 +266,7 @@ func TestBundledProvider(t *testing.T) {
 	d.cli(1, "user add guest@example.com", "the name guest is or was used")
 
 	t.Log("users and sign-ins survive a reinstallation")
-	d.cli(0, "uninstall --yes", "Kept: the bundled provider's users")
+	d.cli(0, "uninstall --yes", "the bundled provider's users")
 	if r := d.cli(0, "install --yes"); dex.Password(r.Stdout) != "" {
 		t.Errorf("a new password:\n%s", r)
 	}

@@ -45,7 +45,7 @@ func (h *harness) followRemoval(original []string) {
 		h.Fatal("the manual has no complete removal")
 	}
 	u.shell(commands[1]+" --yes -o json >result.json", "Cluster/zaentrum/miniflux", "https://miniflux."+appsDomain+" -> none",
-		"Operator: uninstall cert-manager", "Operator: uninstall cloudnative-pg", "scheduled backups of addons stop")
+		"uninstall cert-manager", "uninstall cloudnative-pg", "scheduled backups of addons stop")
 	kept := h.keptObjects(filepath.Join(u.dir, "result.json"))
 	dexKinds := strings.Fields(h.kubectl("get", "crds", "-o", `jsonpath={.items[?(@.spec.group=="dex.coreos.com")].spec.names.kind}`))
 	h.awaitOnly(func(object string) bool {

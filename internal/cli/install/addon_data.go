@@ -31,7 +31,7 @@ func (r *removal) findAddonData(ctx context.Context) error {
 			switch {
 			case !usesPVC(&addon, pvc):
 			case addon.KeepsData():
-				r.keep(pvc.QualifiedID().String(), fmt.Sprintf("%s, because addon %s has %s", pvc.QualifiedID(), addon.Name, v1alpha1.AnnotationKeepData))
+				r.keep("PVC "+pvc.ID().Name, pvc.QualifiedID().String(), fmt.Sprintf("%s, because addon %s has %s", pvc.QualifiedID(), addon.Name, v1alpha1.AnnotationKeepData))
 			default:
 				r.indirectData = append(r.indirectData, pvc)
 			}

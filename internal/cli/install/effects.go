@@ -33,11 +33,15 @@ func newReleasePlan(objects *templates.Plan, consequences []effect.Effect) relea
 
 // printConsequences ends a plan. The rows above it have the objects and settings.
 func (plan releasePlan) printConsequences(p *ui.Printer) {
+	plan.printNotes(p)
+	planview.PrintTemplateSummary(p, plan.Plan)
+	planview.PrintAlerts(p, plan.Effects)
+}
+
+func (plan releasePlan) printNotes(p *ui.Printer) {
 	planview.PrintEffects(p, "Kept", plan.effectsOf(effect.Kept))
 	planview.PrintEffects(p, "Effects", plan.effectsOf(effect.Backups, effect.Operator, effect.Other))
 	planview.PrintEffects(p, "Warnings", plan.effectsOf(effect.Warning))
-	planview.PrintTemplateSummary(p, plan.Plan)
-	planview.PrintAlerts(p, plan.Effects)
 }
 
 func (plan releasePlan) effectsOf(kinds ...effect.Kind) []effect.Effect {

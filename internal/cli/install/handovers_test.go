@@ -14,15 +14,16 @@ func (c *testCluster) checkConsequences(install string, addon manifest.Object) {
 		client.RawPatch(types.MergePatchType, []byte(`{"status": {"route": {"mode": "Isolated", "publicPaths": ["/api"], "signInPaths": ["/api/admin"], "url": "https://notes.apps.invalid"}}}`))))
 	c.create("apiVersion: v1, kind: Secret, metadata: {name: zae-people}")
 	c.run(NewInstall, install+"--set addonBackups.repository=s3:https://s3.invalid/b,signIn.adminRole=ops",
-		"Access: ZaentrumAddon/zaentrum/notes: public paths: /api -> none", "first set spec.route", "!sign-in paths",
-		"Access: signIn.adminRole: default -> ops", "you lose access", "Operator: install cloudnative-pg", "used by zaentrum/postgres/main", "zae upgraded")
+		"ZaentrumAddon/zaentrum/notes: public paths: /api -> none", "first set spec.route", "!sign-in paths",
+		"Access signIn.adminRole: default -> ops", "you lose access", "install cloudnative-pg", "used by zaentrum/postgres/main", "zae upgraded")
 	c.run(NewInstall, install+"--dry-run --set addonBackups.repository=s3:https://s3.invalid/c",
 		"set addonBackups.repository: s3:https://s3.invalid/b → s3:https://s3.invalid/c", "stay in the previous repository")
 	c.run(NewInstall, install+"--set addonBackups.repository=s3:https://b.s3.invalid/", "must name the bucket in its path")
-	c.run(NewUninstall, "--dry-run -o json", "Address: notes: https://notes.apps.invalid -> none", "Backups: scheduled backups of addons stop",
-		"Kept: Secret/zaentrum/zae-people", "Kept: service zaentrum/postgres/main", "!sh.helm.release", `"from": "https://notes.apps.invalid"`, `"kind": "backups"`)
+	c.run(NewUninstall, "--dry-run --details", "notes: https://notes.apps.invalid -> none", "scheduled backups of addons stop",
+		"Secret/zaentrum/zae-people", "Kept 2 addons service zaentrum/postgres/main", "!sh.helm.release", "!no longer rendered")
+	c.run(NewUninstall, "--dry-run -o json", `"subject": "Secret/zaentrum/zae-people"`, `"from": "https://notes.apps.invalid"`, `"kind": "backups"`)
 	c.run(NewUninstall, "--dry-run --delete-services", "which may use the services")
-	c.run(NewUninstall, "--dry-run --delete-services --delete-addons", "Data that would be deleted: Cluster/zaentrum/main", "!warning: 1 PostgresCluster")
+	c.run(NewUninstall, "--dry-run --delete-services --delete-addons", "Data at risk deletes Cluster: main", "!1 PostgresCluster")
 	protected := c.create("apiVersion: services.zaentrum.io/v1alpha1, kind: PostgresCluster, metadata: {name: safe}, spec: {deletionProtection: true}")
 	c.run(NewUninstall, "--yes --delete-services --delete-addons", "error: service postgres/safe has deletion protection")
 	c.must(c.kube.Delete(c.Context(), protected.Unstructured()))

@@ -27,11 +27,11 @@ func (r *removal) findLeftovers(ctx context.Context) error {
 			return err
 		}
 		for _, o := range slices.DeleteFunc(found, r.accountsFor) {
-			r.keep(o.QualifiedID().String(), o.QualifiedID().String())
+			r.keep("other "+kind+"s", o.QualifiedID().String(), o.QualifiedID().String())
 		}
 	}
 	namespace := namespaceObject(r.Namespace).ID().String()
-	r.keep(namespace, namespace+", with its Leases and events")
+	r.keep("namespaces", namespace, namespace+", with its Leases and events")
 	if !deploys(r.Stored, servicesName) {
 		return nil
 	}
@@ -96,10 +96,10 @@ func (r *removal) findOperatorLeftovers(ctx context.Context) error {
 			}
 		}
 		if !slices.ContainsFunc(r.effects, func(e effect.Effect) bool { return e.Subject == id.String() }) {
-			r.keep(id.String(), id.String())
+			r.keep("namespaces", id.String(), id.String())
 		}
 		if len(crds) > 0 {
-			r.keep("", "the CRDs of "+d.ID+": "+strings.Join(crds, " "))
+			r.keep("the operators' CRDs", "", "the CRDs of "+d.ID+": "+strings.Join(crds, " "))
 		}
 	}
 	return nil

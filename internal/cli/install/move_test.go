@@ -218,7 +218,7 @@ func (c *testCluster) checkMove(install string) {
 	m.url = m.postgres.URL(c.T)
 	_ = m.attempt(3) // until the Job has run
 	c.run(NewInstall, install, "was interrupted", value, "nothing was changed")
-	c.run(NewInstall, install+value, "Downtime: all applications are unavailable", "api.replicas: 1 → 2", "zae upgraded", "!not copied")
+	c.run(NewInstall, install+value, "Downtime all applications are unavailable", "api.replicas: 1 → 2", "zae upgraded", "!not copied")
 	m.wantServer(2, false)
 	undone := m.server() // as by kubectl rollout undo
 	undone.Spec.Template = onSQLite
@@ -229,7 +229,7 @@ func (c *testCluster) checkMove(install string) {
 	c.run(NewUninstall, "-n other --yes --delete-services", "holds zae's own database")
 	c.run(NewUninstall, "-n other --yes", "zae uninstalled")
 	c.run(NewInstall, install, "zae installed", "!Downtime", "!copied")
-	c.run(NewUninstall, "-n other --dry-run --delete-services --delete-data", "Data that would be deleted: Cluster/other/zae")
+	c.run(NewUninstall, "-n other --dry-run --delete-services --delete-data", "Data at risk deletes Cluster: zae")
 
 	c.Log("zae returns to SQLite once the file is deleted")
 	claim := &corev1.PersistentVolumeClaim{ObjectMeta: inOther(sqliteClaim)}

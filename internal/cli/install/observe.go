@@ -33,7 +33,7 @@ type installation struct {
 	kubeContext, archivePath string // for the hint about a missing image
 	details                  bool
 	repeatedWarnings         int // not shown, because an earlier run has printed them
-	announcedWait            bool
+	waiting                  waitStatus
 }
 
 // target is an object that the installation writes.

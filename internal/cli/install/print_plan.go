@@ -9,15 +9,20 @@ import (
 	"zaentrum.io/zae/deploy"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/base/effect"
+	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/dex"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
+func printTitle(p *ui.Printer, r *helmcmd.Release) {
+	p.Printf("%s\n", ui.Style(ui.Strong, "Plan for "+r.Key.String()+" on "+r.Name))
+}
+
 // printPlan prints what a first installation sets up, or what an upgrade changes. The consequences come last.
 func (in *installation) printPlan(p *ui.Printer, plan installPlan) {
-	p.Printf("%s\n", ui.Style(ui.Strong, "Plan for "+in.Key.String()+" on "+in.Name))
+	printTitle(p, in.Release)
 	table := in.overview()
 	if in.Record != nil {
 		table = in.differences(plan.Effects)

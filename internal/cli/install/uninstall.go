@@ -17,7 +17,6 @@ import (
 	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
-	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -26,6 +25,7 @@ import (
 type uninstallOptions struct {
 	commonFlags
 	addons, services, data, crds bool
+	details                      bool
 }
 
 // NewUninstall returns the zae uninstall command.
@@ -36,7 +36,7 @@ func NewUninstall(a *cmdutil.App) *cobra.Command {
 		Short: "remove zae from a cluster",
 		Long: `Remove the controllers and the API server that zae install created, using your kubeconfig. The pods of
 addons keep running, but their addresses and backups stop working. Services, operators, CRDs, data and
-the install values are kept too, so that zae install can resume with them. The plan lists what stays.`,
+the install values are kept too, so that zae install can resume with them. --details lists what stays.`,
 		Example: `  zae uninstall
   zae uninstall --delete-addons --delete-services --delete-data --delete-crds --dry-run`,
 		Args: noArgs("zae addon remove"),
@@ -47,6 +47,7 @@ the install values are kept too, so that zae install can resume with them. The p
 	cmd.Flags().BoolVar(&o.services, "delete-services", false, "also delete the namespace's services with their data, and the operators that are then unused")
 	cmd.Flags().BoolVar(&o.data, "delete-data", false, "also delete the install values, and the PVCs and Zaentrum resource that zae install created")
 	cmd.Flags().BoolVar(&o.crds, "delete-crds", false, "also delete zae's CRDs, unless they are in use")
+	cmd.Flags().BoolVar(&o.details, "details", false, "show every object, address and step")
 	return cmd
 }
 
@@ -70,8 +71,7 @@ func runUninstall(ctx context.Context, a *cmdutil.App, o *uninstallOptions) erro
 		return err
 	}
 	plan := r.plan()
-	planview.PrintTemplateChanges(a.Err, plan.Plan)
-	plan.printConsequences(a.Err)
+	r.printPlan(a.Err, plan, o.details)
 	if o.DryRun {
 		return o.PrintResult(a, release, releaseName, plan, "planned")
 	}
@@ -122,10 +122,16 @@ type removal struct {
 	apiServer          manifest.Set   // its Deployment, if it uses one of services
 	keptAddons         manifest.Set
 	effects            []effect.Effect
+	keptLabels         []string // see keep
+	waiting            waitStatus
 }
 
-// keep adds something that stays to the plan. subject is empty unless that is one object.
-func (r *removal) keep(subject, message string) {
+// keep adds something that stays to the plan. subject is empty unless that is one object. The short plan has only the
+// label, which similar things share.
+func (r *removal) keep(label, subject, message string) {
+	if !slices.Contains(r.keptLabels, label) {
+		r.keptLabels = append(r.keptLabels, label)
+	}
 	r.effects = append(r.effects, effect.Effect{Kind: effect.Kept, Subject: subject, Message: message})
 }
 
@@ -150,7 +156,8 @@ func (r *removal) find(ctx context.Context, o *uninstallOptions) error {
 		return fault.New(fault.Refused, "the namespace still has %s, which may use the services", display.Count(len(addons), "addon")).WithHint("also pass --delete-addons")
 	default:
 		r.keptAddons = addons
-		r.keep("", display.Count(len(addons), "addon"))
+		count := display.Count(len(addons), "addon")
+		r.keep(count, "", count)
 	}
 	if err := r.findTasks(ctx, o); err != nil {
 		return cmdutil.KubeError(err)
@@ -162,12 +169,12 @@ func (r *removal) find(ctx context.Context, o *uninstallOptions) error {
 		return err
 	}
 	if !o.data {
-		r.keep("Secret/"+r.Namespace+"/"+keptValuesSecret, "the install values, in Secret "+keptValuesSecret)
+		r.keep("zae's data and install values", "Secret/"+r.Namespace+"/"+keptValuesSecret, "the install values, in Secret "+keptValuesSecret)
 	} else if err := r.findData(ctx); err != nil {
 		return cmdutil.KubeError(err)
 	}
 	if field(r.Stored.Values, "dex.enabled") == true {
-		r.keep("", "the bundled provider's users and keys, until the namespace is deleted")
+		r.keep("the bundled provider's users", "", "the bundled provider's users and keys, until the namespace is deleted")
 	}
 	if err := r.findLeftovers(ctx); err != nil {
 		return cmdutil.KubeError(err)
@@ -176,7 +183,7 @@ func (r *removal) find(ctx context.Context, o *uninstallOptions) error {
 		return cmdutil.KubeError(err)
 	}
 	if !o.crds {
-		r.keep("", "CRDs")
+		r.keep("zae's CRDs", "", "CRDs")
 		return nil
 	}
 	return cmdutil.KubeError(r.findCRDs(ctx))
@@ -207,7 +214,7 @@ func (r *removal) findCRDs(ctx context.Context) error {
 		case err != nil:
 			return err
 		case len(users) > 0:
-			r.keep(crd.ID().String(), fmt.Sprintf("CRD %s, used by %s", live.GetName(), users[0].QualifiedID()))
+			r.keep("the CRDs in use", crd.ID().String(), fmt.Sprintf("CRD %s, used by %s", live.GetName(), users[0].QualifiedID()))
 		default:
 			r.crds = append(r.crds, manifest.Object{Tree: live.Object})
 		}
@@ -256,7 +263,7 @@ func (r *removal) delete(ctx context.Context, a *cmdutil.App, o *uninstallOption
 			return cmdutil.KubeError(err)
 		}
 	}
-	return await(ctx, a, o.timeout, "check its finalizers with kubectl describe", func() (string, error) {
+	return r.await(ctx, a, o, "check its finalizers with kubectl describe", func() (string, error) {
 		for _, object := range objects {
 			if live, err := get(ctx, r.Kube, object.QualifiedID()); live != nil || err != nil {
 				return "the deletion of " + object.QualifiedID().String(), err

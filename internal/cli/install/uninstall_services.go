@@ -29,7 +29,7 @@ func (r *removal) findServices(ctx context.Context, o *uninstallOptions) error {
 	remove := o.services
 	all, err := listServices(ctx, r.Kube)
 	if apierrors.IsForbidden(err) && !remove {
-		r.keep("", "any services and their operators, which you may not list")
+		r.keep("any services", "", "any services and their operators, which you may not list")
 		return nil
 	} else if err != nil {
 		return cmdutil.KubeError(err)
@@ -50,7 +50,7 @@ func (r *removal) findServices(ctx context.Context, o *uninstallOptions) error {
 			}
 			removed = append(removed, consumerName(s))
 		case local, deploys(r.Stored, servicesName):
-			r.keep(string(s.Kind)+"/"+s.Namespace+"/"+s.Name, "service "+consumerName(s)+", which keeps running with its data and Secrets")
+			r.keep("service "+consumerName(s), string(s.Kind)+"/"+s.Namespace+"/"+s.Name, "service "+consumerName(s)+", which keeps running with its data and Secrets")
 		}
 	}
 	requests, err := list(ctx, r.Kube, requestKind)
@@ -105,7 +105,7 @@ func (r *removal) addService(s *services.Service) error {
 		case step.DeletesData:
 			r.indirectData = append(r.indirectData, o)
 		case step.Action != serviceplan.Delete:
-			r.keep(name, name+": "+step.Detail)
+			r.keep(step.Kind+"/"+step.Name, name, name+": "+step.Detail)
 		}
 	}
 	u, err := s.Unstructured()
@@ -125,7 +125,7 @@ func (r *removal) findOperators(ctx context.Context, remove bool, removed []stri
 		case unused && remove:
 			r.operators, r.effects = append(r.operators, c.Name), append(r.effects, operatorUninstall(c.Name, s.InstalledChartVersion))
 		case deploys(r.Stored, servicesName):
-			r.keep(c.Name, fmt.Sprintf("operator %s %s, which keeps running with its webhooks (Helm release %s/%s)", c.Name, s.InstalledChartVersion, s.ReleaseNamespace, s.ReleaseName))
+			r.keep("operators", c.Name, fmt.Sprintf("operator %s %s, which keeps running with its webhooks (Helm release %s/%s)", c.Name, s.InstalledChartVersion, s.ReleaseNamespace, s.ReleaseName))
 		}
 	}
 	return err
@@ -143,7 +143,7 @@ func (r *removal) deleteServices(ctx context.Context, a *cmdutil.App, o *uninsta
 		return err
 	}
 	var blocked []effect.Effect
-	err := await(ctx, a, o.timeout, "check it with kubectl describe capabilities", func() (pending string, _ error) {
+	err := r.await(ctx, a, o, "check it with kubectl describe capabilities", func() (pending string, _ error) {
 		capabilities, err := listAs[services.Capability](ctx, r.Kube, capabilityKind)
 		pending, blocked = pendingUninstall(capabilities, r.operators)
 		return pending, err

@@ -104,7 +104,7 @@ func (r *removal) awaitResumed(ctx context.Context, a *cmdutil.App, o *uninstall
 	stopped := func(d manifest.Object) bool {
 		return d.Unstructured().GetAnnotations()[v1alpha1.AnnotationResume] != ""
 	}
-	return await(ctx, a, o.timeout, "see zae addon status "+addon, func() (string, error) {
+	return r.await(ctx, a, o, "see zae addon status "+addon, func() (string, error) {
 		deployments, err := list(ctx, r.Kube, appsv1.SchemeGroupVersion.WithKind(kindDeployment),
 			client.InNamespace(r.Namespace), client.MatchingLabels{v1alpha1.LabelAddon: addon})
 		if slices.ContainsFunc(deployments, stopped) {

@@ -101,6 +101,7 @@ func TestUninstall_PlansAndKeptValues(t *testing.T) {
 	const database = "postgres://zae@db.invalid/zae"
 	c.run(NewInstall, install+"--set services.enabled=true,platform.media.create=false,postgresql.url="+database+",postgresql.passwordSecret.name=db",
 		"Plan for zaentrum/zae on "+c.name, "zae installed")
+	c.run(NewInstall, install+"--dry-run", "0 add, 0 update")
 	c.create("apiVersion: services.zaentrum.io/v1alpha1, kind: PostgresCluster, metadata: {name: main, finalizers: [example.com/hold]}, spec: {}")
 	const addon = "apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, spec: {chart: {ref: 'oci://registry.invalid/a', version: 1.0.0}}, metadata: "
 	const pvc = "apiVersion: v1, kind: PersistentVolumeClaim, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}, metadata: "
@@ -122,8 +123,8 @@ func TestUninstall_PlansAndKeptValues(t *testing.T) {
 	t.Log("plans name the cluster, the data and what loses its controller")
 	c.run(NewUninstall, "--url https://other.invalid --yes", "--url does not apply")
 	c.run(NewUninstall, "--delete-addons --dry-run",
-		"on cluster "+c.name+" Data that would be deleted: PersistentVolumeClaim/zaentrum/notes-data orphan ",
-		"Kept: PersistentVolumeClaim/zaentrum/archive-data", "warning: 1 PostgresCluster resource", "!no longer rendered", "!atomic install")
+		"Plan for zaentrum/zae on "+c.name, "Data at risk deletes PersistentVolumeClaim: notes-data deletes ZaentrumAddon: archive, notes",
+		"Kept: PVC archive-data", "Warnings 1 PostgresCluster resource", "!atomic install")
 	c.run(NewInstall, install+"--dry-run --set services.enabled=false", "1 PostgresCluster resource would have no controller", "--set services.enabled=true")
 	c.run(NewInstall, install+"--dry-run --url https://other.invalid", "--url changes the public URL", "!no controller")
 
@@ -132,8 +133,8 @@ func TestUninstall_PlansAndKeptValues(t *testing.T) {
 	c.checkMove(install)
 
 	t.Log("a reinstall resumes with the database and the components")
-	c.run(NewUninstall, "--yes", "Kept: the install values", "!Data that", "zae uninstalled",
-		"warning: addon notes has an atomic install in progress", "!addon archive has an atomic")
+	c.run(NewUninstall, "--yes", "zae's data and install values", "!Data at risk", "zae uninstalled",
+		"Warnings addon notes has an atomic install in progress", "!addon archive has an atomic")
 	c.run(NewInstall, install+"--dry-run --reset-values", "discards the values", "the API server's database changes", "would have no controller")
 	c.run(NewInstall, install+"--details", "using the values that zae uninstall kept", "add Deployment/zae-services/zae-services", "!zae-api-registry", "zae installed")
 	api, err := get(t.Context(), c.kube, manifest.ID{APIVersion: "apps/v1", Kind: kindDeployment, Namespace: "zaentrum", Name: apiName})
@@ -148,6 +149,6 @@ func TestUninstall_PlansAndKeptValues(t *testing.T) {
 	for _, o := range addons { // --delete-addons would wait for the garbage collector
 		c.must(c.kube.Delete(t.Context(), o.Unstructured()))
 	}
-	c.run(NewUninstall, "--yes --timeout 1m --delete-data", "!Kept: the install values", "zae uninstalled")
+	c.run(NewUninstall, "--yes --timeout 1m --delete-data", "!install values", "zae uninstalled")
 	c.run(NewInstall, install+"--dry-run --details", "!zae uninstall kept", "add PersistentVolumeClaim/zaentrum/zae-api-registry")
 }

@@ -73,8 +73,9 @@ func (r *removal) findUnmanaged(ctx context.Context) error {
 			Hint: "deleting their namespace would delete its data and then hang; delete them first, for example with --delete-addons and --delete-services",
 		})
 	}
-	if addons := slices.DeleteFunc(slices.Clone(r.keptAddons), hasNoFinalizer); len(addons) > 0 && deploys(r.Stored, operatorName) {
-		warn(display.Count(len(addons), "addon"))
+	blocksNamespace := slices.ContainsFunc(r.keptAddons, func(o manifest.Object) bool { return !hasNoFinalizer(o) })
+	if blocksNamespace && deploys(r.Stored, operatorName) {
+		warn(display.Count(len(r.keptAddons), "addon"))
 	}
 	for _, o := range r.keptAddons {
 		var addon v1alpha1.ZaentrumAddon

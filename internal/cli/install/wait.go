@@ -25,20 +25,30 @@ func printWaiting(a *cmdutil.App, reason string) {
 	a.Err.WaitingFor(reason)
 }
 
-// progress reports the normal steps of an installation in a status line, which the caller clears. Without a terminal, it
+// waitStatus reports the normal steps of a command in a status line, which the caller clears. Without a terminal, it
 // prints one line for all of them.
-func (in *installation) progress(a *cmdutil.App) func(string) {
+type waitStatus struct{ announced bool }
+
+func (s *waitStatus) reporter(a *cmdutil.App, details bool, goal string) func(string) {
 	return func(reason string) {
 		switch {
-		case in.details:
+		case details:
 			printWaiting(a, reason)
 		case a.Err.Live:
 			a.Err.StatusLine("waiting for " + reason)
-		case !in.announcedWait:
-			in.announcedWait = true
-			printWaiting(a, "zae to become ready")
+		case !s.announced:
+			s.announced = true
+			printWaiting(a, goal)
 		}
 	}
+}
+
+func (in *installation) progress(a *cmdutil.App) func(string) {
+	return in.waiting.reporter(a, in.details, "zae to become ready")
+}
+
+func (r *removal) await(ctx context.Context, a *cmdutil.App, o *uninstallOptions, hint string, pending func() (string, error)) error {
+	return awaitWith(ctx, a, o.timeout, hint, r.waiting.reporter(a, o.details, "the uninstall to finish"), pending)
 }
 
 func awaitWith(ctx context.Context, a *cmdutil.App, timeout time.Duration, hint string, report func(string), pending func() (string, error)) error {
