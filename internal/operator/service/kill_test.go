@@ -15,7 +15,6 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/internal/service/capability"
 	"zaentrum.io/zae/internal/service/serviceplan"
 	"zaentrum.io/zae/internal/test/tier"
 	"zaentrum.io/zae/internal/test/wait"
@@ -115,7 +114,7 @@ func TestKills(t *testing.T) {
 func (f *fixture) checkConsistent() {
 	f.Helper()
 	recorded := slices.ContainsFunc(f.releases(), func(r string) bool { return strings.HasPrefix(r, "cnpg:") })
-	controllers := len(f.list("Deployment", client.MatchingLabels{"app.kubernetes.io/name": capability.CloudNativePG}))
+	controllers := len(f.list("Deployment", client.MatchingLabels{"app.kubernetes.io/name": "cloudnative-pg"}))
 	if controllers > 1 || controllers == 1 && !recorded {
 		f.Errorf("%d controllers; release recorded: %t", controllers, recorded)
 	}

@@ -23,16 +23,8 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// IDs of the built-in capabilities.
-const (
-	CertManager     = "cert-manager"
-	CloudNativePG   = "cloudnative-pg"
-	ClickHouse      = "clickhouse-operator"
-	Redis           = "redis-operator"
-	LiteLLM         = "litellm-operator"
-	ExternalSecrets = "external-secrets"
-	VaultConfig     = "vault-config-operator"
-)
+// CertManager is the ID of the capability that the others need first.
+const CertManager = "cert-manager"
 
 // IDs of the built-in workload charts.
 const (

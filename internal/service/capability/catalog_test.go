@@ -10,6 +10,16 @@ import (
 	"zaentrum.io/zae/internal/test/upstreamtest"
 )
 
+// IDs of built-in capabilities.
+const (
+	CloudNativePG   = "cloudnative-pg"
+	ClickHouse      = "clickhouse-operator"
+	Redis           = "redis-operator"
+	LiteLLM         = "litellm-operator"
+	ExternalSecrets = "external-secrets"
+	VaultConfig     = "vault-config-operator"
+)
+
 func builtin(t *testing.T, id string) *Descriptor {
 	t.Helper()
 	catalog, err := LoadCatalog("")
