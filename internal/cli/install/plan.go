@@ -10,7 +10,6 @@ import (
 	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/kube/apply"
-	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
@@ -140,32 +139,12 @@ func (in *installation) changedFields(t target) []string {
 	if t.live == nil {
 		return nil
 	}
-	fields := apply.ChangedFields(object.Map(project(t.live.Object, t.Tree)), t.Tree)
+	fields := apply.ChangedFields(apply.Project(t.live.Object, t.Tree), t.Tree)
 	if i := helmcmd.Index(in.Stored.Objects, t.QualifiedID()); i >= 0 {
 		fields = append(fields, apply.ChangedFields(in.Stored.Objects[i].Tree, t.Tree)...)
 	}
 	slices.Sort(fields)
 	return slices.Compact(fields)
-}
-
-// project returns the fields of live that desired sets, which drops defaults and status.
-func project(live, desired any) any {
-	switch desired := desired.(type) {
-	case map[string]any:
-		out := map[string]any{}
-		for key, value := range desired {
-			out[key] = project(object.Map(live)[key], value)
-		}
-		return out
-	case []any:
-		items, _ := live.([]any)
-		out := append([]any{}, items...)
-		for i := range min(len(out), len(desired)) {
-			out[i] = project(out[i], desired[i])
-		}
-		return out
-	}
-	return live
 }
 
 // recorded reports whether the release's last revision succeeded and has the desired version and values.

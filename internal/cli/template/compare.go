@@ -42,7 +42,7 @@ func compare(live map[manifest.ID]manifest.Object, adoptable sets.Set[manifest.I
 		current := deployed[id]
 		desired := manifest.Object{Tree: edited[id]}.Clone().Tree
 		if current == nil {
-			current, _ = project(live[id].Tree, desired).(map[string]any)
+			current = apply.Project(live[id].Tree, desired)
 		}
 		ignored.Copy(desired, current)
 		if after.Random.Keeps(o) {
@@ -84,27 +84,4 @@ func sortedObjects(objects map[manifest.ID]manifest.Object) (set manifest.Set) {
 		set = append(set, objects[id])
 	}
 	return set
-}
-
-// project returns the parts of live that desired sets.
-func project(live, desired any) any {
-	switch desired := desired.(type) {
-	case map[string]any:
-		fields, _ := live.(map[string]any)
-		out := map[string]any{}
-		for key, value := range desired {
-			if value != nil && fields[key] != nil {
-				out[key] = project(fields[key], value)
-			}
-		}
-		return out
-	case []any:
-		items, _ := live.([]any)
-		out := slices.Clone(items)
-		for i := range min(len(out), len(desired)) {
-			out[i] = project(out[i], desired[i])
-		}
-		return out
-	}
-	return live
 }

@@ -98,7 +98,7 @@ func (w plannedWrite) digest() string {
 		return object.Hash([]any{w.Name, apply.ChangedValues(nil, w.want.Tree)})
 	}
 	values := map[string]any{}
-	for path, change := range apply.ChangedValues(object.Map(project(w.live.Tree, w.want.Tree)), w.want.Tree) {
+	for path, change := range apply.ChangedValues(apply.Project(w.live.Tree, w.want.Tree), w.want.Tree) {
 		values[path] = change.To
 		if _, added, isList := changedItems(change); isList {
 			values[path] = added

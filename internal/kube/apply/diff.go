@@ -53,6 +53,36 @@ func ChangedValues(live, next map[string]any) map[string]ValueChange {
 	return d.changes
 }
 
+// Project returns the fields of live that desired sets, so that a comparison with desired ignores defaults and status.
+func Project(live, desired map[string]any) map[string]any {
+	out := map[string]any{}
+	for key, value := range desired {
+		out[key] = projectField(key, live[key], value)
+	}
+	return out
+}
+
+// projectField treats a missing list or free-form map as empty, because the API server drops empty ones. Any other empty
+// map, such as a selector, differs from a missing one.
+func projectField(name string, live, desired any) any {
+	switch desired := desired.(type) {
+	case nil:
+		return nil
+	case map[string]any:
+		if live != nil || slices.Contains(freeFormMaps, name) {
+			return Project(object.Map(live), desired)
+		}
+	case []any:
+		items, _ := live.([]any)
+		out := append([]any{}, items...)
+		for i := range min(len(out), len(desired)) {
+			out[i] = projectField("", out[i], desired[i])
+		}
+		return out
+	}
+	return live
+}
+
 type differ struct{ changes map[string]ValueChange }
 
 func (d *differ) metadata(live, next map[string]any) {

@@ -71,6 +71,25 @@ func TestChangedFields(t *testing.T) {
 	}
 }
 
+func TestProject(t *testing.T) {
+	for name, tc := range map[string]struct{ live, desired, changed string }{
+		"a default":            {`{spec: {a: 1, b: 2}}`, `{spec: {a: 1}}`, ""},
+		"a null with default":  {`{spec: {clusterIP: a}}`, `{spec: {clusterIP: null}}`, ""},
+		"a null in an item":    {`{containers: [{name: a}]}`, `{containers: [{name: a, env: null}]}`, ""},
+		"an empty list":        {`{spec: {}}`, `{spec: {tolerations: []}}`, ""},
+		"empty limits":         {`{containers: [{name: a}]}`, `{containers: [{name: a, limits: {}}]}`, ""},
+		"a new empty selector": {`{from: [{}]}`, `{from: [{namespaceSelector: {}}]}`, "from[0].namespaceSelector"},
+		"a new key":            {`{}`, `{data: {a: b}}`, "data.a"},
+		"a changed value":      {`{spec: {a: 1}}`, `{spec: {a: 2}}`, "spec.a"},
+		"a removed item":       {`{env: [{name: A}, {name: B}]}`, `{env: [{name: A}]}`, "env[B]"},
+	} {
+		desired := tree(t, tc.desired)
+		if got := ChangedFields(Project(tree(t, tc.live), desired), desired); strings.Join(got, " ") != tc.changed {
+			t.Errorf("%s: got the changes %q, want %q", name, got, tc.changed)
+		}
+	}
+}
+
 func TestChangedFields_IgnoresGeneratedJobFields(t *testing.T) {
 	live := tree(t, `
 metadata: {name: a, uid: x, labels: {l: a, job-name: a}, finalizers: [f]}
