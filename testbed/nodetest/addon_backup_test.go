@@ -41,7 +41,7 @@ func TestAddonBackup_Drill(t *testing.T) {
 	describe := func(b *backupHarness) string {
 		return strings.Join([]string{
 			b.exec(b.ledgerPod(), describeFiles), b.exec(b.ledgerPod(), `echo "$KEY $TOKEN"`), b.get("secret/miniflux", ".data.ADMIN_PASSWORD"),
-			b.psql("miniflux", "select id, username, is_admin, password from users order by 1"), spec(b, "webdav"), spec(b, "miniflux"),
+			b.psql("miniflux", "select id, username, is_admin, password from users order by 1"), spec(b, "miniflux"),
 			b.get("pvc/ledger", ".spec.storageClassName} {.spec.resources"), b.psql("ledger", "select earth(), datcollate, encoding from pg_database where datname = 'app'"),
 		}, "\n")
 	}
@@ -49,6 +49,7 @@ func TestAddonBackup_Drill(t *testing.T) {
 		t.Log(b.run(0, "addon backup "+name))
 	}
 	b.checkReadableWithoutZae()
+	restricted := strings.Replace(spec(b, "webdav"), `["user"]`, `["zaentrum-admin"]`, 1)
 	b.reinstallAndRestrict()
 	before := describe(b)
 	b.checkNoSecrets(b.exec(b.ledgerPod(), `echo "$KEY"`))
@@ -63,6 +64,9 @@ func TestAddonBackup_Drill(t *testing.T) {
 	t.Log(b.run(0, "addon restore --all --yes", "users and blocks", "API tokens"))
 	if after := describe(b); after != before {
 		t.Errorf("before the loss:\n%s\nafter the restore:\n%s", before, after)
+	}
+	if got := spec(b, "webdav"); got != restricted {
+		t.Errorf("WebDAV has the spec %s, want %s", got, restricted)
 	}
 	if got := b.entries(); got != 20 {
 		t.Errorf("the ledger has %d entries, want 20", got)

@@ -39,10 +39,11 @@ not installed. This takes a few seconds, because a Job reads the repository.
 every file and loads each dump into a temporary server, which needs ephemeral storage for it. Neither
 affects an addon.
 
-To repair a damaged repository, run restic with its variables, and back up every addon:
+To repair a damaged repository, run restic with its variables, including any repair command that it
+prints, and back up every addon:
 
   restic repair index
-  restic check --read-data   # may print a restic repair packs command; run it
+  restic check --read-data
   zae addon backup example
   zae addon backups --check
 

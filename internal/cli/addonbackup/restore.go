@@ -54,10 +54,10 @@ A restore needs a running database server. If it cannot be repaired, replace it 
 This permanently deletes its data. For postgres/example:
 
   kubectl -n zaentrum delete clusters.postgresql.cnpg.io/example
-  zae service status postgres/example   # repeat until it prints the ID
+  zae service status postgres/example
   zae service update postgres/example --accept-data-loss ID --wait
 
-The last command prints the one that restores the data.`,
+Repeat the second command until it prints the ID. The last prints the one that restores the data.`,
 		Example: `  zae addon restore example
   zae addon restore example --backup 4f2a91c0 --dry-run
   zae addon restore --all --yes`,
