@@ -49,8 +49,12 @@ type Lines struct {
 	Interrupt func() // handles Ctrl-C, which raises no signal in raw mode
 }
 
-func (l *Lines) ask(ctx context.Context, title string, read func() (string, error)) (string, error) {
-	text, err := l.wait(ctx, title, read)
+// ask reads a line that was typed after the prompt appeared.
+func (l *Lines) ask(ctx context.Context, title string) (string, error) {
+	if tty, ok := l.Stdin.(*os.File); ok {
+		flushInput(tty)
+	}
+	text, err := l.wait(ctx, title, l.next)
 	if err != nil {
 		l.Printer.Raw("\n") // terminate the prompt line
 	}
@@ -78,7 +82,7 @@ func (l *Lines) KeyHelp() string { return "? for help, Ctrl-C to cancel" }
 
 // Confirm implements Prompter.
 func (l *Lines) Confirm(ctx context.Context, title string, byDefault bool) (bool, error) {
-	text, err := l.ask(ctx, withChoices(title, byDefault), l.next)
+	text, err := l.ask(ctx, withChoices(title, byDefault))
 	if err != nil {
 		return false, err
 	}
@@ -123,7 +127,7 @@ func (l *Lines) readAnswer(ctx context.Context, q Question) (string, error) {
 	if q.Default != "" {
 		label += " [" + ui.Truncate(q.Default, 60) + "]"
 	}
-	return l.ask(ctx, label, l.next)
+	return l.ask(ctx, label)
 }
 
 // Hidden reads input without echo. It uses raw mode, because with only echo disabled, end of input cannot be

@@ -1,8 +1,0 @@
-//go:build !linux
-
-package prompt
-
-import "os"
-
-// flushInput is implemented only on Linux.
-func flushInput(*os.File) {}
