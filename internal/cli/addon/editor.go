@@ -24,18 +24,18 @@ import (
 	"zaentrum.io/zae/internal/values/inputs"
 )
 
-// editorCommand returns VISUAL, EDITOR or vi, whichever is available first.
+// editorCommand returns VISUAL, EDITOR or the system's editor, whichever is available first.
 func editorCommand(a *cmdutil.App) (string, error) {
 	for _, name := range []string{"VISUAL", "EDITOR"} {
 		if text := strings.TrimSpace(a.Env(name)); text != "" {
 			return text, nil
 		}
 	}
-	if _, err := exec.LookPath("vi"); err != nil {
+	if _, err := exec.LookPath(defaultEditor); err != nil {
 		return "", fault.New(fault.Usage, "no editor found; %s", valueflags.NothingSent).
 			WithHint("set EDITOR (for example EDITOR=nano), or pass --set, --unset or --values")
 	}
-	return "vi", nil
+	return defaultEditor, nil
 }
 
 // edit is an editing session for plain values. The file is kept until they are installed, so no work is lost.
@@ -154,7 +154,7 @@ func (e *edit) cleanup() error {
 // run starts the editor, which handles Ctrl-C itself while it runs.
 func (e *edit) run(ctx context.Context) error {
 	a := e.ch.a
-	cmd := exec.CommandContext(ctx, "sh", "-c", e.editor+` "$@"`, "sh", e.file)
+	cmd := editorProcess(ctx, e.editor, e.file)
 	cmd.Stdin = a.Process.Stdin
 	cmd.Stdout = a.Process.Stderr
 	cmd.Stderr = a.Process.Stderr
@@ -165,13 +165,29 @@ func (e *edit) run(ctx context.Context) error {
 		return nil
 	}
 	err := cmd.Run()
-	switch {
-	case ctx.Err() != nil:
+	if ctx.Err() != nil {
 		return context.Cause(ctx)
-	case err != nil:
-		return fault.New(fault.Declined, "the editor exited with an error").WithCause(err).WithHint("set EDITOR or VISUAL to use another editor")
 	}
-	return nil
+	if err == nil {
+		return nil
+	}
+	failure := fault.New(fault.Declined, "the editor exited with an error")
+	exit, started := errors.AsType[*exec.ExitError](err)
+	if !started || exit.ExitCode() == shellNotExecutable || exit.ExitCode() == shellNotFound {
+		failure = fault.New(fault.Declined, "cannot start the editor: %s", e.editor)
+	}
+	return failure.WithCause(err).WithHint("set EDITOR or VISUAL to use another editor")
+}
+
+// The exit codes of sh for a command that it cannot start.
+const (
+	shellNotExecutable = 126
+	shellNotFound      = 127
+)
+
+// editorInShell lets sh interpret the editor's arguments.
+func editorInShell(ctx context.Context, editor, file string) *exec.Cmd {
+	return exec.CommandContext(ctx, "sh", "-c", editor+` "$@"`, "sh", file)
 }
 
 // errorMark prefixes the error comments at the top of the file.

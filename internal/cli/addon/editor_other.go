@@ -1,0 +1,7 @@
+//go:build !windows
+
+package addon
+
+const defaultEditor = "vi"
+
+var editorProcess = editorInShell
