@@ -20,6 +20,7 @@ spec:
       containers:
         - name: app
           image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
+          imagePullPolicy: IfNotPresent # use an image that was loaded into the node, even with the tag latest
           [[- if or .Postgres .Callback ]]
           envFrom:
             - secretRef: {name: "[[ .Name ]]-env"}

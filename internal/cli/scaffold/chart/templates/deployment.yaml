@@ -28,6 +28,7 @@ spec:
         - name: primary
           # The image must run as a numeric, non-root user.
           image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
+          imagePullPolicy: IfNotPresent # use an image that was loaded into the node, even with the tag latest
           ports:
             - name: http
               containerPort: 8080
