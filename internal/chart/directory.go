@@ -11,8 +11,6 @@ import (
 	"slices"
 	"strings"
 
-	"helm.sh/helm/v3/pkg/ignore"
-
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/values"
 )
@@ -21,7 +19,7 @@ const gitDir = ".git"
 
 type dirWalker struct {
 	root    string
-	rules   *ignore.Rules
+	rules   ignoreRules
 	budget  *budget
 	files   []File
 	links   []string
@@ -30,13 +28,18 @@ type dirWalker struct {
 
 // walk reads a chart directory within the limits of Load. Like Helm, it honors .helmignore and follows symlinks.
 func walk(dir string) (*dirWalker, error) {
-	w := &dirWalker{root: dir, rules: ignore.Empty(), budget: newBudget()}
-	if data, err := os.ReadFile(filepath.Join(dir, ignore.HelmIgnore)); err == nil {
-		if w.rules, err = ignore.Parse(bytes.NewReader(data)); err != nil {
-			return nil, w.fail(ignore.HelmIgnore, "is invalid: "+Printable(err.Error()))
-		}
+	w := &dirWalker{root: dir, budget: newBudget()}
+	data, err := os.ReadFile(filepath.Join(dir, IgnoreFile))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, w.readError(IgnoreFile, err)
 	}
-	w.rules.AddDefaults()
+	if err := w.checkEncoding(IgnoreFile, data); err != nil {
+		return nil, err
+	}
+	w.rules, err = parseIgnoreRules(data)
+	if err != nil {
+		return nil, w.fail(IgnoreFile, "is invalid: "+err.Error())
+	}
 	return w, w.visit(".", nil)
 }
 
@@ -45,7 +48,7 @@ func (w *dirWalker) visit(name string, parents []fs.FileInfo) error {
 	full := filepath.Join(w.root, filepath.FromSlash(name))
 	info, err := os.Stat(full)
 	if err != nil {
-		if link, err := os.Lstat(full); err == nil && w.rules.Ignore(name, link) {
+		if _, err := os.Lstat(full); err == nil && w.rules.hide(name, false) {
 			return nil // a dangling symlink that is ignored anyway
 		}
 		return w.readError(name, err)
@@ -53,7 +56,7 @@ func (w *dirWalker) visit(name string, parents []fs.FileInfo) error {
 	if path.Base(name) == gitDir {
 		return nil
 	}
-	if w.rules.Ignore(name, info) {
+	if w.rules.hide(name, info.IsDir()) {
 		w.ignored = append(w.ignored, name)
 		return nil
 	}
@@ -69,8 +72,11 @@ func (w *dirWalker) visit(name string, parents []fs.FileInfo) error {
 			return err
 		}
 		data, err := os.ReadFile(full)
+		if err != nil {
+			return w.readError(name, err)
+		}
 		w.files = append(w.files, File{name, bytes.TrimPrefix(data, utf8BOM)})
-		return w.readError(name, err)
+		return w.checkEncoding(name, data)
 	case !info.IsDir():
 		return w.fail(name, "is not a regular file or directory")
 	case slices.ContainsFunc(parents, func(parent fs.FileInfo) bool { return os.SameFile(parent, info) }):
@@ -85,6 +91,17 @@ func (w *dirWalker) visit(name string, parents []fs.FileInfo) error {
 		}
 	}
 	return w.readError(name, err)
+}
+
+// checkEncoding refuses UTF-16 in the files whose parsers cannot read it. Windows PowerShell appends it without a byte
+// order mark, so only its NUL bytes identify it.
+func (w *dirWalker) checkEncoding(name string, data []byte) error {
+	isTemplate := strings.HasPrefix(name, "templates/") && slices.Contains([]string{".yaml", ".yml", ".tpl"}, path.Ext(name))
+	needsUTF8 := isTemplate || name == IgnoreFile || name == "values.schema.json"
+	if needsUTF8 && slices.Contains(data, 0) {
+		return w.fail(name, "is not UTF-8 text; save the file as UTF-8")
+	}
+	return nil
 }
 
 // omitPrivate removes the private files that the chart does not need, and those that the user passes secrets in.

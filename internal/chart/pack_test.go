@@ -167,6 +167,10 @@ func TestPack_Errors(t *testing.T) {
 		"too large packed":         {map[string]string{"noise": string(noise)}, nil, []string{"over the limit of 10 MiB", ".helmignore"}},
 		"too large unpacked":       {map[string]string{"zeros": strings.Repeat("\x00", maxUnpacked)}, nil, []string{"over the limit of 20 MiB"}},
 		"no description":           {nil, func(dir string) error { return os.Remove(filepath.Join(dir, "Chart.yaml")) }, []string{"Chart.yaml is missing", "zae addon init"}},
+		"an invalid pattern":       {map[string]string{IgnoreFile: "a\nb*[\n"}, nil, []string{".helmignore is invalid: line 2"}},
+		"a pattern in UTF-16":      {map[string]string{IgnoreFile: "a\nb\x00\r\x00\n\x00"}, nil, []string{".helmignore is not UTF-8"}},
+		"a schema in UTF-16":       {map[string]string{"values.schema.json": "\xff\xfe{\x00}\x00"}, nil, []string{"values.schema.json is not UTF-8"}},
+		"a template in UTF-16":     {map[string]string{"templates/a.yaml": "\xff\xfea\x00"}, nil, []string{"templates/a.yaml is not UTF-8"}},
 		"a broken description":     {map[string]string{"Chart.yaml": "name: [hunter2"}, nil, []string{"Chart.yaml"}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -23,7 +23,7 @@ type HelmFinding struct {
 }
 
 // UnpackForHelm writes a chart to a temporary directory for HelmLint. It omits schemas, because Helm would fetch their
-// remote references and Validate already covers them.
+// remote references and Validate already covers them. It omits .helmignore, which would hide more files on Windows.
 func UnpackForHelm(name string, files []chart.File) (root string, remove func(), err error) {
 	dir, err := os.MkdirTemp("", "zae-lint-")
 	if err != nil {
@@ -40,7 +40,8 @@ func UnpackForHelm(name string, files []chart.File) (root string, remove func(),
 	// Helm 3 cannot lint templates that call Helm 4's functions.
 	needsHelm4 := slices.ContainsFunc(files, func(f chart.File) bool { return callsHelm4(f.Data) })
 	for _, f := range files {
-		if filepath.Base(f.Name) == "values.schema.json" || (needsHelm4 && strings.Contains("/"+f.Name, "/templates/")) {
+		isHelm4Template := needsHelm4 && strings.Contains("/"+f.Name, "/templates/")
+		if isHelm4Template || f.Name == chart.IgnoreFile || filepath.Base(f.Name) == "values.schema.json" {
 			continue
 		}
 		to := filepath.Join(root, filepath.FromSlash(f.Name))

@@ -23,6 +23,7 @@ func TestHelmLint_RewritesMessages(t *testing.T) {
 		{Name: "Chart.yaml", Data: []byte("apiVersion: v2\nname: x\nversion: 1.0.0\nsources: [\"" + canary + "\"]\n")},
 		{Name: "values.schema.json", Data: []byte(`{"$ref": "http://127.0.0.1:1/` + canary + `"}`)},
 		{Name: "templates/a.yaml", Data: []byte("  apiVersion: v1\n  kind: Secret\n  metadata: {name: \"" + canary + "_\"}\n  x: {{ required \"" + canary + "\" .Values.nothing }}\n")},
+		{Name: chart.IgnoreFile, Data: []byte("*.md")}, // applies only to packaging
 		{Name: "templates/b.md", Data: []byte(canary)},
 	}
 	root, remove, err := render.UnpackForHelm("x", files)
