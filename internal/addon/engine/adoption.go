@@ -26,8 +26,8 @@ func parseAdopt(value string) object.Origin {
 func validRelease(name string) bool { return len(content.IsDNS1123Subdomain(name)) == 0 }
 
 // checkOwnership refuses rendered objects that already exist and do not belong to the addon. If an object can be
-// adopted, its finding suggests zae addon adopt.
-func checkOwnership(owner apply.Owner, obs *apply.Observation) []guard.Finding {
+// adopted, its finding suggests zae addon adopt. If the chart is deployed, the object may once have been the addon's.
+func checkOwnership(owner apply.Owner, obs *apply.Observation, chartDeployed bool) []guard.Finding {
 	addon := owner.Name
 	var all []guard.Finding
 	for _, id := range obs.Foreign {
@@ -42,6 +42,8 @@ func checkOwnership(owner apply.Owner, obs *apply.Observation) []guard.Finding {
 					owner.Adopt.HelmRelease)
 			case origin.HelmHook:
 				f.Message += fmt.Sprintf("; it is a Helm hook: run zae addon adopt %s --helm-release RELEASE", addon)
+			case chartDeployed && obs.ForeignOwners[id] == "" && !id.IsDataKind():
+				f.Message += fmt.Sprintf("; if it replaced the addon's own, delete it so that zae recreates it: kubectl delete -n %s %s", owner.Namespace, id)
 			}
 			all = append(all, f)
 		}

@@ -133,7 +133,8 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 		return nil, &Waiting{Reason: fmt.Sprintf("waiting for the previous %s to be deleted", out.Observed.ForeignTerminating[0]), After: deletionPollInterval}
 	}
 
-	checked.Findings = slices.Concat(checked.Findings, checkOwnership(owner, out.Observed))
+	chartDeployed := r.DeployedDigest != "" && r.DeployedDigest == checked.Chart.Facts.Digest
+	checked.Findings = slices.Concat(checked.Findings, checkOwnership(owner, out.Observed, chartDeployed))
 	if checked.Objects != nil {
 		checked.Warnings = slices.Concat(adoptionWarnings(r.Adopt, out.Observed), unusedKeptWarnings(out.Observed), checked.Warnings)
 	}

@@ -200,3 +200,20 @@ func TestDrift_UnrepairableObjectDoesNotBlockOthers(t *testing.T) {
 	h.must(h.Delete(t.Context(), frozen))
 	h.waitPhase("app", v1alpha1.PhaseReady)
 }
+
+func TestDrift_ReplacedObjectHasANextStep(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.pushChart("notes", "1.0.0", configMap("settings"))
+	h.create(h.addon("notes", "notes", "1.0.0"), v1alpha1.PhaseReady)
+	replacement := &corev1.ConfigMap{}
+	replacement.Namespace = h.namespace
+	replacement.Name = "settings"
+	h.must(h.Update(t.Context(), replacement))
+	h.waitMessage("notes", v1alpha1.PhaseFailed, "kubectl delete -n "+h.namespace+" ConfigMap/settings")
+	h.must(h.Delete(t.Context(), replacement))
+	h.waitPhase("notes", v1alpha1.PhaseReady)
+	if !h.exists(replacement, "settings") {
+		t.Error("the ConfigMap was not recreated")
+	}
+}
