@@ -562,6 +562,9 @@ components:
           items:
             $ref: '#/components/schemas/Addon'
           type: array
+        warning:
+          description: What a partial list lacks, and why.
+          type: string
       required:
       - addons
       type: object
@@ -14852,6 +14855,13 @@ paths:
   /api/portal/addons:
     get:
       operationId: listAddons
+      parameters:
+      - description: If true, list the chart addons with a warning while the database
+          is down.
+        in: query
+        name: partial
+        schema:
+          type: string
       responses:
         "200":
           content:
