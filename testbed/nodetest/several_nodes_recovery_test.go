@@ -8,17 +8,10 @@ import (
 	"zaentrum.io/zae/testbed/node"
 )
 
-const databaseUnsaved = "database-unsaved/postgres/zae"
-
 // testBackups backs up zae's database and the addon. It copies the repository, in which the uninstall would record the
 // addon as removed.
 func (w *workersHarness) testBackups(copyTo string) {
-	w.cli(0, "problem list", databaseUnsaved, "backup.claimName=PVC,backup.schedule=@daily")
-	w.apply(`---
-{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: snapshots}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`)
-	w.cli(0, "install --yes --set backup.claimName=snapshots,backup.schedule=@daily,notifications.delay=4m")
-	w.kubectl("create", "job", "snapshot", "--from=cronjob/zae-backup")
-
+	w.checkDatabaseUnsaved("notifications.delay=4m") // a value for the recovery to apply
 	visitAppWithToken(w.harness, "webdav", w.tokenOf(dexAdmin, w.password)).do(http.MethodPut, "/saved.txt", "before the loss")
 	w.kubectl("uncordon", node.Name)
 	defer w.kubectl("cordon", node.Name)
@@ -28,11 +21,6 @@ func (w *workersHarness) testBackups(copyTo string) {
 		return wait.Equal(w.get("zaentrumbackuptasks", ".items[*].metadata.finalizers"), "")
 	})
 	w.must(os.CopyFS(copyTo, os.DirFS(w.storage)))
-
-	w.kubectl("wait", "--for=condition=Complete", "--timeout=2m", "job/snapshot")
-	w.kubectl("delete", "job/snapshot")
-	w.awaitSettled()
-	w.must(wait.NotContains(w.cli(0, "problem list").Stdout, databaseUnsaved))
 }
 
 // testRecovery follows the manual on a new cluster, which lacks the service that the saved values name.
