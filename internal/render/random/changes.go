@@ -13,7 +13,7 @@ import (
 // Change is a field in which a deployed key is replaced, moved or removed.
 type Change struct {
 	Field
-	// Removed is set if the setting that had the key no longer exists.
+	// Removed is set if the setting that had the key no longer exists, and the field gets no other key.
 	Removed bool
 	// Input is the path of a value that was seen to set the key, or "".
 	Input string
@@ -71,7 +71,8 @@ func (k *Keeper) changes(ctx context.Context, final *rendering, fresh []Field) (
 			continue
 		}
 		settingRemains := len(after.valuesOf(lost.setting)) > 0 || (lost.isLegacy() && rendered != "")
-		change := Change{Field: field, Removed: !settingRemains}
+		gainsKey := slices.ContainsFunc(k.currentKeys(field), func(key *result) bool { return key.isIn(rendered) && !key.isIn(deployed) })
+		change := Change{Field: field, Removed: !settingRemains && !gainsKey}
 		if successor, found := k.successorOf(field, fresh); found {
 			change.Input = k.inputOf(ctx, successor, k.currentKeys(successor)[0])
 		}

@@ -257,7 +257,10 @@ func TestKeeper_KeysFollowTheirAccounts(t *testing.T) {
 			a.equal("the guest's key", guest, keys[1])
 			a.equal("changes", 0, len(a.outcome.Changes))
 			a.equal("a new account has an old key", false, slices.Contains(keys, apply("names=backup")[0]))
-			a.equal("changes", []random.Change{{Field: field("a"), Removed: true}}, a.outcome.Changes)
+			a.equal("changes", []random.Change{{Field: field("a")}}, a.outcome.Changes)
+			apply("names=admin guest")
+			apply("names=guest")
+			a.equal("without a new account", []random.Change{{Field: field("a"), Removed: true}}, a.outcome.Changes)
 		})
 	}
 }
