@@ -259,6 +259,7 @@ func TestCheck_Findings(t *testing.T) {
 				"ci/a-values.yaml:2:1 error ci-refused q: must be a string, not an array",
 				"ci/a-values.yaml:3:1 error ci-refused r: must be a string, not a boolean",
 			}},
+		"a file of Finder in ci":                      {map[string]string{"ci/._values.yaml": "\x00\x05\x16\x07"}, nil},
 		"a file with a secret that is null":           {map[string]string{schema: schemaOf(secret, required), "ci/a-values.yaml": "p: null\n"}, []string{"ci/a-values.yaml:1:1 error ci-refused p: must be a string, not null"}},
 		"a file without a required input":             {map[string]string{schema: schemaOf(secret+`, "count": {"type": "integer"}`, `, "required": ["p", "count"]`), "ci/a-values.yaml": "p: something\n"}, []string{"ci/a-values.yaml:0:0 error ci-refused count: is required"}},
 		"a file without secrets and generated inputs": {map[string]string{schema: schemaOf(`"g": {"type": "object", "required": ["p", "k"], "properties": {`+secret+`, "k": {"type": "string", "x-zaentrum-generate": "random-hex-32"}}}, "count": {"type": "integer"}`, `, "required": ["g", "count"]`), "ci/a-values.yaml": "count: 1\n"}, nil},

@@ -30,7 +30,7 @@ func Extra(dir string) (map[string][]byte, error) {
 		return nil, fault.New(fault.Chart, "cannot read the chart's ci directory").WithCause(err)
 	}
 	out := map[string][]byte{}
-	for _, inside := range append(names, ConfigFile) {
+	for _, inside := range append(slices.DeleteFunc(names, isDotfile), ConfigFile) {
 		name := filepath.Join(dir, inside)
 		info, err := os.Lstat(name)
 		if errors.Is(err, fs.ErrNotExist) {
@@ -49,6 +49,9 @@ func Extra(dir string) (map[string][]byte, error) {
 }
 
 const ciPattern = "ci/*values.yaml"
+
+// isDotfile matches what Finder and editors leave beside a file, such as ._values.yaml.
+func isDotfile(name string) bool { return strings.HasPrefix(path.Base(name), ".") }
 
 // auxFiles returns the files that match a pattern, from the chart directory or else from the archive.
 func (l *linter) auxFiles(pattern string) map[string][]byte {
@@ -69,6 +72,9 @@ func (l *linter) ciScenarios() []explore.Scenario {
 	texts := l.auxFiles(ciPattern)
 	var out []explore.Scenario
 	for _, name := range slices.Sorted(maps.Keys(texts)) {
+		if isDotfile(name) {
+			continue
+		}
 		tree, err := values.DecodeFile(texts[name])
 		if err != nil {
 			l.findings.add(report.Finding{
