@@ -19,6 +19,8 @@ type User struct {
 	Email    string
 	FullName string
 	Roles    []string // realm_access.roles
+	// Description explains on the login page what the roles permit.
+	Description string
 }
 
 func (u User) claims() map[string]any {
@@ -32,13 +34,18 @@ func (u User) claims() map[string]any {
 	return claims
 }
 
-// DefaultUsers are an admin and a viewer.
+// DefaultUsers are an admin, an ordinary user and a user with read-only access to the settings.
 func DefaultUsers() []User {
-	return []User{
-		{Name: "admin", Email: "admin@zaentrum.test", FullName: "Ada Admin", Roles: []string{"zaentrum-admin", "user"}},
-		{Name: "viewer", Email: "viewer@zaentrum.test", FullName: "Vera Viewer", Roles: []string{"user"}},
-		{Name: "auditor", Email: "auditor@zaentrum.test", FullName: "Audrey Auditor", Roles: []string{"zaentrum-addon-viewer", "user"}},
-	}
+	return []User{{
+		Name: "admin", Email: "admin@zaentrum.test", FullName: "Ada Admin", Roles: []string{"zaentrum-admin", "user"},
+		Description: "Installs, changes and removes addons and services. Start here.",
+	}, {
+		Name: "viewer", Email: "viewer@zaentrum.test", FullName: "Vera Viewer", Roles: []string{"user"},
+		Description: "An ordinary user: opens applications, but not the settings.",
+	}, {
+		Name: "auditor", Email: "auditor@zaentrum.test", FullName: "Audrey Auditor", Roles: []string{"zaentrum-addon-viewer", "user"},
+		Description: "Reads the settings, except for values and logs, and cannot change them.",
+	}}
 }
 
 // Client is an OAuth client.

@@ -114,7 +114,7 @@ func TestLoginPage(t *testing.T) {
 	c.RedirectURL = page
 	at := b.send(t, http.MethodGet, c.AuthCodeURL("state-1", oauth2.S256ChallengeOption(oauth2.GenerateVerifier())), nil, nil)
 	text := get(t, b.ctx, b.Issuer()+at.Header.Get("Location"))
-	for _, part := range []string{`lang="en"`, "<h1>Sign in</h1>", `<button name="user" value="admin">Sign in as admin</button>`, "zaentrum-web"} {
+	for _, part := range []string{`lang="en"`, "<h1>Sign in to zae</h1>", `<button name="user" value="admin">Sign in as admin</button> Installs`, "stand-in"} {
 		if !strings.Contains(text, part) {
 			t.Errorf("no %s in\n%s", part, text)
 		}

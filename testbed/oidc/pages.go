@@ -1,32 +1,37 @@
 package oidc
 
 import (
+	_ "embed"
 	"html/template"
 	"maps"
 	"net/http"
 	"slices"
 )
 
+//go:embed pages.css
+var style string
+
 // The pages are plain forms, so that tests can submit them without a browser.
 var pages = template.Must(template.New("").Parse(`
 {{define "head"}}<!DOCTYPE html>
 <html lang="en">
-<head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>{{.}}</title></head>
-<body>
+<head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>{{.}}</title>
+<style>` + style + `</style></head>
+<body><main>
 <h1>{{.}}</h1>{{end}}
 
 {{define "message"}}{{template "head" .Title}}
 <p role="status">{{.Text}}</p>
-</body></html>
+</main></body></html>
 {{end}}
 
-{{define "login"}}{{template "head" "Sign in"}}
-<p>Choose a user for {{.Client}}.</p>
+{{define "login"}}{{template "head" "Sign in to zae"}}
+<p>This is a stand-in for your identity provider, so its users have no passwords.</p>
 <form method="post" action="/login">
 <input type="hidden" name="id" value="{{.ID}}">
-{{range .Users}}<p><button name="user" value="{{.}}">Sign in as {{.}}</button></p>
+{{range .Users}}<p class="user"><button name="user" value="{{.Name}}">Sign in as {{.Name}}</button> {{.Description}}</p>
 {{end}}</form>
-</body></html>
+</main></body></html>
 {{end}}
 
 {{define "device"}}{{template "head" "Connect a device"}}
@@ -35,13 +40,13 @@ var pages = template.Must(template.New("").Parse(`
 <p><label>You are: <select name="user">{{range .Users}}<option>{{.}}</option>{{end}}</select></label></p>
 <p><button name="action" value="approve">Approve</button> <button name="action" value="deny">Deny</button></p>
 </form>
-</body></html>
+</main></body></html>
 {{end}}`))
 
 func (p *Provider) render(w http.ResponseWriter, status int, name string, data any) {
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	// Prevent clickjacking.
-	w.Header().Set("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'")
+	w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'")
 	w.WriteHeader(status)
 	_ = pages.ExecuteTemplate(w, name, data) // the browser may have disconnected
 }
@@ -63,9 +68,9 @@ func (p *Provider) loginPage(w http.ResponseWriter, r *http.Request) logEntry {
 		return p.page(w, http.StatusNotFound, "Sign in", "The sign-in has expired.", logEntry{})
 	}
 	p.render(w, http.StatusOK, "login", struct {
-		ID, Client string
-		Users      []string
-	}{id, l.client.ID, p.userNames()})
+		ID    string
+		Users map[string]User
+	}{id, p.users})
 	return logEntry{client: l.client.ID}
 }
 
