@@ -26,6 +26,8 @@ type guide struct {
 	mistake string
 	// apps sets a domain for isolated addons.
 	apps bool
+	// apiArgs are further flags of the API server.
+	apiArgs []string
 	// setup creates what the page assumes.
 	setup func(*shell)
 	// after runs once the first command that contains the key has succeeded. It checks what the page says about the
@@ -157,7 +159,7 @@ var gettingStarted = guide{page: "docs/start/try-locally.md", until: "## Service
 
 var readme = guide{page: "README.md", apps: true, setup: linkExamples, after: steps{"addon add": leaves("zaddon/notes", ".status.phase", "Ready")}}
 
-var installGuide = guide{page: "docs/addons/install.md", apps: true, mistake: "worker.replica=", after: steps{
+var installGuide = guide{page: "docs/addons/install.md", apps: true, apiArgs: []string{"--backups-off"}, mistake: "worker.replica=", after: steps{
 	"addon add":     workers("2"),
 	"--plan-only":   workers("2"),
 	"addon install": workers("3"),
@@ -261,7 +263,8 @@ func runAddonGuides(t *testing.T, recorded bool) {
 			continue
 		}
 		t.Run(g.name(), func(t *testing.T) {
-			h := newHarnessWith(t, options{apps: g.apps, apiArgs: []string{"--catalog-source=example=oci://" + bed.Registry + "/charts/example"}})
+			apiArgs := append([]string{"--catalog-source=example=oci://" + bed.Registry + "/charts/example"}, g.apiArgs...)
+			h := newHarnessWith(t, options{apps: g.apps, apiArgs: apiArgs})
 			h.login()
 			g.run(newShell(h))
 		})

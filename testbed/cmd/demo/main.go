@@ -57,6 +57,7 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 	title("Start a local control plane")
 	options := testbed.Full()
 	options.Progress = os.Stdout
+	options.Identity.RefreshTokenLifetime = 24 * time.Hour // the second terminal stays signed in while it is idle
 	bed, err := testbed.Start(ctx, options)
 	if err != nil {
 		return err
@@ -83,6 +84,9 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 	if err != nil {
 		return err
 	}
+	if _, err := s.Kubectl(ctx, "", "config", "set", "contexts.testbed.namespace", namespace); err != nil {
+		return err
+	}
 	d := &demo{ctx: ctx, stack: s}
 	ref := d.push("1.2.0")
 	d.push("1.3.0")
@@ -104,6 +108,9 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 
 	d.services()
 	d.templates()
+	if keep {
+		d.prepareExtensions()
+	}
 
 	if keep && chart != "" {
 		d.installChart(chart, values)
@@ -254,28 +261,4 @@ func (d *demo) waitDeleted(addon string) {
 		}
 		time.Sleep(200 * time.Millisecond)
 	}
-}
-
-// keepRunning prints connection details and blocks until ctx is done.
-func keepRunning(ctx context.Context, s *stack.Stack) error {
-	title("The demo runs until Ctrl-C. Paste this into another terminal:")
-	for _, e := range s.Env() {
-		if strings.HasPrefix(e, "XDG_CONFIG_HOME=") || strings.HasPrefix(e, "ZAE_URL=") {
-			fmt.Println("export", e)
-		}
-	}
-	fmt.Println("export KUBECONFIG=" + s.Bed.Kubeconfig)
-	fmt.Printf("alias zae=%s\n", s.Binary())
-	fmt.Printf("alias kubectl='%s -n %s'\n", s.Bed.Binaries.Kubectl, s.Namespace)
-	fmt.Println()
-	if err := printPageURL(ctx, http.DefaultClient, s); err != nil {
-		return err
-	}
-	fmt.Println("chart registry: oci://" + s.Bed.Registry)
-	fmt.Println("logs: " + s.Bed.LogDir)
-	fmt.Println("\nPods and PostgreSQL are simulated: example is the only addon that really runs.")
-	fmt.Println("In the guides, skip zae install: services and templates are already enabled.")
-	fmt.Println("Try: zae addon add miniflux --create-services --wait")
-	<-ctx.Done()
-	return nil
 }

@@ -43,6 +43,7 @@ func (d *demo) services() {
 	d.zae("addon", "remove", "guestbook", "--yes")
 	d.waitFor("delete", "zaddon/guestbook")
 	d.zae("service", "delete", "postgres/main", "--yes", "--wait")
+	d.kubectl("delete", "secret", "company-db")
 }
 
 func (d *demo) waitOperatorsAbsent() {

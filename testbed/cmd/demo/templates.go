@@ -1,6 +1,7 @@
 package main
 
 import (
+	_ "embed"
 	"fmt"
 	"path/filepath"
 
@@ -17,7 +18,7 @@ func (d *demo) templates() {
 	d.kubectl("apply", "-f", filepath.Join(testbed.Root(), "examples", "templates"))
 	d.waitFor("create", "templateinstance/tenant-globex")
 	d.waitFor("condition=Ready", "templateinstance/tenants", "templateinstance/tenant-acme", "templateinstance/tenant-globex")
-	d.zae("template", "status", "tenants", "-n", namespace)
+	d.zae("template", "status", "tenants")
 	d.kubectl("get", "resourcequota", "--all-namespaces")
 	if d.err != nil {
 		return
@@ -28,4 +29,16 @@ func (d *demo) templates() {
 	var edited string
 	edited, d.err = d.stack.TutorialFile("templates.yaml", "small: 10", "small: 20")
 	d.zae("template", "diff", "-f", edited)
+}
+
+//go:embed extensions.yaml
+var extensionObjects string
+
+// prepareExtensions creates what the Argo CD and Vault extensions need, so that the user can install them.
+func (d *demo) prepareExtensions() {
+	if d.err != nil {
+		return
+	}
+	title("Create the Tenant acme and a stand-in for Argo CD, for the extensions")
+	d.err = d.stack.Apply(d.ctx, extensionObjects)
 }
