@@ -83,6 +83,27 @@ jobs:
       - if: env.SLOW == 'true'
         run: make test-slow SLOW_STAGES='${{ matrix.slow }}'
 
+  smoke:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, ubuntu-24.04-arm, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    env:
+      CGO_ENABLED: "0"
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v7
+        with:
+          go-version-file: go.mod
+      - run: go build -o bin/ ./cmd/zae
+      - run: go -C testbed test -count 1 -v ./smoke
+        env:
+          ZAE_BIN: ${{ github.workspace }}/bin/zae${{ runner.os == 'Windows' && '.exe' || '' }}
+
   audit:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
