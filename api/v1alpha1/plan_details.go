@@ -97,6 +97,7 @@ const (
 	DetailGenerated   = "value-generated"      // a value is generated
 	DetailKeyReplaced = "key-replaced"         // a deployed random key gets another value
 	DetailUnreachable = "primary-without-pods" // the primary Service selects no pods
+	DetailBackupFirst = "backup-first"         // the addon is backed up before the change
 
 	DetailAccessWidened  = "access-widened"        // the route admits more users or requests
 	DetailRouteChanged   = "route-changed"         // any other change of the route

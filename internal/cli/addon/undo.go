@@ -110,7 +110,7 @@ func (ch *change) printUndo() {
 		ch.a.Err.Printf("to undo it: %s\n", undo)
 	}
 	upgraded := ch.reached(stageInstalled) && !ch.flags.rollback
-	isBackup := func(d v1alpha1.PlanDetail) bool { return d.ID == "backup-first" }
+	isBackup := func(d v1alpha1.PlanDetail) bool { return d.ID == v1alpha1.DetailBackupFirst }
 	if upgraded && ch.planned != nil && plan.Find(ch.planned.Plan, isBackup) != "" {
 		ch.a.Err.Printf("to restore the data too: zae addon rollback %s --with-data\n", ch.name)
 	}

@@ -88,7 +88,7 @@ func (r *reconciler) addBackupEffects(ctx context.Context, a *v1alpha1.ZaentrumA
 		return nil
 	}
 	for _, text := range r.backups.Effects(a) {
-		plan.Add(p.Plan, text, v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: "backup-first"})
+		plan.Add(p.Plan, text, v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: v1alpha1.DetailBackupFirst})
 	}
 	return nil
 }

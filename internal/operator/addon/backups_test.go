@@ -14,6 +14,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/operation"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/operator/addonbackup"
 )
 
@@ -43,6 +44,15 @@ func TestBackupHold_CoversNewImagesButNotDrift(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t, withRepository)
 	h.installTagged()
+	for values, want := range map[string]bool{`{"other":1}`: false, `{"tag":2}`: true} {
+		a := h.getAddon("web")
+		a.Spec.Values = rawValues(values)
+		p := h.waitPreview(h.createPreview(a, ""), v1alpha1.PhasePlanned).Plan
+		effect := plan.Find(p, func(d v1alpha1.PlanDetail) bool { return d.ID == v1alpha1.DetailBackupFirst })
+		if (effect != "") != want {
+			t.Errorf("with %s, the backup's effect is %q", values, effect)
+		}
+	}
 	h.change("web", withValues(`{"other":1}`))
 	h.waitFor("another value is applied", func() bool { return len(h.getAddon("web").Status.History) == 2 })
 	h.edit(&appsv1.Deployment{}, "app", `{"spec":{"template":{"spec":{"containers":[{"name":"c","image":"example/x:drift"}]}}}}`)
