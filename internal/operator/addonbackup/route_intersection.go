@@ -38,6 +38,9 @@ func intersectRoutes(older, newer *v1alpha1.Route) *v1alpha1.Route {
 	if cmp.Or(out.UserHeader, v1alpha1.DefaultUserHeader) == v1alpha1.DefaultUserHeader {
 		out.UserHeader = older.UserHeader
 	}
+	if groups := common(out.Groups, older.Groups); len(groups) > 0 {
+		out.Groups = groups
+	}
 	if len(out.Groups) == 0 {
 		out.Groups = older.Groups
 	}

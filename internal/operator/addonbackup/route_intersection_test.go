@@ -1,0 +1,71 @@
+package addonbackup
+
+import (
+	"math/rand/v2"
+	"reflect"
+	"testing"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
+)
+
+// fillRandomly draws from few values, so that two results often overlap.
+func fillRandomly(t *testing.T, random *rand.Rand, v reflect.Value) {
+	switch v.Kind() {
+	case reflect.Bool:
+		v.SetBool(true)
+	case reflect.String:
+		v.SetString([]string{"a", "b", "c"}[random.IntN(3)])
+	case reflect.Map:
+		v.Set(reflect.ValueOf(map[string]string{"app": "a"}))
+	case reflect.Slice:
+		v.Set(reflect.MakeSlice(v.Type(), 2, 2))
+		fillRandomly(t, random, v.Index(0))
+		fillRandomly(t, random, v.Index(1))
+	case reflect.Struct:
+		for i := range v.NumField() {
+			if random.IntN(2) == 0 {
+				fillRandomly(t, random, v.Field(i))
+			}
+		}
+	default:
+		t.Fatalf("add %s to fillRandomly", v.Type())
+	}
+}
+
+func randomRoute(t *testing.T, random *rand.Rand) *v1alpha1.Route {
+	if random.IntN(10) == 0 {
+		return &v1alpha1.Route{Mode: v1alpha1.RouteShared}
+	}
+	r := &v1alpha1.Route{}
+	fillRandomly(t, random, reflect.ValueOf(r).Elem())
+	r.Mode = v1alpha1.RouteIsolated
+	r.Access = []v1alpha1.Access{"", v1alpha1.AccessSignedIn, v1alpha1.AccessPublic}[random.IntN(3)]
+	if len(r.Roles) > 0 {
+		r.Access = v1alpha1.AccessRoles
+	}
+	return r
+}
+
+func TestIntersectRoutes_WidensNoField(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 0))
+	disjoint := func(a, b []string) bool { return len(a) > 0 && len(b) > 0 && len(common(a, b)) == 0 }
+	for range 2000 {
+		older := randomRoute(t, random)
+		newer := randomRoute(t, random)
+		got := intersectRoutes(older, newer)
+		validAccess := (got.Access == v1alpha1.AccessRoles) == (len(got.Roles) > 0)
+		validMode := got.Isolated() || reflect.DeepEqual(got, &v1alpha1.Route{Mode: v1alpha1.RouteShared})
+		if !validAccess || !validMode || widens(newer, got) {
+			t.Fatalf("the result is invalid, or widens the newer route:\nolder %+v\nnewer %+v\ngot   %+v", older, newer, got)
+		}
+		newerDecides := map[string]bool{
+			"access": disjoint(older.Roles, newer.Roles), "groups": disjoint(older.Groups, newer.Groups), "userHeader": newer.UserHeader != "",
+		}
+		for _, change := range route.Changes(older, got) {
+			if change.Widens && !newerDecides[change.Field] {
+				t.Fatalf("intersectRoutes does not limit %s:\nolder %+v\nnewer %+v\ngot   %+v", change.Field, older, newer, got)
+			}
+		}
+	}
+}
