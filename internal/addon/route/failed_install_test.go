@@ -1,9 +1,11 @@
 package route
 
 import (
+	"reflect"
 	"testing"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/test/fields"
 )
 
 func TestFailedInstall(t *testing.T) {
@@ -47,16 +49,18 @@ func TestFailedInstall(t *testing.T) {
 }
 
 func TestCopySetting_CoversEverySetting(t *testing.T) {
-	list := []string{"/a"}
-	full := &v1alpha1.Route{
-		Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessRoles, Roles: list, PublicPaths: list, PassThrough: true, OIDCCallbacks: list,
-		SignInPaths: list, Passwords: true, UserHeader: "X-User", Groups: list, Clients: list, Peers: []v1alpha1.Peer{{Namespace: "a"}},
-	}
-	for _, s := range Settings {
-		got := &v1alpha1.Route{Mode: v1alpha1.RouteIsolated}
-		copySetting(got, full, s.Field)
-		if s.Text(got) == "" || s.Text(got) != s.Text(full) {
-			t.Errorf("%s is not copied", s.Field)
+	from := &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Peers: []v1alpha1.Peer{{Namespace: "a"}}}
+	otherValues := map[string]any{"Peers.PodLabels": map[string]string{"app": "a"}}
+	fields.ChangeEach(t, from, otherValues, func(field string) {
+		got := &v1alpha1.Route{Mode: from.Mode}
+		for _, s := range Settings {
+			copySetting(got, from, s.Field)
+			if s.Text(got) != s.Text(from) {
+				t.Errorf("copySetting does not copy %s", s.Field)
+			}
 		}
-	}
+		if !reflect.DeepEqual(got, from) {
+			t.Errorf("add %s to Settings and copySetting", field)
+		}
+	})
 }

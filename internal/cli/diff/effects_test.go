@@ -3,7 +3,6 @@ package diff
 import (
 	"encoding/json"
 	"html"
-	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -16,6 +15,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/test/fields"
 )
 
 // withoutEffect lists the fields of the spec whose change yields no effect, with the reason.
@@ -49,36 +49,6 @@ func previewOf(a *v1alpha1.ZaentrumAddon) *apitype.Preview {
 	p := &v1alpha1.Plan{Chart: v1alpha1.PlanChart{Digest: "sha256:1"}, Route: &v1alpha1.RouteStatus{Route: *a.DesiredRoute()}}
 	plan.AddSpecEffects(p, a, len(a.Status.History)-int(a.Spec.RevisionHistoryLimit))
 	return &apitype.Preview{Addon: apitype.AddonChart{Name: "notes", Plan: p, LastAppliedChart: a.Status.LastAppliedChart}}
-}
-
-// changeEach changes one field after the other, calls check, and restores the field.
-func changeEach(t *testing.T, name string, v reflect.Value, check func(field string)) {
-	other, listed := otherValues[name]
-	switch {
-	case listed:
-	case v.Kind() == reflect.String:
-		other = v.String() + "x"
-	case v.Kind() == reflect.Bool:
-		other = !v.Bool()
-	case v.Type() == reflect.TypeFor[[]string]():
-		other = []string{"/other"}
-	case v.Kind() == reflect.Pointer && !v.IsNil():
-		changeEach(t, name, v.Elem(), check)
-	case v.Kind() == reflect.Slice && v.Len() > 0:
-		changeEach(t, name, v.Index(0), check)
-	case v.Kind() == reflect.Struct:
-		for field, value := range v.Fields() {
-			changeEach(t, strings.TrimPrefix(name+"."+field.Name, "."), value, check)
-		}
-	default:
-		t.Errorf("%s: add it to deployedAddon or otherValues", name)
-	}
-	if other != nil {
-		before := v.Interface()
-		v.Set(reflect.ValueOf(other).Convert(v.Type()))
-		check(name)
-		v.Set(reflect.ValueOf(before))
-	}
 }
 
 // formats returns a plan in each format that users see without asking for details.
@@ -135,7 +105,7 @@ func TestEffects_EveryFieldOfTheSpec(t *testing.T) {
 	if r := newReport(previewOf(a)); r.Changed {
 		t.Fatalf("the deployed spec has the effects %q", r.Effects)
 	}
-	changeEach(t, "", reflect.ValueOf(&a.Spec).Elem(), func(field string) {
+	fields.ChangeEach(t, &a.Spec, otherValues, func(field string) {
 		preview := previewOf(a)
 		r := newReport(preview)
 		if r.Changed == (withoutEffect[field] != "") {

@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
@@ -21,28 +22,51 @@ func describe(plan serviceplan.Plan) string {
 	return strings.Join(steps, ", ")
 }
 
+// dataOf lists the data that the deletion of a service destroys, by kind and spec.
+var dataOf = map[services.Kind]map[string]string{
+	services.KindPostgres:   {"mode: managed": "[Cluster/main]"},
+	services.KindClickHouse: {"mode: managed": "[ClickHouseCluster/main KeeperCluster/main Secret/main-clickhouse-auth]"},
+	services.KindRedis: {
+		"type: standalone":  "[Redis/main-redis Secret/main-redis-auth]",
+		"type: replication": "[RedisReplication/main-redis-repl Secret/main-redis-repl-auth]",
+	},
+	services.KindMeilisearch: {"mode: managed": "[HelmRelease/main-meilisearch Secret/main-meilisearch-auth]"},
+	services.KindChatUI:      {"gatewayRef: {name: llm}": "[HelmRelease/main-librechat Secret/main-librechat-auth]"},
+	services.KindGateway:     {"postgresRef: {name: db}": "[]"},
+}
+
 func TestCompute_NamesTheDataOfEveryKind(t *testing.T) {
-	for _, test := range []struct {
-		kind       services.Kind
-		spec, want string
-	}{
-		{services.KindPostgres, "mode: managed", "[Cluster/main]"},
-		{services.KindClickHouse, "mode: managed", "[ClickHouseCluster/main KeeperCluster/main Secret/main-clickhouse-auth]"},
-		{services.KindRedis, "type: standalone", "[Redis/main-redis Secret/main-redis-auth]"},
-		{services.KindRedis, "type: replication", "[RedisReplication/main-redis-repl Secret/main-redis-repl-auth]"},
-		{services.KindMeilisearch, "mode: managed", "[HelmRelease/main-meilisearch Secret/main-meilisearch-auth]"},
-		{services.KindChatUI, "gatewayRef: {name: llm}", "[HelmRelease/main-librechat Secret/main-librechat-auth]"},
-		{services.KindGateway, "postgresRef: {name: db}", "[]"},
-	} {
-		s := postgres(t, test.spec)
-		s.Kind = test.kind
-		if got := fmt.Sprint(serviceplan.Compute(s, nil, nil).Data); got != test.want {
-			t.Errorf("%s: got %s, want %s", test.kind, got, test.want)
+	for _, kind := range services.Kinds() {
+		if serviceplan.Primary(&services.Service{Kind: kind}).Kind == "" {
+			t.Errorf("add %s to managedForm", kind)
 		}
-		for _, o := range serviceplan.Desired(s) {
-			if got := serviceplan.PrimaryOf(s, o); got != serviceplan.Primary(s) {
-				t.Errorf("the primary object of %s is %s, want %s", o, got, serviceplan.Primary(s))
-			}
+		if len(dataOf[kind]) == 0 {
+			t.Errorf("add %s to dataOf, and its objects to manifest's dataKinds and keySuffixes", kind)
+		}
+		for spec, want := range dataOf[kind] {
+			s := postgres(t, spec)
+			s.Kind = kind
+			checkData(t, s, want)
+		}
+	}
+}
+
+func checkData(t *testing.T, s *services.Service, want string) {
+	plan := serviceplan.Compute(s, nil, nil)
+	if got := fmt.Sprint(plan.Data); got != want {
+		t.Errorf("%s: got %s, want %s", s.Kind, got, want)
+	}
+	holdsData := s.Kind.IsDatastore() || plan.DeletesData
+	resource := manifest.ID{APIVersion: services.GroupVersion.String(), Kind: string(s.Kind)}
+	if holdsData && !resource.IsData() {
+		t.Errorf("add %s to manifest's dataKinds", s.Kind)
+	}
+	for _, o := range serviceplan.Desired(s) {
+		if holdsData && !serviceplan.IsData(o) {
+			t.Errorf("%s: add %s to manifest's dataKinds or keySuffixes", s.Kind, o)
+		}
+		if got := serviceplan.PrimaryOf(s, o); got != serviceplan.Primary(s) {
+			t.Errorf("the primary object of %s is %s, want %s", o, got, serviceplan.Primary(s))
 		}
 	}
 }

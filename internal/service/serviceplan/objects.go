@@ -57,9 +57,10 @@ func managedForm(s *services.Service) (kind, suffix string) {
 		return KindLiteLLM, "-gateway"
 	case services.KindMeilisearch:
 		return KindRelease, "-meilisearch"
-	default:
+	case services.KindChatUI:
 		return KindRelease, "-librechat"
 	}
+	return "", ""
 }
 
 // Primary returns the object that the connection is derived from.

@@ -1,0 +1,101 @@
+package addon
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"testing"
+
+	"github.com/spf13/pflag"
+	"k8s.io/apimachinery/pkg/api/equality"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	addonroute "zaentrum.io/zae/internal/addon/route"
+	"zaentrum.io/zae/internal/cli/addonargs"
+	"zaentrum.io/zae/internal/test/fields"
+)
+
+// inheritedFields records for each field of a route whether it stays in force when a manifest omits it. A restriction
+// must, and an opening must not. The values of Mode and Access under test are openings.
+var inheritedFields = map[string]bool{
+	"Roles": true, "SignInPaths": true, "UserHeader": true, "Groups": true, "OIDCCallbacks": true,
+	"Mode": false, "Access": false, "PublicPaths": false, "PassThrough": false, "Passwords": false, "Clients": false, "Peers": false,
+}
+
+func TestRoute_EveryField(t *testing.T) {
+	otherValues := map[string]any{
+		"Mode": v1alpha1.RouteShared, "Access": v1alpha1.AccessPublic,
+		"Peers": []v1alpha1.Peer{{Namespace: "monitoring", PodLabels: map[string]string{"app": "prometheus"}}},
+	}
+	without := &v1alpha1.Route{Mode: v1alpha1.RouteIsolated}
+	changed := *without
+	fields.ChangeEach(t, &changed, otherValues, func(field string) {
+		with := changed
+		if len(with.Roles) > 0 {
+			with.Access = v1alpha1.AccessRoles
+		}
+		t.Run(field, func(t *testing.T) {
+			if with.Equal(without) {
+				t.Error("Route.Equal ignores the field")
+			}
+			if len(addonroute.Changes(without, &with)) == 0 {
+				t.Error("add the field to route.Settings and route.copySetting")
+			}
+			checkInheritance(t, field, without, &with)
+			checkRouteFlags(t, without, &with)
+			checkRouteFlags(t, &with, without)
+		})
+	})
+}
+
+func checkInheritance(t *testing.T, field string, without, with *v1alpha1.Route) {
+	want, listed := inheritedFields[field]
+	if !listed {
+		t.Error("add the field to inheritedFields and, if it is a restriction, to Route.Inherit and Route.Override")
+	}
+	inherited := without.Inherit(with)
+	if got := sameRoute(inherited, with); got != want {
+		t.Errorf("Route.Inherit keeps the field: %t, want %t", got, want)
+	}
+	if slices.ContainsFunc(addonroute.Changes(with, inherited), func(c addonroute.Change) bool { return c.Widens }) {
+		t.Error("omitting the field widens access; add it to Route.Inherit")
+	}
+	text, err := json.Marshal(without.Override(with))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var stored v1alpha1.Route
+	if err := json.Unmarshal(text, &stored); err != nil {
+		t.Fatal(err)
+	}
+	if !sameRoute(stored.Inherit(with), without) {
+		t.Errorf("Route.Override returns %s, which does not lift the field; a list also needs the tag omitzero", text)
+	}
+}
+
+func checkRouteFlags(t *testing.T, from, to *v1alpha1.Route) {
+	var f routeFlags
+	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
+	f.register(flags)
+	args := addonargs.Route(from, to)
+	if err := flags.Parse(args); err != nil {
+		t.Fatalf("routeFlags cannot parse %q: %v", args, err)
+	}
+	got, err := f.apply(from)
+	if err != nil {
+		t.Fatalf("routeFlags cannot apply %q: %v", args, err)
+	}
+	if got = got.Inherit(from); !sameRoute(got, to) {
+		t.Errorf("add the field to addonargs.Route and routeFlags: %q results in %+v, want %+v", args, got, to)
+	}
+}
+
+// sameRoute is Route.Equal without a list of fields.
+func sameRoute(a, b *v1alpha1.Route) bool {
+	withDefaults := func(r v1alpha1.Route) v1alpha1.Route {
+		r.Access = cmp.Or(r.Access, v1alpha1.AccessSignedIn)
+		r.UserHeader = cmp.Or(r.UserHeader, v1alpha1.DefaultUserHeader)
+		return r
+	}
+	return equality.Semantic.DeepEqual(withDefaults(*a), withDefaults(*b))
+}
