@@ -152,7 +152,7 @@ func (s *shell) converse(terminal io.ReadWriter) string {
 			answer = namePrompt.FindStringSubmatch(unread)[1]
 		case secretPrompt.MatchString(unread):
 			answer = s.canary
-		case !approved && strings.Contains(unread, s.Bed.Issuer) && deviceCode.MatchString(unread):
+		case !approved && s.Bed.Issuer != "" && strings.Contains(unread, s.Bed.Issuer) && deviceCode.MatchString(unread):
 			approved = true
 			s.must(s.Bed.ApproveDevice(s.ctx, deviceCode.FindString(unread), "admin"))
 		}
