@@ -54,8 +54,10 @@ func rowsOf(steps []serviceplan.Step) (rows []planview.Row, unchanged int) {
 			if step.Name == names[0] {
 				rows = append(rows, planview.Row{Action: string(step.Action), Object: strings.Join(names, ", ") + " (unless in use)"})
 			}
+		case !step.Implied && step.Label != "": // with its detail below, a long label does not widen the column
+			rows = append(rows, planview.Row{Action: string(step.Action), Object: step.Label, Details: ui.NonEmpty(step.Detail)})
 		case !step.Implied:
-			rows = append(rows, planview.Row{Action: string(step.Action), Object: cmp.Or(step.Label, step.Kind+"/"+step.Name), Change: step.Detail})
+			rows = append(rows, planview.Row{Action: string(step.Action), Object: step.Kind + "/" + step.Name, Change: step.Detail})
 		}
 	}
 	return rows, unchanged
