@@ -64,7 +64,6 @@ func TestDataAtRisk_EachEffectIsReportedOnce(t *testing.T) {
 			t.Fatalf("%d changes were reported as %v", reported, logged)
 		}
 		note := h.waitDataRisks("db", reported)
-		t.Log(note)
 		if !strings.Contains(note, want) || !strings.Contains(note, "a rollback restores") {
 			t.Errorf("got the event %q, want it to name %q and the rollback", note, want)
 		}

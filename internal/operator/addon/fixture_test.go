@@ -480,11 +480,11 @@ func (h *fixture) rollout(name string, desired, ready int32) {
 	h.must(h.Status().Update(h.Context(), d))
 }
 
-// waitReconciled waits for a full reconcile. It triggers two, because the start of the second proves that the first
-// has finished.
+// waitReconciled waits for a full reconcile. The start of the next proves that it has finished, which takes two more
+// fetches to see, because a change also fetches the deployed chart.
 func (h *fixture) waitReconciled(name string) {
 	h.Helper()
-	for _, counter := range []*atomic.Int64{&h.counting.renders, &h.counting.fetches} {
+	for _, counter := range []*atomic.Int64{&h.counting.renders, &h.counting.fetches, &h.counting.fetches} {
 		before := counter.Load()
 		h.triggerReconcile(name, 1)
 		wait.For(h, func() error {
