@@ -446,7 +446,7 @@ func TestList_IncludesBothSources(t *testing.T) {
 		running(a)
 		a.Status.History = []v1alpha1.Installation{
 			{Chart: *a.Status.LastAppliedChart, InstalledAt: installed, Generation: 1, ChangedBy: "kubectl-patch"},
-			{Chart: v1alpha1.AppliedChart{Ref: exampleRef, Version: "1.3.0", Digest: digestB}, InstalledAt: registered, ChangedBy: "admin"},
+			{Chart: v1alpha1.AppliedChart{Ref: exampleRef, Version: "1.3.0", Digest: digestB}, InstalledAt: registered, ChangedBy: "portal-api"},
 		}
 	})
 	b.createAddon("beta", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
@@ -468,6 +468,9 @@ func TestList_IncludesBothSources(t *testing.T) {
 	b.expect(http.MethodGet, chartPath("zeta")+"/history", nil, http.StatusOK, &history)
 	if diff := cmp.Diff(changes, history.Installs[0].Changes); diff != "" {
 		t.Errorf("the history: %s", diff)
+	}
+	if author := history.Installs[1].ChangedBy; author != "" {
+		t.Errorf("the history attributes a change without a user to %s", author)
 	}
 	const shared = "anyone (shared)"
 	want := []apitype.Addon{

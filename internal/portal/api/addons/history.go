@@ -66,8 +66,17 @@ func apiInstall(name string, revision v1alpha1.Installation) (apitype.Install, e
 	return apitype.Install{
 		Revision: revision.Revision, Chart: revision.Chart, Values: tree, ValuesLeftOut: revision.ValuesLeftOut,
 		SecretRefs: cluster.SecretRefs(revision.ValuesFrom), InstalledAt: revision.InstalledAt, Ready: revision.Ready,
-		ChartVersion: revision.ChartVersion, ValuesFrom: revision.ValuesFrom, ChangedBy: revision.ChangedBy, RollbackTo: revision.RollbackTo,
+		ChartVersion: revision.ChartVersion, ValuesFrom: revision.ValuesFrom, ChangedBy: authorOf(revision), RollbackTo: revision.RollbackTo,
 	}, nil
+}
+
+// authorOf returns who made a revision, or "" if that is unknown. The API names its user. So its own field manager appears
+// only after a write that left no manager behind, such as the deletion of a field with kubectl.
+func authorOf(revision v1alpha1.Installation) string {
+	if revision.ChangedBy == string(cluster.FieldManager) {
+		return ""
+	}
+	return revision.ChangedBy
 }
 
 // LoadValues fills in the values that the status leaves out of a revision, from the spec or from the revision's

@@ -89,7 +89,7 @@ func (s *Service) list(ctx context.Context, readRows func(context.Context) (rows
 		}
 		if history := a.Status.History; len(history) > 0 {
 			item.ChangedAt = &history[0].InstalledAt
-			item.ChangedBy = history[0].ChangedBy
+			item.ChangedBy = authorOf(history[0])
 			item.Changes = latestChanges(a.Name, history, "values") // loading large values would take requests for each addon
 		}
 		item.Update, _ = s.updateOf(a)
