@@ -41,10 +41,10 @@ func DefaultUsers() []User {
 		Description: "Installs, changes and removes addons and services. Start here.",
 	}, {
 		Name: "viewer", Email: "viewer@zaentrum.test", FullName: "Vera Viewer", Roles: []string{"user"},
-		Description: "An ordinary user: opens applications, but not the settings.",
+		Description: "Has no role in zae: opens applications, but not the settings.",
 	}, {
 		Name: "auditor", Email: "auditor@zaentrum.test", FullName: "Audrey Auditor", Roles: []string{"zaentrum-addon-viewer", "user"},
-		Description: "Reads the settings, except for values and logs, and cannot change them.",
+		Description: "Has zae's viewer role: reads the settings, except for values and logs.",
 	}}
 }
 
