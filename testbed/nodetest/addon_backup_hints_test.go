@@ -30,7 +30,7 @@ func (b *backupHarness) testHintsAroundRemoval() {
 	b.run(0, "addon add webdav --yes --wait")
 	b.exec("deploy/webdav", "echo first >/data/note")
 	b.run(0, "addon backup webdav --live")
-	undoRemoval := b.hint(b.run(0, "addon remove webdav --yes --wait"), "to return to that one")
+	undoRemoval := b.hint(b.run(0, "addon remove webdav --yes --wait"), "to restore the last one")
 	added := b.run(0, "addon add webdav --yes --wait")
 	b.run(0, "addon status webdav", "an earlier addon of this name")
 	b.exec("deploy/webdav", "echo second >/data/note")

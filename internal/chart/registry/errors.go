@@ -145,7 +145,7 @@ func networkFault(req request, err error, timeout time.Duration) *fault.Fault {
 		// Keep the default message. For a loopback registry, err also includes the failed HTTPS attempt, which would
 		// match the next case.
 	case IsPlainHTTP(err):
-		what, hint = "does not support HTTPS", "enable TLS; for a registry on this machine, use --allow-loopback-registry"
+		what, hint = "does not support HTTPS", "enable TLS; for a registry on this machine, use --allow-loopback-registry "+req.ref.Host
 	case errors.As(err, &netErr) && netErr.Timeout():
 		what, hint = "timed out", hintReach
 	}

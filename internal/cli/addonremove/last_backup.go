@@ -30,7 +30,7 @@ func printLastBackup(ctx context.Context, a *cmdutil.App, c *client.Client, doc 
 	if last != nil && last.BeforeLoss != "" {
 		a.Err.Printf("removal takes no new backup; to restore the lost data: zae addon restore %s --backup %s\n", doc.Name, last.BeforeLoss)
 	} else if last != nil {
-		a.Err.Printf("removal takes no new backup; to return to that one: zae addon restore %s --backup %s\n", doc.Name, last.ID)
+		a.Err.Printf("removal takes no new backup; to restore the last one: zae addon restore %s --backup %s\n", doc.Name, last.ID)
 	}
 	return nil
 }

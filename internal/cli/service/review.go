@@ -71,7 +71,7 @@ func refusalOf(id string, plan serviceplan.Plan) error {
 			return inUse.WithHint(serviceplan.HintDeleteOwnDatabase)
 		}
 		if addon, isAddon := strings.CutPrefix(plan.BlockedBy[0], serviceplan.AddonPrefix); isAddon {
-			return inUse.WithHint("upgrade %[1]s with --unbind and wait for its rollout, or remove it: zae addon remove %[1]s", addon)
+			return inUse.WithHint("upgrade %[1]s with --unbind PATH and wait for its rollout, or remove it: zae addon remove %[1]s", addon)
 		}
 		return inUse.WithHint("switch %[1]s to another service, or delete it: zae service delete %[1]s", plan.BlockedBy[0])
 	}

@@ -66,7 +66,7 @@ func (p *pass) observe(ctx context.Context) (c connection.Connection, _ *datasto
 	case err != nil:
 		return c, nil, err
 	case d == nil && p.Service.Mode() == services.ModeAdopt:
-		return c, nil, pending.Blocked("AdoptTargetNotFound", "%s not found in namespace %s", primary, p.Service.Namespace)
+		return c, nil, pending.Blocked("AdoptTargetNotFound", "%s not found in namespace %s; create it, or delete this service", primary, p.Service.Namespace)
 	case d == nil:
 		return c, nil, notReady(primary, "not found")
 	}
