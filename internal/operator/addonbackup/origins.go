@@ -115,7 +115,8 @@ func (r readSteps) warnOfSafetyBackups(backups []stored, chosen stored) {
 		}
 	}
 	if len(newer) > 0 {
-		r.warn("earlier restores saved newer data in the safety backups %s; to use one, pass --backup", display.JoinFirst(newer, 5))
+		r.warn("earlier restores saved newer data in the safety backups %s; to use the newest: %s",
+			display.JoinFirst(newer, 5), operation.RestoreCommand(chosen.Addon, newer[0]))
 	}
 }
 

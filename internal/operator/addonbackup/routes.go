@@ -181,15 +181,33 @@ func (r readSteps) useLastRoute(ctx context.Context, target *record, b stored, b
 	routes.addRecord(target)
 	last := routes.last(shortID(b.AddonUID))
 	if installed {
-		if widens(last, r.addon.DeployedRoute()) {
-			r.warn("the installed addon keeps its access, which is wider than the last rule for this data (%s); restrict it first", route.Describe(last))
-		}
-		return nil
+		hadData := slices.Contains(continuing, shortID(known.originOf(r.addon)))
+		return r.checkInstalledRoute(last, hadData)
 	}
 	if slices.ContainsFunc(routes.current(), func(origin string) bool { return !slices.Contains(continuing, origin) }) {
 		r.warn("the last addon named %s had another origin, and possibly other data; its access rule also applies, so check the route", b.Addon)
 	}
 	return r.setRoute(ctx, target, last)
+}
+
+// checkInstalledRoute refuses to give an origin's data to users whom its last rule excludes. If the addon already had that data,
+// an admin has admitted them since.
+func (r readSteps) checkInstalledRoute(last *v1alpha1.Route, hadData bool) error {
+	deployed := r.addon.DeployedRoute()
+	wasRestricted := last.Isolated() && last.Access != v1alpha1.AccessPublic
+	admitsOthers := slices.ContainsFunc(route.Changes(last, deployed), func(c route.Change) bool { return c.Widens && c.Field == "access" })
+	if wasRestricted && admitsOthers && !hadData {
+		flag := "--access signed-in"
+		if last.Access == v1alpha1.AccessRoles {
+			flag = "--role ROLE"
+		}
+		return failf(v1alpha1.BackupUnavailable, "this data was only for %s, but the installed addon admits %s; restrict it first: zae addon upgrade %s %s",
+			route.DescribeAccess(last), route.DescribeAccess(deployed), r.addon.Name, flag)
+	}
+	if widens(last, deployed) {
+		r.warn("the installed addon keeps its access, which is wider than the last rule for this data (%s)", route.Describe(last))
+	}
+	return nil
 }
 
 // setRoute puts a route into a record, limited by that of the kept data.

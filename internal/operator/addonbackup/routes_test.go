@@ -52,8 +52,18 @@ func TestRecovery_KeepsLaterRestrictions(t *testing.T) {
 	c = c.successor()
 	c.addAddon("notes")
 	c.requireRole()
-	planned := c.await(c.start(taskSpec{Action: v1alpha1.ActionRestore, Addon: "notes"}), v1alpha1.BackupPlanned)
-	c.contains(planned.Status.Warnings, "wider than the last rule for this data (isolated, for users with the role audit)")
+	refused := c.restore(taskSpec{}, v1alpha1.BackupUnavailable)
+	c.contains(refused.Message, "only for users with the role audit, but the installed addon admits any signed-in user")
+	c.requireRole("audit")
+	id := c.restore(taskSpec{}, "").Plan.Backup.ID
+	c.expect("saved")
+	c.wantOnlyRole("audit")
+
+	c.Log("once the addon has the data, an admin may admit others")
+	c.requireRole()
+	c.controller.options.Schedule = "@every 24h"
+	c.maintain()
+	c.contains(c.restore(taskSpec{Backup: id}, "").Warnings, "wider than the last rule for this data (isolated, for users with the role audit)")
 }
 
 func TestRecovery_UsesTheRuleOfANewerBackupIfNoSyncHasIt(t *testing.T) {
