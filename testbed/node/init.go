@@ -111,8 +111,7 @@ link set void up
 link set eth0 up
 address add ` + nodeIP + `/24 dev eth0
 address add ` + edgeIP + `/24 dev eth0
-route add ` + serviceCIDR + ` dev eth0 src ` + nodeIP + `
-route add ` + clusterCIDR + ` dev eth0 src ` + nodeIP // the pods of a lost worker time out
+route add ` + serviceCIDR + ` dev eth0 src ` + nodeIP
 
 // runIP runs commands of ip in the network namespace of the calling thread.
 func runIP(commands string) error {

@@ -90,7 +90,8 @@ const (
 	linkToWorker = `link add NAME type veth peer name eth0 netns PID
 link set NAME up
 route add ADDRESS dev NAME src FIRST
-route add PODS via ADDRESS dev NAME src FIRST`
+route add PODS via ADDRESS dev NAME src FIRST
+route replace ` + clusterCIDR + ` dev eth0 src FIRST`  // the pods of a lost worker time out
 
 	linkToFirstNode = `link set eth0 up
 address add ADDRESS/32 dev eth0
