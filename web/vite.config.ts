@@ -20,7 +20,7 @@ export default defineConfig({
     setupFiles: ['src/testing/setup.ts'],
     // Loading jsdom and React costs more than most test files, so they share one worker.
     isolate: false,
-    poolOptions: { forks: { singleFork: true } },
+    maxWorkers: 1,
     // The sign-in tests redirect, which jsdom reports as an error.
     onConsoleLog: (text) => !text.includes('Not implemented: navigation'),
     restoreMocks: true,
