@@ -80,6 +80,9 @@ func differenceEntry(p *v1alpha1.Plan, d v1alpha1.Difference) Entry {
 	if risksData(d) {
 		return entry(effect.Data, PlaceAlert, d.Message)
 	}
+	if d.ID == v1alpha1.DifferenceVersionNotRaised && isOlderChart(d.To, d.From) {
+		return chartDowngrade(d.From, d.To)
+	}
 	if d.ID == v1alpha1.DifferenceInputRemoved && d.From == string(v1alpha1.InputSet) {
 		return entry(effect.Warning, PlaceWarning, d.Message)
 	}

@@ -70,20 +70,6 @@ func (s *Summary) addEntries(p *v1alpha1.Plan, stored messages) {
 	s.addDifferences(p)
 	s.addWarningEntries(p, stored.in(v1alpha1.PlanWarnings))
 	s.ClassifyAlerts()
-	slices.SortStableFunc(s.Entries, func(a, b Entry) int { return effect.Compare(a.Effect, b.Effect) })
-}
-
-// ClassifyAlerts sets the title of each alert, and marks those that need a confirmation.
-func (s *Summary) ClassifyAlerts() {
-	for i, e := range s.Entries {
-		if e.Place != PlaceAlert {
-			continue
-		}
-		if e.IsFirstRoute() { // there is no earlier access to widen
-			e.Alert = effect.AlertAccess
-		}
-		s.Entries[i].Effect = e.Classified()
-	}
 }
 
 func (s *Summary) addStoredEffect(p *v1alpha1.Plan, m message) {
@@ -93,7 +79,7 @@ func (s *Summary) addStoredEffect(p *v1alpha1.Plan, m message) {
 	startsShared := e.IsFirstRoute() && !plannedRoute(p).Isolated()
 	allNew := len(p.Changes.Added) == len(p.Objects) // so isolation cuts off no client
 	switch {
-	case e.Serious() || interrupts || startsShared:
+	case e.Serious() || decisions[e.ID] != "" || interrupts || startsShared:
 		e.Place = PlaceAlert
 	case e.isWiring() && allNew:
 		e.Place = PlaceDetail

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -26,7 +27,7 @@ func (s *Summary) addWarningEntries(p *v1alpha1.Plan, warnings messages) {
 	byPlace := map[string][]v1alpha1.PlanDetail{}
 	for _, m := range warnings {
 		if m.ID != v1alpha1.DetailGuardrail {
-			s.addMessage(effect.Warning, PlaceWarning, m.sentence)
+			s.Entries = append(s.Entries, m.asWarning())
 			continue
 		}
 		place := s.guardrailPlace(p, m.PlanDetail)
@@ -35,6 +36,15 @@ func (s *Summary) addWarningEntries(p *v1alpha1.Plan, warnings messages) {
 	for _, place := range []string{PlaceWarning, PlaceUnchanged, PlaceDetail} {
 		s.Entries = append(s.Entries, groupByRule(byPlace[place], place)...)
 	}
+}
+
+func (m message) asWarning() Entry {
+	e := Entry{Effect: m.asEffect(), ID: m.ID, Place: PlaceWarning}
+	e.Kind = cmp.Or(effectKinds[m.ID], effect.Warning)
+	if e.Serious() || decisions[m.ID] != "" {
+		e.Place = PlaceAlert
+	}
+	return e
 }
 
 func groupByRule(warnings []v1alpha1.PlanDetail, place string) (entries []Entry) {

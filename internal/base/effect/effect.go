@@ -1,7 +1,10 @@
 // Package effect describes what a plan does, in the same terms for addons, services and the installer.
 package effect
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Kind classifies an effect. More may be added.
 type Kind string
@@ -59,15 +62,19 @@ func DataLoss(object string) Effect {
 // Serious reports whether the effect deletes data or widens access.
 func (e Effect) Serious() bool { return e.Kind == Data || e.Widens }
 
-// Compare orders effects by importance, beginning with deleted data and wider access.
+// Compare orders effects by importance: deleted data and wider access, whatever else needs a confirmation, and the rest.
 func Compare(a, b Effect) int {
+	return cmp.Or(a.rank()-b.rank(), slices.Index(order, a.Kind)-slices.Index(order, b.Kind))
+}
+
+func (e Effect) rank() int {
 	switch {
-	case a.Serious() == b.Serious():
-		return slices.Index(order, a.Kind) - slices.Index(order, b.Kind)
-	case a.Serious():
-		return -1
+	case e.Serious():
+		return 0
+	case e.Confirm:
+		return 1
 	}
-	return 1
+	return 2
 }
 
 // Sort sorts effects with Compare, and keeps the order of equal ones.

@@ -42,6 +42,12 @@ func addonWithEffect(id, title string) seriousPlan {
 	return seriousPlan{Name: id, Title: title, Addon: plan.Summarize(stored)}
 }
 
+func addonWithWarning(id, title string) seriousPlan {
+	stored := &v1alpha1.Plan{}
+	plan.Add(stored, "The warning "+id, v1alpha1.PlanDetail{List: v1alpha1.PlanWarnings, ID: id})
+	return seriousPlan{Name: id, Title: title, Addon: plan.Summarize(stored)}
+}
+
 // serviceChange plans a change between two specs, or a deletion if to is empty.
 func serviceChange(t *testing.T, name, title, from, to string) seriousPlan {
 	t.Helper()
@@ -70,7 +76,9 @@ func (s seriousPlan) show() (_ string, effects []effect.Effect) {
 	for _, entry := range s.Addon.Entries {
 		effects = append(effects, entry.Effect)
 	}
-	planview.New(&apitype.AddonChart{Plan: &v1alpha1.Plan{}, PlanSummary: s.Addon}, nil, nil).Print(p)
+	v := planview.New(&apitype.AddonChart{Plan: &v1alpha1.Plan{}, PlanSummary: s.Addon}, nil, nil)
+	v.Details = true // which must not repeat an alert among the warnings
+	v.Print(p)
 	return out.String(), effects
 }
 
@@ -82,6 +90,8 @@ func TestSeriousEffects(t *testing.T) {
 		addonWithEffect(v1alpha1.DifferenceMountChanged, effect.AlertData),
 		addonWithEffect(v1alpha1.DifferenceGeneratedDropped, effect.AlertData),
 		addonWithEffect(v1alpha1.DetailAccessWidened, effect.AlertWider),
+		addonWithWarning(v1alpha1.DetailDowngrade, effect.AlertDowngrade),
+		addonWithEffect(v1alpha1.DetailPodsStopped, effect.AlertDowntime),
 		serviceChange(t, "deletion", effect.AlertData, "{}", ""),
 		serviceChange(t, "migration", effect.AlertData, "{}", "{mode: external, external: {secretName: theirs}}"),
 		serviceChange(t, "shorter retention", effect.AlertData, "backup: {retention: 30d}", "backup: {retention: 7d}"),
@@ -90,9 +100,9 @@ func TestSeriousEffects(t *testing.T) {
 	}
 	for _, tc := range plans {
 		printed, effects := tc.show()
-		i := slices.IndexFunc(effects, effect.Effect.Serious)
+		i := slices.IndexFunc(effects, func(e effect.Effect) bool { return e.Alert != "" })
 		if i < 0 {
-			t.Fatalf("%s: no serious effect in %+v", tc.Name, effects)
+			t.Fatalf("%s: no alert in %+v", tc.Name, effects)
 		}
 		serious := effects[i]
 		if !strings.Contains(printed, tc.Title+"\n  "+serious.Message) || strings.Count(printed, serious.Message) != 1 {

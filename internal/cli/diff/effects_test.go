@@ -130,3 +130,26 @@ func TestEffects_WiderAccessComesFirst(t *testing.T) {
 		t.Errorf("got %q with %+v, want %q", r.Effects, r.EffectDetails, want)
 	}
 }
+
+func TestMarkdown_TruncationKeepsAlertsAndWarnings(t *testing.T) {
+	a := deployedAddon()
+	a.Spec.Route.Passwords = true
+	preview := previewOf(a)
+	plan.Add(preview.Addon.Plan, "an older image", v1alpha1.PlanDetail{List: v1alpha1.PlanWarnings, ID: v1alpha1.DetailDowngrade})
+	plan.Warn(preview.Addon.Plan, "a plain warning")
+	field := v1alpha1.FieldDiff{Path: "data.key", Old: "1", New: "2"}
+	preview.Diff = []v1alpha1.ObjectDiff{{Fields: slices.Repeat([]v1alpha1.FieldDiff{field}, 5000)}}
+
+	comment := newReport(preview).markdown(strings.TrimSpace)
+	head, changes, _ := strings.Cut(comment, "#### Changes")
+	_, blocks, _ := strings.Cut(head, "\n####")
+	want := " Wider access\n\n```text\n- passwords: none → allowed for other clients\n```\n" +
+		"\n#### Downgrade\n\n```text\n- an older image\n```\n" +
+		"\n#### Warnings\n\n```text\n- a plain warning\n```\n\n"
+	if blocks != want {
+		t.Errorf("the comment starts with\n%s\nwant\n%s", blocks, want)
+	}
+	if !strings.Contains(changes, "more lines") {
+		t.Errorf("a comment of %d bytes was not truncated", len(comment))
+	}
+}

@@ -30,6 +30,8 @@ type report struct {
 	Errors []string `json:"errors,omitempty"`
 	// EffectDetails lists every effect, including those on objects.
 	EffectDetails []effect.Effect `json:"effectDetails,omitempty"`
+
+	alerts []planview.Alert
 }
 
 func newReport(p *apitype.Preview) *report {
@@ -46,6 +48,7 @@ func newReport(p *apitype.Preview) *report {
 	view := &planview.View{Doc: &p.Addon}
 	r.Effects = view.Effects()
 	r.Warnings = view.Warnings()
+	r.alerts = view.Alerts()
 	r.Errors = slices.Concat(planned.Violations, planned.ValuesErrors)
 	return r
 }
@@ -119,9 +122,13 @@ func (r *report) markdown(sanitize func(string) string) string {
 		}
 		out.WriteString("```\n")
 	}
+	// The size limit cuts the end, so the blocks are in order of importance.
+	for _, alert := range r.alerts {
+		block(sanitize(alert.Title), "text", "- ", alert.Lines)
+	}
 	block("Errors", "text", "- ", r.Errors)
-	block("Effects", "text", "- ", r.Effects)
+	block("Warnings", "text", "- ", planview.WithoutAlerts(r.Warnings, r.alerts))
+	block("Effects", "text", "- ", planview.WithoutAlerts(r.Effects, r.alerts))
 	block("Changes", "diff", "", diffLines(r.Diff))
-	block("Warnings", "text", "- ", r.Warnings)
 	return out.String()
 }

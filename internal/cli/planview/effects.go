@@ -15,26 +15,31 @@ func PrintEffects(p *ui.Printer, title string, effects []effect.Effect) {
 // PrintAlerts ends a plan with those of its effects that are alerts, grouped by title. The most serious come last,
 // directly above the question.
 func PrintAlerts(p *ui.Printer, effects []effect.Effect) {
+	for _, group := range slices.Backward(groupAlerts(effects)) {
+		role := ui.Changed
+		if group[0].Serious() || group[0].Confirm {
+			role = ui.Bad
+		}
+		printEffects(p, ui.Style(role, group[0].Alert), group)
+	}
+}
+
+// groupAlerts returns the effects that are alerts in one group per title, the most serious first.
+func groupAlerts(effects []effect.Effect) (groups [][]effect.Effect) {
 	effects = slices.Clone(effects)
 	effect.Classify(effects) // an older server does not
-	var titles []string
-	byTitle := map[string][]effect.Effect{}
 	for _, e := range effects {
 		if e.Alert == "" {
 			continue
 		}
-		if byTitle[e.Alert] == nil {
-			titles = append(titles, e.Alert)
+		i := slices.IndexFunc(groups, func(group []effect.Effect) bool { return group[0].Alert == e.Alert })
+		if i < 0 {
+			groups = append(groups, []effect.Effect{e})
+			continue
 		}
-		byTitle[e.Alert] = append(byTitle[e.Alert], e)
+		groups[i] = append(groups[i], e)
 	}
-	for _, title := range slices.Backward(titles) {
-		role := ui.Changed
-		if byTitle[title][0].Serious() {
-			role = ui.Bad
-		}
-		printEffects(p, ui.Style(role, title), byTitle[title])
-	}
+	return groups
 }
 
 // printEffects prints a hint that consecutive effects share only once.

@@ -16,7 +16,7 @@ import (
 // entries returns the entries of the plan that match.
 func (v *View) entries(matches func(addonplan.Entry) bool) (found []addonplan.Entry) {
 	for _, e := range v.summary().Entries {
-		intended := v.Rollback && e.ID == v1alpha1.DifferenceVersionNotRaised
+		intended := v.Rollback && e.ID == v1alpha1.DifferenceVersionNotRaised && e.Place != addonplan.PlaceAlert
 		if !intended && matches(e) {
 			found = append(found, e)
 		}
@@ -34,7 +34,10 @@ func isNote(e addonplan.Entry) bool {
 	return !slices.Contains(others, e.Place)
 }
 
-func isWarning(e addonplan.Entry) bool { return e.Kind == effect.Warning }
+// isWarning is false for a warning that is printed as an alert.
+func isWarning(e addonplan.Entry) bool {
+	return e.Kind == effect.Warning && e.Place != addonplan.PlaceAlert
+}
 
 // nextStep returns the command that resolves an entry once the plan is installed, or "".
 func (v *View) nextStep(e addonplan.Entry) string {
@@ -60,9 +63,36 @@ func (v *View) effects(matches func(addonplan.Entry) bool) (effects []effect.Eff
 // lines returns one line for each entry that matches.
 func (v *View) lines(matches func(addonplan.Entry) bool) (lines []string) {
 	for _, e := range v.effects(matches) {
-		lines = append(lines, strings.Join(ui.NonEmpty(e.Message, e.Hint), "; "))
+		lines = append(lines, line(e))
 	}
 	return lines
+}
+
+func line(e effect.Effect) string { return strings.Join(ui.NonEmpty(e.Message, e.Hint), "; ") }
+
+// Alert is what a plan reports under one title, such as wider access.
+type Alert struct {
+	Title string
+	Lines []string
+}
+
+// Alerts returns what the user must not miss, the most serious first. Effects and Warnings include these lines too.
+func (v *View) Alerts() (alerts []Alert) {
+	for _, group := range groupAlerts(v.effects(at(addonplan.PlaceAlert))) {
+		alert := Alert{Title: group[0].Alert}
+		for _, e := range group {
+			alert.Lines = append(alert.Lines, line(e))
+		}
+		alerts = append(alerts, alert)
+	}
+	return alerts
+}
+
+// WithoutAlerts returns the lines that none of the alerts repeats.
+func WithoutAlerts(lines []string, alerts []Alert) []string {
+	return slices.DeleteFunc(slices.Clone(lines), func(text string) bool {
+		return slices.ContainsFunc(alerts, func(alert Alert) bool { return slices.Contains(alert.Lines, text) })
+	})
 }
 
 // Effects returns what the plan does besides changing objects, the most serious first.
@@ -73,7 +103,9 @@ func (v *View) Effects() []string {
 }
 
 // Warnings returns all of the plan's warnings, grouped by guardrail.
-func (v *View) Warnings() []string { return v.lines(isWarning) }
+func (v *View) Warnings() []string {
+	return v.lines(func(e addonplan.Entry) bool { return e.Kind == effect.Warning })
+}
 
 func (v *View) withCommandEffects(effects []effect.Effect) []effect.Effect {
 	for _, text := range v.CommandEffects {

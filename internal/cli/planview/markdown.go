@@ -31,11 +31,15 @@ func Markdown(show func(string) string, v *View, findings []guard.Finding) strin
 		m.line(m.code(signature.String()))
 	}
 
+	oneCell := func(text string) []string { return []string{m.code(text)} }
+	alerts := v.Alerts()
+	for _, alert := range alerts {
+		m.table(show(alert.Title), []string{"effect"}, rows(alert.Lines, oneCell))
+	}
 	m.table("Violations", []string{"problem", "rule", "template", "fix"}, violationRows(m, findings))
 	m.table("Values errors", []string{"problem", "fix"}, valuesRows(m, v))
-	oneCell := func(text string) []string { return []string{m.code(text)} }
-	m.table("Effects", []string{"effect"}, rows(v.Effects(), oneCell))
-	m.table("Warnings", []string{"warning"}, rows(v.Warnings(), oneCell))
+	m.table("Effects", []string{"effect"}, rows(WithoutAlerts(v.Effects(), alerts), oneCell))
+	m.table("Warnings", []string{"warning"}, rows(WithoutAlerts(v.Warnings(), alerts), oneCell))
 	m.table("Objects", []string{"kind", "name", "waits for"}, rows(p.Objects, func(o v1alpha1.ObjectRef) []string {
 		return []string{m.code(o.Kind), m.code(o.Name), ui.OrDash(addonplan.WaitsFor(o))}
 	}))

@@ -1,0 +1,65 @@
+package plan_test
+
+import (
+	"slices"
+	"testing"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/base/effect"
+)
+
+func TestSummary_WhatNeedsConfirmation(t *testing.T) {
+	t.Parallel()
+	stored := func(list v1alpha1.PlanList, id, path string) *v1alpha1.Plan {
+		p := &v1alpha1.Plan{}
+		plan.Add(p, "a message", v1alpha1.PlanDetail{List: list, ID: id, Path: path})
+		return p
+	}
+	chartChange := func(from, to string) *v1alpha1.Plan {
+		difference := v1alpha1.Difference{ID: v1alpha1.DifferenceVersionNotRaised, From: from, To: to}
+		return &v1alpha1.Plan{Comparison: &v1alpha1.Comparison{Differences: []v1alpha1.Difference{difference}}}
+	}
+	for name, tc := range map[string]struct {
+		plan    *v1alpha1.Plan
+		alert   string
+		confirm bool
+	}{
+		"deleted data":             {stored(v1alpha1.PlanEffects, v1alpha1.DetailDataDeleted, ""), effect.AlertData, true},
+		"wider access":             {stored(v1alpha1.PlanEffects, v1alpha1.DetailAccessWidened, "route.access"), effect.AlertWider, true},
+		"narrower access":          {stored(v1alpha1.PlanEffects, v1alpha1.DetailRouteChanged, "route.access"), "", false},
+		"a new public addon":       {stored(v1alpha1.PlanEffects, v1alpha1.DetailAccessWidened, ""), effect.AlertAccess, true},
+		"a new shared addon":       {stored(v1alpha1.PlanEffects, v1alpha1.DetailRouteChanged, ""), effect.AlertAccess, false},
+		"an older application":     {stored(v1alpha1.PlanWarnings, v1alpha1.DetailDowngrade, ""), effect.AlertDowngrade, true},
+		"older than the kept data": {stored(v1alpha1.PlanWarnings, v1alpha1.DetailKeptDowngrade, ""), effect.AlertDowngrade, true},
+		"an older chart":           {chartChange("1.10.0", "1.9.0"), effect.AlertDowngrade, true},
+		"a prerelease":             {chartChange("1.0.0", "1.0.0-rc.1"), effect.AlertDowngrade, true},
+		"the same version":         {chartChange("1.0.0", "1.0.0"), "", false},
+		"another chart":            {chartChange("wiki", "notes"), "", false},
+		"downtime":                 {stored(v1alpha1.PlanEffects, v1alpha1.DetailPodsStopped, ""), effect.AlertDowntime, false},
+	} {
+		s := plan.Summarize(tc.plan)
+		first := s.Entries[0]
+		if first.Alert != tc.alert || s.NeedsConfirmation() != tc.confirm {
+			t.Errorf("%s: got %+v, want the alert %q with confirm %t", name, first, tc.alert, tc.confirm)
+		}
+	}
+}
+
+func TestSummary_OrdersAlertsByImportance(t *testing.T) {
+	t.Parallel()
+	p := &v1alpha1.Plan{}
+	for _, id := range []string{v1alpha1.DetailPodsStopped, v1alpha1.DetailAccessWidened, v1alpha1.DetailDataDeleted} {
+		plan.Add(p, id, v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: id, Path: "subject"})
+	}
+	s := plan.Summarize(p)
+	s.AddAlert(v1alpha1.DetailDowngrade, "", "older")
+	var got []string
+	for _, e := range s.Entries {
+		got = append(got, e.Alert)
+	}
+	want := []string{effect.AlertData, effect.AlertWider, effect.AlertDowngrade, effect.AlertDowntime}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
