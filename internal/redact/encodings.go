@@ -17,9 +17,11 @@ import (
 func Encodings(secret string) []string {
 	raw, quoted := []byte(secret), strconv.Quote(secret)
 	asJSON, _ := json.Marshal(secret) // strings always encode
+	displayed := display.JSON(secret)
 	forms := []string{
 		secret, url.QueryEscape(secret), url.PathEscape(secret), quoted[1 : len(quoted)-1], string(asJSON[1 : len(asJSON)-1]),
-		display.Printable(secret), display.Visible(secret), base64.StdEncoding.EncodeToString(raw), base64.URLEncoding.EncodeToString(raw),
+		displayed[1 : len(displayed)-1], display.Printable(secret), display.Visible(secret),
+		base64.StdEncoding.EncodeToString(raw), base64.URLEncoding.EncodeToString(raw),
 	}
 	if len(secret) < MinSecret { // its other encodings are ordinary numbers and words
 		return unique(forms)

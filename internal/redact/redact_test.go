@@ -63,7 +63,8 @@ func TestEncodings(t *testing.T) {
 	r := Redactor{Short: true}
 	r.Add(Encodings("p<ss w/rd?>>")...)
 	r.Add(Encodings("1")...)
-	for _, text := range []string{`p\u003css w/rd?\u003e\u003e`, "p%3Css+w%2Frd%3F%3E%3E", "703c737320772f72643f3e3e", "cDxzcyB3L3JkPz4-", "MQ=="} {
+	r.Add(Encodings("a&b\x1bc")...)
+	for _, text := range []string{`a&b\u001bc`, `p\u003css w/rd?\u003e\u003e`, "p%3Css+w%2Frd%3F%3E%3E", "703c737320772f72643f3e3e", "cDxzcyB3L3JkPz4-", "MQ=="} {
 		if got := r.Redact(text); got != Placeholder {
 			t.Errorf("%q became %q, want it redacted", text, got)
 		}

@@ -7,6 +7,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	addonplan "zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/values"
@@ -114,44 +115,56 @@ func (v *View) chartValue(in inputs.Input) (any, bool) {
 // plainState describes a plain input's value and how it differs from the deployed one.
 func (v *View) plainState(in inputs.Input) any {
 	path := strings.Split(in.Path, ".")
-	shown := prompt.DisplayValue
-	if in.HoldsSecrets {
-		shown = func(any) string { return "set" }
-	}
 	now, isSet := values.Get(v.Doc.Values, path)
-	chart, inChart := v.chartValue(in)
-	text := "not set"
-	switch {
-	case slices.Contains(v.Doc.SecretKeys, in.Path):
-		text = "set, from a Secret"
-	case isSet:
-		text = shown(now)
-		if inChart {
-			text += "   (chart: " + shown(chart) + ")"
-		}
-	case v.missing(in):
+	fromSecret := slices.Contains(v.Doc.SecretKeys, in.Path)
+	if !isSet && !fromSecret && v.missing(in) {
 		return ui.Style(ui.Bad, "missing")
-	case inChart:
-		text = shown(chart) + "   (chart)"
-	case v.planInput(in.Path).State == v1alpha1.InputFromChart:
-		text = "chart default"
-	case v.planInput(in.Path).State == v1alpha1.InputDefault:
-		text = "not set   (suggested: " + shown(in.Default) + ")"
-	case in.Generate != "":
-		text = "generated"
-	}
-	if !v.deployedKnown {
-		return text
 	}
 	was, wasSet := values.Get(v.deployed, path)
-	switch {
-	case wasSet && (!isSet || shown(was) != shown(now)):
-		return ui.Style(ui.Changed, shown(was)+" → "+text)
-	case !wasSet && isSet && len(v.Doc.Values) > 0 && v.Doc.LastAppliedChart != nil:
-		return ui.Style(ui.Changed, text+"   (new)")
-	default:
-		return text
+	isChanged := wasSet && (!isSet || display.JSON(was) != display.JSON(now))
+	isNew := v.deployedKnown && !wasSet && isSet && !v.isFirstInstall()
+	if !isChanged && !isNew {
+		return v.describeValue(in, brief(in))
 	}
+
+	chart, _ := v.chartValue(in)
+	if !wasSet {
+		was = chart
+	}
+	if !isSet {
+		now = chart
+	}
+	change := formatChange(in, was, now)
+	text := v.describeValue(in, change.format)
+	if isNew {
+		text += "   (new)"
+	} else {
+		text = change.from + " → " + text
+	}
+	return ui.Style(ui.Changed, strings.Join(ui.NonEmpty(text, change.note), "   "))
+}
+
+// describeValue describes the value that a plain input has in the plan, and where it comes from.
+func (v *View) describeValue(in inputs.Input, format func(any) string) string {
+	now, isSet := values.Get(v.Doc.Values, strings.Split(in.Path, "."))
+	chart, inChart := v.chartValue(in)
+	switch {
+	case slices.Contains(v.Doc.SecretKeys, in.Path):
+		return "set, from a Secret"
+	case isSet && inChart:
+		return format(now) + "   (chart: " + format(chart) + ")"
+	case isSet:
+		return format(now)
+	case inChart:
+		return format(chart) + "   (chart)"
+	case v.planInput(in.Path).State == v1alpha1.InputFromChart:
+		return "chart default"
+	case v.planInput(in.Path).State == v1alpha1.InputDefault:
+		return "not set   (suggested: " + format(in.Default) + ")"
+	case in.Generate != "":
+		return "generated"
+	}
+	return "not set"
 }
 
 // missing reports whether the plan lists a required input, or its whole group, as missing.

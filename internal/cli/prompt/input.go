@@ -82,8 +82,7 @@ func defaultAnswer(in inputs.Input) string {
 	case len(Choices(in)) > 0:
 		text = OptionText(in.Default)
 	case !isText || in.Type != inputs.TypeString && (json.Valid([]byte(text)) || display.Printable(text) != text):
-		raw, _ := json.Marshal(in.Default) // it was decoded from JSON
-		text = ui.EscapeControls(string(raw))
+		text = ui.EscapeControls(display.JSON(in.Default))
 	}
 	if display.Printable(text) != text || Validator(in)(text) != nil {
 		return ""
@@ -104,7 +103,7 @@ func OptionText(v any) string {
 	if text, ok := v.(string); ok {
 		return text
 	}
-	return DisplayValue(v)
+	return display.JSON(v)
 }
 
 // ParseAnswer converts an answer to the input's type.
@@ -198,7 +197,7 @@ func Constraints(in inputs.Input) []string {
 	if len(in.Enum) > 0 {
 		all := make([]string, len(in.Enum))
 		for i, e := range in.Enum {
-			all[i] = DisplayValue(e)
+			all[i] = display.JSON(e)
 		}
 		out = append(out, "one of "+strings.Join(all, ", "))
 	}
@@ -212,13 +211,7 @@ func Constraints(in inputs.Input) []string {
 }
 
 // DisplayValue formats v as JSON, truncated for display.
-func DisplayValue(v any) string {
-	text, err := json.Marshal(v)
-	if err != nil {
-		return "?"
-	}
-	return ui.Truncate(string(text), 60)
-}
+func DisplayValue(v any) string { return ui.Truncate(display.JSON(v), 60) }
 
 // ValidateValue checks v against the input's own constraints and returns the first problem, or "".
 func ValidateValue(in inputs.Input, v any) string {

@@ -35,10 +35,25 @@ func splitItems(items, other []any) (common, rest []any) {
 	return common, rest
 }
 
-// describeItems returns a line for each item that a list loses or gains.
-func describeItems(field, verb string, items []any) (lines []string) {
+// describeItems returns a line for each item that a list loses or gains. A long item is shortened, unless it would then
+// look like another one.
+func describeItems(field string, removed, added []any) (lines []string) {
+	items := slices.Concat(removed, added)
+	shorten := func(item any) string { return display.TruncateRunes(formatItem(field, item), maxValue) }
+	uses := map[string]int{}
 	for _, item := range items {
-		lines = append(lines, field+": "+verb+" "+display.TruncateRunes(formatItem(field, item), maxValue))
+		uses[shorten(item)]++
+	}
+	for i, item := range items {
+		verb := "add"
+		if i < len(removed) {
+			verb = "remove"
+		}
+		text := shorten(item)
+		if uses[text] > 1 {
+			text = formatItem(field, item)
+		}
+		lines = append(lines, field+": "+verb+" "+text)
 	}
 	return lines
 }

@@ -1,7 +1,6 @@
 package template
 
 import (
-	"encoding/json"
 	"reflect"
 	"slices"
 	"strings"
@@ -82,7 +81,7 @@ func describeFields(id manifest.ID, fields []string, before, after version) []st
 		}
 		to := format(change.To, decoyChanges[path].To)
 		if removed, added, isList := changedItems(change); isList && from != masked && to != masked {
-			out = slices.Concat(out, describeItems(name, "remove", removed), describeItems(name, "add", added))
+			out = append(out, describeItems(name, removed, added)...)
 			continue
 		}
 		out = append(out, name+" "+describeValues(from, to))
@@ -132,11 +131,7 @@ func formatValue(value any) string {
 	if text, _ := value.(string); text != "" && !strings.ContainsAny(text, " \t\r\n") {
 		return text
 	}
-	var out strings.Builder
-	encoder := json.NewEncoder(&out)
-	encoder.SetEscapeHTML(false)
-	_ = encoder.Encode(value) // it was decoded from JSON
-	return strings.TrimSpace(out.String())
+	return display.JSON(value)
 }
 
 // describeValues cuts long values so that their first difference is visible.
@@ -144,16 +139,6 @@ func describeValues(from, to string) string {
 	if from == masked && to == masked {
 		return "changed " + masked
 	}
-	const context = maxValue / 4
-	before := []rune(from)
-	after := []rune(to)
-	common := 0
-	for common < min(len(before), len(after)) && before[common] == after[common] {
-		common++
-	}
-	if max(len(before), len(after)) > maxValue && common > context {
-		from = "…" + string(before[common-context:])
-		to = "…" + string(after[common-context:])
-	}
-	return display.TruncateRunes(from, maxValue) + " → " + display.TruncateRunes(to, maxValue)
+	from, to = display.Excerpts(from, to, maxValue)
+	return from + " → " + to
 }

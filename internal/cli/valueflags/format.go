@@ -84,14 +84,10 @@ func Diff(from, to map[string]any, at []string) ([]string, bool) {
 
 // FormatValue formats a value for --set: an unambiguous string as is, and anything else as JSON.
 func FormatValue(v any) string {
-	raw, err := json.Marshal(v)
-	if err != nil {
-		return "null" // unreachable for decoded values
-	}
 	if text, ok := v.(string); ok && !json.Valid([]byte(text)) && staysString(text) && display.Printable(text) == text {
 		return text
 	}
-	return ui.EscapeControls(string(raw))
+	return ui.EscapeControls(display.JSON(v))
 }
 
 // staysString reports whether --set reads text unambiguously as that same string.
