@@ -1,6 +1,6 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
-import { budget } from './budget'
+import { budget } from './budget.ts'
 
 // zae serve-api serves the page under this base path.
 export default defineConfig({
