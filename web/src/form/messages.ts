@@ -2,7 +2,7 @@ import { deepEqual } from '../api/json'
 import type { Input, InputState, PlanValuesError } from '../api/types'
 import { capitalize } from '../ui/text'
 import type { Field, Form } from './fields'
-import { formatValue, type FieldError } from './validate'
+import { formatDifference, formatValue, type FieldError } from './validate'
 
 /** Turns a field's errors into a sentence. */
 export function formatErrors(errors: FieldError[]): string {
@@ -126,7 +126,11 @@ export function statusText(field: Field, { value, before, changed, fresh, state 
   }
   const parts: string[] = []
   const given = value !== undefined
-  if (changed)
+  const looksUnchanged = given && before !== undefined && !i.holdsSecrets && display(before) === display(value)
+  if (changed && looksUnchanged) {
+    const [from, to] = formatDifference(before, value)
+    parts.push(`Current: ${from}`, `New: ${to}`)
+  } else if (changed)
     parts.push(
       `Current: ${display(before)}`,
       `New: ${!given && state === 'chart' ? defaultLabel(field) : display(value)}`,

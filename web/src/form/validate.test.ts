@@ -4,7 +4,7 @@ import type { Input } from '../api/types'
 import { controlOf, fromRows, fromText, optionsOf, rowsOf, textOf } from './control'
 import { compare, isMultiple } from './decimal'
 import { fieldAt, buildForm } from './fields'
-import { formatJson, parseInput, parseEntry } from './validate'
+import { formatDifference, formatJson, parseInput, parseEntry } from './validate'
 import { scan } from './json-scanner'
 import { secretChoices } from './secret-field'
 import { getIn, setIn, deleteIn } from './tree'
@@ -210,4 +210,20 @@ it('lists the newest Secret first', () => {
     made('mid', '2026-02-01T00:00:00Z'),
   ]
   expect(secretChoices(secrets, 'a', undefined).map((c) => c.name)).toEqual(['new', 'mid', 'old'])
+})
+
+const longUrl = 'https://gateway.eu-central-1.internal.example.org/api/v2/tenants/'
+
+it.each([
+  [
+    `${longUrl}staging`,
+    `${longUrl}production`,
+    '…al.example.org/api/v2/tenants/staging',
+    '…al.example.org/api/v2/tenants/production',
+  ],
+  [longUrl, `${longUrl}a`, '…al.example.org/api/v2/tenants/', '…al.example.org/api/v2/tenants/a'],
+  ['a b', 'a\nb', '"a b"', '"a\\nb"'],
+  [1, '1', '1', '"1"'],
+])('shows how %j differs from %j', (from, to, ...shown) => {
+  expect(formatDifference(from, to)).toEqual(shown)
 })

@@ -162,15 +162,29 @@ export function formatJson(value: unknown, indent = ''): string {
 
 const maxShown = 60
 
-/** Formats a value on one line. Strings are quoted only if they are empty or have surrounding whitespace. */
-export function formatValue(value: unknown): string {
-  const text =
-    typeof value === 'string' && value.trim() === value && value !== '' ? value.replace(/\s+/g, ' ') : stringify(value)
-  return escapeInvisible(
-    text.length > maxShown
-      ? `${Array.from(text)
-          .slice(0, maxShown - 1)
-          .join('')}…`
-      : text,
-  )
+/** Strings are quoted only if they are empty or have surrounding whitespace. */
+function oneLine(value: unknown): string {
+  const isPlain = typeof value === 'string' && value.trim() === value && value !== ''
+  return isPlain ? value.replace(/\s+/g, ' ') : stringify(value)
+}
+
+function shorten(characters: string[]): string {
+  const shown = characters.length > maxShown ? [...characters.slice(0, maxShown - 1), '…'] : characters
+  return escapeInvisible(shown.join(''))
+}
+
+/** Formats a value on one line, and shortens a long one. */
+export const formatValue = (value: unknown): string => shorten(Array.from(oneLine(value)))
+
+/** Formats two values so that their first difference is visible. */
+export function formatDifference(from: unknown, to: unknown): [string, string] {
+  const format = oneLine(from) === oneLine(to) ? stringify : oneLine
+  const before = Array.from(format(from))
+  const after = Array.from(format(to))
+  const differs = before.findIndex((character, i) => character !== after[i])
+  const common = differs < 0 ? before.length : differs
+  const start = common - maxShown / 2
+  const fits = Math.max(before.length, after.length) <= maxShown
+  const excerpt = (characters: string[]) => shorten(fits || start <= 0 ? characters : ['…', ...characters.slice(start)])
+  return [excerpt(before), excerpt(after)]
 }
