@@ -276,7 +276,7 @@ function Progress({ doc }: { doc: AddonChart }) {
               ) : (
                 <progress
                   className={ready ? 'meter full' : 'meter'}
-                  value={c.desired === 0 ? 1 : Math.min(c.ready, c.desired)}
+                  value={ready ? c.desired || 1 : Math.min(c.ready, c.desired)}
                   max={c.desired || 1}
                   aria-label={`${c.name}: ${c.ready} of ${c.desired} ready`}
                 />

@@ -143,7 +143,15 @@ function RandomFields({ doc }: { doc: TemplateInstance }) {
 }
 
 function Outputs({ doc }: { doc: TemplateInstance }) {
+  const { isAdmin } = useServices()
   if (doc.outputs.length === 0 && !doc.outputsOmitted) return null
+  if (!isAdmin) {
+    return (
+      <Card title="Outputs">
+        <p className="soft">{`${count(doc.outputsOmitted ?? 0, 'value')} hidden from viewers`}</p>
+      </Card>
+    )
+  }
   return (
     <Card title="Outputs" foot={omitted(doc.outputsOmitted, 'value')}>
       <Table

@@ -82,3 +82,13 @@ it('pages through the audit log', async () => {
   await click('Newer')
   await screen.findByText('Change addon')
 })
+
+it('says that the outputs of a template instance are hidden', async () => {
+  server.always('GET /template-instances/acme', () =>
+    json({ name: 'acme', namespace: 'zaentrum', template: 'keys', phase: 'Ready', outputs: [], outputsOmitted: 2 }),
+  )
+  server.always('GET /template-instances', () => json({ instances: [], matched: 0, failed: 0 }))
+  visit(server, { page: 'template', name: 'acme' })
+  await screen.findByText('2 values hidden from viewers')
+  expect(screen.queryByText(/did not fit/)).toBeNull()
+})
