@@ -224,6 +224,14 @@ export class Visitor {
     }
   }
 
+  /** Selects the button that applies a plan, expects an alert in the confirmation, and confirms. */
+  async applyConfirmed(verb: string, alert: string): Promise<void> {
+    await (await this.enabledButton(verb)).click()
+    const dialog = this.page.getByRole('dialog')
+    await waitVisible(dialog.getByRole('list', { name: alert }))
+    await dialog.getByRole('button', { name: verb }).click()
+  }
+
   /** Selects an entry in an addon's menu of actions. */
   async selectAction(addon: string, action: string): Promise<void> {
     await this.button(`Actions for ${addon}`).click()

@@ -68,7 +68,7 @@ test('ends the outage with the offered rollback', async () => {
   await v.go('')
   await v.button('Roll back wiki').click()
   await waitVisible(v.heading(/^Plan for revision 1 of wiki 1.1.0 → 1.0.0/))
-  await (await v.enabledButton('Roll back')).click()
+  await v.applyConfirmed('Roll back', 'Downgrade')
   await expect
     .poll(async () => (await api('GET', '/addon-charts/wiki')).body)
     .toMatchObject({ phase: 'Ready', deployedVersion: '1.0.0' })

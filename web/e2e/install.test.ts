@@ -226,7 +226,7 @@ test('upgrades to the latest version and rolls back', async () => {
   await v.selectAction(name, 'Roll back')
   await v.unfold('Objects')
   await waitVisible(v.page.getByText('replicas: 3 → 1'))
-  await v.button('Roll back').click()
+  await v.applyConfirmed('Roll back', 'Downgrade')
   await waitInstalled(v)
   expect((await addon()).chart.version).toBe('1.2.0')
 })

@@ -27,9 +27,7 @@ const places = ['alert', 'row', 'note', 'warning', 'unchanged', 'detail'] as con
 /** Returns the entries that the server assigns to a part of the page. An entry with an unknown place is a note. */
 export function entriesAt(doc: AddonChart, place: (typeof places)[number]): PlanEntry[] {
   const placeOf = (entry: PlanEntry) => places.find((known) => known === entry.place) ?? 'note'
-  // The heading marks a downgrade.
-  const inHeading = (entry: PlanEntry) => entry.id === 'version-not-raised' && versionChange(doc) !== undefined
-  return (doc.planSummary?.entries ?? []).filter((entry) => placeOf(entry) === place && !inHeading(entry))
+  return (doc.planSummary?.entries ?? []).filter((entry) => placeOf(entry) === place)
 }
 
 /** Formats the deployed and the planned version of the chart, if they differ. */

@@ -4,7 +4,7 @@ import type { Draft } from '../flow/draft'
 import type { EditorState } from '../flow/editor-state'
 import type { OwnServices } from '../flow/own-services'
 import { Button, Checkbox, Dialog } from '../ui'
-import { EffectAlerts } from './effects'
+import { AlertTitles, EffectAlerts, hasAlerts } from './effects'
 import { ServiceProgress } from './own-services'
 
 interface Props {
@@ -43,7 +43,7 @@ export function ActionBar({ state, stored, draft, own, busy, atomic, onAtomic, o
         />
       )}
       <p className="bar-status small soft" aria-live="polite">
-        {statusText(state, own)}
+        <Status state={state} own={own} />
       </p>
       <ServiceProgress own={own} />
     </div>
@@ -61,9 +61,11 @@ function atomicLabel(stored: AddonChart | undefined, draft: Draft | undefined): 
   return draft?.rollback ? 'Return to the current revision if it fails' : 'Roll back if it fails'
 }
 
-function statusText({ blocker, verb }: EditorState, own: OwnServices): string {
+function Status({ state: { blocker, verb, shown }, own }: Pick<Props, 'state' | 'own'>) {
   if (own.waitingFor) return 'Keep this tab open. The installation continues when the service is ready.'
   if (blocker) return blocker
+  const entries = shown?.planSummary?.entries
+  if (hasAlerts(entries)) return <AlertTitles effects={entries} />
   return own.created.length > 0 ? `Select ${verb} to continue.` : `Nothing changes until you select ${verb}.`
 }
 
@@ -87,6 +89,7 @@ export function ConfirmationDialog({
   return (
     <Dialog
       title={`Confirm the plan for ${doc.name}`}
+      note={<AlertTitles effects={doc.planSummary?.entries} />}
       onClose={onClose}
       actions={
         <Button variant="danger" onClick={onConfirm}>

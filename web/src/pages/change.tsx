@@ -225,17 +225,41 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
       <PreviewError name={name} review={review} writeBlocker={state.writeBlocker} onSave={() => submit()} />
       {stored ? <OperatorLagNotice doc={stored} /> : null}
       <div className="columns plan-layout">
-        <div className={`plan-alerts stack tight ${dimmed}`}>
-          {shown && state.showsAlerts ? <PlanAlerts doc={shown} /> : null}
-          {stored ? (
-            <StoredNotices
-              stored={stored}
-              notices={notices}
-              onAccept={setAccepted}
-              onDiscarded={afterPendingDiscarded}
-            />
-          ) : null}
-          {draft ? <RollbackNotices draft={draft} notices={notices} /> : null}
+        <div className="plan-column">
+          <div className={`plan-alerts stack tight ${dimmed}`}>
+            {shown && state.showsAlerts ? <PlanAlerts doc={shown} /> : null}
+            {stored ? (
+              <StoredNotices
+                stored={stored}
+                notices={notices}
+                onAccept={setAccepted}
+                onDiscarded={afterPendingDiscarded}
+              />
+            ) : null}
+            {draft ? <RollbackNotices draft={draft} notices={notices} /> : null}
+          </div>
+          {hasPlan ? (
+            <div
+              className={`stack tight ${dimmed}`}
+              aria-busy={!current && !review.error}
+              role="group"
+              aria-label="plan"
+            >
+              {shown ? (
+                <PlanView doc={shown} diff={review.diff} onChange={state.canSuggest ? edit : undefined}>
+                  <ServicePlans own={own} />
+                </PlanView>
+              ) : review.error ? (
+                <ChangeChart name={name} isNew={!doc} />
+              ) : (
+                <Loading />
+              )}
+            </div>
+          ) : (
+            <Notice title="No changes yet">
+              <p>Edit a value to preview its plan. {name} is not affected until you apply it.</p>
+            </Notice>
+          )}
         </div>
         <div className="plan-form stack" ref={form}>
           {doc ? (
@@ -252,23 +276,6 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
             />
           ) : null}
         </div>
-        {hasPlan ? (
-          <div className={`stack tight ${dimmed}`} aria-busy={!current && !review.error} role="group" aria-label="plan">
-            {shown ? (
-              <PlanView doc={shown} diff={review.diff} onChange={state.canSuggest ? edit : undefined}>
-                <ServicePlans own={own} />
-              </PlanView>
-            ) : review.error ? (
-              <ChangeChart name={name} isNew={!doc} />
-            ) : (
-              <Loading />
-            )}
-          </div>
-        ) : (
-          <Notice title="No changes yet">
-            <p>Edit a value to preview its plan. {name} is not affected until you apply it.</p>
-          </Notice>
-        )}
       </div>
       {hasPlan ? (
         <ActionBar

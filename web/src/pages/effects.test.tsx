@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { screen } from '@testing-library/react'
+import { fireEvent, screen, within } from '@testing-library/react'
 import { beforeEach, expect, it } from 'vitest'
 import type { Effect, PlanSummary, ServicePlan } from '../api/types'
 import { fakeClock } from '../testing/clock'
@@ -25,7 +25,7 @@ async function expectAlert(title: string, effects: Effect[] = []) {
 }
 
 it.each(plans.filter((plan) => plan.addon))(
-  'shows $name in an addon’s plan, and asks if data is at risk',
+  'shows $name in an addon’s plan and beside its button, and asks unless it is downtime',
   async ({ title, addon = {} }) => {
     const server = new FakeServer()
     server.summary = addon
@@ -33,12 +33,31 @@ it.each(plans.filter((plan) => plan.addon))(
     server.setPlan('example', {})
     visit(server, { page: 'plan', name: 'example' })
     await expectAlert(title, addon.entries)
+    expect(within(screen.getByRole('group', { name: 'plan actions' })).getByText(title)).toBeTruthy()
     await click('Apply changes')
-    const asks = title === 'Data at risk'
-    await (asks ? screen.findByRole('dialog') : waitForPage('example'))
-    expect(server.writes()).toHaveLength(asks ? 0 : 1)
+    if (title !== 'Downtime') {
+      const dialog = within(await screen.findByRole('dialog'))
+      expect(dialog.getByRole('list', { name: title })).toBeTruthy()
+      expect(server.writes()).toEqual([])
+      fireEvent.click(dialog.getByRole('button', { name: 'Apply changes' }))
+    }
+    await waitForPage('example')
+    expect(server.writes()).toHaveLength(1)
   },
 )
+
+it('opens the plan instead of resuming an addon if the plan has an alert', async () => {
+  const server = new FakeServer()
+  server.summary = plans[0]?.addon ?? {}
+  server.put('example', { suspended: true })
+  server.setPlan('example', {})
+  visit(server, { page: 'addon', name: 'example' })
+  await click('Resume')
+  await waitForPage('Plan for example')
+  await click('Resume')
+  await screen.findByRole('dialog')
+  expect(server.writes()).toEqual([])
+})
 
 it.each(plans.filter((plan) => plan.service))(
   'shows $name in a service’s plan, and asks if data is at risk',

@@ -1,5 +1,5 @@
 import type { Effect } from '../api/types'
-import { Notice } from '../ui'
+import { Icon, Notice } from '../ui'
 import { sentence } from '../ui/text'
 
 interface Props {
@@ -9,22 +9,45 @@ interface Props {
   name?: string
 }
 
-/** Shows the effects that the server marks as alerts, in one notice per title. */
-export function EffectAlerts({ effects = [], name }: Props) {
+/** Groups the effects that the server marks as alerts by title. */
+function groupAlerts(effects: Effect[] = []) {
   const titles = new Set(effects.flatMap((effect) => effect.alert ?? []))
   return [...titles].map((title) => {
     const alerts = effects.filter((effect) => effect.alert === title)
-    return (
-      <Notice key={title} kind={needsConfirmation(alerts) ? 'bad' : 'warn'} title={title}>
-        <ul className={alerts.length > 1 ? 'list-plain bullets' : 'list-plain'} aria-label={title}>
-          {alerts.map(({ message }, i) => (
-            <li key={i}>{sentence(message, name)}</li>
-          ))}
-        </ul>
-      </Notice>
-    )
+    const kind: 'bad' | 'warn' = needsConfirmation(alerts) ? 'bad' : 'warn'
+    return { title, alerts, kind }
   })
 }
+
+/** Shows a plan's alerts, in one notice per title. */
+export function EffectAlerts({ effects, name }: Props) {
+  return groupAlerts(effects).map(({ title, alerts, kind }) => (
+    <Notice key={title} kind={kind} title={title}>
+      <ul className={alerts.length > 1 ? 'list-plain bullets' : 'list-plain'} aria-label={title}>
+        {alerts.map(({ message }, i) => (
+          <li key={i}>{sentence(message, name)}</li>
+        ))}
+      </ul>
+    </Notice>
+  ))
+}
+
+/** Names a plan's alerts beside the button that applies it, because their notices can scroll out of view. */
+export function AlertTitles({ effects }: Pick<Props, 'effects'>) {
+  const groups = groupAlerts(effects)
+  if (groups.length === 0) return null
+  return (
+    <span className="alert-titles small" role="note" aria-label="alerts">
+      {groups.map(({ title, kind }) => (
+        <strong key={title} className={`${kind}-text`}>
+          <Icon name={kind} /> {title}
+        </strong>
+      ))}
+    </span>
+  )
+}
+
+export const hasAlerts = (effects: Effect[] | undefined) => groupAlerts(effects).length > 0
 
 /** Whether the server marks an effect as one that a single click must not apply. */
 export function needsConfirmation(effects: Effect[] | undefined): boolean {

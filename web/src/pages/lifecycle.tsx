@@ -8,6 +8,7 @@ import { useServices } from '../services'
 import { Dialog } from '../ui'
 import { sanitize } from '../ui/text'
 import { ErrorNotice } from './common'
+import { hasAlerts } from './effects'
 
 /** Upgrades, rolls back, suspends and resumes an addon. The caller renders `dialog`, which reports a failure. */
 export function useLifecycle(name: string, generation?: number) {
@@ -27,6 +28,14 @@ export function useLifecycle(name: string, generation?: number) {
       throw new ApiError({ status: 0, code: 'invalid', detail: 'The rollback would change nothing', hint })
     }
     return { name, base, patch: { ...patch, generation: undefined }, rollback: { notes, target } }
+  }
+
+  /** Returns false, without resuming, if that would apply a plan with alerts. */
+  const resumeUnlessAlerted = async () => {
+    const { doc } = await api.addon(name)
+    if (hasAlerts(doc.planSummary?.entries)) return false
+    await api.resume(name, generation)
+    return true
   }
 
   const close = () => setDismissed(error)
@@ -50,7 +59,10 @@ export function useLifecycle(name: string, generation?: number) {
     },
     setSuspended: (suspended: boolean) => {
       setVerb(suspended ? 'suspend' : 'resume')
-      run(suspended ? api.suspend(name, generation) : api.resume(name, generation))
+      if (suspended) return run(api.suspend(name, generation))
+      run(resumeUnlessAlerted(), (resumed) => {
+        if (!resumed) go({ page: 'plan', name })
+      })
     },
     dialog:
       error && error !== dismissed ? (

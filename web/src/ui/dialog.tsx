@@ -6,6 +6,8 @@ interface Props {
   children: ReactNode
   /** The buttons after the one that closes the dialog. */
   actions?: ReactNode
+  /** Stays in view with the buttons if the content scrolls. */
+  note?: ReactNode
   closeText?: string
   /** Why the dialog cannot be closed now. */
   busy?: string | undefined
@@ -13,7 +15,7 @@ interface Props {
 }
 
 /** A modal dialog. Escape closes it and restores focus. */
-export function Dialog({ title, children, actions, closeText = 'Cancel', busy, onClose }: Props) {
+export function Dialog({ title, children, actions, note, closeText = 'Cancel', busy, onClose }: Props) {
   const heading = useId()
   const ref = useRef<HTMLDialogElement>(null)
   useEffect(() => {
@@ -40,6 +42,7 @@ export function Dialog({ title, children, actions, closeText = 'Cancel', busy, o
         {children}
       </div>
       <div className="dialog-foot">
+        {note}
         <Button disabledReason={busy} onClick={onClose}>
           {closeText}
         </Button>

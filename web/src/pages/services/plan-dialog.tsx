@@ -9,7 +9,7 @@ import { Badge, Button, Dialog, Notice, Table, TextInput, type Tone } from '../.
 import { capitalize } from '../../ui/text'
 import { ErrorNotice } from '../common'
 import { FieldDiffs } from '../diff'
-import { EffectAlerts, needsConfirmation } from '../effects'
+import { AlertTitles, EffectAlerts, needsConfirmation } from '../effects'
 import { Loaded } from '../loaded'
 import { Consumers } from './common'
 import { useAction } from '../../flow/action'
@@ -65,7 +65,13 @@ export function PlanDialog({ action, id, send, next, onClose }: Props) {
     </Button>
   )
   return (
-    <Dialog title={`${title} ${id}`} actions={confirmButton} busy={busy} onClose={onClose}>
+    <Dialog
+      title={`${title} ${id}`}
+      actions={confirmButton}
+      note={confirmButton && <AlertTitles effects={doc.plan.effects} />}
+      busy={busy}
+      onClose={onClose}
+    >
       {error ? <ErrorNotice error={error} /> : null}
       <Loaded from={planned}>
         {({ plan, fields }) => <Steps plan={plan} fields={action === 'update' ? fields : []} />}
