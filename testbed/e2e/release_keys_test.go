@@ -77,7 +77,7 @@ func (h *upgradeHarness) reconcileKeyInstances() {
 }
 
 // deployTemplateKeys needs the templates controller of a release.
-func (h *upgradeHarness) deployTemplateKeys() {
+func (h *upgradeHarness) deployTemplateKeys(release string) {
 	h.Helper()
 	h.apply(fmt.Sprintf(sharedKeysTemplate, "{{ $name := .instance.name }}{{ $note := .parameters.note }}"+keyObjects))
 	h.Cleanup(func() {
@@ -86,8 +86,13 @@ func (h *upgradeHarness) deployTemplateKeys() {
 	})
 	h.applyKeyInstances("first")
 
-	h.kubectl("delete", "secret/diverged-client") // 0.8.0 recreates it with a new password
-	h.waitField("secret/diverged-client", ".type", "Opaque")
+	if release == release080 {
+		h.kubectl("delete", "secret/diverged-client") // it is recreated with a new password
+		h.waitField("secret/diverged-client", ".type", "Opaque")
+	} else {
+		password := rand.Text() + "abcdef"
+		h.kubectl("patch", "secret/diverged-client", "-p", fmt.Sprintf(`{"stringData": {"password": %q, "url": "redis://:%s@db"}}`, password, password))
+	}
 	h.reconcileKeyInstances()
 	for _, name := range keyInstances {
 		equal := h.secretValue(name+"-server", "password") == h.secretValue(name+"-client", "password")
@@ -125,12 +130,24 @@ func (h *upgradeHarness) rollouts() string {
 	return h.metadata("generation", "rs") + h.get("deploy", ".items[*].spec.template")
 }
 
-func TestUpgradeFromRelease_Keys(t *testing.T) {
-	h := newUpgradeHarnessWith(t, latestRelease, options{})
+func TestUpgradeFromRelease_Keys(t *testing.T) { upgradeKeys(t, latestRelease) }
+
+func TestUpgradeFromRelease_0_8_0_Keys(t *testing.T) {
+	slow(t)
+	upgradeKeys(t, release080)
+}
+
+func upgradeKeys(t *testing.T, release string) {
+	h := newUpgradeHarnessWith(t, release, options{})
 	h.login()
 	h.deployAddonKeys()
 	templates := h.startController(&templatesLock, h.StartTemplates)
-	h.deployTemplateKeys()
+	h.deployTemplateKeys(release)
+	hasHeldParent := release != release080 // which has no brake for parents
+	var heldKeys string
+	if hasHeldParent {
+		heldKeys = h.holdParent()
+	}
 	keys := h.deployedKeys()
 	rollouts := h.rollouts()
 	checkEqual := func(problem, before, after string) {
@@ -148,10 +165,17 @@ func TestUpgradeFromRelease_Keys(t *testing.T) {
 		h.reconcileKeyInstances()
 		checkEqual(step+" changed a key", keys, h.deployedKeys())
 		checkEqual(step+" rolled pods", rollouts, h.rollouts())
+		if hasHeldParent {
+			h.reconcileHeldFamily()
+			checkEqual(step+" released a held deletion", heldKeys, h.familyKeys())
+		}
 	}
 
 	h.applyKeyInstances("second") // this rolls the pods, because checksum/config changes with any parameter
 	checkEqual("an unrelated parameter changed a key", keys, h.deployedKeys())
+	if hasHeldParent {
+		h.approveAndRevertFamily(heldKeys)
+	}
 }
 
 // TestRecordRelease_TemplateKeys records the instances of TestUpgradeFromRelease_Keys as the latest release leaves them.
@@ -159,6 +183,7 @@ func TestRecordRelease_TemplateKeys(t *testing.T) {
 	dir := recordingDir(t)
 	h := newUpgradeHarness(t, latestRelease)
 	h.startController(&templatesLock, h.StartTemplates)
-	h.deployTemplateKeys()
+	h.deployTemplateKeys(latestRelease)
+	h.holdParent()
 	h.writeObjects(filepath.Join(dir, "template-objects.yaml"), "templates,templateinstances", "deploy,secrets -l templates.zaentrum.io/owner")
 }

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -24,7 +25,8 @@ const (
 	release050    = "2146646c"
 	release060    = "ed07d9c7"
 	release070    = "ac1d291a"
-	latestRelease = "3504a1b1"
+	release080    = "3504a1b1"
+	latestRelease = "172a4002"
 )
 
 // releaseDir returns the checkout of a release, in which the Makefile has built bin/zae.
@@ -162,6 +164,11 @@ func TestUpgradeFromRelease_LatestWithoutDomain(t *testing.T) {
 	upgradeControllers(t, latestRelease, false)
 }
 
+func TestUpgradeFromRelease_0_8_0(t *testing.T) {
+	slow(t)
+	upgradeControllers(t, release080, true)
+}
+
 func TestUpgradeFromRelease_0_7_0(t *testing.T) {
 	slow(t)
 	upgradeControllers(t, release070, true)
@@ -212,7 +219,7 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 	firstImage := h.get("deploy/example", ".spec.template.spec.containers[0].image")
 	h.zae(0, "addon", "upgrade", "example", "--version", "1.3.0", "--yes", "--wait")
 	installPending := func() {}
-	if release == latestRelease || release == release070 { // earlier releases list other effects
+	if slices.Contains([]string{release070, release080, latestRelease}, release) { // earlier releases list other effects
 		installPending = h.leavePendingPlan()
 	}
 	h.waitJob("example", "example-migrate Complete")
@@ -252,8 +259,12 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 	if after := snapshot(); after != before {
 		t.Errorf("the upgrade changed objects:\nbefore:\n%s\nafter:\n%s", before, after)
 	}
-	wait.For(h, "CloudNativePG is reconfigured once, for its tolerations", func() error {
-		return wait.Equal(h.kubectl("get", "secrets", "-n", "cnpg-system", "-l", "name=cnpg", "-o", "jsonpath={.items[*].metadata.labels.version}"), "1 2")
+	revisions := "1"
+	if release != latestRelease { // 0.9.0 added tolerations
+		revisions = "1 2"
+	}
+	wait.For(h, "CloudNativePG has the revisions "+revisions, func() error {
+		return wait.Equal(h.kubectl("get", "secrets", "-n", "cnpg-system", "-l", "name=cnpg", "-o", "jsonpath={.items[*].metadata.labels.version}"), revisions)
 	})
 
 	checkRoutes()

@@ -69,6 +69,21 @@ func TestRecordRelease_Reinstall(t *testing.T) {
 	c.must(os.WriteFile(filepath.Join(dir, ledgerFixture), []byte(state.Data[ledgerKey]), 0o644))
 }
 
+// TestRecordRelease_ContinuedOrigin writes a repository with a backup of notes, and one of its successor on the same volume.
+func TestRecordRelease_ContinuedOrigin(t *testing.T) {
+	c, dir := recordingCluster(t)
+	c.addAddon("notes")
+	c.requireRole()
+	c.requireRole("family")
+	c.write("removed")
+	c.backUp()
+	c.equal("the plan", c.reinstall(true), "[continues the backups of the removed addon]")
+	c.requireRole("finance")
+	c.write("reinstalled")
+	c.backUp()
+	c.must(os.CopyFS(filepath.Join(dir, continuedFixture), os.DirFS(filepath.Join(c.dir, "repository"))))
+}
+
 // TestRecordRelease_Recovery writes a repository with the installation's values, a healthy backup of ledger with three
 // entries and a later, unhealthy one. It also writes the tasks of those backups and of a recovery.
 func TestRecordRelease_Recovery(t *testing.T) {

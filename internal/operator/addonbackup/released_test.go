@@ -20,6 +20,7 @@ const (
 	recoveryFixture  = "recovery-repository"
 	reinstallFixture = "reinstall-repository"
 	ledgerFixture    = "reinstall-ledger.json"
+	continuedFixture = "continued-repository"
 )
 
 // The settings of the recorded installation.
@@ -87,6 +88,16 @@ func testRecordedReinstall(t *testing.T, dir string) {
 	c.restore(taskSpec{Backup: choices[0].ID}, "")
 	c.expect("reinstalled")
 	c.wantOnlyRole("audit")
+}
+
+func TestRecovery_OriginContinuedByEarlierRelease(t *testing.T) {
+	forEachRelease(t, continuedFixture, func(t *testing.T, dir string) {
+		c := newCluster(t).successor()
+		c.useRecordedRepository(filepath.Join(dir, continuedFixture))
+		c.equal("the addon was removed", c.restore(taskSpec{}, "").Plan.Backup.Removed, false)
+		c.expect("reinstalled")
+		c.wantOnlyRole("finance")
+	})
 }
 
 func TestRecovery_FromEarlierRelease(t *testing.T) {

@@ -6,7 +6,7 @@
 // code, with restic and bwrap in PATH:
 //
 //	dir=$PWD/internal/test/compat/testdata/COMMIT
-//	go test ./internal/test/compat -run TestInterface_OnlyGrows -record COMMIT
+//	go test ./internal/test/compat -run 'TestInterface_OnlyGrows|TestRecordRelease' -record COMMIT
 //	ZAE_TEST_ALL=1 RECORD_OBJECTS=$dir/objects.yaml make e2e RUN=TestUpgradeFromRelease_Installation
 //	cp -r $dir/../ac1d291a/{ledger,wrapper-next} $dir
 //	RECORD_KEPT=$dir make e2e RUN=TestRecordRelease
@@ -14,9 +14,9 @@
 //	tar -xf $dir/../ac1d291a/wrapper/charts/notes-1.0.0.tgz -C bin
 //	bin/zae addon init notes --dir $dir/wrapper --chart bin/notes --set title=Minutes
 //
-// Omit the wrapper if it equals the previous one.
+// Omit each fixture whose format equals the previous one.
 //
-// The backups in recovery-repository and reinstall-repository are written by the release's controller and Job scripts with
+// The backups in the directories named *-repository are written by the release's controller and Job scripts with
 // the real restic and PostgreSQL, but with a fake API server and kubelet. Each directory named repository was
 // recorded on the real node, with images.PostgresVersion set to Debian's version so that the tests can load its dump:
 //

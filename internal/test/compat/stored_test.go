@@ -30,22 +30,34 @@ func databaseRows(t *testing.T, fixture string) string {
 
 func TestStoredData_SQLite(t *testing.T) {
 	forEachRelease(t, "sqlite.db", func(t *testing.T, fixture string) {
-		path := filepath.Join(t.TempDir(), "portal.db")
-		must(t, os.WriteFile(path, []byte(read(t, fixture)), 0o600))
-		containsJSON(t, databaseRows(t, fixture), readDatabase(t, path))
+		containsJSON(t, databaseRows(t, fixture), readDatabase(t, copyToTemp(t, fixture)))
 	})
 }
 
 func TestStoredData_PostgreSQL(t *testing.T) {
 	forEachRelease(t, "postgres.sql", func(t *testing.T, dump string) {
-		url := postgrestest.URL(t)
-		db, err := sql.Open("pgx", url)
-		must(t, err)
-		defer db.Close()
-		_, err = db.Exec(read(t, dump))
-		must(t, err)
-		containsJSON(t, databaseRows(t, dump), readDatabase(t, url))
+		containsJSON(t, databaseRows(t, dump), readDatabase(t, loadDump(t, dump)))
 	})
+}
+
+// copyToTemp returns the path of a copy of an SQLite database.
+func copyToTemp(t *testing.T, fixture string) string {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "portal.db")
+	must(t, os.WriteFile(path, []byte(read(t, fixture)), 0o600))
+	return path
+}
+
+// loadDump returns the URL of a new PostgreSQL database with the content of a dump.
+func loadDump(t *testing.T, dump string) string {
+	t.Helper()
+	url := postgrestest.URL(t)
+	db, err := sql.Open("pgx", url)
+	must(t, err)
+	defer db.Close()
+	_, err = db.Exec(read(t, dump))
+	must(t, err)
+	return url
 }
 
 // readDatabase reads every table through the store and returns the results as JSON.
