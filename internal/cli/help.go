@@ -46,12 +46,12 @@ Topics (zae help TOPIC):
 {{- range flagSections .}}
 
 {{.Title}}:
-{{.Flags.FlagUsagesWrapped WIDTH | trimTrailingWhitespaces}}
+{{flagUsages .Flags WIDTH | trimTrailingWhitespaces}}
 {{- end}}
 {{- if .HasAvailableInheritedFlags}}
 
 Global flags:
-{{.InheritedFlags.FlagUsagesWrapped WIDTH | trimTrailingWhitespaces}}
+{{flagUsages .InheritedFlags WIDTH | trimTrailingWhitespaces}}
 {{- end}}
 {{- if .HasAvailableSubCommands}}
 

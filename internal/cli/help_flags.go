@@ -24,29 +24,67 @@ var changeFlagGroups = []flagGroup{
 // flagGroups divides the flags of the commands that have too many for one list.
 var flagGroups = map[string][]flagGroup{"zae addon add": changeFlagGroups, "zae addon upgrade": changeFlagGroups}
 
+// platformFlags lists, by command, the flags that serve only the zaentrum platform or addons that are registered by address.
+var platformFlags = map[string]string{
+	"zae addon add":      "space replace-address json",
+	"zae addon list":     "json",
+	"zae addon status":   "json",
+	"zae doctor":         "realm sign-in",
+	"zae install":        "take-over",
+	"zae serve-api":      "compat platform-services",
+	"zae serve-operator": "compat",
+	"zae whoami":         "json",
+}
+
+const platformFlagsTitle = "Flags for the zaentrum platform, or addons registered by address"
+
 type flagSection struct {
 	Title string
 	Flags *pflag.FlagSet
 }
 
 // Cobra's template functions are global, so adding one later would race with another command's help.
-func init() { cobra.AddTemplateFunc("flagSections", flagSections) }
+func init() {
+	cobra.AddTemplateFunc("flagSections", flagSections)
+	cobra.AddTemplateFunc("flagUsages", flagUsages)
+}
 
-// flagSections returns a command's own flags by task. The last section has those of no group.
+// plainValue hides a value's method IsBoolFlag, for which pflag appends [=true|false] to the flag's name.
+type plainValue struct{ pflag.Value }
+
+// flagUsages lists flags with their descriptions, wrapped to width.
+func flagUsages(flags *pflag.FlagSet, width int) string {
+	var shown pflag.FlagSet
+	flags.VisitAll(func(f *pflag.Flag) {
+		flag := *f
+		if flag.Value.Type() == "bool" {
+			flag.Value = plainValue{flag.Value}
+		}
+		shown.AddFlag(&flag)
+	})
+	return shown.FlagUsagesWrapped(width)
+}
+
+// flagSections returns a command's own flags by task, then those of no group, and last those for the platform.
 func flagSections(cmd *cobra.Command) []flagSection {
 	groups := flagGroups[cmd.CommandPath()]
-	rest := flagSection{"Flags", &pflag.FlagSet{}}
+	rest := flagGroup{title: "Flags"}
+	if len(groups) > 0 {
+		rest.title = "Other flags"
+	}
+	restIndex := len(groups)
+	groups = slices.Concat(groups, []flagGroup{rest, {platformFlagsTitle, platformFlags[cmd.CommandPath()]}})
+
 	var sections []flagSection
 	for _, group := range groups {
 		sections = append(sections, flagSection{group.title, &pflag.FlagSet{}})
-		rest.Title = "Other flags"
 	}
 	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
-		section := rest
-		if i := slices.IndexFunc(groups, func(g flagGroup) bool { return slices.Contains(strings.Fields(g.names), f.Name) }); i >= 0 {
-			section = sections[i]
+		i := slices.IndexFunc(groups, func(g flagGroup) bool { return slices.Contains(strings.Fields(g.names), f.Name) })
+		if i < 0 {
+			i = restIndex
 		}
-		section.Flags.AddFlag(f)
+		sections[i].Flags.AddFlag(f)
 	})
-	return slices.DeleteFunc(append(sections, rest), func(s flagSection) bool { return !s.Flags.HasAvailableFlags() })
+	return slices.DeleteFunc(sections, func(s flagSection) bool { return !s.Flags.HasAvailableFlags() })
 }

@@ -8,7 +8,8 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 )
 
-// groupPlumbing has the commands that users rarely type. The root help only names them.
+// groupPlumbing has the commands that users rarely type, such as those for the zaentrum platform. The root help only names
+// them.
 const groupPlumbing = "plumbing"
 
 // commandGroup is a section of a command's help.
@@ -19,7 +20,7 @@ type commandGroup struct {
 
 // taskGroups are the sections of the root help. Other commands belong to groupPlumbing.
 var taskGroups = []commandGroup{
-	{"server", "Addons and services (through the zae server)", []string{"addon", "service", "capability", "user", "audit", "discover"}},
+	{"server", "Addons and services (through the zae server)", []string{"addon", "service", "capability", "user", "audit"}},
 	{"tenants", "Tenants (through your kubeconfig)", []string{"template", "extension"}},
 	{"installation", "Installing zae (through your kubeconfig)", []string{"install", "uninstall"}},
 	{"access", "Signing in", []string{"login", "logout", "whoami", "token", "context"}},
@@ -30,11 +31,12 @@ var taskGroups = []commandGroup{
 var addonGroups = []commandGroup{
 	{"install", "Install and remove", []string{"search", "show", "add", "remove"}},
 	{"inspect", "Inspect", []string{"list", "status", "open", "history", "export"}},
-	{"update", "Update", []string{"upgrade", "values", "diff", "rollback", "outdated", "auto-update", "refresh"}},
+	{"update", "Update", []string{"upgrade", "values", "diff", "rollback", "outdated", "auto-update"}},
 	{"pending", "Pending changes and existing objects", []string{"install", "discard", "adopt"}},
 	{"backup", "Back up", []string{"backup", "backups", "restore"}},
 	{"debug", "Debug", []string{"logs", "exec", "events", "restart", "rerun", "suspend", "resume"}},
 	{cmdutil.GroupCharts, "Develop charts (no server needed)", []string{"init", "inputs", "lint", "explain", "plan", "render", "package", "push"}},
+	{"address", "Addons that are registered by address", []string{"refresh"}},
 }
 
 func groupByTask(root *cobra.Command) {

@@ -50,6 +50,9 @@ func TestHelp_GroupsByTask(t *testing.T) {
 				t.Errorf("%s lists --%s %d times", c.CommandPath(), f.Name, len(listed))
 			}
 		})
+		if strings.Contains(usage, "[=true|false]") {
+			t.Errorf("%s spells out the values of its boolean flags", c.CommandPath())
+		}
 		if c.CommandPath() == "zae addon add" && !strings.Contains(usage, "\n\nAccess:\n      --access WHO") {
 			t.Errorf("zae addon add has no section for access:\n%s", usage)
 		}

@@ -26,16 +26,13 @@ import (
 func newRoot(a *cmdutil.App) *cobra.Command {
 	root := cmdutil.Group(&cobra.Command{
 		Use:   "zae COMMAND",
-		Short: "run web applications on Kubernetes, with sign-in, databases and backups",
-		Long: `zae installs Helm charts on Kubernetes as guarded addons. zae asks for an addon's inputs, shows a
-plan before it installs or upgrades it, and keeps it running. An addon can get an address, sign-in,
-a database and, once a repository is set, backups.
+		Short: "extend Kubernetes with addons, services and tenant templates",
+		Long: `zae extends Kubernetes with addons (Helm charts that it checks and keeps running), services
+(databases and their operators) and tenant templates.
 
-Select the server with --url, ZAE_URL or zae context. Authenticate with zae login or ZAE_TOKEN.
-Addons can declare commands: list them with zae discover, and run one as zae SERVICE COMMAND.`,
+Select the server with --url, ZAE_URL or zae context. Authenticate with zae login or ZAE_TOKEN.`,
 		Example: `  zae login --url https://zae.example.org
   zae addon add miniflux --create-services --yes --wait
-  zae addon list
   zae addon lint ./charts/example`,
 		SilenceErrors: true,
 		SilenceUsage:  true,

@@ -34,7 +34,7 @@ func NewPlan(a *cmdutil.App) *cobra.Command {
 	var out cmdutil.Format
 	cmd := &cobra.Command{
 		Use:   "plan CHART|NAME",
-		Short: "plan a chart offline, or show an addon's plan",
+		Short: "plan a chart offline, or show an addon's stored plan",
 		Long: `Plan a first install of a chart as the operator would: merge and validate the values, render the
 templates and check the guardrails. Generated inputs get placeholder values. Problems that only a
 cluster can detect are not reported.
@@ -43,6 +43,8 @@ cluster can detect are not reported.
 
 For an addon on the server, show its current plan without changing anything. -o markdown prints a
 summary for a pull request, and -o name the object names.
+
+To preview a change to an installed addon, use zae addon upgrade --dry-run or zae addon diff.
 
 ` + nameHelp + `
 

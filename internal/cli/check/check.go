@@ -24,7 +24,7 @@ func New(a *cmdutil.App) *cobra.Command {
 	k := &checker{a: a}
 	cmd := &cobra.Command{
 		Use:   "check [REF]",
-		Short: "check the server and your sign-in, and list problems",
+		Short: "check the server, your sign-in and all addons; start here",
 		Long: `Check that the server is reachable and that you are signed in as an admin, then list the problems of
 addons, backups, services, templates and zae itself.
 
@@ -36,7 +36,9 @@ With a chart REF, also check that the operator can pull that chart. zae creates 
 named check-…, which is planned but never installed, and removes it afterwards.
 
 Exit status (first failure wins): 0 nothing failed; 1 a check failed; 3 chart addons or the cluster
-are unavailable; 4 the server or issuer is unreachable; 5 not signed in, or not an admin.`,
+are unavailable; 4 the server or issuer is unreachable; 5 not signed in, or not an admin.
+
+If you cannot sign in, use zae doctor. To only read the problems, use zae problem list.`,
 		Example: `  zae check --url https://zae.example.org
   zae check oci://ghcr.io/example/charts/example:1.2.0
   zae check --strict -o json`,

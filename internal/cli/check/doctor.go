@@ -23,11 +23,12 @@ func NewDoctor(a *cmdutil.App) *cobra.Command {
 	var o doctorOptions
 	cmd := &cobra.Command{
 		Use:   "doctor",
-		Short: "check a platform's public endpoints without signing in",
+		Short: "check the public endpoints, if you cannot sign in",
 		Long: `Check the TLS certificate, the public pages, discovery and the issuer, and with --image an anonymous
-pull. No token is sent. To check your sign-in and the operator, run zae check.
+pull. No token is sent. Each result is ok, warning, failed or skipped. The exit status is 1 if any
+check failed.
 
-Each result is ok, warning, failed or skipped. The exit status is 1 if any check failed.`,
+Once you can sign in, use zae check.`,
 		Example: `  zae doctor --url https://zae.example.org
   zae doctor --report doctor.json`,
 		Args: cmdutil.ExactArgs(),

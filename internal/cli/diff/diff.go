@@ -48,12 +48,14 @@ func New(a *cmdutil.App, p Proposal) *cobra.Command {
 	o := options{proposal: p}
 	cmd := &cobra.Command{
 		Use:   "diff [NAME]",
-		Short: "show the old and new field values of a change",
+		Short: "preview a change, field by field",
 		Long: `Show how an addon's objects would change, without changing or suspending the addon. Describe the
 change with the flags of zae addon upgrade, select a revision with --revision, or pass a ZaentrumAddon
 resource with --file. Otherwise, the stored spec is compared with the deployed objects.
 
-Secrets and values that may derive from them are masked. A refused plan exits with status 1.`,
+Secrets and values that may derive from them are masked. A refused plan exits with status 1.
+
+For the plan instead of the fields, use zae addon upgrade --dry-run.`,
 		Example: `  zae addon diff example --version 1.3.0 --set worker.replicas=3
   zae addon diff --file addons/example.yaml -o markdown > comment.md
   zae addon diff example --revision 3

@@ -34,7 +34,8 @@ func newList(a *cmdutil.App) *cobra.Command {
 		Short:   "list the current problems",
 		Long: `List the problems of addons, backups, services, templates and zae itself, each with its next step.
 Outages come first. Problems of one kind and cause are shown once; -o name and -o json list each.
-Problems do not change the exit status; for that, run zae check --strict.`,
+
+For an exit status that reflects the problems, use zae check --strict.`,
 		Example: `  zae problem list -o json`,
 		Args:    cmdutil.ExactArgs(),
 		RunE:    cmdutil.RunE(func(ctx context.Context, _ []string) error { return runList(ctx, a, out) }),
