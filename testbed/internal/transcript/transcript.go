@@ -32,6 +32,11 @@ var (
 		`-values-[a-z0-9]{10}\b`, // the random suffix of a values Secret
 		`\b\d+\.\d [KM]iB\b`,     // a measured size
 	}, "|"))
+	// formKeys replaces the keys of the line prompts, which tests get with TERM=dumb, with those that a real terminal shows.
+	// The CLI's script prompt_missing_inputs checks the latter.
+	formKeys = strings.NewReplacer("(? for help, Ctrl-C to cancel)", "(Enter to confirm, Esc to cancel)")
+	// typedYes matches a confirmation as it is typed. A real terminal completes it to "yes".
+	typedYes = regexp.MustCompile(`(?m)(\[(?:Y/n|y/N)\]) y$`)
 )
 
 // Check compares output with what the Markdown file shows for command. With update, it records a different output instead
@@ -48,8 +53,8 @@ func Check(file, command, output string, update bool) error {
 	}
 	at := spans[0]
 	recorded := page[at.start:at.end]
-	output = withoutTimedLines(output)
-	if normalize(recorded) == normalize(output) {
+	output = completeAnswers(formKeys.Replace(withoutTimedLines(output)))
+	if normalize(completeAnswers(recorded)) == normalize(output) {
 		return nil
 	}
 	if !update {
@@ -92,6 +97,8 @@ func withoutTimedLines(output string) string {
 	}
 	return kept.String()
 }
+
+func completeAnswers(output string) string { return typedYes.ReplaceAllString(output, "$1 yes") }
 
 func normalize(output string) string {
 	return volatile.ReplaceAllString(strings.Join(strings.Fields(output), " "), "*")

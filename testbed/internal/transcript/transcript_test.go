@@ -56,6 +56,21 @@ func TestCheck(t *testing.T) {
 	}
 }
 
+func TestCheck_RecordsThePromptsOfARealTerminal(t *testing.T) {
+	file := writePage(t)
+	if err := Check(file, "status", "Values are missing (? for help, Ctrl-C to cancel)\nInstall? [Y/n] y\n", true); err != nil {
+		t.Fatal(err)
+	}
+	got, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := strings.Replace(page, recorded, "Values are missing (Enter to confirm, Esc to cancel)\nInstall? [Y/n] yes\n", 1)
+	if string(got) != want {
+		t.Errorf("the updated page is\n%s\nwant\n%s", got, want)
+	}
+}
+
 func TestCheck_NeedsARecordedCommand(t *testing.T) {
 	if err := Check(writePage(t), "excerpt", "", true); err == nil {
 		t.Error("a block without the comment was updated")
