@@ -1,9 +1,9 @@
-# Runs the README's commands for a laptop's cluster on kind, with the published images of Dex, PostgreSQL and Miniflux.
+# Runs the guide's commands for a laptop's cluster on kind, with the published images of Dex, PostgreSQL and Miniflux.
 name: kind
 
 on:
   pull_request:
-    paths: [README.md, Makefile, catalog/miniflux/**, deploy/chart/**, hack/image/**, internal/cli/install/**]
+    paths: [docs/start/laptop.md, Makefile, catalog/miniflux/**, deploy/chart/**, hack/image/**, internal/cli/install/**]
   schedule:
     - cron: "17 3 * * 3"
   workflow_dispatch:

@@ -157,7 +157,17 @@ var gettingStarted = guide{page: "docs/start/try-locally.md", until: "## Service
 	"addon remove":             deletes("deploy/hello"),
 }}
 
-var readme = guide{page: "README.md", apps: true, setup: linkExamples, after: steps{"addon add": leaves("zaddon/notes", ".status.phase", "Ready")}}
+var readme = guide{page: "README.md", apps: true, setup: linkExamples, after: steps{
+	"addon add":      runsNotes("1.0.0"),
+	"addon upgrade":  runsNotes("1.1.0"),
+	"addon rollback": runsNotes("1.0.0"),
+	"ZAE_TOKEN=":     runsNotes("1.2.0"),
+	"addon lint":     prints("0 errors"),
+}}
+
+func runsNotes(tag string) func(*shell, string) {
+	return leaves("deploy/notes", ".spec.template.spec.containers[0].image", "ghcr.io/example/notes:"+tag)
+}
 
 var installGuide = guide{page: "docs/addons/install.md", apps: true, apiArgs: []string{"--backups-off"}, mistake: "worker.replica=", after: steps{
 	"addon add":     workers("2"),

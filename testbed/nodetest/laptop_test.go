@@ -23,19 +23,20 @@ import (
 )
 
 const (
+	laptopGuide    = "docs/start/laptop.md"
 	laptopAdmin    = "admin@zae.localhost"
 	laptopMiniflux = "http://miniflux.apps.localhost:8080"
 	laptopCategory = "Saved on a laptop"
 	narrowColumns  = 80
 )
 
-// TestLaptop runs the README's commands for a laptop's cluster. On the node, whose DNS resolves the names under localhost to
+// TestLaptop runs the guide's commands for a laptop's cluster. On the node, whose DNS resolves the names under localhost to
 // other addresses, make and kind are fakes that do the same work. The workflow kind runs it with the real ones.
 func TestLaptop(t *testing.T) {
 	l := newLaptop(t)
-	commands := strings.Split(strings.TrimSpace(shellBlock.FindStringSubmatch(l.takeSection("On a laptop's cluster"))[1]), "\n")
+	commands := strings.Split(strings.TrimSpace(shellBlock.FindStringSubmatch(l.takeSection("Install"))[1]), "\n")
 	if len(commands) != 6 {
-		t.Fatalf("the README has these commands, want six: %q", commands)
+		t.Fatalf("the guide has these commands, want six: %q", commands)
 	}
 	build, load, install, forward, login, add := commands[0], commands[1], commands[2], commands[3], commands[4], commands[5]
 
@@ -101,7 +102,7 @@ func newLaptop(t *testing.T) *laptop {
 		return newLaptopWithKind(t)
 	}
 	h, values := newTutorialNode(t)
-	l := &laptop{tutorial: newTutorial(h, "README.md", "--domain localhost", "--domain localhost -f "+values), dial: h.Node.Dial}
+	l := &laptop{tutorial: newTutorial(h, laptopGuide, "--domain localhost", "--domain localhost -f "+values), dial: h.Node.Dial}
 	build := exec.CommandContext(h.ctx, "go", "-C", testbed.Root(), "build", "-o", filepath.Join(l.dir, "bin/image"), "./hack/image")
 	build.Stderr = t.Output()
 	h.must(build.Run())
@@ -118,7 +119,7 @@ func newLaptopWithKind(t *testing.T) *laptop {
 	r, err := stack.OnExisting(stack.Existing{Kubeconfig: os.Getenv("KUBECONFIG"), Dir: scratch}, stack.Options{Zae: zae, Namespace: "zaentrum"})
 	h := wrap(t, r, err)
 	h.extendTimeout(40 * time.Minute)
-	l := &laptop{tutorial: newTutorial(h, "README.md"), dial: new(net.Dialer).DialContext}
+	l := &laptop{tutorial: newTutorial(h, laptopGuide), dial: new(net.Dialer).DialContext}
 	h.must(os.Symlink(filepath.Join(testbed.Root(), "bin"), filepath.Join(l.dir, "bin")))
 	l.writeProgram("make", fmt.Sprintf(`HOME=%q PATH=%q make -C %q "$@"`, os.Getenv("HOME"), os.Getenv("PATH"), testbed.Root()))
 	return l

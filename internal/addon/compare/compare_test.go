@@ -3,7 +3,6 @@ package compare_test
 import (
 	"fmt"
 	"os"
-	"slices"
 	"strings"
 	"testing"
 
@@ -60,13 +59,15 @@ func TestPlan_NeedsBothRenders(t *testing.T) {
 
 func TestKinds_Documented(t *testing.T) {
 	t.Parallel()
-	page, err := os.ReadFile("../../../docs/reference/updates.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, id := range slices.Concat(compare.Held, compare.Harmless) {
-		if !strings.Contains(string(page), "`"+id+"`") {
-			t.Errorf("docs/reference/updates.md does not describe %s", id)
+	for name, ids := range map[string][]string{"updates.md": compare.Harmless, "plan-ids.md": compare.Held} {
+		page, err := os.ReadFile("../../../docs/reference/" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, id := range ids {
+			if !strings.Contains(string(page), "`"+id+"`") {
+				t.Errorf("docs/reference/%s does not describe %s", name, id)
+			}
 		}
 	}
 }

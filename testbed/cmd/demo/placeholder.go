@@ -14,10 +14,13 @@ import (
 	"zaentrum.io/zae/testbed"
 )
 
-// guideHeading starts the README's section on running real applications.
-const guideHeading = "# On a laptop's cluster\n"
+// The section guideHeading of guidePage explains how to run real applications.
+const (
+	guidePage    = "docs/start/laptop.md"
+	guideHeading = "## Install\n"
+)
 
-// markupLine matches the README's comments and code fences, which the plain-text guide omits.
+// markupLine matches the page's comments and code fences, which the plain-text guide omits.
 var markupLine = regexp.MustCompile("(?m)^(<!--.*-->|```.*)\n")
 
 var (
@@ -50,13 +53,13 @@ func addonOf(r *http.Request) string {
 }
 
 func serveGuide(w http.ResponseWriter) {
-	readme, err := os.ReadFile(filepath.Join(testbed.Root(), "README.md"))
+	page, err := os.ReadFile(filepath.Join(testbed.Root(), guidePage))
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 		return
 	}
-	_, rest, _ := strings.Cut(string(readme), guideHeading)
+	_, rest, _ := strings.Cut(string(page), guideHeading)
 	section, _, _ := strings.Cut(rest, "\n##")
 	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
-	fmt.Fprint(w, "From README.md in the checkout:\n\n", guideHeading, markupLine.ReplaceAllString(section, ""))
+	fmt.Fprintf(w, "From %s in the checkout:\n%s", guidePage, markupLine.ReplaceAllString(section, ""))
 }
