@@ -33,7 +33,7 @@ func (h *harness) checkValuesFinalizer() error {
 	return wait.Contains(h.get("zaddon/example", ".metadata.finalizers"), "zaentrum.io/addon-values")
 }
 
-// An addon without PVCs has no finalizer by default, so deleting its namespace needs no operator.
+// An addon without PVCs or generated values has no finalizer by default, so deleting its namespace needs no operator.
 func TestNamespaceDeletion_OperatorStopped(t *testing.T) {
 	h := newHarness(t)
 	h.login()
@@ -75,6 +75,32 @@ func TestNamespaceDeletion_FinalizerNeedsOperator(t *testing.T) {
 	}
 	h.waitNamespaceDeleted("with a new operator")
 	t.Logf("deleted %s after the operator started", time.Since(back).Round(100*time.Millisecond))
+}
+
+// The addon has no PVC, like one whose key encrypts an external database.
+func TestKeepValues_OperatorStopped(t *testing.T) {
+	h := newHarness(t)
+	h.login()
+	h.push("ledger", "1.0.0", map[string]string{
+		"values.schema.json":     `{"properties": {"key": {"type": "string", "writeOnly": true, "x-zaentrum-generate": "random-hex-32"}}}`,
+		"templates/secret.yaml":  "apiVersion: v1\nkind: Secret\nmetadata: {name: ledger}\nstringData: {key: {{ quote .Values.key }} }\n",
+		"templates/service.yaml": "apiVersion: v1\nkind: Service\nmetadata: {name: ledger}\nspec: {selector: {app: ledger}, ports: [{port: 80}]}\n",
+	})
+	add := func() (key string) {
+		h.zae(0, "addon", "add", h.ref("ledger"), "--version", "1.0.0", "--yes")
+		h.waitPhase("ledger", "Ready")
+		return h.secretValue("ledger", "key")
+	}
+	key := add()
+	h.must(h.Operator.Stop())
+	h.kubectl("annotate", "zaddon", "ledger", "zaentrum.io/keep-values=true")
+	h.kubectl("delete", "zaddon", "ledger", "--cascade=foreground", "--wait=false")
+	wait.For(h, "the rendered Secret is garbage collected", func() error { return wait.Equal(h.get("secret/ledger", ".metadata.name"), "") })
+	h.must(h.Operator.Start(h.ctx))
+	h.kubectl("wait", "--for=delete", "zaddon/ledger", "--timeout=60s")
+	if got := add(); got != key || key == "" {
+		t.Error("the addon has another key after it was added again")
+	}
 }
 
 func TestKeepValues_EveryCascadeMode(t *testing.T) {

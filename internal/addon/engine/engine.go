@@ -144,6 +144,9 @@ type Checked struct {
 	unsupported bool
 }
 
+// UsesGenerated reports whether the objects depend on generated inputs or on stored random fields.
+func (c *Checked) UsesGenerated() bool { return len(c.generated)+len(c.Random.Record) > 0 }
+
 // Blocked reports whether a values error or a guardrail prevents applying.
 func (c *Checked) Blocked() bool {
 	return len(c.ValuesErrors) > 0 || slices.ContainsFunc(c.Findings, isRefusal)

@@ -395,10 +395,21 @@ func TestClaimOwnerReference_IsMigratedWhileSuspended(t *testing.T) {
 	}
 }
 
-// exampleWithoutData is like example, but its chart has no PVC, so the addon owns its values Secrets.
+// exampleWithoutData is like example, but its chart has no PVC and generates nothing, so the addon owns its values Secrets.
 func (h *fixture) exampleWithoutData() *v1alpha1.ZaentrumAddon {
 	h.Helper()
-	h.pushChartWithSchema("example", "0.1.0", generatedKeySchema, `apiVersion: apps/v1
+	return h.exampleWithoutPVC(`{"type":"object"}`)
+}
+
+// exampleWithKey is like exampleWithoutData, but has a generated value.
+func (h *fixture) exampleWithKey() *v1alpha1.ZaentrumAddon {
+	h.Helper()
+	return h.exampleWithoutPVC(generatedKeySchema)
+}
+
+func (h *fixture) exampleWithoutPVC(schema string) *v1alpha1.ZaentrumAddon {
+	h.Helper()
+	h.pushChartWithSchema("example", "0.1.0", schema, `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: example}
 spec:

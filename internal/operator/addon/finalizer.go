@@ -14,27 +14,46 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 )
 
 // finalizerHandlesValues reports whether a finalizer, instead of garbage collection, deletes the addon's values Secrets.
-// This is always so for an addon with PVCs, whose data may be unreadable without them.
+// This is always so for an addon with PVCs or generated values, whose data may be unreadable without them.
 func finalizerHandlesValues(a *v1alpha1.ZaentrumAddon) bool {
 	return a.KeepsValues() || controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerData)
 }
 
-// syncFinalizers sets finalizers only on addons that have or desire PVCs or that keep their values, so that a stopped
-// operator does not block the deletion of others. It reports whether it patched the addon.
-func (r *reconciler) syncFinalizers(ctx context.Context, a *v1alpha1.ZaentrumAddon, desired manifest.Set) (bool, error) {
+// needsDataFinalizer reports whether the addon has PVCs or deployed generated values, or gets them from next, which may
+// be nil. A generated value counts as data, because it may be the key to an external database.
+func (r *reconciler) needsDataFinalizer(ctx context.Context, a *v1alpha1.ZaentrumAddon, next *engine.Previewed) (bool, error) {
 	hasData, err := r.removeDataOwnerReferences(ctx, a)
 	if err != nil {
 		return false, err
 	}
-	desiresData := slices.ContainsFunc(desired.IDs(), manifest.ID.IsDataKind)
-	// The data finalizer stays once it is set, because the cache may not show a new PVC yet.
-	guardsData := hasData || desiresData || controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerData)
+	// The finalizer stays once it is set, because the cache may not show a new PVC or Secret yet.
+	if hasData || controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerData) {
+		return true, nil
+	}
+	if next != nil && (next.UsesGenerated() || slices.ContainsFunc(next.Desired.IDs(), manifest.ID.IsDataKind)) {
+		return true, nil
+	}
+	if a.Status.LastAppliedChart == nil { // a key that was only planned protects nothing
+		return false, nil
+	}
+	generated, err := r.cachedGenerated(ctx, a)
+	return generated != nil, err
+}
+
+// syncFinalizers sets finalizers only on addons that have data or keep their values, so that a stopped operator does not
+// block the deletion of others. next is the plan that is about to be applied, or nil. It reports whether it patched the addon.
+func (r *reconciler) syncFinalizers(ctx context.Context, a *v1alpha1.ZaentrumAddon, next *engine.Previewed) (bool, error) {
+	guardsData, err := r.needsDataFinalizer(ctx, a, next)
+	if err != nil {
+		return false, err
+	}
 	active := !r.cachedNamespaceTerminating(a.Namespace)
 	patched := a.DeepCopy()
 	operator.SetFinalizer(patched, v1alpha1.FinalizerData, active && guardsData)

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -30,12 +31,8 @@ func TestKeepValues_OrphansSecrets(t *testing.T) {
 	owned := func(want int) {
 		t.Helper()
 		wait.For(h, func() error {
-			for _, name := range []string{"zaentrum-addon-example-values-a", "zaentrum-addon-example-generated"} {
-				s := &corev1.Secret{}
-				h.must(h.Get(t.Context(), h.key(name), s))
-				if len(s.OwnerReferences) != want {
-					return fmt.Errorf("%s has %d owners, not %d", name, len(s.OwnerReferences), want)
-				}
+			if owners := h.getSecret("zaentrum-addon-example-values-a").OwnerReferences; len(owners) != want {
+				return fmt.Errorf("the Secret has %d owners, not %d", len(owners), want)
 			}
 			return nil
 		})
@@ -54,16 +51,52 @@ func TestKeepValues_OrphansSecrets(t *testing.T) {
 	a := h.waitPhase("example", v1alpha1.PhaseInstalling)
 	h.must(h.Delete(t.Context(), a))
 	h.waitDeleted("example")
-	for _, name := range []string{"zaentrum-addon-example-values-a", "zaentrum-addon-example-generated"} {
-		s := &corev1.Secret{}
-		h.must(h.Get(t.Context(), h.key(name), s))
-		if s.Labels[v1alpha1.LabelKeep] != "true" || len(s.OwnerReferences) > 0 {
-			t.Errorf("%s: labels %v, owners %v", name, s.Labels, s.OwnerReferences)
-		}
+	if s := h.getSecret("zaentrum-addon-example-values-a"); s.Labels[v1alpha1.LabelKeep] != "true" || len(s.OwnerReferences) > 0 {
+		t.Errorf("labels %v, owners %v", s.Labels, s.OwnerReferences)
 	}
 	h.must(client.IgnoreNotFound(h.Get(t.Context(), client.ObjectKeyFromObject(declined), declined)))
 	if declined.Labels[v1alpha1.LabelKeep] == "true" {
 		t.Error("an unreferenced Secret was kept")
+	}
+}
+
+// Release 0.9.0 left an addon with generated values without a finalizer, as the owner of its Secrets.
+func TestDataFinalizer_IsAddedWithoutARollout(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	a := h.create(h.exampleWithKey(), v1alpha1.PhaseInstalling)
+	h.stop()
+	secrets := []string{"zaentrum-addon-example-values-a", "zaentrum-addon-example-generated"}
+	h.edit(a, "example", `{"metadata":{"finalizers":null}}`)
+	for _, name := range secrets {
+		h.edit(&corev1.Secret{}, name, fmt.Sprintf(
+			`{"metadata":{"ownerReferences":[{"apiVersion":"zaentrum.io/v1alpha1","kind":"ZaentrumAddon","name":"example","uid":%q}]}}`, a.UID))
+	}
+	before := &appsv1.Deployment{}
+	h.must(h.Get(t.Context(), h.key("example"), before))
+	// A suspended addon applies nothing, but needs the finalizer too.
+	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = true })
+	h.start()
+	if a := h.waitPhase("example", v1alpha1.PhasePlanned); !controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerData) {
+		t.Errorf("finalizers: %v", a.Finalizers)
+	}
+	for _, name := range secrets {
+		if owners := h.getSecret(name).OwnerReferences; len(owners) > 0 {
+			t.Errorf("%s would be garbage collected: %v", name, owners)
+		}
+	}
+	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = false })
+	h.waitPhase("example", v1alpha1.PhaseInstalling)
+	after := &appsv1.Deployment{}
+	h.must(h.Get(t.Context(), h.key("example"), after))
+	if after.ResourceVersion != before.ResourceVersion {
+		t.Error("the Deployment was changed")
+	}
+
+	h.must(h.Delete(t.Context(), a))
+	h.waitDeleted("example")
+	for _, name := range secrets {
+		h.wantSecret(false, name, "deleted without keep-values")
 	}
 }
 
@@ -95,7 +128,7 @@ func TestKeepValues_IsReversible(t *testing.T) {
 	defer func() {
 		h.must(h.Patch(t.Context(), h.getAddon("example"), client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`))))
 	}()
-	secrets := []string{"zaentrum-addon-example-values-a", "zaentrum-addon-example-generated"}
+	secrets := []string{"zaentrum-addon-example-values-a"}
 	h.waitAdopted(a, secrets...)
 	type shape struct {
 		Labels, Annotations map[string]string
@@ -130,7 +163,7 @@ func TestKeepValues_OrphansBeforeFinalizer(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
 	a := h.create(h.exampleWithoutData(), v1alpha1.PhaseInstalling)
-	secrets := []string{"zaentrum-addon-example-values-a", "zaentrum-addon-example-generated"}
+	secrets := []string{"zaentrum-addon-example-values-a"}
 	h.waitAdopted(a, secrets...)
 	var early []string
 	h.api.hook(func(r *http.Request) *http.Response {
@@ -206,7 +239,7 @@ func TestKeepValues_NeverOwnsGeneratedSecret(t *testing.T) {
 func TestKeepValues_SkippedInTerminatingNamespace(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
-	a := h.create(h.exampleWithoutData(), v1alpha1.PhaseInstalling)
+	a := h.create(h.exampleWithKey(), v1alpha1.PhaseInstalling)
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
 		metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepValues, "true")
 	})
@@ -292,13 +325,10 @@ func TestKeepValues_CoversReferencedSecrets(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			h := newFixture(t)
-			a := h.create(h.exampleWithoutData(), v1alpha1.PhaseInstalling)
-			h.waitAdopted(a, "zaentrum-addon-example-values-a", "zaentrum-addon-example-generated")
+			a := h.create(h.exampleWithKey(), v1alpha1.PhaseInstalling)
 			h.secret("zaentrum-addon-example-db", "example", map[string]string{"database.url": canary})
 			h.secret("zaentrum-addon-example-spare", "example", nil)
-			h.pointAt("zaentrum-addon-example-db")
-			h.waitAdopted(a, "zaentrum-addon-example-db")
-			h.waitPhase("example", v1alpha1.PhaseInstalling)
+			h.deployWith("zaentrum-addon-example-db")
 			h.stop()
 			// Make the same changes as the API, while the operator is stopped.
 			h.secret("zaentrum-addon-example-values-last", "example", map[string]string{"database.url": canary})
@@ -312,7 +342,8 @@ func TestKeepValues_CoversReferencedSecrets(t *testing.T) {
 			h.start()
 			h.waitDeleted("example")
 			for name, want := range map[string]bool{"generated": true, "db": true, "values-last": true, "values-a": false, "spare": false} {
-				s := h.getSecret("zaentrum-addon-example-" + name)
+				s := &corev1.Secret{}
+				h.must(client.IgnoreNotFound(h.Get(t.Context(), h.key("zaentrum-addon-example-"+name), s)))
 				kept := s.Labels[v1alpha1.LabelKeep] == "true"
 				if kept != want || kept && (len(s.OwnerReferences) > 0 || s.Annotations[v1alpha1.AnnotationUnreferencedSince] != "") {
 					t.Errorf("%s: labels %v, annotations %v, owners %v", name, s.Labels, s.Annotations, s.OwnerReferences)

@@ -123,6 +123,19 @@ func (r *reconciler) generatedSecret(ctx context.Context, a *v1alpha1.ZaentrumAd
 	return nil, &engine.Waiting{Reason: fmt.Sprintf("waiting for Secret %s of the removed addon to be deleted", name), After: time.Second}
 }
 
+// cachedGenerated returns the Secret with the generated values, or nil if the cache has none that the addon may use.
+func (r *reconciler) cachedGenerated(ctx context.Context, a *v1alpha1.ZaentrumAddon) (*unstructured.Unstructured, error) {
+	secret := resources.New(resources.SecretKind)
+	key := client.ObjectKey{Namespace: a.Namespace, Name: v1alpha1.GeneratedSecretName(a.Name)}
+	if err := r.client.Get(ctx, key, secret); err != nil {
+		return nil, client.IgnoreNotFound(err)
+	}
+	if !resources.IsValuesSecret(secret, a.Name) || !mayUseGenerated(a, secret) {
+		return nil, nil
+	}
+	return secret, nil
+}
+
 // mayUseGenerated is false for a Secret that is deleted with an earlier addon of the same name.
 func mayUseGenerated(a *v1alpha1.ZaentrumAddon, s *unstructured.Unstructured) bool {
 	return s.GetDeletionTimestamp() == nil && (resources.IsKept(s) || ownedBy(s, a) || len(s.GetOwnerReferences()) == 0)

@@ -132,7 +132,9 @@ func TestGenerated_WaitsForPreviousSecret(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
 	h.pushGeneratingChart("gen", "1.0.0", "key")
-	first := h.create(h.addon("gen", "gen", "1.0.0"), v1alpha1.PhaseReady)
+	planned := h.addon("gen", "gen", "1.0.0")
+	planned.Spec.Suspend = true // it has no finalizer, so it owns the Secret
+	first := h.create(planned, v1alpha1.PhasePlanned)
 	former := h.getSecret(v1alpha1.GeneratedSecretName("gen"))
 	h.must(h.Delete(t.Context(), first))
 	h.waitDeleted("gen")
@@ -141,7 +143,7 @@ func TestGenerated_WaitsForPreviousSecret(t *testing.T) {
 	if now := h.getSecret(former.Name); now.UID != former.UID || string(now.Data["key"]) != string(former.Data["key"]) {
 		t.Error("the former Secret was replaced")
 	}
-	h.collect(first.UID, former, h.getSecret("gen-env"), &corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: "gen"}})
+	h.collect(first.UID, former)
 	h.waitPhase("gen", v1alpha1.PhaseReady)
 	if got := h.generated("gen"); string(got["key"]) == string(former.Data["key"]) || string(h.renderedData("gen")["key"]) != string(got["key"]) {
 		t.Error("the new addon did not get a new value")

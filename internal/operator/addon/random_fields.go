@@ -5,7 +5,6 @@ import (
 	"maps"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/addon/resources"
@@ -17,13 +16,9 @@ import (
 
 // cachedRandom returns the record from the cache. storeRandom notices if it was stale.
 func (r *reconciler) cachedRandom(ctx context.Context, a *v1alpha1.ZaentrumAddon) (random.Record, error) {
-	secret := resources.New(resources.SecretKind)
-	key := client.ObjectKey{Namespace: a.Namespace, Name: v1alpha1.GeneratedSecretName(a.Name)}
-	if err := r.client.Get(ctx, key, secret); err != nil {
-		return nil, client.IgnoreNotFound(err)
-	}
-	if !resources.IsValuesSecret(secret, a.Name) || !mayUseGenerated(a, secret) {
-		return nil, nil
+	secret, err := r.cachedGenerated(ctx, a)
+	if err != nil || secret == nil {
+		return nil, err
 	}
 	return randomRecord(secret), nil
 }

@@ -414,7 +414,7 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 		if err := r.backups.AssignOrigin(ctx, a, renderedClaims(prepared)); err != nil {
 			return nil, err
 		}
-		if _, err := r.syncFinalizers(ctx, a, prepared.Desired); err != nil {
+		if _, err := r.syncFinalizers(ctx, a, prepared); err != nil {
 			return nil, err
 		}
 		if err := r.storeRandom(ctx, a, request.Random, checked.Random.Record); err != nil {
