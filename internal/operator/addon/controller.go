@@ -163,7 +163,7 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 	if err != nil {
 		return nil, err
 	}
-	collector := &secretgc.Collector{Client: r.client, Live: r.live, Cache: s.Cache, Now: c.Now, Log: c.Log, References: references}
+	collector := &secretgc.Collector{Client: r.client, Live: r.live, Cache: s.Cache, Now: c.Now, Log: c.Log, Events: s.Events(), References: references}
 	registerMetrics(s, c.Telemetry)
 	waitPreviews, err := c.setupPreviews(ctx, r, pods)
 	if err != nil {

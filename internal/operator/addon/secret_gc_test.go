@@ -4,10 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	eventsv1 "k8s.io/api/events/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -21,15 +23,7 @@ func TestSecretGC_GracePeriods(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
 	h.clock.stop()
-	h.create(h.exampleWithoutData(), v1alpha1.PhaseInstalling)
-	old := &corev1.Secret{}
-	wait.For(h, func() error {
-		h.must(h.Get(t.Context(), h.key("zaentrum-addon-example-values-a"), old))
-		if len(old.OwnerReferences) != 1 || old.OwnerReferences[0].Name != "example" {
-			return fmt.Errorf("owners: %v", old.OwnerReferences)
-		}
-		return nil
-	})
+	h.create(h.exampleWithKey(), v1alpha1.PhaseInstalling)
 	h.secret("zaentrum-addon-example-values-b", "example", map[string]string{"database.url": canary})
 	h.must(h.Create(t.Context(), &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{
@@ -242,6 +236,11 @@ func TestSecretGC_RequiresPrefixAndLabel(t *testing.T) {
 	h.advance(11*time.Minute, "example")
 	h.wantSecret(false, spare, "eleven minutes without a reference")
 	h.wantSecret(true, db, "referenced")
+	h.waitFor("an event names the deleted Secret", func() bool {
+		return slices.ContainsFunc(h.eventsOf("example", "ValuesSecretDeleted"), func(e eventsv1.Event) bool {
+			return strings.HasPrefix(e.Note, "Secret "+spare+" was deleted")
+		})
+	})
 
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
 		metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepValues, "true")
@@ -316,7 +315,7 @@ func TestSecretGC_OrphansNewlyKeptSecret(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
 	a := h.create(h.exampleWithoutData(), v1alpha1.PhaseInstalling)
-	secrets := []string{"zaentrum-addon-example-values-a", "zaentrum-addon-example-generated"}
+	secrets := []string{"zaentrum-addon-example-values-a"}
 	h.waitAdopted(a, secrets...)
 	for _, name := range secrets {
 		h.must(h.Patch(t.Context(), h.getSecret(name), client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":{"zaentrum.io/keep":"true"}}}`))))

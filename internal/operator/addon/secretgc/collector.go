@@ -8,10 +8,12 @@ import (
 	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -38,6 +40,8 @@ const (
 	clockSkew = time.Minute
 )
 
+const reasonSecretDeleted = "ValuesSecretDeleted"
+
 // Collector deletes unreferenced values Secrets and orphans those labeled to be kept. The grace period starts at
 // a time stored in an annotation, so it survives restarts.
 type Collector struct {
@@ -46,6 +50,7 @@ type Collector struct {
 	Cache  *operator.Cache
 	Now    func() time.Time
 	Log    *slog.Logger
+	Events events.EventRecorder
 	// References reports whether an addon needs the named Secret.
 	References func(a *v1alpha1.ZaentrumAddon, secret string) bool
 
@@ -175,15 +180,20 @@ func (c *Collector) deleteExpired(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		return unreferencedTTL, nil // the addon exists again
 	}
 	err = c.Client.Delete(ctx, resources.MetadataOf(s), client.Preconditions{UID: ptr.To(s.GetUID()), ResourceVersion: ptr.To(s.GetResourceVersion())})
-	if err != nil && !resources.IsStale(err) {
-		return 0, err
+	if err != nil {
+		return 0, resources.IgnoreStale(err)
 	}
 	stamp := s.GetAnnotations()[v1alpha1.AnnotationUnreferencedSince]
 	log := c.Log.With(telemetry.KeyNamespace, req.Namespace, telemetry.KeyAddon, req.Name, "since", stamp)
 	if charts.IsStored(s) {
 		log.Info("stored chart deleted", "configMap", s.GetName())
-	} else {
-		log.Info("values Secret deleted", "secret", s.GetName())
+		return 0, nil
+	}
+	log.Info("values Secret deleted", "secret", s.GetName())
+	if exists { // a spec that is applied later may reference it, and then fails
+		c.Events.Eventf(live, resources.MetadataOf(s), corev1.EventTypeNormal, reasonSecretDeleted, "Collect",
+			"Secret %s was deleted, because the addon has not referenced it for ten minutes; the label %s=true prevents that",
+			s.GetName(), v1alpha1.LabelKeep)
 	}
 	return 0, nil
 }
