@@ -176,7 +176,8 @@ func readyText(components []v1alpha1.Component) string {
 	}
 	ready := 0
 	for _, c := range components {
-		if c.Ready >= c.Desired { // during a rolling update, the old pods still serve
+		stopped := c.Desired == 0 && c.Failing
+		if c.Ready >= c.Desired && !stopped { // during a rolling update, the old pods still serve
 			ready++
 		}
 	}

@@ -3,9 +3,11 @@ package addon_test
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -87,4 +89,33 @@ func TestHealth_UnboundPlatformPVC(t *testing.T) {
 	}}
 	h.must(h.Status().Update(t.Context(), p))
 	h.waitMessage("web", v1alpha1.PhaseInstalling, "waiting for a PersistentVolumeClaim to be bound")
+}
+
+func TestHealth_ScaledToZeroIsNotReady(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.pushChart("web", "1.0.0", deployment("web", "web", "1"))
+	h.pushChart("web", "2.0.0", deployment("web", "web", "2"))
+	h.pushChart("web", "3.0.0", strings.Replace(deployment("web", "web", "2"), "spec:\n", "spec:\n  replicas: 0\n", 1))
+	h.create(h.addon("web", "web", "1.0.0"), v1alpha1.PhaseInstalling)
+	h.rollout("web", 1, 1)
+	h.waitPhase("web", v1alpha1.PhaseReady)
+
+	h.edit(&appsv1.Deployment{}, "web", `{"spec":{"replicas":0}}`)
+	h.rollout("web", 0, 0)
+	h.waitMessage("web", v1alpha1.PhaseDegraded, "kubectl scale deployment/web -n "+h.namespace+" --replicas=1")
+
+	h.change("web", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version = "2.0.0" })
+	h.waitPhase("web", v1alpha1.PhaseDegraded)
+	h.rollout("web", 0, 0)
+	h.triggerReconcile("web", 1)
+	if untried := h.waitPhase("web", v1alpha1.PhaseDegraded).Status.History[0]; untried.ChartVersion != "2.0.0" || untried.Ready {
+		t.Errorf("the revision that never ran is %+v", untried)
+	}
+
+	// Now the chart asks for it.
+	h.change("web", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version = "3.0.0" })
+	h.waitFor("version 3.0.0 is applied", func() bool { return h.getAddon("web").Status.LastAppliedChart.Version == "3.0.0" })
+	h.rollout("web", 0, 0)
+	h.waitPhase("web", v1alpha1.PhaseReady)
 }

@@ -5,6 +5,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/operation"
+	"zaentrum.io/zae/internal/kube/apply/health"
 )
 
 // A trial shows that a backup can be read, but not that its application works on that data. So a backup records its addon's health.
@@ -14,8 +15,9 @@ func healthOf(a *v1alpha1.ZaentrumAddon) *bool {
 	components := a.Status.Components
 	failing := slices.ContainsFunc(components, func(c v1alpha1.Component) bool { return c.Failing })
 	starting := slices.ContainsFunc(components, func(c v1alpha1.Component) bool { return c.Ready < c.Desired })
+	scaledToZero := slices.ContainsFunc(components, func(c v1alpha1.Component) bool { return c.Code == health.CodeScaledToZero })
 	switch {
-	case a.Stopped():
+	case a.Stopped(), scaledToZero:
 		return nil
 	case a.Status.Phase == v1alpha1.PhaseReady:
 		return new(true)

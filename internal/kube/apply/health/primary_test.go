@@ -2,28 +2,43 @@ package health_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/health"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 func TestCheckPrimary(t *testing.T) {
-	const objects = `apiVersion: v1
-kind: Service
-metadata: {name: notes}
-spec: {selector: {app: notes}}
----
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: notes}
-spec: {replicas: %d, template: {metadata: {labels: {app: %s, tier: web}}}}`
-	for _, tc := range []struct {
-		replicas int
-		app      string
-		want     health.State
-	}{{1, "notes", health.Ready}, {1, "board", health.Degraded}, {0, "notes", health.Ready}, {0, "board", health.Ready}} {
-		documents, err := manifest.Decode(fmt.Appendf(nil, objects, tc.replicas, tc.app))
+	const (
+		service    = "apiVersion: v1\nkind: Service\nmetadata: {name: notes}\nspec: {selector: {app: notes}}"
+		byChart    = `managedFields: [{manager: zaentrum-addon, fieldsV1: {"f:spec": {"f:replicas": {}}}}]`
+		cached     = `managedFields: [{manager: zaentrum-addon, fieldsV1: '{"f:spec":{"f:replicas":{}}}'}]`
+		byKubectl  = `managedFields: [{manager: zaentrum-addon, fieldsV1: {"f:spec": {}}}, {manager: kubectl, fieldsV1: {"f:spec": {"f:replicas": {}}}}]`
+		forABackup = `annotations: {` + v1alpha1.AnnotationResume + `: "{}"}`
+	)
+	workload := func(name, app string, replicas int, metadata string) string {
+		return fmt.Sprintf("\n---\napiVersion: apps/v1\nkind: Deployment\nmetadata: {name: %s, namespace: apps, %s}\n"+
+			"spec: {replicas: %d, template: {metadata: {labels: {app: %s, tier: web}}}}", name, metadata, replicas, app)
+	}
+	for name, tc := range map[string]struct {
+		deployments string
+		want        health.State
+		reason      string
+	}{
+		"running":                      {workload("a", "notes", 1, byKubectl), health.Ready, ""},
+		"not selected":                 {workload("a", "board", 1, byChart), health.Degraded, "selects none"},
+		"zero in the chart":            {workload("a", "notes", 0, byChart), health.Ready, ""},
+		"zero in the chart, cached":    {workload("a", "notes", 0, cached), health.Ready, ""},
+		"zero and not selected":        {workload("a", "board", 0, byChart), health.Ready, ""},
+		"scaled to zero":               {workload("a", "notes", 0, byKubectl), health.Degraded, "kubectl scale deployment/a -n apps --replicas=1"},
+		"stopped by zae":               {workload("a", "notes", 0, forABackup), health.Installing, "stopped for a backup"},
+		"another Deployment serves":    {workload("a", "notes", 0, byKubectl) + workload("b", "notes", 1, byChart), health.Ready, ""},
+		"a worker is scaled to zero":   {workload("a", "notes", 1, byChart) + workload("b", "worker", 0, byKubectl), health.Ready, ""},
+		"only a worker is not stopped": {workload("a", "notes", 0, byKubectl) + workload("b", "worker", 1, byChart), health.Degraded, "deployment/a"},
+	} {
+		documents, err := manifest.Decode([]byte(service + tc.deployments))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -33,8 +48,8 @@ spec: {replicas: %d, template: {metadata: {labels: {app: %s, tier: web}}}}`
 		}
 		var status health.Status
 		status.CheckPrimary(live, "notes")
-		if status.State != tc.want {
-			t.Errorf("%+v: got %+v", tc, status)
+		if status.State != tc.want || !strings.Contains(status.Reason, tc.reason) {
+			t.Errorf("%s: got %+v, want state %d with %q", name, status, tc.want, tc.reason)
 		}
 	}
 }

@@ -24,6 +24,8 @@ type Diagnosis struct {
 const (
 	CodePullFailed = "ImagePullBackOff"
 	CodeCrashLoop  = "CrashLoopBackOff"
+	// CodeScaledToZero marks a Deployment behind the primary Service that has no replicas, although its chart did not ask for that.
+	CodeScaledToZero = "ScaledToZero"
 )
 
 // codes has the fixed name of each problem that is not a normal step of starting a pod.

@@ -7,6 +7,7 @@ import (
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/kube/apply/health"
 	"zaentrum.io/zae/internal/portal/api/addons"
 	"zaentrum.io/zae/internal/portal/cluster"
 )
@@ -34,6 +35,10 @@ func addonDegraded(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 	}
 	f.next = cmp.Or(undoStep(addon), f.next)
 	f.impact = outageImpact(addon.Status.Components)
+	if worst.Code == health.CodeScaledToZero {
+		f.next = step("Start it", health.StartCommand(in.Namespace, worst.Name), "")
+		f.impact = impactUnusable
+	}
 	f.outage = f.impact != ""
 	in.explainByServices(f, addon)
 	return f

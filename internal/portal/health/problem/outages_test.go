@@ -63,6 +63,17 @@ func (i *installation) wantGroups(t *testing.T, want ...string) []apitype.Proble
 	return groups
 }
 
+// A rollback would not start it, although its last upgrade never ran.
+func TestGroups_AnAddonThatIsScaledToZeroIsAnOutage(t *testing.T) {
+	i := healthy()
+	i.failUpgrade()
+	i.addon.Status.Components = []v1alpha1.Component{{Name: "web", Failing: true, Code: "ScaledToZero"}}
+	outage := i.wantGroups(t, "addon-degraded/notes")[0]
+	if want := "kubectl scale deployment/web -n " + i.Namespace + " --replicas=1"; !outage.Outage || outage.Next.Command != want {
+		t.Errorf("got %+v, want an outage with the step %q", outage, want)
+	}
+}
+
 func TestGroups_AnOutageComesBeforeNotices(t *testing.T) {
 	i := healthy()
 	i.addon.Status.Backups = nil
