@@ -93,6 +93,7 @@ func planOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 	}
 	plan.Warn(o.plan, ignoredVersionWarning(a, p.Chart.Facts)...)
 	plan.Warn(o.plan, unknownKeyWarnings(a, o.plan, p.LeakedInputs)...)
+	plan.Warn(o.plan, untraceableWarnings(p.Checked)...)
 	addPolicyEffects(a, p)
 	o.noteInheritedRoute(a, p.Checked)
 	p.CompareWithKept(o.plan)
@@ -265,6 +266,15 @@ func ignoredVersionWarning(a *v1alpha1.ZaentrumAddon, facts v1alpha1.PlanChart) 
 		return []string{fmt.Sprintf("spec.chart.version %s is ignored: the archive at spec.chart.ref has version %s; to change the version, change the URL", requested, actual)}
 	}
 	return nil
+}
+
+// untraceableWarnings explains why a plan is redacted more than usual.
+func untraceableWarnings(c *engine.Checked) []string {
+	if c.Taint == nil || len(c.Taint.Untraceable) == 0 {
+		return nil
+	}
+	return []string{"the chart does not render with a stand-in for the secret " + strings.Join(c.Taint.Untraceable, ", ") +
+		", so all text that is not in the chart's source is redacted"}
 }
 
 func isArchiveURL(ref string) bool { return strings.HasPrefix(ref, "https://") }

@@ -106,3 +106,8 @@ func (d *decoy) kept() []string {
 	}
 	return out
 }
+
+// isPlaceholder reports whether the secret has nothing to replace and no fragment to search for, like "-" or "postgres://…".
+func (d *decoy) isPlaceholder() bool {
+	return len(d.changeable()) == 0 && len(d.kept()) == 0
+}

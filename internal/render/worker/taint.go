@@ -136,6 +136,8 @@ func (l *loaded) documentSecrets(j Job) map[string]string {
 // findTaint finds the data in set that derives from secret inputs or document secrets. It stops trying decoys when the
 // process's CPU time passes the deadline (until).
 func (l *loaded) findTaint(ctx context.Context, in render.Input, set manifest.Set, declared, documents map[string]string, until time.Duration) *Taint {
+	declared = maps.Clone(declared)
+	maps.DeleteFunc(declared, func(_, text string) bool { return newDecoy(text).isPlaceholder() })
 	secrets := maps.Clone(declared)
 	maps.Copy(secrets, documents)
 	if len(secrets) == 0 {

@@ -166,6 +166,20 @@ data: {part: {{ .Values.s | trunc 6 }}, image: "{{ .Values.image }}", made: "{{ 
 	}
 }
 
+func TestTaint_SkipsPlaceholders(t *testing.T) {
+	pool := newPool(t, worker.Options{})
+	a := secretChart(t, anyString, `{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {sum: "{{ sha256sum .Values.s }}"}}`)
+	for _, secret := range []string{"postgres://…", "-"} {
+		if got := dependence(t, pool, a, secret); got != nil {
+			t.Errorf("%q: got %+v, want no taint", secret, got)
+		}
+	}
+	// This one cannot be varied either, but may be a real password.
+	if got := dependence(t, pool, a, "!#%&*+,;<=>?"); len(got.Untraceable) != 1 || len(got.Strings) == 0 {
+		t.Errorf("punctuation: got %+v, want it untraceable", got)
+	}
+}
+
 func TestTaint_IsCachedAndOptional(t *testing.T) {
 	pool := newPool(t, worker.Options{})
 	a := secretChart(t, anyString, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: \"x{{ .Values.s | sha256sum | trunc 10 }}\"}\n")
