@@ -54,12 +54,19 @@ func (o *outcome) addComparison(a *v1alpha1.ZaentrumAddon, deployed *engine.Chec
 	}
 }
 
+func isRendered(v *compare.Version) bool { return v != nil && v.Objects != nil }
+
+// mountsUnknown reports whether the addon has PVCs whose mounts cannot be compared with those of the deployed revision.
+func mountsUnknown(a *v1alpha1.ZaentrumAddon, deployed *compare.Version) bool {
+	return !isRendered(deployed) && len(a.Status.VolumeClaims) > 0
+}
+
 // addDataRisks reports what a change of values does to data. Its other differences are what the user asked for.
 func (o *outcome) addDataRisks(a *v1alpha1.ZaentrumAddon, deployed, planned *compare.Version) {
-	if deployed == nil || deployed.Objects == nil {
-		if len(a.Status.VolumeClaims) > 0 {
-			plan.Warn(o.plan, mountsUnknownWarning)
-		}
+	if mountsUnknown(a, deployed) {
+		plan.Warn(o.plan, mountsUnknownWarning)
+	}
+	if !isRendered(deployed) {
 		return
 	}
 	for _, f := range compare.Versions(deployed, planned) {

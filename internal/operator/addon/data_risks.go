@@ -48,8 +48,7 @@ func (r *reconciler) findDataRisks(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	if needsComparison(a, p) {
 		deployed := r.checkDeployed(ctx, a, request, r.engine.Worker, known)
 		review.addComparison(a, deployed, p)
-		rendered := deployed != nil && deployed.Objects != nil
-		risks.mountsUnknown = !rendered && len(a.Status.VolumeClaims) > 0
+		risks.mountsUnknown = mountsUnknown(a, deployed.Version())
 	}
 	_, dropped := bindingChanges(a)
 	for _, ref := range dropped {

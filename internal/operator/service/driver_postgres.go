@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/operator/service/archive"
 	"zaentrum.io/zae/internal/operator/service/restore"
 	"zaentrum.io/zae/internal/operator/service/upstream"
@@ -133,7 +134,7 @@ func checkInstances(d *datastore, pods []corev1.Pod) error {
 
 func instanceCurrent(d *datastore, pod *corev1.Pod) bool {
 	outdated := hasOtherVersion(pod, "postgres", d.stringField("spec.imageName")) || sidecarOutdated(d, pod)
-	return podReady(*pod) && !outdated && pod.DeletionTimestamp == nil
+	return object.IsPodReady(pod) && !outdated && pod.DeletionTimestamp == nil
 }
 
 // hasOtherVersion compares only versions, because admission webhooks may rewrite the registry or replace the tag by a digest.

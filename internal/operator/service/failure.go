@@ -9,6 +9,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/health"
+	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/lostnode"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/service/serviceplan"
@@ -23,15 +24,9 @@ type podState struct {
 	reason string
 }
 
-func podReady(pod corev1.Pod) bool {
-	return slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
-		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
-	})
-}
-
 // podServes reports whether a pod accepts the published connection. A PostgreSQL replica does not until it is promoted.
 func podServes(pod corev1.Pod) bool {
-	return podReady(pod) && pod.Labels[labelInstanceRole] != "replica"
+	return object.IsPodReady(&pod) && pod.Labels[labelInstanceRole] != "replica"
 }
 
 // survivors returns the ready PostgreSQL instances, if another one is on a lost node. An admin needs them to decide
@@ -41,7 +36,7 @@ func survivors(pods []corev1.Pod) (instances []string) {
 		return nil
 	}
 	for _, pod := range pods {
-		if role := pod.Labels[labelInstanceRole]; role != "" && podReady(pod) {
+		if role := pod.Labels[labelInstanceRole]; role != "" && object.IsPodReady(&pod) {
 			instances = append(instances, pod.Name+" ("+role+")")
 		}
 	}

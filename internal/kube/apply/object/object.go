@@ -3,6 +3,8 @@
 package object
 
 import (
+	"slices"
+
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -61,6 +63,13 @@ func IsSecret(tree map[string]any) bool { return Is(manifest.Object{Tree: tree},
 // HasExited reports whether all containers of a pod have terminated for good.
 func HasExited(p *corev1.Pod) bool {
 	return p.Status.Phase == corev1.PodSucceeded || p.Status.Phase == corev1.PodFailed
+}
+
+// IsPodReady reports whether a pod has the condition Ready.
+func IsPodReady(p *corev1.Pod) bool {
+	return slices.ContainsFunc(p.Status.Conditions, func(c corev1.PodCondition) bool {
+		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
+	})
 }
 
 // ActiveJob returns the name of the Job that controls p, or "" if there is none or p is nil or finished.

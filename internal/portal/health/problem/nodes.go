@@ -5,6 +5,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/lostnode"
 )
 
@@ -43,11 +44,8 @@ func (in *Input) withLostNode(component string, f *finding) *finding {
 
 // mayBeLost reports whether a pod counts as ready, and may be on another node than this server.
 func (in *Input) mayBeLost(pod *corev1.Pod) bool {
-	ready := slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
-		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
-	})
 	elsewhere := func(server *corev1.Pod) bool { return server.Spec.NodeName != pod.Spec.NodeName }
-	return ready && slices.ContainsFunc(in.podsOf(apiServer), elsewhere)
+	return object.IsPodReady(pod) && slices.ContainsFunc(in.podsOf(apiServer), elsewhere)
 }
 
 func (in *Input) podsOf(component string) (pods []*corev1.Pod) {
