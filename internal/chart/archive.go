@@ -46,6 +46,19 @@ func Files(a *Archive) ([]File, error) {
 	return slices.DeleteFunc(files, File.isDir), err
 }
 
+// SameFiles reports whether two archives hold the same files. Their digests can still differ, for example by compression.
+func SameFiles(a, b *Archive) bool {
+	first, err := Files(a)
+	if err != nil {
+		return false
+	}
+	second, err := Files(b)
+	if err != nil {
+		return false
+	}
+	return slices.EqualFunc(first, second, func(x, y File) bool { return x.Name == y.Name && bytes.Equal(x.Data, y.Data) })
+}
+
 // budget tracks the remaining limits while a chart and its subcharts are unpacked.
 type budget struct {
 	bytes   int64

@@ -301,7 +301,7 @@ func TestCheck_Findings(t *testing.T) {
 			[]string{"templates/more.yaml:5:3 warning secret-derived ConfigMap/sums: metadata.name: is rendered only for some values of a secret input"}},
 		"item conditional on a secret": {map[string]string{schema: schemaOf(secret, required), more: deployment("", requests, "args:", "- a", "{{ if gt (len .Values.p) 24 }}- b{{ end }}")},
 			[]string{"templates/more.yaml:16:11 warning secret-derived Deployment/more: spec.template.spec.containers[0].args: its entries depend on a secret input"}},
-		"the platform's block in values.yaml": {map[string]string{defaults: "a: b\nzaentrum:\n  hostname: here\n"}, []string{"values.yaml:2:1 warning undeclared-default zaentrum: this key is reserved for the platform"}},
+		"the platform's block in values.yaml": {map[string]string{defaults: "a: b\nzaentrum:\n  hostname: here\n"}, nil},
 		"capitals in the name":                {map[string]string{"Chart.yaml": strings.Replace(tinyChart(""), "name: tiny", "name: Tiny", 1)}, []string{"Chart.yaml:2:1 warning addon-name the chart name has uppercase letters; the addon will be named tiny"}},
 		"invalid JSON schema":                 {map[string]string{schema: "{\n\n\"type\": }"}, []string{"values.schema.json:3:1 error schema-invalid values.schema.json line 3: not valid JSON: expected a value, such as a string in double quotes"}},
 		"a key of the schema twice":           {map[string]string{schema: "{\n\"type\": \"object\",\n\"type\": \"object\"}"}, []string{"values.schema.json:3:1 error schema-invalid values.schema.json line 3: duplicate key type"}},

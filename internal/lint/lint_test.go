@@ -2,10 +2,13 @@ package lint_test
 
 import (
 	"bytes"
+	"compress/gzip"
 	"context"
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -130,6 +133,28 @@ spec:
 	rep := check(t, newPool(t), lint.Source{Archive: withFiles(t, "tiny", after)}, lint.Options{Against: withFiles(t, "tiny", before), MaxRenders: 1})
 	rep.Findings = slices.DeleteFunc(rep.Findings, func(f report.Finding) bool { return !slices.Contains(compare.Held, f.Rule) })
 	golden(t, "held.txt", lines(rep))
+}
+
+func TestAgainst_IgnoresCompression(t *testing.T) {
+	t.Parallel()
+	published := withFiles(t, "tiny", nil)
+	unpacked, err := gzip.NewReader(bytes.NewReader(published.Bytes))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var packed bytes.Buffer
+	w, _ := gzip.NewWriterLevel(&packed, gzip.NoCompression) // the level is valid
+	if _, err := io.Copy(w, unpacked); err != nil {
+		t.Fatal(err)
+	}
+	if err := w.Close(); err != nil {
+		t.Fatal(err)
+	}
+	repackaged := &chart.Archive{Bytes: packed.Bytes(), Digest: fmt.Sprintf("sha256:%x", sha256.Sum256(packed.Bytes()))}
+	rep := check(t, newPool(t), lint.Source{Archive: repackaged}, lint.Options{Against: published, MaxRenders: 1})
+	if slices.ContainsFunc(rep.Findings, func(f report.Finding) bool { return f.Rule == compare.VersionNotRaised }) {
+		t.Errorf("got %v, want no change", lines(rep))
+	}
 }
 
 func TestRules_HaveExamples(t *testing.T) {

@@ -116,7 +116,8 @@ func (l *linter) renderedVersion(c *worker.Chart, vals explore.ValueSet, result 
 // addDifferences reports the differences that would hold an automatic update.
 func (l *linter) addDifferences(before, after *compare.Version, index int) {
 	for _, d := range compare.Versions(before, after) {
-		if d.Harmless() {
+		onlyRepackaged := d.ID == compare.VersionNotRaised && chart.SameFiles(l.opts.Against, l.src.Archive)
+		if d.Harmless() || onlyRepackaged {
 			continue
 		}
 		f := l.locateDifference(d, after.Objects)

@@ -11,7 +11,6 @@ import (
 	"net/http"
 	"net/netip"
 	"net/url"
-	"slices"
 	"strings"
 	"time"
 
@@ -124,7 +123,7 @@ func (t *pushTarget) keepPublished(ref chart.Reference, published *remote.Descri
 			if err != nil {
 				return nil, explainPush(request{ref: ref}, err)
 			}
-			same = sameFiles(a, &chart.Archive{Bytes: data})
+			same = chart.SameFiles(a, &chart.Archive{Bytes: data})
 		}
 		if same {
 			return &Pushed{Reference: reference, Manifest: published.Digest.String(), Archive: digest}, nil
@@ -144,15 +143,6 @@ func (t *pushTarget) readLayer(digest string) ([]byte, error) {
 	}
 	defer body.Close()
 	return io.ReadAll(io.LimitReader(body, chart.MaxArchiveBytes+1))
-}
-
-func sameFiles(a, b *chart.Archive) bool {
-	first, err := chart.Files(a)
-	if err != nil {
-		return false
-	}
-	second, err := chart.Files(b)
-	return err == nil && slices.EqualFunc(first, second, func(x, y chart.File) bool { return x.Name == y.Name && bytes.Equal(x.Data, y.Data) })
 }
 
 // artifact is a chart as an OCI artifact.

@@ -9,7 +9,6 @@ import (
 	"github.com/Masterminds/semver/v3"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
@@ -77,12 +76,6 @@ func (s *Checker) Run() bool {
 	}
 	if _, err := semver.NewConstraint(cmp.Or(s.Chart.Helm().Metadata.KubeVersion, "*")); err != nil {
 		s.Add(report.Finding{Rule: "kube-version", Message: "kubeVersion is not a version constraint"}, s.files.LocateKey(source.ChartFile, "kubeVersion"))
-	}
-	if _, found := s.Chart.Helm().Values[v1alpha1.PlatformKey]; found || s.yaml.Position([]string{v1alpha1.PlatformKey}).Line > 0 {
-		s.Add(report.Finding{
-			Rule: "undeclared-default", Severity: rules.Warning, File: source.ValuesFile, Path: v1alpha1.PlatformKey,
-			Message: v1alpha1.PlatformKey + ": this key is reserved for the platform", Fix: "Remove it; the operator supplies these values.",
-		}, s.yaml.Position([]string{v1alpha1.PlatformKey}))
 	}
 	_, invalid := route.Suggested(s.facts.Facts.Annotations)
 	for _, suggestion := range invalid {
