@@ -13,13 +13,13 @@ import (
 
 var (
 	databaseURL   = lazy.Regexp(`(?i)(^|[._])(external)?(database|db|postgres|postgresql|redis)[._]?(connection)?[._]?(url|uri|dsn|string|uriOverride)$`)
-	databaseGroup = lazy.Regexp(`(?i)^((?:\w+\.)??(?:external)?(?:database|db|postgres|postgresql|redis))\.(?:auth\.)?(\w+)$`)
+	databaseGroup = lazy.Regexp(`(?i)^((?:\w+\.)??(?:external)?(?:database|db|postgres|postgresql|redis)(?:config)?)\.(?:auth\.)?(\w+)$`)
 )
 
 // connectionKeys maps the names of a chart's values to the keys of a service's connection.
 var connectionKeys = map[string]string{
 	"host": "host", "hostname": "host", "port": "port", "user": "username", "username": "username", "password": "password",
-	"database": "database", "dbname": "database", "name": "database",
+	"pass": "password", "database": "database", "dbname": "database", "name": "database",
 }
 
 func isDatabaseURL(path []string) bool { return databaseURL().MatchString(withinChart(path)) }
