@@ -1,6 +1,9 @@
 package guard
 
 import (
+	"maps"
+	"slices"
+
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
@@ -28,7 +31,11 @@ func chartAddon(s *scope) []hit {
 }
 
 func chartPrimary(s *scope) []hit {
-	return failIf(s.primary() == "", "annotation "+v1alpha1.ChartAnnotationPrimary+" is missing")
+	message := "annotation " + v1alpha1.ChartAnnotationPrimary + " is missing"
+	if services := slices.Collect(maps.Keys(s.services)); len(services) == 1 {
+		message += "; for the chart's only Service, add " + v1alpha1.ChartAnnotationPrimary + ": " + sanitize(services[0], maxName)
+	}
+	return failIf(s.primary() == "", message)
 }
 
 func declaredManifest(s *scope) []hit {

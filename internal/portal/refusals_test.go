@@ -30,6 +30,7 @@ func TestAuth_RefusalsRevealSettingsOnlyForSignedTokens(t *testing.T) {
 	}
 	for want, token := range map[string]string{
 		"not a signed JWT":         "opaque",
+		"zae token create":         "truncated",
 		`signed with \"HS256\"`:    craft(t, map[string]any{"alg": "HS256"}, b.issuer.adminClaims(), "x"),
 		"one of the issuer's keys": craft(t, map[string]any{"alg": "ES256"}, b.issuer.adminClaims(), "x"),
 		`issuer is \"elsewhere\"`:  craft(t, map[string]any{"alg": "ES256"}, map[string]any{"iss": "elsewhere"}, "x"),

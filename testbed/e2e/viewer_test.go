@@ -26,6 +26,8 @@ func TestViewer_CLI(t *testing.T) {
 		{0, "addon list", "Ready"},
 		{0, "addon status viewed -o json", `"plan"`},
 		{0, "addon history viewed", "hidden"},
+		{0, "addon inputs viewed", "hidden"},
+		{5, "addon inputs viewed --skeleton", "viewer role"},
 		{5, "addon values viewed -o yaml", "viewer role"},
 		{5, "addon export viewed", "viewer role"},
 		{5, "addon diff viewed --set motto=other", "viewer role"},

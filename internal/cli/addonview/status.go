@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -27,7 +28,7 @@ With --watch, print each change until the addon is removed or you press Ctrl-C. 
 change is a single line.`,
 		Example: `  zae addon status example
   zae addon status example -o yaml`,
-		Args: cmdutil.AddonArg,
+		Args: statusArgs,
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runStatus(ctx, a, args[0], &o) }),
 	}
 	o.output.Register(cmd.Flags())
@@ -131,4 +132,26 @@ func readStatus(ctx context.Context, c *client.Client, name string) (*client.Res
 		return c.GetWithUsage(ctx, name)
 	}
 	return got, nil
+}
+
+// statusArgs requires an addon's name. It has hints for kubectl get without a name, and for the subcommands of helm get.
+func statusArgs(cmd *cobra.Command, args []string) error {
+	err := cmdutil.AddonArg(cmd, args)
+	if err == nil {
+		return nil
+	}
+	if len(args) == 0 {
+		return fault.From(err).WithHint("to list the addons: zae addon list")
+	}
+	if len(args) != 2 || cmdutil.CheckName(args[1]) != nil {
+		return err
+	}
+	switch name := args[1]; args[0] {
+	case "values":
+		return fault.From(err).WithHint("to print its values: zae addon values %s -o yaml", name)
+	case "manifest", "all":
+		return fault.From(err).WithHint("to print its objects except Secrets, in zae's namespace: kubectl get deploy,job,svc,cm,pvc,sa -l %s=%s -o yaml",
+			v1alpha1.LabelAddon, name)
+	}
+	return err
 }

@@ -123,7 +123,16 @@ func checkChartArg(arg string, o *offlineFlags) error {
 
 func chartNotFound(arg string) error {
 	return fault.New(fault.Usage, "chart %s not found: no such file or directory", arg).
-		WithHint("pass a chart directory, a .tgz archive or oci://registry/path/chart")
+		WithHint("%s", cmp.Or(catalogHint(arg), "pass a chart directory, a .tgz archive or oci://registry/path/chart"))
+}
+
+// catalogHint names the commands that accept a built-in chart, or returns "" if arg is not one.
+func catalogHint(arg string) string {
+	name := strings.TrimPrefix(arg, "builtin/")
+	if _, err := fs.Stat(catalog.Charts, name+"/Chart.yaml"); err != nil {
+		return ""
+	}
+	return "for the chart in the catalog, run zae addon show " + arg + " or zae addon add " + arg + " --dry-run"
 }
 
 const nameHelp = `An argument without a slash or dot is an addon NAME, unless a local file or directory has that name
@@ -171,10 +180,11 @@ func couldBeName(word string) bool {
 
 func readAddon(ctx context.Context, a *cmdutil.App, name string) (*client.Client, *client.Response[apitype.AddonChart], error) {
 	c, got, err := a.GetAddon(ctx, name)
-	if f := fault.From(err); f != nil && f.Code == fault.NotFound && f.Hint == "" {
-		err = f.WithHint("there is no local chart %s either; see: zae addon list", name)
+	if fault.CodeOf(err) != fault.NotFound {
+		return c, got, err
 	}
-	return c, got, err
+	f := fault.From(err)
+	return c, got, f.WithHint("%s", cmp.Or(catalogHint(name), f.Hint, "there is no local chart "+name+" either; see: zae addon list"))
 }
 
 // ChartInputs returns a chart's inputs for shell completion, or nil on any error.

@@ -186,6 +186,9 @@ func runAddonInputs(ctx context.Context, a *cmdutil.App, name string, o *inputsO
 		return err
 	}
 	doc := &got.Doc
+	if o.skeleton && doc.ValuesHidden {
+		return fault.New(fault.Forbidden, "the viewer role cannot read values")
+	}
 	if o.skeleton {
 		tree, err := valueflags.Normalize(doc.Values)
 		if err != nil {
@@ -215,6 +218,15 @@ func runAddonInputs(ctx context.Context, a *cmdutil.App, name string, o *inputsO
 func printAddonInputs(a *cmdutil.App, v *planview.View) {
 	if len(v.Inputs) == 0 {
 		a.Err.Printf("%s has no inputs, or has not been planned yet\n", v.Doc.Name)
+		return
+	}
+	if v.Doc.ValuesHidden {
+		printInputs(a.Out, "VALUE", v.Inputs, func(in inputs.Input) any {
+			if in.Secret { // its state reveals no value
+				return v.State(in)
+			}
+			return "hidden"
+		})
 		return
 	}
 	printInputs(a.Out, "VALUE", v.Inputs, v.State)

@@ -43,6 +43,7 @@ func Group(cmd *cobra.Command) *cobra.Command {
 // commandHints holds hints for command names from other tools, where suggesting the closest zae command would mislead.
 var commandHints = map[string]string{
 	"auth": "use zae login, zae logout or zae whoami",
+	"repo": "zae stores no Helm repositories; name one when you install: zae addon add CHART --repo URL",
 	"stop": "to delete an addon's pods and keep its data: zae addon remove NAME --keep-data",
 	"wait": "pass --wait to zae addon add, install, upgrade or rollback",
 }
@@ -69,10 +70,13 @@ func CommandHint(cmd *cobra.Command, name string) string {
 	if hint := commandHints[name]; hint != "" {
 		return hint
 	}
-	if near := SuggestCommand(cmd, name); near != "" {
+	near := SuggestCommand(cmd, name)
+	below := SuggestSubcommand(cmd, name)
+	exactBelow := strings.HasSuffix(below, " "+name) // zae logs means zae addon logs, not zae login
+	if near != "" && !exactBelow {
 		return "did you mean " + cmd.CommandPath() + " " + near + "?"
 	}
-	if below := SuggestSubcommand(cmd, name); below != "" {
+	if below != "" {
 		return "did you mean " + below + "?"
 	}
 	return ""

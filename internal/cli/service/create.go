@@ -32,7 +32,7 @@ service starts from the backups of another one, which may have been deleted. zae
 	registerSpecFlags(cmd.Flags(), true)
 	_ = cmd.Flags().MarkHidden("no-backup") // it is the default
 	ch.register(cmd.Flags(), "the service is Ready")
-	return withRef(cmd, func(ctx context.Context, ref servicesv1.Ref) error {
+	cmd = withRef(cmd, func(ctx context.Context, ref servicesv1.Ref) error {
 		spec, err := specFromFlags(cmd.Flags())
 		if err != nil {
 			return err
@@ -44,4 +44,18 @@ service starts from the backups of another one, which may have been deleted. zae
 			return c.CreateService(ctx, ref, spec, o)
 		})
 	})
+	cmd.Args = createArgs
+	return cmd
+}
+
+// createArgs requires KIND/NAME, and suggests it if the two are separated by a space, as in kubectl create.
+func createArgs(cmd *cobra.Command, args []string) error {
+	err := cmdutil.ExactArgs("KIND/NAME")(cmd, args)
+	if len(args) != 2 {
+		return err
+	}
+	if ref, invalid := servicesv1.ParseRef(args[0] + "/" + args[1]); invalid == nil {
+		return fault.From(err).WithHint("did you mean %s %s?", cmd.CommandPath(), ref)
+	}
+	return err
 }

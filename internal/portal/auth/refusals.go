@@ -54,6 +54,11 @@ func issuerUnavailable(message string) error {
 	return fault.New(fault.SignIn, "%s", message)
 }
 
+const (
+	notAToken    = "the token is not an API token, and not a signed JWT"
+	hintAPIToken = "if it is from zae token create, check that it was copied completely; "
+)
+
 // formatError explains why a token could not be parsed. algorithm is set if that was the reason.
 func (a Config) formatError(algorithm jose.SignatureAlgorithm) error {
 	switch {
@@ -61,10 +66,10 @@ func (a Config) formatError(algorithm jose.SignatureAlgorithm) error {
 		return a.unusableToken(fmt.Sprintf("the token is signed with %s; expected one of %s", quote(string(algorithm)), strings.Join(algorithmNames(), ", ")),
 			"select an asymmetric signing key, such as RS256, for the client at the identity provider")
 	case a.usesIDTokens():
-		return challenge(fault.Unauthenticated, "invalid_token", "the token is not a signed JWT; this server expects an ID token",
-			"check that the token is complete, or run zae login again with a current zae; if the identity provider encrypts tokens, turn that off")
+		return challenge(fault.Unauthenticated, "invalid_token", notAToken+"; this server expects an ID token",
+			hintAPIToken+"otherwise, run zae login again with a current zae; if the identity provider encrypts tokens, turn that off")
 	default:
-		return a.unusableToken("the token is not a signed JWT", "if the identity provider issues opaque access tokens, "+hintIDToken+" and run zae login again")
+		return a.unusableToken(notAToken, hintAPIToken+"if the identity provider issues opaque access tokens, "+hintIDToken+" and run zae login again")
 	}
 }
 

@@ -10,4 +10,4 @@ fail:
 - case: no annotations at all
   chart: {annotations: null}
   want: ['Chart: annotation zaentrum.io/addon must be "true"']
-  also: {chart-primary: ["Chart: annotation zaentrum.io/primary is missing"]}
+  also: {chart-primary: ["Chart: annotation zaentrum.io/primary is missing; for the chart's only Service, add zaentrum.io/primary: app"]}
