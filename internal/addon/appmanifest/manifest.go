@@ -193,45 +193,53 @@ func decodeFault(err error) error {
 	return fault.New(fault.Invalid, "manifest is not valid JSON")
 }
 
-// stripControlChars keeps display strings from controlling a terminal or reordering text.
+// stripControlChars keeps display strings from controlling a terminal or reordering text. In prose, a line break
+// becomes a space.
 func (m *Manifest) stripControlChars() {
-	texts := []*string{&m.Version, &m.UI.App.Title, &m.UI.App.Description, &m.UI.App.Icon}
+	names := []*string{&m.Version, &m.UI.App.Icon}
+	prose := []*string{&m.UI.App.Title, &m.UI.App.Description}
 	for i := range m.Commands {
 		c := &m.Commands[i]
-		texts = append(texts, &c.Name, &c.Summary, &c.Role)
+		names = append(names, &c.Name, &c.Role)
+		prose = append(prose, &c.Summary)
 	}
 	for i := range m.Checks {
-		texts = append(texts, &m.Checks[i].Name)
+		names = append(names, &m.Checks[i].Name)
 	}
 	for i := range m.Topics {
-		texts = append(texts, &m.Topics[i])
+		names = append(names, &m.Topics[i])
 	}
 	if s := m.UI.Space; s != nil {
-		texts = append(texts, &s.Title)
+		prose = append(prose, &s.Title)
 	}
 	for i := range m.UI.Tiles {
 		t := &m.UI.Tiles[i]
-		texts = append(texts, &t.Title, &t.Description, &t.Icon)
+		names = append(names, &t.Icon)
+		prose = append(prose, &t.Title, &t.Description)
 	}
 	for i := range m.UI.Slots {
 		s := &m.UI.Slots[i]
-		texts = append(texts, &s.Slot, &s.Kind, &s.Label, &s.Icon)
+		names = append(names, &s.Slot, &s.Kind, &s.Icon)
+		prose = append(prose, &s.Label)
 	}
 	for i := range m.Components {
 		c := &m.Components[i]
-		texts = append(texts, &c.Summary)
+		prose = append(prose, &c.Summary)
 		for j := range c.Topics {
-			texts = append(texts, &c.Topics[j])
+			names = append(names, &c.Topics[j])
 		}
 	}
 	if m.Setup != nil {
 		for i := range m.Setup.Sections {
 			s := &m.Setup.Sections[i]
-			texts = append(texts, &s.Title, &s.Description)
+			prose = append(prose, &s.Title, &s.Description)
 		}
 	}
-	for _, t := range texts {
-		*t = display.Remove(*t, display.IsControl)
+	for _, name := range names {
+		*name = display.Remove(*name, display.IsControl)
+	}
+	for _, text := range prose {
+		*text = display.OneLine(display.Printable(*text))
 	}
 }
 

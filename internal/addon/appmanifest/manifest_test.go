@@ -148,12 +148,15 @@ func TestPathProblem_Limits(t *testing.T) {
 }
 
 func TestParse_StripsControlCharacters(t *testing.T) {
-	m, err := appmanifest.Parse([]byte("{\"service\":\"example\",\"ui\":{\"app\":{\"title\":\"\\u001b[31mRed\\u202e\\n\"}}}"))
+	m, err := appmanifest.Parse([]byte("{\"service\":\"example\",\"ui\":{\"app\":{\"title\":\"\\u001b[31mRed\\u202e\\n\",\"description\":\"two\\r\\nlines\"}}}"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	if m.UI.App.Title != "[31mRed" {
 		t.Errorf("got %q", m.UI.App.Title)
+	}
+	if m.UI.App.Description != "two lines" {
+		t.Errorf("got %q, want a space for the line break", m.UI.App.Description)
 	}
 }
 
