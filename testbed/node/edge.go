@@ -55,7 +55,7 @@ func startEdge(n *Node, publish bool) (_ *edge, err error) {
 	if e.registry, err = registry.Serve(e.ctx, registry.Options{BlobDir: blobDir, Log: file}); err != nil {
 		return nil, err
 	}
-	n.Identity, err = oidc.Serve(e.ctx, oidc.Options{Issuer: e.url("id"), Log: file, AccessTokenLifetime: 24 * time.Hour})
+	n.Identity, err = oidc.Serve(e.ctx, oidc.Options{Issuer: e.url("id"), Users: n.options.Users, Log: file, AccessTokenLifetime: 24 * time.Hour})
 	if err == nil && publish {
 		go e.serve(e.ctx, e.published)
 	}

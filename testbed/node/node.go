@@ -50,6 +50,8 @@ type Options struct {
 	// Publish serves the ingress and the OpenID provider on a port of the host's loopback too, for a browser. Their
 	// URLs then use plain HTTP and names under localhost.
 	Publish bool
+	// Users replace the OpenID provider's default users.
+	Users []oidc.User
 	// IgnoreNetworkPolicies runs no policy controller, like a cluster whose network plugin has none.
 	IgnoreNetworkPolicies bool
 	// ACME runs Pebble, its DNS server for the names under [Domain], and a fake of k3s's Helm controller.

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -17,6 +18,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/oidc"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -57,6 +59,7 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 	title("Start a local control plane")
 	options := testbed.Full()
 	options.Progress = os.Stdout
+	options.Identity.Users = demoUsers()
 	options.Identity.RefreshTokenLifetime = 24 * time.Hour // the second terminal stays signed in while it is idle
 	bed, err := testbed.Start(ctx, options)
 	if err != nil {
@@ -87,7 +90,7 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 	if _, err := s.Kubectl(ctx, "", "config", "set", "contexts.testbed.namespace", namespace); err != nil {
 		return err
 	}
-	d := &demo{ctx: ctx, stack: s}
+	d := &demo{ctx: ctx, stack: s, tour: tourOutput(keep)}
 	ref := d.push("1.2.0")
 	d.push("1.3.0")
 
@@ -95,7 +98,7 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 	d.login()
 
 	title("Plan and install the example addon")
-	fmt.Println("(the secret input comes from the environment variable DATABASE_URL)")
+	fmt.Fprintln(d.tour, "(the secret input comes from the environment variable DATABASE_URL)")
 	d.zae("addon", "add", ref, "--version", "1.2.0", "--set", "worker.replicas=2",
 		"--set-secret", "database.url=env:DATABASE_URL", "--yes", "--wait")
 	d.zae("addon", "status", "example")
@@ -113,6 +116,7 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 	}
 
 	if keep && chart != "" {
+		d.tour = os.Stdout // the user wants to see this plan
 		d.installChart(chart, values)
 	}
 	if keep && d.err == nil {
@@ -146,10 +150,35 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 
 func title(text string) { fmt.Printf("\n== %s\n", text) }
 
+// tourOutput returns where the commands of the tour are printed. A user who keeps the demo running only waits for its end.
+func tourOutput(keep bool) io.Writer {
+	if keep {
+		return io.Discard
+	}
+	return os.Stdout
+}
+
+// ordinaryUser has no role in zae.
+const ordinaryUser = "member"
+
+// demoUsers returns the testbed's users. Its ordinary user is renamed, because "viewer" suggests zae's viewer role.
+func demoUsers() []oidc.User {
+	users := oidc.DefaultUsers()
+	for i := range users {
+		if user := &users[i]; user.Name == "viewer" {
+			user.Name = ordinaryUser
+			user.Email = ordinaryUser + "@zaentrum.test"
+			user.FullName = "Max Member"
+		}
+	}
+	return users
+}
+
 // demo prints and runs commands. After the first error it skips the rest.
 type demo struct {
 	ctx    context.Context
 	stack  *stack.Stack
+	tour   io.Writer // gets the commands and their output
 	output strings.Builder
 	err    error
 }
@@ -163,7 +192,7 @@ func (d *demo) push(version string) string {
 		d.err = err
 		return ""
 	}
-	fmt.Printf("pushed %s %s\n", ref, version)
+	fmt.Fprintf(d.tour, "pushed %s %s\n", ref, version)
 	return ref
 }
 
@@ -171,8 +200,8 @@ func (d *demo) login() {
 	if d.err != nil {
 		return
 	}
-	fmt.Printf("\n$ zae login --device --url %s\n", d.stack.URL)
-	r, err := d.stack.Login(d.ctx, "admin", os.Stdout)
+	fmt.Fprintf(d.tour, "\n$ zae login --device --url %s\n", d.stack.URL)
+	r, err := d.stack.Login(d.ctx, "admin", d.tour)
 	d.record(r, err)
 }
 
@@ -180,8 +209,8 @@ func (d *demo) zae(args ...string) string {
 	if d.err != nil {
 		return ""
 	}
-	fmt.Printf("\n$ zae %s\n", strings.Join(args, " "))
-	r, err := d.stack.Zae(d.ctx, stack.Call{Args: args, Env: []string{"DATABASE_URL=" + secret, "KUBECONFIG=" + d.stack.Bed.Kubeconfig}, Echo: os.Stdout})
+	fmt.Fprintf(d.tour, "\n$ zae %s\n", strings.Join(args, " "))
+	r, err := d.stack.Zae(d.ctx, stack.Call{Args: args, Env: []string{"DATABASE_URL=" + secret, "KUBECONFIG=" + d.stack.Bed.Kubeconfig}, Echo: d.tour})
 	d.record(r, err)
 	return r.Stdout
 }
@@ -193,6 +222,9 @@ func (d *demo) record(r stack.Result, err error) {
 		d.err = err
 	case r.Exit != 0:
 		d.err = fmt.Errorf("zae %s: exit %d", strings.Join(r.Args, " "), r.Exit)
+		if d.tour == io.Discard {
+			d.err = fmt.Errorf("%w\n%s%s", d.err, r.Stdout, r.Stderr)
+		}
 	}
 }
 
@@ -200,12 +232,12 @@ func (d *demo) kubectl(args ...string) string {
 	if d.err != nil {
 		return ""
 	}
-	fmt.Printf("\n$ kubectl -n %s %s\n", d.stack.Namespace, strings.Join(args, " "))
+	fmt.Fprintf(d.tour, "\n$ kubectl -n %s %s\n", d.stack.Namespace, strings.Join(args, " "))
 	out, err := d.stack.Kubectl(d.ctx, "", args...)
 	if out == "" && err == nil {
 		out = "(nothing)\n"
 	}
-	fmt.Print(out)
+	fmt.Fprint(d.tour, out)
 	d.err = err
 	return out
 }

@@ -31,7 +31,7 @@ func runReal(ctx context.Context, zae string, keep bool) (err error) {
 		return err
 	}
 	title("Start a one-node cluster")
-	n, err := node.Start(ctx, node.Options{Progress: os.Stdout, Publish: keep})
+	n, err := node.Start(ctx, node.Options{Progress: os.Stdout, Publish: keep, Users: demoUsers()})
 	if err != nil {
 		return err
 	}
@@ -59,7 +59,7 @@ func runReal(ctx context.Context, zae string, keep bool) (err error) {
 	if err := r.Install(ctx, slices.Concat(services, apps, []string{"--set", "operator.replicas=1,services.replicas=1"})...); err != nil {
 		return err
 	}
-	d := &realDemo{demo: demo{ctx: ctx, stack: r.Stack}, real: r}
+	d := &realDemo{demo: demo{ctx: ctx, stack: r.Stack, tour: tourOutput(keep)}, real: r}
 	d.storeNote(chart)
 	d.step("Install Miniflux from the catalog, with a database of its own")
 	// Pods cannot reach an issuer under localhost, so Miniflux reads its user from a header.
@@ -82,7 +82,7 @@ func runReal(ctx context.Context, zae string, keep bool) (err error) {
 // storeNote installs the addon with a database, and shows that a note survives an upgrade.
 func (d *realDemo) storeNote(chart string) {
 	d.step("Create a PostgreSQL database")
-	fmt.Println("(CloudNativePG and PostgreSQL are real; cert-manager is a stand-in)")
+	fmt.Fprintln(d.tour, "(CloudNativePG and PostgreSQL are real; cert-manager is a stand-in)")
 	d.zae("service", "create", "postgres/main", "--yes", "--wait")
 
 	d.step("Install the example addon and bind it to the database")
@@ -91,7 +91,7 @@ func (d *realDemo) storeNote(chart string) {
 
 	d.step("Store a note through the proxy")
 	body, _ := json.Marshal(map[string]string{"text": demoNote})
-	fmt.Print(d.request(http.MethodPost, d.real.URL+notesPath, string(body)))
+	fmt.Fprint(d.tour, d.request(http.MethodPost, d.real.URL+notesPath, string(body)))
 
 	d.step("Upgrade to 1.3.0")
 	d.zae("addon", "upgrade", "example", "--version", "1.3.0", "--yes", "--wait")
@@ -106,7 +106,7 @@ func (d *realDemo) storeNote(chart string) {
 		d.err = errors.New("the console does not show the note")
 		return
 	}
-	fmt.Printf("the page shows %q\n", demoNote)
+	fmt.Fprintf(d.tour, "the page shows %q\n", demoNote)
 }
 
 func (d *realDemo) step(text string) {
@@ -120,7 +120,7 @@ func (d *realDemo) request(method, url, body string) string {
 	if d.err != nil {
 		return ""
 	}
-	fmt.Println("\n" + strings.TrimSpace(method+" "+url+" "+body))
+	fmt.Fprintln(d.tour, "\n"+strings.TrimSpace(method+" "+url+" "+body))
 	req, err := http.NewRequestWithContext(d.ctx, method, url, strings.NewReader(body))
 	if err != nil {
 		d.err = err
@@ -148,7 +148,7 @@ func (d *realDemo) keepRunning() error {
 		return err
 	}
 	fmt.Println("home page:     " + d.stack.Page() + "/home")
-	fmt.Println("Miniflux:      " + d.real.AddonURL("miniflux") + "  (sign in as viewer, an ordinary user)")
+	fmt.Println("Miniflux:      " + d.real.AddonURL("miniflux") + "  (sign in as " + ordinaryUser + ", an ordinary user)")
 	fmt.Println("example addon: " + d.real.AddonURL("example"))
 	fmt.Println("Chromium and Firefox resolve names under localhost to this machine, so nothing needs to be set up.")
 	fmt.Println("From another machine, forward the same port with ssh -L.")

@@ -10,7 +10,7 @@ func (d *demo) services() {
 		return
 	}
 	title("Create a managed PostgreSQL service")
-	fmt.Println("(the demo is offline: the operator charts are stand-ins, and a fake operator reports Ready; no database runs)")
+	fmt.Fprintln(d.tour, "(the demo is offline: the operator charts are stand-ins, and a fake operator reports Ready; no database runs)")
 	if _, d.err = d.stack.StartServices(d.ctx); d.err != nil {
 		return
 	}
@@ -35,7 +35,7 @@ func (d *demo) services() {
 	}
 
 	title("Migrate to an external database, so that the unused operators are uninstalled")
-	fmt.Println("(the Secret company-db holds its URI; the demo has no reachable external database, so it skips verification)")
+	fmt.Fprintln(d.tour, "(the Secret company-db holds its URI; the demo has no reachable external database, so it skips verification)")
 	d.err = d.stack.Apply(d.ctx, "---\n"+externalSecret)
 	d.zae("service", "update", "postgres/main", "--external", "company-db", "--skip-verify", "--yes", "--wait")
 	d.waitOperatorsAbsent()

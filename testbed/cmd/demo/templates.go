@@ -25,7 +25,7 @@ func (d *demo) templates() {
 	}
 
 	title("Preview an edit to the template")
-	fmt.Println("(the copy raises the quota of small namespaces from 10 to 20 pods)")
+	fmt.Fprintln(d.tour, "(the copy raises the quota of small namespaces from 10 to 20 pods)")
 	var edited string
 	edited, d.err = d.stack.TutorialFile("templates.yaml", "small: 10", "small: 20")
 	d.zae("template", "diff", "-f", edited)
