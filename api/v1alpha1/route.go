@@ -209,6 +209,54 @@ func (a *ZaentrumAddon) DeployedRoute() *Route {
 	return &a.Status.Route.Route
 }
 
+// restriction is a part of a route that stays in force when a spec omits it.
+// +kubebuilder:object:generate=false
+type restriction struct {
+	// inherit takes the part from previous if r omits it.
+	inherit func(r, previous *Route)
+	// lift sets the part to its default if r omits it and could inherit it.
+	lift func(r, previous *Route)
+}
+
+var restrictions = []restriction{
+	{
+		inherit: func(r, previous *Route) {
+			if r.Access == "" && previous.Access == AccessRoles {
+				r.Access = previous.Access
+				r.Roles = previous.Roles
+			}
+		},
+		lift: func(r, _ *Route) { r.Access = cmp.Or(r.Access, AccessSignedIn) },
+	},
+	{
+		inherit: func(r, previous *Route) { r.UserHeader = cmp.Or(r.UserHeader, previous.UserHeader) },
+		lift: func(r, previous *Route) {
+			if previous.UserHeader != "" {
+				r.UserHeader = cmp.Or(r.UserHeader, DefaultUserHeader)
+			}
+		},
+	},
+	listRestriction(func(r *Route) *[]string { return &r.SignInPaths }),
+	listRestriction(func(r *Route) *[]string { return &r.OIDCCallbacks }),
+	listRestriction(func(r *Route) *[]string { return &r.Groups }),
+}
+
+// listRestriction describes a list that is inherited if it is nil, and lifted if it is empty.
+func listRestriction(field func(*Route) *[]string) restriction {
+	return restriction{
+		inherit: func(r, previous *Route) {
+			if *field(r) == nil {
+				*field(r) = *field(previous)
+			}
+		},
+		lift: func(r, previous *Route) {
+			if *field(r) == nil && *field(previous) != nil {
+				*field(r) = []string{}
+			}
+		},
+	}
+}
+
 // Inherit returns r, which may be nil, with the restrictions that it omits taken from previous: its isolation, roles,
 // sign-in paths, user header, groups and callbacks. An omitted field therefore never widens access, and an omitted
 // opening, such as a public path, ends.
@@ -222,19 +270,9 @@ func (r *Route) Inherit(previous *Route) *Route {
 		return r
 	}
 	r = r.DeepCopy()
-	if r.Access == "" && previous.Access == AccessRoles {
-		r.Access, r.Roles = previous.Access, previous.Roles
+	for _, part := range restrictions {
+		part.inherit(r, previous)
 	}
-	if r.SignInPaths == nil {
-		r.SignInPaths = previous.SignInPaths
-	}
-	if r.OIDCCallbacks == nil {
-		r.OIDCCallbacks = previous.OIDCCallbacks
-	}
-	if r.Groups == nil {
-		r.Groups = previous.Groups
-	}
-	r.UserHeader = cmp.Or(r.UserHeader, previous.UserHeader)
 	return r
 }
 
@@ -247,18 +285,8 @@ func (r *Route) Override(previous *Route) *Route {
 		return &Route{Mode: RouteShared}
 	}
 	r = r.DeepCopy()
-	r.Access = cmp.Or(r.Access, AccessSignedIn)
-	if r.SignInPaths == nil && previous.SignInPaths != nil {
-		r.SignInPaths = []string{}
-	}
-	if r.OIDCCallbacks == nil && previous.OIDCCallbacks != nil {
-		r.OIDCCallbacks = []string{}
-	}
-	if r.Groups == nil && previous.Groups != nil {
-		r.Groups = []string{}
-	}
-	if r.UserHeader == "" && previous.UserHeader != "" {
-		r.UserHeader = DefaultUserHeader
+	for _, part := range restrictions {
+		part.lift(r, previous)
 	}
 	return r
 }

@@ -2,7 +2,6 @@ package plan
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -13,13 +12,12 @@ import (
 // suggestionEntry rewrites the entry for a changed route annotation, unless the planned route already follows it. Such
 // annotations apply only to a new addon.
 func suggestionEntry(p *v1alpha1.Plan, e Entry) Entry {
-	annotation := strings.TrimSuffix(strings.TrimPrefix(e.Subject, "annotations["), "]")
 	planned := &plannedRoute(p).Route
 	suggested := cmp.Or(p.SuggestedRoute, route.ForNewAddon(p.Chart.Annotations))
 	if suggested.Isolated() && suggested.Access == "" { // the annotation is invalid, which has its own warning
 		return e
 	}
-	followed := follow(planned, suggested, annotation)
+	followed := route.Follow(planned, suggested, annotationIn(e.Subject))
 	changes := route.Changes(planned, followed)
 	if len(changes) == 0 {
 		return e
@@ -31,36 +29,28 @@ func suggestionEntry(p *v1alpha1.Plan, e Entry) Entry {
 	e.Kind = effect.Warning
 	e.Place = PlaceWarning
 	e.Message = "the chart's new suggestion is not applied to an existing addon (" + strings.Join(parts, "; ") + ")"
-	widens := slices.ContainsFunc(changes, func(c route.Change) bool { return c.Widens })
 	hasDomain := p.SuggestedRoute != nil
-	if hasDomain && !widens {
-		e.SuggestedRoute = followed
+	if hasDomain && !route.Widens(planned, followed) {
+		e.SuggestedRoute = followRestrictions(p)
 	}
 	return e
 }
 
-// follow returns the planned route with what one annotation suggests, so that the admin's other choices stay.
-func follow(planned, suggested *v1alpha1.Route, annotation string) *v1alpha1.Route {
-	if !planned.Isolated() || !suggested.Isolated() {
-		return suggested
+// followRestrictions returns the planned route with every changed suggestion that does not widen it. All entries offer this
+// one route, because commands for single annotations would undo each other.
+func followRestrictions(p *v1alpha1.Plan) *v1alpha1.Route {
+	followed := &plannedRoute(p).Route
+	for _, d := range p.Comparison.Held() {
+		if d.ID != v1alpha1.DifferenceAccessChanged || d.Path == "" {
+			continue
+		}
+		if next := route.Follow(followed, p.SuggestedRoute, annotationIn(d.Path)); !route.Widens(followed, next) {
+			followed = next
+		}
 	}
-	r := planned.DeepCopy()
-	switch annotation {
-	case v1alpha1.ChartAnnotationAccess, v1alpha1.ChartAnnotationRoles:
-		r.Access = suggested.Access
-		r.Roles = suggested.Roles
-	case v1alpha1.ChartAnnotationPublicPaths:
-		r.PublicPaths = suggested.PublicPaths
-	case v1alpha1.ChartAnnotationSignInPaths:
-		r.SignInPaths = suggested.SignInPaths
-	case v1alpha1.ChartAnnotationOIDCCallbacks:
-		r.OIDCCallbacks = suggested.OIDCCallbacks
-	case v1alpha1.ChartAnnotationPassThrough:
-		r.PassThrough = suggested.PassThrough
-	case v1alpha1.ChartAnnotationPasswords:
-		r.Passwords = suggested.Passwords
-	case v1alpha1.ChartAnnotationUserHeader:
-		r.UserHeader = suggested.UserHeader
-	}
-	return r
+	return followed
+}
+
+func annotationIn(path string) string {
+	return strings.TrimSuffix(strings.TrimPrefix(path, "annotations["), "]")
 }

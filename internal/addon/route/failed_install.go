@@ -21,12 +21,12 @@ func (f FailedInstall) Retry(suggested *v1alpha1.Route) *v1alpha1.Route {
 	}
 	// A flag that repeats the suggested roles leaves no trace, so only other roles replace them.
 	if len(f.Route.Roles) > 0 && len(next.Roles) == 0 {
-		copySetting(next, f.Route, "access")
+		copyAccess(next, f.Route)
 	}
 	for _, s := range Settings {
 		restrictedByAdmin := !f.Suggested.Isolated() || s.widens(f.Route, f.Suggested)
 		if restrictedByAdmin && s.widens(f.Route, next) {
-			copySetting(next, f.Route, s.Field)
+			s.copy(next, f.Route)
 		}
 	}
 	if !Chosen(next) { // see ForNewAddon
@@ -52,35 +52,8 @@ func (f FailedInstall) Restrict(suggested *v1alpha1.Route) *v1alpha1.Route {
 		fromChart := s.Text(f.Route) == s.Text(f.Suggested)
 		narrows := s.widens(suggested, f.Route) && !s.widens(f.Route, suggested)
 		if fromChart && narrows {
-			copySetting(next, suggested, s.Field)
+			s.copy(next, suggested)
 		}
 	}
 	return next.Override(f.Route)
-}
-
-// copySetting copies one of Settings between two isolated routes.
-func copySetting(to, from *v1alpha1.Route, field string) {
-	switch field {
-	case "access":
-		to.Access = from.Access
-		to.Roles = from.Roles
-	case "publicPaths":
-		to.PublicPaths = from.PublicPaths
-	case "passThrough":
-		to.PassThrough = from.PassThrough
-	case "oidcCallbacks":
-		to.OIDCCallbacks = from.OIDCCallbacks
-	case "signInPaths":
-		to.SignInPaths = from.SignInPaths
-	case "passwords":
-		to.Passwords = from.Passwords
-	case "userHeader":
-		to.UserHeader = from.UserHeader
-	case "groups":
-		to.Groups = from.Groups
-	case "clients":
-		to.Clients = from.Clients
-	case "peers":
-		to.Peers = from.Peers
-	}
 }

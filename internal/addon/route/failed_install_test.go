@@ -48,19 +48,19 @@ func TestFailedInstall(t *testing.T) {
 	}
 }
 
-func TestCopySetting_CoversEverySetting(t *testing.T) {
+func TestSettings_CopyEveryField(t *testing.T) {
 	from := &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Peers: []v1alpha1.Peer{{Namespace: "a"}}}
 	otherValues := map[string]any{"Peers.PodLabels": map[string]string{"app": "a"}}
 	fields.ChangeEach(t, from, otherValues, func(field string) {
 		got := &v1alpha1.Route{Mode: from.Mode}
 		for _, s := range Settings {
-			copySetting(got, from, s.Field)
+			s.copy(got, from)
 			if s.Text(got) != s.Text(from) {
-				t.Errorf("copySetting does not copy %s", s.Field)
+				t.Errorf("the setting %s is not copied", s.Field)
 			}
 		}
 		if !reflect.DeepEqual(got, from) {
-			t.Errorf("add %s to Settings and copySetting", field)
+			t.Errorf("add %s to Settings", field)
 		}
 	})
 }

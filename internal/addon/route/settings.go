@@ -2,6 +2,7 @@ package route
 
 import (
 	"cmp"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -16,39 +17,113 @@ type Setting struct {
 	Text func(*v1alpha1.Route) string
 	// widens reports whether a change between two isolated routes may admit a request, or reveal more about users.
 	widens func(from, to *v1alpha1.Route) bool
+	// copy sets the setting in to as from has it.
+	copy func(to, from *v1alpha1.Route)
+	// intersect narrows the setting in newer to what older admits too.
+	intersect func(newer, older *v1alpha1.Route)
+	// annotations are those with which a chart suggests the setting for an isolated addon.
+	annotations []string
 }
 
 // Settings lists the parts of a route. Together they cover all of its fields.
-var Settings = append([]Setting{
-	{"mode", "mode", func(r *v1alpha1.Route) string { return strings.ToLower(string(r.Mode)) }, never},
-	{"access", "access", DescribeAccess, admitsMore},
-}, optionalSettings...)
+var Settings = append([]Setting{modeSetting, accessSetting}, optionalSettings...)
 
 var optionalSettings = []Setting{
-	skipsSignIn(listSetting("publicPaths", "public paths", func(r *v1alpha1.Route) []string { return r.PublicPaths }, gains)),
-	skipsSignIn(switchSetting("passThrough", "pass-through", "all requests, without sign-in", func(r *v1alpha1.Route) bool { return r.PassThrough })),
-	listSetting("oidcCallbacks", "OIDC callbacks", func(r *v1alpha1.Route) []string { return r.OIDCCallbacks }, gains),
-	listSetting("signInPaths", "sign-in paths", func(r *v1alpha1.Route) []string { return r.SignInPaths }, loses),
-	switchSetting("passwords", "passwords", "allowed for other clients", func(r *v1alpha1.Route) bool { return r.Passwords }),
+	skipsSignIn(listSetting("publicPaths", "public paths", opening, func(r *v1alpha1.Route) *[]string { return &r.PublicPaths })).
+		suggestedBy(v1alpha1.ChartAnnotationPublicPaths),
+	skipsSignIn(switchSetting("passThrough", "pass-through", "all requests, without sign-in", func(r *v1alpha1.Route) *bool { return &r.PassThrough })).
+		suggestedBy(v1alpha1.ChartAnnotationPassThrough),
+	listSetting("oidcCallbacks", "OIDC callbacks", opening, func(r *v1alpha1.Route) *[]string { return &r.OIDCCallbacks }).
+		suggestedBy(v1alpha1.ChartAnnotationOIDCCallbacks),
+	listSetting("signInPaths", "sign-in paths", restriction, func(r *v1alpha1.Route) *[]string { return &r.SignInPaths }).
+		suggestedBy(v1alpha1.ChartAnnotationSignInPaths),
+	switchSetting("passwords", "passwords", "allowed for other clients", func(r *v1alpha1.Route) *bool { return &r.Passwords }).
+		suggestedBy(v1alpha1.ChartAnnotationPasswords),
+	userHeaderSetting,
+	listSetting("groups", "groups", filter, func(r *v1alpha1.Route) *[]string { return &r.Groups }),
+	listSetting("clients", "own clients", opening, func(r *v1alpha1.Route) *[]string { return &r.Clients }),
+	peersSetting,
+}
+
+var modeSetting = Setting{
+	Field: "mode", Label: "mode",
+	Text:      func(r *v1alpha1.Route) string { return strings.ToLower(string(r.Mode)) },
+	widens:    never,
+	copy:      func(to, from *v1alpha1.Route) { to.Mode = from.Mode },
+	intersect: func(newer, _ *v1alpha1.Route) { newer.Mode = v1alpha1.RouteIsolated },
+}
+
+var accessSetting = Setting{
+	Field: "access", Label: "access", Text: DescribeAccess,
+	widens: admitsMore, copy: copyAccess, intersect: intersectAccess,
+	annotations: []string{v1alpha1.ChartAnnotationAccess, v1alpha1.ChartAnnotationRoles},
+}
+
+var userHeaderSetting = Setting{
+	Field: "userHeader", Label: "user header",
+	Text: func(r *v1alpha1.Route) string { return strings.Join(additionalUserHeaders(r), " ") },
 	// Clients can set a header that zae no longer sets.
-	listSetting("userHeader", "user header", additionalUserHeaders, loses),
-	listSetting("groups", "groups", func(r *v1alpha1.Route) []string { return r.Groups }, filtersLess),
-	listSetting("clients", "own clients", func(r *v1alpha1.Route) []string { return r.Clients }, gains),
-	listSetting("peers", "peers", func(r *v1alpha1.Route) []string { return FormatPeers(r.Peers) }, gains),
-}
-
-func listSetting(field, label string, items func(*v1alpha1.Route) []string, widens func(from, to []string) bool) Setting {
-	text := func(r *v1alpha1.Route) string { return strings.Join(items(r), " ") }
-	return Setting{field, label, text, func(from, to *v1alpha1.Route) bool { return widens(items(from), items(to)) }}
-}
-
-func switchSetting(field, label, meaning string, on func(*v1alpha1.Route) bool) Setting {
-	return listSetting(field, label, func(r *v1alpha1.Route) []string {
-		if on(r) {
-			return []string{meaning}
+	widens: func(from, to *v1alpha1.Route) bool {
+		return loses(additionalUserHeaders(from), additionalUserHeaders(to))
+	},
+	copy: func(to, from *v1alpha1.Route) { to.UserHeader = from.UserHeader },
+	intersect: func(newer, older *v1alpha1.Route) {
+		if len(additionalUserHeaders(newer)) == 0 {
+			newer.UserHeader = older.UserHeader
 		}
-		return nil
-	}, gains)
+	},
+	annotations: []string{v1alpha1.ChartAnnotationUserHeader},
+}
+
+var peersSetting = Setting{
+	Field: "peers", Label: "peers",
+	Text:      func(r *v1alpha1.Route) string { return strings.Join(FormatPeers(r.Peers), " ") },
+	widens:    func(from, to *v1alpha1.Route) bool { return gains(FormatPeers(from.Peers), FormatPeers(to.Peers)) },
+	copy:      func(to, from *v1alpha1.Route) { to.Peers = from.Peers },
+	intersect: func(newer, older *v1alpha1.Route) { newer.Peers = common(newer.Peers, older.Peers) },
+}
+
+// listKind is how the items of a list affect access.
+type listKind struct {
+	widens    func(from, to []string) bool
+	intersect func(newer, older []string) []string
+}
+
+var (
+	opening     = listKind{gains, common[string]}
+	restriction = listKind{loses, union}
+	filter      = listKind{filtersLess, intersectFilters}
+)
+
+func listSetting(field, label string, kind listKind, items func(*v1alpha1.Route) *[]string) Setting {
+	return Setting{
+		Field: field, Label: label,
+		Text:      func(r *v1alpha1.Route) string { return strings.Join(*items(r), " ") },
+		widens:    func(from, to *v1alpha1.Route) bool { return kind.widens(*items(from), *items(to)) },
+		copy:      func(to, from *v1alpha1.Route) { *items(to) = *items(from) },
+		intersect: func(newer, older *v1alpha1.Route) { *items(newer) = kind.intersect(*items(newer), *items(older)) },
+	}
+}
+
+// switchSetting describes an opening that is on or off.
+func switchSetting(field, label, meaning string, on func(*v1alpha1.Route) *bool) Setting {
+	return Setting{
+		Field: field, Label: label,
+		Text: func(r *v1alpha1.Route) string {
+			if *on(r) {
+				return meaning
+			}
+			return ""
+		},
+		widens:    func(from, to *v1alpha1.Route) bool { return *on(to) && !*on(from) },
+		copy:      func(to, from *v1alpha1.Route) { *on(to) = *on(from) },
+		intersect: func(newer, older *v1alpha1.Route) { *on(newer) = *on(newer) && *on(older) },
+	}
+}
+
+func (s Setting) suggestedBy(annotation string) Setting {
+	s.annotations = []string{annotation}
+	return s
 }
 
 // skipsSignIn marks a setting that cannot widen a route whose paths are all public.
@@ -77,6 +152,30 @@ func loses(from, to []string) bool { return gains(to, from) }
 // filtersLess compares two filters, of which an empty one passes everything.
 func filtersLess(from, to []string) bool { return len(from) > 0 && (len(to) == 0 || gains(from, to)) }
 
+// intersectFilters returns newer if two filters have no item in common.
+func intersectFilters(newer, older []string) []string {
+	if both := common(newer, older); len(both) > 0 {
+		return both
+	}
+	if len(newer) == 0 {
+		return older
+	}
+	return newer
+}
+
+func common[T any](a, b []T) (both []T) {
+	for _, item := range a {
+		if slices.ContainsFunc(b, func(other T) bool { return reflect.DeepEqual(item, other) }) {
+			both = append(both, item)
+		}
+	}
+	return both
+}
+
+func union(a, b []string) []string {
+	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b))))
+}
+
 func never(_, _ *v1alpha1.Route) bool { return false }
 
 // Admits reports whether a route admits a signed-in user with these roles.
@@ -95,6 +194,20 @@ func admitsMore(from, to *v1alpha1.Route) bool {
 		return to.Access != v1alpha1.AccessRoles || gains(from.Roles, to.Roles)
 	}
 	return to.Access == v1alpha1.AccessPublic && from.Access != v1alpha1.AccessPublic
+}
+
+func copyAccess(to, from *v1alpha1.Route) {
+	to.Access = from.Access
+	to.Roles = from.Roles
+}
+
+func intersectAccess(newer, older *v1alpha1.Route) {
+	if roles := common(newer.Roles, older.Roles); len(roles) > 0 {
+		newer.Roles = roles
+	}
+	if newer.Access != v1alpha1.AccessRoles && older.Access != v1alpha1.AccessPublic {
+		copyAccess(newer, older)
+	}
 }
 
 // OrShared returns a route, or the one that has the same effect as none.

@@ -39,7 +39,7 @@ func TestRoute_EveryField(t *testing.T) {
 				t.Error("Route.Equal ignores the field")
 			}
 			if len(addonroute.Changes(without, &with)) == 0 {
-				t.Error("add the field to route.Settings and route.copySetting")
+				t.Error("add the field to route.Settings")
 			}
 			checkInheritance(t, field, without, &with)
 			checkRouteFlags(t, without, &with)
@@ -51,14 +51,14 @@ func TestRoute_EveryField(t *testing.T) {
 func checkInheritance(t *testing.T, field string, without, with *v1alpha1.Route) {
 	want, listed := inheritedFields[field]
 	if !listed {
-		t.Error("add the field to inheritedFields and, if it is a restriction, to Route.Inherit and Route.Override")
+		t.Error("add the field to inheritedFields and, if it is a restriction, to v1alpha1.restrictions")
 	}
 	inherited := without.Inherit(with)
 	if got := sameRoute(inherited, with); got != want {
 		t.Errorf("Route.Inherit keeps the field: %t, want %t", got, want)
 	}
 	if slices.ContainsFunc(addonroute.Changes(with, inherited), func(c addonroute.Change) bool { return c.Widens }) {
-		t.Error("omitting the field widens access; add it to Route.Inherit")
+		t.Error("omitting the field widens access; add it to v1alpha1.restrictions")
 	}
 	text, err := json.Marshal(without.Override(with))
 	if err != nil {

@@ -76,18 +76,14 @@ func (s savedRoutes) current() []string {
 func (s savedRoutes) last(origin string) *v1alpha1.Route {
 	last := s[origin].Route
 	for _, other := range s.current() {
-		last = intersectRoutes(last, s[other].Route)
+		last = route.Intersect(last, s[other].Route)
 	}
 	return last
 }
 
-func widens(from, to *v1alpha1.Route) bool {
-	return slices.ContainsFunc(route.Changes(from, to), func(c route.Change) bool { return c.Widens })
-}
-
 // restricted returns other if it admits less than current and nothing more. Otherwise it returns current.
 func restricted(current, other *v1alpha1.Route) *v1alpha1.Route {
-	if widens(other, current) && !widens(current, other) {
+	if route.Widens(other, current) && !route.Widens(current, other) {
 		return other
 	}
 	return current
@@ -204,7 +200,7 @@ func (r readSteps) checkInstalledRoute(last *v1alpha1.Route, hadData bool) error
 		return failf(v1alpha1.BackupUnavailable, "this data was only for %s, but the installed addon admits %s; restrict it first: zae addon upgrade %s %s",
 			route.DescribeAccess(last), route.DescribeAccess(deployed), r.addon.Name, flag)
 	}
-	if widens(last, deployed) {
+	if route.Widens(last, deployed) {
 		r.warn("the installed addon keeps its access, which is wider than the last rule for this data (%s)", route.Describe(last))
 	}
 	return nil
@@ -218,13 +214,13 @@ func (r readSteps) setRoute(ctx context.Context, target *record, last *v1alpha1.
 		return err
 	}
 	if rule := removed.IsolatedRoute(); rule != nil {
-		last = intersectRoutes(last, rule)
+		last = route.Intersect(last, rule)
 	}
 	recorded := target.Addon.Spec.Route
 	if last.Equal(recorded) {
 		return nil
 	}
-	if widens(recorded, last) {
+	if route.Widens(recorded, last) {
 		r.warn("access was widened after this backup; check that the backup's values and secrets still protect the addon")
 	}
 	target.Addon.Spec.Route = last.Override(recorded)

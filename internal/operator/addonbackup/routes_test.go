@@ -7,6 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/portal/gateway/access"
 )
 
@@ -93,9 +94,9 @@ func TestRoutes_PreferTheRestriction(t *testing.T) {
 	for name, got := range map[string]*v1alpha1.Route{
 		"pending restriction": withPendingRestriction(desiring(finance), open),
 		"pending opening":     withPendingRestriction(desiring(open), finance),
-		"common role":         intersectRoutes(financeAnd("family"), financeAnd("audit")),
-		"partly wider":        intersectRoutes(withPasswords, open),
-		"partly narrower":     intersectRoutes(open, withPasswords),
+		"common role":         route.Intersect(financeAnd("family"), financeAnd("audit")),
+		"partly wider":        route.Intersect(withPasswords, open),
+		"partly narrower":     route.Intersect(open, withPasswords),
 		"later drill":         savedRoutes{"own": {Route: finance}, "drill": {Route: open, Time: metav1.Now()}}.last("own"),
 	} {
 		if !got.Equal(finance) {

@@ -1,12 +1,12 @@
-package addonbackup
+package route
 
 import (
 	"math/rand/v2"
 	"reflect"
+	"slices"
 	"testing"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/addon/route"
 )
 
 // fillRandomly draws from few values, so that two results often overlap.
@@ -47,25 +47,34 @@ func randomRoute(t *testing.T, random *rand.Rand) *v1alpha1.Route {
 	return r
 }
 
-func TestIntersectRoutes_WidensNoField(t *testing.T) {
+func TestIntersect_WidensNoField(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 0))
 	disjoint := func(a, b []string) bool { return len(a) > 0 && len(b) > 0 && len(common(a, b)) == 0 }
 	for range 2000 {
 		older := randomRoute(t, random)
 		newer := randomRoute(t, random)
-		got := intersectRoutes(older, newer)
+		got := Intersect(older, newer)
 		validAccess := (got.Access == v1alpha1.AccessRoles) == (len(got.Roles) > 0)
 		validMode := got.Isolated() || reflect.DeepEqual(got, &v1alpha1.Route{Mode: v1alpha1.RouteShared})
-		if !validAccess || !validMode || widens(newer, got) {
+		if !validAccess || !validMode || Widens(newer, got) {
 			t.Fatalf("the result is invalid, or widens the newer route:\nolder %+v\nnewer %+v\ngot   %+v", older, newer, got)
 		}
 		newerDecides := map[string]bool{
 			"access": disjoint(older.Roles, newer.Roles), "groups": disjoint(older.Groups, newer.Groups), "userHeader": newer.UserHeader != "",
 		}
-		for _, change := range route.Changes(older, got) {
+		for _, change := range Changes(older, got) {
 			if change.Widens && !newerDecides[change.Field] {
-				t.Fatalf("intersectRoutes does not limit %s:\nolder %+v\nnewer %+v\ngot   %+v", change.Field, older, newer, got)
+				t.Fatalf("Intersect does not limit %s:\nolder %+v\nnewer %+v\ngot   %+v", change.Field, older, newer, got)
 			}
+		}
+	}
+}
+
+func TestSettings_NameEverySuggestion(t *testing.T) {
+	for annotation, purpose := range Annotations {
+		named := slices.ContainsFunc(Settings, func(s Setting) bool { return slices.Contains(s.annotations, annotation) })
+		if want := purpose.Suggests() && annotation != v1alpha1.ChartAnnotationMode; named != want {
+			t.Errorf("a setting names %s: %t, want %t", annotation, named, want)
 		}
 	}
 }
