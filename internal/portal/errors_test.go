@@ -81,7 +81,7 @@ func TestCreate_RejectsInvalidRequests(t *testing.T) {
 		"two documents":           {`{"chart":"` + exampleRef + `:1.2.0"} {"x":"` + canary + `"}`, "malformed", "not valid JSON"},
 		"half a document":         {`{"secretValues":{"a":"` + canary, "malformed", "not valid JSON"},
 		"a number beyond 64 bits": {body(`"values":{"a":{"b":[1,18446744073709551617]}}`), "malformed", "values.a.b[1] is an integer too large"},
-		"a null":                  {body(`"digest":null`), "malformed", "digest is null"},
+		"a null as the chart":     {`{"chart":null}`, "invalid", "chart is required"},
 		"a null as a secret":      {body(`"secretValues":{"a":null}`), "invalid", "a is empty"},
 		"a list":                  {`["` + canary + `"]`, "malformed", "not a JSON object"},
 		"null":                    {`null`, "malformed", "not a JSON object"},
@@ -511,7 +511,7 @@ func TestRequest_RejectsUnsupportedOptions(t *testing.T) {
 	}{
 		"a dry run in the query":            {"POST", apitype.PathAddons + "?dryRun=true", `{"proxyUrl":"http://my-addon"}`, nil, 400, "malformed", "unknown parameter dryRun"},
 		"a generation in the query":         {"POST", install + "?generation=7", "", nil, 400, "malformed", "unknown parameter generation"},
-		"a generation that is null":         {"POST", install, `{"generation":null}`, nil, 400, "malformed", "generation is null"},
+		"a generation that is null":         {"PATCH", chartPath("example"), `{"suspend":true,"generation":null}`, nil, 400, "malformed", "generation is null"},
 		"a query that cannot be read":       {"POST", install + "?a=1;b=2", "", nil, 400, "malformed", "query"},
 		"one of a reading call":             {"GET", apitype.PathSlots + "?slot=a;b", "", nil, 400, "malformed", "query"},
 		"a query of PATCH":                  {"PATCH", chartPath("example") + "?suspend=false", `{"suspend":true}`, nil, 400, "malformed", "unknown parameter suspend"},

@@ -80,12 +80,26 @@ func DecodeBody(w http.ResponseWriter, r *http.Request, into any) error {
 	if usesPlatformShapes(w) {
 		body = nullValuesToEmpty(body)
 	}
+	if r.Method == http.MethodPost {
+		return decodeObject(body, into, nullIsAbsent)
+	}
 	return DecodeStrict(body, into)
 }
 
 // DecodeStrict decodes one JSON object. It rejects unknown, duplicate and wrongly cased fields, so that a typo such as
 // secretValue is not ignored. Errors quote field names, never values.
-func DecodeStrict(body []byte, into any) error {
+func DecodeStrict(body []byte, into any) error { return decodeObject(body, into, nullIsRefused) }
+
+// nullPolicy is what a top-level null means.
+type nullPolicy int
+
+const (
+	// nullIsRefused is for a patch, whose sender may expect null to clear a field.
+	nullIsRefused nullPolicy = iota
+	nullIsAbsent
+)
+
+func decodeObject(body []byte, into any, nulls nullPolicy) error {
 	switch trimmed := bytes.TrimSpace(body); {
 	case len(trimmed) == 0:
 		return fault.New(fault.Malformed, "the body is empty")
@@ -105,7 +119,7 @@ func DecodeStrict(body []byte, into any) error {
 		return fault.New(fault.Malformed, "the body has a field of the wrong type")
 	}
 	if len(strict) == 0 {
-		return rejectLossyValues(body)
+		return rejectLossyValues(body, nulls)
 	}
 	var messages []string
 	for _, e := range strict {
@@ -116,9 +130,9 @@ func DecodeStrict(body []byte, into any) error {
 		WithHint("field names are case-sensitive")
 }
 
-// rejectLossyValues rejects input that decoding would change: a null field would be treated as absent, dropping a
-// precondition or a request to clear values, and a huge integer would be rounded.
-func rejectLossyValues(body []byte) error {
+// rejectLossyValues rejects input that decoding would change: a null field would be treated as absent, and a huge
+// integer would be rounded.
+func rejectLossyValues(body []byte, nulls nullPolicy) error {
 	decoder := json.NewDecoder(bytes.NewReader(body))
 	decoder.UseNumber()
 	var fields map[string]any
@@ -126,7 +140,7 @@ func rejectLossyValues(body []byte) error {
 		return Malformed("the body is not a JSON object")
 	}
 	for _, name := range slices.Sorted(maps.Keys(fields)) {
-		if fields[name] == nil {
+		if fields[name] == nil && nulls == nullIsRefused {
 			return Malformed("%s is null", Sanitize(name)).WithHint("omit the field or set a value")
 		}
 	}
