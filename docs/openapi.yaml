@@ -353,8 +353,8 @@ components:
             version in the plan.
           type: string
         features:
-          description: 'The optional request fields that this server accepts: atomic
-            and restore.'
+          description: 'The optional request fields that this server accepts: atomic,
+            restore, rollback, usage and carry-over.'
           items:
             type: string
           type: array
@@ -408,6 +408,10 @@ components:
           description: Set if other pods can connect to an isolated addon, because
             the cluster does not enforce its NetworkPolicy.
           type: string
+        neverHealthy:
+          description: Whether no revision has been healthy yet. If so, preview a
+            change of chart with inherit.
+          type: boolean
         observedGeneration:
           type: integer
         operations:
@@ -952,8 +956,8 @@ components:
         available:
           type: boolean
         features:
-          description: 'The optional parts of the API that the server supports: shared-route
-            and preview-archive.'
+          description: 'The optional parts of the API that the server supports: shared-route,
+            preview-archive and carry-over.'
           items:
             type: string
           type: array
@@ -2407,6 +2411,59 @@ components:
       - image
       - tagInput
       type: object
+    Inherit:
+      additionalProperties: false
+      description: Inherit selects the parts of a request that the server may fill
+        in.
+      properties:
+        route:
+          description: The route. Set it if the user chose none, or to apply the user's
+            choices to the result.
+          type: boolean
+        secrets:
+          description: The kept secret inputs and bindings that the request does not
+            set.
+          type: boolean
+        values:
+          description: The kept plain values that the request does not set.
+          type: boolean
+        version:
+          description: The version of the kept data. Set it if the user chose no version.
+          type: boolean
+      type: object
+    Inherited:
+      description: Inherited has the fields to replace in a request. Preview the result
+        again, without inherit.
+      properties:
+        keptValues:
+          description: The kept plain values alone, for a client that edits single
+            list items.
+          type: object
+        notes:
+          description: Sentences to show to the user.
+          items:
+            type: string
+          type: array
+        route:
+          $ref: '#/components/schemas/Route'
+          description: For a new addon, the route to start from. For an existing one,
+            it is set only if no revision has been healthy yet and the chart suggests
+            less access.
+        secretRefs:
+          additionalProperties:
+            $ref: '#/components/schemas/SecretRef'
+          description: The request's secretRefs, and the kept ones for the inputs
+            that it does not set.
+          type: object
+        values:
+          description: The kept plain values, with those of the request merged over
+            them.
+          type: object
+        version:
+          description: The kept version. Omitted if it is the planned one, or cannot
+            be fetched.
+          type: string
+      type: object
     Input:
       description: Input is a configurable value of the planned chart.
       properties:
@@ -2731,6 +2788,12 @@ components:
         values:
           description: Values are the revision's plain values.
           type: object
+        valuesFrom:
+          description: ValuesFrom lists the revision's secret inputs whose Secret
+            was kept, and its bindings whose service still exists.
+          items:
+            $ref: '#/components/schemas/ValuesSource'
+          type: array
         valuesLeftOut:
           description: ValuesLeftOut is true if Values omits the values, because they
             are too large or contain a secret.
@@ -3405,7 +3468,7 @@ components:
           $ref: '#/components/schemas/KeptRevision'
           description: Kept is the revision of the same chart that a removed addon
             of this name left with its data or values. It is set until the addon is
-            installed. The CLI and the settings page start from it; the operator applies
+            installed. A preview with inherit starts from it; the operator applies
             only the spec.
         objects:
           description: Objects are all rendered objects, in apply order.
@@ -3794,6 +3857,10 @@ components:
           items:
             $ref: '#/components/schemas/ObjectDiff'
           type: array
+        inherited:
+          $ref: '#/components/schemas/Inherited'
+          description: For a request with inherit. Omitted if it inherits nothing.
+            The plan is that of the request as it was sent.
         undeclared:
           description: 'For a request with spec: what an apply keeps of the stored
             spec although its file omits it.'
@@ -3828,6 +3895,10 @@ components:
         create:
           $ref: '#/components/schemas/CreateRequest'
           description: A request that would create or replace the addon.
+        inherit:
+          $ref: '#/components/schemas/Inherit'
+          description: With create or patch, asks what the request inherits from kept
+            data or from a first install that failed.
         name:
           description: The addon's name. Required with patch and spec.
           type: string
@@ -4435,6 +4506,11 @@ components:
     Rollback:
       description: Rollback is the response to GET /api/portal/addon-charts/{name}/rollback.
       properties:
+        keepSecrets:
+          $ref: '#/components/schemas/RollbackChoice'
+          description: 'The same rollback with the current secret inputs and bindings.
+            Omitted unless there is a choice: the patch changes them, and something
+            else too.'
         name:
           type: string
         notes:
@@ -4456,6 +4532,20 @@ components:
       required:
       - name
       - target
+      - patch
+      - notes
+      type: object
+    RollbackChoice:
+      description: RollbackChoice is an alternative to the patch and the notes of
+        a rollback.
+      properties:
+        notes:
+          items:
+            type: string
+          type: array
+        patch:
+          $ref: '#/components/schemas/PatchRequest'
+      required:
       - patch
       - notes
       type: object
@@ -13766,6 +13856,11 @@ paths:
       - description: The revision's number. Defaults to the previous healthy revision.
         in: query
         name: revision
+        schema:
+          type: string
+      - description: If true, the patch keeps the current secret inputs and bindings.
+        in: query
+        name: keepSecrets
         schema:
           type: string
       responses:

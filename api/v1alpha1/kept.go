@@ -29,6 +29,11 @@ type KeptRevision struct {
 	// +optional
 	ValuesLeftOut bool `json:"valuesLeftOut,omitempty"`
 
+	// ValuesFrom lists the revision's secret inputs whose Secret was kept, and its bindings whose service still exists.
+	// +optional
+	// +listType=atomic
+	ValuesFrom []ValuesSource `json:"valuesFrom,omitempty"`
+
 	// RemovedAt is when this was recorded.
 	RemovedAt metav1.Time `json:"removedAt"`
 }

@@ -80,6 +80,12 @@ const (
 
 	DetailDowngrade     = "downgrade"           // the application is older than the deployed one
 	DetailKeptDowngrade = "kept-data-downgrade" // the application or the chart is older than that of the kept data
+
+	DetailNeverReady        = "revision-never-ready"       // a rollback restores a revision that was never healthy
+	DetailRolledBack        = "revision-rolled-back"       // a rollback restores a revision that an earlier rollback replaced
+	DetailWiderThanRevision = "access-wider-than-revision" // a rollback keeps access that is wider than the revision's was
+	DetailWiderThanKept     = "access-wider-than-kept"     // the access is wider than that of the kept data
+	DetailKeptSecretUnused  = "kept-secret-unused"         // a kept secret input or binding is not set
 )
 
 // The IDs of effects.
@@ -98,6 +104,12 @@ const (
 	DetailKeyReplaced = "key-replaced"         // a deployed random key gets another value
 	DetailUnreachable = "primary-without-pods" // the primary Service selects no pods
 	DetailBackupFirst = "backup-first"         // the addon is backed up before the change
+
+	DetailDatastoreReplaced = "datastore-replaced" // an input that is bound to a datastore gets another source
+	DetailSecretReturns     = "secret-returns"     // a rollback restores an earlier value of a secret input
+	DetailBindingReturns    = "binding-returns"    // a rollback restores an earlier binding
+	DetailSecretCleared     = "secret-cleared"     // a rollback clears a secret input or a binding
+	DetailKeptSecretReused  = "kept-secret-reused" // a new addon uses a kept secret input or binding
 
 	DetailAccessWidened  = "access-widened"        // the route admits more users or requests
 	DetailRouteChanged   = "route-changed"         // any other change of the route

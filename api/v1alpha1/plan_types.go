@@ -79,7 +79,7 @@ type Plan struct {
 	SuggestedRoute *Route `json:"suggestedRoute,omitempty"`
 
 	// Kept is the revision of the same chart that a removed addon of this name left with its data or values. It is set
-	// until the addon is installed. The CLI and the settings page start from it; the operator applies only the spec.
+	// until the addon is installed. A preview with inherit starts from it; the operator applies only the spec.
 	// +optional
 	Kept *KeptRevision `json:"kept,omitempty"`
 

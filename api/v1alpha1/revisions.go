@@ -89,6 +89,12 @@ func NumberRevisions(history []Installation) {
 	}
 }
 
+// EverHealthy reports whether any revision has been healthy. The history always keeps the latest one that was.
+func (a *ZaentrumAddon) EverHealthy() bool {
+	healthyNow := a.Status.Phase == PhaseReady && JobsFinished(a.Status.Jobs)
+	return healthyNow || slices.ContainsFunc(a.Status.History, func(revision Installation) bool { return revision.Ready })
+}
+
 // DeployedVersion returns the version of the deployed chart, or "" if there is none or it is unknown.
 func (a *ZaentrumAddon) DeployedVersion() string {
 	switch s := &a.Status; {

@@ -172,6 +172,9 @@ type ValuesSource struct {
 	Optional bool `json:"optional,omitempty"`
 }
 
+// IsSecretInput reports whether s sets one input from a Secret. That includes a binding.
+func (s ValuesSource) IsSecretInput() bool { return s.Kind == ValuesFromSecret && s.TargetPath != "" }
+
 // Key is the key that s reads.
 func (s ValuesSource) Key() string {
 	if s.ValuesKey == "" {
@@ -362,6 +365,11 @@ type Installation struct {
 	// +optional
 	// +listType=atomic
 	Sources []RevisionSource `json:"sources,omitempty"`
+
+	// Route is the last route that was deployed with this revision. A rollback compares it with the current route, but does
+	// not restore it. It is omitted if an earlier release recorded the revision.
+	// +optional
+	Route *Route `json:"route,omitempty"`
 
 	// RenderVersion identifies the rules by which the chart's schema and values are read. A revision keeps its rules
 	// across upgrades of zae.

@@ -103,6 +103,16 @@ type PreviewStatus struct {
 	// +optional
 	Plan *Plan `json:"plan,omitempty"`
 
+	// FirstRoute is the route with which to add an addon that has never been installed: plan.suggestedRoute, with the
+	// restrictions that an admin chose for an earlier attempt.
+	// +optional
+	FirstRoute *Route `json:"firstRoute,omitempty"`
+
+	// RestrictedRoute is the addon's route with the stricter settings that the planned chart suggests. It is set only if there
+	// are any, and no revision has been healthy yet.
+	// +optional
+	RestrictedRoute *Route `json:"restrictedRoute,omitempty"`
+
 	// Diff lists the objects that would be created, updated or deleted.
 	// +optional
 	// +listType=atomic

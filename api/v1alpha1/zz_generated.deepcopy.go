@@ -487,6 +487,11 @@ func (in *Installation) DeepCopyInto(out *Installation) {
 		*out = make([]RevisionSource, len(*in))
 		copy(*out, *in)
 	}
+	if in.Route != nil {
+		in, out := &in.Route, &out.Route
+		*out = new(Route)
+		(*in).DeepCopyInto(*out)
+	}
 	if in.KeptClaims != nil {
 		in, out := &in.KeptClaims, &out.KeptClaims
 		*out = make([]string, len(*in))
@@ -560,6 +565,11 @@ func (in *KeptRevision) DeepCopyInto(out *KeptRevision) {
 		in, out := &in.Values, &out.Values
 		*out = new(runtime.RawExtension)
 		(*in).DeepCopyInto(*out)
+	}
+	if in.ValuesFrom != nil {
+		in, out := &in.ValuesFrom, &out.ValuesFrom
+		*out = make([]ValuesSource, len(*in))
+		copy(*out, *in)
 	}
 	in.RemovedAt.DeepCopyInto(&out.RemovedAt)
 }
@@ -852,6 +862,16 @@ func (in *PreviewStatus) DeepCopyInto(out *PreviewStatus) {
 	if in.Plan != nil {
 		in, out := &in.Plan, &out.Plan
 		*out = new(Plan)
+		(*in).DeepCopyInto(*out)
+	}
+	if in.FirstRoute != nil {
+		in, out := &in.FirstRoute, &out.FirstRoute
+		*out = new(Route)
+		(*in).DeepCopyInto(*out)
+	}
+	if in.RestrictedRoute != nil {
+		in, out := &in.RestrictedRoute, &out.RestrictedRoute
+		*out = new(Route)
 		(*in).DeepCopyInto(*out)
 	}
 	if in.Diff != nil {

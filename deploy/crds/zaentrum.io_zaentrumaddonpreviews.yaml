@@ -375,6 +375,149 @@ spec:
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic
+              firstRoute:
+                description: |-
+                  FirstRoute is the route with which to add an addon that has never been installed: plan.suggestedRoute, with the
+                  restrictions that an admin chose for an earlier attempt.
+                properties:
+                  access:
+                    description: |-
+                      Access is who may use the addon: any signed-in user (the default), users with one of Roles, or anyone. If it is
+                      omitted, deployed roles stay in force.
+                    enum:
+                    - SignedIn
+                    - Roles
+                    - Public
+                    type: string
+                  clients:
+                    description: |-
+                      Clients are the application's own clients at the identity provider. Their tokens reach it unchanged, and identify
+                      no user to zae. The tokens of zae's clients never do.
+                    items:
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  groups:
+                    description: Groups limits the user's groups and roles that the
+                      addon learns to these and Roles. A final * matches any text.
+                    items:
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  mode:
+                    description: Mode is Isolated for a host of its own behind zae's
+                      sign-in, or Shared for a path on the portal's origin.
+                    enum:
+                    - Isolated
+                    - Shared
+                    type: string
+                  oidcCallbacks:
+                    description: |-
+                      OIDCCallbacks turn on the addon's OpenID Connect issuer. Each is a redirect URI: a path on the addon's host, or a
+                      URI with a native application's own scheme.
+                    items:
+                      maxLength: 256
+                      pattern: ^([a-z][a-z0-9.+-]*:)?/[A-Za-z0-9._~@+/:?&=-]*$
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  passThrough:
+                    description: |-
+                      PassThrough lets every request reach an application that checks its own clients. Access still decides who gets an
+                      identity from zae.
+                    type: boolean
+                  passwords:
+                    description: Passwords lets admitted users create passwords for
+                      clients that cannot follow a browser's sign-in, such as Git.
+                    type: boolean
+                  peers:
+                    description: |-
+                      Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
+                      sign-in and can claim to be any user.
+                    items:
+                      description: Peer selects pods that may connect to an isolated
+                        addon.
+                      properties:
+                        namespace:
+                          description: Namespace defaults to the addon's.
+                          maxLength: 63
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                        podLabels:
+                          additionalProperties:
+                            type: string
+                          description: PodLabels selects pods in the namespace. Without
+                            it, all of them may connect.
+                          maxProperties: 16
+                          type: object
+                      type: object
+                      x-kubernetes-validations:
+                      - message: set namespace, podLabels or both
+                        rule: has(self.__namespace__) || (has(self.podLabels) && size(self.podLabels)
+                          > 0)
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  publicPaths:
+                    description: PublicPaths need no sign-in, and neither do the paths
+                      below them. Use them for the application's own API clients.
+                    items:
+                      maxLength: 256
+                      pattern: ^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  roles:
+                    description: Roles are the roles or groups, as in the token's
+                      role claim, of which a user needs one.
+                    items:
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  signInPaths:
+                    description: SignInPaths and the paths below them need a sign-in,
+                      even if Access or PublicPaths make them public.
+                    items:
+                      maxLength: 256
+                      pattern: ^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  userHeader:
+                    description: UserHeader also carries the user's name, for an application
+                      that cannot read Remote-User. Clients cannot set it.
+                    pattern: ^([Xx]-[A-Za-z0-9-]{1,62}|Remote-User)$
+                    type: string
+                required:
+                - mode
+                type: object
+                x-kubernetes-validations:
+                - message: roles must be set if and only if access is Roles
+                  rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
+                    && size(self.roles) > 0)
+                - message: passwords require the mode Isolated
+                  rule: self.mode == 'Isolated' || !has(self.passwords) || !self.passwords
+                - message: access, publicPaths and peers require the mode Isolated
+                  rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
+                    || has(self.peers))
+                - message: oidcCallbacks and passThrough require the mode Isolated
+                  rule: self.mode == 'Isolated' || !(has(self.oidcCallbacks) || has(self.passThrough))
+                - message: signInPaths, userHeader, groups and clients require the
+                    mode Isolated
+                  rule: self.mode == 'Isolated' || !(has(self.signInPaths) || has(self.userHeader)
+                    || has(self.groups) || has(self.clients))
               kept:
                 description: Kept answers spec.listKept. It is sorted by addon, with
                   data first.
@@ -817,7 +960,7 @@ spec:
                   kept:
                     description: |-
                       Kept is the revision of the same chart that a removed addon of this name left with its data or values. It is set
-                      until the addon is installed. The CLI and the settings page start from it; the operator applies only the spec.
+                      until the addon is installed. A preview with inherit starts from it; the operator applies only the spec.
                     properties:
                       appImage:
                         description: AppImage is that of the revision's plan.
@@ -833,6 +976,48 @@ spec:
                         description: Values are the revision's plain values.
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
+                      valuesFrom:
+                        description: ValuesFrom lists the revision's secret inputs
+                          whose Secret was kept, and its bindings whose service still
+                          exists.
+                        items:
+                          description: |-
+                            ValuesSource reads values from one key of a Secret or ConfigMap. The object must be named zaentrum-addon-<addon>-…
+                            and labeled zaentrum.io/addon=<addon>; any other is refused without being read.
+                          properties:
+                            kind:
+                              description: ValuesSourceKind is the kind of object
+                                a ValuesSource reads.
+                              enum:
+                              - Secret
+                              - ConfigMap
+                              type: string
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            optional:
+                              description: Optional tolerates a missing object or
+                                key.
+                              type: boolean
+                            targetPath:
+                              description: |-
+                                TargetPath is a dotted values path. If set, the key's content is assigned to that path as a string instead of
+                                being parsed as a values document.
+                              maxLength: 1024
+                              type: string
+                            valuesKey:
+                              description: |-
+                                ValuesKey is the key to read, values.yaml by default. The key must hold a complete YAML or JSON values document
+                                unless TargetPath is set.
+                              maxLength: 253
+                              type: string
+                          required:
+                          - kind
+                          - name
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
                       valuesLeftOut:
                         description: ValuesLeftOut is true if Values omits the values,
                           because they are too large or contain a secret.
@@ -1239,6 +1424,149 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                 type: object
+              restrictedRoute:
+                description: |-
+                  RestrictedRoute is the addon's route with the stricter settings that the planned chart suggests. It is set only if there
+                  are any, and no revision has been healthy yet.
+                properties:
+                  access:
+                    description: |-
+                      Access is who may use the addon: any signed-in user (the default), users with one of Roles, or anyone. If it is
+                      omitted, deployed roles stay in force.
+                    enum:
+                    - SignedIn
+                    - Roles
+                    - Public
+                    type: string
+                  clients:
+                    description: |-
+                      Clients are the application's own clients at the identity provider. Their tokens reach it unchanged, and identify
+                      no user to zae. The tokens of zae's clients never do.
+                    items:
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  groups:
+                    description: Groups limits the user's groups and roles that the
+                      addon learns to these and Roles. A final * matches any text.
+                    items:
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  mode:
+                    description: Mode is Isolated for a host of its own behind zae's
+                      sign-in, or Shared for a path on the portal's origin.
+                    enum:
+                    - Isolated
+                    - Shared
+                    type: string
+                  oidcCallbacks:
+                    description: |-
+                      OIDCCallbacks turn on the addon's OpenID Connect issuer. Each is a redirect URI: a path on the addon's host, or a
+                      URI with a native application's own scheme.
+                    items:
+                      maxLength: 256
+                      pattern: ^([a-z][a-z0-9.+-]*:)?/[A-Za-z0-9._~@+/:?&=-]*$
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  passThrough:
+                    description: |-
+                      PassThrough lets every request reach an application that checks its own clients. Access still decides who gets an
+                      identity from zae.
+                    type: boolean
+                  passwords:
+                    description: Passwords lets admitted users create passwords for
+                      clients that cannot follow a browser's sign-in, such as Git.
+                    type: boolean
+                  peers:
+                    description: |-
+                      Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
+                      sign-in and can claim to be any user.
+                    items:
+                      description: Peer selects pods that may connect to an isolated
+                        addon.
+                      properties:
+                        namespace:
+                          description: Namespace defaults to the addon's.
+                          maxLength: 63
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                        podLabels:
+                          additionalProperties:
+                            type: string
+                          description: PodLabels selects pods in the namespace. Without
+                            it, all of them may connect.
+                          maxProperties: 16
+                          type: object
+                      type: object
+                      x-kubernetes-validations:
+                      - message: set namespace, podLabels or both
+                        rule: has(self.__namespace__) || (has(self.podLabels) && size(self.podLabels)
+                          > 0)
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  publicPaths:
+                    description: PublicPaths need no sign-in, and neither do the paths
+                      below them. Use them for the application's own API clients.
+                    items:
+                      maxLength: 256
+                      pattern: ^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  roles:
+                    description: Roles are the roles or groups, as in the token's
+                      role claim, of which a user needs one.
+                    items:
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  signInPaths:
+                    description: SignInPaths and the paths below them need a sign-in,
+                      even if Access or PublicPaths make them public.
+                    items:
+                      maxLength: 256
+                      pattern: ^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  userHeader:
+                    description: UserHeader also carries the user's name, for an application
+                      that cannot read Remote-User. Clients cannot set it.
+                    pattern: ^([Xx]-[A-Za-z0-9-]{1,62}|Remote-User)$
+                    type: string
+                required:
+                - mode
+                type: object
+                x-kubernetes-validations:
+                - message: roles must be set if and only if access is Roles
+                  rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
+                    && size(self.roles) > 0)
+                - message: passwords require the mode Isolated
+                  rule: self.mode == 'Isolated' || !has(self.passwords) || !self.passwords
+                - message: access, publicPaths and peers require the mode Isolated
+                  rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
+                    || has(self.peers))
+                - message: oidcCallbacks and passThrough require the mode Isolated
+                  rule: self.mode == 'Isolated' || !(has(self.oidcCallbacks) || has(self.passThrough))
+                - message: signInPaths, userHeader, groups and clients require the
+                    mode Isolated
+                  rule: self.mode == 'Isolated' || !(has(self.signInPaths) || has(self.userHeader)
+                    || has(self.groups) || has(self.clients))
               valuesSecrets:
                 description: ValuesSecrets lists the addon's values Secrets without
                   their data, including those kept from a removed addon.

@@ -52,7 +52,7 @@ type Availability struct {
 	Note string `json:"note,omitempty"`
 	// The domain under which isolated addons are served. Omitted if the installation has none.
 	AppsDomain string `json:"appsDomain,omitempty"`
-	// The optional parts of the API that the server supports: shared-route and preview-archive.
+	// The optional parts of the API that the server supports: shared-route, preview-archive and carry-over.
 	Features []string `json:"features,omitempty"`
 }
 
@@ -62,6 +62,9 @@ const (
 	FeatureSharedRoute = "shared-route"
 	// FeaturePreviewArchive means that the server accepts PreviewRequest.Archive.
 	FeaturePreviewArchive = "preview-archive"
+	// FeatureCarryOver means that the server accepts PreviewRequest.Inherit, and keepSecrets for a rollback. AddonChart.Features
+	// lists it too.
+	FeatureCarryOver = "carry-over"
 )
 
 // Supports reports whether the server has a feature. The receiver may be nil.
@@ -200,6 +203,8 @@ type AddonChart struct {
 	AppVersion string `json:"appVersion,omitempty"`
 	// The chart version in the spec or, for an archive URL, the chart version in the plan.
 	DesiredVersion string `json:"desiredVersion,omitempty"`
+	// Whether no revision has been healthy yet. If so, preview a change of chart with inherit.
+	NeverHealthy bool `json:"neverHealthy,omitempty"`
 	// Set if the addon is installed and suspended, and its spec differs from the deployed revision.
 	Pending *PendingChange `json:"pending,omitempty"`
 	// The tool that applies the resource and will revert changes made elsewhere: Flux, Argo CD, Helm, kubectl or the
@@ -225,7 +230,7 @@ type AddonChart struct {
 	KeepSuspended bool `json:"keepSuspended,omitempty"`
 	// The atomic install that wrote the current generation, if any.
 	Atomic *AtomicStatus `json:"atomic,omitempty"`
-	// The optional request fields that this server accepts: atomic and restore.
+	// The optional request fields that this server accepts: atomic, restore, rollback, usage and carry-over.
 	Features []string `json:"features,omitempty"`
 	// Omitted unless automatic updates are on.
 	AutoUpdate *AutoUpdate `json:"autoUpdate,omitempty"`

@@ -50,6 +50,15 @@ type Rollback struct {
 	Notes []string `json:"notes"`
 	// Whether the patch leaves the chart, values and valuesFrom as they are.
 	Unchanged bool `json:"unchanged,omitempty"`
+	// The same rollback with the current secret inputs and bindings. Omitted unless there is a choice: the patch changes them,
+	// and something else too.
+	KeepSecrets *RollbackChoice `json:"keepSecrets,omitempty"`
+}
+
+// RollbackChoice is an alternative to the patch and the notes of a rollback.
+type RollbackChoice struct {
+	Patch PatchRequest `json:"patch"`
+	Notes []string     `json:"notes"`
 }
 
 // The entries of AddonChart.Features.

@@ -25,6 +25,37 @@ type PreviewRequest struct {
 	Archive []byte `json:"archive,omitempty"`
 	// Annotations to plan with, in addition to those of the addon.
 	Annotations map[string]string `json:"annotations,omitempty"`
+	// With create or patch, asks what the request inherits from kept data or from a first install that failed.
+	Inherit *Inherit `json:"inherit,omitempty"`
+}
+
+// Inherit selects the parts of a request that the server may fill in.
+type Inherit struct {
+	// The version of the kept data. Set it if the user chose no version.
+	Version bool `json:"version,omitempty"`
+	// The kept plain values that the request does not set.
+	Values bool `json:"values,omitempty"`
+	// The kept secret inputs and bindings that the request does not set.
+	Secrets bool `json:"secrets,omitempty"`
+	// The route. Set it if the user chose none, or to apply the user's choices to the result.
+	Route bool `json:"route,omitempty"`
+}
+
+// Inherited has the fields to replace in a request. Preview the result again, without inherit.
+type Inherited struct {
+	// The kept version. Omitted if it is the planned one, or cannot be fetched.
+	Version string `json:"version,omitempty"`
+	// The kept plain values, with those of the request merged over them.
+	Values map[string]any `json:"values,omitempty"`
+	// The kept plain values alone, for a client that edits single list items.
+	KeptValues map[string]any `json:"keptValues,omitempty"`
+	// The request's secretRefs, and the kept ones for the inputs that it does not set.
+	SecretRefs map[string]SecretRef `json:"secretRefs,omitempty"`
+	// For a new addon, the route to start from. For an existing one, it is set only if no revision has been healthy yet and
+	// the chart suggests less access.
+	Route *v1alpha1.Route `json:"route,omitempty"`
+	// Sentences to show to the user.
+	Notes []string `json:"notes,omitempty"`
 }
 
 // Preview is the response to POST /api/portal/addon-previews.
@@ -38,6 +69,8 @@ type Preview struct {
 	ValuesSecrets []ValuesSecret `json:"valuesSecrets,omitempty"`
 	// For a request with spec: what an apply keeps of the stored spec although its file omits it.
 	Undeclared []UndeclaredFields `json:"undeclared,omitempty"`
+	// For a request with inherit. Omitted if it inherits nothing. The plan is that of the request as it was sent.
+	Inherited *Inherited `json:"inherited,omitempty"`
 }
 
 // UndeclaredFields are the fields of one object in a stored spec that the applied file did not set. They stay while the

@@ -7,9 +7,10 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 )
 
-// Rollback returns the patch that restores a revision, or the previous healthy one if revision is 0.
-func (c *Client) Rollback(ctx context.Context, name string, revision int64) (*Response[apitype.Rollback], error) {
-	query := setParameters(map[string]any{"revision": revision})
+// Rollback returns the patch that restores a revision, or the previous healthy one if revision is 0. keepSecrets
+// requires apitype.FeatureCarryOver.
+func (c *Client) Rollback(ctx context.Context, name string, revision int64, keepSecrets bool) (*Response[apitype.Rollback], error) {
+	query := setParameters(map[string]any{"revision": revision, "keepSecrets": keepSecrets})
 	return call[apitype.Rollback](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/rollback", query: query})
 }
 

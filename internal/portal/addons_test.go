@@ -83,6 +83,21 @@ func sameJSON(t *testing.T, a, b string) bool {
 	return cmp.Equal(read(a), read(b))
 }
 
+func TestCreate_TreatsNullAsAbsent(t *testing.T) {
+	t.Parallel()
+	b := newMemoryFixture(t)
+	route := &v1alpha1.Route{Mode: v1alpha1.RouteShared}
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), Route: route})
+	var written apitype.WriteAnswer
+	b.expect(http.MethodPost, apitype.PathAddonCharts, `{"chart":"`+exampleRef+`:1.3.0","name":null,"version":null,"digest":null,
+		"values":null,"secretValues":null,"secretRefs":null,"route":null,"generation":null}`, http.StatusAccepted, &written)
+	var got apitype.AddonChart
+	b.expect(http.MethodGet, chartPath("example"), "", http.StatusOK, &got)
+	if got.Chart.Version != "1.3.0" || !got.Route.Equal(route) {
+		t.Errorf("got version %s and route %+v, want 1.3.0 and the earlier route", got.Chart.Version, got.Route)
+	}
+}
+
 func TestCreate_UpdatesExistingAddon(t *testing.T) {
 	t.Parallel()
 	b := newFixture(t)
@@ -299,7 +314,7 @@ func TestGet_OmitsSecretValues(t *testing.T) {
 			"a.first": {Name: "zaentrum-addon-example-a", Key: "values.yaml"}, "z.last": {Name: "zaentrum-addon-example-a", Key: "k"},
 		},
 		Registered: true, RegistrationError: "did not answer", RegistrationState: apitype.RegistrationPending,
-		ValuesFrom: a.Spec.ValuesFrom, Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore, apitype.FeatureRollback, apitype.FeatureUsage},
+		ValuesFrom: a.Spec.ValuesFrom, Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore, apitype.FeatureRollback, apitype.FeatureUsage, apitype.FeatureCarryOver},
 		DeployedVersion: "1.2.0", DesiredVersion: "1.2.0", PlanDigest: apitype.PlanDigest(a.Status.Plan), PlanSummary: &plan.Summary{},
 		Operations: []operation.Operation{{Kind: "Suspended", State: "is suspended", Exit: "to resume it: zae addon resume example"}},
 	}

@@ -29,7 +29,10 @@ func (s *Server) revisionRoutes() []route {
 			method: "GET", path: chart + "/rollback", id: "getRollback", access: chartAdmin, status: http.StatusOK,
 			summary: "Get the patch that restores a revision.", codes: []fault.Code{fault.Malformed, fault.Invalid},
 			detail: "It changes nothing. The notes list what the patch cannot restore.",
-			query:  []parameter{{"revision", "The revision's number. Defaults to the previous healthy revision."}},
+			query: []parameter{
+				{"revision", "The revision's number. Defaults to the previous healthy revision."},
+				{"keepSecrets", "If true, the patch keeps the current secret inputs and bindings."},
+			},
 		}, s.addons.Rollback),
 	}
 }

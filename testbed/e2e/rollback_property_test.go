@@ -95,7 +95,7 @@ func (m *rollbackModel) rollBack() {
 		m.change("upgrade --plan-only --set level=" + m.unique())
 	}
 	result := m.try("rollback --yes --revision " + number)
-	if result.Exit != 0 && !strings.Contains(result.Stderr, "already at that revision") && !strings.Contains(result.Stderr, "nothing of that revision") {
+	if result.Exit != 0 && !strings.Contains(result.Stderr, "nothing of that revision") {
 		m.Fatal(result)
 	}
 	got, want := m.deployed(), maps.Clone(m.rendered[number])

@@ -209,7 +209,7 @@ func TestRollback_SkipsRevisionWithFailedJob(t *testing.T) {
 	if got := r.get("job/"+r.name, ".status.succeeded"); got != "1" {
 		t.Errorf("the Job has %q successful pods, want 1", got)
 	}
-	r.run(2, "rollback --revision 1 --yes", "already at that revision")
+	r.run(0, "rollback --revision 1 --yes", "is up to date")
 }
 
 func TestRollback_RestoresValuesDocuments(t *testing.T) {

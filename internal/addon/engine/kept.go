@@ -51,6 +51,14 @@ func (c *Checked) CompareWithKept(p *v1alpha1.Plan) {
 	}
 }
 
+// KeptSources returns the secret inputs and bindings that a removed addon of the planned chart left.
+func (c *Checked) KeptSources(p *v1alpha1.Plan) []v1alpha1.ValuesSource {
+	if c.keptRevision == nil || isOtherChart(c.keptRevision, p) {
+		return nil
+	}
+	return c.keptRevision.ValuesFrom
+}
+
 // NewKeyWarnings warns if a plan starts from kept data with keys that were not kept. generated are the paths of the newly
 // generated values.
 func (c *Checked) NewKeyWarnings(p *v1alpha1.Plan, generated []string) []string {

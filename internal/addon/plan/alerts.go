@@ -10,10 +10,18 @@ import (
 )
 
 // decisions lists the effects and warnings that the user must confirm, with the titles of their alerts. Data at risk and
-// wider access follow from effectKinds, and need no row.
+// a widened route follow from effectKinds, and need no row.
 var decisions = map[string]string{
 	v1alpha1.DetailDowngrade:     effect.AlertDowngrade,
 	v1alpha1.DetailKeptDowngrade: effect.AlertDowngrade,
+
+	v1alpha1.DetailWiderThanRevision: effect.AlertWider,
+	v1alpha1.DetailWiderThanKept:     effect.AlertWider,
+
+	v1alpha1.DetailSecretReturns:  effect.AlertSecret,
+	v1alpha1.DetailBindingReturns: effect.AlertSecret,
+	v1alpha1.DetailSecretCleared:  effect.AlertSecret,
+	v1alpha1.DetailNeverReady:     effect.AlertNeverReady,
 }
 
 // ClassifyAlerts sets the title of each alert, marks those that need a confirmation, and sorts the entries.

@@ -19,6 +19,7 @@ var effectKinds = map[string]effect.Kind{
 	v1alpha1.DetailPodsStopped:    effect.Downtime,
 	v1alpha1.DetailKept:           effect.Kept,
 
+	v1alpha1.DetailDatastoreReplaced:    effect.Data,
 	v1alpha1.DifferenceMountChanged:     effect.Data,
 	v1alpha1.DifferenceGeneratedDropped: effect.Data,
 }

@@ -37,7 +37,7 @@ func newAdd(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "add REF",
 		Aliases: []string{"create"},
-		Short:   "install an addon from a chart, or register a running one",
+		Short:   "install a chart, or replace an addon's chart and plain values",
 		Long: `Install an addon from a chart. zae prompts for missing inputs, shows the plan and installs it when
 you confirm. REF is one of:
 
@@ -45,13 +45,16 @@ you confirm. REF is one of:
   ./PATH        a chart directory or archive, up to 512 KiB
   oci://…       a chart in a registry, by default its latest stable version
   https://…     a chart archive
-  http://…      a running Service in the cluster, which zae only registers
 
 If the server has a domain for applications, a new addon gets its own host, with the access that its
 chart suggests. If the addon already exists, its chart and plain values are replaced. If its data was
-kept, it starts from the version and the plain values that it had.
+kept, it starts from the version, values, secret inputs, bindings and access that it had.
 
-With --dry-run, -o markdown describes what the same command would do, for a pull request.`,
+With --dry-run, -o markdown describes what the same command would do, for a pull request.
+
+A REF that starts with http:// registers a running Service by its address.
+
+To change only some settings of an installed addon, use zae addon upgrade.`,
 		Example: `  zae addon add example
   zae addon add ./notes
   zae addon add miniflux --create-services --role readers --yes --wait
@@ -82,8 +85,8 @@ With --dry-run, -o markdown describes what the same command would do, for a pull
 	o.chart.register(flags)
 	flags.StringVar(&o.name, "name", "", "addon `NAME` (default: the last segment of REF)")
 	o.values.Register(flags, false)
-	o.values.RegisterUnset(flags, "the kept values")
-	flags.BoolVar(&o.resetValues, "reset-values", false, "ignore the plain values that a removal kept")
+	o.values.RegisterUnset(flags, "the kept values and secret inputs")
+	flags.BoolVar(&o.resetValues, "reset-values", false, "ignore the values, secret inputs and bindings that a removal kept")
 	o.route.register(flags)
 	flags.BoolVar(&o.createServices, "create-services", false, "at the first install, create and bind a service for each required input that asks for one")
 	o.register(flags, "json", "yaml", "table", "name", diff.FormatMarkdown)
@@ -171,14 +174,13 @@ func (o *addOptions) prepare(ctx context.Context, ch *change, src v1alpha1.Chart
 	if !ch.wasInstalled() {
 		ch.kind = kindAdd
 		ch.canCreateServices = !o.planOnly && o.adopt == ""
-		ch.keptStart = &keptStart{request: body, anyVersion: o.anyVersion && o.chart.local == nil, resetValues: o.resetValues}
 		return body, o.completeNew(ctx, ch, body)
 	}
 	if len(ch.values.Unset) > 0 {
 		return nil, fault.New(fault.Usage, "--unset applies only to kept values, and %s is installed", ch.name).WithHint("omit it, because add replaces all plain values")
 	}
 	ch.kind = kindReplace
-	body.Route, err = ch.routeForChart(ctx, &o.route, apitype.PreviewRequest{Create: body})
+	body.Route, err = ch.inheritRoute(ctx, &o.route, apitype.PreviewRequest{Create: body})
 	if err != nil {
 		return nil, err
 	}

@@ -59,7 +59,7 @@ type changeFlags struct {
 func (f *changeFlags) register(flags *pflag.FlagSet, formats ...string) {
 	flags.BoolVarP(&f.yes, "yes", "y", false, "skip the confirmation prompt; a refused plan is never installed")
 	flags.BoolVar(&f.wait, "wait", false, "wait until the addon is Ready and registered and its Jobs have completed")
-	flags.BoolVar(&f.refuseDeletion, "no-delete-data", false, "refuse a plan that deletes data, unmounts a PVC or drops a generated value, which --yes would confirm")
+	flags.BoolVar(&f.refuseDeletion, "no-delete-data", false, "refuse a plan that deletes data, unmounts a PVC, replaces a datastore or drops a generated value, which --yes would confirm")
 	flags.BoolVar(&f.details, "details", false, planview.DetailsUsage)
 	f.waitFlag = flags.Lookup("wait")
 	flags.DurationVar(&f.timeout, "timeout", cmdutil.ChangeTimeout, "maximum `DURATION` of each wait, such as 90s")
@@ -69,18 +69,18 @@ func (f *changeFlags) register(flags *pflag.FlagSet, formats ...string) {
 
 // registerModes adds the flags that decide what happens to a new plan.
 func (f *changeFlags) registerModes(flags *pflag.FlagSet) {
-	flags.BoolVar(&f.planOnly, "plan-only", false, "store the change and suspend the addon; apply it later with zae addon install")
+	flags.BoolVar(&f.planOnly, "plan-only", false, "store the change for zae addon install, and suspend the addon; to only read the plan, use --dry-run")
 	f.registerDryRun(flags)
 	f.registerAtomic(flags)
 	f.registerIncludePending(flags)
 }
 
 func (f *changeFlags) registerNoResume(flags *pflag.FlagSet) {
-	flags.BoolVar(&f.refuseResume, "no-resume", false, "refuse to change an addon that was suspended with zae addon suspend")
+	flags.BoolVar(&f.refuseResume, "no-resume", false, "refuse to change an addon that an admin has suspended")
 }
 
 func (f *changeFlags) registerDryRun(flags *pflag.FlagSet) {
-	flags.BoolVar(&f.dryRun, "dry-run", false, "show what would happen without changing anything")
+	flags.BoolVar(&f.dryRun, "dry-run", false, "print the plan without changing the addon; zae addon diff shows the changed fields")
 }
 
 func (f *changeFlags) registerAtomic(flags *pflag.FlagSet) {

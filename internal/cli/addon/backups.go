@@ -73,7 +73,7 @@ func rollbackRevision(ctx context.Context, a *cmdutil.App, name string) (int64, 
 		return atomic.Revision, nil
 	}
 	ch := &change{a: a, c: c, name: name, before: &got.Doc}
-	rollback, err := ch.planRollback(ctx, 0, 0)
+	rollback, err := ch.planRollback(ctx, &rollbackOptions{})
 	if err != nil {
 		return 0, err
 	}

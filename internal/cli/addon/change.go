@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/valueflags"
@@ -36,8 +37,9 @@ type change struct {
 	// canCreateServices is set if the command would accept --create-services.
 	canCreateServices bool
 
-	// keptStart is set for a new addon until its first plan.
-	keptStart *keptStart
+	// inheritance is set for a new addon until its first preview, which reports firstRoute.
+	inheritance *inheritance
+	firstRoute  *v1alpha1.Route
 
 	// previewArchive is the local chart of a dry run.
 	previewArchive []byte

@@ -60,7 +60,7 @@ func (ch *change) preview(ctx context.Context, req apitype.PreviewRequest) (*cli
 	ctx, cancel := ch.withPreviewTimeout(ctx)
 	defer cancel()
 	req.Archive = ch.previewArchive
-	got, err := ch.awaitPreview(ctx, req)
+	got, err := ch.previewInheriting(ctx, req)
 	if err != nil {
 		return nil, err
 	}
@@ -69,7 +69,7 @@ func (ch *change) preview(ctx context.Context, req apitype.PreviewRequest) (*cli
 	if err := ch.checkValues(schema, "nothing was changed"); err != nil {
 		return nil, err
 	}
-	inherited, err := ch.startFromKept(ctx, got.Doc.Addon.Plan)
+	inherited, err := ch.inherit(&got.Doc)
 	if err != nil {
 		return nil, err
 	}

@@ -15,7 +15,7 @@ func newInstall(a *cmdutil.App) *cobra.Command {
 	var o changeFlags
 	cmd := &cobra.Command{
 		Use:   "install NAME",
-		Short: "apply an addon's pending plan",
+		Short: "apply the change that --plan-only stored",
 		Long: `Show the pending plan of an addon and install it when you confirm. To install a chart, use zae addon
 add.`,
 		Example: `  zae addon install example --wait

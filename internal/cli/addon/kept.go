@@ -5,15 +5,21 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/carryover"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/valueflags"
+	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/values"
 )
 
-// keptStart is the request for a new addon, until its first plan shows whether a removed addon left a revision.
-type keptStart struct {
-	request     *apitype.CreateRequest
-	anyVersion  bool // the user chose no version
-	resetValues bool
+// The server decides what a request inherits from kept data or from a failed first install. This file asks it, and puts
+// the flags on top of the answer.
+
+// inheritance is the request for a new addon, until the server has reported what it inherits.
+type inheritance struct {
+	request   *apitype.CreateRequest
+	parts     apitype.Inherit
+	supported bool // the server has apitype.FeatureCarryOver
 }
 
 // choosesVersion reports whether the flags select a version or an archive.
@@ -25,62 +31,106 @@ func (f chartFlags) choosesVersion() bool {
 	return err == nil && src.Version != "" // a name from the catalog is not a source
 }
 
-// startFromKept puts the kept version and values under the flags in the request for a new addon, and reports whether
-// the request has to be planned again. Only the first call with a plan has an effect.
-func (ch *change) startFromKept(ctx context.Context, plan *v1alpha1.Plan) (bool, error) {
-	start := ch.keptStart
-	if start == nil || plan == nil {
+// previewInheriting is awaitPreview, and asks what a new addon inherits unless that is known.
+func (ch *change) previewInheriting(ctx context.Context, req apitype.PreviewRequest) (*client.Response[apitype.Preview], error) {
+	if ch.inheritance == nil {
+		return ch.awaitPreview(ctx, req)
+	}
+	asking := req
+	asking.Inherit = &ch.inheritance.parts
+	if ch.inheritance.supported {
+		return ch.awaitPreview(ctx, asking)
+	}
+	// For release 0.9.0 and earlier, run the server's function here.
+	got, err := ch.awaitPreview(ctx, req)
+	if err != nil {
+		return nil, err
+	}
+	var status v1alpha1.PreviewStatus
+	if ch.before != nil && ch.before.Route.Isolated() {
+		status.FirstRoute = ch.before.Route
+	}
+	got.Doc.Inherited = carryover.Inherit(asking, &got.Doc.Addon, &status, func(candidate apitype.PreviewRequest) (*apitype.AddonChart, error) {
+		planned, err := ch.awaitPreview(ctx, candidate)
+		if err != nil {
+			return nil, err
+		}
+		return &planned.Doc.Addon, nil
+	})
+	return got, context.Cause(ctx)
+}
+
+// inherit completes the request for a new addon, and reports whether it has to be planned again. Only the first call with a
+// plan has an effect.
+func (ch *change) inherit(preview *apitype.Preview) (bool, error) {
+	if ch.inheritance == nil || preview.Addon.Plan == nil {
 		return false, nil
 	}
-	ch.keptStart = nil
-	var kept map[string]any
-	if plan.Kept != nil && plan.Kept.Values != nil && !start.resetValues {
-		decoded, err := values.DecodeJSON(plan.Kept.Values.Raw)
-		if err != nil {
-			return false, err
-		}
-		kept, _ = decoded.(map[string]any)
+	request := ch.inheritance.request
+	ch.inheritance = nil
+	var inherited apitype.Inherited
+	if preview.Inherited != nil {
+		inherited = *preview.Inherited
 	}
-	kept, err := ch.values.ApplyUnset(kept, "the kept values of "+ch.name)
+	ch.firstRoute = inherited.Route
+	for _, note := range inherited.Notes {
+		ch.a.Err.Warnf("%s", note)
+	}
+	keptValues, err := ch.applyUnset(&inherited)
 	if err != nil {
 		return false, err
 	}
-	changed := len(kept) > 0
-	if changed {
-		start.request.Values = ch.values.ApplyTo(kept)
+	if len(keptValues) > 0 {
+		request.Values = ch.values.ApplyTo(keptValues)
 	}
-	if plan.Kept == nil || !start.anyVersion || plan.Kept.Version == plan.Chart.Version {
-		return changed, nil
+	if inherited.SecretRefs != nil {
+		request.SecretRefs = inherited.SecretRefs
 	}
-	switched := ch.useKeptVersion(ctx, start.request, plan)
-	return changed || switched, context.Cause(ctx)
+	if inherited.Version != "" {
+		ch.a.Err.Notef("using the kept version; for the latest, pass --version %s", preview.Addon.Plan.Chart.Version)
+		request.Version = inherited.Version
+	}
+	return len(keptValues) > 0 || inherited.SecretRefs != nil || inherited.Version != "", nil
 }
 
-// useKeptVersion sets the kept version in the request, unless it is no longer available.
-func (ch *change) useKeptVersion(ctx context.Context, request *apitype.CreateRequest, plan *v1alpha1.Plan) bool {
-	candidate := *request
-	candidate.Version = plan.Kept.Version
-	if _, err := ch.previewChart(ctx, apitype.PreviewRequest{Create: &candidate}); err != nil {
-		ch.a.Err.Warnf("cannot use the kept version %s: %s", candidate.Version, err)
-		return false
+// applyUnset deletes the paths of --unset from the inherited references, and returns the kept values without the others.
+func (ch *change) applyUnset(inherited *apitype.Inherited) (map[string]any, error) {
+	plain := *ch.values
+	plain.Unset = nil
+	for _, keys := range ch.values.Unset {
+		path := values.JoinPath(keys)
+		if _, isSecret := inherited.SecretRefs[path]; isSecret {
+			delete(inherited.SecretRefs, path)
+		} else {
+			plain.Unset = append(plain.Unset, keys)
+		}
 	}
-	ch.a.Err.Notef("using the kept version; for the latest, pass --version %s", plan.Chart.Version)
-	*request = candidate
-	return true
+	kept, err := valueflags.Normalize(inherited.KeptValues)
+	if err != nil {
+		return nil, err
+	}
+	return plain.ApplyUnset(kept, "the kept values of "+ch.name)
 }
 
-// resendFromKept is startFromKept for an addon that was created without a preview.
-func (ch *change) resendFromKept(ctx context.Context, plan *v1alpha1.Plan) (bool, error) {
-	if ch.keptStart == nil {
+// resendInherited completes a new addon that was stored without a preview, if its plan reveals kept data. It reports
+// whether it wrote.
+func (ch *change) resendInherited(ctx context.Context, plan *v1alpha1.Plan) (bool, error) {
+	if ch.inheritance == nil || plan == nil || plan.Kept == nil {
 		return false, nil
 	}
-	request := ch.keptStart.request
+	request := ch.inheritance.request
 	version := request.Version
-	changed, err := ch.startFromKept(ctx, plan)
+	previewCtx, cancel := ch.withPreviewTimeout(ctx)
+	defer cancel()
+	got, err := ch.previewInheriting(previewCtx, apitype.PreviewRequest{Create: request})
+	if err != nil {
+		return false, err
+	}
+	changed, err := ch.inherit(&got.Doc)
 	if err != nil || !changed {
 		return false, err
 	}
-	var patch apitype.PatchRequest
+	patch := apitype.PatchRequest{SecretRefs: request.SecretRefs}
 	if request.Values != nil {
 		patch.Values = &request.Values
 	}
@@ -90,4 +140,31 @@ func (ch *change) resendFromKept(ctx context.Context, plan *v1alpha1.Plan) (bool
 		patch.Version = &request.Version
 	}
 	return true, ch.patch(ctx, patch)
+}
+
+// inheritRoute returns the route to send with a chart for an existing addon, or nil to send none.
+func (ch *change) inheritRoute(ctx context.Context, flags *routeFlags, req apitype.PreviewRequest) (*v1alpha1.Route, error) {
+	requested, err := ch.routeChange(ctx, flags)
+	if err != nil {
+		return nil, err
+	}
+	if !ch.before.NeverHealthy || ch.before.Route == nil {
+		return requested, nil
+	}
+	ctx, cancel := ch.withPreviewTimeout(ctx)
+	defer cancel()
+	req.Archive = ch.previewArchive
+	req.Inherit = &apitype.Inherit{Route: true}
+	got, err := ch.awaitPreview(ctx, req)
+	if err != nil {
+		return nil, err
+	}
+	inherited := got.Doc.Inherited
+	if inherited == nil {
+		return requested, nil
+	}
+	for _, note := range inherited.Notes {
+		ch.notef("%s", note)
+	}
+	return flags.apply(inherited.Route)
 }

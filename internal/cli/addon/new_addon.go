@@ -2,6 +2,7 @@ package addon
 
 import (
 	"context"
+	"maps"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/route"
@@ -16,6 +17,10 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 	server, err := ch.availability(ctx)
 	if err != nil {
 		return err
+	}
+	ch.inheritance = &inheritance{
+		request: body, supported: server.Supports(apitype.FeatureCarryOver),
+		parts: apitype.Inherit{Version: o.anyVersion && o.chart.local == nil, Values: !o.resetValues, Secrets: !o.resetValues, Route: true},
 	}
 	suggestRoute := server != nil && server.AppsDomain != ""
 	installs := !o.dryRun && !o.planOnly
@@ -64,21 +69,24 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 	if !interactive && !o.createServices {
 		return nil
 	}
-	return ch.bindOwnServices(ctx, v, o.createServices)
+	if err := ch.bindOwnServices(ctx, v, o.createServices); err != nil {
+		return err
+	}
+	maps.Copy(body.SecretRefs, ch.values.Refs) // they are separate maps if the addon inherits references
+	return nil
 }
 
-// firstRoute returns the route of an addon that has never been installed. suggested may be nil.
+// firstRoute applies the flags to the route that the server proposes for an addon that has never been installed. suggested
+// is the plan's, and may be nil.
 func (o *addOptions) firstRoute(ch *change, suggested *v1alpha1.Route) (*v1alpha1.Route, error) {
-	attempt := ch.earlierAttempt()
-	base := o.defaultRoute(suggested)
-	first, err := o.route.apply(attempt.Retry(base))
+	first, err := o.route.apply(o.defaultRoute(ch.firstRoute))
 	if err != nil {
 		return nil, err
 	}
-	if fresh, _ := o.route.apply(base); !first.Equal(fresh) {
+	if fresh, _ := o.route.apply(o.defaultRoute(suggested)); !first.Equal(fresh) {
 		ch.notef("keeping the earlier attempt's restrictions; pass access flags to lift them")
-	} else if attempt.Route != nil && !first.Equal(attempt.Route) {
-		ch.notef("replacing the earlier attempt's access, which was %s", route.Describe(attempt.Route))
+	} else if ch.before != nil && ch.before.Route != nil && !first.Equal(ch.before.Route) {
+		ch.notef("replacing the earlier attempt's access, which was %s", route.Describe(ch.before.Route))
 	}
 	return first, nil
 }
@@ -115,7 +123,7 @@ func (ch *change) previewChart(ctx context.Context, req apitype.PreviewRequest) 
 	ctx, cancel := ch.withPreviewTimeout(ctx)
 	defer cancel()
 	req.Archive = ch.previewArchive
-	got, err := ch.awaitPreview(ctx, req)
+	got, err := ch.previewInheriting(ctx, req)
 	if err != nil {
 		return nil, err
 	}
@@ -124,7 +132,7 @@ func (ch *change) previewChart(ctx context.Context, req apitype.PreviewRequest) 
 		return nil, v.Refusal()
 	}
 	ch.retype(req, v.Schema)
-	inherited, err := ch.startFromKept(ctx, v.Doc.Plan)
+	inherited, err := ch.inherit(&got.Doc)
 	if err != nil {
 		return nil, err
 	}
@@ -143,5 +151,5 @@ func (ch *change) withPreviewTimeout(ctx context.Context) (context.Context, cont
 func lowRisk(doc *apitype.AddonChart) bool {
 	needsSignIn := doc.Route.Isolated() && doc.Route.Access != v1alpha1.AccessPublic && !doc.Route.PassThrough
 	isNew := doc.LastAppliedChart == nil && doc.Adopt == ""
-	return isNew && onlyAdds(doc.Plan) && needsSignIn
+	return isNew && onlyAdds(doc.Plan) && needsSignIn && !doc.Summary().NeedsConfirmation()
 }

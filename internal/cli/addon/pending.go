@@ -67,10 +67,11 @@ func (ch *change) checkResumption() error {
 	return refusal.WithHint("to resume it: zae addon resume %s", ch.name)
 }
 
-// suspendedByAdmin is false for an addon that is suspended only for a plan, as far as the server records that.
+// suspendedByAdmin is false for an addon that is suspended only for a plan. A suspension with kubectl does not set
+// KeepSuspended, but it has no pending change either.
 func suspendedByAdmin(doc *apitype.AddonChart) bool {
-	if doc.KeepSuspended || doc.Supports(apitype.FeatureRestore) {
-		return doc.KeepSuspended
+	if doc.KeepSuspended {
+		return true
 	}
 	return doc.Suspended && doc.LastAppliedChart != nil && pendingChange(doc) == nil
 }

@@ -126,7 +126,7 @@ func (ch *change) plannedView(ctx context.Context) *planview.View {
 // resendAdjusted writes the change again if its plan reveals a kept revision, or other types for the --set flags. It
 // reports whether it wrote.
 func (ch *change) resendAdjusted(ctx context.Context, schema *inputs.Schema) (bool, error) {
-	resent, err := ch.resendFromKept(ctx, ch.planned.Plan)
+	resent, err := ch.resendInherited(ctx, ch.planned.Plan)
 	if err != nil || resent {
 		return resent, err
 	}

@@ -20,6 +20,7 @@ type rollbackOptions struct {
 	changeFlags
 	list         bool
 	withData     bool
+	keepSecrets  bool
 	to, revision int
 }
 
@@ -31,7 +32,10 @@ func newRollback(a *cmdutil.App) *cobra.Command {
 		Short:      "roll back an addon to a previous revision",
 		Long: `Roll back to the previous healthy revision: its chart (by digest), plain values and valuesFrom.
 zae names anything that it cannot restore, shows the plan and installs it when you confirm. The
-addon's data is not rolled back, and a PVC that has grown keeps its size.
+addon's data and access are not rolled back, and a PVC that has grown keeps its size.
+
+The revision's secret inputs and bindings return too, unless you pass --keep-secrets. A terminal
+asks if that makes a difference.
 
 --with-data instead restores the newest backup of that revision: chart, values and data together,
 like zae addon restore. It fails if the revision has no backup.
@@ -41,7 +45,7 @@ The operator keeps the last 10 revisions: list them with zae addon history and s
 		Example: `  zae addon rollback example
   zae addon rollback example --dry-run
   zae addon rollback example --with-data
-  zae addon rollback example --revision 3 --yes --wait`,
+  zae addon rollback example --revision 3 --keep-secrets --yes --atomic`,
 		Args: cmdutil.AddonArg,
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -62,6 +66,7 @@ The operator keeps the last 10 revisions: list them with zae addon history and s
 	flags.IntVar(&o.to, "to", 0, "roll back to position `NUMBER`, as shown by --list")
 	flags.IntVar(&o.revision, "revision", 0, "roll back to revision `NUMBER`, as shown by zae addon history")
 	flags.BoolVar(&o.withData, "with-data", false, "also roll back the data, by restoring a backup")
+	flags.BoolVar(&o.keepSecrets, "keep-secrets", false, "keep the current secret inputs and bindings")
 	o.register(flags)
 	o.registerModes(flags)
 	return cmd
@@ -80,16 +85,61 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 	if err != nil {
 		return err
 	}
-	rollback, err := ch.planRollback(ctx, int64(o.revision), o.to)
+	if o.keepSecrets {
+		if err := ch.checkKeepSecrets(); err != nil {
+			return err
+		}
+	}
+	rollback, err := ch.planRollback(ctx, o)
 	if err != nil {
 		return ch.noteCancelled(err)
 	}
-	target := rollback.Target
-	patch := rollback.Patch
+	if o.revision != 0 && ch.isAtRevision(ctx, rollback) {
+		return ch.repeatRollback(ctx)
+	}
 	if err := ch.checkRestores(rollback); err != nil {
 		return err
 	}
-	replaced := []string{apitype.PendingChart, apitype.PendingSecrets}
+	kept, err := ch.offerCurrentSecrets(ctx, rollback)
+	if err != nil {
+		return ch.noteCancelled(err)
+	}
+	err = ch.rollBack(ctx, rollback, o.keepSecrets || kept)
+	if rollback.KeepSecrets != nil && !kept && fault.CodeOf(err) == fault.PlanBlocked {
+		a.Err.Notef("to roll back with the current secrets and bindings, pass --keep-secrets")
+	}
+	return err
+}
+
+// isAtRevision reports whether the addon runs all of the target that can be restored, as after the same rollback.
+func (ch *change) isAtRevision(ctx context.Context, rollback *apitype.Rollback) bool {
+	if !rollback.Unchanged || ch.before.Suspended {
+		return false
+	}
+	if len(rollback.Notes) == 0 {
+		return true
+	}
+	deployed := ch.deployedRevision(ctx)
+	return deployed != nil && deployed.RollbackTo == rollback.Target.Revision
+}
+
+// repeatRollback finishes like any other change that changes nothing, so that a script can be retried.
+func (ch *change) repeatRollback(ctx context.Context) error {
+	if ch.flags.dryRun {
+		return ch.dryRun(ctx, apitype.PreviewRequest{Name: ch.name, Patch: &apitype.PatchRequest{}})
+	}
+	return ch.finishNoop(ctx)
+}
+
+// rollBack plans and installs the server's patch.
+func (ch *change) rollBack(ctx context.Context, rollback *apitype.Rollback, keepSecrets bool) error {
+	target := rollback.Target
+	patch := rollback.Patch
+	patch.Generation = nil // the change is conditional on the state that it started from
+	replaced := []string{apitype.PendingChart}
+	if !keepSecrets {
+		replaced = append(replaced, apitype.PendingSecrets)
+	}
 	if !target.ValuesLeftOut {
 		replaced = append(replaced, apitype.PendingValues)
 	}
@@ -97,13 +147,13 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 		return err
 	}
 	if discardsPending(ch.before, rollback) {
-		a.Err.Notef("this discards the pending change (%s), which is not in the history", ch.before.Pending.Summary)
+		ch.a.Err.Notef("this discards the pending change (%s), which is not in the history", ch.before.Pending.Summary)
 	}
 	ch.printNotes(rollback)
 	ch.noteDataKept(ch.before, ch.before.DeployedVersion, cmp.Or(target.ChartVersion, target.Chart.Version), target.Revision)
-	printRollbackTarget(a, target)
-	if o.dryRun {
-		return ch.dryRun(ctx, apitype.PreviewRequest{Name: name, Patch: &patch})
+	printRollbackTarget(ch.a, target)
+	if ch.flags.dryRun {
+		return ch.dryRun(ctx, apitype.PreviewRequest{Name: ch.name, Patch: &patch})
 	}
 	keepPin := ch.before.Chart.Digest != ""
 	if err := ch.sendRollback(ctx, patch, target.Chart.Digest, keepPin); err != nil {
@@ -152,11 +202,12 @@ func (ch *change) sendRollback(ctx context.Context, patch apitype.PatchRequest, 
 	return ch.patch(ctx, apitype.PatchRequest{Digest: &digest})
 }
 
-// planRollback returns the server's answer for the revision with this number or at this position. If both are 0, the
-// server selects the previous healthy revision.
-func (ch *change) planRollback(ctx context.Context, number int64, position int) (*apitype.Rollback, error) {
-	if number != 0 || position != 0 {
-		revision, err := ch.findRevision(ctx, number, position)
+// planRollback returns the server's answer for the revision that the flags select. By default, the server selects the
+// previous healthy revision.
+func (ch *change) planRollback(ctx context.Context, o *rollbackOptions) (*apitype.Rollback, error) {
+	number := int64(o.revision)
+	if number != 0 || o.to != 0 {
+		revision, err := ch.findRevision(ctx, number, o.to)
 		if err != nil {
 			return nil, err
 		}
@@ -165,7 +216,7 @@ func (ch *change) planRollback(ctx context.Context, number int64, position int) 
 			return ch.rollbackFromHistory(revision), nil
 		}
 	}
-	got, err := ch.c.Rollback(ctx, ch.name, number)
+	got, err := ch.c.Rollback(ctx, ch.name, number, o.keepSecrets)
 	switch code := fault.CodeOf(err); {
 	case code == fault.NotFound: // the addon exists, so the server lacks the endpoint
 		revision, err := ch.findRevision(ctx, number, 0)
@@ -178,7 +229,6 @@ func (ch *change) planRollback(ctx context.Context, number int64, position int) 
 	case err != nil:
 		return nil, err
 	}
-	got.Doc.Patch.Generation = nil // the change is conditional on the state that it started from
 	return &got.Doc, nil
 }
 

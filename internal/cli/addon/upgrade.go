@@ -32,7 +32,7 @@ func newUpgrade(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "upgrade NAME",
 		Aliases: []string{"update"},
-		Short:   "change an addon's chart, values, secret inputs or route",
+		Short:   "change an addon's version, values or access, and keep the rest",
 		Long: `Change an addon's version, chart, values or secret inputs. New values are merged over the current
 ones, unless you pass --reset-values. The deployed version keeps running until you confirm the plan;
 if the plan is not installed, the change is reverted.
@@ -49,7 +49,9 @@ Pass the current --version to pull it again. If nothing changed, no update is se
 With --all instead of NAME, zae upgrades each addon in zae addon outdated, one plan at a time, and
 continues after a failure. It keeps to the range and minimum age of an addon's automatic updates, and
 skips addons that are suspended or managed by another tool. With --yes, it installs the newest
-version whose changes are known to be harmless.`,
+version whose changes are known to be harmless.
+
+To install a new addon, use zae addon add.`,
 		Example: `  zae addon upgrade example --version 1.3.0 --wait
   zae addon upgrade example --version '^1.2' --reset-values --values values.yaml --dry-run
   zae addon upgrade example --set worker.replicas=3 --unset worker.logLevel --yes
@@ -181,7 +183,7 @@ func (o *upgradeOptions) prepare(ctx context.Context, ch *change) (apitype.Patch
 	if !setsChart(patch) || o.bulk {
 		return patch, nil
 	}
-	patch.Route, err = ch.routeForChart(ctx, &o.route, apitype.PreviewRequest{Name: ch.name, Patch: &patch})
+	patch.Route, err = ch.inheritRoute(ctx, &o.route, apitype.PreviewRequest{Name: ch.name, Patch: &patch})
 	return patch, err
 }
 

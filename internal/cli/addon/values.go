@@ -31,7 +31,7 @@ func newValues(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "values NAME",
 		SuggestFor: []string{"edit", "set"},
-		Short:      "view or edit an addon's values",
+		Short:      "view an addon's values, or change them in an editor",
 		Long: `Edit an addon's plain values in $VISUAL or $EDITOR. When you save, zae validates the file, shows the
 plan and installs it when you confirm. If it is not installed, the file is kept for --resume. An
 empty file cancels the edit. Secret inputs never appear in the file.
@@ -40,7 +40,9 @@ With --set, --values, --set-secret or a similar flag, no editor is opened and th
 merged over the current ones, unless you pass --reset-values.
 
 With only -o, print the plain values. With --secrets, list the Secrets available to --secret-ref,
-without their contents.`,
+without their contents.
+
+To change the version or the access too, use zae addon upgrade.`,
 		Example: `  zae addon values example
   zae addon values example --set worker.replicas=3 --clear-secret database.url --yes
   zae addon values example --secret-values secrets.yaml --yes

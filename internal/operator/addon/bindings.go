@@ -12,6 +12,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/carryover"
 	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/base/display"
@@ -86,6 +87,7 @@ func (r *reconciler) waitForBindings(ctx context.Context, a *v1alpha1.ZaentrumAd
 }
 
 // reviewBindings adds to a plan the newly bound services that are missing, not ready or already in use, and the unbound ones.
+// For a rollback, it also adds the bindings and secret inputs that return.
 func (r *reconciler) reviewBindings(ctx context.Context, a *v1alpha1.ZaentrumAddon, declared []inputs.Input, p *v1alpha1.Plan) {
 	added, dropped := bindingChanges(a)
 	for _, ref := range added {
@@ -94,7 +96,56 @@ func (r *reconciler) reviewBindings(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	for _, ref := range dropped {
 		r.reviewDroppedBinding(ctx, a, ref, p)
 	}
+	if p.Kept != nil {
+		reviewKeptBindings(a, p)
+	}
 	plan.Warn(p, r.databaseWarnings(ctx, a, declared)...)
+	carryover.ReviewRollback(p, a, func(current, restored v1alpha1.ValuesSource) bool { return r.sameValue(ctx, a, current, restored) })
+}
+
+// reviewKeptBindings reports the kept datastores that a new addon replaces.
+func reviewKeptBindings(a *v1alpha1.ZaentrumAddon, p *v1alpha1.Plan) {
+	for _, source := range p.Kept.ValuesFrom {
+		if binding, bound := services.BindingOf(a.Name, source); bound {
+			carryover.ReviewReplacement(p, a, p.Kept.ValuesFrom, binding.Service)
+		}
+	}
+}
+
+// sameValue reports whether two secret inputs can be read, and have the same value. A pipeline stores its secrets again with
+// each release, so another Secret does not imply another value. Two bindings are never the same.
+func (r *reconciler) sameValue(ctx context.Context, a *v1alpha1.ZaentrumAddon, sources ...v1alpha1.ValuesSource) bool {
+	var texts []string
+	for _, source := range sources {
+		if _, bound := services.BindingOf(a.Name, source); bound {
+			return false
+		}
+		secret, err := r.getValuesObject(ctx, a, source.Kind, source.Name)
+		if err != nil || secret == nil {
+			return false
+		}
+		text, found := resources.DataValue(secret, source.Key())
+		if !found {
+			return false
+		}
+		texts = append(texts, text)
+	}
+	return len(slices.Compact(texts)) == 1
+}
+
+// canBind reports whether a service exists, and is not being deleted.
+func (r *reconciler) canBind(ctx context.Context, namespace string, ref services.Ref) (bool, error) {
+	service, err := r.getService(ctx, namespace, ref)
+	if isMissingService(err) {
+		return false, nil
+	}
+	if apierrors.IsForbidden(err) { // the plan warns that the service cannot be read
+		return true, nil
+	}
+	if err != nil {
+		return false, err
+	}
+	return service.DeletionTimestamp == nil, nil
 }
 
 func isMissingService(err error) bool { return apierrors.IsNotFound(err) || meta.IsNoMatchError(err) }
@@ -127,6 +178,9 @@ func (r *reconciler) reviewAddedBinding(ctx context.Context, a *v1alpha1.Zaentru
 }
 
 func (r *reconciler) reviewDroppedBinding(ctx context.Context, a *v1alpha1.ZaentrumAddon, ref services.Ref, p *v1alpha1.Plan) {
+	if len(a.Status.History) > 0 {
+		carryover.ReviewReplacement(p, a, a.Status.History[0].ValuesFrom, ref)
+	}
 	text := "service " + ref.String() + " is no longer bound"
 	service, err := r.getService(ctx, a.Namespace, ref)
 	switch {

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/operator/addon/statuslimit"
@@ -36,6 +37,10 @@ func updateHistory(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, o
 	// Without DigestPinned, discarding a pending change would drop the digest from the spec.
 	history[0].DigestPinned = a.Spec.Chart.Digest != ""
 	history[0].KeptClaims = o.keptClaims
+	history[0].Route = route.OrShared(nil)
+	if o.route != nil {
+		history[0].Route = &o.route.Route
+	}
 	if p := o.plan; p != nil { // also for a revision that an earlier release recorded
 		history[0].ChartName = p.Chart.Name
 		history[0].AppVersion = p.Chart.AppVersion

@@ -48,7 +48,13 @@ func (r *reconciler) inheritedRecord(ctx context.Context, a *v1alpha1.ZaentrumAd
 	if invalid, ok := errors.AsType[*kept.InvalidError](err); ok {
 		return nil, &preconditionError{reasonUndecodable, invalid}
 	}
-	return record, err
+	if err != nil {
+		return nil, err
+	}
+	if record.RevisionBefore(a.UID) == nil {
+		return record, nil
+	}
+	return record, record.ResolveSources(ctx, r.live, key, func(ref services.Ref) (bool, error) { return r.canBind(ctx, a.Namespace, ref) })
 }
 
 // needsRecord reports whether anything can outlive the addon. It reads only the cache.
@@ -172,6 +178,7 @@ func (r *reconciler) releaseRecord(ctx context.Context, addon client.ObjectKey) 
 
 func plannedRevision(a *v1alpha1.ZaentrumAddon, p *v1alpha1.Plan, known *redaction.Secrets) *kept.Revision {
 	revision := &v1alpha1.Installation{ChartName: p.Chart.Name, ChartVersion: p.Chart.Version, AppImage: known.Redactor().Line(p.AppImage)}
+	revision.ValuesFrom = a.Spec.ValuesFrom
 	recordValues(revision, a, p)
 	if known.FoundInValues(revision.Values) {
 		statuslimit.OmitValues(revision)

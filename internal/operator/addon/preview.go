@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/carryover"
 	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -110,7 +111,12 @@ func (r previewRun) status(ctx context.Context, spec v1alpha1.PreviewSpec) (out 
 	if status.Phase != v1alpha1.PhasePlanned {
 		status.Phase = v1alpha1.PhasePlanFailed
 	}
-	return v1alpha1.PreviewStatus{Phase: status.Phase, Message: status.Message, Plan: status.Plan, Diff: diff, ValuesSecrets: status.ValuesSecrets}, nil
+	out = v1alpha1.PreviewStatus{Phase: status.Phase, Message: status.Message, Plan: status.Plan, Diff: diff, ValuesSecrets: status.ValuesSecrets}
+	if out.Plan != nil {
+		out.FirstRoute = carryover.FirstRoute(r.current, out.Plan.SuggestedRoute)
+		out.RestrictedRoute = carryover.RestrictedRoute(r.current, out.Plan.SuggestedRoute)
+	}
+	return out, nil
 }
 
 func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *redaction.Secrets) (*outcome, []v1alpha1.ObjectDiff, error) {
@@ -135,8 +141,6 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	if r.restores {
 		return o, nil, nil
 	}
-	r.reviewBindings(ctx, a, previewed.Chart.Inputs, o.plan)
-	r.listGenerated(a, o, known.Generated)
 
 	var proposed, deployed manifest.Set
 	changes := o.plan.Changes
@@ -151,6 +155,9 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 		checked = r.checkDeployed(ctx, r.current, request, r.recorder, known)
 		o.addComparison(a, checked, previewed)
 	}
+	// The order of the effects is part of the digest, so these follow the comparison, as for a stored plan.
+	r.reviewBindings(ctx, a, previewed.Chart.Inputs, o.plan)
+	r.listGenerated(a, o, known.Generated)
 	if changesObjects(a, previewed) {
 		if checked != nil {
 			deployed = r.recorder.PublicRender(ctx, checked, owner(a))

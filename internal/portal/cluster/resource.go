@@ -160,16 +160,11 @@ func Values(a *v1alpha1.ZaentrumAddon) map[string]any {
 	return object
 }
 
-// IsSecretInput reports whether v maps one Secret key to one path.
-func IsSecretInput(v v1alpha1.ValuesSource) bool {
-	return v.Kind == v1alpha1.ValuesFromSecret && v.TargetPath != ""
-}
-
 // SecretRefs returns the source of each secret input, by path.
 func SecretRefs(from []v1alpha1.ValuesSource) map[string]apitype.SecretRef {
 	refs := map[string]apitype.SecretRef{}
 	for _, v := range from {
-		if IsSecretInput(v) {
+		if v.IsSecretInput() {
 			refs[v.TargetPath] = apitype.SecretRef{Name: v.Name, Key: v.Key()}
 		}
 	}

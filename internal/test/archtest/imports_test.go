@@ -26,7 +26,7 @@ var layers = [][]string{
 	{"internal/telemetry"},
 	{"internal/addon/engine", "internal/service/capability", "internal/template", "internal/service/connection"},
 	{"internal/render/worker", "internal/kube/helmrelease", "extensions", "deploy"},
-	{"internal/chart", "internal/render", "internal/kube/apply", "internal/kube/lenient", "internal/kube/informer", "internal/kube/fence", "internal/kube/certmanager", "internal/client", "internal/dex", "internal/login", "internal/portal/store", "internal/cli/image", "internal/service/pgarchive"},
+	{"internal/chart", "internal/render", "internal/kube/apply", "internal/kube/lenient", "internal/kube/informer", "internal/kube/fence", "internal/kube/certmanager", "internal/client", "internal/addon/carryover", "internal/dex", "internal/login", "internal/portal/store", "internal/cli/image", "internal/service/pgarchive"},
 	{"internal/apitype", "internal/chart/trust", "internal/addon/compare", "internal/addon/appmanifest"},
 	{"internal/values/inputs", "internal/guard", "internal/addon/plan", "internal/addon/operation", "internal/service/serviceplan"},
 	{"internal/addon/route"},
@@ -57,7 +57,7 @@ var exempt = []string{
 // pure lists the packages that do no I/O.
 var pure = []string{
 	"internal/values/inputs", "internal/values", "internal/guard", "internal/addon/plan", "internal/addon/operation", "internal/service/serviceplan",
-	"internal/addon/route", "internal/addon/compare", "internal/fault", "internal/kube/manifest", "internal/redact", "internal/base/display", "internal/base/effect", "api",
+	"internal/addon/route", "internal/addon/compare", "internal/addon/carryover", "internal/fault", "internal/kube/manifest", "internal/redact", "internal/base/display", "internal/base/effect", "api",
 }
 
 // impure lists the imports that pure packages must not have.

@@ -1,4 +1,4 @@
-// Package kept stores the record of an addon name: the version, plain values and access that were last deployed under it.
+// Package kept stores the record of an addon name: the version, inputs and access that were last deployed under it.
 // A new addon of that name starts from the record while any of the data exists.
 package kept
 
@@ -42,18 +42,26 @@ type Record struct {
 	Retained []metav1.OwnerReference `json:"retained,omitempty"`
 }
 
-// Revision is a chart version with its plain values.
+// Revision is a chart version with its inputs.
 type Revision struct {
 	ChartName     string                `json:"chartName"`
 	Version       string                `json:"version"`
 	AppImage      string                `json:"appImage,omitempty"`
 	Values        *runtime.RawExtension `json:"values,omitempty"`
 	ValuesLeftOut bool                  `json:"valuesLeftOut,omitempty"`
+	// ValuesFrom lists the secret inputs and bindings. It is nil, rather than empty, if an earlier release wrote the record.
+	ValuesFrom []v1alpha1.ValuesSource `json:"valuesFrom,omitzero"`
 }
 
 // RevisionOf returns what a record stores of a revision.
 func RevisionOf(in *v1alpha1.Installation) *Revision {
 	out := &Revision{ChartName: in.ChartName, Version: in.ChartVersion, AppImage: in.AppImage, Values: in.Values, ValuesLeftOut: in.ValuesLeftOut}
+	out.ValuesFrom = []v1alpha1.ValuesSource{}
+	for _, source := range in.ValuesFrom {
+		if source.IsSecretInput() {
+			out.ValuesFrom = append(out.ValuesFrom, source)
+		}
+	}
 	if in.Values != nil && len(in.Values.Raw) > maxValuesBytes {
 		out.Values = nil
 		out.ValuesLeftOut = true
@@ -106,7 +114,7 @@ func (r *Record) RevisionBefore(addon types.UID) *v1alpha1.KeptRevision {
 	}
 	return &v1alpha1.KeptRevision{
 		ChartName: revision.ChartName, Version: revision.Version, AppImage: revision.AppImage,
-		Values: revision.Values, ValuesLeftOut: revision.ValuesLeftOut, RemovedAt: r.UpdatedAt,
+		Values: revision.Values, ValuesLeftOut: revision.ValuesLeftOut, ValuesFrom: revision.ValuesFrom, RemovedAt: r.UpdatedAt,
 	}
 }
 

@@ -57,7 +57,7 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 		Generation: a.Generation,
 		Deleting:   a.DeletionTimestamp != nil,
 		ManagedBy:  cluster.ManagedBy(a),
-		Features:   []string{apitype.FeatureAtomic, apitype.FeatureRestore, apitype.FeatureRollback, apitype.FeatureUsage},
+		Features:   []string{apitype.FeatureAtomic, apitype.FeatureRestore, apitype.FeatureRollback, apitype.FeatureUsage, apitype.FeatureCarryOver},
 
 		Chart:          apitype.Chart(a.Spec.Chart),
 		DesiredVersion: desiredVersion(a),
@@ -83,6 +83,7 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 		LastAppliedChart:   a.Status.LastAppliedChart,
 		DeployedVersion:    a.DeployedVersion(),
 		AppVersion:         appVersion(a),
+		NeverHealthy:       !a.EverHealthy(),
 		PendingPrune:       a.Status.PendingPrune,
 		Operations:         operation.Current(a),
 		Atomic:             atomicStatus(a),

@@ -161,7 +161,7 @@ func describeChanges(name string, from, to *v1alpha1.Installation, leftOut strin
 			continue
 		}
 		switch {
-		case !cluster.IsSecretInput(entry):
+		case !entry.IsSecretInput():
 			objects = append(objects, sourceName(entry))
 		case storesSecret(name, from, entry.TargetPath) && storesSecret(name, to, entry.TargetPath):
 			setAgain = append(setAgain, entry.TargetPath) // the API server cannot read the values to compare them

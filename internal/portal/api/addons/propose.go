@@ -40,6 +40,9 @@ func (s *Service) proposedMutation(ctx context.Context, in apitype.PreviewReques
 	if changes != 1 {
 		return mutation{}, httpx.Invalid("set exactly one of create, patch and spec")
 	}
+	if in.Inherit != nil && in.Spec != nil {
+		return mutation{}, httpx.Invalid("inherit requires create or patch")
+	}
 	if in.Create != nil {
 		in.Create.Name = cmp.Or(in.Create.Name, in.Name)
 		if in.Name != "" && in.Name != in.Create.Name {

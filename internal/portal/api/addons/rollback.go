@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/carryover"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/audit"
@@ -25,19 +26,27 @@ const maxPatchValuesBytes = 256 << 10
 // Rollback serves GET /api/portal/addon-charts/{name}/rollback.
 func (s *Service) Rollback(c *httpx.Call, _ httpx.Empty) (apitype.Rollback, error) {
 	out := apitype.Rollback{Name: c.Name}
-	if err := httpx.CheckQuery(c.Request, "revision"); err != nil {
+	if err := httpx.CheckQuery(c.Request, "revision", "keepSecrets"); err != nil {
 		return out, err
 	}
 	number, err := httpx.PositiveParam(c.Request.URL.Query(), "revision", 0, math.MaxInt32)
 	if err != nil {
 		return out, err
 	}
+	keepSecrets, err := httpx.BoolParam(c.Request.URL.Query(), "keepSecrets")
+	if err != nil {
+		return out, err
+	}
+	secrets := carryover.RevisionSecrets
+	if ptr.Deref(keepSecrets, false) {
+		secrets = carryover.CurrentSecrets
+	}
 	r, err := s.Cluster.Get(c.Ctx, c.Name)
 	if err != nil {
 		return out, err
 	}
 	a := &r.Addon
-	target, err := RollbackTarget(a, number)
+	target, err := selectRevision(a, number, secrets)
 	if err != nil {
 		return out, err
 	}
@@ -47,24 +56,37 @@ func (s *Service) Rollback(c *httpx.Call, _ httpx.Empty) (apitype.Rollback, erro
 	if out.Target, err = apiInstall(c.Name, target); err != nil {
 		return out, err
 	}
-	spec, notes := RestoredSpec(a, target)
+	spec, notes := carryover.RestoredSpec(a, target, secrets)
+	out.Patch = rollbackPatch(a, out.Target, spec)
 	out.Notes = nonNil(notes)
-	// Clients refuse an unchanged rollback, but an unfinished one still has to be installed.
-	out.Unchanged = specRestores(a, target) && !isRollingBackTo(a, target)
-	out.Patch = apitype.PatchRequest{
+	// An unfinished rollback still has to be installed.
+	out.Unchanged = specRestores(a, target, secrets) && !isRollingBackTo(a, target)
+
+	keeping, notes := carryover.RestoredSpec(a, target, carryover.CurrentSecrets)
+	changesSecrets := !slices.Equal(keeping.ValuesFrom, spec.ValuesFrom)
+	changesMore := !specRestores(a, target, carryover.CurrentSecrets) || isRollingBackTo(a, target)
+	if changesSecrets && changesMore {
+		out.KeepSecrets = &apitype.RollbackChoice{Patch: rollbackPatch(a, out.Target, keeping), Notes: nonNil(notes)}
+	}
+	return out, nil
+}
+
+// rollbackPatch returns the patch that plans spec, which restores target.
+func rollbackPatch(a *v1alpha1.ZaentrumAddon, target apitype.Install, spec v1alpha1.ZaentrumAddonSpec) apitype.PatchRequest {
+	patch := apitype.PatchRequest{
 		Chart: &spec.Chart.Ref, Version: &spec.Chart.Version, Digest: &spec.Chart.Digest, Suspend: new(true), Generation: &a.Generation,
 		RollbackTo: target.Revision,
 	}
 	if !target.ValuesLeftOut {
-		encoded, _ := json.Marshal(out.Target.Values) // they were decoded from JSON
+		encoded, _ := json.Marshal(target.Values) // they were decoded from JSON
 		if len(encoded) > maxPatchValuesBytes {
-			out.Patch.ValuesRevision = target.Revision
+			patch.ValuesRevision = target.Revision
 		} else {
-			out.Patch.Values = &out.Target.Values
+			patch.Values = &target.Values
 		}
 	}
-	patchSources(&out.Patch, a, spec.ValuesFrom)
-	return out, nil
+	patchSources(&patch, a, spec.ValuesFrom)
+	return patch
 }
 
 // checkRollback validates a patch that is marked as a rollback.
@@ -123,8 +145,8 @@ func recordRollback(ctx context.Context, r *cluster.Resource, generation, revisi
 }
 
 // specRestores reports whether the spec already has all that can be restored of a revision.
-func specRestores(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) bool {
-	spec, _ := RestoredSpec(a, revision)
+func specRestores(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation, secrets carryover.Secrets) bool {
+	spec, _ := carryover.RestoredSpec(a, revision, secrets)
 	return len(differences(a, v1alpha1.Installation{Chart: revision.Chart, Values: spec.Values, ValuesFrom: spec.ValuesFrom})) == 0
 }
 
@@ -134,12 +156,17 @@ func isRollingBackTo(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) 
 		return false
 	}
 	unfinished := a.Spec.Suspend || len(differences(a, a.Status.History[0])) > 0
-	return unfinished && specRestores(a, revision)
+	return unfinished && (specRestores(a, revision, carryover.RevisionSecrets) || specRestores(a, revision, carryover.CurrentSecrets))
 }
 
 // RollbackTarget returns the revision with this number. For 0, it returns the target of an unfinished rollback, or else
 // the latest healthy revision that differs from the spec.
 func RollbackTarget(a *v1alpha1.ZaentrumAddon, number int64) (v1alpha1.Installation, error) {
+	return selectRevision(a, number, carryover.RevisionSecrets)
+}
+
+// selectRevision is RollbackTarget for a rollback that may keep the secrets. Its default target must then differ in more.
+func selectRevision(a *v1alpha1.ZaentrumAddon, number int64, secrets carryover.Secrets) (v1alpha1.Installation, error) {
 	for _, revision := range a.Status.History {
 		if number == 0 && isRollingBackTo(a, revision) {
 			return revision, nil
@@ -147,7 +174,12 @@ func RollbackTarget(a *v1alpha1.ZaentrumAddon, number int64) (v1alpha1.Installat
 	}
 	var available []string
 	for _, revision := range a.Status.History {
-		isDefault := number == 0 && revision.Ready && len(differences(a, revision)) > 0
+		compared := revision
+		if secrets == carryover.CurrentSecrets {
+			restored, _ := carryover.RestoredSpec(a, revision, secrets)
+			compared.ValuesFrom = restored.ValuesFrom
+		}
+		isDefault := number == 0 && revision.Ready && len(differences(a, compared)) > 0
 		isRequested := number != 0 && revision.Revision == number
 		if isDefault || isRequested {
 			return revision, nil
@@ -162,86 +194,6 @@ func RollbackTarget(a *v1alpha1.ZaentrumAddon, number int64) (v1alpha1.Installat
 		f = f.WithHint("available revisions: %s", fault.JoinFirst(available))
 	}
 	return v1alpha1.Installation{}, f
-}
-
-// RestoredSpec returns the spec that comes closest to a revision, pinned to its archive, and a note for each part of the
-// revision that it does not restore. Values that are not loaded count as not recorded.
-func RestoredSpec(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) (spec v1alpha1.ZaentrumAddonSpec, notes []string) {
-	spec = *a.Spec.DeepCopy()
-	spec.Chart = v1alpha1.ChartSource(revision.Chart)
-	if !revision.ValuesLeftOut {
-		spec.Values = revision.Values
-	} else if !revision.HasValues(a.Spec.Values) {
-		notes = append(notes, "the revision's plain values were not recorded; keeping the current values")
-	}
-	from, sourceNotes := restoredSources(a, revision)
-	spec.ValuesFrom = from
-	return spec, append(notes, sourceNotes...)
-}
-
-// restoredSources returns a revision's valuesFrom. An entry whose object was deleted is replaced by what the spec has in
-// its place, because falling back to the chart's defaults is more likely to do harm.
-func restoredSources(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) (from []v1alpha1.ValuesSource, notes []string) {
-	note := func(text string) {
-		if !slices.Contains(notes, text) {
-			notes = append(notes, text)
-		}
-	}
-	for _, entry := range revision.ValuesFrom {
-		what := sourceName(entry)
-		if cluster.IsSecretInput(entry) {
-			what = "the revision's Secret for " + entry.TargetPath
-		}
-		state := sourceState(a, revision, entry)
-		if state == v1alpha1.SourceChanged {
-			note(what + " was modified after the revision was deployed; using its current content")
-		}
-		if state != v1alpha1.SourceDeleted {
-			from = append(from, entry)
-			continue
-		}
-		replaced := false
-		for _, current := range a.Spec.ValuesFrom {
-			if current.TargetPath == entry.TargetPath && !slices.Contains(revision.ValuesFrom, current) {
-				replaced = true
-				if !slices.Contains(from, current) {
-					from = append(from, current)
-				}
-			}
-		}
-		switch {
-		case replaced && entry.TargetPath == "":
-			note(what + " no longer exists; keeping the current values documents")
-		case replaced:
-			note(what + " no longer exists; keeping the current value")
-		case cluster.IsSecretInput(entry):
-			note(what + " no longer exists; set it again if it is required")
-		default:
-			note(what + " no longer exists; its values are not restored")
-		}
-	}
-	return from, notes
-}
-
-// sourceState reports what happened to the object behind one of a revision's entries. The operator tracks that, because
-// the API cannot read Secrets.
-func sourceState(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation, entry v1alpha1.ValuesSource) v1alpha1.SourceState {
-	if _, bound := (apitype.SecretRef{Name: entry.Name, Key: entry.Key()}).Binding(a.Name, entry.TargetPath); bound {
-		return "" // a binding Secret is recreated on demand, and must have the service's current credentials
-	}
-	for _, source := range revision.Sources {
-		if source.Kind == entry.Kind && source.Name == entry.Name {
-			return source.State
-		}
-	}
-	// The revision was recorded by an earlier release.
-	listed := slices.ContainsFunc(a.Status.ValuesSecrets, func(s v1alpha1.ValuesSecret) bool { return s.Name == entry.Name })
-	isRequiredSecret := entry.Kind == v1alpha1.ValuesFromSecret && !entry.Optional
-	exists := listed || slices.Contains(a.Spec.ValuesFrom, entry)
-	if isRequiredSecret && !exists {
-		return v1alpha1.SourceDeleted
-	}
-	return ""
 }
 
 // patchSources adds the fields that change the addon's valuesFrom to from. It prefers secretRefs and clearSecrets, which

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/carryover"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
@@ -94,11 +95,11 @@ func withoutPendingChange(a *v1alpha1.ZaentrumAddon) (v1alpha1.ZaentrumAddonSpec
 	}
 	deployed := a.Status.History[0]
 	for _, entry := range spec.ValuesFrom {
-		if sourceState(a, deployed, entry) != v1alpha1.SourceDeleted {
+		if carryover.SourceState(a, deployed, entry) != v1alpha1.SourceDeleted {
 			continue
 		}
 		what := sourceName(entry)
-		if cluster.IsSecretInput(entry) {
+		if entry.IsSecretInput() {
 			what = "the Secret with the deployed value of " + entry.TargetPath
 		}
 		return spec, httpx.Invalid("cannot discard the change: %s no longer exists", what).

@@ -138,7 +138,7 @@ func (in secretChanges) apply(old []v1alpha1.ValuesSource, secret string) ([]v1a
 		desired[path] = secretSource(ref.Name, ref.Key, path)
 	}
 	for _, path := range in.clear {
-		if !slices.ContainsFunc(old, func(v v1alpha1.ValuesSource) bool { return cluster.IsSecretInput(v) && v.TargetPath == path }) {
+		if !slices.ContainsFunc(old, func(v v1alpha1.ValuesSource) bool { return v.IsSecretInput() && v.TargetPath == path }) {
 			return nil, httpx.Invalid("clearSecrets: %s is not set", path).WithHint("see secretKeys for the secret inputs that are set")
 		}
 	}
@@ -150,7 +150,7 @@ func (in secretChanges) apply(old []v1alpha1.ValuesSource, secret string) ([]v1a
 	var updated []v1alpha1.ValuesSource
 	for i, v := range old {
 		replacement, replaced := desired[v.TargetPath]
-		cleared := cluster.IsSecretInput(v) && slices.Contains(in.clear, v.TargetPath)
+		cleared := v.IsSecretInput() && slices.Contains(in.clear, v.TargetPath)
 		switch {
 		case v.TargetPath == "":
 			updated = append(updated, v)

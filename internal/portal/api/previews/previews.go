@@ -3,7 +3,9 @@
 package previews
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -39,10 +41,17 @@ type Handlers struct {
 
 // Create serves POST /api/portal/addon-previews.
 func (h *Handlers) Create(c *httpx.Call, in apitype.PreviewRequest) (apitype.Preview, error) {
-	preview, err := h.plan(c.Ctx, c.WriteCtx, c.Caller, in)
-	addons.WarnLockout(&preview.Addon, c.PersonRoles)
-	if exists := preview.Addon.Generation > 0; err != nil || in.Spec == nil || !exists {
+	preview, status, err := h.plan(c.Ctx, c.WriteCtx, c.Caller, in)
+	if err != nil {
 		return preview, err
+	}
+	addons.WarnLockout(&preview.Addon, c.PersonRoles)
+	if in.Spec == nil {
+		preview.Inherited, err = h.inherited(c, in, &preview.Addon, status)
+		return preview, err
+	}
+	if exists := preview.Addon.Generation > 0; !exists {
+		return preview, nil
 	}
 	stored, err := h.Cluster.Get(c.Ctx, in.Name)
 	if err == nil {
@@ -53,27 +62,29 @@ func (h *Handlers) Create(c *httpx.Call, in apitype.PreviewRequest) (apitype.Pre
 
 // Plan plans a change for a controller.
 func (h *Handlers) Plan(ctx context.Context, caller string, in apitype.PreviewRequest) (apitype.Preview, error) {
-	return h.plan(ctx, ctx, caller, in)
+	preview, _, err := h.plan(ctx, ctx, caller, in)
+	return preview, err
 }
 
 // plan creates the preview with writeCtx, and waits for its result until ctx is done.
-func (h *Handlers) plan(ctx, writeCtx context.Context, caller string, in apitype.PreviewRequest) (apitype.Preview, error) {
+func (h *Handlers) plan(ctx, writeCtx context.Context, caller string, in apitype.PreviewRequest) (apitype.Preview, *v1alpha1.PreviewStatus, error) {
 	var zero apitype.Preview
 	suffix := idempotency.NewSuffix()
 	addon, secrets, err := h.Addons.Propose(writeCtx, in, suffix)
 	if err != nil {
-		return zero, err
+		return zero, nil, err
 	}
 	if err := h.checkLimit(ctx); err != nil {
-		return zero, err
+		return zero, nil, err
 	}
 	p := &v1alpha1.ZaentrumAddonPreview{
 		ObjectMeta: metav1.ObjectMeta{Namespace: addon.Namespace, Name: addon.Name + "-" + suffix},
 		Spec: v1alpha1.PreviewSpec{
 			Addon: addon.Name, Proposed: addon.Spec,
 			Annotations: map[string]string{
-				v1alpha1.AnnotationAdopt: addon.Annotations[v1alpha1.AnnotationAdopt],
-				chart.AnnotationOrigins:  addon.Annotations[chart.AnnotationOrigins],
+				v1alpha1.AnnotationAdopt:    addon.Annotations[v1alpha1.AnnotationAdopt],
+				v1alpha1.AnnotationRollback: rollbackMark(addon),
+				chart.AnnotationOrigins:     addon.Annotations[chart.AnnotationOrigins],
 			},
 		},
 	}
@@ -81,36 +92,56 @@ func (h *Handlers) plan(ctx, writeCtx context.Context, caller string, in apitype
 		p.Spec.Secret = v1alpha1.PreviewSecretPrefix(addon.Name) + suffix
 	}
 	if err := h.Cluster.API.Create(writeCtx, p, cluster.FieldManager); err != nil {
-		return zero, clusterFault(err, "create previews")
+		return zero, nil, clusterFault(err, "create previews")
 	}
 	defer h.delete(ctx, p)
 	h.Cluster.Log.InfoContext(ctx, "preview requested",
 		telemetry.KeyAddon, addon.Name, "chart", cluster.RedactRef(addon.Spec.Chart.Ref), "caller", strings.ReplaceAll(caller, "\n", " "))
 	if p.Spec.Secret != "" {
 		if err := h.Cluster.API.Create(writeCtx, newSecret(p, secrets, in.Archive), cluster.FieldManager); err != nil {
-			return zero, cluster.Fault(err, "create the preview's Secret")
+			return zero, nil, cluster.Fault(err, "create the preview's Secret")
 		}
 	}
 	result, err := h.wait(ctx, p)
 	if err != nil {
-		return zero, err
+		return zero, nil, err
 	}
-	h.suggestAdminRole(result.Plan)
+	h.suggestAdminRole(result)
 	reconciled := addon.Status.Phase != ""
 	preview, err := response(addon, result)
 	if !reconciled && !h.BackupsOff { // its status does not show whether there is a repository
 		preview.Addon.BackupWarning = ""
 	}
-	return preview, err
+	return preview, result, err
+}
+
+// rollbackMark returns the rollback annotation of a proposed addon for its preview, which keeps the stored generation.
+func rollbackMark(proposed *v1alpha1.ZaentrumAddon) string {
+	written := *proposed
+	written.Generation++
+	revision := cmp.Or(written.RollbackTo(), proposed.RollbackTo())
+	if revision == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d:%d", proposed.Generation, revision)
 }
 
 // suggestAdminRole lets a chart admit only admins, without knowing the name of their role.
-func (h *Handlers) suggestAdminRole(plan *v1alpha1.Plan) {
-	if plan == nil || plan.SuggestedRoute == nil || h.AdminRole == "" {
+func (h *Handlers) suggestAdminRole(result *v1alpha1.PreviewStatus) {
+	const placeholder = "zaentrum-admin"
+	if result.Plan == nil || result.Plan.SuggestedRoute == nil || h.AdminRole == "" {
 		return
 	}
-	if i := slices.Index(plan.SuggestedRoute.Roles, "zaentrum-admin"); i >= 0 {
-		plan.SuggestedRoute.Roles[i] = h.AdminRole
+	if !slices.Contains(result.Plan.SuggestedRoute.Roles, placeholder) {
+		return
+	}
+	for _, route := range []*v1alpha1.Route{result.Plan.SuggestedRoute, result.FirstRoute, result.RestrictedRoute} {
+		if route == nil {
+			continue
+		}
+		if i := slices.Index(route.Roles, placeholder); i >= 0 {
+			route.Roles[i] = h.AdminRole
+		}
 	}
 }
 

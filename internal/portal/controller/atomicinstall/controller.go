@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/carryover"
 	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/informer"
@@ -139,7 +140,7 @@ func (c *Controller) rollBack(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 	if err := c.Addons.LoadValues(ctx, a, &revision); err != nil {
 		return err
 	}
-	spec, notes := addons.RestoredSpec(a, revision)
+	spec, notes := carryover.RestoredSpec(a, revision, carryover.RevisionSecrets)
 	if request.ChangesRoute { // the previous version may not be safe with the new access
 		spec.Route, notes = request.Route.Override(a.DeployedRoute()), append(notes, "restoring the previous route")
 	}

@@ -1,0 +1,49 @@
+package addon
+
+import (
+	"context"
+	"slices"
+
+	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/effect"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// checkKeepSecrets refuses --keep-secrets for a server that would restore them.
+func (ch *change) checkKeepSecrets() error {
+	if ch.before.Supports(apitype.FeatureCarryOver) {
+		return nil
+	}
+	return fault.New(fault.Unavailable, "this server does not support --keep-secrets").WithHint("upgrade zae on the cluster, or omit the flag")
+}
+
+// offerCurrentSecrets asks whether to keep the current secrets, if the rollback would change one. If so, it replaces the
+// rollback's patch and notes, and returns true.
+func (ch *change) offerCurrentSecrets(ctx context.Context, rollback *apitype.Rollback) (bool, error) {
+	if rollback.KeepSecrets == nil || ch.flags.dryRun || !ch.mayPrompt() {
+		return false, nil
+	}
+	previewCtx, cancel := ch.withPreviewTimeout(ctx)
+	defer cancel()
+	got, err := ch.awaitPreview(previewCtx, apitype.PreviewRequest{Name: ch.name, Patch: &rollback.Patch})
+	if err != nil {
+		return false, context.Cause(ctx) // the stored plan reports the secrets too
+	}
+	changes := slices.DeleteFunc(slices.Clone(got.Doc.Addon.Summary().Entries), func(e plan.Entry) bool { return e.Alert != effect.AlertSecret })
+	if len(changes) == 0 {
+		return false, nil
+	}
+	for _, change := range changes {
+		ch.a.Err.Notef("this rollback %s", change.Message)
+	}
+	keep, err := ch.a.Prompter().Confirm(ctx, "Keep the current secrets and bindings instead?", true)
+	if err != nil {
+		return false, err
+	}
+	if keep {
+		rollback.Patch = rollback.KeepSecrets.Patch
+		rollback.Notes = rollback.KeepSecrets.Notes
+	}
+	return keep, nil
+}
