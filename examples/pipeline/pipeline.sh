@@ -6,12 +6,17 @@ cd "$(dirname "$0")"
 addon=shop
 values=${VALUES_FILE:-production.yaml}
 
+# The paths that need no sign-in, separated by commas. An omitted flag would keep the deployed ones, so it is always
+# passed. Delete it below if the installation has no domain for applications.
+public_paths=
+
 # The comment and the deploy share these flags, so the comment describes the deploy.
 add() {
   exec zae addon add ./chart --name "$addon" \
     --reset-values --values "$values" \
     --set-string "image.tag=${IMAGE_TAG:?}" \
     --set-secret databaseUrl=env:DATABASE_URL \
+    --public-path "$public_paths" \
     --atomic --no-delete-data --no-resume --yes "$@"
 }
 
@@ -24,7 +29,8 @@ case $command in
   rollback)
     revision=${1:?pass a revision from zae addon history}
     shift
-    exec zae addon rollback "$addon" --revision "$revision" --no-delete-data --yes --wait "$@"
+    exec zae addon rollback "$addon" --revision "$revision" \
+      --keep-secrets --atomic --no-delete-data --yes "$@"
     ;;
   *)
     echo "usage: $0 lint | comment | deploy | rollback REVISION, followed by any flags for zae" >&2

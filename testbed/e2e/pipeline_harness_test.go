@@ -122,6 +122,12 @@ func (p pipeline) wantTag(tag string) {
 	}
 }
 
+// waitAnonymous waits for the proxy's response to a request without credentials.
+func (p pipeline) waitAnonymous(status int) {
+	p.Helper()
+	wait.For(p, "the proxy has the route", func() error { return wait.Equal(p.anonymousStatus("shop"), status) })
+}
+
 // useIngress sends the script's requests through a handler in front of the API.
 func (p pipeline) useIngress(handle func(w http.ResponseWriter, r *http.Request, api http.Handler)) {
 	target, err := url.Parse(p.URL)

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -85,10 +86,31 @@ func TestPipeline_CommentDescribesDeploy(t *testing.T) {
 	p.zae(0, "addon", "discard", "shop", "--yes")
 	p.waitPhase("shop", "Ready")
 
-	t.Log("a rollback, and its retry")
-	p.script(0, "rollback", "2")
-	p.checkOutput(p.script(2, "rollback", "2"), "already at that revision")
-	p.wantTag("1.1.0")
+	t.Log("a release that rotates the secret and opens a path, its rollback, a retry, and the reverted commit")
+	good := p.get("zaddon/shop", ".status.history[0].revision")
+	rotated := p.canary + "-rotated-again"
+	p.export("IMAGE_TAG=1.3.0", "DATABASE_URL="+rotated)
+	p.editFile(p.path("pipeline.sh"), `(?m)^public_paths=$`, "public_paths="+probedPath)
+	p.script(0, "deploy")
+	p.waitAnonymous(http.StatusOK)
+	p.checkOutput(p.script(0, "rollback", good), `Wider access\s+the access stays wider`)
+	p.checkOutput(p.script(0, "rollback", good), "is up to date")
+	p.wantTag("1.2.0")
+	if p.secretValue("shop", "DATABASE_URL") != rotated {
+		t.Error("the rollback restored the replaced secret")
+	}
+	p.export("IMAGE_TAG=1.2.1")
+	p.editFile(p.path("pipeline.sh"), `(?m)^public_paths=.*`, "public_paths=")
+	p.deploy(shopWorkloads, probedPath+" → none")
+	p.waitAnonymous(http.StatusUnauthorized)
+
+	t.Log("a rollback to the revision whose migration failed")
+	failed := p.get("zaddon/shop", `.status.history[?(@.rollbackTo)].revision`)
+	undone, err := strconv.Atoi(failed[strings.LastIndex(failed, " ")+1:])
+	p.must(err)
+	p.failMigration(func() { _, finish = p.start("rollback", strconv.Itoa(undone-1)) })
+	p.checkOutput(finish(1), "Never ready")
+	p.wantTag("1.2.1")
 }
 
 func TestPipeline_FailedInstallChoosesNoAccess(t *testing.T) {
@@ -105,6 +127,7 @@ func TestPipeline_FailedInstallChoosesNoAccess(t *testing.T) {
 				slow(t)
 			}
 			p := newPipeline(newHarnessWith(t, options{apps: true}))
+			p.editFile(p.path("pipeline.sh"), `--public-path "\S+"`, "") // so that only the server can close the path
 			chart := p.read("chart/Chart.yaml")
 			migration := p.read("chart/templates/migrate.yaml")
 			p.write("chart/Chart.yaml", chart+"  zaentrum.io/public-paths: /.well-known\n")
@@ -121,15 +144,8 @@ func TestPipeline_FailedInstallChoosesNoAccess(t *testing.T) {
 			if got := p.get("zaddon/shop", ".status.route.roles[*]}{.status.route.publicPaths[*]"); got != tc.role {
 				t.Errorf("the roles and public paths are %q, want only %s", got, tc.role)
 			}
-			// The provider stands in for every Service, and would serve this path.
-			request, err := http.NewRequestWithContext(p.ctx, http.MethodGet, p.URL+"/.well-known/openid-configuration", nil)
-			p.must(err)
-			request.Host = strings.TrimPrefix(p.AppURL("shop"), "http://")
-			response, err := http.DefaultTransport.RoundTrip(request)
-			p.must(err)
-			defer response.Body.Close()
-			if response.StatusCode != http.StatusUnauthorized {
-				t.Errorf("an anonymous request got %d, want 401", response.StatusCode)
+			if status := p.anonymousStatus("shop"); status != http.StatusUnauthorized {
+				t.Errorf("an anonymous request got %d, want 401", status)
 			}
 		})
 	}
@@ -182,7 +198,7 @@ func TestPipeline_BadGateway(t *testing.T) {
 
 func TestPipeline_BadGatewayAtEachRequestInTurn(t *testing.T) {
 	slow(t)
-	p := newPipeline(newHarness(t))
+	p := newPipeline(newHarnessWith(t, options{apps: true}))
 	p.script(0, "deploy")
 	for _, forwarded := range []bool{false, true} {
 		for turn := int32(1); ; turn++ {

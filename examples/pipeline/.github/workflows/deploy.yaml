@@ -14,7 +14,9 @@ permissions:
   contents: read
   pull-requests: write
 
-concurrency: deploy-${{ github.event.pull_request.number || 'production' }}
+concurrency:
+  group: deploy-${{ github.event.pull_request.number || 'production' }}
+  queue: max # otherwise a merge would cancel a rollback that waits for a deploy
 
 jobs:
   pipeline:
@@ -36,9 +38,11 @@ jobs:
           echo "$ARCHIVE_SHA256  zae.tar.gz" | sha256sum --check
           sudo tar -xzf zae.tar.gz -C /usr/local/bin zae
 
+      # A rollback does not use the checked-out chart, so a broken commit must not block it.
       - run: ./pipeline.sh lint
+        if: github.event_name != 'workflow_dispatch'
 
-      # Build and push the application's image here, with the tag $IMAGE_TAG.
+      # Build and push the application's image here, with the tag $IMAGE_TAG and the same condition.
 
       # Pull requests from forks and from Dependabot have no secrets.
       - name: Comment
