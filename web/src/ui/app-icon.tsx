@@ -1,6 +1,6 @@
 import { Glyph, paths } from './icon'
 
-/** The icons that a manifest can name. Keep in sync with docs/reference/settings-page.md. */
+/** The icons that a manifest can name. Keep in sync with docs/reference/charts.md. */
 const appIcons = new Map(
   Object.entries({
     bell: 'M6 17v-6a6 6 0 0 1 12 0v6M4 17h16M10 20.5h4',
