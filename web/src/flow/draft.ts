@@ -4,8 +4,11 @@ import type {
   CatalogEntry,
   Change,
   CreateRequest,
+  Inherit,
+  Inherited,
   Install,
   PatchRequest,
+  RollbackChoice,
   SecretRef,
   Values,
 } from '../api/types'
@@ -24,12 +27,19 @@ export interface Draft {
   catalog?: { source: string; name: string; repo?: string | undefined }
   /** The user did not choose patch.version, so the version of kept data replaces it. */
   versionIsDefault?: boolean
-  /** Set once the draft has started from kept data. `replaced` is the version to return to if the kept one cannot be fetched. */
-  kept?: { replaced?: { version: string | undefined } }
+  /** What the server has filled in. Undefined until it has answered. */
+  inherited?: Inherited | undefined
   /** The chart's services were preselected, so an input that is empty now was cleared by the user. */
   servicesSuggested?: boolean
   /** Set if the patch restores a revision. The notes list what it cannot restore. */
-  rollback?: { notes: string[]; target?: Install }
+  rollback?: { notes: string[]; target?: Install; secrets?: SecretsChoice | undefined }
+}
+
+/** The two forms of a rollback whose revision had other secrets or bindings. */
+interface SecretsChoice {
+  keep: RollbackChoice
+  restore: RollbackChoice
+  kept: boolean
 }
 
 /** Returns the page on which the chart of a new addon was chosen. */
@@ -55,14 +65,32 @@ export function createRequest({ name, patch, catalog }: Draft): CreateRequest {
   return { name, chart, repo: catalog?.repo, version, digest, values, secretValues, secretRefs, route }
 }
 
+/**
+ * Returns the parts of a draft that the server may fill in from kept data or from a first install that failed. The page
+ * asks only once.
+ */
+export function inheritRequest({ base, patch, rollback, versionIsDefault, inherited }: Draft): Inherit | undefined {
+  if (inherited || rollback) return undefined
+  const route = patch.route === undefined
+  if (!base) return { version: versionIsDefault === true, values: true, secrets: true, route }
+  const changesChart = Boolean(patch.chart ?? patch.version ?? patch.digest)
+  return base.neverHealthy && changesChart && route ? { route } : undefined
+}
+
+/** Returns a draft for another choice of chart, so that the server decides again what it inherits. */
+export function withoutInherited({ inherited, ...draft }: Draft): Draft {
+  const userChoseRoute = draft.patch.route !== inherited?.route
+  return userChoseRoute ? draft : { ...draft, patch: { ...draft.patch, route: undefined } }
+}
+
 /** Returns the inputs that a new addon keeps when its chart is chosen again. Its own services are suggested again. */
 export function carriedOver(draft: Draft | undefined, name: string): PatchRequest {
-  if (!draft?.patch.secretRefs) return draft?.patch ?? {}
-  // A binding's Secret is named after the addon.
-  const refs = Object.entries(draft.patch.secretRefs).filter(
-    ([, ref]) => !boundService(ref) || (name === draft.name && !boundService(ref)?.endsWith(`/${name}`)),
-  )
-  return { ...draft.patch, secretRefs: refs.length > 0 ? Object.fromEntries(refs) : undefined }
+  if (!draft) return {}
+  const { patch } = withoutInherited(draft)
+  // An addon can reference only the Secrets that are named after it.
+  const usable = name === draft.name ? Object.entries(patch.secretRefs ?? {}) : []
+  const refs = usable.filter(([, ref]) => !boundService(ref)?.endsWith(`/${name}`))
+  return { ...patch, secretRefs: refs.length > 0 ? Object.fromEntries(refs) : undefined }
 }
 
 /** Returns the secret references that a draft's edits apply to. A patch with valuesFrom replaces the stored ones. */

@@ -86,7 +86,7 @@ const cases: [string, Input, Partial<EditorState>, Partial<EditorNotices>?][] = 
   ['a new addon', { ...newAddon, ...preview({ generation: 0 }) }, { verb: 'Install', showsAlerts: true }],
   [
     'a route that is not planned yet',
-    { ...newAddon, ...preview({}, false) },
+    { ...newAddon, review: { ...review, current: false, inherited: { route: { mode: 'Isolated' } } } },
     { blocker: planning, showsAlerts: false },
   ],
   ['confirming', { step: 'confirming' }, { locked: true, canSuggest: false }],

@@ -11,7 +11,7 @@ export interface EditorInput {
   /** Undefined for a new addon. */
   stored: AddonChart | undefined
   draft: Draft | undefined
-  review: Pick<Review, 'doc' | 'current' | 'error'>
+  review: Pick<Review, 'doc' | 'current' | 'error' | 'inherited'>
   /** The generation whose stored change the user chose to install. */
   accepted: number | undefined
   step: EditorStep
@@ -70,13 +70,11 @@ export function editorState(input: EditorInput): EditorState {
   const hasPlan = draft !== undefined || stored?.suspended === true
   const awaitsFirstPlan = draft ? doc === stored : !doc?.plan && !current
   const shown = hasPlan && !awaitsFirstPlan ? doc : undefined
-  // A new addon's first plan lacks the suggested route, and may be refused for that alone.
-  const lacksRoute = draft?.patch.route !== undefined && !doc?.route
-  const awaitsRoute = !stored && lacksRoute && !current
   return {
     hasPlan,
     shown,
-    showsAlerts: !awaitsRoute,
+    // The first plan lacks what the draft inherits, and may be refused for that alone.
+    showsAlerts: review.inherited === undefined,
     writeBlocker,
     blocker: writeBlocker ?? reviewBlocker,
     locked,
@@ -120,9 +118,16 @@ function isSuperseded({ stored, draft, accepted }: EditorInput): boolean {
 
 function pendingChoice({ stored, draft, accepted }: EditorInput): EditorNotices['pending'] {
   if (!stored?.pending) return undefined
-  const restoresEverything = draft?.rollback?.notes.length === 0
-  if (restoresEverything) return 'replaced'
+  if (replacesPending(draft, stored.pending.changes)) return 'replaced'
   return accepted === stored.generation ? 'included' : 'undecided'
+}
+
+/** A rollback keeps the stored route, and optionally the stored secrets. */
+function replacesPending(draft: Draft | undefined, changes: string[]): boolean {
+  if (!draft?.rollback) return false
+  const { notes, secrets } = draft.rollback
+  const keepsPendingSecrets = secrets?.kept === true && changes.includes('secrets')
+  return notes.length === 0 && !changes.includes('route') && !keepsPendingSecrets
 }
 
 /** The data matters to a rollback if the chart changes, or if a backup could restore it. */

@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useState } from 'react'
 import { asApiError, type ApiError } from '../api/problem'
-import type { AddonChart, ObjectDiff, Preview, PreviewRequest, ValuesSecret } from '../api/types'
+import type { AddonChart, Inherited, ObjectDiff, Preview, PreviewRequest, ValuesSecret } from '../api/types'
 import { useServices } from '../services'
-import { createRequest, type Draft } from './draft'
+import { createRequest, inheritRequest, type Draft } from './draft'
 import { isPlanned } from './plan-errors'
 
 export interface Review {
@@ -11,6 +11,8 @@ export interface Review {
   diff: ObjectDiff[]
   /** Existing Secrets that the inputs can reference. For a new addon, only its preview lists them. */
   secrets?: ValuesSecret[]
+  /** What the draft inherits. The plan does not include it yet. */
+  inherited?: Inherited | undefined
   /** The plan includes every edit. */
   current: boolean
   error: ApiError | undefined
@@ -25,9 +27,10 @@ export function usePreview(name: string, stored: AddonChart | undefined, draft: 
   const pending = stored?.pending !== undefined
   const request = useMemo((): PreviewRequest | undefined => {
     if (!draft) return pending ? { name, patch: {} } : undefined
-    return draft.base ? { name, patch: draft.patch } : { create: createRequest(draft) }
-    // oxlint-disable-next-line react/exhaustive-deps -- preview again when the stored addon changes, or on demand
-  }, [name, draft, pending, stored?.generation, stored?.planDigest, attempt])
+    const inherit = inheritRequest(draft)
+    return draft.base ? { name, patch: draft.patch, inherit } : { create: createRequest(draft), inherit }
+    // oxlint-disable-next-line react/exhaustive-deps -- preview again when the patch or the stored addon changes, or on demand
+  }, [name, draft?.patch, pending, stored?.generation, stored?.planDigest, attempt])
 
   useEffect(() => {
     if (!request) return
@@ -53,6 +56,7 @@ export function usePreview(name: string, stored: AddonChart | undefined, draft: 
       doc: preview ? { ...preview.addon, lastAppliedChart: stored?.lastAppliedChart } : stored,
       diff: preview?.diff ?? [],
       secrets: preview?.valuesSecrets,
+      inherited: preview?.inherited,
       current,
       error,
       retry,

@@ -1,30 +1,46 @@
-import type { AddonChart, AddonRoute, Service } from '../api/types'
+import type { AddonChart, Service } from '../api/types'
 import { bindingRef } from './binding'
-import { applyChange, draftInputs, type Draft } from './draft'
-import { withKeptData } from './kept-data'
+import { applyChange, draftInputs, inheritRequest, type Draft } from './draft'
 import type { Review } from './preview'
 
-/** Preselects a new addon's kept values, and the route and services that its chart suggests. Returns the same draft if there is nothing to add. */
+/** Adds what a draft inherits, and then the services that a new addon's chart suggests. Returns the same draft if there is nothing to add. */
 export function withSuggestions(
   draft: Draft,
   review: Review,
   appsDomain: string | undefined,
   services: Service[] | undefined,
 ): Draft {
-  if (draft.base) return draft
-  const started = withKeptData(draft, review)
-  if (started !== draft) return started
-  const route = appsDomain && !draft.patch.route ? suggestedRoute(review) : undefined
-  const routed = route ? { ...draft, patch: { ...draft.patch, route } } : draft
+  const started = withInherited(draft, review)
+  if (started !== draft || draft.base) return started
+  // The draft can still be saved, and would be shared without a route.
+  const cannotAsk = review.error?.code === 'unavailable'
+  if (cannotAsk && appsDomain && !draft.patch.route)
+    return { ...draft, patch: { ...draft.patch, route: { mode: 'Isolated' } } }
   return review.current && review.doc && services && !draft.servicesSuggested
-    ? withServices(routed, review.doc, services)
-    : routed
+    ? withServices(draft, review.doc, services)
+    : draft
 }
 
-/** An addon that could be stored without a suggestion is isolated too. */
-function suggestedRoute({ doc, current, error }: Review): AddonRoute | undefined {
-  const storable = current ? doc?.phase === 'Planned' : error?.code === 'unavailable'
-  return (current ? doc?.plan?.suggestedRoute : undefined) ?? (storable ? { mode: 'Isolated' } : undefined)
+/** Applies the server's answer to inheritRequest. Returns the same draft if there is none yet. */
+function withInherited(draft: Draft, { doc, current, inherited }: Review): Draft {
+  if (!inheritRequest(draft) || !current) return draft
+  if (!inherited) {
+    // Without the chart, the server has decided nothing. An unchanged patch needs no second preview.
+    const chartWasFetched = Boolean(doc?.plan?.chart?.digest)
+    return chartWasFetched ? { ...draft, inherited: {} } : draft
+  }
+  const { patch } = draft
+  return {
+    ...draft,
+    inherited,
+    patch: {
+      ...patch,
+      version: inherited.version ?? patch.version,
+      values: inherited.values ?? patch.values,
+      secretRefs: inherited.secretRefs ?? patch.secretRefs,
+      route: inherited.route ?? patch.route,
+    },
+  }
 }
 
 /** Binds each empty input that names a kind of service to a new one. An existing service is never preselected. */

@@ -27,7 +27,8 @@ beforeEach(fakeClock)
 beforeEach(() => {
   server = new FakeServer()
   server.availability = { available: true, appsDomain: 'apps.example.org' }
-  server.plan = { chart: { name: 'feeds', version: '1.0.0' }, suggestedRoute }
+  server.plan = { chart: { name: 'feeds', version: '1.0.0', digest: 'sha256:1' } }
+  server.inherited = { route: suggestedRoute }
   server.inputs = []
 })
 
@@ -67,7 +68,7 @@ describe('the route of a new addon', () => {
       phase: 'PlanFailed',
       plan,
     }
-    server.once('POST /addon-previews', () => json({ addon }))
+    server.once('POST /addon-previews', () => json({ addon, inherited: server.inherited }))
     server.once('POST /addon-previews', () => new Promise(() => undefined))
     await add()
     await waitFor(() => expect(server.previews()).toHaveLength(2))
@@ -90,8 +91,10 @@ describe('the route of a new addon', () => {
 
   it('is omitted on a server without a domain', async () => {
     server.availability = { available: true }
+    server.inherited = undefined
     await add()
     expect((await install()).route).toBeUndefined()
+    expect(server.previews()).toHaveLength(1)
   })
 
   it('is isolated if it cannot be previewed', async () => {

@@ -89,6 +89,37 @@ export function StoredNotices({ stored, notices, onAccept, onDiscarded }: Stored
   )
 }
 
+/** Shows the server's notes on what a draft inherits. */
+export function InheritedNotes({ draft }: { draft: Draft }) {
+  return draft.inherited?.notes?.map((note) => (
+    <Notice key={note} kind="warn">
+      <p>{sentence(note, draft.name)}</p>
+    </Notice>
+  ))
+}
+
+interface KeepSecretsProps {
+  draft: Draft
+  disabled: boolean
+  onChange: (kept: boolean) => void
+}
+
+/** Offers to keep the current secrets, if a rollback would change them. */
+export function KeepSecretsChoice({ draft, disabled, onChange }: KeepSecretsProps) {
+  const secrets = draft.rollback?.secrets
+  if (!secrets) return null
+  return (
+    <Notice title="This revision had other secrets or bindings">
+      <Checkbox
+        label="Keep the current secrets and bindings"
+        checked={secrets.kept}
+        disabled={disabled}
+        onChange={(e) => onChange(e.target.checked)}
+      />
+    </Notice>
+  )
+}
+
 /** Shows what a rollback does not restore. */
 export function RollbackNotices({ draft, notices }: { draft: Draft; notices: EditorNotices }) {
   const { name, base, rollback } = draft

@@ -784,13 +784,13 @@ it('offers Secrets kept from a previous install', async () => {
   ]
   instance.always('GET /addon-charts/again/values-secrets', () => Response.json({ name: 'again', secrets }))
   visit(instance, { page: 'plan', name: 'again' })
-  expect(await screen.findByText('Secrets were kept from a previous install of again')).toBeTruthy()
-  fireEvent.click(screen.getByRole('button', { name: 'Use existing Secret: Connection URL' }))
+  await click('Use existing Secret: Connection URL')
   const options = [...screen.getByLabelText<HTMLSelectElement>(/^Secret to read/).options].map((o) => o.text)
   expect(options[0]).toBe(
     `${new Date('2026-02-01T00:00:00Z').toLocaleString()} · has database.url, mail.password · kept · zaentrum-addon-again-values-b`,
   )
   expect(options[1]).toBe(`${new Date('2026-01-01T00:00:00Z').toLocaleString()} · kept · zaentrum-addon-again-values-a`)
   fireEvent.click(screen.getByRole('button', { name: 'Use Secret' }))
-  await waitFor(() => expect(screen.queryByText('Secrets were kept from a previous install of again')).toBeNull())
+  const ref = { name: 'zaentrum-addon-again-values-b' }
+  await waitFor(() => expect(instance.previews().at(-1)?.patch?.secretRefs).toMatchObject({ 'database.url': ref }))
 })

@@ -10,6 +10,7 @@ import { installReviewed, saveDraft } from '../flow/install'
 import { useOwnServices } from '../flow/own-services'
 import { versionChange } from '../flow/plan-rows'
 import { usePreview } from '../flow/preview'
+import { withSecretsKept } from '../flow/rollback'
 import { withSuggestions } from '../flow/suggestions'
 import { useAddon, useDelayedFlag } from '../flow/watch'
 import { UnsavedTracker } from '../form'
@@ -17,7 +18,14 @@ import { useIsCurrentPage, useRouter } from '../router'
 import { useServices } from '../services'
 import { Skeleton, Notice, useAnnounce } from '../ui'
 import { ActionBar, ConfirmationDialog } from './change-actions'
-import { ConflictNotice, PreviewError, RollbackNotices, StoredNotices } from './change-notices'
+import {
+  ConflictNotice,
+  InheritedNotes,
+  KeepSecretsChoice,
+  PreviewError,
+  RollbackNotices,
+  StoredNotices,
+} from './change-notices'
 import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice } from './common'
 import { needsConfirmation } from './effects'
 import { Inputs } from './inputs'
@@ -138,6 +146,11 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
     [setDraft, name, stored],
   )
 
+  const keepSecrets = (kept: boolean) => {
+    setMismatch(false)
+    setDraft((old) => old && withSecretsKept(old, kept))
+  }
+
   const loadLatest = async () => {
     try {
       const [latest] = await Promise.all([api.addon(name), reload()])
@@ -227,6 +240,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
       <div className="columns plan-layout">
         <div className="plan-column">
           <div className={`plan-alerts stack tight ${dimmed}`}>
+            {draft ? <KeepSecretsChoice draft={draft} disabled={state.locked} onChange={keepSecrets} /> : null}
             {shown && state.showsAlerts ? <PlanAlerts doc={shown} /> : null}
             {stored ? (
               <StoredNotices
@@ -236,6 +250,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
                 onDiscarded={afterPendingDiscarded}
               />
             ) : null}
+            {draft ? <InheritedNotes draft={draft} /> : null}
             {draft ? <RollbackNotices draft={draft} notices={notices} /> : null}
           </div>
           {hasPlan ? (

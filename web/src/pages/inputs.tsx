@@ -6,7 +6,6 @@ import { isIsolated } from '../flow/route'
 import { useFetch } from '../flow/watch'
 import { Bindable, InstallForm, RouteForm, type DeployedValues, type UnsavedTracker } from '../form'
 import { useServices } from '../services'
-import { Notice } from '../ui'
 
 const none: ValuesSecret[] = []
 
@@ -42,12 +41,11 @@ export function Inputs({ doc: planned, stored, draft, previewSecrets, services, 
   const route = draft?.patch.route ?? stored?.route
   return (
     <Bindable value={bindable}>
-      {doc.lastAppliedChart ? null : <KeptSecretsNotice doc={doc} secrets={secrets} />}
       <InstallForm doc={doc} values={values} errors={errors} kept={secrets} before={before} {...form} />
       {(appsDomain && (stored || route)) || isIsolated(stored?.route) ? (
         <RouteForm
           route={route}
-          initial={stored ? stored.route : planned.plan?.suggestedRoute}
+          initial={stored ? stored.route : draft?.inherited?.route}
           host={`${name}.${appsDomain ?? '…'}`}
           disabled={form.disabled}
           unsaved={form.unsaved}
@@ -68,20 +66,4 @@ function useDeployedValues(name: string, stored: AddonChart | undefined): Deploy
   if (!pending) return stored?.lastAppliedChart ? stored : undefined
   const deployed = history.doc?.installs[0]
   return deployed?.valuesLeftOut ? undefined : deployed
-}
-
-/** Points out unused secrets that were kept from a previous install with the same name. */
-function KeptSecretsNotice({ doc, secrets }: { doc: AddonChart; secrets: ValuesSecret[] }) {
-  const there = new Set(secrets.filter((s) => s.kept && !s.generated).flatMap((s) => s.keys))
-  const left = (doc.inputs ?? [])
-    .filter((i) => i.secret && !i.keys && there.has(i.path) && !Object.hasOwn(doc.secretRefs, i.path))
-    .map((i) => i.path)
-  if (left.length === 0) return null
-  return (
-    <Notice title={`Secrets were kept from a previous install of ${doc.name}`}>
-      <p>
-        To reuse <code>{left.join(', ')}</code>, select Use existing Secret on the field.
-      </p>
-    </Notice>
-  )
 }

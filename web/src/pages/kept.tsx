@@ -38,9 +38,9 @@ export default function KeptPage() {
             <Card
               foot={
                 <p className="small soft">
-                  The new addon inherits the listed access. It starts from the listed version and its values; without
-                  one, enter the removed addon’s version and values. To delete an object permanently, run{' '}
-                  <code>kubectl delete</code> in the platform’s namespace.
+                  The new addon inherits the listed access. It starts from the listed version with its values and
+                  secrets; without one, enter the removed addon’s version and values. To delete an object permanently,
+                  run <code>kubectl delete</code> in the platform’s namespace.
                 </p>
               }
             >

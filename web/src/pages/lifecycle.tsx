@@ -3,6 +3,7 @@ import { ApiError } from '../api/problem'
 import type { Addon } from '../api/types'
 import { useAction } from '../flow/action'
 import { useDraft } from '../flow/draft-context'
+import { rollbackDraft } from '../flow/rollback'
 import { useRouter, type Route } from '../router'
 import { useServices } from '../services'
 import { Dialog } from '../ui'
@@ -22,12 +23,13 @@ export function useLifecycle(name: string, generation?: number) {
   const loadRollback = async (revision?: number) => {
     // Read the addon first, so that a change in between is reported as a conflict.
     const { doc: base } = await api.addon(name)
-    const { patch, notes, target, unchanged } = await api.rollback(name, revision)
+    const rollback = await api.rollback(name, revision)
+    const { notes, unchanged } = rollback
     if (unchanged && (notes.length > 0 || !base.suspended)) {
       const hint = sanitize(notes.join('; ')) || 'The addon already has its chart, values and secrets.'
       throw new ApiError({ status: 0, code: 'invalid', detail: 'The rollback would change nothing', hint })
     }
-    return { name, base, patch: { ...patch, generation: undefined }, rollback: { notes, target } }
+    return rollbackDraft(base, rollback)
   }
 
   /** Returns false, without resuming, if that would apply a plan with alerts. */

@@ -1,6 +1,6 @@
 import { fireEvent, screen } from '@testing-library/react'
-import { beforeEach, expect, it } from 'vitest'
-import type { Install } from '../api/types'
+import { beforeEach, describe, expect, it } from 'vitest'
+import type { AddonChart, Install } from '../api/types'
 import { fakeClock } from '../testing/clock'
 import { FakeServer, pending, problem } from '../testing/fake-server'
 import { click, visit, waitForPage, selectAction } from '../testing/visit'
@@ -56,6 +56,55 @@ it('lets the server choose the revision to roll back to', async () => {
   await waitForPage('example')
   expect(instance.requests.filter((r) => r.path.endsWith('/rollback')).map((r) => r.query)).toEqual(['', ''])
   expect(instance.get('example').chart.version).toBe('0.9.0')
+})
+
+describe('a rollback to a revision with other secrets', () => {
+  const current = { name: 'zaentrum-addon-example-values-new', key: 'password' }
+  const earlier = { name: 'zaentrum-addon-example-values-old', key: 'password' }
+
+  async function open(parts: Partial<AddonChart> = {}) {
+    instance.put('example', { secretRefs: { password: current }, ...parts })
+    const keepSecrets = { patch: { version: '0.9.0' }, notes: [] }
+    const patch = { version: '0.9.0', secretRefs: { password: earlier } }
+    instance.once('GET /addon-charts/example/rollback', () =>
+      Response.json({ patch, notes: [], target: revision(1), keepSecrets }),
+    )
+    visit(instance, { page: 'addon', name: 'example' })
+    await selectAction('example', 'Roll back')
+    return screen.findByRole('checkbox', { name: 'Keep the current secrets and bindings' })
+  }
+
+  it.each([
+    ['keeps the current ones by default', 0, current],
+    ['restores them on request', 1, earlier],
+    ['keeps the current ones if the user changes their mind', 2, current],
+  ])('%s', async (_, clicks, password) => {
+    const keep = await open()
+    for (let i = 0; i < clicks; i++) fireEvent.click(keep)
+    await click('Roll back')
+    await waitForPage('example')
+    expect(instance.get('example')).toMatchObject({ chart: { version: '0.9.0' }, secretRefs: { password } })
+  })
+
+  it('does not install a pending secret unasked', async () => {
+    const keep = await open({ suspended: true, pending: { ...pending, changes: ['secrets'] } })
+    await screen.findByRole('checkbox', { name: 'Include the pending change' })
+    fireEvent.click(keep)
+    await screen.findByText('The rollback replaces it.')
+  })
+})
+
+it('applies the route that the server derives for the retry of a failed first install', async () => {
+  const route = { mode: 'Isolated', access: 'Roles', roles: ['staff'] }
+  instance.put('example', { phase: 'Degraded', neverHealthy: true, route: { mode: 'Isolated' } })
+  instance.plan = { chart: { digest: 'sha256:2' } }
+  instance.inherited = { route }
+  visit(instance, { page: 'upgrade', name: 'example' })
+  await click('Review plan')
+  await click('Upgrade')
+  await waitForPage('example')
+  expect(instance.previews()[0]?.inherit).toEqual({ route: true })
+  expect(instance.get('example').route).toEqual(route)
 })
 
 it('requests an atomic install', async () => {

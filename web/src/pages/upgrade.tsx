@@ -1,5 +1,6 @@
 import { useCallback, useRef, useState, type SyntheticEvent } from 'react'
 import type { AddonChart, Chart } from '../api/types'
+import { withoutInherited } from '../flow/draft'
 import { useDraft } from '../flow/draft-context'
 import { isOlder, parseReference, describeReference, redactReference, validateDigest } from '../flow/reference'
 import { useAddon, useFetch } from '../flow/watch'
@@ -62,7 +63,7 @@ function UpgradeForm({ doc }: { doc: AddonChart }) {
       requestAnimationFrame(() => form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus())
       return
     }
-    const start = draft && !draft.rollback ? draft : { name, base: doc, patch: {} }
+    const start = draft && !draft.rollback ? withoutInherited(draft) : { name, base: doc, patch: {} }
     const chart = {
       chart: source.ref === doc.chart.ref ? undefined : source.ref,
       version: source.version || (defaultsToLatest ? '*' : undefined),

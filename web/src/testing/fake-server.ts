@@ -7,6 +7,7 @@ import type {
   Catalog,
   CreateRequest,
   HealthProblem,
+  Inherited,
   Input,
   ObjectDiff,
   PatchRequest,
@@ -51,6 +52,8 @@ export class FakeServer {
   /** What the server makes of the plan. Tests of rows, effects and rules set it. */
   summary: PlanSummary = {}
   diff: ObjectDiff[] = []
+  /** The answer to a preview that asks what it inherits. */
+  inherited: Inherited | undefined
   /** The inputs of a new addon. */
   inputs: Input[] | undefined
   /** The version that a range resolves to. */
@@ -300,11 +303,13 @@ export class FakeServer {
     }
   }
 
-  private preview({ name = '', create, patch = {} }: PreviewRequest): Response {
+  private preview({ name = '', create, patch = {}, inherit }: PreviewRequest): Response {
     const doc = create ? this.created(create) : this.patched(this.get(name), patch)
     return json({
       addon: withPlan({ ...doc, generation: this.charts.get(doc.name)?.generation ?? 0 }, this.plan, this.summary),
       diff: this.diff,
+      inherited: inherit &&
+        this.inherited && { ...this.inherited, route: inherit.route ? this.inherited.route : undefined },
     })
   }
 

@@ -1,5 +1,5 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react'
-import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import type { CatalogEntry } from '../../api/types'
 import { fakeClock } from '../../testing/clock'
 import { FakeServer, json, problem } from '../../testing/fake-server'
@@ -72,8 +72,10 @@ it('says once why charts cannot be installed', async () => {
 
 describe('with kept data', () => {
   const values = { memory: '2Gi' }
+  const secretRefs = { password: { name: 'zaentrum-addon-notes-values-a', key: 'password' } }
+  const route = { mode: 'Isolated', access: 'Roles', roles: ['staff'] }
   beforeEach(() => {
-    server.plan = { kept: { chartName: 'notes', version: '1.5.0', values, removedAt: '2026-01-02T03:04:05Z' } }
+    server.plan = { chart: { name: 'notes', digest: 'sha256:1' } }
   })
 
   async function install() {
@@ -82,28 +84,48 @@ describe('with kept data', () => {
     return server.writes()[0]?.[1]
   }
 
-  it('starts from its version and values', async () => {
+  it('asks the server once, and installs what it inherits', async () => {
+    server.inherited = { version: '1.5.0', values, secretRefs, route }
     visit(server, { page: 'add' })
     await click('Review plan for notes')
-    expect(await install()).toMatchObject({ version: '1.5.0', values })
+    expect(await install()).toMatchObject({ version: '1.5.0', values, secretRefs, route })
+    const everything = { version: true, values: true, secrets: true, route: true }
+    expect(server.previews().map((request) => request.inherit)).toEqual([everything, undefined])
   })
 
-  it('keeps a version that the user chose', async () => {
+  it('does not ask for a version if the user chose one', async () => {
+    server.inherited = { values }
     visit(server, { page: 'catalog', source: 'main', name: 'notes' })
     await fill('Chart version', '1.0.0')
     await click('Review plan')
     expect(await install()).toMatchObject({ version: '1.0.0', values })
+    expect(server.previews()[0]?.inherit?.version).toBe(false)
   })
 
-  it('returns to the default version if the kept one is gone', async () => {
-    const answer = server.fetch
-    vi.spyOn(server, 'fetch').mockImplementation((url, init) => {
-      const asksForKept = typeof init?.body === 'string' && init.body.includes('1.5.0')
-      return asksForKept ? Promise.resolve(problem(404, 'not-found', 'version not found')) : answer(url, init)
-    })
+  it('shows why the kept version is not used', async () => {
+    server.inherited = { values, notes: ['cannot use the kept version 1.5.0: version not found'] }
     visit(server, { page: 'add' })
     await click('Review plan for notes')
+    await screen.findByText('Cannot use the kept version 1.5.0: version not found')
     expect(await install()).toMatchObject({ version: '2.0.0', values })
+  })
+
+  it('takes neither its secrets nor its access to another name', async () => {
+    server.inherited = { secretRefs, route }
+    visit(server, { page: 'add' })
+    await click('Review plan for notes')
+    await waitFor(() => expect(server.previews()).toHaveLength(2))
+    server.inherited = undefined
+    fireEvent.click(await screen.findByRole('link', { name: 'Change chart or version' }))
+    await fill('Name', 'other')
+    await click('Review plan')
+    await waitFor(() => expect(server.previews()).toHaveLength(3))
+    expect(server.previews()[2]?.create).toEqual({
+      name: 'other',
+      chart: notes.chart,
+      repo: notes.repo,
+      version: '2.0.0',
+    })
   })
 })
 
