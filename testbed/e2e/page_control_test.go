@@ -80,7 +80,8 @@ func (c *control) do(o command, result map[string]any) error {
 		}
 		c.operator = another.Process
 	case "zae":
-		r, err := h.Zae(h.ctx, stack.Call{Args: o.Args, Env: []string{"DATABASE_URL=" + h.canary, "ZAE_TOKEN=" + c.token("admin", "zae")}})
+		env := []string{"DATABASE_URL=" + h.canary, "EARLIER_PASSWORD=an-earlier-password", "ZAE_TOKEN=" + c.token("admin", "zae")}
+		r, err := h.Zae(h.ctx, stack.Call{Args: o.Args, Env: env})
 		if err != nil {
 			return err
 		}

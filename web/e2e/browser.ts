@@ -212,6 +212,14 @@ export class Visitor {
     }
   }
 
+  /** If GALLERY is a directory, saves the window there as it is, without resizing or scrolling. */
+  async capture(name: string): Promise<void> {
+    const gallery = process.env.GALLERY
+    if (!gallery) return
+    const width = this.page.viewportSize()?.width ?? 0
+    await this.page.screenshot({ path: join(gallery, `${name}-${String(width)}.png`), animations: 'disabled' })
+  }
+
   /** Fails unless each element is wholly inside the window, and not under a sticky bar. It does not scroll. */
   async expectInView(...elements: Locator[]): Promise<void> {
     for (const element of elements) {

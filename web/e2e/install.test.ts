@@ -37,12 +37,12 @@ async function enterSecret(v: Visitor): Promise<void> {
   await v.expectNoLeak()
 }
 
-async function previewAdd(v: Visitor, version: string): Promise<void> {
+async function previewAdd(v: Visitor, version: string, status = '1 input missing'): Promise<void> {
   await v.signIn('admin', '/add')
   await v.textbox('Chart').fill(testbed.registry + name)
   await v.textbox('Version').fill(version)
   await v.button('Review plan').click()
-  await waitVisible(v.page.getByText('1 input missing'))
+  await waitVisible(v.page.getByText(status))
 }
 
 async function waitInstalled(v: Visitor): Promise<void> {
@@ -278,12 +278,12 @@ test('confirms removal and keeps values on request', async () => {
   await v.screenshot('kept')
 })
 
-test('reuses a kept secret', async () => {
+test('reuses a kept secret without being asked to', async () => {
   const v = await visit()
-  await previewAdd(v, '')
-  await v.button('Use existing Secret: Connection URL').click()
+  await previewAdd(v, '', 'Plan for example')
+  await v.enabledButton('Install')
+  await waitVisible(v.page.getByRole('group', { name: 'plan', exact: true }).getByText(/kept.*database\.url/))
   await v.checkPage()
-  await v.button('Use Secret').click()
   await (await v.enabledButton('Install')).click()
   await waitVisible(v.heading(name))
   expect((await control({ do: 'secret-holds', name, path: 'database.url' })).holds).toBe(true)
