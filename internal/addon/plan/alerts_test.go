@@ -63,3 +63,18 @@ func TestSummary_OrdersAlertsByImportance(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestSummarizeAddon_DowngradeFromAChartThatIsGone(t *testing.T) {
+	t.Parallel()
+	for planned, want := range map[string]bool{"1.0.0": true, "3.0.0": false} {
+		var a v1alpha1.ZaentrumAddon
+		a.Status.LastAppliedChart = &v1alpha1.AppliedChart{Version: "2.0.0", Digest: "sha256:2"}
+		a.Status.Plan = &v1alpha1.Plan{
+			Chart:      v1alpha1.PlanChart{Version: planned, Digest: "sha256:other"},
+			Comparison: &v1alpha1.Comparison{Differences: []v1alpha1.Difference{{ID: v1alpha1.DifferenceNotCompared}}},
+		}
+		if got := plan.SummarizeAddon(&a).NeedsConfirmation(); got != want {
+			t.Errorf("from 2.0.0 to %s: got a confirmation: %t, want %t", planned, got, want)
+		}
+	}
+}

@@ -2,6 +2,7 @@ package plan
 
 import (
 	"cmp"
+	"slices"
 
 	"zaentrum.io/zae/api/v1alpha1"
 )
@@ -86,6 +87,22 @@ func Summarize(p *v1alpha1.Plan) *Summary {
 		s.Warnings = append(s.Warnings, notice)
 	}
 	s.addEntries(p, stored)
+	return s
+}
+
+// SummarizeAddon summarizes an addon's plan. It also reports a downgrade from a chart that the operator could not compare,
+// such as one that was deleted from its registry.
+func SummarizeAddon(a *v1alpha1.ZaentrumAddon) *Summary {
+	p := a.Status.Plan
+	s := Summarize(p)
+	if s == nil {
+		return nil
+	}
+	notCompared := slices.ContainsFunc(s.Entries, func(e Entry) bool { return e.ID == v1alpha1.DifferenceNotCompared })
+	if deployed := a.DeployedVersion(); notCompared && isOlderChart(p.Chart.Version, deployed) {
+		s.Entries = append(s.Entries, chartDowngrade(deployed, p.Chart.Version))
+		s.ClassifyAlerts()
+	}
 	return s
 }
 

@@ -70,7 +70,7 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 
 		Plan:         a.Status.Plan,
 		PlanDigest:   apitype.PlanDigest(a.Status.Plan),
-		PlanSummary:  plan.Summarize(a.Status.Plan),
+		PlanSummary:  plan.SummarizeAddon(a),
 		Pending:      pendingChange(a),
 		Replanning:   replanning(a),
 		ReleaseNotes: plannedReleaseNotes(a),
