@@ -42,15 +42,24 @@ func groupAlerts(effects []effect.Effect) (groups [][]effect.Effect) {
 	return groups
 }
 
-// printEffects prints a hint that consecutive effects share only once.
+// withoutRepeatedHints leaves a hint that consecutive effects share only on the last of them.
+func withoutRepeatedHints(effects []effect.Effect) []effect.Effect {
+	effects = slices.Clone(effects)
+	for i := 1; i < len(effects); i++ {
+		if effects[i-1].Hint == effects[i].Hint {
+			effects[i-1].Hint = ""
+		}
+	}
+	return effects
+}
+
 func printEffects(p *ui.Printer, title ui.Styled, effects []effect.Effect) {
 	if len(effects) > 0 {
 		p.Printf("%s\n", title)
 	}
-	for i, e := range effects {
+	for _, e := range withoutRepeatedHints(effects) {
 		p.Wrapped("  ", e.Message)
-		repeated := i+1 < len(effects) && effects[i+1].Hint == e.Hint
-		if e.Hint != "" && !repeated {
+		if e.Hint != "" {
 			p.Message(ui.Style(ui.Normal, "   "), e.Hint) // keeps a command on one line
 		}
 	}

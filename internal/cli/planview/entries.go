@@ -62,7 +62,7 @@ func (v *View) effects(matches func(addonplan.Entry) bool) (effects []effect.Eff
 
 // lines returns one line for each entry that matches.
 func (v *View) lines(matches func(addonplan.Entry) bool) (lines []string) {
-	for _, e := range v.effects(matches) {
+	for _, e := range withoutRepeatedHints(v.effects(matches)) {
 		lines = append(lines, line(e))
 	}
 	return lines

@@ -7,13 +7,15 @@ interface Props {
   label: string
   addon: string
   entries: PlanEntry[]
-  /** Edits the draft. With it, an entry that suggests a route has a button. */
+  /** Edits the draft. With it, a suggested route has a button. */
   onChange?: ((change: Change) => void) | undefined
 }
 
 /** Lists entries of a plan, with a link to the rule of each guardrail's warning. */
 export function EntryList({ label, addon, entries, onChange }: Props) {
   if (entries.length === 0) return null
+  // All entries suggest the same route.
+  const lastSuggestion = entries.findLastIndex((entry) => entry.suggestedRoute)
   return (
     <ul className={entries.length > 1 ? 'list-plain bullets' : 'list-plain'} aria-label={label}>
       {entries.map(({ id, subject, message, problem, suggestedRoute }, i) => {
@@ -21,7 +23,7 @@ export function EntryList({ label, addon, entries, onChange }: Props) {
         return (
           <li key={i}>
             {sentence(problem ?? message, addon)} <RuleLink id={rule} />
-            {suggestedRoute && onChange ? (
+            {i === lastSuggestion && onChange ? (
               <Button small onClick={() => onChange({ route: suggestedRoute })}>
                 Use the suggestion
               </Button>
