@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/store"
 )
 
 // Development returns a sorted list of the active settings that are unsafe in production.
@@ -44,13 +45,8 @@ func (s *Server) ready(w http.ResponseWriter, r *http.Request) {
 	defer cancel()
 	asJSON := wantsJSON(r)
 	out := apitype.Readiness{Checks: map[string]apitype.Check{}, Development: s.Development()}
-	if err := s.o.Store.Ping(ctx); err != nil {
-		s.log.Error("cannot read the database", "error", err)
-		out.Checks["database"] = apitype.Check{Note: "cannot read the database"}
-	} else {
-		out.Ready = true
-		out.Checks["database"] = apitype.Check{OK: true}
-	}
+	out.Checks["database"] = s.databaseCheck(ctx)
+	out.Ready = out.Checks["database"].OK
 	if s.o.Apps.Enabled() && s.o.Client != nil {
 		if _, known := s.cluster.Cached(""); !known {
 			out.Checks["access rules"] = apitype.Check{Note: "not read from the cluster yet"}
@@ -99,6 +95,18 @@ func readyText(r apitype.Readiness) string {
 		out.WriteString("ok\n")
 	}
 	return out.String()
+}
+
+func (s *Server) databaseCheck(ctx context.Context) apitype.Check {
+	err := s.o.Store.Ping(ctx)
+	if err == nil {
+		return apitype.Check{OK: true}
+	}
+	s.log.Error("cannot use the database", "error", err)
+	if store.IsReadOnly(err) {
+		return apitype.Check{Note: "the database is read-only"}
+	}
+	return apitype.Check{Note: "cannot read the database"}
 }
 
 func (s *Server) clusterCheck(ctx context.Context) apitype.Check {

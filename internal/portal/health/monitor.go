@@ -170,6 +170,7 @@ func (m *Monitor) collect(ctx context.Context) (*problem.Input, *state, error) {
 	in.DatabaseBackedUp = m.o.DatabaseBackedUp
 	if err := m.readDatabase(ctx, in); err != nil {
 		in.Unread[problem.Database] = "the API server cannot read its database"
+		in.DatabaseReadOnly = store.IsReadOnly(err)
 		m.logging.Do(func() {
 			c.Log.Warn("cannot read the database", telemetry.KeyError, cmp.Or(store.Cause(err), err.Error()))
 		})

@@ -77,7 +77,7 @@ func openExisting(ctx context.Context, dsn string) (*sqlStore, error) {
 			return nil, fault.New(fault.Usage, "database %s not found", dsn).WithCause(err)
 		}
 	}
-	s, err := open(dsn)
+	s, err := open(dsn, readOnly)
 	if err != nil {
 		return nil, err
 	}

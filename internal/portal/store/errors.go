@@ -45,6 +45,9 @@ func (s *sqlStore) classify(err error) error {
 		return fault.New(fault.Database, "zae's database timed out").WithCause(dbErr)
 	case errors.Is(err, context.Canceled):
 		return fault.New(fault.Database, "the request was cancelled before the database responded").WithCause(dbErr)
+	case IsReadOnly(err):
+		return fault.New(fault.Database, "zae's database is read-only").
+			WithHint("after a switchover, try again shortly; otherwise make its address lead to a primary that accepts writes").WithCause(dbErr)
 	case isConnectionError(err):
 		return fault.New(fault.Database, "zae's database is unreachable").WithCause(dbErr)
 	case isPoolerError(err):
@@ -84,6 +87,14 @@ func sqlStateClass(e *pgconn.PgError) string {
 		return ""
 	}
 	return e.Code[:2]
+}
+
+// IsReadOnly reports whether a call failed because the PostgreSQL server is a standby, or otherwise refuses all writes.
+func IsReadOnly(err error) bool {
+	if dbErr, ok := errors.AsType[*pgconn.PgError](err); ok && dbErr.Code == "25006" {
+		return true
+	}
+	return errors.Is(err, pgconn.ErrReadOnlyConnection)
 }
 
 func isConnectionError(err error) bool {

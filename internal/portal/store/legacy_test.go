@@ -44,7 +44,7 @@ func TestMigrate_LeavesDefaultVersionTable(t *testing.T) {
 						t.Fatal(err)
 					}
 				}
-				s, err := open(where)
+				s, err := open(where, readWrite)
 				must(err)
 				defer func() { _ = s.Close() }()
 				for _, files := range tc.earlier {

@@ -45,7 +45,7 @@ func TestMigrate_RejectsNewerSchema(t *testing.T) {
 			t.Errorf("got %v", err)
 		}
 		// The dropped table was not recreated.
-		raw, err := open(where)
+		raw, err := open(where, readWrite)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -58,7 +58,7 @@ func TestMigrate_RejectsNewerSchema(t *testing.T) {
 
 func TestMigrate_DownAndUp(t *testing.T) {
 	each(t, func(t *testing.T, where string) {
-		s, err := open(where)
+		s, err := open(where, readWrite)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -100,7 +100,7 @@ func TestMigrate_Concurrently(t *testing.T) {
 			})
 		}
 		group.Wait()
-		s, err := open(where)
+		s, err := open(where, readWrite)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -122,7 +122,7 @@ func TestMigrate_RetriesWhileLocked(t *testing.T) {
 	var stores [2]*sqlStore
 	for i := range stores {
 		var err error
-		if stores[i], err = open(path); err != nil {
+		if stores[i], err = open(path, readWrite); err != nil {
 			t.Fatal(err)
 		}
 		defer func() { _ = stores[i].Close() }()
@@ -151,7 +151,7 @@ func TestMigrate_RetriesWhileLocked(t *testing.T) {
 }
 
 func TestOpen_ConnectionSettings(t *testing.T) {
-	s, err := open(filepath.Join(t.TempDir(), "registry.db"))
+	s, err := open(filepath.Join(t.TempDir(), "registry.db"), readWrite)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -162,7 +162,7 @@ func TestOpen_ConnectionSettings(t *testing.T) {
 			t.Errorf("%s is %q, %v", pragma, got, err)
 		}
 	}
-	pg, err := open(postgrestest.URL(t))
+	pg, err := open(postgrestest.URL(t), readWrite)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -43,7 +43,7 @@ func (m moveTest) wantError(err error, want string) {
 
 // with opens a database without any check.
 func (m moveTest) with(dsn string, do func(*sqlStore)) {
-	s, err := open(dsn)
+	s, err := open(dsn, readWrite)
 	m.must(err)
 	do(s)
 	m.must(s.Close())

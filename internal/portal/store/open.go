@@ -25,9 +25,9 @@ const migrationTimeout = 5 * time.Minute
 // Open opens and migrates the database. dsn is an SQLite path or postgres://USER@HOST:PORT/NAME; several processes may
 // share a PostgreSQL database. Open returns fault.Invalid for a schema from a newer release, which it leaves unchanged,
 // fault.Refused for a database that Move has retired or not finished, fault.Usage for a bad dsn, and fault.Database if the
-// database is unreachable. Errors never contain the password.
+// database is unreachable or read-only. Errors never contain the password.
 func Open(ctx context.Context, dsn string) (Store, error) {
-	s, err := open(dsn)
+	s, err := open(dsn, readWrite)
 	if err != nil {
 		return nil, err
 	}
@@ -57,11 +57,20 @@ func (s *sqlStore) startupError(err error) error {
 	return fmt.Errorf("database %s: %w", s.name, err)
 }
 
-func open(dsn string) (*sqlStore, error) {
+// accessMode selects the PostgreSQL servers that a store accepts.
+type accessMode int
+
+const (
+	readWrite accessMode = iota
+	// readOnly also accepts a standby.
+	readOnly
+)
+
+func open(dsn string, mode accessMode) (*sqlStore, error) {
 	scheme, _, remote := strings.Cut(dsn, "://")
 	switch {
 	case scheme == "postgres" && remote, scheme == "postgresql" && remote:
-		return openPostgres(dsn)
+		return openPostgres(dsn, mode)
 	case remote:
 		return nil, fault.New(fault.Usage, "unsupported database type").WithHint("%s", databaseHint)
 	case strings.Contains(dsn, "host=") || strings.Contains(dsn, "password="):

@@ -2,12 +2,14 @@ package store
 
 import (
 	"context"
+	"database/sql/driver"
 	"fmt"
 	"net"
 	"strconv"
 	"time"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/stdlib"
 	"github.com/pressly/goose/v3"
 	"github.com/pressly/goose/v3/lock"
@@ -25,7 +27,7 @@ const (
 )
 
 // openPostgres does not connect yet. Settings missing from the URL come from PGPASSWORD, PGSSLMODE and so on.
-func openPostgres(address string) (*sqlStore, error) {
+func openPostgres(address string, mode accessMode) (*sqlStore, error) {
 	config, err := pgx.ParseConfig(address)
 	if err != nil { // the parse error quotes the URL, including the password
 		return nil, fault.New(fault.Usage, "invalid database URL").WithHint("%s", databaseHint)
@@ -41,10 +43,14 @@ func openPostgres(address string) (*sqlStore, error) {
 	if err != nil {
 		return nil, fmt.Errorf("migrations: %w", err)
 	}
-	db := stdlib.OpenDB(*config, stdlib.OptionAfterConnect(func(ctx context.Context, c *pgx.Conn) error {
-		_, err := c.Exec(ctx, fmt.Sprintf("SET idle_in_transaction_session_timeout = %d", idleTxTimeout.Milliseconds()))
-		return err
-	}))
+	options := []stdlib.OptionOpenDB{stdlib.OptionAfterConnect(limitIdleTransactions)}
+	if mode == readWrite {
+		// After a switchover, the address can still lead to the former primary. Reads would keep such a connection in
+		// the pool, and could miss a revocation.
+		config.ValidateConnect = pgconn.ValidateConnectTargetSessionAttrsReadWrite
+		options = append(options, stdlib.OptionResetSession(discardReadOnly))
+	}
+	db := stdlib.OpenDB(*config, options...)
 	db.SetMaxOpenConns(maxConnections)
 	db.SetMaxIdleConns(maxConnections / 2)
 	db.SetConnMaxIdleTime(5 * time.Minute)
@@ -53,4 +59,18 @@ func openPostgres(address string) (*sqlStore, error) {
 	secrets := redact.Redactor{Placeholder: "…", Short: true}
 	secrets.Add(append(redact.Encodings(config.Password), address)...)
 	return &sqlStore{db: db, name: name, secrets: secrets, dialect: dialect{goose: goose.DialectPostgres, lock: locker}}, nil
+}
+
+func limitIdleTransactions(ctx context.Context, c *pgx.Conn) error {
+	_, err := c.Exec(ctx, fmt.Sprintf("SET idle_in_transaction_session_timeout = %d", idleTxTimeout.Milliseconds()))
+	return err
+}
+
+// discardReadOnly drops a pooled connection whose server became read-only without closing it. PostgreSQL reports the
+// change with its next response, so this needs no query.
+func discardReadOnly(_ context.Context, c *pgx.Conn) error {
+	if c.PgConn().ParameterStatus("default_transaction_read_only") == "on" {
+		return driver.ErrBadConn
+	}
+	return nil
 }

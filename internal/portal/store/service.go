@@ -24,7 +24,7 @@ func OpenService(ctx context.Context, dsn, serviceUID string) (_ Store, restored
 
 // connectService waits for the first connection, which a NetworkPolicy can refuse to a new pod.
 func connectService(ctx context.Context, dsn string) (*sqlStore, error) {
-	s, err := openPostgres(dsn)
+	s, err := openPostgres(dsn, readWrite)
 	if err != nil {
 		return nil, err
 	}

@@ -142,6 +142,7 @@ type Store interface {
 	// TrimAudit deletes entries older than the given time, and keeps at most limit entries. Forbidden requests may use
 	// at most a tenth of that limit. Users' own events have a separate limit of the same size.
 	TrimAudit(ctx context.Context, before time.Time, limit int) error
+	// Ping fails if the database cannot be read, or is a read-only PostgreSQL server.
 	Ping(ctx context.Context) error
 	Close() error
 }

@@ -110,7 +110,8 @@ func (s *sqlStore) retry(ctx context.Context, do func() (bool, error)) error {
 			return s.classifyInterrupted(ctx, err)
 		}
 		again := isTxConflict(err) && attempt < maxAttempts
-		if isConnectionError(err) && safeToRetry {
+		needsNewConnection := isConnectionError(err) || IsReadOnly(err)
+		if needsNewConnection && safeToRetry {
 			again = s.awaitsSwitchover || connects < maxConnects
 			connects++
 		}

@@ -37,3 +37,21 @@ func (s *Server) StartStandby(tb testing.TB) *Server {
 	must(standby.run())
 	return standby
 }
+
+// SwitchOver stops s, promotes its standby, and starts s again as a standby of that server.
+func (s *Server) SwitchOver(tb testing.TB, standby *Server) {
+	tb.Helper()
+	s.Do(tb, "ALTER SYSTEM SET primary_conninfo = '"+standby.Address()+"'")
+	s.Stop(tb)
+	standby.Do(tb, "SELECT pg_promote()")
+	signal := filepath.Join(s.data(), "standby.signal")
+	if err := os.WriteFile(signal, nil, 0o600); err != nil {
+		tb.Fatal(err)
+	}
+	if s.credential != nil {
+		if err := os.Chown(signal, int(s.credential.Uid), int(s.credential.Gid)); err != nil {
+			tb.Fatal(err)
+		}
+	}
+	s.Resume(tb)
+}

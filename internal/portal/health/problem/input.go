@@ -66,6 +66,8 @@ type Input struct {
 	AddressWorked bool
 	// DatabaseBackedUp is true if snapshots of zae's database are scheduled.
 	DatabaseBackedUp bool
+	// DatabaseReadOnly is true if zae's database is unread because its server refuses writes.
+	DatabaseReadOnly bool
 	// PinnedAt is when the versions that this release installs were chosen.
 	PinnedAt time.Time
 

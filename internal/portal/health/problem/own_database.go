@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
@@ -24,6 +25,14 @@ func databaseUnsaved(in *Input, service *servicesv1.Service) *finding {
 
 // explainDatabase completes the finding that the API server cannot read its database.
 func (in *Input) explainDatabase(f *finding) {
+	if in.DatabaseReadOnly {
+		f.severity = apitype.SeverityFailure
+		f.reason = "DatabaseReadOnly"
+		f.detail = "the database is read-only, so the API server does not use it"
+		f.impact = "people cannot sign in, and tokens cannot be revoked"
+		f.next = step("Make the database's address lead to a primary that accepts writes, and check again", "zae check", "")
+		return
+	}
 	f.next = step("Correct the cause that the API server logs", "kubectl -n NAMESPACE logs deployment/zae-api", "")
 	for _, service := range in.Services {
 		if !isOwnDatabase(service) {
