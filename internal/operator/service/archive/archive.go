@@ -156,7 +156,7 @@ func (p Manager) backupFailure(ctx context.Context, backup *unstructured.Unstruc
 		}
 	}
 	pod := upstream.StringAt(backup.Object, "status.instanceID.podName")
-	return p.Diagnose(ctx, upstream.StringAt(backup.Object, "status.error"), pod, backup.GetCreationTimestamp().Time, Sidecar)
+	return p.Diagnose(ctx, upstream.StringAt(backup.Object, "status.error"), pod, backup.GetCreationTimestamp().Time, Log{Container: Sidecar})
 }
 
 // recoveryWindow summarizes runs, which are newest first.

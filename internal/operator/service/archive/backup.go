@@ -133,7 +133,7 @@ func (p Manager) advance(ctx context.Context, cluster, schedule *unstructured.Un
 	case services.ReasonBackupSucceeded:
 		return nil
 	case services.ReasonArchivingFailed:
-		a.message += ": " + p.Diagnose(ctx, message, upstream.StringAt(cluster.Object, "status.currentPrimary"), s.now.Add(-5*time.Minute), Sidecar)
+		a.message += ": " + p.Diagnose(ctx, message, upstream.StringAt(cluster.Object, "status.currentPrimary"), s.now.Add(-5*time.Minute), Log{Container: Sidecar})
 	}
 	return pending.Blocked(a.reason, "%s", a.message)
 }

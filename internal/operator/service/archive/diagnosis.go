@@ -20,6 +20,8 @@ const (
 	causeNoPlugin         = "the pod does not run the backup plugin"
 	CauseNoBackup         = "the archive has no backup from before the requested time; check the archive, the destination and the time"
 	CauseTargetNotReached = "the archive has no transaction after the requested time, or a WAL file before it is unreadable; choose an earlier time, or none for the latest state"
+	// CausePluginCannotRestore occurs with CloudNativePG 1.31, which restores in the instance's pod instead of a Job.
+	CausePluginCannotRestore = "the backup plugin cannot restore with this version of CloudNativePG; from 1.31 on, it needs a Barman Cloud plugin newer than 0.14"
 )
 
 // backupCauses maps what Barman, boto3, PostgreSQL and CloudNativePG report to causes. The first match in a line wins.
@@ -29,6 +31,7 @@ var backupCauses = []struct {
 }{
 	{CauseNoBackup, []string{"no target backup found"}},
 	{CauseTargetNotReached, []string{"recovery ended before configured recovery target"}},
+	{CausePluginCannotRestore, []string{"no plugin supports the restore job hooks capability"}},
 	{"the archive is from another major version of PostgreSQL; set managed.version", []string{"database files are incompatible with server"}},
 	{"the volume is full", []string{"No space left on device"}},
 	{"the bucket does not exist", []string{"NoSuchBucket"}},
@@ -56,33 +59,43 @@ func findBackupCause(text string) string {
 	return ""
 }
 
+// Log selects the log of a container.
+type Log struct {
+	Container string
+	// Previous selects the run before a restart.
+	Previous bool
+}
+
 // Diagnose explains a failure from CloudNativePG's message or, because that often has only an exit code, from a
 // pod's log. It returns fixed texts and never quotes either, since they can contain credentials.
-func (p Manager) Diagnose(ctx context.Context, message, pod string, since time.Time, containers ...string) string {
+func (p Manager) Diagnose(ctx context.Context, message, pod string, since time.Time, logs ...Log) string {
 	cause := findBackupCause(message)
 	if pod == "" {
 		return cmp.Or(cause, "see kubectl describe backups.postgresql.cnpg.io -n "+p.Service.Namespace)
 	}
-	for _, container := range containers {
+	for _, log := range logs {
 		if cause == "" {
-			cause = findBackupCause(p.readLog(ctx, pod, container, since))
+			cause = findBackupCause(p.readLog(ctx, pod, log, since))
 		}
 	}
 	return cmp.Or(cause, fmt.Sprintf("see kubectl logs -n %s %s --all-containers", p.Service.Namespace, pod))
 }
 
 // readLog returns the end of a container's log, or "" if it is unavailable.
-func (p Manager) readLog(ctx context.Context, pod, container string, since time.Time) string {
+func (p Manager) readLog(ctx context.Context, pod string, log Log, since time.Time) string {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
 	c, err := corev1client.NewForConfig(p.Config)
 	if err != nil {
 		return ""
 	}
-	options := &corev1.PodLogOptions{Container: container, SinceTime: &metav1.Time{Time: since}, TailLines: new(int64(200)), LimitBytes: new(int64(1 << 20))}
-	log, err := c.Pods(p.Service.Namespace).GetLogs(pod, options).DoRaw(ctx)
+	options := &corev1.PodLogOptions{
+		Container: log.Container, Previous: log.Previous,
+		SinceTime: &metav1.Time{Time: since}, TailLines: new(int64(200)), LimitBytes: new(int64(1 << 20)),
+	}
+	text, err := c.Pods(p.Service.Namespace).GetLogs(pod, options).DoRaw(ctx)
 	if err != nil {
 		return ""
 	}
-	return string(log)
+	return string(text)
 }

@@ -35,8 +35,6 @@ import (
 //     --restore-database and --restore-owner.
 
 const (
-	// recoveryJob is the role of CloudNativePG's restore Job, and the name of its container.
-	recoveryJob     = "full-recovery"
 	defaultDatabase = "app"
 	poll            = 15 * time.Second
 )
@@ -111,7 +109,7 @@ func failure(archive, format string, args ...any) error {
 
 const startOver = "to start over, delete this service and create it again"
 
-// follow gives the Cluster access to the archive, and returns the failure of its recovery Job, if any.
+// follow gives the Cluster access to the archive, and returns the failure of its recovery, if any.
 func (p Restorer) follow(ctx context.Context, cluster *unstructured.Unstructured) error {
 	status := p.Service.Status.Restore
 	if spec := p.Service.Spec.Restore; spec != nil {
@@ -123,21 +121,21 @@ func (p Restorer) follow(ctx context.Context, cluster *unstructured.Unstructured
 			return err
 		}
 	}
-	pods, err := p.ListPods(ctx, labels.Set{upstream.LabelCluster: cluster.GetName(), "cnpg.io/jobRole": recoveryJob})
+	pods, err := p.ListPods(ctx, labels.Set{upstream.LabelCluster: cluster.GetName()})
 	if err != nil {
 		return err
 	}
-	slices.SortFunc(pods, func(a, b corev1.Pod) int { return b.CreationTimestamp.Compare(a.CreationTimestamp.Time) })
-	last := slices.IndexFunc(pods, func(pod corev1.Pod) bool { return pod.Status.Phase == corev1.PodFailed })
-	if last < 0 || pods[0].Status.Phase == corev1.PodSucceeded || upstream.Condition(cluster, "Ready")["status"] == "True" {
+	attempt := lastFailure(pods)
+	if attempt == nil || upstream.Condition(cluster, "Ready")["status"] == "True" {
 		return nil
 	}
 	p.RequeueWithin(poll)
-	cause := p.Diagnose(ctx, "", pods[last].Name, pods[last].CreationTimestamp.Time, recoveryJob, archive.Sidecar)
+	cause := p.Diagnose(ctx, "", attempt.pod.Name, attempt.pod.CreationTimestamp.Time, attempt.log, archive.Log{Container: archive.Sidecar})
 	if cause == archive.CauseTargetNotReached && status.End != nil {
 		cause = "recovery stopped before the end of the archive, because a WAL file is missing or cannot be read"
 	}
-	if last > 0 && cause != archive.CauseNoBackup && cause != archive.CauseTargetNotReached {
+	permanent := slices.Contains([]string{archive.CauseNoBackup, archive.CauseTargetNotReached, archive.CausePluginCannotRestore}, cause)
+	if attempt.retrying && !permanent {
 		return pending.Waiting("Restoring", "retrying the restore from archive %s after a failure: %s", status.Archive, cause)
 	}
 	return failure(status.Archive, "%s; %s", cause, startOver)
