@@ -48,6 +48,9 @@ const ReasonInUse = "InUse"
 // does not own.
 const ReasonNameConflict = "NameConflict"
 
+// ReasonReplicaNotStreaming is the reason of ConditionReady once a PostgreSQL replica has been disconnected for a minute.
+const ReasonReplicaNotStreaming = "ReplicaNotStreaming"
+
 // ServiceStatus is the observed state of a service.
 type ServiceStatus struct {
 	Phase Phase `json:"phase,omitempty"`
@@ -110,6 +113,16 @@ type Datastore struct {
 	DatabaseUID string    `json:"databaseUID,omitempty"`
 	// LostAt is when zae found that the published datastore no longer exists.
 	LostAt *metav1.Time `json:"lostAt,omitempty"`
+	// DisconnectedReplica is a running replica of a managed PostgreSQL that does not stream from its ready primary.
+	DisconnectedReplica *DisconnectedReplica `json:"disconnectedReplica,omitempty"`
+}
+
+// DisconnectedReplica is a PostgreSQL instance that does not stream from the primary.
+type DisconnectedReplica struct {
+	// Name is that of the instance's pod.
+	Name string `json:"name"`
+	// Since is when zae first found it disconnected.
+	Since metav1.Time `json:"since"`
 }
 
 // Volumes describes the data volumes of a datastore.

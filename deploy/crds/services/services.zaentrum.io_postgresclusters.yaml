@@ -689,6 +689,21 @@ spec:
                     type: object
                   databaseUID:
                     type: string
+                  disconnectedReplica:
+                    description: DisconnectedReplica is a running replica of a managed
+                      PostgreSQL that does not stream from its ready primary.
+                    properties:
+                      name:
+                        description: Name is that of the instance's pod.
+                        type: string
+                      since:
+                        description: Since is when zae first found it disconnected.
+                        format: date-time
+                        type: string
+                    required:
+                    - name
+                    - since
+                    type: object
                   lostAt:
                     description: LostAt is when zae found that the published datastore
                       no longer exists.

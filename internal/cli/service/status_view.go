@@ -26,7 +26,7 @@ func printStatus(a *cmdutil.App, s apitype.Service) {
 	}
 	a.Out.Printf("%s (%s) is %s\n", ui.Style(ui.Strong, s.ID()), strings.Join(facts, ", "), styledState(s))
 	for _, problem := range problemsOf(s) {
-		a.Out.Wrapped("  ", problem)
+		a.Out.Message(ui.Style(ui.Normal, " "), problem) // keeps a closing command on one line
 	}
 	if hint := nextStep(s); hint != "" {
 		a.Out.Message(ui.Style(ui.Normal, " "), hint)

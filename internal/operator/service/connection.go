@@ -47,6 +47,9 @@ func (p *pass) connect(ctx context.Context) error {
 	status.Binding = &services.LocalReference{Name: name}
 	recordAddress(status, c)
 	p.monitorConnection(c, d.notReady == nil)
+	if err := p.checkReplicas(ctx, c, d); err != nil {
+		return err
+	}
 	if d.notReady != nil {
 		return p.diagnose(ctx, d.notReady)
 	}

@@ -14,7 +14,7 @@ func TestServices(t *testing.T) {
 	f.provision(db, "")
 	for _, tests := range []map[string]func(*fixture){
 		verificationTests, copyTests, bindingTests, rotationTests, apiServerTests, keyTests, readinessTests,
-		driverTests, migrationTests, finalizerTests, dataTests, defaultsTests, adoptionTests,
+		driverTests, migrationTests, finalizerTests, dataTests, defaultsTests, adoptionTests, replicationTests,
 	} {
 		f.parallel(tests)
 	}

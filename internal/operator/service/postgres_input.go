@@ -15,6 +15,7 @@ import (
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/serviceplan"
+	"zaentrum.io/zae/internal/values"
 )
 
 // fallbackPostgresImage supplies the repository and flavor if CloudNativePG's webhook does not.
@@ -27,7 +28,7 @@ type postgresInput struct {
 	unreachableSize string
 	archive         string
 	restore         *services.RestoreStatus
-	defaults        tree // describe the database, and yield to overrides
+	defaults        tree // describe the database and limit its WAL, and yield to overrides
 	superuserAccess bool
 }
 
@@ -84,6 +85,7 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 			return err
 		}
 	}
+	out.defaults = values.Overlay(out.defaults, walDefaults(*in))
 	if live == nil && out.archive != "" && p.Service.Status.Applied.Ref == "" {
 		return p.backups().CheckNoNewerArchive(ctx, in.Name)
 	}

@@ -139,7 +139,25 @@ func (p *pass) diagnose(ctx context.Context, result error) error {
 	if ready := survivors(pods); len(ready) > 0 {
 		e.Message += "; ready: " + strings.Join(ready, ", ")
 	}
+	if e.Cause == nil {
+		e.Cause = p.addRemedy(ctx, e, pods)
+	}
 	return e
+}
+
+// addRemedy ends a message with the command that repairs a replica, or lets an instance start.
+func (p *pass) addRemedy(ctx context.Context, e *pending.Error, pods []corev1.Pod) error {
+	if e.Reason == services.ReasonReplicaNotStreaming {
+		replica := p.Service.Status.Datastore.DisconnectedReplica.Name
+		e.Message += "; if it does not catch up, replace it: " + serviceplan.ReplaceReplicaCommand(p.Service.Namespace, replica)
+		p.pods.reason = e.Reason
+		return nil
+	}
+	cordoned, err := p.cordonProblem(ctx, pods)
+	if cordoned != "" {
+		e.Message += "; " + cordoned
+	}
+	return err
 }
 
 // creationProblem returns the latest reason why a workload of a datastore could not create a pod, or "". Only an event

@@ -80,9 +80,31 @@ var restoreTests = map[string]func(*fixture){
 		f.equal("reached", "2026-01-31T14:05:00.123456Z", f.service(ref).Status.Restore.Reached)
 		f.equal("database", "shop", f.connection(ref, "database"))
 		f.equal("bootstrap", "map[initdb:map[database:shop encoding:UTF8 icuLocale:de-DE localeProvider:icu owner:clerk]]", f.field(cluster, "spec.bootstrap"))
-		f.equal("parameters", "map[max_connections:300]", f.field(cluster, "spec.postgresql.parameters"))
+		f.equal("parameters", "map[archive_timeout:0 max_connections:300]", f.field(cluster, "spec.postgresql.parameters"))
 		f.equal("size", "5Gi", f.field(cluster, "spec.storage.size"))
 		f.equal("version", "15.18", f.service(ref).Status.Datastore.Version)
+	},
+	"reports a failed recovery with CloudNativePG 1.30 and 1.31": func(f *fixture) {
+		f.putArchive("failing", "")
+		for name, pod := range map[string]struct{ label, status string }{
+			"slow-job": {"cnpg.io/jobRole: full-recovery", "phase: Failed"},
+			"slow-init": {"cnpg.io/podRole: instance", `initContainerStatuses: [{name: bootstrap-instance, image: a, imageID: "", ready: false,
+				restartCount: 1, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}]`},
+		} {
+			f.create("Pod/"+name, "metadata: {labels: {cnpg.io/cluster: "+name+", "+pod.label+"}}, spec: {containers: [{name: a, image: a}]}")
+			f.must(f.fakeStatus("Pod/"+name, pod.status))
+			f.create("postgres/"+name, "spec: {"+restoreFrom("failing")+"}")
+			f.waitMessage("postgres/"+name, "RestoreFailed", "kubectl logs -n "+f.namespace+" "+name)
+			f.checkExists(false, "Secret/"+name+"-postgres-connection")
+		}
+	},
+	"turning the archive on restores CloudNativePG's archive_timeout": func(f *fixture) {
+		f.provision(db, "")
+		f.equal("without an archive", "0", f.field("Cluster/main", parameters+".archive_timeout"))
+		f.update(db, backupSettings, "Ready")
+		f.equal("with an archive", nil, f.field("Cluster/main", parameters+".archive_timeout"))
+		f.update(db, "backup: null", "Ready")
+		f.equal("without it again", "0", f.field("Cluster/main", parameters+".archive_timeout"))
 	},
 	"lists the databases of an archive without a manifest": func(f *fixture) {
 		f.putArchive("plain", "")

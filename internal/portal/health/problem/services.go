@@ -13,6 +13,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/service/capability"
+	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // maxProgress is how long a service, an operator or a template instance may take to become ready.
@@ -66,6 +67,9 @@ func (in *Input) servicesOf(addon *v1alpha1.ZaentrumAddon) (bound []*servicesv1.
 
 func serviceNotReady(in *Input, service *servicesv1.Service) *finding {
 	status := &service.Status
+	if replica := serviceplan.StalledReplica(status); replica != "" {
+		return replicaStalled(service, replica)
+	}
 	if degraded := condition(status.Conditions, servicesv1.ConditionDegraded); degraded.Status == metav1.ConditionTrue {
 		return serviceFailure(service, degraded)
 	}
@@ -84,6 +88,16 @@ func serviceNotReady(in *Input, service *servicesv1.Service) *finding {
 	return &finding{
 		since: since, reason: condition(status.Conditions, servicesv1.ConditionReady).Reason,
 		detail: cmp.Or(status.Message, "no controller has reconciled it"), affects: boundAddons(service),
+	}
+}
+
+func replicaStalled(service *servicesv1.Service, replica string) *finding {
+	return &finding{
+		since:  service.Status.Datastore.DisconnectedReplica.Since.Time,
+		reason: servicesv1.ReasonReplicaNotStreaming,
+		detail: "replica " + replica + " does not stream from the primary",
+		impact: "a failover would lose the writes that it lacks, and the primary's node cannot be drained",
+		next:   step("If it does not catch up, replace it", serviceplan.ReplaceReplicaCommand("NAMESPACE", replica), ""),
 	}
 }
 
