@@ -43,6 +43,7 @@ var exitCodes = map[int32]struct{ variable, reason, message string }{
 	36:               {"EXIT_NO_SERVER", v1alpha1.BackupJobFailed, "cannot start a temporary PostgreSQL server"},
 	37:               {"EXIT_SERVER_FULL", v1alpha1.BackupVolumeFull, "the server has no room for a second copy of the database; expand it with zae service update --storage"},
 	exitRowSecurity:  {"EXIT_ROW_SECURITY", v1alpha1.BackupDatabaseFailed, "row security hides rows from the service's user; use a user with BYPASSRLS, or turn it off"},
+	39:               {"EXIT_SERVER_NEWER", v1alpha1.BackupDatabaseFailed, "the server is newer than pg_dump; set addonBackups.postgresImage to an image of its major version"},
 	40:               {"EXIT_VOLUME_FULL", v1alpha1.BackupVolumeFull, "the volume has no room for the backup's files; expand it"},
 	41:               {"EXIT_CANNOT_RENAME", v1alpha1.BackupJobFailed, "the workload's user cannot create or rename entries at the top of the volume"},
 	42:               {"EXIT_STAGE_CHANGED", v1alpha1.BackupInterrupted, "the addon changed the restored files before the switch; restore with --in-place"},

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -104,4 +105,15 @@ func TestBackup_RowSecurityOnExternalServer(t *testing.T) {
 	c.expect("saved")
 	c.restore(taskSpec{Backup: safety.ID}, "")
 	c.expect("current")
+}
+
+func TestBackup_ServerNewerThanTheTools(t *testing.T) {
+	tier.Slow(t)
+	c := withPostgres(t, external)
+	c.diverge()
+	tools := filepath.Join(c.dir, "old-tools")
+	c.shell(`mkdir "$2" && ln -s "$1/psql" "$2" && printf '#!/bin/sh\necho "pg_dump (PostgreSQL) 12.1"\n' >"$2/pg_dump" && chmod +x "$2/pg_dump"`,
+		c.postgres, tools)
+	c.postgres = tools // with a fake pg_dump
+	c.contains(c.do(v1alpha1.ActionBackup, taskSpec{Live: true}, v1alpha1.BackupDatabaseFailed).Message, "set addonBackups.postgresImage")
 }

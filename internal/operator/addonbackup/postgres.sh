@@ -137,6 +137,8 @@ case $1 in
 dump)
 	pipe && exec 4>"$PIPE/dump" || exit 1
 	connect "$DATABASE" 10
+	version=$(query "$DATABASE" --command 'SHOW server_version_num') || exit $EXIT_DUMP_FAILED
+	[ $((version / 10000)) -le "$(pg_dump --version | sed 's/^[^0-9]*\([0-9]*\).*/\1/')" ] || exit $EXIT_SERVER_NEWER
 	hidden_tables >"$WORK/hidden" || exit $EXIT_DUMP_FAILED
 	if [ -s "$WORK/hidden" ]; then
 		sed 's/^/hidden /; 10q' "$WORK/hidden" | tee "$REPORT" >&2

@@ -47,6 +47,8 @@ capabilities:
       version: 0.29.2
       digest: sha256:9df3f074ecaa8af10277ad155899470618ea9a565d7c7c48187bdc7887655960
     values:
+      # The image of new databases. Without it, a patch release of the operator could change their major version.
+      config: {data: {POSTGRES_IMAGE_NAME: "ghcr.io/cloudnative-pg/postgresql:18.7-system-trixie"}}
       # Only the operator promotes a replica. It is replaced once its node has not responded for a minute, instead of six.
       tolerations: &leaveLostNode
         - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 10}

@@ -1,6 +1,9 @@
 package capability
 
 import (
+	"fmt"
+	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -155,5 +158,19 @@ func TestCatalog_DetectsTheScopeOfLiteLLM(t *testing.T) {
 	s := detect(d, &observation{crds: []liveCRD{{name: d.CRDsRequired[0], established: true}}, workloads: []*liveWorkload{newLiveWorkload(w)}})
 	if s.For("team-b").Reason != ReasonAdoptedScopeMismatch || s.For("team-a").Reason == ReasonAdoptedScopeMismatch {
 		t.Errorf("got %+v, want the scope team-a", s)
+	}
+}
+
+// A service that is handed over and then used by its URI is dumped with addonBackups.postgresImage.
+func TestCatalog_NewPostgresCanBeDumped(t *testing.T) {
+	t.Parallel()
+	chartValues, err := os.ReadFile("../../../deploy/chart/values.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	tools := regexp.MustCompile(`postgresImage: \S+:(\d+)`).FindSubmatch(chartValues)
+	server := regexp.MustCompile(`POSTGRES_IMAGE_NAME:\S+:(\d+)\.\d+`).FindStringSubmatch(fmt.Sprint(builtin(t, CloudNativePG).Values))
+	if tools == nil || server == nil || string(tools[1]) < server[1] {
+		t.Errorf("the catalog pins %q, and the chart has the tools %q", server, tools)
 	}
 }
