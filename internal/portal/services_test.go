@@ -241,6 +241,23 @@ func TestServices_EveryKindThroughTheClient(t *testing.T) {
 	}
 }
 
+func TestServices_PlanNamesTheConsumersOfASharedDatabase(t *testing.T) {
+	t.Parallel()
+	b := newServicesFixture(t)
+	b.changeService("POST", apitype.PathServices, `{"kind":"postgres","name":"main"}`, 202)
+	database := b.postgres()
+	database.Status.UsedBy = []string{"addon/miniflux", "gateway/llm"}
+	b.must(b.cluster.Status().Update(t.Context(), database))
+	created := b.changeService("POST", apitype.PathServices, `{"kind":"gateway","name":"llm","spec":{"postgresRef":{"name":"main"}}}`, 202)
+	if got := strings.Join(created.Plan.Warnings, "\n"); !strings.HasPrefix(got, "service postgres/main is also used by addon/miniflux: ") {
+		t.Errorf("the creation warns %q", got)
+	}
+	updated := b.changeService("PATCH", apitype.PathServices+"/gateway/llm?dryRun=true", `{"spec":{"deletionPolicy":"Retain"}}`, 200)
+	if got := updated.Plan.Warnings; len(got) > 0 {
+		t.Errorf("an update that keeps the database warns %q", got)
+	}
+}
+
 func TestServices_BoundServiceIsNotDeleted(t *testing.T) {
 	t.Parallel()
 	b := newServicesFixture(t)

@@ -27,7 +27,7 @@ service starts from the backups of another one, which may have been deleted. zae
 		Example: `  zae service create postgres/main --storage 10Gi --wait
   zae service create postgres/legacy --external legacy-db --yes
   zae service create postgres/copy --restore postgres/main --restore-time 2026-01-31T14:05:00Z
-  zae service create gateway/llm --postgres main --dry-run`,
+  zae service create gateway/llm --postgres llm --dry-run`,
 	}
 	registerSpecFlags(cmd.Flags(), true)
 	_ = cmd.Flags().MarkHidden("no-backup") // it is the default

@@ -74,6 +74,8 @@ func DescribeDeletion(s *services.Service) string {
 	switch plan := Compute(s, nil, nil); {
 	case plan.Protected:
 		return "deletion protection keeps its data"
+	case plan.DeletesData && s.Kind == services.KindClickHouse:
+		return "deleting the service deletes the server, but keeps its volumes"
 	case plan.DeletesData:
 		return "deleting the service deletes its data"
 	}

@@ -51,3 +51,27 @@ func TestCompute_SuggestsOnlyACopyThatIsAccepted(t *testing.T) {
 		}
 	}
 }
+
+func TestDescribe_ClickHouseKeepsItsVolumes(t *testing.T) {
+	s := running(t, "mode: managed")
+	s.Kind = services.KindClickHouse
+	s.Status.Applied = &services.Applied{Target: serviceplan.Target(s), Objects: serviceplan.Desired(s)}
+	plan := serviceplan.Compute(s, nil, nil)
+	text := serviceplan.DescribeDeletion(s)
+	for _, e := range plan.Effects {
+		text += "\n" + e.Message
+	}
+	if !plan.DeletesData || strings.Contains(text, "deletes the data in ClickHouse") || strings.Count(text, "keeps its volumes") < 2 {
+		t.Errorf("needs a confirmation: %t; says:\n%s", plan.DeletesData, text)
+	}
+}
+
+func TestPatchedVersion_CoversEachMajorVersion(t *testing.T) {
+	for version, want := range map[string]string{"15.19": "15.20", "16.9": "16.16", "17.11": "17.12", "17.12": "", "18.6": "18.7", "19.0": ""} {
+		s := running(t, "mode: managed")
+		s.Status.Datastore = &services.Datastore{Version: version}
+		if got := serviceplan.PatchedVersion(s); got != want {
+			t.Errorf("version %s: got %q, want %q", version, got, want)
+		}
+	}
+}

@@ -17,6 +17,9 @@ import (
 func (p *planner) listEffects(current, desired *services.Service) {
 	for _, name := range p.Data {
 		loss := effect.DataLoss(name)
+		if kind, _, _ := strings.Cut(name, "/"); kind == KindClickHouse || kind == KindKeeper {
+			loss.Message = "deletes " + name + ", but keeps its volumes"
+		}
 		if StartsCopy(current, desired) && name == Applied(current).Ref {
 			loss.Message += ", once it is copied"
 		}

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/base/effect"
 )
 
@@ -117,4 +118,16 @@ func (p *planner) warnAboutKeptVolumes(namespace string) {
 				"to delete them, run kubectl delete pvc -n %s -l 'app in (%[1]s-clickhouse,%[1]s-keeper)'", step.Name, namespace)
 		}
 	}
+}
+
+// SharingWarning names the other consumers of a datastore that a service starts to reference, or returns "". current is nil
+// for a creation.
+func SharingWarning(current, desired, referenced *services.Service) string {
+	alreadyUsed := current != nil && slices.Contains(current.References(), referenced.Ref())
+	others := slices.DeleteFunc(slices.Clone(referenced.Status.UsedBy), func(consumer string) bool { return consumer == desired.Ref().String() })
+	if alreadyUsed || len(others) == 0 || !referenced.Kind.IsDatastore() {
+		return ""
+	}
+	return fmt.Sprintf("service %s is also used by %s: all consumers share its credentials and data, and a restore affects them all; "+
+		"prefer one service per consumer", referenced.Ref(), display.JoinFirst(others, 10))
 }

@@ -113,7 +113,7 @@ func (h *Handlers) attempt(ctx context.Context, m mutation) (out apitype.Service
 		return out, err
 	}
 	if desired != nil {
-		out.Plan.Warnings = slices.Concat(out.Plan.Warnings, h.referenceWarnings(ctx, desired), h.secretWarnings(ctx, current, desired))
+		out.Plan.Warnings = slices.Concat(out.Plan.Warnings, h.referenceWarnings(ctx, current, desired), h.secretWarnings(ctx, current, desired))
 	}
 	if err := h.planBackups(ctx, &out.Plan, current, desired); err != nil {
 		return out, err
@@ -152,11 +152,19 @@ func (m mutation) onlyAffectsDeletion() bool {
 	return m.verb == verbUpdate
 }
 
-// referenceWarnings reports references to missing services. They are not errors, so services can be created in any order.
-func (h *Handlers) referenceWarnings(ctx context.Context, desired *servicesv1.Service) (warnings []string) {
+// referenceWarnings reports references to shared datastores, and to missing services. Those are not errors, so services
+// can be created in any order.
+func (h *Handlers) referenceWarnings(ctx context.Context, current, desired *servicesv1.Service) (warnings []string) {
 	for _, ref := range desired.References() {
-		if _, err := h.Read(ctx, ref); fault.CodeOf(err) == fault.NotFound {
+		referenced, err := h.Read(ctx, ref)
+		if fault.CodeOf(err) == fault.NotFound {
 			warnings = append(warnings, "service "+ref.String()+" does not exist; this service is blocked until you create it")
+		}
+		if err != nil { // a warning is only advice
+			continue
+		}
+		if warning := serviceplan.SharingWarning(current, desired, referenced); warning != "" {
+			warnings = append(warnings, warning)
 		}
 	}
 	return warnings
