@@ -10,6 +10,9 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 )
 
+// valueDatabaseService names the service that holds zae's own database, which a new cluster does not have.
+const valueDatabaseService = "postgresql.service"
+
 // printRecovery lists what returns of another installation, once for all of its addons.
 func (r *restorer) printRecovery(p *ui.Printer, plan *v1alpha1.RestorePlan) {
 	recovery := plan.Recovery
@@ -37,6 +40,9 @@ func (r *restorer) printRecovery(p *ui.Printer, plan *v1alpha1.RestorePlan) {
 // noteValues remembers the commands that apply an installation's values. An addon whose restore has failed may need them.
 func (r *restorer) noteValues(task *apitype.BackupTask) {
 	status := &task.Status
+	if status.Plan != nil && status.Plan.Recovery != nil && slices.Contains(status.Plan.Recovery.SkippedValues, valueDatabaseService) {
+		r.skippedDatabaseService = true
+	}
 	stored := status.Restore != nil && status.Restore.ValuesStored
 	if !stored || status.Plan == nil || status.Plan.Recovery == nil {
 		return
@@ -62,11 +68,15 @@ func (r *restorer) recallValues(ctx context.Context) {
 }
 
 func (r *restorer) printValuesCommands() {
-	if len(r.valuesCommands) == 0 {
-		return
+	if len(r.valuesCommands) > 0 {
+		r.a.Err.Printf("to apply the recovered values of zae, unless this is a drill:\n")
 	}
-	r.a.Err.Printf("to apply the recovered values of zae, unless this is a drill:\n")
 	for _, command := range r.valuesCommands {
 		r.a.Err.Printf("  %s\n", command)
+	}
+	if r.skippedDatabaseService {
+		r.a.Err.Printf("to make zae highly available again, unless it already uses PostgreSQL:\n")
+		r.a.Err.Printf("  zae service create postgres/zae --instances 2 --wait\n")
+		r.a.Err.Printf("  zae install --set %s=zae\n", valueDatabaseService)
 	}
 }

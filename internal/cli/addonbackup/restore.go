@@ -108,6 +108,8 @@ type restorer struct {
 
 	described      map[string]bool // the installations whose recovery has been printed
 	valuesCommands []string
+	// skippedDatabaseService is true if a recovered installation kept its own database in a service.
+	skippedDatabaseService bool
 }
 
 func newRestorer(ctx context.Context, a *cmdutil.App, o *RestoreOptions) (*restorer, error) {
