@@ -125,6 +125,16 @@ func (n *Node) KillWorker(name string) error {
 	return errors.Join(err, n.workers[i].kill())
 }
 
+// BootWorker starts a worker again after [Node.KillWorker], with the data that it had.
+func (n *Node) BootWorker(ctx context.Context, name string) error {
+	first := n.boot.Load()
+	i := slices.Index(n.Workers(), name)
+	if first == nil || i < 0 || n.workers[i].boot.Load() != nil {
+		return fmt.Errorf("%q is not a stopped worker of a running cluster", name)
+	}
+	return n.bootWorker(ctx, first, n.workers[i])
+}
+
 func (w *worker) kill() error {
 	if b := w.boot.Swap(nil); b != nil {
 		return b.kill()

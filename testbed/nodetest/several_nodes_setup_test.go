@@ -26,12 +26,12 @@ type workersHarness struct {
 	link     string // to the CLI in use
 }
 
-// installOnWorkers installs release 0.8.0.
+// installOnWorkers installs release 0.9.0.
 func installOnWorkers(t *testing.T) *workersHarness {
 	h := newNodeWith(t, node.Options{Workers: 3})
 	t.Log("to enter the cluster:", h.Node.Enter)
 	link := filepath.Join(t.TempDir(), "zae")
-	h.must(os.Symlink(filepath.Join(os.Getenv("ZAE_RELEASES"), "zae-3504a1b1", "bin", "zae"), link))
+	h.must(os.Symlink(filepath.Join(os.Getenv("ZAE_RELEASES"), "zae-172a4002", "bin", "zae"), link))
 	var err error
 	h.Real, err = stack.OnNode(h.Node, stack.Options{Zae: link, Namespace: h.Namespace})
 	h.must(err)

@@ -21,6 +21,9 @@ const (
 	minifluxPods = "zaentrum.io/addon=miniflux"
 
 	createOwnDatabase = "service create postgres/zae --instances 2 --yes --wait --timeout 10m"
+
+	walSettings = `SELECT current_setting('archive_timeout'), current_setting('max_wal_size'), current_setting('wal_keep_size'),
+		(SELECT count(*) FROM pg_replication_slots)`
 )
 
 // TestSeveralNodes follows docs/operate/nodes.md, with Kubernetes' default timers. Each step can run alone. With BENCH=1,
@@ -29,7 +32,7 @@ func TestSeveralNodes(t *testing.T) {
 	tier.Slow(t)
 	w := installOnWorkers(t)
 	processes := w.describeProcesses()
-	w.must(wait.Equal(w.get(ownCluster, ".spec.smartShutdownTimeout"), "180"))
+	w.must(wait.Equal(w.sql("zae-1", walSettings), "5min|1GB|512MB|1"))
 	w.upgradeTo(zae)
 	w.step("new defaults", w.testNewDefaults)
 	w.step("move", func() { w.checkMoveToPostgres(w.password) })
@@ -40,6 +43,10 @@ func TestSeveralNodes(t *testing.T) {
 	saved := t.TempDir()
 	w.step("backups for the recovery", func() { w.testBackups(saved) })
 	w.step("drain", w.testDrains)
+	w.step("absent replica", w.testAbsentReplica)
+	w.step("absent primary", w.testAbsentPrimary)
+	w.step("heavy writes", w.testHeavyWrites)
+	w.step("heavy writes with slots", w.testHeavyWritesWithSlots)
 	w.step("single database", w.testSingleDatabase)
 	w.step("lost node", w.testLostNode)
 	w.step("uninstall", func() { w.cli(0, "uninstall --yes --delete-addons --delete-services --delete-data --timeout 5m") })
@@ -81,12 +88,14 @@ func (w *workersHarness) describeProcesses() string {
 }
 
 func (w *workersHarness) testNewDefaults() {
-	wait.For(w, "PostgreSQL stops sooner", func() error { return wait.Equal(w.get(ownCluster, ".spec.smartShutdownTimeout"), "10") })
-	wait.For(w, "its operator leaves a lost node", func() error {
-		seconds, err := w.Reader.JSONPath(w.ctx, "cnpg-system", "pods", ".items[*].spec.tolerations[*].tolerationSeconds")
-		w.must(err)
-		return wait.Equal(seconds, "10 10")
-	})
+	for _, instance := range []string{"zae-1", "zae-2"} {
+		wait.For(w, instance+" limits its WAL", func() error { return wait.Equal(w.sql(instance, walSettings), "0|256MB|256MB|0") })
+	}
+	wait.For(w, "the replica streams", func() error { return wait.Equal(w.sql("zae-1", "SELECT state FROM pg_stat_replication"), "streaming") })
+	w.must(wait.Equal(w.get(ownCluster, ".spec.smartShutdownTimeout"), "10"))
+	seconds, err := w.Reader.JSONPath(w.ctx, "cnpg-system", "pods", ".items[*].spec.tolerations[*].tolerationSeconds")
+	w.must(err)
+	w.must(wait.Equal(seconds, "10 10"))
 	w.awaitSettled()
 }
 

@@ -1,0 +1,175 @@
+package nodetest
+
+import (
+	"encoding/json"
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"zaentrum.io/zae/testbed/internal/wait"
+)
+
+const (
+	// maxVolumeUse is 80% of a volume of the default size, in MiB. The node's volumes have no limit.
+	maxVolumeUse = 819
+
+	// fiveIdleMinutes is what PostgreSQL does in five minutes that contain one small write.
+	fiveIdleMinutes = `INSERT INTO drill DEFAULT VALUES;
+SELECT pg_switch_wal() FROM pg_settings WHERE name = 'archive_timeout' AND setting::int > 0;
+CHECKPOINT;
+`
+	// heavyWrites writes about 100 MiB of WAL, and leaves one row.
+	heavyWrites = `INSERT INTO drill DEFAULT VALUES;
+CREATE TABLE ballast AS SELECT repeat('x', 1000) FROM generate_series(1, 48000); DROP TABLE ballast;
+CREATE TABLE ballast AS SELECT repeat('x', 1000) FROM generate_series(1, 48000); DROP TABLE ballast;
+`
+)
+
+// sql runs statements in the database postgres of an instance, which zae does not use.
+func (w *workersHarness) sql(instance, statements string) string {
+	w.Helper()
+	out, err := w.Kubectl(w.ctx, statements, "exec", "-i", instance, "-c", "postgres", "--", "psql", "-qAt", "-v", "ON_ERROR_STOP=1")
+	w.must(err)
+	return strings.TrimSpace(out)
+}
+
+// instances returns the pods of zae's database.
+func (w *workersHarness) instances() (primary, replica string) {
+	if w.get(ownCluster, ".status.currentPrimary") == "zae-1" {
+		return "zae-1", "zae-2"
+	}
+	return "zae-2", "zae-1"
+}
+
+// startDrill empties the table that the drill writes to.
+func (w *workersHarness) startDrill() (primary, replica string) {
+	primary, replica = w.instances()
+	w.sql(primary, "DROP TABLE IF EXISTS drill; CREATE TABLE drill (at timestamptz DEFAULT now());")
+	w.awaitReplicated(0)
+	return primary, replica
+}
+
+// awaitReplicated waits until the replica streams, and both instances have all rows.
+func (w *workersHarness) awaitReplicated(rows int) {
+	w.awaitSettled()
+	primary, replica := w.instances()
+	wait.For(w, "the replica streams", func() error {
+		return wait.Equal(w.sql(primary, "SELECT application_name, state FROM pg_stat_replication WHERE replay_lsn >= sent_lsn"), replica+"|streaming")
+	})
+	for _, instance := range []string{primary, replica} {
+		w.must(wait.Equal(w.sql(instance, "SELECT count(*) FROM drill"), strconv.Itoa(rows)))
+	}
+}
+
+// write runs statements several times, and checks the primary's volume after each.
+func (w *workersHarness) write(primary, statements string, times int) {
+	start := w.sql(primary, "SELECT pg_current_wal_lsn()")
+	var peak int
+	for range times {
+		w.sql(primary, statements)
+		// du fails if a file is deleted meanwhile, but still prints the total.
+		usage := w.kubectl("exec", primary, "-c", "postgres", "--", "sh", "-c", "du -sm /var/lib/postgresql/data 2>/dev/null | cut -f1")
+		used, err := strconv.Atoi(strings.TrimSpace(usage))
+		w.must(err)
+		peak = max(peak, used)
+	}
+	w.Logf("wrote %s of WAL; the volume held at most %d MiB", w.sql(primary, "SELECT pg_size_pretty(pg_current_wal_lsn() - '"+start+"')"), peak)
+	if peak > maxVolumeUse {
+		w.Errorf("want at most %d MiB", maxVolumeUse)
+	}
+}
+
+// passWeekend simulates 72 hours, and returns the number of rows that it wrote.
+func (w *workersHarness) passWeekend(primary string) int {
+	const days, intervalsPerDay = 3, 24 * 12
+	w.write(primary, strings.Repeat(fiveIdleMinutes, intervalsPerDay), days)
+	return days * intervalsPerDay
+}
+
+// evictInstance leaves the instance's node cordoned, and returns it.
+func (w *workersHarness) evictInstance(instance string) string {
+	name := w.nodeOf(instance)
+	w.kubectl("drain", name, "--delete-emptydir-data", "--timeout=5m", "--pod-selector=cnpg.io/instanceName="+instance)
+	return name
+}
+
+func (w *workersHarness) awaitServiceMessage(parts ...string) {
+	w.Helper()
+	wait.For(w, "the status of postgres/zae", func() error { return wait.Contains(w.get("postgrescluster/zae", ".status.message"), parts...) })
+	w.Log(w.get("postgrescluster/zae", ".status.message"))
+}
+
+func (w *workersHarness) testAbsentReplica() {
+	primary, replica := w.startDrill()
+	drained := w.evictInstance(replica)
+	w.awaitServiceMessage("kubectl uncordon " + drained)
+	rows := w.passWeekend(primary)
+	w.kubectl("uncordon", drained)
+	w.awaitReplicated(rows)
+}
+
+func (w *workersHarness) testAbsentPrimary() {
+	former, replica := w.startDrill()
+	lost := w.nodeOf(former)
+	w.movePods("cnpg-system", "app.kubernetes.io/name=cloudnative-pg", w.nodeOf(replica))
+	w.must(w.Node.KillWorker(lost))
+	wait.For(w, "the failover", func() error { return wait.Equal(w.get(ownCluster, ".status.currentPrimary"), replica) })
+	w.awaitServiceMessage("the primary is ready, but a replica is not", "node "+lost+" is not responding")
+	rows := w.passWeekend(replica)
+	w.must(w.Node.BootWorker(w.ctx, lost))
+	w.awaitReplicated(rows)
+}
+
+// testHeavyWrites writes more WAL than the volume could hold while the replica is unavailable.
+func (w *workersHarness) testHeavyWrites() {
+	const batches = 12
+	w.awaitDex()
+	w.Token = w.tokenOf(dexAdmin, w.password)
+	primary, replica := w.startDrill()
+	drained := w.evictInstance(replica)
+	w.write(primary, heavyWrites, batches)
+	w.must(w.tryWrite(w.ctx))
+	w.kubectl("uncordon", drained)
+
+	returned := time.Now()
+	w.awaitServiceMessage("replica " + replica + " does not stream")
+	w.Logf("reported after %.0f s; CloudNativePG says %q", time.Since(returned).Seconds(), w.get(ownCluster, ".status.phase"))
+	w.Log(w.cli(0, "service status postgres/zae"))
+	var command string
+	wait.For(w, "the problem names a command", func() error {
+		command = w.nextCommand("service-not-ready/postgres/zae")
+		return wait.Contains(command, "kubectl delete ")
+	})
+	w.Log(w.kubectl(strings.Fields(command)[1:]...))
+	w.awaitReplicated(batches)
+}
+
+// testHeavyWritesWithSlots uses replication slots, as a large volume does.
+func (w *workersHarness) testHeavyWritesWithSlots() {
+	const patch = `{"spec": {"managed": {"overrides": %s}}}`
+	w.kubectl("patch", "postgrescluster/zae", "--type=merge", "-p", fmt.Sprintf(patch, `{"replicationSlots": {"highAvailability": {"enabled": true}}}`))
+	defer w.kubectl("patch", "postgrescluster/zae", "--type=merge", "-p", fmt.Sprintf(patch, "null"))
+	primary, _ := w.instances()
+	wait.For(w, "the replica uses a slot", func() error {
+		return wait.Equal(w.sql(primary, "SELECT active, current_setting('max_slot_wal_keep_size') FROM pg_replication_slots"), "t|256MB")
+	})
+	w.testHeavyWrites()
+}
+
+// nextCommand returns the command of a problem's next step, or "" if there is no such problem.
+func (w *workersHarness) nextCommand(id string) string {
+	var list struct {
+		Problems []struct {
+			ID   string
+			Next struct{ Command string }
+		}
+	}
+	w.must(json.Unmarshal([]byte(w.run(0, "problem list -o json").Stdout), &list))
+	for _, problem := range list.Problems {
+		if problem.ID == id {
+			return problem.Next.Command
+		}
+	}
+	return ""
+}
