@@ -40,6 +40,7 @@ var serviceGuides = []guide{
 			leaves("deploy/cert-manager -n cert-manager", ".status.readyReplicas", "1")(s, "")
 		},
 	}},
+	{page: "docs/services/gateways.md", after: steps{"gateway/llm": leaves("postgresclusters/llm", ".status.usedBy[*]", "gateway/llm")}},
 }
 
 func waitForOneConsumer(s *shell) {
