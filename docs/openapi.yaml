@@ -5108,6 +5108,10 @@ components:
             last ready, and DatabaseUID is the UID of its Cluster.
         databaseUID:
           type: string
+        disconnectedReplica:
+          $ref: '#/components/schemas/ServiceDisconnectedReplica'
+          description: DisconnectedReplica is a running replica of a managed PostgreSQL
+            that does not stream from its ready primary.
         lostAt:
           description: LostAt is when zae found that the published datastore no longer
             exists.
@@ -5133,6 +5137,21 @@ components:
           description: Version is the version that the datastore ran when it was last
             ready.
           type: string
+      type: object
+    ServiceDisconnectedReplica:
+      description: DisconnectedReplica is a PostgreSQL instance that does not stream
+        from the primary.
+      properties:
+        name:
+          description: Name is that of the instance's pod.
+          type: string
+        since:
+          description: Since is when zae first found it disconnected.
+          format: date-time
+          type: string
+      required:
+      - name
+      - since
       type: object
     ServiceExternal:
       description: External describes a datastore that runs elsewhere.
