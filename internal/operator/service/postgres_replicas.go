@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/lostnode"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
@@ -91,7 +92,7 @@ func (p *pass) disconnected(ctx context.Context, c connection.Connection, replic
 	for _, pod := range replicas {
 		streams := slices.Contains(streaming, pod.Name)
 		if err != nil { // the condition Connected reports it
-			streams = podReady(pod)
+			streams = object.IsPodReady(&pod)
 		}
 		if !streams {
 			names = append(names, pod.Name)

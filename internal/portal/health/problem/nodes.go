@@ -9,7 +9,7 @@ import (
 	"zaentrum.io/zae/internal/kube/lostnode"
 )
 
-var restoreNode = step("Start the node that is NotReady; if it will never return, delete it", lostnode.Command, "")
+var restoreNode = step("Start the node that is NotReady. If it still runs, repair its kubelet or switch it off; if it will never return, delete it", lostnode.Command, "")
 
 // checkNodesFirst precedes the step of a fault that a node may have caused before Kubernetes has noticed its loss.
 const checkNodesFirst = "Check " + lostnode.Command + ", which shows a lost node within a minute. If all stay Ready, "
