@@ -174,7 +174,7 @@ func TestCarryOver(t *testing.T) {
 		h.waitField(postgresObject(name), ".status.phase", "Ready")
 	}
 	var running sync.WaitGroup
-	limit := make(chan struct{}, 4)
+	limit := make(chan struct{}, 8)
 	for i, tc := range carryOverCases {
 		for _, client := range []string{"cli", "page"} {
 			if client == "page" && tc.page == nil {
@@ -184,7 +184,7 @@ func TestCarryOver(t *testing.T) {
 				limit <- struct{}{}
 				defer func() { <-limit }()
 				t.Run(tc.name+"/"+client, func(t *testing.T) {
-					own := &harness{T: t, Stack: h.Stack, ctx: h.ctx}
+					own := &harness{T: t, Stack: h.Stack, ctx: h.ctx, chartPrefix: h.chartPrefix}
 					tc.run(own.newCarried(fmt.Sprintf("%s-%c", client, 'a'+i)), client)
 				})
 			})

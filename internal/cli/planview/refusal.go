@@ -147,9 +147,13 @@ func (v *View) inputHint(in inputs.Input) string {
 		hint := "pass --set-secret " + in.Path + " (prompt), " + valueflags.SecretSources
 		needsService := in.Service != "" && v.missing(in)
 		onServer := v.Doc.Generation > 0 || !v.isFirstInstall()
-		if needsService && v.CanCreateServices {
-			hint = "pass --create-services to create and bind " + in.Service + "/" + v.Doc.Name
-		} else if needsService && onServer {
+		ownService := in.Service + "/" + v.Doc.Name
+		switch {
+		case needsService && v.CanCreateServices && v.Doc.Plan.Kept != nil:
+			hint = "pass --create-services to bind " + ownService + ", which keeps its data if it still exists"
+		case needsService && v.CanCreateServices:
+			hint = "pass --create-services to create and bind " + ownService
+		case needsService && onServer:
 			hint += "; " + BindHint(in.Path, in.Service)
 		}
 		if ref := v.Kept[in.Path]; ref != "" {

@@ -86,9 +86,9 @@ func (r *reconciler) waitForBindings(ctx context.Context, a *v1alpha1.ZaentrumAd
 	return nil
 }
 
-// reviewBindings adds to a plan the newly bound services that are missing, not ready or already in use, and the unbound ones.
+// reviewSources adds to a plan the newly bound services that are missing, not ready or already in use, and the unbound ones.
 // For a rollback, it also adds the bindings and secret inputs that return.
-func (r *reconciler) reviewBindings(ctx context.Context, a *v1alpha1.ZaentrumAddon, declared []inputs.Input, p *v1alpha1.Plan) {
+func (r *reconciler) reviewSources(ctx context.Context, a *v1alpha1.ZaentrumAddon, declared []inputs.Input, p *v1alpha1.Plan) {
 	added, dropped := bindingChanges(a)
 	for _, ref := range added {
 		r.reviewAddedBinding(ctx, a, ref, declared, p)

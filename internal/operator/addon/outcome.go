@@ -95,7 +95,7 @@ func planOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 	plan.Warn(o.plan, unknownKeyWarnings(a, o.plan, p.LeakedInputs)...)
 	plan.Warn(o.plan, untraceableWarnings(p.Checked)...)
 	addPolicyEffects(a, p)
-	o.noteInheritedRoute(a, p.Checked)
+	o.noteInherited(a, p.Checked)
 	p.CompareWithKept(o.plan)
 	if !p.Blocked() {
 		retained := trimHistory(a, slices.Clone(a.Status.History), historyLimit(a))

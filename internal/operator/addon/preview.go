@@ -156,7 +156,7 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 		o.addComparison(a, checked, previewed)
 	}
 	// The order of the effects is part of the digest, so these follow the comparison, as for a stored plan.
-	r.reviewBindings(ctx, a, previewed.Chart.Inputs, o.plan)
+	r.reviewSources(ctx, a, previewed.Chart.Inputs, o.plan)
 	r.listGenerated(a, o, known.Generated)
 	if changesObjects(a, previewed) {
 		if checked != nil {

@@ -376,7 +376,7 @@ func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, req
 		o.addComparison(a, deployed, previewed)
 	}
 	if !previewed.Blocked() {
-		r.reviewBindings(ctx, a, previewed.Chart.Inputs, o.plan)
+		r.reviewSources(ctx, a, previewed.Chart.Inputs, o.plan)
 	}
 	return o, nil
 }

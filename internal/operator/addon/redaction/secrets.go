@@ -62,6 +62,9 @@ func For(a *v1alpha1.ZaentrumAddon, d Derived) *Secrets {
 	for _, j := range a.Status.Jobs {
 		s.independent[j.Name] = true
 	}
+	for _, b := range services.Bindings(a) { // a service may be named like its database or user
+		s.independent[b.Service.Name] = true
+	}
 	s.addIndependent(a.Status.PendingPrune)
 	if a.Status.Plan != nil {
 		s.addIndependent(a.Status.Plan.Objects)

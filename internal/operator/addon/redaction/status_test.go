@@ -274,10 +274,12 @@ func TestRewrite_CoversUndeclaredFields(t *testing.T) {
 
 func TestRedact_Names(t *testing.T) {
 	stored := &v1alpha1.ZaentrumAddon{Status: v1alpha1.ZaentrumAddonStatus{VolumeClaims: []string{"stored-admin", "now-admin"}}}
+	stored.Name = "shop"
+	stored.Spec.ValuesFrom = []v1alpha1.ValuesSource{{Kind: v1alpha1.ValuesFromSecret, Name: "zaentrum-addon-shop-bind.postgres.orders", TargetPath: "url"}}
 	var d Derived
 	d.Update(&worker.Taint{Independent: map[string]bool{"shop-admin": true, "now-admin": false, "pin-8675309": true}})
 	known := For(stored, d)
-	known.Add("admin", "8675309")
+	known.Add("admin", "8675309", "orders")
 	for text, want := range map[string]string{
 		"shop-admin":                      "shop-admin",
 		"Deployment/shop-admin: no admin": "Deployment/shop-admin: no [redacted]",
@@ -285,6 +287,7 @@ func TestRedact_Names(t *testing.T) {
 		"now-admin":                       "now-[redacted]",
 		"shop-admin-2":                    "shop-[redacted]-2",
 		"my-shop-admin":                   "my-shop-[redacted]",
+		"service postgres/orders":         "service postgres/orders",
 		"pin-8675309":                     "pin-[redacted]",
 	} {
 		if got := known.Redactor().Line(text); got != want {

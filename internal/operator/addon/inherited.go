@@ -8,9 +8,9 @@ import (
 	"zaentrum.io/zae/internal/addon/route"
 )
 
-// noteInheritedRoute adds to the plan what it takes from a removed addon, and where its route comes from unless that is the
+// noteInherited adds to the plan what it takes from a removed addon, and where its route comes from unless that is the
 // spec alone.
-func (o *outcome) noteInheritedRoute(a *v1alpha1.ZaentrumAddon, c *engine.Checked) {
+func (o *outcome) noteInherited(a *v1alpha1.ZaentrumAddon, c *engine.Checked) {
 	carryover.ReviewKept(o.plan, a, c.KeptSources(o.plan))
 	planned := c.PlannedRoute()
 	if c.KeptRoute != nil {
