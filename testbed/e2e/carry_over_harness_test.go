@@ -94,7 +94,7 @@ func (h *harness) newCarried(name string) *carried {
 func (c *carried) inputs(version, level, token, service string, publicPaths ...string) object {
 	return object{
 		"version": version, "values": object{"level": level}, "secretValues": object{"token": token},
-		"secretRefs": object{"database": object{"name": "zaentrum-addon-" + c.name + "-bind.postgres." + service, "key": "uri"}},
+		"secretRefs": object{"database": object{"name": "zaentrum-addon-" + c.name + "-bind.postgres." + c.name + "-" + service, "key": "uri"}},
 		"route":      object{"mode": "Isolated", "access": "SignedIn", "publicPaths": publicPaths},
 	}
 }

@@ -77,7 +77,7 @@ func noFields(*carried) object { return nil }
 var inheritAll = object{"version": true, "values": true, "secrets": true, "route": true}
 
 const (
-	setEveryPart      = " --version 1.2.0 --set-secret token=env:TOKEN --bind database=postgres/alpha --public-path="
+	setEveryPart      = " --version 1.2.0 --set-secret token=env:TOKEN --bind database=postgres/NAME-alpha --public-path="
 	widerThanRevision = "wider than revision 1"
 	switchesDatabase  = "database switches from postgres/beta to postgres/alpha"
 )
@@ -170,8 +170,6 @@ func TestCarryOver(t *testing.T) {
 	h.startServices()
 	for _, name := range []string{revisionOne.database, revisionTwo.database} {
 		h.kubectl("create", "secret", "generic", name, "--from-literal=uri=postgresql://app:not-a-real-password@127.0.0.1:1/"+name)
-		h.apply(database{external: name}.manifest(name))
-		h.waitField(postgresObject(name), ".status.phase", "Ready")
 	}
 	var running sync.WaitGroup
 	limit := make(chan struct{}, 8)
@@ -208,6 +206,12 @@ func (h *harness) checkSpecIsCarried() {
 }
 
 func (tc carryOverCase) run(c *carried, client string) {
+	// Each addon has its own services, because a plan changes with their other consumers.
+	for _, secret := range []string{revisionOne.database, revisionTwo.database} {
+		c.apply(database{external: secret}.manifest(c.name + "-" + secret))
+	}
+	c.waitField(postgresObject(c.name+"-"+revisionOne.database), ".status.phase", "Ready")
+	c.waitField(postgresObject(c.name+"-"+revisionTwo.database), ".status.phase", "Ready")
 	c.deploy("create", c.create(c.inputs(revisionOne.version, revisionOne.level, revisionOne.token, revisionOne.database)), 1)
 	c.deploy("patch", c.inputs(revisionTwo.version, revisionTwo.level, revisionTwo.token, revisionTwo.database, probedPath), 2)
 	key := c.secretValue(c.name, "key")
@@ -242,6 +246,7 @@ func (tc carryOverCase) run(c *carried, client string) {
 	c.waitPhase(c.name, "Ready")
 	wait.For(c, "the result is live", func() error { return wait.Equal(observe(), tc.want) })
 
+	plan = strings.ReplaceAll(plan, "postgres/"+c.name+"-", "postgres/")
 	shown := slices.Clone(tc.shown)
 	for _, part := range carriedParts {
 		if part.value(tc.want) != part.value(revisionTwo) {

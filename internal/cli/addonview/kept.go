@@ -33,13 +33,13 @@ func printKept(a *cmdutil.App, objects []v1alpha1.KeptObject) {
 	t.Header("ADDON", "OBJECT", "SIZE", "TO USE IT AGAIN", "ACCESS")
 	for _, k := range objects {
 		ref := v1alpha1.ObjectRef{Kind: k.Kind, Name: k.Name}
-		reuse := "zae addon add REF --name " + k.Addon
+		reuse := addAgainCommand(k.Addon, objects)
 		hasValues := !plan.IsData(ref) && k.Name != v1alpha1.GeneratedSecretName(k.Addon)
 		switch {
 		case k.NeedsAdoption:
 			reuse = "zae addon adopt " + k.Addon + " --chart REF"
 		case hasValues && len(k.Inputs) == 0:
-			reuse += " --secret-ref PATH=" + k.Name + superseded(k, objects)
+			reuse = "zae addon add REF --name " + k.Addon + " --secret-ref PATH=" + k.Name + superseded(k, objects)
 		}
 		t.Row(k.Addon, ref, ui.OrDash(k.Size), reuse, ui.OrDash(k.Access))
 	}
@@ -61,6 +61,21 @@ func withoutVersion(objects []v1alpha1.KeptObject) (addons []string) {
 		}
 	}
 	return slices.Compact(addons)
+}
+
+// addAgainCommand returns the command that uses an addon's kept data with all of its deployed secrets. It names them only
+// if they were not recorded with a version.
+func addAgainCommand(addon string, all []v1alpha1.KeptObject) string {
+	args := []string{"REF", "--name", addon}
+	for _, k := range all {
+		if k.Addon != addon || k.Version != "" {
+			continue
+		}
+		for _, path := range k.Inputs {
+			args = append(args, "--secret-ref", path+"="+k.Name)
+		}
+	}
+	return ui.CommandLine("zae addon add", args...)
 }
 
 // superseded returns a note for a values Secret that the deployed revision did not use, if another one was used.
