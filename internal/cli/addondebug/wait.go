@@ -22,6 +22,7 @@ type progress struct {
 	reason   string
 	applied  bool // the operator has applied the request to the workload
 	failed   bool
+	noPods   bool // the workload is scaled to zero, so it has no logs
 }
 
 const notApplied = "the operator has not applied the request"
@@ -42,6 +43,7 @@ func restartProgress(doc *apitype.AddonChart, request apitype.RestartAnswer) (wo
 			return progress{workload: name, reason: notApplied}
 		case c.Reason != "" && (c.Failing || worst.workload == ""):
 			worst = progress{workload: name, reason: c.Reason, applied: true, failed: c.Failing && doc.Phase == v1alpha1.PhaseDegraded}
+			worst.noPods = c.Desired == 0 && c.Failing
 		}
 	}
 	return worst
@@ -102,7 +104,7 @@ func (act action) wait(ctx context.Context, a *cmdutil.App, c *client.Client, re
 	default:
 		return err
 	}
-	if !last.applied {
+	if !last.applied || last.noPods {
 		return failure.WithHint("to check: zae addon status %s", name)
 	}
 	PrintFailureLogs(ctx, a, c, name, last.workload)
