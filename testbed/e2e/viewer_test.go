@@ -11,7 +11,10 @@ import (
 func TestViewer_CLI(t *testing.T) {
 	h := newHarness(t)
 	h.login()
-	h.publish("viewed", "1.0.0", "a")
+	h.push("viewed", "1.0.0", map[string]string{
+		"values.schema.json":     `{"properties": {"motto": {"type": "string"}}}`,
+		"templates/service.yaml": "apiVersion: v1\nkind: Service\nmetadata: {name: viewed}\nspec: {selector: {app: viewed}, ports: [{port: 80}]}\n",
+	})
 	h.zae(0, "addon", "add", h.ref("viewed"), "--version", "1.0.0", "--set", "motto=private-value", "--yes")
 	h.waitPhase("viewed", "Ready")
 	r, err := h.Login(h.ctx, "auditor", nil)
