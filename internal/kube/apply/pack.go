@@ -48,7 +48,7 @@ func encode(tree map[string]any) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return string(s2.EncodeBetter(nil, encoded)), nil
+	return string(s2.EncodeBetter(nil, encoded)), nil //nolint:staticcheck // its successor is another module, and the result is never stored
 }
 
 // decode reverses encode. It returns nil for any other input.
