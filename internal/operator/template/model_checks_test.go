@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	authorizationv1 "k8s.io/api/authorization/v1"
+	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -19,15 +20,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/test/wait"
 )
 
-// watch checks every change of a policy, a quota or a key until the test ends.
+// watch checks every change of a policy, a quota, a key or data until the test ends.
 func (m *tenantModel) watch() {
 	var running sync.WaitGroup
 	m.Cleanup(running.Wait)
 	creators := map[string]string{} // the instance that first wrote each key
-	for _, kind := range []schema.GroupVersionKind{modelPolicyKind, modelQuotaKind, secretKind} {
+	for _, kind := range []schema.GroupVersionKind{modelPolicyKind, modelQuotaKind, secretKind, configMapKind} {
 		list := &unstructured.UnstructuredList{}
 		list.SetGroupVersionKind(kind)
 		m.must(m.admin.List(m.Context(), list, client.InNamespace(m.ns)))
@@ -54,34 +56,45 @@ func (m *tenantModel) checkEvent(kind watch.EventType, u *unstructured.Unstructu
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	i := slices.IndexFunc(m.spaces, func(s *space) bool { return s.name == u.GetNamespace() })
-	if i < 0 {
+	if i < 0 || !slices.Contains([]string{"crew", "db", "files", "mail"}, u.GetName()) {
 		return
 	}
 	s := m.spaces[i]
-	if m.emptied.Load() && u.GroupVersionKind() != secretKind { // the previous step may have only just created it
+	if s.slipping && u.GroupVersionKind() != configMapKind { // the previous step may have only just created it
 		m.disposals.Insert(string(u.GetUID()))
 	}
 	if kind == watch.Deleted && s.team != "" && !m.disposals.Has(string(u.GetUID())) {
-		m.Errorf("%s lost its %s, although it belongs to %s", s.name, u.GetKind(), s.team)
+		m.Errorf("%s lost its %s %s, although it belongs to %s", s.name, u.GetKind(), u.GetName(), s.team)
 	}
-	if u.GroupVersionKind() != secretKind {
-		return
+	if password, found, _ := unstructured.NestedString(u.Object, "data", "password"); found {
+		if s.password != "" && s.password != password {
+			m.Errorf("the password of %s changed", s.name)
+		}
+		s.password = password
 	}
-	key, _, _ := unstructured.NestedString(u.Object, "data", "key")
+	if key, found, _ := unstructured.NestedString(u.Object, "data", "key"); found {
+		m.checkSharedKey(s, key, ownerKey(u), creators)
+		s.keyRetired = kind == watch.Deleted
+	}
+}
+
+// checkSharedKey allows one change: a retired copy may come back with the value of its owner's live copies.
+func (m *tenantModel) checkSharedKey(s *space, key, owner string, creators map[string]string) {
+	followsLiveCopies := s.keyRetired && creators[key] == owner
+	if s.key != "" && s.key != key && !followsLiveCopies {
+		m.Errorf("the shared key of %s changed", s.name)
+	}
 	if creators[key] == "" {
-		creators[key] = ownerKey(u)
+		creators[key] = owner
 	}
-	if s.key == "" && creators[key] != ownerKey(u) {
-		m.Errorf("%s copied a key of %s to %s", ownerKey(u), creators[key], s.name)
-	}
-	if s.key != "" && s.key != key {
-		m.Errorf("the key of %s changed", s.name)
+	if s.key == "" && creators[key] != owner {
+		m.Errorf("%s copied a key of %s to %s", owner, creators[key], s.name)
 	}
 	s.key = key
 }
 
-func (m *tenantModel) allowDeletion(kind schema.GroupVersionKind, s *space) {
-	uid := m.field(kind, s.name+"/crew", "metadata", "uid")
+func (m *tenantModel) allowDeletion(kind schema.GroupVersionKind, name string) {
+	uid := m.field(kind, name, "metadata", "uid")
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.disposals.Insert(fmt.Sprint(uid))
@@ -109,7 +122,7 @@ func (m *tenantModel) eventually(check func(map[string]*v1alpha1.TemplateInstanc
 	})
 }
 
-// check waits until the controller has acted on the last step, and access reviews refuse everyone who was removed.
+// check waits until the controller has acted on the last step, and no withdrawn binding, policy or key is in effect.
 func (m *tenantModel) check() {
 	m.Helper()
 	m.eventually(func(instances map[string]*v1alpha1.TemplateInstance) error {
@@ -117,6 +130,9 @@ func (m *tenantModel) check() {
 			return err
 		}
 		for _, s := range m.spaces {
+			if err := m.checkWithdrawn(instances, s); err != nil {
+				return err
+			}
 			for group := range s.groups {
 				if !s.admits(group) && m.allows(group, s.name) && !m.reportsAccess(instances, s, group) {
 					return fmt.Errorf("%s still has access to %s", group, s.name)
@@ -125,6 +141,66 @@ func (m *tenantModel) check() {
 		}
 		return nil
 	})
+}
+
+// checkWithdrawn returns an error if a namespace has a policy or key that is no longer rendered, without an excuse.
+func (m *tenantModel) checkWithdrawn(instances map[string]*v1alpha1.TemplateInstance, s *space) error {
+	gone := s.team == "" || m.emptied
+	if gone || !s.admits("contractors") {
+		owner, found := m.field(modelPolicyKind, s.name+"/contractors", "metadata", "annotations", v1alpha1.AnnotationOwner).(string)
+		if found && !m.excusesPolicy(instances, s, parseKey(owner).Name) {
+			return fmt.Errorf("a withdrawn policy of %s still admits the contractors to %s", owner, s.name)
+		}
+	}
+	secret := m.ref(secretKind, s.name+"/db")
+	m.must(client.IgnoreNotFound(m.admin.Get(m.Context(), client.ObjectKeyFromObject(secret), secret)))
+	password := "password"
+	if m.renamed {
+		password = "pasword"
+	}
+	for field := range object.Map(secret.Object["data"]) {
+		withdrawn := gone || (field != password && !s.admits(field))
+		if withdrawn && !m.excusesKey(instances, s, parseKey(ownerKey(secret)).Name) {
+			return fmt.Errorf("%s still has the withdrawn key %s of %s", s.name, field, ownerKey(secret))
+		}
+	}
+	return nil
+}
+
+// excusesPolicy adds its owner's own failure to the excuses of a key, because zae does not know what a policy allows.
+func (m *tenantModel) excusesPolicy(instances map[string]*v1alpha1.TemplateInstance, s *space, owner string) bool {
+	i := instances[owner]
+	failed := i != nil && i.Status.Phase == v1alpha1.PhaseFailed && i.Status.AccessRemains
+	return failed || m.excusesKey(instances, s, owner)
+}
+
+// excusesKey adds to the excuses of a binding that its namespace has moved, or may have moved, to a failing tenant.
+func (m *tenantModel) excusesKey(instances map[string]*v1alpha1.TemplateInstance, s *space, owner string) bool {
+	if m.excusesBinding(instances, owner) {
+		return true
+	}
+	if owner == s.team || instances[owner] == nil {
+		return false
+	}
+	if successor := instances[s.team]; successor != nil && successor.Status.Phase == v1alpha1.PhaseFailed {
+		return true
+	}
+	anyBroken := slices.ContainsFunc(m.active(), func(s *space) bool { return s.broken })
+	return anyBroken && instances[owner].Status.AccessRemains
+}
+
+// excusesBinding reports whether an instance cannot render or is held, and a status says that access remains.
+func (m *tenantModel) excusesBinding(instances map[string]*v1alpha1.TemplateInstance, owner string) bool {
+	excused := func(i *v1alpha1.TemplateInstance) bool {
+		if i == nil || len(i.Status.Conditions) == 0 {
+			return false
+		}
+		held := i.Status.Brake.Engaged || strings.Contains(i.Status.Message, "will need approval")
+		blocked := held || i.Status.Conditions[0].Reason == "RenderFailed"
+		return blocked && i.Status.AccessRemains && strings.Contains(i.Status.Message, "access remains")
+	}
+	heldByParent := m.byTeam()[owner] == nil && excused(instances["x"])
+	return excused(instances[owner]) || heldByParent
 }
 
 func (s *space) admits(group string) bool {
@@ -150,20 +226,17 @@ func (m *tenantModel) checkObserved(instances map[string]*v1alpha1.TemplateInsta
 			return fmt.Errorf("%s is still in progress", team)
 		}
 	}
+	for name, i := range instances {
+		pending := i.Status.PendingPrune
+		if pending != nil && pending.BlockedBy == "" && i.Status.HeldPrune == nil && pending.DeleteAfter.Time.Before(m.options.Now()) {
+			return fmt.Errorf("%s has not acted on the end of its grace period", name)
+		}
+	}
 	return nil
 }
 
-// reportsAccess reports whether every binding of a group belongs to an instance that cannot render or is held, and whose
-// status says that access remains.
+// reportsAccess reports whether every binding of a group has an excuse.
 func (m *tenantModel) reportsAccess(instances map[string]*v1alpha1.TemplateInstance, s *space, group string) bool {
-	excused := func(i *v1alpha1.TemplateInstance) bool {
-		if i == nil || len(i.Status.Conditions) == 0 {
-			return false
-		}
-		held := i.Status.Brake.Engaged || strings.Contains(i.Status.Message, "will need approval")
-		blocked := held || i.Status.Conditions[0].Reason == "RenderFailed"
-		return blocked && i.Status.AccessRemains && strings.Contains(i.Status.Message, "access remains")
-	}
 	var bindings rbacv1.RoleBindingList
 	m.must(m.admin.List(m.Context(), &bindings, client.InNamespace(s.name)))
 	found := false
@@ -172,9 +245,7 @@ func (m *tenantModel) reportsAccess(instances map[string]*v1alpha1.TemplateInsta
 			continue
 		}
 		found = true
-		owner := parseKey(b.Annotations[v1alpha1.AnnotationOwner]).Name
-		heldByParent := m.byTeam()[owner] == nil && excused(instances["x"])
-		if !excused(instances[owner]) && !heldByParent {
+		if !m.excusesBinding(instances, parseKey(b.Annotations[v1alpha1.AnnotationOwner]).Name) {
 			return false
 		}
 	}
@@ -213,8 +284,35 @@ func (m *tenantModel) checkConverged() {
 				return err
 			}
 		}
+		if m.roots {
+			return nil
+		}
 		return wait.Equal("instances", len(instances), len(m.byTeam())+1)
 	})
+}
+
+// checkTeardown deletes the root instances, which must leave no key, not even a saved one.
+func (m *tenantModel) checkTeardown() {
+	m.mu.Lock()
+	for _, s := range m.spaces {
+		s.team = ""
+	}
+	m.mu.Unlock()
+	for _, u := range m.list(instanceKind) {
+		if ownerUID(&u) == "" {
+			m.must(m.delete(instanceKind, u.GetName()))
+		}
+	}
+	m.eventually(func(instances map[string]*v1alpha1.TemplateInstance) error {
+		return wait.Equal("instances", len(instances), 0)
+	})
+	for _, s := range m.spaces {
+		var secrets corev1.SecretList
+		m.must(m.admin.List(m.Context(), &secrets, client.InNamespace(s.name)))
+		for _, secret := range secrets.Items {
+			m.Errorf("the teardown left Secret %s/%s with the annotations %v", s.name, secret.Name, secret.Annotations)
+		}
+	}
 }
 
 func (m *tenantModel) checkSpace(s *space) error {
@@ -222,8 +320,9 @@ func (m *tenantModel) checkSpace(s *space) error {
 	var want any
 	if s.team != "" {
 		want = m.ns + "/" + s.team
-	} else if len(s.teams) > 1 {
-		kinds = kinds[:2] // data that was handed over is orphaned
+	}
+	if err := wait.Equal("the presence of the password in "+s.name, m.field(secretKind, s.name+"/db", "data", "password") != nil, s.team != ""); err != nil {
+		return err
 	}
 	for _, kind := range kinds {
 		owner := m.field(kind, s.name+"/crew", "metadata", "annotations", v1alpha1.AnnotationOwner)

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -53,15 +52,37 @@ const crewChild = `{{ $key := randAlphaNum 32 }}{{ range dig "names" list .param
   roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}, subjects: [{kind: Group, name: {{ $.instance.name }} }]}
 {{ end }}`
 
+// fleetChild adds what a slip must not lose, and what a guest must lose: a password, data, a policy and a key per guest.
+const fleetChild = crewChild + `{{ range dig "names" list .parameters }}{{ $guests := splitList " " .guests | compact }}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: db, namespace: {{ .name }} },
+  stringData: { {{ range $guests }}{{ . }}: {{ randAlphaNum 32 | quote }}, {{ end }}password: {{ randAlphaNum 32 | quote }} }}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: files, namespace: {{ .name }}, annotations: {templates.zaentrum.io/data: "true"}}}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: mail, namespace: {{ .name }}, annotations: {templates.zaentrum.io/data: "true"}}}
+{{ if has "contractors" $guests }}
+---
+{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: contractors, namespace: {{ .name }} }, spec: {podSelector: {}, ingress: [{}]}}
+{{ end }}{{ end }}`
+
 // newCrewFixture applies the parent x and its Templates.
 func newCrewFixture(t *testing.T, isolated bool) (f *fixture, advance func(time.Duration)) {
 	f, advance = newDataFixture(t)
+	f.useCrews(crewChild)
+	f.applyCrewParent(isolated)
+	return f, advance
+}
+
+func (f *fixture) useCrews(child string) {
 	f.grantBindings()
 	f.grant("", allVerbs, "secrets", "resourcequotas", "networkpolicies.networking.k8s.io")
-	f.template("child", crewChild)
+	f.template("child", child)
+}
+
+func (f *fixture) applyCrewParent(isolated bool) {
 	f.template("x", strings.ReplaceAll(crewParent, "$ISOLATE", fmt.Sprint(isolated)))
 	f.instance("x", selectNamespaces)
-	return f, advance
 }
 
 // space is what the model knows about one namespace.
@@ -70,20 +91,25 @@ type space struct {
 	team     string // "" once it is offboarded
 	guests   []string
 	groups   sets.Set[string] // all that ever had access
-	teams    sets.Set[string] // all that it ever belonged to
 	broken   bool             // its tenant cannot render
 	conflict bool             // its quota was replaced by hand
-	key      string
+	slipping bool             // a mistake asks for the deletion of its objects
+
+	password   string
+	key        string // shared with its tenant's other namespaces
+	keyRetired bool
 }
 
-// tenantModel makes a platform team's ordinary changes at random.
+// tenantModel makes a platform team's ordinary changes and mistakes at random.
 type tenantModel struct {
 	*fixture
 	random   *rand.Rand
 	isolated bool
+	roots    bool // each tenant has a root instance, instead of a child of x
 	advance  func(time.Duration)
 	stop     func()
-	emptied  atomic.Bool // the child's Template renders nothing
+	emptied  bool // the child's Template renders nothing
+	renamed  bool // the child's Template mistypes the field of the password
 	teams    int
 
 	mu        sync.Mutex // guards what the watches read
@@ -91,14 +117,19 @@ type tenantModel struct {
 	disposals sets.Set[string] // the UIDs that may be deleted, although their namespace has a tenant
 }
 
-// Odd seeds isolate failures, as the guide does. SEEDS sets their number, and SEED the first.
+// Odd seeds isolate failures, as the guide does, and two of four have root instances. SEEDS sets their number, and SEED
+// the first.
 func TestModel_TenantsLoseNothing(t *testing.T) {
-	for i := range envInt("SEEDS", tier.Pick(2, 20)) {
+	for i := range envInt("SEEDS", tier.Pick(2, 12)) {
 		seed := envInt("SEED", 1) + i
 		t.Run(fmt.Sprint("SEED=", seed), func(t *testing.T) {
-			m := &tenantModel{random: rand.New(rand.NewPCG(uint64(seed), 0)), isolated: seed%2 == 1, disposals: sets.New[string]()}
-			m.fixture, m.advance = newCrewFixture(t, m.isolated)
+			m := &tenantModel{random: rand.New(rand.NewPCG(uint64(seed), 0)), isolated: seed%2 == 1, roots: seed%4 >= 2, disposals: sets.New[string]()}
+			m.fixture, m.advance = newDataFixture(t)
 			m.options.MaxRetryDelay = 2 * time.Second
+			m.useCrews(fleetChild)
+			if !m.roots {
+				m.applyCrewParent(m.isolated)
+			}
 			m.run()
 		})
 	}
@@ -106,7 +137,7 @@ func TestModel_TenantsLoseNothing(t *testing.T) {
 
 func (m *tenantModel) run() {
 	m.watch()
-	for _, size := range []int{4, 1} {
+	for _, size := range []int{3, 1, 1, 1, 1}[:2+m.random.IntN(4)] {
 		team := m.newTeam()
 		for range size {
 			m.add(team)
@@ -116,7 +147,7 @@ func (m *tenantModel) run() {
 	m.check()
 	steps := []func(){
 		m.onboard, m.move, m.move, m.split, m.offboard, m.removeGuest, m.removeGuest, m.causeConflict,
-		m.breakTenant, m.repair, m.revertBrokenTemplate, m.endGracePeriod,
+		m.breakTenant, m.repair, m.revertBrokenTemplate, m.revertMistypedField, m.revertMistypedLabel, m.endGracePeriod,
 	}
 	for _, i := range m.random.Perm(len(steps)) {
 		steps[i]()
@@ -127,6 +158,7 @@ func (m *tenantModel) run() {
 	}
 	m.repair()
 	m.checkConverged()
+	m.checkTeardown()
 }
 
 func (m *tenantModel) newTeam() string {
@@ -152,7 +184,7 @@ func (m *tenantModel) byTeam() map[string][]*space {
 }
 
 func (m *tenantModel) add(team string) {
-	s := &space{name: fmt.Sprint(m.ns, "-", len(m.spaces)), guests: []string{"auditors", "contractors"}, teams: sets.New[string]()}
+	s := &space{name: fmt.Sprint(m.ns, "-", len(m.spaces)), guests: []string{"auditors", "contractors"}}
 	s.groups = sets.New(s.guests...)
 	m.mu.Lock()
 	m.spaces = append(m.spaces, s)
@@ -163,21 +195,42 @@ func (m *tenantModel) add(team string) {
 // assign writes a namespace.
 func (m *tenantModel) assign(s *space, team string) {
 	label := ""
+	former := s.team
 	m.mu.Lock()
 	s.team = team
 	if team != "" {
 		label = "$NS/team: " + team
-		s.teams.Insert(team)
 		s.groups.Insert(team)
 	}
 	m.mu.Unlock()
-	size := "small"
-	if s.broken {
-		size = "huge"
-	}
+	size := s.size()
 	m.Logf("%s: team %q, guests %v, size %s", s.name, team, s.guests, size)
 	m.apply(fmt.Sprintf("{apiVersion: v1, kind: Namespace, metadata: {name: %s, labels: {%s}, annotations: {guests: %q, size: %s}}}",
 		s.name, label, strings.Join(s.guests, " "), size))
+	m.applyRoot(team) // first, so that the namespace always has a tenant
+	if former != team {
+		m.applyRoot(former)
+	}
+}
+
+func (s *space) size() string {
+	if s.broken {
+		return "huge"
+	}
+	return "small"
+}
+
+// applyRoot writes the instance of a tenant, unless the parent does.
+func (m *tenantModel) applyRoot(team string) {
+	if !m.roots || team == "" {
+		return
+	}
+	var entries []string
+	for _, s := range m.byTeam()[team] {
+		entries = append(entries, fmt.Sprintf("{name: %s, guests: %q, size: %s}", s.name, strings.Join(s.guests, " "), s.size()))
+	}
+	m.apply(fmt.Sprintf(`{apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, metadata: {name: %s},
+		spec: {templateRef: {name: child}, isolateFailures: %t, parameters: [{name: names, %s}]}}`, team, m.isolated, literal(entries...)))
 }
 
 func (m *tenantModel) onboard() { m.add(m.pick().team) }
@@ -243,29 +296,78 @@ func (m *tenantModel) repair() {
 		if s.conflict {
 			m.Logf("%s: the replaced quota is deleted", s.name)
 			s.conflict = false
-			m.allowDeletion(modelQuotaKind, s)
+			m.allowDeletion(modelQuotaKind, s.name+"/crew")
 			m.must(client.IgnoreNotFound(m.delete(modelQuotaKind, s.name+"/crew")))
 		}
 	}
 }
 
-// revertBrokenTemplate applies a child that fails or that renders nothing, until the controller has acted on it. The
-// second asks for deletions, so only the keys must survive it.
+// revertBrokenTemplate applies a child that fails or that renders nothing. The second asks for deletions, so only the keys
+// and the data must survive it.
 func (m *tenantModel) revertBrokenTemplate() {
-	text := crewChild + "{{ .parameters.mistyped }}"
-	if m.random.IntN(2) == 0 {
-		text = strings.Replace(crewChild, `dig "names"`, `dig "name"`, 1)
-		m.emptied.Store(true)
-		defer m.emptied.Store(false)
-		for _, s := range m.active() {
-			m.allowDeletion(modelQuotaKind, s)
-			m.allowDeletion(modelPolicyKind, s)
+	text := fleetChild + "{{ .parameters.mistyped }}"
+	m.emptied = m.random.IntN(2) == 0
+	if m.emptied {
+		text = strings.ReplaceAll(fleetChild, `dig "names"`, `dig "name"`)
+		defer m.slip(m.active()...)()
+	}
+	m.Logf("the child's Template is broken (renders nothing: %t) and reverted", m.emptied)
+	m.template("child", text)
+	m.outlastGracePeriod()
+	m.emptied = false
+	m.template("child", fleetChild)
+}
+
+func (m *tenantModel) revertMistypedField() {
+	m.Log("the field of the password is mistyped and reverted")
+	m.renamed = true
+	m.template("child", strings.Replace(fleetChild, "password:", "pasword:", 1))
+	m.outlastGracePeriod()
+	m.renamed = false
+	m.template("child", fleetChild)
+}
+
+// revertMistypedLabel leaves a namespace without a tenant, and then assigns it to any. That asks for the deletion of its
+// data too, so only the keys must survive it.
+func (m *tenantModel) revertMistypedLabel() {
+	s := m.pick()
+	team := m.pick().team
+	defer m.slip(s)()
+	m.allowDeletion(configMapKind, s.name+"/files")
+	m.allowDeletion(configMapKind, s.name+"/mail")
+	m.assign(s, "")
+	m.outlastGracePeriod()
+	m.assign(s, team)
+}
+
+// slip allows the deletion of everything but data in namespaces. end waits until the controller has seen the correction.
+func (m *tenantModel) slip(spaces ...*space) (end func()) {
+	setSlipping := func(slipping bool) {
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		for _, s := range spaces {
+			s.slipping = slipping
 		}
 	}
-	m.Logf("the child's Template is broken (fails: %t) and reverted", len(text) > len(crewChild))
-	m.template("child", text)
+	setSlipping(true)
+	for _, s := range spaces {
+		m.allowDeletion(modelQuotaKind, s.name+"/crew")
+		m.allowDeletion(modelPolicyKind, s.name+"/crew")
+		m.allowDeletion(secretKind, s.name+"/crew")
+		m.allowDeletion(secretKind, s.name+"/db")
+	}
+	return func() {
+		if !m.Failed() {
+			m.check()
+			setSlipping(false)
+		}
+	}
+}
+
+func (m *tenantModel) outlastGracePeriod() {
 	m.check()
-	m.template("child", crewChild)
+	m.endGracePeriod()
+	m.check()
 }
 
 func (m *tenantModel) endGracePeriod() {
