@@ -134,3 +134,58 @@ func (f *fixture) kubectl(input string, args ...string) {
 		f.Fatalf("kubectl: %v\n%s", err, output)
 	}
 }
+
+// BenchmarkPruning measures the CPU time that the controller's process needs to create TENANTS children, and then to prune
+// one object in each. Both should grow in proportion to their number. Run it on Linux with -benchtime 1x.
+func BenchmarkPruning(b *testing.B) {
+	f := newFixture(b)
+	tenants := numbered("bench", envInt("TENANTS", 100))
+	cmd, _ := f.spawn(0)
+	f.template("warm-up", configMaps)
+	f.instance("warm-up", literal("warm-up"))
+	f.await("warm-up", "Ready")
+	f.template("child", configMaps)
+	f.template("x", childInstances)
+	measure := func(step string, objects int, change func()) {
+		f.idle()
+		before := f.cpuSeconds(cmd.Process.Pid)
+		start := time.Now()
+		change()
+		f.awaitChildren(len(tenants), objects)
+		b.ReportMetric(time.Since(start).Seconds(), step+"-s")
+		requests := strings.Count(strings.Join(f.idle(), ""), "\n")
+		b.ReportMetric(f.cpuSeconds(cmd.Process.Pid)-before, step+"-cpu-s")
+		b.ReportMetric(float64(requests)/float64(len(tenants)), step+"-requests/tenant")
+	}
+	measure("converge", 3, func() { f.instance("x", literal(tenants...)) })
+	measure("prune", 2, func() { f.template("child", strings.Replace(configMaps, "range ", "range rest ", 1)) })
+	f.equal(len(f.owned(configMapKind)), 2*len(tenants)+1)
+	b.ReportMetric(0, "ns/op")
+}
+
+// awaitChildren waits until n children have a number of objects, and nothing left to prune.
+func (f *fixture) awaitChildren(n, objects int) {
+	events, err := f.admin.Watch(f.Context(), &v1alpha1.TemplateInstanceList{}, client.InNamespace(f.ns), client.HasLabels{v1alpha1.LabelOwner})
+	f.must(err)
+	defer events.Stop()
+	for done := sets.New[string](); done.Len() < n; {
+		instance, ok := (<-events.ResultChan()).Object.(*v1alpha1.TemplateInstance)
+		if !ok {
+			f.Fatal("the watch ended early")
+		}
+		if instance.Status.MessageRoutine && instance.Status.Objects == objects {
+			done.Insert(instance.Name)
+		}
+	}
+}
+
+// cpuSeconds returns the user and system time of a process, without that of its render workers.
+func (f *fixture) cpuSeconds(pid int) float64 {
+	_, rest, _ := strings.Cut(f.file(fmt.Sprintf("/proc/%d/stat", pid)), ") ")
+	fields := strings.Fields(rest)
+	var user, system float64
+	_, err := fmt.Sscan(fields[11]+" "+fields[12], &user, &system)
+	f.must(err)
+	const ticksPerSecond = 100
+	return (user + system) / ticksPerSecond
+}
