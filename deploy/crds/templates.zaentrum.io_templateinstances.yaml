@@ -723,6 +723,10 @@ spec:
                       description: Group is the same positive number for the Secrets
                         of an instance that share keys.
                       type: integer
+                    inheritedFrom:
+                      description: InheritedFrom is the namespace/name of another
+                        instance that had the Secret's keys first.
+                      type: string
                     kept:
                       description: |-
                         Kept are the keys of a Secret that keep their live value. A key that is removed or emptied gets the value of

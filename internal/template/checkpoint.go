@@ -19,6 +19,8 @@ type Checkpoint struct {
 	CascadeMarker bool `json:"cascadeMarker,omitempty"`
 	// AppliedOnce is the number of objects, once an instance with sync: once has applied them.
 	AppliedOnce *int `json:"appliedOnce,omitempty"`
+	// SavedKeysIn are the namespaces in which a root instance or its descendants have saved keys.
+	SavedKeysIn []string `json:"savedKeysIn,omitempty"`
 }
 
 // CheckpointOf returns an empty checkpoint if the instance has no valid one.

@@ -48,6 +48,11 @@ func GrantsAccess(o manifest.Object) bool {
 	return IsBinding(o.ID()) || o.Unstructured().GetAnnotations()[templates.AnnotationGrant] == "true"
 }
 
+// MayGrantAccess reports whether the status must mention an outdated object of this kind. It has no effect on pruning.
+func MayGrantAccess(id manifest.ID) bool {
+	return IsRBAC(id) || IsInstance(id) || id.Kind == "NetworkPolicy"
+}
+
 // IsGrant reports whether deleting an object revokes access and deletes no data, so that no other failure may delay it.
 func (f Family) IsGrant(o manifest.Object) bool {
 	if IsBinding(o.ID()) {

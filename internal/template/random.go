@@ -18,7 +18,7 @@ import (
 )
 
 // Random holds the fields with a random part, by qualified ID. Such a key of a Secret is written once, and then keeps its
-// live value, unless its only random parts are the salts of hashes. Nothing is recorded, so that also holds for a Secret
+// live value, unless its only random parts are the salts of hashes. That needs no record, so it also holds for a Secret
 // that an earlier version wrote. It is nil if the template calls no random function.
 type Random map[manifest.ID]RandomObject
 
@@ -27,6 +27,8 @@ type RandomObject struct {
 	templates.RandomFields
 	// Inputs is a digest of the template and of everything that it reads. It must not be stored without a salt.
 	Inputs string
+	// Generated are the Kept keys, and the random ones that keep their live value through ignoreFields or sync: once.
+	Generated []string
 
 	keys   []randomKey   // of a Secret, sorted by name
 	hashes *saltedHashes // of the whole render
@@ -36,6 +38,9 @@ type RandomObject struct {
 
 // HasKeys reports whether the object is a Secret with kept keys or salted hashes.
 func (o RandomObject) HasKeys() bool { return len(o.keys) > 0 }
+
+// isListed reports whether the object has a random field that the Template does not keep in another way.
+func (o RandomObject) isListed() bool { return len(o.keys)+len(o.Unkept)+len(o.copies) > 0 }
 
 // CopyUnkept copies the unkept fields that both objects have.
 func (o RandomObject) CopyUnkept(dst, src map[string]any) {
@@ -83,8 +88,10 @@ func (r Random) NeedsLiveKeys() bool {
 	return r.HasFieldsOutsideKeys()
 }
 
+// sortedIDs returns the listed objects.
 func (r Random) sortedIDs() []manifest.ID {
-	return slices.SortedFunc(maps.Keys(r), manifest.CompareIDs)
+	ids := slices.SortedFunc(maps.Keys(r), manifest.CompareIDs)
+	return slices.DeleteFunc(ids, func(id manifest.ID) bool { return !r[id].isListed() })
 }
 
 // List returns the entries, sorted by object.
@@ -114,9 +121,6 @@ func (r Renderer) findRandom(ctx context.Context, src Source, spec templates.Tem
 	if first.Draws == nil {
 		return nil, nil
 	}
-	if spec.Sync == templates.SyncOnce { // every field keeps its live value
-		return Random{}, nil
-	}
 	second, err := r.execute(ctx, spec, instance, params, first.Draws)
 	if err != nil {
 		return nil, err
@@ -124,12 +128,44 @@ func (r Renderer) findRandom(ctx context.Context, src Source, spec templates.Tem
 	if err := prepare(second.Objects, src, instance.Namespace, params); err != nil {
 		return nil, err
 	}
+	generated := generatedKeys(first.Objects, second.Objects)
+	if spec.Sync == templates.SyncOnce { // every field keeps its live value
+		return Random{}.withGenerated(generated), nil
+	}
 	inputs, err := r.digestInputs(ctx, spec, instance, params)
 	if err != nil {
 		return nil, err
 	}
 	ignored, _ := ignore.Parse(spec.IgnoreFields) // validated by Resolve
-	return compareDraws(first, second, ignored, inputs), nil
+	return compareDraws(first, second, ignored, inputs).withGenerated(generated), nil
+}
+
+// generatedKeys returns the keys that differ between two renders in more than their hashes, by Secret.
+func generatedKeys(first, second manifest.Set) map[manifest.ID][]string {
+	secrets := func(objects manifest.Set) manifest.Set {
+		return slices.DeleteFunc(slices.Clone(objects), func(o manifest.Object) bool { return !object.IsSecret(o.Tree) })
+	}
+	others := StoredByID(secrets(second))
+	generated := map[manifest.ID][]string{}
+	for _, o := range secrets(first) {
+		id := o.QualifiedID()
+		for _, key := range randomKeysOf(AsStored(o), others[id.Unversioned()]) {
+			if !differsOnlyInHashes(&key) {
+				generated[id] = append(generated[id], key.name)
+			}
+		}
+	}
+	return generated
+}
+
+// withGenerated sets Generated, and returns r.
+func (r Random) withGenerated(generated map[manifest.ID][]string) Random {
+	for id := range sets.KeySet(r).Union(sets.KeySet(generated)) {
+		o := r[id]
+		o.Generated = sets.List(sets.New(generated[id]...).Insert(o.Kept...))
+		r[id] = o
+	}
+	return r
 }
 
 func (r Renderer) digestInputs(ctx context.Context, spec templates.TemplateSpec, instance *templates.TemplateInstance, params *Parameters) (string, error) {
@@ -186,7 +222,7 @@ func compareDraws(first, second worker.TemplateResult, ignored ignore.Fields, in
 		o.findOtherFields(trees[id.Unversioned()], others[id.Unversioned()], replacer)
 		random[id] = o
 	}
-	maps.DeleteFunc(random, func(_ manifest.ID, o RandomObject) bool { return len(o.keys)+len(o.Unkept)+len(o.copies) == 0 })
+	maps.DeleteFunc(random, func(_ manifest.ID, o RandomObject) bool { return !o.isListed() })
 	random.numberGroups()
 	return random
 }

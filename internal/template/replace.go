@@ -8,7 +8,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
@@ -29,7 +28,7 @@ func Replaceable(want, live manifest.Object, ignoreFields []string) bool {
 		}
 	}
 	switch {
-	case live.IsData(), want.IsData():
+	case live.IsData(), want.IsData(), HoldsKeys(live), HoldsKeys(want):
 		return false
 	case id.GVK() == secretKind, id.GVK() == configMapKind:
 		return !ignoresKeys(ignoreFields) && !slices.ContainsFunc(live.Unstructured().GetManagedFields(), otherManagerOfKeys)
@@ -42,15 +41,6 @@ func Replaceable(want, live manifest.Object, ignoreFields []string) bool {
 
 func ignoresKeys(ignoreFields []string) bool {
 	return slices.ContainsFunc(ignoreFields, func(path string) bool { return within(path, "data", "binaryData") })
-}
-
-// HoldsRandomKey reports whether a rendered object is a Secret whose content cannot be rendered again, which makes it
-// data. Random omits the keys that the Template keeps in another way, so any such Secret is assumed to have one.
-func HoldsRandomKey(o manifest.Object, spec templates.TemplateSpec, random Random) bool {
-	if random == nil || o.ID().GVK() != secretKind {
-		return false
-	}
-	return random.Keeps(o) || spec.Sync == templates.SyncOnce || ignoresKeys(spec.IgnoreFields)
 }
 
 // keysField matches the keys of a Secret or ConfigMap in managed fields, which the controller's cache stores as a string.

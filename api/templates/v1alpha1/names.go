@@ -22,9 +22,11 @@ const (
 	// AnnotationFamily holds the namespace/name of the root of the instance that orphaned an object. That root and its
 	// descendants may take the object over. The controller sets it.
 	AnnotationFamily = "templates.zaentrum.io/family"
-	// AnnotationData is "true" on an object that holds data, whatever its kind. The controller sets it on a Secret with a
-	// random key.
+	// AnnotationData is "true" on an object that holds data, whatever its kind.
 	AnnotationData = "templates.zaentrum.io/data"
+	// LabelSavedKey is on a Secret in which the controller has saved a key that is no longer rendered. Its value identifies
+	// the root of the instance that saved it.
+	LabelSavedKey = "templates.zaentrum.io/saved-key"
 	// AnnotationDeletionPolicy is DeletionPolicyDelete or DeletionPolicyOrphan. The default is Orphan for adopted data,
 	// and Delete otherwise.
 	AnnotationDeletionPolicy = "templates.zaentrum.io/deletion-policy"

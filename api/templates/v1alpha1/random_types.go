@@ -24,6 +24,9 @@ type RandomFields struct {
 	// Differing are the kept keys whose live value does not match their copies.
 	// +listType=atomic
 	Differing []DifferingKey `json:"differing,omitempty"`
+
+	// InheritedFrom is the namespace/name of another instance that had the Secret's keys first.
+	InheritedFrom string `json:"inheritedFrom,omitempty"`
 }
 
 // DifferingKey is a key of a Secret that shares a random value with others in the template, but not in the cluster.

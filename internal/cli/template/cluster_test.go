@@ -61,9 +61,7 @@ func fakeController(t *testing.T, c client.Client, input string) {
 				u := o.Unstructured()
 				u.SetLabels(map[string]string{templates.LabelOwner: string(i.UID)})
 				u.SetAnnotations(map[string]string{templates.AnnotationOwner: i.Key(), template.AnnotationObject: o.QualifiedID().String()})
-				if result.Random.Keeps(o) {
-					check(t, unstructured.SetNestedField(u.Object, "true", "metadata", "annotations", templates.AnnotationData))
-				}
+				template.RecordKeys(o, result.Random)
 				check(t, c.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(u), client.FieldOwner(template.FieldManager)))
 				i.Status.Kinds = append(i.Status.Kinds, templates.RenderedKind{APIVersion: u.GetAPIVersion(), Kind: u.GetKind()})
 			}

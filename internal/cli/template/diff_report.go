@@ -40,6 +40,8 @@ type instanceDiff struct {
 	Plan      templates.Plan `json:"plan"`
 	// Failures are the objects that conflict or are refused. Plan omits them, and Error repeats the first.
 	Failures []templates.ObjectFailure `json:"failures,omitempty"`
+	// Keys are the random keys that the plan retires or restores.
+	Keys []keyChange `json:"keys,omitempty"`
 
 	template   types.NamespacedName
 	values     map[manifest.ID][]string // see describeChanges
@@ -94,7 +96,7 @@ func (r *diffReport) add(d instanceDiff) {
 	r.Objects.Delete += d.Plan.Delete
 	r.Objects.Orphan += d.Plan.Orphan
 	r.Objects.Unchanged += d.Plan.Unchanged
-	changed := len(d.Plan.Changes) > 0
+	changed := len(d.Plan.Changes)+len(d.Keys) > 0
 	if changed {
 		r.Changed++
 	}

@@ -51,6 +51,7 @@ func (r *diffReport) print(p *ui.Printer, flags clusterFlags, all bool) {
 		random = r.Random
 	}
 	printRandom(p, flags, random, all)
+	printKeyChanges(p, flags, r.Instances, all)
 	planview.PrintTemplateAlerts(p, &r.Objects)
 	for _, parent := range r.HeldParents {
 		p.Notef("the data beneath %s would be held until you run %s", parent, flags.command("approve", parent))

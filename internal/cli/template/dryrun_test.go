@@ -10,11 +10,13 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/test/wait"
 )
 
@@ -118,7 +120,8 @@ func checkDryRuns(t *testing.T, c client.Client, config *rest.Config) {
 		{"until 20", "append (until 20) 21", 1, 4, 30, []string{"ResourceQuota/ns-21/crew: already exists", "4 add",
 			"kubectl annotate resourcequota/crew templates.zaentrum.io/adopt=zaentrum/crew-21 --overwrite -n ns-21"}},
 		{"until 20", "append (until 20) 99", 0, 5, 30, []string{"Not checked: 4 objects (a namespace, role or CRD does not exist yet)"}},
-		{"{apiVersion: v1, kind: Secret", "#", 0, 0, 40, []string{"Data at risk", "the data beneath zaentrum/crews would be held"}},
+		{"{apiVersion: v1, kind: Secret", "#", 0, 0, 40, []string{"Keys that are saved and removed", "Secret/ns-0/crew: key", "20 delete"}},
+		{"{key: ", "{kye: ", 0, 1, 24, []string{"return if rendered within 7 days Secret/ns-0/crew: key", "20 update, 0 delete"}},
 		{"add . 0", "max . 1", 1, 1, 30, []string{"ResourceQuota/ns-1/crew: belongs to instance zaentrum/crew-1"}},
 		{"add . 0", "ternary (sub 1 .) . (lt . 2)", 0, 6, 30, []string{"kept for another instance", "0 add, 10 update, 0 delete, 8 orphan"}},
 	} {
@@ -128,6 +131,14 @@ func checkDryRuns(t *testing.T, c client.Client, config *rest.Config) {
 			t.Errorf("%q for %q sent %d dry runs, want %d", test.to, test.from, got, test.dryRuns)
 		}
 	}
+
+	for field, age := range map[string]time.Duration{"recent": time.Hour, "old": template.KeyReturnPeriod + time.Hour} {
+		secret := manifest.ID{Namespace: "ns-3", Name: "crew"}
+		saved := template.SavedKey{Secret: secret, Field: field, Value: "value", Instance: "zaentrum/former", Time: time.Now().Add(-age)}
+		check(t, c.Create(t.Context(), saved.Encode("zaentrum/crews")))
+	}
+	run(t, strings.Replace(crews, "{key: ", "{old: {{ randAlpha 9 }}, recent: {{ randAlpha 9 }}, key: ", 1), "diff -f -"+k).
+		expect(t, 0, "Saved keys that return Secret/ns-3/crew: recent, inherited from zaentrum/former Checked")
 
 	readOnly := rest.CopyConfig(config)
 	readOnly.Impersonate.UserName = "auditor"

@@ -26,6 +26,7 @@ type liveSource struct {
 	objects memo[readKey, *unstructured.Unstructured]
 	lists   memo[readKey, *template.Snapshot]
 	named   memo[readKey, map[string]*unstructured.Unstructured] // by namespace
+	saved   memo[string, map[string][]template.SavedKey]         // by namespace
 	managed memo[readKey, map[types.UID]manifest.Set]
 	// err is the first read error. Reads use the caller's credentials, so it does not mean that the controller would
 	// fail.

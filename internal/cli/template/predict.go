@@ -199,6 +199,7 @@ func (p *predictor) plan(ctx context.Context, t *templates.Template, live *templ
 	p.recordObsolete(obsolete, after.Path()[0])
 	d.Plan = plan
 	d.excludeFailures()
+	p.planKeys(ctx, &d, existing.writable, after.Result)
 	d.values = describeChanges(d.Plan.Changes, before, after)
 	d.writes = plannedWrites(d.Plan, existing, after.Result, t.Spec.IgnoreFields)
 	p.report.addRandom(d.Plan, before.Result, after.Result)
@@ -276,6 +277,7 @@ func (p *predictor) visitDeleted(ctx context.Context, plan templates.Plan, root 
 			if _, err := p.planRemoval(&teardown.Plan, p.live[key], owned, owned, nil, nil); err != nil {
 				teardown.Error = err.Error()
 			}
+			p.planKeys(ctx, &teardown, p.source.owned(ctx, p.live[key]), template.Result{})
 			p.recordObsolete(owned, root)
 			p.diffs = append(p.diffs, teardown)
 			p.visitDeleted(ctx, teardown.Plan, root)

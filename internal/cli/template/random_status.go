@@ -86,3 +86,19 @@ func (v statusView) equalizeHint(secret templates.RandomFields, key templates.Di
 	}
 	return hint + ": " + clearCommand(v.flags, secret, key.Key)
 }
+
+// printInheritedKeys covers the descendants too, because a namespace moves between the children of a parent.
+func (v statusView) printInheritedKeys(s summary) {
+	var lines []string
+	for _, member := range s.members() {
+		for _, secret := range member.Random {
+			if secret.InheritedFrom != "" {
+				lines = append(lines, fmt.Sprintf("%s (from %s to %s)", describeKept(secret), v.shortName(secret.InheritedFrom), v.shortName(member.key())))
+			}
+		}
+	}
+	if len(lines) > 0 {
+		v.Printf("\n")
+		printRandomSection(v.Printer, "Inherited keys, which their former owner may still know", lines, "", v.all)
+	}
+}

@@ -37,6 +37,7 @@ func (v statusView) print(s summary) {
 	v.printObjects(s)
 	v.printOutputs(s)
 	v.printRandom(s)
+	v.printInheritedKeys(s)
 	if s.Plan != nil {
 		v.Printf("\n%s  generation %d\n", ui.Style(ui.Strong, "Plan for "+s.key()), s.ObservedGeneration)
 		planview.PrintTemplateChanges(v.Printer, s.Plan)

@@ -21,7 +21,10 @@ import (
 // therefore owns one empty ControllerRevision, the cascade marker. An orphaning deletion leaves the marker without an
 // owner; any other deletes it.
 
-func mayHoldData(o manifest.Object) bool { return o.IsData() || template.IsInstance(o.ID()) }
+// mayHoldData includes keys, without which data may be unreadable.
+func mayHoldData(o manifest.Object) bool {
+	return o.IsData() || template.IsInstance(o.ID()) || template.HoldsKeys(o)
+}
 
 func (p *pass) cascadeMarker() *appsv1.ControllerRevision {
 	return &appsv1.ControllerRevision{ObjectMeta: metav1.ObjectMeta{Namespace: p.instance.Namespace, Name: Name + "-" + string(p.instance.UID)}}

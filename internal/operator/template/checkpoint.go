@@ -30,6 +30,7 @@ func (p *pass) saveCheckpoint(ctx context.Context, scopes inventory) error {
 	for i, kind := range p.checkpoint.Kinds {
 		p.checkpoint.Kinds[i].Namespaces = first(kind.Namespaces, maxCheckpointNamespaces)
 	}
+	p.checkpoint.SavedKeysIn = first(p.keys.namespaces(), maxCheckpointNamespaces)
 	text, err := json.Marshal(p.checkpoint)
 	if err != nil {
 		return err

@@ -9,10 +9,10 @@ import (
 	"zaentrum.io/zae/internal/test/wait"
 )
 
-// randomKeys renders a Secret with a random key for each entry of the parameter "names".
-const randomKeys = `{{ range .parameters.names }}
+// dataKeys renders a Secret with a random key, which is marked as data, for each entry of the parameter "names".
+const dataKeys = `{{ range .parameters.names }}
 ---
-{apiVersion: v1, kind: Secret, metadata: {name: {{ . }} }, stringData: {key: {{ randAlphaNum 32 | quote }} }}
+{apiVersion: v1, kind: Secret, metadata: {name: {{ . }}, annotations: {templates.zaentrum.io/data: "true"}}, stringData: {key: {{ randAlphaNum 32 | quote }} }}
 {{ end }}`
 
 // newKeysFixture starts four children with three keys each, which is too few for their own brakes.
@@ -20,7 +20,7 @@ func newKeysFixture(t *testing.T) (f *fixture, advance func(time.Duration), stop
 	f, advance = newDataFixture(t)
 	f.grant(f.ns, allVerbs, "secrets")
 	stop = f.start()
-	f.template("child", randomKeys+configMaps)
+	f.template("child", dataKeys+configMaps)
 	f.template("x", childInstances)
 	f.instance("x", literal("a", "b", "c", "d"))
 	for _, name := range []string{"a", "b", "c", "d"} {
@@ -44,12 +44,12 @@ func TestChildBrake_HoldsOnlyData(t *testing.T) {
 	advance(24 * time.Hour)
 	f.idle()
 	f.equal(len(f.owned(secretKind)), 12)
-	f.template("child", randomKeys)
+	f.template("child", dataKeys)
 	f.equal(f.await("x", "Ready").ChildBrake.Engaged, false)
 	f.equal(f.field(secretKind, "a-1", "data", "key"), key)
 
 	t.Log("replacements do not dilute the count, and one approval deletes exactly the held set")
-	f.template("child", strings.ReplaceAll(randomKeys, "{{ . }}", "new-{{ . }}"))
+	f.template("child", strings.ReplaceAll(dataKeys, "{{ . }}", "new-{{ . }}"))
 	held := f.await("x", "deleting 12 objects needs approval").HeldPrune
 	f.annotate(instanceKind, "x", v1alpha1.AnnotationApprovePrune, held.Digest)
 	wait.For(f, func() error { return wait.Equal("Secrets", len(f.owned(secretKind)), 12) })

@@ -33,6 +33,11 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	if err != nil {
 		return err
 	}
+	if p.keys.saveBeforeApply(ctx) {
+		if changes, err = p.dryRun(ctx); err != nil {
+			return err
+		}
+	}
 	obsolete, err := p.classify(ctx)
 	if err != nil {
 		return err
@@ -61,6 +66,9 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	if err != nil {
 		return err
 	}
+	if err := p.keys.settle(ctx); err != nil {
+		return err
+	}
 	switch {
 	case held != nil:
 		p.status.Objects = p.countRendered() + held.Count
@@ -71,6 +79,8 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 		return nil
 	case len(p.failures) > 0:
 		return p.partlyApplied(ctx, scopes, obsolete)
+	case p.keys.unsaved != nil:
+		return p.keys.unsaved
 	case len(report.Waiting) > 0:
 		return waitingError("waiting for the deletion of " + summarize(report.Waiting) + " before recreating it" + p.describePending(pending))
 	case len(p.partial.missing) > 0:
@@ -143,7 +153,7 @@ func (p *pass) partlyApplied(ctx context.Context, scopes inventory, obsolete tem
 // fails if the object exists. A new instance with one object needs no dry run at all, unless its first attempt fails.
 func (p *pass) dryRun(ctx context.Context) (*apply.Changeset, error) {
 	isNew := p.status.Phase == "" && len(p.status.Kinds) == 0
-	p.cluster.SkipSingleCreateDryRun = isNew && len(p.partial.desired) == 0 && !p.instance.Spec.Suspend
+	p.cluster.SkipSingleCreateDryRun = isNew && len(p.partial.desired)+len(p.keys.existing) == 0 && !p.instance.Spec.Suspend
 	p.markAdopted()
 	changes, err := p.cluster.DryRun(ctx, p.owner, p.desired, p.observed, p.instance.Spec.Suspend)
 	if isConflict(err) {
@@ -159,6 +169,9 @@ func (p *pass) dryRun(ctx context.Context) (*apply.Changeset, error) {
 	p.recordForeign(changes.Foreign...)
 	p.recordRefused(changes.Refused...)
 	if err := p.checkFailures(); err != nil {
+		return nil, err
+	}
+	if err := p.keys.checkCreates(changes.Creates); err != nil {
 		return nil, err
 	}
 	if p.skipDependents(changes.Creates) {

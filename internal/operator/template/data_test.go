@@ -309,7 +309,8 @@ func TestRenderedData_HasNoOwnerReferences(t *testing.T) {
 func TestTeardown_CascadeOrphanKeepsData(t *testing.T) {
 	f, _ := newDataFixture(t)
 	stop := f.start()
-	f.template("x", configMaps+pvcs)
+	f.grant(f.ns, allVerbs, "secrets")
+	f.template("x", configMaps+pvcs+"\n---\n"+keyFields)
 	f.template("z", pvcs)
 	f.instance("x", literal("orphaned"))
 	f.instance("z", literal("deleted"))
@@ -327,6 +328,7 @@ func TestTeardown_CascadeOrphanKeepsData(t *testing.T) {
 	f.awaitGone(markerKind, marker.GetName())
 	f.awaitAlive(pvcKind, "[orphaned]")
 	f.equal(f.alive(configMapKind), "[]")
+	f.equal(f.field(secretKind, "s", "data", "orphaned") != nil, true)
 }
 
 func (f *fixture) patchStatus(name, patch string) {

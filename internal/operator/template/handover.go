@@ -68,7 +68,7 @@ func (p *pass) findSuccessors(ctx context.Context, obsolete manifest.Set) error 
 	p.family.HandedOver = sets.KeySet(others.successors)
 	if planning {
 		nested, _ := template.FindResources(p.desired) // the dry run reports an invalid child
-		planned := p.renderDescendants(ctx, nested, p.lineage(ctx))
+		planned := p.renderDescendants(ctx, nested, p.lineage(ctx, p.instance))
 		maps.Copy(p.family.HandedOver, planned.Intersection(ids))
 	}
 	return nil

@@ -100,10 +100,8 @@ func (p *pass) mark(o manifest.Object, random template.Random) {
 	delete(annotations, v1alpha1.AnnotationInherited)
 	delete(annotations, v1alpha1.AnnotationRetired)
 	delete(annotations, v1alpha1.AnnotationCheckpoint)
-	if template.HoldsRandomKey(o, p.template.Spec, random) {
-		annotations[v1alpha1.AnnotationData] = "true"
-	}
-	if mayHoldData(o) && !deletesExplicitly(o) { // garbage collection would bypass the brake and the grace period
+	template.RecordKeys(o, random)
+	if mayHoldData(o) && !deletesExplicitly(o) { // garbage collection would bypass the rules for data and keys
 		o.Unstructured().SetOwnerReferences(nil)
 	}
 	if p.template.Spec.Sync == v1alpha1.SyncStrict {
@@ -132,7 +130,7 @@ func (p *pass) markAdopted() {
 		}
 		live := o.Unstructured()
 		added := map[string]any{}
-		isData := o.IsData() || want.IsData()
+		isData := want.IsData() || (o.IsData() && !template.MayBeMarkedForKeys(o))
 		if isData && (!p.takeover.Controls(p.owner, o.QualifiedID(), live) || template.Adopted(p.instance, live)) {
 			added[v1alpha1.AnnotationAdopted] = "true"
 		}

@@ -208,10 +208,18 @@ func (p *pass) delete(ctx context.Context, objects manifest.Set) ([]manifest.ID,
 // remove starts with the last object. After a failure, it continues only with grants.
 func (p *pass) remove(ctx context.Context, objects manifest.Set, policy orphaning, reason string) ([]manifest.ID, error) {
 	var ids []manifest.ID
-	var firstErr error
+	var firstErr, unsaved error
 	for _, o := range slices.Backward(objects) {
 		if firstErr != nil && !p.isGrant(o) {
 			continue
+		}
+		if !policy.all {
+			var err error
+			if o, err = p.keys.saveBeforeDeletion(ctx, o); err != nil {
+				unsaved = err
+				p.noteRemainingAccess(o)
+				continue
+			}
 		}
 		removed, err := p.cluster.DeleteOrOrphan(ctx, p.owner, o, policy.release)
 		if err != nil && firstErr == nil {
@@ -222,6 +230,9 @@ func (p *pass) remove(ctx context.Context, objects manifest.Set, policy orphanin
 		}
 	}
 	p.announce(reason, strings.ToLower(reason)+" ", ids)
+	if firstErr == nil {
+		firstErr = unsaved
+	}
 	return ids, because("PruneFailed", firstErr)
 }
 

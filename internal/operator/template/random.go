@@ -65,13 +65,17 @@ func (p *pass) useLiveKeys(ctx context.Context) (redrawn bool, _ error) {
 			secrets[o.QualifiedID().Unversioned()] = o
 		}
 	}
+	if err := p.readKeys(ctx, secrets); err != nil {
+		return false, err
+	}
+	if err := p.keys.findReturning(ctx, secrets); err != nil {
+		return false, err
+	}
+	restored := template.WithKeys(p.instance.Key(), secrets, p.keys.returning)
 	var keys *template.Keys
 	var digest string
 	if last.random.NeedsLiveKeys() {
-		if err := p.readKeys(ctx, secrets); err != nil {
-			return false, err
-		}
-		keys = last.random.Resolve(p.instance.Key(), secrets)
+		keys = last.random.Resolve(p.instance.Key(), restored)
 		digest = keys.Digest()
 	}
 	outdated := last.keys != "" && last.keys != digest && last.random.HasFieldsOutsideKeys()
@@ -85,27 +89,40 @@ func (p *pass) useLiveKeys(ctx context.Context) (redrawn bool, _ error) {
 	}
 	last.keys = digest
 	if keys == nil {
-		p.setRandom(last.random.List()...)
-		return false, nil
+		p.setRandom(withFormerOwners(p.instance.Key(), last.random.List(), restored)...)
+	} else {
+		last.differing = keys.Differing()
+		p.setRandom(withFormerOwners(p.instance.Key(), keys.List(), restored)...)
+		p.stabilizeRandomFields(keys)
 	}
-	last.differing = keys.Differing()
-	p.setRandom(keys.List()...)
-	p.stabilizeRandomFields(keys)
+	p.keys.restore()
 	return false, nil
 }
 
-// readKeys replaces the cached Secrets, which hold only digests, with those from the API server. The Secret of another
-// owner gets an empty entry, because its keys must not be copied.
+// withFormerOwners sets InheritedFrom, and returns the list.
+func withFormerOwners(instance string, list []v1alpha1.RandomFields, secrets map[manifest.ID]manifest.Object) []v1alpha1.RandomFields {
+	for i, fields := range list {
+		id := manifest.ID{APIVersion: secretKind.Version, Kind: fields.Kind, Namespace: fields.Namespace, Name: fields.Name}
+		former := template.FormerOwner(instance, secrets[id.Unversioned()].Unstructured().GetAnnotations())
+		if len(fields.Kept) > 0 && former != instance {
+			list[i].InheritedFrom = former
+		}
+	}
+	return list
+}
+
+// readKeys replaces the cached Secrets, which hold only digests, with those from the API server, if their values are needed
+// or a key seems to be missing. The Secret of another owner gets an empty entry, because its keys must not be copied.
 func (p *pass) readKeys(ctx context.Context, secrets map[manifest.ID]manifest.Object) error {
 	random := p.state.rendered.random
 	copiesDeployed := p.status.Applied && random.HasFieldsOutsideKeys()
+	needsValues := random.NeedsLiveKeys()
 	for id, fields := range random {
-		if !fields.HasKeys() {
+		needed := (needsValues && fields.HasKeys()) || lacksKeys(secrets[id.Unversioned()], fields)
+		if !needed {
 			continue
 		}
-		live := &unstructured.Unstructured{}
-		live.SetGroupVersionKind(id.GVK())
-		err := p.live.Get(ctx, client.ObjectKey{Namespace: id.Namespace, Name: id.Name}, live)
+		secret, err := p.readSecret(ctx, id)
 		_, cached := secrets[id.Unversioned()]
 		awaitsGrant := apierrors.IsForbidden(err) && !cached && !copiesDeployed // the same render may grant the permission
 		if apierrors.IsNotFound(err) || awaitsGrant {
@@ -115,12 +132,24 @@ func (p *pass) readKeys(ctx context.Context, secrets map[manifest.ID]manifest.Ob
 		if err != nil {
 			return apply.RequestError(err, "get %s", id)
 		}
+		live := secret.Unstructured()
 		secrets[id.Unversioned()] = manifest.Object{}
 		if p.cluster.Ownership.Controls(p.owner, id, live) || p.cluster.Ownership.Adopts(p.owner, live) {
-			secrets[id.Unversioned()] = manifest.Object{Tree: live.Object}
+			secrets[id.Unversioned()] = secret
 		}
 	}
 	return nil
+}
+
+func lacksKeys(secret manifest.Object, fields template.RandomObject) bool {
+	return slices.ContainsFunc(fields.Generated, func(key string) bool { return template.LacksKey(secret, key) })
+}
+
+func (r *reconciler) readSecret(ctx context.Context, id manifest.ID) (manifest.Object, error) {
+	live := &unstructured.Unstructured{}
+	live.SetGroupVersionKind(secretKind)
+	err := r.live.Get(ctx, client.ObjectKey{Namespace: id.Namespace, Name: id.Name}, live)
+	return manifest.Object{Tree: live.Object}, err
 }
 
 // setRandom lists the random fields in the status. Differing keys come first, so that they survive truncation.

@@ -28,6 +28,7 @@ type reconciler struct {
 	queue   queue
 	watches *watches
 	results *results
+	savedIn savedKeyNamespaces
 	charts  *sharedCharts
 	schemas *template.Schemas
 	webhook *webhookServer // nil if disabled
@@ -42,6 +43,7 @@ type pass struct {
 	owner      apply.Owner
 	root       func() string // see template.Ownership
 	takeover   takeover
+	keys       *keyStore
 	start      time.Time
 	instance   *v1alpha1.TemplateInstance       // as stored
 	status     *v1alpha1.TemplateInstanceStatus // to be stored
@@ -92,8 +94,9 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		start: time.Now(), result: r.results.get(instance).result,
 		failures: map[manifest.ID]failure{}, dueData: sets.New[types.UID](), remainingAccess: sets.New[manifest.ID](),
 	}
-	p.root = func() string { return p.lineage(ctx)[0] }
+	p.root = func() string { return p.lineage(ctx, p.instance)[0] }
 	p.takeover = p.newTakeover(ctx)
+	p.keys = &keyStore{pass: p}
 	p.cluster.Isolate = instance.Spec.IsolateFailures
 	p.cluster.ShowMessages = !template.ReadsSecrets(instance)
 	p.cluster.Ownership = p.takeover

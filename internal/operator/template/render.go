@@ -74,6 +74,7 @@ type rendering struct {
 	random    template.Random
 	keys      string                // a digest of the kept keys that it was used with
 	written   sets.Set[manifest.ID] // see noteWritten
+	checked   sets.Set[string]      // the namespaces in which no saved key awaits keyStore.settle
 	differing []manifest.ID         // see Keys.Differing
 	err       error
 	retryAt   time.Time
@@ -117,7 +118,7 @@ func (p *pass) newRendering(ctx context.Context, inputs string) rendering {
 		}
 		return failed
 	}
-	return rendering{inputs: inputs, objects: objects, random: random, written: sets.New[manifest.ID]()}
+	return rendering{inputs: inputs, objects: objects, random: random, written: sets.New[manifest.ID](), checked: sets.New[string]()}
 }
 
 func (p *pass) renderObjects(ctx context.Context) ([]byte, template.Random, error) {
@@ -142,7 +143,7 @@ func (p *pass) renderObjects(ctx context.Context) ([]byte, template.Random, erro
 
 // checkChildren refuses instances that would never be reconciled, be nested too deeply or form a cycle.
 func (p *pass) checkChildren(ctx context.Context) error {
-	lineage := sync.OnceValue(func() []string { return p.lineage(ctx) })
+	lineage := sync.OnceValue(func() []string { return p.lineage(ctx, p.instance) })
 	for _, id := range p.ids {
 		if id.GVK() != instanceKind {
 			continue
@@ -167,15 +168,23 @@ func lineageOf(instance *v1alpha1.TemplateInstance, find func(key string) *v1alp
 	return keys
 }
 
-// lineage reads the instance's ancestors from the cache.
-func (p *pass) lineage(ctx context.Context) []string {
-	return lineageOf(p.instance, func(key string) *v1alpha1.TemplateInstance {
-		var parent v1alpha1.TemplateInstance
-		if p.client.Get(ctx, parseKey(key), &parent) != nil {
-			return nil
-		}
-		return &parent
-	})
+// cachedInstance returns nil if the instance does not exist. The result must not be modified.
+func (r *reconciler) cachedInstance(ctx context.Context, key string) *v1alpha1.TemplateInstance {
+	var instance v1alpha1.TemplateInstance
+	if r.client.Get(ctx, parseKey(key), &instance, client.UnsafeDisableDeepCopy) != nil {
+		return nil
+	}
+	return &instance
+}
+
+// lineage reads an instance's ancestors from the cache.
+func (r *reconciler) lineage(ctx context.Context, instance *v1alpha1.TemplateInstance) []string {
+	return lineageOf(instance, func(key string) *v1alpha1.TemplateInstance { return r.cachedInstance(ctx, key) })
+}
+
+func (r *reconciler) rootIsDeleted(ctx context.Context, instance *v1alpha1.TemplateInstance) bool {
+	root := r.cachedInstance(ctx, r.lineage(ctx, instance)[0])
+	return root != nil && root.DeletionTimestamp != nil
 }
 
 func parseKey(key string) client.ObjectKey {

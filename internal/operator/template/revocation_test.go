@@ -132,7 +132,9 @@ func TestFailure_RemovesSubjectsAndAddsNone(t *testing.T) {
 }
 
 func TestRetiredChild_RevokesDuringTheGracePeriod(t *testing.T) {
-	f, _ := newCrewFixture(t, true)
+	f, _ := newDataFixture(t)
+	f.useCrews(strings.Replace(crewChild, " }} }, stringData", ` }}, annotations: {templates.zaentrum.io/data: "true"}}, stringData`, 1))
+	f.applyCrewParent(true)
 	home := f.ns + "-home"
 	f.setTeam("home", "red")
 	stop := f.start()

@@ -24,6 +24,7 @@ func (p *pass) revoke(ctx context.Context, scopes inventory) error {
 		p.partial.obsolete = nil
 	}
 	p.narrowRendered(ctx)
+	p.keys.revoke(ctx)
 	if !p.childrenPublished {
 		_ = p.resumeChildren(ctx, p.upToDateChildren()) // otherwise they count as unwritten until the next retry
 	}
@@ -87,7 +88,7 @@ func (p *pass) narrowRendered(ctx context.Context) {
 	for _, want := range p.desired {
 		id := want.QualifiedID()
 		live, exists := owned[id.Unversioned()]
-		if !exists || !mayGrantAccess(live) {
+		if !exists || !mayGrantAccess(live) || template.HoldsKeys(live) { // see keyStore.revoke
 			continue
 		}
 		if !template.IsBinding(id) {
@@ -156,7 +157,7 @@ func (p *pass) narrow(ctx context.Context, live manifest.Object, desired ...mani
 }
 
 func mayGrantAccess(o manifest.Object) bool {
-	return template.GrantsAccess(o) || template.IsRBAC(o.ID()) || template.IsInstance(o.ID())
+	return template.GrantsAccess(o) || template.MayGrantAccess(o.ID()) || template.HoldsKeys(o)
 }
 
 // noteRemainingAccess records objects that should have been updated or deleted, if they may grant access.
@@ -177,9 +178,10 @@ func (p *pass) describeRemainingAccess() string {
 		}
 		return text
 	}
-	hasGrants := p.isGrantInstance() || slices.ContainsFunc(p.status.Kinds, func(k v1alpha1.RenderedKind) bool {
+	hasKeys := slices.ContainsFunc(p.status.Random, func(f v1alpha1.RandomFields) bool { return len(f.Kept) > 0 })
+	hasGrants := hasKeys || p.isGrantInstance() || slices.ContainsFunc(p.status.Kinds, func(k v1alpha1.RenderedKind) bool {
 		id := manifest.ID{APIVersion: k.APIVersion, Kind: k.Kind}
-		return template.IsRBAC(id) || template.IsInstance(id)
+		return template.MayGrantAccess(id)
 	})
 	cannotRender := p.status.Phase == v1alpha1.PhaseFailed && p.result.outdated && !p.instance.Retired()
 	if cannotRender && hasGrants && len(p.status.Kinds) > 0 {

@@ -63,6 +63,7 @@ func (r *reconciler) forget(key client.ObjectKey) {
 	if s, ok := r.states.LoadAndDelete(key); ok {
 		s.(*instanceState).subscriber.commit() // nothing was read, so this releases every watch
 		r.results.forget(key.String())
+		r.savedIn.forget(key.String())
 	}
 }
 

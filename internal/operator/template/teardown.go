@@ -14,7 +14,7 @@ import (
 	"zaentrum.io/zae/internal/template"
 )
 
-// Garbage collection never deletes data or children: zae drops the ownerReferences that a template renders on them, unless
+// Garbage collection never deletes data, keys or children: zae drops the ownerReferences that a template renders on them, unless
 // their policy is Delete. kubectl delete --cascade=orphan keeps them and deletes the other objects.
 
 // errFinalized ends a pass that has no status to write, because the teardown is complete.
@@ -109,6 +109,8 @@ func (p *pass) finalize(ctx context.Context, orphaned bool) error {
 		if err := p.deleteCascadeMarker(ctx); err != nil {
 			return err
 		}
+	} else if err := p.keys.deleteAll(ctx); err != nil {
+		return err
 	}
 	if err := p.setFinalizer(ctx, p.instance, finalizerTeardown, false); err != nil {
 		return err

@@ -1,0 +1,111 @@
+package template
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+// keyChange is what an edit does to a random key.
+type keyChange struct {
+	Action keyAction `json:"action"`
+	Secret string    `json:"secret"`
+	Key    string    `json:"key"`
+	// InheritedFrom is the other instance that had a restored key first.
+	InheritedFrom string `json:"inheritedFrom,omitempty"`
+}
+
+type keyAction string
+
+const (
+	keyRetired  keyAction = "retire"
+	keyRestored keyAction = "restore"
+)
+
+// planKeys adds the keys that the plan of an instance retires or restores. live holds the objects that the instance may
+// write. after is empty for a teardown.
+func (p *predictor) planKeys(ctx context.Context, d *instanceDiff, live map[manifest.ID]manifest.Object, after template.Result) {
+	desired := map[manifest.ID]manifest.Object{}
+	for _, o := range after.Objects {
+		desired[o.QualifiedID().Unversioned()] = o
+	}
+	for _, c := range d.Plan.Changes {
+		id := changeID(c)
+		if c.Action == templates.ActionDelete {
+			desired[id] = manifest.Object{}
+		}
+	}
+	var saved []template.SavedKey
+	for _, id := range slices.SortedFunc(maps.Keys(desired), manifest.CompareIDs) {
+		want := desired[id]
+		for _, key := range after.Random.RetiredKeys(live[id], want) {
+			d.Keys = append(d.Keys, keyChange{Action: keyRetired, Secret: id.String(), Key: after.Parameters.Redact(key)})
+		}
+		lacksKey := func(key string) bool { return template.LacksKey(live[id], key) }
+		if slices.ContainsFunc(after.Random[want.QualifiedID()].Generated, lacksKey) {
+			saved = append(saved, p.source.savedKeys(ctx, id.Namespace)...)
+		}
+	}
+	for _, key := range after.Random.ReturningKeys(d.Instance, live, saved, p.now) {
+		d.Keys = append(d.Keys, keyChange{
+			Action: keyRestored, Secret: key.Secret.String(), Key: after.Parameters.Redact(key.Field), InheritedFrom: key.FormerOwner(d.Instance),
+		})
+	}
+}
+
+// savedKeys returns the saved keys of a namespace. It ignores errors, because a plan already counts a Secret that the caller
+// cannot read as not checked.
+func (s *liveSource) savedKeys(ctx context.Context, namespace string) []template.SavedKey {
+	list := func(namespace string) (map[string][]template.SavedKey, error) {
+		return s.saved.get(namespace, func() (map[string][]template.SavedKey, error) {
+			set, err := s.list(ctx, readKey{gvk: corev1.SchemeGroupVersion.WithKind("Secret"), namespace: namespace}, client.HasLabels{templates.LabelSavedKey})
+			if err != nil {
+				return nil, err
+			}
+			secrets := make([]corev1.Secret, len(set))
+			for i, o := range set {
+				if err := runtime.DefaultUnstructuredConverter.FromUnstructured(o.Tree, &secrets[i]); err != nil {
+					return nil, err
+				}
+			}
+			byNamespace := map[string][]template.SavedKey{}
+			for _, key := range template.SavedKeys(secrets) {
+				byNamespace[key.Secret.Namespace] = append(byNamespace[key.Secret.Namespace], key)
+			}
+			return byNamespace, nil
+		})
+	}
+	saved, err := list(metav1.NamespaceAll)
+	if apierrors.IsForbidden(err) {
+		saved, _ = list(namespace)
+	}
+	return saved[namespace]
+}
+
+// printKeyChanges names the keys that any instance retires or restores.
+func printKeyChanges(p *ui.Printer, flags clusterFlags, instances []instanceDiff, all bool) {
+	lines := map[keyAction][]string{}
+	for _, d := range instances {
+		for _, c := range d.Keys {
+			line := c.Secret + ": " + c.Key
+			if c.InheritedFrom != "" {
+				line += ", inherited from " + c.InheritedFrom
+			}
+			lines[c.Action] = append(lines[c.Action], line)
+		}
+	}
+	list := flags.commandLine("kubectl", "get", "secrets", "-A", "-l", templates.LabelSavedKey)
+	printRandomSection(p, "Keys that are saved and removed, and return if rendered within 7 days", lines[keyRetired], "to list saved keys: "+list, all)
+	printRandomSection(p, "Saved keys that return", lines[keyRestored], "", all)
+}

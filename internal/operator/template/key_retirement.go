@@ -1,0 +1,223 @@
+package template
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	authorizationv1 "k8s.io/api/authorization/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+// save stores the keys of a Secret that a render removes, and returns the version of the Secret that it has read. want is
+// empty if the Secret is to be deleted. It saves nothing if the Secret has meanwhile changed its owner.
+func (k *keyStore) save(ctx context.Context, cached, want manifest.Object) (manifest.Object, error) {
+	p := k.pass
+	id := cached.QualifiedID()
+	live, err := p.readSecret(ctx, id)
+	if apierrors.IsNotFound(err) {
+		return cached, nil
+	}
+	if err != nil {
+		return cached, apply.RequestError(err, "get %s to save its keys", id)
+	}
+	if ownerUID(live.Unstructured()) != ownerUID(cached.Unstructured()) {
+		return cached, nil
+	}
+	saved, err := k.listIn(ctx, id.Namespace)
+	if err != nil {
+		return cached, err
+	}
+	var retired []string
+	defer func() { k.announce(corev1.EventTypeNormal, "KeyRetired", "retired the key ", retired) }()
+	for _, field := range p.state.rendered.random.RetiredKeys(live, want) {
+		isSaved := slices.ContainsFunc(saved, func(key template.SavedKey) bool {
+			return key.Secret == id && key.Field == field && key.IsIn(live) && key.MayReturn(p.Now())
+		})
+		if isSaved {
+			continue
+		}
+		key := template.NewSavedKey(live, field, p.Now())
+		secret := key.Encode(p.root())
+		err := p.client.Create(ctx, secret, client.FieldOwner(Name))
+		if apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) { // that deletes the keys anyway
+			break
+		}
+		if err != nil {
+			return cached, apply.RequestError(err, "create the Secret that saves the retired key %s of %s", field, id)
+		}
+		key.Name = secret.Name
+		retired = append(retired, describeSaved(key))
+		if p.savedIn.add(p.root(), id.Namespace) {
+			p.wake(p.root())
+		}
+	}
+	return live, nil
+}
+
+// saveBeforeDeletion is save for any obsolete object. The deletion of the root instance asks for that of the keys.
+func (k *keyStore) saveBeforeDeletion(ctx context.Context, o manifest.Object) (manifest.Object, error) {
+	if !template.HoldsKeys(o) || k.pass.rootIsDeleted(ctx, k.pass.instance) {
+		return o, nil
+	}
+	return k.save(ctx, o, manifest.Object{})
+}
+
+// losingKeys yields the live and the desired version of each Secret that is still rendered, but without some of its keys.
+func (k *keyStore) losingKeys(yield func(live, want manifest.Object) bool) {
+	p := k.pass
+	withKeys := slices.DeleteFunc(slices.Clone(p.observed.Owned), func(o manifest.Object) bool { return !template.HoldsKeys(o) })
+	if len(withKeys) == 0 {
+		return
+	}
+	secrets := byUnversionedID(withKeys)
+	for _, want := range p.desired {
+		live := secrets[want.QualifiedID().Unversioned()]
+		if len(p.state.rendered.random.RetiredKeys(live, want)) > 0 && !yield(live, want) {
+			return
+		}
+	}
+}
+
+// saveBeforeApply saves the keys that applying the desired Secrets removes. If that fails for a Secret, it drops the Secret
+// from the desired objects, and reports that. This is not an object failure, which would postpone other pruning.
+func (k *keyStore) saveBeforeApply(ctx context.Context) (dropped bool) {
+	p := k.pass
+	skipped := sets.New[manifest.ID]()
+	for live, want := range k.losingKeys {
+		if p.failed(want.QualifiedID()) {
+			continue
+		}
+		if _, err := k.save(ctx, live, want); err != nil {
+			if k.unsaved == nil {
+				k.unsaved = because("PruneFailed", err)
+			}
+			skipped.Insert(want.QualifiedID())
+			p.noteRemainingAccess(live)
+		}
+	}
+	if len(skipped) == 0 {
+		return false
+	}
+	p.desired = slices.DeleteFunc(slices.Clone(p.desired), func(o manifest.Object) bool { return skipped.Has(o.QualifiedID()) })
+	return true
+}
+
+// revoke removes the retired keys from the Secrets that a failure has kept from being applied.
+func (k *keyStore) revoke(ctx context.Context) {
+	for live, want := range k.losingKeys {
+		if k.pass.failed(want.QualifiedID()) || !k.removeKeys(ctx, live, want) {
+			k.pass.noteRemainingAccess(live)
+		}
+	}
+}
+
+func (k *keyStore) removeKeys(ctx context.Context, cached, want manifest.Object) (removed bool) {
+	p := k.pass
+	live, err := k.save(ctx, cached, want)
+	if err != nil { // the status reports the failure of the apply
+		return false
+	}
+	reduced := live.Clone()
+	for _, field := range p.state.rendered.random.RetiredKeys(live, want) {
+		delete(object.Map(reduced.Tree["data"]), field)
+	}
+	_, refusal, err := p.cluster.Patch(ctx, live, reduced)
+	if isConflict(err) { // a watch event triggers the next pass
+		return true
+	}
+	return err == nil && refusal == nil
+}
+
+// savedKeyNamespaces collects the namespaces in which keys were saved, by root instance, for the root's checkpoint.
+type savedKeyNamespaces struct {
+	mu     sync.Mutex
+	byRoot map[string]sets.Set[string]
+}
+
+// add reports whether the namespace is new.
+func (s *savedKeyNamespaces) add(root, namespace string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.byRoot == nil {
+		s.byRoot = map[string]sets.Set[string]{}
+	}
+	if s.byRoot[root] == nil {
+		s.byRoot[root] = sets.New[string]()
+	}
+	known := s.byRoot[root].Has(namespace)
+	s.byRoot[root].Insert(namespace)
+	return !known
+}
+
+func (s *savedKeyNamespaces) get(root string) sets.Set[string] {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.byRoot[root].Clone()
+}
+
+func (s *savedKeyNamespaces) forget(root string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	delete(s.byRoot, root)
+}
+
+// namespaces returns those in which a root instance and its descendants are known to have saved keys. A crash just after a
+// key was saved can lose an entry.
+func (k *keyStore) namespaces() []string {
+	p := k.pass
+	return sets.List(p.savedIn.get(p.instance.Key()).Insert(p.checkpoint.SavedKeysIn...))
+}
+
+// deleteAll deletes the keys that a root instance and its descendants have saved. It searches all namespaces if it may,
+// because the recorded ones can be incomplete. A missing permission does not block the teardown.
+func (k *keyStore) deleteAll(ctx context.Context) error {
+	p := k.pass
+	namespaces := k.namespaces()
+	mayHaveKeys := len(namespaces) > 0 || p.checkpoint.CascadeMarker
+	if p.instance.Parent() != "" || !mayHaveKeys {
+		return nil
+	}
+	review := &authorizationv1.SelfSubjectAccessReview{}
+	review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{Verb: "list", Resource: "secrets"}
+	if err := p.client.Create(ctx, review); err != nil {
+		return apply.RequestError(err, "check the permission to list Secrets")
+	}
+	if review.Status.Allowed {
+		namespaces = []string{metav1.NamespaceAll}
+	}
+	for _, namespace := range namespaces {
+		err := k.deleteIn(ctx, namespace)
+		if !apierrors.IsForbidden(err) && err != nil {
+			return err
+		}
+		if err != nil && !p.deletedWithNamespace(ctx, scope{namespace: namespace}, err) {
+			p.event(corev1.EventTypeWarning, "SavedKeysRemain", err.Error())
+		}
+	}
+	return nil
+}
+
+func (k *keyStore) deleteIn(ctx context.Context, namespace string) error {
+	family := client.MatchingLabels{v1alpha1.LabelSavedKey: template.SavedKeyLabel(k.pass.instance.Key())}
+	saved, err := k.list(ctx, client.InNamespace(namespace), family)
+	if err != nil {
+		return err
+	}
+	for _, key := range saved {
+		if err := k.delete(ctx, key); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,134 @@
+package template
+
+import (
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
+)
+
+// The format of a Secret that holds a saved key.
+const (
+	savedKeyType  = corev1.SecretType(templates.LabelSavedKey)
+	savedKeyField = "zae-saved-value"
+
+	annotationSavedSecret    = "templates.zaentrum.io/saved-secret"
+	annotationSavedField     = "templates.zaentrum.io/saved-field"
+	annotationSavedBy        = "templates.zaentrum.io/saved-by"
+	annotationSavedInherited = "templates.zaentrum.io/saved-inherited-from"
+	annotationSavedAt        = "templates.zaentrum.io/saved-at"
+
+	// AnnotationSuperseded is "true" on a saved key whose field has had another value since. It never returns, so that
+	// deleting or emptying the new key does not bring back the old one.
+	AnnotationSuperseded = "templates.zaentrum.io/superseded"
+)
+
+// SavedKey is the value of a retired key. Each has a Secret of its own, in the namespace that it came from.
+type SavedKey struct {
+	// Name is that of the Secret that holds the value, once it is stored.
+	Name string
+
+	Secret manifest.ID
+	Field  string
+	Value  string
+
+	// Instance retired the key, which it may have inherited from another one.
+	Instance, InheritedFrom string
+
+	Time       time.Time
+	Superseded bool
+}
+
+// NewSavedKey returns a key of a Secret that was read from the API server.
+func NewSavedKey(secret manifest.Object, field string, now time.Time) SavedKey {
+	annotations := secret.Unstructured().GetAnnotations()
+	return SavedKey{
+		Secret: secret.QualifiedID(), Field: field, Value: decodedKey(secret.Tree, field), Time: now,
+		Instance: annotations[templates.AnnotationOwner], InheritedFrom: annotations[templates.AnnotationInherited],
+	}
+}
+
+// SavedKeys decodes Secrets that have LabelSavedKey. It skips those without a value or a time.
+func SavedKeys(secrets []corev1.Secret) (keys []SavedKey) {
+	for _, s := range secrets {
+		at, err := time.Parse(time.RFC3339Nano, s.Annotations[annotationSavedAt])
+		if err != nil || len(s.Data[savedKeyField]) == 0 {
+			continue
+		}
+		keys = append(keys, SavedKey{
+			Name:          s.Name,
+			Secret:        secretID(s.Namespace, s.Annotations[annotationSavedSecret]),
+			Field:         s.Annotations[annotationSavedField],
+			Value:         string(s.Data[savedKeyField]),
+			Instance:      s.Annotations[annotationSavedBy],
+			InheritedFrom: s.Annotations[annotationSavedInherited],
+			Time:          at,
+			Superseded:    s.Annotations[AnnotationSuperseded] == "true",
+		})
+	}
+	return keys
+}
+
+func secretID(namespace, name string) manifest.ID {
+	return manifest.ID{APIVersion: secretKind.Version, Kind: secretKind.Kind, Namespace: namespace, Name: name}
+}
+
+// SavedKeyLabel returns the value of LabelSavedKey for a root instance and its descendants.
+func SavedKeyLabel(root string) string { return object.Hash(root)[:20] }
+
+// Encode returns the Secret that stores the key. It has nothing of the original by which it could be selected or mounted.
+func (k SavedKey) Encode(root string) *corev1.Secret {
+	const maxNameLength = 40
+	name := strings.TrimRight(k.Secret.Name[:min(len(k.Secret.Name), maxNameLength)], "-.")
+	annotations := map[string]string{
+		annotationSavedSecret: k.Secret.Name,
+		annotationSavedField:  k.Field,
+		annotationSavedBy:     k.Instance,
+		annotationSavedAt:     k.Time.UTC().Format(time.RFC3339Nano),
+	}
+	if k.InheritedFrom != "" {
+		annotations[annotationSavedInherited] = k.InheritedFrom
+	}
+	return &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: k.Secret.Namespace, GenerateName: "zae-saved-" + name + "-",
+			Labels: map[string]string{templates.LabelSavedKey: SavedKeyLabel(root)}, Annotations: annotations,
+		},
+		Type: savedKeyType,
+		Data: map[string][]byte{savedKeyField: []byte(k.Value)},
+	}
+}
+
+// String names the key, without its value.
+func (k SavedKey) String() string { return k.Field + " of " + k.Secret.String() }
+
+// Location returns the Secret that holds the value.
+func (k SavedKey) Location() manifest.ID { return secretID(k.Secret.Namespace, k.Name) }
+
+// MayReturn reports whether rendering the key again restores this value.
+func (k SavedKey) MayReturn(now time.Time) bool {
+	return !k.Superseded && now.Sub(k.Time) <= KeyReturnPeriod
+}
+
+// IsIn reports whether a Secret that was read from the API server has the saved value.
+func (k SavedKey) IsIn(secret manifest.Object) bool {
+	return decodedKey(secret.Tree, k.Field) == k.Value
+}
+
+// FormerOwner returns the other instance that had the key before the one with this key, or "".
+func (k SavedKey) FormerOwner(instance string) string {
+	return FormerOwner(instance, map[string]string{templates.AnnotationOwner: k.Instance, templates.AnnotationInherited: k.InheritedFrom})
+}
+
+// Restore writes the value to a Secret of an instance, which must have no stringData.
+func (k SavedKey) Restore(instance string, secret manifest.Object) {
+	object.Child(secret.Tree, "data")[k.Field] = base64Of(k.Value)
+	if former := k.FormerOwner(instance); former != "" {
+		object.Child(secret.Tree, "metadata", "annotations")[templates.AnnotationInherited] = former
+	}
+}
