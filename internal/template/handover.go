@@ -67,3 +67,42 @@ func (f Family) countNotHandedOver(instance *templates.TemplateInstance) int {
 	}
 	return instance.Status.Objects
 }
+
+// Namespaces returns the namespaces of objects.
+func Namespaces(ids []manifest.ID) sets.Set[string] {
+	namespaces := sets.New[string]()
+	for _, id := range ids {
+		namespaces.Insert(id.Namespace)
+	}
+	return namespaces
+}
+
+// MayHaveMoved reports whether an instance's obsolete object may be needed by a relative that cannot render. That holds for
+// data, and for an object in a namespace in which the instance no longer renders anything, unless it is a role or belongs
+// to a grant. A child leaves all its namespaces.
+func (f Family) MayHaveMoved(instance *templates.TemplateInstance, rendered sets.Set[string], o manifest.Object) bool {
+	if !IsInstance(o.ID()) {
+		return mayHaveMoved(instance, rendered, o)
+	}
+	for uid := range f.Descendants(manifest.Set{o}) {
+		child := f.byUID[uid]
+		owned, err := f.list(child)
+		moved := func(o manifest.Object) bool { return !IsInstance(o.ID()) && mayHaveMoved(child, nil, o) }
+		if err != nil || slices.ContainsFunc(owned, moved) {
+			return true
+		}
+	}
+	return false
+}
+
+func mayHaveMoved(instance *templates.TemplateInstance, rendered sets.Set[string], o manifest.Object) bool {
+	if isTerminating(o) {
+		return false
+	}
+	if o.IsData() {
+		return true
+	}
+	id := o.QualifiedID()
+	isAccess := IsRBAC(id) || GrantsAccess(o) || instance.Annotations[templates.AnnotationGrant] == "true"
+	return !isAccess && id.Namespace != "" && !rendered.Has(id.Namespace)
+}

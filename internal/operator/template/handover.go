@@ -21,8 +21,7 @@ import (
 //   - Data is orphaned at once instead, together with the Namespace or CRD that holds it, and the family may adopt it. That
 //     also protects data which an instance outside the family renders.
 //   - A grant is deleted if it is not taken over within maxGrantWait.
-//   - While a relative cannot render, any object may have moved to it, so only grants, roles and the objects of
-//     an instance that is itself a grant are deleted.
+//   - While a relative cannot render, data and the objects in a namespace that the instance has left may have moved to it.
 
 // maxGrantWait spares the subjects that both owners of a binding admit a gap in their access.
 const maxGrantWait = 2 * time.Second
@@ -95,7 +94,7 @@ func (p *pass) mayMove(o manifest.Object) bool {
 
 // blockerOf returns the key of a relative to which an obsolete object may have moved, but which cannot show that.
 func (p *pass) blockerOf(o manifest.Object) string {
-	if template.IsRBAC(o.ID()) || p.isGrantInstance() { // access must not wait for another tenant's repair
+	if !p.family.MayHaveMoved(p.instance, template.Namespaces(p.ids), o) {
 		return ""
 	}
 	if template.IsInstance(o.ID()) && p.result.unwritten != "" {

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/test/wait"
@@ -227,4 +229,41 @@ func TestGrace_ClassifiesTheLiveObject(t *testing.T) {
 	f.equal([]any{f.alive(statefulSetKind), f.owned(instanceKind)}, "[[db new web] [db new web]]")
 	advance(2 * time.Hour)
 	f.awaitAlive(statefulSetKind, "[new web]")
+}
+
+func TestHandover_ARelativeThatCannotRenderDelaysOnlyALeftNamespace(t *testing.T) {
+	f, _ := newDataFixture(t)
+	f.useCrews(strings.ReplaceAll(fleetChild, `data: "true"`, `data: "false"`) + `{{ range .parameters.names }}
+---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: crew, namespace: {{ .name }} }}
+{{ end }}`)
+	f.grant("", allVerbs, "roles.rbac.authorization.k8s.io")
+	f.applyCrewParent(true)
+	assign := func(name, team, annotations string) {
+		f.apply(fmt.Sprintf("{apiVersion: v1, kind: Namespace, metadata: {name: $NS-%s, labels: {$NS/team: %s}, annotations: {%s}}}", name, team, annotations))
+	}
+	assign("games", "fun", "size: huge")
+	assign("payroll", "finance", "guests: contractors")
+	assign("moved", "finance", "")
+	assign("last", "offboarded", "")
+	f.start()
+	f.await("fun", "Failed")
+	f.await("finance", "Ready", "19 objects")
+	f.await("offboarded", "Ready")
+
+	assign("payroll", "finance", "")
+	f.awaitGone(modelPolicyKind, f.ns+"-payroll/contractors")
+	f.equal(f.field(secretKind, f.ns+"-payroll/db", "data", "contractors"), nil)
+
+	t.Log("a namespace that moves to the failing tenant keeps everything but its bindings and roles")
+	assign("moved", "fun", "")
+	f.awaitGone(rbacv1.SchemeGroupVersion.WithKind("Role"), f.ns+"-moved/crew")
+	f.await("finance", "Ready", "until instance "+f.ns+"/fun renders again")
+	for _, kind := range []schema.GroupVersionKind{modelPolicyKind, modelQuotaKind, secretKind} {
+		f.equal(f.field(kind, f.ns+"-moved/crew", "metadata", "annotations", v1alpha1.AnnotationOwner), f.ns+"/finance")
+	}
+
+	t.Log("a child with nothing left is deleted")
+	assign("last", "finance", "")
+	f.awaitGone(instanceKind, "offboarded")
 }
