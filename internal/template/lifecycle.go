@@ -44,3 +44,12 @@ func CheckNesting(ancestors []string, key string) error {
 	}
 	return nil
 }
+
+// FamilyOf identifies the family of a root instance and its descendants. Roots of the same Template form one family,
+// because tenants move between them as they do between the children of a parent. root is nil if it does not exist.
+func FamilyOf(key string, root *templates.TemplateInstance) string {
+	if root == nil {
+		return key
+	}
+	return templates.KindTemplate + "/" + root.TemplateKey().String()
+}

@@ -14,8 +14,9 @@ const AnnotationObject = "templates.zaentrum.io/object"
 
 // Ownership implements apply.Ownership for instances.
 type Ownership struct {
-	// Root returns the key of the root of the instance's family. Only Adopts needs it.
-	Root func() string
+	// InFamily reports whether the root instance with this key is the instance's own, or has the same Template. Only Adopts
+	// needs it.
+	InFamily func(root string) bool
 }
 
 // OwnerOf returns an instance as the owner of its objects.
@@ -39,7 +40,7 @@ func (w Ownership) Adopts(o apply.Owner, m metav1.Object) bool {
 	key := o.Namespace + "/" + o.Name
 	annotations := m.GetAnnotations()
 	owner := m.GetLabels()[templates.LabelOwner]
-	if family := annotations[templates.AnnotationFamily]; family != "" && owner == "" && family == w.Root() {
+	if family := annotations[templates.AnnotationFamily]; family != "" && owner == "" && w.InFamily(family) {
 		return true
 	}
 	named := annotations[templates.AnnotationOwner] == key || annotations[templates.AnnotationAdopt] == key

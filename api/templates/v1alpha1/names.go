@@ -19,8 +19,9 @@ const (
 	// AnnotationInherited holds the namespace/name of the instance that a Secret was first taken over from. Its keys are
 	// not copied to the other Secrets of its new instance. The controller sets it.
 	AnnotationInherited = "templates.zaentrum.io/inherited-from"
-	// AnnotationFamily holds the namespace/name of the root of the instance that orphaned an object. That root and its
-	// descendants may take the object over. The controller sets it.
+	// AnnotationFamily holds the namespace/name of the root of the instance that orphaned an object, or of the successor
+	// for which it was left. That root, other roots of its Template, and their descendants may take the object over. The
+	// controller sets it.
 	AnnotationFamily = "templates.zaentrum.io/family"
 	// AnnotationData is "true" on an object that holds data, whatever its kind.
 	AnnotationData = "templates.zaentrum.io/data"

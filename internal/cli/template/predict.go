@@ -34,7 +34,7 @@ type predictor struct {
 	data       manifest.Set // deleted by any instance
 	obsolete   []obsoleteObject
 	handovers  map[manifest.ID]obsoleteObject // see findHandovers
-	rendered   map[manifest.ID][]string       // the roots of the affected instances that render an object
+	rendered   map[manifest.ID][]string       // the families of the affected instances that render an object
 	newOwners  map[manifest.ID]string         // the instance that creates or adopts an object
 	unaffected []template.Result              // not evaluated
 }
@@ -167,7 +167,7 @@ func (p *predictor) newDiff(live *templates.TemplateInstance, before, after temp
 	return instanceDiff{
 		Instance: i.Key(), path: path, Suspended: i.Spec.Suspend, template: i.TemplateKey(), isolated: i.Spec.IsolateFailures,
 		owner:     apply.Owner{Namespace: i.Namespace, Name: i.Name, UID: cmp.Or(live.UID, "new")},
-		ownership: template.Ownership{Root: func() string { return path[0] }},
+		ownership: template.Ownership{InFamily: func(root string) bool { return p.familyOf(root) == p.familyOf(path[0]) }},
 		sensitive: readsSecrets || before.Random.HasFieldsOutsideKeys() || after.Random.HasFieldsOutsideKeys(),
 		redact:    after.Parameters.Redact,
 	}

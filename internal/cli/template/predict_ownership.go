@@ -1,6 +1,7 @@
 package template
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -15,7 +16,12 @@ import (
 // obsoleteObject is a live object that its instance no longer renders.
 type obsoleteObject struct {
 	manifest.Object
-	root string // of the instance's family
+	family string // of its instance
+}
+
+// familyOf returns the family of a root instance after the edit.
+func (p *predictor) familyOf(root string) string {
+	return template.FamilyOf(root, cmp.Or(p.inFiles[root], p.live[root]))
 }
 
 // findHandovers returns the obsolete objects that pass to another instance, by unversioned ID.
@@ -33,8 +39,8 @@ func (p *predictor) findHandovers(ctx context.Context) map[manifest.ID]obsoleteO
 	handovers := map[manifest.ID]obsoleteObject{}
 	for _, o := range p.obsolete {
 		id := o.QualifiedID().Unversioned()
-		roots := p.rendered[id]
-		if slices.Contains(roots, o.root) || (len(roots) > 0 && o.IsData()) {
+		families := p.rendered[id]
+		if slices.Contains(families, o.family) || (len(families) > 0 && o.IsData()) {
 			handovers[id] = o
 		}
 	}
@@ -42,15 +48,15 @@ func (p *predictor) findHandovers(ctx context.Context) map[manifest.ID]obsoleteO
 }
 
 func (p *predictor) recordRendered(r template.Result) {
-	root := r.Path()[0]
+	family := p.familyOf(r.Path()[0])
 	for id := range r.OwnedIDs() {
-		p.rendered[id] = append(p.rendered[id], root)
+		p.rendered[id] = append(p.rendered[id], family)
 	}
 }
 
 func (p *predictor) recordObsolete(objects manifest.Set, root string) {
 	for _, o := range objects {
-		p.obsolete = append(p.obsolete, obsoleteObject{o, root})
+		p.obsolete = append(p.obsolete, obsoleteObject{o, p.familyOf(root)})
 	}
 }
 
@@ -63,7 +69,6 @@ type existingObjects struct {
 // findExisting looks up the rendered objects that an instance does not own yet, and records the conflicts in d.
 func (p *predictor) findExisting(ctx context.Context, d *instanceDiff, owned map[manifest.ID]manifest.Object, after template.Result) existingObjects {
 	existing := existingObjects{writable: maps.Clone(owned), unreadable: sets.New[manifest.ID]()}
-	root := after.Path()[0]
 	whole, _ := template.SplitPartial(after.Objects)
 	for _, o := range whole {
 		id := o.QualifiedID().Unversioned()
@@ -79,7 +84,7 @@ func (p *predictor) findExisting(ctx context.Context, d *instanceDiff, owned map
 			existing.unreadable.Insert(id)
 		}
 		if live != nil {
-			if p.handovers[id].root != root && !d.ownership.Adopts(d.owner, live) {
+			if _, handedOver := p.handovers[id]; !handedOver && !d.ownership.Adopts(d.owner, live) {
 				d.addConflict(o.QualifiedID(), template.ManagerOf(id, live))
 				continue
 			}

@@ -41,6 +41,7 @@ func (p *pass) handOverData(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	p.others = others
 	handed := template.HandedOver(obsolete, sets.KeySet(others.successors))
 	if err := p.orphan(ctx, handed); err != nil {
 		return err

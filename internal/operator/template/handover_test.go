@@ -180,22 +180,54 @@ func TestHandover_IsNotPredictedBetweenDeletedChildren(t *testing.T) {
 	f.equal(f.await("x", "will be deleted after").PendingPrune.Data.Objects, "[PersistentVolumeClaim/"+f.ns+"/home]")
 }
 
-func TestHandover_OutsideTheFamilyOnlyOrphans(t *testing.T) {
+func TestHandover_OutsideTheFamilyPassesOnData(t *testing.T) {
 	f, _ := newDataFixture(t)
 	f.start()
 	f.template("x", pvcs)
 	f.template("other", pvcs)
 	f.instance("x", literal("a"))
 	f.await("x", "Ready")
+	uid := f.field(pvcKind, "a", "metadata", "uid")
 	f.instance("other", literal("a"))
 	f.await("other", "Failed", "already exists")
 	f.instance("x", literal(), "suspend: true")
 	f.equal(f.await("x", "Planned", "0 to delete, 1 to orphan").Plan.Data, "<nil>")
 	f.must(f.delete(instanceKind, "x"))
 	f.awaitGone(instanceKind, "x")
-	f.annotate(instanceKind, "other", "reconcile", "again")
-	f.await("other", "Failed", "already exists")
-	f.equal([]any{f.alive(pvcKind), f.owned(pvcKind)}, "[[a] []]")
+	f.await("other", "Ready")
+	f.equal([]any{f.field(pvcKind, "a", "metadata", "uid"), f.alive(pvcKind), f.owned(pvcKind)}, []any{uid, "[a]", "[a]"})
+}
+
+// An ignored field would keep the former tenant's subjects, so such a binding is deleted and created again.
+func TestHandover_BetweenRootsKeepsObjectsButNoIgnoredSubjects(t *testing.T) {
+	f := newFixture(t)
+	f.useCrews(crewChild)
+	f.template("child", crewChild, "ignoreFields: [subjects]")
+	f.setTeam("moved", "")
+	moved := f.ns + "-moved"
+	root := func(name string, spaces ...string) {
+		f.apply(fmt.Sprintf(`{apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, metadata: {name: %s},
+			spec: {templateRef: {name: child}, parameters: [{name: names, %s}]}}`, name, literal(spaces...)))
+	}
+	kept := func() []any {
+		return []any{
+			f.field(modelPolicyKind, moved+"/crew", "metadata", "uid"),
+			f.field(modelQuotaKind, moved+"/crew", "metadata", "uid"),
+			f.field(secretKind, moved+"/crew", "data", "key"),
+		}
+	}
+	const space = `{name: $NS-moved, size: small, guests: ""}`
+	f.start()
+	root("red", space)
+	f.await("red", "Ready")
+	before := kept()
+
+	root("blue", space)
+	root("red")
+	f.await("blue", "Ready")
+	f.await("red", "Ready", "0 objects")
+	f.equal(kept(), before)
+	f.equal(f.field(bindingKind, moved+"/crew", "subjects"), "[map[apiGroup:rbac.authorization.k8s.io kind:Group name:blue]]")
 }
 
 func TestGrace_ClassifiesTheLiveObject(t *testing.T) {

@@ -40,14 +40,14 @@ var ownerAnnotations = []string{
 // orphaning decides which removed objects are orphaned instead of deleted.
 type orphaning struct {
 	all      bool
-	instance metav1.Object // unless all is set, the objects that it keeps are orphaned
-	siblings manifest.Set  // the instance's other objects
-	root     func() string // see template.Ownership
+	instance metav1.Object            // unless all is set, the objects that it keeps are orphaned
+	siblings manifest.Set             // the instance's other objects
+	root     func(manifest.ID) string // returns the value of AnnotationFamily
 }
 
 // release removes the owner and strict labels if the object is to be orphaned. It keeps the annotations, so that an
 // instance with the same name can adopt the object again, unless the record of its fields now serves that purpose. The
-// rest of the family can adopt it too. Data loses its owner references to the instance's other objects, whose
+// family of its successor, or else the instance's own, can adopt it too. Data loses its owner references to the instance's other objects, whose
 // deletion would otherwise garbage collect it.
 func (w orphaning) release(m metav1.Object) (bool, error) {
 	tree, err := runtime.DefaultUnstructuredConverter.ToUnstructured(m) // after a conflict, m has only metadata
@@ -74,7 +74,7 @@ func (w orphaning) release(m metav1.Object) (bool, error) {
 			delete(annotations, key)
 		}
 	} else {
-		annotations[v1alpha1.AnnotationFamily] = w.root()
+		annotations[v1alpha1.AnnotationFamily] = w.root(o.QualifiedID())
 	}
 	m.SetAnnotations(annotations)
 	if owners := m.GetOwnerReferences(); o.IsData() && len(owners) > 0 {

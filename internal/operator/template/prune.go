@@ -186,7 +186,13 @@ func (p *pass) deleteDue(ctx context.Context, removal template.Removal, approved
 func (p *pass) orphan(ctx context.Context, objects manifest.Set) error {
 	objects = slices.Clone(objects)
 	slices.Reverse(objects) // remove iterates backward
-	_, err := p.remove(ctx, objects, orphaning{all: true, siblings: p.observed.Owned, root: p.root}, "Orphaned")
+	heir := func(id manifest.ID) string {
+		if successor := p.cachedInstance(ctx, p.others.successors[id.Unversioned()]); successor != nil {
+			return p.lineage(ctx, successor)[0]
+		}
+		return p.root()
+	}
+	_, err := p.remove(ctx, objects, orphaning{all: true, siblings: p.observed.Owned, root: heir}, "Orphaned")
 	return err
 }
 
@@ -202,7 +208,7 @@ func (p *pass) deleteAndRelease(ctx context.Context, r template.Removal) ([]mani
 }
 
 func (p *pass) delete(ctx context.Context, objects manifest.Set) ([]manifest.ID, error) {
-	return p.remove(ctx, objects, orphaning{instance: p.instance, root: p.root}, "Pruned")
+	return p.remove(ctx, objects, orphaning{instance: p.instance, root: func(manifest.ID) string { return p.root() }}, "Pruned")
 }
 
 // remove starts with the last object. After a failure, it continues only with grants.

@@ -41,7 +41,7 @@ type pass struct {
 	state      *instanceState
 	cluster    *apply.Cluster
 	owner      apply.Owner
-	root       func() string // see template.Ownership
+	root       func() string // the key of the first instance of the lineage
 	takeover   takeover
 	keys       *keyStore
 	start      time.Time

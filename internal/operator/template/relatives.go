@@ -11,10 +11,11 @@ import (
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
 )
 
-// A root instance and its descendants form a family. They are reconciled in any order, so an object is known to be unused
-// only once all of them have rendered their current inputs.
+// The root instances of one Template and their descendants form a family. They are reconciled in any order, so an object is
+// known to be unused only once all of them have rendered their current inputs.
 
 // otherInstances is what the instances have published about some obsolete objects.
 type otherInstances struct {
@@ -36,7 +37,7 @@ func (p *pass) consultOthers(ctx context.Context, objects, data sets.Set[manifes
 		return otherInstances{}, err
 	}
 	out := otherInstances{successors: map[manifest.ID]string{}}
-	root := view.rootOf(p.instance)
+	own := view.familyOf(p.instance)
 	var family []*v1alpha1.TemplateInstance
 	for key, other := range view.instances {
 		if other.DeletionTimestamp != nil || other.Retired() || except.Has(other.UID) {
@@ -44,7 +45,7 @@ func (p *pass) consultOthers(ctx context.Context, objects, data sets.Set[manifes
 		}
 		result := view.resultOf(other)
 		wanted := data
-		if view.rootOf(other) == root {
+		if view.familyOf(other) == own {
 			family = append(family, other)
 			wanted = objects
 		} else if result.generation < other.Generation {
@@ -69,6 +70,9 @@ func (p *pass) consultOthers(ctx context.Context, objects, data sets.Set[manifes
 		if result.unwritten != "" && p.instance.DeletionTimestamp == nil && !isSelf {
 			out.unrendered = lowestKey(out.unrendered, result.unwritten)
 		}
+	}
+	if p.rootIsDeleted(ctx, p.instance) { // that asks for the deletions
+		out.unrendered = ""
 	}
 	out.anyUnsettled = out.anyUnsettled || out.unsettled
 	return out, nil
@@ -117,9 +121,9 @@ func (v instanceView) resultOf(instance *v1alpha1.TemplateInstance) publishedRes
 	return publishedResult{}
 }
 
-// rootOf is the first key of an instance's lineage.
-func (v instanceView) rootOf(instance *v1alpha1.TemplateInstance) string {
-	return lineageOf(instance, func(key string) *v1alpha1.TemplateInstance { return v.instances[key] })[0]
+func (v instanceView) familyOf(instance *v1alpha1.TemplateInstance) string {
+	root := lineageOf(instance, func(key string) *v1alpha1.TemplateInstance { return v.instances[key] })[0]
+	return template.FamilyOf(root, v.instances[root])
 }
 
 // isCurrent reports whether an instance's result reflects its spec, its Template and its parameter sources.

@@ -23,8 +23,9 @@ type takeover struct {
 }
 
 func (p *pass) newTakeover(ctx context.Context) takeover {
+	familyOf := func(root string) string { return template.FamilyOf(root, p.cachedInstance(ctx, root)) }
 	return takeover{
-		Ownership: template.Ownership{Root: p.root},
+		Ownership: template.Ownership{InFamily: func(root string) bool { return familyOf(root) == familyOf(p.root()) }},
 		pass:      p,
 		managers:  new(sync.Map),
 		view:      sync.OnceValues(func() (instanceView, error) { return p.viewInstances(ctx) }),
@@ -68,7 +69,7 @@ func (t takeover) claimOf(ownerKey string, id manifest.ID) claim {
 		return claimKept
 	}
 	owner := view.instances[ownerKey]
-	if owner == nil || view.rootOf(owner) != view.rootOf(t.pass.instance) {
+	if owner == nil || view.familyOf(owner) != view.familyOf(t.pass.instance) {
 		return claimKept
 	}
 	if owner.Retired() || owner.DeletionTimestamp != nil {
