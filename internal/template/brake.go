@@ -13,13 +13,13 @@ import (
 // of a bulk removal one by one.
 type Brake templates.BrakeStatus
 
-// Holds reports whether a set of deletions needs approval. Once the brake is engaged, data stays held even if the set
-// shrinks. Otherwise, restoring the sources one by one would delete the data of those that come last.
+// Holds reports whether a set of deletions needs approval. Once the brake is engaged, data and keys stay held even if the
+// set shrinks. Otherwise, restoring the sources one by one would delete the data of those that come last.
 func (b Brake) Holds(impact Impact, now time.Time) bool {
 	if impact.Objects == 0 {
 		return false
 	}
-	if b.Engaged && len(impact.Data) > 0 {
+	if b.Engaged && (len(impact.Data) > 0 || impact.Keys) {
 		return true
 	}
 	deleted, total := impact.Objects, b.Baseline

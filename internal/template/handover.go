@@ -103,6 +103,6 @@ func mayHaveMoved(instance *templates.TemplateInstance, rendered sets.Set[string
 		return true
 	}
 	id := o.QualifiedID()
-	isAccess := IsRBAC(id) || GrantsAccess(o) || instance.Annotations[templates.AnnotationGrant] == "true"
+	isAccess := IsRBAC(id) || GrantsAccess(o) || IsGrantInstance(instance)
 	return !isAccess && id.Namespace != "" && !rendered.Has(id.Namespace)
 }

@@ -15,16 +15,20 @@ import (
 // Isolation decides which obsolete objects an instance keeps while other objects fail.
 type Isolation struct {
 	namespaces sets.Set[string] // of the failed objects; "" stands for the cluster
+	secrets    sets.Set[string] // the namespaces of the failed Secrets
 	children   bool             // a child instance or Template has failed
 	family     Family
 }
 
 // NewIsolation returns the isolation of the failed objects of an instance.
 func NewIsolation(failed sets.Set[manifest.ID], family Family) Isolation {
-	i := Isolation{namespaces: sets.New[string](), family: family}
+	i := Isolation{namespaces: sets.New[string](), secrets: sets.New[string](), family: family}
 	for id := range failed {
 		i.children = i.children || id.GVK().Group == instanceKind.Group
 		i.namespaces.Insert(NamespaceOf(id))
+		if id.GVK() == secretKind {
+			i.secrets.Insert(id.Namespace)
+		}
 	}
 	return i
 }
@@ -48,9 +52,14 @@ func GrantsAccess(o manifest.Object) bool {
 	return IsBinding(o.ID()) || o.Unstructured().GetAnnotations()[templates.AnnotationGrant] == "true"
 }
 
-// MayGrantAccess reports whether the status must mention an outdated object of this kind. It has no effect on pruning.
-func MayGrantAccess(id manifest.ID) bool {
-	return IsRBAC(id) || IsInstance(id) || id.Kind == "NetworkPolicy"
+// MayGrantAccess reports whether the status must mention an outdated object. That has no effect on pruning.
+func MayGrantAccess(o manifest.Object) bool {
+	return GrantsAccess(o) || IsRBAC(o.ID()) || IsInstance(o.ID()) || o.ID().Kind == "NetworkPolicy" || HoldsKeys(o)
+}
+
+// IsGrantInstance reports whether a child is marked as a grant.
+func IsGrantInstance(instance *templates.TemplateInstance) bool {
+	return instance.Annotations[templates.AnnotationGrant] == "true"
 }
 
 // IsGrant reports whether deleting an object revokes access and deletes no data, so that no other failure may delay it.
@@ -80,6 +89,8 @@ func (i Isolation) Keeps(o manifest.Object) bool {
 		})
 	case len(impact.Data) > 0:
 		return true
+	case impact.Keys: // they may be access, so only a possible replacement keeps them
+		return i.secrets.Has(id.Namespace)
 	default:
 		return id.Namespace == "" || i.namespaces.HasAny("", id.Namespace)
 	}
@@ -88,11 +99,6 @@ func (i Isolation) Keeps(o manifest.Object) bool {
 // KeepsFields reports whether a partial object keeps its obsolete fields, which may refer to an object that is kept.
 func (i Isolation) KeepsFields(id manifest.ID) bool {
 	return i.namespaces.HasAny("", NamespaceOf(id)) && !IsBinding(id)
-}
-
-// Prunable returns the obsolete objects that the instance does not keep.
-func (i Isolation) Prunable(obsolete manifest.Set) manifest.Set {
-	return slices.DeleteFunc(slices.Clone(obsolete), i.Keeps)
 }
 
 // Requirements returns the objects that AnnotationRequires names.

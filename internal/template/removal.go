@@ -62,6 +62,18 @@ func DataIn(objects manifest.Set) manifest.Set {
 	return slices.DeleteFunc(slices.Clone(objects), func(o manifest.Object) bool { return !o.IsData() || isTerminating(o) })
 }
 
+// MayHoldData also covers a child, and a key without which data may be unreadable.
+func MayHoldData(o manifest.Object) bool { return o.IsData() || IsInstance(o.ID()) || HoldsKeys(o) }
+
+// UIDs returns the UIDs of live objects.
+func UIDs(objects manifest.Set) []types.UID {
+	uids := make([]types.UID, len(objects))
+	for i, o := range objects {
+		uids[i] = o.Unstructured().GetUID()
+	}
+	return uids
+}
+
 func (f Family) keeps(instance metav1.Object, o manifest.Object) (bool, error) {
 	if f.IsHandedOver(o) {
 		return true, nil
@@ -76,30 +88,6 @@ func (f Family) keeps(instance metav1.Object, o manifest.Object) (bool, error) {
 // Removal holds obsolete objects, grouped by what happens to them.
 type Removal struct {
 	Deletes, Orphans manifest.Set
-	// Releases are the partial objects that lose fields. The brake counts them like Deletes.
-	Releases manifest.Set
-}
-
-// Counted returns the objects that the brake counts.
-func (r Removal) Counted() manifest.Set { return slices.Concat(r.Deletes, r.Releases) }
-
-// OrphaningPartial orphans instead of deletes the objects that are still rendered as partial objects.
-func (r Removal) OrphaningPartial(partial manifest.Set) Removal {
-	rendered := UnversionedIDs(partial)
-	return r.Orphaning(func(o manifest.Object) bool { return rendered.Has(o.QualifiedID().Unversioned()) })
-}
-
-// Orphaning orphans instead of deletes the objects that match.
-func (r Removal) Orphaning(matches func(manifest.Object) bool) Removal {
-	out := Removal{Orphans: r.Orphans, Releases: r.Releases}
-	for _, o := range r.Deletes {
-		if matches(o) {
-			out.Orphans = append(out.Orphans, o)
-		} else {
-			out.Deletes = append(out.Deletes, o)
-		}
-	}
-	return out
 }
 
 // Classify groups the obsolete objects among those that an instance owns, and keeps their order. A Namespace or CRD
@@ -189,11 +177,14 @@ type Impact struct {
 	Objects int
 	// Data is the data that is lost, directly or by the teardown of an instance.
 	Data manifest.Set
+	// Keys is true if generated keys are retired, directly or by the teardown of an instance.
+	Keys bool
 }
 
 // Impact returns the effect of deleting live objects.
 func (f Family) Impact(deletes ...manifest.Object) (Impact, error) {
 	impact := Impact{Objects: len(deletes) + f.Beneath(deletes)}
+	impact.Keys = slices.ContainsFunc(deletes, HoldsKeys) || slices.ContainsFunc(f.ObjectsBeneath(deletes...), HoldsKeys)
 	for _, o := range deletes {
 		if o.IsData() {
 			impact.Data = append(impact.Data, o)

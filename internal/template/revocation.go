@@ -29,6 +29,19 @@ func Covers(want, live manifest.Object) bool {
 	return promoted || roleOf(want) == roleOf(live)
 }
 
+// Replacements returns the desired bindings that cover a live one and admit some of its subjects, as after a rename.
+func Replacements(live manifest.Object, desired manifest.Set) (replacements manifest.Set) {
+	if !IsBinding(live.ID()) {
+		return nil
+	}
+	for _, want := range desired {
+		if IsBinding(want.ID()) && Covers(want, live) && len(Subjects(Narrow(live, want))) > 0 {
+			replacements = append(replacements, want)
+		}
+	}
+	return replacements
+}
+
 // Subjects returns the subjects of a binding.
 func Subjects(binding manifest.Object) []map[string]any {
 	return object.Items(binding.Tree["subjects"])

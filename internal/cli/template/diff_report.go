@@ -9,6 +9,7 @@ import (
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
+	"zaentrum.io/zae/internal/template/prune"
 )
 
 // diffReport is the predicted effect of an edit.
@@ -40,15 +41,18 @@ type instanceDiff struct {
 	Plan      templates.Plan `json:"plan"`
 	// Failures are the objects that conflict or are refused. Plan omits them, and Error repeats the first.
 	Failures []templates.ObjectFailure `json:"failures,omitempty"`
+	// Kept are the obsolete objects that stay for now. Plan omits them, except from its data.
+	Kept []keptObject `json:"kept,omitempty"`
 	// Keys are the random keys that the plan retires or restores.
 	Keys []keyChange `json:"keys,omitempty"`
 
 	template   types.NamespacedName
 	values     map[manifest.ID][]string // see describeChanges
-	path       []string                 // see template.Result.Path
-	handedOver sets.Set[manifest.ID]    // by any instance
-	isolated   bool                     // see spec.isolateFailures
-	unowned    []manifest.ID            // the conflicting objects that no instance manages
+	decisions  []prune.Decision
+	path       []string              // see template.Result.Path
+	handedOver sets.Set[manifest.ID] // by any instance
+	isolated   bool                  // see spec.isolateFailures
+	unowned    []manifest.ID         // the conflicting objects that no instance manages
 
 	// The inputs of the dry runs.
 	owner     apply.Owner
@@ -96,7 +100,7 @@ func (r *diffReport) add(d instanceDiff) {
 	r.Objects.Delete += d.Plan.Delete
 	r.Objects.Orphan += d.Plan.Orphan
 	r.Objects.Unchanged += d.Plan.Unchanged
-	changed := len(d.Plan.Changes)+len(d.Keys) > 0
+	changed := len(d.Plan.Changes)+len(d.Keys)+len(d.Kept) > 0
 	if changed {
 		r.Changed++
 	}

@@ -134,6 +134,9 @@ func (v *diffView) printGroup(group []instanceDiff, varied bool) {
 		rows = append(rows, v.rows(similar)...)
 	}
 	planview.PrintRows(v.Printer, rows)
+	for _, line := range describeKeptObjects(group) {
+		v.Wrapped("  ", line)
+	}
 	if len(d.Failures) > 0 && len(rows) > 0 && !d.isolated {
 		v.Printf("  without isolateFailures, only revocations are applied while an object fails\n")
 	}

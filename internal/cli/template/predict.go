@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
+	"zaentrum.io/zae/internal/template/prune"
 )
 
 // predictor follows an edit through the tree of instances.
@@ -36,17 +37,20 @@ type predictor struct {
 	handovers  map[manifest.ID]obsoleteObject // see findHandovers
 	rendered   map[manifest.ID][]string       // the families of the affected instances that render an object
 	newOwners  map[manifest.ID]string         // the instance that creates or adopts an object
+	unrendered map[string]string              // by family, the key of an instance that cannot render after the edit
+	blockers   map[string]string              // unrendered of the previous run
 	unaffected []template.Result              // not evaluated
 }
 
 // predict reports what the controller would do if edited were applied.
 func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRuns *dryRunner, live []*templates.TemplateInstance, edited template.Resources, now time.Time) (*diffReport, error) {
-	run := func(handovers map[manifest.ID]obsoleteObject) *predictor {
+	run := func(handovers map[manifest.ID]obsoleteObject, blockers map[string]string) *predictor {
 		p := &predictor{
 			renderer: r, source: source, edited: maps.Clone(edited.Templates), inFiles: byKey(edited.Instances), live: byKey(live),
 			children: byParent(live), visited: map[string]bool{}, report: diffReport{Instances: []instanceDiff{}}, now: now,
 			family:    template.NewFamily(live, func(i *templates.TemplateInstance) (manifest.Set, error) { return source.ownedSet(ctx, i) }),
 			handovers: handovers, rendered: map[manifest.ID][]string{}, newOwners: map[manifest.ID]string{}, sensitive: map[string]bool{},
+			unrendered: map[string]string{}, blockers: blockers,
 		}
 		p.family.HandedOver = sets.KeySet(handovers)
 		for _, i := range live {
@@ -55,9 +59,10 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 		p.visitExisting(ctx, append(template.Roots(live), edited.Instances...), nil)
 		return p
 	}
-	p := run(nil)
-	if handovers := p.findHandovers(ctx); len(handovers) > 0 { // known only once all instances are rendered
-		p = run(handovers)
+	p := run(nil, nil)
+	handovers := p.findHandovers(ctx)
+	if len(p.obsolete) > 0 && len(handovers)+len(p.unrendered) > 0 { // known only once all instances are rendered
+		p = run(handovers, p.unrendered)
 	}
 	for _, i := range live {
 		if p.holdsChildData(ctx, i) {
@@ -106,7 +111,11 @@ func (p *predictor) visitExisting(ctx context.Context, instances []*templates.Te
 		case p.inFiles[key] != nil || p.edited[i.TemplateKey()] != nil:
 			p.visit(ctx, cmp.Or(p.inFiles[key], i), ancestors)
 		case p.enter(ctx, key):
-			p.unaffected = append(p.unaffected, template.Result{Instance: i, Ancestors: ancestors})
+			result := template.Result{Instance: i, Ancestors: ancestors}
+			p.unaffected = append(p.unaffected, result)
+			if summarize(i, waits{}).cannotRender() {
+				p.recordUnrendered(result)
+			}
 			p.visitExisting(ctx, p.children[key], append(slices.Clone(ancestors), key))
 		}
 	}
@@ -138,7 +147,7 @@ func (p *predictor) visit(ctx context.Context, desired *templates.TemplateInstan
 	for _, child := range after.Nested.Instances {
 		p.visit(ctx, child, after.Path())
 	}
-	p.visitDeleted(ctx, d.Plan, after.Path()[0])
+	p.visitDropped(ctx, d)
 }
 
 // evaluate renders an instance. Below a sensitive ancestor it has no decoy, which masks all of its values.
@@ -176,6 +185,7 @@ func (p *predictor) newDiff(live *templates.TemplateInstance, before, after temp
 // plan returns the diff of an instance, or why the instance would fail as a whole.
 func (p *predictor) plan(ctx context.Context, t *templates.Template, live *templates.TemplateInstance, after version) (instanceDiff, error) {
 	if after.Err != nil {
+		p.recordUnrendered(after.Result)
 		return instanceDiff{}, after.Err
 	}
 	p.recordRendered(after.Result)
@@ -187,49 +197,19 @@ func (p *predictor) plan(ctx context.Context, t *templates.Template, live *templ
 	if err != nil {
 		return d, err
 	}
-	releases, err := p.planPartial(ctx, &plan, live, after.Result, t.Spec.IgnoreFields)
-	if err != nil {
+	if err := p.planPartial(ctx, &plan, after.Result, t.Spec.IgnoreFields); err != nil {
 		return d, err
 	}
-	_, partial := template.SplitPartial(after.Objects)
-	d.PruneHeld, err = p.planRemoval(&plan, live, sortedObjects(owned), obsolete, partial, releases)
-	if err != nil {
-		return d, err
-	}
-	p.recordObsolete(obsolete, after.Path()[0])
 	d.Plan = plan
+	if err := p.forecast(ctx, &d, prune.Applied, live, obsolete, after.Objects); err != nil {
+		return d, err
+	}
 	d.excludeFailures()
 	p.planKeys(ctx, &d, existing.writable, after.Result)
 	d.values = describeChanges(d.Plan.Changes, before, after)
 	d.writes = plannedWrites(d.Plan, existing, after.Result, t.Spec.IgnoreFields)
 	p.report.addRandom(d.Plan, before.Result, after.Result)
 	return d, nil
-}
-
-// planRemoval adds the obsolete objects of an instance to its plan, and reports whether the brake would hold them.
-func (p *predictor) planRemoval(plan *templates.Plan, live *templates.TemplateInstance, owned, obsolete, partial, releases manifest.Set) (held bool, _ error) {
-	removal, err := p.family.Classify(live, owned, obsolete)
-	if err != nil {
-		return false, err
-	}
-	removal = removal.OrphaningPartial(partial)
-	impact, err := p.family.Impact(removal.Deletes...)
-	if err != nil {
-		return false, err
-	}
-	for _, o := range removal.Deletes {
-		if plan.Add(change(templates.ActionDelete, o, nil)); o.IsData() {
-			p.data = append(p.data, o)
-		}
-	}
-	for _, o := range removal.Orphans {
-		plan.Add(change(templates.ActionOrphan, o, nil))
-	}
-	plan.Data = template.ListData(impact.Data, len(impact.Data))
-	brake := template.Brake(live.Status.Brake)
-	brake.Baseline = cmp.Or(brake.Baseline, p.family.Size(live, slices.Concat(owned, partial, releases)))
-	impact.Objects += len(releases)
-	return brake.Holds(impact, p.now), nil
 }
 
 // holdsChildData reports whether a parent's brake would hold the data that its descendants delete together.
@@ -263,24 +243,4 @@ func (p *predictor) deployed(ctx context.Context, live *templates.TemplateInstan
 		r.Charts = charts.fallback // --chart is part of the edit
 	}
 	return p.evaluate(ctx, r, t, live, ancestors)
-}
-
-// visitDeleted plans the teardown of the instances that plan deletes.
-func (p *predictor) visitDeleted(ctx context.Context, plan templates.Plan, root string) {
-	for _, c := range plan.Changes {
-		key := c.Namespace + "/" + c.Name
-		isInstance := c.APIVersion == templates.GroupVersion.String() && c.Kind == templates.KindTemplateInstance
-		if c.Action == templates.ActionDelete && isInstance && p.live[key] != nil && p.enter(ctx, key) {
-			teardown := instanceDiff{Instance: key, template: p.live[key].TemplateKey()}
-			owned := sortedObjects(p.source.owned(ctx, p.live[key]))
-			p.planRelease(ctx, &teardown.Plan, p.live[key], nil)
-			if _, err := p.planRemoval(&teardown.Plan, p.live[key], owned, owned, nil, nil); err != nil {
-				teardown.Error = err.Error()
-			}
-			p.planKeys(ctx, &teardown, p.source.owned(ctx, p.live[key]), template.Result{})
-			p.recordObsolete(owned, root)
-			p.diffs = append(p.diffs, teardown)
-			p.visitDeleted(ctx, teardown.Plan, root)
-		}
-	}
 }

@@ -13,8 +13,8 @@ import (
 	"zaentrum.io/zae/internal/template"
 )
 
-// planPartial adds the changes to objects of which the instance owns only fields, and returns those that lose fields.
-func (p *predictor) planPartial(ctx context.Context, plan *templates.Plan, instance *templates.TemplateInstance, after template.Result, ignoreFields []string) (manifest.Set, error) {
+// planPartial adds the changes to objects of which the instance owns only fields.
+func (p *predictor) planPartial(ctx context.Context, plan *templates.Plan, after template.Result, ignoreFields []string) error {
 	owner := template.FieldOwner(after.Instance.Key())
 	ignored, _ := ignore.Parse(ignoreFields) // validated before the render
 	_, partial := template.SplitPartial(after.Objects)
@@ -27,7 +27,7 @@ func (p *predictor) planPartial(ctx context.Context, plan *templates.Plan, insta
 		live := manifest.Object{Tree: u.Object}
 		merged, err := owner.Merge(live, want, template.MergeOptions{Schemas: p.source.schemas, Ignored: ignored})
 		if err != nil {
-			return nil, errors.New(after.Parameters.Redact(err.Error()))
+			return errors.New(after.Parameters.Redact(err.Error()))
 		}
 		fields := redactAll(owner.Changed(live, merged.Object), after)
 		if len(fields) > 0 {
@@ -36,12 +36,11 @@ func (p *predictor) planPartial(ctx context.Context, plan *templates.Plan, insta
 			plan.Unchanged++
 		}
 	}
-	return p.planRelease(ctx, plan, instance, after.Objects), nil
+	return nil
 }
 
-// planRelease adds the objects that have fields of the instance and are no longer rendered. It returns those that
-// lose fields.
-func (p *predictor) planRelease(ctx context.Context, plan *templates.Plan, instance *templates.TemplateInstance, rendered manifest.Set) (losing manifest.Set) {
+// obsoletePartial returns the objects that have fields of the instance and are no longer rendered.
+func (p *predictor) obsoletePartial(ctx context.Context, instance *templates.TemplateInstance, rendered manifest.Set) (obsolete manifest.Set) {
 	seen, owner := template.UnversionedIDs(rendered), template.FieldOwner(instance.Key())
 	selector := labels.SelectorFromSet(labels.Set{owner.Key(): "true"})
 	for _, kind := range template.RenderedKinds(instance) {
@@ -52,11 +51,9 @@ func (p *predictor) planRelease(ctx context.Context, plan *templates.Plan, insta
 		for _, u := range marked {
 			if o := (manifest.Object{Tree: u.Object}); !seen.Has(o.QualifiedID().Unversioned()) {
 				seen.Insert(o.QualifiedID().Unversioned())
-				if plan.Add(change(templates.ActionRelease, o, nil)); owner.Removes(o) {
-					losing = append(losing, o)
-				}
+				obsolete = append(obsolete, o)
 			}
 		}
 	}
-	return losing
+	return obsolete
 }

@@ -94,6 +94,11 @@ func (s summary) reason() string {
 	return ready.Reason
 }
 
+// cannotRender reports whether the instance failed before it had rendered.
+func (s summary) cannotRender() bool {
+	return slices.Contains([]string{"InvalidTemplate", "InvalidParameters", "RenderFailed"}, s.reason())
+}
+
 // members returns s, followed by its descendants.
 func (s summary) members() []summary {
 	members := []summary{s}

@@ -12,7 +12,6 @@ import (
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
-	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 )
 
@@ -20,11 +19,6 @@ import (
 // garbage collector removes its finalizer before the controller is sure to see it. An instance that can have data
 // therefore owns one empty ControllerRevision, the cascade marker. An orphaning deletion leaves the marker without an
 // owner; any other deletes it.
-
-// mayHoldData includes keys, without which data may be unreadable.
-func mayHoldData(o manifest.Object) bool {
-	return o.IsData() || template.IsInstance(o.ID()) || template.HoldsKeys(o)
-}
 
 func (p *pass) cascadeMarker() *appsv1.ControllerRevision {
 	return &appsv1.ControllerRevision{ObjectMeta: metav1.ObjectMeta{Namespace: p.instance.Namespace, Name: Name + "-" + string(p.instance.UID)}}
@@ -35,7 +29,7 @@ func (p *pass) createCascadeMarker(ctx context.Context, scopes inventory) error 
 		return nil
 	}
 	dataKind := slices.ContainsFunc(scopes.UnsortedList(), func(s scope) bool { return s.owned && (s.id().IsData() || s.kind == instanceKind) })
-	dataObject := p.observed != nil && (slices.ContainsFunc(p.desired, mayHoldData) || slices.ContainsFunc(p.observed.Owned, mayHoldData))
+	dataObject := p.observed != nil && (slices.ContainsFunc(p.desired, template.MayHoldData) || slices.ContainsFunc(p.observed.Owned, template.MayHoldData))
 	if !dataKind && !dataObject {
 		return nil
 	}

@@ -9,12 +9,12 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
+	"zaentrum.io/zae/internal/template/prune"
 )
 
 // A mistake in a shared Template deletes a little of every child, so a parent has a second brake for the data of all its
@@ -29,88 +29,32 @@ type obsoleteData struct {
 	total   int                 // the data that it had before, so that replacements do not dilute the count
 }
 
-// childVerdict is a parent's answer to the obsolete data of its children.
-type childVerdict struct {
-	held     bool
-	cleared  sets.Set[types.UID]
-	approved sets.Set[types.UID]
-}
-
-// reportObsoleteData adds the data that a removal deletes to the instance's result.
-func (p *pass) reportObsoleteData(removal template.Removal) {
-	impact, err := p.family.Impact(removal.Deletes...)
-	if err != nil { // pruning reports it, and deletes no data
-		return
+// reportObsoleteData adds the data that p.pruned is going to delete to the instance's result. That of a retired or deleted
+// child is reported by its parent.
+func (p *pass) reportObsoleteData(mode prune.Mode) {
+	report := obsoleteData{objects: map[types.UID]manifest.ID{}, nested: sets.New[types.UID](), due: p.pruned.Due(), total: p.result.obsolete.total}
+	for _, d := range p.pruned.Decisions {
+		if d.Reason == prune.Approved {
+			continue
+		}
+		for i, uid := range d.DataUIDs {
+			report.objects[uid] = d.Impact.Data[i].QualifiedID()
+			if d.Child {
+				report.nested.Insert(uid)
+			}
+		}
 	}
-	if len(impact.Data) == 0 {
+	if len(report.objects) == 0 || mode == prune.Retired || mode == prune.TornDown {
 		p.result.obsolete = obsoleteData{}
 		return
 	}
-	report := obsoleteData{objects: map[types.UID]manifest.ID{}, nested: sets.New[types.UID](), due: p.dueData, total: p.result.obsolete.total}
-	for _, o := range impact.Data {
-		live := o.Unstructured()
-		report.objects[live.GetUID()] = o.QualifiedID()
-		if ownerKey(live) != p.instance.Key() {
-			report.nested.Insert(live.GetUID())
-		}
+	if mode == prune.Failed { // the apply of this pass may have found data to be due
+		report.due = p.result.obsolete.due
 	}
 	if report.total == 0 {
 		report.total = p.family.CountData(p.observed.Owned)
 	}
 	p.result.obsolete = report
-}
-
-// parentResult returns false if the instance has no parent.
-func (p *pass) parentResult(ctx context.Context) (publishedResult, bool) {
-	var parent v1alpha1.TemplateInstance
-	if p.instance.Parent() == "" || p.client.Get(ctx, parseKey(p.instance.Parent()), &parent, client.UnsafeDisableDeepCopy) != nil {
-		return publishedResult{}, false
-	}
-	return p.results.get(&parent), true
-}
-
-// askParent reports data as due, and returns whether every brake that counts it has cleared it.
-func (p *pass) askParent(ctx context.Context, data manifest.Set) bool {
-	uids := uidsOf(data)
-	p.dueData.Insert(uids...)
-	if p.result.obsolete.nested.HasAny(uids...) && !p.result.verdict.cleared.HasAll(uids...) {
-		return false
-	}
-	parent, found := p.parentResult(ctx)
-	return !found || parent.verdict.cleared.HasAll(uids...)
-}
-
-// deleteApprovedData deletes the objects whose data was approved as that of a parent's children, and returns the rest.
-func (p *pass) deleteApprovedData(ctx context.Context, removal template.Removal) (template.Removal, error) {
-	if len(p.result.obsolete.objects) == 0 || p.others.unsettled {
-		return removal, nil
-	}
-	parent, _ := p.parentResult(ctx)
-	var approved manifest.Set
-	for _, o := range removal.Deletes {
-		impact, err := p.family.Impact(o)
-		if err != nil {
-			return removal, err
-		}
-		uids := uidsOf(impact.Data)
-		covered := parent.verdict.approved.HasAll(uids...) || p.result.verdict.approved.HasAll(uids...)
-		if len(uids) > 0 && covered {
-			approved = append(approved, o)
-		}
-	}
-	if len(approved) == 0 {
-		return removal, nil
-	}
-	if err := p.orphan(ctx, removal.Orphans); err != nil { // the deletions could cascade to them
-		return removal, err
-	}
-	if _, err := p.delete(ctx, approved); err != nil {
-		return removal, err
-	}
-	if p.status.Brake.Engaged { // the approval must not release what the instance's own brake holds
-		p.status.Brake = v1alpha1.BrakeStatus(p.brake().Record(p.weigh(ctx, approved), p.Now(), p.BrakeWindow))
-	}
-	return template.Removal{Deletes: without(removal.Deletes, approved), Releases: removal.Releases}, nil
 }
 
 // childrenData returns the obsolete data of all children, and the part of it that is due.
@@ -144,14 +88,14 @@ func (p *pass) countChildrenData(ctx context.Context) (total int) {
 
 // brakeChildren updates status.childBrake and p.heldData, and returns the verdict that holds once the status is stored.
 // It keeps the last decision while the children's reports may be incomplete.
-func (p *pass) brakeChildren(ctx context.Context) childVerdict {
+func (p *pass) brakeChildren(ctx context.Context) prune.Verdict {
 	last := p.result.verdict
 	brake := &p.status.ChildBrake
 	if brake.Engaged && !p.instance.Status.Brake.Engaged {
 		p.heldData = p.instance.Status.HeldPrune.DeepCopy()
 	}
 	if !p.hasChildren() && !brake.Engaged {
-		return childVerdict{}
+		return prune.Verdict{}
 	}
 	if p.loadFamily(ctx) != nil {
 		return last
@@ -159,14 +103,14 @@ func (p *pass) brakeChildren(ctx context.Context) childVerdict {
 	objects, due := p.childrenData()
 	if len(objects) == 0 && !brake.Engaged {
 		brake.Baseline = 0
-		return childVerdict{}
+		return prune.Verdict{}
 	}
 	ids := sets.New[manifest.ID]()
 	for _, id := range objects {
 		ids.Insert(id.Unversioned())
 	}
 	others, err := p.consultOthers(ctx, ids, ids, p.droppedChildren())
-	if err != nil || others.unsettled || others.unfinished {
+	if err != nil || others.Unsettled || others.unfinished {
 		return last
 	}
 	if again, _ := p.childrenData(); !maps.Equal(again, objects) { // a child has finished meanwhile
@@ -174,14 +118,14 @@ func (p *pass) brakeChildren(ctx context.Context) childVerdict {
 		return last
 	}
 	reported := sets.KeySet(objects)
-	verdict := childVerdict{cleared: last.cleared.Intersection(reported), approved: last.approved.Intersection(reported)}
+	verdict := prune.Verdict{Parent: p.instance.Key(), Cleared: last.Cleared.Intersection(reported), Approved: last.Approved.Intersection(reported)}
 	maps.DeleteFunc(objects, func(uid types.UID, id manifest.ID) bool {
-		decided := verdict.cleared.Has(uid) || verdict.approved.Has(uid)
+		decided := verdict.Cleared.Has(uid) || verdict.Approved.Has(uid)
 		return decided || others.successors[id.Unversioned()] != ""
 	})
 	p.heldData = nil
 	if len(objects) == 0 {
-		if others.unrendered == "" { // otherwise a child may be unable to report its held data
+		if others.Unrendered == "" { // otherwise a child may be unable to report its held data
 			brake.Engaged = false
 			brake.Baseline = 0
 		}
@@ -207,12 +151,12 @@ func (p *pass) droppedChildren() sets.Set[types.UID] {
 }
 
 // judgeChildrenData adds undecided data to a verdict.
-func (p *pass) judgeChildrenData(ctx context.Context, verdict childVerdict, objects map[types.UID]manifest.ID, due sets.Set[types.UID]) childVerdict {
+func (p *pass) judgeChildrenData(ctx context.Context, verdict prune.Verdict, objects map[types.UID]manifest.ID, due sets.Set[types.UID]) prune.Verdict {
 	uids := sets.KeySet(objects)
 	digest := object.Hash(sets.List(uids))
 	if p.instance.Annotations[v1alpha1.AnnotationApprovePrune] == digest {
 		p.status.ChildBrake = v1alpha1.BrakeStatus{}
-		verdict.approved = verdict.approved.Union(uids)
+		verdict.Approved = verdict.Approved.Union(uids)
 		return verdict
 	}
 	brake := template.Brake(p.status.ChildBrake)
@@ -229,17 +173,17 @@ func (p *pass) judgeChildrenData(ctx context.Context, verdict childVerdict, obje
 	if brake.Engaged {
 		data := template.ListIDs(slices.Collect(maps.Values(objects)), maxListed)
 		p.heldData = &v1alpha1.HeldPrune{Digest: digest, Count: data.Count, Objects: slices.Clone(data.Objects), Data: data}
-		verdict.held = true
+		verdict.Held = true
 	} else {
 		brake = brake.Record(len(counted.Intersection(due)), p.Now(), p.BrakeWindow)
-		verdict.cleared = verdict.cleared.Union(uids.Intersection(due))
+		verdict.Cleared = verdict.Cleared.Union(uids.Intersection(due))
 	}
 	p.status.ChildBrake = v1alpha1.BrakeStatus(brake)
 	return verdict
 }
 
 // publishVerdict lets the children act on a verdict, if the status has stored its count.
-func (p *pass) publishVerdict(verdict childVerdict) {
+func (p *pass) publishVerdict(verdict prune.Verdict) {
 	stored := equality.Semantic.DeepEqual(p.instance.Status.ChildBrake, p.status.ChildBrake)
 	if stored && !reflect.DeepEqual(verdict, p.result.verdict) {
 		p.result.verdict = verdict

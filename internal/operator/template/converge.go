@@ -11,8 +11,7 @@ import (
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
-	"zaentrum.io/zae/internal/kube/manifest"
-	"zaentrum.io/zae/internal/template"
+	"zaentrum.io/zae/internal/template/prune"
 )
 
 // Changed objects are dry-run first, unless they need a Namespace, role or CRD from the same render. If a write fails,
@@ -26,9 +25,6 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 			return because("WebhookUnavailable", err)
 		}
 	}
-	if err := p.handOverData(ctx); err != nil {
-		return err
-	}
 	changes, err := p.dryRun(ctx)
 	if err != nil {
 		return err
@@ -38,11 +34,7 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 			return err
 		}
 	}
-	obsolete, err := p.classify(ctx)
-	if err != nil {
-		return err
-	}
-	if err := p.beforeApply(ctx, scopes, changes, p.withoutKept(obsolete)); err != nil {
+	if err := p.beforeApply(ctx, scopes, changes); err != nil {
 		return err
 	}
 	report, err := p.apply(ctx, changes)
@@ -52,23 +44,20 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	if err := p.resumeChildren(ctx, report.Live); err != nil {
 		return err
 	}
-	if len(p.result.children) > 0 { // the children that were just written may render the obsolete objects
-		if obsolete, err = p.classify(ctx); err != nil {
-			return err
-		}
-	}
 	p.status.ChartDigest = p.state.chart.digest
 	p.setAppliedObjects(report.Live)
 	if err := p.setOutputs(report.Live); err != nil {
 		return err
 	}
-	held, pending, err := p.removeObsolete(ctx, obsolete, report.Waiting)
-	if err != nil {
+	if err := p.prune(ctx, prune.Applied, report.Waiting...); err != nil {
 		return err
 	}
 	if err := p.keys.settle(ctx); err != nil {
 		return err
 	}
+	held := p.pruned.Held(maxListed)
+	pending := p.pruned.Pending(maxListed)
+	awaitsRelatives := len(p.pruned.Staying()) > 0 && (p.others.Unsettled || p.pruned.Has(prune.GrantWait))
 	switch {
 	case held != nil:
 		p.status.Objects = p.countRendered() + held.Count
@@ -78,7 +67,7 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 		}
 		return nil
 	case len(p.failures) > 0:
-		return p.partlyApplied(ctx, scopes, obsolete)
+		return p.partlyApplied(ctx, scopes)
 	case p.keys.unsaved != nil:
 		return p.keys.unsaved
 	case len(report.Waiting) > 0:
@@ -86,7 +75,7 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	case len(p.partial.missing) > 0:
 		p.status.Objects = p.countRendered() - len(p.partial.missing)
 		p.setWaiting("waiting for "+summarize(p.partial.missing)+" to exist, because the instance owns only its fields", pending)
-	case p.awaitsRelatives():
+	case awaitsRelatives:
 		p.setWaiting("applied "+countObjects(p.countRendered()), pending)
 	default:
 		p.status.Applied = true
@@ -102,44 +91,12 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 
 func (p *pass) countRendered() int { return len(p.ids) + len(p.partial.desired) }
 
-// removeObsolete prunes objects and releases fields, except for those that an unfinished apply could explain.
-func (p *pass) removeObsolete(ctx context.Context, obsolete template.Removal, waiting []manifest.ID) (*v1alpha1.HeldPrune, *v1alpha1.PendingPrune, error) {
-	p.reportObsoleteData(obsolete)
-	if err := p.revokeHandedOver(ctx, obsolete); err != nil {
-		return nil, nil, err
-	}
-	isolation := p.isolation()
-	keepsHeldData := p.status.Brake.Engaged && slices.ContainsFunc(obsolete.Deletes, func(o manifest.Object) bool { return mayHoldData(o) && isolation.Keeps(o) })
-	if keepsHeldData { // pruning without that data would disengage the brake
-		return nil, nil, nil
-	}
-	// A desired object can stay Terminating for days. Delay pruning only for objects of the same kind, which it may be
-	// replacing. Other kinds are pruned now, so that revoking access is not delayed.
-	removal := p.withoutKept(obsolete)
-	removal.Deletes = p.exceptKindsOf(removal.Deletes, waiting)
-	removal.Orphans = slices.DeleteFunc(p.exceptKindsOf(removal.Orphans, waiting), p.awaitsTakeover)
-	held, pending, err := p.prune(ctx, removal)
-	if err != nil {
-		return nil, nil, err
-	}
-	if held != nil {
-		return held, nil, nil
-	}
-	_, unchanged := p.releasable()
-	_, err = p.release(ctx, unchanged)
-	return nil, pending, err
-}
-
 // partlyApplied ends a pass with isolated failures.
-func (p *pass) partlyApplied(ctx context.Context, scopes inventory, obsolete template.Removal) error {
+func (p *pass) partlyApplied(ctx context.Context, scopes inventory) error {
 	missing := slices.DeleteFunc(slices.Clone(p.partial.missing), p.failed)
 	p.status.Objects = p.countRendered() - len(p.failures) - len(missing)
 	prefix := fmt.Sprintf("applied %d of %s", p.status.Objects, countObjects(p.countRendered()))
-	isolation := p.isolation()
-	kept := slices.Concat(
-		slices.DeleteFunc(slices.Clone(obsolete.Deletes), func(o manifest.Object) bool { return !isolation.Keeps(o) }),
-		slices.DeleteFunc(slices.Clone(p.partial.obsolete), func(o manifest.Object) bool { return !isolation.KeepsFields(o.QualifiedID()) }),
-	)
+	kept := p.pruned.Select(func(d prune.Decision) bool { return d.Reason == prune.NearFailure && (d.Fields || !d.Orphan) })
 	if len(kept) > 0 {
 		prefix += fmt.Sprintf(", postponed pruning %s (%s)", countObjects(len(kept)), summarize(qualifiedIDs(kept)))
 	}
@@ -185,11 +142,16 @@ func (p *pass) dryRun(ctx context.Context) (*apply.Changeset, error) {
 
 // beforeApply stores what a teardown and the brake need, in case the controller crashes during the apply. A small apply
 // that replaces nothing needs no status write.
-func (p *pass) beforeApply(ctx context.Context, scopes inventory, changes *apply.Changeset, removal template.Removal) error {
+func (p *pass) beforeApply(ctx context.Context, scopes inventory, changes *apply.Changeset) error {
+	situation, err := p.situation(ctx, prune.Applied)
+	if err != nil {
+		return err
+	}
 	if err := p.storeInventory(ctx, scopes); err != nil {
 		return err
 	}
-	p.status.Brake.Baseline = p.baseline(removal.Counted())
+	before := prune.Decide(situation).Brakes(func(*prune.Object) bool { return false })
+	p.status.Brake.Baseline = before.Objects.Baseline
 	stored := p.instance.Status
 	large := p.countRendered()+len(scopes) > maxListed && !reflect.DeepEqual(stored.Kinds, p.status.Kinds)
 	replaces := len(changes.Creates) > 0 && stored.Brake.Baseline != p.status.Brake.Baseline

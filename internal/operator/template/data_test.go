@@ -203,20 +203,6 @@ func TestGrace_EndsWithoutAnEvent(t *testing.T) {
 	f.awaitField(nil, instanceKind, "x", "status", "pendingPrune")
 }
 
-func TestGraceTimers_LimitTheWaitOfABusyInstance(t *testing.T) {
-	var timers graceTimers
-	var uids []types.UID
-	now := time.Unix(1, 0)
-	for n := range 2*maxGracePeriods + 1 {
-		uids = append(uids, types.UID(fmt.Sprint(n)))
-		timers.update(uids, now)
-		if due := timers.remaining("0", now, time.Minute) <= 0; due != (n == 2*maxGracePeriods) {
-			t.Errorf("after %d changes, due = %t", n, due)
-		}
-		now = now.Add(30 * time.Second)
-	}
-}
-
 const namespaces = `{{ range .parameters.names }}
 ---
 {apiVersion: v1, kind: Namespace, metadata: {name: $NS-{{ . }}, labels: {hardened: "true"}}}

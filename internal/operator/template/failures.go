@@ -18,7 +18,7 @@ import (
 
 // An object that failed may replace an obsolete one, so a failure postpones pruning as follows:
 //
-//   - A grant is pruned, subject to the brake; see revoke.
+//   - A grant is pruned, subject to the brake; see revoke. So is a Secret with keys, unless a Secret in its namespace failed.
 //   - Data and cluster-scoped objects are kept.
 //   - A child instance is kept. With isolateFailures, that holds only if the failed object is another child, is
 //     cluster-scoped, or is in a namespace where this child has data.
@@ -165,13 +165,6 @@ func (p *pass) setFailures() {
 
 func (p *pass) isolation() template.Isolation {
 	return template.NewIsolation(sets.KeySet(p.failures), p.family)
-}
-
-// withoutKept drops the obsolete objects that the failures so far could explain, and adds the releases.
-func (p *pass) withoutKept(r template.Removal) template.Removal {
-	isolation := p.isolation()
-	releases, _ := p.releasable()
-	return template.Removal{Deletes: isolation.Prunable(r.Deletes), Orphans: isolation.Prunable(r.Orphans), Releases: releases}
 }
 
 // isolateScope handles a scope that cannot be listed. If the instance isolates failures and lacks the permission in one

@@ -265,13 +265,18 @@ func (p *pass) observe(ctx context.Context, scopes inventory, list lister) (err 
 	return err
 }
 
-// observeListable is like observe, but skips the scopes that cannot be listed. That is safe only for revoking access,
-// because other deletions could cascade to unseen data.
-func (p *pass) observeListable(ctx context.Context, scopes inventory, list lister) error {
-	return p.observe(ctx, scopes, func(ctx context.Context, s scope) ([]unstructured.Unstructured, error) {
-		items, _ := list(ctx, s) // the pass reports the error of its complete observation
+// observeListable is like observe, but skips the scopes that cannot be listed, and returns the first such error as listErr.
+func (p *pass) observeListable(ctx context.Context, scopes inventory, list lister) (listErr, err error) {
+	err = p.observe(ctx, scopes, func(ctx context.Context, s scope) ([]unstructured.Unstructured, error) {
+		items, err := list(ctx, s)
+		failed := err != nil && !meta.IsNoMatchError(err) && !p.deletedWithNamespace(ctx, s, err)
+		if failed && listErr == nil {
+			listErr = err
+		}
 		return items, nil
 	})
+	p.unlisted = listErr != nil
+	return listErr, err
 }
 
 // shrinkInventory forgets the scopes that are no longer rendered, once the API server confirms that they are empty.

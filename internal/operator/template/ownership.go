@@ -101,7 +101,7 @@ func (p *pass) mark(o manifest.Object, random template.Random) {
 	delete(annotations, v1alpha1.AnnotationRetired)
 	delete(annotations, v1alpha1.AnnotationCheckpoint)
 	template.RecordKeys(o, random)
-	if mayHoldData(o) && !deletesExplicitly(o) { // garbage collection would bypass the rules for data and keys
+	if template.MayHoldData(o) && !deletesExplicitly(o) { // garbage collection would bypass the rules for data and keys
 		o.Unstructured().SetOwnerReferences(nil)
 	}
 	if p.template.Spec.Sync == v1alpha1.SyncStrict {

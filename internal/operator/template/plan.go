@@ -8,27 +8,27 @@ import (
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
+	"zaentrum.io/zae/internal/template/prune"
 )
 
 // plan reports what converge would do.
 func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	p.state.drift = driftBackoff{}
-	p.state.grace = graceTimers{}
+	p.state.timers = prune.Timers{}
 	p.result.obsolete = obsoleteData{}
 	changes, err := p.dryRun(ctx)
 	if err != nil {
 		return err
 	}
-	removal, err := p.classify(ctx)
+	situation, err := p.situation(ctx, prune.Applied)
 	if err != nil {
 		return err
 	}
-	removal = p.withoutKept(removal)
-	impact, err := p.family.Impact(removal.Deletes...)
-	if err != nil {
-		return err
+	forecast := prune.Forecast(situation)
+	outcome := func(action prune.Action) manifest.Set {
+		return forecast.Select(func(d prune.Decision) bool { return d.Outcome() == action })
 	}
-	plan := &v1alpha1.Plan{Data: template.ListData(impact.Data, maxListed), Unchanged: p.countRendered()}
+	plan := &v1alpha1.Plan{Data: template.ListData(forecast.Data(), maxListed), Unchanged: p.countRendered()}
 	missing := slices.DeleteFunc(slices.Clone(p.partial.missing), p.failed)
 	plan.Unchanged -= len(changes.Creates) + len(changes.Changes) + len(p.partial.patches) + len(missing) + len(p.failures)
 	add := func(action v1alpha1.Action, paths []string, ids ...manifest.ID) {
@@ -39,15 +39,15 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 		}
 	}
 	// Deletions come first, so that they survive truncation.
-	add(v1alpha1.ActionDelete, nil, qualifiedIDs(removal.Deletes)...)
-	add(v1alpha1.ActionOrphan, nil, qualifiedIDs(removal.Orphans)...)
+	add(v1alpha1.ActionDelete, nil, qualifiedIDs(outcome(prune.Delete))...)
+	add(v1alpha1.ActionOrphan, nil, qualifiedIDs(outcome(prune.Orphan))...)
 	for _, change := range changes.Changes {
 		if change.Rerun {
 			add(v1alpha1.ActionReplace, change.Fields, change.ID)
 		}
 	}
 	owner := p.fieldOwner()
-	for _, live := range slices.Concat(p.releasable()) {
+	for _, live := range outcome(prune.Release) {
 		id := live.QualifiedID()
 		add(v1alpha1.ActionRelease, owner.Changed(live, owner.Release(live, slices.Contains(p.ids, id))), id)
 	}
@@ -76,10 +76,11 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	if len(missing) > 0 {
 		message += "; waiting for " + summarize(missing) + " to exist"
 	}
-	brake := p.brake()
-	brake.Baseline = p.baseline(removal.Counted())
-	impact.Objects = p.weigh(ctx, removal.Counted())
-	if brake.Holds(impact, p.Now()) {
+	if blocker := forecast.Blocker(); blocker != "" {
+		kept := forecast.Select(func(d prune.Decision) bool { return d.Blocker != "" })
+		message += "; keeping " + summarize(qualifiedIDs(kept)) + untilRendered(blocker)
+	}
+	if forecast.Held(0) != nil {
 		message += "; the deletions will need approval"
 	}
 	p.setPhase(v1alpha1.PhasePlanned, "Suspended", message)

@@ -5,7 +5,6 @@ import (
 	"sync"
 	"time"
 
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -18,6 +17,7 @@ import (
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/template"
+	"zaentrum.io/zae/internal/template/prune"
 )
 
 type reconciler struct {
@@ -60,15 +60,15 @@ type pass struct {
 	failures   map[manifest.ID]failure
 	family     template.Family
 	unwatched  bool // a kind was not served, so no event will report its objects
+	unlisted   bool // observed lacks a scope
 
 	childrenPublished bool // see publishApplied
 	others            otherInstances
-	staying           manifest.Set        // obsolete objects that a relative may take over
-	dueData           sets.Set[types.UID] // see obsoleteData
+	pruned            prune.Plan          // the last one of this pass
+	keepData          bool                // see deletedAsOrphan
 	heldData          *v1alpha1.HeldPrune // the data of the children that this instance holds
 
-	remainingAccess  sets.Set[manifest.ID] // see noteRemainingAccess
-	brakeKeepsAccess bool
+	remainingAccess sets.Set[manifest.ID] // see noteRemainingAccess
 
 	deletedNamespaces map[string]bool // see inDeletedNamespace
 }
@@ -92,7 +92,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		reconciler: r, state: state, cluster: state.cluster, instance: instance, status: instance.Status.DeepCopy(),
 		owner: template.OwnerOf(instance), checkpoint: template.CheckpointOf(instance),
 		start: time.Now(), result: r.results.get(instance).result,
-		failures: map[manifest.ID]failure{}, dueData: sets.New[types.UID](), remainingAccess: sets.New[manifest.ID](),
+		failures: map[manifest.ID]failure{}, remainingAccess: sets.New[manifest.ID](),
 	}
 	p.root = func() string { return p.lineage(ctx, p.instance)[0] }
 	p.takeover = p.newTakeover(ctx)

@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
+	"zaentrum.io/zae/internal/template/prune"
 )
 
 // The root instances of one Template and their descendants form a family. They are reconciled in any order, so an object is
@@ -23,10 +24,8 @@ type otherInstances struct {
 	// has a successor.
 	successors map[manifest.ID]string
 
-	unsettled    bool   // a relative is about to render again
-	anyUnsettled bool   // so is any instance, which matters only for data
-	unfinished   bool   // a relative has not yet reported its obsolete data
-	unrendered   string // the key of a relative that cannot render, and to which any object may have moved
+	prune.Relatives
+	unfinished bool // a relative has not yet reported its obsolete data
 }
 
 // consultOthers finds the successors of objects, of which data is a subset. The pass is repeated when the answer may
@@ -49,7 +48,7 @@ func (p *pass) consultOthers(ctx context.Context, objects, data sets.Set[manifes
 			family = append(family, other)
 			wanted = objects
 		} else if result.generation < other.Generation {
-			out.anyUnsettled = true
+			out.AnyUnsettled = true
 		}
 		for _, id := range result.ids {
 			if id = id.Unversioned(); wanted.Has(id) {
@@ -61,20 +60,20 @@ func (p *pass) consultOthers(ctx context.Context, objects, data sets.Set[manifes
 		result := view.resultOf(relative)
 		isSelf := relative.UID == p.instance.UID
 		isAlone := isSelf && len(family) == 1
-		out.unsettled = out.unsettled || view.awaitsChildren(result) || (!isAlone && !view.isCurrent(relative))
+		out.Unsettled = out.Unsettled || view.awaitsChildren(result) || (!isAlone && !view.isCurrent(relative))
 		out.unfinished = out.unfinished || result.progress != finished
 		if result.outdated {
-			out.unrendered = lowestKey(out.unrendered, relative.Key())
+			out.Unrendered = lowestKey(out.Unrendered, relative.Key())
 		}
 		// A deleted instance may itself be what its parent waits for.
 		if result.unwritten != "" && p.instance.DeletionTimestamp == nil && !isSelf {
-			out.unrendered = lowestKey(out.unrendered, result.unwritten)
+			out.Unrendered = lowestKey(out.Unrendered, result.unwritten)
 		}
 	}
 	if p.rootIsDeleted(ctx, p.instance) { // that asks for the deletions
-		out.unrendered = ""
+		out.Unrendered = ""
 	}
-	out.anyUnsettled = out.anyUnsettled || out.unsettled
+	out.AnyUnsettled = out.AnyUnsettled || out.Unsettled
 	return out, nil
 }
 

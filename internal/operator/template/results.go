@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
+	"zaentrum.io/zae/internal/template/prune"
 )
 
 // progress is how far an instance has come with the objects that it rendered last.
@@ -42,7 +43,7 @@ type result struct {
 	unwritten string                  // the key of a child that it failed to write
 
 	obsolete obsoleteData
-	verdict  childVerdict
+	verdict  prune.Verdict
 }
 
 type childVersion struct {

@@ -11,12 +11,13 @@ import (
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
+	"zaentrum.io/zae/internal/template/prune"
 )
 
 // A parent retires an obsolete child that it cannot delete yet, because of a grace period, a handover or a failure. The
 // mark is stored, so that a restart does not bring the child's grants back.
 
-// retire is the pass of a retired instance. It revokes all access and lets relatives take the objects that they render.
+// retire is the pass of a retired instance. It prunes everything but its data, and lets relatives take what they render.
 // The parent's brake has counted these deletions.
 func (p *pass) retire(ctx context.Context) error {
 	scopes, err := p.recorded()
@@ -31,42 +32,15 @@ func (p *pass) retire(ctx context.Context) error {
 	p.partial.desired = nil
 	p.result.obsolete = obsoleteData{}
 	p.state.drift = driftBackoff{}
-	p.state.grace = graceTimers{}
 
-	releaseErr := p.releaseAll(ctx, partialBindings(scopes)) // checked last, so that it delays no other revocation
-	if err := p.observeForRemoval(ctx, scopes, p.listCached); err != nil {
+	var partialErr error // checked last, so that it delays no revocation
+	p.partial.obsolete, partialErr = p.listPartial(ctx, scopes)
+	if err := p.pruneAll(ctx, prune.Retired, scopes, p.listCached); err != nil {
 		return err
 	}
-	if err := p.handOverData(ctx); err != nil {
-		return err
-	}
-	removal, err := p.classify(ctx)
-	if err != nil {
-		return err
-	}
-	if err := p.revokeHandedOver(ctx, removal); err != nil {
-		return err
-	}
-	revoked := p.withoutMoving(p.grants(removal.Deletes))
-	if _, err := p.delete(ctx, revoked); err != nil {
-		return err
-	}
-	if err := p.retireChildren(ctx, without(removal.Deletes, revoked)); err != nil {
-		return err
-	}
-	p.setAppliedObjects(without(p.observed.Owned, revoked))
+	p.setAppliedObjects(p.pruned.Select(func(d prune.Decision) bool { return !d.Removes() }))
 	p.setWaiting("no longer rendered by "+p.instance.Parent()+", which will delete it", nil)
-	return releaseErr
-}
-
-// retireChildren marks the instances among the obsolete objects.
-func (p *pass) retireChildren(ctx context.Context, obsolete manifest.Set) error {
-	for _, child := range instancesIn(obsolete) {
-		if err := p.markRetired(ctx, child, ownerUID(child.Unstructured())); err != nil {
-			return err
-		}
-	}
-	return nil
+	return partialErr
 }
 
 // resumeChildren removes the mark from the children that were applied, and publishes their versions. A child whose update

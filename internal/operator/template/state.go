@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/lastwrite"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template/prune"
 )
 
 // instanceState is kept between reconciles. A restart loses nothing that matters for safety.
@@ -25,8 +26,7 @@ type instanceState struct {
 	patched    map[manifest.ID]appliedFields
 	records    map[manifest.ID]fieldRecord
 	drift      driftBackoff
-	grace      graceTimers
-	grants     graceTimers          // on the real clock; see maxGrantWait
+	timers     prune.Timers
 	brake      v1alpha1.BrakeStatus // a copy, in case the status is lost
 	childBrake v1alpha1.BrakeStatus // likewise
 	failures   int

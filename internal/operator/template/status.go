@@ -209,8 +209,8 @@ func (p *pass) describePending(pending *v1alpha1.PendingPrune) string {
 	}
 	data := describeData(&pending.Data)
 	switch {
-	case p.others.unrendered != "":
-		return "; keeping " + data + untilRendered(p.others.unrendered)
+	case p.pruned.Blocker() != "":
+		return "; keeping " + data + untilRendered(p.pruned.Blocker())
 	case pending.BlockedBy != "":
 		return fmt.Sprintf("; deleting %s needs the approval of instance %s", data, pending.BlockedBy)
 	default:
@@ -237,8 +237,8 @@ func (p *pass) describeApproval(held *v1alpha1.HeldPrune) string {
 	if held.Data != nil {
 		message += "; this deletes " + describeData(held.Data)
 	}
-	if p.others.unrendered != "" {
-		message += "; first correct instance " + p.others.unrendered + ", because objects may have moved to it"
+	if p.others.Unrendered != "" {
+		message += "; first correct instance " + p.others.Unrendered + ", because objects may have moved to it"
 	}
 	return message
 }

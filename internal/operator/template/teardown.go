@@ -9,9 +9,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/operator"
-	"zaentrum.io/zae/internal/template"
+	"zaentrum.io/zae/internal/template/prune"
 )
 
 // Garbage collection never deletes data, keys or children: zae drops the ownerReferences that a template renders on them, unless
@@ -28,84 +27,54 @@ func (p *pass) teardown(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	keepData, err := p.deletedAsOrphan(ctx)
-	if err != nil {
+	if p.keepData, err = p.deletedAsOrphan(ctx); err != nil {
 		return err
 	}
 	p.cluster.Isolate = false // a missing permission or an unavailable webhook is not a refusal
-	// Fields are released first, because they may refer to the other objects. The error is checked last, so that it delays
-	// nothing else.
-	releaseErr := p.releaseAll(ctx, scopes)
+	// Fields are released first. The error is checked last, so that it delays nothing else.
+	var releaseErr error
+	p.partial.obsolete, releaseErr = p.listPartial(ctx, scopes)
+	if err := p.pruneAll(ctx, prune.TornDown, nil, p.listLive); releaseErr == nil {
+		releaseErr = err
+	}
+	p.partial.obsolete = nil
 	for {
-		if err := p.observeForRemoval(ctx, scopes, p.listLive); err != nil {
+		if err := p.pruneAll(ctx, prune.TornDown, scopes, p.listLive); err != nil {
 			return err
 		}
-		if len(p.observed.Owned) == 0 {
-			if releaseErr != nil {
-				return releaseErr
-			}
-			return p.finalize(ctx, keepData)
-		}
-		removal, err := p.classify(ctx)
-		if err != nil {
-			return err
-		}
-		if p.others.anyUnsettled && len(template.DataIn(p.observed.Owned)) > 0 {
-			p.deleteGrants(ctx)
-			return waitingError("waiting for other instances, which may render the same data, to be reconciled")
-		}
-		// A teardown does not wait for successors. It orphans their objects, but never a grant.
-		handed := slices.DeleteFunc(p.grants(removal.Orphans), func(o manifest.Object) bool { return !p.awaitsTakeover(o) })
-		removal.Orphans = without(removal.Orphans, handed)
-		removal.Deletes = append(removal.Deletes, handed...)
-		if keepData {
-			removal = removal.Orphaning(mayHoldData)
-		}
-		if len(removal.Orphans) > 0 {
-			if err := p.orphan(ctx, removal.Orphans); err != nil {
-				return err
-			}
+		switch {
+		case len(p.observed.Owned) == 0 && releaseErr != nil:
+			return releaseErr
+		case len(p.observed.Owned) == 0:
+			return p.finalize(ctx)
+		case slices.ContainsFunc(p.pruned.Decisions, prune.Decision.Removes):
 			continue
-		}
-		current := 0
-		for _, o := range p.observed.Owned {
-			current = max(current, template.Stage(o.ID()))
-		}
-		objects := slices.DeleteFunc(removal.Deletes, func(o manifest.Object) bool { return template.Stage(o.ID()) < current })
-		if len(objects) == 0 {
+		case p.pruned.Has(prune.Unsettled):
+			return waitingError("waiting for other instances, which may render the same data, to be reconciled")
+		case p.pruned.Has(prune.RelativeFailed):
+			return waitingError("keeping its data" + untilRendered(p.pruned.Blocker()))
+		default:
 			return waitingError("waiting for the finalizers of " + summarize(p.observed.Terminating))
-		}
-		if p.others.unrendered != "" {
-			objects = slices.DeleteFunc(objects, manifest.Object.IsData)
-			if len(objects) == 0 {
-				return waitingError("keeping its data" + untilRendered(p.others.unrendered))
-			}
-		}
-		if _, err := p.delete(ctx, objects); err != nil {
-			return err
 		}
 	}
 }
 
-// observeForRemoval fails if a kind cannot be listed, because other deletions could cascade to unseen data. It still
-// deletes the grants.
-func (p *pass) observeForRemoval(ctx context.Context, scopes inventory, list lister) error {
-	err := p.observe(ctx, scopes, list)
-	if err != nil && p.observeListable(ctx, scopes, list) == nil {
-		p.deleteGrants(ctx)
+// pruneAll prunes the objects of an instance that renders nothing. It fails if a kind cannot be listed, but still revokes
+// access.
+func (p *pass) pruneAll(ctx context.Context, mode prune.Mode, scopes inventory, list lister) error {
+	listErr, err := p.observeListable(ctx, scopes, list)
+	if err != nil {
+		return err
+	}
+	err = p.prune(ctx, mode)
+	if listErr != nil {
+		return listErr
 	}
 	return err
 }
 
-// deleteGrants is for a removal that cannot continue. The pass reports why, and is retried.
-func (p *pass) deleteGrants(ctx context.Context) {
-	if p.loadFamily(ctx) == nil {
-		_, _ = p.delete(ctx, p.grants(p.obsolete()))
-	}
-}
-
-func (p *pass) finalize(ctx context.Context, orphaned bool) error {
-	if orphaned { // otherwise the marker is garbage collected
+func (p *pass) finalize(ctx context.Context) error {
+	if p.keepData { // otherwise the marker is garbage collected
 		if err := p.deleteCascadeMarker(ctx); err != nil {
 			return err
 		}

@@ -1,0 +1,120 @@
+package template
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
+	"zaentrum.io/zae/internal/template/prune"
+)
+
+// keptObject is an obsolete object that the controller prunes only once a failure is resolved.
+type keptObject struct {
+	Object string       `json:"object"`
+	Reason prune.Reason `json:"reason"`
+	// BlockedBy is the instance that cannot render.
+	BlockedBy string `json:"blockedBy,omitempty"`
+
+	exit string
+}
+
+var planActions = map[prune.Action]templates.Action{
+	prune.Delete: templates.ActionDelete, prune.Orphan: templates.ActionOrphan, prune.Release: templates.ActionRelease,
+}
+
+// forecast adds to d what the controller would decide about the obsolete objects of an instance.
+func (p *predictor) forecast(ctx context.Context, d *instanceDiff, mode prune.Mode, live *templates.TemplateInstance, obsolete, rendered manifest.Set) error {
+	p.recordObsolete(obsolete, d.path[0])
+	whole, partial := template.SplitPartial(rendered)
+	inventory := prune.Inventory{
+		Instance: live, Family: p.family, Owned: sortedObjects(p.source.owned(ctx, live)), Obsolete: obsolete,
+		Partial: partial, ObsoletePartial: p.obsoletePartial(ctx, live, rendered), DesiredPartial: partial, Failed: sets.New[manifest.ID](),
+	}
+	for _, o := range whole {
+		id := o.QualifiedID()
+		inventory.Rendered = append(inventory.Rendered, id)
+		if slices.ContainsFunc(d.Failures, func(f templates.ObjectFailure) bool { return f.Object == id.String() }) {
+			inventory.Failed.Insert(id)
+		}
+	}
+	situation, err := prune.Observe(mode, inventory)
+	if err != nil {
+		return err
+	}
+	situation.Relatives.Unrendered = p.blockers[p.familyOf(d.path[0])]
+	situation.Brakes = prune.BrakesOf(&live.Status)
+	situation.Now = p.now
+	plan := prune.Forecast(situation)
+	for _, action := range []prune.Action{prune.Release, prune.Delete, prune.Orphan} {
+		for _, o := range plan.Select(func(d prune.Decision) bool { return d.Outcome() == action }) {
+			d.Plan.Add(change(planActions[action], o, nil))
+		}
+	}
+	for _, decision := range plan.Decisions {
+		if decision.Outcome() == prune.Keep {
+			d.Kept = append(d.Kept, keptObject{decision.Live.QualifiedID().String(), decision.Reason, decision.Blocker, decision.Exit})
+		}
+		if !decision.Child && decision.Reason != prune.NearFailure {
+			p.data = append(p.data, decision.Impact.Data...)
+		}
+	}
+	d.decisions = plan.Decisions
+	d.Plan.Data = template.ListData(plan.Data(), len(plan.Data()))
+	d.PruneHeld = plan.Held(0) != nil
+	return nil
+}
+
+// visitDropped plans the teardown of the children that an instance deletes, or the retirement of those that it must keep.
+func (p *predictor) visitDropped(ctx context.Context, parent instanceDiff) {
+	for _, decision := range parent.decisions {
+		child := p.family.Instance(decision.Live)
+		mode := prune.TornDown
+		if decision.Outcome() != prune.Delete {
+			mode = prune.Retired
+		}
+		dropped := mode == prune.TornDown || decision.Action == prune.Retire
+		if child == nil || !dropped || !p.enter(ctx, child.Key()) {
+			continue
+		}
+		d := instanceDiff{Instance: child.Key(), template: child.TemplateKey(), path: append(slices.Clone(parent.path), child.Key())}
+		owned := p.source.owned(ctx, child)
+		if err := p.forecast(ctx, &d, mode, child, sortedObjects(owned), nil); err != nil {
+			d.Error = err.Error()
+		}
+		p.planKeys(ctx, &d, owned, template.Result{})
+		p.diffs = append(p.diffs, d)
+		p.visitDropped(ctx, d)
+	}
+}
+
+func (p *predictor) recordUnrendered(r template.Result) {
+	family := p.familyOf(r.Path()[0])
+	key := r.Instance.Key()
+	p.unrendered[family] = min(cmp.Or(p.unrendered[family], key), key)
+}
+
+// describeKeptObjects returns one line for each reason that keeps obsolete objects.
+func describeKeptObjects(group []instanceDiff) (lines []string) {
+	var kept []keptObject
+	for _, d := range group {
+		kept = append(kept, d.Kept...)
+	}
+	for _, same := range groupBy(kept, func(o keptObject) string { return string(o.Reason) + o.BlockedBy }) {
+		exit := same[0].exit
+		if blocker := same[0].BlockedBy; blocker != "" {
+			exit = "instance " + blocker + " renders again"
+		}
+		names := make([]string, len(same))
+		for i, o := range same {
+			names[i] = o.Object
+		}
+		lines = append(lines, "keeps "+fault.JoinFirst(names)+" until "+exit)
+	}
+	return lines
+}

@@ -1,0 +1,112 @@
+package template
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template/prune"
+)
+
+// unsavedError is a failure to save keys. It concerns only their Secret, so other pruning goes on.
+type unsavedError struct{ error }
+
+func (e unsavedError) Unwrap() error { return e.error }
+
+// execute stores the brakes, and then acts on a plan. Nothing else deletes, orphans or releases an obsolete object.
+//
+// Orphans come first, because a deletion could cascade to them. They start with Namespaces and CRDs: after a restart, nothing
+// would show that those hold data that was released before them. Fields are released next, because they may refer to the
+// objects that are deleted. Once an orphan or a deletion has failed, only access is revoked.
+func (p *pass) execute(ctx context.Context, plan prune.Plan) error {
+	p.state.timers = plan.Timers()
+	p.noteRemainingAccess(plan.RemainingAccess()...)
+	planned := sets.New[*prune.Object]()
+	byAction := map[prune.Action][]prune.Decision{}
+	for _, d := range plan.Decisions {
+		byAction[d.Action] = append(byAction[d.Action], d)
+		if d.Removes() {
+			planned.Insert(d.Object)
+		}
+		if delay := d.Until.Sub(p.Now()); !d.Until.IsZero() && (delay > 0 || d.Reason == prune.GrantWait) {
+			p.requeue(delay)
+		}
+	}
+	slices.Reverse(byAction[prune.Delete])
+
+	removed := sets.New[*prune.Object]()
+	defer func() { setBrakes(p.status, plan.Brakes(removed.Has)) }() // a deletion that keeps failing must not count on every retry
+	if plan.Counts() {
+		setBrakes(p.status, plan.Brakes(planned.Has))
+		if err := p.writeStatus(ctx); err != nil {
+			return err
+		}
+	}
+	var firstErr error
+	blocked := false
+	for _, action := range []prune.Action{prune.Orphan, prune.Release, prune.Delete, prune.Narrow, prune.Retire} {
+		var changed []manifest.ID
+		removesObjects := action == prune.Orphan || action == prune.Delete
+		for _, d := range byAction[action] {
+			if blocked && removesObjects && !d.Revokes() {
+				continue
+			}
+			done, err := p.act(ctx, d)
+			if done {
+				removed.Insert(d.Object)
+				changed = append(changed, d.Live.QualifiedID())
+			}
+			if err == nil {
+				continue
+			}
+			if firstErr == nil {
+				firstErr = err
+			}
+			_, unsaved := errors.AsType[unsavedError](err)
+			blocked = blocked || (removesObjects && !unsaved)
+			p.noteRemainingAccess(d.Live)
+		}
+		p.announce(removalEvents[action].reason, removalEvents[action].prefix, changed)
+	}
+	return because("PruneFailed", firstErr)
+}
+
+var removalEvents = map[prune.Action]struct{ reason, prefix string }{
+	prune.Orphan:  {"Orphaned", "orphaned "},
+	prune.Release: {"Released", "released the fields of "},
+	prune.Delete:  {"Pruned", "pruned "},
+}
+
+// act carries out one decision, and reports whether the instance has lost the object.
+func (p *pass) act(ctx context.Context, d prune.Decision) (removed bool, _ error) {
+	policy := orphaning{all: d.Action == prune.Orphan, instance: p.instance, siblings: p.observed.Owned, root: func(id manifest.ID) string {
+		if successor := p.cachedInstance(ctx, p.others.successors[id.Unversioned()]); successor != nil {
+			return p.lineage(ctx, successor)[0]
+		}
+		return p.root()
+	}}
+	switch d.Action {
+	case prune.Orphan:
+		return p.cluster.DeleteOrOrphan(ctx, p.owner, d.Live, policy.release)
+	case prune.Delete:
+		live, err := p.keys.saveBeforeDeletion(ctx, d.Live)
+		if err != nil {
+			return false, unsavedError{err}
+		}
+		return p.cluster.DeleteOrOrphan(ctx, p.owner, live, policy.release)
+	case prune.Release:
+		if err := p.release(ctx, d.Live); err != nil {
+			return false, fmt.Errorf("cannot release fields: %w; to leave them in place, remove the label %s from the object", err, p.fieldOwner().Key())
+		}
+		return true, nil
+	case prune.Narrow:
+		p.narrow(ctx, d.Live, d.Replacements...)
+		return false, nil
+	default:
+		return false, p.markRetired(ctx, d.Live, ownerUID(d.Live.Unstructured()))
+	}
+}

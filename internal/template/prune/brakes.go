@@ -1,0 +1,151 @@
+package prune
+
+import (
+	"cmp"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+// Creates and updates continue while a brake holds. If a restart or an error interrupts an approved deletion, the rest can be
+// held again and needs a new approval.
+
+// brakeState is a brake's answer to the objects that it counts.
+type brakeState struct {
+	brake    template.Brake
+	counted  []*Object
+	held     bool
+	approved bool
+	// undecided is true if a hold or an approval must wait, because the removal may yet prove to be a handover.
+	undecided bool
+	// partial is true if a failure hides some of the held objects, which therefore cannot be approved.
+	partial bool
+}
+
+// hasBrakes is false where the parent's brake has counted the deletions, or the user has asked for them.
+func (m Mode) hasBrakes() bool { return m == Applied || m == Failed }
+
+// isLost reports whether an object's content is going to be deleted.
+func (o *Object) isLost() bool { return !o.Orphan && !o.HandedOver && !o.HandsOverData }
+
+func (d *decider) isPostponed(o *Object) bool { return d.isNearFailure(o) || (o.Replaced && !o.Grant) }
+
+func (d *decider) isCounted(o *Object) bool {
+	return d.Mode.hasBrakes() && o.isLost() && !d.isPostponed(o) && !d.isApprovedByParent(o)
+}
+
+func (d *decider) mayApprove() bool { return d.Mode == Applied && !d.Incomplete }
+
+func (d *decider) isApprovedByParent(o *Object) bool {
+	if !d.mayApprove() || d.Relatives.Unsettled || !o.hasData() || d.isPostponed(o) {
+		return false
+	}
+	return d.Own.Approved.HasAll(o.DataUIDs...) || (d.Parent != nil && d.Parent.Approved.HasAll(o.DataUIDs...))
+}
+
+func (d *decider) isApproved(o *Object) bool {
+	return d.isApprovedByParent(o) || (d.objects.approved && d.isCounted(o))
+}
+
+// isHeld includes the orphans, unless approved deletions could cascade to them.
+func (d *decider) isHeld(o *Object) bool {
+	return d.objects.held && (d.isCounted(o) || (o.Orphan && !d.releasesData))
+}
+
+func (d *decider) judgeObjects() {
+	state := &d.objects
+	state.brake = d.Brakes.Objects
+	engaged := state.brake.Engaged
+	var impact template.Impact
+	for i := range d.Objects {
+		o := &d.Objects[i]
+		if engaged && d.isApprovedByParent(o) { // that must not release what this brake holds
+			state.brake = state.brake.Record(o.Weight, d.Now, d.BrakeWindow)
+		}
+		hidesData := d.isNearFailure(o) && o.isLost() && (o.Child || o.hasData() || o.Impact.Keys)
+		state.partial = state.partial || (engaged && hidesData) // pruning without that data would disengage the brake
+		if d.isCounted(o) {
+			state.counted = append(state.counted, o)
+			impact.Objects += o.Weight
+			impact.Data = append(impact.Data, o.Impact.Data...)
+			impact.Keys = impact.Keys || o.Impact.Keys
+		}
+	}
+	// The size is remembered, so that objects which are created while deletions wait do not make them look like a small share.
+	state.brake.Baseline = cmp.Or(state.brake.Baseline, d.Size)
+	approved := d.mayApprove() && d.Approval != "" && len(state.counted) > 0 && d.Approval == digest(state.counted)
+	holds := !approved && state.brake.Holds(impact, d.Now)
+	state.undecided = d.Mode == Applied && d.Relatives.Unsettled && (approved || (holds && !engaged))
+	state.held = holds || state.undecided || state.partial
+	state.approved = approved && !state.held
+	if d.Mode == Applied && !state.undecided && !state.partial {
+		state.brake.Engaged = holds
+	}
+}
+
+// after returns the brake once some of its objects are removed.
+func (s brakeState) after(removed func(*Object) bool, d *decider) template.Brake {
+	count := 0
+	outstanding := s.partial
+	for _, o := range s.counted {
+		if removed(o) {
+			count += o.Weight
+		} else {
+			outstanding = true
+		}
+	}
+	brake := s.brake.Record(count, d.Now, d.BrakeWindow)
+	if s.approved { // the approval also covers the deletions that led to the hold
+		brake.Recent = nil
+	}
+	if !outstanding {
+		brake.Baseline = 0
+	}
+	return brake
+}
+
+// digest identifies a set of deletions by UID, so that an old approval never covers recreated objects or new data.
+func digest(objects []*Object) string {
+	var uids, data []types.UID
+	for _, o := range objects {
+		uids = append(uids, o.UID)
+		data = append(data, o.DataUIDs...)
+	}
+	if countNested(objects) > 0 {
+		slices.Sort(data)
+		uids = append(uids, data...)
+	}
+	return object.Hash(uids)
+}
+
+func countNested(objects []*Object) (n int) {
+	for _, o := range objects {
+		n += max(o.Impact.Objects-1, 0)
+	}
+	return n
+}
+
+func (s brakeState) describe(limit int) *templates.HeldPrune {
+	if !s.held || s.undecided || s.partial {
+		return nil
+	}
+	held := &templates.HeldPrune{Digest: digest(s.counted), Count: len(s.counted), Nested: countNested(s.counted)}
+	var data manifest.Set
+	for i, o := range s.counted {
+		data = append(data, o.Impact.Data...)
+		name := o.Live.QualifiedID().String()
+		if o.Fields {
+			name = "fields of " + name
+		}
+		if i < limit {
+			held.Objects = append(held.Objects, name)
+		}
+	}
+	held.Data = template.ListData(data, limit)
+	return held
+}

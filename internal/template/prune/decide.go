@@ -1,0 +1,97 @@
+package prune
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// decider adds to a situation what depends on all of its objects together.
+type decider struct {
+	Situation
+	timers        Timers
+	objects       brakeState
+	teardownWaits bool // for instances that may render its data or keys
+	releasesData  bool // a parent's approval covers some data
+}
+
+// Decide returns what happens to each object. It modifies nothing that it is given.
+func Decide(s Situation) Plan {
+	d := &decider{Situation: s}
+	for i := range s.Objects {
+		o := &s.Objects[i]
+		holdsData := !o.Child && (o.hasData() || o.Impact.Keys)
+		d.teardownWaits = d.teardownWaits || (s.Mode == TornDown && s.Relatives.AnyUnsettled && holdsData)
+		d.releasesData = d.releasesData || d.isApprovedByParent(o)
+	}
+	d.judgeObjects()
+	d.startTimers()
+
+	plan := Plan{Decisions: make([]Decision, len(s.Objects)), decider: d}
+	for i := range s.Objects {
+		decision := d.decide(&s.Objects[i])
+		if decision.Action == Delete && d.hasGracePeriod(decision.Object) {
+			d.timers.data.deleted = append(d.timers.data.deleted, decision.UID)
+		}
+		plan.Decisions[i] = decision
+	}
+	return plan
+}
+
+func (d *decider) decide(o *Object) Decision {
+	rule := Rules[slices.IndexFunc(Rules, func(r Rule) bool { return r.applies(d, o) })]
+	decision := Decision{Object: o, Action: rule.Action, Reason: rule.Reason, Exit: rule.Exit}
+	if o.Fields && (rule.Action == Delete || rule.Action == Orphan) {
+		decision.Action = Release
+	}
+	deletedLater := o.Child && !o.Orphan && !o.HandedOver && d.Mode != TornDown
+	if rule.Action == Retire && !deletedLater {
+		decision.Action = Keep
+	}
+	switch rule.Reason {
+	case GrantWait:
+		decision.Until = d.timers.grantDeadline(o.UID)
+	case GracePeriod:
+		decision.Until = d.graceDeadline(o)
+	case RelativeFailed:
+		decision.Blocker = d.blocker(o)
+	}
+	return decision
+}
+
+// startTimers advances the timers. Data gets a new grace period after a hold, and once a relative renders again, because only
+// then is it known to be obsolete.
+func (d *decider) startTimers() {
+	var grants, data []types.UID
+	for i := range d.Objects {
+		o := &d.Objects[i]
+		if o.Grant {
+			grants = append(grants, o.UID)
+		}
+		if d.hasGracePeriod(o) && d.isCounted(o) && !d.objects.held {
+			data = append(data, o.UID)
+		}
+	}
+	d.timers = Timers{grants: d.Timers.grants.update(grants, d.Now)}
+	if d.Mode == Failed {
+		d.timers.data = d.Timers.data
+		d.timers.blocked = d.Timers.blocked
+		return
+	}
+	d.timers.blocked = d.Relatives.Unrendered != ""
+	previous := d.Timers.data
+	if d.Timers.blocked && !d.timers.blocked {
+		previous = timerSet{}
+	}
+	d.timers.data = previous.update(data, d.Now)
+}
+
+// Forecast is Decide for a plan, in which the other instances are reconciled and nothing is approved yet.
+func Forecast(s Situation) Plan {
+	s.Relatives.Unsettled = false
+	s.Relatives.AnyUnsettled = false
+	s.Approval = ""
+	s.Parent = nil
+	s.Own = Verdict{}
+	return Decide(s)
+}

@@ -1,0 +1,138 @@
+package prune
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+// Inventory is what an instance has and renders.
+type Inventory struct {
+	Instance *templates.TemplateInstance
+	Family   template.Family
+
+	// Owned and Partial are the live objects, and Obsolete and ObsoletePartial those that are no longer rendered.
+	Owned, Obsolete          manifest.Set
+	Partial, ObsoletePartial manifest.Set
+
+	// Rendered identifies the objects to own as a whole, of which Desired are those that can be applied.
+	Rendered                []manifest.ID
+	Desired, DesiredPartial manifest.Set
+
+	Failed      sets.Set[manifest.ID]
+	Terminating []manifest.ID // desired objects that wait for a deletion
+	// KeepData is true for a deletion with the propagation policy Orphan.
+	KeepData bool
+	// InDeletedNamespace may be nil.
+	InDeletedNamespace func(manifest.ID) bool
+}
+
+// Observe returns the facts about the obsolete objects. After an error, the situation is Incomplete, but still suffices to
+// revoke access.
+func Observe(mode Mode, in Inventory) (Situation, error) {
+	s := Situation{Mode: mode}
+	if len(in.Obsolete)+len(in.ObsoletePartial) == 0 {
+		return s, nil
+	}
+	s.Size = in.Family.Size(in.Instance, slices.Concat(in.Owned, in.Partial, in.ObsoletePartial))
+	isolation := template.NewIsolation(in.Failed, in.Family)
+	objects, err := in.observeWhole(mode, isolation)
+	s.Objects = append(objects, in.observePartial(isolation)...)
+	s.Incomplete = err != nil
+	return s, err
+}
+
+func (in Inventory) observeWhole(mode Mode, isolation template.Isolation) (objects []Object, firstErr error) {
+	family := in.Family
+	removal, firstErr := family.Classify(in.Instance, in.Owned, in.Obsolete)
+	orphans := template.UnversionedIDs(slices.Concat(removal.Orphans, in.DesiredPartial))
+	handedData := template.UnversionedIDs(template.DataIn(in.Obsolete)).Intersection(family.HandedOver)
+	withHolders := template.UnversionedIDs(template.HandedOver(in.Obsolete, handedData))
+	namespaces := template.Namespaces(in.Rendered)
+	dataOwners := sets.New[types.UID]()
+	lastStage := 0
+	for _, live := range in.Owned {
+		lastStage = max(lastStage, template.Stage(live.ID()))
+		for _, owner := range live.Unstructured().GetOwnerReferences() {
+			if live.IsData() {
+				dataOwners.Insert(owner.UID)
+			}
+		}
+	}
+	for _, live := range in.Obsolete {
+		id := live.QualifiedID()
+		o := newObject(live)
+		o.Child = template.IsInstance(id)
+		o.HandedOver = family.IsHandedOver(live)
+		o.HandsOverData = withHolders.Has(id.Unversioned())
+		o.HandsOverBeneath = slices.ContainsFunc(family.ObjectsBeneath(live), family.IsHandedOver)
+		o.MayHaveMoved = family.MayHaveMoved(in.Instance, namespaces, live)
+		o.Orphan = !o.HandedOver && (orphans.Has(id.Unversioned()) || (in.KeepData && template.MayHoldData(live)))
+		// If a retired instance is itself a grant, so is everything that it takes with it.
+		partOfGrant := in.Instance.Retired() && template.IsGrantInstance(in.Instance) && !template.MayHoldData(live) && !o.HandedOver
+		o.Grant = family.IsGrant(live) || partOfGrant
+		o.NearFailure = isolation.Keeps(live)
+		o.Replaced = slices.ContainsFunc(in.Terminating, func(other manifest.ID) bool { return other.GVK().GroupKind() == id.GVK().GroupKind() })
+		o.HasDependents = template.Stage(id) < lastStage
+		o.OwnsData = dataOwners.Has(o.UID)
+		if mode == Failed {
+			o.Replacements = template.Replacements(live, in.Desired)
+		}
+		if !o.Orphan && !o.HandedOver {
+			impact, err := family.Impact(live)
+			if firstErr == nil {
+				firstErr = err
+			}
+			o.Impact = impact
+			o.DataUIDs = template.UIDs(impact.Data)
+			o.Weight = in.weigh(mode, live)
+		}
+		objects = append(objects, o)
+	}
+	return objects, firstErr
+}
+
+func (in Inventory) observePartial(isolation template.Isolation) (objects []Object) {
+	for _, live := range in.ObsoletePartial {
+		id := live.QualifiedID()
+		o := newObject(live)
+		o.Fields = true
+		o.Orphan = slices.Contains(in.Rendered, id) || !template.FieldOwner(in.Instance.Key()).Removes(live)
+		o.NearFailure = isolation.KeepsFields(id)
+		o.Weight = in.weigh(Applied, live)
+		objects = append(objects, o)
+	}
+	return objects
+}
+
+func newObject(live manifest.Object) Object {
+	return Object{Live: live, UID: live.Unstructured().GetUID(), Access: template.MayGrantAccess(live)}
+}
+
+// weigh leaves out whatever Kubernetes deletes with a namespace, and a child that has nothing else.
+func (in Inventory) weigh(mode Mode, live manifest.Object) int {
+	beneath := in.Family.Beneath(manifest.Set{live})
+	if in.InDeletedNamespace == nil || !mode.hasBrakes() { // the check can send a request
+		return 1 + beneath
+	}
+	if in.InDeletedNamespace(live.QualifiedID()) {
+		return 0
+	}
+	deleted := 0
+	if child := in.Family.Instance(live); child != nil {
+		for _, id := range in.Family.Rendered(child) {
+			if in.InDeletedNamespace(id) {
+				deleted++
+			}
+		}
+	}
+	if deleted > 0 && deleted >= beneath {
+		return 0
+	}
+	return 1 + beneath - deleted
+}

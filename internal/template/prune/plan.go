@@ -1,0 +1,167 @@
+package prune
+
+import (
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+// Decision is what happens to one object, and why.
+type Decision struct {
+	*Object
+	Action Action
+	Reason Reason
+	// Exit is that of the rule. Until is set if a timer ends the wait, and Blocker if the repair of that instance does.
+	Exit    string
+	Until   time.Time
+	Blocker string
+}
+
+// Removes reports whether the instance loses the object now.
+func (d Decision) Removes() bool {
+	return d.Action == Delete || d.Action == Orphan || d.Action == Release
+}
+
+// Outcome returns what a plan lists for the object: what happens to it by itself or after an approval, or Keep if a failure
+// must be resolved first.
+func (d Decision) Outcome() Action {
+	switch {
+	case slices.Contains([]Reason{NearFailure, InstanceFailed, AwaitsParent, RelativeFailed}, d.Reason):
+		return Keep
+	case d.Fields:
+		return Release
+	case d.isLost():
+		return Delete
+	default:
+		return Orphan
+	}
+}
+
+// Plan holds a decision for each object, in their order. The zero value has none.
+type Plan struct {
+	Decisions []Decision
+	decider   *decider
+}
+
+// Select returns the objects whose decision matches.
+func (p Plan) Select(matches func(Decision) bool) (objects manifest.Set) {
+	for _, d := range p.Decisions {
+		if matches(d) {
+			objects = append(objects, d.Live)
+		}
+	}
+	return objects
+}
+
+// Has reports whether one of the reasons applies to any object.
+func (p Plan) Has(reasons ...Reason) bool {
+	return slices.ContainsFunc(p.Decisions, func(d Decision) bool { return slices.Contains(reasons, d.Reason) })
+}
+
+// Timers returns the timers for the next situation.
+func (p Plan) Timers() Timers { return p.decider.timers }
+
+// Brakes returns the next state of the brakes, given the objects that were removed.
+func (p Plan) Brakes(removed func(*Object) bool) Brakes {
+	d := p.decider
+	if !d.Mode.hasBrakes() {
+		return d.Brakes
+	}
+	return Brakes{Objects: d.objects.after(removed, d)}
+}
+
+// Counts reports whether the brakes must be stored before the removals, so that a restart cannot reset their count.
+func (p Plan) Counts() bool {
+	return slices.ContainsFunc(p.Decisions, func(d Decision) bool { return d.Reason == Obsolete && p.decider.isCounted(d.Object) })
+}
+
+// Held describes the deletions that an approval would release, or returns nil.
+func (p Plan) Held(limit int) *templates.HeldPrune { return p.decider.objects.describe(limit) }
+
+// Data returns the data that is lost now or later, unless the instance's own failure postpones that.
+func (p Plan) Data() (data manifest.Set) {
+	for _, d := range p.Decisions {
+		if d.Reason != NearFailure {
+			data = append(data, d.Impact.Data...)
+		}
+	}
+	return data
+}
+
+// isPending reports whether data is deleted once its grace period has ended and the other instances agree.
+func (p Plan) isPending(d Decision) bool {
+	waits := slices.Contains([]Reason{Unsettled, RelativeFailed, HeldByParent, GracePeriod}, d.Reason)
+	return waits && p.decider.hasGracePeriod(d.Object)
+}
+
+// Pending describes the data that waits, or returns nil.
+func (p Plan) Pending(limit int) *templates.PendingPrune {
+	var data manifest.Set
+	pending := &templates.PendingPrune{}
+	for _, d := range p.Decisions {
+		if !p.isPending(d) {
+			continue
+		}
+		if deadline := p.decider.graceDeadline(d.Object); len(data) == 0 || deadline.Before(pending.DeleteAfter.Time) {
+			pending.DeleteAfter = metav1.NewTime(deadline).Rfc3339Copy()
+		}
+		data = append(data, d.Impact.Data...)
+	}
+	if len(data) == 0 {
+		return nil
+	}
+	pending.Data = *template.ListData(data, limit)
+	pending.BlockedBy = p.Blocker()
+	if parent := p.decider.Parent; pending.BlockedBy == "" && parent != nil && parent.Held {
+		pending.BlockedBy = parent.Parent
+	}
+	return pending
+}
+
+// Due returns the data whose grace period has ended, which the parent is to count.
+func (p Plan) Due() sets.Set[types.UID] {
+	due := sets.New[types.UID]()
+	for _, d := range p.Decisions {
+		waited := p.isPending(d) || (d.Reason == ChildHandsOver && p.decider.hasGracePeriod(d.Object))
+		if waited && !p.decider.timers.blocked && !p.decider.Now.Before(p.decider.graceDeadline(d.Object)) {
+			due.Insert(d.DataUIDs...)
+		}
+	}
+	return due
+}
+
+// Blocker returns the key of an instance that must be corrected before some object is pruned, or "".
+func (p Plan) Blocker() string {
+	for _, d := range p.Decisions {
+		if d.Blocker != "" {
+			return d.Blocker
+		}
+	}
+	return ""
+}
+
+// Staying returns the objects that wait for other instances, apart from the Pending data.
+func (p Plan) Staying() manifest.Set {
+	return p.Select(func(d Decision) bool {
+		waits := slices.Contains([]Reason{AwaitsSuccessor, Unsettled, GrantWait, RelativeFailed, ChildHandsOver}, d.Reason)
+		undecided := d.Reason == Held && p.decider.objects.undecided
+		return (waits || undecided) && !p.isPending(d) && p.decider.Mode != TornDown
+	})
+}
+
+// RemainingAccess returns the objects that may grant access, and that a failure or a brake keeps. A retired child reports its
+// own.
+func (p Plan) RemainingAccess() manifest.Set {
+	return p.Select(func(d Decision) bool {
+		held := d.Reason == Held && !p.decider.objects.undecided
+		postponed := slices.Contains([]Reason{NearFailure, AwaitsRecreation, InstanceFailed, RelativeFailed}, d.Reason)
+		return d.Access && d.isLost() && (held || (postponed && !d.Child))
+	})
+}

@@ -1,0 +1,152 @@
+package prune
+
+import "time"
+
+// Action is what happens to an object now.
+type Action string
+
+// The actions.
+const (
+	Keep    Action = "Keep"
+	Retire  Action = "Retire" // keep a child, and make it prune everything but its data
+	Orphan  Action = "Orphan"
+	Release Action = "Release" // remove the instance's fields
+	Narrow  Action = "Narrow"  // remove the subjects that no replacement admits
+	Delete  Action = "Delete"  // after saving its keys
+)
+
+// Reason names the rule that applies to an object.
+type Reason string
+
+// The reasons, in the order of Rules.
+const (
+	DataHandedOver   Reason = "DataHandedOver"
+	AwaitsSuccessor  Reason = "AwaitsSuccessor"
+	NearFailure      Reason = "NearFailure"
+	AwaitsRecreation Reason = "AwaitsRecreation"
+	Approved         Reason = "Approved"
+	Held             Reason = "Held"
+	InstanceFailed   Reason = "InstanceFailed"
+	AwaitsParent     Reason = "AwaitsParent"
+	Unsettled        Reason = "Unsettled"
+	Orphaned         Reason = "Orphaned"
+	TeardownOrder    Reason = "TeardownOrder"
+	GrantWait        Reason = "GrantWait"
+	RelativeFailed   Reason = "RelativeFailed"
+	HeldByParent     Reason = "HeldByParent"
+	GracePeriod      Reason = "GracePeriod"
+	ChildHandsOver   Reason = "ChildHandsOver"
+	Renamed          Reason = "Renamed"
+	Obsolete         Reason = "Obsolete"
+)
+
+// Rule is one row of the deletion table in docs/reference/templates.md.
+type Rule struct {
+	Reason Reason
+	// Action is adapted to the object: only a child is retired, and fields are released.
+	Action Action
+	// Exit is what ends the wait of an object that stays.
+	Exit string
+
+	applies func(*decider, *Object) bool
+}
+
+// Rules decide what happens to an obsolete object. The first one that applies wins. Those up to Held do not retire a child,
+// because the brake has not let it pass.
+var Rules = []Rule{
+	{DataHandedOver, Orphan, "", func(d *decider, o *Object) bool {
+		return o.HandsOverData && !d.Incomplete
+	}},
+	// The object keeps its owner, so that it is still pruned if the successor drops it first.
+	{AwaitsSuccessor, Keep, "the successor takes it over", func(d *decider, o *Object) bool {
+		return o.HandedOver && !o.Grant && d.Mode != TornDown
+	}},
+	{NearFailure, Keep, "the failure is resolved", (*decider).isNearFailure},
+	// A desired object can stay Terminating for days, so it delays only what it may be replacing.
+	{AwaitsRecreation, Keep, "the other object is recreated", func(_ *decider, o *Object) bool {
+		return o.Replaced && !o.Grant
+	}},
+	{Approved, Delete, "", (*decider).isApproved},
+	{Held, Keep, "it is approved", (*decider).isHeld},
+	{InstanceFailed, Retire, "the failure is resolved", func(d *decider, o *Object) bool {
+		unaffected := o.Grant || o.Fields || (o.Revokes() && !o.NearFailure)
+		return (d.Mode == Failed || d.Incomplete) && !unaffected
+	}},
+	// An orphan waits too, because the parent must see it to keep its Namespace.
+	{AwaitsParent, Retire, "the parent deletes the child", func(d *decider, o *Object) bool {
+		return d.Mode == Retired && (o.hasData() || o.Orphan || o.OwnsData) && !o.Grant && !o.Fields
+	}},
+	{Unsettled, Retire, "the other instances are reconciled", (*decider).isUnsettled},
+	{Orphaned, Orphan, "", func(_ *decider, o *Object) bool {
+		return o.Orphan || (o.HandedOver && !o.Grant)
+	}},
+	// The teardown of a child may need its parent's grants, unless it cannot begin anyway.
+	{TeardownOrder, Keep, "the earlier objects are gone", func(d *decider, o *Object) bool {
+		return d.Mode == TornDown && o.HasDependents && !d.Incomplete && !d.teardownWaits
+	}},
+	{GrantWait, Retire, "two seconds have passed", func(d *decider, o *Object) bool {
+		moving := d.Relatives.Unsettled || o.HandedOver || o.HandsOverBeneath
+		return o.Grant && moving && d.Mode != TornDown && d.Now.Before(d.timers.grantDeadline(o.UID))
+	}},
+	{RelativeFailed, Retire, "that instance renders again", func(d *decider, o *Object) bool {
+		return d.blocker(o) != ""
+	}},
+	{HeldByParent, Retire, "the parent is approved", func(d *decider, o *Object) bool {
+		return d.hasGracePeriod(o) && d.Parent != nil && d.Parent.Held && !d.Parent.Cleared.HasAll(o.DataUIDs...)
+	}},
+	{GracePeriod, Retire, "the grace period ends", func(d *decider, o *Object) bool {
+		return d.hasGracePeriod(o) && (d.Now.Before(d.graceDeadline(o)) || !d.isCleared(o))
+	}},
+	{ChildHandsOver, Retire, "the successors take its objects over", func(d *decider, o *Object) bool {
+		return o.HandsOverBeneath && !o.Grant && d.Mode != TornDown
+	}},
+	{Renamed, Narrow, "the new binding is applied", func(_ *decider, o *Object) bool {
+		return len(o.Replacements) > 0 && !o.HandedOver
+	}},
+	{Obsolete, Delete, "", func(*decider, *Object) bool { return true }},
+}
+
+// isNearFailure is for the apply itself. Once the instance has failed, the brake counts such objects too, because it must let
+// a child pass before that is retired.
+func (d *decider) isNearFailure(o *Object) bool {
+	return o.NearFailure && !o.Grant && (d.Mode == Applied || o.Fields)
+}
+
+// isUnsettled covers the moment in which an object may yet prove to be handed over.
+func (d *decider) isUnsettled(o *Object) bool {
+	if o.Grant || o.Fields {
+		return false
+	}
+	if d.Mode == TornDown {
+		return d.teardownWaits
+	}
+	return d.Relatives.Unsettled || (o.hasData() && d.Relatives.AnyUnsettled)
+}
+
+// blocker returns the key of a relative to which an object may have moved, but which cannot show that.
+func (d *decider) blocker(o *Object) string {
+	if d.Mode == TornDown && (o.Child || !o.hasData()) { // a child's own teardown keeps its data
+		return ""
+	}
+	if o.Grant || !o.MayHaveMoved {
+		return ""
+	}
+	if o.Child && d.Relatives.Unwritten != "" {
+		return d.Relatives.Unwritten
+	}
+	return d.Relatives.Unrendered
+}
+
+func (d *decider) hasGracePeriod(o *Object) bool { return d.Mode == Applied && o.hasData() }
+
+func (d *decider) graceDeadline(o *Object) time.Time {
+	return d.timers.data.deadline(o.UID, d.GracePeriod)
+}
+
+// isCleared reports whether every parent that counts an object's data has stored its count.
+func (d *decider) isCleared(o *Object) bool {
+	if o.Child && !d.Own.Cleared.HasAll(o.DataUIDs...) {
+		return false
+	}
+	return d.Parent == nil || d.Parent.Cleared.HasAll(o.DataUIDs...)
+}

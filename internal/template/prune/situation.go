@@ -1,0 +1,109 @@
+// Package prune decides what happens to the objects that an instance no longer renders, and why. Observe collects the facts,
+// and Decide applies the Rules to them, without a client or a clock.
+package prune
+
+import (
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+// Mode is the state of the instance.
+type Mode int
+
+// The modes.
+const (
+	Applied  Mode = iota // it has applied its objects, apart from isolated failures
+	Failed               // it has rendered, but a failure has prevented all or part of the apply
+	Retired              // its parent no longer renders it, but cannot delete it yet
+	TornDown             // it is being deleted
+)
+
+// Situation is everything on which the decisions depend.
+type Situation struct {
+	Mode Mode
+	// Objects are sorted in apply order, with the partial ones last.
+	Objects []Object
+	// Incomplete is true if some objects could not be listed or classified, so that a deletion could cascade to unseen data.
+	Incomplete bool
+	// Size is the number of objects of the instance and its descendants.
+	Size int
+
+	Relatives Relatives
+	Brakes    Brakes
+	// Approval is the value of AnnotationApprovePrune.
+	Approval string
+	// Parent is nil for a root. Own is the instance's verdict on the data of its children.
+	Parent *Verdict
+	Own    Verdict
+
+	Timers      Timers
+	Now         time.Time
+	GracePeriod time.Duration
+	BrakeWindow time.Duration
+}
+
+// Object holds the facts about one obsolete object.
+type Object struct {
+	Live manifest.Object
+	UID  types.UID
+
+	Child  bool // it is an instance
+	Fields bool // the instance owns only fields of it
+	Grant  bool // deleting it revokes access, and deletes no data
+	Access bool // it may grant access, which the status must report if it stays
+	Orphan bool // its content stays, because of a policy or an adoption
+
+	// Impact is that of deleting it, and DataUIDs identify Impact.Data. Weight is what the brake counts.
+	Impact   template.Impact
+	DataUIDs []types.UID
+	Weight   int
+
+	HandedOver       bool // another instance renders it
+	HandsOverData    bool // it is such data, or a Namespace or CRD that holds some
+	HandsOverBeneath bool // it is a child that still has such an object
+	MayHaveMoved     bool // see Family.MayHaveMoved
+
+	NearFailure   bool // see Isolation.Keeps
+	Replaced      bool // a desired object of its kind waits for a deletion
+	HasDependents bool // the instance has objects that a teardown deletes earlier
+	OwnsData      bool // deleting it would garbage collect data
+	// Replacements are the desired bindings that admit some subjects of this one.
+	Replacements manifest.Set
+}
+
+func (o *Object) hasData() bool { return len(o.DataUIDs) > 0 }
+
+// Revokes reports whether an object is a grant, or a Secret with keys that is not data. No unrelated failure keeps it.
+func (o *Object) Revokes() bool { return o.Grant || (o.Impact.Keys && !o.Child && !o.hasData()) }
+
+// Relatives is what the other instances have published.
+type Relatives struct {
+	Unsettled    bool   // a relative is about to render again
+	AnyUnsettled bool   // so is any instance, which matters only for data
+	Unrendered   string // the key of a relative that cannot render
+	Unwritten    string // the key of a child that the instance itself could not write
+}
+
+// Brakes is the stored state of an instance's own brakes.
+type Brakes struct {
+	Objects template.Brake
+}
+
+// BrakesOf reads the brakes from a status.
+func BrakesOf(status *templates.TemplateInstanceStatus) Brakes {
+	return Brakes{Objects: template.Brake(status.Brake)}
+}
+
+// Verdict is a parent's answer to the obsolete data of its children, which it counts together.
+type Verdict struct {
+	Parent   string
+	Held     bool
+	Cleared  sets.Set[types.UID] // counted, and free to go
+	Approved sets.Set[types.UID]
+}
