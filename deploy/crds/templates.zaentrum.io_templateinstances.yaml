@@ -435,6 +435,44 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              dataBrake:
+                description: DataBrake is the state of the brake that counts only
+                  the instance's own data.
+                properties:
+                  baseline:
+                    description: Baseline is the number of objects that the instance
+                      had when the outstanding deletions began.
+                    type: integer
+                  engaged:
+                    description: Engaged is true from the time that deletions are
+                      held until they are approved or no longer need approval.
+                    type: boolean
+                  recent:
+                    description: Recent counts past deletions, oldest first.
+                    items:
+                      description: RecentDeletions counts the objects that were pruned
+                        at about the same time.
+                      properties:
+                        count:
+                          description: Count is the number of deleted objects.
+                          type: integer
+                        expires:
+                          description: Expires is the time after which the deletions
+                            no longer count, unless the brake is engaged.
+                          format: date-time
+                          type: string
+                        total:
+                          description: Total is the number of objects that the instance
+                            had before.
+                          type: integer
+                      required:
+                      - count
+                      - expires
+                      - total
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               failedObjects:
                 description: FailedObjects is the number of objects that conflict
                   or are refused.

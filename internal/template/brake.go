@@ -22,11 +22,29 @@ func (b Brake) Holds(impact Impact, now time.Time) bool {
 	if b.Engaged && (len(impact.Data) > 0 || impact.Keys) {
 		return true
 	}
-	deleted, total := impact.Objects, b.Baseline
-	for _, recent := range b.current(now) {
-		deleted, total = deleted+recent.Count, max(total, recent.Total)
-	}
+	deleted, total := b.withRecent(impact.Objects, now)
 	return deleted > 10 && 2*deleted > total
+}
+
+// HoldsData is Holds for a brake that counts only data, of which two objects suffice. Earlier deletions from a larger set do
+// not dilute the count.
+func (b Brake) HoldsData(count int, now time.Time) bool {
+	if count == 0 {
+		return false
+	}
+	isMost := func(deleted, total int) bool { return deleted >= 2 && 2*deleted > total }
+	return b.Engaged || isMost(count, b.Baseline) || isMost(b.withRecent(count, now))
+}
+
+// withRecent adds the deletions that still count to new ones, and returns the number of objects before any of them.
+func (b Brake) withRecent(count int, now time.Time) (deleted, total int) {
+	deleted = count
+	total = b.Baseline
+	for _, recent := range b.current(now) {
+		deleted += recent.Count
+		total = max(total, recent.Total)
+	}
+	return deleted, total
 }
 
 // current returns a copy of the deletions that still count. None expires while the brake is engaged, so that waiting

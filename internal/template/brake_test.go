@@ -36,6 +36,29 @@ func TestBrake_CountsOverTheWindow(t *testing.T) {
 	}
 }
 
+func TestBrake_HoldsData(t *testing.T) {
+	now := time.Unix(1000, 0)
+	for _, tt := range []struct {
+		name  string
+		brake Brake
+		count int
+		want  bool
+	}{
+		{"the only object", Brake{Baseline: 1}, 1, false},
+		{"both objects", Brake{Baseline: 2}, 2, true},
+		{"half", Brake{Baseline: 4}, 2, false},
+		{"most", Brake{Baseline: 5}, 3, true},
+		{"most, one by one", Brake{Baseline: 3}.Record(1, now, time.Minute), 1, true},
+		{"all that a larger set has left", Brake{Baseline: 2, Recent: Brake{Baseline: 20}.Record(1, now, time.Minute).Recent}, 2, true},
+		{"the rest of a held set", Brake{Baseline: 20, Engaged: true}, 1, true},
+		{"nothing", Brake{Engaged: true}, 0, false},
+	} {
+		if got := tt.brake.HoldsData(tt.count, now); got != tt.want {
+			t.Errorf("%s: HoldsData = %t, want %t", tt.name, got, tt.want)
+		}
+	}
+}
+
 func TestBrake_StaysEngaged(t *testing.T) {
 	now := time.Unix(1000, 0)
 	brake := Brake{Baseline: 20}.Record(10, now, time.Minute)

@@ -10,7 +10,7 @@ import (
 
 const (
 	gracePeriod = 2 * time.Second
-	// brakeLimit is the number of deletions that never need an approval.
+	// brakeLimit is the number of deletions beyond which the brake counts objects of any kind.
 	brakeLimit = 10
 	// brakeWindow is shorter than the controller's ten minutes, so that the model expects a hold only when it is certain.
 	brakeWindow = 7 * time.Minute
@@ -53,6 +53,7 @@ func weight(entries []store) int {
 // instanceSubject models these rules:
 //   - Data that an instance no longer renders may be deleted after the grace period.
 //   - If that makes more than 10 recent deletions and more than half of the objects, none is deleted without an approval.
+//   - Two deletions of data may need an approval too.
 //   - An approval covers one exact set. If the controller is killed after deleting a part, the rest may need another.
 //   - Deleting the instance deletes its data, unless the cascade mode is orphan.
 //   - Data that existed before the instance adopted it is never deleted, nor is a Namespace with an orphaned PVC.
@@ -265,7 +266,7 @@ func (s *instanceSubject) settleBraked() {
 
 // settlePruned waits for the deletions. Near the threshold the rule leaves open whether they need an approval.
 func (s *instanceSubject) settlePruned() {
-	mayHold := len(s.dropped) > 0 && s.mostRecent+weight(s.dropped)+weight(s.released) > brakeLimit
+	mayHold := len(s.dropped) > 0 && s.mostRecent+weight(s.dropped) > 1
 	held := false
 	s.await(s.object(), "is Ready and has pruned its data", func(o *unstructured.Unstructured) bool {
 		held = mayHold && isHeld(o)

@@ -246,6 +246,10 @@ type TemplateInstanceStatus struct {
 	// +optional
 	Brake BrakeStatus `json:"brake,omitzero"`
 
+	// DataBrake is the state of the brake that counts only the instance's own data.
+	// +optional
+	DataBrake BrakeStatus `json:"dataBrake,omitzero"`
+
 	// ChildBrake is the state of the brake that counts the data of all child instances together.
 	// +optional
 	ChildBrake BrakeStatus `json:"childBrake,omitzero"`

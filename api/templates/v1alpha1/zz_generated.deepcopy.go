@@ -560,6 +560,7 @@ func (in *TemplateInstanceStatus) DeepCopyInto(out *TemplateInstanceStatus) {
 		(*in).DeepCopyInto(*out)
 	}
 	in.Brake.DeepCopyInto(&out.Brake)
+	in.DataBrake.DeepCopyInto(&out.DataBrake)
 	in.ChildBrake.DeepCopyInto(&out.ChildBrake)
 	if in.Outputs != nil {
 		in, out := &in.Outputs, &out.Outputs

@@ -46,13 +46,14 @@ type instanceDiff struct {
 	// Keys are the random keys that the plan retires or restores.
 	Keys []keyChange `json:"keys,omitempty"`
 
-	template   types.NamespacedName
-	values     map[manifest.ID][]string // see describeChanges
-	decisions  []prune.Decision
-	path       []string              // see template.Result.Path
-	handedOver sets.Set[manifest.ID] // by any instance
-	isolated   bool                  // see spec.isolateFailures
-	unowned    []manifest.ID         // the conflicting objects that no instance manages
+	template      types.NamespacedName
+	values        map[manifest.ID][]string // see describeChanges
+	holdsOnlyData bool
+	decisions     []prune.Decision
+	path          []string              // see template.Result.Path
+	handedOver    sets.Set[manifest.ID] // by any instance
+	isolated      bool                  // see spec.isolateFailures
+	unowned       []manifest.ID         // the conflicting objects that no instance manages
 
 	// The inputs of the dry runs.
 	owner     apply.Owner

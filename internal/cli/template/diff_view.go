@@ -141,7 +141,11 @@ func (v *diffView) printGroup(group []instanceDiff, varied bool) {
 		v.Printf("  without isolateFailures, only revocations are applied while an object fails\n")
 	}
 	if d.PruneHeld {
-		v.Printf("  the deletions would be held until you run zae template approve\n")
+		held := "the deletions"
+		if d.holdsOnlyData {
+			held = "the deletion of data"
+		}
+		v.Printf("  %s would be held until you run zae template approve\n", held)
 	}
 	if d.Suspended {
 		v.Printf("  suspended: nothing changes until it is resumed\n")

@@ -79,6 +79,9 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 		dryRuns.check(ctx, &d)
 		d.excludeFailures()
 		d.handedOver = p.family.HandedOver
+		if d.holdsOnlyData && len(d.path) > 1 && slices.Contains(p.report.HeldParents, d.path[len(d.path)-2]) {
+			d.PruneHeld = false // the parent's approval suffices
+		}
 		p.report.add(d)
 	}
 	p.report.DryRuns = dryRuns.report
@@ -226,7 +229,7 @@ func (p *predictor) holdsChildData(ctx context.Context, parent *templates.Templa
 	brake := template.Brake(parent.Status.ChildBrake)
 	brake.Baseline = cmp.Or(brake.Baseline, p.family.CountData(all))
 	lost := slices.DeleteFunc(all, func(o manifest.Object) bool { return !deleted.Has(o.QualifiedID().Unversioned()) })
-	return brake.Holds(template.Impact{Objects: len(lost), Data: lost}, p.now)
+	return brake.HoldsData(len(lost), p.now)
 }
 
 // deployed renders an instance without the edit. The result is empty unless that render can be assumed to match what

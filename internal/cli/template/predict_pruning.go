@@ -67,6 +67,7 @@ func (p *predictor) forecast(ctx context.Context, d *instanceDiff, mode prune.Mo
 	d.decisions = plan.Decisions
 	d.Plan.Data = template.ListData(plan.Data(), len(plan.Data()))
 	d.PruneHeld = plan.Held(0) != nil
+	d.holdsOnlyData = plan.Has(prune.DataHeld)
 	return nil
 }
 

@@ -62,6 +62,7 @@ func (p *pass) rememberApplied(ctx context.Context, scopes inventory) error {
 func (p *pass) restoreStatus() {
 	if p.status.Phase == "" {
 		p.state.brake.DeepCopyInto(&p.status.Brake)
+		p.state.dataBrake.DeepCopyInto(&p.status.DataBrake)
 		p.state.childBrake.DeepCopyInto(&p.status.ChildBrake)
 	}
 	if objects := p.checkpoint.AppliedOnce; objects != nil && !p.status.Applied {

@@ -17,7 +17,7 @@ import (
 	"zaentrum.io/zae/internal/template/prune"
 )
 
-// A mistake in a shared Template deletes a little of every child, so a parent has a second brake for the data of all its
+// A mistake in a shared Template deletes a little of every child, so a parent has another brake for the data of all its
 // children, including those that it prunes. Each instance reports its obsolete data, and deletes it only after the parent
 // has counted it in its status, or after an approval.
 
@@ -91,7 +91,8 @@ func (p *pass) countChildrenData(ctx context.Context) (total int) {
 func (p *pass) brakeChildren(ctx context.Context) prune.Verdict {
 	last := p.result.verdict
 	brake := &p.status.ChildBrake
-	if brake.Engaged && !p.instance.Status.Brake.Engaged {
+	ownHold := p.instance.Status.Brake.Engaged || p.instance.Status.DataBrake.Engaged
+	if brake.Engaged && !ownHold {
 		p.heldData = p.instance.Status.HeldPrune.DeepCopy()
 	}
 	if !p.hasChildren() && !brake.Engaged {
@@ -129,6 +130,9 @@ func (p *pass) brakeChildren(ctx context.Context) prune.Verdict {
 			brake.Engaged = false
 			brake.Baseline = 0
 		}
+		return verdict
+	}
+	if others.Unrendered != "" && !brake.Engaged { // the data may have moved to that instance, and stays anyway
 		return verdict
 	}
 	return p.judgeChildrenData(ctx, verdict, objects, due)
@@ -169,7 +173,7 @@ func (p *pass) judgeChildrenData(ctx context.Context, verdict prune.Verdict, obj
 			counted.Insert(uid)
 		}
 	}
-	brake.Engaged = brake.Engaged || brake.Holds(template.Impact{Objects: len(counted)}, p.Now())
+	brake.Engaged = brake.Engaged || brake.HoldsData(len(counted), p.Now())
 	if brake.Engaged {
 		data := template.ListIDs(slices.Collect(maps.Values(objects)), maxListed)
 		p.heldData = &v1alpha1.HeldPrune{Digest: digest, Count: data.Count, Objects: slices.Clone(data.Objects), Data: data}

@@ -15,7 +15,7 @@ const dataKeys = `{{ range .parameters.names }}
 {apiVersion: v1, kind: Secret, metadata: {name: {{ . }}, annotations: {templates.zaentrum.io/data: "true"}}, stringData: {key: {{ randAlphaNum 32 | quote }} }}
 {{ end }}`
 
-// newKeysFixture starts four children with three keys each, which is too few for their own brakes.
+// newKeysFixture starts four children with three such Secrets each.
 func newKeysFixture(t *testing.T) (f *fixture, advance func(time.Duration), stop func()) {
 	f, advance = newDataFixture(t)
 	f.grant(f.ns, allVerbs, "secrets")

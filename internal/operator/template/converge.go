@@ -152,9 +152,11 @@ func (p *pass) beforeApply(ctx context.Context, scopes inventory, changes *apply
 	}
 	before := prune.Decide(situation).Brakes(func(*prune.Object) bool { return false })
 	p.status.Brake.Baseline = before.Objects.Baseline
+	p.status.DataBrake.Baseline = before.Data.Baseline
 	stored := p.instance.Status
 	large := p.countRendered()+len(scopes) > maxListed && !reflect.DeepEqual(stored.Kinds, p.status.Kinds)
-	replaces := len(changes.Creates) > 0 && stored.Brake.Baseline != p.status.Brake.Baseline
+	newBaseline := stored.Brake.Baseline != p.status.Brake.Baseline || stored.DataBrake.Baseline != p.status.DataBrake.Baseline
+	replaces := len(changes.Creates) > 0 && newBaseline
 	if !large && !replaces {
 		return nil
 	}

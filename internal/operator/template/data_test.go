@@ -106,11 +106,13 @@ func TestBrake_SeesASlowRemovalBeforeTheFirstLoss(t *testing.T) {
 	f.template("x", pvcs)
 	f.instance("x", literal(names...))
 	f.await("x", "Ready")
-	for remaining := 11; remaining > 1; remaining-- {
+	for remaining := 11; remaining > 5; remaining-- {
 		f.instance("x", literal(names[:remaining]...))
 		f.equal(f.await("x", "Ready", "will be deleted after").PendingPrune.Data.Count, 12-remaining)
 		advance(40 * time.Minute)
 	}
+	f.instance("x", literal(names[:5]...))
+	f.await("x", "deleting 7 objects needs approval")
 	f.instance("x", literal(names[0]))
 	f.equal(f.await("x", "needs approval", "the data in PersistentVolumeClaim/"+f.ns+"/v0001").HeldPrune.Data.Count, 11)
 
@@ -121,6 +123,33 @@ func TestBrake_SeesASlowRemovalBeforeTheFirstLoss(t *testing.T) {
 	f.equal(f.alive(pvcKind), names)
 	f.annotate(instanceKind, "x", v1alpha1.AnnotationApprovePrune, held.Digest)
 	f.awaitAlive(pvcKind, names[:11])
+}
+
+func TestDataBrake_HoldsMostOfASmallFleet(t *testing.T) {
+	f, advance := newDataFixture(t)
+	stop := f.start()
+	f.template("x", configMaps+namespaces)
+	f.instance("x", literal("sun", "tide", "wind"))
+	f.await("x", "Ready")
+
+	t.Log("replacements do not dilute the count, and other objects are pruned at once")
+	f.instance("x", literal("a", "b", "c"))
+	f.await("x", "deleting 3 objects needs approval")
+	f.equal(f.owned(configMapKind), "[a b c]")
+	stop()
+	f.start()
+	advance(24 * time.Hour)
+	f.instance("x", literal("a", "b", "c", "sun", "tide"))
+	held := f.await("x", "deleting 1 object needs approval").HeldPrune
+	f.equal(f.alive(namespaceKind), "[a b c sun tide wind]")
+	f.annotate(instanceKind, "x", v1alpha1.AnnotationApprovePrune, held.Digest)
+	f.awaitAlive(namespaceKind, "[a b c sun tide]")
+
+	t.Log("removing one of several finishes unattended")
+	f.instance("x", literal("a", "b", "c", "sun"))
+	f.await("x", "Ready", "will be deleted after")
+	advance(2 * time.Hour)
+	f.awaitAlive(namespaceKind, "[a b c sun]")
 }
 
 func TestBrake_CountsWhatIsBeneathAChild(t *testing.T) {
@@ -212,12 +241,12 @@ func TestAdoptedData_IsOrphanedByDefault(t *testing.T) {
 	f, advance := newDataFixture(t)
 	f.start()
 	f.template("x", namespaces)
-	f.instance("x", literal("created"))
+	f.instance("x", literal("created", "u", "v"))
 	f.await("x", "Ready")
 	for _, name := range []string{"pruned", "purged", "torn-down"} {
 		f.addNamespace("$NS-"+name, "")
 	}
-	f.instance("x", literal("created", "pruned", "purged", "torn-down"))
+	f.instance("x", literal("created", "pruned", "purged", "torn-down", "u", "v"))
 	f.await("x", "Failed", "adopted data is kept")
 	for _, name := range []string{"pruned", "purged", "torn-down"} {
 		f.annotate(namespaceKind, f.ns+"-"+name, v1alpha1.AnnotationAdopt, f.ns+"/x")
@@ -227,10 +256,10 @@ func TestAdoptedData_IsOrphanedByDefault(t *testing.T) {
 	f.annotate(namespaceKind, f.ns+"-purged", v1alpha1.AnnotationDeletionPolicy, "Delete")
 	f.idle()
 
-	f.instance("x", literal("torn-down"))
+	f.instance("x", literal("torn-down", "u", "v"))
 	f.equal(f.await("x", "Ready").PendingPrune.Data.Count, 2)
 	advance(2 * time.Hour)
-	f.awaitAlive(namespaceKind, "[pruned torn-down]")
+	f.awaitAlive(namespaceKind, "[pruned torn-down u v]")
 	f.must(f.delete(instanceKind, "x"))
 	f.awaitField(nil, namespaceKind, f.ns+"-torn-down", "metadata", "labels", v1alpha1.LabelOwner)
 	f.equal(f.alive(namespaceKind), "[pruned torn-down]")

@@ -254,6 +254,10 @@ func TestGrace_ClassifiesTheLiveObject(t *testing.T) {
 	f.equal(held.Data.Objects, fmt.Sprintf("[ConfigMap/%s/db ConfigMap/%[1]s/db-1 StatefulSet/%[1]s/db]", f.ns))
 	f.instance("x", literal("db", "web", "new"))
 	f.await("x", "Ready")
+	for _, name := range []string{"new", "web", "web-1"} { // so that the data of db is not most of it
+		f.annotate(configMapKind, name, "templates.zaentrum.io/data", "true")
+	}
+	f.idle()
 
 	statefulSetKind := appsv1.SchemeGroupVersion.WithKind("StatefulSet")
 	f.instance("x", literal("web", "new"))

@@ -70,6 +70,7 @@ func (p *pass) situation(ctx context.Context, mode prune.Mode, terminating ...ma
 
 func setBrakes(status *v1alpha1.TemplateInstanceStatus, brakes prune.Brakes) {
 	status.Brake = v1alpha1.BrakeStatus(brakes.Objects)
+	status.DataBrake = v1alpha1.BrakeStatus(brakes.Data)
 }
 
 // prune decides what happens to the obsolete objects, and does it. Even if the facts are incomplete, it revokes access.

@@ -104,6 +104,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	p.restoreStatus()
 	delay := p.run(ctx)
 	state.brake = p.status.Brake
+	state.dataBrake = p.status.DataBrake
 	state.childBrake = p.status.ChildBrake
 	return ctrl.Result{RequeueAfter: delay}, nil
 }

@@ -28,6 +28,7 @@ type instanceState struct {
 	drift      driftBackoff
 	timers     prune.Timers
 	brake      v1alpha1.BrakeStatus // a copy, in case the status is lost
+	dataBrake  v1alpha1.BrakeStatus // likewise
 	childBrake v1alpha1.BrakeStatus // likewise
 	failures   int
 	loadBy     time.Time // the end of loadGrace; zero once a pass has had an outcome

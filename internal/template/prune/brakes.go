@@ -23,7 +23,7 @@ type brakeState struct {
 	approved bool
 	// undecided is true if a hold or an approval must wait, because the removal may yet prove to be a handover.
 	undecided bool
-	// partial is true if a failure hides some of the held objects, which therefore cannot be approved.
+	// partial is true if a failure postpones some of the objects, which the brake must therefore remember.
 	partial bool
 }
 
@@ -49,7 +49,14 @@ func (d *decider) isApprovedByParent(o *Object) bool {
 }
 
 func (d *decider) isApproved(o *Object) bool {
-	return d.isApprovedByParent(o) || (d.objects.approved && d.isCounted(o))
+	return d.isApprovedByParent(o) || (d.objects.approved && d.isCounted(o)) || (d.data.approved && d.isCountedData(o))
+}
+
+// isCountedData leaves the data of children to the brake that counts it together.
+func (d *decider) isCountedData(o *Object) bool { return d.isCounted(o) && o.hasData() && !o.Child }
+
+func (d *decider) isHeldByParent(o *Object) bool {
+	return d.hasGracePeriod(o) && d.Parent != nil && d.Parent.Held && !d.Parent.Cleared.HasAll(o.DataUIDs...)
 }
 
 // isHeld includes the orphans, unless approved deletions could cascade to them.
@@ -78,7 +85,7 @@ func (d *decider) judgeObjects() {
 	}
 	// The size is remembered, so that objects which are created while deletions wait do not make them look like a small share.
 	state.brake.Baseline = cmp.Or(state.brake.Baseline, d.Size)
-	approved := d.mayApprove() && d.Approval != "" && len(state.counted) > 0 && d.Approval == digest(state.counted)
+	approved := d.approves(state.counted)
 	holds := !approved && state.brake.Holds(impact, d.Now)
 	state.undecided = d.Mode == Applied && d.Relatives.Unsettled && (approved || (holds && !engaged))
 	state.held = holds || state.undecided || state.partial
@@ -86,6 +93,36 @@ func (d *decider) judgeObjects() {
 	if d.Mode == Applied && !state.undecided && !state.partial {
 		state.brake.Engaged = holds
 	}
+}
+
+// judgeData follows judgeObjects, whose hold or approval covers the data too. The brake engages only once the data is known
+// not to be handed over; until then, other rules keep it.
+func (d *decider) judgeData() {
+	state := &d.data
+	state.brake = d.Brakes.Data
+	engaged := state.brake.Engaged
+	count := 0
+	for i := range d.Objects {
+		o := &d.Objects[i]
+		state.partial = state.partial || (o.hasData() && !o.Child && d.isPostponed(o))
+		if d.isCountedData(o) {
+			state.counted = append(state.counted, o)
+			count += o.Weight
+		}
+	}
+	state.brake.Baseline = min(cmp.Or(state.brake.Baseline, d.DataSize), d.DataSize)
+	if d.Mode != Applied || d.objects.held {
+		return
+	}
+	approved := d.objects.approved || d.approves(state.counted)
+	state.approved = approved && !d.Relatives.Unsettled
+	known := !d.Relatives.AnyUnsettled && d.Relatives.Unrendered == ""
+	state.held = !state.approved && (engaged || known) && state.brake.HoldsData(count, d.Now)
+	state.brake.Engaged = state.held || (engaged && state.partial)
+}
+
+func (d *decider) approves(objects []*Object) bool {
+	return d.mayApprove() && d.Approval != "" && len(objects) > 0 && d.Approval == digest(objects)
 }
 
 // after returns the brake once some of its objects are removed.
@@ -131,9 +168,6 @@ func countNested(objects []*Object) (n int) {
 }
 
 func (s brakeState) describe(limit int) *templates.HeldPrune {
-	if !s.held || s.undecided || s.partial {
-		return nil
-	}
 	held := &templates.HeldPrune{Digest: digest(s.counted), Count: len(s.counted), Nested: countNested(s.counted)}
 	var data manifest.Set
 	for i, o := range s.counted {

@@ -10,7 +10,7 @@ import (
 type decider struct {
 	Situation
 	timers        Timers
-	objects       brakeState
+	objects, data brakeState
 	teardownWaits bool // for instances that may render its data or keys
 	releasesData  bool // a parent's approval covers some data
 }
@@ -25,6 +25,7 @@ func Decide(s Situation) Plan {
 		d.releasesData = d.releasesData || d.isApprovedByParent(o)
 	}
 	d.judgeObjects()
+	d.judgeData()
 	d.startTimers()
 
 	plan := Plan{Decisions: make([]Decision, len(s.Objects)), decider: d}

@@ -93,9 +93,10 @@ var dimensions = []dimension{
 		"a relative has failed": func(s *Situation) { s.Relatives.Unrendered = "other" },
 	},
 	{
-		"no brake":        unchanged,
-		"a mass deletion": func(s *Situation) { s.Objects[0].Weight = 100 },
-		"engaged":         func(s *Situation) { s.Brakes = Brakes{Objects: template.Brake{Engaged: true}} },
+		"no brake":         unchanged,
+		"most of the data": func(s *Situation) { s.Brakes.Data = template.Brake{Baseline: 2}.Record(1, now, time.Hour) },
+		"a mass deletion":  func(s *Situation) { s.Objects[0].Weight = 100 },
+		"engaged":          func(s *Situation) { s.Brakes = Brakes{Objects: template.Brake{Engaged: true}} },
 	},
 	{
 		"a root":            func(s *Situation) { s.Own.Cleared = theData },
@@ -128,7 +129,7 @@ func combine(s Situation, names []string, dimensions []dimension, visit func(Sit
 func TestDecide_EveryCombination(t *testing.T) {
 	base := Situation{
 		Objects: []Object{{UID: objectUID, Weight: 1, Impact: template.Impact{Objects: 1}}},
-		Size:    100, Now: now, GracePeriod: time.Minute, BrakeWindow: time.Hour,
+		Size:    100, DataSize: 2, Now: now, GracePeriod: time.Minute, BrakeWindow: time.Hour,
 	}
 	used := sets.New[Reason]()
 	combine(base, nil, dimensions, func(s Situation, names []string) {
@@ -182,6 +183,9 @@ func violation(s Situation, d Decision) string {
 	}
 	if s.Mode.hasBrakes() && !o.HandedOver {
 		held := o.Weight > 10 || (s.Brakes.Objects.Engaged && o.hasData())
+		if d.Action == Delete && d.Reason != Approved && len(s.Brakes.Data.Recent) > 0 && o.hasData() && !o.Child {
+			return "most of the data is deleted without an approval"
+		}
 		if d.Action == Delete && d.Reason != Approved && held {
 			return "a held object is deleted"
 		}

@@ -74,7 +74,7 @@ func (p Plan) Brakes(removed func(*Object) bool) Brakes {
 	if !d.Mode.hasBrakes() {
 		return d.Brakes
 	}
-	return Brakes{Objects: d.objects.after(removed, d)}
+	return Brakes{Objects: d.objects.after(removed, d), Data: d.data.after(removed, d)}
 }
 
 // Counts reports whether the brakes must be stored before the removals, so that a restart cannot reset their count.
@@ -83,7 +83,16 @@ func (p Plan) Counts() bool {
 }
 
 // Held describes the deletions that an approval would release, or returns nil.
-func (p Plan) Held(limit int) *templates.HeldPrune { return p.decider.objects.describe(limit) }
+func (p Plan) Held(limit int) *templates.HeldPrune {
+	objects := p.decider.objects
+	if objects.held && !objects.undecided && !objects.partial {
+		return objects.describe(limit)
+	}
+	if p.Has(DataHeld) {
+		return p.decider.data.describe(limit)
+	}
+	return nil
+}
 
 // Data returns the data that is lost now or later, unless the instance's own failure postpones that.
 func (p Plan) Data() (data manifest.Set) {

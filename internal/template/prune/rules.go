@@ -26,6 +26,7 @@ const (
 	AwaitsRecreation Reason = "AwaitsRecreation"
 	Approved         Reason = "Approved"
 	Held             Reason = "Held"
+	DataHeld         Reason = "DataHeld"
 	InstanceFailed   Reason = "InstanceFailed"
 	AwaitsParent     Reason = "AwaitsParent"
 	Unsettled        Reason = "Unsettled"
@@ -68,6 +69,10 @@ var Rules = []Rule{
 	}},
 	{Approved, Delete, "", (*decider).isApproved},
 	{Held, Keep, "it is approved", (*decider).isHeld},
+	// If the parent holds the data too, its one approval suffices.
+	{DataHeld, Keep, "it is approved", func(d *decider, o *Object) bool {
+		return d.data.held && d.isCountedData(o) && !d.isHeldByParent(o)
+	}},
 	{InstanceFailed, Retire, "the failure is resolved", func(d *decider, o *Object) bool {
 		unaffected := o.Grant || o.Fields || (o.Revokes() && !o.NearFailure)
 		return (d.Mode == Failed || d.Incomplete) && !unaffected
@@ -91,9 +96,7 @@ var Rules = []Rule{
 	{RelativeFailed, Retire, "that instance renders again", func(d *decider, o *Object) bool {
 		return d.blocker(o) != ""
 	}},
-	{HeldByParent, Retire, "the parent is approved", func(d *decider, o *Object) bool {
-		return d.hasGracePeriod(o) && d.Parent != nil && d.Parent.Held && !d.Parent.Cleared.HasAll(o.DataUIDs...)
-	}},
+	{HeldByParent, Retire, "the parent is approved", (*decider).isHeldByParent},
 	{GracePeriod, Retire, "the grace period ends", func(d *decider, o *Object) bool {
 		return d.hasGracePeriod(o) && (d.Now.Before(d.graceDeadline(o)) || !d.isCleared(o))
 	}},

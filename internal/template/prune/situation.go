@@ -31,8 +31,8 @@ type Situation struct {
 	Objects []Object
 	// Incomplete is true if some objects could not be listed or classified, so that a deletion could cascade to unseen data.
 	Incomplete bool
-	// Size is the number of objects of the instance and its descendants.
-	Size int
+	// Size is the number of objects of the instance and its descendants, and DataSize that of its own data.
+	Size, DataSize int
 
 	Relatives Relatives
 	Brakes    Brakes
@@ -92,12 +92,12 @@ type Relatives struct {
 
 // Brakes is the stored state of an instance's own brakes.
 type Brakes struct {
-	Objects template.Brake
+	Objects, Data template.Brake
 }
 
 // BrakesOf reads the brakes from a status.
 func BrakesOf(status *templates.TemplateInstanceStatus) Brakes {
-	return Brakes{Objects: template.Brake(status.Brake)}
+	return Brakes{Objects: template.Brake(status.Brake), Data: template.Brake(status.DataBrake)}
 }
 
 // Verdict is a parent's answer to the obsolete data of its children, which it counts together.
