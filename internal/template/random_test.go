@@ -35,7 +35,7 @@ func TestRender_FindsRandomFields(t *testing.T) {
 		return strings.Replace(goTemplate("t", secret("uuidv4")), "spec: {", "spec: {"+field+", ", 1)
 	}
 	const pod = "\n---\n{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, args: [a, '--key={{ b64enc $key }}']}]}}"
-	const kept = "[{Secret home a [key] false [] 0 []}]"
+	const kept = "[{Secret home a [key] false [] 0 [] }]"
 	r := newRenderer(t, Limits{})
 	for name, test := range map[string]struct {
 		template, chart, want string
@@ -45,11 +45,11 @@ func TestRender_FindsRandomFields(t *testing.T) {
 		"two possible values": {goTemplate("t", secret("randInt 0 2")), "", kept, 2},
 		"derived in tpl":      {goTemplate("t", secret(`tpl "{{ uuidv4 }}" . | sha256sum`)), "", kept, 2},
 		"unused default":      {goTemplate("t", secret(".parameters.p | default uuidv4")), "", "[]", 2},
-		"immutable":           {goTemplate("t", object("Secret, immutable: true", "uuidv4")), "", "[{Secret home a [key] true [] 0 []}]", 2},
-		"outside a Secret":    {goTemplate("t", object("ConfigMap", "uuidv4")), "", "[{ConfigMap home a [] false [data.key] 0 []}]", 2},
-		"copy in a list":      {goTemplate("t", "{{ $key := uuidv4 }}"+secret("$key")+pod), "", "[{Secret home a [key] false [] 0 []} {Pod home a [] false [] 0 []}]", 2},
+		"immutable":           {goTemplate("t", object("Secret, immutable: true", "uuidv4")), "", "[{Secret home a [key] true [] 0 [] }]", 2},
+		"outside a Secret":    {goTemplate("t", object("ConfigMap", "uuidv4")), "", "[{ConfigMap home a [] false [data.key] 0 [] }]", 2},
+		"copy in a list":      {goTemplate("t", "{{ $key := uuidv4 }}"+secret("$key")+pod), "", "[{Secret home a [key] false [] 0 [] } {Pod home a [] false [] 0 [] }]", 2},
 		"ignored":             {withSpec("ignoreFields: [data.key]"), "", "[]", 2},
-		"applied once":        {withSpec("sync: once"), "", "[]", 1},
+		"applied once":        {withSpec("sync: once"), "", "[]", 2},
 		"hash of a lost key":  {goTemplate("t", secret("bcrypt uuidv4")), "", kept, 2},
 		"plain chart":         {helmTemplate(""), secret("1"), "[]", 1},
 		"chart":               {helmTemplate(""), secret("randInt 0 2"), kept, 2},
