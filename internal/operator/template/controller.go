@@ -131,10 +131,15 @@ type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
 func (r *reconciler) register(mgr ctrl.Manager) error {
 	specChanged := predicate.GenerationChangedPredicate{}
+	instanceChanged := predicate.Or[client.Object](specChanged, predicate.LabelChangedPredicate{}, predicate.Funcs{UpdateFunc: needsReconcile})
+	noteChange := predicate.NewPredicateFuncs(func(client.Object) bool { // it sees only what the predicate before it accepts
+		r.results.noteResourceChange()
+		return true
+	})
 	instances := ctrl.NewControllerManagedBy(mgr).Named("template-instance").
 		WithOptions(controller.Options{MaxConcurrentReconciles: r.Workers}).
-		For(&v1alpha1.TemplateInstance{}, builder.WithPredicates(predicate.Or[client.Object](specChanged, predicate.LabelChangedPredicate{}, predicate.Funcs{UpdateFunc: needsReconcile}))).
-		Watches(&v1alpha1.Template{}, handler.EnqueueRequestsFromMapFunc(r.instancesOf), builder.WithPredicates(specChanged)).
+		For(&v1alpha1.TemplateInstance{}, builder.WithPredicates(instanceChanged, noteChange)).
+		Watches(&v1alpha1.Template{}, handler.EnqueueRequestsFromMapFunc(r.instancesOf), builder.WithPredicates(specChanged, noteChange)).
 		WatchesRawSource(source.Func(func(_ context.Context, q queue) error {
 			r.queue = q
 			return nil

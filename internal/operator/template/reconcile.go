@@ -28,6 +28,7 @@ type reconciler struct {
 	queue   queue
 	watches *watches
 	results *results
+	census  sharedCensus
 	savedIn savedKeyNamespaces
 	charts  *sharedCharts
 	schemas *template.Schemas

@@ -29,107 +29,115 @@ type otherInstances struct {
 }
 
 // consultOthers finds the successors of objects, of which data is a subset. The pass is repeated when the answer may
-// have changed.
+// have changed. For an instance without children, its cost does not grow with the number of instances.
 func (p *pass) consultOthers(ctx context.Context, objects, data sets.Set[manifest.ID], except sets.Set[types.UID]) (otherInstances, error) {
-	view, err := p.viewInstances(ctx)
+	version := p.results.subscribe(p.instance.Key())
+	current := p.currentView(ctx)
+	family := current.familyOf(p.instance)
+	var counted census
+	var err error
+	if p.hasChildren() || p.status.ChildBrake.Engaged {
+		counted, err = p.takeCensus(ctx, p.instance.UID, except)
+	} else {
+		counted, err = p.census.get(version, family, current, func() (census, error) { return p.takeCensus(ctx, "", nil) })
+	}
 	if err != nil {
 		return otherInstances{}, err
 	}
-	out := otherInstances{successors: map[manifest.ID]string{}}
-	own := view.familyOf(p.instance)
-	var family []*v1alpha1.TemplateInstance
-	for key, other := range view.instances {
-		if other.DeletionTimestamp != nil || other.Retired() || except.Has(other.UID) {
-			continue
-		}
-		result := view.resultOf(other)
-		wanted := data
-		if view.familyOf(other) == own {
-			family = append(family, other)
-			wanted = objects
-		} else if result.generation < other.Generation {
-			out.AnyUnsettled = true
-		}
-		for _, id := range result.ids {
-			if id = id.Unversioned(); wanted.Has(id) {
+	out := counted.describe(family, p.instance)
+	if p.rootIsDeleted(ctx, p.instance) { // that asks for the deletions
+		out.Unrendered = ""
+	}
+	// The successors are read last, so that they include those of every result that the census has counted.
+	out.successors = map[manifest.ID]string{}
+	for id := range objects {
+		for _, key := range p.results.renderersOf(id) {
+			other := current.instance(key)
+			if other == nil || !isActive(other, except) || current.resultOf(other).uid == "" {
+				continue
+			}
+			if data.Has(id) || current.familyOf(other) == family {
 				out.successors[id] = lowestKey(out.successors[id], key)
 			}
 		}
 	}
-	for _, relative := range family {
-		result := view.resultOf(relative)
-		isSelf := relative.UID == p.instance.UID
-		isAlone := isSelf && len(family) == 1
-		out.Unsettled = out.Unsettled || view.awaitsChildren(result) || (!isAlone && !view.isCurrent(relative))
-		out.unfinished = out.unfinished || result.progress != finished
-		if result.outdated {
-			out.Unrendered = lowestKey(out.Unrendered, relative.Key())
-		}
-		// A deleted instance may itself be what its parent waits for.
-		if result.unwritten != "" && p.instance.DeletionTimestamp == nil && !isSelf {
-			out.Unrendered = lowestKey(out.Unrendered, result.unwritten)
-		}
-	}
-	if p.rootIsDeleted(ctx, p.instance) { // that asks for the deletions
-		out.Unrendered = ""
-	}
-	out.AnyUnsettled = out.AnyUnsettled || out.Unsettled
 	return out, nil
+}
+
+// isActive reports whether an instance may still render something.
+func isActive(instance *v1alpha1.TemplateInstance, except sets.Set[types.UID]) bool {
+	return instance.DeletionTimestamp == nil && !instance.Retired() && !except.Has(instance.UID)
 }
 
 // lowestKey keeps messages stable. current may be empty.
 func lowestKey(current, key string) string { return min(cmp.Or(current, key), key) }
 
-// instanceView holds the cached instances and their results, by key.
+// instanceView reads the cached instances and their results, by key.
 type instanceView struct {
-	instances map[string]*v1alpha1.TemplateInstance
-	results   map[string]publishedResult
-	templates map[client.ObjectKey]v1alpha1.ObservedTemplate
-	lastMove  time.Time
+	instance func(key string) *v1alpha1.TemplateInstance // nil if it does not exist
+	result   func(key string) publishedResult
+	template func(client.ObjectKey) v1alpha1.ObservedTemplate
+	lastMove time.Time
 }
 
-func (p *pass) viewInstances(ctx context.Context) (instanceView, error) {
-	results, lastMove := p.results.snapshot(p.instance.Key())
-	view := instanceView{
-		instances: map[string]*v1alpha1.TemplateInstance{},
-		results:   results,
-		lastMove:  lastMove,
-		templates: map[client.ObjectKey]v1alpha1.ObservedTemplate{},
+// currentView reads each entry when it is needed.
+func (r *reconciler) currentView(ctx context.Context) instanceView {
+	return instanceView{
+		instance: func(key string) *v1alpha1.TemplateInstance { return r.cachedInstance(ctx, key) },
+		result:   r.results.byInstanceKey,
+		lastMove: r.results.lastMoveTime(),
+		template: func(key client.ObjectKey) v1alpha1.ObservedTemplate {
+			var t v1alpha1.Template
+			_ = r.client.Get(ctx, key, &t, client.UnsafeDisableDeepCopy) // a missing Template has the zero version
+			return versionOf(&t)
+		},
 	}
-	instances, err := p.instances(ctx)
+}
+
+// snapshotView returns the instances and the results of one moment.
+func (r *reconciler) snapshotView(ctx context.Context) (instanceView, map[string]*v1alpha1.TemplateInstance, error) {
+	results, lastMove := r.results.snapshot()
+	items, err := r.instances(ctx)
 	if err != nil {
-		return view, err
+		return instanceView{}, nil, err
 	}
-	for i := range instances {
-		view.instances[instances[i].Key()] = &instances[i]
+	instances := make(map[string]*v1alpha1.TemplateInstance, len(items))
+	for i := range items {
+		instances[items[i].Key()] = &items[i]
 	}
-	var templates v1alpha1.TemplateList
-	if err := p.client.List(ctx, &templates, client.UnsafeDisableDeepCopy); err != nil {
-		return view, err
+	var list v1alpha1.TemplateList
+	if err := r.client.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil {
+		return instanceView{}, nil, err
 	}
-	for i := range templates.Items {
-		view.templates[client.ObjectKeyFromObject(&templates.Items[i])] = versionOf(&templates.Items[i])
+	versions := map[client.ObjectKey]v1alpha1.ObservedTemplate{}
+	for i := range list.Items {
+		versions[client.ObjectKeyFromObject(&list.Items[i])] = versionOf(&list.Items[i])
 	}
-	return view, nil
+	return instanceView{
+		instance: func(key string) *v1alpha1.TemplateInstance { return instances[key] },
+		result:   func(key string) publishedResult { return results[key] },
+		template: func(key client.ObjectKey) v1alpha1.ObservedTemplate { return versions[key] },
+		lastMove: lastMove,
+	}, instances, nil
 }
 
 func (v instanceView) resultOf(instance *v1alpha1.TemplateInstance) publishedResult {
-	if result := v.results[instance.Key()]; result.uid == instance.UID {
+	if result := v.result(instance.Key()); result.uid == instance.UID {
 		return result
 	}
 	return publishedResult{}
 }
 
 func (v instanceView) familyOf(instance *v1alpha1.TemplateInstance) string {
-	root := lineageOf(instance, func(key string) *v1alpha1.TemplateInstance { return v.instances[key] })[0]
-	return template.FamilyOf(root, v.instances[root])
+	root := lineageOf(instance, v.instance)[0]
+	return template.FamilyOf(root, v.instance(root))
 }
 
 // isCurrent reports whether an instance's result reflects its spec, its Template and its parameter sources.
 func (v instanceView) isCurrent(instance *v1alpha1.TemplateInstance) bool {
 	result := v.resultOf(instance)
 	sameSpec := result.generation == instance.Generation && result.retired == instance.Retired()
-	sameTemplate := result.template == v.templates[instance.TemplateKey()] || (result.outdated && result.template.UID == "")
+	sameTemplate := result.template == v.template(instance.TemplateKey()) || (result.outdated && result.template.UID == "")
 	return sameSpec && sameTemplate && !result.missesEvent(v.lastMove)
 }
 
@@ -146,6 +154,6 @@ func (v instanceView) awaitsChildren(parent publishedResult) bool {
 
 func (v instanceView) awaitsChild(parent publishedResult, key string) bool {
 	written, found := parent.children[key]
-	child := v.results[key]
+	child := v.result(key)
 	return found && (child.uid != written.uid || child.generation < written.generation || child.retired)
 }

@@ -171,7 +171,7 @@ func lineageOf(instance *v1alpha1.TemplateInstance, find func(key string) *v1alp
 // cachedInstance returns nil if the instance does not exist. The result must not be modified.
 func (r *reconciler) cachedInstance(ctx context.Context, key string) *v1alpha1.TemplateInstance {
 	var instance v1alpha1.TemplateInstance
-	if r.client.Get(ctx, parseKey(key), &instance, client.UnsafeDisableDeepCopy) != nil {
+	if key == "" || r.client.Get(ctx, parseKey(key), &instance, client.UnsafeDisableDeepCopy) != nil {
 		return nil
 	}
 	return &instance

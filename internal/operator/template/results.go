@@ -56,6 +56,13 @@ func (r result) writesChildren() bool {
 	return r.progress == rendered && slices.ContainsFunc(r.ids, template.IsInstance)
 }
 
+// sameForCensus reports whether two results leave their family in the same state.
+func (r result) sameForCensus(other result) bool {
+	sameInputs := r.uid == other.uid && r.generation == other.generation && r.template == other.template && r.retired == other.retired
+	sameChildren := r.unwritten == other.unwritten && r.writesChildren() == other.writesChildren() && maps.Equal(r.children, other.children)
+	return sameInputs && sameChildren && r.outdated == other.outdated
+}
+
 // publishedResult adds what is known about the age of a result.
 type publishedResult struct {
 	result
@@ -78,10 +85,13 @@ type results struct {
 	byKey    map[string]publishedResult
 	waiters  sets.Set[string]
 	lastMove time.Time // when an instance last began or ceased to render an object
+
+	renderers map[manifest.ID][]string // the keys of the results that have an unversioned ID; the slices are never modified
+	version   uint64                   // changes with anything on which a census depends, apart from progress
 }
 
 func newResults(wake func(key string)) *results {
-	return &results{wake: wake, byKey: map[string]publishedResult{}, waiters: sets.New[string]()}
+	return &results{wake: wake, byKey: map[string]publishedResult{}, waiters: sets.New[string](), renderers: map[manifest.ID][]string{}}
 }
 
 // get returns the zero value for an instance that this process has not reconciled.
@@ -94,12 +104,44 @@ func (r *results) get(instance *v1alpha1.TemplateInstance) publishedResult {
 	return publishedResult{}
 }
 
-// snapshot returns all results of one moment. It wakes the instance with this key at the next change.
-func (r *results) snapshot(key string) (_ map[string]publishedResult, lastMove time.Time) {
+func (r *results) byInstanceKey(key string) publishedResult {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.byKey[key]
+}
+
+func (r *results) lastMoveTime() time.Time {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.lastMove
+}
+
+func (r *results) renderersOf(id manifest.ID) []string {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.renderers[id]
+}
+
+// subscribe wakes the instance with this key at the next change. It must precede reading the results.
+func (r *results) subscribe(key string) (version uint64) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.waiters.Insert(key)
+	return r.version
+}
+
+// snapshot returns all results of one moment.
+func (r *results) snapshot() (_ map[string]publishedResult, lastMove time.Time) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	return maps.Clone(r.byKey), r.lastMove
+}
+
+// noteResourceChange records that an instance or a Template has changed.
+func (r *results) noteResourceChange() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.version++
 }
 
 // noteEvent records that a parameter source of an instance has changed.
@@ -110,6 +152,7 @@ func (r *results) noteEvent(key string) {
 	entry.lastEvent = time.Now()
 	if entry.firstEvent.IsZero() {
 		entry.firstEvent = entry.lastEvent
+		r.version++
 	}
 	r.byKey[key] = entry
 }
@@ -124,18 +167,40 @@ func (r *results) publish(key string, next result, start time.Time) {
 	}
 	if !slices.Equal(entry.ids, next.ids) {
 		r.lastMove = time.Now()
+		r.version++
+		r.reindex(key, entry.ids, next.ids)
+	}
+	if !entry.firstEvent.IsZero() || !entry.sameForCensus(next) {
+		r.version++
 	}
 	entry.result = next
-	entry.firstEvent = start
-	if entry.lastEvent.Before(start) {
-		entry.firstEvent = time.Time{}
+	entry.firstEvent = time.Time{}
+	if !entry.lastEvent.Before(start) {
+		entry.firstEvent = start
+		r.version++
 	}
 	r.byKey[key] = entry
+}
+
+func (r *results) reindex(key string, before, after []manifest.ID) {
+	for _, id := range before {
+		id = id.Unversioned()
+		r.renderers[id] = slices.DeleteFunc(slices.Clone(r.renderers[id]), func(other string) bool { return other == key })
+		if len(r.renderers[id]) == 0 {
+			delete(r.renderers, id)
+		}
+	}
+	for _, id := range after {
+		id = id.Unversioned()
+		r.renderers[id] = append(slices.Clip(r.renderers[id]), key)
+	}
 }
 
 func (r *results) forget(key string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	r.version++
+	r.reindex(key, r.byKey[key].ids, nil)
 	delete(r.byKey, key)
 	r.waiters.Delete(key)
 	r.wakeWaiters()

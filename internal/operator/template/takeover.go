@@ -28,7 +28,11 @@ func (p *pass) newTakeover(ctx context.Context) takeover {
 		Ownership: template.Ownership{InFamily: func(root string) bool { return familyOf(root) == familyOf(p.root()) }},
 		pass:      p,
 		managers:  new(sync.Map),
-		view:      sync.OnceValues(func() (instanceView, error) { return p.viewInstances(ctx) }),
+		view: sync.OnceValues(func() (instanceView, error) {
+			p.results.subscribe(p.instance.Key())
+			view, _, err := p.snapshotView(ctx)
+			return view, err
+		}),
 	}
 }
 
@@ -68,7 +72,7 @@ func (t takeover) claimOf(ownerKey string, id manifest.ID) claim {
 	if err != nil { // only on shutdown
 		return claimKept
 	}
-	owner := view.instances[ownerKey]
+	owner := view.instance(ownerKey)
 	if owner == nil || view.familyOf(owner) != view.familyOf(t.pass.instance) {
 		return claimKept
 	}
@@ -83,7 +87,7 @@ func (t takeover) claimOf(ownerKey string, id manifest.ID) claim {
 	if !view.isCurrent(owner) {
 		return claimUndecided
 	}
-	parent := view.instances[owner.Parent()]
+	parent := view.instance(owner.Parent())
 	if parent == nil {
 		return claimKept
 	}
