@@ -108,8 +108,12 @@ func (s summary) members() []summary {
 	return members
 }
 
+// sortFailuresFirst also puts a message before none, so that a shortened list does not hide it.
 func sortFailuresFirst(list []summary) {
-	slices.SortFunc(list, func(a, b summary) int { return cmp.Or(a.rank()-b.rank(), cmp.Compare(a.key(), b.key())) })
+	messages := func(s summary) int { return min(len(s.notableMessage()), 1) }
+	slices.SortFunc(list, func(a, b summary) int {
+		return cmp.Or(a.rank()-b.rank(), messages(b)-messages(a), cmp.Compare(a.key(), b.key()))
+	})
 }
 
 func (s summary) phase() ui.Styled {
