@@ -60,6 +60,7 @@ func (p *pass) situation(ctx context.Context, mode prune.Mode, terminating ...ma
 	s.Own = p.result.verdict
 	if parent := p.cachedInstance(ctx, p.instance.Parent()); parent != nil {
 		s.Parent = new(p.results.get(parent).verdict)
+		s.ParentEngaged = parent.Status.Brake.Engaged
 	}
 	s.Timers = p.state.timers
 	s.Now = p.Now()

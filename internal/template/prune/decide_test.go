@@ -35,6 +35,7 @@ func withData(o *Object) {
 
 func withoutImpact(o *Object) {
 	o.DataUIDs = nil
+	o.Access = false
 	o.Impact = template.Impact{}
 }
 
@@ -58,7 +59,7 @@ var dimensions = []dimension{
 		"an object":           unchanged,
 		"in a left namespace": fact(func(o *Object) { o.MayHaveMoved = true }),
 		"an owner of data":    fact(func(o *Object) { o.OwnsData = true }),
-		"a Secret with keys":  fact(func(o *Object) { o.Impact.Keys = true }),
+		"a Secret with keys":  fact(func(o *Object) { o.Impact.Keys, o.Access = true, true }),
 		"data":                fact(withData),
 		"fields":              fact(func(o *Object) { o.Fields = true }),
 		"a grant":             fact(func(o *Object) { o.Grant = true }),
@@ -102,7 +103,7 @@ var dimensions = []dimension{
 		"a root":            func(s *Situation) { s.Own.Cleared = theData },
 		"approved":          func(s *Situation) { s.Approval = theDigest },
 		"not counted":       func(s *Situation) { s.Parent = &Verdict{} },
-		"held by parent":    func(s *Situation) { s.Parent = &Verdict{Held: true} },
+		"held by parent":    func(s *Situation) { s.Parent, s.ParentEngaged = &Verdict{Held: true}, true },
 		"cleared by parent": func(s *Situation) { s.Parent, s.Own.Cleared = &Verdict{Cleared: theData}, theData },
 		"parent's approval": func(s *Situation) { s.Parent = &Verdict{Approved: theData} },
 	},
@@ -189,6 +190,9 @@ func violation(s Situation, d Decision) string {
 		if d.Action == Delete && d.Reason != Approved && held {
 			return "a held object is deleted"
 		}
+	}
+	if s.Mode == Retired && s.ParentEngaged && d.Action == Delete && !o.Revokes() {
+		return "a retired child deletes what its parent holds"
 	}
 	if d.Reason == RelativeFailed && !o.MayHaveMoved {
 		return "an object that cannot have moved waits for a relative"

@@ -79,7 +79,8 @@ var Rules = []Rule{
 	}},
 	// An orphan waits too, because the parent must see it to keep its Namespace.
 	{AwaitsParent, Retire, "the parent deletes the child", func(d *decider, o *Object) bool {
-		return d.Mode == Retired && (o.hasData() || o.Orphan || o.OwnsData) && !o.Grant && !o.Fields
+		protectsData := !o.Fields && (o.hasData() || o.Orphan || o.OwnsData)
+		return d.Mode == Retired && !o.Grant && (protectsData || (d.ParentEngaged && !o.Access))
 	}},
 	{Unsettled, Retire, "the other instances are reconciled", (*decider).isUnsettled},
 	{Orphaned, Orphan, "", func(_ *decider, o *Object) bool {

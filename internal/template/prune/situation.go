@@ -41,6 +41,8 @@ type Situation struct {
 	// Parent is nil for a root. Own is the instance's verdict on the data of its children.
 	Parent *Verdict
 	Own    Verdict
+	// ParentEngaged is true while the parent holds its own deletions, which include those of a retired child.
+	ParentEngaged bool
 
 	Timers      Timers
 	Now         time.Time
