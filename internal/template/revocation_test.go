@@ -57,8 +57,8 @@ func TestNarrow(t *testing.T) {
 		desired []string // the subjects of each binding
 		want    string
 	}{
-		{"no binding admits nobody", nil, "[]"},
-		{"a removed subject goes", []string{ann + "," + robot}, "[ann robot]"},
+		{"no desired binding", nil, "[]"},
+		{"a subject is removed", []string{ann + "," + robot}, "[ann robot]"},
 		{"a new subject is not added", []string{ann + ", {kind: User, name: eve}"}, "[ann]"},
 		{"any binding admits", []string{ann, bob}, "[ann bob]"},
 		{"a group is not a user", []string{"{kind: Group, name: ann}"}, "[]"},

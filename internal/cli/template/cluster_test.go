@@ -141,6 +141,9 @@ func TestClusterCommands(t *testing.T) {
 		check(t, c.Patch(t.Context(), adopted, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"`+templates.AnnotationAdopted+`":"true"}}}`))))
 		run(t, fmt.Sprintf(homes, "# nothing"), "diff -f -"+k).
 			expect(t, 0, "Plan for zaentrum/homes delete Namespace/created", "orphan Namespace/adopted", "Data at risk deletes Namespace/created Not checked", "1 of 1")
+		small := strings.ReplaceAll(homes, "homes", "small")
+		fakeController(t, c, fmt.Sprintf(small, fmt.Sprintf(namespace+namespace, "sun", "wind")))
+		run(t, fmt.Sprintf(small, "# nothing"), "diff -f -"+k).expect(t, 0, "the deletion of data would be held")
 	})
 	t.Run("diff does not list data that is handed over", func(t *testing.T) {
 		const document = "---\n{apiVersion: templates.zaentrum.io/v1alpha1, kind: %s, metadata: {name: %s, namespace: zaentrum}, spec: %s}\n"

@@ -12,6 +12,9 @@ import (
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -121,8 +124,9 @@ func checkDryRuns(t *testing.T, c client.Client, config *rest.Config) {
 			"kubectl annotate resourcequota/crew templates.zaentrum.io/adopt=zaentrum/crew-21 --overwrite -n ns-21"}},
 		{"until 20", "append (until 20) 99", 0, 5, 30, []string{"Not checked: 4 objects (a namespace, role or CRD does not exist yet)"}},
 		{"{apiVersion: v1, kind: Secret", "#", 0, 0, 40, []string{"Keys that are saved and removed", "Secret/ns-0/crew: key", "20 delete"}},
-		{"{key: ", "{kye: ", 0, 1, 24, []string{"return if rendered within 7 days Secret/ns-0/crew: key", "20 update, 0 delete"}},
-		{"add . 0", "max . 1", 1, 1, 30, []string{"ResourceQuota/ns-1/crew: belongs to instance zaentrum/crew-1"}},
+		{"{key: ", "{kye: ", 0, 10, 24, []string{"return if rendered within 7 days Secret/ns-0/crew: key", "20 update, 0 delete"}},
+		{"add . 0", "max . 1", 1, 1, 30, []string{"ResourceQuota/ns-1/crew: belongs to instance zaentrum/crew-1",
+			"keeps NetworkPolicy/ns-0/crew, ResourceQuota/ns-0/crew until the failure is resolved", "2 delete"}},
 		{"add . 0", "ternary (sub 1 .) . (lt . 2)", 0, 6, 30, []string{"kept for another instance", "0 add, 10 update, 0 delete, 8 orphan"}},
 	} {
 		dryRuns.Store(0)
@@ -135,10 +139,20 @@ func checkDryRuns(t *testing.T, c client.Client, config *rest.Config) {
 	for field, age := range map[string]time.Duration{"recent": time.Hour, "old": template.KeyReturnPeriod + time.Hour} {
 		secret := manifest.ID{Namespace: "ns-3", Name: "crew"}
 		saved := template.SavedKey{Secret: secret, Field: field, Value: "value", Instance: "zaentrum/former", Time: time.Now().Add(-age)}
-		check(t, c.Create(t.Context(), saved.Encode("zaentrum/crews")))
+		tree, err := runtime.DefaultUnstructuredConverter.ToUnstructured(saved.Encode("zaentrum/crews"))
+		check(t, err)
+		u := &unstructured.Unstructured{Object: tree}
+		u.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
+		check(t, c.Create(t.Context(), u))
 	}
 	run(t, strings.Replace(crews, "{key: ", "{old: {{ randAlpha 9 }}, recent: {{ randAlpha 9 }}, key: ", 1), "diff -f -"+k).
-		expect(t, 0, "Saved keys that return Secret/ns-3/crew: recent, inherited from zaentrum/former Checked")
+		expect(t, 0, "Saved keys that return Secret/ns-3/crew: recent, inherited from zaentrum/former Not checked")
+
+	t.Log("while a relative cannot render, only the objects of a namespace that an instance has left stay")
+	broken := strings.NewReplacer("{{- $metadata", `{{- if eq .parameters.ns "ns-5" }}{{ fail "typo" }}{{ end }}{{- $metadata`, "until 20", "until 19",
+		"{apiVersion: networking", "# {apiVersion: networking")
+	run(t, broken.Replace(crews), "diff -f -"+k).expect(t, 1, "delete NetworkPolicy/crew in 18 namespaces", "delete RoleBinding/ns-19/crew",
+		"keeps Secret/ns-19/crew, NetworkPolicy/ns-19/crew, ResourceQuota/ns-19/crew until instance zaentrum/crew-5 renders again", "19 delete")
 
 	readOnly := rest.CopyConfig(config)
 	readOnly.Impersonate.UserName = "auditor"

@@ -204,7 +204,11 @@ func (p *predictor) plan(ctx context.Context, t *templates.Template, live *templ
 		return d, err
 	}
 	d.Plan = plan
-	if err := p.forecast(ctx, &d, prune.Applied, live, obsolete, after.Objects); err != nil {
+	mode := prune.Applied
+	if len(d.Failures) > 0 && !d.isolated {
+		mode = prune.Failed
+	}
+	if err := p.forecast(ctx, &d, mode, live, obsolete, after.Objects); err != nil {
 		return d, err
 	}
 	d.excludeFailures()

@@ -12,7 +12,7 @@ import (
 	"zaentrum.io/zae/internal/template/prune"
 )
 
-// unsavedError is a failure to save keys. It concerns only their Secret, so other pruning goes on.
+// unsavedError is a failure to save keys. It concerns only their Secret, so other pruning continues.
 type unsavedError struct{ error }
 
 func (e unsavedError) Unwrap() error { return e.error }

@@ -174,7 +174,7 @@ func violation(s Situation, d Decision) string {
 		return "a child is deleted before its handover"
 	}
 	if d.Reason == Approved && !approved {
-		return "nobody has approved it"
+		return "there is no approval"
 	}
 	if d.Action == Delete && o.hasData() && s.Mode != TornDown && d.Reason != Approved {
 		counted := s.Parent == nil || len(s.Parent.Cleared) > 0

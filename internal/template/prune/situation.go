@@ -106,6 +106,6 @@ func BrakesOf(status *templates.TemplateInstanceStatus) Brakes {
 type Verdict struct {
 	Parent   string
 	Held     bool
-	Cleared  sets.Set[types.UID] // counted, and free to go
+	Cleared  sets.Set[types.UID] // counted, so that it may be deleted
 	Approved sets.Set[types.UID]
 }
