@@ -51,7 +51,8 @@ type Account struct {
 	UserID string   `json:"userID"`
 	Groups []string `json:"groups"`
 
-	// Dex ignores the remaining fields. A removed account stays, to reserve its name and address.
+	// Dex ignores the remaining fields. A removed account stays, to reserve its name and address. If its object is deleted
+	// by hand, the name is free again, and a restore can bring the user back.
 	Removed bool `json:"zaeRemoved,omitempty"`
 	// Stamp increases when the password changes. Tokens and sessions are valid for only one stamp.
 	Stamp int64 `json:"zaeStamp,omitempty"`

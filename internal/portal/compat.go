@@ -23,6 +23,13 @@ func (s *Server) withPlatformShapes(native http.Handler) http.Handler {
 }
 
 // platformRoutes returns the routes with the platform's variants and additions, which the OpenAPI document omits.
+// These formats differ from zae's:
+//
+//   - In a plan, changes.added, removed and images are strings.
+//   - In a PATCH of an addon, "values": null removes the values.
+//   - The list at /addons is an array with the platform's fields, and writes there return counts.
+//   - /spaces, /launchpad and /slots/{slot} are served, in bodies that may differ from the platform's.
+//   - Errors also have the field message.
 func (s *Server) platformRoutes() []route {
 	h := &platform.Handlers{Addons: s.addons, Registration: s.registration, Store: s.o.Store}
 	routes := s.routes()

@@ -29,6 +29,7 @@ const (
 	accountShare      = 4
 
 	// guessesPerDay wrong passwords for one account are a problem, even if they stay below those limits.
+	// A new password, or a day without guessing, resolves it.
 	guessesPerDay = accountShare * failureBurst
 
 	knownBrowserLifetime = 365 * 24 * time.Hour

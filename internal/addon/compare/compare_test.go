@@ -57,6 +57,13 @@ func TestPlan_NeedsBothRenders(t *testing.T) {
 	}
 }
 
+// The manual omits these details of the comparison:
+//
+//   - The labels app.kubernetes.io/version, helm.sh/chart, version and chart are version labels. So is any label, annotation,
+//     argument --version= or variable *VERSION that follows the chart's version or appVersion.
+//   - A new generated value is not harmless if it reuses the name of an existing key.
+//   - Comments, NOTES.txt, and the chart's title, description and icon are not compared.
+//   - A chart that renders differently each time, as with randAlphaNum in an annotation, needs review at every release.
 func TestKinds_Documented(t *testing.T) {
 	t.Parallel()
 	for name, ids := range map[string][]string{"updates.md": compare.Harmless, "plan-ids.md": compare.Held} {

@@ -72,6 +72,7 @@ func (s *search) enableStorage(ctx context.Context) error {
 			return err
 		}
 		gained := s.gainedStorage(a.got)
+		// An update keeps a volume that is already on, even if a new wrapper would omit it.
 		wasOn := one.isIn(withSettings(nil, s.previous))
 		if len(gained) > 0 && (wasOn || !s.seemsUnneeded(one, gained, a.got)) {
 			s.adopt(a.change, a.got, "keeps "+joinOutermost(gained))

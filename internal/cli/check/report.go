@@ -56,6 +56,7 @@ type report struct {
 // finish prints the report and returns an error for its first failure.
 func (r *report) finish(a *cmdutil.App, out cmdutil.Format, withHints bool) error {
 	failed := slices.IndexFunc(r.Checks, func(res result) bool { return res.State == apitype.CheckFailed })
+	// Only problems count for --strict. A line that is unknown without one, such as for a rollout in progress, passes.
 	tolerated := !r.strict || !slices.ContainsFunc(r.Problems, apitype.HealthProblem.NeedsAction)
 	r.OK = failed < 0 && tolerated
 	names := cmdutil.Names(r.Checks, func(res result) string { return res.title("/") })

@@ -86,6 +86,7 @@ func invoke(ctx context.Context, a *cmdutil.App, s *Service, command *appmanifes
 	return nil
 }
 
+// statusError describes a response that is not a success. zae exits with 5 for 401 and 403, and with 1 if the addon itself fails.
 func statusError(ctx context.Context, a *cmdutil.App, s *Service, command *appmanifest.Command, res *client.RawResponse) error {
 	code := fault.AddonFailed
 	detail := strings.TrimSpace(strings.ToValidUTF8(string(res.Body[:min(len(res.Body), maxExcerpt)]), ""))

@@ -286,6 +286,8 @@ func TestKeeper_KeysSurviveReformatting(t *testing.T) {
 
 var keyPattern = regexp.MustCompile(`[A-Za-z]{20}`)
 
+// A key is replaced if a word before it on its line changes, or the first field of its unnamed list item. All keys that have
+// the same name in one file are replaced if that file changes.
 func TestKeeper_ReplacesKeysThatItCannotTellApart(t *testing.T) {
 	const lines = "a: |{{ range until 2 }}\n  # {{ index (splitList ` ` $.Values.names) . }}\n  key={{ randAlpha 20 }}{{ end }}"
 	a := newAddon(t)
@@ -298,6 +300,8 @@ func TestKeeper_ReplacesKeysThatItCannotTellApart(t *testing.T) {
 	a.equal("after a rollback", first, a.apply(lines, "names=x y"))
 }
 
+// An item is identified by its key in a map, by its name, or else by its contents. A key follows its item if that is certain,
+// and is new otherwise.
 func TestKeeper_UnnamedKeysFollowTheirItems(t *testing.T) {
 	const head = "{{ $names := splitList ` ` .Values.names }}a: |\n  host={{ .Values.host }}\n  "
 	for name, loop := range map[string]string{
@@ -324,6 +328,7 @@ func TestKeeper_UnnamedKeysFollowTheirItems(t *testing.T) {
 	}
 }
 
+// Such a key lasts for one revision, so a rollback does not bring it back.
 func TestKeeper_PinsKeysInObjectsWithRandomNames(t *testing.T) {
 	const lines = "a: {{ $key }}"
 	pinned := random.Field{Kind: "Secret", Key: "a"}

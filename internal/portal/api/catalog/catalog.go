@@ -58,6 +58,7 @@ func New(sources []string, o registry.FetcherOptions, now func() time.Time) (*Se
 		}
 		c.sources = append(c.sources, s)
 	}
+	// A configured source with the built-in one's name replaces it.
 	nameTaken := slices.ContainsFunc(c.sources, func(s *source) bool { return s.name == builtinName })
 	if o.Builtin != nil && !nameTaken {
 		c.sources = append(c.sources, &source{name: builtinName, url: chart.BuiltinRepository})

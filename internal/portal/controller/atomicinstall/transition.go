@@ -138,6 +138,7 @@ func verdict(request *v1alpha1.AtomicRequest, o observation, now time.Time) (dec
 		// Nothing shows that the manifest is broken, such as during a database outage.
 		return expired && o.lasted >= registrationGrace, ""
 	case o.progress == unregistered && request.Registered:
+		// An addon that was not registered before the change succeeds without a registration.
 		return o.lasted >= registrationGrace || (expired && settled), "is running, but its manifest no longer works: " + o.manifestError
 	}
 	return settled, ""

@@ -39,7 +39,23 @@ import (
 //
 // zae stores only hashes of codes and access tokens. It has no refresh tokens, public clients or introspection.
 //
-// docs/addons/openid-connect.md lists where the issuer deviates from the standards.
+// The issuer deviates from OpenID Connect Core 1.0 and from RFC 9700 as follows:
+//
+//   - Core §2: An admin can reassign sub, together with the name.
+//   - Core §15.1: For prompt=login and max_age, zae asks the provider once and repeats its auth_time. Without that claim,
+//     both get login_required.
+//   - Core §3.1.2.1: The prompts consent and select_account are ignored, because the admin consents by confirming the route.
+//     none needs a session on the addon's host, and fails in a frame.
+//   - Core §3.1.2.2: The scope openid is not required. The subject of id_token_hint is compared, but its signature is not
+//     checked.
+//   - Core §3.1.2.6: A user who is not admitted sees zae's page instead of returning with access_denied. The response modes
+//     are query and form_post; a service worker can intercept the latter.
+//   - Core §5.3 and §5.4: Userinfo has no CORS headers, and scopes do not limit the claims.
+//   - RFC 9700 §2.1.1: PKCE and the nonce are both optional. A challenge must use S256, and is then enforced. A verifier
+//     without a challenge is refused.
+//   - RFC 9700 §2.2.1 and §2.5: Access tokens are bearer tokens, and the client has a shared secret.
+//   - RFC 9700 §2.6: The authorization endpoint's second step, on the addon's host, allows CORS for zae's own sign-in pages.
+//     A domain under localhost may use plain HTTP.
 
 const (
 	// EntryPrefix and an addon's name form the path of its authorization endpoint, on the portal's host.

@@ -200,6 +200,7 @@ func (s *Service) status(ctx context.Context, u *store.User, account *dex.Accoun
 }
 
 // Migrate serves POST /api/portal/user-migrations.
+// A person is linked only if exactly one account matches, and if they have not opened an application through the new provider.
 func (s *Service) Migrate(c *httpx.Call, in apitype.UserMigrationRequest) (apitype.UserMigration, error) {
 	out := apitype.UserMigration{Issuers: []string{}}
 	match := slices.Index(matches, in.Match)

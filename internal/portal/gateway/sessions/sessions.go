@@ -96,6 +96,7 @@ type Prompt string
 const (
 	PromptIfNeeded Prompt = ""
 	// PromptNever renews a session. It asks the user nothing, and also returns if it fails.
+	// A provider that ignores prompt=none shows its login page instead.
 	PromptNever Prompt = "renew"
 	// PromptLogin makes the provider authenticate the user again.
 	PromptLogin Prompt = "login"
