@@ -81,7 +81,7 @@ func (p *pass) prune(ctx context.Context, mode prune.Mode, terminating ...manife
 		return observeErr
 	}
 	p.pruned = prune.Decide(situation)
-	if !situation.Incomplete {
+	if observeErr == nil {
 		p.reportObsoleteData(mode)
 	}
 	err := p.execute(ctx, p.pruned)
