@@ -1,5 +1,5 @@
 import type { AddonChart, PatchRequest, Rollback } from '../api/types'
-import { mergeValues, type Draft } from './draft'
+import { applyChange, mergeValues, type Draft } from './draft'
 
 /** A draft has its own precondition: the generation of its base. */
 const unconditional = (patch: PatchRequest): PatchRequest => ({ ...patch, generation: undefined })
@@ -25,5 +25,8 @@ export function withSecretsKept(draft: Draft, kept: boolean): Draft {
   const previous = kept ? restore : keep
   const chosen = kept ? keep : restore
   const patch = mergeValues(unconditional(previous.patch), draft.patch, unconditional(chosen.patch)) as PatchRequest
-  return { ...draft, patch, rollback: { ...rollback, notes: chosen.notes, secrets: { keep, restore, kept } } }
+  const switched = { ...draft, patch, rollback: { ...rollback, notes: chosen.notes, secrets: { keep, restore, kept } } }
+  // A secret that the user has typed wins over the revision's.
+  const { secretValues } = draft.patch
+  return (secretValues && applyChange(switched, { secretValues })) ?? switched
 }
