@@ -285,7 +285,7 @@ func runAddonGuides(t *testing.T, recorded bool) {
 // other exempt pages list the commands that run the tests and benchmarks.
 func TestGuides_CoverTheManual(t *testing.T) {
 	covered := []string{
-		"docs/reference/commands.md", "docs/start/tutorial.md", "docs/addons/backups.md", "docs/development/testing.md", "docs/reference/performance.md",
+		"docs/reference/commands.md", "docs/start/tutorial.md", "docs/addons/backups.md", "docs/development/testing.md", "docs/development/benchmarks.md",
 		pipelineGuide, // TestPipeline_CommentDescribesDeploy runs it
 	}
 	for _, g := range slices.Concat(addonGuides, serviceGuides, installationGuides) {
