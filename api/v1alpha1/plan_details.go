@@ -105,7 +105,7 @@ const (
 	DetailUnreachable = "primary-without-pods" // the primary Service selects no pods
 	DetailBackupFirst = "backup-first"         // the addon is backed up before the change
 
-	DetailDatastoreReplaced = "datastore-replaced" // an input that is bound to a datastore gets another source
+	DetailDatastoreReplaced = "datastore-replaced" // an input is bound to another datastore
 	DetailSecretReturns     = "secret-returns"     // a rollback restores an earlier value of a secret input
 	DetailBindingReturns    = "binding-returns"    // a rollback restores an earlier binding
 	DetailSecretCleared     = "secret-cleared"     // a rollback clears a secret input or a binding

@@ -2,8 +2,10 @@ package portal_test
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"mime"
 	"net/http"
 	"slices"
@@ -90,7 +92,21 @@ func (d *apiDocument) validateRequest(template string, operation *apiOperation, 
 	if len(body) == 0 && !operation.RequestBody.Required {
 		return nil
 	}
+	if request.Method == http.MethodPost {
+		body = withoutNullFields(body)
+	}
 	return d.validateBody(operation.RequestBody.Content, request.Header, body)
+}
+
+// withoutNullFields removes the top-level nulls of a JSON object, which a POST treats as absent.
+func withoutNullFields(body []byte) []byte {
+	var fields map[string]json.RawMessage
+	if json.Unmarshal(body, &fields) != nil || fields == nil {
+		return body
+	}
+	maps.DeleteFunc(fields, func(_ string, value json.RawMessage) bool { return string(value) == "null" })
+	encoded, _ := json.Marshal(fields) // decoded from JSON
+	return encoded
 }
 
 func (p apiParameter) valuesIn(template string, request *http.Request) []string {

@@ -70,8 +70,8 @@ func ReviewKept(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon, kept []v1alpha1.Val
 	}
 }
 
-// ReviewReplacement reports as data at risk that the spec sets an input from another source, which previous binds to a
-// datastore.
+// ReviewReplacement reports as data at risk that the spec binds an input to another service than the datastore that previous
+// binds it to. A secret input is no replacement, because it may address the same server.
 func ReviewReplacement(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon, previous []v1alpha1.ValuesSource, datastore services.Ref) {
 	if !datastore.Kind.IsDatastore() {
 		return
@@ -80,14 +80,11 @@ func ReviewReplacement(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon, previous []v
 	desired := secretInputs(a.Spec.ValuesFrom)
 	for _, path := range slices.Sorted(maps.Keys(before)) {
 		old, wasBound := services.BindingOf(a.Name, before[path])
-		source, isSet := desired[path]
-		if !wasBound || old.Service != datastore || !isSet || source.Name == before[path].Name {
+		planned, isBound := services.BindingOf(a.Name, desired[path])
+		if !wasBound || !isBound || old.Service != datastore || planned.Service == datastore {
 			continue
 		}
-		replacement := "a secret input"
-		if binding, bound := services.BindingOf(a.Name, source); bound {
-			replacement = binding.Service.String()
-		}
+		replacement := planned.Service.String()
 		text := fmt.Sprintf("%s switches from %s to %s; the data in %[2]s is not copied, and no longer used", path, datastore, replacement)
 		plan.AddDataRisk(p, v1alpha1.Difference{ID: v1alpha1.DetailDatastoreReplaced, Path: path, From: datastore.String(), To: replacement, Message: text})
 		return // an application may take its host, user and password from separate inputs

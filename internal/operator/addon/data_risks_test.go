@@ -72,6 +72,9 @@ func TestDataAtRisk_EachEffectIsReportedOnce(t *testing.T) {
 	h.setDBValues("{" + values + "}")
 	h.waitPhase("db", v1alpha1.PhaseInstalling)
 	for _, id := range plan.DataEffectIDs() {
+		if id == v1alpha1.DetailDatastoreReplaced { // TestDataAtRisk_ReplacedDatastore has the bindings that it needs
+			continue
+		}
 		change, listed := changes[id]
 		if !listed {
 			t.Fatalf("add a change with the effect %s, and make sure that findDataRisks finds it", id)
@@ -82,6 +85,23 @@ func TestDataAtRisk_EachEffectIsReportedOnce(t *testing.T) {
 	}
 	h.change("db", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version = "1.1.0" })
 	wantEvent("sub")
+}
+
+func TestDataAtRisk_ReplacedDatastore(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	a := h.boundExample()
+	a.Spec.Suspend = false
+	other := services.Ref{Kind: services.Bindings(a)[0].Service.Kind, Name: "copy"}.BindingSecretName("example")
+	for _, name := range []string{a.Spec.ValuesFrom[0].Name, other} {
+		h.secret(name, "example", map[string]string{"uri": canary})
+	}
+	h.create(a, v1alpha1.PhaseInstalling)
+	h.change("example", func(live *v1alpha1.ZaentrumAddon) { live.Spec.ValuesFrom[0].Name = other })
+	const want = "database.url switches from postgres/main to postgres/copy"
+	if note := h.waitDataRisks("example", 1); !strings.Contains(note, want) {
+		t.Errorf("got the event %q, want %q", note, want)
+	}
 }
 
 func TestDataAtRisk_EditedSourceAndIncompleteApply(t *testing.T) {

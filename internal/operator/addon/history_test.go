@@ -3,6 +3,7 @@ package addon
 import (
 	"encoding/json"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -75,11 +76,11 @@ func TestHistory_RecordsRevisions(t *testing.T) {
 		}
 	}
 	// Neither a plan nor an identical apply adds a revision.
-	before := fmt.Sprint(a.Status.History)
+	before := a.Status.DeepCopy().History
 	a.Status = computeStatus(a, &outcome{phase: v1alpha1.PhasePlanned}, nil, metav1.Now())
 	install(a, "8", "", v1alpha1.PhaseInstalling, "")
-	if got := fmt.Sprint(a.Status.History); got != before {
-		t.Errorf("%s became %s", before, got)
+	if got := a.Status.History; !reflect.DeepEqual(got, before) {
+		t.Errorf("%+v became %+v", before, got)
 	}
 }
 

@@ -98,6 +98,10 @@ func init() {
 		notRedacted["Route.Route."+field] = "copied from the spec; the proxy enforces it"
 		notRedacted["Plan.Route.Route."+field] = "copied from the spec for comparison"
 		notRedacted["Plan.SuggestedRoute."+field] = "public chart content"
+		notRedacted["History.Route."+field] = "copied from the spec for comparison"
+	}
+	for _, field := range []string{"Kind", "Name", "ValuesKey", "TargetPath"} {
+		notRedacted["Plan.Kept.ValuesFrom."+field] = "copied from the removed addon's spec; a new addon references it"
 	}
 	for _, field := range []string{"ID", "Addon", "Cause", "Version", "Installation", "AddonUID", "BeforeLoss"} {
 		notRedacted["Backups.ShrunkFrom."+field] = "identifies the backup"
