@@ -77,15 +77,19 @@ func TestNamespaceDeletion_FinalizerNeedsOperator(t *testing.T) {
 	t.Logf("deleted %s after the operator started", time.Since(back).Round(100*time.Millisecond))
 }
 
-// The addon has no PVC, like one whose key encrypts an external database.
-func TestKeepValues_OperatorStopped(t *testing.T) {
-	h := newHarness(t)
-	h.login()
-	h.push("ledger", "1.0.0", map[string]string{
+// ledgerChart has a generated value and no PVC, like a chart whose key encrypts an external database.
+func ledgerChart() map[string]string {
+	return map[string]string{
 		"values.schema.json":     `{"properties": {"key": {"type": "string", "writeOnly": true, "x-zaentrum-generate": "random-hex-32"}}}`,
 		"templates/secret.yaml":  "apiVersion: v1\nkind: Secret\nmetadata: {name: ledger}\nstringData: {key: {{ quote .Values.key }} }\n",
 		"templates/service.yaml": "apiVersion: v1\nkind: Service\nmetadata: {name: ledger}\nspec: {selector: {app: ledger}, ports: [{port: 80}]}\n",
-	})
+	}
+}
+
+func TestKeepValues_OperatorStopped(t *testing.T) {
+	h := newHarness(t)
+	h.login()
+	h.push("ledger", "1.0.0", ledgerChart())
 	add := func() (key string) {
 		h.zae(0, "addon", "add", h.ref("ledger"), "--version", "1.0.0", "--yes")
 		h.waitPhase("ledger", "Ready")

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 func TestSelfInstall_Lifecycle(t *testing.T) {
@@ -21,14 +22,28 @@ func TestSelfInstall_Lifecycle(t *testing.T) {
 	h.install(0, h.pushFlags()+" --yes --details", "ok permissions", "ok issuer", "zae installed")
 	h.login()
 	h.addExample()
+	h.pushTo(h.Bed.Registry, "ledger", "1.0.0", ledgerChart())
+	h.run(0, "addon add oci://"+h.Bed.Registry+"/charts/ledger --version 1.0.0 --yes")
+	h.kubectl("wait", "--for=condition=Ready", "zaddon/ledger", "--timeout="+wait.Timeout.String())
 	h.run(0, "install -n "+h.Namespace, "0 add, 0 update", "zae unchanged")
-	h.run(0, "uninstall --yes -n "+h.Namespace, "Kept: 1 addon")
+	h.run(0, "uninstall --yes -n "+h.Namespace, "Kept: 2 addons")
 	for object, want := range map[string]bool{
 		"deploy/zae-api": false, "deploy/example": true, "pvc/zae-api-registry": true, "pvc/media": true, "zaentrum/platform": true,
 	} {
 		if exists := h.get(object, ".metadata.uid") != "" && h.get(object, ".metadata.deletionTimestamp") == ""; exists != want {
 			t.Errorf("%s exists = %t after the uninstall", object, exists)
 		}
+	}
+
+	t.Log("an addon with a generated value and no PVC needs no operator to be deleted, and its key stays")
+	const generated = "secret/zaentrum-addon-ledger-generated"
+	key := h.get(generated, ".data")
+	h.kubectl("delete", "zaddon/ledger", "--cascade=foreground", "--timeout="+wait.Timeout.String())
+	if after := h.get(generated, ".data"); key == "" || after != key {
+		t.Error("the generated key is missing or has changed")
+	}
+	if finalizers := h.get("zaddon/example", ".metadata.finalizers"); finalizers == "" {
+		t.Error("the addon with a PVC has lost its finalizer")
 	}
 }
 

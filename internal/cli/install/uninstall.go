@@ -104,6 +104,9 @@ func runUninstall(ctx context.Context, a *cmdutil.App, o *uninstallOptions) erro
 	if err := r.releaseTasks(ctx, a, o); err != nil {
 		return cmdutil.KubeError(err)
 	}
+	if err := r.releaseAddons(ctx); err != nil {
+		return cmdutil.KubeError(err)
+	}
 	if err := r.delete(ctx, a, o, slices.Concat(r.data, r.crds)); err != nil {
 		return err
 	}

@@ -73,7 +73,7 @@ func (r *removal) findUnmanaged(ctx context.Context) error {
 			Hint: "deleting their namespace would delete its data and then hang; delete them first, for example with --delete-addons and --delete-services",
 		})
 	}
-	blocksNamespace := slices.ContainsFunc(r.keptAddons, func(o manifest.Object) bool { return !hasNoFinalizer(o) })
+	blocksNamespace := slices.ContainsFunc(r.keptAddons, blocksDeletion)
 	if blocksNamespace && deploys(r.Stored, operatorName) {
 		warn(display.Count(len(r.keptAddons), "addon"))
 	}
