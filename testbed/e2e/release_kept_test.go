@@ -39,9 +39,12 @@ func addRemovedAddons(t *testing.T, dir string) {
 	claimUID := h.get("pvc/ledger", ".metadata.uid")
 	h.checkOutput(h.zae(0, "addon", "list", "--kept"), "PersistentVolumeClaim/ledger .* role ledger-staff", "drafts-values-.* token")
 
-	for name, flags := range map[string]string{"ledger": "--bind database=postgres/ledger", "drafts": ""} {
+	for name, flags := range map[string]string{
+		"ledger": "--bind database=postgres/ledger", // its secret input returns by itself
+		"drafts": "--secret-ref token=" + removed.valuesSecret("drafts"),
+	} {
 		h.pushRecordedChart(dir, name, "1.1.0")
-		add := "add " + h.pushRecordedChart(dir, name, "1.2.0") + " --name " + name + " --secret-ref token=" + removed.valuesSecret(name) + " " + flags
+		add := "add " + h.pushRecordedChart(dir, name, "1.2.0") + " --name " + name + " " + flags
 		h.run(0, add+" --dry-run --unset image.tag", "downgraded from 29.0.0 to 28.4.0")
 		h.run(0, add+" --yes --wait")
 		h.checkRecorded(deployed, "zaentrumaddon/"+name, "spec.chart.version", "spec.values", "spec.route")

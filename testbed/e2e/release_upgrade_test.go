@@ -259,12 +259,8 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 	if after := snapshot(); after != before {
 		t.Errorf("the upgrade changed objects:\nbefore:\n%s\nafter:\n%s", before, after)
 	}
-	revisions := "1"
-	if release != latestRelease { // 0.9.0 added tolerations
-		revisions = "1 2"
-	}
-	wait.For(h, "CloudNativePG has the revisions "+revisions, func() error {
-		return wait.Equal(h.kubectl("get", "secrets", "-n", "cnpg-system", "-l", "name=cnpg", "-o", "jsonpath={.items[*].metadata.labels.version}"), revisions)
+	wait.For(h, "CloudNativePG is reconfigured once, for the catalog's new values", func() error {
+		return wait.Equal(h.kubectl("get", "secrets", "-n", "cnpg-system", "-l", "name=cnpg", "-o", "jsonpath={.items[*].metadata.labels.version}"), "1 2")
 	})
 
 	checkRoutes()
