@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"zaentrum.io/zae/testbed/internal/wait"
@@ -110,14 +111,18 @@ func (w *workersHarness) testAbsentReplica() {
 }
 
 func (w *workersHarness) testAbsentPrimary() {
+	// This cordons the other nodes, which can switch the primary.
+	w.movePods("cnpg-system", "app.kubernetes.io/name=cloudnative-pg", w.spareWorker())
 	former, replica := w.startDrill()
 	lost := w.nodeOf(former)
-	w.movePods("cnpg-system", "app.kubernetes.io/name=cloudnative-pg", w.nodeOf(replica))
 	w.must(w.Node.KillWorker(lost))
+	boot := sync.OnceValue(func() error { return w.Node.BootWorker(w.ctx, lost) })
+	defer boot() //nolint:errcheck // for the next steps, after a failure
 	wait.For(w, "the failover", func() error { return wait.Equal(w.get(ownCluster, ".status.currentPrimary"), replica) })
-	w.awaitServiceMessage("the primary is ready, but a replica is not", "node "+lost+" is not responding")
+	w.awaitServiceMessage("node "+lost+" is not responding", "ready: "+replica+" (primary)")
+	w.must(wait.NotContains(w.get("postgrescluster/zae", ".status.message"), "Failing over"))
 	rows := w.passWeekend(replica)
-	w.must(w.Node.BootWorker(w.ctx, lost))
+	w.must(boot())
 	w.awaitReplicated(rows)
 }
 
@@ -165,7 +170,7 @@ func (w *workersHarness) nextCommand(id string) string {
 			Next struct{ Command string }
 		}
 	}
-	w.must(json.Unmarshal([]byte(w.run(0, "problem list -o json").Stdout), &list))
+	w.must(json.Unmarshal([]byte(w.cli(0, "problem list -o json").Stdout), &list))
 	for _, problem := range list.Problems {
 		if problem.ID == id {
 			return problem.Next.Command
