@@ -40,7 +40,10 @@ var serviceGuides = []guide{
 			leaves("deploy/cert-manager -n cert-manager", ".status.readyReplicas", "1")(s, "")
 		},
 	}},
-	{page: "docs/services/gateways.md", after: steps{"gateway/llm": leaves("postgresclusters/llm", ".status.usedBy[*]", "gateway/llm")}},
+	{page: "docs/services/gateways.md", after: steps{"gateway/llm": func(s *shell, _ string) {
+		s.Cleanup(func() { s.kubectl("delete", "gateways.services.zaentrum.io/llm", "--wait=false") }) // it blocks its database's deletion
+		leaves("postgresclusters/llm", ".status.usedBy[*]", "gateway/llm")(s, "")
+	}}},
 }
 
 func waitForOneConsumer(s *shell) {
