@@ -1,6 +1,7 @@
 package template
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -32,6 +33,9 @@ func (v statusView) printRandom(s summary) {
 	}
 	v.Omitted(s.RandomOmitted)
 	v.printDifferingKeys(s.Random)
+	if s.Phase == templates.PhaseFailed {
+		v.Wrapped("  ", "resolve the failure before you replace a key, because the key can stay empty until then")
+	}
 }
 
 func (v statusView) printSharedKeys(s summary, secrets []templates.RandomFields) {
@@ -90,15 +94,19 @@ func (v statusView) equalizeHint(secret templates.RandomFields, key templates.Di
 // printInheritedKeys covers the descendants too, because a namespace moves between the children of a parent.
 func (v statusView) printInheritedKeys(s summary) {
 	var lines []string
+	var command string
 	for _, member := range s.members() {
 		for _, secret := range member.Random {
-			if secret.InheritedFrom != "" {
-				lines = append(lines, fmt.Sprintf("%s (from %s to %s)", describeKept(secret), v.shortName(secret.InheritedFrom), v.shortName(member.key())))
+			if secret.InheritedFrom == "" {
+				continue
 			}
+			lines = append(lines, fmt.Sprintf("%s (from %s to %s)", describeKept(secret), v.shortName(secret.InheritedFrom), v.shortName(member.key())))
+			command = cmp.Or(command, clearCommand(v.flags, secret, secret.Kept...))
 		}
 	}
 	if len(lines) > 0 {
 		v.Printf("\n")
-		printRandomSection(v.Printer, "Inherited keys, which their former owner may still know", lines, "", v.all)
+		hint := "a Secret stays listed even if you replace its keys, which works once its instance is Ready: " + command
+		printRandomSection(v.Printer, "Inherited Secrets, whose former owner knew their keys", lines, hint, v.all)
 	}
 }

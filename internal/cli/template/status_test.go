@@ -52,4 +52,12 @@ func checkFamilyStatus(t *testing.T, c client.Client, k string) {
 		expect(t, 0, "20 of 20 child instances failed", "Failed: 20 instances of crew", "template.templates.zaentrum.io/crew -n zaentrum", "render --rbac -f -")
 	run(t, "", "status crews --all"+k).expect(t, 0, "NetworkPolicy/ns-19/crew")
 	run(t, "", "status crews --wait -o json"+k).expect(t, 1, `"phase": "Ready"`, "20 of 21 instances failed")
+
+	t.Log("an inherited key has a command, but a failed instance cannot replace it")
+	updateStatus(t, c, "crew-3", func(i *templates.TemplateInstance) {
+		i.Status.Random = []templates.RandomFields{{Kind: "Secret", Namespace: "ns-3", Name: "db", Kept: []string{"password"}, InheritedFrom: "zaentrum/crew-4"}}
+	})
+	run(t, "", "status crews"+k).expect(t, 0, "Inherited Secrets", "Secret/ns-3/db: password (from crew-4 to crew-3)", "kubectl patch secret db -n ns-3")
+	run(t, "", "status crew-3"+k).expect(t, 0, "resolve the failure before you replace a key")
+	updateStatus(t, c, "crew-3", func(i *templates.TemplateInstance) { i.Status.Random = nil })
 }
