@@ -275,7 +275,8 @@ func (m *tenantModel) checkConverged() {
 			}
 		}
 		for name, i := range instances {
-			if i.Status.Phase != v1alpha1.PhaseReady || !i.Status.MessageRoutine {
+			settled := i.Status.MessageRoutine || m.reportsReturnedKey(i)
+			if i.Status.Phase != v1alpha1.PhaseReady || !settled {
 				return fmt.Errorf("%s has not converged", name)
 			}
 		}
@@ -289,6 +290,13 @@ func (m *tenantModel) checkConverged() {
 		}
 		return wait.Equal("instances", len(instances), len(m.byTeam())+1)
 	})
+}
+
+// reportsReturnedKey reports whether a tenant's copies of the shared key differ because a namespace came back with its live
+// key, after the tenant had drawn a new one. Neither may be overwritten.
+func (m *tenantModel) reportsReturnedKey(i *v1alpha1.TemplateInstance) bool {
+	hasReturned := slices.ContainsFunc(m.byTeam()[i.Name], func(s *space) bool { return s.returned })
+	return hasReturned && strings.Contains(i.Status.Message, "objects; a shared key differs")
 }
 
 // checkTeardown deletes the root instances, which must leave no key, not even a saved one.

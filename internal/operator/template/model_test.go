@@ -94,6 +94,7 @@ type space struct {
 	broken   bool             // its tenant cannot render
 	conflict bool             // its quota was replaced by hand
 	slipping bool             // a mistake asks for the deletion of its objects
+	returned bool             // it has left a tenant, and come back
 
 	password   string
 	key        string // shared with its tenant's other namespaces
@@ -200,6 +201,7 @@ func (m *tenantModel) assign(s *space, team string) {
 	s.team = team
 	if team != "" {
 		label = "$NS/team: " + team
+		s.returned = s.returned || (team != former && s.groups.Has(team))
 		s.groups.Insert(team)
 	}
 	m.mu.Unlock()
