@@ -43,7 +43,7 @@ func Observe(mode Mode, in Inventory) (Situation, error) {
 	s.DataSize = template.Family{}.CountData(in.Owned)
 	isolation := template.NewIsolation(in.Failed, in.Family)
 	objects, err := in.observeWhole(mode, isolation)
-	s.Objects = append(objects, in.observePartial(isolation)...)
+	s.Objects = slices.Concat(objects, in.observePartial(isolation))
 	s.Incomplete = err != nil
 	return s, err
 }
