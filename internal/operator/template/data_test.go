@@ -262,7 +262,7 @@ func TestAdoptedData_IsOrphanedByDefault(t *testing.T) {
 	f.awaitAlive(namespaceKind, "[pruned torn-down u v]")
 	f.must(f.delete(instanceKind, "x"))
 	f.awaitField(nil, namespaceKind, f.ns+"-torn-down", "metadata", "labels", v1alpha1.LabelOwner)
-	f.equal(f.alive(namespaceKind), "[pruned torn-down]")
+	f.awaitAlive(namespaceKind, "[pruned torn-down]") // deletions follow the orphans
 }
 
 // Earlier versions adopted data without marking it, and the user may have removed the adopt annotation since.
