@@ -76,9 +76,9 @@ func (p *pass) execute(ctx context.Context, plan prune.Plan) error {
 }
 
 var removalEvents = map[prune.Action]struct{ reason, prefix string }{
-	prune.Orphan:  {"Orphaned", "orphaned "},
-	prune.Release: {"Released", "released the fields of "},
-	prune.Delete:  {"Pruned", "pruned "},
+	prune.Orphan:  {reason: "Orphaned", prefix: "orphaned "},
+	prune.Release: {reason: "Released", prefix: "released the fields of "},
+	prune.Delete:  {reason: "Pruned", prefix: "pruned "},
 }
 
 // act carries out one decision, and reports whether the instance has lost the object.
