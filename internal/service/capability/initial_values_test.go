@@ -11,7 +11,7 @@ import (
 )
 
 func TestInitialValues_ApplyOnlyToNewReleases(t *testing.T) {
-	catalog, err := parseCatalog([]byte("capabilities: [{id: cloudnative-pg, values: {tolerations: null}}]"))
+	catalog, err := parseCatalog([]byte("capabilities: [{id: cloudnative-pg, values: {tolerations: null, config: null}}]"))
 	if err != nil {
 		t.Fatal(err)
 	}
