@@ -81,8 +81,8 @@ func TestNamespaceDeletion_FinalizerNeedsOperator(t *testing.T) {
 func ledgerChart() map[string]string {
 	return map[string]string{
 		"values.schema.json":     `{"properties": {"key": {"type": "string", "writeOnly": true, "x-zaentrum-generate": "random-hex-32"}}}`,
-		"templates/secret.yaml":  "apiVersion: v1\nkind: Secret\nmetadata: {name: ledger}\nstringData: {key: {{ quote .Values.key }} }\n",
-		"templates/service.yaml": "apiVersion: v1\nkind: Service\nmetadata: {name: ledger}\nspec: {selector: {app: ledger}, ports: [{port: 80}]}\n",
+		"templates/secret.yaml":  "apiVersion: v1\nkind: Secret\nmetadata: {name: {{ .Release.Name }} }\nstringData: {key: {{ quote .Values.key }} }\n",
+		"templates/service.yaml": "apiVersion: v1\nkind: Service\nmetadata: {name: {{ .Release.Name }} }\nspec: {selector: {app: {{ .Release.Name }} }, ports: [{port: 80}]}\n",
 	}
 }
 

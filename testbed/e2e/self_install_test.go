@@ -22,9 +22,9 @@ func TestSelfInstall_Lifecycle(t *testing.T) {
 	h.install(0, h.pushFlags()+" --yes --details", "ok permissions", "ok issuer", "zae installed")
 	h.login()
 	h.addExample()
-	h.pushTo(h.Bed.Registry, "ledger", "1.0.0", ledgerChart())
-	h.run(0, "addon add oci://"+h.Bed.Registry+"/charts/ledger --version 1.0.0 --yes")
-	h.kubectl("wait", "--for=condition=Ready", "zaddon/ledger", "--timeout="+wait.Timeout.String())
+	h.pushTo(h.Bed.Registry, "cashbook", "1.0.0", ledgerChart())
+	h.run(0, "addon add oci://"+h.Bed.Registry+"/charts/cashbook --version 1.0.0 --yes")
+	h.kubectl("wait", "--for=condition=Ready", "zaddon/cashbook", "--timeout="+wait.Timeout.String())
 	h.run(0, "install -n "+h.Namespace, "0 add, 0 update", "zae unchanged")
 	h.run(0, "uninstall --yes -n "+h.Namespace, "Kept: 2 addons")
 	for object, want := range map[string]bool{
@@ -36,9 +36,9 @@ func TestSelfInstall_Lifecycle(t *testing.T) {
 	}
 
 	t.Log("an addon with a generated value and no PVC needs no operator to be deleted, and its key stays")
-	const generated = "secret/zaentrum-addon-ledger-generated"
+	const generated = "secret/zaentrum-addon-cashbook-generated"
 	key := h.get(generated, ".data")
-	h.kubectl("delete", "zaddon/ledger", "--cascade=foreground", "--timeout="+wait.Timeout.String())
+	h.kubectl("delete", "zaddon/cashbook", "--cascade=foreground", "--timeout="+wait.Timeout.String())
 	if after := h.get(generated, ".data"); key == "" || after != key {
 		t.Error("the generated key is missing or has changed")
 	}
