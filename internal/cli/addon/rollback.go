@@ -95,6 +95,7 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 		return ch.noteCancelled(err)
 	}
 	if o.revision != 0 && ch.isAtRevision(ctx, rollback) {
+		ch.printNotes(rollback)
 		return ch.repeatRollback(ctx)
 	}
 	if err := ch.checkRestores(rollback); err != nil {
