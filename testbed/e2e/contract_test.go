@@ -259,7 +259,7 @@ func TestAPI_Contract(t *testing.T) {
 	h.waitPhase("example", "Planned")
 	shown := h.request(admin, http.MethodGet, one, "")
 	h.checkKeys("GET of an addon", shown.doc, "name chart suspended phase message generation observedGeneration plan components values secretKeys secretRefs registered",
-		"registrationError inputs groups jobs lastAppliedChart deleting desiredVersion planDigest planSummary features registrationState valuesFrom operations backupWarning")
+		"registrationError inputs groups jobs lastAppliedChart deleting desiredVersion planDigest planSummary features registrationState valuesFrom operations backupWarning neverHealthy")
 	if fmt.Sprint(shown.doc["secretKeys"]) != "[database.url]" || shown.doc["suspended"] != true || shown.doc["registered"] != false {
 		t.Errorf("GET: %s", shown.text)
 	}
