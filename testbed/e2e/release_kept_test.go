@@ -37,11 +37,11 @@ func addRemovedAddons(t *testing.T, dir string) {
 	removed := h.readRecorded(filepath.Join(dir, removedFixture))
 	h.createRecorded(removed)
 	claimUID := h.get("pvc/ledger", ".metadata.uid")
-	h.checkOutput(h.zae(0, "addon", "list", "--kept"), "PersistentVolumeClaim/ledger .* role ledger-staff", "drafts-values-.* token")
+	h.checkOutput(h.zae(0, "addon", "list", "--kept"), "PersistentVolumeClaim/ledger .* role ledger-staff", "drafts-values-.* add REF --name drafts +users")
 
 	for name, flags := range map[string]string{
-		"ledger": "--bind database=postgres/ledger", // its secret input returns by itself
-		"drafts": "--secret-ref token=" + removed.valuesSecret("drafts"),
+		"ledger": "--bind database=postgres/ledger --secret-ref token=" + removed.valuesSecret("ledger"),
+		"drafts": "", // its secret input returns by itself
 	} {
 		h.pushRecordedChart(dir, name, "1.1.0")
 		add := "add " + h.pushRecordedChart(dir, name, "1.2.0") + " --name " + name + " " + flags
