@@ -8,7 +8,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -82,8 +81,6 @@ func newDatabaseFor(t *testing.T, driver string) string {
 	return filepath.Join(t.TempDir(), "portal.db")
 }
 
-var psqlOnlyLines = regexp.MustCompile(`(?m)^(--.*|\\.*|SET .*|SELECT pg_catalog.set_config.*|)\n`)
-
 func TestReleasedPeople_Record(t *testing.T) {
 	dir := os.Getenv("RECORD_PEOPLE")
 	if dir == "" {
@@ -100,9 +97,7 @@ func TestReleasedPeople_Record(t *testing.T) {
 			h.runSQL(driver, location, "VACUUM INTO '"+base+".db'")
 			continue
 		}
-		dump, err := exec.CommandContext(t.Context(), "pg_dump", "--inserts", "--no-owner", location).Output()
-		h.must(err)
-		h.must(os.WriteFile(base+".sql", psqlOnlyLines.ReplaceAll(dump, nil), 0o644))
+		h.must(os.WriteFile(base+".sql", postgrestest.Dump(t, location), 0o644))
 	}
 }
 

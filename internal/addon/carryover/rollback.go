@@ -57,6 +57,9 @@ func withCurrentSecrets(restored, current []v1alpha1.ValuesSource) []v1alpha1.Va
 	return append(restored, secretsOf(current)...)
 }
 
+// SourceName returns KIND/NAME of an entry's object.
+func SourceName(entry v1alpha1.ValuesSource) string { return string(entry.Kind) + "/" + entry.Name }
+
 // restoredSources returns a revision's valuesFrom. An entry whose object was deleted is replaced by what the spec has in
 // its place, because falling back to the chart's defaults is more likely to do harm.
 func restoredSources(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) (from []v1alpha1.ValuesSource, notes []string) {
@@ -66,7 +69,7 @@ func restoredSources(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) 
 		}
 	}
 	for _, entry := range revision.ValuesFrom {
-		what := string(entry.Kind) + "/" + entry.Name
+		what := SourceName(entry)
 		if entry.IsSecretInput() {
 			what = "the revision's Secret for " + entry.TargetPath
 		}

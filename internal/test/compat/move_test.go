@@ -2,9 +2,7 @@ package compat
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -34,10 +32,7 @@ func TestRecordRelease_Move(t *testing.T) {
 	_, err := store.Move(t.Context(), source, target, movedTo)
 	must(t, err)
 
-	dump, err := exec.CommandContext(t.Context(), "pg_dump", "--inserts", "--no-owner", target).Output()
-	must(t, err)
-	psqlOnlyLines := regexp.MustCompile(`(?m)^(--.*|\\.*|SET .*|SELECT pg_catalog.set_config.*|)\n`)
-	must(t, os.WriteFile(filepath.Join(dir, movedFixture), psqlOnlyLines.ReplaceAll(dump, nil), 0o644))
+	must(t, os.WriteFile(filepath.Join(dir, movedFixture), postgrestest.Dump(t, target), 0o644))
 	must(t, os.WriteFile(filepath.Join(dir, retiredFixture), []byte(read(t, source)), 0o644))
 }
 

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/carryover"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/audit"
@@ -162,7 +163,7 @@ func describeChanges(name string, from, to *v1alpha1.Installation, leftOut strin
 		}
 		switch {
 		case !entry.IsSecretInput():
-			objects = append(objects, sourceName(entry))
+			objects = append(objects, carryover.SourceName(entry))
 		case storesSecret(name, from, entry.TargetPath) && storesSecret(name, to, entry.TargetPath):
 			setAgain = append(setAgain, entry.TargetPath) // the API server cannot read the values to compare them
 		default:
@@ -182,5 +183,3 @@ func describeChanges(name string, from, to *v1alpha1.Installation, leftOut strin
 func storesSecret(addon string, revision *v1alpha1.Installation, path string) bool {
 	return strings.HasPrefix(cluster.SecretRefs(revision.ValuesFrom)[path].Name, v1alpha1.ValuesSecretPrefix(addon))
 }
-
-func sourceName(entry v1alpha1.ValuesSource) string { return string(entry.Kind) + "/" + entry.Name }

@@ -98,7 +98,7 @@ func withoutPendingChange(a *v1alpha1.ZaentrumAddon) (v1alpha1.ZaentrumAddonSpec
 		if carryover.SourceState(a, deployed, entry) != v1alpha1.SourceDeleted {
 			continue
 		}
-		what := sourceName(entry)
+		what := carryover.SourceName(entry)
 		if entry.IsSecretInput() {
 			what = "the Secret with the deployed value of " + entry.TargetPath
 		}
