@@ -2,6 +2,8 @@ package e2e
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"testing"
 
 	"zaentrum.io/zae/testbed/internal/wait"
@@ -56,43 +58,64 @@ func (h *harness) pushAlmanac(t *testing.T, version string) string {
 func TestKeptData_KeepsVersionValuesAndKeys(t *testing.T) {
 	for _, apps := range []bool{true, false} {
 		t.Run(fmt.Sprint("apps=", apps), func(t *testing.T) {
-			h := dayTwo{newHarnessWith(t, options{apps: apps})}
-			add := "add " + h.pushAlmanac(t, "1.0.0")
-			h.login()
-			h.run(0, add+" --set image.tag=29.0.0 --set memory=2Gi --yes --wait")
-			key := h.get("secret/almanac", ".data.KEY")
-			h.run(0, "remove almanac --dry-run", "Secret/almanac KEY")
-			h.run(0, "remove almanac --keep-data --yes --wait")
-			wait.For(h, "the objects are deleted", func() error { return wait.Len(h.list("zaddon,deploy,service", ""), 0) })
-			h.pushAlmanac(t, "1.1.0")
-
-			const downgrade = "downgraded from 29.0.0 to 28.4.0"
-			h.run(0, add+" --dry-run", "starts from the kept version 1.0.0 and values: image.tag, memory")
-			h.run(0, add+" --dry-run --unset image.tag", downgrade)
-			h.run(0, add+" --dry-run --reset-values --version 1.1.0", "upgrades the kept data from version 1.0.0", "not set now: image.tag, memory")
-
-			h.run(0, add+" --set memory=3Gi --yes --wait")
-			const container = ".spec.template.spec.containers[0]"
-			got := h.get("deploy/almanac", container+".image") + " " + h.get("deploy/almanac", container+".args[0]")
-			if want := "registry.invalid/almanac:29.0.0 1.0.0 3Gi"; got != want {
-				t.Errorf("the new addon runs %q, want %q", got, want)
-			}
-			if key == "" || h.get("secret/almanac", ".data.KEY") != key {
-				t.Error("the random key was replaced")
-			}
-			if !apps {
-				return
-			}
-
-			t.Log("an install that is undone does not become the next starting point")
-			h.run(0, "remove almanac --keep-values --yes")
-			h.waitObjectsDeleted("almanac")
-			h.run(1, add+" --version 1.1.0 --set selects=board --atomic --timeout 3s --yes")
-			h.waitField("zaddon/almanac", ".metadata.name", "")
-			h.waitObjectsDeleted("almanac")
-			h.run(0, add+" --dry-run", "starts from the kept version 1.0.0")
+			dayTwo{newHarnessWith(t, options{apps: apps})}.checkKeptData(t, apps)
 		})
 	}
+}
+
+// A server up to release 0.9.0 does not say what a request inherits, so the CLI finds that out.
+func TestKeptData_OnReleasedServer(t *testing.T) {
+	slow(t)
+	released := releaseDir(t, latestRelease)
+	for _, apps := range []bool{true, false} {
+		t.Run(fmt.Sprint("apps=", apps), func(t *testing.T) {
+			link := filepath.Join(t.TempDir(), "zae")
+			if err := os.Symlink(filepath.Join(released, "bin", "zae"), link); err != nil {
+				t.Fatal(err)
+			}
+			h := dayTwo{newHarnessWith(t, options{binary: link, manifests: filepath.Join(released, "deploy"), apps: apps})}
+			h.must(os.Remove(link))
+			h.must(os.Symlink(zae, link)) // the servers keep running the release
+			h.checkKeptData(t, apps)
+		})
+	}
+}
+
+func (h dayTwo) checkKeptData(t *testing.T, apps bool) {
+	add := "add " + h.pushAlmanac(t, "1.0.0")
+	h.login()
+	h.run(0, add+" --set image.tag=29.0.0 --set memory=2Gi --yes --wait")
+	key := h.get("secret/almanac", ".data.KEY")
+	h.run(0, "remove almanac --dry-run", "Secret/almanac KEY")
+	h.run(0, "remove almanac --keep-data --yes --wait")
+	wait.For(h, "the objects are deleted", func() error { return wait.Len(h.list("zaddon,deploy,service", ""), 0) })
+	h.pushAlmanac(t, "1.1.0")
+
+	const downgrade = "downgraded from 29.0.0 to 28.4.0"
+	h.run(0, add+" --dry-run", "starts from the kept version 1.0.0 and values: image.tag, memory")
+	h.run(0, add+" --dry-run --unset image.tag", downgrade)
+	h.run(0, add+" --dry-run --reset-values --version 1.1.0", "upgrades the kept data from version 1.0.0", "not set now: image.tag, memory")
+
+	h.run(0, add+" --set memory=3Gi --yes --wait")
+	const container = ".spec.template.spec.containers[0]"
+	got := h.get("deploy/almanac", container+".image") + " " + h.get("deploy/almanac", container+".args[0]")
+	if want := "registry.invalid/almanac:29.0.0 1.0.0 3Gi"; got != want {
+		t.Errorf("the new addon runs %q, want %q", got, want)
+	}
+	if key == "" || h.get("secret/almanac", ".data.KEY") != key {
+		t.Error("the random key was replaced")
+	}
+	if !apps {
+		return
+	}
+
+	t.Log("an install that is undone does not become the next starting point")
+	h.run(0, "remove almanac --keep-values --yes")
+	h.waitObjectsDeleted("almanac")
+	h.run(1, add+" --version 1.1.0 --set selects=board --atomic --timeout 3s --yes")
+	h.waitField("zaddon/almanac", ".metadata.name", "")
+	h.waitObjectsDeleted("almanac")
+	h.run(0, add+" --dry-run", "starts from the kept version 1.0.0")
 }
 
 func TestAtomic_RollsBackAPrimaryWithoutPods(t *testing.T) {
