@@ -2,6 +2,7 @@ package service
 
 import (
 	"context"
+	"encoding/json"
 	"slices"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/connection"
 	"zaentrum.io/zae/internal/service/serviceplan"
+	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -49,7 +51,9 @@ func (p *pass) checkReplicas(ctx context.Context, c connection.Connection, d *da
 	if d.notReady != nil && slices.Contains(switchPhases, d.stringField("status.phase")) {
 		d.notReady = notReady(d.ObjectReference, "the primary is ready, but a replica is not")
 	}
-	replicas := slices.DeleteFunc(pods, func(pod corev1.Pod) bool { return pod.Name == primary || !isRunning(&pod) })
+	replicas := slices.DeleteFunc(pods, func(pod corev1.Pod) bool {
+		return pod.Name == primary || !isRunning(&pod) || fencedByUser(d, pod.Name)
+	})
 	status.DisconnectedReplica = trackReplica(status.DisconnectedReplica, p.disconnected(ctx, c, replicas), p.Now())
 	replica := status.DisconnectedReplica
 	if replica == nil {
@@ -73,8 +77,20 @@ func replicates(d *datastore) bool {
 	instances, _ := d.field("spec.instances").(int64)
 	primary := d.stringField("status.currentPrimary")
 	settled := primary != "" && primary == d.stringField("status.targetPrimary")
-	fenced := d.object.GetAnnotations()["cnpg.io/fencedInstances"]
-	return instances > 1 && settled && (fenced == "" || fenced == "[]")
+	return instances > 1 && settled
+}
+
+// fencedByUser reports whether PostgreSQL was stopped on purpose in an instance. From 1.31 on, CloudNativePG itself
+// fences a replica that has diverged from its primary, until that replica is replaced.
+func fencedByUser(d *datastore, instance string) bool {
+	if _, diverged := values.Get(d.object.Object, []string{"status", "divergedInstances", instance}); diverged {
+		return false
+	}
+	var fenced []string
+	if err := json.Unmarshal([]byte(d.object.GetAnnotations()["cnpg.io/fencedInstances"]), &fenced); err != nil {
+		return false // CloudNativePG also ignores an absent or invalid list
+	}
+	return slices.Contains(fenced, instance) || slices.Contains(fenced, "*")
 }
 
 func isRunning(pod *corev1.Pod) bool {

@@ -53,6 +53,15 @@ var replicationTests = map[string]func(*fixture){
 		f.wait(db, "Ready")
 		f.equal("once it streams", nil, f.field(db, "status.datastore.disconnectedReplica"))
 	},
+	"replication/a replica that the user fenced is not reported": func(f *fixture) {
+		const disconnected = "status.datastore.disconnectedReplica.name"
+		f.startPostgres("main-rw")
+		f.provision(db, "managed: {instances: 2}")
+		f.fakeInstances()
+		f.waitField(db, disconnected, "main-2")
+		f.patch("Cluster/main", `metadata: {annotations: {cnpg.io/fencedInstances: '["main-2"]'}}`)
+		f.waitField(db, disconnected, nil)
+	},
 	"replication/a finished failover and a cordoned node are named as such": func(f *fixture) {
 		f.create("Node/"+f.namespace, "spec: {unschedulable: true}")
 		f.create("PersistentVolumeClaim/main-2", fmt.Sprintf(`metadata: {labels: {cnpg.io/cluster: main, cnpg.io/pvcRole: PG_DATA},
