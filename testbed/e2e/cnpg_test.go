@@ -40,7 +40,7 @@ func TestServices_RealCloudNativePG(t *testing.T) {
 // startCloudNativePG builds the manager that testbed/cnpg pins, installs its CRDs and runs it without any listener.
 func (h *harness) startCloudNativePG() {
 	h.Helper()
-	cnpg, err := images.BuildCloudNativePG(h.ctx, h.Output())
+	cnpg, err := images.BuildCloudNativePG(h.ctx, h.Output(), images.PinnedCloudNativePG)
 	h.must(err)
 	empty := h.TempDir()
 

@@ -20,6 +20,18 @@ import (
 // pythonModules are the Debian packages that Barman needs for S3, without their prefix.
 const pythonModules = "barman boto3 botocore certifi chardet charset-normalizer dateutil idna jmespath pkg-resources psycopg2 requests s3transfer six urllib3"
 
+// BuildBarmanCloud builds the plugin that testbed/barmancloud pins. It returns the binary and the module's directory.
+func BuildBarmanCloud(ctx context.Context, progress io.Writer) (manager, source string, err error) {
+	const pins = module("barmancloud")
+	const path = "github.com/cloudnative-pg/plugin-barman-cloud"
+	version, source, err := pins.download(ctx, path)
+	if err != nil {
+		return "", "", err
+	}
+	manager, err = pins.build(ctx, progress, "plugin-barman-cloud-"+version, "manager", path+"/cmd/manager")
+	return manager, source, err
+}
+
 // BarmanCloud returns an image that serves as both the operator and the sidecar of CloudNativePG's Barman Cloud plugin.
 // It has the plugin's static binary and Debian's Barman, which is older than the one in the official image.
 func BarmanCloud(ctx context.Context, manager string, progress io.Writer) (Image, error) {

@@ -2,6 +2,7 @@ package images
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"runtime"
 
@@ -10,7 +11,15 @@ import (
 
 const cnpgModule = "github.com/cloudnative-pg/cloudnative-pg"
 
-// CloudNativePG is the release of the operator that testbed/cnpg pins.
+// The minor versions of CloudNativePG: the one that zae's catalog pins, and its successor.
+const (
+	PinnedCloudNativePG = "1.30"
+	NextCloudNativePG   = "1.31"
+)
+
+var cnpgPins = map[string]module{PinnedCloudNativePG: "cnpg", NextCloudNativePG: "cnpgnext"}
+
+// CloudNativePG is a release of the operator.
 type CloudNativePG struct {
 	Version string
 	// Source is the module's directory.
@@ -20,8 +29,11 @@ type CloudNativePG struct {
 }
 
 // BuildCloudNativePG builds the operator once per version.
-func BuildCloudNativePG(ctx context.Context, progress io.Writer) (c CloudNativePG, err error) {
-	const pins = module("cnpg")
+func BuildCloudNativePG(ctx context.Context, progress io.Writer, minor string) (c CloudNativePG, err error) {
+	pins, known := cnpgPins[minor]
+	if !known {
+		return c, fmt.Errorf("the testbed has CloudNativePG %s and %s, but not %s", PinnedCloudNativePG, NextCloudNativePG, minor)
+	}
 	if c.Version, c.Source, err = pins.download(ctx, cnpgModule); err != nil {
 		return c, err
 	}

@@ -28,12 +28,16 @@ const (
 
 var barmanCloudOnce, s3Once sync.Once
 
-// newBackupHarness is newHarness with S3 and the real Barman Cloud plugin. The directory plugin-barman-cloud must have the
-// plugin's static binary, manager, and its Helm chart, chart.
+// pinnedBarmanCloud returns the directory that must have the plugin's static binary, manager, and its Helm chart, chart.
+func pinnedBarmanCloud(t *testing.T) string {
+	return filepath.Dir(tier.Program(t, "plugin-barman-cloud/manager"))
+}
+
+// newBackupHarness is newHarness with S3 and the real Barman Cloud plugin.
 func newBackupHarness(t *testing.T) *harness {
 	needNode(t)
 	tier.Slow(t)
-	plugin := filepath.Dir(tier.Program(t, "plugin-barman-cloud/manager"))
+	plugin := pinnedBarmanCloud(t)
 	h := newHarness(t)
 	barmanCloudOnce.Do(func() { h.pushBarmanCloud(plugin) })
 	h.needS3()
@@ -43,6 +47,10 @@ func newBackupHarness(t *testing.T) *harness {
 // needS3 waits for the S3 server that all tests share. They must not modify its Secret s3.
 func (h *harness) needS3() {
 	s3Once.Do(h.startS3)
+	h.awaitS3()
+}
+
+func (h *harness) awaitS3() {
 	h.kubectl("wait", "pod/s3", "--for=condition=Ready", "--timeout=4m")
 }
 
@@ -58,16 +66,24 @@ func (h *harness) waitBackedUp(service, reason string) {
 func (h *harness) pushBarmanCloud(dir string) {
 	metadata, err := os.ReadFile(filepath.Join(dir, "chart", "Chart.yaml"))
 	h.must(err)
-	image, err := images.BarmanCloud(h.ctx, filepath.Join(dir, "manager"), os.Stderr)
-	h.must(err)
-	tag := regexp.MustCompile(`(?m)^appVersion: "(.*)"`).FindSubmatch(metadata)[1]
-	for _, name := range []string{"plugin-barman-cloud", "plugin-barman-cloud-sidecar"} {
-		_, err = h.PushImage(h.ctx, fmt.Sprintf("cloudnative-pg/%s:%s", name, tag), image)
-		h.must(err)
-	}
+	tag := string(regexp.MustCompile(`(?m)^appVersion: "(.*)"`).FindSubmatch(metadata)[1])
+	h.pushBarmanImage(filepath.Join(dir, "manager"), "plugin-barman-cloud:"+tag, "plugin-barman-cloud-sidecar:"+tag)
 	version := regexp.MustCompile(`(?m)^version: .*`).Find(metadata)
 	_, err = h.PushFS(h.ctx, "plugin-barman-cloud", os.DirFS(filepath.Join(dir, "chart")), string(version), "version: 0.1.0")
 	h.must(err)
+	h.issueBarmanCertificates()
+}
+
+func (h *harness) pushBarmanImage(manager string, names ...string) {
+	image, err := images.BarmanCloud(h.ctx, manager, os.Stderr)
+	h.must(err)
+	for _, name := range names {
+		_, err = h.PushImage(h.ctx, "cloudnative-pg/"+name, image)
+		h.must(err)
+	}
+}
+
+func (h *harness) issueBarmanCertificates() {
 	h.apply("{apiVersion: v1, kind: Namespace, metadata: {name: cnpg-system}}")
 	certificate, key := h.selfSigned("barman-cloud")
 	for _, name := range []string{"barman-cloud-client-tls", "barman-cloud-server-tls"} {

@@ -19,7 +19,14 @@ const (
 
 // TestBackup runs the real CloudNativePG, Barman Cloud plugin, PostgreSQL and S3 server.
 func TestBackup(t *testing.T) {
-	h := newBackupHarness(t)
+	newBackupHarness(t).checkBackup()
+}
+
+func TestBackup_AbsentReplica(t *testing.T) {
+	newBackupHarness(t).checkArchivedReplica()
+}
+
+func (h *harness) checkBackup() {
 	h.own("postgresclusters/books", "postgresclusters/earlier", "postgresclusters/late", "secret/books-s3")
 	defer h.dumpDatabases()
 	h.apply(`{apiVersion: v1, kind: Secret, metadata: {name: books-s3}, data: ` + h.kubectl("get", "secret/s3", "-o", "jsonpath={.data}") + `}`)
@@ -89,6 +96,7 @@ func TestBackup(t *testing.T) {
 	// PostgreSQL cannot restore to a time that no transaction follows. Autovacuum can commit one until the shutdown.
 	afterShutdown := h.get("postgresarchives/"+oldArchive, ".status.closedAt")
 	run(1, "service create postgres/late --restore "+oldArchive+" --restore-time "+afterShutdown+" --yes --wait --timeout 3m", "no transaction after the requested time")
+	h.must(wait.Contains(h.get("postgresclusters/late", ".status.conditions[*].reason"), "RestoreFailed"))
 	run(0, "service delete postgres/late --yes --wait")
 
 	output.WriteString(h.kubectl("logs", "-n", "zae-services", "deploy/zae-services"))
@@ -96,6 +104,34 @@ func TestBackup(t *testing.T) {
 	if strings.Contains(output.String(), "c4n4ry") || strings.Contains(output.String(), h.connectionKey("books", "password")) {
 		h.Error("the CLI, the log, an event or a resource contains a credential")
 	}
+}
+
+// checkArchivedReplica turns the archive on, and then stops a replica until the primary has removed the WAL that it needs.
+func (h *harness) checkArchivedReplica() {
+	const cluster = "clusters.postgresql.cnpg.io/pair"
+	const batches = 5
+	h.own("postgresclusters/pair")
+	defer h.dumpDatabases()
+	h.run(0, "service create postgres/pair --instances 2 --yes --wait --timeout 8m")
+	h.must(wait.Equal(h.sql("pair-1", walSettings), "0|256MB|256MB|0"))
+	h.sql("pair-1", createDrill)
+	h.run(0, "service update postgres/pair --yes --wait --timeout 8m"+backupFlags+"s3")
+	h.must(wait.Equal(h.sql("pair-1", walSettings), "5min|256MB|256MB|0"))
+	h.waitBackedUp("pair", "BackupSucceeded")
+
+	h.kubectl("annotate", cluster, `cnpg.io/fencedInstances=["pair-2"]`)
+	wait.For(h, "the replica has stopped", func() error { return wait.Equal(h.sql("pair-1", "SELECT count(*) FROM pg_stat_replication"), "0") })
+	needed := h.sql("pair-1", "SELECT pg_walfile_name(pg_current_wal_lsn())")
+	h.write("pair-1", heavyWrites, batches)
+	wait.For(h, "the primary has removed "+needed, func() error {
+		return wait.Equal(h.sql("pair-1", "CHECKPOINT; SELECT count(*) FROM pg_ls_waldir() WHERE name = '"+needed+"'"), "0")
+	})
+
+	volume := h.get("pvc/pair-2", ".metadata.uid")
+	h.kubectl("annotate", cluster, "cnpg.io/fencedInstances-")
+	h.awaitStreaming("pair-1", "pair-2", batches)
+	h.run(0, "service status postgres/pair --wait --timeout 4m")
+	h.must(wait.Equal(h.get("pvc/pair-2", ".metadata.uid"), volume))
 }
 
 // TestPostgresChanges checks that --wait reports the truth. The node's volumes cannot be expanded.

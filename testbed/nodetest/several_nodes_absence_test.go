@@ -15,6 +15,7 @@ const (
 	// maxVolumeUse is 80% of a volume of the default size, in MiB. The node's volumes have no limit.
 	maxVolumeUse = 819
 
+	createDrill = "DROP TABLE IF EXISTS drill; CREATE TABLE drill (at timestamptz DEFAULT now());"
 	// fiveIdleMinutes is what PostgreSQL does in five minutes that contain one small write.
 	fiveIdleMinutes = `INSERT INTO drill DEFAULT VALUES;
 SELECT pg_switch_wal() FROM pg_settings WHERE name = 'archive_timeout' AND setting::int > 0;
@@ -28,10 +29,10 @@ CREATE TABLE ballast AS SELECT repeat('x', 1000) FROM generate_series(1, 48000);
 )
 
 // sql runs statements in the database postgres of an instance, which zae does not use.
-func (w *workersHarness) sql(instance, statements string) string {
-	w.Helper()
-	out, err := w.Kubectl(w.ctx, statements, "exec", "-i", instance, "-c", "postgres", "--", "psql", "-qAt", "-v", "ON_ERROR_STOP=1")
-	w.must(err)
+func (h *harness) sql(instance, statements string) string {
+	h.Helper()
+	out, err := h.Kubectl(h.ctx, statements, "exec", "-i", instance, "-c", "postgres", "--", "psql", "-qAt", "-v", "ON_ERROR_STOP=1")
+	h.must(err)
 	return strings.TrimSpace(out)
 }
 
@@ -46,7 +47,7 @@ func (w *workersHarness) instances() (primary, replica string) {
 // startDrill empties the table that the drill writes to.
 func (w *workersHarness) startDrill() (primary, replica string) {
 	primary, replica = w.instances()
-	w.sql(primary, "DROP TABLE IF EXISTS drill; CREATE TABLE drill (at timestamptz DEFAULT now());")
+	w.sql(primary, createDrill)
 	w.awaitReplicated(0)
 	return primary, replica
 }
@@ -55,29 +56,33 @@ func (w *workersHarness) startDrill() (primary, replica string) {
 func (w *workersHarness) awaitReplicated(rows int) {
 	w.awaitSettled()
 	primary, replica := w.instances()
-	wait.For(w, "the replica streams", func() error {
-		return wait.Equal(w.sql(primary, "SELECT application_name, state FROM pg_stat_replication WHERE replay_lsn >= sent_lsn"), replica+"|streaming")
+	w.awaitStreaming(primary, replica, rows)
+}
+
+func (h *harness) awaitStreaming(primary, replica string, rows int) {
+	wait.For(h, "the replica streams", func() error {
+		return wait.Equal(h.sql(primary, "SELECT application_name, state FROM pg_stat_replication WHERE replay_lsn >= sent_lsn"), replica+"|streaming")
 	})
 	for _, instance := range []string{primary, replica} {
-		w.must(wait.Equal(w.sql(instance, "SELECT count(*) FROM drill"), strconv.Itoa(rows)))
+		h.must(wait.Equal(h.sql(instance, "SELECT count(*) FROM drill"), strconv.Itoa(rows)))
 	}
 }
 
 // write runs statements several times, and checks the primary's volume after each.
-func (w *workersHarness) write(primary, statements string, times int) {
-	start := w.sql(primary, "SELECT pg_current_wal_lsn()")
+func (h *harness) write(primary, statements string, times int) {
+	start := h.sql(primary, "SELECT pg_current_wal_lsn()")
 	var peak int
 	for range times {
-		w.sql(primary, statements)
+		h.sql(primary, statements)
 		// du fails if a file is deleted meanwhile, but still prints the total.
-		usage := w.kubectl("exec", primary, "-c", "postgres", "--", "sh", "-c", "du -sm /var/lib/postgresql/data 2>/dev/null | cut -f1")
+		usage := h.kubectl("exec", primary, "-c", "postgres", "--", "sh", "-c", "du -sm /var/lib/postgresql/data 2>/dev/null | cut -f1")
 		used, err := strconv.Atoi(strings.TrimSpace(usage))
-		w.must(err)
+		h.must(err)
 		peak = max(peak, used)
 	}
-	w.Logf("wrote %s of WAL; the volume held at most %d MiB", w.sql(primary, "SELECT pg_size_pretty(pg_current_wal_lsn() - '"+start+"')"), peak)
+	h.Logf("wrote %s of WAL; the volume held at most %d MiB", h.sql(primary, "SELECT pg_size_pretty(pg_current_wal_lsn() - '"+start+"')"), peak)
 	if peak > maxVolumeUse {
-		w.Errorf("want at most %d MiB", maxVolumeUse)
+		h.Errorf("want at most %d MiB", maxVolumeUse)
 	}
 }
 
@@ -146,6 +151,7 @@ func (w *workersHarness) testHeavyWrites() {
 		command = w.nextCommand("service-not-ready/postgres/zae")
 		return wait.Contains(command, "kubectl delete ")
 	})
+	w.sql(primary, "CHECKPOINT") // a new replica waits for the running one, which is spread over up to five minutes
 	w.Log(w.kubectl(strings.Fields(command)[1:]...))
 	w.awaitReplicated(batches)
 }
