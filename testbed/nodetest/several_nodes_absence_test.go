@@ -143,7 +143,13 @@ func (w *workersHarness) testHeavyWrites() {
 	w.kubectl("uncordon", drained)
 
 	returned := time.Now()
-	w.awaitServiceMessage("replica " + replica + " does not stream")
+	wait.For(w, "the replica is reported", func() error {
+		status := w.get("postgrescluster/zae", ".status.phase} {.status.message")
+		if strings.HasPrefix(status, "Ready") {
+			w.Fatal("the service is ready, although its replica lacks rows")
+		}
+		return wait.Contains(status, "replica "+replica+" does not stream from")
+	})
 	w.Logf("reported after %.0f s; CloudNativePG says %q", time.Since(returned).Seconds(), w.get(ownCluster, ".status.phase"))
 	w.Log(w.cli(0, "service status postgres/zae"))
 	var command string

@@ -61,6 +61,10 @@ func (p *pass) checkReplicas(ctx context.Context, c connection.Connection, d *da
 	}
 	if remaining := replicaGrace - p.Now().Sub(replica.Since.Time); remaining > 0 {
 		p.RequeueWithin(min(remaining, maxReadinessPoll))
+		// The grace period only keeps a service ready. Becoming ready tells an admin that the next node may be drained.
+		if !p.wasReady() {
+			d.waitFor(notReady(d.ObjectReference, "replica "+replica.Name+" does not stream yet"))
+		}
 		return nil
 	}
 	e := pending.Waiting(services.ReasonReplicaNotStreaming, "replica %s does not stream from the primary %s", replica.Name, primary)

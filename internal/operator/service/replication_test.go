@@ -39,6 +39,12 @@ var replicationTests = map[string]func(*fixture){
 		f.waitField(db, "status.datastore.disconnectedReplica.name", "main-2")
 		f.wait(db, "Ready")
 
+		// After a drain, the service waits for the replica before it is ready again.
+		f.must(f.fakeStatus("Cluster/main", "conditions: ["+condition("Ready", "False")+"]"))
+		f.waitMessage(db, "DatastoreNotReady", "Cluster/main is not ready")
+		f.must(f.fakeStatus("Cluster/main", "conditions: ["+condition("Ready", "True")+"]"))
+		f.waitMessage(db, "DatastoreNotReady", "replica main-2 does not stream yet")
+
 		f.must(f.fakeStatus(db, "datastore: {disconnectedReplica: {since: '2020-01-01T00:00:00Z'}}"))
 		f.must(f.fakeStatus("Cluster/main", "phase: changed"))
 		f.waitMessage(db, services.ReasonReplicaNotStreaming,
