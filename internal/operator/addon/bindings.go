@@ -15,7 +15,6 @@ import (
 	"zaentrum.io/zae/internal/addon/carryover"
 	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/addon/plan"
-	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/service/serviceplan"
 	"zaentrum.io/zae/internal/values/inputs"
@@ -172,8 +171,7 @@ func (r *reconciler) reviewAddedBinding(ctx context.Context, a *v1alpha1.Zaentru
 	}
 	others := slices.DeleteFunc(service.Status.UsedBy, func(consumer string) bool { return consumer == serviceplan.AddonPrefix+a.Name })
 	if len(others) > 0 && ref.Kind.IsDatastore() {
-		warn("is also used by %s: all consumers share its credentials and data, and a restore affects them all; prefer one service per addon",
-			display.JoinFirst(others, 10))
+		plan.Warn(p, serviceplan.DescribeSharing(ref, others))
 	}
 }
 

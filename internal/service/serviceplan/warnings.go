@@ -128,6 +128,15 @@ func SharingWarning(current, desired, referenced *services.Service) string {
 	if alreadyUsed || len(others) == 0 || !referenced.Kind.IsDatastore() {
 		return ""
 	}
+	return DescribeSharing(referenced.Ref(), others)
+}
+
+// DescribeSharing states the risk of using a datastore together with its other consumers.
+func DescribeSharing(datastore services.Ref, others []string) string {
+	if slices.Contains(others, APIServer) {
+		return fmt.Sprintf("service %s holds zae's own database: its consumers can read and change the sessions, API tokens and audit log, "+
+			"and so act as an admin; use another service", datastore)
+	}
 	return fmt.Sprintf("service %s is also used by %s: all consumers share its credentials and data, and a restore affects them all; "+
-		"prefer one service per consumer", referenced.Ref(), display.JoinFirst(others, 10))
+		"prefer one service per consumer", datastore, display.JoinFirst(others, 10))
 }
