@@ -6,8 +6,6 @@ import (
 	"testing"
 )
 
-var psqlOnlyLines = regexp.MustCompile(`(?m)^(--.*|\\.*|SET .*|SELECT pg_catalog.set_config.*|)\n`)
-
 // Dump returns a database as statements that any client can run.
 func Dump(tb testing.TB, url string) []byte {
 	tb.Helper()
@@ -15,5 +13,6 @@ func Dump(tb testing.TB, url string) []byte {
 	if err != nil {
 		tb.Fatalf("pg_dump: %v", err)
 	}
+	psqlOnlyLines := regexp.MustCompile(`(?m)^(--.*|\\.*|SET .*|SELECT pg_catalog.set_config.*|)\n`)
 	return psqlOnlyLines.ReplaceAll(dump, nil)
 }
