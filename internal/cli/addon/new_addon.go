@@ -11,6 +11,31 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
+// addMode is what the server, the flags and the terminal imply for a new addon.
+type addMode struct {
+	// suggestsRoute is set if the server has a domain for applications, so that the chart's suggested access applies.
+	suggestsRoute bool
+	// installs is false for --dry-run and --plan-only.
+	installs bool
+	// interactive is set if the user can answer questions about a preview.
+	interactive bool
+	// needsPreview is set if the request cannot be completed without a preview.
+	needsPreview bool
+}
+
+// modeFor returns the mode for a server, which is nil if it does not report what it offers.
+func (o *addOptions) modeFor(ch *change, server *apitype.Availability) addMode {
+	suggestsRoute := server != nil && server.AppsDomain != ""
+	installs := !o.dryRun && !o.planOnly
+
+	return addMode{
+		suggestsRoute: suggestsRoute,
+		installs:      installs,
+		interactive:   server != nil && installs && ch.mayPrompt(),
+		needsPreview:  suggestsRoute || o.createServices || len(ch.values.Unset) > 0,
+	}
+}
+
 // completeNew adds a route and bindings to the request for an addon that has never been installed. Both depend on the
 // chart, so it previews the request first.
 func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.CreateRequest) error {
@@ -18,58 +43,116 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 	if err != nil {
 		return err
 	}
-	ch.inheritance = &inheritance{
-		request: body, supported: server.Supports(apitype.FeatureCarryOver),
-		parts: apitype.Inherit{Version: o.anyVersion && o.chart.local == nil, Values: !o.resetValues, Secrets: !o.resetValues, Route: true},
-	}
-	suggestRoute := server != nil && server.AppsDomain != ""
-	installs := !o.dryRun && !o.planOnly
-	interactive := server != nil && installs && ch.mayPrompt()
-	needsPreview := suggestRoute || o.createServices || len(ch.values.Unset) > 0 // the chart may suggest less access than the default
+	mode := o.modeFor(ch, server)
+	ch.inheritance = o.inheritanceFor(server, body)
 
-	body.Route = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated}
-	if !suggestRoute {
-		body.Route, err = ch.routeChange(ctx, &o.route)
-		if err != nil {
-			return err
-		}
-	}
-	if !needsPreview && !interactive {
-		return ch.previewValues(ctx, apitype.PreviewRequest{Create: body})
-	}
-	v, err := ch.previewChart(ctx, apitype.PreviewRequest{Create: body})
+	body.Route, err = o.provisionalRoute(ctx, ch, mode)
 	if err != nil {
-		chartUnusable := fault.CodeOf(err) == fault.PlanBlocked
-		if needsPreview || chartUnusable || ctx.Err() != nil {
-			return err
-		}
-		return nil // the stored plan reports any problem
-	}
-	if err := ch.refusePlainSecrets(v.Schema); err != nil && !o.dryRun {
 		return err
 	}
-	if installs {
-		if err := ch.values.CheckPaths(v.Schema, "nothing was installed"); err != nil {
-			return ch.blockedIfCreated(err) // the same exit code as without a preview
-		}
+
+	view, err := previewNew(ctx, ch, body, mode)
+	if err != nil {
+		return err
 	}
-	o.reviewsPreview = interactive && o.adopt == ""
-	if suggestRoute {
-		body.Route, err = o.firstRoute(ch, v.Doc.Plan.SuggestedRoute)
+	if view == nil { // the stored plan reports any problem
+		return nil
+	}
+	o.reviewsPreview = mode.interactive && o.adopt == ""
+
+	if err := o.checkInputs(ch, view, mode); err != nil {
+		return err
+	}
+	if err := o.chooseRoute(ctx, ch, body, view, mode); err != nil {
+		return err
+	}
+	return o.bindServices(ctx, ch, body, view, mode)
+}
+
+// inheritanceFor selects what the request may inherit from a removed addon with the same name.
+func (o *addOptions) inheritanceFor(server *apitype.Availability, body *apitype.CreateRequest) *inheritance {
+	return &inheritance{
+		request:   body,
+		supported: server.Supports(apitype.FeatureCarryOver),
+		parts: apitype.Inherit{
+			Version: o.anyVersion && o.chart.local == nil,
+			Values:  !o.resetValues,
+			Secrets: !o.resetValues,
+			Route:   true,
+		},
+	}
+}
+
+// provisionalRoute returns the route for the first preview, which reveals the chart's suggestion.
+func (o *addOptions) provisionalRoute(ctx context.Context, ch *change, mode addMode) (*v1alpha1.Route, error) {
+	if mode.suggestsRoute {
+		return &v1alpha1.Route{Mode: v1alpha1.RouteIsolated}, nil
+	}
+	return ch.routeChange(ctx, &o.route)
+}
+
+// previewNew returns the first preview of a new addon, or nil if the command continues without one.
+func previewNew(ctx context.Context, ch *change, body *apitype.CreateRequest, mode addMode) (*planview.View, error) {
+	req := apitype.PreviewRequest{Create: body}
+	if !mode.needsPreview && !mode.interactive {
+		return nil, ch.previewValues(ctx, req)
+	}
+
+	view, err := ch.previewChart(ctx, req)
+	if err == nil {
+		return view, nil
+	}
+
+	chartUnusable := fault.CodeOf(err) == fault.PlanBlocked
+	if mode.needsPreview || chartUnusable || ctx.Err() != nil {
+		return nil, err
+	}
+	return nil, nil
+}
+
+// checkInputs refuses a secret among the plain values, and a key that the chart does not have.
+func (o *addOptions) checkInputs(ch *change, view *planview.View, mode addMode) error {
+	if o.dryRun { // its own preview checks both
+		return nil
+	}
+	if err := ch.refusePlainSecrets(view.Schema); err != nil {
+		return err
+	}
+
+	if !mode.installs {
+		return nil
+	}
+	if err := ch.values.CheckPaths(view.Schema, "nothing was installed"); err != nil {
+		return ch.blockedIfCreated(err) // the same exit code as without a preview
+	}
+	return nil
+}
+
+// chooseRoute replaces the provisional route, and checks that the chart is allowed with the result.
+func (o *addOptions) chooseRoute(ctx context.Context, ch *change, body *apitype.CreateRequest, view *planview.View, mode addMode) error {
+	if mode.suggestsRoute {
+		first, err := o.firstRoute(ch, view.Doc.Plan.SuggestedRoute)
 		if err != nil {
 			return err
 		}
+		body.Route = first
 	}
-	modeChanged := suggestRoute && !body.Route.Isolated()
-	if installs && (modeChanged || v.RefusesChart()) {
-		if err := ch.checkChart(ctx, body); err != nil {
-			return err
-		}
+
+	becameShared := mode.suggestsRoute && !body.Route.Isolated()
+	mayBeRefused := becameShared || view.RefusesChart()
+	if mode.installs && mayBeRefused {
+		return ch.checkChart(ctx, body)
 	}
-	if !interactive && !o.createServices {
+	return nil
+}
+
+// bindServices binds the missing inputs that ask for a service, if the user wants that.
+func (o *addOptions) bindServices(ctx context.Context, ch *change, body *apitype.CreateRequest, view *planview.View, mode addMode) error {
+	if !mode.interactive && !o.createServices {
 		return nil
 	}
-	if err := ch.bindOwnServices(ctx, v, o.createServices); err != nil {
+
+	if err := ch.bindOwnServices(ctx, view, o.createServices); err != nil {
 		return err
 	}
 	maps.Copy(body.SecretRefs, ch.values.Refs) // they are separate maps if the addon inherits references
