@@ -432,6 +432,21 @@ func (b *Bed) stopAll() error {
 	return errors.Join(errs...)
 }
 
+// ExpiredToken is like Token, but the token expired an hour ago.
+func (b *Bed) ExpiredToken(user, client string) (string, error) {
+	if b.identity == nil {
+		return "", errNoProvider
+	}
+
+	claims, err := b.identity.Claims(user, client)
+	if err != nil {
+		return "", err
+	}
+
+	claims["exp"] = time.Now().Add(-time.Hour).Unix()
+	return b.identity.Sign(claims)
+}
+
 // Token issues an access token for a user and client.
 func (b *Bed) Token(user, clientID string) (string, error) {
 	if b.identity == nil {

@@ -28,7 +28,7 @@ var exitCodes = map[int]string{
 	5:   "not signed in, invalid or expired token, or forbidden",
 	6:   "the server's capability schema is newer than this zae",
 	130: "interrupted with Ctrl-C (SIGINT)",
-	141: "stdout was closed, for example by | head -1",
+	141: "stdout was closed, for example by | head -1; a plan that cannot be printed is not installed, and exits with 1",
 	143: "terminated (SIGTERM), or the terminal was closed",
 }
 

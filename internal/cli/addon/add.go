@@ -29,7 +29,6 @@ type addOptions struct {
 	createServices bool
 	resetValues    bool
 	anyVersion     bool // the user chose none
-	reviewsPreview bool // the user confirms a preview, so a declined plan leaves no addon
 }
 
 func newAdd(a *cmdutil.App) *cobra.Command {
@@ -101,8 +100,10 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 		return fault.New(fault.Usage, "--%s applies only to an address such as http://my-addon, not to a chart", flag)
 	}
 	if o.createServices && o.planOnly {
-		return fault.New(fault.Usage, "--create-services and --plan-only are mutually exclusive").WithHint("pass --dry-run to see the plan")
+		return fault.New(fault.Usage, "--create-services and --plan-only are mutually exclusive").
+			WithHint("pass --dry-run to see the plan")
 	}
+
 	o.anyVersion = !o.chart.choosesVersion() // before the catalog supplies one
 	src, err := o.resolveChart(ctx, a)
 	if err != nil {
@@ -112,6 +113,7 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	if err != nil {
 		return err
 	}
+
 	ch, err := newChange(ctx, a, name, &o.changeFlags, &o.values)
 	if err != nil {
 		return err
@@ -120,16 +122,15 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	if err != nil {
 		return ch.noteCancelled(err)
 	}
-	if o.dryRun {
-		return ch.dryRun(ctx, apitype.PreviewRequest{Create: body})
-	}
-	if ch.waitsByDefault(body.Route) {
+	if !o.dryRun && ch.waitsByDefault(body.Route) {
 		ch.flags.wait = true
 	}
-	if o.reviewsPreview || len(ch.services) > 0 {
-		return ch.addAfterReview(ctx, *body)
+
+	if err := ch.run(ctx, apitype.PreviewRequest{Create: body}); err != nil {
+		ch.noteKeptServices()
+		return err
 	}
-	return ch.createAndReview(ctx, *body)
+	return nil
 }
 
 // addonName returns --name, or the name that the resolved chart implies.

@@ -1,4 +1,20 @@
 // Package addon implements the zae addon commands that change addons on a server.
+//
+// Start with runAdd in add.go, and then read submit.go. Each of add, upgrade, values and rollback creates a change, which
+// takes these steps:
+//
+//  1. Read the addon (change.go), and refuse to install another client's pending change (pending.go).
+//  2. Build the request (add.go, upgrade.go, editor.go, rollback.go). A new addon also gets its route (new_addon.go),
+//     what a removal kept (kept.go) and its services (own_services.go).
+//  3. Preview the request, and ask for missing inputs and the confirmation (review_preview.go). The addon is unchanged.
+//  4. Write it, suspended, unless another client has changed the addon since step 1 (write.go).
+//  5. Wait for the stored plan, and install it if it is the confirmed one (review.go, confirm.go).
+//  6. Wait for the rollout (wait.go, atomic.go), and print the result and how to undo it (result.go, undo.go).
+//
+// Step 3 is skipped with --yes or --plan-only, for an adoption, and if no preview is available. Step 5 then shows the plan
+// and asks. --dry-run prints a preview after step 2 (dryrun.go).
+//
+// If step 4 or 5 fails, the write is reverted (revert.go). stage.go records how far a change has come.
 package addon
 
 import (

@@ -12,8 +12,7 @@ import (
 	"zaentrum.io/zae/internal/client"
 )
 
-// change writes a modification of an addon, shows its plan, asks for confirmation and installs it. A write that is not
-// installed is reverted, or reported as pending.
+// change is the state of one command that modifies an addon. The package comment lists its steps.
 type change struct {
 	a      *cmdutil.App
 	c      *client.Client
@@ -31,9 +30,11 @@ type change struct {
 	// serverRestores is set with --atomic if the server can restore the deployed revision.
 	serverRestores bool
 
-	// services are bound by zae addon add, and confirmedPreview is the digest of the plan that was confirmed with them.
-	services         []*ownService
-	confirmedPreview string
+	// reviewsPreview is set if the questions are asked on a preview, before the first write.
+	reviewsPreview bool
+
+	// services are bound by zae addon add.
+	services []*ownService
 	// canCreateServices is set if the command would accept --create-services.
 	canCreateServices bool
 
@@ -43,6 +44,8 @@ type change struct {
 
 	// previewArchive is the local chart of a dry run.
 	previewArchive []byte
+	// uploadedArchive is the local chart of any other command.
+	uploadedArchive []byte
 
 	// effects are what the command does besides applying the operator's plan.
 	effects []string
@@ -68,22 +71,6 @@ func (ch *change) wasInstalled() bool {
 func (ch *change) notef(format string, args ...any) {
 	ch.notes = append(ch.notes, fmt.Sprintf(format, args...))
 	ch.a.Err.Notef(format, args...)
-}
-
-// createAndReview stores a whole addon, and completes the change.
-func (ch *change) createAndReview(ctx context.Context, body apitype.CreateRequest) error {
-	if err := ch.create(ctx, body); err != nil {
-		return ch.fail(ctx, err)
-	}
-	return ch.reviewAndFinish(ctx)
-}
-
-// reviewAndFinish completes a change after its first write.
-func (ch *change) reviewAndFinish(ctx context.Context) error {
-	if err := ch.reviewPlan(ctx); err != nil {
-		return ch.fail(ctx, err)
-	}
-	return ch.finish(ctx)
 }
 
 // newChange validates the flags and credentials. It sends nothing to the server and does not prompt.
@@ -133,6 +120,7 @@ func (ch *change) start(ctx context.Context, before *apitype.AddonChart) error {
 		return err
 	}
 	ch.values.DefaultsUnknown = len(ch.values.FromFlags) > 0 && ch.c.IsPlatform(ctx)
+	ch.reviewsPreview = ch.canAskOnPreview()
 	ch.warnManaged()
 	if err := ch.prepareAtomic(ctx); err != nil {
 		return err

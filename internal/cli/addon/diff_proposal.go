@@ -49,7 +49,7 @@ func (p *proposal) Preview(ctx context.Context, a *cmdutil.App, name string, tim
 	if err != nil {
 		return nil, err
 	}
-	got, err := ch.preview(ctx, apitype.PreviewRequest{Name: name, Patch: &patch})
+	got, err := ch.previewOutcome(ctx, apitype.PreviewRequest{Name: name, Patch: &patch})
 	if err != nil {
 		return nil, err
 	}

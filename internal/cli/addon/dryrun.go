@@ -2,6 +2,7 @@ package addon
 
 import (
 	"context"
+	"time"
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/async"
@@ -14,7 +15,7 @@ import (
 
 // dryRun prints the plan for a request without storing anything. It fails if the plan is refused.
 func (ch *change) dryRun(ctx context.Context, req apitype.PreviewRequest) error {
-	got, err := ch.preview(ctx, req)
+	got, err := ch.previewOutcome(ctx, req)
 	if err != nil {
 		return err
 	}
@@ -74,12 +75,21 @@ func (ch *change) preview(ctx context.Context, req apitype.PreviewRequest) (*cli
 		return nil, err
 	}
 	if changed || inherited {
-		got, err = ch.awaitPreview(ctx, req)
-		if err != nil {
-			return nil, err
-		}
+		return ch.awaitPreview(ctx, req)
 	}
-	if ch.repeatsSecrets(&got.Doc.Addon) { // the command would leave the stored spec as it is
+	return got, nil
+}
+
+// previewOutcome is like preview, but plans the stored spec if the command would leave that as it is.
+func (ch *change) previewOutcome(ctx context.Context, req apitype.PreviewRequest) (*client.Response[apitype.Preview], error) {
+	ctx, cancel := ch.withPreviewTimeout(ctx)
+	defer cancel()
+
+	got, err := ch.preview(ctx, req)
+	if err != nil {
+		return nil, err
+	}
+	if ch.repeatsSecrets(&got.Doc.Addon) {
 		return ch.awaitPreview(ctx, apitype.PreviewRequest{Name: ch.name, Patch: &apitype.PatchRequest{}})
 	}
 	return got, nil
@@ -93,8 +103,8 @@ func (ch *change) awaitPreview(ctx context.Context, req apitype.PreviewRequest) 
 		if !busy || ctx.Err() != nil {
 			return got, err
 		}
-		if attempt == 0 {
-			ch.a.Err.Notef("%s; retrying for up to %s", fault.From(err).Message, ch.flags.timeout)
+		if deadline, limited := ctx.Deadline(); limited && attempt == 0 {
+			ch.a.Err.Notef("%s; retrying for up to %s", fault.From(err).Message, time.Until(deadline).Round(time.Second))
 		}
 		if !async.Sleep(ctx, ch.a.Timing.Poll) {
 			return nil, context.Cause(ctx)
@@ -119,7 +129,8 @@ func (ch *change) retype(req apitype.PreviewRequest, schema *inputs.Schema) bool
 // previewValues previews a request for a chart whose schema is not known yet, so that neither a secret among the plain
 // values nor a wrong guess at a --set flag's type is stored. Without a preview, reviewPlan handles both.
 func (ch *change) previewValues(ctx context.Context, req apitype.PreviewRequest) error {
-	if ch.flags.dryRun || onlySwitchesAndCounts(ch.values.Merged) {
+	previewsAnyway := ch.flags.dryRun || ch.asksOnPreview(req)
+	if previewsAnyway || onlySwitchesAndCounts(ch.values.Merged) {
 		return nil
 	}
 	v, err := ch.previewChart(ctx, req)

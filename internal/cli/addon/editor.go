@@ -317,7 +317,7 @@ func editValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOptio
 		return err
 	}
 	if err != nil && !ch.reached(stageWritten) {
-		a.Err.Printf("nothing was sent; %s is unchanged\n", name)
+		ch.reportUnsent()
 		e.keep()
 		return err
 	}
@@ -325,7 +325,7 @@ func editValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOptio
 		ch.abort(ctx)
 		return e.closeAfterFailure(err)
 	}
-	if !ch.reached(stageWritten) {
+	if !ch.reached(stageWritten) && !ch.noop {
 		return e.cleanup()
 	}
 	if err := ch.finish(ctx); err != nil {
@@ -345,11 +345,9 @@ func (e *edit) closeAfterFailure(err error) error {
 
 func (e *edit) submit(ctx context.Context, tree map[string]any) error {
 	patch := apitype.PatchRequest{Values: &tree, Suspend: new(true)}
+	req := apitype.PreviewRequest{Name: e.ch.name, Patch: &patch}
 	if e.ch.flags.dryRun {
-		return e.ch.dryRun(ctx, apitype.PreviewRequest{Name: e.ch.name, Patch: &patch})
+		return e.ch.dryRun(ctx, req)
 	}
-	if err := e.ch.patch(ctx, patch); err != nil {
-		return err
-	}
-	return e.ch.reviewPlan(ctx)
+	return e.ch.submit(ctx, req)
 }

@@ -39,7 +39,7 @@ func runInstall(ctx context.Context, a *cmdutil.App, name string, o *changeFlags
 		a.Err.Printf("%s is already installed and has no pending plan\n", name)
 		return ch.afterNoop(ctx)
 	}
-	if err := ch.reviewPlan(ctx); err != nil {
+	if err := ch.reviewPlan(ctx, nil); err != nil {
 		ch.reportNotInstalled(err)
 		return err
 	}

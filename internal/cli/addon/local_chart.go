@@ -79,7 +79,17 @@ func (f *chartFlags) upload(ctx context.Context, ch *change) error {
 		}
 		ch.a.Err.Notef("this server stores the chart even for a dry run")
 	}
+
+	ch.uploadedArchive = f.local.Bytes
 	return ch.c.UploadChart(ctx, ch.name, f.local.Bytes)
+}
+
+// renewUpload uploads a local chart again after a question. The operator deletes an upload that no addon references.
+func (ch *change) renewUpload(ctx context.Context) error {
+	if ch.uploadedArchive == nil {
+		return nil
+	}
+	return ch.c.UploadChart(ctx, ch.name, ch.uploadedArchive)
 }
 
 // noOtherVersions is the error for a change of version alone.

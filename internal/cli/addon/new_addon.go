@@ -58,7 +58,7 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 	if view == nil { // the stored plan reports any problem
 		return nil
 	}
-	o.reviewsPreview = mode.interactive && o.adopt == ""
+	ch.reviewsPreview = mode.interactive
 
 	if err := o.checkInputs(ch, view, mode); err != nil {
 		return err

@@ -62,6 +62,9 @@ func (ch *change) bindOwnServices(ctx context.Context, v *planview.View, all boo
 			if err != nil {
 				return err
 			}
+			if err := ch.renewUpload(ctx); err != nil {
+				return err
+			}
 			if !yes {
 				continue
 			}
@@ -161,23 +164,14 @@ func (own *ownService) facts() []planview.Fact {
 	return facts
 }
 
-// addAfterReview writes nothing until one plan for the addon and any services is confirmed. It stores the addon only
-// once they are Ready, because its plan would fail without their connections.
-func (ch *change) addAfterReview(ctx context.Context, body apitype.CreateRequest) (err error) {
-	if err := ch.reviewPreview(ctx, &body); err != nil {
-		return ch.noteCancelled(err)
-	}
-	defer func() {
-		for _, own := range ch.services {
-			if own.created && err != nil {
-				ch.a.Err.Printf("%s was kept, and this command reuses it; to delete it once it is unused: zae service delete %[1]s\n", own.ref)
-			}
-		}
-	}()
+// createServices creates the addon's own services, and waits until they are Ready. The stored addon's plan would fail
+// without their connections.
+func (ch *change) createServices(ctx context.Context) error {
 	for _, own := range ch.services {
 		if own.creation == nil {
 			continue
 		}
+
 		writeCtx, cancel := ch.a.WriteContext(ctx)
 		_, err := ch.c.CreateService(writeCtx, own.ref, own.spec, client.WriteOptions{Confirm: own.creation.Confirm})
 		cancel()
@@ -187,47 +181,26 @@ func (ch *change) addAfterReview(ctx context.Context, body apitype.CreateRequest
 		own.created = true
 		ch.a.Err.Printf("created %s\n", own.ref)
 	}
+
 	for _, own := range ch.services {
 		if err := service.WaitReady(ctx, ch.a, ch.c, own.ref, ch.flags.timeout); err != nil {
 			ch.a.Err.Printf("%s was not installed; run the command again to continue\n", ch.name)
 			return err
 		}
 	}
-	return ch.createAndReview(ctx, body)
+	return nil
 }
 
-// reviewPreview is like reviewPlan for a request that is not stored yet. It adds the missing inputs to body.
-func (ch *change) reviewPreview(ctx context.Context, body *apitype.CreateRequest) error {
-	for {
-		got, err := ch.preview(ctx, apitype.PreviewRequest{Create: body})
-		if err != nil {
-			return err
+// createdService reports whether the command has created a service.
+func (ch *change) createdService() bool {
+	return slices.ContainsFunc(ch.services, func(own *ownService) bool { return own.created })
+}
+
+// noteKeptServices names the services that a failed command leaves behind.
+func (ch *change) noteKeptServices() {
+	for _, own := range ch.services {
+		if own.created {
+			ch.a.Err.Printf("%s was kept, and this command reuses it; to delete it once it is unused: zae service delete %[1]s\n", own.ref)
 		}
-		v := ch.previewView(ctx, got.Doc.Addon)
-		if v.OnlyMissing() && ch.mayPrompt() {
-			answers, err := ch.askMissing(ctx, v) // its secrets are in body.SecretValues, the same map as ch.values.Secrets
-			if err != nil {
-				return err
-			}
-			if answers.Values != nil {
-				body.Values = *answers.Values
-			}
-			continue
-		}
-		if v.NeedsAdoption() && len(ch.services) == 0 {
-			return nil // the stored plan is refused too, and leaves the addon that zae addon adopt needs
-		}
-		ch.printPlan(v)
-		if err := ch.checkPrinted(); err != nil {
-			return err
-		}
-		if err := v.Refusal(); err != nil {
-			return err
-		}
-		if err := ch.checkDataDeletion(v.Doc); err != nil {
-			return err
-		}
-		ch.confirmedPreview = v.Doc.PlanDigest
-		return ch.confirm(ctx, v.Doc)
 	}
 }

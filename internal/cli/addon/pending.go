@@ -30,14 +30,19 @@ func (ch *change) checkPending(ctx context.Context, replaced ...string) error {
 	inherited := slices.ContainsFunc(pending.Changes, func(part string) bool {
 		return !slices.Contains(replaced, part) && !ch.overrides(ctx, part)
 	})
-	refused := ch.before.PlanCurrent() && !pending.Installable // this command probably fixes the refused plan
+
+	// The next command usually repairs a refused plan. A pipeline does not know about it, and must not install its other parts.
+	refused := ch.before.PlanCurrent() && !pending.Installable
+	unattended := ch.flags.refuseResume || (ch.flags.rollback && ch.flags.yes)
+	repairs := refused && !unattended
+
 	switch {
 	case !inherited:
 		if !ch.flags.rollback { // it has a note of its own
 			ch.effects = append(ch.effects, "replaces the pending change ("+pending.Summary+")")
 		}
 		return nil
-	case ch.flags.includePending || refused:
+	case ch.flags.includePending || repairs:
 		ch.notef("the plan includes the pending change (%s)", pending.Summary)
 		return nil
 	}

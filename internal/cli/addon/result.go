@@ -22,11 +22,30 @@ func (ch *change) finish(ctx context.Context) error {
 
 // fail reverts what the change has written, and returns err.
 func (ch *change) fail(ctx context.Context, err error) error {
-	if !ch.reached(stageWritten) {
+	switch {
+	case ch.reached(stageWritten):
+		ch.abort(ctx)
+	case ch.reviewedExisting():
+		ch.reportUnsent()
+	case !ch.createdService():
 		return ch.noteCancelled(err)
 	}
-	ch.abort(ctx)
 	return err
+}
+
+// reviewedExisting reports whether the command has asked about a preview of a change to an existing addon.
+func (ch *change) reviewedExisting() bool { return ch.reached(stagePreviewed) && ch.kind != kindAdd }
+
+// reportUnsent prints the outcome of a change that ended before its first write.
+func (ch *change) reportUnsent() {
+	if !ch.reviewedExisting() {
+		ch.printNothingSent()
+		return
+	}
+
+	// Another client may have changed the addon during the question, so this does not describe its state.
+	ch.a.Err.Printf("this command did not change %s\n", ch.name)
+	ch.emitEnd(ui.EndReverted, "")
 }
 
 // afterInstall waits if --wait is set, and prints the result.

@@ -18,9 +18,13 @@ import (
 // noteCancelled prints that nothing was sent if the user canceled before the first write. It returns err.
 func (ch *change) noteCancelled(err error) error {
 	if isCancelled(err) {
-		ch.a.Err.Printf("nothing was sent; %s is unchanged\n", ch.name)
+		ch.printNothingSent()
 	}
 	return err
+}
+
+func (ch *change) printNothingSent() {
+	ch.a.Err.Printf("nothing was sent; %s is unchanged\n", ch.name)
 }
 
 // isCancelled reports whether the user declined or interrupted the command.
@@ -107,7 +111,12 @@ func (ch *change) reportRevertFailed(last *apitype.AddonChart, err error) {
 		ch.a.Err.Printf("%s is left suspended with desired version %s; %s\n", ch.name, ui.OrDash(last.Chart.Version), deployed)
 	}
 	ch.printStatusHint()
+
 	undo := reverseUpgradeCommand(ch.before, last)
+	onlyOwnPending := last != nil && last.Pending != nil && ch.before.Pending == nil
+	if onlyOwnPending {
+		undo = "zae addon discard " + ch.name
+	}
 	if undo != "" {
 		ch.a.Err.Printf("to revert it manually: %s\n", undo)
 	}

@@ -3,8 +3,10 @@ package addon
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/planview"
@@ -22,6 +24,8 @@ const maxReplans = 5
 
 // review tracks what the user has confirmed while the operator replans.
 type review struct {
+	preview *apitype.AddonChart // the confirmed preview; may be nil
+
 	replanned     bool   // a confirmed plan or preview was replaced, and its successor is not confirmed yet
 	announced     bool   // that replacement was reported
 	confirmedPlan string // the fingerprint of the last confirmed plan
@@ -29,12 +33,11 @@ type review struct {
 }
 
 // reuseConfirmation carries an earlier confirmation over to an identical plan, and reports whether it did.
-func (r *review) reuseConfirmation(v *planview.View, confirmedPreview string) bool {
+func (r *review) reuseConfirmation(v *planview.View, yes bool) bool {
 	if !r.replanned || r.replans >= maxReplans {
 		return false
 	}
-	matchesPreview := r.confirmedPlan == "" && v.Doc.PlanDigest == confirmedPreview
-	if !matchesPreview && v.Fingerprint() != r.confirmedPlan {
+	if !r.matchesPreview(v.Doc, yes) && v.Fingerprint() != r.confirmedPlan {
 		return false
 	}
 	r.replanned = false
@@ -42,10 +45,35 @@ func (r *review) reuseConfirmation(v *planview.View, confirmedPreview string) bo
 	return true
 }
 
-// reviewPlan shows the plan and installs it. If the operator replans meanwhile, because the tag moved or the cluster
-// changed, a plan that differs must be confirmed again.
-func (ch *change) reviewPlan(ctx context.Context) error {
-	r := review{replanned: ch.confirmedPreview != ""}
+// matchesPreview reports whether the first stored plan is the confirmed preview. yes is the flag, which confirms any alert.
+func (r *review) matchesPreview(stored *apitype.AddonChart, yes bool) bool {
+	if r.preview == nil || r.confirmedPlan != "" || stored.PlanDigest != r.preview.PlanDigest {
+		return false
+	}
+	return yes || !addsAlert(r.preview, stored)
+}
+
+// addsAlert reports whether a stored plan has an alert that its preview lacks. The digest omits those that are warnings.
+func addsAlert(preview, stored *apitype.AddonChart) bool {
+	shown := map[string]bool{}
+	for _, entry := range preview.Summary().Entries {
+		shown[entry.Message] = true
+	}
+
+	return slices.ContainsFunc(stored.Summary().Entries, func(entry plan.Entry) bool {
+		return entry.Place == plan.PlaceAlert && !shown[entry.Message]
+	})
+}
+
+// reviewPlan waits for the stored plan and installs it. It shows the plan and asks, unless it matches the confirmed
+// preview, which may be nil. If the operator replans meanwhile, because the tag moved or the cluster changed, a plan that
+// differs must be confirmed again.
+func (ch *change) reviewPlan(ctx context.Context, preview *apitype.AddonChart) error {
+	r := review{
+		preview:   preview,
+		replanned: preview != nil && preview.PlanDigest != "",
+	}
+
 	for {
 		got, err := ch.waitForPlan(ctx)
 		if err != nil {
@@ -64,7 +92,7 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 			return ch.discardNoop(ctx)
 		}
 
-		confirmed := r.reuseConfirmation(v, ch.confirmedPreview)
+		confirmed := r.reuseConfirmation(v, ch.flags.yes)
 		promptsFirst := v.OnlyMissing() && ch.mayPrompt()
 		if !confirmed && !promptsFirst {
 			if r.replanned && !r.announced {
@@ -103,7 +131,7 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 		}
 		r.replanned, err = ch.install(ctx, got.ETag, confirmed)
 		if err != nil {
-			return err
+			return ch.unlessInstalled(ctx, err)
 		}
 		if !r.replanned {
 			return nil

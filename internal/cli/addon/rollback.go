@@ -153,14 +153,25 @@ func (ch *change) rollBack(ctx context.Context, rollback *apitype.Rollback, keep
 	ch.printNotes(rollback)
 	ch.noteDataKept(ch.before, ch.before.DeployedVersion, cmp.Or(target.ChartVersion, target.Chart.Version), target.Revision)
 	printRollbackTarget(ch.a, target)
-	if ch.flags.dryRun {
-		return ch.dryRun(ctx, apitype.PreviewRequest{Name: ch.name, Patch: &patch})
-	}
+
 	keepPin := ch.before.Chart.Digest != ""
+	if ch.flags.dryRun || !leavesPin(patch, target.Chart.Digest, keepPin) {
+		return ch.run(ctx, apitype.PreviewRequest{Name: ch.name, Patch: &patch})
+	}
+
 	if err := ch.sendRollback(ctx, patch, target.Chart.Digest, keepPin); err != nil {
 		return ch.fail(ctx, err)
 	}
-	return ch.reviewAndFinish(ctx)
+	if err := ch.reviewPlan(ctx, nil); err != nil {
+		return ch.fail(ctx, err)
+	}
+	return ch.finish(ctx)
+}
+
+// leavesPin reports whether a rollback's patch would leave an unwanted digest in the spec, as it does on a server without
+// apitype.FeatureRollback.
+func leavesPin(patch apitype.PatchRequest, digest string, keepPin bool) bool {
+	return patch.RollbackTo == 0 && !keepPin && digest != ""
 }
 
 // discardsPending reports whether a rollback replaces the whole pending change with something else.
@@ -181,7 +192,7 @@ func discardsPending(now *apitype.AddonChart, rollback *apitype.Rollback) bool {
 // sendRollback writes a rollback to the archive that digest identifies. The server removes that digest when the plan is
 // installed. An older server does not, so there it is pinned only with keepPin or if the version no longer resolves to it.
 func (ch *change) sendRollback(ctx context.Context, patch apitype.PatchRequest, digest string, keepPin bool) error {
-	if patch.RollbackTo != 0 || keepPin || digest == "" {
+	if !leavesPin(patch, digest, keepPin) {
 		return ch.patch(ctx, patch)
 	}
 	patch.Digest = new("")

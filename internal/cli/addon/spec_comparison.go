@@ -120,6 +120,16 @@ func withDefaultKeys(refs map[string]apitype.SecretRef) map[string]apitype.Secre
 	return all
 }
 
+// sameSpec reports whether an addon still has an earlier chart, values, sources and route. Its digest may be gone, because
+// installing a rollback removes it.
+func sameSpec(now, earlier *apitype.AddonChart) bool {
+	source := now.Chart
+	source.Digest = cmp.Or(source.Digest, earlier.Chart.Digest)
+
+	sameInputs := sameTree(now.Values, earlier.Values) && slices.Equal(now.ValuesFrom, earlier.ValuesFrom)
+	return source == earlier.Chart && sameInputs && now.Route.Equal(earlier.Route)
+}
+
 // isNoopPlan reports whether neither the spec nor any object of a deployed addon changes. It is false with --plan-only.
 func (ch *change) isNoopPlan(doc *apitype.AddonChart) bool {
 	if !ch.sameExceptSources(doc) || !doc.Plan.ChangesNothing() {

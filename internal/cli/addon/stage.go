@@ -16,6 +16,7 @@ type stage int
 
 const (
 	stageUnsent      stage = iota
+	stagePreviewed         // a preview was reviewed, and nothing is written
 	stageWritten           // a write succeeded, or may have
 	stageInstallSent       // the install may have been accepted
 	stageInstalled         // the install was accepted

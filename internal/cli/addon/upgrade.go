@@ -34,8 +34,8 @@ func newUpgrade(a *cmdutil.App) *cobra.Command {
 		Aliases: []string{"update"},
 		Short:   "change an addon's version, values or access, and keep the rest",
 		Long: `Change an addon's version, chart, values or secret inputs. New values are merged over the current
-ones, unless you pass --reset-values. The deployed version keeps running until you confirm the plan;
-if the plan is not installed, the change is reverted.
+ones, unless you pass --reset-values. zae shows the plan and installs it when you confirm. If the
+plan is not installed, the addon stays as it was.
 
 After a successful install, the route changes only with an access flag, such as --role, never
 because a new version suggests it.
@@ -144,20 +144,18 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 	if err != nil {
 		return ch.noteCancelled(err)
 	}
-	switch {
-	case o.dryRun:
-		return ch.dryRun(ctx, apitype.PreviewRequest{Name: name, Patch: &patch})
-	case o.chart.empty() && o.adopt == "" && ch.isNoopPatch(patch):
+
+	req := apitype.PreviewRequest{Name: name, Patch: &patch}
+	changesNothing := o.chart.empty() && o.adopt == "" && ch.isNoopPatch(patch)
+	if changesNothing && !o.dryRun {
 		return ch.finishNoop(ctx)
-	case !o.chart.empty() && ch.values.Guessed(): // a secret needs no preview, because a refused upgrade is reverted
-		if err := ch.previewValues(ctx, apitype.PreviewRequest{Name: name, Patch: &patch}); err != nil {
+	}
+	if !o.chart.empty() && ch.values.Guessed() { // a secret needs no preview, because a refused upgrade is reverted
+		if err := ch.previewValues(ctx, req); err != nil {
 			return ch.noteCancelled(err)
 		}
 	}
-	if err := ch.patch(ctx, patch); err != nil {
-		return ch.fail(ctx, err)
-	}
-	return ch.reviewAndFinish(ctx)
+	return ch.run(ctx, req)
 }
 
 // prepare builds and checks the request, prompts for its secrets, and uploads a local chart.

@@ -70,6 +70,27 @@ func (ch *change) explainConflict(ctx context.Context, err error, expected int64
 	return watch.ConflictError(ch.name, now.Doc.Generation, expected)
 }
 
+// unlessInstalled returns the error of an install, or nil if only its response was lost.
+func (ch *change) unlessInstalled(ctx context.Context, installErr error) error {
+	if ch.stage != stageInstallSent {
+		return installErr
+	}
+
+	now, err := ch.c.Get(ctx, ch.name)
+	if err != nil {
+		return installErr
+	}
+	doc := &now.Doc
+	resumed := !doc.Suspended && doc.Generation == ch.generation+1
+	if !resumed || !sameSpec(doc, ch.planned) {
+		return installErr
+	}
+
+	ch.stage = stageInstalled
+	ch.generation = doc.Generation
+	return nil
+}
+
 // write sends a request and records the resulting generation.
 func (ch *change) write(ctx context.Context, send func(context.Context) (*client.Response[apitype.WriteAnswer], error)) error {
 	if ctx.Err() != nil {

@@ -32,7 +32,8 @@ func Start(cmd *exec.Cmd, columns uint16) (*os.File, error) {
 }
 
 func open(columns uint16) (master, slave *os.File, err error) {
-	fd, err := unix.Open("/dev/ptmx", unix.O_RDWR|unix.O_NOCTTY|unix.O_CLOEXEC, 0)
+	// Without O_NONBLOCK, a pending read would keep a closed terminal open.
+	fd, err := unix.Open("/dev/ptmx", unix.O_RDWR|unix.O_NOCTTY|unix.O_CLOEXEC|unix.O_NONBLOCK, 0)
 	if err != nil {
 		return nil, nil, err
 	}

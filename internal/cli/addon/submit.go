@@ -1,0 +1,84 @@
+package addon
+
+import (
+	"context"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/watch"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// run carries out a request that creates or patches the addon, and reports the outcome.
+func (ch *change) run(ctx context.Context, req apitype.PreviewRequest) error {
+	if ch.flags.dryRun {
+		return ch.dryRun(ctx, req)
+	}
+
+	if err := ch.submit(ctx, req); err != nil {
+		return ch.fail(ctx, err)
+	}
+	return ch.finish(ctx)
+}
+
+// submit asks about a request, writes it and installs its plan.
+func (ch *change) submit(ctx context.Context, req apitype.PreviewRequest) error {
+	confirmed, err := ch.reviewPreview(ctx, req)
+	if err != nil {
+		return err
+	}
+	if ch.noop {
+		return nil
+	}
+
+	if confirmed != nil {
+		if err := ch.prepareConfirmed(ctx); err != nil {
+			return err
+		}
+	}
+
+	if err := ch.store(ctx, req); err != nil {
+		return err
+	}
+	return ch.reviewPlan(ctx, confirmed)
+}
+
+// prepareConfirmed provides what the write needs after a question, which may have been open for hours.
+func (ch *change) prepareConfirmed(ctx context.Context) error {
+	if err := ch.checkUnmodified(ctx); err != nil {
+		return err
+	}
+	if err := ch.createServices(ctx); err != nil {
+		return err
+	}
+	return ch.renewUpload(ctx)
+}
+
+// checkUnmodified fails if another client has changed the addon since the command read it. The write's precondition is not
+// enough: an addon that was removed and added again can have the same generation.
+func (ch *change) checkUnmodified(ctx context.Context) error {
+	if ch.before == nil {
+		return nil
+	}
+
+	now, err := ch.c.Get(ctx, ch.name)
+	if err != nil {
+		return err
+	}
+
+	const hint = "run the command again to review a new plan"
+	if now.Doc.Generation != ch.before.Generation {
+		return fault.From(watch.ConflictError(ch.name, now.Doc.Generation, ch.before.Generation)).WithHint(hint)
+	}
+	if !sameSpec(&now.Doc, ch.before) {
+		return fault.New(fault.Conflict, "addon %s was replaced by another client", ch.name).WithHint(hint)
+	}
+	return nil
+}
+
+// store writes the request, which suspends the addon until its plan is installed.
+func (ch *change) store(ctx context.Context, req apitype.PreviewRequest) error {
+	if req.Create != nil {
+		return ch.create(ctx, *req.Create)
+	}
+	return ch.patch(ctx, *req.Patch)
+}
