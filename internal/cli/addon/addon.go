@@ -75,7 +75,7 @@ type changeFlags struct {
 func (f *changeFlags) register(flags *pflag.FlagSet, formats ...string) {
 	flags.BoolVarP(&f.yes, "yes", "y", false, "skip the confirmation prompt; a refused plan is never installed")
 	flags.BoolVar(&f.wait, "wait", false, "wait until the addon is Ready and registered and its Jobs have completed")
-	flags.BoolVar(&f.refuseDeletion, "no-delete-data", false, "refuse a plan that deletes data, unmounts a PVC, replaces a datastore or drops a generated value, which --yes would confirm")
+	flags.BoolVar(&f.refuseDeletion, "no-delete-data", false, "refuse a plan that deletes data, unmounts a PVC, replaces a datastore, drops a generated value or leaves an earlier secret unset, which --yes would confirm")
 	flags.BoolVar(&f.details, "details", false, planview.DetailsUsage)
 	f.waitFlag = flags.Lookup("wait")
 	flags.DurationVar(&f.timeout, "timeout", cmdutil.ChangeTimeout, "maximum `DURATION` of each wait, such as 90s")
