@@ -4147,6 +4147,10 @@ components:
           items:
             $ref: '#/components/schemas/KeptService'
           type: array
+        uid:
+          description: Pass this to DELETE, so that it fails if the addon was removed
+            and added again. Omitted by servers without that parameter.
+          type: string
         valuesSecrets:
           description: The Secrets with secret inputs and generated values. They are
             not deleted if keepValues is set.
@@ -10057,6 +10061,12 @@ paths:
       - description: Only delete the addon if it is at this generation.
         in: query
         name: generation
+        schema:
+          type: string
+      - description: Only delete the addon if it has this UID, from getRemoval. It
+          makes the request safe to repeat.
+        in: query
+        name: uid
         schema:
           type: string
       responses:

@@ -107,6 +107,8 @@ type Removal struct {
 	Name string `json:"name"`
 	// Pass this to DELETE, so that it fails if the addon has changed.
 	Generation int64 `json:"generation"`
+	// Pass this to DELETE, so that it fails if the addon was removed and added again. Omitted by servers without that parameter.
+	UID string `json:"uid,omitempty"`
 	// The deployed objects, except PVCs.
 	Objects []v1alpha1.ObjectRef `json:"objects"`
 	// The PersistentVolumeClaims, whose data may be lost.

@@ -513,6 +513,28 @@ func TestDelete_GenerationPrecondition(t *testing.T) {
 	}
 }
 
+func TestDelete_UIDPrecondition(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	add := func() (deletion string) {
+		b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), Suspend: true})
+		var removal apitype.Removal
+		b.expect(http.MethodGet, chartPath("example")+"/removal", nil, http.StatusOK, &removal)
+		return fmt.Sprintf("%s?generation=%d&uid=%s", chartPath("example"), removal.Generation, removal.UID)
+	}
+
+	first := add()
+	b.expect(http.MethodDelete, first, nil, http.StatusOK, new(apitype.DeleteAnswer))
+	b.expectProblem(b.do(http.MethodDelete, first, nil), http.StatusNotFound, "not-found")
+
+	add() // at the same generation
+	b.expectProblem(b.do(http.MethodDelete, first, nil), http.StatusConflict, "conflict")
+	b.expectRejected(http.MethodDelete, chartPath("example")+"?uid=", nil, http.StatusBadRequest, "malformed")
+	if b.addon("example").DeletionTimestamp != nil {
+		t.Error("the second addon was deleted")
+	}
+}
+
 // racingStore simulates a registrar that always removes the rows first.
 type racingStore struct{ store.Store }
 

@@ -20,6 +20,7 @@ func (s *Server) removalRoutes() []route {
 				{"keepValues", "Set to true to keep the values Secrets and generated values. Defaults to false."},
 				{"keepData", "Set to true to keep the PVCs, which implies keepValues. Defaults to the addon's zaentrum.io/keep-data annotation."},
 				{"generation", "Only delete the addon if it is at this generation."},
+				{"uid", "Only delete the addon if it has this UID, from getRemoval. It makes the request safe to repeat."},
 			},
 			codes: refused,
 		}, s.addons.Delete),

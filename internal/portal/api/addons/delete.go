@@ -59,6 +59,7 @@ type deletion struct {
 	keepValues bool
 	keepData   *bool // nil follows the addon's annotation
 	generation *int64
+	uid        types.UID // a precondition, unless empty
 }
 
 // retention is what outlives a deleted addon.
@@ -77,6 +78,10 @@ func parseDeletion(c *httpx.Call) (d deletion, err error) {
 	d.keepValues = ptr.Deref(keepValues, false)
 	if d.keepData, err = httpx.BoolParam(c.Request.URL.Query(), "keepData"); err != nil {
 		return d, err
+	}
+	d.uid = types.UID(c.Request.URL.Query().Get("uid"))
+	if d.uid == "" && c.Request.URL.Query().Has("uid") {
+		return d, httpx.Malformed("uid must not be empty").WithHint("send the uid of the addon's removal, or omit it")
 	}
 	d.generation, err = queryGeneration(c)
 	return d, err
@@ -123,6 +128,9 @@ func (s *Service) deleteAddon(ctx context.Context, name string, d deletion) (res
 		}
 		audit.From(ctx).SetBefore(&r.Addon)
 		uid := r.Object.GetUID()
+		if d.uid != "" && uid != d.uid {
+			return nil, fault.New(fault.Conflict, "addon %s was removed and added again", name)
+		}
 		if firstUID != "" && uid != firstUID {
 			return nil, fault.New(fault.Conflict, "addon %s was deleted and recreated during the request", name)
 		}

@@ -40,6 +40,7 @@ func (s *Service) Removal(c *httpx.Call, _ httpx.Empty) (apitype.Removal, error)
 		impact.LosesKeys = true
 	}
 	impact.KeepData = addon.KeepsData()
+	out.UID = string(addon.UID)
 	out.ValuesSecrets = deleted
 	out.Impact = &impact
 	out.Services, out.DeletedServices, _ = s.boundServices(c.Ctx, addon) // the notes report a failure
