@@ -11,10 +11,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"net/url"
 	"slices"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
@@ -94,11 +96,8 @@ func (s *Store) do(ctx context.Context, method, key string, query url.Values, bo
 			return nil, errors.New("cannot sign the request")
 		}
 		response, err := s.client.Do(request)
-		if _, untrusted := errors.AsType[*tls.CertificateVerificationError](err); untrusted {
-			return nil, errors.New("the endpoint's certificate is not trusted")
-		}
 		if err != nil {
-			return nil, errors.New("cannot connect to the endpoint")
+			return nil, connectionError(err)
 		}
 		if response.StatusCode == http.StatusOK {
 			return response.Body, nil
@@ -119,6 +118,25 @@ func (s *Store) do(ctx context.Context, method, key string, query url.Values, bo
 			return nil, fmt.Errorf("the object store returned HTTP status %d", response.StatusCode)
 		}
 	}
+}
+
+// connectionError names the cause of a failed request. It omits err's text, which quotes the URL and varies between attempts.
+func connectionError(err error) error {
+	if _, untrusted := errors.AsType[*tls.CertificateVerificationError](err); untrusted {
+		return errors.New("the endpoint's certificate is not trusted")
+	}
+
+	const failed = "cannot connect to the endpoint"
+	if _, unresolved := errors.AsType[*net.DNSError](err); unresolved {
+		return errors.New(failed + ": cannot resolve its host name")
+	}
+	if errors.Is(err, syscall.ECONNREFUSED) {
+		return errors.New(failed + ": connection refused")
+	}
+	if netErr, ok := errors.AsType[net.Error](err); ok && netErr.Timeout() {
+		return errors.New(failed + ": timed out")
+	}
+	return errors.New(failed)
 }
 
 // sign adds an AWS Signature Version 4.
