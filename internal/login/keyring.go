@@ -34,6 +34,12 @@ var (
 // KeyringTimeout is the timeout of one keyring call. D-Bus can take a second or two to start the service.
 const KeyringTimeout = 5 * time.Second
 
+// unlockTimeout replaces KeyringTimeout if the user may be typing the keyring's password.
+const unlockTimeout = time.Minute
+
+// unlockNotice is how long a call takes before the keyring is presumed to be locked.
+const unlockNotice = 2 * time.Second
+
 // SystemKeyring returns the operating system's keyring, or nil if there is none. It connects on first use.
 func SystemKeyring(env func(string) (string, bool)) Keyring {
 	if !keyringAvailable(env, runtime.GOOS, os.Getuid(), exists) {
@@ -95,6 +101,8 @@ type timedKeyring struct {
 	keyring  Keyring
 	timeout  time.Duration
 	timedOut bool
+	// onWait, if set, is called when a call has taken unlockNotice.
+	onWait func()
 }
 
 func (p *timedKeyring) get(ctx context.Context, account string) (string, error) {
@@ -126,6 +134,11 @@ func (p *timedKeyring) call(ctx context.Context, do func() error) error {
 	if p.timedOut {
 		return errKeyringTimeout
 	}
+	if p.onWait != nil {
+		notice := time.AfterFunc(unlockNotice, p.onWait)
+		defer notice.Stop()
+	}
+
 	answer := make(chan error, 1)
 	go func() { answer <- do() }()
 	select {

@@ -9,7 +9,9 @@ import (
 	"runtime"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"zaentrum.io/zae/internal/fault"
@@ -379,5 +381,62 @@ func TestKeyring_RequiresSessionBus(t *testing.T) {
 		if got := keyringAvailable(env, tc.goos, 7, func(path string) bool { return path == tc.there }); got != tc.want {
 			t.Errorf("%+v: %v", tc, got)
 		}
+	}
+}
+
+func TestSave_LockedKeyring(t *testing.T) {
+	t.Parallel()
+	for _, interrupted := range []bool{false, true} {
+		synctest.Test(t, func(t *testing.T) {
+			k := newFakeKeyring()
+			k.hang = make(chan struct{})
+			time.AfterFunc(40*time.Second, func() { close(k.hang) })
+			ctx, cancel := context.WithCancel(t.Context())
+			defer cancel()
+			if interrupted {
+				time.AfterFunc(10*time.Second, cancel)
+			}
+
+			var notices atomic.Int32
+			s := NewStore(t.TempDir()).WithKeyring(k, KeyringTimeout)
+			s.WaitForUnlock(func() { notices.Add(1) })
+			_, err := s.Save(ctx, Session{Instance: "https://a", RefreshToken: "c4n4ry"})
+			<-k.hang
+
+			if (err != nil) != interrupted || notices.Load() != 1 {
+				t.Errorf("interrupted %t: got %v after %d notices", interrupted, err, notices.Load())
+			}
+			if file, _ := os.ReadFile(s.Path()); strings.Contains(string(file), "c4n4ry") {
+				t.Errorf("interrupted %t: the token is in the file", interrupted)
+			}
+		})
+	}
+}
+
+func TestToken_CacheFollowsTheSession(t *testing.T) {
+	t.Parallel()
+	const instance = "https://a"
+	k := newFakeKeyring()
+	b := TokenSource{Store: NewStore(t.TempDir()).WithKeyring(k, time.Minute), Now: time.Now}.WithCache()
+
+	for i, want := range []string{"first", "second"} {
+		sess := Session{Instance: instance, AccessToken: want, SignedIn: time.Unix(int64(i), 0)}
+		if _, err := b.Store.Save(t.Context(), sess); err != nil {
+			t.Fatal(err)
+		}
+
+		k.calls = 0
+		for range 3 {
+			if got, err := b.Token(t.Context(), instance); got != want || k.calls != 1 {
+				t.Errorf("got %q, %v after %d reads, want %q after one", got, err, k.calls, want)
+			}
+		}
+	}
+
+	if _, err := b.Store.Delete(t.Context(), instance); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := b.Token(t.Context(), instance); !errors.Is(err, ErrNoSession) {
+		t.Errorf("after a logout: got %v", err)
 	}
 }

@@ -239,6 +239,10 @@ func (p *Provider) DeviceLogin(ctx context.Context, show func(Prompt)) (*oauth2.
 
 // pollDevice polls for the token. It keeps polling through an outage of the issuer until the code expires.
 func (p *Provider) pollDevice(ctx context.Context, da *oauth2.DeviceAuthResponse, verifier string) (*oauth2.Token, error) {
+	polling := p.web.client(ctx)
+	polling.Transport = intervalTracker{next: polling.Transport, device: da}
+	ctx = context.WithValue(ctx, oauth2.HTTPClient, polling)
+
 	var outage error
 	for {
 		start := time.Now()

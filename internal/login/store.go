@@ -68,8 +68,8 @@ const (
 	refreshLockName = "sessions.lock"
 	writeLockName   = "sessions.change.lock"
 	lockRetry       = 20 * time.Millisecond
-	refreshLockWait = 45 * time.Second // longer than a refresh may take
-	writeLockWait   = 15 * time.Second // longer than a keyring call may take
+	refreshLockWait = 45 * time.Second               // longer than a refresh may take
+	writeLockWait   = unlockTimeout + 15*time.Second // longer than a keyring call may take
 	logoutWait      = 3 * time.Second
 	maxStore        = 1 << 20
 )
@@ -87,6 +87,14 @@ func (s *Store) WithKeyring(k Keyring, wait time.Duration) *Store {
 	with := *s
 	with.keyring = &timedKeyring{keyring: k, timeout: wait}
 	return &with
+}
+
+// WaitForUnlock allows each keyring call enough time for the user to type a password. onWait is called if one is slow.
+func (s *Store) WaitForUnlock(onWait func()) {
+	if s.keyring != nil {
+		s.keyring.timeout = unlockTimeout
+		s.keyring.onWait = onWait
+	}
 }
 
 // FileOnly returns a copy of the store that saves new sessions to the file but still reads the keyring.
@@ -198,6 +206,23 @@ func (s *Store) loadTokens(ctx context.Context, sess Session) (Session, error) {
 func (s *Store) keyringError(sess Session, err error) error {
 	return fault.New(fault.Unauthenticated, "cannot read the session for %s from the system keyring: %s", sess.Instance, s.keyring.describe(err)).
 		WithHint("unlock the keyring, sign in again with ZAE_SESSIONS=file set, or set ZAE_TOKEN").WithCause(err)
+}
+
+// CheckWritable returns the error that Save would return for an unusable directory or file.
+func (s *Store) CheckWritable() error {
+	if err := os.MkdirAll(s.dir, 0o700); err != nil {
+		return s.fileError("create the directory of", err)
+	}
+	if _, err := s.read(); err != nil {
+		return err
+	}
+
+	pending, err := s.begin()
+	if err != nil {
+		return err
+	}
+	pending.Drop()
+	return nil
 }
 
 // Save saves a session, replacing any with the same key, and returns where its tokens are stored.
@@ -332,6 +357,9 @@ func (s *Store) removeFromKeyring(ctx context.Context, sess Session) (Session, e
 // replace saves a session over the one with the same key. The caller must have held the write lock since reading doc.
 func (s *Store) replace(ctx context.Context, doc document, sess Session, pending *atomicfile.Pending) (Location, error) {
 	kept, loc := s.moveToKeyring(ctx, sess)
+	if loc.FallbackReason != "" && ctx.Err() != nil { // Ctrl-C at a locked keyring must not put the tokens in the file
+		return Location{}, context.Cause(ctx)
+	}
 	i := slices.IndexFunc(doc.Sessions, sess.sameKey)
 	wasInKeyring := i >= 0 && doc.Sessions[i].InKeyring
 	if wasInKeyring && !kept.InKeyring && s.keyring != nil {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/oauth2"
@@ -40,6 +41,14 @@ type TokenSource struct {
 	Grace time.Duration
 	// OnGracePeriod is called when the grace period starts.
 	OnGracePeriod func(issuer string, timeout time.Duration)
+
+	cache *atomic.Pointer[Session] // nil unless WithCache was called
+}
+
+// WithCache returns a copy of b that reads the keyring again only if the session has changed or needs a refresh.
+func (b TokenSource) WithCache() TokenSource {
+	b.cache = new(atomic.Pointer[Session])
+	return b
 }
 
 const defaultGrace = 5 * time.Second
@@ -106,7 +115,23 @@ func (b TokenSource) load(ctx context.Context, instance string) (Session, error)
 	if !ok {
 		return sess, notSignedIn(instance)
 	}
-	return b.Store.loadTokens(ctx, sess)
+	if b.cache == nil {
+		return b.Store.loadTokens(ctx, sess)
+	}
+
+	if cached := b.cache.Load(); cached != nil {
+		unchanged := cached.sameSignIn(sess) && cached.Obtained.Equal(sess.Obtained)
+		if unchanged && b.validFor(*cached, cached.refreshMargin()) {
+			return *cached, nil
+		}
+	}
+
+	sess, err = b.Store.loadTokens(ctx, sess)
+	if err != nil {
+		return sess, err
+	}
+	b.cache.Store(&sess)
+	return sess, nil
 }
 
 // refresh rereads the session and refreshes it if still needed. The caller must hold the refresh lock.
