@@ -137,7 +137,7 @@ func (s *screen) follow(keyboard io.Writer, p *os.Process, dialogue string) erro
 				return err
 			}
 		case "ahead":
-			if _, err := io.WriteString(keyboard, what); err != nil {
+			if _, err := io.WriteString(keyboard, lineBreaks.Replace(what)); err != nil {
 				return err
 			}
 		case "paste":
@@ -146,6 +146,9 @@ func (s *screen) follow(keyboard io.Writer, p *os.Process, dialogue string) erro
 				return err
 			}
 		case "key":
+			if keyCodes[what] == "" {
+				return fmt.Errorf("unknown key %q", what)
+			}
 			time.Sleep(30 * time.Millisecond)
 			if _, err := io.WriteString(keyboard, keyCodes[what]); err != nil {
 				return err
@@ -162,6 +165,8 @@ func (s *screen) follow(keyboard io.Writer, p *os.Process, dialogue string) erro
 	return nil
 }
 
+var lineBreaks = strings.NewReplacer(`\r`, "\r", `\n`, "\n")
+
 var keyCodes = map[string]string{
-	"ctrl-c": "\x03", "ctrl-d": "\x04", "esc": "\x1b", "enter": "\r", "left": "\x1b[D", "down": "\x1b[B", "y": "y", "n": "n", "ctrl-u": "\x15", "latin-1": "\xe4",
+	"ctrl-c": "\x03", "ctrl-d": "\x04", "esc": "\x1b", "enter": "\r", "left": "\x1b[D", "down": "\x1b[B", "ctrl-u": "\x15", "latin-1": "\xe4",
 }

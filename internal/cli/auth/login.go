@@ -118,6 +118,9 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 	if err != nil {
 		return err
 	}
+	if err := b.Store.CheckWritable(); err != nil {
+		return err
+	}
 	sess, tested, err := signInAndTest(ctx, a, b, i, o)
 	if err != nil {
 		return err
@@ -344,6 +347,8 @@ func signInWithToken(ctx context.Context, a *cmdutil.App, b login.TokenSource, i
 	token := strings.TrimSpace(text)
 	none := fault.New(fault.Usage, "no token on stdin").WithHint("zae login --token-stdin < token.txt")
 	switch {
+	case errors.Is(err, prompt.ErrMultilinePaste):
+		return nil, fault.New(fault.Usage, "the pasted token has several lines").WithHint(tokenAlone)
 	case err != nil:
 		return nil, cmdutil.ReadError(err, none)
 	case token == "":

@@ -7,7 +7,6 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"unicode"
 
 	tea "charm.land/bubbletea/v2"
 	"charm.land/huh/v2"
@@ -31,11 +30,15 @@ func (f *Forms) KeyHelp() string { return "Enter to confirm, Esc to cancel" }
 // Confirm implements Prompter.
 func (f *Forms) Confirm(ctx context.Context, title string, byDefault bool) (bool, error) {
 	title = withChoices(f.Printer.Sanitize(title), byDefault)
-	yes := byDefault
-	field := huh.NewConfirm().Title(title + " ").Inline(true).WithButtonAlignment(lipgloss.Left).Value(&yes)
-	if err := f.run(ctx, field, title, &keyFilter{confirms: true}); err != nil {
+
+	var text string
+	k := &keyFilter{confirms: true}
+	field := huh.NewInput().Title(title + " ").Inline(true).Prompt("").Value(&text)
+	if err := f.run(ctx, field, title, k); err != nil {
 		return false, err
 	}
+
+	yes := isYes(text, byDefault && !k.cutPaste)
 	answer := "no"
 	if yes {
 		answer = "yes"
@@ -51,9 +54,11 @@ func (f *Forms) Text(ctx context.Context, q Question) (string, error) {
 	field := huh.NewInput().Title(f.Printer.Sanitize(q.Label)).Description(f.Printer.Sanitize(q.Help)).Prompt("> ").Value(&text).
 		Validate(func(text string) error {
 			switch {
+			case k.cutPaste:
+				return nil // the question is repeated with an empty field
 			case k.droppedPaste:
 				k.droppedPaste = false
-				return errMultilinePaste
+				return ErrMultilinePaste
 			case q.Validate == nil:
 				return nil
 			}
@@ -68,6 +73,11 @@ func (f *Forms) Text(ctx context.Context, q Question) (string, error) {
 	if err := f.run(ctx, field, q.Label, k); err != nil {
 		return "", err
 	}
+	if k.cutPaste {
+		f.Printer.Printf("    %s\n", ErrMultilinePaste)
+		return f.Text(ctx, q)
+	}
+
 	shown := text
 	if q.Secret {
 		shown = ""
@@ -84,9 +94,15 @@ func (f *Forms) Choose(ctx context.Context, q Question, options []string) (int, 
 		list = append(list, huh.NewOption(f.Printer.Sanitize(text), i))
 	}
 	field := huh.NewSelect[int]().Title(f.Printer.Sanitize(q.Label)).Description(f.Printer.Sanitize(q.Help)).Options(list...).Value(&chosen)
-	if err := f.run(ctx, field, q.Label, new(keyFilter)); err != nil {
+	k := new(keyFilter)
+	if err := f.run(ctx, field, q.Label, k); err != nil {
 		return 0, err
 	}
+	if k.cutPaste {
+		f.Printer.Printf("    %s\n", ErrMultilinePaste)
+		return f.Choose(ctx, q, options)
+	}
+
 	f.Printer.Printf("%s %s\n", q.Label, options[chosen])
 	return chosen, nil
 }
@@ -127,62 +143,6 @@ func (f *Forms) run(ctx context.Context, field huh.Field, label string, k *keyFi
 	}
 }
 
-var cancelKeys = []string{"ctrl+c", "ctrl+d", "esc"}
-
-// errMultilinePaste rejects a paste that the field would silently alter.
-var errMultilinePaste = errors.New("cannot paste multiple lines here; press Ctrl-C and pass the value in a file")
-
-// keyFilter inspects input before the form receives it.
-type keyFilter struct {
-	cancelKey    string
-	droppedPaste bool
-	confirms     bool // the form asks for yes or no
-	answered     bool
-}
-
-// filterAnswer makes the first typed character final, and no unless it is y. Otherwise huh would toggle the answer on h and
-// l, and accept a y anywhere, so that a word such as "cancel" could confirm.
-func (k *keyFilter) filterAnswer(msg tea.KeyPressMsg) tea.Msg {
-	if k.answered {
-		return nil
-	}
-	k.answered = msg.Text != "" || msg.String() == "enter"
-	if msg.String() == "enter" || k.cancelKey != "" {
-		return msg
-	}
-	if msg.Text == "" {
-		return nil // an arrow key would change the answer invisibly
-	}
-	if strings.EqualFold(msg.Text, "y") {
-		return tea.KeyPressMsg{Code: 'y', Text: "y"}
-	}
-	return tea.KeyPressMsg{Code: 'n', Text: "n"}
-}
-
-func (k *keyFilter) filter(_ tea.Model, msg tea.Msg) tea.Msg {
-	switch msg := msg.(type) {
-	case tea.KeyPressMsg:
-		key := msg.String()
-		if k.cancelKey == "" && slices.Contains(cancelKeys, key) {
-			k.cancelKey = key
-		}
-		if key == "ctrl+v" {
-			return nil // would run a clipboard program; terminals paste on their own
-		}
-		if k.confirms {
-			return k.filterAnswer(msg)
-		}
-	case tea.PasteMsg:
-		msg.Content = strings.TrimRight(msg.Content, "\r\n")
-		if strings.ContainsFunc(msg.Content, unicode.IsControl) {
-			k.droppedPaste = true
-			return nil
-		}
-		return msg
-	}
-	return msg
-}
-
 func theme(dark bool) *huh.Styles {
 	t := huh.ThemeBase(dark)
 	field := &t.Focused
@@ -194,9 +154,6 @@ func theme(dark bool) *huh.Styles {
 	field.SelectSelector = ui.Strong.Style().SetString("> ")
 	field.SelectedOption = ui.Strong.Style()
 	field.UnselectedOption = ui.Normal.Style()
-	hidden := lipgloss.NewStyle().Transform(func(string) string { return "" }) // the question has the choices
-	field.FocusedButton = hidden
-	field.BlurredButton = hidden
 	t.Blurred = t.Focused
 	return t
 }

@@ -86,14 +86,52 @@ func (l *Lines) Confirm(ctx context.Context, title string, byDefault bool) (bool
 	if err != nil {
 		return false, err
 	}
-	answer := strings.ToLower(strings.TrimSpace(text))
-	return answer == "y" || answer == "yes" || (answer == "" && byDefault), nil
+	if isYes(text, false) {
+		return true, nil
+	}
+
+	err = l.endAnswer(ctx)
+	if errors.Is(err, ErrMultilinePaste) {
+		return false, nil
+	}
+	if err != nil {
+		return false, err
+	}
+	return isYes(text, byDefault), nil
+}
+
+// endAnswer returns ErrMultilinePaste if the visible answer was only the first line of a paste, and discards the rest.
+func (l *Lines) endAnswer(ctx context.Context) error {
+	tty, ok := l.Stdin.(*os.File)
+	if !ok {
+		return nil
+	}
+
+	err := discardPaste(tty)
+	if errors.Is(err, ErrMultilinePaste) {
+		l.Printer.Raw("\n") // the terminal may have echoed part of a line
+	}
+	return l.handleCtrlC(ctx, err)
+}
+
+// handleCtrlC turns errCtrlC into an interrupt, and returns other errors unchanged.
+func (l *Lines) handleCtrlC(ctx context.Context, err error) error {
+	if !errors.Is(err, errCtrlC) {
+		return err
+	}
+	l.Interrupt()
+	<-ctx.Done()
+	return context.Cause(ctx)
 }
 
 // Text implements Prompter.
 func (l *Lines) Text(ctx context.Context, q Question) (string, error) {
 	for {
 		text, err := l.readAnswer(ctx, q)
+		if errors.Is(err, ErrMultilinePaste) {
+			l.Printer.Printf("    %s\n", err)
+			continue
+		}
 		if err != nil {
 			return "", err
 		}
@@ -127,11 +165,16 @@ func (l *Lines) readAnswer(ctx context.Context, q Question) (string, error) {
 	if q.Default != "" {
 		label += " [" + ui.Truncate(q.Default, 60) + "]"
 	}
-	return l.ask(ctx, label)
+
+	text, err := l.ask(ctx, label)
+	if err != nil {
+		return "", err
+	}
+	return text, l.endAnswer(ctx)
 }
 
 // Hidden reads input without echo. It uses raw mode, because with only echo disabled, end of input cannot be
-// distinguished from a pending line.
+// distinguished from a pending line. It returns ErrMultilinePaste if read leaves part of a paste unread.
 func (l *Lines) Hidden(ctx context.Context, label string, read func(io.Reader) (string, error)) (string, error) {
 	f, ok := l.Stdin.(*os.File)
 	if !ok || !term.IsTerminal(int(f.Fd())) {
@@ -141,15 +184,20 @@ func (l *Lines) Hidden(ctx context.Context, label string, read func(io.Reader) (
 	if err != nil {
 		return "", fault.New(fault.Usage, "cannot disable terminal echo").WithCause(err)
 	}
+
 	text, err := l.wait(ctx, label, func() (string, error) { return read(f) })
+	if err == nil {
+		err = discardPaste(f)
+	} else if errors.Is(err, ErrTooLong) {
+		_ = discardPaste(f) // the answer is already refused
+	}
+
 	_ = term.Restore(int(f.Fd()), before)
 	l.Printer.Raw("\n")
-	if errors.Is(err, errCtrlC) {
-		l.Interrupt()
-		<-ctx.Done()
-		return "", context.Cause(ctx)
+	if err != nil {
+		return "", l.handleCtrlC(ctx, err)
 	}
-	return text, err
+	return text, nil
 }
 
 var errCtrlC = errors.New("interrupted by Ctrl-C")

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"strings"
 
 	"zaentrum.io/zae/internal/fault"
 )
@@ -37,6 +38,11 @@ func withChoices(title string, byDefault bool) string {
 		return title + " [Y/n]"
 	}
 	return title + " [y/N]"
+}
+
+func isYes(text string, byDefault bool) bool {
+	answer := strings.ToLower(strings.TrimSpace(text))
+	return answer == "y" || answer == "yes" || (answer == "" && byDefault)
 }
 
 func noAnswer(because error) error {
