@@ -22,8 +22,8 @@ type Process = cmdutil.Process
 
 // Main runs a command line and returns its exit code. It is also the entry point of render workers and backup Jobs.
 //
-// SIGINT cancels the command with fault.Interrupted, and SIGTERM and SIGHUP with fault.Terminated. A second signal
-// exits immediately. If stdout is closed, the command exits silently, as it would on SIGPIPE.
+// SIGINT cancels the command with fault.Interrupted, and SIGTERM and SIGHUP with fault.Terminated. After any of
+// them, SIGINT exits immediately. If stdout is closed, the command exits silently, as it would on SIGPIPE.
 func Main(p Process) int {
 	if worker.Requested(p.Args) {
 		return worker.Serve(p.Args, p.Stdin, p.Stdout)
@@ -86,7 +86,8 @@ func withSignals(parent context.Context) (ctx context.Context, interrupt, stop f
 		defer close(finished)
 		select {
 		case s := <-signals:
-			signal.Stop(signals) // a second signal kills the process
+			// Only Ctrl-C may skip the cleanup. A closed terminal sends SIGHUP twice, and timeout(1) SIGTERM.
+			signal.Reset(os.Interrupt)
 			if s == os.Interrupt {
 				cancel(fault.New(fault.Interrupted, "interrupted"))
 			} else {
