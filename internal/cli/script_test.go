@@ -71,6 +71,7 @@ func runTestZae(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 		Keyring: testWait("TEST_KEYRING_WAIT", time.Minute), Browser: testWait("TEST_BROWSER_WAIT", time.Minute),
 		Request: testWait("TEST_ANSWER_WAIT", time.Minute), Completion: testWait("TEST_COMPLETE_WAIT", time.Minute),
 		Versions: testTimeout, PlanNotice: testWait("TEST_QUIET_WAIT", time.Minute), Render: workertest.GenerousLimits(),
+		RetryClock: new(skippingClock),
 	})
 }
 

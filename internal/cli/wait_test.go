@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -77,5 +78,23 @@ func TestWriteContext_GracePeriod(t *testing.T) {
 	}
 	if fault.CodeOf(context.Cause(steady)) != fault.Interrupted {
 		t.Errorf("got %v", context.Cause(steady))
+	}
+}
+
+func TestPoll_ReadsAgainAfterMissedDeadline(t *testing.T) {
+	t.Parallel()
+	for readyAfter, want := range map[time.Duration]error{30 * time.Second: nil, 2 * time.Hour: watch.ErrTimeout} {
+		synctest.Test(t, func(t *testing.T) {
+			start := time.Now()
+			get := func(context.Context) (*bool, error) { return new(time.Since(start) >= readyAfter), nil }
+			stopped := func(ready *bool) (bool, error) {
+				<-time.After(time.Until(start.Add(time.Hour))) // on the fake clock, in place of Ctrl-Z
+				return *ready, nil
+			}
+
+			if err := watch.Poll(t.Context(), testApp(), time.Minute, get, stopped); !errors.Is(err, want) {
+				t.Errorf("ready after %s: got %v, want %v", readyAfter, err, want)
+			}
+		})
 	}
 }

@@ -1,8 +1,8 @@
 // Package client is the Go client for portal-api. Errors are faults that carry the server's error code.
 //
 // Timeouts and responses that are not from the API, such as a login page, are fault.Unreachable, so that scripts can
-// distinguish a rejection from an unknown outcome. The client retries a write only if its response was lost, using the
-// same idempotency key, and a read after a gateway error. It never follows redirects or includes the token in an error.
+// distinguish a rejection from an unknown outcome. Once the server has answered, the client retries transient failures
+// for 30 seconds: see retry.go. It never follows redirects or includes the token in an error.
 //
 // It also works with the platform's own portal-api: see platform.go, platform_calls.go and normalize.go.
 package client
@@ -18,6 +18,7 @@ import (
 	"io"
 	"mime"
 	"net/http"
+	"net/http/httptrace"
 	"net/url"
 	"reflect"
 	"strconv"
@@ -26,12 +27,13 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/httpclient"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/telemetry/trace"
 )
 
 const (
-	// DefaultTimeout limits one call, including reading the response.
+	// DefaultTimeout limits one attempt, including reading the response.
 	DefaultTimeout = 30 * time.Second
 	// DefaultPoll is the interval for polling an addon when event streams are unavailable.
 	DefaultPoll = 2 * time.Second
@@ -67,8 +69,10 @@ type Options struct {
 	UserAgent        string
 	// Debug receives each call's request line, status, duration and trace id, but no headers or bodies.
 	Debug func(line string)
-	// OnOutage is called once per outage, when a watch starts to wait for the server.
+	// OnOutage is called once per outage, when a call or a watch starts to wait for the server.
 	OnOutage func(error)
+	// Clock defaults to the system's.
+	Clock Clock
 	// Trace returns the parent span for a call.
 	Trace func() trace.Context
 }
@@ -78,7 +82,9 @@ type Client struct {
 	o      Options
 	http   *http.Client
 	server atomic.Int32 // serverUnknown, serverZae or serverPlatform
-	// reached is true once the API has answered a call, which rules out a wrong URL.
+	// answered is true once the API has responded, even with an error, which rules out a wrong URL.
+	answered atomic.Bool
+	// reached is true once a call has succeeded. From then on, a watch outlasts any outage.
 	reached atomic.Bool
 	outage  atomic.Pointer[error]
 }
@@ -92,6 +98,9 @@ func New(o Options) *Client {
 	o.FirstByteTimeout = cmp.Or(max(o.FirstByteTimeout, 0), firstByteTimeout)
 	if o.NewKey == nil {
 		o.NewKey = rand.Text
+	}
+	if o.Clock == nil {
+		o.Clock = systemClock{}
 	}
 	if o.Transport == nil {
 		o.Transport = NewTransport()
@@ -110,6 +119,7 @@ func NewTransport() *http.Transport {
 		Proxy:                  proxy,
 		DialContext:            dial,
 		ForceAttemptHTTP2:      true,
+		HTTP2:                  httpclient.HealthCheck(),
 		MaxIdleConns:           4,
 		IdleConnTimeout:        30 * time.Second,
 		TLSHandshakeTimeout:    10 * time.Second,
@@ -142,6 +152,9 @@ type request struct {
 	origin       string
 	accept       string // defaults to JSON
 	lastEvent    string // Last-Event-ID
+
+	// returnsSecret marks a write that the server cannot deduplicate, because it does not store the response.
+	returnsSecret bool
 }
 
 // setParameters returns a query with the parameters that are not zero. A pointer can pass a zero value.
@@ -162,13 +175,13 @@ func call[T any](ctx context.Context, c *Client, r request) (*Response[T], error
 	}
 	raw, header, err := c.sendWithRetry(ctx, sent)
 	if err != nil {
-		return nil, c.explainUnsupported(ctx, r, header, err)
+		return nil, err
 	}
 	got, err := decodeResponse[T](c, r, raw)
 	if err != nil {
 		return nil, c.explainUnsupported(ctx, r, header, err)
 	}
-	c.reached.Store(true)
+	c.recordSuccess()
 	got.ETag = strongETag(header.Get("ETag"))
 	if addon, ok := any(&got.Doc).(*apitype.AddonChart); ok {
 		if got.ETag != "" && addon.Jobs != nil { // the platform's portal-api sends neither
@@ -195,7 +208,8 @@ func (c *Client) explainUnsupported(ctx context.Context, r request, header http.
 // adapt restricts a request to what the server supports. No write is sent to an unidentified server.
 func (c *Client) adapt(ctx context.Context, r request) (request, error) {
 	if r.method != http.MethodGet {
-		if err := c.identifyWithRetry(ctx); err != nil {
+		identify := func() error { return c.identify(ctx) }
+		if err := c.retry(ctx, true, identify); err != nil {
 			return r, err
 		}
 	}
@@ -235,31 +249,39 @@ func strongETag(tag string) string {
 func (c *Client) send(ctx context.Context, r request) (json.RawMessage, http.Header, error) {
 	limited, cancel := context.WithTimeout(ctx, c.o.Timeout)
 	defer cancel()
+
+	var connections atomic.Int32
+	limited = httptrace.WithClientTrace(limited, &httptrace.ClientTrace{
+		GotConn: func(httptrace.GotConnInfo) { connections.Add(1) },
+	})
 	req, token, err := c.prepare(ctx, limited, r)
 	if err != nil {
-		return nil, nil, err
+		return nil, nil, classifyConnection(err, false) // an outage can include the issuer
 	}
+
 	res, err := c.roundTrip(req)
 	if err != nil {
-		return nil, nil, markAmbiguous(err, explainClosedConnection(c.transportError(ctx, err), token))
+		err = explainClosedConnection(c.transportError(ctx, err), token)
+		return nil, nil, classifyConnection(err, connections.Load() > 0)
 	}
 	defer func() { _ = res.Body.Close() }()
+
 	raw, err := c.read(ctx, r, res)
-	if err != nil {
-		if ctx.Err() != nil {
-			return nil, nil, context.Cause(ctx)
-		}
-		serverError := res.StatusCode >= 500
-		truncated := res.StatusCode < 300 && mediaType(res) == "application/json"
-		// Some gateways send their errors as JSON.
-		foreignJSON := res.StatusCode == http.StatusBadGateway && mediaType(res) == "application/json"
-		foreign := fault.CodeOf(err) == fault.Unreachable || foreignJSON
-		if foreign && (serverError || truncated) {
-			return nil, nil, &ambiguousError{error: redactToken(err, token), gateway: isGatewayError(res.StatusCode)}
-		}
-		return nil, res.Header, redactToken(err, token)
+	if err == nil {
+		return raw, res.Header, nil
 	}
-	return raw, res.Header, nil
+	if ctx.Err() != nil {
+		return nil, nil, context.Cause(ctx)
+	}
+
+	err = c.classifyResponse(redactToken(err, token), res.StatusCode, res.Header)
+	if isAmbiguous(err) {
+		return nil, nil, err
+	}
+	if r.key != "" && connections.Load() > 1 { // net/http has resent the write
+		err = withUnknownOutcome(err)
+	}
+	return nil, res.Header, err
 }
 
 // prepare builds a request with limited as its context. It obtains the token with ctx, so the call's timeout does not
@@ -327,14 +349,13 @@ func (c *Client) read(ctx context.Context, r request, res *http.Response) (json.
 	endpoint := r.method + " " + r.path
 	switch {
 	case res.StatusCode >= 300 && res.StatusCode < 400:
-		return nil, c.unreachable("redirected %s to %s; redirects are not followed", endpoint, redirectOrigin(res)).
-			WithHint("set --url to the platform's own URL")
+		return nil, c.redirectError(endpoint, res)
 	case res.StatusCode >= 400:
 		return nil, c.problem(ctx, endpoint, res)
 	case res.StatusCode < 200:
 		return nil, c.unreachable("responded to %s with status %d", endpoint, res.StatusCode)
 	}
-	kind := mediaType(res)
+	kind := mediaType(res.Header)
 	if kind != "application/json" {
 		return nil, c.unreachable("responded to %s with %s instead of JSON", endpoint, describeMediaType(kind)).
 			WithHint("%s", c.o.Instance.notFoundHint())
@@ -344,22 +365,15 @@ func (c *Client) read(ctx context.Context, r request, res *http.Response) (json.
 		return nil, err
 	}
 	if !json.Valid(raw) {
-		return nil, c.unreachable("responded to %s with invalid JSON", endpoint)
+		return nil, c.unreachable("responded to %s with invalid JSON", endpoint).WithCause(errIncomplete)
 	}
 	return raw, nil
-}
-
-func redirectOrigin(res *http.Response) string {
-	u, err := res.Location()
-	if err != nil || u.Host == "" {
-		return "another location"
-	}
-	return u.Scheme + "://" + u.Host
 }
 
 func (c *Client) readBody(endpoint string, body io.Reader, limit int64) ([]byte, error) {
 	raw, err := io.ReadAll(io.LimitReader(body, limit+1))
 	if err != nil {
+		err = errors.Join(err, errIncomplete)
 		if errors.Is(err, context.DeadlineExceeded) {
 			return nil, c.unreachable("did not finish responding to %s within %s", endpoint, c.o.Timeout).WithCause(err)
 		}
@@ -399,8 +413,8 @@ func ValidToken(token string) bool {
 	return token != "" && !strings.ContainsFunc(token, func(r rune) bool { return r <= ' ' || r >= 0x7f })
 }
 
-func mediaType(res *http.Response) string {
-	kind, _, err := mime.ParseMediaType(res.Header.Get("Content-Type"))
+func mediaType(header http.Header) string {
+	kind, _, err := mime.ParseMediaType(header.Get("Content-Type"))
 	if err != nil {
 		return ""
 	}

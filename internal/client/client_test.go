@@ -90,6 +90,9 @@ func TestClient_NonAPIResponseIsUnreachable(t *testing.T) {
 		"a redirect": {func(w http.ResponseWriter, r *http.Request) {
 			http.Redirect(w, r, "https://sso.example.org/login?state="+token, http.StatusFound)
 		}, "to https://sso.example.org; redirects are not followed"},
+		"a redirect on the same host": {func(w http.ResponseWriter, r *http.Request) {
+			http.Redirect(w, r, "/oauth2/start;session=1?state=2", http.StatusFound)
+		}, "to /oauth2/start; redirects are not followed"},
 		"a redirect to nowhere": {send(302, "application/json", "{}"), "to another location; redirects are not followed"},
 		"too much": {func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set("Content-Type", "application/json")

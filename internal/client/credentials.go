@@ -16,7 +16,8 @@ func (c *Client) Tokens(ctx context.Context) (*Response[apitype.Tokens], error) 
 
 // CreateToken creates an API token, and returns it with its secret.
 func (c *Client) CreateToken(ctx context.Context, body apitype.TokenRequest) (*Response[apitype.Token], error) {
-	got, err := call[apitype.Token](ctx, c, request{method: http.MethodPost, path: apitype.PathTokens, body: body})
+	r := request{method: http.MethodPost, path: apitype.PathTokens, body: body, returnsSecret: true}
+	got, err := call[apitype.Token](ctx, c, r)
 	return got, explainMissingEndpoint(err, "API tokens", upgradeHint)
 }
 
@@ -29,7 +30,8 @@ func (c *Client) RevokeToken(ctx context.Context, ref string) (*Response[apitype
 // StartSignIn exchanges the client's new ID token of the bundled provider, with its access token, for a token that lasts.
 func (c *Client) StartSignIn(ctx context.Context, accessToken string) (*Response[apitype.NewSignIn], error) {
 	body := apitype.SignInRequest{AccessToken: accessToken}
-	return call[apitype.NewSignIn](ctx, c, request{method: http.MethodPost, path: apitype.PathSignIns, body: body})
+	r := request{method: http.MethodPost, path: apitype.PathSignIns, body: body, returnsSecret: true}
+	return call[apitype.NewSignIn](ctx, c, r)
 }
 
 // EndSignIn ends the sign-in of the client's token.

@@ -113,7 +113,8 @@ func (c *Client) FollowLogs(ctx context.Context, name string, o LogOptions, onLo
 		case time.Since(start) > maxBackoff: // short streams back off, because each one is audited
 			failures = 0
 		}
-		if !async.Sleep(ctx, min(time.Second/4<<failures, maxBackoff)) {
+		pause := min(time.Second/4<<failures, maxBackoff)
+		if !async.Sleep(ctx, max(pause, RetryAfter(err))) {
 			return context.Cause(ctx)
 		}
 		failures = min(failures+1, maxLogFailures)

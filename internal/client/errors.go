@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"encoding/json"
@@ -25,13 +26,12 @@ var traceID = lazy.Regexp(`^[0-9a-f]{32}$`)
 
 // problem converts an error response to a fault.
 func (c *Client) problem(ctx context.Context, endpoint string, res *http.Response) error {
-	kind := mediaType(res)
+	kind := mediaType(res.Header)
 	if kind == apitype.ProblemType {
 		c.server.CompareAndSwap(serverUnknown, serverZae)
+		c.answered.Store(true)
 	}
-	// Only the platform sends API errors as plain text. Any other plain text is from a proxy or an unrelated server.
-	plain := (kind == "text/plain" || kind == "") && c.IsPlatform(ctx)
-	if kind != apitype.ProblemType && kind != "application/json" && !plain {
+	if !c.isAPIError(ctx, res.StatusCode, kind) {
 		return c.foreignError(endpoint, res.StatusCode, kind, res.Request.Header.Get("Authorization"))
 	}
 	raw, err := c.readBody(endpoint, res.Body, maxProblem)
@@ -43,7 +43,7 @@ func (c *Client) problem(ctx context.Context, endpoint string, res *http.Respons
 		Message string `json:"message"`
 		Error   string `json:"error"`
 	}
-	if plain {
+	if kind == "text/plain" || kind == "" {
 		p.Detail = strings.TrimSpace(string(raw))
 	} else if json.Unmarshal(raw, &p) != nil {
 		return c.unreachable("responded to %s with status %d and invalid JSON", endpoint, res.StatusCode)
@@ -66,7 +66,41 @@ func (c *Client) problem(ctx context.Context, endpoint string, res *http.Respons
 	return f
 }
 
+// isAPIError reports whether to read an error response as the API's. zae sends only problem details, but the platform sends
+// plain text or JSON.
+func (c *Client) isAPIError(ctx context.Context, status int, kind string) bool {
+	switch kind {
+	case apitype.ProblemType:
+		return true
+	case "application/json":
+		// A gateway's refusal, such as a 401, means the same as the API's. Its 404 or 503 does not.
+		mayBeOutage := status == http.StatusNotFound || isGatewayError(status)
+		return !mayBeOutage || c.IsPlatform(ctx)
+	case "text/plain", "":
+		return c.IsPlatform(ctx)
+	default:
+		return false
+	}
+}
+
+// redirectError describes a redirect without its parameters, which may hold credentials.
+func (c *Client) redirectError(endpoint string, res *http.Response) error {
+	target := "another location"
+	hint := "set --url to the platform's own URL; " + signInProxyHint
+
+	if to, err := res.Location(); err == nil && to.Host != "" {
+		target = to.Scheme + "://" + to.Host
+		if sameOrigin := strings.HasPrefix(c.o.Instance.base+"/", target+"/"); sameOrigin {
+			path, _, _ := strings.Cut(to.EscapedPath(), ";")
+			target = display.Truncate(cmp.Or(path, "/"), maxIdentifier)
+			hint = signInProxyHint
+		}
+	}
+	return c.unreachable("redirected %s to %s; redirects are not followed", endpoint, target).WithHint("%s", hint)
+}
+
 const (
+	signInProxyHint = "if a sign-in proxy is in front of zae, it must let API requests through"
 	// ListServerPods is the command that shows whether the API server runs.
 	ListServerPods = "kubectl get pods -A -l app.kubernetes.io/name=zae-api"
 	serverDownHint = "try again later; if the error persists, run kubectl get nodes, and check the API server: " + ListServerPods
@@ -86,7 +120,15 @@ func (c *Client) foreignError(endpoint string, status int, kind, authorization s
 	if len(authorization) > headerLimit && (status == http.StatusBadRequest || status == http.StatusRequestHeaderFieldsTooLarge) {
 		return withTokenSizeHint(f, authorization)
 	}
-	return f.WithHint(NoServerHint)
+
+	switch status {
+	case http.StatusUnauthorized, http.StatusForbidden:
+		return f.WithHint("check --url; " + signInProxyHint)
+	case http.StatusTooManyRequests:
+		return f.WithHint("try again later, or raise the proxy's rate limit")
+	default:
+		return f.WithHint(NoServerHint)
+	}
 }
 
 func isGatewayError(status int) bool {

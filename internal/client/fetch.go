@@ -21,6 +21,8 @@ type RawResponse struct {
 	AllowOrigin string
 	// TLS is nil for plain HTTP.
 	TLS *tls.ConnectionState
+
+	header http.Header
 }
 
 // Fetch sends a GET request without a token. path must already be escaped. Fetch fails only if there is no complete
@@ -71,6 +73,11 @@ func (c *Client) fetch(ctx context.Context, r request) (*RawResponse, error) {
 		body = bytes.ReplaceAll(body, []byte(token), []byte("[bearer]"))
 	}
 	return &RawResponse{
-		Status: res.StatusCode, MediaType: mediaType(res), Body: body, AllowOrigin: res.Header.Get("Access-Control-Allow-Origin"), TLS: res.TLS,
+		Status:      res.StatusCode,
+		MediaType:   mediaType(res.Header),
+		Body:        body,
+		AllowOrigin: res.Header.Get("Access-Control-Allow-Origin"),
+		TLS:         res.TLS,
+		header:      res.Header,
 	}, nil
 }

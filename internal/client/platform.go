@@ -31,31 +31,67 @@ func (c *Client) identify(ctx context.Context) error {
 	if c.server.Load() != serverUnknown {
 		return nil
 	}
-	const path = apitype.PathOpenAPI + ".json"
-	res, err := c.Fetch(ctx, path)
+
+	server, err := c.probeOpenAPI(ctx)
 	if err != nil {
 		return err
 	}
-	switch {
-	case res.MediaType == apitype.ProblemType || bytes.Contains(res.Body, []byte(`/{name}/values-secrets"`)):
-		c.server.Store(serverZae)
-		return nil
-	case isGatewayError(res.Status):
-		return &ambiguousError{error: c.foreignError("GET "+path, res.Status, res.MediaType, ""), gateway: true}
-	case res.Status >= 500 || res.Status == http.StatusTooManyRequests:
-		return c.unreachable("responded to GET %s with status %d", path, res.Status)
+	if server == serverPlatform {
+		if err := c.probeDiscovery(ctx); err != nil {
+			return err
+		}
+		// The first response may have been a proxy's 404, during an outage that has just ended.
+		if server, err = c.probeOpenAPI(ctx); err != nil {
+			return err
+		}
 	}
-	res, err = c.Fetch(ctx, apitype.PathDiscovery)
+
+	c.server.Store(server)
+	c.answered.Store(true)
+	return nil
+}
+
+// probeOpenAPI returns serverZae if the server has zae's OpenAPI document, and otherwise serverPlatform.
+func (c *Client) probeOpenAPI(ctx context.Context) (int32, error) {
+	res, err := c.probe(ctx, apitype.PathOpenAPI+".json")
+	if err != nil {
+		return serverUnknown, err
+	}
+	if res.MediaType == apitype.ProblemType || bytes.Contains(res.Body, []byte(`/{name}/values-secrets"`)) {
+		return serverZae, nil
+	}
+	return serverPlatform, nil
+}
+
+// probeDiscovery fails unless the server has a discovery document.
+func (c *Client) probeDiscovery(ctx context.Context) error {
+	res, err := c.probe(ctx, apitype.PathDiscovery)
 	if err != nil {
 		return err
 	}
+
 	var doc struct{ CapabilityVersion int }
 	if res.Status != http.StatusOK || json.Unmarshal(res.Body, &doc) != nil || doc.CapabilityVersion == 0 {
-		return c.unreachable("is not a zae server: no discovery document at %s", apitype.PathDiscovery).
+		missing := c.unreachable("is not a zae server: no discovery document at %s", apitype.PathDiscovery).
 			WithHint("%s", c.o.Instance.notFoundHint())
+		return c.classifyResponse(missing, res.Status, res.header)
 	}
-	c.server.Store(serverPlatform)
 	return nil
+}
+
+// probe is like Fetch, but also fails for a response that indicates an outage.
+func (c *Client) probe(ctx context.Context, path string) (*RawResponse, error) {
+	res, err := c.Fetch(ctx, path)
+	if err != nil {
+		return nil, classifyConnection(err, true)
+	}
+
+	unavailable := res.Status >= http.StatusInternalServerError || res.Status == http.StatusTooManyRequests
+	if unavailable && res.MediaType != apitype.ProblemType {
+		outage := c.foreignError("GET "+path, res.Status, res.MediaType, "")
+		return nil, c.classifyResponse(outage, res.Status, res.header)
+	}
+	return res, nil
 }
 
 // appsFromList derives the apps from the addon list, because the platform has no call that lists them.

@@ -15,11 +15,18 @@ type RemoveOptions struct {
 	KeepData *bool
 	// Generation, unless 0, is a precondition.
 	Generation int64
+	// UID is Removal.UID, which older servers omit. If set, it is a precondition that makes the removal safe to retry.
+	UID string
 }
 
 // Remove deletes a chart addon.
 func (c *Client) Remove(ctx context.Context, name string, o RemoveOptions) (*Response[apitype.DeleteAnswer], error) {
-	query := setParameters(map[string]any{"keepValues": &o.KeepValues, "keepData": o.KeepData, "generation": o.Generation})
+	query := setParameters(map[string]any{
+		"keepValues": &o.KeepValues,
+		"keepData":   o.KeepData,
+		"generation": o.Generation,
+		"uid":        o.UID,
+	})
 	return call[apitype.DeleteAnswer](ctx, c, request{method: http.MethodDelete, path: addonPath(name), query: query})
 }
 

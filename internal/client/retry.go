@@ -8,74 +8,164 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/base/async"
-	"zaentrum.io/zae/internal/fault"
 )
 
 const (
-	maxAttempts = 3
-	// retryDelay doubles with each attempt.
-	retryDelay = 250 * time.Millisecond
+	// retryWindow is how long a request is retried after its first failure.
+	retryWindow = 30 * time.Second
+	// firstRequestAttempts replaces retryWindow until the server has answered, so that a wrong address fails quickly.
+	firstRequestAttempts = 3
+
+	// The delay doubles with each attempt.
+	minRetryDelay = 500 * time.Millisecond
+	maxRetryDelay = 4 * time.Second
 )
 
-// ambiguousError marks a failure after which a write may or may not have been applied.
-type ambiguousError struct {
-	error
-	gateway bool // a proxy responded in place of the API
+// Clock times the delays between attempts.
+type Clock interface {
+	Now() time.Time
+	// Sleep waits for d, and reports whether it elapsed before ctx was done.
+	Sleep(ctx context.Context, d time.Duration) bool
 }
 
-func (e *ambiguousError) Unwrap() error { return e.error }
+type systemClock struct{}
 
-// markAmbiguous wraps reported in an ambiguousError, unless err shows that the request was never sent.
-func markAmbiguous(err, reported error) error {
-	if isDialError(err) {
-		return reported
+func (systemClock) Now() time.Time { return time.Now() }
+
+func (systemClock) Sleep(ctx context.Context, d time.Duration) bool { return async.Sleep(ctx, d) }
+
+type retryLimitKey struct{}
+
+// WithRetriesUntil returns a context whose calls start no further attempt once limit is done. An attempt that is in
+// flight continues.
+func WithRetriesUntil(ctx, limit context.Context) context.Context {
+	return context.WithValue(ctx, retryLimitKey{}, limit)
+}
+
+// WithoutRetries returns a context whose calls make one attempt, for callers that cannot wait or have their own loop.
+func WithoutRetries(ctx context.Context) context.Context {
+	done, cancel := context.WithCancel(ctx)
+	cancel()
+	return WithRetriesUntil(ctx, done)
+}
+
+// retryContext returns a context that is done when a call with ctx must stop retrying.
+func retryContext(ctx context.Context) (context.Context, func()) {
+	limit, ok := ctx.Value(retryLimitKey{}).(context.Context)
+	if !ok {
+		return ctx, func() {}
 	}
-	return &ambiguousError{error: reported}
+
+	both, cancel := context.WithCancel(limit)
+	stop := context.AfterFunc(ctx, cancel)
+	return both, func() {
+		stop()
+		cancel()
+	}
 }
 
-// sendWithRetry sends a request. If the response to a write is lost, it retries with the same idempotency key. The
-// platform has no such keys, so its writes are sent once. GET and PUT need none, and are retried after a gateway error.
+// repeatable reports whether zae's server may receive the request twice.
+func (r request) repeatable() bool {
+	if r.method == http.MethodDelete {
+		return r.query.Has("uid") // otherwise it could delete a successor of the same name
+	}
+	return !r.returnsSecret
+}
+
+// sendWithRetry sends a request, and retries it after transient failures. All attempts have the same idempotency key.
 func (c *Client) sendWithRetry(ctx context.Context, r request) (raw json.RawMessage, header http.Header, err error) {
-	idempotent := r.method == http.MethodGet || r.method == http.MethodPut
-	keyed := (r.method == http.MethodPost || r.method == http.MethodPatch) && !c.knownPlatform()
-	if keyed {
+	isWrite := r.method != http.MethodGet
+	if isWrite && c.knownPlatform() { // it has neither idempotency keys nor preconditions
+		return c.send(ctx, r)
+	}
+
+	// net/http may resend any request that has a key.
+	if r.repeatable() && (r.method == http.MethodPost || r.method == http.MethodPatch) {
 		r.key = c.o.NewKey()
 	}
-	c.retry(ctx, func(attempt int) bool {
+
+	mayHaveApplied := false
+	err = c.retry(ctx, r.repeatable(), func() error {
 		raw, header, err = c.send(ctx, r)
-		if !keyed {
-			return idempotent && fromGateway(err)
+		if err == nil {
+			return nil
 		}
-		_, ambiguous := errors.AsType[*ambiguousError](err)
-		stillRunning := attempt > 1 && fault.CodeOf(err) == fault.InFlight
-		return ambiguous || stillRunning
+		mayHaveApplied = mayHaveApplied || isAmbiguous(err)
+		return c.explainUnsupported(ctx, r, header, err)
 	})
-	if idempotent && err != nil && ctx.Err() != nil {
-		return nil, nil, context.Cause(ctx)
+	if err != nil && isWrite && mayHaveApplied {
+		err = withUnknownOutcome(err)
 	}
 	return raw, header, err
 }
 
-func (c *Client) identifyWithRetry(ctx context.Context) (err error) {
-	c.retry(ctx, func(int) bool {
-		err = c.identify(ctx)
-		return fromGateway(err)
-	})
+func isAmbiguous(err error) bool {
+	failure, transient := errors.AsType[*transientError](err)
+	return (transient && failure.ambiguous) || errors.Is(err, ErrOutcomeUnknown)
+}
+
+// retry calls try until it has no transient error, or the retries are used up. Unless the request is repeatable, it also
+// stops after an attempt that the server may have handled.
+func (c *Client) retry(ctx context.Context, repeatable bool, try func() error) error {
+	retrying, release := retryContext(ctx)
+	defer release()
+
+	answered := c.answered.Load()
+	err := try()
+	schedule := c.newBackoff(answered)
+
+	for retrying.Err() == nil {
+		failure, transient := errors.AsType[*transientError](err)
+		if !transient {
+			c.outage.Store(nil)
+			break
+		}
+		if failure.ambiguous && !repeatable {
+			break
+		}
+
+		delay, again := schedule.next(failure, c.o.Clock.Now())
+		if !again {
+			break
+		}
+		if answered {
+			c.recordOutage(err)
+		}
+		if c.o.Clock.Sleep(retrying, delay) {
+			err = try()
+		}
+	}
+
+	// After a deadline, the last failure is the more useful error.
+	if err != nil && errors.Is(ctx.Err(), context.Canceled) {
+		return context.Cause(ctx)
+	}
 	return err
 }
 
-func fromGateway(err error) bool {
-	ambiguous, ok := errors.AsType[*ambiguousError](err)
-	return ok && ambiguous.gateway
+// backoff schedules the retries of one request.
+type backoff struct {
+	answered bool // the server had answered an earlier request
+	deadline time.Time
+	attempts int
+	delay    time.Duration
 }
 
-// retry calls try while it returns true, up to maxAttempts times and within the timeout of one call.
-func (c *Client) retry(ctx context.Context, try func(attempt int) (again bool)) {
-	start := time.Now()
-	for attempt := 1; try(attempt) && attempt < maxAttempts; attempt++ {
-		pause := retryDelay << attempt
-		if time.Since(start)+pause > c.o.Timeout || !async.Sleep(ctx, pause) {
-			return
-		}
+func (c *Client) newBackoff(answered bool) *backoff {
+	return &backoff{answered: answered, deadline: c.o.Clock.Now().Add(retryWindow)}
+}
+
+// next returns the delay after a failed attempt, and whether to make another. The last one is made at the deadline.
+func (b *backoff) next(failure *transientError, now time.Time) (time.Duration, bool) {
+	b.attempts++
+	b.delay = min(max(2*b.delay, minRetryDelay), maxRetryDelay)
+
+	remaining := b.deadline.Sub(now)
+	if remaining <= 0 {
+		return 0, false
 	}
+	if !b.answered {
+		return b.delay, failure.gateway && b.attempts < firstRequestAttempts
+	}
+	return min(max(b.delay, failure.retryAfter), remaining), true
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
@@ -67,6 +66,7 @@ func TestRetry_AfterLostResponse(t *testing.T) {
 			t.Parallel()
 			var k keyRecorder
 			c := k.client(t, first, send(409, apitype.ProblemType, `{"status":409,"code":"in-flight"}`), send(202, "application/json", accepted))
+			c.answered.Store(true)
 			got, err := c.Create(t.Context(), apitype.CreateRequest{Chart: "oci://x/y"})
 			if err != nil || got.Doc.Generation != 7 {
 				t.Errorf("got %+v, %v", got, err)
@@ -123,17 +123,5 @@ func TestRetry_NotAfterResponse(t *testing.T) {
 			}
 			k.want(t, "key-1")
 		})
-	}
-}
-
-func TestRetry_StopsAtMaxAttempts(t *testing.T) {
-	t.Parallel()
-	var k keyRecorder
-	start := time.Now()
-	_, err := k.client(t, cutOff).Install(t.Context(), "example", "")
-	wantFault(t, err, fault.Unreachable)
-	k.want(t, "key-1", "key-1", "key-1")
-	if took := time.Since(start); took > 20*time.Second {
-		t.Errorf("took %s", took)
 	}
 }

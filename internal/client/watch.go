@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -64,15 +65,15 @@ type watcher[T any] struct {
 	errDeleted error
 	lastID     string
 	result     error
+	// reconnectDelay is the retry field of the last stream.
+	reconnectDelay time.Duration
 }
 
 func (w *watcher[T]) run(ctx context.Context) error {
+	ctx = WithoutRetries(ctx)
 	pause := time.Duration(0)
 	failures := 0
 	for failures < maxFailures && !w.c.knownPlatform() {
-		if !async.Sleep(ctx, pause) {
-			return context.Cause(ctx)
-		}
 		gotEvent, end, err := w.stream(ctx)
 		switch {
 		case errors.Is(err, errStop):
@@ -84,20 +85,28 @@ func (w *watcher[T]) run(ctx context.Context) error {
 		case err != nil && !isTransient(err):
 			return err
 		case err != nil:
-			w.c.recordOutage(err)
+			w.recordOutage(err)
 		}
+
 		if gotEvent || end == apitype.EndShutdown {
 			pause = 0
 			failures = 0
 		} else {
 			failures++
 		}
-		pause = min(max(2*pause, time.Second/2), maxBackoff)
+
+		pause = min(max(2*pause, minRetryDelay, w.reconnectDelay), maxBackoff)
+		if failures == maxFailures {
+			pause = 0 // polling starts at once
+		}
+		if !w.c.o.Clock.Sleep(ctx, max(pause, RetryAfter(err))) {
+			return context.Cause(ctx)
+		}
 	}
 	return w.poll(ctx)
 }
 
-// Outage returns the error that a watch is retrying, or nil.
+// Outage returns the error that a call or a watch is retrying, or nil.
 func (c *Client) Outage() error {
 	if err := c.outage.Load(); err != nil {
 		return *err
@@ -105,13 +114,22 @@ func (c *Client) Outage() error {
 	return nil
 }
 
+func (c *Client) recordSuccess() {
+	c.answered.Store(true)
+	c.reached.Store(true)
+	c.outage.Store(nil)
+}
+
 func (c *Client) recordOutage(err error) {
-	if !c.reached.Load() {
-		return
-	}
 	previous := c.outage.Swap(&err)
 	if previous == nil && c.o.OnOutage != nil {
 		c.o.OnOutage(err)
+	}
+}
+
+func (w *watcher[T]) recordOutage(err error) {
+	if w.c.reached.Load() {
+		w.c.recordOutage(err)
 	}
 }
 
@@ -140,15 +158,14 @@ func (w *watcher[T]) poll(ctx context.Context) error {
 				return err
 			}
 			failed++
-			w.c.recordOutage(err)
+			w.recordOutage(err)
 		} else {
 			failed = 0
-			w.c.outage.Store(nil)
 			if w.emit(got) != nil {
 				return w.result
 			}
 		}
-		if !async.Sleep(ctx, w.interval) {
+		if !async.Sleep(ctx, max(w.interval, RetryAfter(err))) {
 			return context.Cause(ctx)
 		}
 	}
@@ -175,17 +192,16 @@ func (w *watcher[T]) stream(ctx context.Context) (gotEvent bool, end apitype.End
 		return false, "", w.c.transportError(ctx, err)
 	}
 	defer func() { _ = res.Body.Close() }()
-	if res.StatusCode != http.StatusOK || mediaType(res) != apitype.EventStreamType {
+	if res.StatusCode != http.StatusOK || mediaType(res.Header) != apitype.EventStreamType {
 		return false, "", w.handleNonStream(ctx, r, res, token)
 	}
-	w.c.reached.Store(true)
-	w.c.outage.Store(nil)
+	w.c.recordSuccess()
 	gotData := false
 	body := &notifyingReader{Reader: res.Body, onRead: func() {
 		gotData = true
 		watchdog.Reset(w.c.o.IdleTimeout)
 	}}
-	err = readEvents(body, func(kind, id string, data []byte) error {
+	err = readEvents(body, &w.reconnectDelay, func(kind, id string, data []byte) error {
 		switch {
 		case kind == w.kind:
 			update, err := decodeResponse[T](w.c, r, data)
@@ -221,7 +237,7 @@ func (w *watcher[T]) handleNonStream(ctx context.Context, r request, res *http.R
 	if res.StatusCode < 400 {
 		return errNoStream
 	}
-	err = redactToken(err, token)
+	err = w.c.classifyResponse(redactToken(err, token), res.StatusCode, res.Header)
 	if w.read == nil {
 		return err
 	}
@@ -258,8 +274,8 @@ func (r *notifyingReader) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// readEvents parses server-sent events until EOF, discarding an incomplete last event.
-func readEvents(from io.Reader, handle func(kind, id string, data []byte) error) error {
+// readEvents parses server-sent events until EOF, discarding an incomplete last event. It stores the retry field in retry.
+func readEvents(from io.Reader, retry *time.Duration, handle func(kind, id string, data []byte) error) error {
 	lines := bufio.NewScanner(from)
 	lines.Buffer(nil, maxEvent)
 	var kind, id string
@@ -284,6 +300,10 @@ func readEvents(from io.Reader, handle func(kind, id string, data []byte) error)
 		case "id":
 			if !strings.ContainsRune(value, 0) && len(value) <= maxIdentifier {
 				id = value
+			}
+		case "retry":
+			if milliseconds, err := strconv.ParseUint(value, 10, 31); err == nil {
+				*retry = time.Duration(milliseconds) * time.Millisecond
 			}
 		case "data":
 			if len(data) > 0 {

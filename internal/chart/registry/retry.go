@@ -6,10 +6,10 @@ import (
 	"io"
 	"net"
 	"net/http"
-	"strconv"
 	"time"
 
 	"zaentrum.io/zae/internal/base/async"
+	"zaentrum.io/zae/internal/base/httpclient"
 )
 
 const (
@@ -70,24 +70,13 @@ func (r retries) backoff(req *http.Request, resp *http.Response, err error, atte
 		if resp.StatusCode != http.StatusTooManyRequests && resp.StatusCode < 500 {
 			return 0, false
 		}
-		pause += retryAfter(resp.Header.Get("Retry-After"), r.now())
+		pause += httpclient.RetryAfter(resp.Header.Get("Retry-After"), r.now())
 	}
 	until, bounded := req.Context().Value(deadlineKey{}).(time.Time)
 	if bounded && !r.now().Add(pause).Before(until) {
 		return 0, false
 	}
 	return pause, true
-}
-
-// retryAfter parses a Retry-After header (RFC 9110 §10.2.3). It returns 0 if the header is missing or invalid.
-func retryAfter(header string, now time.Time) time.Duration {
-	if seconds, err := strconv.ParseUint(header, 10, 31); err == nil {
-		return time.Duration(seconds) * time.Second
-	}
-	if at, err := http.ParseTime(header); err == nil {
-		return max(0, at.Sub(now))
-	}
-	return 0
 }
 
 func sleep(ctx context.Context, d time.Duration) error {

@@ -17,6 +17,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/name"
 	"github.com/google/go-containerregistry/pkg/v1/remote/transport"
 
+	"zaentrum.io/zae/internal/base/httpclient"
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/base/netguard"
 	"zaentrum.io/zae/internal/chart"
@@ -141,6 +142,7 @@ func newGuardedTransport(o FetcherOptions) (*guardedTransport, error) {
 		MaxIdleConnsPerHost:    2,
 		IdleConnTimeout:        30 * time.Second,
 		ForceAttemptHTTP2:      true,
+		HTTP2:                  httpclient.HealthCheck(),
 		DisableCompression:     true, // size limits and digests apply to the bytes on the wire
 	}
 	retrying := func(req *http.Request) (*http.Response, error) { return c.retries.do(req, c.send) }

@@ -32,6 +32,9 @@ func (ch *change) waitReady(ctx context.Context) error {
 	if errors.Is(err, watch.ErrTimeout) {
 		return ch.notReady("%s is not Ready after %s: %s", ch.name, ch.flags.timeout, w.state())
 	}
+	if fault.CodeOf(err) == fault.Unauthenticated {
+		ch.a.Err.Printf("the rollout continues; to follow it: zae addon status %s --watch\n", ch.name)
+	}
 	if err != nil {
 		return ch.withContinueHint(ctx, err)
 	}

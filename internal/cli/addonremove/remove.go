@@ -119,6 +119,7 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 		})
 	}
 	request := o.RemoveOptions
+	request.UID = l.UID
 	if l.keepData { // as shown, even if the annotation is removed meanwhile
 		request.KeepData = new(true)
 	}
@@ -133,17 +134,8 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 	} else {
 		l.printLosses(a.Err, name)
 	}
-	writeCtx, cancel := a.WriteContext(ctx)
-	removed, err := c.Remove(writeCtx, name, request)
-	cancel()
+	removed, err := l.send(ctx, a, c, name, request)
 	if err != nil {
-		if fault.CodeOf(err) == fault.Conflict {
-			a.Err.Printf("%s changed after the preview and was not removed\n", name)
-		}
-		if cmdutil.MayHaveApplied(err) {
-			a.Err.Printf("the removal of %s may have started\n", name)
-			a.Err.Printf("to check: zae addon status %s\n", name)
-		}
 		return err
 	}
 	if l.keepData && removed.Doc.Resource && !removed.Doc.KeptData { // an older replica answered

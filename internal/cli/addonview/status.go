@@ -97,7 +97,7 @@ func noteNewerVersion(ctx context.Context, a *cmdutil.App, c *client.Client, doc
 	if doc.Suspended || !a.Interactive() {
 		return // a pending plan takes priority
 	}
-	ctx, cancel := context.WithTimeout(ctx, a.Timing.Versions)
+	ctx, cancel := context.WithTimeout(client.WithoutRetries(ctx), a.Timing.Versions)
 	defer cancel()
 	listed, err := c.Versions(ctx, doc.Name)
 	if err != nil || len(listed.Doc.Newer) == 0 {

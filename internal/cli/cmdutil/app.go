@@ -54,13 +54,14 @@ type Timing struct {
 	Completion   time.Duration // timeout for shell completion
 	PlanNotice   time.Duration // delay before printing "waiting for the plan"
 	Render       worker.Limits // local render limits, except memory; zero for the defaults
+	RetryClock   client.Clock  // times the retries of requests; nil for the system clock
 }
 
 // DefaultTiming is used outside tests.
 var DefaultTiming = Timing{
 	Poll: client.DefaultPoll, PollList: client.DefaultPollList, Tick: time.Second,
 	Degraded: 5 * time.Second, Registration: 30 * time.Second, Certificate: time.Minute,
-	WriteGrace: 5 * time.Second, Revert: 30 * time.Second,
+	WriteGrace: 5 * time.Second, Revert: time.Minute,
 	Keyring: login.KeyringTimeout, Browser: 5 * time.Minute,
 	Versions: 3 * time.Second, Completion: 250 * time.Millisecond, PlanNotice: 2 * time.Second,
 }

@@ -3,6 +3,7 @@ package cmdutil
 import (
 	"context"
 	"crypto/rand"
+	"errors"
 	"net/http"
 	"runtime"
 	"slices"
@@ -77,6 +78,7 @@ func (a *App) clientOptions(i client.Instance) client.Options {
 	return client.Options{
 		Instance: i, Transport: a.roundTripper(), Debug: a.debugHook(), Trace: a.trace, Poll: a.Timing.Poll, PollList: a.Timing.PollList,
 		Timeout:   a.Timing.Request,
+		Clock:     a.Timing.RetryClock,
 		OnOutage:  func(err error) { a.Err.Notef("waiting for the server: %s", err) },
 		UserAgent: "zae/" + a.Version + " (" + runtime.GOOS + "/" + runtime.GOARCH + ")",
 	}
@@ -116,6 +118,9 @@ func (a *App) withKeyring(s *login.Store) (*login.Store, error) {
 		return nil, err
 	}
 	s = s.WithKeyring(a.Keyring(), a.Timing.Keyring)
+	if a.Interactive() {
+		s.WaitForUnlock(func() { a.Err.Printf("waiting for the system keyring; unlock it, or press Ctrl-C\n") })
+	}
 	switch where {
 	case "", "keyring":
 		return s, nil
@@ -156,6 +161,7 @@ func (a *App) Connect(ctx context.Context) (*client.Client, error) {
 	if err != nil {
 		return nil, err
 	}
+	b = b.WithCache()
 	o := a.clientOptions(i)
 	o.Bearer = func(ctx context.Context) (string, error) { return SessionToken(ctx, b, i) }
 	if _, err := o.Bearer(ctx); err != nil {
@@ -184,13 +190,19 @@ func SessionToken(ctx context.Context, b login.TokenSource, i client.Instance) (
 }
 
 // WriteContext returns a context that outlives ctx by a grace period. An interrupted write should finish, because one
-// with an unknown outcome cannot be reverted safely.
+// with an unknown outcome cannot be reverted safely. It is not retried after the interrupt.
 func (a *App) WriteContext(ctx context.Context) (context.Context, func()) {
+	if ctx.Err() == nil { // otherwise the write cleans up after the interrupt
+		ctx = client.WithRetriesUntil(ctx, ctx)
+	}
 	return async.WithGrace(ctx, func() time.Duration { return a.Timing.WriteGrace })
 }
 
 // MayHaveApplied reports whether a write may have taken effect despite err.
 func MayHaveApplied(err error) bool {
+	if errors.Is(err, client.ErrOutcomeUnknown) {
+		return true
+	}
 	return slices.Contains([]fault.Code{fault.Unreachable, fault.Internal, fault.Cluster, fault.Interrupted, fault.Terminated}, fault.CodeOf(err))
 }
 

@@ -146,7 +146,7 @@ func withTimeout(a *cmdutil.App, find completer) cobra.CompletionFunc {
 func withLimit(a *cmdutil.App, limit time.Duration, find completer) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		a.Flags.Debug = false // any output would garble the user's command line
-		ctx, cancel := context.WithTimeout(context.Background(), limit)
+		ctx, cancel := context.WithTimeout(client.WithoutRetries(context.Background()), limit)
 		defer cancel()
 		found := make(chan []cobra.Completion, 1)
 		go func() {

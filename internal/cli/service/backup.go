@@ -44,7 +44,8 @@ func runBackup(ctx context.Context, a *cmdutil.App, ref servicesv1.Ref, o *waitF
 	hint, result := "to check: zae service backups "+ref.String(), "was requested"
 	if o.wait {
 		result = "has completed"
-		if err := o.poll(ctx, a, hint, func() (string, error) { return backupState(ctx, c, ref, got.Doc) }); err != nil {
+		state := func(ctx context.Context) (string, error) { return backupState(ctx, c, ref, got.Doc) }
+		if err := o.poll(ctx, a, hint, state); err != nil {
 			return err
 		}
 	} else {

@@ -91,7 +91,8 @@ func (change ownershipChange) run(ctx context.Context, a *cmdutil.App, id string
 		defer a.Err.Printf("%s\n", hint)
 		return report("is being " + change.participle)
 	}
-	if err := o.poll(ctx, a, hint, func() (string, error) { return change.state(ctx, c, id, got.Doc.Request) }); err != nil {
+	state := func(ctx context.Context) (string, error) { return change.state(ctx, c, id, got.Doc.Request) }
+	if err := o.poll(ctx, a, hint, state); err != nil {
 		return err
 	}
 	return report("was " + change.participle)

@@ -80,9 +80,10 @@ func (f *waitFlags) explain(ctx context.Context, err error, view *progress, hint
 }
 
 // poll calls check until it returns an empty state, and prints each new state. Temporary errors are retried.
-func (f *waitFlags) poll(ctx context.Context, a *cmdutil.App, hint string, check func() (state string, err error)) error {
+func (f *waitFlags) poll(ctx context.Context, a *cmdutil.App, hint string, check func(context.Context) (state string, err error)) error {
 	view := newProgress(a, a.Err)
-	_, err := watch.Until(ctx, a, f.timeout, view.print, check)
+	once := func() (string, error) { return check(client.WithoutRetries(ctx)) } // retries would outlast --timeout
+	_, err := watch.Until(ctx, a, f.timeout, view.print, once)
 	return f.explain(ctx, err, view, continues+hint)
 }
 

@@ -20,7 +20,7 @@ func Poll[T any](ctx context.Context, a *cmdutil.App, timeout time.Duration, get
 	var outage error // of the latest request
 	err := follow(ctx, a, timeout, func(ctx context.Context, deliver func(*T) (bool, error)) error {
 		for {
-			got, err := get(ctx)
+			got, err := get(client.WithoutRetries(ctx))
 			if ctx.Err() != nil {
 				return nil //nolint:nilerr // follow reports why ctx is done
 			}
@@ -33,11 +33,15 @@ func Poll[T any](ctx context.Context, a *cmdutil.App, timeout time.Duration, get
 				a.Err.Message(ui.Style(ui.Normal, Timestamp(a.Err, a.Process.Now())), err.Error())
 			}
 			outage = err
-			if !async.Sleep(ctx, a.Timing.Poll) {
+			if !async.Sleep(ctx, max(a.Timing.Poll, client.RetryAfter(err))) {
 				return nil
 			}
 		}
 	}, observe)
+
+	if errors.Is(err, errMissedDeadline) {
+		err = observeOnce(ctx, get, observe)
+	}
 	if errors.Is(err, ErrTimeout) && outage != nil {
 		return outage
 	}

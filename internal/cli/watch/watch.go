@@ -21,6 +21,11 @@ func Addon(ctx context.Context, a *cmdutil.App, c *client.Client, name string, t
 	err := follow(ctx, a, timeout, func(ctx context.Context, deliver func(*client.Response[apitype.AddonChart]) (bool, error)) error {
 		return c.Watch(ctx, name, deliver)
 	}, observe)
+
+	if errors.Is(err, errMissedDeadline) {
+		get := func(ctx context.Context) (*client.Response[apitype.AddonChart], error) { return c.Get(ctx, name) }
+		err = observeOnce(ctx, get, observe)
+	}
 	if outage := c.Outage(); outage != nil && errors.Is(err, ErrTimeout) {
 		return fault.From(outage).WithHint("the wait timed out, but the change continues; to follow it: zae addon status %s --watch", name)
 	}
@@ -49,6 +54,7 @@ func follow[T any](ctx context.Context, a *cmdutil.App, timeout time.Duration, s
 		cancel()
 		<-ended
 	}()
+	due := time.Now().Add(timeout)
 	var deadline <-chan time.Time
 	if timeout > 0 {
 		deadline = time.After(timeout)
@@ -61,11 +67,11 @@ func follow[T any](ctx context.Context, a *cmdutil.App, timeout time.Duration, s
 		case <-ctx.Done():
 			return context.Cause(ctx)
 		case <-deadline:
-			return ErrTimeout
+			return timeoutError(due)
 		case last = <-seen:
 			select {
 			case <-deadline: // the timeout wins a tie
-				return ErrTimeout
+				return timeoutError(due)
 			default:
 			}
 		case <-tick.C:

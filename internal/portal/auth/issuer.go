@@ -16,6 +16,7 @@ import (
 	"golang.org/x/sync/singleflight"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/httpclient"
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/base/netguard"
 	"zaentrum.io/zae/internal/portal/memo"
@@ -56,6 +57,7 @@ func newIssuer(a Config, now func() time.Time, tracing *telemetry.Tracing) *issu
 		own := http.DefaultTransport.(*http.Transport).Clone()
 		own.MaxIdleConnsPerHost = 2
 		own.MaxResponseHeaderBytes = 64 << 10
+		own.HTTP2 = httpclient.HealthCheck()
 		transport = own
 	}
 	i := &issuer{config: a, now: now, tracing: tracing, failure: &lastFailure{log: a.Log}}

@@ -32,7 +32,7 @@ var layers = [][]string{
 	{"internal/addon/route"},
 	{"internal/values"},
 	{"hack/epoch", "internal/fault", "internal/redact", "internal/kube/manifest", "internal/kube/crdschema", "internal/telemetry/trace", "internal/base/imageref", "internal/base/lru", "internal/base/async", "internal/kube/lastwrite", "internal/kube/lostnode", "internal/base/netguard", "internal/base/atomicfile", "api"},
-	{"internal/base/display", "internal/base/effect", "internal/base/lazy"},
+	{"internal/base/display", "internal/base/effect", "internal/base/httpclient", "internal/base/lazy"},
 	{"web", "docs", "examples", "catalog", "internal/cli/scaffold"}, // embedded files
 }
 
