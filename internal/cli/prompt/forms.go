@@ -33,7 +33,8 @@ func (f *Forms) Confirm(ctx context.Context, title string, byDefault bool) (bool
 
 	var text string
 	k := &keyFilter{confirms: true}
-	field := huh.NewInput().Title(title + " ").Inline(true).Prompt("").Value(&text)
+	fits := lipgloss.Width(title+" yes ") < f.Printer.Width // huh hides an inline answer after a title that wraps
+	field := huh.NewInput().Title(title + " ").Inline(fits).Prompt("").Value(&text)
 	if err := f.run(ctx, field, title, k); err != nil {
 		return false, err
 	}
