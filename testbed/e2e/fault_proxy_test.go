@@ -69,6 +69,7 @@ func TestFault_ProxyLosesEachResponse(t *testing.T) {
 				t.Fatalf("%v without response %d: generation %q, want %q", step.args, n, got, step.generation)
 			}
 		}
+		h.kubectl("delete", "configmap", "-l", "zaentrum.io/stored-chart") // an upload outlives its addon
 		h.waitObjectsDeleted("notes")
 	}
 }
