@@ -498,7 +498,7 @@ func Rules() []Rule {
 		{
 			ID: "ownership", Title: "no takeover of existing objects", Level: Refuse, observed: true,
 			Why: "An object with this kind and name already exists. It belongs to the platform or another addon, or was created manually.",
-			Fix: "Rename the object in the chart, unless the existing one can be adopted. A second instance of an addon needs its own namespace.",
+			Fix: "Rename the object in the chart, unless the existing one can be adopted. For a second instance, write another chart or wrapper with zae addon init OTHER-NAME.",
 		},
 	}
 }
