@@ -8,6 +8,7 @@ import (
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
+	"zaentrum.io/zae/internal/lint/rules"
 	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/render/worker"
 )
@@ -122,7 +123,13 @@ func (l *linter) checkTemplates(result *worker.Result, index int) {
 		}
 	}
 	for _, note := range result.Notes {
-		l.findings.add(report.Finding{Rule: "output-adjusted", File: note.Source, Object: note.Object, Message: note.Message}, index)
+		f := report.Finding{Rule: "output-adjusted", File: note.Source, Object: note.Object, Message: note.Message}
+		if note.SkippedSchema {
+			f.Rule = "schema-invalid"
+			f.Severity = rules.Info // a wrapper cannot change its dependency, and must be able to pass --strict
+			f.Fix = "To validate a value, or to make it a secret input, declare it in your own values.schema.json."
+		}
+		l.findings.add(f, index)
 	}
 }
 

@@ -7,6 +7,8 @@ type Note struct {
 	// Object and Source are the Kind/name and the template, if the note is about one object.
 	Object, Source string
 	Message        string
+	// SkippedSchema means that Source is a subchart's schema that was not used.
+	SkippedSchema bool
 }
 
 func (n Note) String() string {

@@ -52,6 +52,8 @@ type Input struct {
 	Tape *Tape
 	// Warn, if set, receives the warnings of a successful Render before it returns.
 	Warn func(Notes)
+	// OnSkippedSchema, if set, lets Validate skip the unsupported schema of a subchart, and receives the warning.
+	OnSkippedSchema func(Note)
 }
 
 // Render returns a chart's objects, or sorted errors that contain no template output unless in.Verbatim is set.

@@ -1,6 +1,7 @@
 package render
 
 import (
+	"errors"
 	"slices"
 
 	helmchart "helm.sh/helm/v3/pkg/chart"
@@ -24,7 +25,18 @@ func embedSubcharts(h *helmchart.Chart) []byte {
 	for _, sub := range h.Dependencies() {
 		subcharts = append(subcharts, inputs.Subchart{Key: sub.Name(), Schema: embedSubcharts(sub)})
 	}
+
+	// Validate may skip an unsupported schema. The secret inputs of the charts below it must remain secret.
+	hasSecrets := func(sub inputs.Subchart) bool { return inputs.MayDeclareSecrets(sub.Schema) }
+	if !h.IsRoot() && slices.ContainsFunc(subcharts, hasSecrets) && isUnsupported(h.Schema) {
+		return inputs.WithSubcharts(nil, subcharts)
+	}
 	return inputs.WithSubcharts(h.Schema, subcharts)
+}
+
+func isUnsupported(schema []byte) bool {
+	_, err := parseCached(schema)
+	return errors.Is(err, inputs.ErrUnsupported)
 }
 
 // OnlyDraft07 reports whether the schemas of a chart and its subcharts are all read as draft-07.

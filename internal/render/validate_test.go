@@ -1,6 +1,7 @@
 package render
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -73,6 +74,68 @@ func TestValidate_SubchartSchemas(t *testing.T) {
 			}
 			if (err == nil) != (len(tc.want) == 0) {
 				t.Errorf("Helm returned %v", err)
+			}
+		})
+	}
+}
+
+func TestValidate_UnsupportedSubchartSchemas(t *testing.T) {
+	const (
+		db     = "charts/db/values.schema.json"
+		secret = `"properties": {"password": {"type": "string", "writeOnly": true}}`
+	)
+	for cause, keyword := range map[string]string{
+		"over the limit":    `"description": "` + strings.Repeat("x", inputs.MaxSchemaBytes) + `"`,
+		"external document": `"allOf": [{"$ref": "other.json"}]`,
+		"subschemas":        `"allOf": [` + strings.Repeat("{},", 6000) + `{}]`,
+	} {
+		plain := "{" + keyword + "}"
+		with := func(other string) string { return "{" + keyword + "," + other + "}" }
+
+		for name, tc := range map[string]struct {
+			files   map[string]string
+			skipped bool
+		}{
+			"no secret":           {withSubcharts(db, plain), true},
+			"secret":              {withSubcharts(db, with(secret)), false},
+			"escaped keyword":     {withSubcharts(db, with(strings.ReplaceAll(secret, "O", `\u004f`))), false},
+			"generated input":     {withSubcharts(db, with(`"properties": {"a": {"x-zaentrum-generate": "random-hex-32"}}`)), false},
+			"secret in JSON file": {withSubcharts(db, plain, "charts/db/other.json", "{"+secret+"}"), false},
+		} {
+			t.Run(cause+"/"+name, func(t *testing.T) {
+				in := inputOf(chartOf(t, tc.files), map[string]any{"replica": map[string]any{"enabled": false}})
+				if errs := Validate(in, nil); len(errs) != 1 {
+					t.Errorf("without a receiver for the warning: got %v, want one error", errs)
+				}
+
+				var warnings []string
+				in.OnSkippedSchema = func(note Note) { warnings = append(warnings, note.String()) }
+				errs := Validate(in, nil).Strings()
+				if skipped := len(errs) == 0; skipped != tc.skipped {
+					t.Errorf("skipped = %t, want %t", skipped, tc.skipped)
+				}
+				if all := append(errs, warnings...); len(all) != 1 || !strings.Contains(all[0], cause) {
+					t.Errorf("got %q, want one message with the cause", all)
+				}
+			})
+		}
+
+		t.Run(cause+"/nested subchart", func(t *testing.T) {
+			nested := `{"required": ["password"], ` + secret + "}"
+			c := chartOf(t, withSubcharts(db, plain, "charts/db/charts/deep/values.schema.json", nested))
+			schema, err := inputs.Parse(Schema(c))
+			if err != nil {
+				t.Fatal(err)
+			}
+			if input, _ := schema.Input("db.deep.password"); !input.Secret {
+				t.Error("db.deep.password is not a secret input")
+			}
+
+			in := inputOf(c, nil)
+			in.OnSkippedSchema = func(Note) {}
+			want := []string{"db.deep.password: is required", "replica.deep.password: is required"}
+			if d := cmp.Diff(want, Validate(in, schema).Strings()); d != "" {
+				t.Error(d)
 			}
 		})
 	}

@@ -140,6 +140,9 @@ func (o *wrapOptions) loadUpstream(ctx context.Context, env *offlineEnv) (u wrap
 	if _, err := u.Archive.FileName(); err != nil {
 		return u, err
 	}
+	if facts.SchemaError != "" { // the wrapper may skip that schema, so --set takes its types from the defaults
+		facts = &worker.Chart{ValuesOutline: facts.ValuesOutline}
+	}
 	if _, err := env.resolveValues(facts); err != nil {
 		return u, err
 	}

@@ -45,7 +45,7 @@ func Rules() []Rule {
 		// The schema.
 		{
 			ID: "schema-invalid", Title: "the schema is valid and has only local references", Severity: Error, Fixed: true,
-			Why: "A chart with an invalid schema cannot be installed. References to files and URLs are never fetched.",
+			Why: "A chart with an invalid schema cannot be installed. References to files and URLs are never fetched. A skipped subchart schema is only reported.",
 			Fix: "Correct values.schema.json at the reported location.",
 		},
 		{

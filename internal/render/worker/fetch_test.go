@@ -90,7 +90,8 @@ func TestPool_NeverFetchesReferences(t *testing.T) {
 			write("templates/config.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\ndata:\n  host: {{ getHostByName \""+host+"\" | quote }}\n  found: {{ lookup \"v1\" \"Secret\" \"\" \"\" | toJson | quote }}\n")
 			errText, got := tryAll(t, pool, archive(t, dir))
 			refers := strings.Contains(schema, `"$ref"`) && name != "media type"
-			if refers && errText == "" {
+			skipped := bundled && errText == "" && len(got.Notes) == 1 && got.Notes[0].SkippedSchema
+			if refers && errText == "" && !skipped {
 				t.Errorf("%s, bundled %t: accepted, %+v", name, bundled, got)
 			}
 			if strings.Contains(errText, host) {

@@ -115,6 +115,8 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 		out.LegacyChecksum = values.Checksum(legacy)
 	}
 	in := render.Input{Chart: l.chart, Name: j.Name, Namespace: j.Namespace, Values: merged, PlainValues: j.Spec, Verbatim: j.Verbatim, Legacy: j.Legacy}
+	var skipped render.Notes
+	in.OnSkippedSchema = func(note render.Note) { skipped = append(skipped, note) }
 	if l.schemaErr == nil {
 		out.Inputs = l.schema.States(l.defaults(), layers.Lookup())
 	}
@@ -131,6 +133,7 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 		out.limitSize()
 	default:
 		in.Tape = l.objects(ctx, j, in, out, twice, cpu)
+		out.Notes = append(out.Notes, skipped.Limit(maxListed)...)
 		out.Notes = append(out.Notes, render.NotesOf(l.nextChangeNotes(j, in))...)
 		if twice && j.Taint && len(out.ValuesErrors) == 0 {
 			out.Taint = l.findTaint(ctx, in, out.Objects, l.secretsIn(j, merged), l.documentSecrets(j), cpu.halfway())

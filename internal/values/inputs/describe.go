@@ -172,7 +172,7 @@ func (d *describer) describe(root view) (err error) {
 		switch r := recover().(type) {
 		case nil:
 		case tooComplex:
-			err = invalid("", "the schema is too complex")
+			err = unsupported("", "the schema is too complex")
 		default:
 			panic(r)
 		}

@@ -71,7 +71,7 @@ func (g *graph) follow(s *subschema) error {
 	if location != "" {
 		uri := resolveURI(base.uri, location)
 		if base = g.resources[uri]; base == nil || uri == "" || uri == document {
-			return invalid(displayPath(s.pointer()), "$ref to an external document is not supported").
+			return unsupported(displayPath(s.pointer()), "$ref to an external document is not supported").
 				WithHint("move the schema into this file and refer to it as #/definitions/NAME")
 		}
 	}

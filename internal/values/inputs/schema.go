@@ -58,7 +58,7 @@ func Describe(schema []byte) (*Schema, error) {
 
 func load(schema []byte, as *dialect, validate bool) (s *Schema, err error) {
 	if len(schema) > MaxSchemaBytes {
-		return nil, invalid("", "%d bytes is over the limit of %d KiB", len(schema), MaxSchemaBytes>>10)
+		return nil, unsupported("", "%d bytes is over the limit of %d KiB", len(schema), MaxSchemaBytes>>10)
 	}
 	if len(bytes.TrimSpace(schema)) == 0 {
 		return &Schema{}, nil

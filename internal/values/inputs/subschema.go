@@ -188,7 +188,7 @@ func (g *graph) addIgnored(n *node, parent *subschema, tail string) (*subschema,
 	return s, g.addAllChildren(s)
 }
 
-func tooMany() error { return invalid("", "more than %d subschemas", maxSubschemas) }
+func tooMany() error { return unsupported("", "more than %d subschemas", maxSubschemas) }
 
 func (g *graph) addAllChildren(s *subschema) error {
 	for _, key := range s.src.Keys {
@@ -274,7 +274,7 @@ func (g *graph) checkInPlace() error {
 			}
 		}
 		if top++; top > maxInPlace {
-			return 0, invalid(displayPath(s.pointer()), "more than %d nested schemas apply to one value", maxInPlace)
+			return 0, unsupported(displayPath(s.pointer()), "more than %d nested schemas apply to one value", maxInPlace)
 		}
 		height[s] = top
 		return top, nil
