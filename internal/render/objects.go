@@ -33,12 +33,12 @@ func decodeObjects(ctx context.Context, in Input, files map[string]string) (mani
 		source := strings.TrimPrefix(name, in.Chart.Helm().Name()+"/")
 		docs, err := manifest.DecodeRendered(files[name])
 		if err != nil {
-			errs = append(errs, outputError(source, err, in))
+			errs = append(errs, outputError(source, files[name], err, in))
 			continue
 		}
 		for _, doc := range docs {
 			if set, err = appendObjects(set, source, doc); err != nil {
-				errs = append(errs, outputError(source, err, in))
+				errs = append(errs, outputError(source, files[name], err, in))
 				break
 			}
 		}
@@ -52,7 +52,7 @@ func decodeObjects(ctx context.Context, in Input, files map[string]string) (mani
 var errNotObject = errors.New("a rendered YAML document is not an object")
 
 // outputError describes invalid output. It makes clear that a line number refers to the output, not the template.
-func outputError(source string, err error, in Input) layers.Error {
+func outputError(source, text string, err error, in Input) layers.Error {
 	e := layers.Error{Path: display.Name(source), Message: err.Error()}
 	if errors.Is(err, errNotObject) {
 		e.Output = layers.OutputError{Cause: e.Message, NotObject: true}
@@ -62,6 +62,9 @@ func outputError(source string, err error, in Input) layers.Error {
 		return e
 	}
 	e.Output = layers.OutputError{Cause: d.Message, Line: d.Line, FirstLine: d.FirstLine, Syntax: d.Syntax}
+	if in.Verbatim {
+		e.Output.Text = text
+	}
 	if d.FirstLine > 0 {
 		e.Output.Cause = describeDuplicate(d.Key, in)
 		e.Message = fmt.Sprintf("line %d of its output: %s, first set on line %d", d.Line, e.Output.Cause, d.FirstLine)

@@ -5,12 +5,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"math"
 	"strconv"
 	"strings"
-
-	"go.yaml.in/yaml/v3"
 
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/fault"
@@ -35,7 +32,7 @@ func Documents(data []byte) ([]any, error) {
 	}
 	docs, err := manifest.Decode(data)
 	if err != nil {
-		malformed := fault.New(fault.Malformed, "%s%s%s", err, syntaxCause(data), pasteError(data)).WithCause(err)
+		malformed := fault.New(fault.Malformed, "%s%s%s", err, manifest.SyntaxCause(data), pasteError(data)).WithCause(err)
 		if decodeErr, ok := errors.AsType[*manifest.DecodeError](err); ok {
 			malformed.Position.Line = decodeErr.Line
 		}
@@ -75,10 +72,7 @@ func decode(data []byte, multiple bool) (map[string]any, error) {
 	return out, nil
 }
 
-var (
-	jsonString = lazy.Regexp(`"(?:[^"\\]|\\.)*"(\s*:)?`)
-	yamlError  = lazy.Regexp(`^yaml: (?:line (\d+): )?(.*)`)
-)
+var jsonString = lazy.Regexp(`"(?:[^"\\]|\\.)*"(\s*:)?`)
 
 // ToYAML converts YAML or JSON to UTF-8 YAML with the same line numbers. JSON needs rewriting because the YAML
 // parser rejects some of it: \/, surrogate pairs, leading tabs and long keys.
@@ -97,28 +91,6 @@ func ToYAML(data []byte) ([]byte, error) {
 		}
 		return strconv.AppendQuoteToASCII(nil, s)
 	}), nil
-}
-
-// syntaxCause returns the reason for a YAML syntax error as ": reason", or "" if the syntax is valid. The parser's
-// reasons are fixed strings, except that it quotes an unknown anchor, which may be a password that starts with *.
-func syntaxCause(data []byte) string {
-	var err error
-	for dec := yaml.NewDecoder(bytes.NewReader(data)); err == nil; {
-		err = dec.Decode(new(yaml.Node))
-	}
-	match := yamlError().FindStringSubmatch(err.Error())
-	if errors.Is(err, io.EOF) || match == nil {
-		return ""
-	}
-	n, _ := strconv.Atoi(match[1])
-	lines := strings.Split(string(data), "\n")
-	switch {
-	case strings.HasPrefix(match[2], "unknown anchor"):
-		return ": unknown alias; quote values that start with *"
-	case n <= len(lines) && strings.HasPrefix(strings.TrimLeft(lines[max(n-1, 0)], " "), "\t"):
-		return ": indented with a tab; use spaces"
-	}
-	return ": " + match[2]
 }
 
 // pasteError points out a common copy-and-paste mistake in a document that failed to decode.

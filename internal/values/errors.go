@@ -32,6 +32,9 @@ type OutputError struct {
 	Line, FirstLine int
 	// Syntax means that the output does not parse, and NotObject that a document is not a mapping.
 	Syntax, NotObject bool
+	// Text is the template's whole output, if verbatim errors were requested. It may contain a Secret, so it is never
+	// part of a message.
+	Text string
 }
 
 // String returns "path: message", or only the message.

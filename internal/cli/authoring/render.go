@@ -64,6 +64,9 @@ func runRender(ctx context.Context, a *cmdutil.App, arg string, o *renderOptions
 	if err := c.revealTemplateErrors(ctx, checked); err != nil {
 		return err
 	}
+	for i := range checked.ValuesErrors {
+		quoteInvalidOutput(a, &checked.ValuesErrors[i])
+	}
 	refusal := withSources(c.view(checked).Refusal(), checked.Findings)
 	if len(checked.ValuesErrors) > 0 {
 		return refusal

@@ -2,6 +2,7 @@ package manifest
 
 import (
 	"cmp"
+	"errors"
 	"strings"
 	"unicode"
 )
@@ -27,6 +28,9 @@ func DecodeRendered(text string) ([]any, error) {
 			// Decode again with padding so that the line numbers are relative to the whole text.
 			padding := strings.Repeat("\n", strings.Count(text[:len(text)-len(rest)], "\n"))
 			_, padded := Decode([]byte(padding + part))
+			if invalid, ok := errors.AsType[*DecodeError](padded); ok && invalid.Syntax {
+				invalid.Message += SyntaxCause([]byte(padding + part))
+			}
 			return nil, cmp.Or(padded, err)
 		}
 		docs, rest = append(docs, decoded...), after
