@@ -1,8 +1,11 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -36,6 +39,47 @@ func BenchmarkStart(b *testing.B) {
 			}
 		})
 	}
+}
+
+// BenchmarkPlan compares the median CPU times of zae addon plan, including its worker, and helm template. Runs alternate.
+// ZAE_BIN and ZAE_HELM are the programs, and ZAE_BENCH_CHART is a chart directory or a glob of them.
+func BenchmarkPlan(b *testing.B) {
+	zae := os.Getenv("ZAE_BIN")
+	helm := os.Getenv("ZAE_HELM")
+	if zae == "" || helm == "" {
+		b.Skip("set ZAE_BIN and ZAE_HELM")
+	}
+	charts, err := filepath.Glob(cmp.Or(os.Getenv("ZAE_BENCH_CHART"), "../../examples/tiny"))
+	if err != nil || len(charts) == 0 {
+		b.Fatalf("ZAE_BENCH_CHART matches no chart: %v", err)
+	}
+	b.Setenv("GOGC", "") // measure both programs with their defaults
+
+	for _, dir := range charts {
+		b.Run(filepath.Base(dir), func(b *testing.B) {
+			var plans, templates []time.Duration
+			for b.Loop() {
+				plans = append(plans, cpuTimeOf(b, zae, "addon", "plan", dir))
+				templates = append(templates, cpuTimeOf(b, helm, "template", dir))
+			}
+
+			plan := charttest.Median(plans).Seconds()
+			template := charttest.Median(templates).Seconds()
+			b.ReportMetric(plan*1000, "cpu-ms-zae")
+			b.ReportMetric(template*1000, "cpu-ms-helm")
+			b.ReportMetric(plan/template, "cpu-ratio")
+		})
+	}
+}
+
+// cpuTimeOf runs a program. On Unix, the result includes the children that it waited for.
+func cpuTimeOf(b *testing.B, program string, args ...string) time.Duration {
+	b.Helper()
+	cmd := exec.CommandContext(b.Context(), program, args...)
+	if out, err := cmd.CombinedOutput(); err != nil {
+		b.Fatalf("%s: %v\n%s", cmd, err, out)
+	}
+	return cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 }
 
 // BenchmarkComplete measures completion with 500 addons and with an unresponsive server.

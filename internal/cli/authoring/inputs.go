@@ -16,7 +16,6 @@ import (
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/cli/valuesfile"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/lint"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/values/inputs"
 )
@@ -70,18 +69,19 @@ Secret and generated inputs are listed by name only.`,
 }
 
 func runChartInputs(ctx context.Context, a *cmdutil.App, arg string, o *inputsOptions) error {
-	found, facts, err := inspectChart(ctx, a, arg, o.chart)
+	_, facts, err := inspectChart(ctx, a, arg, o.chart)
 	if err != nil {
 		return err
 	}
 	if facts.SchemaError != "" {
 		return fault.New(fault.Chart, "chart: %s", facts.SchemaError)
 	}
-	defaults, err := lint.Defaults(found)
-	if err != nil {
-		return err
+	known := chartInputs{
+		name:     facts.Facts.Name,
+		version:  facts.Facts.Version,
+		inputs:   facts.Inputs,
+		defaults: facts.InputDefaults,
 	}
-	known := chartInputs{name: facts.Facts.Name, version: facts.Facts.Version, inputs: facts.Inputs, defaults: defaults}
 	if o.skeleton {
 		return printSkeleton(a, known)
 	}

@@ -162,7 +162,6 @@ func readPlatform(ctx context.Context, a *cmdutil.App, name string) (*v1alpha1.Z
 // offlineChart is a chart that is ready to be checked.
 type offlineChart struct {
 	*offlineEnv
-	archive *chart.Archive
 	facts   *worker.Chart
 	schema  *inputs.Schema // nil if invalid
 	engine  *engine.Engine
@@ -178,7 +177,7 @@ func (env *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, err
 	if err != nil {
 		return nil, err
 	}
-	c := &offlineChart{offlineEnv: env, archive: found, facts: facts}
+	c := &offlineChart{offlineEnv: env, facts: facts}
 	if c.schema, err = env.resolveValues(facts); err != nil {
 		return nil, err
 	}
@@ -243,7 +242,7 @@ func (env *offlineEnv) inspect(ctx context.Context, arg string) (*chart.Archive,
 		return nil, nil, err
 	}
 	cmdutil.NoteOmittedFiles(env.a.Err, found)
-	facts, err := env.pool.Inspect(ctx, found)
+	facts, err := env.pool.InspectWithDefaults(ctx, found)
 	var over *worker.Overrun
 	if errors.As(err, &over) {
 		err = fault.New(fault.Overrun, "chart %s: loading aborted: %s", chart.DisplayRef(arg), over.Message).WithCause(err)

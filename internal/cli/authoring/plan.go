@@ -24,7 +24,6 @@ import (
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
-	"zaentrum.io/zae/internal/lint"
 	"zaentrum.io/zae/internal/values/inputs"
 )
 
@@ -120,11 +119,7 @@ func (c *offlineChart) view(checked *engine.Checked) *planview.View {
 
 // withDefaults returns the inputs with their effective defaults from values.yaml. Generated inputs have none.
 func (c *offlineChart) withDefaults() []inputs.Input {
-	defaults, err := lint.Defaults(c.archive)
-	if err != nil {
-		return c.facts.Inputs // unreachable: the chart has already been loaded
-	}
-	known := chartInputs{defaults: defaults}
+	known := chartInputs{defaults: c.facts.InputDefaults}
 	out := slices.Clone(c.facts.Inputs)
 	for i := range out {
 		if v, found := known.fromChart(out[i]); found || out[i].Generate != "" {

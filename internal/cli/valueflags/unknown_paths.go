@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
@@ -28,18 +29,18 @@ func (g *Values) UnknownPaths(schema *inputs.Schema) []UnknownPath {
 		return nil
 	}
 	var out []UnknownPath
-	known := knownPaths(schema)
+	known := sync.OnceValue(func() []string { return knownPaths(schema) })
 	for _, path := range values.LeafPaths(g.FromFlags) {
 		if unknownValue(schema, path) && !g.DefaultsUnknown {
 			dotted := formatKeys(path)
-			out = append(out, UnknownPath{g.flagOf(dotted), dotted, NearPath(dotted, known), false})
+			out = append(out, UnknownPath{g.flagOf(dotted), dotted, NearPath(dotted, known()), false})
 		}
 	}
-	known = InputPaths(schema, true)
+	secrets := InputPaths(schema, true)
 	for _, flag := range []string{"--set-secret", "--secret-ref", "--bind"} {
 		for _, path := range g.secretPaths(flag) {
 			if unknownSecret(schema, strings.Split(path, ".")) {
-				out = append(out, UnknownPath{flag, path, NearPath(path, known), true})
+				out = append(out, UnknownPath{flag, path, NearPath(path, secrets), true})
 			}
 		}
 	}
@@ -193,7 +194,7 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 	}
 	out := g.Ambiguities()
 	var more []string
-	known := knownPaths(schema)
+	known := sync.OnceValue(func() []string { return knownPaths(schema) })
 	for _, path := range values.LeafPaths(g.FromFiles) {
 		if g.floatForString(schema, path) {
 			out = append(out, values.JoinPath(path)+" is a number, but the chart's default is a string; quote it to keep trailing zeros")
@@ -203,7 +204,7 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 			continue
 		}
 		dotted := values.JoinPath(path)
-		if near := NearPath(dotted, known); kind == inputs.PathUndeclared && near != "" {
+		if near := NearPath(dotted, known()); kind == inputs.PathUndeclared && near != "" {
 			out = append(out, dotted+" is not in the chart's schema; did you mean "+near+"?")
 		} else {
 			more = append(more, dotted)

@@ -28,6 +28,8 @@ type Chart struct {
 	SchemaError string
 	// Inputs are the schema's inputs, in document order.
 	Inputs []inputs.Input
+	// InputDefaults is the part of the default values that Inputs describe. Only InspectWithDefaults sets it.
+	InputDefaults map[string]any
 	// ValuesOutline holds the keys and types of the default values; see values.Outline.
 	ValuesOutline string
 	// SchemaWarnings are for the chart's author.
@@ -63,6 +65,17 @@ func (l *loaded) describe() *Chart {
 	out.Inputs = l.schema.Inputs()
 	out.SchemaWarnings = l.schema.Warnings()
 	return out
+}
+
+func (l *loaded) inputDefaults() map[string]any {
+	defaults := map[string]any{}
+	for _, in := range l.schema.Inputs() {
+		path := strings.Split(in.Path, ".")
+		if value, found := values.Get(l.defaults(), path); found {
+			values.Set(defaults, path, values.Clone(value))
+		}
+	}
+	return defaults
 }
 
 // Limits on chart-controlled strings and lists in a response. Whatever exceeds them is reported.

@@ -139,7 +139,26 @@ func (p *Pool) Inspect(ctx context.Context, a *chart.Archive) (*Chart, error) {
 	if c, ok := p.inspected.get(a.Digest); ok && a.Digest != "" {
 		return c, nil
 	}
-	r, err := p.submit(ctx, a, &request{Digest: a.Digest}, a.Digest)
+	r, err := p.inspect(ctx, a, &request{Digest: a.Digest})
+	if err != nil {
+		return nil, err
+	}
+	return r.Chart, nil
+}
+
+// InspectWithDefaults is like Inspect, but also sets InputDefaults, which can be large and are not cached.
+func (p *Pool) InspectWithDefaults(ctx context.Context, a *chart.Archive) (*Chart, error) {
+	r, err := p.inspect(ctx, a, &request{Digest: a.Digest, Defaults: true})
+	if err != nil {
+		return nil, err
+	}
+	described := *r.Chart
+	described.InputDefaults = r.Defaults
+	return &described, nil
+}
+
+func (p *Pool) inspect(ctx context.Context, a *chart.Archive, q *request) (*response, error) {
+	r, err := p.submit(ctx, a, q, a.Digest)
 	if err != nil {
 		return nil, err
 	}
@@ -147,7 +166,7 @@ func (p *Pool) Inspect(ctx context.Context, a *chart.Archive) (*Chart, error) {
 		return nil, errInvalidResponse
 	}
 	p.inspected.put(a.Digest, r.Chart, r.Chart.weight(), maxCacheBytes)
-	return r.Chart, nil
+	return r, nil
 }
 
 // Render merges and validates the values and renders the chart. The first time it sees a job, it repeats the render to

@@ -33,7 +33,9 @@ type process struct {
 // start starts a worker. Its exited channel is closed when the process exits.
 func start(cmd *exec.Cmd) (*process, error) {
 	w := &process{cmd: cmd, stderr: &prefixBuffer{}, digests: map[string]bool{}, exited: make(chan struct{})}
-	cmd.Env = []string{"GOMAXPROCS=2", "GOTRACEBACK=none"} // inherit no tokens or cluster settings
+	// The worker inherits no tokens or cluster settings. Its heap is short-lived, so it relies on its memory limit.
+	// Unlike debug.SetGCPercent, GOGC also applies while packages initialize.
+	cmd.Env = []string{"GOMAXPROCS=2", "GOTRACEBACK=none", "GOGC=400"}
 	cmd.Dir = string(filepath.Separator)
 	cmd.Stderr = w.stderr
 	setProcessGroup(cmd)

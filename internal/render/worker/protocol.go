@@ -20,6 +20,8 @@ type request struct {
 	// Job is an encoded Job; nil when the chart is only inspected.
 	Job   []byte
 	Twice bool
+	// Defaults requests the defaults of the inputs when the chart is inspected.
+	Defaults bool
 	// Lint, if set, is a directory to run helm lint on instead of rendering.
 	Lint string
 	// Template means that Job is a TemplateJob. Digest is empty if it needs no chart.
@@ -40,6 +42,8 @@ type response struct {
 	Chart  *Chart
 	Result *Result
 	Lint   *lintResult
+	// Defaults is separate from Chart, which is cached.
+	Defaults map[string]any
 	// Draws is part of a TemplateResult.
 	Draws *Draws
 }

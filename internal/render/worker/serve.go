@@ -32,7 +32,6 @@ func Serve(args []string, in io.Reader, out io.Writer) int {
 	log.SetOutput(io.Discard) // Helm logs values
 	os.Stdout = os.Stderr     // keep stray output out of the response stream
 	debug.SetMaxStack(maxStack)
-	debug.SetGCPercent(400) // the heap is small and short-lived; rely on the memory limit
 	debug.SetMemoryLimit(limits.Memory / 4 * 3)
 	setRlimits(limits.Memory)
 	s := &server{limits: limits, out: out}
@@ -126,7 +125,11 @@ func (s *server) do(q *request, cpu *budget) *response {
 		return s.renderTemplate(q, l)
 	}
 	if q.Job == nil {
-		return &response{Chart: l.describe()}
+		r := &response{Chart: l.describe()}
+		if q.Defaults {
+			r.Defaults = l.inputDefaults()
+		}
+		return r
 	}
 	var j Job
 	if decoding.Unmarshal(q.Job, &j) != nil {

@@ -270,7 +270,8 @@ func TestPool_ClearsEnvironment(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := strings.Split(strings.TrimRight(string(env), "\x00"), "\x00"); len(got) != 2 {
+		want := []string{"GOMAXPROCS=2", "GOTRACEBACK=none", "GOGC=400"}
+		if got := strings.Split(strings.TrimRight(string(env), "\x00"), "\x00"); !cmp.Equal(got, want) {
 			t.Errorf("its environment is %q", got)
 		}
 	}
