@@ -195,6 +195,14 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 	out := g.Ambiguities()
 	var more []string
 	known := sync.OnceValue(func() []string { return knownPaths(schema) })
+	noteAllowed := func(path []string) {
+		dotted := values.JoinPath(path)
+		if near := display.Nearest(dotted, known()); isMisspelling(path, near) {
+			out = append(out, dotted+" is not in the chart's schema or defaults; did you mean "+near+"?")
+			return
+		}
+		more = append(more, dotted)
+	}
 	for _, path := range values.LeafPaths(g.FromFiles) {
 		if g.floatForString(schema, path) {
 			out = append(out, values.JoinPath(path)+" is a number, but the chart's default is a string; quote it to keep trailing zeros")
@@ -207,12 +215,12 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 		if near := NearPath(dotted, known()); kind == inputs.PathUndeclared && near != "" {
 			out = append(out, dotted+" is not in the chart's schema; did you mean "+near+"?")
 		} else {
-			more = append(more, dotted)
+			noteAllowed(path)
 		}
 	}
 	for _, path := range values.LeafPaths(g.FromFlags) {
 		if schema.PathKind(path) == inputs.PathAllowed && !schema.InDefaults(path) || g.DefaultsUnknown && unknownValue(schema, path) {
-			more = append(more, values.JoinPath(path))
+			noteAllowed(path)
 		}
 	}
 	for _, flag := range []string{"--set-secret", "--secret-ref", "--bind"} {
@@ -240,6 +248,24 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 	return out
 }
 
+// minTypoKey is the shortest key to correct. In a shorter one, a typo makes a different word, such as host for port.
+const minTypoKey = 5
+
+// isMisspelling reports whether an allowed path seems to be a typo for a similar one. As in lint, the name of a variable
+// is not.
+func isMisspelling(path []string, similar string) bool {
+	keys := strings.Split(similar, ".")
+	if similar == "" || len(keys) != len(path) {
+		return false
+	}
+	for i, key := range path {
+		if key != keys[i] {
+			return len(key) >= minTypoKey && key != strings.ToUpper(key)
+		}
+	}
+	return false
+}
+
 // floatForString detects an unquoted version such as "tag: 1.10" where no schema would reject it.
 func (g *Values) floatForString(schema *inputs.Schema, path []string) bool {
 	v, _ := values.Get(g.Merged, path)
@@ -255,8 +281,8 @@ func NearPath(path string, known []string) string {
 		return near
 	}
 	last := func(p string) string { return p[strings.LastIndexByte(p, '.')+1:] }
-	maxTypos := 0 // in a short key, a typo makes a different word
-	if len(last(path)) >= 5 {
+	maxTypos := 0
+	if len(last(path)) >= minTypoKey {
 		maxTypos = 2
 	}
 	found := ""

@@ -14,3 +14,18 @@ func TestUnknownPaths_SuggestsKeyOfWrappedChart(t *testing.T) {
 		t.Errorf("hint = %q, want %q", got, want)
 	}
 }
+
+func TestNotes_SuggestsKeyOfWrappedChart(t *testing.T) {
+	t.Parallel()
+	const wrapper = `{"properties": {"box": {"additionalProperties": true, "properties": {"tag": {"type": "string"}}}}}`
+	schema := describe(t, wrapper, `{box: {persistence: {size: 1Gi}, db: {port: 1}, env: {SERVER_1: a}}}`)
+	for path, want := range map[string]string{
+		"box.persistnce.size": "box.persistnce.size is not in the chart's schema or defaults; did you mean box.persistence.size?",
+		"box.db.host":         "not in the chart's schema, but allowed: box.db.host",
+		"box.env.SERVER_2":    "not in the chart's schema, but allowed: box.env.SERVER_2",
+	} {
+		if got := applied(t, schema, setting{"--set", path + "=x"}).Notes(schema); len(got) != 1 || got[0] != want {
+			t.Errorf("--set %s: notes = %q, want %q", path, got, want)
+		}
+	}
+}
