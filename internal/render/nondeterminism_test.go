@@ -123,17 +123,21 @@ func TestTimeDependent(t *testing.T) {
 		"templates/tpl.yaml:2: the template calls ago, " + what,
 		"templates/tpl.yaml:2: the template calls now, " + what,
 	}
-	if d := cmp.Diff(want, messagesOf(TimeDependent(inputOf(c, nil)))); d != "" {
+	if d := cmp.Diff(want, messagesOf(TimeDependent(inputOf(c, nil), false))); d != "" {
 		t.Error(d)
 	}
-	if got := messagesOf(TimeDependent(inputOf(chartOf(t, exampleChart("templates/a.yaml", strings.Repeat("{{ now }}\n", 300))), nil))); len(got) != maxDifferences+1 {
+	unseenByTape := want[5:]
+	if d := cmp.Diff(unseenByTape, messagesOf(TimeDependent(inputOf(c, nil), true))); d != "" {
+		t.Errorf("if no direct call of now runs: %s", d)
+	}
+	if got := messagesOf(TimeDependent(inputOf(chartOf(t, exampleChart("templates/a.yaml", strings.Repeat("{{ now }}\n", 300))), nil), false)); len(got) != maxDifferences+1 {
 		t.Errorf("%d messages", len(got))
 	}
 }
 
 func TestTimeDependent_SkipsDisabledSubcharts(t *testing.T) {
 	c := chartOf(t, withSubcharts("charts/db/templates/a.yaml", "a: {{ now }}"))
-	got := messagesOf(TimeDependent(inputOf(c, map[string]any{"replica": map[string]any{"enabled": false}})))
+	got := messagesOf(TimeDependent(inputOf(c, map[string]any{"replica": map[string]any{"enabled": false}}), false))
 	if len(got) != 1 || !strings.HasPrefix(got[0], "charts/db/") {
 		t.Errorf("got %q, want one warning for db", got)
 	}

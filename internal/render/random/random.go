@@ -117,6 +117,9 @@ func (k *Keeper) Repeat(ctx context.Context) (manifest.Set, values.Errors) {
 // Tape returns a tape with which other renders of the chart get the kept results.
 func (k *Keeper) Tape() *render.Tape { return &render.Tape{Replay: k.kept, Now: k.Now} }
 
+// ReadsClock reports whether any successful render called now, other than in a string for tpl.
+func (k *Keeper) ReadsClock() bool { return k.readsClock }
+
 func (k *Keeper) run(ctx context.Context, tape *render.Tape) (*rendering, values.Errors) {
 	in := k.Input
 	in.Tape = tape

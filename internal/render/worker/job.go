@@ -172,7 +172,8 @@ func (l *loaded) objects(ctx context.Context, j Job, in render.Input, out *Resul
 		out.Warnings = append(out.Warnings, render.Differences(out.Objects, again)...)
 		out.Random.Unkept = keeper.FindUnkept(ctx, out.Objects, again)
 	}
-	out.Warnings = append(out.Warnings, render.TimeDependent(in)...)
+	nowUnused := len(errs) == 0 && !keeper.ReadsClock()
+	out.Warnings = append(out.Warnings, render.TimeDependent(in, nowUnused)...)
 	return keeper.Tape()
 }
 
