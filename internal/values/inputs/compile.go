@@ -272,7 +272,7 @@ func (e *emitter) explain(doc any, err error) *fault.Fault {
 	_, empty := longest(doc)
 	r := reader{index{}, doc, empty}
 	r.index.add(meta, false)
-	m := &messages{pathOf: e.placeOf}
+	m := &messages{pathOf: e.placeOf, ofSchema: true}
 	m.collect(r.read(verr))
 	return e.notInDialect(m.list).WithCause(verr)
 }

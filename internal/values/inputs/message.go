@@ -36,6 +36,7 @@ type messages struct {
 	pathOf         func(location []string) string
 	requiredInputs func(location []string) [][]string
 	list           values.Errors
+	ofSchema       bool // the validated document is itself a schema
 }
 
 func (m *messages) add(location []string, what string) {
@@ -154,6 +155,8 @@ func (m *messages) alternatives(e *problem) {
 		m.collect(meant[0])
 	case onlyMissing && len(missing) > 0:
 		m.add(e.at, "one of "+strings.Join(sortedUnique(missing, displayKey), ", ")+" is required ("+e.keyword+")")
+	case m.ofSchema && len(e.at) > 0 && e.at[len(e.at)-1] == "type":
+		m.add(e.at, "must be array, boolean, integer, null, number, object or string")
 	default:
 		m.add(e.at, "matches none of the allowed schemas ("+e.keyword+")")
 	}
