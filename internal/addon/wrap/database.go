@@ -129,7 +129,7 @@ func (s *search) describeUnknownServers() Item {
 			}
 		}
 	}
-	return todo(topicDatabase, "no database was found in the chart's values: if the application needs one, pass its address%s", s.variableHint())
+	return todo(topicDatabase, "no database address was found in the chart's values: if the application needs a database, pass its address%s", s.variableHint())
 }
 
 // databaseServer returns the workload that a service of the kind would replace.
@@ -158,6 +158,9 @@ func (s *search) describeConnection(kind, addon string, paths [][]string) (_ Ite
 	if other := s.otherDatabase(kind, paths[0]); other != "" {
 		product = other
 		steps = fmt.Sprintf("run a %s server outside zae, and install with %s", other, setFlags(paths))
+		if slices.Contains(offered, "postgresql") || slices.Contains(offered, "postgres") {
+			steps += ". The chart also supports PostgreSQL: select it in values.yaml to bind these values to a zae service instead"
+		}
 	}
 	switch {
 	case !isEmpty(at[any](s.chart.Defaults, paths[0]...)):

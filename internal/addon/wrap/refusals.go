@@ -161,12 +161,27 @@ func (s *search) remedy(f guard.Finding) string {
 		if claim := s.refusedClaim(f); claim != "" {
 			return fmt.Sprintf("; add the PVC to the wrapper, as templates/%s.yaml: "+claimYAML, claim, claim)
 		}
+	case "no-existing-volume":
+		if strings.HasSuffix(f.Path, ".storageClassName") {
+			return "; in values.yaml, set " + s.emptyStorageClasses() + " to null or to the name of a StorageClass"
+		}
 	case "own-secrets", "own-config-maps", "own-service-account":
 		return "; add that object to the wrapper's templates"
 	case "primary-service":
 		return "; turn on the chart's Service and pass --update, or add one with port 80 to the wrapper's templates"
 	}
 	return "; see zae addon explain " + f.Rule
+}
+
+// emptyStorageClasses names the values that may render an empty storageClassName.
+func (s *search) emptyStorageClasses() string {
+	var names []string
+	for _, path := range s.activePaths() {
+		if strings.HasPrefix(last(path), "storageClass") && at[any](s.defaults, path...) == "" {
+			names = append(names, values.JoinPath(path))
+		}
+	}
+	return cmp.Or(strings.Join(names, " or "), "the chart's value for the storage class")
 }
 
 func (s *search) refusedClaim(f guard.Finding) string {

@@ -14,6 +14,10 @@ import (
 func (s *search) checkFiles(ctx context.Context) (items []Item, _ error) {
 	for _, w := range s.current.servers() {
 		items = append(items, s.describeFiles(w))
+		if w.rollsWithPVC() {
+			items = append(items, todo(topicFiles, "%s does not use the Recreate strategy, so two pods may need its PVC "+
+				"during an upgrade: check that the application and the cluster's storage allow that", w.ID()))
+		}
 	}
 	for _, o := range s.current.Objects {
 		if slices.Contains(at[[]any](o.Tree, "spec", "accessModes"), any("ReadWriteMany")) {

@@ -5,12 +5,14 @@ import "zaentrum.io/zae/internal/base/lazy"
 // countRollingWithPVC counts the Deployments whose new pod would wait for a PVC that the only old pod holds.
 func countRollingWithPVC(o outcome) (n int) {
 	for _, w := range o.servers() {
-		isRolling := w.ID().Kind == "Deployment" && !w.UsesRecreate()
-		if isRolling && at[int64](w.Tree, "spec", "replicas") <= 1 && len(w.persistentVolumes()) > 0 {
-			n++
-		}
+		n += oneIf(w.rollsWithPVC())
 	}
 	return n
+}
+
+func (w workload) rollsWithPVC() bool {
+	isRolling := w.ID().Kind == "Deployment" && !w.UsesRecreate()
+	return isRolling && at[int64](w.Tree, "spec", "replicas") <= 1 && len(w.persistentVolumes()) > 0
 }
 
 var strategyKey = lazy.Regexp(`(?i)strategy(\.?type)?$`)

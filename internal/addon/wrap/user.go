@@ -11,10 +11,14 @@ import (
 // exampleUser is suggested if neither the chart nor the author names a user.
 const exampleUser int64 = 1000
 
+// runAsUser returns that field of a container or else of its pod, or nil.
+func (w workload) runAsUser(container any) any {
+	return cmp.Or(at[any](container, "securityContext", "runAsUser"), at[any](w.pod(), "securityContext", "runAsUser"))
+}
+
 // userOf returns a container's runAsUser. It is 0 if that is unset.
 func (w workload) userOf(container any) int64 {
-	user := cmp.Or(at[any](container, "securityContext", "runAsUser"), at[any](w.pod(), "securityContext", "runAsUser"))
-	id, _ := user.(int64)
+	id, _ := w.runAsUser(container).(int64)
 	return id
 }
 
@@ -140,7 +144,19 @@ func (s *search) checkUser(ctx context.Context, requested int64) (items []Item, 
 	if mayNeedRoot && len(items) > 0 {
 		items[len(items)-1].Text += ". An image that needs root cannot run"
 	}
-	return items, nil
+	return append(items, s.checkRootRequests()...), nil
+}
+
+// checkRootRequests leaves a line open for each workload that asked for root before the search changed its values.
+func (s *search) checkRootRequests() (items []Item) {
+	for _, w := range s.initial.servers() {
+		_, remains := s.current.server(w.name())
+		asksForRoot := slices.ContainsFunc(w.containers(), func(container any) bool { return w.runAsUser(container) == int64(0) })
+		if remains && asksForRoot {
+			items = append(items, todo(topicUser, "the chart asks to run %s as root: check that its image works as another user", w.ID()))
+		}
+	}
+	return items
 }
 
 func (w workload) needsUser() bool { return w.countWithoutUser() > 0 || w.lacksGroup() }
