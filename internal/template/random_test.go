@@ -2,11 +2,14 @@ package template
 
 import (
 	"context"
-	"fmt"
 	"os"
 	"strings"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
 )
 
@@ -35,23 +38,28 @@ func TestRender_FindsRandomFields(t *testing.T) {
 		return strings.Replace(goTemplate("t", secret("uuidv4")), "spec: {", "spec: {"+field+", ", 1)
 	}
 	const pod = "\n---\n{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, args: [a, '--key={{ b64enc $key }}']}]}}"
-	const kept = "[{Secret home a [key] false [] 0 [] }]"
+	type fields = []templates.RandomFields
+	kept := fields{{Kind: "Secret", Namespace: "home", Name: "a", Kept: []string{"key"}}}
+	recreated := fields{{Kind: "Secret", Namespace: "home", Name: "a", Kept: []string{"key"}, Recreate: true}}
+	unkept := fields{{Kind: "ConfigMap", Namespace: "home", Name: "a", Unkept: []string{"data.key"}}}
+	copied := fields{kept[0], {Kind: "Pod", Namespace: "home", Name: "a"}}
 	r := newRenderer(t, Limits{})
 	for name, test := range map[string]struct {
-		template, chart, want string
-		renders               int
+		template, chart string
+		want            fields
+		renders         int
 	}{
-		"no random function":  {goTemplate("t", secret("1")), "", "[]", 1},
+		"no random function":  {goTemplate("t", secret("1")), "", nil, 1},
 		"two possible values": {goTemplate("t", secret("randInt 0 2")), "", kept, 2},
 		"derived in tpl":      {goTemplate("t", secret(`tpl "{{ uuidv4 }}" . | sha256sum`)), "", kept, 2},
-		"unused default":      {goTemplate("t", secret(".parameters.p | default uuidv4")), "", "[]", 2},
-		"immutable":           {goTemplate("t", object("Secret, immutable: true", "uuidv4")), "", "[{Secret home a [key] true [] 0 [] }]", 2},
-		"outside a Secret":    {goTemplate("t", object("ConfigMap", "uuidv4")), "", "[{ConfigMap home a [] false [data.key] 0 [] }]", 2},
-		"copy in a list":      {goTemplate("t", "{{ $key := uuidv4 }}"+secret("$key")+pod), "", "[{Secret home a [key] false [] 0 [] } {Pod home a [] false [] 0 [] }]", 2},
-		"ignored":             {withSpec("ignoreFields: [data.key]"), "", "[]", 2},
-		"applied once":        {withSpec("sync: once"), "", "[]", 2},
+		"unused default":      {goTemplate("t", secret(".parameters.p | default uuidv4")), "", nil, 2},
+		"immutable":           {goTemplate("t", object("Secret, immutable: true", "uuidv4")), "", recreated, 2},
+		"outside a Secret":    {goTemplate("t", object("ConfigMap", "uuidv4")), "", unkept, 2},
+		"copy in a list":      {goTemplate("t", "{{ $key := uuidv4 }}"+secret("$key")+pod), "", copied, 2},
+		"ignored":             {withSpec("ignoreFields: [data.key]"), "", nil, 2},
+		"applied once":        {withSpec("sync: once"), "", nil, 2},
 		"hash of a lost key":  {goTemplate("t", secret("bcrypt uuidv4")), "", kept, 2},
-		"plain chart":         {helmTemplate(""), secret("1"), "[]", 1},
+		"plain chart":         {helmTemplate(""), secret("1"), nil, 1},
 		"chart":               {helmTemplate(""), secret("randInt 0 2"), kept, 2},
 		"values template":     {helmTemplate("v: {{ uuidv4 }}"), secret(".Values.v"), kept, 2},
 		"tpl in a chart":      {helmTemplate(`v: '{{ "{{ uuidv4 }}" }}'`), secret("tpl .Values.v ."), kept, 2},
@@ -62,9 +70,11 @@ func TestRender_FindsRandomFields(t *testing.T) {
 		results, err := r.RenderTree(t.Context(), s, resources, false)
 		check(t, err)
 		check(t, results[0].Err)
-		got := fmt.Sprint(results[0].Random.List())
-		if renders := int(r.Workers.Stats().Jobs - before); got != test.want || renders != test.renders {
-			t.Errorf("%s: got %s in %d renders, want %s in %d", name, got, renders, test.want, test.renders)
+		if d := cmp.Diff(test.want, results[0].Random.List(), cmpopts.EquateEmpty()); d != "" {
+			t.Errorf("%s: random fields (-want +got):\n%s", name, d)
+		}
+		if renders := int(r.Workers.Stats().Jobs - before); renders != test.renders {
+			t.Errorf("%s: got %d renders, want %d", name, renders, test.renders)
 		}
 	}
 }
