@@ -137,7 +137,7 @@ func (w *process) reap() *Overrun {
 		switch {
 		case slices.ContainsFunc(stackErrors, contains):
 			return &Overrun{Message: "recursion limit exceeded", Cause: causeRecursion}
-		case slices.ContainsFunc(memoryErrors, contains):
+		case slices.ContainsFunc(memoryErrors, contains), strings.HasPrefix(text, runtimeSegfault):
 			return tooMuchMemory()
 		}
 		return &Overrun{Message: "the renderer crashed", Cause: causeCrash, Retryable: true}
@@ -163,6 +163,10 @@ var (
 	stackErrors  = []string{"stack exceeds", "stack overflow"}
 	memoryErrors = []string{"out of memory", "cannot allocate memory", "pthread_create failed", "newosproc", "failed to create new OS thread"}
 )
+
+// runtimeSegfault starts the report of a fault in the Go runtime itself; in other code, a fault is a panic. The garbage
+// collector of Go 1.26 crashes this way if the kernel's memory limit denies it a work queue.
+const runtimeSegfault = "SIGSEGV: segmentation violation"
 
 // prefixBuffer keeps the start of a worker's stderr. It may contain chart output, so it is searched but never printed.
 type prefixBuffer struct {
