@@ -15,7 +15,8 @@ import (
 
 //go:generate go run ../hack/gendeploy .
 
-// crds and monitoring are embedded separately, because the chart has symlinks to them, which embed does not follow.
+// crds and monitoring are embedded from their originals, because the program that writes the chart's copies imports
+// this package.
 //
 //go:embed chart/Chart.yaml chart/values.* chart/dex all:chart/templates crds/*.yaml crds/services monitoring
 var files embed.FS

@@ -1,5 +1,5 @@
-// Command gendeploy renders the plain manifests from the chart. With a version, it writes what a release ships: the
-// manifests, the CRDs, the monitoring files and the chart archive.
+// Command gendeploy renders the plain manifests from the chart, and copies the CRDs and monitoring files into it. With
+// a version, it writes what a release ships: the manifests, the CRDs, the monitoring files and the chart archive.
 //
 //	go run ./hack/gendeploy deploy
 //	go run ./hack/gendeploy dist-docs/deploy 1.2.3
@@ -53,7 +53,7 @@ func main() {
 	var err error
 	switch len(os.Args) {
 	case 2:
-		err = writeManifests(os.Args[1], "latest")
+		err = writeCheckout(os.Args[1])
 	case 3:
 		err = writeRelease(os.Args[1], os.Args[2])
 	default:
@@ -66,8 +66,15 @@ func main() {
 	}
 }
 
+func writeCheckout(dir string) error {
+	if err := copyIntoChart(dir, filepath.Join(dir, "chart")); err != nil {
+		return err
+	}
+	return writeManifests(dir, "latest")
+}
+
 func writeRelease(dir, version string) error {
-	for _, name := range []string{"crds", "monitoring"} {
+	for _, name := range sharedDirs {
 		if err := os.CopyFS(filepath.Join(dir, name), os.DirFS(filepath.Join("deploy", name))); err != nil {
 			return err
 		}
