@@ -45,7 +45,8 @@ func (f *Flags) Connect(a *cmdutil.App) (*Cluster, error) {
 	}
 	marks := helmrelease.DefaultMarks()
 	marks.Manager = Manager
-	return &Cluster{f.Kube.Cluster(), cmp.Or(f.Namespace, namespace), config, kube, helmrelease.New(config, kube, marks)}, nil
+	helm := helmrelease.New(config, kube, marks).OwningByLabel()
+	return &Cluster{f.Kube.Cluster(), cmp.Or(f.Namespace, namespace), config, kube, helm}, nil
 }
 
 // Release is a Helm release. If it is not installed, Record is nil and Stored is empty.
@@ -70,5 +71,15 @@ func (f *Flags) Open(ctx context.Context, a *cmdutil.App, name string) (*Release
 		return nil, fault.New(fault.NameTaken, "release %s is managed with Helm", r.Key).WithHint("use helm upgrade or helm uninstall")
 	}
 	r.Stored, err = c.Helm.Stored(ctx, r.Key)
-	return r, cmdutil.KubeError(err)
+	if err != nil {
+		return nil, cmdutil.KubeError(err)
+	}
+
+	// Flux keeps the label of a release that it takes over.
+	for _, o := range r.Stored.Objects {
+		if tool := helmrelease.GitOpsTool(o.Unstructured()); tool != "" && !r.Record.Annotated {
+			return nil, fault.New(fault.NameTaken, "release %s is managed with %s", r.Key, tool).WithHint("change it there")
+		}
+	}
+	return r, nil
 }

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strconv"
 	"time"
 
 	"helm.sh/helm/v3/pkg/action"
@@ -34,6 +35,8 @@ type Client struct {
 	marks    Marks
 	confined bool
 	spared   []manifest.ID
+
+	labelSuffices bool
 }
 
 // New returns a Client. kube must be uncached, and its scheme must include CRDs.
@@ -48,6 +51,14 @@ func (c *Client) Confined() *Client {
 	confined := *c
 	confined.confined = true
 	return &confined
+}
+
+// OwningByLabel returns a client that still owns its releases after a helm rollback or upgrade. Helm copies a record's
+// labels to the next revision, but not its annotations.
+func (c *Client) OwningByLabel() *Client {
+	owning := *c
+	owning.labelSuffices = true
+	return &owning
 }
 
 // Sparing returns a client that treats the listed objects as not belonging to the release, regardless of their
@@ -69,6 +80,8 @@ type Spec struct {
 	SkipCRD func(name string) bool
 	// CRDManager is the field manager of the CRDs in the crds directories, if it differs from that of the release.
 	CRDManager string
+	// LastReady, unless zero, replaces Record.LastReady in an upgrade.
+	LastReady int
 	// Timeout limits the wait for each hook and CRD.
 	Timeout time.Duration
 	// OnHookProblem, if set, is called when the problem of a running hook's pods changes. It receives "" if there is none.
@@ -136,6 +149,9 @@ func (c *Client) deploy(cfg *action.Configuration, spec Spec, loaded *helmchart.
 	if spec.KeepValues {
 		vals = current.Config
 		delete(labels, checksumLabel)
+	}
+	if spec.LastReady > 0 {
+		labels[lastReadyLabel] = strconv.Itoa(spec.LastReady)
 	}
 	upgrade := action.NewUpgrade(cfg)
 	upgrade.Namespace, upgrade.MaxHistory, upgrade.SkipSchemaValidation = spec.Release.Namespace, maxHistory, true

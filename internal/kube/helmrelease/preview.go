@@ -57,6 +57,19 @@ func (c *Client) Stored(ctx context.Context, key types.NamespacedName) (*Rendere
 	return rendered(rel)
 }
 
+// Revision returns a revision of a release. It fails if Helm has pruned it.
+func (c *Client) Revision(ctx context.Context, key types.NamespacedName, revision int) (*Rendered, error) {
+	var rel *release.Release
+	err := c.run(ctx, Spec{Release: key}, func(cfg *action.Configuration) (err error) {
+		rel, err = cfg.Releases.Get(key.Name, revision)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return rendered(rel)
+}
+
 // Kept reports whether Helm leaves an object in place when it is removed from its release.
 func Kept(o manifest.Object) bool {
 	return o.Unstructured().GetAnnotations()[kube.ResourcePolicyAnno] == kube.KeepPolicy

@@ -29,6 +29,8 @@ const (
 	checksumLabel = "zaentrum.io/values-checksum"
 	digestLabel   = "zaentrum.io/chart-digest"
 	claimedLabel  = "zaentrum.io/claimed"
+
+	lastReadyLabel = "zaentrum.io/last-ready-revision"
 )
 
 // Record is the newest revision of a release.
@@ -42,9 +44,12 @@ type Record struct {
 	Checksum string
 	// ChartDigest identifies the archive that zae last applied. Earlier releases did not record it.
 	ChartDigest string
+	// LastReady is the latest earlier revision whose workloads were seen ready, or zero.
+	LastReady int
 	Content
 
-	secret *metav1.PartialObjectMetadata
+	secret        *metav1.PartialObjectMetadata
+	labelSuffices bool
 }
 
 // Content summarizes the chart and manifest of a revision.
@@ -63,8 +68,8 @@ type ObjectRef struct{ Kind, Namespace, Name string }
 
 func (r ObjectRef) String() string { return r.Kind + " " + r.Namespace + "/" + r.Name }
 
-// Owned reports whether the record has both marks.
-func (r *Record) Owned() bool { return r.Labeled && r.Annotated }
+// Owned reports whether the record has the marks that its Client requires.
+func (r *Record) Owned() bool { return r.Labeled && (r.Annotated || r.labelSuffices) }
 
 // Deployed reports whether the last operation on the release succeeded.
 func (r *Record) Deployed() bool { return r.Status == release.StatusDeployed.String() }
@@ -136,6 +141,7 @@ func (c *Client) newest(ctx context.Context, key types.NamespacedName) (*Record,
 		return nil, nil
 	}
 	secret.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
+	lastReady, _ := strconv.Atoi(secret.Labels[lastReadyLabel]) // zero without the label
 	return &Record{
 		Revision:    revision(&secret),
 		Status:      secret.Labels["status"],
@@ -143,7 +149,10 @@ func (c *Client) newest(ctx context.Context, key types.NamespacedName) (*Record,
 		Annotated:   c.marks.annotated(&secret),
 		Checksum:    secret.Labels[checksumLabel],
 		ChartDigest: decodeDigest(secret.Labels[digestLabel]),
+		LastReady:   lastReady,
 		secret:      &secret,
+
+		labelSuffices: c.labelSuffices,
 	}, nil
 }
 
