@@ -41,6 +41,9 @@ func (r result) title(separator string) string {
 	return strings.Join(ui.NonEmpty(r.Name, r.About), separator)
 }
 
+// isStuckRollout reports the only warning that has no entry in the list of problems.
+func (r result) isStuckRollout() bool { return r.Name == "rollout" && r.State == apitype.CheckWarning }
+
 // report is the -o output of zae check and zae doctor.
 type report struct {
 	Instance string   `json:"instance"`
@@ -56,8 +59,10 @@ type report struct {
 // finish prints the report and returns an error for its first failure.
 func (r *report) finish(a *cmdutil.App, out cmdutil.Format, withHints bool) error {
 	failed := slices.IndexFunc(r.Checks, func(res result) bool { return res.State == apitype.CheckFailed })
-	// Only problems count for --strict. A line that is unknown without one, such as for a rollout in progress, passes.
-	tolerated := !r.strict || !slices.ContainsFunc(r.Problems, apitype.HealthProblem.NeedsAction)
+	// A line that is unknown without a problem, such as for a rollout in progress, passes --strict.
+	stuck := slices.ContainsFunc(r.Checks, result.isStuckRollout)
+	needsAction := stuck || slices.ContainsFunc(r.Problems, apitype.HealthProblem.NeedsAction)
+	tolerated := !r.strict || !needsAction
 	r.OK = failed < 0 && tolerated
 	names := cmdutil.Names(r.Checks, func(res result) string { return res.title("/") })
 	if err := a.Print(out, r, names, func() { r.print(a, withHints) }); err != nil || r.OK {

@@ -57,6 +57,7 @@ func (m *Monitor) Check(c *httpx.Call, _ httpx.Empty) (out apitype.Checks, _ err
 	problems := m.find(in, stored)
 	charts := apitype.PartCheck{Name: "charts", State: apitype.CheckOK, Note: "chart addons can be managed in namespace " + in.Namespace}
 	checks := append([]apitype.PartCheck{charts}, problem.Checks(in, problems)...)
+	checks = append(checks, m.rolloutChecks(c.Ctx)...)
 	return apitype.Checks{Checks: checks, Problems: problems, Groups: problem.Groups(problems)}, err
 }
 

@@ -306,12 +306,31 @@ func diagnosePull(p *corev1.Pod, image, text string) problem {
 		if isAddonPod(p) {
 			return permanent(pullFailed, prefix+"requires a pull secret: set the platform's spec.imagePullSecrets")
 		}
+		if len(p.Spec.ImagePullSecrets) > 0 {
+			return permanent(pullFailed, prefix+describeRefusedLogin(p))
+		}
 		return permanent(pullFailed, prefix+"requires a pull secret: set the value imagePullSecrets")
 	}
 	if cause := summarize(permanentPullErrors, text); cause != "" {
 		return permanent(pullFailed, prefix+cause)
 	}
 	return transient(pullFailed, prefix+"cannot be pulled")
+}
+
+// StoredLoginSecret is the pull Secret that zae install --store-registry-login writes.
+const StoredLoginSecret = "zae-registry-login"
+
+func describeRefusedLogin(p *corev1.Pod) string {
+	var names []string
+	for _, secret := range p.Spec.ImagePullSecrets {
+		names = append(names, secret.Name)
+	}
+
+	refusal := "cannot be pulled: the registry refused the pull Secret " + strings.Join(names, ", ")
+	if slices.Contains(names, StoredLoginSecret) {
+		return refusal + ": renew it with --push-image and --store-registry-login"
+	}
+	return refusal + ": check that it exists and has not expired"
 }
 
 // These capture only valid object names and keys.
@@ -432,7 +451,7 @@ func diagnoseCreate(reason, text string, terminating bool) problem {
 	if m := exceeded().FindStringSubmatch(text); m != nil {
 		summary = "quota " + m[1] + " exceeded (" + strings.Join(resources(m[2]), ", ") + "): raise the quota or lower the requests"
 	} else if m := unspecified().FindStringSubmatch(text); m != nil {
-		summary = "quota " + m[1] + " requires requests and limits on every container"
+		summary = "quota " + m[1] + " requires requests and limits on every container: add a LimitRange with defaults"
 	} else if m := noAccount().FindStringSubmatch(text); m != nil {
 		summary = "ServiceAccount " + m[1] + " not found"
 	}
