@@ -112,7 +112,7 @@ metadata:
 spec:
   replicas: 1
   strategy:
-    type: Recreate # SQLite allows only one writer
+    type: Recreate # two nodes must never open one SQLite file
   selector:
     matchLabels:
       app.kubernetes.io/name: zae-api

@@ -25,7 +25,15 @@ var files embed.FS
 var Image string
 
 // Archive packages the chart for a version of zae.
-func Archive(version string) (*chart.Archive, error) {
+func Archive(version string) (*chart.Archive, error) { return pack(version, "") }
+
+// RollingArchive is like Archive, but an empty api.strategy selects RollingUpdate. That choice depends on the volume, so
+// it is not a value, which helm upgrade --reuse-values or a recovery would carry to other storage.
+func RollingArchive(version string) (*chart.Archive, error) {
+	return pack(version, "annotations: {zaentrum.io/api-strategy: RollingUpdate}\n")
+}
+
+func pack(version, extraMetadata string) (*chart.Archive, error) {
 	var packed []chart.File
 	err := fs.WalkDir(files, ".", func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
@@ -34,7 +42,7 @@ func Archive(version string) (*chart.Archive, error) {
 		data, err := files.ReadFile(path)
 		switch path {
 		case "chart/Chart.yaml":
-			data = []byte(setVersion(string(data), version))
+			data = []byte(setVersion(string(data), version) + extraMetadata)
 		case "chart/values.yaml":
 			data = []byte(DefaultValues)
 		}

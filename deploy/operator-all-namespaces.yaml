@@ -109,6 +109,9 @@ metadata:
     app.kubernetes.io/name: zae-operator
 spec:
   replicas: 2
+  strategy:
+    type: RollingUpdate
+    rollingUpdate: {maxSurge: 0, maxUnavailable: 1} # an upgrade needs no spare quota
   selector:
     matchLabels:
       app.kubernetes.io/name: zae-operator

@@ -11,7 +11,7 @@ metadata:
   name: zae-operator
   labels:
     app.kubernetes.io/component: role # select by this label to apply the Role to more namespaces
-# docs/reference/permissions.md explains each permission.
+# docs/reference/permissions.md summarizes these permissions.
 rules:
   - apiGroups: [zaentrum.io]
     resources: [zaentrumaddons]
@@ -92,6 +92,9 @@ metadata:
     app.kubernetes.io/name: zae-operator
 spec:
   replicas: 2
+  strategy:
+    type: RollingUpdate
+    rollingUpdate: {maxSurge: 0, maxUnavailable: 1} # an upgrade needs no spare quota
   selector:
     matchLabels:
       app.kubernetes.io/name: zae-operator

@@ -31,6 +31,7 @@ tolerations: []
 affinity: {}
 priorityClassName: ""
 podAnnotations: {}
+podLabels: {}
 extraArgs: []
 
 # The addon operator.
@@ -53,7 +54,10 @@ api:
   enabled: true
   # More than one requires PostgreSQL. They get a PodDisruptionBudget, and are spread over nodes.
   replicas: 1
-  # How long a replica that is stopping waits for open requests, such as downloads. 0 selects 60, or 10 with SQLite, where
+  # With SQLite, Recreate or RollingUpdate. If empty, zae install rolls where the volume is tied to one node, and Helm
+  # recreates. RollingUpdate can corrupt the database if the two pods run on different nodes.
+  strategy: ""
+  # How long a replica that is stopping waits for open requests, such as downloads. 0 selects 60, or 10 with Recreate, where
   # the next replica starts only afterwards.
   drainSeconds: 0
   # Create the Service portal-api in addition to zae-api.

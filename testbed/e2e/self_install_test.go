@@ -102,7 +102,8 @@ func TestSelfInstall_AllComponents(t *testing.T) {
 	h.kubectl("create", "clusterrolebinding", "reader", "--clusterrole=reader", "--serviceaccount=default:default")
 	reader, err := h.Bed.KubeconfigFor(h.ctx, "default", "default")
 	h.must(err)
-	h.install(5, "--yes --image zae --kubeconfig "+reader, "create deployments in zaentrum", "create customresourcedefinitions")
+	h.install(5, "--yes --image zae --kubeconfig "+reader,
+		"create,delete,patch,watch deployments.apps in zaentrum", "create,patch customresourcedefinitions")
 	if found := h.kubectl("get", "crd,ns"); strings.Contains(found, "zaentrum") {
 		t.Fatal(found)
 	}

@@ -41,7 +41,7 @@ func TestLaptop(t *testing.T) {
 	build, load, install, forward, login, add := commands[0], commands[1], commands[2], commands[3], commands[4], commands[5]
 
 	l.shell(build + "\n" + load)
-	installed := l.runWithin(35, install, "for trying zae", forward)
+	installed := l.runWithin(36, install, "for trying zae", forward)
 	l.password = dex.Password(installed)
 	l.shell(login+" || echo exit $?", forward, "exit 4")
 	l.startPortForward(forward)
@@ -69,7 +69,7 @@ func TestLaptop(t *testing.T) {
 
 	t.Log("a rebuilt image of the same version")
 	_, rebuilt, _ := strings.Cut(strings.TrimSpace(l.shell(build)), "has the image ")
-	l.shell(install+" --yes || echo exit $?", rebuilt+" is not loaded", "so zae and all applications are unavailable",
+	l.shell(install+" --yes || echo exit $?", rebuilt+" is not loaded", "so all applications are unavailable",
 		"images import bin/zae.image.tar", "exit 1")
 	l.shell(load + "\n" + install + " --yes")
 	if got := l.kubectl("get", "pods", "-l", "app.kubernetes.io/name=zae-api", "-o", "jsonpath={..containers[0].image}"); got != rebuilt {

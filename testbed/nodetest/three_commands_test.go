@@ -61,7 +61,7 @@ func (h *harness) followTutorial(values string) {
 
 	installed := u.follow("Install zae", "terms: data:", "become public", portalHost+" is reachable", uploadWarning, "backups and notifications are off")
 	if !existing { // other clusters can have more warnings
-		h.wantRows("the first installation", installed, 35)
+		h.wantRows("the first installation", installed, 36)
 	}
 	u.shell("zae install --dry-run --details", "kind: HelmChartConfig")
 	h.passwords = map[string]string{"admin": dex.Password(installed)}

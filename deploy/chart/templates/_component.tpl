@@ -8,7 +8,9 @@ Arguments: root, component (its key in the values), namespace, container, args, 
 {{- $name := print "zae-" .component }}
 {{- $api := eq .component "api" }}
 {{- $sqlite := and $api (not (include "zae.usesPostgres" .root)) }}
-{{- $drain := $all.api.drainSeconds | default (ternary 10 60 $sqlite) | int }}
+{{- $strategy := $all.api.strategy | default (index .root.Chart.Annotations "zaentrum.io/api-strategy") }}
+{{- $recreate := and $sqlite (ne $strategy "RollingUpdate") }}
+{{- $drain := $all.api.drainSeconds | default (ternary 10 60 $recreate) | int }}
 {{- $trust := ternary (toYaml $all.trust) "" (not (empty $all.trust.rules)) }}
 {{- $notifications := and $api ($all.notifications).secretName }}
 {{- $probes := ternary "http" "probes" $api -}}
@@ -27,9 +29,17 @@ metadata:
     app.kubernetes.io/name: {{ $name }}
 spec:
   replicas: {{ $own.replicas }}
-  {{- if $sqlite }}
+  {{- if $recreate }}
   strategy:
-    type: Recreate # SQLite allows only one writer
+    type: Recreate # two nodes must never open one SQLite file
+  {{- else if $sqlite }}
+  strategy:
+    type: RollingUpdate
+    rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
+  {{- else if and (not $api) (gt (int $own.replicas) 1) }}
+  strategy:
+    type: RollingUpdate
+    rollingUpdate: {maxSurge: 0, maxUnavailable: 1} # an upgrade needs no spare quota
   {{- end }}
   selector:
     matchLabels:
@@ -38,6 +48,9 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: {{ $name }}
+        {{- with include "zae.podLabels" .root }}
+        {{- nindent 8 . }}
+        {{- end }}
       {{- if or $all.privateCA $own.catalog $trust $all.podAnnotations }}
       annotations:
         {{- with $all.podAnnotations }}
@@ -80,7 +93,7 @@ spec:
             {{- if not $api }}
             - --cache-dir=/var/cache/zae
             {{- end }}
-            {{- if and $api (not $sqlite) }}
+            {{- if and $api (not $recreate) }}
             - --shutdown-delay=5s
             {{- end }}
             {{- if $api }}

@@ -73,6 +73,15 @@ spec:
     {{- end }}
 {{- end }}
 
+{{- define "zae.podLabels" -}}
+{{- range $key, $_ := .Values.podLabels }}
+{{- if or (has $key (list "app.kubernetes.io/name" "pod-template-hash")) (contains "zaentrum.io/" $key) }}
+{{- fail (printf "podLabels must not set %s, which selects pods" $key) }}
+{{- end }}
+{{- end }}
+{{- with .Values.podLabels }}{{ toYaml . }}{{ end }}
+{{- end }}
+
 {{- define "zae.podSettings" -}}
 enableServiceLinks: false # a Service name could otherwise override KUBERNETES_SERVICE_PORT
 securityContext:

@@ -1,4 +1,4 @@
-{{/* The addon operator's permissions. docs/reference/permissions.md explains them. */}}
+{{/* The addon operator's permissions. docs/reference/permissions.md summarizes them. */}}
 {{- define "zae.addonRules" }}
   - apiGroups: [zaentrum.io]
     resources: [zaentrumaddons]

@@ -95,9 +95,11 @@ subjects:
 {{- fail "postgresql.service requires services.enabled or services.useExisting" }}
 {{- end }}
 {{- /* Without a cluster, lookup finds nothing. The API server then refuses the empty database. */}}
-{{- with (lookup "apps/v1" "Deployment" .Release.Namespace "zae-api").spec }}
-{{- if and .replicas (eq .strategy.type "Recreate") }}
+{{- with $live := (lookup "apps/v1" "Deployment" .Release.Namespace "zae-api").spec }}
+{{- range .template.spec.volumes }}
+{{- if and $live.replicas (eq (dig "persistentVolumeClaim" "claimName" "" .) "zae-api-registry") }}
 {{- fail "zae runs on SQLite, and Helm cannot move its data to postgresql.service; first scale zae-api to zero and run zae registry copy" }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

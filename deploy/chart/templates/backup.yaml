@@ -13,10 +13,15 @@ spec:
     spec:
       backoffLimit: 2
       template:
-        {{- if not $sqlite }}
+        {{- if or (not $sqlite) .Values.podLabels }}
         metadata:
           labels:
+            {{- with include "zae.podLabels" . }}
+            {{- nindent 12 . }}
+            {{- end }}
+            {{- if not $sqlite }}
             app.kubernetes.io/name: zae-backup # for the NetworkPolicy of a service
+            {{- end }}
         {{- end }}
         spec:
           restartPolicy: Never

@@ -126,6 +126,9 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: zae-dex
+        {{- with include "zae.podLabels" . }}
+        {{- nindent 8 . }}
+        {{- end }}
       annotations:
         {{- with .Values.podAnnotations }}
         {{- toYaml . | nindent 8 }}

@@ -7,7 +7,7 @@ metadata:
   namespace: {{ $ns }}
   labels:
     app.kubernetes.io/component: role # select by this label to apply the Role to more namespaces
-# docs/reference/permissions.md explains each permission.
+# docs/reference/permissions.md summarizes these permissions.
 rules:
   {{- include "zae.addonRules" . }}
   {{- include "zae.leaderElectionRules" . }}

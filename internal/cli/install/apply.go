@@ -42,6 +42,7 @@ func (in *installation) applyRelease(ctx context.Context) error {
 			return fmt.Errorf("%s: %w", t.QualifiedID(), err)
 		}
 	}
+	in.spec.LastReady = in.lastReady
 	in.spec.CRDManager = crdManager
 	in.spec.SkipCRD = func(name string) bool { return !slices.Contains(crds, name) }
 	if err := in.Helm.Apply(ctx, in.spec); err != nil {

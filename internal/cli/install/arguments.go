@@ -12,7 +12,7 @@ import (
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
-// checkArguments runs each server's own checks on the arguments of its Deployment. With SQLite, the working pod is
+// checkArguments runs each server's own checks on the arguments of its Deployment. With Recreate, the working pod is
 // deleted before the new one starts, so an invalid argument would take the API down.
 func checkArguments(ctx context.Context, objects manifest.Set, values map[string]any) error {
 	for _, o := range objects {

@@ -62,6 +62,8 @@ func (p *preflight) checkCertificates(ctx context.Context) error {
 	crd, err := get(ctx, p.Kube, manifest.ID{APIVersion: "apiextensions.k8s.io/v1", Kind: kindCRD, Name: "issuers." + certManager})
 	if err == nil && crd == nil && !deploys(p.desired, "zae-services") {
 		p.fail("certificates need cert-manager", "install it, or set services.enabled=true to let zae do so")
+	} else if err == nil && crd == nil && p.servicesRole() != clusterAdmin {
+		p.warn("certificates need cert-manager", "install it, unless services.clusterRole lets zae do so")
 	}
 	return ignoreForbidden(err)
 }

@@ -34,15 +34,10 @@ func (p *preflight) checkCRDVersions(ctx context.Context) error {
 		if t.state != owned || helmcmd.Index(p.desired.CRDs, t.QualifiedID()) < 0 {
 			continue
 		}
-		var live, desired apiextensionsv1.CustomResourceDefinition
-		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(t.live.Object, &live); err != nil {
-			return fmt.Errorf("%s: %w", t.ID(), err)
+		dropped, missing, err := compareSchemas(t)
+		if err != nil {
+			return err
 		}
-		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(t.Tree, &desired); err != nil {
-			return fmt.Errorf("the chart's %s: %w", t.ID(), err)
-		}
-		dropped := crdschema.Dropped(&live, &desired)
-		missing := crdschema.Dropped(&desired, &live)
 		version := t.live.GetAnnotations()[annotationCRDVersion]
 		newer := len(missing) == 0 && isNewer(version, p.desired.AppVersion)
 		if len(dropped) == 0 && !newer {
@@ -66,6 +61,18 @@ func (p *preflight) checkCRDVersions(ctx context.Context) error {
 	}
 	p.targets = slices.DeleteFunc(p.targets, func(t target) bool { return t.ID().Kind == kindCRD && slices.Contains(kept, t.ID().Name) })
 	return nil
+}
+
+// compareSchemas returns the fields that only the live CRD has, and those that only the chart's has.
+func compareSchemas(crd target) (dropped, missing []string, _ error) {
+	var live, desired apiextensionsv1.CustomResourceDefinition
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(crd.live.Object, &live); err != nil {
+		return nil, nil, fmt.Errorf("%s: %w", crd.ID(), err)
+	}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(crd.Tree, &desired); err != nil {
+		return nil, nil, fmt.Errorf("the chart's %s: %w", crd.ID(), err)
+	}
+	return crdschema.Dropped(&live, &desired), crdschema.Dropped(&desired, &live), nil
 }
 
 // otherInstallations returns a clause that names the other installations that use an API group, or "".

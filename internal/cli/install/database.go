@@ -51,7 +51,11 @@ func (in *installation) usedSQLite() bool {
 	if live == nil {
 		return databaseOf(in.Stored.Values).isSQLite()
 	}
-	flags := serverFlags(live.Object)["--database"]
+	return servesSQLite(live.Object)
+}
+
+func servesSQLite(deployment map[string]any) bool {
+	flags := serverFlags(deployment)["--database"]
 	return len(flags) > 0 && flags[len(flags)-1] == sqliteFile
 }
 

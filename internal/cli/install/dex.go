@@ -34,7 +34,7 @@ func (in *installation) prepareDex(ctx context.Context, o *installOptions) error
 	if crd != nil && helmrelease.ReleaseOf(crd) != in.Key && field(tree, "dex.createCRDs") == nil {
 		values.Set(tree, []string{"dex", "createCRDs"}, false)
 	}
-	return cmdutil.KubeError(err)
+	return cmdutil.KubeError(ignoreForbidden(err)) // the preflight reports it, if the chart has these CRDs
 }
 
 // createFirstAdmin adds dex.adminEmail if Dex has no user. It must be the last step that can fail, so that the run which

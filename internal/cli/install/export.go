@@ -25,7 +25,11 @@ func runExport(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 		a.Out.Raw(deploy.DefaultValues)
 		return nil
 	}
-	spec, err := o.spec(ctx, a, nil)
+	var placeholders map[string]any
+	if o.export == "crds" { // the chart requires these values, but no CRD depends on them
+		placeholders = map[string]any{"image": "zae", "url": "https://zae.invalid", "issuer": "https://id.invalid"}
+	}
+	spec, err := o.spec(ctx, a, placeholders)
 	if err != nil {
 		return err
 	}

@@ -12,7 +12,10 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-const releaseName = "zae"
+const (
+	releaseName      = "zae"
+	defaultNamespace = "zaentrum"
+)
 
 // commonFlags are shared by install and uninstall.
 type commonFlags struct {
@@ -21,7 +24,7 @@ type commonFlags struct {
 }
 
 func (f *commonFlags) register(flags *pflag.FlagSet) {
-	f.Namespace = "zaentrum"
+	f.Namespace = defaultNamespace
 	f.Register(flags, "`NAMESPACE` of zae and its addons")
 	flags.DurationVar(&f.timeout, "timeout", 5*time.Minute, "wait up to `DURATION`")
 }
@@ -31,6 +34,17 @@ func (f *commonFlags) validate() error {
 		return fault.New(fault.Usage, "invalid namespace %q", f.Namespace)
 	}
 	return cmdutil.CheckTimeout(f.timeout)
+}
+
+// clusterFlags returns the flags that select the same cluster in a suggested command. Helm has another name for --context.
+func (f *commonFlags) clusterFlags(contextFlag string) (args []string) {
+	if f.Kube.Kubeconfig != "" {
+		args = append(args, "--kubeconfig", f.Kube.Kubeconfig)
+	}
+	if f.Kube.Context != "" {
+		args = append(args, contextFlag, f.Kube.Context)
+	}
+	return args
 }
 
 // noArgs rejects arguments, which are usually meant for an addon command.

@@ -81,11 +81,7 @@ func (in *installation) replacePodsWithoutImage(ctx context.Context) error {
 }
 
 func (in *installation) imageNotLoaded() error {
-	message := "the image " + in.loadedImage() + " is not loaded into the cluster"
-	if api := in.apiTarget(); api != nil && api.live != nil && api.UsesRecreate() {
-		message += ", so zae and all applications are unavailable"
-	}
-	return fault.New(fault.NotReady, "%s", message).
+	return fault.New(fault.NotReady, "the image %s is not loaded into the cluster", in.loadedImage()).
 		WithHint("load it, then repeat this command: %s", loadCommand(in.kubeContext, cmp.Or(in.archivePath, defaultArchive)))
 }
 

@@ -23,6 +23,7 @@ type installOptions struct {
 	image, issuer, export, email string
 	takeOver                     []string
 	wait, skipIssuer, details    bool
+	skipPods                     bool
 }
 
 // NewInstall returns the zae install command.
@@ -80,6 +81,7 @@ lists all options.`,
 	flags.BoolVar(&o.details, "details", false, "show every check, object and step")
 	flags.StringVar(&o.issuer, "issuer", "", "OpenID issuer `URL` for sign-in")
 	flags.BoolVar(&o.skipIssuer, "skip-issuer-check", false, "do not contact the issuer from this machine")
+	flags.BoolVar(&o.skipPods, "skip-pod-check", false, "do not dry-run zae's pods, if a policy refuses only those that you create")
 	flags.StringSliceVar(&o.takeOver, "take-over", nil, "replace the platform's `OBJECTS`: crd (ZaentrumAddon), service (portal-api)")
 	flags.BoolVar(&o.wait, "wait", true, "wait until the Deployments are ready, and try the public URL")
 	flags.StringVar(&o.export, "export", "", "print `PART` without a cluster: all, crds, objects, tenancy-crds, or the default values")
@@ -192,7 +194,7 @@ func (in *installation) finish(ctx context.Context, a *cmdutil.App, o *installOp
 		a.SaveContext(ctx, server, text(in.Stored.Values, "url")) // zae login then needs no URL
 	}
 	if o.wait {
-		if err := in.awaitReady(ctx, a, o.timeout); err != nil {
+		if err := in.awaitReady(ctx, a, o); err != nil {
 			return err
 		}
 	}

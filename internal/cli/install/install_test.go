@@ -72,6 +72,12 @@ func TestExport_Options(t *testing.T) {
 		"--set ingress.enabled=true,ingress.combined=true,ingress.tlsSecret=tls,apps.tlsSecret=tls,apps.domain=apps.invalid": {
 			"host: '*.apps.invalid'", "hosts: - media.invalid - '*.apps.invalid' secretName: tls", "!zae-apps",
 		},
+		"--set api.strategy=RollingUpdate": {"maxSurge: 1 maxUnavailable: 0", "--shutdown-delay=5s", "--drain-timeout=60s", "!Recreate"},
+		"--set operator.replicas=2":        {"maxSurge: 0 maxUnavailable: 1"},
+		"--set operator.replicas=1":        {"!maxSurge", "type: Recreate", "--drain-timeout=10s"},
+		"--set podLabels.team=a,backup.claimName=b,dex.enabled=true,apps.domain=apps.invalid --issuer https://id.invalid": {
+			"zae-api team: a", "zae-operator team: a", "zae-dex team: a", "labels: team: a",
+		},
 		"--export=values": {"privateCA:"},
 		"-n 123 --set services.enabled=true,templates.enabled=true,openshift=true": {`namespace: "123"`, "zae-api-capabilities.123", "!fsGroup"},
 		"--set operator.allNamespaces=true,api.enabled=false":                      {"kind: ClusterRole ", "!--watch-namespace", "!zae-api", "!kind: Zaentrum"},
@@ -144,6 +150,7 @@ func TestExport_RejectsInvalidInput(t *testing.T) {
 		required + "--set postgresql.service=zae":                                                             "requires services.enabled",
 		required + "--set postgresql.service=postgres/zae":                                                    "must be a name",
 		required + "--set postgresql.service=zae,postgresql.url=postgres://db/zae":                            "mutually exclusive",
+		required + "--set podLabels.pod-template-hash=a":                                                      "podLabels must not set",
 		required + "--set api.replicas=2":                                                                     "requires postgresql.url",
 		required + "--set postgresql.url=postgres://zae:s3cret@db/zae":                                        "must not contain a password",
 		required + "--set api.enabled=false,operator.enabled=false":                                           "all components are disabled",
@@ -151,6 +158,16 @@ func TestExport_RejectsInvalidInput(t *testing.T) {
 	} {
 		if out, err := export(t, flags); err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "s3cret") || out != "" {
 			t.Errorf("%s: got %v, want %q", flags, err, want)
+		}
+	}
+}
+
+func TestExport_CRDsNeedNoValues(t *testing.T) {
+	t.Parallel()
+	for flags, want := range map[string]int{"": 4, "--set services.enabled=true,templates.enabled=true": 15} {
+		out, err := export(t, "--export=crds "+flags)
+		if got := strings.Count(out, "\nkind: "+kindCRD); err != nil || got != want {
+			t.Errorf("%q: got %d CRDs and %v, want %d", flags, got, err, want)
 		}
 	}
 }

@@ -24,7 +24,9 @@ func (in *installation) moveJob(service *services.Service) (*batchv1.Job, error)
 	if err != nil {
 		return nil, err
 	}
-	template.Labels = map[string]string{datacopy.LabelCopy: service.Name, labelAttempt: rand.Text()}
+	delete(template.Labels, nameLabel) // podLabels remain
+	template.Labels[datacopy.LabelCopy] = service.Name
+	template.Labels[labelAttempt] = rand.Text()
 	pod := &template.Spec
 	pod.RestartPolicy = corev1.RestartPolicyNever
 	pod.AutomountServiceAccountToken = new(false)

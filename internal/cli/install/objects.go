@@ -19,6 +19,7 @@ import (
 const (
 	operatorName = "zae-operator"
 	apiName      = "zae-api"
+	apiContainer = "api"
 	servicesName = "zae-services"
 	addonCRD     = "zaentrumaddons.zaentrum.io"
 	platformCRD  = "zaentrums.zaentrum.io"

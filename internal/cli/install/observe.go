@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -29,6 +30,10 @@ type installation struct {
 	addresses         []addressChange
 	certificates      *certificatePlan // nil if zae requests none
 	move              *databaseMove    // planned by preflight, or nil
+	strategy          apiStrategy
+	lastReady         int          // the latest revision that is known to have worked, or zero
+	deniedReads       []permission // reported by preflight
+	publishedCRDs     []target     // that the caller can use, but not read
 
 	kubeContext, archivePath string // for the hint about a missing image
 	details                  bool
@@ -76,7 +81,11 @@ func prepare(ctx context.Context, a *cmdutil.App, o *installOptions) (in *instal
 	if err := spareForeign(ctx, in.Release, in.desired.Objects); err != nil {
 		return nil, err
 	}
-	return in, cmdutil.KubeError(in.observe(ctx, o.takeOver))
+	if err := in.observe(ctx, o.takeOver); err != nil {
+		return nil, cmdutil.KubeError(err)
+	}
+	in.findLastReady()
+	return in, cmdutil.KubeError(in.chooseStrategy(ctx, o.wait))
 }
 
 // spareForeign keeps the plan and Helm from deleting objects of the release that now belong to another controller.
@@ -108,13 +117,15 @@ func (in *installation) skipExistingPlatform(ctx context.Context) error {
 		}
 	}
 	platforms, err := list(ctx, in.Kube, platformKind, client.InNamespace(in.Namespace))
-	if err != nil {
+	if apierrors.IsForbidden(err) {
+		in.deniedReads = append(in.deniedReads, permissionFor("list", platformKind, in.Namespace))
+	} else if err != nil {
 		return err
 	}
 	for _, platform := range platforms {
 		disable("platform.create", platform.Unstructured())
 	}
-	media, err := get(ctx, in.Kube, manifest.ID{APIVersion: "v1", Kind: kindPVC, Namespace: in.Namespace, Name: "media"})
+	media, err := in.read(ctx, manifest.ID{APIVersion: "v1", Kind: kindPVC, Namespace: in.Namespace, Name: "media"})
 	disable("platform.media.create", media)
 	return err
 }
@@ -122,9 +133,16 @@ func (in *installation) skipExistingPlatform(ctx context.Context) error {
 func (in *installation) observe(ctx context.Context, takeOver []string) error {
 	for _, o := range slices.Concat(manifest.Set{namespaceObject(in.Namespace)}, in.desired.CRDs, in.desired.Objects) {
 		live, err := get(ctx, in.Kube, o.QualifiedID())
+		if apierrors.IsForbidden(err) {
+			if err := in.observeUnreadable(ctx, o); err != nil {
+				return err
+			}
+			continue
+		}
 		if err != nil {
 			return err
 		}
+
 		t := target{o, live, classify(o, live, in.Key)}
 		if t.state == foreign && slices.ContainsFunc(takeOver, func(name string) bool { return takeovers[name] == o.ID() }) {
 			t.state = takenOver
@@ -134,6 +152,38 @@ func (in *installation) observe(ctx context.Context, takeOver []string) error {
 		}
 	}
 	return nil
+}
+
+// observeUnreadable handles an object that the caller may not read. Only zae's namespace and its CRDs work that way.
+func (in *installation) observeUnreadable(ctx context.Context, o manifest.Object) error {
+	id := o.QualifiedID()
+	if id == namespaceObject(in.Namespace).ID() {
+		return nil
+	}
+
+	if helmcmd.Index(in.desired.CRDs, id) >= 0 {
+		published, err := in.publishedCRD(ctx, o)
+		if err != nil {
+			return err
+		}
+		if published != nil {
+			in.publishedCRDs = append(in.publishedCRDs, target{o, published, classify(o, published, in.Key)})
+			return nil
+		}
+	}
+
+	in.deniedReads = append(in.deniedReads, permissionFor("get", id.GVK(), id.Namespace))
+	in.targets = append(in.targets, target{Object: o, state: absent})
+	return nil
+}
+
+// read is like get, but leaves a missing permission to the preflight, which lists them all.
+func (in *installation) read(ctx context.Context, id manifest.ID) (*unstructured.Unstructured, error) {
+	live, err := get(ctx, in.Kube, id)
+	if apierrors.IsForbidden(err) {
+		in.deniedReads = append(in.deniedReads, permissionFor("get", id.GVK(), id.Namespace))
+	}
+	return live, ignoreForbidden(err)
 }
 
 // usableAsIs reports whether zae can use an existing object without changing it.

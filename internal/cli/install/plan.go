@@ -60,7 +60,7 @@ func (in *installation) plan(ctx context.Context) (installPlan, error) {
 	if err != nil {
 		return plan, err
 	}
-	plan.releasePlan = newReleasePlan(objects, slices.Concat(effects, ofDatabase))
+	plan.releasePlan = newReleasePlan(objects, slices.Concat(effects, ofDatabase, in.strategyEffects(), in.bindingEffects()))
 	return plan, nil
 }
 
@@ -111,8 +111,7 @@ func (in *installation) interruption() string {
 		}
 		return ""
 	}
-	scaledDown := func(deployment map[string]any) bool { return fmt.Sprint(field(deployment, "spec.replicas")) == "0" }
-	rolls := slices.ContainsFunc(in.changedFields(*api), func(path string) bool { return strings.HasPrefix(path, "spec.template") })
+	rolls := in.replacesPods(*api)
 	switch {
 	case in.move != nil:
 		return "all applications are unavailable while zae's database moves to " + in.move.service.String() + ", usually for under a minute"
@@ -122,9 +121,24 @@ func (in *installation) interruption() string {
 		return stopped
 	case rolls && api.UsesRecreate():
 		return "all applications are unavailable while the API server restarts"
+	case in.strategy.mayRecreate && in.strategy.quotaIsFull:
+		return "all applications are unavailable while the API server restarts, because the quota has no room for a second one"
+	case rolls && in.usedSQLite() && serverFlags(api.live.Object)["--shutdown-delay"] == nil:
+		return "requests can fail for a few seconds, because the running API server stops without a delay"
 	}
 	return ""
 }
+
+func scaledDown(deployment map[string]any) bool {
+	return fmt.Sprint(field(deployment, "spec.replicas")) == "0"
+}
+
+// replacesPods reports whether a Deployment is new, or gets another pod template.
+func (in *installation) replacesPods(deployment target) bool {
+	return deployment.live == nil || slices.ContainsFunc(in.changedFields(deployment), inPodTemplate)
+}
+
+func inPodTemplate(path string) bool { return strings.HasPrefix(path, "spec.template") }
 
 func change(action templates.Action, id manifest.ID, fields []string) templates.Change {
 	if id.Kind == kindCRD && len(fields) > 0 {

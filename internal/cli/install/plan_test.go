@@ -3,11 +3,49 @@ package install
 import (
 	"strings"
 	"testing"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
 )
+
+// newUpgrade plans a change of values on a fake cluster, whose release has no drift.
+func newUpgrade(t *testing.T, previous, desired string, objects ...client.Object) *preflight {
+	t.Helper()
+	const url = "url: 'http://zae.localhost', "
+	before, _ := newPreflight(t, url+previous)
+	p, _ := newPreflight(t, url+desired, objects...)
+	p.Stored = before.desired
+	for _, o := range p.desired.Objects {
+		next := target{Object: o}
+		if live, found := p.Stored.Objects.Find(o.ID()); found {
+			next.live = live.Unstructured()
+		}
+		p.targets = append(p.targets, next)
+	}
+	return p
+}
+
+func TestPlan_AnnouncesClusterAdmin(t *testing.T) {
+	t.Parallel()
+	const services = "services: {enabled: true}"
+	for _, tc := range []struct {
+		previous, desired string
+		want              bool
+	}{
+		{"", services, true},
+		{services, "services: {enabled: true, namespace: other}", true},
+		{services, services, false},
+		{"", "templates: {enabled: true}", false},
+	} {
+		effects := newUpgrade(t, tc.previous, tc.desired).bindingEffects()
+		if got := len(effects) == 1 && effects[0].Widens; got != tc.want {
+			t.Errorf("%+v: got %+v", tc, effects)
+		}
+	}
+}
 
 func TestPlan_AnnouncesDowntime(t *testing.T) {
 	t.Parallel()
-	const url, postgres = "url: 'https://media.example.org', ", "postgresql: {url: 'postgres://zae@db/zae'}, "
+	const postgres = "postgresql: {url: 'postgres://zae@db/zae'}, "
 	const newFlag = "apps: {sessionLifetime: 1h}"
 	for _, tc := range []struct{ previous, desired, want string }{
 		{"", newFlag, "while the API server restarts"},
@@ -19,16 +57,7 @@ func TestPlan_AnnouncesDowntime(t *testing.T) {
 		{"api: {enabled: false}", "", ""},
 		{"api: {replicas: 0}", newFlag, ""},
 	} {
-		before, _ := newPreflight(t, url+tc.previous)
-		p, _ := newPreflight(t, url+tc.desired)
-		p.Stored = before.desired
-		for _, o := range p.desired.Objects {
-			next := target{Object: o}
-			if live, found := p.Stored.Objects.Find(o.ID()); found {
-				next.live = live.Unstructured()
-			}
-			p.targets = append(p.targets, next)
-		}
+		p := newUpgrade(t, tc.previous, tc.desired)
 		if got := p.interruption(); !strings.Contains(got, tc.want) || (got == "") != (tc.want == "") {
 			t.Errorf("from %q to %q: got %q, want %q", tc.previous, tc.desired, got, tc.want)
 		}

@@ -39,14 +39,7 @@ func (in *installation) checkPortForward(ctx context.Context, a *cmdutil.App, o 
 			return err
 		}
 	}
-	var args []string
-	if o.Kube.Kubeconfig != "" {
-		args = append(args, "--kubeconfig", o.Kube.Kubeconfig)
-	}
-	if o.Kube.Context != "" {
-		args = append(args, "--context", o.Kube.Context)
-	}
-	args = append(args, "-n", in.Namespace, "port-forward", "svc/"+apiName, port+":80")
+	args := append(o.clusterFlags("--context"), "-n", in.Namespace, "port-forward", "svc/"+apiName, port+":80")
 	a.Err.Printf("Keep this running in another terminal:\n  %s\n", client.ShellLoop(ui.CommandLine("kubectl", args...)))
 	return nil
 }

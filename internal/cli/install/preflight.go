@@ -39,9 +39,13 @@ func (in *installation) preflight(ctx context.Context, a *cmdutil.App, o *instal
 	for _, check := range []func(context.Context) error{
 		p.checkVersion, p.checkCRDVersions, p.checkPermissions, p.checkAdmission, p.checkStorage, p.checkImage, p.checkIssuer, p.checkOtherOperators, p.checkLeases,
 		p.checkDatabase, p.checkReferences, p.checkBackupSecret, p.checkRoutes, p.checkCertificates, p.checkWildcardHost, p.checkUnmanaged,
-		p.findAddressChanges, p.checkOpenShift, p.checkNetworkPolicies,
+		p.findAddressChanges, p.checkOpenShift, p.checkNetworkPolicies, p.checkPublishedCRDs, p.checkPods, p.checkServicesController,
 	} {
-		if err := check(ctx); err != nil {
+		err := check(ctx)
+		if p.forbidden { // checkPermissions has listed what is missing
+			err = ignoreForbidden(err)
+		}
+		if err != nil {
 			return cmdutil.KubeError(err)
 		}
 	}
@@ -147,6 +151,9 @@ func (p *preflight) checkImage(ctx context.Context) error {
 		fix := "pass --image, --image-archive or --push-image"
 		if deploy.Image != "" {
 			fix += ", or --unset image for this release's own"
+		}
+		if isNewer(p.Stored.AppVersion, p.desired.AppVersion) {
+			fix = "use the CLI of " + p.Stored.AppVersion + "; only to downgrade the servers, " + fix
 		}
 		p.fail(fmt.Sprintf("this is zae %s, but the image is still the one installed with %s", p.desired.AppVersion, p.Stored.AppVersion), fix)
 		return nil

@@ -57,3 +57,18 @@ func TestPreflight_Cluster(t *testing.T) {
 		}
 	}
 }
+
+func TestPreflight_ServicesController(t *testing.T) {
+	t.Parallel()
+	other := parse(t, "apiVersion: apps/v1, kind: Deployment, spec: {template: {spec: {containers: [{args: [serve-operator]}]}}}, "+
+		"metadata: {name: zae-services, namespace: other, labels: {app.kubernetes.io/name: zae-services}}")
+	p, out := newPreflight(t, "url: 'https://zae.invalid', services: {enabled: true}", other.Unstructured())
+	p.Key.Name = releaseName
+
+	err := p.checkServicesController(t.Context())
+	for _, want := range []string{"Deployment/other/zae-services already manages", "ClusterRole cluster-admin does not exist"} {
+		if err != nil || !strings.Contains(out.String(), want) {
+			t.Errorf("got %v and %q, want %q", err, out, want)
+		}
+	}
+}

@@ -60,9 +60,6 @@ func (in *installation) overview() ui.Table {
 		issuer += " (the bundled provider)"
 	}
 	t.Field("sign-in", issuer)
-	if deploys(in.desired, servicesName) {
-		t.Field("services", "their controller is cluster-admin, to install operators")
-	}
 	var volumes []string
 	for _, o := range in.desired.Objects {
 		if o.ID().Kind == kindPVC {
@@ -85,8 +82,10 @@ func (in *installation) differences(effects []effect.Effect) ui.Table {
 		change := e.Subject + ": " + e.From + " → " + e.To
 		if e.To == "" {
 			change = e.Subject + " (value not shown)"
-		} else if e.From == unset || e.Subject == "image" {
+		} else if e.From == unset {
 			change = e.Subject + ": " + in.shorten(e.To)
+		} else if e.Subject == "image" {
+			change = e.Subject + ": " + in.shorten(e.From) + " → " + in.shorten(e.To)
 		}
 		t.Row(ui.Style(ui.Changed, "set"), change)
 	}

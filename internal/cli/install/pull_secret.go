@@ -11,11 +11,12 @@ import (
 	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
+	"zaentrum.io/zae/internal/kube/apply/health"
 	"zaentrum.io/zae/internal/values"
 )
 
 // pullSecret holds the login of --store-registry-login. It is outside the release, so that no plan or value has the password.
-const pullSecret = "zae-registry-login"
+const pullSecret = health.StoredLoginSecret
 
 // addPullSecret reads the user's login, and returns the values with pullSecret, if the login is to be stored.
 func (p *imagePush) addPullSecret(tree map[string]any) (_ map[string]any, err error) {

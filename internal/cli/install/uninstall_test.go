@@ -100,7 +100,7 @@ func TestUninstall_PlansAndKeptValues(t *testing.T) {
 	const install = required + "--yes --wait=false --skip-issuer-check "
 	const database = "postgres://zae@db.invalid/zae"
 	c.run(NewInstall, install+"--set services.enabled=true,platform.media.create=false,postgresql.url="+database+",postgresql.passwordSecret.name=db",
-		"Plan for zaentrum/zae on "+c.name, "zae installed")
+		"Plan for zaentrum/zae on "+c.name, "zae installed", "Wider access the services controller becomes cluster-admin")
 	c.run(NewInstall, install+"--dry-run", "0 add, 0 update")
 	c.create("apiVersion: services.zaentrum.io/v1alpha1, kind: PostgresCluster, metadata: {name: main, finalizers: [example.com/hold]}, spec: {}")
 	const addon = "apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, spec: {chart: {ref: 'oci://registry.invalid/a', version: 1.0.0}}, metadata: "
@@ -151,4 +151,6 @@ func TestUninstall_PlansAndKeptValues(t *testing.T) {
 	}
 	c.run(NewUninstall, "--yes --timeout 1m --delete-data", "!install values", "zae uninstalled")
 	c.run(NewInstall, install+"--dry-run --details", "!zae uninstall kept", "add PersistentVolumeClaim/zaentrum/zae-api-registry")
+
+	c.checkNamespaceOwner(install)
 }

@@ -52,6 +52,32 @@ func (in *installation) valueEffects() (effects []effect.Effect) {
 	return effects
 }
 
+// bindingEffects reports each binding to cluster-admin that the plan creates, or whose subjects it changes.
+func (in *installation) bindingEffects() (effects []effect.Effect) {
+	for _, t := range in.targets {
+		if text(t.Tree, "roleRef.name") != clusterAdmin {
+			continue
+		}
+		same := func(path string) bool { return encode(field(t.live.Object, path)) == encode(field(t.Tree, path)) }
+		if t.live != nil && same("roleRef") && same("subjects") {
+			continue
+		}
+
+		e := effect.Effect{
+			Kind:    effect.Access,
+			Subject: t.ID().String(),
+			To:      clusterAdmin,
+			Widens:  true,
+			Message: "the services controller becomes cluster-admin, to install operators",
+		}
+		if in.Record != nil {
+			e.Hint = "to avoid that, set services.enabled=false or services.clusterRole"
+		}
+		effects = append(effects, e)
+	}
+	return effects
+}
+
 // setting formats a value, or returns "" if it is empty.
 func setting(values map[string]any, path string) string {
 	value := field(values, path)

@@ -3,6 +3,7 @@ package install
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -66,12 +67,13 @@ func awaitWith(ctx context.Context, a *cmdutil.App, timeout time.Duration, hint 
 	return err
 }
 
-func (in *installation) awaitReady(ctx context.Context, a *cmdutil.App, timeout time.Duration) error {
+func (in *installation) awaitReady(ctx context.Context, a *cmdutil.App, o *installOptions) error {
+	timeout := o.timeout
 	if err := in.replacePodsWithoutImage(ctx); err != nil {
 		return cmdutil.KubeError(err)
 	}
 	if err := in.awaitRollout(ctx, a, timeout); err != nil {
-		return err
+		return in.explainFailure(ctx, a, o, err)
 	}
 	if err := in.awaitCertificates(ctx, a, timeout); err != nil {
 		return err
@@ -82,9 +84,10 @@ func (in *installation) awaitReady(ctx context.Context, a *cmdutil.App, timeout 
 	return in.checkBackupStorage(ctx, a, timeout)
 }
 
+const hintRunAgain = "the release was applied; correct the problem and run zae install again"
+
 // awaitRollout waits for the release's Deployments. It fails early if one of them stays stalled.
 func (in *installation) awaitRollout(ctx context.Context, a *cmdutil.App, timeout time.Duration) error {
-	const hint = "the release was applied; correct the problem and run zae install again. kubectl describe pod shows details"
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	var stalled watch.Timer[bool]
@@ -96,7 +99,11 @@ func (in *installation) awaitRollout(ctx context.Context, a *cmdutil.App, timeou
 			in.progress(a)(reason)
 		}
 	}
-	return awaitWith(ctx, a, timeout, hint, report, func() (_ string, err error) {
+	return awaitWith(ctx, a, timeout, hintRunAgain, report, func() (_ string, err error) {
+		if err := in.adjustStrategy(ctx, a); err != nil {
+			return "", err
+		}
+
 		now := a.Process.Now()
 		worst, err = in.worstRollout(ctx, now)
 		if err != nil {
@@ -107,7 +114,7 @@ func (in *installation) awaitRollout(ctx context.Context, a *cmdutil.App, timeou
 			stop(in.imageNotLoaded())
 		}
 		if stalled.Lasted(worst.Stalled, now, a.Timing.Degraded) {
-			stop(fault.New(fault.NotReady, "%s", worst.Reason).WithHint(hint))
+			stop(fault.New(fault.NotReady, "%s", worst.Reason).WithHint(hintRunAgain))
 		}
 		return worst.Reason, err
 	})
@@ -140,11 +147,46 @@ func (in *installation) rollout(ctx context.Context, id manifest.ID, now time.Ti
 	if live == nil {
 		return health.Rollout{Reason: "not found"}, err
 	}
+	pods, err := in.podsOf(ctx, id)
+	if ignoreForbidden(err) != nil {
+		return health.Rollout{}, err
+	}
+
+	r := health.AssessRollout(live, pods, in.desired.Objects, now)
+	if r.Stalled && health.BlockedByQuota(live) {
+		r.Stalled = !in.expectsRoom(ctx, manifest.Object{Tree: live.Object})
+	}
+	if r.Failing && in.rejectsNewSettings(id, pods) {
+		r.Stalled = true
+	}
+	return r, nil
+}
+
+// podsOf returns the pods of one of the release's Deployments, the newest first.
+func (in *installation) podsOf(ctx context.Context, id manifest.ID) ([]*corev1.Pod, error) {
 	var found corev1.PodList
-	err = in.Kube.List(ctx, &found, client.InNamespace(id.Namespace), client.MatchingLabels{nameLabel: id.Name})
+	err := in.Kube.List(ctx, &found, client.InNamespace(id.Namespace), client.MatchingLabels{nameLabel: id.Name})
 	var pods []*corev1.Pod
 	for i := range found.Items {
 		pods = append(pods, &found.Items[i])
 	}
-	return health.AssessRollout(live, pods, in.desired.Objects, now), ignoreForbidden(err)
+	slices.SortFunc(pods, func(a, b *corev1.Pod) int { return b.CreationTimestamp.Compare(a.CreationTimestamp.Time) })
+	return pods, err
+}
+
+// rejectsNewSettings reports whether a server that this run has changed keeps exiting with a usage error. An unchanged
+// one is awaited, because the user may have corrected a Secret since its last start.
+func (in *installation) rejectsNewSettings(id manifest.ID, pods []*corev1.Pod) bool {
+	const usageExitCode = 2
+	exitsWithUsageError := func(c corev1.ContainerStatus) bool {
+		last := c.LastTerminationState.Terminated
+		return !c.Ready && last != nil && last.ExitCode == usageExitCode
+	}
+	if len(pods) == 0 || !slices.ContainsFunc(pods[0].Status.ContainerStatuses, exitsWithUsageError) {
+		return false
+	}
+
+	return slices.ContainsFunc(in.targets, func(t target) bool {
+		return t.QualifiedID() == id && serverArgs(t.Tree) != nil && in.replacesPods(t)
+	})
 }

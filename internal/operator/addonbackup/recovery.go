@@ -29,7 +29,7 @@ const allValuesKey = "all-"
 // clusterValues describe the lost cluster, or volumes that the new installation has already created.
 var clusterValues = []string{
 	"image", "imagePullSecrets", "hostAliases", "nodeSelector", "affinity", "api.storage", "apps.ingressIP", "dex.createCRDs",
-	"ingress.className", "platform.create", "platform.media", "portForward", "backup",
+	"ingress.className", "platform.create", "platform.media", "portForward", "backup", "api.strategy",
 }
 
 // usesService reports whether values keep zae's database in a service, which is lost with its cluster.

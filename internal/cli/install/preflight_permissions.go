@@ -1,0 +1,177 @@
+package install
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	authorizationv1 "k8s.io/api/authorization/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/dex"
+)
+
+type permission = authorizationv1.ResourceAttributes
+
+func permissionFor(verb string, kind schema.GroupVersionKind, namespace string) permission {
+	resource, _ := meta.UnsafeGuessKindToResource(kind) // the CRD may not exist yet
+	return permission{Verb: verb, Group: resource.Group, Resource: resource.Resource, Namespace: namespace}
+}
+
+var verbsOfAction = map[templates.Action][]string{
+	templates.ActionCreate: {"create", "patch"},
+	templates.ActionUpdate: {"patch"},
+	templates.ActionDelete: {"delete"},
+	actionAdopt:            {"patch"},
+	actionTakeOver:         {"update"},
+}
+
+// checkPermissions lists all that the caller lacks: to read the objects, to carry out the plan, to write Helm's release
+// Secrets, and to grant zae's roles.
+func (p *preflight) checkPermissions(ctx context.Context) error {
+	needed := sets.New(
+		permission{Verb: "create", Resource: "secrets", Namespace: p.Namespace},
+		permission{Verb: "update", Resource: "secrets", Namespace: p.Namespace},
+	)
+	for _, c := range p.planObjects().Changes {
+		for _, verb := range verbsOfAction[c.Action] {
+			needed.Insert(permissionFor(verb, schema.FromAPIVersionAndKind(c.APIVersion, c.Kind), c.Namespace))
+		}
+	}
+	for _, t := range p.targets {
+		granted, err := p.neededToGrant(ctx, t)
+		if err != nil {
+			return err
+		}
+		needed.Insert(granted...)
+	}
+
+	missing := slices.Clone(p.deniedReads)
+	for need := range needed {
+		allowed, err := p.allowed(ctx, need)
+		if err != nil {
+			return err
+		}
+		if !allowed {
+			missing = append(missing, need)
+		}
+	}
+	if len(missing) == 0 {
+		p.pass("permissions")
+		return nil
+	}
+
+	p.forbidden = true
+	p.fail("you lack these permissions:", describePermissions(missing)...)
+	if fixes := p.waysAround(missing); len(fixes) > 0 {
+		p.report(ui.Normal, "hint", "to install in one namespace:", fixes...)
+	}
+	return nil
+}
+
+func (p *preflight) allowed(ctx context.Context, need permission) (bool, error) {
+	review := &authorizationv1.SelfSubjectAccessReview{}
+	review.Spec.ResourceAttributes = &need
+	err := p.Kube.Create(ctx, review)
+	return review.Status.Allowed, err
+}
+
+// neededToGrant returns the permissions in a role that the plan writes. Kubernetes requires the caller to hold them,
+// unless they may escalate.
+func (p *preflight) neededToGrant(ctx context.Context, t target) ([]permission, error) {
+	id := t.QualifiedID()
+	isRole := id.Kind == "Role" || id.Kind == "ClusterRole"
+	if !isRole || (t.live != nil && len(p.changedFields(t)) == 0) {
+		return nil, nil
+	}
+
+	escalate := permissionFor("escalate", id.GVK(), id.Namespace)
+	escalate.Name = id.Name
+	if allowed, err := p.allowed(ctx, escalate); err != nil || allowed {
+		return nil, err
+	}
+
+	var role rbacv1.ClusterRole
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(t.Tree, &role); err != nil {
+		return nil, err
+	}
+	var granted []permission
+	for _, rule := range role.Rules {
+		granted = append(granted, expandRule(rule, id.Namespace)...)
+	}
+	return granted, nil
+}
+
+func expandRule(rule rbacv1.PolicyRule, namespace string) (all []permission) {
+	names := rule.ResourceNames
+	if len(names) == 0 {
+		names = []string{""}
+	}
+
+	for _, group := range rule.APIGroups {
+		for _, path := range rule.Resources {
+			one := permission{Group: group, Namespace: namespace}
+			one.Resource, one.Subresource, _ = strings.Cut(path, "/")
+			for _, verb := range rule.Verbs {
+				for _, name := range names {
+					one.Verb = verb
+					one.Name = name
+					all = append(all, one)
+				}
+			}
+		}
+	}
+	return all
+}
+
+// describePermissions returns a line for each resource, in the notation of kubectl create role.
+func describePermissions(permissions []permission) (lines []string) {
+	verbs := map[string][]string{}
+	for _, need := range permissions {
+		resource := schema.GroupResource{Group: need.Group, Resource: need.Resource}.String()
+		if need.Subresource != "" {
+			resource += "/" + need.Subresource
+		}
+		if need.Namespace != "" {
+			resource += " in " + need.Namespace
+		}
+		verbs[resource] = append(verbs[resource], need.Verb)
+	}
+
+	for _, resource := range slices.Sorted(maps.Keys(verbs)) {
+		distinct := sets.List(sets.New(verbs[resource]...))
+		lines = append(lines, strings.Join(distinct, ",")+" "+resource)
+	}
+	return lines
+}
+
+// waysAround returns what makes the missing permissions outside zae's namespace unnecessary.
+func (p *preflight) waysAround(missing []permission) []string {
+	fixes := sets.New[string]()
+	for _, need := range missing {
+		switch {
+		case need.Resource == "customresourcedefinitions":
+			fixes.Insert(fixCRDs)
+			if deploys(p.desired, dex.Name) {
+				fixes.Insert("pass --issuer, or set dex.createCRDs=false if Dex's CRDs exist")
+			}
+		case need.Namespace == metav1.NamespaceDefault && need.Namespace != p.Namespace:
+			fixes.Insert("set operator.apiServerEndpoints=false")
+		case need.Resource == "clusterrolebindings":
+			for _, path := range []string{"services.enabled", "services.useExisting", "templates.enabled", "operator.allNamespaces"} {
+				if field(p.spec.Values, path) == true {
+					fixes.Insert("set " + path + "=false")
+				}
+			}
+		}
+	}
+	return sets.List(fixes)
+}

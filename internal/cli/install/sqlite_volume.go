@@ -1,0 +1,60 @@
+package install
+
+import (
+	"context"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// volumeState tells whether two pods can use the SQLite volume at once.
+type volumeState int
+
+const (
+	volumeExclusive volumeState = iota // they cannot, or that is unknown
+	volumeUnbound
+	volumePinned // they can, and both would run on one node
+)
+
+func (in *installation) sqliteVolume(ctx context.Context) (volumeState, error) {
+	var claim corev1.PersistentVolumeClaim
+	if err := in.getLocal(ctx, sqliteClaim, &claim); err != nil {
+		return volumeExclusive, ignoreForbidden(err)
+	}
+	if claim.Status.Phase != corev1.ClaimBound {
+		return volumeUnbound, nil
+	}
+	if slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteOncePod) {
+		return volumeExclusive, nil
+	}
+
+	var volume corev1.PersistentVolume
+	if err := in.Kube.Get(ctx, client.ObjectKey{Name: claim.Spec.VolumeName}, &volume); err != nil {
+		return volumeExclusive, ignoreForbidden(ignoreAbsent(err))
+	}
+	if namesOneHost(volume.Spec.NodeAffinity) {
+		return volumePinned, nil
+	}
+	return volumeExclusive, nil
+}
+
+// namesOneHost reports whether all terms, which are alternatives, require the same hostname.
+func namesOneHost(affinity *corev1.VolumeNodeAffinity) bool {
+	if affinity == nil || affinity.Required == nil {
+		return false
+	}
+
+	hosts := sets.New[string]()
+	for _, term := range affinity.Required.NodeSelectorTerms {
+		i := slices.IndexFunc(term.MatchExpressions, func(r corev1.NodeSelectorRequirement) bool {
+			return r.Key == corev1.LabelHostname && r.Operator == corev1.NodeSelectorOpIn
+		})
+		if i < 0 {
+			return false
+		}
+		hosts.Insert(term.MatchExpressions[i].Values...)
+	}
+	return hosts.Len() == 1
+}
