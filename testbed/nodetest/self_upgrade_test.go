@@ -88,7 +88,7 @@ func (h *harness) failAndReturn(flags, cause string) {
 }
 
 // upgradeDuringUpload starts an upload once the release is applied, and continues it for 30 seconds after the old pod
-// was told to stop.
+// begins to terminate.
 func (v *appVisit) upgradeDuringUpload(flags string) {
 	old := v.list("pod", apiPods)[0]
 	generation := v.get("deploy/zae-api", ".metadata.generation")

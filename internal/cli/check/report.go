@@ -68,6 +68,9 @@ func (r *report) finish(a *cmdutil.App, out cmdutil.Format, withHints bool) erro
 	if err := a.Print(out, r, names, func() { r.print(a, withHints) }); err != nil || r.OK {
 		return err
 	}
+	if failed < 0 && stuck {
+		return fault.New(fault.NotReady, "an upgrade is stuck, and --strict is set").WithHint("correct its cause, then run zae install")
+	}
 	if failed < 0 {
 		return fault.New(fault.NotReady, "there are problems, and --strict is set").WithHint("follow their next steps, or see: zae problem silence --help")
 	}

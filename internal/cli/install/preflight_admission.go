@@ -3,6 +3,7 @@ package install
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -73,6 +74,9 @@ func (p *preflight) reportRefusedPod(deployment target, err error) {
 	name := deployment.ID().Name
 	switch {
 	case health.ExceedsQuota(err.Error()):
+		if p.rollsWithinItsShare(deployment) {
+			return
+		}
 		if name == apiName {
 			p.strategy.quotaIsFull = true
 		}
@@ -85,6 +89,13 @@ func (p *preflight) reportRefusedPod(deployment target, err error) {
 	default:
 		p.warn(fmt.Sprintf("cannot dry-run a pod of %s: %s", name, err), "check the cluster's admission webhooks")
 	}
+}
+
+// rollsWithinItsShare reports whether each new pod takes the place of an old one with the same resources.
+func (p *preflight) rollsWithinItsShare(deployment target) bool {
+	surges := encode(field(deployment.Tree, "spec.strategy.rollingUpdate.maxSurge")) != "0"
+	component := strings.TrimPrefix(deployment.ID().Name, "zae-")
+	return deployment.live != nil && !surges && !p.changes(component+".resources", component+".replicas")
 }
 
 // dryRunPod returns the error that creating a pod of the Deployment would cause.

@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// volumeState tells whether two pods can use the SQLite volume at once.
+// volumeState describes whether two pods can use the SQLite volume at once.
 type volumeState int
 
 const (

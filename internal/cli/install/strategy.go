@@ -140,7 +140,7 @@ func (in *installation) recreateIfBlocked(ctx context.Context, a *cmdutil.App) e
 		return err
 	}
 	a.Err.StatusLine("")
-	a.Err.Notef("there is no room for a second API server, so applications are unavailable whenever it restarts")
+	a.Err.Notef("there is no room for a second API server, so applications are unavailable while it restarts")
 	return nil
 }
 

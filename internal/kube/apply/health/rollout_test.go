@@ -172,3 +172,15 @@ func TestAssessRollout_PodsOutsideAddons(t *testing.T) {
 		}
 	}
 }
+
+func TestAssessRollout_NamesRefusedPullSecret(t *testing.T) {
+	live := applytest.Parse(t, deployment("d", "replicas: 1", rolling))[0].Unstructured()
+	for secret, want := range map[string]string{"pull": "Secret pull: check", health.StoredLoginSecret: "--store-registry-login"} {
+		p := pod(t, waitingStatus("ErrImagePull", "unauthorized"))
+		p.Labels = nil
+		p.Spec.ImagePullSecrets = []corev1.LocalObjectReference{{Name: secret}}
+		if got := health.AssessRollout(live, pods{p}, nil, now); !strings.Contains(got.Reason, want) {
+			t.Errorf("got %q, want %q", got.Reason, want)
+		}
+	}
+}
