@@ -66,7 +66,7 @@ func TestKeptData_KeepsVersionValuesAndKeys(t *testing.T) {
 // A server up to release 0.9.0 does not say what a request inherits, so the CLI finds that out.
 func TestKeptData_OnReleasedServer(t *testing.T) {
 	slow(t)
-	released := releaseDir(t, latestRelease)
+	released := releaseDir(t, release090)
 	for _, apps := range []bool{true, false} {
 		t.Run(fmt.Sprint("apps=", apps), func(t *testing.T) {
 			link := filepath.Join(t.TempDir(), "zae")

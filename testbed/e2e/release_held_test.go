@@ -3,13 +3,19 @@ package e2e
 import (
 	"crypto/rand"
 	"fmt"
+	"slices"
 	"strings"
 
 	"zaentrum.io/zae/testbed/internal/wait"
 )
 
-// familyTemplates has a parent with four children. Each child has the number of keys in %d, and three are too few for its own brake.
-const familyTemplates = `apiVersion: templates.zaentrum.io/v1alpha1
+const (
+	savedKeyLabel  = "templates.zaentrum.io/saved-key"
+	dataAnnotation = `templates.zaentrum.io/data: "true"`
+)
+
+// familyTemplate renders four instances of the Template member.
+const familyTemplate = `apiVersion: templates.zaentrum.io/v1alpha1
 kind: Template
 metadata: {name: family}
 spec:
@@ -18,63 +24,185 @@ spec:
     ---
     {apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, metadata: {name: member-{{ . }} }, spec: {templateRef: {name: member}}}
     {{- end }}
----
-apiVersion: templates.zaentrum.io/v1alpha1
+`
+
+// randomSecrets is a Template whose instances render Secrets with one random key each.
+type randomSecrets struct {
+	*upgradeHarness
+	name       string
+	annotation string
+}
+
+// render sets the number of Secrets in each instance.
+func (s randomSecrets) render(count int) {
+	s.Helper()
+	s.apply(fmt.Sprintf(`apiVersion: templates.zaentrum.io/v1alpha1
 kind: Template
-metadata: {name: member}
+metadata: {name: %[1]s}
 spec:
   gotemplate: |
-    {{- range until %d }}
+    {{- range until %[2]d }}
     ---
     apiVersion: v1
     kind: Secret
-    metadata: {name: {{ $.instance.name }}-{{ . }}, labels: {example.org/family: "true"}}
+    metadata: {name: {{ $.instance.name }}-{{ . }}, labels: {example.org/template: %[1]s}, annotations: { %[3]s } }
     stringData: {key: {{ randAlphaNum 32 | quote }} }
     {{- end }}
----
-apiVersion: templates.zaentrum.io/v1alpha1
-kind: TemplateInstance
-metadata: {name: family}
-spec: {templateRef: {name: family}}
-`
-
-// familyKeys describes the Secrets of the family's children.
-func (h *upgradeHarness) familyKeys() string {
-	h.Helper()
-	return h.kubectl("get", "secrets", "-l", "example.org/family", "-o", `jsonpath={range .items[*]}{.metadata.name}={.data.key} {end}`)
+`, s.name, count, s.annotation))
 }
 
-// holdParent makes release 0.9.0 hold the deletion of Secrets that are data only for their random keys, and returns those keys.
-func (h *upgradeHarness) holdParent() string {
-	h.Helper()
-	h.apply(fmt.Sprintf(familyTemplates, 3))
-	wait.For(h, "the children have their keys", func() error { return wait.Equal(len(strings.Fields(h.familyKeys())), 12) })
-	h.template("status", "family", "--wait")
-	h.waitField("secret/member-a-0", `.metadata.annotations.templates\.zaentrum\.io/data`, "true")
-	keys := h.familyKeys()
-
-	h.apply(fmt.Sprintf(familyTemplates, 0))
-	h.waitField("templateinstance/family", ".status.childBrake.engaged} {.status.heldPrune.count", "true 12")
-	return keys
+// keys describes the live Secrets of all instances.
+func (s randomSecrets) keys() string {
+	s.Helper()
+	return s.kubectl("get", "secrets", "-l", "example.org/template="+s.name,
+		"-o", `jsonpath={range .items[*]}{.metadata.name}={.data.key} {end}`)
 }
 
-// reconcileHeldFamily waits for a complete reconcile of each instance, which restores its message.
-func (h *upgradeHarness) reconcileHeldFamily() {
-	h.Helper()
-	for _, name := range []string{"member-a", "member-b", "member-c", "member-d", "family"} {
-		instance := "templateinstance/" + name
-		h.kubectl("patch", instance, "--subresource=status", "--type=merge", "-p", `{"status": {"message": "stale"}}`)
-		h.kubectl("annotate", "--overwrite", instance, "example.org/reconcile="+rand.Text())
-		wait.For(h, name+" asks for approval", func() error { return wait.Contains(h.get(instance, ".status.message"), "approval") })
+func (s randomSecrets) waitCount(count int) {
+	s.Helper()
+	wait.For(s, fmt.Sprintf("%s has %d Secrets", s.name, count), func() error {
+		return wait.Len(strings.Fields(s.keys()), count)
+	})
+}
+
+// deploy creates an instance of the Template root, and returns the keys once all Secrets exist.
+func (s randomSecrets) deploy(root string, total int) string {
+	s.Helper()
+	s.apply(fmt.Sprintf(`{apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance,
+  metadata: {name: %[1]s}, spec: {templateRef: {name: %[1]s}}}`, root))
+	s.waitCount(total)
+	s.template("status", root, "--wait")
+	return s.keys()
+}
+
+// revert renders the Secrets again, and expects their earlier keys.
+func (s randomSecrets) revert(count int, keys string) {
+	s.Helper()
+	s.render(count)
+	wait.For(s, "the keys of "+s.name+" have returned", func() error { return wait.Equal(s.keys(), keys) })
+}
+
+// checkHeld reconciles the instances, and checks that they still wait for an approval and have their keys.
+func (s randomSecrets) checkHeld(step, keys string, instances ...string) {
+	s.Helper()
+	for _, name := range instances {
+		s.reconcileInstance(name)
+		wait.For(s, name+" asks for approval", func() error {
+			return wait.Contains(s.get("templateinstance/"+name, ".status.message"), "approval")
+		})
 	}
-	h.waitField("templateinstance/family", ".status.heldPrune.count", "12")
+	if after := s.keys(); after != keys {
+		s.Fatalf("%s released a held deletion:\nbefore:\n%s\nafter:\n%s", step, keys, after)
+	}
 }
 
-// approveAndRevertFamily checks that an approval deletes the held Secrets, and that their keys return.
-func (h *upgradeHarness) approveAndRevertFamily(keys string) {
+// reconcileInstance waits for a complete reconcile, which restores the instance's message.
+func (h *upgradeHarness) reconcileInstance(name string) {
 	h.Helper()
-	h.checkOutput(h.template("approve", "family", "--yes"), "approved the deletion of 12 objects")
-	wait.For(h, "the held Secrets are deleted", func() error { return wait.Equal(h.familyKeys(), "") })
-	h.apply(fmt.Sprintf(familyTemplates, 3))
-	wait.For(h, "the keys have returned", func() error { return wait.Equal(h.familyKeys(), keys) })
+	instance := "templateinstance/" + name
+	h.kubectl("patch", instance, "--subresource=status", "--type=merge", "-p", `{"status": {"message": "stale"}}`)
+	h.kubectl("annotate", "--overwrite", instance, "example.org/reconcile="+rand.Text())
+	wait.For(h, name+" is reconciled", func() error { return wait.NotEqual(h.get(instance, ".status.message"), "stale") })
+}
+
+// releasedRemoval is a removal of Secrets that a release has held, or whose keys it has saved.
+type releasedRemoval struct {
+	// checkUnchanged runs after each restart of the controller.
+	checkUnchanged func(step string)
+	// finish approves any held deletion, and checks that the keys return when they are rendered again.
+	finish func()
+}
+
+// leaveRemovals uses each brake that a release has, and its saved keys.
+func (h *upgradeHarness) leaveRemovals(release string) []releasedRemoval {
+	h.Helper()
+	switch release {
+	case release080:
+		return nil
+	case release090: // a random key alone makes a Secret data, and a brake needs over 10 deletions
+		return []releasedRemoval{h.holdParent(3, "")}
+	default:
+		return []releasedRemoval{h.holdParent(1, dataAnnotation), h.holdData(), h.saveKey()}
+	}
+}
+
+// holdParent engages the brake for the data of children. perChild must be too few for a child's own brakes.
+func (h *upgradeHarness) holdParent(perChild int, annotation string) releasedRemoval {
+	h.Helper()
+	total := 4 * perChild
+	secrets := randomSecrets{upgradeHarness: h, name: "member", annotation: annotation}
+	secrets.render(perChild)
+	h.apply(familyTemplate)
+	keys := secrets.deploy("family", total)
+	h.waitField("secret/member-a-0", `.metadata.annotations.templates\.zaentrum\.io/data`, "true")
+
+	secrets.render(0)
+	h.waitBrake("family", "childBrake", total)
+
+	return releasedRemoval{
+		checkUnchanged: func(step string) {
+			secrets.checkHeld(step, keys, "member-a", "member-b", "member-c", "member-d", "family")
+			h.waitBrake("family", "childBrake", total)
+		},
+		finish: func() {
+			approved := h.template("approve", "family", "--yes")
+			h.checkOutput(approved, fmt.Sprintf("approved the deletion of %d objects", total))
+			secrets.waitCount(0)
+			secrets.revert(perChild, keys)
+		},
+	}
+}
+
+// holdData engages an instance's data brake, and then renders all but one Secret again. One deletion engages no brake,
+// so only the stored state holds it.
+func (h *upgradeHarness) holdData() releasedRemoval {
+	h.Helper()
+	secrets := randomSecrets{upgradeHarness: h, name: "braked", annotation: dataAnnotation}
+	secrets.render(3)
+	keys := secrets.deploy("braked", 3)
+
+	secrets.render(0)
+	h.waitBrake("braked", "dataBrake", 3)
+	secrets.render(2)
+	h.waitBrake("braked", "dataBrake", 1)
+
+	return releasedRemoval{
+		checkUnchanged: func(step string) {
+			secrets.checkHeld(step, keys, "braked")
+			h.waitBrake("braked", "dataBrake", 1)
+		},
+		finish: func() {
+			h.template("approve", "braked", "--yes")
+			secrets.waitCount(2)
+			secrets.revert(3, keys)
+		},
+	}
+}
+
+func (h *upgradeHarness) waitBrake(instance, brake string, held int) {
+	h.Helper()
+	h.waitField("templateinstance/"+instance, ".status."+brake+".engaged} {.status.heldPrune.count", fmt.Sprint("true ", held))
+}
+
+// saveKey prunes one of two Secrets that are not data.
+func (h *upgradeHarness) saveKey() releasedRemoval {
+	h.Helper()
+	secrets := randomSecrets{upgradeHarness: h, name: "retired"}
+	secrets.render(2)
+	keys := secrets.deploy("retired", 2)
+
+	secrets.render(1)
+	secrets.waitCount(1)
+	saved := h.list("secrets", savedKeyLabel)
+	h.must(wait.Len(saved, 1))
+
+	return releasedRemoval{
+		checkUnchanged: func(step string) {
+			h.reconcileInstance("retired")
+			if after := h.list("secrets", savedKeyLabel); !slices.Equal(after, saved) {
+				h.Fatalf("%s changed the saved keys from %q to %q", step, saved, after)
+			}
+		},
+		finish: func() { secrets.revert(2, keys) },
+	}
 }

@@ -39,8 +39,12 @@ func addRemovedAddons(t *testing.T, dir string) {
 	claimUID := h.get("pvc/ledger", ".metadata.uid")
 	h.checkOutput(h.zae(0, "addon", "list", "--kept"), "PersistentVolumeClaim/ledger .* role ledger-staff", "drafts-values-.* add REF --name drafts +users")
 
+	ledgerFlags := "" // since 0.10.0, the record lists the binding and the secret input
+	if release := filepath.Base(dir); release == release070 || release == release080 {
+		ledgerFlags = "--bind database=postgres/ledger --secret-ref token=" + removed.valuesSecret("ledger")
+	}
 	for name, flags := range map[string]string{
-		"ledger": "--bind database=postgres/ledger --secret-ref token=" + removed.valuesSecret("ledger"),
+		"ledger": ledgerFlags,
 		"drafts": "", // its secret input returns by itself
 	} {
 		h.pushRecordedChart(dir, name, "1.1.0")
@@ -54,6 +58,9 @@ func addRemovedAddons(t *testing.T, dir string) {
 		h.waitExcluded(name)
 	}
 	h.waitField("pvc/ledger", `.metadata.uid} {.metadata.annotations.zaentrum\.io/owner`, claimUID+" "+h.get("zaddon/ledger", ".metadata.uid")+"/ledger")
+	if h.secretValue("ledger-inputs", "database") != h.secretValue("ledger-postgres-connection", "uri") {
+		t.Error("ledger is not bound to its database")
+	}
 
 	t.Log("a database alone keeps the access rule")
 	addFeeds := "add " + h.pushRecordedChart(dir, "feeds", "1.1.0") + " --name feeds --bind database=postgres/feeds"

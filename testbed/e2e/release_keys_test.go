@@ -132,6 +132,11 @@ func (h *upgradeHarness) rollouts() string {
 
 func TestUpgradeFromRelease_Keys(t *testing.T) { upgradeKeys(t, latestRelease) }
 
+func TestUpgradeFromRelease_0_9_0_Keys(t *testing.T) {
+	slow(t)
+	upgradeKeys(t, release090)
+}
+
 func TestUpgradeFromRelease_0_8_0_Keys(t *testing.T) {
 	slow(t)
 	upgradeKeys(t, release080)
@@ -143,11 +148,7 @@ func upgradeKeys(t *testing.T, release string) {
 	h.deployAddonKeys()
 	templates := h.startController(&templatesLock, h.StartTemplates)
 	h.deployTemplateKeys(release)
-	hasHeldParent := release != release080 // which has no brake for parents
-	var heldKeys string
-	if hasHeldParent {
-		heldKeys = h.holdParent()
-	}
+	removals := h.leaveRemovals(release)
 	keys := h.deployedKeys()
 	rollouts := h.rollouts()
 	checkEqual := func(problem, before, after string) {
@@ -165,16 +166,15 @@ func upgradeKeys(t *testing.T, release string) {
 		h.reconcileKeyInstances()
 		checkEqual(step+" changed a key", keys, h.deployedKeys())
 		checkEqual(step+" rolled pods", rollouts, h.rollouts())
-		if hasHeldParent {
-			h.reconcileHeldFamily()
-			checkEqual(step+" released a held deletion", heldKeys, h.familyKeys())
+		for _, removal := range removals {
+			removal.checkUnchanged(step)
 		}
 	}
 
 	h.applyKeyInstances("second") // this rolls the pods, because checksum/config changes with any parameter
 	checkEqual("an unrelated parameter changed a key", keys, h.deployedKeys())
-	if hasHeldParent {
-		h.approveAndRevertFamily(heldKeys)
+	for _, removal := range removals {
+		removal.finish()
 	}
 }
 
@@ -184,6 +184,7 @@ func TestRecordRelease_TemplateKeys(t *testing.T) {
 	h := newUpgradeHarness(t, latestRelease)
 	h.startController(&templatesLock, h.StartTemplates)
 	h.deployTemplateKeys(latestRelease)
-	h.holdParent()
-	h.writeObjects(filepath.Join(dir, "template-objects.yaml"), "templates,templateinstances", "deploy,secrets -l templates.zaentrum.io/owner")
+	h.leaveRemovals(latestRelease)
+	h.writeObjects(filepath.Join(dir, "template-objects.yaml"),
+		"templates,templateinstances", "deploy,secrets -l templates.zaentrum.io/owner", "secrets -l "+savedKeyLabel)
 }

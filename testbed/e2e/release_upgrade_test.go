@@ -26,7 +26,8 @@ const (
 	release060    = "ed07d9c7"
 	release070    = "ac1d291a"
 	release080    = "3504a1b1"
-	latestRelease = "172a4002"
+	release090    = "172a4002"
+	latestRelease = "4ca1b493"
 )
 
 // releaseDir returns the checkout of a release, in which the Makefile has built bin/zae.
@@ -164,6 +165,11 @@ func TestUpgradeFromRelease_LatestWithoutDomain(t *testing.T) {
 	upgradeControllers(t, latestRelease, false)
 }
 
+func TestUpgradeFromRelease_0_9_0(t *testing.T) {
+	slow(t)
+	upgradeControllers(t, release090, true)
+}
+
 func TestUpgradeFromRelease_0_8_0(t *testing.T) {
 	slow(t)
 	upgradeControllers(t, release080, true)
@@ -219,7 +225,8 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 	firstImage := h.get("deploy/example", ".spec.template.spec.containers[0].image")
 	h.zae(0, "addon", "upgrade", "example", "--version", "1.3.0", "--yes", "--wait")
 	installPending := func() {}
-	if slices.Contains([]string{release070, release080, latestRelease}, release) { // earlier releases list other effects
+	// Earlier releases list other effects.
+	if slices.Contains([]string{release070, release080, release090, latestRelease}, release) {
 		installPending = h.leavePendingPlan()
 	}
 	h.waitJob("example", "example-migrate Complete")
@@ -259,8 +266,12 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 	if after := snapshot(); after != before {
 		t.Errorf("the upgrade changed objects:\nbefore:\n%s\nafter:\n%s", before, after)
 	}
-	wait.For(h, "CloudNativePG is reconfigured once, for the catalog's new values", func() error {
-		return wait.Equal(h.kubectl("get", "secrets", "-n", "cnpg-system", "-l", "name=cnpg", "-o", "jsonpath={.items[*].metadata.labels.version}"), "1 2")
+	revisions := "1"
+	if release != latestRelease { // 0.10.0 changed the catalog's values
+		revisions = "1 2"
+	}
+	wait.For(h, "CloudNativePG has the revisions "+revisions, func() error {
+		return wait.Equal(h.kubectl("get", "secrets", "-n", "cnpg-system", "-l", "name=cnpg", "-o", "jsonpath={.items[*].metadata.labels.version}"), revisions)
 	})
 
 	checkRoutes()
