@@ -183,7 +183,7 @@ describe('writes', () => {
 
   it('deletes without a key or body', async () => {
     const { api, sent } = instance([ok({ name: 'example', resource: true, keptValues: true, removed: [] })])
-    await api.remove('example', true, 4)
+    await api.remove('example', true, { generation: 4 })
     expect(sent[0]).toMatchObject({
       method: 'DELETE',
       path: '/api/portal/addon-charts/example?keepValues=true&generation=4',

@@ -208,6 +208,7 @@ export class Api {
 
   users = (query: Record<string, string>, signal?: AbortSignal) =>
     this.read<Users>(withQuery(`${root}/users`, query), signal)
+  user = (id: string) => this.read<User>(`${root}/users/${id}`)
   patchUser = (id: string, body: PatchUserRequest) =>
     this.write<User>({ method: 'PATCH', path: `${root}/users/${id}`, body })
   endUserSessions = async (id: string, session?: string) =>
@@ -262,13 +263,16 @@ export class Api {
   }
 
   /** Deletes the addon if it is still at this generation. DELETE is idempotent, so it needs no key. */
-  async remove(name: string, keepValues: boolean, generation: number, keepData?: boolean): Promise<DeleteAnswer> {
-    return readJson<DeleteAnswer>(
-      await this.send({
-        method: 'DELETE',
-        path: `${charts(name)}?keepValues=${keepValues}&generation=${generation}${keepData === undefined ? '' : `&keepData=${keepData}`}`,
-      }),
-    )
+  async remove(
+    name: string,
+    keepValues: boolean,
+    listed: Pick<Removal, 'generation' | 'uid'>,
+    keepData?: boolean,
+  ): Promise<DeleteAnswer> {
+    const query: Record<string, string> = { keepValues: String(keepValues), generation: String(listed.generation) }
+    if (listed.uid) query.uid = listed.uid
+    if (keepData !== undefined) query.keepData = String(keepData)
+    return readJson<DeleteAnswer>(await this.send({ method: 'DELETE', path: withQuery(charts(name), query) }))
   }
 
   async removeAddress(name: string): Promise<DeleteAnswer> {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Change } from '../api/types'
+import type { AddonRoute, Change } from '../api/types'
 import { addonOf } from '../testing/corpus'
 import { applyChange, rebase, type Draft } from './draft'
 
@@ -37,6 +37,36 @@ it.each([
   [{ n: 1, g: { x: 1, y: 2 } }, {}, { g: { y: 2 } }],
 ])('rebases %j onto %j', (ours, theirs, merged) => {
   expect(rebase({ ...empty, patch: { values: ours } }, { ...base, values: theirs })?.patch).toEqual({ values: merged })
+})
+
+const staff: AddonRoute = { mode: 'Isolated', access: 'Roles', roles: ['staff'] }
+const sales: AddonRoute = { ...staff, roles: ['staff', 'sales'] }
+const signedIn: AddonRoute = { mode: 'Isolated', access: 'SignedIn' }
+const shared: AddonRoute = { mode: 'Shared' }
+const pub = { publicPaths: ['/pub'] }
+const hooks = { publicPaths: ['/hooks'], passwords: true }
+
+it.each<[name: string, was: AddonRoute | undefined, ours: AddonRoute, theirs: AddonRoute, merged?: AddonRoute]>([
+  ['they closed a path', { ...staff, ...pub }, { ...sales, ...pub }, staff, sales],
+  ['they opened a path', sales, staff, { ...sales, ...hooks }, { ...staff, ...hooks }],
+  ['we closed a path', { ...staff, ...pub }, staff, { ...sales, ...pub }, sales],
+  [
+    'we cleared a restriction',
+    { ...staff, groups: ['a'] },
+    { ...staff, groups: [] },
+    { ...sales, groups: ['a'] },
+    { ...sales, groups: [] },
+  ],
+  ['they replaced the default access', { mode: 'Isolated' }, { ...signedIn, ...pub }, staff, { ...staff, ...pub }],
+  ['we changed the roles and they the access', staff, sales, signedIn, sales],
+  ['we changed the access and they the roles', staff, signedIn, sales, signedIn],
+  ['both isolated it', undefined, { ...signedIn, ...pub }, staff, { ...staff, ...pub }],
+  ['we shared it', staff, shared, { ...staff, ...hooks }, shared],
+  ['they shared it', staff, sales, shared, sales],
+  ['both made the same edit', staff, sales, { ...sales, ...hooks }, undefined],
+])('rebases a route after %s', (_, was, ours, theirs, merged) => {
+  const draft = { ...empty, base: { ...base, route: was }, patch: { route: ours } }
+  expect(rebase(draft, { ...base, route: theirs })?.patch.route).toEqual(merged)
 })
 
 it('does not rebase a rollback or a new addon', () => {

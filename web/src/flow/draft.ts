@@ -15,7 +15,7 @@ import type {
 import { isObject } from '../form/tree'
 import type { Route } from '../router'
 import { boundService } from './binding'
-import { sameRoute } from './route'
+import { mergeRoutes, sameRoute } from './route'
 
 /** A change that exists only in this tab's memory until the user confirms it. */
 export interface Draft {
@@ -156,7 +156,8 @@ export const canRebase = (draft: Draft) => draft.base !== undefined && !draft.ro
 export function rebase(draft: Draft, onto: AddonChart): Draft | undefined {
   if (!canRebase(draft)) return undefined
   const merged = mergeValues(draft.base?.values, draftInputs(draft).values, onto.values)
-  return applyChange({ ...draft, base: onto }, { values: isObject(merged) ? merged : {} })
+  const route = draft.patch.route && mergeRoutes(draft.base?.route, draft.patch.route, onto.route)
+  return applyChange({ ...draft, base: onto }, { values: isObject(merged) ? merged : {}, route })
 }
 
 /** A three-way merge in which our side wins where both changed the same value. */

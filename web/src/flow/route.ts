@@ -1,11 +1,11 @@
-import { deepEqual } from '../api/json'
+import { deepEqual, getOwn } from '../api/json'
 import type { AddonRoute } from '../api/types'
 import { sanitize } from '../ui/text'
 
 export const isIsolated = (route: AddonRoute | undefined) => route?.mode === 'Isolated'
 
 /** Leaves out empty fields, which have no effect. */
-const withDefaults = (route: AddonRoute = { mode: 'Shared' }) => ({
+const withDefaults = (route: AddonRoute = { mode: 'Shared' }): Record<string, unknown> => ({
   access: 'SignedIn',
   ...Object.fromEntries(
     Object.entries<unknown>(route).filter(([, value]) => (Array.isArray(value) ? value.length > 0 : Boolean(value))),
@@ -15,6 +15,24 @@ const withDefaults = (route: AddonRoute = { mode: 'Shared' }) => ({
 /** Whether two routes have the same effect. An addon without one is shared. */
 export const sameRoute = (a: AddonRoute | undefined, b: AddonRoute | undefined) =>
   deepEqual(withDefaults(a), withDefaults(b))
+
+/** A three-way merge: only the settings that ours has changed replace theirs. Access and roles are one setting. */
+export function mergeRoutes(
+  base: AddonRoute | undefined,
+  ours: AddonRoute,
+  theirs: AddonRoute | undefined,
+): AddonRoute {
+  // A shared route has no other settings.
+  if (!isIsolated(ours) || !isIsolated(theirs)) return ours
+
+  const before = withDefaults(base)
+  const after = withDefaults(ours)
+  const edited = Object.keys({ ...before, ...after }).filter((key) => !deepEqual(before[key], after[key]))
+  if (edited.includes('access') || edited.includes('roles')) edited.push('access', 'roles')
+
+  const edits = Object.fromEntries(edited.map((key) => [key, getOwn<unknown>(ours, key)]))
+  return { ...theirs, ...edits, mode: ours.mode }
+}
 
 function accessText({ access, roles = [] }: AddonRoute): string {
   if (access === 'Roles') return `Users with the role ${sanitize(roles.join(' or '))}`

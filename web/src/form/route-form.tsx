@@ -73,10 +73,10 @@ function parse({ mode, access, roles, publicPaths, passwords, ...more }: Fields,
 
 /** Edits an addon's route. Its peers and own clients are left as they are. */
 export function RouteForm({ route, initial, host, disabled, unsaved, onChange }: Props) {
-  // Holds the fields while they are invalid or being typed.
-  const [edit, setEdit] = useState<Fields>()
+  // Holds the edited fields while they are invalid or being typed. The others follow the route, which may change.
+  const [edit, setEdit] = useState<Partial<Fields>>()
   const from = isIsolated(route) ? route : initial
-  const fields: Fields = edit ?? {
+  const fields: Fields = {
     mode: route?.mode ?? 'Shared',
     access: from?.access ?? 'SignedIn',
     roles: from?.roles?.join('\n') ?? '',
@@ -87,15 +87,16 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
     oidcCallbacks: from?.oidcCallbacks?.join(', ') ?? '',
     groups: from?.groups?.join('\n') ?? '',
     userHeader: from?.userHeader ?? '',
+    ...edit,
   }
   const { route: edited, errors, valid } = parse(fields, from)
 
-  const send = (next: Fields) => {
-    const parsed = parse(next, from)
+  const send = (next: Partial<Fields>) => {
+    const parsed = parse({ ...fields, ...next }, from)
     if (parsed.valid && !sameRoute(parsed.route, route)) onChange({ route: parsed.route })
     return parsed.valid
   }
-  const finish = (next: Fields) => setEdit(send(next) ? undefined : next)
+  const finish = (next: Partial<Fields>) => setEdit(send(next) ? undefined : next)
 
   const sendTyped = useEffectEvent(send)
   useEffect(() => {
@@ -115,8 +116,8 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
   const text = (name: TextField) => ({
     value: fields[name],
     readOnly: disabled,
-    onChange: (e: { target: { value: string } }) => setEdit({ ...fields, [name]: e.target.value }),
-    onBlur: () => finish(fields),
+    onChange: (e: { target: { value: string } }) => setEdit({ ...edit, [name]: e.target.value }),
+    onBlur: () => finish({ ...edit }),
   })
   return (
     <Card title="Address and access">
@@ -130,7 +131,7 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
           }
           value={fields.mode}
           disabled={disabled}
-          onChange={(e) => finish({ ...fields, mode: e.target.value })}
+          onChange={(e) => finish({ ...edit, mode: e.target.value })}
         >
           <option value="Isolated">Isolated: on its own host</option>
           <option value="Shared">Shared: on the portal’s origin</option>
@@ -141,7 +142,7 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
               label="Access"
               value={fields.access}
               disabled={disabled}
-              onChange={(e) => finish({ ...fields, access: e.target.value })}
+              onChange={(e) => finish({ ...edit, access: e.target.value })}
             >
               <option value="SignedIn">Any signed-in user</option>
               <option value="Roles">Users with a role</option>
@@ -169,14 +170,14 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
                   label="Let users create passwords for clients such as Git"
                   checked={fields.passwords}
                   disabled={disabled}
-                  onChange={(e) => finish({ ...fields, passwords: e.target.checked })}
+                  onChange={(e) => finish({ ...edit, passwords: e.target.checked })}
                 />
                 <Checkbox
                   label="Let all requests through"
                   help="Exposes the application, which must then check its own clients. The access rule decides only who gets an identity."
                   checked={fields.passThrough}
                   disabled={disabled}
-                  onChange={(e) => finish({ ...fields, passThrough: e.target.checked })}
+                  onChange={(e) => finish({ ...edit, passThrough: e.target.checked })}
                 />
                 <TextInput
                   label="OpenID Connect callbacks"

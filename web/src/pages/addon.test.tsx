@@ -325,7 +325,7 @@ describe('removal', () => {
     ],
   }
 
-  function answerRemoval(pvcs: string[], impact: Partial<RemovalImpact>) {
+  function answerRemoval(pvcs: string[], impact: Partial<RemovalImpact>, uid?: string) {
     const defaults = {
       keepData: false,
       losesVolumes: pvcs.length > 0,
@@ -338,6 +338,7 @@ describe('removal', () => {
       json({
         name: 'example',
         generation: 1,
+        uid,
         objects: [],
         pvcs,
         valuesSecrets: [],
@@ -374,6 +375,17 @@ describe('removal', () => {
     await waitForPage('Addons')
     expect(instance.writes()).toEqual([
       ['DELETE /addon-charts/example?keepValues=false&generation=1&keepData=false', undefined],
+    ])
+  })
+
+  it('removes only the addon whose objects it listed', async () => {
+    answerRemoval([], {}, 'first')
+    instance.put('example')
+    visit(instance, { page: 'remove', name: 'example' })
+    await click('Remove example')
+    await waitForPage('Addons')
+    expect(instance.writes()).toEqual([
+      ['DELETE /addon-charts/example?keepValues=false&generation=1&uid=first', undefined],
     ])
   })
 

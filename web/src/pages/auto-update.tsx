@@ -80,8 +80,11 @@ function PolicyDialog({ doc, onChanged, onClose }: { doc: AddonChart; onChanged:
   const form = useId()
   const { name, autoUpdate } = doc
   const deployed = doc.deployedVersion ?? doc.lastAppliedChart?.version
-  const [range, setRange] = useState(autoUpdate?.range ?? (deployed ? `^${deployed}` : ''))
-  const [times, setTimes] = useState(autoUpdate?.window ?? '')
+  // A field follows the stored policy until it is edited, so that a save keeps another user's change.
+  const [editedRange, setRange] = useState<string>()
+  const [editedTimes, setTimes] = useState<string>()
+  const range = editedRange ?? autoUpdate?.range ?? (deployed ? `^${deployed}` : '')
+  const times = editedTimes ?? autoUpdate?.window ?? ''
   const done = () => {
     onChanged()
     onClose()

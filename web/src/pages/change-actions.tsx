@@ -1,6 +1,6 @@
 import type { MouseEvent } from 'react'
 import type { AddonChart } from '../api/types'
-import type { Draft } from '../flow/draft'
+import { canRebase, type Draft } from '../flow/draft'
 import type { EditorState } from '../flow/editor-state'
 import type { OwnServices } from '../flow/own-services'
 import { Button, Checkbox, Dialog } from '../ui'
@@ -18,17 +18,34 @@ interface Props {
   atomic: boolean | undefined
   onAtomic: (atomic: boolean) => void
   onInstall: () => void
+  onLoadLatest: () => void
   onCancel: () => void
 }
 
 /** The buttons that install or cancel a plan. */
-export function ActionBar({ state, stored, draft, own, busy, atomic, onAtomic, onInstall, onCancel }: Props) {
+export function ActionBar({
+  state,
+  stored,
+  draft,
+  own,
+  busy,
+  atomic,
+  onAtomic,
+  onInstall,
+  onLoadLatest,
+  onCancel,
+}: Props) {
   const cancel = cancelLabel(stored, draft)
   return (
     <div className="bar" role="group" aria-label="plan actions">
       <Button {...focusOnRelease} variant="primary" disabledReason={state.blocker} onClick={onInstall}>
         {state.verb}
       </Button>
+      {draft && state.notices.conflict ? (
+        <Button {...focusOnRelease} onClick={onLoadLatest}>
+          {canRebase(draft) ? 'Load latest changes' : 'Discard edits and load latest changes'}
+        </Button>
+      ) : null}
       {cancel ? (
         <Button {...focusOnRelease} disabledReason={busy ? 'Please wait' : undefined} onClick={onCancel}>
           {cancel}

@@ -8,16 +8,11 @@ import { RollbackWithData } from './backups/restore'
 import { ErrorNotice, ManagedNotice } from './common'
 import { PendingNotice } from './pending'
 
-export function ConflictNotice({ draft, onLoadLatest }: { draft: Draft; onLoadLatest: () => void }) {
+export function ConflictNotice({ draft }: { draft: Draft }) {
   const outcome = canRebase(draft) ? 'keeps your edits on top of them' : 'discards your edits'
   return (
     <Notice kind="warn" live title={`${draft.name} was changed by another user`}>
       <p>Nothing was overwritten. Loading the latest changes {outcome}.</p>
-      <div className="row">
-        <Button small onClick={onLoadLatest}>
-          Load latest changes
-        </Button>
-      </div>
     </Notice>
   )
 }

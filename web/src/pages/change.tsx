@@ -232,7 +232,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
 
   return (
     <>
-      {draft && notices.conflict ? <ConflictNotice draft={draft} onLoadLatest={() => void loadLatest()} /> : null}
+      {draft && notices.conflict ? <ConflictNotice draft={draft} /> : null}
       {notices.planChanged ? <Notice kind="warn" live title="The plan has changed. Review it again." /> : null}
       {error && !notices.conflict ? <ErrorNotice error={error} /> : null}
       <PreviewError name={name} review={review} writeBlocker={state.writeBlocker} onSave={() => submit()} />
@@ -302,6 +302,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
           atomic={doc?.features?.includes('atomic') ? atomic : undefined}
           onAtomic={setAtomic}
           onInstall={() => submit(doc)}
+          onLoadLatest={() => void loadLatest()}
           onCancel={draft ? discardEdits : () => go({ page: 'remove', name })}
         />
       ) : null}

@@ -17,9 +17,10 @@ it.each([
   expect(new Set(buttons.map((button) => button.textContent))).toEqual(new Set(actions))
 })
 
-async function manage(person: object) {
+async function manage(person: object, laterChange: object = {}) {
   const server = new FakeServer()
   const user = { id: '1', subject: 'user', status: 'active', hasPassword: true, sessions: [], ...person }
+  server.always('GET /users/1', () => json({ ...user, ...laterChange }))
   server.always('GET /users', () => json({ users: [user], adminRole: 'admin', viewerRole: 'viewer' }))
   visit(server, { page: 'people' })
   await click('Manage user')
@@ -49,4 +50,12 @@ it.each([
   await fill('Access to zae', access)
   await click('Save')
   await waitFor(() => expect(written()).toMatchObject([{ roles }]))
+})
+
+it('keeps another admin’s change of a person’s roles', async () => {
+  const written = await manage({ roles: ['admin', 'family'] }, { roles: ['family', 'finance'] })
+  await click('Change roles')
+  await fill('Roles in applications', 'sales')
+  await click('Save')
+  await waitFor(() => expect(written()).toMatchObject([{ roles: ['finance', 'sales'] }]))
 })

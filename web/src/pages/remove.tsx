@@ -108,7 +108,7 @@ function RemoveChart({
         : ''
     onRequested(planned ? `${name} was cancelled; nothing was installed` : `${name} was removed${kept}`)
     try {
-      await api.remove(name, keepValues, removal.generation, keepData || dataChecked)
+      await api.remove(name, keepValues, removal, keepData || dataChecked)
     } catch (err) {
       onRequested(undefined)
       const problem = asApiError(err)

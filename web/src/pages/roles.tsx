@@ -64,8 +64,15 @@ export function RolesDialog({
   const before = user.roles ?? []
   const { roles, fields } = useRoleFields(before, own)
   const withdrawn = before.filter((role) => !roles.includes(role))
+  const granted = roles.filter((role) => !before.includes(role))
+  // The list of people may be old, so the edits apply to the latest roles.
+  const saveEdits = async () => {
+    const { roles: latest = [] } = await api.user(user.id)
+    const kept = latest.filter((role) => !withdrawn.includes(role))
+    return api.changeAccount({ action: 'set-roles', user: user.id, roles: [...new Set([...kept, ...granted])] })
+  }
   const save = () =>
-    run(api.changeAccount({ action: 'set-roles', user: user.id, roles }), ({ warnings }) => {
+    run(saveEdits(), ({ warnings }) => {
       onClose()
       flash({ kind: 'good', text: `The roles of ${label} are saved`, hint: warnings?.join('; ') })
     })

@@ -1,4 +1,4 @@
-import { fireEvent, render, screen, waitFor } from '@testing-library/react'
+import { act, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
 import type { AddonRoute, AutoUpdatePolicy } from '../api/types'
 import { RouteForm } from '../form'
@@ -58,4 +58,31 @@ it('changes only the edited field of a route', async () => {
   await fill('User header', 'X-Name')
   fireEvent.blur(screen.getByLabelText('User header'))
   expect(onChange).toHaveBeenCalledWith({ route: { ...route, userHeader: 'X-Name' } })
+})
+
+it('keeps another user’s change of the route while a field is invalid', () => {
+  const onChange = vi.fn()
+  const props = { initial: undefined, host: 'example.org', disabled: false, unsaved: new UnsavedTracker(), onChange }
+  const { rerender } = render(<RouteForm {...props} route={{ mode: 'Isolated', publicPaths: ['/pub'] }} />)
+  fireEvent.change(screen.getByLabelText('Access'), { target: { value: 'Roles' } })
+
+  rerender(<RouteForm {...props} route={{ mode: 'Isolated' }} />)
+  fireEvent.change(screen.getByLabelText('Roles'), { target: { value: 'staff' } })
+  fireEvent.blur(screen.getByLabelText('Roles'))
+  expect(onChange.mock.calls).toEqual([[{ route: { mode: 'Isolated', access: 'Roles', roles: ['staff'] } }]])
+})
+
+it('keeps another user’s change of automatic updates', async () => {
+  const server = new FakeServer()
+  server.put('example', { lastAppliedChart: { ref: 'oci://example.org/example' }, autoUpdate: { range: '^1.2' } })
+  visit(server, { page: 'addon', name: 'example' })
+  await click('Edit automatic updates')
+  fireEvent.change(screen.getByLabelText('Time window'), { target: { value: 'Sat 02:00-05:00' } })
+
+  server.charts.set('example', { ...server.get('example'), autoUpdate: { range: '~1.2' } })
+  act(() => server.notify('example'))
+  await screen.findByText('~1.2, at any time')
+  await click('Save')
+  const saved = { range: '~1.2', window: 'Sat 02:00-05:00' }
+  await waitFor(() => expect(server.writes().map((request) => request.at(-1))).toEqual([saved]))
 })
