@@ -1,4 +1,5 @@
-// Command zae installs and manages addons on a zaentrum platform.
+// Command zae manages addons, services and tenant templates on Kubernetes. It is the CLI, the controllers and the API
+// server.
 package main
 
 import (

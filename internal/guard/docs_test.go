@@ -93,3 +93,14 @@ func TestDocumentedRestrictions(t *testing.T) {
 	t.Logf("%d pods accepted; restricted refuses %d of them as they are applied: %v", accepted, restricted, counts)
 	documented(t, "restricted", b.String())
 }
+
+func TestDocumentedAdditions(t *testing.T) {
+	var ids []string
+	for _, rule := range Rules() {
+		if rule.ZaeOnly && rule.Level == Refuse {
+			ids = append(ids, "`"+rule.ID+"`")
+		}
+	}
+	slices.Sort(ids)
+	documented(t, "additional", strings.Join(ids, ", ")+"\n")
+}
