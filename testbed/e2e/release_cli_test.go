@@ -15,7 +15,7 @@ func TestUpgradeFromRelease_MixedVersions(t *testing.T) {
 
 	t.Log("the released CLI with the current servers")
 	h.must(h.UpgradeManifests(h.ctx))
-	h.upgrade()
+	h.upgradeServers()
 	h.checkMainCommands(h.released, "late")
 }
 
@@ -44,5 +44,5 @@ func (h *upgradeHarness) checkMainCommands(cli, name string) {
 
 	run("remove " + name)
 	h.waitObjectsDeleted(name)
-	h.checkNoAddons()
+	h.waitField("zaddon", ".items[*].metadata.name", "")
 }

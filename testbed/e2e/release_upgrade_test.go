@@ -73,8 +73,16 @@ func (h *upgradeHarness) use(binary string) {
 	h.must(os.Symlink(binary, h.Binary()))
 }
 
-// upgrade restarts the operator and the API with the current binary, and waits until the operator is idle.
+// upgrade upgrades the servers, and waits until the operator has reconciled the addons and is idle.
 func (h *upgradeHarness) upgrade() {
+	h.Helper()
+	h.upgradeServers()
+	wait.For(h, "the new operator has reconciled", func() error { return wait.AtLeast(h.reconciles(), 10) })
+	h.waitIdle(4)
+}
+
+// upgradeServers restarts the operator and the API with the current binary.
+func (h *upgradeHarness) upgradeServers() {
 	h.Helper()
 	h.use(zae)
 	if h.apps {
@@ -85,8 +93,6 @@ func (h *upgradeHarness) upgrade() {
 			h.must(server.Start(h.ctx))
 		}
 	}
-	wait.For(h, "the new operator has reconciled", func() error { return wait.AtLeast(h.reconciles(), 10) })
-	h.waitIdle(4)
 }
 
 // upgradeTemplates replaces the templates controller. It starts from scratch, because the current binary may need other flags.
