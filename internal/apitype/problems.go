@@ -1,6 +1,10 @@
 package apitype
 
-import "time"
+import (
+	"time"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+)
 
 // Paths of the endpoints for problems and their notifications.
 const (
@@ -58,6 +62,10 @@ type HealthProblem struct {
 func (p HealthProblem) NeedsAction() bool {
 	return p.Severity != SeverityInfo && p.SilencedUntil.IsZero()
 }
+
+// RisksData reports whether a routine restart can turn the problem into a loss of data. Lists show it before others of its
+// severity, and with its impact.
+func (p HealthProblem) RisksData() bool { return p.Reason == servicesv1.ReasonReplicaNotStreaming }
 
 // Label returns the word that introduces the problem in a list or a message.
 func (p HealthProblem) Label() string {

@@ -51,6 +51,10 @@ const ReasonNameConflict = "NameConflict"
 // ReasonReplicaNotStreaming is the reason of ConditionReady once a PostgreSQL replica has been disconnected for a minute.
 const ReasonReplicaNotStreaming = "ReplicaNotStreaming"
 
+// ReasonStaleReplicaPromoted is the reason of ConditionReady while a former primary's volume may have writes that the
+// current primary lacks.
+const ReasonStaleReplicaPromoted = "StaleReplicaPromoted"
+
 // ServiceStatus is the observed state of a service.
 type ServiceStatus struct {
 	Phase Phase `json:"phase,omitempty"`
@@ -115,6 +119,30 @@ type Datastore struct {
 	LostAt *metav1.Time `json:"lostAt,omitempty"`
 	// DisconnectedReplica is a running replica of a managed PostgreSQL that does not stream from its ready primary.
 	DisconnectedReplica *DisconnectedReplica `json:"disconnectedReplica,omitempty"`
+	// Replication records which instances of a managed PostgreSQL have its latest writes.
+	Replication *Replication `json:"replication,omitempty"`
+}
+
+// Replication is the last known state of a PostgreSQL with replicas. It is kept through failovers and failed queries.
+type Replication struct {
+	// Primary is the name of the primary instance.
+	Primary string `json:"primary"`
+	// Streaming lists the replicas that streamed from that primary when it last answered.
+	Streaming []string `json:"streaming,omitempty"`
+	// FormerPrimaries were replaced by a replica that was not known to stream, and have not streamed since.
+	FormerPrimaries []FormerPrimary `json:"formerPrimaries,omitempty"`
+}
+
+// FormerPrimary is a PostgreSQL instance whose volume may have writes that the current primary lacks.
+type FormerPrimary struct {
+	// Name is that of the instance's pod and PVC.
+	Name string `json:"name"`
+	// PVCUID identifies the PVC, because instance names are reused.
+	PVCUID string `json:"pvcUID"`
+	// Since is when zae found it replaced.
+	Since metav1.Time `json:"since"`
+	// Overdue is set once it has not streamed for a minute.
+	Overdue bool `json:"overdue,omitempty"`
 }
 
 // DisconnectedReplica is a PostgreSQL instance that does not stream from the primary.

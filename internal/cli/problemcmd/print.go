@@ -35,6 +35,8 @@ func printGroup(a *cmdutil.App, group apitype.ProblemGroup) {
 	headline := group.Summary
 	if group.Outage {
 		role = ui.Bad
+	}
+	if group.Outage || group.RisksData() {
 		headline += ": " + group.Impact
 	}
 	times := "began " + a.Since(&metav1.Time{Time: group.Since})

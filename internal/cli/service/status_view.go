@@ -90,6 +90,9 @@ func nextStep(s apitype.Service) string {
 	if s.Summarize().ControllerProblem != "" {
 		return controllerHint
 	}
+	if len(serviceplan.VolumesToKeep(&s.Status)) > 0 {
+		return `to recover the missing writes, see "Run on several nodes" in the manual`
+	}
 	degraded := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionDegraded)
 	if degraded != nil && degraded.Reason == lostnode.Reason {
 		return "see: " + lostnode.Command

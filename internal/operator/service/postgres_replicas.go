@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"slices"
@@ -9,8 +10,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/lostnode"
 	"zaentrum.io/zae/internal/operator/service/pending"
@@ -25,63 +28,116 @@ const (
 	replicaGrace = time.Minute
 	// replicaQueryTimeout is short, because a NetworkPolicy may drop the connection on every reconcile.
 	replicaQueryTimeout = 3 * time.Second
+	// replicaConfirmDelay is longer than a failed attempt to stream, and shorter than the pause between two.
+	replicaConfirmDelay = 500 * time.Millisecond
 )
 
 // switchPhases are the phases of a Cluster that changes its primary. They last until the former one has returned.
 var switchPhases = []string{"Failing over", "Switchover in progress"}
 
-// checkReplicas marks a managed PostgreSQL as not ready if a running replica does not stream from the primary. One that
-// lacks WAL which the primary has removed can pass its readiness probe, and CloudNativePG then reports a healthy Cluster.
+// checkReplicas marks a managed PostgreSQL as not ready if a running replica does not stream from the primary, or if such
+// a replica was promoted. One that lacks WAL which the primary has removed can pass its readiness probe, and
+// CloudNativePG then reports a healthy Cluster.
 func (p *pass) checkReplicas(ctx context.Context, c connection.Connection, d *datastore) error {
 	status := p.Service.Status.Datastore
-	if !replicates(d) {
+	if !replicates(d, status.Replication) {
 		status.DisconnectedReplica = nil
+		status.Replication = nil
 		return nil
 	}
 	p.RequeueWithin(replicaGrace)
-	pods, err := p.ListPods(ctx, labels.Set{upstream.LabelCluster: d.Name, "cnpg.io/podRole": "instance"})
+
+	observed, err := p.observeInstances(ctx, c, d)
 	if err != nil {
 		return err
 	}
-	primary := d.stringField("status.currentPrimary")
-	if !slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return pod.Name == primary && podServes(pod) }) {
-		status.DisconnectedReplica = nil
-		return nil
-	}
-	if d.notReady != nil && slices.Contains(switchPhases, d.stringField("status.phase")) {
+	status.Replication = nextReplication(status.Replication, observed, p.Now())
+	status.DisconnectedReplica = trackReplica(status.DisconnectedReplica, observed.disconnected(), p.Now())
+
+	if observed.serving && d.notReady != nil && slices.Contains(switchPhases, d.stringField("status.phase")) {
 		d.notReady = notReady(d.ObjectReference, "the primary is ready, but a replica is not")
 	}
-	replicas := slices.DeleteFunc(pods, func(pod corev1.Pod) bool {
-		return pod.Name == primary || !isRunning(&pod) || fencedByUser(d, pod.Name)
-	})
-	status.DisconnectedReplica = trackReplica(status.DisconnectedReplica, p.disconnected(ctx, c, replicas), p.Now())
-	replica := status.DisconnectedReplica
-	if replica == nil {
-		return nil
+	if len(status.Replication.FormerPrimaries) > 0 { // any replica may then have newer data than the primary
+		p.reportFormerPrimaries(d)
+	} else if status.DisconnectedReplica != nil {
+		p.reportDisconnected(d, status.DisconnectedReplica, observed.primary)
 	}
+	return nil
+}
+
+func (p *pass) reportFormerPrimaries(d *datastore) {
+	volumes := serviceplan.VolumesToKeep(&p.Service.Status)
+	if len(volumes) == 0 {
+		d.waitFor(notReady(d.ObjectReference, "the former primary does not stream yet"))
+		return
+	}
+	e := pending.Blocked(services.ReasonStaleReplicaPromoted, "%s", serviceplan.DescribeStalePromotion(volumes))
+	e.Subject = d.ObjectReference
+	d.notReady = e
+}
+
+func (p *pass) reportDisconnected(d *datastore, replica *services.DisconnectedReplica, primary string) {
 	if remaining := replicaGrace - p.Now().Sub(replica.Since.Time); remaining > 0 {
 		p.RequeueWithin(min(remaining, maxReadinessPoll))
 		// The grace period only keeps a service ready. Becoming ready tells an admin that the next node may be drained.
 		if !p.wasReady() {
 			d.waitFor(notReady(d.ObjectReference, "replica "+replica.Name+" does not stream yet"))
 		}
-		return nil
+		return
 	}
 	e := pending.Waiting(services.ReasonReplicaNotStreaming, "replica %s does not stream from the primary %s", replica.Name, primary)
 	e.Subject = d.ObjectReference
 	d.notReady = e
-	return nil
 }
 
-// replicates reports whether d is a managed Cluster whose replicas should be streaming from a settled primary.
-func replicates(d *datastore) bool {
+// replicates reports whether d is a managed Cluster that has replicas or a former primary.
+func replicates(d *datastore, recorded *services.Replication) bool {
 	if d.Kind != serviceplan.KindCluster || d.object == nil || d.adopted || d.deleting {
 		return false
 	}
+	if recorded != nil && len(recorded.FormerPrimaries) > 0 {
+		return true
+	}
 	instances, _ := d.field("spec.instances").(int64)
-	primary := d.stringField("status.currentPrimary")
-	settled := primary != "" && primary == d.stringField("status.targetPrimary")
-	return instances > 1 && settled
+	return instances > 1 && d.stringField("status.currentPrimary") != ""
+}
+
+// observeInstances reads the volumes and pods of a Cluster, and asks its primary which replicas stream.
+func (p *pass) observeInstances(ctx context.Context, c connection.Connection, d *datastore) (instanceState, error) {
+	state := instanceState{primary: d.stringField("status.currentPrimary"), volumes: map[string]string{}}
+	pvcs, err := p.listVolumes(ctx, d.Name)
+	if err != nil {
+		return state, err
+	}
+	for _, pvc := range pvcs {
+		state.volumes[pvc.Name] = string(pvc.UID)
+	}
+
+	pods, err := p.ListPods(ctx, labels.Set{upstream.LabelCluster: d.Name, "cnpg.io/podRole": "instance"})
+	if err != nil {
+		return state, err
+	}
+	settled := state.primary == d.stringField("status.targetPrimary")
+	isServingPrimary := func(pod corev1.Pod) bool { return pod.Name == state.primary && podServes(pod) }
+	state.serving = settled && slices.ContainsFunc(pods, isServingPrimary)
+	if !state.serving {
+		return state, nil
+	}
+
+	for _, pod := range pods {
+		if pod.Name == state.primary || !isRunning(&pod) || fencedByUser(d, pod.Name) {
+			continue
+		}
+		state.running = append(state.running, pod.Name)
+		if object.IsPodReady(&pod) {
+			state.ready = append(state.ready, pod.Name)
+		}
+	}
+	if len(state.running) > 0 {
+		state.streaming, err = p.streamingReplicas(ctx, c, state.running)
+		state.answered = err == nil // the condition Connected reports a failure
+	}
+	return state, nil
 }
 
 // fencedByUser reports whether PostgreSQL was stopped on purpose in an instance. From 1.31 on, CloudNativePG itself
@@ -101,24 +157,29 @@ func isRunning(pod *corev1.Pod) bool {
 	return pod.Status.Phase == corev1.PodRunning && pod.DeletionTimestamp == nil && !lostnode.Has(pod)
 }
 
-// disconnected returns the replicas that the primary does not list. If it cannot be asked, their readiness decides.
-func (p *pass) disconnected(ctx context.Context, c connection.Connection, replicas []corev1.Pod) (names []string) {
-	if len(replicas) == 0 {
-		return nil
+// streamingReplicas returns the replicas that the primary lists. It asks twice about a new one, because a stale replica
+// is listed briefly at each of its attempts, and the application's role cannot see a connection's state.
+func (p *pass) streamingReplicas(ctx context.Context, c connection.Connection, replicas []string) ([]string, error) {
+	query := func(candidates []string) ([]string, error) {
+		ctx, cancel := context.WithTimeout(ctx, replicaQueryTimeout)
+		defer cancel()
+		listed, err := p.Dial.PostgresReplicas(ctx, c)
+		return intersect(candidates, listed), err
 	}
-	ctx, cancel := context.WithTimeout(ctx, replicaQueryTimeout)
-	defer cancel()
-	streaming, err := p.Dial.PostgresReplicas(ctx, c)
-	for _, pod := range replicas {
-		streams := slices.Contains(streaming, pod.Name)
-		if err != nil { // the condition Connected reports it
-			streams = object.IsPodReady(&pod)
-		}
-		if !streams {
-			names = append(names, pod.Name)
-		}
+
+	streaming, err := query(replicas)
+	if err != nil {
+		return nil, err
 	}
-	return names
+	recorded := cmp.Or(p.Service.Status.Datastore.Replication, &services.Replication{})
+	if sets.New(recorded.Streaming...).HasAll(streaming...) {
+		return streaming, nil
+	}
+
+	if !async.Sleep(ctx, replicaConfirmDelay) {
+		return nil, ctx.Err()
+	}
+	return query(streaming)
 }
 
 // trackReplica keeps the recorded replica for as long as it is disconnected, and then records the next one.

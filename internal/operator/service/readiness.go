@@ -149,9 +149,13 @@ func (p *pass) diagnose(ctx context.Context, result error) error {
 func (p *pass) addRemedy(ctx context.Context, e *pending.Error, pods []corev1.Pod) error {
 	if e.Reason == services.ReasonReplicaNotStreaming {
 		replica := p.Service.Status.Datastore.DisconnectedReplica.Name
-		e.Message += "; if it does not catch up, replace it: " + serviceplan.ReplaceReplicaCommand(p.Service.Namespace, replica)
+		e.Message += "; if it does not catch up, replace it before the primary restarts: " +
+			serviceplan.ReplaceReplicaCommand(p.Service.Namespace, replica)
 		p.pods.reason = e.Reason
 		return nil
+	}
+	if e.Reason == services.ReasonStaleReplicaPromoted { // the hint for a pod's problem could be to replace the server
+		p.pods.reason = e.Reason
 	}
 	cordoned, err := p.cordonProblem(ctx, pods)
 	if cordoned != "" {

@@ -2,6 +2,7 @@ package service_test
 
 import (
 	"fmt"
+	"strings"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/scope"
@@ -18,6 +19,20 @@ func (f *fixture) fakeInstances() {
 		f.must(f.fakeStatus(name, `phase: Running, conditions: [{type: Ready, status: "True"}]`))
 	}
 	f.must(f.fakeStatus("Cluster/main", "currentPrimary: main-1, targetPrimary: main-1"))
+}
+
+// fakeFailover promotes main-2. The former primary has a PVC, and keeps running.
+func (f *fixture) fakeFailover() {
+	f.create("PersistentVolumeClaim/main-1", `metadata: {labels: {cnpg.io/cluster: main, cnpg.io/pvcRole: PG_DATA}},
+		spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}`)
+	f.must(f.fakeStatus("Cluster/main", "targetPrimary: main-2"))
+	f.waitField(db, "status.datastore.disconnectedReplica", nil)
+
+	f.patch("Pod/main-1", "metadata: {labels: {cnpg.io/instanceRole: replica}}")
+	f.must(f.fakeStatus("Pod/main-1", `conditions: [{type: Ready, status: "False"}]`))
+	f.patch("Pod/main-2", "metadata: {labels: {cnpg.io/instanceRole: primary}}")
+	f.must(f.fakeStatus("Cluster/main", "currentPrimary: main-2"))
+	f.waitField(db, "status.datastore.disconnectedReplica.name", "main-1")
 }
 
 var replicationTests = map[string]func(*fixture){
@@ -48,7 +63,7 @@ var replicationTests = map[string]func(*fixture){
 		f.must(f.fakeStatus(db, "datastore: {disconnectedReplica: {since: '2020-01-01T00:00:00Z'}}"))
 		f.must(f.fakeStatus("Cluster/main", "phase: changed"))
 		f.waitMessage(db, services.ReasonReplicaNotStreaming,
-			"replace it: kubectl delete pvc,pod -n "+f.namespace+" -l cnpg.io/instanceName=main-2,cnpg.io/instanceRole=replica")
+			"before the primary restarts: kubectl delete pvc,pod -n "+f.namespace+" -l cnpg.io/instanceName=main-2,cnpg.io/instanceRole=replica")
 		s := f.service(db)
 		f.equal("Degraded", services.ReasonReplicaNotStreaming, scope.ReasonOf(s.Status.Conditions, services.ConditionDegraded))
 		f.equal("down", false, s.IsDown())
@@ -58,6 +73,35 @@ var replicationTests = map[string]func(*fixture){
 		standby.Do(f, "SELECT pg_reload_conf()")
 		f.wait(db, "Ready")
 		f.equal("once it streams", nil, f.field(db, "status.datastore.disconnectedReplica"))
+
+		// After an ordinary failover, the former primary may be replaced too.
+		f.waitField(db, "status.datastore.replication.streaming", "[main-2]")
+		f.fakeFailover()
+		f.must(f.fakeStatus(db, "datastore: {disconnectedReplica: {since: '2020-01-01T00:00:00Z'}}"))
+		f.must(f.fakeStatus("Cluster/main", "phase: changed again"))
+		f.waitMessage(db, services.ReasonReplicaNotStreaming, "-l cnpg.io/instanceName=main-1,")
+	},
+	"replication/after a stale replica is promoted, the former primary is to be kept": func(f *fixture) {
+		const pvc = "PersistentVolumeClaim/main-1"
+		f.startPostgres("main-rw")
+		f.provision(db, "managed: {instances: 2}")
+		f.fakeInstances()
+		f.waitField(db, "status.datastore.disconnectedReplica.name", "main-2")
+		f.fakeFailover()
+		f.waitMessage(db, "DatastoreNotReady", "the former primary does not stream yet")
+
+		f.must(f.fakeStatus(db, fmt.Sprintf(`datastore: {disconnectedReplica: {since: %q},
+			replication: {formerPrimaries: [{name: main-1, since: %[1]q, pvcUID: %q}]}}`, "2020-01-01T00:00:00Z", f.get(pvc).GetUID())))
+		f.waitMessage(db, services.ReasonStaleReplicaPromoted, "writes may be missing; keep PVC main-1")
+		s := f.service(db)
+		f.equal("Degraded", services.ReasonStaleReplicaPromoted, scope.ReasonOf(s.Status.Conditions, services.ConditionDegraded))
+		f.equal("down", false, s.IsDown())
+		f.equal("the status advises a deletion", false, strings.Contains(fmt.Sprint(f.field(db, "status")), "delete"))
+
+		f.delete("Pod/main-1")
+		f.patch(pvc, "metadata: {finalizers: null}")
+		f.delete(pvc)
+		f.wait(db, "Ready")
 	},
 	"replication/a replica that the user fenced is not reported": func(f *fixture) {
 		const disconnected = "status.datastore.disconnectedReplica.name"

@@ -54,14 +54,20 @@ func (p *pass) checkStorage(ctx context.Context, name string, deployed, desired 
 	return pending.Rejected(serviceplan.CheckStorage(volumes.summary, p.requestedStorage(deployed).Size, request))
 }
 
-// describeVolumes reads the volumes of a managed datastore and their storage class.
-func (p *pass) describeVolumes(ctx context.Context, name, requestedClass string) (v dataVolumes, _ error) {
+// listVolumes returns the PVCs of a managed datastore, including terminating ones.
+func (p *pass) listVolumes(ctx context.Context, name string) ([]corev1.PersistentVolumeClaim, error) {
 	var list corev1.PersistentVolumeClaimList
 	err := p.Live.List(ctx, &list, client.InNamespace(p.Service.Namespace), client.MatchingLabels(p.driver.volumes(name)))
+	return list.Items, err
+}
+
+// describeVolumes reads the volumes of a managed datastore and their storage class.
+func (p *pass) describeVolumes(ctx context.Context, name, requestedClass string) (v dataVolumes, _ error) {
+	pvcs, err := p.listVolumes(ctx, name)
 	if err != nil {
 		return v, err
 	}
-	v.claims = slices.DeleteFunc(list.Items, func(pvc corev1.PersistentVolumeClaim) bool { return pvc.DeletionTimestamp != nil })
+	v.claims = slices.DeleteFunc(pvcs, func(pvc corev1.PersistentVolumeClaim) bool { return pvc.DeletionTimestamp != nil })
 	if len(v.claims) == 0 {
 		return v, nil
 	}

@@ -91,3 +91,16 @@ func TestCompute_DeletingClickHouseNamesItsVolumes(t *testing.T) {
 		t.Errorf("got the warnings %s", got)
 	}
 }
+
+func TestCompute_ScalingDownNamesAFormerPrimary(t *testing.T) {
+	current := postgres(t, "managed: {instances: 2}")
+	former := []services.FormerPrimary{{Name: "main-1", Overdue: true}}
+	current.Status.Datastore = &services.Datastore{Replication: &services.Replication{FormerPrimaries: former}}
+
+	for spec, want := range map[string]bool{"managed: {instances: 1}": true, "managed: {instances: 3}": false} {
+		got := fmt.Sprint(serviceplan.Compute(current, postgres(t, spec), nil).Warnings)
+		if strings.Contains(got, "can delete PVC main-1") != want {
+			t.Errorf("%s: got the warnings %s", spec, got)
+		}
+	}
+}

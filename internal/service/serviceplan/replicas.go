@@ -1,6 +1,8 @@
 package serviceplan
 
 import (
+	"strings"
+
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
@@ -22,4 +24,33 @@ func StalledReplica(status *services.ServiceStatus) string {
 		return ""
 	}
 	return status.Datastore.DisconnectedReplica.Name
+}
+
+// VolumesToKeep returns the PVCs of former primaries that may have writes which the current primary lacks.
+func VolumesToKeep(status *services.ServiceStatus) (names []string) {
+	if status.Datastore == nil || status.Datastore.Replication == nil {
+		return nil
+	}
+	for _, former := range status.Datastore.Replication.FormerPrimaries {
+		if former.Overdue {
+			names = append(names, former.Name)
+		}
+	}
+	return names
+}
+
+// DescribeStalePromotion explains the result of VolumesToKeep.
+func DescribeStalePromotion(volumes []string) string {
+	return "a replica that was not known to stream became the primary, so writes may be missing; " +
+		"keep PVC " + strings.Join(volumes, " and ") + ", which may have their only copy"
+}
+
+// warnAboutScaleDown covers the instances that CloudNativePG removes, whose PVCs it deletes too.
+func (p *planner) warnAboutScaleDown(current, desired *services.Service) {
+	if managed(desired).Instances >= managed(current).Instances {
+		return
+	}
+	for _, volume := range VolumesToKeep(&current.Status) {
+		p.risk("scaling down can delete PVC %s, which may have the only copy of some writes", volume)
+	}
 }

@@ -53,6 +53,7 @@ func (p *planner) addWarnings(current, desired *services.Service) {
 	if keepsDatastore(current, desired) {
 		p.warnAboutVersion(current, managed(desired).Version)
 		p.warnAboutRestart(current, desired)
+		p.warnAboutScaleDown(current, desired)
 	}
 	if p.DeletesData && desired.Spec.SkipVerify && desired.DeletionTimestamp == nil {
 		p.risk("the new datastore is not tested before the existing data is deleted; to keep the data, set the deletion policy to Retain")

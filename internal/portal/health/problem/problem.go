@@ -62,7 +62,18 @@ func compareSeverity(a, b apitype.HealthProblem) int {
 	return slices.Index(severities, a.Severity) - slices.Index(severities, b.Severity)
 }
 
-// Find returns the problems, sorted by severity and ID. Since is zero if the object does not record it.
+func compareRisk(a, b apitype.HealthProblem) int {
+	switch {
+	case a.RisksData() == b.RisksData():
+		return 0
+	case a.RisksData():
+		return -1
+	default:
+		return 1
+	}
+}
+
+// Find returns the problems, sorted by severity, risk to data and ID. Since is zero if the object does not record it.
 func Find(in *Input) []apitype.HealthProblem {
 	problems := []apitype.HealthProblem{}
 	for _, r := range rules {
@@ -73,7 +84,7 @@ func Find(in *Input) []apitype.HealthProblem {
 		})
 	}
 	slices.SortFunc(problems, func(a, b apitype.HealthProblem) int {
-		return cmp.Or(compareSeverity(a, b), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(compareSeverity(a, b), compareRisk(a, b), cmp.Compare(a.ID, b.ID))
 	})
 	return problems
 }

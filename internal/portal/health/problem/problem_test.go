@@ -154,6 +154,7 @@ var faults = []struct {
 	{"service-not-ready/postgres/main", "warning services", func(i *installation) { i.service.Phase = servicesv1.PhaseProgressing }},
 	{"service-not-ready/postgres/main", "warning services", func(i *installation) { i.service.Copy = &servicesv1.CopyStatus{Phase: servicesv1.CopyFailed} }},
 	{"service-not-ready/postgres/main", "warning services", (*installation).crashDatabase},
+	{"writes-missing/postgres/main", "failed services", (*installation).promoteStaleReplica},
 	{"service-condition/postgres/main", "warning services", func(i *installation) { setFalse(&i.service.Conditions, "Connected", "Unreachable", 0) }},
 	{"service-condition/postgres/main", "warning services", func(i *installation) { setFalse(&i.service.Conditions, "PasswordRotated", "RotationRefused", day) }},
 	{"service-backup-failed/postgres/main", "warning backups", func(i *installation) { setFalse(&i.service.Conditions, "BackedUp", "ArchivingFailed", 0) }},

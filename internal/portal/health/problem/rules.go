@@ -12,6 +12,7 @@ const (
 	kindBackupFailed       = "backup-failed"
 	kindCheckFailed        = "check-failed"
 	kindServiceNotReady    = "service-not-ready"
+	kindWritesMissing      = "writes-missing"
 	kindComponentDown      = "component-down"
 	kindNotExamined        = "not-examined"
 	kindAddressUnreachable = "address-unreachable"
@@ -282,6 +283,18 @@ var rules = []rule{
 		next:     step("Create it with the repository's password, and check the repository", "zae addon backups --check", ""),
 	},
 
+	{
+		kind:     kindWritesMissing,
+		check:    checkServices,
+		failure:  true,
+		finder:   eachService(writesMissing),
+		summary:  "service NAME may have lost writes in a failover",
+		resolved: "the former primary of service NAME has rejoined or was removed",
+		reason:   "StaleReplicaPromoted",
+		impact:   "clients may be using outdated data",
+		next: step(`Keep the former primary's PVC, follow "Run on several nodes" in the manual, and check the service`,
+			"zae service status NAME", ""),
+	},
 	{
 		kind: kindServiceNotReady, check: checkServices, finder: eachService(serviceNotReady),
 		summary:  "service NAME is not ready",

@@ -92,12 +92,26 @@ func serviceNotReady(in *Input, service *servicesv1.Service) *finding {
 }
 
 func replicaStalled(service *servicesv1.Service, replica string) *finding {
+	command := serviceplan.ReplaceReplicaCommand("NAMESPACE", replica)
 	return &finding{
 		since:  service.Status.Datastore.DisconnectedReplica.Since.Time,
 		reason: servicesv1.ReasonReplicaNotStreaming,
 		detail: "replica " + replica + " does not stream from the primary",
 		impact: "a failover would lose the writes that it lacks, and the primary's node cannot be drained",
-		next:   step("If it does not catch up, replace it", serviceplan.ReplaceReplicaCommand("NAMESPACE", replica), ""),
+		next:   step("If it does not catch up, replace it before the primary restarts", command, ""),
+	}
+}
+
+// writesMissing has a kind of its own, so that it is notified even if the stale replica already was, or is silenced.
+func writesMissing(_ *Input, service *servicesv1.Service) *finding {
+	volumes := serviceplan.VolumesToKeep(&service.Status)
+	if len(volumes) == 0 {
+		return nil
+	}
+	return &finding{
+		since:   service.Status.Datastore.Replication.FormerPrimaries[0].Since.Time,
+		detail:  serviceplan.DescribeStalePromotion(volumes),
+		affects: boundAddons(service),
 	}
 }
 
@@ -106,6 +120,10 @@ func serviceFailure(service *servicesv1.Service, degraded metav1.Condition) *fin
 	f := fromCondition(degraded)
 	f.affects = boundAddons(service)
 	if !service.IsDown() {
+		if degraded.Reason == servicesv1.ReasonStaleReplicaPromoted {
+			f.causedBy = kindWritesMissing + "/" + service.Ref().String()
+			f.affects = nil
+		}
 		return f
 	}
 	f.outage = true
