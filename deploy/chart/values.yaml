@@ -131,12 +131,14 @@ trust:
   # The content of Sigstore's trusted_root.json, for keyless signers. Pass it with --set-file.
   trustedRoot: ""
 
-# The services controller, one per cluster. It is cluster-admin, so it runs in a namespace without addons.
+# The services controller, one per cluster. It is cluster-admin by default, so it runs in a namespace without addons.
 services:
   enabled: false
   replicas: 2
   namespace: zae-services
   createNamespace: true
+  # The controller's ClusterRole. If you install the operators yourself, examples/services/rbac.yaml has a smaller one.
+  clusterRole: cluster-admin
   # YAML text that overrides the capability catalog, for example to use a mirror. Pass it with --set-file.
   catalog: ""
   # Instead of enabled, lets the API server use the controller of another installation.

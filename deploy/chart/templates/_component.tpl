@@ -51,7 +51,8 @@ spec:
         {{- with include "zae.podLabels" .root }}
         {{- nindent 8 . }}
         {{- end }}
-      {{- if or $all.privateCA $own.catalog $trust $all.podAnnotations }}
+      {{- $customRole := and $own.clusterRole (ne $own.clusterRole "cluster-admin") }}
+      {{- if or $all.privateCA $own.catalog $customRole $trust $all.podAnnotations }}
       annotations:
         {{- with $all.podAnnotations }}
         {{- toYaml . | nindent 8 }}
@@ -61,6 +62,9 @@ spec:
         {{- end }}
         {{- with $own.catalog }}
         checksum/catalog: {{ sha256sum . | quote }}
+        {{- end }}
+        {{- if $customRole }}{{/* A new pod checks the role, and is not ready if it does not suffice. */}}
+        checksum/role: {{ sha256sum $own.clusterRole | quote }}
         {{- end }}
         {{- with $trust }}
         checksum/trust: {{ sha256sum . | quote }}

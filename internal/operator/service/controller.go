@@ -62,6 +62,8 @@ type Options struct {
 // Run runs the services controller until ctx is canceled.
 func Run(ctx context.Context, o Options) error {
 	o.Namespaces = nil // a partial view would undercount consumers
+	// A role may cover only some kinds and namespaces. Each service reports what it lacks.
+	o.UndeclaredPermissionsOptional = true
 	o.SetDefaults()
 	o.Capabilities.Marks = cmp.Or(o.Capabilities.Marks, helmrelease.DefaultMarks())
 	err := operator.Run(ctx, o.Options, &reconciler{Options: o, marks: o.Capabilities.Marks, catalog: o.Capabilities.Catalog})
@@ -89,13 +91,6 @@ type reconciler struct {
 }
 
 func (*reconciler) Name() string { return LeaderElectionID }
-
-func (*reconciler) Permissions() []operator.Permission {
-	return []operator.Permission{{
-		Group: "*", Resource: "*", Verb: "*", Optional: true,
-		Purpose: "install operators, with their CRDs, ClusterRoles and webhooks", Impact: "installing an operator may fail",
-	}}
-}
 
 func (*reconciler) CacheOptions() cache.Options { return cache.Options{DefaultTransform: compact} }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -25,7 +26,9 @@ type key = scope.Key
 
 // Reconcile handles a service, a Capability or a CapabilityRequest.
 func (r *reconciler) Reconcile(ctx context.Context, k key) (ctrl.Result, error) {
-	if usable, _ := r.shard.Cache.Usable(); !usable {
+	usable, denied := r.shard.Cache.Usable()
+	reportsDenial := denied != nil && slices.Contains(services.Kinds(), services.Kind(k.Kind))
+	if !usable && !reportsDenial {
 		return ctrl.Result{RequeueAfter: operator.CacheRetry}, nil
 	}
 	reconcile := r.reconcileService
@@ -78,6 +81,10 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 		Config: r.shard.Manager.GetConfig(), Live: r.live, Dynamic: r.dynamic, Dial: r.Dial.InNamespace(k.Namespace), Tracker: r.tracker, Marks: r.marks, Now: r.Now,
 		Record: r.recordEvent, Key: k, Service: s, Saved: *s.Status.DeepCopy(),
 	}}
+	if _, denied := r.shard.Cache.Usable(); denied != nil { // a read from the cache would block
+		err = p.report(ctx, p.forbidden(denied.String()))
+		return p.RequeueAfter, err
+	}
 	if s.DeletionTimestamp == nil {
 		p.Objects = map[key]*unstructured.Unstructured{}
 	}
@@ -137,8 +144,8 @@ func (p *pass) provision(ctx context.Context) error {
 		return err
 	}
 	p.startMigration()
-	return runSteps(ctx, p.findTakenOver, p.holdProtectedMigration, p.awaitOperator, p.resolveReferences, p.recordObjects,
-		p.checkNotLost, p.applyObjects, p.connect, p.recordReferences)
+	return runSteps(ctx, p.findTakenOver, p.holdProtectedMigration, p.awaitOperator, p.resolveReferences, p.checkAccess,
+		p.recordObjects, p.checkNotLost, p.applyObjects, p.connect, p.recordReferences)
 }
 
 // serveConsumers admits a new consumer before it receives the connection. The bindings also start and stop addons, so

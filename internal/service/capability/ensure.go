@@ -74,6 +74,11 @@ func (m *Manager) ensurePrerequisites(ctx context.Context, d *Descriptor, s Stat
 
 // apply carries out op. It repeats detection after the download, so that the decision is as recent as possible.
 func (m *Manager) apply(ctx context.Context, d *Descriptor, state *releaseState, op operation) error {
+	if !d.isWorkload() {
+		if err := m.checkOperatorAccess(ctx, d); err != nil {
+			return err
+		}
+	}
 	archive, err := m.fetch(ctx, d.Chart, op.version, state.deployedDigest(d.Chart))
 	if err != nil {
 		return err

@@ -118,6 +118,9 @@ func (m *Manager) uninstall(ctx context.Context, d *Descriptor, state *releaseSt
 	if live := (observation{record: record, workloads: workloads}); err != nil || !live.owned() {
 		return err
 	}
+	if err := m.checkOperatorAccess(ctx, d); err != nil {
+		return err
+	}
 	crds := slices.Compact(slices.Sorted(slices.Values(slices.Concat(d.CRDs, record.CRDs))))
 	remaining, err := m.findCustomResources(ctx, d, crds)
 	switch {
