@@ -289,11 +289,10 @@ var rules = []rule{
 		failure:  true,
 		finder:   eachService(writesMissing),
 		summary:  "service NAME may have lost writes in a failover",
-		resolved: "the former primary of service NAME has rejoined or was removed",
+		resolved: "service NAME no longer has a former primary to recover writes from",
 		reason:   "StaleReplicaPromoted",
 		impact:   "clients may be using outdated data",
-		next: step(`Keep the former primary's PVC, follow "Run on several nodes" in the manual, and check the service`,
-			"zae service status NAME", ""),
+		next:     serviceStatus,
 	},
 	{
 		kind: kindServiceNotReady, check: checkServices, finder: eachService(serviceNotReady),

@@ -109,9 +109,10 @@ func writesMissing(_ *Input, service *servicesv1.Service) *finding {
 		return nil
 	}
 	return &finding{
-		since:   service.Status.Datastore.Replication.FormerPrimaries[0].Since.Time,
-		detail:  serviceplan.DescribeStalePromotion(volumes),
-		affects: boundAddons(service),
+		since:    service.Status.Datastore.Replication.FormerPrimaries[0].Since.Time,
+		detail:   serviceplan.DescribeStalePromotion(volumes),
+		nextText: `Keep the former primary's PVC, follow "Run on several nodes" in the manual, and check the service`,
+		affects:  boundAddons(service),
 	}
 }
 
