@@ -47,11 +47,6 @@ func newBackupHarness(t *testing.T) *harness {
 // needS3 waits for the S3 server that all tests share. They must not modify its Secret s3.
 func (h *harness) needS3() {
 	s3Once.Do(h.startS3)
-	h.awaitS3()
-}
-
-func (h *harness) awaitS3() {
-	h.kubectl("wait", "pod/s3", "--for=condition=Ready", "--timeout=4m")
 }
 
 func (h *harness) waitBackedUp(service, reason string) {
@@ -93,7 +88,7 @@ func (h *harness) issueBarmanCertificates() {
 	}
 }
 
-// startS3 runs SeaweedFS at https://s3:8333, and creates the Secret s3 with its credentials.
+// startS3 runs SeaweedFS at https://s3:8333, creates the Secret s3 with its credentials, and waits until it is ready.
 func (h *harness) startS3() {
 	image, err := images.SeaweedFS(h.ctx, os.Stderr)
 	h.must(err)
@@ -123,6 +118,7 @@ spec:
       volumeMounts: [{name: config, mountPath: /config}, {name: data, mountPath: /tmp}]
   volumes: [{name: config, secret: {secretName: s3-server}}, {name: data, emptyDir: {}}]
 `, s3AccessKey, s3SecretKey, certificate, key, identities))
+	h.kubectl("wait", "pod/s3", "--for=condition=Ready", "--timeout=4m")
 }
 
 // selfSigned returns a certificate for a server or client, and its key.

@@ -108,7 +108,6 @@ func (h *harness) checkBackup() {
 
 // checkArchivedReplica turns the archive on, and then stops a replica until the primary has removed the WAL that it needs.
 func (h *harness) checkArchivedReplica() {
-	const cluster = "clusters.postgresql.cnpg.io/pair"
 	const batches = 5
 	h.own("postgresclusters/pair")
 	defer h.dumpDatabases()
@@ -119,16 +118,10 @@ func (h *harness) checkArchivedReplica() {
 	h.must(wait.Equal(h.sql("pair-1", walSettings), "5min|256MB|256MB|0"))
 	h.waitBackedUp("pair", "BackupSucceeded")
 
-	h.kubectl("annotate", cluster, `cnpg.io/fencedInstances=["pair-2"]`)
-	wait.For(h, "the replica has stopped", func() error { return wait.Equal(h.sql("pair-1", "SELECT count(*) FROM pg_stat_replication"), "0") })
-	needed := h.sql("pair-1", "SELECT pg_walfile_name(pg_current_wal_lsn())")
-	h.write("pair-1", heavyWrites, batches)
-	wait.For(h, "the primary has removed "+needed, func() error {
-		return wait.Equal(h.sql("pair-1", "CHECKPOINT; SELECT count(*) FROM pg_ls_waldir() WHERE name = '"+needed+"'"), "0")
-	})
+	h.leaveReplicaBehind(batches)
 
 	volume := h.get("pvc/pair-2", ".metadata.uid")
-	h.kubectl("annotate", cluster, "cnpg.io/fencedInstances-")
+	h.kubectl("annotate", pairCluster, "cnpg.io/fencedInstances-")
 	h.awaitStreaming("pair-1", "pair-2", batches)
 	h.run(0, "service status postgres/pair --wait --timeout 4m")
 	h.must(wait.Equal(h.get("pvc/pair-2", ".metadata.uid"), volume))

@@ -182,12 +182,6 @@ func (h *harness) exec(pod, command string) string {
 	return strings.TrimSpace(h.kubectl("exec", pod, "--", "sh", "-c", command))
 }
 
-// psql runs a statement in the database app of a CloudNativePG Cluster's first instance, and returns its trimmed output.
-func (h *harness) psql(cluster, statement string) string {
-	h.Helper()
-	return strings.TrimSpace(h.kubectl("exec", cluster+"-1", "-c", "postgres", "--", "psql", "-Atd", "app", "-c", statement))
-}
-
 // get returns a field of KIND/NAME, or of the list of KIND, by JSONPath. A missing object or field yields "".
 func (h *harness) get(object, path string) string {
 	h.Helper()

@@ -46,7 +46,6 @@ func TestNextCloudNativePG_Owned(t *testing.T) {
 	h.pushBarmanCloud(plugin)
 	h.install(args...)
 	h.startS3()
-	h.awaitS3()
 	h.run(0, "service create postgres/old --yes --wait --timeout 8m"+backupFlags+"s3")
 	h.queryService("old", "old", "CREATE TABLE entries AS SELECT 7 AS n")
 	h.waitBackedUp("old", "BackupSucceeded")
@@ -84,19 +83,9 @@ func TestNextCloudNativePG_Adopted(t *testing.T) {
 	defer h.dumpDatabases()
 	args, err := h.PushCloudNativePG(h.ctx)
 	h.must(err)
-	chart, err := h.PushPostgresImages(h.ctx, images.NextCloudNativePG)
-	h.must(err)
-	operator, err := fs.ReadFile(chart, "operator.yaml")
-	h.must(err)
-	config, err := fs.ReadFile(chart, "templates/config.yaml")
-	h.must(err)
-	for _, manifest := range []string{h.prepareNextPlugin(), string(config), strings.Replace(string(operator), "TOLERATIONS", "[]", 1)} {
-		_, err := h.Kubectl(h.ctx, manifest, "apply", "--server-side", "-n", "cnpg-system", "-f", "-")
-		h.must(err)
-	}
+	h.applyCloudNativePG(images.NextCloudNativePG, h.prepareNextPlugin())
 	h.install(args...)
 	h.startS3()
-	h.awaitS3()
 
 	h.checkArchivedReplica()
 	h.awaitInitImage("pair-1", "cloudnative-pg:"+images.NextCloudNativePG)
@@ -104,6 +93,20 @@ func TestNextCloudNativePG_Adopted(t *testing.T) {
 	h.checkBackup()
 	h.checkProvenance("cloudnative-pg", "adopted")
 	h.checkProvenance("plugin-barman-cloud", "adopted")
+}
+
+// applyCloudNativePG installs the operator from its manifest, as a user would. It begins with the objects in first.
+func (h *harness) applyCloudNativePG(minor, first string) {
+	chart, err := h.PushPostgresImages(h.ctx, minor)
+	h.must(err)
+	operator, err := fs.ReadFile(chart, "operator.yaml")
+	h.must(err)
+	config, err := fs.ReadFile(chart, "templates/config.yaml")
+	h.must(err)
+	for _, manifest := range []string{first, string(config), strings.Replace(string(operator), "TOLERATIONS", "[]", 1)} {
+		_, err := h.Kubectl(h.ctx, manifest, "apply", "--server-side", "-n", "cnpg-system", "-f", "-")
+		h.must(err)
+	}
 }
 
 func (h *harness) checkProvenance(capability, want string) {

@@ -3,38 +3,12 @@ package nodetest
 import (
 	"encoding/json"
 	"fmt"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
 
 	"zaentrum.io/zae/testbed/internal/wait"
 )
-
-const (
-	// maxVolumeUse is 80% of a volume of the default size, in MiB. The node's volumes have no limit.
-	maxVolumeUse = 819
-
-	createDrill = "DROP TABLE IF EXISTS drill; CREATE TABLE drill (at timestamptz DEFAULT now());"
-	// fiveIdleMinutes is what PostgreSQL does in five minutes that contain one small write.
-	fiveIdleMinutes = `INSERT INTO drill DEFAULT VALUES;
-SELECT pg_switch_wal() FROM pg_settings WHERE name = 'archive_timeout' AND setting::int > 0;
-CHECKPOINT;
-`
-	// heavyWrites writes about 100 MiB of WAL, and leaves one row.
-	heavyWrites = `INSERT INTO drill DEFAULT VALUES;
-CREATE TABLE ballast AS SELECT repeat('x', 1000) FROM generate_series(1, 48000); DROP TABLE ballast;
-CREATE TABLE ballast AS SELECT repeat('x', 1000) FROM generate_series(1, 48000); DROP TABLE ballast;
-`
-)
-
-// sql runs statements in the database postgres of an instance, which zae does not use.
-func (h *harness) sql(instance, statements string) string {
-	h.Helper()
-	out, err := h.Kubectl(h.ctx, statements, "exec", "-i", instance, "-c", "postgres", "--", "psql", "-qAt", "-v", "ON_ERROR_STOP=1")
-	h.must(err)
-	return strings.TrimSpace(out)
-}
 
 // instances returns the pods of zae's database.
 func (w *workersHarness) instances() (primary, replica string) {
@@ -57,33 +31,6 @@ func (w *workersHarness) awaitReplicated(rows int) {
 	w.awaitSettled()
 	primary, replica := w.instances()
 	w.awaitStreaming(primary, replica, rows)
-}
-
-func (h *harness) awaitStreaming(primary, replica string, rows int) {
-	wait.For(h, "the replica streams", func() error {
-		return wait.Equal(h.sql(primary, "SELECT application_name, state FROM pg_stat_replication WHERE replay_lsn >= sent_lsn"), replica+"|streaming")
-	})
-	for _, instance := range []string{primary, replica} {
-		h.must(wait.Equal(h.sql(instance, "SELECT count(*) FROM drill"), strconv.Itoa(rows)))
-	}
-}
-
-// write runs statements several times, and checks the primary's volume after each.
-func (h *harness) write(primary, statements string, times int) {
-	start := h.sql(primary, "SELECT pg_current_wal_lsn()")
-	var peak int
-	for range times {
-		h.sql(primary, statements)
-		// du fails if a file is deleted meanwhile, but still prints the total.
-		usage := h.kubectl("exec", primary, "-c", "postgres", "--", "sh", "-c", "du -sm /var/lib/postgresql/data 2>/dev/null | cut -f1")
-		used, err := strconv.Atoi(strings.TrimSpace(usage))
-		h.must(err)
-		peak = max(peak, used)
-	}
-	h.Logf("wrote %s of WAL; the volume held at most %d MiB", h.sql(primary, "SELECT pg_size_pretty(pg_current_wal_lsn() - '"+start+"')"), peak)
-	if peak > maxVolumeUse {
-		h.Errorf("want at most %d MiB", maxVolumeUse)
-	}
 }
 
 // passWeekend simulates 72 hours, and returns the number of rows that it wrote.

@@ -1,0 +1,47 @@
+package nodetest
+
+import (
+	"cmp"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+
+	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/images"
+	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
+)
+
+// TestOwnCloudNativePG replaces cluster-admin with the example roles, and takes a database through a failover that loses writes.
+func TestOwnCloudNativePG(t *testing.T) {
+	tier.Slow(t)
+	h := newNode(t)
+	h.extendTimeout(40 * time.Minute)
+	defer h.dumpDatabases()
+	args, err := h.PushCloudNativePG(h.ctx)
+	h.must(err)
+	minor := cmp.Or(os.Getenv("CLOUDNATIVEPG"), images.PinnedCloudNativePG)
+	h.applyCloudNativePG(minor, "{apiVersion: v1, kind: Namespace, metadata: {name: cnpg-system}}")
+	h.install(args...)
+
+	roles, err := os.ReadFile(filepath.Join(testbed.Root(), "examples/services/rbac.yaml"))
+	h.must(err)
+	h.apply(string(roles))
+	h.install(slices.Concat(args, []string{"--set", "services.clusterRole=zae-postgres"})...)
+	bound := h.get("clusterrolebindings", `.items[?(@.roleRef.name=="cluster-admin")].subjects[*].name`)
+	h.must(wait.Contains(bound, "system:masters"))
+	h.must(wait.NotContains(bound, "zae-services"))
+
+	h.run(0, "service create postgres/pair --instances 2 --consumers-only --extensions bloom --yes --wait --timeout 8m")
+	h.checkProvenance("cloudnative-pg", "adopted")
+	h.must(wait.Equal(h.queryService("pair", "pair", "SELECT count(*) FROM pg_extension WHERE extname = 'bloom'"), "1"))
+
+	h.checkStalePromotion()
+
+	h.run(0, "service delete postgres/pair --yes --wait")
+	h.must(wait.Equal(h.get(pairCluster, ".metadata.uid"), ""))
+	logs := h.kubectl("logs", "-n", "zae-services", "deploy/zae-services")
+	h.must(wait.NotContains(logs, "is forbidden"))
+}
