@@ -5132,6 +5132,10 @@ components:
           description: Ref is the third-party operator's custom resource, the Helm
             release or the external Secret, as KIND/NAME.
           type: string
+        replication:
+          $ref: '#/components/schemas/ServiceReplication'
+          description: Replication records which instances of a managed PostgreSQL
+            have its latest writes.
         storage:
           $ref: '#/components/schemas/ServiceVolumes'
           description: Storage describes the existing volumes of a managed datastore.
@@ -5166,6 +5170,28 @@ components:
           type: string
       required:
       - secretName
+      type: object
+    ServiceFormerPrimary:
+      description: FormerPrimary is a PostgreSQL instance whose volume may have writes
+        that the current primary lacks.
+      properties:
+        name:
+          description: Name is that of the instance's pod and PVC.
+          type: string
+        overdue:
+          description: Overdue is set once it has not streamed for a minute.
+          type: boolean
+        pvcUID:
+          description: PVCUID identifies the PVC, because instance names are reused.
+          type: string
+        since:
+          description: Since is when zae found it replaced.
+          format: date-time
+          type: string
+      required:
+      - name
+      - pvcUID
+      - since
       type: object
     ServiceList:
       description: ServiceList is the response to GET /api/portal/services.
@@ -5289,6 +5315,28 @@ components:
       required:
       - steps
       - deletesData
+      type: object
+    ServiceReplication:
+      description: Replication is the last known state of a PostgreSQL with replicas.
+        It is kept through failovers and failed queries.
+      properties:
+        formerPrimaries:
+          description: FormerPrimaries were replaced by a replica that was not known
+            to stream, and have not streamed since.
+          items:
+            $ref: '#/components/schemas/ServiceFormerPrimary'
+          type: array
+        primary:
+          description: Primary is the name of the primary instance.
+          type: string
+        streaming:
+          description: Streaming lists the replicas that streamed from that primary
+            when it last answered.
+          items:
+            type: string
+          type: array
+      required:
+      - primary
       type: object
     ServiceRestore:
       description: Restore selects the archive and the point in time that a new database
