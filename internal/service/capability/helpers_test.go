@@ -257,13 +257,16 @@ func (f *fixture) release() (result ReleaseResult) {
 	return result
 }
 
+// accessReviewPath receives POST requests that change nothing.
+const accessReviewPath = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews"
+
 // crash runs step on a Manager that loses the API server after a number of writes. It reports whether that happened
 // before step was done.
 func (f *fixture) crash(writes int64, step func() (done bool)) bool {
 	f.Helper()
 	var attempted atomic.Int64
 	f.intercept = func(req *http.Request) error {
-		if req.Method != http.MethodGet && attempted.Add(1) > writes {
+		if req.Method != http.MethodGet && req.URL.Path != accessReviewPath && attempted.Add(1) > writes {
 			f.notify()
 			return errors.New("crashed")
 		}
@@ -323,7 +326,8 @@ func (f *fixture) writes() (writes []string) {
 	f.check(err)
 	for line := range bytes.Lines(data) {
 		var event struct{ Verb, RequestURI string }
-		if bytes.Contains(line, []byte(`"userAgent":"`+f.d.ID)) && json.Unmarshal(line, &event) == nil {
+		fromManager := bytes.Contains(line, []byte(`"userAgent":"`+f.d.ID))
+		if fromManager && json.Unmarshal(line, &event) == nil && event.RequestURI != accessReviewPath {
 			writes = append(writes, event.Verb+" "+event.RequestURI)
 		}
 	}
