@@ -3394,6 +3394,15 @@ components:
         and its deployed revision. Installing or unsuspending the addon would apply
         it.
       properties:
+        changedAt:
+          description: When the change was stored. Omitted unless it was written through
+            the API.
+          format: date-time
+          type: string
+        changedBy:
+          description: The user who stored the change. Omitted unless it was written
+            through the API.
+          type: string
         changes:
           description: 'What differs: any of chart, values, secrets, route and adoption.'
           items:
@@ -3402,6 +3411,12 @@ components:
         installable:
           description: Whether the plan is current and has no errors.
           type: boolean
+        restrictions:
+          description: The restrictions that are already in force, and that a discard
+            therefore keeps. Omitted if there are none.
+          items:
+            type: string
+          type: array
         summary:
           description: A one-line description, without values.
           type: string
@@ -4547,6 +4562,10 @@ components:
           items:
             type: string
           type: array
+        outdated:
+          description: Whether the current secrets are older than the revision's,
+            because a rollback restored them. If so, do not preselect this choice.
+          type: boolean
         patch:
           $ref: '#/components/schemas/PatchRequest'
       required:

@@ -85,7 +85,9 @@ const (
 	DetailRolledBack        = "revision-rolled-back"       // a rollback restores a revision that an earlier rollback replaced
 	DetailWiderThanRevision = "access-wider-than-revision" // a rollback keeps access that is wider than the revision's was
 	DetailWiderThanKept     = "access-wider-than-kept"     // the access is wider than that of the kept data
-	DetailKeptSecretUnused  = "kept-secret-unused"         // a kept secret input or binding is not set
+	DetailKeptSecretUnused  = "kept-secret-unused"         // a kept secret input or binding is not set, although the chart declares it
+
+	DetailScaledToZero = "scaled-to-zero" // the addon was scaled to zero from outside, and the plan does not start it
 )
 
 // The IDs of effects.
@@ -109,6 +111,8 @@ const (
 	DetailSecretReturns     = "secret-returns"     // a rollback restores an earlier value of a secret input
 	DetailBindingReturns    = "binding-returns"    // a rollback restores an earlier binding
 	DetailSecretCleared     = "secret-cleared"     // a rollback clears a secret input or a binding
+	DetailSecretMissing     = "secret-missing"     // a rollback leaves a secret input or binding of the revision unset
+	DetailSecretLeftOut     = "secret-left-out"    // an earlier secret was deleted or cleared, or a secret document is not used
 	DetailKeptSecretReused  = "kept-secret-reused" // a new addon uses a kept secret input or binding
 
 	DetailAccessWidened  = "access-widened"        // the route admits more users or requests

@@ -20,6 +20,12 @@ type PendingChange struct {
 	Summary string `json:"summary"`
 	// Whether the plan is current and has no errors.
 	Installable bool `json:"installable"`
+	// The user who stored the change. Omitted unless it was written through the API.
+	ChangedBy string `json:"changedBy,omitempty"`
+	// When the change was stored. Omitted unless it was written through the API.
+	ChangedAt *metav1.Time `json:"changedAt,omitempty"`
+	// The restrictions that are already in force, and that a discard therefore keeps. Omitted if there are none.
+	Restrictions []string `json:"restrictions,omitempty"`
 }
 
 // The entries of PendingChange.Changes.
@@ -59,6 +65,9 @@ type Rollback struct {
 type RollbackChoice struct {
 	Patch PatchRequest `json:"patch"`
 	Notes []string     `json:"notes"`
+	// Whether the current secrets are older than the revision's, because a rollback restored them. If so, do not
+	// preselect this choice.
+	Outdated bool `json:"outdated,omitempty"`
 }
 
 // The entries of AddonChart.Features.

@@ -71,6 +71,11 @@ func TestDiscard_RestoresDeployedSpec(t *testing.T) {
 	b.patchExample(change)
 	b.setStatus("example", planned)
 	want := &apitype.PendingChange{Changes: []string{"chart", "values", "secrets"}, Summary: "version 1.2.0 to 1.3.0, values, secrets", Installable: true}
+	want.ChangedBy = b.audit("").Entries[0].User
+	want.ChangedAt = b.getExample().Pending.ChangedAt
+	if want.ChangedBy == "" || want.ChangedAt.IsZero() {
+		t.Errorf("the pending change has no author or time: %+v", want)
+	}
 	var list apitype.Addons
 	b.expect(http.MethodGet, apitype.PathAddons, nil, http.StatusOK, &list)
 	if row := list.Addons[0]; !cmp.Equal(row.Pending, want) || !cmp.Equal(b.getExample().Pending, want) ||

@@ -79,12 +79,8 @@ func TestReviewRollback(t *testing.T) {
 		a.Annotations = map[string]string{v1alpha1.AnnotationRollback: "0:1"}
 		a.Status.History = []v1alpha1.Installation{tc.deployed, tc.target}
 		var p v1alpha1.Plan
-		ReviewRollback(&p, a, func(_, _ v1alpha1.ValuesSource) bool { return tc.sameValue })
-		var ids []string
-		for _, detail := range p.Details {
-			ids = append(ids, detail.ID)
-		}
-		if got := strings.Join(ids, " "); got != tc.want {
+		ReviewRollback(&p, a, func(_, _ v1alpha1.ValuesSource) bool { return tc.sameValue }, factsFor(t, declaresToken, declaresToken))
+		if got := detailIDs(&p); got != tc.want {
 			t.Errorf("%s: the plan has %q, want %q", name, got, tc.want)
 		}
 	}
@@ -147,5 +143,33 @@ func TestRestrictedRoute_EndsWithTheFirstHealthyRevision(t *testing.T) {
 	a.Status.History[1].Ready = true
 	if got := RestrictedRoute(a, corrected); got != nil {
 		t.Errorf("after a healthy revision: got %+v, want nil", got)
+	}
+}
+
+func TestHasNewerSecrets(t *testing.T) {
+	history := []v1alpha1.Installation{
+		{Revision: 6},
+		{Revision: 5, ValuesFrom: sources{secret("new", "token")}, RollbackTo: 2},
+		{Revision: 4, ValuesFrom: sources{secret("old", "token")}},
+		{Revision: 3, ValuesFrom: sources{secret("old", "token")}, RollbackTo: 1},
+		{Revision: 2, ValuesFrom: sources{secret("new", "token")}},
+		{Revision: 1, ValuesFrom: sources{secret("old", "token")}},
+	}
+	for name, tc := range map[string]struct {
+		deployed, target int
+		want             bool
+	}{
+		"a rollback past a rotation":   {2, 1, false},
+		"undoing that rollback":        {3, 2, true},
+		"undoing it after an upgrade":  {4, 2, true},
+		"undoing the undo":             {5, 4, false},
+		"after the secret was cleared": {6, 5, false},
+	} {
+		a := &v1alpha1.ZaentrumAddon{}
+		a.Status.History = history[len(history)-tc.deployed:]
+		a.Spec.ValuesFrom = a.Status.History[0].ValuesFrom
+		if got := HasNewerSecrets(a, history[len(history)-tc.target]); got != tc.want {
+			t.Errorf("%s: got %t, want %t", name, got, tc.want)
+		}
 	}
 }

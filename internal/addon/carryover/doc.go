@@ -8,6 +8,8 @@
 //	rollback, keeping secrets   the revision's  current                   current
 //	failed atomic change        the previous    the previous              the previous
 //	add on kept data            the kept one    the kept ones             the kept rule (FirstRoute)
+//	add of another chart        as requested    as requested              its own, within the kept rule (OtherChartRoute)
+//	discard                     the deployed    the deployed              the one in force (RouteAfterDiscard)
 //	restore                     the backup's    the backup's              never wider than the last rule (route.Intersect)
 //
 // The API server calls RestoredSpec and Inherit. The operator calls the functions for routes, and those that add to a plan.

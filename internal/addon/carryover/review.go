@@ -26,13 +26,13 @@ func secretInputs(sources []v1alpha1.ValuesSource) map[string]v1alpha1.ValuesSou
 
 func sameKey(a, b v1alpha1.ValuesSource) bool { return a.Name == b.Name && a.Key() == b.Key() }
 
-// describe names a Secret in valuesFrom by what it sets.
+// describe names an entry of valuesFrom by what it sets.
 func describe(addon string, source v1alpha1.ValuesSource) string {
 	if binding, bound := services.BindingOf(addon, source); bound {
 		return "binding of " + source.TargetPath + " to " + binding.Service.String()
 	}
-	if source.TargetPath == "" {
-		return "values in Secret/" + source.Name
+	if !source.IsSecretInput() {
+		return "values in " + SourceName(source)
 	}
 	return "secret " + source.TargetPath
 }
@@ -56,17 +56,58 @@ func widenings(earlier, planned *v1alpha1.Route) string {
 	return strings.Join(parts, "; ")
 }
 
-// ReviewKept adds to a new addon's plan which of the kept secret inputs and bindings it uses, and which it leaves unset.
-func ReviewKept(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon, kept []v1alpha1.ValuesSource) {
+// Kept lists the sources that an earlier addon of the same name had.
+type Kept struct {
+	// Sources are those of the kept revision.
+	Sources []v1alpha1.ValuesSource
+	// Failed are the secret inputs and bindings of a first install that was undone. A new addon does not inherit them.
+	Failed []v1alpha1.ValuesSource
+	// Deleted are those of both lists whose Secret or service is gone.
+	Deleted []v1alpha1.ValuesSource
+}
+
+// IsDeleted implements Facts.IsDeleted.
+func (k Kept) IsDeleted(source v1alpha1.ValuesSource) bool { return slices.Contains(k.Deleted, source) }
+
+// ReviewKept adds to a new addon's plan which of the kept sources it uses, and which it leaves unset.
+func ReviewKept(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon, kept Kept, facts Facts) {
 	desired := secretInputs(a.Spec.ValuesFrom)
-	for _, source := range kept {
-		path := source.TargetPath
-		planned, isSet := desired[path]
-		if !isSet {
-			addWarning(p, v1alpha1.DetailKeptSecretUnused, path, "the kept "+describe(a.Name, source)+" is not used")
-		} else if sameKey(planned, source) {
-			addEffect(p, v1alpha1.DetailKeptSecretReused, path, "uses the kept "+describe(a.Name, source))
+	for _, source := range kept.Sources {
+		if sameKey(desired[source.TargetPath], source) && !facts.IsDeleted(source) {
+			addEffect(p, v1alpha1.DetailKeptSecretReused, source.TargetPath, "uses the kept "+describe(a.Name, source))
 		}
+	}
+
+	for _, source := range facts.unset(kept.Sources, a.Spec.ValuesFrom) {
+		if source.cause != causeMissing {
+			source.report(p, a.Name, "the removed addon")
+			continue
+		}
+		text := "the kept " + describe(a.Name, source.ValuesSource) + " is not used"
+		addWarning(p, v1alpha1.DetailKeptSecretUnused, source.TargetPath, text)
+	}
+
+	for _, source := range facts.unset(kept.Failed, a.Spec.ValuesFrom) {
+		if source.cause == causeMissing {
+			plan.Warn(p, "the failed install had the "+describe(a.Name, source.ValuesSource)+"; set it again if it is needed")
+		}
+	}
+}
+
+// report adds the source to a plan. owner names what had it.
+func (s unsetSource) report(p *v1alpha1.Plan, addon, owner string) {
+	had := owner + " had the " + describe(addon, s.ValuesSource)
+	switch s.cause {
+	case causeMissing:
+		addEffect(p, v1alpha1.DetailSecretMissing, s.TargetPath, had+", which is not set now")
+	case causeDeleted:
+		addEffect(p, v1alpha1.DetailSecretLeftOut, s.TargetPath, had+", which no longer exists")
+	case causeCleared:
+		addEffect(p, v1alpha1.DetailSecretLeftOut, s.TargetPath, had+", which stays cleared")
+	case causeDocument:
+		addEffect(p, v1alpha1.DetailSecretLeftOut, "", had+", which spec.valuesFrom does not list now")
+	case causeHarmless:
+		plan.Warn(p, had+", which this plan does not use")
 	}
 }
 
@@ -95,7 +136,7 @@ func ReviewReplacement(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon, previous []v
 type SameValue func(a, b v1alpha1.ValuesSource) bool
 
 // ReviewRollback adds to the plan of a rollback what its objects do not show. It adds nothing to another plan.
-func ReviewRollback(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon, same SameValue) {
+func ReviewRollback(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon, same SameValue, facts Facts) {
 	history := a.Status.History
 	i := slices.IndexFunc(history, func(revision v1alpha1.Installation) bool { return revision.Revision == a.RollbackTo() })
 	if a.RollbackTo() == 0 || i < 0 {
@@ -103,6 +144,7 @@ func ReviewRollback(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon, same SameValue)
 	}
 	target := history[i]
 	reviewSecrets(p, a, target, same)
+	reviewUnset(p, a, target, facts)
 	if i > 0 && !target.Ready {
 		addWarning(p, v1alpha1.DetailNeverReady, "", fmt.Sprintf("revision %d was never ready, and may fail again", target.Revision))
 	}
@@ -116,6 +158,22 @@ func ReviewRollback(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon, same SameValue)
 	if wider := widenings(target.Route, a.DesiredRoute()); wider != "" {
 		text := fmt.Sprintf("the access stays wider than revision %d had it (%s)", target.Revision, wider)
 		addWarning(p, v1alpha1.DetailWiderThanRevision, "", text)
+	}
+}
+
+// reviewUnset reports the target's Secrets that the spec lacks, unless that rollback is already deployed.
+func reviewUnset(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon, target v1alpha1.Installation, facts Facts) {
+	deployed := a.Status.History[0]
+	if deployed.RollbackTo == target.Revision && slices.Equal(deployed.ValuesFrom, a.Spec.ValuesFrom) {
+		return
+	}
+
+	isServiceDeleted := facts.IsDeleted // the history tracks the Secrets
+	facts.IsDeleted = func(source v1alpha1.ValuesSource) bool {
+		return SourceState(a, target, source) == v1alpha1.SourceDeleted || isServiceDeleted(source)
+	}
+	for _, source := range facts.unset(secretsOf(target.ValuesFrom), a.Spec.ValuesFrom) {
+		source.report(p, a.Name, fmt.Sprintf("revision %d", target.Revision))
 	}
 }
 
@@ -137,8 +195,7 @@ func reviewSecrets(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon, target v1alpha1.
 		addEffect(p, id, source.TargetPath, fmt.Sprintf("restores the %s from revision %d", describe(a.Name, source), target.Revision))
 	}
 	for _, current := range deployed {
-		setsSamePath := func(source v1alpha1.ValuesSource) bool { return source.TargetPath == current.TargetPath }
-		if !slices.ContainsFunc(secretsOf(a.Spec.ValuesFrom), setsSamePath) {
+		if !setsPath(secretsOf(a.Spec.ValuesFrom), current.TargetPath) {
 			text := fmt.Sprintf("clears the %s, which revision %d did not have", describe(a.Name, current), target.Revision)
 			addEffect(p, v1alpha1.DetailSecretCleared, current.TargetPath, text)
 		}

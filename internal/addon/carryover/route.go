@@ -36,3 +36,33 @@ func RestrictedRoute(stored *v1alpha1.ZaentrumAddon, suggested *v1alpha1.Route) 
 	}
 	return restricted
 }
+
+// IsOtherChart reports whether kept data is known to come from a chart of another name. kept may be nil.
+func IsOtherChart(kept *v1alpha1.KeptRevision, chartName string) bool {
+	return kept != nil && kept.ChartName != "" && kept.ChartName != chartName
+}
+
+// OtherChartRoute returns the route for a chart that reuses the name of another chart's kept data. The kept route only
+// restricts the suggested one. If they have no role in common, the chart's roles apply.
+func OtherChartRoute(kept, suggested *v1alpha1.Route) *v1alpha1.Route {
+	both := route.Intersect(kept, suggested).Override(kept).DeepCopy()
+	if !route.Chosen(suggested) { // an admin has to choose; see route.ForNewAddon
+		both.Access = ""
+		both.Roles = nil
+	}
+	return both
+}
+
+// RouteAfterDiscard returns the deployed route with the restrictions of the confirmed one, which are already in force. It
+// returns false if no route can express both.
+func RouteAfterDiscard(deployed, confirmed *v1alpha1.Route) (*v1alpha1.Route, bool) {
+	if !deployed.Isolated() || !confirmed.Isolated() { // a change of mode takes effect only when it is applied
+		return deployed, true
+	}
+
+	both := route.Intersect(confirmed, deployed)
+	if route.Widens(deployed, both) || route.Widens(confirmed, both) {
+		return nil, false
+	}
+	return both.Override(deployed), true
+}

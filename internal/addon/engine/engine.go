@@ -20,6 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/carryover"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/chart"
@@ -55,6 +56,10 @@ type Request struct {
 	FailedInstall *route.FailedInstall
 	// KeptRevision is what that removed addon had deployed, or nil.
 	KeptRevision *v1alpha1.KeptRevision
+	// KeptSources are its sources of values, including those that a new addon cannot inherit.
+	KeptSources carryover.Kept
+	// OmitsAccess is set if spec.route has no access rule, so that any roles in Route are inherited.
+	OmitsAccess bool
 	// Established is set for an addon that is deployed, or restored from a backup. Its chart does not limit its route.
 	Established bool
 	// DeployedName and DeployedDigest identify the deployed chart, or are "".
@@ -133,6 +138,8 @@ type Checked struct {
 
 	imageRepository string // the value that the user set for that input, if any
 	keptRevision    *v1alpha1.KeptRevision
+	keptSources     carryover.Kept
+	userValues      values.Layers
 	unreachable     bool // the primary Service selects no pod
 
 	// For Version.
@@ -242,6 +249,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 		return nil, err
 	}
 	c = withSignature(c, archive.Signature)
+	routeFacts.Spec = r.plannedRoute(c)
 	if refused := r.refuseShared(c, routeFacts); refused != nil {
 		return refused, nil
 	}
@@ -303,7 +311,8 @@ func (c *Checked) addRequest(r Request) {
 	c.spec = r.Spec
 	c.setPaths = r.setPaths()
 	repositoryInput, _ := plan.ImageInputs(c.Chart.Facts.Annotations)
-	lookup := values.Layers{Spec: r.Spec, From: r.From}.Lookup()
+	c.userValues = values.Layers{Spec: r.Spec, From: r.From}
+	lookup := c.userValues.Lookup()
 	repository, _ := lookup(strings.Split(repositoryInput, "."))
 	c.imageRepository, _ = repository.(string)
 	if registry.IsOtherVersion(r.Chart, c.Chart.Facts.Version) {
@@ -311,6 +320,7 @@ func (c *Checked) addRequest(r Request) {
 	}
 	if !r.Established { // a restore replaces the kept data
 		c.keptRevision = r.KeptRevision
+		c.keptSources = r.KeptSources
 	}
 }
 

@@ -34,6 +34,21 @@ func (c *Checked) addUnreachable(p *v1alpha1.Plan) {
 	}
 }
 
+// WarnScaledToZero warns if a plan changes an addon that was scaled to zero from outside, and does not start it.
+func (p *Previewed) WarnScaledToZero() {
+	if p.Plan.ChangesNothing() {
+		return
+	}
+	for _, component := range p.Health.StayScaledToZero(p.Desired, p.primary()) {
+		detail := v1alpha1.PlanDetail{
+			List:   v1alpha1.PlanWarnings,
+			ID:     v1alpha1.DetailScaledToZero,
+			Object: v1alpha1.ObjectRef{Kind: "Deployment", Name: component.Name},
+		}
+		plan.Add(p.Plan, "the addon will not be Ready: "+detail.Object.String()+" is "+component.Reason, detail)
+	}
+}
+
 // checkPrimary notes whether the primary Service selects a pod, once the operator has added its labels.
 func (c *Checked) checkPrimary(addon string) {
 	if slices.ContainsFunc(c.Findings, c.isAboutPrimarySelector) && !c.Blocked() {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/carryover"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/base/imageref"
 	"zaentrum.io/zae/internal/chart"
@@ -51,12 +52,26 @@ func (c *Checked) CompareWithKept(p *v1alpha1.Plan) {
 	}
 }
 
-// KeptSources returns the secret inputs and bindings that a removed addon of the planned chart left.
-func (c *Checked) KeptSources(p *v1alpha1.Plan) []v1alpha1.ValuesSource {
-	if c.keptRevision == nil || isOtherChart(c.keptRevision, p) {
-		return nil
+// ReviewKeptSources adds to a new addon's plan what it does with the sources of a removed addon of the planned chart.
+func (c *Checked) ReviewKeptSources(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon) {
+	kept := c.keptSources
+	if len(kept.Sources)+len(kept.Failed) == 0 || isOtherChart(c.keptRevision, p) {
+		return
 	}
-	return c.keptRevision.ValuesFrom
+	carryover.ReviewKept(p, a, kept, c.SourceFacts(nil, kept.IsDeleted))
+}
+
+// SourceFacts returns the facts for a review of earlier sources. deployed may be nil.
+func (c *Checked) SourceFacts(deployed *Checked, isDeleted func(v1alpha1.ValuesSource) bool) carryover.Facts {
+	facts := carryover.Facts{
+		Planned:   VersionOf(c.Chart).Schema,
+		IsSet:     c.userValues.IsSet,
+		IsDeleted: isDeleted,
+	}
+	if deployed != nil {
+		facts.Deployed = VersionOf(deployed.Chart).Schema
+	}
+	return facts
 }
 
 // NewKeyWarnings warns if a plan starts from kept data with keys that were not kept. generated are the paths of the newly
@@ -83,7 +98,7 @@ func (c *Checked) NewKeyWarnings(p *v1alpha1.Plan, generated []string) []string 
 }
 
 func isOtherChart(kept *v1alpha1.KeptRevision, p *v1alpha1.Plan) bool {
-	return kept.ChartName != "" && kept.ChartName != p.Chart.Name
+	return carryover.IsOtherChart(kept, p.Chart.Name)
 }
 
 // compareKeptValues returns the paths of the kept values that spec has unchanged, and of those that it does not set.

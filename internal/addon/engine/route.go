@@ -6,6 +6,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/appmanifest"
+	"zaentrum.io/zae/internal/addon/carryover"
 	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
@@ -43,7 +44,37 @@ func (r Request) refuseShared(c *worker.Chart, facts guard.RouteFacts) *Checked 
 	return refused
 }
 
-// setRoutes records the planned route and the suggested one, which is the chart's unless kept data has one.
+// inheritsFromOtherChart reports whether the kept route is that of a chart with another name.
+func (r Request) inheritsFromOtherChart(c *worker.Chart) bool {
+	return r.KeptRoute != nil && !r.Established && carryover.IsOtherChart(r.KeptRevision, c.Facts.Name)
+}
+
+// suggestedRoute returns the chart's suggestion, unless an earlier addon of this name left a route.
+func (r Request) suggestedRoute(c *worker.Chart) *v1alpha1.Route {
+	suggested := route.ForNewAddon(c.Facts.Annotations)
+	if r.FailedInstall != nil {
+		return r.FailedInstall.Retry(suggested)
+	}
+	if r.inheritsFromOtherChart(c) {
+		return carryover.OtherChartRoute(r.KeptRoute, suggested)
+	}
+	return cmp.Or(r.KeptRoute, suggested)
+}
+
+// plannedRoute returns the request's route. Roles that it inherits from another chart are limited to those of this one.
+func (r Request) plannedRoute(c *worker.Chart) *v1alpha1.Route {
+	if !r.OmitsAccess || !r.inheritsFromOtherChart(c) || len(r.KeptRoute.Roles) == 0 {
+		return r.Route
+	}
+
+	suggested := r.suggestedRoute(c)
+	planned := r.Route.DeepCopy()
+	planned.Access = suggested.Access
+	planned.Roles = suggested.Roles
+	return planned
+}
+
+// setRoutes records the planned route and the suggested one.
 func (c *Checked) setRoutes(facts guard.RouteFacts, r Request) {
 	c.KeptRoute = r.KeptRoute
 	if facts.Spec != nil {
@@ -63,11 +94,7 @@ func (c *Checked) setRoutes(facts guard.RouteFacts, r Request) {
 	if facts.URL == "" {
 		return
 	}
-	suggested := route.ForNewAddon(c.Chart.Facts.Annotations)
-	c.SuggestedRoute = cmp.Or(r.KeptRoute, suggested)
-	if r.FailedInstall != nil {
-		c.SuggestedRoute = r.FailedInstall.Retry(suggested)
-	}
+	c.SuggestedRoute = r.suggestedRoute(c.Chart)
 	_, invalid := route.Suggested(c.Chart.Facts.Annotations)
 	for _, suggestion := range invalid {
 		c.Warnings = append(c.Warnings, suggestion.String())

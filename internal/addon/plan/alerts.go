@@ -22,7 +22,19 @@ var decisions = map[string]string{
 	v1alpha1.DetailBindingReturns: effect.AlertSecret,
 	v1alpha1.DetailSecretCleared:  effect.AlertSecret,
 	v1alpha1.DetailNeverReady:     effect.AlertNeverReady,
+
+	v1alpha1.DetailSecretMissing:    effect.AlertMissingSecret,
+	v1alpha1.DetailSecretLeftOut:    effect.AlertMissingSecret,
+	v1alpha1.DetailKeptSecretUnused: effect.AlertMissingSecret,
 }
+
+// hints explain how to avoid an alert. They name no flag, because the page shows them too.
+var hints = map[string]string{
+	v1alpha1.DetailSecretMissing: "to restore it, do not keep the current secrets; " + OtherSecretsReturn,
+}
+
+// OtherSecretsReturn is the side effect of a rollback that restores a missing secret.
+const OtherSecretsReturn = "the revision's other secrets and bindings then return too, even rotated ones"
 
 // ClassifyAlerts sets the title of each alert, marks those that need a confirmation, and sorts the entries.
 func (s *Summary) ClassifyAlerts() {
@@ -38,6 +50,7 @@ func (e Entry) asAlert() effect.Effect {
 	if title := decisions[e.ID]; title != "" {
 		e.Alert = title
 		e.Confirm = true
+		e.Hint = hints[e.ID]
 		return e.Effect
 	}
 	if e.IsFirstRoute() { // there is no earlier access to widen
@@ -48,12 +61,15 @@ func (e Entry) asAlert() effect.Effect {
 	return alert
 }
 
-// AddAlert adds a warning that the stored plan does not have. decisions must list its ID.
-func (s *Summary) AddAlert(id, subject, text string) {
-	warning := effect.Effect{Kind: effect.Warning, Subject: subject, Message: text}
-	s.Warnings = append(s.Warnings, Notice{Text: text})
-	s.Entries = append(s.Entries, Entry{Effect: warning, ID: id, Place: PlaceAlert})
-	s.ClassifyAlerts()
+// IsMissingInput reports whether the entry is about a secret input or binding that the plan could keep, but leaves unset.
+func (e Entry) IsMissingInput() bool {
+	return e.Alert == effect.AlertMissingSecret && e.ID != v1alpha1.DetailSecretLeftOut
+}
+
+// ScaledToZero returns the warning that the addon stays scaled to zero, or "". An atomic install of such a plan would be
+// rolled back. p may be nil.
+func ScaledToZero(p *v1alpha1.Plan) string {
+	return Find(p, func(d v1alpha1.PlanDetail) bool { return d.ID == v1alpha1.DetailScaledToZero })
 }
 
 // NeedsConfirmation reports whether the plan has an alert that the user must confirm.

@@ -52,8 +52,8 @@ func TestSummary_OrdersAlertsByImportance(t *testing.T) {
 	for _, id := range []string{v1alpha1.DetailPodsStopped, v1alpha1.DetailAccessWidened, v1alpha1.DetailDataDeleted} {
 		plan.Add(p, id, v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: id, Path: "subject"})
 	}
+	plan.Add(p, "older", v1alpha1.PlanDetail{List: v1alpha1.PlanWarnings, ID: v1alpha1.DetailDowngrade})
 	s := plan.Summarize(p)
-	s.AddAlert(v1alpha1.DetailDowngrade, "", "older")
 	var got []string
 	for _, e := range s.Entries {
 		got = append(got, e.Alert)
@@ -75,6 +75,19 @@ func TestSummarizeAddon_DowngradeFromAChartThatIsGone(t *testing.T) {
 		}
 		if got := plan.SummarizeAddon(&a).NeedsConfirmation(); got != want {
 			t.Errorf("from 2.0.0 to %s: got a confirmation: %t, want %t", planned, got, want)
+		}
+	}
+}
+
+func TestAddScaleDown_AlertsOnlyAtZero(t *testing.T) {
+	t.Parallel()
+	for replicas, want := range map[string]bool{"0": true, "1": false} {
+		p := &v1alpha1.Plan{}
+		web := v1alpha1.ObjectRef{Kind: "Deployment", Name: "web"}
+		plan.AddScaleDown(p, v1alpha1.Difference{ID: v1alpha1.DifferenceReplicasChanged, Object: web, From: "2", To: replicas})
+		isDowntime := func(e plan.Entry) bool { return e.Alert == effect.AlertDowntime }
+		if got := slices.ContainsFunc(plan.Summarize(p).Entries, isDowntime); got != want {
+			t.Errorf("scaling to %s is downtime: %t, want %t", replicas, got, want)
 		}
 	}
 }

@@ -23,6 +23,14 @@ func AddDataRisk(p *v1alpha1.Plan, d v1alpha1.Difference) {
 	load(p).seriousFirst().store(p)
 }
 
+// AddScaleDown stores a difference as an effect if it stops all pods of a Deployment. Like AddDataRisk, it is for a plan
+// that keeps its chart.
+func AddScaleDown(p *v1alpha1.Plan, d v1alpha1.Difference) {
+	if d.ID == v1alpha1.DifferenceReplicasChanged && d.To == "0" {
+		AddEffect(p, d.ID, d.Object, "is scaled to zero")
+	}
+}
+
 func risksData(d v1alpha1.Difference) bool { return effectKinds[d.ID] == effect.Data }
 
 // addDifferences adds what only the comparison with the deployed chart reveals.

@@ -22,6 +22,7 @@ var effectKinds = map[string]effect.Kind{
 	v1alpha1.DetailDatastoreReplaced:    effect.Data,
 	v1alpha1.DifferenceMountChanged:     effect.Data,
 	v1alpha1.DifferenceGeneratedDropped: effect.Data,
+	v1alpha1.DifferenceReplicasChanged:  effect.Downtime,
 }
 
 // DataEffectIDs returns the IDs of the effects that put data at risk.

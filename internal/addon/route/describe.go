@@ -42,6 +42,19 @@ func DescribeAccess(r *v1alpha1.Route) string {
 	}
 }
 
+// DescribeOpenings continues DescribeAccess with the requests to an isolated addon that need no sign-in, if any.
+func DescribeOpenings(r *v1alpha1.Route) string {
+	switch {
+	case r.Access == v1alpha1.AccessPublic:
+		return ""
+	case r.PassThrough:
+		return "; anyone can send requests"
+	case len(r.PublicPaths) > 0:
+		return "; anyone at " + strings.Join(r.PublicPaths, " ")
+	}
+	return ""
+}
+
 // FormatPeers formats each peer as NAMESPACE, LABEL=VALUE,… or NAMESPACE:LABEL=VALUE,….
 func FormatPeers(peers []v1alpha1.Peer) (out []string) {
 	for _, peer := range peers {

@@ -2,14 +2,15 @@ package effect
 
 // The titles of alerts.
 const (
-	AlertData       = "Data at risk"
-	AlertWider      = "Wider access"
-	AlertDowngrade  = "Downgrade"
-	AlertSecret     = "Earlier secret"
-	AlertNeverReady = "Never ready"
-	AlertAccess     = "Access"
-	AlertAddress    = "Address change"
-	AlertDowntime   = "Downtime"
+	AlertData          = "Data at risk"
+	AlertWider         = "Wider access"
+	AlertDowngrade     = "Downgrade"
+	AlertSecret        = "Earlier secret"
+	AlertMissingSecret = "Missing secret"
+	AlertNeverReady    = "Never ready"
+	AlertAccess        = "Access"
+	AlertAddress       = "Address change"
+	AlertDowntime      = "Downtime"
 )
 
 var alertTitles = map[Kind]string{Data: AlertData, Access: AlertAccess, Address: AlertAddress, Downtime: AlertDowntime}

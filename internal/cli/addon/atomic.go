@@ -10,6 +10,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/operation"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/addondebug"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -98,6 +99,16 @@ func (ch *change) sendInstall(ctx context.Context, tag string) (*client.Response
 	}
 	seconds := min(int64(math.Ceil(ch.flags.timeout.Seconds())), apitype.MaxAtomicSeconds)
 	return ch.c.InstallAtomic(ctx, ch.name, tag, apitype.AtomicOptions{TimeoutSeconds: seconds})
+}
+
+// checkAtomic refuses --atomic for a plan that would only be applied and rolled back.
+func (ch *change) checkAtomic(doc *apitype.AddonChart) error {
+	idle := plan.ScaledToZero(doc.Plan)
+	if !ch.flags.atomic || idle == "" || ch.repeatsSecrets(doc) {
+		return nil
+	}
+	return fault.New(fault.PlanBlocked, "--atomic refuses the plan, because %s", idle).
+		WithHint("start it first, or omit --atomic and --wait")
 }
 
 // warnNotAtomic warns, before a plan is confirmed, that --atomic cannot undo it.

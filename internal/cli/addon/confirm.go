@@ -5,6 +5,7 @@ import (
 
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
@@ -18,13 +19,29 @@ func (ch *change) confirm(ctx context.Context, doc *apitype.AddonChart) error {
 	return ch.a.ConfirmWithDefault(ctx, "Install this plan?", lowRisk(doc))
 }
 
-// checkDataDeletion implements --no-delete-data.
+// checkDataDeletion refuses a plan that --no-delete-data or --atomic rules out.
 func (ch *change) checkDataDeletion(doc *apitype.AddonChart) error {
-	loss := plan.DataLoss(doc.Plan)
-	if !ch.flags.refuseDeletion || loss == "" {
+	if err := ch.checkLosses(doc); err != nil {
+		return err
+	}
+	return ch.checkAtomic(doc)
+}
+
+// checkLosses implements --no-delete-data.
+func (ch *change) checkLosses(doc *apitype.AddonChart) error {
+	if !ch.flags.refuseDeletion {
 		return nil
 	}
-	return fault.New(fault.PlanBlocked, "--no-delete-data refuses the plan: %s", loss).WithHint("omit the flag to accept that")
+
+	const refusal = "--no-delete-data refuses the plan: %s"
+	if loss := plan.DataLoss(doc.Plan); loss != "" {
+		return fault.New(fault.PlanBlocked, refusal, loss).WithHint("omit the flag to accept that")
+	}
+	if missing := planview.New(doc, ch.before, ch.values).MissingSecrets(); len(missing) > 0 {
+		return fault.New(fault.PlanBlocked, refusal, missing[0].Message).
+			WithHint("%s; to accept the plan, omit --no-delete-data", missing[0].Hint)
+	}
+	return nil
 }
 
 // install confirms and installs the plan with the given ETag. If that plan was replaced within the same generation, it

@@ -2,11 +2,13 @@ package addon
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/carryover"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/values"
@@ -66,6 +68,9 @@ func (ch *change) inherit(preview *apitype.Preview) (bool, error) {
 	if ch.inheritance == nil || preview.Addon.Plan == nil {
 		return false, nil
 	}
+	if !ch.inheritance.supported {
+		ch.noteUnusedSecrets(preview)
+	}
 	request := ch.inheritance.request
 	ch.inheritance = nil
 	var inherited apitype.Inherited
@@ -76,7 +81,7 @@ func (ch *change) inherit(preview *apitype.Preview) (bool, error) {
 	for _, note := range inherited.Notes {
 		ch.a.Err.Warnf("%s", note)
 	}
-	keptValues, err := ch.applyUnset(&inherited)
+	keptValues, err := ch.applyUnset(&inherited, preview.Addon.Plan.Kept)
 	if err != nil {
 		return false, err
 	}
@@ -94,12 +99,13 @@ func (ch *change) inherit(preview *apitype.Preview) (bool, error) {
 }
 
 // applyUnset deletes the paths of --unset from the inherited references, and returns the kept values without the others.
-func (ch *change) applyUnset(inherited *apitype.Inherited) (map[string]any, error) {
+func (ch *change) applyUnset(inherited *apitype.Inherited, revision *v1alpha1.KeptRevision) (map[string]any, error) {
 	plain := *ch.values
 	plain.Unset = nil
 	for _, keys := range ch.values.Unset {
 		path := values.JoinPath(keys)
-		if _, isSecret := inherited.SecretRefs[path]; isSecret {
+		_, isInherited := inherited.SecretRefs[path]
+		if isInherited || hasSecretInput(revision, path) { // --reset-values inherits none
 			delete(inherited.SecretRefs, path)
 		} else {
 			plain.Unset = append(plain.Unset, keys)
@@ -110,6 +116,30 @@ func (ch *change) applyUnset(inherited *apitype.Inherited) (map[string]any, erro
 		return nil, err
 	}
 	return plain.ApplyUnset(kept, "the kept values of "+ch.name)
+}
+
+// hasSecretInput reports whether a kept revision, which may be nil, has a secret input or binding at a path.
+func hasSecretInput(revision *v1alpha1.KeptRevision, path string) bool {
+	setsPath := func(source v1alpha1.ValuesSource) bool { return source.TargetPath == path }
+	return revision != nil && slices.ContainsFunc(revision.ValuesFrom, setsPath)
+}
+
+// noteUnusedSecrets names the kept secret inputs that are not set. Release 0.9.0 and earlier neither inherit nor report them.
+func (ch *change) noteUnusedSecrets(preview *apitype.Preview) {
+	if preview.Addon.Plan.Kept == nil {
+		return
+	}
+	for _, secret := range preview.ValuesSecrets {
+		if !secret.Kept || secret.Generated {
+			continue
+		}
+		for _, path := range secret.Keys {
+			if !slices.Contains(preview.Addon.SecretKeys, path) {
+				flag := ui.CommandLine("--secret-ref", path+"="+secret.Name)
+				ch.notef("this server is too old to reuse the kept secret %s; to use it, pass %s", path, flag)
+			}
+		}
+	}
 }
 
 // resendInherited completes a new addon that was stored without a preview, if its plan reveals kept data. It reports

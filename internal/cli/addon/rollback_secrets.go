@@ -2,6 +2,7 @@ package addon
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"zaentrum.io/zae/internal/addon/plan"
@@ -37,7 +38,13 @@ func (ch *change) offerCurrentSecrets(ctx context.Context, rollback *apitype.Rol
 	for _, change := range changes {
 		ch.a.Err.Notef("this rollback %s", change.Message)
 	}
-	keep, err := ch.a.Prompter().Confirm(ctx, "Keep the current secrets and bindings instead?", true)
+
+	drawbacks := ch.drawbacksOfKeeping(previewCtx, rollback)
+	for _, drawback := range drawbacks {
+		ch.a.Err.Notef("%s", drawback)
+	}
+	keepByDefault := len(drawbacks) == 0
+	keep, err := ch.a.Prompter().Confirm(ctx, "Keep the current secrets and bindings instead?", keepByDefault)
 	if err != nil {
 		return false, err
 	}
@@ -46,4 +53,28 @@ func (ch *change) offerCurrentSecrets(ctx context.Context, rollback *apitype.Rol
 		rollback.Notes = rollback.KeepSecrets.Notes
 	}
 	return keep, nil
+}
+
+// drawbacksOfKeeping returns the reasons not to keep the current secrets in a rollback.
+func (ch *change) drawbacksOfKeeping(ctx context.Context, rollback *apitype.Rollback) []string {
+	if rollback.KeepSecrets.Outdated {
+		return []string{"the current secrets are older than the revision's, because a rollback restored them"}
+	}
+
+	isUnset := func(path string) bool { return !slices.Contains(ch.before.SecretKeys, path) }
+	if !slices.ContainsFunc(slices.Collect(maps.Keys(rollback.Target.SecretRefs)), isUnset) {
+		return nil
+	}
+	got, err := ch.awaitPreview(ctx, apitype.PreviewRequest{Name: ch.name, Patch: &rollback.KeepSecrets.Patch})
+	if err != nil {
+		return nil // the plan reports a missing secret too
+	}
+
+	var drawbacks []string
+	for _, e := range got.Doc.Addon.Summary().Entries {
+		if e.IsMissingInput() {
+			drawbacks = append(drawbacks, "with the current secrets, "+e.Subject+" would not be set")
+		}
+	}
+	return drawbacks
 }

@@ -59,8 +59,9 @@ func newDiscard(a *cmdutil.App) *cobra.Command {
 		Use:        "discard NAME",
 		SuggestFor: []string{"cancel", "abort"},
 		Short:      "discard an addon's pending change",
-		Long: `Discard a change that was planned but not installed. zae restores the deployed chart, values and
-secret inputs, and resumes the addon unless it was suspended with zae addon suspend.`,
+		Long: `Discard a change that was planned but not installed. zae restores the deployed chart, values, secret
+inputs and access, and resumes the addon unless it was suspended with zae addon suspend. An access
+restriction that is already in force, such as one from kubectl, stays.`,
 		Example: `  zae addon discard example --yes`,
 	})
 }
@@ -132,7 +133,8 @@ func checkResume(_ context.Context, ch *change) (string, error) {
 	case ch.before.LastAppliedChart == nil:
 		return "", notInstalled(ch.name)
 	case ch.before.Pending != nil:
-		return "", fault.New(fault.Conflict, "%s has a pending change (%s); %s", ch.name, ch.before.Pending.Summary, valueflags.NothingSent).
+		pending := ch.a.PendingText(ch.before.Pending)
+		return "", fault.New(fault.Conflict, "%s has a pending change (%s); %s", ch.name, pending, valueflags.NothingSent).
 			WithHint("to install it: zae addon install %s; to discard it: zae addon discard %s", ch.name, ch.name)
 	}
 	cmdutil.WarnManaged(ch.a, ch.before, reapplyReverts)
@@ -147,13 +149,25 @@ func checkDiscard(ctx context.Context, ch *change) (string, error) {
 	case doc.LastAppliedChart == nil:
 		return "", notInstalled(ch.name)
 	case doc.Pending != nil:
-		ch.a.Err.Printf("pending change: %s\n", doc.Pending.Summary)
+		ch.printDiscarded()
 	}
 	cmdutil.WarnManaged(ch.a, doc, reapplyReverts)
 	if ch.flags.yes {
 		return "", nil
 	}
 	return "", ch.a.Confirm(ctx, "Discard it?")
+}
+
+// printDiscarded prints the pending change, and the part of it that a discard keeps.
+func (ch *change) printDiscarded() {
+	pending := ch.before.Pending
+	ch.a.Err.Printf("pending change: %s\n", ch.a.PendingText(pending))
+	for _, restriction := range pending.Restrictions {
+		ch.a.Err.Notef("a restriction that is already in force stays (%s)", restriction)
+	}
+	if len(pending.Restrictions) > 0 && ch.before.KeepSuspended {
+		ch.a.Err.Notef("the route stays pending; to apply it and resume the addon: zae addon install %s", ch.name)
+	}
 }
 
 func notInstalled(name string) error {

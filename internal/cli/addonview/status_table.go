@@ -115,7 +115,7 @@ func (t *statusTable) addChanges() {
 		t.Row("plan", planText(doc))
 	}
 	if doc.Pending != nil {
-		t.Row("pending", doc.Pending.Summary)
+		t.Row("pending", t.app.PendingText(doc.Pending))
 	}
 	if atomic := doc.Atomic; atomic != nil && atomic.State != v1alpha1.AtomicSucceeded {
 		t.Row("atomic install", strings.Join(ui.NonEmpty(string(atomic.State), atomic.Reason, atomic.Note), "; "))

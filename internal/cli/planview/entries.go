@@ -39,8 +39,11 @@ func isWarning(e addonplan.Entry) bool {
 	return e.Kind == effect.Warning && e.Place != addonplan.PlaceAlert
 }
 
-// nextStep returns the command that resolves an entry once the plan is installed, or "".
+// nextStep returns the command or the flags that resolve an entry, or "".
 func (v *View) nextStep(e addonplan.Entry) string {
+	if v.isMissingSecret(e) {
+		return v.keepSecretsHint()
+	}
 	if e.ID == v1alpha1.DetailStaleEnv {
 		return "afterwards, run: " + ui.CommandLine("zae addon restart", v.Doc.Name, strings.TrimPrefix(e.Subject, "Deployment/"))
 	}

@@ -86,7 +86,6 @@ func (r *reconciler) waitForBindings(ctx context.Context, a *v1alpha1.ZaentrumAd
 }
 
 // reviewSources adds to a plan the newly bound services that are missing, not ready or already in use, and the unbound ones.
-// For a rollback, it also adds the bindings and secret inputs that return.
 func (r *reconciler) reviewSources(ctx context.Context, a *v1alpha1.ZaentrumAddon, declared []inputs.Input, p *v1alpha1.Plan) {
 	added, dropped := bindingChanges(a)
 	for _, ref := range added {
@@ -99,7 +98,27 @@ func (r *reconciler) reviewSources(ctx context.Context, a *v1alpha1.ZaentrumAddo
 		reviewKeptBindings(a, p)
 	}
 	plan.Warn(p, r.databaseWarnings(ctx, a, declared)...)
-	carryover.ReviewRollback(p, a, func(current, restored v1alpha1.ValuesSource) bool { return r.sameValue(ctx, a, current, restored) })
+}
+
+// reviewRollback adds to the plan of a rollback the secret inputs and bindings that return or are missing. deployed may be nil.
+func (r *reconciler) reviewRollback(ctx context.Context, a *v1alpha1.ZaentrumAddon, p *engine.Previewed, deployed *engine.Checked) {
+	if a.RollbackTo() == 0 {
+		return
+	}
+	if !changesChart(a, p) {
+		deployed = p.Checked
+	}
+
+	sameValue := func(current, restored v1alpha1.ValuesSource) bool { return r.sameValue(ctx, a, current, restored) }
+	isServiceDeleted := func(source v1alpha1.ValuesSource) bool {
+		binding, bound := services.BindingOf(a.Name, source)
+		if !bound {
+			return false
+		}
+		exists, err := r.canBind(ctx, a.Namespace, binding.Service)
+		return err == nil && !exists // if in doubt, the binding counts as missing
+	}
+	carryover.ReviewRollback(p.Plan, a, sameValue, p.SourceFacts(deployed, isServiceDeleted))
 }
 
 // reviewKeptBindings reports the kept datastores that a new addon replaces.

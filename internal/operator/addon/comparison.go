@@ -45,7 +45,7 @@ func (o *outcome) addComparison(a *v1alpha1.ZaentrumAddon, deployed *engine.Chec
 		plan.MarkUnchangedWarnings(o.plan, deployed.Plan(nil).Findings)
 	}
 	if !changesChart(a, p) {
-		o.addDataRisks(a, deployed.Version(), p.Version())
+		o.addRisks(a, deployed.Version(), p.Version())
 		return
 	}
 	o.plan.Comparison = compare.Plan(deployed.Version(), p.Version())
@@ -61,8 +61,8 @@ func mountsUnknown(a *v1alpha1.ZaentrumAddon, deployed *compare.Version) bool {
 	return !isRendered(deployed) && len(a.Status.VolumeClaims) > 0
 }
 
-// addDataRisks reports what a change of values does to data. Its other differences are what the user asked for.
-func (o *outcome) addDataRisks(a *v1alpha1.ZaentrumAddon, deployed, planned *compare.Version) {
+// addRisks reports what a change of values does to data and availability. The user asked for its other differences.
+func (o *outcome) addRisks(a *v1alpha1.ZaentrumAddon, deployed, planned *compare.Version) {
 	if mountsUnknown(a, deployed) {
 		plan.Warn(o.plan, mountsUnknownWarning)
 	}
@@ -70,6 +70,7 @@ func (o *outcome) addDataRisks(a *v1alpha1.ZaentrumAddon, deployed, planned *com
 		return
 	}
 	for _, f := range compare.Versions(deployed, planned) {
+		plan.AddScaleDown(o.plan, f.Difference())
 		claim := v1alpha1.ObjectRef{Kind: "PersistentVolumeClaim", Name: f.Claim}
 		if !slices.Contains(o.plan.DeletesData, claim) { // a deletion has its own effect
 			plan.AddDataRisk(o.plan, f.Difference())

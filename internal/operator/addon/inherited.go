@@ -2,7 +2,6 @@ package addon
 
 import (
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/addon/carryover"
 	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/addon/route"
@@ -11,7 +10,7 @@ import (
 // noteInherited adds to the plan what it takes from a removed addon, and where its route comes from unless that is the
 // spec alone.
 func (o *outcome) noteInherited(a *v1alpha1.ZaentrumAddon, c *engine.Checked) {
-	carryover.ReviewKept(o.plan, a, c.KeptSources(o.plan))
+	c.ReviewKeptSources(o.plan, a)
 	planned := c.PlannedRoute()
 	if c.KeptRoute != nil {
 		o.compareWithKeptRoute(c.KeptRoute, planned)

@@ -64,7 +64,7 @@ func (r *reconciler) addRecorded(ctx context.Context, namespace string, objects 
 			continue
 		}
 		if record.Route.Isolated() {
-			object.Access = route.DescribeAccess(record.Route)
+			object.Access = route.DescribeAccess(record.Route) + route.DescribeOpenings(record.Route)
 		}
 		if record.Revision != nil && !record.Revision.ValuesLeftOut {
 			object.Version = record.Revision.Version

@@ -51,7 +51,7 @@ func (r *reconciler) inheritedRecord(ctx context.Context, a *v1alpha1.ZaentrumAd
 	if err != nil {
 		return nil, err
 	}
-	if record.RevisionBefore(a.UID) == nil {
+	if record.RevisionBefore(a.UID) == nil && len(record.SourcesBefore(a.UID).Failed) == 0 {
 		return record, nil
 	}
 	return record, record.ResolveSources(ctx, r.live, key, func(ref services.Ref) (bool, error) { return r.canBind(ctx, a.Namespace, ref) })

@@ -157,6 +157,7 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	}
 	// The order of the effects is part of the digest, so these follow the comparison, as for a stored plan.
 	r.reviewSources(ctx, a, previewed.Chart.Inputs, o.plan)
+	r.reviewRollback(ctx, a, previewed, checked)
 	r.listGenerated(a, o, known.Generated)
 	if changesObjects(a, previewed) {
 		if checked != nil {

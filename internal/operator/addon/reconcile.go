@@ -301,6 +301,7 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		Platform:    platform,
 		Apps:        r.apps,
 		Route:       a.DesiredRoute().Inherit(keptRoute),
+		OmitsAccess: !route.Chosen(a.Spec.Route),
 
 		// The values.
 		Spec:       spec,
@@ -326,6 +327,7 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		KeptRoute:     keptRoute,
 		FailedInstall: inherited.FailedInstall(a.UID),
 		KeptRevision:  inherited.RevisionBefore(a.UID),
+		KeptSources:   inherited.SourcesBefore(a.UID),
 	}, nil
 }
 
@@ -362,6 +364,7 @@ func (r *reconciler) planForReview(ctx context.Context, a *v1alpha1.ZaentrumAddo
 		return nil, nil, err
 	}
 	r.addCertificateEffect(a, previewed)
+	previewed.WarnScaledToZero()
 	return o, previewed, nil
 }
 
@@ -371,12 +374,14 @@ func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, req
 	if err != nil {
 		return nil, err
 	}
+	var deployed *engine.Checked
 	if needsComparison(a, previewed) {
-		deployed := r.checkDeployed(ctx, a, request, r.engine.Worker, known)
+		deployed = r.checkDeployed(ctx, a, request, r.engine.Worker, known)
 		o.addComparison(a, deployed, previewed)
 	}
 	if !previewed.Blocked() {
 		r.reviewSources(ctx, a, previewed.Chart.Inputs, o.plan)
+		r.reviewRollback(ctx, a, previewed, deployed)
 	}
 	return o, nil
 }

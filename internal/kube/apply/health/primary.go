@@ -83,6 +83,25 @@ func (h *Status) markScaledToZero(deployment manifest.Object) {
 	h.worsen(Degraded, id.String()+": "+reason, "")
 }
 
+// StayScaledToZero returns the components that CheckPrimary has marked as scaled to zero, and would mark again once the
+// desired objects are applied.
+func (h *Status) StayScaledToZero(desired manifest.Set, primary string) []v1alpha1.Component {
+	var idle []v1alpha1.Component
+	selected, _ := selectedBy(desired, primary)
+	for _, o := range selected {
+		i := slices.IndexFunc(h.Components, func(c v1alpha1.Component) bool {
+			return c.Name == o.ID().Name && c.Code == CodeScaledToZero
+		})
+		setsReplicas := object.Map(o.Tree["spec"])["replicas"] != nil
+		if i >= 0 && !setsReplicas {
+			idle = append(idle, h.Components[i])
+		} else if desiresPods(o) {
+			return nil
+		}
+	}
+	return idle
+}
+
 // StartCommand returns the command that starts a Deployment that was scaled to zero.
 func StartCommand(namespace, deployment string) string {
 	return fmt.Sprintf("kubectl scale deployment/%s -n %s --replicas=1", deployment, namespace)

@@ -38,18 +38,47 @@ func TestCheckPrimary(t *testing.T) {
 		"a worker is scaled to zero":   {workload("a", "notes", 1, byChart) + workload("b", "worker", 0, byKubectl), health.Ready, ""},
 		"only a worker is not stopped": {workload("a", "notes", 0, byKubectl) + workload("b", "worker", 1, byChart), health.Degraded, "deployment/a"},
 	} {
-		documents, err := manifest.Decode([]byte(service + tc.deployments))
-		if err != nil {
-			t.Fatal(err)
-		}
-		var live manifest.Set
-		for _, document := range documents {
-			live = append(live, manifest.Object{Tree: document.(map[string]any)})
-		}
+		live := decodeSet(t, service+tc.deployments)
 		var status health.Status
 		status.CheckPrimary(live, "notes")
 		if status.State != tc.want || !strings.Contains(status.Reason, tc.reason) {
 			t.Errorf("%s: got %+v, want state %d with %q", name, status, tc.want, tc.reason)
+		}
+	}
+}
+
+func decodeSet(t *testing.T, text string) (objects manifest.Set) {
+	t.Helper()
+	documents, err := manifest.Decode([]byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, document := range documents {
+		objects = append(objects, manifest.Object{Tree: document.(map[string]any)})
+	}
+	return objects
+}
+
+func TestStayScaledToZero(t *testing.T) {
+	const service = "apiVersion: v1\nkind: Service\nmetadata: {name: notes}\nspec: {selector: {app: notes}}"
+	workload := func(name, replicas string) string {
+		return fmt.Sprintf("\n---\napiVersion: apps/v1\nkind: Deployment\nmetadata: {name: %s}\n"+
+			"spec: {template: {metadata: {labels: {app: notes}}}, %s}", name, replicas)
+	}
+	status := health.Status{Components: []v1alpha1.Component{{Name: "idle", Code: health.CodeScaledToZero}}}
+	for name, tc := range map[string]struct {
+		desired string
+		want    int
+	}{
+		"omits the replicas":     {workload("idle", ""), 1},
+		"sets one replica":       {workload("idle", "replicas: 1"), 0},
+		"sets zero replicas":     {workload("idle", "replicas: 0"), 0},
+		"removes the Deployment": {workload("new", ""), 0},
+		"adds one that serves":   {workload("idle", "") + workload("new", ""), 0},
+		"adds one without a pod": {workload("idle", "") + workload("new", "replicas: 0"), 1},
+	} {
+		if got := status.StayScaledToZero(decodeSet(t, service+tc.desired), "notes"); len(got) != tc.want {
+			t.Errorf("a plan that %s: got %v, want %d components", name, got, tc.want)
 		}
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/carryover"
 	"zaentrum.io/zae/internal/addon/route"
 )
 
@@ -36,10 +37,14 @@ type Record struct {
 	InheritedRoute *v1alpha1.Route `json:"inheritedRoute,omitempty"`
 	// FailedSuggestion is set if Route is only that of a first install that was undone. It is what its chart suggested.
 	FailedSuggestion *v1alpha1.Route `json:"failedSuggestion,omitempty"`
+	// FailedInputs are the secret inputs and bindings of that install.
+	FailedInputs []v1alpha1.ValuesSource `json:"failedInputs,omitempty"`
 	// Services are the datastores that may hold the addon's data, as KIND/NAME.
 	Services []string `json:"services,omitempty"`
 	// Retained are the datastores that have outlived those services.
 	Retained []metav1.OwnerReference `json:"retained,omitempty"`
+
+	deleted []v1alpha1.ValuesSource // set by ResolveSources
 }
 
 // Revision is a chart version with its inputs.
@@ -51,6 +56,8 @@ type Revision struct {
 	ValuesLeftOut bool                  `json:"valuesLeftOut,omitempty"`
 	// ValuesFrom lists the secret inputs and bindings. It is nil, rather than empty, if an earlier release wrote the record.
 	ValuesFrom []v1alpha1.ValuesSource `json:"valuesFrom,omitzero"`
+	// OtherSources is the rest of spec.valuesFrom. Release 0.10.0 would take them for inputs if they were in ValuesFrom.
+	OtherSources []v1alpha1.ValuesSource `json:"otherSources,omitempty"`
 }
 
 // RevisionOf returns what a record stores of a revision.
@@ -60,6 +67,8 @@ func RevisionOf(in *v1alpha1.Installation) *Revision {
 	for _, source := range in.ValuesFrom {
 		if source.IsSecretInput() {
 			out.ValuesFrom = append(out.ValuesFrom, source)
+		} else {
+			out.OtherSources = append(out.OtherSources, source)
 		}
 	}
 	if in.Values != nil && len(in.Values.Raw) > maxValuesBytes {
@@ -92,30 +101,64 @@ func (r *Record) FailedInstall(addon types.UID) *route.FailedInstall {
 
 // UndoInstall returns to what the addon inherited, but keeps the restrictions that an admin added. plan may be nil.
 func (r *Record) UndoInstall(plan *v1alpha1.Plan) {
+	if r.Inherited == nil && r.Revision != nil {
+		r.FailedInputs = r.Revision.ValuesFrom
+	}
 	r.Revision = r.Inherited
+
 	if r.InheritedRoute != nil {
-		r.Route = route.FailedInstall{Route: r.Route, Suggested: r.InheritedRoute}.Retry(r.InheritedRoute)
+		r.Route = route.FailedInstall{Route: r.Route, Suggested: r.inheritedSuggestion(plan)}.Retry(r.InheritedRoute)
 	} else if plan != nil {
 		r.FailedSuggestion = route.ForNewAddon(plan.Chart.Annotations)
 	}
 }
 
-// RevisionBefore returns the revision that an addon's predecessor left, or nil. r may be nil.
-func (r *Record) RevisionBefore(addon types.UID) *v1alpha1.KeptRevision {
+// inheritedSuggestion returns the route that the addon got unless an admin chose another. plan may be nil.
+func (r *Record) inheritedSuggestion(plan *v1alpha1.Plan) *v1alpha1.Route {
+	if plan == nil || !carryover.IsOtherChart(r.RevisionBefore(r.AddonUID), plan.Chart.Name) {
+		return r.InheritedRoute
+	}
+	return carryover.OtherChartRoute(r.InheritedRoute, route.ForNewAddon(plan.Chart.Annotations))
+}
+
+// predecessor returns the revision that an addon's predecessor left, or nil. r may be nil.
+func (r *Record) predecessor(addon types.UID) *Revision {
 	if r == nil {
 		return nil
 	}
-	revision := r.Revision
 	if r.AddonUID == addon {
-		revision = r.Inherited
+		return r.Inherited
 	}
+	return r.Revision
+}
+
+// RevisionBefore returns what an addon can inherit of its predecessor's revision, or nil. r may be nil.
+func (r *Record) RevisionBefore(addon types.UID) *v1alpha1.KeptRevision {
+	revision := r.predecessor(addon)
 	if revision == nil {
 		return nil
 	}
 	return &v1alpha1.KeptRevision{
-		ChartName: revision.ChartName, Version: revision.Version, AppImage: revision.AppImage,
-		Values: revision.Values, ValuesLeftOut: revision.ValuesLeftOut, ValuesFrom: revision.ValuesFrom, RemovedAt: r.UpdatedAt,
+		ChartName:     revision.ChartName,
+		Version:       revision.Version,
+		AppImage:      revision.AppImage,
+		Values:        revision.Values,
+		ValuesLeftOut: revision.ValuesLeftOut,
+		ValuesFrom:    slices.DeleteFunc(slices.Clone(revision.ValuesFrom), r.SourcesBefore(addon).IsDeleted),
+		RemovedAt:     r.UpdatedAt,
 	}
+}
+
+// SourcesBefore returns all sources of an addon's predecessor. r may be nil.
+func (r *Record) SourcesBefore(addon types.UID) carryover.Kept {
+	if r == nil {
+		return carryover.Kept{}
+	}
+	sources := carryover.Kept{Failed: r.FailedInputs, Deleted: r.deleted}
+	if revision := r.predecessor(addon); revision != nil {
+		sources.Sources = slices.Concat(revision.ValuesFrom, revision.OtherSources)
+	}
+	return sources
 }
 
 // AddServices adds the datastores that an addon's sources bind. Unbinding one leaves the data in it, so none is removed.

@@ -1,6 +1,7 @@
 package kept
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -59,5 +60,41 @@ func TestUndoInstall_KeptDataKeepsItsRestriction(t *testing.T) {
 		if !record.Route.Equal(staff) || record.FailedInstall("next") != nil {
 			t.Errorf("after an attempt with %+v, the record is %s", attempted, record.encode())
 		}
+	}
+}
+
+func TestUndoInstall_DropsTheRolesOfAnotherChart(t *testing.T) {
+	record, err := decode("crm", formatOne)
+	if err != nil {
+		t.Fatal(err)
+	}
+	record.InheritedRoute = record.Route.DeepCopy()
+	record.Route.Roles = []string{"guests"}
+
+	other := v1alpha1.PlanChart{Name: "wiki", Annotations: map[string]string{v1alpha1.ChartAnnotationRoles: "guests"}}
+	record.UndoInstall(&v1alpha1.Plan{Chart: other})
+	if !record.Route.Equal(record.InheritedRoute) {
+		t.Errorf("the kept data has the route %+v, want its own", record.Route)
+	}
+}
+
+func TestRecord_ReportsMoreSourcesThanItPassesOn(t *testing.T) {
+	all := []v1alpha1.ValuesSource{
+		{Kind: v1alpha1.ValuesFromSecret, Name: "kept", TargetPath: "token"},
+		{Kind: v1alpha1.ValuesFromSecret, Name: "deleted", TargetPath: "password"},
+		{Kind: v1alpha1.ValuesFromSecret, Name: "document"},
+	}
+	record := &Record{Revision: RevisionOf(&v1alpha1.Installation{ValuesFrom: all}), deleted: all[1:2]}
+	if got := record.RevisionBefore("next").ValuesFrom; !slices.Equal(got, all[:1]) {
+		t.Errorf("a new addon inherits %v, want only the kept input", got)
+	}
+	if got := record.SourcesBefore("next").Sources; !slices.Equal(got, all) {
+		t.Errorf("a new addon is compared with %v, want all sources", got)
+	}
+
+	record.UndoInstall(nil)
+	record.UndoInstall(nil) // a finalizer can run twice
+	if got := record.SourcesBefore("next"); len(got.Sources) > 0 || !slices.Equal(got.Failed, all[:2]) {
+		t.Errorf("a failed install leaves %+v, want only its inputs as failed ones", got)
 	}
 }

@@ -13,7 +13,7 @@ import (
 	"zaentrum.io/zae/internal/operator/addon/resources"
 )
 
-// ResolveSources limits the secret inputs and bindings of the record's revisions to those that a new addon can use.
+// ResolveSources finds the record's secret inputs and bindings that a new addon can no longer use.
 // serviceExists is called for each binding.
 func (r *Record) ResolveSources(ctx context.Context, live client.Reader, addon client.ObjectKey, serviceExists func(services.Ref) (bool, error)) error {
 	secrets, err := resources.ListLive(ctx, live, addon, resources.SecretKind)
@@ -27,6 +27,8 @@ func (r *Record) ResolveSources(ctx context.Context, live client.Reader, addon c
 		}
 		return slices.ContainsFunc(secrets, func(s *metav1.PartialObjectMetadata) bool { return s.Name == source.Name }), nil
 	}
+
+	sources := slices.Clone(r.FailedInputs)
 	for _, revision := range []*Revision{r.Revision, r.Inherited} {
 		if revision == nil {
 			continue
@@ -34,17 +36,17 @@ func (r *Record) ResolveSources(ctx context.Context, live client.Reader, addon c
 		if revision.ValuesFrom == nil {
 			revision.ValuesFrom = annotatedInputs(secrets)
 		}
-		available := []v1alpha1.ValuesSource{}
-		for _, source := range revision.ValuesFrom {
-			ok, err := isAvailable(source)
-			if err != nil {
-				return err
-			}
-			if ok {
-				available = append(available, source)
-			}
+		sources = append(sources, revision.ValuesFrom...)
+	}
+
+	for _, source := range sources {
+		available, err := isAvailable(source)
+		if err != nil {
+			return err
 		}
-		revision.ValuesFrom = available
+		if !available {
+			r.deleted = append(r.deleted, source)
+		}
 	}
 	return nil
 }

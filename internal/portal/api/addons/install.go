@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/fault"
@@ -48,6 +49,10 @@ func (s *Service) Install(c *httpx.Call, in apitype.InstallRequest) (apitype.Wri
 			}
 			if in.Atomic == nil {
 				return nil
+			}
+			if idle := plan.ScaledToZero(addon.Status.Plan); idle != "" {
+				return fault.New(fault.PlanBlocked, "cannot install atomically, because %s", idle).
+					WithHint("start it first, or install the plan without automatic rollback")
 			}
 			atomic, err = s.NewAtomicRequest(c.WriteCtx, addon, *in.Atomic)
 			return err

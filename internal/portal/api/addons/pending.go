@@ -2,11 +2,20 @@ package addons
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/carryover"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/gateway/access"
+	"zaentrum.io/zae/internal/portal/httpx"
 )
 
 // desiredVersion returns the chart version that the spec selects. For an archive URL it prefers the plan's version,
@@ -60,7 +69,50 @@ func pendingChange(a *v1alpha1.ZaentrumAddon) *apitype.PendingChange {
 	if changes[0] == apitype.PendingChart && changesVersion {
 		summary[0] = "version " + from + " to " + to
 	}
-	return &apitype.PendingChange{Changes: changes, Summary: strings.Join(summary, ", "), Installable: checkInstallable(a) == nil}
+	return &apitype.PendingChange{
+		Changes:      changes,
+		Summary:      strings.Join(summary, ", "),
+		Installable:  checkInstallable(a) == nil,
+		ChangedBy:    httpx.Sanitize(a.ChangedBy()),
+		ChangedAt:    plannedAt(a),
+		Restrictions: restrictionsInForce(a),
+	}
+}
+
+// annotationPlannedAt is when the API wrote the spec of an installed, suspended addon, as <generation>:<time>.
+const annotationPlannedAt = "zaentrum.io/planned-at"
+
+// recordPlannedAt updates annotationPlannedAt for the write of a new generation.
+func (s *Service) recordPlannedAt(r *cluster.Resource, generation int64, suspend bool) {
+	value := ""
+	if suspend && r.Addon.Status.LastAppliedChart != nil {
+		value = fmt.Sprintf("%d:%s", generation, s.Now().UTC().Format(time.RFC3339))
+	}
+	r.SetAnnotation(annotationPlannedAt, value)
+}
+
+// plannedAt returns nil unless the API wrote the current generation.
+func plannedAt(a *v1alpha1.ZaentrumAddon) *metav1.Time {
+	text, isCurrent := strings.CutPrefix(a.Annotations[annotationPlannedAt], fmt.Sprintf("%d:", a.Generation))
+	at, err := time.Parse(time.RFC3339, text)
+	if err != nil || !isCurrent {
+		return nil
+	}
+	return &metav1.Time{Time: at}
+}
+
+// restrictionsInForce describes how the route after a discard differs from the deployed one.
+func restrictionsInForce(a *v1alpha1.ZaentrumAddon) []string {
+	remaining, ok := carryover.RouteAfterDiscard(a.DeployedRoute(), access.Confirmed(a))
+	if !ok {
+		return nil
+	}
+
+	var restrictions []string
+	for _, change := range route.Changes(a.DeployedRoute(), remaining) {
+		restrictions = append(restrictions, change.Label+": "+cmp.Or(change.To, "none"))
+	}
+	return restrictions
 }
 
 // differences lists the parts of the spec that are known to differ from a revision.

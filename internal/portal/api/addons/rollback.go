@@ -66,7 +66,11 @@ func (s *Service) Rollback(c *httpx.Call, _ httpx.Empty) (apitype.Rollback, erro
 	changesSecrets := !slices.Equal(keeping.ValuesFrom, spec.ValuesFrom)
 	changesMore := !specRestores(a, target, carryover.CurrentSecrets) || isRollingBackTo(a, target)
 	if changesSecrets && changesMore {
-		out.KeepSecrets = &apitype.RollbackChoice{Patch: rollbackPatch(a, out.Target, keeping), Notes: nonNil(notes)}
+		out.KeepSecrets = &apitype.RollbackChoice{
+			Patch:    rollbackPatch(a, out.Target, keeping),
+			Notes:    nonNil(notes),
+			Outdated: carryover.HasNewerSecrets(a, target),
+		}
 	}
 	return out, nil
 }

@@ -7,6 +7,7 @@ import (
 	"zaentrum.io/zae/internal/addon/carryover"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/gateway/access"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
@@ -82,8 +83,8 @@ func (s *Service) Discard(c *httpx.Call, in apitype.InstallRequest) (apitype.Wri
 	})
 }
 
-// withoutPendingChange returns the spec of the deployed revision. It fails if any part of that spec cannot be restored,
-// because resuming would then install part of the pending change.
+// withoutPendingChange returns the spec of the deployed revision, with the restrictions that are in force. It fails if
+// any part of that spec cannot be restored, because resuming would then install part of the pending change.
 func withoutPendingChange(a *v1alpha1.ZaentrumAddon) (v1alpha1.ZaentrumAddonSpec, error) {
 	if pendingChange(a) == nil {
 		return a.Spec, checkInstalled(a)
@@ -105,6 +106,14 @@ func withoutPendingChange(a *v1alpha1.ZaentrumAddon) (v1alpha1.ZaentrumAddonSpec
 		return spec, httpx.Invalid("cannot discard the change: %s no longer exists", what).
 			WithHint("roll back instead, which shows a plan first: zae addon rollback %s --revision %d", a.Name, deployed.Revision)
 	}
+
+	remaining, ok := carryover.RouteAfterDiscard(spec.Route, access.Confirmed(a))
+	if !ok {
+		const hint = "to keep the new route and drop the rest: zae addon rollback %s --revision %d --include-pending"
+		return spec, httpx.Invalid("cannot discard the change: that would lift an access restriction that is already in force").
+			WithHint(hint, a.Name, deployed.Revision)
+	}
+	spec.Route = remaining
 	spec.Suspend = keepSuspended(a) || suspendedExternally(a)
 	return spec, nil
 }

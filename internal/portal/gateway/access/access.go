@@ -71,14 +71,7 @@ func Describe(addon *v1alpha1.ZaentrumAddon) string {
 	if confirmed.Isolated() && confirmed.Access != v1alpha1.AccessPublic && route.DescribeAccess(confirmed) != text {
 		text += ", limited by the spec to " + route.DescribeAccess(confirmed)
 	}
-	switch {
-	case deployed.Access == v1alpha1.AccessPublic:
-	case deployed.PassThrough:
-		text += "; anyone can send requests"
-	case len(deployed.PublicPaths) > 0:
-		text += "; anyone at " + strings.Join(deployed.PublicPaths, " ")
-	}
-	return text
+	return text + route.DescribeOpenings(deployed)
 }
 
 // IsHostURL reports whether an app's registered base URL is a host of its own, rather than a path of the portal.
