@@ -53,6 +53,10 @@ const otherChart: Install = {
 }
 const error = new ApiError({ status: 503, code: 'unavailable', detail: 'no previews' })
 
+const idle = preview({
+  planSummary: { entries: [{ id: 'scaled-to-zero', kind: 'warning', place: 'warning', message: '' }] },
+})
+
 const planning = 'Planning in progress'
 const conflict = 'Another user changed the addon. Load their changes first.'
 const undecided = 'Include or discard the pending change first'
@@ -82,6 +86,12 @@ const cases: [string, Input, Partial<EditorState>, Partial<EditorNotices>?][] = 
   ['a missing input and a violation', valuesError(true, ['c']), { blocker: 'The plan is refused (2)' }],
   ['an unreadable chart', preview({ phase: 'PlanFailed' }), { blocker: 'The plan is refused' }],
   ['a failed apply', preview({ phase: 'Failed' }), { blocker: 'The plan could not be applied' }],
+  ['an idle addon', idle, {}],
+  [
+    'an atomic change to an idle addon',
+    { ...idle, atomic: true },
+    { blocker: 'The addon is scaled to zero. Start it, or turn off the automatic rollback.' },
+  ],
   ['a refused service', { serviceBlocker: 'No service' }, { blocker: 'No service', writeBlocker: undefined }],
   ['a new addon', { ...newAddon, ...preview({ generation: 0 }) }, { verb: 'Install', showsAlerts: true }],
   [

@@ -21,6 +21,8 @@ export interface EditorInput {
   mismatch: boolean
   /** Why the addon's new services cannot be created. */
   serviceBlocker: string | undefined
+  /** The user asks to undo the change if it fails. */
+  atomic?: boolean
 }
 
 export interface EditorNotices {
@@ -64,7 +66,7 @@ export function editorState(input: EditorInput): EditorState {
   const { doc, current } = review
   const notices = noticesOf(input)
   const writeBlocker = writeBlockerOf(input, notices)
-  const reviewBlocker = planBlocker(review) ?? serviceBlocker
+  const reviewBlocker = planBlocker(review) ?? serviceBlocker ?? atomicBlocker(input)
   const locked = stored?.deleting === true || step !== 'editing' || notices.conflict
 
   const hasPlan = draft !== undefined || stored?.suspended === true
@@ -155,4 +157,10 @@ function planBlocker({ doc, current, error }: EditorInput['review']): string | u
   const errors = valuesErrors(doc.planSummary)
   if (errors.length !== refused) return `The plan is refused (${refused})`
   return errors.every((e) => e.missing) ? `${count(refused, 'input')} missing` : count(refused, 'values error')
+}
+
+/** The server would refuse the install too, but only after the change is stored. */
+function atomicBlocker({ atomic, review }: EditorInput): string | undefined {
+  const staysIdle = review.doc?.planSummary?.entries?.some((entry) => entry.id === 'scaled-to-zero')
+  return atomic && staysIdle ? 'The addon is scaled to zero. Start it, or turn off the automatic rollback.' : undefined
 }

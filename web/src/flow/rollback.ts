@@ -4,11 +4,12 @@ import { applyChange, mergeValues, type Draft } from './draft'
 /** A draft has its own precondition: the generation of its base. */
 const unconditional = (patch: PatchRequest): PatchRequest => ({ ...patch, generation: undefined })
 
-/** Starts a rollback. If the server offers the choice, it keeps the current secrets. */
+/** Starts a rollback. If the server offers the choice, it keeps the current secrets, unless they are outdated. */
 export function rollbackDraft(base: AddonChart, { target, patch, notes, keepSecrets }: Rollback): Draft {
   const restore = { patch, notes }
-  const chosen = keepSecrets ?? restore
-  const secrets = keepSecrets && { keep: keepSecrets, restore, kept: true }
+  const kept = keepSecrets !== undefined && !keepSecrets.outdated
+  const chosen = kept ? keepSecrets : restore
+  const secrets = keepSecrets && { keep: keepSecrets, restore, kept }
   return {
     name: base.name,
     base,

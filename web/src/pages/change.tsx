@@ -126,7 +126,17 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
     if (suggested !== draft) setDraft((now) => (now === draft ? suggested : now))
   }, [draft, suggested, setDraft])
 
-  const state = editorState({ stored, draft, review, accepted, step, typing, mismatch, serviceBlocker: own.blocker })
+  const state = editorState({
+    stored,
+    draft,
+    review,
+    accepted,
+    step,
+    typing,
+    mismatch,
+    serviceBlocker: own.blocker,
+    atomic,
+  })
   const { hasPlan, shown, notices, announcement } = state
   const versions = shown && versionChange(shown)
   useLayoutEffect(() => onVersions(versions), [onVersions, versions])

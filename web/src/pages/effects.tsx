@@ -7,6 +7,8 @@ interface Props {
   effects: Effect[] | undefined
   /** A name that is not capitalized at the start of a message. */
   name?: string
+  /** Also show the hints. Those of a service's plan name CLI flags. */
+  withHints?: boolean
 }
 
 /** Groups the effects that the server marks as alerts by title. */
@@ -20,7 +22,7 @@ function groupAlerts(effects: Effect[] = []) {
 }
 
 /** Shows a plan's alerts, in one notice per title. */
-export function EffectAlerts({ effects, name }: Props) {
+export function EffectAlerts({ effects, name, withHints }: Props) {
   return groupAlerts(effects).map(({ title, alerts, kind }) => (
     <Notice key={title} kind={kind} title={title}>
       <ul className={alerts.length > 1 ? 'list-plain bullets' : 'list-plain'} aria-label={title}>
@@ -28,7 +30,17 @@ export function EffectAlerts({ effects, name }: Props) {
           <li key={i}>{sentence(message, name)}</li>
         ))}
       </ul>
+      {withHints ? <Hints alerts={alerts} /> : null}
     </Notice>
+  ))
+}
+
+function Hints({ alerts }: { alerts: Effect[] }) {
+  const hints = new Set(alerts.flatMap((alert) => alert.hint ?? []))
+  return [...hints].map((hint) => (
+    <p key={hint} className="soft">
+      {sentence(hint)}
+    </p>
   ))
 }
 

@@ -4,6 +4,7 @@ import { useAction } from '../flow/action'
 import { useServices } from '../services'
 import { Button, Dialog, Notice } from '../ui'
 import { sanitize } from '../ui/text'
+import { Ago, useNow } from '../ui/time'
 import { ErrorNotice } from './common'
 import { ObjectList } from './plan-changes'
 
@@ -33,6 +34,7 @@ export function PendingNotice({
     <>
       <Notice kind="warn" title={`${doc.name} has a pending change`}>
         <p>Not installed: {sanitize(doc.pending?.summary ?? '')}</p>
+        <Author pending={doc.pending} />
         <p className="soft">
           The deployed revision keeps running, but the addon is suspended, so drift is not corrected.
         </p>
@@ -60,9 +62,22 @@ export function PendingNotice({
             The chart, values, secrets and route revert to the deployed revision. This discards:{' '}
             {sanitize(confirming.pending?.summary ?? '')}
           </p>
+          {confirming.pending?.restrictions?.map((restriction) => (
+            <p key={restriction}>A restriction that is already in force stays ({sanitize(restriction)}).</p>
+          ))}
         </Dialog>
       ) : null}
     </>
+  )
+}
+
+function Author({ pending }: { pending: AddonChart['pending'] }) {
+  const now = useNow(10_000)
+  if (!pending?.changedBy) return null
+  return (
+    <p>
+      Saved by {sanitize(pending.changedBy)} {pending.changedAt ? <Ago at={pending.changedAt} now={now} /> : null}
+    </p>
   )
 }
 

@@ -19,7 +19,7 @@ export function PlanAlerts({ doc }: { doc: AddonChart }) {
   return (
     <>
       <Blockers doc={doc} plan={doc.plan} />
-      <EffectAlerts effects={doc.planSummary?.entries} name={doc.name} />
+      <EffectAlerts effects={doc.planSummary?.entries} name={doc.name} withHints />
     </>
   )
 }

@@ -62,9 +62,9 @@ describe('a rollback to a revision with other secrets', () => {
   const current = { name: 'zaentrum-addon-example-values-new', key: 'password' }
   const earlier = { name: 'zaentrum-addon-example-values-old', key: 'password' }
 
-  async function open(parts: Partial<AddonChart> = {}) {
+  async function open(parts: Partial<AddonChart> = {}, outdated = false) {
     instance.put('example', { secretRefs: { password: current }, ...parts })
-    const keepSecrets = { patch: { version: '0.9.0' }, notes: [] }
+    const keepSecrets = { patch: { version: '0.9.0' }, notes: [], outdated }
     const patch = { version: '0.9.0', secretRefs: { password: earlier } }
     instance.once('GET /addon-charts/example/rollback', () =>
       Response.json({ patch, notes: [], target: revision(1), keepSecrets }),
@@ -84,6 +84,13 @@ describe('a rollback to a revision with other secrets', () => {
     await click('Roll back')
     await waitForPage('example')
     expect(instance.get('example')).toMatchObject({ chart: { version: '0.9.0' }, secretRefs: { password } })
+  })
+
+  it('restores them by default if the current ones are outdated', async () => {
+    await open({}, true)
+    await click('Roll back')
+    await waitForPage('example')
+    expect(instance.get('example').secretRefs).toEqual({ password: earlier })
   })
 
   it('does not install a pending secret unasked', async () => {
@@ -136,4 +143,16 @@ it('reports an automatic rollback with its reason', async () => {
   visit(instance, { page: 'addon', name: 'example' })
   await screen.findByText('The install failed and was rolled back to revision 4')
   expect(screen.getByText('example failed: Job migrate failed')).toBeTruthy()
+})
+
+it('names the author of a pending change, and the restriction that a discard keeps', async () => {
+  const changedAt = new Date(Date.now() - 2 * 3600_000).toISOString()
+  instance.put('example', {
+    suspended: true,
+    pending: { ...pending, changedBy: 'ada', changedAt, restrictions: ['public paths: none'] },
+  })
+  visit(instance, { page: 'addon', name: 'example' })
+  expect((await screen.findByText(/Saved by/)).textContent).toBe('Saved by ada 2 h ago')
+  await click('Discard pending change')
+  await screen.findByText('A restriction that is already in force stays (public paths: none).')
 })
