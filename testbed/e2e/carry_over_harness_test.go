@@ -77,17 +77,23 @@ func (h *harness) newCarried(name string) *carried {
 	h.Helper()
 	c := &carried{harness: h, name: name, token: h.token("admin", "zae")}
 	for _, version := range []string{"1.0.0", "1.1.0", "1.2.0"} {
-		ref, _, err := h.PushArchive(h.ctx, tarball(h.T,
-			tarEntry{name: name + "/Chart.yaml", text: fmt.Sprintf(`{apiVersion: v2, name: %s, version: %s,
-  annotations: {zaentrum.io/addon: "true", zaentrum.io/primary: %[1]s, zaentrum.io/manifest: "{}"}}`, name, version)},
-			tarEntry{name: name + "/values.yaml", text: "level: default"},
-			tarEntry{name: name + "/values.schema.json", text: carriedSchema},
-			tarEntry{name: name + "/templates/all.yaml", text: carriedObjects},
-		), name, version)
-		h.must(err)
-		c.chart = ref
+		c.pushVersion(version, "token")
 	}
 	return c
+}
+
+// pushVersion pushes a version of the chart. tokenInput is the name of its secret input.
+func (c *carried) pushVersion(version, tokenInput string) {
+	c.Helper()
+	ref, _, err := c.PushArchive(c.ctx, tarball(c.T,
+		tarEntry{name: c.name + "/Chart.yaml", text: fmt.Sprintf(`{apiVersion: v2, name: %s, version: %s,
+  annotations: {zaentrum.io/addon: "true", zaentrum.io/primary: %[1]s, zaentrum.io/manifest: "{}"}}`, c.name, version)},
+		tarEntry{name: c.name + "/values.yaml", text: "level: default"},
+		tarEntry{name: c.name + "/values.schema.json", text: strings.ReplaceAll(carriedSchema, "token", tokenInput)},
+		tarEntry{name: c.name + "/templates/all.yaml", text: strings.ReplaceAll(carriedObjects, "token", tokenInput)},
+	), c.name, version)
+	c.must(err)
+	c.chart = ref
 }
 
 // inputs returns the fields of a request that set every part of the addon.

@@ -1,16 +1,15 @@
 package e2e
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
 
 	"zaentrum.io/zae/testbed/internal/wait"
-	"zaentrum.io/zae/testbed/stack"
 )
 
 // liveState is what the cluster and the proxy show of each part of an addon.
@@ -22,19 +21,20 @@ var (
 	revisionTwo = liveState{"1.1.0", "two", "second-token", "beta", "200", "same", "same"}
 )
 
-// carriedParts lists the parts of an addon. A plan that changes one must contain its name, or else its new value.
+// carriedParts lists the parts of an addon. A plan that changes one must match its pattern, with the new value for NEW.
+// A plan that only lists the part as an input does not.
 var carriedParts = []struct {
 	specField string
 	value     func(liveState) string
-	name      string
+	pattern   string
 }{
-	{"chart", func(s liveState) string { return s.version }, ""},
-	{"values", func(s liveState) string { return s.level }, "level"},
-	{"valuesFrom", func(s liveState) string { return s.token }, "token"},
-	{"valuesFrom", func(s liveState) string { return s.database }, "postgres/beta"},
-	{"route", func(s liveState) string { return s.access }, probedPath},
-	{"", func(s liveState) string { return s.key }, "key"},
-	{"", func(s liveState) string { return s.volume }, "PersistentVolumeClaim"},
+	{"chart", func(s liveState) string { return s.version }, `(app:|→ )NEW`},
+	{"values", func(s liveState) string { return s.level }, `level ("two" → )?"NEW"|"new":"\\"NEW\\""[^}]*\[level\]|not set now: level`},
+	{"valuesFrom", func(s liveState) string { return s.token }, `[dD]ata\.token|token secret set now|secret token is not used`},
+	{"valuesFrom", func(s liveState) string { return s.database }, `postgres/beta (to postgres/NEW|is not used)`},
+	{"route", func(s liveState) string { return s.access }, probedPath + ` → none|access differs from the removed addon's`},
+	{"", func(s liveState) string { return s.key }, `generates key`},
+	{"", func(s liveState) string { return s.volume }, `add PersistentVolumeClaim`},
 }
 
 // notCarried lists the fields of the spec that decide nothing about what is deployed.
@@ -151,7 +151,7 @@ var carryOverCases = []carryOverCase{{
 }, {
 	name:    "add on kept data that unsets a secret",
 	removal: "keepData=true",
-	cli:     "add CHART --unset token",
+	cli:     "add CHART --unset token --no-delete-data",
 	want:    liveState{"1.1.0", "two", "none", "beta", "200", "same", "same"},
 	shown:   []string{"the kept secret token is not used"},
 }, {
@@ -160,7 +160,7 @@ var carryOverCases = []carryOverCase{{
 	cli:     "add CHART --reset-values",
 	page:    addOnPage(noFields, object{"version": true, "route": true}), // a POST without secretRefs
 	want:    liveState{"1.1.0", "default", "none", "none", "200", "same", "same"},
-	shown:   []string{"the kept secret token is not used", "the kept binding of database to postgres/beta is not used"},
+	shown:   []string{"Missing secret", "the kept secret token is not used", "the kept binding of database to postgres/beta is not used"},
 }}
 
 // TestCarryOver checks the table in docs/operate/data.md: every operation against every part of an addon.
@@ -188,6 +188,12 @@ func TestCarryOver(t *testing.T) {
 			})
 		}
 	}
+	running.Go(func() {
+		t.Run("refusals", func(t *testing.T) {
+			own := &harness{T: t, Stack: h.Stack, ctx: h.ctx, chartPrefix: h.chartPrefix}
+			own.newCarried("guarded").checkRefusals()
+		})
+	})
 	running.Wait()
 }
 
@@ -247,13 +253,14 @@ func (tc carryOverCase) run(c *carried, client string) {
 	wait.For(c, "the result is live", func() error { return wait.Equal(observe(), tc.want) })
 
 	plan = strings.ReplaceAll(plan, "postgres/"+c.name+"-", "postgres/")
-	shown := slices.Clone(tc.shown)
 	for _, part := range carriedParts {
-		if part.value(tc.want) != part.value(revisionTwo) {
-			shown = append(shown, cmp.Or(part.name, part.value(tc.want)))
+		value := part.value(tc.want)
+		pattern := regexp.MustCompile(strings.ReplaceAll(part.pattern, "NEW", regexp.QuoteMeta(value)))
+		if value != part.value(revisionTwo) && !pattern.MatchString(plan) {
+			c.Errorf("the plan does not match %s:\n%s", pattern, plan)
 		}
 	}
-	if err := wait.Contains(plan, shown...); err != nil {
+	if err := wait.Contains(plan, tc.shown...); err != nil {
 		c.Errorf("the plan omits a change: %v", err)
 	}
 	for _, text := range tc.absent {
@@ -263,12 +270,8 @@ func (tc carryOverCase) run(c *carried, client string) {
 
 // runCLI returns the plan, on one line.
 func (tc carryOverCase) runCLI(c *carried) string {
-	command := strings.NewReplacer("NAME", c.name, "CHART", c.chart).Replace("addon " + tc.cli + " --yes")
-	r, err := c.Zae(c.ctx, stack.Call{Args: strings.Fields(command), Env: []string{"ZAE_TOKEN=" + c.token, "TOKEN=third-token"}})
-	c.must(err)
-	if failed := r.Exit != 0; failed != tc.fails {
-		c.Fatal(r)
+	if tc.fails {
+		return c.cli(1, tc.cli)
 	}
-	c.Log(r)
-	return strings.Join(strings.Fields(r.Stdout), " ")
+	return c.cli(0, tc.cli)
 }
