@@ -108,8 +108,11 @@ func (ch *change) checkAtomic(doc *apitype.AddonChart) error {
 		return nil
 	}
 	return fault.New(fault.PlanBlocked, "--atomic refuses the plan, because %s", idle).
-		WithHint("start it first, or omit --atomic and --wait")
+		WithHint("start it first, or omit --atomic and --wait").
+		WithCause(errStaysIdle)
 }
+
+var errStaysIdle = errors.New("the addon stays scaled to zero")
 
 // warnNotAtomic warns, before a plan is confirmed, that --atomic cannot undo it.
 func (ch *change) warnNotAtomic(doc *apitype.AddonChart) {

@@ -19,8 +19,8 @@ func (ch *change) confirm(ctx context.Context, doc *apitype.AddonChart) error {
 	return ch.a.ConfirmWithDefault(ctx, "Install this plan?", lowRisk(doc))
 }
 
-// checkDataDeletion refuses a plan that --no-delete-data or --atomic rules out.
-func (ch *change) checkDataDeletion(doc *apitype.AddonChart) error {
+// checkPlanAllowed refuses a plan that --no-delete-data or --atomic rules out.
+func (ch *change) checkPlanAllowed(doc *apitype.AddonChart) error {
 	if err := ch.checkLosses(doc); err != nil {
 		return err
 	}

@@ -45,7 +45,7 @@ func (ch *change) checkGuards(doc *apitype.AddonChart) error {
 	if ch.pendingConflict != nil && ch.flags.output == diff.FormatMarkdown { // other dry runs keep their released exit status
 		return ch.pendingConflict
 	}
-	return ch.checkDataDeletion(doc)
+	return ch.checkPlanAllowed(doc)
 }
 
 func (ch *change) previewView(ctx context.Context, doc apitype.AddonChart) *planview.View {

@@ -46,7 +46,7 @@ func (ch *change) checkPending(ctx context.Context, replaced ...string) error {
 		ch.notef("the plan includes the pending change (%s)", pending.Summary)
 		return nil
 	}
-	conflict := fault.New(fault.Conflict, "%s has a pending change (%s); %s", ch.name, pending.Summary, valueflags.NothingSent).
+	conflict := fault.New(fault.Conflict, "%s has a pending change (%s); %s", ch.name, ch.a.PendingText(pending), valueflags.NothingSent).
 		WithHint("pass --include-pending to include it, or discard it first: zae addon discard %s", ch.name)
 	if !ch.flags.dryRun {
 		return conflict

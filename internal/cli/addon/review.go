@@ -117,7 +117,7 @@ func (ch *change) reviewPlan(ctx context.Context, preview *apitype.AddonChart) e
 			}
 			continue
 		}
-		if err := ch.checkDataDeletion(ch.planned); err != nil {
+		if err := ch.checkPlanAllowed(ch.planned); err != nil {
 			return err
 		}
 

@@ -139,7 +139,7 @@ func (ch *change) confirmPreview(ctx context.Context, v *planview.View) (*apityp
 	if err := v.Refusal(); err != nil {
 		return nil, err
 	}
-	if err := ch.checkDataDeletion(v.Doc); err != nil {
+	if err := ch.checkPlanAllowed(v.Doc); err != nil {
 		return nil, err
 	}
 

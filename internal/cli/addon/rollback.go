@@ -3,6 +3,7 @@ package addon
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -106,7 +107,8 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 		return ch.noteCancelled(err)
 	}
 	err = ch.rollBack(ctx, rollback, o.keepSecrets || kept)
-	if rollback.KeepSecrets != nil && !kept && fault.CodeOf(err) == fault.PlanBlocked {
+	secretsMayBlock := fault.CodeOf(err) == fault.PlanBlocked && !errors.Is(err, errStaysIdle)
+	if rollback.KeepSecrets != nil && !kept && secretsMayBlock {
 		a.Err.Notef("to roll back with the current secrets and bindings, pass --keep-secrets")
 	}
 	return err
