@@ -242,12 +242,17 @@ func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret st
 		args = append(args, reinstallRoute(doc)...)
 	}
 	anyKept := kept(v1alpha1.GeneratedSecretName(doc.Name))
+	specDeployed := doc.Phase == v1alpha1.PhaseReady && doc.PlanCurrent()
+	inheritsSecrets := specDeployed && doc.Supports(apitype.FeatureCarryOver)
 	for _, path := range slices.Sorted(maps.Keys(doc.SecretRefs)) {
-		if bound := cmdutil.IsBound(doc, path); bound || kept(doc.SecretRefs[path].Name) {
-			anyKept = anyKept || !bound
-			args = append(args, valueflags.RefArgs(doc.Name, path, doc.SecretRefs[path])...)
-		} else {
+		bound := cmdutil.IsBound(doc, path)
+		if !bound && !kept(doc.SecretRefs[path].Name) {
 			args = append(args, "--set-secret", path)
+			continue
+		}
+		anyKept = anyKept || !bound
+		if bound || !inheritsSecrets {
+			args = append(args, valueflags.RefArgs(doc.Name, path, doc.SecretRefs[path])...)
 		}
 	}
 	again := "to add it again"
