@@ -15,8 +15,8 @@ import (
 )
 
 // Changed objects are dry-run first, unless they need a Namespace, role or CRD from the same render. If a write fails,
-// earlier writes remain and nothing is pruned. While a desired object is still terminating, objects of its kind are not
-// pruned, except for grants.
+// earlier writes remain and only grants and keys are pruned; see revoke. While a desired object is still terminating,
+// objects of its kind are not pruned, except for grants.
 
 // converge applies the desired objects and prunes the rest. Every check precedes the first apply.
 func (p *pass) converge(ctx context.Context, scopes inventory) error {

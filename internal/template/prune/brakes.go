@@ -59,7 +59,8 @@ func (d *decider) isHeldByParent(o *Object) bool {
 	return d.hasGracePeriod(o) && d.Parent != nil && d.Parent.Held && !d.Parent.Cleared.HasAll(o.DataUIDs...)
 }
 
-// isHeld includes the orphans, unless approved deletions could cascade to them.
+// isHeld reports whether the object waits for an approval. An object that is to be orphaned waits too. If a parent has
+// approved some deletions, it is orphaned at once, because those deletions could take it with them.
 func (d *decider) isHeld(o *Object) bool {
 	return d.objects.held && (d.isCounted(o) || (o.Orphan && !d.releasesData))
 }

@@ -41,7 +41,7 @@ func Decide(s Situation) Plan {
 
 func (d *decider) decide(o *Object) Decision {
 	rule := Rules[slices.IndexFunc(Rules, func(r Rule) bool { return r.applies(d, o) })]
-	decision := Decision{Object: o, Action: rule.Action, Reason: rule.Reason, Exit: rule.Exit}
+	decision := Decision{Object: o, Rule: rule}
 	if o.Fields && (rule.Action == Delete || rule.Action == Orphan) {
 		decision.Action = Release
 	}

@@ -16,10 +16,9 @@ import (
 // Decision is what happens to one object, and why.
 type Decision struct {
 	*Object
-	Action Action
-	Reason Reason
-	// Exit is that of the rule. Until is set if a timer ends the wait, and Blocker if the repair of that instance does.
-	Exit    string
+	// Rule has its Action adapted to the object.
+	Rule
+	// Until is set if a timer ends the wait, and Blocker if the repair of that instance does.
 	Until   time.Time
 	Blocker string
 }
@@ -33,7 +32,7 @@ func (d Decision) Removes() bool {
 // must be resolved first.
 func (d Decision) Outcome() Action {
 	switch {
-	case slices.Contains([]Reason{NearFailure, InstanceFailed, AwaitsParent, RelativeFailed}, d.Reason):
+	case d.needsRepair:
 		return Keep
 	case d.Fields:
 		return Release
@@ -106,8 +105,7 @@ func (p Plan) Data() (data manifest.Set) {
 
 // isPending reports whether data is deleted once its grace period has ended and the other instances agree.
 func (p Plan) isPending(d Decision) bool {
-	waits := slices.Contains([]Reason{Unsettled, RelativeFailed, HeldByParent, GracePeriod}, d.Reason)
-	return waits && p.decider.hasGracePeriod(d.Object)
+	return d.pendingData && p.decider.hasGracePeriod(d.Object)
 }
 
 // Pending describes the data that waits, or returns nil.
@@ -159,9 +157,8 @@ func (p Plan) Blocker() string {
 // Staying returns the objects that wait for other instances, apart from the Pending data.
 func (p Plan) Staying() manifest.Set {
 	return p.Select(func(d Decision) bool {
-		waits := slices.Contains([]Reason{AwaitsSuccessor, Unsettled, GrantWait, RelativeFailed, ChildHandsOver}, d.Reason)
 		undecided := d.Reason == Held && p.decider.objects.undecided
-		return (waits || undecided) && !p.isPending(d) && p.decider.Mode != TornDown
+		return (d.awaitsOthers || undecided) && !p.isPending(d) && p.decider.Mode != TornDown
 	})
 }
 
@@ -170,7 +167,6 @@ func (p Plan) Staying() manifest.Set {
 func (p Plan) RemainingAccess() manifest.Set {
 	return p.Select(func(d Decision) bool {
 		held := d.Reason == Held && !p.decider.objects.undecided
-		postponed := slices.Contains([]Reason{NearFailure, AwaitsRecreation, InstanceFailed, RelativeFailed}, d.Reason)
-		return d.Access && d.isLost() && (held || (postponed && !d.Child))
+		return d.Access && d.isLost() && (held || (d.keepsAccess && !d.Child))
 	})
 }

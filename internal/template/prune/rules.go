@@ -49,65 +49,178 @@ type Rule struct {
 	// Exit is what ends the wait of an object that stays.
 	Exit string
 
+	needsRepair  bool // the wait does not end by itself or by an approval, so a plan lists the object as kept
+	pendingData  bool // the grace period of data runs meanwhile
+	awaitsOthers bool // other instances end the wait
+	keepsAccess  bool // the status must report an object that may grant access
+
 	applies func(*decider, *Object) bool
 }
 
 // Rules decide what happens to an obsolete object. The first one that applies wins. Those up to Held do not retire a child,
 // because the brake has not let it pass.
 var Rules = []Rule{
-	{DataHandedOver, Orphan, "", func(d *decider, o *Object) bool {
-		return o.HandsOverData && !d.Incomplete
-	}},
+	{
+		Reason: DataHandedOver,
+		Action: Orphan,
+		applies: func(d *decider, o *Object) bool {
+			return o.HandsOverData && !d.Incomplete
+		},
+	},
 	// The object keeps its owner, so that it is still pruned if the successor drops it first.
-	{AwaitsSuccessor, Keep, "the successor takes it over", func(d *decider, o *Object) bool {
-		return o.HandedOver && !o.Grant && d.Mode != TornDown
-	}},
-	{NearFailure, Keep, "the failure is resolved", (*decider).isNearFailure},
+	{
+		Reason:       AwaitsSuccessor,
+		Action:       Keep,
+		Exit:         "the successor takes it over",
+		awaitsOthers: true,
+		applies: func(d *decider, o *Object) bool {
+			return o.HandedOver && !o.Grant && d.Mode != TornDown
+		},
+	},
+	{
+		Reason:      NearFailure,
+		Action:      Keep,
+		Exit:        "the failure is resolved",
+		needsRepair: true,
+		keepsAccess: true,
+		applies:     (*decider).isNearFailure,
+	},
 	// A desired object can stay Terminating for days, so it delays only what it may be replacing.
-	{AwaitsRecreation, Keep, "the other object is recreated", func(_ *decider, o *Object) bool {
-		return o.Replaced && !o.Grant
-	}},
-	{Approved, Delete, "", (*decider).isApproved},
-	{Held, Keep, "it is approved", (*decider).isHeld},
+	{
+		Reason:      AwaitsRecreation,
+		Action:      Keep,
+		Exit:        "the other object is recreated",
+		keepsAccess: true,
+		applies: func(_ *decider, o *Object) bool {
+			return o.Replaced && !o.Grant
+		},
+	},
+	{
+		Reason:  Approved,
+		Action:  Delete,
+		applies: (*decider).isApproved,
+	},
+	{
+		Reason:  Held,
+		Action:  Keep,
+		Exit:    "it is approved",
+		applies: (*decider).isHeld,
+	},
 	// If the parent holds the data too, its one approval suffices.
-	{DataHeld, Keep, "it is approved", func(d *decider, o *Object) bool {
-		return d.data.held && d.isCountedData(o) && !d.isHeldByParent(o)
-	}},
-	{InstanceFailed, Retire, "the failure is resolved", func(d *decider, o *Object) bool {
-		unaffected := o.Grant || o.Fields || (o.Revokes() && !o.NearFailure)
-		return (d.Mode == Failed || d.Incomplete) && !unaffected
-	}},
+	{
+		Reason: DataHeld,
+		Action: Keep,
+		Exit:   "it is approved",
+		applies: func(d *decider, o *Object) bool {
+			return d.data.held && d.isCountedData(o) && !d.isHeldByParent(o)
+		},
+	},
+	{
+		Reason:      InstanceFailed,
+		Action:      Retire,
+		Exit:        "the failure is resolved",
+		needsRepair: true,
+		keepsAccess: true,
+		applies: func(d *decider, o *Object) bool {
+			unaffected := o.Grant || o.Fields || (o.Revokes() && !o.NearFailure)
+			return (d.Mode == Failed || d.Incomplete) && !unaffected
+		},
+	},
 	// An orphan waits too, because the parent must see it to keep its Namespace.
-	{AwaitsParent, Retire, "the parent deletes the child", func(d *decider, o *Object) bool {
-		protectsData := !o.Fields && (o.hasData() || o.Orphan || o.OwnsData)
-		return d.Mode == Retired && !o.Grant && (protectsData || (d.ParentEngaged && !o.Access))
-	}},
-	{Unsettled, Retire, "the other instances are reconciled", (*decider).isUnsettled},
-	{Orphaned, Orphan, "", func(_ *decider, o *Object) bool {
-		return o.Orphan || (o.HandedOver && !o.Grant)
-	}},
+	{
+		Reason:      AwaitsParent,
+		Action:      Retire,
+		Exit:        "the parent deletes the child",
+		needsRepair: true,
+		applies: func(d *decider, o *Object) bool {
+			protectsData := !o.Fields && (o.hasData() || o.Orphan || o.OwnsData)
+			return d.Mode == Retired && !o.Grant && (protectsData || (d.ParentEngaged && !o.Access))
+		},
+	},
+	{
+		Reason:       Unsettled,
+		Action:       Retire,
+		Exit:         "the other instances are reconciled",
+		pendingData:  true,
+		awaitsOthers: true,
+		applies:      (*decider).isUnsettled,
+	},
+	{
+		Reason: Orphaned,
+		Action: Orphan,
+		applies: func(_ *decider, o *Object) bool {
+			return o.Orphan || (o.HandedOver && !o.Grant)
+		},
+	},
 	// The teardown of a child may need its parent's grants, unless it cannot begin anyway.
-	{TeardownOrder, Keep, "the earlier objects are gone", func(d *decider, o *Object) bool {
-		return d.Mode == TornDown && o.HasDependents && !d.Incomplete && !d.teardownWaits
-	}},
-	{GrantWait, Retire, "two seconds have passed", func(d *decider, o *Object) bool {
-		moving := d.Relatives.Unsettled || o.HandedOver || o.HandsOverBeneath
-		return o.Grant && moving && d.Mode != TornDown && d.Now.Before(d.timers.grantDeadline(o.UID))
-	}},
-	{RelativeFailed, Retire, "that instance renders again", func(d *decider, o *Object) bool {
-		return d.blocker(o) != ""
-	}},
-	{HeldByParent, Retire, "the parent is approved", (*decider).isHeldByParent},
-	{GracePeriod, Retire, "the grace period ends", func(d *decider, o *Object) bool {
-		return d.hasGracePeriod(o) && (d.Now.Before(d.graceDeadline(o)) || !d.isCleared(o))
-	}},
-	{ChildHandsOver, Retire, "the successors take its objects over", func(d *decider, o *Object) bool {
-		return o.HandsOverBeneath && !o.Grant && d.Mode != TornDown
-	}},
-	{Renamed, Narrow, "the new binding is applied", func(_ *decider, o *Object) bool {
-		return len(o.Replacements) > 0 && !o.HandedOver
-	}},
-	{Obsolete, Delete, "", func(*decider, *Object) bool { return true }},
+	{
+		Reason: TeardownOrder,
+		Action: Keep,
+		Exit:   "the earlier objects are gone",
+		applies: func(d *decider, o *Object) bool {
+			return d.Mode == TornDown && o.HasDependents && !d.Incomplete && !d.teardownWaits
+		},
+	},
+	{
+		Reason:       GrantWait,
+		Action:       Retire,
+		Exit:         "two seconds have passed",
+		awaitsOthers: true,
+		applies: func(d *decider, o *Object) bool {
+			moving := d.Relatives.Unsettled || o.HandedOver || o.HandsOverBeneath
+			return o.Grant && moving && d.Mode != TornDown && d.Now.Before(d.timers.grantDeadline(o.UID))
+		},
+	},
+	{
+		Reason:       RelativeFailed,
+		Action:       Retire,
+		Exit:         "that instance renders again",
+		needsRepair:  true,
+		pendingData:  true,
+		awaitsOthers: true,
+		keepsAccess:  true,
+		applies: func(d *decider, o *Object) bool {
+			return d.blocker(o) != ""
+		},
+	},
+	{
+		Reason:      HeldByParent,
+		Action:      Retire,
+		Exit:        "the parent is approved",
+		pendingData: true,
+		applies:     (*decider).isHeldByParent,
+	},
+	{
+		Reason:      GracePeriod,
+		Action:      Retire,
+		Exit:        "the grace period ends",
+		pendingData: true,
+		applies: func(d *decider, o *Object) bool {
+			return d.hasGracePeriod(o) && (d.Now.Before(d.graceDeadline(o)) || !d.isCleared(o))
+		},
+	},
+	{
+		Reason:       ChildHandsOver,
+		Action:       Retire,
+		Exit:         "the successors take its objects over",
+		awaitsOthers: true,
+		applies: func(d *decider, o *Object) bool {
+			return o.HandsOverBeneath && !o.Grant && d.Mode != TornDown
+		},
+	},
+	{
+		Reason: Renamed,
+		Action: Narrow,
+		Exit:   "the new binding is applied",
+		applies: func(_ *decider, o *Object) bool {
+			return len(o.Replacements) > 0 && !o.HandedOver
+		},
+	},
+	{
+		Reason:  Obsolete,
+		Action:  Delete,
+		applies: func(*decider, *Object) bool { return true },
+	},
 }
 
 // isNearFailure is for the apply itself. Once the instance has failed, the brake counts such objects too, because it must let

@@ -1,5 +1,3 @@
-// Package prune decides what happens to the objects that an instance no longer renders, and why. Observe collects the facts,
-// and Decide applies the Rules to them, without a client or a clock.
 package prune
 
 import (
