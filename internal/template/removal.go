@@ -327,11 +327,16 @@ func ListData(data manifest.Set, limit int) *templates.DataList {
 	if len(data) == 0 {
 		return nil
 	}
-	ids := make([]manifest.ID, len(data))
-	for i, o := range data {
+	return ListIDs(QualifiedIDs(data), limit)
+}
+
+// QualifiedIDs returns the IDs of objects, with their namespaces.
+func QualifiedIDs(objects manifest.Set) []manifest.ID {
+	ids := make([]manifest.ID, len(objects))
+	for i, o := range objects {
 		ids[i] = o.QualifiedID()
 	}
-	return ListIDs(ids, limit)
+	return ids
 }
 
 // ListIDs is ListData for qualified IDs.

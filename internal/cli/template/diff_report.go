@@ -49,7 +49,7 @@ type instanceDiff struct {
 	template      types.NamespacedName
 	values        map[manifest.ID][]string // see describeChanges
 	holdsOnlyData bool
-	decisions     []prune.Decision
+	pruning       prune.Plan
 	path          []string              // see template.Result.Path
 	handedOver    sets.Set[manifest.ID] // by any instance
 	isolated      bool                  // see spec.isolateFailures
@@ -61,6 +61,14 @@ type instanceDiff struct {
 	writes    []plannedWrite
 	sensitive bool // the API server's messages may quote a secret
 	redact    func(string) string
+}
+
+// parent returns the key of the instance's parent, or "".
+func (d instanceDiff) parent() string {
+	if len(d.path) < 2 {
+		return ""
+	}
+	return d.path[len(d.path)-2]
 }
 
 // excludeFailures removes the failed objects from the plan.

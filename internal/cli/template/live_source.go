@@ -3,6 +3,7 @@ package template
 import (
 	"context"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -103,6 +104,17 @@ func (s *liveSource) lookUp(ctx context.Context, id manifest.ID) (*unstructured.
 		return nil, nil
 	}
 	return found[id.Namespace], err
+}
+
+// inDeletedNamespace reports whether an object's namespace is known to be terminating.
+func (s *liveSource) inDeletedNamespace(ctx context.Context, id manifest.ID) bool {
+	kind := corev1.SchemeGroupVersion.WithKind("Namespace")
+	namespaces, err := s.snapshot(ctx, readKey{gvk: kind})
+	if err != nil { // the caller needs no permission to list them
+		return false
+	}
+	namespace, err := namespaces.Get(ctx, kind, "", template.NamespaceOf(id))
+	return err == nil && namespace.GetDeletionTimestamp() != nil
 }
 
 func (s *liveSource) snapshot(ctx context.Context, key readKey) (*template.Snapshot, error) {

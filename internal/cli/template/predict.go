@@ -53,6 +53,9 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 			unrendered: map[string]string{}, blockers: blockers,
 		}
 		p.family.HandedOver = sets.KeySet(handovers)
+		p.family.Rendered = func(i *templates.TemplateInstance) []manifest.ID {
+			return template.QualifiedIDs(sortedObjects(source.owned(ctx, i)))
+		}
 		for _, i := range live {
 			p.sensitive[i.Key()] = passesSecrets(i, i.Status.Random)
 		}
@@ -64,11 +67,7 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 	if len(p.obsolete) > 0 && len(handovers)+len(p.unrendered) > 0 { // known only once all instances are rendered
 		p = run(handovers, p.unrendered)
 	}
-	for _, i := range live {
-		if p.holdsChildData(ctx, i) {
-			p.report.HeldParents = append(p.report.HeldParents, i.Key())
-		}
-	}
+	p.report.HeldParents = p.heldParents(ctx)
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
@@ -79,7 +78,7 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 		dryRuns.check(ctx, &d)
 		d.excludeFailures()
 		d.handedOver = p.family.HandedOver
-		if d.holdsOnlyData && len(d.path) > 1 && slices.Contains(p.report.HeldParents, d.path[len(d.path)-2]) {
+		if d.holdsOnlyData && slices.Contains(p.report.HeldParents, d.parent()) {
 			d.PruneHeld = false // the parent's approval suffices
 		}
 		p.report.add(d)
@@ -217,23 +216,6 @@ func (p *predictor) plan(ctx context.Context, t *templates.Template, live *templ
 	d.writes = plannedWrites(d.Plan, existing, after.Result, t.Spec.IgnoreFields)
 	p.report.addRandom(d.Plan, before.Result, after.Result)
 	return d, nil
-}
-
-// holdsChildData reports whether a parent's brake would hold the data that its descendants delete together.
-func (p *predictor) holdsChildData(ctx context.Context, parent *templates.TemplateInstance) bool {
-	if len(p.data) == 0 || len(p.children[parent.Key()]) == 0 {
-		return false
-	}
-	deleted := template.UnversionedIDs(p.data)
-	affected := slices.ContainsFunc(p.diffs, func(d instanceDiff) bool { return d.Plan.Data != nil && slices.Contains(d.path, parent.Key()) })
-	if !affected { // the caller may not be able to read the objects of another family
-		return false
-	}
-	all := template.DataIn(p.family.ObjectsBeneath(sortedObjects(p.source.owned(ctx, parent))...))
-	brake := template.Brake(parent.Status.ChildBrake)
-	brake.Baseline = cmp.Or(brake.Baseline, p.family.CountData(all))
-	lost := slices.DeleteFunc(all, func(o manifest.Object) bool { return !deleted.Has(o.QualifiedID().Unversioned()) })
-	return brake.HoldsData(len(lost), p.now)
 }
 
 // deployed renders an instance without the edit. The result is empty unless that render can be assumed to match what

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
@@ -30,11 +31,13 @@ var planActions = map[prune.Action]templates.Action{
 
 // forecast adds to d what the controller would decide about the obsolete objects of an instance.
 func (p *predictor) forecast(ctx context.Context, d *instanceDiff, mode prune.Mode, live *templates.TemplateInstance, obsolete, rendered manifest.Set) error {
+	obsolete = slices.DeleteFunc(obsolete, func(o manifest.Object) bool { return o.Unstructured().GetDeletionTimestamp() != nil })
 	p.recordObsolete(obsolete, d.path[0])
 	whole, partial := template.SplitPartial(rendered)
 	inventory := prune.Inventory{
 		Instance: live, Family: p.family, Owned: sortedObjects(p.source.owned(ctx, live)), Obsolete: obsolete,
 		Partial: partial, ObsoletePartial: p.obsoletePartial(ctx, live, rendered), DesiredPartial: partial, Failed: sets.New[manifest.ID](),
+		InDeletedNamespace: func(id manifest.ID) bool { return p.source.inDeletedNamespace(ctx, id) },
 	}
 	for _, o := range whole {
 		id := o.QualifiedID()
@@ -64,16 +67,53 @@ func (p *predictor) forecast(ctx context.Context, d *instanceDiff, mode prune.Mo
 			p.data = append(p.data, decision.Impact.Data...)
 		}
 	}
-	d.decisions = plan.Decisions
+	d.pruning = plan
 	d.Plan.Data = template.ListData(plan.Data(), len(plan.Data()))
 	d.PruneHeld = plan.Held(0) != nil
 	d.holdsOnlyData = plan.Has(prune.DataHeld)
 	return nil
 }
 
+// heldParents returns the keys of the instances whose child brake would hold.
+func (p *predictor) heldParents(ctx context.Context) (held []string) {
+	byParent := map[string]*prune.ChildData{}
+	dataOf := func(key string) *prune.ChildData {
+		if byParent[key] == nil {
+			byParent[key] = &prune.ChildData{Objects: map[types.UID]manifest.ID{}, Now: p.now}
+		}
+		return byParent[key]
+	}
+	for _, d := range p.diffs {
+		objects, nested := d.pruning.ObsoleteData()
+		for uid, id := range objects {
+			dataOf(d.parent()).Objects[uid] = id
+			if nested.Has(uid) {
+				dataOf(d.Instance).Objects[uid] = id
+			}
+		}
+	}
+
+	for key, data := range byParent {
+		parent := p.live[key]
+		if parent == nil || len(data.Objects) == 0 {
+			continue
+		}
+		data.Brake = template.Brake(parent.Status.ChildBrake)
+		data.InDeletedNamespace = func(id manifest.ID) bool { return p.source.inDeletedNamespace(ctx, id) }
+		data.Count = func() int {
+			return template.Family{}.CountData(p.family.ObjectsBeneath(sortedObjects(p.source.owned(ctx, parent))...))
+		}
+		if verdict, _ := data.Judge(prune.Verdict{}); verdict.Held {
+			held = append(held, key)
+		}
+	}
+	slices.Sort(held)
+	return held
+}
+
 // visitDropped plans the teardown of the children that an instance deletes, or the retirement of those that it must keep.
 func (p *predictor) visitDropped(ctx context.Context, parent instanceDiff) {
-	for _, decision := range parent.decisions {
+	for _, decision := range parent.pruning.Decisions {
 		child := p.family.Instance(decision.Live)
 		mode := prune.TornDown
 		if decision.Outcome() != prune.Delete {

@@ -4,22 +4,19 @@ import (
 	"context"
 	"maps"
 	"reflect"
-	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/template/prune"
 )
 
-// A mistake in a shared Template deletes a little of every child, so a parent has another brake for the data of all its
-// children, including those that it prunes. Each instance reports its obsolete data, and deletes it only after the parent
-// has counted it in its status, or after an approval.
+// Each instance reports its obsolete data, and deletes it only after its parent has counted it in its status, or after an
+// approval. See prune.ChildData.
 
 // obsoleteData is the data that an instance is going to delete.
 type obsoleteData struct {
@@ -32,19 +29,9 @@ type obsoleteData struct {
 // reportObsoleteData adds the data that p.pruned is going to delete to the instance's result. That of a retired or deleted
 // child is reported by its parent.
 func (p *pass) reportObsoleteData(mode prune.Mode) {
-	report := obsoleteData{objects: map[types.UID]manifest.ID{}, nested: sets.New[types.UID](), due: p.pruned.Due(), total: p.result.obsolete.total}
-	for _, d := range p.pruned.Decisions {
-		if d.Reason == prune.Approved {
-			continue
-		}
-		for i, uid := range d.DataUIDs {
-			report.objects[uid] = d.Impact.Data[i].QualifiedID()
-			if d.Child {
-				report.nested.Insert(uid)
-			}
-		}
-	}
-	if len(report.objects) == 0 || mode == prune.Retired || mode == prune.TornDown {
+	report := obsoleteData{due: p.pruned.Due(), total: p.result.obsolete.total}
+	report.objects, report.nested = p.pruned.ObsoleteData()
+	if len(report.objects) == 0 {
 		p.result.obsolete = obsoleteData{}
 		return
 	}
@@ -132,10 +119,24 @@ func (p *pass) brakeChildren(ctx context.Context) prune.Verdict {
 		}
 		return verdict
 	}
-	if others.Unrendered != "" && !brake.Engaged { // the data may have moved to that instance, and stays anyway
-		return verdict
+
+	data := prune.ChildData{
+		Objects:            objects,
+		Due:                due,
+		Count:              func() int { return p.countChildrenData(ctx) },
+		InDeletedNamespace: func(id manifest.ID) bool { return p.inDeletedNamespace(ctx, id) },
+		RelativeFailed:     others.Unrendered != "",
+		Brake:              template.Brake(*brake),
+		Approval:           p.instance.Annotations[v1alpha1.AnnotationApprovePrune],
+		Now:                p.Now(),
+		BrakeWindow:        p.BrakeWindow,
 	}
-	return p.judgeChildrenData(ctx, verdict, objects, due)
+	verdict, next := data.Judge(verdict)
+	*brake = v1alpha1.BrakeStatus(next)
+	if verdict.Held {
+		p.heldData = data.Describe(maxListed)
+	}
+	return verdict
 }
 
 // droppedChildren returns the children that the instance no longer renders, which are not successors.
@@ -152,38 +153,6 @@ func (p *pass) droppedChildren() sets.Set[types.UID] {
 		}
 	}
 	return dropped
-}
-
-// judgeChildrenData adds undecided data to a verdict.
-func (p *pass) judgeChildrenData(ctx context.Context, verdict prune.Verdict, objects map[types.UID]manifest.ID, due sets.Set[types.UID]) prune.Verdict {
-	uids := sets.KeySet(objects)
-	digest := object.Hash(sets.List(uids))
-	if p.instance.Annotations[v1alpha1.AnnotationApprovePrune] == digest {
-		p.status.ChildBrake = v1alpha1.BrakeStatus{}
-		verdict.Approved = verdict.Approved.Union(uids)
-		return verdict
-	}
-	brake := template.Brake(p.status.ChildBrake)
-	if brake.Baseline == 0 {
-		brake.Baseline = p.countChildrenData(ctx)
-	}
-	counted := sets.New[types.UID]()
-	for uid, id := range objects {
-		if !p.inDeletedNamespace(ctx, id) {
-			counted.Insert(uid)
-		}
-	}
-	brake.Engaged = brake.Engaged || brake.HoldsData(len(counted), p.Now())
-	if brake.Engaged {
-		data := template.ListIDs(slices.Collect(maps.Values(objects)), maxListed)
-		p.heldData = &v1alpha1.HeldPrune{Digest: digest, Count: data.Count, Objects: slices.Clone(data.Objects), Data: data}
-		verdict.Held = true
-	} else {
-		brake = brake.Record(len(counted.Intersection(due)), p.Now(), p.BrakeWindow)
-		verdict.Cleared = verdict.Cleared.Union(uids.Intersection(due))
-	}
-	p.status.ChildBrake = v1alpha1.BrakeStatus(brake)
-	return verdict
 }
 
 // publishVerdict lets the children act on a verdict, if the status has stored its count.

@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/template/prune"
 )
 
@@ -98,7 +99,7 @@ func (p *pass) partlyApplied(ctx context.Context, scopes inventory) error {
 	prefix := fmt.Sprintf("applied %d of %s", p.status.Objects, countObjects(p.countRendered()))
 	kept := p.pruned.Select(func(d prune.Decision) bool { return d.Reason == prune.NearFailure && (d.Fields || !d.Orphan) })
 	if len(kept) > 0 {
-		prefix += fmt.Sprintf(", postponed pruning %s (%s)", countObjects(len(kept)), summarize(qualifiedIDs(kept)))
+		prefix += fmt.Sprintf(", postponed pruning %s (%s)", countObjects(len(kept)), summarize(template.QualifiedIDs(kept)))
 	}
 	if err := p.shrinkInventory(ctx, scopes); err != nil {
 		return err
@@ -114,7 +115,7 @@ func (p *pass) dryRun(ctx context.Context) (*apply.Changeset, error) {
 	p.markAdopted()
 	changes, err := p.cluster.DryRun(ctx, p.owner, p.desired, p.observed, p.instance.Spec.Suspend)
 	if isConflict(err) {
-		if p.observed, err = p.cluster.Observe(ctx, p.owner, qualifiedIDs(p.desired)); err != nil {
+		if p.observed, err = p.cluster.Observe(ctx, p.owner, template.QualifiedIDs(p.desired)); err != nil {
 			return nil, err
 		}
 		p.markAdopted()

@@ -46,7 +46,7 @@ func (p *pass) describeStaying() string {
 	if len(staying) == 0 {
 		return ""
 	}
-	text := "; keeping " + summarize(qualifiedIDs(staying))
+	text := "; keeping " + summarize(template.QualifiedIDs(staying))
 	if blocker := p.pruned.Blocker(); blocker != "" {
 		return text + untilRendered(blocker)
 	}

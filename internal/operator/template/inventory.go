@@ -23,6 +23,7 @@ import (
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
 )
 
 var (
@@ -289,16 +290,8 @@ func (p *pass) shrinkInventory(ctx context.Context, scopes inventory) error {
 		if err != nil {
 			return err
 		}
-		scopes = scopes.Difference(unused).Union(inventoryOf(qualifiedIDs(p.obsolete()))).Union(partialInventoryOf(partial))
+		scopes = scopes.Difference(unused).Union(inventoryOf(template.QualifiedIDs(p.obsolete()))).Union(partialInventoryOf(partial))
 		p.status.Kinds = statusKinds(scopes)
 	}
 	return p.rememberApplied(ctx, scopes)
-}
-
-func qualifiedIDs(objects manifest.Set) []manifest.ID {
-	ids := make([]manifest.ID, len(objects))
-	for i, o := range objects {
-		ids[i] = o.QualifiedID()
-	}
-	return ids
 }

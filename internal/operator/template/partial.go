@@ -83,7 +83,7 @@ func (p *pass) fieldOwner() template.FieldOwner { return template.FieldOwner(p.i
 
 // observePartial loads p.partial from the caches, which it shares with parameters, and subscribes to their changes.
 func (p *pass) observePartial(ctx context.Context, scopes inventory) error {
-	ids := qualifiedIDs(p.partial.desired)
+	ids := template.QualifiedIDs(p.partial.desired)
 	label := p.fieldOwner().Key()
 	seen := sets.New[manifest.ID]()
 	keys := sets.New[toolscache.ObjectName]()

@@ -39,8 +39,8 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 		}
 	}
 	// Deletions come first, so that they survive truncation.
-	add(v1alpha1.ActionDelete, nil, qualifiedIDs(outcome(prune.Delete))...)
-	add(v1alpha1.ActionOrphan, nil, qualifiedIDs(outcome(prune.Orphan))...)
+	add(v1alpha1.ActionDelete, nil, template.QualifiedIDs(outcome(prune.Delete))...)
+	add(v1alpha1.ActionOrphan, nil, template.QualifiedIDs(outcome(prune.Orphan))...)
 	for _, change := range changes.Changes {
 		if change.Rerun {
 			add(v1alpha1.ActionReplace, change.Fields, change.ID)
@@ -78,7 +78,7 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	}
 	if blocker := forecast.Blocker(); blocker != "" {
 		kept := forecast.Select(func(d prune.Decision) bool { return d.Blocker != "" })
-		message += "; keeping " + summarize(qualifiedIDs(kept)) + untilRendered(blocker)
+		message += "; keeping " + summarize(template.QualifiedIDs(kept)) + untilRendered(blocker)
 	}
 	if forecast.Held(0) != nil {
 		message += "; the deletions will need approval"

@@ -104,7 +104,7 @@ func (p *pass) render(ctx context.Context) error {
 		return err
 	}
 	p.desired, p.partial.desired = template.SplitPartial(objects)
-	p.ids = qualifiedIDs(p.desired)
+	p.ids = template.QualifiedIDs(p.desired)
 	p.preserveLiveValues()
 	return p.checkChildren(ctx)
 }

@@ -1,0 +1,100 @@
+package prune
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+// ChildData is what the child brake of a parent judges. A mistake in a shared Template deletes a little of every child,
+// which none of their own brakes would hold.
+type ChildData struct {
+	// Objects is the obsolete data of the children, including those that the parent prunes, that has no verdict yet.
+	Objects map[types.UID]manifest.ID
+	// Due identifies the data whose grace period has ended.
+	Due sets.Set[types.UID]
+
+	// Count returns the data that the children have. It is called only if the brake lacks a baseline.
+	Count              func() int
+	InDeletedNamespace func(manifest.ID) bool
+	// RelativeFailed is true if a relative cannot render.
+	RelativeFailed bool
+
+	Brake       template.Brake
+	Approval    string
+	Now         time.Time
+	BrakeWindow time.Duration
+}
+
+// Judge adds the objects to a verdict, and returns it with the next state of the brake.
+func (c ChildData) Judge(verdict Verdict) (Verdict, template.Brake) {
+	if c.RelativeFailed && !c.Brake.Engaged { // the data may have moved to that instance, and stays anyway
+		return verdict, c.Brake
+	}
+
+	uids := sets.KeySet(c.Objects)
+	if c.Approval == c.digest() {
+		verdict.Approved = verdict.Approved.Union(uids)
+		return verdict, template.Brake{}
+	}
+
+	var counted []manifest.ID
+	due := 0
+	for uid, id := range c.Objects {
+		if c.InDeletedNamespace(id) {
+			continue
+		}
+		counted = append(counted, id)
+		if c.Due.Has(uid) {
+			due++
+		}
+	}
+
+	brake := c.Brake
+	if brake.Baseline == 0 {
+		brake.Baseline = c.Count()
+	}
+	brake.Engaged = brake.Engaged || brake.HoldsData(len(counted), c.Now)
+	if brake.Engaged {
+		verdict.Held = true
+		return verdict, brake
+	}
+
+	verdict.Cleared = verdict.Cleared.Union(uids.Intersection(c.Due))
+	return verdict, brake.Record(due, c.Now, c.BrakeWindow)
+}
+
+func (c ChildData) digest() string { return object.Hash(sets.List(sets.KeySet(c.Objects))) }
+
+// Describe returns the deletions that an approval would release.
+func (c ChildData) Describe(limit int) *templates.HeldPrune {
+	data := template.ListIDs(slices.Collect(maps.Values(c.Objects)), limit)
+	return &templates.HeldPrune{Digest: c.digest(), Count: data.Count, Objects: slices.Clone(data.Objects), Data: data}
+}
+
+// ObsoleteData returns the data that a plan deletes without an approval, and identifies the part that is beneath children.
+// The parent's child brake counts all of it, and the instance's own counts that part.
+func (p Plan) ObsoleteData() (objects map[types.UID]manifest.ID, nested sets.Set[types.UID]) {
+	objects = map[types.UID]manifest.ID{}
+	nested = sets.New[types.UID]()
+	for _, d := range p.Decisions {
+		if d.Reason == Approved || !p.decider.Mode.hasBrakes() {
+			continue
+		}
+		for i, uid := range d.DataUIDs {
+			objects[uid] = d.Impact.Data[i].QualifiedID()
+			if d.Child {
+				nested.Insert(uid)
+			}
+		}
+	}
+	return objects, nested
+}
