@@ -5,8 +5,10 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // Brake decides which deletions need approval. It counts over a window of time, because Kubernetes deletes the sources
@@ -32,8 +34,38 @@ func (b Brake) HoldsData(count int, now time.Time) bool {
 	if count == 0 {
 		return false
 	}
-	isMost := func(deleted, total int) bool { return deleted >= 2 && 2*deleted > total }
 	return b.Engaged || isMost(count, b.Baseline) || isMost(b.withRecent(count, now))
+}
+
+func isMost(deleted, total int) bool { return deleted >= 2 && 2*deleted > total }
+
+// HoldsOnlyByKind reports whether deletions of data need approval because they are most of one kind, although they are
+// not most of all data. It omits the objects whose Namespace is among them or among the other deletions, so that a tenant
+// with many volumes can leave unattended. Earlier deletions of the kind do not count.
+func (b Brake) HoldsOnlyByKind(deleted, others []manifest.ID, now time.Time) bool {
+	if isMost(len(deleted), b.Baseline) || isMost(b.withRecent(len(deleted), now)) {
+		return false
+	}
+
+	namespaces := sets.New[string]()
+	for _, id := range slices.Concat(deleted, others) {
+		if IsNamespace(id) {
+			namespaces.Insert(id.Name)
+		}
+	}
+
+	count := DataCount{}
+	for _, id := range deleted {
+		if !namespaces.Has(id.Namespace) {
+			count[DataKind(id)]++
+		}
+	}
+	for kind, n := range count {
+		if isMost(n, b.BaselineByKind[kind]) {
+			return true
+		}
+	}
+	return false
 }
 
 // withRecent adds the deletions that still count to new ones, and returns the number of objects before any of them.

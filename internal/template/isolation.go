@@ -33,6 +33,9 @@ func NewIsolation(failed sets.Set[manifest.ID], family Family) Isolation {
 	return i
 }
 
+// IsNamespace reports whether id is a Namespace.
+func IsNamespace(id manifest.ID) bool { return id.GVK() == namespaceKind }
+
 // NamespaceOf returns the namespace of an object, or the name of a Namespace.
 func NamespaceOf(id manifest.ID) string {
 	if id.GVK() == namespaceKind {

@@ -289,20 +289,6 @@ func (f Family) Children(instance *templates.TemplateInstance) []*templates.Temp
 	return f.children[instance.UID]
 }
 
-// CountData returns the amount of data among live objects and beneath them. It omits the data that is marked to be
-// orphaned, which would make the loss of all the rest look like a small share.
-func (f Family) CountData(objects manifest.Set) (n int) {
-	for _, o := range DataIn(slices.Concat(objects, f.ObjectsBeneath(objects...))) {
-		live := o.Unstructured()
-		orphaned, _ := Orphaned(live.GetAnnotations()) // an invalid policy may yet be corrected to Delete
-		adopted := live.GetAnnotations()[templates.AnnotationAdopted] != "" && !HasDeletionPolicy(live)
-		if !orphaned && !adopted {
-			n++
-		}
-	}
-	return n
-}
-
 // Instance returns the instance that o is, or nil.
 func (f Family) Instance(o manifest.Object) *templates.TemplateInstance {
 	if !IsInstance(o.ID()) {

@@ -51,6 +51,12 @@ type BrakeStatus struct {
 	// Baseline is the number of objects that the instance had when the outstanding deletions began.
 	Baseline int `json:"baseline,omitempty"`
 
+	// BaselineByKind is the baseline of a brake for data, by Kind.group.
+	BaselineByKind map[string]int `json:"baselineByKind,omitempty"`
+
+	// Deferred is the number of outstanding deletions that were already added to Recent, and do not count again.
+	Deferred int `json:"deferred,omitempty"`
+
 	// Recent counts past deletions, oldest first.
 	// +listType=atomic
 	Recent []RecentDeletions `json:"recent,omitempty"`

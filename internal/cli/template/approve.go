@@ -29,9 +29,9 @@ func newApprove(a *cmdutil.App) *cobra.Command {
 		Use:   "approve INSTANCE",
 		Short: "approve the deletions that an instance is holding",
 		Long: `Approve a mass deletion. The controller holds deletions once they add up, within ten minutes, to more
-than 10 objects and more than half of an instance's objects. For data, two objects and more than half
-suffice. The approval covers exactly the set that is held now, and deletes it without a grace period;
-a different set needs a new approval.`,
+than 10 objects and more than half of an instance's objects. For data, or one kind of data, two
+objects and more than half suffice. The approval covers exactly the set that is held now, and deletes
+it without a grace period; a different set needs a new approval.`,
 		Example: `  zae template approve tenants -n zaentrum`,
 		Args:    cmdutil.ExactArgs("INSTANCE"),
 		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runApprove(ctx, a, args[0], &o) }),

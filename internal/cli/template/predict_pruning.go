@@ -3,6 +3,7 @@ package template
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -85,6 +86,7 @@ func (p *predictor) heldParents(ctx context.Context) (held []string) {
 	}
 	for _, d := range p.diffs {
 		objects, nested := d.pruning.ObsoleteData()
+		dataOf(d.Instance).Others = slices.Collect(maps.Values(objects))
 		for uid, id := range objects {
 			dataOf(d.parent()).Objects[uid] = id
 			if nested.Has(uid) {
@@ -100,8 +102,8 @@ func (p *predictor) heldParents(ctx context.Context) (held []string) {
 		}
 		data.Brake = template.Brake(parent.Status.ChildBrake)
 		data.InDeletedNamespace = func(id manifest.ID) bool { return p.source.inDeletedNamespace(ctx, id) }
-		data.Count = func() int {
-			return template.Family{}.CountData(p.family.ObjectsBeneath(sortedObjects(p.source.owned(ctx, parent))...))
+		data.Count = func() template.DataCount {
+			return template.CountData(p.family.ObjectsBeneath(sortedObjects(p.source.owned(ctx, parent))...))
 		}
 		if verdict, _ := data.Judge(prune.Verdict{}); verdict.Held {
 			held = append(held, key)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"maps"
 	"reflect"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/types"
@@ -23,7 +24,7 @@ type obsoleteData struct {
 	objects map[types.UID]manifest.ID
 	nested  sets.Set[types.UID] // those beneath its own children
 	due     sets.Set[types.UID] // those whose grace period has ended
-	total   int                 // the data that it had before, so that replacements do not dilute the count
+	total   template.DataCount  // the data that it had before, so that replacements do not dilute the count
 }
 
 // reportObsoleteData adds the data that p.pruned is going to delete to the instance's result. That of a retired or deleted
@@ -38,8 +39,8 @@ func (p *pass) reportObsoleteData(mode prune.Mode) {
 	if mode == prune.Failed { // the apply of this pass may have found data to be due
 		report.due = p.result.obsolete.due
 	}
-	if report.total == 0 {
-		report.total = p.family.CountData(p.observed.Owned)
+	if report.total == nil {
+		report.total = p.countData(p.observed.Owned)
 	}
 	p.result.obsolete = report
 }
@@ -61,16 +62,22 @@ func (p *pass) childrenData() (objects map[types.UID]manifest.ID, due sets.Set[t
 }
 
 // countChildrenData returns the amount of data that the children had before the outstanding deletions.
-func (p *pass) countChildrenData(ctx context.Context) (total int) {
+func (p *pass) countChildrenData(ctx context.Context) template.DataCount {
+	total := template.DataCount{}
 	for _, child := range p.family.Children(p.instance) {
-		if reported := p.results.get(child).obsolete.total; reported > 0 {
-			total += reported
+		if reported := p.results.get(child).obsolete.total; len(reported) > 0 {
+			total.Add(reported)
 			continue
 		}
 		objects, _ := p.objectsOf(ctx, child) // a smaller total only makes the brake hold sooner
-		total += p.family.CountData(objects)
+		total.Add(p.countData(objects))
 	}
 	return total
+}
+
+// countData counts the data among live objects and beneath them.
+func (p *pass) countData(objects manifest.Set) template.DataCount {
+	return template.CountData(slices.Concat(objects, p.family.ObjectsBeneath(objects...)))
 }
 
 // brakeChildren updates status.childBrake and p.heldData, and returns the verdict that holds once the status is stored.
@@ -91,6 +98,7 @@ func (p *pass) brakeChildren(ctx context.Context) prune.Verdict {
 	objects, due := p.childrenData()
 	if len(objects) == 0 && !brake.Engaged {
 		brake.Baseline = 0
+		brake.BaselineByKind = nil
 		return prune.Verdict{}
 	}
 	ids := sets.New[manifest.ID]()
@@ -116,6 +124,7 @@ func (p *pass) brakeChildren(ctx context.Context) prune.Verdict {
 		if others.Unrendered == "" { // otherwise a child may be unable to report its held data
 			brake.Engaged = false
 			brake.Baseline = 0
+			brake.BaselineByKind = nil
 		}
 		return verdict
 	}
@@ -123,7 +132,8 @@ func (p *pass) brakeChildren(ctx context.Context) prune.Verdict {
 	data := prune.ChildData{
 		Objects:            objects,
 		Due:                due,
-		Count:              func() int { return p.countChildrenData(ctx) },
+		Others:             slices.Collect(maps.Values(p.result.obsolete.objects)),
+		Count:              func() template.DataCount { return p.countChildrenData(ctx) },
 		InDeletedNamespace: func(id manifest.ID) bool { return p.inDeletedNamespace(ctx, id) },
 		RelativeFailed:     others.Unrendered != "",
 		Brake:              template.Brake(*brake),

@@ -25,6 +25,8 @@ type brakeState struct {
 	undecided bool
 	// partial is true if a failure postpones some of the objects, which the brake must therefore remember.
 	partial bool
+	// byKind is true if the data brake holds only because of the count of one kind.
+	byKind bool
 }
 
 // hasBrakes is false where the parent's brake has counted the deletions, or the user has asked for them.
@@ -68,6 +70,7 @@ func (d *decider) isHeld(o *Object) bool {
 func (d *decider) judgeObjects() {
 	state := &d.objects
 	state.brake = d.Brakes.Objects
+	state.brake.Deferred = d.stillDeferred()
 	engaged := state.brake.Engaged
 	var impact template.Impact
 	for i := range d.Objects {
@@ -84,6 +87,8 @@ func (d *decider) judgeObjects() {
 			impact.Keys = impact.Keys || o.Impact.Keys
 		}
 	}
+	impact.Objects -= d.alreadyCounted(impact)
+
 	// The size is remembered, so that objects which are created while deletions wait do not make them look like a small share.
 	state.brake.Baseline = cmp.Or(state.brake.Baseline, d.Size)
 	approved := d.approves(state.counted)
@@ -102,23 +107,33 @@ func (d *decider) judgeData() {
 	state := &d.data
 	state.brake = d.Brakes.Data
 	engaged := state.brake.Engaged
-	count := 0
+	var deleted, others []manifest.ID
 	for i := range d.Objects {
 		o := &d.Objects[i]
 		state.partial = state.partial || (o.hasData() && !o.Child && d.isPostponed(o))
 		if d.isCountedData(o) {
 			state.counted = append(state.counted, o)
-			count += o.Weight
+		}
+		if d.isCountedData(o) && o.Weight > 0 {
+			deleted = append(deleted, o.Live.QualifiedID())
+		} else {
+			others = append(others, template.QualifiedIDs(o.Impact.Data)...)
 		}
 	}
-	state.brake.Baseline = min(cmp.Or(state.brake.Baseline, d.DataSize), d.DataSize)
+
+	size := d.DataSize.Total()
+	state.brake.Baseline = min(cmp.Or(state.brake.Baseline, size), size)
+	state.brake.BaselineByKind = template.DataCount(state.brake.BaselineByKind).Baseline(d.DataSize, deleted)
 	if d.Mode != Applied || d.objects.held {
 		return
 	}
+
 	approved := d.objects.approved || d.approves(state.counted)
 	state.approved = approved && !d.Relatives.Unsettled
 	known := !d.Relatives.AnyUnsettled && d.Relatives.Unrendered == ""
-	state.held = !state.approved && (engaged || known) && state.brake.HoldsData(count, d.Now)
+	state.byKind = state.brake.HoldsOnlyByKind(deleted, others, d.Now)
+	holds := state.byKind || state.brake.HoldsData(len(deleted), d.Now)
+	state.held = !state.approved && (engaged || known) && holds
 	state.brake.Engaged = state.held || (engaged && state.partial)
 }
 
@@ -126,9 +141,9 @@ func (d *decider) approves(objects []*Object) bool {
 	return d.mayApprove() && d.Approval != "" && len(objects) > 0 && d.Approval == digest(objects)
 }
 
-// after returns the brake once some of its objects are removed.
-func (s brakeState) after(removed func(*Object) bool, d *decider) template.Brake {
-	count := 0
+// after returns the brake once some of its objects are removed, and a number of deletions is deferred.
+func (s brakeState) after(removed func(*Object) bool, deferred int, d *decider) template.Brake {
+	count := deferred - s.brake.Deferred
 	outstanding := s.partial
 	for _, o := range s.counted {
 		if removed(o) {
@@ -137,12 +152,14 @@ func (s brakeState) after(removed func(*Object) bool, d *decider) template.Brake
 			outstanding = true
 		}
 	}
-	brake := s.brake.Record(count, d.Now, d.BrakeWindow)
+	brake := s.brake.Record(max(count, 0), d.Now, d.BrakeWindow)
+	brake.Deferred = deferred
 	if s.approved { // the approval also covers the deletions that led to the hold
 		brake.Recent = nil
 	}
 	if !outstanding {
 		brake.Baseline = 0
+		brake.BaselineByKind = nil
 	}
 	return brake
 }

@@ -1,6 +1,7 @@
 package prune
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -21,9 +22,11 @@ type ChildData struct {
 	Objects map[types.UID]manifest.ID
 	// Due identifies the data whose grace period has ended.
 	Due sets.Set[types.UID]
+	// Others is the data that the parent itself deletes, which may include the Namespaces of the objects.
+	Others []manifest.ID
 
 	// Count returns the data that the children have. It is called only if the brake lacks a baseline.
-	Count              func() int
+	Count              func() template.DataCount
 	InDeletedNamespace func(manifest.ID) bool
 	// RelativeFailed is true if a relative cannot render.
 	RelativeFailed bool
@@ -58,11 +61,9 @@ func (c ChildData) Judge(verdict Verdict) (Verdict, template.Brake) {
 		}
 	}
 
-	brake := c.Brake
-	if brake.Baseline == 0 {
-		brake.Baseline = c.Count()
-	}
-	brake.Engaged = brake.Engaged || brake.HoldsData(len(counted), c.Now)
+	brake := c.withBaseline(counted)
+	verdict.ByKind = brake.HoldsOnlyByKind(counted, c.Others, c.Now)
+	brake.Engaged = brake.Engaged || verdict.ByKind || brake.HoldsData(len(counted), c.Now)
 	if brake.Engaged {
 		verdict.Held = true
 		return verdict, brake
@@ -70,6 +71,21 @@ func (c ChildData) Judge(verdict Verdict) (Verdict, template.Brake) {
 
 	verdict.Cleared = verdict.Cleared.Union(uids.Intersection(c.Due))
 	return verdict, brake.Record(due, c.Now, c.BrakeWindow)
+}
+
+// withBaseline returns the brake with a baseline for each deleted kind.
+func (c ChildData) withBaseline(deleted []manifest.ID) template.Brake {
+	brake := c.Brake
+	stored := template.DataCount(brake.BaselineByKind)
+	isNewKind := func(id manifest.ID) bool { return stored[template.DataKind(id)] == 0 }
+	if brake.Baseline > 0 && !slices.ContainsFunc(deleted, isNewKind) {
+		return brake
+	}
+
+	baseline := stored.Baseline(c.Count(), deleted)
+	brake.BaselineByKind = baseline
+	brake.Baseline = cmp.Or(brake.Baseline, baseline.Total())
+	return brake
 }
 
 func (c ChildData) digest() string { return object.Hash(sets.List(sets.KeySet(c.Objects))) }

@@ -130,7 +130,7 @@ func combine(s Situation, names []string, dimensions []dimension, visit func(Sit
 func TestDecide_EveryCombination(t *testing.T) {
 	base := Situation{
 		Objects: []Object{{UID: objectUID, Weight: 1, Impact: template.Impact{Objects: 1}}},
-		Size:    100, DataSize: 2, Now: now, GracePeriod: time.Minute, BrakeWindow: time.Hour,
+		Size:    100, DataSize: template.DataCount{"": 2}, Now: now, GracePeriod: time.Minute, BrakeWindow: time.Hour,
 	}
 	used := sets.New[Reason]()
 	combine(base, nil, dimensions, func(s Situation, names []string) {

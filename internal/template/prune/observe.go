@@ -40,7 +40,7 @@ func Observe(mode Mode, in Inventory) (Situation, error) {
 		return s, nil
 	}
 	s.Size = in.Family.Size(in.Instance, slices.Concat(in.Owned, in.Partial, in.ObsoletePartial))
-	s.DataSize = template.Family{}.CountData(in.Owned)
+	s.DataSize = template.CountData(in.Owned)
 	isolation := template.NewIsolation(in.Failed, in.Family)
 	objects, err := in.observeWhole(mode, isolation)
 	s.Objects = slices.Concat(objects, in.observePartial(isolation))

@@ -73,7 +73,10 @@ func (p Plan) Brakes(removed func(*Object) bool) Brakes {
 	if !d.Mode.hasBrakes() {
 		return d.Brakes
 	}
-	return Brakes{Objects: d.objects.after(removed, d), Data: d.data.after(removed, d)}
+	return Brakes{
+		Objects: d.objects.after(removed, p.deferredAfter(removed), d),
+		Data:    d.data.after(removed, 0, d),
+	}
 }
 
 // Counts reports whether the brakes must be stored before the removals, so that a restart cannot reset their count.

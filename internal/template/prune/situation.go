@@ -30,7 +30,8 @@ type Situation struct {
 	// Incomplete is true if some objects could not be listed or classified, so that a deletion could cascade to unseen data.
 	Incomplete bool
 	// Size is the number of objects of the instance and its descendants, and DataSize that of its own data.
-	Size, DataSize int
+	Size     int
+	DataSize template.DataCount
 
 	Relatives Relatives
 	Brakes    Brakes
@@ -104,6 +105,7 @@ func BrakesOf(status *templates.TemplateInstanceStatus) Brakes {
 type Verdict struct {
 	Parent   string
 	Held     bool
+	ByKind   bool                // see Brake.HoldsOnlyByKind
 	Cleared  sets.Set[types.UID] // counted, so that it may be deleted
 	Approved sets.Set[types.UID]
 }
