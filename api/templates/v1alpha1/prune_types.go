@@ -51,7 +51,8 @@ type BrakeStatus struct {
 	// Baseline is the number of objects that the instance had when the outstanding deletions began.
 	Baseline int `json:"baseline,omitempty"`
 
-	// BaselineByKind is the baseline of a brake for data, by Kind.group.
+	// BaselineByKind is the baseline of a brake for data, by Kind.group. A parent also keeps it while no deletions are
+	// outstanding.
 	BaselineByKind map[string]int `json:"baselineByKind,omitempty"`
 
 	// Deferred is the number of outstanding deletions that were already added to Recent, and do not count again.

@@ -61,25 +61,6 @@ func (p *pass) childrenData() (objects map[types.UID]manifest.ID, due sets.Set[t
 	return objects, due
 }
 
-// countChildrenData returns the amount of data that the children had before the outstanding deletions.
-func (p *pass) countChildrenData(ctx context.Context) template.DataCount {
-	total := template.DataCount{}
-	for _, child := range p.family.Children(p.instance) {
-		if reported := p.results.get(child).obsolete.total; len(reported) > 0 {
-			total.Add(reported)
-			continue
-		}
-		objects, _ := p.objectsOf(ctx, child) // a smaller total only makes the brake hold sooner
-		total.Add(p.countData(objects))
-	}
-	return total
-}
-
-// countData counts the data among live objects and beneath them.
-func (p *pass) countData(objects manifest.Set) template.DataCount {
-	return template.CountData(slices.Concat(objects, p.family.ObjectsBeneath(objects...)))
-}
-
 // brakeChildren updates status.childBrake and p.heldData, and returns the verdict that holds once the status is stored.
 // It keeps the last decision while the children's reports may be incomplete.
 func (p *pass) brakeChildren(ctx context.Context) prune.Verdict {
@@ -90,6 +71,7 @@ func (p *pass) brakeChildren(ctx context.Context) prune.Verdict {
 		p.heldData = p.instance.Status.HeldPrune.DeepCopy()
 	}
 	if !p.hasChildren() && !brake.Engaged {
+		clearBaseline(brake)
 		return prune.Verdict{}
 	}
 	if p.loadFamily(ctx) != nil {
@@ -97,8 +79,7 @@ func (p *pass) brakeChildren(ctx context.Context) prune.Verdict {
 	}
 	objects, due := p.childrenData()
 	if len(objects) == 0 && !brake.Engaged {
-		brake.Baseline = 0
-		brake.BaselineByKind = nil
+		p.refreshChildBaseline(ctx)
 		return prune.Verdict{}
 	}
 	ids := sets.New[manifest.ID]()
@@ -121,10 +102,14 @@ func (p *pass) brakeChildren(ctx context.Context) prune.Verdict {
 	})
 	p.heldData = nil
 	if len(objects) == 0 {
-		if others.Unrendered == "" { // otherwise a child may be unable to report its held data
-			brake.Engaged = false
-			brake.Baseline = 0
-			brake.BaselineByKind = nil
+		if others.Unrendered != "" { // a child may be unable to report its held data
+			return verdict
+		}
+		brake.Engaged = false
+		if len(reported) == 0 {
+			p.refreshChildBaseline(ctx)
+		} else {
+			clearBaseline(brake)
 		}
 		return verdict
 	}

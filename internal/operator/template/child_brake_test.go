@@ -71,3 +71,22 @@ func TestChildBrake_CountsSlicesAndPrunedChildrenAcrossRestarts(t *testing.T) {
 	f.start()
 	f.await("x", "deleting 9 objects needs approval")
 }
+
+func TestChildBrake_IsNotDilutedByNewChildren(t *testing.T) {
+	f, _ := newDataFixture(t)
+	stop := f.start()
+	f.template("child", namespaces)
+	f.template("x", childPerName)
+	f.instance("x", literal("a", "b"))
+	f.awaitField("map[Namespace:2]", instanceKind, "x", "status", "childBrake", "baselineByKind")
+	f.instance("x", literal("c", "d"))
+	f.await("x", "deleting 2 objects needs approval")
+
+	t.Log("neither a suspension nor a restart counts them")
+	f.instance("x", literal("c", "d"), "suspend: true")
+	f.await("x", "Planned")
+	stop()
+	f.instance("x", literal("c", "d"))
+	f.start()
+	f.equal(f.await("x", "deleting 2 objects needs approval").ChildBrake.Baseline, 2)
+}

@@ -3,6 +3,7 @@ package template
 import (
 	"context"
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 
@@ -46,6 +47,7 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 		return err
 	}
 	p.status.ChartDigest = p.state.chart.digest
+	p.result.data = template.CountData(report.Live)
 	p.setAppliedObjects(report.Live)
 	if err := p.setOutputs(report.Live); err != nil {
 		return err
@@ -151,18 +153,29 @@ func (p *pass) beforeApply(ctx context.Context, scopes inventory, changes *apply
 	if err := p.storeInventory(ctx, scopes); err != nil {
 		return err
 	}
-	before := prune.Decide(situation).Brakes(func(*prune.Object) bool { return false })
+
+	plan := prune.Decide(situation)
+	before := plan.Brakes(func(*prune.Object) bool { return false })
 	p.status.Brake.Baseline = before.Objects.Baseline
 	p.status.DataBrake.Baseline = before.Data.Baseline
+	p.status.DataBrake.BaselineByKind = before.Data.BaselineByKind
+	p.startChildBaseline(ctx, plan)
+
 	stored := p.instance.Status
 	large := p.countRendered()+len(scopes) > maxListed && !reflect.DeepEqual(stored.Kinds, p.status.Kinds)
-	newBaseline := stored.Brake.Baseline != p.status.Brake.Baseline || stored.DataBrake.Baseline != p.status.DataBrake.Baseline
+	newBaseline := !sameBaseline(stored.Brake, p.status.Brake) ||
+		!sameBaseline(stored.DataBrake, p.status.DataBrake) ||
+		!sameBaseline(stored.ChildBrake, p.status.ChildBrake)
 	replaces := len(changes.Creates) > 0 && newBaseline
 	if !large && !replaces {
 		return nil
 	}
 	p.setPhase(v1alpha1.PhasePending, "Applying", "applying "+countObjects(p.countRendered()))
 	return p.writeStatus(ctx)
+}
+
+func sameBaseline(a, b v1alpha1.BrakeStatus) bool {
+	return a.Baseline == b.Baseline && maps.Equal(a.BaselineByKind, b.BaselineByKind)
 }
 
 func (p *pass) apply(ctx context.Context, changes *apply.Changeset) (apply.Report, error) {

@@ -42,6 +42,7 @@ type result struct {
 	children  map[string]childVersion // as written, by key
 	unwritten string                  // the key of a child that it failed to write
 
+	data     template.DataCount // of its last apply; nil before the first
 	obsolete obsoleteData
 	verdict  prune.Verdict
 }
