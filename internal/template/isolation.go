@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -58,6 +59,16 @@ func GrantsAccess(o manifest.Object) bool {
 // MayGrantAccess reports whether the status must mention an outdated object. That has no effect on pruning.
 func MayGrantAccess(o manifest.Object) bool {
 	return GrantsAccess(o) || IsRBAC(o.ID()) || IsInstance(o.ID()) || o.ID().Kind == "NetworkPolicy" || HoldsKeys(o)
+}
+
+// RestrictsNamespace reports whether an object is a NetworkPolicy, a LimitRange or a quota. A quota that limits Secrets
+// does not count, because keeping it could prevent a key from being saved, and so from being revoked.
+func RestrictsNamespace(o manifest.Object) bool {
+	if object.Is(o, "", "ResourceQuota") {
+		limits := object.Map(object.Map(o.Tree["spec"])["hard"])
+		return limits["secrets"] == nil && limits["count/secrets"] == nil
+	}
+	return object.Is(o, "", "LimitRange") || o.ID().Kind == "NetworkPolicy"
 }
 
 // IsGrantInstance reports whether a child is marked as a grant.

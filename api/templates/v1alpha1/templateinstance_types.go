@@ -254,7 +254,7 @@ type TemplateInstanceStatus struct {
 	// +optional
 	ChildBrake BrakeStatus `json:"childBrake,omitzero"`
 
-	// AccessRemains is true if a failure or the brake may be keeping access that is no longer rendered.
+	// AccessRemains is true if a failure, the brake or a waiting Namespace may be keeping access that is no longer rendered.
 	AccessRemains bool `json:"accessRemains,omitempty"`
 
 	// Outputs holds the values of each output by namespace/name, or by name for cluster-scoped objects.

@@ -17,7 +17,7 @@ import (
 // A parent retires an obsolete child that it cannot delete yet, because of a grace period, a handover or a failure. The
 // mark is stored, so that a restart does not bring the child's grants back.
 
-// retire is the pass of a retired instance. It prunes everything but its data, and lets relatives take what they render.
+// retire is the pass of a retired instance. It prunes what need not wait, and lets relatives take what they render.
 // The parent's brake has counted these deletions.
 func (p *pass) retire(ctx context.Context) error {
 	scopes, err := p.recorded()

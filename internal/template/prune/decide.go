@@ -13,20 +13,32 @@ type decider struct {
 	objects, data brakeState
 	teardownWaits bool // for instances that may render its data or keys
 	releasesData  bool // a parent's approval covers some data
+
+	lostNamespaces    map[string]*Object  // those that the instance is going to delete, by name
+	waitingNamespaces map[string]Decision // those of them that stay for now, outside a teardown
 }
 
 // Decide returns what happens to each object. It modifies nothing that it is given.
 func Decide(s Situation) Plan {
-	d := &decider{Situation: s}
+	d := &decider{Situation: s, lostNamespaces: map[string]*Object{}, waitingNamespaces: map[string]Decision{}}
 	for i := range s.Objects {
 		o := &s.Objects[i]
 		holdsData := !o.Child && (o.hasData() || o.Impact.Keys)
 		d.teardownWaits = d.teardownWaits || (s.Mode == TornDown && s.Relatives.AnyUnsettled && holdsData)
 		d.releasesData = d.releasesData || d.isApprovedByParent(o)
+		if o.Namespace != "" && o.isLost() {
+			d.lostNamespaces[o.Namespace] = o
+		}
 	}
+
 	d.judgeObjects()
 	d.judgeData()
 	d.startTimers()
+	for name, o := range d.lostNamespaces {
+		if decision := d.decide(o); !decision.Removes() && s.Mode != TornDown {
+			d.waitingNamespaces[name] = decision
+		}
+	}
 
 	plan := Plan{Decisions: make([]Decision, len(s.Objects)), decider: d}
 	for i := range s.Objects {
@@ -54,6 +66,8 @@ func (d *decider) decide(o *Object) Decision {
 		decision.Until = d.timers.grantDeadline(o.UID)
 	case GracePeriod:
 		decision.Until = d.graceDeadline(o)
+	case AwaitsNamespace:
+		decision.needsRepair = d.waitingNamespaces[o.Restricts].needsRepair
 	case RelativeFailed:
 		decision.Blocker = d.blocker(o)
 	}

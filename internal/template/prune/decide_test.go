@@ -64,6 +64,12 @@ var dimensions = []dimension{
 		"fields":              fact(func(o *Object) { o.Fields = true }),
 		"a grant":             fact(func(o *Object) { o.Grant = true }),
 		"a renamed grant":     fact(func(o *Object) { o.Grant, o.Replacements = true, oneObject }),
+		"a policy in an obsolete Namespace": func(s *Situation) {
+			namespace := Object{UID: "namespace", Namespace: "home"}
+			withData(&namespace)
+			s.Objects[0].Restricts = "home"
+			s.Objects = append(s.Objects, namespace)
+		},
 		"a child":             fact(func(o *Object) { o.Child, o.MayHaveMoved = true, true }),
 		"a child that grants": fact(func(o *Object) { o.Child, o.Grant = true, true }),
 		"a child with data":   fact(func(o *Object) { o.Child = true; withData(o) }),
@@ -102,6 +108,7 @@ var dimensions = []dimension{
 	{
 		"a root":            func(s *Situation) { s.Own.Cleared = theData },
 		"approved":          func(s *Situation) { s.Approval = theDigest },
+		"a stale approval":  func(s *Situation) { s.Approval = digest([]*Object{{UID: "recreated"}}) },
 		"not counted":       func(s *Situation) { s.Parent = &Verdict{} },
 		"held by parent":    func(s *Situation) { s.Parent, s.ParentEngaged = &Verdict{Held: true}, true },
 		"cleared by parent": func(s *Situation) { s.Parent, s.Own.Cleared = &Verdict{Cleared: theData}, theData },
@@ -152,12 +159,12 @@ func violation(s Situation, d Decision) string {
 	o := d.Object
 	stays := d.Action == Keep || d.Action == Retire
 	waited := len(s.Timers.data.since) > 0
-	approved := s.Approval != "" || (s.Parent != nil && len(s.Parent.Approved) > 0)
+	approved := s.Approval == theDigest || (s.Parent != nil && len(s.Parent.Approved) > 0)
 	if stays && d.Exit == "" {
 		return "an object stays without an exit"
 	}
 	if stays && o.Grant {
-		brake := d.Reason == Held && (o.Weight > 10 || s.Brakes.Objects.Engaged || s.Approval != "")
+		brake := d.Reason == Held && (o.Weight > 10 || s.Brakes.Objects.Engaged || s.Approval == theDigest)
 		twoSeconds := d.Until.After(now) && d.Until.Sub(now) <= 2*time.Second
 		childrenFirst := s.Mode == TornDown && o.HasDependents // their teardown may need the grant
 		if !brake && !twoSeconds && !childrenFirst {

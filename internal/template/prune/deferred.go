@@ -11,6 +11,8 @@ import (
 // isDeferred reports whether a decision is such a wait.
 func (d *decider) isDeferred(decision Decision) bool {
 	switch decision.Reason {
+	case AwaitsNamespace:
+		return !d.Relatives.Unsettled // otherwise it may yet be handed over
 	case DataHeld:
 		return d.data.byKind
 	case HeldByParent:
@@ -24,7 +26,8 @@ func (d *decider) isDeferred(decision Decision) bool {
 func (d *decider) weighDeferrable(matches func(*Object) bool) (weight int) {
 	for i := range d.Objects {
 		o := &d.Objects[i]
-		if o.hasData() && matches(o) {
+		deferrable := o.hasData() || (d.lostNamespaces[o.Restricts] != nil && !o.Grant)
+		if deferrable && matches(o) {
 			weight += o.Weight
 		}
 	}

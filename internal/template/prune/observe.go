@@ -69,6 +69,12 @@ func (in Inventory) observeWhole(mode Mode, isolation template.Isolation) (objec
 		id := live.QualifiedID()
 		o := newObject(live)
 		o.Child = template.IsInstance(id)
+		if template.IsNamespace(id) {
+			o.Namespace = id.Name
+		}
+		if template.RestrictsNamespace(live) {
+			o.Restricts = id.Namespace
+		}
 		o.HandedOver = family.IsHandedOver(live)
 		o.HandsOverData = withHolders.Has(id.Unversioned())
 		o.HandsOverBeneath = slices.ContainsFunc(family.ObjectsBeneath(live), family.IsHandedOver)

@@ -8,7 +8,7 @@ type Action string
 // The actions.
 const (
 	Keep    Action = "Keep"
-	Retire  Action = "Retire" // keep a child, and make it prune everything but its data
+	Retire  Action = "Retire" // keep a child, and make it prune what need not wait
 	Orphan  Action = "Orphan"
 	Release Action = "Release" // remove the instance's fields
 	Narrow  Action = "Narrow"  // remove the subjects that no replacement admits
@@ -37,6 +37,7 @@ const (
 	HeldByParent     Reason = "HeldByParent"
 	GracePeriod      Reason = "GracePeriod"
 	ChildHandsOver   Reason = "ChildHandsOver"
+	AwaitsNamespace  Reason = "AwaitsNamespace"
 	Renamed          Reason = "Renamed"
 	Obsolete         Reason = "Obsolete"
 )
@@ -96,9 +97,11 @@ var Rules = []Rule{
 		},
 	},
 	{
-		Reason:  Approved,
-		Action:  Delete,
-		applies: (*decider).isApproved,
+		Reason: Approved,
+		Action: Delete,
+		applies: func(d *decider, o *Object) bool {
+			return d.isApproved(o) && !d.awaitsNamespace(o)
+		},
 	},
 	{
 		Reason:  Held,
@@ -209,6 +212,13 @@ var Rules = []Rule{
 		},
 	},
 	{
+		Reason:      AwaitsNamespace,
+		Action:      Keep,
+		Exit:        "the Namespace is deleted",
+		keepsAccess: true,
+		applies:     (*decider).awaitsNamespace,
+	},
+	{
 		Reason: Renamed,
 		Action: Narrow,
 		Exit:   "the new binding is applied",
@@ -229,9 +239,15 @@ func (d *decider) isNearFailure(o *Object) bool {
 	return o.NearFailure && !o.Grant && (d.Mode == Applied || o.Fields)
 }
 
+// awaitsNamespace keeps the pods of a Namespace isolated for as long as its removal may prove to be a mistake.
+func (d *decider) awaitsNamespace(o *Object) bool {
+	_, waits := d.waitingNamespaces[o.Restricts]
+	return waits && o.isLost() && !o.Grant
+}
+
 // isUnsettled covers the moment in which an object may yet prove to be handed over.
 func (d *decider) isUnsettled(o *Object) bool {
-	if o.Grant || o.Fields {
+	if o.Grant || o.Fields || d.awaitsNamespace(o) {
 		return false
 	}
 	if d.Mode == TornDown {

@@ -60,6 +60,9 @@ type Object struct {
 	Access bool // it may grant access, which the status must report if it stays
 	Orphan bool // its content stays, because of a policy or an adoption
 
+	Namespace string // its name, if it is a Namespace
+	Restricts string // its namespace, if template.RestrictsNamespace
+
 	// Impact is that of deleting it, and DataUIDs identify Impact.Data. Weight is what the brake counts.
 	Impact   template.Impact
 	DataUIDs []types.UID
