@@ -24,6 +24,8 @@ type keyChange struct {
 	Key    string    `json:"key"`
 	// InheritedFrom is the other instance that had a restored key first.
 	InheritedFrom string `json:"inheritedFrom,omitempty"`
+	// LiveIn is the Secret that still has the value of a retired key, if that is therefore not saved.
+	LiveIn string `json:"liveIn,omitempty"`
 }
 
 type keyAction string
@@ -46,11 +48,18 @@ func (p *predictor) planKeys(ctx context.Context, d *instanceDiff, live map[mani
 			desired[id] = manifest.Object{}
 		}
 	}
+
+	copies := after.Random.LiveCopies(d.Instance, template.QualifiedIDs(after.Objects), sortedObjects(live))
+	remains := func(id manifest.ID) bool { return !p.source.inDeletedNamespace(ctx, id) }
 	var saved []template.SavedKey
 	for _, id := range slices.SortedFunc(maps.Keys(desired), manifest.CompareIDs) {
 		want := desired[id]
 		for _, key := range after.Random.RetiredKeys(live[id], want) {
-			d.Keys = append(d.Keys, keyChange{Action: keyRetired, Secret: id.String(), Key: after.Parameters.Redact(key)})
+			retired := keyChange{Action: keyRetired, Secret: id.String(), Key: after.Parameters.Redact(key)}
+			if holder, found := copies.Find(template.NewSavedKey(live[id], key, p.now), remains); found {
+				retired.LiveIn = holder.String()
+			}
+			d.Keys = append(d.Keys, retired)
 		}
 		lacksKey := func(key string) bool { return template.LacksKey(live[id], key) }
 		if slices.ContainsFunc(after.Random[want.QualifiedID()].Generated, lacksKey) {
@@ -96,9 +105,14 @@ func (s *liveSource) savedKeys(ctx context.Context, namespace string) []template
 // printKeyChanges names the keys that any instance retires or restores.
 func printKeyChanges(p *ui.Printer, flags clusterFlags, instances []instanceDiff, all bool) {
 	lines := map[keyAction][]string{}
+	var unsaved []string
 	for _, d := range instances {
 		for _, c := range d.Keys {
 			line := c.Secret + ": " + c.Key
+			if c.LiveIn != "" {
+				unsaved = append(unsaved, line+", still in "+c.LiveIn)
+				continue
+			}
 			if c.InheritedFrom != "" {
 				line += ", inherited from " + c.InheritedFrom
 			}
@@ -107,5 +121,6 @@ func printKeyChanges(p *ui.Printer, flags clusterFlags, instances []instanceDiff
 	}
 	list := flags.commandLine("kubectl", "get", "secrets", "-A", "-l", templates.LabelSavedKey)
 	printRandomSection(p, "Keys that are saved and removed, and return if rendered within 7 days", lines[keyRetired], "to list saved keys: "+list, all)
+	printRandomSection(p, "Copies of shared keys that are removed without being saved", unsaved, "", all)
 	printRandomSection(p, "Saved keys that return", lines[keyRestored], "", all)
 }

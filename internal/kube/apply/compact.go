@@ -82,6 +82,12 @@ func HasSecretValue(secret map[string]any, key string) bool {
 	return value != "" && value != valueDigest(nil)
 }
 
+// SecretValueIs reports whether a key of a Secret, which may have passed through Compact, has a value.
+func SecretValueIs(secret map[string]any, key, value string) bool {
+	stored := object.Map(secret["data"])[key]
+	return stored == base64.StdEncoding.EncodeToString([]byte(value)) || stored == valueDigest([]byte(value))
+}
+
 func digested(secret map[string]any) bool {
 	for _, value := range object.Map(secret["data"]) {
 		if text, ok := value.(string); ok && !strings.HasPrefix(text, digestPrefix) {

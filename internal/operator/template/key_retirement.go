@@ -2,6 +2,7 @@ package template
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"sync"
 
@@ -48,6 +49,10 @@ func (k *keyStore) save(ctx context.Context, cached, want manifest.Object) (mani
 			continue
 		}
 		key := template.NewSavedKey(live, field, p.Now())
+		if holder, found := k.findLiveCopy(ctx, key); found {
+			retired = append(retired, fmt.Sprintf("%s (not saved, because %s has its value)", key, holder))
+			continue
+		}
 		secret := key.Encode(p.root())
 		err := p.client.Create(ctx, secret, client.FieldOwner(Name))
 		if apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) { // that deletes the keys anyway
@@ -63,6 +68,19 @@ func (k *keyStore) save(ctx context.Context, cached, want manifest.Object) (mani
 		}
 	}
 	return live, nil
+}
+
+// findLiveCopy returns the Secret that makes it unnecessary to save a key, if the API server confirms it.
+func (k *keyStore) findLiveCopy(ctx context.Context, key template.SavedKey) (manifest.ID, bool) {
+	p := k.pass
+	if k.copies == nil {
+		rendered := slices.Concat(p.ids, template.QualifiedIDs(p.partial.desired))
+		k.copies = new(p.state.rendered.random.LiveCopies(p.instance.Key(), rendered, p.observed.Owned))
+	}
+	return k.copies.Find(key, func(id manifest.ID) bool {
+		secret, err := p.readSecret(ctx, id)
+		return err == nil && k.copies.Holds(secret, key) && !p.inDeletedNamespace(ctx, id)
+	})
 }
 
 // saveBeforeDeletion is save for any obsolete object. The deletion of the root instance asks for that of the keys.

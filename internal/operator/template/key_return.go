@@ -27,7 +27,8 @@ type keyStore struct {
 	existing  sets.Set[manifest.ID] // the unversioned IDs of the Secrets that findReturning was given
 	saved     []template.SavedKey   // of the desired Secrets
 	returning []template.SavedKey
-	unsaved   error // the first failure to save a key of a desired Secret
+	copies    *template.LiveCopies // see findLiveCopy
+	unsaved   error                // the first failure to save a key of a desired Secret
 }
 
 func (k *keyStore) list(ctx context.Context, options ...client.ListOption) ([]template.SavedKey, error) {

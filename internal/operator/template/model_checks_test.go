@@ -75,13 +75,18 @@ func (m *tenantModel) checkEvent(kind watch.EventType, u *unstructured.Unstructu
 	if key, found, _ := unstructured.NestedString(u.Object, "data", "key"); found {
 		m.checkSharedKey(s, key, ownerKey(u), creators)
 		s.keyRetired = kind == watch.Deleted
+		s.keyShared = s.keyRetired && s.left && slices.ContainsFunc(m.spaces, func(other *space) bool {
+			return other != s && other.key == key && !other.keyRetired
+		})
 	}
 }
 
-// checkSharedKey allows one change: a retired copy may come back with the value of its owner's live copies.
+// checkSharedKey allows one change: a retired copy may come back with the value of its owner's live copies. If it
+// left a tenant that still used it, the value may also be a new one.
 func (m *tenantModel) checkSharedKey(s *space, key, owner string, creators map[string]string) {
 	followsLiveCopies := s.keyRetired && creators[key] == owner
-	if s.key != "" && s.key != key && !followsLiveCopies {
+	drawnAgain := s.keyShared && creators[key] == ""
+	if s.key != "" && s.key != key && !followsLiveCopies && !drawnAgain {
 		m.Errorf("the shared key of %s changed", s.name)
 	}
 	if creators[key] == "" {

@@ -94,11 +94,13 @@ type space struct {
 	broken   bool             // its tenant cannot render
 	conflict bool             // its quota was replaced by hand
 	slipping bool             // a mistake asks for the deletion of its objects
+	left     bool             // it has been without a tenant
 	returned bool             // it has left a tenant, and come back
 
 	password   string
 	key        string // shared with its tenant's other namespaces
 	keyRetired bool
+	keyShared  bool // another namespace had the key when it was retired, so it may not have been saved
 }
 
 // tenantModel makes a platform team's ordinary changes and mistakes at random.
@@ -199,6 +201,7 @@ func (m *tenantModel) assign(s *space, team string) {
 	former := s.team
 	m.mu.Lock()
 	s.team = team
+	s.left = s.left || team == ""
 	if team != "" {
 		label = "$NS/team: " + team
 		s.returned = s.returned || (team != former && s.groups.Has(team))
