@@ -24,15 +24,13 @@ const AnnotationKeys = "templates.zaentrum.io/keys"
 // KeyReturnPeriod limits the return of a saved key, so that a reused name revives no old password.
 const KeyReturnPeriod = 7 * 24 * time.Hour
 
-// RecordKeys sets AnnotationKeys on a rendered object. A Secret that is marked as data gets it even if it has no keys; see
-// keysOf.
+// RecordKeys sets AnnotationKeys on a rendered Secret. An empty record shows that a value is fixed, so that a saved key
+// may replace it; see LacksKey.
 func RecordKeys(o manifest.Object, random Random) {
 	annotations := object.Child(o.Tree, "metadata", "annotations")
 	delete(annotations, AnnotationKeys) // it may have been copied from a source object
-	keys := random[o.QualifiedID()].Generated
-	isDataSecret := object.IsSecret(o.Tree) && annotations[templates.AnnotationData] == "true"
-	if len(keys) > 0 || isDataSecret {
-		annotations[AnnotationKeys] = strings.Join(keys, " ")
+	if object.IsSecret(o.Tree) {
+		annotations[AnnotationKeys] = strings.Join(random[o.QualifiedID()].Generated, " ")
 	}
 }
 

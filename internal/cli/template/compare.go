@@ -18,14 +18,14 @@ import (
 
 // compare plans the creates and updates from an instance's live objects to the objects rendered after an edit, and
 // returns the obsolete objects. Where possible, it finds updates by comparing the renders before and after the edit,
-// because live objects also hold defaults and other writers' fields.
-func compare(live map[manifest.ID]manifest.Object, adoptable sets.Set[manifest.ID], before, after template.Result, ignoreFields []string) (plan templates.Plan, obsolete manifest.Set, err error) {
+// because live objects also hold defaults and other writers' fields. restored is live with the saved keys that return.
+func compare(live, restored map[manifest.ID]manifest.Object, adoptable sets.Set[manifest.ID], before, after template.Result, ignoreFields []string) (plan templates.Plan, obsolete manifest.Set, err error) {
 	add := func(action templates.Action, o manifest.Object, fields []string) {
 		plan.Add(change(action, o, redactAll(fields, after, before)))
 	}
 	ignored, _ := ignore.Parse(ignoreFields) // validated before the render
 	deployed := withLiveKeys(before, live)
-	edited := withLiveKeys(after, live)
+	edited := withLiveKeys(after, restored)
 	stale := maps.Clone(live)
 	whole, _ := template.SplitPartial(after.Objects)
 	for _, o := range whole {
@@ -47,7 +47,7 @@ func compare(live map[manifest.ID]manifest.Object, adoptable sets.Set[manifest.I
 		ignored.Copy(desired, current)
 		if after.Random.Keeps(o) {
 			after.Random.Preserve(current, live[id].Tree)
-			after.Random.Preserve(desired, live[id].Tree)
+			after.Random.Preserve(desired, restored[id].Tree)
 		}
 		if random := after.Random[o.QualifiedID()]; random.Inputs == before.Random[o.QualifiedID()].Inputs {
 			random.CopyUnkept(desired, current)

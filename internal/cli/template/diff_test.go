@@ -45,7 +45,7 @@ func TestDiff_ThousandTenantsFitTwentyRowsAndTenDryRuns(t *testing.T) {
 			before := quota(test.from)
 			after := quota(test.to)
 			live := map[manifest.ID]manifest.Object{before.Objects[0].QualifiedID().Unversioned(): before.Objects[0]}
-			plan, _, err := compare(live, nil, before.Result, after.Result, nil)
+			plan, _, err := compare(live, live, nil, before.Result, after.Result, nil)
 			check(t, err)
 			d := instanceDiff{
 				Instance: numbered("zaentrum/tenant-#"), Plan: plan,
@@ -64,6 +64,29 @@ func TestDiff_ThousandTenantsFitTwentyRowsAndTenDryRuns(t *testing.T) {
 		outcome{stdout: "Cluster\n" + out.String()}.expectRows(t, 20)
 		if !strings.Contains(out.String(), test.want) {
 			t.Errorf("missing %q", test.want)
+		}
+	}
+}
+
+func TestCompare_CountsAReturningKeyAsAnUpdate(t *testing.T) {
+	t.Parallel()
+	secret := func(password string) manifest.Set {
+		objects, err := template.DecodeFile("input", []byte("{apiVersion: v1, kind: Secret, metadata: {name: s}}"))
+		check(t, err)
+		objects[0].Tree["data"] = map[string]any{"password": base64.StdEncoding.EncodeToString([]byte(password))}
+		return objects
+	}
+	before := template.Result{Objects: secret("changeme")}
+	id := before.Objects[0].QualifiedID()
+	kept := template.RandomObject{RandomFields: templates.RandomFields{Kept: []string{"password"}}}
+	after := template.Result{Objects: secret("random"), Random: template.Random{id: kept}}
+	live := map[manifest.ID]manifest.Object{id.Unversioned(): before.Objects[0]}
+
+	for want, returning := range [][]template.SavedKey{nil, {{Secret: id, Field: "password", Value: "saved"}}} {
+		plan, _, err := compare(live, template.WithKeys("", live, returning), nil, before, after, nil)
+		check(t, err)
+		if plan.Update != want {
+			t.Errorf("with the returning keys %v: got %d updates, want %d", returning, plan.Update, want)
 		}
 	}
 }

@@ -195,7 +195,9 @@ func (p *predictor) plan(ctx context.Context, t *templates.Template, live *templ
 	before := p.deployed(ctx, live, after.Ancestors)
 	d := p.newDiff(live, before.Result, after.Result)
 	existing := p.findExisting(ctx, &d, owned, after.Result)
-	plan, obsolete, err := compare(owned, sets.KeySet(existing.writable), before.Result, after.Result, t.Spec.IgnoreFields)
+	returning := p.returningKeys(ctx, existing.writable, after.Result)
+	restored := template.WithKeys(d.Instance, owned, returning)
+	plan, obsolete, err := compare(owned, restored, sets.KeySet(existing.writable), before.Result, after.Result, t.Spec.IgnoreFields)
 	if err != nil {
 		return d, err
 	}
@@ -211,7 +213,8 @@ func (p *predictor) plan(ctx context.Context, t *templates.Template, live *templ
 		return d, err
 	}
 	d.excludeFailures()
-	p.planKeys(ctx, &d, existing.writable, after.Result)
+	p.planRetiredKeys(ctx, &d, existing.writable, after.Result)
+	d.addReturningKeys(returning, after.Result)
 	d.values = describeChanges(d.Plan.Changes, before, after)
 	d.writes = plannedWrites(d.Plan, existing, after.Result, t.Spec.IgnoreFields)
 	p.report.addRandom(d.Plan, before.Result, after.Result)

@@ -35,9 +35,9 @@ const (
 	keyRestored keyAction = "restore"
 )
 
-// planKeys adds the keys that the plan of an instance retires or restores. live holds the objects that the instance may
+// planRetiredKeys adds the keys that the plan of an instance retires. live holds the objects that the instance may
 // write. after is empty for a teardown.
-func (p *predictor) planKeys(ctx context.Context, d *instanceDiff, live map[manifest.ID]manifest.Object, after template.Result) {
+func (p *predictor) planRetiredKeys(ctx context.Context, d *instanceDiff, live map[manifest.ID]manifest.Object, after template.Result) {
 	desired := map[manifest.ID]manifest.Object{}
 	for _, o := range after.Objects {
 		desired[o.QualifiedID().Unversioned()] = o
@@ -51,7 +51,6 @@ func (p *predictor) planKeys(ctx context.Context, d *instanceDiff, live map[mani
 
 	copies := after.Random.LiveCopies(d.Instance, template.QualifiedIDs(after.Objects), sortedObjects(live))
 	remains := func(id manifest.ID) bool { return !p.source.inDeletedNamespace(ctx, id) }
-	var saved []template.SavedKey
 	for _, id := range slices.SortedFunc(maps.Keys(desired), manifest.CompareIDs) {
 		want := desired[id]
 		for _, key := range after.Random.RetiredKeys(live[id], want) {
@@ -61,12 +60,23 @@ func (p *predictor) planKeys(ctx context.Context, d *instanceDiff, live map[mani
 			}
 			d.Keys = append(d.Keys, retired)
 		}
-		lacksKey := func(key string) bool { return template.LacksKey(live[id], key) }
-		if slices.ContainsFunc(after.Random[want.QualifiedID()].Generated, lacksKey) {
+	}
+}
+
+// returningKeys returns the saved keys that an instance renders again. live is as for planRetiredKeys.
+func (p *predictor) returningKeys(ctx context.Context, live map[manifest.ID]manifest.Object, after template.Result) []template.SavedKey {
+	var saved []template.SavedKey
+	for _, id := range slices.SortedFunc(maps.Keys(after.Random), manifest.CompareIDs) {
+		lacksKey := func(key string) bool { return template.LacksKey(live[id.Unversioned()], key) }
+		if slices.ContainsFunc(after.Random[id].Generated, lacksKey) {
 			saved = append(saved, p.source.savedKeys(ctx, id.Namespace)...)
 		}
 	}
-	for _, key := range after.Random.ReturningKeys(d.Instance, live, saved, p.now) {
+	return after.Random.ReturningKeys(after.Instance.Key(), live, saved, p.now)
+}
+
+func (d *instanceDiff) addReturningKeys(keys []template.SavedKey, after template.Result) {
+	for _, key := range keys {
 		d.Keys = append(d.Keys, keyChange{
 			Action: keyRestored, Secret: key.Secret.String(), Key: after.Parameters.Redact(key.Field), InheritedFrom: key.FormerOwner(d.Instance),
 		})

@@ -130,7 +130,7 @@ func (p *predictor) visitDropped(ctx context.Context, parent instanceDiff) {
 		if err := p.forecast(ctx, &d, mode, child, sortedObjects(owned), nil); err != nil {
 			d.Error = err.Error()
 		}
-		p.planKeys(ctx, &d, owned, template.Result{})
+		p.planRetiredKeys(ctx, &d, owned, template.Result{})
 		p.diffs = append(p.diffs, d)
 		p.visitDropped(ctx, d)
 	}
