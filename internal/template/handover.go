@@ -9,16 +9,22 @@ import (
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
-// HandedOver returns the obsolete data that another instance renders, and the obsolete Namespaces and CRDs that hold it.
-// The IDs are unversioned.
-func HandedOver(obsolete manifest.Set, renderedElsewhere sets.Set[manifest.ID]) manifest.Set {
+// HandedOverData returns the obsolete data that another instance renders, and the obsolete Namespaces and CRDs that hold
+// such data or such a key.
+func (f Family) HandedOverData(obsolete manifest.Set) manifest.Set {
 	kept := holders{}
-	for id := range renderedElsewhere {
-		kept.add(id)
+	for _, o := range slices.Concat(DataIn(obsolete), f.KeysIn(obsolete)) {
+		if f.IsHandedOver(o) {
+			kept.add(o.QualifiedID())
+		}
 	}
-	return slices.DeleteFunc(slices.Clone(obsolete), func(o manifest.Object) bool {
-		return !renderedElsewhere.Has(o.QualifiedID().Unversioned()) && !kept.contains(o)
-	})
+	return slices.DeleteFunc(DataIn(obsolete), func(o manifest.Object) bool { return !f.IsHandedOver(o) && !kept.contains(o) })
+}
+
+// KeysIn returns the Secrets with keys among live objects and beneath them.
+func (f Family) KeysIn(objects manifest.Set) manifest.Set {
+	all := slices.Concat(objects, f.ObjectsBeneath(objects...))
+	return slices.DeleteFunc(all, func(o manifest.Object) bool { return !HoldsKeys(o) })
 }
 
 // ObjectsBeneath returns the live objects of the instances in a set, and of their descendants. It omits those that are

@@ -49,14 +49,6 @@ func NewFamily(all []*templates.TemplateInstance, list func(*templates.TemplateI
 	return f
 }
 
-func (f Family) listData(instance *templates.TemplateInstance) (manifest.Set, error) {
-	owned, err := f.list(instance)
-	if err != nil {
-		return nil, err
-	}
-	return DataIn(owned), nil
-}
-
 // DataIn returns the objects that hold data and are not being deleted.
 func DataIn(objects manifest.Set) manifest.Set {
 	return slices.DeleteFunc(slices.Clone(objects), func(o manifest.Object) bool { return !o.IsData() || isTerminating(o) })
@@ -91,13 +83,16 @@ type Removal struct {
 }
 
 // Classify groups the obsolete objects among those that an instance owns, and keeps their order. A Namespace or CRD
-// without a deletion policy is orphaned if deleting it would delete data that the instance or a descendant keeps.
+// without a deletion policy is orphaned if deleting it would delete data or a key that the instance or a descendant keeps.
 func (f Family) Classify(instance *templates.TemplateInstance, owned, obsolete manifest.Set) (r Removal, err error) {
-	var kept holders
+	kept := holders{}
 	if slices.ContainsFunc(obsolete, isHolder) {
-		kept = holders{}
-		if err := f.addKept(kept, instance, owned, false, templates.MaxDepth); err != nil {
+		objects, err := f.Kept(instance, owned)
+		if err != nil {
 			return r, err
+		}
+		for _, o := range objects {
+			kept.add(o.QualifiedID())
 		}
 	}
 	for _, o := range obsolete {
@@ -121,7 +116,7 @@ type PolicyError struct {
 
 func (e *PolicyError) Error() string { return fmt.Sprintf("%s: %s", e.id, e.err) }
 
-// holders is a set of namespaces (by name) and kinds that contain kept data.
+// holders is a set of namespaces (by name) and kinds that contain kept data or keys.
 type holders map[any]bool
 
 func isHolder(o manifest.Object) bool {
@@ -142,24 +137,42 @@ func (h holders) contains(o manifest.Object) bool {
 	return h[schema.GroupKind{Group: group, Kind: kind}]
 }
 
-// addKept adds the holders of the data that an instance and its descendants keep. An orphaned instance keeps all.
-func (f Family) addKept(h holders, instance *templates.TemplateInstance, owned manifest.Set, orphaned bool, depth int) error {
+// Kept returns the data and the Secrets with keys that an instance and its descendants would orphan or hand over.
+func (f Family) Kept(instance *templates.TemplateInstance, owned manifest.Set) (manifest.Set, error) {
+	return f.kept(instance, owned, false, templates.MaxDepth)
+}
+
+// kept returns all of them for an orphaned instance.
+func (f Family) kept(instance *templates.TemplateInstance, owned manifest.Set, orphaned bool, depth int) (manifest.Set, error) {
+	var kept manifest.Set
 	for _, o := range owned {
-		if keep, err := f.keeps(instance, o); o.IsData() && (orphaned || keep || err != nil) {
-			h.add(o.QualifiedID())
+		if !o.IsData() && !HoldsKeys(o) {
+			continue
+		}
+		if keep, err := f.keeps(instance, o); orphaned || keep || err != nil {
+			kept = append(kept, o)
 		}
 	}
+
 	for _, child := range f.childrenOf(instance, depth) {
-		data, err := f.listData(child)
+		objects, err := f.listRemaining(child)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		childOrphaned, _ := Orphaned(child.Annotations) // an invalid policy is reported when the child is pruned
-		if err := f.addKept(h, child, data, orphaned || childOrphaned, depth-1); err != nil {
-			return err
+		beneath, err := f.kept(child, objects, orphaned || childOrphaned, depth-1)
+		if err != nil {
+			return nil, err
 		}
+		kept = append(kept, beneath...)
 	}
-	return nil
+	return kept, nil
+}
+
+// listRemaining returns the objects of an instance that are not being deleted.
+func (f Family) listRemaining(instance *templates.TemplateInstance) (manifest.Set, error) {
+	owned, err := f.list(instance)
+	return slices.DeleteFunc(slices.Clone(owned), isTerminating), err
 }
 
 // childrenOf returns nothing at depth 0, so that edited owner labels cannot cause an infinite recursion.
@@ -205,13 +218,13 @@ func (f Family) TeardownData(instance *templates.TemplateInstance) (manifest.Set
 }
 
 func (f Family) teardownData(instance *templates.TemplateInstance, depth int) (manifest.Set, error) {
-	owned, err := f.listData(instance)
+	owned, err := f.listRemaining(instance)
 	if err != nil {
 		return nil, err
 	}
 	// An invalid policy blocks only that instance's teardown, and may yet be corrected to Delete.
 	var valid, invalid manifest.Set
-	for _, o := range owned {
+	for _, o := range DataIn(owned) {
 		if _, err := Orphaned(o.Unstructured().GetAnnotations()); err != nil {
 			invalid = append(invalid, o)
 		} else {

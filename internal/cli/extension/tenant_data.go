@@ -39,7 +39,7 @@ func (r *release) tenantData(ctx context.Context) (data manifest.Set, _ error) {
 	return data, nil
 }
 
-// dataByOwner holds the data that instances own, by kind and by the UID of the instance.
+// dataByOwner holds the data and keys that instances own, by kind and by the UID of the instance.
 type dataByOwner map[schema.GroupVersionKind]map[string]manifest.Set
 
 // listData lists each kind only once for all instances.
@@ -59,7 +59,7 @@ func (r *release) listData(ctx context.Context, listed dataByOwner, instance *te
 			}
 			listed[kind] = map[string]manifest.Set{}
 			for _, u := range list.Items {
-				if o, owner := (manifest.Object{Tree: u.Object}), u.GetLabels()[templates.LabelOwner]; o.IsData() {
+				if o, owner := (manifest.Object{Tree: u.Object}), u.GetLabels()[templates.LabelOwner]; o.IsData() || template.HoldsKeys(o) {
 					listed[kind][owner] = append(listed[kind][owner], o)
 				}
 			}

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/template/prune"
 )
 
@@ -89,6 +90,7 @@ func (p *pass) act(ctx context.Context, d prune.Decision) (removed bool, _ error
 		}
 		return p.root()
 	}}
+	policy.hasKeys = template.HoldsKeys(d.Live)
 	switch d.Action {
 	case prune.Orphan:
 		return p.cluster.DeleteOrOrphan(ctx, p.owner, d.Live, policy.release)

@@ -40,6 +40,7 @@ var ownerAnnotations = []string{
 // orphaning decides which removed objects are orphaned instead of deleted.
 type orphaning struct {
 	all      bool
+	hasKeys  bool                     // the metadata alone does not show that
 	instance metav1.Object            // unless all is set, the objects that it keeps are orphaned
 	siblings manifest.Set             // the instance's other objects
 	root     func(manifest.ID) string // returns the value of AnnotationFamily
@@ -47,8 +48,8 @@ type orphaning struct {
 
 // release removes the owner and strict labels if the object is to be orphaned. It keeps the annotations, so that an
 // instance with the same name can adopt the object again, unless the record of its fields now serves that purpose. The
-// family of its successor, or else the instance's own, can adopt it too. Data loses its owner references to the instance's other objects, whose
-// deletion would otherwise garbage collect it.
+// family of its successor, or else the instance's own, can adopt it too. Data and Secrets with keys lose their owner
+// references to the instance's other objects, whose deletion would otherwise garbage collect them.
 func (w orphaning) release(m metav1.Object) (bool, error) {
 	tree, err := runtime.DefaultUnstructuredConverter.ToUnstructured(m) // after a conflict, m has only metadata
 	if err != nil {
@@ -77,7 +78,7 @@ func (w orphaning) release(m metav1.Object) (bool, error) {
 		annotations[v1alpha1.AnnotationFamily] = w.root(o.QualifiedID())
 	}
 	m.SetAnnotations(annotations)
-	if owners := m.GetOwnerReferences(); o.IsData() && len(owners) > 0 {
+	if owners := m.GetOwnerReferences(); (o.IsData() || w.hasKeys) && len(owners) > 0 {
 		m.SetOwnerReferences(slices.DeleteFunc(owners, func(owner metav1.OwnerReference) bool {
 			return slices.ContainsFunc(w.siblings, func(o manifest.Object) bool { return o.Unstructured().GetUID() == owner.UID })
 		}))

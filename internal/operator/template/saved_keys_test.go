@@ -202,3 +202,24 @@ func TestRetiredKeys_OfASecretThatWasMarkedAsData(t *testing.T) {
 		f.awaitField(key, secretKind, name, "data", "key")
 	}
 }
+
+func TestKeys_ThatAreHandedOverKeepTheirNamespace(t *testing.T) {
+	f, _ := newDataFixture(t)
+	f.grant("", allVerbs, "secrets")
+	f.start()
+	f.template("child", `{{ if eq .instance.name "a" }}
+{apiVersion: v1, kind: Namespace, metadata: {name: $NS-home}}
+{{ end }}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: s, namespace: $NS-home}, stringData: {key: {{ randAlpha 32 }} }}`)
+	f.template("x", childPerName)
+	f.instance("x", literal("a"))
+	f.await("a", "Ready")
+	key := f.field(secretKind, f.ns+"-home/s", "data", "key")
+
+	f.instance("x", literal("b"))
+	f.await("b", "Ready")
+	f.awaitGone(instanceKind, "a")
+	f.equal(f.alive(namespaceKind), "[home]")
+	f.equal(f.field(secretKind, f.ns+"-home/s", "data", "key"), key)
+}

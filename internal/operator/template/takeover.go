@@ -5,8 +5,11 @@ import (
 	"slices"
 	"sync"
 
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -17,9 +20,10 @@ import (
 // owns but no longer renders.
 type takeover struct {
 	template.Ownership
-	pass     *pass
-	view     func() (instanceView, error) // the same throughout the pass
-	managers *sync.Map                    // manifest.ID to string
+	pass      *pass
+	view      func() (instanceView, error) // the same throughout the pass
+	managers  *sync.Map                    // manifest.ID to string
+	namespace func(name string) (*corev1.Namespace, error)
 }
 
 func (p *pass) newTakeover(ctx context.Context) takeover {
@@ -28,6 +32,10 @@ func (p *pass) newTakeover(ctx context.Context) takeover {
 		Ownership: template.Ownership{InFamily: func(root string) bool { return familyOf(root) == familyOf(p.root()) }},
 		pass:      p,
 		managers:  new(sync.Map),
+		namespace: func(name string) (*corev1.Namespace, error) {
+			namespace := &corev1.Namespace{}
+			return namespace, p.live.Get(ctx, client.ObjectKey{Name: name}, namespace)
+		},
 		view: sync.OnceValues(func() (instanceView, error) {
 			p.results.subscribe(p.instance.Key())
 			view, _, err := p.snapshotView(ctx)
@@ -52,7 +60,29 @@ func (t takeover) Adopts(owner apply.Owner, m metav1.Object) bool {
 	if o.IsData() || mayKeepAccess {
 		return false
 	}
-	return t.claimOf(manager, id) == claimReleased
+	if t.claimOf(manager, id) != claimReleased {
+		return false
+	}
+	return !template.HoldsKeys(o) || !t.awaitsNamespace(manager, id.Namespace)
+}
+
+// awaitsNamespace reports whether the former owner of a key, or the parent that drops it, must first orphan the key's
+// Namespace. After the takeover, it would no longer see the key, and delete the Namespace with it.
+func (t takeover) awaitsNamespace(formerKey, name string) bool {
+	namespace, err := t.namespace(name)
+	if err != nil { // without the permission, no instance can own a Namespace
+		return !apierrors.IsForbidden(err)
+	}
+	if namespace.DeletionTimestamp != nil || template.HasDeletionPolicy(namespace) {
+		return false
+	}
+
+	view, _ := t.view() // claimOf has loaded it, and found the former owner
+	former := view.instance(formerKey)
+	id := manifest.ID{APIVersion: namespaceKind.Version, Kind: namespaceKind.Kind, Name: name}
+	manager := template.ManagerOf(id, namespace)
+	seesKey := manager == formerKey || (manager == former.Parent() && former.Retired())
+	return seesKey && t.claimOf(manager, id) != claimKept
 }
 
 // claim is an instance's interest in an object that it owns.

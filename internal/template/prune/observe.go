@@ -52,15 +52,16 @@ func (in Inventory) observeWhole(mode Mode, isolation template.Isolation) (objec
 	family := in.Family
 	removal, firstErr := family.Classify(in.Instance, in.Owned, in.Obsolete)
 	orphans := template.UnversionedIDs(slices.Concat(removal.Orphans, in.DesiredPartial))
-	handedData := template.UnversionedIDs(template.DataIn(in.Obsolete)).Intersection(family.HandedOver)
-	withHolders := template.UnversionedIDs(template.HandedOver(in.Obsolete, handedData))
+	withHolders := template.UnversionedIDs(family.HandedOverData(in.Obsolete))
+	withKeys := template.Namespaces(template.QualifiedIDs(family.KeysIn(in.Obsolete)))
 	namespaces := template.Namespaces(in.Rendered)
 	dataOwners := sets.New[types.UID]()
 	lastStage := 0
 	for _, live := range in.Owned {
 		lastStage = max(lastStage, template.Stage(live.ID()))
 		for _, owner := range live.Unstructured().GetOwnerReferences() {
-			if live.IsData() {
+			keptKey := template.HoldsKeys(live) && orphans.Has(live.QualifiedID().Unversioned())
+			if live.IsData() || keptKey {
 				dataOwners.Insert(owner.UID)
 			}
 		}
@@ -85,6 +86,10 @@ func (in Inventory) observeWhole(mode Mode, isolation template.Isolation) (objec
 		o.Grant = family.IsGrant(live) || partOfGrant
 		o.NearFailure = isolation.Keeps(live)
 		o.Replaced = slices.ContainsFunc(in.Terminating, func(other manifest.ID) bool { return other.GVK().GroupKind() == id.GVK().GroupKind() })
+		if o.Orphan && withKeys.Has(o.Namespace) { // the key does not wait, and then nothing would keep its Namespace
+			o.NearFailure = false
+			o.Replaced = false
+		}
 		o.HasDependents = template.Stage(id) < lastStage
 		o.OwnsData = dataOwners.Has(o.UID)
 		if mode == Failed {

@@ -69,14 +69,14 @@ type Object struct {
 	Weight   int
 
 	HandedOver       bool // another instance renders it
-	HandsOverData    bool // it is such data, or a Namespace or CRD that holds some
+	HandsOverData    bool // it is such data, or a Namespace or CRD that holds some or such a key
 	HandsOverBeneath bool // it is a child that still has such an object
 	MayHaveMoved     bool // see Family.MayHaveMoved
 
 	NearFailure   bool // see Isolation.Keeps
 	Replaced      bool // a desired object of its kind waits for a deletion
 	HasDependents bool // the instance has objects that a teardown deletes earlier
-	OwnsData      bool // deleting it would garbage collect data
+	OwnsData      bool // deleting it would garbage collect data, or a key that is to be orphaned
 	// Replacements are the desired bindings that admit some subjects of this one.
 	Replacements manifest.Set
 }
