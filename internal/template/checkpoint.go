@@ -21,6 +21,8 @@ type Checkpoint struct {
 	AppliedOnce *int `json:"appliedOnce,omitempty"`
 	// SavedKeysIn are the namespaces in which a root instance or its descendants have saved keys.
 	SavedKeysIn []string `json:"savedKeysIn,omitempty"`
+	// DataLeftIn are those in which they orphan or hand over data. "*" stands for too many to list.
+	DataLeftIn []string `json:"dataLeftIn,omitempty"`
 }
 
 // CheckpointOf returns an empty checkpoint if the instance has no valid one.

@@ -30,6 +30,8 @@ func Keeps(instance metav1.Object, o manifest.Object) (bool, error) {
 type Family struct {
 	// HandedOver holds the unversioned IDs of the objects that are not deleted, because another instance renders them.
 	HandedOver sets.Set[manifest.ID]
+	// RootDeleted is true for a teardown that is part of that of the root instance.
+	RootDeleted bool
 	// Rendered, if set, returns the IDs that an instance rendered last, including those that it has handed over since.
 	Rendered func(*templates.TemplateInstance) []manifest.ID
 
@@ -66,8 +68,15 @@ func UIDs(objects manifest.Set) []types.UID {
 	return uids
 }
 
+// LeavesAdoptedKey reports whether the deletion of the root orphans a Secret because its instance adopted it. Pruning
+// saves and removes such keys like any others, because they may grant access.
+func (f Family) LeavesAdoptedKey(instance metav1.Object, o manifest.Object) bool {
+	live := o.Unstructured()
+	return f.RootDeleted && HoldsKeys(o) && !HasDeletionPolicy(live) && Adopted(instance, live)
+}
+
 func (f Family) keeps(instance metav1.Object, o manifest.Object) (bool, error) {
-	if f.IsHandedOver(o) {
+	if f.IsHandedOver(o) || f.LeavesAdoptedKey(instance, o) {
 		return true, nil
 	}
 	if child := f.Instance(o); child != nil && inherited(instance, child) && !HasDeletionPolicy(child) {

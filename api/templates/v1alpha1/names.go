@@ -14,7 +14,7 @@ const (
 	AnnotationOwner = "templates.zaentrum.io/instance"
 	// AnnotationAdopt holds the namespace/name of an instance that may take over an existing object.
 	AnnotationAdopt = "templates.zaentrum.io/adopt"
-	// AnnotationAdopted is "true" on data that existed before the instance managed it. The controller sets it.
+	// AnnotationAdopted is "true" on data or a Secret that existed before the instance managed it. The controller sets it.
 	AnnotationAdopted = "templates.zaentrum.io/adopted"
 	// AnnotationInherited holds the namespace/name of the instance that a Secret was first taken over from. Its keys are
 	// not copied to the other Secrets of its new instance. The controller sets it.

@@ -26,6 +26,7 @@ func (r *release) tenantData(ctx context.Context) (data manifest.Set, _ error) {
 	}
 	listed := dataByOwner{}
 	family := template.NewFamily(instances, func(i *templates.TemplateInstance) (manifest.Set, error) { return r.listData(ctx, listed, i) })
+	family.RootDeleted = true
 	for _, instance := range instances {
 		if helmrelease.ReleaseOf(instance) != r.Key {
 			continue
@@ -59,7 +60,9 @@ func (r *release) listData(ctx context.Context, listed dataByOwner, instance *te
 			}
 			listed[kind] = map[string]manifest.Set{}
 			for _, u := range list.Items {
-				if o, owner := (manifest.Object{Tree: u.Object}), u.GetLabels()[templates.LabelOwner]; o.IsData() || template.HoldsKeys(o) {
+				o := manifest.Object{Tree: u.Object}
+				owner := u.GetLabels()[templates.LabelOwner]
+				if o.IsData() || template.HoldsKeys(o) {
 					listed[kind][owner] = append(listed[kind][owner], o)
 				}
 			}

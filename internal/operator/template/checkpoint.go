@@ -31,6 +31,12 @@ func (p *pass) saveCheckpoint(ctx context.Context, scopes inventory) error {
 		p.checkpoint.Kinds[i].Namespaces = first(kind.Namespaces, maxCheckpointNamespaces)
 	}
 	p.checkpoint.SavedKeysIn = first(p.keys.namespaces(), maxCheckpointNamespaces)
+	return p.writeCheckpoint(ctx)
+}
+
+// writeCheckpoint is the part of saveCheckpoint that also works during a teardown, when no finalizer can be added.
+func (p *pass) writeCheckpoint(ctx context.Context) error {
+	p.checkpoint.DataLeftIn = p.listLeftData()
 	text, err := json.Marshal(p.checkpoint)
 	if err != nil {
 		return err
@@ -40,7 +46,9 @@ func (p *pass) saveCheckpoint(ctx context.Context, scopes inventory) error {
 	}
 	updated := p.instance.DeepCopy()
 	metav1.SetMetaDataAnnotation(&updated.ObjectMeta, v1alpha1.AnnotationCheckpoint, string(text))
-	controllerutil.AddFinalizer(updated, finalizerTeardown)
+	if updated.DeletionTimestamp == nil {
+		controllerutil.AddFinalizer(updated, finalizerTeardown)
+	}
 	if err := p.client.Patch(ctx, updated, operator.OptimisticPatch(p.instance)); err != nil {
 		return patchError(err, "the checkpoint")
 	}

@@ -4,16 +4,12 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"sync"
 
-	authorizationv1 "k8s.io/api/authorization/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -83,9 +79,9 @@ func (k *keyStore) findLiveCopy(ctx context.Context, key template.SavedKey) (man
 	})
 }
 
-// saveBeforeDeletion is save for any obsolete object. The deletion of the root instance asks for that of the keys.
+// saveBeforeDeletion is save for any obsolete object.
 func (k *keyStore) saveBeforeDeletion(ctx context.Context, o manifest.Object) (manifest.Object, error) {
-	if !template.HoldsKeys(o) || k.pass.rootIsDeleted(ctx, k.pass.instance) {
+	if !template.HoldsKeys(o) || k.discards(ctx, o.QualifiedID().Namespace) {
 		return o, nil
 	}
 	return k.save(ctx, o, manifest.Object{})
@@ -155,87 +151,4 @@ func (k *keyStore) removeKeys(ctx context.Context, cached, want manifest.Object)
 		return true
 	}
 	return err == nil && refusal == nil
-}
-
-// savedKeyNamespaces collects the namespaces in which keys were saved, by root instance, for the root's checkpoint.
-type savedKeyNamespaces struct {
-	mu     sync.Mutex
-	byRoot map[string]sets.Set[string]
-}
-
-// add reports whether the namespace is new.
-func (s *savedKeyNamespaces) add(root, namespace string) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.byRoot == nil {
-		s.byRoot = map[string]sets.Set[string]{}
-	}
-	if s.byRoot[root] == nil {
-		s.byRoot[root] = sets.New[string]()
-	}
-	known := s.byRoot[root].Has(namespace)
-	s.byRoot[root].Insert(namespace)
-	return !known
-}
-
-func (s *savedKeyNamespaces) get(root string) sets.Set[string] {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.byRoot[root].Clone()
-}
-
-func (s *savedKeyNamespaces) forget(root string) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	delete(s.byRoot, root)
-}
-
-// namespaces returns those in which a root instance and its descendants are known to have saved keys. A crash just after a
-// key was saved can lose an entry.
-func (k *keyStore) namespaces() []string {
-	p := k.pass
-	return sets.List(p.savedIn.get(p.instance.Key()).Insert(p.checkpoint.SavedKeysIn...))
-}
-
-// deleteAll deletes the keys that a root instance and its descendants have saved. It searches all namespaces if it may,
-// because the recorded ones can be incomplete. A missing permission does not block the teardown.
-func (k *keyStore) deleteAll(ctx context.Context) error {
-	p := k.pass
-	namespaces := k.namespaces()
-	mayHaveKeys := len(namespaces) > 0 || p.checkpoint.CascadeMarker
-	if p.instance.Parent() != "" || !mayHaveKeys {
-		return nil
-	}
-	review := &authorizationv1.SelfSubjectAccessReview{}
-	review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{Verb: "list", Resource: "secrets"}
-	if err := p.client.Create(ctx, review); err != nil {
-		return apply.RequestError(err, "check the permission to list Secrets")
-	}
-	if review.Status.Allowed {
-		namespaces = []string{metav1.NamespaceAll}
-	}
-	for _, namespace := range namespaces {
-		err := k.deleteIn(ctx, namespace)
-		if !apierrors.IsForbidden(err) && err != nil {
-			return err
-		}
-		if err != nil && !p.deletedWithNamespace(ctx, scope{namespace: namespace}, err) {
-			p.event(corev1.EventTypeWarning, "SavedKeysRemain", err.Error())
-		}
-	}
-	return nil
-}
-
-func (k *keyStore) deleteIn(ctx context.Context, namespace string) error {
-	family := client.MatchingLabels{v1alpha1.LabelSavedKey: template.SavedKeyLabel(k.pass.instance.Key())}
-	saved, err := k.list(ctx, client.InNamespace(namespace), family)
-	if err != nil {
-		return err
-	}
-	for _, key := range saved {
-		if err := k.delete(ctx, key); err != nil {
-			return err
-		}
-	}
-	return nil
 }

@@ -2,6 +2,7 @@ package template
 
 import (
 	"context"
+	"encoding/base64"
 	"fmt"
 	"slices"
 	"strings"
@@ -304,7 +305,8 @@ func (m *tenantModel) reportsReturnedKey(i *v1alpha1.TemplateInstance) bool {
 	return hasReturned && strings.Contains(i.Status.Message, "objects; a shared key differs")
 }
 
-// checkTeardown deletes the root instances, which must leave no key, not even a saved one.
+// checkTeardown deletes the root instances, which must leave the password of the data that remains. Elsewhere, it may
+// leave only adopted keys.
 func (m *tenantModel) checkTeardown() {
 	m.mu.Lock()
 	for _, s := range m.spaces {
@@ -322,10 +324,29 @@ func (m *tenantModel) checkTeardown() {
 	for _, s := range m.spaces {
 		var secrets corev1.SecretList
 		m.must(m.admin.List(m.Context(), &secrets, client.InNamespace(s.name)))
+		if m.field(configMapKind, s.name+"/files", "metadata", "uid") != nil {
+			m.checkPasswordRemains(s, secrets.Items)
+			continue
+		}
 		for _, secret := range secrets.Items {
-			m.Errorf("the teardown left Secret %s/%s with the annotations %v", s.name, secret.Name, secret.Annotations)
+			if secret.Annotations[v1alpha1.AnnotationAdopted] == "" {
+				m.Errorf("the teardown left Secret %s/%s with the annotations %v", s.name, secret.Name, secret.Annotations)
+			}
 		}
 	}
+}
+
+func (m *tenantModel) checkPasswordRemains(s *space, secrets []corev1.Secret) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, secret := range secrets {
+		for _, value := range secret.Data {
+			if base64.StdEncoding.EncodeToString(value) == s.password {
+				return
+			}
+		}
+	}
+	m.Errorf("the teardown left the data of %s without its password", s.name)
 }
 
 func (m *tenantModel) checkSpace(s *space) error {

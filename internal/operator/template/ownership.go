@@ -120,8 +120,8 @@ func deletesExplicitly(o manifest.Object) bool {
 	return template.HasDeletionPolicy(o.Unstructured()) && !orphaned
 }
 
-// markAdopted annotates the desired data that existed before the instance managed it, and the Secrets that another
-// instance wrote. The write that adopts an object therefore also protects it.
+// markAdopted annotates the desired data and Secrets that existed before the instance managed them, and the Secrets that
+// another instance wrote. The write that adopts an object therefore also protects it.
 func (p *pass) markAdopted() {
 	owned := byUnversionedID(p.observed.Owned)
 	for _, want := range p.desired {
@@ -131,8 +131,8 @@ func (p *pass) markAdopted() {
 		}
 		live := o.Unstructured()
 		added := map[string]any{}
-		isData := want.IsData() || (o.IsData() && !template.MayBeMarkedForKeys(o))
-		if isData && (!p.takeover.Controls(p.owner, o.QualifiedID(), live) || template.Adopted(p.instance, live)) {
+		mayBeKept := want.IsData() || o.IsData() || object.IsSecret(o.Tree)
+		if mayBeKept && (!p.takeover.Controls(p.owner, o.QualifiedID(), live) || template.Adopted(p.instance, live)) {
 			added[v1alpha1.AnnotationAdopted] = "true"
 		}
 		if object.IsSecret(o.Tree) && template.FromAnotherInstance(p.instance.Key(), live.GetAnnotations()) {

@@ -41,6 +41,7 @@ func (p *pass) situation(ctx context.Context, mode prune.Mode, terminating ...ma
 			return prune.Situation{Mode: mode, Brakes: prune.BrakesOf(p.status), Incomplete: true}, err
 		}
 	}
+	p.family.RootDeleted = mode == prune.TornDown && p.rootIsDeleted(ctx, p.instance)
 	s, err := prune.Observe(mode, prune.Inventory{
 		Instance: p.instance, Family: p.family,
 		Owned: p.observed.Owned, Obsolete: obsolete,
@@ -83,6 +84,9 @@ func (p *pass) prune(ctx context.Context, mode prune.Mode, terminating ...manife
 	p.pruned = prune.Decide(situation)
 	if observeErr == nil {
 		p.reportObsoleteData(mode)
+	}
+	if err := p.noteLeftData(ctx); err != nil {
+		return err
 	}
 	err := p.execute(ctx, p.pruned)
 	if observeErr != nil {

@@ -29,11 +29,13 @@ type reconciler struct {
 	watches *watches
 	results *results
 	census  sharedCensus
-	savedIn savedKeyNamespaces
 	charts  *sharedCharts
 	schemas *template.Schemas
 	webhook *webhookServer // nil if disabled
 	states  sync.Map       // client.ObjectKey to *instanceState
+
+	savedIn    namespacesByRoot // see Checkpoint.SavedKeysIn
+	dataLeftIn namespacesByRoot // see Checkpoint.DataLeftIn
 }
 
 // pass is one reconcile of one instance. Its steps fill in the fields from top to bottom.

@@ -2,6 +2,7 @@ package template
 
 import (
 	"errors"
+	"fmt"
 	"net/http"
 	"slices"
 	"strings"
@@ -222,4 +223,41 @@ func TestKeys_ThatAreHandedOverKeepTheirNamespace(t *testing.T) {
 	f.awaitGone(instanceKind, "a")
 	f.equal(f.alive(namespaceKind), "[home]")
 	f.equal(f.field(secretKind, f.ns+"-home/s", "data", "key"), key)
+}
+
+func TestKeys_OutliveTheRootBesideItsData(t *testing.T) {
+	f, _ := newDataFixture(t)
+	f.grant("", allVerbs, "secrets")
+	f.addNamespace("$NS-other", "")
+	f.apply(`{apiVersion: v1, kind: Secret, stringData: {key: old},
+  metadata: {name: adopted, annotations: {templates.zaentrum.io/adopt: $NS/adopted}}}`)
+	stop := f.start()
+	f.template("child", `{{ $name := .instance.name }}{{ if eq $name "volume" }}
+{apiVersion: v1, kind: PersistentVolumeClaim,
+  metadata: {name: db, annotations: {templates.zaentrum.io/deletion-policy: Orphan}}, `+pvcSpec+`}
+{{ else }}{{ range list "$NS" "$NS-other" }}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: {{ $name }}, namespace: {{ . }} }, stringData: {key: {{ randAlpha 32 }} }}
+{{ end }}{{ end }}`)
+	f.template("x", childPerName)
+	children := []string{"adopted", "created", "volume", "offboarded"}
+	f.instance("x", literal(children...))
+	for _, name := range children {
+		f.await(name, "Ready")
+	}
+	f.instance("x", literal(children[:3]...))
+	f.awaitGone(instanceKind, "offboarded")
+	f.must(f.patch(secretKind, "adopted", fmt.Sprintf(
+		"metadata: {ownerReferences: [{apiVersion: v1, kind: Secret, name: sibling, uid: %s}]}",
+		f.field(secretKind, f.ns+"-other/adopted", "metadata", "uid"))))
+
+	stop()
+	f.must(f.delete(instanceKind, "x"))
+	f.start()
+	f.awaitGone(instanceKind, "x")
+
+	f.equal(f.field(secretKind, "adopted", "data", "key"), "b2xk")
+	f.equal(f.field(secretKind, "adopted", "metadata", "ownerReferences"), nil)
+	f.equal(f.savedKeys(), fmt.Sprintf("[key of Secret/%s/created key of Secret/%[1]s/offboarded]", f.ns))
+	f.awaitNoSecrets(f.ns + "-other")
 }

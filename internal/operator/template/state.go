@@ -65,6 +65,7 @@ func (r *reconciler) forget(key client.ObjectKey) {
 		s.(*instanceState).subscriber.commit() // nothing was read, so this releases every watch
 		r.results.forget(key.String())
 		r.savedIn.forget(key.String())
+		r.dataLeftIn.forget(key.String())
 	}
 }
 

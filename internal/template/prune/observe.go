@@ -80,7 +80,8 @@ func (in Inventory) observeWhole(mode Mode, isolation template.Isolation) (objec
 		o.HandsOverData = withHolders.Has(id.Unversioned())
 		o.HandsOverBeneath = slices.ContainsFunc(family.ObjectsBeneath(live), family.IsHandedOver)
 		o.MayHaveMoved = family.MayHaveMoved(in.Instance, namespaces, live)
-		o.Orphan = !o.HandedOver && (orphans.Has(id.Unversioned()) || (in.KeepData && template.MayHoldData(live)))
+		outlivesRoot := (in.KeepData && template.MayHoldData(live)) || family.LeavesAdoptedKey(in.Instance, live)
+		o.Orphan = !o.HandedOver && (orphans.Has(id.Unversioned()) || outlivesRoot)
 		// If a retired instance is itself a grant, so is everything that it takes with it.
 		partOfGrant := in.Instance.Retired() && template.IsGrantInstance(in.Instance) && !template.MayHoldData(live) && !o.HandedOver
 		o.Grant = family.IsGrant(live) || partOfGrant

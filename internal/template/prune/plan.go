@@ -64,6 +64,9 @@ func (p Plan) Has(reasons ...Reason) bool {
 	return slices.ContainsFunc(p.Decisions, func(d Decision) bool { return slices.Contains(reasons, d.Reason) })
 }
 
+// Incomplete is that of the situation.
+func (p Plan) Incomplete() bool { return p.decider.Incomplete }
+
 // Timers returns the timers for the next situation.
 func (p Plan) Timers() Timers { return p.decider.timers }
 
