@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -53,6 +54,10 @@ func (k *keyStore) save(ctx context.Context, cached, want manifest.Object) (mani
 		err := p.client.Create(ctx, secret, client.FieldOwner(Name))
 		if apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) { // that deletes the keys anyway
 			break
+		}
+		if quota := apply.ExceededQuota(err); quota != "" {
+			return cached, fault.New(fault.Cluster, "cannot save the retired key %s: ResourceQuota %s is full", key, quota).
+				WithHint("raise that quota, or delete another Secret in namespace %s", id.Namespace)
 		}
 		if err != nil {
 			return cached, apply.RequestError(err, "create the Secret that saves the retired key %s of %s", field, id)

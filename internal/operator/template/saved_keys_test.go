@@ -11,9 +11,12 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
@@ -134,7 +137,21 @@ func TestRetiredKeys_StayIfTheyCannotBeSaved(t *testing.T) {
 		f.equal(f.field(secretKind, "s", "data"), data)
 		f.equal(f.owned(configMapKind), names)
 	}
+
+	t.Log("a full quota is named")
+	full := corev1.ResourceList{corev1.ResourceSecrets: resource.MustParse("1")}
+	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "few"}}
+	quota.Spec.Hard = full
+	f.must(f.admin.Create(t.Context(), quota))
+	quota.Status = corev1.ResourceQuotaStatus{Hard: full, Used: full} // there is no controller manager
+	f.must(f.admin.Status().Update(t.Context(), quota))
+	wait.For(f, func() error {
+		err := f.admin.Create(t.Context(), f.ref(secretKind, "probe"), client.DryRunAll)
+		return wait.Equal("the exceeded quota", apply.ExceededQuota(err), "few")
+	})
 	refuse.Store(false)
+	f.await("x", "Failed", "ResourceQuota few is full; raise that quota, or delete another Secret")
+	f.must(f.admin.Delete(t.Context(), quota))
 	f.awaitGone(secretKind, "s")
 	f.awaitSavedFields("a", "b")
 }
