@@ -43,6 +43,19 @@ type PendingPrune struct {
 	BlockedBy string `json:"blockedBy,omitempty"`
 }
 
+// KeptObjects are objects that are no longer rendered, and stay for one reason.
+type KeptObjects struct {
+	// Reason names a row of the deletion table in the controller reference.
+	Reason string `json:"reason"`
+
+	// Count is the number of objects.
+	Count int `json:"count"`
+
+	// Objects names the first objects.
+	// +listType=atomic
+	Objects []string `json:"objects,omitempty"`
+}
+
 // BrakeStatus is the state of the mass-deletion brake. All counts include the objects beneath child instances.
 type BrakeStatus struct {
 	// Engaged is true from the time that deletions are held until they are approved or no longer need approval.

@@ -242,6 +242,10 @@ type TemplateInstanceStatus struct {
 	// PendingPrune describes data that is deleted after a grace period.
 	PendingPrune *PendingPrune `json:"pendingPrune,omitempty"`
 
+	// Kept lists the objects that are no longer rendered, but stay for now.
+	// +listType=atomic
+	Kept []KeptObjects `json:"kept,omitempty"`
+
 	// Brake is the state of the mass-deletion brake.
 	// +optional
 	Brake BrakeStatus `json:"brake,omitzero"`

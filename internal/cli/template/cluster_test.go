@@ -143,7 +143,7 @@ func TestClusterCommands(t *testing.T) {
 			expect(t, 0, "Plan for zaentrum/homes delete Namespace/created", "orphan Namespace/adopted", "Data at risk deletes Namespace/created Not checked", "1 of 1")
 		small := strings.ReplaceAll(homes, "homes", "small")
 		fakeController(t, c, fmt.Sprintf(small, fmt.Sprintf(namespace+namespace, "sun", "wind")))
-		run(t, fmt.Sprintf(small, "# nothing"), "diff -f -"+k).expect(t, 0, "the deletion of data would be held")
+		run(t, fmt.Sprintf(small, "# nothing"), "diff -f -"+k).expect(t, 0, "Namespace/sun (waits: DataHeld)", "the deletion of data would be held")
 	})
 	t.Run("diff does not list data that is handed over", func(t *testing.T) {
 		const document = "---\n{apiVersion: templates.zaentrum.io/v1alpha1, kind: %s, metadata: {name: %s, namespace: zaentrum}, spec: %s}\n"
@@ -207,9 +207,11 @@ func TestClusterCommands(t *testing.T) {
 		run(t, "", "approve tenants -y"+k).expect(t, 1, "no held deletions")
 		updateStatus(t, c, "tenants", func(i *templates.TemplateInstance) {
 			i.Status.HeldPrune = &templates.HeldPrune{Digest: "abc", Count: 24, Objects: []string{"Namespace/home", "first"}}
+			i.Status.Kept = []templates.KeptObjects{{Reason: "Held", Count: 24, Objects: []string{"first"}}}
 			i.Status.HeldPrune.Data = &templates.DataList{Count: 2, Objects: []string{"Namespace/home"}}
 		})
 		run(t, "", "status tenants"+k).expect(t, 0, "PruneHeld", "digest abc", "restore their sources", "zae template approve zaentrum/tenants --kubeconfig")
+		run(t, "", "status tenants"+k).expect(t, 0, "Kept until it is approved (Held) first … and 23 more")
 		run(t, "", "approve tenants"+k).expect(t, 2, "Data that would be deleted: Namespace/home … and 1 more delete first … and 22 more", "--yes")
 		run(t, "", "approve tenants -y --digest old"+k).expect(t, 1, "do not match")
 		run(t, "", "approve zaentrum/tenants -y -n other"+k).expect(t, 2, "omit --namespace")

@@ -43,6 +43,8 @@ type instanceDiff struct {
 	Failures []templates.ObjectFailure `json:"failures,omitempty"`
 	// Kept are the obsolete objects that stay for now. Plan omits them, except from its data.
 	Kept []keptObject `json:"kept,omitempty"`
+	// Waits holds the reason for each object that Plan removes only after a wait.
+	Waits map[string]prune.Reason `json:"waits,omitempty"`
 	// Keys are the random keys that the plan retires or restores.
 	Keys []keyChange `json:"keys,omitempty"`
 

@@ -105,6 +105,9 @@ func (d instanceDiff) objects() (out []objectDiff) {
 		if c.Action == templates.ActionOrphan && d.handedOver.Has(changeID(c)) {
 			row.Change = "kept for another instance"
 		}
+		if reason := d.Waits[changeID(c).String()]; reason != "" {
+			row.Change = strings.TrimSpace(fmt.Sprintf("%s (waits: %s)", row.Change, reason))
+		}
 		out = append(out, objectDiff{c, row})
 	}
 	return out

@@ -78,9 +78,7 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 		dryRuns.check(ctx, &d)
 		d.excludeFailures()
 		d.handedOver = p.family.HandedOver
-		if d.holdsOnlyData && slices.Contains(p.report.HeldParents, d.parent()) {
-			d.PruneHeld = false // the parent's approval suffices
-		}
+		d.addWaits(p.report.HeldParents)
 		p.report.add(d)
 	}
 	p.report.DryRuns = dryRuns.report

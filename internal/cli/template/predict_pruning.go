@@ -3,6 +3,7 @@ package template
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 
@@ -38,6 +39,7 @@ func (p *predictor) forecast(ctx context.Context, d *instanceDiff, mode prune.Mo
 	inventory := prune.Inventory{
 		Instance: live, Family: p.family, Owned: sortedObjects(p.source.owned(ctx, live)), Obsolete: obsolete,
 		Partial: partial, ObsoletePartial: p.obsoletePartial(ctx, live, rendered), DesiredPartial: partial, Failed: sets.New[manifest.ID](),
+		Desired:            whole,
 		InDeletedNamespace: func(id manifest.ID) bool { return p.source.inDeletedNamespace(ctx, id) },
 	}
 	for _, o := range whole {
@@ -113,6 +115,22 @@ func (p *predictor) heldParents(ctx context.Context) (held []string) {
 	return held
 }
 
+// addWaits sets d.Waits, once it is known which child brakes hold.
+func (d *instanceDiff) addWaits(heldParents []string) {
+	plan := d.pruning.WithHolds(slices.Contains(heldParents, d.parent()), slices.Contains(heldParents, d.Instance))
+	if d.holdsOnlyData && !plan.Has(prune.DataHeld) {
+		d.PruneHeld = false // the parent's approval suffices
+	}
+
+	d.Waits = map[string]prune.Reason{}
+	for _, decision := range plan.Decisions {
+		waits := !decision.Removes() && decision.Reason != prune.TeardownOrder
+		if waits && decision.Outcome() != prune.Keep {
+			d.Waits[decision.Live.QualifiedID().String()] = decision.Reason
+		}
+	}
+}
+
 // visitDropped plans the teardown of the children that an instance deletes, or the retirement of those that it must keep.
 func (p *predictor) visitDropped(ctx context.Context, parent instanceDiff) {
 	for _, decision := range parent.pruning.Decisions {
@@ -157,7 +175,11 @@ func describeKeptObjects(group []instanceDiff) (lines []string) {
 		for i, o := range same {
 			names[i] = o.Object
 		}
-		lines = append(lines, "keeps "+fault.JoinFirst(names)+" until "+exit)
+		verb := "keeps"
+		if same[0].Reason == prune.Renamed {
+			verb = "narrows"
+		}
+		lines = append(lines, fmt.Sprintf("%s %s until %s (%s)", verb, fault.JoinFirst(names), exit, same[0].Reason))
 	}
 	return lines
 }

@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/template/prune"
 )
 
 // Limits that apply without --all.
@@ -35,6 +36,7 @@ func (v statusView) print(s summary) {
 	v.printFailures(s)
 	v.printChildren(s)
 	v.printObjects(s)
+	v.printKept(s)
 	v.printOutputs(s)
 	v.printRandom(s)
 	v.printInheritedKeys(s)
@@ -196,6 +198,22 @@ func (v statusView) printObjects(s summary) {
 		rows = append(rows, []any{name})
 	}
 	v.printList("Objects", rows, s.AppliedObjectsOmitted)
+}
+
+// printKept names the row of the deletion table for each obsolete object that stays.
+func (v statusView) printKept(s summary) {
+	for _, kept := range s.Kept {
+		title := "Kept"
+		if exit := prune.Reason(kept.Reason).Exit(); exit != "" { // a newer controller may have other reasons
+			title += " until " + exit
+		}
+
+		var rows [][]any
+		for _, name := range kept.Objects {
+			rows = append(rows, []any{name})
+		}
+		v.printList(title+" ("+kept.Reason+")", rows, kept.Count-len(rows))
+	}
 }
 
 func (v statusView) printOutputs(s summary) {

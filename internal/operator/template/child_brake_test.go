@@ -1,6 +1,7 @@
 package template
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -81,6 +82,11 @@ func TestChildBrake_IsNotDilutedByNewChildren(t *testing.T) {
 	f.awaitField("map[Namespace:2]", instanceKind, "x", "status", "childBrake", "baselineByKind")
 	f.instance("x", literal("c", "d"))
 	f.await("x", "deleting 2 objects needs approval")
+
+	wait.For(f, func() error {
+		want := fmt.Sprintf("[{HeldByParent 2 [TemplateInstance/%s/a TemplateInstance/%[1]s/b]}]", f.ns)
+		return wait.Equal("status.kept", f.await("x").Kept, want)
+	})
 
 	t.Log("neither a suspension nor a restart counts them")
 	f.instance("x", literal("c", "d"), "suspend: true")

@@ -13,7 +13,7 @@ import (
 var safeFields = sets.New(
 	// Constants, times and digests.
 	"Phase", "Action", "Time", "Condition.Type", "Condition.Status", "Condition.Reason", "ObjectFailure.Reason",
-	"TemplateInstanceStatus.ChartDigest", "HeldPrune.Digest", "ObservedTemplate",
+	"TemplateInstanceStatus.ChartDigest", "HeldPrune.Digest", "KeptObjects.Reason", "ObservedTemplate",
 	// Identifiers that are read back. The renderer refuses one that depends on a secret.
 	"RenderedKind", "Change.APIVersion", "Change.Kind", "TemplateInstanceStatus.NeedsDeletion",
 	"RandomFields.Kind", "RandomFields.Namespace", "RandomFields.Name",

@@ -81,6 +81,7 @@ func (p *pass) addOutstanding() {
 			p.addHeld(p.heldData)
 		}
 	}
+	s.Kept = p.pruned.Kept(maxListed)
 	access := p.describeRemainingAccess()
 	s.AccessRemains = access != ""
 	p.extendMessage(access + p.describeStaying())
@@ -142,6 +143,7 @@ func (p *pass) setPhase(phase v1alpha1.Phase, reason, message string) {
 	s.Plan = nil
 	s.HeldPrune = nil
 	s.PendingPrune = nil
+	s.Kept = nil
 	s.Conditions = nil
 	p.setFailures()
 	p.addCondition(v1alpha1.ConditionReady, phase == v1alpha1.PhaseReady, reason)

@@ -44,6 +44,9 @@ func shrinkStatus(s *v1alpha1.TemplateInstanceStatus, room int) {
 		if s.HeldPrune != nil {
 			shrunk = halve(&s.HeldPrune.Objects) || shrunk
 		}
+		for i := range s.Kept {
+			shrunk = halve(&s.Kept[i].Objects) || shrunk
+		}
 		for _, values := range s.Outputs {
 			for _, object := range slices.Sorted(maps.Keys(values))[len(values)/2:] {
 				delete(values, object)

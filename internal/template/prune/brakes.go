@@ -57,8 +57,10 @@ func (d *decider) isApproved(o *Object) bool {
 // isCountedData leaves the data of children to the brake that counts it together.
 func (d *decider) isCountedData(o *Object) bool { return d.isCounted(o) && o.hasData() && !o.Child }
 
+// isHeldByParent reports whether a child brake holds the object's data: the parent's, or for a child, the instance's own.
 func (d *decider) isHeldByParent(o *Object) bool {
-	return d.hasGracePeriod(o) && d.Parent != nil && d.Parent.Held && !d.Parent.Cleared.HasAll(o.DataUIDs...)
+	holds := func(v *Verdict) bool { return v != nil && v.Held && !v.Cleared.HasAll(o.DataUIDs...) }
+	return d.hasGracePeriod(o) && (holds(d.Parent) || (o.Child && holds(&d.Own)))
 }
 
 // isHeld reports whether the object waits for an approval. An object that is to be orphaned waits too. If a parent has

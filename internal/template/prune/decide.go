@@ -2,6 +2,7 @@ package prune
 
 import (
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 )
@@ -108,5 +109,17 @@ func Forecast(s Situation) Plan {
 	s.Approval = ""
 	s.Parent = nil
 	s.Own = Verdict{}
+	s.GracePeriod = max(s.GracePeriod, time.Nanosecond) // the CLI does not know its length
+	return Decide(s)
+}
+
+// WithHolds repeats a forecast, given whether the child brakes of the parent and of the instance itself hold.
+func (p Plan) WithHolds(parent, own bool) Plan {
+	if len(p.Decisions) == 0 {
+		return p
+	}
+	s := p.decider.Situation
+	s.Parent = &Verdict{Held: parent}
+	s.Own = Verdict{Held: own}
 	return Decide(s)
 }

@@ -16,7 +16,7 @@ func (d *decider) isDeferred(decision Decision) bool {
 	case DataHeld:
 		return d.data.byKind
 	case HeldByParent:
-		return d.Parent != nil && d.Parent.ByKind
+		return (d.Parent != nil && d.Parent.ByKind) || (decision.Child && d.Own.ByKind)
 	default:
 		return false
 	}

@@ -176,3 +176,36 @@ func (p Plan) RemainingAccess() manifest.Set {
 		return d.Access && d.isLost() && (held || (d.keepsAccess && !d.Child))
 	})
 }
+
+// Kept lists the objects that stay by their reason, in the order of the Rules.
+func (p Plan) Kept(limit int) (kept []templates.KeptObjects) {
+	byReason := map[Reason][]manifest.ID{}
+	for _, d := range p.Decisions {
+		if !d.Removes() {
+			reason := p.lastingReason(d)
+			byReason[reason] = append(byReason[reason], d.Live.QualifiedID())
+		}
+	}
+
+	for _, rule := range Rules {
+		if ids := byReason[rule.Reason]; len(ids) > 0 {
+			list := template.ListIDs(ids, limit)
+			kept = append(kept, templates.KeptObjects{Reason: string(rule.Reason), Count: list.Count, Objects: list.Objects})
+		}
+	}
+	return kept
+}
+
+// lastingReason skips Unsettled for data that waits anyway. Otherwise each render of a relative would change the status
+// of every tenant that waits.
+func (p Plan) lastingReason(d Decision) Reason {
+	if d.Reason != Unsettled {
+		return d.Reason
+	}
+	for _, rule := range Rules {
+		if rule.pendingData && rule.Reason != Unsettled && rule.applies(p.decider, d.Object) {
+			return rule.Reason
+		}
+	}
+	return Unsettled
+}

@@ -58,6 +58,16 @@ type Rule struct {
 	applies func(*decider, *Object) bool
 }
 
+// Exit returns that of the reason's rule, or "" if there is none.
+func (r Reason) Exit() string {
+	for _, rule := range Rules {
+		if rule.Reason == r {
+			return rule.Exit
+		}
+	}
+	return ""
+}
+
 // Rules decide what happens to an obsolete object. The first one that applies wins. Those up to Held do not retire a child,
 // because the brake has not let it pass.
 var Rules = []Rule{
@@ -219,9 +229,10 @@ var Rules = []Rule{
 		applies:     (*decider).awaitsNamespace,
 	},
 	{
-		Reason: Renamed,
-		Action: Narrow,
-		Exit:   "the new binding is applied",
+		Reason:      Renamed,
+		Action:      Narrow,
+		Exit:        "the new binding is applied",
+		needsRepair: true,
 		applies: func(_ *decider, o *Object) bool {
 			return len(o.Replacements) > 0 && !o.HandedOver
 		},
