@@ -126,7 +126,7 @@ func checkDryRuns(t *testing.T, c client.Client, config *rest.Config) {
 		{"{apiVersion: v1, kind: Secret", "#", 0, 0, 40, []string{"Keys that are saved and removed", "Secret/ns-0/crew: key", "20 delete"}},
 		{"{key: ", "{kye: ", 0, 10, 24, []string{"return if rendered within 7 days Secret/ns-0/crew: key", "20 update, 0 delete"}},
 		{"add . 0", "max . 1", 1, 1, 30, []string{"ResourceQuota/ns-1/crew: belongs to instance zaentrum/crew-1",
-			"keeps NetworkPolicy/ns-0/crew, ResourceQuota/ns-0/crew until the failure is resolved (NearFailure)", "2 delete"}},
+			"keeps NetworkPolicy/ns-0/crew, ResourceQuota/ns-0/crew until the failure is resolved (InstanceFailed)", "2 delete"}},
 		{"add . 0", "ternary (sub 1 .) . (lt . 2)", 0, 6, 30, []string{"kept for another instance (waits: AwaitsSuccessor)", "0 add, 10 update, 0 delete, 8 orphan"}},
 	} {
 		dryRuns.Store(0)
@@ -147,6 +147,11 @@ func checkDryRuns(t *testing.T, c client.Client, config *rest.Config) {
 	}
 	run(t, strings.Replace(crews, "{key: ", "{old: {{ randAlpha 9 }}, recent: {{ randAlpha 9 }}, key: ", 1), "diff -f -"+k).
 		expect(t, 0, "Saved keys that return Secret/ns-3/crew: recent, inherited from zaentrum/former Not checked")
+
+	t.Log("a Secret stays if its replacement is refused")
+	refused := strings.Replace(crews, "{apiVersion: v1, kind: Secret",
+		`{apiVersion: v1, kind: Secret, type: kubernetes.io/tls, metadata: {name: new, namespace: {{ .parameters.ns }} }} #`, 1)
+	run(t, refused, "diff -f -"+k).expect(t, 1, "keeps Secret/ns-0/crew", "(InstanceFailed)", ", 0 delete")
 
 	t.Log("while a relative cannot render, only the objects of a namespace that an instance has left stay")
 	broken := strings.NewReplacer("{{- $metadata", `{{- if eq .parameters.ns "ns-5" }}{{ fail "typo" }}{{ end }}{{- $metadata`, "until 20", "until 19",

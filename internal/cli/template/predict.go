@@ -34,16 +34,18 @@ type predictor struct {
 	diffs      []instanceDiff
 	data       manifest.Set // deleted by any instance
 	obsolete   []obsoleteObject
-	handovers  map[manifest.ID]obsoleteObject // see findHandovers
-	rendered   map[manifest.ID][]string       // the families of the affected instances that render an object
-	newOwners  map[manifest.ID]string         // the instance that creates or adopts an object
-	unrendered map[string]string              // by family, the key of an instance that cannot render after the edit
-	blockers   map[string]string              // unrendered of the previous run
-	unaffected []template.Result              // not evaluated
+	handovers  map[manifest.ID]obsoleteObject       // see findHandovers
+	rendered   map[manifest.ID][]string             // the families of the affected instances that render an object
+	newOwners  map[manifest.ID]string               // the instance that creates or adopts an object
+	unrendered map[string]string                    // by family, the key of an instance that cannot render after the edit
+	blockers   map[string]string                    // unrendered of the previous run
+	refused    map[string][]templates.ObjectFailure // by instance, in the dry runs of the previous run
+	unaffected []template.Result                    // not evaluated
 }
 
 // predict reports what the controller would do if edited were applied.
 func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRuns *dryRunner, live []*templates.TemplateInstance, edited template.Resources, now time.Time) (*diffReport, error) {
+	refused := map[string][]templates.ObjectFailure{}
 	run := func(handovers map[manifest.ID]obsoleteObject, blockers map[string]string) *predictor {
 		p := &predictor{
 			renderer: r, source: source, edited: maps.Clone(edited.Templates), inFiles: byKey(edited.Instances), live: byKey(live),
@@ -51,6 +53,7 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 			family:    template.NewFamily(live, func(i *templates.TemplateInstance) (manifest.Set, error) { return source.ownedSet(ctx, i) }),
 			handovers: handovers, rendered: map[manifest.ID][]string{}, newOwners: map[manifest.ID]string{}, sensitive: map[string]bool{},
 			unrendered: map[string]string{}, blockers: blockers,
+			refused: refused,
 		}
 		p.family.HandedOver = sets.KeySet(handovers)
 		p.family.Rendered = func(i *templates.TemplateInstance) []manifest.ID {
@@ -67,6 +70,13 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 	if len(p.obsolete) > 0 && len(handovers)+len(p.unrendered) > 0 { // known only once all instances are rendered
 		p = run(handovers, p.unrendered)
 	}
+	if source.err != nil {
+		return nil, source.err
+	}
+	if affectsPruning := p.sendDryRuns(ctx, dryRuns); affectsPruning {
+		p = run(handovers, p.unrendered)
+	}
+
 	p.report.HeldParents = p.heldParents(ctx)
 	if err := ctx.Err(); err != nil {
 		return nil, err
@@ -75,8 +85,6 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 		return nil, source.err
 	}
 	for _, d := range p.diffs {
-		dryRuns.check(ctx, &d)
-		d.excludeFailures()
 		d.handedOver = p.family.HandedOver
 		d.addWaits(p.report.HeldParents)
 		p.report.add(d)
@@ -85,6 +93,23 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 	slices.SortStableFunc(p.report.Instances, func(a, b instanceDiff) int { return b.severity() - a.severity() })
 	p.report.Objects.Data = template.ListData(p.data, len(p.data))
 	return &p.report, ctx.Err()
+}
+
+// sendDryRuns adds the refused objects to the diffs and to p.refused. It reports whether one of their instances has
+// obsolete objects, which the failure may keep.
+func (p *predictor) sendDryRuns(ctx context.Context, dryRuns *dryRunner) (affectsPruning bool) {
+	for i := range p.diffs {
+		d := &p.diffs[i]
+		conflicts := len(d.Failures)
+		dryRuns.check(ctx, d)
+		d.excludeFailures()
+
+		if refused := d.Failures[conflicts:]; len(refused) > 0 {
+			p.refused[d.Instance] = refused
+			affectsPruning = affectsPruning || len(d.pruning.Decisions) > 0
+		}
+	}
+	return affectsPruning
 }
 
 func byKey(instances []*templates.TemplateInstance) map[string]*templates.TemplateInstance {
@@ -203,6 +228,7 @@ func (p *predictor) plan(ctx context.Context, t *templates.Template, live *templ
 		return d, err
 	}
 	d.Plan = plan
+	d.Failures = append(d.Failures, p.refused[d.Instance]...)
 	mode := prune.Applied
 	if len(d.Failures) > 0 && !d.isolated {
 		mode = prune.Failed

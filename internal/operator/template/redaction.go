@@ -16,7 +16,7 @@ var safeFields = sets.New(
 	"TemplateInstanceStatus.ChartDigest", "HeldPrune.Digest", "KeptObjects.Reason", "ObservedTemplate",
 	// Identifiers that are read back. The renderer refuses one that depends on a secret.
 	"RenderedKind", "Change.APIVersion", "Change.Kind", "TemplateInstanceStatus.NeedsDeletion",
-	"RandomFields.Kind", "RandomFields.Namespace", "RandomFields.Name",
+	"RandomFields.Kind", "RandomFields.Namespace", "RandomFields.Name", "BrakeStatus",
 	// Redacted before their size is limited.
 	"TemplateInstanceStatus.Outputs",
 )
