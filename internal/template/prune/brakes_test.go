@@ -1,0 +1,126 @@
+package prune
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+// Each step gets the brakes and timers that the previous one has left.
+func TestBrakes_AcrossPasses(t *testing.T) {
+	type step struct {
+		minute             time.Duration
+		rendered, obsolete string
+		want               string
+	}
+	const (
+		sites   = "abcd/namespace abcd/policy"
+		volumes = "abcdef/pvc"
+	)
+	for name, steps := range map[string][]step{
+		"an engaged brake holds the rest of its keys": {
+			{0, "", "abcdefghijk/key", "Held"},
+			{60, "bcdefghijk/key", "a/key", "Held"},
+			{61, "abcdefghijk/key", "", ""},
+			{62, "bcdefghijk/key", "a/key", "Obsolete"},
+		},
+		"replacements do not dilute a kind": {
+			{0, "abcd/namespace bc/pvc", "a/pvc", "GracePeriod"},
+			{0, "abcd/namespace c/pvc ab/pvc.new", "ab/pvc", "DataHeld"},
+		},
+		"a kind has no history": {
+			{0, "abc/namespace bc/pvc", "a/pvc", "GracePeriod"},
+			{1, "abc/namespace bc/pvc", "a/pvc", "Obsolete"},
+			{2, "abc/namespace c/pvc", "b/pvc", "GracePeriod"},
+		},
+		"policies are deleted with their Namespace": {
+			{0, "", "a/namespace a/policy", "GracePeriod AwaitsNamespace"},
+			{1, "", "a/namespace a/policy", "Obsolete"},
+		},
+		"waiting policies count once": {
+			{0, "efg/binding", sites, "DataHeld AwaitsNamespace"},
+			{1, "efg/binding", sites, "DataHeld AwaitsNamespace"},
+			{2, "g/binding", sites + " ef/binding", "DataHeld AwaitsNamespace Obsolete"},
+			{3, "", sites + " g/binding", "Held"},
+		},
+		"waiting policies hold no later revocation": {
+			{0, "efg/binding", sites, "DataHeld AwaitsNamespace"},
+			{60, "", sites + " efg/binding", "DataHeld AwaitsNamespace Obsolete"},
+		},
+		"a held kind counts within the window": {
+			{0, "abcdef/namespace abcdef/binding", volumes, "DataHeld"},
+			{5, "abcdef/namespace", volumes + " abcdef/binding", "Held"},
+		},
+		"a held kind holds no later revocation": {
+			{0, "abcdef/namespace abcdef/binding", volumes, "DataHeld"},
+			{60, "abcdef/namespace", volumes + " abcdef/binding", "DataHeld Obsolete"},
+		},
+	} {
+		var brakes Brakes
+		var timers Timers
+		for i, step := range steps {
+			s := scene{rendered: step.rendered, obsolete: step.obsolete}.observe(t)
+			s.Now = now.Add(step.minute * time.Minute)
+			s.Brakes = brakes
+			s.Timers = timers
+
+			plan := Decide(s)
+			if got := reasons(plan); got != step.want {
+				t.Errorf("%s: step %d has the reasons %s, want %s", name, i+1, got, step.want)
+			}
+
+			removed := template.UIDs(plan.Select(Decision.Removes))
+			brakes = plan.Brakes(func(o *Object) bool { return slices.Contains(removed, o.UID) })
+			timers = plan.Timers()
+		}
+	}
+}
+
+func TestChildData_Judge(t *testing.T) {
+	for _, tt := range []struct {
+		name              string
+		before            string // the stored count
+		staying, obsolete string
+		others            string
+		held              bool
+	}{
+		{name: "every volume", staying: "abc/namespace", obsolete: "abc/pvc", held: true},
+		{name: "one of three tenants", staying: "bc/namespace bc/pvc", obsolete: "a/namespace a/pvc"},
+		{name: "the only tenant with volumes", staying: "bcd/namespace", obsolete: "a/namespace a/pvc.1 a/pvc.2"},
+		{name: "the parent deletes their Namespace", staying: "bc/namespace", obsolete: "a/pvc.1 a/pvc.2", others: "a/namespace"},
+		{name: "a terminating namespace", obsolete: "t/pvc.1 t/pvc.2"},
+		{name: "replacements", before: "ab/pvc", staying: "cd/pvc", obsolete: "ab/pvc", held: true},
+		{name: "a fleet that has shrunk", before: "abcde/pvc", staying: "c/pvc", obsolete: "ab/pvc", held: true},
+		{name: "a new kind", before: "ab/namespace", staying: "ab/namespace ab/pvc.1", obsolete: "ab/pvc"},
+	} {
+		data := ChildData{
+			Objects:            map[types.UID]manifest.ID{},
+			Others:             template.QualifiedIDs(objects(t, tt.others)),
+			Count:              func() template.DataCount { return template.CountData(objects(t, tt.staying+" "+tt.obsolete)) },
+			InDeletedNamespace: func(id manifest.ID) bool { return id.Namespace == "t" },
+			Brake:              template.Brake{BaselineByKind: template.CountData(objects(t, tt.before))},
+			Approval:           "stale",
+		}
+		for _, o := range objects(t, tt.obsolete) {
+			data.Objects[o.Unstructured().GetUID()] = o.QualifiedID()
+		}
+		data.Due = sets.KeySet(data.Objects)
+
+		verdict, brake := data.Judge(Verdict{})
+		if verdict.Held != tt.held || brake.Engaged != tt.held || verdict.Cleared.Equal(data.Due) == tt.held {
+			t.Errorf("%s: got %+v and %+v, want a hold: %t", tt.name, verdict, brake, tt.held)
+		}
+
+		data.Brake = brake
+		data.Approval = data.Describe(0).Digest
+		if verdict, brake = data.Judge(Verdict{}); brake.Engaged || !verdict.Approved.Equal(data.Due) {
+			t.Errorf("%s: after the approval, got %+v and %+v", tt.name, verdict, brake)
+		}
+	}
+}
