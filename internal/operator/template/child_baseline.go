@@ -6,6 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
@@ -15,8 +17,27 @@ import (
 // One edit can make some children drop data while others create some, in any order. A parent therefore stores the count of
 // their data whenever they have settled and nothing is obsolete. The next deletions are compared with that count.
 
-// recountDelay is the shortest wait of a parent for its family to settle, if no event arrives first.
-const recountDelay = time.Second
+// recountDelay spaces out the passes of a parent that only count, because their cost grows with its size.
+func recountDelay(parent result) time.Duration {
+	return time.Second + time.Duration(len(parent.ids))*delayPerObject
+}
+
+// publishData shares the count of the applied data, and has the ancestors count again if it has changed. One with
+// sync: once does not watch its children.
+func (p *pass) publishData(ctx context.Context, count template.DataCount) {
+	changed := !maps.Equal(count, p.result.data)
+	p.result.data = count
+	if !changed {
+		return
+	}
+
+	p.publish()
+	lineage := p.lineage(ctx, p.instance)
+	for _, key := range lineage[:len(lineage)-1] {
+		delay := recountDelay(p.results.byInstanceKey(key).result)
+		p.queue.AddAfter(reconcile.Request{NamespacedName: parseKey(key)}, delay)
+	}
+}
 
 func clearBaseline(brake *v1alpha1.BrakeStatus) {
 	brake.Baseline = 0
@@ -38,7 +59,7 @@ func (p *pass) refreshChildBaseline(ctx context.Context) {
 		return
 	}
 	if !p.familyHasFinished(ctx) {
-		p.requeue(recountDelay + time.Duration(len(p.ids))*delayPerObject)
+		p.requeue(recountDelay(p.result))
 		return
 	}
 	if obsolete, _ := p.childrenData(); len(obsolete) == 0 { // a child may have finished meanwhile

@@ -47,7 +47,7 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 		return err
 	}
 	p.status.ChartDigest = p.state.chart.digest
-	p.result.data = template.CountData(report.Live)
+	p.publishData(ctx, template.CountData(report.Live))
 	p.setAppliedObjects(report.Live)
 	if err := p.setOutputs(report.Live); err != nil {
 		return err
