@@ -1,12 +1,14 @@
 package template
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // Adopted reports whether a live object existed before the instance managed it. Earlier versions of zae did not set
@@ -42,4 +44,28 @@ func createdMetadata(entry metav1.ManagedFieldsEntry) bool {
 	}
 	_ = json.Unmarshal(raw, &fields) // an unreadable entry proves nothing
 	return fields.Metadata["f:labels"]["."] != nil || fields.Metadata["f:annotations"]["."] != nil
+}
+
+// SourceConflict describes a conflict with an object for which ReadsKeyOf is true.
+const SourceConflict = "is the source of a parameter; change the template or its selector so that it is not rendered"
+
+// ReadsKeyOf reports whether a Secret or ConfigMap is the source of a parameter. Nothing should suggest adopting it,
+// because it would then be pruned like one of its copies.
+func ReadsKeyOf(instance *templates.TemplateInstance, id manifest.ID) bool {
+	return slices.ContainsFunc(instance.Spec.Parameters, func(p templates.Parameter) bool {
+		if p.ValueFrom == nil {
+			return false
+		}
+
+		ref := p.ValueFrom.SecretKeyRef
+		kind := secretKind
+		if ref == nil {
+			ref = p.ValueFrom.ConfigMapKeyRef
+			kind = configMapKind
+		}
+		if ref == nil || id.GVK() != kind {
+			return false
+		}
+		return id.Name == ref.Name && id.Namespace == cmp.Or(ref.Namespace, instance.Namespace)
+	})
 }

@@ -171,6 +171,11 @@ func checkDiffMasksSecrets(t *testing.T, c client.Client, kubeconfig string) {
 	run(t, secretTemplates, "diff -f -"+kubeconfig).expect(t, 0, "0 add, 0 update")
 	diff(strings.Split(secretTemplates, "\n---\n")[1], "", 0).expect(t, 0, "data.p changed (masked)")
 
+	ownSource := strings.Replace(secretTemplates, "Secret, metadata: {name: login}", "Secret, metadata: {name: canary}", 1)
+	if got := diff(ownSource, "", 1).expect(t, 1, "is the source of a parameter"); strings.Contains(got.stderr, "adopt") {
+		t.Errorf("the diff suggests adopting the source of a parameter:\n%s", got.stderr)
+	}
+
 	t.Log("the live values of a failed instance are masked, even if the edit no longer reads the Secret")
 	updateStatus(t, c, "login", func(i *templates.TemplateInstance) { i.Status.Phase = templates.PhaseFailed })
 	public := strings.Replace(secretTemplates, "valueFrom: {secretKeyRef: {name: canary, key: k}}", "value: public", 1)

@@ -76,7 +76,7 @@ func (p *predictor) findExisting(ctx context.Context, d *instanceDiff, owned map
 			continue
 		}
 		if other := p.newOwners[id]; other != "" {
-			d.addConflict(id, other)
+			d.addConflict(after.Instance, id, other)
 			continue
 		}
 		live, err := p.source.lookUp(ctx, o.QualifiedID())
@@ -85,7 +85,7 @@ func (p *predictor) findExisting(ctx context.Context, d *instanceDiff, owned map
 		}
 		if live != nil {
 			if _, handedOver := p.handovers[id]; !handedOver && !d.ownership.Adopts(d.owner, live) {
-				d.addConflict(o.QualifiedID(), template.ManagerOf(id, live))
+				d.addConflict(after.Instance, o.QualifiedID(), template.ManagerOf(id, live))
 				continue
 			}
 			existing.writable[id] = manifest.Object{Tree: live.Object}
@@ -95,12 +95,20 @@ func (p *predictor) findExisting(ctx context.Context, d *instanceDiff, owned map
 	return existing
 }
 
-func (d *instanceDiff) addConflict(id manifest.ID, owner string) {
-	if owner == "" {
+func (d *instanceDiff) addConflict(instance *templates.TemplateInstance, id manifest.ID, owner string) {
+	failure := templates.ObjectFailure{
+		Object:  id.String(),
+		Reason:  templates.ReasonOwnershipConflict,
+		Message: id.String() + ": " + describeConflict(owner),
+		Owner:   owner,
+	}
+	if owner == "" && template.ReadsKeyOf(instance, id) {
+		failure.Message = id.String() + ": " + template.SourceConflict
+	} else if owner == "" {
+		failure.Adoptable = true
 		d.unowned = append(d.unowned, id)
 	}
-	message := id.String() + ": " + describeConflict(owner)
-	d.Failures = append(d.Failures, templates.ObjectFailure{Object: id.String(), Reason: templates.ReasonOwnershipConflict, Message: message, Owner: owner, Adoptable: owner == ""})
+	d.Failures = append(d.Failures, failure)
 }
 
 func describeConflict(owner string) string {

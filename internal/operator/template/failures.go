@@ -42,6 +42,11 @@ func (f failure) String() string { return f.message }
 func (p *pass) recordForeign(ids ...manifest.ID) {
 	for _, id := range ids {
 		owner := p.takeover.managerOf(id)
+		if owner == "" && template.ReadsKeyOf(p.instance, id) {
+			message := id.String() + ": " + template.SourceConflict
+			p.failures[id] = failure{id: id, reason: v1alpha1.ReasonOwnershipConflict, message: message}
+			continue
+		}
 		if owner == "" {
 			p.failures[id] = failure{id: id, reason: v1alpha1.ReasonOwnershipConflict, message: p.describeForeign(id), foreign: true}
 			continue
