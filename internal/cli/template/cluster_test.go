@@ -143,7 +143,7 @@ func TestClusterCommands(t *testing.T) {
 			expect(t, 0, "Plan for zaentrum/homes delete Namespace/created", "orphan Namespace/adopted", "Data at risk deletes Namespace/created Not checked", "1 of 1")
 		small := strings.ReplaceAll(homes, "homes", "small")
 		fakeController(t, c, fmt.Sprintf(small, fmt.Sprintf(namespace+namespace, "sun", "wind")))
-		run(t, fmt.Sprintf(small, "# nothing"), "diff -f -"+k).expect(t, 0, "Namespace/sun (waits: DataHeld)", "the deletion of data would be held")
+		run(t, fmt.Sprintf(small, "# nothing"), "diff -f -"+k).expect(t, 0, "Namespace/sun waits (DataHeld)", "the deletion of data would be held")
 	})
 	t.Run("diff does not list data that is handed over", func(t *testing.T) {
 		const document = "---\n{apiVersion: templates.zaentrum.io/v1alpha1, kind: %s, metadata: {name: %s, namespace: zaentrum}, spec: %s}\n"
@@ -161,6 +161,7 @@ func TestClusterCommands(t *testing.T) {
 		edit := labs(lab("red", "r1"), lab("blue", "r2", "g1"))
 		run(t, edit, "diff -f -"+k).expect(t, 0, "orphan "+pvc+"g1", "orphan "+pvc+"r2",
 			"update "+pvc+"r2", "update "+pvc+"g1", "Data at risk deletes "+pvc+"g2 Checked", "4 of 4", "1 add, 3 update, 2 delete, 2 orphan")
+		run(t, edit, "diff -f -"+k).expect(t, 0, "green waits (GracePeriod)", "g2 waits (AwaitsParent)")
 
 		other, err := template.DecodeFile("input", []byte(lab("other", "g2")))
 		check(t, err)

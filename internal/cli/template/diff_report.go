@@ -51,6 +51,7 @@ type instanceDiff struct {
 	template      types.NamespacedName
 	values        map[manifest.ID][]string // see describeChanges
 	holdsOnlyData bool
+	retired       bool // its parent cannot delete it at once
 	pruning       prune.Plan
 	path          []string              // see template.Result.Path
 	handedOver    sets.Set[manifest.ID] // by any instance

@@ -102,11 +102,16 @@ func (d instanceDiff) objects() (out []objectDiff) {
 			row.Change = values[0]
 			row.Details = values[1:]
 		}
-		if c.Action == templates.ActionOrphan && d.handedOver.Has(changeID(c)) {
+
+		handedOver := c.Action == templates.ActionOrphan && d.handedOver.Has(changeID(c))
+		reason, waits := d.Waits[changeID(c).String()]
+		switch {
+		case handedOver && waits:
+			row.Change = fmt.Sprintf("handed over (%s)", reason)
+		case handedOver:
 			row.Change = "kept for another instance"
-		}
-		if reason := d.Waits[changeID(c).String()]; reason != "" {
-			row.Change = strings.TrimSpace(fmt.Sprintf("%s (waits: %s)", row.Change, reason))
+		case waits:
+			row.Change = fmt.Sprintf("waits (%s)", reason)
 		}
 		out = append(out, objectDiff{c, row})
 	}

@@ -127,7 +127,7 @@ func checkDryRuns(t *testing.T, c client.Client, config *rest.Config) {
 		{"{key: ", "{kye: ", 0, 10, 24, []string{"return if rendered within 7 days Secret/ns-0/crew: key", "20 update, 0 delete"}},
 		{"add . 0", "max . 1", 1, 1, 30, []string{"ResourceQuota/ns-1/crew: belongs to instance zaentrum/crew-1",
 			"keeps NetworkPolicy/ns-0/crew, ResourceQuota/ns-0/crew until the failure is resolved (InstanceFailed)", "2 delete"}},
-		{"add . 0", "ternary (sub 1 .) . (lt . 2)", 0, 6, 30, []string{"kept for another instance (waits: AwaitsSuccessor)", "0 add, 10 update, 0 delete, 8 orphan"}},
+		{"add . 0", "ternary (sub 1 .) . (lt . 2)", 0, 6, 30, []string{"handed over (AwaitsSuccessor)", "0 add, 10 update, 0 delete, 8 orphan"}},
 	} {
 		dryRuns.Store(0)
 		runAt(t, 80, strings.Replace(crews, test.from, test.to, 1), "diff -f -"+k).expect(t, test.exit, test.want...).expectRows(t, test.rows)

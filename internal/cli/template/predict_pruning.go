@@ -33,7 +33,9 @@ var planActions = map[prune.Action]templates.Action{
 
 // forecast adds to d what the controller would decide about the obsolete objects of an instance.
 func (p *predictor) forecast(ctx context.Context, d *instanceDiff, mode prune.Mode, live *templates.TemplateInstance, obsolete, rendered manifest.Set) error {
-	obsolete = slices.DeleteFunc(obsolete, func(o manifest.Object) bool { return o.Unstructured().GetDeletionTimestamp() != nil })
+	obsolete = slices.DeleteFunc(obsolete, func(o manifest.Object) bool {
+		return o.Unstructured().GetDeletionTimestamp() != nil
+	})
 	p.recordObsolete(obsolete, d.path[0])
 	whole, partial := template.SplitPartial(rendered)
 	inventory := prune.Inventory{
@@ -88,6 +90,13 @@ func (p *predictor) heldParents(ctx context.Context) (held []string) {
 	}
 	for _, d := range p.diffs {
 		objects, nested := d.pruning.ObsoleteData()
+		if len(objects) == 0 {
+			continue
+		}
+
+		relativeFailed := p.blockers[p.familyOf(d.path[0])] != ""
+		dataOf(d.parent()).RelativeFailed = relativeFailed
+		dataOf(d.Instance).RelativeFailed = relativeFailed
 		dataOf(d.Instance).Others = slices.Collect(maps.Values(objects))
 		for uid, id := range objects {
 			dataOf(d.parent()).Objects[uid] = id
@@ -121,11 +130,14 @@ func (d *instanceDiff) addWaits(heldParents []string) {
 	if d.holdsOnlyData && !plan.Has(prune.DataHeld) {
 		d.PruneHeld = false // the parent's approval suffices
 	}
+	if d.retired {
+		plan = plan.WhileRetired()
+	}
 
 	d.Waits = map[string]prune.Reason{}
-	for _, decision := range plan.Decisions {
+	for i, decision := range plan.Decisions {
 		waits := !decision.Removes() && decision.Reason != prune.TeardownOrder
-		if waits && decision.Outcome() != prune.Keep {
+		if waits && d.pruning.Decisions[i].Outcome() != prune.Keep {
 			d.Waits[decision.Live.QualifiedID().String()] = decision.Reason
 		}
 	}
@@ -144,6 +156,7 @@ func (p *predictor) visitDropped(ctx context.Context, parent instanceDiff) {
 			continue
 		}
 		d := instanceDiff{Instance: child.Key(), template: child.TemplateKey(), path: append(slices.Clone(parent.path), child.Key())}
+		d.retired = decision.Action == prune.Retire
 		owned := p.source.owned(ctx, child)
 		if err := p.forecast(ctx, &d, mode, child, sortedObjects(owned), nil); err != nil {
 			d.Error = err.Error()

@@ -123,3 +123,13 @@ func (p Plan) WithHolds(parent, own bool) Plan {
 	s.Own = Verdict{Held: own}
 	return Decide(s)
 }
+
+// WhileRetired repeats the forecast of a child's teardown for the time in which that waits.
+func (p Plan) WhileRetired() Plan {
+	if len(p.Decisions) == 0 {
+		return p
+	}
+	s := p.decider.Situation
+	s.Mode = Retired
+	return Decide(s)
+}
