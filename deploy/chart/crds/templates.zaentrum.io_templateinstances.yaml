@@ -281,8 +281,8 @@ spec:
               resource as current before its first reconcile.
             properties:
               accessRemains:
-                description: AccessRemains is true if a failure or the brake may be
-                  keeping access that is no longer rendered.
+                description: AccessRemains is true if a failure, the brake or a waiting
+                  Namespace may be keeping access that is no longer rendered.
                 type: boolean
               applied:
                 description: Applied is true once an apply has succeeded.
@@ -303,6 +303,17 @@ spec:
                   baseline:
                     description: Baseline is the number of objects that the instance
                       had when the outstanding deletions began.
+                    type: integer
+                  baselineByKind:
+                    additionalProperties:
+                      type: integer
+                    description: |-
+                      BaselineByKind is the baseline of a brake for data, by Kind.group. A parent also keeps it while no deletions are
+                      outstanding.
+                    type: object
+                  deferred:
+                    description: Deferred is the number of outstanding deletions that
+                      were already added to Recent, and do not count again.
                     type: integer
                   engaged:
                     description: Engaged is true from the time that deletions are
@@ -345,6 +356,17 @@ spec:
                   baseline:
                     description: Baseline is the number of objects that the instance
                       had when the outstanding deletions began.
+                    type: integer
+                  baselineByKind:
+                    additionalProperties:
+                      type: integer
+                    description: |-
+                      BaselineByKind is the baseline of a brake for data, by Kind.group. A parent also keeps it while no deletions are
+                      outstanding.
+                    type: object
+                  deferred:
+                    description: Deferred is the number of outstanding deletions that
+                      were already added to Recent, and do not count again.
                     type: integer
                   engaged:
                     description: Engaged is true from the time that deletions are
@@ -442,6 +464,17 @@ spec:
                   baseline:
                     description: Baseline is the number of objects that the instance
                       had when the outstanding deletions began.
+                    type: integer
+                  baselineByKind:
+                    additionalProperties:
+                      type: integer
+                    description: |-
+                      BaselineByKind is the baseline of a brake for data, by Kind.group. A parent also keeps it while no deletions are
+                      outstanding.
+                    type: object
+                  deferred:
+                    description: Deferred is the number of outstanding deletions that
+                      were already added to Recent, and do not count again.
                     type: integer
                   engaged:
                     description: Engaged is true from the time that deletions are
@@ -548,6 +581,32 @@ spec:
                 - count
                 - digest
                 type: object
+              kept:
+                description: Kept lists the objects that are no longer rendered, but
+                  stay for now.
+                items:
+                  description: KeptObjects are objects that are no longer rendered,
+                    and stay for one reason.
+                  properties:
+                    count:
+                      description: Count is the number of objects.
+                      type: integer
+                    objects:
+                      description: Objects names the first objects.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    reason:
+                      description: Reason names a row of the deletion table in the
+                        controller reference.
+                      type: string
+                  required:
+                  - count
+                  - reason
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               kinds:
                 description: Kinds are the kinds to search for managed objects when
                   pruning or when the instance is deleted.

@@ -578,6 +578,51 @@ spec:
                     description: Ref is the third-party operator's custom resource,
                       the Helm release or the external Secret, as KIND/NAME.
                     type: string
+                  replication:
+                    description: Replication records which instances of a managed
+                      PostgreSQL have its latest writes.
+                    properties:
+                      formerPrimaries:
+                        description: FormerPrimaries were replaced by a replica that
+                          was not known to stream, and have not streamed since.
+                        items:
+                          description: FormerPrimary is a PostgreSQL instance whose
+                            volume may have writes that the current primary lacks.
+                          properties:
+                            name:
+                              description: Name is that of the instance's pod and
+                                PVC.
+                              type: string
+                            overdue:
+                              description: Overdue is set once it has not streamed
+                                for a minute.
+                              type: boolean
+                            pvcUID:
+                              description: PVCUID identifies the PVC, because instance
+                                names are reused.
+                              type: string
+                            since:
+                              description: Since is when zae found it replaced.
+                              format: date-time
+                              type: string
+                          required:
+                          - name
+                          - pvcUID
+                          - since
+                          type: object
+                        type: array
+                      primary:
+                        description: Primary is the name of the primary instance.
+                        type: string
+                      streaming:
+                        description: Streaming lists the replicas that streamed from
+                          that primary when it last answered.
+                        items:
+                          type: string
+                        type: array
+                    required:
+                    - primary
+                    type: object
                   storage:
                     description: Storage describes the existing volumes of a managed
                       datastore.
