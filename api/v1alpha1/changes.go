@@ -27,8 +27,11 @@ type PlatformChanges struct {
 func (c Changes) Platform() PlatformChanges {
 	image := func(i ImageChange) string { return i.Kind + "/" + i.Name + ": " + i.From + imageArrow + i.To }
 	return PlatformChanges{
-		Added: mapSlice(c.Added, ObjectRef.String), Removed: mapSlice(c.Removed, ObjectRef.String),
-		Images: mapSlice(c.Images, image), Adopted: c.Adopted, Modified: c.Modified,
+		Added:    mapSlice(c.Added, ObjectRef.String),
+		Removed:  mapSlice(c.Removed, ObjectRef.String),
+		Images:   mapSlice(c.Images, image),
+		Adopted:  c.Adopted,
+		Modified: c.Modified,
 	}
 }
 
@@ -45,8 +48,11 @@ func (c *Changes) UnmarshalJSON(data []byte) error {
 		return err
 	}
 	*c = Changes{
-		Added: parseEach(raw.Added, parseObjectRef), Removed: parseEach(raw.Removed, parseObjectRef),
-		Images: parseEach(raw.Images, parseImageChange), Adopted: raw.Adopted, Modified: raw.Modified,
+		Added:    parseEach(raw.Added, parseObjectRef),
+		Removed:  parseEach(raw.Removed, parseObjectRef),
+		Images:   parseEach(raw.Images, parseImageChange),
+		Adopted:  raw.Adopted,
+		Modified: raw.Modified,
 	}
 	return nil
 }

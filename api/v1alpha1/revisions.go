@@ -123,8 +123,11 @@ func (a *ZaentrumAddon) DeployedSpec() (ZaentrumAddonSpec, bool) {
 		deployed.Values = a.Spec.Values.DeepCopy()
 	}
 	spec := ZaentrumAddonSpec{
-		Chart: ChartSource(deployed.Chart), Values: deployed.Values, ValuesFrom: deployed.ValuesFrom,
-		Route: a.DeployedRoute().DeepCopy(), RevisionHistoryLimit: a.Spec.RevisionHistoryLimit,
+		Chart:                ChartSource(deployed.Chart),
+		Values:               deployed.Values,
+		ValuesFrom:           deployed.ValuesFrom,
+		Route:                a.DeployedRoute().DeepCopy(),
+		RevisionHistoryLimit: a.Spec.RevisionHistoryLimit,
 	}
 	// Without a digest, the operator applies the content that was last planned for this version.
 	r := a.Status.Reviewed

@@ -49,7 +49,8 @@ func check(dir, target string) error {
 		pattern = "./..."
 	}
 	loaded, err := packages.Load(&packages.Config{
-		Dir: dir, Tests: tests,
+		Dir:   dir,
+		Tests: tests,
 		Mode: packages.NeedName | packages.NeedFiles | packages.NeedCompiledGoFiles | packages.NeedImports | packages.NeedDeps |
 			packages.NeedTypes | packages.NeedSyntax | packages.NeedTypesSizes,
 		Env: append(os.Environ(), "CGO_ENABLED=0", "GOOS="+system, "GOARCH="+arch),

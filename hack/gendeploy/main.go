@@ -32,18 +32,29 @@ type plainManifest struct{ name, namespace, values, comment string }
 
 var manifests = []plainManifest{
 	{name: "operator.yaml", comment: "The addon operator. Set the image."},
-	{name: "operator-all-namespaces.yaml", namespace: "zaentrum-system", values: "operator: {allNamespaces: true}",
-		comment: "A cluster-wide operator, instead of operator.yaml. Set the image, and apply it in the namespace zaentrum-system."},
+	{
+		name:      "operator-all-namespaces.yaml",
+		namespace: "zaentrum-system",
+		values:    "operator: {allNamespaces: true}",
+		comment:   "A cluster-wide operator, instead of operator.yaml. Set the image, and apply it in the namespace zaentrum-system.",
+	},
 	{name: "apiserver-endpoints.yaml",
 		comment: "Lets the operator block chart pulls from the Kubernetes API endpoints. Each platform needs its own RoleBinding."},
 	// The API server's flags must not assume which other manifests are applied.
-	{name: "api.yaml", values: "operator: {enabled: false}\nservices: {enabled: false}\ntemplates: {enabled: false}",
-		comment: "The zae API server. Set the image, --issuer and --public-origin."},
+	{
+		name:    "api.yaml",
+		values:  "operator: {enabled: false}\nservices: {enabled: false}\ntemplates: {enabled: false}",
+		comment: "The zae API server. Set the image, --issuer and --public-origin.",
+	},
 	{name: "portal-service.yaml", comment: "Exposes the zae API under the Service name that the platform uses. Do not apply this over the platform's own Service."},
 	{name: "platform.yaml", comment: "Only for a namespace without a Zaentrum resource. Set the hostname, and the same issuer as in api.yaml."},
 	{name: "backup.yaml", comment: "Set the image and the backup PVC, then run: kubectl create job NAME --from=cronjob/zae-backup"},
-	{name: "services.yaml", namespace: "zae-services", values: "operator: {enabled: false}",
-		comment: "The services controller. Set the image and apply it in zae-services. Restrict that namespace to cluster admins."},
+	{
+		name:      "services.yaml",
+		namespace: "zae-services",
+		values:    "operator: {enabled: false}",
+		comment:   "The services controller. Set the image and apply it in zae-services. Restrict that namespace to cluster admins.",
+	},
 	{name: "api-services.yaml", comment: "Lets portal admins manage services and capabilities. Each platform needs its own ClusterRoleBinding."},
 	{name: "templates.yaml", comment: "The template controller. Set the image, and apply it in the namespace zaentrum or change the bindings."},
 	{name: "api-templates.yaml", comment: "Lets portal admins view the template instances in this namespace."},

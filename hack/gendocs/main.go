@@ -46,8 +46,9 @@ func manPages(root *cobra.Command, dir string, date time.Time) error {
 	}
 	root.DisableAutoGenTag = true
 	return doc.GenManTreeFromOpts(root, doc.GenManTreeOptions{
-		Path: dir, CommandSeparator: "-",
-		Header: &doc.GenManHeader{Section: "1", Date: &date, Source: "zae", Manual: "zae manual"},
+		Path:             dir,
+		CommandSeparator: "-",
+		Header:           &doc.GenManHeader{Section: "1", Date: &date, Source: "zae", Manual: "zae manual"},
 	})
 }
 

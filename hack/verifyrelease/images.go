@@ -43,7 +43,8 @@ func (r *release) checkImages(ctx context.Context, temp string) {
 			r.errorf("%s: found %d valid CA certificates, want at least 100 and no parse error: %v", name, n, err)
 		}
 		r.checkTree(name, have, map[string]want{
-			"usr/bin/zae": {r.binary[t], 0o755}, authorities: {sum(have[authorities].body), 0o644},
+			"usr/bin/zae": {r.binary[t], 0o755},
+			authorities:   {sum(have[authorities].body), 0o644},
 		})
 		if t.arch == runtime.GOARCH && runtime.GOOS == "linux" {
 			r.runInChroot(ctx, name, filepath.Join(temp, "image"), have)

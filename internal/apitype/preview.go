@@ -90,8 +90,14 @@ func PlanDigest(p *v1alpha1.Plan) string {
 	// The chart's digest covers its schema and defaults, which are omitted from a status that is too large.
 	essence := v1alpha1.Plan{
 		Chart:        v1alpha1.PlanChart{Digest: p.Chart.Digest},
-		ValuesErrors: p.ValuesErrors, Violations: p.Violations, Findings: p.Findings,
-		Objects: p.Objects, Workloads: p.Workloads, Changes: p.Changes, Effects: p.Effects, Route: p.Route,
+		ValuesErrors: p.ValuesErrors,
+		Violations:   p.Violations,
+		Findings:     p.Findings,
+		Objects:      p.Objects,
+		Workloads:    p.Workloads,
+		Changes:      p.Changes,
+		Effects:      p.Effects,
+		Route:        p.Route,
 	}
 	encoded, _ := json.Marshal(essence) // cannot fail
 	return fmt.Sprintf("sha256:%x", sha256.Sum256(encoded))

@@ -49,8 +49,12 @@ const (
 func RemovalOf(addon *AddonChart, claims, keptSecrets []string) (Removal, RemovalImpact) {
 	objects, complete := addon.deployedObjects()
 	removal := Removal{
-		Name: addon.Name, Generation: addon.Generation, Incomplete: !complete,
-		Objects: []v1alpha1.ObjectRef{}, PVCs: append([]string{}, claims...), ValuesSecrets: []string{},
+		Name:          addon.Name,
+		Generation:    addon.Generation,
+		Incomplete:    !complete,
+		Objects:       []v1alpha1.ObjectRef{},
+		PVCs:          append([]string{}, claims...),
+		ValuesSecrets: []string{},
 	}
 	for _, object := range objects {
 		if plan.IsData(object) {

@@ -40,8 +40,12 @@ type ServiceAddonBackup struct {
 }
 
 var engines = map[servicesv1.Kind]string{
-	servicesv1.KindPostgres: "PostgreSQL", servicesv1.KindClickHouse: "ClickHouse", servicesv1.KindRedis: "Redis",
-	servicesv1.KindMeilisearch: "Meilisearch", servicesv1.KindGateway: "LiteLLM", servicesv1.KindChatUI: "LibreChat",
+	servicesv1.KindPostgres:    "PostgreSQL",
+	servicesv1.KindClickHouse:  "ClickHouse",
+	servicesv1.KindRedis:       "Redis",
+	servicesv1.KindMeilisearch: "Meilisearch",
+	servicesv1.KindGateway:     "LiteLLM",
+	servicesv1.KindChatUI:      "LibreChat",
 }
 
 // Summarize returns the server's summary or, without one, the part that follows from the spec and the status.

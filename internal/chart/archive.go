@@ -87,7 +87,8 @@ func (b *budget) take(n int64) error {
 }
 
 func unpackedTooLarge(unpacked int64) *fault.Fault {
-	return fault.New(fault.Chart, "a chart archive that unpacks to at least %s is over the limit of %s", FormatSize(unpacked), FormatSize(maxUnpacked)).WithHint(HintSize)
+	return fault.New(fault.Chart, "a chart archive that unpacks to at least %s is over the limit of %s", FormatSize(unpacked), FormatSize(maxUnpacked)).
+		WithHint(HintSize)
 }
 
 // unpack reads a gzipped tar with a single top-level directory. at is the archive's location in the parent chart, for

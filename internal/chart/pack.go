@@ -114,7 +114,8 @@ func writeArchive(root string, files []File, level int) ([]byte, error) {
 
 // ArchiveTooLarge returns the error for an archive of n bytes.
 func ArchiveTooLarge(n int) *fault.Fault {
-	return fault.New(fault.Chart, "a chart archive of %s is over the limit of %s", FormatSize(int64(n)), FormatSize(MaxArchiveBytes)).WithHint(HintSize)
+	return fault.New(fault.Chart, "a chart archive of %s is over the limit of %s", FormatSize(int64(n)), FormatSize(MaxArchiveBytes)).
+		WithHint(HintSize)
 }
 
 // rootDirName returns the chart's name, or a placeholder if it is not a valid directory name. Load reports the invalid

@@ -63,7 +63,8 @@ var (
 // Invalid and never quote the input.
 func ParseReference(raw string) (Reference, error) {
 	if raw == "" {
-		return Reference{}, BadReference("is empty").WithHint("use oci://registry/path/chart or the https:// URL of a chart archive")
+		return Reference{}, BadReference("is empty").
+			WithHint("use oci://registry/path/chart or the https:// URL of a chart archive")
 	}
 	if !utf8.ValidString(raw) {
 		return Reference{}, BadReference("is not valid UTF-8")
@@ -84,7 +85,8 @@ func ParseReference(raw string) (Reference, error) {
 		return Reference{}, BadReference("must start with oci:// or https://").
 			WithHint("install a local chart with zae addon add ./DIRECTORY, or publish it with zae addon push CHART oci://registry/path")
 	default:
-		return Reference{}, BadReference("must start with oci:// or https://").WithHint("use oci://registry/path/chart or the https:// URL of a chart archive")
+		return Reference{}, BadReference("must start with oci:// or https://").
+			WithHint("use oci://registry/path/chart or the https:// URL of a chart archive")
 	}
 }
 
@@ -94,7 +96,8 @@ func parseOCI(rest string) (Reference, error) {
 		return Reference{}, hasCredentials()
 	}
 	if strings.Contains(path, "@") {
-		return Reference{}, BadReference("has a digest").WithHint("remove @sha256:… from the reference and set the digest separately").WithCause(ErrDigest)
+		return Reference{}, BadReference("has a digest").
+			WithHint("remove @sha256:… from the reference and set the digest separately").WithCause(ErrDigest)
 	}
 	if strings.ContainsAny(rest, "?#") {
 		return Reference{}, BadReference("has a query or fragment, which oci:// does not support")
@@ -137,7 +140,8 @@ func parseHTTPS(raw string) (Reference, error) {
 	}
 	r.Path = strings.TrimPrefix(u.EscapedPath(), "/")
 	if r.Path == "" {
-		return Reference{}, BadReference("is missing the archive path").WithHint("use the https:// URL of a chart archive")
+		return Reference{}, BadReference("is missing the archive path").
+			WithHint("use the https:// URL of a chart archive")
 	}
 	return r, nil
 }
@@ -165,7 +169,8 @@ func BadReference(what string) *fault.Fault {
 }
 
 func hasCredentials() *fault.Fault {
-	return BadReference("must not contain credentials").WithHint("remove them; private OCI registries are configured with --registry-config")
+	return BadReference("must not contain credentials").
+		WithHint("remove them; private OCI registries are configured with --registry-config")
 }
 
 // Source validates user input and converts it to the resource's form, moving an OCI tag into the version. An OCI
@@ -205,7 +210,8 @@ var (
 
 // NeedsVersion returns the error for an OCI reference without a version.
 func NeedsVersion(r Reference) *fault.Fault {
-	return fault.New(fault.Invalid, "chart %s needs a version", r).WithHint("set the version to the chart's tag").WithCause(ErrNoVersion)
+	return fault.New(fault.Invalid, "chart %s needs a version", r).
+		WithHint("set the version to the chart's tag").WithCause(ErrNoVersion)
 }
 
 // CheckVersion accepts an exact version, or none.
@@ -244,9 +250,11 @@ func PushReference(to, name, version string) (Reference, error) {
 	_, path, _ := strings.Cut(rest, "/")
 	switch tag := TagOf(version); {
 	case !isOCI:
-		return Reference{}, BadReference("must start with oci:// to push").WithHint("use oci://registry/path, without the chart name")
+		return Reference{}, BadReference("must start with oci:// to push").
+			WithHint("use oci://registry/path, without the chart name")
 	case strings.Contains(path, ":"):
-		return Reference{}, BadReference("has a tag or digest").WithHint("use oci://registry/path; the name and tag come from Chart.yaml")
+		return Reference{}, BadReference("has a tag or digest").
+			WithHint("use oci://registry/path; the name and tag come from Chart.yaml")
 	case !repoPattern().MatchString(name):
 		return Reference{}, invalidChart("", "Chart.yaml: name: %s is not a valid repository name", Printable(name)).
 			WithHint("use lowercase letters and digits, separated by '.', '_' or '-'")

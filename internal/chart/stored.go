@@ -86,8 +86,9 @@ func StoredObject(namespace, addon string, src v1alpha1.ChartSource, archive []b
 	return &corev1.ConfigMap{
 		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},
 		ObjectMeta: metav1.ObjectMeta{
-			Namespace: namespace, Name: StoredName(addon, src),
-			Labels: map[string]string{v1alpha1.LabelAddon: addon, LabelStored: "true"},
+			Namespace: namespace,
+			Name:      StoredName(addon, src),
+			Labels:    map[string]string{v1alpha1.LabelAddon: addon, LabelStored: "true"},
 		},
 		Immutable:  new(true),
 		BinaryData: map[string][]byte{StoredKey: archive},

@@ -159,7 +159,8 @@ func flagError(cmd *cobra.Command, args []string, err error) error {
 		dashes := "--"
 		if unknown.GetSpecifiedShortnames() != "" {
 			if long := singleDashFlag(cmd, args); long != "" {
-				return fault.New(fault.Usage, "unknown flag -%s", long).WithHint("long flags need two dashes: --%s", long)
+				return fault.New(fault.Usage, "unknown flag -%s", long).
+					WithHint("long flags need two dashes: --%s", long)
 			}
 			dashes = "-"
 		}

@@ -198,8 +198,10 @@ func unknownShell(cmd *cobra.Command, args []string) error {
 // describeShell documents where a shell's completion script is installed.
 func describeShell(c *cobra.Command) {
 	file := map[string]string{
-		"bash": "~/.local/share/bash-completion/completions/zae", "zsh": "~/.zfunc/_zae",
-		"fish": "~/.config/fish/completions/zae.fish", "powershell": "zae.ps1",
+		"bash":       "~/.local/share/bash-completion/completions/zae",
+		"zsh":        "~/.zfunc/_zae",
+		"fish":       "~/.config/fish/completions/zae.fish",
+		"powershell": "zae.ps1",
 	}[c.Name()]
 	more := map[string]string{
 		"bash":       "Requires the bash-completion package. Takes effect in a new shell.",

@@ -105,12 +105,15 @@ func New(o Options) *Client {
 	if o.Transport == nil {
 		o.Transport = NewTransport()
 	}
-	return &Client{o: o, http: &http.Client{
-		Transport: o.Transport,
-		CheckRedirect: func(*http.Request, []*http.Request) error {
-			return http.ErrUseLastResponse
+	return &Client{
+		o: o,
+		http: &http.Client{
+			Transport: o.Transport,
+			CheckRedirect: func(*http.Request, []*http.Request) error {
+				return http.ErrUseLastResponse
+			},
 		},
-	}}
+	}
 }
 
 // NewTransport returns the default transport, which honors proxy environment variables.
@@ -335,7 +338,11 @@ func (c *Client) build(ctx context.Context, r request, token string) (*http.Requ
 		req.Header.Set("Authorization", "Bearer "+token)
 	}
 	for name, value := range map[string]string{
-		"Last-Event-ID": r.lastEvent, apitype.HeaderIdempotencyKey: r.key, "If-Match": r.ifMatch, "Origin": r.origin, "User-Agent": c.o.UserAgent,
+		"Last-Event-ID":              r.lastEvent,
+		apitype.HeaderIdempotencyKey: r.key,
+		"If-Match":                   r.ifMatch,
+		"Origin":                     r.origin,
+		"User-Agent":                 c.o.UserAgent,
 	} {
 		if value != "" {
 			req.Header.Set(name, value)

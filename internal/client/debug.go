@@ -26,7 +26,12 @@ type LogOptions struct {
 
 func (o LogOptions) query() url.Values {
 	return setParameters(map[string]any{
-		"workload": o.Workload, "container": o.Container, "since": o.Since, "tail": o.Tail, "previous": o.Previous, "failing": o.Failing,
+		"workload":  o.Workload,
+		"container": o.Container,
+		"since":     o.Since,
+		"tail":      o.Tail,
+		"previous":  o.Previous,
+		"failing":   o.Failing,
 	})
 }
 
@@ -71,7 +76,10 @@ func (c *Client) FollowLogs(ctx context.Context, name string, o LogOptions, onLo
 	var resumed map[[2]string]time.Time
 	noted := map[string]bool{}
 	w := &watcher[apitype.Logs]{
-		c: c, path: addonPath(name) + "/logs/events", query: o.query(), kind: apitype.EventLogs,
+		c:          c,
+		path:       addonPath(name) + "/logs/events",
+		query:      o.query(),
+		kind:       apitype.EventLogs,
 		errDeleted: fault.New(fault.NotFound, "addon %s was removed", name),
 		onUpdate: func(got *Response[apitype.Logs]) (bool, error) {
 			var fresh apitype.Logs
@@ -103,11 +111,13 @@ func (c *Client) FollowLogs(ctx context.Context, name string, o LogOptions, onLo
 		case ctx.Err() != nil:
 			return context.Cause(ctx)
 		case errors.Is(err, errNoStream):
-			return c.unreachable("did not open a log stream").WithHint("turn off response buffering in the ingress, or omit --follow")
+			return c.unreachable("did not open a log stream").
+				WithHint("turn off response buffering in the ingress, or omit --follow")
 		case end == apitype.EndFinished:
 			return nil
 		case end == apitype.EndLimit:
-			return fault.New(fault.TooLarge, "the log stream reached the server's size limit").WithHint("select fewer containers, or run the command again")
+			return fault.New(fault.TooLarge, "the log stream reached the server's size limit").
+				WithHint("select fewer containers, or run the command again")
 		case err != nil && !retryable:
 			return explainNoLogs(err, name)
 		case time.Since(start) > maxBackoff: // short streams back off, because each one is audited

@@ -175,7 +175,8 @@ func explainMissingEndpoint(err error, feature, hint string) error {
 	if !errors.Is(err, errUnknownEndpoint) && !errors.Is(err, errors.ErrUnsupported) {
 		return err
 	}
-	return fault.New(fault.Unavailable, "this server does not support %s", feature).WithHint("%s", hint).WithCause(errors.ErrUnsupported)
+	return fault.New(fault.Unavailable, "this server does not support %s", feature).
+		WithHint("%s", hint).WithCause(errors.ErrUnsupported)
 }
 
 func (c *Client) transportError(ctx context.Context, err error) error {
@@ -186,7 +187,8 @@ func (c *Client) transportError(ctx context.Context, err error) error {
 		return c.unreachable("did not respond within %s", c.o.Timeout).WithHint(serverDownHint).WithCause(err)
 	}
 	if errors.Is(err, io.EOF) || errors.Is(err, syscall.ECONNRESET) { // as from a port-forward whose pod was deleted
-		return c.unreachable("cannot be reached: the connection was closed without a response").WithHint(serverDownHint).WithCause(err)
+		return c.unreachable("cannot be reached: the connection was closed without a response").
+			WithHint(serverDownHint).WithCause(err)
 	}
 	cause := err
 	if ue, ok := errors.AsType[*url.Error](err); ok { // its message repeats the method and URL
@@ -202,7 +204,11 @@ func (c *Client) unreachable(format string, args ...any) *fault.Fault {
 
 // localCodes are ignored in responses, so that a server cannot cause exit codes such as 2 or 130.
 var localCodes = map[fault.Code]bool{
-	fault.Usage: true, fault.Declined: true, fault.Interrupted: true, fault.Terminated: true, fault.Unreachable: true,
+	fault.Usage:       true,
+	fault.Declined:    true,
+	fault.Interrupted: true,
+	fault.Terminated:  true,
+	fault.Unreachable: true,
 	fault.NewerSchema: true,
 }
 

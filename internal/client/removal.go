@@ -34,7 +34,8 @@ func (c *Client) Remove(ctx context.Context, name string, o RemoveOptions) (*Res
 func (c *Client) Kept(ctx context.Context) (*Response[apitype.KeptObjects], error) {
 	got, err := call[apitype.KeptObjects](ctx, c, request{method: http.MethodGet, path: apitype.PathKept})
 	if fault.CodeOf(err) == fault.NotFound {
-		return nil, fault.New(fault.Unavailable, "this server cannot list what removed addons left").WithHint(upgradeHint).WithCause(err)
+		return nil, fault.New(fault.Unavailable, "this server cannot list what removed addons left").
+			WithHint(upgradeHint).WithCause(err)
 	}
 	return got, err
 }

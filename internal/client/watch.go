@@ -31,7 +31,11 @@ const (
 // polling if streaming is unavailable. Intermediate states may be skipped.
 func (c *Client) Watch(ctx context.Context, name string, onUpdate func(*Response[apitype.AddonChart]) (done bool, err error)) error {
 	w := &watcher[apitype.AddonChart]{
-		c: c, path: addonPath(name) + "/events", kind: apitype.EventAddon, interval: c.o.Poll, onUpdate: onUpdate,
+		c:          c,
+		path:       addonPath(name) + "/events",
+		kind:       apitype.EventAddon,
+		interval:   c.o.Poll,
+		onUpdate:   onUpdate,
 		read:       func(ctx context.Context) (*Response[apitype.AddonChart], error) { return c.Get(ctx, name) },
 		errDeleted: fault.New(fault.NotFound, "addon %s was removed", name),
 	}
@@ -41,7 +45,12 @@ func (c *Client) Watch(ctx context.Context, name string, onUpdate func(*Response
 // WatchList is like Watch, for the list of all addons.
 func (c *Client) WatchList(ctx context.Context, onUpdate func(*Response[apitype.Addons]) (done bool, err error)) error {
 	w := &watcher[apitype.Addons]{
-		c: c, path: apitype.PathAddons + "/events", kind: apitype.EventAddons, interval: c.o.PollList, onUpdate: onUpdate, read: c.List,
+		c:        c,
+		path:     apitype.PathAddons + "/events",
+		kind:     apitype.EventAddons,
+		interval: c.o.PollList,
+		onUpdate: onUpdate,
+		read:     c.List,
 	}
 	return w.run(ctx)
 }
@@ -197,10 +206,13 @@ func (w *watcher[T]) stream(ctx context.Context) (gotEvent bool, end apitype.End
 	}
 	w.c.recordSuccess()
 	gotData := false
-	body := &notifyingReader{Reader: res.Body, onRead: func() {
-		gotData = true
-		watchdog.Reset(w.c.o.IdleTimeout)
-	}}
+	body := &notifyingReader{
+		Reader: res.Body,
+		onRead: func() {
+			gotData = true
+			watchdog.Reset(w.c.o.IdleTimeout)
+		},
+	}
 	err = readEvents(body, &w.reconnectDelay, func(kind, id string, data []byte) error {
 		switch {
 		case kind == w.kind:

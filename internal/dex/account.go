@@ -197,7 +197,8 @@ func existing(all []Account, c apitype.AccountChange) (Account, error) {
 	case len(found) > 1:
 		return Account{}, fault.New(fault.Invalid, "several users have this name").WithHint("use the email address")
 	case found[0].Removed && c.Action != apitype.AccountRemove:
-		return Account{}, fault.New(fault.NotFound, "%s was removed", found[0].Email).WithHint("use zae user add --returning")
+		return Account{}, fault.New(fault.NotFound, "%s was removed", found[0].Email).
+			WithHint("use zae user add --returning")
 	}
 	return found[0], nil
 }
@@ -227,7 +228,8 @@ func added(all []Account, c apitype.AccountChange) (Account, error) {
 		account.Invited = true
 		return account, nil
 	case !all[sameEmail].Removed:
-		return account, fault.New(fault.NameTaken, "%s already exists", account.Email).WithHint("for a new password, run zae user reset-password")
+		return account, fault.New(fault.NameTaken, "%s already exists", account.Email).
+			WithHint("for a new password, run zae user reset-password")
 	case !c.Returning:
 		return account, fault.New(fault.NameTaken, "%s was removed, and applications still have their accounts", account.Email).
 			WithHint("if this is the same person, pass --returning; another person needs another address")

@@ -23,7 +23,8 @@ const (
 )
 
 // ErrInvalidLink is the error for a link that no account accepts.
-var ErrInvalidLink = fault.New(fault.Forbidden, "this link has expired, was already used, or is incomplete").WithHint("ask an admin for a new one")
+var ErrInvalidLink = fault.New(fault.Forbidden, "this link has expired, was already used, or is incomplete").
+	WithHint("ask an admin for a new one")
 
 // LinkHash returns what is stored of a link's secret.
 func LinkHash(secret string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(secret))) }

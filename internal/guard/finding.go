@@ -43,9 +43,13 @@ func (r Rule) covers(kind string) bool {
 
 func (r Rule) finding(kind, name, source string, h hit) Finding {
 	return Finding{
-		Rule: r.ID, Level: r.Level,
-		Kind: sanitize(kind, maxKind), Name: sanitize(name, maxName),
-		Path: h.path, Message: h.message, Source: sanitize(source, maxName),
+		Rule:    r.ID,
+		Level:   r.Level,
+		Kind:    sanitize(kind, maxKind),
+		Name:    sanitize(name, maxName),
+		Path:    h.path,
+		Message: h.message,
+		Source:  sanitize(source, maxName),
 	}
 }
 

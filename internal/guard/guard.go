@@ -118,9 +118,12 @@ type scope struct {
 
 func newScope(f Facts) *scope {
 	s := &scope{
-		Facts:   f,
-		secrets: map[string]bool{}, configMaps: map[string]bool{}, claims: map[string]bool{},
-		serviceAccounts: map[string]bool{}, services: map[string]bool{},
+		Facts:           f,
+		secrets:         map[string]bool{},
+		configMaps:      map[string]bool{},
+		claims:          map[string]bool{},
+		serviceAccounts: map[string]bool{},
+		services:        map[string]bool{},
 	}
 	rendered := map[manifest.ID]map[string]bool{
 		{APIVersion: "v1", Kind: kindSecret}:         s.secrets,

@@ -78,8 +78,12 @@ func (l *linter) ciScenarios() []explore.Scenario {
 		tree, err := values.DecodeFile(texts[name])
 		if err != nil {
 			l.findings.add(report.Finding{
-				Rule: "ci-refused", File: name, Line: source.BrokenLine(string(texts[name])), Column: 1,
-				Message: "cannot parse the values file: " + err.Error(), Fix: "Make the file a valid YAML mapping.",
+				Rule:    "ci-refused",
+				File:    name,
+				Line:    source.BrokenLine(string(texts[name])),
+				Column:  1,
+				Message: "cannot parse the values file: " + err.Error(),
+				Fix:     "Make the file a valid YAML mapping.",
 			}, explore.Always)
 			continue
 		}

@@ -114,10 +114,15 @@ type linter struct {
 
 func newLinter(src Source, o Options) *linter {
 	return &linter{
-		Files: source.NewFiles(nil), opts: o, src: src, platform: explore.DefaultPlatform(),
+		Files:      source.NewFiles(nil),
+		opts:       o,
+		src:        src,
+		platform:   explore.DefaultPlatform(),
 		out:        &report.Report{Source: src.Label, Dir: src.Dir, Tracked: src.Tracked, Findings: []report.Finding{}},
 		findings:   &collector{index: map[string]*entry{}},
-		seenValues: map[uint64]bool{}, seenFields: map[uint64]bool{}, probed: map[string]bool{},
+		seenValues: map[uint64]bool{},
+		seenFields: map[uint64]bool{},
+		probed:     map[string]bool{},
 	}
 }
 
@@ -161,9 +166,13 @@ func (l *linter) run(ctx context.Context) error {
 
 func (l *linter) newSpace(ctx context.Context, schema *inputs.Schema, c *chart.Chart, usage *static.Usage) *explore.Space {
 	return explore.NewSpace(schema, c, render.Defaults(c), explore.Options{
-		Base: l.opts.Values, Unsupported: l.config.unsupported, Exhaustive: l.opts.Exhaustive,
-		Parsers: usage.Parsers(), Stopped: func() bool { return ctx.Err() != nil },
-		Reads: usage.Reads, Foreign: l.isDependencyValue,
+		Base:        l.opts.Values,
+		Unsupported: l.config.unsupported,
+		Exhaustive:  l.opts.Exhaustive,
+		Parsers:     usage.Parsers(),
+		Stopped:     func() bool { return ctx.Err() != nil },
+		Reads:       usage.Reads,
+		Foreign:     l.isDependencyValue,
 	})
 }
 

@@ -79,8 +79,10 @@ func (l *linter) skip(scenario explore.Scenario) {
 	}
 	l.budget.skipFile()
 	l.findings.add(report.Finding{
-		Rule: "not-rendered", File: scenario.File, Message: "the file was not rendered, because earlier renders were aborted",
-		Fix: "Correct the render-fails finding, and run lint again.",
+		Rule:    "not-rendered",
+		File:    scenario.File,
+		Message: "the file was not rendered, because earlier renders were aborted",
+		Fix:     "Correct the render-fails finding, and run lint again.",
 	}, explore.Always)
 }
 

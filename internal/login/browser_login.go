@@ -82,12 +82,14 @@ func (p *Provider) BrowserLogin(ctx context.Context, b BrowserOptions) (*oauth2.
 	case code == "access_denied":
 		return nil, fault.New(fault.Forbidden, "sign-in was denied by the issuer")
 	case isTransient(code, 0):
-		return nil, fault.New(fault.Unreachable, "issuer %s is temporarily unavailable: %s", p.issuer, code).WithHint("try again later")
+		return nil, fault.New(fault.Unreachable, "issuer %s is temporarily unavailable: %s", p.issuer, code).
+			WithHint("try again later")
 	case code == "unauthorized_client" || code == "unsupported_response_type":
 		return nil, fault.New(fault.Unauthenticated, "browser sign-in is disabled for client %s: %s", p.config.ClientID, code).
 			WithCause(ErrNoBrowser).WithHint("%s", p.refusalHint(code))
 	case code != "":
-		return nil, fault.New(fault.Unauthenticated, "issuer %s rejected the sign-in: %s", p.issuer, errorCode(code)).WithHint("%s", p.refusalHint(code))
+		return nil, fault.New(fault.Unauthenticated, "issuer %s rejected the sign-in: %s", p.issuer, errorCode(code)).
+			WithHint("%s", p.refusalHint(code))
 	}
 	ctx = context.WithValue(ctx, oauth2.HTTPClient, p.web.client(ctx))
 	token, err := config.Exchange(ctx, answer.Get("code"), oauth2.VerifierOption(verifier))
@@ -111,8 +113,12 @@ type callback struct {
 // serve handles requests until stop is called.
 func (c *callback) serve(l net.Listener) (stop func()) {
 	srv := &http.Server{
-		Handler: c, ReadHeaderTimeout: 5 * time.Second, ReadTimeout: 5 * time.Second, WriteTimeout: 5 * time.Second,
-		MaxHeaderBytes: 32 << 10, ErrorLog: log.New(io.Discard, "", 0),
+		Handler:           c,
+		ReadHeaderTimeout: 5 * time.Second,
+		ReadTimeout:       5 * time.Second,
+		WriteTimeout:      5 * time.Second,
+		MaxHeaderBytes:    32 << 10,
+		ErrorLog:          log.New(io.Discard, "", 0),
 	}
 	srv.SetKeepAlivesEnabled(false)
 	done := make(chan struct{})

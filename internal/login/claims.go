@@ -53,7 +53,13 @@ func ParseClaims(token string) (Claims, bool) {
 		return Claims{}, false
 	}
 	out := Claims{
-		Issuer: c.Issuer, Subject: c.Subject, User: c.User, Name: c.Name, Email: c.Email, Client: cmp.Or(c.Azp, c.Client), Roles: c.Realm.Roles,
+		Issuer:  c.Issuer,
+		Subject: c.Subject,
+		User:    c.User,
+		Name:    c.Name,
+		Email:   c.Email,
+		Client:  cmp.Or(c.Azp, c.Client),
+		Roles:   c.Realm.Roles,
 	}
 	_ = json.Unmarshal(text, &out.All) // it was decoded above
 	if c.Expires != nil {

@@ -152,13 +152,19 @@ func Discover(ctx context.Context, w HTTPConfig, issuer, clientID string) (*Prov
 		return nil, fault.New(fault.Unreachable, "issuer %s has no token endpoint", issuer)
 	}
 	return &Provider{
-		issuer: issuer, revoke: doc.Revocation, userInfo: doc.UserInfo, web: w, sendsIss: doc.SendsIss,
+		issuer:   issuer,
+		revoke:   doc.Revocation,
+		userInfo: doc.UserInfo,
+		web:      w,
+		sendsIss: doc.SendsIss,
 		config: oauth2.Config{
 			ClientID: clientID,
 			Scopes:   []string{"openid", "profile"},
 			Endpoint: oauth2.Endpoint{
-				AuthURL: doc.Auth, TokenURL: doc.Token, DeviceAuthURL: doc.Device,
-				AuthStyle: oauth2.AuthStyleInParams, // there is no client secret; auto-detection would send a code twice
+				AuthURL:       doc.Auth,
+				TokenURL:      doc.Token,
+				DeviceAuthURL: doc.Device,
+				AuthStyle:     oauth2.AuthStyleInParams, // there is no client secret; auto-detection would send a code twice
 			},
 		},
 	}, nil
@@ -253,7 +259,8 @@ func (p *Provider) pollDevice(ctx context.Context, da *oauth2.DeviceAuthResponse
 		case ctx.Err() != nil || da.Expiry.IsZero():
 		case errors.Is(err, context.DeadlineExceeded) && !time.Now().Before(da.Expiry):
 			if outage == nil || time.Since(start) > callTimeout { // no outage, or the issuer has since recovered
-				return nil, fault.New(fault.Unauthenticated, "the device code has expired").WithHint("run zae login again")
+				return nil, fault.New(fault.Unauthenticated, "the device code has expired").
+					WithHint("run zae login again")
 			}
 			err = outage
 		case isOutage(err):
@@ -325,7 +332,8 @@ func (p *Provider) signInError(ctx context.Context, action string, err error) er
 	case code == "access_denied", code == "authorization_declined": // the latter is Entra ID's
 		return fault.New(fault.Forbidden, "sign-in was denied by the issuer").WithCause(err)
 	case code == "expired_token":
-		return fault.New(fault.Unauthenticated, "the device code has expired").WithCause(err).WithHint("run zae login again")
+		return fault.New(fault.Unauthenticated, "the device code has expired").WithCause(err).
+			WithHint("run zae login again")
 	default:
 		return fault.New(fault.Unauthenticated, "issuer %s refused to %s: %s", p.issuer, action, errorCode(code)).
 			WithCause(err).WithHint("%s", p.refusalHint(code))
@@ -421,5 +429,6 @@ func unreachable(ctx context.Context, issuer string, err error) error {
 			why = "timed out"
 		}
 	}
-	return fault.New(fault.Unreachable, "cannot reach issuer %s: %s", issuer, why).WithHint("%s", fault.From(err).Hint).WithCause(err)
+	return fault.New(fault.Unreachable, "cannot reach issuer %s: %s", issuer, why).
+		WithHint("%s", fault.From(err).Hint).WithCause(err)
 }

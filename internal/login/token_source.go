@@ -56,8 +56,14 @@ const defaultGrace = 5 * time.Second
 // NewSession builds a session from the tokens of a sign-in.
 func (b TokenSource) NewSession(instance, issuer, clientID string, t *oauth2.Token) Session {
 	return Session{
-		Instance: instance, Issuer: issuer, ClientID: clientID,
-		AccessToken: t.AccessToken, RefreshToken: t.RefreshToken, Expiry: t.Expiry, Obtained: b.Now().UTC(), SignedIn: b.Now().UTC(),
+		Instance:     instance,
+		Issuer:       issuer,
+		ClientID:     clientID,
+		AccessToken:  t.AccessToken,
+		RefreshToken: t.RefreshToken,
+		Expiry:       t.Expiry,
+		Obtained:     b.Now().UTC(),
+		SignedIn:     b.Now().UTC(),
 	}
 }
 
@@ -248,11 +254,13 @@ func (b TokenSource) validFor(s Session, ahead time.Duration) bool {
 }
 
 func notSignedIn(instance string) *fault.Fault {
-	return fault.New(fault.Unauthenticated, "not signed in to %s", instance).WithHint("%s", loginHint(instance)).WithCause(ErrNoSession)
+	return fault.New(fault.Unauthenticated, "not signed in to %s", instance).
+		WithHint("%s", loginHint(instance)).WithCause(ErrNoSession)
 }
 
 func sessionExpired(instance string) *fault.Fault {
-	return fault.New(fault.Unauthenticated, "session for %s has expired", instance).WithHint("%s", loginHint(instance)).WithCause(ErrExpired)
+	return fault.New(fault.Unauthenticated, "session for %s has expired", instance).
+		WithHint("%s", loginHint(instance)).WithCause(ErrExpired)
 }
 
 func loginHint(instance string) string { return "zae login --url " + instance }

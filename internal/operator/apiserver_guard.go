@@ -104,7 +104,8 @@ const maxBackoffTicks = 12
 func (g *APIServerGuard) Run(ctx context.Context, every time.Duration) {
 	pause := every
 	endpoints := informer.New(informer.WatchOnly(g.watchEndpoints), informer.Options[*discoveryv1.EndpointSlice]{
-		Name: "endpointslices", Quiet: true,
+		Name:  "endpointslices",
+		Quiet: true,
 		OnChange: func(_, slice *discoveryv1.EndpointSlice) {
 			if slice != nil {
 				g.set(endpointsSource, addressesOf(slice))

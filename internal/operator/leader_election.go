@@ -62,8 +62,11 @@ func newElection(cluster *rest.Config, namespace, name string, labels map[string
 	}
 	l := &election{events: record.NewBroadcaster(), sink: &corev1client.EventSinkImpl{Interface: c.Events("")}}
 	lock, err := leaderelection.NewResourceLock(cluster, recorderProvider{events: l.events}, leaderelection.Options{
-		LeaderElection: true, LeaderElectionID: name, LeaderElectionNamespace: namespace, RenewDeadline: renewDeadline,
-		LeaderLabels: labels,
+		LeaderElection:          true,
+		LeaderElectionID:        name,
+		LeaderElectionNamespace: namespace,
+		RenewDeadline:           renewDeadline,
+		LeaderLabels:            labels,
 	})
 	l.lock = &fence.Lock{Interface: lock, RenewDeadline: renewDeadline, Now: time.Now}
 	return l, err

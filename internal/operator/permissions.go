@@ -24,15 +24,25 @@ func (p Permission) String() string { return p.Verb + " " + apply.ResourceName(p
 // RequiredPermissions returns the permissions of c and of the runtime. The roles in deploy/ grant exactly these.
 func RequiredPermissions(c Controller, leaderElection bool) []Permission {
 	all := append(c.Permissions(), Permission{
-		Group: "events.k8s.io", Resource: "events", Verb: "create", Optional: true, Purpose: "record events", Impact: "no events",
+		Group:    "events.k8s.io",
+		Resource: "events",
+		Verb:     "create",
+		Optional: true,
+		Purpose:  "record events",
+		Impact:   "no events",
 	})
 	if !leaderElection {
 		return all
 	}
 	lease := func(verb, name, purpose string) Permission {
 		return Permission{
-			Group: "coordination.k8s.io", Resource: "leases", Verb: verb, Name: name, LeaseNamespace: true,
-			Purpose: purpose, Impact: "no leader is elected, so nothing is reconciled",
+			Group:          "coordination.k8s.io",
+			Resource:       "leases",
+			Verb:           verb,
+			Name:           name,
+			LeaseNamespace: true,
+			Purpose:        purpose,
+			Impact:         "no leader is elected, so nothing is reconciled",
 		}
 	}
 	return append(all,

@@ -53,8 +53,14 @@ const (
 func newRBAC(watched, leaseNamespace string, required []Permission, log *slog.Logger, now func() time.Time) *RBAC {
 	required = slices.DeleteFunc(required, func(n Permission) bool { return n.NamespacedOnly && watched == "" })
 	return &RBAC{
-		watched: watched, leaseNamespace: leaseNamespace, required: required, log: log, now: now,
-		missing: map[apply.Permission]denial{}, wake: make(chan struct{}, 1), cacheDenied: make(chan struct{}),
+		watched:        watched,
+		leaseNamespace: leaseNamespace,
+		required:       required,
+		log:            log,
+		now:            now,
+		missing:        map[apply.Permission]denial{},
+		wake:           make(chan struct{}, 1),
+		cacheDenied:    make(chan struct{}),
 	}
 }
 
@@ -100,8 +106,12 @@ func (x *RBAC) review(ctx context.Context, c accessReviewer, which []Permission)
 		resource, sub, _ := strings.Cut(n.Resource, "/")
 		review := &authorizationv1.SelfSubjectAccessReview{}
 		review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{
-			Namespace: strings.TrimSuffix(x.scoped(n).Namespace, apply.AllNamespaces),
-			Verb:      n.Verb, Group: n.Group, Resource: resource, Subresource: sub, Name: n.Name,
+			Namespace:   strings.TrimSuffix(x.scoped(n).Namespace, apply.AllNamespaces),
+			Verb:        n.Verb,
+			Group:       n.Group,
+			Resource:    resource,
+			Subresource: sub,
+			Name:        n.Name,
 		}
 		decoded, err := c.Create(ctx, review, metav1.CreateOptions{})
 		if err != nil {

@@ -50,7 +50,9 @@ type passwordAttempts struct {
 
 func (s *Server) newPasswordAttempts() *passwordAttempts {
 	return &passwordAttempts{
-		account: s.people.AccountByEmail, audit: s.audit, now: s.o.Now,
+		account:    s.people.AccountByEmail,
+		audit:      s.audit,
+		now:        s.o.Now,
 		perSource:  newRateLimiter(failuresPerSecond, failureBurst, s.o.Now),
 		guesses:    newRateLimiter(guessesPerDay/(24*time.Hour).Seconds(), guessesPerDay-1, s.o.Now),
 		perAccount: newRateLimiter(accountShare*failuresPerSecond, accountShare*failureBurst, s.o.Now),
@@ -70,8 +72,13 @@ func knownBrowserCookie(account *dex.Account) *http.Cookie {
 	mac := hmac.New(sha256.New, account.Hash)
 	mac.Write([]byte(account.Email))
 	return &http.Cookie{
-		Name: "__Host-zae-known-" + addonroute.SecretHash(account.Email)[:8], Value: fmt.Sprintf("%.16x", mac.Sum(nil)),
-		Path: "/", MaxAge: int(knownBrowserLifetime.Seconds()), Secure: true, HttpOnly: true, SameSite: http.SameSiteLaxMode,
+		Name:     "__Host-zae-known-" + addonroute.SecretHash(account.Email)[:8],
+		Value:    fmt.Sprintf("%.16x", mac.Sum(nil)),
+		Path:     "/",
+		MaxAge:   int(knownBrowserLifetime.Seconds()),
+		Secure:   true,
+		HttpOnly: true,
+		SameSite: http.SameSiteLaxMode,
 	}
 }
 

@@ -47,12 +47,14 @@ func newDexHost(o Options) (*dexHost, error) {
 		return nil, errors.New("the bundled provider needs a domain for applications, and the role claim groups")
 	}
 	return &dexHost{
-		Transport: &http.Transport{ResponseHeaderTimeout: o.RequestTimeout, DisableKeepAlives: true},
-		service:   service, hostname: addonroute.Hostname(issuer.Host),
+		Transport:    &http.Transport{ResponseHeaderTimeout: o.RequestTimeout, DisableKeepAlives: true},
+		service:      service,
+		hostname:     addonroute.Hostname(issuer.Host),
 		pageCallback: strings.TrimSuffix(o.PublicOrigin, "/") + "/portal/settings/addons/signed-in",
 		home:         strings.TrimSuffix(o.PublicOrigin, "/") + apitype.PathHomePage,
 		storage:      dex.Storage{Client: o.Client, Namespace: o.Namespace, Fault: func(err error) error { return err }},
-		perAddress:   newRateLimiter(signInsPerSecond/2, signInBurst/2, o.Now), all: newRateLimiter(signInsPerSecond, signInBurst, o.Now),
+		perAddress:   newRateLimiter(signInsPerSecond/2, signInBurst/2, o.Now),
+		all:          newRateLimiter(signInsPerSecond, signInBurst, o.Now),
 	}, nil
 }
 

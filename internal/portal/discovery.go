@@ -39,7 +39,11 @@ func (s *Server) discovery(c *httpx.Call, _ httpx.Empty) (apitype.Discovery, err
 	out := apitype.Discovery{CapabilityVersion: 1, Services: []map[string]any{}}
 	if a := s.auth.Config; a.Issuer != "" {
 		out.Auth = &apitype.DiscoveryAuth{
-			Issuer: a.Issuer, ClientID: a.ClientID, Scope: strings.Join(a.Scopes, " "), ClaimsFrom: a.ClaimsFrom, RedirectURI: a.CLIRedirectURI,
+			Issuer:      a.Issuer,
+			ClientID:    a.ClientID,
+			Scope:       strings.Join(a.Scopes, " "),
+			ClaimsFrom:  a.ClaimsFrom,
+			RedirectURI: a.CLIRedirectURI,
 		}
 	}
 	all, err := s.o.Store.Addons(c.Ctx)

@@ -60,8 +60,12 @@ func newPage(s *Server, files fs.FS) (*page, error) {
 		p.appOrigins = s.o.Apps.URL("*")
 	}
 	config, err := json.Marshal(apitype.PageConfig{
-		Issuer: s.auth.Config.Issuer, ClientID: s.o.WebClient, Scope: strings.Join(s.auth.Config.Scopes, " "), ClaimsFrom: s.auth.Config.ClaimsFrom,
-		AppOrigins: p.appOrigins, Bundled: s.o.Dex != "",
+		Issuer:     s.auth.Config.Issuer,
+		ClientID:   s.o.WebClient,
+		Scope:      strings.Join(s.auth.Config.Scopes, " "),
+		ClaimsFrom: s.auth.Config.ClaimsFrom,
+		AppOrigins: p.appOrigins,
+		Bundled:    s.o.Dex != "",
 	})
 	if err != nil {
 		return nil, fmt.Errorf("the settings page: %w", err)
@@ -166,7 +170,8 @@ func (p *page) get(w http.ResponseWriter, r *http.Request) {
 	f, found := p.files[name]
 	if !found {
 		if strings.HasPrefix(name, pageAssets) {
-			httpx.WriteProblem(p.s.log, w, r, fault.New(fault.NotFound, "file not found").WithHint("reload the page; it has been updated since you opened it"))
+			httpx.WriteProblem(p.s.log, w, r, fault.New(fault.NotFound, "file not found").
+				WithHint("reload the page; it has been updated since you opened it"))
 			return
 		}
 		name = pageIndex

@@ -13,7 +13,11 @@ func (s *Server) removalRoutes() []route {
 	refused := []fault.Code{fault.Conflict, fault.Deleting, fault.Refused, fault.TooLarge, fault.Invalid}
 	return []route{
 		endpoint(s, route{
-			method: "DELETE", path: chart, id: "deleteAddonChart", access: chartAdmin, status: http.StatusOK,
+			method:  "DELETE",
+			path:    chart,
+			id:      "deleteAddonChart",
+			access:  chartAdmin,
+			status:  http.StatusOK,
 			summary: "Delete a chart addon, its objects and its registration.",
 			detail:  "Pass generation to fail if the addon was installed or changed since you read it.",
 			query: []parameter{
@@ -25,11 +29,19 @@ func (s *Server) removalRoutes() []route {
 			codes: refused,
 		}, s.addons.Delete),
 		endpoint(s, route{
-			method: "GET", path: chart + "/removal", id: "getRemoval", access: chartAdmin, status: http.StatusOK,
+			method:  "GET",
+			path:    chart + "/removal",
+			id:      "getRemoval",
+			access:  chartAdmin,
+			status:  http.StatusOK,
 			summary: "List what deleting an addon would delete, including its PVCs.",
 		}, s.addons.Removal),
 		endpoint(s, route{
-			method: "GET", path: apitype.PathKept, id: "listKeptObjects", access: chartAdmin, status: http.StatusOK,
+			method:  "GET",
+			path:    apitype.PathKept,
+			id:      "listKeptObjects",
+			access:  chartAdmin,
+			status:  http.StatusOK,
 			summary: "List the PVCs and values Secrets that removed addons left.",
 			detail:  "The operator compiles the list, because the API cannot read Secrets or PVCs.",
 			codes:   []fault.Code{fault.NotReady, fault.RateLimited},

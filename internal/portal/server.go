@@ -77,14 +77,26 @@ func New(o Options) (*Server, error) {
 	}
 	o.setDefaults()
 	s := &Server{
-		o: o, log: o.Log, metrics: telemetry.NewPortal(), crossOrigin: http.NewCrossOriginProtection(),
-		rates: newRateLimiter(o.WritesPerSecond, o.WriteBurst, o.Now),
-		audit: &audit.Logger{Store: o.Store, StoreTimeout: o.Timing.Timeouts.Audit, Limits: o.Audit, Log: o.Log, Now: o.Now},
+		o:           o,
+		log:         o.Log,
+		metrics:     telemetry.NewPortal(),
+		crossOrigin: http.NewCrossOriginProtection(),
+		rates:       newRateLimiter(o.WritesPerSecond, o.WriteBurst, o.Now),
+		audit:       &audit.Logger{Store: o.Store, StoreTimeout: o.Timing.Timeouts.Audit, Limits: o.Audit, Log: o.Log, Now: o.Now},
 		keys: &idempotency.Keys{
-			Store: o.Store, StoreTimeout: o.Timing.Timeouts.Idempotency, RequestTimeout: o.RequestTimeout, Log: o.Log, Now: o.Now,
+			Store:          o.Store,
+			StoreTimeout:   o.Timing.Timeouts.Idempotency,
+			RequestTimeout: o.RequestTimeout,
+			Log:            o.Log,
+			Now:            o.Now,
 		},
 		cluster: &cluster.Client{
-			API: o.Client, Namespace: o.Namespace, PlatformServices: o.PlatformServices, Timing: o.Timing, Log: o.Log, Now: o.Now,
+			API:              o.Client,
+			Namespace:        o.Namespace,
+			PlatformServices: o.PlatformServices,
+			Timing:           o.Timing,
+			Log:              o.Log,
+			Now:              o.Now,
 		},
 	}
 	origin, err := s.trustPublicOrigin()
@@ -104,8 +116,11 @@ func New(o Options) (*Server, error) {
 		return nil, err
 	}
 	fetch := registry.FetcherOptions{
-		AllowLoopback: o.LoopbackRegistries, Proxy: o.FetchProxy, RegistryConfig: o.RegistryConfig,
-		Deny: netguard.OnAllPorts(o.Deny), Trust: o.Trust.ReportOnly(),
+		AllowLoopback:  o.LoopbackRegistries,
+		Proxy:          o.FetchProxy,
+		RegistryConfig: o.RegistryConfig,
+		Deny:           netguard.OnAllPorts(o.Deny),
+		Trust:          o.Trust.ReportOnly(),
 	}
 	if !o.NoBuiltinCatalog {
 		fetch.Builtin = o.BuiltinCharts
@@ -123,8 +138,14 @@ func New(o Options) (*Server, error) {
 	s.catalog.Installed = s.addons.Installed
 	s.catalog.HasDomain = o.Apps.Enabled()
 	s.events = sse.NewHub(sse.Options{
-		Addons: s.addons, Streams: o.Streams, StreamsPerCaller: o.StreamsPerCaller, ResyncInterval: o.Timing.Intervals.StreamResync,
-		Heartbeat: o.Heartbeat, RequestTimeout: o.RequestTimeout, Metrics: s.metrics, Now: o.Now,
+		Addons:           s.addons,
+		Streams:          o.Streams,
+		StreamsPerCaller: o.StreamsPerCaller,
+		ResyncInterval:   o.Timing.Intervals.StreamResync,
+		Heartbeat:        o.Heartbeat,
+		RequestTimeout:   o.RequestTimeout,
+		Metrics:          s.metrics,
+		Now:              o.Now,
 	})
 	db := s.events.Observe(o.Store)
 	s.addons.Store = db
@@ -134,13 +155,32 @@ func New(o Options) (*Server, error) {
 		dialer.Namespace = o.Namespace
 	}
 	s.registration = &registration.Service{
-		Cluster: s.cluster, Store: db, Fetcher: registration.NewFetcher(dialer, o.Timing.Timeouts.Manifest, o.Tracing), Election: o.Election,
-		RefreshInterval: o.RefreshInterval, RetryInterval: o.RetryInterval, NameInterval: o.NameInterval,
-		PublicOrigin: o.PublicOrigin, Hosts: o.Apps, Auth: s.auth, Metrics: s.metrics, Log: o.Log, Now: o.Now,
+		Cluster:         s.cluster,
+		Store:           db,
+		Fetcher:         registration.NewFetcher(dialer, o.Timing.Timeouts.Manifest, o.Tracing),
+		Election:        o.Election,
+		RefreshInterval: o.RefreshInterval,
+		RetryInterval:   o.RetryInterval,
+		NameInterval:    o.NameInterval,
+		PublicOrigin:    o.PublicOrigin,
+		Hosts:           o.Apps,
+		Auth:            s.auth,
+		Metrics:         s.metrics,
+		Log:             o.Log,
+		Now:             o.Now,
 	}
 	s.people = people.New(people.Options{
-		Store: db, Auth: s.auth.Config, Cluster: s.cluster, Audit: s.audit, SessionLifetime: o.SessionLifetime, Log: o.Log, Now: o.Now,
-		ServesAddons: o.Apps.Enabled(), SignInLifetime: o.SignInLifetime, VouchLifetime: o.PasswordLifetime, Timing: o.Timing,
+		Store:           db,
+		Auth:            s.auth.Config,
+		Cluster:         s.cluster,
+		Audit:           s.audit,
+		SessionLifetime: o.SessionLifetime,
+		Log:             o.Log,
+		Now:             o.Now,
+		ServesAddons:    o.Apps.Enabled(),
+		SignInLifetime:  o.SignInLifetime,
+		VouchLifetime:   o.PasswordLifetime,
+		Timing:          o.Timing,
 	})
 	s.auth.Resolve = s.people.ForAPI
 	if s.dex != nil {
@@ -149,17 +189,38 @@ func New(o Options) (*Server, error) {
 		s.dex.attempts = s.newPasswordAttempts()
 	}
 	s.sessions = sessions.New(sessions.Options{
-		People: s.people, Audit: s.audit,
-		Store: db, Auth: s.auth, Cluster: s.cluster, Apps: o.Apps, Portal: strings.TrimSuffix(o.PublicOrigin, "/"), Lifetime: o.SessionLifetime, Now: o.Now,
+		People:   s.people,
+		Audit:    s.audit,
+		Store:    db,
+		Auth:     s.auth,
+		Cluster:  s.cluster,
+		Apps:     o.Apps,
+		Portal:   strings.TrimSuffix(o.PublicOrigin, "/"),
+		Lifetime: o.SessionLifetime,
+		Now:      o.Now,
 	})
 	s.passwords = passwords.New(db, s.sessions, o.PasswordLifetime)
 	s.identity = &identity.Issuer{Store: db, Apps: o.Apps, RoleClaim: s.auth.Config.RoleClaim, AdminRole: s.auth.Config.AdminRole, Now: o.Now}
 	s.openID = openid.New(db, s.sessions, s.identity, o.GenerateKey, o.Log)
 	s.proxy = proxy.New(dialer, proxy.Options{
-		OpenID: s.openID,
-		Apps:   o.Apps, Sessions: s.sessions, Passwords: s.passwords, Identity: s.identity, TrustedProxies: o.TrustedProxies,
-		Store: db, Auth: s.auth, CrossOrigin: s.crossOrigin, Origin: origin, Limits: o.Proxy, AnonymousReads: o.PlatformCompat,
-		RequestTimeout: o.RequestTimeout, Timing: o.Timing, Metrics: s.metrics, Tracing: o.Tracing, Log: o.Log, Now: o.Now,
+		OpenID:         s.openID,
+		Apps:           o.Apps,
+		Sessions:       s.sessions,
+		Passwords:      s.passwords,
+		Identity:       s.identity,
+		TrustedProxies: o.TrustedProxies,
+		Store:          db,
+		Auth:           s.auth,
+		CrossOrigin:    s.crossOrigin,
+		Origin:         origin,
+		Limits:         o.Proxy,
+		AnonymousReads: o.PlatformCompat,
+		RequestTimeout: o.RequestTimeout,
+		Timing:         o.Timing,
+		Metrics:        s.metrics,
+		Tracing:        o.Tracing,
+		Log:            o.Log,
+		Now:            o.Now,
 	})
 	if s.monitor, err = s.newMonitor(origin); err != nil {
 		return nil, err
@@ -229,7 +290,10 @@ func (s *Server) RunAndDrain(ctx context.Context, drain func()) error {
 	atomicInstalls := &atomicinstall.Controller{Addons: s.addons, Audit: s.audit}
 	group.Go(func() { atomicInstalls.Run(ctx, watch) })
 	updates := &autoupdate.Controller{
-		Addons: s.addons, Previews: &previews.Handlers{Cluster: s.cluster, Addons: s.addons}, Audit: s.audit, Metrics: s.metrics,
+		Addons:   s.addons,
+		Previews: &previews.Handlers{Cluster: s.cluster, Addons: s.addons},
+		Audit:    s.audit,
+		Metrics:  s.metrics,
 	}
 	group.Go(func() { updates.Run(ctx, watch) })
 	group.Go(func() { s.monitor.Run(ctx) })
@@ -266,7 +330,12 @@ func (s *Server) MetricsServer() *http.Server {
 	mux := http.NewServeMux()
 	mux.Handle("GET /metrics", s.metrics)
 	return &http.Server{
-		Handler: mux, ReadHeaderTimeout: 10 * time.Second, ReadTimeout: 10 * time.Second, WriteTimeout: 30 * time.Second,
-		IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 16 << 10, ErrorLog: slog.NewLogLogger(s.log.Handler(), slog.LevelDebug),
+		Handler:           mux,
+		ReadHeaderTimeout: 10 * time.Second,
+		ReadTimeout:       10 * time.Second,
+		WriteTimeout:      30 * time.Second,
+		IdleTimeout:       2 * time.Minute,
+		MaxHeaderBytes:    16 << 10,
+		ErrorLog:          slog.NewLogLogger(s.log.Handler(), slog.LevelDebug),
 	}
 }

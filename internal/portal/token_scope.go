@@ -131,5 +131,6 @@ func (rt route) checkScope(token *store.Credential, addon string) error {
 		return fault.New(fault.Forbidden, "%s, and cannot list all backups", limit).
 			WithHint("name the addon: zae addon backups %s", token.Addons[0])
 	}
-	return fault.New(fault.Forbidden, "%s, so %q is refused", limit, audit.SpellOut(rt.id)).WithHint("ask an admin to do it")
+	return fault.New(fault.Forbidden, "%s, so %q is refused", limit, audit.SpellOut(rt.id)).
+		WithHint("ask an admin to do it")
 }

@@ -13,7 +13,10 @@ func (s *Server) userRoutes() []route {
 	const user = apitype.PathUsers + "/{user}"
 	return append(s.credentialRoutes(),
 		userEndpoint(s, route{
-			method: "GET", path: apitype.PathUsers, id: "listUsers", summary: "List the users who have signed in, with their sessions.",
+			method:  "GET",
+			path:    apitype.PathUsers,
+			id:      "listUsers",
+			summary: "List the users who have signed in, with their sessions.",
 			query: []parameter{
 				{"search", "Only list users whose names, email address or subject contain this text."},
 				{"offset", "Pass the value of the next field from the previous page."},
@@ -23,19 +26,29 @@ func (s *Server) userRoutes() []route {
 		}, s.people.List),
 		userEndpoint(s, route{method: "GET", path: user, id: "getUser", summary: "Get a user and their sessions."}, s.people.Get),
 		userEndpoint(s, route{
-			method: "PATCH", path: user, id: "patchUser", summary: "Block or unblock a user, or set the name or address that applications see.",
-			codes: []fault.Code{fault.NameTaken},
+			method:  "PATCH",
+			path:    user,
+			id:      "patchUser",
+			summary: "Block or unblock a user, or set the name or address that applications see.",
+			codes:   []fault.Code{fault.NameTaken},
 		}, s.people.Patch),
 		userEndpoint(s, route{
-			method: "DELETE", path: user + "/sessions", id: "endUserSessions", summary: "End a user's sign-ins and their sessions on isolated addons.",
-			query: []parameter{{"session", "Only end the session or sign-in with this id."}},
+			method:  "DELETE",
+			path:    user + "/sessions",
+			id:      "endUserSessions",
+			summary: "End a user's sign-ins and their sessions on isolated addons.",
+			query:   []parameter{{"session", "Only end the session or sign-in with this id."}},
 		}, s.sessions.EndOfUser),
 		userEndpoint(s, route{
-			method: "POST", path: apitype.PathUserMigrations, id: "migrateUsers",
+			method:  "POST",
+			path:    apitype.PathUserMigrations,
+			id:      "migrateUsers",
 			summary: "Let the users of the current provider continue the accounts of former providers' users.",
 		}, s.people.Migrate),
 		userEndpoint(s, route{
-			method: "POST", path: apitype.PathAccountChanges, id: "changeAccount",
+			method:  "POST",
+			path:    apitype.PathAccountChanges,
+			id:      "changeAccount",
 			summary: "Add or remove a user of the bundled provider, or replace their roles or password.",
 			codes:   []fault.Code{fault.NameTaken, fault.Conflict, fault.Refused, fault.Unavailable},
 		}, s.people.ChangeAccount),

@@ -45,9 +45,12 @@ func NewOperator(o OperatorOptions) (*Operator, error) {
 		o.Registerer = prometheus.NewRegistry()
 	}
 	t := &Operator{
-		tracing: o.Tracing, addons: &addons{},
+		tracing: o.Tracing,
+		addons:  &addons{},
 		steps: prometheus.NewHistogramVec(prometheus.HistogramOpts{
-			Name: "zae_step_duration_seconds", Help: "Duration of reconcile steps, by step and result.", Buckets: stepBuckets,
+			Name:    "zae_step_duration_seconds",
+			Help:    "Duration of reconcile steps, by step and result.",
+			Buckets: stepBuckets,
 		}, []string{"step", "result"}),
 		applied:        newCounterVec("zae_objects_applied_total", "Objects created or changed, by kind.", "kind"),
 		pruned:         newCounterVec("zae_objects_pruned_total", "Objects deleted because the chart no longer renders them, by kind.", "kind"),

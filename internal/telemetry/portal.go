@@ -48,19 +48,22 @@ func NewPortal() *Portal {
 		serve:    promhttp.HandlerFor(registry, promhttp.HandlerOpts{}),
 		requests: newCounterVec("zae_portal_requests_total", "HTTP requests, by route and status.", "route", "status"),
 		seconds: prometheus.NewHistogramVec(prometheus.HistogramOpts{
-			Name: "zae_portal_request_seconds", Help: "HTTP request duration, by route.",
+			Name:    "zae_portal_request_seconds",
+			Help:    "HTTP request duration, by route.",
 			Buckets: []float64{.005, .02, .1, .5, 2, 10, 30},
 		}, []string{"route"}),
 		registrations: newCounterVec("zae_portal_registrations_total", "Attempts to register a chart addon, by result.", "result"),
 		streams: prometheus.NewGauge(prometheus.GaugeOpts{
-			Name: "zae_portal_event_streams", Help: "Open event streams.",
+			Name: "zae_portal_event_streams",
+			Help: "Open event streams.",
 		}),
 		streamEnds: newCounterVec("zae_portal_event_streams_ended_total", "Closed event streams, by reason.", "reason"),
 		proxied:    newCounterVec("zae_portal_proxied_total", "Requests proxied to apps, by route and result.", "route", "result"),
 		proxying:   newGaugeVec("zae_portal_proxying", "Proxied requests in flight, including streams and WebSockets, by route.", "route"),
 	}
 	p.registering = prometheus.NewGauge(prometheus.GaugeOpts{
-		Name: "zae_portal_registering", Help: "1 if this replica is the leader for addon registration, otherwise 0.",
+		Name: "zae_portal_registering",
+		Help: "1 if this replica is the leader for addon registration, otherwise 0.",
 	})
 	registry.MustRegister(p.registering, p.requests, p.seconds, p.registrations, p.streams, p.streamEnds, p.proxied, p.proxying)
 	p.updates, p.problems = newUpdateMetrics(registry), newProblemMetrics(registry)

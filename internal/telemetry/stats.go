@@ -27,7 +27,11 @@ func (c chartStats) Describe(ch chan<- *prometheus.Desc) { prometheus.DescribeBy
 func (c chartStats) Collect(ch chan<- prometheus.Metric) {
 	s := c.stats()
 	for result, n := range map[string]int64{
-		"cached": s.Cached, "revalidated": s.Revalidated, "downloaded": s.Downloaded, "stale": s.Stale, "failed": s.Failed,
+		"cached":      s.Cached,
+		"revalidated": s.Revalidated,
+		"downloaded":  s.Downloaded,
+		"stale":       s.Stale,
+		"failed":      s.Failed,
 	} {
 		ch <- sample(fetches, prometheus.CounterValue, float64(n), result)
 	}

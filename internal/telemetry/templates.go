@@ -31,7 +31,9 @@ func NewTemplates(charts func() registry.Stats, workers func() worker.Stats) *Te
 	t := &Templates{
 		objects: newCounterVec("zae_template_objects_total", "Objects applied, reverted, pruned or orphaned, by action and kind.", "action", "kind"),
 		renders: prometheus.NewHistogramVec(prometheus.HistogramOpts{
-			Name: "zae_template_render_duration_seconds", Help: "Duration of renders, by result.", Buckets: stepBuckets,
+			Name:    "zae_template_render_duration_seconds",
+			Help:    "Duration of renders, by result.",
+			Buckets: stepBuckets,
 		}, []string{"result"}),
 		denials: newCounter("zae_template_admission_denials_total", "Requests denied by strict sync."),
 	}

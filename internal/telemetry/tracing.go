@@ -94,7 +94,10 @@ func (t *Tracing) within(ctx context.Context, parent trace.Context) context.Cont
 	}
 	flags := oteltrace.TraceFlags(0).WithSampled(parent.Sampled)
 	return oteltrace.ContextWithRemoteSpanContext(ctx, oteltrace.NewSpanContext(oteltrace.SpanContextConfig{
-		TraceID: parent.Trace, SpanID: parent.Span, TraceFlags: flags, Remote: true,
+		TraceID:    parent.Trace,
+		SpanID:     parent.Span,
+		TraceFlags: flags,
+		Remote:     true,
 	}))
 }
 

@@ -120,12 +120,20 @@ func (f FieldOwner) Merge(live, want manifest.Object, o MergeOptions) (Merged, e
 	rendered := want.Unstructured().GetAnnotations()
 	orphan, _ := Orphaned(rendered) // validated by the renderer
 	after := fieldRecord{
-		Instance: f, Object: live.QualifiedID().String(), Paths: map[string]claim{}, Keys: map[string][]string{},
-		Orphan: orphan, FormerOwner: before.FormerOwner || marks[templates.AnnotationOwner] == string(f),
+		Instance:    f,
+		Object:      live.QualifiedID().String(),
+		Paths:       map[string]claim{},
+		Keys:        map[string][]string{},
+		Orphan:      orphan,
+		FormerOwner: before.FormerOwner || marks[templates.AnnotationOwner] == string(f),
 	}
 	m := merger{
-		MergeOptions: o, id: live.QualifiedID(), before: before, after: after, rivals: rivals,
-		overwrite: after.FormerOwner || marks[templates.AnnotationAdopt] == string(f) || rendered[templates.AnnotationOverwrite] == "true",
+		MergeOptions: o,
+		id:           live.QualifiedID(),
+		before:       before,
+		after:        after,
+		rivals:       rivals,
+		overwrite:    after.FormerOwner || marks[templates.AnnotationAdopt] == string(f) || rendered[templates.AnnotationOverwrite] == "true",
 	}
 	if m.merge("", nil, out.Tree, fieldsOf(want)); m.err != nil {
 		return Merged{}, fmt.Errorf("%s: %w", m.id, m.err)

@@ -43,7 +43,10 @@ func (r Random) Resolve(instance string, live map[manifest.ID]manifest.Object) *
 		foreign := exists && secret.Tree == nil
 		for _, key := range r[id].keys {
 			k.add(&liveKey{
-				randomKey: key, secret: id, live: decodedKey(secret.Tree, key.name), foreign: foreign,
+				randomKey: key,
+				secret:    id,
+				live:      decodedKey(secret.Tree, key.name),
+				foreign:   foreign,
 				created:   secret.Unstructured().GetCreationTimestamp().Time,
 				inherited: foreign || FromAnotherInstance(instance, secret.Unstructured().GetAnnotations()),
 			})

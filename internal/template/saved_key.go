@@ -48,8 +48,12 @@ type SavedKey struct {
 func NewSavedKey(secret manifest.Object, field string, now time.Time) SavedKey {
 	annotations := secret.Unstructured().GetAnnotations()
 	return SavedKey{
-		Secret: secret.QualifiedID(), Field: field, Value: decodedKey(secret.Tree, field), Time: now,
-		Instance: annotations[templates.AnnotationOwner], InheritedFrom: annotations[templates.AnnotationInherited],
+		Secret:        secret.QualifiedID(),
+		Field:         field,
+		Value:         decodedKey(secret.Tree, field),
+		Time:          now,
+		Instance:      annotations[templates.AnnotationOwner],
+		InheritedFrom: annotations[templates.AnnotationInherited],
 	}
 }
 
@@ -96,8 +100,10 @@ func (k SavedKey) Encode(root string) *corev1.Secret {
 	}
 	return &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{
-			Namespace: k.Secret.Namespace, GenerateName: "zae-saved-" + name + "-",
-			Labels: map[string]string{templates.LabelSavedKey: SavedKeyLabel(root)}, Annotations: annotations,
+			Namespace:    k.Secret.Namespace,
+			GenerateName: "zae-saved-" + name + "-",
+			Labels:       map[string]string{templates.LabelSavedKey: SavedKeyLabel(root)},
+			Annotations:  annotations,
 		},
 		Type: savedKeyType,
 		Data: map[string][]byte{savedKeyField: []byte(k.Value)},

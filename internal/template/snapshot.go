@@ -34,8 +34,10 @@ type indexKey struct {
 // NewSnapshot returns a snapshot of objects. It sets namespace on the namespaced ones that lack it.
 func NewSnapshot(objects manifest.Set, namespace string) (*Snapshot, error) {
 	s := &Snapshot{
-		objects: map[manifest.ID]*unstructured.Unstructured{}, index: map[indexKey][]*unstructured.Unstructured{},
-		namespaced: map[schema.GroupKind]bool{}, served: map[schema.GroupKind][]string{},
+		objects:    map[manifest.ID]*unstructured.Unstructured{},
+		index:      map[indexKey][]*unstructured.Unstructured{},
+		namespaced: map[schema.GroupKind]bool{},
+		served:     map[schema.GroupKind][]string{},
 	}
 	for _, o := range objects {
 		s.learnScope(o)

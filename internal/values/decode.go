@@ -65,7 +65,8 @@ func decode(data []byte, multiple bool) (map[string]any, error) {
 		tree, ok := doc.(map[string]any)
 		if !ok {
 			text, _ := ToUTF8(data) // Documents has accepted it
-			return nil, fault.New(fault.Malformed, "not an object%s", pasteError(text)).WithHint("values must be a mapping, such as key: value")
+			return nil, fault.New(fault.Malformed, "not an object%s", pasteError(text)).
+				WithHint("values must be a mapping, such as key: value")
 		}
 		Overlay(out, tree)
 	}

@@ -63,7 +63,10 @@ func (b Binding) Source() string { return b.Service.String() + ":" + b.Key }
 // ValuesSource returns the valuesFrom entry that declares b.
 func (b Binding) ValuesSource(addon string) addons.ValuesSource {
 	return addons.ValuesSource{
-		Kind: addons.ValuesFromSecret, Name: b.Service.BindingSecretName(addon), ValuesKey: b.Key, TargetPath: b.Path,
+		Kind:       addons.ValuesFromSecret,
+		Name:       b.Service.BindingSecretName(addon),
+		ValuesKey:  b.Key,
+		TargetPath: b.Path,
 	}
 }
 

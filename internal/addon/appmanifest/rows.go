@@ -69,8 +69,13 @@ func BaseURL(key string) string { return "/portal/app/" + key }
 func (m *Manifest) Rows(p Place) Rows {
 	base := cmp.Or(p.Origin, BaseURL(m.Service))
 	app := App{
-		Key: m.Service, ProxyKey: cmp.Or(m.ProxyKey, m.Service), ProxyURL: p.ProxyURL, BaseURL: base,
-		Title: cmp.Or(m.UI.App.Title, m.Service), Description: m.UI.App.Description, Icon: m.UI.App.Icon,
+		Key:         m.Service,
+		ProxyKey:    cmp.Or(m.ProxyKey, m.Service),
+		ProxyURL:    p.ProxyURL,
+		BaseURL:     base,
+		Title:       cmp.Or(m.UI.App.Title, m.Service),
+		Description: m.UI.App.Description,
+		Icon:        m.UI.App.Icon,
 	}
 	var space Space
 	switch {
@@ -82,20 +87,37 @@ func (m *Manifest) Rows(p Place) Rows {
 	rows := Rows{App: app, Components: m.ComponentsOrDefault(p.Workload)}
 	for _, t := range m.UI.Tiles {
 		rows.Tiles = append(rows.Tiles, TileRow{
-			Key: "addon." + m.Service + "." + t.Key, App: app.Key, Title: cmp.Or(t.Title, app.Title),
-			Description: t.Description, Icon: cmp.Or(t.Icon, app.Icon), Target: Target(m.Service, base, t.Target), Space: space, Ord: t.Ord,
+			Key:         "addon." + m.Service + "." + t.Key,
+			App:         app.Key,
+			Title:       cmp.Or(t.Title, app.Title),
+			Description: t.Description,
+			Icon:        cmp.Or(t.Icon, app.Icon),
+			Target:      Target(m.Service, base, t.Target),
+			Space:       space,
+			Ord:         t.Ord,
 		})
 	}
 	if m.UI.Console && len(m.UI.Tiles) == 0 {
 		rows.Tiles = []TileRow{{
-			Key: "addon." + m.Service, App: app.Key, Title: app.Title,
-			Description: app.Description, Icon: app.Icon, Target: base, Space: space,
+			Key:         "addon." + m.Service,
+			App:         app.Key,
+			Title:       app.Title,
+			Description: app.Description,
+			Icon:        app.Icon,
+			Target:      base,
+			Space:       space,
 		}}
 	}
 	for _, s := range m.UI.Slots {
 		rows.Slots = append(rows.Slots, SlotRow{
-			Key: m.Service + "." + s.Key, App: app.Key, Slot: s.Slot, Kind: s.Kind, Label: s.Label, Icon: s.Icon,
-			URL: absolute(p.PublicOrigin, s.URL), Ord: s.Ord,
+			Key:   m.Service + "." + s.Key,
+			App:   app.Key,
+			Slot:  s.Slot,
+			Kind:  s.Kind,
+			Label: s.Label,
+			Icon:  s.Icon,
+			URL:   absolute(p.PublicOrigin, s.URL),
+			Ord:   s.Ord,
 		})
 	}
 	return rows

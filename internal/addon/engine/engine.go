@@ -292,7 +292,12 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 func (e *Engine) renderStep(ctx context.Context, r Request, archive *chart.Archive, generated map[string]string, platform map[string]any) (_ *worker.Result, retryable bool, _ error) {
 	end := e.step(ctx, StepRender)
 	result, err := e.renderWithKeys(ctx, r, archive, worker.Job{
-		Name: r.Name, Namespace: r.Namespace, Spec: r.Spec, From: r.From, Generated: generated, Platform: platform,
+		Name:         r.Name,
+		Namespace:    r.Namespace,
+		Spec:         r.Spec,
+		From:         r.From,
+		Generated:    generated,
+		Platform:     platform,
 		ValidateOnly: len(r.FromErrors) > 0, // rendering would report the missing values again
 		Verbatim:     r.Verbatim,
 		Taint:        true,
@@ -378,12 +383,17 @@ func (e *Engine) generated(ctx context.Context, r Request, in []inputs.Input) (m
 // Facts builds the input for the guardrails. If rendered is false, only the chart's metadata is checked.
 func Facts(addon, namespace string, c *worker.Chart, objects manifest.Set, platform map[string]any, rendered bool) guard.Facts {
 	f := guard.Facts{
-		Addon: addon, Namespace: namespace,
+		Addon:     addon,
+		Namespace: namespace,
 		Chart: guard.ChartFacts{
-			APIVersion: c.APIVersion, Type: c.Type, Annotations: c.Facts.Annotations, CRDs: c.CRDs,
+			APIVersion:    c.APIVersion,
+			Type:          c.Type,
+			Annotations:   c.Facts.Annotations,
+			CRDs:          c.CRDs,
 			ManifestError: manifestError(addon, c.Facts.Annotations),
 		},
-		Objects: objects, NotRendered: !rendered,
+		Objects:     objects,
+		NotRendered: !rendered,
 	}
 	f.VPN = stringAt(platform, "vpn", "proxy") != ""
 	f.MediaClaim = stringAt(platform, "media", "claimName")

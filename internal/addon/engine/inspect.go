@@ -63,5 +63,6 @@ func (e *Engine) checkKubeVersion(ctx context.Context, constraint string, deploy
 	if renders || deployed {
 		return []string{mismatch}, nil
 	}
-	return nil, fault.New(fault.Chart, "Chart.yaml: kubeVersion: %s", mismatch).WithHint("use a chart version that supports Kubernetes %s", server)
+	return nil, fault.New(fault.Chart, "Chart.yaml: kubeVersion: %s", mismatch).
+		WithHint("use a chart version that supports Kubernetes %s", server)
 }

@@ -205,7 +205,11 @@ func setForeignOwners(p *v1alpha1.Plan, owners map[manifest.ID]string) {
 // Plan computes the part of the plan that needs no cluster. owned are the deployed objects, if any.
 func (c *Checked) Plan(owned manifest.Set) *v1alpha1.Plan {
 	p := plan.Compute(plan.Input{
-		Chart: c.Chart.Facts, Schema: string(inputs.WithoutSecretDefaults(c.Chart.Schema)), ValuesErrors: c.ValuesErrors, Desired: c.Objects, Owned: owned,
+		Chart:        c.Chart.Facts,
+		Schema:       string(inputs.WithoutSecretDefaults(c.Chart.Schema)),
+		ValuesErrors: c.ValuesErrors,
+		Desired:      c.Objects,
+		Owned:        owned,
 	})
 	p.Inputs = c.Inputs
 	p.ValuesOutline = c.Chart.ValuesOutline
@@ -222,8 +226,12 @@ func changes(r *apply.Changeset) []plan.Change {
 	var out []plan.Change
 	for _, ch := range r.Changes {
 		out = append(out, plan.Change{
-			Ref:    plan.Ref(ch.ID),
-			Fields: ch.Fields, Rerun: ch.Rerun, Terminating: ch.Terminating, Unknown: ch.Unknown, Refused: ch.Refused,
+			Ref:         plan.Ref(ch.ID),
+			Fields:      ch.Fields,
+			Rerun:       ch.Rerun,
+			Terminating: ch.Terminating,
+			Unknown:     ch.Unknown,
+			Refused:     ch.Refused,
 		})
 	}
 	return out

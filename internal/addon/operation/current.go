@@ -110,7 +110,9 @@ func holdOf(addon *v1alpha1.ZaentrumAddon) Operation {
 func OfAtomic(state v1alpha1.AtomicState) Kind { return atomicKinds[state] }
 
 var atomicKinds = map[v1alpha1.AtomicState]Kind{
-	v1alpha1.AtomicPending: Atomic, v1alpha1.AtomicRollingBack: RollingBack, v1alpha1.AtomicRemoving: Removing,
+	v1alpha1.AtomicPending:     Atomic,
+	v1alpha1.AtomicRollingBack: RollingBack,
+	v1alpha1.AtomicRemoving:    Removing,
 }
 
 func atomicOf(addon *v1alpha1.ZaentrumAddon) Operation {

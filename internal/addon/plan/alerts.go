@@ -88,8 +88,16 @@ func isOlderChart(version, than string) bool {
 }
 
 func chartDowngrade(from, to string) Entry {
-	return Entry{ID: v1alpha1.DifferenceVersionNotRaised, Place: PlaceAlert, Effect: effect.Effect{
-		Kind: effect.Warning, Alert: effect.AlertDowngrade, Confirm: true, From: from, To: to,
-		Message: "the chart is downgraded from " + from + " to " + to,
-	}}
+	return Entry{
+		ID:    v1alpha1.DifferenceVersionNotRaised,
+		Place: PlaceAlert,
+		Effect: effect.Effect{
+			Kind:    effect.Warning,
+			Alert:   effect.AlertDowngrade,
+			Confirm: true,
+			From:    from,
+			To:      to,
+			Message: "the chart is downgraded from " + from + " to " + to,
+		},
+	}
 }

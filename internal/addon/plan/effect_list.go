@@ -38,8 +38,12 @@ func DataEffectIDs() (ids []string) {
 
 func (m message) asEffect() effect.Effect {
 	e := effect.Effect{
-		Kind: cmp.Or(effectKinds[m.ID], effect.Other), Message: m.sentence, Subject: m.Path,
-		From: m.From, To: m.To, Widens: m.ID == v1alpha1.DetailAccessWidened,
+		Kind:    cmp.Or(effectKinds[m.ID], effect.Other),
+		Message: m.sentence,
+		Subject: m.Path,
+		From:    m.From,
+		To:      m.To,
+		Widens:  m.ID == v1alpha1.DetailAccessWidened,
 	}
 	if m.Object.Name != "" {
 		e.Subject = m.Object.String()

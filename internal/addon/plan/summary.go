@@ -70,7 +70,9 @@ func Summarize(p *v1alpha1.Plan) *Summary {
 	s := &Summary{AppVersion: AppVersion(p.AppImage, p.Chart.AppVersion), Rows: rows(p, stored)}
 	for _, m := range stored.in(v1alpha1.PlanValuesErrors) {
 		s.ValuesErrors = append(s.ValuesErrors, ValuesError{
-			Path: m.Path, Message: cmp.Or(m.Text, m.sentence), MissingSecret: m.Object.Name,
+			Path:            m.Path,
+			Message:         cmp.Or(m.Text, m.sentence),
+			MissingSecret:   m.Object.Name,
 			Missing:         m.ID == v1alpha1.DetailRequired || m.ID == v1alpha1.DetailEmpty,
 			PatternMismatch: m.Keyword == "pattern",
 			Withheld:        m.ID == v1alpha1.DetailTemplateWithheld,

@@ -66,7 +66,11 @@ func (a Apps) HostAliases(addon string) []any {
 // placeholder with the generated value.
 func (a Apps) AddOIDC(platform map[string]any, addon string) {
 	platform[values.OIDCKey] = map[string]any{
-		"issuer": a.OIDCIssuer(addon), "discoveryUrl": a.OIDCIssuer(addon) + "/.well-known/openid-configuration",
-		"clientID": addon, "clientSecret": SecretHash("placeholder"), "hostAliases": a.HostAliases(addon), "ca": a.CA,
+		"issuer":       a.OIDCIssuer(addon),
+		"discoveryUrl": a.OIDCIssuer(addon) + "/.well-known/openid-configuration",
+		"clientID":     addon,
+		"clientSecret": SecretHash("placeholder"),
+		"hostAliases":  a.HostAliases(addon),
+		"ca":           a.CA,
 	}
 }

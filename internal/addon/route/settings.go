@@ -46,7 +46,8 @@ var optionalSettings = []Setting{
 }
 
 var modeSetting = Setting{
-	Field: "mode", Label: "mode",
+	Field:     "mode",
+	Label:     "mode",
 	Text:      func(r *v1alpha1.Route) string { return strings.ToLower(string(r.Mode)) },
 	widens:    never,
 	copy:      func(to, from *v1alpha1.Route) { to.Mode = from.Mode },
@@ -54,14 +55,19 @@ var modeSetting = Setting{
 }
 
 var accessSetting = Setting{
-	Field: "access", Label: "access", Text: DescribeAccess,
-	widens: admitsMore, copy: copyAccess, intersect: intersectAccess,
+	Field:       "access",
+	Label:       "access",
+	Text:        DescribeAccess,
+	widens:      admitsMore,
+	copy:        copyAccess,
+	intersect:   intersectAccess,
 	annotations: []string{v1alpha1.ChartAnnotationAccess, v1alpha1.ChartAnnotationRoles},
 }
 
 var userHeaderSetting = Setting{
-	Field: "userHeader", Label: "user header",
-	Text: func(r *v1alpha1.Route) string { return strings.Join(additionalUserHeaders(r), " ") },
+	Field: "userHeader",
+	Label: "user header",
+	Text:  func(r *v1alpha1.Route) string { return strings.Join(additionalUserHeaders(r), " ") },
 	// Clients can set a header that zae no longer sets.
 	widens: func(from, to *v1alpha1.Route) bool {
 		return loses(additionalUserHeaders(from), additionalUserHeaders(to))
@@ -76,7 +82,8 @@ var userHeaderSetting = Setting{
 }
 
 var peersSetting = Setting{
-	Field: "peers", Label: "peers",
+	Field:     "peers",
+	Label:     "peers",
 	Text:      func(r *v1alpha1.Route) string { return strings.Join(FormatPeers(r.Peers), " ") },
 	widens:    func(from, to *v1alpha1.Route) bool { return gains(FormatPeers(from.Peers), FormatPeers(to.Peers)) },
 	copy:      func(to, from *v1alpha1.Route) { to.Peers = from.Peers },
@@ -97,7 +104,8 @@ var (
 
 func listSetting(field, label string, kind listKind, items func(*v1alpha1.Route) *[]string) Setting {
 	return Setting{
-		Field: field, Label: label,
+		Field:     field,
+		Label:     label,
 		Text:      func(r *v1alpha1.Route) string { return strings.Join(*items(r), " ") },
 		widens:    func(from, to *v1alpha1.Route) bool { return kind.widens(*items(from), *items(to)) },
 		copy:      func(to, from *v1alpha1.Route) { *items(to) = *items(from) },
@@ -108,7 +116,8 @@ func listSetting(field, label string, kind listKind, items func(*v1alpha1.Route)
 // switchSetting describes an opening that is on or off.
 func switchSetting(field, label, meaning string, on func(*v1alpha1.Route) *bool) Setting {
 	return Setting{
-		Field: field, Label: label,
+		Field: field,
+		Label: label,
 		Text: func(r *v1alpha1.Route) string {
 			if *on(r) {
 				return meaning

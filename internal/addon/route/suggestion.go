@@ -23,7 +23,10 @@ const maxSuggestionBytes = 4096
 var (
 	modes       = map[string]v1alpha1.RouteMode{"isolated": v1alpha1.RouteIsolated, "shared": v1alpha1.RouteShared}
 	accessRules = map[string]v1alpha1.Access{
-		"signedin": v1alpha1.AccessSignedIn, "signed-in": v1alpha1.AccessSignedIn, "roles": v1alpha1.AccessRoles, "public": v1alpha1.AccessPublic,
+		"signedin":  v1alpha1.AccessSignedIn,
+		"signed-in": v1alpha1.AccessSignedIn,
+		"roles":     v1alpha1.AccessRoles,
+		"public":    v1alpha1.AccessPublic,
 	}
 )
 

@@ -18,8 +18,16 @@ var (
 
 // connectionKeys maps the names of a chart's values to the keys of a service's connection.
 var connectionKeys = map[string]string{
-	"host": "host", "hostname": "host", "port": "port", "user": "username", "username": "username", "password": "password",
-	"pass": "password", "database": "database", "dbname": "database", "name": "database",
+	"host":     "host",
+	"hostname": "host",
+	"port":     "port",
+	"user":     "username",
+	"username": "username",
+	"password": "password",
+	"pass":     "password",
+	"database": "database",
+	"dbname":   "database",
+	"name":     "database",
 }
 
 func isDatabaseURL(path []string) bool { return databaseURL().MatchString(withinChart(path)) }

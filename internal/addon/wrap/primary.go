@@ -49,14 +49,19 @@ func (o outcome) endpoints() (all []endpoint) {
 			continue
 		}
 		for index, port := range at[[]any](service.Tree, "spec", "ports") {
-			all = append(all, endpoint{service: service, portIndex: index, workload: servers[i].name(), rank: []int{
-				oneIf(service.ID() != o.primaryID()),
-				oneIf(servers[i].database() != ""),
-				oneIf(auxiliaryName().MatchString(service.ID().Name)),
-				oneIf(chartDepth(service) != 1),
-				oneIf(!servesHTTP(port)),
-				len(service.ID().Name),
-			}})
+			all = append(all, endpoint{
+				service:   service,
+				portIndex: index,
+				workload:  servers[i].name(),
+				rank: []int{
+					oneIf(service.ID() != o.primaryID()),
+					oneIf(servers[i].database() != ""),
+					oneIf(auxiliaryName().MatchString(service.ID().Name)),
+					oneIf(chartDepth(service) != 1),
+					oneIf(!servesHTTP(port)),
+					len(service.ID().Name),
+				},
+			})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b endpoint) int { return slices.Compare(a.rank, b.rank) })

@@ -70,12 +70,16 @@ func New(ctx context.Context, o Options, own map[string]any) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	w := &wrapper{Options: o, key: o.Upstream.Name, files: files{
-		chartFile:         newMetadata(o.Name, o.Upstream),
-		valuesFile:        defaults,
-		chart.IgnoreFile:  []byte(".git/\n.DS_Store\n._*\n/" + o.Name + "-*.tgz\n"), // with /*.tgz, Helm on Windows hides charts/ too
-		o.Upstream.file(): o.Upstream.Archive.Bytes,
-	}}
+	w := &wrapper{
+		Options: o,
+		key:     o.Upstream.Name,
+		files: files{
+			chartFile:         newMetadata(o.Name, o.Upstream),
+			valuesFile:        defaults,
+			chart.IgnoreFile:  []byte(".git/\n.DS_Store\n._*\n/" + o.Name + "-*.tgz\n"), // with /*.tgz, Helm on Windows hides charts/ too
+			o.Upstream.file(): o.Upstream.Archive.Bytes,
+		},
+	}
 	result, err := w.derive(ctx)
 	if err != nil {
 		return nil, err

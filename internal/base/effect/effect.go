@@ -84,9 +84,15 @@ func Sort(effects []Effect) { slices.SortStableFunc(effects, Compare) }
 func Sanitize(effects []Effect, clean func(string) string) (out []Effect) {
 	for _, e := range effects {
 		cleaned := Effect{
-			Kind: Kind(clean(string(e.Kind))), Message: clean(e.Message), Subject: clean(e.Subject),
-			From: clean(e.From), To: clean(e.To), Widens: e.Widens, Hint: clean(e.Hint),
-			Alert: clean(e.Alert), Confirm: e.Confirm,
+			Kind:    Kind(clean(string(e.Kind))),
+			Message: clean(e.Message),
+			Subject: clean(e.Subject),
+			From:    clean(e.From),
+			To:      clean(e.To),
+			Widens:  e.Widens,
+			Hint:    clean(e.Hint),
+			Alert:   clean(e.Alert),
+			Confirm: e.Confirm,
 		}
 		for _, consumer := range e.UsedBy {
 			cleaned.UsedBy = append(cleaned.UsedBy, clean(consumer))

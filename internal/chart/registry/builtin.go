@@ -75,7 +75,8 @@ func (f *Fetcher) fetchWithoutRegistry(req request) (*chart.Archive, outcome, er
 			} else if chart.IsBuiltin(req.ref.String()) {
 				hint = "this release of zae does not include that chart; see: zae addon search"
 			}
-			return nil, failed, fault.New(fault.ChartMissing, "chart %s is not stored in the cluster", req).WithHint("%s", hint)
+			return nil, failed, fault.New(fault.ChartMissing, "chart %s is not stored in the cluster", req).
+				WithHint("%s", hint)
 		}
 		data = builtin.archive
 	}

@@ -54,7 +54,8 @@ func (f *Fetcher) Catalog(ctx context.Context, repository, name string) (*Catalo
 		err = c.readIndex(ctx, f)
 		c.Versions = chart.SortParsed(c.tags, semver.NewVersion) // like Helm, accept 1.2 in an index but not as a tag
 	default:
-		err = fault.New(fault.Invalid, "chart %s is an archive URL and has no other versions", ref).WithHint("use the URL of another archive")
+		err = fault.New(fault.Invalid, "chart %s is an archive URL and has no other versions", ref).
+			WithHint("use the URL of another archive")
 	}
 	if err != nil {
 		flt, _ := f.explain(c.chart, err)
@@ -80,7 +81,8 @@ func (c *Catalog) readIndex(ctx context.Context, f *Fetcher) error {
 		c.tags, c.index[entry.Version] = append(c.tags, entry.Version), source
 	}
 	if len(c.tags) == 0 {
-		return fault.New(fault.ChartMissing, "chart %s not found", c.chart).WithHint("check the chart name and the repository URL")
+		return fault.New(fault.ChartMissing, "chart %s not found", c.chart).
+			WithHint("check the chart name and the repository URL")
 	}
 	return nil
 }
@@ -140,7 +142,8 @@ func (c *Catalog) match(version string) (string, error) {
 		return version, nil
 	}
 	if c.Truncated {
-		return "", fault.New(fault.Chart, "chart %s has too many tags to find the newest version", c.chart).WithHint("specify an exact version")
+		return "", fault.New(fault.Chart, "chart %s has too many tags to find the newest version", c.chart).
+			WithHint("specify an exact version")
 	}
 	if constraint, err := semver.NewConstraint(version); err == nil {
 		for _, text := range c.Versions {
@@ -156,5 +159,6 @@ func (c *Catalog) match(version string) (string, error) {
 	if len(c.Versions) > 0 {
 		problem += "; available: " + fault.JoinFirst(c.Versions)
 	}
-	return "", fault.New(fault.ChartMissing, "chart %s: %s", c.chart, problem).WithHint("specify an exact version; a range such as >=0.0.0-0 includes prereleases")
+	return "", fault.New(fault.ChartMissing, "chart %s: %s", c.chart, problem).
+		WithHint("specify an exact version; a range such as >=0.0.0-0 includes prereleases")
 }

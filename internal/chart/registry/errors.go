@@ -37,10 +37,12 @@ func (f *Fetcher) explain(req request, err error) (flt *fault.Fault, outage bool
 		return own, own.Code == fault.Registry
 	}
 	if refused, ok := errors.AsType[*refusal](err); ok {
-		return fault.New(fault.Chart, "%s: %s", req.subject(), refused).WithHint("%s", refused.hint).WithCause(err), refused.oversized
+		return fault.New(fault.Chart, "%s: %s", req.subject(), refused).
+			WithHint("%s", refused.hint).WithCause(err), refused.oversized
 	}
 	if proxy, ok := errors.AsType[*proxyError](err); ok {
-		return registryFault(req, "cannot be reached: %s", proxy).WithHint("%s", proxy.hint(f.transport.userProxy)).WithCause(err), isTransient(proxy.status)
+		return registryFault(req, "cannot be reached: %s", proxy).
+			WithHint("%s", proxy.hint(f.transport.userProxy)).WithCause(err), isTransient(proxy.status)
 	}
 	status := statusOf(err)
 	flt = registryFault(req, "returned status %d", status)

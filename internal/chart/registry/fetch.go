@@ -251,7 +251,8 @@ func newRequest(src v1alpha1.ChartSource) (request, error) {
 	req := request{ref: ref, digest: src.Digest}
 	if ref.Scheme == chart.SchemeOCI {
 		if ref.Tag != "" {
-			return request{}, fault.New(fault.Invalid, "chart %s has a tag in its reference", ref).WithHint("move the tag to the version field")
+			return request{}, fault.New(fault.Invalid, "chart %s has a tag in its reference", ref).
+				WithHint("move the tag to the version field")
 		}
 		if src.Version == "" {
 			return request{}, chart.NeedsVersion(ref)

@@ -39,7 +39,8 @@ func (f *Fetcher) fetchHTTPS(ctx context.Context, src request, known []record) (
 		return result{}, err
 	}
 	if len(body) == 0 {
-		return result{}, fault.New(fault.Chart, "chart %s: the archive is empty", src).WithHint("check that the URL points to a chart archive")
+		return result{}, fault.New(fault.Chart, "chart %s: the archive is empty", src).
+			WithHint("check that the URL points to a chart archive")
 	}
 	rec := record{
 		Archive:      chart.DigestOf(body),

@@ -89,7 +89,8 @@ func (f *Fetcher) pullOCI(ctx context.Context, req request, known []record, repo
 		return result{}, err
 	}
 	if sum := chart.DigestOf(data); sum != rec.Archive {
-		return result{}, registryFault(req, "sent an archive that does not match its manifest").WithHint("push the chart again")
+		return result{}, registryFault(req, "sent an archive that does not match its manifest").
+			WithHint("push the chart again")
 	}
 	f.cache.store.putBlob(rec.Archive, data)
 	return result{data, rec, downloaded}, nil
@@ -102,7 +103,8 @@ func chartLayers(ctx context.Context, req request, puller *remote.Puller, repo n
 		Layers, Manifests []v1.Descriptor
 	}
 	if err := json.Unmarshal(manifest, &m); err != nil {
-		return nil, fault.New(fault.Chart, "chart %s: invalid OCI manifest", req).WithHint("push the chart again").WithCause(err)
+		return nil, fault.New(fault.Chart, "chart %s: invalid OCI manifest", req).
+			WithHint("push the chart again").WithCause(err)
 	}
 	found := slices.DeleteFunc(m.Layers, func(l v1.Descriptor) bool {
 		return l.MediaType != chartMediaType && (l.MediaType != legacyMediaType || m.Config.MediaType != configMediaType)
@@ -138,7 +140,8 @@ func singleLayer(req request, found []v1.Descriptor) (v1.Descriptor, error) {
 	case found[0].Digest.Algorithm != "sha256":
 		return v1.Descriptor{}, notAChart(req, "uses a digest algorithm other than sha256")
 	case found[0].Size > maxResponse:
-		return v1.Descriptor{}, fault.New(fault.Chart, "chart %s: %s", req, chart.ArchiveTooLarge(int(found[0].Size))).WithHint(chart.HintSize)
+		return v1.Descriptor{}, fault.New(fault.Chart, "chart %s: %s", req, chart.ArchiveTooLarge(int(found[0].Size))).
+			WithHint(chart.HintSize)
 	}
 	return found[0], nil
 }

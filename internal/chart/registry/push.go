@@ -171,9 +171,11 @@ func newArtifact(a *chart.Archive) (*artifact, error) {
 		return nil, err
 	}
 	out.manifest, err = json.Marshal(v1.Manifest{
-		SchemaVersion: 2, MediaType: types.OCIManifestSchema1, Annotations: ociAnnotations(meta),
-		Config: v1.Descriptor{MediaType: configMediaType, Size: size, Digest: hash},
-		Layers: []v1.Descriptor{{MediaType: chartMediaType, Size: int64(len(a.Bytes)), Digest: digest}},
+		SchemaVersion: 2,
+		MediaType:     types.OCIManifestSchema1,
+		Annotations:   ociAnnotations(meta),
+		Config:        v1.Descriptor{MediaType: configMediaType, Size: size, Digest: hash},
+		Layers:        []v1.Descriptor{{MediaType: chartMediaType, Size: int64(len(a.Bytes)), Digest: digest}},
 	})
 	return out, err
 }

@@ -132,5 +132,6 @@ func (f *Fetcher) findEntry(ctx context.Context, req request) (indexEntry, error
 	if available = chart.SortVersions(available); len(available) > 0 {
 		return indexEntry{}, fault.New(fault.ChartMissing, "chart %s: version not found; available: %s", req, fault.JoinFirst(available))
 	}
-	return indexEntry{}, fault.New(fault.ChartMissing, "chart %s not found", req).WithHint("check the chart name and the repository URL")
+	return indexEntry{}, fault.New(fault.ChartMissing, "chart %s not found", req).
+		WithHint("check the chart name and the repository URL")
 }

@@ -23,8 +23,12 @@ type Stats struct {
 func (f *Fetcher) Stats() Stats {
 	count := &f.stats.fetches
 	s := Stats{
-		Cached: count[cached].Load(), Revalidated: count[revalidated].Load(), Downloaded: count[downloaded].Load(),
-		Stale: count[stale].Load(), Failed: count[failed].Load(), DownloadedBytes: f.stats.downloadedBytes.Load(),
+		Cached:          count[cached].Load(),
+		Revalidated:     count[revalidated].Load(),
+		Downloaded:      count[downloaded].Load(),
+		Stale:           count[stale].Load(),
+		Failed:          count[failed].Load(),
+		DownloadedBytes: f.stats.downloadedBytes.Load(),
 	}
 	s.Archives, s.Bytes, s.Evicted = f.cache.store.usage()
 	return s

@@ -82,15 +82,20 @@ func (f *Fetcher) verify(ctx context.Context, rule *trust.Rule, req request, a *
 	}
 	var signer v1alpha1.ChartSignature
 	var problems []string
-	search := &signatureSearch{f: f, rule: rule, archive: a.Digest, accept: func(s trust.Signature) bool {
-		var err error
-		if signer, err = rule.Verify(s); err == nil {
-			f.cache.putSignature(key, s)
-		} else if !errors.Is(err, trust.ErrAttestation) {
-			problems = append(problems, err.Error())
-		}
-		return err == nil
-	}}
+	search := &signatureSearch{
+		f:       f,
+		rule:    rule,
+		archive: a.Digest,
+		accept: func(s trust.Signature) bool {
+			var err error
+			if signer, err = rule.Verify(s); err == nil {
+				f.cache.putSignature(key, s)
+			} else if !errors.Is(err, trust.ErrAttestation) {
+				problems = append(problems, err.Error())
+			}
+			return err == nil
+		},
+	}
 	if search.run(ctx, req) {
 		return signer
 	}

@@ -169,8 +169,15 @@ func (o *addOptions) prepare(ctx context.Context, ch *change, src v1alpha1.Chart
 		return nil, err
 	}
 	body := &apitype.CreateRequest{
-		Name: o.name, Chart: src.Ref, Version: src.Version, Digest: src.Digest, Repo: o.chart.repo, Adopt: o.adopt,
-		Values: ch.values.Merged, SecretValues: ch.values.Secrets, SecretRefs: ch.values.Refs,
+		Name:         o.name,
+		Chart:        src.Ref,
+		Version:      src.Version,
+		Digest:       src.Digest,
+		Repo:         o.chart.repo,
+		Adopt:        o.adopt,
+		Values:       ch.values.Merged,
+		SecretValues: ch.values.Secrets,
+		SecretRefs:   ch.values.Refs,
 	}
 	if !ch.wasInstalled() {
 		ch.kind = kindAdd
@@ -178,7 +185,8 @@ func (o *addOptions) prepare(ctx context.Context, ch *change, src v1alpha1.Chart
 		return body, o.completeNew(ctx, ch, body)
 	}
 	if len(ch.values.Unset) > 0 {
-		return nil, fault.New(fault.Usage, "--unset applies only to kept values, and %s is installed", ch.name).WithHint("omit it, because add replaces all plain values")
+		return nil, fault.New(fault.Usage, "--unset applies only to kept values, and %s is installed", ch.name).
+			WithHint("omit it, because add replaces all plain values")
 	}
 	ch.kind = kindReplace
 	body.Route, err = ch.inheritRoute(ctx, &o.route, apitype.PreviewRequest{Create: body})

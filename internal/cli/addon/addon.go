@@ -111,7 +111,8 @@ func (f *changeFlags) registerIncludePending(flags *pflag.FlagSet) {
 func (f *changeFlags) check() error {
 	if f.atomic {
 		if f.planOnly {
-			return fault.New(fault.Usage, "--plan-only and --atomic are mutually exclusive").WithHint("pass --atomic to zae addon install instead")
+			return fault.New(fault.Usage, "--plan-only and --atomic are mutually exclusive").
+				WithHint("pass --atomic to zae addon install instead")
 		}
 		f.wait = true
 		if !f.timeoutFlag.Changed {
@@ -119,7 +120,8 @@ func (f *changeFlags) check() error {
 		}
 	}
 	if f.planOnly && f.wait {
-		return fault.New(fault.Usage, "--plan-only and --wait are mutually exclusive").WithHint("pass --wait to zae addon install instead")
+		return fault.New(fault.Usage, "--plan-only and --wait are mutually exclusive").
+			WithHint("pass --wait to zae addon install instead")
 	}
 	return cmdutil.CheckTimeout(f.timeout)
 }

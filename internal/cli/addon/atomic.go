@@ -273,7 +273,8 @@ func (f *atomicFollower) failure(err error) error {
 	case err == nil && f.last.Phase == v1alpha1.PhaseReady:
 		return failed(ui.EndReverted, "it was rolled back because --atomic is set")
 	case err == nil, rollbackTimedOut:
-		return failed(ui.EndLeft, "--atomic restored the previous spec, but %s is %s: %s", ch.name, f.last.Phase, f.last.Message).WithHint(check, ch.name)
+		return failed(ui.EndLeft, "--atomic restored the previous spec, but %s is %s: %s", ch.name, f.last.Phase, f.last.Message).
+			WithHint(check, ch.name)
 	case code == fault.Conflict && (state == v1alpha1.AtomicRollingBack || state == v1alpha1.AtomicRolledBack):
 		// A change that waited for this install starts before the restored revision is Ready.
 		return failed(ui.EndReverted, "it was rolled back because --atomic is set, and another change followed")

@@ -26,8 +26,11 @@ func (ch *change) prepareFallback(ctx context.Context) error {
 	specIsDeployed := !before.Suspended && before.PlanCurrent() && before.Phase != v1alpha1.PhaseFailed
 	if specIsDeployed {
 		ch.deployed = &apitype.Install{
-			Revision: cmp.Or(ch.deployed, &apitype.Install{}).Revision,
-			Chart:    *before.LastAppliedChart, Values: before.Values, SecretRefs: before.SecretRefs, ValuesFrom: before.ValuesFrom,
+			Revision:   cmp.Or(ch.deployed, &apitype.Install{}).Revision,
+			Chart:      *before.LastAppliedChart,
+			Values:     before.Values,
+			SecretRefs: before.SecretRefs,
+			ValuesFrom: before.ValuesFrom,
 		}
 	}
 	if deployed := ch.deployedRevision(ctx); deployed == nil || deployed.ValuesLeftOut {
@@ -77,8 +80,12 @@ func (ch *change) rollBackFailed(ctx context.Context) error {
 	ch.a.Err.Printf("%s did not become Ready; rolling back to %s\n", ch.name, cmp.Or(ch.deployed.Chart.Version, "the previous chart"))
 	ch.noteDataKept(&now.Doc, ch.planned.DesiredVersion, ch.before.DeployedVersion, ch.deployed.Revision)
 	rollback := &change{
-		a: ch.a, c: ch.c, name: ch.name, before: &now.Doc, values: &valueflags.Values{},
-		flags: changeFlags{yes: true, timeout: ch.flags.timeout, output: ch.flags.output},
+		a:      ch.a,
+		c:      ch.c,
+		name:   ch.name,
+		before: &now.Doc,
+		values: &valueflags.Values{},
+		flags:  changeFlags{yes: true, timeout: ch.flags.timeout, output: ch.flags.output},
 	}
 	patch := revisionPatch(rollback.before, *ch.deployed)
 	if now.Doc.Supports(apitype.FeatureRollback) {

@@ -53,8 +53,11 @@ func rollBackWithData(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, n
 		}
 	}
 	return addonbackup.Restore(ctx, a, &addonbackup.RestoreOptions{
-		Flags: addonbackup.Flags{Timeout: o.timeout, Output: o.output}, Yes: o.yes, DryRun: o.dryRun, WaitReady: waitRestored,
-		Request: apitype.RestoreRequest{Addon: name, Revision: revision},
+		Flags:     addonbackup.Flags{Timeout: o.timeout, Output: o.output},
+		Yes:       o.yes,
+		DryRun:    o.dryRun,
+		WaitReady: waitRestored,
+		Request:   apitype.RestoreRequest{Addon: name, Revision: revision},
 	})
 }
 

@@ -35,7 +35,8 @@ func (f chartFlags) source() (v1alpha1.ChartSource, error) {
 	unresolved := v1alpha1.ChartSource{Ref: f.ref, Version: f.version, Digest: f.digest}
 	if f.repo != "" {
 		if strings.ContainsAny(f.ref, "/:") {
-			return unresolved, fault.New(fault.Usage, "with --repo, specify a chart name, not a reference").WithHint("pass only the chart's name, or omit --repo")
+			return unresolved, fault.New(fault.Usage, "with --repo, specify a chart name, not a reference").
+				WithHint("pass only the chart's name, or omit --repo")
 		}
 		return unresolved, nil
 	}

@@ -71,7 +71,8 @@ func newEdit(ch *change, editor, resume string) (*edit, error) {
 	}
 	dir, err := os.MkdirTemp(ch.a.Env("TMPDIR"), "zae-values-") // mode 0700
 	if err != nil {
-		return nil, fault.New(fault.Usage, "cannot create a temporary file").WithCause(err).WithHint("set TMPDIR to a writable directory")
+		return nil, fault.New(fault.Usage, "cannot create a temporary file").WithCause(err).
+			WithHint("set TMPDIR to a writable directory")
 	}
 	e.file = filepath.Join(dir, ch.name+".yaml")
 	e.temporary = true

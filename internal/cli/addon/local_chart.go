@@ -46,7 +46,8 @@ func (f *chartFlags) readLocal(a *cmdutil.App, inputs *valueflags.Flags) error {
 	}
 	switch {
 	case f.version != "" && f.version != src.Version:
-		return fault.New(fault.Usage, "chart %s has version %s", f.ref, src.Version).WithHint("omit --version for a local chart")
+		return fault.New(fault.Usage, "chart %s has version %s", f.ref, src.Version).
+			WithHint("omit --version for a local chart")
 	case f.digest != "" && f.digest != src.Digest:
 		return fault.New(fault.Digest, "chart %s: digest mismatch: expected %s, got %s", f.ref, f.digest, src.Digest)
 	}

@@ -226,7 +226,8 @@ func (ch *change) previewChart(ctx context.Context, req apitype.PreviewRequest) 
 }
 
 func (ch *change) withPreviewTimeout(ctx context.Context) (context.Context, context.CancelFunc) {
-	timeout := fault.New(fault.NotReady, "addon %s has no preview after %s", ch.name, ch.flags.timeout).WithHint("to check the operator: zae check")
+	timeout := fault.New(fault.NotReady, "addon %s has no preview after %s", ch.name, ch.flags.timeout).
+		WithHint("to check the operator: zae check")
 	return context.WithTimeoutCause(ctx, ch.flags.timeout, timeout)
 }
 

@@ -113,7 +113,8 @@ func (ch *change) planOwnService(ctx context.Context, kind string, spec map[stri
 	others := slices.DeleteFunc(got.Doc.Status.UsedBy, func(user string) bool { return user == "addon/"+ch.name })
 	switch {
 	case got.Doc.Status.Phase == servicesv1.PhaseDeleting:
-		return nil, fault.New(fault.Deleting, "service %s is being deleted", ref).WithHint("retry after the deletion finishes")
+		return nil, fault.New(fault.Deleting, "service %s is being deleted", ref).
+			WithHint("retry after the deletion finishes")
 	case len(others) > 0:
 		return nil, fault.New(fault.NameTaken, "service %s is used by %s", ref, fault.JoinFirst(others)).WithHint(bind)
 	}

@@ -94,7 +94,8 @@ func pendingChange(doc *apitype.AddonChart) *apitype.PendingChange {
 		return nil
 	}
 	return &apitype.PendingChange{
-		Changes: []string{apitype.PendingChart}, Summary: "chart " + cmp.Or(doc.Chart.Version, chart.DisplayRef(doc.Chart.Ref)),
+		Changes:     []string{apitype.PendingChart},
+		Summary:     "chart " + cmp.Or(doc.Chart.Version, chart.DisplayRef(doc.Chart.Ref)),
 		Installable: doc.Phase == v1alpha1.PhasePlanned,
 	}
 }

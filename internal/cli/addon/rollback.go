@@ -51,7 +51,8 @@ The operator keeps the last 10 revisions: list them with zae addon history and s
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if cmd.Flags().Changed("to") && o.to < 1 {
-			return fault.New(fault.Usage, "--to must be at least 1").WithHint("to list revisions: zae addon rollback %s --list", display.Printable(args[0]))
+			return fault.New(fault.Usage, "--to must be at least 1").
+				WithHint("to list revisions: zae addon rollback %s --list", display.Printable(args[0]))
 		}
 		usesPositions := o.to != 0 || o.list
 		if cmd.Flags().Changed("revision") && (o.revision < 1 || usesPositions) {
@@ -294,8 +295,12 @@ func (ch *change) rollbackFromHistory(revision apitype.Install) *apitype.Rollbac
 // revisionPatch returns the patch that turns now into a revision and suspends the addon for planning.
 func revisionPatch(now *apitype.AddonChart, revision apitype.Install) apitype.PatchRequest {
 	return restorePatch(now, &apitype.AddonChart{
-		Chart: apitype.Chart(revision.Chart), Suspended: true, Adopt: now.Adopt,
-		Values: revision.Values, SecretRefs: revision.SecretRefs, ValuesFrom: revision.ValuesFrom,
+		Chart:      apitype.Chart(revision.Chart),
+		Suspended:  true,
+		Adopt:      now.Adopt,
+		Values:     revision.Values,
+		SecretRefs: revision.SecretRefs,
+		ValuesFrom: revision.ValuesFrom,
 	})
 }
 

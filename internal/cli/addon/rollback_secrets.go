@@ -16,7 +16,8 @@ func (ch *change) checkKeepSecrets() error {
 	if ch.before.Supports(apitype.FeatureCarryOver) {
 		return nil
 	}
-	return fault.New(fault.Unavailable, "this server does not support --keep-secrets").WithHint("upgrade zae on the cluster, or omit the flag")
+	return fault.New(fault.Unavailable, "this server does not support --keep-secrets").
+		WithHint("upgrade zae on the cluster, or omit the flag")
 }
 
 // offerCurrentSecrets asks whether to keep the current secrets, if the rollback would change one. If so, it replaces the

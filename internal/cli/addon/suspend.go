@@ -25,8 +25,10 @@ type stateChange struct {
 
 func newSuspend(a *cmdutil.App) *cobra.Command {
 	return stateChange{
-		check: checkSuspend, send: (*client.Client).Suspend,
-		done: "is suspended; its workloads keep running", fallback: "set spec.suspend with kubectl",
+		check:    checkSuspend,
+		send:     (*client.Client).Suspend,
+		done:     "is suspended; its workloads keep running",
+		fallback: "set spec.suspend with kubectl",
 	}.command(a, &cobra.Command{
 		Use:        "suspend NAME",
 		SuggestFor: []string{"pause"},
@@ -39,8 +41,10 @@ operator applies nothing and corrects no drift until you run zae addon resume.`,
 
 func newResume(a *cmdutil.App) *cobra.Command {
 	return stateChange{
-		check: checkResume, send: (*client.Client).Resume,
-		done: "is resumed", fallback: "review and install its plan with zae addon install",
+		check:    checkResume,
+		send:     (*client.Client).Resume,
+		done:     "is resumed",
+		fallback: "review and install its plan with zae addon install",
 	}.command(a, &cobra.Command{
 		Use:        "resume NAME",
 		SuggestFor: []string{"unsuspend"},
@@ -53,8 +57,11 @@ pending change, use zae addon install or zae addon discard instead.`,
 
 func newDiscard(a *cmdutil.App) *cobra.Command {
 	return stateChange{
-		check: checkDiscard, send: (*client.Client).Discard, confirms: true,
-		done: "is back at its deployed revision; the pending change was discarded", fallback: "restore the deployed version and values with zae addon upgrade",
+		check:    checkDiscard,
+		send:     (*client.Client).Discard,
+		confirms: true,
+		done:     "is back at its deployed revision; the pending change was discarded",
+		fallback: "restore the deployed version and values with zae addon upgrade",
 	}.command(a, &cobra.Command{
 		Use:        "discard NAME",
 		SuggestFor: []string{"cancel", "abort"},
@@ -91,7 +98,8 @@ func (s stateChange) run(ctx context.Context, ch *change, verb string) error {
 	result, err := s.apply(ctx, ch)
 	switch {
 	case fault.CodeOf(err) == fault.NotFound: // the addon exists, so the server lacks the endpoint
-		return fault.New(fault.Unavailable, "this server does not support %s", verb).WithCause(err).WithHint("%s", s.fallback)
+		return fault.New(fault.Unavailable, "this server does not support %s", verb).WithCause(err).
+			WithHint("%s", s.fallback)
 	case err != nil:
 		return err
 	case ch.flags.output != "":

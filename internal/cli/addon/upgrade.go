@@ -116,7 +116,8 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 		return err
 	}
 	if o.chart.repo == "" && cmdutil.IsCatalogName(o.chart.ref) && cmdutil.IsChartDirectory(o.chart.ref) {
-		return fault.New(fault.Usage, "a local chart's path must start with ./").WithHint("pass %s", ui.CommandLine("--chart", "./"+o.chart.ref))
+		return fault.New(fault.Usage, "a local chart's path must start with ./").
+			WithHint("pass %s", ui.CommandLine("--chart", "./"+o.chart.ref))
 	}
 	if o.chart.ref != "" { // validate before sending anything
 		if _, err := o.chart.source(); err != nil {
@@ -205,7 +206,10 @@ func (o *upgradeOptions) replacedParts(doc *apitype.AddonChart) (parts []string)
 // patch builds the request. It always suspends the addon, so that the change is planned first.
 func (o *upgradeOptions) patch(ch *change) (apitype.PatchRequest, error) {
 	patch := apitype.PatchRequest{
-		SecretValues: ch.values.Secrets, SecretRefs: ch.values.Refs, ClearSecrets: ch.values.Clear, Suspend: new(true),
+		SecretValues: ch.values.Secrets,
+		SecretRefs:   ch.values.Refs,
+		ClearSecrets: ch.values.Clear,
+		Suspend:      new(true),
 	}
 	if o.adopt != "" {
 		patch.Adopt = &o.adopt

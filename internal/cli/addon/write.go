@@ -44,10 +44,19 @@ func (ch *change) create(ctx context.Context, body apitype.CreateRequest) error 
 		generation = ch.before.Generation
 	}
 	body.Generation = &generation
-	ch.sent = sentWrite{base: ch.before, patch: apitype.PatchRequest{
-		Repo: body.Repo, Chart: &body.Chart, Version: &body.Version, Digest: &body.Digest, Values: &body.Values, SecretValues: body.SecretValues, SecretRefs: body.SecretRefs,
-		Route: body.Route,
-	}}
+	ch.sent = sentWrite{
+		base: ch.before,
+		patch: apitype.PatchRequest{
+			Repo:         body.Repo,
+			Chart:        &body.Chart,
+			Version:      &body.Version,
+			Digest:       &body.Digest,
+			Values:       &body.Values,
+			SecretValues: body.SecretValues,
+			SecretRefs:   body.SecretRefs,
+			Route:        body.Route,
+		},
+	}
 	err := ch.write(ctx, func(ctx context.Context) (*client.Response[apitype.WriteAnswer], error) {
 		return ch.c.Create(ctx, body)
 	})

@@ -144,7 +144,8 @@ func (r *restorer) candidates(ctx context.Context) ([]*bulkRestore, error) {
 	}
 	slices.SortStableFunc(all, func(a, b *bulkRestore) int { return b.backup.Time.Compare(a.backup.Time.Time) })
 	if len(all) == 0 {
-		return nil, fault.New(fault.NotFound, "the repository has no backups to restore").WithHint("check addonBackups.repository and --origin")
+		return nil, fault.New(fault.NotFound, "the repository has no backups to restore").
+			WithHint("check addonBackups.repository and --origin")
 	}
 	return all, nil
 }

@@ -54,7 +54,8 @@ image needs the program sleep.`,
 func execArgs(cmd *cobra.Command, args []string) error {
 	dash := cmd.ArgsLenAtDash()
 	if dash < 0 || dash == len(args) {
-		return fault.New(fault.Usage, "COMMAND is missing").WithHint("put it after two hyphens: zae addon exec NAME -- COMMAND")
+		return fault.New(fault.Usage, "COMMAND is missing").
+			WithHint("put it after two hyphens: zae addon exec NAME -- COMMAND")
 	}
 	if err := nameAndOptional("COMPONENT")(cmd, args[:dash]); err != nil {
 		return err
@@ -67,7 +68,8 @@ func runExec(ctx context.Context, a *cmdutil.App, names, command []string, o *ex
 		return err
 	}
 	if o.tty && !ui.IsTerminal(a.Process.Stdin) {
-		return fault.New(fault.Usage, "--tty needs a terminal on stdin").WithHint("to pass a file or a pipe, use only --stdin")
+		return fault.New(fault.Usage, "--tty needs a terminal on stdin").
+			WithHint("to pass a file or a pipe, use only --stdin")
 	}
 	config, _, err := o.kube.Load(a)
 	if err != nil {

@@ -83,7 +83,8 @@ func (c *component) container(name string) (corev1.Container, error) {
 		}
 		names = append(names, container.Name)
 	}
-	return corev1.Container{}, fault.New(fault.Usage, "%s has no container %s", c.deployment.Name, name).WithHint("pass --container with one of: %s", fault.JoinFirst(names))
+	return corev1.Container{}, fault.New(fault.Usage, "%s has no container %s", c.deployment.Name, name).
+		WithHint("pass --container with one of: %s", fault.JoinFirst(names))
 }
 
 // runningPod returns nil if the container is down in every pod, or is likely to crash again during the command.
@@ -103,10 +104,15 @@ func (c *component) runningPod(container string) *corev1.Pod {
 func (c *component) podCopy(container corev1.Container, image string) *corev1.Pod {
 	seconds := int64(copyLifetime.Seconds())
 	template := c.deployment.Spec.Template.DeepCopy()
-	pod := &corev1.Pod{Spec: template.Spec, ObjectMeta: metav1.ObjectMeta{
-		Namespace: c.deployment.Namespace, Name: c.deployment.Name + "-exec-" + strings.ToLower(rand.Text()[:8]), Labels: map[string]string{},
-		OwnerReferences: []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "Deployment", Name: c.deployment.Name, UID: c.deployment.UID}},
-	}}
+	pod := &corev1.Pod{
+		Spec: template.Spec,
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace:       c.deployment.Namespace,
+			Name:            c.deployment.Name + "-exec-" + strings.ToLower(rand.Text()[:8]),
+			Labels:          map[string]string{},
+			OwnerReferences: []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "Deployment", Name: c.deployment.Name, UID: c.deployment.UID}},
+		},
+	}
 	for _, key := range []string{v1alpha1.LabelAddon, v1alpha1.LabelVPN} { // zae's NetworkPolicies select by these
 		if value, ok := template.Labels[key]; ok {
 			pod.Labels[key] = value
@@ -114,10 +120,16 @@ func (c *component) podCopy(container corev1.Container, image string) *corev1.Po
 	}
 	spec := &pod.Spec
 	spec.InitContainers, spec.Containers = nil, []corev1.Container{{
-		Name: container.Name, Image: cmp.Or(image, container.Image), ImagePullPolicy: container.ImagePullPolicy,
-		Command: []string{"sleep", strconv.FormatInt(seconds, 10)}, WorkingDir: container.WorkingDir,
-		Env: container.Env, EnvFrom: container.EnvFrom, VolumeMounts: container.VolumeMounts,
-		Resources: container.Resources, SecurityContext: container.SecurityContext,
+		Name:            container.Name,
+		Image:           cmp.Or(image, container.Image),
+		ImagePullPolicy: container.ImagePullPolicy,
+		Command:         []string{"sleep", strconv.FormatInt(seconds, 10)},
+		WorkingDir:      container.WorkingDir,
+		Env:             container.Env,
+		EnvFrom:         container.EnvFrom,
+		VolumeMounts:    container.VolumeMounts,
+		Resources:       container.Resources,
+		SecurityContext: container.SecurityContext,
 	}}
 	spec.RestartPolicy, spec.ActiveDeadlineSeconds, spec.TerminationGracePeriodSeconds = corev1.RestartPolicyNever, &seconds, new(int64(1))
 	// Nothing sets this condition, so no Service sends requests to the pod.

@@ -213,8 +213,13 @@ type removalPreview struct {
 func (l *removal) printDryRun(a *cmdutil.App, f cmdutil.Format, name string, table func()) error {
 	deleted, kept := l.claims()
 	doc := removalPreview{
-		Name: name, DryRun: true, Incomplete: l.Incomplete && l.LosesVolumes, DeletedServices: l.DeletedServices,
-		Objects: append([]v1alpha1.ObjectRef{}, slices.Concat(deleted, l.Objects)...), KeptData: kept, KeptServices: l.Services,
+		Name:            name,
+		DryRun:          true,
+		Incomplete:      l.Incomplete && l.LosesVolumes,
+		DeletedServices: l.DeletedServices,
+		Objects:         append([]v1alpha1.ObjectRef{}, slices.Concat(deleted, l.Objects)...),
+		KeptData:        kept,
+		KeptServices:    l.Services,
 	}
 	if !l.keepValues {
 		doc.SecretInputs = l.SecretInputs

@@ -61,7 +61,8 @@ func runSearch(ctx context.Context, a *cmdutil.App, words string, limit int, out
 		}
 	}
 	if len(doc.Sources) > 0 && !slices.ContainsFunc(doc.Sources, func(s apitype.CatalogSource) bool { return s.RefreshedAt != nil }) {
-		return fault.New(fault.Registry, "no catalog source can be read").WithHint("check the sources' URLs and credentials, or retry later")
+		return fault.New(fault.Registry, "no catalog source can be read").
+			WithHint("check the sources' URLs and credentials, or retry later")
 	}
 	if doc.Matched > len(doc.Charts) {
 		a.Err.Printf("showing %d of %d charts; add a word or raise --limit\n", len(doc.Charts), doc.Matched)
@@ -128,7 +129,8 @@ sources list the name, use SOURCE/NAME. For an installed addon, see zae addon st
 
 func runShow(ctx context.Context, a *cmdutil.App, name, version string, output cmdutil.Format) error {
 	if !cmdutil.IsCatalogName(name) {
-		return fault.New(fault.Usage, "show takes the name of a chart in the catalog").WithHint("to inspect any other chart, run zae addon inputs or zae addon render")
+		return fault.New(fault.Usage, "show takes the name of a chart in the catalog").
+			WithHint("to inspect any other chart, run zae addon inputs or zae addon render")
 	}
 	c, err := a.Connect(ctx)
 	if err != nil {

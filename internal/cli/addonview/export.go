@@ -189,9 +189,14 @@ func newExport(doc *apitype.AddonChart, r *apitype.Resource) (*export, error) {
 			data[key] = ""
 		}
 		x.secret = map[string]any{
-			"apiVersion": "v1", "kind": "Secret", "type": "Opaque", "stringData": data,
+			"apiVersion": "v1",
+			"kind":       "Secret",
+			"type":       "Opaque",
+			"stringData": data,
 			"metadata": map[string]any{
-				"name": secret, "namespace": r.Metadata.Namespace, "labels": map[string]any{v1alpha1.LabelAddon: r.Metadata.Name},
+				"name":      secret,
+				"namespace": r.Metadata.Namespace,
+				"labels":    map[string]any{v1alpha1.LabelAddon: r.Metadata.Name},
 			},
 		}
 	}

@@ -14,7 +14,8 @@ import (
 
 func runListKept(ctx context.Context, a *cmdutil.App, o *viewOptions) error {
 	if o.watch || o.json {
-		return fault.New(fault.Usage, "--kept cannot be combined with --watch or --json").WithHint("for JSON, use -o json")
+		return fault.New(fault.Usage, "--kept cannot be combined with --watch or --json").
+			WithHint("for JSON, use -o json")
 	}
 	got, err := cmdutil.Fetch(ctx, a, (*client.Client).Kept)
 	if err != nil {

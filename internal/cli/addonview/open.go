@@ -97,9 +97,11 @@ func notRegisteredError(ctx context.Context, c *client.Client, name string) erro
 	case err != nil:
 		return err
 	case got.Doc.RegistrationError != "":
-		return fault.New(fault.NotFound, "%s is not registered: %s", name, got.Doc.RegistrationError).WithHint("see: zae addon status %s", name)
+		return fault.New(fault.NotFound, "%s is not registered: %s", name, got.Doc.RegistrationError).
+			WithHint("see: zae addon status %s", name)
 	default:
-		return fault.New(fault.NotFound, "%s is not registered, so it has no console", name).WithHint("see: zae addon status %s", name)
+		return fault.New(fault.NotFound, "%s is not registered, so it has no console", name).
+			WithHint("see: zae addon status %s", name)
 	}
 }
 

@@ -123,7 +123,9 @@ func printImageUpdates(p *ui.Printer, images []apitype.ImageUpdate) {
 }
 
 var updateStates = map[apitype.UpdateState]string{
-	apitype.UpdateScheduled: "scheduled", apitype.UpdateInstalling: "installing", apitype.UpdateNeedsReview: "waiting for review",
+	apitype.UpdateScheduled:   "scheduled",
+	apitype.UpdateInstalling:  "installing",
+	apitype.UpdateNeedsReview: "waiting for review",
 }
 
 // DescribeUpdate returns what happens to an update, or "" if it is merely available.
@@ -145,9 +147,13 @@ func updateText(u *apitype.Update) ui.Styled {
 }
 
 var outcomes = map[apitype.AutoUpdateOutcome]string{
-	apitype.AutoUpdateStarted: "is being installed", apitype.AutoUpdateInstalled: "was installed",
-	apitype.AutoUpdateHeld: "is waiting for review", apitype.AutoUpdateRolledBack: "is waiting for review",
-	apitype.AutoUpdateFailed: "failed", apitype.AutoUpdateInterrupted: "was interrupted", apitype.AutoUpdateWithdrawn: "was withdrawn",
+	apitype.AutoUpdateStarted:     "is being installed",
+	apitype.AutoUpdateInstalled:   "was installed",
+	apitype.AutoUpdateHeld:        "is waiting for review",
+	apitype.AutoUpdateRolledBack:  "is waiting for review",
+	apitype.AutoUpdateFailed:      "failed",
+	apitype.AutoUpdateInterrupted: "was interrupted",
+	apitype.AutoUpdateWithdrawn:   "was withdrawn",
 }
 
 // AddAutoUpdateRows adds an addon's policy for automatic updates, and their last outcome, to a table of details.

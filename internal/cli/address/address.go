@@ -73,7 +73,8 @@ func Add(cmd *cobra.Command, a *cmdutil.App, address string, o Options) error {
 	}
 	if o.json {
 		if !o.DryRun || o.Output != cmdutil.FormatTable {
-			return fault.New(fault.Usage, "--json requires --dry-run and cannot be combined with -o").WithHint("use -o json")
+			return fault.New(fault.Usage, "--json requires --dry-run and cannot be combined with -o").
+				WithHint("use -o json")
 		}
 		o.Output = cmdutil.FormatJSON
 	}

@@ -72,7 +72,8 @@ You do not need to sign in if ZAE_TOKEN is set.`,
   zae login --url https://zae.example.org --token-stdin < token.txt`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 1 && strings.HasPrefix(args[0], "http") {
-				return fault.New(fault.Usage, "pass the server with --url").WithHint("zae login --url %s", display.Printable(args[0]))
+				return fault.New(fault.Usage, "pass the server with --url").
+					WithHint("zae login --url %s", display.Printable(args[0]))
 			}
 			return cmdutil.ExactArgs()(cmd, args)
 		},
@@ -175,7 +176,12 @@ type signedIn struct {
 
 func newLoginResult(i client.Instance, sess login.Session, location login.Location) loginResult {
 	doc := loginResult{
-		Instance: i.String(), Source: "keyring", File: location.File, Issuer: sess.Issuer, Client: sess.ClientID, Renewed: sess.RefreshToken != "",
+		Instance: i.String(),
+		Source:   "keyring",
+		File:     location.File,
+		Issuer:   sess.Issuer,
+		Client:   sess.ClientID,
+		Renewed:  sess.RefreshToken != "",
 	}
 	if location.File != "" {
 		doc.Source = "file"
@@ -278,7 +284,9 @@ func authorize(ctx context.Context, a *cmdutil.App, p *login.Provider, where str
 
 func browserFlow(ctx context.Context, a *cmdutil.App, p *login.Provider, browser cmdutil.Opener, o loginOptions) (*oauth2.Token, error) {
 	options := login.BrowserOptions{
-		Timeout: a.Timing.Browser, RedirectURI: o.redirectURI, Login: o.forceLogin,
+		Timeout:     a.Timing.Browser,
+		RedirectURI: o.redirectURI,
+		Login:       o.forceLogin,
 		Open: func(address string) <-chan error {
 			a.Err.Printf("\n  if no browser opens, visit this URL on this machine:\n  %s\n\n", address)
 			if p.SupportsDevice() {

@@ -54,8 +54,12 @@ func startLasting(ctx context.Context, a *cmdutil.App, i client.Instance, s *sig
 	}
 	a.Err.Redactor.Add(got.Doc.Token)
 	return &login.Session{
-		Instance: s.Instance, Issuer: s.Instance + apitype.PathSignIns, ClientID: s.ClientID, AccessToken: got.Doc.Token, Expiry: got.Doc.ExpiresAt.Time,
-		SignedIn: s.SignedIn.Add(lastingOffset),
+		Instance:    s.Instance,
+		Issuer:      s.Instance + apitype.PathSignIns,
+		ClientID:    s.ClientID,
+		AccessToken: got.Doc.Token,
+		Expiry:      got.Doc.ExpiresAt.Time,
+		SignedIn:    s.SignedIn.Add(lastingOffset),
 	}
 }
 

@@ -139,7 +139,8 @@ func newTokenRevoke(a *cmdutil.App) *cobra.Command {
 		Args:    cmdutil.ExactArgs("NAME|ID"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error {
 			if serverauth.IsOwnToken(args[0]) { // it would be sent in a URL
-				return fault.New(fault.Usage, "pass the token's name or ID, not the token itself").WithHint("run zae token list")
+				return fault.New(fault.Usage, "pass the token's name or ID, not the token itself").
+					WithHint("run zae token list")
 			}
 			got, err := cmdutil.Fetch(ctx, a, cmdutil.ByName((*client.Client).RevokeToken, args[0]))
 			if err != nil {

@@ -199,7 +199,9 @@ func printIdentityTable(a *cmdutil.App, w *identity, role string) {
 	t.Field("user", user)
 	t.Field("instance", w.Instance)
 	t.Field("from", map[string]string{
-		"ZAE_TOKEN": "ZAE_TOKEN", "keyring": "the session in the system keyring", "file": "the session in " + w.File,
+		"ZAE_TOKEN": "ZAE_TOKEN",
+		"keyring":   "the session in the system keyring",
+		"file":      "the session in " + w.File,
 	}[w.Source])
 	t.Field("issuer", w.Issuer)
 	t.Field("client", w.Client)

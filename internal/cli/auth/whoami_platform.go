@@ -41,9 +41,18 @@ func (w *identity) addServerRoles(ctx context.Context, c *client.Client) {
 
 func (w *identity) platformShape() platformIdentity {
 	out := platformIdentity{
-		URL: w.Instance, Bearer: w.Source, Issuer: w.Issuer, ClientID: w.Client, Subject: w.Subject, Username: w.User,
-		Roles: append([]string{}, w.Roles...), Admin: w.Admin != nil && *w.Admin, AdminRole: w.adminRole,
-		From: "token", Expires: w.Expires, HasRole: w.HasRole,
+		URL:       w.Instance,
+		Bearer:    w.Source,
+		Issuer:    w.Issuer,
+		ClientID:  w.Client,
+		Subject:   w.Subject,
+		Username:  w.User,
+		Roles:     append([]string{}, w.Roles...),
+		Admin:     w.Admin != nil && *w.Admin,
+		AdminRole: w.adminRole,
+		From:      "token",
+		Expires:   w.Expires,
+		HasRole:   w.HasRole,
 	}
 	if w.adminRole != "" {
 		out.From = "instance"

@@ -139,7 +139,8 @@ func checkEmpty(dir string, wraps bool) error {
 	}
 	switch found, err := os.ReadDir(dir); {
 	case err == nil && len(found) > 0:
-		return fault.New(fault.Usage, "%s already exists and is not empty; nothing was written", dir).WithHint("%s", hint)
+		return fault.New(fault.Usage, "%s already exists and is not empty; nothing was written", dir).
+			WithHint("%s", hint)
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
 		return fault.New(fault.Usage, "%s already exists and is not a readable directory; nothing was written", dir).
 			WithHint("pass --dir or choose another name").WithCause(err)

@@ -125,9 +125,13 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 			return err
 		}
 		result, err := lint.Check(ctx, src, lint.Options{
-			Values: env.values.Merged, Exhaustive: o.exhaustive, AllowRules: o.allow,
-			Worker: env.pool, Against: against, MaxRenders: o.maxRenders,
-			Progress: func(done, all int) { a.Err.StatusLine(fmt.Sprintf("%s: rendering %d/%d", src.Label, done, all)) },
+			Values:     env.values.Merged,
+			Exhaustive: o.exhaustive,
+			AllowRules: o.allow,
+			Worker:     env.pool,
+			Against:    against,
+			MaxRenders: o.maxRenders,
+			Progress:   func(done, all int) { a.Err.StatusLine(fmt.Sprintf("%s: rendering %d/%d", src.Label, done, all)) },
 		})
 		a.Err.StatusLine("")
 		if err != nil {
@@ -179,7 +183,8 @@ func resolveLintValues(ctx context.Context, env *offlineEnv, archive *chart.Arch
 		return err
 	}
 	if found := schema.PlainSecrets(env.values.Merged); len(found) > 0 {
-		return fault.New(fault.Usage, "%s is a secret", found[0]).WithHint("omit it: lint generates values for secret inputs")
+		return fault.New(fault.Usage, "%s is a secret", found[0]).
+			WithHint("omit it: lint generates values for secret inputs")
 	}
 	env.printNotes(schema)
 	return nil

@@ -195,10 +195,13 @@ func (env *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, err
 		}
 	}
 	c.request = engine.Request{
-		Name: name, Namespace: env.platform.Namespace, Platform: env.platform,
-		Chart: v1alpha1.ChartSource{Ref: chart.DisplayRef(arg), Version: c.facts.Facts.Version},
-		Spec:  env.values.Merged, Generated: c.placeholder,
-		Verbatim: env.flags.verbatim && len(env.values.Secrets) == 0,
+		Name:      name,
+		Namespace: env.platform.Namespace,
+		Platform:  env.platform,
+		Chart:     v1alpha1.ChartSource{Ref: chart.DisplayRef(arg), Version: c.facts.Facts.Version},
+		Spec:      env.values.Merged,
+		Generated: c.placeholder,
+		Verbatim:  env.flags.verbatim && len(env.values.Secrets) == 0,
 	}
 	c.setRoute()
 	for _, path := range slices.Sorted(maps.Keys(env.values.Secrets)) {

@@ -42,9 +42,11 @@ It omits .git, and the dotenv files, files of secrets and private keys that no t
 func runPackage(ctx context.Context, a *cmdutil.App, dir string, o *packageOptions) error {
 	switch info, err := os.Stat(dir); {
 	case err != nil:
-		return fault.New(fault.Usage, "chart %s not found: no such directory", dir).WithHint("to create one: zae addon init NAME").WithCause(err)
+		return fault.New(fault.Usage, "chart %s not found: no such directory", dir).
+			WithHint("to create one: zae addon init NAME").WithCause(err)
 	case !info.IsDir():
-		return fault.New(fault.Usage, "%s is not a directory", dir).WithHint("pass the directory that contains Chart.yaml")
+		return fault.New(fault.Usage, "%s is not a directory", dir).
+			WithHint("pass the directory that contains Chart.yaml")
 	}
 	found, err := loadForPublishing(ctx, a, dir)
 	if err != nil {

@@ -110,7 +110,11 @@ func (c *offlineChart) plan(checked *engine.Checked) *v1alpha1.Plan {
 func (c *offlineChart) view(checked *engine.Checked) *planview.View {
 	p := c.plan(checked)
 	doc := &apitype.AddonChart{
-		Name: c.request.Name, Suspended: true, Phase: v1alpha1.PhasePlanned, Plan: p, Values: c.request.Spec,
+		Name:       c.request.Name,
+		Suspended:  true,
+		Phase:      v1alpha1.PhasePlanned,
+		Plan:       p,
+		Values:     c.request.Spec,
 		Chart:      apitype.Chart{Ref: c.request.Chart.Ref, Version: p.Chart.Version, Digest: p.Chart.Digest},
 		SecretKeys: slices.Sorted(maps.Keys(c.values.Secrets)),
 	}
@@ -132,8 +136,10 @@ func (c *offlineChart) withDefaults() []inputs.Input {
 // owner is a placeholder for the ZaentrumAddon resource.
 func (c *offlineChart) owner() apply.Owner {
 	return apply.Owner{
-		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumAddon,
-		Namespace: c.request.Namespace, Name: c.request.Name,
+		APIVersion: v1alpha1.GroupVersion.String(),
+		Kind:       v1alpha1.KindZaentrumAddon,
+		Namespace:  c.request.Namespace,
+		Name:       c.request.Name,
 	}
 }
 

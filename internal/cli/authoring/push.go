@@ -41,7 +41,8 @@ Chart.yaml with every change; --no-overwrite enforces that.`,
 
 func runPush(ctx context.Context, a *cmdutil.App, arg, to string, o *pushOptions) error {
 	if isReference(arg) {
-		return fault.New(fault.Usage, "CHART must be a local archive or directory").WithHint("zae addon push CHART oci://registry/path")
+		return fault.New(fault.Usage, "CHART must be a local archive or directory").
+			WithHint("zae addon push CHART oci://registry/path")
 	}
 	if ref, err := chart.ParseReference(to); err != nil {
 		return cmdutil.BareRefError(cmdutil.UsageError(err))

@@ -75,9 +75,13 @@ func runWrap(ctx context.Context, a *cmdutil.App, name, dir string, o *wrapOptio
 		a.Err.Notef("%s", note)
 	}
 	options := wrap.Options{
-		Name: name, Upstream: upstream, User: o.user, Sample: sampleInput,
-		Check: env.checker(name, env.pool), Try: env.checker(name, trialWorker{env.pool}),
-		Address: func(ctx context.Context) string { return addressOnServer(ctx, a, name) },
+		Name:     name,
+		Upstream: upstream,
+		User:     o.user,
+		Sample:   sampleInput,
+		Check:    env.checker(name, env.pool),
+		Try:      env.checker(name, trialWorker{env.pool}),
+		Address:  func(ctx context.Context) string { return addressOnServer(ctx, a, name) },
 	}
 	var result *wrap.Result
 	if o.update {
@@ -197,7 +201,8 @@ func createWrapper(ctx context.Context, dir string, o wrap.Options, own map[stri
 func updateWrapper(ctx context.Context, dir string, o wrap.Options) (*wrap.Result, error) {
 	metadata := filepath.Join(dir, "Chart.yaml")
 	if _, err := os.Stat(metadata); err != nil {
-		return nil, fault.New(fault.Usage, "%s %s", metadata, cmdutil.ReadFailure(err)).WithHint("pass the wrapper's directory with --dir, or omit --update")
+		return nil, fault.New(fault.Usage, "%s %s", metadata, cmdutil.ReadFailure(err)).
+			WithHint("pass the wrapper's directory with --dir, or omit --update")
 	}
 	archive, err := chart.Pack(dir)
 	if err != nil {
@@ -214,7 +219,8 @@ func updateWrapper(ctx context.Context, dir string, o wrap.Options) (*wrap.Resul
 	for _, f := range result.Writes {
 		name := filepath.Join(dir, filepath.FromSlash(f.Name))
 		if err := replaceFile(name, f.Data); err != nil {
-			return nil, fault.New(fault.Usage, "cannot write %s; the update is incomplete", name).WithHint("correct that, and run the command again").WithCause(err)
+			return nil, fault.New(fault.Usage, "cannot write %s; the update is incomplete", name).
+				WithHint("correct that, and run the command again").WithCause(err)
 		}
 	}
 	return result, nil

@@ -69,7 +69,11 @@ func (k *checker) ok(name, note string, args ...any) {
 func (k *checker) failed(name string, err error) {
 	f := fault.From(err)
 	k.report.Checks = append(k.report.Checks, result{
-		Name: name, State: apitype.CheckFailed, Note: f.Message, Hint: k.a.Hint(f), code: f.Code,
+		Name:  name,
+		State: apitype.CheckFailed,
+		Note:  f.Message,
+		Hint:  k.a.Hint(f),
+		code:  f.Code,
 	})
 	k.skipAfter(name, name+" failed")
 }
@@ -151,7 +155,13 @@ func (k *checker) run(ctx context.Context, i client.Instance) *client.Client {
 	k.report.groups = found.Doc.Groups
 	for _, res := range found.Doc.Checks {
 		k.report.Checks = append(k.report.Checks, result{
-			Name: res.Name, About: res.About, State: res.State, Outage: res.Outage, Note: res.Note, code: failureCode(res.Name), Hint: failureHint(res),
+			Name:   res.Name,
+			About:  res.About,
+			State:  res.State,
+			Outage: res.Outage,
+			Note:   res.Note,
+			code:   failureCode(res.Name),
+			Hint:   failureHint(res),
 		})
 	}
 	return c

@@ -46,7 +46,8 @@ Once you can sign in, use zae check.`,
 
 func runDoctor(ctx context.Context, a *cmdutil.App, o *doctorOptions) error {
 	if o.signIn {
-		return fault.New(fault.Usage, "--sign-in is not supported").WithHint("run zae check for the checks that need a sign-in")
+		return fault.New(fault.Usage, "--sign-in is not supported").
+			WithHint("run zae check for the checks that need a sign-in")
 	}
 	var image chart.Reference
 	if o.image != "" {

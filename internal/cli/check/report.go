@@ -69,10 +69,12 @@ func (r *report) finish(a *cmdutil.App, out cmdutil.Format, withHints bool) erro
 		return err
 	}
 	if failed < 0 && stuck {
-		return fault.New(fault.NotReady, "an upgrade is stuck, and --strict is set").WithHint("correct its cause, then run zae install")
+		return fault.New(fault.NotReady, "an upgrade is stuck, and --strict is set").
+			WithHint("correct its cause, then run zae install")
 	}
 	if failed < 0 {
-		return fault.New(fault.NotReady, "there are problems, and --strict is set").WithHint("follow their next steps, or see: zae problem silence --help")
+		return fault.New(fault.NotReady, "there are problems, and --strict is set").
+			WithHint("follow their next steps, or see: zae problem silence --help")
 	}
 	first := r.Checks[failed]
 	if withHints && out == cmdutil.FormatTable { // the table already shows the hint

@@ -44,8 +44,14 @@ func (r *report) encode(version string, failureLimit, otherLimit int) []byte {
 		checks = append(checks, map[string]any{"n": res.Name, "s": res.State, "d": clip(res.Note, limit)})
 	}
 	line, _ := ui.JSON(map[string]any{ // plain data always encodes
-		"v": 1, "zae": version, "url": clip(r.Instance, failureLimit), "checks": checks,
-		"passed": count[apitype.CheckOK], "failed": count[apitype.CheckFailed], "warned": count[apitype.CheckWarning], "skipped": count[stateSkipped],
+		"v":       1,
+		"zae":     version,
+		"url":     clip(r.Instance, failureLimit),
+		"checks":  checks,
+		"passed":  count[apitype.CheckOK],
+		"failed":  count[apitype.CheckFailed],
+		"warned":  count[apitype.CheckWarning],
+		"skipped": count[stateSkipped],
 	})
 	return append(line, '\n')
 }

@@ -59,11 +59,19 @@ type Timing struct {
 
 // DefaultTiming is used outside tests.
 var DefaultTiming = Timing{
-	Poll: client.DefaultPoll, PollList: client.DefaultPollList, Tick: time.Second,
-	Degraded: 5 * time.Second, Registration: 30 * time.Second, Certificate: time.Minute,
-	WriteGrace: 5 * time.Second, Revert: time.Minute,
-	Keyring: login.KeyringTimeout, Browser: 5 * time.Minute,
-	Versions: 3 * time.Second, Completion: 250 * time.Millisecond, PlanNotice: 2 * time.Second,
+	Poll:         client.DefaultPoll,
+	PollList:     client.DefaultPollList,
+	Tick:         time.Second,
+	Degraded:     5 * time.Second,
+	Registration: 30 * time.Second,
+	Certificate:  time.Minute,
+	WriteGrace:   5 * time.Second,
+	Revert:       time.Minute,
+	Keyring:      login.KeyringTimeout,
+	Browser:      5 * time.Minute,
+	Versions:     3 * time.Second,
+	Completion:   250 * time.Millisecond,
+	PlanNotice:   2 * time.Second,
 }
 
 // App is the state that all commands share.

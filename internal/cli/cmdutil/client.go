@@ -76,7 +76,12 @@ func (a *App) AnonymousClient(i client.Instance) *client.Client {
 
 func (a *App) clientOptions(i client.Instance) client.Options {
 	return client.Options{
-		Instance: i, Transport: a.roundTripper(), Debug: a.debugHook(), Trace: a.trace, Poll: a.Timing.Poll, PollList: a.Timing.PollList,
+		Instance:  i,
+		Transport: a.roundTripper(),
+		Debug:     a.debugHook(),
+		Trace:     a.trace,
+		Poll:      a.Timing.Poll,
+		PollList:  a.Timing.PollList,
 		Timeout:   a.Timing.Request,
 		Clock:     a.Timing.RetryClock,
 		OnOutage:  func(err error) { a.Err.Notef("waiting for the server: %s", err) },
@@ -95,7 +100,10 @@ func (a *App) Sessions() (login.TokenSource, error) {
 		return login.TokenSource{}, err
 	}
 	return login.TokenSource{
-		Store: store, HTTP: a.web(), Now: a.Process.Now, Grace: a.Timing.WriteGrace,
+		Store: store,
+		HTTP:  a.web(),
+		Now:   a.Process.Now,
+		Grace: a.Timing.WriteGrace,
 		OnFileFallback: func(to login.Location) {
 			a.Err.Notef("the renewed session was saved to %s (system keyring: %s)", to.File, to.FallbackReason)
 		},

@@ -33,7 +33,8 @@ func RefuseURL(a *App) error {
 	if a.Flags.URL == "" {
 		return nil
 	}
-	return fault.New(fault.Usage, "--url does not apply: this command uses the kubeconfig, not a zae server").WithHint("omit it, and select the cluster as for kubectl")
+	return fault.New(fault.Usage, "--url does not apply: this command uses the kubeconfig, not a zae server").
+		WithHint("omit it, and select the cluster as for kubectl")
 }
 
 // Cluster names the server and the context, for plans and prompts. Call it after Load.
@@ -68,7 +69,8 @@ func (f *KubeFlags) Load(a *App) (config *rest.Config, namespace string, err err
 	}
 	switch {
 	case clientcmd.IsEmptyConfig(err):
-		return nil, "", fault.New(fault.Usage, "no cluster is configured").WithHint("pass --kubeconfig or set KUBECONFIG")
+		return nil, "", fault.New(fault.Usage, "no cluster is configured").
+			WithHint("pass --kubeconfig or set KUBECONFIG")
 	case err != nil:
 		return nil, "", fault.New(fault.Usage, "cannot load the kubeconfig: %s", err).WithCause(err)
 	}
@@ -92,9 +94,11 @@ func KubeError(err error) error {
 	case err == nil:
 		return nil
 	case apierrors.IsUnauthorized(err):
-		return fault.New(fault.Forbidden, "the cluster rejected your credentials").WithHint("check your kubeconfig: kubectl auth whoami")
+		return fault.New(fault.Forbidden, "the cluster rejected your credentials").
+			WithHint("check your kubeconfig: kubectl auth whoami")
 	case apierrors.IsForbidden(err):
-		return fault.New(fault.Forbidden, "%s", err).WithCause(err).WithHint("check your permissions: kubectl auth can-i --list")
+		return fault.New(fault.Forbidden, "%s", err).WithCause(err).
+			WithHint("check your permissions: kubectl auth can-i --list")
 	case errors.As(err, &unreachable):
 		return fault.New(fault.Unreachable, "cannot reach the cluster: %s", unreachable.Err).WithCause(err)
 	default:

@@ -124,9 +124,12 @@ func (f *File) AddContext(entry Context) {
 		return n
 	}
 	list := f.valueNode(keyContexts, yaml.SequenceNode)
-	list.Content = append(list.Content, &yaml.Node{Kind: yaml.MappingNode, Content: []*yaml.Node{
-		text("name"), text(entry.Name), text("url"), text(entry.URL),
-	}})
+	list.Content = append(list.Content, &yaml.Node{
+		Kind: yaml.MappingNode,
+		Content: []*yaml.Node{
+			text("name"), text(entry.Name), text("url"), text(entry.URL),
+		},
+	})
 }
 
 // RemoveContext removes the context at index n.

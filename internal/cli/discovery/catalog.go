@@ -62,7 +62,8 @@ func parse(i client.Instance, res *client.RawResponse) (*Catalog, error) {
 	c := &Catalog{raw: res.Body}
 	switch err := json.Unmarshal(res.Body, c); {
 	case res.Status != http.StatusOK:
-		return nil, fault.New(fault.Unreachable, "%s responded to GET %s with status %d", i, apitype.PathDiscovery, res.Status).WithHint(hint)
+		return nil, fault.New(fault.Unreachable, "%s responded to GET %s with status %d", i, apitype.PathDiscovery, res.Status).
+			WithHint(hint)
 	case c.Version > schemaVersion: // the other fields may have changed
 		return nil, fault.New(fault.NewerSchema, "%s uses capability schema %d, but this zae supports only %d", i, c.Version, schemaVersion).
 			WithHint("upgrade zae")
@@ -80,7 +81,8 @@ func (c *Catalog) service(name string) (*Service, error) {
 	if i := slices.Index(c.names(), name); i >= 0 {
 		return &c.Services[i], nil
 	}
-	return nil, fault.New(fault.NotFound, "service %q is not declared on this server", name).WithHint("declared services: %s", list(c.names()))
+	return nil, fault.New(fault.NotFound, "service %q is not declared on this server", name).
+		WithHint("declared services: %s", list(c.names()))
 }
 
 func (c *Catalog) command(service, name string) (*Service, *appmanifest.Command, error) {
@@ -92,7 +94,8 @@ func (c *Catalog) command(service, name string) (*Service, *appmanifest.Command,
 	if i := slices.Index(names, name); i >= 0 {
 		return s, &s.Commands[i], nil
 	}
-	return nil, nil, fault.New(fault.NotFound, "service %s does not declare the command %q", service, name).WithHint("declared commands: %s", list(names))
+	return nil, nil, fault.New(fault.NotFound, "service %s does not declare the command %q", service, name).
+		WithHint("declared commands: %s", list(names))
 }
 
 func list(names []string) string { return cmp.Or(strings.Join(names, ", "), "none") }

@@ -25,12 +25,17 @@ type extension struct {
 
 var catalog = []extension{
 	{
-		name: "argocd", description: "an Argo CD project per tenant", chart: "argocd",
-		operator: argoCD,
-		teardown: "AppProjects with on-delete-purge are deleted. The others are kept, with their roles.",
+		name:        "argocd",
+		description: "an Argo CD project per tenant",
+		chart:       "argocd",
+		operator:    argoCD,
+		teardown:    "AppProjects with on-delete-purge are deleted. The others are kept, with their roles.",
 	},
 	{
-		name: "vault", description: "an OpenBao or Vault Enterprise namespace per tenant", chart: "vault-bootstrap", tenantChart: "vault-tenant",
+		name:        "vault",
+		description: "an OpenBao or Vault Enterprise namespace per tenant",
+		chart:       "vault-bootstrap",
+		tenantChart: "vault-tenant",
 		operator:    vaultConfigOperator,
 		teardown:    "All tenants lose access to Vault. Their secrets are deleted, unless dataDeletionPolicy is Orphan or the operator's Vault policy denies it.",
 		deletesData: true,
@@ -59,5 +64,6 @@ func find(name string) (extension, error) {
 			return e, nil
 		}
 	}
-	return extension{}, fault.New(fault.NotFound, "unknown extension %q%s", name, template.DidYouMean(name, names())).WithHint("available: %s", strings.Join(names(), ", "))
+	return extension{}, fault.New(fault.NotFound, "unknown extension %q%s", name, template.DidYouMean(name, names())).
+		WithHint("available: %s", strings.Join(names(), ", "))
 }

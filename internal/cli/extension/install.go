@@ -98,7 +98,8 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, r *release) (
 func (r *release) checkTornDown(ctx context.Context) error {
 	instances, err := listInstances(ctx, r.Cluster, r.Key)
 	if len(instances) > 0 && instances[0].DeletionTimestamp != nil {
-		return fault.New(fault.Deleting, "%s is still being uninstalled", r.name).WithHint("see: %s", r.command("zae template status", instances[0].Key()))
+		return fault.New(fault.Deleting, "%s is still being uninstalled", r.name).
+			WithHint("see: %s", r.command("zae template status", instances[0].Key()))
 	}
 	return err
 }

@@ -31,8 +31,10 @@ type operator struct {
 }
 
 var argoCD = operator{
-	name: "Argo CD", minVersion: "2.5", api: schema.GroupVersion{Group: "argoproj.io", Version: "v1alpha1"},
-	fields: map[string][]string{"AppProject": {"spec.sourceNamespaces", "spec.clusterResourceBlacklist", "spec.namespaceResourceWhitelist"}},
+	name:       "Argo CD",
+	minVersion: "2.5",
+	api:        schema.GroupVersion{Group: "argoproj.io", Version: "v1alpha1"},
+	fields:     map[string][]string{"AppProject": {"spec.sourceNamespaces", "spec.clusterResourceBlacklist", "spec.namespaceResourceWhitelist"}},
 }
 
 const (
@@ -41,7 +43,9 @@ const (
 )
 
 var vaultConfigOperator = operator{
-	name: "vault-config-operator", minVersion: "v1.0.3", api: schema.GroupVersion{Group: "redhatcop.redhat.io", Version: "v1alpha1"},
+	name:       "vault-config-operator",
+	minVersion: "v1.0.3",
+	api:        schema.GroupVersion{Group: "redhatcop.redhat.io", Version: "v1alpha1"},
 	fields: map[string][]string{
 		"Namespace":                  {connectionField, "spec.name"},
 		"SecretEngineMount":          {connectionField, targetNamespaceField, "spec.name"},

@@ -108,7 +108,8 @@ func (r *release) checkPrerequisites(ctx context.Context, a *cmdutil.App, object
 	}
 	if missing > 0 {
 		hint := cmp.Or(namespaceHint(ctx, a, r.Cluster), r.valuesHint())
-		return fault.New(fault.Refused, "%s missing; nothing was changed", display.Count(missing, "prerequisite")).WithHint("%s", hint)
+		return fault.New(fault.Refused, "%s missing; nothing was changed", display.Count(missing, "prerequisite")).
+			WithHint("%s", hint)
 	}
 	return nil
 }

@@ -39,7 +39,8 @@ func runPush(ctx context.Context, a *cmdutil.App, name, to string, o *pushOption
 		return err
 	}
 	if e.tenantChart == "" {
-		return fault.New(fault.Usage, "%s has no tenant chart to publish", name).WithHint("run: zae extension install %s", name)
+		return fault.New(fault.Usage, "%s has no tenant chart to publish", name).
+			WithHint("run: zae extension install %s", name)
 	}
 	archive, err := extensions.Archive(e.tenantChart)
 	if err != nil {

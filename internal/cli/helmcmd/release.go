@@ -68,7 +68,8 @@ func (f *Flags) Open(ctx context.Context, a *cmdutil.App, name string) (*Release
 		return r, cmdutil.KubeError(err)
 	}
 	if !r.Record.Owned() {
-		return nil, fault.New(fault.NameTaken, "release %s is managed with Helm", r.Key).WithHint("use helm upgrade or helm uninstall")
+		return nil, fault.New(fault.NameTaken, "release %s is managed with Helm", r.Key).
+			WithHint("use helm upgrade or helm uninstall")
 	}
 	r.Stored, err = c.Helm.Stored(ctx, r.Key)
 	if err != nil {
@@ -78,7 +79,8 @@ func (f *Flags) Open(ctx context.Context, a *cmdutil.App, name string) (*Release
 	// Flux keeps the label of a release that it takes over.
 	for _, o := range r.Stored.Objects {
 		if tool := helmrelease.GitOpsTool(o.Unstructured()); tool != "" && !r.Record.Annotated {
-			return nil, fault.New(fault.NameTaken, "release %s is managed with %s", r.Key, tool).WithHint("change it there")
+			return nil, fault.New(fault.NameTaken, "release %s is managed with %s", r.Key, tool).
+				WithHint("change it there")
 		}
 	}
 	return r, nil

@@ -67,11 +67,17 @@ func commandLine(deployment manifest.Object) (args []string, env map[string]stri
 
 // valueByFlag lists the values whose names differ from their flags. The others are under signIn.
 var valueByFlag = map[string]string{
-	"--update-interval": "catalog.updateInterval", "--public-origin": "url", "--issuer": "issuer", "--apps-url": "apps.domain",
-	"--sign-in-lifetime":  "apps.signInLifetime",
-	"--password-lifetime": "apps.passwordLifetime",
-	"--session-lifetime":  "apps.sessionLifetime", "--trusted-proxy": "api.trustedProxies", "--fetch-proxy": "fetchProxy.url",
-	"--backup-max-downtime": "addonBackups.maxDowntime", "--dex": "dex.enabled",
+	"--update-interval":     "catalog.updateInterval",
+	"--public-origin":       "url",
+	"--issuer":              "issuer",
+	"--apps-url":            "apps.domain",
+	"--sign-in-lifetime":    "apps.signInLifetime",
+	"--password-lifetime":   "apps.passwordLifetime",
+	"--session-lifetime":    "apps.sessionLifetime",
+	"--trusted-proxy":       "api.trustedProxies",
+	"--fetch-proxy":         "fetchProxy.url",
+	"--backup-max-downtime": "addonBackups.maxDowntime",
+	"--dex":                 "dex.enabled",
 }
 
 // valuePath returns the path of the value that produced an argument, or else the flag.

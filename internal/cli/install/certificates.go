@@ -41,7 +41,8 @@ func (p *preflight) checkCertificates(ctx context.Context) error {
 		return nil
 	}
 	plan := &certificatePlan{
-		Hosts: strings.Fields(text(settings.Tree, "data.hosts")), Server: text(settings.Tree, "data.server"),
+		Hosts:         strings.Fields(text(settings.Tree, "data.hosts")),
+		Server:        text(settings.Tree, "data.server"),
 		ClusterIssuer: text(p.spec.Values, "certificates.clusterIssuer"),
 	}
 	p.certificates = plan

@@ -28,7 +28,8 @@ func (f *imageArchive) read() (err error) {
 	}
 	f.Archive, err = image.ReadArchive(f.path)
 	if err != nil {
-		return fault.New(fault.Usage, "--image-archive: %s", err).WithHint("in a checkout, make image writes %s", defaultArchive)
+		return fault.New(fault.Usage, "--image-archive: %s", err).
+			WithHint("in a checkout, make image writes %s", defaultArchive)
 	}
 	return nil
 }

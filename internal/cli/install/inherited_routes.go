@@ -37,7 +37,11 @@ func (in *installation) inheritedRouteEffects(ctx context.Context) (effects []ef
 		}
 		for _, c := range route.Changes(addon.DeployedRoute(), addon.DesiredRoute()) {
 			effects = append(effects, effect.Effect{
-				Kind: effect.Access, Subject: o.QualifiedID().String(), From: c.From, To: c.To, Widens: c.Widens,
+				Kind:    effect.Access,
+				Subject: o.QualifiedID().String(),
+				From:    c.From,
+				To:      c.To,
+				Widens:  c.Widens,
 				Message: fmt.Sprintf("%s: %s: %s -> %s", o.QualifiedID(), c.Label, c.From, cmp.Or(c.To, "none")),
 				Hint:    "an addon without spec.route inherits only restrictions; to keep this access, first set spec.route in full",
 			})

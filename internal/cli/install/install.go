@@ -114,7 +114,8 @@ func (o *installOptions) validate() error {
 	case o.push.storeLogin && (o.push.registry == "" || o.export != ""):
 		return fault.New(fault.Usage, "--store-registry-login requires --push-image, and cannot be combined with --export")
 	case o.export != "" && o.Kube.Kubeconfig+o.Kube.Context != "":
-		return fault.New(fault.Usage, "--export uses no cluster, so --kubeconfig and --context do not apply").WithHint("pass them to the command that applies the output")
+		return fault.New(fault.Usage, "--export uses no cluster, so --kubeconfig and --context do not apply").
+			WithHint("pass them to the command that applies the output")
 	case o.export != "" && len(o.takeOver) > 0:
 		return fault.New(fault.Usage, "--export and --take-over are mutually exclusive")
 	}

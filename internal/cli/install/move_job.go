@@ -40,8 +40,12 @@ func (in *installation) moveJob(service *services.Service) (*batchv1.Job, error)
 	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: "registry", VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: claim}})
 	server := pod.Containers[0]
 	pod.Containers = []corev1.Container{{
-		Name: "move", Image: server.Image, Env: server.Env, Resources: server.Resources, SecurityContext: server.SecurityContext,
-		VolumeMounts: append(server.VolumeMounts, corev1.VolumeMount{Name: "registry", MountPath: sqliteDir}),
+		Name:            "move",
+		Image:           server.Image,
+		Env:             server.Env,
+		Resources:       server.Resources,
+		SecurityContext: server.SecurityContext,
+		VolumeMounts:    append(server.VolumeMounts, corev1.VolumeMount{Name: "registry", MountPath: sqliteDir}),
 		Args: []string{
 			"registry", "copy", sqliteFile, serverFlags(api.Tree)["--database"][0],
 			"--move-to=" + string(service.UID), "--error-file=" + corev1.TerminationMessagePathDefault,

@@ -95,7 +95,8 @@ func (in *installation) checkPublicURL(ctx context.Context, a *cmdutil.App, time
 		}
 		warnAboutIssuer(ctx, a, transport, public)
 	case len(in.routeProblems) > 0:
-		return fault.New(fault.NotReady, "zae is running, but %s", problem).WithHint("%s", strings.Join(in.routeProblems, "; "))
+		return fault.New(fault.NotReady, "zae is running, but %s", problem).
+			WithHint("%s", strings.Join(in.routeProblems, "; "))
 	case routed(in.desired):
 		a.Err.Warnf("%s", problem)
 		a.Err.Printf("hint: check DNS, the certificate and the ingress controller's log, then run zae doctor --url %s\n", public)

@@ -35,12 +35,14 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, previous map[
 	for _, path := range []string{"privateCA", "certificates.serverCA"} {
 		ca := text(spec.Values, path)
 		if ca != "" && (!x509.NewCertPool().AppendCertsFromPEM([]byte(ca)) || strings.Contains(ca, "PRIVATE KEY")) {
-			return spec, fault.New(fault.Invalid, "%s must contain only PEM certificates", path).WithHint("use --set-file %s=FILE", path)
+			return spec, fault.New(fault.Invalid, "%s must contain only PEM certificates", path).
+				WithHint("use --set-file %s=FILE", path)
 		}
 	}
 	if catalog, _ := field(spec.Values, "services.catalog").(string); catalog != "" {
 		if _, err := capability.CatalogWith([]byte(catalog)); err != nil {
-			return spec, fault.New(fault.Invalid, "invalid services.catalog: %s", err).WithHint("use --set-file services.catalog=FILE")
+			return spec, fault.New(fault.Invalid, "invalid services.catalog: %s", err).
+				WithHint("use --set-file services.catalog=FILE")
 		}
 	}
 	if err := o.deriveValues(spec.Values); err != nil {
@@ -104,7 +106,8 @@ func render(ctx context.Context, spec helmrelease.Spec) (_ *helmrelease.Rendered
 	}
 	all := rendered.CRDs
 	if rendered.CRDs = neededCRDs(rendered); len(rendered.CRDs) == 0 {
-		return nil, nil, fault.New(fault.Invalid, "all components are disabled").WithHint("to remove zae, run zae uninstall")
+		return nil, nil, fault.New(fault.Invalid, "all components are disabled").
+			WithHint("to remove zae, run zae uninstall")
 	}
 	return rendered, slices.DeleteFunc(all, func(crd manifest.Object) bool { return helmcmd.Index(rendered.CRDs, crd.QualifiedID()) >= 0 }), nil
 }

@@ -150,13 +150,16 @@ func (r *removal) find(ctx context.Context, o *uninstallOptions) error {
 		return cmdutil.KubeError(err)
 	case len(addons) == 0:
 	case o.addons && !managed:
-		return fault.New(fault.Refused, "this installation has no addon operator, so it does not manage the addons").WithHint("omit --delete-addons")
+		return fault.New(fault.Refused, "this installation has no addon operator, so it does not manage the addons").
+			WithHint("omit --delete-addons")
 	case o.addons:
 		r.addons = addons
 	case o.data && managed:
-		return fault.New(fault.Refused, "the namespace still has %s, which may use the data", display.Count(len(addons), "addon")).WithHint("also pass --delete-addons")
+		return fault.New(fault.Refused, "the namespace still has %s, which may use the data", display.Count(len(addons), "addon")).
+			WithHint("also pass --delete-addons")
 	case o.services:
-		return fault.New(fault.Refused, "the namespace still has %s, which may use the services", display.Count(len(addons), "addon")).WithHint("also pass --delete-addons")
+		return fault.New(fault.Refused, "the namespace still has %s, which may use the services", display.Count(len(addons), "addon")).
+			WithHint("also pass --delete-addons")
 	default:
 		r.keptAddons = addons
 		count := display.Count(len(addons), "addon")

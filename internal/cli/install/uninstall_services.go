@@ -64,7 +64,8 @@ func (r *removal) findServices(ctx context.Context, o *uninstallOptions) error {
 	}
 	if len(removed) > 0 && !deploys(r.Stored, servicesName) {
 		if others, err := otherUsers(ctx, r.Release, services.GroupVersion.Group); err == nil && !slices.ContainsFunc(others, isRunningServer) {
-			return fault.New(fault.Refused, "no services controller runs, so services cannot be deleted").WithHint("first run zae install --set services.enabled=true")
+			return fault.New(fault.Refused, "no services controller runs, so services cannot be deleted").
+				WithHint("first run zae install --set services.enabled=true")
 		}
 	}
 	return cmdutil.KubeError(r.findOperators(ctx, remove, removed))
@@ -84,7 +85,8 @@ func (r *removal) findAPIServer(ctx context.Context, s *services.Service, delete
 		return nil
 	}
 	if !deleteData {
-		return fault.New(fault.Refused, "service %s holds zae's own database", s.Ref()).WithHint("also pass --delete-data, or omit --delete-services")
+		return fault.New(fault.Refused, "service %s holds zae's own database", s.Ref()).
+			WithHint("also pass --delete-data, or omit --delete-services")
 	}
 	live, err := get(ctx, r.Kube, api.QualifiedID())
 	if live != nil {
@@ -96,7 +98,8 @@ func (r *removal) findAPIServer(ctx context.Context, s *services.Service, delete
 func (r *removal) addService(s *services.Service) error {
 	plan := serviceplan.Compute(s, nil, nil)
 	if plan.Protected {
-		return fault.New(fault.Refused, "service %s has deletion protection", s.Ref()).WithHint("run zae service update %s --deletion-protection=false", s.Ref())
+		return fault.New(fault.Refused, "service %s has deletion protection", s.Ref()).
+			WithHint("run zae service update %s --deletion-protection=false", s.Ref())
 	}
 	for _, step := range plan.Steps {
 		o := manifest.Object{Tree: map[string]any{"kind": step.Kind, "metadata": map[string]any{"namespace": s.Namespace, "name": step.Name}}}

@@ -71,7 +71,9 @@ func (r *removal) findTasks(ctx context.Context, o *uninstallOptions) error {
 			r.tasks = append(r.tasks, t.Object)
 		case t.needsOperator() && t.action() == v1alpha1.ActionRestore:
 			r.effects = append(r.effects, effect.Effect{
-				Kind: effect.Warning, Message: t.unfinished(), Hint: "wait for it, or run zae addon restore --cancel " + t.ID().Name,
+				Kind:    effect.Warning,
+				Message: t.unfinished(),
+				Hint:    "wait for it, or run zae addon restore --cancel " + t.ID().Name,
 			})
 		case t.hasFinalizer():
 			r.effects = append(r.effects, effect.Effect{Kind: effect.Warning, Message: "the running task " + t.ID().Name + " is canceled"})

@@ -69,8 +69,9 @@ func (p *preflight) checkUnmanaged(ctx context.Context) error {
 func (r *removal) findUnmanaged(ctx context.Context) error {
 	warn := func(resources string) {
 		r.effects = append(r.effects, effect.Effect{
-			Kind: effect.Warning, Message: resources + " cannot be updated or deleted until zae is reinstalled",
-			Hint: "deleting their namespace would delete its data and then hang; delete them first, for example with --delete-addons and --delete-services",
+			Kind:    effect.Warning,
+			Message: resources + " cannot be updated or deleted until zae is reinstalled",
+			Hint:    "deleting their namespace would delete its data and then hang; delete them first, for example with --delete-addons and --delete-services",
 		})
 	}
 	blocksNamespace := slices.ContainsFunc(r.keptAddons, blocksDeletion)
@@ -82,8 +83,9 @@ func (r *removal) findUnmanaged(ctx context.Context) error {
 		_ = runtime.DefaultUnstructuredConverter.FromUnstructured(map[string]any{"metadata": o.Tree["metadata"]}, &addon) // the cluster has validated it
 		if addon.AtomicOpen() && deploys(r.Stored, apiName) {
 			r.effects = append(r.effects, effect.Effect{
-				Kind: effect.Warning, Message: "addon " + addon.Name + " has an atomic install in progress, which cannot be undone until zae is reinstalled",
-				Hint: "to wait for it: zae addon status " + addon.Name + " --watch",
+				Kind:    effect.Warning,
+				Message: "addon " + addon.Name + " has an atomic install in progress, which cannot be undone until zae is reinstalled",
+				Hint:    "to wait for it: zae addon status " + addon.Name + " --watch",
 			})
 		}
 	}

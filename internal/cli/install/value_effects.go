@@ -43,7 +43,10 @@ func (in *installation) valueEffects() (effects []effect.Effect) {
 	for _, path := range slices.Compact(paths) {
 		if from, to := setting(before, path), setting(after, path); from != to {
 			effects = append(effects, effect.Effect{
-				Kind: effect.Access, Subject: path, From: from, To: to,
+				Kind:    effect.Access,
+				Subject: path,
+				From:    from,
+				To:      to,
 				Message: fmt.Sprintf("%s: %s -> %s", path, cmp.Or(from, "default"), cmp.Or(to, "default")),
 				Hint:    "this decides who can sign in and who is an admin; you lose access unless your own account matches",
 			})

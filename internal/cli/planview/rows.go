@@ -21,9 +21,16 @@ type Row struct {
 
 // actionRoles has the actions that are not shown as ui.Changed.
 var actionRoles = map[string]ui.Role{
-	"add": ui.Good, "create": ui.Good, "install": ui.Good, "copy": ui.Good, "start": ui.Good,
-	"delete": ui.Bad, "uninstall": ui.Bad, "refused": ui.Bad,
-	"keep": ui.Faint, "use": ui.Faint,
+	"add":       ui.Good,
+	"create":    ui.Good,
+	"install":   ui.Good,
+	"copy":      ui.Good,
+	"start":     ui.Good,
+	"delete":    ui.Bad,
+	"uninstall": ui.Bad,
+	"refused":   ui.Bad,
+	"keep":      ui.Faint,
+	"use":       ui.Faint,
 }
 
 // ActionRole returns the style of an action in a plan.

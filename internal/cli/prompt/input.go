@@ -49,7 +49,10 @@ func helpText(in inputs.Input) string {
 // CollectionText describes how to enter a list or map. It is empty for other inputs.
 func CollectionText(in inputs.Input) string {
 	one := map[string]string{
-		inputs.TypeString: `"text"`, inputs.TypeInteger: "1", inputs.TypeNumber: "1.5", inputs.TypeBoolean: "true",
+		inputs.TypeString:  `"text"`,
+		inputs.TypeInteger: "1",
+		inputs.TypeNumber:  "1.5",
+		inputs.TypeBoolean: "true",
 	}[cmp.Or(in.ListOf, in.MapOf)]
 	switch {
 	case in.ListOf != "":
@@ -162,8 +165,13 @@ func inputSchema(in inputs.Input) *inputs.Schema {
 		}
 	}
 	for keyword, n := range map[string]json.Number{
-		"minLength": in.MinLength, "maxLength": in.MaxLength, "minimum": in.Minimum, "maximum": in.Maximum,
-		"exclusiveMinimum": in.ExclusiveMinimum, "exclusiveMaximum": in.ExclusiveMaximum, "multipleOf": in.MultipleOf,
+		"minLength":        in.MinLength,
+		"maxLength":        in.MaxLength,
+		"minimum":          in.Minimum,
+		"maximum":          in.Maximum,
+		"exclusiveMinimum": in.ExclusiveMinimum,
+		"exclusiveMaximum": in.ExclusiveMaximum,
+		"multipleOf":       in.MultipleOf,
 	} {
 		if n != "" {
 			property[keyword] = n

@@ -72,7 +72,10 @@ func addonsController(flags *pflag.FlagSet) runController {
 		}
 		defer tracing.Close()
 		c.Telemetry, err = telemetry.NewOperator(telemetry.OperatorOptions{
-			Registerer: metrics.Registry, Tracing: tracing, Chart: fetcher.Stats, Worker: pool.Stats,
+			Registerer: metrics.Registry,
+			Tracing:    tracing,
+			Chart:      fetcher.Stats,
+			Worker:     pool.Stats,
 		})
 		if err != nil {
 			return err

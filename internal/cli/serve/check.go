@@ -25,7 +25,9 @@ var errChecked = errors.New("the options are valid")
 // nothing and contacts nothing.
 func CheckArgs(ctx context.Context, args []string, env map[string]string) error {
 	a := cmdutil.NewApp(cmdutil.Process{
-		Env: func(name string) (string, bool) { return env[name], env[name] != "" }, Stdout: io.Discard, Stderr: io.Discard,
+		Env:    func(name string) (string, bool) { return env[name], env[name] != "" },
+		Stdout: io.Discard,
+		Stderr: io.Discard,
 	}, cmdutil.DefaultTiming)
 	root := &cobra.Command{SilenceErrors: true, SilenceUsage: true}
 	for _, global := range []string{"debug", "no-color", "events"} {

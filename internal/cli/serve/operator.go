@@ -145,7 +145,8 @@ func (o *operatorOptions) newFetcher(ctx context.Context) (_ *chartregistry.Fetc
 	if o.fetch.CacheDir == "" {
 		dir, err := o.app.Process.CacheDir()
 		if err != nil {
-			return nil, nil, fault.New(fault.Usage, "cannot find the cache directory: %s", err).WithHint("pass --cache-dir")
+			return nil, nil, fault.New(fault.Usage, "cannot find the cache directory: %s", err).
+				WithHint("pass --cache-dir")
 		}
 		o.fetch.CacheDir = filepath.Join(dir, "zae", "charts")
 	}
@@ -158,7 +159,8 @@ func (o *operatorOptions) newFetcher(ctx context.Context) (_ *chartregistry.Fetc
 	o.fetch.Builtin = catalog.Charts
 	fetcher, err := chartregistry.NewFetcher(o.fetch)
 	if err != nil {
-		return nil, nil, fault.New(fault.Usage, "%s", err).WithHint("see --cache-dir, --fetch-proxy, --registry-config and --allow-loopback-registry")
+		return nil, nil, fault.New(fault.Usage, "%s", err).
+			WithHint("see --cache-dir, --fetch-proxy, --registry-config and --allow-loopback-registry")
 	}
 	stopGuard := startGuard(ctx, guard)
 	return fetcher, func() {

@@ -65,7 +65,8 @@ func (s *servicesOptions) validate() error {
 		return fault.New(fault.Usage, "the services controller does not support --watch-namespace").
 			WithHint("operators are shared by all namespaces, so the controller must see every service")
 	case s.LeaderElection && s.LeaderElectionNamespace == "":
-		return fault.New(fault.Usage, "leader election needs a namespace").WithHint("pass --leader-elect-namespace or --leader-elect=false")
+		return fault.New(fault.Usage, "leader election needs a namespace").
+			WithHint("pass --leader-elect-namespace or --leader-elect=false")
 	case marks.Manager == "" || len(content.IsLabelValue(marks.Manager)) > 0:
 		return fault.New(fault.Usage, "--provenance-manager: %q is not a valid label value", marks.Manager)
 	case len(content.IsDNS1123Subdomain(marks.Prefix)) > 0:

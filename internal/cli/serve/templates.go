@@ -40,9 +40,11 @@ func (t *templatesOptions) complete(o *operatorOptions) error {
 	t.Namespace = cmp.Or(append([]string{o.LeaderElectionNamespace, o.app.Env("POD_NAMESPACE")}, t.TemplateNamespaces...)...)
 	switch {
 	case len(o.Namespaces) > 0:
-		return fault.New(fault.Usage, "--watch-namespace does not apply to --controllers=templates").WithHint("pass --template-namespace")
+		return fault.New(fault.Usage, "--watch-namespace does not apply to --controllers=templates").
+			WithHint("pass --template-namespace")
 	case t.Namespace == "":
-		return fault.New(fault.Usage, "the template controller needs a namespace").WithHint("pass --template-namespace or --leader-elect-namespace")
+		return fault.New(fault.Usage, "the template controller needs a namespace").
+			WithHint("pass --template-namespace or --leader-elect-namespace")
 	case t.GracePeriod < 0 || t.BrakeWindow < 0:
 		return fault.New(fault.Usage, "--prune-grace-period and --prune-brake-window cannot be negative")
 	case o.renderWorkers < 1:

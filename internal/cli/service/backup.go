@@ -72,14 +72,16 @@ func backupState(ctx context.Context, c *client.Client, ref servicesv1.Ref, requ
 	case servicesv1.BackupCompleted:
 		return "", nil
 	case servicesv1.BackupFailed:
-		return "", fault.New(fault.Refused, "backup %s failed: %s", request.Name, run.Message).WithHint("%s", statusHint(ref))
+		return "", fault.New(fault.Refused, "backup %s failed: %s", request.Name, run.Message).
+			WithHint("%s", statusHint(ref))
 	}
 	service, err := c.Service(ctx, ref)
 	if err != nil {
 		return "", err
 	}
 	if b := service.Doc.Status.Backup; b == nil || b.Archive != request.Archive {
-		return "", fault.New(fault.Refused, "the backup settings of %s changed before the backup completed", ref).WithHint("%s", statusHint(ref))
+		return "", fault.New(fault.Refused, "the backup settings of %s changed before the backup completed", ref).
+			WithHint("%s", statusHint(ref))
 	}
 	return strings.Join(ui.NonEmpty("backup "+request.Name+" is "+string(run.Phase), service.Doc.Summarize().ControllerProblem, backupProblem(service.Doc)), "; "), nil
 }

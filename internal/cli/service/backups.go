@@ -85,7 +85,10 @@ func printArchives(a *cmdutil.App, archives []apitype.BackupArchive) {
 }
 
 var backupRoles = map[servicesv1.BackupPhase]ui.Role{
-	servicesv1.BackupPending: ui.Changed, servicesv1.BackupRunning: ui.Changed, servicesv1.BackupCompleted: ui.Good, servicesv1.BackupFailed: ui.Bad,
+	servicesv1.BackupPending:   ui.Changed,
+	servicesv1.BackupRunning:   ui.Changed,
+	servicesv1.BackupCompleted: ui.Good,
+	servicesv1.BackupFailed:    ui.Bad,
 }
 
 func printBackups(p *ui.Printer, archives []apitype.BackupArchive) {

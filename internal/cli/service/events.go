@@ -64,8 +64,13 @@ type stateEvent struct {
 func emitState(e *ui.Emitter, s apitype.Service) {
 	show := e.Printer.Sanitize
 	event := stateEvent{
-		EventHead: e.Head("state"), Service: show(s.ID()), Subject: "service", Name: show(s.ID()),
-		Phase: show(string(s.Status.Phase)), Generation: s.Generation, Message: show(s.Status.Message),
+		EventHead:  e.Head("state"),
+		Service:    show(s.ID()),
+		Subject:    "service",
+		Name:       show(s.ID()),
+		Phase:      show(string(s.Status.Phase)),
+		Generation: s.Generation,
+		Message:    show(s.Status.Message),
 	}
 	if c := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionReady); c != nil && c.ObservedGeneration >= s.Generation {
 		event.Reason = show(c.Reason)

@@ -46,7 +46,8 @@ func checkRotated(s apitype.Service) error {
 	c := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionPasswordRotated)
 	switch {
 	case c == nil || s.Status.PasswordRevision < s.Spec.PasswordRevision:
-		return fault.New(fault.NotReady, "the services controller has not rotated the password of %s", s.ID()).WithHint("check that it is up to date")
+		return fault.New(fault.NotReady, "the services controller has not rotated the password of %s", s.ID()).
+			WithHint("check that it is up to date")
 	case c.Status != metav1.ConditionTrue:
 		return fault.New(fault.Refused, "the password of %s was not changed: %s", s.ID(), c.Message)
 	}

@@ -50,8 +50,10 @@ func statusHint(ref servicesv1.Ref) string { return "to check: zae service statu
 const controllerHint = "check the controller: kubectl get deploy,pod -A -l app.kubernetes.io/name=zae-services"
 
 var stateRoles = map[string]ui.Role{
-	string(servicesv1.PhaseReady): ui.Good, string(servicesv1.PhaseBlocked): ui.Bad,
-	servicesv1.ConditionDegraded: ui.Bad, servicesv1.ConditionUnavailable: ui.Bad,
+	string(servicesv1.PhaseReady):   ui.Good,
+	string(servicesv1.PhaseBlocked): ui.Bad,
+	servicesv1.ConditionDegraded:    ui.Bad,
+	servicesv1.ConditionUnavailable: ui.Bad,
 }
 
 func styledState(s apitype.Service) ui.Styled {

@@ -54,8 +54,10 @@ var specFlags = []struct {
 
 // boolFlags maps the boolean flags to fields of the spec.
 var boolFlags = map[string]string{
-	"deletion-protection": "deletionProtection", "skip-verify": "skipVerify", "copy-data": "copyData",
-	"consumers-only": "managed.consumersOnly",
+	"deletion-protection": "deletionProtection",
+	"skip-verify":         "skipVerify",
+	"copy-data":           "copyData",
+	"consumers-only":      "managed.consumersOnly",
 }
 
 func registerSpecFlags(flags *pflag.FlagSet, create bool) {

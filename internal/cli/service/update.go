@@ -49,7 +49,8 @@ server. If that fails, the old datastore stays, and zae service status shows why
 			return err
 		}
 		if len(spec) == 0 {
-			return fault.New(fault.Usage, "nothing to change").WithHint("pass a setting such as --instances, --storage or --external")
+			return fault.New(fault.Usage, "nothing to change").
+				WithHint("pass a setting such as --instances, --storage or --external")
 		}
 		var restores []string
 		err = ch.run(ctx, ref, func(ctx context.Context, c *client.Client, o client.WriteOptions) (*changeResponse, error) {

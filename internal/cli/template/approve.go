@@ -55,11 +55,13 @@ func runApprove(ctx context.Context, a *cmdutil.App, name string, o *approveOpti
 	key, held := instance.Key(), instance.Status.HeldPrune
 	switch {
 	case held == nil && instance.Spec.Suspend:
-		return fault.New(fault.NoPlan, "%s has no held deletions", key).WithHint("to apply its plan, set spec.suspend to false")
+		return fault.New(fault.NoPlan, "%s has no held deletions", key).
+			WithHint("to apply its plan, set spec.suspend to false")
 	case held == nil:
 		return fault.New(fault.NoPlan, "%s has no held deletions", key).WithHint("see: %s", c.command("status", key))
 	case o.digest != "" && o.digest != held.Digest:
-		return fault.New(fault.Conflict, "the held deletions of %s do not match --digest", key).WithHint("review them: %s", c.command("status", key))
+		return fault.New(fault.Conflict, "the held deletions of %s do not match --digest", key).
+			WithHint("review them: %s", c.command("status", key))
 	}
 	printHeld(a.Err, key+" on cluster "+c.Cluster(), held)
 	if err := a.RequireConfirmable(o.yes); err != nil {

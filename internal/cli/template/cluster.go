@@ -92,17 +92,20 @@ func newClient(config *rest.Config) (client.Client, error) {
 func (c *cluster) instance(ctx context.Context, name string) (*templates.TemplateInstance, error) {
 	if namespace, bare, ok := strings.Cut(name, "/"); ok {
 		if c.namespaceSet && namespace != c.namespace {
-			return nil, fault.New(fault.Usage, "%q is not in namespace %q", name, c.namespace).WithHint("omit --namespace")
+			return nil, fault.New(fault.Usage, "%q is not in namespace %q", name, c.namespace).
+				WithHint("omit --namespace")
 		}
 		c.namespace, name = namespace, bare
 	}
 	if len(validation.IsDNS1123Subdomain(name))+len(validation.IsDNS1123Label(c.namespace)) > 0 {
-		return nil, fault.New(fault.Usage, "invalid instance name or namespace").WithHint("see: %s", c.command("list", "-A"))
+		return nil, fault.New(fault.Usage, "invalid instance name or namespace").
+			WithHint("see: %s", c.command("list", "-A"))
 	}
 	instance := new(templates.TemplateInstance)
 	err := c.client.Get(ctx, client.ObjectKey{Namespace: c.namespace, Name: name}, instance)
 	if apierrors.IsNotFound(err) {
-		return nil, fault.New(fault.NotFound, "instance %q not found in namespace %q", name, c.namespace).WithHint("%s", c.hintElsewhere(ctx, name))
+		return nil, fault.New(fault.NotFound, "instance %q not found in namespace %q", name, c.namespace).
+			WithHint("%s", c.hintElsewhere(ctx, name))
 	}
 	return instance, c.clusterError(err)
 }
@@ -187,7 +190,8 @@ func (c *cluster) visibleInstances(ctx context.Context, a *cmdutil.App) ([]*temp
 // clusterError assigns an exit code to an error from the Kubernetes client.
 func (f *clusterFlags) clusterError(err error) error {
 	if meta.IsNoMatchError(err) {
-		return fault.New(fault.Unavailable, "the cluster does not serve %s", templates.GroupVersion).WithHint("run: %s", EnableCommand(f.KubeFlags, "templates"))
+		return fault.New(fault.Unavailable, "the cluster does not serve %s", templates.GroupVersion).
+			WithHint("run: %s", EnableCommand(f.KubeFlags, "templates"))
 	}
 	return cmdutil.KubeError(err)
 }

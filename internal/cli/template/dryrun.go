@@ -200,9 +200,13 @@ func (r *dryRunner) send(ctx context.Context, d *instanceDiff, w plannedWrite) v
 	annotations[templates.AnnotationOwner] = d.Instance
 	annotations[template.AnnotationObject] = id.String()
 	cluster := &apply.Cluster{
-		Live: r.client, Client: client.NewDryRunClient(r.client), FieldManager: template.FieldManager,
-		Kinds: []schema.GroupVersionKind{id.GVK()}, Ownership: d.ownership, ShowMessages: !d.sensitive,
-		Replaceable: func(_, _ manifest.Object) bool { return w.replaceable },
+		Live:         r.client,
+		Client:       client.NewDryRunClient(r.client),
+		FieldManager: template.FieldManager,
+		Kinds:        []schema.GroupVersionKind{id.GVK()},
+		Ownership:    d.ownership,
+		ShowMessages: !d.sensitive,
+		Replaceable:  func(_, _ manifest.Object) bool { return w.replaceable },
 	}
 	observed := &apply.Observation{}
 	if w.live.Tree != nil {

@@ -48,12 +48,23 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 	refused := map[string][]templates.ObjectFailure{}
 	run := func(handovers map[manifest.ID]obsoleteObject, blockers map[string]string) *predictor {
 		p := &predictor{
-			renderer: r, source: source, edited: maps.Clone(edited.Templates), inFiles: byKey(edited.Instances), live: byKey(live),
-			children: byParent(live), visited: map[string]bool{}, report: diffReport{Instances: []instanceDiff{}}, now: now,
-			family:    template.NewFamily(live, func(i *templates.TemplateInstance) (manifest.Set, error) { return source.ownedSet(ctx, i) }),
-			handovers: handovers, rendered: map[manifest.ID][]string{}, newOwners: map[manifest.ID]string{}, sensitive: map[string]bool{},
-			unrendered: map[string]string{}, blockers: blockers,
-			refused: refused,
+			renderer:   r,
+			source:     source,
+			edited:     maps.Clone(edited.Templates),
+			inFiles:    byKey(edited.Instances),
+			live:       byKey(live),
+			children:   byParent(live),
+			visited:    map[string]bool{},
+			report:     diffReport{Instances: []instanceDiff{}},
+			now:        now,
+			family:     template.NewFamily(live, func(i *templates.TemplateInstance) (manifest.Set, error) { return source.ownedSet(ctx, i) }),
+			handovers:  handovers,
+			rendered:   map[manifest.ID][]string{},
+			newOwners:  map[manifest.ID]string{},
+			sensitive:  map[string]bool{},
+			unrendered: map[string]string{},
+			blockers:   blockers,
+			refused:    refused,
 		}
 		p.family.HandedOver = sets.KeySet(handovers)
 		p.family.Rendered = func(i *templates.TemplateInstance) []manifest.ID {
@@ -199,7 +210,11 @@ func (p *predictor) newDiff(live *templates.TemplateInstance, before, after temp
 	path := after.Path()
 	readsSecrets := slices.ContainsFunc(path, func(key string) bool { return p.sensitive[key] })
 	return instanceDiff{
-		Instance: i.Key(), path: path, Suspended: i.Spec.Suspend, template: i.TemplateKey(), isolated: i.Spec.IsolateFailures,
+		Instance:  i.Key(),
+		path:      path,
+		Suspended: i.Spec.Suspend,
+		template:  i.TemplateKey(),
+		isolated:  i.Spec.IsolateFailures,
 		owner:     apply.Owner{Namespace: i.Namespace, Name: i.Name, UID: cmp.Or(live.UID, "new")},
 		ownership: template.Ownership{InFamily: func(root string) bool { return p.familyOf(root) == p.familyOf(path[0]) }},
 		sensitive: readsSecrets || before.Random.HasFieldsOutsideKeys() || after.Random.HasFieldsOutsideKeys(),

@@ -78,7 +78,10 @@ func (p *predictor) returningKeys(ctx context.Context, live map[manifest.ID]mani
 func (d *instanceDiff) addReturningKeys(keys []template.SavedKey, after template.Result) {
 	for _, key := range keys {
 		d.Keys = append(d.Keys, keyChange{
-			Action: keyRestored, Secret: key.Secret.String(), Key: after.Parameters.Redact(key.Field), InheritedFrom: key.FormerOwner(d.Instance),
+			Action:        keyRestored,
+			Secret:        key.Secret.String(),
+			Key:           after.Parameters.Redact(key.Field),
+			InheritedFrom: key.FormerOwner(d.Instance),
 		})
 	}
 }

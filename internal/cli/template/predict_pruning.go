@@ -28,7 +28,9 @@ type keptObject struct {
 }
 
 var planActions = map[prune.Action]templates.Action{
-	prune.Delete: templates.ActionDelete, prune.Orphan: templates.ActionOrphan, prune.Release: templates.ActionRelease,
+	prune.Delete:  templates.ActionDelete,
+	prune.Orphan:  templates.ActionOrphan,
+	prune.Release: templates.ActionRelease,
 }
 
 // forecast adds to d what the controller would decide about the obsolete objects of an instance.
@@ -39,8 +41,14 @@ func (p *predictor) forecast(ctx context.Context, d *instanceDiff, mode prune.Mo
 	p.recordObsolete(obsolete, d.path[0])
 	whole, partial := template.SplitPartial(rendered)
 	inventory := prune.Inventory{
-		Instance: live, Family: p.family, Owned: sortedObjects(p.source.owned(ctx, live)), Obsolete: obsolete,
-		Partial: partial, ObsoletePartial: p.obsoletePartial(ctx, live, rendered), DesiredPartial: partial, Failed: sets.New[manifest.ID](),
+		Instance:           live,
+		Family:             p.family,
+		Owned:              sortedObjects(p.source.owned(ctx, live)),
+		Obsolete:           obsolete,
+		Partial:            partial,
+		ObsoletePartial:    p.obsoletePartial(ctx, live, rendered),
+		DesiredPartial:     partial,
+		Failed:             sets.New[manifest.ID](),
 		Desired:            whole,
 		InDeletedNamespace: func(id manifest.ID) bool { return p.source.inDeletedNamespace(ctx, id) },
 	}

@@ -27,8 +27,13 @@ type summary struct {
 
 func summarize(i *templates.TemplateInstance, w waits) summary {
 	s := summary{
-		Namespace: i.Namespace, Name: i.Name, Template: i.Spec.TemplateRef.Name, Parent: i.Parent(),
-		Suspended: i.Spec.Suspend, TemplateInstanceStatus: i.Status, instance: i,
+		Namespace:              i.Namespace,
+		Name:                   i.Name,
+		Template:               i.Spec.TemplateRef.Name,
+		Parent:                 i.Parent(),
+		Suspended:              i.Spec.Suspend,
+		TemplateInstanceStatus: i.Status,
+		instance:               i,
 	}
 	if awaitsController(i) {
 		s.Phase = templates.PhasePending

@@ -128,7 +128,11 @@ func (o *testOptions) runFixture(ctx context.Context, a *cmdutil.App, r template
 	}
 	out.Result, out.Message = "failed", "the output differs; accept it with --update"
 	out.Diff, err = difflib.GetUnifiedDiffString(difflib.UnifiedDiff{
-		A: difflib.SplitLines(want), FromFile: golden, B: difflib.SplitLines(got.String()), ToFile: "rendered", Context: 3,
+		A:        difflib.SplitLines(want),
+		FromFile: golden,
+		B:        difflib.SplitLines(got.String()),
+		ToFile:   "rendered",
+		Context:  3,
 	})
 	return out, err
 }

@@ -114,8 +114,15 @@ func (g *Flags) SecretFiles() []string {
 func (g *Flags) Parse() (*Parsed, error) {
 	g.values = splitFileLists(g.values)
 	out := &Parsed{
-		files: g.values, Set: g.set, clear: g.clear, secretFiles: g.secretFiles, offline: g.Offline,
-		refs: map[string]apitype.SecretRef{}, owner: map[string]string{}, bind: map[string]servicesv1.Binding{}, unbind: g.unbind,
+		files:       g.values,
+		Set:         g.set,
+		clear:       g.clear,
+		secretFiles: g.secretFiles,
+		offline:     g.Offline,
+		refs:        map[string]apitype.SecretRef{},
+		owner:       map[string]string{},
+		bind:        map[string]servicesv1.Binding{},
+		unbind:      g.unbind,
 	}
 	assigned, err := parseSettings(g.set, nil)
 	if err != nil {
@@ -168,7 +175,8 @@ func (g *Flags) parseSecrets(out *Parsed) error {
 		path, file, _ := strings.Cut(text, "=")
 		s, err := parseSecret(path + "=@" + file)
 		if err != nil {
-			return fault.New(fault.Usage, "--set-secret-file needs PATH=FILE").WithHint("for example --set-secret-file database.url=url.txt")
+			return fault.New(fault.Usage, "--set-secret-file needs PATH=FILE").
+				WithHint("for example --set-secret-file database.url=url.txt")
 		}
 		s.trim = true
 		out.secrets = append(out.secrets, s)

@@ -35,7 +35,8 @@ func decodeJSON(text string) (v any, loss string) {
 func (g *Values) CheckLossless(outcome string) error {
 	for _, a := range g.assigned {
 		if a.loss != "" {
-			return fault.New(fault.Usage, "%s %s: %s; %s", a.flag, a.path, a.loss, outcome).WithHint("to pass it as a string, use %s", flagSetLiteral)
+			return fault.New(fault.Usage, "%s %s: %s; %s", a.flag, a.path, a.loss, outcome).
+				WithHint("to pass it as a string, use %s", flagSetLiteral)
 		}
 	}
 	return nil

@@ -44,7 +44,8 @@ func collectSecrets(a *cmdutil.App, tree map[string]any, at []string, name strin
 		path := append(slices.Clone(at), key)
 		dotted := values.JoinPath(path)
 		if tree[key] == nil && len(at) > 0 { // YAML reads a secret in braces as a key without a value
-			return bad(values.JoinPath(at), "has a key without a value").WithHint("remove that key or, if the secret has braces, put it in quotes")
+			return bad(values.JoinPath(at), "has a key without a value").
+				WithHint("remove that key or, if the secret has braces, put it in quotes")
 		}
 		if err := checkDotted("the secret values file "+display.Printable(name), dotted); err != nil {
 			return err
@@ -123,7 +124,8 @@ func readSecret(ctx context.Context, a *cmdutil.App, s source) (text string, err
 		return "", fault.New(fault.Usage, "--set-secret %s: the secret is not UTF-8 text; %s", s.path, NothingSent).
 			WithHint("save it as UTF-8; for binary data, use base64 if the chart accepts that")
 	case text == "" && s.kind == "env":
-		return "", fault.New(fault.Usage, "--set-secret %s: the secret is empty; %s", s.path, NothingSent).WithHint("set the variable %s", s.name)
+		return "", fault.New(fault.Usage, "--set-secret %s: the secret is empty; %s", s.path, NothingSent).
+			WithHint("set the variable %s", s.name)
 	case text == "":
 		return "", fault.New(fault.Usage, "--set-secret %s: the secret is empty; %s", s.path, NothingSent).
 			WithHint("to clear a secret, use --clear-secret %s", s.path)
@@ -171,13 +173,16 @@ func secretQuestion(path string, schema *inputs.Schema) prompt.Question {
 	if optional {
 		label = path + " (hidden, leave empty to skip):"
 	}
-	return prompt.Question{Label: label, Validate: func(text string) error {
-		switch {
-		case text == "" && !optional:
-			return errors.New("the secret must not be empty (Ctrl-C to cancel)")
-		case text == "" || !known:
-			return nil
-		}
-		return prompt.Validator(in)(text)
-	}}
+	return prompt.Question{
+		Label: label,
+		Validate: func(text string) error {
+			switch {
+			case text == "" && !optional:
+				return errors.New("the secret must not be empty (Ctrl-C to cancel)")
+			case text == "" || !known:
+				return nil
+			}
+			return prompt.Validator(in)(text)
+		},
+	}
 }

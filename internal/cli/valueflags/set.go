@@ -77,7 +77,8 @@ func parseSettings(settings []setting, schema *inputs.Schema) ([]assignment, err
 		for rest, more := s.text, true; more; more = rest != "" {
 			start := pairStart().FindStringSubmatch(rest)
 			if f := setFlags[s.flag]; start == nil {
-				return nil, fault.New(fault.Usage, "%s needs %s", s.flag, f.form).WithHint("for example %s %s", s.flag, f.example)
+				return nil, fault.New(fault.Usage, "%s needs %s", s.flag, f.form).
+					WithHint("for example %s %s", s.flag, f.example)
 			}
 			path, err := parsePath(s.flag, start[1])
 			if err != nil {

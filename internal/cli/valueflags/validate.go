@@ -64,7 +64,10 @@ func replacedInputs(schema *inputs.Schema, a assignment) []string {
 // expectation describes an input's type and constraints. For a pattern or a format, it adds an example and the description.
 func expectation(in inputs.Input) string {
 	kind := map[string]string{
-		inputs.TypeString: "a string", inputs.TypeInteger: "an integer", inputs.TypeNumber: "a number", inputs.TypeBoolean: "true or false",
+		inputs.TypeString:  "a string",
+		inputs.TypeInteger: "an integer",
+		inputs.TypeNumber:  "a number",
+		inputs.TypeBoolean: "true or false",
 	}[in.Type]
 	limits := prompt.Constraints(in)
 	limits[0] = cmp.Or(kind, prompt.CollectionText(in), "JSON")

@@ -202,7 +202,8 @@ func (g *Values) CheckUnsetSecrets(doc *apitype.AddonChart) error {
 		if _, bound := doc.SecretRefs[path].Binding(doc.Name, path); bound {
 			flag = "--unbind"
 		}
-		return fault.New(fault.Usage, "--unset %s: it is set from a Secret; %s", path, NothingSent).WithHint("pass %s", ui.CommandLine(flag, path))
+		return fault.New(fault.Usage, "--unset %s: it is set from a Secret; %s", path, NothingSent).
+			WithHint("pass %s", ui.CommandLine(flag, path))
 	}
 	return nil
 }

@@ -17,8 +17,10 @@ func WalkFields(tree map[string]any, visit func(path string, value any, leaf boo
 		case "metadata":
 			metadata := object.Map(value)
 			w.walk(key, key, map[string]any{
-				"labels": metadata["labels"], "annotations": userAnnotations(metadata["annotations"]),
-				"ownerReferences": metadata["ownerReferences"], "finalizers": metadata["finalizers"],
+				"labels":          metadata["labels"],
+				"annotations":     userAnnotations(metadata["annotations"]),
+				"ownerReferences": metadata["ownerReferences"],
+				"finalizers":      metadata["finalizers"],
 			})
 		default:
 			w.walk(key, key, value)

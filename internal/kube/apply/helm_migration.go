@@ -64,8 +64,11 @@ func (c *Cluster) withHelmFields(live *unstructured.Unstructured) *unstructured.
 	}
 	fields, _ := mine.ToJSON() // cannot fail: the set was parsed from JSON
 	out.SetManagedFields(append(others, metav1.ManagedFieldsEntry{
-		Manager: c.FieldManager, Operation: metav1.ManagedFieldsOperationApply, APIVersion: live.GetAPIVersion(),
-		FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(string(fields)),
+		Manager:    c.FieldManager,
+		Operation:  metav1.ManagedFieldsOperationApply,
+		APIVersion: live.GetAPIVersion(),
+		FieldsType: "FieldsV1",
+		FieldsV1:   metav1.NewFieldsV1(string(fields)),
 	}))
 	unstructured.RemoveNestedField(out.Object, "metadata", "annotations", object.HelmReleaseName)
 	unstructured.RemoveNestedField(out.Object, "metadata", "annotations", object.HelmReleaseNamespace)

@@ -42,8 +42,10 @@ func (r Report) Complete() bool {
 // the writes so far. Foreign and refused objects are not errors.
 func (c *Cluster) Apply(ctx context.Context, o Owner, changes *Changeset) (Report, error) {
 	r := Report{
-		Foreign: changes.Foreign, Refused: slices.Clone(changes.Refused),
-		Unchanged: changes.unchanged, Waiting: slices.Clone(changes.waiting),
+		Foreign:   changes.Foreign,
+		Refused:   slices.Clone(changes.Refused),
+		Unchanged: changes.unchanged,
+		Waiting:   slices.Clone(changes.waiting),
 	}
 	live := maps.Clone(changes.live)
 	steps := changes.steps

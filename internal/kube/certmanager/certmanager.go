@@ -129,11 +129,16 @@ func (r *resource) retry(ctx context.Context, c client.Client) error {
 	// cert-manager repeats each request that failed before this time, so a local clock that is ahead would cause a loop.
 	since := metav1.NewTime(r.Status.LastFailureTime.Add(time.Second))
 	meta.SetStatusCondition(&r.Status.Conditions, metav1.Condition{
-		Type: conditionIssuing, Status: metav1.ConditionTrue, Reason: "ManuallyTriggered", Message: "Retried by zae",
-		ObservedGeneration: r.Generation, LastTransitionTime: since,
+		Type:               conditionIssuing,
+		Status:             metav1.ConditionTrue,
+		Reason:             "ManuallyTriggered",
+		Message:            "Retried by zae",
+		ObservedGeneration: r.Generation,
+		LastTransitionTime: since,
 	})
 	patch, _ := json.Marshal(map[string]any{ // plain data
-		"metadata": map[string]any{"resourceVersion": r.ResourceVersion}, "status": map[string]any{"conditions": r.Status.Conditions},
+		"metadata": map[string]any{"resourceVersion": r.ResourceVersion},
+		"status":   map[string]any{"conditions": r.Status.Conditions},
 	})
 	target := &metav1.PartialObjectMetadata{TypeMeta: r.TypeMeta, ObjectMeta: r.ObjectMeta}
 	return c.Status().Patch(ctx, target, client.RawPatch(types.MergePatchType, patch))

@@ -58,6 +58,7 @@ func ReleaseOf(o metav1.Object) types.NamespacedName {
 func Assign(o metav1.Object, release types.NamespacedName) {
 	o.SetLabels(labels.Merge(o.GetLabels(), labels.Set{managedByLabel: "Helm"}))
 	o.SetAnnotations(labels.Merge(o.GetAnnotations(), labels.Set{
-		releaseNameAnnotation: release.Name, releaseNamespaceAnnotation: release.Namespace,
+		releaseNameAnnotation:      release.Name,
+		releaseNamespaceAnnotation: release.Namespace,
 	}))
 }

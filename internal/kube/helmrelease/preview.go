@@ -85,7 +85,12 @@ func rendered(rel *release.Release) (*Rendered, error) {
 		return nil, err
 	}
 	return &Rendered{
-		Objects: objects, CRDs: crds, Manifest: rel.Manifest, Values: rel.Config, Notes: rel.Info.Notes, AppVersion: rel.Chart.AppVersion(),
+		Objects:    objects,
+		CRDs:       crds,
+		Manifest:   rel.Manifest,
+		Values:     rel.Config,
+		Notes:      rel.Info.Notes,
+		AppVersion: rel.Chart.AppVersion(),
 	}, nil
 }
 

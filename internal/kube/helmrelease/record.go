@@ -110,7 +110,9 @@ func (c *Client) Get(ctx context.Context, key types.NamespacedName, previous *Re
 	}
 	// The driver's Get panics on a corrupt record, while Query skips it.
 	found, err := driver.NewSecrets(secrets).Query(map[string]string{
-		"owner": "helm", "name": key.Name, "version": strconv.Itoa(record.Revision),
+		"owner":   "helm",
+		"name":    key.Name,
+		"version": strconv.Itoa(record.Revision),
 	})
 	if err != nil {
 		return nil, fmt.Errorf("read Helm release %s: %w", key, err)

@@ -157,8 +157,13 @@ func (b *builder) string(nodes []*source.JSONNode, at string) (any, bool) {
 func (b *builder) number(nodes []*source.JSONNode, kind, at string) (any, bool) {
 	limit := func(keyword string) json.Number { return source.Keyword(nodes, keyword).AsNumber() }
 	in := inputs.Input{
-		Path: at, Type: kind, Minimum: limit("minimum"), Maximum: limit("maximum"), MultipleOf: limit("multipleOf"),
-		ExclusiveMinimum: limit("exclusiveMinimum"), ExclusiveMaximum: limit("exclusiveMaximum"),
+		Path:             at,
+		Type:             kind,
+		Minimum:          limit("minimum"),
+		Maximum:          limit("maximum"),
+		MultipleOf:       limit("multipleOf"),
+		ExclusiveMinimum: limit("exclusiveMinimum"),
+		ExclusiveMaximum: limit("exclusiveMaximum"),
 	}
 	for _, v := range b.sampler.candidates(in) {
 		if n, whole := v.(int64); whole && in.MultipleOf == "" {

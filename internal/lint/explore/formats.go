@@ -27,10 +27,24 @@ var (
 // Parsers are the template functions that parse a string. On bad input, some fail and others return the error text or
 // an empty value.
 var Parsers = map[string]Format{
-	"b64dec": base64Form, "buildCustomCert": base64Form, "b32dec": base32Form,
-	"fromYaml": yamlForm, "fromYamlArray": yamlForm, "fromJson": jsonForm, "fromJsonArray": jsonForm, "mustFromJson": jsonForm,
-	"atoi": numberForm, "int": numberForm, "int64": numberForm, "float64": numberForm, "toDecimal": numberForm,
-	"toDate": dateForm, "mustToDate": dateForm, "semver": semverForm, "semverCompare": semverForm, "urlParse": urlForm,
+	"b64dec":          base64Form,
+	"buildCustomCert": base64Form,
+	"b32dec":          base32Form,
+	"fromYaml":        yamlForm,
+	"fromYamlArray":   yamlForm,
+	"fromJson":        jsonForm,
+	"fromJsonArray":   jsonForm,
+	"mustFromJson":    jsonForm,
+	"atoi":            numberForm,
+	"int":             numberForm,
+	"int64":           numberForm,
+	"float64":         numberForm,
+	"toDecimal":       numberForm,
+	"toDate":          dateForm,
+	"mustToDate":      dateForm,
+	"semver":          semverForm,
+	"semverCompare":   semverForm,
+	"urlParse":        urlForm,
 }
 
 // parsableSample returns a string that the function can parse, containing a sentinel where possible.

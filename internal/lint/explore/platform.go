@@ -14,11 +14,15 @@ func DefaultPlatform() map[string]any {
 // AltPlatform returns platform values that have nothing in common with the defaults.
 func AltPlatform() map[string]any {
 	return map[string]any{
-		"namespace": "zs-other", "hostname": "zs-other.example.net", "issuer": "https://id.zs-other.example.net/oidc",
-		"issuerHostAliasIP": "192.0.2.77", "imagePullSecrets": []any{"zs-other-pull"}, "partOf": "zs-other-addons",
-		"events": map[string]any{"brokers": "zs-broker.example.net:19093", "topicPrefix": "zs-other.", "tlsSecret": "zs-other-tls"},
-		"media":  map[string]any{"claimName": "zs-other-media"},
-		"vpn":    map[string]any{"proxy": "socks5h://zs-vpn.example.net:1080"},
+		"namespace":         "zs-other",
+		"hostname":          "zs-other.example.net",
+		"issuer":            "https://id.zs-other.example.net/oidc",
+		"issuerHostAliasIP": "192.0.2.77",
+		"imagePullSecrets":  []any{"zs-other-pull"},
+		"partOf":            "zs-other-addons",
+		"events":            map[string]any{"brokers": "zs-broker.example.net:19093", "topicPrefix": "zs-other.", "tlsSecret": "zs-other-tls"},
+		"media":             map[string]any{"claimName": "zs-other-media"},
+		"vpn":               map[string]any{"proxy": "socks5h://zs-vpn.example.net:1080"},
 	}
 }
 

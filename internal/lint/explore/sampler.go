@@ -218,8 +218,12 @@ func parseNumber(text, kind string) (any, bool) {
 
 // formatSamples are valid strings for the formats that cannot contain a sentinel.
 var formatSamples = map[string]string{
-	"ipv4": "192.0.2.17", "ipv6": "2001:db8::17", "uuid": "5b3ce2a1-0d4f-4c57-9a51-000000000000",
-	"date-time": "2021-01-02T03:04:05Z", "date": "2021-01-02", "time": "03:04:05Z",
+	"ipv4":      "192.0.2.17",
+	"ipv6":      "2001:db8::17",
+	"uuid":      "5b3ce2a1-0d4f-4c57-9a51-000000000000",
+	"date-time": "2021-01-02T03:04:05Z",
+	"date":      "2021-01-02",
+	"time":      "03:04:05Z",
 }
 
 // stringCandidates returns the strings to try, most specific first.

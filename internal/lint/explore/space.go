@@ -67,8 +67,13 @@ const (
 // NewSpace builds a chart's input space. The defaults argument includes the subcharts' defaults.
 func NewSpace(schema *inputs.Schema, c *chart.Chart, defaults map[string]any, o Options) *Space {
 	s := &Space{
-		Options: o, Schema: schema, Defaults: defaults, Subcharts: c.Subcharts, schemaless: c.Schema == nil,
-		Sampler: Sampler{Schema: schema, Salt: "first", parsers: o.Parsers}, accepted: map[string]bool{},
+		Options:    o,
+		Schema:     schema,
+		Defaults:   defaults,
+		Subcharts:  c.Subcharts,
+		schemaless: c.Schema == nil,
+		Sampler:    Sampler{Schema: schema, Salt: "first", parsers: o.Parsers},
+		accepted:   map[string]bool{},
 	}
 	if doc := source.ParseSchema(c.Schema); doc.Root != nil {
 		s.Sampler.doc = doc

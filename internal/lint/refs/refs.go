@@ -50,8 +50,12 @@ func (c *podChecker) addWithSeverity(rule string, at node, severity rules.Severi
 func (r *objectIndex) addFinding(rule string, severity rules.Severity, o manifest.Object, at node, format string, args ...any) {
 	rl, _ := rules.RuleByID(rule)
 	r.findings = append(r.findings, report.Finding{
-		Rule: rule, Severity: cmp.Or(severity, rl.Severity), File: o.Source,
-		Object: o.ID().String(), Path: at.path, Message: fmt.Sprintf(format, args...),
+		Rule:     rule,
+		Severity: cmp.Or(severity, rl.Severity),
+		File:     o.Source,
+		Object:   o.ID().String(),
+		Path:     at.path,
+		Message:  fmt.Sprintf(format, args...),
 	})
 }
 

@@ -44,8 +44,15 @@ func Catalogue() []Rule {
 	var out []Rule
 	for _, r := range guard.Rules() {
 		one := Rule{
-			ID: r.ID, Title: r.Title, Severity: SeverityOf(r.Level), Why: r.Why, Fix: r.Fix,
-			Fixed: r.Level == guard.Refuse, Guardrail: true, Allowable: r.Allowable, Notice: r.Notice && !AuthorNotices[r.ID],
+			ID:        r.ID,
+			Title:     r.Title,
+			Severity:  SeverityOf(r.Level),
+			Why:       r.Why,
+			Fix:       r.Fix,
+			Fixed:     r.Level == guard.Refuse,
+			Guardrail: true,
+			Allowable: r.Allowable,
+			Notice:    r.Notice && !AuthorNotices[r.ID],
 		}
 		if one.Notice {
 			one.Severity = Info

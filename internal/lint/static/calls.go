@@ -13,13 +13,27 @@ import (
 
 // functionRules maps discouraged template functions to their rule.
 var functionRules = map[string]string{
-	"lookup": "lookup",
-	"now":    "reads-clock", "ago": "reads-clock",
-	"randAlpha": "random-function", "randAlphaNum": "random-function", "randAscii": "random-function", "randNumeric": "random-function",
-	"randBytes": "random-function", "randInt": "random-function", "shuffle": "random-function", "uuidv4": "random-function",
-	"genPrivateKey": "random-function", "genCA": "random-function", "genCAWithKey": "random-function", "genSelfSignedCert": "random-function",
-	"genSelfSignedCertWithKey": "random-function", "genSignedCert": "random-function", "genSignedCertWithKey": "random-function",
-	"htpasswd": "random-function", "bcrypt": "random-function", "encryptAES": "random-function",
+	"lookup":                   "lookup",
+	"now":                      "reads-clock",
+	"ago":                      "reads-clock",
+	"randAlpha":                "random-function",
+	"randAlphaNum":             "random-function",
+	"randAscii":                "random-function",
+	"randNumeric":              "random-function",
+	"randBytes":                "random-function",
+	"randInt":                  "random-function",
+	"shuffle":                  "random-function",
+	"uuidv4":                   "random-function",
+	"genPrivateKey":            "random-function",
+	"genCA":                    "random-function",
+	"genCAWithKey":             "random-function",
+	"genSelfSignedCert":        "random-function",
+	"genSelfSignedCertWithKey": "random-function",
+	"genSignedCert":            "random-function",
+	"genSignedCertWithKey":     "random-function",
+	"htpasswd":                 "random-function",
+	"bcrypt":                   "random-function",
+	"encryptAES":               "random-function",
 }
 
 // Calls returns the discouraged calls in a template file and in the named templates that it uses. Callers ask only

@@ -39,9 +39,15 @@ type Checker struct {
 // NewChecker analyzes a chart that a worker has already inspected. Findings are passed to add.
 func NewChecker(facts *worker.Chart, loaded *chart.Chart, files *source.Files, add func(report.Finding)) (s *Checker, err error) {
 	s = &Checker{
-		facts: facts, files: files, Chart: loaded, document: files.Schema, yaml: files.Document(source.ValuesFile),
-		Defaults: render.Defaults(loaded), Usage: Analyze(render.Sources(loaded)), emit: add,
-		calls: map[string][]report.Finding{},
+		facts:    facts,
+		files:    files,
+		Chart:    loaded,
+		document: files.Schema,
+		yaml:     files.Document(source.ValuesFile),
+		Defaults: render.Defaults(loaded),
+		Usage:    Analyze(render.Sources(loaded)),
+		emit:     add,
+		calls:    map[string][]report.Finding{},
 	}
 	for _, path := range render.Switches(loaded) {
 		s.Usage.list = append(s.Usage.list, read{path: path, file: source.ChartFile, bySubchart: true})
@@ -227,8 +233,10 @@ func (s *Checker) rejectsObjects() bool {
 	kinds := source.Types(nodes)
 	if root.IsFalse() || source.Keyword(nodes, "type") != nil && !slices.Contains(kinds, "object") {
 		s.Add(report.Finding{
-			Rule: "schema-invalid", File: source.SchemaFile, Message: "the schema root must accept an object",
-			Fix: `Set "type": "object" at the root and declare inputs under "properties".`,
+			Rule:    "schema-invalid",
+			File:    source.SchemaFile,
+			Message: "the schema root must accept an object",
+			Fix:     `Set "type": "object" at the root and declare inputs under "properties".`,
 		}, s.document.Position(root))
 		return true
 	}

@@ -29,7 +29,9 @@ func (s *Checker) checkConditions() {
 			message = dotted + " is not a boolean"
 		}
 		s.Add(report.Finding{
-			Rule: "condition-without-effect", File: source.ChartFile, Path: dotted,
+			Rule:    "condition-without-effect",
+			File:    source.ChartFile,
+			Path:    dotted,
 			Message: fmt.Sprintf("dependency %s is always enabled: %s", c.Name, message),
 		}, s.conditionAt(c.Index))
 	}

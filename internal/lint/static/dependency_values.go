@@ -70,8 +70,11 @@ var fieldName = lazy.Regexp(`[."]([\w-]+)`)
 func newValueFinder(c *chart.Chart) *valueFinder {
 	sources := render.Sources(c)
 	f := &valueFinder{
-		defaults: render.SubchartDefaults(c), usage: Analyze(sources), switches: render.Switches(c),
-		chartName: c.Name, words: map[string]bool{},
+		defaults:  render.SubchartDefaults(c),
+		usage:     Analyze(sources),
+		switches:  render.Switches(c),
+		chartName: c.Name,
+		words:     map[string]bool{},
 	}
 	own := slices.Clone(sources)
 	for i := range own {

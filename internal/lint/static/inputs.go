@@ -108,8 +108,11 @@ func (s *Checker) checkSecretSchemaDefault(in inputs.Input, path []string) {
 					continue
 				}
 				s.Add(report.Finding{
-					Rule: "secret-default", File: source.SchemaFile, Path: in.Path, Message: in.Path + ": a secret input must not have a default",
-					Fix: "Remove it from values.schema.json, where anyone with the chart can read it.",
+					Rule:    "secret-default",
+					File:    source.SchemaFile,
+					Path:    in.Path,
+					Message: in.Path + ": a secret input must not have a default",
+					Fix:     "Remove it from values.schema.json, where anyone with the chart can read it.",
 				}, s.document.Position(at))
 				return
 			}
@@ -145,7 +148,10 @@ func (s *Checker) addDefaultMismatch(in inputs.Input, path []string) {
 		return
 	}
 	s.Add(report.Finding{
-		Rule: "default-differs", File: source.SchemaFile, Path: in.Path, Message: in.Path + ": differs from the subchart's default",
-		Fix: "Copy the schema's default to values.yaml, or the subchart's default to the schema.",
+		Rule:    "default-differs",
+		File:    source.SchemaFile,
+		Path:    in.Path,
+		Message: in.Path + ": differs from the subchart's default",
+		Fix:     "Copy the schema's default to values.yaml, or the subchart's default to the schema.",
 	}, s.Locate(in))
 }

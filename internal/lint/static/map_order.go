@@ -14,8 +14,26 @@ import (
 
 // orderInsensitive lists the functions whose result does not depend on the order of a list.
 var orderInsensitive = map[string]bool{
-	"sortAlpha": true, "len": true, "has": true, "empty": true, "not": true, "kindOf": true, "typeOf": true, "kindIs": true, "typeIs": true,
-	"and": true, "or": true, "ternary": true, "eq": true, "ne": true, "max": true, "min": true, "maxf": true, "minf": true, "add": true, "fail": true,
+	"sortAlpha": true,
+	"len":       true,
+	"has":       true,
+	"empty":     true,
+	"not":       true,
+	"kindOf":    true,
+	"typeOf":    true,
+	"kindIs":    true,
+	"typeIs":    true,
+	"and":       true,
+	"or":        true,
+	"ternary":   true,
+	"eq":        true,
+	"ne":        true,
+	"max":       true,
+	"min":       true,
+	"maxf":      true,
+	"minf":      true,
+	"add":       true,
+	"fail":      true,
 }
 
 // checkOrder reports calls to Sprig's keys and values functions whose random order reaches the output.
@@ -34,9 +52,11 @@ func (s *Checker) checkOrder(d define) (found []report.Finding) {
 		}
 		at := source.PositionAt(d.src.Text, int(call.node.Pos))
 		found = append(found, report.Finding{
-			Rule: "not-deterministic", Severity: call.severity, File: d.src.File,
-			Message: fmt.Sprintf("%s returns items in random order (line %d)", call.node.Ident, at.Line),
-			Fix:     "Pipe the result through sortAlpha, or range over the map itself, which iterates in key order.",
+			Rule:     "not-deterministic",
+			Severity: call.severity,
+			File:     d.src.File,
+			Message:  fmt.Sprintf("%s returns items in random order (line %d)", call.node.Ident, at.Line),
+			Fix:      "Pipe the result through sortAlpha, or range over the map itself, which iterates in key order.",
 		}.At(at))
 	}
 	return found

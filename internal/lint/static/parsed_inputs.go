@@ -23,7 +23,15 @@ var parsesAllArguments = map[string]bool{"buildCustomCert": true, "semverCompare
 
 // passThrough lists the functions that return their last argument with minor changes.
 var passThrough = map[string]bool{
-	"trim": true, "trimAll": true, "trimPrefix": true, "trimSuffix": true, "nospace": true, "toString": true, "replace": true, "lower": true, "upper": true,
+	"trim":       true,
+	"trimAll":    true,
+	"trimPrefix": true,
+	"trimSuffix": true,
+	"nospace":    true,
+	"toString":   true,
+	"replace":    true,
+	"lower":      true,
+	"upper":      true,
 }
 
 // recordParsed notes the values passed to a parsing function.
@@ -74,7 +82,10 @@ func (s *Checker) checkParsedInputs() {
 		}
 		reported[path+f.Name] = true
 		one := report.Finding{
-			Rule: "text-not-narrowed", File: p.file, Path: path, Fix: f.Fix,
+			Rule:    "text-not-narrowed",
+			File:    p.file,
+			Path:    path,
+			Fix:     f.Fix,
 			Message: fmt.Sprintf("%s: %s parses it as %s, but the schema allows any string", path, p.function, f.Name),
 		}
 		if n := s.document.Property(p.path); n != nil && n.Fields["contentEncoding"] != nil {

@@ -133,8 +133,11 @@ type define struct {
 // avoids false findings.
 func Analyze(sources []render.Source) *Usage {
 	r := &Usage{
-		seen: map[string]bool{}, defines: map[string][]define{}, visited: map[string]bool{},
-		bodies: map[string][]define{}, listed: map[parse.Node][]string{},
+		seen:    map[string]bool{},
+		defines: map[string][]define{},
+		visited: map[string]bool{},
+		bodies:  map[string][]define{},
+		listed:  map[parse.Node][]string{},
 	}
 	var bodies []define
 	for _, s := range sources {

@@ -48,7 +48,9 @@ func (s *Checker) checkUndeclaredDefaults() {
 		if !s.Declares(path) && !reported[strings.Join(path, ".")] {
 			reported[strings.Join(path, ".")] = true
 			s.Add(report.Finding{
-				Rule: "undeclared-default", File: source.ValuesFile, Path: strings.Join(path, "."),
+				Rule:    "undeclared-default",
+				File:    source.ValuesFile,
+				Path:    strings.Join(path, "."),
 				Message: strings.Join(path, ".") + ": not declared in the schema",
 			}, source.Position{Line: key.Line, Column: key.Column})
 		}

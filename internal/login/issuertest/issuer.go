@@ -126,9 +126,13 @@ func (i *Issuer) newRefresh() string {
 
 func (i *Issuer) metadata(w http.ResponseWriter, _ *http.Request) {
 	doc := map[string]any{
-		"issuer": i.URL, "authorization_endpoint": i.URL + "/authorize", "token_endpoint": i.URL + "/token", "device_authorization_endpoint": i.URL + "/device",
+		"issuer":                        i.URL,
+		"authorization_endpoint":        i.URL + "/authorize",
+		"token_endpoint":                i.URL + "/token",
+		"device_authorization_endpoint": i.URL + "/device",
 		"authorization_response_iss_parameter_supported": true,
-		"revocation_endpoint":                            i.URL + "/revoke", "scopes_supported": []string{"openid", "offline_access"},
+		"revocation_endpoint":                            i.URL + "/revoke",
+		"scopes_supported":                               []string{"openid", "offline_access"},
 	}
 	if i.Metadata != nil {
 		i.Metadata(doc)
@@ -192,8 +196,12 @@ func (i *Issuer) device(w http.ResponseWriter, r *http.Request) {
 	i.challenge = r.FormValue("code_challenge")
 	life := cmp.Or(i.CodeLifetime, 10*time.Minute)
 	answer(w, http.StatusOK, map[string]any{
-		"device_code": "device-" + Canary, "user_code": "WXYZ-1234", "verification_uri": i.URL + "/activate",
-		"verification_uri_complete": i.URL + "/activate?user_code=WXYZ-1234", "expires_in": int(life.Seconds()), "interval": 1,
+		"device_code":               "device-" + Canary,
+		"user_code":                 "WXYZ-1234",
+		"verification_uri":          i.URL + "/activate",
+		"verification_uri_complete": i.URL + "/activate?user_code=WXYZ-1234",
+		"expires_in":                int(life.Seconds()),
+		"interval":                  1,
 	})
 }
 

@@ -43,8 +43,12 @@ func readyCondition(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, 
 
 func setCondition(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, conditionType string, c condition, now metav1.Time) {
 	meta.SetStatusCondition(&s.Conditions, metav1.Condition{
-		Type: conditionType, Status: c.status, Reason: c.reason, Message: c.message,
-		ObservedGeneration: a.Generation, LastTransitionTime: now,
+		Type:               conditionType,
+		Status:             c.status,
+		Reason:             c.reason,
+		Message:            c.message,
+		ObservedGeneration: a.Generation,
+		LastTransitionTime: now,
 	})
 }
 

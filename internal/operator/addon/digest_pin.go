@@ -103,7 +103,8 @@ func (p digestPin) explain(a *v1alpha1.ZaentrumAddon, err error) error {
 		return err
 	}
 	lost := republished{p.digest, p.resolved.digest, "the reviewed content is no longer cached"}
-	return fault.New(fault.Digest, "%s", lost.message(a)).WithHint("the deployed objects are unchanged; %s", replanHint(a)).WithCause(err)
+	return fault.New(fault.Digest, "%s", lost.message(a)).
+		WithHint("the deployed objects are unchanged; %s", replanHint(a)).WithCause(err)
 }
 
 // addPin records the digest pin in the outcome of an apply.

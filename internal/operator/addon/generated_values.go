@@ -144,8 +144,9 @@ func mayUseGenerated(a *v1alpha1.ZaentrumAddon, s *unstructured.Unstructured) bo
 func (r *reconciler) createGenerated(ctx context.Context, a *v1alpha1.ZaentrumAddon, data map[string][]byte) error {
 	s := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{
-			Namespace: a.Namespace, Name: v1alpha1.GeneratedSecretName(a.Name),
-			Labels: map[string]string{v1alpha1.LabelAddon: a.Name},
+			Namespace: a.Namespace,
+			Name:      v1alpha1.GeneratedSecretName(a.Name),
+			Labels:    map[string]string{v1alpha1.LabelAddon: a.Name},
 		},
 		Type: corev1.SecretTypeOpaque,
 		Data: data,

@@ -63,8 +63,12 @@ func revisionMatches(revision v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, 
 
 func newRevision(a *v1alpha1.ZaentrumAddon, o *outcome, now metav1.Time) v1alpha1.Installation {
 	revision := v1alpha1.Installation{
-		Chart: *o.applied, ValuesFrom: slices.Clone(a.Spec.ValuesFrom), InstalledAt: now, Generation: a.Generation, RollbackTo: a.RollbackTo(),
-		ChangedBy: display.Fit(display.Visible(cmp.Or(a.ChangedBy(), specManager(a))), maxChangedBy),
+		Chart:       *o.applied,
+		ValuesFrom:  slices.Clone(a.Spec.ValuesFrom),
+		InstalledAt: now,
+		Generation:  a.Generation,
+		RollbackTo:  a.RollbackTo(),
+		ChangedBy:   display.Fit(display.Visible(cmp.Or(a.ChangedBy(), specManager(a))), maxChangedBy),
 	}
 	revision.RenderVersion = renderVersionOf(a, o.applied.Digest)
 	if o.plan != nil {

@@ -121,7 +121,9 @@ func (r *reconciler) fetchIssuerKeys(ctx context.Context, issuer string) conditi
 	roots = cmp.Or(roots, x509.NewCertPool())
 	roots.AppendCertsFromPEM([]byte(r.apps.CA))
 	transport := &http.Transport{
-		TLSClientConfig: &tls.Config{RootCAs: roots}, TLSHandshakeTimeout: issuerProbeTimeout, DisableKeepAlives: true,
+		TLSClientConfig:     &tls.Config{RootCAs: roots},
+		TLSHandshakeTimeout: issuerProbeTimeout,
+		DisableKeepAlives:   true,
 		DialContext: func(_ context.Context, network, address string) (net.Conn, error) {
 			host, port, _ := net.SplitHostPort(address)
 			return r.probes.prober.Dial(ctx, network, net.JoinHostPort(cmp.Or(r.apps.IngressIP, host), port))

@@ -100,8 +100,13 @@ func (r *reconciler) describeKept(ctx context.Context, u *unstructured.Unstructu
 	var inputs []string
 	_ = json.Unmarshal([]byte(u.GetAnnotations()[v1alpha1.AnnotationKeptInputs]), &inputs) // only a hint
 	return &v1alpha1.KeptObject{
-		Addon: a.Name, Kind: id.Kind, Name: known.Redactor().Line(id.Name), Size: size, Inputs: inputs,
-		NeedsAdoption: leftData && origin.Restored, CreatedAt: u.GetCreationTimestamp(),
+		Addon:         a.Name,
+		Kind:          id.Kind,
+		Name:          known.Redactor().Line(id.Name),
+		Size:          size,
+		Inputs:        inputs,
+		NeedsAdoption: leftData && origin.Restored,
+		CreatedAt:     u.GetCreationTimestamp(),
 	}, nil
 }
 

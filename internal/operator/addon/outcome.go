@@ -71,9 +71,11 @@ func failedOutcome(a *v1alpha1.ZaentrumAddon, reason, message string, retryAfter
 		phase = v1alpha1.PhasePlanFailed
 	}
 	return &outcome{
-		phase: phase, message: message, retryAfter: retryAfter,
-		planned: condition{metav1.ConditionFalse, reason, message},
-		ready:   condition{metav1.ConditionFalse, reasonNotPlanned, message},
+		phase:      phase,
+		message:    message,
+		retryAfter: retryAfter,
+		planned:    condition{metav1.ConditionFalse, reason, message},
+		ready:      condition{metav1.ConditionFalse, reasonNotPlanned, message},
 	}
 }
 

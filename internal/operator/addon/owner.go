@@ -20,7 +20,10 @@ func ownedBy(o client.Object, a *v1alpha1.ZaentrumAddon) bool {
 
 func owner(a *v1alpha1.ZaentrumAddon) apply.Owner {
 	return apply.Owner{
-		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumAddon,
-		Namespace: a.Namespace, Name: a.Name, UID: a.UID,
+		APIVersion: v1alpha1.GroupVersion.String(),
+		Kind:       v1alpha1.KindZaentrumAddon,
+		Namespace:  a.Namespace,
+		Name:       a.Name,
+		UID:        a.UID,
 	}
 }

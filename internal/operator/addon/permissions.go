@@ -17,33 +17,74 @@ func (c addonController) Permissions() []operator.Permission {
 	all := []operator.Permission{
 		{Group: group, Resource: "zaentrumaddons", Verb: "list", Cache: true, Purpose: "cache addons", Impact: noList},
 		{Group: group, Resource: "zaentrumaddons", Verb: "watch", Cache: true, Purpose: "react to addon changes", Impact: "no addon is reconciled"},
-		{Group: group, Resource: "zaentrumaddons", Verb: "get",
-			Purpose: "recheck the addon before generating a value, creating a Job, or deleting data or a values Secret",
-			Impact:  "addons with a new Job or generated input fail, deleting an addon with PVCs or generated values blocks, and unreferenced Secrets are not deleted"},
-		{Group: group, Resource: "zaentrumaddons", Verb: "patch", Purpose: "manage the finalizers for data and values",
-			Impact: "addons with PVCs, generated values or `keep-values` are not reconciled"},
-		{Group: group, Resource: "zaentrumaddons/status", Verb: "patch", Purpose: "report phase, plan and progress",
-			Impact: "addons are reconciled but their status is not updated; an event reports this"},
-		{Group: group, Resource: "zaentrumaddons/finalizers", Verb: "update", Purpose: "set `blockOwnerDeletion` on owner references",
-			Impact: "nothing can be applied if `OwnerReferencesPermissionEnforcement` is enabled"},
-		{Group: group, Resource: "zaentrums", Verb: "list", Cache: true, Purpose: "cache the platform; check that it exists before keeping values",
-			Impact: noList + "; deleting an addon with `keep-values` blocks"},
+		{
+			Group:    group,
+			Resource: "zaentrumaddons",
+			Verb:     "get",
+			Purpose:  "recheck the addon before generating a value, creating a Job, or deleting data or a values Secret",
+			Impact:   "addons with a new Job or generated input fail, deleting an addon with PVCs or generated values blocks, and unreferenced Secrets are not deleted",
+		},
+		{
+			Group:    group,
+			Resource: "zaentrumaddons",
+			Verb:     "patch",
+			Purpose:  "manage the finalizers for data and values",
+			Impact:   "addons with PVCs, generated values or `keep-values` are not reconciled",
+		},
+		{
+			Group:    group,
+			Resource: "zaentrumaddons/status",
+			Verb:     "patch",
+			Purpose:  "report phase, plan and progress",
+			Impact:   "addons are reconciled but their status is not updated; an event reports this",
+		},
+		{
+			Group:    group,
+			Resource: "zaentrumaddons/finalizers",
+			Verb:     "update",
+			Purpose:  "set `blockOwnerDeletion` on owner references",
+			Impact:   "nothing can be applied if `OwnerReferencesPermissionEnforcement` is enabled",
+		},
+		{
+			Group:    group,
+			Resource: "zaentrums",
+			Verb:     "list",
+			Cache:    true,
+			Purpose:  "cache the platform; check that it exists before keeping values",
+			Impact:   noList + "; deleting an addon with `keep-values` blocks",
+		},
 		{Group: group, Resource: "zaentrums", Verb: "watch", Cache: true, Purpose: "react to platform changes", Impact: noWatch},
 	}
 	for _, k := range []struct{ group, resource, list, get, create, patch, delete string }{
 		{resource: "serviceaccounts"},
-		{resource: "configmaps", get: "; read values and the records of addons", create: "; store the records of addons",
-			patch: "; update the records of addons", delete: "; delete the records of removed addons"},
+		{
+			resource: "configmaps",
+			get:      "; read values and the records of addons",
+			create:   "; store the records of addons",
+			patch:    "; update the records of addons",
+			delete:   "; delete the records of removed addons",
+		},
 		{resource: "persistentvolumeclaims", list: "; find the data of removed addons", delete: "; delete the data of removed addons"},
 		{resource: "services", list: overlap + "; detect an orphaning deletion"},
 		{group: "apps", resource: "deployments", list: overlap},
 		{group: "batch", resource: "jobs", list: overlap, delete: "; rerun changed Jobs"},
-		{resource: "secrets", list: "; find values Secrets to keep or delete; find the hooks of a Helm release to adopt", get: "; read values", create: "; store generated values",
-			patch: "; set owners of values Secrets", delete: "; delete unreferenced values Secrets"},
+		{
+			resource: "secrets",
+			list:     "; find values Secrets to keep or delete; find the hooks of a Helm release to adopt",
+			get:      "; read values",
+			create:   "; store generated values",
+			patch:    "; set owners of values Secrets",
+			delete:   "; delete unreferenced values Secrets",
+		},
 	} {
 		add := func(verb, purpose, impact string) {
 			all = append(all, operator.Permission{
-				Group: k.group, Resource: k.resource, Verb: verb, Cache: verb == "list" || verb == "watch", Purpose: purpose, Impact: impact,
+				Group:    k.group,
+				Resource: k.resource,
+				Verb:     verb,
+				Cache:    verb == "list" || verb == "watch",
+				Purpose:  purpose,
+				Impact:   impact,
 			})
 		}
 		listImpact := noList
@@ -100,12 +141,26 @@ func (c addonController) Permissions() []operator.Permission {
 	}
 	return append(all, []operator.Permission{
 		{Resource: "pods", Verb: "list", Purpose: "diagnose failing pods" + overlap, Impact: "addons with new selectors or pod labels fail"},
-		{Resource: "pods", Verb: "watch", Optional: true, Purpose: "diagnose failing pods; wait for a previous Job's pods",
-			Impact: "health comes from Deployments and Jobs only, and a changed Job does not wait for its old pods"},
-		{Resource: "namespaces", Verb: "get", Purpose: "check for namespace deletion before setting or handling a finalizer; detect OpenShift",
-			Impact: "addons with PVCs or `keep-values` are not applied, and their deletion blocks; charts with `any-user` fail"},
-		{Resource: "namespaces", Verb: "watch", NamespacedOnly: true, Optional: true,
-			Purpose: "notice namespace deletion before the Role is deleted (not in the ClusterRole)",
-			Impact:  "an addon with PVCs or `keep-values` can block the deletion of its namespace"},
+		{
+			Resource: "pods",
+			Verb:     "watch",
+			Optional: true,
+			Purpose:  "diagnose failing pods; wait for a previous Job's pods",
+			Impact:   "health comes from Deployments and Jobs only, and a changed Job does not wait for its old pods",
+		},
+		{
+			Resource: "namespaces",
+			Verb:     "get",
+			Purpose:  "check for namespace deletion before setting or handling a finalizer; detect OpenShift",
+			Impact:   "addons with PVCs or `keep-values` are not applied, and their deletion blocks; charts with `any-user` fail",
+		},
+		{
+			Resource:       "namespaces",
+			Verb:           "watch",
+			NamespacedOnly: true,
+			Optional:       true,
+			Purpose:        "notice namespace deletion before the Role is deleted (not in the ClusterRole)",
+			Impact:         "an addon with PVCs or `keep-values` can block the deletion of its namespace",
+		},
 	}...)
 }

@@ -64,9 +64,17 @@ func (c addonController) newPreviewRun(r *reconciler, pods *podwatch.Watch, dryR
 	e.Cluster.Client = dryRun
 	e.Cluster.OwnerExistsCached = nil
 	deployed := charts.Stored{Next: c.Fetcher, Client: dryRun, Live: r.live}
-	run := previewRun{reconciler: &reconciler{
-		environment: r.environment, client: dryRun, charts: deployed, engine: &e, states: map[types.NamespacedName]*addonState{},
-	}, recorder: recorder, current: current}
+	run := previewRun{
+		reconciler: &reconciler{
+			environment: r.environment,
+			client:      dryRun,
+			charts:      deployed,
+			engine:      &e,
+			states:      map[types.NamespacedName]*addonState{},
+		},
+		recorder: recorder,
+		current:  current,
+	}
 	r.mu.Lock()
 	if state := r.states[client.ObjectKeyFromObject(current)]; state != nil {
 		run.state(current).derived = state.derived

@@ -180,8 +180,11 @@ func summarizeSecrets(list []unstructured.Unstructured, addon string) []v1alpha1
 		data, _, _ := unstructured.NestedFieldNoCopy(s.Object, "data")
 		keys, _ := data.(map[string]any)
 		all = append(all, v1alpha1.ValuesSecret{
-			Name: s.GetName(), Keys: slices.Sorted(maps.Keys(keys)), CreatedAt: s.GetCreationTimestamp(),
-			Kept: resources.IsKept(s), Generated: s.GetName() == v1alpha1.GeneratedSecretName(addon),
+			Name:      s.GetName(),
+			Keys:      slices.Sorted(maps.Keys(keys)),
+			CreatedAt: s.GetCreationTimestamp(),
+			Kept:      resources.IsKept(s),
+			Generated: s.GetName() == v1alpha1.GeneratedSecretName(addon),
 		})
 	}
 	slices.SortFunc(all, func(a, b v1alpha1.ValuesSecret) int {

@@ -141,8 +141,12 @@ func (r *reconciler) refreshIfSteady(ctx context.Context, a *v1alpha1.ZaentrumAd
 // outcome repeats the addon's current status with new health.
 func (s *steadyState) outcome(a *v1alpha1.ZaentrumAddon, h health.Status) *outcome {
 	o := &outcome{
-		phase: a.Status.Phase, message: a.Status.Message, plan: a.Status.Plan,
-		planned: s.planned, claims: s.claims, pendingPrune: s.pendingPrune,
+		phase:        a.Status.Phase,
+		message:      a.Status.Message,
+		plan:         a.Status.Plan,
+		planned:      s.planned,
+		claims:       s.claims,
+		pendingPrune: s.pendingPrune,
 	}
 	o.setHealth(a, h)
 	if !a.Spec.Suspend {
@@ -162,9 +166,15 @@ func (r *reconciler) saveSteadyState(a *v1alpha1.ZaentrumAddon, o *outcome, vers
 		return
 	}
 	s.steady = &steadyState{
-		addonVersion: a.ResourceVersion, versions: versions, chart: o.unchanged.chart,
-		objects: r.engine.Cluster.Fingerprint(o.unchanged.owned), since: r.now(), messageSuffix: o.notes,
-		planned: o.planned, claims: o.claims, pendingPrune: o.pendingPrune,
+		addonVersion:  a.ResourceVersion,
+		versions:      versions,
+		chart:         o.unchanged.chart,
+		objects:       r.engine.Cluster.Fingerprint(o.unchanged.owned),
+		since:         r.now(),
+		messageSuffix: o.notes,
+		planned:       o.planned,
+		claims:        o.claims,
+		pendingPrune:  o.pendingPrune,
 	}
 	if patch.deferredFor == 0 {
 		s.steady.health = o.health

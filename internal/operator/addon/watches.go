@@ -38,7 +38,8 @@ func (r *reconciler) register(b *builder.Builder, pods *podwatch.Watch) error {
 	}
 	if r.namespace != nil {
 		b = b.WatchesRawSource(&source.Informer{
-			Informer: r.namespace, Handler: handler.EnqueueRequestsFromMapFunc(r.addonsInNamespace),
+			Informer:   r.namespace,
+			Handler:    handler.EnqueueRequestsFromMapFunc(r.addonsInNamespace),
 			Predicates: []predicate.Predicate{predicate.ResourceVersionChangedPredicate{}},
 		})
 	}

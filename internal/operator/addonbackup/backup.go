@@ -189,7 +189,10 @@ func (r backupSteps) noteUsage(part string, pods []corev1.Pod) {
 	}
 	used := (f.blocks - f.free) * f.blockSize
 	status.Volumes = append(status.Volumes, v1alpha1.VolumeUsage{
-		Name: name, UsedBytes: used, TotalBytes: used + f.available*f.blockSize, MeasuredAt: metav1.NewTime(r.now()),
+		Name:       name,
+		UsedBytes:  used,
+		TotalBytes: used + f.available*f.blockSize,
+		MeasuredAt: metav1.NewTime(r.now()),
 	})
 }
 
@@ -267,23 +270,27 @@ func (r backupSteps) record(ctx context.Context) error {
 }
 
 func (r backupSteps) recordJob(rec *record) job {
-	return job{step: stepRecord, activity: "saving the resources", pod: func(ctx context.Context) (*corev1.PodSpec, error) {
-		pod := r.pods.newPod(r.pods.ownSettings(), stepRecord, recordTags(rec))
-		if err := r.blobs.mount(ctx, pod, blobCurrent, blobChart); err != nil {
-			return nil, err
-		}
-		if r.restores() {
-			setEnv(&pod.Containers[0], "READ_BACK", "true")
-		} else {
-			var parts []string
-			for _, part := range rec.Backup.Data {
-				parts = append(parts, strings.Join(rec.tags(part), ","))
+	return job{
+		step:     stepRecord,
+		activity: "saving the resources",
+		pod: func(ctx context.Context) (*corev1.PodSpec, error) {
+			pod := r.pods.newPod(r.pods.ownSettings(), stepRecord, recordTags(rec))
+			if err := r.blobs.mount(ctx, pod, blobCurrent, blobChart); err != nil {
+				return nil, err
 			}
-			setEnv(&pod.Containers[0], "PARTS", strings.Join(parts, " "))
-		}
-		setEnv(&pod.Containers[0], "TIME", rec.Backup.Time.UTC().Format(time.DateTime))
-		return r.pods.withResult(pod), nil
-	}}
+			if r.restores() {
+				setEnv(&pod.Containers[0], "READ_BACK", "true")
+			} else {
+				var parts []string
+				for _, part := range rec.Backup.Data {
+					parts = append(parts, strings.Join(rec.tags(part), ","))
+				}
+				setEnv(&pod.Containers[0], "PARTS", strings.Join(parts, " "))
+			}
+			setEnv(&pod.Containers[0], "TIME", rec.Backup.Time.UTC().Format(time.DateTime))
+			return r.pods.withResult(pod), nil
+		},
+	}
 }
 
 // selectExpired decides what the next phase deletes: nothing, while newer backups may be damaged.
@@ -301,8 +308,12 @@ func (r backupSteps) selectExpired(ctx context.Context, snapshots []snapshot) er
 		return err
 	}
 	policy := retention{
-		addon: r.addon, origin: known.originOf(r.addon), period: r.options.retentionPeriod(), now: r.now(),
-		verified: known.Verified, inUse: backupsInUse(others),
+		addon:    r.addon,
+		origin:   known.originOf(r.addon),
+		period:   r.options.retentionPeriod(),
+		now:      r.now(),
+		verified: known.Verified,
+		inUse:    backupsInUse(others),
 	}
 	var ids []string
 	r.task.Status.Expired, ids = policy.unneeded(snapshots)

@@ -30,9 +30,15 @@ type capturer struct {
 // capture describes the current state of the addon. For a restore, it includes what exists of the target's data, even if
 // the addon is not installed or no longer uses it. earlier supplies the users of workloads that have since been stopped.
 func (r capturer) capture(ctx context.Context, target, earlier *record) (*record, error) {
-	rec := &record{Format: recordFormat, Backup: v1alpha1.Backup{
-		ID: r.id(), Addon: r.task.Spec.Addon, Time: metav1.NewTime(r.now()), Cause: r.cause(),
-	}}
+	rec := &record{
+		Format: recordFormat,
+		Backup: v1alpha1.Backup{
+			ID:    r.id(),
+			Addon: r.task.Spec.Addon,
+			Time:  metav1.NewTime(r.now()),
+			Cause: r.cause(),
+		},
+	}
 	var err error
 	if rec.Backup.Installation, err = r.objects.installation(ctx); err != nil {
 		return nil, err
@@ -172,9 +178,16 @@ func (r capturer) captureVolumes(ctx context.Context, rec *record, claims []stri
 		case claim == nil, terminating(claim):
 			return failf(v1alpha1.BackupUnavailable, "PVC %s does not exist or is being deleted", name)
 		}
-		v := volume{Name: name, Empty: claim.Spec.VolumeName == "", Spec: corev1.PersistentVolumeClaimSpec{
-			AccessModes: claim.Spec.AccessModes, Resources: claim.Spec.Resources, StorageClassName: claim.Spec.StorageClassName, VolumeMode: claim.Spec.VolumeMode,
-		}}
+		v := volume{
+			Name:  name,
+			Empty: claim.Spec.VolumeName == "",
+			Spec: corev1.PersistentVolumeClaimSpec{
+				AccessModes:      claim.Spec.AccessModes,
+				Resources:        claim.Spec.Resources,
+				StorageClassName: claim.Spec.StorageClassName,
+				VolumeMode:       claim.Spec.VolumeMode,
+			},
+		}
 		v.DefaultClass = !slices.ContainsFunc(claim.ManagedFields, func(e metav1.ManagedFieldsEntry) bool {
 			return e.Manager == v1alpha1.FieldManager && e.FieldsV1 != nil && bytes.Contains(e.FieldsV1.GetRawBytes(), []byte(`"f:storageClassName"`))
 		})

@@ -169,67 +169,81 @@ func (r databaseJobs) passProperties(ctx context.Context, c *corev1.Container, r
 // readerJob dumps a managed database as zae_reader, a member of the application's role that bypasses row security. Only this
 // task knows its password.
 func (r databaseJobs) readerJob(rec *record, ref services.Ref) job {
-	return job{part: ref.String(), activity: "dumping " + ref.String(), pod: func(ctx context.Context) (*corev1.PodSpec, error) {
-		if err := r.awaitSuperuser(ctx, ref); err != nil {
-			return nil, err
-		}
-		s, err := r.connect(ctx, ref)
-		if err != nil {
-			return nil, err
-		}
-		pod := r.pods.databasePod(s)
-		password := blobReader + ref.Name
-		c := r.pods.addSuperuser(pod, s, stepCreateReader)
-		c.Env = append(c.Env, r.owner.fromBlob("READER_PASSWORD", password))
-		runFirst(pod)
-		s.conninfo += "&user=zae_reader"
-		c = r.pods.addPipe(pod, s, stepSaveDump, stepDump, rec, ref)
-		c.Env = append(c.Env, r.owner.fromBlob("PGPASSWORD", password))
-		return pod, r.blobs.put(ctx, password, []byte(rand.Text()))
-	}}
+	return job{
+		part:     ref.String(),
+		activity: "dumping " + ref.String(),
+		pod: func(ctx context.Context) (*corev1.PodSpec, error) {
+			if err := r.awaitSuperuser(ctx, ref); err != nil {
+				return nil, err
+			}
+			s, err := r.connect(ctx, ref)
+			if err != nil {
+				return nil, err
+			}
+			pod := r.pods.databasePod(s)
+			password := blobReader + ref.Name
+			c := r.pods.addSuperuser(pod, s, stepCreateReader)
+			c.Env = append(c.Env, r.owner.fromBlob("READER_PASSWORD", password))
+			runFirst(pod)
+			s.conninfo += "&user=zae_reader"
+			c = r.pods.addPipe(pod, s, stepSaveDump, stepDump, rec, ref)
+			c.Env = append(c.Env, r.owner.fromBlob("PGPASSWORD", password))
+			return pod, r.blobs.put(ctx, password, []byte(rand.Text()))
+		},
+	}
 }
 
 // trialJob loads a dump into a server that exists only in the Job's pod.
 func (r databaseJobs) trialJob(rec *record, recorded *services.Service) job {
 	ref := recorded.Ref()
-	return job{step: stepTryDump, part: ref.String(), activity: "verifying the dump of " + ref.String(), pod: func(ctx context.Context) (*corev1.PodSpec, error) {
-		s, err := r.findServer(ctx, ref)
-		if err != nil {
-			return nil, err
-		}
-		was := cmp.Or(cmp.Or(recorded.Status.Datastore, &services.Datastore{}).Database, &services.Database{})
-		held := rec.Contents[ref.String()]
-		s.owner = cmp.Or(cmp.Or(held.Properties, &properties{}).User, was.Owner, "app")
-		pod := r.pods.databasePod(s)
-		c := r.pods.addPipe(pod, s, stepReadDump, stepTryDump, rec, ref)
-		setEnv(c, "EXTENSIONS", strings.Join(held.Extensions, " "), "ENCODING", cmp.Or(was.Encoding, "UTF8"), "POLICY_ROLES", held.policyRoles())
-		if held.Superuser {
-			setEnv(c, "IS_SUPERUSER", "true")
-		}
-		if err := r.passProperties(ctx, c, ref, held.Properties); err != nil {
-			return nil, err
-		}
-		if s.pod != nil {
-			return pod, nil
-		}
-		// initdb needs a name for its user.
-		mount(pod, c, "PASSWD", "/etc/passwd", corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{SecretName: r.owner.chunkName(blobPasswd, 0)}})
-		c.VolumeMounts[len(c.VolumeMounts)-1].SubPath = chunkKey
-		return pod, r.blobs.put(ctx, blobPasswd, fmt.Appendf(nil, "zae:x:%d:0::/tmp:/bin/sh\n", *pod.SecurityContext.RunAsUser))
-	}}
+	return job{
+		step:     stepTryDump,
+		part:     ref.String(),
+		activity: "verifying the dump of " + ref.String(),
+		pod: func(ctx context.Context) (*corev1.PodSpec, error) {
+			s, err := r.findServer(ctx, ref)
+			if err != nil {
+				return nil, err
+			}
+			was := cmp.Or(cmp.Or(recorded.Status.Datastore, &services.Datastore{}).Database, &services.Database{})
+			held := rec.Contents[ref.String()]
+			s.owner = cmp.Or(cmp.Or(held.Properties, &properties{}).User, was.Owner, "app")
+			pod := r.pods.databasePod(s)
+			c := r.pods.addPipe(pod, s, stepReadDump, stepTryDump, rec, ref)
+			setEnv(c, "EXTENSIONS", strings.Join(held.Extensions, " "), "ENCODING", cmp.Or(was.Encoding, "UTF8"), "POLICY_ROLES", held.policyRoles())
+			if held.Superuser {
+				setEnv(c, "IS_SUPERUSER", "true")
+			}
+			if err := r.passProperties(ctx, c, ref, held.Properties); err != nil {
+				return nil, err
+			}
+			if s.pod != nil {
+				return pod, nil
+			}
+			// initdb needs a name for its user.
+			mount(pod, c, "PASSWD", "/etc/passwd", corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{SecretName: r.owner.chunkName(blobPasswd, 0)}})
+			c.VolumeMounts[len(c.VolumeMounts)-1].SubPath = chunkKey
+			return pod, r.blobs.put(ctx, blobPasswd, fmt.Appendf(nil, "zae:x:%d:0::/tmp:/bin/sh\n", *pod.SecurityContext.RunAsUser))
+		},
+	}
 }
 
 // superuserJob renames or drops databases on a managed server. It does not use the repository.
 func (r databaseJobs) superuserJob(step, verb string, ref services.Ref, args ...string) job {
-	return job{step: step, part: ref.String(), activity: verb + " " + ref.String(), pod: func(ctx context.Context) (*corev1.PodSpec, error) {
-		s, err := r.connect(ctx, ref)
-		if err != nil {
-			return nil, err
-		}
-		pod := r.pods.databasePod(s)
-		r.pods.addSuperuser(pod, s, append([]string{step}, args...)...)
-		return pod, r.awaitSuperuser(ctx, ref)
-	}}
+	return job{
+		step:     step,
+		part:     ref.String(),
+		activity: verb + " " + ref.String(),
+		pod: func(ctx context.Context) (*corev1.PodSpec, error) {
+			s, err := r.connect(ctx, ref)
+			if err != nil {
+				return nil, err
+			}
+			pod := r.pods.databasePod(s)
+			r.pods.addSuperuser(pod, s, append([]string{step}, args...)...)
+			return pod, r.awaitSuperuser(ctx, ref)
+		},
+	}
 }
 
 // superuserSecret is the Secret that CloudNativePG keeps while superuser access is enabled.

@@ -246,9 +246,13 @@ func (r jobRunner) create(ctx context.Context, meta metav1.ObjectMeta, j job) er
 	case slices.ContainsFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == containerRestic }):
 		return failf(v1alpha1.BackupNotConfigured, "Secret %s was deleted", r.options.Secret)
 	}
-	err = r.live.Create(ctx, &batchv1.Job{ObjectMeta: meta, Spec: batchv1.JobSpec{
-		BackoffLimit: new(int32(0)), Template: corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: r.owner.labels()}, Spec: *pod},
-	}})
+	err = r.live.Create(ctx, &batchv1.Job{
+		ObjectMeta: meta,
+		Spec: batchv1.JobSpec{
+			BackoffLimit: new(int32(0)),
+			Template:     corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: r.owner.labels()}, Spec: *pod},
+		},
+	})
 	if apierrors.IsForbidden(err) || apierrors.IsInvalid(err) { // for example by a quota or an admission policy
 		return failf(v1alpha1.BackupJobFailed, "cannot create Job %s: %v", meta.Name, err)
 	}

@@ -64,9 +64,15 @@ type ledger struct {
 
 func decodeLedger(object *corev1.ConfigMap) *ledger {
 	l := &ledger{
-		Verified: map[string]*metav1.Time{}, Gone: map[types.UID][]goneBackup{}, Trials: map[types.UID]*v1alpha1.BackupTrial{},
-		Retained: map[string][]v1alpha1.RetainedDatabase{}, FailedTrials: map[string]*metav1.Time{}, Newest: map[string]newestBackup{},
-		Routes: savedRoutes{}, Repaired: map[string]string{}, Handovers: map[string]handover{},
+		Verified:     map[string]*metav1.Time{},
+		Gone:         map[types.UID][]goneBackup{},
+		Trials:       map[types.UID]*v1alpha1.BackupTrial{},
+		Retained:     map[string][]v1alpha1.RetainedDatabase{},
+		FailedTrials: map[string]*metav1.Time{},
+		Newest:       map[string]newestBackup{},
+		Routes:       savedRoutes{},
+		Repaired:     map[string]string{},
+		Handovers:    map[string]handover{},
 	}
 	if object != nil {
 		_ = json.Unmarshal([]byte(object.Data[ledgerKey]), l) // what cannot be read is learned again

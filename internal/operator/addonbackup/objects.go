@@ -28,9 +28,14 @@ type taskOwner struct {
 // no addon label, so no chart can render or read it.
 func (o taskOwner) objectMeta(suffix string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{
-		Namespace: o.namespace, Name: v1alpha1.ReservedPrefix + shortID(o.uid) + "-" + suffix, Labels: o.labels(),
+		Namespace: o.namespace,
+		Name:      v1alpha1.ReservedPrefix + shortID(o.uid) + "-" + suffix,
+		Labels:    o.labels(),
 		OwnerReferences: []metav1.OwnerReference{{
-			APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumBackupTask, Name: o.name, UID: o.uid,
+			APIVersion: v1alpha1.GroupVersion.String(),
+			Kind:       v1alpha1.KindZaentrumBackupTask,
+			Name:       o.name,
+			UID:        o.uid,
 		}},
 	}
 }

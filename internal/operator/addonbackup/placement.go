@@ -37,7 +37,9 @@ func (b podBuilder) ownSettings() podSettings {
 func settingsOf(pod *corev1.PodSpec, c *corev1.Container) podSettings {
 	s := podSettings{
 		SecurityContext: *cmp.Or(pod.SecurityContext, &corev1.PodSecurityContext{}).DeepCopy(),
-		NodeSelector:    pod.NodeSelector, Tolerations: pod.Tolerations, NodeAffinity: cmp.Or(pod.Affinity, &corev1.Affinity{}).NodeAffinity,
+		NodeSelector:    pod.NodeSelector,
+		Tolerations:     pod.Tolerations,
+		NodeAffinity:    cmp.Or(pod.Affinity, &corev1.Affinity{}).NodeAffinity,
 	}
 	if own := c.SecurityContext; own != nil {
 		s.SecurityContext.RunAsUser = cmp.Or(own.RunAsUser, s.SecurityContext.RunAsUser)

@@ -94,9 +94,14 @@ func (b podBuilder) emptyPod(s podSettings) *corev1.PodSpec {
 	// Otherwise the kubelet would change the modes of files that are in use.
 	security.FSGroupChangePolicy = new(corev1.FSGroupChangeOnRootMismatch)
 	pod := &corev1.PodSpec{
-		RestartPolicy: corev1.RestartPolicyNever, AutomountServiceAccountToken: new(false), EnableServiceLinks: new(false),
-		TerminationGracePeriodSeconds: new(int64(10)), SecurityContext: security, NodeSelector: s.NodeSelector,
-		Tolerations: slices.Concat(s.Tolerations, b.options.Pods.Tolerations), HostAliases: b.options.Pods.HostAliases,
+		RestartPolicy:                 corev1.RestartPolicyNever,
+		AutomountServiceAccountToken:  new(false),
+		EnableServiceLinks:            new(false),
+		TerminationGracePeriodSeconds: new(int64(10)),
+		SecurityContext:               security,
+		NodeSelector:                  s.NodeSelector,
+		Tolerations:                   slices.Concat(s.Tolerations, b.options.Pods.Tolerations),
+		HostAliases:                   b.options.Pods.HostAliases,
 	}
 	if s.NodeAffinity != nil {
 		pod.Affinity = &corev1.Affinity{NodeAffinity: s.NodeAffinity}
@@ -225,9 +230,13 @@ func (b podBuilder) volumePod(step string, rec *record, v volume, deletes []stri
 
 // simpleJob runs a step that needs none of the addon's data.
 func (b podBuilder) simpleJob(step, activity string, tags []string, args ...string) job {
-	return job{step: step, activity: activity, pod: func(context.Context) (*corev1.PodSpec, error) {
-		return b.newPod(b.ownSettings(), step, tags, args...), nil
-	}}
+	return job{
+		step:     step,
+		activity: activity,
+		pod: func(context.Context) (*corev1.PodSpec, error) {
+			return b.newPod(b.ownSettings(), step, tags, args...), nil
+		},
+	}
 }
 
 // readJobs read all data of a record from the repository.
@@ -237,7 +246,11 @@ func (b podBuilder) readJobs(rec *record) []job {
 }
 
 func (b podBuilder) readJob(tags []string) job {
-	return job{step: stepRead, activity: "reading the repository", pod: func(context.Context) (*corev1.PodSpec, error) {
-		return b.withResult(b.newPod(b.ownSettings(), stepRead, tags)), nil
-	}}
+	return job{
+		step:     stepRead,
+		activity: "reading the repository",
+		pod: func(context.Context) (*corev1.PodSpec, error) {
+			return b.withResult(b.newPod(b.ownSettings(), stepRead, tags)), nil
+		},
+	}
 }

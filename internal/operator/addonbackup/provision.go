@@ -150,10 +150,15 @@ func (r restoreSteps) ensureService(ctx context.Context, recorded *services.Serv
 // emptyCopy returns a service that starts empty, with the version, size, names, encoding and locale of a recorded one. It
 // has no archive, because an empty database must not continue that of the original.
 func emptyCopy(recorded *services.Service) *services.Service {
-	s := &services.Service{Kind: recorded.Kind, ObjectMeta: recorded.ObjectMeta, Spec: services.ServiceSpec{
-		Managed:        cmp.Or(recorded.Spec.Managed, &services.Managed{}).DeepCopy(),
-		DeletionPolicy: recorded.Spec.DeletionPolicy, DeletionProtection: recorded.Spec.DeletionProtection,
-	}}
+	s := &services.Service{
+		Kind:       recorded.Kind,
+		ObjectMeta: recorded.ObjectMeta,
+		Spec: services.ServiceSpec{
+			Managed:            cmp.Or(recorded.Spec.Managed, &services.Managed{}).DeepCopy(),
+			DeletionPolicy:     recorded.Spec.DeletionPolicy,
+			DeletionProtection: recorded.Spec.DeletionProtection,
+		},
+	}
 	managed := s.Spec.Managed
 	was := cmp.Or(recorded.Status.Datastore, &services.Datastore{})
 	overrides := overridesOf(s)

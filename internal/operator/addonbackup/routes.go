@@ -113,8 +113,12 @@ func (l *ledger) trackRoutes(addons []*v1alpha1.ZaentrumAddon, now time.Time) (c
 		reinstalled := cmp.Or(saved.Resource, origin) != shortID(a.UID) || (!found && l.recoveryOrigin(a) != "")
 		if hasNewOrigin || reinstalled || !current.Equal(saved.Route) {
 			l.Routes[origin] = savedRoute{
-				Route: current, Generation: a.Generation, Time: metav1.NewTime(now), RestoredFrom: restoredFrom,
-				Addon: a.Name, Resource: shortID(a.UID),
+				Route:        current,
+				Generation:   a.Generation,
+				Time:         metav1.NewTime(now),
+				RestoredFrom: restoredFrom,
+				Addon:        a.Name,
+				Resource:     shortID(a.UID),
 			}
 			changed = true
 		}

@@ -186,9 +186,13 @@ func completeBackups(snapshots []snapshot, namespace string) (complete []stored,
 		if s.Host == namespace {
 			size, _ := strconv.ParseInt(s.value(tagDatabaseBytes), 10, 64) // 0 is unknown
 			contents[[2]string{s.value(tagBackup), s.value(tagPart)}] = content{
-				Bytes: s.Summary.Bytes, OtherOwners: slices.Contains(s.Tags, tagOtherOwners), Extensions: s.values(tagExtension),
-				NeedsEmpty: slices.Contains(s.Tags, tagNeedsEmpty), DatabaseBytes: size, Superuser: slices.Contains(s.Tags, tagSuperuser),
-				Properties: decodeProperties(s.value(tagProperties)),
+				Bytes:         s.Summary.Bytes,
+				OtherOwners:   slices.Contains(s.Tags, tagOtherOwners),
+				Extensions:    s.values(tagExtension),
+				NeedsEmpty:    slices.Contains(s.Tags, tagNeedsEmpty),
+				DatabaseBytes: size,
+				Superuser:     slices.Contains(s.Tags, tagSuperuser),
+				Properties:    decodeProperties(s.value(tagProperties)),
 			}
 		}
 	}
@@ -197,11 +201,21 @@ func completeBackups(snapshots []snapshot, namespace string) (complete []stored,
 		if s.Host != namespace || s.value(tagPart) != partRecord || findBackup(complete, id) != nil {
 			continue
 		}
-		b := stored{contents: map[string]content{}, Backup: v1alpha1.Backup{
-			ID: id, Addon: s.value(tagAddon), Time: metav1.NewTime(s.Time), Cause: v1alpha1.BackupCause(s.value(tagCause)),
-			Version: s.value(tagVersion), Live: slices.Contains(s.Tags, tagLive), Data: s.values(tagData), LeftOut: s.values(tagLeftOut),
-			Installation: s.value(tagInstallation), RestoredFrom: s.value(tagRestoredFrom),
-		}}
+		b := stored{
+			contents: map[string]content{},
+			Backup: v1alpha1.Backup{
+				ID:           id,
+				Addon:        s.value(tagAddon),
+				Time:         metav1.NewTime(s.Time),
+				Cause:        v1alpha1.BackupCause(s.value(tagCause)),
+				Version:      s.value(tagVersion),
+				Live:         slices.Contains(s.Tags, tagLive),
+				Data:         s.values(tagData),
+				LeftOut:      s.values(tagLeftOut),
+				Installation: s.value(tagInstallation),
+				RestoredFrom: s.value(tagRestoredFrom),
+			},
+		}
 		b.resource = types.UID(s.value(tagUID))
 		b.AddonUID = cmp.Or(types.UID(s.value(tagOrigin)), b.resource)
 		b.losses = s.value(tagLosses)

@@ -105,10 +105,17 @@ func (t *taskState) observe() state {
 	progress := cmp.Or(status.Restore, &v1alpha1.RestoreProgress{})
 	plan := cmp.Or(status.Plan, &v1alpha1.RestorePlan{})
 	s := state{
-		action: t.task.Spec.Action, phase: status.Phase, stops: t.restores(), allowUnsaved: t.task.Spec.AllowUnsaved,
-		wasInstalled: plan.DeployedVersion != "", failures: int(progress.Failures), hasFailed: status.Reason != "", aborted: progress.Aborted,
-		replacesData: t.replacesData(), setsAside: slices.ContainsFunc(plan.Replaces, t.setsAside),
-		proofs: proofs{saved: status.Backup != nil, fits: true, recoverable: true, accepted: progress.Accepted},
+		action:       t.task.Spec.Action,
+		phase:        status.Phase,
+		stops:        t.restores(),
+		allowUnsaved: t.task.Spec.AllowUnsaved,
+		wasInstalled: plan.DeployedVersion != "",
+		failures:     int(progress.Failures),
+		hasFailed:    status.Reason != "",
+		aborted:      progress.Aborted,
+		replacesData: t.replacesData(),
+		setsAside:    slices.ContainsFunc(plan.Replaces, t.setsAside),
+		proofs:       proofs{saved: status.Backup != nil, fits: true, recoverable: true, accepted: progress.Accepted},
 	}
 	for _, part := range plan.Replaces {
 		if t.inPlace(part) {

@@ -57,7 +57,8 @@ func Setup(s *operator.Shard, o operator.Options, plan Planner) error {
 	mgr := s.Manager
 	// Unlike the manager's cache, this does not block startup if the CRD or a permission is missing.
 	previews := informer.New(lenient.ListWatch(s.Live, s.Namespace, &v1alpha1.ZaentrumAddonPreviewList{}), informer.Options[*v1alpha1.ZaentrumAddonPreview]{
-		Name: "zaentrumaddonpreviews", Indexers: toolscache.Indexers{toolscache.NamespaceIndex: toolscache.MetaNamespaceIndexFunc},
+		Name:     "zaentrumaddonpreviews",
+		Indexers: toolscache.Indexers{toolscache.NamespaceIndex: toolscache.MetaNamespaceIndexFunc},
 	})
 	r := &reconciler{shard: s, live: s.Live, previews: previews, plan: plan, now: o.Now, log: o.Log}
 	return errors.Join(

@@ -66,7 +66,13 @@ func (r *Recorder) PublicRender(ctx context.Context, checked *engine.Checked, ow
 // valuesFrom. That includes ConfigMaps, because zae's API has no read access to them either.
 func publicJob(j worker.Job, checked *engine.Checked, placeholder string) worker.Job {
 	out := worker.Job{
-		Name: j.Name, Namespace: j.Namespace, Spec: j.Spec, Platform: j.Platform, SkipSchema: true, Trial: true, Generated: map[string]string{},
+		Name:       j.Name,
+		Namespace:  j.Namespace,
+		Spec:       j.Spec,
+		Platform:   j.Platform,
+		SkipSchema: true,
+		Trial:      true,
+		Generated:  map[string]string{},
 	}
 	for path := range j.Generated {
 		out.Generated[path] = placeholder

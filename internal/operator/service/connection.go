@@ -163,8 +163,13 @@ func (p *pass) getDatastore(ctx context.Context, o services.ObjectReference) (*d
 func connectionData(c connection.Connection, bindingType string) scope.SecretData {
 	data := scope.SecretData{}
 	for name, value := range map[string]string{
-		services.KeyType: bindingType, services.KeyURI: c.URI, services.KeyHost: c.Host, services.KeyPort: c.Port,
-		services.KeyUsername: c.Username, services.KeyPassword: c.Password, services.KeyDatabase: c.Database,
+		services.KeyType:     bindingType,
+		services.KeyURI:      c.URI,
+		services.KeyHost:     c.Host,
+		services.KeyPort:     c.Port,
+		services.KeyUsername: c.Username,
+		services.KeyPassword: c.Password,
+		services.KeyDatabase: c.Database,
 	} {
 		if value != "" {
 			data[name] = []byte(value)

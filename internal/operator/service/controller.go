@@ -142,7 +142,13 @@ func (r *reconciler) setupClients(mgr ctrl.Manager) (err error) {
 		return err
 	}
 	r.capabilities = &capabilities.Reconciler{
-		Cache: r.shard.Cache, Live: r.live, Catalog: r.catalog, Tracker: r.tracker, Now: r.Now, Record: r.recordEvent, LicenseAllows: r.licenseAllows,
+		Cache:         r.shard.Cache,
+		Live:          r.live,
+		Catalog:       r.catalog,
+		Tracker:       r.tracker,
+		Now:           r.Now,
+		Record:        r.recordEvent,
+		LicenseAllows: r.licenseAllows,
 		AdoptionGrace: r.AdoptionGrace,
 	}
 	o := r.Capabilities

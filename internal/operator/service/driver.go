@@ -123,7 +123,8 @@ func (in input) withStorageClass(field string, t tree) tree {
 
 func (in input) pvcSpec() tree {
 	return in.withStorageClass("storageClassName", tree{
-		"accessModes": []any{"ReadWriteOnce"}, "resources": tree{"requests": tree{"storage": in.Storage}},
+		"accessModes": []any{"ReadWriteOnce"},
+		"resources":   tree{"requests": tree{"storage": in.Storage}},
 	})
 }
 

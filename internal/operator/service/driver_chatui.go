@@ -84,9 +84,12 @@ func mongoHasPassword(in input) bool {
 
 func chatUIValues(in input, _ string) tree {
 	search := strconv.FormatBool(in.references[services.KindMeilisearch] != nil)
-	mongo := tree{"networkPolicy": tree{"allowExternal": false, "extraIngress": []any{tree{
-		"from": []any{tree{"podSelector": tree{"matchLabels": tree{"app.kubernetes.io/instance": in.Name}}}},
-	}}}}
+	mongo := tree{"networkPolicy": tree{
+		"allowExternal": false,
+		"extraIngress": []any{tree{
+			"from": []any{tree{"podSelector": tree{"matchLabels": tree{"app.kubernetes.io/instance": in.Name}}}},
+		}},
+	}}
 	if mongoHasPassword(in) {
 		mongo["fullnameOverride"] = mongoName(in)
 		mongo["auth"] = tree{"enabled": true, "existingSecret": in.authSecret, "usernames": []any{mongoUser}, "databases": []any{mongoDatabase}}

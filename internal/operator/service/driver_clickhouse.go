@@ -88,9 +88,12 @@ func clickHouseLogLimits(kind string) tree {
 	if kind == serviceplan.KindClickHouse {
 		const ttl = "event_date + INTERVAL 7 DAY DELETE"
 		settings["extraConfig"] = tree{
-			"query_log": tree{"ttl": ttl}, "part_log": tree{"ttl": ttl}, "text_log": tree{"ttl": ttl, "level": "warning"},
+			"query_log": tree{"ttl": ttl},
+			"part_log":  tree{"ttl": ttl},
+			"text_log":  tree{"ttl": ttl, "level": "warning"},
 			// The operator enables these two, which grow by the second.
-			"metric_log": tree{"@remove": "1"}, "asynchronous_metric_log": tree{"@remove": "1"},
+			"metric_log":              tree{"@remove": "1"},
+			"asynchronous_metric_log": tree{"@remove": "1"},
 		}
 	}
 	return settings
@@ -120,8 +123,10 @@ func connectClickHouse(ctx context.Context, r reader, d *datastore) (c connectio
 		return c, pending.Blocked(reasonPasswordUnavailable, "the password of %s is hashed or not in a Secret; set spec.mode to external instead", d)
 	}
 	c = connection.Connection{
-		Host: d.Name + "-clickhouse-headless", Username: "default", Database: "default",
-		TLS: d.field("spec.settings.tls.enabled") == true && d.field("spec.settings.tls.required") == true,
+		Host:     d.Name + "-clickhouse-headless",
+		Username: "default",
+		Database: "default",
+		TLS:      d.field("spec.settings.tls.enabled") == true && d.field("spec.settings.tls.required") == true,
 	}
 	tag := upstream.StringAt(d.spec, clickHouseImagePath+".tag")
 	d.version = upstream.TagVersion(tag)

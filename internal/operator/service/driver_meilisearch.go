@@ -101,7 +101,9 @@ func adoptedMeilisearch(ctx context.Context, r reader, d *datastore, name string
 		return c, pending.Blocked(reasonPasswordUnavailable, "the master key of %s is not in its environment; set spec.mode to external instead", d)
 	}
 	return connection.Connection{
-		Host: name, Port: strconv.Itoa(int(service.Spec.Ports[0].Port)), Password: env[meilisearchKey],
-		TLS: env["MEILI_SSL_CERT_PATH"] != "" || strings.Contains(command, "--ssl-cert-path"),
+		Host:     name,
+		Port:     strconv.Itoa(int(service.Spec.Ports[0].Port)),
+		Password: env[meilisearchKey],
+		TLS:      env["MEILI_SSL_CERT_PATH"] != "" || strings.Contains(command, "--ssl-cert-path"),
 	}, nil
 }

@@ -24,8 +24,12 @@ func (r *reconciler) capabilityEvent(e capability.Event) {
 
 func (r *reconciler) recordEvent(kind string, o metav1.Object, eventType, reason, subject, message string) {
 	regarding := &corev1.ObjectReference{
-		APIVersion: services.GroupVersion.String(), Kind: kind, Namespace: o.GetNamespace(), Name: o.GetName(),
-		UID: o.GetUID(), ResourceVersion: o.GetResourceVersion(),
+		APIVersion:      services.GroupVersion.String(),
+		Kind:            kind,
+		Namespace:       o.GetNamespace(),
+		Name:            o.GetName(),
+		UID:             o.GetUID(),
+		ResourceVersion: o.GetResourceVersion(),
 	}
 	r.shard.Events().Eventf(regarding, nil, eventType, reason, strings.TrimSpace("Reconcile "+subject), "%s", display.Truncate(message, scope.MaxMessage))
 	r.metrics.CountEvent(reason)

@@ -27,7 +27,8 @@ func (p *pass) keepKeeperIdentity(ctx context.Context, in *input) error {
 	}
 	create := func(name string, from *corev1.Secret) error {
 		return p.Live.Create(ctx, &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: p.Service.Namespace, Name: name}, Data: scope.SecretData{keeperIdentity: from.Data[keeperIdentity]},
+			ObjectMeta: metav1.ObjectMeta{Namespace: p.Service.Namespace, Name: name},
+			Data:       scope.SecretData{keeperIdentity: from.Data[keeperIdentity]},
 		})
 	}
 	switch {

@@ -44,8 +44,11 @@ func (p *pass) applyExtensions(ctx context.Context, d *datastore, ref services.O
 	}
 	database := upstream.DatabaseOf(d.object)
 	live, err := p.attach(ctx, d.object, ref, tree{
-		"cluster": tree{"name": d.Name}, "name": database.Name, "owner": database.Owner,
-		"databaseReclaimPolicy": "retain", "extensions": extensions,
+		"cluster":               tree{"name": d.Name},
+		"name":                  database.Name,
+		"owner":                 database.Owner,
+		"databaseReclaimPolicy": "retain",
+		"extensions":            extensions,
 	})
 	if apierrors.IsNotFound(err) {
 		return pending.Blocked(reasonExtensionFailed, "managed.extensions needs the Database resource of CloudNativePG 1.26 or later")

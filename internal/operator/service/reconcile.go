@@ -77,10 +77,23 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 	if err != nil {
 		return 0, err
 	}
-	p := &pass{reconciler: r, driver: drivers[s.Kind], Scope: &scope.Scope{
-		Config: r.shard.Manager.GetConfig(), Live: r.live, Dynamic: r.dynamic, Dial: r.Dial.InNamespace(k.Namespace), Tracker: r.tracker, Marks: r.marks, Now: r.Now,
-		Record: r.recordEvent, Key: k, Service: s, Saved: *s.Status.DeepCopy(),
-	}}
+	p := &pass{
+		reconciler: r,
+		driver:     drivers[s.Kind],
+		Scope: &scope.Scope{
+			Config:  r.shard.Manager.GetConfig(),
+			Live:    r.live,
+			Dynamic: r.dynamic,
+			Dial:    r.Dial.InNamespace(k.Namespace),
+			Tracker: r.tracker,
+			Marks:   r.marks,
+			Now:     r.Now,
+			Record:  r.recordEvent,
+			Key:     k,
+			Service: s,
+			Saved:   *s.Status.DeepCopy(),
+		},
+	}
 	if _, denied := r.shard.Cache.Usable(); denied != nil { // a read from the cache would block
 		err = p.report(ctx, p.forbidden(denied.String()))
 		return p.RequeueAfter, err

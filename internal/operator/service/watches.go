@@ -161,7 +161,9 @@ func (r *reconciler) watchUpstream(ctx context.Context) (wait func(), _ error) {
 			ctx, stop := context.WithCancel(ctx)
 			stops[kind] = stop
 			resources := informer.New(informer.Select(c.Resource(resource), "", ""), informer.Options[client.Object]{
-				Name: kind, Transform: compact, OnChange: r.dependencyChanged(kind),
+				Name:      kind,
+				Transform: compact,
+				OnChange:  r.dependencyChanged(kind),
 				OnState: func(_ context.Context, err error) {
 					if err != nil {
 						return

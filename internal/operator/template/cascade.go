@@ -36,7 +36,10 @@ func (p *pass) createCascadeMarker(ctx context.Context, scopes inventory) error 
 	marker := p.cascadeMarker()
 	marker.Data = runtime.RawExtension{Raw: []byte("{}")}
 	marker.OwnerReferences = []metav1.OwnerReference{{
-		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindTemplateInstance, Name: p.instance.Name, UID: p.instance.UID,
+		APIVersion: v1alpha1.GroupVersion.String(),
+		Kind:       v1alpha1.KindTemplateInstance,
+		Name:       p.instance.Name,
+		UID:        p.instance.UID,
 	}}
 	err := client.IgnoreAlreadyExists(p.client.Create(ctx, marker))
 	if apierrors.IsForbidden(err) { // the role of an earlier version lacks this permission; the runtime reports that

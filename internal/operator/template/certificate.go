@@ -64,8 +64,11 @@ func (k keyPairs) rotate(host string, now time.Time) (keyPairs, error) {
 		return nil, err
 	}
 	spec := &x509.Certificate{
-		Subject: pkix.Name{CommonName: Name}, NotBefore: now.Add(-time.Hour), NotAfter: now.Add(certificateLifetime),
-		KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
+		Subject:     pkix.Name{CommonName: Name},
+		NotBefore:   now.Add(-time.Hour),
+		NotAfter:    now.Add(certificateLifetime),
+		KeyUsage:    x509.KeyUsageDigitalSignature,
+		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 	}
 	if ip := net.ParseIP(host); ip != nil {
 		spec.IPAddresses = []net.IP{ip}
@@ -80,8 +83,11 @@ func (k keyPairs) rotate(host string, now time.Time) (keyPairs, error) {
 	if err != nil {
 		return nil, err
 	}
-	return keyPairs{previousPair: k[currentPair], currentPair: slices.Concat(
-		pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate}),
-		pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private}),
-	)}, nil
+	return keyPairs{
+		previousPair: k[currentPair],
+		currentPair: slices.Concat(
+			pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate}),
+			pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private}),
+		),
+	}, nil
 }

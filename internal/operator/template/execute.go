@@ -84,12 +84,17 @@ var removalEvents = map[prune.Action]struct{ reason, prefix string }{
 
 // act carries out one decision, and reports whether the instance has lost the object.
 func (p *pass) act(ctx context.Context, d prune.Decision) (removed bool, _ error) {
-	policy := orphaning{all: d.Action == prune.Orphan, instance: p.instance, siblings: p.observed.Owned, root: func(id manifest.ID) string {
-		if successor := p.cachedInstance(ctx, p.others.successors[id.Unversioned()]); successor != nil {
-			return p.lineage(ctx, successor)[0]
-		}
-		return p.root()
-	}}
+	policy := orphaning{
+		all:      d.Action == prune.Orphan,
+		instance: p.instance,
+		siblings: p.observed.Owned,
+		root: func(id manifest.ID) string {
+			if successor := p.cachedInstance(ctx, p.others.successors[id.Unversioned()]); successor != nil {
+				return p.lineage(ctx, successor)[0]
+			}
+			return p.root()
+		},
+	}
 	policy.hasKeys = template.HoldsKeys(d.Live)
 	switch d.Action {
 	case prune.Orphan:

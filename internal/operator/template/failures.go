@@ -52,7 +52,10 @@ func (p *pass) recordForeign(ids ...manifest.ID) {
 			continue
 		}
 		p.failures[id] = failure{
-			id: id, reason: v1alpha1.ReasonOwnershipConflict, owner: owner, awaited: p.takeover.claimOf(owner, id) != claimKept,
+			id:      id,
+			reason:  v1alpha1.ReasonOwnershipConflict,
+			owner:   owner,
+			awaited: p.takeover.claimOf(owner, id) != claimKept,
 			message: fmt.Sprintf("%s: already exists and is managed by instance %s", id, owner),
 		}
 		_, _ = p.state.subscriber.subscribe(scopeOf(id), func(e *event) bool { // a failed pass is also retried

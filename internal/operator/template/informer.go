@@ -87,9 +87,12 @@ func (w *watches) start(s scope, resource dynamic.ResourceInterface) *scopeCache
 		fieldSelector = fields.OneTermEqualSelector("metadata.name", s.name).String()
 	}
 	c.objects = informer.New(informer.Select(resource, labelSelector, fieldSelector), informer.Options[*unstructured.Unstructured]{
-		Name: s.kind.Kind, Transform: transform, SkipInitial: true, Quiet: true,
-		Indexers: toolscache.Indexers{toolscache.NamespaceIndex: toolscache.MetaNamespaceIndexFunc, indexLabel: s.labelIndex},
-		OnChange: func(before, after *unstructured.Unstructured) { w.notify(s, before, after) },
+		Name:        s.kind.Kind,
+		Transform:   transform,
+		SkipInitial: true,
+		Quiet:       true,
+		Indexers:    toolscache.Indexers{toolscache.NamespaceIndex: toolscache.MetaNamespaceIndexFunc, indexLabel: s.labelIndex},
+		OnChange:    func(before, after *unstructured.Unstructured) { w.notify(s, before, after) },
 		OnState: func(_ context.Context, err error) {
 			if err != nil {
 				c.err.Store(new(w.listError(s.kind, err)))

@@ -173,9 +173,17 @@ func (p *pass) newFieldPatch(want manifest.Object, keepObsolete bool) *fieldPatc
 	if !exists || p.state.patched[id].covers(live.Unstructured(), digest) {
 		return nil
 	}
-	patch := &fieldPatch{live: live, want: want, digest: digest, options: template.MergeOptions{
-		Schemas: p.schemas, Ignored: p.ignored, KeepObsolete: keepObsolete, LastRecord: p.rememberRecord(live),
-	}}
+	patch := &fieldPatch{
+		live:   live,
+		want:   want,
+		digest: digest,
+		options: template.MergeOptions{
+			Schemas:      p.schemas,
+			Ignored:      p.ignored,
+			KeepObsolete: keepObsolete,
+			LastRecord:   p.rememberRecord(live),
+		},
+	}
 	patch.merge(p.fieldOwner())
 	if patch.invalid == nil && reflect.DeepEqual(patch.target.Tree, live.Tree) {
 		p.state.patched[id] = appliedFields{lastwrite.Of(live.Unstructured()), digest}

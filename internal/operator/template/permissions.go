@@ -26,18 +26,29 @@ func (c templateController) Permissions() (all []operator.Permission) {
 			add(p, "list", "watch")
 		}
 		add(operator.Permission{
-			Group: "apps", Resource: "controllerrevisions", Namespace: namespace, Optional: true,
-			Purpose: "detect kubectl delete --cascade=orphan", Impact: "such a deletion may delete the instance's data",
+			Group:     "apps",
+			Resource:  "controllerrevisions",
+			Namespace: namespace,
+			Optional:  true,
+			Purpose:   "detect kubectl delete --cascade=orphan",
+			Impact:    "such a deletion may delete the instance's data",
 		}, "get", "create", "delete")
 	}
 	if c.Webhook != nil {
 		add(operator.Permission{
-			Resource: "secrets", Name: certificateSecret, Namespace: c.Namespace,
-			Optional: true, // a denial of any other Secret in this namespace would match too
-			Purpose:  "store the webhook's certificate", Impact: "strict instances fail",
+			Resource:  "secrets",
+			Name:      certificateSecret,
+			Namespace: c.Namespace,
+			Optional:  true, // a denial of any other Secret in this namespace would match too
+			Purpose:   "store the webhook's certificate",
+			Impact:    "strict instances fail",
 		}, "list", "watch", "patch")
 		add(operator.Permission{
-			Group: webhookKind.Group, Resource: "validatingwebhookconfigurations", Name: Name, Purpose: "register the webhook", Impact: "strict instances fail",
+			Group:    webhookKind.Group,
+			Resource: "validatingwebhookconfigurations",
+			Name:     Name,
+			Purpose:  "register the webhook",
+			Impact:   "strict instances fail",
 		}, "list", "watch", "patch")
 		add(operator.Permission{Resource: "namespaces", Purpose: "detect terminating namespaces", Impact: "strict objects stay protected in terminating namespaces"}, "get")
 	}

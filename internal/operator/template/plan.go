@@ -34,7 +34,12 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	add := func(action v1alpha1.Action, paths []string, ids ...manifest.ID) {
 		for _, id := range ids {
 			plan.Add(v1alpha1.Change{
-				Action: action, APIVersion: id.APIVersion, Kind: id.Kind, Namespace: id.Namespace, Name: id.Name, Fields: slices.Clone(first(paths, maxFields)),
+				Action:     action,
+				APIVersion: id.APIVersion,
+				Kind:       id.Kind,
+				Namespace:  id.Namespace,
+				Name:       id.Name,
+				Fields:     slices.Clone(first(paths, maxFields)),
 			})
 		}
 	}

@@ -43,11 +43,18 @@ func (p *pass) situation(ctx context.Context, mode prune.Mode, terminating ...ma
 	}
 	p.family.RootDeleted = mode == prune.TornDown && p.rootIsDeleted(ctx, p.instance)
 	s, err := prune.Observe(mode, prune.Inventory{
-		Instance: p.instance, Family: p.family,
-		Owned: p.observed.Owned, Obsolete: obsolete,
-		Partial: slices.Collect(maps.Values(p.partial.live)), ObsoletePartial: p.partial.obsolete,
-		Rendered: p.ids, Desired: p.desired, DesiredPartial: p.partial.desired,
-		Failed: sets.KeySet(p.failures), Terminating: terminating, KeepData: p.keepData,
+		Instance:           p.instance,
+		Family:             p.family,
+		Owned:              p.observed.Owned,
+		Obsolete:           obsolete,
+		Partial:            slices.Collect(maps.Values(p.partial.live)),
+		ObsoletePartial:    p.partial.obsolete,
+		Rendered:           p.ids,
+		Desired:            p.desired,
+		DesiredPartial:     p.partial.desired,
+		Failed:             sets.KeySet(p.failures),
+		Terminating:        terminating,
+		KeepData:           p.keepData,
 		InDeletedNamespace: func(id manifest.ID) bool { return p.inDeletedNamespace(ctx, id) },
 	})
 	if _, invalid := errors.AsType[*template.PolicyError](err); invalid {

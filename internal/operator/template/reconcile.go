@@ -92,10 +92,17 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	defer state.subscriber.commit()
 	p := &pass{
-		reconciler: r, state: state, cluster: state.cluster, instance: instance, status: instance.Status.DeepCopy(),
-		owner: template.OwnerOf(instance), checkpoint: template.CheckpointOf(instance),
-		start: time.Now(), result: r.results.get(instance).result,
-		failures: map[manifest.ID]failure{}, remainingAccess: sets.New[manifest.ID](),
+		reconciler:      r,
+		state:           state,
+		cluster:         state.cluster,
+		instance:        instance,
+		status:          instance.Status.DeepCopy(),
+		owner:           template.OwnerOf(instance),
+		checkpoint:      template.CheckpointOf(instance),
+		start:           time.Now(),
+		result:          r.results.get(instance).result,
+		failures:        map[manifest.ID]failure{},
+		remainingAccess: sets.New[manifest.ID](),
 	}
 	p.root = func() string { return p.lineage(ctx, p.instance)[0] }
 	p.takeover = p.newTakeover(ctx)

@@ -158,8 +158,12 @@ func (p *pass) setPhase(phase v1alpha1.Phase, reason, message string) {
 // addCondition adds a condition with the status's message, and returns it.
 func (p *pass) addCondition(kind string, value bool, reason string) *metav1.Condition {
 	c := metav1.Condition{
-		Type: kind, Status: metav1.ConditionFalse, Reason: reason, Message: p.status.Message,
-		ObservedGeneration: p.instance.Generation, LastTransitionTime: metav1.NewTime(p.Now()).Rfc3339Copy(),
+		Type:               kind,
+		Status:             metav1.ConditionFalse,
+		Reason:             reason,
+		Message:            p.status.Message,
+		ObservedGeneration: p.instance.Generation,
+		LastTransitionTime: metav1.NewTime(p.Now()).Rfc3339Copy(),
 	}
 	if value {
 		c.Status = metav1.ConditionTrue

@@ -60,9 +60,14 @@ func newWatches(ctx context.Context, mgr ctrl.Manager) (*watches, error) {
 	if err != nil {
 		return nil, err
 	}
-	w := &watches{base: ctx, client: c, scopes: map[scope]*sharedWatch{}, newMapper: func() (meta.RESTMapper, error) {
-		return apiutil.NewDynamicRESTMapper(mgr.GetConfig(), mgr.GetHTTPClient())
-	}}
+	w := &watches{
+		base:   ctx,
+		client: c,
+		scopes: map[scope]*sharedWatch{},
+		newMapper: func() (meta.RESTMapper, error) {
+			return apiutil.NewDynamicRESTMapper(mgr.GetConfig(), mgr.GetHTTPClient())
+		},
+	}
 	w.mapper.Store(mgr.GetRESTMapper())
 	return w, nil
 }

@@ -48,7 +48,8 @@ func newWebhookServer(r *reconciler) (*webhookServer, error) {
 		w.host = r.WebhookURL.Hostname()
 	}
 	server := &manager.Server{
-		Name: "webhook", ShutdownTimeout: new(5 * time.Second),
+		Name:            "webhook",
+		ShutdownTimeout: new(5 * time.Second),
 		Listener: tls.NewListener(r.Webhook, &tls.Config{
 			GetCertificate: func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return w.certificate.Load(), nil },
 		}),

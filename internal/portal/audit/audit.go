@@ -99,8 +99,13 @@ func (a *Logger) Begin(c *httpx.Call, from auth.Caller, verb string) *Entry {
 
 func (a *Logger) newEntry(r *http.Request, from auth.Caller, verb string) *Entry {
 	n := &Entry{row: store.AuditEntry{
-		At: a.Now(), Subject: httpx.Sanitize(from.Subject), Client: httpx.Sanitize(from.Client), Username: httpx.Sanitize(from.Name),
-		Verb: verb, Outcome: store.AuditBegun, Trace: trace.From(r.Context()).ID(),
+		At:       a.Now(),
+		Subject:  httpx.Sanitize(from.Subject),
+		Client:   httpx.Sanitize(from.Client),
+		Username: httpx.Sanitize(from.Name),
+		Verb:     verb,
+		Outcome:  store.AuditBegun,
+		Trace:    trace.From(r.Context()).ID(),
 	}}
 	switch name := r.PathValue("name"); {
 	case !httpx.ValidName(name), strings.HasPrefix(r.URL.Path, apitype.PathBackupTasks):
@@ -270,8 +275,17 @@ func (a *Logger) List(c *httpx.Call, _ httpx.Empty) (apitype.Audit, error) {
 	}
 	for _, e := range all {
 		wire := apitype.AuditEntry{
-			ID: e.ID, Time: metav1.NewTime(e.At), Subject: e.Subject, Client: e.Client, User: e.Username, Verb: e.Verb, Addon: e.Addon,
-			Outcome: string(e.Outcome), Code: e.Code, Status: e.Status, Trace: e.Trace,
+			ID:      e.ID,
+			Time:    metav1.NewTime(e.At),
+			Subject: e.Subject,
+			Client:  e.Client,
+			User:    e.Username,
+			Verb:    e.Verb,
+			Addon:   e.Addon,
+			Outcome: string(e.Outcome),
+			Code:    e.Code,
+			Status:  e.Status,
+			Trace:   e.Trace,
 		}
 		if err := json.Unmarshal(e.Changes, &wire.AuditChanges); err != nil {
 			return out, fmt.Errorf("cannot decode the changes of audit entry %d", e.ID)

@@ -65,8 +65,11 @@ func stateWithoutValues(a *v1alpha1.ZaentrumAddon) *apitype.AuditState {
 	chart := apitype.Chart(a.Spec.Chart)
 	chart.Ref = cluster.RedactRef(chart.Ref)
 	return &apitype.AuditState{
-		Chart: &chart, Suspended: a.Spec.Suspend, Route: a.DesiredRoute(),
-		Inputs: truncatePaths(slices.Sorted(maps.Keys(leaves(cluster.Values(a))))), SecretInputs: truncatePaths(cluster.SecretKeys(a.Spec.ValuesFrom)),
+		Chart:        &chart,
+		Suspended:    a.Spec.Suspend,
+		Route:        a.DesiredRoute(),
+		Inputs:       truncatePaths(slices.Sorted(maps.Keys(leaves(cluster.Values(a))))),
+		SecretInputs: truncatePaths(cluster.SecretKeys(a.Spec.ValuesFrom)),
 	}
 }
 

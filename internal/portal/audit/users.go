@@ -38,10 +38,18 @@ func (a *Logger) AccessEnded(ctx context.Context, id, name string, report *apity
 }
 
 func (a *Logger) userEntry(verb string, user *auth.Person, addon, note string) *Entry {
-	n := &Entry{userEvent: true, row: store.AuditEntry{
-		At: a.Now(), Subject: httpx.Sanitize(user.Subject), Client: httpx.Sanitize(user.Client), Username: httpx.Sanitize(user.Username),
-		Verb: verb, Addon: addon, Outcome: store.AuditDone,
-	}}
+	n := &Entry{
+		userEvent: true,
+		row: store.AuditEntry{
+			At:       a.Now(),
+			Subject:  httpx.Sanitize(user.Subject),
+			Client:   httpx.Sanitize(user.Client),
+			Username: httpx.Sanitize(user.Username),
+			Verb:     verb,
+			Addon:    addon,
+			Outcome:  store.AuditDone,
+		},
+	}
 	n.changes.Note = note
 	return n
 }

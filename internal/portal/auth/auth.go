@@ -206,9 +206,17 @@ func (a *Authenticator) verify(ctx context.Context, r *http.Request) (verified, 
 	if err != nil {
 		return verified{}, err
 	}
-	v := verified{presented: p, user: user, Caller: Caller{
-		Subject: user.Subject, Client: user.Client, Name: user.Username, Expires: user.Expires, APIToken: user.APIToken,
-	}}
+	v := verified{
+		presented: p,
+		user:      user,
+		Caller: Caller{
+			Subject:  user.Subject,
+			Client:   user.Client,
+			Name:     user.Username,
+			Expires:  user.Expires,
+			APIToken: user.APIToken,
+		},
+	}
 	if user.APIToken == nil && !p.Machine {
 		v.Person = user
 	}
@@ -257,10 +265,17 @@ func (a *Authenticator) verifyToken(ctx context.Context, raw string) (presented,
 		}
 	}
 	stated := a.tokenOf(token.Subject, token.Expiry, claims)
-	return presented{claims: claims, Credential: Credential{
-		Token: stated, Untrusted: a.checkClient(claims) != nil, Machine: a.isServiceAccount(claims, stated.Client),
-		ProviderSession: stringClaim(claims, "sid"), CodeHash: stringClaim(claims, "c_hash"), accessTokenHash: stringClaim(claims, "at_hash"),
-	}}, nil
+	return presented{
+		claims: claims,
+		Credential: Credential{
+			Token:           stated,
+			Untrusted:       a.checkClient(claims) != nil,
+			Machine:         a.isServiceAccount(claims, stated.Client),
+			ProviderSession: stringClaim(claims, "sid"),
+			CodeHash:        stringClaim(claims, "c_hash"),
+			accessTokenHash: stringClaim(claims, "at_hash"),
+		},
+	}, nil
 }
 
 func displayName(claims map[string]any) string {

@@ -30,8 +30,13 @@ func SignInCookieOf(r *http.Request) (c SignInCookie) {
 // page signed in.
 func (c SignInCookie) Set(h http.Header, maxAge int) {
 	cookie := http.Cookie{
-		Name: signInCookieName, Value: c.Secret + "." + c.Token,
-		Path: "/", MaxAge: maxAge, Secure: true, HttpOnly: true, SameSite: http.SameSiteLaxMode,
+		Name:     signInCookieName,
+		Value:    c.Secret + "." + c.Token,
+		Path:     "/",
+		MaxAge:   maxAge,
+		Secure:   true,
+		HttpOnly: true,
+		SameSite: http.SameSiteLaxMode,
 	}
 	h.Add("Set-Cookie", cookie.String())
 }

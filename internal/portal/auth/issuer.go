@@ -64,7 +64,8 @@ func newIssuer(a Config, now func() time.Time, tracing *telemetry.Tracing) *issu
 	i.userInfos.MaxAge = userInfoTTL
 	i.userInfos.Now = now
 	i.client = &http.Client{
-		Transport: &issuerTransport{next: transport, tracing: tracing}, Timeout: i.config.Timeouts.Issuer,
+		Transport: &issuerTransport{next: transport, tracing: tracing},
+		Timeout:   i.config.Timeouts.Issuer,
 		CheckRedirect: func(r *http.Request, via []*http.Request) error {
 			downgrade := via[0].URL.Scheme == "https" && r.URL.Scheme != "https"
 			if len(via) > 3 || downgrade {

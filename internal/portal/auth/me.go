@@ -14,11 +14,17 @@ func (a *Authenticator) Me(c *httpx.Call, _ httpx.Empty) (apitype.Me, error) {
 		return apitype.Me{}, err
 	}
 	me := apitype.Me{
-		Username: who.Name, Subject: who.Subject, Client: who.Client, ExpiresAt: metav1.NewTime(who.Expires),
-		Roles:   append([]string{}, who.user.Roles...),
-		IsAdmin: who.isAdmin(a.Config), AdminRole: a.Config.AdminRole,
-		IsViewer: who.Viewer, ViewerRole: a.Config.ViewerRole,
-		SignIn: who.user.SignIn, HasPassword: who.user.HasPassword,
+		Username:    who.Name,
+		Subject:     who.Subject,
+		Client:      who.Client,
+		ExpiresAt:   metav1.NewTime(who.Expires),
+		Roles:       append([]string{}, who.user.Roles...),
+		IsAdmin:     who.isAdmin(a.Config),
+		AdminRole:   a.Config.AdminRole,
+		IsViewer:    who.Viewer,
+		ViewerRole:  a.Config.ViewerRole,
+		SignIn:      who.user.SignIn,
+		HasPassword: who.user.HasPassword,
 	}
 	if who.user.HasPassword {
 		me.Email = who.user.Record.Claims.Email

@@ -30,7 +30,11 @@ func challenge(code fault.Code, oauthError, message, hint string) error {
 		invalid := func(r rune) bool { return r < ' ' || r > '~' || r == '"' || r == '\\' } // RFC 6750 §3
 		value += fmt.Sprintf(`, error=%q, error_description=%q`, oauthError, display.Replace(message, invalid, '\''))
 	}
-	return &httpx.Error{Fault: fault.New(code, "%s", message).WithHint("%s", hint), Header: http.Header{"Www-Authenticate": {value}}}
+	return &httpx.Error{
+		Fault: fault.New(code, "%s", message).
+			WithHint("%s", hint),
+		Header: http.Header{"Www-Authenticate": {value}},
+	}
 }
 
 func invalidToken(message string) error {

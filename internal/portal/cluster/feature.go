@@ -22,7 +22,8 @@ func (f Feature) Fault(err error, action string) error {
 	case kindMissing(err):
 		return fault.New(fault.Unavailable, "%s are not available: their CRDs are not installed", f).WithHint(enable, f)
 	case apierrors.IsForbidden(err):
-		return fault.New(fault.Unavailable, "portal-api is not allowed to %s", action).WithHint(enable+", or apply deploy/api-%s.yaml", f, f)
+		return fault.New(fault.Unavailable, "portal-api is not allowed to %s", action).
+			WithHint(enable+", or apply deploy/api-%s.yaml", f, f)
 	}
 	return Fault(err, action)
 }

@@ -31,7 +31,11 @@ func (c *Client) NewWatch(handler informer.Handler[*v1alpha1.ZaentrumAddon]) *Wa
 		handler(before, after)
 	}
 	w.Informer = informer.New(lenient.ListWatch(c.API, c.Namespace, &v1alpha1.ZaentrumAddonList{}), informer.Options[*v1alpha1.ZaentrumAddon]{
-		Name: "zaentrumaddons", Transform: w.transform, OnChange: changed, OnState: w.logState, Quiet: true,
+		Name:      "zaentrumaddons",
+		Transform: w.transform,
+		OnChange:  changed,
+		OnState:   w.logState,
+		Quiet:     true,
 	})
 	return w
 }

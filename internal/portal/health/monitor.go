@@ -152,8 +152,11 @@ func (m *Monitor) OfAddon(ctx context.Context, addon *v1alpha1.ZaentrumAddon) []
 	c := m.o.Addons.Cluster
 	stored, _ := m.state.read(ctx)
 	in := &problem.Input{
-		Now: c.Now().UTC(), Namespace: c.Namespace, Addons: []*v1alpha1.ZaentrumAddon{addon},
-		Silences: stored.Silences, Unread: map[problem.Source]string{},
+		Now:       c.Now().UTC(),
+		Namespace: c.Namespace,
+		Addons:    []*v1alpha1.ZaentrumAddon{addon},
+		Silences:  stored.Silences,
+		Unread:    map[problem.Source]string{},
 	}
 	m.sources.fillServices(ctx, in)
 	problems := problem.OfAddon(problem.Find(in), addon.Name)

@@ -37,7 +37,10 @@ type watcher interface {
 func newSource[T any](name string, lister *cache.ListWatch, optional bool, reduce func(any) T) *source[T] {
 	s := &source[T]{name: name, lister: lister, reduce: reduce, optional: optional, probes: make(chan struct{})}
 	s.Informer = informer.New(lister, informer.Options[T]{
-		Name: name, Quiet: true, OnState: s.setState, Transform: func(object any) (any, error) { return reduce(object), nil },
+		Name:      name,
+		Quiet:     true,
+		OnState:   s.setState,
+		Transform: func(object any) (any, error) { return reduce(object), nil },
 	})
 	return s
 }

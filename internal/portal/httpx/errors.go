@@ -50,11 +50,13 @@ func StatusOf(err error) int {
 var ErrUnknownEndpoint = fault.New(fault.NotFound, "no such endpoint")
 
 // ErrNoAppsDomain is the error for a request about isolated addons on an installation that serves none.
-var ErrNoAppsDomain = fault.New(fault.NotFound, "this installation has no domain for applications").WithHint(route.DomainHint)
+var ErrNoAppsDomain = fault.New(fault.NotFound, "this installation has no domain for applications").
+	WithHint(route.DomainHint)
 
 // AddonNotFound is the error for a missing chart addon.
 func AddonNotFound(name string) error {
-	return fault.New(fault.NotFound, "chart addon %s not found", Sanitize(name)).WithHint("run zae addon list to see installed addons")
+	return fault.New(fault.NotFound, "chart addon %s not found", Sanitize(name)).
+		WithHint("run zae addon list to see installed addons")
 }
 
 // Malformed is the error for a request that cannot be parsed.

@@ -41,8 +41,15 @@ func ProblemOf(log *slog.Logger, w http.ResponseWriter, r *http.Request, err err
 	f := fault.From(err)
 	meaning := f.Code.Meaning()
 	p := apitype.Problem{
-		Type: "about:blank", Title: meaning.Title, Status: meaning.HTTP, Detail: f.Error(), Code: string(f.Code), Hint: f.Hint,
-		Fields: f.Fields, Trace: trace.From(r.Context()).ID(), UnknownEndpoint: errors.Is(err, ErrUnknownEndpoint),
+		Type:            "about:blank",
+		Title:           meaning.Title,
+		Status:          meaning.HTTP,
+		Detail:          f.Error(),
+		Code:            string(f.Code),
+		Hint:            f.Hint,
+		Fields:          f.Fields,
+		Trace:           trace.From(r.Context()).ID(),
+		UnknownEndpoint: errors.Is(err, ErrUnknownEndpoint),
 	}
 	if own, ok := errors.AsType[*Error](err); ok {
 		if own.Status != 0 {

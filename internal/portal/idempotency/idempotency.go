@@ -75,8 +75,13 @@ func Do[In, Out any](s *Keys, c *httpx.Call, in In, do func(*httpx.Call, In) (Ou
 	}
 	now := s.Now()
 	begun, err := s.Store.BeginRequest(c.WriteCtx, store.Request{
-		ID: a.id, Fingerprint: sum, Attempt: a.token, Suffix: a.suffix,
-		At: now, BusyUntil: now.Add(s.RequestTimeout + attemptGrace), Expires: now.Add(keyTTL),
+		ID:          a.id,
+		Fingerprint: sum,
+		Attempt:     a.token,
+		Suffix:      a.suffix,
+		At:          now,
+		BusyUntil:   now.Add(s.RequestTimeout + attemptGrace),
+		Expires:     now.Add(keyTTL),
 	})
 	if err != nil {
 		return out, err
@@ -86,7 +91,8 @@ func Do[In, Out any](s *Keys, c *httpx.Call, in In, do func(*httpx.Call, In) (Ou
 		return out, fault.New(fault.KeyReused, "the %s was already used for a different request", apitype.HeaderIdempotencyKey).
 			WithHint("use a new key for each request, and reuse it only for retries")
 	case store.RequestBusy:
-		return out, httpx.RetryAfter(fault.New(fault.InFlight, "a request with this key is still in progress").WithHint("retry in a moment"), time.Second)
+		return out, httpx.RetryAfter(fault.New(fault.InFlight, "a request with this key is still in progress").
+			WithHint("retry in a moment"), time.Second)
 	case store.RequestDone:
 		if err := json.Unmarshal(begun.Response, &out); err != nil {
 			return out, fmt.Errorf("decode stored response: %w", err)

@@ -32,8 +32,17 @@ const oldestCopySchema = 11
 
 // tableSince is the schema version that added each table after oldestCopySchema.
 var tableSince = map[string]int64{
-	"registration_attempts": 12, "users": 14, "role_clients": 14, "oidc_keys": 15, "identities": 17, "addresses": 17,
-	"sessions": 13, "public_keys": 13, "oidc_grants": 15, "passwords": 16, "credentials": 17,
+	"registration_attempts": 12,
+	"users":                 14,
+	"role_clients":          14,
+	"oidc_keys":             15,
+	"identities":            17,
+	"addresses":             17,
+	"sessions":              13,
+	"public_keys":           13,
+	"oidc_grants":           15,
+	"passwords":             16,
+	"credentials":           17,
 }
 
 // Copy copies a snapshot of one database into another and returns the number of rows. The source may be in use and is
@@ -155,7 +164,8 @@ func countRows(ctx context.Context, q querier, table string) (rows int, err erro
 }
 
 func (s *sqlStore) notEmpty(content string) error {
-	return fault.New(fault.Usage, "database %s is not empty: it has %s", s.name, content).WithHint("copy into a new database")
+	return fault.New(fault.Usage, "database %s is not empty: it has %s", s.name, content).
+		WithHint("copy into a new database")
 }
 
 func copyTable(ctx context.Context, in, out *sql.Tx, table string) (copied int, _ error) {

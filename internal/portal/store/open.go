@@ -74,7 +74,8 @@ func open(dsn string, mode accessMode) (*sqlStore, error) {
 	case remote:
 		return nil, fault.New(fault.Usage, "unsupported database type").WithHint("%s", databaseHint)
 	case strings.Contains(dsn, "host=") || strings.Contains(dsn, "password="):
-		return nil, fault.New(fault.Usage, "keyword/value connection strings are not supported").WithHint("%s", databaseHint)
+		return nil, fault.New(fault.Usage, "keyword/value connection strings are not supported").
+			WithHint("%s", databaseHint)
 	case dsn == "":
 		return nil, fault.New(fault.Usage, "no database specified").WithHint("%s", databaseHint)
 	}

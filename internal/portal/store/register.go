@@ -252,7 +252,8 @@ func (s *sqlStore) PutApp(ctx context.Context, app appmanifest.App) error {
 			return err
 		}
 		if owner != Unowned && owner != OwnedByManualApp {
-			return fault.New(fault.NameTaken, "the name %s is used by an addon", app.Key).WithHint("remove that addon, or choose another name")
+			return fault.New(fault.NameTaken, "the name %s is used by an addon", app.Key).
+				WithHint("remove that addon, or choose another name")
 		}
 		return execAll(ctx, tx, stmt("DELETE FROM apps WHERE key = $1", app.Key), insertApp(nil, app))
 	})

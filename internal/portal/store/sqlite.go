@@ -20,9 +20,12 @@ const maxReaders = 4
 
 func openSQLite(path string) (*sqlStore, error) {
 	// Immediate transactions make writers queue up instead of failing halfway. Writes are rare, so full sync is cheap.
-	query := url.Values{"_txlock": {"immediate"}, "_pragma": {
-		"busy_timeout(5000)", "journal_mode(WAL)", "foreign_keys(1)", "synchronous(FULL)",
-	}}
+	query := url.Values{
+		"_txlock": {"immediate"},
+		"_pragma": {
+			"busy_timeout(5000)", "journal_mode(WAL)", "foreign_keys(1)", "synchronous(FULL)",
+		},
+	}
 	connections := maxReaders
 	if path == InMemory {
 		connections = 1 // each connection would get a separate database

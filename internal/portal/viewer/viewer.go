@@ -116,9 +116,15 @@ func appliedChart(chart *v1alpha1.AppliedChart) *v1alpha1.AppliedChart {
 // service keeps the fields that say what a service is, and drops its settings.
 func service(s apitype.Service) apitype.Service {
 	s.Spec = servicesv1.ServiceSpec{
-		Mode: s.Spec.Mode, Type: s.Spec.Type, Adopt: s.Spec.Adopt, External: s.Spec.External,
-		PostgresRef: s.Spec.PostgresRef, GatewayRef: s.Spec.GatewayRef, MeilisearchRef: s.Spec.MeilisearchRef,
-		DeletionPolicy: s.Spec.DeletionPolicy, DeletionProtection: s.Spec.DeletionProtection,
+		Mode:               s.Spec.Mode,
+		Type:               s.Spec.Type,
+		Adopt:              s.Spec.Adopt,
+		External:           s.Spec.External,
+		PostgresRef:        s.Spec.PostgresRef,
+		GatewayRef:         s.Spec.GatewayRef,
+		MeilisearchRef:     s.Spec.MeilisearchRef,
+		DeletionPolicy:     s.Spec.DeletionPolicy,
+		DeletionProtection: s.Spec.DeletionProtection,
 	}
 	return s
 }

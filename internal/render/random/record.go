@@ -159,9 +159,15 @@ func (k *Keeper) updatedEntries(t *trace, final *rendering, recalled map[render.
 			}
 			tags = append(tags, tag)
 			results = append(results, &result{
-				ID: origin.ID, Function: u.Function, Site: u.ID.Site, setting: u.setting, Places: u.places,
+				ID:        origin.ID,
+				Function:  u.Function,
+				Site:      u.ID.Site,
+				setting:   u.setting,
+				Places:    u.places,
 				Revisions: tags[max(0, len(tags)-maxRevisions):],
-				Args:      draw.Args, Value: []byte(draw.Result), Output: []byte(t.outputOf(u, field, final, draw.Result)),
+				Args:      draw.Args,
+				Value:     []byte(draw.Result),
+				Output:    []byte(t.outputOf(u, field, final, draw.Result)),
 			})
 		}
 		if len(results) > 0 {

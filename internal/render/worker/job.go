@@ -83,8 +83,12 @@ const (
 
 func (l *loaded) layers(j Job) values.Layers {
 	return values.Layers{
-		Defaults: l.chart.Defaults, Subcharts: l.chart.Subcharts,
-		Generated: j.Generated, Spec: j.Spec, From: j.From, Platform: j.Platform,
+		Defaults:  l.chart.Defaults,
+		Subcharts: l.chart.Subcharts,
+		Generated: j.Generated,
+		Spec:      j.Spec,
+		From:      j.From,
+		Platform:  j.Platform,
 	}
 }
 

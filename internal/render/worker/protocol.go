@@ -59,8 +59,13 @@ var (
 	// sorted is deterministic, for cache keys.
 	sorted   = must(cbor.EncOptions{Sort: cbor.SortBytewiseLexical}.EncMode())
 	decoding = must(cbor.DecOptions{
-		DefaultMapType: reflect.TypeFor[map[string]any](), IntDec: cbor.IntDecConvertSignedOrFail, UTF8: cbor.UTF8DecodeInvalid,
-		DupMapKey: cbor.DupMapKeyEnforcedAPF, MaxNestedLevels: 512, MaxArrayElements: 4 << 20, MaxMapPairs: 4 << 20,
+		DefaultMapType:   reflect.TypeFor[map[string]any](),
+		IntDec:           cbor.IntDecConvertSignedOrFail,
+		UTF8:             cbor.UTF8DecodeInvalid,
+		DupMapKey:        cbor.DupMapKeyEnforcedAPF,
+		MaxNestedLevels:  512,
+		MaxArrayElements: 4 << 20,
+		MaxMapPairs:      4 << 20,
 	}.DecMode())
 )
 

@@ -91,7 +91,11 @@ func (m *Manager) apply(ctx context.Context, d *Descriptor, state *releaseState,
 		return errPostponed
 	}
 	spec := helmrelease.Spec{
-		Release: d.Release, Archive: archive, Values: d.valuesFor(o.record), KeepValues: op.checksum == "", Timeout: d.timeout(),
+		Release:    d.Release,
+		Archive:    archive,
+		Values:     d.valuesFor(o.record),
+		KeepValues: op.checksum == "",
+		Timeout:    d.timeout(),
 	}
 	if op.verb == install && !d.isWorkload() {
 		if err := m.checkOrphanedCRDs(ctx, d, spec, o); err != nil {

@@ -51,8 +51,10 @@ func (m *Manager) addInformers() {
 
 func (m *Manager) addInformer(kind string, source *cache.ListWatch, classify func(metav1.Object, *trigger)) {
 	m.informers[kind] = informer.New(source, informer.Options[*trigger]{
-		Name: kind, OnChange: m.changed, SkipInitial: true,
-		Indexers: cache.Indexers{byCapability: func(item any) ([]string, error) { return item.(*trigger).capabilities, nil }},
+		Name:        kind,
+		OnChange:    m.changed,
+		SkipInitial: true,
+		Indexers:    cache.Indexers{byCapability: func(item any) ([]string, error) { return item.(*trigger).capabilities, nil }},
 		Transform: func(item any) (any, error) {
 			object, err := meta.Accessor(item)
 			if _, transformed := item.(*trigger); transformed || err != nil {

@@ -55,13 +55,16 @@ type Dialer func(ctx context.Context, network, address string) (net.Conn, error)
 // GuardedDialer refuses the addresses that chart downloads refuse, and those that the optional deny reports. It checks
 // each resolved address just before connecting, which defeats DNS rebinding.
 func GuardedDialer(deny func(netip.AddrPort) (string, bool)) Dialer {
-	d := net.Dialer{Timeout: timeout / 3, ControlContext: func(_ context.Context, _, address string, _ syscall.RawConn) error {
-		resolved, _ := netip.ParseAddrPort(address) // an invalid address is refused
-		if why := netguard.RefuseAddress(resolved.Addr(), netguard.OnPort(resolved.Port(), deny)); why != "" {
-			return &Error{ReasonAddressRefused, "refusing to connect to " + why}
-		}
-		return nil
-	}}
+	d := net.Dialer{
+		Timeout: timeout / 3,
+		ControlContext: func(_ context.Context, _, address string, _ syscall.RawConn) error {
+			resolved, _ := netip.ParseAddrPort(address) // an invalid address is refused
+			if why := netguard.RefuseAddress(resolved.Addr(), netguard.OnPort(resolved.Port(), deny)); why != "" {
+				return &Error{ReasonAddressRefused, "refusing to connect to " + why}
+			}
+			return nil
+		},
+	}
 	return d.DialContext
 }
 

@@ -68,10 +68,14 @@ func Open(storage services.ObjectStorage, secret func(key string) string, transp
 	}
 	transport.DisableKeepAlives, transport.DisableCompression = true, true
 	return &Store{
-		endpoint: strings.TrimSuffix(storage.Endpoint, "/"), bucket: bucket, prefix: prefix, secret: secret,
-		region: cmp.Or(secret(KeyRegion), secret(KeyDefaultRegion), "us-east-1"),
+		endpoint: strings.TrimSuffix(storage.Endpoint, "/"),
+		bucket:   bucket,
+		prefix:   prefix,
+		secret:   secret,
+		region:   cmp.Or(secret(KeyRegion), secret(KeyDefaultRegion), "us-east-1"),
 		client: &http.Client{
-			Transport: transport, Timeout: requestTimeout,
+			Transport:     transport,
+			Timeout:       requestTimeout,
 			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 		},
 	}, nil

@@ -38,9 +38,11 @@ func ResolveRestore(spec map[string]any, archives []services.PostgresArchive) (m
 	case byService:
 		ref, err := services.ParseRef(name)
 		if err != nil {
-			return nil, fault.New(fault.NotFound, "the service to restore has an invalid name").WithHint(listBackupsHint)
+			return nil, fault.New(fault.NotFound, "the service to restore has an invalid name").
+				WithHint(listBackupsHint)
 		}
-		return nil, fault.New(fault.NotFound, "service %s has no completed backup to restore", ref).WithHint(listBackupsHint)
+		return nil, fault.New(fault.NotFound, "service %s has no completed backup to restore", ref).
+			WithHint(listBackupsHint)
 	case restore["destination"] == nil:
 		return nil, fault.New(fault.NotFound, "the archive to restore is unknown").
 			WithHint(listBackupsHint + "; for an archive from another cluster, also set its destination and Secret")
@@ -109,8 +111,13 @@ func (p *Plan) addLastBackup(s *services.Service, cluster string, archives []ser
 	}
 	archive := archives[i]
 	last := archive.Status.LastSuccessfulAt.Time
-	p.Steps = append(p.Steps, Step{Action: Keep, Kind: KindArchive, Name: archive.Name, Detail: fmt.Sprintf(
-		"last backup %s ago (%s), in %s", duration.HumanDuration(now.Sub(last)), formatTime(metav1.NewTime(last)), archive.Spec.Destination)})
+	p.Steps = append(p.Steps, Step{
+		Action: Keep,
+		Kind:   KindArchive,
+		Name:   archive.Name,
+		Detail: fmt.Sprintf(
+			"last backup %s ago (%s), in %s", duration.HumanDuration(now.Sub(last)), formatTime(metav1.NewTime(last)), archive.Spec.Destination),
+	})
 	if c := meta.FindStatusCondition(s.Status.Conditions, services.ConditionBackedUp); archive.Status.ClosedAt != nil {
 		p.risk("writes since %s are not backed up", formatTime(*archive.Status.ClosedAt))
 	} else if c != nil && c.Status != metav1.ConditionTrue && c.Reason != services.ReasonNoBackupYet {
@@ -156,11 +163,14 @@ func (p *Plan) checkArchive(s *services.Service, archive services.PostgresArchiv
 	case first == nil:
 		return fault.New(fault.Invalid, "archive %s has no completed backup", archive.Name).WithHint(listBackupsHint)
 	case want != "" && got != want:
-		return fault.New(fault.Invalid, "archive %s needs PostgreSQL %s", archive.Name, want).WithHint("omit the version, and change it after the restore")
+		return fault.New(fault.Invalid, "archive %s needs PostgreSQL %s", archive.Name, want).
+			WithHint("omit the version, and change it after the restore")
 	case !at.IsZero() && at.Before(first):
-		return fault.New(fault.Invalid, "archive %s starts at %s", archive.Name, formatTime(*first)).WithHint("choose a later time")
+		return fault.New(fault.Invalid, "archive %s starts at %s", archive.Name, formatTime(*first)).
+			WithHint("choose a later time")
 	case closed != nil && at.After(closed.Time):
-		return fault.New(fault.Invalid, "archive %s ends at %s", archive.Name, formatTime(*closed)).WithHint("omit the time to restore its latest state")
+		return fault.New(fault.Invalid, "archive %s ends at %s", archive.Name, formatTime(*closed)).
+			WithHint("omit the time to restore its latest state")
 	case closed == nil:
 		p.warn("writes of the last five minutes may not be archived yet; to include them, first run zae service backup postgres/%s --wait", archive.Spec.Service)
 	}

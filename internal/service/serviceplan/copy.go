@@ -110,7 +110,9 @@ func (p *planner) copyData(current, desired *services.Service) {
 	}
 	p.addConsumers(Stop, current, "unavailable until the copy has finished")
 	p.Steps = append(p.Steps, Step{
-		Action: Copy, Kind: to.Kind, Name: to.Name,
+		Action: Copy,
+		Kind:   to.Kind,
+		Name:   to.Name,
 		Label:  "the data to " + describeTarget(Target(desired)),
 		Detail: "from " + describeTarget(from) + ", into an empty database; roles are not copied",
 	})

@@ -103,11 +103,15 @@ func read(r *http.Request) (*collector.ExportTraceServiceRequest, error) {
 
 func spanOf(service string, s *otlp.Span) Span {
 	return Span{
-		Service: service, Name: s.GetName(),
-		Trace: hex.EncodeToString(s.GetTraceId()), ID: hex.EncodeToString(s.GetSpanId()), Parent: hex.EncodeToString(s.GetParentSpanId()),
+		Service:    service,
+		Name:       s.GetName(),
+		Trace:      hex.EncodeToString(s.GetTraceId()),
+		ID:         hex.EncodeToString(s.GetSpanId()),
+		Parent:     hex.EncodeToString(s.GetParentSpanId()),
 		Failed:     s.GetStatus().GetCode() == otlp.Status_STATUS_CODE_ERROR,
 		Attributes: texts(s.GetAttributes()),
-		StartNanos: s.GetStartTimeUnixNano(), EndNanos: s.GetEndTimeUnixNano(),
+		StartNanos: s.GetStartTimeUnixNano(),
+		EndNanos:   s.GetEndTimeUnixNano(),
 	}
 }
 

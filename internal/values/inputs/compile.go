@@ -216,8 +216,14 @@ func (e *emitter) emitField(s *subschema, key string) any {
 
 // counts are the keywords whose value the validator keeps as an int.
 var counts = map[string]bool{
-	"minItems": true, "maxItems": true, "minLength": true, "maxLength": true, "minProperties": true, "maxProperties": true,
-	"minContains": true, "maxContains": true,
+	"minItems":      true,
+	"maxItems":      true,
+	"minLength":     true,
+	"maxLength":     true,
+	"minProperties": true,
+	"maxProperties": true,
+	"minContains":   true,
+	"maxContains":   true,
 }
 
 // clamp prevents a count from overflowing an int.

@@ -35,9 +35,13 @@ var (
 
 func newDialect(name string, draft *jsonschema.Draft, more map[string]shape, dynamicRefs ...string) *dialect {
 	d := &dialect{
-		name: name, draft: draft, id: "$id", keywords: maps.Clone(keywords),
-		refs: append([]string{"$ref"}, dynamicRefs...), modern: len(dynamicRefs) > 0,
-		meta: sync.OnceValues(func() (*jsonschema.Schema, error) { return jsonschema.NewCompiler().Compile(draft.URL()) }),
+		name:     name,
+		draft:    draft,
+		id:       "$id",
+		keywords: maps.Clone(keywords),
+		refs:     append([]string{"$ref"}, dynamicRefs...),
+		modern:   len(dynamicRefs) > 0,
+		meta:     sync.OnceValues(func() (*jsonschema.Schema, error) { return jsonschema.NewCompiler().Compile(draft.URL()) }),
 	}
 	if draft == jsonschema.Draft4 {
 		d.id = "id"

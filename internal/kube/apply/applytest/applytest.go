@@ -48,7 +48,11 @@ func Options(o object.Owner) decorate.Options {
 
 // Owner is an example addon.
 var Owner = object.Owner{
-	APIVersion: "zaentrum.io/v1alpha1", Kind: "ZaentrumAddon", Namespace: "zaentrum", Name: "example", UID: "11111111-2222-3333-4444-555555555555",
+	APIVersion: "zaentrum.io/v1alpha1",
+	Kind:       "ZaentrumAddon",
+	Namespace:  "zaentrum",
+	Name:       "example",
+	UID:        "11111111-2222-3333-4444-555555555555",
 }
 
 // Job is an example Job.

@@ -24,12 +24,18 @@ const maxPodText = 1024
 func SlimPod(p *corev1.Pod) *corev1.Pod {
 	slim := &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{
-			Namespace: p.Namespace, Name: p.Name, UID: p.UID, ResourceVersion: p.ResourceVersion,
-			CreationTimestamp: p.CreationTimestamp, DeletionTimestamp: p.DeletionTimestamp,
+			Namespace:                  p.Namespace,
+			Name:                       p.Name,
+			UID:                        p.UID,
+			ResourceVersion:            p.ResourceVersion,
+			CreationTimestamp:          p.CreationTimestamp,
+			DeletionTimestamp:          p.DeletionTimestamp,
 			DeletionGracePeriodSeconds: p.DeletionGracePeriodSeconds,
 		},
 		Status: corev1.PodStatus{
-			Phase: p.Status.Phase, Reason: p.Status.Reason, StartTime: p.Status.StartTime,
+			Phase:                 p.Status.Phase,
+			Reason:                p.Status.Reason,
+			StartTime:             p.Status.StartTime,
 			InitContainerStatuses: slimStatuses(p.Status.InitContainerStatuses),
 			ContainerStatuses:     slimStatuses(p.Status.ContainerStatuses),
 		},
@@ -68,8 +74,12 @@ func slimStatuses(list []corev1.ContainerStatus) []corev1.ContainerStatus {
 	var out []corev1.ContainerStatus
 	for _, c := range list {
 		out = append(out, corev1.ContainerStatus{
-			Name: c.Name, Image: c.Image, Ready: c.Ready, RestartCount: c.RestartCount,
-			State: slimState(c.State), LastTerminationState: slimState(c.LastTerminationState),
+			Name:                 c.Name,
+			Image:                c.Image,
+			Ready:                c.Ready,
+			RestartCount:         c.RestartCount,
+			State:                slimState(c.State),
+			LastTerminationState: slimState(c.LastTerminationState),
 		})
 	}
 	return out

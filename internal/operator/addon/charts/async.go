@@ -45,7 +45,8 @@ type fetchKey struct {
 func NewAsync(base context.Context, fetcher Fetcher, maxWait time.Duration, now func() time.Time, observe func(context.Context) func(error)) *Async {
 	return &Async{
 		Fetches: operator.Fetches[fetchKey]{Context: base, MaxWait: maxWait, TTL: time.Minute, FailureTTL: time.Minute, Once: true, Now: now},
-		fetcher: fetcher, observe: observe,
+		fetcher: fetcher,
+		observe: observe,
 	}
 }
 

@@ -20,8 +20,10 @@ func (c *Controller) Watch(mgr manager.Manager, b *builder.Builder, enqueue hand
 		return err
 	}
 	for name, fields := range map[string]string{
-		"configmaps": "metadata.name=" + c.Settings.Name, "ingresses.networking.k8s.io": "",
-		"issuers.cert-manager.io": "", "certificates.cert-manager.io": "",
+		"configmaps":                   "metadata.name=" + c.Settings.Name,
+		"ingresses.networking.k8s.io":  "",
+		"issuers.cert-manager.io":      "",
+		"certificates.cert-manager.io": "",
 	} {
 		objects := cluster.Resource(schema.ParseGroupResource(name).WithVersion("v1")).Namespace(c.Settings.Namespace)
 		cache := informer.New(informer.Select(objects, "", fields), informer.Options[client.Object]{Name: name})

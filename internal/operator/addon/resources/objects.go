@@ -46,7 +46,10 @@ func MetadataOf(o *unstructured.Unstructured) *metav1.PartialObjectMetadata {
 // OwnerReference returns a non-controller reference, for values Secrets.
 func OwnerReference(a *v1alpha1.ZaentrumAddon) metav1.OwnerReference {
 	return metav1.OwnerReference{
-		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumAddon, Name: a.Name, UID: a.UID,
+		APIVersion: v1alpha1.GroupVersion.String(),
+		Kind:       v1alpha1.KindZaentrumAddon,
+		Name:       a.Name,
+		UID:        a.UID,
 	}
 }
 

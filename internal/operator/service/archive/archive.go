@@ -25,9 +25,13 @@ const (
 )
 
 var backupPhases = map[string]services.BackupPhase{
-	"started": services.BackupRunning, "running": services.BackupRunning, "finalizing": services.BackupRunning,
-	"completed": services.BackupCompleted,
-	"failed":    services.BackupFailed, "walArchivingFailing": services.BackupFailed, "invalid backup definition": services.BackupFailed,
+	"started":                   services.BackupRunning,
+	"running":                   services.BackupRunning,
+	"finalizing":                services.BackupRunning,
+	"completed":                 services.BackupCompleted,
+	"failed":                    services.BackupFailed,
+	"walArchivingFailing":       services.BackupFailed,
+	"invalid backup definition": services.BackupFailed,
 }
 
 // GetArchive returns an archive without a resourceVersion if it does not exist.
@@ -45,9 +49,12 @@ func (p Manager) recordArchive(ctx context.Context, cluster *unstructured.Unstru
 	before := archive.DeepCopy()
 	if p.archiveMatchesSpec(cluster) {
 		archive.Spec = services.ArchiveSpec{
-			ObjectStorage: p.Service.Spec.Backup.ObjectStorage, Service: p.Service.Name, Cluster: cluster.GetName(),
-			Version: upstream.ImageVersion(upstream.StringAt(cluster.Object, "spec.imageName")), Storage: upstream.StringAt(cluster.Object, "spec.storage.size"),
-			Database: new(upstream.DatabaseOf(cluster)),
+			ObjectStorage: p.Service.Spec.Backup.ObjectStorage,
+			Service:       p.Service.Name,
+			Cluster:       cluster.GetName(),
+			Version:       upstream.ImageVersion(upstream.StringAt(cluster.Object, "spec.imageName")),
+			Storage:       upstream.StringAt(cluster.Object, "spec.storage.size"),
+			Database:      new(upstream.DatabaseOf(cluster)),
 		}
 		if upstream.OverridesImage(p.Service) {
 			archive.Spec.Database.Image = upstream.StringAt(cluster.Object, "spec.imageName")
@@ -122,7 +129,8 @@ func (p Manager) observeBackups(ctx context.Context, archive *services.PostgresA
 		// A new Backup needs no tracking, because it changes the Cluster's conditions when it starts.
 		p.Track(serviceplan.KindBackup, backup.GetName())
 		run := services.BackupRun{
-			Name: backup.GetName(), Phase: cmp.Or(backupPhases[upstream.StringAt(backup.Object, "status.phase")], services.BackupPending),
+			Name:      backup.GetName(),
+			Phase:     cmp.Or(backupPhases[upstream.StringAt(backup.Object, "status.phase")], services.BackupPending),
 			StartedAt: backup.GetCreationTimestamp(),
 		}
 		if stopped, err := time.Parse(time.RFC3339, upstream.StringAt(backup.Object, "status.stoppedAt")); err == nil { // unset while it runs

@@ -113,8 +113,13 @@ func (p Manager) applyStore(ctx context.Context, cluster *unstructured.Unstructu
 func (p Manager) advance(ctx context.Context, cluster, schedule *unstructured.Unstructured, runs []services.BackupRun) error {
 	message := upstream.StringAt(upstream.Condition(cluster, "ContinuousArchiving"), "message")
 	s := state{
-		now: p.Now(), status: p.Service.Status.Backup, request: p.Service.Annotations[services.AnnotationBackupRequest], runs: runs,
-		scheduled: schedule != nil, archivingFails: archivingFails(cluster), pluginMissing: findBackupCause(message) == causeNoPlugin,
+		now:            p.Now(),
+		status:         p.Service.Status.Backup,
+		request:        p.Service.Annotations[services.AnnotationBackupRequest],
+		runs:           runs,
+		scheduled:      schedule != nil,
+		archivingFails: archivingFails(cluster),
+		pluginMissing:  findBackupCause(message) == causeNoPlugin,
 	}
 	a := next(s)
 	if a.wait > 0 {

@@ -68,7 +68,12 @@ func (p Manager) uploadManifest(ctx context.Context, archive *services.PostgresA
 		return err
 	}
 	return store.WriteManifest(ctx, archive.Name, pgarchive.Manifest{
-		Namespace: archive.Namespace, Service: spec.Service, Version: spec.Version, Storage: spec.Storage, Database: spec.Database, LastWAL: status.LastWAL,
+		Namespace: archive.Namespace,
+		Service:   spec.Service,
+		Version:   spec.Version,
+		Storage:   spec.Storage,
+		Database:  spec.Database,
+		LastWAL:   status.LastWAL,
 	})
 }
 

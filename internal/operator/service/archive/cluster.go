@@ -71,7 +71,9 @@ func Of(cluster *unstructured.Unstructured) string {
 func AddArchive(spec upstream.Tree, archive string) {
 	plugins, _ := spec["plugins"].([]any)
 	spec["plugins"] = append(plugins, upstream.Tree{
-		"name": Plugin, "isWALArchiver": true, "parameters": upstream.Tree{"barmanObjectName": archive, "serverName": archive},
+		"name":          Plugin,
+		"isWALArchiver": true,
+		"parameters":    upstream.Tree{"barmanObjectName": archive, "serverName": archive},
 	})
 }
 

@@ -90,8 +90,11 @@ func (p Manager) readLog(ctx context.Context, pod string, log Log, since time.Ti
 		return ""
 	}
 	options := &corev1.PodLogOptions{
-		Container: log.Container, Previous: log.Previous,
-		SinceTime: &metav1.Time{Time: since}, TailLines: new(int64(200)), LimitBytes: new(int64(1 << 20)),
+		Container:  log.Container,
+		Previous:   log.Previous,
+		SinceTime:  &metav1.Time{Time: since},
+		TailLines:  new(int64(200)),
+		LimitBytes: new(int64(1 << 20)),
 	}
 	text, err := c.Pods(p.Service.Namespace).GetLogs(pod, options).DoRaw(ctx)
 	if err != nil {

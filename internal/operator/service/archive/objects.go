@@ -41,8 +41,10 @@ func (p Manager) ObjectStoreSpec(ctx context.Context, storage services.ObjectSto
 		return nil, pending.Blocked(pending.ReasonInvalidSecret, "%v", err)
 	}
 	configuration := upstream.Tree{
-		"destinationPath": storage.Destination, "s3Credentials": credentials,
-		"wal": upstream.Tree{"compression": "gzip"}, "data": upstream.Tree{"compression": "gzip", "immediateCheckpoint": true},
+		"destinationPath": storage.Destination,
+		"s3Credentials":   credentials,
+		"wal":             upstream.Tree{"compression": "gzip"},
+		"data":            upstream.Tree{"compression": "gzip", "immediateCheckpoint": true},
 	}
 	if len(secret.Data[pgarchive.KeyCA]) > 0 {
 		configuration["endpointCA"] = upstream.Tree{"name": secret.Name, "key": pgarchive.KeyCA}
@@ -100,7 +102,11 @@ func backupSpec(cluster string) upstream.Tree {
 func newDependent(owner *unstructured.Unstructured, kind, name string, spec upstream.Tree) *unstructured.Unstructured {
 	u := upstream.New(kind, name, spec)
 	u.SetOwnerReferences([]metav1.OwnerReference{{
-		APIVersion: owner.GetAPIVersion(), Kind: owner.GetKind(), Name: owner.GetName(), UID: owner.GetUID(), Controller: new(true),
+		APIVersion: owner.GetAPIVersion(),
+		Kind:       owner.GetKind(),
+		Name:       owner.GetName(),
+		UID:        owner.GetUID(),
+		Controller: new(true),
 	}})
 	return u
 }

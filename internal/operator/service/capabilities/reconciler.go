@@ -168,10 +168,17 @@ func (r *Reconciler) Prerequisites(s capability.Status) []string {
 // State converts the status of an operator for a resource that reported previous.
 func (r *Reconciler) State(s capability.Status, previous services.CapabilityState) services.CapabilityState {
 	state := services.CapabilityState{
-		Name: s.Name, Provenance: string(s.Provenance), ReleaseName: s.ReleaseName, ReleaseNamespace: s.ReleaseNamespace,
-		BundledChartVersion: s.BundledChartVersion, InstalledChartVersion: s.InstalledChartVersion,
-		Controller: (*services.Controller)(s.Controller), Ready: s.Ready, Reason: s.Reason, Message: display.Truncate(s.Message, scope.MaxMessage),
-		LastTransitionTime: previous.LastTransitionTime,
+		Name:                  s.Name,
+		Provenance:            string(s.Provenance),
+		ReleaseName:           s.ReleaseName,
+		ReleaseNamespace:      s.ReleaseNamespace,
+		BundledChartVersion:   s.BundledChartVersion,
+		InstalledChartVersion: s.InstalledChartVersion,
+		Controller:            (*services.Controller)(s.Controller),
+		Ready:                 s.Ready,
+		Reason:                s.Reason,
+		Message:               display.Truncate(s.Message, scope.MaxMessage),
+		LastTransitionTime:    previous.LastTransitionTime,
 	}
 	if state.Ready != previous.Ready || state.Provenance != previous.Provenance {
 		state.LastTransitionTime = &metav1.Time{Time: r.Now()}

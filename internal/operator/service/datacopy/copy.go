@@ -96,8 +96,11 @@ func (p Copier) startCopy(ctx context.Context) error {
 		return pending.Blocked(reasonCopyRefused, "the connection to %s is unknown, because its Secret was deleted; revert the spec to publish it again", from.Ref)
 	}
 	p.Service.Status.Copy = &services.CopyStatus{
-		ID: strings.ToLower(rand.Text()[:6]), Target: to, Attempt: p.Service.Spec.CopyAttempt,
-		SourceRevision: source.Annotations[scope.AnnotationRevision], Cluster: cluster,
+		ID:             strings.ToLower(rand.Text()[:6]),
+		Target:         to,
+		Attempt:        p.Service.Spec.CopyAttempt,
+		SourceRevision: source.Annotations[scope.AnnotationRevision],
+		Cluster:        cluster,
 	}
 	if err := p.setCopyPhase(ctx, services.CopyChecking); err != nil {
 		return err

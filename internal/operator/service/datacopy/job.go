@@ -99,7 +99,10 @@ func copyEnvironment(side string, c connection.Connection) (scope.SecretData, er
 // ownByService lets Kubernetes delete a copy's object with the service, in case the finalizer is removed by force.
 func (p Copier) ownByService(o metav1.Object) {
 	o.SetOwnerReferences([]metav1.OwnerReference{{
-		APIVersion: services.GroupVersion.String(), Kind: string(p.Service.Kind), Name: p.Service.Name, UID: p.Service.UID,
+		APIVersion: services.GroupVersion.String(),
+		Kind:       string(p.Service.Kind),
+		Name:       p.Service.Name,
+		UID:        p.Service.UID,
 	}})
 }
 
@@ -232,7 +235,8 @@ func (p Copier) toolsPod(ctx context.Context) (*corev1.PodSpec, error) {
 		}
 	}
 	pod.SecurityContext = cmp.Or(primary.Spec.SecurityContext, &corev1.PodSecurityContext{
-		RunAsNonRoot: new(true), SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
+		RunAsNonRoot:   new(true),
+		SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
 	})
 	return pod, nil
 }

@@ -35,9 +35,13 @@ func AddBootstrap(spec upstream.Tree, cluster string, status *services.RestoreSt
 	}
 	spec["bootstrap"] = upstream.Tree{"recovery": recovery}
 	sources, _ := spec["externalClusters"].([]any)
-	spec["externalClusters"] = append(sources, upstream.Tree{"name": Source, "plugin": upstream.Tree{
-		"name": archive.Plugin, "parameters": upstream.Tree{"barmanObjectName": restoreStoreName(cluster), "serverName": status.Archive},
-	}})
+	spec["externalClusters"] = append(sources, upstream.Tree{
+		"name": Source,
+		"plugin": upstream.Tree{
+			"name":       archive.Plugin,
+			"parameters": upstream.Tree{"barmanObjectName": restoreStoreName(cluster), "serverName": status.Archive},
+		},
+	})
 }
 
 // TrustsSource reports whether a pod mounts the CA of the archive that its Cluster was restored from.

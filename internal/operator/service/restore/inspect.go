@@ -29,7 +29,12 @@ func (p Restorer) inspect(ctx context.Context) error {
 		record = &services.PostgresArchive{}
 	}
 	status := &services.RestoreStatus{
-		Archive: spec.Archive, Time: spec.Time, Reached: spec.Time, Version: record.Spec.Version, Storage: record.Spec.Storage, Database: record.Spec.Database,
+		Archive:  spec.Archive,
+		Time:     spec.Time,
+		Reached:  spec.Time,
+		Version:  record.Spec.Version,
+		Storage:  record.Spec.Storage,
+		Database: record.Spec.Database,
 	}
 	trustedImage := cmp.Or(record.Spec.Database, &services.Database{}).Image
 	if p.Dial != nil {

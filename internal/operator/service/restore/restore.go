@@ -83,7 +83,10 @@ func (p Restorer) Advance(ctx context.Context, cluster *unstructured.Unstructure
 	spec := p.Service.Spec.Restore
 	status := &p.Service.Status
 	switch next(state{
-		requested: spec != nil, inspected: status.Restore != nil, exists: cluster != nil, ready: ready != nil,
+		requested:  spec != nil,
+		inspected:  status.Restore != nil,
+		exists:     cluster != nil,
+		ready:      ready != nil,
 		recovering: cluster != nil && upstream.StringAt(cluster.Object, "spec.bootstrap.recovery.source") == Source,
 	}) {
 	case actionForget:

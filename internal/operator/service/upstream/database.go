@@ -36,10 +36,17 @@ func DatabaseOf(cluster *unstructured.Unstructured) services.Database {
 	parameters, _, _ := unstructured.NestedStringMap(cluster.Object, "spec", "postgresql", "parameters")
 	name := cmp.Or(field("database"), "app")
 	return services.Database{
-		Name: name, Owner: cmp.Or(field("owner"), name), SystemID: StringAt(cluster.Object, "status.systemID"), Parameters: RecoveryParameters(parameters),
+		Name:       name,
+		Owner:      cmp.Or(field("owner"), name),
+		SystemID:   StringAt(cluster.Object, "status.systemID"),
+		Parameters: RecoveryParameters(parameters),
 		Locale: services.Locale{
-			Encoding: field("encoding"), Collate: field("localeCollate"), CType: field("localeCType"),
-			Provider: strings.TrimPrefix(field("localeProvider"), "libc"), ProviderLocale: cmp.Or(field("icuLocale"), field("builtinLocale")), ICURules: field("icuRules"),
+			Encoding:       field("encoding"),
+			Collate:        field("localeCollate"),
+			CType:          field("localeCType"),
+			Provider:       strings.TrimPrefix(field("localeProvider"), "libc"),
+			ProviderLocale: cmp.Or(field("icuLocale"), field("builtinLocale")),
+			ICURules:       field("icuRules"),
 		},
 	}
 }
@@ -47,8 +54,14 @@ func DatabaseOf(cluster *unstructured.Unstructured) services.Database {
 // InitDB returns the bootstrap.initdb that describes a database. It omits what is not set.
 func InitDB(d services.Database) Tree {
 	initdb := Tree{
-		"database": d.Name, "owner": d.Owner, "encoding": d.Encoding, "localeCollate": d.Collate, "localeCType": d.CType,
-		"localeProvider": d.Provider, d.Provider + "Locale": d.ProviderLocale, "icuRules": d.ICURules,
+		"database":            d.Name,
+		"owner":               d.Owner,
+		"encoding":            d.Encoding,
+		"localeCollate":       d.Collate,
+		"localeCType":         d.CType,
+		"localeProvider":      d.Provider,
+		d.Provider + "Locale": d.ProviderLocale,
+		"icuRules":            d.ICURules,
 	}
 	maps.DeleteFunc(initdb, func(_ string, value any) bool { return value == "" })
 	return initdb

@@ -33,9 +33,13 @@ func (s *Service) NewAtomicRequest(ctx context.Context, a *v1alpha1.ZaentrumAddo
 		timeout = time.Duration(o.TimeoutSeconds) * time.Second
 	}
 	request := &v1alpha1.AtomicRequest{
-		State: v1alpha1.AtomicPending, UID: a.UID, Generation: a.Generation + 1, Current: a.Generation + 1,
-		Deadline: metav1.NewTime(s.Now().Add(timeout)), TimeoutSeconds: int64(timeout.Seconds()),
-		User: audit.From(ctx).User(),
+		State:          v1alpha1.AtomicPending,
+		UID:            a.UID,
+		Generation:     a.Generation + 1,
+		Current:        a.Generation + 1,
+		Deadline:       metav1.NewTime(s.Now().Add(timeout)),
+		TimeoutSeconds: int64(timeout.Seconds()),
+		User:           audit.From(ctx).User(),
 	}
 	if err := checkReversible(a); err != nil {
 		request.Irreversible = true
@@ -120,7 +124,12 @@ func atomicStatus(a *v1alpha1.ZaentrumAddon) *apitype.AtomicStatus {
 		return nil
 	}
 	return &apitype.AtomicStatus{
-		State: request.State, Generation: request.Generation, Revision: request.Revision, Deadline: request.Deadline,
-		Reason: request.Reason, Note: request.Note, Irreversible: request.Irreversible,
+		State:        request.State,
+		Generation:   request.Generation,
+		Revision:     request.Revision,
+		Deadline:     request.Deadline,
+		Reason:       request.Reason,
+		Note:         request.Note,
+		Irreversible: request.Irreversible,
 	}
 }

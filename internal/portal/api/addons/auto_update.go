@@ -182,7 +182,8 @@ func (s *Service) SetAutoUpdate(c *httpx.Call, in apitype.AutoUpdatePolicy) (api
 		return apitype.WriteAnswer{}, err
 	}
 	if s.UpdateInterval == 0 {
-		return apitype.WriteAnswer{}, httpx.Invalid(noteUpdatesOff).WithHint("an admin can turn them on with the value catalog.updateInterval")
+		return apitype.WriteAnswer{}, httpx.Invalid(noteUpdatesOff).
+			WithHint("an admin can turn them on with the value catalog.updateInterval")
 	}
 	note := "range " + in.Range
 	if in.Window != "" {
@@ -200,7 +201,8 @@ func (s *Service) SetAutoUpdate(c *httpx.Call, in apitype.AutoUpdatePolicy) (api
 				return httpx.Invalid("addon %s was installed from a local chart, which has no other versions", a.Name)
 			}
 			if from := originOf(a); from.Repo == "" && !isOCI(from.Chart) {
-				return httpx.Invalid("cannot update addon %s automatically: %s", a.Name, noteOneVersion).WithHint("install it from a repository, with --repo")
+				return httpx.Invalid("cannot update addon %s automatically: %s", a.Name, noteOneVersion).
+					WithHint("install it from a repository, with --repo")
 			}
 			return nil
 		},

@@ -36,7 +36,10 @@ func isCurrent(observed, live *v1alpha1.ZaentrumAddon) bool {
 // Commit writes a step. It fails with a conflict if the spec or a controller's state has changed since observed was read.
 func (s *Service) Commit(ctx context.Context, observed *v1alpha1.ZaentrumAddon, step Step) error {
 	_, err := s.write(ctx, mutation{
-		name: observed.Name, user: step.User, rollbackTo: step.RollbackTo, stamp: step.Annotate,
+		name:       observed.Name,
+		user:       step.User,
+		rollbackTo: step.RollbackTo,
+		stamp:      step.Annotate,
 		validate: func(live *v1alpha1.ZaentrumAddon) error {
 			if !isCurrent(observed, live) {
 				return errStale

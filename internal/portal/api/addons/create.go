@@ -28,7 +28,8 @@ func (s *Service) Create(c *httpx.Call, in apitype.CreateRequest) (apitype.Write
 func (s *Service) createMutation(ctx context.Context, in apitype.CreateRequest) (mutation, error) {
 	var zero mutation
 	if in.Chart == "" {
-		return zero, httpx.Invalid("chart is required").WithHint("pass an oci:// reference, the https:// URL of an archive, or a chart name with repo")
+		return zero, httpx.Invalid("chart is required").
+			WithHint("pass an oci:// reference, the https:// URL of an archive, or a chart name with repo")
 	}
 	if err := checkAdopt(in.Adopt); err != nil {
 		return zero, err
@@ -51,7 +52,8 @@ func (s *Service) createMutation(ctx context.Context, in apitype.CreateRequest) 
 		return zero, err
 	}
 	if in.Generation != nil && *in.Generation < 0 {
-		return zero, httpx.Invalid("generation must not be negative").WithHint("send the generation you last read, or 0 for a new addon")
+		return zero, httpx.Invalid("generation must not be negative").
+			WithHint("send the generation you last read, or 0 for a new addon")
 	}
 	audit.From(ctx).SetAddon(name)
 	tree, err := checkValues(in.Values)
@@ -66,7 +68,10 @@ func (s *Service) createMutation(ctx context.Context, in apitype.CreateRequest) 
 		return zero, err
 	}
 	return mutation{
-		name: name, create: true, secrets: secrets, generation: in.Generation,
+		name:       name,
+		create:     true,
+		secrets:    secrets,
+		generation: in.Generation,
 		validate: func(addon *v1alpha1.ZaentrumAddon) error {
 			if addon.UID == "" { // a new addon with a reserved name could never be registered
 				if err := s.Cluster.CheckNotReserved("name", name); err != nil {

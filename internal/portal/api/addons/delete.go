@@ -94,7 +94,8 @@ func queryGeneration(c *httpx.Call) (*int64, error) {
 	}
 	n, err := strconv.ParseInt(values[0], 10, 64)
 	if err != nil || n < 1 {
-		return nil, httpx.Malformed("generation must be a positive integer").WithHint("send the generation you last read")
+		return nil, httpx.Malformed("generation must be a positive integer").
+			WithHint("send the generation you last read")
 	}
 	return &n, nil
 }

@@ -36,7 +36,8 @@ func (s *Service) EventLog(c *httpx.Call, _ httpx.Empty) (apitype.EventLog, erro
 	}
 	var list eventsv1.EventList
 	err = s.Cluster.API.List(c.Ctx, &list, client.InNamespace(s.Cluster.Namespace), client.Limit(maxEvents), client.MatchingFields{
-		"regarding.kind": v1alpha1.KindZaentrumAddon, "regarding.name": c.Name,
+		"regarding.kind": v1alpha1.KindZaentrumAddon,
+		"regarding.name": c.Name,
 	})
 	if apierrors.IsForbidden(err) {
 		return out, fault.New(fault.Unavailable, "%slist events in namespace %s", cluster.NoteForbidden, s.Cluster.Namespace)
@@ -61,11 +62,20 @@ func (s *Service) EventLog(c *httpx.Call, _ httpx.Empty) (apitype.EventLog, erro
 // RecordEvent records a Kubernetes event for an addon. A failure is only logged.
 func (s *Service) RecordEvent(ctx context.Context, a *v1alpha1.ZaentrumAddon, eventType, action, reason, note string) {
 	event := &eventsv1.Event{
-		ObjectMeta: metav1.ObjectMeta{Namespace: a.Namespace, GenerateName: a.Name + "-"},
-		EventTime:  metav1.NewMicroTime(s.Now()), ReportingController: apiName, ReportingInstance: apiName,
-		Type: eventType, Action: action, Reason: reason, Note: note,
+		ObjectMeta:          metav1.ObjectMeta{Namespace: a.Namespace, GenerateName: a.Name + "-"},
+		EventTime:           metav1.NewMicroTime(s.Now()),
+		ReportingController: apiName,
+		ReportingInstance:   apiName,
+		Type:                eventType,
+		Action:              action,
+		Reason:              reason,
+		Note:                note,
 		Regarding: corev1.ObjectReference{
-			APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumAddon, Namespace: a.Namespace, Name: a.Name, UID: a.UID,
+			APIVersion: v1alpha1.GroupVersion.String(),
+			Kind:       v1alpha1.KindZaentrumAddon,
+			Namespace:  a.Namespace,
+			Name:       a.Name,
+			UID:        a.UID,
 		},
 	}
 	if err := s.Cluster.API.Create(ctx, event, cluster.FieldManager); err != nil {

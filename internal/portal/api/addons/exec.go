@@ -21,7 +21,8 @@ func (s *Service) Exec(c *httpx.Call, in apitype.ExecRequest) (target apitype.Ex
 	addon := &r.Addon
 	for _, current := range operation.Current(addon) {
 		if current.Kind == operation.Stopped { // a command could change the data that is being copied
-			return target, fault.New(fault.Conflict, "addon %s %s", addon.Name, current.State).WithHint("%s", current.Exit)
+			return target, fault.New(fault.Conflict, "addon %s %s", addon.Name, current.State).
+				WithHint("%s", current.Exit)
 		}
 	}
 	var names []string
@@ -34,9 +35,11 @@ func (s *Service) Exec(c *httpx.Call, in apitype.ExecRequest) (target apitype.Ex
 	}
 	switch {
 	case len(names) == 0:
-		return target, fault.New(fault.Conflict, "addon %s has no deployed component", addon.Name).WithHint("see: zae addon status %s", addon.Name)
+		return target, fault.New(fault.Conflict, "addon %s has no deployed component", addon.Name).
+			WithHint("see: zae addon status %s", addon.Name)
 	case !slices.Contains(names, name):
-		return target, httpx.Invalid("addon %s has no component %s", addon.Name, httpx.Sanitize(name)).WithHint("name one of: %s", fault.JoinFirst(names))
+		return target, httpx.Invalid("addon %s has no component %s", addon.Name, httpx.Sanitize(name)).
+			WithHint("name one of: %s", fault.JoinFirst(names))
 	}
 	audit.From(c.WriteCtx).SetWorkloads([]string{name})
 	return apitype.ExecTarget{Namespace: addon.Namespace, AddonUID: string(addon.UID), Component: name}, nil

@@ -137,11 +137,15 @@ func (s *Service) Resource(c *httpx.Call, _ httpx.Empty) (apitype.Resource, erro
 	}
 	a := &r.Addon
 	out := apitype.Resource{
-		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumAddon,
-		Metadata: apitype.ResourceMeta{Name: a.Name, Namespace: a.Namespace},
+		APIVersion: v1alpha1.GroupVersion.String(),
+		Kind:       v1alpha1.KindZaentrumAddon,
+		Metadata:   apitype.ResourceMeta{Name: a.Name, Namespace: a.Namespace},
 		Spec: apitype.ResourceSpec{
-			Chart: apitype.Chart(a.Spec.Chart), ValuesFrom: a.Spec.ValuesFrom, Suspend: a.Spec.Suspend,
-			Route: a.DesiredRoute(), RevisionHistoryLimit: a.Spec.RevisionHistoryLimit,
+			Chart:                apitype.Chart(a.Spec.Chart),
+			ValuesFrom:           a.Spec.ValuesFrom,
+			Suspend:              a.Spec.Suspend,
+			Route:                a.DesiredRoute(),
+			RevisionHistoryLimit: a.Spec.RevisionHistoryLimit,
 		},
 	}
 	out.Metadata.Annotations = map[string]string{}

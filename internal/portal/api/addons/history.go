@@ -65,9 +65,17 @@ func apiInstall(name string, revision v1alpha1.Installation) (apitype.Install, e
 		return apitype.Install{}, err
 	}
 	return apitype.Install{
-		Revision: revision.Revision, Chart: revision.Chart, Values: tree, ValuesLeftOut: revision.ValuesLeftOut,
-		SecretRefs: cluster.SecretRefs(revision.ValuesFrom), InstalledAt: revision.InstalledAt, Ready: revision.Ready,
-		ChartVersion: revision.ChartVersion, ValuesFrom: revision.ValuesFrom, ChangedBy: authorOf(revision), RollbackTo: revision.RollbackTo,
+		Revision:      revision.Revision,
+		Chart:         revision.Chart,
+		Values:        tree,
+		ValuesLeftOut: revision.ValuesLeftOut,
+		SecretRefs:    cluster.SecretRefs(revision.ValuesFrom),
+		InstalledAt:   revision.InstalledAt,
+		Ready:         revision.Ready,
+		ChartVersion:  revision.ChartVersion,
+		ValuesFrom:    revision.ValuesFrom,
+		ChangedBy:     authorOf(revision),
+		RollbackTo:    revision.RollbackTo,
 	}, nil
 }
 

@@ -79,13 +79,24 @@ func (s *Service) list(ctx context.Context, readRows func(context.Context) (rows
 		item := apitype.Addon{
 			Name: a.Name,
 			Chart: &apitype.AddonListChart{
-				Ref: a.Spec.Chart.Ref, Version: a.Spec.Chart.Version, Digest: a.Spec.Chart.Digest, LastApplied: a.Status.LastAppliedChart,
+				Ref:         a.Spec.Chart.Ref,
+				Version:     a.Spec.Chart.Version,
+				Digest:      a.Spec.Chart.Digest,
+				LastApplied: a.Status.LastAppliedChart,
 			},
-			Phase: a.Status.Phase, Suspended: a.Spec.Suspend,
-			RegistrationError: stored.failures[a.Name].Message, Components: nonNil(a.Status.Components),
-			ChangedAt:       &a.CreationTimestamp,
-			DeployedVersion: a.DeployedVersion(), DesiredVersion: desiredVersion(a), Pending: pendingChange(a), ManagedBy: cluster.ManagedBy(a),
-			AutoUpdate: AutoUpdateOf(a), Backups: backupsOf(a), Access: access.Describe(a), AppVersion: appVersion(a),
+			Phase:             a.Status.Phase,
+			Suspended:         a.Spec.Suspend,
+			RegistrationError: stored.failures[a.Name].Message,
+			Components:        nonNil(a.Status.Components),
+			ChangedAt:         &a.CreationTimestamp,
+			DeployedVersion:   a.DeployedVersion(),
+			DesiredVersion:    desiredVersion(a),
+			Pending:           pendingChange(a),
+			ManagedBy:         cluster.ManagedBy(a),
+			AutoUpdate:        AutoUpdateOf(a),
+			Backups:           backupsOf(a),
+			Access:            access.Describe(a),
+			AppVersion:        appVersion(a),
 		}
 		if history := a.Status.History; len(history) > 0 {
 			item.ChangedAt = &history[0].InstalledAt

@@ -63,7 +63,10 @@ func (s *Service) patchMutation(ctx context.Context, name string, in apitype.Pat
 	var from origin
 	route := in.Route
 	return mutation{
-		name: name, generation: in.Generation, secrets: secrets, rollbackTo: in.RollbackTo,
+		name:       name,
+		generation: in.Generation,
+		secrets:    secrets,
+		rollbackTo: in.RollbackTo,
 		validate: func(addon *v1alpha1.ZaentrumAddon) (err error) {
 			if err := checkRestore(addon, in); err != nil {
 				return err
@@ -128,7 +131,8 @@ func checkRestore(a *v1alpha1.ZaentrumAddon, in apitype.PatchRequest) error {
 			return httpx.Invalid("valuesFrom[%d]: kind must be Secret or ConfigMap", i)
 		}
 		if prefix := v1alpha1.ValuesObjectPrefix(a.Name); !strings.HasPrefix(entry.Name, prefix) && !slices.Contains(a.Spec.ValuesFrom, entry) {
-			return httpx.Invalid("valuesFrom[%d]: the object does not belong to the addon", i).WithHint("its name must start with %s", prefix)
+			return httpx.Invalid("valuesFrom[%d]: the object does not belong to the addon", i).
+				WithHint("its name must start with %s", prefix)
 		}
 	}
 	return nil

@@ -73,7 +73,8 @@ func (s *Service) specMutation(name string, in apitype.ResourceSpec) (mutation, 
 		return mutation{}, err
 	}
 	return mutation{
-		name: name, create: true,
+		name:   name,
+		create: true,
 		validate: func(addon *v1alpha1.ZaentrumAddon) error {
 			if err := s.checkRoute(addon, in.Route); err != nil {
 				return err
@@ -82,8 +83,12 @@ func (s *Service) specMutation(name string, in apitype.ResourceSpec) (mutation, 
 		},
 		change: func(spec *v1alpha1.ZaentrumAddonSpec) {
 			*spec = v1alpha1.ZaentrumAddonSpec{
-				Chart:  v1alpha1.ChartSource(in.Chart),
-				Values: tree, ValuesFrom: in.ValuesFrom, Route: in.Route, Suspend: in.Suspend, RevisionHistoryLimit: in.RevisionHistoryLimit,
+				Chart:                v1alpha1.ChartSource(in.Chart),
+				Values:               tree,
+				ValuesFrom:           in.ValuesFrom,
+				Route:                in.Route,
+				Suspend:              in.Suspend,
+				RevisionHistoryLimit: in.RevisionHistoryLimit,
 			}
 		},
 	}, nil

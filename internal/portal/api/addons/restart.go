@@ -131,7 +131,8 @@ func selectComponents(a *v1alpha1.ZaentrumAddon, name string) ([]string, error) 
 	case slices.Contains(all, name):
 		return []string{name}, nil
 	case slices.ContainsFunc(a.Status.Jobs, func(j v1alpha1.JobRun) bool { return j.Name == name }):
-		return nil, httpx.Invalid("%s is a Job, not a component", name).WithHint("run zae addon rerun %s %s", a.Name, name)
+		return nil, httpx.Invalid("%s is a Job, not a component", name).
+			WithHint("run zae addon rerun %s %s", a.Name, name)
 	case name != "":
 		return nil, fault.New(fault.NotFound, "addon %s has no component %s", a.Name, httpx.Sanitize(name)).
 			WithHint("components: %s", cmp.Or(fault.JoinFirst(all), "none"))
@@ -153,7 +154,8 @@ func checkRerunnable(a *v1alpha1.ZaentrumAddon, name string) error {
 		case j.Name != name || !httpx.ValidName(name):
 			all = append(all, j.Name)
 		case j.State != v1alpha1.JobComplete && j.State != v1alpha1.JobFailed:
-			return fault.New(fault.Conflict, "job %s has not finished (%s)", name, j.State).WithHint("to follow it: zae addon logs %s %s --follow", a.Name, name)
+			return fault.New(fault.Conflict, "job %s has not finished (%s)", name, j.State).
+				WithHint("to follow it: zae addon logs %s %s --follow", a.Name, name)
 		case a.RerunPending(j), a.Status.ObservedGeneration < a.Generation: // the next run may have started already
 			return fault.New(fault.Conflict, "the operator has not applied the last change or rerun of addon %s yet", a.Name).
 				WithHint("retry in a moment; if this persists, run zae check")
@@ -161,5 +163,6 @@ func checkRerunnable(a *v1alpha1.ZaentrumAddon, name string) error {
 			return nil
 		}
 	}
-	return fault.New(fault.NotFound, "addon %s has no Job %s", a.Name, httpx.Sanitize(name)).WithHint("Jobs: %s", cmp.Or(fault.JoinFirst(all), "none"))
+	return fault.New(fault.NotFound, "addon %s has no Job %s", a.Name, httpx.Sanitize(name)).
+		WithHint("Jobs: %s", cmp.Or(fault.JoinFirst(all), "none"))
 }

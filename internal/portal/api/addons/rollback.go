@@ -78,7 +78,11 @@ func (s *Service) Rollback(c *httpx.Call, _ httpx.Empty) (apitype.Rollback, erro
 // rollbackPatch returns the patch that plans spec, which restores target.
 func rollbackPatch(a *v1alpha1.ZaentrumAddon, target apitype.Install, spec v1alpha1.ZaentrumAddonSpec) apitype.PatchRequest {
 	patch := apitype.PatchRequest{
-		Chart: &spec.Chart.Ref, Version: &spec.Chart.Version, Digest: &spec.Chart.Digest, Suspend: new(true), Generation: &a.Generation,
+		Chart:      &spec.Chart.Ref,
+		Version:    &spec.Chart.Version,
+		Digest:     &spec.Chart.Digest,
+		Suspend:    new(true),
+		Generation: &a.Generation,
 		RollbackTo: target.Revision,
 	}
 	if !target.ValuesLeftOut {
@@ -103,7 +107,8 @@ func checkRollback(a *v1alpha1.ZaentrumAddon, in apitype.PatchRequest) error {
 		return err
 	}
 	if !ptr.Deref(in.Suspend, false) || ptr.Deref(in.Digest, "") != revision.Chart.Digest {
-		return httpx.Invalid("rollbackTo requires suspend and the digest of revision %d", in.RollbackTo).WithHint("send the patch that getRollback returns")
+		return httpx.Invalid("rollbackTo requires suspend and the digest of revision %d", in.RollbackTo).
+			WithHint("send the patch that getRollback returns")
 	}
 	return nil
 }

@@ -20,8 +20,13 @@ func (s *Service) ValuesSecrets(c *httpx.Call, _ httpx.Empty) (apitype.ValuesSec
 	byName := map[string]apitype.ValuesSecret{}
 	for _, known := range r.Addon.Status.ValuesSecrets {
 		byName[known.Name] = apitype.ValuesSecret{
-			Name: known.Name, Keys: append([]string{}, known.Keys...), CreatedAt: &known.CreatedAt, Kept: known.Kept,
-			Generated: known.Generated, Referenced: []string{}, Seen: true,
+			Name:       known.Name,
+			Keys:       append([]string{}, known.Keys...),
+			CreatedAt:  &known.CreatedAt,
+			Kept:       known.Kept,
+			Generated:  known.Generated,
+			Referenced: []string{},
+			Seen:       true,
 		}
 	}
 	for _, source := range r.Addon.Spec.ValuesFrom {

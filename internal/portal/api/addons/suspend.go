@@ -120,7 +120,8 @@ func withoutPendingChange(a *v1alpha1.ZaentrumAddon) (v1alpha1.ZaentrumAddonSpec
 
 func checkInstalled(a *v1alpha1.ZaentrumAddon) error {
 	if a.Spec.Suspend && a.Status.LastAppliedChart == nil {
-		return httpx.Invalid("addon %s is not installed", a.Name).WithHint("run zae addon install %s or zae addon remove %[1]s", a.Name)
+		return httpx.Invalid("addon %s is not installed", a.Name).
+			WithHint("run zae addon install %s or zae addon remove %[1]s", a.Name)
 	}
 	return nil
 }
@@ -139,7 +140,10 @@ func revertedByReapply(a *v1alpha1.ZaentrumAddon, declared []string) []string {
 		return declared
 	}
 	fields := map[string]string{
-		apitype.PendingChart: "chart", apitype.PendingValues: "values", apitype.PendingSecrets: "valuesFrom", apitype.PendingRoute: "route",
+		apitype.PendingChart:   "chart",
+		apitype.PendingValues:  "values",
+		apitype.PendingSecrets: "valuesFrom",
+		apitype.PendingRoute:   "route",
 	}
 	for _, part := range pending.Changes {
 		if !slices.Contains(declared, fields[part]) {

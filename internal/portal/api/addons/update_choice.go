@@ -54,7 +54,10 @@ func Candidates(a *v1alpha1.ZaentrumAddon, published *registry.Catalog, versionR
 		c := status.Find(version)
 		if !c.Reverted() && wasDeployed(a, status, version) {
 			c.Review = &apitype.AutoUpdateResult{
-				Version: version, Outcome: apitype.AutoUpdateHeld, Reason: apitype.HeldReverted, Message: apitype.HoldReasons[apitype.HeldReverted],
+				Version: version,
+				Outcome: apitype.AutoUpdateHeld,
+				Reason:  apitype.HeldReverted,
+				Message: apitype.HoldReasons[apitype.HeldReverted],
 			}
 		}
 		if c.Reverted() {

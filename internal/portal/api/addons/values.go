@@ -65,7 +65,8 @@ func newSecretChanges(addon string, set map[string]string, refs map[string]apity
 			return in, err
 		}
 		if set[path] == "" {
-			return in, httpx.Invalid("secretValues: %s is empty", path).WithHint("to remove it, list it in clearSecrets")
+			return in, httpx.Invalid("secretValues: %s is empty", path).
+				WithHint("to remove it, list it in clearSecrets")
 		}
 		// An unpaired surrogate decodes to U+FFFD, which would corrupt the secret.
 		if strings.ContainsRune(set[path], utf8.RuneError) {
@@ -139,7 +140,8 @@ func (in secretChanges) apply(old []v1alpha1.ValuesSource, secret string) ([]v1a
 	}
 	for _, path := range in.clear {
 		if !slices.ContainsFunc(old, func(v v1alpha1.ValuesSource) bool { return v.IsSecretInput() && v.TargetPath == path }) {
-			return nil, httpx.Invalid("clearSecrets: %s is not set", path).WithHint("see secretKeys for the secret inputs that are set")
+			return nil, httpx.Invalid("clearSecrets: %s is not set", path).
+				WithHint("see secretKeys for the secret inputs that are set")
 		}
 	}
 	// The last entry for a path wins, so that is the position to keep.

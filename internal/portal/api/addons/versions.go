@@ -50,7 +50,8 @@ func (s *Service) Versions(c *httpx.Call, _ httpx.Empty) (apitype.ChartVersions,
 	}
 	ref, err := chart.ParseReference(out.Chart.Ref)
 	if err != nil { // the stored reference is invalid, not the request
-		return out, fault.New(fault.Chart, "the chart of addon %s: %s", c.Name, err).WithHint("%s", fault.From(err).Hint)
+		return out, fault.New(fault.Chart, "the chart of addon %s: %s", c.Name, err).
+			WithHint("%s", fault.From(err).Hint)
 	}
 	if ref.Scheme != chart.SchemeOCI && from.Repo == "" {
 		out.Note = noteOneVersion
@@ -91,7 +92,8 @@ func NewVersionCache(o registry.FetcherOptions, now func() time.Time) (*VersionC
 	o.CacheBytes = archiveCacheBytes
 	f, err := registry.NewFetcher(o)
 	if err != nil {
-		return nil, fault.New(fault.Usage, "%s", err).WithHint("see --fetch-proxy, --registry-config and --allow-loopback-registry")
+		return nil, fault.New(fault.Usage, "%s", err).
+			WithHint("see --fetch-proxy, --registry-config and --allow-loopback-registry")
 	}
 	return &VersionCache{fetcher: f, now: now, entries: lru.New(maxCachedCharts)}, nil
 }

@@ -243,9 +243,11 @@ func (s *Service) getWritable(ctx context.Context, m mutation, firstUID types.UI
 	case missing:
 		return nil, err
 	case r.Addon.DeletionTimestamp != nil:
-		return nil, fault.New(fault.Deleting, "addon %s is being deleted", m.name).WithHint("retry after the deletion finishes")
+		return nil, fault.New(fault.Deleting, "addon %s is being deleted", m.name).
+			WithHint("retry after the deletion finishes")
 	case r.Addon.SpecError != "":
-		return nil, httpx.Invalid("addon %s: %s", m.name, r.Addon.SpecError).WithHint("fix the resource with kubectl, or remove the addon")
+		return nil, httpx.Invalid("addon %s: %s", m.name, r.Addon.SpecError).
+			WithHint("fix the resource with kubectl, or remove the addon")
 	}
 	return r, nil
 }
@@ -261,6 +263,9 @@ func (m mutation) finish(ctx context.Context, r *cluster.Resource) (apitype.Writ
 
 func writeResponse(a *v1alpha1.ZaentrumAddon) apitype.WriteAnswer {
 	return apitype.WriteAnswer{
-		Name: a.Name, Generation: a.Generation, ObservedGeneration: a.Status.ObservedGeneration, Chart: apitype.Chart(a.Spec.Chart),
+		Name:               a.Name,
+		Generation:         a.Generation,
+		ObservedGeneration: a.Status.ObservedGeneration,
+		Chart:              apitype.Chart(a.Spec.Chart),
 	}
 }

@@ -86,8 +86,15 @@ func (h *Handlers) PlanRestore(c *httpx.Call, in apitype.RestoreRequest) (none a
 		shared = &v1alpha1.SharedData{Databases: in.Shared}
 	}
 	return h.create(c, v1alpha1.BackupTaskSpec{
-		Action: v1alpha1.ActionRestore, Addon: in.Addon, Backup: in.Backup, BeforeUpgrade: in.BeforeUpgrade, Revision: in.Revision,
-		Origin: in.Origin, InPlace: in.InPlace, AllowUnsaved: in.AllowUnsaved, Shared: shared,
+		Action:        v1alpha1.ActionRestore,
+		Addon:         in.Addon,
+		Backup:        in.Backup,
+		BeforeUpgrade: in.BeforeUpgrade,
+		Revision:      in.Revision,
+		Origin:        in.Origin,
+		InPlace:       in.InPlace,
+		AllowUnsaved:  in.AllowUnsaved,
+		Shared:        shared,
 	})
 }
 
@@ -179,7 +186,8 @@ func (h *Handlers) Delete(c *httpx.Call, _ httpx.Empty) (apitype.BackupTask, err
 	return h.modify(c, func(task *v1alpha1.ZaentrumBackupTask) error {
 		onlyPlans := task.Spec.Action == v1alpha1.ActionRestore && !task.Spec.Confirmed
 		if task.Spec.Action != v1alpha1.ActionList && !onlyPlans {
-			return httpx.Invalid("task %s is not a list or an unconfirmed restore", task.Name).WithHint("cancel it instead")
+			return httpx.Invalid("task %s is not a list or an unconfirmed restore", task.Name).
+				WithHint("cancel it instead")
 		}
 		return h.delete(c.WriteCtx, task)
 	})
@@ -252,10 +260,12 @@ func clusterFault(err error, action string) error {
 	case cluster.IsObjectMissing(err):
 		return fault.New(fault.NotFound, "backup task not found: it was canceled, or it finished and has expired")
 	case apierrors.IsForbidden(err):
-		return fault.New(fault.Unavailable, "addon backups are not available: portal-api is not allowed to %s", action).WithHint(hint)
+		return fault.New(fault.Unavailable, "addon backups are not available: portal-api is not allowed to %s", action).
+			WithHint(hint)
 	}
 	if err = cluster.Fault(err, action); fault.CodeOf(err) == fault.Unavailable {
-		return fault.New(fault.Unavailable, "addon backups are not available: the ZaentrumBackupTask CRD is not installed").WithHint(hint)
+		return fault.New(fault.Unavailable, "addon backups are not available: the ZaentrumBackupTask CRD is not installed").
+			WithHint(hint)
 	}
 	return err
 }

@@ -68,7 +68,8 @@ func (c *Service) find(ctx context.Context, id string) (*source, string, error) 
 	case len(ids) == 1:
 		return found, name, nil
 	case len(ids) > 1:
-		return nil, "", httpx.Invalid("several catalog sources have a chart named %s", name).WithHint("use one of %s", fault.JoinFirst(ids))
+		return nil, "", httpx.Invalid("several catalog sources have a chart named %s", name).
+			WithHint("use one of %s", fault.JoinFirst(ids))
 	case len(unread) > 0:
 		return nil, "", notFound.WithHint("%s", fault.JoinFirst(unread))
 	}
@@ -125,8 +126,13 @@ func (c *Service) describe(ctx context.Context, s *source, name, version string)
 		summary.Notes = append(summary.Notes, fmt.Sprintf("only the newest %d of %d versions are listed", maxVersions, len(published.Versions)))
 	}
 	return apitype.CatalogChart{
-		CatalogEntry: c.apiEntry(s, summary.Metadata), Versions: append([]string{}, published.Versions[:min(len(published.Versions), maxVersions)]...),
-		Digest: archive.Digest, Readme: summary.Readme, Inputs: addons.DefaultInputs(summary), ReleaseNotes: summary.ReleaseNotes,
-		Signature: archive.Signature, Notes: summary.Notes,
+		CatalogEntry: c.apiEntry(s, summary.Metadata),
+		Versions:     append([]string{}, published.Versions[:min(len(published.Versions), maxVersions)]...),
+		Digest:       archive.Digest,
+		Readme:       summary.Readme,
+		Inputs:       addons.DefaultInputs(summary),
+		ReleaseNotes: summary.ReleaseNotes,
+		Signature:    archive.Signature,
+		Notes:        summary.Notes,
 	}, nil
 }

@@ -65,9 +65,11 @@ func parseSource(text string) (*source, error) {
 	}
 	switch ref, err := parse(s.url); {
 	case err != nil:
-		return nil, fault.New(fault.Usage, "catalog source %s: %s", name, err).WithHint("use the https:// URL of a Helm repository, or oci://registry/path/chart")
+		return nil, fault.New(fault.Usage, "catalog source %s: %s", name, err).
+			WithHint("use the https:// URL of a Helm repository, or oci://registry/path/chart")
 	case ref.Tag != "" || strings.Contains(url, "?"):
-		return nil, fault.New(fault.Usage, "catalog source %s: the URL must not have a tag or a query", name).WithHint("put credentials in the --registry-config file")
+		return nil, fault.New(fault.Usage, "catalog source %s: the URL must not have a tag or a query", name).
+			WithHint("put credentials in the --registry-config file")
 	}
 	return s, nil
 }
@@ -149,9 +151,17 @@ func (c *Service) read(s *source) (entries []entry, problem string, err error) {
 
 func (c *Service) apiEntry(s *source, m chart.Metadata) apitype.CatalogEntry {
 	e := apitype.CatalogEntry{
-		ID: s.name + "/" + m.Name, Name: m.Name, Source: s.name, Version: m.Version, AppVersion: m.AppVersion,
-		Title: m.Annotations[v1alpha1.ChartAnnotationTitle], Description: m.Description, Keywords: m.Keywords, Deprecated: m.Deprecated,
-		Icon: m.Annotations[v1alpha1.ChartAnnotationIcon], Category: m.Annotations[v1alpha1.ChartAnnotationCategory],
+		ID:          s.name + "/" + m.Name,
+		Name:        m.Name,
+		Source:      s.name,
+		Version:     m.Version,
+		AppVersion:  m.AppVersion,
+		Title:       m.Annotations[v1alpha1.ChartAnnotationTitle],
+		Description: m.Description,
+		Keywords:    m.Keywords,
+		Deprecated:  m.Deprecated,
+		Icon:        m.Annotations[v1alpha1.ChartAnnotationIcon],
+		Category:    m.Annotations[v1alpha1.ChartAnnotationCategory],
 	}
 	e.Repo, e.Chart = s.locate(m.Name)
 	if s.isBuiltin() && route.AsksForIsolation(m.Annotations) && !c.HasDomain {

@@ -44,8 +44,12 @@ func (s *Service) Follow(c *httpx.Call, _ httpx.Empty) (sse.Feed, error) {
 		return nil, s.disabled(c.Name)
 	}
 	return &follower{
-		request: r, service: s, cursors: map[string]*cursor{}, noted: map[string]bool{},
-		lines: make(chan apitype.LogLine, maxBatch), ended: make(chan readResult),
+		request: r,
+		service: s,
+		cursors: map[string]*cursor{},
+		noted:   map[string]bool{},
+		lines:   make(chan apitype.LogLine, maxBatch),
+		ended:   make(chan readResult),
 	}, nil
 }
 

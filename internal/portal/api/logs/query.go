@@ -43,8 +43,11 @@ func parseQuery(r *http.Request, extra ...string) (q query, err error) {
 		return q, err
 	}
 	q = query{
-		workload: values.Get("workload"), container: values.Get("container"), tail: apitype.DefaultLogTail,
-		previous: ptr.Deref(previous, false), failing: ptr.Deref(failing, false),
+		workload:  values.Get("workload"),
+		container: values.Get("container"),
+		tail:      apitype.DefaultLogTail,
+		previous:  ptr.Deref(previous, false),
+		failing:   ptr.Deref(failing, false),
 	}
 	if values.Has("since") {
 		q.tail = apitype.MaxLogTail

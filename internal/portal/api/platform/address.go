@@ -33,8 +33,13 @@ func (h *Handlers) AddAddress(c *httpx.Call, in apitype.AddressRequest) (Registe
 		return Registered{}, err
 	}
 	out := Registered{
-		AddressAnswer: result.AddressAnswer, Key: result.Name, Tiles: len(result.Tiles), Slots: len(result.Slots),
-		Commands: len(result.Manifest.Commands), Setup: result.Manifest.Setup, Refresh: result.Replaced,
+		AddressAnswer: result.AddressAnswer,
+		Key:           result.Name,
+		Tiles:         len(result.Tiles),
+		Slots:         len(result.Slots),
+		Commands:      len(result.Manifest.Commands),
+		Setup:         result.Manifest.Setup,
+		Refresh:       result.Replaced,
 	}
 	if len(result.Tiles) > 0 {
 		out.Space = result.Tiles[0].Space

@@ -80,7 +80,8 @@ func (h *Handlers) plan(ctx, writeCtx context.Context, caller string, in apitype
 	p := &v1alpha1.ZaentrumAddonPreview{
 		ObjectMeta: metav1.ObjectMeta{Namespace: addon.Namespace, Name: addon.Name + "-" + suffix},
 		Spec: v1alpha1.PreviewSpec{
-			Addon: addon.Name, Proposed: addon.Spec,
+			Addon:    addon.Name,
+			Proposed: addon.Spec,
 			Annotations: map[string]string{
 				v1alpha1.AnnotationAdopt:    addon.Annotations[v1alpha1.AnnotationAdopt],
 				v1alpha1.AnnotationRollback: rollbackMark(addon),
@@ -152,7 +153,12 @@ func response(addon *v1alpha1.ZaentrumAddon, result *v1alpha1.PreviewStatus) (ap
 	out := apitype.Preview{Addon: doc, Diff: append([]v1alpha1.ObjectDiff{}, result.Diff...)}
 	for _, s := range result.ValuesSecrets {
 		out.ValuesSecrets = append(out.ValuesSecrets, apitype.ValuesSecret{
-			Name: s.Name, Keys: append([]string{}, s.Keys...), CreatedAt: &s.CreatedAt, Kept: s.Kept, Generated: s.Generated, Seen: true,
+			Name:       s.Name,
+			Keys:       append([]string{}, s.Keys...),
+			CreatedAt:  &s.CreatedAt,
+			Kept:       s.Kept,
+			Generated:  s.Generated,
+			Seen:       true,
 			Referenced: slices.DeleteFunc(slices.Clone(doc.SecretKeys), func(path string) bool { return doc.SecretRefs[path].Name != s.Name }),
 		})
 	}
@@ -177,10 +183,18 @@ func (h *Handlers) checkLimit(ctx context.Context) error {
 // newSecret returns the Secret for a preview's secret inputs and local chart. It has an owner from the start, so a crash cannot leak it.
 func newSecret(p *v1alpha1.ZaentrumAddonPreview, data map[string]string, archive []byte) *corev1.Secret {
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: p.Spec.Secret, OwnerReferences: []metav1.OwnerReference{{
-			APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumAddonPreview, Name: p.Name, UID: p.UID,
-		}}},
-		Type: corev1.SecretTypeOpaque, StringData: data,
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: p.Namespace,
+			Name:      p.Spec.Secret,
+			OwnerReferences: []metav1.OwnerReference{{
+				APIVersion: v1alpha1.GroupVersion.String(),
+				Kind:       v1alpha1.KindZaentrumAddonPreview,
+				Name:       p.Name,
+				UID:        p.UID,
+			}},
+		},
+		Type:       corev1.SecretTypeOpaque,
+		StringData: data,
 	}
 	if len(archive) > 0 {
 		secret.Data = map[string][]byte{v1alpha1.PreviewArchiveKey: archive}
@@ -191,8 +205,9 @@ func newSecret(p *v1alpha1.ZaentrumAddonPreview, data map[string]string, archive
 // wait returns the preview's status once it is complete.
 func (h *Handlers) wait(ctx context.Context, p *v1alpha1.ZaentrumAddonPreview) (*v1alpha1.PreviewStatus, error) {
 	w, err := h.Cluster.API.Watch(ctx, &v1alpha1.ZaentrumAddonPreviewList{}, &client.ListOptions{
-		Namespace: p.Namespace, FieldSelector: fields.OneTermEqualSelector("metadata.name", p.Name),
-		Raw: &metav1.ListOptions{ResourceVersion: p.ResourceVersion},
+		Namespace:     p.Namespace,
+		FieldSelector: fields.OneTermEqualSelector("metadata.name", p.Name),
+		Raw:           &metav1.ListOptions{ResourceVersion: p.ResourceVersion},
 	})
 	if err != nil {
 		return nil, clusterFault(err, "watch previews")
@@ -231,10 +246,12 @@ func (h *Handlers) delete(ctx context.Context, p *v1alpha1.ZaentrumAddonPreview)
 func clusterFault(err error, action string) error {
 	const hint = "apply this release's CRDs and roles, for example with zae install"
 	if apierrors.IsForbidden(err) {
-		return fault.New(fault.Unavailable, "previews are not available: portal-api is not allowed to %s", action).WithHint(hint)
+		return fault.New(fault.Unavailable, "previews are not available: portal-api is not allowed to %s", action).
+			WithHint(hint)
 	}
 	if err = cluster.Fault(err, action); fault.CodeOf(err) == fault.Unavailable {
-		return fault.New(fault.Unavailable, "previews are not available: the ZaentrumAddonPreview CRD is not installed").WithHint(hint)
+		return fault.New(fault.Unavailable, "previews are not available: the ZaentrumAddonPreview CRD is not installed").
+			WithHint(hint)
 	}
 	return err
 }

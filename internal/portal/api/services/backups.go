@@ -66,12 +66,14 @@ func (h *Handlers) requestBackup(ctx context.Context, ref servicesv1.Ref) (out a
 	case s.DeletionTimestamp != nil:
 		return out, fault.New(fault.Deleting, "service %s is being deleted", ref)
 	case s.Kind != servicesv1.KindPostgres || (s.Mode() != servicesv1.ModeManaged && serviceplan.BackedUpCluster(s) == ""):
-		return out, fault.New(fault.Invalid, "zae only backs up managed postgres services").WithHint("use the datastore's own backup tools")
+		return out, fault.New(fault.Invalid, "zae only backs up managed postgres services").
+			WithHint("use the datastore's own backup tools")
 	case s.Spec.Backup == nil:
 		return out, fault.New(fault.Invalid, "service %s has no backup destination", ref).
 			WithHint("run zae service update %s --backup-destination s3://BUCKET --backup-secret SECRET", ref)
 	case s.Status.Backup == nil || s.Status.ObservedGeneration < s.Generation:
-		return out, fault.New(fault.Conflict, "the backup settings of service %s are not in effect yet", ref).WithHint("run zae service status %s --wait", ref)
+		return out, fault.New(fault.Conflict, "the backup settings of service %s are not in effect yet", ref).
+			WithHint("run zae service status %s --wait", ref)
 	}
 	// A request that the controller has not started yet also serves this caller. Replacing it would strand its sender.
 	request := s.Annotations[servicesv1.AnnotationBackupRequest]

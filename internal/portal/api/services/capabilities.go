@@ -100,7 +100,9 @@ func planHandOver(c servicesv1.CapabilityStatus) (serviceplan.Plan, error) {
 	case servicesv1.ProvenanceAdopted:
 	case servicesv1.ProvenanceOwned:
 		plan.Steps = append(plan.Steps, serviceplan.Step{
-			Action: serviceplan.HandOver, Kind: serviceplan.KindCapability, Name: c.Name,
+			Action: serviceplan.HandOver,
+			Kind:   serviceplan.KindCapability,
+			Name:   c.Name,
 			Detail: fmt.Sprintf("Helm release %s/%s keeps running; zae no longer repairs, upgrades or uninstalls it", c.ReleaseNamespace, c.ReleaseName),
 		})
 		for _, id := range c.Prerequisites {
@@ -134,5 +136,6 @@ func (h *Handlers) capability(ctx context.Context, name string) (servicesv1.Capa
 			return item, nil
 		}
 	}
-	return servicesv1.Capability{}, fault.New(fault.NotFound, "capability %s not found", name).WithHint("see: zae capability list")
+	return servicesv1.Capability{}, fault.New(fault.NotFound, "capability %s not found", name).
+		WithHint("see: zae capability list")
 }

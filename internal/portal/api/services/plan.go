@@ -22,7 +22,8 @@ func planChange(current, desired *servicesv1.Service, capabilities []servicesv1.
 	before, after := cmp.Or(current, &servicesv1.Service{}), cmp.Or(desired, current)
 	// Overrides can set arbitrary pod fields, which would let a portal admin bypass the addon guardrails.
 	if !reflect.DeepEqual(overrides(before), overrides(after)) {
-		return apitype.ServiceChange{}, httpx.Invalid("managed.overrides cannot be changed through the API").WithHint("use kubectl")
+		return apitype.ServiceChange{}, httpx.Invalid("managed.overrides cannot be changed through the API").
+			WithHint("use kubectl")
 	}
 	if err := serviceplan.CheckOwnDatabase(current, desired); err != nil {
 		return apitype.ServiceChange{}, err
@@ -55,12 +56,14 @@ func checkConfirmed(change apitype.ServiceChange, confirm string) error {
 		if slices.Contains(change.Plan.BlockedBy, serviceplan.APIServer) {
 			hint = serviceplan.HintDeleteOwnDatabase
 		}
-		return fault.New(fault.PlanBlocked, "service %s is in use by %s", id, fault.JoinFirst(change.Plan.BlockedBy)).WithHint("%s", hint)
+		return fault.New(fault.PlanBlocked, "service %s is in use by %s", id, fault.JoinFirst(change.Plan.BlockedBy)).
+			WithHint("%s", hint)
 	case change.Plan.Protected:
 		return fault.New(fault.PlanBlocked, "service %s has deletion protection, and this change deletes its data", id).
 			WithHint("set deletionProtection to false, or keep the data by setting deletionPolicy to Retain")
 	case confirm != "" && confirm != change.Confirm:
-		return fault.New(fault.Conflict, "service %s changed after the plan was made; nothing was applied", id).WithHint("review a new plan and try again")
+		return fault.New(fault.Conflict, "service %s changed after the plan was made; nothing was applied", id).
+			WithHint("review a new plan and try again")
 	case confirm == "" && change.Plan.DeletesData:
 		return fault.New(fault.PlanBlocked, "this change deletes the data of service %s and must be confirmed", id).
 			WithHint("send the request with dryRun=true, then pass the returned confirm value")

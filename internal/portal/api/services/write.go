@@ -182,9 +182,11 @@ func (h *Handlers) current(ctx context.Context, m mutation) (*servicesv1.Service
 		_, err := h.refreshBoundAddons(ctx, s)
 		return s, err
 	case s.DeletionTimestamp != nil && !m.onlyAffectsDeletion():
-		return nil, fault.New(fault.Deleting, "service %s is being deleted", m.ref).WithHint("retry after the deletion finishes")
+		return nil, fault.New(fault.Deleting, "service %s is being deleted", m.ref).
+			WithHint("retry after the deletion finishes")
 	case m.verb == verbCreate:
-		return nil, fault.New(fault.NameTaken, "service %s already exists", m.ref).WithHint("choose another name, or change it with zae service update")
+		return nil, fault.New(fault.NameTaken, "service %s already exists", m.ref).
+			WithHint("choose another name, or change it with zae service update")
 	}
 	return s, nil
 }

@@ -121,12 +121,20 @@ func document(i *templatesv1.TemplateInstance) apitype.TemplateInstance {
 	status := i.Status
 	out := apitype.TemplateInstance{
 		TemplateInstanceSummary: apitype.TemplateInstanceSummary{
-			Name: i.Name, Template: i.Spec.TemplateRef.Name, Parent: strings.TrimPrefix(i.Parent(), i.Namespace+"/"),
-			Phase: string(cmp.Or(status.Phase, templatesv1.PhasePending)), Message: status.Message, Objects: status.Objects,
+			Name:           i.Name,
+			Template:       i.Spec.TemplateRef.Name,
+			Parent:         strings.TrimPrefix(i.Parent(), i.Namespace+"/"),
+			Phase:          string(cmp.Or(status.Phase, templatesv1.PhasePending)),
+			Message:        status.Message,
+			Objects:        status.Objects,
 			MessageRoutine: status.MessageRoutine,
 		},
-		Namespace: i.Namespace, Outputs: []apitype.TemplateOutput{}, OutputsOmitted: status.OutputsOmitted,
-		AppliedObjects: status.AppliedObjects, AppliedObjectsOmitted: status.AppliedObjectsOmitted, RandomOmitted: status.RandomOmitted,
+		Namespace:             i.Namespace,
+		Outputs:               []apitype.TemplateOutput{},
+		OutputsOmitted:        status.OutputsOmitted,
+		AppliedObjects:        status.AppliedObjects,
+		AppliedObjectsOmitted: status.AppliedObjectsOmitted,
+		RandomOmitted:         status.RandomOmitted,
 	}
 	if ready := meta.FindStatusCondition(status.Conditions, templatesv1.ConditionReady); ready != nil && status.Phase == templatesv1.PhaseFailed {
 		out.Reason = ready.Reason

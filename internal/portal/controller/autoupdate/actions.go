@@ -74,8 +74,11 @@ func (c *Controller) plan(ctx context.Context, a *v1alpha1.ZaentrumAddon, status
 	if j.hold != nil {
 		j.hold.Detail = httpx.Sanitize(j.hold.Detail)
 		candidate.Review = &apitype.AutoUpdateResult{
-			Version: candidate.Version, Outcome: apitype.AutoUpdateHeld,
-			Reason: j.hold.Reason, Difference: j.hold.Difference, Message: j.hold.String(),
+			Version:    candidate.Version,
+			Outcome:    apitype.AutoUpdateHeld,
+			Reason:     j.hold.Reason,
+			Difference: j.hold.Difference,
+			Message:    j.hold.String(),
 		}
 	}
 	if !mayStart(candidate, policy, now) {
@@ -116,9 +119,10 @@ func (c *Controller) start(ctx context.Context, a *v1alpha1.ZaentrumAddon, statu
 	spec.Chart = v1alpha1.ChartSource{Ref: j.planned.Chart.Ref, Version: j.planned.Chart.Version, Digest: j.planned.Plan.Chart.Digest}
 	return c.report(ctx, a, addons.UpdateStatus{
 		Last:       &apitype.AutoUpdateResult{Version: version, Outcome: apitype.AutoUpdateStarted},
-		Generation: j.request.Generation, Unpin: a.Spec.Chart.Digest == "" && j.planned.Chart.Digest == "",
-		Tried:   append(status.Tried[max(0, len(status.Tried)-maxTried+1):], version),
-		Planned: without(status.Planned, version),
+		Generation: j.request.Generation,
+		Unpin:      a.Spec.Chart.Digest == "" && j.planned.Chart.Digest == "",
+		Tried:      append(status.Tried[max(0, len(status.Tried)-maxTried+1):], version),
+		Planned:    without(status.Planned, version),
 	}, addons.Step{
 		Spec:         spec,
 		Precondition: func(live *v1alpha1.ZaentrumAddon) bool { return addons.AutoUpdateObstacle(live) == "" },
@@ -158,13 +162,15 @@ func (c *Controller) withdraw(ctx context.Context, a *v1alpha1.ZaentrumAddon, st
 	}
 	return c.report(ctx, a, addons.UpdateStatus{
 		Last: &apitype.AutoUpdateResult{
-			Version: version, Outcome: apitype.AutoUpdateWithdrawn,
+			Version: version,
+			Outcome: apitype.AutoUpdateWithdrawn,
 			Message: "the window closed before the addon was backed up; the update is tried again in the next one",
 		},
 		Tried:   slices.DeleteFunc(status.Tried, func(tried string) bool { return tried == version }),
 		Planned: append(status.Planned, candidate),
 	}, addons.Step{
-		Spec: spec, RollbackTo: deployed.Revision,
+		Spec:         spec,
+		RollbackTo:   deployed.Revision,
 		Precondition: func(live *v1alpha1.ZaentrumAddon) bool { return live.BackupWait() != "" },
 	})
 }

@@ -115,7 +115,9 @@ func (o observation) recheckDue(c addons.Candidate) bool {
 // startedOutcome returns the outcome of a started update, or nil while its atomic install is undecided.
 func startedOutcome(a *v1alpha1.ZaentrumAddon, status addons.UpdateStatus) *apitype.AutoUpdateResult {
 	result := &apitype.AutoUpdateResult{
-		Version: status.Last.Version, Outcome: apitype.AutoUpdateInterrupted, Message: "the addon was changed during the update, which ended the automatic rollback",
+		Version: status.Last.Version,
+		Outcome: apitype.AutoUpdateInterrupted,
+		Message: "the addon was changed during the update, which ended the automatic rollback",
 	}
 	request := a.LastAtomicRequest()
 	if request == nil || request.Generation != status.Generation {

@@ -59,8 +59,12 @@ func (s *Service) RegisterAddress(c *httpx.Call, in apitype.AddressRequest) (Add
 		return zero, err
 	}
 	r := store.Registration{
-		Source: store.SourceAddress, Manifest: manifest, At: s.Now(), ReplaceAddress: in.ReplaceAddress, DryRun: in.DryRun,
-		Place: appmanifest.Place{ProxyURL: address.URL(), Workload: address.Workload(), PublicOrigin: s.PublicOrigin},
+		Source:         store.SourceAddress,
+		Manifest:       manifest,
+		At:             s.Now(),
+		ReplaceAddress: in.ReplaceAddress,
+		DryRun:         in.DryRun,
+		Place:          appmanifest.Place{ProxyURL: address.URL(), Workload: address.Workload(), PublicOrigin: s.PublicOrigin},
 	}
 	if in.Space != "" {
 		if r.Place.Space, err = s.space(c.Ctx, manifest, in.Space); err != nil {
@@ -114,9 +118,14 @@ func (s *Service) RefreshAvailable(ctx context.Context, registered *store.Addon)
 func addressResponse(r store.Registration, replaced bool) apitype.AddressAnswer {
 	rows := r.Manifest.Rows(r.Place)
 	return apitype.AddressAnswer{
-		Name: rows.App.Key, Address: r.Place.ProxyURL, Version: r.Manifest.Version, DryRun: r.DryRun, Replaced: replaced,
-		App:   apiApp(store.App{App: rows.App, Addon: rows.App.Key}),
-		Tiles: convert(rows.Tiles, apiTile), Slots: convert(rows.Slots, apiSlot),
+		Name:       rows.App.Key,
+		Address:    r.Place.ProxyURL,
+		Version:    r.Manifest.Version,
+		DryRun:     r.DryRun,
+		Replaced:   replaced,
+		App:        apiApp(store.App{App: rows.App, Addon: rows.App.Key}),
+		Tiles:      convert(rows.Tiles, apiTile),
+		Slots:      convert(rows.Slots, apiSlot),
 		Components: convert(rows.Components, func(c appmanifest.Component) apitype.PartOfAddress { return apitype.PartOfAddress(c) }),
 	}
 }
@@ -126,7 +135,8 @@ func manifestFault(err error) error {
 	f := fault.From(err)
 	switch f.Code {
 	case fault.Unreachable:
-		return fault.New(fault.AddonDown, "%s", f.Message).WithCause(err).WithHint("check that the Service has ready pods and serves a manifest")
+		return fault.New(fault.AddonDown, "%s", f.Message).WithCause(err).
+			WithHint("check that the Service has ready pods and serves a manifest")
 	case fault.Invalid:
 		return fault.New(fault.Manifest, "%s", f.Message).WithCause(err)
 	}
@@ -181,7 +191,8 @@ func (s *Service) checkChartAddonNames(ctx context.Context, m *appmanifest.Manif
 	for _, name := range slices.Compact([]string{m.Service, cmp.Or(m.ProxyKey, m.Service)}) {
 		switch _, err := s.Cluster.Get(ctx, name); {
 		case err == nil:
-			return fault.New(fault.NameTaken, "%s belongs to %s", name, store.OwnedByChart).WithHint("remove it first: zae addon remove %s", name)
+			return fault.New(fault.NameTaken, "%s belongs to %s", name, store.OwnedByChart).
+				WithHint("remove it first: zae addon remove %s", name)
 		case fault.CodeOf(err) != fault.NotFound:
 			return err
 		}
@@ -226,7 +237,8 @@ func (s *Service) RemoveAddress(c *httpx.Call, _ httpx.Empty) (apitype.DeleteAns
 		return out, err
 	}
 	if owner == store.OwnedByChart {
-		return out, fault.New(fault.NameTaken, "%s is %s", c.Name, owner).WithHint("remove it with: zae addon remove %s", c.Name)
+		return out, fault.New(fault.NameTaken, "%s is %s", c.Name, owner).
+			WithHint("remove it with: zae addon remove %s", c.Name)
 	}
 	existing, err := s.Store.Addon(c.Ctx, c.Name)
 	if err != nil {

@@ -49,10 +49,18 @@ func (s *Service) Run(ctx context.Context, informer *cluster.Watch) error {
 		return newRegistrar(s, informer, func() bool { return true }).run(ctx)
 	}
 	election := s.Election.withDefaults()
-	lock := &fence.Lock{RenewDeadline: election.Renew, Now: s.Now, Interface: &loggingLock{log: s.Log, Interface: &resourcelock.LeaseLock{
-		LeaseMeta: metav1.ObjectMeta{Namespace: s.Cluster.Namespace, Name: LeaseName},
-		Client:    election.Leases, LockConfig: resourcelock.ResourceLockConfig{Identity: election.Identity},
-	}}}
+	lock := &fence.Lock{
+		RenewDeadline: election.Renew,
+		Now:           s.Now,
+		Interface: &loggingLock{
+			log: s.Log,
+			Interface: &resourcelock.LeaseLock{
+				LeaseMeta:  metav1.ObjectMeta{Namespace: s.Cluster.Namespace, Name: LeaseName},
+				Client:     election.Leases,
+				LockConfig: resourcelock.ResourceLockConfig{Identity: election.Identity},
+			},
+		},
+	}
 	for ctx.Err() == nil {
 		if err := s.runTerm(ctx, informer, election, lock); err != nil {
 			return err
@@ -68,7 +76,11 @@ func (s *Service) IsLeader() bool { return s.Election == nil || s.leading.Load()
 func (s *Service) runTerm(ctx context.Context, informer *cluster.Watch, election Election, lock *fence.Lock) error {
 	elected := make(chan context.Context, 1)
 	elector, err := leaderelection.NewLeaderElector(leaderelection.LeaderElectionConfig{
-		Name: LeaseName, Lock: lock, LeaseDuration: election.Lease, RenewDeadline: election.Renew, RetryPeriod: election.Retry,
+		Name:          LeaseName,
+		Lock:          lock,
+		LeaseDuration: election.Lease,
+		RenewDeadline: election.Renew,
+		RetryPeriod:   election.Retry,
 		// ReleaseOnCancel is not set, because it would release the lease before in-flight registrations have finished.
 		Callbacks: leaderelection.LeaderCallbacks{
 			OnStartedLeading: func(leading context.Context) { elected <- leading },
@@ -122,7 +134,10 @@ func release(ctx context.Context, lock *fence.Lock) {
 		}
 		now := metav1.NewTime(lock.Now())
 		err = lock.Update(ctx, resourcelock.LeaderElectionRecord{
-			LeaderTransitions: record.LeaderTransitions, LeaseDurationSeconds: 1, RenewTime: now, AcquireTime: now,
+			LeaderTransitions:    record.LeaderTransitions,
+			LeaseDurationSeconds: 1,
+			RenewTime:            now,
+			AcquireTime:          now,
 		})
 		if !apierrors.IsConflict(err) {
 			return // released, or it will expire

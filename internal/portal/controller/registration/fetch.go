@@ -34,21 +34,25 @@ type Fetcher struct {
 
 // NewFetcher returns a Fetcher that connects through d.
 func NewFetcher(d *proxy.Dialer, timeout time.Duration, tracing *telemetry.Tracing) *Fetcher {
-	return &Fetcher{dialer: d, tracing: tracing, client: &http.Client{
-		Timeout: timeout,
-		Transport: &http.Transport{
-			DialContext:            d.Dial,
-			DisableKeepAlives:      true, // fetches are minutes apart
-			DisableCompression:     true, // prevents decompression bombs
-			MaxResponseHeaderBytes: 16 << 10,
+	return &Fetcher{
+		dialer:  d,
+		tracing: tracing,
+		client: &http.Client{
+			Timeout: timeout,
+			Transport: &http.Transport{
+				DialContext:            d.Dial,
+				DisableKeepAlives:      true, // fetches are minutes apart
+				DisableCompression:     true, // prevents decompression bombs
+				MaxResponseHeaderBytes: 16 << 10,
+			},
+			CheckRedirect: func(r *http.Request, via []*http.Request) error {
+				if len(via) > maxRedirects || r.URL.Scheme != via[0].URL.Scheme || r.URL.Host != via[0].URL.Host || r.URL.User != nil {
+					return errRedirect
+				}
+				return nil
+			},
 		},
-		CheckRedirect: func(r *http.Request, via []*http.Request) error {
-			if len(via) > maxRedirects || r.URL.Scheme != via[0].URL.Scheme || r.URL.Host != via[0].URL.Host || r.URL.User != nil {
-				return errRedirect
-			}
-			return nil
-		},
-	}}
+	}
 }
 
 // connect checks that a Service accepts connections on port 80.

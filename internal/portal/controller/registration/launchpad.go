@@ -32,7 +32,13 @@ func convert[Row, Out any](rows []Row, to func(Row) Out) []Out {
 
 func apiApp(a store.App) apitype.App {
 	return apitype.App{
-		Key: a.Key, Addon: a.Addon, ProxyKey: a.ProxyKey, BaseURL: a.BaseURL, Title: a.Title, Description: a.Description, Icon: a.Icon,
+		Key:         a.Key,
+		Addon:       a.Addon,
+		ProxyKey:    a.ProxyKey,
+		BaseURL:     a.BaseURL,
+		Title:       a.Title,
+		Description: a.Description,
+		Icon:        a.Icon,
 	}
 }
 
@@ -105,7 +111,8 @@ func (s *Service) Slots(c *httpx.Call, _ httpx.Empty) (apitype.Slots, error) {
 	}
 	slot, filtered := c.Request.URL.Query()["slot"]
 	if filtered && slot[0] == "" {
-		return out, httpx.Malformed("slot is empty").WithHint("pass a slot name, or omit the parameter to list all slots")
+		return out, httpx.Malformed("slot is empty").
+			WithHint("pass a slot name, or omit the parameter to list all slots")
 	}
 	all, err := s.Store.Slots(c.Ctx)
 	slices.SortFunc(all, func(a, b appmanifest.SlotRow) int {
@@ -121,6 +128,13 @@ func (s *Service) Slots(c *httpx.Call, _ httpx.Empty) (apitype.Slots, error) {
 
 func apiSlot(row appmanifest.SlotRow) apitype.Slot {
 	return apitype.Slot{
-		Key: row.Key, App: row.App, Slot: row.Slot, Kind: row.Kind, Label: row.Label, Icon: row.Icon, URL: row.URL, Ord: row.Ord,
+		Key:   row.Key,
+		App:   row.App,
+		Slot:  row.Slot,
+		Kind:  row.Kind,
+		Label: row.Label,
+		Icon:  row.Icon,
+		URL:   row.URL,
+		Ord:   row.Ord,
 	}
 }

@@ -304,9 +304,11 @@ func (r *registrar) register(ctx context.Context, addon *v1alpha1.ZaentrumAddon)
 	}
 	applied := addon.Status.LastAppliedChart
 	desired := store.Registration{
-		Source: store.SourceChart,
-		Chart:  store.Chart{Ref: v1alpha1.HideQuery(applied.Ref), Version: applied.Version, Digest: applied.Digest},
-		Place:  place, Manifest: manifest, At: r.svc.Now(),
+		Source:   store.SourceChart,
+		Chart:    store.Chart{Ref: v1alpha1.HideQuery(applied.Ref), Version: applied.Version, Digest: applied.Digest},
+		Place:    place,
+		Manifest: manifest,
+		At:       r.svc.Now(),
 	}
 	same, err := r.upToDate(ctx, desired)
 	if err != nil {

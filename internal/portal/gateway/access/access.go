@@ -13,7 +13,8 @@ import (
 )
 
 // ErrUnknown is the error until a server that has just started has read the addons.
-var ErrUnknown = fault.New(fault.AddonDown, "the access rules have not been read from the cluster yet").WithHint("try again in a few seconds")
+var ErrUnknown = fault.New(fault.AddonDown, "the access rules have not been read from the cluster yet").
+	WithHint("try again in a few seconds")
 
 // Isolated reports whether an addon, which may be nil, is deployed on its own host.
 func Isolated(addon *v1alpha1.ZaentrumAddon) bool {

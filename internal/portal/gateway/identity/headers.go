@@ -89,8 +89,12 @@ func (i *Issuer) Headers(ctx context.Context, addon *v1alpha1.ZaentrumAddon, use
 func (i *Issuer) headers(ctx context.Context, addon *v1alpha1.ZaentrumAddon, user *auth.Person, omitted int) (http.Header, error) {
 	token, err := i.Token(ctx, addon.Name, user)
 	h := http.Header{
-		HeaderToken: {token}, "Remote-User": {user.Username}, "Remote-Subject": {user.RequestSubject},
-		"Remote-Email": {user.Email}, "Remote-Name": {user.Name}, "Remote-Groups": {user.HeaderGroups()},
+		HeaderToken:      {token},
+		"Remote-User":    {user.Username},
+		"Remote-Subject": {user.RequestSubject},
+		"Remote-Email":   {user.Email},
+		"Remote-Name":    {user.Name},
+		"Remote-Groups":  {user.HeaderGroups()},
 	}
 	if omitted > 0 {
 		h.Set(HeaderOmitted, strconv.Itoa(omitted))

@@ -66,8 +66,11 @@ func (i *Issuer) Token(ctx context.Context, addon string, user *auth.Person) (st
 		}
 	}
 	return jwt.Signed(signer).Claims(profile).Claims(i.roleClaims(user.Roles)).Claims(jwt.Claims{
-		Issuer: i.Apps.IssuerOf(addon), Audience: jwt.Audience{addon}, Subject: user.RequestSubject,
-		IssuedAt: jwt.NewNumericDate(now), Expiry: jwt.NewNumericDate(expires),
+		Issuer:   i.Apps.IssuerOf(addon),
+		Audience: jwt.Audience{addon},
+		Subject:  user.RequestSubject,
+		IssuedAt: jwt.NewNumericDate(now),
+		Expiry:   jwt.NewNumericDate(expires),
 	}).Serialize()
 }
 

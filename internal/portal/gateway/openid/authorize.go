@@ -94,7 +94,8 @@ func (p *Provider) parseRequest(r *http.Request, addon *v1alpha1.ZaentrumAddon) 
 	case request.ClientID != addon.Name:
 		return nil, httpx.Invalid("the application sent an unknown client ID").WithHint(hint)
 	case !p.isCallback(addon, request.RedirectURI):
-		return nil, httpx.Invalid("the application's redirect URI, %q, is not registered", httpx.Sanitize(request.RedirectURI)).WithHint(hint)
+		return nil, httpx.Invalid("the application's redirect URI, %q, is not registered", httpx.Sanitize(request.RedirectURI)).
+			WithHint(hint)
 	case request.ResponseMode == oidc.ResponseModeFormPost && !strings.HasPrefix(request.RedirectURI, p.sessions.Apps.URL(addon.Name)):
 		return nil, httpx.Invalid("form_post needs a redirect URI on the application's host").WithHint(hint)
 	}
@@ -132,7 +133,10 @@ func (p *Provider) issueCode(r *http.Request, request *oidc.AuthRequest, addon *
 		return "", err
 	}
 	kept := url.Values{
-		"redirect_uri": {request.RedirectURI}, "nonce": {request.Nonce}, "code_challenge": {request.CodeChallenge}, "scope": request.Scopes,
+		"redirect_uri":   {request.RedirectURI},
+		"nonce":          {request.Nonce},
+		"code_challenge": {request.CodeChallenge},
+		"scope":          request.Scopes,
 	}.Encode()
 	if len(kept) > maxRequestBytes {
 		return "", oidc.ErrInvalidRequest().WithDescription("the nonce, scope or code_challenge is too long")
@@ -155,7 +159,11 @@ func (p *Provider) issueCode(r *http.Request, request *oidc.AuthRequest, addon *
 	}
 	code, now := rand.Text(), p.sessions.Now()
 	return code, p.store.AddGrant(r.Context(), store.Grant{
-		Code: route.SecretHash(code), AddonUID: string(addon.UID), SessionID: session, Request: kept, Expires: now.Add(codeLifetime),
+		Code:      route.SecretHash(code),
+		AddonUID:  string(addon.UID),
+		SessionID: session,
+		Request:   kept,
+		Expires:   now.Add(codeLifetime),
 	}, now)
 }
 

@@ -164,7 +164,8 @@ func (k *signingKey) encryptionKey(ctx context.Context) ([]byte, error) {
 		}
 	}
 	if len(found.BinaryData[keyField]) != encryptionKeyBytes {
-		return nil, fault.New(fault.Cluster, "ConfigMap %s has no valid key", KeyConfigMap).WithHint("delete it, and zae creates a new one")
+		return nil, fault.New(fault.Cluster, "ConfigMap %s has no valid key", KeyConfigMap).
+			WithHint("delete it, and zae creates a new one")
 	}
 	return found.BinaryData[keyField], nil
 }

@@ -54,7 +54,10 @@ func (p *Provider) token(r *http.Request, addon *v1alpha1.ZaentrumAddon) (any, e
 	token := rand.Text()
 	now := p.sessions.Now()
 	grant, err := p.store.RedeemGrant(ctx, store.Grant{
-		Code: route.SecretHash(request.Code), AddonUID: string(addon.UID), Token: route.SecretHash(token), Expires: now.Add(p.sessions.Lifetime),
+		Code:     route.SecretHash(request.Code),
+		AddonUID: string(addon.UID),
+		Token:    route.SecretHash(token),
+		Expires:  now.Add(p.sessions.Lifetime),
 	}, now)
 	if err != nil || grant == nil {
 		return nil, cmp.Or[error](err, oidc.ErrInvalidGrant().WithDescription("the code is unknown, has expired or was already used"))
@@ -71,10 +74,17 @@ func (p *Provider) token(r *http.Request, addon *v1alpha1.ZaentrumAddon) (any, e
 		return nil, err
 	}
 	lifetime := max(user.Expires.Sub(now), time.Second)
-	claims := &oidc.IDTokenClaims{Claims: p.claims(addon, user, authorized), TokenClaims: oidc.TokenClaims{
-		Issuer: p.sessions.Apps.OIDCIssuer(addon.Name), Audience: oidc.Audience{addon.Name}, Nonce: authorized.Get("nonce"),
-		AuthTime: oidc.Time(user.AuthenticatedAt), IssuedAt: oidc.FromTime(now), Expiration: oidc.FromTime(now.Add(min(lifetime, idTokenLifetime))),
-	}}
+	claims := &oidc.IDTokenClaims{
+		Claims: p.claims(addon, user, authorized),
+		TokenClaims: oidc.TokenClaims{
+			Issuer:     p.sessions.Apps.OIDCIssuer(addon.Name),
+			Audience:   oidc.Audience{addon.Name},
+			Nonce:      authorized.Get("nonce"),
+			AuthTime:   oidc.Time(user.AuthenticatedAt),
+			IssuedAt:   oidc.FromTime(now),
+			Expiration: oidc.FromTime(now.Add(min(lifetime, idTokenLifetime))),
+		},
+	}
 	signer, err := jose.NewSigner(jose.SigningKey{Algorithm: jose.RS256, Key: key}, new(jose.SignerOptions).WithType("JWT"))
 	if err != nil {
 		return nil, err
@@ -124,8 +134,11 @@ func (p *Provider) userInfo(r *http.Request, addon *v1alpha1.ZaentrumAddon) (any
 func (p *Provider) claims(addon *v1alpha1.ZaentrumAddon, user *auth.Person, authorized url.Values) map[string]any {
 	groups, _ := p.identity.Groups(addon.DeployedRoute(), user)
 	claims := map[string]any{
-		"sub": user.OpenIDSubject, "preferred_username": user.Username, "name": cmp.Or(user.Name, user.Username),
-		"groups": append([]string{}, groups...), claimRoles: []string{"user"},
+		"sub":                user.OpenIDSubject,
+		"preferred_username": user.Username,
+		"name":               cmp.Or(user.Name, user.Username),
+		"groups":             append([]string{}, groups...),
+		claimRoles:           []string{"user"},
 	}
 	if slices.Contains(user.Roles, p.identity.AdminRole) {
 		claims[claimRoles] = []string{"admin", "user"}

@@ -30,8 +30,10 @@ func (s *Service) List(c *httpx.Call, _ httpx.Empty) (apitype.Passwords, error) 
 		if s.sessions.Apps.Enabled() && access.AcceptsPasswords(addon) && access.Admits(addon, user.Roles) {
 			annotations := cmp.Or(addon.Status.Plan, &v1alpha1.Plan{}).Chart.Annotations
 			out.Addons = append(out.Addons, apitype.PasswordAddon{
-				Name: addon.Name, Title: cmp.Or(annotations[v1alpha1.ChartAnnotationTitle], addon.Name),
-				URL: s.sessions.Apps.URL(addon.Name), Help: annotations[v1alpha1.ChartAnnotationClientHelp],
+				Name:  addon.Name,
+				Title: cmp.Or(annotations[v1alpha1.ChartAnnotationTitle], addon.Name),
+				URL:   s.sessions.Apps.URL(addon.Name),
+				Help:  annotations[v1alpha1.ChartAnnotationClientHelp],
 			})
 		}
 	}
@@ -52,8 +54,13 @@ func (s *Service) Create(c *httpx.Call, in apitype.PasswordRequest) (none apityp
 	}
 	out := apitype.NewPassword{ID: auth.NewID(), Username: user.Username, Password: auth.NewSecret(prefix)}
 	row := store.Password{
-		Hash: route.SecretHash(out.Password), ID: out.ID, UserID: user.ID, Addon: addon.Name, AddonUID: string(addon.UID),
-		Name: name, Created: s.sessions.Now(),
+		Hash:     route.SecretHash(out.Password),
+		ID:       out.ID,
+		UserID:   user.ID,
+		Addon:    addon.Name,
+		AddonUID: string(addon.UID),
+		Name:     name,
+		Created:  s.sessions.Now(),
 	}
 	if added, err := s.store.AddPassword(c.WriteCtx, row); err != nil || !added {
 		return none, cmp.Or[error](err, httpx.Invalid("you have %d passwords for %s; revoke one first", store.MaxPasswords, addon.Name))

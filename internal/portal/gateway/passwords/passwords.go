@@ -54,8 +54,11 @@ type Service struct {
 // New returns a Service whose passwords work for lifetime after the provider last vouched for their user.
 func New(db store.Passwords, s *sessions.Service, lifetime time.Duration) *Service {
 	return &Service{
-		store: db, sessions: s, lifetime: lifetime, failures: rate.NewLimiter(failuresPerSecond, failureBurst),
-		hashes: memo.Fallback[sets.Set[string]]{Grace: people.OutageGrace, ReloadTimeout: s.People.Timing.Timeouts.CacheReload, Now: s.Now},
+		store:    db,
+		sessions: s,
+		lifetime: lifetime,
+		failures: rate.NewLimiter(failuresPerSecond, failureBurst),
+		hashes:   memo.Fallback[sets.Set[string]]{Grace: people.OutageGrace, ReloadTimeout: s.People.Timing.Timeouts.CacheReload, Now: s.Now},
 	}
 }
 
@@ -144,5 +147,6 @@ func (s *Service) find(ctx context.Context, hash string) (*store.Password, error
 }
 
 func notAccepted(addon *v1alpha1.ZaentrumAddon) error {
-	return fault.New(fault.Forbidden, "%s does not accept passwords", addon.Name).WithHint("ask an admin to turn them on")
+	return fault.New(fault.Forbidden, "%s does not accept passwords", addon.Name).
+		WithHint("ask an admin to turn them on")
 }

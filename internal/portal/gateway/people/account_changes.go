@@ -16,7 +16,8 @@ import (
 // ChangeAccount serves POST /api/portal/account-changes.
 func (s *Service) ChangeAccount(c *httpx.Call, in apitype.AccountChange) (none apitype.Account, _ error) {
 	if s.dex == nil {
-		return none, httpx.Invalid("this installation does not use the bundled provider").WithHint("manage accounts at %s", s.Auth.Issuer)
+		return none, httpx.Invalid("this installation does not use the bundled provider").
+			WithHint("manage accounts at %s", s.Auth.Issuer)
 	}
 	ctx := c.WriteCtx
 	entry := audit.From(ctx)

@@ -12,8 +12,14 @@ import (
 // PublicToken returns an API token as the API shows it.
 func PublicToken(token store.Credential, owner string) apitype.Token {
 	return apitype.Token{
-		ID: token.ID, Name: token.Name, Owner: owner, Role: token.Role, Addons: token.Addons,
-		CreatedAt: metav1.NewTime(token.Created), ExpiresAt: metav1.NewTime(token.Expires), UsedAt: OptionalTime(token.Used),
+		ID:        token.ID,
+		Name:      token.Name,
+		Owner:     owner,
+		Role:      token.Role,
+		Addons:    token.Addons,
+		CreatedAt: metav1.NewTime(token.Created),
+		ExpiresAt: metav1.NewTime(token.Expires),
+		UsedAt:    OptionalTime(token.Used),
 	}
 }
 

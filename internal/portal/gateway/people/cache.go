@@ -38,9 +38,10 @@ type Cache struct {
 
 func newCache(db store.Users, reloadTimeout time.Duration, now func() time.Time, onRewind func()) *Cache {
 	return &Cache{
-		store: db, onRewind: onRewind,
-		values: memo.Owned{MaxBytes: maxCacheBytes},
-		polls:  memo.Fallback[store.Changes]{Grace: OutageGrace, ReloadTimeout: reloadTimeout, Now: now},
+		store:    db,
+		onRewind: onRewind,
+		values:   memo.Owned{MaxBytes: maxCacheBytes},
+		polls:    memo.Fallback[store.Changes]{Grace: OutageGrace, ReloadTimeout: reloadTimeout, Now: now},
 	}
 }
 

@@ -115,8 +115,14 @@ func (s *Service) admitToken(ctx context.Context, user *auth.Person, c auth.Cred
 	}
 	user.SignIn = route.SecretHash(fmt.Sprintln(token.ID, token.Client, session, user.AuthenticatedAt))[:16]
 	return s.recordSignIn(ctx, store.Credential{
-		ID: user.SignIn, Kind: store.KindSignIn, UserID: user.ID, Name: c.Device, Client: token.Client,
-		Created: authenticated, Used: s.Now(), Expires: s.Now().Add(s.SignInLifetime),
+		ID:      user.SignIn,
+		Kind:    store.KindSignIn,
+		UserID:  user.ID,
+		Name:    c.Device,
+		Client:  token.Client,
+		Created: authenticated,
+		Used:    s.Now(),
+		Expires: s.Now().Add(s.SignInLifetime),
 	})
 }
 

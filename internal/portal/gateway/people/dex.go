@@ -37,8 +37,10 @@ type bundledDex struct {
 // UseDex makes the bundled provider's accounts authoritative. It returns the function that watches them.
 func (s *Service) UseDex() (watch func(context.Context)) {
 	s.dex = &bundledDex{Storage: dex.Storage{
-		Client: s.Cluster.API, Namespace: s.Cluster.Namespace, Issuer: s.Auth.Issuer,
-		Fault: func(err error) error { return cluster.Fault(err, "access Dex's storage") },
+		Client:    s.Cluster.API,
+		Namespace: s.Cluster.Namespace,
+		Issuer:    s.Auth.Issuer,
+		Fault:     func(err error) error { return cluster.Fault(err, "access Dex's storage") },
 	}}
 	s.provider.bundled = true
 	source := lenient.ListWatch(s.Cluster.API, s.Cluster.Namespace, dex.NewList("Password"))

@@ -117,7 +117,8 @@ func (s *Service) find(ctx context.Context, ref string) (*store.User, error) {
 	case truncated || len(users) > 1:
 		return nil, httpx.Invalid("%s matches several users", ref).WithHint("use the ID from zae user list")
 	case len(users) == 0:
-		return nil, fault.New(fault.NotFound, "user %s not found", ref).WithHint("run zae user list to see who has signed in")
+		return nil, fault.New(fault.NotFound, "user %s not found", ref).
+			WithHint("run zae user list to see who has signed in")
 	}
 	return &users[0], nil
 }
@@ -129,9 +130,17 @@ func (s *Service) describe(ctx context.Context, u *store.User) (apitype.User, er
 	}
 	identity, _ := s.provider.identityOf(&u.Account)
 	out := apitype.User{
-		ID: u.ID(), Issuer: identity.Issuer, Subject: identity.Subject, Name: u.Name, ProviderName: u.Claims.Username, FullName: u.Claims.Name,
-		Email: u.Claims.Email, Roles: u.Claims.Roles, VerifiedAt: OptionalTime(u.Claims.IssuedAt), Sessions: []apitype.UserSession{},
-		HasPassword: account != nil,
+		ID:           u.ID(),
+		Issuer:       identity.Issuer,
+		Subject:      identity.Subject,
+		Name:         u.Name,
+		ProviderName: u.Claims.Username,
+		FullName:     u.Claims.Name,
+		Email:        u.Claims.Email,
+		Roles:        u.Claims.Roles,
+		VerifiedAt:   OptionalTime(u.Claims.IssuedAt),
+		Sessions:     []apitype.UserSession{},
+		HasPassword:  account != nil,
 	}
 	sessions, err := s.Store.SessionsOf(ctx, out.ID, s.Now())
 	if err != nil {
@@ -140,7 +149,10 @@ func (s *Service) describe(ctx context.Context, u *store.User) (apitype.User, er
 	for _, session := range sessions {
 		if addon := s.imports.known()[types.UID(session.AddonUID)]; addon != nil {
 			out.Sessions = append(out.Sessions, apitype.UserSession{
-				ID: session.PublicID(), Addon: addon.Name, StartedAt: OptionalTime(session.Started), ExpiresAt: metav1.NewTime(session.Expires),
+				ID:        session.PublicID(),
+				Addon:     addon.Name,
+				StartedAt: OptionalTime(session.Started),
+				ExpiresAt: metav1.NewTime(session.Expires),
 			})
 		}
 	}

@@ -45,7 +45,8 @@ func (i *importState) misses(addon *v1alpha1.ZaentrumAddon) bool {
 	return known == nil || known.ResourceVersion != addon.ResourceVersion
 }
 
-var errNotImported = fault.New(fault.AddonDown, "the users' names and blocks have not been read yet").WithHint("try again in a few seconds")
+var errNotImported = fault.New(fault.AddonDown, "the users' names and blocks have not been read yet").
+	WithHint("try again in a few seconds")
 
 // awaitImport returns once the names and blocks that a restore of addon brought are in the database. While imports fail,
 // addons that were already served continue.

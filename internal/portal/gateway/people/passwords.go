@@ -20,7 +20,11 @@ func (s *Service) Passwords(ctx context.Context, userID string) ([]apitype.Passw
 		installed := addon != nil && string(addon.UID) == p.AddonUID
 		if installed || !known {
 			out = append(out, apitype.Password{
-				ID: p.ID, Addon: p.Addon, Name: p.Name, CreatedAt: metav1.NewTime(p.Created), UsedAt: OptionalTime(p.Used),
+				ID:        p.ID,
+				Addon:     p.Addon,
+				Name:      p.Name,
+				CreatedAt: metav1.NewTime(p.Created),
+				UsedAt:    OptionalTime(p.Used),
 			})
 		}
 	}

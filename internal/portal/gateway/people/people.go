@@ -115,8 +115,14 @@ func (s *Service) newRecord(ctx context.Context, stored *store.User) (*record, e
 	}
 	identity, current := s.provider.identityOf(&stored.Account)
 	user := auth.Person{
-		ID: stored.ID(), Revision: s.loads.Add(1), Claims: stored.Claims, Record: stored, HasPassword: account != nil,
-		Subject: identity.Subject, OpenIDSubject: stored.OpenIDSubject(), RequestSubject: cmp.Or(stored.RequestSubject, stored.Subject),
+		ID:             stored.ID(),
+		Revision:       s.loads.Add(1),
+		Claims:         stored.Claims,
+		Record:         stored,
+		HasPassword:    account != nil,
+		Subject:        identity.Subject,
+		OpenIDSubject:  stored.OpenIDSubject(),
+		RequestSubject: cmp.Or(stored.RequestSubject, stored.Subject),
 	}
 	user.Username = stored.Name
 	withheld, err := s.emailWithheld(ctx, stored)

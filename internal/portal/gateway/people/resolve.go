@@ -13,7 +13,8 @@ import (
 )
 
 var (
-	errBlocked = fault.New(fault.Forbidden, "your access has been blocked").WithHint("ask an admin if you think that this is a mistake")
+	errBlocked = fault.New(fault.Forbidden, "your access has been blocked").
+			WithHint("ask an admin if you think that this is a mistake")
 	// ErrNoAccount refuses the credentials of a former provider's user, whose roles it can no longer withdraw.
 	ErrNoAccount = auth.Unauthenticated("the user has no account at the current identity provider", "sign in again: zae login")
 )
@@ -107,7 +108,8 @@ func namelessError(wanted string) error {
 	if wanted == "" {
 		return fault.New(fault.Forbidden, "your sign-in provider did not send a user name").WithHint(hint)
 	}
-	return fault.New(fault.Forbidden, "the user name %s belongs to another person", httpx.Sanitize(wanted)).WithHint(hint)
+	return fault.New(fault.Forbidden, "the user name %s belongs to another person", httpx.Sanitize(wanted)).
+		WithHint(hint)
 }
 
 // ForAPI implements Authenticator.Resolve.
@@ -119,7 +121,8 @@ func (s *Service) ForAPI(ctx context.Context, c auth.Credential) (user *auth.Per
 		user, err = s.tokenForAPI(context.WithoutCancel(ctx), c)
 	}
 	if outage, ok := errors.AsType[*fault.Fault](err); ok && outage.Code == fault.Database {
-		return nil, fault.New(fault.Database, "cannot verify your sign-in or token: %s", outage.Message).WithHint("%s", outage.Hint).WithCause(err)
+		return nil, fault.New(fault.Database, "cannot verify your sign-in or token: %s", outage.Message).
+			WithHint("%s", outage.Hint).WithCause(err)
 	}
 	if err != nil {
 		return nil, err

@@ -192,8 +192,15 @@ func (ex *exchange) rewriteCookies(res *http.Response) {
 			path = ex.base + c.Path
 		}
 		cookie := &http.Cookie{
-			Name: ex.cookiePrefix() + c.Name, Value: c.Value, Quoted: c.Quoted, Path: path, Expires: c.Expires, MaxAge: c.MaxAge,
-			HttpOnly: c.HttpOnly, Secure: c.Secure || ex.origin != nil && ex.origin.Scheme == "https", SameSite: c.SameSite,
+			Name:     ex.cookiePrefix() + c.Name,
+			Value:    c.Value,
+			Quoted:   c.Quoted,
+			Path:     path,
+			Expires:  c.Expires,
+			MaxAge:   c.MaxAge,
+			HttpOnly: c.HttpOnly,
+			Secure:   c.Secure || ex.origin != nil && ex.origin.Scheme == "https",
+			SameSite: c.SameSite,
 		}
 		if cookie.SameSite != http.SameSiteStrictMode {
 			cookie.SameSite = http.SameSiteLaxMode

@@ -41,7 +41,8 @@ func (p *Proxy) writeSignedOut(w http.ResponseWriter, addon string) {
 	p.writePage(w, http.StatusOK, hostPage{
 		Title: "Signed out of " + addon,
 		Text:  []string{"On a shared computer, also sign out on the home page. Until then, this browser can sign in again without a password"},
-		Link:  "Sign in again", URL: p.Sessions.OpenURL(addon),
+		Link:  "Sign in again",
+		URL:   p.Sessions.OpenURL(addon),
 	})
 }
 

@@ -103,7 +103,8 @@ func (p *Proxy) isolatedAddon(app *store.App) (*v1alpha1.ZaentrumAddon, error) {
 }
 
 func notRegistered(addon string) error {
-	return fault.New(fault.AddonDown, "addon %s is not ready yet", addon).WithHint("run zae addon status %s for details", addon)
+	return fault.New(fault.AddonDown, "addon %s is not ready yet", addon).
+		WithHint("run zae addon status %s for details", addon)
 }
 
 // replaceToken makes an exchange on the portal's origin carry the addon's token instead of the provider's, if the app
@@ -181,7 +182,8 @@ func checkShared(token string) error {
 	case strings.HasPrefix(token, auth.PrefixAPIToken):
 		return auth.ErrNotAPerson
 	case auth.IsOwnToken(token):
-		return fault.New(fault.Forbidden, "a shared addon needs a current token of the identity provider").WithHint("sign in again")
+		return fault.New(fault.Forbidden, "a shared addon needs a current token of the identity provider").
+			WithHint("sign in again")
 	}
 	return nil
 }

@@ -224,10 +224,16 @@ func (p *Proxy) forward(w http.ResponseWriter, r *http.Request, ex *exchange) {
 	} else {
 		r.Body = body
 	}
-	writer := &isolatedWriter{w: w, control: control, timeout: p.Limits.Caller, header: http.Header{}, onFlood: func() {
-		ex.flooded.Store(true)
-		cancel()
-	}}
+	writer := &isolatedWriter{
+		w:       w,
+		control: control,
+		timeout: p.Limits.Caller,
+		header:  http.Header{},
+		onFlood: func() {
+			ex.flooded.Store(true)
+			cancel()
+		},
+	}
 	defer writer.done()
 	reverse.ServeHTTP(writer, r)
 	if ex.result == telemetry.ProxyAborted && ex.status != 0 {
@@ -490,5 +496,6 @@ func displayName(app *store.App) string {
 }
 
 func appNotFound(key string) error {
-	return fault.New(fault.NotFound, "app %s not found", httpx.Sanitize(key)).WithHint("run zae addon list to see which addons are registered")
+	return fault.New(fault.NotFound, "app %s not found", httpx.Sanitize(key)).
+		WithHint("run zae addon list to see which addons are registered")
 }

@@ -45,14 +45,16 @@ func (p *Proxy) Setup(c *httpx.Call, _ httpx.Empty) (apitype.Setup, error) {
 		return out, err
 	}
 	if addon == nil {
-		return out, fault.New(fault.NotFound, "addon %s is not registered", c.Name).WithHint("run zae addon list to see installed addons")
+		return out, fault.New(fault.NotFound, "addon %s is not registered", c.Name).
+			WithHint("run zae addon list to see installed addons")
 	}
 	var manifest appmanifest.Manifest
 	if err := json.Unmarshal(addon.Manifest, &manifest); err != nil {
 		return out, errors.New("cannot decode the manifest of addon " + addon.Key)
 	}
 	if manifest.Setup == nil {
-		return out, fault.New(fault.NotFound, "addon %s has no setup checklist", c.Name).WithHint("it needs no setup, or is set up in its own console")
+		return out, fault.New(fault.NotFound, "addon %s has no setup checklist", c.Name).
+			WithHint("it needs no setup, or is set up in its own console")
 	}
 	app, err := p.Store.App(c.Ctx, addon.Key)
 	if err != nil {
@@ -169,8 +171,12 @@ func setupSections(addon string, declared []appmanifest.SetupSection, status set
 	out := make([]apitype.SetupSection, 0, len(declared))
 	for _, d := range declared {
 		item := apitype.SetupSection{
-			Key: d.Key, Title: cmp.Or(d.Title, d.Key), Description: d.Description, Required: d.Required,
-			Target: appmanifest.Target(addon, appmanifest.BaseURL(addon), d.Target), State: apitype.SetupUnknown,
+			Key:         d.Key,
+			Title:       cmp.Or(d.Title, d.Key),
+			Description: d.Description,
+			Required:    d.Required,
+			Target:      appmanifest.Target(addon, appmanifest.BaseURL(addon), d.Target),
+			State:       apitype.SetupUnknown,
 		}
 		for _, reported := range status.Sections {
 			if reported.Key == d.Key {

@@ -145,8 +145,15 @@ func (s *Service) Begin(c *httpx.Call, in apitype.SessionRequest) (apitype.Sessi
 	code := rand.Text()
 	now := s.Now()
 	begun := store.Session{
-		ID: hash(code), AddonUID: string(addon.UID), UserID: user.ID, Subject: user.Subject, SignIn: user.SignIn, AuthenticatedAt: user.AuthenticatedAt,
-		Challenge: in.Challenge, ReturnTo: to, Expires: now.Add(codeLifetime),
+		ID:              hash(code),
+		AddonUID:        string(addon.UID),
+		UserID:          user.ID,
+		Subject:         user.Subject,
+		SignIn:          user.SignIn,
+		AuthenticatedAt: user.AuthenticatedAt,
+		Challenge:       in.Challenge,
+		ReturnTo:        to,
+		Expires:         now.Add(codeLifetime),
 	}
 	if in.Browser != "" {
 		begun.Browser = hash(in.Browser)
@@ -173,7 +180,8 @@ func (s *Service) Caller(c *httpx.Call, addon *v1alpha1.ZaentrumAddon) (*auth.Pe
 
 // Refuse audits and returns the error for a user whom an addon's access rule does not admit.
 func (s *Service) Refuse(ctx context.Context, user *auth.Person, addon string) error {
-	err := fault.New(fault.Forbidden, "you do not have a role that may use %s", addon).WithHint("ask an admin for access")
+	err := fault.New(fault.Forbidden, "you do not have a role that may use %s", addon).
+		WithHint("ask an admin for access")
 	s.Audit.Refusal(ctx, user, addon, err)
 	return err
 }
@@ -202,7 +210,12 @@ func (s *Service) Complete(ctx context.Context, addon *v1alpha1.ZaentrumAddon, c
 	secret := rand.Text()
 	now := s.Now()
 	completion := store.Completion{
-		Code: hash(code), AddonUID: string(addon.UID), Previous: hash(browser.Secret), ID: hash(secret), Now: now, Expires: now.Add(s.Lifetime),
+		Code:     hash(code),
+		AddonUID: string(addon.UID),
+		Previous: hash(browser.Secret),
+		ID:       hash(secret),
+		Now:      now,
+		Expires:  now.Add(s.Lifetime),
 	}
 	for _, nonce := range browser.Nonces {
 		completion.Challenges = append(completion.Challenges, hash(nonce))

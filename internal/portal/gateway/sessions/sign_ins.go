@@ -17,7 +17,8 @@ import (
 // freshFor is how long after entering their password a user can start a lasting sign-in or change the password.
 const freshFor = 5 * time.Minute
 
-var errNotFresh = fault.New(fault.Forbidden, "this requires a sign-in with your password in the last five minutes").WithHint("sign in again")
+var errNotFresh = fault.New(fault.Forbidden, "this requires a sign-in with your password in the last five minutes").
+	WithHint("sign in again")
 
 // freshUser returns a caller who has just entered their password at the bundled provider.
 func (s *Service) freshUser(c *httpx.Call) (*auth.Person, error) {
@@ -46,7 +47,8 @@ func (s *Service) StartSignIn(c *httpx.Call, in apitype.SignInRequest) (none api
 		return none, err
 	}
 	if !credential.IssuedWith(in.AccessToken) {
-		return none, fault.New(fault.Forbidden, "accessToken was not issued together with this ID token").WithHint("sign in again")
+		return none, fault.New(fault.Forbidden, "accessToken was not issued together with this ID token").
+			WithHint("sign in again")
 	}
 	previous, err := s.cookieSignIn(c)
 	if err != nil {

@@ -66,8 +66,15 @@ func (s *Service) Create(c *httpx.Call, in apitype.TokenRequest) (none apitype.T
 	}
 	secret, now := auth.NewSecret(auth.PrefixAPIToken), s.People.Now()
 	token := store.Credential{
-		ID: auth.NewID(), Hash: route.SecretHash(secret), Kind: store.KindAPIToken, UserID: owner.ID, Name: in.Name,
-		Role: in.Role, Addons: slices.Compact(slices.Sorted(slices.Values(in.Addons))), Created: now, Expires: now.AddDate(0, 0, cmp.Or(in.Days, defaultDays)),
+		ID:      auth.NewID(),
+		Hash:    route.SecretHash(secret),
+		Kind:    store.KindAPIToken,
+		UserID:  owner.ID,
+		Name:    in.Name,
+		Role:    in.Role,
+		Addons:  slices.Compact(slices.Sorted(slices.Values(in.Addons))),
+		Created: now,
+		Expires: now.AddDate(0, 0, cmp.Or(in.Days, defaultDays)),
 	}
 	audit.From(c.WriteCtx).SetUser(owner.ID, summary(token))
 	out, err := s.describe(c.Ctx, token)

@@ -121,7 +121,8 @@ func request(ctx context.Context, method, address string, header http.Header, bo
 	maps.Copy(r.Header, header)
 	r.Header.Set("User-Agent", "zae")
 	client := http.Client{
-		Timeout: requestTimeout, Transport: &http.Transport{Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true},
+		Timeout:   requestTimeout,
+		Transport: &http.Transport{Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true},
 		// A redirect to a sign-in page would drop the message and report success.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}

@@ -6,21 +6,27 @@ import (
 
 var (
 	passwordGuessingRule = rule{
-		kind: "password-guessing", check: "people", finder: finder{Database, "user", passwordsGuessed},
+		kind:     "password-guessing",
+		check:    "people",
+		finder:   finder{Database, "user", passwordsGuessed},
 		summary:  "user NAME has had many wrong passwords",
 		resolved: "user NAME no longer has many wrong passwords",
 		reason:   "WrongPasswords",
 		next:     step("If the password is weak, have them change it. A reset also revokes their API tokens", "zae user reset-password NAME --link", ""),
 	}
 	accountSupersededRule = rule{
-		kind: "account-superseded", check: "people", finder: finder{Database, "user", accountsSuperseded},
+		kind:     "account-superseded",
+		check:    "people",
+		finder:   finder{Database, "user", accountsSuperseded},
 		summary:  "user NAME lost their name to another account, but still has access",
 		resolved: "user NAME no longer has access without a name",
 		reason:   "NameTaken",
 		next:     step("Block the account or, if it is another person's, give it a name", "zae user block NAME", ""),
 	}
 	tokensSuspendingRule = rule{
-		kind: "tokens-suspending", check: "tokens", finder: finder{Database, "user", tokensSuspending},
+		kind:     "tokens-suspending",
+		check:    "tokens",
+		finder:   finder{Database, "user", tokensSuspending},
 		summary:  "user NAME must sign in to keep their API tokens working",
 		resolved: "the API tokens of user NAME no longer need attention",
 		reason:   "OwnerInactive",

@@ -169,8 +169,9 @@ func updateHeld(_ *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 	}
 	held := auto.Review
 	return &finding{
-		since: held.Time.Time, detail: "version " + held.Version + ": " + held.Message,
-		next: step("Review its plan", "zae addon upgrade NAME --version "+held.Version, viewUpgrade),
+		since:  held.Time.Time,
+		detail: "version " + held.Version + ": " + held.Message,
+		next:   step("Review its plan", "zae addon upgrade NAME --version "+held.Version, viewUpgrade),
 	}
 }
 
@@ -198,7 +199,8 @@ func databaseFull(databases []v1alpha1.DatabaseUsage) *finding {
 		if percent := 100 * (database.UsedBytes + wal) / database.VolumeBytes; percent >= fullPercent {
 			enlarge := "Delete rows, or run zae service update " + database.Service + " --storage SIZE; then measure it with a backup"
 			return &finding{
-				since: database.MeasuredAt.Time, next: backUp(enlarge),
+				since:  database.MeasuredAt.Time,
+				next:   backUp(enlarge),
 				detail: fmt.Sprintf("the database in %s and its write-ahead log needed about %d%% of their volume at the last backup", database.Service, percent),
 			}
 		}

@@ -220,8 +220,9 @@ func databaseRetained(_ *Input, backups *v1alpha1.AddonBackups) *finding {
 	}
 	database := backups.RetainedDatabases[0]
 	return &finding{
-		since: database.Since.Time, detail: database.Name + " in " + database.Service,
-		next: step("Delete it once you no longer need its rows", "zae addon backups NAME --delete-database "+database.Name, ""),
+		since:  database.Since.Time,
+		detail: database.Name + " in " + database.Service,
+		next:   step("Delete it once you no longer need its rows", "zae addon backups NAME --delete-database "+database.Name, ""),
 	}
 }
 

@@ -36,13 +36,19 @@ const (
 
 // checkOfName assigns components and sources to lines. Any other has a line of its own.
 var checkOfName = map[string]string{
-	Operator: checkOperator, ServicesController: checkServices, TemplatesController: checkTemplates, Provider: checkProvider,
-	string(Pods): checkAddons, string(Capabilities): checkServices,
+	Operator:             checkOperator,
+	ServicesController:   checkServices,
+	TemplatesController:  checkTemplates,
+	Provider:             checkProvider,
+	string(Pods):         checkAddons,
+	string(Capabilities): checkServices,
 }
 
 var stateOfSeverity = map[apitype.Severity]apitype.CheckState{
-	apitype.SeverityFailure: apitype.CheckFailed, apitype.SeverityWarning: apitype.CheckWarning,
-	apitype.SeverityUnknown: apitype.CheckUnknown, apitype.SeverityInfo: apitype.CheckWarning,
+	apitype.SeverityFailure: apitype.CheckFailed,
+	apitype.SeverityWarning: apitype.CheckWarning,
+	apitype.SeverityUnknown: apitype.CheckUnknown,
+	apitype.SeverityInfo:    apitype.CheckWarning,
 }
 
 // Checks summarizes the result of Find in the lines of zae check. A line with problems shows the most severe one, and of

@@ -19,8 +19,13 @@ type groupKey struct {
 
 func keyOf(p apitype.HealthProblem) groupKey {
 	return groupKey{
-		kind: p.Kind, reason: p.Reason, detail: p.Detail, impact: p.Impact, next: p.Next.Text,
-		severity: p.Severity, silenced: !p.SilencedUntil.IsZero(),
+		kind:     p.Kind,
+		reason:   p.Reason,
+		detail:   p.Detail,
+		impact:   p.Impact,
+		next:     p.Next.Text,
+		severity: p.Severity,
+		silenced: !p.SilencedUntil.IsZero(),
 	}
 }
 

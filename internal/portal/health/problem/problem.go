@@ -95,10 +95,18 @@ func (r rule) problem(in *Input, name string, f *finding) apitype.HealthProblem 
 		severity = apitype.SeverityFailure
 	}
 	p := apitype.HealthProblem{
-		ID: r.kind + "/" + name, Kind: r.kind, Severity: cmp.Or(f.severity, severity),
-		Object: apitype.ProblemObject{Kind: r.finder.object, Name: name},
-		Since:  f.since.UTC(), Summary: withName(r.summary, name), Detail: f.detail, Next: cmp.Or(f.next, r.next),
-		Reason: cmp.Or(f.reason, r.reason), Impact: cmp.Or(f.impact, r.impact), Outage: f.outage, Affects: f.affects,
+		ID:       r.kind + "/" + name,
+		Kind:     r.kind,
+		Severity: cmp.Or(f.severity, severity),
+		Object:   apitype.ProblemObject{Kind: r.finder.object, Name: name},
+		Since:    f.since.UTC(),
+		Summary:  withName(r.summary, name),
+		Detail:   f.detail,
+		Next:     cmp.Or(f.next, r.next),
+		Reason:   cmp.Or(f.reason, r.reason),
+		Impact:   cmp.Or(f.impact, r.impact),
+		Outage:   f.outage,
+		Affects:  f.affects,
 	}
 	// A silence covers one ID, so a silenced outage does not hide what it causes.
 	if !in.Silences[f.causedBy].After(in.Now) {

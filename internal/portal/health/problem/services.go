@@ -86,8 +86,10 @@ func serviceNotReady(in *Input, service *servicesv1.Service) *finding {
 		return nil
 	}
 	return &finding{
-		since: since, reason: condition(status.Conditions, servicesv1.ConditionReady).Reason,
-		detail: cmp.Or(status.Message, "no controller has reconciled it"), affects: boundAddons(service),
+		since:   since,
+		reason:  condition(status.Conditions, servicesv1.ConditionReady).Reason,
+		detail:  cmp.Or(status.Message, "no controller has reconciled it"),
+		affects: boundAddons(service),
 	}
 }
 
