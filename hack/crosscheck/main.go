@@ -39,15 +39,18 @@ func check(dir, target string) error {
 	if !ok {
 		return errors.New("target must be GOOS/GOARCH, such as windows/amd64")
 	}
+
 	dir, err := filepath.Abs(dir)
 	if err != nil {
 		return err
 	}
+
 	ours := func(file string) bool { return strings.HasPrefix(file, dir+string(filepath.Separator)) }
 	pattern, tests := "./cmd/...", system == "darwin"
 	if tests {
 		pattern = "./..."
 	}
+
 	loaded, err := packages.Load(&packages.Config{
 		Dir:   dir,
 		Tests: tests,
@@ -66,6 +69,7 @@ func check(dir, target string) error {
 	if err != nil {
 		return err
 	}
+
 	var problems []string
 	for p := range packages.Postorder(loaded) {
 		for _, e := range p.Errors {
@@ -75,9 +79,11 @@ func check(dir, target string) error {
 			}
 		}
 	}
+
 	if len(problems) == 0 {
 		return nil
 	}
+
 	const most = 20
 	return errors.New("\n  " + strings.Join(problems[:min(len(problems), most)], "\n  "))
 }

@@ -36,6 +36,7 @@ func run(out io.Writer, args []string) error {
 	if err := cmd.Start(); err != nil {
 		return err
 	}
+
 	r := report{
 		out:     out,
 		verbose: slices.Contains(args, "-v"),
@@ -43,6 +44,7 @@ func run(out io.Writer, args []string) error {
 		notes:   map[string][]testID{},
 		results: map[string]int{},
 	}
+
 	lines := bufio.NewReader(events)
 	for {
 		line, err := lines.ReadBytes('\n')
@@ -55,6 +57,7 @@ func run(out io.Writer, args []string) error {
 		}
 		r.add(e)
 	}
+
 	r.summarize()
 	return cmd.Wait()
 }

@@ -35,18 +35,22 @@ func write(binary, archive, version, date string, unique bool) error {
 	if err != nil {
 		return err
 	}
+
 	tag, err := name.NewTag(image.Name + ":" + version)
 	if err != nil {
 		return err
 	}
+
 	program, err := os.ReadFile(binary)
 	if err != nil {
 		return err
 	}
+
 	built, err := image.Build(program, version, created)
 	if err != nil {
 		return fmt.Errorf("%s: %w", binary, err)
 	}
+
 	if unique {
 		id, err := built.ConfigName()
 		if err != nil {
@@ -56,9 +60,11 @@ func write(binary, archive, version, date string, unique bool) error {
 			return err
 		}
 	}
+
 	if err := tarball.WriteToFile(archive, tag, built); err != nil {
 		return err
 	}
+
 	fmt.Printf("%s has the image %s\n", archive, tag)
 	return nil
 }

@@ -37,19 +37,23 @@ func run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	charts, err := chartPins()
 	if err != nil {
 		return err
 	}
+
 	toolchains, err := toolchainPins(os.DirFS("."))
 	if err != nil {
 		return err
 	}
+
 	fetcher, err := registry.NewFetcher(registry.FetcherOptions{})
 	if err != nil {
 		return err
 	}
 	defer fetcher.Close()
+
 	propose(os.Stdout, slices.Concat(toolchains, images, charts), func(p pin) ([]string, error) {
 		if !p.isChart {
 			return fetcher.ImageTags(ctx, p.name)
@@ -60,6 +64,7 @@ func run(ctx context.Context) error {
 		}
 		return published.Versions, nil
 	})
+
 	return nil
 }
 

@@ -16,26 +16,31 @@ func (r *release) checkBinary(where string, t target, b []byte) {
 		r.errorf("%s: the binary: %v", where, err)
 		return
 	}
+
 	info, err := buildinfo.Read(bytes.NewReader(b))
 	if err != nil {
 		r.errorf("%s: the binary: %v", where, err)
 		return
 	}
+
 	settings := map[string]string{}
 	for _, s := range info.Settings {
 		settings[s.Key] = s.Value
 	}
+
 	for key, value := range map[string]string{"GOOS": t.os, "GOARCH": t.arch, "CGO_ENABLED": "0", "-trimpath": "true"} {
 		if settings[key] != value {
 			r.errorf("%s: the binary was built with %s=%s", where, key, settings[key])
 		}
 	}
+
 	if info.GoVersion != runtime.Version() {
 		r.errorf("%s: the binary was built with %s, not with %s", where, info.GoVersion, runtime.Version())
 	}
 	if !bytes.Contains(b, []byte(r.version)) || !bytes.Contains(b, []byte(r.commit)) {
 		r.errorf("%s: the binary does not contain the version and commit", where)
 	}
+
 	for _, dir := range []string{abs(r.source) + "/internal/", abs(r.goroot) + "/src/"} {
 		if bytes.Contains(b, []byte(dir)) {
 			r.errorf("%s: the binary contains the build path %s", where, dir)
@@ -55,6 +60,7 @@ func checkHeader(t target, b []byte) error {
 		if want := map[string]elf.Machine{"amd64": elf.EM_X86_64, "arm64": elf.EM_AARCH64}[t.arch]; f.Machine != want || f.Class != elf.ELFCLASS64 {
 			return fmt.Errorf("was built for the wrong architecture: %v, %v", f.Machine, f.Class)
 		}
+
 		for _, p := range f.Progs {
 			if p.Type == elf.PT_INTERP {
 				return fmt.Errorf("needs the system's dynamic linker")
@@ -82,6 +88,7 @@ func checkHeader(t target, b []byte) error {
 	default:
 		return fmt.Errorf("no executable format is known for %s", t.os)
 	}
+
 	return nil
 }
 

@@ -20,11 +20,13 @@ func (r *release) checkImages(ctx context.Context, temp string) {
 		if t.os != "linux" {
 			continue
 		}
+
 		name := r.image(t)
 		path := filepath.Join(r.dir, name)
 		if _, err := os.Stat(path); err != nil {
 			continue // reported by checkFileList
 		}
+
 		image, err := tarball.ImageFromPath(path, nil)
 		if err != nil {
 			r.errorf("%s: %v", name, err)
@@ -33,19 +35,23 @@ func (r *release) checkImages(ctx context.Context, temp string) {
 		if err := r.checkImageConfig(t, image); err != nil {
 			r.errorf("%s: %v", name, err)
 		}
+
 		have, err := imageFiles(image)
 		if err != nil {
 			r.errorf("%s: %v", name, err)
 			continue
 		}
+
 		const authorities = "etc/ssl/certs/ca-certificates.crt"
 		if n, err := countCertificates(have[authorities].body); n < 100 || err != nil {
 			r.errorf("%s: found %d valid CA certificates, want at least 100 and no parse error: %v", name, n, err)
 		}
+
 		r.checkTree(name, have, map[string]want{
 			"usr/bin/zae": {r.binary[t], 0o755},
 			authorities:   {sum(have[authorities].body), 0o644},
 		})
+
 		if t.arch == runtime.GOARCH && runtime.GOOS == "linux" {
 			r.runInChroot(ctx, name, filepath.Join(temp, "image"), have)
 		}

@@ -101,6 +101,7 @@ func check(ctx context.Context, source string, targets []target, dist, other str
 		return err
 	}
 	r.targets = targets
+
 	temp, err := os.MkdirTemp("", "released-")
 	if err != nil {
 		return err
@@ -114,14 +115,17 @@ func check(ctx context.Context, source string, targets []target, dist, other str
 	r.checkImages(ctx, temp)
 	r.checkInstall(ctx, temp)
 	r.checkReproducible(other)
+
 	if len(r.problems) > 0 {
 		slices.Sort(r.problems)
 		return errors.New("\n  " + strings.Join(r.problems, "\n  "))
 	}
+
 	names := make([]string, len(targets))
 	for i, t := range targets {
 		names[i] = t.String()
 	}
+
 	fmt.Printf("verified %s (%.12s) for %s: archives, packages, images, SBOMs, checksums and reproducibility\n",
 		r.version, r.commit, strings.Join(names, ", "))
 	return nil
@@ -133,34 +137,41 @@ func open(ctx context.Context, source, dist string) (*release, error) {
 	if err != nil {
 		return nil, fmt.Errorf("no release found (run make snapshot): %w", err)
 	}
+
 	var reported struct{ Version, Commit string }
 	if err := json.Unmarshal(text, &reported); err != nil {
 		return nil, fmt.Errorf("metadata.json: %w", err)
 	}
+
 	r := &release{source: source, dir: dist, version: reported.Version, commit: reported.Commit, binary: map[target]digest{}}
 	if r.goroot, err = run(ctx, "go", "env", "GOROOT"); err != nil {
 		return nil, err
 	}
 	r.goroot = strings.TrimSpace(r.goroot)
+
 	head, err := run(ctx, "git", "-C", source, "show", "-s", "--format=%H %ct", "HEAD")
 	if err != nil {
 		return nil, err
 	}
+
 	commit, seconds, _ := strings.Cut(strings.TrimSpace(head), " ")
 	stamp, err := strconv.ParseInt(seconds, 10, 64)
 	if err != nil {
 		return nil, fmt.Errorf("parse commit time: %w", err)
 	}
 	r.time = time.Unix(stamp, 0).UTC()
+
 	if r.commit != commit {
 		return nil, fmt.Errorf("release was built from commit %s, but the checkout is at %s; rebuild it", r.commit, commit)
 	}
+
 	r.docs = map[string]digest{}
 	for _, name := range []string{"README.md", "CHANGELOG.md", "LICENSE"} {
 		if r.docs[name], err = digestOf(filepath.Join(source, name)); err != nil {
 			return nil, err
 		}
 	}
+
 	if r.manPages, err = readTree(filepath.Join(source, "dist-docs", "man"), digestOf); err != nil {
 		return nil, err
 	}
@@ -173,6 +184,7 @@ func open(ctx context.Context, source, dist string) (*release, error) {
 	if r.page, err = page(source); err != nil {
 		return nil, err
 	}
+
 	if _, ok := r.manPages["zae.1"]; !ok || len(r.manPages) < 20 {
 		r.errorf("found %d man pages (zae.1 present: %t), want at least 20 including zae.1", len(r.manPages), ok)
 	}

@@ -37,6 +37,7 @@ func fromTar(r io.Reader) (tree, error) {
 		if h.Uid != 0 || h.Gid != 0 || h.Uname != "" && h.Uname != "root" || h.Gname != "" && h.Gname != "root" {
 			return nil, fmt.Errorf("%s is owned by %d:%d %s:%s, not root", h.Name, h.Uid, h.Gid, h.Uname, h.Gname)
 		}
+
 		name := path.Clean(strings.TrimPrefix(h.Name, "/"))
 		switch {
 		case !fs.ValidPath(name):
@@ -46,6 +47,7 @@ func fromTar(r io.Reader) (tree, error) {
 		case h.Typeflag != tar.TypeReg:
 			return nil, fmt.Errorf("%s is not a regular file", name)
 		}
+
 		body, err := io.ReadAll(in)
 		if err != nil {
 			return nil, err

@@ -52,15 +52,18 @@ func (a *AddonChart) Hold() *Hold {
 	if plan == nil {
 		return &Hold{Reason: HeldRefused, Detail: a.Message}
 	}
+
 	var missing, data []string
 	for _, in := range plan.Inputs {
 		if in.State == v1alpha1.InputMissing {
 			missing = append(missing, in.Path)
 		}
 	}
+
 	for _, object := range plan.DeletesData {
 		data = append(data, object.String())
 	}
+
 	switch signature, held := plan.Chart.Signature, plan.Comparison.Held(); {
 	case signature != nil && !signature.Verified:
 		return &Hold{Reason: HeldUntrusted, Detail: signature.Message}
@@ -77,5 +80,6 @@ func (a *AddonChart) Hold() *Hold {
 	case !plan.Harmless():
 		return &Hold{Reason: HeldRefused, Detail: "the operator did not compare it with the deployed version; upgrade the operator and its CRDs"}
 	}
+
 	return nil
 }

@@ -99,8 +99,10 @@ func unpack(archive []byte, at string, b *budget) ([]File, error) {
 	if err != nil {
 		return nil, corruptArchive(at)
 	}
+
 	raw := &io.LimitedReader{R: zip, N: b.raw}
 	defer func() { b.raw = raw.N }()
+
 	tr := tar.NewReader(raw)
 	var files []File
 	seen := map[string]bool{}
@@ -115,6 +117,7 @@ func unpack(archive []byte, at string, b *budget) ([]File, error) {
 			}
 			return nil, corruptArchive(at)
 		}
+
 		if err := b.entry(); err != nil {
 			return nil, err
 		}
@@ -124,23 +127,28 @@ func unpack(archive []byte, at string, b *budget) ([]File, error) {
 		if h.Typeflag != tar.TypeReg && h.Typeflag != tar.TypeDir {
 			return nil, badEntry(at, h.Name, "is not a regular file or directory")
 		}
+
 		name, err := entryName(at, h.Name, h.Typeflag == tar.TypeDir)
 		if err != nil {
 			return nil, err
 		}
+
 		if h.Typeflag == tar.TypeDir {
 			if name == crdsDir || strings.HasSuffix(name, "/"+crdsDir) {
 				files = append(files, File{Name: name + "/"})
 			}
 			continue
 		}
+
 		if seen[name] {
 			return nil, badEntry(at, h.Name, "is a duplicate entry")
 		}
+
 		seen[name] = true
 		if h.Size > b.bytes {
 			return nil, b.take(h.Size)
 		}
+
 		data, err := io.ReadAll(io.LimitReader(tr, h.Size))
 		if err != nil || int64(len(data)) != h.Size {
 			return nil, corruptArchive(at)

@@ -53,6 +53,7 @@ func (w *dirWalker) visit(name string, parents []fs.FileInfo) error {
 		}
 		return w.readError(name, err)
 	}
+
 	if path.Base(name) == gitDir {
 		return nil
 	}
@@ -63,9 +64,11 @@ func (w *dirWalker) visit(name string, parents []fs.FileInfo) error {
 	if err := w.budget.entry(); err != nil {
 		return err
 	}
+
 	if target, err := os.Readlink(full); err == nil && name != "." {
 		w.links = append(w.links, Printable(name)+" -> "+Printable(target))
 	}
+
 	switch {
 	case info.Mode().IsRegular():
 		if err := w.budget.take(info.Size()); err != nil {
@@ -84,6 +87,7 @@ func (w *dirWalker) visit(name string, parents []fs.FileInfo) error {
 	case path.Base(name) == crdsDir:
 		w.files = append(w.files, File{Name: name + "/"})
 	}
+
 	entries, err := os.ReadDir(full)
 	for _, entry := range entries {
 		if err := w.visit(path.Join(name, entry.Name()), append(parents, info)); err != nil {

@@ -105,6 +105,7 @@ func (l *chartLoader) chart(files []File, at string, depth int) (*helmchart.Char
 	if depth > maxNesting {
 		return nil, invalidChart(at, "subcharts are nested %d deep, over the limit of %d", depth, maxNesting)
 	}
+
 	slices.SortFunc(files, func(a, b File) int { return strings.Compare(a.Name, b.Name) })
 	var own []*loader.BufferedFile
 	var meta, defaults, requirements []byte
@@ -127,18 +128,22 @@ func (l *chartLoader) chart(files []File, at string, depth int) (*helmchart.Char
 			own = append(own, &loader.BufferedFile{Name: f.Name, Data: f.Data})
 		}
 	}
+
 	l.crds = append(l.crds, crds(files, at)...)
 	if meta == nil {
 		return nil, invalidChart(at, "Chart.yaml is missing")
 	}
+
 	about, err := decodeMapping(at+"Chart.yaml", meta)
 	if err != nil {
 		return nil, err
 	}
+
 	h, err := loader.LoadFiles(own)
 	if err != nil {
 		return nil, badMetadata(at+"Chart.yaml", err)
 	}
+
 	// Helm converts booleans and numbers to strings, but zaentrum.io annotations must be written as strings.
 	written, _ := about["annotations"].(map[string]any)
 	maps.DeleteFunc(h.Metadata.Annotations, func(k, _ string) bool {
@@ -146,6 +151,7 @@ func (l *chartLoader) chart(files []File, at string, depth int) (*helmchart.Char
 		// Without its restriction, a chart would admit more people.
 		return !isString && route.Annotations[k] != route.Restriction && strings.HasPrefix(k, v1alpha1.GroupVersion.Group+"/")
 	})
+
 	h.Raw = nil // unused, and doubles the memory
 	if requirements != nil {
 		// Helm reads requirements.yaml for charts of any apiVersion.
@@ -159,9 +165,11 @@ func (l *chartLoader) chart(files []File, at string, depth int) (*helmchart.Char
 			return nil, badMetadata(at+"requirements.yaml", err)
 		}
 	}
+
 	if h.Values, err = values.DecodeFile(defaults); err != nil {
 		return nil, malformedFile(at+"values.yaml", err)
 	}
+
 	for _, name := range slices.Sorted(maps.Keys(subcharts)) {
 		if strings.HasPrefix(name, "_") || strings.HasPrefix(name, ".") {
 			continue
@@ -172,6 +180,7 @@ func (l *chartLoader) chart(files []File, at string, depth int) (*helmchart.Char
 		}
 		h.AddDependency(sub)
 	}
+
 	return h, checkDependencies(h, at)
 }
 

@@ -25,6 +25,7 @@ func Pack(dir string, secretFiles ...string) (*Archive, error) {
 	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
 		return nil, fault.New(fault.Chart, "chart %s is not a readable directory", Printable(dir)).WithCause(err)
 	}
+
 	w, err := walk(dir)
 	if err != nil {
 		return nil, err
@@ -32,30 +33,36 @@ func Pack(dir string, secretFiles ...string) (*Archive, error) {
 	if err := w.checkIgnored(); err != nil {
 		return nil, err
 	}
+
 	omitted, err := w.omitPrivate(secretFiles)
 	if err != nil {
 		return nil, err
 	}
+
 	files := w.files
 	meta := slices.IndexFunc(files, func(f File) bool { return f.Name == "Chart.yaml" })
 	if meta < 0 {
 		return nil, fault.New(fault.Chart, "chart %s: Chart.yaml is missing", Printable(dir)).
 			WithHint("pass the directory that contains Chart.yaml, or create one with zae addon init NAME")
 	}
+
 	folder, err := rootDirName(files[meta].Data)
 	if err != nil {
 		return nil, err
 	}
+
 	slices.SortFunc(files, func(a, b File) int { return cmp.Compare(a.Name, b.Name) })
 	for _, f := range files {
 		if why := checkEntryName(folder + "/" + f.Name); why != "" {
 			return nil, badEntry("", f.Name, why)
 		}
 	}
+
 	data, err := writeArchive(folder, files, gzip.BestCompression)
 	if err != nil {
 		return nil, err
 	}
+
 	archive, err := NewArchive(data)
 	if err == nil {
 		archive.Symlinks, archive.Omitted = w.links, omitted

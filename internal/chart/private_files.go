@@ -111,10 +111,12 @@ func neededFiles(files []File) (patterns []*regexp.Regexp) {
 			}
 		}
 	}
+
 	if readsFiles {
 		// A string that starts with a wildcard, such as a value "*", is more likely a host name or a format.
 		globs = append(globs, slices.DeleteFunc(append(names, defaults...), func(s string) bool { return strings.IndexAny(s, "*%{[?") == 0 })...)
 	}
+
 	for _, glob := range globs {
 		if pattern, err := regexp.Compile("^" + wildcard().ReplaceAllStringFunc(strings.TrimSpace(glob), globElement) + "$"); err == nil {
 			patterns = append(patterns, pattern)

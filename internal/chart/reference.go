@@ -102,11 +102,13 @@ func parseOCI(rest string) (Reference, error) {
 	if strings.ContainsAny(rest, "?#") {
 		return Reference{}, BadReference("has a query or fragment, which oci:// does not support")
 	}
+
 	r := Reference{Scheme: SchemeOCI, Path: path}
 	var err error
 	if r.Host, err = parseHost(host); err != nil {
 		return Reference{}, err
 	}
+
 	lastSegment := strings.LastIndexByte(path, '/') + 1
 	if name, tag, tagged := strings.Cut(path[lastSegment:], ":"); tagged {
 		r.Path, r.Tag = path[:lastSegment]+name, tag
@@ -114,6 +116,7 @@ func parseOCI(rest string) (Reference, error) {
 			return Reference{}, BadReference("has an invalid tag: use at most 128 letters, digits, '_', '.' and '-'")
 		}
 	}
+
 	switch {
 	case r.Path == "":
 		return Reference{}, BadReference("is missing the chart name").WithHint("use oci://registry/path/chart")

@@ -86,6 +86,7 @@ func Summarize(a *Archive) (*Summary, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	s := &Summary{}
 	for _, f := range files {
 		small := len(f.Data) <= maxSummaryFile
@@ -104,12 +105,14 @@ func Summarize(a *Archive) (*Summary, error) {
 			s.Readme = readmeText(f.Data)
 		}
 	}
+
 	if s.Name == "" {
 		return nil, invalidChart("", "Chart.yaml is missing or has no name")
 	}
 	if len(s.Keywords) > maxKeywords {
 		s.Notes = append(s.Notes, fmt.Sprintf("only the first %d of %d keywords are shown and searched", maxKeywords, len(s.Keywords)))
 	}
+
 	s.ReleaseNotes, s.Metadata = ReleaseNotes(s.Annotations), s.Shortened()
 	return s, nil
 }

@@ -149,6 +149,7 @@ func flagError(cmd *cobra.Command, args []string, err error) error {
 	if errors.Is(err, pflag.ErrHelp) {
 		return err
 	}
+
 	rest := cmd.Flags().Args()
 	declared := !cmd.HasParent() && len(rest) == 2 && !cmdutil.OutOfScope(rest[0]) && cmdutil.CommandHint(cmd, rest[0]) == ""
 	if cmd.HasSubCommands() && len(rest) > 0 && !declared { // the real mistake is the command name
@@ -178,6 +179,7 @@ func flagError(cmd *cobra.Command, args []string, err error) error {
 	if missing, ok := errors.AsType[*pflag.ValueRequiredError](err); ok {
 		return fault.New(fault.Usage, "%s requires a value", flagName(missing.GetSpecifiedName())).WithCause(err)
 	}
+
 	return fault.New(fault.Usage, "invalid flag syntax").WithCause(err).WithHint("see: %s --help", cmd.CommandPath())
 }
 

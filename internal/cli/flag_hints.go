@@ -71,6 +71,7 @@ func helmFlagHint(cmd *cobra.Command, flag string) string {
 	if !cmd.HasParent() || cmd.Parent().Name() != "addon" {
 		return ""
 	}
+
 	has := func(name string) bool { return cmd.Flags().Lookup(name) != nil }
 	switch flag {
 	case "-n", "--namespace", "--create-namespace":
@@ -97,5 +98,6 @@ func helmFlagHint(cmd *cobra.Command, flag string) string {
 			return "the server pulls charts with the credentials in a Secret: zae install --set registrySecret=NAME"
 		}
 	}
+
 	return ""
 }

@@ -40,9 +40,11 @@ const exitBrokenPipe = 128 + 13
 func run(p Process, timing cmdutil.Timing) int {
 	ctx, interrupt, stop := withSignals(context.Background())
 	defer stop()
+
 	a := cmdutil.NewApp(p, timing)
 	a.Interrupt, a.Version = interrupt, build().Version
 	defer a.Close()
+
 	root := newRoot(a)
 	root.SetArgs(p.Args)
 	cmd, err := root.ExecuteContextC(ctx)
@@ -66,6 +68,7 @@ func run(p Process, timing cmdutil.Timing) int {
 		a.Err.Flush()
 		return int(status)
 	}
+
 	return reportError(ctx, a, cmd, diagnoseURL(ctx, a, err))
 }
 
@@ -77,13 +80,16 @@ func withSignals(parent context.Context) (ctx context.Context, interrupt, stop f
 	if !signal.Ignored(syscall.SIGHUP) { // respect nohup
 		signal.Notify(signals, syscall.SIGHUP)
 	}
+
 	// Catch SIGPIPE so that a closed pipe becomes a write error and a pending change is still reverted.
 	broken := make(chan os.Signal, 1)
 	signal.Notify(broken, syscall.SIGPIPE)
 	done := make(chan struct{})
 	finished := make(chan struct{})
+
 	go func() {
 		defer close(finished)
+
 		select {
 		case s := <-signals:
 			// Only Ctrl-C may skip the cleanup. A closed terminal sends SIGHUP twice, and timeout(1) SIGTERM.
@@ -96,12 +102,14 @@ func withSignals(parent context.Context) (ctx context.Context, interrupt, stop f
 		case <-done:
 		}
 	}()
+
 	interrupt = func() {
 		select {
 		case signals <- os.Interrupt:
 		default: // a signal is already pending
 		}
 	}
+
 	return ctx, interrupt, func() {
 		signal.Stop(signals)
 		signal.Stop(broken)

@@ -41,16 +41,19 @@ Select the server with --url, ZAE_URL or zae context. Authenticate with zae logi
 			return checkEmptyFlags(a, cmd)
 		},
 	})
+
 	root.SetIn(a.Process.Stdin)
 	root.SetOut(a.Out) // so that write errors in cobra's own output are reported too
 	root.SetHelpFunc(func(cmd *cobra.Command, _ []string) { showHelp(a, cmd) })
 	root.SetErr(a.Process.Stderr)
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error { return flagError(cmd, a.Process.Args, err) })
+
 	flags := root.PersistentFlags()
 	flags.StringVar(&a.Flags.URL, "url", "", "server `URL`, such as https://zae.example.org (or ZAE_URL)")
 	flags.BoolVar(&a.Flags.Debug, "debug", false, "log each request with its status, duration and trace ID")
 	flags.BoolVar(&a.Flags.NoColor, "no-color", false, "disable colors and live updates (or NO_COLOR)")
 	flags.BoolVar(&a.Flags.Events, "events", false, "write JSON events to stderr, one per line, and never prompt")
+
 	showVersion := root.Flags().BoolP("version", "v", false, "print the zae version")
 	var declared discovery.Flags
 	declared.Register(root.Flags())
@@ -68,6 +71,7 @@ Select the server with --url, ZAE_URL or zae context. Authenticate with zae logi
 			return cmd.Help()
 		}
 	}
+
 	root.AddCommand(
 		newAddon(a), service.New(a), service.NewCapability(a), template.New(a), extension.New(a), audit.New(a), user.New(a),
 		check.New(a), check.NewDoctor(a), problemcmd.New(a), discovery.NewDiscover(a), discovery.NewRequire(a),
@@ -75,6 +79,7 @@ Select the server with --url, ZAE_URL or zae context. Authenticate with zae logi
 		auth.NewLogin(a), auth.NewLogout(a), auth.NewWhoami(a), auth.NewToken(a),
 		serve.NewAPI(a), serve.NewOperator(a), serve.NewRegistry(a),
 	)
+
 	root.AddCommand(topics()...)
 	customizeHelp(root)
 	if completion.Requested(a.Process.Args) {

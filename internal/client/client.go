@@ -321,22 +321,26 @@ func (c *Client) build(ctx context.Context, r request, token string) (*http.Requ
 		}
 		body = bytes.NewReader(text)
 	}
+
 	target := c.o.Instance.base + r.path
 	if len(r.query) > 0 {
 		target += "?" + r.query.Encode()
 	}
+
 	req, err := http.NewRequestWithContext(ctx, r.method, target, body)
 	if err != nil {
 		return nil, fault.New(fault.Internal, "cannot build the request for %s %s", r.method, r.path).WithCause(err)
 	}
 	req.Header.Set("Accept", cmp.Or(r.accept, "application/json")+", "+apitype.ProblemType)
 	req.Header.Set(apitype.HeaderShapes, apitype.ShapesNative)
+
 	if body != nil {
 		req.Header.Set("Content-Type", "application/json")
 	}
 	if token != "" {
 		req.Header.Set("Authorization", "Bearer "+token)
 	}
+
 	for name, value := range map[string]string{
 		"Last-Event-ID":              r.lastEvent,
 		apitype.HeaderIdempotencyKey: r.key,
@@ -348,6 +352,7 @@ func (c *Client) build(ctx context.Context, r request, token string) (*http.Requ
 			req.Header.Set(name, value)
 		}
 	}
+
 	return req, nil
 }
 

@@ -71,10 +71,12 @@ func (c *Client) FollowLogs(ctx context.Context, name string, o LogOptions, onLo
 	if c.IsPlatform(ctx) {
 		return explainNoLogs(c.unsupported("logs"), name)
 	}
+
 	// last holds the time of each container's last line, and resumed its value when the current stream was opened.
 	last := map[[2]string]time.Time{}
 	var resumed map[[2]string]time.Time
 	noted := map[string]bool{}
+
 	w := &watcher[apitype.Logs]{
 		c:          c,
 		path:       addonPath(name) + "/logs/events",
@@ -89,6 +91,7 @@ func (c *Client) FollowLogs(ctx context.Context, name string, o LogOptions, onLo
 					fresh.Lines = append(fresh.Lines, line)
 				}
 			}
+
 			for _, note := range got.Doc.Notes {
 				if !noted[note] {
 					noted[note] = true
@@ -98,6 +101,7 @@ func (c *Client) FollowLogs(ctx context.Context, name string, o LogOptions, onLo
 			return false, onLogs(fresh)
 		},
 	}
+
 	failures := 0
 	opened := false
 	for {
@@ -123,10 +127,12 @@ func (c *Client) FollowLogs(ctx context.Context, name string, o LogOptions, onLo
 		case time.Since(start) > maxBackoff: // short streams back off, because each one is audited
 			failures = 0
 		}
+
 		pause := min(time.Second/4<<failures, maxBackoff)
 		if !async.Sleep(ctx, max(pause, RetryAfter(err))) {
 			return context.Cause(ctx)
 		}
+
 		failures = min(failures+1, maxLogFailures)
 		opened = true
 	}

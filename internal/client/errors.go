@@ -34,20 +34,24 @@ func (c *Client) problem(ctx context.Context, endpoint string, res *http.Respons
 	if !c.isAPIError(ctx, res.StatusCode, kind) {
 		return c.foreignError(endpoint, res.StatusCode, kind, res.Request.Header.Get("Authorization"))
 	}
+
 	raw, err := c.readBody(endpoint, res.Body, maxProblem)
 	if err != nil {
 		return err
 	}
+
 	var p struct {
 		apitype.Problem
 		Message string `json:"message"`
 		Error   string `json:"error"`
 	}
+
 	if kind == "text/plain" || kind == "" {
 		p.Detail = strings.TrimSpace(string(raw))
 	} else if json.Unmarshal(raw, &p) != nil {
 		return c.unreachable("responded to %s with status %d and invalid JSON", endpoint, res.StatusCode)
 	}
+
 	code := codeOf(p.Code, res.StatusCode)
 	text := firstNonBlank(p.Detail, p.Note, p.Message, p.Error, p.Title, strings.ToLower(http.StatusText(res.StatusCode)), fmt.Sprintf("status %d", res.StatusCode))
 	f := fault.New(code, "%s", display.Truncate(text, maxText)).WithFields(p.Fields...)
@@ -63,6 +67,7 @@ func (c *Client) problem(ctx context.Context, endpoint string, res *http.Respons
 	if code == fault.NotFound && (p.UnknownEndpoint || slices.Contains(legacyUnknownEndpoint, p.Detail)) {
 		f = f.WithCause(errUnknownEndpoint)
 	}
+
 	return f
 }
 

@@ -49,6 +49,7 @@ func parseInstance(raw string, allowHTTP bool) (Instance, error) {
 	if suggestion, ok := withScheme(trimmed); ok {
 		return Instance{}, fault.New(fault.Usage, "the server URL has no scheme").WithHint("use %s", suggestion)
 	}
+
 	u, err := url.Parse(trimmed)
 	switch {
 	case err != nil:
@@ -64,6 +65,7 @@ func parseInstance(raw string, allowHTTP bool) (Instance, error) {
 	case !allowHTTP && !SafeScheme(u):
 		return invalid("must use https, or the token would be sent unencrypted")
 	}
+
 	host := strings.ToLower(u.Host)
 	port := u.Port()
 	if port == "" || port == defaultPorts[u.Scheme] {

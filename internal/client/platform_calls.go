@@ -53,6 +53,7 @@ func (c *Client) restrict(ctx context.Context, r request) (request, error) {
 	if !ok {
 		return r, c.unsupportedCall(r)
 	}
+
 	var body map[string]any
 	if r.body != nil {
 		if err := convert(r.body, &body); err != nil {
@@ -60,10 +61,12 @@ func (c *Client) restrict(ctx context.Context, r request) (request, error) {
 		}
 		r.body = body
 	}
+
 	generation := r.query.Get("generation")
 	if n, ok := body["generation"].(json.Number); ok {
 		generation = n.String()
 	}
+
 	delete(body, "generation")
 	r.query.Del("generation")
 
@@ -71,14 +74,17 @@ func (c *Client) restrict(ctx context.Context, r request) (request, error) {
 	for name := range r.query {
 		fields = append(fields, "?"+name)
 	}
+
 	for _, field := range fields {
 		if !slices.Contains(allowed, field) {
 			return r, c.unsupported("the option " + strconv.Quote(strings.TrimPrefix(field, "?")))
 		}
 	}
+
 	if !exactVersion(r.method, body) {
 		return r, c.unsupported("version ranges or an omitted version").WithHint("pass an exact --version")
 	}
+
 	name, _ := body["name"].(string)
 	if rest, ok := strings.CutPrefix(r.path, apitype.PathAddonCharts+"/"); ok {
 		name, _, _ = strings.Cut(rest, "/")

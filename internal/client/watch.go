@@ -112,6 +112,7 @@ func (w *watcher[T]) run(ctx context.Context) error {
 			return context.Cause(ctx)
 		}
 	}
+
 	return w.poll(ctx)
 }
 
@@ -184,15 +185,18 @@ func (w *watcher[T]) poll(ctx context.Context) error {
 func (w *watcher[T]) stream(ctx context.Context) (gotEvent bool, end apitype.EndReason, _ error) {
 	limited, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
+
 	// The watchdog cancels an idle stream. Every read resets it.
 	errIdle := w.c.unreachable("stopped sending heartbeats")
 	watchdog := time.AfterFunc(min(w.c.o.FirstByteTimeout, w.c.o.IdleTimeout), func() { cancel(errIdle) })
 	defer watchdog.Stop()
+
 	r := request{method: http.MethodGet, path: w.path, query: w.query, accept: apitype.EventStreamType, lastEvent: w.lastID}
 	req, token, err := w.c.prepare(ctx, limited, r)
 	if err != nil {
 		return false, "", err
 	}
+
 	res, err := w.c.roundTrip(req)
 	if err != nil {
 		if errors.Is(context.Cause(limited), errIdle) {
@@ -204,6 +208,7 @@ func (w *watcher[T]) stream(ctx context.Context) (gotEvent bool, end apitype.End
 	if res.StatusCode != http.StatusOK || mediaType(res.Header) != apitype.EventStreamType {
 		return false, "", w.handleNonStream(ctx, r, res, token)
 	}
+
 	w.c.recordSuccess()
 	gotData := false
 	body := &notifyingReader{
@@ -213,6 +218,7 @@ func (w *watcher[T]) stream(ctx context.Context) (gotEvent bool, end apitype.End
 			watchdog.Reset(w.c.o.IdleTimeout)
 		},
 	}
+
 	err = readEvents(body, &w.reconnectDelay, func(kind, id string, data []byte) error {
 		switch {
 		case kind == w.kind:
@@ -231,8 +237,10 @@ func (w *watcher[T]) stream(ctx context.Context) (gotEvent bool, end apitype.End
 				end = last.Reason
 			}
 		}
+
 		return nil
 	})
+
 	if !gotData && errors.Is(context.Cause(limited), errIdle) {
 		return false, "", errNoStream
 	}
@@ -304,6 +312,7 @@ func readEvents(from io.Reader, retry *time.Duration, handle func(kind, id strin
 			data = nil
 			continue
 		}
+
 		field, value, _ := strings.Cut(line, ":")
 		value = strings.TrimPrefix(value, " ")
 		switch field {
@@ -327,6 +336,7 @@ func readEvents(from io.Reader, retry *time.Duration, handle func(kind, id strin
 			data = append(data, value...)
 		}
 	}
+
 	return lines.Err()
 }
 

@@ -209,6 +209,7 @@ func added(all []Account, c apitype.AccountChange) (Account, error) {
 	if err != nil {
 		return account, err
 	}
+
 	sameEmail := slices.IndexFunc(all, func(a Account) bool { return a.Email == account.Email })
 	if sameEmail >= 0 {
 		account.Changed = all[sameEmail].Changed // the next change must be later
@@ -216,6 +217,7 @@ func added(all []Account, c apitype.AccountChange) (Account, error) {
 			account.Name = all[sameEmail].Name
 		}
 	}
+
 	sameName := slices.IndexFunc(all, func(a Account) bool { return a.Name == account.Name && !a.IsWithdrawnInvitation() })
 	isNew := sameEmail < 0 || all[sameEmail].IsWithdrawnInvitation()
 	switch {
@@ -236,6 +238,7 @@ func added(all []Account, c apitype.AccountChange) (Account, error) {
 	case c.Name != "" && account.Name != all[sameEmail].Name:
 		return account, fault.New(fault.Invalid, "a returning user keeps the name %s", all[sameEmail].Name)
 	}
+
 	return all[sameEmail], nil
 }
 

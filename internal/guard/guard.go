@@ -125,6 +125,7 @@ func newScope(f Facts) *scope {
 		serviceAccounts: map[string]bool{},
 		services:        map[string]bool{},
 	}
+
 	rendered := map[manifest.ID]map[string]bool{
 		{APIVersion: "v1", Kind: kindSecret}:         s.secrets,
 		{APIVersion: "v1", Kind: kindConfigMap}:      s.configMaps,
@@ -132,6 +133,7 @@ func newScope(f Facts) *scope {
 		{APIVersion: "v1", Kind: kindServiceAccount}: s.serviceAccounts,
 		{APIVersion: "v1", Kind: kindService}:        s.services,
 	}
+
 	seen := map[[2]string]bool{}
 	for _, m := range f.Objects {
 		o := &object{source: m.Source, id: m.ID(), root: value{raw: m.Tree, skipPaths: true}}
@@ -145,6 +147,7 @@ func newScope(f Facts) *scope {
 		}
 		s.objects = append(s.objects, o)
 	}
+
 	return s
 }
 

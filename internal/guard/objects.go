@@ -108,6 +108,7 @@ func noWellKnownName(s *scope, o *object) []hit {
 	case strings.HasPrefix(name, "sh.helm.release."):
 		return reservedFor("Helm release records")
 	}
+
 	var hits []hit
 	labels := o.root.at("metadata", "labels")
 	for _, k := range labels.keys() {
@@ -117,6 +118,7 @@ func noWellKnownName(s *scope, o *object) []hit {
 			hits = append(hits, v.hit("label is reserved for Helm release records"))
 		}
 	}
+
 	return hits
 }
 
@@ -262,16 +264,19 @@ func uniqueListEntry(_ *scope, o *object) []hit {
 			seen[id] = true
 		}
 	}
+
 	if o.id.Kind == kindService {
 		check(o.root.at("spec", "ports"), "port", "protocol")
 	}
 	if o.id.Kind == kindServiceAccount {
 		check(o.root.at("secrets"), "name")
 	}
+
 	pod := o.pod()
 	for _, list := range []string{"volumes", "initContainers", "containers", "resourceClaims", "schedulingGates", "evictionResponders"} {
 		check(pod.at(list), "name")
 	}
+
 	check(pod.at("hostAliases"), "ip")
 	check(pod.at("topologySpreadConstraints"), "topologyKey", "whenUnsatisfiable")
 	for _, c := range o.containers() {
@@ -281,6 +286,7 @@ func uniqueListEntry(_ *scope, o *object) []hit {
 		check(c.at("volumeDevices"), "devicePath")
 		check(c.at("resizePolicy"), "resourceName")
 	}
+
 	return hits
 }
 

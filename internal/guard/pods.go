@@ -175,6 +175,7 @@ func linuxPods(_ *scope, o *object) []hit {
 	if v := pod.at("os", "name"); !v.anyOf("linux") {
 		hits = append(hits, v.hit(what))
 	}
+
 	selector := pod.at("nodeSelector")
 	for _, k := range selector.keys() {
 		v := selector.at(k)
@@ -183,6 +184,7 @@ func linuxPods(_ *scope, o *object) []hit {
 			hits = append(hits, v.hit(what))
 		}
 	}
+
 	for _, e := range nodeRequirements(pod) {
 		key := e.at("key").text()
 		selectsOtherOS := isOSLabel(key) && e.at("operator").is("In") && !slices.ContainsFunc(e.at("values").items(), isLinux)
@@ -191,6 +193,7 @@ func linuxPods(_ *scope, o *object) []hit {
 			hits = append(hits, e.hit(what))
 		}
 	}
+
 	return append(hits, contextHits(o, func(sc value) []hit {
 		options := sc.at("windowsOptions")
 		for _, k := range options.keys() {

@@ -193,6 +193,7 @@ func reviewedFields() map[reflect.Type]map[string]string {
 		}
 		out[reflect.TypeOf(r.of)] = fields
 	}
+
 	return out
 }
 

@@ -9,6 +9,7 @@ func Rules() []Rule {
 		claims   = []string{kindClaim}
 		pods     = []string{kindDeployment, kindJob}
 	)
+
 	return []Rule{
 		// The chart.
 		{

@@ -94,6 +94,7 @@ func (c *schemaChecker) check(s *schema, v value) {
 			wrong("an object")
 			return
 		}
+
 		for _, k := range v.keys() {
 			field, known := s.fields[k]
 			at := v.at(k)
@@ -108,12 +109,14 @@ func (c *schemaChecker) check(s *schema, v value) {
 				c.check(field, at)
 			}
 		}
+
 		c.checkConstraints(s, v)
 	case s.values != nil:
 		if _, ok := v.raw.(map[string]any); !ok {
 			wrong("an object")
 			return
 		}
+
 		for _, k := range v.keys() {
 			at := v.at(k)
 			if at.raw == nil {
@@ -189,9 +192,11 @@ func (b *schemaBuilder) build(t reflect.Type) *schema {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()
 	}
+
 	if s, ok := b.done[t]; ok {
 		return s
 	}
+
 	s := &schema{}
 	b.done[t] = s
 	switch {
@@ -214,6 +219,7 @@ func (b *schemaBuilder) build(t reflect.Type) *schema {
 	default:
 		s.scalar = primitiveTypeCheck(t)
 	}
+
 	return s
 }
 

@@ -119,6 +119,7 @@ func fieldConstraints() map[reflect.Type]map[string]constraint {
 		}
 		out[reflect.TypeOf(entry.of)] = fields
 	}
+
 	return out
 }
 

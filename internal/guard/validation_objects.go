@@ -81,11 +81,13 @@ func secretKeys(v value) []hit {
 	text := v.at("stringData")
 	has := func(key string) bool { return data.at(key).raw != nil || text.at(key).raw != nil }
 	var hits []hit
+
 	want := func(key string) {
 		if !has(key) {
 			hits = append(hits, data.at(key).hit("required for this Secret type"))
 		}
 	}
+
 	switch v.at("type").text() {
 	case "kubernetes.io/tls":
 		want("tls.crt")
@@ -106,12 +108,14 @@ func secretKeys(v value) []hit {
 			hits = append(hits, data.at(key).hit("must not be empty for this Secret type"))
 		}
 	}
+
 	size := 0
 	for _, k := range data.keys() {
 		if text.at(k).raw == nil {
 			size += decodedLen(data.at(k))
 		}
 	}
+
 	for _, k := range text.keys() {
 		size += len(text.at(k).text())
 	}
@@ -168,6 +172,7 @@ func servicePorts(v value) []hit {
 	if len(ports.items()) == 0 && !headless && clusterIP {
 		hits = append(hits, ports.hit("missing"))
 	}
+
 	names := map[string]bool{}
 	for _, p := range ports.items() {
 		name := p.at("name")
@@ -179,15 +184,18 @@ func servicePorts(v value) []hit {
 		default:
 			names[n] = true
 		}
+
 		if node := p.at("nodePort"); clusterIP && node.raw != nil && !node.zero() {
 			hits = append(hits, node.hit("not valid for a ClusterIP Service"))
 		}
 	}
+
 	for _, k := range []string{"externalTrafficPolicy", "healthCheckNodePort", "allocateLoadBalancerNodePorts"} {
 		if field := v.at(k); clusterIP && !field.absent() && !field.zero() {
 			hits = append(hits, field.hit("not valid for a ClusterIP Service"))
 		}
 	}
+
 	families := map[string]bool{}
 	for _, f := range v.at("ipFamilies").items() {
 		if families[f.text()] {
@@ -195,6 +203,7 @@ func servicePorts(v value) []hit {
 		}
 		families[f.text()] = true
 	}
+
 	if v.at("sessionAffinity").is("ClientIP") { // the API server drops the config otherwise
 		hits = append(hits, between(1, 86400)(v.at("sessionAffinityConfig", "clientIP", "timeoutSeconds"))...)
 	}

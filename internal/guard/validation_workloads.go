@@ -128,11 +128,13 @@ func indexedJob(v value) []hit {
 	if completions.raw == nil && parallelism.raw != nil {
 		return []hit{completions.hit("required when an indexed Job sets parallelism")}
 	}
+
 	total := completions.intOr(1)
 	var hits []hit
 	if parallelism.intOr(1) > maxIndexed {
 		hits = append(hits, parallelism.hit("must be at most %d in an indexed Job", maxIndexed))
 	}
+
 	failed := v.at("maxFailedIndexes")
 	perIndex := v.at("backoffLimitPerIndex")
 	if failed.intOr(0) > min(total, maxIndexed) {
@@ -141,6 +143,7 @@ func indexedJob(v value) []hit {
 	if failed.raw != nil && perIndex.raw == nil {
 		hits = append(hits, perIndex.hit("required when maxFailedIndexes is set"))
 	}
+
 	for _, r := range v.at("successPolicy", "rules").items() {
 		count := r.at("succeededCount")
 		switch {
@@ -150,6 +153,7 @@ func indexedJob(v value) []hit {
 			hits = append(hits, r.hit("must have succeededCount or succeededIndexes"))
 		}
 	}
+
 	return hits
 }
 
@@ -190,27 +194,32 @@ func podSpec(v value) []hit {
 	for _, one := range v.at("volumes").items() {
 		volumes[one.at("name").text()] = one
 	}
+
 	names := map[string]bool{}
 	for _, c := range v.at("containers").items() {
 		names[c.at("name").text()] = true
 		hits = append(hits, validateMounts(volumes, c)...)
 		hits = append(hits, validateLifecycle(v, c)...)
 	}
+
 	for _, c := range v.at("initContainers").items() {
 		if name := c.at("name"); name.text() != "" && names[name.text()] {
 			hits = append(hits, name.hit("duplicate container name"))
 		}
+
 		hits = append(hits, validateMounts(volumes, c)...)
 		if c.at("restartPolicy").is("Always") {
 			hits = append(hits, validateLifecycle(v, c)...)
 			continue
 		}
+
 		for _, k := range []string{"lifecycle", "livenessProbe", "readinessProbe", "startupProbe"} {
 			if field := c.at(k); field.raw != nil {
 				hits = append(hits, field.hit("requires restartPolicy: Always in an init container"))
 			}
 		}
 	}
+
 	if servers := v.at("dnsConfig", "nameservers"); v.at("dnsPolicy").is("None") && servers.absent() {
 		hits = append(hits, servers.hit("required when dnsPolicy is None"))
 	}
@@ -391,6 +400,7 @@ func resources(v value) []hit {
 	if claims := v.at("claims"); len(claims.items()) > 0 {
 		hits = append(hits, claims.hit("requires resourceClaims, which are not allowed"))
 	}
+
 	for _, list := range []value{limits, requests} {
 		for _, k := range list.keys() {
 			at := list.at(k)
@@ -400,17 +410,20 @@ func resources(v value) []hit {
 			hits = append(hits, validateNonNegative(at)...)
 		}
 	}
+
 	for _, k := range requests.keys() {
 		canOvercommit := k == "cpu" || k == "memory" || k == "ephemeral-storage"
 		if limits.at(k).raw == nil && !canOvercommit {
 			hits = append(hits, limits.at(k).hit("required for this resource, and must equal the request"))
 			continue
 		}
+
 		request, hasRequest := requests.at(k).quantity()
 		limit, hasLimit := limits.at(k).quantity()
 		if !hasRequest || !hasLimit {
 			continue
 		}
+
 		switch {
 		case request.Cmp(limit) > 0:
 			hits = append(hits, requests.at(k).hit("the request is higher than the limit; raise the limit"))
@@ -418,6 +431,7 @@ func resources(v value) []hit {
 			hits = append(hits, requests.at(k).hit("must be the same as the limit"))
 		}
 	}
+
 	return hits
 }
 

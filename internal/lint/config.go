@@ -74,17 +74,20 @@ func parseConfig(text []byte) (c config) {
 	if len(doc.Content) == 0 {
 		return c
 	}
+
 	root := doc.Content[0]
 	if root.Kind != yaml.MappingNode {
 		bad(root, "", "the file must be a YAML mapping")
 		return c
 	}
+
 	for i := 0; i+1 < len(root.Content); i += 2 {
 		key, value := root.Content[i], root.Content[i+1]
 		if key.Value != "ignore" && key.Value != "unsupported" || value.Kind != yaml.SequenceNode {
 			bad(key, "", "invalid key %q: expected a list named ignore or unsupported", key.Value)
 			continue
 		}
+
 		for _, item := range value.Content {
 			if key.Value == "ignore" {
 				if e, ok := parseIgnoreEntry(item, bad); ok {
@@ -97,6 +100,7 @@ func parseConfig(text []byte) (c config) {
 			}
 		}
 	}
+
 	return c
 }
 
@@ -106,6 +110,7 @@ func parseIgnoreEntry(n *yaml.Node, bad func(*yaml.Node, string, string, ...any)
 		bad(n, "", "an entry must be a mapping with rule, reason and optionally file")
 		return e, false
 	}
+
 	ok := true
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		key, value := n.Content[i], n.Content[i+1]
@@ -117,9 +122,11 @@ func parseIgnoreEntry(n *yaml.Node, bad func(*yaml.Node, string, string, ...any)
 		}
 		*to = value.Value
 	}
+
 	if e.file != "" {
 		e.file = path.Clean(e.file)
 	}
+
 	rule, known := rules.RuleByID(e.rule)
 	switch {
 	case !ok:
@@ -134,5 +141,6 @@ func parseIgnoreEntry(n *yaml.Node, bad func(*yaml.Node, string, string, ...any)
 	default:
 		return e, true
 	}
+
 	return e, false
 }

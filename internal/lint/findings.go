@@ -126,6 +126,7 @@ func (l *linter) finish() *report.Report {
 	if l.space != nil {
 		l.out.Space = l.coverageSummary()
 	}
+
 	for _, e := range l.findings.list {
 		file, packed := l.Resolve(e.File)
 		if packed {
@@ -135,16 +136,19 @@ func (l *linter) finish() *report.Report {
 		}
 		e.File = file
 	}
+
 	l.applyIgnores()
 	var all []entry
 	for _, e := range l.findings.list {
 		all = append(all, *e)
 	}
+
 	for _, e := range mergeEntries(all, func(at []int) []string { return l.space.Common(l.scenarios, at) }) {
 		if e.ignored {
 			l.out.Ignored++
 			continue
 		}
+
 		l.applyScope(&e)
 		e.With, e.First = l.space.Trigger(l.scenarios, e.scenarios)
 		for _, n := range e.scenarios {
@@ -152,9 +156,11 @@ func (l *linter) finish() *report.Report {
 				e.Renders++
 			}
 		}
+
 		e.Object, e.Path, e.Message = explore.ElideSentinels(e.Object), explore.ElideSentinels(e.Path), explore.ElideSentinels(e.Message)
 		l.out.Findings = append(l.out.Findings, e.Finding)
 	}
+
 	report.SortFindings(l.out.Findings)
 	l.out.Findings = report.Group(l.out.Findings)
 	return l.out

@@ -135,6 +135,7 @@ func (l *linter) run(ctx context.Context) error {
 		}
 		return l.addLoadError(err)
 	}
+
 	l.chooseModes()
 	l.checkPrivateFiles()
 	if l.checker, err = static.NewChecker(l.chart, loaded, l.Files, func(f report.Finding) { l.findings.add(f, explore.Always) }); err != nil {
@@ -144,6 +145,7 @@ func (l *linter) run(ctx context.Context) error {
 		l.checkGuardrails(nil, true, explore.Always, l.platform)
 		return nil
 	}
+
 	l.budget = newBudget(l.opts, renderSize(loaded, l.checker.Defaults))
 	l.space = l.newSpace(ctx, l.checker.Schema, loaded, l.checker.Usage)
 	if l.opts.Against != nil {
@@ -152,6 +154,7 @@ func (l *linter) run(ctx context.Context) error {
 		}
 		l.compareCharts()
 	}
+
 	base, err := l.checkScenarios(ctx)
 	if err != nil {
 		return err
@@ -161,6 +164,7 @@ func (l *linter) run(ctx context.Context) error {
 			return err
 		}
 	}
+
 	return l.locateFindings(ctx)
 }
 

@@ -24,11 +24,13 @@ func (l *linter) locateFindings(ctx context.Context) error {
 			break
 		}
 		left -= len(batches)
+
 		files, m := source.MarkFiles(l.files, named)
 		marked, err := chart.Repack(l.name(), files)
 		if m == nil || err != nil {
 			break // nothing to mark, or the markers exceed a size limit
 		}
+
 		for _, b := range batches {
 			result, err := l.opts.Worker.Render(ctx, marked, b.job)
 			if overrunOf(err) != "" {
@@ -37,6 +39,7 @@ func (l *linter) locateFindings(ctx context.Context) error {
 			if err != nil {
 				return err
 			}
+
 			for _, text := range result.Texts {
 				output := m.Strip(text.Text)
 				for _, e := range b.entries {
@@ -47,6 +50,7 @@ func (l *linter) locateFindings(ctx context.Context) error {
 			}
 		}
 	}
+
 	return nil //nolint:nilerr // line numbers are optional
 }
 
@@ -65,6 +69,7 @@ func (l *linter) unlocated() []*locateBatch {
 		if e.located || !isInOutput || !source.IsTemplate(e.template) {
 			continue
 		}
+
 		index, platform := e.scenarios[0], l.platform
 		if index == explore.OnAltPlatform {
 			platform = l.alt
@@ -72,10 +77,12 @@ func (l *linter) unlocated() []*locateBatch {
 		if index < 0 || index == 0 && e.Object != "" {
 			index = l.baseline
 		}
+
 		set := l.space.Values(l.scenarios[index])
 		if e.values != nil {
 			set = *e.values
 		}
+
 		job := set.Job(l.name(), platform)
 		job.Texts = true
 		key := job.Namespace + set.Key()
@@ -83,8 +90,10 @@ func (l *linter) unlocated() []*locateBatch {
 			byKey[key] = &locateBatch{job: job}
 			out = append(out, byKey[key])
 		}
+
 		byKey[key].entries = append(byKey[key].entries, e)
 	}
+
 	slices.SortStableFunc(out, func(a, b *locateBatch) int { return len(b.entries) - len(a.entries) })
 	return out
 }

@@ -44,6 +44,7 @@ func (n *minimizer) shrink(ctx context.Context, e *entry, settings []explore.Set
 	if len(settings) < 2 {
 		return nil
 	}
+
 	for _, guess := range [][]explore.Setting{n.suspect(e, settings), n.common(e, settings)} {
 		if len(guess) == 0 || len(guess) >= len(settings) {
 			continue
@@ -56,6 +57,7 @@ func (n *minimizer) shrink(ctx context.Context, e *entry, settings []explore.Set
 			settings = guess
 		}
 	}
+
 	for size := (len(settings) + 1) / 2; size > 0 && len(settings) > 1; {
 		shrunk := false
 		for at := 0; at < len(settings) && len(settings) > 1; {
@@ -63,6 +65,7 @@ func (n *minimizer) shrink(ctx context.Context, e *entry, settings []explore.Set
 			if len(rest) == 0 {
 				break
 			}
+
 			reproduced, err := n.reproduces(ctx, e, rest)
 			if err != nil {
 				return err
@@ -71,8 +74,10 @@ func (n *minimizer) shrink(ctx context.Context, e *entry, settings []explore.Set
 				settings, shrunk = rest, true
 				continue
 			}
+
 			at += size
 		}
+
 		if size == 1 && !shrunk {
 			break
 		}
@@ -80,6 +85,7 @@ func (n *minimizer) shrink(ctx context.Context, e *entry, settings []explore.Set
 			size = (size + 1) / 2
 		}
 	}
+
 	return nil
 }
 

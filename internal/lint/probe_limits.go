@@ -45,14 +45,17 @@ func (l *linter) probeLimits(ctx context.Context, vals explore.ValueSet) error {
 	if len(above)+len(below)+len(fractions)+len(empty)+len(odd) == 0 || l.space.Exhausted {
 		return nil
 	}
+
 	base, problems, err := l.renderProbe(ctx, vals, false)
 	if err != nil || len(problems) > 0 {
 		return err
 	}
+
 	p := &trialProbe{linter: l, values: vals, base: base.Objects, before: map[string]bool{}}
 	for _, f := range l.opts.AllowRules.Apply(guard.Check(l.facts(base.Objects, false, l.platform))) {
 		p.before[violationKey(f)] = true
 	}
+
 	for _, t := range []struct {
 		rule, how string
 		trials    []trial
@@ -67,6 +70,7 @@ func (l *linter) probeLimits(ctx context.Context, vals explore.ValueSet) error {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -78,6 +82,7 @@ func (l *linter) stringTrials(vals explore.ValueSet) (empty, odd []trial) {
 		if !ok || s.secret || in.Type != inputs.TypeString && in.Type != inputs.TypeJSON {
 			continue
 		}
+
 		found[s.path] = true
 		t := trial{path: s.path, sample: s.text}
 		if s.path != s.input {
@@ -92,6 +97,7 @@ func (l *linter) stringTrials(vals explore.ValueSet) (empty, odd []trial) {
 			odd = append(odd, t)
 		}
 	}
+
 	for i, in := range l.space.Inputs {
 		v, there := values.Get(vals.Spec, strings.Split(in.Path, "."))
 		if text, ok := v.(string); !there || !ok || text == "" || in.Type != inputs.TypeString || found[in.Path] || len(odd) >= maxSlots {
@@ -101,6 +107,7 @@ func (l *linter) stringTrials(vals explore.ValueSet) (empty, odd []trial) {
 			odd = append(odd, t)
 		}
 	}
+
 	return empty, odd
 }
 
@@ -216,6 +223,7 @@ func (p *trialProbe) renderTrials(ctx context.Context, rule, cause string, trial
 		return problems, err
 	}
 	p.checkFormatting(result.Objects, trials, explore.Always)
+
 	for _, f := range p.opts.AllowRules.Apply(guard.Check(p.facts(result.Objects, false, p.platform))) {
 		if f.Level != guard.Refuse || p.before[violationKey(f)] {
 			continue
@@ -223,16 +231,19 @@ func (p *trialProbe) renderTrials(ctx context.Context, rule, cause string, trial
 		if isNotBase64(f) && p.hasFinding(f.Rule, f.Kind+"/"+f.Name, f.Path) {
 			continue
 		}
+
 		in := result.Objects
 		if trials[0].sample != "" {
 			in = p.base
 		}
+
 		t, object, ok := blame(in, f, trials)
 		becameNull := t.value == "" && p.hasFinding("text-unquoted", object, f.Path)
 		if !ok || p.probed[rule+"\x00"+t.path] || becameNull {
 			continue
 		}
 		p.probed[rule+"\x00"+t.path] = true
+
 		found := report.Finding{Rule: rule, File: f.Source, Object: object, Path: f.Path, Message: t.path + ": " + cause + invalidField + f.Message}
 		switch {
 		case cause == allowsFractions:
@@ -242,8 +253,10 @@ func (p *trialProbe) renderTrials(ctx context.Context, rule, cause string, trial
 		case isNotBase64(f):
 			found.Fix = base64Fix
 		}
+
 		p.addLocated(found, explore.Always).values = &p.values
 	}
+
 	return nil, nil
 }
 

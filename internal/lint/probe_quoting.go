@@ -64,6 +64,7 @@ func (l *linter) slots(vals explore.ValueSet) []slot {
 			out = append(out, slot{path, text, secret, input})
 		}
 	}
+
 	each := func(tree map[string]any) {
 		for _, in := range l.space.Inputs {
 			if in.Enum != nil {
@@ -77,6 +78,7 @@ func (l *linter) slots(vals explore.ValueSet) []slot {
 			}
 		}
 	}
+
 	each(vals.Spec)
 	for _, from := range vals.From {
 		if from.TargetPath != "" {
@@ -85,6 +87,7 @@ func (l *linter) slots(vals explore.ValueSet) []slot {
 			each(from.Document)
 		}
 	}
+
 	return out
 }
 
@@ -158,21 +161,25 @@ func (l *linter) probeQuoting(ctx context.Context, vals explore.ValueSet) error 
 	if len(slots) == 0 || l.space.Exhausted {
 		return nil
 	}
+
 	base, problems, err := l.renderProbe(ctx, vals, true)
 	if err != nil || len(problems) > 0 {
 		return err
 	}
+
 	texts := &quotingProbe{linter: l, values: vals, before: base.Texts}
 	broken, err := texts.run(ctx, slots, anyClass)
 	if err != nil || len(broken) == 0 {
 		return err
 	}
+
 	encoded := func(o sink) bool { return o.encoded }
 	for _, o := range broken {
 		if encoded(o) && !l.hasFinding("wrong-type", o.object, o.path) {
 			l.addQuotingFinding(o, anyClass, vals)
 		}
 	}
+
 	broken = slices.DeleteFunc(broken, encoded)
 	for n := typeClass; n <= lineClass && len(broken) > 0; n++ {
 		var suspects []slot
@@ -181,17 +188,21 @@ func (l *linter) probeQuoting(ctx context.Context, vals explore.ValueSet) error 
 				suspects = append(suspects, s)
 			}
 		}
+
 		found, err := texts.run(ctx, suspects, n)
 		if err != nil {
 			return err
 		}
+
 		for _, o := range found {
 			l.addQuotingFinding(o, n, vals)
 		}
+
 		broken = slices.DeleteFunc(broken, func(b sink) bool {
 			return slices.ContainsFunc(found, func(o sink) bool { return o.same(b) })
 		})
 	}
+
 	for _, o := range broken {
 		l.addQuotingFinding(o, anyClass, vals)
 	}

@@ -35,6 +35,7 @@ func corruptedSinks(before render.Text, after string, slots []slot, others map[s
 	holds := func(line string) []slot {
 		return slices.DeleteFunc(slices.Clone(slots), func(s slot) bool { return others[s.text] == "" || !strings.Contains(line, s.text) })
 	}
+
 	pairs := align(lines, current, func(line string) int {
 		at := -1
 		for _, s := range holds(line) {
@@ -44,12 +45,14 @@ func corruptedSinks(before render.Text, after string, slots []slot, others map[s
 		}
 		return at
 	})
+
 	var out []sink
 	for i, line := range lines {
 		in := holds(line)
 		if len(in) == 0 || pairs[i] == nil || len(out) == maxSinks {
 			continue
 		}
+
 		start, end := documentRange(lines, i)
 		m := newProbedLine(lines[start:end], i-start, pairs[i], in, others)
 		for n, s := range in {
@@ -59,6 +62,7 @@ func corruptedSinks(before render.Text, after string, slots []slot, others map[s
 			}
 		}
 	}
+
 	return out
 }
 
@@ -97,8 +101,10 @@ func align(before, after []string, changes func(string) int) map[int][]string {
 					j += k + 1
 				}
 			}
+
 			continue
 		}
+
 		next := len(after)
 		for k := j + 1; k < min(j+maxResync, len(after)); k++ {
 			if i+1 < len(before) && (before[i+1] == after[k] || holds(before[i+1]) && sameStart(before[i+1], after[k])) {
@@ -106,14 +112,17 @@ func align(before, after []string, changes func(string) int) map[int][]string {
 				break
 			}
 		}
+
 		if next == len(after) && i+1 < len(before) && len(after)-j > 2 { // no match, and not at the end
 			continue
 		}
 		if sameStart(before[i], after[j]) {
 			out[i] = after[j:next]
 		}
+
 		j = next
 	}
+
 	return out
 }
 
@@ -183,6 +192,7 @@ func parseLeaves(lines []string) ([]objectLeaf, bool) {
 	if err != nil {
 		return nil, false
 	}
+
 	var out []objectLeaf
 	index := 0
 	var add func(v any, depth int)
@@ -191,18 +201,22 @@ func parseLeaves(lines []string) ([]objectLeaf, bool) {
 		if !ok {
 			return
 		}
+
 		if items, isList := tree["items"].([]any); isList && tree["kind"] == "List" && depth < 10 {
 			for _, item := range items {
 				add(item, depth+1)
 			}
 			return
 		}
+
 		o := manifest.Object{Tree: tree}
 		for _, leaf := range leaves(o) {
 			out = append(out, objectLeaf{leaf, index, o.ID().String()})
 		}
+
 		index++
 	}
+
 	for _, doc := range docs {
 		add(doc, 0)
 	}

@@ -43,20 +43,24 @@ func (l *linter) probeZeroValues(ctx context.Context, r explore.Scenario) error 
 	if len(all) == 0 || l.space.Exhausted {
 		return nil
 	}
+
 	left := maxRetries
 	var tryBatch func(subset []explore.Choice) error
 	tryBatch = func(subset []explore.Choice) error {
 		if len(subset) == 0 || !l.budget.allows(1) || left == 0 {
 			return nil
 		}
+
 		left--
 		with := r
 		with.Picks, with.Extra = l.space.Without(r.Picks, subset), slices.Concat(r.Extra, subset)
 		with.Auxiliary, with.Rendered = true, true
+
 		result, problems, err := l.renderProbe(ctx, l.space.Values(with), false)
 		if err != nil {
 			return err
 		}
+
 		if len(problems) > 0 {
 			if len(subset) > 1 {
 				if err := tryBatch(subset[:len(subset)/2]); err != nil {
@@ -66,9 +70,11 @@ func (l *linter) probeZeroValues(ctx context.Context, r explore.Scenario) error 
 			}
 			return nil
 		}
+
 		for _, c := range subset {
 			l.probed["blank\x00"+c.Label] = true
 		}
+
 		index := -1
 		for _, f := range l.opts.AllowRules.Apply(guard.Check(l.facts(result.Objects, false, l.platform))) {
 			if f.Level != guard.Refuse || fieldRules[f.Rule] || l.isReported(f) {
@@ -79,8 +85,10 @@ func (l *linter) probeZeroValues(ctx context.Context, r explore.Scenario) error 
 			}
 			l.addGuardrail(f, index)
 		}
+
 		return nil
 	}
+
 	return tryBatch(all)
 }
 

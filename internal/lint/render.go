@@ -23,11 +23,13 @@ func (l *linter) checkScenarios(ctx context.Context) (*worker.Result, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	for _, scenario := range others {
 		if !l.budget.admit(scenario.File != "") {
 			l.skip(scenario)
 			continue
 		}
+
 		index := l.addScenario(scenario)
 		result, err := l.checkScenario(ctx, index)
 		if err != nil {
@@ -41,6 +43,7 @@ func (l *linter) checkScenarios(ctx context.Context) (*worker.Result, error) {
 			l.baseline = index
 		}
 	}
+
 	l.rendered = base != nil
 	if base == nil {
 		l.addNotRendered()
@@ -203,15 +206,18 @@ func (l *linter) renderValues(ctx context.Context, a *chart.Archive, vals explor
 	case len(result.ValuesErrors) == 0:
 		return result, nil
 	}
+
 	job.ValidateOnly = true
 	valid, err := l.opts.Worker.Render(ctx, a, job)
 	if err != nil {
 		return nil, err
 	}
+
 	if len(valid.ValuesErrors) > 0 { // the values are invalid, so the templates are not at fault
 		if l.minimizing != "" {
 			return nil, nil
 		}
+
 		l.rejected++
 		if index == 0 {
 			l.schemaErrors = valid.ValuesErrors
@@ -219,11 +225,13 @@ func (l *linter) renderValues(ctx context.Context, a *chart.Archive, vals explor
 				l.addInvalidDefaults(valid.ValuesErrors)
 			}
 		}
+
 		if index >= 0 && index < len(l.scenarios) && l.scenarios[index].File != "" {
 			l.addInvalidCIValues(l.scenarios[index].File, valid.ValuesErrors)
 		}
 		return nil, nil
 	}
+
 	for _, problem := range result.ValuesErrors {
 		l.findings.add(l.renderFailure(problem), index).failure = problem
 	}

@@ -68,17 +68,20 @@ func (l *linter) compareSecretRenders(a, b manifest.Set, before, after map[strin
 			reported[f.Object+"\x00"+f.Path] = true // that finding already explains the difference
 		}
 	}
+
 	matches := l.compareStructure(a, b, reported, index)
 	for i, o := range a {
 		if matches[i].Tree == nil || reported[o.ID().String()+"\x00"] {
 			continue
 		}
+
 		fields := map[string]string{}
 		for _, leaf := range leaves(matches[i]) {
 			if !leaf.key {
 				fields[leaf.path] = leaf.text
 			}
 		}
+
 		for _, leaf := range leaves(o) {
 			text, found := fields[leaf.path]
 			if !found || text == leaf.text || leaf.key || leaf.data || leaf.checksum && isDigest(leaf.text, text, before) || reported[report.Sanitize(o.ID().String())+"\x00"+report.Sanitize(leaf.path)] {

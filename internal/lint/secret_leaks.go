@@ -56,15 +56,18 @@ func (l *linter) checkLeaks(set manifest.Set, vals explore.ValueSet, index int) 
 			}
 		}
 	}
+
 	if len(encodings) == 0 {
 		return
 	}
+
 	paths := slices.Sorted(maps.Keys(encodings))
 	for _, o := range set {
 		for _, leaf := range leaves(o) {
 			if leaf.data || len(leaf.text) < minSecretLength {
 				continue
 			}
+
 			low := strings.ToLower(leaf.text)
 			for _, path := range paths {
 				for _, n := range encodings[path] {

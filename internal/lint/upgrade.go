@@ -67,10 +67,12 @@ func (l *linter) compareScenario(ctx context.Context, r explore.Scenario, index 
 	for _, p := range l.previous.Settings(r) {
 		same.Extra = append(same.Extra, p.Choice)
 	}
+
 	current := l.space.Values(same)
 	if index > 0 && len(l.space.Validate(current)) > 0 {
 		return nil
 	}
+
 	previous := l.previous.Values(r)
 	result, overrun, err := l.runJob(ctx, l.opts.Against, previous.Job(l.name(), l.platform))
 	switch {
@@ -84,6 +86,7 @@ func (l *linter) compareScenario(ctx context.Context, r explore.Scenario, index 
 		l.findings.add(report.Finding{Rule: "not-rendered", File: source.ChartFile, Message: "objects were not compared: the previous version does not render with sample values"}, explore.Always)
 		return nil
 	}
+
 	if index > 0 {
 		var problems values.Errors
 		if base, problems, err = l.renderProbe(ctx, current, false); err != nil || len(problems) > 0 {
@@ -91,6 +94,7 @@ func (l *linter) compareScenario(ctx context.Context, r explore.Scenario, index 
 		}
 		index = l.addScenario(same)
 	}
+
 	l.addDifferences(l.renderedVersion(l.previousChart, previous, result), l.renderedVersion(l.chart, current, base), index)
 	return nil
 }

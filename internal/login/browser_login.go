@@ -49,35 +49,43 @@ func (p *Provider) BrowserLogin(ctx context.Context, b BrowserOptions) (*oauth2.
 	if !p.SupportsBrowser() {
 		return nil, fault.New(fault.Unreachable, "issuer %s does not support browser sign-in", p.issuer)
 	}
+
 	redirect, err := ParseRedirectURI(b.RedirectURI)
 	if err != nil {
 		return nil, fault.New(fault.Usage, "%s", err)
 	}
+
 	listener, err := new(net.ListenConfig).Listen(ctx, "tcp4", "127.0.0.1:"+cmp.Or(redirect.Port(), "0"))
 	if err != nil {
 		return nil, fault.New(fault.Internal, "cannot listen on a loopback port for %s", redirect).WithCause(errors.Join(ErrNoBrowser, err))
 	}
+
 	state, verifier := rand.Text(), oauth2.GenerateVerifier()
 	config := p.config
 	redirect.Host = net.JoinHostPort(redirect.Hostname(), strconv.Itoa(listener.Addr().(*net.TCPAddr).Port))
 	config.RedirectURL = redirect.String()
+
 	cb := &callback{host: redirect.Host, path: cmp.Or(redirect.Path, "/"), state: state, issuer: p.issuer, sendsIss: p.sendsIss, response: make(chan url.Values, 1)}
 	stop := cb.serve(listener)
 	defer stop()
+
 	options := []oauth2.AuthCodeOption{oauth2.S256ChallengeOption(verifier)}
 	if b.Consent {
 		options = append(options, oauth2.SetAuthURLParam("prompt", "consent"))
 	} else if b.Login {
 		options = append(options, oauth2.SetAuthURLParam("prompt", "login"))
 	}
+
 	probe := config.AuthCodeURL(rand.Text(), oauth2.S256ChallengeOption(oauth2.GenerateVerifier()))
 	if err := p.checkRedirectURI(ctx, probe, config.RedirectURL); err != nil {
 		return nil, err
 	}
+
 	answer, err := cb.wait(ctx, b, config.AuthCodeURL(state, options...))
 	if err != nil {
 		return nil, err
 	}
+
 	switch code := answer.Get("error"); {
 	case code == "access_denied":
 		return nil, fault.New(fault.Forbidden, "sign-in was denied by the issuer")
@@ -91,6 +99,7 @@ func (p *Provider) BrowserLogin(ctx context.Context, b BrowserOptions) (*oauth2.
 		return nil, fault.New(fault.Unauthenticated, "issuer %s rejected the sign-in: %s", p.issuer, errorCode(code)).
 			WithHint("%s", p.refusalHint(code))
 	}
+
 	ctx = context.WithValue(ctx, oauth2.HTTPClient, p.web.client(ctx))
 	token, err := config.Exchange(ctx, answer.Get("code"), oauth2.VerifierOption(verifier))
 	if err != nil {

@@ -28,14 +28,17 @@ func ParseClaims(token string) (Claims, bool) {
 	if idToken, _, joined := strings.Cut(token, apitype.TokenSeparator); joined {
 		token = idToken
 	}
+
 	parts := strings.Split(token, ".")
 	if len(parts) != 3 {
 		return Claims{}, false
 	}
+
 	text, err := base64.RawURLEncoding.DecodeString(parts[1])
 	if err != nil {
 		return Claims{}, false
 	}
+
 	var c struct {
 		Issuer  string       `json:"iss"`
 		Subject string       `json:"sub"`
@@ -49,9 +52,11 @@ func ParseClaims(token string) (Claims, bool) {
 			Roles []string `json:"roles"`
 		} `json:"realm_access"`
 	}
+
 	if err := json.Unmarshal(text, &c); err != nil {
 		return Claims{}, false
 	}
+
 	out := Claims{
 		Issuer:  c.Issuer,
 		Subject: c.Subject,
@@ -61,6 +66,7 @@ func ParseClaims(token string) (Claims, bool) {
 		Client:  cmp.Or(c.Azp, c.Client),
 		Roles:   c.Realm.Roles,
 	}
+
 	_ = json.Unmarshal(text, &out.All) // it was decoded above
 	if c.Expires != nil {
 		if at, err := c.Expires.Float64(); err == nil && at > 0 && at < 1<<40 {

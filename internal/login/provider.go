@@ -132,6 +132,7 @@ func Discover(ctx context.Context, w HTTPConfig, issuer, clientID string) (*Prov
 	if clientID == "" {
 		return nil, fault.New(fault.Unreachable, "the server has no client ID configured for sign-in")
 	}
+
 	doc, err := fetchMetadata(ctx, w, issuer)
 	if err != nil {
 		return nil, err
@@ -140,6 +141,7 @@ func Discover(ctx context.Context, w HTTPConfig, issuer, clientID string) (*Prov
 		return nil, fault.New(fault.Unreachable, "issuer mismatch: the discovery document of %s names %.200q", issuer, doc.Issuer).
 			WithHint("set the value issuer, or --issuer, to exactly that URL")
 	}
+
 	for _, endpoint := range []string{doc.Auth, doc.Token, doc.Device, doc.Revocation} {
 		if endpoint == "" {
 			continue
@@ -148,9 +150,11 @@ func Discover(ctx context.Context, w HTTPConfig, issuer, clientID string) (*Prov
 			return nil, fault.New(fault.Unreachable, "issuer %s has an endpoint that is not https", issuer)
 		}
 	}
+
 	if doc.Token == "" {
 		return nil, fault.New(fault.Unreachable, "issuer %s has no token endpoint", issuer)
 	}
+
 	return &Provider{
 		issuer:   issuer,
 		revoke:   doc.Revocation,

@@ -51,16 +51,19 @@ func (p *Provider) checkRedirectURI(ctx context.Context, address, redirectURI st
 		}
 		return nil
 	}
+
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
 	if err != nil {
 		return nil //nolint:nilerr // the browser reports it
 	}
 	req.Close = true // the issuer may close an idle connection just when the code is redeemed
+
 	res, err := client.Do(req)
 	if err != nil {
 		return nil //nolint:nilerr // the browser may still reach the issuer
 	}
 	defer func() { _ = res.Body.Close() }()
+
 	page, _ := io.ReadAll(res.Body) // guardedTransport has buffered it
 	if res.StatusCode >= http.StatusBadRequest && unknownClient().Match(page) {
 		return fault.New(fault.Unauthenticated, "issuer %s does not know client %s", p.issuer, p.config.ClientID).
@@ -69,6 +72,7 @@ func (p *Provider) checkRedirectURI(ctx context.Context, address, redirectURI st
 	if res.StatusCode != http.StatusBadRequest || !redirectParameter().Match(page) {
 		return nil
 	}
+
 	return fault.New(fault.Unauthenticated, "issuer %s does not allow the redirect URI %s for client %s", p.issuer, redirectURI, p.config.ClientID).
 		WithHint("allow it for the client; if the issuer compares ports, register a URI with a port and set signIn.cliRedirectUri " +
 			"or pass --redirect-uri; for Dex, remove the client's redirectURIs")

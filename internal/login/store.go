@@ -177,6 +177,7 @@ func (s *Store) loadTokens(ctx context.Context, sess Session) (Session, error) {
 	if !sess.InKeyring {
 		return sess, nil
 	}
+
 	err := errNoKeyring
 	var text string
 	if s.keyring != nil {
@@ -191,11 +192,13 @@ func (s *Store) loadTokens(ctx context.Context, sess Session) (Session, error) {
 	case err != nil:
 		return Session{}, s.keyringError(sess, err)
 	}
+
 	var inside Session
 	if err := json.Unmarshal([]byte(text), &inside); err != nil || !inside.sameKey(sess) {
 		return Session{}, fault.New(fault.Unauthenticated, "keyring entry for %s is not a valid session", sess.Instance).
 			WithHint("%s", loginHint(sess.Instance))
 	}
+
 	inside.InKeyring = true
 	if inside.AccessToken == "" {
 		inside.AccessToken, inside.Expiry, inside.Obtained = sess.AccessToken, sess.Expiry, sess.Obtained
@@ -301,6 +304,7 @@ func (s *Store) Delete(ctx context.Context, instance string) ([]Session, error) 
 	if _, err := os.Stat(s.Path()); errors.Is(err, fs.ErrNotExist) {
 		return nil, nil // avoid creating the directory
 	}
+
 	release, err := s.lock(ctx, refreshLockName, s.refreshWait)
 	switch {
 	case ctx.Err() != nil:
@@ -310,12 +314,14 @@ func (s *Store) Delete(ctx context.Context, instance string) ([]Session, error) 
 	case !errors.Is(err, errHeld):
 		return nil, err
 	}
+
 	var deleted []Session
 	err = s.edit(ctx, false, func(doc document) (err error) {
 		kept := slices.DeleteFunc(slices.Clone(doc.Sessions), func(sess Session) bool { return sess.Instance == instance })
 		if len(kept) == len(doc.Sessions) {
 			return nil
 		}
+
 		for _, sess := range doc.Sessions {
 			if sess.Instance != instance {
 				continue
@@ -325,11 +331,13 @@ func (s *Store) Delete(ctx context.Context, instance string) ([]Session, error) 
 			}
 			deleted = append(deleted, sess)
 		}
+
 		return s.write(document{Sessions: kept})
 	})
 	if err != nil {
 		return nil, err
 	}
+
 	return deleted, nil
 }
 

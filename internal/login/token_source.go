@@ -146,6 +146,7 @@ func (b TokenSource) refresh(ctx context.Context, instance string) (string, erro
 	if err != nil {
 		return "", err
 	}
+
 	switch {
 	case b.validFor(sess, sess.refreshMargin()): // another process already refreshed it
 		return sess.AccessToken, nil
@@ -155,16 +156,19 @@ func (b TokenSource) refresh(ctx context.Context, instance string) (string, erro
 		}
 		return "", sessionExpired(instance)
 	}
+
 	p, token, pending, err := b.exchange(ctx, sess)
 	if err != nil {
 		return b.refreshFailed(ctx, sess, err)
 	}
 	defer pending.Drop()
+
 	next := b.NewSession(sess.Instance, sess.Issuer, sess.ClientID, token)
 	next.SignedIn, next.InKeyring, next.ClaimsFrom = sess.SignedIn, sess.InKeyring, sess.ClaimsFrom
 	if next.RefreshToken == "" {
 		next.RefreshToken = sess.RefreshToken // the issuer does not rotate refresh tokens
 	}
+
 	// The old refresh token is now invalid, so save the new one even if interrupted.
 	loc, err := b.Store.saveRefreshed(context.WithoutCancel(ctx), next, pending)
 	switch {
@@ -186,6 +190,7 @@ func (b TokenSource) refresh(ctx context.Context, instance string) (string, erro
 	case loc.FallbackReason != "" && b.OnFileFallback != nil:
 		b.OnFileFallback(loc)
 	}
+
 	return next.AccessToken, nil
 }
 

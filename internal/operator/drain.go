@@ -23,6 +23,7 @@ func drainWrites(within time.Duration) func(http.RoundTripper) http.RoundTripper
 			if r.Method == http.MethodGet || r.Method == http.MethodHead || r.URL.Query().Has("dryRun") || parent.Err() != nil {
 				return next.RoundTrip(r)
 			}
+
 			ctx, cancel := context.WithCancel(context.WithoutCancel(parent))
 			stop := context.AfterFunc(parent, func() {
 				if errors.Is(parent.Err(), context.Canceled) {
@@ -30,6 +31,7 @@ func drainWrites(within time.Duration) func(http.RoundTripper) http.RoundTripper
 				}
 				cancel()
 			})
+
 			done := func() {
 				stop()
 				cancel()
@@ -42,6 +44,7 @@ func drainWrites(within time.Duration) func(http.RoundTripper) http.RoundTripper
 				}
 				return nil, err
 			}
+
 			resp.Body = &cancelOnClose{resp.Body, done}
 			return resp, nil
 		})

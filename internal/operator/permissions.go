@@ -31,9 +31,11 @@ func RequiredPermissions(c Controller, leaderElection bool) []Permission {
 		Purpose:  "record events",
 		Impact:   "no events",
 	})
+
 	if !leaderElection {
 		return all
 	}
+
 	lease := func(verb, name, purpose string) Permission {
 		return Permission{
 			Group:          "coordination.k8s.io",
@@ -45,6 +47,7 @@ func RequiredPermissions(c Controller, leaderElection bool) []Permission {
 			Impact:         "no leader is elected, so nothing is reconciled",
 		}
 	}
+
 	return append(all,
 		Permission{Resource: "events", Verb: "create", LeaseNamespace: true, Optional: true, Purpose: "record leader changes", Impact: "no leader election events"},
 		lease("create", "", "create the Lease"),

@@ -46,6 +46,7 @@ func newShard(o Options, c Controller, namespace string) (*Shard, error) {
 		log = log.With("shard", namespace)
 		o.SkipNameValidation = true
 	}
+
 	rbac := newRBAC(namespace, leaseNamespace, RequiredPermissions(c, o.LeaderElection), log, o.Now)
 	rbac.undeclaredOptional = o.UndeclaredPermissionsOptional
 	s := &Shard{Namespace: namespace, RBAC: rbac, options: o}
@@ -59,6 +60,7 @@ func newShard(o Options, c Controller, namespace string) (*Shard, error) {
 	}
 	s.reviewer, s.version.client = authz.SelfSubjectAccessReviews(), authz.RESTClient()
 	cluster.Wrap(rbac.wrap)
+
 	eventConfig := rest.CopyConfig(cluster)
 	var lock resourcelock.Interface
 	if o.LeaderElection {
@@ -70,9 +72,11 @@ func newShard(o Options, c Controller, namespace string) (*Shard, error) {
 		// Pending events are flushed after the Lease is released. If it was lost instead, they may be long out of date.
 		eventConfig.Wrap(writeOnlyIf(s.election.lock.HeldOrReleased))
 	}
+
 	if s.recorder, err = newEventRecorder(eventConfig, c.Name()); err != nil {
 		return nil, err
 	}
+
 	cluster.Wrap(drainWrites(drainTimeout))
 
 	s.Manager, err = ctrl.NewManager(cluster, ctrl.Options{
@@ -95,6 +99,7 @@ func newShard(o Options, c Controller, namespace string) (*Shard, error) {
 
 		LeaderElectionResourceLockInterface: lock,
 	})
+
 	return s, err
 }
 

@@ -14,12 +14,14 @@ func (s *Server) debugRoutes() []route {
 	h := &logs.Service{Cluster: s.cluster, Pods: s.o.Pods}
 	refused := []fault.Code{fault.Conflict, fault.Deleting, fault.Refused}
 	limited := []fault.Code{fault.Malformed, fault.RateLimited, fault.Busy}
+
 	selection := []parameter{
 		{"workload", "Only read this component or Job."},
 		{"container", "Only read containers with this name."},
 		{"since", "Only return lines newer than this duration, such as 10m, or this RFC 3339 time."},
 		{"tail", "The number of recent lines per container, from 0 to 10000. Defaults to 200, or to 10000 if since is set."},
 	}
+
 	return []route{
 		endpoint(s, route{
 			method:  "GET",

@@ -99,12 +99,14 @@ func (a *passwordAttempts) begin(r *http.Request, login string) (finish func(*ht
 	if isKnownBrowser(r, account) {
 		limiters = []*rate.Limiter{a.perSource.limiterFor("known\n" + login)}
 	}
+
 	var taken []*rate.Reservation
 	refund := func() {
 		for _, reservation := range taken {
 			reservation.CancelAt(now)
 		}
 	}
+
 	for _, limiter := range limiters {
 		reservation := limiter.ReserveN(now, 1)
 		if taken = append(taken, reservation); reservation.DelayFrom(now) > 0 {
@@ -112,6 +114,7 @@ func (a *passwordAttempts) begin(r *http.Request, login string) (finish func(*ht
 			return nil
 		}
 	}
+
 	return func(response *http.Response) error {
 		wrong := response.StatusCode == http.StatusUnauthorized
 		if !wrong {
@@ -123,6 +126,7 @@ func (a *passwordAttempts) begin(r *http.Request, login string) (finish func(*ht
 		if wrong {
 			a.recordFailure(r, account)
 		}
+
 		if response.StatusCode == http.StatusSeeOther {
 			response.Header.Add("Set-Cookie", knownBrowserCookie(account).String())
 		}

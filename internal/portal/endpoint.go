@@ -163,20 +163,24 @@ func (rt route) rejectUnsupported(r *http.Request) error {
 	if !isWriteMethod(r.Method) {
 		return nil
 	}
+
 	names := func(all []parameter) (out []string) {
 		for _, p := range all {
 			out = append(out, p.name)
 		}
 		return out
 	}
+
 	if err := httpx.CheckQuery(r, names(rt.query)...); err != nil {
 		return err
 	}
+
 	for _, condition := range preconditionHeaders {
 		if len(r.Header.Values(condition)) > 0 && !slices.Contains(names(rt.header), condition) {
 			return httpx.Malformed("this endpoint does not support %s", condition).WithHint("remove the header")
 		}
 	}
+
 	if r.Method == http.MethodDelete {
 		if n, _ := io.ReadFull(r.Body, make([]byte, 1)); n > 0 {
 			return httpx.Malformed("this endpoint does not accept a body").WithHint("pass options as query parameters")
@@ -214,27 +218,33 @@ func cacheableEndpoint[In, Out any](s *Server, r route, do handlerFunc[In, Out])
 	r.responseHeaders = []parameter{{"ETag", "Identifies the response body."}}
 	r.otherStatuses = map[int]string{http.StatusNotModified: "The cached response is still current."}
 	r.codes = append(r.codes, fault.Malformed)
+
 	r.handler = func(w http.ResponseWriter, req *http.Request) {
 		out, _, err := invoke(s, r, w, req, do)
 		if err != nil {
 			httpx.Reject(s.log, w, req, err)
 			return
 		}
+
 		body := &bytes.Buffer{}
 		_ = json.NewEncoder(body).Encode(out) // API types always encode
 		sum := sha256.Sum256(body.Bytes())
 		tag := `"` + base64.RawURLEncoding.EncodeToString(sum[:]) + `"`
+
 		// Clients may cache the response, but must revalidate it.
 		w.Header().Set("Cache-Control", "private, no-cache")
 		w.Header().Set("Vary", "Authorization")
 		w.Header().Set("ETag", tag)
+
 		if httpx.NoneMatch(req.Header, tag) {
 			w.WriteHeader(http.StatusNotModified)
 			return
 		}
+
 		w.Header().Set("Content-Type", "application/json")
 		w.WriteHeader(r.status)
 		_, _ = w.Write(body.Bytes())
 	}
+
 	return r
 }

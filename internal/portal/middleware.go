@@ -39,6 +39,7 @@ func (s *Server) instrument(next http.Handler) http.Handler {
 					end(routeOf(r), o.Status)
 					panic(p)
 				}
+
 				// The panic value could contain a secret, so log only its type and the stack.
 				failed := fault.Recovered(p, "panic")
 				if where, ok := errors.AsType[*fault.Panic](failed); ok {
@@ -48,9 +49,11 @@ func (s *Server) instrument(next http.Handler) http.Handler {
 					httpx.WriteProblem(s.log, o, r, failed)
 				}
 			}
+
 			s.recordRequest(o, r, s.o.Now().Sub(start))
 			end(routeOf(r), o.Status)
 		}()
+
 		handler.ServeHTTP(o, r)
 	})
 }

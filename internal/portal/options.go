@@ -140,6 +140,7 @@ func (o *Options) validate() error {
 	if o.Store == nil {
 		return errors.New("a database is required")
 	}
+
 	if o.Client != nil {
 		if o.Namespace == "" {
 			return errors.New("a namespace is required")
@@ -150,14 +151,17 @@ func (o *Options) validate() error {
 			}
 		}
 	}
+
 	if o.Apps.Enabled() && o.PublicOrigin == "" {
 		return errors.New("isolated addons require the public origin, where users sign in")
 	}
+
 	for name, to := range o.Resolve {
 		if _, _, err := net.SplitHostPort(to); err != nil {
 			return fmt.Errorf("the address for %s must be host:port", name)
 		}
 	}
+
 	if o.UpdateInterval != 0 && o.UpdateInterval < minUpdateInterval {
 		return fmt.Errorf("the update interval must be 0 or at least %s", minUpdateInterval)
 	}

@@ -59,6 +59,7 @@ func newPage(s *Server, files fs.FS) (*page, error) {
 	if s.o.Apps.Enabled() {
 		p.appOrigins = s.o.Apps.URL("*")
 	}
+
 	config, err := json.Marshal(apitype.PageConfig{
 		Issuer:     s.auth.Config.Issuer,
 		ClientID:   s.o.WebClient,
@@ -70,10 +71,12 @@ func newPage(s *Server, files fs.FS) (*page, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the settings page: %w", err)
 	}
+
 	p.files[pageConfig] = newPageFile(append(config, '\n'), "application/json", false)
 	if files == nil {
 		return p, nil
 	}
+
 	err = fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() || strings.HasPrefix(path.Base(name), ".") || name == pageConfig {
 			return err
@@ -91,6 +94,7 @@ func newPage(s *Server, files fs.FS) (*page, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the settings page: %w", err)
 	}
+
 	return p, nil
 }
 
@@ -180,6 +184,7 @@ func (p *page) get(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 	}
+
 	w.Header().Set("Cache-Control", "no-cache")
 	if name == pageIndex {
 		w.Header().Set("Content-Security-Policy", pagePolicy(append(strings.Fields(p.appOrigins), p.s.auth.BrowserOrigins(r.Context())...)))
@@ -189,9 +194,11 @@ func (p *page) get(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 	}
+
 	if f.immutable {
 		w.Header().Set("Cache-Control", "public, max-age=31536000, immutable")
 	}
+
 	send := f.plain
 	if len(f.gzipped.body) > 0 {
 		w.Header().Set("Vary", "Accept-Encoding")
@@ -199,6 +206,7 @@ func (p *page) get(w http.ResponseWriter, r *http.Request) {
 			send = f.gzipped
 		}
 	}
+
 	w.Header().Set("ETag", send.tag)
 	if httpx.NoneMatch(r.Header, send.tag) {
 		w.WriteHeader(http.StatusNotModified)
@@ -207,6 +215,7 @@ func (p *page) get(w http.ResponseWriter, r *http.Request) {
 	if len(f.gzipped.body) > 0 && send.tag == f.gzipped.tag {
 		w.Header().Set("Content-Encoding", "gzip")
 	}
+
 	w.Header().Set("Content-Type", f.media)
 	w.Header().Set("Content-Length", strconv.Itoa(len(send.body)))
 	w.WriteHeader(http.StatusOK)

@@ -75,6 +75,7 @@ func New(o Options) (*Server, error) {
 	if err := o.validate(); err != nil {
 		return nil, err
 	}
+
 	o.setDefaults()
 	s := &Server{
 		o:           o,
@@ -99,22 +100,26 @@ func New(o Options) (*Server, error) {
 			Now:              o.Now,
 		},
 	}
+
 	origin, err := s.trustPublicOrigin()
 	if err != nil {
 		return nil, err
 	}
+
 	if o.Dex != "" {
 		if s.dex, err = newDexHost(o); err != nil {
 			return nil, err
 		}
 		o.Auth.Transport = s.dex
 	}
+
 	if s.auth, err = auth.New(o.Auth, o.Now, o.Tracing); err != nil {
 		return nil, err
 	}
 	if s.page, err = newPage(s, o.Page); err != nil {
 		return nil, err
 	}
+
 	fetch := registry.FetcherOptions{
 		AllowLoopback:  o.LoopbackRegistries,
 		Proxy:          o.FetchProxy,
@@ -122,9 +127,11 @@ func New(o Options) (*Server, error) {
 		Deny:           netguard.OnAllPorts(o.Deny),
 		Trust:          o.Trust.ReportOnly(),
 	}
+
 	if !o.NoBuiltinCatalog {
 		fetch.Builtin = o.BuiltinCharts
 	}
+
 	versions, err := addons.NewVersionCache(fetch, o.Now)
 	if err != nil {
 		return nil, err
@@ -137,6 +144,7 @@ func New(o Options) (*Server, error) {
 	s.addons.Usage = (&logs.Service{Cluster: s.cluster}).Usage
 	s.catalog.Installed = s.addons.Installed
 	s.catalog.HasDomain = o.Apps.Enabled()
+
 	s.events = sse.NewHub(sse.Options{
 		Addons:           s.addons,
 		Streams:          o.Streams,
@@ -147,6 +155,7 @@ func New(o Options) (*Server, error) {
 		Metrics:          s.metrics,
 		Now:              o.Now,
 	})
+
 	db := s.events.Observe(o.Store)
 	s.addons.Store = db
 	s.addons.ReservedClients = s.auth.Config.ReservedClients()
@@ -154,6 +163,7 @@ func New(o Options) (*Server, error) {
 	if o.Client != nil {
 		dialer.Namespace = o.Namespace
 	}
+
 	s.registration = &registration.Service{
 		Cluster:         s.cluster,
 		Store:           db,
@@ -169,6 +179,7 @@ func New(o Options) (*Server, error) {
 		Log:             o.Log,
 		Now:             o.Now,
 	}
+
 	s.people = people.New(people.Options{
 		Store:           db,
 		Auth:            s.auth.Config,
@@ -182,12 +193,14 @@ func New(o Options) (*Server, error) {
 		VouchLifetime:   o.PasswordLifetime,
 		Timing:          o.Timing,
 	})
+
 	s.auth.Resolve = s.people.ForAPI
 	if s.dex != nil {
 		s.watchDex = s.people.UseDex()
 		s.auth.CurrentGroups = s.people.CurrentGroups
 		s.dex.attempts = s.newPasswordAttempts()
 	}
+
 	s.sessions = sessions.New(sessions.Options{
 		People:   s.people,
 		Audit:    s.audit,
@@ -199,6 +212,7 @@ func New(o Options) (*Server, error) {
 		Lifetime: o.SessionLifetime,
 		Now:      o.Now,
 	})
+
 	s.passwords = passwords.New(db, s.sessions, o.PasswordLifetime)
 	s.identity = &identity.Issuer{Store: db, Apps: o.Apps, RoleClaim: s.auth.Config.RoleClaim, AdminRole: s.auth.Config.AdminRole, Now: o.Now}
 	s.openID = openid.New(db, s.sessions, s.identity, o.GenerateKey, o.Log)
@@ -222,9 +236,11 @@ func New(o Options) (*Server, error) {
 		Log:            o.Log,
 		Now:            o.Now,
 	})
+
 	if s.monitor, err = s.newMonitor(origin); err != nil {
 		return nil, err
 	}
+
 	s.addons.Problems = s.monitor.OfAddon
 	handler := s.router(s.mux(s.routes()))
 	if o.PlatformCompat {
@@ -257,19 +273,23 @@ func (s *Server) RunAndDrain(ctx context.Context, drain func()) error {
 	var group sync.WaitGroup
 	defer s.Close() // again, for the connections that were in use
 	defer group.Wait()
+
 	watching, stopWatch := context.WithCancel(context.WithoutCancel(ctx))
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // also stops the goroutines if registration fails
 	defer s.Close()
+
 	group.Go(func() {
 		defer stopWatch()
 		<-ctx.Done()
 		drain()
 	})
+
 	if s.o.Client == nil {
 		s.events.Run(ctx, nil)
 		return nil
 	}
+
 	watch := s.cluster.NewWatch(func(before, after *v1alpha1.ZaentrumAddon) {
 		s.events.AddonChanged(before, after)
 		s.openID.AddonChanged(after)
@@ -277,6 +297,7 @@ func (s *Server) RunAndDrain(ctx context.Context, drain func()) error {
 	group.Go(func() { s.events.Run(ctx, watch) })
 	group.Go(func() { watch.Run(watching) })
 	group.Go(func() { s.auth.PrefetchKeys(ctx, s.o.Timing.Intervals.IssuerKeys) })
+
 	if s.o.Apps.Enabled() {
 		group.Go(func() { s.cluster.WatchConfigMap(watching, people.MirrorName) })
 		group.Go(func() { s.cluster.WatchConfigMap(watching, openid.KeyConfigMap) })
@@ -284,9 +305,11 @@ func (s *Server) RunAndDrain(ctx context.Context, drain func()) error {
 		group.Go(func() { s.people.Run(watching) })
 		group.Go(func() { s.proxy.Preload(ctx) })
 	}
+
 	if s.dex != nil {
 		group.Go(func() { s.watchDex(watching) })
 	}
+
 	atomicInstalls := &atomicinstall.Controller{Addons: s.addons, Audit: s.audit}
 	group.Go(func() { atomicInstalls.Run(ctx, watch) })
 	updates := &autoupdate.Controller{
@@ -295,6 +318,7 @@ func (s *Server) RunAndDrain(ctx context.Context, drain func()) error {
 		Audit:    s.audit,
 		Metrics:  s.metrics,
 	}
+
 	group.Go(func() { updates.Run(ctx, watch) })
 	group.Go(func() { s.monitor.Run(ctx) })
 	return s.registration.Run(ctx, watch)

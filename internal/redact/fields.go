@@ -20,6 +20,7 @@ func (except Exception) rewrite(v reflect.Value, edit Edit) {
 	if edit = except(v.Type().Name(), v, edit); edit == nil {
 		return
 	}
+
 	switch v.Kind() {
 	case reflect.String:
 		v.SetString(edit(v.String()))

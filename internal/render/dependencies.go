@@ -28,10 +28,12 @@ func pruneDisabled(h *helmchart.Chart, values map[string]any, path string) error
 		return nil
 	}
 	instantiate(h, deps)
+
 	seen, err := coalesce(h, values, false)
 	if err != nil {
 		return err
 	}
+
 	off := map[string]bool{}
 	for _, d := range deps {
 		d.Enabled = enabled(d, seen, path)
@@ -39,10 +41,12 @@ func pruneDisabled(h *helmchart.Chart, values map[string]any, path string) error
 			off[d.Name] = true
 		}
 	}
+
 	h.Metadata.Dependencies = slices.DeleteFunc(deps, func(d *helmchart.Dependency) bool { return off[d.Name] })
 	if len(h.Metadata.Dependencies) == 0 {
 		h.Metadata.Dependencies = nil // as in Helm, nil disables imports
 	}
+
 	on := slices.DeleteFunc(slices.Clone(h.Dependencies()), func(sub *helmchart.Chart) bool { return off[sub.Name()] })
 	h.SetDependencies(on...)
 	for _, sub := range on {
@@ -120,13 +124,16 @@ func importValues(h *helmchart.Chart) error {
 			return err
 		}
 	}
+
 	if h.Metadata.Dependencies == nil {
 		return nil
 	}
+
 	all, err := coalesce(h, nil, true)
 	if err != nil {
 		return err
 	}
+
 	imported := map[string]any{}
 	for _, d := range h.Metadata.Dependencies {
 		for _, item := range d.ImportValues {
@@ -141,6 +148,7 @@ func importValues(h *helmchart.Chart) error {
 			default:
 				continue
 			}
+
 			if t, ok := lookup(all, d.Name+"."+from).(map[string]any); ok {
 				if len(t) == 0 {
 					t = map[string]any{} // Helm shares only non-empty maps with the subchart
@@ -149,6 +157,7 @@ func importValues(h *helmchart.Chart) error {
 			}
 		}
 	}
+
 	quietly(func() { h.Values = chartutil.MergeTables(layers.CloneTree(all), imported) })
 	return nil
 }

@@ -37,6 +37,7 @@ func (g *GoTemplate) parse(t *template.Template, text string) error {
 	for _, defined := range t.Templates() {
 		inherited[defined.Tree] = true
 	}
+
 	t.Option("missingkey=error").Funcs(template.FuncMap{
 		"include": func(name string, data any) (string, error) {
 			defined := t.Lookup(name)
@@ -57,9 +58,11 @@ func (g *GoTemplate) parse(t *template.Template, text string) error {
 			return g.executeNested(nested, data)
 		},
 	})
+
 	if _, err := t.Parse(text); err != nil {
 		return err
 	}
+
 	for _, defined := range t.Templates() {
 		if !inherited[defined.Tree] {
 			addNilChecks(defined.Root)

@@ -30,6 +30,7 @@ func UnpackForHelm(name string, files []chart.File) (root string, remove func(),
 		return "", nil, fault.New(fault.Internal, "helm lint: cannot create a temporary directory").WithCause(err)
 	}
 	remove = func() { _ = os.RemoveAll(dir) }
+
 	fail := func(err error) (string, func(), error) {
 		remove()
 		return "", nil, fault.New(fault.Internal, "helm lint: cannot unpack the chart").WithCause(err)
@@ -37,6 +38,7 @@ func UnpackForHelm(name string, files []chart.File) (root string, remove func(),
 	if root, err = filepath.Abs(filepath.Join(dir, filepath.Base(filepath.FromSlash(name)))); err != nil {
 		return fail(err)
 	}
+
 	// Helm 3 cannot lint templates that call Helm 4's functions.
 	needsHelm4 := slices.ContainsFunc(files, func(f chart.File) bool { return callsHelm4(f.Data) })
 	for _, f := range files {
@@ -52,6 +54,7 @@ func UnpackForHelm(name string, files []chart.File) (root string, remove func(),
 			return fail(err)
 		}
 	}
+
 	return root, remove, nil
 }
 

@@ -27,10 +27,12 @@ func normalize(o manifest.Object) (warnings Notes) {
 		}
 		return v
 	})
+
 	paths := stringMaps
 	if o.ID().Kind == "Service" {
 		paths = slices.Concat(paths, []string{"spec.selector"})
 	}
+
 	for _, path := range paths {
 		m, _ := lookup(o.Tree, path).(map[string]any)
 		for key, v := range m {
@@ -39,11 +41,13 @@ func normalize(o manifest.Object) (warnings Notes) {
 			}
 		}
 	}
+
 	pod := asMap(lookup(o.Tree, "spec.template.spec"))
 	dedupe(pod, "hostAliases", "ip", func(first, next map[string]any, _ []any) bool {
 		next["hostnames"] = slices.Concat(asList(first["hostnames"]), asList(next["hostnames"]))
 		return true
 	})
+
 	for _, c := range slices.Concat(asList(pod["initContainers"]), asList(pod["containers"])) {
 		dedupe(asMap(c), "ports", "containerPort", func(first, next map[string]any, _ []any) bool {
 			return reflect.DeepEqual(first, next)
@@ -58,6 +62,7 @@ func normalize(o manifest.Object) (warnings Notes) {
 			return true
 		})
 	}
+
 	return slices.Compact(warnings)
 }
 

@@ -42,12 +42,14 @@ func executeWithNumbers(in Input) output {
 	if in.Legacy {
 		limits = []float64{smallAsFloat, noneAsFloat, allAsFloat}
 	}
+
 	for _, limit := range limits {
 		out := output{chart: cloneChart(in.Chart.Helm()), values: layers.CloneTree(in.Values)}
 		out.err = prepareValues(out.chart, out.values)
 		if out.err != nil {
 			return out
 		}
+
 		converted := 0
 		mapScalars(out.values, func(v any) any {
 			if n, ok := v.(int64); ok && math.Abs(float64(n)) < limit {
@@ -56,9 +58,11 @@ func executeWithNumbers(in Input) output {
 			}
 			return v
 		})
+
 		if slices.Contains(tried, converted) {
 			continue // same values as an earlier attempt
 		}
+
 		tried = append(tried, converted)
 		out.files, out.err = execute(out.chart, in, out.values)
 		if limit == noneAsFloat {
@@ -68,12 +72,14 @@ func executeWithNumbers(in Input) output {
 			best = out
 			fewest = n
 		}
+
 		// The error for runaway includes holds hundreds of megabytes, so a retry would hit the memory limit.
 		isRunaway := out.err != nil && strings.Contains(out.err.Error(), "nested reference name")
 		if fewest == 0 || isRunaway {
 			break
 		}
 	}
+
 	return best
 }
 

@@ -115,10 +115,12 @@ func (t *Tape) function(name, site string) any {
 	if name == "keys" {
 		return sortedKeys // a random order would assign the calls in a loop to other fields on each render
 	}
+
 	original := reflect.ValueOf(sprigFunctions()[name])
 	if len(t.Calls) >= maxCalls {
 		return original.Interface()
 	}
+
 	return reflect.MakeFunc(original.Type(), func(args []reflect.Value) []reflect.Value {
 		call := Call{ID: t.nextID(site), Function: name}
 		if slices.Contains(derivingFunctions, name) {
@@ -127,12 +129,14 @@ func (t *Tape) function(name, site string) any {
 		if call.HashesPassword() {
 			call.Password = args[len(args)-1].String()
 		}
+
 		results := t.replay(call, original.Type())
 		if results == nil {
 			results = t.draw(call, args)
 		}
 		call.Result = encodeResult(results[0])
 		t.Calls = append(t.Calls, call)
+
 		if t.tracksLoops() {
 			t.Items[call.ID] = t.currentItems()
 		}

@@ -78,6 +78,7 @@ func (a *addons) Collect(ch chan<- prometheus.Metric) {
 	a.mu.Unlock()
 	ctx, cancel := context.WithTimeout(context.Background(), listTimeout)
 	defer cancel()
+
 	sum := &sums{phases: map[v1alpha1.Phase]int{}, rules: map[string]int{}}
 	read := false
 	for _, f := range from {
@@ -86,11 +87,13 @@ func (a *addons) Collect(ch chan<- prometheus.Metric) {
 			ch <- sample(leading, prometheus.GaugeValue, 0, f.Namespace)
 			continue
 		}
+
 		ch <- sample(leading, prometheus.GaugeValue, 1, f.Namespace)
 		list, err := f.List(ctx)
 		if err != nil { // the cache has not synced yet
 			continue
 		}
+
 		read = true
 		for i := range list {
 			phase := sum.add(&list[i])
@@ -98,6 +101,7 @@ func (a *addons) Collect(ch chan<- prometheus.Metric) {
 			collectAddonBackups(ch, &list[i])
 		}
 	}
+
 	if read {
 		sum.collect(ch)
 	}

@@ -44,6 +44,7 @@ func NewOperator(o OperatorOptions) (*Operator, error) {
 	if o.Registerer == nil {
 		o.Registerer = prometheus.NewRegistry()
 	}
+
 	t := &Operator{
 		tracing: o.Tracing,
 		addons:  &addons{},
@@ -60,11 +61,13 @@ func NewOperator(o OperatorOptions) (*Operator, error) {
 		skippedRenders: newCounter("zae_settled_looks_total", "Reconciles that skipped rendering because no input had changed."),
 		statusWrites:   newCounter("zae_status_writes_total", "Writes of an addon's status."),
 	}
+
 	for _, step := range append([]engine.Step{stepFetch}, engine.Steps...) {
 		for _, result := range []string{resultOK, resultFailed} {
 			t.steps.WithLabelValues(string(step), result)
 		}
 	}
+
 	collectors := []prometheus.Collector{t.steps, t.applied, t.pruned, t.reruns, t.drifts, t.saved, t.skippedRenders, t.statusWrites, t.addons}
 	if o.Chart != nil {
 		collectors = append(collectors, chartStats{o.Chart})
@@ -72,6 +75,7 @@ func NewOperator(o OperatorOptions) (*Operator, error) {
 	if o.Worker != nil {
 		collectors = append(collectors, workerStats{o.Worker})
 	}
+
 	for _, c := range collectors {
 		if err := o.Registerer.Register(c); err != nil {
 			return nil, err

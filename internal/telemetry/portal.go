@@ -61,6 +61,7 @@ func NewPortal() *Portal {
 		proxied:    newCounterVec("zae_portal_proxied_total", "Requests proxied to apps, by route and result.", "route", "result"),
 		proxying:   newGaugeVec("zae_portal_proxying", "Proxied requests in flight, including streams and WebSockets, by route.", "route"),
 	}
+
 	p.registering = prometheus.NewGauge(prometheus.GaugeOpts{
 		Name: "zae_portal_registering",
 		Help: "1 if this replica is the leader for addon registration, otherwise 0.",
@@ -68,9 +69,11 @@ func NewPortal() *Portal {
 	registry.MustRegister(p.registering, p.requests, p.seconds, p.registrations, p.streams, p.streamEnds, p.proxied, p.proxying)
 	p.updates, p.problems = newUpdateMetrics(registry), newProblemMetrics(registry)
 	registry.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
+
 	for _, result := range []string{RegistrationNew, RegistrationUnchanged, RegistrationFailed} {
 		p.registrations.WithLabelValues(result)
 	}
+
 	for _, reason := range []string{StreamEnded, StreamGone, StreamExpired, StreamSlow} {
 		p.streamEnds.WithLabelValues(reason)
 	}

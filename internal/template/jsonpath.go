@@ -29,14 +29,17 @@ func parsePath(text string) (*fieldPath, error) {
 	if p.text == "." {
 		p.text = "$"
 	}
+
 	parsed, err := jsonpath.Parse("", "{"+p.text+"}")
 	if err != nil || p.text == "" || len(parsed.Root.Nodes) != 1 {
 		return nil, invalid
 	}
+
 	steps, ok := parsed.Root.Nodes[0].(*jsonpath.ListNode)
 	if !ok {
 		return nil, invalid
 	}
+
 	for _, step := range steps.Nodes {
 		switch n := step.(type) {
 		case *jsonpath.FieldNode:
@@ -50,6 +53,7 @@ func parsePath(text string) (*fieldPath, error) {
 			return nil, invalid
 		}
 	}
+
 	return p, p.compiled.Parse("{" + p.text + "}")
 }
 

@@ -22,6 +22,7 @@ func prepare(set manifest.Set, src Source, namespace string, params *Parameters)
 		}
 		maps.Copy(scopes, definedKinds(o))
 	}
+
 	seen := make(map[manifest.ID]bool, len(set))
 	for _, o := range set {
 		gvk := o.ID().GVK()
@@ -31,12 +32,14 @@ func prepare(set manifest.Set, src Source, namespace string, params *Parameters)
 				return fmt.Errorf("%s: %w", o.ID(), err)
 			}
 		}
+
 		setNamespace(o, scopes[gvk], namespace)
 		id := o.QualifiedID().Unversioned()
 		if seen[id] {
 			return fmt.Errorf("%s is rendered more than once", id)
 		}
 		seen[id] = true
+
 		if _, err := Orphaned(o.Unstructured().GetAnnotations()); err != nil {
 			return fmt.Errorf("%s: %w", id, err)
 		}
@@ -47,6 +50,7 @@ func prepare(set manifest.Set, src Source, namespace string, params *Parameters)
 			params.markSensitive(o)
 		}
 	}
+
 	slices.SortStableFunc(set, func(a, b manifest.Object) int { return Stage(a.ID()) - Stage(b.ID()) })
 	return checkIsolation(set)
 }

@@ -24,6 +24,7 @@ func Outputs(defs []templates.Output, live manifest.Set, params *Parameters) (ou
 	if len(defs) == 0 {
 		return nil, 0, nil
 	}
+
 	live = slices.Clone(live)
 	slices.SortFunc(live, func(a, b manifest.Object) int { return manifest.CompareIDs(a.QualifiedID(), b.QualifiedID()) })
 	outputs = map[string]map[string]string{}
@@ -32,6 +33,7 @@ func Outputs(defs []templates.Output, live manifest.Set, params *Parameters) (ou
 		if err != nil {
 			return nil, 0, err
 		}
+
 		kind := schema.FromAPIVersionAndKind(def.APIVersion, def.Kind).GroupKind()
 		byObject, budget := map[string]string{}, maxOutputs/len(defs)
 		for _, o := range live {
@@ -39,19 +41,24 @@ func Outputs(defs []templates.Output, live manifest.Set, params *Parameters) (ou
 			if id.GVK().GroupKind() != kind {
 				continue
 			}
+
 			found, _ := path.find(o.Tree) // an unexpected type in a live object must not fail the instance
 			if len(found) == 0 {
 				continue
 			}
+
 			text := outputText(found, params)
 			if budget -= len(id.Key()) + len(text); budget < 0 {
 				omitted++
 				continue
 			}
+
 			byObject[id.Key()] = text
 		}
+
 		outputs[def.Name] = byObject
 	}
+
 	return outputs, omitted, nil
 }
 

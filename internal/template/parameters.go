@@ -77,6 +77,7 @@ func mergeParameters(t *templates.Template, instance *templates.TemplateInstance
 	for _, d := range t.Spec.Parameters {
 		names = append(names, d.Name)
 	}
+
 	overrides := map[string]templates.Parameter{}
 	for _, p := range instance.Spec.Parameters {
 		if !slices.Contains(names, p.Name) {
@@ -90,6 +91,7 @@ func mergeParameters(t *templates.Template, instance *templates.TemplateInstance
 		}
 		overrides[p.Name] = p
 	}
+
 	var merged []templates.Parameter
 	var missing []string
 	for _, d := range t.Spec.Parameters {
@@ -102,6 +104,7 @@ func mergeParameters(t *templates.Template, instance *templates.TemplateInstance
 		}
 		merged = append(merged, p)
 	}
+
 	if len(missing) > 0 {
 		return nil, fmt.Errorf("required parameters are not set: %s", strings.Join(missing, ", "))
 	}

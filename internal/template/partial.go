@@ -116,6 +116,7 @@ func (f FieldOwner) Merge(live, want manifest.Object, o MergeOptions) (Merged, e
 	if marks[key] != nil {
 		want = withIgnored(want, live, o.Ignored)
 	}
+
 	before, rivals := f.records(out)
 	rendered := want.Unstructured().GetAnnotations()
 	orphan, _ := Orphaned(rendered) // validated by the renderer
@@ -127,6 +128,7 @@ func (f FieldOwner) Merge(live, want manifest.Object, o MergeOptions) (Merged, e
 		Orphan:      orphan,
 		FormerOwner: before.FormerOwner || marks[templates.AnnotationOwner] == string(f),
 	}
+
 	m := merger{
 		MergeOptions: o,
 		id:           live.QualifiedID(),
@@ -135,6 +137,7 @@ func (f FieldOwner) Merge(live, want manifest.Object, o MergeOptions) (Merged, e
 		rivals:       rivals,
 		overwrite:    after.FormerOwner || marks[templates.AnnotationAdopt] == string(f) || rendered[templates.AnnotationOverwrite] == "true",
 	}
+
 	if m.merge("", nil, out.Tree, fieldsOf(want)); m.err != nil {
 		return Merged{}, fmt.Errorf("%s: %w", m.id, m.err)
 	}
@@ -142,12 +145,14 @@ func (f FieldOwner) Merge(live, want manifest.Object, o MergeOptions) (Merged, e
 		m.conflict.ID, m.conflict.Instance = m.id, f
 		return Merged{}, &m.conflict
 	}
+
 	maps.DeleteFunc(before.Paths, func(path string, _ claim) bool { return after.claims(path) })
 	if o.KeepObsolete {
 		maps.Copy(after.Paths, before.Paths)
 		maps.Copy(after.Keys, before.Keys)
 		clear(before.Paths)
 	}
+
 	removes := before.removeAdded(out, rivals)
 	text, err := json.Marshal(after)
 	object.Child(out.Tree, "metadata", "labels")[key] = "true"

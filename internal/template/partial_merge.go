@@ -105,12 +105,14 @@ func (m *merger) mergeList(path string, fields []string, live, want []any) []any
 	if len(want) == 0 {
 		return live
 	}
+
 	keys := m.listKeys(path, fields, live)
 	positions := map[string][]int{}
 	for i, item := range live {
 		at := m.after.itemPath(path, item)
 		positions[at] = append(positions[at], i)
 	}
+
 	var added []int // the positions of the instance's own items, in rendered order
 	for _, item := range want {
 		for key, fallback := range keys {
@@ -120,6 +122,7 @@ func (m *merger) mergeList(path string, fields []string, live, want []any) []any
 				}
 			}
 		}
+
 		item = m.asStored(m.after.itemPath(path, item), item)
 		at := m.after.itemPath(path, item)
 		keyed, found := !strings.HasPrefix(at[len(path):], "[#"), positions[at]
@@ -129,6 +132,7 @@ func (m *merger) mergeList(path string, fields []string, live, want []any) []any
 		if m.after.claims(at) {
 			continue
 		}
+
 		origin := m.origin(at, false)
 		if len(found) == 0 {
 			if !keyed {
@@ -136,6 +140,7 @@ func (m *merger) mergeList(path string, fields []string, live, want []any) []any
 			}
 			origin, found, live = originAdded, []int{len(live)}, append(live, nil)
 		}
+
 		i := found[len(found)-1]
 		if keyed {
 			item = m.merge(at, fields, live[i], item)
@@ -144,6 +149,7 @@ func (m *merger) mergeList(path string, fields []string, live, want []any) []any
 			added = append(added, i)
 		}
 	}
+
 	// Order can matter, so the instance's items take their positions in rendered order. Other items do not move.
 	ordered := slices.Clone(live)
 	for n, position := range slices.Sorted(slices.Values(added)) {

@@ -207,14 +207,17 @@ func compareDraws(first, second worker.TemplateResult, ignored ignore.Fields, in
 			fields.keys = randomKeysOf(tree, other)
 			fields.Recreate = refusesEmptyKeys(tree)
 		}
+
 		random[id] = fields
 	}
+
 	keys := random.allKeys()
 	hashes := classifyKeys(keys, pairCalls(first.Draws, second.Draws))
 	redrawn := substitution{}
 	for _, key := range keys {
 		redrawn.addCopyable(key.rendered, key.redrawn)
 	}
+
 	replacer := redrawn.replacer()
 	for id, o := range random {
 		o.hashes = hashes
@@ -222,6 +225,7 @@ func compareDraws(first, second worker.TemplateResult, ignored ignore.Fields, in
 		o.findOtherFields(trees[id.Unversioned()], others[id.Unversioned()], replacer)
 		random[id] = o
 	}
+
 	maps.DeleteFunc(random, func(_ manifest.ID, o RandomObject) bool { return !o.isListed() })
 	random.numberGroups()
 	return random

@@ -52,21 +52,25 @@ func (r Random) Resolve(instance string, live map[manifest.ID]manifest.Object) *
 			})
 		}
 	}
+
 	// Short parts come first, so that a URL with the wrong password is not copied.
 	for _, part := range slices.Backward(slices.SortedFunc(maps.Keys(k.holders), longestFirst)) {
 		k.compareCopies(part)
 	}
+
 	for _, key := range k.all {
 		key.desired = key.live
 		if key.live == "" && !key.isHash {
 			key.desired = k.newCopy(key)
 		}
 	}
+
 	for _, key := range k.all {
 		if key.isHash {
 			key.desired = r[key.secret].hashes.update(key.rendered, key.live, k.nearest(key.secret)...)
 		}
 	}
+
 	k.buildViews()
 	return k
 }

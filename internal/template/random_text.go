@@ -84,6 +84,7 @@ func (t randomText) extract(part, live string) string {
 	if part == t.rendered {
 		return live
 	}
+
 	before, after, found := strings.Cut(t.rendered, part)
 	if !found {
 		return ""
@@ -91,19 +92,23 @@ func (t randomText) extract(part, live string) string {
 	if strings.Contains(live, part) {
 		return part
 	}
+
 	anyOfLength := func(text string) string { return fmt.Sprintf(".{%d}", utf8.RuneCountInString(text)) }
 	start := regexp.QuoteMeta(before[strings.LastIndex(before, "\n")+1:])
 	for _, other := range t.parts {
 		start = strings.ReplaceAll(start, regexp.QuoteMeta(other), anyOfLength(other))
 	}
+
 	end := "$"
 	if next, size := utf8.DecodeRuneInString(after); size > 0 {
 		end = regexp.QuoteMeta(string(next))
 	}
+
 	pattern, err := regexp.Compile("(?m)^" + start + "(" + anyOfLength(part) + ")" + end)
 	if err != nil { // the text is binary, or the part is very long
 		return ""
 	}
+
 	matches := pattern.FindAllStringSubmatch(live, 2)
 	if len(matches) != 1 || len(pattern.FindAllString(t.rendered, 2)) != 1 {
 		return ""

@@ -52,6 +52,7 @@ func RBAC(input manifest.Set, results []Result) (_ manifest.Set, warnings []stri
 			}
 		}
 	}
+
 	rendering := map[string]bool{} // by Template
 	for _, r := range results {
 		name := r.Instance.TemplateKey().String()
@@ -63,11 +64,13 @@ func RBAC(input manifest.Set, results []Result) (_ manifest.Set, warnings []stri
 			p.addObject(o, r.Instance.Namespace)
 		}
 	}
+
 	for name, renders := range rendering {
 		if !renders {
 			p.warnings.Insert("Template " + name + " renders nothing with this input, so the role does not cover its objects")
 		}
 	}
+
 	root := results[0].Instance
 	return p.objects(FieldManager+"-for-"+root.Name, root.Namespace), sets.List(p.warnings)
 }
@@ -144,6 +147,7 @@ func (p permissions) addObject(o manifest.Object, namespace string) {
 	default:
 		p.add(kind, "", "", ownVerbs...)
 	}
+
 	if isRole(id) { // the names of rendered roles can vary by tenant
 		p.add(id.GVK(), "", "", "escalate")
 		p.warnings.Insert("the role allows writing a " + id.Kind + " with any permissions; to limit that, replace escalate and bind with those permissions")
@@ -151,6 +155,7 @@ func (p permissions) addObject(o manifest.Object, namespace string) {
 	if !IsBinding(id) {
 		return
 	}
+
 	if ref := object.Map(p.roleRefs[id.Unversioned()]); ref == nil {
 		p.warnings.Insert("changing " + id.String() + " also needs permission to bind its role; add the binding to the input, or render its roleRef")
 	} else {
@@ -174,16 +179,20 @@ func (p permissions) objects(name, controllerNamespace string) (out manifest.Set
 		if all := (grant{group: g.group, resource: g.resource}); g != all && p.verbs[all].IsSuperset(p.verbs[g]) {
 			continue
 		}
+
 		rule := map[string]any{"apiGroups": []any{g.group}, "resources": []any{g.resource}}
 		var verbs []any
 		for _, verb := range sets.List(p.verbs[g]) {
 			verbs = append(verbs, verb)
 		}
+
 		if rule["verbs"] = verbs; g.name != "" {
 			rule["resourceNames"] = []any{g.name}
 		}
+
 		rules[g.namespace] = append(rules[g.namespace], rule)
 	}
+
 	add := func(kind string, metadata, fields map[string]any) {
 		fields["apiVersion"], fields["kind"], fields["metadata"] = rbacv1.SchemeGroupVersion.String(), kind, metadata
 		out = append(out, manifest.Object{Tree: fields})
@@ -199,5 +208,6 @@ func (p permissions) objects(name, controllerNamespace string) (out manifest.Set
 			"subjects": []any{map[string]any{"kind": "ServiceAccount", "name": FieldManager, "namespace": controllerNamespace}},
 		})
 	}
+
 	return out
 }

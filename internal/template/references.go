@@ -95,6 +95,7 @@ func (r resolver) field(ctx context.Context, ref *templates.ObjectFieldRef) (any
 	if err != nil {
 		return nil, err
 	}
+
 	id := manifest.ID{APIVersion: ref.APIVersion, Kind: ref.Kind, Name: ref.Name}
 	switch namespaced, err := r.src.Namespaced(id.GVK()); {
 	case err != nil:
@@ -104,6 +105,7 @@ func (r resolver) field(ctx context.Context, ref *templates.ObjectFieldRef) (any
 	case ref.NamespaceSelector != nil || ref.Namespace != "":
 		return nil, fmt.Errorf("%s is cluster-scoped; remove namespace and namespaceSelector", ref.Kind)
 	}
+
 	var tree map[string]any
 	subject := id.String()
 	if ref.Name == "" {
@@ -115,9 +117,11 @@ func (r resolver) field(ctx context.Context, ref *templates.ObjectFieldRef) (any
 	if err != nil {
 		return nil, err
 	}
+
 	if id.GVK() == secretKind {
 		r.params.addSecretData(tree)
 	}
+
 	v, err := path.value(tree)
 	if err != nil {
 		return nil, fmt.Errorf("field %s of %s %w", ref.JSONPath, subject, err)
@@ -145,14 +149,17 @@ func (r resolver) list(ctx context.Context, gvk schema.GroupVersionKind, ref *te
 	if err != nil {
 		return nil, err
 	}
+
 	byField, err := parseFieldSelector(gvk, ref.FieldSelector)
 	if err != nil {
 		return nil, err
 	}
+
 	namespaces, err := r.namespaces(ctx, ref)
 	if err != nil {
 		return nil, err
 	}
+
 	var all []*unstructured.Unstructured
 	for _, namespace := range namespaces {
 		found, err := r.selected(ctx, gvk, namespace, selector)
@@ -161,13 +168,16 @@ func (r resolver) list(ctx context.Context, gvk schema.GroupVersionKind, ref *te
 		}
 		all = append(all, found...)
 	}
+
 	if all, err = byField.filter(all); err != nil {
 		return nil, err
 	}
+
 	byKey := make(map[string]any, len(all))
 	for _, u := range all {
 		byKey[u.GetNamespace()+"\x00"+u.GetName()] = withoutManagedFields(u.Object)
 	}
+
 	items := make([]any, 0, len(all))
 	for _, key := range slices.Sorted(maps.Keys(byKey)) {
 		items = append(items, byKey[key])

@@ -231,6 +231,7 @@ func (f Family) teardownData(instance *templates.TemplateInstance, depth int) (m
 	if err != nil {
 		return nil, err
 	}
+
 	// An invalid policy blocks only that instance's teardown, and may yet be corrected to Delete.
 	var valid, invalid manifest.Set
 	for _, o := range DataIn(owned) {
@@ -240,6 +241,7 @@ func (f Family) teardownData(instance *templates.TemplateInstance, depth int) (m
 			valid = append(valid, o)
 		}
 	}
+
 	removal, err := f.Classify(instance, owned, valid)
 	if err != nil {
 		return nil, err
@@ -255,6 +257,7 @@ func (f Family) teardownData(instance *templates.TemplateInstance, depth int) (m
 		}
 		removal.Deletes = append(removal.Deletes, data...)
 	}
+
 	return removal.Deletes, nil
 }
 

@@ -100,6 +100,7 @@ func (r Renderer) execute(ctx context.Context, spec templates.TemplateSpec, inst
 		MaxObjects: cmp.Or(r.Limits.Objects, DefaultLimits.Objects),
 		MaxOutput:  int(cmp.Or(r.Limits.OutputBytes, DefaultLimits.OutputBytes)),
 	}
+
 	var archive *chart.Archive
 	if h := spec.Helm; h != nil {
 		repo := h.Chart.Repository
@@ -109,6 +110,7 @@ func (r Renderer) execute(ctx context.Context, spec templates.TemplateSpec, inst
 		}
 		job.Text, job.ReleaseName = h.ValuesTemplate, cmp.Or(h.ReleaseName, instance.Name)
 	}
+
 	result, err := r.Workers.RenderTemplate(ctx, archive, job)
 	var overrun *worker.Overrun
 	switch {
@@ -118,6 +120,7 @@ func (r Renderer) execute(ctx context.Context, spec templates.TemplateSpec, inst
 	case err != nil && !job.Verbatim && fault.CodeOf(err) == fault.Invalid:
 		return worker.TemplateResult{}, fault.New(fault.Invalid, "%s (%s; see zae template render)", params.Redact(err.Error()), ErrHidden).WithCause(ErrHidden)
 	}
+
 	return result, err
 }
 

@@ -68,6 +68,7 @@ func (s *Schemas) listKeys(kind schema.GroupVersionKind, fields []string) (map[s
 	if value == nil {
 		return nil, nil
 	}
+
 	types := value.Schema()
 	var keys []string
 	atom, _ := types.Resolve(value.TypeRef())
@@ -80,6 +81,7 @@ func (s *Schemas) listKeys(kind schema.GroupVersionKind, fields []string) (map[s
 		}
 		return smd.StructField{Type: atom.Map.ElementType}
 	}
+
 	for _, name := range fields {
 		keys = nil
 		if atom, _ = types.Resolve(field(name).Type); atom.List != nil && atom.Map == nil {
@@ -87,6 +89,7 @@ func (s *Schemas) listKeys(kind schema.GroupVersionKind, fields []string) (map[s
 			atom, _ = types.Resolve(atom.List.ElementType)
 		}
 	}
+
 	defaults := map[string]any{}
 	for _, key := range keys {
 		if defaults[key] = field(key).Default; defaults[key] == "" || defaults[key] == 0 { // the zero value of a required field

@@ -72,6 +72,7 @@ func (r Renderer) RenderTree(ctx context.Context, s *Snapshot, in Resources, rec
 	for _, instance := range Roots(in.Instances) {
 		level = append(level, Result{Instance: instance})
 	}
+
 	owners := map[manifest.ID]string{}
 	for len(level) > 0 {
 		var group errgroup.Group
@@ -82,9 +83,11 @@ func (r Renderer) RenderTree(ctx context.Context, s *Snapshot, in Resources, rec
 				return ctx.Err()
 			})
 		}
+
 		if err := group.Wait(); err != nil {
 			return nil, err
 		}
+
 		var next []Result
 		for _, result := range level {
 			if err := recordOwner(owners, result); err != nil {
@@ -95,9 +98,11 @@ func (r Renderer) RenderTree(ctx context.Context, s *Snapshot, in Resources, rec
 				next = append(next, Result{Instance: child, Ancestors: result.Path()})
 			}
 		}
+
 		if !recursive || len(next) == 0 {
 			break
 		}
+
 		for _, result := range all[len(all)-len(level):] {
 			maps.Copy(in.Templates, result.Nested.Templates)
 			for _, o := range result.Objects {
@@ -106,8 +111,10 @@ func (r Renderer) RenderTree(ctx context.Context, s *Snapshot, in Resources, rec
 				}
 			}
 		}
+
 		level = next
 	}
+
 	return all, nil
 }
 

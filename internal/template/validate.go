@@ -28,6 +28,7 @@ func validateSpec(spec templates.TemplateSpec) error {
 	if !slices.Contains([]templates.SyncMode{"", templates.SyncRevert, templates.SyncStrict, templates.SyncOnce}, spec.Sync) {
 		return fmt.Errorf("sync must be revert, strict or once, got %q", spec.Sync)
 	}
+
 	if h := spec.Helm; h != nil {
 		if r := h.Chart.Repository; r.URL == "" || r.Name == "" || r.Version == "" {
 			return errors.New("helm.chart.repository needs url, name and version")
@@ -36,9 +37,11 @@ func validateSpec(spec templates.TemplateSpec) error {
 			return fmt.Errorf("helm.version must be v3 or v4, got %q; the chart version belongs in helm.chart.repository", h.Version)
 		}
 	}
+
 	if _, err := ignore.Parse(spec.IgnoreFields); err != nil {
 		return fmt.Errorf("ignoreFields: %w", err)
 	}
+
 	seen := map[string]bool{}
 	for _, p := range spec.Parameters {
 		if len(validation.IsConfigMapKey(p.Name)) > 0 || seen[p.Name] {
@@ -46,6 +49,7 @@ func validateSpec(spec templates.TemplateSpec) error {
 		}
 		seen[p.Name] = true
 	}
+
 	clear(seen)
 	for _, o := range spec.Outputs {
 		if _, err := outputPath(o); err != nil {
@@ -56,6 +60,7 @@ func validateSpec(spec templates.TemplateSpec) error {
 		}
 		seen[o.Name] = true
 	}
+
 	return nil
 }
 

@@ -119,6 +119,7 @@ func normalize(v any, at []string) (any, error) {
 	if len(at) > maxDepth {
 		return nil, fault.New(fault.Invalid, "values are nested deeper than %d levels", maxDepth)
 	}
+
 	switch v := v.(type) {
 	case nil, string, bool, int64:
 		return v, nil

@@ -30,23 +30,28 @@ func Platform(z *v1alpha1.Zaentrum) (map[string]any, error) {
 	if z.SpecError != "" {
 		return nil, platformError(z, z.SpecError, "correct the Zaentrum resource")
 	}
+
 	hostname := cmp.Or(z.Spec.Hostname, DefaultHostname)
 	issuer, err := issuer(z, hostname)
 	if err != nil {
 		return nil, err
 	}
+
 	events, err := events(z)
 	if err != nil {
 		return nil, err
 	}
+
 	proxy, err := vpnProxy(z)
 	if err != nil {
 		return nil, err
 	}
+
 	pullSecrets := make([]any, len(z.Spec.ImagePullSecrets))
 	for i, name := range z.Spec.ImagePullSecrets {
 		pullSecrets[i] = name
 	}
+
 	return map[string]any{
 		"namespace":         z.Namespace,
 		"hostname":          hostname,

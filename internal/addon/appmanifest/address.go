@@ -38,6 +38,7 @@ func ParseAddress(raw, namespace string) (Address, error) {
 	case strings.ContainsFunc(raw, func(r rune) bool { return r <= ' ' || r >= 0x7f || r == '\\' }):
 		return invalid("contains an invalid character")
 	}
+
 	u, err := url.Parse(raw)
 	switch {
 	case err != nil:
@@ -49,6 +50,7 @@ func ParseAddress(raw, namespace string) (Address, error) {
 	case u.Path != "" && u.Path != "/" || u.RawQuery != "" || u.ForceQuery || strings.Contains(raw, "#"):
 		return invalid("must not have a path, query or fragment")
 	}
+
 	a := Address{Port: 80}
 	if port := u.Port(); port != "" || strings.HasSuffix(u.Host, ":") {
 		n, err := strconv.Atoi(port)
@@ -57,6 +59,7 @@ func ParseAddress(raw, namespace string) (Address, error) {
 		}
 		a.Port = n
 	}
+
 	labels := strings.Split(strings.ToLower(u.Hostname()), ".")
 	a.Service = labels[0]
 	switch domain := strings.Join(labels[min(2, len(labels)):], "."); {
@@ -66,6 +69,7 @@ func ParseAddress(raw, namespace string) (Address, error) {
 	default:
 		return invalid("the host must be the name of a Service, not an IP address or a name outside the cluster")
 	}
+
 	// Service names start with a letter, which rules out every numeric IP notation.
 	if !IsServiceName(a.Service) || a.Namespace != "" && !IsLabel(a.Namespace) || strings.Contains(u.Host, "[") {
 		return invalid("the host must be the name of a Service, not an IP address")
@@ -76,6 +80,7 @@ func ParseAddress(raw, namespace string) (Address, error) {
 	if a.Namespace == "default" && a.Service == "kubernetes" || strings.HasPrefix(a.Namespace, "kube-") {
 		return invalid("Kubernetes system Services cannot be addons")
 	}
+
 	if a.Namespace == namespace {
 		a.Namespace = ""
 	}

@@ -203,25 +203,31 @@ func (m *Manifest) stripControlChars() {
 		names = append(names, &c.Name, &c.Role)
 		prose = append(prose, &c.Summary)
 	}
+
 	for i := range m.Checks {
 		names = append(names, &m.Checks[i].Name)
 	}
+
 	for i := range m.Topics {
 		names = append(names, &m.Topics[i])
 	}
+
 	if s := m.UI.Space; s != nil {
 		prose = append(prose, &s.Title)
 	}
+
 	for i := range m.UI.Tiles {
 		t := &m.UI.Tiles[i]
 		names = append(names, &t.Icon)
 		prose = append(prose, &t.Title, &t.Description)
 	}
+
 	for i := range m.UI.Slots {
 		s := &m.UI.Slots[i]
 		names = append(names, &s.Slot, &s.Kind, &s.Icon)
 		prose = append(prose, &s.Label)
 	}
+
 	for i := range m.Components {
 		c := &m.Components[i]
 		prose = append(prose, &c.Summary)
@@ -229,15 +235,18 @@ func (m *Manifest) stripControlChars() {
 			names = append(names, &c.Topics[j])
 		}
 	}
+
 	if m.Setup != nil {
 		for i := range m.Setup.Sections {
 			s := &m.Setup.Sections[i]
 			prose = append(prose, &s.Title, &s.Description)
 		}
 	}
+
 	for _, name := range names {
 		*name = display.Remove(*name, display.IsControl)
 	}
+
 	for _, text := range prose {
 		*text = display.OneLine(display.Printable(*text))
 	}

@@ -77,6 +77,7 @@ func (m *Manifest) Rows(p Place) Rows {
 		Description: m.UI.App.Description,
 		Icon:        m.UI.App.Icon,
 	}
+
 	var space Space
 	switch {
 	case p.Space != nil:
@@ -84,6 +85,7 @@ func (m *Manifest) Rows(p Place) Rows {
 	case m.UI.Space != nil:
 		space = *m.UI.Space
 	}
+
 	rows := Rows{App: app, Components: m.ComponentsOrDefault(p.Workload)}
 	for _, t := range m.UI.Tiles {
 		rows.Tiles = append(rows.Tiles, TileRow{
@@ -97,6 +99,7 @@ func (m *Manifest) Rows(p Place) Rows {
 			Ord:         t.Ord,
 		})
 	}
+
 	if m.UI.Console && len(m.UI.Tiles) == 0 {
 		rows.Tiles = []TileRow{{
 			Key:         "addon." + m.Service,
@@ -108,6 +111,7 @@ func (m *Manifest) Rows(p Place) Rows {
 			Space:       space,
 		}}
 	}
+
 	for _, s := range m.UI.Slots {
 		rows.Slots = append(rows.Slots, SlotRow{
 			Key:   m.Service + "." + s.Key,
@@ -120,6 +124,7 @@ func (m *Manifest) Rows(p Place) Rows {
 			Ord:   s.Ord,
 		})
 	}
+
 	return rows
 }
 

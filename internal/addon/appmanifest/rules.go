@@ -204,6 +204,7 @@ func PathProblem(path string) string {
 	if len(path) > maxPath {
 		return fmt.Sprintf("is longer than %d bytes", maxPath)
 	}
+
 	for range maxEscapes {
 		switch {
 		case strings.Contains(path, "//"):
@@ -217,6 +218,7 @@ func PathProblem(path string) string {
 		case !utf8.ValidString(path) || strings.ContainsFunc(path, display.IsControl):
 			return "must not contain control characters"
 		}
+
 		decoded, err := url.PathUnescape(path)
 		if err != nil {
 			return "has an invalid percent escape"
@@ -226,6 +228,7 @@ func PathProblem(path string) string {
 		}
 		path = decoded
 	}
+
 	return "has too many levels of percent-encoding"
 }
 

@@ -91,11 +91,13 @@ func restoredSources(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) 
 			notes = append(notes, text)
 		}
 	}
+
 	for _, entry := range revision.ValuesFrom {
 		what := SourceName(entry)
 		if entry.IsSecretInput() {
 			what = "the revision's Secret for " + entry.TargetPath
 		}
+
 		state := SourceState(a, revision, entry)
 		if state == v1alpha1.SourceChanged {
 			note(what + " was modified after the revision was deployed; using its current content")
@@ -104,6 +106,7 @@ func restoredSources(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) 
 			from = append(from, entry)
 			continue
 		}
+
 		replaced := false
 		for _, current := range a.Spec.ValuesFrom {
 			if current.TargetPath == entry.TargetPath && !slices.Contains(revision.ValuesFrom, current) {
@@ -113,6 +116,7 @@ func restoredSources(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) 
 				}
 			}
 		}
+
 		switch {
 		case replaced && entry.TargetPath == "":
 			note(what + " no longer exists; keeping the current values documents")
@@ -124,6 +128,7 @@ func restoredSources(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) 
 			note(what + " no longer exists; its values are not restored")
 		}
 	}
+
 	return from, notes
 }
 

@@ -37,6 +37,7 @@ func newAllowList(c *comparer) *allowList {
 			l.dataKeys[key] = true
 		}
 	}
+
 	for _, o := range c.after.Objects {
 		for field, value := range values.All(o.Tree) {
 			if path, _ := value.(string); field == "fieldPath" { // such as metadata.labels['version']
@@ -46,6 +47,7 @@ func newAllowList(c *comparer) *allowList {
 			if field != "selector" && field != "labelSelector" {
 				continue
 			}
+
 			for key, item := range values.All(value) {
 				if text, _ := item.(string); key == "key" { // in matchExpressions
 					key = text
@@ -54,6 +56,7 @@ func newAllowList(c *comparer) *allowList {
 			}
 		}
 	}
+
 	return l
 }
 

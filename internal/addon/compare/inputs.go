@@ -59,6 +59,7 @@ func (c *comparer) compareInputs(objectsHeld bool) {
 			add(InputCompatible, "description or constraints change")
 		}
 	}
+
 	known := c.before.Schema.UnknownKeys(c.after.Values)
 	for _, path := range c.after.Schema.UnknownKeys(c.after.Values) {
 		if _, isInput := all[path]; !isInput && !slices.Contains(known, path) {

@@ -228,6 +228,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	routeFacts := r.routeFacts(platform)
 	if r.Route.Isolated() {
 		apps := cmp.Or(r.Apps, route.ExampleApps(routeFacts.PortalHost, r.Namespace)) // without a domain, the plan is blocked
@@ -236,6 +237,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 			apps.AddOIDC(platform, r.Name)
 		}
 	}
+
 	archive, err := e.fetch(ctx, r)
 	if err != nil {
 		return nil, err
@@ -244,6 +246,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 		delete(platform, "signInUrl")
 		delete(platform, "signOutUrl")
 	}
+
 	c, versionWarnings, err := e.inspect(ctx, r, archive)
 	if err != nil {
 		return nil, err
@@ -253,10 +256,12 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	if refused := r.refuseShared(c, routeFacts); refused != nil {
 		return refused, nil
 	}
+
 	generated, err := e.generated(ctx, r, c.Inputs)
 	if err != nil {
 		return nil, err
 	}
+
 	result, retryable, err := e.renderStep(ctx, r, archive, generated, platform)
 	if err != nil {
 		return nil, err
@@ -274,6 +279,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 		generated:   generated,
 		unsupported: len(versionWarnings) > 0,
 	}
+
 	out.addRequest(r)
 	out.addRender(result, versionWarnings)
 	out.setRoutes(routeFacts, r)

@@ -26,6 +26,7 @@ func (c *Checked) CompareWithKept(p *v1alpha1.Plan) {
 		plan.Warn(p, fmt.Sprintf("the kept data is from another chart, %s %s", kept.ChartName, kept.Version))
 		return
 	}
+
 	p.Kept = kept
 	same, unset := compareKeptValues(kept, c.spec)
 	var inherited []string
@@ -38,6 +39,7 @@ func (c *Checked) CompareWithKept(p *v1alpha1.Plan) {
 	if len(inherited) > 0 {
 		plan.Announce(p, "starts from the kept "+strings.Join(inherited, " and "))
 	}
+
 	if chart.IsNewer(p.Chart.Version, kept.Version) {
 		plan.Announce(p, "upgrades the kept data from version "+kept.Version)
 	}

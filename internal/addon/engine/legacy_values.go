@@ -25,10 +25,12 @@ func (e *Engine) render(ctx context.Context, r Request, archive *chart.Archive, 
 			return nil, err
 		}
 	}
+
 	current, err := e.Worker.Render(ctx, archive, job)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, key := range []string{"vpn", "url"} {
 		if !forbidsKey(current.ValuesErrors, key) {
 			continue
@@ -40,15 +42,18 @@ func (e *Engine) render(ctx context.Context, r Request, archive *chart.Archive, 
 			return nil, err
 		}
 	}
+
 	if len(current.ValuesErrors) > 0 || !r.deployedWith(current.LegacyChecksum, current.Objects) {
 		return current, nil
 	}
+
 	sameMeaning := stringAt(job.Platform, "vpn", "proxy") == "" && job.Platform["issuer"] == job.LegacyPlatform["issuer"]
 	job.Platform = job.LegacyPlatform
 	legacy, err := e.Worker.Render(ctx, archive, job)
 	if err != nil {
 		return nil, err
 	}
+
 	equivalent := sameMeaning || reflect.DeepEqual(legacy.Objects, current.Objects)
 	if equivalent && len(legacy.ValuesErrors) == 0 {
 		return legacy, nil

@@ -117,6 +117,7 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 	out := &Previewed{Checked: &checked}
 	decoration := checked.Decoration(owner)
 	checked.Objects = r.withRestarts(checked.Objects, nil)
+
 	// Finished Jobs need no live lookup: they are either cached, or deleted and not to be recreated.
 	ids := without(checked.Objects, skippedJobs(checked.Objects, decoration, r.Jobs, nil)).IDs()
 	end := e.step(ctx, StepObserve)
@@ -125,6 +126,7 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 	if err != nil {
 		return nil, err
 	}
+
 	checked.Objects = r.withRestarts(checked.Objects, out.Observed.Owned)
 	out.SkippedJobs = skippedJobs(checked.Objects, decoration, r.Jobs, out.Observed.Owned)
 	foreign := len(out.Observed.Foreign)
@@ -138,13 +140,16 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 	if checked.Objects != nil {
 		checked.Warnings = slices.Concat(adoptionWarnings(r.Adopt, out.Observed), unusedKeptWarnings(out.Observed), checked.Warnings)
 	}
+
 	out.KeptClaims = checked.keepClaimSizes(out.Observed.Owned, r)
 	out.Plan = checked.Plan(out.Observed.Owned)
 	r.omitKept(out.Plan, out.Observed.Owned)
 	out.Plan.Changes.Added = withoutRefs(out.Plan.Changes.Added, out.SkippedJobs)
+
 	for _, id := range out.Observed.Adopted {
 		out.Plan.Changes.Adopted = append(out.Plan.Changes.Adopted, plan.Ref(id))
 	}
+
 	if checked.Blocked() {
 		setForeignOwners(out.Plan, out.Observed.ForeignOwners)
 		return out, nil
@@ -157,6 +162,7 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 	}
 	checked.Findings = append(checked.Findings, conflicts...)
 	setFindings(out.Plan, &checked)
+
 	if checked.Blocked() {
 		out.Desired = nil
 		return out, nil
@@ -168,9 +174,11 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 	if err != nil {
 		return nil, err
 	}
+
 	for _, refusal := range out.Changeset.Refused {
 		plan.Add(out.Plan, refusal.String(), v1alpha1.PlanDetail{List: v1alpha1.PlanViolations, ID: v1alpha1.DetailRejected, Object: plan.Ref(refusal.ID)})
 	}
+
 	plan.AddChanges(out.Plan, changes(out.Changeset), out.Desired)
 	addRerunEffects(out.Plan, r.Jobs)
 	addAdoptionEffects(out.Plan, owner, out.Observed, out.Changeset.Changes)

@@ -54,16 +54,19 @@ func (e *Engine) renderWithKeys(ctx context.Context, r Request, archive *chart.A
 		return nil, err
 	}
 	job.Random = random.State{Record: r.Random, Live: live}
+
 	result, err := e.render(ctx, r, archive, job)
 	if err != nil {
 		return nil, err
 	}
+
 	unread := slices.DeleteFunc(slices.Clone(result.Random.New), func(f random.Field) bool { return slices.Contains(recorded, f) })
 	unrecorded, err := r.readFields(ctx, unread)
 	if err != nil {
 		return nil, err
 	}
 	maps.Copy(live, unrecorded)
+
 	hasDeployedValue := slices.ContainsFunc(result.Random.New, func(f random.Field) bool { return live[f] != "" })
 	job.Random.SameInputs = hasDeployedValue && r.hasSameInputs(archive, result)
 	if len(unrecorded) > 0 || job.Random.SameInputs {
@@ -73,6 +76,7 @@ func (e *Engine) renderWithKeys(ctx context.Context, r Request, archive *chart.A
 			return nil, err
 		}
 	}
+
 	if len(result.Random.Unkept) > 0 && r.hasSameInputs(archive, result) {
 		return result, r.holdUnkept(ctx, result)
 	}

@@ -29,10 +29,12 @@ func (e *Engine) checkTraffic(ctx context.Context, owner apply.Owner, desired ma
 	if len(changed) == 0 {
 		return nil, nil
 	}
+
 	var all []any
 	for _, o := range changed {
 		all = append(all, o.ID(), guard.Selector(o), guard.AntiAffinity(o))
 	}
+
 	text, err := json.Marshal(all)
 	if err != nil {
 		return nil, err
@@ -40,6 +42,7 @@ func (e *Engine) checkTraffic(ctx context.Context, owner apply.Owner, desired ma
 	if reuse.results && e.Cluster.Checked(owner.UID, text) {
 		return nil, nil
 	}
+
 	near, err := e.neighbors(ctx, owner, obs.Owned, reuse.listsSince)
 	if err != nil {
 		return nil, err
@@ -48,6 +51,7 @@ func (e *Engine) checkTraffic(ctx context.Context, owner apply.Owner, desired ma
 		e.Cluster.MarkChecked(owner.UID, text)
 		return nil, nil
 	}
+
 	// Findings need a stable order. Sorting costs more than checking, so sort only if there are findings.
 	for _, list := range [][]guard.Neighbor{near.Services, near.Workloads} {
 		slices.SortFunc(list, func(a, b guard.Neighbor) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Kind, b.Kind)) })
@@ -63,15 +67,18 @@ func (e *Engine) neighbors(ctx context.Context, owner apply.Owner, live manifest
 	if err != nil {
 		return near, err
 	}
+
 	others, err := e.Cluster.ForeignObjects(ctx, owner, since, trafficKinds...)
 	if err != nil {
 		return near, err
 	}
+
 	own := idSet(live)
 	missingOwners := map[manifest.ID]bool{}
 	for _, p := range pods {
 		missingOwners[p.Owner] = true
 	}
+
 	for _, o := range others {
 		if own[o.ID] { // about to be adopted
 			continue
@@ -85,6 +92,7 @@ func (e *Engine) neighbors(ctx context.Context, owner apply.Owner, live manifest
 			near.Workloads = append(near.Workloads, o.Neighbor)
 		}
 	}
+
 	for _, p := range pods {
 		isGarbage := missingOwners[p.Owner] && awaitsCollection(p)
 		if own[p.Owner] || isGarbage {
@@ -97,6 +105,7 @@ func (e *Engine) neighbors(ctx context.Context, owner apply.Owner, live manifest
 		}
 		near.Workloads = append(near.Workloads, n)
 	}
+
 	return near, nil
 }
 

@@ -85,6 +85,7 @@ func differenceEntry(p *v1alpha1.Plan, d v1alpha1.Difference) Entry {
 		}
 		return Entry{Effect: e, Place: place, ID: d.ID}
 	}
+
 	if risksData(d) {
 		return entry(effect.Data, PlaceAlert, d.Message)
 	}
@@ -94,6 +95,7 @@ func differenceEntry(p *v1alpha1.Plan, d v1alpha1.Difference) Entry {
 	if d.ID == v1alpha1.DifferenceInputRemoved && d.From == string(v1alpha1.InputSet) {
 		return entry(effect.Warning, PlaceWarning, d.Message)
 	}
+
 	switch d.ID {
 	case v1alpha1.DifferenceReplicasChanged:
 		if d.To == "0" {
@@ -111,6 +113,7 @@ func differenceEntry(p *v1alpha1.Plan, d v1alpha1.Difference) Entry {
 	case v1alpha1.DifferenceFieldChanged:
 		return entry(effect.Other, PlaceNote, d.Message)
 	}
+
 	return entry(effect.Warning, PlaceWarning, d.Message)
 }
 

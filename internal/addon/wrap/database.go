@@ -70,21 +70,25 @@ func (s *search) checkDatabase(ctx context.Context, addon string) (items []Item,
 			bound = append(bound, credentials...)
 			continue
 		}
+
 		paths, err := s.connectionPaths(ctx, kind)
 		if err != nil {
 			return nil, nil, err
 		}
+
 		item, relevant := s.describeConnection(kind, addon, paths)
 		if !relevant {
 			continue
 		}
 		items = append(items, item)
+
 		for _, path := range paths {
 			if !item.Done && isEmpty(at[any](s.chart.Defaults, path...)) {
 				bound = append(bound, values.JoinPath(path))
 			}
 		}
 	}
+
 	if len(items) == 0 {
 		return []Item{s.describeUnknownServers()}, nil, nil
 	}
@@ -160,6 +164,7 @@ func (s *search) describeConnection(kind, addon string, paths [][]string) (_ Ite
 		const advice = "the chart offers %s, which is off: if the application needs it, pass the address of another server%s"
 		return todo(topicDatabase, advice, strings.Join(offered, " or "), s.variableHint()), len(offered) > 0
 	}
+
 	service := kind + "/" + addon
 	steps := fmt.Sprintf("run zae service create %s --wait, and install with %s", service, bindFlags(paths, service))
 	product := serviceProducts[kind]
@@ -170,6 +175,7 @@ func (s *search) describeConnection(kind, addon string, paths [][]string) (_ Ite
 			steps += ". The chart also supports PostgreSQL: select it in values.yaml to bind these values to a zae service instead"
 		}
 	}
+
 	switch {
 	case !isEmpty(at[any](s.chart.Defaults, paths[0]...)):
 		return done(topicDatabase, "the wrapper passes %s", values.JoinPath(paths[0])), true
@@ -178,6 +184,7 @@ func (s *search) describeConnection(kind, addon string, paths [][]string) (_ Ite
 	case slices.ContainsFunc(paths, func(path []string) bool { return isSet(s.samples, path) }):
 		return todo(topicDatabase, "%s", steps), true
 	}
+
 	return todo(topicDatabase, "if the application needs %s, %s", product, steps), kind == "postgres" || len(offered) > 0
 }
 

@@ -33,9 +33,11 @@ func (s *search) checkKeys(final outcome, bound []string) []Item {
 			prompted = append(prompted, in.Path)
 		}
 	}
+
 	for _, field := range final.Random.Unkept {
 		items = append(items, todo(topicKeys, "%s", field))
 	}
+
 	configuration := final.configuration()
 	for _, path := range s.activePaths() {
 		dotted := values.JoinPath(path)
@@ -49,6 +51,7 @@ func (s *search) checkKeys(final outcome, bound []string) []Item {
 			empty = append(empty, dotted)
 		}
 	}
+
 	if len(generated) > 0 {
 		items = append(items, done(topicKeys, "zae generates and keeps %s", joinSorted(generated)))
 	}
@@ -61,9 +64,11 @@ func (s *search) checkKeys(final outcome, bound []string) []Item {
 	if len(empty) > 0 {
 		items = append(items, todo(topicKeys, "the application may replace an empty key at each start, so install with --set-secret %s", strings.Join(empty, " --set-secret ")))
 	}
+
 	if len(items) > 0 {
 		return items
 	}
+
 	const advice = "no secret key was found in the chart. A restart replaces any key that the image creates outside a PVC. " +
 		"If it creates one, or has a default key, pass your own%s"
 	return []Item{todo(topicKeys, advice, s.variableHint())}

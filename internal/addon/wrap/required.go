@@ -21,14 +21,17 @@ func (w *wrapper) startSearch(ctx context.Context) (*search, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	problems := s.current.ValuesErrors
 	if len(problems) == 0 {
 		return s, nil
 	}
+
 	required, err := s.findRequired(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	var missing []string
 	for _, r := range required {
 		if isInput(r.path) {
@@ -42,9 +45,11 @@ func (w *wrapper) startSearch(ctx context.Context) (*search, error) {
 		}
 		missing = append(missing, withinChart(r.path))
 	}
+
 	if len(missing) > 0 {
 		return nil, w.renderFault(problems, missing)
 	}
+
 	s, err = w.searchAuthorsPart(ctx)
 	if err != nil {
 		return nil, err

@@ -106,6 +106,7 @@ func (s *search) run(ctx context.Context, user int64) error {
 	if all := s.current.endpoints(); len(all) > 0 {
 		s.application = all[0].workload
 	}
+
 	// One change can make another possible: without its bundled database, a chart may offer a volume for SQLite.
 	for round := 0; ; round++ {
 		before := len(s.settings)
@@ -118,10 +119,12 @@ func (s *search) run(ctx context.Context, user int64) error {
 		if round > 0 && len(s.settings) == before {
 			break
 		}
+
 		if err := s.avoidRefusals(ctx); err != nil {
 			return err
 		}
 	}
+
 	if err := s.dropIneffectiveSwitches(ctx); err != nil {
 		return err
 	}
@@ -131,6 +134,7 @@ func (s *search) run(ctx context.Context, user int64) error {
 	if err := s.dropUnusedClaimValues(ctx); err != nil {
 		return err
 	}
+
 	return s.dropUnneeded(ctx)
 }
 

@@ -68,17 +68,21 @@ func (w *wrapper) editValues(before, after []setting) error {
 	if len(dropped)+len(added) == 0 {
 		return nil
 	}
+
 	current, err := w.files.values()
 	if err != nil {
 		return err
 	}
+
 	document, root, err := w.files.parseMapping(valuesFile)
 	if err != nil {
 		return err
 	}
+
 	for _, s := range dropped {
 		deleteField(root, s.Path...)
 	}
+
 	for _, s := range added {
 		node := ensureField(root, s.Path...)
 		if err := node.Encode(s.Value); err != nil {
@@ -86,14 +90,17 @@ func (w *wrapper) editValues(before, after []setting) error {
 		}
 		node.LineComment = s.reason
 	}
+
 	w.files[valuesFile], err = encode(document)
 	if err != nil {
 		return err
 	}
+
 	want := withSettings(withoutSettings(current, dropped), added)
 	if got, err := w.files.values(); err == nil && reflect.DeepEqual(got, want) {
 		return nil
 	}
+
 	w.notes = append(w.notes, valuesFile+" was rewritten without its anchors and comments, because a derived value is inside an anchor or alias")
 	w.files[valuesFile], err = encode(want)
 	return err

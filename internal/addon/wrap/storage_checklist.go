@@ -19,16 +19,19 @@ func (s *search) checkFiles(ctx context.Context) (items []Item, _ error) {
 				"during an upgrade: check that the application and the cluster's storage allow that", w.ID()))
 		}
 	}
+
 	for _, o := range s.current.Objects {
 		if slices.Contains(at[[]any](o.Tree, "spec", "accessModes"), any("ReadWriteMany")) {
 			items = append(items, todo(topicFiles, "%s is ReadWriteMany: if the cluster's storage lacks that, set its access mode to ReadWriteOnce", o.ID()))
 		}
 	}
+
 	for _, one := range s.storageSwitches() {
 		a, err := s.tryStorage(ctx, one)
 		if err != nil {
 			return nil, err
 		}
+
 		if gained := s.gainedStorage(a.got); len(gained) > 0 {
 			item := todo(topicFiles, "to keep %s, set %s", joinOutermost(gained), a.change)
 			if s.seemsUnneeded(one, gained, a.got) {
@@ -39,6 +42,7 @@ func (s *search) checkFiles(ctx context.Context) (items []Item, _ error) {
 			items = append(items, todo(topicFiles, "this storage is off, and needs more values than %s", one))
 		}
 	}
+
 	return items, nil
 }
 

@@ -29,23 +29,28 @@ func Update(ctx context.Context, o Options, existing []chart.File) (*Result, err
 	if err := w.replaceDependency(); err != nil {
 		return nil, err
 	}
+
 	delete(w.files, primaryFile)
 	if w.hasLegacyPrimary(ctx, before) {
 		delete(w.files, legacyPrimaryFile)
 	}
+
 	result, err := w.derive(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	// After an interrupted update, the file is newer than the record.
 	if !slices.Contains([]string{"", w.previous.Primary, w.record.Primary}, digest(before[primaryFile])) {
 		return nil, fault.New(fault.Usage, "%s was edited, and --update would replace it; nothing was written", primaryFile).
 			WithHint("move it to templates/ to keep it, or delete it")
 	}
+
 	result.Obsolete, err = w.obsoleteValues(before)
 	if err != nil {
 		return nil, err
 	}
+
 	result.Writes, err = w.planWrites(before)
 	if err != nil {
 		return nil, err

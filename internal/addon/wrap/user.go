@@ -110,6 +110,7 @@ func (s *search) checkUser(ctx context.Context, requested int64) (items []Item, 
 			return nil, err
 		}
 	}
+
 	var solved []string
 	var fixable, unfixable []workload
 	for _, w := range s.current.workloads() {
@@ -122,13 +123,16 @@ func (s *search) checkUser(ctx context.Context, requested int64) (items []Item, 
 		case workload{fixed}.needsUser():
 			unfixable = append(unfixable, workload{fixed})
 		}
+
 		if w.needsUser() && describeUserProblem(w) != describeUserProblem(workload{fixed}) {
 			fixable = append(fixable, w)
 		}
 	}
+
 	if len(solved) > 0 {
 		items = append(items, done(topicUser, "%s", strings.Join(solved, "; ")))
 	}
+
 	if len(fixable) > 0 {
 		fix := change(except(trial.settings, s.settings))
 		item := todo(topicUser, "%s: in values.yaml, set %s", describeUserProblem(fixable...), fix)
@@ -137,9 +141,11 @@ func (s *search) checkUser(ctx context.Context, requested int64) (items []Item, 
 		}
 		items = append(items, item)
 	}
+
 	if len(unfixable) > 0 {
 		items = append(items, todo(topicUser, "%s, and no value was found to change that", describeUserProblem(unfixable...)))
 	}
+
 	mayNeedRoot := requested != 0 || len(fixable)+len(unfixable) > 0
 	if mayNeedRoot && len(items) > 0 {
 		items[len(items)-1].Text += ". An image that needs root cannot run"

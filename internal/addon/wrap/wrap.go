@@ -119,6 +119,7 @@ func (w *wrapper) derive(ctx context.Context) (*Result, error) {
 	if err := w.declareImage(); err != nil {
 		return nil, err
 	}
+
 	s, err := w.findSettings(ctx)
 	if err != nil {
 		return nil, err
@@ -126,10 +127,12 @@ func (w *wrapper) derive(ctx context.Context) (*Result, error) {
 	if err := w.editValues(w.previous.Values, s.settings); err != nil {
 		return nil, err
 	}
+
 	final, err := w.addPrimary(ctx, s)
 	if err != nil {
 		return nil, err
 	}
+
 	s.passwords, err = s.findPasswords(ctx, final.Random.Kept)
 	if err != nil {
 		return nil, err
@@ -140,15 +143,18 @@ func (w *wrapper) derive(ctx context.Context) (*Result, error) {
 	if isSameSchema(schema, w.files[schemaFile]) {
 		w.files[schemaFile] = schema // with the author's order and format
 	}
+
 	w.record = record{Version: w.Upstream.Version, User: w.User, Primary: digest(w.files[primaryFile]), Values: s.settings}
 	w.files[recordFile], err = w.record.encode()
 	if err != nil {
 		return nil, err
 	}
+
 	archive, err := chart.Repack(w.Name, w.files.list())
 	if err != nil {
 		return nil, err
 	}
+
 	review, err := w.review(ctx, s, final)
 	if err != nil {
 		return nil, err

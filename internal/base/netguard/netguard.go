@@ -83,6 +83,7 @@ func embeddedAddresses(a netip.Addr) []netip.Addr {
 	if !a.Is6() {
 		return out
 	}
+
 	b := a.As16()
 	inner := func(i int) netip.Addr { return netip.AddrFrom4([4]byte(b[i : i+4])) }
 	switch {
@@ -110,6 +111,7 @@ func embeddedAddresses(a netip.Addr) []netip.Addr {
 	case teredo.Contains(a):
 		out = append(out, inner(4), netip.AddrFrom4([4]byte{^b[12], ^b[13], ^b[14], ^b[15]}))
 	}
+
 	for _, mark := range isatapMarks {
 		if [4]byte(b[8:12]) == mark {
 			out = append(out, inner(12))

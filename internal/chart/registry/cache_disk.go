@@ -47,15 +47,18 @@ func newDiskStore(dir string, bytes int64, now func() time.Time) (*diskStore, er
 		if err := os.MkdirAll(path, 0o700); err != nil {
 			return nil, err
 		}
+
 		// Remove temporary files left by a killed process.
 		left, err := filepath.Glob(filepath.Join(path, tempPrefix+"*"))
 		if err != nil {
 			return nil, err
 		}
+
 		for _, f := range left {
 			_ = os.Remove(f) // best effort
 		}
 	}
+
 	// Fail now on a read-only cache, rather than after a restart during a registry outage. A full disk is tolerated,
 	// since it can still serve reads and may recover.
 	probe := filepath.Join(blobsDir, "probe")
@@ -67,6 +70,7 @@ func newDiskStore(dir string, bytes int64, now func() time.Time) (*diskStore, er
 	case !errors.Is(err, syscall.ENOSPC) && !errors.Is(err, syscall.EDQUOT):
 		return nil, fmt.Errorf("not writable: %w", err)
 	}
+
 	d.evict("") // the limit may have been lowered
 	return d, nil
 }

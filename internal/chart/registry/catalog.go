@@ -34,8 +34,10 @@ func (f *Fetcher) Catalog(ctx context.Context, repository, name string) (*Catalo
 	if err != nil {
 		return nil, err
 	}
+
 	ctx, cancel := context.WithTimeout(f.transport.retries.withDeadline(ctx, f.timeout), f.timeout)
 	defer cancel()
+
 	c := &Catalog{chart: request{ref: ref}}
 	switch {
 	case ref.Host == chart.InternalHost:
@@ -57,6 +59,7 @@ func (f *Fetcher) Catalog(ctx context.Context, repository, name string) (*Catalo
 		err = fault.New(fault.Invalid, "chart %s is an archive URL and has no other versions", ref).
 			WithHint("use the URL of another archive")
 	}
+
 	if err != nil {
 		flt, _ := f.explain(c.chart, err)
 		return nil, flt
@@ -145,6 +148,7 @@ func (c *Catalog) match(version string) (string, error) {
 		return "", fault.New(fault.Chart, "chart %s has too many tags to find the newest version", c.chart).
 			WithHint("specify an exact version")
 	}
+
 	if constraint, err := semver.NewConstraint(version); err == nil {
 		for _, text := range c.Versions {
 			if v, err := semver.NewVersion(text); err == nil && constraint.Check(v) {
@@ -152,6 +156,7 @@ func (c *Catalog) match(version string) (string, error) {
 			}
 		}
 	}
+
 	problem := "no version matches " + strings.Join(strings.Fields(version), " ")
 	if version == "*" {
 		problem = "no stable version found"

@@ -44,6 +44,7 @@ func (f *Fetcher) explain(req request, err error) (flt *fault.Fault, outage bool
 		return registryFault(req, "cannot be reached: %s", proxy).
 			WithHint("%s", proxy.hint(f.transport.userProxy)).WithCause(err), isTransient(proxy.status)
 	}
+
 	status := statusOf(err)
 	flt = registryFault(req, "returned status %d", status)
 	hint := "check that the reference points to a chart"
@@ -73,6 +74,7 @@ func (f *Fetcher) explain(req request, err error) (flt *fault.Fault, outage bool
 	case isTransient(status):
 		hint = hintWait
 	}
+
 	return flt.WithHint("%s", hint).WithCause(err), isTransient(status)
 }
 
@@ -90,6 +92,7 @@ func explainPush(req request, err error) error {
 	if errors.Is(err, context.Canceled) {
 		return err
 	}
+
 	resp, ok := errors.AsType[*transport.Error](err)
 	if !ok {
 		flt := networkFault(req, err, pushTimeout)
@@ -98,10 +101,12 @@ func explainPush(req request, err error) error {
 		}
 		return flt
 	}
+
 	code := ""
 	if len(resp.Errors) > 0 && errorCode().MatchString(string(resp.Errors[0].Code)) {
 		code = ", " + string(resp.Errors[0].Code)
 	}
+
 	login := fmt.Sprintf("run helm registry login %s or docker login %[1]s", req.ref.Host)
 	const immutable = "the tag may be immutable; increase the version in Chart.yaml"
 	hint := map[int]string{
@@ -112,6 +117,7 @@ func explainPush(req request, err error) error {
 		http.StatusPreconditionFailed:    immutable,
 		http.StatusRequestEntityTooLarge: chart.HintSize,
 	}[resp.StatusCode]
+
 	return registryFault(req, "rejected the push (status %d%s)", resp.StatusCode, code).
 		WithHint("%s", cmp.Or(hint, "check the registry's logs")).WithCause(err)
 }
@@ -151,6 +157,7 @@ func networkFault(req request, err error, timeout time.Duration) *fault.Fault {
 	case errors.As(err, &netErr) && netErr.Timeout():
 		what, hint = "timed out", hintReach
 	}
+
 	return registryFault(req, "%s", what).WithHint("%s", hint).WithCause(err)
 }
 

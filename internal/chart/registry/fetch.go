@@ -196,12 +196,14 @@ func (f *Fetcher) await(ctx context.Context, req request) (*chart.Archive, error
 func (f *Fetcher) join(req request) (*flight, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
+
 	if f.closed {
 		return nil, errors.New("the chart fetcher is closed")
 	}
 	if fl, ok := f.flights[req]; ok {
 		return fl, nil
 	}
+
 	fl := &flight{done: make(chan struct{})}
 	f.flights[req] = fl
 	f.running.Go(func() {
@@ -216,6 +218,7 @@ func (f *Fetcher) join(req request) (*flight, error) {
 			f.mu.Unlock()
 			close(fl.done)
 		}()
+
 		var how outcome
 		ctx = f.transport.retries.withDeadline(ctx, f.timeout)
 		fl.archive, how, fl.err = f.fetch(ctx, req)
@@ -224,6 +227,7 @@ func (f *Fetcher) join(req request) (*flight, error) {
 			fl.archive, fl.err = f.applyPolicy(ctx, req, fl.archive)
 		}
 	})
+
 	return fl, nil
 }
 
@@ -293,6 +297,7 @@ func (f *Fetcher) fetch(ctx context.Context, req request) (*chart.Archive, outco
 	if req.stored != "" || req.ref.Host == chart.InternalHost {
 		return f.fetchWithoutRegistry(req)
 	}
+
 	known := f.cache.records(req.key())
 	if req.digest != "" {
 		for i, r := range known {
@@ -306,6 +311,7 @@ func (f *Fetcher) fetch(ctx context.Context, req request) (*chart.Archive, outco
 			}
 		}
 	}
+
 	var g result
 	var err error
 	switch {
@@ -316,6 +322,7 @@ func (f *Fetcher) fetch(ctx context.Context, req request) (*chart.Archive, outco
 	default:
 		g, err = f.fetchHTTPS(ctx, req, known)
 	}
+
 	if err != nil {
 		fl, outage := f.explain(req, err)
 		if outage && req.digest == "" {
@@ -325,6 +332,7 @@ func (f *Fetcher) fetch(ctx context.Context, req request) (*chart.Archive, outco
 		}
 		return nil, failed, f.withAvailableVersions(ctx, req, known, fl)
 	}
+
 	if req.digest != "" && !g.record.matches(req.digest) {
 		return nil, failed, digestMismatch(req, g.record)
 	}

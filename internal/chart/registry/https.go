@@ -23,6 +23,7 @@ func (f *Fetcher) fetchHTTPS(ctx context.Context, src request, known []record) (
 	if conditional {
 		header["If-None-Match"], header["If-Modified-Since"] = last.ETag, last.LastModified
 	}
+
 	resp, err := f.get(ctx, src.ref, header)
 	if err != nil {
 		return result{}, err
@@ -34,6 +35,7 @@ func (f *Fetcher) fetchHTTPS(ctx context.Context, src request, known []record) (
 	case resp.StatusCode != http.StatusOK:
 		return result{}, &statusError{resp.StatusCode}
 	}
+
 	body, err := io.ReadAll(resp.Body)
 	if err != nil {
 		return result{}, err
@@ -42,6 +44,7 @@ func (f *Fetcher) fetchHTTPS(ctx context.Context, src request, known []record) (
 		return result{}, fault.New(fault.Chart, "chart %s: the archive is empty", src).
 			WithHint("check that the URL points to a chart archive")
 	}
+
 	rec := record{
 		Archive:      chart.DigestOf(body),
 		ETag:         resp.Header.Get("ETag"),
@@ -50,6 +53,7 @@ func (f *Fetcher) fetchHTTPS(ctx context.Context, src request, known []record) (
 	if src.digest == "" || rec.matches(src.digest) {
 		f.cache.store.putBlob(rec.Archive, body)
 	}
+
 	return result{body, rec, downloaded}, nil
 }
 
@@ -62,20 +66,24 @@ func (f *Fetcher) get(ctx context.Context, ref chart.Reference, header map[strin
 		return nil, chart.BadReference("is not a valid URL")
 	}
 	req.Header.Set("User-Agent", userAgent)
+
 	for key, value := range header {
 		if value != "" {
 			req.Header.Set(key, value)
 		}
 	}
+
 	resp, err := f.transport.client.Do(req)
 	if err != nil || (!isDenied(resp.StatusCode) && resp.StatusCode != http.StatusNotFound) {
 		return resp, err
 	}
+
 	auths, err := f.keychain.load()
 	if err != nil {
 		_ = resp.Body.Close()
 		return nil, err
 	}
+
 	req = req.Clone(req.Context())
 	switch auth := findAuth(auths, urlResource{req.URL}); {
 	case auth.RegistryToken != "":
@@ -85,6 +93,7 @@ func (f *Fetcher) get(ctx context.Context, ref chart.Reference, header map[strin
 	default:
 		return resp, nil
 	}
+
 	_ = resp.Body.Close()
 	return f.transport.client.Do(req)
 }

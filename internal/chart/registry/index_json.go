@@ -66,6 +66,7 @@ func walkJSONIndex[T any](r io.Reader, filter indexFilter, visit indexVisitor[T]
 		}
 		return nil
 	}
+
 	version := func(chart string) error {
 		if err := next(&raw); err != nil || (filter.chart != "" && chart != filter.chart) {
 			return err
@@ -79,6 +80,7 @@ func walkJSONIndex[T any](r io.Reader, filter indexFilter, visit indexVisitor[T]
 		indexDecoding.Unlock()
 		return visit(chart, []T{entry}, problem)
 	}
+
 	err := j.each('{', func(field string) error {
 		switch field {
 		case "apiVersion":
@@ -96,5 +98,6 @@ func walkJSONIndex[T any](r io.Reader, filter indexFilter, visit indexVisitor[T]
 	case err == nil && !hasAPIVersion:
 		return errInvalidIndex
 	}
+
 	return err
 }

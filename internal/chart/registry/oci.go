@@ -69,14 +69,17 @@ func (f *Fetcher) pullOCI(ctx context.Context, req request, known []record, repo
 	if err != nil {
 		return result{}, err
 	}
+
 	layers, err := chartLayers(ctx, req, puller, repo, desc.Manifest, true)
 	if err != nil {
 		return result{}, err
 	}
+
 	layer, err := singleLayer(req, layers)
 	if err != nil {
 		return result{}, err
 	}
+
 	rec := record{Archive: layer.Digest.String(), Manifest: chart.DigestOf(desc.Manifest)}
 	if req.digest != "" && !rec.matches(req.digest) {
 		return result{}, digestMismatch(req, rec) // skip the download
@@ -84,6 +87,7 @@ func (f *Fetcher) pullOCI(ctx context.Context, req request, known []record, repo
 	if data, ok := f.cache.blob(rec.Archive, req); ok {
 		return result{data, rec, revalidated}, nil
 	}
+
 	data, err := pull(ctx, puller, repo.Digest(rec.Archive))
 	if err != nil {
 		return result{}, err
@@ -92,6 +96,7 @@ func (f *Fetcher) pullOCI(ctx context.Context, req request, known []record, repo
 		return result{}, registryFault(req, "sent an archive that does not match its manifest").
 			WithHint("push the chart again")
 	}
+
 	f.cache.store.putBlob(rec.Archive, data)
 	return result{data, rec, downloaded}, nil
 }
@@ -106,6 +111,7 @@ func chartLayers(ctx context.Context, req request, puller *remote.Puller, repo n
 		return nil, fault.New(fault.Chart, "chart %s: invalid OCI manifest", req).
 			WithHint("push the chart again").WithCause(err)
 	}
+
 	found := slices.DeleteFunc(m.Layers, func(l v1.Descriptor) bool {
 		return l.MediaType != chartMediaType && (l.MediaType != legacyMediaType || m.Config.MediaType != configMediaType)
 	})
@@ -115,6 +121,7 @@ func chartLayers(ctx context.Context, req request, puller *remote.Puller, repo n
 	if len(m.Manifests) > maxIndexEntries {
 		return nil, notAChart(req, "is an index with too many entries")
 	}
+
 	for _, entry := range m.Manifests {
 		desc, err := puller.Get(ctx, repo.Digest(entry.Digest.String()))
 		if err != nil {
@@ -126,6 +133,7 @@ func chartLayers(ctx context.Context, req request, puller *remote.Puller, repo n
 		}
 		found = append(found, layers...)
 	}
+
 	// An index may list the same chart once per platform.
 	return slices.CompactFunc(found, func(a, b v1.Descriptor) bool { return a.Digest == b.Digest }), nil
 }

@@ -59,21 +59,26 @@ func Push(ctx context.Context, a *chart.Archive, to string, o PushOptions) (*Pus
 	if chart.DigestOf(a.Bytes) != a.Digest {
 		return nil, errors.New("the archive does not match its digest")
 	}
+
 	image, err := newArtifact(a)
 	if err != nil {
 		return nil, err
 	}
+
 	ref, err := chart.PushReference(to, image.name, image.version)
 	if err != nil {
 		return nil, err
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, pushTimeout)
 	defer cancel()
+
 	target, err := newPushTarget(ctx, ref, o)
 	if err != nil {
 		return nil, err
 	}
 	defer target.close()
+
 	out := &Pushed{Reference: ref.String() + ":" + ref.Tag, Manifest: chart.DigestOf(image.manifest), Archive: a.Digest}
 	before, err := remote.Get(target.tag, target.options...)
 	if err != nil && o.NoOverwrite && statusOf(err) != http.StatusNotFound {
@@ -85,6 +90,7 @@ func Push(ctx context.Context, a *chart.Archive, to string, o PushOptions) (*Pus
 		}
 		out.Replaced = before.Digest.String()
 	}
+
 	pushed, err := partial.CompressedToImage(image)
 	if err != nil {
 		return nil, err
@@ -228,12 +234,14 @@ func newPushTarget(ctx context.Context, ref chart.Reference, o PushOptions) (*pu
 		o.proxy = http.ProxyFromEnvironment
 	}
 	t.base.ResponseHeaderTimeout = 0 // committing an upload can be slow
+
 	t.base.Proxy = func(req *http.Request) (*url.URL, error) {
 		if t.loopback[hostport(req.URL)] {
 			return nil, nil //nolint:nilnil // nil means no proxy
 		}
 		return o.proxy(req)
 	}
+
 	repo, err := t.loopback.repository(ref)
 	if err != nil {
 		return nil, err
@@ -241,6 +249,7 @@ func newPushTarget(ctx context.Context, ref chart.Reference, o PushOptions) (*pu
 	if o.Keychain == nil {
 		o.Keychain = loginKeychain{}
 	}
+
 	secure := roundTripperFunc(func(req *http.Request) (*http.Response, error) {
 		return t.base.RoundTrip(t.loopback.upgrade(req))
 	})

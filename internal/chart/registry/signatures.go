@@ -133,12 +133,14 @@ func (s *signatureSearch) inRegistry(ctx context.Context, known []record) bool {
 	if s.puller, _, err = s.f.pullers.get(s.repo, s.f.now(), s.f.newPuller); s.failed(err) {
 		return false
 	}
+
 	manifests := []name.Reference{s.repo.Tag(chart.TagOf(s.source.version))}
 	for _, r := range known {
 		if r.Archive == s.archive && r.Manifest != "" {
 			manifests = append(manifests, s.repo.Digest(r.Manifest))
 		}
 	}
+
 	searched := map[string]bool{}
 	for _, ref := range manifests {
 		if searched[ref.Identifier()] || s.outage {
@@ -153,6 +155,7 @@ func (s *signatureSearch) inRegistry(ctx context.Context, known []record) bool {
 			return true
 		}
 	}
+
 	return false
 }
 

@@ -48,6 +48,7 @@ func (f *Fetcher) listTags(ctx context.Context, ref chart.Reference) (tags []str
 	if err != nil {
 		return nil, false, err
 	}
+
 	// The registry client rejects a next-page link unless it has the scheme and host that it guessed, which is wrong
 	// after a redirect and for HTTPS on a private address. Keep only the link's query.
 	listURL := repo.Scheme() + "://" + repo.RegistryStr() + "/v2/" + repo.RepositoryStr() + "/tags/list?"
@@ -61,10 +62,12 @@ func (f *Fetcher) listTags(ctx context.Context, ref chart.Reference) (tags []str
 	if err != nil {
 		return nil, false, err
 	}
+
 	lister, err := puller.Lister(ctx, repo)
 	if err != nil {
 		return nil, false, err
 	}
+
 	for left := maxTags; left > 0 && lister.HasNext(); {
 		page, err := lister.Next(ctx)
 		if err != nil {
@@ -73,5 +76,6 @@ func (f *Fetcher) listTags(ctx context.Context, ref chart.Reference) (tags []str
 		tags = append(tags, page.Tags...)
 		left -= max(len(page.Tags), minPageCost)
 	}
+
 	return tags, lister.HasNext(), nil
 }

@@ -123,6 +123,7 @@ func newGuardedTransport(o FetcherOptions) (*guardedTransport, error) {
 		outside:   o.outside,
 		resolver:  o.resolver,
 	}
+
 	var err error
 	if c.proxy, err = o.Proxy.selector(); err != nil {
 		return nil, err
@@ -130,6 +131,7 @@ func newGuardedTransport(o FetcherOptions) (*guardedTransport, error) {
 	if c.loopback, err = parseLoopback(o.AllowLoopback); err != nil {
 		return nil, err
 	}
+
 	c.base = &http.Transport{
 		Proxy:                  c.proxyFor,
 		OnProxyConnectResponse: checkProxyResponse,
@@ -145,6 +147,7 @@ func newGuardedTransport(o FetcherOptions) (*guardedTransport, error) {
 		HTTP2:                  httpclient.HealthCheck(),
 		DisableCompression:     true, // size limits and digests apply to the bytes on the wire
 	}
+
 	retrying := func(req *http.Request) (*http.Response, error) { return c.retries.do(req, c.send) }
 	c.client = &http.Client{Transport: roundTripperFunc(retrying), CheckRedirect: c.checkRedirect}
 	return c, nil
@@ -155,6 +158,7 @@ func (c *guardedTransport) dial(ctx context.Context, network, addr string) (net.
 	if ctx.Value(proxiedKey{}) != nil {
 		return dialContext(&net.Dialer{Timeout: dialTimeout}, ctx, network, addr) // the admin or the user chose this address
 	}
+
 	listed := c.loopback[addr]
 	d := net.Dialer{
 		Timeout:  dialTimeout,
@@ -164,12 +168,14 @@ func (c *guardedTransport) dial(ctx context.Context, network, addr string) (net.
 			if err != nil {
 				return refuseTo("an invalid address")
 			}
+
 			if listed {
 				if ap.Addr().Unmap().IsLoopback() {
 					return nil
 				}
 				return refuse("remove it from --allow-loopback-registry", "refusing to connect: loopback registry %s is not on a loopback address", addr)
 			}
+
 			if c.outside != nil && c.outside(ap.Addr()) {
 				return nil
 			}
@@ -179,6 +185,7 @@ func (c *guardedTransport) dial(ctx context.Context, network, addr string) (net.
 			return nil
 		},
 	}
+
 	return dialContext(&d, ctx, network, addr)
 }
 

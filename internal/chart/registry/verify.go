@@ -70,16 +70,19 @@ func (f *Fetcher) verify(ctx context.Context, rule *trust.Rule, req request, a *
 	if !rule.AcceptsCosign() && !rule.AcceptsProvenance() {
 		return unverified("no signer is trusted for this location")
 	}
+
 	key := "signature\x00" + req.key() + "\x00" + a.Digest
 	if cached, ok := f.cache.signature(key); ok {
 		if signer, err := rule.Verify(cached); err == nil {
 			return signer
 		}
 	}
+
 	const unavailable = "cannot read its signatures, because the registry is unavailable"
 	if a.Stale != "" {
 		return unverified(unavailable)
 	}
+
 	var signer v1alpha1.ChartSignature
 	var problems []string
 	search := &signatureSearch{
@@ -96,9 +99,11 @@ func (f *Fetcher) verify(ctx context.Context, rule *trust.Rule, req request, a *
 			return err == nil
 		},
 	}
+
 	if search.run(ctx, req) {
 		return signer
 	}
+
 	slices.Sort(problems) // a registry may list signatures in any order, and the message must be stable
 	problems = slices.Compact(problems)
 	if search.skipped {
@@ -111,6 +116,7 @@ func (f *Fetcher) verify(ctx context.Context, rule *trust.Rule, req request, a *
 	if len(problems) == 0 {
 		return unverified(search.missing())
 	}
+
 	return unverified(strings.Join(problems[:min(len(problems), 2)], "; "))
 }
 

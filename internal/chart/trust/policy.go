@@ -93,6 +93,7 @@ func Parse(data []byte, newVerifier VerifierFactory) (*Policy, error) {
 	if len(docs) > 1 {
 		return nil, fmt.Errorf("invalid trust policy: found %d documents; list all rules in one", len(docs))
 	}
+
 	data, _ = values.ToYAML(data) // Documents has accepted it
 	var file policyFile
 	if err := yaml.UnmarshalStrict(data, &file); err != nil {
@@ -101,6 +102,7 @@ func Parse(data []byte, newVerifier VerifierFactory) (*Policy, error) {
 	if len(file.Rules) == 0 {
 		return nil, errors.New("the trust policy has no rules")
 	}
+
 	p := &Policy{}
 	for i, spec := range file.Rules {
 		rule, err := newRule(spec, file.TrustedRoot, newVerifier)
@@ -112,6 +114,7 @@ func Parse(data []byte, newVerifier VerifierFactory) (*Policy, error) {
 		}
 		p.rules = append(p.rules, rule)
 	}
+
 	slices.SortStableFunc(p.rules, func(a, b *Rule) int { return len(b.location) - len(a.location) })
 	return p, nil
 }

@@ -67,6 +67,7 @@ To change only some settings of an installed addon, use zae addon upgrade.`,
 			if o.output == diff.FormatMarkdown && (!o.dryRun || address.Is(args[0])) {
 				return fault.New(fault.Usage, "-o markdown requires a chart and --dry-run")
 			}
+
 			if address.Is(args[0]) {
 				if err := o.check(); err != nil {
 					return err
@@ -76,10 +77,12 @@ To change only some settings of an installed addon, use zae addon upgrade.`,
 				o.address.Output = o.output
 				return address.Add(cmd, a, args[0], o.address)
 			}
+
 			o.chart.ref = args[0]
 			return runAdd(cmd.Context(), a, &o)
 		},
 	}
+
 	flags := cmd.Flags()
 	o.chart.register(flags)
 	flags.StringVar(&o.name, "name", "", "addon `NAME` (default: the last segment of REF)")
@@ -92,6 +95,7 @@ To change only some settings of an installed addon, use zae addon upgrade.`,
 	o.registerNoResume(flags)
 	o.registerModes(flags)
 	o.address.Register(flags)
+
 	return cmd
 }
 
@@ -155,9 +159,11 @@ func (o *addOptions) prepare(ctx context.Context, ch *change, src v1alpha1.Chart
 		return nil, err
 	}
 	o.warnExisting(ch.a, existing)
+
 	if err := ch.start(ctx, existing); err != nil {
 		return nil, err
 	}
+
 	replaced := append(o.route.replacedParts(ch.before), apitype.PendingChart, apitype.PendingValues)
 	if err := ch.checkPending(ctx, replaced...); err != nil {
 		return nil, err
@@ -168,6 +174,7 @@ func (o *addOptions) prepare(ctx context.Context, ch *change, src v1alpha1.Chart
 	if err := o.chart.upload(ctx, ch); err != nil {
 		return nil, err
 	}
+
 	body := &apitype.CreateRequest{
 		Name:         o.name,
 		Chart:        src.Ref,
@@ -179,6 +186,7 @@ func (o *addOptions) prepare(ctx context.Context, ch *change, src v1alpha1.Chart
 		SecretValues: ch.values.Secrets,
 		SecretRefs:   ch.values.Refs,
 	}
+
 	if !ch.wasInstalled() {
 		ch.kind = kindAdd
 		ch.canCreateServices = !o.planOnly && o.adopt == ""
@@ -188,6 +196,7 @@ func (o *addOptions) prepare(ctx context.Context, ch *change, src v1alpha1.Chart
 		return nil, fault.New(fault.Usage, "--unset applies only to kept values, and %s is installed", ch.name).
 			WithHint("omit it, because add replaces all plain values")
 	}
+
 	ch.kind = kindReplace
 	body.Route, err = ch.inheritRoute(ctx, &o.route, apitype.PreviewRequest{Create: body})
 	if err != nil {
@@ -196,6 +205,7 @@ func (o *addOptions) prepare(ctx context.Context, ch *change, src v1alpha1.Chart
 	if !ch.values.Guessed() { // a secret needs no preview, because a refused change is reverted
 		return body, nil
 	}
+
 	return body, ch.previewValues(ctx, apitype.PreviewRequest{Create: body})
 }
 

@@ -38,6 +38,7 @@ would delete the adopted objects.`,
 			return runAdopt(cmd.Context(), a, args[0], &o)
 		},
 	}
+
 	flags := cmd.Flags()
 	flags.StringVar(&release, "helm-release", "", "adopt the objects of the Helm release `NAME`")
 	o.registerSpec(flags)

@@ -181,9 +181,11 @@ func (f *atomicFollower) observe(ctx context.Context, doc *apitype.AddonChart) (
 		return false, fault.From(watch.ConflictError(ch.name, doc.Generation, f.installed)).
 			WithHint("that change ends --atomic, so nothing more is rolled back; see: zae addon status %s", ch.name)
 	}
+
 	if doc.Atomic.State == v1alpha1.AtomicPending && ch.predatesRerun(doc) {
 		return false, nil
 	}
+
 	wasPending := f.undecided()
 	f.last = doc
 	f.status = *doc.Atomic
@@ -200,10 +202,12 @@ func (f *atomicFollower) observe(ctx context.Context, doc *apitype.AddonChart) (
 		}
 		return false, nil
 	}
+
 	if wasPending {
 		f.announce("rolling back to " + cmp.Or(doc.Chart.Version, "the previous chart"))
 		ch.noteDataKept(doc, ch.planned.DesiredVersion, ch.before.DeployedVersion, f.status.Revision)
 	}
+
 	f.view.Update(doc, doc.Generation)
 	return f.rolledBack(doc), nil
 }
@@ -254,6 +258,7 @@ func (f *atomicFollower) failure(err error) error {
 	undecided := f.undecided()
 	rollbackTimedOut := errors.Is(err, watch.ErrTimeout) && !undecided && state != v1alpha1.AtomicRemoving
 	lastSeenUnready := f.last != nil && f.last.Phase != v1alpha1.PhaseReady
+
 	// The server deletes the addon right after its verdict, which a client that polls can miss.
 	missedRemoval := undecided && ch.planned.LastAppliedChart == nil && lastSeenUnready
 	failed := func(outcome ui.Outcome, format string, args ...any) *fault.Fault {
@@ -284,6 +289,7 @@ func (f *atomicFollower) failure(err error) error {
 	case errors.Is(err, watch.ErrTimeout):
 		err = fault.New(fault.NotReady, "the server has not finished the atomic install of %s", ch.name)
 	}
+
 	ch.emitEnd(ui.EndInstalled, "")
 	if f.last != nil && backupFailure(f.last) != nil {
 		return err

@@ -70,6 +70,7 @@ func (ch *change) rollBackFailed(ctx context.Context) error {
 	if len(ch.planned.Plan.Changes.Adopted) > 0 {
 		return fault.New(fault.Refused, "rolling back could delete the objects that this command adopted")
 	}
+
 	now, err := ch.c.Get(ctx, ch.name)
 	if err != nil {
 		return err
@@ -77,6 +78,7 @@ func (ch *change) rollBackFailed(ctx context.Context) error {
 	if now.Doc.Generation != ch.generation {
 		return watch.ConflictError(ch.name, now.Doc.Generation, ch.generation)
 	}
+
 	ch.a.Err.Printf("%s did not become Ready; rolling back to %s\n", ch.name, cmp.Or(ch.deployed.Chart.Version, "the previous chart"))
 	ch.noteDataKept(&now.Doc, ch.planned.DesiredVersion, ch.before.DeployedVersion, ch.deployed.Revision)
 	rollback := &change{
@@ -87,6 +89,7 @@ func (ch *change) rollBackFailed(ctx context.Context) error {
 		values: &valueflags.Values{},
 		flags:  changeFlags{yes: true, timeout: ch.flags.timeout, output: ch.flags.output},
 	}
+
 	patch := revisionPatch(rollback.before, *ch.deployed)
 	if now.Doc.Supports(apitype.FeatureRollback) {
 		patch.RollbackTo = ch.deployed.Revision
@@ -96,15 +99,18 @@ func (ch *change) rollBackFailed(ctx context.Context) error {
 		patch.Route = route
 		patch.ClearRoute = route == nil
 	}
+
 	if err := rollback.installRevision(ctx, patch, ch.deployed.Chart.Digest, ch.before.Chart.Digest != ""); err != nil {
 		if rollback.reached(stageWritten) {
 			rollback.abort(ctx) // do not leave the addon suspended
 		}
 		return err
 	}
+
 	if err := rollback.clearTemporary(ctx); err != nil {
 		return err
 	}
+
 	err = rollback.waitReady(ctx)
 	if fault.CodeOf(err) == fault.NotReady {
 		return unreadyRollbackError{err}

@@ -30,6 +30,7 @@ func (ch *change) waitCertificate(ctx context.Context, doc *apitype.AddonChart) 
 	if doc.Certificate.Ready {
 		return watch.ServedCertificate(ctx, ch.a, doc.URL)
 	}
+
 	var printed string
 	err := watch.Addon(ctx, ch.a, ch.c, ch.name, ch.flags.timeout, func(got *client.Response[apitype.AddonChart]) (bool, error) {
 		doc = &got.Doc
@@ -48,6 +49,7 @@ func (ch *change) waitCertificate(ctx context.Context, doc *apitype.AddonChart) 
 	if err != nil {
 		return ch.withContinueHint(ctx, err)
 	}
+
 	if lacksCertificate(doc) {
 		return certificateError(doc)
 	}

@@ -56,10 +56,12 @@ func (f chartFlags) addTo(patch *apitype.PatchRequest, addon *apitype.AddonChart
 	if f.empty() {
 		return nil
 	}
+
 	versionNeedsRepo := f.version != "" && !strings.HasPrefix(addon.Chart.Ref, "oci://")
 	if f.ref == "" && versionNeedsRepo {
 		f.repo = cmp.Or(f.repo, addon.Repo)
 	}
+
 	switched := f.ref != "" || f.repo != ""
 	if !switched {
 		if chart.IsLocal(addon.Chart.Ref) && f.digest == "" && f.version != addon.Chart.Version {
@@ -72,6 +74,7 @@ func (f chartFlags) addTo(patch *apitype.PatchRequest, addon *apitype.AddonChart
 		f.ref = addon.Chart.Ref
 		f.version = cmp.Or(f.version, addon.Chart.Version)
 	}
+
 	src, err := f.source()
 	if err != nil {
 		return err
@@ -79,6 +82,7 @@ func (f chartFlags) addTo(patch *apitype.PatchRequest, addon *apitype.AddonChart
 	if f.repo != "" || strings.HasPrefix(src.Ref, "oci://") {
 		src.Version = cmp.Or(src.Version, apitype.LatestVersion)
 	}
+
 	patch.Repo = f.repo
 	if switched && src.Ref != "" {
 		patch.Chart = &src.Ref
@@ -89,5 +93,6 @@ func (f chartFlags) addTo(patch *apitype.PatchRequest, addon *apitype.AddonChart
 	if f.digest != "" {
 		patch.Digest = &src.Digest
 	}
+
 	return nil
 }

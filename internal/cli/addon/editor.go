@@ -54,10 +54,12 @@ func newEdit(ch *change, editor, resume string) (*edit, error) {
 	if err := valuesfile.CheckNoSecrets(ch.before); err != nil {
 		return nil, err
 	}
+
 	before, err := valueflags.Normalize(ch.before.Values)
 	if err != nil {
 		return nil, err
 	}
+
 	e := &edit{ch: ch, editor: editor, file: resume, before: before, schema: valueflags.PlannedSchema(ch.before)}
 	if resume != "" {
 		if _, err := os.Stat(resume); err != nil {
@@ -65,15 +67,18 @@ func newEdit(ch *change, editor, resume string) (*edit, error) {
 		}
 		return e, nil
 	}
+
 	text, err := valuesfile.ForAddon(ch.before, before, " Save to plan the change; an empty file cancels the edit.")
 	if err != nil {
 		return nil, err
 	}
+
 	dir, err := os.MkdirTemp(ch.a.Env("TMPDIR"), "zae-values-") // mode 0700
 	if err != nil {
 		return nil, fault.New(fault.Usage, "cannot create a temporary file").WithCause(err).
 			WithHint("set TMPDIR to a writable directory")
 	}
+
 	e.file = filepath.Join(dir, ch.name+".yaml")
 	e.temporary = true
 	e.original = text
@@ -89,10 +94,12 @@ func (e *edit) loop(ctx context.Context) error {
 		if err := e.run(ctx); err != nil {
 			return err
 		}
+
 		tree, problems, err := e.read(ctx)
 		if err != nil {
 			return err
 		}
+
 		switch {
 		case len(problems) > 0:
 			err = &ui.DetailedError{Fault: fault.New(fault.Invalid, "invalid values (%d)", len(problems)), Details: problems}
@@ -109,6 +116,7 @@ func (e *edit) loop(ctx context.Context) error {
 				return err
 			}
 		}
+
 		if err := e.offerRetry(ctx, err); err != nil {
 			return err
 		}
@@ -224,6 +232,7 @@ func (e *edit) validate(tree map[string]any) []ui.Detail {
 	if _, found := tree[v1alpha1.PlatformKey]; found {
 		problems = append(problems, ui.Detail{Message: v1alpha1.PlatformKey + ": this key is reserved for the platform"})
 	}
+
 	for _, path := range e.schema.PlainSecrets(tree) {
 		fix := "remove it"
 		if valuesfile.RemoveSecret(values.CloneTree(tree), path) == path {
@@ -231,12 +240,14 @@ func (e *edit) validate(tree map[string]any) []ui.Detail {
 		}
 		problems = append(problems, ui.Detail{Message: path + ": is a secret and must not be stored in this file", Fix: fix})
 	}
+
 	for _, in := range e.schema.Inputs() {
 		isPlain := !in.Secret && in.Generate == ""
 		isCheckable := !in.Unaddressable && in.Type != inputs.TypeJSON
 		if !isPlain || !isCheckable {
 			continue
 		}
+
 		v, found := values.Get(tree, strings.Split(in.Path, "."))
 		if !found || v == nil {
 			continue
@@ -245,6 +256,7 @@ func (e *edit) validate(tree map[string]any) []ui.Detail {
 			problems = append(problems, ui.Detail{Message: in.Path + ": " + problem, Fix: strings.Join(prompt.Constraints(in), ", ")})
 		}
 	}
+
 	for _, path := range values.LeafPaths(tree) {
 		dotted := values.JoinPath(path)
 		if _, previous := values.Get(e.before, path); previous || e.schema.PathKind(path) != inputs.PathUndeclared {
@@ -254,6 +266,7 @@ func (e *edit) validate(tree map[string]any) []ui.Detail {
 			problems = append(problems, ui.Detail{Message: dotted + ": not in the chart's schema", Fix: "did you mean " + near + "?"})
 		}
 	}
+
 	return problems
 }
 
@@ -298,6 +311,7 @@ func editValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOptio
 	if err != nil {
 		return err
 	}
+
 	ch, err := newChangeToExisting(ctx, a, name, &o.changeFlags, &valueflags.Flags{})
 	if err != nil {
 		return err
@@ -308,10 +322,12 @@ func editValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOptio
 	if err := ch.checkPending(ctx); err != nil {
 		return err
 	}
+
 	e, err := newEdit(ch, editor, o.resume)
 	if err != nil {
 		return err
 	}
+
 	err = e.loop(ctx)
 	if o.dryRun {
 		e.keep()
@@ -326,6 +342,7 @@ func editValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOptio
 		ch.abort(ctx)
 		return e.closeAfterFailure(err)
 	}
+
 	if !ch.reached(stageWritten) && !ch.noop {
 		return e.cleanup()
 	}

@@ -71,6 +71,7 @@ func (ch *change) inherit(preview *apitype.Preview) (bool, error) {
 	if !ch.inheritance.supported {
 		ch.noteUnusedSecrets(preview)
 	}
+
 	request := ch.inheritance.request
 	ch.inheritance = nil
 	var inherited apitype.Inherited
@@ -78,9 +79,11 @@ func (ch *change) inherit(preview *apitype.Preview) (bool, error) {
 		inherited = *preview.Inherited
 	}
 	ch.firstRoute = inherited.Route
+
 	for _, note := range inherited.Notes {
 		ch.a.Err.Warnf("%s", note)
 	}
+
 	keptValues, err := ch.applyUnset(&inherited, preview.Addon.Plan.Kept)
 	if err != nil {
 		return false, err
@@ -91,6 +94,7 @@ func (ch *change) inherit(preview *apitype.Preview) (bool, error) {
 	if inherited.SecretRefs != nil {
 		request.SecretRefs = inherited.SecretRefs
 	}
+
 	if inherited.Version != "" {
 		ch.a.Err.Notef("using the kept version; for the latest, pass --version %s", preview.Addon.Plan.Chart.Version)
 		request.Version = inherited.Version

@@ -33,6 +33,7 @@ func (f *chartFlags) readLocal(a *cmdutil.App, inputs *valueflags.Flags) error {
 	if f.repo != "" || !isPath(f.ref) {
 		return nil
 	}
+
 	archive, err := chart.ReadLocal(f.ref, inputs.SecretFiles()...)
 	if errors.Is(err, fs.ErrNotExist) {
 		return fault.New(fault.Usage, "chart %s not found: no such file or directory", f.ref)
@@ -40,10 +41,12 @@ func (f *chartFlags) readLocal(a *cmdutil.App, inputs *valueflags.Flags) error {
 	if err != nil {
 		return err
 	}
+
 	src, err := chart.LocalSource(archive)
 	if err != nil {
 		return err
 	}
+
 	switch {
 	case f.version != "" && f.version != src.Version:
 		return fault.New(fault.Usage, "chart %s has version %s", f.ref, src.Version).
@@ -51,14 +54,17 @@ func (f *chartFlags) readLocal(a *cmdutil.App, inputs *valueflags.Flags) error {
 	case f.digest != "" && f.digest != src.Digest:
 		return fault.New(fault.Digest, "chart %s: digest mismatch: expected %s, got %s", f.ref, f.digest, src.Digest)
 	}
+
 	if err := cmdutil.CheckUpload(archive); err != nil {
 		return err
 	}
+
 	cmdutil.NoteOmittedFiles(a.Err, archive)
 	cmdutil.WarnPrivateFiles(a.Err, archive)
 	for _, link := range archive.Symlinks {
 		a.Err.Notef("following the symlink %s", link)
 	}
+
 	*f = chartFlags{ref: src.Ref, version: src.Version, digest: src.Digest, local: archive, path: f.ref}
 	return nil
 }

@@ -36,6 +36,7 @@ func (ch *change) bindOwnServices(ctx context.Context, v *planview.View, all boo
 			paths[in.Service] = append(paths[in.Service], in.Path)
 		}
 	}
+
 	for _, kind := range slices.Sorted(maps.Keys(paths)) {
 		own, err := ch.planOwnService(ctx, kind, ownServiceSpec(v.Doc.Inputs, paths[kind]))
 		if err != nil && ctx.Err() != nil {
@@ -53,11 +54,13 @@ func (ch *change) bindOwnServices(ctx context.Context, v *planview.View, all boo
 			ch.a.Err.Notef("cannot offer a %s service: %s", kind, strings.Join(ui.NonEmpty(fault.From(err).Message, fault.From(err).Hint), "; "))
 			continue
 		}
+
 		if !all {
 			question := "Create the service %s for %s?"
 			if own.creation == nil {
 				question = "Use the existing service %s, with any data in it, for %s?"
 			}
+
 			yes, err := ch.a.Prompter().Confirm(ctx, fmt.Sprintf(question, own.ref, fault.JoinFirst(paths[kind])), true)
 			if err != nil {
 				return err
@@ -69,11 +72,14 @@ func (ch *change) bindOwnServices(ctx context.Context, v *planview.View, all boo
 				continue
 			}
 		}
+
 		for _, path := range paths[kind] {
 			ch.values.Refs[path] = apitype.SecretRef{Name: own.ref.BindingSecretName(ch.name), Key: servicesv1.KeyURI}
 		}
+
 		ch.services = append(ch.services, own)
 	}
+
 	return nil
 }
 

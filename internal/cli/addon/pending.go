@@ -19,6 +19,7 @@ func (ch *change) checkPending(ctx context.Context, replaced ...string) error {
 	if !ch.wasInstalled() || !ch.before.Suspended {
 		return nil
 	}
+
 	pending := pendingChange(ch.before)
 	resumes := pending == nil || ch.before.KeepSuspended
 	if resumes && ch.checkResumption() == nil {
@@ -27,6 +28,7 @@ func (ch *change) checkPending(ctx context.Context, replaced ...string) error {
 	if pending == nil {
 		return nil
 	}
+
 	inherited := slices.ContainsFunc(pending.Changes, func(part string) bool {
 		return !slices.Contains(replaced, part) && !ch.overrides(ctx, part)
 	})
@@ -46,6 +48,7 @@ func (ch *change) checkPending(ctx context.Context, replaced ...string) error {
 		ch.notef("the plan includes the pending change (%s)", pending.Summary)
 		return nil
 	}
+
 	conflict := fault.New(fault.Conflict, "%s has a pending change (%s); %s", ch.name, ch.a.PendingText(pending), valueflags.NothingSent).
 		WithHint("pass --include-pending to include it, or discard it first: zae addon discard %s", ch.name)
 	if !ch.flags.dryRun {
@@ -54,6 +57,7 @@ func (ch *change) checkPending(ctx context.Context, replaced ...string) error {
 	ch.pendingConflict = conflict
 	ch.notef("the plan includes the pending change (%s)", pending.Summary)
 	ch.notef("without --include-pending, add and upgrade refuse to install it")
+
 	return nil
 }
 

@@ -27,6 +27,7 @@ func (ch *change) printPlan(v *planview.View) {
 	if e := ch.a.Err.Events; e != nil {
 		planview.EmitPlan(e, v)
 	}
+
 	to := ch.a.Out
 	if ch.flags.output != "" {
 		if !ch.a.Interactive() {
@@ -38,21 +39,26 @@ func (ch *change) printPlan(v *planview.View) {
 		}
 		to = ch.a.Err
 	}
+
 	v.Services = ch.describeServices(to)
 	addonview.PrintReleaseNotes(to, v.Doc.Name+" "+v.Doc.Plan.Chart.Version, v.Doc.ReleaseNotes)
 	v.Rollback = ch.flags.rollback
 	v.Details = ch.flags.details
 	v.PrintBody(to)
+
 	keepsObjects := v.Doc.Plan.ChangesNothing() && !v.Doc.PlanIncomplete && len(ch.jobsToRerun(v.Doc.Plan)) == 0
 	if keepsObjects && v.Doc.LastAppliedChart != nil && !ch.isNoopPlan(v.Doc) {
 		ch.a.Err.Notef("no objects of %s will change", ch.name)
 	}
+
 	for _, note := range ch.values.Notes(v.Schema) {
 		ch.a.Err.Notef("%s", note)
 	}
+
 	ch.warnNotAtomic(v.Doc)
 	if ch.kind == kindReplace && !ch.flags.yes && !ch.flags.dryRun { // the first warning may have scrolled out of view
 		ch.a.Err.Warnf("this replaces the installed addon %s", ch.name)
 	}
+
 	v.PrintAlerts(to)
 }

@@ -181,6 +181,7 @@ func restorePatch(now, before *apitype.AddonChart) apitype.PatchRequest {
 		patch.Route = before.Route
 		patch.ClearRoute = before.Route == nil
 	}
+
 	if now.Chart != before.Chart {
 		c := before.Chart
 		patch.Chart = &c.Ref
@@ -189,6 +190,7 @@ func restorePatch(now, before *apitype.AddonChart) apitype.PatchRequest {
 			patch.Version = &c.Version
 		}
 	}
+
 	if len(now.Values)+len(before.Values) > 0 && !reflect.DeepEqual(now.Values, before.Values) {
 		tree := before.Values
 		if tree == nil {
@@ -196,6 +198,7 @@ func restorePatch(now, before *apitype.AddonChart) apitype.PatchRequest {
 		}
 		patch.Values = &tree
 	}
+
 	// The API never updates a values Secret, so restoring a reference restores the value.
 	if now.Supports(apitype.FeatureRestore) {
 		patch.KeepSuspended = true
@@ -204,11 +207,13 @@ func restorePatch(now, before *apitype.AddonChart) apitype.PatchRequest {
 		}
 		return patch
 	}
+
 	for _, path := range slices.Sorted(maps.Keys(now.SecretRefs)) {
 		if _, ok := before.SecretRefs[path]; !ok {
 			patch.ClearSecrets = append(patch.ClearSecrets, path)
 		}
 	}
+
 	patch.SecretRefs = maps.Clone(before.SecretRefs)
 	maps.DeleteFunc(patch.SecretRefs, func(path string, ref apitype.SecretRef) bool { return now.SecretRefs[path] == ref })
 	return patch

@@ -80,6 +80,7 @@ func (ch *change) reviewPlan(ctx context.Context, preview *apitype.AddonChart) e
 			return err
 		}
 		ch.planned = &got.Doc
+
 		v := ch.plannedView(ctx)
 		resent, err := ch.resendAdjusted(ctx, v.Schema)
 		if err != nil {
@@ -101,12 +102,14 @@ func (ch *change) reviewPlan(ctx context.Context, preview *apitype.AddonChart) e
 			r.announced = r.replanned
 			ch.printPlan(v)
 		}
+
 		if err := ch.checkPrinted(); err != nil {
 			return err
 		}
 		if err := ch.checkValues(v.Schema, "nothing was installed"); err != nil {
 			return ch.blockedIfCreated(err)
 		}
+
 		if refusal := v.Refusal(); refusal != nil {
 			if !promptsFirst {
 				ch.refused = true
@@ -117,6 +120,7 @@ func (ch *change) reviewPlan(ctx context.Context, preview *apitype.AddonChart) e
 			}
 			continue
 		}
+
 		if err := ch.checkPlanAllowed(ch.planned); err != nil {
 			return err
 		}
@@ -129,6 +133,7 @@ func (ch *change) reviewPlan(ctx context.Context, preview *apitype.AddonChart) e
 		case r.replanned && ch.flags.yes:
 			return ch.planChangedError()
 		}
+
 		r.replanned, err = ch.install(ctx, got.ETag, confirmed)
 		if err != nil {
 			return ch.unlessInstalled(ctx, err)
@@ -136,6 +141,7 @@ func (ch *change) reviewPlan(ctx context.Context, preview *apitype.AddonChart) e
 		if !r.replanned {
 			return nil
 		}
+
 		r.announced = false
 		r.confirmedPlan = v.Fingerprint()
 	}
@@ -240,6 +246,7 @@ func (ch *change) askMissing(ctx context.Context, v *planview.View) (patch apity
 	if err != nil {
 		return patch, err
 	}
+
 	patch.SecretValues = map[string]string{}
 	for _, in := range v.MissingInputs() {
 		q := prompt.NewQuestion(in)
@@ -247,6 +254,7 @@ func (ch *change) askMissing(ctx context.Context, v *planview.View) (patch apity
 			ch.a.Err.Notef("%s was kept from a previous install; to reuse it, cancel and pass %s",
 				in.Path, ui.CommandLine("--secret-ref", ref))
 		}
+
 		if in.Secret {
 			text, err := ch.a.AskSecret(ctx, q)
 			if err != nil {
@@ -256,6 +264,7 @@ func (ch *change) askMissing(ctx context.Context, v *planview.View) (patch apity
 			ch.values.Secrets[in.Path] = text
 			continue
 		}
+
 		value, err := ch.a.AskValue(ctx, in, q)
 		if err != nil {
 			return patch, err
@@ -263,5 +272,6 @@ func (ch *change) askMissing(ctx context.Context, v *planview.View) (patch apity
 		values.Set(tree, strings.Split(in.Path, "."), value)
 		patch.Values = &tree
 	}
+
 	return patch, nil
 }

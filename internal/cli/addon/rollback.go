@@ -49,11 +49,13 @@ The operator keeps the last 10 revisions: list them with zae addon history and s
   zae addon rollback example --revision 3 --keep-secrets --yes --atomic`,
 		Args: cmdutil.AddonArg,
 	}
+
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if cmd.Flags().Changed("to") && o.to < 1 {
 			return fault.New(fault.Usage, "--to must be at least 1").
 				WithHint("to list revisions: zae addon rollback %s --list", display.Printable(args[0]))
 		}
+
 		usesPositions := o.to != 0 || o.list
 		if cmd.Flags().Changed("revision") && (o.revision < 1 || usesPositions) {
 			return fault.New(fault.Usage, "--revision must be at least 1 and cannot be combined with --to or --list")
@@ -63,6 +65,7 @@ The operator keeps the last 10 revisions: list them with zae addon history and s
 		}
 		return runRollback(cmd.Context(), a, args[0], &o)
 	}
+
 	flags := cmd.Flags()
 	flags.BoolVar(&o.list, "list", false, "list revisions")
 	flags.IntVar(&o.to, "to", 0, "roll back to position `NUMBER`, as shown by --list")
@@ -71,6 +74,7 @@ The operator keeps the last 10 revisions: list them with zae addon history and s
 	flags.BoolVar(&o.keepSecrets, "keep-secrets", false, "keep the current secret inputs and bindings")
 	o.register(flags)
 	o.registerModes(flags)
+
 	return cmd
 }
 
@@ -81,6 +85,7 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 	case o.list:
 		return addonview.ListHistory(ctx, a, name, o.output, true)
 	}
+
 	o.rollback = true
 	o.skipAtomicWait = true // a rollback needs no other rollback
 	ch, err := newChangeToExisting(ctx, a, name, &o.changeFlags, &valueflags.Flags{})
@@ -92,6 +97,7 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 			return err
 		}
 	}
+
 	rollback, err := ch.planRollback(ctx, o)
 	if err != nil {
 		return ch.noteCancelled(err)
@@ -103,10 +109,12 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 	if err := ch.checkRestores(rollback); err != nil {
 		return err
 	}
+
 	kept, err := ch.offerCurrentSecrets(ctx, rollback)
 	if err != nil {
 		return ch.noteCancelled(err)
 	}
+
 	err = ch.rollBack(ctx, rollback, o.keepSecrets || kept)
 	secretsMayBlock := fault.CodeOf(err) == fault.PlanBlocked && !errors.Is(err, errStaysIdle)
 	if rollback.KeepSecrets != nil && !kept && secretsMayBlock {
@@ -147,12 +155,14 @@ func (ch *change) rollBack(ctx context.Context, rollback *apitype.Rollback, keep
 	if !target.ValuesLeftOut {
 		replaced = append(replaced, apitype.PendingValues)
 	}
+
 	if err := ch.checkPending(ctx, replaced...); err != nil {
 		return err
 	}
 	if discardsPending(ch.before, rollback) {
 		ch.a.Err.Notef("this discards the pending change (%s), which is not in the history", ch.before.Pending.Summary)
 	}
+
 	ch.printNotes(rollback)
 	ch.noteDataKept(ch.before, ch.before.DeployedVersion, cmp.Or(target.ChartVersion, target.Chart.Version), target.Revision)
 	printRollbackTarget(ch.a, target)

@@ -26,16 +26,20 @@ func (ch *change) offerCurrentSecrets(ctx context.Context, rollback *apitype.Rol
 	if rollback.KeepSecrets == nil || ch.flags.dryRun || !ch.mayPrompt() {
 		return false, nil
 	}
+
 	previewCtx, cancel := ch.withPreviewTimeout(ctx)
 	defer cancel()
+
 	got, err := ch.awaitPreview(previewCtx, apitype.PreviewRequest{Name: ch.name, Patch: &rollback.Patch})
 	if err != nil {
 		return false, context.Cause(ctx) // the stored plan reports the secrets too
 	}
+
 	changes := slices.DeleteFunc(slices.Clone(got.Doc.Addon.Summary().Entries), func(e plan.Entry) bool { return e.Alert != effect.AlertSecret })
 	if len(changes) == 0 {
 		return false, nil
 	}
+
 	for _, change := range changes {
 		ch.a.Err.Notef("this rollback %s", change.Message)
 	}
@@ -44,6 +48,7 @@ func (ch *change) offerCurrentSecrets(ctx context.Context, rollback *apitype.Rol
 	for _, drawback := range drawbacks {
 		ch.a.Err.Notef("%s", drawback)
 	}
+
 	keepByDefault := len(drawbacks) == 0
 	keep, err := ch.a.Prompter().Confirm(ctx, "Keep the current secrets and bindings instead?", keepByDefault)
 	if err != nil {
@@ -53,6 +58,7 @@ func (ch *change) offerCurrentSecrets(ctx context.Context, rollback *apitype.Rol
 		rollback.Patch = rollback.KeepSecrets.Patch
 		rollback.Notes = rollback.KeepSecrets.Notes
 	}
+
 	return keep, nil
 }
 

@@ -51,12 +51,14 @@ func (f *routeFlags) apply(base *v1alpha1.Route) (*v1alpha1.Route, error) {
 	if f.empty() {
 		return base, nil
 	}
+
 	route := base.DeepCopy()
 	mode := routeModes[strings.ToLower(f.mode)]
 	access := accessRules[strings.ToLower(f.access)]
 	if mode != "" && (route == nil || route.Mode != mode) {
 		route = &v1alpha1.Route{Mode: mode}
 	}
+
 	switch {
 	case f.mode != "" && mode == "":
 		return nil, fault.New(fault.Usage, "--mode must be isolated or shared")
@@ -67,12 +69,14 @@ func (f *routeFlags) apply(base *v1alpha1.Route) (*v1alpha1.Route, error) {
 	case f.needIsolation() && !route.Isolated():
 		return nil, fault.New(fault.Usage, "--access, --role, --public-path and --peer require --mode isolated")
 	}
+
 	if err := f.applyAccess(route, access); err != nil {
 		return nil, err
 	}
 	if f.publicPaths != nil {
 		route.PublicPaths = f.publicPaths
 	}
+
 	f.identity.apply(route)
 	if f.peers != nil {
 		peers, err := parsePeers(f.peers)
@@ -81,6 +85,7 @@ func (f *routeFlags) apply(base *v1alpha1.Route) (*v1alpha1.Route, error) {
 		}
 		route.Peers = peers
 	}
+
 	return route, nil
 }
 
@@ -162,20 +167,24 @@ func (ch *change) routeChange(ctx context.Context, f *routeFlags) (*v1alpha1.Rou
 	if ch.before != nil {
 		current = ch.before.Route
 	}
+
 	route, err := f.apply(current)
 	if err != nil {
 		return nil, err
 	}
+
 	switch {
 	case route.Equal(current):
 		return nil, nil
 	case current != nil:
 		return route, nil
 	}
+
 	server, err := ch.availability(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	switch {
 	case server != nil && server.AppsDomain != "":
 		return route, nil
@@ -185,5 +194,6 @@ func (ch *change) routeChange(ctx context.Context, f *routeFlags) (*v1alpha1.Rou
 	case ch.kind == kindAdd && server.Supports(apitype.FeatureSharedRoute): // the choice overrides a restriction of the chart
 		return route, nil
 	}
+
 	return nil, nil
 }

@@ -121,20 +121,24 @@ func reverseUpgradeCommand(before, now *apitype.AddonChart) string {
 	if now == nil || !slices.Equal(otherSources(now), otherSources(before)) {
 		return ""
 	}
+
 	args := []string{before.Name}
 	previous := before.LastAppliedChart
 	if previous == nil || before.Suspended { // the previous spec was never deployed
 		previous = new(v1alpha1.AppliedChart(before.Chart))
 	}
+
 	if chartChanged(now, previous) {
 		if addonargs.HasQuery(previous.Ref) && previous.Ref != now.Chart.Ref {
 			return ""
 		}
 		args = append(args, addonargs.PinChart(now.Chart.Ref, previous)...)
 	}
+
 	if len(valueflags.PlainSecrets(before)) > 0 {
 		return ""
 	}
+
 	plain, ok := valueflags.Diff(now.Values, before.Values, nil)
 	if !ok {
 		return ""
@@ -146,6 +150,7 @@ func reverseUpgradeCommand(before, now *apitype.AddonChart) string {
 	if before.Suspended {
 		args = append(args, "--plan-only")
 	}
+
 	if before.Pending != nil {
 		args = append(args, "--include-pending")
 	}

@@ -75,6 +75,7 @@ To install a new addon, use zae addon add.`,
 			return runUpgrade(cmd.Context(), a, args[0], &o)
 		},
 	}
+
 	flags := cmd.Flags()
 	flags.BoolVar(&all, "all", false, "upgrade every outdated addon")
 	flags.BoolVar(&reuseValues, "reuse-values", false, "merge new values over the current ones, which is the default")
@@ -84,6 +85,7 @@ To install a new addon, use zae addon add.`,
 	o.register(flags)
 	o.registerModes(flags)
 	o.registerNoResume(flags)
+
 	return cmd
 }
 
@@ -124,6 +126,7 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 			return err
 		}
 	}
+
 	if o.empty() {
 		version, err := chooseVersion(ctx, a, name, o)
 		if err != nil {
@@ -134,6 +137,7 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 		}
 		o.chart.version = version
 	}
+
 	ch, err := newChangeToExisting(ctx, a, name, &o.changeFlags, &o.values)
 	if err != nil {
 		return err
@@ -141,6 +145,7 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 	if o.bulk && ch.before.Suspended {
 		return fault.New(fault.Conflict, "%s was suspended after the check for updates; %s", name, valueflags.NothingSent)
 	}
+
 	patch, err := o.prepare(ctx, ch)
 	if err != nil {
 		return ch.noteCancelled(err)
@@ -156,6 +161,7 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 			return ch.noteCancelled(err)
 		}
 	}
+
 	return ch.run(ctx, req)
 }
 
@@ -211,16 +217,19 @@ func (o *upgradeOptions) patch(ch *change) (apitype.PatchRequest, error) {
 		ClearSecrets: ch.values.Clear,
 		Suspend:      new(true),
 	}
+
 	if o.adopt != "" {
 		patch.Adopt = &o.adopt
 	}
 	if err := o.chart.addTo(&patch, ch.before); err != nil {
 		return patch, err
 	}
+
 	ref := ptr.Deref(patch.Chart, ch.before.Chart.Ref)
 	if err := ch.values.CheckPlainSecretsFor(ch.before, ref); err != nil {
 		return patch, err
 	}
+
 	schema := valueflags.PlannedSchema(ch.before)
 	if !setsChart(patch) {
 		if err := ch.values.Validate(schema); err != nil {
@@ -232,12 +241,14 @@ func (o *upgradeOptions) patch(ch *change) (apitype.PatchRequest, error) {
 			return patch, err
 		}
 	}
+
 	if err := ch.checkClearSecrets(schema); err != nil {
 		return patch, err
 	}
 	if ch.values.Merged == nil && len(ch.values.Unset) == 0 && !o.resetValues {
 		return patch, nil
 	}
+
 	tree, err := o.plainValues(ch)
 	if err != nil {
 		return patch, err

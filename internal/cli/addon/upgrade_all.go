@@ -53,15 +53,18 @@ func runUpgradeAll(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, flag
 	if err := a.RequireConfirmable(flags.yes || flags.dryRun); err != nil {
 		return err
 	}
+
 	got, err := cmdutil.Fetch(ctx, a, (*client.Client).Updates)
 	if err != nil {
 		return err
 	}
+
 	flags.bulk = true
 	uncompared := func(addon apitype.OutdatedAddon) bool { return addon.Update != nil && addon.Choice == nil }
 	if flags.yes && slices.ContainsFunc(got.Doc.Addons, uncompared) {
 		a.Err.Warnf("this server does not compare versions, so --yes installs every plan that deletes no data")
 	}
+
 	results := []bulkResult{}
 	var failed, done []string
 	for _, addon := range got.Doc.Addons {
@@ -73,6 +76,7 @@ func runUpgradeAll(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, flag
 		if err != nil {
 			a.PrintError(fault.From(err), err, cmd)
 		}
+
 		results = append(results, result)
 		switch result.Result {
 		case resultFailed:
@@ -81,6 +85,7 @@ func runUpgradeAll(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, flag
 			done = append(done, addon.Name)
 		}
 	}
+
 	err = a.Print(flags.output, map[string][]bulkResult{"addons": results}, done, func() {
 		if len(results) == 0 {
 			a.Out.Printf("all addons are up to date\n")
@@ -90,6 +95,7 @@ func runUpgradeAll(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, flag
 	if err != nil || len(failed) == 0 {
 		return err
 	}
+
 	return fault.New(fault.NotReady, "%s of %d failed: %s", display.Count(len(failed), "upgrade"), len(results), fault.JoinFirst(failed))
 }
 
@@ -111,6 +117,7 @@ func upgradeOutdated(ctx context.Context, a *cmdutil.App, addon apitype.Outdated
 	if addon.Update != nil {
 		result.To = addon.Update.Version
 	}
+
 	switch {
 	case addon.Skip != "":
 		result.Message = addon.Skip
@@ -120,6 +127,7 @@ func upgradeOutdated(ctx context.Context, a *cmdutil.App, addon apitype.Outdated
 		result.Message = addon.Error
 		return result, nil
 	}
+
 	flags.harmlessOnly = flags.yes && addon.Choice != nil
 	chosen, err := chooseUpgrade(ctx, a, addon, flags)
 	if err != nil {
@@ -128,6 +136,7 @@ func upgradeOutdated(ctx context.Context, a *cmdutil.App, addon apitype.Outdated
 	if choice := addon.Choice; choice != nil && choice.OutOfRange != "" {
 		chosen.notes = append(chosen.notes, choice.OutOfRange+" is outside the range; to install it: "+upgradeCommand(addon.Name, choice.OutOfRange))
 	}
+
 	result.Message = strings.Join(chosen.notes, "; ")
 	if chosen.version == "" {
 		if chosen.blocked {
@@ -135,11 +144,13 @@ func upgradeOutdated(ctx context.Context, a *cmdutil.App, addon apitype.Outdated
 		}
 		return result, nil
 	}
+
 	result.To = chosen.version
 	err = runUpgrade(ctx, a, addon.Name, &upgradeOptions{changeFlags: flags, chart: chartFlags{version: chosen.version}})
 	if err != nil {
 		return result.withError(a, err)
 	}
+
 	result.Result = resultUpgraded
 	if flags.dryRun {
 		result.Result = resultPlanned
@@ -181,6 +192,7 @@ func chooseUpgrade(ctx context.Context, a *cmdutil.App, addon apitype.OutdatedAd
 			choice = &apitype.VersionChoice{Held: update.Version}
 		}
 	}
+
 	switch {
 	case choice.Held != "" && !flags.yes:
 		return upgradeChoice{version: choice.Held}, nil
@@ -189,6 +201,7 @@ func chooseUpgrade(ctx context.Context, a *cmdutil.App, addon apitype.OutdatedAd
 	case !slices.Contains(choice.Candidates, update.Version) && update.Version != choice.OutOfRange:
 		chosen.notes = []string{update.Version + " is " + addonview.DescribeUpdate(update)}
 	}
+
 	for i, version := range choice.Candidates {
 		hold, err := previewHold(ctx, a, addon.Name, version, flags)
 		if err != nil {
@@ -203,6 +216,7 @@ func chooseUpgrade(ctx context.Context, a *cmdutil.App, addon apitype.OutdatedAd
 			chosen.blocked = slices.Contains([]string{apitype.HeldRefused, apitype.HeldNeedsInput, apitype.HeldDeletesData}, hold.Reason)
 		}
 	}
+
 	return chosen, nil
 }
 

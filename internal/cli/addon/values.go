@@ -51,6 +51,7 @@ To change the version or the access too, use zae addon upgrade.`,
 		Args: cmdutil.AddonArg,
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runValues(ctx, a, args[0], &o) }),
 	}
+
 	flags := cmd.Flags()
 	flags.BoolVar(&o.secrets, "secrets", false, "list the addon's Secrets with their keys")
 	flags.StringVar(&o.resume, "resume", "", "resume the edit saved in `FILE`")
@@ -158,10 +159,12 @@ func (ch *change) noteUnknownRefs(ctx context.Context) {
 	if len(ch.values.Refs) == 0 || ch.before == nil {
 		return
 	}
+
 	got, err := ch.c.ValuesSecrets(ctx, ch.name)
 	if err != nil {
 		return // older servers lack this endpoint; the write reports any problem
 	}
+
 	known := map[string]apitype.ValuesSecret{}
 	var names []string
 	for _, s := range got.Doc.Secrets {
@@ -170,10 +173,12 @@ func (ch *change) noteUnknownRefs(ctx context.Context) {
 			names = append(names, s.Name)
 		}
 	}
+
 	for _, path := range slices.Sorted(maps.Keys(ch.values.Refs)) {
 		if ch.values.Bindings[path].Path != "" {
 			continue // its Secret is created after the write
 		}
+
 		ref := ch.values.Refs[path]
 		key := cmp.Or(ref.Key, path)
 		switch s, ok := known[ref.Name]; {

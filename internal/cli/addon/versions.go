@@ -36,14 +36,17 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 	if err := o.check(); err != nil {
 		return "", err
 	}
+
 	c, err := a.Connect(ctx)
 	if err != nil {
 		return "", err
 	}
+
 	got, err := c.Get(ctx, name)
 	if err != nil {
 		return "", err
 	}
+
 	current := got.Doc.Chart
 	if chart.IsLocal(current.Ref) {
 		return "", noOtherVersions(name)
@@ -52,6 +55,7 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 		return "", fault.New(fault.Usage, "no changes specified, and an archive URL has no other versions").
 			WithHint("pass --chart, --set, --set-json, --set-file, --unset, --values, --set-secret, --secret-values, --secret-ref or --clear-secret")
 	}
+
 	found, err := listNewer(ctx, a, c, name, current, o.loopback)
 	if isCancelled(err) {
 		return "", fault.From(err)
@@ -63,6 +67,7 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 		}
 		return "", fault.From(err).WithHint("%s", hint)
 	}
+
 	listed := found[:min(len(found), listedVersions)]
 	newer := newerVersions{Name: name, Chart: current, Versions: append([]string{}, listed...)} // never null in JSON
 	switch {
@@ -71,6 +76,7 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 	case !o.yes && a.Interactive():
 		return askVersion(ctx, a, &newer)
 	}
+
 	err = a.Print(o.output, newer, newer.Versions, func() {
 		for _, v := range newer.Versions {
 			a.Out.Printf("%s\n", v)
@@ -79,6 +85,7 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 	if err != nil {
 		return "", err
 	}
+
 	return "", fault.New(fault.Usage, "no version specified: %s is at %s, with %s available; nothing was sent", name, current.Version, display.Count(len(newer.Versions), "newer version")).
 		WithHint("%s", ui.CommandLine("zae addon upgrade", name, "--version", newer.Versions[0]))
 }

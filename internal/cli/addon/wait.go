@@ -127,6 +127,7 @@ func (w *readyWaiter) observe(got *client.Response[apitype.AddonChart]) (bool, e
 	if w.ch.predatesRerun(doc) {
 		return false, nil
 	}
+
 	w.view.Update(doc, w.ch.generation)
 	awaitsCertificate := lacksCertificate(doc) && doc.Generation == w.ch.generation
 	if awaitsCertificate && !w.ch.flags.atomic && w.ch.certificate.Failed(w.ch.a, *doc.Certificate) {
@@ -138,6 +139,7 @@ func (w *readyWaiter) observe(got *client.Response[apitype.AddonChart]) (bool, e
 	if doc.LastAppliedChart != nil {
 		w.version = doc.LastAppliedChart.Version
 	}
+
 	now := w.ch.a.Process.Now()
 	timing := w.ch.a.Timing
 	ready := doc.Phase == v1alpha1.PhaseReady
@@ -156,6 +158,7 @@ func (w *readyWaiter) observe(got *client.Response[apitype.AddonChart]) (bool, e
 	default:
 		w.bad = watch.Timer[string]{}
 	}
+
 	return ready && watch.Registered(doc) && watch.ActiveJobs(doc) == 0, nil
 }
 

@@ -44,6 +44,7 @@ func Route(from, to *v1alpha1.Route) (args []string) {
 	case !from.Isolated():
 		from, args = &v1alpha1.Route{}, []string{"--mode", "isolated"}
 	}
+
 	list := func(flag string, old, updated []string) {
 		if len(updated) == 0 && len(old) > 0 {
 			updated = []string{""}
@@ -52,6 +53,7 @@ func Route(from, to *v1alpha1.Route) (args []string) {
 			args = append(args, flag, value)
 		}
 	}
+
 	switch to.Access {
 	case v1alpha1.AccessRoles:
 		list("--role", nil, to.Roles)
@@ -60,14 +62,17 @@ func Route(from, to *v1alpha1.Route) (args []string) {
 	default:
 		args = append(args, "--access", "signed-in")
 	}
+
 	if from.Passwords != to.Passwords {
 		args = append(args, "--passwords="+strconv.FormatBool(to.Passwords))
 	}
+
 	list("--public-path", from.PublicPaths, to.PublicPaths)
 	list("--oidc-callback", from.OIDCCallbacks, to.OIDCCallbacks)
 	if from.PassThrough != to.PassThrough {
 		args = append(args, "--pass-through="+strconv.FormatBool(to.PassThrough))
 	}
+
 	list("--sign-in-path", from.SignInPaths, to.SignInPaths)
 	list("--user-header", strings.Fields(from.UserHeader), strings.Fields(to.UserHeader))
 	list("--group", from.Groups, to.Groups)

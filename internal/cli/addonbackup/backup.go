@@ -48,6 +48,7 @@ func runBackup(ctx context.Context, a *cmdutil.App, name string, o *backupOption
 	if o.endJobs && (o.live || o.skip) {
 		return fault.New(fault.Usage, "--end-jobs stops the addon, and cannot be combined with --live or --skip")
 	}
+
 	r, err := o.connect(ctx, a)
 	if err != nil {
 		return err
@@ -55,6 +56,7 @@ func runBackup(ctx context.Context, a *cmdutil.App, name string, o *backupOption
 	if _, err := cmdutil.FindAddon(ctx, r.c, name); err != nil {
 		return err
 	}
+
 	var task *apitype.BackupTask
 	if o.skip {
 		task, err = send(ctx, r, r.c.SkipAddonBackup, name)
@@ -67,11 +69,13 @@ func runBackup(ctx context.Context, a *cmdutil.App, name string, o *backupOption
 	if err := r.wait(ctx, task); err != nil {
 		return err
 	}
+
 	r.printWarnings(task.Status.Warnings)
 	backup := task.Status.Backup
 	if backup == nil {
 		return a.Print(o.Output, task, nil, func() { a.Out.Printf("%s: %s\n", name, progressText(task)) })
 	}
+
 	return a.Print(o.Output, task, []string{backup.ID}, func() {
 		a.Out.Printf("%sbackup %s of %s is complete\n", a.Out.Mark(ui.Good), backup.ID, name)
 		t := ui.Table{Indent: "  "}

@@ -70,6 +70,7 @@ Do not run restic repair snapshots, after which incomplete backups appear to be 
 			case len(args) == 0 && !o.verify:
 				return nil
 			}
+
 			return cmdutil.AddonArg(cmd, args)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -82,6 +83,7 @@ Do not run restic repair snapshots, after which incomplete backups appear to be 
 			return runTask(cmd.Context(), a, strings.Join(args, ""), &o)
 		},
 	}
+
 	cmd.Flags().BoolVar(&o.details, "details", false, "show every column on a terminal, as a piped list does")
 	cmd.Flags().BoolVar(&o.check, "check", false, "check the repository for damage")
 	cmd.Flags().Int32Var(&o.percent, "read-percent", 100, "with --check, read only this `PERCENT` of the data")
@@ -92,6 +94,7 @@ Do not run restic repair snapshots, after which incomplete backups appear to be 
 	cmd.Flags().StringVar(&o.deletion.Database, "delete-database", "", "permanently delete a `DATABASE` that a restore has retained")
 	cmd.Flags().BoolVarP(&o.yes, "yes", "y", false, "skip the confirmation prompt")
 	o.register(cmd.Flags(), 10*time.Minute)
+
 	return cmd
 }
 
@@ -102,10 +105,12 @@ func runTask(ctx context.Context, a *cmdutil.App, name string, o *listOptions) e
 	if err := a.RequireConfirmable(o.yes || !o.deletes()); err != nil {
 		return err
 	}
+
 	r, err := o.connect(ctx, a)
 	if err != nil {
 		return err
 	}
+
 	var task *apitype.BackupTask
 	switch {
 	case o.deletes():
@@ -123,9 +128,11 @@ func runTask(ctx context.Context, a *cmdutil.App, name string, o *listOptions) e
 	default:
 		task, err = send(ctx, r, r.c.VerifyAddonBackup, apitype.VerifyBackupRequest{Addon: name, Backup: o.backup})
 	}
+
 	if err != nil {
 		return err
 	}
+
 	err = r.wait(ctx, task)
 	r.printWarnings(task.Status.Warnings)
 	if err != nil {

@@ -82,6 +82,7 @@ Repeat the second command until it prints the ID. The last prints the one that r
 			return Restore(ctx, a, &o)
 		}),
 	}
+
 	flags := cmd.Flags()
 	flags.BoolVar(&all, "all", false, "restore every addon that has a backup and is not installed")
 	flags.StringVar(&o.Request.Backup, "backup", "", "restore the backup with this `ID`, as shown by zae addon backups")
@@ -98,6 +99,7 @@ Repeat the second command until it prints the ID. The last prints the one that r
 	addTaskFlag(cmd, "accept", "finish the `TASK` although its addon is not healthy, and delete the previous data", func(ctx context.Context, name string) error {
 		return runAccept(ctx, a, name, &o.Flags)
 	})
+
 	return cmd
 }
 
@@ -130,12 +132,14 @@ func Restore(ctx context.Context, a *cmdutil.App, o *RestoreOptions) error {
 		return err
 	}
 	defer r.printValuesCommands()
+
 	name := o.Request.Addon
 	task, err := send(ctx, r.taskRunner, r.c.PlanRestore, o.Request)
 	if err != nil {
 		return err
 	}
 	defer r.discard(ctx, task)
+
 	err = r.showPlan(ctx, task)
 	if task.Status.Phase == v1alpha1.BackupFailed && len(task.Status.Backups) > 0 {
 		chosen, err := r.chooseBackup(ctx, task.Status.Backups)
@@ -150,6 +154,7 @@ func Restore(ctx context.Context, a *cmdutil.App, o *RestoreOptions) error {
 	if err != nil {
 		return err
 	}
+
 	if o.DryRun {
 		defer a.Err.Printf("dry run: nothing was restored\n")
 	} else {
@@ -163,6 +168,7 @@ func Restore(ctx context.Context, a *cmdutil.App, o *RestoreOptions) error {
 			return err
 		}
 	}
+
 	return a.Print(o.Output, task, []string{name}, func() {})
 }
 
@@ -196,17 +202,21 @@ func (r *restorer) printPlan(plan *v1alpha1.RestorePlan) {
 		p = r.a.Err
 	}
 	r.printRecovery(p, plan)
+
 	server, _ := r.a.Instance() // connect has checked it
 	taken := backup.Time.UTC().Format(time.RFC3339)
 	title := fmt.Sprintf("restoring %s on %s from backup %s (%s, %s):", backup.Addon, server.String(), backup.ID, taken, causeText(backup))
 	p.Wrapped("", ui.Style(ui.Strong, title))
+
 	t := ui.Table{Indent: "  "}
 	for _, data := range plan.Replaces {
 		t.Row(ui.Style(ui.Bad, "replaces"), data)
 	}
+
 	for _, data := range plan.Deletes {
 		t.Row(ui.Style(ui.Bad, "deletes"), data)
 	}
+
 	t.Field("creates", strings.Join(plan.Creates, ", "))
 	switch plan.DeployedVersion {
 	case "":
@@ -216,6 +226,7 @@ func (r *restorer) printPlan(plan *v1alpha1.RestorePlan) {
 	default:
 		t.Row("restores", "version "+backup.Version+" with its values and secrets, in place of "+plan.DeployedVersion)
 	}
+
 	if plan.Route != nil {
 		t.Row("route", route.Describe(plan.Route))
 	}
@@ -225,15 +236,18 @@ func (r *restorer) printPlan(plan *v1alpha1.RestorePlan) {
 	if backup.Foreign && backup.RestoredFrom != "" {
 		t.Row("continues", "backup "+backup.RestoredFrom+" of an earlier origin")
 	}
+
 	t.Row("size", ui.Bytes(backup.Bytes))
 	t.Field("extensions", strings.Join(backup.Extensions, ", "))
 	if len(plan.InPlace) > 0 {
 		t.Row(ui.Style(ui.Changed, "in place"), strings.Join(plan.InPlace, ", ")+": overwritten while the addon is stopped")
 	}
+
 	t.Field("left out", strings.Join(backup.LeftOut, ", "))
 	for _, need := range plan.Needs {
 		t.Row(ui.Style(ui.Bad, "needs"), need)
 	}
+
 	t.Print(p)
 	if len(plan.Needs) == 0 && len(plan.Replaces)+len(plan.Deletes) > 0 {
 		p.Wrapped("", "changes to this data since the backup are lost; the current state is backed up first")

@@ -44,6 +44,7 @@ func restoreAll(ctx context.Context, a *cmdutil.App, o *RestoreOptions) error {
 	}
 	r.brief = true
 	defer r.printValuesCommands()
+
 	all, err := r.candidates(ctx)
 	if err != nil {
 		return err
@@ -53,18 +54,21 @@ func restoreAll(ctx context.Context, a *cmdutil.App, o *RestoreOptions) error {
 			r.discard(ctx, addon.Task)
 		}
 	}()
+
 	filled := map[string]bool{} // a shared database gets the dump of the first addon, which is the newest
 	r.forEachPlanned(ctx, all, func(addon *bulkRestore) (err error) {
 		request := o.Request
 		request.Addon = addon.Name
 		request.Backup = addon.Backup
 		request.Origin = ""
+
 		for _, part := range addon.backup.Data {
 			if filled[part] && !strings.HasPrefix(part, "pvc/") {
 				request.Shared = append(request.Shared, part)
 			}
 			filled[part] = true
 		}
+
 		addon.Task, err = send(ctx, r.taskRunner, r.c.PlanRestore, request)
 		return err
 	})
@@ -83,6 +87,7 @@ func restoreAll(ctx context.Context, a *cmdutil.App, o *RestoreOptions) error {
 		}
 		return r.printResults(all)
 	}
+
 	for _, addon := range all {
 		if task := addon.Task; task != nil && task.Spec.Confirmed && !task.Status.Phase.Finished() {
 			a.Err.Printf("%s\n", continueHint(task))
@@ -122,14 +127,17 @@ func (r *restorer) candidates(ctx context.Context) ([]*bulkRestore, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	existing, err := r.c.List(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	installed := map[string]bool{}
 	for _, addon := range existing.Doc.Addons {
 		installed[addon.Name] = addon.Chart == nil || addon.Chart.LastApplied != nil
 	}
+
 	byAddon := map[string][]v1alpha1.Backup{}
 	for _, b := range backups {
 		// An earlier server reports no origins.
@@ -138,10 +146,12 @@ func (r *restorer) candidates(ctx context.Context) ([]*bulkRestore, error) {
 			byAddon[b.Addon] = append(byAddon[b.Addon], b)
 		}
 	}
+
 	var all []*bulkRestore
 	for _, name := range slices.Sorted(maps.Keys(byAddon)) {
 		all = append(all, r.selectBackup(ctx, byAddon[name], installed[name]))
 	}
+
 	slices.SortStableFunc(all, func(a, b *bulkRestore) int { return b.backup.Time.Compare(a.backup.Time.Time) })
 	if len(all) == 0 {
 		return nil, fault.New(fault.NotFound, "the repository has no backups to restore").

@@ -79,6 +79,7 @@ func (r *taskRunner) poll(ctx context.Context, task *apitype.BackupTask, done fu
 	view := watch.Progress{Printer: r.a.Err, Now: r.a.Process.Now}
 	var phase watch.Timer[string]
 	defer r.a.Err.StatusLine("")
+
 	get := func(ctx context.Context) (*apitype.BackupTask, error) {
 		latest, err := r.c.BackupTask(ctx, name)
 		if err != nil {
@@ -86,6 +87,7 @@ func (r *taskRunner) poll(ctx context.Context, task *apitype.BackupTask, done fu
 		}
 		return latest, err
 	}
+
 	err := watch.Poll(ctx, r.a, r.Timeout, get, func(latest *apitype.BackupTask) (bool, error) {
 		*task = *latest
 		if done() {
@@ -99,11 +101,13 @@ func (r *taskRunner) poll(ctx context.Context, task *apitype.BackupTask, done fu
 			view.Line(subject, text)
 			shown = text
 		}
+
 		return false, nil
 	})
 	if errors.Is(err, watch.ErrTimeout) {
 		return fault.New(fault.NotReady, "the %s has not finished after %s: %s", describe(task), r.Timeout, progressText(task))
 	}
+
 	return err
 }
 

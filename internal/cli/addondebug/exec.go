@@ -40,6 +40,7 @@ image needs the program sleep.`,
 			return runExec(cmd.Context(), a, names, command, &o)
 		},
 	}
+
 	flags := cmd.Flags()
 	flags.StringVarP(&o.container, "container", "c", "", "`NAME` of the container (default: the first)")
 	flags.BoolVarP(&o.stdin, "stdin", "i", false, "pass stdin to the command")
@@ -48,6 +49,7 @@ image needs the program sleep.`,
 	flags.StringVar(&o.image, "image", "", "use a copy of the pod with this `IMAGE`, if the addon's has no tools")
 	flags.DurationVar(&o.timeout, "timeout", 2*time.Minute, "maximum `DURATION` to wait for the copy to start")
 	o.kube.Register(flags)
+
 	return cmd
 }
 
@@ -71,30 +73,37 @@ func runExec(ctx context.Context, a *cmdutil.App, names, command []string, o *ex
 		return fault.New(fault.Usage, "--tty needs a terminal on stdin").
 			WithHint("to pass a file or a pipe, use only --stdin")
 	}
+
 	config, _, err := o.kube.Load(a)
 	if err != nil {
 		return err
 	}
+
 	c, _, err := a.GetAddon(ctx, names[0])
 	if err != nil {
 		return err
 	}
+
 	target, err := c.Exec(ctx, names[0], workloadArg(names))
 	if err != nil {
 		return err
 	}
+
 	component, err := findComponent(ctx, config, o.kube.Cluster(), target.Doc)
 	if err != nil {
 		return err
 	}
+
 	container, err := component.container(o.container)
 	if err != nil {
 		return err
 	}
+
 	pod := component.runningPod(container.Name)
 	if pod == nil {
 		a.Err.Printf("%s is not running; starting a temporary copy of its pod\n", target.Doc.Component)
 	}
+
 	if pod == nil || o.copy || o.image != "" {
 		pod = component.podCopy(container, o.image)
 		defer component.deleteCopy(ctx, a, pod)

@@ -113,11 +113,13 @@ func (c *component) podCopy(container corev1.Container, image string) *corev1.Po
 			OwnerReferences: []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "Deployment", Name: c.deployment.Name, UID: c.deployment.UID}},
 		},
 	}
+
 	for _, key := range []string{v1alpha1.LabelAddon, v1alpha1.LabelVPN} { // zae's NetworkPolicies select by these
 		if value, ok := template.Labels[key]; ok {
 			pod.Labels[key] = value
 		}
 	}
+
 	spec := &pod.Spec
 	spec.InitContainers, spec.Containers = nil, []corev1.Container{{
 		Name:            container.Name,
@@ -131,6 +133,7 @@ func (c *component) podCopy(container corev1.Container, image string) *corev1.Po
 		Resources:       container.Resources,
 		SecurityContext: container.SecurityContext,
 	}}
+
 	spec.RestartPolicy, spec.ActiveDeadlineSeconds, spec.TerminationGracePeriodSeconds = corev1.RestartPolicyNever, &seconds, new(int64(1))
 	// Nothing sets this condition, so no Service sends requests to the pod.
 	spec.ReadinessGates = []corev1.PodReadinessGate{{ConditionType: "NeverReady"}}

@@ -29,11 +29,14 @@ func PrintFailureLogs(ctx context.Context, a *cmdutil.App, c *client.Client, nam
 			return
 		}
 	}
+
 	if lines == 0 {
 		return
 	}
+
 	limited, cancel := context.WithTimeout(ctx, failureLogsTimeout)
 	defer cancel()
+
 	got, err := c.Logs(limited, name, client.LogOptions{Workload: workload, Failing: true, Tail: &lines})
 	switch {
 	case ctx.Err() != nil, errors.Is(err, errors.ErrUnsupported), fault.CodeOf(err) == fault.NotFound:

@@ -38,6 +38,7 @@ With -o json, each line is one JSON object.`,
 		Args:    nameAndOptional("COMPONENT or JOB"),
 		PreRunE: checkNames,
 	}
+
 	flags := cmd.Flags()
 	flags.BoolVarP(&o.follow, "follow", "f", false, "stream new lines")
 	flags.BoolVarP(&o.Previous, "previous", "p", false, "show the previous run of containers that have restarted")
@@ -47,6 +48,7 @@ With -o json, each line is one JSON object.`,
 	flags.BoolVar(&o.timestamps, "timestamps", false, "start each line with its time")
 	flags.BoolVar(&o.prefix, "prefix", true, "start each line with its pod and container")
 	o.output.Register(flags, "json", "yaml", "table")
+
 	cmd.RunE = cmdutil.RunE(func(ctx context.Context, args []string) error {
 		o.Workload = workloadArg(args)
 		if flags.Changed("tail") {

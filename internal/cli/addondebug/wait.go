@@ -76,6 +76,7 @@ func (act action) wait(ctx context.Context, a *cmdutil.App, c *client.Client, re
 	view := &watch.Progress{Printer: a.Err, Now: a.Process.Now, Name: name}
 	last := progress{workload: name, reason: "its status could not be read"}
 	var failing watch.Timer[bool]
+
 	err := watch.Addon(ctx, a, c, name, timeout, func(got *client.Response[apitype.AddonChart]) (bool, error) {
 		doc := &got.Doc
 		last = act.check(doc, request)
@@ -87,6 +88,7 @@ func (act action) wait(ctx context.Context, a *cmdutil.App, c *client.Client, re
 		case doc.Phase == v1alpha1.PhaseFailed:
 			last.reason, last.failed = notApplied+": "+doc.Message, true
 		}
+
 		if failing.Lasted(last.failed, a.Process.Now(), a.Timing.Degraded) {
 			return false, errFailed
 		}
@@ -104,9 +106,11 @@ func (act action) wait(ctx context.Context, a *cmdutil.App, c *client.Client, re
 	default:
 		return err
 	}
+
 	if !last.applied || last.noPods {
 		return failure.WithHint("to check: zae addon status %s", name)
 	}
+
 	PrintFailureLogs(ctx, a, c, name, last.workload)
 	return failure.WithHint("see: zae addon logs %s %s", name, last.workload)
 }

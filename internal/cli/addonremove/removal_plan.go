@@ -140,6 +140,7 @@ func (l *removal) print(p *ui.Printer, name string, doc *apitype.AddonChart) {
 		p.Printf("addon %s was not found; only a leftover registration could be deleted\n", name)
 		return
 	}
+
 	p.Printf("removing %s deletes:\n", strings.Join(ui.NonEmpty(doc.Name, cmp.Or(doc.DeployedVersion, doc.Chart.Version)), " "))
 	objects := cmdutil.Names(l.Objects, v1alpha1.ObjectRef.String)
 	p.Wrapped("  ", cmp.Or(strings.Join(objects, ", "), "its ZaentrumAddon resource"))
@@ -147,26 +148,32 @@ func (l *removal) print(p *ui.Printer, name string, doc *apitype.AddonChart) {
 	if !l.keepValues {
 		l.addValuesRows(&t)
 	}
+
 	deleted, kept := l.claims()
 	for _, o := range deleted {
 		t.Row(ui.Style(ui.Bad, o.String()), "its data may be lost")
 	}
+
 	for _, id := range l.DeletedServices {
 		t.Row(ui.Style(ui.Bad, "service "+id), "it "+serviceplan.PendingLoss)
 	}
+
 	t.Print(p)
 	l.printIncomplete(p, name)
 	for _, o := range kept {
 		p.Printf("Kept: %s\n", o)
 	}
+
 	if l.keepValues {
 		p.Printf("Kept: secrets and generated values\n")
 	} else if len(l.KeptSecrets) > 0 {
 		p.Printf("Kept: Secret/%s\n", strings.Join(l.KeptSecrets, ", Secret/"))
 	}
+
 	for _, s := range l.Services {
 		p.Printf("Kept: service %s; %s\n", s.Service, s.Note)
 	}
+
 	if len(deleted) > 0 && l.Impact != nil {
 		p.Printf("to keep the PVCs and values: --keep-data\n")
 	}

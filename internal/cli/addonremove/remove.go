@@ -64,6 +64,7 @@ An addon that was registered by address is only unregistered and keeps running.`
 			return runRemove(cmd.Context(), a, args[0], &o)
 		},
 	}
+
 	cmd.Flags().BoolVar(&keepData, "keep-data", false, "keep the PVCs for a reinstall; implies --keep-values")
 	cmd.Flags().BoolVar(&o.KeepValues, "keep-values", false, "keep secret inputs and generated values for a reinstall")
 	cmd.Flags().BoolVarP(&o.yes, "yes", "y", false, "skip the confirmation prompt")
@@ -81,10 +82,12 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 	if err := a.RequireConfirmable(o.yes || o.dryRun); err != nil {
 		return err
 	}
+
 	c, err := a.Connect(ctx)
 	if err != nil {
 		return err
 	}
+
 	before, err := cmdutil.GetIfExists(ctx, c, name)
 	if err != nil && fault.CodeOf(err) != fault.Unavailable {
 		return err
@@ -97,10 +100,12 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 	if err != nil {
 		return err
 	}
+
 	l, err := loadRemoval(ctx, c, before, o.RemoveOptions)
 	if err != nil {
 		return err
 	}
+
 	cmdutil.WarnManaged(a, before, "its next apply recreates the addon unless you delete the manifest too")
 	if before != nil && before.Backups != nil {
 		// A script does not wait for the repository, since it would not act on the answer.
@@ -109,6 +114,7 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 			return err
 		}
 	}
+
 	if o.dryRun {
 		if before == nil {
 			return fault.New(fault.NotFound, "addon %s not found", name).WithHint("see: zae addon list")
@@ -118,11 +124,13 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 			l.printServiceHints(a.Out)
 		})
 	}
+
 	request := o.RemoveOptions
 	request.UID = l.UID
 	if l.keepData { // as shown, even if the annotation is removed meanwhile
 		request.KeepData = new(true)
 	}
+
 	_, keptClaims := l.claims()
 	if !o.yes {
 		request.Generation = l.Generation // the one that the user confirms
@@ -134,6 +142,7 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 	} else {
 		l.printLosses(a.Err, name)
 	}
+
 	removed, err := l.send(ctx, a, c, name, request)
 	if err != nil {
 		return err
@@ -147,6 +156,7 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 			return err
 		}
 	}
+
 	return a.Print(o.output, removed.Raw, []string{removed.Doc.Name}, func() {
 		kept := func(secret string) bool { return removed.Doc.KeptValues || slices.Contains(l.KeptSecrets, secret) }
 		rows := slices.DeleteFunc(valuesSecrets(before, l.KeptSecrets), func(r keptSecret) bool { return !kept(r.name) })
@@ -236,11 +246,13 @@ func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret st
 		args[0] = chart.DisplayRef(doc.Chart.Ref)
 		missing = append(missing, "the URL's query string")
 	}
+
 	plain, file := reinstallValues(doc)
 	args = append(args, plain...)
 	if !inheritsAccess {
 		args = append(args, reinstallRoute(doc)...)
 	}
+
 	anyKept := kept(v1alpha1.GeneratedSecretName(doc.Name))
 	specDeployed := doc.Phase == v1alpha1.PhaseReady && doc.PlanCurrent()
 	inheritsSecrets := specDeployed && doc.Supports(apitype.FeatureCarryOver)
@@ -255,11 +267,13 @@ func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret st
 			args = append(args, valueflags.RefArgs(doc.Name, path, doc.SecretRefs[path])...)
 		}
 	}
+
 	again := "to add it again"
 	if anyKept {
 		again += " with the kept values"
 	}
 	a.Err.Printf("%s: %s\n", again, ui.CommandLine("zae addon add", args...))
+
 	switch {
 	case file != "":
 		a.Err.Printf("with its plain values in values.yaml:\n")
@@ -267,6 +281,7 @@ func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret st
 	case len(doc.Values) > 0 && plain == nil:
 		missing = append(missing, "the plain values, which contain a secret")
 	}
+
 	if len(missing) > 0 {
 		a.Err.Printf("not shown, but also needed: %s\n", strings.Join(missing, "; "))
 	}

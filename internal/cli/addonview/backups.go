@@ -44,6 +44,7 @@ func (t *statusTable) addBackups() {
 	if doc.Atomic != nil && doc.Atomic.State == v1alpha1.AtomicRolledBack {
 		t.Row("data", "not rolled back"+WithDataHint(doc, doc.Atomic.Revision))
 	}
+
 	backups := doc.Backups
 	if backups == nil {
 		return
@@ -55,6 +56,7 @@ func (t *statusTable) addBackups() {
 	if backups.DueAt != nil && a.Process.Now().Sub(backups.DueAt.Time) > apitype.BackupGrace {
 		t.Row("backup overdue", ui.Style(ui.Changed, "scheduled "+a.Since(backups.DueAt)))
 	}
+
 	switch repository := backups.Repository; {
 	case repository.SecretMissingAt != nil:
 		t.Row("repository", ui.Style(ui.Bad, "its Secret is missing, or has no RESTIC_PASSWORD"))
@@ -67,6 +69,7 @@ func (t *statusTable) addBackups() {
 	case repository.CheckedAt != nil && t.details:
 		t.Row("repository", "checked "+a.Since(repository.CheckedAt))
 	}
+
 	if cause := backups.Repository.SyncError; cause != "" {
 		t.Row("repository", ui.Style(ui.Changed, "lacks the latest changes: "+cause))
 	}
@@ -75,9 +78,11 @@ func (t *statusTable) addBackups() {
 	} else if trial != nil && t.details {
 		t.Row("trial restore", "passed "+a.Since(&trial.Time)+" ("+trial.Backup+")")
 	}
+
 	for _, d := range backups.RetainedDatabases {
 		t.Row("old database", d.Name+" on "+d.Service+"; to delete it: zae addon backups "+doc.Name+" --delete-database "+d.Name)
 	}
+
 	t.Field("running task", backups.Task)
 }
 

@@ -132,10 +132,12 @@ func runShow(ctx context.Context, a *cmdutil.App, name, version string, output c
 		return fault.New(fault.Usage, "show takes the name of a chart in the catalog").
 			WithHint("to inspect any other chart, run zae addon inputs or zae addon render")
 	}
+
 	c, err := a.Connect(ctx)
 	if err != nil {
 		return err
 	}
+
 	got, err := c.CatalogChart(ctx, name, version)
 	if code := fault.CodeOf(err); (code == fault.NotFound || code == fault.Unavailable) && cmdutil.CheckName(name) == nil {
 		if _, missing := c.Get(ctx, name); missing == nil {
@@ -145,11 +147,13 @@ func runShow(ctx context.Context, a *cmdutil.App, name, version string, output c
 	if err != nil {
 		return err
 	}
+
 	return a.Print(output, got.Raw, []string{got.Doc.ID}, func() {
 		printCatalogChart(a.Out, &got.Doc)
 		for _, note := range got.Doc.Notes {
 			a.Err.Notef("%s", note)
 		}
+
 		if got.Doc.Unavailable != "" {
 			a.Err.Printf("%s\n", got.Doc.Unavailable)
 			return
@@ -158,6 +162,7 @@ func runShow(ctx context.Context, a *cmdutil.App, name, version string, output c
 			a.Err.Printf("this version cannot be installed, because the trust policy requires a valid signature\n")
 			return
 		}
+
 		a.Err.Printf("to install it: %s\n", ui.CommandLine("zae addon add", name, "--version", got.Doc.Version))
 	})
 }
@@ -167,6 +172,7 @@ func printCatalogChart(p *ui.Printer, doc *apitype.CatalogChart) {
 	if doc.Signature != nil {
 		signer = doc.Signature.String()
 	}
+
 	var t ui.Table
 	for _, row := range [][2]string{
 		{"chart", doc.ID}, {"title", doc.Title}, {"description", doc.Description}, {"from", cmp.Or(doc.Repo, doc.Chart)},
@@ -175,9 +181,11 @@ func printCatalogChart(p *ui.Printer, doc *apitype.CatalogChart) {
 	} {
 		t.Field(row[0], row[1])
 	}
+
 	if doc.Deprecated {
 		t.Row("status", ui.Style(ui.Changed, "deprecated"))
 	}
+
 	t.Print(p)
 	if len(doc.ReleaseNotes) > 0 {
 		p.Printf("\n")
@@ -187,6 +195,7 @@ func printCatalogChart(p *ui.Printer, doc *apitype.CatalogChart) {
 		p.Printf("\n")
 		printChartInputs(p, doc.Inputs)
 	}
+
 	if readme := strings.TrimSpace(doc.Readme); readme != "" {
 		p.Printf("\n%s\n", ui.Style(ui.Strong, "README"))
 		for line := range strings.Lines(readme) { // indented, so that it cannot pass for zae's own output

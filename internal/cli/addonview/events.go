@@ -89,18 +89,21 @@ func (l *eventPrinter) print(events []apitype.LoggedEvent) error {
 	for _, e := range events {
 		timeWidth = max(timeWidth, len(l.formatTime(e.At.Time)))
 	}
+
 	for i, e := range events {
 		key := fmt.Sprint(e.At.UTC(), e.Count, e.Reason, e.Note)
 		if l.seen[key] {
 			continue
 		}
 		l.seen[key] = true
+
 		if l.out != cmdutil.FormatTable {
 			if err := l.a.Stream(l.out, &events[i]); err != nil {
 				return err
 			}
 			continue
 		}
+
 		note := e.Note
 		if e.Count > 1 {
 			note += fmt.Sprintf(" (%d times", e.Count)
@@ -109,12 +112,14 @@ func (l *eventPrinter) print(events []apitype.LoggedEvent) error {
 			}
 			note += ")"
 		}
+
 		mark := ui.Normal
 		if e.Type == "Warning" {
 			mark = ui.Changed
 		}
 		printEvent(l.a.Out, fmt.Sprintf("%-*s", timeWidth, l.formatTime(e.At.Time)), ui.Style(mark, e.Reason), note)
 	}
+
 	return l.a.Out.Err()
 }
 
@@ -155,6 +160,7 @@ func watchEvents(ctx context.Context, c *client.Client, name string, printer *ev
 				}
 			}
 		}
+
 		for _, r := range states.Rows(doc, doc.Generation) {
 			if shown[r.Subject] == r.Status {
 				continue
@@ -164,10 +170,12 @@ func watchEvents(ctx context.Context, c *client.Client, name string, printer *ev
 				return false, err
 			}
 		}
+
 		return false, nil
 	})
 	if fault.CodeOf(err) == fault.NotFound && phase != "" {
 		return printer.state("Removed", name+" was removed")
 	}
+
 	return err
 }

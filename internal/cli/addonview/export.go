@@ -116,6 +116,7 @@ func newExport(doc *apitype.AddonChart, r *apitype.Resource) (*export, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	schema := valueflags.SchemaOf(doc) // an outdated plan is good enough
 	// Keep secrets out of the repository.
 	for found := schema.PlainSecrets(tree); len(found) > 0; found = schema.PlainSecrets(tree) {
@@ -125,11 +126,13 @@ func newExport(doc *apitype.AddonChart, r *apitype.Resource) (*export, error) {
 			x.omitted = append(x.omitted, cmp.Or(removed, "all of them"))
 		}
 	}
+
 	for _, path := range values.LeafPaths(tree) {
 		if v, _ := values.Get(tree, path); v == nil {
 			x.nulls = append(x.nulls, values.JoinPath(path))
 		}
 	}
+
 	x.keys = slices.Clone(x.moved)
 	secret := unusedSecretName(r)
 	from := []any{}
@@ -146,20 +149,25 @@ func newExport(doc *apitype.AddonChart, r *apitype.Resource) (*export, error) {
 		default:
 			x.configMaps = append(x.configMaps, s.Name)
 		}
+
 		if s.Optional {
 			entry["optional"] = true
 		}
+
 		from = append(from, entry)
 	}
+
 	for _, path := range x.moved {
 		from = append(from, secretEntry(secret, path))
 	}
+
 	x.keys, x.configMaps, x.documents = unique(x.keys), unique(x.configMaps), unique(x.documents)
 	x.generated, x.hiddenQuery = doc.GeneratedPaths(), v1alpha1.HiddenQueryID(r.Spec.Chart.Ref) != ""
 	chart := omitEmpty(map[string]any{"ref": r.Spec.Chart.Ref, "version": r.Spec.Chart.Version, "digest": r.Spec.Chart.Digest})
 	if strings.HasPrefix(r.Spec.Chart.Ref, "https://") { // the URL selects the version, so editing this field would do nothing
 		delete(chart, "version")
 	}
+
 	spec := map[string]any{"chart": chart}
 	if len(tree) > 0 {
 		spec["values"] = tree
@@ -172,22 +180,26 @@ func newExport(doc *apitype.AddonChart, r *apitype.Resource) (*export, error) {
 			return nil, err
 		}
 	}
+
 	if limit := r.Spec.RevisionHistoryLimit; limit != 0 {
 		spec["revisionHistoryLimit"] = int64(limit)
 	}
 	if r.Spec.Suspend {
 		spec["suspend"], x.suspended = true, true
 	}
+
 	meta := map[string]any{"name": r.Metadata.Name, "namespace": r.Metadata.Namespace}
 	if len(r.Metadata.Annotations) > 0 {
 		meta["annotations"] = anyMap(r.Metadata.Annotations)
 	}
 	x.resource = map[string]any{"apiVersion": r.APIVersion, "kind": r.Kind, "metadata": meta, "spec": spec}
+
 	if len(x.keys) > 0 {
 		data := map[string]any{}
 		for _, key := range x.keys {
 			data[key] = ""
 		}
+
 		x.secret = map[string]any{
 			"apiVersion": "v1",
 			"kind":       "Secret",
@@ -200,6 +212,7 @@ func newExport(doc *apitype.AddonChart, r *apitype.Resource) (*export, error) {
 			},
 		}
 	}
+
 	return x, nil
 }
 
@@ -247,11 +260,13 @@ func (x *export) encode(f cmdutil.Format) (string, error) {
 		}
 		return ui.EscapeControls(string(raw)) + "\n", nil
 	}
+
 	var out strings.Builder
 	for i, item := range items {
 		if i > 0 {
 			out.WriteString("---\n")
 		}
+
 		if x.secret != nil && i == 0 {
 			out.WriteString("# Fill in every key. Commit this like your other Secrets, never as plain text.\n")
 			for _, key := range x.keys {
@@ -262,12 +277,14 @@ func (x *export) encode(f cmdutil.Format) (string, error) {
 				out.WriteString("#   " + display.Printable(strings.TrimSuffix(key+": "+about, ": ")) + "\n")
 			}
 		}
+
 		text, err := ui.YAML(item)
 		if err != nil {
 			return "", err
 		}
 		out.WriteString(text)
 	}
+
 	return out.String(), nil
 }
 
@@ -275,17 +292,20 @@ func (x *export) printNotes(p *ui.Printer) {
 	if len(x.keys) > 0 {
 		p.Printf("fill in before applying: %s\n", strings.Join(x.keys, ", "))
 	}
+
 	note := func(text string, items []string) {
 		if len(items) > 0 {
 			p.Notef("%s: %s", text, strings.Join(items, ", "))
 		}
 	}
+
 	note("moved from the plain values to the Secret", x.moved)
 	note("values omitted because their secrets cannot be moved to the exported Secret", x.omitted)
 	note("referenced ConfigMaps are not exported", x.configMaps)
 	note("Secrets referenced as whole documents are not exported", x.documents)
 	note("the services bound to these inputs are not exported", x.bound)
 	note("a fresh install generates new values for", x.generated)
+
 	if len(x.nulls) > 0 {
 		p.Warnf("use kubectl apply --server-side; client-side apply drops these null values, which restores the chart's defaults: %s",
 			strings.Join(x.nulls, ", "))
@@ -296,12 +316,14 @@ func (x *export) printNotes(p *ui.Printer) {
 	if x.archive != nil && len(x.archive.Bytes) > maxClientSideArchive {
 		p.Warnf("use kubectl apply --server-side; the chart is too large for client-side apply")
 	}
+
 	if x.hiddenQuery {
 		p.Notef("the chart URL works only for this addon; to use it elsewhere, set its original query again")
 	}
 	if x.suspended {
 		p.Warnf("%s is suspended, so this resource deploys nothing until you set spec.suspend to false", x.name)
 	}
+
 	p.Printf("to preview the changes, once its Secrets exist: zae addon diff --file FILE\n")
 }
 

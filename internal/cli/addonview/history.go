@@ -63,10 +63,12 @@ func printHistory(a *cmdutil.App, doc *apitype.AddonChart, installs []apitype.In
 		a.Err.Printf("no revisions found for %s\n", doc.Name)
 		return
 	}
+
 	header := []any{column, "VERSION", "DIGEST", "INSTALLED", "WAS READY", "VALUES", "NOTE", "BY", "CHANGES"}
 	if !slices.ContainsFunc(installs, func(r apitype.Install) bool { return r.ChangedBy != "" || len(r.Changes) > 0 }) {
 		header = header[:len(header)-2] // earlier releases report neither
 	}
+
 	var t ui.Table
 	t.Header(header...)
 	for i, revision := range installs {
@@ -74,6 +76,7 @@ func printHistory(a *cmdutil.App, doc *apitype.AddonChart, installs []apitype.In
 		if revision.Ready {
 			ready = "yes"
 		}
+
 		var notes []string
 		if i == 0 {
 			notes = append(notes, "deployed")
@@ -81,13 +84,16 @@ func printHistory(a *cmdutil.App, doc *apitype.AddonChart, installs []apitype.In
 		if revision.Desired {
 			notes = append(notes, "desired")
 		}
+
 		row := []any{
 			revisionNumber(revision), ui.OrDash(cmp.Or(revision.ChartVersion, revision.Chart.Version)), ui.ShortDigest(revision.Chart.Digest),
 			a.Since(&revision.InstalledAt), ready, valuesCount(revision), ui.OrDash(strings.Join(notes, ", ")),
 			ui.OrDash(revision.ChangedBy), ui.OrDash(strings.Join(revision.Changes, "; ")),
 		}
+
 		t.Row(row[:len(header)]...)
 	}
+
 	t.Print(a.Out)
 }
 

@@ -46,6 +46,7 @@ With --kept, list the PVCs and values Secrets that removed addons left instead.`
 			return runList(ctx, a, &o)
 		}),
 	}
+
 	o.output.Register(cmd.Flags())
 	cmd.Flags().BoolVar(&o.json, "json", false, "print a JSON array of addons, without the enclosing object of -o json")
 	cmd.Flags().BoolVarP(&o.watch, "watch", "w", false, "watch for changes")

@@ -47,31 +47,38 @@ func runOpen(ctx context.Context, a *cmdutil.App, name string, printOnly bool, o
 	if err != nil {
 		return err
 	}
+
 	c, err := a.Connect(ctx)
 	if err != nil {
 		return err
 	}
+
 	got, err := c.Apps(ctx)
 	if err != nil {
 		return err
 	}
+
 	index := slices.IndexFunc(got.Doc.Apps, func(app apitype.App) bool { return cmp.Or(app.Addon, app.Key) == name })
 	if index < 0 {
 		return notRegisteredError(ctx, c, name)
 	}
+
 	address, err := Address(i, name, got.Doc.Apps[index].BaseURL)
 	if err != nil {
 		return err
 	}
+
 	err = a.Print(out, consoleLink{name, address}, []string{name}, func() { a.Out.Printf("%s\n", address) })
 	if err != nil || printOnly || out != cmdutil.FormatTable || !a.Interactive() || !ui.IsTerminal(a.Process.Stdout) {
 		return err
 	}
+
 	open, why := a.Browser()
 	if open == nil {
 		a.Err.Printf("cannot open a browser: %s\n", why)
 		return nil
 	}
+
 	select {
 	case err := <-open(address):
 		if err != nil {
@@ -80,6 +87,7 @@ func runOpen(ctx context.Context, a *cmdutil.App, name string, printOnly bool, o
 	case <-time.After(browserStartTimeout): // the browser is running and may outlive this command
 	case <-ctx.Done():
 	}
+
 	return nil
 }
 

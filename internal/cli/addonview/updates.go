@@ -45,16 +45,19 @@ func runOutdated(ctx context.Context, a *cmdutil.App, output cmdutil.Format, ima
 	if images {
 		check = (*client.Client).UpdatesWithImages
 	}
+
 	got, err := cmdutil.Fetch(ctx, a, check)
 	if err != nil {
 		return err
 	}
+
 	var failures []ui.Detail
 	for _, addon := range got.Doc.Addons {
 		if addon.Error != "" {
 			failures = append(failures, ui.Detail{Message: addon.Name + ": " + addon.Error})
 		}
 	}
+
 	outdated := slices.DeleteFunc(got.Doc.Addons, func(addon apitype.OutdatedAddon) bool { return addon.Update == nil })
 	names := cmdutil.Names(outdated, func(addon apitype.OutdatedAddon) string { return addon.Name })
 	for _, image := range got.Doc.Images {
@@ -67,6 +70,7 @@ func runOutdated(ctx context.Context, a *cmdutil.App, output cmdutil.Format, ima
 			names = append(names, image.Name)
 		}
 	}
+
 	err = a.Print(output, got.Raw, names, func() {
 		if len(outdated) > 0 {
 			printOutdated(a, outdated)
@@ -79,6 +83,7 @@ func runOutdated(ctx context.Context, a *cmdutil.App, output cmdutil.Format, ima
 	if err != nil || len(failures) == 0 {
 		return err
 	}
+
 	return &ui.DetailedError{Fault: fault.New(fault.Registry, "cannot check %s", display.Count(len(failures), "addon")), Details: failures}
 }
 

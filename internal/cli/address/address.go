@@ -103,30 +103,36 @@ func register(ctx context.Context, a *cmdutil.App, c *client.Client, address str
 		return fault.New(fault.Conflict, "%s now serves the addon %s, not %s", address, preview.Doc.Name, o.name).
 			WithHint("to register it: %s", ui.CommandLine("zae addon add", address))
 	}
+
 	preview.Doc.Changed = cmp.Or(preview.Doc.Changed, o.changed)
 	if o.json {
 		preview.Raw = preview.Original
 	}
+
 	if o.DryRun {
 		return a.Print(o.Output, preview.Raw, []string{preview.Doc.Name}, func() {
 			printRegistration(a.Out, preview)
 			a.Err.Printf("dry run: nothing was registered\n")
 		})
 	}
+
 	to := a.Out
 	if o.Output != cmdutil.FormatTable {
 		to = a.Err
 	}
+
 	shown := o.Output == cmdutil.FormatTable || !o.Yes // with -o and --yes, the result document is enough
 	if shown {
 		printRegistration(to, preview)
 	}
+
 	if !o.Yes {
 		if err := a.Confirm(ctx, "Register it?"); err != nil {
 			a.Err.Printf("nothing was registered\n")
 			return err
 		}
 	}
+
 	body.DryRun = false
 	writeCtx, cancel := a.WriteContext(ctx)
 	got, err := c.AddAddress(writeCtx, body)
@@ -137,6 +143,7 @@ func register(ctx context.Context, a *cmdutil.App, c *client.Client, address str
 		}
 		return withFlagHint(err)
 	}
+
 	preview.Doc.DryRun, preview.Doc.Changed = false, got.Doc.Changed
 	if shown && !reflect.DeepEqual(preview.Doc, got.Doc) {
 		a.Err.Printf("the manifest changed after the preview; registered:\n")
@@ -146,6 +153,7 @@ func register(ctx context.Context, a *cmdutil.App, c *client.Client, address str
 	if e := a.Err.Events; e != nil {
 		e.End(got.Doc.Name, ui.EndReady, remove)
 	}
+
 	return a.Print(o.Output, got.Raw, []string{got.Doc.Name}, func() {
 		a.Out.Printf("%s%s is registered\n", a.Out.Mark(ui.Good), got.Doc.Name)
 		a.Err.Printf("to open it: %s; to remove it: %s\n", ui.CommandLine("zae addon open", got.Doc.Name), remove)
@@ -166,6 +174,7 @@ func printRegistration(p *ui.Printer, got *client.Response[apitype.AddressAnswer
 	if doc.Replaced {
 		p.Printf("  replaces the current registration\n")
 	}
+
 	switch {
 	case doc.Changed == nil:
 	case *doc.Changed:
@@ -173,6 +182,7 @@ func printRegistration(p *ui.Printer, got *client.Response[apitype.AddressAnswer
 	default:
 		p.Printf("  the manifest is unchanged\n")
 	}
+
 	t := ui.Table{Indent: "  "}
 	t.Row("app", doc.App.Key, doc.App.Title)
 	for _, tile := range doc.Tiles {
@@ -182,12 +192,15 @@ func printRegistration(p *ui.Printer, got *client.Response[apitype.AddressAnswer
 		}
 		t.Row("tile", tile.Key, tile.Title+in)
 	}
+
 	for _, slot := range doc.Slots {
 		t.Row("slot", slot.Key, strings.Join(ui.NonEmpty(slot.Label, "in "+slot.Slot), " "))
 	}
+
 	for _, part := range doc.Components {
 		t.Row("component", part.Name, strings.Join(ui.NonEmpty(part.Role, part.Summary), ": "))
 	}
+
 	t.Print(p)
 	var n struct{ TileCount, SlotCount int } // the platform's own API reports only counts
 	if json.Unmarshal(got.Raw, &n) == nil && n.TileCount+n.SlotCount > 0 {

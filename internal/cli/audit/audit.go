@@ -56,6 +56,7 @@ included. The dry run that precedes a service's change is listed only with -o.`,
 			return run(ctx, a, o)
 		}),
 	}
+
 	flags := cmd.Flags()
 	flags.IntVar(&o.limit, "limit", 50, "show at most `N` entries; 0 for all")
 	flags.DurationVar(&o.since, "since", 0, "show only entries newer than `DURATION`, such as 24h")
@@ -106,6 +107,7 @@ func read(ctx context.Context, c *client.Client, o options, now time.Time) (apit
 		if o.limit > 0 && serverFilter == o.resource {
 			size = min(size, o.limit-len(log.Entries))
 		}
+
 		page, err := c.Audit(ctx, o.addon, serverFilter, log.Next, size)
 		if serverFilter != "" && fault.CodeOf(err) == fault.Malformed { // an older server does not know the parameter
 			serverFilter = ""
@@ -114,6 +116,7 @@ func read(ctx context.Context, c *client.Client, o options, now time.Time) (apit
 		if err != nil {
 			return log, err
 		}
+
 		for _, entry := range page.Doc.Entries {
 			switch {
 			case o.since > 0 && now.Sub(entry.Time.Time) > o.since:
@@ -127,6 +130,7 @@ func read(ctx context.Context, c *client.Client, o options, now time.Time) (apit
 				log.Entries = append(log.Entries, entry)
 			}
 		}
+
 		log.Next = page.Doc.Next
 		if full := o.limit > 0 && len(log.Entries) >= o.limit; full || log.Next == 0 || len(page.Doc.Entries) == 0 {
 			return log, nil

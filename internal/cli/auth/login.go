@@ -79,6 +79,7 @@ You do not need to sign in if ZAE_TOKEN is set.`,
 		},
 		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error { return runLogin(ctx, a, o) }),
 	}
+
 	cmd.Flags().BoolVar(&o.device, "device", false, "use a device code even if a browser is available")
 	cmd.Flags().BoolVar(&o.tokenStdin, "token-stdin", false, "read a token from stdin and store it as the session")
 	cmd.Flags().BoolVar(&o.device, "no-browser", false, "same as --device")
@@ -87,6 +88,7 @@ You do not need to sign in if ZAE_TOKEN is set.`,
 	cmd.Flags().StringSliceVar(&o.scopes, "scope", nil, "`SCOPES` to request (default: the server's, or openid,profile)")
 	cmd.Flags().StringVar(&o.redirectURI, "redirect-uri", "", "loopback `URI` for browser sign-in (default: the server's, or http://127.0.0.1/callback on any port)")
 	o.output.Register(cmd.Flags())
+
 	return cmd
 }
 
@@ -103,6 +105,7 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 	if _, err := login.ParseRedirectURI(o.redirectURI); err != nil {
 		return fault.New(fault.Usage, "--redirect-uri: %s", err)
 	}
+
 	if a.Token() != "" {
 		a.Err.Printf("no need to sign in: ZAE_TOKEN is set and overrides any session\n")
 		doc := loginResult{Source: "ZAE_TOKEN"}
@@ -111,10 +114,12 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 		}
 		return a.Print(o.output, doc, nil, func() {})
 	}
+
 	i, err := a.Instance()
 	if err != nil {
 		return err
 	}
+
 	b, err := a.Sessions()
 	if err != nil {
 		return err
@@ -122,6 +127,7 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 	if err := b.Store.CheckWritable(); err != nil {
 		return err
 	}
+
 	sess, tested, err := signInAndTest(ctx, a, b, i, o)
 	if err != nil {
 		return err
@@ -129,10 +135,12 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 	if o.tokenStdin && tested.limit != nil && tested.limit.Code != fault.Forbidden {
 		return tested.limit // unlike a sign-in, this is cheap to repeat
 	}
+
 	location, err := b.Store.Save(ctx, sess.Session)
 	if err != nil {
 		return err
 	}
+
 	doc, user := newLoginResult(i, sess.Session, location), ""
 	if tested.me.HasPassword && !o.tokenStdin {
 		if lasting := startLasting(ctx, a, i, sess); lasting != nil {
@@ -142,9 +150,11 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 			doc.Expires, doc.Renewed = &lasting.Expiry, false
 		}
 	}
+
 	if doc.User = cmp.Or(tested.me.Username, doc.User, tested.me.Subject); doc.User != "" {
 		user = " as " + doc.User
 	}
+
 	a.Err.Printf("%s to %s%s; session stored in %s\n", ui.Style(ui.Good, "signed in"), i, user, locationText(a, location))
 	if sess.RefreshToken == "" {
 		a.Err.Notef("the session expires %s and cannot be renewed", a.Until(sess.Expiry))
@@ -152,6 +162,7 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 			a.Err.Printf("hint: %s\n", renewalHint(sess))
 		}
 	}
+
 	tested.print(a)
 	a.SaveContext(ctx, i, "")
 	return a.Print(o.output, doc, ui.NonEmpty(doc.User), func() {})

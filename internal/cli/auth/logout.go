@@ -71,10 +71,12 @@ func runLogoutAll(ctx context.Context, a *cmdutil.App, out cmdutil.Format) error
 	if a.Flags.URL != "" {
 		return fault.New(fault.Usage, "--all and --url are mutually exclusive")
 	}
+
 	b, err := a.Sessions()
 	if err != nil {
 		return err
 	}
+
 	sessions, err := b.Store.List()
 	if err != nil {
 		return err
@@ -82,6 +84,7 @@ func runLogoutAll(ctx context.Context, a *cmdutil.App, out cmdutil.Format) error
 	if len(sessions) == 0 {
 		a.Err.Printf("not signed in to any server\n")
 	}
+
 	instances := cmdutil.Names(sessions, func(s login.Session) string { return s.Instance })
 	slices.Sort(instances)
 	instances = slices.Compact(instances)
@@ -94,6 +97,7 @@ func runLogoutAll(ctx context.Context, a *cmdutil.App, out cmdutil.Format) error
 		}
 		docs, first = append(docs, doc), cmp.Or(first, err, doc.revokeErr)
 	}
+
 	noteEnvToken(a)
 	return cmp.Or(first, a.Print(out, map[string]any{"sessions": docs}, instances, func() {}))
 }

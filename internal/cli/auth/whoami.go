@@ -84,10 +84,12 @@ func runWhoami(ctx context.Context, a *cmdutil.App, o whoamiOptions) error {
 	if o.platformJSON && o.output != cmdutil.FormatTable {
 		return fault.New(fault.Usage, "--json and --output are mutually exclusive")
 	}
+
 	i, err := a.Instance()
 	if err != nil {
 		return err
 	}
+
 	who := identity{Instance: i.String()}
 	token, err := findToken(ctx, a, i, &who)
 	if err == nil {
@@ -105,6 +107,7 @@ func runWhoami(ctx context.Context, a *cmdutil.App, o whoamiOptions) error {
 	if fault.CodeOf(err) == fault.Usage { // invalid settings; the server was not contacted
 		return err
 	}
+
 	verdict := who.setState(err, token != "", a.Process.Now())
 	if err := printIdentity(a, o, &who); err != nil {
 		return err
@@ -192,17 +195,20 @@ func printIdentityTable(a *cmdutil.App, w *identity, role string) {
 		stateRole = ui.Good
 	}
 	t.Row("state", ui.Style(stateRole, w.State))
+
 	user := w.User
 	if w.Name != "" && w.Name != user {
 		user = strings.TrimSpace(user + " (" + w.Name + ")")
 	}
 	t.Field("user", user)
 	t.Field("instance", w.Instance)
+
 	t.Field("from", map[string]string{
 		"ZAE_TOKEN": "ZAE_TOKEN",
 		"keyring":   "the session in the system keyring",
 		"file":      "the session in " + w.File,
 	}[w.Source])
+
 	t.Field("issuer", w.Issuer)
 	t.Field("client", w.Client)
 	t.Field("roles", strings.Join(w.Roles, ", "))
@@ -211,10 +217,12 @@ func printIdentityTable(a *cmdutil.App, w *identity, role string) {
 	} else if w.Admin != nil {
 		t.Field("admin", map[bool]string{true: "yes", false: "no (cannot manage addons)"}[*w.Admin])
 	}
+
 	t.Field("only for", strings.Join(w.Addons, ", "))
 	if w.HasRole != nil {
 		t.Field("role "+role, map[bool]string{true: "yes", false: "no"}[*w.HasRole])
 	}
+
 	t.Field("expires", w.expiry(a.Out, a.Process.Now()))
 	t.Print(a.Out)
 }

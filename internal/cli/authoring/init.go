@@ -27,6 +27,7 @@ func NewInit(a *cmdutil.App) *cobra.Command {
 	var app scaffold.Application
 	var wrapper wrapOptions
 	var out cmdutil.Format
+
 	cmd := &cobra.Command{
 		Use:        "init NAME",
 		SuggestFor: []string{"new"},
@@ -59,12 +60,14 @@ With neither, the chart is a sample with one input of each kind.`,
 			if cmd.Flags().Changed("user") {
 				wrapper.user = int64(app.User)
 			}
+
 			if wrapper.ref != "" {
 				return runWrap(cmd.Context(), a, app.Name, dir, &wrapper, out)
 			}
 			return runInit(a, app, dir, out)
 		},
 	}
+
 	cmd.Flags().StringVar(&dir, "dir", "", "create the chart in `DIR` (default: NAME)")
 	cmd.Flags().StringVar(&app.Image, "image", "", "run the container `IMAGE`")
 	cmd.Flags().IntVar(&app.Port, "port", 8080, "`NUMBER` of the port on which the image serves HTTP")
@@ -75,6 +78,7 @@ With neither, the chart is a sample with one input of each kind.`,
 		"sign in through OpenID Connect with the redirect `PATH`, and pass the client in OIDC_* variables")
 	wrapper.register(cmd.Flags())
 	out.Register(cmd.Flags())
+
 	return cmd
 }
 

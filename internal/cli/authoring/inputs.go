@@ -47,6 +47,7 @@ Secret and generated inputs are listed by name only.`,
   zae addon inputs oci://ghcr.io/example/charts/example:1.2.0 --skeleton > values.yaml`,
 		Args: cmdutil.ExactArgs("CHART or NAME"),
 	}
+
 	cmd.RunE = cmdutil.RunE(func(ctx context.Context, args []string) error {
 		if o.skeleton && o.output != "" {
 			return fault.New(fault.Usage, "--skeleton and --output are mutually exclusive")
@@ -60,6 +61,7 @@ Secret and generated inputs are listed by name only.`,
 		}
 		return runAddonInputs(ctx, a, args[0], &o)
 	})
+
 	flags := cmd.Flags()
 	o.register(flags)
 	o.chart.register(flags)
@@ -185,10 +187,12 @@ func runAddonInputs(ctx context.Context, a *cmdutil.App, name string, o *inputsO
 	if err != nil {
 		return err
 	}
+
 	doc := &got.Doc
 	if o.skeleton && doc.ValuesHidden {
 		return fault.New(fault.Forbidden, "the viewer role cannot read values")
 	}
+
 	if o.skeleton {
 		tree, err := valueflags.Normalize(doc.Values)
 		if err != nil {
@@ -197,6 +201,7 @@ func runAddonInputs(ctx context.Context, a *cmdutil.App, name string, o *inputsO
 		if err := valuesfile.CheckNoSecrets(doc); err != nil {
 			return err
 		}
+
 		text, err := valuesfile.ForAddon(doc, tree, "")
 		if err != nil {
 			return err
@@ -204,12 +209,14 @@ func runAddonInputs(ctx context.Context, a *cmdutil.App, name string, o *inputsO
 		a.Out.Raw(text)
 		return nil
 	}
+
 	var raw struct {
 		Inputs json.RawMessage `json:"inputs"`
 	}
 	if err := json.Unmarshal(got.Raw, &raw); err != nil || raw.Inputs == nil {
 		raw.Inputs = json.RawMessage("[]")
 	}
+
 	v := planview.New(doc, nil, nil)
 	paths := cmdutil.Names(v.Inputs, func(in inputs.Input) string { return in.Path })
 	return a.Print(o.output, raw.Inputs, paths, func() { printAddonInputs(a, v) })

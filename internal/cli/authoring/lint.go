@@ -71,16 +71,19 @@ pulled, the others are still checked and the status is that of the failed pull.`
 			return runLint(cmd.Context(), a, args, &o)
 		},
 	}
+
 	flags := cmd.Flags()
 	o.chart.register(flags)
 	cmdutil.RegisterAllowRules(flags, &o.allow)
 	valueFlags := pflag.NewFlagSet("", pflag.ContinueOnError)
 	o.values.RegisterInputs(valueFlags)
+
 	valueFlags.VisitAll(func(f *pflag.Flag) {
 		if !strings.Contains(f.Name, "secret") { // lint generates its own secrets
 			flags.AddFlag(f)
 		}
 	})
+
 	flags.BoolVar(&o.exhaustive, "exhaustive", false, "try every input value and pair of values; slow on large charts")
 	flags.StringVar(&o.against, "against", "", "check the upgrade from a previous version, `CHART`; without a tag, from the newest published one")
 	flags.BoolVar(&o.strict, "strict", false, "fail on warnings too")
@@ -93,20 +96,24 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 	if o.against != "" && len(args) > 1 {
 		return fault.New(fault.Usage, "--against requires a single chart, got %d", len(args))
 	}
+
 	env, err := newOfflineEnv(ctx, a, &o.offlineFlags)
 	if err != nil {
 		return err
 	}
 	defer env.close()
+
 	against, err := o.loadPrevious(ctx, a)
 	if err != nil {
 		return cmdutil.BareRefError(err)
 	}
+
 	for _, arg := range args { // report usage errors before doing any work
 		if err := checkChartArg(arg, &offlineFlags{chart: o.chart, name: "any"}); err != nil {
 			return err
 		}
 	}
+
 	var reports []*report.Report
 	var pullErr error // the first pull error; the remaining charts are still checked
 	for _, arg := range args {
@@ -124,6 +131,7 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 		if err != nil {
 			return err
 		}
+
 		result, err := lint.Check(ctx, src, lint.Options{
 			Values:     env.values.Merged,
 			Exhaustive: o.exhaustive,
@@ -137,8 +145,10 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 		if err != nil {
 			return err
 		}
+
 		reports = append(reports, result)
 	}
+
 	fails := func(f report.Finding) bool {
 		return f.Severity == rules.Error || o.strict && f.Severity == rules.Warning
 	}
@@ -151,6 +161,7 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 	if pullErr != nil {
 		return pullErr
 	}
+
 	return lintResult(reports, fails)
 }
 

@@ -70,6 +70,7 @@ func newOfflineEnv(ctx context.Context, a *cmdutil.App, o *offlineFlags) (*offli
 		return nil, err
 	}
 	a.StdinTaken = parsed.Stdin
+
 	if o.name != "" {
 		if err := cmdutil.CheckNewName(o.name); err != nil {
 			return nil, err
@@ -78,22 +79,26 @@ func newOfflineEnv(ctx context.Context, a *cmdutil.App, o *offlineFlags) (*offli
 	if o.mode != "" && route.ParseMode(o.mode) == "" {
 		return nil, fault.New(fault.Usage, "--mode must be isolated or shared")
 	}
+
 	platform := values.DefaultPlatform()
 	if o.platform != "" {
 		if platform, err = readPlatform(ctx, a, o.platform); err != nil {
 			return nil, err
 		}
 	}
+
 	g, err := valueflags.Load(ctx, a, parsed)
 	if err != nil {
 		return nil, err
 	}
+
 	if len(g.Unset) > 0 {
 		if g.FromFiles, err = g.ApplyUnset(g.FromFiles, "the --values files"); err != nil {
 			return nil, err
 		}
 		g.Layer(parsed.Set)
 	}
+
 	pool, err := a.NewWorkers(defaultRenderMemory, 1)
 	if err != nil {
 		return nil, err
@@ -111,13 +116,16 @@ func readPlatform(ctx context.Context, a *cmdutil.App, name string) (*v1alpha1.Z
 		return fault.New(fault.Usage, "platform file %s %s", display.Printable(name), fmt.Sprintf(format, args...)).
 			WithHint("expected one document with apiVersion %s, kind %s and metadata.namespace", v1alpha1.GroupVersion, v1alpha1.KindZaentrum)
 	}
+
 	if name == "-" {
 		return nil, fault.New(fault.Usage, "--platform must be a file; stdin is reserved for inputs")
 	}
+
 	text, err := cmdutil.ReadFile(ctx, name)
 	if err != nil {
 		return nil, cmdutil.ReadError(err, bad("%s", cmdutil.ReadFailure(err)))
 	}
+
 	docs, err := values.Documents(text)
 	switch {
 	case err != nil:
@@ -125,14 +133,17 @@ func readPlatform(ctx context.Context, a *cmdutil.App, name string) (*v1alpha1.Z
 	case len(docs) != 1:
 		return nil, bad("contains %d documents, expected one", len(docs))
 	}
+
 	tree, _ := docs[0].(map[string]any)
 	if id := (manifest.Object{Tree: tree}).ID(); id.APIVersion != v1alpha1.GroupVersion.String() || id.Kind != v1alpha1.KindZaentrum {
 		return nil, bad("is not a %s (%s)", v1alpha1.KindZaentrum, v1alpha1.GroupVersion)
 	}
+
 	raw, err := json.Marshal(tree)
 	if err != nil {
 		return nil, bad("cannot be represented in JSON")
 	}
+
 	var z v1alpha1.Zaentrum
 	if err := json.Unmarshal(raw, &z); err != nil {
 		var wrong *json.UnmarshalTypeError
@@ -141,6 +152,7 @@ func readPlatform(ctx context.Context, a *cmdutil.App, name string) (*v1alpha1.Z
 		}
 		return nil, bad("has a value of the wrong type")
 	}
+
 	switch {
 	case z.Namespace == "":
 		return nil, bad("has no metadata.namespace")
@@ -149,6 +161,7 @@ func readPlatform(ctx context.Context, a *cmdutil.App, name string) (*v1alpha1.Z
 	case z.Spec.Hostname != "" && len(validation.IsDNS1123Subdomain(z.Spec.Hostname)) > 0:
 		return nil, bad("has an invalid spec.hostname")
 	}
+
 	strict := json.NewDecoder(bytes.NewReader(raw))
 	strict.DisallowUnknownFields()
 	if err := strict.Decode(new(v1alpha1.Zaentrum)); err != nil {
@@ -177,6 +190,7 @@ func (env *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, err
 	if err != nil {
 		return nil, err
 	}
+
 	c := &offlineChart{offlineEnv: env, facts: facts}
 	if c.schema, err = env.resolveValues(facts); err != nil {
 		return nil, err
@@ -184,9 +198,11 @@ func (env *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, err
 	if err := valueflags.PromptSecrets(ctx, env.a, env.values, c.schema); err != nil {
 		return nil, err
 	}
+
 	for _, secret := range env.values.Secrets {
 		env.a.Err.Redactor.Add(ui.SecretForms(secret)...)
 	}
+
 	c.engine = &engine.Engine{Fetch: staticFetcher{found}, Worker: env.pool, AllowRules: env.flags.allow}
 	name := env.flags.name
 	if name == "" {
@@ -194,6 +210,7 @@ func (env *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, err
 			return nil, err
 		}
 	}
+
 	c.request = engine.Request{
 		Name:      name,
 		Namespace: env.platform.Namespace,
@@ -203,6 +220,7 @@ func (env *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, err
 		Generated: c.placeholder,
 		Verbatim:  env.flags.verbatim && len(env.values.Secrets) == 0,
 	}
+
 	c.setRoute()
 	for _, path := range slices.Sorted(maps.Keys(env.values.Secrets)) {
 		c.request.From = append(c.request.From, values.From{TargetPath: path, Text: env.values.Secrets[path], Secret: true})

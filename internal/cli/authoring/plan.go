@@ -54,6 +54,7 @@ Exit status: 0 the plan can be installed; 1 the plan is refused; 2 invalid usage
     --set-secret database.url=@url.txt -o markdown > plan.md`,
 		Args: cmdutil.ExactArgs("CHART or NAME"),
 	}
+
 	var f addonFlag
 	var details bool
 	cmd.RunE = cmdutil.RunE(func(ctx context.Context, args []string) error {
@@ -66,6 +67,7 @@ Exit status: 0 the plan can be installed; 1 the plan is refused; 2 invalid usage
 		}
 		return runAddonPlan(ctx, a, args[0], out, details)
 	})
+
 	o.register(cmd.Flags())
 	f.register(cmd.Flags())
 	cmd.Flags().BoolVar(&details, "details", false, planview.DetailsUsage)
@@ -223,10 +225,12 @@ func runAddonPlan(ctx context.Context, a *cmdutil.App, name string, out cmdutil.
 			return err
 		}
 	}
+
 	v := planview.New(&got.Doc, nil, nil)
 	v.Details = details
 	v.LoadDeployed(ctx, c)
 	v.LoadKeptSecrets(ctx, c)
+
 	if out == "markdown" && got.Doc.Plan != nil {
 		a.Out.Raw(planview.Markdown(a.Out.Sanitize, v, nil))
 	} else {
@@ -236,6 +240,7 @@ func runAddonPlan(ctx context.Context, a *cmdutil.App, name string, out cmdutil.
 		if err := json.Unmarshal(got.Raw, &raw); err != nil || raw.Plan == nil {
 			raw.Plan = json.RawMessage("null")
 		}
+
 		var names []string
 		if got.Doc.Plan != nil {
 			names = cmdutil.Names(got.Doc.Plan.Objects, v1alpha1.ObjectRef.String)
@@ -247,6 +252,7 @@ func runAddonPlan(ctx context.Context, a *cmdutil.App, name string, out cmdutil.
 			return err
 		}
 	}
+
 	if refusal := v.Refusal(); refusal != nil {
 		return refusal
 	}

@@ -49,6 +49,7 @@ func runPush(ctx context.Context, a *cmdutil.App, arg, to string, o *pushOptions
 	} else if ref.Scheme != chart.SchemeOCI {
 		return fault.New(fault.Usage, "the destination must be oci://registry/path")
 	}
+
 	found, err := loadForPublishing(ctx, a, arg)
 	if err != nil {
 		return err
@@ -56,6 +57,7 @@ func runPush(ctx context.Context, a *cmdutil.App, arg, to string, o *pushOptions
 	if err := cmdutil.CheckUpload(found); err != nil {
 		return err
 	}
+
 	pushed, err := registry.Push(ctx, found, to, registry.PushOptions{AllowLoopback: o.loopback, NoOverwrite: o.noOverwrite})
 	switch {
 	case err != nil && ctx.Err() != nil:
@@ -65,6 +67,7 @@ func runPush(ctx context.Context, a *cmdutil.App, arg, to string, o *pushOptions
 	case err != nil:
 		return err
 	}
+
 	fields := []field{{"reference", pushed.Reference}, {"manifest", pushed.Manifest}, {"digest", pushed.Archive}}
 	if pushed.Replaced != "" {
 		fields = append(fields, field{"replaced", pushed.Replaced})

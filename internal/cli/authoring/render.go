@@ -55,22 +55,27 @@ func runRender(ctx context.Context, a *cmdutil.App, arg string, o *renderOptions
 	if err := checkOutput(a, o); err != nil {
 		return err
 	}
+
 	o.verbatim = true
 	c, checked, err := openAndCheck(ctx, a, arg, &o.offlineFlags)
 	if err != nil {
 		return err
 	}
 	defer c.close()
+
 	if err := c.revealTemplateErrors(ctx, checked); err != nil {
 		return err
 	}
+
 	for i := range checked.ValuesErrors {
 		quoteInvalidOutput(a, &checked.ValuesErrors[i])
 	}
+
 	refusal := withSources(c.view(checked).Refusal(), checked.Findings)
 	if len(checked.ValuesErrors) > 0 {
 		return refusal
 	}
+
 	m := &masker{redactor: a.Out.Redactor.WithoutDerived(), show: o.show}
 	var blind []string
 	if !o.show {
@@ -79,6 +84,7 @@ func runRender(ctx context.Context, a *cmdutil.App, arg string, o *renderOptions
 		}
 		m.blind = len(blind) > 0
 	}
+
 	text, err := m.documents(c.desired(checked))
 	if err != nil {
 		return err
@@ -86,11 +92,13 @@ func runRender(ctx context.Context, a *cmdutil.App, arg string, o *renderOptions
 	if err := writeManifests(a, o, text); err != nil {
 		return err
 	}
+
 	c.notePlaceholders()
 	c.printNotes(c.schema)
 	if m.secrets > 0 {
 		a.Err.Notef("the data of %s is masked; --show-secrets shows it", display.Count(m.secrets, "Secret"))
 	}
+
 	switch {
 	case m.blind:
 		a.Err.Notef("all fields are masked: the chart does not render with another value of %s, so zae cannot tell which fields depend on it", fault.JoinFirst(blind))

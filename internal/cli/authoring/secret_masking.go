@@ -161,6 +161,7 @@ func (m *masker) redact(v any) any {
 		}
 		return h
 	}
+
 	switch v := v.(type) {
 	case string:
 		return text(v)
@@ -263,17 +264,20 @@ func (c *offlineChart) renderControl(ctx context.Context, others map[string]stri
 	if len(others) == 0 {
 		return nil, nil
 	}
+
 	t := &controlRender{redactor: ui.NewRedactor()}
 	secrets := c.secrets()
 	maps.Copy(secrets, others)
 	for _, text := range secrets {
 		t.redactor.Add(ui.SecretForms(text)...)
 	}
+
 	request := c.request
 	request.From, request.Verbatim = nil, verbatim
 	for _, path := range slices.Sorted(maps.Keys(c.values.Secrets)) {
 		request.From = append(request.From, values.From{TargetPath: path, Text: secrets[path], Secret: true})
 	}
+
 	request.Generated = func(_ context.Context, wanted []inputs.Input) (map[string]string, error) {
 		out := make(map[string]string, len(wanted))
 		for _, in := range wanted {
@@ -284,6 +288,7 @@ func (c *offlineChart) renderControl(ctx context.Context, others map[string]stri
 		}
 		return out, nil
 	}
+
 	checked, err := c.engine.Check(ctx, request)
 	if err != nil {
 		return nil, err

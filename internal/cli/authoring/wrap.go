@@ -67,13 +67,16 @@ func runWrap(ctx context.Context, a *cmdutil.App, name, dir string, o *wrapOptio
 	if o.update && env.values.Merged != nil {
 		return fault.New(fault.Usage, "--update keeps the wrapper's values").WithHint("edit its values.yaml instead")
 	}
+
 	upstream, err := o.loadUpstream(ctx, env)
 	if err != nil {
 		return err
 	}
+
 	for _, note := range env.values.Ambiguities() {
 		a.Err.Notef("%s", note)
 	}
+
 	options := wrap.Options{
 		Name:     name,
 		Upstream: upstream,
@@ -83,6 +86,7 @@ func runWrap(ctx context.Context, a *cmdutil.App, name, dir string, o *wrapOptio
 		Try:      env.checker(name, trialWorker{env.pool}),
 		Address:  func(ctx context.Context) string { return addressOnServer(ctx, a, name) },
 	}
+
 	var result *wrap.Result
 	if o.update {
 		result, err = updateWrapper(ctx, dir, options)
@@ -92,6 +96,7 @@ func runWrap(ctx context.Context, a *cmdutil.App, name, dir string, o *wrapOptio
 	if err != nil {
 		return err
 	}
+
 	a.Err.Printf("%s wraps %s %s\n", dir, upstream.Name, upstream.Version)
 	return reportWrapper(a, name, dir, result, o.update, out)
 }
@@ -132,11 +137,13 @@ func (o *wrapOptions) loadUpstream(ctx context.Context, env *offlineEnv) (u wrap
 	if err != nil {
 		return u, err
 	}
+
 	cmdutil.NoteOmittedFiles(env.a.Err, u.Archive)
 	u.Repository, _, _ = strings.Cut(o.repo, "?") // the query may be a credential
 	if strings.HasPrefix(o.ref, "oci://") {
 		u.Repository = o.ref[:strings.LastIndex(o.ref, "/")]
 	}
+
 	facts, err := env.pool.Inspect(ctx, u.Archive) // first, so that an oversized chart never reaches this process
 	if err != nil {
 		return u, err
@@ -147,9 +154,11 @@ func (o *wrapOptions) loadUpstream(ctx context.Context, env *offlineEnv) (u wrap
 	if facts.SchemaError != "" { // the wrapper may skip that schema, so --set takes its types from the defaults
 		facts = &worker.Chart{ValuesOutline: facts.ValuesOutline}
 	}
+
 	if _, err := env.resolveValues(facts); err != nil {
 		return u, err
 	}
+
 	u.Chart, err = chart.Load(u.Archive)
 	return u, err
 }

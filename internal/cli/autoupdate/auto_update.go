@@ -98,10 +98,12 @@ func runAutoUpdate(ctx context.Context, a *cmdutil.App, name string, o *autoUpda
 	if err := o.check(); err != nil {
 		return err
 	}
+
 	c, got, err := a.GetAddon(ctx, name)
 	if err != nil {
 		return err
 	}
+
 	if o.off || o.setsPolicy() {
 		policy, err := o.merged(got.Doc.AutoUpdate)
 		if err != nil {
@@ -116,6 +118,7 @@ func runAutoUpdate(ctx context.Context, a *cmdutil.App, name string, o *autoUpda
 			return err
 		}
 	}
+
 	return a.Print(o.output, got.Raw, []string{name}, func() {
 		if got.Doc.AutoUpdate == nil {
 			a.Out.Printf("automatic updates of %s are off\n", name)

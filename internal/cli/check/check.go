@@ -47,6 +47,7 @@ If you cannot sign in, use zae doctor. To only read the problems, use zae proble
 			return run(ctx, k, cmp.Or(args...), out)
 		}),
 	}
+
 	cmd.Flags().DurationVar(&k.timeout, "timeout", defaultFetch, "maximum `DURATION` to wait for the operator to pull REF, such as 90s")
 	cmd.Flags().BoolVar(&k.report.strict, "strict", false, "fail on any problem that needs action")
 	out.Register(cmd.Flags())
@@ -121,6 +122,7 @@ func (k *checker) run(ctx context.Context, i client.Instance) *client.Client {
 		k.failed("instance", err)
 		return nil
 	}
+
 	k.ok("instance", "%s is reachable", i)
 	c, err := k.a.Connect(ctx)
 	if err == nil {
@@ -133,11 +135,13 @@ func (k *checker) run(ctx context.Context, i client.Instance) *client.Client {
 		k.failed("sign-in", err)
 		return nil
 	}
+
 	how := "the session is valid"
 	if k.a.Token() != "" {
 		how = "ZAE_TOKEN is valid"
 	}
 	k.ok("sign-in", "%s", how)
+
 	found, err := c.Check(ctx)
 	switch code := fault.CodeOf(err); {
 	case code == fault.Forbidden || code == fault.Unauthenticated:
@@ -150,6 +154,7 @@ func (k *checker) run(ctx context.Context, i client.Instance) *client.Client {
 		k.failed("charts", err)
 		return nil
 	}
+
 	k.ok("role", "you are an admin")
 	k.report.Problems = found.Doc.Problems
 	k.report.groups = found.Doc.Groups
@@ -164,6 +169,7 @@ func (k *checker) run(ctx context.Context, i client.Instance) *client.Client {
 			Hint:   failureHint(res),
 		})
 	}
+
 	return c
 }
 

@@ -33,6 +33,7 @@ func checkServer(ctx context.Context, a *cmdutil.App, i client.Instance, realm s
 		}
 		return results
 	}
+
 	portal, portalErr := c.Fetch(ctx, "/portal")
 	config, configErr := c.Fetch(ctx, "/api/config")
 	catalog, catalogErr := discovery.Load(ctx, a)
@@ -44,6 +45,7 @@ func checkServer(ctx context.Context, a *cmdutil.App, i client.Instance, realm s
 	if named.OIDCIssuer == "" && realm == "" && catalogErr == nil {
 		named.OIDCIssuer = catalog.Auth.Issuer
 	}
+
 	issuer := cmp.Or(named.OIDCIssuer, i.String()+"/auth/realms/"+url.PathEscape(cmp.Or(realm, "zaentrum")))
 	// An Ingress that routes only zae's paths answers for the platform's pages itself.
 	standalone := catalogErr == nil && configErr == nil && config.Status == http.StatusNotFound && !c.IsPlatform(ctx)
@@ -52,11 +54,13 @@ func checkServer(ctx context.Context, a *cmdutil.App, i client.Instance, realm s
 	if guessed && catalogErr != nil && issuerResult.State == apitype.CheckFailed {
 		issuerResult = skipped("issuer", "unknown without discovery")
 	}
+
 	results := []result{
 		checkCertificate(home.TLS, a.Process.Now()), checkPage("/", home, nil, standalone),
 		checkPage("/portal", portal, portalErr, standalone), checkPage("/api/config", config, configErr, standalone),
 		checkDiscovery(catalog, catalogErr), issuerResult,
 	}
+
 	if problem := c.IssuerProblem(ctx); problem != "" {
 		results = append(results, failure("sign-in", problem, "the API server's log has the details"))
 	}

@@ -62,6 +62,7 @@ func (k *checker) fetch(ctx context.Context, c *client.Client, res *result) erro
 	}
 	writeCtx, cancel := k.a.WriteContext(ctx)
 	defer cancel()
+
 	created, err := c.Create(writeCtx, apitype.CreateRequest{Name: name, Chart: k.chart.Ref, Version: k.chart.Version, Generation: new(int64)})
 	if err == nil || cmdutil.MayHaveApplied(err) {
 		defer k.remove(ctx, c, name)
@@ -71,6 +72,7 @@ func (k *checker) fetch(ctx context.Context, c *client.Client, res *result) erro
 		res.Note = "cannot create a temporary addon: " + res.Note
 		return context.Cause(ctx)
 	}
+
 	got, err := watch.Plan(ctx, k.a, c, name, created.Doc.Generation, k.timeout)
 	switch {
 	case ctx.Err() != nil:
@@ -87,6 +89,7 @@ func (k *checker) fetch(ctx context.Context, c *client.Client, res *result) erro
 		res.State = apitype.CheckOK
 		res.Note = fmt.Sprintf("the operator pulled %s", strings.Join(ui.NonEmpty(pulled.Name, pulled.Version), " "))
 	}
+
 	return nil
 }
 

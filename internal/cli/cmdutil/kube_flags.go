@@ -58,6 +58,7 @@ func (f *KubeFlags) Load(a *App) (config *rest.Config, namespace string, err err
 	if err := RefuseURL(a); err != nil && !f.UsesURL {
 		return nil, "", err
 	}
+
 	discardClientLogs()
 	rules := &clientcmd.ClientConfigLoadingRules{
 		ExplicitPath: f.Kubeconfig,
@@ -74,6 +75,7 @@ func (f *KubeFlags) Load(a *App) (config *rest.Config, namespace string, err err
 	case err != nil:
 		return nil, "", fault.New(fault.Usage, "cannot load the kubeconfig: %s", err).WithCause(err)
 	}
+
 	f.cluster = config.Host
 	if u, err := url.Parse(config.Host); err == nil && u.User != nil {
 		u.User = nil
@@ -83,6 +85,7 @@ func (f *KubeFlags) Load(a *App) (config *rest.Config, namespace string, err err
 		f.loadedContext = cmp.Or(f.Context, raw.CurrentContext)
 		f.cluster += " (context " + f.loadedContext + ")"
 	}
+
 	config.QPS, config.Timeout, config.WarningHandler = -1, time.Minute, rest.NoWarnings{}
 	return config, namespace, nil
 }

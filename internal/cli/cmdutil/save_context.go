@@ -20,6 +20,7 @@ func (a *App) SaveContext(ctx context.Context, server client.Instance, previousU
 	if c.HasInstance(server) && !currentContextMoved(c, previousURL, server) {
 		return
 	}
+
 	var name string
 	var makeCurrent bool
 	err = a.UpdateConfig(ctx, func(c *configfile.Config, f *configfile.File) error {

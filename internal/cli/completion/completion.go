@@ -41,6 +41,7 @@ func Register(a *cmdutil.App, cmd *cobra.Command) {
 	if cmd.ValidArgsFunction == nil && cmd.ValidArgs == nil {
 		cmd.ValidArgsFunction = completeArguments(a, cmd)
 	}
+
 	for flag, find := range map[string]completer{
 		"set":             completeSettings,
 		"set-json":        completePaths(isAnyInput, "="),
@@ -64,6 +65,7 @@ func Register(a *cmdutil.App, cmd *cobra.Command) {
 			_ = cmd.RegisterFlagCompletionFunc(flag, withTimeout(a, find))
 		}
 	}
+
 	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
 		if name, _ := pflag.UnquoteUsage(f); f.Value.Type() == "bool" || strings.Contains(name, "FILE") || strings.Contains(name, "DIR") {
 			return
@@ -72,6 +74,7 @@ func Register(a *cmdutil.App, cmd *cobra.Command) {
 			_ = cmd.RegisterFlagCompletionFunc(f.Name, cobra.FixedCompletions(fixedChoices(f), cobra.ShellCompDirectiveNoFileComp))
 		}
 	})
+
 	for _, c := range cmd.Commands() {
 		Register(a, c)
 	}
@@ -115,6 +118,7 @@ func completeArguments(a *cmdutil.App, cmd *cobra.Command) cobra.CompletionFunc 
 	default:
 		return cobra.NoFileCompletions
 	}
+
 	return func(cmd *cobra.Command, args []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		if len(args) == 1 && takesWorkload(cmd) {
 			return withTimeout(a, completeWorkloads)(cmd, args, typed)

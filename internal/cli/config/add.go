@@ -30,10 +30,12 @@ func runAdd(ctx context.Context, a *cmdutil.App, name, address string, out cmdut
 	if !configfile.ContextName().MatchString(name) {
 		return fault.New(fault.Usage, "invalid context name: use at most 100 letters, digits and . _ : -, starting with a letter or digit")
 	}
+
 	i, err := client.ParseInstance(address)
 	if err != nil {
 		return err
 	}
+
 	current, exists := false, false
 	err = a.UpdateConfig(ctx, func(c *configfile.Config, f *configfile.File) error {
 		if entry, ok := c.Lookup(name); ok {
@@ -44,6 +46,7 @@ func runAdd(ctx context.Context, a *cmdutil.App, name, address string, out cmdut
 			return fault.New(fault.Usage, "context %s already exists (%s)", name, entry.URL).
 				WithHint("choose another name, or remove it first: zae context remove %s", name)
 		}
+
 		f.AddContext(configfile.Context{Name: name, URL: i.String()})
 		if current = c.Get(configfile.KeyContext) == ""; current {
 			f.Set(configfile.KeyContext, name)
@@ -53,6 +56,7 @@ func runAdd(ctx context.Context, a *cmdutil.App, name, address string, out cmdut
 	if err != nil && !exists {
 		return err
 	}
+
 	switch {
 	case exists:
 		a.Err.Printf("context %s already exists (%s)\n", name, i)
@@ -62,5 +66,6 @@ func runAdd(ctx context.Context, a *cmdutil.App, name, address string, out cmdut
 	default:
 		a.Err.Printf("added %s; to make it the current context: zae context use %s\n", name, name)
 	}
+
 	return printContext(a, out, configfile.Context{Name: name, URL: i.String()}, current)
 }

@@ -205,12 +205,14 @@ func (f *File) encode() ([]byte, error) {
 		if i > 0 {
 			out.WriteString("---\n")
 		}
+
 		if i == 0 && onlyComments(f.original) {
 			out.Write(f.original)
 			if len(f.original) > 0 && !bytes.HasSuffix(f.original, []byte("\n")) {
 				out.WriteByte('\n')
 			}
 		}
+
 		if i == 0 && len(f.root.Content) == 0 { // avoid writing {}
 			for _, comment := range ui.NonEmpty(doc.HeadComment, f.root.HeadComment, f.root.FootComment, doc.FootComment) {
 				out.WriteString(comment + "\n")
@@ -220,12 +222,14 @@ func (f *File) encode() ([]byte, error) {
 			}
 			continue
 		}
+
 		enc := yaml.NewEncoder(&out)
 		enc.SetIndent(2)
 		if err := errors.Join(enc.Encode(doc), enc.Close()); err != nil {
 			return nil, err
 		}
 	}
+
 	text := out.Bytes()
 	if bytes.Contains(f.original, []byte("\r\n")) {
 		text = bytes.ReplaceAll(bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")), []byte("\n"), []byte("\r\n"))
@@ -249,6 +253,7 @@ func (f *File) lostContent(text []byte) string {
 	if err != nil {
 		return "its content" // unreachable: already parsed
 	}
+
 	after, err := Documents(text)
 	if len(after) == 0 {
 		after = []*yaml.Node{{Kind: yaml.DocumentNode}}
@@ -256,6 +261,7 @@ func (f *File) lostContent(text []byte) string {
 	if err != nil || len(after) < len(before) {
 		return "a document"
 	}
+
 	for i := range before {
 		was, err := foreignSettings(before[i], i == 0)
 		is, nerr := foreignSettings(after[i], i == 0)
@@ -263,15 +269,18 @@ func (f *File) lostContent(text []byte) string {
 			return "an unrelated setting"
 		}
 	}
+
 	left := map[string]int{}
 	for _, comment := range comments(text) {
 		left[comment]++
 	}
+
 	for _, comment := range f.removedComments {
 		for line := range strings.Lines(comment) {
 			left[strings.TrimSpace(line)]++
 		}
 	}
+
 	for _, comment := range comments(f.original) {
 		if left[comment]--; left[comment] < 0 {
 			return "the comment " + ui.Truncate(display.Printable(comment), 60)

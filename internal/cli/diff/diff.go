@@ -99,6 +99,7 @@ func (o *options) preview(ctx context.Context, a *cmdutil.App, name string) (*Re
 	if err := cmdutil.CheckTimeout(o.timeout); err != nil {
 		return nil, err
 	}
+
 	if o.file == "" {
 		if cmdutil.CheckName(name) != nil {
 			return nil, fault.New(fault.Usage, "diff takes an addon name, or a ZaentrumAddon resource with --file").
@@ -106,19 +107,24 @@ func (o *options) preview(ctx context.Context, a *cmdutil.App, name string) (*Re
 		}
 		return o.proposal.Preview(ctx, a, name, o.timeout)
 	}
+
 	if !o.proposal.Empty() {
 		return nil, fault.New(fault.Usage, "--file cannot be combined with flags that change the chart or values")
 	}
+
 	file, err := readRequest(ctx, a, o.file, name)
 	if err != nil {
 		return nil, err
 	}
+
 	c, err := a.Connect(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	ctx, cancel := context.WithTimeoutCause(ctx, o.timeout, fault.New(fault.NotReady, "the diff timed out after %s", o.timeout))
 	defer cancel()
+
 	got, warning, err := file.previewApply(ctx, c)
 	if err != nil {
 		return nil, err

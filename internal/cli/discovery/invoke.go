@@ -51,16 +51,19 @@ func invoke(ctx context.Context, a *cmdutil.App, s *Service, command *appmanifes
 	if err != nil {
 		return err
 	}
+
 	i, err := a.Instance()
 	if err != nil {
 		return err
 	}
+
 	c, err := a.Connect(ctx)
 	if errors.Is(err, login.ErrNoSession) { // the command may be public
 		c = a.AnonymousClient(i)
 	} else if err != nil {
 		return err
 	}
+
 	send := func(c *client.Client) (*client.RawResponse, error) {
 		return c.WithTimeout(cmp.Or(a.Timing.Request, invokeTimeout)).Do(ctx, r.method, r.path, r.query, r.body)
 	}
@@ -76,6 +79,7 @@ func invoke(ctx context.Context, a *cmdutil.App, s *Service, command *appmanifes
 	if res.Status/100 != 2 {
 		return statusError(ctx, a, s, command, res)
 	}
+
 	body := string(res.Body)
 	if ui.IsTerminal(a.Process.Stdout) {
 		body = ui.EscapeControls(body)

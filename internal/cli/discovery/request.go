@@ -47,23 +47,28 @@ func (f *Flags) request(s *Service, c *appmanifest.Command) (*request, error) {
 	if !appmanifest.IsLabel(key) || appmanifest.PathProblem(c.Path) != "" {
 		return nil, fault.New(fault.Manifest, "%s declares an invalid path or proxy key for %s", s.Name, c.Name)
 	}
+
 	args, err := pairs("--arg", f.args)
 	if err != nil {
 		return nil, err
 	}
+
 	filled, err := fill(c.Path, args)
 	if err != nil {
 		return nil, err
 	}
+
 	path, declaredQuery, _ := strings.Cut(filled, "?")
 	r := &request{method: strings.ToUpper(cmp.Or(c.Method, http.MethodGet)), path: apitype.PathApps + "/" + key + path}
 	if r.query, err = pairs("--query", f.query); err != nil {
 		return nil, err
 	}
+
 	declared, _ := url.ParseQuery(declaredQuery) // PathProblem has checked the escapes
 	for name, values := range declared {
 		r.query[name] = append(values, r.query[name]...)
 	}
+
 	switch {
 	case f.data == "":
 	case r.method == http.MethodGet || r.method == http.MethodHead:
@@ -73,6 +78,7 @@ func (f *Flags) request(s *Service, c *appmanifest.Command) (*request, error) {
 	default:
 		r.body = json.RawMessage(f.data)
 	}
+
 	return r, nil
 }
 

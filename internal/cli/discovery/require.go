@@ -28,6 +28,7 @@ schema is newer than this zae.`,
 			if service == "" || hasCommand && command == "" {
 				return fault.New(fault.Usage, "expected SERVICE or SERVICE.COMMAND")
 			}
+
 			c, err := Load(ctx, a)
 			if err != nil {
 				return err
@@ -37,6 +38,7 @@ schema is newer than this zae.`,
 			} else {
 				_, err = c.service(service)
 			}
+
 			return err
 		}),
 	}

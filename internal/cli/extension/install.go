@@ -45,14 +45,17 @@ func runInstall(ctx context.Context, a *cmdutil.App, name string, o *installOpti
 	if err != nil {
 		return err
 	}
+
 	spec, err := o.spec(ctx, a, r)
 	if err != nil {
 		return err
 	}
+
 	desired, err := helmcmd.Preview(spec, r.valuesHint())
 	if err != nil {
 		return err
 	}
+
 	plan := helmcmd.Diff(r.Stored.Objects, desired.Objects)
 	helmcmd.ListData(plan, nil)
 	r.PrintPlan(a.Err, plan)
@@ -65,12 +68,14 @@ func runInstall(ctx context.Context, a *cmdutil.App, name string, o *installOpti
 	if o.DryRun {
 		return o.PrintResult(a, r.Release, name, plan, "planned")
 	}
+
 	if err := o.Confirm(ctx, a, "Install", name, plan.Data != nil); err != nil {
 		return err
 	}
 	if err := r.Helm.Apply(ctx, spec); err != nil {
 		return cmdutil.KubeError(err)
 	}
+
 	helmcmd.PrintNotes(a.Err, desired.Notes)
 	return o.PrintResult(a, r.Release, name, plan, "installed")
 }

@@ -88,10 +88,12 @@ func (r *release) checkPrerequisites(ctx context.Context, a *cmdutil.App, object
 	if err != nil {
 		return err
 	}
+
 	missing, err := r.operator.check(ctx, r.Kube, a.Err, slices.ContainsFunc(objects, requestsCapability))
 	if err != nil {
 		return cmdutil.KubeError(err)
 	}
+
 	for _, id := range slices.SortedFunc(maps.Keys(needs), manifest.CompareIDs) {
 		what, fix := id.String(), needs[id]
 		switch err := lookup(ctx, r.Cluster, id); {
@@ -103,9 +105,11 @@ func (r *release) checkPrerequisites(ctx context.Context, a *cmdutil.App, object
 		case !apierrors.IsNotFound(err):
 			return cmdutil.KubeError(err)
 		}
+
 		a.Err.Printf("%s %s: %s\n", ui.Style(ui.Bad, "missing"), what, fix)
 		missing++
 	}
+
 	if missing > 0 {
 		hint := cmp.Or(namespaceHint(ctx, a, r.Cluster), r.valuesHint())
 		return fault.New(fault.Refused, "%s missing; nothing was changed", display.Count(missing, "prerequisite")).

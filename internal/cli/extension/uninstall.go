@@ -42,6 +42,7 @@ func runUninstall(ctx context.Context, a *cmdutil.App, name string, o *uninstall
 	if err := cmdutil.CheckTimeout(o.timeout); err != nil {
 		return err
 	}
+
 	r, err := open(ctx, a, &o.Flags, name)
 	if err != nil {
 		return err
@@ -50,6 +51,7 @@ func runUninstall(ctx context.Context, a *cmdutil.App, name string, o *uninstall
 		hint := cmp.Or(namespaceHint(ctx, a, r.Cluster), "pass its namespace with -n")
 		return fault.New(fault.NotFound, "%s is not installed in namespace %q", name, r.Namespace).WithHint("%s", hint)
 	}
+
 	plan := helmcmd.Diff(r.Stored.Objects, nil)
 	data, err := r.tenantData(ctx)
 	if apierrors.IsForbidden(err) { // the uninstall itself does not need this permission
@@ -57,6 +59,7 @@ func runUninstall(ctx context.Context, a *cmdutil.App, name string, o *uninstall
 	} else if err != nil {
 		return cmdutil.KubeError(err)
 	}
+
 	helmcmd.ListData(plan, data)
 	r.PrintPlan(a.Err, plan)
 	a.Err.Printf("%s\n", r.teardown)
@@ -69,6 +72,7 @@ func runUninstall(ctx context.Context, a *cmdutil.App, name string, o *uninstall
 	if err := r.Helm.Uninstall(ctx, r.Key, o.timeout); err != nil {
 		return cmdutil.KubeError(err)
 	}
+
 	a.Err.Printf("waiting for teardown\n")
 	if err := r.awaitTeardown(ctx, a, o.timeout); err != nil {
 		return err

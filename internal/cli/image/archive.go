@@ -23,6 +23,7 @@ func ReadArchive(path string) (Archive, error) {
 		return Archive{}, err
 	}
 	defer file.Close()
+
 	rewind := func() (io.ReadCloser, error) {
 		_, err := file.Seek(0, io.SeekStart)
 		return io.NopCloser(file), err
@@ -34,10 +35,12 @@ func ReadArchive(path string) (Archive, error) {
 	if len(manifest) != 1 || len(manifest[0].RepoTags) == 0 {
 		return Archive{}, fmt.Errorf("%s must have one image, with a tag", path)
 	}
+
 	image, err := tarball.Image(rewind, nil)
 	if err != nil {
 		return Archive{}, err
 	}
+
 	config, err := image.ConfigFile()
 	if err != nil {
 		return Archive{}, err

@@ -28,13 +28,16 @@ func Build(program []byte, version string, created time.Time) (v1.Image, error) 
 	if err != nil {
 		return nil, err
 	}
+
 	settings := map[string]string{}
 	for _, s := range info.Settings {
 		settings[s.Key] = s.Value
 	}
+
 	if settings["GOOS"] != "linux" || settings["CGO_ENABLED"] != "0" {
 		return nil, fmt.Errorf("a static linux binary is required, got GOOS=%s CGO_ENABLED=%s", settings["GOOS"], settings["CGO_ENABLED"])
 	}
+
 	// The binary gets its own layer because it changes with every release.
 	var layers []mutate.Addendum
 	for _, l := range []struct {
@@ -54,16 +57,19 @@ func Build(program []byte, version string, created time.Time) (v1.Image, error) 
 		}
 		layers = append(layers, mutate.Addendum{Layer: layer, History: v1.History{Created: v1.Time{Time: created}, CreatedBy: l.what}})
 	}
+
 	image, err := mutate.Append(empty.Image, layers...)
 	if err != nil {
 		return nil, err
 	}
+
 	config, err := image.ConfigFile()
 	if err != nil {
 		return nil, err
 	}
 	config = config.DeepCopy()
 	config.OS, config.Architecture, config.Created = "linux", settings["GOARCH"], v1.Time{Time: created}
+
 	config.Config = v1.Config{
 		Entrypoint: []string{"/usr/bin/zae"},
 		User:       "65532:65532", // numeric, as runAsNonRoot requires
@@ -75,6 +81,7 @@ func Build(program []byte, version string, created time.Time) (v1.Image, error) 
 			"org.opencontainers.image.licenses": "Apache-2.0",
 		},
 	}
+
 	return mutate.ConfigFile(image, config)
 }
 

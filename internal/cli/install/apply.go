@@ -38,10 +38,12 @@ func (in *installation) applyRelease(ctx context.Context) error {
 		case id.Kind == kindCRD && (t.state == absent || len(in.changedFields(t)) > 0):
 			crds = append(crds, id.Name)
 		}
+
 		if err != nil {
 			return fmt.Errorf("%s: %w", t.QualifiedID(), err)
 		}
 	}
+
 	in.spec.LastReady = in.lastReady
 	in.spec.CRDManager = crdManager
 	in.spec.SkipCRD = func(name string) bool { return !slices.Contains(crds, name) }
@@ -54,6 +56,7 @@ func (in *installation) applyRelease(ctx context.Context) error {
 	if err := in.deleteUnusedCertificates(ctx); err != nil {
 		return err
 	}
+
 	return ignoreForbidden(deleteKeptValues(ctx, in.Release)) // the release has the values now
 }
 

@@ -40,11 +40,13 @@ func (p *preflight) checkCertificates(ctx context.Context) error {
 	if !found {
 		return nil
 	}
+
 	plan := &certificatePlan{
 		Hosts:         strings.Fields(text(settings.Tree, "data.hosts")),
 		Server:        text(settings.Tree, "data.server"),
 		ClusterIssuer: text(p.spec.Values, "certificates.clusterIssuer"),
 	}
+
 	p.certificates = plan
 	if plan.ClusterIssuer != "" {
 		issuer, err := get(ctx, p.Kube, manifest.ID{APIVersion: certmanager.APIVersion, Kind: "ClusterIssuer", Name: plan.ClusterIssuer})
@@ -56,10 +58,12 @@ func (p *preflight) checkCertificates(ctx context.Context) error {
 		}
 		return nil
 	}
+
 	plan.Terms = termsOf(ctx, p.spec.Values, plan.Server)
 	for _, host := range plan.Hosts {
 		p.checkDNS(ctx, host)
 	}
+
 	crd, err := get(ctx, p.Kube, manifest.ID{APIVersion: "apiextensions.k8s.io/v1", Kind: kindCRD, Name: "issuers." + certManager})
 	if err == nil && crd == nil && !deploys(p.desired, "zae-services") {
 		p.fail("certificates need cert-manager", "install it, or set services.enabled=true to let zae do so")

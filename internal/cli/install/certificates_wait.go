@@ -19,8 +19,10 @@ func (in *installation) awaitCertificates(ctx context.Context, a *cmdutil.App, t
 	if in.certificates == nil {
 		return nil
 	}
+
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
+
 	const hint = "zae is installed; correct the cause and run zae install again, which retries at once"
 	var timer watch.CertificateTimer
 	retried := false
@@ -32,12 +34,14 @@ func (in *installation) awaitCertificates(ctx context.Context, a *cmdutil.App, t
 		if len(snapshot) == 0 {
 			return in.certManagerState(ctx)
 		}
+
 		if !retried {
 			if err := snapshot.Retry(ctx, in.Kube, snapshot.Hosts()...); err != nil {
 				return "", err
 			}
 			retried = true
 		}
+
 		for _, host := range in.certificates.Hosts {
 			if status := snapshot.Status(host, a.Process.Now()); !status.Ready && !strings.HasPrefix(host, "*") {
 				if timer.Failed(a, status) {
@@ -46,6 +50,7 @@ func (in *installation) awaitCertificates(ctx context.Context, a *cmdutil.App, t
 				return "the certificate of " + host + ": " + status.Message, nil
 			}
 		}
+
 		for _, host := range snapshot.Hosts() {
 			if status := snapshot.Status(host, a.Process.Now()); status.Reason != v1alpha1.ReasonCertificateIssued {
 				a.Err.StatusLine("")
@@ -57,6 +62,7 @@ func (in *installation) awaitCertificates(ctx context.Context, a *cmdutil.App, t
 	if err == nil && deploys(in.desired, dex.Name) { // checkPublicURL covers the portal's host
 		return watch.ServedCertificate(ctx, a, text(in.spec.Values, "issuer"))
 	}
+
 	return err
 }
 

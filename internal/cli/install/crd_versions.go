@@ -34,19 +34,23 @@ func (p *preflight) checkCRDVersions(ctx context.Context) error {
 		if t.state != owned || helmcmd.Index(p.desired.CRDs, t.QualifiedID()) < 0 {
 			continue
 		}
+
 		dropped, missing, err := compareSchemas(t)
 		if err != nil {
 			return err
 		}
+
 		version := t.live.GetAnnotations()[annotationCRDVersion]
 		newer := len(missing) == 0 && isNewer(version, p.desired.AppVersion)
 		if len(dropped) == 0 && !newer {
 			continue
 		}
+
 		others, err := p.otherInstallations(ctx, definedKind(t.Object).Group)
 		if err != nil {
 			return err
 		}
+
 		const fix = "use the newest zae that has been installed on this cluster"
 		switch name := t.ID().Name; {
 		case len(missing) > 0:
@@ -59,6 +63,7 @@ func (p *preflight) checkCRDVersions(ctx context.Context) error {
 			kept = append(kept, name)
 		}
 	}
+
 	p.targets = slices.DeleteFunc(p.targets, func(t target) bool { return t.ID().Kind == kindCRD && slices.Contains(kept, t.ID().Name) })
 	return nil
 }

@@ -48,24 +48,28 @@ func (in *installation) createFirstAdmin(ctx context.Context, a *cmdutil.App, o 
 		a.Err.Printf("With -o, no admin is created. If there is none yet, run zae install again without it.\n")
 		return false, nil
 	}
+
 	err := await(ctx, a, o.timeout, "check the value dex.createCRDs", func() (string, error) { // a new CRD is not served at once
 		return "", in.Kube.List(ctx, dex.NewList("Password"), client.InNamespace(in.Namespace))
 	})
 	if err != nil {
 		return false, err
 	}
+
 	role := text(in.spec.Values, "signIn.adminRole")
 	storage := dex.Storage{Client: in.Kube, Namespace: in.Namespace, Fault: cmdutil.KubeError}
 	password, err := storage.AddFirstAdmin(ctx, email, cmp.Or(role, "zaentrum-admin"), a.Process.Now())
 	if err != nil {
 		return false, err
 	}
+
 	if password == "" {
 		if in.changes("dex.adminEmail") {
 			a.Err.Notef("%s was not added, because users exist; sign in as before, or run zae user reset-password USER --direct", email)
 		}
 		return false, nil
 	}
+
 	a.Err.Printf("The first admin is:\n")
 	user.PrintCredentials(a, email, password)
 	return true, nil

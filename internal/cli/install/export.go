@@ -25,24 +25,29 @@ func runExport(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 		a.Out.Raw(deploy.DefaultValues)
 		return nil
 	}
+
 	var placeholders map[string]any
 	if o.export == "crds" { // the chart requires these values, but no CRD depends on them
 		placeholders = map[string]any{"image": "zae", "url": "https://zae.invalid", "issuer": "https://id.invalid"}
 	}
+
 	spec, err := o.spec(ctx, a, placeholders)
 	if err != nil {
 		return err
 	}
+
 	rendered, _, err := render(ctx, spec)
 	if err != nil {
 		return err
 	}
+
 	if !o.DryRun {
 		if err := o.push.run(ctx, a); err != nil {
 			return err
 		}
 		o.push.warnIfPrivate(ctx, a, spec.Values)
 	}
+
 	var objects manifest.Set
 	if o.export != "objects" {
 		objects = rendered.CRDs
@@ -50,6 +55,7 @@ func runExport(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 	if o.export != "crds" {
 		objects = slices.Concat(objects, manifest.Set{namespaceObject(o.Namespace)}, rendered.Objects)
 	}
+
 	for _, object := range objects {
 		text, err := yaml.Marshal(object.Tree)
 		if err != nil {

@@ -48,10 +48,12 @@ func (p *imagePush) build(version string) (err error) {
 	if p.registry == "" {
 		return nil
 	}
+
 	repository := strings.TrimRight(strings.TrimPrefix(p.registry, "oci://"), "/") + "/zae"
 	if p.ref, err = chart.ParseReference("oci://" + repository); err != nil {
 		return fault.New(fault.Usage, "--push-image must be HOST[:PORT][/PATH], without a scheme or tag").WithCause(err)
 	}
+
 	program, err := p.readBinary()
 	if err == nil {
 		p.image, err = image.Build(program, version, time.Unix(0, 0).UTC())
@@ -59,16 +61,19 @@ func (p *imagePush) build(version string) (err error) {
 	if err != nil {
 		return fault.New(fault.Usage, "cannot build the image: %s", err).WithHint(hintLinuxBinary)
 	}
+
 	// An embedded file's name is in the binary. As a literal, it would be in every binary.
 	p.hasPage = bytes.Contains(program, fmt.Appendf(nil, "dist/%s.html", "index"))
 	digest, err := p.image.Digest()
 	if err != nil {
 		return err
 	}
+
 	config, err := p.image.ConfigFile()
 	if err != nil {
 		return err
 	}
+
 	// Use a unique tag. Reusing one would untag an earlier image, which the registry could then garbage-collect.
 	p.ref.Tag = fmt.Sprintf("%s-%.12s", strings.ReplaceAll(version, "+", "_"), digest.Hex)
 	p.pinned, p.arch = fmt.Sprintf("%s:%s@%s", repository, p.ref.Tag, digest), config.Architecture

@@ -20,21 +20,25 @@ func (in *installation) inheritedRouteEffects(ctx context.Context) (effects []ef
 	if !deploys(in.desired, operatorName) {
 		return nil, nil
 	}
+
 	namespace := in.Namespace
 	if field(in.spec.Values, "operator.allNamespaces") == true {
 		namespace = ""
 	}
+
 	addons, err := list(ctx, in.Kube, addonKind, client.InNamespace(namespace))
 	for _, o := range addons {
 		deployed := object.Map(field(o.Tree, "status.route"))
 		if deployed == nil || field(o.Tree, "spec.route") != nil {
 			continue
 		}
+
 		addon := v1alpha1.ZaentrumAddon{}
 		addon.Status.Route = &v1alpha1.RouteStatus{}
 		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(deployed, addon.Status.Route); err != nil {
 			return nil, fmt.Errorf("%s: %w", o.QualifiedID(), err)
 		}
+
 		for _, c := range route.Changes(addon.DeployedRoute(), addon.DesiredRoute()) {
 			effects = append(effects, effect.Effect{
 				Kind:    effect.Access,
@@ -47,5 +51,6 @@ func (in *installation) inheritedRouteEffects(ctx context.Context) (effects []ef
 			})
 		}
 	}
+
 	return effects, ignoreForbidden(err)
 }

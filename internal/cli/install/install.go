@@ -69,6 +69,7 @@ lists all options.`,
 		Args: noArgs("zae addon add"),
 		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error { return runInstall(ctx, a, &o) }),
 	}
+
 	flags := cmd.Flags()
 	o.register(flags)
 	o.Kube.UsesURL = true // the public URL
@@ -86,6 +87,7 @@ lists all options.`,
 	flags.BoolVar(&o.wait, "wait", true, "wait until the Deployments are ready, and try the public URL")
 	flags.StringVar(&o.export, "export", "", "print `PART` without a cluster: all, crds, objects, tenancy-crds, or the default values")
 	flags.Lookup("export").NoOptDefVal = "all"
+
 	return cmd
 }
 
@@ -106,6 +108,7 @@ func (o *installOptions) validate() error {
 			return fault.New(fault.Usage, "--take-over must be crd or service, got %q", name)
 		}
 	}
+
 	switch {
 	case len(o.imageFlags()) > 1:
 		return fault.New(fault.Usage, "%s are mutually exclusive", strings.Join(o.imageFlags(), " and "))
@@ -119,6 +122,7 @@ func (o *installOptions) validate() error {
 	case o.export != "" && len(o.takeOver) > 0:
 		return fault.New(fault.Usage, "--export and --take-over are mutually exclusive")
 	}
+
 	if o.email != "" {
 		if err := checkEmail(o.email); err != nil {
 			return err
@@ -129,6 +133,7 @@ func (o *installOptions) validate() error {
 			return err
 		}
 	}
+
 	return o.commonFlags.validate()
 }
 
@@ -139,6 +144,7 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 	if o.export != "" {
 		return runExport(ctx, a, o)
 	}
+
 	in, err := prepare(ctx, a, o)
 	if err != nil {
 		return err
@@ -146,18 +152,22 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 	if err := in.preflight(ctx, a, o); err != nil {
 		return err
 	}
+
 	plan, err := in.plan(ctx)
 	if err != nil {
 		return cmdutil.KubeError(err)
 	}
 	in.printPlan(a.Err, plan)
+
 	if o.DryRun {
 		return o.PrintResult(a, in.Release, releaseName, plan, "planned")
 	}
+
 	verb, result := "Install", "installed"
 	if in.Record != nil {
 		verb, result = "Upgrade", "upgraded"
 	}
+
 	unchanged := len(plan.Effects) == 0 && in.recorded()
 	if unchanged {
 		result = "unchanged"
@@ -172,9 +182,11 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 			return err
 		}
 	}
+
 	if err := in.storeLogin(ctx, o.push.login); err != nil {
 		return err
 	}
+
 	if !unchanged {
 		if err := in.apply(ctx); err != nil {
 			if ctx.Err() != nil {
@@ -186,6 +198,7 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 			return err
 		}
 	}
+
 	return in.finish(ctx, a, o, plan, result)
 }
 

@@ -78,6 +78,7 @@ func (r *removal) findOperatorLeftovers(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	for _, d := range catalog.Capabilities {
 		id := namespaceObject(d.Release.Namespace).ID()
 		namespace, err := get(ctx, r.Kube, id)
@@ -87,6 +88,7 @@ func (r *removal) findOperatorLeftovers(ctx context.Context) error {
 		if namespace == nil || !helmrelease.DefaultMarks().Owns(namespace) {
 			continue
 		}
+
 		var crds []string
 		for _, name := range d.CRDs {
 			if live, err := get(ctx, r.Kube, manifest.ID{APIVersion: "apiextensions.k8s.io/v1", Kind: kindCRD, Name: name}); err != nil {
@@ -95,6 +97,7 @@ func (r *removal) findOperatorLeftovers(ctx context.Context) error {
 				crds = append(crds, name)
 			}
 		}
+
 		if !slices.ContainsFunc(r.effects, func(e effect.Effect) bool { return e.Subject == id.String() }) {
 			r.keep("namespaces", id.String(), id.String())
 		}
@@ -102,5 +105,6 @@ func (r *removal) findOperatorLeftovers(ctx context.Context) error {
 			r.keep("the operators' CRDs", "", "the CRDs of "+d.ID+": "+strings.Join(crds, " "))
 		}
 	}
+
 	return nil
 }

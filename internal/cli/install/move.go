@@ -78,6 +78,7 @@ func (m *databaseMove) advance(ctx context.Context) (string, error) {
 		if err != nil {
 			return "", err
 		}
+
 		switch o.next() {
 		case awaitService:
 			return "service " + m.service.String() + " to become ready", nil
@@ -107,6 +108,7 @@ func (m *databaseMove) advance(ctx context.Context) (string, error) {
 		case resumeSQLite:
 			return "", m.patchServer(ctx, &o.server, `{"spec": {"replicas": 1}}`)
 		}
+
 		if err != nil {
 			return "", err
 		}
@@ -134,18 +136,22 @@ func (m *databaseMove) observeMove(ctx context.Context) (*moveObservation, error
 			return nil, err
 		}
 	}
+
 	service, err := m.databaseService(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	pods, err := m.podsLabeled(ctx, nameLabel, apiName)
 	if err != nil {
 		return nil, err
 	}
+
 	o.serviceReady = service != nil && service.Status.Phase == services.PhaseReady
 	o.scaledUp = ptr.Deref(o.server.Spec.Replicas, 0) > 0
 	o.hasPods = slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return pod.Labels[addons.LabelAddon] == "" && !operator.HasExited(pod) })
 	o.moved = o.claim.Annotations[annotationMovedTo] != ""
+
 	switch {
 	case o.liveJob.UID == "":
 		o.job = jobAbsent
@@ -157,6 +163,7 @@ func (m *databaseMove) observeMove(ctx context.Context) (*moveObservation, error
 		o.job = jobStarted
 		err = m.diagnoseJob(ctx, o)
 	}
+
 	o.aborted = m.failure != nil
 	return o, err
 }

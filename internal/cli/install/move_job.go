@@ -27,15 +27,18 @@ func (in *installation) moveJob(service *services.Service) (*batchv1.Job, error)
 	delete(template.Labels, nameLabel) // podLabels remain
 	template.Labels[datacopy.LabelCopy] = service.Name
 	template.Labels[labelAttempt] = rand.Text()
+
 	pod := &template.Spec
 	pod.RestartPolicy = corev1.RestartPolicyNever
 	pod.AutomountServiceAccountToken = new(false)
 	pod.TopologySpreadConstraints = nil
+
 	for _, volume := range pod.Volumes {
 		if volume.ConfigMap != nil { // the upgrade may have yet to create it
 			volume.ConfigMap.Optional = new(true)
 		}
 	}
+
 	claim := &corev1.PersistentVolumeClaimVolumeSource{ClaimName: sqliteClaim}
 	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: "registry", VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: claim}})
 	server := pod.Containers[0]
@@ -51,6 +54,7 @@ func (in *installation) moveJob(service *services.Service) (*batchv1.Job, error)
 			"--move-to=" + string(service.UID), "--error-file=" + corev1.TerminationMessagePathDefault,
 		},
 	}}
+
 	meta := metav1.ObjectMeta{Namespace: in.Namespace, Name: moveJobName, Labels: template.Labels}
 	if api.live == nil {
 		pod.ServiceAccountName = ""

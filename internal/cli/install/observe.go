@@ -62,6 +62,7 @@ func prepare(ctx context.Context, a *cmdutil.App, o *installOptions) (in *instal
 	if in.spec, err = o.spec(ctx, a, in.Stored.Values); err != nil {
 		return nil, err
 	}
+
 	in.kubeContext = o.Kube.LoadedContext()
 	in.archivePath = o.archive.path
 	if err := in.skipExistingPlatform(ctx); err != nil {
@@ -75,6 +76,7 @@ func prepare(ctx context.Context, a *cmdutil.App, o *installOptions) (in *instal
 			return nil, cmdutil.KubeError(err)
 		}
 	}
+
 	if in.desired, in.omittedCRDs, err = render(ctx, in.spec); err != nil {
 		return nil, err
 	}
@@ -84,6 +86,7 @@ func prepare(ctx context.Context, a *cmdutil.App, o *installOptions) (in *instal
 	if err := in.observe(ctx, o.takeOver); err != nil {
 		return nil, cmdutil.KubeError(err)
 	}
+
 	in.findLastReady()
 	return in, cmdutil.KubeError(in.chooseStrategy(ctx, o.wait))
 }

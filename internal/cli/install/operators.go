@@ -29,6 +29,7 @@ func (in *installation) operatorEffects(ctx context.Context) ([]effect.Effect, e
 	if !enabled {
 		return nil, nil
 	}
+
 	flag := func(name, fallback string) string {
 		values := append([]string{fallback}, serverFlags(controller.Tree)[name]...)
 		return values[len(values)-1]
@@ -36,10 +37,12 @@ func (in *installation) operatorEffects(ctx context.Context) ([]effect.Effect, e
 	if flag("--capability-catalog", catalogFile) != catalogFile {
 		return []effect.Effect{{Kind: effect.Operator, Message: "operators may change; the plan cannot read the file in --capability-catalog", Hint: "set services.catalog instead"}}, nil
 	}
+
 	catalog, err := capability.CatalogWith([]byte(text(in.spec.Values, "services.catalog")))
 	if err != nil {
 		return nil, err
 	}
+
 	marks := helmrelease.DefaultMarks()
 	marks = helmrelease.Marks{Manager: flag("--provenance-manager", marks.Manager), Prefix: flag("--provenance-prefix", marks.Prefix)}
 	predictions, err := capability.Predict(ctx, in.Config, catalog, marks, capability.UpgradePolicy(flag("--capability-upgrade", string(capability.UpgradePinned))))
@@ -48,10 +51,12 @@ func (in *installation) operatorEffects(ctx context.Context) ([]effect.Effect, e
 	} else if err != nil {
 		return nil, err
 	}
+
 	direct, err := directConsumers(ctx, in.Kube, in.desired.Objects)
 	if err != nil {
 		return nil, err
 	}
+
 	consumers := map[string][]string{}
 	for _, p := range predictions {
 		needed := catalog.WithPrerequisites(p.Name)
@@ -62,6 +67,7 @@ func (in *installation) operatorEffects(ctx context.Context) ([]effect.Effect, e
 			consumers[id] = append(consumers[id], direct[p.Name]...)
 		}
 	}
+
 	var effects []effect.Effect
 	for _, p := range predictions {
 		if e, changes := operatorEffect(p, slices.Compact(slices.Sorted(slices.Values(consumers[p.Name])))); changes {

@@ -42,9 +42,11 @@ func (in *installation) plan(ctx context.Context) (installPlan, error) {
 			}
 		}
 	}
+
 	if plan.Interruption != "" {
 		effects = append(effects, effect.Effect{Kind: effect.Downtime, Message: plan.Interruption})
 	}
+
 	if len(objects.Changes) > 0 { // otherwise the running controllers stay as they are
 		operators, err := in.operatorEffects(ctx)
 		if err != nil {
@@ -56,6 +58,7 @@ func (in *installation) plan(ctx context.Context) (installPlan, error) {
 		}
 		effects = slices.Concat(effects, operators, routes)
 	}
+
 	ofDatabase, err := in.databaseEffects(ctx)
 	if err != nil {
 		return plan, err

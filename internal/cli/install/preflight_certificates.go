@@ -29,6 +29,7 @@ func (p *preflight) checkCertificateRequest(ctx context.Context, tls networkingv
 		p.warnRoute("both Ingresses name the Secret "+tls.SecretName+", so cert-manager issues a certificate for only one of them",
 			"change apps.tlsSecret, or set ingress.combined=true")
 	}
+
 	id := manifest.ID{APIVersion: certManager + "/v1", Kind: "ClusterIssuer", Name: annotations[certManager+"/cluster-issuer"]}
 	if id.Name == "" {
 		id.Kind, id.Name = cmp.Or(annotations[certManager+"/issuer-kind"], "Issuer"), annotations[certManager+"/issuer"]
@@ -36,11 +37,13 @@ func (p *preflight) checkCertificateRequest(ctx context.Context, tls networkingv
 	if id.Kind == "Issuer" {
 		id.Namespace = p.Namespace
 	}
+
 	certificate := "the certificate for " + strings.Join(tls.Hosts, ", ")
 	if id.Name == "" || cmp.Or(annotations[certManager+"/issuer-group"], certManager) != certManager {
 		p.warn(certificate+" has a default or external issuer, which zae cannot check", "afterwards, run kubectl describe certificate")
 		return nil
 	}
+
 	switch issuer, err := get(ctx, p.Kube, id); {
 	case err != nil:
 		return ignoreForbidden(err)
@@ -53,6 +56,7 @@ func (p *preflight) checkCertificateRequest(ctx context.Context, tls networkingv
 	default:
 		p.pass(id.String() + " is ready to request " + certificate)
 	}
+
 	return nil
 }
 

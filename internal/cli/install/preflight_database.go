@@ -20,11 +20,13 @@ func (p *preflight) checkDatabase(ctx context.Context) error {
 	if p.apiTarget() == nil {
 		return nil
 	}
+
 	desired := databaseOf(p.spec.Values)
 	if desired.url != "" {
 		p.warnNotCopied()
 		return nil
 	}
+
 	var claim corev1.PersistentVolumeClaim
 	if err := p.getLocal(ctx, sqliteClaim, &claim); err != nil {
 		return err
@@ -32,15 +34,18 @@ func (p *preflight) checkDatabase(ctx context.Context) error {
 	if desired.isSQLite() {
 		return p.checkSQLite(ctx, &claim)
 	}
+
 	moves := claim.UID != "" && p.usedSQLite()
 	keepsRunning := !moves && p.apiTarget().live != nil && desired == databaseOf(p.Stored.Values)
 	if keepsRunning { // an upgrade must be possible in any state of the service
 		return nil
 	}
+
 	service, err := p.databaseService(ctx)
 	if err != nil {
 		return err
 	}
+
 	switch {
 	case service == nil || service.DeletionTimestamp != nil:
 		p.failWithoutService("postgres/" + desired.service)
@@ -50,6 +55,7 @@ func (p *preflight) checkDatabase(ctx context.Context) error {
 		p.warn("nothing is copied to "+service.Ref().String()+", so it must already have zae's data",
 			"a restored backup loses its sessions, tokens and client passwords")
 	}
+
 	return nil
 }
 

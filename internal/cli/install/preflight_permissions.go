@@ -46,6 +46,7 @@ func (p *preflight) checkPermissions(ctx context.Context) error {
 			needed.Insert(permissionFor(verb, schema.FromAPIVersionAndKind(c.APIVersion, c.Kind), c.Namespace))
 		}
 	}
+
 	for _, t := range p.targets {
 		granted, err := p.neededToGrant(ctx, t)
 		if err != nil {
@@ -64,6 +65,7 @@ func (p *preflight) checkPermissions(ctx context.Context) error {
 			missing = append(missing, need)
 		}
 	}
+
 	if len(missing) == 0 {
 		p.pass("permissions")
 		return nil

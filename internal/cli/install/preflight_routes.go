@@ -44,11 +44,13 @@ func (p *preflight) checkRoutes(ctx context.Context) error {
 			if len(ingress.Spec.TLS) == 0 && requestsCertificate(ingress.Annotations) {
 				p.warn("cert-manager issues no certificate for "+o.ID().String()+", which names no Secret", "set ingress.tlsSecret and apps.tlsSecret")
 			}
+
 			for _, tls := range ingress.Spec.TLS {
 				if err := p.checkTLSSecret(ctx, tls, ingress.Annotations); err != nil {
 					return err
 				}
 			}
+
 			checked = true
 		case kindHTTPRoute:
 			if !checked {
@@ -59,6 +61,7 @@ func (p *preflight) checkRoutes(ctx context.Context) error {
 			checked = true
 		}
 	}
+
 	return nil
 }
 
@@ -73,10 +76,12 @@ func (p *preflight) checkIngressClass(ctx context.Context, ingress *networkingv1
 	if err != nil {
 		return ignoreForbidden(err)
 	}
+
 	var wanted string
 	if ingress.Spec.IngressClassName != nil {
 		wanted = *ingress.Spec.IngressClassName
 	}
+
 	var names []string
 	for _, class := range classes {
 		name := class.ID().Name
@@ -90,11 +95,13 @@ func (p *preflight) checkIngressClass(ctx context.Context, ingress *networkingv1
 		}
 		names = append(names, name)
 	}
+
 	fix := "set ingress.className to one of: " + strings.Join(names, ", ")
 	if len(names) == 0 {
 		fix = "install an ingress controller and set ingress.className, or use httpRoute with a Gateway; " +
 			"on GKE, leave it empty and set kubernetes.io/ingress.class: gce in ingress.annotations"
 	}
+
 	switch {
 	case wanted != "":
 		p.warnRoute("the IngressClass "+wanted+" does not exist", fix)

@@ -58,22 +58,26 @@ func (in *installation) checkPublicURL(ctx context.Context, a *cmdutil.App, time
 	if !deploys(in.desired, apiName) || portForwarded(in.spec.Values) {
 		return nil
 	}
+
 	transport, err := trustingTransport(in.spec.Values)
 	if err != nil {
 		return err
 	}
 	defer transport.CloseIdleConnections()
+
 	public := strings.TrimSuffix(fmt.Sprint(in.spec.Values["url"]), "/")
 	addresses := []string{public + apitype.PathDiscovery}
 	if addon := sampleAddonURL(in.spec.Values); addon != nil && !in.certificates.perAddon() {
 		addresses = append(addresses, addon.String())
 	}
+
 	problem := probeAll(ctx, transport, addresses)
 	if problem == "" && len(in.routeProblems) > 0 { // the ingress controller may still serve the previous route
 		async.Sleep(ctx, reloadPolls*a.Timing.Poll)
 		transport.CloseIdleConnections()
 		problem = probeAll(ctx, transport, addresses)
 	}
+
 	if problem != "" && routed(in.desired) {
 		in.progress(a)("the route to " + public)
 		last, err := watch.Until(ctx, a, min(timeout, routeTimeout), func(string) {}, func() (string, error) { return probeAll(ctx, transport, addresses), nil })
@@ -103,6 +107,7 @@ func (in *installation) checkPublicURL(ctx context.Context, a *cmdutil.App, time
 	default: // the chart's notes explain how to add a route
 		a.Err.Warnf("%s", problem)
 	}
+
 	return nil
 }
 

@@ -32,6 +32,7 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, previous map[
 	if err := o.askDomain(ctx, a, spec.Values); err != nil {
 		return spec, err
 	}
+
 	for _, path := range []string{"privateCA", "certificates.serverCA"} {
 		ca := text(spec.Values, path)
 		if ca != "" && (!x509.NewCertPool().AppendCertsFromPEM([]byte(ca)) || strings.Contains(ca, "PRIVATE KEY")) {
@@ -39,18 +40,21 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, previous map[
 				WithHint("use --set-file %s=FILE", path)
 		}
 	}
+
 	if catalog, _ := field(spec.Values, "services.catalog").(string); catalog != "" {
 		if _, err := capability.CatalogWith([]byte(catalog)); err != nil {
 			return spec, fault.New(fault.Invalid, "invalid services.catalog: %s", err).
 				WithHint("use --set-file services.catalog=FILE")
 		}
 	}
+
 	if err := o.deriveValues(spec.Values); err != nil {
 		return spec, err
 	}
 	if err := normalizeDomain(spec.Values); err != nil {
 		return spec, err
 	}
+
 	defaultReplicas(previous, spec.Values)
 	warnIgnoredValues(a, spec.Values)
 	if err := checkTrustPolicy(a, spec.Values); err != nil {
@@ -62,6 +66,7 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, previous map[
 	if err := o.archive.read(); err != nil {
 		return spec, err
 	}
+
 	if err := o.push.build(a.Version); err != nil {
 		return spec, err
 	}
@@ -72,11 +77,13 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, previous map[
 	if spec.Values, err = o.push.addPullSecret(spec.Values); err != nil {
 		return spec, err
 	}
+
 	for key, value := range map[string]string{"image": cmp.Or(o.push.pinned, o.archive.Reference, o.image), "issuer": o.issuer, "url": a.Flags.URL} {
 		if value != "" {
 			spec.Values = values.Overlay(spec.Values, map[string]any{key: value})
 		}
 	}
+
 	spec.Archive, err = deploy.Archive(a.Version)
 	return spec, err
 }

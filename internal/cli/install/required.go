@@ -47,12 +47,14 @@ func (o *installOptions) askRequired(ctx context.Context, a *cmdutil.App, tree m
 	if !a.Interactive() {
 		return nil
 	}
+
 	isURL := func(text string) error {
 		if !strings.HasPrefix(text, "https://") && !strings.HasPrefix(text, "http://") {
 			return errors.New("must start with https://")
 		}
 		return nil
 	}
+
 	needsURLs := field(tree, "api.enabled") != false
 	needsImage := len(o.imageFlags()) == 0 && deploy.Image == ""
 	for _, required := range []struct {
@@ -75,5 +77,6 @@ func (o *installOptions) askRequired(ctx context.Context, a *cmdutil.App, tree m
 		}
 		*required.answer = strings.TrimSpace(answer)
 	}
+
 	return nil
 }

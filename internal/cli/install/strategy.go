@@ -34,6 +34,7 @@ func (in *installation) chooseStrategy(ctx context.Context, waits bool) error {
 	if !in.choosesStrategy() {
 		return nil
 	}
+
 	volume, err := in.sqliteVolume(ctx)
 	if err != nil {
 		return err

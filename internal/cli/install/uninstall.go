@@ -55,6 +55,7 @@ func runUninstall(ctx context.Context, a *cmdutil.App, o *uninstallOptions) erro
 	if err := o.validate(); err != nil {
 		return err
 	}
+
 	release, err := o.Open(ctx, a, releaseName)
 	if err != nil {
 		return err
@@ -66,10 +67,12 @@ func runUninstall(ctx context.Context, a *cmdutil.App, o *uninstallOptions) erro
 	if err := spareForeign(ctx, release, nil); err != nil {
 		return err
 	}
+
 	r := &removal{Release: release}
 	if err := r.find(ctx, o); err != nil {
 		return err
 	}
+
 	plan := r.plan()
 	r.printPlan(a.Err, plan, o.details)
 	if o.DryRun {
@@ -83,6 +86,7 @@ func runUninstall(ctx context.Context, a *cmdutil.App, o *uninstallOptions) erro
 			return err
 		}
 	}
+
 	// Addons are deleted first, because the operator removes their finalizers.
 	if err := r.delete(ctx, a, o, slices.Concat(r.addons, r.tasks)); err != nil {
 		return err
@@ -95,6 +99,7 @@ func runUninstall(ctx context.Context, a *cmdutil.App, o *uninstallOptions) erro
 			return cmdutil.KubeError(err)
 		}
 	}
+
 	if err := r.cancelBackups(ctx, a, o); err != nil {
 		return err
 	}
@@ -107,6 +112,7 @@ func runUninstall(ctx context.Context, a *cmdutil.App, o *uninstallOptions) erro
 	if err := r.releaseAddons(ctx); err != nil {
 		return cmdutil.KubeError(err)
 	}
+
 	if err := r.delete(ctx, a, o, slices.Concat(r.data, r.crds)); err != nil {
 		return err
 	}
@@ -165,6 +171,7 @@ func (r *removal) find(ctx context.Context, o *uninstallOptions) error {
 		count := display.Count(len(addons), "addon")
 		r.keep(count, "", count)
 	}
+
 	if err := r.findTasks(ctx, o); err != nil {
 		return cmdutil.KubeError(err)
 	}
@@ -179,6 +186,7 @@ func (r *removal) find(ctx context.Context, o *uninstallOptions) error {
 	} else if err := r.findData(ctx); err != nil {
 		return cmdutil.KubeError(err)
 	}
+
 	if field(r.Stored.Values, "dex.enabled") == true {
 		r.keep("the bundled provider's users", "", "the bundled provider's users and keys, until the namespace is deleted")
 	}
@@ -192,6 +200,7 @@ func (r *removal) find(ctx context.Context, o *uninstallOptions) error {
 		r.keep("zae's CRDs", "", "CRDs")
 		return nil
 	}
+
 	return cmdutil.KubeError(r.findCRDs(ctx))
 }
 

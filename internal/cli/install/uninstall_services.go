@@ -34,12 +34,14 @@ func (r *removal) findServices(ctx context.Context, o *uninstallOptions) error {
 	} else if err != nil {
 		return cmdutil.KubeError(err)
 	}
+
 	var removed []string // as consumers of operators
 	for _, s := range all {
 		local := s.Namespace == r.Namespace
 		if local {
 			r.localServices = append(r.localServices, s.Ref())
 		}
+
 		switch {
 		case local && remove:
 			if err := r.findAPIServer(ctx, s, o.data); err != nil {
@@ -53,15 +55,18 @@ func (r *removal) findServices(ctx context.Context, o *uninstallOptions) error {
 			r.keep("service "+consumerName(s), string(s.Kind)+"/"+s.Namespace+"/"+s.Name, "service "+consumerName(s)+", which keeps running with its data and Secrets")
 		}
 	}
+
 	requests, err := list(ctx, r.Kube, requestKind)
 	if err != nil {
 		return cmdutil.KubeError(err)
 	}
+
 	for _, o := range requests {
 		if remove && helmrelease.ReleaseOf(o.Unstructured()) == r.Key {
 			r.services, removed = append(r.services, o), append(removed, "request/"+o.ID().Name)
 		}
 	}
+
 	if len(removed) > 0 && !deploys(r.Stored, servicesName) {
 		if others, err := otherUsers(ctx, r.Release, services.GroupVersion.Group); err == nil && !slices.ContainsFunc(others, isRunningServer) {
 			return fault.New(fault.Refused, "no services controller runs, so services cannot be deleted").

@@ -74,10 +74,12 @@ func (r *removal) findUnmanaged(ctx context.Context) error {
 			Hint:    "deleting their namespace would delete its data and then hang; delete them first, for example with --delete-addons and --delete-services",
 		})
 	}
+
 	blocksNamespace := slices.ContainsFunc(r.keptAddons, blocksDeletion)
 	if blocksNamespace && deploys(r.Stored, operatorName) {
 		warn(display.Count(len(r.keptAddons), "addon"))
 	}
+
 	for _, o := range r.keptAddons {
 		var addon v1alpha1.ZaentrumAddon
 		_ = runtime.DefaultUnstructuredConverter.FromUnstructured(map[string]any{"metadata": o.Tree["metadata"]}, &addon) // the cluster has validated it
@@ -89,6 +91,7 @@ func (r *removal) findUnmanaged(ctx context.Context) error {
 			})
 		}
 	}
+
 	for _, crd := range neededCRDs(r.Stored) {
 		resources, err := unmanaged(ctx, r.Release, crd, r.services)
 		if err != nil {
@@ -98,5 +101,6 @@ func (r *removal) findUnmanaged(ctx context.Context) error {
 			warn(resources)
 		}
 	}
+
 	return nil
 }

@@ -17,6 +17,7 @@ func (in *installation) valueEffects() (effects []effect.Effect) {
 	if backsUp(in.Stored, before) && !backsUp(in.desired, after) {
 		effects = append(effects, backupsStop)
 	}
+
 	const repository = "addonBackups.repository"
 	if from, to := text(before, repository), text(after, repository); from != "" && to != "" && from != to {
 		effects = append(effects, effect.Effect{Kind: effect.Backups, Message: "existing ones stay in the previous repository; keep it or copy it first"})
@@ -27,6 +28,7 @@ func (in *installation) valueEffects() (effects []effect.Effect) {
 	if from, to := strings.TrimRight(text(before, "url"), "/"), strings.TrimRight(text(after, "url"), "/"); from != to {
 		effects = append(effects, addressEffect("zae and its shared addons", from, to))
 	}
+
 	paths := []string{"issuer"}
 	if field(before, "dex.enabled") == true && field(after, "dex.enabled") == true { // its accounts do not depend on its address
 		paths = nil
@@ -34,11 +36,13 @@ func (in *installation) valueEffects() (effects []effect.Effect) {
 			effects = append(effects, addressEffect("the bundled provider", from, to))
 		}
 	}
+
 	for _, values := range []map[string]any{before, after} {
 		for key := range object.Map(values["signIn"]) {
 			paths = append(paths, "signIn."+key)
 		}
 	}
+
 	slices.Sort(paths)
 	for _, path := range slices.Compact(paths) {
 		if from, to := setting(before, path), setting(after, path); from != to {
@@ -52,6 +56,7 @@ func (in *installation) valueEffects() (effects []effect.Effect) {
 			})
 		}
 	}
+
 	return effects
 }
 

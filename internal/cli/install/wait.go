@@ -90,6 +90,7 @@ const hintRunAgain = "the release was applied; correct the problem and run zae i
 func (in *installation) awaitRollout(ctx context.Context, a *cmdutil.App, timeout time.Duration) error {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
+
 	var stalled watch.Timer[bool]
 	var worst health.Rollout
 	report := func(reason string) {
@@ -99,6 +100,7 @@ func (in *installation) awaitRollout(ctx context.Context, a *cmdutil.App, timeou
 			in.progress(a)(reason)
 		}
 	}
+
 	return awaitWith(ctx, a, timeout, hintRunAgain, report, func() (_ string, err error) {
 		if err := in.adjustStrategy(ctx, a); err != nil {
 			return "", err
@@ -109,6 +111,7 @@ func (in *installation) awaitRollout(ctx context.Context, a *cmdutil.App, timeou
 		if err != nil {
 			return "", err
 		}
+
 		pods, err := in.podsWithoutImage(ctx)
 		if len(pods) > 0 {
 			stop(in.imageNotLoaded())

@@ -120,6 +120,7 @@ func (v *View) plainState(in inputs.Input) any {
 	if !isSet && !fromSecret && v.missing(in) {
 		return ui.Style(ui.Bad, "missing")
 	}
+
 	was, wasSet := values.Get(v.deployed, path)
 	isChanged := wasSet && (!isSet || display.JSON(was) != display.JSON(now))
 	isNew := v.deployedKnown && !wasSet && isSet && !v.isFirstInstall()
@@ -134,6 +135,7 @@ func (v *View) plainState(in inputs.Input) any {
 	if !isSet {
 		now = chart
 	}
+
 	change := formatChange(in, was, now)
 	text := v.describeValue(in, change.format)
 	if isNew {

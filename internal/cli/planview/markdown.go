@@ -36,6 +36,7 @@ func Markdown(show func(string) string, v *View, findings []guard.Finding) strin
 	for _, alert := range alerts {
 		m.table(show(alert.Title), []string{"effect"}, rows(alert.Lines, oneCell))
 	}
+
 	m.table("Violations", []string{"problem", "rule", "template", "fix"}, violationRows(m, findings))
 	m.table("Values errors", []string{"problem", "fix"}, valuesRows(m, v))
 	m.table("Effects", []string{"effect"}, rows(WithoutAlerts(v.Effects(), alerts), oneCell))
@@ -51,6 +52,7 @@ func Markdown(show func(string) string, v *View, findings []guard.Finding) strin
 	m.table("Inputs", []string{"input", "type", "state", "title"}, rows(v.Inputs, func(in inputs.Input) []string {
 		return []string{m.code(in.Path), inputKind(in), ui.OrDash(string(v.planInput(in.Path).State)), m.code(in.Title)}
 	}))
+
 	return m.out.String()
 }
 

@@ -156,11 +156,13 @@ func (v *View) inputHint(in inputs.Input) string {
 		case needsService && onServer:
 			hint += "; " + BindHint(in.Path, in.Service)
 		}
+
 		if ref := v.Kept[in.Path]; ref != "" {
 			hint += "; to reuse the value kept from a previous install, pass " + ui.CommandLine("--secret-ref", ref)
 		}
 		return hint
 	}
+
 	value, plain := values.Get(v.Doc.Values, strings.Split(in.Path, "."))
 	switch value.(type) {
 	case json.Number, int64, float64, bool:
@@ -168,9 +170,11 @@ func (v *View) inputHint(in inputs.Input) string {
 			return "quote the value in the values file, or pass --set-string " + in.Path + "=" + noExample
 		}
 	}
+
 	if in.Generate != "" && !plain && !slices.Contains(v.Doc.SecretKeys, in.Path) {
 		return "the " + in.Generate + " value generated for " + in.Path + " does not match the schema; the chart must be fixed"
 	}
+
 	flags := v.FlagFor(in)
 	limits := strings.Join(prompt.Constraints(in), ", ")
 	if strings.HasSuffix(flags[1], "="+noExample) && in.Pattern != "" {
@@ -179,6 +183,7 @@ func (v *View) inputHint(in inputs.Input) string {
 	if in.Pattern != "" && in.Description != "" {
 		limits += "; " + in.Description
 	}
+
 	return "pass " + ui.CommandLine(flags[0], flags[1:]...) + " (" + limits + ")"
 }
 

@@ -63,11 +63,13 @@ func (f *Forms) Text(ctx context.Context, q Question) (string, error) {
 			case q.Validate == nil:
 				return nil
 			}
+
 			if err := q.Validate(text); err != nil {
 				return errors.New(f.Printer.Sanitize(err.Error()))
 			}
 			return nil
 		})
+
 	if q.Secret {
 		field.EchoMode(huh.EchoModePassword)
 	}
@@ -113,6 +115,7 @@ func (f *Forms) run(ctx context.Context, field huh.Field, label string, k *keyFi
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
+
 	keys := huh.NewDefaultKeyMap()
 	keys.Quit.SetKeys(cancelKeys...)
 	keys.Select.Filter.SetEnabled(false) // the filter would capture Esc
@@ -124,6 +127,7 @@ func (f *Forms) run(ctx context.Context, field huh.Field, label string, k *keyFi
 			tea.WithEnvironment([]string{"TERM=" + f.Term}), tea.WithColorProfile(colorprofile.ANSI),
 			tea.WithoutSignalHandler(), tea.WithFilter(k.filter),
 		)
+
 	flushInput(f.In)
 	err := form.RunWithContext(ctx)
 	if err == nil {

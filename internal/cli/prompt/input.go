@@ -153,17 +153,20 @@ func inputSchema(in inputs.Input) *inputs.Schema {
 	case inputs.TypeString, inputs.TypeInteger, inputs.TypeNumber, inputs.TypeBoolean:
 		property["type"] = in.Type
 	}
+
 	switch {
 	case in.ListOf != "":
 		property["type"] = "array"
 	case in.MapOf != "":
 		property["type"] = "object"
 	}
+
 	for keyword, text := range map[string]string{"format": in.Format, "pattern": in.Pattern} {
 		if text != "" {
 			property[keyword] = text
 		}
 	}
+
 	for keyword, n := range map[string]json.Number{
 		"minLength":        in.MinLength,
 		"maxLength":        in.MaxLength,
@@ -177,13 +180,16 @@ func inputSchema(in inputs.Input) *inputs.Schema {
 			property[keyword] = n
 		}
 	}
+
 	if len(in.Enum) > 0 {
 		property["enum"] = in.Enum
 	}
+
 	text, err := json.Marshal(map[string]any{"type": "object", "properties": map[string]any{answerKey: property}})
 	if err != nil {
 		return nil
 	}
+
 	schema, err := inputs.Parse(text)
 	if err != nil {
 		return nil

@@ -29,6 +29,7 @@ func addonsController(flags *pflag.FlagSet) runController {
 	registerApps(flags, &c.Apps)
 	registerBackups(flags, &c.Backups)
 	cmdutil.RegisterAllowRules(flags, &c.AllowRules)
+
 	return func(ctx context.Context, o *operatorOptions) (err error) {
 		if c.PlatformCompat = compat == "platform"; compat != "" && !c.PlatformCompat {
 			return fault.New(fault.Usage, "--compat: unknown mode %q", compat).WithHint("the only mode is platform")
@@ -42,6 +43,7 @@ func addonsController(flags *pflag.FlagSet) runController {
 		if err := c.Backups.Check(); err != nil {
 			return fault.New(fault.Usage, "%s", err).WithFields("addonBackups")
 		}
+
 		if inPodNetwork(o) {
 			c.Prober = &netpol.Prober{Dial: new(net.Dialer).DialContext, Namespace: o.app.Env("POD_NAMESPACE")}
 		}
@@ -51,26 +53,31 @@ func addonsController(flags *pflag.FlagSet) runController {
 		if o.app.Env("GOGC") == "" {
 			tuneGC(ctx)
 		}
+
 		fetcher, stop, err := o.newFetcher(ctx)
 		if err != nil {
 			return err
 		}
 		defer stop()
+
 		if ingressService != "" && c.Apps.IngressIP == "" {
 			if c.Apps.IngressIP, err = clusterIP(ctx, o, ingressService); err != nil {
 				return err
 			}
 		}
+
 		pool, err := o.app.NewWorkers(renderMemory, o.renderWorkers)
 		if err != nil {
 			return err
 		}
 		defer func() { _ = pool.Close() }()
+
 		tracing, err := newTracing(ctx, o.app, traces, "zae-operator", o.Log)
 		if err != nil {
 			return err
 		}
 		defer tracing.Close()
+
 		c.Telemetry, err = telemetry.NewOperator(telemetry.OperatorOptions{
 			Registerer: metrics.Registry,
 			Tracing:    tracing,
@@ -80,6 +87,7 @@ func addonsController(flags *pflag.FlagSet) runController {
 		if err != nil {
 			return err
 		}
+
 		c.Options, c.Workers, c.Fetcher, c.Worker = o.Options, o.workers, fetcher, pool
 		return addon.Run(ctx, c)
 	}

@@ -39,6 +39,7 @@ func newAPI(a *cmdutil.App, checkOnly bool) *cobra.Command {
 		elect                                                          bool
 		o                                                              portal.Options
 	)
+
 	cmd = &cobra.Command{
 		Use:   "serve-api",
 		Short: "run portal-api, the API server with the settings page",
@@ -60,6 +61,7 @@ cluster the server still starts, but chart addons are unavailable.`,
 			if checkOnly {
 				return checkAPI(o)
 			}
+
 			config, err := clusterConfig(a, kubeconfig)
 			if err != nil {
 				return err
@@ -67,17 +69,21 @@ cluster the server still starts, but chart addons are unavailable.`,
 			if config != nil && o.Namespace == "" {
 				return fault.New(fault.Usage, "--namespace is missing").WithHint("pass the platform's namespace")
 			}
+
 			o.Log = newLogger(a)
 			if o.Tracing, err = newTracing(ctx, a, traces, "zae-api", o.Log); err != nil {
 				return err
 			}
 			defer o.Tracing.Close()
+
 			if o.Auth.Issuer == "" {
 				o.Log.Warn("no issuer is configured; sign-in is disabled")
 			}
+
 			for name, addr := range o.Resolve {
 				o.Log.Warn("development only: overriding a Service address", "service", name, "address", addr)
 			}
+
 			if page, built := web.Files(); built {
 				o.Page = page
 			} else {
@@ -86,6 +92,7 @@ cluster the server still starts, but chart addons are unavailable.`,
 			if o.Auth.Issuer != "" && len(o.Auth.Clients) > 0 && !slices.Contains(o.Auth.Clients, o.WebClient) {
 				o.Log.Warn("the settings page has no admin access: --web-client is not in --admin-clients", "client", o.WebClient)
 			}
+
 			if config != nil {
 				o.Deny = apiServerAddresses(ctx, config, a.Env("KUBERNETES_SERVICE_HOST"))
 				if o.Client, err = portalClient(config); err != nil {
@@ -94,6 +101,7 @@ cluster the server still starts, but chart addons are unavailable.`,
 				if o.Pods, err = corev1client.NewForConfig(portalConfig(config)); err != nil {
 					return err
 				}
+
 				if elect {
 					o.Election = &portal.Election{Identity: replicaName()}
 					if o.Election.Leases, err = coordinationv1client.NewForConfig(portalConfig(config)); err != nil {
@@ -101,6 +109,7 @@ cluster the server still starts, but chart addons are unavailable.`,
 					}
 				}
 			}
+
 			stop := serveWhileMigrating(ctx, o.Log, listen, slowStartup)
 			db, err := openDatabase(ctx, o, resolveDatabase(a, database), service)
 			stop()
@@ -108,10 +117,12 @@ cluster the server still starts, but chart addons are unavailable.`,
 				return ignoreShutdown(ctx, err)
 			}
 			o.Store = db
+
 			err = serveAPI(ctx, o, listen, metrics, shutdown)
 			return ignoreShutdown(ctx, errors.Join(err, db.Close()))
 		}),
 	}
+
 	flags := cmd.Flags()
 	flags.StringVar(&o.Namespace, "namespace", "", "`NAMESPACE` of the platform")
 	flags.StringVar(&kubeconfig, "kubeconfig", "", "kubeconfig `FILE` (default: KUBECONFIG or the in-cluster config)")
@@ -146,6 +157,7 @@ cluster the server still starts, but chart addons are unavailable.`,
 	flags.DurationVar(&o.SignInLifetime, "sign-in-lifetime", 30*24*time.Hour, "`DURATION` of a sign-in with a password of the bundled provider")
 	flags.StringVar(&o.Dex, "dex", "", "serve the issuer's host from the bundled provider at this `URL`, and manage its users")
 	flags.DurationVar(&o.SessionLifetime, "session-lifetime", 8*time.Hour, "`DURATION` of a sign-in to an isolated addon")
+
 	flags.Func("trusted-proxy", "pass on the X-Forwarded-For header of requests from `CIDR` (repeatable)", func(cidr string) error {
 		prefix, err := netip.ParsePrefix(cidr)
 		if err != nil {
@@ -154,6 +166,7 @@ cluster the server still starts, but chart addons are unavailable.`,
 		o.TrustedProxies = append(o.TrustedProxies, prefix)
 		return nil
 	})
+
 	flags.StringSliceVar(&o.PlatformServices, "platform-services", []string{"portal-api", "kafka", "keycloak", "postgres"}, "`NAMES` of platform Services, which addons cannot use")
 	flags.Float64Var(&o.WritesPerSecond, "writes-per-second", 10, "maximum `NUMBER` of writes per second per caller")
 	flags.IntVar(&o.WriteBurst, "write-burst", 50, "maximum `NUMBER` of writes in a burst per caller")
@@ -170,6 +183,7 @@ cluster the server still starts, but chart addons are unavailable.`,
 	cmdutil.RegisterLoopback(flags, &o.LoopbackRegistries)
 	cmdutil.RegisterRegistryConfig(flags, &o.RegistryConfig)
 	flags.StringToStringVar(&o.Resolve, "resolve", nil, "override a Service address with `NAME=HOST:PORT`; * matches any name (development only)")
+
 	return cmd
 }
 
@@ -228,16 +242,19 @@ func portalConfig(config *rest.Config) *rest.Config {
 func serveAPI(stop context.Context, o portal.Options, listen, metrics string, shutdown shutdownTimes) error {
 	ctx, cancel := delayShutdown(stop, shutdown.delay, o.Log)
 	defer cancel()
+
 	o.SeparateMetrics = metrics != ""
 	server, err := portal.New(o)
 	if err != nil {
 		return err
 	}
 	defer server.Close()
+
 	listener, err := listenOn(ctx, "--listen", listen)
 	if err != nil {
 		return err
 	}
+
 	api := server.HTTPServer(listen)
 	api.Handler = closeConnectionsAfter(stop, api.Handler)
 	servers := map[*http.Server]net.Listener{api: listener}
@@ -246,6 +263,7 @@ func serveAPI(stop context.Context, o portal.Options, listen, metrics string, sh
 		log = log.With("development", flags)
 		log.Warn("development settings are enabled; do not use them in production")
 	}
+
 	log.Info("serving", "address", listener.Addr().String())
 	if metrics != "" {
 		listener, err := listenOn(ctx, "--metrics-addr", metrics)
@@ -255,6 +273,7 @@ func serveAPI(stop context.Context, o portal.Options, listen, metrics string, sh
 		servers[server.MetricsServer()] = listener
 		log.Info("serving metrics", "address", listener.Addr().String())
 	}
+
 	group, ctx := errgroup.WithContext(ctx)
 	drainAll := func() { drain(ctx, servers, shutdown.drain, o.Log) }
 	group.Go(func() error { return ignoreShutdown(ctx, server.RunAndDrain(ctx, drainAll)) })
@@ -266,6 +285,7 @@ func serveAPI(stop context.Context, o portal.Options, listen, metrics string, sh
 			return nil
 		})
 	}
+
 	return group.Wait()
 }
 

@@ -66,6 +66,7 @@ Each needs its own Deployment and ServiceAccount. With several replicas, only th
   zae serve-operator --controllers services --leader-elect-namespace zaentrum-system`,
 		Args: cmdutil.ExactArgs(),
 	}
+
 	o.register(cmd.Flags())
 	selectController := registerControllers(cmd.Flags())
 	cmd.RunE = cmdutil.RunE(func(ctx context.Context, _ []string) error {
@@ -79,13 +80,16 @@ Each needs its own Deployment and ServiceAccount. With several replicas, only th
 		if o.Config, err = clusterConfig(a, o.kubeconfig); err != nil {
 			return err
 		}
+
 		if o.Config == nil {
 			return fault.New(fault.Usage, "no cluster is configured").
 				WithHint("pass --kubeconfig, set KUBECONFIG or run inside a cluster")
 		}
+
 		o.Log = newLogger(a)
 		return ignoreShutdown(ctx, run(ctx, o))
 	})
+
 	return cmd
 }
 
@@ -142,6 +146,7 @@ func (o *operatorOptions) newFetcher(ctx context.Context) (_ *chartregistry.Fetc
 	if o.checkOnly {
 		return nil, nil, errChecked
 	}
+
 	if o.fetch.CacheDir == "" {
 		dir, err := o.app.Process.CacheDir()
 		if err != nil {
@@ -150,18 +155,22 @@ func (o *operatorOptions) newFetcher(ctx context.Context) (_ *chartregistry.Fetc
 		}
 		o.fetch.CacheDir = filepath.Join(dir, "zae", "charts")
 	}
+
 	for _, registry := range o.fetch.AllowLoopback {
 		o.Log.Warn("development only: allowing plain HTTP to a loopback registry", "registry", registry)
 	}
+
 	guard := operator.NewAPIServerGuard(ctx, o.Config, o.app.Env("KUBERNETES_SERVICE_HOST"), o.Log)
 	o.fetch.CacheBytes, o.fetch.Deny = size.Value(), guard.Deny
 	o.fetch.Trust = o.fetch.Trust.For(chartUses[o.controller])
 	o.fetch.Builtin = catalog.Charts
+
 	fetcher, err := chartregistry.NewFetcher(o.fetch)
 	if err != nil {
 		return nil, nil, fault.New(fault.Usage, "%s", err).
 			WithHint("see --cache-dir, --fetch-proxy, --registry-config and --allow-loopback-registry")
 	}
+
 	stopGuard := startGuard(ctx, guard)
 	return fetcher, func() {
 		_ = fetcher.Close()

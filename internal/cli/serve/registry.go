@@ -43,21 +43,25 @@ passwords that users created for their clients are not copied.`,
 			if serviceUID != "" {
 				return moveDatabase(ctx, a, from, to, serviceUID, errorFile)
 			}
+
 			tokens, err := store.UncopiedTokens(ctx, from)
 			if err != nil {
 				return err
 			}
+
 			rows, err := store.Copy(ctx, from, to)
 			if err != nil {
 				return err
 			}
 			a.Err.Printf("copied %d rows; sessions and the passwords of other clients are not copied\n", rows)
+
 			for _, token := range tokens {
 				a.Err.Warnf("API token %q is not copied; create it again", token.Name)
 			}
 			return a.Print(out, map[string]int{"rows": rows}, nil, func() {})
 		}),
 	}
+
 	flags := cmd.Flags()
 	out.Register(flags)
 	flags.StringVar(&serviceUID, "move-to", "", "move everything to the service with this `UID`, and retire FROM")

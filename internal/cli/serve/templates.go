@@ -50,17 +50,20 @@ func (t *templatesOptions) complete(o *operatorOptions) error {
 	case o.renderWorkers < 1:
 		return fault.New(fault.Usage, "--render-workers must be at least 1")
 	}
+
 	for _, namespace := range append([]string{t.Namespace}, t.TemplateNamespaces...) {
 		if len(content.IsDNS1123Label(namespace)) > 0 {
 			return fault.New(fault.Usage, "invalid namespace %q", namespace)
 		}
 	}
+
 	if t.webhookURL == "" {
 		if o.app.Env("KUBERNETES_SERVICE_HOST") == "" { // outside a cluster, no Service routes to this process
 			t.webhookAddr = "0"
 		}
 		return nil
 	}
+
 	u, err := url.Parse(t.webhookURL)
 	if err != nil || u.Scheme != "https" || u.Hostname() == "" || u.User != nil || u.RawQuery+u.Fragment != "" {
 		return fault.New(fault.Usage, "--webhook-url must have the form https://HOST:PORT")

@@ -60,6 +60,7 @@ func backupState(ctx context.Context, c *client.Client, ref servicesv1.Ref, requ
 	if err != nil {
 		return "", err
 	}
+
 	run := servicesv1.BackupRun{Phase: servicesv1.BackupPending}
 	for _, archive := range list.Doc.Archives {
 		for _, candidate := range archive.Status.Backups {
@@ -68,6 +69,7 @@ func backupState(ctx context.Context, c *client.Client, ref servicesv1.Ref, requ
 			}
 		}
 	}
+
 	switch run.Phase {
 	case servicesv1.BackupCompleted:
 		return "", nil
@@ -75,6 +77,7 @@ func backupState(ctx context.Context, c *client.Client, ref servicesv1.Ref, requ
 		return "", fault.New(fault.Refused, "backup %s failed: %s", request.Name, run.Message).
 			WithHint("%s", statusHint(ref))
 	}
+
 	service, err := c.Service(ctx, ref)
 	if err != nil {
 		return "", err
@@ -83,6 +86,7 @@ func backupState(ctx context.Context, c *client.Client, ref servicesv1.Ref, requ
 		return "", fault.New(fault.Refused, "the backup settings of %s changed before the backup completed", ref).
 			WithHint("%s", statusHint(ref))
 	}
+
 	return strings.Join(ui.NonEmpty("backup "+request.Name+" is "+string(run.Phase), service.Doc.Summarize().ControllerProblem, backupProblem(service.Doc)), "; "), nil
 }
 

@@ -51,13 +51,16 @@ func runBackups(ctx context.Context, a *cmdutil.App, args []string, bucket servi
 			return fault.New(fault.Usage, "zae only backs up postgres services")
 		}
 	}
+
 	if bucket != (servicesv1.ObjectStorage{}) {
 		return listBucket(ctx, a, bucket, ref.Name, output)
 	}
+
 	got, err := cmdutil.Fetch(ctx, a, cmdutil.ByName((*client.Client).Backups, ref.Name))
 	if err != nil {
 		return err
 	}
+
 	archives := got.Doc.Archives
 	return a.Print(output, got.Raw, cmdutil.Names(archives, func(a apitype.BackupArchive) string { return a.Name }), func() {
 		if len(archives) == 0 {

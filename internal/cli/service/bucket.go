@@ -22,6 +22,7 @@ func listBucket(ctx context.Context, a *cmdutil.App, bucket servicesv1.ObjectSto
 	if err != nil {
 		return err
 	}
+
 	unreadable := func(err error) error {
 		return fault.New(fault.Unavailable, "cannot read %s: %v", bucket.Destination, err)
 	}
@@ -29,6 +30,7 @@ func listBucket(ctx context.Context, a *cmdutil.App, bucket servicesv1.ObjectSto
 	if err != nil {
 		return unreadable(err)
 	}
+
 	archives := []pgarchive.Archive{}
 	for _, name := range names {
 		switch archive, err := store.Describe(ctx, name); {
@@ -40,17 +42,20 @@ func listBucket(ctx context.Context, a *cmdutil.App, bucket servicesv1.ObjectSto
 			archives = append(archives, archive)
 		}
 	}
+
 	return a.Print(output, map[string]any{"archives": archives}, cmdutil.Names(archives, func(a pgarchive.Archive) string { return a.Name }), func() {
 		if len(archives) == 0 {
 			a.Err.Printf("no archives found in %s\n", bucket.Destination)
 			return
 		}
+
 		var t ui.Table
 		t.Header("ARCHIVE", "NAMESPACE", "SERVICE", "DATABASE", "VERSION", "STORAGE", "LAST BACKUP")
 		for _, found := range archives {
 			database := cmp.Or(found.Database, &servicesv1.Database{}).Name
 			t.Row(found.Name, ui.OrDash(found.Namespace), ui.OrDash(found.Service), ui.OrDash(database), ui.OrDash(found.Version), ui.OrDash(found.Storage), found.Backup)
 		}
+
 		t.Print(a.Out)
 		flags := "--restore-destination " + bucket.Destination
 		if bucket.Endpoint != "" {
@@ -73,6 +78,7 @@ func openBucket(a *cmdutil.App, bucket *servicesv1.ObjectStorage) (*pgarchive.St
 	if getenv(pgarchive.KeyAccessKeyID) == "" || getenv(pgarchive.KeySecretAccessKey) == "" {
 		return nil, fault.New(fault.Usage, "--destination needs the environment variables %s and %s", pgarchive.KeyAccessKeyID, pgarchive.KeySecretAccessKey)
 	}
+
 	var ca []byte
 	if file := getenv("AWS_CA_BUNDLE"); file != "" {
 		var err error
@@ -80,6 +86,7 @@ func openBucket(a *cmdutil.App, bucket *servicesv1.ObjectStorage) (*pgarchive.St
 			return nil, fault.New(fault.Usage, "AWS_CA_BUNDLE: %v", err)
 		}
 	}
+
 	store, err := pgarchive.Open(*bucket, func(key string) string {
 		if key == pgarchive.KeyCA {
 			return string(ca)
@@ -89,5 +96,6 @@ func openBucket(a *cmdutil.App, bucket *servicesv1.ObjectStorage) (*pgarchive.St
 	if err != nil {
 		return nil, fault.New(fault.Usage, "%v", err)
 	}
+
 	return store, nil
 }

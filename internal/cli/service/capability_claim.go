@@ -65,10 +65,12 @@ func (change ownershipChange) run(ctx context.Context, a *cmdutil.App, id string
 	if err != nil {
 		return err
 	}
+
 	got, err := change.send(c, ctx, id, client.WriteOptions{DryRun: true})
 	if err != nil {
 		return err
 	}
+
 	report := func(result string) error {
 		return a.Print(o.output, got.Raw, []string{id}, func() { a.Out.Printf("%s %s\n", id, result) })
 	}
@@ -81,16 +83,20 @@ func (change ownershipChange) run(ctx context.Context, a *cmdutil.App, id string
 	if o.dryRun {
 		return report("was not " + change.participle + " (dry run)")
 	}
+
 	writeCtx, cancel := a.WriteContext(ctx)
 	defer cancel()
+
 	if got, err = change.send(c, writeCtx, id, client.WriteOptions{}); err != nil {
 		return err
 	}
+
 	hint := "to check: zae capability show " + id
 	if !o.wait || got.Doc.Request == "" {
 		defer a.Err.Printf("%s\n", hint)
 		return report("is being " + change.participle)
 	}
+
 	state := func(ctx context.Context) (string, error) { return change.state(ctx, c, id, got.Doc.Request) }
 	if err := o.poll(ctx, a, hint, state); err != nil {
 		return err

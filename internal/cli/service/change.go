@@ -31,10 +31,12 @@ func (ch *change) run(ctx context.Context, ref servicesv1.Ref, send sendFunc) er
 	if err != nil {
 		return err
 	}
+
 	planned, err := send(ctx, c, client.WriteOptions{DryRun: true})
 	if err != nil {
 		return withFlagHint(err)
 	}
+
 	if len(planned.Doc.Fields) == 0 && ch.outcome != outcomeDeleted {
 		if status := planned.Doc.Service.Status; status.Phase == servicesv1.PhaseBlocked && !ch.wait {
 			ch.a.Err.Warnf("%s is still blocked: %s", ref, status.Message)
@@ -47,11 +49,14 @@ func (ch *change) run(ctx context.Context, ref servicesv1.Ref, send sendFunc) er
 	if err := ch.review(ctx, ch.a, ref.String(), planned.Doc.Plan, planned.Doc.Fields); err != nil {
 		return err
 	}
+
 	if ch.dryRun {
 		return ch.finish(ctx, c, ref, planned.Doc, ui.EndPlanned, "was not "+ch.outcome+" (dry run)")
 	}
+
 	writeCtx, cancel := ch.a.WriteContext(ctx)
 	defer cancel()
+
 	applied, err := send(writeCtx, c, client.WriteOptions{Confirm: planned.Doc.Confirm})
 	if err != nil {
 		if cmdutil.MayHaveApplied(err) {
@@ -60,6 +65,7 @@ func (ch *change) run(ctx context.Context, ref servicesv1.Ref, send sendFunc) er
 		}
 		return err
 	}
+
 	end := ui.EndInstalled
 	if ch.outcome == outcomeDeleted {
 		end = endDeleting
@@ -70,6 +76,7 @@ func (ch *change) run(ctx context.Context, ref servicesv1.Ref, send sendFunc) er
 // finish waits if --wait is set, and prints the result. end and result describe the change before the wait.
 func (ch *change) finish(ctx context.Context, c *client.Client, ref servicesv1.Ref, doc apitype.ServiceChange, end ui.Outcome, result string) (err error) {
 	defer func() { emitEnd(ch.a.Err.Events, ref, end) }()
+
 	switch {
 	case !ch.wait:
 		if end == ui.EndInstalled || end == endDeleting {
@@ -93,9 +100,11 @@ func (ch *change) finish(ctx context.Context, c *client.Client, ref servicesv1.R
 		if restored := restoreText(doc.Service); restored != "" && ch.outcome == "created" {
 			result += "; restored from " + restored
 		}
+
 		if problem := connectionProblem(doc.Service); problem != "" {
 			defer ch.a.Err.Warnf("%s", problem)
 		}
 	}
+
 	return ch.a.Print(ch.output, doc, []string{ref.String()}, func() { ch.a.Out.Printf("%s %s\n", ref, result) })
 }

@@ -29,6 +29,7 @@ service starts from the backups of another one, which may have been deleted. zae
   zae service create postgres/copy --restore postgres/main --restore-time 2026-01-31T14:05:00Z
   zae service create gateway/llm --postgres llm --dry-run`,
 	}
+
 	registerSpecFlags(cmd.Flags(), true)
 	_ = cmd.Flags().MarkHidden("no-backup") // it is the default
 	ch.register(cmd.Flags(), "the service is Ready")
@@ -44,6 +45,7 @@ service starts from the backups of another one, which may have been deleted. zae
 			return c.CreateService(ctx, ref, spec, o)
 		})
 	})
+
 	cmd.Args = createArgs
 	return cmd
 }

@@ -80,10 +80,12 @@ func specFromFlags(flags *pflag.FlagSet) (map[string]any, error) {
 			values.Set(spec, strings.Split(field, "."), on)
 		}
 	}
+
 	for _, f := range specFlags {
 		if !flags.Changed(f.name) {
 			continue
 		}
+
 		text, path := flags.Lookup(f.name).Value.String(), f.path
 		var value any = text
 		switch {
@@ -124,8 +126,10 @@ func specFromFlags(flags *pflag.FlagSet) (map[string]any, error) {
 			}
 			spec["mode"] = string(f.mode)
 		}
+
 		values.Set(spec, strings.Split(path, "."), value)
 	}
+
 	if off, _ := flags.GetBool("no-backup"); off {
 		if spec["backup"] != nil {
 			return nil, fault.New(fault.Usage, "--no-backup cannot be combined with other backup flags")

@@ -25,15 +25,18 @@ func printStatus(a *cmdutil.App, s apitype.Service) {
 		facts = append(facts, display.Count(int(n), "instance"))
 	}
 	a.Out.Printf("%s (%s) is %s\n", ui.Style(ui.Strong, s.ID()), strings.Join(facts, ", "), styledState(s))
+
 	for _, problem := range problemsOf(s) {
 		a.Out.Message(ui.Style(ui.Normal, " "), problem) // keeps a closing command on one line
 	}
+
 	if hint := nextStep(s); hint != "" {
 		a.Out.Message(ui.Style(ui.Normal, " "), hint)
 	}
 	if summary.PatchedVersion != "" {
 		a.Out.Message(ui.Style(ui.Normal, " "), "it lacks security fixes; to upgrade: zae service update "+s.ID()+" --version "+summary.PatchedVersion)
 	}
+
 	var t ui.Table
 	t.Field("address", strings.Join(ui.NonEmpty(s.Status.Address, labeled("database", s.Status.DatabaseName)), ", "))
 	t.Field("login", loginText(a, s))
@@ -41,11 +44,13 @@ func printStatus(a *cmdutil.App, s apitype.Service) {
 	t.Field("backup", backupText(a, s))
 	t.Field("restored", labeled("from", restoreText(s)))
 	t.Field("server", strings.Join(ui.NonEmpty(summary.Server, summary.Deletion), "; "))
+
 	applied := s.Status.Applied
 	desired := s.Status.Datastore
 	if applied != nil && desired != nil && applied.Target != desired.Target {
 		t.Field("still points to", applied.Ref)
 	}
+
 	t.Field("to be deleted", summary.ToBeDeleted...)
 	t.Field("settings", settingsText(s))
 	t.Field("operators", operatorsText(s))

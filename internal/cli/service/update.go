@@ -39,10 +39,12 @@ server. If that fails, the old datastore stays, and zae service status shows why
   zae service update postgres/main --external prod-db --deletion-policy Retain
   zae service update postgres/main --deletion-protection`,
 	}
+
 	registerSpecFlags(cmd.Flags(), false)
 	cmd.Flags().Bool("skip-verify", false, "delete the old datastore without connecting to the new one")
 	cmd.Flags().Bool("copy-data", false, "copy a postgres database to the new datastore, while its addons are stopped")
 	ch.register(cmd.Flags(), "the service is Ready")
+
 	return withRef(cmd, func(ctx context.Context, ref servicesv1.Ref) error {
 		spec, err := specFromFlags(cmd.Flags())
 		if err != nil {
@@ -52,6 +54,7 @@ server. If that fails, the old datastore stays, and zae service status shows why
 			return fault.New(fault.Usage, "nothing to change").
 				WithHint("pass a setting such as --instances, --storage or --external")
 		}
+
 		var restores []string
 		err = ch.run(ctx, ref, func(ctx context.Context, c *client.Client, o client.WriteOptions) (*changeResponse, error) {
 			response, err := c.PatchService(ctx, ref, spec, o)
@@ -66,6 +69,7 @@ server. If that fails, the old datastore stays, and zae service status shows why
 		if err != nil {
 			return err
 		}
+
 		if cmd.Flags().Changed("accept-data-loss") && ref.Kind == servicesv1.KindPostgres && !ch.dryRun {
 			for _, command := range restores {
 				a.Err.Printf("the new database is empty; to restore its data:\n  %s\n", command)

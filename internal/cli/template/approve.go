@@ -48,10 +48,12 @@ func runApprove(ctx context.Context, a *cmdutil.App, name string, o *approveOpti
 	if err != nil {
 		return err
 	}
+
 	instance, err := c.instance(ctx, name)
 	if err != nil {
 		return err
 	}
+
 	key, held := instance.Key(), instance.Status.HeldPrune
 	switch {
 	case held == nil && instance.Spec.Suspend:
@@ -63,6 +65,7 @@ func runApprove(ctx context.Context, a *cmdutil.App, name string, o *approveOpti
 		return fault.New(fault.Conflict, "the held deletions of %s do not match --digest", key).
 			WithHint("review them: %s", c.command("status", key))
 	}
+
 	printHeld(a.Err, key+" on cluster "+c.Cluster(), held)
 	if err := a.RequireConfirmable(o.yes); err != nil {
 		return err
@@ -72,13 +75,16 @@ func runApprove(ctx context.Context, a *cmdutil.App, name string, o *approveOpti
 			return err
 		}
 	}
+
 	// The digest is the precondition: the controller ignores the approval if the held deletions have changed during the
 	// prompt.
 	approved := instance.DeepCopy()
 	metav1.SetMetaDataAnnotation(&approved.ObjectMeta, templates.AnnotationApprovePrune, held.Digest)
+
 	if err := c.client.Patch(ctx, approved, client.MergeFrom(instance)); err != nil {
 		return c.clusterError(err)
 	}
+
 	return a.Print(o.output, map[string]any{"cluster": c.Cluster(), "namespace": instance.Namespace, "name": instance.Name, "approved": held}, []string{key}, func() {
 		a.Out.Printf("approved the deletion of %s\n", display.Count(held.Count, "object"))
 		a.Err.Printf("see: %s\n", c.command("status", key))

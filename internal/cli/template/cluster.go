@@ -116,6 +116,7 @@ func (c *cluster) hintElsewhere(ctx context.Context, name string) string {
 	if err != nil {
 		items, _ = c.instanceMetadata(ctx, c.namespace) // the hint is optional
 	}
+
 	all := sets.New[string]()
 	namespaceOf := map[string]string{}
 	for _, item := range items {
@@ -124,6 +125,7 @@ func (c *cluster) hintElsewhere(ctx context.Context, name string) string {
 			namespaceOf[item.Name] = item.Namespace
 		}
 	}
+
 	near := display.Nearest(name, sets.List(sets.KeySet(namespaceOf)))
 	status := c.command("status", near, "-n", namespaceOf[near])
 	switch namespaces := sets.List(all); {

@@ -38,6 +38,7 @@ func compare(live, restored map[manifest.ID]manifest.Object, adoptable sets.Set[
 			}
 			continue
 		}
+
 		delete(stale, id)
 		current := deployed[id]
 		desired := manifest.Object{Tree: edited[id]}.Clone().Tree
@@ -45,6 +46,7 @@ func compare(live, restored map[manifest.ID]manifest.Object, adoptable sets.Set[
 			current = apply.Project(live[id].Tree, desired)
 		}
 		ignored.Copy(desired, current)
+
 		if after.Random.Keeps(o) {
 			after.Random.Preserve(current, live[id].Tree)
 			after.Random.Preserve(desired, restored[id].Tree)
@@ -52,6 +54,7 @@ func compare(live, restored map[manifest.ID]manifest.Object, adoptable sets.Set[
 		if random := after.Random[o.QualifiedID()]; random.Inputs == before.Random[o.QualifiedID()].Inputs {
 			random.CopyUnkept(desired, current)
 		}
+
 		fields := apply.ChangedFields(current, desired)
 		replaceable := func() bool { return !after.Random.Keeps(o) && template.Replaceable(o, live[id], ignoreFields) }
 		switch immutable := template.ImmutableChanges(live[id], fields); {
@@ -66,6 +69,7 @@ func compare(live, restored map[manifest.ID]manifest.Object, adoptable sets.Set[
 			plan.Unchanged++
 		}
 	}
+
 	return plan, sortedObjects(stale), nil
 }
 

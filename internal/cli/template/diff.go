@@ -61,29 +61,35 @@ func runDiff(ctx context.Context, a *cmdutil.App, r template.Renderer, o *diffOp
 	if err != nil {
 		return err
 	}
+
 	objects, err := readObjects(ctx, a, o.files)
 	if err != nil {
 		return err
 	}
+
 	setsNamespace := slices.ContainsFunc(objects, func(o manifest.Object) bool { return o.QualifiedID().Namespace != "" })
 	_, edited, err := load(objects, c.namespace)
 	if err != nil {
 		return err
 	}
+
 	switch used := len(edited.Templates) + len(edited.Instances); {
 	case used == 0:
 		return fault.New(fault.Invalid, "the input has no Template or TemplateInstance of %s", templates.GroupVersion)
 	case used < len(objects):
 		a.Err.Printf("ignoring %s of other kinds\n", display.Count(len(objects)-used, "object"))
 	}
+
 	live, err := c.visibleInstances(ctx, a)
 	if err != nil {
 		return err
 	}
+
 	documents, err := discovery.NewDiscoveryClientForConfig(c.config)
 	if err != nil {
 		return c.clusterError(err)
 	}
+
 	source := &liveSource{client: c.client, schemas: template.NewSchemas(documents.OpenAPIV3())}
 	report, err := predict(ctx, r, source, newDryRunner(c.client, o.all), live, edited, a.Process.Now())
 	if err != nil {
@@ -92,6 +98,7 @@ func runDiff(ctx context.Context, a *cmdutil.App, r template.Renderer, o *diffOp
 	if report.Checked == 0 {
 		a.Err.Warnf("no instance uses these templates%s", suggestTemplate(edited, live))
 	}
+
 	err = a.Print(o.output, report, nil, func() {
 		a.Out.Printf("%s\n", ui.Style(ui.Strong, "Cluster "+c.Cluster()))
 		report.print(a.Out, c.clusterFlags, o.all)
@@ -99,10 +106,12 @@ func runDiff(ctx context.Context, a *cmdutil.App, r template.Renderer, o *diffOp
 	if err != nil {
 		return err
 	}
+
 	c.warnIfIgnored(ctx, a, edited, setsNamespace)
 	if report.Failed == 0 {
 		return nil
 	}
+
 	failure := fault.New(fault.PlanBlocked, "%s would fail", display.Count(report.Failed, "instance"))
 	for _, d := range report.Instances {
 		if len(d.unowned) > 0 {

@@ -54,6 +54,7 @@ func describeFields(id manifest.ID, fields []string, before, after version) []st
 		current = outline(desired)
 		currentDecoy = current
 	}
+
 	changes := apply.ChangedValues(current, desired)
 	decoyChanges := apply.ChangedValues(currentDecoy, after.decoys[id])
 
@@ -65,6 +66,7 @@ func describeFields(id manifest.ID, fields []string, before, after version) []st
 			out = append(out, name)
 			continue
 		}
+
 		secret := holdsSecrets(current, path) || holdsSecrets(desired, path)
 		format := func(value, decoy any) string {
 			if value == nil {
@@ -75,17 +77,21 @@ func describeFields(id manifest.ID, fields []string, before, after version) []st
 			}
 			return formatValue(value)
 		}
+
 		from := masked
 		if rendered {
 			from = format(change.From, decoyChanges[path].From)
 		}
+
 		to := format(change.To, decoyChanges[path].To)
 		if removed, added, isList := changedItems(change); isList && from != masked && to != masked {
 			out = append(out, describeItems(name, removed, added)...)
 			continue
 		}
+
 		out = append(out, name+" "+describeValues(from, to))
 	}
+
 	return out
 }
 

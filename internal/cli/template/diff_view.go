@@ -46,6 +46,7 @@ func (r *diffReport) print(p *ui.Printer, flags clusterFlags, all bool) {
 		v.printGroup(group.items, group.varied)
 		remaining -= len(group.items)
 	}
+
 	random := r.changedRandom
 	if all {
 		random = r.Random
@@ -53,12 +54,15 @@ func (r *diffReport) print(p *ui.Printer, flags clusterFlags, all bool) {
 	printRandom(p, flags, random, all)
 	printKeyChanges(p, flags, r.Instances, all)
 	planview.PrintTemplateAlerts(p, &r.Objects)
+
 	for _, parent := range r.HeldParents {
 		p.Notef("the data beneath %s would be held until you run %s", parent, flags.command("approve", parent))
 	}
+
 	if r.Changed > 0 {
 		r.DryRuns.print(p)
 	}
+
 	line := fmt.Sprintf("%d of %s would change", r.Changed, display.Count(r.Checked, "instance"))
 	if r.Failed > 0 {
 		line += fmt.Sprintf(", %d would fail", r.Failed)
@@ -126,28 +130,34 @@ func (v *diffView) printGroup(group []instanceDiff, varied bool) {
 		names = append(names, name)
 		objects = append(objects, d.objects()...)
 	}
+
 	d := group[0]
 	title := d.Instance
 	if len(group) > 1 {
 		title = describeInstances(d.template.Name, names)
 		v.shortened = true
 	}
+
 	v.Wrapped("", ui.Style(ui.Strong, "Plan for "+title))
 	v.printErrors(d)
 	if varied {
 		v.Wrapped("  ", describeVaried(names[0]))
 	}
+
 	var rows []planview.Row
 	for _, similar := range groupBy(objects, objectDiff.actionAndKind) {
 		rows = append(rows, v.rows(similar)...)
 	}
+
 	planview.PrintRows(v.Printer, rows)
 	for _, line := range describeKeptObjects(group) {
 		v.Wrapped("  ", line)
 	}
+
 	if len(d.Failures) > 0 && len(rows) > 0 && !d.isolated {
 		v.Printf("  without isolateFailures, only revocations are applied while an object fails\n")
 	}
+
 	if d.PruneHeld {
 		held := "the deletions"
 		if d.holdsOnlyData {
@@ -155,6 +165,7 @@ func (v *diffView) printGroup(group []instanceDiff, varied bool) {
 		}
 		v.Printf("  %s would be held until you run zae template approve\n", held)
 	}
+
 	if d.Suspended {
 		v.Printf("  suspended: nothing changes until it is resumed\n")
 	}

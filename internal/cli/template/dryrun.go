@@ -199,6 +199,7 @@ func (r *dryRunner) send(ctx context.Context, d *instanceDiff, w plannedWrite) v
 	annotations := object.Child(w.want.Tree, "metadata", "annotations")
 	annotations[templates.AnnotationOwner] = d.Instance
 	annotations[template.AnnotationObject] = id.String()
+
 	cluster := &apply.Cluster{
 		Live:         r.client,
 		Client:       client.NewDryRunClient(r.client),
@@ -208,10 +209,12 @@ func (r *dryRunner) send(ctx context.Context, d *instanceDiff, w plannedWrite) v
 		ShowMessages: !d.sensitive,
 		Replaceable:  func(_, _ manifest.Object) bool { return w.replaceable },
 	}
+
 	observed := &apply.Observation{}
 	if w.live.Tree != nil {
 		observed.Owned = manifest.Set{w.live}
 	}
+
 	changes, err := cluster.DryRun(ctx, d.owner, manifest.Set{w.want}, observed, false)
 	if _, denied := apply.MissingPermission(err); denied {
 		return verdict{skip: skipForbidden}
@@ -222,6 +225,7 @@ func (r *dryRunner) send(ctx context.Context, d *instanceDiff, w plannedWrite) v
 	if len(changes.Refused) > 0 {
 		return w.interpret(changes.Refused[0])
 	}
+
 	// The applier drops a create in a terminating namespace.
 	dropped := w.live.Tree == nil && len(changes.Creates) == 0
 	if dropped || !changes.Conclusive() {

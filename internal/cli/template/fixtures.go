@@ -23,6 +23,7 @@ func findFixtures(dir string, shared, exclude []string) ([]fixture, error) {
 	if err != nil {
 		return nil, fault.New(fault.Usage, "%s %s", dir, cmdutil.ReadFailure(err)).WithCause(err)
 	}
+
 	var inputs, goldens, subdirs []string
 	for _, e := range entries {
 		switch name, path := e.Name(), filepath.Join(dir, e.Name()); {
@@ -39,6 +40,7 @@ func findFixtures(dir string, shared, exclude []string) ([]fixture, error) {
 			inputs = append(inputs, path)
 		}
 	}
+
 	var found []fixture
 	used := map[string]string{}
 	for _, path := range inputs {
@@ -48,9 +50,11 @@ func findFixtures(dir string, shared, exclude []string) ([]fixture, error) {
 		used[goldenPath(path)] = path
 		found = append(found, fixture{path, shared})
 	}
+
 	if i := slices.IndexFunc(goldens, func(golden string) bool { return used[golden] == "" }); i >= 0 {
 		return nil, fault.New(fault.Invalid, "%s has no fixture; delete it or restore the fixture", goldens[i])
 	}
+
 	for _, subdir := range subdirs {
 		below, err := findFixtures(subdir, shared, exclude)
 		if err != nil {

@@ -40,19 +40,23 @@ func runList(ctx context.Context, a *cmdutil.App, o *listOptions) error {
 	if err != nil {
 		return err
 	}
+
 	namespace, where := c.namespace, "namespace "+c.namespace
 	if o.allNamespaces {
 		namespace, where = "", "any namespace"
 	}
+
 	all, err := c.instances(ctx, namespace)
 	if err != nil {
 		return err
 	}
+
 	waits := c.explainWaits(ctx, a, all...)
 	list := make([]summary, len(all))
 	for i, instance := range all {
 		list[i] = summarize(instance, waits)
 	}
+
 	sortFailuresFirst(list)
 	return a.Print(o.output, map[string]any{"instances": list}, cmdutil.Names(list, summary.key), func() {
 		if len(list) == 0 {

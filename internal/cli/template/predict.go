@@ -66,16 +66,20 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 			blockers:   blockers,
 			refused:    refused,
 		}
+
 		p.family.HandedOver = sets.KeySet(handovers)
 		p.family.Rendered = func(i *templates.TemplateInstance) []manifest.ID {
 			return template.QualifiedIDs(sortedObjects(source.owned(ctx, i)))
 		}
+
 		for _, i := range live {
 			p.sensitive[i.Key()] = passesSecrets(i, i.Status.Random)
 		}
+
 		p.visitExisting(ctx, append(template.Roots(live), edited.Instances...), nil)
 		return p
 	}
+
 	p := run(nil, nil)
 	handovers := p.findHandovers(ctx)
 	if len(p.obsolete) > 0 && len(handovers)+len(p.unrendered) > 0 { // known only once all instances are rendered
@@ -95,11 +99,13 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 	if source.err != nil {
 		return nil, source.err
 	}
+
 	for _, d := range p.diffs {
 		d.handedOver = p.family.HandedOver
 		d.addWaits(p.report.HeldParents)
 		p.report.add(d)
 	}
+
 	p.report.DryRuns = dryRuns.report
 	slices.SortStableFunc(p.report.Instances, func(a, b instanceDiff) int { return b.severity() - a.severity() })
 	p.report.Objects.Data = template.ListData(p.data, len(p.data))
@@ -228,6 +234,7 @@ func (p *predictor) plan(ctx context.Context, t *templates.Template, live *templ
 		p.recordUnrendered(after.Result)
 		return instanceDiff{}, after.Err
 	}
+
 	p.recordRendered(after.Result)
 	owned := p.source.owned(ctx, live)
 	before := p.deployed(ctx, live, after.Ancestors)
@@ -239,9 +246,11 @@ func (p *predictor) plan(ctx context.Context, t *templates.Template, live *templ
 	if err != nil {
 		return d, err
 	}
+
 	if err := p.planPartial(ctx, &plan, after.Result, t.Spec.IgnoreFields); err != nil {
 		return d, err
 	}
+
 	d.Plan = plan
 	d.Failures = append(d.Failures, p.refused[d.Instance]...)
 	mode := prune.Applied
@@ -251,6 +260,7 @@ func (p *predictor) plan(ctx context.Context, t *templates.Template, live *templ
 	if err := p.forecast(ctx, &d, mode, live, obsolete, after.Objects); err != nil {
 		return d, err
 	}
+
 	d.excludeFailures()
 	p.planRetiredKeys(ctx, &d, existing.writable, after.Result)
 	d.addReturningKeys(returning, after.Result)

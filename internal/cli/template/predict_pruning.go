@@ -39,6 +39,7 @@ func (p *predictor) forecast(ctx context.Context, d *instanceDiff, mode prune.Mo
 		return o.Unstructured().GetDeletionTimestamp() != nil
 	})
 	p.recordObsolete(obsolete, d.path[0])
+
 	whole, partial := template.SplitPartial(rendered)
 	inventory := prune.Inventory{
 		Instance:           live,
@@ -52,6 +53,7 @@ func (p *predictor) forecast(ctx context.Context, d *instanceDiff, mode prune.Mo
 		Desired:            whole,
 		InDeletedNamespace: func(id manifest.ID) bool { return p.source.inDeletedNamespace(ctx, id) },
 	}
+
 	for _, o := range whole {
 		id := o.QualifiedID()
 		inventory.Rendered = append(inventory.Rendered, id)
@@ -59,6 +61,7 @@ func (p *predictor) forecast(ctx context.Context, d *instanceDiff, mode prune.Mo
 			inventory.Failed.Insert(id)
 		}
 	}
+
 	situation, err := prune.Observe(mode, inventory)
 	if err != nil {
 		return err
@@ -66,12 +69,14 @@ func (p *predictor) forecast(ctx context.Context, d *instanceDiff, mode prune.Mo
 	situation.Relatives.Unrendered = p.blockers[p.familyOf(d.path[0])]
 	situation.Brakes = prune.BrakesOf(&live.Status)
 	situation.Now = p.now
+
 	plan := prune.Forecast(situation)
 	for _, action := range []prune.Action{prune.Release, prune.Delete, prune.Orphan} {
 		for _, o := range plan.Select(func(d prune.Decision) bool { return d.Outcome() == action }) {
 			d.Plan.Add(change(planActions[action], o, nil))
 		}
 	}
+
 	for _, decision := range plan.Decisions {
 		if decision.Outcome() == prune.Keep {
 			d.Kept = append(d.Kept, keptObject{decision.Live.QualifiedID().String(), decision.Reason, decision.Blocker, decision.Exit})
@@ -80,6 +85,7 @@ func (p *predictor) forecast(ctx context.Context, d *instanceDiff, mode prune.Mo
 			p.data = append(p.data, decision.Impact.Data...)
 		}
 	}
+
 	d.pruning = plan
 	d.Plan.Data = template.ListData(plan.Data(), len(plan.Data()))
 	d.PruneHeld = plan.Held(0) != nil
@@ -96,6 +102,7 @@ func (p *predictor) heldParents(ctx context.Context) (held []string) {
 		}
 		return byParent[key]
 	}
+
 	for _, d := range p.diffs {
 		objects, nested := d.pruning.ObsoleteData()
 		if len(objects) == 0 {
@@ -106,6 +113,7 @@ func (p *predictor) heldParents(ctx context.Context) (held []string) {
 		dataOf(d.parent()).RelativeFailed = relativeFailed
 		dataOf(d.Instance).RelativeFailed = relativeFailed
 		dataOf(d.Instance).Others = slices.Collect(maps.Values(objects))
+
 		for uid, id := range objects {
 			dataOf(d.parent()).Objects[uid] = id
 			if nested.Has(uid) {
@@ -124,10 +132,12 @@ func (p *predictor) heldParents(ctx context.Context) (held []string) {
 		data.Count = func() template.DataCount {
 			return template.CountData(p.family.ObjectsBeneath(sortedObjects(p.source.owned(ctx, parent))...))
 		}
+
 		if verdict, _ := data.Judge(prune.Verdict{}); verdict.Held {
 			held = append(held, key)
 		}
 	}
+
 	slices.Sort(held)
 	return held
 }

@@ -75,11 +75,13 @@ func runRender(ctx context.Context, a *cmdutil.App, r template.Renderer, o *rend
 	if err != nil {
 		return err
 	}
+
 	r.Verbatim = !o.rbac && o.output != cmdutil.FormatName // the other outputs include Secrets anyway
 	results, err := renderOffline(ctx, a, r, objects, o.namespace, o.recursive || o.rbac)
 	if err != nil {
 		return err
 	}
+
 	failures := slices.DeleteFunc(slices.Clone(results), func(r template.Result) bool { return r.Err == nil })
 	switch {
 	case !o.rbac:
@@ -88,9 +90,11 @@ func runRender(ctx context.Context, a *cmdutil.App, r template.Renderer, o *rend
 	case len(failures) == 0: // otherwise the role would be incomplete, and applying it could revoke permissions
 		err = printRBAC(a, o.output, objects, results)
 	}
+
 	if err != nil {
 		return err
 	}
+
 	hint := o.inputHint(a, objects, results)
 	if len(failures) == 0 {
 		printHints(a.Err, hint)
@@ -99,6 +103,7 @@ func runRender(ctx context.Context, a *cmdutil.App, r template.Renderer, o *rend
 	if !r.Verbatim && slices.ContainsFunc(failures, func(r template.Result) bool { return errors.Is(r.Err, template.ErrHidden) }) {
 		hint = "to see the details, omit --rbac and -o name; the output then includes Secrets"
 	}
+
 	failure := fault.New(fault.Invalid, "%d of %s failed", len(failures), display.Count(len(results), "instance"))
 	return &ui.DetailedError{Fault: failure.WithHint("%s", hint), Details: o.describeErrors(failures)}
 }

@@ -100,18 +100,21 @@ func (c *cluster) waitForFamily(ctx context.Context, a *cmdutil.App, name string
 		if changed {
 			since = state.readAt
 		}
+
 		if len(state.waiting) > 0 {
 			if changed {
 				a.Err.Message(ui.Style(ui.Faint, watch.Timestamp(a.Err, state.readAt)), state.describeWaiting())
 			}
 			return false, nil
 		}
+
 		if slices.ContainsFunc(state.root.members(), summary.awaitsRetry) {
 			if changed {
 				a.Err.Message(ui.Style(ui.Faint, watch.Timestamp(a.Err, state.readAt)), "waiting for the controller to retry a failure")
 			}
 			return state.readAt.Sub(since) >= retryPeriods*a.Timing.Degraded, nil
 		}
+
 		if state.root.rank() <= rankPruning {
 			return state.readAt.Sub(since) >= a.Timing.Degraded, nil
 		}
@@ -120,6 +123,7 @@ func (c *cluster) waitForFamily(ctx context.Context, a *cmdutil.App, name string
 	if err != nil && !errors.Is(err, watch.ErrTimeout) {
 		return nil, err
 	}
+
 	if last == nil {
 		return nil, fault.New(fault.NotReady, "timed out after %s: the status was not read", timeout)
 	}

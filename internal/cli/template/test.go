@@ -64,10 +64,12 @@ func runTest(ctx context.Context, a *cmdutil.App, r template.Renderer, dir strin
 	if len(fixtures) == 0 {
 		return fault.New(fault.Usage, "no fixtures found in %s", dir).WithHint("add a NAME.yaml and run with --update")
 	}
+
 	shared, err := readObjects(ctx, a, o.files)
 	if err != nil {
 		return err
 	}
+
 	var results []testResult
 	counts := map[string]int{}
 	for _, f := range fixtures {
@@ -81,6 +83,7 @@ func runTest(ctx context.Context, a *cmdutil.App, r template.Renderer, dir strin
 		results = append(results, result)
 		counts[result.Result]++
 	}
+
 	err = a.Print(o.output, map[string]any{"fixtures": results}, nil, func() {
 		for _, result := range results {
 			result.print(a.Out)
@@ -90,6 +93,7 @@ func runTest(ctx context.Context, a *cmdutil.App, r template.Renderer, dir strin
 	if err != nil || counts["failed"] == 0 {
 		return err
 	}
+
 	return fault.New(fault.Invalid, "%d of %s failed", counts["failed"], display.Count(len(results), "fixture"))
 }
 
@@ -99,11 +103,13 @@ func (o *testOptions) runFixture(ctx context.Context, a *cmdutil.App, r template
 	if err != nil {
 		return out, err
 	}
+
 	r.Verbatim = true // golden files include Secrets anyway
 	results, err := renderOffline(ctx, a, r, append(shared.Clone(), objects...), o.namespace, true)
 	if err != nil {
 		return out, err
 	}
+
 	var got strings.Builder
 	for _, result := range results {
 		if result.Err != nil {
@@ -112,9 +118,11 @@ func (o *testOptions) runFixture(ctx context.Context, a *cmdutil.App, r template
 			out.Message = cmp.Or(out.Message, "expected error: "+failure) // so that --update never records an error silently
 		}
 	}
+
 	if err := writeYAML(func(text string) { got.WriteString(text) }, results); err != nil {
 		return out, err
 	}
+
 	golden := goldenPath(f.path)
 	want, err := readGolden(golden)
 	switch {
@@ -126,6 +134,7 @@ func (o *testOptions) runFixture(ctx context.Context, a *cmdutil.App, r template
 	case err != nil:
 		return out, fmt.Errorf("%s %s; create it with --update", golden, cmdutil.ReadFailure(err))
 	}
+
 	out.Result, out.Message = "failed", "the output differs; accept it with --update"
 	out.Diff, err = difflib.GetUnifiedDiffString(difflib.UnifiedDiff{
 		A:        difflib.SplitLines(want),
@@ -134,6 +143,7 @@ func (o *testOptions) runFixture(ctx context.Context, a *cmdutil.App, r template
 		ToFile:   "rendered",
 		Context:  3,
 	})
+
 	return out, err
 }
 

@@ -72,6 +72,7 @@ func (t *Table) Widths(p *Printer) []int {
 			if i == len(natural) {
 				natural, minimum = append(natural, 0), append(minimum, 0)
 			}
+
 			text := p.Plain(c)
 			natural[i] = max(natural[i], Width(text))
 			minimum[i] = max(minimum[i], min(Width(text), minColumnWidth))
@@ -83,14 +84,17 @@ func (t *Table) Widths(p *Printer) []int {
 			}
 		}
 	}
+
 	if p.Width <= 0 {
 		return natural
 	}
+
 	room := func(n int) int { return p.Width - Width(t.Indent) - ColumnGap*(n-1) }
 	n := len(natural)
 	for n > 1 && sum(minimum[:n]) > room(n) {
 		n--
 	}
+
 	if n == 1 {
 		return []int{max(1, min(natural[0], room(1)))}
 	}
@@ -135,6 +139,7 @@ func (t *Table) columnLines(p *Printer, row []any, widths []int) []string {
 		parts[i] = Wrap(p.Plain(c), room)
 		height = max(height, len(parts[i]))
 	}
+
 	out := make([]string, height)
 	for n := range out {
 		var line strings.Builder
@@ -152,8 +157,10 @@ func (t *Table) columnLines(p *Printer, row []any, widths []int) []string {
 			}
 			gap += widths[i] - Width(text) + ColumnGap
 		}
+
 		out[n] = strings.TrimRight(line.String(), " ")
 	}
+
 	return out
 }
 

@@ -65,6 +65,7 @@ func Wrap(text string, width int) []string {
 	if width <= 0 || Width(text) <= width {
 		return []string{text}
 	}
+
 	var out []string
 	line, used := "", 0
 	end := func() {
@@ -73,10 +74,12 @@ func Wrap(text string, width int) []string {
 		}
 		line, used = "", 0
 	}
+
 	for word := range strings.SplitAfterSeq(text, " ") {
 		if used+Width(strings.TrimRight(word, " ")) > width {
 			end()
 		}
+
 		for Width(strings.TrimRight(word, " ")) > width { // an overlong word, such as an image reference
 			part := ansi.Truncate(word, width, "")
 			if part == "" { // a single character is wider than the line
@@ -88,9 +91,11 @@ func Wrap(text string, width int) []string {
 			out = append(out, part)
 			word = word[len(part):]
 		}
+
 		line += word
 		used += Width(word)
 	}
+
 	end()
 	return out
 }

@@ -19,10 +19,12 @@ sign in again; to prevent that, use zae user block.`,
 		Example: "  zae user sign-out dev\n  zae user sign-out dev --session 4a6b31517a30",
 		Args:    cmdutil.ExactArgs("USER"),
 	}
+
 	var output cmdutil.Format
 	output.Register(cmd.Flags())
 	cmdutil.AcceptYes(cmd)
 	session := cmd.Flags().String("session", "", "end only the sign-in or session with this `ID`, as zae user show lists it")
+
 	cmd.RunE = cmdutil.RunE(func(ctx context.Context, args []string) error {
 		c, err := a.Connect(ctx)
 		if err != nil {
@@ -31,10 +33,12 @@ sign in again; to prevent that, use zae user block.`,
 		if !cmd.Flags().Changed("session") {
 			session = nil
 		}
+
 		got, err := c.EndUserSessions(ctx, args[0], session)
 		if err != nil {
 			return err
 		}
+
 		return a.Print(output, got.Doc, args, func() {
 			if session == nil {
 				a.Out.Printf("%s is signed out\n", args[0])
@@ -47,6 +51,7 @@ sign in again; to prevent that, use zae user block.`,
 			printItems(a, "not ended", got.Doc.Remaining)
 		})
 	})
+
 	return cmd
 }
 

@@ -38,6 +38,7 @@ func newAccountCommands(a *cmdutil.App) []*cobra.Command {
 		Example: "  zae user add dev@example.org --link\n  zae user add ops@example.org --role zaentrum-admin",
 		Args:    cmdutil.ExactArgs("EMAIL"),
 	}
+
 	add.Flags().StringVar(&o.change.Name, "name", "", "`NAME` that applications see (default: the part before the @)")
 	add.Flags().StringSliceVar(&o.change.Roles, "role", nil, "assign this `ROLE`, such as zaentrum-admin; repeatable")
 	add.Flags().BoolVar(&o.change.Returning, "returning", false, "add a removed user again, with their accounts in applications")
@@ -64,6 +65,7 @@ get the new roles at once.`,
 		Example: "  zae user reset-password dev",
 		Args:    cmdutil.ExactArgs("USER"),
 	}}
+
 	for _, cmd := range commands {
 		flags := cmd.Flags()
 		if cmd.Name() == apitype.AccountRemove {
@@ -72,9 +74,11 @@ get the new roles at once.`,
 			o.output.Register(flags, "json", "yaml", "table") // -o name would lose the password
 			cmdutil.AcceptYes(cmd)
 		}
+
 		if dex.SetsPassword(cmd.Name()) {
 			flags.BoolVar(&o.link, "link", false, "print a single-use link with which the user chooses a password, valid for 7 days")
 		}
+
 		o.kube.Register(flags)
 		flags.BoolVar(&o.direct, "direct", false, "use your kubeconfig instead of the zae server")
 		flags.StringVarP(&o.namespace, "namespace", "n", "zaentrum", "`NAMESPACE` of zae, for --direct")
@@ -87,6 +91,7 @@ get the new roles at once.`,
 			return o.run(ctx, a)
 		})
 	}
+
 	return commands
 }
 
@@ -99,11 +104,13 @@ func (o *accountOptions) run(ctx context.Context, a *cmdutil.App) (err error) {
 			return err
 		}
 	}
+
 	var result struct {
 		apitype.Account
 		Password string `json:"password,omitempty"`
 		Link     string `json:"link,omitempty"`
 	}
+
 	if o.link {
 		if result.Link, err = o.newLink(a); err != nil {
 			return err
@@ -111,6 +118,7 @@ func (o *accountOptions) run(ctx context.Context, a *cmdutil.App) (err error) {
 	} else if dex.SetsPassword(o.change.Action) {
 		result.Password, o.change.PasswordHash = dex.NewPassword()
 	}
+
 	apply := o.applyThroughServer
 	if o.direct {
 		apply = o.applyDirectly
@@ -119,12 +127,14 @@ func (o *accountOptions) run(ctx context.Context, a *cmdutil.App) (err error) {
 		o.suggestDirect(a, err)
 		return err
 	}
+
 	return a.Print(o.output, result, []string{result.Email}, func() {
 		if result.Removed {
 			a.Out.Printf("%s is removed\n", result.Email)
 			o.printEffects(a, result.Account)
 			return
 		}
+
 		a.Out.Printf("name:     %s\nroles:    %s\n", result.Name, ui.OrDash(strings.Join(result.Roles, ", ")))
 		if result.Link != "" {
 			a.Out.Printf("email:    %s\nlink:     %s\n", result.Email, result.Link)
@@ -133,6 +143,7 @@ func (o *accountOptions) run(ctx context.Context, a *cmdutil.App) (err error) {
 		if result.Password != "" {
 			PrintCredentials(a, result.Email, result.Password)
 		}
+
 		o.printEffects(a, result.Account)
 	})
 }

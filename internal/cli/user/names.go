@@ -68,19 +68,23 @@ func (o *nameOptions) run(ctx context.Context, a *cmdutil.App, ref, name string)
 	if err != nil {
 		return err
 	}
+
 	user, err := c.User(ctx, ref)
 	if err != nil {
 		return err
 	}
+
 	if o.take {
 		a.Err.Printf("%s will get the accounts named %s in all applications\n", fullLabel(user.Doc), name)
 		a.Err.Printf("if another account has that name, it loses all access, including API tokens\n")
 	} else {
 		a.Err.Printf("%s will be named %s; an application that finds its users by name will open another account\n", fullLabel(user.Doc), name)
 	}
+
 	if err := o.ask(ctx, a); err != nil {
 		return err
 	}
+
 	user, err = c.PatchUser(ctx, user.Doc.ID, apitype.PatchUserRequest{Name: &name, Take: o.take})
 	switch {
 	case err == nil:
@@ -91,6 +95,7 @@ func (o *nameOptions) run(ctx context.Context, a *cmdutil.App, ref, name string)
 	case fault.CodeOf(err) == fault.NameTaken:
 		return fault.From(err).WithHint("choose another name, or add --take if this is the same person")
 	}
+
 	return err
 }
 

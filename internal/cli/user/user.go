@@ -171,10 +171,12 @@ func printUser(a *cmdutil.App, u apitype.User) {
 	} {
 		facts.Field(field[0], field[1])
 	}
+
 	facts.Print(a.Out)
 	a.Out.Printf("\n")
 	warnOfEmail(a, u)
 	warnOfLink(a, u)
+
 	if len(u.SignIns) > 0 {
 		signIns.Header("SIGN-IN", "DEVICE", "STARTED", "USED")
 		for _, s := range u.SignIns {
@@ -183,6 +185,7 @@ func printUser(a *cmdutil.App, u apitype.User) {
 		signIns.Print(a.Out)
 		a.Out.Printf("\n")
 	}
+
 	if len(u.Passwords) > 0 {
 		passwords.Header("PASSWORD ID", "ADDON", "NAME", "CREATED", "USED")
 		for _, p := range u.Passwords {
@@ -191,6 +194,7 @@ func printUser(a *cmdutil.App, u apitype.User) {
 		passwords.Print(a.Out)
 		a.Out.Printf("\n")
 	}
+
 	if len(u.Tokens) > 0 {
 		tokens.Header("API TOKEN", "NAME", "ROLE", "ADDONS", "USED")
 		for _, t := range u.Tokens {
@@ -199,13 +203,16 @@ func printUser(a *cmdutil.App, u apitype.User) {
 		tokens.Print(a.Out)
 		a.Out.Printf("\n")
 	}
+
 	if len(u.Sessions) == 0 {
 		a.Out.Printf("no sessions\n")
 		return
 	}
+
 	sessions.Header("SESSION", "ADDON", "STARTED", "EXPIRES")
 	for _, s := range u.Sessions {
 		sessions.Row(s.ID, s.Addon, ui.OrDash(a.Since(s.StartedAt)), a.Until(s.ExpiresAt.Time))
 	}
+
 	sessions.Print(a.Out)
 }

@@ -124,10 +124,12 @@ func (g *Flags) Parse() (*Parsed, error) {
 		bind:        map[string]servicesv1.Binding{},
 		unbind:      g.unbind,
 	}
+
 	assigned, err := parseSettings(g.set, nil)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, text := range g.unset {
 		// Brackets are not indexes here: list items cannot be unset, but a stored key may contain brackets.
 		steps, err := parsePath("--unset", strings.NewReplacer("[", `\[`, ",", `\,`, `\[`, `\[`, `\,`, `\,`).Replace(text))
@@ -139,9 +141,11 @@ func (g *Flags) Parse() (*Parsed, error) {
 		}
 		out.unset = append(out.unset, steps.keys())
 	}
+
 	if err := g.parseSecrets(out); err != nil {
 		return nil, err
 	}
+
 	files := slices.Concat(g.values, g.secretFiles)
 	for _, a := range assigned {
 		if flag, taken := out.owner[a.path.String()]; taken {
@@ -149,9 +153,11 @@ func (g *Flags) Parse() (*Parsed, error) {
 		}
 		files = append(files, a.file)
 	}
+
 	for _, s := range out.secrets {
 		files = append(files, s.name)
 	}
+
 	stdin := len(slices.DeleteFunc(files, func(name string) bool { return name != "-" }))
 	if stdin > 1 {
 		return nil, fault.New(fault.Usage, "only one flag can read from stdin")
@@ -171,6 +177,7 @@ func (g *Flags) parseSecrets(out *Parsed) error {
 		out.secrets = append(out.secrets, s)
 		claims = append(claims, setting{"--set-secret", s.path})
 	}
+
 	for _, text := range g.fileSecrets {
 		path, file, _ := strings.Cut(text, "=")
 		s, err := parseSecret(path + "=@" + file)
@@ -182,6 +189,7 @@ func (g *Flags) parseSecrets(out *Parsed) error {
 		out.secrets = append(out.secrets, s)
 		claims = append(claims, setting{"--set-secret-file", s.path})
 	}
+
 	for _, text := range g.refs {
 		path, ref, err := parseRef(text)
 		if err != nil {
@@ -190,6 +198,7 @@ func (g *Flags) parseSecrets(out *Parsed) error {
 		out.refs[path] = ref
 		claims = append(claims, setting{"--secret-ref", path})
 	}
+
 	for _, text := range g.bind {
 		b, err := parseBinding(text)
 		if err != nil {
@@ -198,12 +207,15 @@ func (g *Flags) parseSecrets(out *Parsed) error {
 		out.bind[b.Path] = b
 		claims = append(claims, setting{"--bind", b.Path})
 	}
+
 	for _, path := range g.unbind {
 		claims = append(claims, setting{"--unbind", path})
 	}
+
 	for _, path := range g.clear {
 		claims = append(claims, setting{"--clear-secret", path})
 	}
+
 	for _, c := range claims {
 		if err := checkDotted(c.flag, c.text); err != nil {
 			return err
@@ -213,6 +225,7 @@ func (g *Flags) parseSecrets(out *Parsed) error {
 		}
 		out.owner[c.text] = c.flag
 	}
+
 	return nil
 }
 

@@ -51,17 +51,20 @@ func Diff(from, to map[string]any, at []string) ([]string, bool) {
 	keys := slices.Collect(maps.Keys(from))
 	keys = slices.AppendSeq(keys, maps.Keys(to))
 	slices.Sort(keys)
+
 	for _, key := range slices.Compact(keys) {
 		was, had := from[key]
 		is, has := to[key]
 		if had && has && reflect.DeepEqual(was, is) {
 			continue
 		}
+
 		path := append(slices.Clone(at), key)
 		dotted := values.JoinPath(path)
 		if back, err := values.ParsePath(dotted); err != nil || !slices.Equal(back, path) || strings.ContainsAny(key, `=,[\`) {
 			return nil, false
 		}
+
 		below, isObject := is.(map[string]any)
 		above, _ := was.(map[string]any)
 		switch {
@@ -79,6 +82,7 @@ func Diff(from, to map[string]any, at []string) ([]string, bool) {
 			args = append(args, flagSet, dotted+"="+FormatValue(is))
 		}
 	}
+
 	return args, true
 }
 

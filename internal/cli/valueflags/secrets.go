@@ -53,6 +53,7 @@ func collectSecrets(a *cmdutil.App, tree map[string]any, at []string, name strin
 		if tree[key] == nil || tree[key] == "" {
 			return bad(dotted, "is empty").WithHint("remove it, or use --clear-secret %s to clear the secret", dotted)
 		}
+
 		switch v := tree[key].(type) {
 		case map[string]any:
 			if err := collectSecrets(a, v, path, name, owner, into); err != nil {
@@ -71,6 +72,7 @@ func collectSecrets(a *cmdutil.App, tree map[string]any, at []string, name strin
 			return bad(dotted, "is not a string").WithHint("put the value in quotes")
 		}
 	}
+
 	return nil
 }
 
@@ -130,10 +132,12 @@ func readSecret(ctx context.Context, a *cmdutil.App, s source) (text string, err
 		return "", fault.New(fault.Usage, "--set-secret %s: the secret is empty; %s", s.path, NothingSent).
 			WithHint("to clear a secret, use --clear-secret %s", s.path)
 	}
+
 	trimmed := strings.TrimSpace(text)
 	if trimmed != text && !strings.Contains(trimmed, "\n") {
 		a.Err.Notef("--set-secret %s: the secret starts or ends with whitespace, which is kept", s.path)
 	}
+
 	a.Err.Redactor.Add(text)
 	a.Err.Redactor.Add(trimmed)
 	return text, nil

@@ -145,6 +145,7 @@ func (p *valueParser) parseHelm(text string) int {
 		}
 		return n
 	}
+
 	if kind != inputs.TypeString && strings.HasPrefix(text, "{") {
 		if n := len(helmList().FindString(text)); n > 0 && endsValue(text[n:]) && !objectStart().MatchString(text) {
 			var list []any
@@ -156,6 +157,7 @@ func (p *valueParser) parseHelm(text string) int {
 		}
 		p.note = "read as a string, not as an object or a list"
 	}
+
 	// These values cannot contain a comma, so what follows one is a key, even if it is misspelled.
 	noComma := kind == inputs.TypeInteger || kind == inputs.TypeNumber || kind == inputs.TypeBoolean || imagePart().MatchString(p.path.String())
 	n := p.scalarEnd(text, noComma)
@@ -223,6 +225,7 @@ func (p *valueParser) scalar(path setPath, raw string) any {
 	if p.note == "" && strings.Contains(text, `\`) {
 		p.note = `\\ was read as \ and a backslash that escapes nothing was kept; use --set-literal to disable escapes`
 	}
+
 	switch {
 	case p.flag == flagSetString:
 		return text
@@ -231,6 +234,7 @@ func (p *valueParser) scalar(path setPath, raw string) any {
 	case p.typeAt(path) == inputs.TypeString:
 		return text
 	}
+
 	v := guessType(text)
 	in, _ := p.schema.Input(values.JoinPath(path.keys()))
 	_, isFloat := v.(float64)
@@ -246,6 +250,7 @@ func (p *valueParser) scalar(path setPath, raw string) any {
 	case isFloat && kind == "" && path.inOutline(p.schema.Outline()) == "":
 		return text // keep the string, as Helm does; the default is "", so this is typically an image tag
 	}
+
 	return v
 }
 

@@ -174,6 +174,7 @@ func (g *Values) Corrections(unknown []UnknownPath, schema *inputs.Schema) []str
 			}
 		}
 	}
+
 	return args
 }
 
@@ -192,6 +193,7 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 	if g == nil || schema == nil {
 		return nil
 	}
+
 	out := g.Ambiguities()
 	var more []string
 	known := sync.OnceValue(func() []string { return knownPaths(schema) })
@@ -203,14 +205,17 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 		}
 		more = append(more, dotted)
 	}
+
 	for _, path := range values.LeafPaths(g.FromFiles) {
 		if g.floatForString(schema, path) {
 			out = append(out, values.JoinPath(path)+" is a number, but the chart's default is a string; quote it to keep trailing zeros")
 		}
+
 		kind := schema.PathKind(path)
 		if kind != inputs.PathUndeclared && kind != inputs.PathAllowed || schema.InDefaults(path) {
 			continue
 		}
+
 		dotted := values.JoinPath(path)
 		if near := NearPath(dotted, known()); kind == inputs.PathUndeclared && near != "" {
 			out = append(out, dotted+" is not in the chart's schema; did you mean "+near+"?")
@@ -218,11 +223,13 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 			noteAllowed(path)
 		}
 	}
+
 	for _, path := range values.LeafPaths(g.FromFlags) {
 		if schema.PathKind(path) == inputs.PathAllowed && !schema.InDefaults(path) || g.DefaultsUnknown && unknownValue(schema, path) {
 			noteAllowed(path)
 		}
 	}
+
 	for _, flag := range []string{"--set-secret", "--secret-ref", "--bind"} {
 		for _, path := range g.secretPaths(flag) {
 			switch schema.PathKind(strings.Split(path, ".")) {
@@ -237,6 +244,7 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 			}
 		}
 	}
+
 	slices.Sort(more)
 	switch more = slices.Compact(more); {
 	case len(more) == 0:
@@ -245,6 +253,7 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 	default:
 		out = append(out, "not in the chart's schema, but allowed: "+fault.JoinFirst(more))
 	}
+
 	return out
 }
 

@@ -21,12 +21,14 @@ func (g *Values) Validate(schema *inputs.Schema) error {
 	if err := g.CheckLossless(NothingSent); err != nil {
 		return err
 	}
+
 	var lines []ui.Detail
 	for _, a := range g.assigned {
 		if inside := replacedInputs(schema, a); len(inside) > 0 {
 			lines = append(lines, ui.Detail{Message: a.flag + " " + a.path.String() + ": must be an object", Fix: "set its keys: " + fault.JoinFirst(inside)})
 		}
 	}
+
 	for _, in := range schema.Inputs() {
 		v, exists := values.Get(g.FromFlags, strings.Split(in.Path, "."))
 		if !exists || v == nil || in.Secret || in.Unaddressable {
@@ -36,6 +38,7 @@ func (g *Values) Validate(schema *inputs.Schema) error {
 			lines = append(lines, ui.Detail{Message: g.flagOf(in.Path) + " " + in.Path + ": " + what, Fix: "expected " + expectation(in)})
 		}
 	}
+
 	switch len(lines) {
 	case 0:
 		return nil

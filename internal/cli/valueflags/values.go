@@ -53,6 +53,7 @@ func Load(ctx context.Context, a *cmdutil.App, p *Parsed) (*Values, error) {
 		if err != nil {
 			return nil, err
 		}
+
 		if _, exists := doc[v1alpha1.PlatformKey]; exists {
 			if !p.offline {
 				return nil, reserved("the values file " + shownName(name))
@@ -64,11 +65,14 @@ func Load(ctx context.Context, a *cmdutil.App, p *Parsed) (*Values, error) {
 			}
 			a.Err.Notef("ignoring the zaentrum block in %s; use --platform to set platform values", source)
 		}
+
 		g.FromFiles = values.Overlay(g.FromFiles, doc)
 	}
+
 	if err := g.readSetFiles(ctx, a, p.Set); err != nil {
 		return nil, err
 	}
+
 	g.Layer(p.Set)
 	g.warnEmpty(a.Err)
 	if err := g.readSecrets(ctx, a, p); err != nil {

@@ -44,13 +44,16 @@ func ForAddon(doc *apitype.AddonChart, tree map[string]any, more string) (string
 		list = append(list, in.Input)
 		planned[in.Path] = in
 	}
+
 	if list == nil { // an older server, or a chart without a schema
 		list = valueflags.PlannedSchema(doc).Inputs()
 	}
+
 	set := func(in inputs.Input) bool {
 		_, found := values.Get(tree, strings.Split(in.Path, "."))
 		return found
 	}
+
 	s := &Skeleton{
 		Enabled:  set,
 		Required: func(in inputs.Input) bool { return planned[in.Path].State == v1alpha1.InputMissing },
@@ -64,11 +67,13 @@ func ForAddon(doc *apitype.AddonChart, tree map[string]any, more string) (string
 			return suggested(in)
 		},
 	}
+
 	s.Comment(0, "Plain values of "+strings.Join(ui.NonEmpty(doc.Name, doc.Chart.Version), " ")+"."+more)
 	s.Comment(0, `Lines starting with "# " are unset inputs with a suggested value; "## " marks a description.`)
 	root := &Node{}
 	s.AddInputs(root, list)
 	root.addValues(tree)
+
 	if err := s.Write(root, 0); err != nil {
 		return "", err
 	}

@@ -92,6 +92,7 @@ func (s *Skeleton) Write(node *Node, depth int) error {
 		if depth == 0 {
 			s.Out.WriteString("\n")
 		}
+
 		tree, group := map[string]any{child.key: map[string]any{}}, false
 		switch {
 		case child.extra != nil:
@@ -106,10 +107,12 @@ func (s *Skeleton) Write(node *Node, depth int) error {
 		default:
 			group = true
 		}
+
 		mark := ""
 		if !s.hasEnabled(child) {
 			mark = "# "
 		}
+
 		text, err := ui.YAML(tree)
 		if err != nil {
 			return err
@@ -117,15 +120,18 @@ func (s *Skeleton) Write(node *Node, depth int) error {
 		if group {
 			text = strings.TrimSuffix(text, " {}\n") + "\n"
 		}
+
 		for line := range strings.Lines(text) {
 			s.Out.WriteString(strings.TrimRight(strings.Repeat("  ", depth)+mark+line, " \n") + "\n")
 		}
+
 		if group {
 			if err := s.Write(child, depth+1); err != nil {
 				return err
 			}
 		}
 	}
+
 	return nil
 }
 

@@ -32,6 +32,7 @@ func Poll[T any](ctx context.Context, a *cmdutil.App, timeout time.Duration, get
 			case outage == nil || outage.Error() != err.Error():
 				a.Err.Message(ui.Style(ui.Normal, Timestamp(a.Err, a.Process.Now())), err.Error())
 			}
+
 			outage = err
 			if !async.Sleep(ctx, max(a.Timing.Poll, client.RetryAfter(err))) {
 				return nil

@@ -61,10 +61,12 @@ func (g *Progress) Update(doc *apitype.AddonChart, generation int64) {
 		g.start = g.Now()
 		g.shown = map[string]string{}
 	}
+
 	rows := g.Rows(doc, generation)
 	if g.OmitReady && g.Printer.Events == nil && rows[0].mark == ui.Good {
 		rows = rows[1:]
 	}
+
 	if g.Printer.Live {
 		if lines := g.lines(rows); len(lines) < max(g.Printer.Height, 2) {
 			g.Printer.Redraw(g.block, lines)
@@ -72,6 +74,7 @@ func (g *Progress) Update(doc *apitype.AddonChart, generation int64) {
 			return
 		}
 	}
+
 	for _, r := range rows {
 		state := r.Status
 		if g.Printer.Events != nil && r.component != nil {
@@ -80,12 +83,14 @@ func (g *Progress) Update(doc *apitype.AddonChart, generation int64) {
 		if g.shown[r.Subject] == state {
 			continue
 		}
+
 		_, seen := g.shown[r.Subject]
 		g.shown[r.Subject] = state
 		if g.Printer.Events != nil {
 			emitState(g.Printer.Events, g.Name, r)
 			continue
 		}
+
 		finished := seen && r.mark == ui.Good
 		if finished || !g.OmitReady || !r.isRoutine() {
 			g.Line(r.Subject, r.Status)
@@ -150,12 +155,14 @@ func (g *Progress) addonText(doc *apitype.AddonChart, generation int64) string {
 	if doc.BackupWait != "" {
 		return doc.Message
 	}
+
 	if doc.ObservedGeneration < generation {
 		if slices.ContainsFunc(doc.Operations, func(o operation.Operation) bool { return o.Kind == operation.Stopped }) {
 			return "accepted, waiting while the addon's data is copied"
 		}
 		return "accepted, waiting for the operator"
 	}
+
 	waiting := len(Unready(doc.Components))
 	switch {
 	case doc.Phase == v1alpha1.PhaseInstalling && doc.IssuerWarning != "":

@@ -23,6 +23,7 @@ func (t *Table) Update(all ui.Table) {
 		t.block = len(lines)
 		return
 	}
+
 	var changed ui.Table
 	now := map[string]string{}
 	for i, r := range all.Rows {
@@ -32,20 +33,24 @@ func (t *Table) Update(all ui.Table) {
 			}
 			continue
 		}
+
 		var cells []string
 		for _, c := range r {
 			cells = append(cells, t.Printer.Plain(c))
 		}
+
 		name := cells[0]
 		if now[name] = strings.Join(cells, "\x00"); now[name] != t.shown[name] {
 			changed.Row(r...)
 		}
 	}
+
 	for _, name := range slices.Sorted(maps.Keys(t.shown)) {
 		if _, found := now[name]; !found {
 			changed.Row(name, "removed")
 		}
 	}
+
 	t.shown = now
 	changed.MinWidths = t.wide
 	t.wide = changed.Widths(t.Printer)

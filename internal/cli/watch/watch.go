@@ -39,6 +39,7 @@ func follow[T any](ctx context.Context, a *cmdutil.App, timeout time.Duration, s
 	seen := make(chan *T)
 	ended := make(chan struct{})
 	var end error
+
 	go func() {
 		defer close(ended)
 		end = source(limited, func(update *T) (bool, error) {
@@ -54,13 +55,16 @@ func follow[T any](ctx context.Context, a *cmdutil.App, timeout time.Duration, s
 		cancel()
 		<-ended
 	}()
+
 	due := time.Now().Add(timeout)
 	var deadline <-chan time.Time
 	if timeout > 0 {
 		deadline = time.After(timeout)
 	}
+
 	tick := time.NewTicker(a.Timing.Tick) // lets observe notice that a state persists
 	defer tick.Stop()
+
 	var last *T
 	for {
 		select {
@@ -84,6 +88,7 @@ func follow[T any](ctx context.Context, a *cmdutil.App, timeout time.Duration, s
 			}
 			return end
 		}
+
 		if done, err := observe(last); done || err != nil {
 			return err
 		}
@@ -129,6 +134,7 @@ func Plan(ctx context.Context, a *cmdutil.App, c *client.Client, name string, ge
 		stale := doc.Suspended && doc.Plan != nil && (doc.Plan.Adopt != doc.Adopt || doc.Replanning) && time.Now().Before(echoBy)
 		return doc.ObservedGeneration >= generation && !stale, nil
 	}
+
 	noticeAt := time.Now().Add(a.Timing.PlanNotice)
 	err := Addon(ctx, a, c, name, timeout, func(update *client.Response[apitype.AddonChart]) (bool, error) {
 		done, err := current(update)
@@ -151,5 +157,6 @@ func Plan(ctx context.Context, a *cmdutil.App, c *client.Client, name string, ge
 	if err != nil {
 		return nil, err
 	}
+
 	return got, nil
 }

@@ -137,17 +137,21 @@ func (c *Cluster) hash(u *unstructured.Unstructured) [sha256.Size]byte {
 		Terminating: u.GetDeletionTimestamp() != nil,
 		Owners:      u.GetOwnerReferences(),
 	}
+
 	for _, key := range slices.Sorted(maps.Keys(c.PruneLabels)) {
 		state.PruneLabels = append(state.PruneLabels, labels[key])
 	}
+
 	for _, e := range managedEntries(u) {
 		if e.manager == c.FieldManager {
 			state.ManagedFields = append(state.ManagedFields, []string{e.operation, e.apiVersion, e.subresource, e.fields})
 		}
 	}
+
 	if object.IsSecret(u.Object) {
 		state.Data = digests(u.Object)
 	}
+
 	text, err := json.Marshal(state)
 	if err != nil {
 		return sha256.Sum256([]byte(versionOf(u)))

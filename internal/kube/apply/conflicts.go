@@ -31,15 +31,18 @@ func (c *Cluster) resolveConflicts(ctx context.Context, s *step) (*unstructured.
 	if err := c.Live.Get(ctx, client.ObjectKeyFromObject(s.live), live); client.IgnoreNotFound(err) != nil {
 		return nil, RequestError(err, "get %s", s.id)
 	}
+
 	replaced := live.GetUID() != s.live.GetUID()
 	modified := s.version != "" && s.version != live.GetResourceVersion()
 	if replaced || modified {
 		return nil, conflictError(s.id)
 	}
+
 	from := live
 	if s.fromHelm {
 		from = c.withHelmFields(live)
 	}
+
 	base, desired, leftovers := c.splitFields(from, s.want)
 	if base == nil {
 		return nil, nil
@@ -56,6 +59,7 @@ func (c *Cluster) resolveConflicts(ctx context.Context, s *step) (*unstructured.
 		result = response
 		return true
 	}
+
 	// The API server decides what conflicts, so this needs no table of mutually exclusive fields.
 	minimize(leftovers, func(remove []fieldpath.Path) bool {
 		if failure != nil {
@@ -67,6 +71,7 @@ func (c *Cluster) resolveConflicts(ctx context.Context, s *step) (*unstructured.
 		}
 		return accepts(object.Map(merged.AsValue().Unstructured()))
 	})
+
 	if failure == nil && result != nil {
 		if target, found := s.withoutRenamedItems(result); found {
 			accepts(target)
@@ -114,10 +119,12 @@ func (c *Cluster) splitFields(live *unstructured.Unstructured, want manifest.Obj
 	if err != nil {
 		return nil, nil, nil
 	}
+
 	desired, err = c.types().ObjectToTyped(want.Unstructured())
 	if err != nil {
 		return nil, nil, nil
 	}
+
 	withParents := func(s *fieldpath.Set) *fieldpath.Set {
 		return s.EnsureNamedFieldsAreMembers(desired.Schema(), desired.TypeRef())
 	}
@@ -130,6 +137,7 @@ func (c *Cluster) splitFields(live *unstructured.Unstructured, want manifest.Obj
 		}
 		base = base.RemoveItems(pruned)
 	}
+
 	baseFields, _ := base.ToFieldSet()
 	roots := fieldpath.NewSet()
 	withParents(baseFields).Difference(desiredFields).Iterate(func(p fieldpath.Path) { // visits parents first
@@ -140,6 +148,7 @@ func (c *Cluster) splitFields(live *unstructured.Unstructured, want manifest.Obj
 			roots.Insert(p.Copy())
 		}
 	})
+
 	return base, desired, leftovers
 }
 
@@ -192,6 +201,7 @@ func dropRenamed(target, live, want map[string]any) {
 		if !keyed {
 			continue
 		}
+
 		after, _ := byKey(name, targetItems)
 		for i := range wantItems {
 			key, _ := mergeKey(name, object.Map(wantItems[i]))
@@ -199,9 +209,11 @@ func dropRenamed(target, live, want map[string]any) {
 			if before[key] != nil || i >= len(liveItems) {
 				continue
 			}
+
 			other, _ := mergeKey(name, object.Map(liveItems[i]))
 			content := maps.Clone(object.Map(after[key]))
 			maps.DeleteFunc(content, func(field string, _ any) bool { return slices.Contains(mergeKeys[name], field) })
+
 			// An item with only a merge key, such as a pull secret, cannot be distinguished from one that another
 			// manager added.
 			renamed := desired[other] == nil && len(content) > 0 && len(mismatches("", content, after[other])) == 0

@@ -36,6 +36,7 @@ func (c *Cluster) drift(want manifest.Object, live *unstructured.Unstructured) *
 	if err != nil {
 		return nil
 	}
+
 	unchanged := sameDigest(want, live)
 	mine, ok := ownedFields(live, c.FieldManager, want.ID().APIVersion)
 	if !ok {
@@ -44,11 +45,13 @@ func (c *Cluster) drift(want manifest.Object, live *unstructured.Unstructured) *
 		}
 		return nil // applied under another API version
 	}
+
 	lost := desired.Difference(mine)
 	annotation := fieldpath.MakePathOrDie("metadata", "annotations", v1alpha1.AnnotationApplied)
 	if !unchanged && !lost.Has(annotation) {
 		return nil
 	}
+
 	others := c.otherManagers(live)
 	found := map[string]string{}
 	lost.Iterate(func(p fieldpath.Path) {
@@ -62,13 +65,16 @@ func (c *Cluster) drift(want manifest.Object, live *unstructured.Unstructured) *
 			found[path] = manager
 		}
 	})
+
 	if len(found) == 0 {
 		return nil
 	}
+
 	d := &Drift{ID: c.id(want)}
 	for path, manager := range found {
 		d.Fields = append(d.Fields, DriftedField{Path: path, Manager: manager})
 	}
+
 	slices.SortFunc(d.Fields, func(a, b DriftedField) int { return strings.Compare(a.Path, b.Path) })
 	return d
 }

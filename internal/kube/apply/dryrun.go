@@ -96,14 +96,17 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 			r.Foreign = append(r.Foreign, c.id(want))
 		}
 	}
+
 	if !r.Accepted() && !c.Isolate {
 		return r, nil
 	}
+
 	failed := r.failed()
 	owned := make(map[manifest.ID]*unstructured.Unstructured, len(obs.Owned))
 	for _, obj := range obs.Owned {
 		owned[c.id(obj)] = obj.Unstructured()
 	}
+
 	pods := c.Pods(o)
 	changes := map[manifest.ID]Change{}
 	for _, want := range desired {
@@ -112,11 +115,13 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 		if failed.Has(id) {
 			continue
 		}
+
 		u, exists := owned[id]
 		s, upToDate, err := c.newStep(ctx, o, want, u)
 		if err != nil {
 			return nil, err
 		}
+
 		switch {
 		case exists && u.GetDeletionTimestamp() != nil:
 			r.waiting = append(r.waiting, id)
@@ -132,9 +137,11 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 			r.steps = append(r.steps, s)
 		}
 	}
+
 	if err := c.dryRunSteps(ctx, o, r.steps, anyAge); err != nil {
 		return nil, err
 	}
+
 	r.steps = deferDependents(r.steps)
 	if c.Ownership != nil { // one terminating namespace must not block the others
 		r.steps = slices.DeleteFunc(r.steps, func(s step) bool {
@@ -144,6 +151,7 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 	if c.Isolate {
 		r.isolateFailures()
 	}
+
 	for _, s := range r.steps {
 		if s.live == nil {
 			r.Creates = append(r.Creates, s.id)
@@ -155,11 +163,13 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 			changes[change.ID] = change
 		}
 	}
+
 	for _, want := range desired {
 		if change, ok := changes[c.id(want)]; ok {
 			r.Changes = append(r.Changes, change)
 		}
 	}
+
 	c.state(o.UID).dryRuns = cacheable(r.steps)
 	return r, nil
 }

@@ -55,9 +55,11 @@ func (c *Cluster) ForeignObjects(ctx context.Context, o Owner, since time.Time, 
 			return nil, err
 		}
 		out = append(out, uncached...)
+
 		if !c.manages(gvk) {
 			continue
 		}
+
 		// This runs for every new addon over the objects of all others, so it avoids a selector, which copies their labels.
 		items, _, err := listKind(ctx, c.Cache, gvk, client.InNamespace(o.Namespace), client.UnsafeDisableDeepCopy)
 		if err != nil {
@@ -73,6 +75,7 @@ func (c *Cluster) ForeignObjects(ctx context.Context, o Owner, since time.Time, 
 			out = append(out, f)
 		}
 	}
+
 	return slices.DeleteFunc(out, func(f *ForeignObject) bool {
 		controlled := o.UID != "" && f.controller == o.UID
 		return f.terminating || controlled

@@ -61,6 +61,7 @@ func (c *Cluster) observe(ctx context.Context, o Owner, desired []manifest.ID, a
 		if err != nil {
 			return nil, err
 		}
+
 		for i := range items {
 			id := c.id(manifest.Object{Tree: items[i].Object})
 			listed[id] = true
@@ -68,6 +69,7 @@ func (c *Cluster) observe(ctx context.Context, o Owner, desired []manifest.ID, a
 			if u == nil {
 				continue
 			}
+
 			kept := c.Ownership == nil && o.OriginOf(id, u).Kept
 			if kept && !slices.Contains(desired, id) {
 				obs.UnusedKept = append(obs.UnusedKept, id)
@@ -75,6 +77,7 @@ func (c *Cluster) observe(ctx context.Context, o Owner, desired []manifest.ID, a
 			if c.reserved(id.Name) || c.adopts(o, id, u) { // adoption needs the current, complete object
 				continue
 			}
+
 			if c.controls(o, id, u) || (c.mayWrite(o, id, u) && slices.Contains(desired, id)) {
 				seen[id] = true
 				obs.addOwned(id, u)
@@ -84,6 +87,7 @@ func (c *Cluster) observe(ctx context.Context, o Owner, desired []manifest.ID, a
 			}
 		}
 	}
+
 	// Forget the deletions that the cache has seen.
 	c.state(o.UID).writes.Pending(func(id manifest.ID, w write) bool { return w.object == "" && !listed[id] })
 	for _, id := range desired {
@@ -99,6 +103,7 @@ func (c *Cluster) observe(ctx context.Context, o Owner, desired []manifest.ID, a
 			return nil, err
 		}
 	}
+
 	obs.sort()
 	return obs, nil
 }
@@ -125,6 +130,7 @@ func (c *Cluster) getLive(ctx context.Context, o Owner, id manifest.ID, obs *Obs
 	if !c.manages(gvk) || !validName {
 		return nil
 	}
+
 	key := client.ObjectKey{Namespace: c.namespace(o, id), Name: id.Name}
 	head := &metav1.PartialObjectMetadata{}
 	head.SetGroupVersionKind(gvk)
@@ -140,10 +146,12 @@ func (c *Cluster) getLive(ctx context.Context, o Owner, id manifest.ID, obs *Obs
 		obs.addForeign(id, head, o)
 		return nil
 	}
+
 	if w := c.state(o.UID).writes.Last(id); w.object != "" && w.ResourceVersion == head.ResourceVersion {
 		obs.addOwned(id, w.response())
 		return nil
 	}
+
 	u := &unstructured.Unstructured{}
 	u.SetGroupVersionKind(gvk)
 	err = c.Live.Get(ctx, key, u)
@@ -161,6 +169,7 @@ func (c *Cluster) getLive(ctx context.Context, o Owner, id manifest.ID, obs *Obs
 	} else {
 		obs.addForeign(id, u, o)
 	}
+
 	return nil
 }
 

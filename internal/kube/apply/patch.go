@@ -49,19 +49,23 @@ func (c *Cluster) disownContent(ctx context.Context, u *unstructured.Unstructure
 		if e.manager != manager {
 			continue
 		}
+
 		var fields map[string]json.RawMessage
 		if err := json.Unmarshal([]byte(e.fields), &fields); err != nil {
 			continue
 		}
+
 		entry := fmt.Sprint("/metadata/managedFields/", i)
 		change := fmt.Sprintf(`{"op": "remove", "path": %q}`, entry)
 		if metadata := fields["f:metadata"]; metadata != nil {
 			change = fmt.Sprintf(`{"op": "replace", "path": "%s/fieldsV1", "value": {"f:metadata": %s}}`, entry, metadata)
 		}
+
 		delete(fields, "f:metadata")
 		if len(fields) == 0 {
 			continue
 		}
+
 		patch := fmt.Appendf(nil, `[{"op": "test", "path": "%s/manager", "value": %q}, %s]`, entry, manager, change)
 		disowned := u.DeepCopy()
 		err := c.Client.Patch(ctx, disowned, client.RawPatch(types.JSONPatchType, patch), client.FieldOwner(manager))
@@ -71,11 +75,13 @@ func (c *Cluster) disownContent(ctx context.Context, u *unstructured.Unstructure
 		if err != nil {
 			return err
 		}
+
 		// This patch has no lock. Another writer's change must not pass for the result of the caller's patch.
 		if len(ChangedFields(u.Object, disowned.Object)) == 0 {
 			*u = *disowned
 		}
 		return nil
 	}
+
 	return nil
 }

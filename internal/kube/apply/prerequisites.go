@@ -47,6 +47,7 @@ func deferDependents(steps []step) []step {
 			provided[prerequisite{kind: schema.GroupKind{Group: group, Kind: kind}}] = i
 		}
 	}
+
 	ordered := make([]step, 0, len(steps))
 	after := map[int][]step{} // the deferred steps, by the index of their provider
 	for i, s := range steps {
@@ -62,5 +63,6 @@ func deferDependents(steps []step) []step {
 		ordered = append(ordered, s)
 		ordered = append(ordered, after[i]...)
 	}
+
 	return ordered
 }

@@ -154,6 +154,7 @@ func (r *Refusal) addStatus(s metav1.Status, want manifest.Object, live *unstruc
 		size := storageRequest(live.Object)
 		r.Hint = fmt.Sprintf("its storage class does not allow expansion: set the size in the values to %s", &size)
 	}
+
 	r.Reason = object.SafeReason(string(s.Reason))
 	if s.Details == nil {
 		return
@@ -161,6 +162,7 @@ func (r *Refusal) addStatus(s metav1.Status, want manifest.Object, live *unstruc
 	if apierrors.IsNotFound(&apierrors.StatusError{ErrStatus: s}) && s.Details.Kind == "namespaces" {
 		r.Hint = "its namespace does not exist"
 	}
+
 	immutable := 0
 	for _, cause := range s.Details.Causes {
 		if cause.Type == "NamespaceTerminating" {
@@ -174,6 +176,7 @@ func (r *Refusal) addStatus(s metav1.Status, want manifest.Object, live *unstruc
 			immutable++
 		}
 	}
+
 	onlyImmutable := immutable > 0 && immutable == len(s.Details.Causes)
 	if live != nil && onlyImmutable {
 		r.explainImmutable(want, live)

@@ -36,6 +36,7 @@ func (c *Cluster) takeOver(ctx context.Context, u *unstructured.Unstructured) er
 	if !ok || !c.needsTakeover(u, mine) {
 		return nil
 	}
+
 	list := u.GetManagedFields()
 	var rest []metav1.ManagedFieldsEntry
 	for i, e := range managedEntries(u) {
@@ -50,8 +51,10 @@ func (c *Cluster) takeOver(ctx context.Context, u *unstructured.Unstructured) er
 			}
 			list[i].FieldsV1 = metav1.NewFieldsV1(string(fields))
 		}
+
 		rest = append(rest, list[i])
 	}
+
 	patch, err := json.Marshal([]map[string]any{
 		{"op": "replace", "path": "/metadata/managedFields", "value": rest},
 		// Makes the patch fail with a conflict if the object has changed.
@@ -60,6 +63,7 @@ func (c *Cluster) takeOver(ctx context.Context, u *unstructured.Unstructured) er
 	if err != nil {
 		return err
 	}
+
 	id := c.id(manifest.Object{Tree: u.Object})
 	err = c.Client.Patch(ctx, u, client.RawPatch(types.JSONPatchType, patch), client.FieldOwner(c.FieldManager))
 	switch classify(err) {

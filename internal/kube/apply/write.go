@@ -87,6 +87,7 @@ func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Repo
 		} else if err := c.checkOwnerExists(ctx, o, s); err != nil {
 			return err
 		}
+
 		written, err := c.send(ctx, o, &s)
 		if s.rerun {
 			// Whether an object is replaceable depends on its content, so that must not have changed.
@@ -96,10 +97,12 @@ func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Repo
 				return err
 			}
 		}
+
 		refusal, err := c.interpret(err, s, "apply")
 		if err != nil {
 			return err
 		}
+
 		if refusal != nil {
 			r.Refused = append(r.Refused, *refusal)
 			if c.Isolate || c.isDrift(s) {
@@ -107,17 +110,20 @@ func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Repo
 			}
 			return nil
 		}
+
 		if s.rerun {
 			delete(live, id)
 			r.Rerun = append(r.Rerun, id)
 			r.Waiting = append(r.Waiting, id)
 			continue
 		}
+
 		if s.live != nil {
 			if err := c.takeOver(ctx, written); err != nil {
 				return err
 			}
 		}
+
 		response, err := encode(written.Object)
 		if err != nil {
 			return err
@@ -126,6 +132,7 @@ func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Repo
 		live[id] = written
 		r.addApplied(id, drifted, s.live == nil)
 	}
+
 	return nil
 }
 

@@ -71,6 +71,7 @@ func (s Snapshot) progress(host string, certificate *resource) (reason, message 
 		}
 		return v1alpha1.ReasonCertificateFailed, cause
 	}
+
 	if ref := certificate.Spec.IssuerRef; ref.Kind == "Issuer" {
 		switch ready := s.named(ref.Kind, ref.Name).condition(conditionReady); ready.Status {
 		case metav1.ConditionFalse:
@@ -79,6 +80,7 @@ func (s Snapshot) progress(host string, certificate *resource) (reason, message 
 			return pending, "zae-operator and cert-manager are setting up the Issuer " + ref.Name
 		}
 	}
+
 	_, selfCheck, checking := strings.Cut(cause, "HTTP-01 challenge propagation: ")
 	detail := strings.TrimSpace(selfCheck[strings.LastIndex(selfCheck, ": ")+1:]) // the rest has ports that change with every attempt
 	switch ready := request.condition(conditionReady); {
@@ -98,5 +100,6 @@ func (s Snapshot) progress(host string, certificate *resource) (reason, message 
 	case checking:
 		return pending, "http://" + host + " does not serve the challenge yet: " + selfCheck
 	}
+
 	return pending, cmp.Or(cause, Requested.Message)
 }

@@ -32,10 +32,12 @@ func (c *Client) run(ctx context.Context, spec Spec, do func(*action.Configurati
 	if err != nil {
 		return err
 	}
+
 	getter, err := newClientGetter(config)
 	if err != nil {
 		return err
 	}
+
 	objects := &guardedClient{Client: kube.New(getter), release: spec.Release, spared: c.spared}
 	objects.hooks = &hookMonitor{ctx: ctx, kube: c.kube, onChange: spec.OnHookProblem}
 	objects.Namespace = spec.Release.Namespace
@@ -46,6 +48,7 @@ func (c *Client) run(ctx context.Context, spec Spec, do func(*action.Configurati
 		Log:              func(string, ...any) {},
 		HookOutputFunc:   func(_, _, _ string) io.Writer { return io.Discard },
 	}
+
 	cfg.Releases.MaxHistory = maxHistory
 	done := make(chan error, 1)
 	go func() {
@@ -57,6 +60,7 @@ func (c *Client) run(ctx context.Context, spec Spec, do func(*action.Configurati
 		err := do(cfg)
 		done <- objects.hooks.explain(redactError(errors.Join(err, objects.deleteErr), spec))
 	}()
+
 	select {
 	case err := <-done:
 		return err

@@ -136,6 +136,7 @@ func (c *Client) deploy(cfg *action.Configuration, spec Spec, loaded *helmchart.
 	if err != nil {
 		return err
 	}
+
 	labels := map[string]string{managedByLabel: c.marks.Manager, checksumLabel: Checksum(spec.Values), digestLabel: encodeDigest(spec.Archive.Digest)}
 	if current == nil {
 		install := action.NewInstall(cfg)
@@ -146,6 +147,7 @@ func (c *Client) deploy(cfg *action.Configuration, spec Spec, loaded *helmchart.
 		_, err = install.Run(loaded, vals)
 		return err
 	}
+
 	if spec.KeepValues {
 		vals = current.Config
 		delete(labels, checksumLabel)
@@ -153,12 +155,14 @@ func (c *Client) deploy(cfg *action.Configuration, spec Spec, loaded *helmchart.
 	if spec.LastReady > 0 {
 		labels[lastReadyLabel] = strconv.Itoa(spec.LastReady)
 	}
+
 	upgrade := action.NewUpgrade(cfg)
 	upgrade.Namespace, upgrade.MaxHistory, upgrade.SkipSchemaValidation = spec.Release.Namespace, maxHistory, true
 	upgrade.Labels, upgrade.Timeout, upgrade.PostRenderer = labels, spec.Timeout, keepCRDs{}
 	upgrade.ResetThenReuseValues = current.Labels[claimedLabel] != ""
 	upgrade.ResetValues = !upgrade.ResetThenReuseValues
 	upgrade.DisableHooks = c.confined
+
 	_, err = upgrade.Run(spec.Release.Name, loaded, vals)
 	return err
 }

@@ -125,29 +125,35 @@ func (c *Client) CRDs(ctx context.Context, spec Spec) ([]*apiextensionsv1.Custom
 	if err != nil {
 		return nil, err
 	}
+
 	var rel *release.Release
 	err = c.run(ctx, spec, func(cfg *action.Configuration) error {
 		discovery, err := cfg.RESTClientGetter.ToDiscoveryClient()
 		if err != nil {
 			return err
 		}
+
 		version, err := discovery.ServerVersion()
 		if err != nil {
 			return err
 		}
+
 		install := action.NewInstall(cfg)
 		install.ReleaseName, install.Namespace = spec.Release.Name, spec.Release.Namespace
+
 		// ClientOnly skips the ownership check, which orphaned CRDs fail. The server option keeps lookup working.
 		install.DryRun, install.ClientOnly, install.DryRunOption, install.SkipSchemaValidation = true, true, "server", true
 		install.KubeVersion = &chartutil.KubeVersion{Version: version.GitVersion, Major: version.Major, Minor: version.Minor}
 		if install.APIVersions, err = action.GetVersionSet(discovery); err != nil {
 			return err
 		}
+
 		rel, err = install.Run(loaded, vals)
 		return err
 	})
 	if err != nil {
 		return nil, err
 	}
+
 	return decodeCRDs(rel.Manifest + separator + crdManifest(loaded))
 }

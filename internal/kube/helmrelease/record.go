@@ -104,10 +104,12 @@ func (c *Client) Get(ctx context.Context, key types.NamespacedName, previous *Re
 		record.Content = previous.Content
 		return record, nil
 	}
+
 	secrets, err := c.secrets(c.restConfig(ctx, key.Namespace), key.Namespace)
 	if err != nil {
 		return nil, err
 	}
+
 	// The driver's Get panics on a corrupt record, while Query skips it.
 	found, err := driver.NewSecrets(secrets).Query(map[string]string{
 		"owner":   "helm",
@@ -120,6 +122,7 @@ func (c *Client) Get(ctx context.Context, key types.NamespacedName, previous *Re
 	if len(found) == 0 || found[0].Chart == nil || found[0].Chart.Metadata == nil {
 		return nil, fmt.Errorf("read Helm release %s: Secret %s is corrupt", key, record.secret.Name)
 	}
+
 	record.Content, err = summarize(found[0])
 	if record.Owned() {
 		record.Values = found[0].Config

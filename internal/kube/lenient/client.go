@@ -22,12 +22,14 @@ func NewClient(config *rest.Config, o client.Options) (client.WithWatch, error) 
 	if err != nil {
 		return nil, err
 	}
+
 	cached := o.Cache != nil
 	o.Scheme, o.Mapper, o.Cache = scheme(), strict.RESTMapper(), nil
 	lenient, err := client.NewWithWatch(config, o)
 	if err != nil {
 		return nil, err
 	}
+
 	return interceptor.NewClient(strict, interceptor.Funcs{
 		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
 			if into, ok := wrap(o).(client.Object); ok && !cached {

@@ -33,9 +33,11 @@ func (c Comparison) Pair(set, other Set) (counterparts, left Set) {
 		func(_ Object, id string) [3]string { return [3]string{id} },
 		func(o Object, _ string) [3]string { return [3]string{o.ID().Kind, o.Source} },
 	}
+
 	if c.AnyKind {
 		keys = append(keys, func(o Object, _ string) [3]string { return [3]string{o.Source} })
 	}
+
 	counterparts, left = make(Set, len(set)), slices.Clone(other)
 	for _, keyOf := range keys {
 		candidates := map[[3]string][]int{}
@@ -43,6 +45,7 @@ func (c Comparison) Pair(set, other Set) (counterparts, left Set) {
 			k := keyOf(o, masked(c.MaskOther, o.ID().String()))
 			candidates[k] = append(candidates[k], j)
 		}
+
 		for i, o := range set {
 			if counterparts[i].Tree != nil {
 				continue
@@ -52,8 +55,10 @@ func (c Comparison) Pair(set, other Set) (counterparts, left Set) {
 				counterparts[i], left[found[0]], candidates[k] = left[found[0]], Object{}, found[1:]
 			}
 		}
+
 		left = slices.DeleteFunc(left, func(o Object) bool { return o.Tree == nil })
 	}
+
 	return counterparts, left
 }
 

@@ -107,6 +107,7 @@ func convert(n *yaml.Node, depth int, budget *int) (any, error) {
 	if *budget--; *budget < 0 {
 		return nil, &DecodeError{Line: n.Line, Message: "too many alias expansions"}
 	}
+
 	switch n.Kind {
 	case yaml.DocumentNode:
 		if len(n.Content) == 0 {
@@ -149,6 +150,7 @@ func convertMapping(n *yaml.Node, depth int, budget *int) (any, error) {
 		if key.Kind != yaml.ScalarNode {
 			return nil, &DecodeError{Line: key.Line, Message: "map key is not a string"}
 		}
+
 		if key.Tag == "!!merge" {
 			if first, dup := lines[mergeKey]; dup {
 				return nil, &DecodeError{Line: key.Line, Message: fmt.Sprintf("duplicate key, first set on line %d", first), FirstLine: first}
@@ -157,6 +159,7 @@ func convertMapping(n *yaml.Node, depth int, budget *int) (any, error) {
 			merges = append(merges, value)
 			continue
 		}
+
 		v, err := convert(value, depth+1, budget)
 		if err != nil {
 			return nil, err
@@ -167,6 +170,7 @@ func convertMapping(n *yaml.Node, depth int, budget *int) (any, error) {
 			return nil, &DecodeError{Line: key.Line, Message: fmt.Sprintf("duplicate key, first set on line %d", first), FirstLine: first, Key: key.Value}
 		}
 	}
+
 	for _, m := range merges {
 		if err := merge(out, m, depth, budget); err != nil {
 			return nil, err
@@ -209,6 +213,7 @@ func convertScalar(n *yaml.Node) (any, error) {
 			return false, nil
 		}
 	}
+
 	switch n.Tag {
 	case "!!null":
 		return nil, nil

@@ -101,11 +101,13 @@ func (b *builder) value(nodes []*source.JSONNode, kind, at string, depth int) (a
 	if n := source.Keyword(nodes, "enum"); n != nil && len(n.Items) > 0 {
 		return b.enumValue(n, at), true
 	}
+
 	if kind == "" {
 		if all := source.Types(nodes); len(all) > 0 {
 			kind = all[0]
 		}
 	}
+
 	switch kind {
 	case "object":
 		return b.object(nodes, at, depth)
@@ -217,6 +219,7 @@ func (b *builder) array(nodes []*source.JSONNode, at string, depth int) (any, bo
 	if contains != nil {
 		n = max(n, 1)
 	}
+
 	n = min(n, countOf(nodes, "maxItems", n))
 	for i := range n {
 		var sub []*source.JSONNode
@@ -228,6 +231,7 @@ func (b *builder) array(nodes []*source.JSONNode, at string, depth int) (any, bo
 		case items != nil && !items.Is(values.JSONArray):
 			sub = b.apply(items)
 		}
+
 		outer := b.item
 		b.item += i
 		v, ok := b.value(sub, "", at+"["+strconv.Itoa(i)+"]", depth+1)
@@ -237,6 +241,7 @@ func (b *builder) array(nodes []*source.JSONNode, at string, depth int) (any, bo
 		}
 		out = append(out, v)
 	}
+
 	return out, true
 }
 
@@ -252,6 +257,7 @@ func (b *builder) object(nodes []*source.JSONNode, at string, depth int) (any, b
 		if !isRequired {
 			b.recordVariant(at+"."+name, variant{omit: true})
 		}
+
 		v, ok := b.value(sub, "", at+"."+name, depth+1)
 		if !ok && isRequired {
 			return nil, false
@@ -260,6 +266,7 @@ func (b *builder) object(nodes []*source.JSONNode, at string, depth int) (any, b
 			out[name] = v
 		}
 	}
+
 	open := source.Keyword(nodes, "properties") == nil && b.full && depth < fullDepth && b.described(nodes, depth) && !strings.HasSuffix(at, ".limits") && !strings.HasSuffix(at, ".requests")
 	for i := 0; open && i < 2 || len(out) < countOf(nodes, "minProperties", 0); i++ {
 		key := "zae" + strconv.Itoa(i)
@@ -271,12 +278,14 @@ func (b *builder) object(nodes []*source.JSONNode, at string, depth int) (any, b
 			}
 			key = text
 		}
+
 		v, ok := b.value(b.apply(propertyNodes(nodes, key)...), "", at+"."+key, depth+1)
 		if !ok || i > 100 {
 			break
 		}
 		out[key] = v
 	}
+
 	return out, true
 }
 

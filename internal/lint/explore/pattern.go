@@ -27,6 +27,7 @@ func (m *matcher) match(re *syntax.Regexp) bool {
 	if m.text.Len() > maxMatch {
 		return false
 	}
+
 	switch re.Op {
 	case syntax.OpLiteral:
 		m.text.WriteString(string(re.Rune))
@@ -53,6 +54,7 @@ func (m *matcher) match(re *syntax.Regexp) bool {
 	case syntax.OpNoMatch:
 		return false
 	}
+
 	return true
 }
 

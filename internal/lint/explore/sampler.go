@@ -103,6 +103,7 @@ func (m Sampler) candidates(in inputs.Input) []any {
 				out = append(out, v)
 			}
 		}
+
 		for _, beside := range []struct {
 			bound string
 			by    float64
@@ -114,6 +115,7 @@ func (m Sampler) candidates(in inputs.Input) []any {
 				}
 			}
 		}
+
 		return out
 	case inputs.TypeString:
 		for _, text := range m.stringCandidates(in) {
@@ -233,6 +235,7 @@ func (m Sampler) stringCandidates(in inputs.Input) []string {
 	if !in.Secret {
 		s = strings.ToLower(s) // valid in object names
 	}
+
 	var out []string
 	switch in.Format {
 	case "uri", "iri", "uri-reference", "iri-reference":
@@ -242,12 +245,14 @@ func (m Sampler) stringCandidates(in inputs.Input) []string {
 	case "hostname", "idn-hostname":
 		out = append(out, host)
 	}
+
 	if text, ok := formatSamples[in.Format]; ok {
 		out = append(out, text)
 	}
 	if function := m.parsers[in.Path]; function != "" {
 		out = append(out, m.parsableSample(function, in.Path))
 	}
+
 	if text := quantityFor(in.Path); text != "" && !in.Secret {
 		// A schema cannot set a minimum for a quantity, so its examples are better than a guess.
 		for _, example := range in.Examples {
@@ -255,12 +260,14 @@ func (m Sampler) stringCandidates(in inputs.Input) []string {
 		}
 		out = append(out, text)
 	}
+
 	if in.Pattern != "" {
 		out = append(out, s, strings.ToLower(s), m.letters(in.Path), m.digits(in.Path), "https://"+host, "postgres://"+s+"@"+host+"/zae", host, host+":8080", "1Gi", "100m", "30s", "1")
 		if text, ok := matching(in.Pattern, m.variant); ok {
 			out = append(out, text)
 		}
 	}
+
 	out = append(out, s)
 	if text, ok := in.Default.(string); ok {
 		out = append(out, text)

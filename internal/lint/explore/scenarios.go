@@ -68,6 +68,7 @@ func (s *Space) Scenarios(limit int) (scenarios []Scenario, omitted int) {
 		left.cover(picks)
 		return true
 	}
+
 	add(make([]int, len(s.Params)))
 	singles := s.singles()
 	s.maxValidations = maxTried + len(singles)
@@ -75,6 +76,7 @@ func (s *Space) Scenarios(limit int) (scenarios []Scenario, omitted int) {
 	if combine && len(singles) > alone {
 		alone = max(alone-batchScenarios, 0)
 	}
+
 	for i, one := range singles {
 		if i >= alone {
 			omitted, batching = len(singles)-i, true
@@ -87,6 +89,7 @@ func (s *Space) Scenarios(limit int) (scenarios []Scenario, omitted int) {
 			add(picks)
 		}
 	}
+
 	for combine && !batching && left.open > 0 && len(scenarios) < limit {
 		i, j, picks := left.next()
 		if !s.accepts(picks) { // another pick may conflict
@@ -99,6 +102,7 @@ func (s *Space) Scenarios(limit int) (scenarios []Scenario, omitted int) {
 		}
 		add(picks)
 	}
+
 	return scenarios, omitted + left.open + left.beyond + s.dropped
 }
 

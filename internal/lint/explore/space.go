@@ -75,14 +75,17 @@ func NewSpace(schema *inputs.Schema, c *chart.Chart, defaults map[string]any, o 
 		Sampler:    Sampler{Schema: schema, Salt: "first", parsers: o.Parsers},
 		accepted:   map[string]bool{},
 	}
+
 	if doc := source.ParseSchema(c.Schema); doc.Root != nil {
 		s.Sampler.doc = doc
 	}
+
 	s.Base = s.withSampleSecrets(o.Base)
 	s.Inputs = slices.DeleteFunc(schema.Inputs(), func(in inputs.Input) bool {
 		return in.Unaddressable || s.isUnsupported(strings.Split(in.Path, "."))
 	})
 	s.Params = s.alternativeParams()
+
 	forks := len(s.Params)
 	for _, in := range s.Inputs {
 		switch {
@@ -96,9 +99,11 @@ func NewSpace(schema *inputs.Schema, c *chart.Chart, defaults map[string]any, o 
 			s.Params = append(s.Params, p)
 		}
 	}
+
 	if s.schemaless {
 		s.addSwitches()
 	}
+
 	s.chooseDefaultBranches(forks)
 	return s
 }
@@ -154,6 +159,7 @@ func (s *Space) param(in inputs.Input) param {
 			p.choices = append(p.choices, Choice{text, []Assignment{{path, v}}})
 		}
 	}
+
 	var tried []any
 	switch {
 	case in.Enum != nil:
@@ -179,6 +185,7 @@ func (s *Space) param(in inputs.Input) param {
 			add(in.Path+" set", v)
 		}
 	}
+
 	if in.Enum == nil {
 		tried = append(tried, s.Sampler.enumerated(path)...)
 	}
@@ -186,14 +193,17 @@ func (s *Space) param(in inputs.Input) param {
 		s.dropped += len(tried) - maxChoices
 		tried = tried[:maxChoices]
 	}
+
 	for _, v := range tried {
 		if (!found || !Equal(current, v)) && s.Sampler.Accepts(in, v) {
 			add(in.Path+"="+Label(v), v)
 		}
 	}
+
 	if s.Sampler.nullable(in) {
 		add(in.Path+"=null", nil)
 	}
+
 	if in.Type == inputs.TypeJSON {
 		n := len(p.choices)
 		for _, c := range s.Sampler.variants(in) {
@@ -203,6 +213,7 @@ func (s *Space) param(in inputs.Input) param {
 		}
 		p.unpaired = len(p.choices) - n
 	}
+
 	return p
 }
 

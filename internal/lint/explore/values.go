@@ -35,6 +35,7 @@ func (s *Space) complete(r Scenario, picked bool) ValueSet {
 	for _, a := range Flatten(nil, r.Tree) {
 		values.Set(spec, a.Path, values.Clone(a.Value))
 	}
+
 	delete(spec, v1alpha1.PlatformKey)
 	var nulls []string
 	for _, a := range s.assignments(r) {
@@ -46,6 +47,7 @@ func (s *Space) complete(r Scenario, picked bool) ValueSet {
 			nulls = append(nulls, strings.Join(a.Path, "."))
 		}
 	}
+
 	var missing []string
 	add := func(in inputs.Input) bool {
 		if in.Unaddressable || in.Generate != "" || slices.Contains(missing, in.Path) || slices.Contains(nulls, in.Path) {
@@ -59,6 +61,7 @@ func (s *Space) complete(r Scenario, picked bool) ValueSet {
 		values.Set(spec, strings.Split(in.Path, "."), v)
 		return true
 	}
+
 	lookup := func(path []string) (any, bool) { return values.Get(spec, path) }
 	for range 4 { // one value can make others required
 		added := false
@@ -71,6 +74,7 @@ func (s *Space) complete(r Scenario, picked bool) ValueSet {
 			break
 		}
 	}
+
 	vals := s.splitSecrets(spec)
 	for range 4 { // some conditions show up only in validation
 		added := false
@@ -84,6 +88,7 @@ func (s *Space) complete(r Scenario, picked bool) ValueSet {
 		}
 		vals = s.splitSecrets(spec)
 	}
+
 	vals.Missing = missing
 	return vals
 }
@@ -107,6 +112,7 @@ func (s *Space) splitSecrets(spec map[string]any) ValueSet {
 		if in.Unaddressable {
 			continue
 		}
+
 		path := strings.Split(in.Path, ".")
 		v, found := values.Get(vals.Spec, path)
 		found = found && v != nil
@@ -135,6 +141,7 @@ func (s *Space) splitSecrets(spec map[string]any) ValueSet {
 			}
 		}
 	}
+
 	return vals
 }
 

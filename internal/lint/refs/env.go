@@ -16,10 +16,12 @@ func (c *podChecker) checkVariables() {
 		if !known {
 			continue
 		}
+
 		before := maps.Clone(all)
 		for _, e := range env {
 			all[e.at("name").text()] = true
 		}
+
 		for _, e := range env {
 			for _, name := range variablesIn(e.at("value").text()) {
 				if !before[name] && (all[name] || !c.isServiceLink(name)) {
@@ -28,6 +30,7 @@ func (c *podChecker) checkVariables() {
 			}
 			before[e.at("name").text()] = true
 		}
+
 		for _, part := range slices.Concat(container.at("command").items(), container.at("args").items()) {
 			for _, name := range variablesIn(part.text()) {
 				// In a shell script, $(...) is command substitution.
@@ -36,6 +39,7 @@ func (c *podChecker) checkVariables() {
 				}
 			}
 		}
+
 		for _, m := range container.at("volumeMounts").items() {
 			for _, name := range variablesIn(m.at("subPathExpr").text()) {
 				if !all[name] {

@@ -70,6 +70,7 @@ func (c *podChecker) filesOf(volume node) (files []string, known bool) {
 		}
 		return true
 	}
+
 	known = true
 	source := func(s node, secretName string) {
 		switch {
@@ -85,10 +86,12 @@ func (c *podChecker) filesOf(volume node) (files []string, known bool) {
 			known = false
 		}
 	}
+
 	if volume.at("projected").raw == nil {
 		source(volume, "secretName")
 		return files, known
 	}
+
 	for _, s := range volume.at("projected", "sources").items() {
 		source(s, "name")
 	}

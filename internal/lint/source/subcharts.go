@@ -39,6 +39,7 @@ func findSubcharts(text map[string]string, helm, dir string) []subchart {
 			continue
 		}
 		seen[at] = true
+
 		if !folder || inside == "" {
 			if m := packedName().FindStringSubmatch(name); m != nil {
 				for _, called := range own.namesOf(m[1]) {
@@ -47,6 +48,7 @@ func findSubcharts(text map[string]string, helm, dir string) []subchart {
 			}
 			continue
 		}
+
 		var sub chartMetadata
 		_ = yaml.Unmarshal([]byte(text[path.Join(at, ChartFile)]), &sub)
 		for _, called := range own.namesOf(cmp.Or(sub.Name, name)) {
@@ -55,6 +57,7 @@ func findSubcharts(text map[string]string, helm, dir string) []subchart {
 			out = append(out, findSubcharts(text, as, at)...)
 		}
 	}
+
 	slices.SortFunc(out, func(a, b subchart) int { // innermost first
 		return cmp.Or(cmp.Compare(len(b.helm), len(a.helm)), cmp.Compare(a.helm, b.helm), cmp.Compare(a.file, b.file))
 	})

@@ -185,6 +185,7 @@ func descend(n *yaml.Node, path string) (trail []*yaml.Node, key string) {
 		if n.Kind == yaml.AliasNode {
 			n = n.Alias
 		}
+
 		if n.Kind == yaml.SequenceNode {
 			inside, after, ok := strings.Cut(strings.TrimPrefix(path, "["), "]")
 			i, err := strconv.Atoi(inside)
@@ -202,11 +203,14 @@ func descend(n *yaml.Node, path string) (trail []*yaml.Node, key string) {
 				}
 			}
 		}
+
 		if at == nil {
 			return trail, key
 		}
+
 		trail, n, path = append(trail, at), next, rest
 	}
+
 	return trail, key
 }
 

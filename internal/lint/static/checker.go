@@ -80,16 +80,20 @@ func (s *Checker) Run() bool {
 	case name != s.Chart.Name:
 		s.Add(report.Finding{Rule: "addon-name", Severity: rules.Warning, Message: "the chart name has uppercase letters; the addon will be named " + name}, at)
 	}
+
 	if _, err := semver.NewConstraint(cmp.Or(s.Chart.Helm().Metadata.KubeVersion, "*")); err != nil {
 		s.Add(report.Finding{Rule: "kube-version", Message: "kubeVersion is not a version constraint"}, s.files.LocateKey(source.ChartFile, "kubeVersion"))
 	}
+
 	_, invalid := route.Suggested(s.facts.Facts.Annotations)
 	for _, suggestion := range invalid {
 		s.Add(report.Finding{Rule: "route-suggestion", Message: suggestion.String()}, s.files.LocateKey(source.ChartFile, "annotations", suggestion.Annotation))
 	}
+
 	for _, unknown := range route.UnknownAnnotations(s.facts.Facts.Annotations) {
 		s.Add(report.Finding{Rule: "unknown-key", Message: unknown.String()}, s.files.LocateKey(source.ChartFile, "annotations", unknown.Key))
 	}
+
 	s.checkYAML11Keys()
 	if s.facts.SchemaError != "" {
 		s.Add(report.Finding{Rule: "schema-invalid", File: source.SchemaFile, Message: s.facts.SchemaError}, s.locateSchemaError())
@@ -98,13 +102,16 @@ func (s *Checker) Run() bool {
 	if s.rejectsObjects() {
 		return false
 	}
+
 	s.addSchemaWarnings()
 	s.checkMisplacedKeywords()
 	s.checkServiceKeywords()
 	s.checkConditions()
+
 	for _, in := range s.inputs {
 		s.checkInput(in)
 	}
+
 	s.checkUndeclaredDefaults()
 	s.checkReads()
 	s.checkParsedInputs()
@@ -193,15 +200,18 @@ func (s *Checker) checkServiceKeywords() {
 			}
 		}
 	}
+
 	s.document.Root.Walk(nil, func(path []string, n *source.JSONNode) {
 		if len(path) > 0 && nameMaps[path[len(path)-1]] {
 			return
 		}
+
 		add := func(keyword, message string) {
 			place := "#/" + strings.Join(append(slices.Clone(path), keyword), "/")
 			finding := report.Finding{Rule: "service-keyword", File: source.SchemaFile, Path: place, Message: keyword + message}
 			s.Add(finding, s.document.Position(n.Fields[keyword]))
 		}
+
 		if k := n.Fields[inputs.ServiceKeyword]; k != nil && used[n] == "" {
 			message := " has no effect here"
 			kind, _ := k.Value().(string)
@@ -210,6 +220,7 @@ func (s *Checker) checkServiceKeywords() {
 			}
 			add(inputs.ServiceKeyword, message)
 		}
+
 		if k := n.Fields[inputs.PostgresKeyword]; k != nil {
 			if used[n] != services.KindPostgres.Alias() {
 				add(inputs.PostgresKeyword, " has no effect here")

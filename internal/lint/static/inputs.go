@@ -29,12 +29,14 @@ func (s *Checker) checkInput(in inputs.Input) {
 	if !in.Unaddressable && !plainPath().MatchString(in.Path) {
 		finding("input-name", "the name may contain only letters, digits, _ and -")
 	}
+
 	if in.Unaddressable {
 		return
 	}
 	if in.Generate != "" {
 		s.checkGenerator(in, finding)
 	}
+
 	path := strings.Split(in.Path, ".")
 	chartValue, found := values.Get(s.Chart.Defaults, path)
 	found = found && chartValue != nil
@@ -44,6 +46,7 @@ func (s *Checker) checkInput(in inputs.Input) {
 	if in.Secret || in.HoldsSecrets {
 		s.checkSecretSchemaDefault(in, path)
 	}
+
 	if !found || chartValue == "" {
 		free := in.Type == inputs.TypeString && in.Enum == nil && in.Pattern == "" && in.Format == "" && in.Generate == "" &&
 			(in.MinLength == "" || in.MinLength == "0")
@@ -55,6 +58,7 @@ func (s *Checker) checkInput(in inputs.Input) {
 			s.Add(f, at)
 		}
 	}
+
 	if in.Default != nil && !in.Secret && in.Generate == "" {
 		if !found { // a subchart may have a default
 			chartValue, found = values.Get(s.Defaults, path)
@@ -68,6 +72,7 @@ func (s *Checker) checkInput(in inputs.Input) {
 			s.addDefaultMismatch(in, path)
 		}
 	}
+
 	if !s.Usage.Reads(path) {
 		finding("input-unused", "no template reads it")
 	}

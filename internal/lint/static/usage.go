@@ -139,6 +139,7 @@ func Analyze(sources []render.Source) *Usage {
 		bodies:  map[string][]define{},
 		listed:  map[parse.Node][]string{},
 	}
+
 	var bodies []define
 	for _, s := range sources {
 		trees := source.ParseTemplate(s.Text)
@@ -146,11 +147,13 @@ func Analyze(sources []render.Source) *Usage {
 			r.all = true
 			continue
 		}
+
 		for _, name := range slices.Sorted(maps.Keys(trees)) {
 			if name != source.MainTree {
 				r.defines[name] = append(r.defines[name], define{trees[name], s})
 			}
 		}
+
 		if main := trees[source.MainTree]; main != nil && !s.Partial {
 			bodies = append(bodies, define{main, s})
 			file := s.File
@@ -160,6 +163,7 @@ func Analyze(sources []render.Source) *Usage {
 			r.bodies[file] = append(r.bodies[file], define{main, s})
 		}
 	}
+
 	for _, b := range bodies {
 		w := &walker{Usage: r, src: b.src, text: b.src.Text}
 		root := symbol{paths: []contextPath{{values: b.src.Values}}}

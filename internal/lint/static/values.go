@@ -65,6 +65,7 @@ func (s *Checker) checkReads() {
 		if len(r.path) == 0 || r.bySubchart || strings.HasSuffix(r.file, "NOTES.txt") { // notes are never rendered
 			continue
 		}
+
 		dotted := strings.Join(r.path, ".")
 		finding := report.Finding{File: r.file, Path: dotted}
 		if r.path[0] == v1alpha1.PlatformKey {
@@ -74,6 +75,7 @@ func (s *Checker) checkReads() {
 			}
 			continue
 		}
+
 		if s.isExternal(r.path) {
 			continue
 		}
@@ -85,6 +87,7 @@ func (s *Checker) checkReads() {
 			s.Add(finding, r.at)
 		}
 	}
+
 	if first != nil && s.facts.Schema == nil {
 		s.Add(report.Finding{Rule: "no-schema", File: first.file, Message: "templates read values, but there is no values.schema.json"}, first.at)
 	}

@@ -61,16 +61,19 @@ func (w *walker) use(t symbol, whole bool, n parse.Node) {
 		if w.asked != nil {
 			*w.asked = append(*w.asked, p)
 		}
+
 		r := read{whole: whole, file: w.src.File, bySubchart: len(p.values) > 0, local: t.local, tested: !whole || t.optional || w.isTested(p)}
 		for j, other := range t.paths {
 			if j != i {
 				r.alternatives = append(r.alternatives, other.valuePaths()...)
 			}
 		}
+
 		for _, path := range p.valuePaths() {
 			r.path = path
 			w.record(r, n)
 		}
+
 		if whole && len(p.path) == 1 && p.path[0] == "Values" { // includes the globals
 			for _, path := range (contextPath{p.values, []string{"Values", globalKey}}).valuePaths() {
 				r.path = path
@@ -78,6 +81,7 @@ func (w *walker) use(t symbol, whole bool, n parse.Node) {
 			}
 		}
 	}
+
 	if whole {
 		for _, name := range slices.Sorted(maps.Keys(t.fields)) {
 			w.use(t.fields[name], true, n)
@@ -130,6 +134,7 @@ func (w *walker) node(n parse.Node, dot symbol, vars map[string]symbol) {
 		w.all = true
 		return
 	}
+
 	switch n := n.(type) {
 	case *parse.ActionNode:
 		v := w.pipe(n.Pipe, dot, vars)
@@ -295,6 +300,7 @@ func (w *walker) function(name string, args []argument) symbol {
 			w.all, args[i].symbol = true, symbol{}
 		}
 	}
+
 	w.recordParsed(name, args)
 	switch name {
 	case "include":
@@ -330,9 +336,11 @@ func (w *walker) function(name string, args []argument) symbol {
 	case "required", "deepCopy", "mustDeepCopy", "first", "last", "list", "concat", "append", "prepend":
 		return w.oneOf(args, false)
 	}
+
 	for _, a := range args {
 		w.use(a.symbol, true, a.node)
 	}
+
 	if passThrough[name] && len(args) > 0 {
 		return args[len(args)-1].symbol
 	}

@@ -85,12 +85,14 @@ func (o *outcome) addRisks(a *v1alpha1.ZaentrumAddon, deployed, planned *compare
 func (r *reconciler) checkDeployed(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, w engine.Worker, known *redaction.Secrets) *engine.Checked {
 	ctx, cancel := context.WithTimeout(ctx, deployedRenderTimeout)
 	defer cancel()
+
 	a = a.DeepCopy()
 	r.loadDeployedValues(ctx, a)
 	if history := a.Status.History; len(history) > 0 && !history[0].ValuesLeftOut {
 		a.Spec.Values = history[0].Values
 		a.Spec.ValuesFrom = history[0].ValuesFrom
 	}
+
 	a.Spec.Chart = v1alpha1.ChartSource(*a.Status.LastAppliedChart)
 	from, err := r.resolveValuesFrom(ctx, a, known)
 	if err != nil {
@@ -102,15 +104,18 @@ func (r *reconciler) checkDeployed(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	if request.Spec, err = plainValues(a); err != nil {
 		return nil
 	}
+
 	request.From = from.from
 	request.FromErrors = from.problems
 	request.Route = a.DeployedRoute()
 	request.Legacy = legacyDigests(a)
 	request.Generated = r.storedGenerated(a)
+
 	renderer := *r.engine
 	renderer.Fetch = r.charts
 	renderer.Worker = w
 	renderer.OnStep = nil
+
 	checked, err := renderer.Check(ctx, request)
 	if err != nil {
 		return nil

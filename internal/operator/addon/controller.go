@@ -126,11 +126,13 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 	if err := setupCache(ctx, s.Cache); err != nil {
 		return nil, err
 	}
+
 	mgr := s.Manager
 	pods, err := podwatch.New(s)
 	if err != nil {
 		return nil, err
 	}
+
 	fetcher := charts.NewAsync(ctx, c.Fetcher, c.FetchWait, c.Now, c.Telemetry.Fetch)
 	stored := charts.Stored{Next: fetcher, Client: mgr.GetClient(), Live: s.Live}
 	r := &reconciler{
@@ -162,6 +164,7 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 		},
 		states: map[types.NamespacedName]*addonState{},
 	}
+
 	if r.addons, err = s.Cache.GetInformer(ctx, &v1alpha1.ZaentrumAddon{}); err != nil {
 		return nil, err
 	}
@@ -174,23 +177,27 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 	if err := c.setupHosts(r); err != nil {
 		return nil, err
 	}
+
 	blocking := charts.Stored{Next: c.Fetcher, Client: r.client, Live: r.live}
 	r.backups, err = addonbackup.Setup(s, c.newBuilder(mgr, "backup-tasks", 1), c.Backups, c.backupSources(r, blocking, pods), c.Now)
 	if err != nil {
 		return nil, err
 	}
+
 	collector := &secretgc.Collector{Client: r.client, Live: r.live, Cache: s.Cache, Now: c.Now, Log: c.Log, Events: s.Events(), References: references}
 	registerMetrics(s, c.Telemetry)
 	waitPreviews, err := c.setupPreviews(ctx, r, pods)
 	if err != nil {
 		return nil, err
 	}
+
 	wait = func() {
 		waitPreviews()
 		fetcher.Wait()
 		pods.Wait()
 		r.probes.running.Wait()
 	}
+
 	return wait, errors.Join(
 		r.register(c.newBuilder(mgr, "addon", c.Workers), pods),
 		registerCollector(c.newBuilder(mgr, "values-secrets", 1), collector),

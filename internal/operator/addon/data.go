@@ -74,15 +74,18 @@ func (r *reconciler) deleteData(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	if requested, err := r.dataDeletionRequested(ctx, a); err != nil || !requested {
 		return err
 	}
+
 	data, err := r.listLive(ctx, a, resources.DataKinds()...)
 	if err != nil {
 		return err
 	}
+
 	for _, m := range data {
 		if owner(a).OriginOf(resources.IDOf(m), m).Restored { // it outlives the addon, and may be unreadable without the values
 			withValues = false
 		}
 	}
+
 	toDelete := slices.DeleteFunc(data, func(m *metav1.PartialObjectMetadata) bool { return !owner(a).Controls(resources.IDOf(m), m) })
 	if withValues {
 		secrets, err := r.listLive(ctx, a, resources.SecretKind)
@@ -95,6 +98,7 @@ func (r *reconciler) deleteData(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 			}
 		}
 	}
+
 	for _, m := range toDelete {
 		// As in garbage collection, another owner keeps the object.
 		if m.DeletionTimestamp != nil || len(withoutOwner(m.OwnerReferences, a)) > 0 {
@@ -106,6 +110,7 @@ func (r *reconciler) deleteData(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 			return fmt.Errorf("delete a %s: %w", kind, err)
 		}
 	}
+
 	return nil
 }
 

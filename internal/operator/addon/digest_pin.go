@@ -65,20 +65,24 @@ func (r *reconciler) pinDigest(ctx context.Context, a *v1alpha1.ZaentrumAddon) (
 	if a.Spec.Chart.Digest != "" || planned == "" {
 		return digestPin{digest: a.Spec.Chart.Digest}, nil
 	}
+
 	deployed := a.Status.LastAppliedChart
 	replacesArchive := deployed != nil && deployed.Digest != planned
 	if a.RollbackTo() != 0 && replacesArchive {
 		return digestPin{digest: planned}, nil // a rollback is planned by digest, and must work without its tag or registry
 	}
+
 	current, err := r.resolveChart(ctx, a)
 	if err != nil {
 		return digestPin{}, err
 	}
+
 	// Always pin, so that the engine applies this decision even if the tag moves again, and needs no second request.
 	pin := digestPin{digest: planned, resolved: current}
 	if current.digest == planned {
 		return pin, nil
 	}
+
 	switch {
 	case a.Status.Reviewed != nil:
 		pin.republished = &republished{planned, current.digest, "keeping the reviewed content; " + replanHint(a)}
@@ -91,6 +95,7 @@ func (r *reconciler) pinDigest(ctx context.Context, a *v1alpha1.ZaentrumAddon) (
 		pin.digest = current.digest
 		pin.republished = &republished{planned, current.digest, "rolling out the new content"}
 	}
+
 	return pin, nil
 }
 

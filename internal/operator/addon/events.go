@@ -118,18 +118,22 @@ func (r *reconciler) recordApply(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 	r.telemetry.Applied(ctx, report)
 	deleted := drift.DeletedByOthers(a, report.Created)
 	r.telemetry.Recreated(deleted)
+
 	if len(report.Applied)+len(report.Rerun) > 0 {
 		r.logAddon(ctx, a, slog.LevelInfo, "applied", slog.Int("objects", len(report.Applied)), slog.Int("unchanged", len(report.Unchanged)),
 			slog.Int("rerun", len(report.Rerun)))
 	}
+
 	drifts := report.Drifted
 	for _, id := range deleted {
 		drifts = append(drifts, apply.Drift{ID: id})
 	}
+
 	reports := r.state(a).drift.Record(drifts, r.now())
 	if len(reports) == 0 {
 		return
 	}
+
 	redactor := known.Redactor()
 	text := display.Fit(redactor.Line(drift.Message(reports)), maxNote)
 	var related runtime.Object
@@ -139,6 +143,7 @@ func (r *reconciler) recordApply(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 		o.Name = id.Name
 		related = o
 	}
+
 	r.logAddon(ctx, a, slog.LevelWarn, "drift corrected", slog.Int("objects", len(reports)), slog.String("reason", text))
 	r.recordEvent(a, related, corev1.EventTypeWarning, reasonDrift, text)
 }

@@ -34,6 +34,7 @@ func (r *reconciler) generator(a *v1alpha1.ZaentrumAddon, known *redaction.Secre
 		if err != nil {
 			return nil, err
 		}
+
 		out := make(map[string]string, len(wanted))
 		missing := map[string][]byte{}
 		for _, in := range wanted {
@@ -47,6 +48,7 @@ func (r *reconciler) generator(a *v1alpha1.ZaentrumAddon, known *redaction.Secre
 					continue
 				}
 			}
+
 			v, err := values.Generate(in.Generate, cryptorand.Reader)
 			if err != nil {
 				return nil, err
@@ -56,6 +58,7 @@ func (r *reconciler) generator(a *v1alpha1.ZaentrumAddon, known *redaction.Secre
 			missing[in.Path] = []byte(v)
 			known.Generated = append(known.Generated, in.Path)
 		}
+
 		if len(missing) == 0 {
 			return out, nil
 		}
@@ -67,6 +70,7 @@ func (r *reconciler) generator(a *v1alpha1.ZaentrumAddon, known *redaction.Secre
 		if err != nil {
 			return nil, err
 		}
+
 		for path := range missing {
 			r.state(a).unapplied[path] = true
 		}

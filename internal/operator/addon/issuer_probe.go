@@ -117,6 +117,7 @@ func (r *reconciler) probeIssuer(a *v1alpha1.ZaentrumAddon, retry time.Duration)
 func (r *reconciler) fetchIssuerKeys(ctx context.Context, issuer string) condition {
 	ctx, cancel := context.WithTimeout(ctx, issuerProbeTimeout)
 	defer cancel()
+
 	roots, _ := x509.SystemCertPool()
 	roots = cmp.Or(roots, x509.NewCertPool())
 	roots.AppendCertsFromPEM([]byte(r.apps.CA))
@@ -129,6 +130,7 @@ func (r *reconciler) fetchIssuerKeys(ctx context.Context, issuer string) conditi
 			return r.probes.prober.Dial(ctx, network, net.JoinHostPort(cmp.Or(r.apps.IngressIP, host), port))
 		},
 	}
+
 	failed := func(reason, cause string) condition {
 		return condition{metav1.ConditionFalse, reason, "pods cannot reach " + issuer + ": " + cause}
 	}
@@ -146,6 +148,7 @@ func (r *reconciler) fetchIssuerKeys(ctx context.Context, issuer string) conditi
 		return failed("ConnectionFailed", "the connection fails; "+r.connectionAdvice())
 	}
 	defer func() { _ = response.Body.Close() }()
+
 	var set struct{ Keys []any }
 	err = json.NewDecoder(io.LimitReader(response.Body, 1<<20)).Decode(&set)
 	if err != nil || len(set.Keys) == 0 {

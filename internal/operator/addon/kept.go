@@ -79,12 +79,14 @@ func (r *reconciler) describeKept(ctx context.Context, u *unstructured.Unstructu
 	if key.Name == "" || u.GetDeletionTimestamp() != nil {
 		return nil, nil
 	}
+
 	a := &v1alpha1.ZaentrumAddon{}
 	if err := r.live.Get(ctx, key, a); apierrors.IsNotFound(err) {
 		a = &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
 	} else if err != nil {
 		return nil, err
 	}
+
 	id := resources.IDOf(resources.MetadataOf(u))
 	origin := owner(a).OriginOf(id, u)
 	leftData := id.IsDataKind() && (origin.Kept || origin.Restored)
@@ -92,13 +94,16 @@ func (r *reconciler) describeKept(ctx context.Context, u *unstructured.Unstructu
 	if !leftData && !leftValues {
 		return nil, nil
 	}
+
 	known := redaction.For(a, redaction.Derived{})
 	if err := known.AddValuesSecrets(ctx, r.client, key); err != nil {
 		return nil, err
 	}
+
 	size, _, _ := unstructured.NestedString(u.Object, "spec", "resources", "requests", "storage")
 	var inputs []string
 	_ = json.Unmarshal([]byte(u.GetAnnotations()[v1alpha1.AnnotationKeptInputs]), &inputs) // only a hint
+
 	return &v1alpha1.KeptObject{
 		Addon:         a.Name,
 		Kind:          id.Kind,

@@ -72,14 +72,17 @@ func (r *reconciler) recordRevision(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	if p.Changeset == nil || p.Blocked() {
 		return false, nil
 	}
+
 	needed, err := r.needsRecord(ctx, a)
 	if err != nil {
 		return false, err
 	}
+
 	inherits := inherited.IsolatedRoute() != nil || inherited.RevisionBefore(a.UID) != nil
 	if !needed && !inherits {
 		return false, nil
 	}
+
 	first := kept.Record{AddonUID: a.UID, Route: p.PlannedRoute()}
 	if inherits {
 		first = kept.Record{AddonUID: a.UID, Route: inherited.Route, Inherited: inherited.Revision, Services: inherited.Services, Retained: inherited.Retained}
@@ -89,6 +92,7 @@ func (r *reconciler) recordRevision(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	} else {
 		first.InheritedRoute = inherited.IsolatedRoute()
 	}
+
 	installed := a.Status.LastAppliedChart != nil
 	revision := plannedRevision(a, p.Plan, known)
 	var exists bool
@@ -111,6 +115,7 @@ func (r *reconciler) recordRevision(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	if err != nil {
 		return false, recordFault(a, err)
 	}
+
 	// An addon that is applied directly has no review, and its next plan no longer has this warning.
 	if warning := p.KeptDowngrade(p.Plan); warning != "" {
 		r.warnOnce(ctx, a, reasonKeptDataDowngraded, known.Redactor().Line(warning))

@@ -77,17 +77,21 @@ func (r *reconciler) probeNetwork(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		last.cancel() // during a rollout, a failed connection proves nothing
 		s.probe = nil
 	}
+
 	if !ready {
 		return
 	}
+
 	target, err := r.probeTarget(ctx, a)
 	if err != nil {
 		return // the next reconcile tries again
 	}
+
 	background, cancel := context.WithCancel(r.probes.ctx)
 	run := &probeRun{policyVersion: s.policies.ingress, started: r.now(), cancel: cancel}
 	key := client.ObjectKeyFromObject(a)
 	s.probe = run
+
 	r.probes.running.Go(func() {
 		defer cancel()
 		if result := r.probes.prober.Probe(background, target); background.Err() == nil {

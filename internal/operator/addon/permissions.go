@@ -13,6 +13,7 @@ func (c addonController) Permissions() []operator.Permission {
 		noWatch = "no addon is reconciled; each reports the missing permission"
 		overlap = "; detect overlapping selectors"
 	)
+
 	group := v1alpha1.GroupVersion.Group
 	all := []operator.Permission{
 		{Group: group, Resource: "zaentrumaddons", Verb: "list", Cache: true, Purpose: "cache addons", Impact: noList},
@@ -55,6 +56,7 @@ func (c addonController) Permissions() []operator.Permission {
 		},
 		{Group: group, Resource: "zaentrums", Verb: "watch", Cache: true, Purpose: "react to platform changes", Impact: noWatch},
 	}
+
 	for _, k := range []struct{ group, resource, list, get, create, patch, delete string }{
 		{resource: "serviceaccounts"},
 		{
@@ -87,6 +89,7 @@ func (c addonController) Permissions() []operator.Permission {
 				Impact:   impact,
 			})
 		}
+
 		listImpact := noList
 		if k.list != "" {
 			listImpact += "; the lookup fails"
@@ -98,17 +101,20 @@ func (c addonController) Permissions() []operator.Permission {
 		add("patch", "apply rendered objects"+k.patch, "addons that add or change one fail")
 		add("delete", "prune objects"+k.delete, "addons that remove one fail")
 	}
+
 	optional := func(group, resource, purpose, impact string, verbs ...string) {
 		for _, verb := range verbs {
 			all = append(all, operator.Permission{Group: group, Resource: resource, Verb: verb, Optional: true, Purpose: purpose, Impact: impact})
 		}
 	}
+
 	const noPreviews = "previews, diffs and dry runs are unavailable"
 	optional(group, "zaentrumaddonpreviews", "compute previews; delete expired ones", noPreviews, "list", "watch", "delete")
 	optional(group, "zaentrumaddonpreviews/status", "report preview results", noPreviews, "patch")
 	const tasks, noBackups = "zaentrumbackuptasks", "no backup or restore runs"
 	optional(group, tasks, "run backup tasks; delete expired ones", noBackups, "get", "list", "watch", "patch", "delete")
 	optional(group, tasks+"/status", "report their progress", noBackups, "patch")
+
 	if c.Backups.Repository != "" {
 		const only = "with a backup repository: "
 		optional(group, tasks, only+"start backups", "no scheduled backups, and changes of version wait", "create")
@@ -117,10 +123,12 @@ func (c addonController) Permissions() []operator.Permission {
 		optional(group, "zaentrumaddons", only+"restore a missing addon", "that restore fails", "create")
 		optional(services.GroupVersion.Group, "postgresclusters", only+"restore a missing service, unless `services.apiReadOnly` is set", "create the service first", "create")
 	}
+
 	const networking, policies = "networking.k8s.io", "networkpolicies"
 	optional(networking, policies, "restrict the ingress of isolated addons and the egress of VPN pods", "these addons fail and are not applied", "get", "create", "update")
 	optional(networking, policies, "detect drift of policies", "drift is corrected only on resync, and unused policies remain", "list", "watch")
 	optional(networking, policies, "remove unused policies", "unused policies remain", "delete")
+
 	if c.Certificates != "" {
 		const certManager, only, blocked = "cert-manager.io", "with `certificates`: ", "new certificates are reported as Blocked"
 		optional(networking, "ingresses", only+"request them", blocked, "list", "create", "patch", "delete")
@@ -129,16 +137,19 @@ func (c addonController) Permissions() []operator.Permission {
 		optional(certManager, "certificaterequests", only+"report their state", blocked, "list")
 		optional("acme."+certManager, "orders", only+"report their state", blocked, "list")
 		optional("acme."+certManager, "challenges", only+"report their state", blocked, "list")
+
 		const stale = "drift and renewals are noticed once a day"
 		optional(networking, "ingresses", only+"react to changes", stale, "watch")
 		optional(certManager, "issuers", only+"react to changes", stale, "watch")
 		optional(certManager, "certificates", only+"react to changes", stale, "watch")
 		optional(certManager, "certificates/status", only+"retry a failed one", "their state is not updated until cert-manager retries", "patch")
 	}
+
 	for _, kind := range services.Kinds() {
 		optional(services.GroupVersion.Group, kind.GVR().Resource, "check a newly bound service and name its other consumers",
 			"the plan warns that the service cannot be read, and fails until the binding Secret exists", "get")
 	}
+
 	return append(all, []operator.Permission{
 		{Resource: "pods", Verb: "list", Purpose: "diagnose failing pods" + overlap, Impact: "addons with new selectors or pod labels fail"},
 		{

@@ -89,29 +89,35 @@ func (r previewRun) status(ctx context.Context, spec v1alpha1.PreviewSpec) (out 
 	a.Spec = spec.Proposed
 	a.SpecError = ""
 	a.Spec.Suspend = true
+
 	for key, value := range spec.Annotations {
 		metav1.SetMetaDataAnnotation(&a.ObjectMeta, key, value)
 	}
+
 	ctx = charts.ForAddon(ctx, a)
 	known, err := r.knownSecrets(ctx, a)
 	if err != nil {
 		return out, err
 	}
+
 	o, diff, err := r.planAndDiff(ctx, a, known)
 	if err != nil {
 		if o, err = r.outcomeOfError(ctx, a, err); err != nil {
 			return out, err
 		}
 	}
+
 	secrets, err := resources.ValuesSecrets(ctx, r.client, client.ObjectKeyFromObject(a), client.UnsafeDisableDeepCopy)
 	if err != nil {
 		return out, err
 	}
+
 	status := computeStatus(a, o, summarizeSecrets(secrets, a.Name), metav1.NewTime(r.now()))
 	known.RedactStatus(&status)
 	for _, c := range status.Charts() {
 		c.Ref = v1alpha1.HideQuery(c.Ref)
 	}
+
 	statuslimit.Shrink(&status, statuslimit.MaxBytes)
 	if o.waiting != "" {
 		return out, &engine.Waiting{Reason: status.Message, After: max(o.retryAfter, operator.CacheRetry)}
@@ -119,6 +125,7 @@ func (r previewRun) status(ctx context.Context, spec v1alpha1.PreviewSpec) (out 
 	if status.Phase != v1alpha1.PhasePlanned {
 		status.Phase = v1alpha1.PhasePlanFailed
 	}
+
 	out = v1alpha1.PreviewStatus{Phase: status.Phase, Message: status.Message, Plan: status.Plan, Diff: diff, ValuesSecrets: status.ValuesSecrets}
 	if out.Plan != nil {
 		out.FirstRoute = carryover.FirstRoute(r.current, out.Plan.SuggestedRoute)
@@ -132,16 +139,19 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	if err != nil {
 		return nil, nil, err
 	}
+
 	inherited, err := r.inheritedRecord(ctx, a)
 	if err != nil {
 		return nil, nil, err
 	}
+
 	request, err := r.buildRequest(ctx, a, platform, inherited, known)
 	if err != nil {
 		return nil, nil, err
 	}
 	request.Reverts = r.restores || reverts(a)
 	request.Established = r.restores || request.Established
+
 	o, previewed, err := r.planForReview(ctx, a, request, known)
 	if err != nil {
 		return nil, nil, err
@@ -158,15 +168,18 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 			o.addWarning(v1alpha1.DiffWarningPrefix + "all new values, because the chart does not render with placeholder secrets")
 		}
 	}
+
 	var checked *engine.Checked
 	if needsComparison(a, previewed) {
 		checked = r.checkDeployed(ctx, r.current, request, r.recorder, known)
 		o.addComparison(a, checked, previewed)
 	}
+
 	// The order of the effects is part of the digest, so these follow the comparison, as for a stored plan.
 	r.reviewSources(ctx, a, previewed.Chart.Inputs, o.plan)
 	r.reviewRollback(ctx, a, previewed, checked)
 	r.listGenerated(a, o, known.Generated)
+
 	if changesObjects(a, previewed) {
 		if checked != nil {
 			deployed = r.recorder.PublicRender(ctx, checked, owner(a))
@@ -175,5 +188,6 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 			o.addWarning(v1alpha1.DiffWarningPrefix + "old values, because the deployed revision cannot be rendered with placeholder secrets")
 		}
 	}
+
 	return o, preview.Diff(previewed, slices.Concat(proposed, deployed), known.FoundIn), nil
 }

@@ -84,12 +84,14 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (result ct
 	if err != nil || a == nil {
 		return result, err
 	}
+
 	ctx, span := r.telemetry.Begin(charts.ForAddon(ctx, a), a)
 	defer r.finish(ctx, a, span, &result, &err)
 
 	if a.DeletionTimestamp != nil {
 		return requeue(0, r.finalize(ctx, a))
 	}
+
 	patched, err := r.syncFinalizers(ctx, a, nil)
 	if err != nil {
 		return requeue(0, err)
@@ -97,13 +99,16 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (result ct
 	if patched {
 		return requeue(staleCacheRetry, nil)
 	}
+
 	r.checkPolicyDrift(a)
 	defer r.probeNetwork(ctx, a) // after the status is written
+
 	r.refreshIssuer(a)
 	versions, err := r.readVersions(ctx, a)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+
 	after, err := r.refreshIfSteady(ctx, a, versions)
 	if err != nil {
 		return requeue(0, err)
@@ -111,6 +116,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (result ct
 	if after > 0 {
 		return requeue(after, nil)
 	}
+
 	backoff := r.state(a).drift.Backoff(r.now())
 	if backoff > 0 && a.Status.ObservedGeneration == a.Generation { // a new spec does not wait
 		return requeue(backoff, nil)
@@ -200,6 +206,7 @@ func (r *reconciler) planAndApply(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if err := r.checkContention(ctx, a, known); err != nil {
 		return nil, err
 	}
+
 	platform, err := r.getPlatform(ctx, a.Namespace)
 	if err != nil {
 		return nil, err
@@ -207,10 +214,12 @@ func (r *reconciler) planAndApply(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if err := r.waitForBindings(ctx, a); err != nil {
 		return nil, err
 	}
+
 	request, err := r.buildRequest(ctx, a, platform, inherited, known)
 	if err != nil {
 		return nil, err
 	}
+
 	var o *outcome
 	if a.Spec.Suspend {
 		o, err = r.preview(ctx, a, request, known)
@@ -220,6 +229,7 @@ func (r *reconciler) planAndApply(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if err != nil {
 		return nil, err
 	}
+
 	r.listGenerated(a, o, known.Generated)
 	return o, nil
 }
@@ -273,23 +283,28 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if err := r.syncSecretOwners(ctx, a, from.secrets); err != nil {
 		return engine.Request{}, err
 	}
+
 	workloads, err := resources.Cached(ctx, r.client, client.ObjectKeyFromObject(a), "Deployment", "Job")
 	if err != nil {
 		return engine.Request{}, err
 	}
+
 	src, err := r.chartSource(ctx, a)
 	if err != nil {
 		return engine.Request{}, err
 	}
+
 	keptRoute := inherited.IsolatedRoute()
 	randomFields, err := r.cachedRandom(ctx, a)
 	if err != nil {
 		return engine.Request{}, err
 	}
+
 	spec, err := plainValues(a)
 	if err != nil {
 		from.refuse("values", "%v", err)
 	}
+
 	adopt := a.Annotations[v1alpha1.AnnotationAdopt]
 	return engine.Request{
 		Name:        a.Name,
@@ -393,17 +408,20 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 	if err := ensurePolicy(ctx, request.Workloads); err != nil {
 		return nil, err
 	}
+
 	request.Atomic = a.AtomicRequest()
 	pin, err := r.pinDigest(ctx, a)
 	if err != nil {
 		return nil, err
 	}
 	request.Chart.Digest = pin.digest
+
 	checked, err := r.check(ctx, a, request, known)
 	if err != nil {
 		return nil, pin.explain(a, err)
 	}
 	checked.Objects = r.state(a).render.stabilize(a.Generation, checked, r.now(), r.resync)
+
 	prepared, err := r.engine.Prepare(ctx, request, checked, owner(a))
 	if err != nil {
 		return nil, err
@@ -422,6 +440,7 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 		if _, err := r.syncFinalizers(ctx, a, prepared); err != nil {
 			return nil, err
 		}
+
 		if err := r.storeRandom(ctx, a, request.Random, checked.Random.Record); err != nil {
 			return nil, err
 		}
@@ -429,6 +448,7 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 			return nil, err
 		}
 	}
+
 	hasRecord, err := r.recordRevision(ctx, a, inherited, prepared, known)
 	if err != nil {
 		return nil, err
@@ -443,12 +463,14 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 	if err != nil {
 		return nil, err
 	}
+
 	r.recordPrune(ctx, a, known, converged)
 	if hasRecord && converged.Applied {
 		if err := r.recordRoute(ctx, a, converged.PlannedRoute()); err != nil {
 			return nil, err
 		}
 	}
+
 	o := convergeOutcome(a, converged)
 	o.addPin(a, pin)
 	r.releasePolicies(ctx, a, converged, o)

@@ -33,22 +33,26 @@ func computeStatus(a *v1alpha1.ZaentrumAddon, o *outcome, secrets []v1alpha1.Val
 		}
 		return s
 	}
+
 	s.Phase = o.phase
 	s.Message = o.message
 	s.ObservedGeneration = a.Generation
 	s.Plan = o.plan
 	s.ValuesSecrets = secrets
 	s.Reviewed = cmp.Or(o.reviewed, s.Reviewed)
+
 	if o.health != nil {
 		s.Components = o.health.Components
 		s.Jobs = o.health.Jobs
 	}
+
 	o.setObjects(&s)
 	if o.applied != nil {
 		s.LastAppliedChart = o.applied
 		s.Route = o.route
 		s.History = updateHistory(s.History, a, o, now)
 	}
+
 	s = *s.DeepCopy()
 	markHealthy(&s, a)
 	s.History = trimHistory(a, s.History, historyLimit(a))
@@ -100,6 +104,7 @@ func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 		}
 		objects, _ = r.valuesObjects(ctx, a)
 	}
+
 	status := computeStatus(a, o, secrets, metav1.NewTime(r.now()))
 	r.setIssuerCondition(&status, a)
 	r.setNetworkCondition(&status, a)
@@ -110,6 +115,7 @@ func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 		trackSources(status.History, objects, o.applied != nil)
 		dropStoredSecrets(status.History, objects, known)
 	}
+
 	known.RedactStatus(&status)
 	var result patchResult
 	urlsStored := r.storeChartURLs(ctx, a, &status)
@@ -132,6 +138,7 @@ func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 	if deferredFor == 0 && o.applied != nil && o.plan != nil {
 		return result, r.deleteUnusedValues(ctx, history, objects)
 	}
+
 	return result, nil
 }
 

@@ -56,9 +56,11 @@ func (r *reconciler) readVersions(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if err := r.client.List(ctx, &platforms, client.InNamespace(a.Namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return nil, err
 	}
+
 	for i := range platforms.Items {
 		versions[platforms.Items[i].UID] = strconv.FormatInt(platforms.Items[i].Generation, 10)
 	}
+
 	if summary := r.backups.Summary(a); summary != nil {
 		text, _ := json.Marshal(summary) // plain data
 		versions[a.UID] = string(text)
@@ -67,6 +69,7 @@ func (r *reconciler) readVersions(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		certificate, _ := r.hosts.Status(a)
 		versions[a.UID] += certificate.Message
 	}
+
 	record, err := r.recordStore(client.ObjectKeyFromObject(a)).Cached(ctx)
 	if err != nil {
 		return nil, err
@@ -74,13 +77,16 @@ func (r *reconciler) readVersions(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if record != nil {
 		versions[record.GetUID()] = record.GetResourceVersion()
 	}
+
 	objects, err := r.valuesObjects(ctx, a) // including those of earlier revisions, whose state the history reports
 	if err != nil {
 		return nil, err
 	}
+
 	for _, u := range objects {
 		versions[u.GetUID()] = u.GetResourceVersion()
 	}
+
 	for _, src := range a.Spec.ValuesFrom {
 		if objects[valuesObjectID{src.Kind, src.Name}] == nil {
 			return nil, nil
@@ -96,11 +102,13 @@ func (r *reconciler) refreshIfSteady(ctx context.Context, a *v1alpha1.ZaentrumAd
 	if last == nil {
 		return 0, nil
 	}
+
 	sameInputs := last.addonVersion == a.ResourceVersion && maps.Equal(last.versions, versions)
 	expired := r.now().Sub(last.since) > maxSteadyResyncs*r.resync
 	if !sameInputs || expired {
 		return 0, nil
 	}
+
 	// A suspended addon's plan lists individual fields, so its objects must match exactly.
 	owned, ok, err := r.engine.Cluster.Cached(ctx, owner(a))
 	if err != nil {
@@ -109,11 +117,13 @@ func (r *reconciler) refreshIfSteady(ctx context.Context, a *v1alpha1.ZaentrumAd
 	if !ok || !last.objects.Matches(r.engine.Cluster, owned, a.Spec.Suspend) {
 		return 0, nil
 	}
+
 	current, err := r.resolveChart(ctx, a)
 	wait, slow := errors.AsType[*engine.Waiting](err)
 	if !slow && current != last.chart {
 		return 0, nil // the full reconcile fetches again and reports any error
 	}
+
 	r.telemetry.RenderSkipped(len(last.objects))
 
 	o := last.outcome(a, r.assess(a, owned))
@@ -123,10 +133,12 @@ func (r *reconciler) refreshIfSteady(ctx context.Context, a *v1alpha1.ZaentrumAd
 	if last.health != nil && sameHealth(*last.health, *o.health) {
 		return r.nextReconcile(o, patchResult{}), nil
 	}
+
 	known, err := r.knownSecrets(ctx, a)
 	if err != nil {
 		return 0, err
 	}
+
 	patch, err := r.patchStatus(ctx, a, o, known)
 	if err != nil {
 		return 0, err
@@ -135,6 +147,7 @@ func (r *reconciler) refreshIfSteady(ctx context.Context, a *v1alpha1.ZaentrumAd
 		last.addonVersion = a.ResourceVersion
 		last.health = o.health
 	}
+
 	return r.nextReconcile(o, patch), nil
 }
 

@@ -39,15 +39,18 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 	if err != nil {
 		return nil, err
 	}
+
 	bindings := bindingRevisions(secrets)
 	requests := slices.DeleteFunc(secrets, func(s unstructured.Unstructured) bool { return s.GetAnnotations()[v1alpha1.AnnotationStop] == "" })
 	if len(requests) > 0 {
 		return r.stop(ctx, a, requests, bindings)
 	}
+
 	inherited, err := r.inheritedRecord(ctx, a)
 	if err != nil {
 		return nil, err
 	}
+
 	deployments, err := resources.Cached(ctx, r.client, key, "Deployment")
 	if err != nil {
 		return nil, err
@@ -58,6 +61,7 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 	if err := r.ensureIngressPolicy(ctx, a, inherited); err != nil {
 		return nil, err
 	}
+
 	starting := &outcome{waiting: "starting the stopped Deployments", retryAfter: staleCacheRetry}
 	remaining, err := r.resume(ctx, a, func(s resumeState) bool { return s.Bindings == bindings })
 	if err != nil {
@@ -66,10 +70,12 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 	if !remaining {
 		return starting, nil
 	}
+
 	// Addons and Secrets are cached separately, so a may lack a change that was made before the stop ended.
 	if err := r.checkCurrent(ctx, a); err != nil {
 		return nil, err
 	}
+
 	o, err := r.planAndApply(ctx, a, inherited, known)
 	if err != nil {
 		return nil, err
@@ -78,6 +84,7 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 		o.appendMessage("the addon stays stopped until its spec is applied")
 		return o, nil
 	}
+
 	_, err = r.resume(ctx, a, func(resumeState) bool { return true })
 	return starting, err
 }
@@ -116,6 +123,7 @@ func (r *reconciler) stop(ctx context.Context, a *v1alpha1.ZaentrumAddon, reques
 	if err != nil {
 		return nil, err
 	}
+
 	var requesters []string
 	for i := range requests {
 		secret := resources.MetadataOf(&requests[i])
@@ -125,12 +133,14 @@ func (r *reconciler) stop(ctx context.Context, a *v1alpha1.ZaentrumAddon, reques
 		if secret.Annotations[v1alpha1.AnnotationStopped] == request {
 			continue
 		}
+
 		before := operator.OptimisticPatch(secret)
 		secret.Annotations[v1alpha1.AnnotationStopped] = request
 		if err := r.client.Patch(ctx, secret, before); resources.IgnoreStale(err) != nil {
 			return nil, fmt.Errorf("acknowledge the stop on Secret %s: %w", secret.Name, err)
 		}
 	}
+
 	slices.Sort(requesters)
 	return r.heldOutcome(ctx, a, v1alpha1.ReasonStopped, "stopped while "+strings.Join(requesters, " and ")+" copies its data; changes are applied afterwards")
 }

@@ -88,6 +88,7 @@ func (r *reconciler) resolveValuesFrom(ctx context.Context, a *v1alpha1.Zaentrum
 			out.refuse(where, "%s refused: its name must start with %s", id, v1alpha1.ValuesObjectPrefix(a.Name))
 			continue
 		}
+
 		u, seen := read[id]
 		if !seen {
 			var err error
@@ -99,13 +100,16 @@ func (r *reconciler) resolveValuesFrom(ctx context.Context, a *v1alpha1.Zaentrum
 			if err != nil {
 				return nil, err
 			}
+
 			read[id] = u
 			if u != nil && src.Kind == v1alpha1.ValuesFromSecret {
 				out.secrets = append(out.secrets, u)
 			}
 		}
+
 		out.add(where, src, u, a.Name)
 	}
+
 	if known.TooMany() {
 		out.refuse("valuesFrom", "the addon's values Secrets hold more than %d values", redaction.MaxSecrets)
 	}
@@ -131,6 +135,7 @@ func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.
 		}
 		return
 	}
+
 	text, found := resources.DataValue(u, src.Key())
 	if !found {
 		if !src.Optional {
@@ -138,6 +143,7 @@ func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.
 		}
 		return
 	}
+
 	if src.TargetPath != "" {
 		if _, err := values.ParsePath(src.TargetPath); err != nil {
 			o.refuse("", "valuesFrom targetPath %s: %v", src.TargetPath, err)
@@ -151,6 +157,7 @@ func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.
 		o.from = append(o.from, values.From{TargetPath: src.TargetPath, Text: text, Secret: secret, Identifier: identifier})
 		return
 	}
+
 	document, err := values.Decode([]byte(text))
 	if err != nil {
 		o.refuse(where, "%s key %s: %v", id, src.Key(), err)
@@ -159,6 +166,7 @@ func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.
 	if secret {
 		o.known.AddTree(document)
 	}
+
 	o.from = append(o.from, values.From{Document: document, Secret: secret})
 }
 

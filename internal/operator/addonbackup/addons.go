@@ -44,6 +44,7 @@ func (c *Controller) Source() source.Source {
 		if err != nil {
 			return err
 		}
+
 		enqueueAll := func(namespace string) {
 			var addons v1alpha1.ZaentrumAddonList
 			_ = c.cache.List(ctx, &addons, client.InNamespace(namespace)) // the next resync also reports the change
@@ -51,6 +52,7 @@ func (c *Controller) Source() source.Source {
 				queue.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&addons.Items[i])})
 			}
 		}
+
 		inStatus := func(l *ledger) []any { return []any{l.health(), l.Gone, l.Trials, l.Retained} }
 		_, err = c.ledgers.AddEventHandler(informer.Handler[*corev1.ConfigMap](func(before, after *corev1.ConfigMap) {
 			namespace := cmp.Or(after, before).Namespace
@@ -66,6 +68,7 @@ func (c *Controller) Source() source.Source {
 		if err != nil {
 			return err
 		}
+
 		_, err = c.secrets.AddEventHandler(informer.Handler[*corev1.Secret](func(before, after *corev1.Secret) {
 			enqueueAll(cmp.Or(after, before).Namespace)
 		}))
@@ -118,10 +121,12 @@ func (c *Controller) AwaitBackup(ctx context.Context, a *v1alpha1.ZaentrumAddon)
 	if !c.enabled() || len(a.Status.History) == 0 {
 		return nil
 	}
+
 	hold := &Hold{v1alpha1.ReasonWaitingForBackup, "the new version is applied once the addon is backed up"}
 	if blocker := operation.Check(a, operation.UpgradeBackup); blocker != nil && blocker.Kind == operation.Jobs {
 		hold.Message += ", which waits because it " + blocker.State + "; " + blocker.Exit
 	}
+
 	var running bool
 	var failed *v1alpha1.ZaentrumBackupTask
 	for _, t := range c.tasksOf(a) {
@@ -133,9 +138,11 @@ func (c *Controller) AwaitBackup(ctx context.Context, a *v1alpha1.ZaentrumAddon)
 		case t.Spec.Action == v1alpha1.ActionSkip && current && status.Phase == v1alpha1.BackupSucceeded:
 			return nil
 		}
+
 		if t.Spec.Action != v1alpha1.ActionBackup {
 			continue
 		}
+
 		switch {
 		case current && precedesChange(status.Backup, a):
 			return nil
@@ -145,9 +152,11 @@ func (c *Controller) AwaitBackup(ctx context.Context, a *v1alpha1.ZaentrumAddon)
 			failed = t
 		}
 	}
+
 	if failed != nil && !running {
 		return &Hold{v1alpha1.ReasonBackupFailed, "the new version waits for a backup, which failed: " + failed.Status.Error}
 	}
+
 	if !running {
 		key := fmt.Sprint(a.Generation, a.Status.History[0].Revision, c.now().Truncate(upgradeRetry).Unix())
 		if err := c.createTask(ctx, a, v1alpha1.CauseUpgrade, key); err != nil {

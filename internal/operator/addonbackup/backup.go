@@ -84,10 +84,12 @@ func (r backupSteps) stopAndCapture(ctx context.Context) error {
 	if err := r.stopper.stop(ctx); err != nil {
 		return err
 	}
+
 	earlier, err := r.blobs.requireRecord(ctx, blobDraft)
 	if err != nil {
 		return err
 	}
+
 	target, err := r.blobs.loadRecord(ctx, blobTarget)
 	if err != nil {
 		return err
@@ -95,6 +97,7 @@ func (r backupSteps) stopAndCapture(ctx context.Context) error {
 	if err := r.planner.checkNotShared(ctx, target); err != nil {
 		return err
 	}
+
 	current, err := r.capturer.capture(ctx, target, earlier)
 	if err != nil {
 		return err
@@ -105,6 +108,7 @@ func (r backupSteps) stopAndCapture(ctx context.Context) error {
 	if slices.Contains(earlier.Backup.LeftOut, leftOutChart) {
 		current.Backup.LeftOut = append(current.Backup.LeftOut, leftOutChart)
 	}
+
 	return r.blobs.storeRecord(ctx, blobCurrent, current)
 }
 
@@ -142,6 +146,7 @@ func (r backupSteps) runSaveJobs(ctx context.Context, rec *record) error {
 		return j.withIf(r.restores(), "READ_BACK", "true").withIf(mayBePartial, "ALLOW_PARTIAL", "true")
 	}
 	readers := map[string]job{}
+
 	jobs := jobsFor(rec, func(v volume) job {
 		return configure(r.volumes.job(stepSaveVolume, "saving", rec, v)).withIf(r.readsFirstPass(), "FIRST_PASS", strings.Join(rec.tags(partPrecopy), ","))
 	}, func(s *services.Service) job {
@@ -150,10 +155,12 @@ func (r backupSteps) runSaveJobs(ctx context.Context, rec *record) error {
 		}
 		return configure(r.databases.dumpJob(stepSaveDump, stepDump, "dumping", rec, s.Ref())).withIf(canStage(s), "HAS_READER", "true")
 	})
+
 	outcomes, err := r.jobs.observe(ctx, jobs...)
 	if err != nil {
 		return err
 	}
+
 	for i := range outcomes {
 		outcome := &outcomes[i]
 		r.noteUsage(outcome.part, outcome.pods)
@@ -165,6 +172,7 @@ func (r backupSteps) runSaveJobs(ctx context.Context, rec *record) error {
 			outcome.err = nil
 		}
 	}
+
 	return combine(outcomes)
 }
 
@@ -226,20 +234,24 @@ func (r backupSteps) record(ctx context.Context) error {
 			return err
 		}
 	}
+
 	rec, err := r.blobs.requireRecord(ctx, blobCurrent)
 	if err != nil {
 		return err
 	}
+
 	progress := cmp.Or(r.task.Status.Restore, &v1alpha1.RestoreProgress{})
 	rec.Backup.Data = slices.DeleteFunc(rec.Backup.Data, func(part string) bool { return slices.Contains(progress.Unsaved, part) })
 	rec.Backup.LeftOut = append(rec.Backup.LeftOut, progress.Unsaved...)
 	for _, part := range progress.PartlySaved {
 		rec.Backup.LeftOut = append(rec.Backup.LeftOut, "unreadable parts of "+part)
 	}
+
 	out, err := r.jobs.runForResult(ctx, r.recordJob(rec))
 	if err != nil {
 		return err
 	}
+
 	complete, _ := completeBackups(out.Snapshots, r.task.Namespace)
 	i := slices.IndexFunc(complete, func(b stored) bool { return b.ID == r.id() })
 	if i < 0 {
@@ -248,6 +260,7 @@ func (r backupSteps) record(ctx context.Context) error {
 	if err := r.surveyor.compare(ctx, out); err != nil {
 		return err
 	}
+
 	switch {
 	case r.restores():
 		rec.Contents = complete[i].contents
@@ -262,9 +275,11 @@ func (r backupSteps) record(ctx context.Context) error {
 		}
 		err = r.selectExpired(ctx, out.Snapshots)
 	}
+
 	if err != nil {
 		return err
 	}
+
 	r.task.Status.Backup = &complete[i].Backup
 	return nil
 }

@@ -39,14 +39,17 @@ func (r capturer) capture(ctx context.Context, target, earlier *record) (*record
 			Cause: r.cause(),
 		},
 	}
+
 	var err error
 	if rec.Backup.Installation, err = r.objects.installation(ctx); err != nil {
 		return nil, err
 	}
+
 	remembered, _, err := r.ledger.load(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	var claims []string
 	var refs []services.Ref
 	if a := r.addon; a != nil && a.Status.LastAppliedChart != nil {
@@ -64,6 +67,7 @@ func (r capturer) capture(ctx context.Context, target, earlier *record) (*record
 		rec.Backup.Revision = a.Status.History[0].Revision
 		rec.Backup.Live = !r.restores() && (r.task.Spec.Live || a.Annotations[v1alpha1.AnnotationLiveBackup] == "true")
 		rec.Backup.Healthy = healthOf(a)
+
 		summary := r.cached.Summary(a)
 		rec.RestoredFrom = summary.RestoredFrom
 		rec.Backup.Sequence = max(remembered.Sequence, cmp.Or(summary.Last, &v1alpha1.Backup{}).Sequence) + 1
@@ -74,9 +78,11 @@ func (r capturer) capture(ctx context.Context, target, earlier *record) (*record
 		rec.Backup.Version = target.Backup.Version
 		rec.Addon.UID = ""
 	}
+
 	for _, b := range services.Bindings(&rec.Addon) {
 		refs = append(refs, b.Service)
 	}
+
 	known := slices.Clone(cmp.Or(earlier, &record{}).Volumes)
 	if target != nil {
 		known = append(known, target.Volumes...)
@@ -87,6 +93,7 @@ func (r capturer) capture(ctx context.Context, target, earlier *record) (*record
 			refs = append(refs, target.Services[i].Ref())
 		}
 	}
+
 	if earlier != nil {
 		rec.Backup.Cause = earlier.Backup.Cause
 		rec.Backup.Live = earlier.Backup.Live
@@ -98,10 +105,12 @@ func (r capturer) capture(ctx context.Context, target, earlier *record) (*record
 	if err := r.captureVolumes(ctx, rec, distinct(claims), known); err != nil {
 		return nil, err
 	}
+
 	slices.SortFunc(refs, func(a, b services.Ref) int { return cmp.Compare(a.String(), b.String()) })
 	if err := r.captureServices(ctx, rec, slices.Compact(refs)); err != nil {
 		return nil, err
 	}
+
 	rec.Repaired = remembered.hasRepaired(rec.Services)
 	return rec, nil
 }
@@ -134,6 +143,7 @@ func (r capturer) captureValues(ctx context.Context, rec *record) error {
 			return src.Kind == kind && src.Name == name && !bound
 		})
 	}
+
 	var secrets corev1.SecretList
 	var configMaps corev1.ConfigMapList
 	for _, list := range []client.ObjectList{&secrets, &configMaps} {
@@ -141,6 +151,7 @@ func (r capturer) captureValues(ctx context.Context, rec *record) error {
 			return err
 		}
 	}
+
 	var found []string
 	for _, s := range secrets.Items {
 		if s.Name == v1alpha1.GeneratedSecretName(addon) || reads(v1alpha1.ValuesFromSecret, s.Name) {
@@ -149,6 +160,7 @@ func (r capturer) captureValues(ctx context.Context, rec *record) error {
 			found = append(found, "Secret/"+s.Name)
 		}
 	}
+
 	for _, c := range configMaps.Items {
 		if reads(v1alpha1.ValuesFromConfigMap, c.Name) {
 			c.ObjectMeta = portable(&c)
@@ -156,6 +168,7 @@ func (r capturer) captureValues(ctx context.Context, rec *record) error {
 			found = append(found, "ConfigMap/"+c.Name)
 		}
 	}
+
 	for _, src := range rec.Addon.Spec.ValuesFrom {
 		required := !r.restores() && !src.Optional && reads(src.Kind, src.Name)
 		if id := string(src.Kind) + "/" + src.Name; required && !slices.Contains(found, id) {
@@ -171,6 +184,7 @@ func (r capturer) captureVolumes(ctx context.Context, rec *record, claims []stri
 		if err != nil {
 			return err
 		}
+
 		gone := claim == nil || (terminating(claim) && r.addon == nil)
 		switch {
 		case r.restores() && gone, r.creates(claimPrefix + name):
@@ -178,6 +192,7 @@ func (r capturer) captureVolumes(ctx context.Context, rec *record, claims []stri
 		case claim == nil, terminating(claim):
 			return failf(v1alpha1.BackupUnavailable, "PVC %s does not exist or is being deleted", name)
 		}
+
 		v := volume{
 			Name:  name,
 			Empty: claim.Spec.VolumeName == "",
@@ -188,6 +203,7 @@ func (r capturer) captureVolumes(ctx context.Context, rec *record, claims []stri
 				VolumeMode:       claim.Spec.VolumeMode,
 			},
 		}
+
 		v.DefaultClass = !slices.ContainsFunc(claim.ManagedFields, func(e metav1.ManagedFieldsEntry) bool {
 			return e.Manager == v1alpha1.FieldManager && e.FieldsV1 != nil && bytes.Contains(e.FieldsV1.GetRawBytes(), []byte(`"f:storageClassName"`))
 		})
@@ -197,6 +213,7 @@ func (r capturer) captureVolumes(ctx context.Context, rec *record, claims []stri
 		if i := slices.IndexFunc(known, func(k volume) bool { return k.Name == name }); i >= 0 && v.Pod.UnknownUser {
 			v.Pod = known[i].Pod
 		}
+
 		switch {
 		case v.Spec.VolumeMode != nil && *v.Spec.VolumeMode == corev1.PersistentVolumeBlock:
 			v.Empty = true
@@ -204,8 +221,10 @@ func (r capturer) captureVolumes(ctx context.Context, rec *record, claims []stri
 		case !v.Empty:
 			rec.Backup.Data = append(rec.Backup.Data, v.part())
 		}
+
 		rec.Volumes = append(rec.Volumes, v)
 	}
+
 	return nil
 }
 

@@ -98,13 +98,16 @@ func (r chartStore) checkSpec(ctx context.Context, target *record, p *v1alpha1.R
 	addon.UID = r.task.UID
 	spec := restoredSpec(target, r.addon)
 	spec.Chart.Digest = target.Digest
+
 	var values []client.Object
 	for i := range target.Secrets {
 		values = append(values, &target.Secrets[i])
 	}
+
 	for i := range target.ConfigMaps {
 		values = append(values, &target.ConfigMaps[i])
 	}
+
 	decision, err := r.addons.Plan(ctx, cmp.Or(r.addon, addon), spec, values)
 	switch {
 	case err != nil:
@@ -118,6 +121,7 @@ func (r chartStore) checkSpec(ctx context.Context, target *record, p *v1alpha1.R
 		p.Needs = append(p.Needs, display.Fit("a chart and values that the operator accepts: "+decision.Refusal, maxMessage))
 		return
 	}
+
 	// Without a decision, the user must confirm the worst case.
 	for _, part := range r.otherClaims(target) {
 		p.Deletes = append(p.Deletes, part)

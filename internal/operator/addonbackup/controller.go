@@ -77,16 +77,19 @@ func Setup(s *operator.Shard, b *builder.Builder, o Options, addons Addons, now 
 	if err != nil {
 		return nil, err
 	}
+
 	c := &Controller{options: o, addons: addons, shard: s, live: s.Live, cache: s.Cache, events: s.Events(), now: now}
 	c.logs = func(ctx context.Context, pod *corev1.Pod, options *corev1.PodLogOptions) ([]byte, error) {
 		return pods.Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(ctx)
 	}
+
 	watch := func(resource, name string) *toolscache.ListWatch {
 		return toolscache.NewListWatchFromClient(pods.RESTClient(), resource, s.Namespace, fields.OneTermEqualSelector("metadata.name", name))
 	}
 	c.ledgers = informer.New(watch("configmaps", ledgerName), informer.Options[*corev1.ConfigMap]{Name: ledgerName})
 	c.users = informer.New(watch("configmaps", usersName), informer.Options[*corev1.ConfigMap]{Name: usersName})
 	c.secrets = informer.New(watch("secrets", o.Secret), informer.Options[*corev1.Secret]{Name: o.Secret})
+
 	releases := toolscache.NewFilteredListWatchFromClient(pods.RESTClient(), "secrets", s.Namespace, func(options *metav1.ListOptions) {
 		options.LabelSelector = releaseSelector
 	})
@@ -97,12 +100,14 @@ func Setup(s *operator.Shard, b *builder.Builder, o Options, addons Addons, now 
 			return nil, err
 		}
 	}
+
 	c.tasks = informer.New(lenient.ListWatch(s.Live, s.Namespace, &v1alpha1.ZaentrumBackupTaskList{}), informer.Options[*v1alpha1.ZaentrumBackupTask]{
 		Name: "zaentrumbackuptasks",
 		Indexers: toolscache.Indexers{indexAddon: func(t any) ([]string, error) {
 			return []string{addonKey(t.(*v1alpha1.ZaentrumBackupTask)).String()}, nil
 		}},
 	})
+
 	return c, errors.Join(
 		s.Manager.Add(c.tasks), s.Manager.Add(manager.RunnableFunc(c.runSchedule)),
 		b.WatchesRawSource(&source.Informer{Informer: c.tasks, Handler: &handler.EnqueueRequestForObject{}}).

@@ -56,6 +56,7 @@ func (r restoreSteps) noteRepairs(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	for _, recorded := range target.Services {
 		live, err := r.objects.getService(ctx, recorded.Ref())
 		if err != nil {
@@ -64,6 +65,7 @@ func (r restoreSteps) noteRepairs(ctx context.Context) error {
 		if live == nil || acceptedLoss(live) == "" {
 			continue
 		}
+
 		lacksData := acceptedLoss(&recorded) == acceptedLoss(live) && r.task.Status.Plan.Backup.BeforeLoss != ""
 		err = r.ledger.note(ctx, func(l *ledger) {
 			if lacksData {
@@ -76,6 +78,7 @@ func (r restoreSteps) noteRepairs(ctx context.Context) error {
 			return err
 		}
 	}
+
 	return nil
 }
 

@@ -205,6 +205,7 @@ func (r databaseJobs) trialJob(rec *record, recorded *services.Service) job {
 			if err != nil {
 				return nil, err
 			}
+
 			was := cmp.Or(cmp.Or(recorded.Status.Datastore, &services.Datastore{}).Database, &services.Database{})
 			held := rec.Contents[ref.String()]
 			s.owner = cmp.Or(cmp.Or(held.Properties, &properties{}).User, was.Owner, "app")
@@ -220,6 +221,7 @@ func (r databaseJobs) trialJob(rec *record, recorded *services.Service) job {
 			if s.pod != nil {
 				return pod, nil
 			}
+
 			// initdb needs a name for its user.
 			mount(pod, c, "PASSWD", "/etc/passwd", corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{SecretName: r.owner.chunkName(blobPasswd, 0)}})
 			c.VolumeMounts[len(c.VolumeMounts)-1].SubPath = chunkKey

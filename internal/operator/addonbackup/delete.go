@@ -78,20 +78,24 @@ func (r deleteSteps) deleteDatabase(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
+
 	addon := r.task.Spec.Addon
 	matches := func(d v1alpha1.RetainedDatabase) bool { return d.Name == name }
 	if !slices.ContainsFunc(known.Retained[addon], matches) {
 		return failf(v1alpha1.BackupNotFound, "addon %s has no retained database %s", addon, name)
 	}
+
 	var jobs []job
 	for _, d := range known.Retained[addon] {
 		if !matches(d) {
 			continue
 		}
+
 		ref, err := services.ParseRef(d.Service)
 		if err != nil {
 			return err
 		}
+
 		service, err := r.objects.getService(ctx, ref)
 		switch {
 		case err != nil:
@@ -102,9 +106,11 @@ func (r deleteSteps) deleteDatabase(ctx context.Context, name string) error {
 			jobs = append(jobs, r.databases.superuserJob(stepCleanDatabase, "dropping "+name+" on", ref, name))
 		}
 	}
+
 	if err := r.jobs.run(ctx, jobs...); err != nil {
 		return err
 	}
+
 	return r.ledger.edit(ctx, func(l *ledger) {
 		l.Retained[addon] = slices.DeleteFunc(l.Retained[addon], matches)
 		if len(l.Retained[addon]) == 0 {

@@ -73,10 +73,12 @@ func (r restoreSteps) awaitStart(ctx context.Context, needsHealth bool) error {
 	if removed {
 		return nil
 	}
+
 	changed := a.Generation != r.task.Status.Generation && !r.aborted()
 	if changed {
 		r.warn("the addon's spec was changed after the restore had written it, for example by GitOps")
 	}
+
 	failed := observed(a) && a.Status.Phase == v1alpha1.PhaseFailed
 	applied := observed(a) && !failed && a.Status.LastAppliedChart != nil
 	stalled := failed && meta.IsStatusConditionTrue(a.Status.Conditions, v1alpha1.ConditionStalled)
@@ -84,6 +86,7 @@ func (r restoreSteps) awaitStart(ctx context.Context, needsHealth bool) error {
 	if failed || a.Status.Phase == v1alpha1.PhaseDegraded || crashLoops(a) {
 		timeout = failingTimeout
 	}
+
 	switch {
 	case needsHealth && r.canceled():
 		return failf(v1alpha1.BackupCanceled, "the task was canceled")
@@ -104,6 +107,7 @@ func (r restoreSteps) awaitStart(ctx context.Context, needsHealth bool) error {
 	case needsHealth:
 		return failf(v1alpha1.BackupNotHealthy, "%s", a.Status.Message)
 	}
+
 	return waitf("starting the addon")
 }
 

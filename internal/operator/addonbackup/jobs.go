@@ -129,10 +129,12 @@ func (r jobRunner) observe(ctx context.Context, jobs ...job) (outcomes []jobOutc
 	if err := r.objects.list(ctx, &existing, r.owner.labels()); err != nil {
 		return nil, err
 	}
+
 	var pods corev1.PodList
 	if err := r.objects.list(ctx, &pods, r.owner.labels()); err != nil {
 		return nil, err
 	}
+
 	earlier := func(name string) bool { return attemptOf(name) < r.task.Status.Attempt }
 	for i := range existing.Items {
 		if j := &existing.Items[i]; earlier(j.Name) && !r.keepsLog(j, pods.Items) {
@@ -141,9 +143,11 @@ func (r jobRunner) observe(ctx context.Context, jobs ...job) (outcomes []jobOutc
 			}
 		}
 	}
+
 	if slices.ContainsFunc(pods.Items, func(p corev1.Pod) bool { return earlier(p.Labels[batchv1.JobNameLabel]) && !operator.HasExited(p) }) {
 		return nil, r.failAfter(shortTimeout, "waiting for the pods of the previous attempt to terminate")
 	}
+
 	for i, j := range jobs {
 		meta := r.owner.objectMeta(fmt.Sprintf("%s-%d-%d", j.step, i, r.task.Status.Attempt))
 		outcome := jobOutcome{part: j.part, pods: podsOf(meta.Name, pods.Items)}
@@ -154,6 +158,7 @@ func (r jobRunner) observe(ctx context.Context, jobs ...job) (outcomes []jobOutc
 		}
 		outcomes = append(outcomes, outcome)
 	}
+
 	return outcomes, nil
 }
 
@@ -269,6 +274,7 @@ func (r jobRunner) progress(ctx context.Context, j *batchv1.Job, pods []corev1.P
 	if len(pods) == 0 {
 		problem, final = r.refusal(ctx, j)
 	}
+
 	switch {
 	case final:
 		return "", failf(v1alpha1.BackupUnavailable, "the cluster refuses the pod: %s; addonBackups.resources sets its resources", problem)
@@ -282,6 +288,7 @@ func (r jobRunner) progress(ctx context.Context, j *batchv1.Job, pods []corev1.P
 	case !started, age < progressAfter:
 		return "", nil
 	}
+
 	// Only numbers are taken from the log. A dump has no total.
 	var status struct {
 		Percent float64 `json:"percent_done"`
@@ -295,6 +302,7 @@ func (r jobRunner) progress(ctx context.Context, j *batchv1.Job, pods []corev1.P
 	case status.Bytes > 0:
 		return fmt.Sprintf(": %d MiB", status.Bytes>>20), nil
 	}
+
 	return "", nil
 }
 

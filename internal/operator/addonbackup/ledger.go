@@ -174,22 +174,26 @@ func (c *Controller) maintainNamespace(ctx context.Context, namespace string, ad
 	if c.track(l, namespace, addons) {
 		return ledgerStore{c.live, namespace}.edit(ctx, func(l *ledger) { c.track(l, namespace, addons) })
 	}
+
 	if retry := l.TrialRetry; retry != nil && !backingOff(&retry.Failure, c.now()) {
 		key := fmt.Sprint(retry.Failure.Since.Unix(), retry.Failure.Attempts)
 		if err := c.startTask(ctx, namespace, "trial", key, retry.Spec); err != nil {
 			return err
 		}
 	}
+
 	if isNew := len(addons) == 0 && !l.hasBackups(); isNew {
 		return c.startFirstListing(ctx, namespace, l)
 	}
 	if !l.hasBackups() {
 		return nil
 	}
+
 	digest := syncDigest(l, c.cachedUsers(namespace), c.cachedRelease(namespace))
 	if l.needsSync(digest, c.now()) && !c.syncIsRunning(namespace) {
 		return c.startTask(ctx, namespace, "sync", digest+object.ResourceVersion, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionSync})
 	}
+
 	scheduled := nextRun(c.options.CheckSchedule, cmp.Or(l.Health.CheckedAt, &object.CreationTimestamp).Time)
 	due := nextAttempt(scheduled, l.Health.CheckFailure)
 	percent := c.options.CheckPercent
@@ -200,6 +204,7 @@ func (c *Controller) maintainNamespace(ctx context.Context, namespace string, ad
 	if due == nil || due.After(c.now()) {
 		return nil
 	}
+
 	return c.startTask(ctx, namespace, "check", due.UTC().String(),
 		v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionCheck, ReadPercent: percent})
 }

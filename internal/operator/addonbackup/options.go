@@ -51,6 +51,7 @@ func (o Options) Check() error {
 	if o.Repository == "" {
 		return nil
 	}
+
 	backend, location, _ := strings.Cut(o.Repository, ":")
 	switch {
 	case !slices.Contains(backends, backend) || location == "":
@@ -76,6 +77,7 @@ func (o Options) Check() error {
 	case o.CheckSchedule != "" && (o.CheckPercent < 1 || o.CheckPercent > 100):
 		return errors.New("addonBackups.checkPercent must be between 1 and 100")
 	}
+
 	return nil
 }
 

@@ -86,13 +86,16 @@ func (r volumeJobs) workloadSettings(ctx context.Context, claim string) (podSett
 	if err := r.objects.list(ctx, &jobs, owned); err != nil {
 		return podSettings{}, err
 	}
+
 	var templates []*corev1.PodSpec
 	for i := range deployments.Items {
 		templates = append(templates, &deployments.Items[i].Spec.Template.Spec)
 	}
+
 	for i := range jobs.Items {
 		templates = append(templates, &jobs.Items[i].Spec.Template.Spec)
 	}
+
 	var s podSettings
 	for i, t := range slices.DeleteFunc(templates, func(t *corev1.PodSpec) bool { return mounter(t, claim) == nil }) {
 		if i == 0 {
@@ -100,13 +103,16 @@ func (r volumeJobs) workloadSettings(ctx context.Context, claim string) (podSett
 		}
 		s.include(t)
 	}
+
 	if s.SecurityContext.RunAsUser != nil {
 		return s, nil
 	}
+
 	pod, err := r.objects.podUsing(ctx, claim)
 	if err != nil {
 		return podSettings{}, err
 	}
+
 	if pod != nil {
 		c := mounter(&pod.Spec, claim)
 		if settingsOf(&pod.Spec, c).SecurityContext.RunAsUser != nil { // admission assigns it, and will for the Job too
@@ -120,6 +126,7 @@ func (r volumeJobs) workloadSettings(ctx context.Context, claim string) (podSett
 			}
 		}
 	}
+
 	s.SecurityContext.RunAsUser = r.pods.ownSettings().SecurityContext.RunAsUser
 	s.UnknownUser = true
 	return s, nil

@@ -83,14 +83,17 @@ func (r planner) planService(ctx context.Context, target *record, ref services.R
 	if slices.Contains(p.Replaces, part) || slices.Contains(p.Creates, part) { // it has several bindings
 		return nil
 	}
+
 	live, err := r.objects.getService(ctx, ref)
 	if err != nil {
 		return err
 	}
+
 	others, err := r.otherConsumers(ctx, ref, live)
 	if err != nil {
 		return err
 	}
+
 	recorded := target.service(ref)
 	switch {
 	case slices.Contains(r.shared(), part):
@@ -114,6 +117,7 @@ func (r planner) planService(ctx context.Context, target *record, ref services.R
 			r.warn("%s is created without continuous archiving; enable that again afterwards", part)
 		}
 	}
+
 	return nil
 }
 
@@ -219,10 +223,12 @@ func (r planner) confirmedTarget(ctx context.Context) (*record, error) {
 	if !r.restores() {
 		return nil, nil
 	}
+
 	target, err := r.blobs.requireRecord(ctx, blobTarget)
 	if err != nil {
 		return nil, err
 	}
+
 	confirmed := r.task.Status.Plan
 	p, err := r.plan(ctx, target)
 	if err != nil {
@@ -231,16 +237,19 @@ func (r planner) confirmedTarget(ctx context.Context) (*record, error) {
 	if len(p.Needs) > 0 {
 		return nil, failf(v1alpha1.BackupUnavailable, "the restore needs %s", strings.Join(p.Needs, "; and "))
 	}
+
 	for _, part := range slices.Concat(p.Replaces, p.Deletes) {
 		if !slices.Contains(slices.Concat(confirmed.Replaces, confirmed.Deletes), part) {
 			return nil, failf(v1alpha1.BackupInterrupted, "the confirmed plan does not replace or delete %s; restore again for a new one", part)
 		}
 	}
+
 	for _, part := range slices.Concat(confirmed.Replaces, confirmed.Creates) {
 		if !slices.Contains(slices.Concat(p.Replaces, p.Creates), part) {
 			return nil, failf(v1alpha1.BackupInterrupted, "%s can no longer be restored as planned; restore again for a new plan", part)
 		}
 	}
+
 	p.Backup = confirmed.Backup
 	p.Recovery = confirmed.Recovery
 	p.LastHealthy = confirmed.LastHealthy

@@ -199,6 +199,7 @@ func (b podBuilder) volumePod(step string, rec *record, v volume, deletes []stri
 	addFiles := func(name, step string) *corev1.Container {
 		return b.addScript(pod, name, b.options.ResticImage, resticScript(), append([]string{step}, deletes...)...)
 	}
+
 	// A read-only claim also keeps the kubelet from changing the files' group and modes.
 	source := claimSource(v.Name, slices.Contains([]string{stepMeasure, stepPrecopy, stepSaveVolume}, step))
 	mountData := func(c *corev1.Container) { mount(pod, c, "DATA", "/data/"+v.Name, source) }
@@ -211,6 +212,7 @@ func (b podBuilder) volumePod(step string, rec *record, v volume, deletes []stri
 		}
 		runFirst(pod)
 	}
+
 	switch step {
 	case stepSealVolume, stepSwitchVolume, stepRevertVolume, stepCleanVolume:
 		mountData(addFiles(containerFiles, step))
@@ -225,6 +227,7 @@ func (b podBuilder) volumePod(step string, rec *record, v volume, deletes []stri
 			setEnv(c, "OTHER_OWNERS", "true")
 		}
 	}
+
 	return pod
 }
 

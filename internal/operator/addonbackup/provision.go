@@ -31,22 +31,27 @@ func (r restoreSteps) provision(ctx context.Context) error {
 	if err := r.syncer.restoreValues(ctx); err != nil {
 		return err
 	}
+
 	lacksData := r.task.Status.Plan.DeployedVersion == "" || len(r.task.Status.Plan.Creates) > 0
 	if lacksData || slices.ContainsFunc(rec.Volumes, volume.exclusive) {
 		if err := r.stopper.stop(ctx); err != nil {
 			return err
 		}
 	}
+
 	var outcomes []jobOutcome
 	for _, v := range rec.Volumes {
 		outcomes = append(outcomes, jobOutcome{err: r.ensureClaim(ctx, v)})
 	}
+
 	for i := range rec.Services {
 		outcomes = append(outcomes, jobOutcome{err: r.provisionService(ctx, &rec.Services[i])})
 	}
+
 	if err := combine(outcomes); err != nil {
 		return err
 	}
+
 	// The plan may be hours old.
 	if err := r.room.require(ctx, stepMeasure, rec); err != nil {
 		return err
@@ -159,6 +164,7 @@ func emptyCopy(recorded *services.Service) *services.Service {
 			DeletionProtection: recorded.Spec.DeletionProtection,
 		},
 	}
+
 	managed := s.Spec.Managed
 	was := cmp.Or(recorded.Status.Datastore, &services.Datastore{})
 	overrides := overridesOf(s)
@@ -168,6 +174,7 @@ func emptyCopy(recorded *services.Service) *services.Service {
 	if was.Storage != nil && overrides["storage"] == nil {
 		managed.Storage = cmp.Or(managed.Storage, was.Storage.Size)
 	}
+
 	if d := was.Database; d != nil && needsBootstrap(d, managed) {
 		overrides = maps.Collect(maps.All(overrides))
 		initdb, _ := upstream.ValueAt(overrides, "bootstrap.initdb").(map[string]any)
@@ -178,6 +185,7 @@ func emptyCopy(recorded *services.Service) *services.Service {
 		raw, _ := json.Marshal(overrides) // decoded from JSON
 		managed.Overrides = &runtime.RawExtension{Raw: raw}
 	}
+
 	return s
 }
 

@@ -51,11 +51,13 @@ func (r readSteps) readBackups(ctx context.Context) error {
 	if r.addon == nil && (spec.BeforeUpgrade || spec.Revision > 0) {
 		return failf(v1alpha1.BackupNotFound, "addon %s is not installed", spec.Addon)
 	}
+
 	first := r.pods.readJob(r.selection())
 	out, err := r.readAndSurvey(ctx, first)
 	if err != nil {
 		return err
 	}
+
 	complete, damaged, err := r.describeBackups(ctx, out.Snapshots)
 	if err != nil {
 		return err
@@ -64,10 +66,12 @@ func (r readSteps) readBackups(ctx context.Context) error {
 		r.listBackups(out.Snapshots, complete, damaged)
 		return nil
 	}
+
 	target, err := decodeRecord(out.Record, spec.Addon)
 	if err != nil {
 		return err
 	}
+
 	id := target.Backup.ID
 	named := spec.Backup != "" || spec.BeforeUpgrade || spec.Revision > 0
 	if !named && !slices.Contains(damaged, id) {
@@ -75,6 +79,7 @@ func (r readSteps) readBackups(ctx context.Context) error {
 			return err
 		}
 	}
+
 	i := slices.IndexFunc(complete, func(b stored) bool { return b.ID == id })
 	if i < 0 {
 		return failf(v1alpha1.BackupNotFound, "snapshots of backup %s were deleted; select another one with --backup", id)
@@ -83,6 +88,7 @@ func (r readSteps) readBackups(ctx context.Context) error {
 		return err
 	}
 	r.warnOfSafetyBackups(complete, complete[i])
+
 	if id != target.Backup.ID { // the newest record has another origin
 		if out, err = r.jobs.runForResult(ctx, first, r.pods.readJob(partTags(spec.Addon, id, partRecord))); err != nil {
 			return err
@@ -134,13 +140,16 @@ func (r readSteps) selectBackup(ctx context.Context, b stored, all []stored, out
 	if err != nil {
 		return err
 	}
+
 	// The record of an incomplete safety backup also names the data that was not saved.
 	saved := func(part string) bool { return slices.Contains(b.Data, part) }
 	target.Contents = b.contents
 	target.Services = target.only(saved).Services
+
 	for i, v := range target.Volumes {
 		target.Volumes[i].Empty = !saved(v.part())
 	}
+
 	r.warnOfLimits(b, target)
 	plan := &v1alpha1.RestorePlan{}
 	if r.restores() {
@@ -154,6 +163,7 @@ func (r readSteps) selectBackup(ctx context.Context, b stored, all []stored, out
 		if err := r.syncer.keepUsers(ctx, out, b.Installation); err != nil {
 			return err
 		}
+
 		if err := r.blobs.put(ctx, blobTargetChart, out.Chart); err != nil {
 			return err
 		}
@@ -161,6 +171,7 @@ func (r readSteps) selectBackup(ctx context.Context, b stored, all []stored, out
 			return err
 		}
 	}
+
 	if r.restores() && b.Foreign {
 		if plan.Recovery, err = r.syncer.planRecovery(ctx, out, b.Installation); err != nil {
 			return err
@@ -169,11 +180,13 @@ func (r readSteps) selectBackup(ctx context.Context, b stored, all []stored, out
 	if err := r.blobs.storeRecord(ctx, blobTarget, target); err != nil {
 		return err
 	}
+
 	plan.Backup = b.Backup
 	plan.LastHealthy = lastHealthy(all, b)
 	if r.restores() || b.TrialFailedAt == nil { // a trial is about to replace that result
 		r.warnOfFlaw(&b.Backup, plan.LastHealthy)
 	}
+
 	r.warnOfOtherDefault(all, b)
 	r.task.Status.Plan = plan
 	if len(plan.Needs) > 0 {
@@ -207,9 +220,11 @@ func (r readSteps) listBackups(snapshots []snapshot, complete []stored, damaged 
 		}
 		complete[i].Candidate = slices.ContainsFunc(byAddon[b.Addon], func(c v1alpha1.Backup) bool { return c.ID == b.ID })
 	}
+
 	if health := r.cached.repositoryHealth(r.task.Namespace); health.DamagedAt != nil {
 		r.warn("%s", health.Error)
 	}
+
 	limit := len(complete)
 	for status := &r.task.Status; ; limit /= 2 {
 		counts := map[string]int{}
@@ -224,16 +239,19 @@ func (r readSteps) listBackups(snapshots []snapshot, complete []stored, damaged 
 			break
 		}
 	}
+
 	if limit < len(complete) {
 		r.warn("only the newest %d backups of each addon are listed; name an addon, or use restic snapshots", limit)
 	}
 	if len(damaged) > 0 {
 		r.warn("these backups are not listed, because some of their snapshots were deleted: %s", display.JoinFirst(damaged, 10))
 	}
+
 	others := map[string]bool{}
 	for _, s := range snapshots {
 		others[s.Host] = true
 	}
+
 	delete(others, r.task.Namespace)
 	if len(others) > 0 {
 		r.warn("the repository also has backups from the namespaces %s; restore them there", display.JoinFirst(slices.Sorted(maps.Keys(others)), 10))

@@ -79,15 +79,18 @@ func (r syncSteps) planRecovery(ctx context.Context, out result, installation st
 		plan.LeftOut = append(plan.LeftOut, "zae's values and Secrets")
 		return plan, nil
 	}
+
 	plan.LeftOut = append(plan.LeftOut, "certificates", "registry logins")
 	missing, skipped := missingValues(saved.Values, r.currentValues())
 	plan.SkippedValues = skipped
 	for _, path := range values.LeafPaths(missing) {
 		plan.Values = append(plan.Values, values.JoinPath(path))
 	}
+
 	if len(missing) > 0 {
 		plan.Commands = operation.ApplyValuesCommands(r.task.Namespace, installation)
 	}
+
 	for _, name := range namedSecrets(saved.Values) {
 		if len(saved.Secrets[name]) == 0 {
 			continue
@@ -100,6 +103,7 @@ func (r syncSteps) planRecovery(ctx context.Context, out result, installation st
 			plan.Secrets = append(plan.Secrets, name)
 		}
 	}
+
 	return plan, r.blobs.put(ctx, blobValues, out.Values[installation])
 }
 

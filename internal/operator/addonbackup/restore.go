@@ -103,16 +103,19 @@ func (r restoreSteps) apply(ctx context.Context) error {
 		r.warn("the addon was removed during the restore, so only its remaining data was restored")
 		return nil
 	}
+
 	for i := range rec.Secrets {
 		if err := r.writeSecret(ctx, &rec.Secrets[i]); err != nil {
 			return err
 		}
 	}
+
 	for i := range rec.ConfigMaps {
 		if err := r.recreate(ctx, &rec.ConfigMaps[i]); err != nil {
 			return err
 		}
 	}
+
 	specIntact := rec.Addon.UID == "" || (r.addon != nil && r.addon.Generation == rec.Addon.Generation)
 	if r.aborted() && specIntact {
 		return nil
@@ -120,6 +123,7 @@ func (r restoreSteps) apply(ctx context.Context) error {
 	if err := r.writeSpec(ctx, rec); err != nil {
 		return refused(err, "the addon")
 	}
+
 	// As after a change of connection, the operator now starts no pod before it has applied the spec.
 	marker := &corev1.Secret{}
 	marker.Name = v1alpha1.GeneratedSecretName(rec.Addon.Name)
@@ -198,6 +202,7 @@ func (r restoreSteps) writeSpec(ctx context.Context, rec *record) (err error) {
 	if r.needsDigest(ctx, rec) {
 		spec.Chart.Digest = rec.Digest
 	}
+
 	a := r.addon
 	if a == nil {
 		a = &v1alpha1.ZaentrumAddon{ObjectMeta: portable(&rec.Addon), Spec: spec}
@@ -212,6 +217,7 @@ func (r restoreSteps) writeSpec(ctx context.Context, rec *record) (err error) {
 	if err != nil {
 		return err
 	}
+
 	// Only the API server knows whether the write was a change. A stopped addon records no revision meanwhile.
 	if changed := r.addon != nil && a.Generation != r.task.Status.Generation; changed {
 		authored := a.DeepCopy()
@@ -220,6 +226,7 @@ func (r restoreSteps) writeSpec(ctx context.Context, rec *record) (err error) {
 			return err
 		}
 	}
+
 	r.task.Status.AddonUID = a.UID
 	r.task.Status.Generation = a.Generation
 	return nil

@@ -58,9 +58,11 @@ func (r retention) protected(own []stored) []string {
 			ids = append(ids, own[i].ID)
 		}
 	}
+
 	keepNewest(func(b stored) bool { return r.verified[b.ID] != nil })
 	keepNewest(func(b stored) bool { return b.Cause == v1alpha1.CauseUpgrade })
 	keepNewest(func(b stored) bool { return b.WasHealthy() && b.Cause != v1alpha1.CauseRestore })
+
 	// Earlier releases did not record the health, so the last good backup may be one of theirs.
 	keepNewest(func(b stored) bool { return !b.WasUnhealthy() && b.Cause != v1alpha1.CauseRestore })
 	keepNewest(stored.isLegacyRepair)
@@ -76,6 +78,7 @@ func (r retention) protected(own []stored) []string {
 			keepNewest(func(other stored) bool { return sameAddon(other) && !other.WasUnhealthy() })
 		}
 	}
+
 	history := r.addon.Status.History
 	earlier := history[min(1, len(history)):]
 	if i := slices.IndexFunc(earlier, func(revision v1alpha1.Installation) bool { return revision.Ready }); i >= 0 {

@@ -123,9 +123,11 @@ func (r roomChecker) require(ctx context.Context, step string, target *record) e
 			continue
 		}
 		v.Spec = claim.Spec
+
 		if v.exclusive() && r.task.Status.StoppedAt == nil {
 			continue
 		}
+
 		current, err := r.volumes.workloadSettings(ctx, v.Name)
 		if err != nil {
 			return err
@@ -133,8 +135,10 @@ func (r roomChecker) require(ctx context.Context, step string, target *record) e
 		if !current.UnknownUser {
 			v.Pod = current
 		}
+
 		rec.Volumes = append(rec.Volumes, v)
 	}
+
 	outcomes, err := r.check(ctx, step, &rec)
 	if err != nil {
 		return err

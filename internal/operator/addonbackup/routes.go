@@ -106,6 +106,7 @@ func (l *ledger) trackRoutes(addons []*v1alpha1.ZaentrumAddon, now time.Time) (c
 		if !deployed || !slices.Contains(l.Addons, origin) {
 			continue
 		}
+
 		saved, found := l.Routes[origin]
 		current := withPendingRestriction(a, a.DeployedRoute())
 		restoredFrom := a.Status.Backups.RestoredFrom
@@ -123,6 +124,7 @@ func (l *ledger) trackRoutes(addons []*v1alpha1.ZaentrumAddon, now time.Time) (c
 			changed = true
 		}
 	}
+
 	if changed {
 		tracked := slices.Concat(l.Addons, l.Removed)
 		maps.DeleteFunc(l.Routes, func(origin string, _ savedRoute) bool { return !slices.Contains(tracked, origin) })
@@ -157,14 +159,17 @@ func (r readSteps) useLastRoute(ctx context.Context, target *record, b stored, b
 	if err != nil {
 		return err
 	}
+
 	installed := r.addon != nil && r.addon.Status.LastAppliedChart != nil
 	if installed && known.originOf(r.addon) == b.AddonUID {
 		return nil
 	}
+
 	own, err := r.objects.installation(ctx)
 	if err != nil {
 		return err
 	}
+
 	routes := knownRoutes(out, own, known.Routes)
 	continuing := lineage(b, backups, routes)
 	origins := continuing
@@ -175,9 +180,11 @@ func (r readSteps) useLastRoute(ctx context.Context, target *record, b stored, b
 	if len(routes) == 0 && target.Addon.Spec.Route.Isolated() {
 		r.warn("no access rule was saved after the last backup of %s; repeat any later restriction", b.Addon)
 	}
+
 	if err := r.addNewerRecords(ctx, routes, b, backups, continuing, origins); err != nil {
 		return err
 	}
+
 	routes.addRecord(target)
 	last := routes.last(shortID(b.AddonUID))
 	if installed {
@@ -187,6 +194,7 @@ func (r readSteps) useLastRoute(ctx context.Context, target *record, b stored, b
 	if slices.ContainsFunc(routes.current(), func(origin string) bool { return !slices.Contains(continuing, origin) }) {
 		r.warn("the last addon named %s had another origin, and possibly other data; its access rule also applies, so check the route", b.Addon)
 	}
+
 	return r.setRoute(ctx, target, last)
 }
 

@@ -62,6 +62,7 @@ func (r *run) steps() map[v1alpha1.BackupPhase]step {
 	if r.restores() {
 		recordTimeout = shortTimeout
 	}
+
 	return map[v1alpha1.BackupPhase]step{
 		"":                          {r.turns.begin, shortTimeout},
 		v1alpha1.BackupReading:      {r.reader.read, time.Hour},
@@ -103,6 +104,7 @@ func (r *run) advance(ctx context.Context) error {
 				return err
 			}
 		}
+
 		before := r.task.DeepCopy()
 		if r.restores() && status.Restore == nil {
 			r.adoptRestore()
@@ -114,6 +116,7 @@ func (r *run) advance(ctx context.Context) error {
 			}
 			return r.saveStatus(ctx, before)
 		}
+
 		result := r.runStep(ctx)
 		failed, _ := errors.AsType[*failure](result)
 		if result != nil && failed == nil {
@@ -126,8 +129,10 @@ func (r *run) advance(ctx context.Context) error {
 		if err := r.saveStatus(ctx, before); err != nil {
 			return err
 		}
+
 		r.recordResult()
 	}
+
 	if err := r.cleanUp(ctx); err != nil {
 		return err
 	}
@@ -224,10 +229,12 @@ func (r *run) transition(ctx context.Context, failed *failure) error {
 		s.hasState = draft != nil || (r.restores() && len(status.Plan.Replaces) > 0)
 		s.stops = s.stops || (draft != nil && draft.stops())
 	}
+
 	phase, verdict := next(s)
 	if failed == nil && verdict != proceed {
 		failed = failf(v1alpha1.BackupUnavailable, "%s", unproved(s, afterSuccess(s)))
 	}
+
 	switch verdict {
 	case retry:
 		progress.Failures++
@@ -242,12 +249,14 @@ func (r *run) transition(ctx context.Context, failed *failure) error {
 			status.Backup = nil
 		}
 	}
+
 	if err := r.leave(ctx, phase, failed != nil); err != nil {
 		return err
 	}
 	if phase != status.Phase {
 		progress.Failures = 0
 	}
+
 	status.Message = r.describeResult(s, phase)
 	status.Phase = phase
 	status.Since = metav1.NewTime(r.now())

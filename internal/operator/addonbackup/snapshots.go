@@ -196,11 +196,13 @@ func completeBackups(snapshots []snapshot, namespace string) (complete []stored,
 			}
 		}
 	}
+
 	for _, s := range snapshots {
 		id := s.value(tagBackup)
 		if s.Host != namespace || s.value(tagPart) != partRecord || findBackup(complete, id) != nil {
 			continue
 		}
+
 		b := stored{
 			contents: map[string]content{},
 			Backup: v1alpha1.Backup{
@@ -216,15 +218,18 @@ func completeBackups(snapshots []snapshot, namespace string) (complete []stored,
 				RestoredFrom: s.value(tagRestoredFrom),
 			},
 		}
+
 		b.resource = types.UID(s.value(tagUID))
 		b.AddonUID = cmp.Or(types.UID(s.value(tagOrigin)), b.resource)
 		b.losses = s.value(tagLosses)
 		b.repaired = s.value(tagRepaired)
 		b.Revision, _ = strconv.ParseInt(s.value(tagRevision), 10, 64) // 0 is unknown
 		b.Sequence, _ = strconv.ParseInt(s.value(tagSequence), 10, 64)
+
 		if healthy, err := strconv.ParseBool(s.value(tagHealthy)); err == nil {
 			b.Healthy = &healthy
 		}
+
 		whole := true
 		for _, part := range b.Data {
 			held, found := contents[[2]string{id, part}]
@@ -236,12 +241,14 @@ func completeBackups(snapshots []snapshot, namespace string) (complete []stored,
 				b.Extensions = distinct(append(b.Extensions, name))
 			}
 		}
+
 		if whole {
 			complete = append(complete, b)
 		} else {
 			damaged = append(damaged, id)
 		}
 	}
+
 	sortNewestFirst(complete)
 	for i := range complete {
 		complete[i].BeforeLoss = lastBeforeLoss(complete[i], complete[i+1:])

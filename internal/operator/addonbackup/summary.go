@@ -16,11 +16,13 @@ func (c *Controller) Summary(a *v1alpha1.ZaentrumAddon) *v1alpha1.AddonBackups {
 	if !c.enabled() {
 		return nil
 	}
+
 	s := cmp.Or(a.Status.Backups, &v1alpha1.AddonBackups{}).DeepCopy()
 	s.Task = ""
 	s.TaskAction = ""
 	s.TaskPhase = ""
 	s.TaskMessage = ""
+
 	secretMissingAt := c.secretMissingAt(a.Namespace, s.Repository.SecretMissingAt)
 	known, hasLedger := c.cachedLedger(a.Namespace)
 	gone := known.Gone[a.UID]
@@ -30,27 +32,32 @@ func (c *Controller) Summary(a *v1alpha1.ZaentrumAddon) *v1alpha1.AddonBackups {
 		s.Last = h.Last
 		s.RestoredFrom = cmp.Or(s.RestoredFrom, h.RestoredFrom)
 	}
+
 	tasks := c.tasksOf(a)
 	for _, t := range tasks {
 		addTask(s, origin, t, gone)
 	}
+
 	if hasLedger {
 		s.Repository = known.health()
 		s.Trial = known.Trials[origin]
 		s.RetainedDatabases = known.Retained[a.Name]
 		withdraw(s, gone)
 	}
+
 	s.LostDataRestored = lostDataRestored(a.Status.Backups, s.Last, tasks)
 	s.Predecessor = nil
 	if s.Last == nil {
 		s.Predecessor = known.predecessor(a, c.options.Repository)
 	}
+
 	s.Repository.SecretMissingAt = secretMissingAt
 	s.Volumes = slices.DeleteFunc(s.Volumes, func(v v1alpha1.VolumeUsage) bool { return !slices.Contains(a.Status.VolumeClaims, v.Name) })
 	s.DueAt = c.nextDue(s, a, gone)
 	if due := dueAfterRestore(s.Last, tasks); due.Before(s.DueAt) {
 		s.DueAt = due
 	}
+
 	s = s.DeepCopy() // it points into the shared ledger
 	c.addFailures(s, tasks)
 	if c.options.CheckSchedule == "" {
@@ -158,9 +165,11 @@ func addTask(s *v1alpha1.AddonBackups, origin types.UID, t *v1alpha1.ZaentrumBac
 			s.RestoredFrom = restored.ID
 		}
 	}
+
 	if isBackup && len(status.Volumes) > 0 { // during a restore, a volume holds two copies
 		s.Volumes = slices.Clone(status.Volumes)
 	}
+
 	waitsForAdmin := status.Phase == v1alpha1.BackupBlocked || status.Phase == v1alpha1.BackupUnhealthy
 	moreUrgent := urgency(status.Phase) > 0 && (s.Task == "" || urgency(status.Phase) > urgency(s.TaskPhase))
 	followsUnhealthy := waitsForAdmin && s.TaskPhase == v1alpha1.BackupUnhealthy

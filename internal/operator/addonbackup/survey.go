@@ -62,6 +62,7 @@ func (l *ledger) identify(address, id string, now metav1.Time) (lost bool) {
 		l.TrialRetry = nil
 		clear(l.Trials)
 	}
+
 	returned := id != "" && id == known.Lost
 	switch {
 	case address != known.Address, returned:
@@ -74,12 +75,14 @@ func (l *ledger) identify(address, id string, now metav1.Time) (lost bool) {
 			l.Health.LostAt = cmp.Or(l.Health.LostAt, &now)
 		}
 	}
+
 	if address != known.Address || id != known.ID {
 		clear(l.Newest)
 	}
 	if lost {
 		l.refreshHandovers("", nil)
 	}
+
 	known.Address = address
 	known.ID = id
 	return lost
@@ -160,6 +163,7 @@ func (r surveyor) compare(ctx context.Context, listing result) error {
 	if err := r.cache.List(ctx, &addons, client.InNamespace(r.task.Namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return err
 	}
+
 	existing, _ := completeBackups(listing.Snapshots, r.task.Namespace)
 	spec := r.task.Spec
 	now := metav1.NewTime(r.now())
@@ -174,6 +178,7 @@ func (r surveyor) compare(ctx context.Context, listing result) error {
 		if failures := l.Health.SyncFailure; backingOff(failures, now.Time) { // the repository answers again
 			failures.RetryAt = &now
 		}
+
 		installed := map[types.UID]bool{}
 		for i := range addons.Items {
 			a := &addons.Items[i]
@@ -183,17 +188,20 @@ func (r surveyor) compare(ctx context.Context, listing result) error {
 				l.compare(a, r.cached.Summary(a), existing, now)
 			}
 		}
+
 		maps.DeleteFunc(l.Gone, func(uid types.UID, _ []goneBackup) bool { return !installed[uid] })
 		maps.DeleteFunc(l.Trials, func(uid types.UID, _ *v1alpha1.BackupTrial) bool { return !installed[uid] })
 		for _, b := range existing {
 			l.Sequence = max(l.Sequence, b.Sequence)
 		}
+
 		if l.Repository.MovedAt != nil {
 			l.acceptGone(func(string) bool { return true })
 		}
 		if spec.Action == v1alpha1.ActionCheck && spec.Addon == "" {
 			l.Repository.MovedAt = nil
 		}
+
 		switch {
 		case spec.Action == v1alpha1.ActionDelete:
 			l.acceptGone(func(id string) bool { return id == spec.Backup })

@@ -84,6 +84,7 @@ func (r restoreSteps) replace(ctx context.Context) error {
 	if err := r.jobs.run(ctx, r.switchJobs(rec, stepSwitchVolume, stepSwitchDatabase, "switching")...); err != nil {
 		return err
 	}
+
 	// Databases come first, because one that rejects its dump is unchanged.
 	jobs := r.overwriteJobs(rec.only(r.inPlace))
 	slices.Reverse(jobs)
@@ -93,6 +94,7 @@ func (r restoreSteps) replace(ctx context.Context) error {
 			progress.Overwritten = append(progress.Overwritten, j.part)
 			return waiting(j.activity) // the status is stored before the Job is created
 		}
+
 		outcomes, err := r.jobs.observe(ctx, jobs[:i+1]...)
 		if err != nil {
 			return err
@@ -104,6 +106,7 @@ func (r restoreSteps) replace(ctx context.Context) error {
 			return outcomes[i].err
 		}
 	}
+
 	return r.stopper.checkStopped(ctx)
 }
 
@@ -112,6 +115,7 @@ func (r restoreSteps) revert(ctx context.Context) error {
 	if err := r.stopper.stop(ctx); err != nil {
 		return err
 	}
+
 	rec, err := r.target(ctx)
 	if err != nil {
 		return err
@@ -119,11 +123,13 @@ func (r restoreSteps) revert(ctx context.Context) error {
 	if err := r.jobs.run(ctx, r.switchJobs(rec, stepRevertVolume, stepRevertDatabase, "switching back")...); err != nil {
 		return err
 	}
+
 	status := r.task.Status
 	overwritten := rec.only(func(part string) bool { return slices.Contains(status.Restore.Overwritten, part) && !r.creates(part) }).parts()
 	if len(overwritten) == 0 {
 		return nil
 	}
+
 	previous, err := r.safetyBackup(ctx, rec)
 	if err != nil {
 		return err
@@ -134,6 +140,7 @@ func (r restoreSteps) revert(ctx context.Context) error {
 			return failf(v1alpha1.BackupUnavailable, "%s was overwritten without a backup", part)
 		}
 	}
+
 	if status.Restore.Started { // the data is whole, and the safety backup may have been read days ago
 		if err := r.jobs.run(ctx, r.pods.readJobs(previous)...); err != nil {
 			return err
@@ -195,6 +202,7 @@ func (r restoreSteps) clean(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	outcomes, err := r.jobs.observe(ctx, r.cleanJobs(*rec)...)
 	if err != nil {
 		return err
@@ -205,6 +213,7 @@ func (r restoreSteps) clean(ctx context.Context) error {
 	if r.aborted() {
 		return nil
 	}
+
 	return r.ledger.note(ctx, func(l *ledger) {
 		for _, outcome := range outcomes {
 			retained := reported(outcome.pods, "retained")

@@ -81,15 +81,18 @@ func (r syncSteps) syncPod(ctx context.Context) (*corev1.PodSpec, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	l, _, err := r.ledger.load(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	tags := []string{tagAll, tagPart + partInstallation, tagInstallation + own}
 	series := strings.Join(tags, ",")
 	for _, uid := range l.Removed {
 		tags = append(tags, tagRemoved+uid)
 	}
+
 	users := r.cached.cachedUsers(r.task.Namespace)
 	if len(users) > 0 {
 		tags = append(tags, tagUsers+own)
@@ -97,6 +100,7 @@ func (r syncSteps) syncPod(ctx context.Context) (*corev1.PodSpec, error) {
 			return nil, err
 		}
 	}
+
 	release := r.cached.cachedRelease(r.task.Namespace)
 	if tree := releaseValues(release); tree != nil {
 		tags = append(tags, tagValues+own)
@@ -104,17 +108,20 @@ func (r syncSteps) syncPod(ctx context.Context) (*corev1.PodSpec, error) {
 			return nil, err
 		}
 	}
+
 	if len(l.Routes) > 0 {
 		tags = append(tags, tagRoutes+own)
 		if err := r.blobs.put(ctx, blobRoutes, l.Routes.encode()); err != nil {
 			return nil, err
 		}
 	}
+
 	digest := syncDigest(l, users, release)
 	tags = append(tags, tagDigest+digest)
 	if err := r.blobs.put(ctx, blobDigest, []byte(digest)); err != nil {
 		return nil, err
 	}
+
 	pod := r.pods.newPod(r.pods.ownSettings(), stepSync, tags, series)
 	return pod, r.blobs.mount(ctx, pod, blobDigest, blobUsers, blobValues, blobRoutes)
 }

@@ -180,6 +180,7 @@ func afterRestoreFailure(s state) (v1alpha1.BackupPhase, verdict) {
 		}
 		return afterSuccess(s), warn
 	}
+
 	return v1alpha1.BackupFailed, abort
 }
 

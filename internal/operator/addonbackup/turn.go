@@ -171,12 +171,14 @@ func (r turnSteps) awaitTurn(ctx context.Context) error {
 	if !affectsAddon(r.task) {
 		return nil
 	}
+
 	if err := r.awaitShared(others); err != nil {
 		return err
 	}
 	if r.addonRemoved() {
 		return failf(v1alpha1.BackupInterrupted, "the addon was removed")
 	}
+
 	if a := r.addon; a != nil {
 		r.task.Status.AddonUID = a.UID
 		r.task.Status.Generation = a.Generation
@@ -184,15 +186,18 @@ func (r turnSteps) awaitTurn(ctx context.Context) error {
 			return err
 		}
 	}
+
 	if r.restores() { // before the plan, which renders the chart
 		if err := r.stopper.awaitStoppable(ctx); err != nil {
 			return err
 		}
 	}
+
 	target, err := r.planner.confirmedTarget(ctx)
 	if err != nil {
 		return err
 	}
+
 	current, err := r.capturer.capture(ctx, target, nil)
 	if err != nil {
 		return err
@@ -205,6 +210,7 @@ func (r turnSteps) awaitTurn(ctx context.Context) error {
 			return err
 		}
 	}
+
 	if archive, err := r.charts.fetch(ctx, current, current.Digest); err != nil {
 		current.Backup.LeftOut = append(current.Backup.LeftOut, leftOutChart)
 	} else if err := r.blobs.put(ctx, blobChart, archive.Bytes); err != nil {
@@ -216,6 +222,7 @@ func (r turnSteps) awaitTurn(ctx context.Context) error {
 	if current.stops() {
 		return nil
 	}
+
 	return r.blobs.storeRecord(ctx, blobCurrent, current)
 }
 

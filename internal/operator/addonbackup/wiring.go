@@ -23,6 +23,7 @@ func (c *Controller) newRun(task *v1alpha1.ZaentrumBackupTask) *run {
 	objects := objectReader{live: c.live, owner: owner}
 	blobs := blobStore{live: c.live, owner: owner, objects: objects}
 	pods := podBuilder{options: &c.options, owner: owner}
+
 	jobs := jobRunner{
 		taskState: state,
 		live:      c.live,
@@ -32,6 +33,7 @@ func (c *Controller) newRun(task *v1alpha1.ZaentrumBackupTask) *run {
 		objects:   objects,
 		blobs:     blobs,
 	}
+
 	stopper := stopper{taskState: state, live: c.live, owner: owner, objects: objects}
 	volumes := volumeJobs{taskState: state, objects: objects, pods: pods}
 	databases := databaseJobs{taskState: state, live: c.live, owner: owner, objects: objects, blobs: blobs, pods: pods}
@@ -40,6 +42,7 @@ func (c *Controller) newRun(task *v1alpha1.ZaentrumBackupTask) *run {
 	charts := chartStore{taskState: state, live: c.live, cache: c.cache, addons: c.addons, blobs: blobs}
 	capturer := capturer{taskState: state, cached: c, addons: c.addons, ledger: ledger, objects: objects, volumes: volumes}
 	planner := planner{taskState: state, live: c.live, cache: c.cache, objects: objects, blobs: blobs, charts: charts}
+
 	syncer := syncSteps{
 		taskState: state,
 		live:      c.live,
@@ -51,6 +54,7 @@ func (c *Controller) newRun(task *v1alpha1.ZaentrumBackupTask) *run {
 		jobs:      jobs,
 		options:   &c.options,
 	}
+
 	turns := turnSteps{
 		taskState: state,
 		cache:     c.cache,
@@ -63,6 +67,7 @@ func (c *Controller) newRun(task *v1alpha1.ZaentrumBackupTask) *run {
 		planner:   planner,
 		stopper:   stopper,
 	}
+
 	reader := readSteps{
 		taskState: state,
 		cached:    c,
@@ -76,6 +81,7 @@ func (c *Controller) newRun(task *v1alpha1.ZaentrumBackupTask) *run {
 		syncer:    syncer,
 		surveyor:  surveyor,
 	}
+
 	checker := checkSteps{
 		taskState: state,
 		live:      c.live,
@@ -88,6 +94,7 @@ func (c *Controller) newRun(task *v1alpha1.ZaentrumBackupTask) *run {
 		surveyor:  surveyor,
 		syncer:    syncer,
 	}
+
 	backup := backupSteps{
 		taskState: state,
 		options:   &c.options,
@@ -103,6 +110,7 @@ func (c *Controller) newRun(task *v1alpha1.ZaentrumBackupTask) *run {
 		capturer:  capturer,
 		planner:   planner,
 	}
+
 	restore := restoreSteps{
 		taskState: state,
 		live:      c.live,
@@ -120,6 +128,7 @@ func (c *Controller) newRun(task *v1alpha1.ZaentrumBackupTask) *run {
 		charts:    charts,
 		syncer:    syncer,
 	}
+
 	deleter := deleteSteps{
 		taskState: state,
 		ledger:    ledger,
@@ -129,6 +138,7 @@ func (c *Controller) newRun(task *v1alpha1.ZaentrumBackupTask) *run {
 		databases: databases,
 		surveyor:  surveyor,
 	}
+
 	return &run{
 		taskState: state,
 		live:      c.live,

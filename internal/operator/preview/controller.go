@@ -118,6 +118,7 @@ func (r *reconciler) answer(ctx context.Context, p *v1alpha1.ZaentrumAddonPrevie
 			status, err = failed("internal error; see the operator's log"), nil
 		}
 	}()
+
 	switch usable, missing := r.shard.Cache.Usable(); {
 	case missing != nil:
 		return failed(r.shard.RBAC.Explain(*missing)), nil
@@ -126,20 +127,24 @@ func (r *reconciler) answer(ctx context.Context, p *v1alpha1.ZaentrumAddonPrevie
 	case r.countOlder(p) >= v1alpha1.MaxPreviews:
 		return failed(fmt.Sprintf("the namespace already has %d previews; retry later", v1alpha1.MaxPreviews)), nil
 	}
+
 	// A client repeats a slow preview, which would otherwise occupy every worker.
 	addon := client.ObjectKey{Namespace: p.Namespace, Name: p.Spec.Addon}
 	if _, busy := r.planning.LoadOrStore(addon, true); busy {
 		return status, &engine.Waiting{Reason: "waiting for another preview of this addon", After: operator.CacheRetry}
 	}
 	defer r.planning.Delete(addon)
+
 	ctx, cancel := context.WithTimeout(ctx, planTimeout)
 	defer cancel()
+
 	c, err := r.clientFor(ctx, p)
 	if errors.Is(err, errForeignSecret) {
 		return failed(err.Error()), nil
 	} else if err != nil {
 		return status, err
 	}
+
 	c = withPlaceholderBindings(ctx, c, p)
 	if status, err = r.plan(ctx, c, p); errors.Is(ctx.Err(), context.DeadlineExceeded) {
 		return failed(fmt.Sprintf("planning timed out after %s", planTimeout)), nil

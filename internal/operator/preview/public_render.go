@@ -74,18 +74,22 @@ func publicJob(j worker.Job, checked *engine.Checked, placeholder string) worker
 		Trial:      true,
 		Generated:  map[string]string{},
 	}
+
 	for path := range j.Generated {
 		out.Generated[path] = placeholder
 	}
+
 	defaulted := map[string]bool{}
 	for _, in := range checked.Inputs {
 		defaulted[in.Path] = in.State == v1alpha1.InputFromChart
 	}
+
 	for _, in := range checked.Chart.Inputs {
 		if in.Secret && defaulted[in.Path] {
 			out.Generated[in.Path] = placeholder
 		}
 	}
+
 	for _, from := range j.From {
 		out.From = append(out.From, values.From{
 			TargetPath: from.TargetPath,

@@ -41,25 +41,30 @@ func (p *pass) findAPIServer(ctx context.Context) (use apiServerUse, _ error) {
 	if p.Service.Kind != services.KindPostgres {
 		return use, nil
 	}
+
 	wasConsumer := slices.Contains(p.Service.Status.UsedBy, serviceplan.APIServer)
 	err := p.shard.Cache.Get(ctx, p.Track(kindDeployment, apiServerName), metadataOnly("apps/v1", kindDeployment))
 	if apierrors.IsNotFound(err) && !wasConsumer {
 		return use, nil
 	}
+
 	var deployment appsv1.Deployment
 	if err := p.Get(ctx, apiServerName, &deployment); err != nil {
 		return use, err
 	}
 	use.configured = serviceplan.IsDatabaseOf(p.Service, &deployment.Spec.Template.Spec)
 	use.scaledUp = use.configured && ptr.Deref(deployment.Spec.Replicas, 1) > 0
+
 	unrelated := !use.configured && !wasConsumer
 	if use.scaledUp || unrelated {
 		return use, nil
 	}
+
 	pods, err := p.ActivePods(ctx, labels.Set{labelName: apiServerName})
 	if err != nil {
 		return use, err
 	}
+
 	use.draining = slices.ContainsFunc(pods, func(pod corev1.Pod) bool {
 		return pod.Labels[addons.LabelAddon] == "" && serviceplan.IsDatabaseOf(p.Service, &pod.Spec)
 	})

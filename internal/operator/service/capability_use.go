@@ -58,6 +58,7 @@ func (p *pass) awaitCapability(ctx context.Context, id string, states *[]service
 	if err != nil {
 		return status, pending.Failed(capabilities.ReasonDetectionFailed, err)
 	}
+
 	all := slices.Clone(*states)
 	for _, prerequisite := range p.capabilities.Prerequisites(status) {
 		if slices.ContainsFunc(all, func(s services.CapabilityState) bool { return s.Name == prerequisite }) {
@@ -70,6 +71,7 @@ func (p *pass) awaitCapability(ctx context.Context, id string, states *[]service
 		}
 		all = append(all, p.observeCapability(s))
 	}
+
 	status = status.For(p.Service.Namespace)
 	all = append(all, p.observeCapability(status))
 	*states = all
@@ -78,6 +80,7 @@ func (p *pass) awaitCapability(ctx context.Context, id string, states *[]service
 			return status, pending.Blocked(s.Reason, "%s: %s", s.Name, s.Message)
 		}
 	}
+
 	if !status.Ready {
 		return status, pending.Waiting("WaitingForCapability", "%s: %s", id, status.Message)
 	}

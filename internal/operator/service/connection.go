@@ -26,9 +26,11 @@ func (p *pass) connect(ctx context.Context) error {
 		}
 		return p.diagnose(ctx, err)
 	}
+
 	if err := p.checkPublishable(ctx, c, d); err != nil {
 		return p.diagnose(ctx, err)
 	}
+
 	name := p.Service.Ref().ConnectionSecretName()
 	p.connection, err = p.WriteSecret(ctx, name, func(s *corev1.Secret) error {
 		s.Data = connectionData(c, p.driver.bindingType)
@@ -37,22 +39,26 @@ func (p *pass) connect(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	status := &p.Service.Status
 	target := serviceplan.Target(p.Service)
 	if status.Applied.Target != target && target.Mode == services.ModeAdopt {
 		p.Event(corev1.EventTypeNormal, "DatastoreAdopted", "", "Using the existing "+target.Ref)
 	}
+
 	p.published = c
 	status.Applied.Target = target
 	status.Binding = &services.LocalReference{Name: name}
 	recordAddress(status, c)
 	p.monitorConnection(c, d.notReady == nil)
+
 	if err := p.checkReplicas(ctx, c, d); err != nil {
 		return err
 	}
 	if d.notReady != nil {
 		return p.diagnose(ctx, d.notReady)
 	}
+
 	status.Datastore.Version = d.version
 	return p.awaitFirstCheck()
 }
@@ -138,11 +144,13 @@ func (p *pass) getDatastore(ctx context.Context, o services.ObjectReference) (*d
 		if d.deleting {
 			d.notReady = notReady(o, "it is being deleted")
 		}
+
 		d.object = live
 		d.UID = string(live.GetUID())
 		d.spec, _ = live.Object["spec"].(tree)
 		return d, nil
 	}
+
 	release, err := p.installer.WorkloadStatus(ctx, p.driver.chart, p.Track(o.Kind, o.Name))
 	if err != nil {
 		return nil, err
@@ -153,6 +161,7 @@ func (p *pass) getDatastore(ctx context.Context, o services.ObjectReference) (*d
 	if !release.Ready {
 		d.notReady = notReady(o, release.Message)
 	}
+
 	d.spec = release.DeployedValues()
 	d.workload = release.Controller
 	d.chartVersion = release.InstalledChartVersion

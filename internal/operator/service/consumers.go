@@ -150,9 +150,11 @@ func (p *pass) findConsumers(ctx context.Context) error {
 	if err := p.findAddons(ctx, from, addonFilters); err != nil {
 		return err
 	}
+
 	if err := p.findDrainingAddons(ctx, from); err != nil {
 		return err
 	}
+
 	if kind := p.driver.referencedBy; kind != "" {
 		all, err := scope.ListServices(ctx, from, kind, filter)
 		if err != nil {
@@ -160,6 +162,7 @@ func (p *pass) findConsumers(ctx context.Context) error {
 		}
 		p.consumers.dependents = slices.DeleteFunc(all, func(s *services.Service) bool { return !slices.Contains(serviceUses(s), p.Key) })
 	}
+
 	for _, o := range slices.Concat(serviceplan.Desired(p.Service), serviceplan.Orphans(p.Service)) {
 		k := p.KeyOf(o.Kind, o.Name)
 		p.Tracker.Track(p.Key, k.Consumers())
@@ -170,6 +173,7 @@ func (p *pass) findConsumers(ctx context.Context) error {
 		others := slices.DeleteFunc(all, func(s *services.Service) bool { return s.Name == p.Service.Name })
 		p.consumers.adopters = append(p.consumers.adopters, others...)
 	}
+
 	apiServer, err := p.findAPIServer(ctx)
 	if err != nil {
 		return err

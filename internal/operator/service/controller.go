@@ -100,12 +100,14 @@ func (r *reconciler) Setup(ctx context.Context, s *operator.Shard) (wait func(),
 	r.tracker = scope.NewTracker()
 	r.monitor = monitor.New(ctx, r.Dial, r.tracker.Queue.Add)
 	context.AfterFunc(ctx, r.tracker.Queue.ShutDown)
+
 	if err := r.setupClients(mgr); err != nil {
 		return nil, err
 	}
 	if r.metrics, err = telemetry.NewServices(r.Metrics, r.Capabilities.Fetcher.Stats, r.snapshot); err != nil {
 		return nil, err
 	}
+
 	c, err := controller.NewTypedUnmanaged("service", controller.TypedOptions[key]{
 		Reconciler:              r,
 		Logger:                  mgr.GetLogger(),
@@ -119,13 +121,16 @@ func (r *reconciler) Setup(ctx context.Context, s *operator.Shard) (wait func(),
 	if err != nil {
 		return nil, err
 	}
+
 	for _, d := range r.catalog.Capabilities {
 		r.tracker.Queue.Add(scope.CapabilityKey(d.ID))
 	}
+
 	waitForWatches, err := r.watchUpstream(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	wait = func() {
 		waitForWatches()
 		r.monitor.Wait()
@@ -137,10 +142,12 @@ func (r *reconciler) setupClients(mgr ctrl.Manager) (err error) {
 	if err := services.AddToScheme(mgr.GetScheme()); err != nil {
 		return err
 	}
+
 	r.live = r.shard.Live
 	if r.dynamic, err = dynamic.NewForConfig(mgr.GetConfig()); err != nil {
 		return err
 	}
+
 	r.capabilities = &capabilities.Reconciler{
 		Cache:         r.shard.Cache,
 		Live:          r.live,
@@ -151,6 +158,7 @@ func (r *reconciler) setupClients(mgr ctrl.Manager) (err error) {
 		LicenseAllows: r.licenseAllows,
 		AdoptionGrace: r.AdoptionGrace,
 	}
+
 	o := r.Capabilities
 	o.Config = mgr.GetConfig()
 	o.InUse = r.capabilities.InUse
@@ -163,6 +171,7 @@ func (r *reconciler) setupClients(mgr ctrl.Manager) (err error) {
 	o.OnWorkloadChange = func(release types.NamespacedName) {
 		r.tracker.Notify(key{Kind: serviceplan.KindRelease, Namespace: release.Namespace, Name: release.Name})
 	}
+
 	r.installer, err = capability.NewManager(o)
 	if err != nil {
 		return err

@@ -90,21 +90,25 @@ func chatUIValues(in input, _ string) tree {
 			"from": []any{tree{"podSelector": tree{"matchLabels": tree{"app.kubernetes.io/instance": in.Name}}}},
 		}},
 	}}
+
 	if mongoHasPassword(in) {
 		mongo["fullnameOverride"] = mongoName(in)
 		mongo["auth"] = tree{"enabled": true, "existingSecret": in.authSecret, "usernames": []any{mongoUser}, "databases": []any{mongoDatabase}}
 	}
+
 	defaults := tree{
 		"mongodb":      mongo,
 		"replicaCount": in.replicas(1),
 		"librechat":    tree{"configYamlContent": libreChatConfig, "configEnv": tree{"SEARCH": search}},
 	}
+
 	if in.hasNewDefaults() {
 		// A second pod could not use the ReadWriteOnce volume.
 		defaults["updateStrategy"] = tree{"type": "Recreate"}
 		mongo["updateStrategy"] = tree{"type": "Recreate"}
 		defaults["livenessProbe"] = tree{"initialDelaySeconds": int64(120)} // the chart has no startup probe
 	}
+
 	return in.merge(in.restrictedValues(defaults), tree{
 		"fullnameOverride": in.Name,
 		"global":           tree{"librechat": tree{"existingSecretName": in.authSecret}},

@@ -50,6 +50,7 @@ func clickHouseSpec(in input, kind string) tree {
 	if !in.legacy {
 		spec["settings"] = clickHouseLogLimits(kind)
 	}
+
 	if in.hasNewDefaults() {
 		pod, container := in.restricted(clickHouseUser)
 		// Operator 0.0.2 replaces an empty list by capabilities that even the baseline level forbids.
@@ -57,6 +58,7 @@ func clickHouseSpec(in input, kind string) tree {
 		spec["podTemplate"] = tree{"securityContext": pod}
 		spec["containerTemplate"] = tree{"securityContext": container}
 	}
+
 	if kind == serviceplan.KindKeeper {
 		if in.Instances > 1 {
 			spec["replicas"] = int64(3) // the smallest quorum that tolerates a failure
@@ -64,6 +66,7 @@ func clickHouseSpec(in input, kind string) tree {
 		in.overrides = nil
 		return in.merge(spec, clickHouseImage(in))
 	}
+
 	if in.hasNewDefaults() && upstream.ValueAt(in.overrides, "containerTemplate.resources") == nil {
 		values.Set(spec, []string{"containerTemplate", "resources"}, clickHouseResources("512Mi", "2Gi")) // the operator's 512Mi is too little
 	}
@@ -71,6 +74,7 @@ func clickHouseSpec(in input, kind string) tree {
 		probe := tree{"name": "version-probe", "resources": clickHouseResources("256Mi", "1Gi")}
 		values.Set(spec, []string{"versionProbeTemplate", "spec", "template", "spec", "containers"}, []any{probe})
 	}
+
 	return in.merge(spec, values.Overlay(clickHouseImage(in), tree{
 		"keeperClusterRef": tree{"name": in.Name},
 		"settings":         tree{"defaultUserPassword": tree{"secret": in.passwordRef()}},
@@ -122,18 +126,21 @@ func connectClickHouse(ctx context.Context, r reader, d *datastore) (c connectio
 	if cmp.Or(d.stringField(password+".passwordType"), "password") != "password" || d.field(password+".configMap") != nil || redefinesDefaultUser(d) {
 		return c, pending.Blocked(reasonPasswordUnavailable, "the password of %s is hashed or not in a Secret; set spec.mode to external instead", d)
 	}
+
 	c = connection.Connection{
 		Host:     d.Name + "-clickhouse-headless",
 		Username: "default",
 		Database: "default",
 		TLS:      d.field("spec.settings.tls.enabled") == true && d.field("spec.settings.tls.required") == true,
 	}
+
 	tag := upstream.StringAt(d.spec, clickHouseImagePath+".tag")
 	d.version = upstream.TagVersion(tag)
 	if unpinned := tag == "" && upstream.StringAt(d.spec, clickHouseImagePath+".hash") == ""; unpinned || tag == serviceplan.VersionLatest {
 		d.version = serviceplan.VersionLatest
 	}
 	defer func() { d.waitFor(checkClickHouse(d)) }() // after Keeper, on which it depends
+
 	c.Password, err = d.secretValue(ctx, r, password+".secret")
 	if err != nil {
 		return c, err
@@ -141,6 +148,7 @@ func connectClickHouse(ctx context.Context, r reader, d *datastore) (c connectio
 	if d.adopted {
 		return c, nil
 	}
+
 	keeper := &datastore{ObjectReference: services.ObjectReference{Kind: serviceplan.KindKeeper, Name: d.Name}}
 	keeper.object, err = r.GetObject(ctx, keeper.ObjectReference)
 	if err != nil {
@@ -149,6 +157,7 @@ func connectClickHouse(ctx context.Context, r reader, d *datastore) (c connectio
 	if keeper.object == nil {
 		return c, notReady(keeper.ObjectReference, "not found")
 	}
+
 	d.waitFor(checkClickHouse(keeper))
 	return c, nil
 }

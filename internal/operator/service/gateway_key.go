@@ -30,14 +30,17 @@ func (p *pass) keepGatewayKey(ctx context.Context) (selector tree, _ error) {
 	if len(inUse) == 0 && p.Service.DeletionTimestamp != nil {
 		return nil, nil
 	}
+
 	live, err := p.GetSecret(ctx, name)
 	if err != nil {
 		return nil, err
 	}
+
 	s := cmp.Or(live, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: p.Service.Namespace, Name: name}}).DeepCopy()
 	if s.Data == nil {
 		s.Data = scope.SecretData{}
 	}
+
 	entry := saltKey
 	own := saltKey + "." + p.Service.Name
 	switch {
@@ -48,9 +51,11 @@ func (p *pass) keepGatewayKey(ctx context.Context) (selector tree, _ error) {
 	case !bytes.Equal(s.Data[saltKey], inUse) && !strings.HasSuffix(source, serviceplan.GatewayKeySuffix):
 		s.Data[own] = inUse
 	}
+
 	if len(s.Data[own]) > 0 {
 		entry = own
 	}
+
 	if live == nil {
 		p.Marks.Stamp(s)
 		err = p.Live.Create(ctx, s)

@@ -124,6 +124,7 @@ func (p *pass) removeOrphans(ctx context.Context) error {
 		if err := runSteps(ctx, p.findTakenOver, p.checkProtection, p.Save, p.checkUnchanged); err != nil {
 			return err
 		}
+
 		act := p.remove
 		reason := "GarbageCollected"
 		message := "Deleted " + o.String()
@@ -135,10 +136,12 @@ func (p *pass) removeOrphans(ctx context.Context) error {
 			reason = "HandedOver"
 			message = o.String() + " is no longer managed by zae"
 		}
+
 		foreign, err := p.isForeign(ctx, o)
 		if err != nil {
 			return err
 		}
+
 		if !foreign {
 			if err := act(ctx, o); err != nil {
 				return err
@@ -148,8 +151,10 @@ func (p *pass) removeOrphans(ctx context.Context) error {
 				p.Event(corev1.EventTypeWarning, "DataAtRisk", o.String(), "Deleted the data in "+o.String())
 			}
 		}
+
 		record.Orphans = record.Orphans[:i]
 	}
+
 	if len(record.Objects) == 0 {
 		record.TakenOver = nil
 	}

@@ -97,12 +97,14 @@ func policySpec(instances labels.Set, consumers, namespaces []string) *networkin
 	}
 	own := metav1.LabelSelector{MatchLabels: instances, MatchExpressions: requirements{notAddon}}
 	peers := []networkingv1.NetworkPolicyPeer{{PodSelector: &own}, labeled(addons.LabelBackupTask), labeled(datacopy.LabelCopy)}
+
 	for _, namespace := range namespaces {
 		peers = append(peers, networkingv1.NetworkPolicyPeer{
 			NamespaceSelector: &metav1.LabelSelector{MatchLabels: labels.Set{corev1.LabelMetadataName: namespace}},
 			PodSelector:       &metav1.LabelSelector{MatchExpressions: requirements{notAddon}},
 		})
 	}
+
 	for _, consumer := range sets.List(sets.New(consumers...)) {
 		if name, ok := strings.CutPrefix(consumer, addonPrefix); ok {
 			peers = append(peers, networkingv1.NetworkPolicyPeer{PodSelector: metav1.SetAsLabelSelector(labels.Set{addons.LabelAddon: name})})
@@ -113,6 +115,7 @@ func policySpec(instances labels.Set, consumers, namespaces []string) *networkin
 			peers = append(peers, labeled(labelGateway))
 		}
 	}
+
 	return &networkingv1.NetworkPolicySpec{
 		PodSelector: own,
 		PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeIngress},

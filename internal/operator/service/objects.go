@@ -79,6 +79,7 @@ func (p *pass) applyObjects(ctx context.Context) error {
 		return err
 	}
 	in.bookkeeping = p.bookkeeping()
+
 	if p.Service.Kind == services.KindGateway {
 		if in.saltKey, err = p.keepGatewayKey(ctx); err != nil {
 			return err
@@ -90,6 +91,7 @@ func (p *pass) applyObjects(ctx context.Context) error {
 	if in, err = p.withDeployed(ctx, serviceplan.Primary(p.Service), in); err != nil {
 		return err
 	}
+
 	if p.driver.restrictsPods {
 		var namespace corev1.Namespace
 		if err := p.Live.Get(ctx, client.ObjectKey{Name: p.Service.Namespace}, &namespace); err != nil {
@@ -97,11 +99,13 @@ func (p *pass) applyObjects(ctx context.Context) error {
 		}
 		in.assignsIDs = namespace.Annotations["openshift.io/sa.scc.uid-range"] != ""
 	}
+
 	if p.driver.prepare != nil {
 		if err := p.driver.prepare(p, ctx, &in); err != nil {
 			return err
 		}
 	}
+
 	refusal := p.checkChange(ctx, in)
 	for i := range p.Service.Status.Applied.Objects {
 		switch o := &p.Service.Status.Applied.Objects[i]; {
@@ -115,10 +119,12 @@ func (p *pass) applyObjects(ctx context.Context) error {
 		default:
 			err = p.applyResource(ctx, o, in)
 		}
+
 		if err != nil {
 			return p.diagnose(ctx, err)
 		}
 	}
+
 	return nil
 }
 
@@ -205,6 +211,7 @@ func (p *pass) applyResource(ctx context.Context, o *services.ObjectReference, i
 			return err
 		}
 	}
+
 	live := in.live
 	desired := p.newResource(*o, in)
 	upstream.Annotate(desired, addons.AnnotationApplied, values.Checksum(desired.Object)) // detects removed fields
@@ -223,9 +230,11 @@ func (p *pass) applyResource(ctx context.Context, o *services.ObjectReference, i
 	default:
 		desired.SetResourceVersion(live.GetResourceVersion())
 	}
+
 	if live, err = p.ApplyObject(ctx, desired); err != nil {
 		return err
 	}
+
 	o.UID = string(live.GetUID())
 	return nil
 }

@@ -85,6 +85,7 @@ func (p *pass) remove(ctx context.Context, o services.ObjectReference) error {
 		}
 		return pending.Waiting(pending.ReasonWaitingForDeletion, "waiting for %s to be uninstalled", o)
 	}
+
 	live, err := p.GetObject(ctx, o)
 	if err != nil {
 		return err
@@ -92,6 +93,7 @@ func (p *pass) remove(ctx context.Context, o services.ObjectReference) error {
 	if live == nil || !p.Owns(live) {
 		return nil
 	}
+
 	if live.GetDeletionTimestamp() == nil {
 		if err := p.backups().Finish(ctx, live); err != nil {
 			return err
@@ -100,6 +102,7 @@ func (p *pass) remove(ctx context.Context, o services.ObjectReference) error {
 			return client.IgnoreNotFound(err)
 		}
 	}
+
 	if len(live.GetFinalizers()) == 0 {
 		return nil
 	}

@@ -27,6 +27,7 @@ func (*reconciler) Permissions() (all []operator.Permission) {
 		"capabilities.services.zaentrum.io",
 		"capabilityrequests.services.zaentrum.io",
 	}
+
 	for _, kind := range services.Kinds() {
 		watched = append(watched, kind.GVR().GroupResource().String())
 	}
@@ -44,6 +45,7 @@ func (*reconciler) Permissions() (all []operator.Permission) {
 			})
 		}
 	}
+
 	return all
 }
 

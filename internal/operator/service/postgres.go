@@ -91,6 +91,7 @@ func (p *pass) reconcileBackups(ctx context.Context, result error) error {
 	if !serviceplan.HoldsBackupPlugin(p.Service) || pending.IsStale(result) {
 		return result
 	}
+
 	outgoing := backedUp != "" && !primary.Is(services.ObjectReference{Kind: serviceplan.KindCluster, Name: backedUp})
 	if outgoing {
 		if err := p.backUpOutgoing(ctx, backedUp); err != nil {
@@ -100,6 +101,7 @@ func (p *pass) reconcileBackups(ctx context.Context, result error) error {
 	if len(serviceplan.Desired(p.Service)) == 0 {
 		return result
 	}
+
 	cluster, err := p.ownedCluster(ctx, primary.Name)
 	if err != nil {
 		if result != nil {
@@ -107,12 +109,14 @@ func (p *pass) reconcileBackups(ctx context.Context, result error) error {
 		}
 		return err
 	}
+
 	if cluster == nil {
 		return result
 	}
 	if archive.ClearStop(cluster) { // its deletion was called off
 		return p.restartCluster(ctx, cluster, result)
 	}
+
 	archiveName := archive.Of(cluster)
 	if backedUp != "" && archiveName != "" {
 		if outgoing {
@@ -124,6 +128,7 @@ func (p *pass) reconcileBackups(ctx context.Context, result error) error {
 			return err
 		}
 	}
+
 	if serviceplan.Restoring(p.Service) {
 		if err := p.restorer().Advance(ctx, cluster, nil); err != nil {
 			return err
@@ -135,6 +140,7 @@ func (p *pass) reconcileBackups(ctx context.Context, result error) error {
 	if err := p.backups().Prune(ctx, cluster.GetName(), archiveName); err != nil {
 		return err
 	}
+
 	if record := p.Service.Status.Applied; backedUp == "" && len(record.Orphans) == 0 {
 		record.Capabilities = slices.DeleteFunc(record.Capabilities, func(id string) bool { return id == serviceplan.BackupPlugin })
 	}

@@ -42,6 +42,7 @@ func (p *pass) applyExtensions(ctx context.Context, d *datastore, ref services.O
 	for _, name := range names {
 		extensions = append(extensions, tree{"name": name})
 	}
+
 	database := upstream.DatabaseOf(d.object)
 	live, err := p.attach(ctx, d.object, ref, tree{
 		"cluster":               tree{"name": d.Name},
@@ -56,11 +57,13 @@ func (p *pass) applyExtensions(ctx context.Context, d *datastore, ref services.O
 	if err != nil {
 		return err
 	}
+
 	// CloudNativePG updates observedGeneration only after a success, so a failure may be that of an earlier list.
 	status, _ := live.Object["status"].(tree)
 	if status["applied"] == true && status["observedGeneration"] == live.GetGeneration() {
 		return nil
 	}
+
 	results, _ := status["extensions"].([]any)
 	for _, result := range results {
 		result, _ := result.(tree)
@@ -69,5 +72,6 @@ func (p *pass) applyExtensions(ctx context.Context, d *datastore, ref services.O
 				name, upstream.StringAt(result, "message"))
 		}
 	}
+
 	return notReady(ref, cmp.Or(upstream.StringAt(status, "message"), "creating the extensions "+strings.Join(names, ", ")))
 }

@@ -37,22 +37,26 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 	if live != nil && !p.Owns(live) {
 		return pending.NameConflict(serviceplan.Primary(p.Service))
 	}
+
 	out := &in.postgres
 	if err := p.prepareContent(ctx, in); err != nil {
 		return err
 	}
+
 	published, err := p.GetSecret(ctx, p.Service.Ref().ConnectionSecretName())
 	if err != nil {
 		return err
 	}
 	p.restoresAddon = published != nil && metav1.HasAnnotation(published.ObjectMeta, services.AnnotationSuperuserAccess)
 	out.superuserAccess = p.restoresAddon
+
 	image := upstream.StringAt(in.overrides, "imageName")
 	overridesImage := image != "" || in.overrides["imageCatalogRef"] != nil
 	if out.restore != nil && out.restore.Database != nil && !overridesImage {
 		image = out.restore.Database.Image
 		out.image = out.restore.Database.Image
 	}
+
 	switch {
 	case in.overrides["imageCatalogRef"] != nil:
 		if in.Version != "" {
@@ -68,12 +72,14 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 			return err
 		}
 	}
+
 	if in.Version != "" {
 		if image, err = postgresImage(cmp.Or(image, fallbackPostgresImage), in.Version); err != nil {
 			return err
 		}
 		out.image = image
 	}
+
 	if r := p.Service.Status.Restore; r != nil && r.Storage != "" && cmp.Or(p.Service.Spec.Managed, &services.Managed{}).Storage == "" {
 		in.Storage = r.Storage
 	}
@@ -85,6 +91,7 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 			return err
 		}
 	}
+
 	out.defaults = values.Overlay(out.defaults, walDefaults(*in))
 	if live == nil && out.archive != "" && p.Service.Status.Applied.Ref == "" {
 		return p.backups().CheckNoNewerArchive(ctx, in.Name)

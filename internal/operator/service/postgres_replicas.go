@@ -109,6 +109,7 @@ func (p *pass) observeInstances(ctx context.Context, c connection.Connection, d 
 	if err != nil {
 		return state, err
 	}
+
 	for _, pvc := range pvcs {
 		state.volumes[pvc.Name] = string(pvc.UID)
 	}
@@ -117,6 +118,7 @@ func (p *pass) observeInstances(ctx context.Context, c connection.Connection, d 
 	if err != nil {
 		return state, err
 	}
+
 	settled := state.primary == d.stringField("status.targetPrimary")
 	isServingPrimary := func(pod corev1.Pod) bool { return pod.Name == state.primary && podServes(pod) }
 	state.serving = settled && slices.ContainsFunc(pods, isServingPrimary)
@@ -133,6 +135,7 @@ func (p *pass) observeInstances(ctx context.Context, c connection.Connection, d 
 			state.ready = append(state.ready, pod.Name)
 		}
 	}
+
 	if len(state.running) > 0 {
 		state.streaming, err = p.streamingReplicas(ctx, c, state.running)
 		state.answered = err == nil // the condition Connected reports a failure

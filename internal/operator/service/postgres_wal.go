@@ -30,15 +30,18 @@ func walDefaults(in input) tree {
 			values.Set(defaults, []string{"postgresql", "parameters", name}, value)
 		}
 	}
+
 	archived := in.postgres.archive != ""
 	if !archived && !in.userSets("plugins") && !in.userSets("backup") {
 		// CloudNativePG's five minutes spend a segment of 16 MiB on a single write, which only an archive needs.
 		setParameter("archive_timeout", "0")
 	}
+
 	share, known := in.walShare()
 	if !known || !in.hasReplicas() {
 		return defaults
 	}
+
 	size := strconv.FormatInt(share, 10) + "MB"
 	// A smaller max_wal_size could contradict these two.
 	if share < defaultMaxWALSize && !in.userSetsParameter("min_wal_size") && !in.userSets("bootstrap", "initdb", "walSegmentSize") {
@@ -47,6 +50,7 @@ func walDefaults(in input) tree {
 	if share < defaultWALKeepSize {
 		setParameter("wal_keep_size", size)
 	}
+
 	// PostgreSQL 18 never streams through a slot that has exceeded its limit, even once the replica has caught up from
 	// the archive, and CloudNativePG does not recreate it. So slots are used only where nothing else keeps as much WAL.
 	slotsNeeded := !archived && share > defaultWALKeepSize
@@ -55,6 +59,7 @@ func walDefaults(in input) tree {
 	} else {
 		defaults["replicationSlots"] = tree{"highAvailability": tree{"enabled": false}}
 	}
+
 	return defaults
 }
 

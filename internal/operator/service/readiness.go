@@ -114,16 +114,19 @@ func (p *pass) diagnose(ctx context.Context, result error) error {
 	if !ok || e.Subject.Name == "" {
 		return result
 	}
+
 	delay := minReadinessPoll
 	if c := meta.FindStatusCondition(p.Service.Status.Conditions, services.ConditionDatastoreReady); c != nil && c.Status == metav1.ConditionFalse {
 		delay = min(max(p.Now().Sub(c.LastTransitionTime.Time)/8, delay), maxReadinessPoll)
 	}
 	p.RequeueWithin(delay)
+
 	pods, err := p.podsOf(ctx, e.Subject)
 	if err != nil {
 		e.Cause = err
 		return e
 	}
+
 	diagnosis := health.DiagnosePods(pods)
 	p.pods = &podState{anyServes: slices.ContainsFunc(pods, podServes), reason: diagnosis.Code}
 	problem := cmp.Or(diagnosis.Text+diagnosis.Advice, health.UnreadyPod(pods, p.Now()))
@@ -139,6 +142,7 @@ func (p *pass) diagnose(ctx context.Context, result error) error {
 	if ready := survivors(pods); len(ready) > 0 {
 		e.Message += "; ready: " + strings.Join(ready, ", ")
 	}
+
 	if e.Cause == nil {
 		e.Cause = p.addRemedy(ctx, e, pods)
 	}

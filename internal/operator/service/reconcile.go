@@ -73,10 +73,12 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 		}
 		return 0, client.IgnoreNotFound(err)
 	}
+
 	s, err := services.FromUnstructured(u)
 	if err != nil {
 		return 0, err
 	}
+
 	p := &pass{
 		reconciler: r,
 		driver:     drivers[s.Kind],
@@ -94,6 +96,7 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 			Saved:   *s.Status.DeepCopy(),
 		},
 	}
+
 	if _, denied := r.shard.Cache.Usable(); denied != nil { // a read from the cache would block
 		err = p.report(ctx, p.forbidden(denied.String()))
 		return p.RequeueAfter, err
@@ -101,11 +104,13 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 	if s.DeletionTimestamp == nil {
 		p.Objects = map[key]*unstructured.Unstructured{}
 	}
+
 	// This can fail while an operator's webhook is down, which must not keep the other steps from running.
 	referenced := p.removeOwnerReferences(ctx)
 	if referenced != nil {
 		p.RequeueWithin(scope.RolloutPoll)
 	}
+
 	if s.DeletionTimestamp == nil {
 		err = runSteps(ctx, p.addFinalizer, p.syncConsumers, p.admit, p.serve, p.completeMigration)
 		if err == nil { // the error of a step takes precedence
@@ -118,6 +123,7 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 			return 0, nil
 		}
 	}
+
 	err = p.report(ctx, err)
 	return p.RequeueAfter, err
 }

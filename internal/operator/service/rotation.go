@@ -44,6 +44,7 @@ func (p *pass) rotatePassword(ctx context.Context, c connection.Connection, d *d
 	case !started && d.notReady != nil:
 		return nil //nolint:nilerr // the rotation starts once the datastore is ready
 	}
+
 	secret, refusal, err := p.passwordSecret(ctx, c, d)
 	if err != nil {
 		return err
@@ -53,12 +54,14 @@ func (p *pass) rotatePassword(ctx context.Context, c connection.Connection, d *d
 			return err
 		}
 	}
+
 	if refusal != "" {
 		status.PasswordRevision = max(status.PasswordRevision, p.Service.Spec.PasswordRevision)
 		p.setRotated(false, "RotationRefused", refusal)
 		p.Event(corev1.EventTypeWarning, "RotationRefused", "", refusal)
 		return nil
 	}
+
 	if !started {
 		status.PasswordRevision = p.Service.Spec.PasswordRevision
 		p.setRotated(false, services.ReasonRotating, "waiting for the server to accept the new password")
@@ -66,9 +69,11 @@ func (p *pass) rotatePassword(ctx context.Context, c connection.Connection, d *d
 			return err
 		}
 	}
+
 	if err := p.changePassword(ctx, c, d, secret); err != nil {
 		return err
 	}
+
 	p.setRotated(true, "PasswordRotated", "")
 	p.Event(corev1.EventTypeNormal, "PasswordRotated", strconv.FormatInt(status.PasswordRevision, 10), "The server accepts the new password")
 	if p.Service.Spec.PasswordRevision > status.PasswordRevision { // requested again meanwhile
@@ -134,6 +139,7 @@ func (p *pass) changePassword(ctx context.Context, c connection.Connection, d *d
 			return err
 		}
 	}
+
 	unaccepted := pending.Waiting("RotatingPassword", "waiting for %s to accept the new password", d)
 	if revision := strconv.FormatInt(p.Service.Status.PasswordRevision, 10); secret.Annotations[annotationPasswordRevision] != revision {
 		replacePassword(secret.Data)
@@ -146,11 +152,13 @@ func (p *pass) changePassword(ctx context.Context, c connection.Connection, d *d
 		}
 		return unaccepted // the Secret is watched
 	}
+
 	if pod.UID != "" && string(pod.UID) == secret.Annotations[annotationOutdatedPod] && pod.DeletionTimestamp == nil {
 		if err := p.Live.Delete(ctx, pod, client.Preconditions{UID: &pod.UID}); client.IgnoreNotFound(err) != nil {
 			return err
 		}
 	}
+
 	if err := p.Dial.Ping(ctx, c); err != nil {
 		// From the moment that the server has the new password, consumers cannot connect until it is published.
 		started := meta.FindStatusCondition(p.Service.Status.Conditions, services.ConditionPasswordRotated).LastTransitionTime

@@ -50,17 +50,20 @@ func (p *pass) report(ctx context.Context, result error) error {
 	if pending.IsStale(result) {
 		return result
 	}
+
 	status := &p.Service.Status
 	status.ObservedGeneration = p.Service.Generation
 	p.reportConnection()
 	changed := p.setResult(services.ConditionReady, result)
 	p.setProgress(result)
+
 	if result == nil {
 		status.Phase = services.PhaseReady
 		status.Message = "using " + status.Applied.Ref
 		status.DataLossID = ""
 		return p.Save(ctx)
 	}
+
 	e := pending.Classify(result)
 	status.Message = display.Truncate(e.Message, scope.MaxMessage)
 	status.DataLossID = e.DataLossID
@@ -74,6 +77,7 @@ func (p *pass) report(ctx context.Context, result error) error {
 	default:
 		status.Phase = services.PhaseProgressing
 	}
+
 	if err := p.Save(ctx); err != nil {
 		return errors.Join(err, e.Cause)
 	}

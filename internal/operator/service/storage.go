@@ -71,6 +71,7 @@ func (p *pass) describeVolumes(ctx context.Context, name, requestedClass string)
 	if len(v.claims) == 0 {
 		return v, nil
 	}
+
 	classOf := func(pvc corev1.PersistentVolumeClaim) string { return ptr.Deref(pvc.Spec.StorageClassName, "") }
 	pvc := slices.MinFunc(v.claims, func(a, b corev1.PersistentVolumeClaim) int {
 		return a.Spec.Resources.Requests.Storage().Cmp(*b.Spec.Resources.Requests.Storage())
@@ -80,10 +81,12 @@ func (p *pass) describeVolumes(ctx context.Context, name, requestedClass string)
 			pvc = other
 		}
 	}
+
 	v.summary = &services.Volumes{Size: pvc.Spec.Resources.Requests.Storage().String(), Class: classOf(pvc)}
 	if v.summary.Class == "" {
 		return v, nil
 	}
+
 	var class storagev1.StorageClass
 	p.Tracker.Track(p.Key, key{Kind: kindStorageClass, Name: v.summary.Class})
 	err = p.Live.Get(ctx, client.ObjectKey{Name: v.summary.Class}, &class)
@@ -92,6 +95,7 @@ func (p *pass) describeVolumes(ctx context.Context, name, requestedClass string)
 	}
 	v.summary.Expandable = ptr.Deref(class.AllowVolumeExpansion, false)
 	v.classMissing = apierrors.IsNotFound(err)
+
 	return v, nil
 }
 

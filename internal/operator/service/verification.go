@@ -35,6 +35,7 @@ func (p *pass) checkReplacement(ctx context.Context, next connection.Connection)
 	if err := p.checkExternalHosts(ctx, next, replaced); err != nil {
 		return err
 	}
+
 	if p.Service.Spec.SkipVerify {
 		return nil
 	}
@@ -44,6 +45,7 @@ func (p *pass) checkReplacement(ctx context.Context, next connection.Connection)
 	if p.Service.Mode() == services.ModeManaged { // zae has just created it, so it is another server
 		return nil
 	}
+
 	for _, d := range replaced {
 		err := p.checkDistinct(ctx, next, d)
 		if errors.Is(err, connection.ErrSameServer) {
@@ -55,6 +57,7 @@ func (p *pass) checkReplacement(ctx context.Context, next connection.Connection)
 			return p.unverified(d, "cannot establish that the new datastore is another server", err)
 		}
 	}
+
 	return nil
 }
 

@@ -68,6 +68,7 @@ func (r *reconciler) watch(ctx context.Context) error {
 	for _, kind := range services.Kinds() {
 		handlers[newObject(kind)] = r.serviceChanged(kind)
 	}
+
 	for o := range handlers {
 		err := r.shard.Cache.IndexField(ctx, o, scope.IndexUses, func(o client.Object) (out []string) {
 			for _, k := range uses(o) {
@@ -79,17 +80,20 @@ func (r *reconciler) watch(ctx context.Context) error {
 			return err
 		}
 	}
+
 	handlers[metadataOnly("v1", serviceplan.KindSecret)] = r.dependencyChanged(serviceplan.KindSecret)
 	handlers[metadataOnly("apps/v1", scope.KindStatefulSet)] = r.dependencyChanged(scope.KindStatefulSet)
 	handlers[metadataOnly("apps/v1", kindDeployment)] = r.dependencyChanged(kindDeployment)
 	handlers[metadataOnly("networking.k8s.io/v1", serviceplan.KindNetworkPolicy)] = r.dependencyChanged(serviceplan.KindNetworkPolicy)
 	handlers[metadataOnly("storage.k8s.io/v1", kindStorageClass)] = r.dependencyChanged(kindStorageClass)
 	handlers[&services.CapabilityRequest{}] = r.requestChanged
+
 	handlers[&services.Capability{}] = func(before, after client.Object) {
 		id := cmp.Or(after, before).GetName()
 		r.tracker.Queue.AddAfter(scope.CapabilityKey(id), scope.BatchDelay)
 		r.tracker.Notify(capabilities.StatusKey(id))
 	}
+
 	for o, h := range handlers {
 		if err := r.handle(ctx, o, h); err != nil {
 			return err
@@ -142,6 +146,7 @@ func (r *reconciler) watchUpstream(ctx context.Context) (wait func(), _ error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var running sync.WaitGroup
 	stops := map[string]context.CancelFunc{} // needs no lock: a handler is called sequentially
 	crd := metadataOnly("apiextensions.k8s.io/v1", "CustomResourceDefinition")
@@ -150,6 +155,7 @@ func (r *reconciler) watchUpstream(ctx context.Context) (wait func(), _ error) {
 			if resource.GroupResource().String() != cmp.Or(after, before).GetName() {
 				continue
 			}
+
 			// Restarting on every change skips the backoff of a watch that began before the CRD was established.
 			if stop := stops[kind]; stop != nil {
 				stop()
@@ -158,6 +164,7 @@ func (r *reconciler) watchUpstream(ctx context.Context) (wait func(), _ error) {
 				r.tracker.NotifyKind(kind)
 				return
 			}
+
 			ctx, stop := context.WithCancel(ctx)
 			stops[kind] = stop
 			resources := informer.New(informer.Select(c.Resource(resource), "", ""), informer.Options[client.Object]{
@@ -171,6 +178,7 @@ func (r *reconciler) watchUpstream(ctx context.Context) (wait func(), _ error) {
 					r.tracker.NotifyKind(kind) // covers deletions from before the watch began
 				},
 			})
+
 			running.Go(func() { resources.Run(ctx) })
 		}
 	})

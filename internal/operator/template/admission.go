@@ -81,6 +81,7 @@ func violation(before, after *unstructured.Unstructured) string {
 	if before.GetLabels()[template.LabelStrict] == "" || annotations[template.AnnotationObject] != (manifest.Object{Tree: before.Object}).QualifiedID().String() {
 		return ""
 	}
+
 	terminating := before.GetDeletionTimestamp() != nil
 	if after.Object == nil {
 		if terminating {
@@ -88,9 +89,11 @@ func violation(before, after *unstructured.Unstructured) string {
 		}
 		return "cannot delete"
 	}
+
 	if terminating { // allow finalizer removal; the API server already rejects additions
 		after.SetFinalizers(before.GetFinalizers())
 	}
+
 	ignored, _ := ignore.Parse(strings.Split(annotations[annotationIgnore], "\n")) // if empty, nothing is ignored
 	exceptMarks(ignored.Copy)(after.Object, before.Object)
 
@@ -106,6 +109,7 @@ func violation(before, after *unstructured.Unstructured) string {
 	if len(changed) == 0 {
 		return ""
 	}
+
 	return "cannot change " + fault.JoinFirst(changed)
 }
 

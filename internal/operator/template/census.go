@@ -29,17 +29,20 @@ func (r *reconciler) takeCensus(ctx context.Context, self types.UID, except sets
 	if err != nil {
 		return nil, err
 	}
+
 	families := census{}
 	for key, instance := range instances { // in random order; see sharedCensus
 		if !isActive(instance, except) {
 			continue
 		}
+
 		result := view.resultOf(instance)
 		family := view.familyOf(instance)
 		state := families[family]
 		state.members++
 		state.behind = state.behind || result.generation < instance.Generation
 		state.unfinished = state.unfinished || result.progress != finished
+
 		if !view.isCurrent(instance) {
 			state.stale = key
 		}
@@ -52,8 +55,10 @@ func (r *reconciler) takeCensus(ctx context.Context, self types.UID, except sets
 		if result.unwritten != "" && instance.UID != self {
 			state.unwritten = lowestKey(state.unwritten, result.unwritten)
 		}
+
 		families[family] = state
 	}
+
 	return families, nil
 }
 

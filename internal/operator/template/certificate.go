@@ -59,10 +59,12 @@ func (k keyPairs) rotate(host string, now time.Time) (keyPairs, error) {
 	if k.valid(currentPair, host, now.Add(issueBefore)) != nil {
 		return nil, nil
 	}
+
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return nil, err
 	}
+
 	spec := &x509.Certificate{
 		Subject:     pkix.Name{CommonName: Name},
 		NotBefore:   now.Add(-time.Hour),
@@ -70,19 +72,23 @@ func (k keyPairs) rotate(host string, now time.Time) (keyPairs, error) {
 		KeyUsage:    x509.KeyUsageDigitalSignature,
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 	}
+
 	if ip := net.ParseIP(host); ip != nil {
 		spec.IPAddresses = []net.IP{ip}
 	} else {
 		spec.DNSNames = []string{host}
 	}
+
 	certificate, err := x509.CreateCertificate(rand.Reader, spec, spec, key.Public(), key)
 	if err != nil {
 		return nil, err
 	}
+
 	private, err := x509.MarshalPKCS8PrivateKey(key)
 	if err != nil {
 		return nil, err
 	}
+
 	return keyPairs{
 		previousPair: k[currentPair],
 		currentPair: slices.Concat(

@@ -74,18 +74,22 @@ func (p *pass) brakeChildren(ctx context.Context) prune.Verdict {
 		clearBaseline(brake)
 		return prune.Verdict{}
 	}
+
 	if p.loadFamily(ctx) != nil {
 		return last
 	}
+
 	objects, due := p.childrenData()
 	if len(objects) == 0 && !brake.Engaged {
 		p.refreshChildBaseline(ctx)
 		return prune.Verdict{}
 	}
+
 	ids := sets.New[manifest.ID]()
 	for _, id := range objects {
 		ids.Insert(id.Unversioned())
 	}
+
 	others, err := p.consultOthers(ctx, ids, ids, p.droppedChildren())
 	if err != nil || others.Unsettled || others.unfinished {
 		return last
@@ -94,6 +98,7 @@ func (p *pass) brakeChildren(ctx context.Context) prune.Verdict {
 		p.requeue(coalesceDelay)
 		return last
 	}
+
 	reported := sets.KeySet(objects)
 	verdict := prune.Verdict{Parent: p.instance.Key(), Cleared: last.Cleared.Intersection(reported), Approved: last.Approved.Intersection(reported)}
 	maps.DeleteFunc(objects, func(uid types.UID, id manifest.ID) bool {
@@ -101,6 +106,7 @@ func (p *pass) brakeChildren(ctx context.Context) prune.Verdict {
 		return decided || others.successors[id.Unversioned()] != ""
 	})
 	p.heldData = nil
+
 	if len(objects) == 0 {
 		if others.Unrendered != "" { // a child may be unable to report its held data
 			return verdict
@@ -126,6 +132,7 @@ func (p *pass) brakeChildren(ctx context.Context) prune.Verdict {
 		Now:                p.Now(),
 		BrakeWindow:        p.BrakeWindow,
 	}
+
 	verdict, next := data.Judge(verdict)
 	*brake = v1alpha1.BrakeStatus(next)
 	if verdict.Held {

@@ -103,11 +103,13 @@ func (c templateController) Setup(ctx context.Context, s *operator.Shard) (wait 
 	if err != nil {
 		return nil, err
 	}
+
 	r := &reconciler{Options: c.Options, shard: s, client: mgr.GetClient(), live: mgr.GetAPIReader()}
 	r.results = newResults(r.wake)
 	if r.watches, err = newWatches(ctx, mgr); err != nil {
 		return nil, err
 	}
+
 	documents, err := discovery.NewDiscoveryClientForConfig(mgr.GetConfig())
 	if err != nil {
 		return nil, err
@@ -115,11 +117,13 @@ func (c templateController) Setup(ctx context.Context, s *operator.Shard) (wait 
 	r.schemas = template.NewSchemas(documents.OpenAPIV3())
 	r.charts = newSharedCharts(ctx, c.Renderer.Charts)
 	r.Renderer.Charts = r.charts
+
 	if c.Webhook != nil {
 		if r.webhook, err = newWebhookServer(r); err != nil {
 			return nil, err
 		}
 	}
+
 	c.Telemetry.Watch(r.phases, r.watches.count)
 	return func() {
 		r.watches.running.Wait()

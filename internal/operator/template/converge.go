@@ -27,6 +27,7 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 			return because("WebhookUnavailable", err)
 		}
 	}
+
 	changes, err := p.dryRun(ctx)
 	if err != nil {
 		return err
@@ -39,6 +40,7 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	if err := p.beforeApply(ctx, scopes, changes); err != nil {
 		return err
 	}
+
 	report, err := p.apply(ctx, changes)
 	if err != nil {
 		return err
@@ -46,6 +48,7 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	if err := p.resumeChildren(ctx, report.Live); err != nil {
 		return err
 	}
+
 	p.status.ChartDigest = p.state.chart.digest
 	p.publishData(ctx, template.CountData(report.Live))
 	p.setAppliedObjects(report.Live)
@@ -58,6 +61,7 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	if err := p.keys.settle(ctx); err != nil {
 		return err
 	}
+
 	held := p.pruned.Held(maxListed)
 	pending := p.pruned.Pending(maxListed)
 	awaitsRelatives := len(p.pruned.Staying()) > 0 && (p.others.Unsettled || p.pruned.Has(prune.GrantWait))
@@ -86,6 +90,7 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 		p.setReady(pending)
 		p.reportChildren(report.Live)
 	}
+
 	if p.unwatched { // a kind's CRD was missing earlier in this pass; requeue to watch that kind
 		p.requeue(coalesceDelay)
 	}
@@ -126,6 +131,7 @@ func (p *pass) dryRun(ctx context.Context) (*apply.Changeset, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	p.recordForeign(changes.Foreign...)
 	p.recordRefused(changes.Refused...)
 	if err := p.checkFailures(); err != nil {
@@ -137,6 +143,7 @@ func (p *pass) dryRun(ctx context.Context) (*apply.Changeset, error) {
 	if p.skipDependents(changes.Creates) {
 		return p.dryRun(ctx)
 	}
+
 	if err := p.dryRunPartial(ctx, changes); err != nil {
 		return nil, err
 	}

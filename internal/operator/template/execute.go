@@ -37,16 +37,19 @@ func (p *pass) execute(ctx context.Context, plan prune.Plan) error {
 			p.requeue(delay)
 		}
 	}
+
 	slices.Reverse(byAction[prune.Delete])
 
 	removed := sets.New[*prune.Object]()
 	defer func() { setBrakes(p.status, plan.Brakes(removed.Has)) }() // a deletion that keeps failing must not count on every retry
+
 	if plan.Counts() {
 		setBrakes(p.status, plan.Brakes(planned.Has))
 		if err := p.writeStatus(ctx); err != nil {
 			return err
 		}
 	}
+
 	var firstErr error
 	blocked := false
 	for _, action := range []prune.Action{prune.Orphan, prune.Release, prune.Delete, prune.Narrow, prune.Retire} {
@@ -56,6 +59,7 @@ func (p *pass) execute(ctx context.Context, plan prune.Plan) error {
 			if blocked && removesObjects && !d.Revokes() {
 				continue
 			}
+
 			done, err := p.act(ctx, d)
 			if done {
 				removed.Insert(d.Object)
@@ -67,12 +71,15 @@ func (p *pass) execute(ctx context.Context, plan prune.Plan) error {
 			if firstErr == nil {
 				firstErr = err
 			}
+
 			_, unsaved := errors.AsType[unsavedError](err)
 			blocked = blocked || (removesObjects && !unsaved)
 			p.noteRemainingAccess(d.Live)
 		}
+
 		p.announce(removalEvents[action].reason, removalEvents[action].prefix, changed)
 	}
+
 	return because("PruneFailed", firstErr)
 }
 
@@ -95,6 +102,7 @@ func (p *pass) act(ctx context.Context, d prune.Decision) (removed bool, _ error
 			return p.root()
 		},
 	}
+
 	policy.hasKeys = template.HoldsKeys(d.Live)
 	switch d.Action {
 	case prune.Orphan:

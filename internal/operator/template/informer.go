@@ -86,6 +86,7 @@ func (w *watches) start(s scope, resource dynamic.ResourceInterface) *scopeCache
 	if s.name != "" {
 		fieldSelector = fields.OneTermEqualSelector("metadata.name", s.name).String()
 	}
+
 	c.objects = informer.New(informer.Select(resource, labelSelector, fieldSelector), informer.Options[*unstructured.Unstructured]{
 		Name:        s.kind.Kind,
 		Transform:   transform,
@@ -107,6 +108,7 @@ func (w *watches) start(s scope, resource dynamic.ResourceInterface) *scopeCache
 			}
 		},
 	})
+
 	w.running.Go(func() { c.objects.Run(ctx) })
 	return c
 }

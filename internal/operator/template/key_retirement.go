@@ -32,12 +32,15 @@ func (k *keyStore) save(ctx context.Context, cached, want manifest.Object) (mani
 	if ownerUID(live.Unstructured()) != ownerUID(cached.Unstructured()) {
 		return cached, nil
 	}
+
 	saved, err := k.listIn(ctx, id.Namespace)
 	if err != nil {
 		return cached, err
 	}
+
 	var retired []string
 	defer func() { k.announce(corev1.EventTypeNormal, "KeyRetired", "retired the key ", retired) }()
+
 	for _, field := range p.state.rendered.random.RetiredKeys(live, want) {
 		isSaved := slices.ContainsFunc(saved, func(key template.SavedKey) bool {
 			return key.Secret == id && key.Field == field && key.IsIn(live) && key.MayReturn(p.Now())
@@ -45,11 +48,13 @@ func (k *keyStore) save(ctx context.Context, cached, want manifest.Object) (mani
 		if isSaved {
 			continue
 		}
+
 		key := template.NewSavedKey(live, field, p.Now())
 		if holder, found := k.findLiveCopy(ctx, key); found {
 			retired = append(retired, fmt.Sprintf("%s (not saved, because %s has its value)", key, holder))
 			continue
 		}
+
 		secret := key.Encode(p.root())
 		err := p.client.Create(ctx, secret, client.FieldOwner(Name))
 		if apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) { // that deletes the keys anyway
@@ -62,12 +67,14 @@ func (k *keyStore) save(ctx context.Context, cached, want manifest.Object) (mani
 		if err != nil {
 			return cached, apply.RequestError(err, "create the Secret that saves the retired key %s of %s", field, id)
 		}
+
 		key.Name = secret.Name
 		retired = append(retired, describeSaved(key))
 		if p.savedIn.add(p.root(), id.Namespace) {
 			p.wake(p.root())
 		}
 	}
+
 	return live, nil
 }
 

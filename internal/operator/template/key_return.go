@@ -124,6 +124,7 @@ func (k *keyStore) settle(ctx context.Context) error {
 		k.announce(corev1.EventTypeNormal, "KeyRestored", "restored the saved key ", restored)
 		k.announce(corev1.EventTypeWarning, "KeySuperseded", "another value replaces the key ", superseded)
 	}()
+
 	settled := sets.New[string]()
 	unsettled := sets.New[string]()
 	for _, key := range k.saved {
@@ -135,11 +136,13 @@ func (k *keyStore) settle(ctx context.Context) error {
 			unsettled.Insert(key.Secret.Namespace)
 			continue
 		}
+
 		settled.Insert(key.Secret.Namespace)
 		rendered := slices.Contains(p.state.rendered.random[key.Secret].Generated, key.Field)
 		if !rendered || template.LacksKey(live, key.Field) {
 			continue
 		}
+
 		if key.IsIn(live) {
 			if err := k.delete(ctx, key); err != nil {
 				return err
@@ -147,11 +150,14 @@ func (k *keyStore) settle(ctx context.Context) error {
 			restored = append(restored, key.String())
 			continue
 		}
+
 		if err := k.supersede(ctx, key); err != nil {
 			return err
 		}
+
 		superseded = append(superseded, describeSaved(key))
 	}
+
 	maps.Copy(p.state.rendered.checked, settled.Difference(unsettled))
 	return nil
 }

@@ -55,6 +55,7 @@ func (w orphaning) release(m metav1.Object) (bool, error) {
 	if err != nil {
 		return false, err
 	}
+
 	o := manifest.Object{Tree: tree}
 	if !w.all { // the object may have changed since it was classified
 		keep, err := template.Keeps(w.instance, o)
@@ -65,10 +66,12 @@ func (w orphaning) release(m metav1.Object) (bool, error) {
 			return false, nil
 		}
 	}
+
 	set := m.GetLabels()
 	delete(set, v1alpha1.LabelOwner)
 	delete(set, template.LabelStrict)
 	m.SetLabels(set)
+
 	annotations := m.GetAnnotations()
 	if template.FieldOwner(annotations[v1alpha1.AnnotationOwner]).IsFormerOwner(annotations) {
 		for _, key := range ownerAnnotations {
@@ -77,6 +80,7 @@ func (w orphaning) release(m metav1.Object) (bool, error) {
 	} else {
 		annotations[v1alpha1.AnnotationFamily] = w.root(o.QualifiedID())
 	}
+
 	m.SetAnnotations(annotations)
 	if owners := m.GetOwnerReferences(); (o.IsData() || w.hasKeys) && len(owners) > 0 {
 		m.SetOwnerReferences(slices.DeleteFunc(owners, func(owner metav1.OwnerReference) bool {

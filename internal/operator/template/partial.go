@@ -91,6 +91,7 @@ func (p *pass) observePartial(ctx context.Context, scopes inventory) error {
 		seen.Insert(id.Unversioned())
 		keys.Insert(toolscache.NewObjectName(id.Namespace, id.Name))
 	}
+
 	p.partial.live = map[manifest.ID]manifest.Object{}
 	p.partial.obsolete = nil
 	for _, s := range sorted(partialScopes(scopes)) {
@@ -106,11 +107,13 @@ func (p *pass) observePartial(ctx context.Context, scopes inventory) error {
 		if err != nil {
 			return err
 		}
+
 		for _, id := range ids {
 			if u := store.Get(id.Namespace, id.Name); u != nil && id.GVK() == s.kind {
 				p.partial.live[id] = manifest.Object{Tree: u.Object}
 			}
 		}
+
 		for _, u := range store.ByIndex(indexLabel, label+"=true") {
 			o := manifest.Object{Tree: u.Object}
 			if id := o.QualifiedID().Unversioned(); !seen.Has(id) {
@@ -121,6 +124,7 @@ func (p *pass) observePartial(ctx context.Context, scopes inventory) error {
 			}
 		}
 	}
+
 	slices.SortFunc(p.partial.obsolete, func(a, b manifest.Object) int { return manifest.CompareIDs(a.QualifiedID(), b.QualifiedID()) })
 	p.partial.missing = slices.DeleteFunc(ids, func(id manifest.ID) bool { return p.partial.live[id].Tree != nil })
 	maps.DeleteFunc(p.state.patched, func(id manifest.ID, _ appliedFields) bool { return !seen.Has(id.Unversioned()) })
@@ -139,14 +143,17 @@ func (p *pass) dryRunPartial(ctx context.Context, changes *apply.Changeset) erro
 			patches = append(patches, patch)
 		}
 	}
+
 	group, groupCtx := errgroup.WithContext(ctx)
 	group.SetLimit(apply.DryRunConcurrency)
 	for _, patch := range patches {
 		group.Go(func() error { return p.dryRunPatch(groupCtx, patch) })
 	}
+
 	if err := group.Wait(); err != nil {
 		return err
 	}
+
 	for _, patch := range patches {
 		switch id := patch.live.QualifiedID(); {
 		case patch.invalid != nil:
@@ -162,6 +169,7 @@ func (p *pass) dryRunPartial(ctx context.Context, changes *apply.Changeset) erro
 			p.partial.patches = append(p.partial.patches, patch)
 		}
 	}
+
 	return nil
 }
 
@@ -217,10 +225,12 @@ func (p *pass) dryRunPatch(ctx context.Context, f *fieldPatch) (err error) {
 		}
 		f.merge(p.fieldOwner())
 	}
+
 	for _, first := range []bool{true, false} {
 		if f.invalid != nil {
 			return nil //nolint:nilerr // the caller reports invalid as a failure of this object
 		}
+
 		f.result, f.refusal, err = p.cluster.Patch(ctx, f.live, f.target.Object, client.DryRunAll)
 		if err != nil {
 			return err
@@ -228,6 +238,7 @@ func (p *pass) dryRunPatch(ctx context.Context, f *fieldPatch) (err error) {
 		if f.refusal != nil {
 			return nil
 		}
+
 		stored, changed := f.options.AsStored(f.target, f.result)
 		if !first || !changed {
 			break
@@ -235,6 +246,7 @@ func (p *pass) dryRunPatch(ctx context.Context, f *fieldPatch) (err error) {
 		f.options = stored
 		f.merge(p.fieldOwner())
 	}
+
 	if ownedByOther {
 		return p.checkOwner(ctx, f)
 	}

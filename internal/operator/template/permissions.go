@@ -16,15 +16,18 @@ func (c templateController) Permissions() (all []operator.Permission) {
 			all = append(all, p)
 		}
 	}
+
 	for _, namespace := range c.TemplateNamespaces {
 		p := operator.Permission{Group: v1alpha1.GroupVersion.Group, Namespace: namespace, Purpose: "reconcile instances", Impact: "instances are not reconciled"}
 		for _, p.Resource = range []string{"templates", "templateinstances", "templateinstances/status"} {
 			add(p, "patch")
 		}
+
 		p.Cache = true
 		for _, p.Resource = range []string{"templates", "templateinstances"} {
 			add(p, "list", "watch")
 		}
+
 		add(operator.Permission{
 			Group:     "apps",
 			Resource:  "controllerrevisions",
@@ -34,6 +37,7 @@ func (c templateController) Permissions() (all []operator.Permission) {
 			Impact:    "such a deletion may delete the instance's data",
 		}, "get", "create", "delete")
 	}
+
 	if c.Webhook != nil {
 		add(operator.Permission{
 			Resource:  "secrets",
@@ -43,6 +47,7 @@ func (c templateController) Permissions() (all []operator.Permission) {
 			Purpose:   "store the webhook's certificate",
 			Impact:    "strict instances fail",
 		}, "list", "watch", "patch")
+
 		add(operator.Permission{
 			Group:    webhookKind.Group,
 			Resource: "validatingwebhookconfigurations",
@@ -50,7 +55,9 @@ func (c templateController) Permissions() (all []operator.Permission) {
 			Purpose:  "register the webhook",
 			Impact:   "strict instances fail",
 		}, "list", "watch", "patch")
+
 		add(operator.Permission{Resource: "namespaces", Purpose: "detect terminating namespaces", Impact: "strict objects stay protected in terminating namespaces"}, "get")
 	}
+
 	return all
 }

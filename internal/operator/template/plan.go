@@ -20,10 +20,12 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	if err != nil {
 		return err
 	}
+
 	situation, err := p.situation(ctx, prune.Applied)
 	if err != nil {
 		return err
 	}
+
 	forecast := prune.Forecast(situation)
 	outcome := func(action prune.Action) manifest.Set {
 		return forecast.Select(func(d prune.Decision) bool { return d.Outcome() == action })
@@ -31,6 +33,7 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	plan := &v1alpha1.Plan{Data: template.ListData(forecast.Data(), maxListed), Unchanged: p.countRendered()}
 	missing := slices.DeleteFunc(slices.Clone(p.partial.missing), p.failed)
 	plan.Unchanged -= len(changes.Creates) + len(changes.Changes) + len(p.partial.patches) + len(missing) + len(p.failures)
+
 	add := func(action v1alpha1.Action, paths []string, ids ...manifest.ID) {
 		for _, id := range ids {
 			plan.Add(v1alpha1.Change{
@@ -43,6 +46,7 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 			})
 		}
 	}
+
 	// Deletions come first, so that they survive truncation.
 	add(v1alpha1.ActionDelete, nil, template.QualifiedIDs(outcome(prune.Delete))...)
 	add(v1alpha1.ActionOrphan, nil, template.QualifiedIDs(outcome(prune.Orphan))...)
@@ -51,19 +55,23 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 			add(v1alpha1.ActionReplace, change.Fields, change.ID)
 		}
 	}
+
 	owner := p.fieldOwner()
 	for _, live := range outcome(prune.Release) {
 		id := live.QualifiedID()
 		add(v1alpha1.ActionRelease, owner.Changed(live, owner.Release(live, slices.Contains(p.ids, id))), id)
 	}
+
 	for _, change := range changes.Changes {
 		if !change.Rerun {
 			add(v1alpha1.ActionUpdate, change.Fields, change.ID)
 		}
 	}
+
 	for _, patch := range p.partial.patches {
 		add(v1alpha1.ActionUpdate, owner.Changed(patch.live, patch.result), patch.live.QualifiedID())
 	}
+
 	add(v1alpha1.ActionCreate, nil, changes.Creates...)
 	plan.Changes = first(plan.Changes, maxListed)
 
@@ -78,6 +86,7 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 		message += "; " + countObjects(len(p.failures)) + " would fail"
 		p.requeue(p.MaxRetryDelay) // no event reports that a failure is resolved
 	}
+
 	if len(missing) > 0 {
 		message += "; waiting for " + summarize(missing) + " to exist"
 	}
@@ -88,6 +97,7 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	if forecast.Held(0) != nil {
 		message += "; the deletions will need approval"
 	}
+
 	p.setPhase(v1alpha1.PhasePlanned, "Suspended", message)
 	p.status.Plan = plan
 	return p.refreshOutputs(ctx, scopes)

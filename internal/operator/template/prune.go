@@ -41,6 +41,7 @@ func (p *pass) situation(ctx context.Context, mode prune.Mode, terminating ...ma
 			return prune.Situation{Mode: mode, Brakes: prune.BrakesOf(p.status), Incomplete: true}, err
 		}
 	}
+
 	p.family.RootDeleted = mode == prune.TornDown && p.rootIsDeleted(ctx, p.instance)
 	s, err := prune.Observe(mode, prune.Inventory{
 		Instance:           p.instance,
@@ -60,16 +61,19 @@ func (p *pass) situation(ctx context.Context, mode prune.Mode, terminating ...ma
 	if _, invalid := errors.AsType[*template.PolicyError](err); invalid {
 		err = because("InvalidDeletionPolicy", err)
 	}
+
 	s.Incomplete = s.Incomplete || p.unlisted
 	s.Relatives = p.others.Relatives
 	s.Relatives.Unwritten = p.result.unwritten
 	s.Brakes = prune.BrakesOf(p.status)
 	s.Approval = p.instance.Annotations[v1alpha1.AnnotationApprovePrune]
 	s.Own = p.result.verdict
+
 	if parent := p.cachedInstance(ctx, p.instance.Parent()); parent != nil {
 		s.Parent = new(p.results.get(parent).verdict)
 		s.ParentEngaged = parent.Status.Brake.Engaged
 	}
+
 	s.Timers = p.state.timers
 	s.Now = p.Now()
 	s.GracePeriod = p.GracePeriod

@@ -65,12 +65,14 @@ func (p *pass) useLiveKeys(ctx context.Context) (redrawn bool, _ error) {
 			secrets[o.QualifiedID().Unversioned()] = o
 		}
 	}
+
 	if err := p.readKeys(ctx, secrets); err != nil {
 		return false, err
 	}
 	if err := p.keys.findReturning(ctx, secrets); err != nil {
 		return false, err
 	}
+
 	restored := template.WithKeys(p.instance.Key(), secrets, p.keys.returning)
 	var keys *template.Keys
 	var digest string
@@ -78,6 +80,7 @@ func (p *pass) useLiveKeys(ctx context.Context) (redrawn bool, _ error) {
 		keys = last.random.Resolve(p.instance.Key(), restored)
 		digest = keys.Digest()
 	}
+
 	outdated := last.keys != "" && last.keys != digest && last.random.HasFieldsOutsideKeys()
 	if outdated {
 		p.state.drift = driftBackoff{} // following a new key is not a correction of drift
@@ -87,6 +90,7 @@ func (p *pass) useLiveKeys(ctx context.Context) (redrawn bool, _ error) {
 		p.requeue(0)
 		return true, nil
 	}
+
 	last.keys = digest
 	if keys == nil {
 		p.setRandom(withFormerOwners(p.instance.Key(), last.random.List(), restored)...)
@@ -95,6 +99,7 @@ func (p *pass) useLiveKeys(ctx context.Context) (redrawn bool, _ error) {
 		p.setRandom(withFormerOwners(p.instance.Key(), keys.List(), restored)...)
 		p.stabilizeRandomFields(keys)
 	}
+
 	p.keys.restore()
 	return false, nil
 }

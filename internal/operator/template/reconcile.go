@@ -81,16 +81,19 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if usable, _ := r.shard.Cache.Usable(); !usable {
 		return ctrl.Result{RequeueAfter: time.Second}, nil
 	}
+
 	instance := &v1alpha1.TemplateInstance{}
 	if err := r.client.Get(ctx, req.NamespacedName, instance); err != nil {
 		r.forget(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
+
 	state := r.stateOf(instance)
 	if state.lastWrite.AheadOf(instance) {
 		return ctrl.Result{RequeueAfter: operator.CacheRetry}, nil
 	}
 	defer state.subscriber.commit()
+
 	p := &pass{
 		reconciler:      r,
 		state:           state,
@@ -104,6 +107,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		failures:        map[manifest.ID]failure{},
 		remainingAccess: sets.New[manifest.ID](),
 	}
+
 	p.root = func() string { return p.lineage(ctx, p.instance)[0] }
 	p.takeover = p.newTakeover(ctx)
 	p.keys = &keyStore{pass: p}
@@ -111,6 +115,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	p.cluster.ShowMessages = !template.ReadsSecrets(instance)
 	p.cluster.Ownership = p.takeover
 	defer func() { p.cluster.Ownership = nil }() // the cluster outlives the pass
+
 	p.restoreStatus()
 	delay := p.run(ctx)
 	state.brake = p.status.Brake
@@ -151,6 +156,7 @@ func (p *pass) sync(ctx context.Context) error {
 	if err := p.loadTemplate(ctx); err != nil {
 		return because("InvalidTemplate", err)
 	}
+
 	if p.template.Spec.Sync == v1alpha1.SyncOnce && p.status.Applied {
 		if err := p.rememberApplied(ctx, scopes); err != nil {
 			return err
@@ -161,6 +167,7 @@ func (p *pass) sync(ctx context.Context) error {
 		p.setReady(nil)
 		return p.refreshOutputs(ctx, scopes)
 	}
+
 	if err := p.resolve(ctx); err != nil {
 		return err
 	}
@@ -168,12 +175,14 @@ func (p *pass) sync(ctx context.Context) error {
 		p.ids = nil
 		return because("RenderFailed", err)
 	}
+
 	p.publishRendered()
 	err = p.syncRendered(ctx, scopes)
 	incomplete := err != nil || len(p.failures) > 0
 	if !incomplete || isTransient(err) || p.instance.Spec.Suspend {
 		return err
 	}
+
 	revokeErr := p.revoke(ctx, scopes.Union(p.renderedScopes()))
 	if isTransient(revokeErr) { // retry it without the backoff of the lasting failure
 		p.requeue(coalesceDelay)

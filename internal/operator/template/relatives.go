@@ -44,10 +44,12 @@ func (p *pass) consultOthers(ctx context.Context, objects, data sets.Set[manifes
 	if err != nil {
 		return otherInstances{}, err
 	}
+
 	out := counted.describe(family, p.instance)
 	if p.rootIsDeleted(ctx, p.instance) { // that asks for the deletions
 		out.Unrendered = ""
 	}
+
 	// The successors are read last, so that they include those of every result that the census has counted.
 	out.successors = map[manifest.ID]string{}
 	for id := range objects {
@@ -61,6 +63,7 @@ func (p *pass) consultOthers(ctx context.Context, objects, data sets.Set[manifes
 			}
 		}
 	}
+
 	return out, nil
 }
 

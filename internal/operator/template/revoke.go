@@ -54,12 +54,14 @@ func (p *pass) narrowRendered(ctx context.Context) {
 		if !exists || !template.MayGrantAccess(live) || template.HoldsKeys(live) { // see keyStore.revoke
 			continue
 		}
+
 		if !template.IsBinding(id) {
 			if stampOf(want) != stampOf(live) {
 				p.noteRemainingAccess(live)
 			}
 			continue
 		}
+
 		want = want.Clone()
 		p.ignored.Preserve(want.Tree, live.Tree)
 		switch {
@@ -72,6 +74,7 @@ func (p *pass) narrowRendered(ctx context.Context) {
 			p.narrow(ctx, live)
 		}
 	}
+
 	for _, want := range p.partial.desired {
 		if patch := p.newFieldPatch(want, false); patch != nil && patch.invalid == nil {
 			p.narrow(ctx, patch.live, patch.target.Object)

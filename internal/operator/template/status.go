@@ -55,9 +55,11 @@ func (p *pass) report(ctx context.Context, err error) time.Duration {
 	case err != nil && !isConflict(err):
 		p.setPhase(v1alpha1.PhaseFailed, reasonOf(err), err.Error()+hintFor(err)+p.serverReason(err))
 	}
+
 	if !isTransient(err) {
 		p.addOutstanding()
 	}
+
 	writeErr := p.writeStatus(ctx)
 	if writeErr != nil && !isConflict(writeErr) {
 		p.Log.Error("cannot write the status", "instance", p.instance.Key(), telemetry.KeyError, writeErr)
@@ -66,6 +68,7 @@ func (p *pass) report(ctx context.Context, err error) time.Duration {
 		p.state.failures++
 		return exponential(50*time.Millisecond, p.state.failures, limit)
 	}
+
 	p.state.failures = 0
 	return 0
 }

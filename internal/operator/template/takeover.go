@@ -98,10 +98,12 @@ func (t takeover) claimOf(ownerKey string, id manifest.ID) claim {
 	if ownerKey == "" {
 		return claimKept
 	}
+
 	view, err := t.view()
 	if err != nil { // only on shutdown
 		return claimKept
 	}
+
 	owner := view.instance(ownerKey)
 	if owner == nil || view.familyOf(owner) != view.familyOf(t.pass.instance) {
 		return claimKept
@@ -109,6 +111,7 @@ func (t takeover) claimOf(ownerKey string, id manifest.ID) claim {
 	if owner.Retired() || owner.DeletionTimestamp != nil {
 		return claimReleased
 	}
+
 	result := view.resultOf(owner)
 	id = id.Unversioned()
 	if result.prunes && !slices.ContainsFunc(result.ids, func(other manifest.ID) bool { return other.Unversioned() == id }) {
@@ -117,10 +120,12 @@ func (t takeover) claimOf(ownerKey string, id manifest.ID) claim {
 	if !view.isCurrent(owner) {
 		return claimUndecided
 	}
+
 	parent := view.instance(owner.Parent())
 	if parent == nil {
 		return claimKept
 	}
+
 	wanted := view.resultOf(parent)
 	dropped := wanted.prunes && !slices.ContainsFunc(wanted.ids, func(id manifest.ID) bool { return template.IsInstance(id) && id.Key() == ownerKey })
 	retiring := dropped && !parent.Status.Brake.Engaged

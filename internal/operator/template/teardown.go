@@ -30,6 +30,7 @@ func (p *pass) teardown(ctx context.Context) error {
 	if p.keepData, err = p.deletedAsOrphan(ctx); err != nil {
 		return err
 	}
+
 	p.cluster.Isolate = false // a missing permission or an unavailable webhook is not a refusal
 	// Fields are released first. The error is checked last, so that it delays nothing else.
 	var releaseErr error
@@ -38,6 +39,7 @@ func (p *pass) teardown(ctx context.Context) error {
 		releaseErr = err
 	}
 	p.partial.obsolete = nil
+
 	for {
 		if err := p.pruneAll(ctx, prune.TornDown, scopes, p.listLive); err != nil {
 			return err

@@ -186,6 +186,7 @@ func (a *Logger) writeLog(ctx context.Context, n *Entry) {
 		slog.String("user", e.Username), slog.String("outcome", string(e.Outcome)), slog.Int("status", e.Status), slog.String("code", e.Code),
 		slog.String(telemetry.KeyTrace, e.Trace),
 	}
+
 	if c := n.changes; c.Resource != "" {
 		attrs = append(attrs, slog.String("resource", c.Resource), slog.Bool("deletesData", c.DeletesData))
 	}
@@ -198,6 +199,7 @@ func (a *Logger) writeLog(ctx context.Context, n *Entry) {
 	if c := n.changes; c.After != nil {
 		attrs = append(attrs, slog.Any("after", c.After))
 	}
+
 	if c := n.changes; len(c.Changed) > 0 {
 		attrs = append(attrs, slog.Any("changed", c.Changed))
 	}
@@ -207,6 +209,7 @@ func (a *Logger) writeLog(ctx context.Context, n *Entry) {
 	if c := n.changes; c.Note != "" {
 		attrs = append(attrs, slog.String("note", c.Note))
 	}
+
 	a.Log.LogAttrs(ctx, slog.LevelInfo, "audit", attrs...)
 }
 
@@ -248,23 +251,28 @@ func (a *Logger) List(c *httpx.Call, _ httpx.Empty) (apitype.Audit, error) {
 	if err := httpx.CheckQuery(c.Request, "addon", "resource", "before", "limit"); err != nil {
 		return out, err
 	}
+
 	query := c.Request.URL.Query()
 	before, err := httpx.PositiveParam(query, "before", 0, 1<<53)
 	if err != nil {
 		return out, err
 	}
+
 	limit, err := httpx.PositiveParam(query, "limit", defaultPageSize, maxPageSize)
 	if err != nil {
 		return out, err
 	}
+
 	addon := query.Get("addon")
 	if query.Has("addon") && !httpx.ValidName(addon) {
 		return out, httpx.Malformed("parameter addon is not a valid addon name")
 	}
+
 	resource := query.Get("resource")
 	if query.Has("resource") && !resourcePattern().MatchString(resource) {
 		return out, httpx.Malformed("parameter resource must be services/KIND/NAME, capabilities/NAME or users/ID")
 	}
+
 	all, err := a.Store.Audit(c.Ctx, store.AuditQuery{Addon: addon, Resource: resource, Before: before, Limit: int(limit) + 1})
 	if err != nil {
 		return out, err
@@ -273,6 +281,7 @@ func (a *Logger) List(c *httpx.Call, _ httpx.Empty) (apitype.Audit, error) {
 		all = all[:limit]
 		out.Next = all[limit-1].ID
 	}
+
 	for _, e := range all {
 		wire := apitype.AuditEntry{
 			ID:      e.ID,
@@ -287,16 +296,20 @@ func (a *Logger) List(c *httpx.Call, _ httpx.Empty) (apitype.Audit, error) {
 			Status:  e.Status,
 			Trace:   e.Trace,
 		}
+
 		if err := json.Unmarshal(e.Changes, &wire.AuditChanges); err != nil {
 			return out, fmt.Errorf("cannot decode the changes of audit entry %d", e.ID)
 		}
+
 		wire.Action = actionOf(e.Verb)
 		wire.Summary = summarize(wire.AuditChanges)
 		if n := len(out.Entries); n > 0 {
 			wire.Superseded = isDryRunOf(wire, out.Entries[n-1])
 		}
+
 		out.Entries = append(out.Entries, wire)
 	}
+
 	return out, nil
 }
 

@@ -202,10 +202,12 @@ func (a *Authenticator) verify(ctx context.Context, r *http.Request) (verified, 
 	if err != nil {
 		return verified{}, err
 	}
+
 	user, err := a.personOf(ctx, p.Credential)
 	if err != nil {
 		return verified{}, err
 	}
+
 	v := verified{
 		presented: p,
 		user:      user,
@@ -217,9 +219,11 @@ func (a *Authenticator) verify(ctx context.Context, r *http.Request) (verified, 
 			APIToken: user.APIToken,
 		},
 	}
+
 	if user.APIToken == nil && !p.Machine {
 		v.Person = user
 	}
+
 	admin := v.has(a.Config.AdminRole)
 	v.Viewer = !admin && v.has(a.Config.ViewerRole)
 	switch {
@@ -229,6 +233,7 @@ func (a *Authenticator) verify(ctx context.Context, r *http.Request) (verified, 
 		v.Name += " (token " + v.APIToken.Name + ")"
 		v.Viewer = v.Viewer || (admin && v.APIToken.Role != apitype.TokenAdmin)
 	}
+
 	return v, nil
 }
 
@@ -243,10 +248,12 @@ func (a *Authenticator) verifyToken(ctx context.Context, raw string) (presented,
 	if a.Config.Issuer == "" {
 		return presented{}, issuerUnavailable("sign-in is unavailable: no issuer is configured")
 	}
+
 	var accessToken string
 	if a.Config.ClaimsFrom == apitype.ClaimsFromUserInfo {
 		raw, accessToken, _ = strings.Cut(raw, apitype.TokenSeparator)
 	}
+
 	token, claims, err := a.issuer.verify(ctx, raw)
 	if err != nil {
 		return presented{}, err
@@ -259,11 +266,13 @@ func (a *Authenticator) verifyToken(ctx context.Context, raw string) (presented,
 			return presented{}, err
 		}
 	}
+
 	if a.CurrentGroups != nil {
 		if claims["groups"], err = a.CurrentGroups(token.Subject, stringsAt(claims, "groups")); err != nil {
 			return presented{}, err
 		}
 	}
+
 	stated := a.tokenOf(token.Subject, token.Expiry, claims)
 	return presented{
 		claims: claims,

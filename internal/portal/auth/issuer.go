@@ -154,10 +154,12 @@ func (i *issuer) loadVerifier(ctx context.Context) *oidc.IDTokenVerifier {
 	verifier := i.verifier
 	failed := i.failedAt
 	i.mu.Unlock()
+
 	justFailed := !failed.IsZero() && i.now().Sub(failed) < discoveryInterval
 	if verifier != nil || justFailed {
 		return verifier
 	}
+
 	found := i.flight.DoChan("find", func() (any, error) {
 		i.mu.Lock()
 		verifier := i.verifier
@@ -165,9 +167,11 @@ func (i *issuer) loadVerifier(ctx context.Context) *oidc.IDTokenVerifier {
 		if verifier != nil {
 			return verifier, nil
 		}
+
 		// The result is shared, so one caller's cancellation must not abort it.
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), i.config.Timeouts.Issuer)
 		defer cancel()
+
 		err := i.discover(ctx)
 		i.failure.record(err)
 		i.mu.Lock()
@@ -177,6 +181,7 @@ func (i *issuer) loadVerifier(ctx context.Context) *oidc.IDTokenVerifier {
 		}
 		return i.verifier, err
 	})
+
 	select {
 	case <-ctx.Done():
 		return nil
@@ -192,19 +197,23 @@ func (i *issuer) discover(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	var doc struct {
 		Keys       string `json:"jwks_uri"`
 		Token      string `json:"token_endpoint"`
 		UserInfo   string `json:"userinfo_endpoint"`
 		Revocation string `json:"revocation_endpoint"`
 	}
+
 	if err := provider.Claims(&doc); err != nil {
 		return err
 	}
+
 	issuer, err := url.Parse(i.config.Issuer)
 	if err != nil {
 		return err
 	}
+
 	secure := func(endpoint string) bool {
 		u, err := url.Parse(endpoint)
 		return err == nil && u.Host != "" && (u.Scheme == "https" || u.Scheme == issuer.Scheme)
@@ -215,11 +224,14 @@ func (i *issuer) discover(ctx context.Context) error {
 	if i.config.ClaimsFrom == apitype.ClaimsFromUserInfo && !secure(doc.UserInfo) {
 		return responseError("its userinfo_endpoint, which signIn.claimsFrom=userinfo requires, is missing or insecure")
 	}
+
 	i.mu.Lock()
 	defer i.mu.Unlock()
+
 	if i.verifier != nil { // a concurrent call was faster, and may have keys already
 		return nil
 	}
+
 	i.provider = provider
 	i.origins = originsOf(doc.Token, doc.UserInfo, doc.Keys, doc.Revocation)
 	i.keys = &keySet{client: i.client, url: doc.Keys, now: i.now, failure: i.failure}
@@ -228,6 +240,7 @@ func (i *issuer) discover(ctx context.Context) error {
 		SupportedSigningAlgs: algorithmNames(),
 		SkipExpiryCheck:      true, // checkValidity applies the same leeway to exp and nbf
 	})
+
 	return nil
 }
 

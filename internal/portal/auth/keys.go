@@ -90,23 +90,29 @@ func (k *keySet) refresh(ctx context.Context) ([]jose.JSONWebKey, error) {
 			}
 			return k.keys, nil
 		}
+
 		k.attemptedAt = now
 		k.mu.Unlock()
+
 		// The result is shared, so one caller's cancellation must not abort it.
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), k.client.Timeout)
 		defer cancel()
+
 		keys, err := fetchKeys(ctx, k.client, k.url)
 		k.failure.record(err)
 		k.mu.Lock()
 		defer k.mu.Unlock()
+
 		k.failed = err != nil
 		if k.failed {
 			return nil, errNoKeys
 		}
+
 		k.keys = keys
 		k.fetchedAt = now
 		return keys, nil
 	})
+
 	select {
 	case <-ctx.Done():
 		return nil, errNoKeys

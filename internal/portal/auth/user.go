@@ -76,12 +76,14 @@ func (a *Authenticator) tokenOf(subject string, expires time.Time, claims map[st
 		}
 		return ""
 	}
+
 	token := &Token{ID: store.Identity{Issuer: a.Config.Issuer, Subject: subject}.ID(), Subject: subject, Client: a.issuedTo(claims), Expires: expires}
 	token.Name = name("name")
 	if verified := claims["email_verified"]; verified != false && verified != "false" {
 		token.Email = name("email")
 		token.EmailVerified = token.Email != "" && (verified == true || verified == "true")
 	}
+
 	switch a.Config.UsernameClaim {
 	case "":
 		token.Username = cmp.Or(name("preferred_username"), token.Email, token.Subject)
@@ -90,9 +92,11 @@ func (a *Authenticator) tokenOf(subject string, expires time.Time, claims map[st
 	default:
 		token.Username = name(a.Config.UsernameClaim)
 	}
+
 	token.Roles = stringsAt(claims, a.Config.RoleClaim)
 	token.RolesKnown = claimAt(claims, a.Config.RoleClaim) != nil
 	token.Groups = slices.Compact(slices.Sorted(slices.Values(slices.Concat(token.Roles, stringsAt(claims, "groups")))))
+
 	// Without iat, the expiry orders a client's tokens.
 	token.IssuedAt = time.Unix(min(expires.Add(-24*time.Hour).Unix(), a.issuer.now().Unix()), 0)
 	if issued, ok := claims["iat"].(float64); ok {
@@ -101,6 +105,7 @@ func (a *Authenticator) tokenOf(subject string, expires time.Time, claims map[st
 	if authenticated, ok := claims["auth_time"].(float64); ok {
 		token.AuthenticatedAt = max(store.Seconds(authenticated), 0)
 	}
+
 	return token
 }
 

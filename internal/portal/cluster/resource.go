@@ -73,36 +73,42 @@ func (r *Resource) SetSpec(spec v1alpha1.ZaentrumAddonSpec) (bool, error) {
 			fields[field] = value[1]
 		}
 	}
+
 	if old.Suspend != spec.Suspend {
 		fields["suspend"] = spec.Suspend
 		if !spec.Suspend && ManagedBy(r.Object) != "" {
 			fields["suspend"] = nil // remove the field, since the manager's file does not set it
 		}
 	}
+
 	if !reflect.DeepEqual(old.Values, spec.Values) {
 		fields["values"] = nil
 		if spec.Values != nil {
 			fields["values"] = json.RawMessage(spec.Values.Raw)
 		}
 	}
+
 	if !slices.Equal(old.ValuesFrom, spec.ValuesFrom) {
 		fields["valuesFrom"] = nil
 		if len(spec.ValuesFrom) > 0 {
 			fields["valuesFrom"] = spec.ValuesFrom
 		}
 	}
+
 	if !old.Route.Equal(spec.Route) || !r.Addon.DesiredRoute().Equal(spec.Route.Inherit(r.Addon.DeployedRoute())) {
 		fields["route"] = nil
 		if spec.Route != nil {
 			fields["route"] = spec.Route
 		}
 	}
+
 	for field, value := range fields {
 		path := append([]string{"spec"}, strings.Split(field, ".")...)
 		if value == nil || value == "" {
 			unstructured.RemoveNestedField(r.Object.Object, path...)
 			continue
 		}
+
 		tree, err := JSONTree(value)
 		if err != nil {
 			return false, err
@@ -111,6 +117,7 @@ func (r *Resource) SetSpec(spec v1alpha1.ZaentrumAddonSpec) (bool, error) {
 			return false, fault.New(fault.Cluster, "the addon's spec has an unexpected structure")
 		}
 	}
+
 	return len(fields) > 0, nil
 }
 

@@ -72,9 +72,11 @@ func (m *Monitor) Silence(c *httpx.Call, request apitype.SilenceRequest) (apityp
 		audit.From(c.WriteCtx).SetNote(request.ID + " forever")
 		return out, m.o.Addons.SetNeedsNoBackup(c.WriteCtx, addon, true)
 	}
+
 	if request.Seconds < 1 || request.Seconds > int64(apitype.MaxSilence.Seconds()) {
 		return out, httpx.Invalid("a silence must last between one second and 365 days")
 	}
+
 	in, problems, err := m.examine(c.Ctx)
 	if err != nil {
 		return out, err
@@ -84,6 +86,7 @@ func (m *Monitor) Silence(c *httpx.Call, request apitype.SilenceRequest) (apityp
 	}
 	out.Until = in.Now.Add(time.Duration(request.Seconds) * time.Second).Round(time.Second)
 	audit.From(c.WriteCtx).SetNote(request.ID + " until " + out.Until.Format(time.RFC3339))
+
 	return out, m.state.update(c.WriteCtx, func(s *state) {
 		if s.Silences == nil {
 			s.Silences = map[string]time.Time{}

@@ -45,6 +45,7 @@ func newSources(c *cluster.Client, config Config) *sources {
 		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
 		return lenient.ListWatch(c.API, c.Namespace, list)
 	}
+
 	noServices := config.ServicesNamespace == ""
 	s.pods = newSource("pods", lenient.ListWatch(c.API, c.Namespace, &corev1.PodList{}, client.HasLabels{v1alpha1.LabelAddon}), true, reducePod)
 	s.capabilities = newSource("capabilities", lenient.ListWatch(c.API, "", &servicesv1.CapabilityList{}), noServices, whole[*servicesv1.Capability])
@@ -54,11 +55,13 @@ func newSources(c *cluster.Client, config Config) *sources {
 		services := newSource(kind.GVR().Resource, ofKind(kind.GVK()), noServices, reduceService)
 		s.services, s.all = append(s.services, services), append(s.all, services)
 	}
+
 	if config.Certificates {
 		kind := schema.GroupVersionKind{Group: "cert-manager.io", Version: "v1", Kind: "Certificate"}
 		s.certificates = newSource("certificates", ofKind(kind), false, whole[*unstructured.Unstructured])
 		s.all = append(s.all, s.certificates)
 	}
+
 	s.addLease(c.Namespace, problem.Operator)
 	if !noServices {
 		s.addLease(config.ServicesNamespace, problem.ServicesController)

@@ -56,6 +56,7 @@ func DecodeBody(w http.ResponseWriter, r *http.Request, into any) error {
 	if r.Method == http.MethodGet || r.Method == http.MethodDelete || r.Method == http.MethodHead {
 		return nil
 	}
+
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
 	if err != nil {
 		if _, ok := errors.AsType[*http.MaxBytesError](err); ok {
@@ -63,15 +64,18 @@ func DecodeBody(w http.ResponseWriter, r *http.Request, into any) error {
 		}
 		return fault.New(fault.Malformed, "cannot read the request body")
 	}
+
 	switch into.(type) {
 	case *Empty, *apitype.InstallRequest: // the body is optional
 		if len(body) == 0 {
 			return nil
 		}
 	}
+
 	if coding := r.Header.Values("Content-Encoding"); len(coding) > 0 && !strings.EqualFold(strings.Join(coding, ","), "identity") {
 		return fault.New(fault.NotJSON, "unsupported Content-Encoding").WithHint("send the body uncompressed")
 	}
+
 	media, params, err := mime.ParseMediaType(r.Header.Get("Content-Type"))
 	if charset := strings.ToLower(params["charset"]); err != nil || media != "application/json" || charset != "" && charset != "utf-8" {
 		return fault.New(fault.NotJSON, "unsupported Content-Type").
@@ -83,6 +87,7 @@ func DecodeBody(w http.ResponseWriter, r *http.Request, into any) error {
 	if r.Method == http.MethodPost {
 		return decodeObject(body, into, nullIsAbsent)
 	}
+
 	return DecodeStrict(body, into)
 }
 
@@ -108,6 +113,7 @@ func decodeObject(body []byte, into any, nulls nullPolicy) error {
 	case trimmed[0] != '{':
 		return fault.New(fault.Malformed, "the body is not a JSON object")
 	}
+
 	strict, err := kjson.UnmarshalStrict(body, into)
 	if err != nil {
 		if is, at := kjson.SyntaxErrorOffset(err); is {
@@ -118,13 +124,16 @@ func decodeObject(body []byte, into any, nulls nullPolicy) error {
 		}
 		return fault.New(fault.Malformed, "the body has a field of the wrong type")
 	}
+
 	if len(strict) == 0 {
 		return rejectLossyValues(body, nulls)
 	}
+
 	var messages []string
 	for _, e := range strict {
 		messages = append(messages, Sanitize(e.Error()))
 	}
+
 	slices.Sort(messages)
 	return fault.New(fault.Malformed, "%s", strings.Join(slices.Compact(messages), "; ")).
 		WithHint("field names are case-sensitive")

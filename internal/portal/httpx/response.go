@@ -58,6 +58,7 @@ func ProblemOf(log *slog.Logger, w http.ResponseWriter, r *http.Request, err err
 		}
 		maps.Copy(w.Header(), own.Header)
 	}
+
 	switch f.Code {
 	case fault.Internal:
 		// Internal details belong in the log, not in the response.
@@ -68,6 +69,7 @@ func ProblemOf(log *slog.Logger, w http.ResponseWriter, r *http.Request, err err
 	case fault.Unavailable:
 		p.Note = f.Error()
 	}
+
 	if p.Status == http.StatusServiceUnavailable && w.Header().Get("Retry-After") == "" {
 		w.Header().Set("Retry-After", "5")
 	}
@@ -77,6 +79,7 @@ func ProblemOf(log *slog.Logger, w http.ResponseWriter, r *http.Request, err err
 	if usesPlatformShapes(w) {
 		p.Message = p.Detail
 	}
+
 	return p
 }
 

@@ -68,11 +68,13 @@ func Do[In, Out any](s *Keys, c *httpx.Call, in In, do func(*httpx.Call, In) (Ou
 	if key == "" {
 		return do(c, in)
 	}
+
 	a := &Attempt{id: digest(c.Caller, key), token: NewSuffix(), suffix: NewSuffix()}
 	sum, err := fingerprint(c.Request, in)
 	if err != nil {
 		return out, err
 	}
+
 	now := s.Now()
 	begun, err := s.Store.BeginRequest(c.WriteCtx, store.Request{
 		ID:          a.id,
@@ -86,6 +88,7 @@ func Do[In, Out any](s *Keys, c *httpx.Call, in In, do func(*httpx.Call, In) (Ou
 	if err != nil {
 		return out, err
 	}
+
 	switch begun.State {
 	case store.RequestMismatch:
 		return out, fault.New(fault.KeyReused, "the %s was already used for a different request", apitype.HeaderIdempotencyKey).
@@ -101,11 +104,13 @@ func Do[In, Out any](s *Keys, c *httpx.Call, in In, do func(*httpx.Call, In) (Ou
 		return out, nil
 	case store.RequestNew, store.RequestResumed:
 	}
+
 	a.resumed, a.suffix = begun.State == store.RequestResumed, begun.Suffix
 	c.WriteCtx = context.WithValue(c.WriteCtx, attemptKey{}, a)
 	var response []byte
 	err = fault.New(fault.Internal, "panic") // overwritten unless the handler panics
 	defer func() { s.finish(c, a, response, err) }()
+
 	if out, err = do(c, in); err == nil {
 		response, err = json.Marshal(out)
 	}

@@ -103,12 +103,14 @@ func (s *sqlStore) Audit(ctx context.Context, q AuditQuery) ([]AuditEntry, error
 		args = append(args, q.Addon)
 		where = append(where, fmt.Sprintf("addon = $%d", len(args)))
 	}
+
 	if q.Resource != "" {
 		// SQLite and PostgreSQL share no JSON operator for text. The pattern cannot match inside a string, where quotes
 		// are escaped.
 		args = append(args, `%"resource":"`+q.Resource+`"%`)
 		where = append(where, fmt.Sprintf("addon = '' AND changes LIKE $%d", len(args)))
 	}
+
 	if q.Verb != "" {
 		args = append(args, q.Verb)
 		where = append(where, fmt.Sprintf("verb = $%d", len(args)))
@@ -121,6 +123,7 @@ func (s *sqlStore) Audit(ctx context.Context, q AuditQuery) ([]AuditEntry, error
 		args = append(args, q.Before)
 		where = append(where, fmt.Sprintf("id < $%d", len(args)))
 	}
+
 	args = append(args, q.Limit)
 	query := `SELECT id, at, subject, client, username, verb, addon, outcome, code, status, trace, changes
 		FROM audit WHERE ` + strings.Join(where, " AND ") + fmt.Sprintf(" ORDER BY id DESC LIMIT $%d", len(args))

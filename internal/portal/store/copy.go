@@ -122,19 +122,23 @@ func copyRows(ctx context.Context, source, target *sqlStore, names []string, beg
 	if err != nil {
 		return 0, source.startupError(err)
 	}
+
 	in, err := source.db.BeginTx(ctx, txSnapshot)
 	if err != nil {
 		return 0, source.startupError(err)
 	}
 	defer func() { _ = in.Rollback() }()
+
 	out, err := target.db.BeginTx(ctx, txSerializable)
 	if err != nil {
 		return 0, target.startupError(err)
 	}
 	defer func() { _ = out.Rollback() }() // a no-op after Commit
+
 	if err := begin(out); err != nil {
 		return 0, target.startupError(err)
 	}
+
 	for _, table := range names {
 		existing, err := countRows(ctx, out, table)
 		if err != nil {
@@ -146,12 +150,14 @@ func copyRows(ctx context.Context, source, target *sqlStore, names []string, beg
 		if version < tableSince[table] {
 			continue
 		}
+
 		rows, err := copyTable(ctx, in, out, table)
 		if err != nil {
 			return 0, target.startupError(err)
 		}
 		total += rows
 	}
+
 	if err := out.Commit(); err != nil {
 		return 0, target.startupError(err)
 	}

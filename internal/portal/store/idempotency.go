@@ -50,6 +50,7 @@ func (s *sqlStore) BeginRequest(ctx context.Context, r Request) (b RequestStatus
 		if _, err := tx.ExecContext(ctx, "DELETE FROM requests WHERE expires <= $1", now); err != nil {
 			return err
 		}
+
 		var fingerprint, attempt, suffix, response string
 		var busy int64
 		err := tx.QueryRowContext(ctx, "SELECT fingerprint, attempt, suffix, busy_until, answer FROM requests WHERE id = $1", r.ID).
@@ -73,10 +74,12 @@ func (s *sqlStore) BeginRequest(ctx context.Context, r Request) (b RequestStatus
 			b = RequestStatus{State: RequestBusy}
 			return nil
 		}
+
 		b = RequestStatus{State: RequestResumed, Suffix: suffix}
 		_, err = tx.ExecContext(ctx, "UPDATE requests SET attempt = $1, busy_until = $2 WHERE id = $3", r.Attempt, r.BusyUntil.UnixMilli(), r.ID)
 		return err
 	})
+
 	return b, err
 }
 

@@ -38,11 +38,13 @@ func openPostgres(address string, mode accessMode) (*sqlStore, error) {
 	if config.RuntimeParams["application_name"] == "" {
 		config.RuntimeParams["application_name"] = "zae-api"
 	}
+
 	// Poll for the lock every second, up to the migration timeout.
 	locker, err := lock.NewPostgresSessionLocker(lock.WithLockTimeout(1, uint64(migrationTimeout/time.Second)))
 	if err != nil {
 		return nil, fmt.Errorf("migrations: %w", err)
 	}
+
 	options := []stdlib.OptionOpenDB{stdlib.OptionAfterConnect(limitIdleTransactions)}
 	if mode == readWrite {
 		// After a switchover, the address can still lead to the former primary. Reads would keep such a connection in
@@ -50,11 +52,13 @@ func openPostgres(address string, mode accessMode) (*sqlStore, error) {
 		config.ValidateConnect = pgconn.ValidateConnectTargetSessionAttrsReadWrite
 		options = append(options, stdlib.OptionResetSession(discardReadOnly))
 	}
+
 	db := stdlib.OpenDB(*config, options...)
 	db.SetMaxOpenConns(maxConnections)
 	db.SetMaxIdleConns(maxConnections / 2)
 	db.SetConnMaxIdleTime(5 * time.Minute)
 	db.SetConnMaxLifetime(time.Hour)
+
 	name := "postgres://" + net.JoinHostPort(config.Host, strconv.Itoa(int(config.Port))) + "/" + config.Database
 	secrets := redact.Redactor{Placeholder: "…", Short: true}
 	secrets.Add(append(redact.Encodings(config.Password), address)...)

@@ -21,6 +21,7 @@ func (s *sqlStore) Register(ctx context.Context, r Registration) error {
 	if err != nil {
 		return err
 	}
+
 	rows := r.Manifest.Rows(r.Place)
 	err = s.update(ctx, func(ctx context.Context, tx querier) error {
 		owner, err := ownerOf(ctx, tx, key)
@@ -33,6 +34,7 @@ func (s *sqlStore) Register(ctx context.Context, r Registration) error {
 		if err := execAll(ctx, tx, deleteAddon(key)); err != nil {
 			return err
 		}
+
 		if err := checkKeysFree(ctx, tx, rows); err != nil {
 			return err
 		}
@@ -44,6 +46,7 @@ func (s *sqlStore) Register(ctx context.Context, r Registration) error {
 	if errors.Is(err, errDryRun) {
 		return nil
 	}
+
 	return err
 }
 
@@ -94,21 +97,25 @@ func checkKeysFree(ctx context.Context, tx querier, rows appmanifest.Rows) error
 		}
 		return fault.New(fault.NameTaken, "%s %s belongs to addon %s", what, value, owner)
 	}
+
 	for _, proxy := range slices.Compact([]string{rows.App.Key, rows.App.ProxyKey}) {
 		if err := taken("SELECT COALESCE(addon, '') FROM apps WHERE key = $1 OR proxy_key = $1", proxy, "app"); err != nil {
 			return err
 		}
 	}
+
 	for _, t := range rows.Tiles {
 		if err := taken("SELECT COALESCE(addon, '') FROM tiles WHERE key = $1", t.Key, "tile"); err != nil {
 			return err
 		}
 	}
+
 	for _, sl := range rows.Slots {
 		if err := taken("SELECT COALESCE(addon, '') FROM slots WHERE key = $1", sl.Key, "slot"); err != nil {
 			return err
 		}
 	}
+
 	for _, c := range rows.Components {
 		if err := taken("SELECT addon FROM components WHERE workload = $1", c.Workload, "workload"); err != nil {
 			return err
@@ -123,6 +130,7 @@ func inserts(r Registration, rows appmanifest.Rows, doc []byte) []statement {
 	if r.Source == SourceAddress {
 		address = r.Place.ProxyURL
 	}
+
 	all := []statement{
 		stmt(`INSERT INTO addons (key, source, chart_ref, chart_version, chart_digest, address, title, version, manifest, registered_at)
 			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
@@ -130,16 +138,19 @@ func inserts(r Registration, rows appmanifest.Rows, doc []byte) []statement {
 			string(doc), r.At.UnixMilli()),
 		insertApp(&key, rows.App),
 	}
+
 	for _, t := range rows.Tiles {
 		all = append(all, stmt(`INSERT INTO tiles (key, addon, app, title, description, icon, target, space_key, space_title, space_ord, ord)
 			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)`,
 			t.Key, key, t.App, t.Title, t.Description, t.Icon, t.Target, t.Space.Key, t.Space.Title, t.Space.Ord, t.Ord))
 	}
+
 	for _, sl := range rows.Slots {
 		all = append(all, stmt(`INSERT INTO slots (key, addon, app, slot, kind, label, icon, url, ord)
 			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)`,
 			sl.Key, key, sl.App, sl.Slot, sl.Kind, sl.Label, sl.Icon, sl.URL, sl.Ord))
 	}
+
 	for i, c := range rows.Components {
 		topics, _ := json.Marshal(append([]string{}, c.Topics...)) // strings always encode
 		all = append(all, stmt(`INSERT INTO components (addon, name, workload, role, summary, topics, ord)

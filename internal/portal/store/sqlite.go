@@ -26,6 +26,7 @@ func openSQLite(path string) (*sqlStore, error) {
 			"busy_timeout(5000)", "journal_mode(WAL)", "foreign_keys(1)", "synchronous(FULL)",
 		},
 	}
+
 	connections := maxReaders
 	if path == InMemory {
 		connections = 1 // each connection would get a separate database
@@ -39,6 +40,7 @@ func openSQLite(path string) (*sqlStore, error) {
 			return nil, fault.New(fault.Database, "database: %s", err).WithCause(err)
 		}
 	}
+
 	dsn := "file:" + (&url.URL{Path: path}).EscapedPath() + "?" + query.Encode()
 	db, err := sql.Open("sqlite", dsn)
 	if err != nil {

@@ -166,10 +166,12 @@ func (t UserTx) Put(ctx context.Context, u *User) error {
 	if err != nil {
 		return err
 	}
+
 	state, err := json.Marshal(u)
 	if err != nil {
 		return err
 	}
+
 	u.Revision++
 	terms := []string{u.Name, u.Claims.Username, u.Claims.Email, u.Claims.Name, u.Subject, u.Login}
 	var writes []statement
@@ -178,6 +180,7 @@ func (t UserTx) Put(ctx context.Context, u *User) error {
 		const put = "INSERT INTO identities (id, subject, user_id) VALUES ($1, $2, $3) ON CONFLICT (id) DO UPDATE SET user_id = $3"
 		writes = append(writes, stmt(put, link.ID(), link.Subject, u.ID()))
 	}
+
 	writes = append(writes,
 		stmt("DELETE FROM sessions WHERE user_id = $1 AND $2 <> (SELECT name FROM users WHERE id = $1)", u.ID(), u.Name),
 		stmt(`INSERT INTO users (id, `+accountColumns+`, successor, revision, claims, name_key, search, app_subject, state)
@@ -186,6 +189,7 @@ func (t UserTx) Put(ctx context.Context, u *User) error {
 			app_subject = $14, state = $15`,
 			u.ID(), u.Issuer, u.Subject, u.Name, u.NamedAt, number(u.Assigned), number(u.Blocked), u.BlockChangedAt, u.Successor, u.Revision,
 			string(claims), nullIfEmpty(FoldName(u.Name)), FoldName(strings.TrimSpace(strings.Join(terms, " "))), u.OpenIDSubject(), string(state)))
+
 	if err := execAll(ctx, t.tx, writes...); err != nil || !u.Blocked {
 		return err
 	}

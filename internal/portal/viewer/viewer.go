@@ -53,6 +53,7 @@ func Redact(doc any) any {
 		doc.Outputs, doc.OutputsOmitted = []apitype.TemplateOutput{}, doc.OutputsOmitted+len(doc.Outputs)
 		return doc
 	}
+
 	return doc
 }
 

@@ -60,16 +60,19 @@ func (k *Keeper) changes(ctx context.Context, final *rendering, fresh []Field) (
 		if isDeployed && deployed == rendered {
 			continue
 		}
+
 		before := all[field].parse(deployed)
 		after := all[field].parse(rendered)
 		if key := all[field].replacedKey(k.currentKeys(field), before, after); key != nil {
 			changes = append(changes, Change{Field: field, Input: k.inputOf(ctx, field, key)})
 			continue
 		}
+
 		lost := k.lostKey(field, final, before, after, len(fresh) > 0)
 		if lost == nil {
 			continue
 		}
+
 		settingRemains := len(after.valuesOf(lost.setting)) > 0 || (lost.isLegacy() && rendered != "")
 		gainsKey := slices.ContainsFunc(k.currentKeys(field), func(key *result) bool { return key.isIn(rendered) && !key.isIn(deployed) })
 		change := Change{Field: field, Removed: !settingRemains && !gainsKey}
@@ -78,6 +81,7 @@ func (k *Keeper) changes(ctx context.Context, final *rendering, fresh []Field) (
 		}
 		changes = append(changes, change)
 	}
+
 	if k.last.revision != k.revision() {
 		for _, field := range k.last.Pinned {
 			changes = append(changes, Change{Field: field})

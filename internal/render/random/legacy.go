@@ -15,6 +15,7 @@ func (k *Keeper) legacyCandidates(t *trace, field Field) (found []candidate) {
 	if !slices.ContainsFunc(all, (*result).isLegacy) {
 		return nil
 	}
+
 	migrated := slices.ContainsFunc(all, func(r *result) bool { return !r.isLegacy() })
 	live := parse(k.State.Live[field], nil)
 	mayHaveMoved := !k.State.SameInputs && slices.ContainsFunc(all, func(r *result) bool { return r.isIn(k.State.Live[field]) })
@@ -28,16 +29,19 @@ func (k *Keeper) legacyCandidates(t *trace, field Field) (found []candidate) {
 			}
 			continue
 		}
+
 		if mayHaveMoved {
 			results = slices.DeleteFunc(results, func(r *result) bool { return len(r.Output) > 0 && !live.has(u.setting, string(r.Output)) })
 		}
 		if slices.ContainsFunc(results, func(r *result) bool { return r.Site == u.ID.Site }) {
 			results = slices.DeleteFunc(results, func(r *result) bool { return r.Site != u.ID.Site })
 		}
+
 		for _, stored := range withNearestLabel(results, tokens[:min(u.token+1, len(tokens))]) {
 			found = append(found, candidate{u.ID, stored, notMigrated})
 		}
 	}
+
 	return found
 }
 

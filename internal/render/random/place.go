@@ -31,6 +31,7 @@ func (k *Keeper) locate(t *trace, field Field) {
 		ofSameItem := slices.DeleteFunc(slices.Clone(uses), func(other *use) bool { return !slices.Equal(t.items[other.ID], items) })
 		list := listOf(d, ofSameItem, u)
 		u.inList = len(listOf(d, uses, u)) > 1
+
 		token := fmt.Sprint(u.Function, u.token)
 		name := fmt.Sprintln(u.Path, u.Function, callsInToken[token], slices.Index(list, u.token), len(list))
 		callsInToken[token]++
@@ -41,6 +42,7 @@ func (k *Keeper) locate(t *trace, field Field) {
 			u.places = append(u.places, digest(name, digest(u.unnamedItems...)))
 		}
 		name += digest(items...)
+
 		sharesSite := func(c render.Call) bool {
 			return c.ID.Site == u.ID.Site && c.ID != u.ID && slices.Equal(t.items[c.ID], items)
 		}
@@ -51,11 +53,13 @@ func (k *Keeper) locate(t *trace, field Field) {
 			}
 			u.places = append(u.places, digest(name, k.ChartDigest, site))
 		}
+
 		u.places = append(u.places, digest(name, layout, fmt.Sprint(i, len(uses))))
 		for _, place := range u.places {
 			callsByPlace[place] = sets.New(u.ID).Union(callsByPlace[place])
 		}
 	}
+
 	for _, u := range uses {
 		u.places = slices.DeleteFunc(u.places, func(place string) bool { return len(callsByPlace[place]) > 1 })
 	}

@@ -173,16 +173,19 @@ func (k *Keeper) traceAndRender(ctx context.Context) (*rendering, Outcome, value
 	if len(errs) > 0 {
 		return nil, Outcome{}, errs
 	}
+
 	t, errs := k.trace(ctx, first)
 	if len(errs) > 0 {
 		return nil, Outcome{}, errs
 	}
+
 	outcome := Outcome{Kept: sortedFields(t.uses), Renames: k.followRenames(t)}
 	recalled, errs := k.recall(t)
 	if len(errs) > 0 {
 		return nil, Outcome{}, errs
 	}
 	outcome.New = t.fieldsWithout(k.kept)
+
 	final, errs := k.complete(ctx, t)
 	if len(errs) > 0 {
 		return nil, Outcome{}, errs
@@ -192,12 +195,14 @@ func (k *Keeper) traceAndRender(ctx context.Context) (*rendering, Outcome, value
 	if len(errs) > 0 {
 		return nil, Outcome{}, errs
 	}
+
 	if t.public && len(t.uses) > 0 {
 		outcome.Derived, errs = k.derivedStrings(ctx, final)
 		if len(errs) > 0 {
 			return nil, Outcome{}, errs
 		}
 	}
+
 	k.current = k.updatedEntries(t, final, recalled)
 	outcome.Record = k.record(final, outcome)
 	if len(k.pinned) > 0 {

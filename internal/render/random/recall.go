@@ -42,6 +42,7 @@ func (k *Keeper) recall(t *trace) (map[render.CallID]*result, values.Errors) {
 			}
 			continue
 		}
+
 		k.substitutions[field] = e.Substitutions
 		for i, u := range t.uses[field] {
 			candidates = append(candidates, k.candidates(e, u, i)...)
@@ -49,8 +50,10 @@ func (k *Keeper) recall(t *trace) (map[render.CallID]*result, values.Errors) {
 				substituted.Insert(u.ID)
 			}
 		}
+
 		candidates = append(candidates, k.legacyCandidates(t, field)...)
 	}
+
 	slices.SortStableFunc(candidates, func(a, b candidate) int { return cmp.Compare(a.reason, b.reason) })
 	recalled := map[render.CallID]*result{}
 	taken := sets.New[string]()
@@ -66,6 +69,7 @@ func (k *Keeper) recall(t *trace) (map[render.CallID]*result, values.Errors) {
 		}
 		k.kept[c.call] = draw
 	}
+
 	return recalled, nil
 }
 

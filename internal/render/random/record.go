@@ -150,6 +150,7 @@ func (k *Keeper) updatedEntries(t *trace, final *rendering, recalled map[render.
 			if draw.Result == "" { // a kept result has led the template past this call
 				continue
 			}
+
 			origin := cmp.Or(recalled[u.ID], &result{ID: digest(nonce, fmt.Sprint(u.ID))})
 			tag := k.revision().tag(i)
 			var tags []string
@@ -157,6 +158,7 @@ func (k *Keeper) updatedEntries(t *trace, final *rendering, recalled map[render.
 				tags = slices.DeleteFunc(slices.Clone(earlier[at].Revisions), func(other string) bool { return other == tag })
 				earlier = slices.Delete(earlier, at, at+1)
 			}
+
 			tags = append(tags, tag)
 			results = append(results, &result{
 				ID:        origin.ID,
@@ -170,10 +172,12 @@ func (k *Keeper) updatedEntries(t *trace, final *rendering, recalled map[render.
 				Output:    []byte(t.outputOf(u, field, final, draw.Result)),
 			})
 		}
+
 		if len(results) > 0 {
 			entries[field] = &entry{field.Kind, field.Name, field.Key, slices.Concat(earlier, results), k.substitutions[field]}
 		}
 	}
+
 	return entries
 }
 

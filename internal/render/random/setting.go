@@ -79,6 +79,7 @@ func parse(value string, isRandom func(index int, token string) bool) *document 
 			lineNumber += strings.Count(gap, "\n")
 			lineStart = text.Len() + last + 1
 		}
+
 		text.WriteString(gap)
 		end = span[1]
 		token := value[span[0]:end]
@@ -90,6 +91,7 @@ func parse(value string, isRandom func(index int, token string) bool) *document 
 		d.starts = append(d.starts, position{lineNumber, text.Len() - lineStart})
 		text.WriteString(inLine(token))
 	}
+
 	for content := range strings.SplitSeq(text.String()+value[end:], "\n") {
 		code := strings.TrimSpace(commentPattern().ReplaceAllString(content, ""))
 		d.lines = append(d.lines, line{
@@ -100,6 +102,7 @@ func parse(value string, isRandom func(index int, token string) bool) *document 
 			isIgnored: code == "" || strings.HasPrefix(code, "#"),
 		})
 	}
+
 	return d
 }
 

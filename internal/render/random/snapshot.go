@@ -110,12 +110,14 @@ func (k *Keeper) replaySnapshot(ctx context.Context) (*rendering, Outcome) {
 	if k.last.Seal == "" || k.last.Seal != k.seal(k.last, k.State.Record) {
 		return nil, Outcome{}
 	}
+
 	for _, call := range k.last.Calls {
 		if expiresSoon(string(call.Value), k.Now) {
 			return nil, Outcome{}
 		}
 		k.kept[call.CallID] = render.Draw{Result: string(call.Value), Args: call.Args}
 	}
+
 	k.pinned = k.last.Pinned
 	outcome := Outcome{Kept: k.last.Fields, Record: Record{snapshotKey: k.State.Record[snapshotKey]}}
 	for _, field := range k.last.Fields {
@@ -127,6 +129,7 @@ func (k *Keeper) replaySnapshot(ctx context.Context) (*rendering, Outcome) {
 		k.substitutions[field] = e.Substitutions
 		outcome.Record[recordKey(field)] = k.State.Record[recordKey(field)]
 	}
+
 	final, errs := k.run(ctx, k.Tape())
 	if len(errs) > 0 || !k.isReplayedIn(final) {
 		return nil, Outcome{}
@@ -134,6 +137,7 @@ func (k *Keeper) replaySnapshot(ctx context.Context) (*rendering, Outcome) {
 	if len(k.last.Derived) == 0 {
 		return final, outcome
 	}
+
 	derived := sets.New(k.last.Derived...)
 	outcome.Derived = slices.DeleteFunc(sets.List(publicStrings(final.objects)), func(text string) bool { return !derived.Has(digest(text)) })
 	if len(outcome.Derived) < len(derived) { // one of them also depends on the clock
@@ -142,6 +146,7 @@ func (k *Keeper) replaySnapshot(ctx context.Context) (*rendering, Outcome) {
 			return nil, Outcome{}
 		}
 	}
+
 	return final, outcome
 }
 

@@ -74,6 +74,7 @@ func (k *Keeper) trace(ctx context.Context, first *rendering) (*trace, values.Er
 	if k.OnTrace != nil {
 		k.OnTrace()
 	}
+
 	other, errs := k.run(ctx, &render.Tape{Avoid: first.draws(), Now: k.Now.Add(clockShift), StandIns: true})
 	if len(errs) > 0 {
 		return nil, errs
@@ -85,6 +86,7 @@ func (k *Keeper) trace(ctx context.Context, first *rendering) (*trace, values.Er
 	if maps.Equal(first.fields, other.fields) {
 		return t, nil
 	}
+
 	influences, errs := k.findInfluences(ctx, t)
 	if len(errs) > 0 {
 		return nil, errs
@@ -94,6 +96,7 @@ func (k *Keeper) trace(ctx context.Context, first *rendering) (*trace, values.Er
 	if len(errs) > 0 {
 		return nil, errs
 	}
+
 	for field := range t.uses {
 		k.locate(t, field)
 	}
@@ -113,6 +116,7 @@ func (k *Keeper) findInfluences(ctx context.Context, t *trace) (found []influenc
 	if len(errs) > 0 {
 		return nil, errs
 	}
+
 	repeatable := publicStrings(first.objects).Intersection(publicStrings(same.objects))
 	t.varied = k.varyJointly(ctx, t)
 	pending := t.batches()
@@ -127,21 +131,25 @@ func (k *Keeper) findInfluences(ctx context.Context, t *trace) (found []influenc
 			t.idle = append(t.idle, batch...)
 			continue
 		}
+
 		tokens := map[Field][]int{}
 		for field, value := range first.fields {
 			if t.hasFixedName(field) && !unstable.Has(field) && changed.fields[field] != value {
 				tokens[field] = changedTokens(tokensOf(value), tokensOf(changed.fields[field]))
 			}
 		}
+
 		if len(batch) > 1 && (len(tokens) > 0 || !isLoop(batch)) {
 			pending = append(slices.Collect(slices.Chunk(batch, 1)), pending...)
 			continue
 		}
+
 		public := repeatable.Difference(publicStrings(changed.objects))
 		for _, call := range batch {
 			found = append(found, influence{call, tokens, public})
 		}
 	}
+
 	return found, nil
 }
 

@@ -89,14 +89,17 @@ func (k *Keeper) FindUnkept(ctx context.Context, objects, again manifest.Set) (u
 	for _, field := range k.pinned {
 		unkept = append(unkept, Unkept{Field: field, Input: cmp.Or(k.likelyInputs(field)...)})
 	}
+
 	fields := Fields(objects)
 	if !k.readsClock && maps.Equal(fields, Fields(again)) {
 		return unkept
 	}
+
 	same, unstable, errs := k.findUnstable(ctx, fields, k.kept)
 	if len(errs) > 0 {
 		return unkept // the differences remain among the render's warnings
 	}
+
 	for _, field := range sortedFields(unstable) {
 		value, hasFixedName := same.fields[field]
 		onlyRenamed := !hasFixedName && same.contains(fields[field])
@@ -104,6 +107,7 @@ func (k *Keeper) FindUnkept(ctx context.Context, objects, again manifest.Set) (u
 		if onlyRenamed || isChecksum || isReordered(fields[field], value) {
 			continue
 		}
+
 		found := Unkept{Field: field}
 		if len(unkept) < maxProbes {
 			found.Input = cmp.Or(k.likelyInputs(field)...)
@@ -112,8 +116,10 @@ func (k *Keeper) FindUnkept(ctx context.Context, objects, again manifest.Set) (u
 			found.Name = ""
 			found.AtResync = true
 		}
+
 		unkept = append(unkept, found)
 	}
+
 	return unkept
 }
 

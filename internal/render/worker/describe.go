@@ -98,10 +98,12 @@ func (c *Chart) limit() {
 		long = append(long, field)
 		return true
 	}
+
 	f := &c.Facts
 	for field, text := range map[string]*string{"name": &f.Name, "version": &f.Version, "appVersion": &f.AppVersion, "description": &f.Description, "kubeVersion": &c.KubeVersion} {
 		truncate(field, text, maxText)
 	}
+
 	kept := make(map[string]string, min(len(f.Annotations), maxListed))
 	for _, key := range slices.Sorted(maps.Keys(f.Annotations)) {
 		isOurs := strings.HasPrefix(key, v1alpha1.GroupVersion.Group+"/")
@@ -109,17 +111,21 @@ func (c *Chart) limit() {
 		if !isOurs && !fits {
 			continue
 		}
+
 		text := f.Annotations[key]
 		limit := maxText
 		if key == v1alpha1.ChartAnnotationManifest {
 			limit = MaxManifestBytes + utf8.UTFMax
 		}
+
 		truncated := truncate("annotations["+display.Name(key)+"]", &text, limit)
 		if truncated && isOurs {
 			c.Truncated = append(c.Truncated, key)
 		}
+
 		kept[key] = text
 	}
+
 	slices.Sort(long)
 	if len(long) > 0 {
 		c.Notes = append(c.Notes, "Chart.yaml has fields that are too long, and are truncated: "+fault.JoinFirst(long))
@@ -131,6 +137,7 @@ func (c *Chart) limit() {
 		c.Notes = append(c.Notes, fmt.Sprintf("the chart has %d files under crds/; only the first %d are listed", len(c.CRDs), maxListed))
 		c.CRDs = c.CRDs[:maxListed]
 	}
+
 	f.Annotations = kept
 }
 

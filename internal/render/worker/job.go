@@ -110,6 +110,7 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 	if j.Legacy && l.legacy != nil {
 		l = l.legacy
 	}
+
 	layers := l.layers(j)
 	merged := layers.Merged()
 	out := &Result{Checksum: values.Checksum(merged)}
@@ -118,6 +119,7 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 		legacy[v1alpha1.PlatformKey] = j.LegacyPlatform
 		out.LegacyChecksum = values.Checksum(legacy)
 	}
+
 	in := render.Input{Chart: l.chart, Name: j.Name, Namespace: j.Namespace, Values: merged, PlainValues: j.Spec, Verbatim: j.Verbatim, Legacy: j.Legacy}
 	var skipped render.Notes
 	in.OnSkippedSchema = func(note render.Note) { skipped = append(skipped, note) }
@@ -129,6 +131,7 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 		out.ValuesErrors = out.ValuesErrors.Sorted()
 		return out
 	}
+
 	switch {
 	case j.Texts:
 		out.Texts, out.ValuesErrors = render.Texts(ctx, in)
@@ -143,6 +146,7 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 			out.Taint = l.findTaint(ctx, in, out.Objects, l.secretsIn(j, merged), l.documentSecrets(j), cpu.halfway())
 		}
 	}
+
 	out.ValuesErrors = out.ValuesErrors.Sorted()
 	return out
 }

@@ -227,6 +227,7 @@ func (p *Pool) submit(ctx context.Context, a *chart.Archive, q *request, key str
 	if o, ok := p.overruns.get(key); ok && p.o.Now().Before(o.until) {
 		return nil, o.err
 	}
+
 	p.updateStats(func(s *Stats) { s.Waiting++ })
 	select {
 	case p.slots <- struct{}{}:
@@ -239,6 +240,7 @@ func (p *Pool) submit(ctx context.Context, a *chart.Archive, q *request, key str
 		return nil, ctx.Err()
 	}
 	defer func() { <-p.slots }()
+
 	r, err := p.run(ctx, a, q, false)
 	over, _ := errors.AsType[*Overrun](err)
 	p.updateStats(func(s *Stats) {
@@ -248,6 +250,7 @@ func (p *Pool) submit(ctx context.Context, a *chart.Archive, q *request, key str
 			s.Overruns[over.Cause]++
 		}
 	})
+
 	if over != nil && key != "" {
 		switch {
 		case !over.Retryable:
@@ -259,6 +262,7 @@ func (p *Pool) submit(ctx context.Context, a *chart.Archive, q *request, key str
 	if err != nil {
 		return nil, err
 	}
+
 	if r.Fault != nil {
 		return nil, r.Fault.fault()
 	}

@@ -119,12 +119,14 @@ func (w *process) reap() *Overrun {
 		w.kill()
 		<-w.exited
 	}
+
 	if o := w.killed.Load(); o != nil {
 		return o
 	}
 	if !w.sent {
 		return nil
 	}
+
 	state := w.cmd.ProcessState
 	switch state.ExitCode() {
 	case exitCPU:
@@ -142,6 +144,7 @@ func (w *process) reap() *Overrun {
 		}
 		return &Overrun{Message: "the renderer crashed", Cause: causeCrash, Retryable: true}
 	}
+
 	status, ok := state.Sys().(syscall.WaitStatus)
 	wasKilled := ok && status.Signaled() && status.Signal() == syscall.SIGKILL
 	if wasKilled && !killedHere {

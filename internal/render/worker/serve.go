@@ -29,11 +29,13 @@ func Serve(args []string, in io.Reader, out io.Writer) int {
 	if !ok {
 		return exitWire
 	}
+
 	log.SetOutput(io.Discard) // Helm logs values
 	os.Stdout = os.Stderr     // keep stray output out of the response stream
 	debug.SetMaxStack(maxStack)
 	debug.SetMemoryLimit(limits.Memory / 4 * 3)
 	setRlimits(limits.Memory)
+
 	s := &server{limits: limits, out: out}
 	// Read concurrently so that closing the input aborts a running job.
 	requests := make(chan *request)
@@ -49,6 +51,7 @@ func Serve(args []string, in io.Reader, out io.Writer) int {
 			requests <- q
 		}
 	}()
+
 	for q := range requests {
 		if !s.handle(q) {
 			return exitWire
@@ -111,19 +114,23 @@ func (s *server) do(q *request, cpu *budget) *response {
 	if q.Template && q.Digest == "" {
 		return s.renderTemplate(q, nil)
 	}
+
 	l, ok := s.charts.get(q.Digest)
 	if !ok && q.Archive == nil {
 		return &response{NeedArchive: true}
 	}
+
 	if !ok {
 		var err error
 		if l, err = s.charts.load(&chart.Archive{Bytes: q.Archive, Digest: q.Digest}); err != nil {
 			return &response{Fault: toWire(err)}
 		}
 	}
+
 	if q.Template {
 		return s.renderTemplate(q, l)
 	}
+
 	if q.Job == nil {
 		r := &response{Chart: l.describe()}
 		if q.Defaults {
@@ -131,6 +138,7 @@ func (s *server) do(q *request, cpu *budget) *response {
 		}
 		return r
 	}
+
 	var j Job
 	if decoding.Unmarshal(q.Job, &j) != nil {
 		return &response{}
@@ -141,6 +149,7 @@ func (s *server) do(q *request, cpu *budget) *response {
 	if q.Lint != "" {
 		return &response{Lint: &lintResult{l.helmLint(q.Lint, j)}}
 	}
+
 	return &response{Result: l.render(context.Background(), j, q.Twice, cpu)}
 }
 

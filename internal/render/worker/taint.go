@@ -105,6 +105,7 @@ func (l *loaded) documentSecrets(j Job) map[string]string {
 	seen := map[string]bool{j.Name: true}
 	source := sync.OnceValue(l.sourceText)
 	var walk func(at string, v any)
+
 	walk = func(at string, v any) {
 		switch v := v.(type) {
 		case map[string]any:
@@ -125,6 +126,7 @@ func (l *loaded) documentSecrets(j Job) map[string]string {
 			}
 		}
 	}
+
 	for i, f := range j.From {
 		if f.Secret {
 			walk(fmt.Sprintf("valuesFrom[%d]", i), f.Document)
@@ -143,10 +145,12 @@ func (l *loaded) findTaint(ctx context.Context, in render.Input, set manifest.Se
 	if len(secrets) == 0 {
 		return nil
 	}
+
 	t := &decoySearch{loaded: l, in: in, declared: declared, documents: documents, decoys: map[string]*decoy{}, until: until}
 	for path, text := range secrets {
 		t.decoys[path] = newDecoy(text)
 	}
+
 	other := t.find(ctx)
 	out := &Taint{Decoys: map[string]string{}, Independent: map[string]bool{}}
 	c := &taintDiff{tainted: map[string]bool{}, clean: map[string]bool{}, numbers: map[int64]bool{}, sources: l.sourceText()}
@@ -163,10 +167,12 @@ func (l *loaded) findTaint(ctx context.Context, in render.Input, set manifest.Se
 			}
 		}
 	}
+
 	c.Comparison = manifest.Comparison{Mask: masker(secrets), MaskOther: masker(out.Decoys), AnyKind: true}
 	if len(out.Untraceable) > 0 {
 		other = nil // so that everything counts as derived
 	}
+
 	counterparts, _ := c.Pair(set, other)
 	for i, o := range set {
 		c.object(o, counterparts[i].Tree)
@@ -174,6 +180,7 @@ func (l *loaded) findTaint(ctx context.Context, in render.Input, set manifest.Se
 		isIndependent := name == counterparts[i].ID().Name && !c.hasKeptPart(name)
 		out.Independent[name] = out.Independent[name] || isIndependent
 	}
+
 	out.Strings, out.Numbers = c.result()
 	if len(out.Strings) > maxTainted {
 		out.Omitted = len(out.Strings) - maxTainted

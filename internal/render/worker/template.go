@@ -119,6 +119,7 @@ func (s *server) templateObjects(j *templateRun, l *loaded) (manifest.Set, error
 	if l != nil {
 		name = "valuesTemplate"
 	}
+
 	t, ok := s.parsed.get(name + j.Text)
 	if !ok {
 		var err error
@@ -127,19 +128,23 @@ func (s *server) templateObjects(j *templateRun, l *loaded) (manifest.Set, error
 		}
 		s.parsed.put(name+j.Text, t, len(j.Text), maxParsed)
 	}
+
 	t.Tape = j.Avoid.tape()
 	defer func() {
 		if len(t.Tape.Calls) > 0 {
 			j.addDraws(t.Tape)
 		}
 	}()
+
 	if l == nil {
 		return t.Objects(j.Data, j.MaxOutput, j.Verbatim)
 	}
+
 	docs, err := t.Execute(j.Data, j.MaxOutput, j.Verbatim)
 	if err != nil {
 		return nil, err
 	}
+
 	var overrides map[string]any
 	if len(docs) > 0 {
 		overrides, ok = docs[0].(map[string]any)

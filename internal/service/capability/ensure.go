@@ -27,9 +27,11 @@ func (m *Manager) Ensure(ctx context.Context, id string) (Status, error) {
 func (m *Manager) ensure(ctx context.Context, d *Descriptor, state *releaseState) (Status, error) {
 	state.mu.Lock()
 	defer state.mu.Unlock()
+
 	if err := m.refresh(ctx, d, state); err != nil {
 		return Status{}, err
 	}
+
 	s, err := m.withHold(ctx, d, detect(d, &state.observed))
 	if err != nil || s.Reason == ReasonAdoptedMissing {
 		return s, err
@@ -37,14 +39,17 @@ func (m *Manager) ensure(ctx context.Context, d *Descriptor, state *releaseState
 	if state.running && state.op.verb == uninstall {
 		return s.notReady(ReasonUninstalling, "waiting for the uninstall of %s to finish", d.ID), nil
 	}
+
 	waitingFor, err := m.ensurePrerequisites(ctx, d, s)
 	if err != nil {
 		return Status{}, err
 	}
+
 	op := plan(d, &state.observed, m.opts.Upgrade)
 	if op.verb == reconfigure && d.isWorkload() {
 		s = s.notReady(ReasonInstalling, "applying new values to %s", d.ID)
 	}
+
 	switch {
 	case op.verb == nothing:
 		state.clearFailure()
@@ -53,6 +58,7 @@ func (m *Manager) ensure(ctx context.Context, d *Descriptor, state *releaseState
 	case !s.Ready:
 		s = s.notReady(ReasonWaitingForPrerequisite, "waiting for %s", waitingFor)
 	}
+
 	s = state.withProgress(s)
 	m.reportChanges(state, s)
 	return s, nil
@@ -79,10 +85,12 @@ func (m *Manager) apply(ctx context.Context, d *Descriptor, state *releaseState,
 			return err
 		}
 	}
+
 	archive, err := m.fetch(ctx, d.Chart, op.version, state.deployedDigest(d.Chart))
 	if err != nil {
 		return err
 	}
+
 	o, err := m.observeLive(ctx, d, state)
 	if err != nil {
 		return err
@@ -90,6 +98,7 @@ func (m *Manager) apply(ctx context.Context, d *Descriptor, state *releaseState,
 	if plan(d, o, m.opts.Upgrade) != op {
 		return errPostponed
 	}
+
 	spec := helmrelease.Spec{
 		Release:    d.Release,
 		Archive:    archive,
@@ -97,6 +106,7 @@ func (m *Manager) apply(ctx context.Context, d *Descriptor, state *releaseState,
 		KeepValues: op.checksum == "",
 		Timeout:    d.timeout(),
 	}
+
 	if op.verb == install && !d.isWorkload() {
 		if err := m.checkOrphanedCRDs(ctx, d, spec, o); err != nil {
 			return err
@@ -108,6 +118,7 @@ func (m *Manager) apply(ctx context.Context, d *Descriptor, state *releaseState,
 			return err
 		}
 	}
+
 	spec.OnHookProblem = state.setHookProblem
 	err = state.helm.Apply(ctx, spec)
 	if err == nil {
@@ -116,6 +127,7 @@ func (m *Manager) apply(ctx context.Context, d *Descriptor, state *releaseState,
 			m.emit(state, corev1.EventTypeWarning, v1alpha1.ReasonUnverified, "%s: %s", d.ID, warning)
 		}
 	}
+
 	return err
 }
 

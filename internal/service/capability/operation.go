@@ -75,15 +75,18 @@ func plan(d *Descriptor, o *observation, policy UpgradePolicy) operation {
 	if s.Provenance == Absent {
 		return op
 	}
+
 	// If another installation exists, a repair could start a second controller.
 	if s.Provenance != Owned || s.hasWarning(ReasonRivalController) || s.hasWarning(ReasonNameOccupied) {
 		return operation{}
 	}
+
 	// A workload's chart selects the engine, which may be unable to open the data of another version.
 	held := d.holds(o.record.Version)
 	if held || d.isWorkload() {
 		policy = UpgradeNone
 	}
+
 	op.version = policy.target(o.record.Version, d.Chart.Version)
 	switch {
 	case s.Reason == ReasonNeedsRepair:
@@ -95,6 +98,7 @@ func plan(d *Descriptor, o *observation, policy UpgradePolicy) operation {
 	default:
 		return operation{}
 	}
+
 	// The catalog's values are written for the pinned version and may select its image, so a capability at any other
 	// version keeps its deployed values.
 	if held || !d.isWorkload() && op.version != d.Chart.Version {
@@ -103,6 +107,7 @@ func plan(d *Descriptor, o *observation, policy UpgradePolicy) operation {
 		}
 		op.checksum = ""
 	}
+
 	return op
 }
 

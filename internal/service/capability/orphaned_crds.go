@@ -68,24 +68,29 @@ func (m *Manager) findPrunedField(ctx context.Context, u crdUpdate) (problem str
 			return fmt.Sprintf("lacks version %s, in which CRD %s stores its objects", stored, u.live.Name), nil
 		}
 	}
+
 	resource := servedResource(u.live)
 	pinned := crdschema.Of(u.pinned, resource.Version)
 	if pinned == nil {
 		return "", nil
 	}
+
 	var internal apiextensions.JSONSchemaProps
 	if err := apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(pinned, &internal, nil); err != nil {
 		return "", err
 	}
+
 	s, err := structural.NewStructural(&internal)
 	if err != nil {
 		return "", err
 	}
+
 	list := func(ctx context.Context, page metav1.ListOptions) (runtime.Object, error) {
 		objects := &unstructured.UnstructuredList{}
 		objects.SetGroupVersionKind(schema.GroupVersionKind{Group: resource.Group, Version: resource.Version, Kind: u.live.Spec.Names.Kind + "List"})
 		return objects, m.kube.List(ctx, objects, client.Limit(page.Limit), client.Continue(page.Continue))
 	}
+
 	err = eachItem(ctx, list, func(o metav1.Object) {
 		fields := pruning.PruneWithOptions(o.(*unstructured.Unstructured).Object, s, true, structural.UnknownFieldPathOptions{TrackUnknownFieldPaths: true})
 		if len(fields) > 0 && problem == "" {

@@ -40,6 +40,7 @@ func newLiveWorkload(object metav1.Object) *liveWorkload {
 		labels:      object.GetLabels(),
 		terminating: object.GetDeletionTimestamp() != nil,
 	}
+
 	var observed int64
 	var refusal string
 	var desired, total, updated, available int32
@@ -59,6 +60,7 @@ func newLiveWorkload(object metav1.Object) *liveWorkload {
 		w.Kind, w.pod, observed, desired = "DaemonSet", o.Spec.Template, o.Status.ObservedGeneration, o.Status.DesiredNumberScheduled
 		total, updated, available = o.Status.CurrentNumberScheduled, o.Status.UpdatedNumberScheduled, o.Status.NumberAvailable
 	}
+
 	switch {
 	case w.terminating:
 		w.problem = "being deleted"
@@ -69,6 +71,7 @@ func newLiveWorkload(object metav1.Object) *liveWorkload {
 	case observed < object.GetGeneration() || updated < desired || total > desired:
 		w.problem = "rollout in progress"
 	}
+
 	if w.problem != "" && w.problem != scaledToZero && refusal != "" {
 		w.problem += ": " + refusal
 	}
@@ -81,6 +84,7 @@ func assess(s Status, d *Descriptor, o *observation, workloads []*liveWorkload) 
 	if s.Provenance == Adopted {
 		tooOld, s.WatchNamespaces = ReasonAdoptedTooOld, d.ScopeHints.watchedBy(workloads)
 	}
+
 	for _, name := range d.CRDsRequired {
 		switch crd := o.crd(name); {
 		case len(o.crds) == 0:
@@ -95,17 +99,21 @@ func assess(s Status, d *Descriptor, o *observation, workloads []*liveWorkload) 
 			return s.notReady(tooOld, "CRD %s lacks %s; upgrade %s", name, crd.lacks, d.ID)
 		}
 	}
+
 	if len(workloads) == 0 && !d.Readiness.AllowNoWorkloads {
 		return s.notReady(ReasonNoWorkloads, "Helm release %s has no workloads", d.Release)
 	}
+
 	for _, w := range workloads {
 		if w.problem != "" {
 			return s.notReady(ReasonWorkloadNotReady, "%s: %s", w, w.problem)
 		}
 	}
+
 	if o.webhookProblem != "" {
 		return s.notReady(ReasonWebhookNotServing, "%s", o.webhookProblem)
 	}
+
 	s.Ready, s.Reason = true, ReasonReady
 	return s
 }

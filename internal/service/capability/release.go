@@ -110,10 +110,12 @@ func (m *Manager) uninstall(ctx context.Context, d *Descriptor, state *releaseSt
 	if needed, err := m.needed(ctx, d.ID); needed {
 		return cmp.Or(err, errPostponed)
 	}
+
 	record, err := m.helm.Get(ctx, d.Release, previous)
 	if err != nil || record == nil || !record.Owned() {
 		return err
 	}
+
 	workloads, err := m.readWorkloads(ctx, slices.Clone(record.Workloads))
 	if live := (observation{record: record, workloads: workloads}); err != nil || !live.owned() {
 		return err
@@ -121,6 +123,7 @@ func (m *Manager) uninstall(ctx context.Context, d *Descriptor, state *releaseSt
 	if err := m.checkOperatorAccess(ctx, d); err != nil {
 		return err
 	}
+
 	crds := slices.Compact(slices.Sorted(slices.Values(slices.Concat(d.CRDs, record.CRDs))))
 	remaining, err := m.findCustomResources(ctx, d, crds)
 	switch {
@@ -135,9 +138,11 @@ func (m *Manager) uninstall(ctx context.Context, d *Descriptor, state *releaseSt
 		}
 		return blocked
 	}
+
 	if err := m.helm.Uninstall(ctx, d.Release, d.timeout()); err != nil {
 		return err
 	}
+
 	m.emit(state, corev1.EventTypeNormal, "CapabilityUninstalled", "Uninstalled %s (Helm release %s)", d.ID, d.Release)
 	if d.Cleanup.CRDs == purgeCRDs {
 		return m.purge(ctx, d, state, record.CRDs)

@@ -107,6 +107,7 @@ func (d Dialer) check(ctx context.Context, c Connection, run func(context.Contex
 	if c.unchecked != "" {
 		return &Error{ReasonNotChecked, c.unchecked}
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	defer func() {
@@ -114,6 +115,7 @@ func (d Dialer) check(ctx context.Context, c Connection, run func(context.Contex
 			err = failure("the server's response is malformed")
 		}
 	}()
+
 	err = run(ctx, func(dialCtx context.Context, network, address string) (net.Conn, error) {
 		conn, err := d(dialCtx, network, address)
 		if err != nil {
@@ -128,6 +130,7 @@ func (d Dialer) check(ctx context.Context, c Connection, run func(context.Contex
 	case ctx.Err() != nil:
 		return &Error{ReasonUnreachable, "the connection timed out"}
 	}
+
 	return redact(err)
 }
 

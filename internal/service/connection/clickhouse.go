@@ -54,24 +54,29 @@ func queryClickHouseHTTP(ctx context.Context, dial Dialer, uri *url.URL, c Conne
 	if c.Database != "" {
 		u.RawQuery = url.Values{"database": {c.Database}}.Encode()
 	}
+
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, u.String(), strings.NewReader(query+" FORMAT RowBinary"))
 	if err != nil {
 		return "", err
 	}
+
 	if uri.Scheme == "https" { // as clickhouse-go does
 		request.Header.Set("X-ClickHouse-User", c.Username)
 		request.Header.Set("X-ClickHouse-Key", c.Password)
 	} else {
 		request.SetBasicAuth(c.Username, c.Password)
 	}
+
 	response, err := (&http.Transport{DialContext: dial, DisableKeepAlives: true}).RoundTrip(request)
 	if err != nil {
 		return "", err
 	}
 	defer func() { _ = response.Body.Close() }()
+
 	if code, err := strconv.Atoi(response.Header.Get("X-ClickHouse-Exception-Code")); err == nil {
 		return "", clickHouseError(code)
 	}
+
 	body, err := io.ReadAll(io.LimitReader(response.Body, maxClickHouseString))
 	switch status := response.StatusCode; {
 	case status == http.StatusUnauthorized, status == http.StatusForbidden:
@@ -81,6 +86,7 @@ func queryClickHouseHTTP(ctx context.Context, dial Dialer, uri *url.URL, c Conne
 	case err != nil || len(body) == 0 || int(body[0]) != len(body)-1: // a short string follows its length
 		return "", failure("the server's response is not from the expected API")
 	}
+
 	return string(body[1:]), nil
 }
 

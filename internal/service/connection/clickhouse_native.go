@@ -72,6 +72,7 @@ func exchangeClickHouse(conn io.ReadWriter, c Connection, query string) (value s
 			w.fail(errClickHouseProtocol)
 		}
 	}
+
 	return "", w.err
 }
 

@@ -28,6 +28,7 @@ func get(path, contentType string) func(context.Context, Dialer, Connection) err
 		if err != nil {
 			return err
 		}
+
 		request, err := http.NewRequestWithContext(ctx, http.MethodGet, u.JoinPath(path).String(), nil)
 		if err != nil {
 			return err
@@ -35,6 +36,7 @@ func get(path, contentType string) func(context.Context, Dialer, Connection) err
 		if c.Password != "" {
 			request.Header.Set("Authorization", "Bearer "+c.Password)
 		}
+
 		response, err := (&http.Transport{DialContext: dial, DisableKeepAlives: true}).RoundTrip(request)
 		if err != nil {
 			return err
@@ -53,6 +55,7 @@ func get(path, contentType string) func(context.Context, Dialer, Connection) err
 				return &Error{ReasonNoModels, "the gateway has no models, so it cannot answer; create a LiteLLMModel for it"}
 			}
 		}
+
 		return nil
 	}
 }

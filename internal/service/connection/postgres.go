@@ -46,19 +46,23 @@ func distinctPostgres(ctx context.Context, dial Dialer, next, old Connection) er
 	if err != nil {
 		return err
 	}
+
 	oldConfig, err := postgresConfig(dial, old)
 	if err != nil {
 		return oldServerError(err)
 	}
+
 	session, err := pgconn.ConnectConfig(ctx, oldConfig)
 	if err != nil {
 		return oldServerError(postgresError(err))
 	}
 	defer func() { _ = session.Close(ctx) }()
+
 	class, object := rand.Int32(), rand.Int32() //nolint:gosec // only needs to be unique
 	if _, err := query(ctx, session, fmt.Sprintf("SELECT pg_catalog.pg_advisory_lock(%d, %d)", class, object)); err != nil {
 		return oldServerError(err)
 	}
+
 	role := fmt.Sprintf(`SELECT CASE
 		WHEN EXISTS (SELECT 1 FROM pg_catalog.pg_locks WHERE locktype = 'advisory' AND classid = %d AND objid = %d) THEN 'old'
 		WHEN pg_catalog.pg_is_in_recovery() THEN 'standby' ELSE 'primary' END`, class, object)
@@ -81,6 +85,7 @@ func distinctPostgres(ctx context.Context, dial Dialer, next, old Connection) er
 			followed = append(followed, id)
 		}
 	}
+
 	// This also proves that the session, and with it the lock, lasted through the search.
 	switch id, err := query(ctx, session, systemIdentifier); {
 	case err != nil:
@@ -90,6 +95,7 @@ func distinctPostgres(ctx context.Context, dial Dialer, next, old Connection) er
 	case !writable:
 		return failure("the new server is a read-only standby")
 	}
+
 	return nil
 }
 

@@ -110,6 +110,7 @@ func parsePostgres(uri string, s scheme) (Connection, bool) {
 	if err != nil || u.ambiguous() || !u.namesEveryHost() {
 		return Connection{}, false
 	}
+
 	c := Connection{Username: config.User, Password: config.Password, Database: config.Database}
 	var addresses []string
 	for _, server := range postgresServers(config) {
@@ -118,12 +119,14 @@ func parsePostgres(uri string, s scheme) (Connection, bool) {
 			c.unchecked = "the URI names a Unix socket, which the controller cannot reach"
 		}
 	}
+
 	c.setAddresses(addresses, s.port)
 	for _, parameter := range u.only(consumerParameters...) {
 		if parameter != systemRoots {
 			c.unchecked = "the controller cannot use the URI's parameter " + parameterKey(parameter)
 		}
 	}
+
 	// Clients that ignore the host parameter use the hosts before the path, and libpq prefers hostaddr to both.
 	for _, hosts := range []string{u.hosts, u.value("hostaddr", "")} {
 		if other, err := (postgresURI{hosts: hosts}).config(); err == nil && hosts != "" {
@@ -134,6 +137,7 @@ func parsePostgres(uri string, s scheme) (Connection, bool) {
 			}
 		}
 	}
+
 	return c, true
 }
 

@@ -23,24 +23,29 @@ func (p *Protocol) FromSecret(data map[string][]byte) (Connection, error) {
 		}
 		text[key] = strings.TrimRight(string(decoded), "\r\n") // a key is often made from a file
 	}
+
 	uri := strings.TrimSpace(text[services.KeyURI])
 	if strings.ContainsAny(uri, "\r\n") {
 		return Connection{}, errors.New("key uri has more than one line")
 	}
+
 	parsed, err := p.Parse(uri)
 	if err != nil {
 		return Connection{}, fmt.Errorf("key uri %w", err)
 	}
+
 	c := parsed
 	c.Username = cmp.Or(c.Username, text[services.KeyUsername])
 	c.Password = cmp.Or(c.Password, text[services.KeyPassword])
 	c.Database = cmp.Or(c.Database, text[services.KeyDatabase])
+
 	if p.bearer {
 		return c, nil
 	}
 	if _, err := strconv.ParseUint(c.Database, 10, 31); p == Redis && c.Database != parsed.Database && err != nil {
 		return Connection{}, errors.New("key database must be a number")
 	}
+
 	complete, err := p.Parse(completeURI(parsed, c))
 	if err != nil || complete.Username != c.Username || complete.Password != c.Password || (complete.Database == "") != (c.Database == "") {
 		return Connection{}, errors.New("the separate keys cannot be added to the URI; remove its empty parameters, or put everything in key uri")

@@ -173,6 +173,7 @@ func (s *Store) FindEnd(ctx context.Context, a Archive) (End, error) {
 		if file[:walNameLength] < recorded {
 			return end, fmt.Errorf("%w: its WAL ends at %s, but had reached %.24s", ErrDamaged, file[:walNameLength], recorded)
 		}
+
 		recorded = ""
 		found, err := s.readSegment(ctx, a.Name, file)
 		if err != nil {
@@ -185,10 +186,12 @@ func (s *Store) FindEnd(ctx context.Context, a Archive) (End, error) {
 		if end.Time = found.lastCommit; end.Time.IsZero() && file[:walNameLength] == a.backupWAL {
 			end.Time = a.backupEnd.UTC()
 		}
+
 		if !end.Time.IsZero() || time.Since(start) > commitSearch {
 			break
 		}
 	}
+
 	if end.Position.LSN == "" {
 		return end, fmt.Errorf("%w: its last WAL files have no complete record", ErrDamaged)
 	}

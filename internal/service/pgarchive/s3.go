@@ -89,6 +89,7 @@ func (s *Store) do(ctx context.Context, method, key string, query url.Values, bo
 		if s.endpoint == "" && !regionName().MatchString(s.region) {
 			return nil, errors.New("invalid region")
 		}
+
 		path := "/" + s.bucket + "/" + strings.NewReplacer("+", "%20", "%2F", "/").Replace(url.QueryEscape(key))
 		address := cmp.Or(s.endpoint, "https://s3."+s.region+".amazonaws.com") + path
 		request, err := http.NewRequestWithContext(ctx, method, address, bytes.NewReader(body))
@@ -96,9 +97,11 @@ func (s *Store) do(ctx context.Context, method, key string, query url.Values, bo
 			return nil, errors.New("invalid endpoint")
 		}
 		request.URL.RawQuery = query.Encode()
+
 		if err := s.sign(request, body); err != nil {
 			return nil, errors.New("cannot sign the request")
 		}
+
 		response, err := s.client.Do(request)
 		if err != nil {
 			return nil, connectionError(err)

@@ -48,16 +48,19 @@ func scanSegment(r io.Reader) (found segment, _ error) {
 		if _, err := io.ReadFull(r, page); err != nil {
 			return found, errTruncated
 		}
+
 		offset := pageHeader
 		if read == 0 {
 			if offset, size = longPageHeader, int(le.Uint32(page[32:])); size > maxSegmentSize || le.Uint32(page[36:]) != pageSize {
 				return found, errTruncated
 			}
 		}
+
 		remaining := 0
 		if le.Uint16(page[2:])&flagContinuesRecord != 0 {
 			remaining = int(le.Uint32(page[16:]))
 		}
+
 		for offset < pageSize {
 			if remaining == 0 {
 				if remaining = int(le.Uint32(page[offset:])); remaining < recordHeader {
@@ -65,6 +68,7 @@ func scanSegment(r io.Reader) (found segment, _ error) {
 				}
 				start, record = le.Uint64(page[8:])+uint64(offset), record[:0] //nolint:gosec // offset is within the page
 			}
+
 			n := min(remaining, pageSize-offset)
 			record = append(record, page[offset:offset+min(n, recordPrefix-len(record))]...)
 			if remaining -= n; remaining == 0 && start != 0 {
@@ -73,6 +77,7 @@ func scanSegment(r io.Reader) (found segment, _ error) {
 			offset += (n + 7) &^ 7
 		}
 	}
+
 	return found, nil
 }
 

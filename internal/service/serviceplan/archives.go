@@ -26,6 +26,7 @@ func ResolveRestore(spec map[string]any, archives []services.PostgresArchive) (m
 	if name == "" { // the CRD reports what is missing
 		return spec, nil
 	}
+
 	service, byService := strings.CutPrefix(name, services.KindPostgres.Alias()+"/")
 	candidates := slices.DeleteFunc(slices.Clone(archives), func(a services.PostgresArchive) bool {
 		if byService {
@@ -33,6 +34,7 @@ func ResolveRestore(spec map[string]any, archives []services.PostgresArchive) (m
 		}
 		return a.Name != name
 	})
+
 	switch {
 	case len(candidates) > 0:
 	case byService:
@@ -49,6 +51,7 @@ func ResolveRestore(spec map[string]any, archives []services.PostgresArchive) (m
 	default:
 		return spec, nil
 	}
+
 	archive := candidates[0]
 	text, _ := restore["time"].(string)
 	if at, err := parseTime(text); err == nil && byService {
@@ -58,6 +61,7 @@ func ResolveRestore(spec map[string]any, archives []services.PostgresArchive) (m
 		}
 		archive = candidates[i]
 	}
+
 	spec = maps.Clone(spec)
 	restore = withDefaults(restore, map[string]string{"secretName": archive.Spec.SecretName})
 	if restore["destination"] == nil {
@@ -67,6 +71,7 @@ func ResolveRestore(spec map[string]any, archives []services.PostgresArchive) (m
 	if managed, ok := spec["managed"].(map[string]any); ok || spec["managed"] == nil {
 		spec["managed"] = withDefaults(managed, map[string]string{"version": archive.Spec.Version, "storage": archive.Spec.Storage})
 	}
+
 	return spec, nil
 }
 
@@ -193,6 +198,7 @@ func (p *Plan) addBackupSettings(current, desired *services.Service, now metav1.
 			}
 		}
 	}
+
 	if to != nil && desired.Mode() == services.ModeManaged && (from == nil || from.ObjectStorage != to.ObjectStorage) {
 		p.Steps = append(p.Steps, Step{Action: Use, Kind: KindSecret, Name: to.SecretName, Detail: "backs up to " + to.Destination + " at " + cmp.Or(to.Endpoint, "Amazon S3")})
 	}
@@ -204,6 +210,7 @@ func (p *Plan) addBackupSettings(current, desired *services.Service, now metav1.
 			return fault.New(fault.Invalid, "%v", err)
 		}
 	}
+
 	switch {
 	case desired.Mode() != services.ModeManaged:
 		if to != nil {
@@ -217,6 +224,7 @@ func (p *Plan) addBackupSettings(current, desired *services.Service, now metav1.
 	case !sameArchive(from, to):
 		p.interrupt("a new archive starts with a full backup, and PostgreSQL may restart; existing backups are kept, and no longer expire")
 	}
+
 	return nil
 }
 

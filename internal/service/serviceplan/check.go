@@ -23,6 +23,7 @@ func Check(current, desired *services.Service) error {
 	if acceptsLoss(current, desired) && desired.Spec.AcceptDataLoss != current.Status.DataLossID {
 		return fmt.Errorf("the service reports no data loss with this ID; see zae service status %s", current.Ref())
 	}
+
 	from, to := managed(current), managed(desired)
 	if err := CheckSettings(desired); err != nil && (current == nil || CheckSettings(current) == nil) {
 		return err
@@ -33,15 +34,18 @@ func Check(current, desired *services.Service) error {
 	if from.Locale != to.Locale && to.Locale != "" && Applied(current).Target == Target(current) {
 		return cmp.Or(CheckLocale(desired), ErrLocaleChange)
 	}
+
 	if err := CheckInstances(desired); err != nil && from.Instances != to.Instances {
 		return err
 	}
+
 	observed := observedDatastore(current)
 	if from.Version != to.Version {
 		if err := CheckVersion(desired.Kind, observed.Version, to.Version); err != nil {
 			return err
 		}
 	}
+
 	var change Storage
 	if to.StorageClass != from.StorageClass {
 		change.Class = to.StorageClass

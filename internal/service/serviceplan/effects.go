@@ -25,12 +25,14 @@ func (p *planner) listEffects(current, desired *services.Service) {
 		}
 		p.Effects = append(p.Effects, loss)
 	}
+
 	if message := archiveLoss(current, desired); message != "" {
 		p.alert(effect.Effect{Kind: effect.Data, Subject: "backup.retention", Message: message})
 	}
 	if current != nil {
 		p.listAccess(current, desired)
 	}
+
 	for _, step := range p.Steps {
 		e := effect.OnObject(string(step.Action), step.Kind+"/"+step.Name)
 		if step.Kind == KindCapability {
@@ -40,9 +42,11 @@ func (p *planner) listEffects(current, desired *services.Service) {
 			p.Effects = append(p.Effects, e)
 		}
 	}
+
 	if desired != nil {
 		p.listSettings(cmp.Or(current, &services.Service{}).Spec, desired.Spec)
 	}
+
 	effect.Classify(p.Effects)
 }
 

@@ -77,14 +77,17 @@ func Compute(current, desired *services.Service, capabilities []services.Capabil
 	if current != nil && desired != nil && equality.Semantic.DeepEqual(current.Spec, desired.Spec) {
 		return p.Plan
 	}
+
 	for _, c := range capabilities {
 		p.capabilities[c.Name] = c.Status
 	}
+
 	next := *cmp.Or(desired, current)
 	next.Status.Applied = nil
 	if current != nil {
 		next.Status.Applied = expectedObjects(current)
 	}
+
 	if desired == nil {
 		next.DeletionTimestamp = &metav1.Time{}
 		p.BlockedBy = current.Status.UsedBy
@@ -97,6 +100,7 @@ func Compute(current, desired *services.Service, capabilities []services.Capabil
 			p.rotatePassword(current, desired)
 		}
 	}
+
 	if desired != nil && current != nil && next.Spec.DeletionProtection {
 		before := *current
 		before.Status.Applied = next.Status.Applied
@@ -105,6 +109,7 @@ func Compute(current, desired *services.Service, capabilities []services.Capabil
 	if current != nil {
 		p.cleanUp(current, &next)
 	}
+
 	p.Protected = p.DeletesData && next.Spec.DeletionProtection
 	p.addWarnings(current, desired)
 	p.markImplied(current, desired)
@@ -235,6 +240,7 @@ func (p *planner) cleanUp(current, next *services.Service) {
 	if current.Mode() != services.ModeManaged && (from != to || next.DeletionTimestamp != nil) {
 		p.add(Keep, from, "not created by zae")
 	}
+
 	retained := false
 	for _, o := range slices.Backward(Orphans(next)) {
 		switch {
@@ -248,14 +254,17 @@ func (p *planner) cleanUp(current, next *services.Service) {
 			p.add(Delete, o, "")
 			continue
 		}
+
 		retained = true
 	}
+
 	if current.Spec.PostgresRef != nil && len(Orphans(next)) > 0 {
 		p.add(Keep, GatewayKey(current), "encrypts the gateway's data in postgres/"+current.Spec.PostgresRef.Name)
 	}
 	if WantsBackupPlugin(current) && !WantsBackupPlugin(next) {
 		p.release(backupPlugin, retained) // a datastore that is handed over keeps backing up
 	}
+
 	if NeedsCapability(current) && len(Desired(next)) == 0 {
 		remains := retained || next.Mode() == services.ModeAdopt
 		for _, o := range slices.Backward(p.operators(current.Kind)) {

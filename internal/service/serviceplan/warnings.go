@@ -24,6 +24,7 @@ func (p *planner) addWarnings(current, desired *services.Service) {
 	if desired == nil {
 		return
 	}
+
 	isManaged := desired.Mode() == services.ModeManaged
 	if !isManaged && desired.Spec.Managed != nil && (current == nil || !equality.Semantic.DeepEqual(current.Spec.Managed, desired.Spec.Managed)) {
 		p.warn("instances, storage and version settings have no effect in mode %s", desired.Mode())
@@ -34,6 +35,7 @@ func (p *planner) addWarnings(current, desired *services.Service) {
 	if acceptsLoss(current, desired) {
 		p.risk("the service continues without the lost or newer data; a recreated database is empty")
 	}
+
 	shrinks := Smaller(cmp.Or(managed(desired).Storage, DefaultStorage), cmp.Or(managed(current).Storage, DefaultStorage))
 	switch from, to := Primary(current), Primary(desired); {
 	case from != to && Applied(current).Target == Target(desired):
@@ -50,6 +52,7 @@ func (p *planner) addWarnings(current, desired *services.Service) {
 	case isManaged && shrinks && observedDatastore(current).Storage == nil: // otherwise Check decides
 		p.warn("existing volumes cannot shrink, so the smaller size may be rejected")
 	}
+
 	if keepsDatastore(current, desired) {
 		p.warnAboutVersion(current, managed(desired).Version)
 		p.warnAboutRestart(current, desired)

@@ -80,6 +80,7 @@ func (d *decider) judgeObjects() {
 		if engaged && d.isApprovedByParent(o) { // that must not release what this brake holds
 			state.brake = state.brake.Record(o.Weight, d.Now, d.BrakeWindow)
 		}
+
 		hidesData := d.isNearFailure(o) && o.isLost() && (o.Child || o.hasData() || o.Impact.Keys)
 		state.partial = state.partial || (engaged && hidesData) // pruning without that data would disengage the brake
 		if d.isCounted(o) {
@@ -89,6 +90,7 @@ func (d *decider) judgeObjects() {
 			impact.Keys = impact.Keys || o.Impact.Keys
 		}
 	}
+
 	impact.Objects -= d.alreadyCounted(impact)
 
 	// The size is remembered, so that objects which are created while deletions wait do not make them look like a small share.
@@ -134,6 +136,7 @@ func (d *decider) judgeData() {
 	state.approved = approved && !d.Relatives.Unsettled
 	known := !d.Relatives.AnyUnsettled && d.Relatives.Unrendered == ""
 	state.byKind = state.brake.HoldsOnlyByKind(deleted, others, d.Now)
+
 	holds := state.byKind || state.brake.HoldsData(len(deleted), d.Now)
 	state.held = !state.approved && (engaged || known) && holds
 	state.brake.Engaged = state.held || (engaged && state.partial)

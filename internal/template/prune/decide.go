@@ -49,6 +49,7 @@ func Decide(s Situation) Plan {
 		}
 		plan.Decisions[i] = decision
 	}
+
 	return plan
 }
 

@@ -66,6 +66,7 @@ func (in Inventory) observeWhole(mode Mode, isolation template.Isolation) (objec
 			}
 		}
 	}
+
 	for _, live := range in.Obsolete {
 		id := live.QualifiedID()
 		o := newObject(live)
@@ -76,12 +77,15 @@ func (in Inventory) observeWhole(mode Mode, isolation template.Isolation) (objec
 		if template.RestrictsNamespace(live) {
 			o.Restricts = id.Namespace
 		}
+
 		o.HandedOver = family.IsHandedOver(live)
 		o.HandsOverData = withHolders.Has(id.Unversioned())
 		o.HandsOverBeneath = slices.ContainsFunc(family.ObjectsBeneath(live), family.IsHandedOver)
 		o.MayHaveMoved = family.MayHaveMoved(in.Instance, namespaces, live)
+
 		outlivesRoot := (in.KeepData && template.MayHoldData(live)) || family.LeavesAdoptedKey(in.Instance, live)
 		o.Orphan = !o.HandedOver && (orphans.Has(id.Unversioned()) || outlivesRoot)
+
 		// If a retired instance is itself a grant, so is everything that it takes with it.
 		partOfGrant := in.Instance.Retired() && template.IsGrantInstance(in.Instance) && !template.MayHoldData(live) && !o.HandedOver
 		o.Grant = family.IsGrant(live) || partOfGrant
@@ -91,11 +95,13 @@ func (in Inventory) observeWhole(mode Mode, isolation template.Isolation) (objec
 			o.NearFailure = false
 			o.Replaced = false
 		}
+
 		o.HasDependents = template.Stage(id) < lastStage
 		o.OwnsData = dataOwners.Has(o.UID)
 		if mode == Failed {
 			o.Replacements = template.Replacements(live, in.Desired)
 		}
+
 		if !o.Orphan && !o.HandedOver {
 			impact, err := family.Impact(live)
 			if firstErr == nil {
@@ -105,8 +111,10 @@ func (in Inventory) observeWhole(mode Mode, isolation template.Isolation) (objec
 			o.DataUIDs = template.UIDs(impact.Data)
 			o.Weight = in.weigh(mode, live)
 		}
+
 		objects = append(objects, o)
 	}
+
 	return objects, firstErr
 }
 

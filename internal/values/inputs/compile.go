@@ -39,12 +39,14 @@ func compile(g *graph, m *meter) (*compiled, error) {
 	} else {
 		doc = e.emitInPlace(g.root.doc)
 	}
+
 	if len(e.refused) > 0 {
 		return nil, e.notInDialect(e.refused)
 	}
 	if own, separate := e.resources[document]; separate {
 		doc = own
 	}
+
 	e.resources[document] = doc
 	c := jsonschema.NewCompiler()
 	c.Draft = g.dialect.draft
@@ -54,6 +56,7 @@ func compile(g *graph, m *meter) (*compiled, error) {
 	for name, v := range e.visits {
 		c.Formats[name] = v.enter
 	}
+
 	c.RegisterExtension("zae", nil, exitHook(e.visits))
 	for uri, resource := range e.resources {
 		text, err := json.Marshal(resource)
@@ -64,10 +67,12 @@ func compile(g *graph, m *meter) (*compiled, error) {
 			return nil, invalid("", "cannot be compiled").WithCause(err)
 		}
 	}
+
 	schema, err := c.Compile(root)
 	if err != nil {
 		return nil, e.explain(doc, err)
 	}
+
 	out := &compiled{schema, index{}}
 	out.index.add(schema, false)
 	for _, s := range g.dynamic { // they may be reachable only through a dynamic reference
@@ -76,6 +81,7 @@ func compile(g *graph, m *meter) (*compiled, error) {
 			out.index.add(anchored, false)
 		}
 	}
+
 	return out, nil
 }
 
@@ -180,6 +186,7 @@ func (e *emitter) emitField(s *subschema, key string) any {
 		}
 		return field.Raw()
 	}
+
 	emitted := make(map[string]any, len(children))
 	for _, k := range children {
 		if _, top := e.number[k.sub.target]; top {
@@ -188,6 +195,7 @@ func (e *emitter) emitField(s *subschema, key string) any {
 			emitted[k.key] = e.emit(k.sub)
 		}
 	}
+
 	switch field.Kind {
 	case values.JSONObject:
 		if keywords[key] != dict {

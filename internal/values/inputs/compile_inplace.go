@@ -16,6 +16,7 @@ func (e *emitter) emitInPlace(n *node) any {
 	default:
 		return n.Raw()
 	}
+
 	s := e.graph.bySrc[n]
 	out := make(map[string]any, len(n.Keys)+1)
 	for _, key := range n.Keys {
@@ -33,10 +34,12 @@ func (e *emitter) emitInPlace(n *node) any {
 			out[key] = e.emitInPlace(n.Fields[key])
 		}
 	}
+
 	if s != nil && s.target == s {
 		e.checkPatterns(s)
 		e.emitVisit(s, out)
 	}
+
 	// The validator would count the dynamic anchors of an embedded resource as those of the enclosing one, so the
 	// resource becomes a document of its own, unless a JSON pointer depends on the nesting.
 	if s != nil && s.base == s && len(e.graph.dynamic) > 0 && !e.graph.crossed {

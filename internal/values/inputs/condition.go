@@ -165,6 +165,7 @@ func (d *describer) parseCondition(s *subschema, at []string) (condition, bool) 
 	if len(at) > maxGroupDepth || !d.spendOnConditions(len(s.src.Keys)) || s.src.Kind != values.JSONObject {
 		return condition{}, false
 	}
+
 	for _, key := range s.src.Keys {
 		switch key {
 		case "properties", "required", "title", "description", "$comment":
@@ -176,10 +177,12 @@ func (d *describer) parseCondition(s *subschema, at []string) (condition, bool) 
 			return condition{}, false
 		}
 	}
+
 	required := s.src.ItemsOf("required")
 	if len(required) > 1 {
 		return condition{}, false
 	}
+
 	properties := s.children["properties"]
 	switch {
 	case len(properties) == 0 && len(required) == 1:
@@ -187,14 +190,17 @@ func (d *describer) parseCondition(s *subschema, at []string) (condition, bool) 
 	case len(properties) != 1 || (len(required) == 1 && required[0].Text != properties[0].key):
 		return condition{}, false
 	}
+
 	path := childPath(at, properties[0].key)
 	inside := properties[0].sub.target
+
 	// Without "required", the schema also matches when the property is missing.
 	absent := len(required) == 0
 	if c, ok := d.values(inside, path); ok {
 		c.absent = absent
 		return c, true
 	}
+
 	c, ok := d.parseCondition(inside, path)
 	return c, ok && c.absent == absent
 }

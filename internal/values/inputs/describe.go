@@ -185,31 +185,37 @@ func (d *describer) object(v view, properties []property, at position) error {
 	if v.allowsExtra() {
 		d.allowsExtra[pathKey(at.path)] = true
 	}
+
 	required := d.required(v)
 	for _, p := range properties {
 		if len(at.path) == 0 && p.name == v1alpha1.PlatformKey {
 			continue // set by the operator
 		}
+
 		inside := at
 		inside.path = append(slices.Clone(at.path), p.name)
 		inside.ancestors = append(slices.Clone(at.ancestors), v)
 		inside.inGroup = required[p.name]
 		inside.unaddressable = at.unaddressable || p.name == "" || strings.Contains(p.name, ".")
+
 		list := p.declared
 		if len(list) == 0 {
 			list = p.alternative
 			inside.conditional = true
 		}
+
 		inside.required = at.required && inside.inGroup && !inside.conditional
 		inside.when = d.rules[pathKey(inside.path)]
 		if inside.inGroup && !inside.conditional {
 			inside.when = append(slices.Clone(inside.when), at.when...)
 		}
+
 		inside.schemas = list
 		if err := d.value(d.view(list...), d.view(p.alternative...), inside); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -221,14 +227,17 @@ func (d *describer) value(v, more view, at position) error {
 			d.spend(fieldsPerView * len(list.Items))
 		}
 	}
+
 	if v.forbidden() {
 		return nil
 	}
+
 	at.secret = at.secret || v.isTrue("writeOnly") || more.isTrue("writeOnly")
 	generate, err := v.generate(at)
 	if err != nil {
 		return err
 	}
+
 	path := strings.Join(at.path, ".")
 	// Include nested alternatives.
 	more = d.view(slices.Concat(d.alternatives(v), more, d.alternatives(more))...)
@@ -246,6 +255,7 @@ func (d *describer) value(v, more view, at position) error {
 				Required:    at.required,
 				Open:        v.open(),
 			})
+
 			if err := d.object(v, properties, at); err != nil {
 				return err
 			}
@@ -253,9 +263,11 @@ func (d *describer) value(v, more view, at position) error {
 				d.requiredGroups[pathKey(at.path)] = at.inGroup
 				return nil
 			}
+
 			d.groups = d.groups[:len(d.groups)-1] // every property is forbidden
 		}
 	}
+
 	d.inputs = append(d.inputs, d.input(v, more, at, path, kind, generate))
 	d.details = append(d.details, detail{at.path, at.when})
 	return nil
@@ -305,6 +317,7 @@ func (d *describer) input(v, more view, at position, path, kind, generate string
 		ExclusiveMaximum: v.first("exclusiveMaximum").AsNumber(),
 		MultipleOf:       v.first("multipleOf").AsNumber(),
 	}
+
 	if !in.Required {
 		in.RequiredWhen = d.limitText(formatConditions(at.when))
 	}
@@ -315,12 +328,14 @@ func (d *describer) input(v, more view, at position, path, kind, generate string
 	if d.enumFits(v) {
 		in.Enum = v.enum()
 	}
+
 	switch kind {
 	case TypeString, TypeInteger, TypeNumber, TypeBoolean:
 	default:
 		in.Type = TypeJSON
 		in.HoldsSecrets = slices.ContainsFunc(append(slices.Clone(v), more...), func(s *subschema) bool { return s.secrets })
 	}
+
 	if !in.Secret && !in.HoldsSecrets && len(more) == 0 && !at.conditional {
 		in.ListOf, in.MapOf = d.listOf(v, kind), d.mapOf(v, kind)
 	}
@@ -331,6 +346,7 @@ func (d *describer) input(v, more view, at position, path, kind, generate string
 	if n := v.first("default"); n != nil && d.fits(n) {
 		in.Default = n.Convert(number)
 	}
+
 	if n := v.first("examples"); n != nil && d.fits(n) {
 		for _, example := range n.Items {
 			in.Examples = append(in.Examples, example.Convert(number))

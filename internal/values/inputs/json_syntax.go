@@ -28,6 +28,7 @@ func syntaxCause(valid, rest []byte) string {
 	if len(rest) == 0 {
 		return "a closing bracket or quote is missing"
 	}
+
 	allows := func(next string) bool {
 		text := append(slices.Clip(valid), next...)
 		return validPrefix(text) == len(text)

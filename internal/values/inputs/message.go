@@ -135,6 +135,7 @@ func (m *messages) alternatives(e *problem) {
 			} else {
 				onlyTypes = false
 			}
+
 			if p.keyword == "required" && here && len(p.names) == 1 && len(problems) == 1 {
 				missing = append(missing, p.names[0])
 			} else {
@@ -144,10 +145,12 @@ func (m *messages) alternatives(e *problem) {
 				ruledOut = true
 			}
 		}
+
 		if !ruledOut {
 			meant = append(meant, cause)
 		}
 	}
+
 	switch {
 	case onlyTypes && len(types) > 0:
 		m.add(e.at, "must be "+orList(types, article))

@@ -82,29 +82,36 @@ func (m *meter) visit(s *subschema, format string) *visit {
 		each:     len(s.children["patternProperties"]) + len(s.children["contains"]) + len(s.children["propertyNames"]),
 		unique:   s.src.Field("uniqueItems").IsTrue(),
 	}
+
 	for _, keyword := range inPlace {
 		v.inPlace += len(s.children[keyword])
 	}
+
 	if len(s.children["properties"])+len(s.children["additionalProperties"])+len(s.children["items"])+len(s.children["additionalItems"]) > 0 {
 		v.each++
 	}
+
 	v.each += len(s.children["unevaluatedProperties"]) + len(s.children["unevaluatedItems"]) + min(len(s.children["prefixItems"]), 1)
 	for _, keyword := range []string{"const", "enum", "required", "dependencies", "dependentRequired", "pattern"} {
 		nodes, bytes := measureNode(s.src.Field(keyword))
 		v.fixed += nodes + bytes/perByte
 	}
+
 	v.fixed += len(s.children["properties"]) / perItem
 	for _, keyword := range []string{"multipleOf", "minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum"} {
 		if n := s.src.Field(keyword); n != nil {
 			v.fixed += magnitude(n.Text) / 10
 		}
 	}
+
 	if text, ok := s.src.Field("pattern").AsString(); ok {
 		v.pattern = measure(text)
 	}
+
 	for _, k := range s.children["patternProperties"] {
 		v.names += measure(k.key)
 	}
+
 	for keyword, children := range s.children {
 		for _, k := range children {
 			v.maxSegment = max(v.maxSegment, len("//$ref/")+len(keyword)+len(token(k.key)))
@@ -146,6 +153,7 @@ func (v *visit) enter(value any) bool {
 			units += bulk(value) * min(len(value), 20) / perItem
 		}
 	}
+
 	units += v.inPlace * (1 + size(value)/perItem)
 	m.spend(units + problems*m.problem())
 	return v.own == nil || v.own(value)

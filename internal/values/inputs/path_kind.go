@@ -30,6 +30,7 @@ func (s *Schema) PathKind(path []string) PathKind {
 	if len(path) > 0 && path[0] == v1alpha1.PlatformKey {
 		return PathUndeclared
 	}
+
 	deepest := 0 // depth of the innermost group on the path
 	for i := range s.inputs {
 		switch at := s.details[i].path; {
@@ -50,6 +51,7 @@ func (s *Schema) PathKind(path []string) PathKind {
 			deepest = max(deepest, common)
 		}
 	}
+
 	if s.allowsExtra[pathKey(path[:deepest])] {
 		return PathAllowed
 	}

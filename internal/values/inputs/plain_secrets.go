@@ -130,11 +130,13 @@ func (w *secretFinder) apply(v any, schemas []*subschema) view {
 		if s = s.target; seen[s] || !s.secrets || !w.spend(1) {
 			return
 		}
+
 		seen[s] = true
 		out = append(out, s)
 		for _, k := range s.children["allOf"] {
 			visit(k.sub)
 		}
+
 		for _, keyword := range []string{"anyOf", "oneOf", "if", "else"} {
 			for _, k := range s.children[keyword] {
 				if !w.rejects(k.sub, v, 0) {
@@ -142,11 +144,13 @@ func (w *secretFinder) apply(v any, schemas []*subschema) view {
 				}
 			}
 		}
+
 		for _, k := range s.children["then"] {
 			if condition := s.children["if"]; len(condition) == 0 || !w.rejects(condition[0].sub, v, 0) {
 				visit(k.sub)
 			}
 		}
+
 		object, _ := v.(map[string]any)
 		for _, k := range slices.Concat(s.children["dependencies"], s.children["dependentSchemas"]) {
 			if _, exists := object[k.key]; exists {
@@ -154,6 +158,7 @@ func (w *secretFinder) apply(v any, schemas []*subschema) view {
 			}
 		}
 	}
+
 	for _, s := range schemas {
 		visit(s)
 	}

@@ -44,6 +44,7 @@ func (x index) add(s *jsonschema.Schema, names bool) {
 	if _, known := x[s.Location]; known {
 		return
 	}
+
 	x[s.Location] = indexed{s, names}
 	addAny := func(v any) {
 		switch v := v.(type) {
@@ -55,24 +56,30 @@ func (x index) add(s *jsonschema.Schema, names bool) {
 			}
 		}
 	}
+
 	for _, sub := range s.Properties {
 		x.add(sub, false)
 	}
+
 	for _, sub := range s.PatternProperties {
 		x.add(sub, false)
 	}
+
 	for _, sub := range s.Dependencies {
 		addAny(sub)
 	}
+
 	for _, sub := range s.DependentSchemas {
 		addAny(sub)
 	}
+
 	for _, v := range []any{
 		s.Ref, s.RecursiveRef, s.DynamicRef, s.AllOf, s.AnyOf, s.OneOf, s.If, s.Then, s.Else, s.Contains,
 		s.AdditionalProperties, s.UnevaluatedProperties, s.Items, s.Items2020, s.PrefixItems, s.AdditionalItems, s.UnevaluatedItems,
 	} {
 		addAny(v)
 	}
+
 	x.add(s.PropertyNames, true)
 	if s.Not != nil {
 		x.add(s.Not, false)
@@ -125,6 +132,7 @@ func (r *reader) read(e *jsonschema.ValidationError) *problem {
 	if !ok {
 		return p
 	}
+
 	p.schema = found.schema
 	switch {
 	case found.names:
@@ -137,6 +145,7 @@ func (r *reader) read(e *jsonschema.ValidationError) *problem {
 	default:
 		p.keyword = forbidden
 	}
+
 	switch p.keyword {
 	case "type":
 		p.got = typeOf(r.value(p.at))
@@ -151,6 +160,7 @@ func (r *reader) read(e *jsonschema.ValidationError) *problem {
 	case "minContains":
 		return p
 	}
+
 	for _, cause := range e.Causes {
 		p.causes = append(p.causes, r.read(cause))
 	}

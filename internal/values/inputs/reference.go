@@ -66,6 +66,7 @@ func (g *graph) follow(s *subschema) error {
 	if field.Kind != values.JSONString {
 		return invalid(displayPath(s.pointer()), "$ref is not a string")
 	}
+
 	base := s.base
 	location, fragment, _ := strings.Cut(field.Text, "#")
 	if location != "" {
@@ -75,10 +76,12 @@ func (g *graph) follow(s *subschema) error {
 				WithHint("move the schema into this file and refer to it as #/definitions/NAME")
 		}
 	}
+
 	fragment, err := url.PathUnescape(fragment)
 	if err != nil {
 		return invalid(displayPath(s.pointer()), "$ref is not a valid reference")
 	}
+
 	to := base.lookup(fragment)
 	if to == nil {
 		return invalid(displayPath(s.pointer()), "$ref target not found")
@@ -86,6 +89,7 @@ func (g *graph) follow(s *subschema) error {
 	if to.Kind != values.JSONObject && to.Kind != values.JSONBool {
 		return invalid(displayPath(s.pointer()), "$ref target is not a schema")
 	}
+
 	target, err := g.add(to, base, base, fragment)
 	if err != nil {
 		return err
@@ -95,6 +99,7 @@ func (g *graph) follow(s *subschema) error {
 	}
 	s.target = target
 	g.crossed = g.crossed || (strings.HasPrefix(fragment, "/") && target.base != s.base)
+
 	return nil
 }
 

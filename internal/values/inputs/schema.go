@@ -68,14 +68,17 @@ func load(schema []byte, as *dialect, validate bool) (s *Schema, err error) {
 			s, err = nil, invalid("", "cannot be compiled")
 		}
 	}()
+
 	doc, err := read(schema)
 	if err != nil {
 		return nil, err
 	}
+
 	g, err := resolve(doc, as)
 	if err != nil {
 		return nil, err
 	}
+
 	m := &meter{budget: maxWork, left: maxWork}
 	var compiled *compiled
 	if validate {
@@ -86,11 +89,13 @@ func load(schema []byte, as *dialect, validate bool) (s *Schema, err error) {
 	if g, err = g.includeSubcharts(); err != nil {
 		return nil, err
 	}
+
 	d := newDescriber()
 	root := d.view(g.root)
 	if err := d.describe(root); err != nil {
 		return nil, err
 	}
+
 	return &Schema{
 		compiled:         compiled,
 		root:             g.root.target,

@@ -13,10 +13,12 @@ func WithoutSecretDefaults(schema []byte) []byte {
 	if len(schema) > MaxSchemaBytes || !bytes.Contains(schema, []byte("writeOnly")) && !bytes.Contains(schema, []byte(`\u`)) {
 		return schema
 	}
+
 	doc, err := read(schema)
 	if err != nil {
 		return schema
 	}
+
 	g, err := resolve(doc, nil)
 	if err == nil {
 		g, err = g.includeSubcharts()
@@ -24,16 +26,19 @@ func WithoutSecretDefaults(schema []byte) []byte {
 	if err != nil {
 		return schema
 	}
+
 	d := newDescriber()
 	if err := d.describe(d.view(g.root)); err != nil {
 		return schema
 	}
+
 	drop := map[*node]bool{}
 	for _, s := range g.all {
 		if s.secrets {
 			drop[s.doc], drop[s.src] = true, true
 		}
 	}
+
 	seen := map[*subschema]bool{}
 	var below func(s *subschema)
 	below = func(s *subschema) {
@@ -49,16 +54,19 @@ func WithoutSecretDefaults(schema []byte) []byte {
 		}
 		below(s.target)
 	}
+
 	for _, v := range d.secrets {
 		for _, s := range v {
 			below(s)
 		}
 	}
+
 	w := &schemaWriter{drop: drop}
 	w.write(doc)
 	if !w.dropped {
 		return schema
 	}
+
 	var out bytes.Buffer
 	if err := json.Indent(&out, w.out.Bytes(), "", "  "); err != nil {
 		return schema
@@ -102,6 +110,7 @@ func (p *schemaWriter) write(n *node) {
 			p.out.WriteByte(':')
 			p.write(n.Fields[key])
 		}
+
 		p.out.WriteByte('}')
 	}
 }

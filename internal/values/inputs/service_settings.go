@@ -28,6 +28,7 @@ func ParsePostgres(value any) (settings ServiceSettings, err error) {
 	if !ok {
 		return settings, errors.New("must be an object with extensions or locale")
 	}
+
 	for _, key := range slices.Sorted(maps.Keys(fields)) {
 		switch key {
 		case "locale":
@@ -48,6 +49,7 @@ func ParsePostgres(value any) (settings ServiceSettings, err error) {
 			err = fmt.Errorf("unknown key %.64q; use extensions or locale", key)
 		}
 	}
+
 	if err != nil {
 		return settings, err
 	}

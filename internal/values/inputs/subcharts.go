@@ -31,9 +31,11 @@ func WithSubcharts(schema []byte, subcharts []Subchart) []byte {
 			embedded.Set(sub.Key, doc)
 		}
 	}
+
 	if len(embedded.Keys) == 0 {
 		return schema
 	}
+
 	doc := object("", nil)
 	if len(bytes.TrimSpace(schema)) > 0 {
 		own, err := read(schema)
@@ -46,6 +48,7 @@ func WithSubcharts(schema []byte, subcharts []Subchart) []byte {
 			return schema
 		}
 	}
+
 	doc.Set(subchartsKeyword, embedded)
 	w := &schemaWriter{}
 	w.write(doc)
@@ -58,6 +61,7 @@ func (g *graph) includeSubcharts() (*graph, error) {
 	if embedded == nil {
 		return g, nil
 	}
+
 	out := &graph{dialect: g.dialect, all: slices.Clone(g.all)}
 	values := out.synthesize()
 	for _, key := range embedded.Keys {
@@ -66,12 +70,14 @@ func (g *graph) includeSubcharts() (*graph, error) {
 			return nil, err
 		}
 		sub.root.parent, sub.root.tail = g.root, "/"+subchartsKeyword+"/"+escape(key)
+
 		if sub, err = sub.includeSubcharts(); err != nil {
 			return nil, err
 		}
 		if out.all = append(out.all, sub.all...); len(out.all) > maxSubschemas {
 			return nil, tooMany()
 		}
+
 		values.children["properties"] = append(values.children["properties"], child{key, sub.root})
 		// A global is set at the top level, and Helm copies it to every subchart.
 		for _, s := range newDescriber().view(sub.root) {
@@ -84,6 +90,7 @@ func (g *graph) includeSubcharts() (*graph, error) {
 			}
 		}
 	}
+
 	out.root = out.synthesize()
 	out.root.children["allOf"] = []child{{sub: g.root}, {sub: values}}
 	out.markSecrets()

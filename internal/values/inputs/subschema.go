@@ -138,6 +138,7 @@ func (g *graph) add(n *node, base, parent *subschema, tail string) (*subschema, 
 	if len(g.all) >= maxSubschemas {
 		return nil, tooMany()
 	}
+
 	s := &subschema{doc: n, src: n, parent: parent, tail: tail, base: base, children: map[string][]child{}}
 	g.all = append(g.all, s)
 	g.bySrc[n] = s
@@ -149,6 +150,7 @@ func (g *graph) add(n *node, base, parent *subschema, tail string) (*subschema, 
 		}
 		return s, g.addModernRefs(s)
 	}
+
 	if n.Field("$ref") != nil {
 		if base == nil {
 			g.addResource(s, "")
@@ -161,6 +163,7 @@ func (g *graph) add(n *node, base, parent *subschema, tail string) (*subschema, 
 		}
 		return s, g.addAllChildren(s)
 	}
+
 	g.identify(s)
 	return s, g.addAllChildren(s)
 }
@@ -220,10 +223,12 @@ func (g *graph) addChildren(s *subschema, keyword string, shape shape, n *node) 
 		if n.Kind != values.JSONObject && n.Kind != values.JSONBool {
 			return nil // the meta-schema rejects it later
 		}
+
 		add := func(tail string) (*subschema, error) { return g.add(n, s.base, s, tail) }
 		if s.ignored {
 			add = func(tail string) (*subschema, error) { return g.addIgnored(n, s, tail) }
 		}
+
 		sub, err := add("/" + keyword + tail)
 		if err != nil {
 			return err
@@ -231,6 +236,7 @@ func (g *graph) addChildren(s *subschema, keyword string, shape shape, n *node) 
 		s.children[keyword] = append(s.children[keyword], child{key, sub})
 		return nil
 	}
+
 	switch {
 	case shape == dict && n.Kind == values.JSONObject:
 		for _, key := range n.Keys {
@@ -247,6 +253,7 @@ func (g *graph) addChildren(s *subschema, keyword string, shape shape, n *node) 
 	case shape == one || shape == oneOrList:
 		return put("", n, "")
 	}
+
 	return nil
 }
 
@@ -262,6 +269,7 @@ func (g *graph) checkInPlace() error {
 		case h > 0:
 			return h, nil
 		}
+
 		height[s] = open
 		top := 0
 		for _, keyword := range inPlace {
@@ -273,12 +281,15 @@ func (g *graph) checkInPlace() error {
 				top = max(top, h)
 			}
 		}
+
 		if top++; top > maxInPlace {
 			return 0, unsupported(displayPath(s.pointer()), "more than %d nested schemas apply to one value", maxInPlace)
 		}
+
 		height[s] = top
 		return top, nil
 	}
+
 	for _, s := range g.all {
 		if _, err := visit(s.target); err != nil {
 			return err

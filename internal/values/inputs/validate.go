@@ -66,6 +66,7 @@ func checkJSON(v any, at []string) (where []string, what string) {
 	if len(at) > maxDepth {
 		return nil, "nested deeper than " + strconv.Itoa(maxDepth) + " levels"
 	}
+
 	switch v := v.(type) {
 	case map[string]any:
 		for _, key := range slices.Sorted(maps.Keys(v)) {
@@ -93,5 +94,6 @@ func checkJSON(v any, at []string) (where []string, what string) {
 			return at, "is not a JSON value"
 		}
 	}
+
 	return where, what
 }

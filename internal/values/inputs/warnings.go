@@ -54,12 +54,14 @@ func warn(doc *node, g *graph, root view, inputs []Input) []Warning {
 		add(ClosedRoot, "#/additionalProperties", "Helm will reject the zaentrum values, although the operator exempts them from validation",
 			"declare the property "+v1alpha1.PlatformKey+", or allow additional properties")
 	}
+
 	for _, s := range g.all {
 		for _, key := range s.doc.Keys {
 			if problem := misspelling(key); problem != "" {
 				add(UnknownKeyword, s.pointer()+"/"+key, problem, "")
 			}
 		}
+
 		if s.doc.Field("$ref") != nil {
 			for _, keyword := range []string{"writeOnly", GenerateKeyword} {
 				if s.doc.Field(keyword) != nil && (s.target != s || s.src.Field(keyword) == nil) {
@@ -68,6 +70,7 @@ func warn(doc *node, g *graph, root view, inputs []Input) []Warning {
 			}
 		}
 	}
+
 	for _, in := range inputs {
 		switch {
 		case in.Unaddressable:
@@ -80,6 +83,7 @@ func warn(doc *node, g *graph, root view, inputs []Input) []Warning {
 			add(PathTooLong, in.Path, "the path is too long for a secret input", "shorten the path to at most 250 characters")
 		}
 	}
+
 	return out
 }
 

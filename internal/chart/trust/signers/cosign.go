@@ -94,16 +94,19 @@ func parseSimpleSigning(s trust.Signature) (cosignSignature, error) {
 			} `json:"image"`
 		} `json:"critical"`
 	}
+
 	if json.Unmarshal(s.Data, &payload) != nil || payload.Critical.Type != "cosign container image signature" {
 		return cosignSignature{}, errMalformed
 	}
 	if payload.Critical.Image.Digest != s.Digest {
 		return cosignSignature{}, errOtherChart
 	}
+
 	material, err := verificationMaterial(s.Annotations)
 	if err != nil {
 		return cosignSignature{}, errMalformed
 	}
+
 	sum := sha256.Sum256(s.Data)
 	encoded, err := json.Marshal(object{
 		"mediaType":            "application/vnd.dev.sigstore.bundle+json;version=0.1", // later versions need an inclusion proof
@@ -117,6 +120,7 @@ func parseSimpleSigning(s trust.Signature) (cosignSignature, error) {
 	if err != nil || b.UnmarshalJSON(encoded) != nil {
 		return cosignSignature{}, errMalformed
 	}
+
 	return cosignSignature{b, func() verify.ArtifactPolicyOption { return verify.WithArtifact(bytes.NewReader(s.Data)) }}, nil
 }
 

@@ -29,27 +29,33 @@ func parseKey(spec trust.Key) (key, error) {
 	if spec.Name == "" {
 		return key{}, errors.New("name is missing")
 	}
+
 	block, rest := pem.Decode([]byte(spec.PublicKey))
 	if block == nil || block.Type != "PUBLIC KEY" || len(bytes.TrimSpace(rest)) > 0 {
 		return key{}, errors.New("publicKey must be one PEM public key, as in cosign.pub")
 	}
+
 	public, err := x509.ParsePKIXPublicKey(block.Bytes)
 	if err != nil {
 		return key{}, errors.New("publicKey is not a valid public key")
 	}
+
 	withSHA256, err := signature.LoadVerifier(public, crypto.SHA256)
 	if err != nil {
 		return key{}, errors.New("publicKey must be an ECDSA, RSA or Ed25519 key")
 	}
+
 	algorithms := []signature.Verifier{withSHA256}
 	if preferred, err := signature.LoadDefaultVerifier(public, options.WithED25519ph()); err == nil {
 		algorithms = append(algorithms, preferred)
 	}
+
 	for _, hash := range []crypto.Hash{crypto.SHA384, crypto.SHA512} { // key management services use these with large keys
 		if algorithm, err := signature.LoadVerifier(public, hash); err == nil {
 			algorithms = append(algorithms, algorithm)
 		}
 	}
+
 	k := key{name: spec.Name}
 	for _, algorithm := range algorithms {
 		material := root.NewTrustedPublicKeyMaterial(func(string) (root.TimeConstrainedVerifier, error) {
@@ -62,6 +68,7 @@ func parseKey(spec trust.Key) (key, error) {
 		}
 		k.verifiers = append(k.verifiers, verifier)
 	}
+
 	return k, nil
 }
 

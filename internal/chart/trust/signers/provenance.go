@@ -44,6 +44,7 @@ func (r *signerSet) verifyProvenance(s trust.Signature) (v1alpha1.ChartSignature
 	if block == nil {
 		return none, errMalformed
 	}
+
 	entity, err := block.VerifySignature(r.keyring, nil)
 	switch {
 	case errors.Is(err, pgperrors.ErrKeyExpired), errors.Is(err, pgperrors.ErrKeyRevoked):
@@ -51,6 +52,7 @@ func (r *signerSet) verifyProvenance(s trust.Signature) (v1alpha1.ChartSignature
 	case err != nil:
 		return none, errUntrusted
 	}
+
 	// The message has two YAML documents: the chart's metadata, and the archive's digest.
 	documents := bytes.Split(block.Plaintext, []byte("\n...\n"))
 	var sums struct {
@@ -62,6 +64,7 @@ func (r *signerSet) verifyProvenance(s trust.Signature) (v1alpha1.ChartSignature
 	if !slices.Contains(slices.Collect(maps.Values(sums.Files)), s.Digest) {
 		return none, errOtherChart
 	}
+
 	signer := fmt.Sprintf("%X", entity.PrimaryKey.Fingerprint)
 	if identity := entity.PrimaryIdentity(); identity != nil {
 		signer = identity.Name

@@ -55,12 +55,14 @@ func (r rollout) assess(all []*corev1.Pod, live manifest.Set, recorded string, g
 	if !r.observed {
 		return rollingOut("the rollout has not started")
 	}
+
 	own := filter(all, r.owns)
 	r.identify(own, grace)
 	pods := filter(own, r.isCurrent)
 	if loop := r.evictionLoop(pods, grace); loop != "" {
 		return degraded(loop).about(loop, problem{})
 	}
+
 	progress := r.progress()
 	if progress == "" {
 		draining := filter(own, func(p *corev1.Pod) bool { return r.stillServes(p, grace) })
@@ -78,6 +80,7 @@ func (r rollout) assess(all []*corev1.Pod, live manifest.Set, recorded string, g
 	if evicted == "" && rolledOut {
 		evicted = recorded
 	}
+
 	switch {
 	case r.progressing.reason == "DeploymentPaused":
 		return stalled("DeploymentPaused: the rollout is paused, " + progress)
@@ -100,6 +103,7 @@ func (r rollout) assess(all []*corev1.Pod, live manifest.Set, recorded string, g
 		}
 		return v
 	}
+
 	return rollingOut(progress) // normal startup steps are omitted, since each would cost a status write
 }
 

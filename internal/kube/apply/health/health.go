@@ -56,6 +56,7 @@ func Assess(live manifest.Set, pods []*corev1.Pod, recorded Recorded, now time.T
 		if !object.IsDeployment(o) {
 			continue
 		}
+
 		id := o.ID()
 		r := rolloutOf(o.Unstructured())
 		v := r.assess(pods, live, recorded.eviction(id.Name), grace)
@@ -73,17 +74,21 @@ func Assess(live manifest.Set, pods []*corev1.Pod, recorded Recorded, now time.T
 			RestartDowntime: restartCausesDowntime(o, int(r.desired)),
 			RestartedAt:     restartedAt(o),
 		}
+
 		if v.advice != "" {
 			c.Cause = v.Reason
 		}
+
 		h.Components = append(h.Components, c)
 		h.worsen(v.state, id.String()+": "+v.Reason, v.advice)
 	}
+
 	for _, j := range jobs(live, pods, recorded.Jobs, grace) {
 		h.Jobs = append(h.Jobs, j.JobRun)
 		state, reason := j.health()
 		h.worsen(state, reason, "")
 	}
+
 	h.RecheckAt = grace.next
 	return h
 }

@@ -65,15 +65,18 @@ func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set, grace *grac
 		StartTime: timeOf(object.Map(o.Tree["metadata"])["creationTimestamp"]),
 		RerunAt:   restartedAt(o),
 	}}
+
 	status := object.Map(o.Tree["status"])
 	pods = filter(pods, func(p *corev1.Pod) bool {
 		ref := controller(p)
 		return ref.Kind == "Job" && ref.Name == j.Name && ref.UID == u.GetUID()
 	})
+
 	worst := worstProblem(pods, live)
 	if slices.ContainsFunc(pods, isRunning) { // the command does start
 		worst.permanent = worstProblem(filter(pods, isActive), live).permanent
 	}
+
 	complete := condition(u, "Complete")
 	failed := condition(u, "Failed")
 	suspended, _, _ := unstructured.NestedBool(u.Object, "spec", "suspend")
@@ -85,6 +88,7 @@ func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set, grace *grac
 	if complete.status != "True" && failed.status != "True" && !j.failing {
 		worst = worse(worst, diagnoseStartup(podSpecOf(u), pods, live, grace))
 	}
+
 	switch {
 	case complete.status == "True":
 		// The two timestamps can differ by a second, and an external controller may set only the condition.
@@ -113,6 +117,7 @@ func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set, grace *grac
 	default:
 		j.unexplained = !slices.ContainsFunc(pods, isActive) && (j.failing || intAt(u, 0, "status", "active") == 0)
 	}
+
 	return j
 }
 

@@ -80,6 +80,7 @@ func diagnose(p *corev1.Pod, live manifest.Set) problem {
 	if e := evictionOf(p); e.cause != "" {
 		return transient(podFailed, evictedPrefix+e.cause)
 	}
+
 	switch {
 	case p.Status.Phase == corev1.PodSucceeded:
 		return problem{}
@@ -93,15 +94,18 @@ func diagnose(p *corev1.Pod, live manifest.Set) problem {
 	case lostnode.Has(p):
 		return transient(nodeLost, lostnode.Describe(p))
 	}
+
 	if c := podCondition(p, corev1.PodScheduled); c.Status == corev1.ConditionFalse {
 		return diagnoseScheduling(c.Reason, c.Message, live)
 	}
+
 	var w problem
 	for _, c := range containerStatuses(p) {
 		if next := diagnoseContainer(p, &c); next.severity > starting || w.severity == healthy {
 			w = worse(w, next)
 		}
 	}
+
 	if controller(p).Kind == "Job" { // its first exit counts, because it may be the last
 		w = worse(w, diagnoseExits(p))
 	}
@@ -191,6 +195,7 @@ func diagnoseWaiting(p *corev1.Pod, c *corev1.ContainerStatus, w *corev1.Contain
 	case "CreateContainerError", "PreCreateHookError", "PreStartHookError", "PostStartHookError":
 		return transient(startFailed, w.Reason+": "+container+" cannot be started: see the pod's events")
 	}
+
 	if reason := object.SafeReason(w.Reason); reason != "" {
 		return transient(starting, container+" is waiting ("+reason+")")
 	}
@@ -398,6 +403,7 @@ func diagnoseScheduling(reason, text string, live manifest.Set) problem {
 	if reason != corev1.PodReasonUnschedulable {
 		return transient(starting, "waiting to be scheduled")
 	}
+
 	// The preemption part describes the same nodes again.
 	text, _, _ = strings.Cut(text, "preemption:")
 	var why, short []string
@@ -407,18 +413,22 @@ func diagnoseScheduling(reason, text string, live manifest.Set) problem {
 		}
 		return permanent(unschedulable, "Unschedulable: no node is available: PersistentVolumeClaim "+m[1]+" not found")
 	}
+
 	for _, m := range insufficient().FindAllStringSubmatch(text, -1) {
 		short = append(short, m[1])
 	}
+
 	if len(short) > 0 {
 		slices.Sort(short)
 		why = append(why, "not enough "+strings.Join(slices.Compact(short), ", "))
 	}
+
 	for _, p := range schedulingErrors {
 		if containsAny(text, p.words) {
 			why = append(why, p.summary)
 		}
 	}
+
 	switch {
 	case len(why) > 0: // an autoscaler may add a node
 		return transient(unschedulable, "Unschedulable: no node is available: "+strings.Join(why, "; "))

@@ -40,21 +40,25 @@ func SlimPod(p *corev1.Pod) *corev1.Pod {
 			ContainerStatuses:     slimStatuses(p.Status.ContainerStatuses),
 		},
 	}
+
 	for _, key := range podLabels {
 		if v, ok := p.Labels[key]; ok {
 			metav1.SetMetaDataLabel(&slim.ObjectMeta, key, v)
 		}
 	}
+
 	if ref := metav1.GetControllerOfNoCopy(p); ref != nil {
 		slim.OwnerReferences = []metav1.OwnerReference{{APIVersion: ref.APIVersion, Kind: ref.Kind, Name: ref.Name, UID: ref.UID, Controller: ref.Controller}}
 	}
 	if p.Status.Reason == ReasonEvicted {
 		slim.Status.Message = truncate(p.Status.Message)
 	}
+
 	onLostNode := lostnode.Has(p)
 	if onLostNode {
 		slim.Spec.NodeName = p.Spec.NodeName
 	}
+
 	keepAllConditions := onLostNode || object.HasExited(p)
 	for _, c := range p.Status.Conditions {
 		kept := corev1.PodCondition{Type: c.Type, Status: c.Status, LastTransitionTime: c.LastTransitionTime}
@@ -67,6 +71,7 @@ func SlimPod(p *corev1.Pod) *corev1.Pod {
 		}
 		slim.Status.Conditions = append(slim.Status.Conditions, kept)
 	}
+
 	return slim
 }
 

@@ -103,9 +103,11 @@ func (r *rollout) identify(own []*corev1.Pod, grace *gracePeriods) {
 			newest = p
 		}
 	}
+
 	if newest == nil {
 		return
 	}
+
 	newestSet := controller(newest).Name
 	if r.updated == r.total { // all pods are current
 		namesOtherSet := r.replicaSet != "" && r.replicaSet != newestSet
@@ -117,6 +119,7 @@ func (r *rollout) identify(own []*corev1.Pod, grace *gracePeriods) {
 		}
 		return
 	}
+
 	if !r.outdated {
 		return
 	}
@@ -125,6 +128,7 @@ func (r *rollout) identify(own []*corev1.Pod, grace *gracePeriods) {
 		r.settling = !grace.expired(r.changed, podCreationGrace)
 		return
 	}
+
 	r.replicaSet = newestSet
 }
 

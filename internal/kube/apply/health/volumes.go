@@ -25,6 +25,7 @@ func diagnoseStartup(podSpec map[string]any, pods []*corev1.Pod, live manifest.S
 	if len(active) > 0 && len(pending) == 0 {
 		return problem{}
 	}
+
 	var foreign []string
 	for _, s := range requiredSources(podSpec) {
 		o, found := live.Find(manifest.ID{APIVersion: "v1", Kind: s.kind, Name: s.name})
@@ -38,6 +39,7 @@ func diagnoseStartup(podSpec map[string]any, pods []*corev1.Pod, live manifest.S
 			}
 		}
 	}
+
 	slow := func(p *corev1.Pod) bool {
 		// No event follows when the kubelet first reports the pod, so the check is scheduled before that.
 		since := cmp.Or(p.Status.StartTime, &p.CreationTimestamp).Time
@@ -46,6 +48,7 @@ func diagnoseStartup(podSpec map[string]any, pods []*corev1.Pod, live manifest.S
 	if !slices.ContainsFunc(pending, slow) {
 		return problem{}
 	}
+
 	text := "ContainerCreating: the pod is still waiting for its volumes, network or image: "
 	if len(foreign) > 0 {
 		slices.Sort(foreign)

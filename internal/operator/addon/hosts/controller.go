@@ -80,12 +80,14 @@ func (c *Controller) Reconcile(ctx context.Context, _ reconcile.Request) (reconc
 	if err := c.Client.List(ctx, &all, client.InNamespace(c.Settings.Namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return reconcile.Result{}, err
 	}
+
 	addons := map[string]*v1alpha1.ZaentrumAddon{}
 	for i := range all.Items {
 		if a := &all.Items[i]; c.Apps.Enabled() && Needed(a) {
 			addons[c.Host(a.Name)] = a
 		}
 	}
+
 	writeErr := c.writeObjects(ctx, addons)
 	snapshot, readErr := certmanager.Read(ctx, c.Live, c.Settings.Namespace)
 	problem := errors.Join(writeErr, readErr)
@@ -94,6 +96,7 @@ func (c *Controller) Reconcile(ctx context.Context, _ reconcile.Request) (reconc
 	if problem != nil {
 		next.RequeueAfter = busyInterval
 	}
+
 	results := map[types.UID]result{}
 	for host, a := range addons {
 		last, known := c.results[a.UID]
@@ -108,9 +111,11 @@ func (c *Controller) Reconcile(ctx context.Context, _ reconcile.Request) (reconc
 		} else if problem != nil && !status.Ready {
 			status = apitype.CertificateStatus{Reason: v1alpha1.ReasonCertificateBlocked, Message: problem.Error()}
 		}
+
 		next.RequeueAfter = min(next.RequeueAfter, pollInterval(status))
 		results[a.UID] = result{a.Generation, status}
 	}
+
 	c.publish(ctx, addons, results)
 	return next, nil
 }

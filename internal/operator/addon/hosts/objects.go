@@ -50,12 +50,14 @@ func (c *Controller) sync(ctx context.Context, settings *corev1.ConfigMap, kind 
 	if err := c.Live.List(ctx, &list, client.InNamespace(settings.Namespace)); err != nil {
 		return err
 	}
+
 	remaining := map[string]*unstructured.Unstructured{}
 	for i := range list.Items {
 		if live := &list.Items[i]; metav1.IsControlledBy(live, settings) {
 			remaining[live.GetName()] = live
 		}
 	}
+
 	var problems []error
 	for _, text := range manifests {
 		desired := &unstructured.Unstructured{}
@@ -67,17 +69,20 @@ func (c *Controller) sync(ctx context.Context, settings *corev1.ConfigMap, kind 
 		desired.SetOwnerReferences([]metav1.OwnerReference{
 			{APIVersion: "v1", Kind: "ConfigMap", Name: settings.Name, UID: settings.UID, Controller: new(true)},
 		})
+
 		live := remaining[desired.GetName()]
 		delete(remaining, desired.GetName())
 		if err := c.apply(ctx, desired, live, settings.ResourceVersion); err != nil {
 			problems = append(problems, err)
 		}
 	}
+
 	for _, live := range remaining { // cert-manager keeps the Secret, so an addon that is added again reuses its certificate
 		if err := c.Client.Delete(ctx, live); client.IgnoreNotFound(err) != nil {
 			problems = append(problems, err)
 		}
 	}
+
 	if len(problems) > 0 {
 		return problems[0] // the others usually have the same cause
 	}

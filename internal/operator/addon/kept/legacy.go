@@ -27,6 +27,7 @@ func FindLegacy(ctx context.Context, live client.Reader, addon client.ObjectKey,
 		if !kind.IsDatastore() {
 			continue
 		}
+
 		ref := services.Ref{Kind: kind, Name: addon.Name}
 		secret, err := getConnection(ctx, live, addon.Namespace, ref)
 		if apierrors.IsNotFound(err) {
@@ -38,8 +39,10 @@ func FindLegacy(ctx context.Context, live client.Reader, addon client.ObjectKey,
 		if err := record.takeStricterRoute(secret); err != nil {
 			return nil, err
 		}
+
 		record.Services = append(record.Services, ref.String())
 	}
+
 	for _, object := range own {
 		if err := record.takeStricterRoute(object); err != nil {
 			return nil, err
@@ -48,6 +51,7 @@ func FindLegacy(ctx context.Context, live client.Reader, addon client.ObjectKey,
 			return nil, err
 		}
 	}
+
 	if record.Route == nil && record.Revision == nil {
 		return nil, nil
 	}

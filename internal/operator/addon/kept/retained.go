@@ -21,16 +21,19 @@ func Retain(ctx context.Context, live client.Client, service services.Ref, data 
 	if err := live.List(ctx, &list, client.InNamespace(data.GetNamespace()), client.HasLabels{v1alpha1.LabelAddon}); err != nil {
 		return err
 	}
+
 	kind, err := live.GroupVersionKindFor(data)
 	if err != nil {
 		return err
 	}
+
 	owner := metav1.OwnerReference{APIVersion: kind.GroupVersion().String(), Kind: kind.Kind, Name: data.GetName(), UID: data.GetUID()}
 	for i := range list.Items {
 		object := &list.Items[i]
 		if object.GetName() != v1alpha1.RecordName(object.GetLabels()[v1alpha1.LabelAddon]) {
 			continue
 		}
+
 		record, err := recordIn(object)
 		if err != nil { // its services are unknown, and the addon's next plan reports the error
 			continue
@@ -38,6 +41,7 @@ func Retain(ctx context.Context, live client.Client, service services.Ref, data 
 		if !slices.Contains(record.Services, service.String()) || slices.Contains(record.Retained, owner) {
 			continue
 		}
+
 		before := operator.OptimisticPatch(object)
 		record.Retained = append(record.Retained, owner)
 		setRecord(object, record)
@@ -48,5 +52,6 @@ func Retain(ctx context.Context, live client.Client, service services.Ref, data 
 			return err
 		}
 	}
+
 	return nil
 }

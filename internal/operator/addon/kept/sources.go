@@ -21,6 +21,7 @@ func (r *Record) ResolveSources(ctx context.Context, live client.Reader, addon c
 		return err
 	}
 	secrets = slices.DeleteFunc(secrets, func(s *metav1.PartialObjectMetadata) bool { return !isOwnData(s, addon.Name) })
+
 	isAvailable := func(source v1alpha1.ValuesSource) (bool, error) {
 		if binding, bound := services.BindingOf(addon.Name, source); bound {
 			return serviceExists(binding.Service)
@@ -48,6 +49,7 @@ func (r *Record) ResolveSources(ctx context.Context, live client.Reader, addon c
 			r.deleted = append(r.deleted, source)
 		}
 	}
+
 	return nil
 }
 

@@ -48,6 +48,7 @@ func (s *Secrets) RedactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 	if s.secretFree {
 		s.addIndependent(p.Objects)
 	}
+
 	r := s.Redactor()
 	// These would be misleading if they were only partly redacted.
 	for i := range status.History {
@@ -55,17 +56,21 @@ func (s *Secrets) RedactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 			statuslimit.OmitValues(&status.History[i])
 		}
 	}
+
 	if p.Kept != nil && s.FoundInValues(p.Kept.Values) {
 		p.Kept = p.Kept.WithoutValues()
 	}
+
 	for i, in := range p.Inputs {
 		if r.Line(in.ChartValue) != display.Visible(in.ChartValue) {
 			p.Inputs[i].ChartValue = ""
 		}
 	}
+
 	for i, w := range p.Workloads {
 		p.Workloads[i].Ports = slices.DeleteFunc(w.Ports, func(port int32) bool { return slices.Contains(s.numbers, int64(port)) })
 	}
+
 	manifest, hasManifest := p.Chart.Annotations[v1alpha1.ChartAnnotationManifest]
 	notes, hasNotes := p.Chart.Annotations[chart.AnnotationChanges]
 	redact.Fields(status, func(text string) string { return display.Fit(r.Line(text), statuslimit.MaxMessage) }, exception)

@@ -78,17 +78,20 @@ func (c *Collector) reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resul
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+
 	archives, err := charts.ListStored(ctx, c.Client, req.NamespacedName)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
 	list = append(list, archives...)
+
 	a := &v1alpha1.ZaentrumAddon{}
 	if err := c.Client.Get(ctx, req.NamespacedName, a); apierrors.IsNotFound(err) {
 		a = nil
 	} else if err != nil {
 		return ctrl.Result{}, err
 	}
+
 	c.trackUnreferenced(req.NamespacedName, a, list)
 	var next time.Duration
 	for i := range list {
@@ -104,6 +107,7 @@ func (c *Collector) reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resul
 			next = after
 		}
 	}
+
 	return ctrl.Result{RequeueAfter: next}, nil
 }
 
@@ -133,6 +137,7 @@ func (c *Collector) collect(ctx context.Context, a *v1alpha1.ZaentrumAddon, req 
 	if resources.IsKept(s) {
 		return 0, c.orphan(ctx, req, s)
 	}
+
 	stamp := s.GetAnnotations()[v1alpha1.AnnotationUnreferencedSince]
 	if a != nil && c.needs(a, s) {
 		if stamp == "" {
@@ -140,6 +145,7 @@ func (c *Collector) collect(ctx context.Context, a *v1alpha1.ZaentrumAddon, req 
 		}
 		return 0, c.annotate(ctx, s, time.Time{})
 	}
+
 	limit := unreferencedTTL
 	if a == nil {
 		limit = orphanTTL
@@ -147,6 +153,7 @@ func (c *Collector) collect(ctx context.Context, a *v1alpha1.ZaentrumAddon, req 
 			return limit, err
 		}
 	}
+
 	since, err := time.Parse(time.RFC3339, stamp)
 	if err != nil { // missing or malformed
 		since := c.firstSeen[req.NamespacedName][s.GetUID()]
@@ -155,6 +162,7 @@ func (c *Collector) collect(ctx context.Context, a *v1alpha1.ZaentrumAddon, req 
 		}
 		return limit, c.annotate(ctx, s, since)
 	}
+
 	if now := c.Now(); since.After(now.Add(clockSkew)) {
 		return limit, c.annotate(ctx, s, now)
 	}
@@ -172,6 +180,7 @@ func (c *Collector) deleteExpired(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if client.IgnoreNotFound(err) != nil {
 		return 0, err
 	}
+
 	exists := err == nil
 	if exists && c.needs(live, s) {
 		return time.Minute, nil
@@ -179,16 +188,19 @@ func (c *Collector) deleteExpired(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if exists && a == nil {
 		return unreferencedTTL, nil // the addon exists again
 	}
+
 	err = c.Client.Delete(ctx, resources.MetadataOf(s), client.Preconditions{UID: ptr.To(s.GetUID()), ResourceVersion: ptr.To(s.GetResourceVersion())})
 	if err != nil {
 		return 0, resources.IgnoreStale(err)
 	}
+
 	stamp := s.GetAnnotations()[v1alpha1.AnnotationUnreferencedSince]
 	log := c.Log.With(telemetry.KeyNamespace, req.Namespace, telemetry.KeyAddon, req.Name, "since", stamp)
 	if charts.IsStored(s) {
 		log.Info("stored chart deleted", "configMap", s.GetName())
 		return 0, nil
 	}
+
 	log.Info("values Secret deleted", "secret", s.GetName())
 	if exists { // a spec that is applied later may reference it, and then fails
 		c.Events.Eventf(live, resources.MetadataOf(s), corev1.EventTypeNormal, reasonSecretDeleted, "Collect",

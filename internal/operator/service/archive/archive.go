@@ -46,6 +46,7 @@ func (p Manager) recordArchive(ctx context.Context, cluster *unstructured.Unstru
 	if err != nil {
 		return nil, err
 	}
+
 	before := archive.DeepCopy()
 	if p.archiveMatchesSpec(cluster) {
 		archive.Spec = services.ArchiveSpec{
@@ -56,6 +57,7 @@ func (p Manager) recordArchive(ctx context.Context, cluster *unstructured.Unstru
 			Storage:       upstream.StringAt(cluster.Object, "spec.storage.size"),
 			Database:      new(upstream.DatabaseOf(cluster)),
 		}
+
 		if upstream.OverridesImage(p.Service) {
 			archive.Spec.Database.Image = upstream.StringAt(cluster.Object, "spec.imageName")
 		}
@@ -63,10 +65,12 @@ func (p Manager) recordArchive(ctx context.Context, cluster *unstructured.Unstru
 			archive.Spec.Database.SystemID = cmp.Or(archive.Spec.Database.SystemID, before.Spec.Database.SystemID)
 		}
 	}
+
 	archive.Status.ClosedAt = nil
 	if err := p.observeBackups(ctx, archive); err != nil {
 		return nil, err
 	}
+
 	p.writeManifest(ctx, archive)
 	if archive.ResourceVersion == "" {
 		err = p.Live.Create(ctx, archive)
@@ -119,10 +123,12 @@ func (p Manager) observeBackups(ctx context.Context, archive *services.PostgresA
 	if err != nil {
 		return err
 	}
+
 	backups := slices.DeleteFunc(list.Items, func(b unstructured.Unstructured) bool { return !strings.HasPrefix(b.GetName(), archive.Name+"-") })
 	slices.SortFunc(backups, func(a, b unstructured.Unstructured) int {
 		return cmp.Or(b.GetCreationTimestamp().Compare(a.GetCreationTimestamp().Time), cmp.Compare(b.GetName(), a.GetName()))
 	})
+
 	var runs []services.BackupRun
 	failures := 0
 	for _, backup := range backups {
@@ -133,9 +139,11 @@ func (p Manager) observeBackups(ctx context.Context, archive *services.PostgresA
 			Phase:     cmp.Or(backupPhases[upstream.StringAt(backup.Object, "status.phase")], services.BackupPending),
 			StartedAt: backup.GetCreationTimestamp(),
 		}
+
 		if stopped, err := time.Parse(time.RFC3339, upstream.StringAt(backup.Object, "status.stoppedAt")); err == nil { // unset while it runs
 			run.CompletedAt = &metav1.Time{Time: stopped}
 		}
+
 		if run.Phase == services.BackupFailed {
 			if failures++; failures > keptFailures {
 				if err := p.Resource(serviceplan.KindBackup).Delete(ctx, run.Name, metav1.DeleteOptions{}); client.IgnoreNotFound(err) != nil {
@@ -145,8 +153,10 @@ func (p Manager) observeBackups(ctx context.Context, archive *services.PostgresA
 			}
 			run.Message = p.backupFailure(ctx, &backup, archive.Status.Backups)
 		}
+
 		runs = append(runs, run)
 	}
+
 	window := recoveryWindow(runs)
 	if last := window.LastSuccessfulAt; last != nil && archive.Status.LastSuccessfulAt == nil {
 		p.Event(corev1.EventTypeNormal, services.ReasonBackupSucceeded, "backup", "Completed the first backup in archive "+archive.Name)

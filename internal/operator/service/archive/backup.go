@@ -121,10 +121,12 @@ func (p Manager) advance(ctx context.Context, cluster, schedule *unstructured.Un
 		archivingFails: archivingFails(cluster),
 		pluginMissing:  findBackupCause(message) == causeNoPlugin,
 	}
+
 	a := next(s)
 	if a.wait > 0 {
 		p.RequeueWithin(a.wait)
 	}
+
 	if a.start != "" {
 		run := newDependent(schedule, serviceplan.KindBackup, a.start, backupSpec(cluster.GetName()))
 		run.SetLabels(map[string]string{upstream.LabelCluster: cluster.GetName()})
@@ -134,6 +136,7 @@ func (p Manager) advance(ctx context.Context, cluster, schedule *unstructured.Un
 		}
 		s.status.Request = s.request
 	}
+
 	switch a.reason {
 	case services.ReasonBackupSucceeded:
 		return nil

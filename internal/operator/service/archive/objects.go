@@ -36,19 +36,23 @@ func (p Manager) ObjectStoreSpec(ctx context.Context, storage services.ObjectSto
 	if secret == nil {
 		return nil, pending.Blocked("SecretNotFound", "Secret %s not found; create it with the keys %s and %s", storage.SecretName, pgarchive.KeyAccessKeyID, pgarchive.KeySecretAccessKey)
 	}
+
 	credentials, err := credentialRefs(secret, storage)
 	if err != nil {
 		return nil, pending.Blocked(pending.ReasonInvalidSecret, "%v", err)
 	}
+
 	configuration := upstream.Tree{
 		"destinationPath": storage.Destination,
 		"s3Credentials":   credentials,
 		"wal":             upstream.Tree{"compression": "gzip"},
 		"data":            upstream.Tree{"compression": "gzip", "immediateCheckpoint": true},
 	}
+
 	if len(secret.Data[pgarchive.KeyCA]) > 0 {
 		configuration["endpointCA"] = upstream.Tree{"name": secret.Name, "key": pgarchive.KeyCA}
 	}
+
 	spec := upstream.Tree{"configuration": configuration}
 	if storage.Endpoint != "" {
 		configuration["endpointURL"] = storage.Endpoint
@@ -58,6 +62,7 @@ func (p Manager) ObjectStoreSpec(ctx context.Context, storage services.ObjectSto
 			upstream.Tree{"name": "AWS_RESPONSE_CHECKSUM_VALIDATION", "value": "when_required"},
 		}}
 	}
+
 	return spec, nil
 }
 
@@ -67,6 +72,7 @@ func credentialRefs(secret *corev1.Secret, storage services.ObjectStorage) (upst
 			return nil, fmt.Errorf("key %s of Secret %s is not used; set the service's endpoint with --backup-endpoint or --restore-endpoint", key, secret.Name)
 		}
 	}
+
 	refs := upstream.Tree{}
 	for _, k := range []struct {
 		key, field string
@@ -89,6 +95,7 @@ func credentialRefs(secret *corev1.Secret, storage services.ObjectStorage) (upst
 			refs[k.field] = upstream.Tree{"name": secret.Name, "key": k.key}
 		}
 	}
+
 	return refs, nil
 }
 

@@ -45,6 +45,7 @@ func (p Manager) archiveLastWAL(ctx context.Context, cluster *unstructured.Unstr
 	if archive.ResourceVersion == "" || archive.Status.ClosedAt != nil {
 		return nil
 	}
+
 	// Record a backup that has just completed. Keep the record if the Backups are gone, as in a terminating namespace.
 	current := archive.DeepCopy()
 	if err := p.observeBackups(ctx, current); err != nil {
@@ -58,6 +59,7 @@ func (p Manager) archiveLastWAL(ctx context.Context, cluster *unstructured.Unstr
 			return err
 		}
 	}
+
 	if !archivingFails(cluster) {
 		if upstream.Condition(cluster, hibernation)["status"] == "True" {
 			return nil
@@ -66,6 +68,7 @@ func (p Manager) archiveLastWAL(ctx context.Context, cluster *unstructured.Unstr
 			return err
 		}
 	}
+
 	p.Event(corev1.EventTypeWarning, "ArchiveIncomplete", "backup", "Archive "+name+" may lack the last writes, because Cluster/"+cluster.GetName()+" could not archive them")
 	return nil
 }

@@ -46,6 +46,7 @@ func next(s state) (a action) {
 	case attempts:
 		a.start = s.status.Archive + "-" + s.now.UTC().Format(compactTime)
 	}
+
 	within := func(d time.Duration) { a.wait = min(cmp.Or(a.wait, d), d) }
 	// When backups are turned on, archiving fails until the pods have been replaced.
 	enabling := s.status.LastSuccessfulAt == nil && s.pluginMissing
@@ -69,6 +70,7 @@ func next(s state) (a action) {
 		within(left)
 		a.reason = services.ReasonBackupSucceeded
 	}
+
 	return a
 }
 

@@ -119,6 +119,7 @@ func (r *Reconciler) refreshCapability(ctx context.Context, c *services.Capabili
 	if err == nil { // after an error, the status is still refreshed, but nothing is released
 		err = r.trackOwnership(ctx, c, len(users) > 0)
 	}
+
 	s, detectErr := r.ensureRequested(ctx, c.Name)
 	switch {
 	case detectErr != nil:
@@ -126,9 +127,11 @@ func (r *Reconciler) refreshCapability(ctx context.Context, c *services.Capabili
 	case err == nil && len(users) == 0 && (s.Provenance == capability.Owned || s.Reason == capability.ReasonInstallFailed):
 		_, err = r.Installer.Release(ctx, c.Name)
 	}
+
 	if c.Status.Reason != s.Reason && slices.Contains([]string{ReasonDetectionFailed, ReasonLicenseSkipped, capability.ReasonAdoptedMissing}, s.Reason) {
 		r.Record(serviceplan.KindCapability, c, corev1.EventTypeWarning, s.Reason, "", s.Message)
 	}
+
 	status := &c.Status
 	status.CapabilityState = r.State(s, status.CapabilityState)
 	status.Consumers = int32(len(users))
@@ -137,6 +140,7 @@ func (r *Reconciler) refreshCapability(ctx context.Context, c *services.Capabili
 	status.Evidence = s.Evidence
 	status.Claimable = s.Claimable
 	scope.SetCondition(&status.Conditions, c.Generation, services.ConditionReady, s.Ready, s.Reason, s.Message)
+
 	for reason, name := range warningConditions {
 		if i := slices.IndexFunc(s.Warnings, func(w capability.Warning) bool { return w.Reason == reason }); i >= 0 {
 			scope.SetCondition(&status.Conditions, c.Generation, name, true, reason, s.Warnings[i].Message)

@@ -66,20 +66,24 @@ func (r *Reconciler) findObstacle(ctx context.Context, reader scope.Key, ids []s
 		if _, ok := r.Catalog.Get(id); !ok {
 			return obstacle{services.ConditionStalled, reasonUnknownCapability, id + " is not in the catalog; run zae capability list"}, nil
 		}
+
 		r.Tracker.Track(reader, StatusKey(id))
 		var c services.Capability
 		if err := r.Cache.Get(ctx, client.ObjectKey{Name: id}, &c); client.IgnoreNotFound(err) != nil {
 			return obstacle{}, err
 		}
+
 		s := c.Status
 		if s.Ready {
 			continue
 		}
+
 		message := id + ": " + cmp.Or(s.Message, "not detected yet")
 		retried := s.Reason == capability.ReasonInstallFailed
 		if s.Reason == ReasonLicenseSkipped || (capability.NeedsUser(s.Reason) && !retried) {
 			return obstacle{services.ConditionStalled, s.Reason, message}, nil
 		}
+
 		if s.Reason == capability.ReasonWaitingForPrerequisite {
 			cause, err := r.findObstacle(ctx, reader, r.Prerequisites(capability.Status{Name: id}))
 			if err != nil {
@@ -89,7 +93,9 @@ func (r *Reconciler) findObstacle(ctx context.Context, reader scope.Key, ids []s
 				return cause, nil
 			}
 		}
+
 		first = cmp.Or(first, obstacle{services.ConditionReconciling, "WaitingForCapability", message})
 	}
+
 	return first, nil
 }

@@ -119,6 +119,7 @@ func (p Copier) runCopyJob(ctx context.Context, name copyJob, activity string) e
 	if job.Status.Succeeded > 0 {
 		return nil
 	}
+
 	pods, err := p.ListPods(ctx, map[string]string{batchv1.JobNameLabel: job.Name})
 	if err != nil {
 		return err
@@ -126,6 +127,7 @@ func (p Copier) runCopyJob(ctx context.Context, name copyJob, activity string) e
 	if job.Status.Failed > 0 {
 		return p.failCopy(ctx, "%s (see kubectl logs -n %s job/%s)", copyJobFailure(pods), job.Namespace, job.Name)
 	}
+
 	if len(pods) == 0 || pods[0].Status.Phase == corev1.PodPending {
 		problem := health.PodProblem(pods)
 		age := p.Now().Sub(job.CreationTimestamp.Time)
@@ -139,6 +141,7 @@ func (p Copier) runCopyJob(ctx context.Context, name copyJob, activity string) e
 			activity += "; " + problem
 		}
 	}
+
 	return p.copyInProgress("%s", activity)
 }
 
@@ -172,6 +175,7 @@ func (p Copier) createCopyJob(ctx context.Context, name copyJob) (*batchv1.Job, 
 	if err != nil {
 		return nil, err
 	}
+
 	deletesSource := slices.ContainsFunc(serviceplan.DataToDelete(p.Service), func(o services.ObjectReference) bool { return o.String() == p.Service.Status.Applied.Ref })
 	localeChosen := p.Service.Mode() == services.ModeManaged && cmp.Or(p.Service.Spec.Managed, &services.Managed{}).Locale != ""
 	const workDir = "/tmp"
@@ -180,6 +184,7 @@ func (p Copier) createCopyJob(ctx context.Context, name copyJob) (*batchv1.Job, 
 	pod.EnableServiceLinks = new(false)
 	pod.TerminationGracePeriodSeconds = new(int64(1)) // the shell ignores SIGTERM, and a killed copy is rolled back
 	pod.Volumes = []corev1.Volume{{Name: "work", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}}}
+
 	c := operator.RestrictedContainer("copy", pod.Containers[0].Image, "50m")
 	c.Command = []string{"sh", "-c", operator.EscapeVariables(Script()), "copy", string(name)}
 	c.EnvFrom = []corev1.EnvFromSource{{SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: p.copySecretName()}}}}
@@ -189,6 +194,7 @@ func (p Copier) createCopyJob(ctx context.Context, name copyJob) (*batchv1.Job, 
 		{Name: "DELETES_SOURCE", Value: strconv.FormatBool(deletesSource)},
 		{Name: "LOCALE_CHOSEN", Value: strconv.FormatBool(localeChosen)},
 	}
+
 	c.WorkingDir = workDir
 	c.VolumeMounts = []corev1.VolumeMount{{Name: "work", MountPath: workDir}}
 	pod.Containers[0] = c
@@ -200,6 +206,7 @@ func (p Copier) createCopyJob(ctx context.Context, name copyJob) (*batchv1.Job, 
 	}
 	p.Mark(job)
 	p.ownByService(job)
+
 	err = p.Live.Create(ctx, job)
 	if apierrors.IsForbidden(err) || apierrors.IsInvalid(err) { // for example by a quota or an admission policy
 		return nil, p.failCopy(ctx, "cannot create Job %s: %v", job.Name, err)
@@ -218,6 +225,7 @@ func (p Copier) toolsPod(ctx context.Context) (*corev1.PodSpec, error) {
 	if cluster == nil {
 		return nil, p.failCopy(ctx, "%s not found", ref)
 	}
+
 	pod := &corev1.PodSpec{}
 	err = runtime.DefaultUnstructuredConverter.FromUnstructured(upstream.Tree{
 		"containers":       []any{upstream.Tree{"image": cmp.Or(upstream.StringAt(cluster.Object, "status.image"), upstream.StringAt(cluster.Object, "spec.imageName"))}},
@@ -228,12 +236,14 @@ func (p Copier) toolsPod(ctx context.Context) (*corev1.PodSpec, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	primary := &corev1.Pod{}
 	if name := upstream.StringAt(cluster.Object, "status.currentPrimary"); name != "" {
 		if err := p.Get(ctx, name, primary); err != nil {
 			return nil, err
 		}
 	}
+
 	pod.SecurityContext = cmp.Or(primary.Spec.SecurityContext, &corev1.PodSecurityContext{
 		RunAsNonRoot:   new(true),
 		SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},

@@ -99,6 +99,7 @@ func (p Copier) Advance(ctx context.Context, progress Progress) error {
 		if err != nil {
 			return err
 		}
+
 		switch next(s) {
 		case actionNone:
 			return nil
@@ -122,6 +123,7 @@ func (p Copier) Advance(ctx context.Context, progress Progress) error {
 		case actionEnd:
 			err = p.end(ctx)
 		}
+
 		if err != nil {
 			return err
 		}

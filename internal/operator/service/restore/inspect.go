@@ -21,6 +21,7 @@ func (p Restorer) inspect(ctx context.Context) error {
 	if _, err := p.ObjectStoreSpec(ctx, spec.ObjectStorage); err != nil {
 		return err
 	}
+
 	record, err := p.GetArchive(ctx, spec.Archive)
 	if err != nil {
 		return err
@@ -28,6 +29,7 @@ func (p Restorer) inspect(ctx context.Context) error {
 	if strings.TrimSuffix(record.Spec.Destination, "/") != strings.TrimSuffix(spec.Destination, "/") {
 		record = &services.PostgresArchive{}
 	}
+
 	status := &services.RestoreStatus{
 		Archive:  spec.Archive,
 		Time:     spec.Time,
@@ -36,6 +38,7 @@ func (p Restorer) inspect(ctx context.Context) error {
 		Storage:  record.Spec.Storage,
 		Database: record.Spec.Database,
 	}
+
 	trustedImage := cmp.Or(record.Spec.Database, &services.Database{}).Image
 	if p.Dial != nil {
 		err = p.readArchive(ctx, status, record.Status.LastWAL)
@@ -49,6 +52,7 @@ func (p Restorer) inspect(ctx context.Context) error {
 			return err
 		}
 	}
+
 	database := cmp.Or(status.Database, &services.Database{})
 	// Anyone who can write to a bucket could otherwise choose the image, which only kubectl may override.
 	if database.Image != trustedImage {
@@ -57,11 +61,13 @@ func (p Restorer) inspect(ctx context.Context) error {
 		}
 		database.Image = ""
 	}
+
 	if spec.Database != "" && spec.Database != database.Name {
 		database.Name = spec.Database
 		database.Owner = spec.Database
 		database.Locale = services.Locale{}
 	}
+
 	database.Owner = cmp.Or(spec.Owner, database.Owner)
 	status.Database = database
 	p.Service.Status.Restore = status

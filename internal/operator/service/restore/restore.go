@@ -124,19 +124,23 @@ func (p Restorer) follow(ctx context.Context, cluster *unstructured.Unstructured
 			return err
 		}
 	}
+
 	pods, err := p.ListPods(ctx, labels.Set{upstream.LabelCluster: cluster.GetName()})
 	if err != nil {
 		return err
 	}
+
 	attempt := lastFailure(pods)
 	if attempt == nil || upstream.Condition(cluster, "Ready")["status"] == "True" {
 		return nil
 	}
+
 	p.RequeueWithin(poll)
 	cause := p.Diagnose(ctx, "", attempt.pod.Name, attempt.pod.CreationTimestamp.Time, attempt.log, archive.Log{Container: archive.Sidecar})
 	if cause == archive.CauseTargetNotReached && status.End != nil {
 		cause = "recovery stopped before the end of the archive, because a WAL file is missing or cannot be read"
 	}
+
 	permanent := slices.Contains([]string{archive.CauseNoBackup, archive.CauseTargetNotReached, archive.CausePluginCannotRestore}, cause)
 	if attempt.retrying && !permanent {
 		return pending.Waiting("Restoring", "retrying the restore from archive %s after a failure: %s", status.Archive, cause)
@@ -158,8 +162,10 @@ func (p Restorer) verify(ctx context.Context, cluster *unstructured.Unstructured
 			return err
 		}
 	}
+
 	restored.Locale = source.Locale
 	restored.Image = source.Image
+
 	// CloudNativePG creates the database if the archive does not have it. Only one that zae recorded is known to be there.
 	recorded := source.Name == restored.Name && source.Encoding != ""
 	if !recorded && p.Dial != nil {
@@ -176,6 +182,7 @@ func (p Restorer) verify(ctx context.Context, cluster *unstructured.Unstructured
 			restored.Locale = described.Locale
 		}
 	}
+
 	status.Database = &restored
 	status.CompletedAt = &metav1.Time{Time: p.Now()}
 	p.Event(corev1.EventTypeNormal, "Restored", "", "Restored from archive "+serviceplan.DescribeRestore(status))

@@ -21,6 +21,7 @@ func (p *Scope) ContainerEnv(ctx context.Context, container *corev1.Container) (
 			env[from.Prefix+name] = value
 		}
 	}
+
 	for _, variable := range container.Env {
 		env[variable.Name] = variable.Value
 		var from corev1.EnvFromSource
@@ -37,12 +38,14 @@ func (p *Scope) ContainerEnv(ctx context.Context, container *corev1.Container) (
 		default:
 			continue
 		}
+
 		data, err := p.envSource(ctx, from)
 		if err != nil {
 			return nil, err
 		}
 		env[variable.Name] = data[key]
 	}
+
 	return env, nil
 }
 

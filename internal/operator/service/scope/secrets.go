@@ -68,12 +68,14 @@ func (p *Scope) WriteSecret(ctx context.Context, name string, mutate func(*corev
 	case live == nil && p.Service.DeletionTimestamp != nil:
 		return nil, nil
 	}
+
 	before := cmp.Or(live, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: p.Service.Namespace, Name: name}})
 	s := before.DeepCopy()
 	if s.Data == nil {
 		s.Data = SecretData{}
 	}
 	p.Mark(s)
+
 	if err := mutate(s); err != nil {
 		return nil, err
 	}
@@ -88,5 +90,6 @@ func (p *Scope) WriteSecret(ctx context.Context, name string, mutate func(*corev
 	if err != nil {
 		return nil, err
 	}
+
 	return s, nil
 }

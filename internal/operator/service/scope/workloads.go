@@ -46,10 +46,12 @@ func (p *Scope) AddonRollout(ctx context.Context, a *addons.ZaentrumAddon) (r Ro
 	if err := p.Live.List(ctx, &list, client.InNamespace(a.Namespace), client.MatchingLabels(selector)); err != nil {
 		return r, err
 	}
+
 	pods, err := p.ActivePods(ctx, selector)
 	if err != nil {
 		return r, err
 	}
+
 	r.Complete = true
 	r.Stopped = len(pods) == 0
 	for _, d := range list.Items {
@@ -61,6 +63,7 @@ func (p *Scope) AddonRollout(ctx context.Context, a *addons.ZaentrumAddon) (r Ro
 		r.Complete = r.Complete && observed && d.Annotations[addons.AnnotationResume] == "" &&
 			s.Replicas == desired && s.UpdatedReplicas == desired && s.AvailableReplicas == desired
 	}
+
 	for _, pod := range pods {
 		r.Pods = append(r.Pods, pod.Annotations[addons.AnnotationValuesChecksum])
 		r.Complete = r.Complete && pod.DeletionTimestamp == nil

@@ -28,10 +28,12 @@ func (s *Service) NewAtomicRequest(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	if !a.Spec.Suspend {
 		return nil, httpx.Invalid("addon %s has no pending plan to install atomically", a.Name)
 	}
+
 	timeout := defaultAtomicTimeout
 	if o.TimeoutSeconds > 0 {
 		timeout = time.Duration(o.TimeoutSeconds) * time.Second
 	}
+
 	request := &v1alpha1.AtomicRequest{
 		State:          v1alpha1.AtomicPending,
 		UID:            a.UID,
@@ -41,6 +43,7 @@ func (s *Service) NewAtomicRequest(ctx context.Context, a *v1alpha1.ZaentrumAddo
 		TimeoutSeconds: int64(timeout.Seconds()),
 		User:           audit.From(ctx).User(),
 	}
+
 	if err := checkReversible(a); err != nil {
 		request.Irreversible = true
 		request.Note = err.Error()
@@ -51,14 +54,17 @@ func (s *Service) NewAtomicRequest(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	if err := s.loadDeployedValues(ctx, a); err != nil {
 		return nil, err
 	}
+
 	if _, recorded := a.DeployedSpec(); !recorded {
 		return nil, httpx.Invalid("cannot install atomically: the deployed values of addon %s were not recorded", a.Name).
 			WithHint("install the plan without automatic rollback")
 	}
+
 	owner, err := s.Store.Owner(ctx, a.Name)
 	if err != nil {
 		return nil, err
 	}
+
 	request.Revision = a.Status.History[0].Revision
 	request.Registered = owner == store.OwnedByChart
 	request.VolumeClaims = a.Status.VolumeClaims

@@ -82,23 +82,28 @@ func AutoUpdateOf(a *v1alpha1.ZaentrumAddon) *apitype.AutoUpdate {
 	if text == "" {
 		return nil
 	}
+
 	policy, err := parsePolicy(text)
 	if err != nil {
 		return &apitype.AutoUpdate{Skipped: "the annotation " + v1alpha1.AnnotationAutoUpdate + " is invalid"}
 	}
+
 	status := UpdateStatusOf(a)
 	auto := &apitype.AutoUpdate{AutoUpdatePolicy: policy, Last: status.Last}
+
 	// An admin may have installed a held version since.
 	current := currentVersion(a)
 	if needsReview(auto.Last) && !chart.IsNewer(auto.Last.Version, current) {
 		auto.Last = nil
 	}
+
 	for _, c := range status.Planned {
 		if c.Review != nil && chart.IsNewer(c.Version, current) {
 			auto.Review = c.Review
 			current = c.Version
 		}
 	}
+
 	if auto.Review == nil && leftUnhealthy(a, status.Last) {
 		auto.Review = status.Last
 	}
@@ -185,6 +190,7 @@ func (s *Service) SetAutoUpdate(c *httpx.Call, in apitype.AutoUpdatePolicy) (api
 		return apitype.WriteAnswer{}, httpx.Invalid(noteUpdatesOff).
 			WithHint("an admin can turn them on with the value catalog.updateInterval")
 	}
+
 	note := "range " + in.Range
 	if in.Window != "" {
 		note += "; window " + in.Window
@@ -193,6 +199,7 @@ func (s *Service) SetAutoUpdate(c *httpx.Call, in apitype.AutoUpdatePolicy) (api
 		note += "; minimum age " + in.MinAge()
 	}
 	audit.From(c.WriteCtx).SetNote(note)
+
 	policy, _ := json.Marshal(in) // cannot fail
 	return s.write(c.WriteCtx, mutation{
 		name: c.Name,

@@ -66,6 +66,7 @@ func (s *Service) Commit(ctx context.Context, observed *v1alpha1.ZaentrumAddon, 
 			}
 		},
 	})
+
 	return err
 }
 

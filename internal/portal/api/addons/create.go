@@ -34,11 +34,13 @@ func (s *Service) createMutation(ctx context.Context, in apitype.CreateRequest) 
 	if err := checkAdopt(in.Adopt); err != nil {
 		return zero, err
 	}
+
 	from := origin{Repo: in.Repo, Chart: in.Chart}
 	source, err := s.resolve(ctx, from, in.Version, in.Digest)
 	if err != nil {
 		return zero, err
 	}
+
 	name := in.Name
 	if name == "" && in.Repo != "" && !isOCI(in.Repo) {
 		name = strings.ToLower(in.Chart)
@@ -51,15 +53,18 @@ func (s *Service) createMutation(ctx context.Context, in apitype.CreateRequest) 
 	if err := chart.CheckName(name); err != nil {
 		return zero, err
 	}
+
 	if in.Generation != nil && *in.Generation < 0 {
 		return zero, httpx.Invalid("generation must not be negative").
 			WithHint("send the generation you last read, or 0 for a new addon")
 	}
+
 	audit.From(ctx).SetAddon(name)
 	tree, err := checkValues(in.Values)
 	if err != nil {
 		return zero, err
 	}
+
 	secrets, err := newSecretChanges(name, in.SecretValues, in.SecretRefs, nil)
 	if err != nil {
 		return zero, err
@@ -67,6 +72,7 @@ func (s *Service) createMutation(ctx context.Context, in apitype.CreateRequest) 
 	if err := s.checkNameFree(ctx, name); err != nil {
 		return zero, err
 	}
+
 	return mutation{
 		name:       name,
 		create:     true,

@@ -25,12 +25,14 @@ func (s *Service) Delete(c *httpx.Call, _ httpx.Empty) (apitype.DeleteAnswer, er
 	if err != nil {
 		return out, err
 	}
+
 	// Read the rows first: the registrar on any replica may remove them as soon as the resource is deleted, and the
 	// response must still list them.
 	before, err := s.Store.Rows(c.Ctx, c.Name, store.SourceChart)
 	if err != nil {
 		return out, err
 	}
+
 	deleted, err := s.deleteAddon(c.WriteCtx, c.Name, d)
 	if err != nil {
 		return out, err
@@ -43,6 +45,7 @@ func (s *Service) Delete(c *httpx.Call, _ httpx.Empty) (apitype.DeleteAnswer, er
 	if out.Removed, err = s.Store.Remove(c.WriteCtx, c.Name, store.SourceChart); err != nil {
 		return out, err
 	}
+
 	if out.Resource {
 		out.Removed = append(out.Removed, before...)
 		slices.Sort(out.Removed)
@@ -51,6 +54,7 @@ func (s *Service) Delete(c *httpx.Call, _ httpx.Empty) (apitype.DeleteAnswer, er
 	if !out.Resource && len(out.Removed) == 0 {
 		return out, httpx.AddonNotFound(c.Name)
 	}
+
 	return out, nil
 }
 
@@ -107,6 +111,7 @@ func (s *Service) deleteAddon(ctx context.Context, name string, d deletion) (res
 			audit.From(ctx).SetKept(result.values, result.data)
 		}
 	}()
+
 	action := "delete addon " + name
 	var firstUID types.UID
 	var keep retention
@@ -114,6 +119,7 @@ func (s *Service) deleteAddon(ctx context.Context, name string, d deletion) (res
 		if err := backoff(ctx, attempt); err != nil {
 			return nil, cluster.Fault(err, action)
 		}
+
 		r, err := s.Cluster.Get(ctx, name)
 		if fault.CodeOf(err) == fault.NotFound {
 			if firstUID == "" {
@@ -127,6 +133,7 @@ func (s *Service) deleteAddon(ctx context.Context, name string, d deletion) (res
 		if err != nil {
 			return nil, err
 		}
+
 		audit.From(ctx).SetBefore(&r.Addon)
 		uid := r.Object.GetUID()
 		if d.uid != "" && uid != d.uid {
@@ -135,6 +142,7 @@ func (s *Service) deleteAddon(ctx context.Context, name string, d deletion) (res
 		if firstUID != "" && uid != firstUID {
 			return nil, fault.New(fault.Conflict, "addon %s was deleted and recreated during the request", name)
 		}
+
 		firstUID = uid
 		keep = d.retention(&r.Addon)
 		if r.Addon.DeletionTimestamp != nil {
@@ -145,6 +153,7 @@ func (s *Service) deleteAddon(ctx context.Context, name string, d deletion) (res
 			}
 			return &keep, nil
 		}
+
 		if err := checkGeneration(&r.Addon, d.generation); err != nil {
 			return nil, err
 		}
@@ -153,6 +162,7 @@ func (s *Service) deleteAddon(ctx context.Context, name string, d deletion) (res
 				return nil, err
 			}
 		}
+
 		err = s.recordAndDelete(ctx, r, keep)
 		if cluster.IsWriteConflict(err) {
 			continue
@@ -162,6 +172,7 @@ func (s *Service) deleteAddon(ctx context.Context, name string, d deletion) (res
 		}
 		return &keep, nil
 	}
+
 	return nil, fault.New(fault.Conflict, "too many concurrent changes to addon %s", name)
 }
 

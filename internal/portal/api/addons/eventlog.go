@@ -34,6 +34,7 @@ func (s *Service) EventLog(c *httpx.Call, _ httpx.Empty) (apitype.EventLog, erro
 	if err != nil {
 		return out, err
 	}
+
 	var list eventsv1.EventList
 	err = s.Cluster.API.List(c.Ctx, &list, client.InNamespace(s.Cluster.Namespace), client.Limit(maxEvents), client.MatchingFields{
 		"regarding.kind": v1alpha1.KindZaentrumAddon,
@@ -45,6 +46,7 @@ func (s *Service) EventLog(c *httpx.Call, _ httpx.Empty) (apitype.EventLog, erro
 	if err != nil {
 		return out, s.Cluster.Diagnose(c.Ctx, err, "list events of addon "+c.Name)
 	}
+
 	for i := range list.Items {
 		e := &list.Items[i]
 		ours := e.ReportingController == operatorName || e.ReportingController == apiName
@@ -53,6 +55,7 @@ func (s *Service) EventLog(c *httpx.Call, _ httpx.Empty) (apitype.EventLog, erro
 			out.Events = append(out.Events, loggedEvent(e))
 		}
 	}
+
 	slices.SortStableFunc(out.Events, func(a, b apitype.LoggedEvent) int {
 		return cmp.Or(a.At.Compare(b.At.Time), cmp.Compare(a.Reason, b.Reason), cmp.Compare(a.Note, b.Note))
 	})

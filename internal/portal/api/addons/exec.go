@@ -18,6 +18,7 @@ func (s *Service) Exec(c *httpx.Call, in apitype.ExecRequest) (target apitype.Ex
 	if err != nil {
 		return target, err
 	}
+
 	addon := &r.Addon
 	for _, current := range operation.Current(addon) {
 		if current.Kind == operation.Stopped { // a command could change the data that is being copied
@@ -25,14 +26,17 @@ func (s *Service) Exec(c *httpx.Call, in apitype.ExecRequest) (target apitype.Ex
 				WithHint("%s", current.Exit)
 		}
 	}
+
 	var names []string
 	for _, component := range addon.Status.Components {
 		names = append(names, component.Name)
 	}
+
 	name := cmp.Or(in.Component, addon.Name)
 	if in.Component == "" && len(names) == 1 {
 		name = names[0]
 	}
+
 	switch {
 	case len(names) == 0:
 		return target, fault.New(fault.Conflict, "addon %s has no deployed component", addon.Name).
@@ -41,6 +45,7 @@ func (s *Service) Exec(c *httpx.Call, in apitype.ExecRequest) (target apitype.Ex
 		return target, httpx.Invalid("addon %s has no component %s", addon.Name, httpx.Sanitize(name)).
 			WithHint("name one of: %s", fault.JoinFirst(names))
 	}
+
 	audit.From(c.WriteCtx).SetWorkloads([]string{name})
 	return apitype.ExecTarget{Namespace: addon.Namespace, AddonUID: string(addon.UID), Component: name}, nil
 }

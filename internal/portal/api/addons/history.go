@@ -32,11 +32,13 @@ func (s *Service) History(c *httpx.Call, _ httpx.Empty) (apitype.History, error)
 	if err != nil {
 		return out, err
 	}
+
 	history := r.Addon.Status.History
 	for i := range history {
 		// Values that cannot be read are reported as left out. Only restoring them is an error.
 		_ = s.LoadValues(c.Ctx, &r.Addon, &history[i])
 	}
+
 	desired := slices.IndexFunc(history, func(revision v1alpha1.Installation) bool { return len(differences(&r.Addon, revision)) == 0 })
 	remainingBytes := maxHistoryValuesBytes
 	for i, revision := range history {
@@ -46,6 +48,7 @@ func (s *Service) History(c *httpx.Call, _ httpx.Empty) (apitype.History, error)
 		}
 		item.Desired = i == desired
 		item.Changes = latestChanges(c.Name, history[i:], "values: not recorded")
+
 		if revision.Values != nil {
 			remainingBytes -= len(revision.Values.Raw)
 			if remainingBytes < 0 {
@@ -54,8 +57,10 @@ func (s *Service) History(c *httpx.Call, _ httpx.Empty) (apitype.History, error)
 				item.ValuesStored = true
 			}
 		}
+
 		out.Installs = append(out.Installs, item)
 	}
+
 	return out, nil
 }
 
@@ -99,11 +104,13 @@ func (s *Service) LoadValues(ctx context.Context, a *v1alpha1.ZaentrumAddon, rev
 		revision.ValuesLeftOut = false
 		return nil
 	}
+
 	var parts [][]byte
 	for _, name := range revision.ValuesConfigMaps {
 		if !strings.HasPrefix(name, v1alpha1.ValuesObjectPrefix(a.Name)) {
 			return nil
 		}
+
 		var stored corev1.ConfigMap
 		err := s.Cluster.API.Get(ctx, client.ObjectKey{Namespace: s.Cluster.Namespace, Name: name}, &stored)
 		if apierrors.IsNotFound(err) {
@@ -112,12 +119,15 @@ func (s *Service) LoadValues(ctx context.Context, a *v1alpha1.ZaentrumAddon, rev
 		if err != nil {
 			return cluster.Fault(err, "read ConfigMap "+name)
 		}
+
 		parts = append(parts, stored.BinaryData[v1alpha1.RevisionValuesKey])
 	}
+
 	raw, err := values.Decompress(parts)
 	if err != nil {
 		return nil //nolint:nilerr // damaged values count as not recorded
 	}
+
 	stored := &runtime.RawExtension{Raw: raw}
 	if revision.HasValues(stored) {
 		revision.Values = stored
@@ -145,6 +155,7 @@ func describeChanges(name string, from, to *v1alpha1.Installation, leftOut strin
 			changes = append(changes, what+": "+fault.JoinFirst(slices.Compact(names)))
 		}
 	}
+
 	before := cmp.Or(from.ChartVersion, from.Chart.Version)
 	after := cmp.Or(to.ChartVersion, to.Chart.Version)
 	switch {
@@ -155,6 +166,7 @@ func describeChanges(name string, from, to *v1alpha1.Installation, leftOut strin
 	case from.Chart != to.Chart:
 		changes = append(changes, "chart archive")
 	}
+
 	if !from.SameValues(to) {
 		if from.ValuesLeftOut || to.ValuesLeftOut {
 			changes = append(changes, leftOut)
@@ -164,6 +176,7 @@ func describeChanges(name string, from, to *v1alpha1.Installation, leftOut strin
 			add("values", audit.ChangedPaths(old, updated))
 		}
 	}
+
 	var inputs, setAgain, objects []string
 	for _, entry := range slices.Concat(from.ValuesFrom, to.ValuesFrom) {
 		if slices.Contains(from.ValuesFrom, entry) && slices.Contains(to.ValuesFrom, entry) {
@@ -178,6 +191,7 @@ func describeChanges(name string, from, to *v1alpha1.Installation, leftOut strin
 			inputs = append(inputs, entry.TargetPath)
 		}
 	}
+
 	add("secrets", inputs)
 	add("secrets set again", setAgain)
 	add("valuesFrom", objects)

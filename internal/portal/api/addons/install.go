@@ -27,6 +27,7 @@ func (s *Service) Install(c *httpx.Call, in apitype.InstallRequest) (apitype.Wri
 	if err := checkPrecondition(in.Generation); err != nil {
 		return apitype.WriteAnswer{}, err
 	}
+
 	var seen int64 // the generation at the first attempt
 	var atomic *v1alpha1.AtomicRequest
 	return s.write(c.WriteCtx, mutation{
@@ -36,6 +37,7 @@ func (s *Service) Install(c *httpx.Call, in apitype.InstallRequest) (apitype.Wri
 				return fault.New(fault.Conflict, "addon %s changed during the install request", addon.Name).
 					WithHint("review the new plan first")
 			}
+
 			seen = addon.Generation
 			if err := checkGeneration(addon, in.Generation); err != nil {
 				return err
@@ -47,6 +49,7 @@ func (s *Service) Install(c *httpx.Call, in apitype.InstallRequest) (apitype.Wri
 			if err := checkInstallable(addon); err != nil {
 				return err
 			}
+
 			if in.Atomic == nil {
 				return nil
 			}
@@ -54,6 +57,7 @@ func (s *Service) Install(c *httpx.Call, in apitype.InstallRequest) (apitype.Wri
 				return fault.New(fault.PlanBlocked, "cannot install atomically, because %s", idle).
 					WithHint("start it first, or install the plan without automatic rollback")
 			}
+
 			atomic, err = s.NewAtomicRequest(c.WriteCtx, addon, *in.Atomic)
 			return err
 		},

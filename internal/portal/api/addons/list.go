@@ -61,12 +61,14 @@ func (s *Service) list(ctx context.Context, readRows func(context.Context) (rows
 	if err != nil {
 		return out, err
 	}
+
 	var inCluster []*v1alpha1.ZaentrumAddon
 	if note == "" {
 		if inCluster, err = s.Cluster.List(ctx); err != nil {
 			return out, err
 		}
 	}
+
 	stored, err := readRows(ctx)
 	if err != nil {
 		return out, err
@@ -74,6 +76,7 @@ func (s *Service) list(ctx context.Context, readRows func(context.Context) (rows
 	if stored.outage != "" {
 		out.Warning = "the list lacks registrations and addons that were added by address, because " + stored.outage
 	}
+
 	for _, a := range inCluster {
 		known, ok := stored.registered[a.Name]
 		item := apitype.Addon{
@@ -98,16 +101,19 @@ func (s *Service) list(ctx context.Context, readRows func(context.Context) (rows
 			Access:            access.Describe(a),
 			AppVersion:        appVersion(a),
 		}
+
 		if history := a.Status.History; len(history) > 0 {
 			item.ChangedAt = &history[0].InstalledAt
 			item.ChangedBy = authorOf(history[0])
 			item.Changes = latestChanges(a.Name, history, "values") // loading large values would take requests for each addon
 		}
+
 		item.Update, _ = s.updateOf(a)
 		switch item.Phase {
 		case v1alpha1.PhasePlanFailed, v1alpha1.PhaseDegraded, v1alpha1.PhaseFailed:
 			item.Message = a.Status.Message
 		}
+
 		item.Message = cmp.Or(a.SpecError, a.StatusError, item.Message)
 		if ok && known.Source == store.SourceChart {
 			item.Registered = true
@@ -118,8 +124,10 @@ func (s *Service) list(ctx context.Context, readRows func(context.Context) (rows
 		} else if a.Status.Plan != nil {
 			item.Title = a.Status.Plan.Chart.Annotations[v1alpha1.ChartAnnotationTitle]
 		}
+
 		out.Addons = append(out.Addons, item)
 	}
+
 	for _, a := range stored.registered {
 		item := apitype.Addon{Name: a.Key, Title: a.Title, Registered: true, Address: a.Address, Components: []v1alpha1.Component{}}
 		item.URL = stored.urls[a.Key]
@@ -127,6 +135,7 @@ func (s *Service) list(ctx context.Context, readRows func(context.Context) (rows
 		if !a.RegisteredAt.IsZero() {
 			item.ChangedAt = &metav1.Time{Time: a.RegisteredAt}
 		}
+
 		if a.Source == store.SourceChart {
 			if note == "" {
 				continue // deleted, but not unregistered yet
@@ -135,8 +144,10 @@ func (s *Service) list(ctx context.Context, readRows func(context.Context) (rows
 		} else {
 			item.Access = access.Shared
 		}
+
 		out.Addons = append(out.Addons, item)
 	}
+
 	slices.SortFunc(out.Addons, func(a, b apitype.Addon) int {
 		// On a name collision the chart addon is the unregistered one, so it sorts second.
 		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(b.Address, a.Address))

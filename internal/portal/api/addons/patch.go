@@ -50,14 +50,17 @@ func (s *Service) patchMutation(ctx context.Context, name string, in apitype.Pat
 	if in.Route != nil && in.ClearRoute {
 		return zero, httpx.Invalid("route and clearRoute are mutually exclusive")
 	}
+
 	secrets, err := newSecretChanges(name, in.SecretValues, in.SecretRefs, in.ClearSecrets)
 	if err != nil {
 		return zero, err
 	}
+
 	tree, err := checkValues(ptr.Deref(in.Values, nil))
 	if err != nil {
 		return zero, err
 	}
+
 	var source v1alpha1.ChartSource
 	var staySuspended bool
 	var from origin
@@ -80,12 +83,14 @@ func (s *Service) patchMutation(ctx context.Context, name string, in apitype.Pat
 			if in.ClearRoute {
 				route = in.Route.Override(addon.DeployedRoute())
 			}
+
 			staySuspended = in.KeepSuspended && keepSuspended(addon)
 			if in.ValuesRevision != 0 {
 				if tree, err = s.revisionValues(ctx, addon, in.ValuesRevision); err != nil {
 					return err
 				}
 			}
+
 			var exact apitype.PatchRequest
 			if exact, from, err = s.resolvePatch(ctx, addon, in); err != nil {
 				return err
@@ -96,6 +101,7 @@ func (s *Service) patchMutation(ctx context.Context, name string, in apitype.Pat
 			if in.Values == nil {
 				return nil
 			}
+
 			return rejectPlainSecrets(addon, source.Ref, *in.Values)
 		},
 		change: func(spec *v1alpha1.ZaentrumAddonSpec) {
@@ -159,6 +165,7 @@ func patchedSource(old v1alpha1.ChartSource, in apitype.PatchRequest) (v1alpha1.
 	if in.Chart == nil && in.Version == nil && in.Digest == nil {
 		return old, nil // an unchanged source is not validated again
 	}
+
 	ref := old.Ref
 	version := old.Version
 	if in.Chart != nil {
@@ -171,6 +178,7 @@ func patchedSource(old v1alpha1.ChartSource, in apitype.PatchRequest) (v1alpha1.
 			version = ""
 		}
 	}
+
 	version = ptr.Deref(in.Version, version)
 	updated, err := chart.Source(ref, version, "")
 	if err != nil {
@@ -180,16 +188,19 @@ func patchedSource(old v1alpha1.ChartSource, in apitype.PatchRequest) (v1alpha1.
 		updated.Ref = old.Ref
 		updated.Version = old.Version
 	}
+
 	digest := old.Digest
 	if updated.Ref != old.Ref || updated.Version != old.Version {
 		digest = ""
 	}
+
 	if in.Digest != nil {
 		if _, err := chart.Source(ref, version, *in.Digest); err != nil {
 			return old, err
 		}
 		digest = *in.Digest
 	}
+
 	updated.Digest = digest
 	return updated, nil
 }

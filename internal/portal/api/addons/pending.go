@@ -40,6 +40,7 @@ func pendingChange(a *v1alpha1.ZaentrumAddon) *apitype.PendingChange {
 	if !a.Spec.Suspend || a.Status.LastAppliedChart == nil {
 		return nil
 	}
+
 	var changes []string
 	sameRoute := *a
 	sameRoute.Spec.Route = a.DeployedRoute()
@@ -53,6 +54,7 @@ func pendingChange(a *v1alpha1.ZaentrumAddon) *apitype.PendingChange {
 			changes = []string{apitype.PendingValues} // the only part that may be unrecorded
 		}
 	}
+
 	if !a.DesiredRoute().Equal(a.DeployedRoute()) {
 		changes = append(changes, apitype.PendingRoute)
 	}
@@ -62,6 +64,7 @@ func pendingChange(a *v1alpha1.ZaentrumAddon) *apitype.PendingChange {
 	if len(changes) == 0 {
 		return nil
 	}
+
 	summary := slices.Clone(changes)
 	from := a.DeployedVersion()
 	to := desiredVersion(a)
@@ -69,6 +72,7 @@ func pendingChange(a *v1alpha1.ZaentrumAddon) *apitype.PendingChange {
 	if changes[0] == apitype.PendingChart && changesVersion {
 		summary[0] = "version " + from + " to " + to
 	}
+
 	return &apitype.PendingChange{
 		Changes:      changes,
 		Summary:      strings.Join(summary, ", "),

@@ -37,12 +37,14 @@ func (s *Service) proposedMutation(ctx context.Context, in apitype.PreviewReques
 			changes++
 		}
 	}
+
 	if changes != 1 {
 		return mutation{}, httpx.Invalid("set exactly one of create, patch and spec")
 	}
 	if in.Inherit != nil && in.Spec != nil {
 		return mutation{}, httpx.Invalid("inherit requires create or patch")
 	}
+
 	if in.Create != nil {
 		in.Create.Name = cmp.Or(in.Create.Name, in.Name)
 		if in.Name != "" && in.Name != in.Create.Name {
@@ -50,6 +52,7 @@ func (s *Service) proposedMutation(ctx context.Context, in apitype.PreviewReques
 		}
 		return s.createMutation(ctx, *in.Create)
 	}
+
 	if in.Name == "" {
 		return mutation{}, httpx.Invalid("name is required with patch and spec")
 	}
@@ -59,6 +62,7 @@ func (s *Service) proposedMutation(ctx context.Context, in apitype.PreviewReques
 	if in.Patch != nil {
 		return s.patchMutation(ctx, in.Name, *in.Patch)
 	}
+
 	return s.specMutation(in.Name, *in.Spec)
 }
 

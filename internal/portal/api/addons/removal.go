@@ -23,6 +23,7 @@ func (s *Service) Removal(c *httpx.Call, _ httpx.Empty) (apitype.Removal, error)
 	if err != nil {
 		return apitype.Removal{}, err
 	}
+
 	addon := &r.Addon
 	doc, _ := Document(addon, Registration{}) // only the values can fail to decode, which must not prevent a removal
 	var kept []string
@@ -34,17 +35,20 @@ func (s *Service) Removal(c *httpx.Call, _ httpx.Empty) (apitype.Removal, error)
 			deleted = append(deleted, secret.Name)
 		}
 	}
+
 	out, impact := apitype.RemovalOf(&doc, addon.Status.VolumeClaims, kept)
 	if keys := deletedRandomKeys(addon); len(keys) > 0 {
 		impact.GeneratedValues = append(impact.GeneratedValues, keys...)
 		impact.LosesKeys = true
 	}
+
 	impact.KeepData = addon.KeepsData()
 	out.UID = string(addon.UID)
 	out.ValuesSecrets = deleted
 	out.Impact = &impact
 	out.Services, out.DeletedServices, _ = s.boundServices(c.Ctx, addon) // the notes report a failure
 	impact.KeptAccess = keptAccess(addon, out)
+
 	out.Rows, err = s.Store.Rows(c.Ctx, c.Name, store.SourceChart)
 	return out, err
 }

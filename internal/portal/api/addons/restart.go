@@ -48,6 +48,7 @@ type restart struct {
 func (s *Service) requestRestart(c *httpx.Call, request restart) (apitype.RestartAnswer, error) {
 	out := apitype.RestartAnswer{Name: c.Name}
 	defer func() { audit.From(c.WriteCtx).SetWorkloads(out.Workloads) }()
+
 	_, err := s.write(c.WriteCtx, mutation{
 		name: c.Name,
 		validate: func(a *v1alpha1.ZaentrumAddon) (err error) {
@@ -62,6 +63,7 @@ func (s *Service) requestRestart(c *httpx.Call, request restart) (apitype.Restar
 					return err
 				}
 			}
+
 			out.Workloads, err = request.workloads(a)
 			return err
 		},
@@ -81,6 +83,7 @@ func (s *Service) requestRestart(c *httpx.Call, request restart) (apitype.Restar
 	if err != nil {
 		return out, err
 	}
+
 	if out.RequestedAt.IsZero() { // an earlier attempt with the same idempotency key stored the request
 		out, err = s.storedRestart(c, request)
 	}

@@ -29,22 +29,27 @@ func (s *Service) Rollback(c *httpx.Call, _ httpx.Empty) (apitype.Rollback, erro
 	if err := httpx.CheckQuery(c.Request, "revision", "keepSecrets"); err != nil {
 		return out, err
 	}
+
 	number, err := httpx.PositiveParam(c.Request.URL.Query(), "revision", 0, math.MaxInt32)
 	if err != nil {
 		return out, err
 	}
+
 	keepSecrets, err := httpx.BoolParam(c.Request.URL.Query(), "keepSecrets")
 	if err != nil {
 		return out, err
 	}
+
 	secrets := carryover.RevisionSecrets
 	if ptr.Deref(keepSecrets, false) {
 		secrets = carryover.CurrentSecrets
 	}
+
 	r, err := s.Cluster.Get(c.Ctx, c.Name)
 	if err != nil {
 		return out, err
 	}
+
 	a := &r.Addon
 	target, err := selectRevision(a, number, secrets)
 	if err != nil {
@@ -56,9 +61,11 @@ func (s *Service) Rollback(c *httpx.Call, _ httpx.Empty) (apitype.Rollback, erro
 	if out.Target, err = apiInstall(c.Name, target); err != nil {
 		return out, err
 	}
+
 	spec, notes := carryover.RestoredSpec(a, target, secrets)
 	out.Patch = rollbackPatch(a, out.Target, spec)
 	out.Notes = nonNil(notes)
+
 	// An unfinished rollback still has to be installed.
 	out.Unchanged = specRestores(a, target, secrets) && !isRollingBackTo(a, target)
 
@@ -72,6 +79,7 @@ func (s *Service) Rollback(c *httpx.Call, _ httpx.Empty) (apitype.Rollback, erro
 			Outdated: carryover.HasNewerSecrets(a, target),
 		}
 	}
+
 	return out, nil
 }
 

@@ -17,6 +17,7 @@ func (s *Service) ValuesSecrets(c *httpx.Call, _ httpx.Empty) (apitype.ValuesSec
 	if err != nil {
 		return out, err
 	}
+
 	byName := map[string]apitype.ValuesSecret{}
 	for _, known := range r.Addon.Status.ValuesSecrets {
 		byName[known.Name] = apitype.ValuesSecret{
@@ -29,10 +30,12 @@ func (s *Service) ValuesSecrets(c *httpx.Call, _ httpx.Empty) (apitype.ValuesSec
 			Seen:       true,
 		}
 	}
+
 	for _, source := range r.Addon.Spec.ValuesFrom {
 		if source.Kind != v1alpha1.ValuesFromSecret {
 			continue
 		}
+
 		item, known := byName[source.Name]
 		if !known {
 			item = apitype.ValuesSecret{Name: source.Name, Keys: []string{}, Referenced: []string{}}
@@ -45,8 +48,10 @@ func (s *Service) ValuesSecrets(c *httpx.Call, _ httpx.Empty) (apitype.ValuesSec
 			item.Referenced = append(item.Referenced, source.TargetPath)
 			slices.Sort(item.Referenced)
 		}
+
 		byName[source.Name] = item
 	}
+
 	for _, name := range slices.Sorted(maps.Keys(byName)) {
 		out.Secrets = append(out.Secrets, byName[name])
 	}

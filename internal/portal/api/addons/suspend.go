@@ -89,11 +89,13 @@ func withoutPendingChange(a *v1alpha1.ZaentrumAddon) (v1alpha1.ZaentrumAddonSpec
 	if pendingChange(a) == nil {
 		return a.Spec, checkInstalled(a)
 	}
+
 	spec, recorded := a.DeployedSpec()
 	if !recorded {
 		return spec, httpx.Invalid("cannot discard the change: the deployed values of addon %s were not recorded", a.Name).
 			WithHint("edit the values back and review the plan: zae addon values %s --include-pending", a.Name)
 	}
+
 	deployed := a.Status.History[0]
 	for _, entry := range spec.ValuesFrom {
 		if carryover.SourceState(a, deployed, entry) != v1alpha1.SourceDeleted {
@@ -113,6 +115,7 @@ func withoutPendingChange(a *v1alpha1.ZaentrumAddon) (v1alpha1.ZaentrumAddonSpec
 		return spec, httpx.Invalid("cannot discard the change: that would lift an access restriction that is already in force").
 			WithHint(hint, a.Name, deployed.Revision)
 	}
+
 	spec.Route = remaining
 	spec.Suspend = keepSuspended(a) || suspendedExternally(a)
 	return spec, nil

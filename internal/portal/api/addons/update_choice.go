@@ -85,6 +85,7 @@ func (s *Service) updateOf(a *v1alpha1.ZaentrumAddon) (*apitype.Update, *apitype
 	if !ok {
 		return nil, nil
 	}
+
 	published := cmp.Or(s.published.get(from).catalog, &registry.Catalog{})
 	auto := AutoUpdateOf(a)
 	policy := cmp.Or(auto, &apitype.AutoUpdate{}).AutoUpdatePolicy
@@ -96,6 +97,7 @@ func (s *Service) updateOf(a *v1alpha1.ZaentrumAddon) (*apitype.Update, *apitype
 			choice.Candidates = append(choice.Candidates, c.Version)
 		}
 	}
+
 	if len(candidates) > 0 {
 		update.Version = candidates[0].Version
 		if review := candidates[0].Review; review != nil {
@@ -103,6 +105,7 @@ func (s *Service) updateOf(a *v1alpha1.ZaentrumAddon) (*apitype.Update, *apitype
 			update.Message = review.Message
 		}
 	}
+
 	all := published.Upgrades("", currentVersion(a))
 	if len(all) > 0 && (update.Version == "" || chart.IsNewer(all[0], update.Version)) {
 		choice.OutOfRange = all[0]
@@ -113,6 +116,7 @@ func (s *Service) updateOf(a *v1alpha1.ZaentrumAddon) (*apitype.Update, *apitype
 	if update.Version == "" {
 		return nil, nil
 	}
+
 	update.Latest = update.Version
 	if chart.IsNewer(choice.OutOfRange, update.Version) {
 		update.Latest = choice.OutOfRange

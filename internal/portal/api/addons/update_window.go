@@ -25,6 +25,7 @@ func parseWindow(text string) (window, error) {
 	if len(fields) == 0 {
 		return w, nil
 	}
+
 	invalid := func(problem string) (window, error) {
 		return window{}, httpx.Invalid("invalid window: %s", problem).
 			WithHint(`use "[DAYS] HH:MM-HH:MM [ZONE]", such as "02:00-05:00" or "Mon-Fri 22:00-02:00 Europe/Zurich"`)
@@ -33,6 +34,7 @@ func parseWindow(text string) (window, error) {
 	if at < 0 || len(fields) > at+2 {
 		return invalid("expected one range of times")
 	}
+
 	from, to, _ := strings.Cut(fields[at], "-")
 	var startOK, endOK, ok bool
 	w.start, startOK = parseMinutes(from)
@@ -40,6 +42,7 @@ func parseWindow(text string) (window, error) {
 	if !startOK || !endOK {
 		return invalid("the times must have the form HH:MM-HH:MM")
 	}
+
 	if at > 0 {
 		separators := strings.NewReplacer(" , ", ",", ", ", ",", " ,", ",", " ", ",")
 		w.days, ok = parseDays(separators.Replace(strings.Join(fields[:at], " ")))
@@ -47,6 +50,7 @@ func parseWindow(text string) (window, error) {
 			return invalid("the days must be names such as Sat,Sun or Mon-Fri")
 		}
 	}
+
 	if len(fields) > at+1 {
 		zone, err := time.LoadLocation(fields[at+1])
 		if err != nil || zone == time.Local {

@@ -120,6 +120,7 @@ func (s *Service) Updates(c *httpx.Call, _ httpx.Empty) (apitype.Updates, error)
 	if err != nil {
 		return out, err
 	}
+
 	all, err := s.Cluster.List(c.Ctx)
 	if err != nil {
 		return out, err
@@ -128,8 +129,10 @@ func (s *Service) Updates(c *httpx.Call, _ httpx.Empty) (apitype.Updates, error)
 		out.Images = s.imageUpdates(c.Ctx, all)
 	}
 	s.CheckVersions(c.WriteCtx, all, 0) // finish even if the client disconnects, since the results are kept
+
 	ctx, cancel := context.WithTimeout(c.Ctx, s.Cluster.Timing.Timeouts.ReleaseNotes)
 	defer cancel()
+
 	items := make([]apitype.OutdatedAddon, len(all))
 	var downloads errgroup.Group
 	downloads.SetLimit(2) // each unpacks an archive in memory
@@ -138,6 +141,7 @@ func (s *Service) Updates(c *httpx.Call, _ httpx.Empty) (apitype.Updates, error)
 		if !ok {
 			continue
 		}
+
 		item := &items[i]
 		check := s.published.get(from)
 		*item = apitype.OutdatedAddon{Name: a.Name, DeployedVersion: currentVersion(a), Skip: upgradeObstacle(a)}
@@ -149,6 +153,7 @@ func (s *Service) Updates(c *httpx.Call, _ httpx.Empty) (apitype.Updates, error)
 		if check.catalog == nil {
 			continue
 		}
+
 		switch {
 		case item.Update != nil:
 			downloads.Go(func() (err error) {
@@ -159,6 +164,7 @@ func (s *Service) Updates(c *httpx.Call, _ httpx.Empty) (apitype.Updates, error)
 			item.Error = noteTooManyTags
 		}
 	}
+
 	_ = downloads.Wait() // release notes are optional
 	out.Addons = slices.DeleteFunc(items, func(item apitype.OutdatedAddon) bool { return item.Update == nil && item.Error == "" })
 	slices.SortFunc(out.Addons, func(a, b apitype.OutdatedAddon) int { return cmp.Compare(a.Name, b.Name) })

@@ -60,6 +60,7 @@ func newSecretChanges(addon string, set map[string]string, refs map[string]apity
 		seen[path] = field
 		return nil
 	}
+
 	for _, path := range slices.Sorted(maps.Keys(set)) {
 		if err := check("secretValues", path); err != nil {
 			return in, err
@@ -73,6 +74,7 @@ func newSecretChanges(addon string, set map[string]string, refs map[string]apity
 			return in, httpx.Invalid("secretValues: %s is not valid Unicode", path)
 		}
 	}
+
 	for _, path := range slices.Sorted(maps.Keys(refs)) {
 		if err := check("secretRefs", path); err != nil {
 			return in, err
@@ -84,11 +86,13 @@ func newSecretChanges(addon string, set map[string]string, refs map[string]apity
 		}
 		in.refs[path] = ref
 	}
+
 	for _, path := range clear {
 		if err := check("clearSecrets", path); err != nil {
 			return in, err
 		}
 	}
+
 	if len(set)+len(refs) > maxSecretInputs {
 		return in, tooManySecrets()
 	}
@@ -135,20 +139,24 @@ func (in secretChanges) apply(old []v1alpha1.ValuesSource, secret string) ([]v1a
 	for path := range in.set {
 		desired[path] = secretSource(secret, path, path)
 	}
+
 	for path, ref := range in.refs {
 		desired[path] = secretSource(ref.Name, ref.Key, path)
 	}
+
 	for _, path := range in.clear {
 		if !slices.ContainsFunc(old, func(v v1alpha1.ValuesSource) bool { return v.IsSecretInput() && v.TargetPath == path }) {
 			return nil, httpx.Invalid("clearSecrets: %s is not set", path).
 				WithHint("see secretKeys for the secret inputs that are set")
 		}
 	}
+
 	// The last entry for a path wins, so that is the position to keep.
 	last := map[string]int{}
 	for i, v := range old {
 		last[v.TargetPath] = i
 	}
+
 	var updated []v1alpha1.ValuesSource
 	for i, v := range old {
 		replacement, replaced := desired[v.TargetPath]
@@ -162,15 +170,18 @@ func (in secretChanges) apply(old []v1alpha1.ValuesSource, secret string) ([]v1a
 			updated = append(updated, v)
 		}
 	}
+
 	for _, path := range slices.Sorted(maps.Keys(desired)) {
 		if _, exists := last[path]; !exists {
 			updated = append(updated, desired[path])
 		}
 	}
+
 	keys := cluster.SecretKeys(updated)
 	if len(desired) > 0 && len(keys) > maxSecretInputs {
 		return nil, tooManySecrets()
 	}
+
 	for _, path := range slices.Sorted(maps.Keys(desired)) {
 		if outer, inner := nested(keys, path); outer != "" {
 			return nil, httpx.Invalid("secret input %s is nested inside secret input %s", inner, outer).

@@ -42,12 +42,14 @@ func (s *Service) Versions(c *httpx.Call, _ httpx.Empty) (apitype.ChartVersions,
 		return out, err
 	}
 	out.Chart = apitype.Chart(r.Addon.Spec.Chart)
+
 	from := originOf(&r.Addon)
 	deployed := r.Addon.Status.LastAppliedChart
 	sameChart := deployed != nil && (deployed.Ref == out.Chart.Ref || recordedOrigin(&r.Addon, deployed.Ref) == from)
 	if sameChart {
 		out.Running = deployed.Version
 	}
+
 	ref, err := chart.ParseReference(out.Chart.Ref)
 	if err != nil { // the stored reference is invalid, not the request
 		return out, fault.New(fault.Chart, "the chart of addon %s: %s", c.Name, err).
@@ -57,6 +59,7 @@ func (s *Service) Versions(c *httpx.Call, _ httpx.Empty) (apitype.ChartVersions,
 		out.Note = noteOneVersion
 		return out, nil
 	}
+
 	// Finish even if the client disconnects, since the result is cached.
 	catalog, err := s.VersionCache.get(c.WriteCtx, from, func(*registry.Catalog) bool { return true })
 	if fault.CodeOf(err) == fault.Registry {
@@ -65,12 +68,14 @@ func (s *Service) Versions(c *httpx.Call, _ httpx.Empty) (apitype.ChartVersions,
 	if err != nil {
 		return out, err
 	}
+
 	all := catalog.Versions
 	if catalog.Truncated {
 		out.Note = noteTooManyTags
 	} else if len(all) > maxVersions {
 		out.Note = fmt.Sprintf("only the newest %d of %d versions are listed", maxVersions, len(all))
 	}
+
 	out.Versions = append(out.Versions, all[:min(len(all), maxVersions)]...)
 	newer := chart.Newer(all, out.Chart.Version)
 	out.Newer = append(out.Newer, newer[:min(len(newer), maxVersions)]...)

@@ -85,6 +85,7 @@ func (s *Service) write(ctx context.Context, m mutation) (apitype.WriteAnswer, e
 		response.Generation = generation
 		return response, nil
 	}
+
 	action := "write addon " + m.name
 	secret := m.secrets.secret(s.Cluster.Namespace)
 	stored := false
@@ -96,6 +97,7 @@ func (s *Service) write(ctx context.Context, m mutation) (apitype.WriteAnswer, e
 		if !stored {
 			secret.Name = v1alpha1.ValuesSecretPrefix(m.name) + keyed.SecretSuffix()
 		}
+
 		r, changed, err := s.prepare(ctx, m, firstUID, secret.Name)
 		if err != nil {
 			return zero, err
@@ -107,6 +109,7 @@ func (s *Service) write(ctx context.Context, m mutation) (apitype.WriteAnswer, e
 		if err := s.Cluster.CheckRouteSupported(ctx, r); err != nil {
 			return zero, err
 		}
+
 		if len(secret.Data) > 0 && !stored {
 			err := s.Cluster.DryRun(ctx, r)
 			if cluster.IsWriteConflict(err) {
@@ -115,6 +118,7 @@ func (s *Service) write(ctx context.Context, m mutation) (apitype.WriteAnswer, e
 			if err != nil {
 				return zero, s.Cluster.Diagnose(ctx, err, action)
 			}
+
 			keyed.MarkWriting()
 			action = "create a values Secret"
 			err = keyed.IgnoreAlreadyExists(s.Cluster.API.Create(ctx, secret, cluster.FieldManager))
@@ -124,9 +128,11 @@ func (s *Service) write(ctx context.Context, m mutation) (apitype.WriteAnswer, e
 			if err != nil {
 				return zero, s.Cluster.Diagnose(ctx, err, action)
 			}
+
 			stored = true
 			action = "write addon " + m.name
 		}
+
 		keyed.MarkWriting()
 		declared := r.DeclaredFields()
 		err = s.Cluster.Save(ctx, r)
@@ -136,9 +142,11 @@ func (s *Service) write(ctx context.Context, m mutation) (apitype.WriteAnswer, e
 		if err != nil {
 			return zero, s.Cluster.Diagnose(ctx, err, action)
 		}
+
 		s.handOver(ctx, r, declared)
 		return m.finish(ctx, r)
 	}
+
 	return zero, fault.New(fault.Conflict, "too many concurrent changes to addon %s", m.name)
 }
 
@@ -180,6 +188,7 @@ func (s *Service) prepare(ctx context.Context, m mutation, firstUID types.UID, s
 		return nil, false, err
 	}
 	audit.From(ctx).SetBefore(&r.Addon)
+
 	if err := checkGeneration(&r.Addon, m.generation); err != nil {
 		return nil, false, err
 	}
@@ -188,6 +197,7 @@ func (s *Service) prepare(ctx context.Context, m mutation, firstUID types.UID, s
 			return nil, false, err
 		}
 	}
+
 	spec := *r.Addon.Spec.DeepCopy()
 	if m.change != nil {
 		m.change(&spec)
@@ -196,20 +206,24 @@ func (s *Service) prepare(ctx context.Context, m mutation, firstUID types.UID, s
 		return nil, false, err
 	}
 	updateKeepSuspended(r, spec.Suspend)
+
 	if m.annotate != nil {
 		m.annotate(r)
 	}
+
 	rollbackTo := m.rollbackTo
 	if rollbackTo == 0 {
 		rollbackTo = continueRollback(&r.Addon, &spec)
 		releaseUpdatePin(&r.Addon, &spec)
 	}
+
 	r.SetAnnotation(access.AnnotationPlanned, access.Planned(&r.Addon, spec))
 	generation := r.Addon.Generation
 	specChanged, err := r.SetSpec(spec)
 	if err != nil {
 		return nil, false, err
 	}
+
 	if specChanged {
 		generation++
 		recordRollback(ctx, r, generation, rollbackTo)
@@ -219,10 +233,12 @@ func (s *Service) prepare(ctx context.Context, m mutation, firstUID types.UID, s
 		s.recordPlannedAt(r, generation, spec.Suspend)
 		carryAtomicRequest(r, spec)
 	}
+
 	requestReplan(r, specChanged)
 	if m.stamp != nil {
 		m.stamp(r, generation)
 	}
+
 	annotationsChanged := !maps.Equal(r.Object.GetAnnotations(), r.Addon.Annotations)
 	return r, specChanged || annotationsChanged, nil
 }

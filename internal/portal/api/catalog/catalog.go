@@ -103,15 +103,18 @@ func (c *Service) Search(call *httpx.Call, _ httpx.Empty) (apitype.Catalog, erro
 	if err := httpx.CheckQuery(call.Request, "q", "category", "limit"); err != nil {
 		return out, err
 	}
+
 	query := call.Request.URL.Query()
 	limit, err := httpx.PositiveParam(query, "limit", defaultLimit, maxLimit)
 	if err != nil {
 		return out, err
 	}
+
 	words := strings.Fields(strings.ToLower(query.Get("q")))
 	if len(words) > maxQueryWords {
 		return out, httpx.Malformed("parameter q has more than %d words", maxQueryWords)
 	}
+
 	var matches []match
 	category := query.Get("category")
 	listed := map[string]bool{}
@@ -131,16 +134,19 @@ func (c *Service) Search(call *httpx.Call, _ httpx.Empty) (apitype.Catalog, erro
 			}
 		}
 	}
+
 	slices.SortFunc(matches, func(a, b match) int {
 		return cmp.Or(cmp.Compare(b.score, a.score), cmp.Compare(a.lowerName, b.lowerName), cmp.Compare(a.ID, b.ID))
 	})
 	out.Matched = len(matches)
 	delete(categories, "")
 	out.Categories = slices.Sorted(maps.Keys(categories))[:min(len(categories), maxCategories)]
+
 	var installed map[chart.Origin]string
 	if c.Installed != nil {
 		installed = c.Installed(call.Ctx)
 	}
+
 	for _, m := range matches[:min(len(matches), int(limit))] {
 		found := m.CatalogEntry
 		found.InstalledAs = installed[chart.Origin{Repo: found.Repo, Chart: found.Chart}]

@@ -42,10 +42,12 @@ func (c *Service) find(ctx context.Context, id string) (*source, string, error) 
 	if len(c.sources) == 0 {
 		return nil, "", notFound.WithHint("the catalog has no sources; an admin can add them with the value catalog.sources")
 	}
+
 	sources, name := c.sources, id
 	if sourceName, rest, qualified := strings.Cut(id, "/"); qualified {
 		sources, name = slices.DeleteFunc(slices.Clone(sources), func(s *source) bool { return s.name != sourceName }), rest
 	}
+
 	var found *source
 	var ids, unread []string
 	undecided := false
@@ -64,6 +66,7 @@ func (c *Service) find(ctx context.Context, id string) (*source, string, error) 
 			unread = append(unread, "source "+sources[i].name+": "+l.problem)
 		}
 	}
+
 	switch {
 	case len(ids) == 1:
 		return found, name, nil
@@ -73,6 +76,7 @@ func (c *Service) find(ctx context.Context, id string) (*source, string, error) 
 	case len(unread) > 0:
 		return nil, "", notFound.WithHint("%s", fault.JoinFirst(unread))
 	}
+
 	if near := nearestName(name, listings); near != "" {
 		return nil, "", notFound.WithHint("did you mean %s?", strings.TrimSuffix(id, name)+near)
 	}
@@ -98,16 +102,20 @@ func (c *Service) describe(ctx context.Context, s *source, name, version string)
 	if err != nil {
 		return zero, err
 	}
+
 	selected, err := published.Select(cmp.Or(version, published.Latest()))
 	if err != nil {
 		return zero, err
 	}
+
 	archive, err := c.fetcher.Fetch(chart.WithOrigins(ctx, chart.Origins{selected.Ref: {Repo: repo, Chart: ref}}), selected)
 	if err != nil {
 		return zero, err
 	}
+
 	c.unpacking.Lock()
 	defer c.unpacking.Unlock()
+
 	summary, err := chart.Summarize(archive)
 	if err != nil {
 		return zero, err
@@ -116,6 +124,7 @@ func (c *Service) describe(ctx context.Context, s *source, name, version string)
 		return zero, fault.New(fault.Chart, "chart %s %s is not an addon: it lacks the annotation %s", name, selected.Version, v1alpha1.ChartAnnotationAddon)
 	}
 	summary.Name, summary.Version = name, selected.Version
+
 	if archive.Uncovered {
 		summary.Notes = append(summary.Notes, archive.TrustWarning())
 	}
@@ -125,6 +134,7 @@ func (c *Service) describe(ctx context.Context, s *source, name, version string)
 	if len(published.Versions) > maxVersions {
 		summary.Notes = append(summary.Notes, fmt.Sprintf("only the newest %d of %d versions are listed", maxVersions, len(published.Versions)))
 	}
+
 	return apitype.CatalogChart{
 		CatalogEntry: c.apiEntry(s, summary.Metadata),
 		Versions:     append([]string{}, published.Versions[:min(len(published.Versions), maxVersions)]...),

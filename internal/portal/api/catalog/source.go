@@ -122,6 +122,7 @@ func (c *Service) read(s *source) (entries []entry, problem string, err error) {
 			err = fault.Recovered(p, "internal error while reading the source")
 		}
 	}()
+
 	if s.isBuiltin() {
 		charts, err := c.fetcher.ListBuiltin()
 		if err != nil {
@@ -132,6 +133,7 @@ func (c *Service) read(s *source) (entries []entry, problem string, err error) {
 		}
 		return entries, "", nil
 	}
+
 	if s.isOCI() {
 		found, err := c.describe(c.ctx, s, path.Base(s.url), "")
 		if err != nil {
@@ -139,10 +141,12 @@ func (c *Service) read(s *source) (entries []entry, problem string, err error) {
 		}
 		return []entry{newEntry(found.CatalogEntry)}, "", nil
 	}
+
 	index, err := c.fetcher.ListAddons(c.ctx, s.url)
 	for _, m := range index.Addons {
 		entries = append(entries, newEntry(c.apiEntry(s, m)))
 	}
+
 	if len(index.Invalid) > 0 {
 		problem = fmt.Sprintf("the index has invalid entries for %s", fault.JoinFirst(index.Invalid))
 	}

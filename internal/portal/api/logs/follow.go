@@ -104,12 +104,15 @@ func (f *follower) Run(ctx context.Context, send func(sse.Message)) sse.Message 
 	ctx, cancel := context.WithCancel(ctx)
 	defer f.readers.Wait()
 	defer cancel()
+
 	f.send = send
 	f.sendBacklog(ctx)
 	f.openLogs(ctx)
 	f.tail = apitype.MaxLogTail // containers that start later are read from their first line
+
 	poll := time.NewTicker(f.service.Cluster.Timing.Intervals.LogPoll)
 	defer poll.Stop()
+
 	for !f.finished() {
 		select {
 		case <-ctx.Done():
@@ -128,6 +131,7 @@ func (f *follower) Run(ctx context.Context, send func(sse.Message)) sse.Message 
 			}
 		}
 	}
+
 	return sse.End(apitype.EndFinished)
 }
 
@@ -203,10 +207,12 @@ func (f *follower) openLog(ctx context.Context, c container, at *cursor) {
 	if q.tail = at.tail; !after.IsZero() {
 		q.sinceSeconds, q.sinceTime = nil, &metav1.Time{Time: after}
 	}
+
 	options := q.options(c)
 	options.Follow = true
 	at.open = true
 	f.reading++
+
 	f.readers.Go(func() {
 		result := readResult{container: c, last: after}
 		result.err = f.service.read(ctx, c, options, func(line apitype.LogLine) {
@@ -219,6 +225,7 @@ func (f *follower) openLog(ctx context.Context, c container, at *cursor) {
 			case <-ctx.Done():
 			}
 		})
+
 		select {
 		case f.ended <- result:
 		case <-ctx.Done():

@@ -20,6 +20,7 @@ func (s *Service) Get(c *httpx.Call, _ httpx.Empty) (apitype.Logs, error) {
 	if err != nil {
 		return out, err
 	}
+
 	r, err := s.begin(c, q)
 	if err != nil {
 		return out, err
@@ -42,9 +43,11 @@ func (s *Service) Get(c *httpx.Call, _ httpx.Empty) (apitype.Logs, error) {
 		}
 		out.Lines = append(out.Lines, t.lines...)
 	}
+
 	if failed > 0 && failed == len(tails) && len(out.Lines) == 0 {
 		return out, fault.New(fault.Cluster, "%s", errorNote(containers[0], tails[0].err)).WithCause(tails[0].err)
 	}
+
 	slices.SortStableFunc(out.Lines, byTime)
 	return out, nil
 }

@@ -41,10 +41,12 @@ func (f *finder) find(ctx context.Context) (*v1alpha1.ZaentrumAddon, []pod, erro
 	if err != nil {
 		return nil, nil, err
 	}
+
 	addon := &r.Addon
 	if f.uid = cmp.Or(f.uid, addon.UID); f.uid != addon.UID {
 		return nil, nil, httpx.AddonNotFound(f.name)
 	}
+
 	var list corev1.PodList
 	if err := f.list(ctx, &list); err != nil {
 		return nil, nil, err
@@ -52,6 +54,7 @@ func (f *finder) find(ctx context.Context) (*v1alpha1.ZaentrumAddon, []pod, erro
 	if err := f.resolveControllers(ctx, list.Items); err != nil {
 		return nil, nil, err
 	}
+
 	// Workloads whose names derive from a secret are redacted in the status, and their pods' names would reveal them.
 	names := workloadNames(addon)
 	var pods []pod
@@ -61,6 +64,7 @@ func (f *finder) find(ctx context.Context) (*v1alpha1.ZaentrumAddon, []pod, erro
 			pods = append(pods, pod{p, workload})
 		}
 	}
+
 	slices.SortFunc(pods, func(a, b pod) int {
 		return cmp.Or(b.CreationTimestamp.Compare(a.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))
 	})
@@ -76,24 +80,29 @@ func (f *finder) resolveControllers(ctx context.Context, pods []corev1.Pod) erro
 	if !unknown {
 		return nil
 	}
+
 	var deployments, replicaSets, jobs metav1.PartialObjectMetadataList
 	deployments.SetGroupVersionKind(schema.GroupVersionKind{Group: "apps", Version: "v1", Kind: "DeploymentList"})
 	replicaSets.SetGroupVersionKind(schema.GroupVersionKind{Group: "apps", Version: "v1", Kind: "ReplicaSetList"})
 	jobs.SetGroupVersionKind(schema.GroupVersionKind{Group: "batch", Version: "v1", Kind: "JobList"})
+
 	for _, list := range []client.ObjectList{&deployments, &replicaSets, &jobs} {
 		if err := f.list(ctx, list); err != nil {
 			return err
 		}
 	}
+
 	controlled := map[types.UID]string{}
 	for _, o := range slices.Concat(deployments.Items, jobs.Items) {
 		if controllerUID(&o) == f.uid {
 			controlled[o.UID] = o.Name
 		}
 	}
+
 	for _, o := range replicaSets.Items {
 		controlled[o.UID] = controlled[controllerUID(&o)]
 	}
+
 	f.workloads = map[types.UID]string{}
 	for i := range pods {
 		uid := controllerUID(&pods[i])

@@ -33,15 +33,18 @@ func parseQuery(r *http.Request, extra ...string) (q query, err error) {
 	if err := httpx.CheckQuery(r, append([]string{"workload", "container", "since", "tail"}, extra...)...); err != nil {
 		return q, err
 	}
+
 	values := r.URL.Query()
 	previous, err := httpx.BoolParam(values, "previous")
 	if err != nil {
 		return q, err
 	}
+
 	failing, err := httpx.BoolParam(values, "failing")
 	if err != nil {
 		return q, err
 	}
+
 	q = query{
 		workload:  values.Get("workload"),
 		container: values.Get("container"),
@@ -49,6 +52,7 @@ func parseQuery(r *http.Request, extra ...string) (q query, err error) {
 		previous:  ptr.Deref(previous, false),
 		failing:   ptr.Deref(failing, false),
 	}
+
 	if values.Has("since") {
 		q.tail = apitype.MaxLogTail
 		if at, err := time.Parse(time.RFC3339, values.Get("since")); err == nil {
@@ -59,6 +63,7 @@ func parseQuery(r *http.Request, extra ...string) (q query, err error) {
 			return q, httpx.Malformed("since must be a positive duration such as 10m, or an RFC 3339 time")
 		}
 	}
+
 	if values.Has("tail") {
 		if q.tail, err = strconv.ParseInt(values.Get("tail"), 10, 64); err != nil || q.tail < 0 || q.tail > apitype.MaxLogTail {
 			return q, httpx.Malformed("tail must be a number from 0 to %d", apitype.MaxLogTail)

@@ -69,10 +69,12 @@ func (s *Service) memoryUsage(ctx context.Context, addon string) (all []apitype.
 	case err != nil:
 		return []apitype.Usage{{Resource: "memory", Unknown: fault.From(err).Message}}
 	}
+
 	pods = slices.DeleteFunc(pods, func(p pod) bool { return p.Status.Phase != corev1.PodRunning })
 	if len(pods) == 0 {
 		return []apitype.Usage{{Resource: "memory", Unknown: "no pod is running"}}
 	}
+
 	metrics, unknown := s.podMetrics(ctx, addon)
 	largest := map[string]apitype.Usage{}
 	for _, p := range pods {
@@ -88,6 +90,7 @@ func (s *Service) memoryUsage(ctx context.Context, addon string) (all []apitype.
 			}
 		}
 	}
+
 	for _, name := range slices.Sorted(maps.Keys(largest)) {
 		all = append(all, largest[name])
 	}

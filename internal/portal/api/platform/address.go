@@ -71,24 +71,29 @@ func (h *Handlers) RemoveAddress(c *httpx.Call, in httpx.Empty) (Unregistered, e
 	if err := cmp.Or(addonErr, tilesErr); err != nil {
 		return out, err
 	}
+
 	deleted, err := h.Registration.RemoveAddress(c, in)
 	if err != nil || addon == nil {
 		return out, err
 	}
+
 	for _, row := range deleted.Removed {
 		if strings.HasPrefix(row, "slot/") {
 			out.Removed.Rows++
 		}
 	}
+
 	for _, tile := range tiles {
 		if tile.App == c.Name {
 			out.Removed.Tiles++
 			out.Removed.Space = tile.Space.Key
 		}
 	}
+
 	if slices.ContainsFunc(tiles, func(t appmanifest.TileRow) bool { return t.App != c.Name && t.Space.Key == out.Removed.Space }) {
 		out.Removed.Space = ""
 	}
+
 	for _, component := range addon.Components {
 		out.RemainingWorkloads = append(out.RemainingWorkloads, component.Workload)
 	}

@@ -56,8 +56,10 @@ func (h *Handlers) rows(ctx context.Context, name string) ([]Row, error) {
 	if err := cmp.Or(listErr, addonsErr, appsErr); err != nil {
 		return nil, err
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, h.Addons.Cluster.Timing.Timeouts.ListRefresh)
 	defer cancel()
+
 	var fetches errgroup.Group
 	fetches.SetLimit(refreshConcurrency)
 	selected := slices.DeleteFunc(all.Addons, func(a apitype.Addon) bool { return name != "" && a.Name != name })
@@ -71,6 +73,7 @@ func (h *Handlers) rows(ctx context.Context, name string) ([]Row, error) {
 			continue
 		}
 		row.addRegistration(&registered[known], apps[app])
+
 		if addon.Address != "" { // chart addons are refreshed automatically
 			fetches.Go(func() error {
 				row.RefreshAvailable = h.Registration.RefreshAvailable(ctx, &registered[known])
@@ -78,6 +81,7 @@ func (h *Handlers) rows(ctx context.Context, name string) ([]Row, error) {
 			})
 		}
 	}
+
 	return rows, fetches.Wait()
 }
 

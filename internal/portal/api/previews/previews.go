@@ -77,6 +77,7 @@ func (h *Handlers) plan(ctx, writeCtx context.Context, caller string, in apitype
 	if err := h.checkLimit(ctx); err != nil {
 		return zero, nil, err
 	}
+
 	p := &v1alpha1.ZaentrumAddonPreview{
 		ObjectMeta: metav1.ObjectMeta{Namespace: addon.Namespace, Name: addon.Name + "-" + suffix},
 		Spec: v1alpha1.PreviewSpec{
@@ -89,6 +90,7 @@ func (h *Handlers) plan(ctx, writeCtx context.Context, caller string, in apitype
 			},
 		},
 	}
+
 	if len(secrets)+len(in.Archive) > 0 {
 		p.Spec.Secret = v1alpha1.PreviewSecretPrefix(addon.Name) + suffix
 	}
@@ -96,6 +98,7 @@ func (h *Handlers) plan(ctx, writeCtx context.Context, caller string, in apitype
 		return zero, nil, clusterFault(err, "create previews")
 	}
 	defer h.delete(ctx, p)
+
 	h.Cluster.Log.InfoContext(ctx, "preview requested",
 		telemetry.KeyAddon, addon.Name, "chart", cluster.RedactRef(addon.Spec.Chart.Ref), "caller", strings.ReplaceAll(caller, "\n", " "))
 	if p.Spec.Secret != "" {
@@ -103,11 +106,13 @@ func (h *Handlers) plan(ctx, writeCtx context.Context, caller string, in apitype
 			return zero, nil, cluster.Fault(err, "create the preview's Secret")
 		}
 	}
+
 	result, err := h.wait(ctx, p)
 	if err != nil {
 		return zero, nil, err
 	}
 	h.suggestAdminRole(result)
+
 	reconciled := addon.Status.Phase != ""
 	preview, err := response(addon, result)
 	if !reconciled && !h.BackupsOff { // its status does not show whether there is a repository

@@ -75,6 +75,7 @@ func (h *Handlers) requestBackup(ctx context.Context, ref servicesv1.Ref) (out a
 		return out, fault.New(fault.Conflict, "the backup settings of service %s are not in effect yet", ref).
 			WithHint("run zae service status %s --wait", ref)
 	}
+
 	// A request that the controller has not started yet also serves this caller. Replacing it would strand its sender.
 	request := s.Annotations[servicesv1.AnnotationBackupRequest]
 	if request == "" || request == s.Status.Backup.Request {
@@ -86,6 +87,7 @@ func (h *Handlers) requestBackup(ctx context.Context, ref servicesv1.Ref) (out a
 			return out, cluster.Fault(err, "back up service "+ref.String())
 		}
 	}
+
 	archive := s.Status.Backup.Archive
 	return apitype.BackupRequest{Archive: archive, Name: serviceplan.RequestedBackup(archive, request)}, nil
 }

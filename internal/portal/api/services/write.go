@@ -87,10 +87,12 @@ func (h *Handlers) attempt(ctx context.Context, m mutation) (out apitype.Service
 	if m.spec, err = h.resolveRestore(ctx, m); err != nil {
 		return out, err
 	}
+
 	capabilities, err := h.capabilities(ctx)
 	if err != nil {
 		return out, err
 	}
+
 	var desired *servicesv1.Service
 	if m.verb != verbDelete {
 		if desired, err = h.send(ctx, client.NewDryRunClient(h.Cluster.API), m, current); err != nil {
@@ -103,12 +105,14 @@ func (h *Handlers) attempt(ctx context.Context, m mutation) (out apitype.Service
 			m.spec = maps.Clone(m.spec)
 			m.spec["skipVerify"], desired.Spec.SkipVerify = nil, false
 		}
+
 		if retriesCopy(m, current) {
 			desired.Spec.CopyAttempt = current.Status.Copy.Attempt + 1
 			m.spec = maps.Clone(m.spec)
 			m.spec["copyAttempt"] = desired.Spec.CopyAttempt
 		}
 	}
+
 	if out, err = planChange(current, desired, capabilities); err != nil {
 		return out, err
 	}
@@ -118,6 +122,7 @@ func (h *Handlers) attempt(ctx context.Context, m mutation) (out apitype.Service
 	if err := h.planBackups(ctx, &out.Plan, current, desired); err != nil {
 		return out, err
 	}
+
 	out.Plan.Warnings = append(out.Plan.Warnings, h.controllerWarnings(ctx)...)
 	if m.dryRun {
 		return out, nil
@@ -125,6 +130,7 @@ func (h *Handlers) attempt(ctx context.Context, m mutation) (out apitype.Service
 	if err := checkConfirmed(out, m.confirm); err != nil {
 		return out, err
 	}
+
 	_, err = h.send(ctx, h.Cluster.API, m, current)
 	return out, err
 }

@@ -59,6 +59,7 @@ func (s *addonStreams) run(ctx context.Context, w *cluster.Watch) {
 	s.mu.Lock()
 	s.informer, s.queue = w, queue
 	s.mu.Unlock()
+
 	var group sync.WaitGroup
 	group.Go(func() {
 		for {
@@ -70,9 +71,11 @@ func (s *addonStreams) run(ctx context.Context, w *cluster.Watch) {
 			queue.Done(name)
 		}
 	})
+
 	for async.Sleep(ctx, s.hub.ResyncInterval) {
 		s.resync(ctx)
 	}
+
 	s.mu.Lock()
 	s.informer, s.queue = nil, nil
 	end := finalEvent(apitype.EventEnd, apitype.StreamEnd{Reason: apitype.EndShutdown})
@@ -82,6 +85,7 @@ func (s *addonStreams) run(ctx context.Context, w *cluster.Watch) {
 		}
 		delete(s.topics, name)
 	}
+
 	s.mu.Unlock()
 	queue.ShutDown()
 	group.Wait()
@@ -172,6 +176,7 @@ func (s *addonStreams) resync(ctx context.Context) {
 func (s *addonStreams) process(ctx context.Context, name string) {
 	ctx, cancel := context.WithTimeout(ctx, s.hub.RequestTimeout)
 	defer cancel()
+
 	s.mu.Lock()
 	t := s.topics[name]
 	lost := t != nil && t.absent > 1 && len(t.pending) == 0
@@ -182,20 +187,24 @@ func (s *addonStreams) process(ctx context.Context, name string) {
 	if lost {
 		s.refetch(ctx, name, t)
 	}
+
 	// Clear the flag before reading the database, so that a concurrent write triggers another pass.
 	s.mu.Lock()
 	t.stale = false
 	s.mu.Unlock()
+
 	reg, err := s.hub.Addons.RegistrationOf(ctx, name)
 	if err != nil {
 		return // the next resync retries
 	}
+
 	s.mu.Lock()
 	pending, current := t.pending, t.current
 	t.pending = nil
 	if len(pending) == 0 && current != nil {
 		pending = []state{{addon: current}}
 	}
+
 	s.mu.Unlock()
 	for _, next := range pending {
 		e := addonEvent(next.addon, reg)
@@ -203,6 +212,7 @@ func (s *addonStreams) process(ctx context.Context, name string) {
 		t.publish(next, e, reg)
 		s.mu.Unlock()
 	}
+
 	s.mu.Lock()
 	t.sendInitial(func(*Subscriber) bool { return true })
 	s.mu.Unlock()
@@ -288,25 +298,31 @@ func (s *addonStreams) waitForSync(ctx context.Context) bool {
 func (s *addonStreams) subscribe(from auth.Caller, live *v1alpha1.ZaentrumAddon, lastID string) (*Subscriber, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if s.informer == nil {
 		return nil, notRunning()
 	}
+
 	release, err := s.hub.acquire(from)
 	if err != nil {
 		return nil, err
 	}
+
 	t := s.topics[live.Name]
 	if t == nil {
 		t = &topic{subscribers: map[*Subscriber]struct{}{}}
 		s.topics[live.Name] = t
 	}
+
 	r := &Subscriber{events: make(chan *event, maxBehind), lastID: lastID, uid: live.UID}
 	t.subscribers[r] = struct{}{}
 	t.push(state{addon: live})
+
 	// The informer may have delivered a newer state after live was read but before the topic existed.
 	if known := s.informer.Get(live.Name); known != nil {
 		t.push(state{addon: known})
 	}
+
 	s.enqueue(live.Name)
 	r.unsubscribe = func() {
 		s.mu.Lock()
@@ -317,6 +333,7 @@ func (s *addonStreams) subscribe(from auth.Caller, live *v1alpha1.ZaentrumAddon,
 		}
 		release()
 	}
+
 	return r, nil
 }
 

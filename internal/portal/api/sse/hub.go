@@ -156,9 +156,11 @@ func (h *Hub) acquire(from auth.Caller) (release func(), err error) {
 // Serve writes a subscriber's events until the stream ends, the token expires or the client disconnects.
 func (h *Hub) Serve(w http.ResponseWriter, r *http.Request, from auth.Caller, sub *Subscriber) {
 	defer sub.unsubscribe()
+
 	ended := h.Metrics.StreamOpened()
 	reason := telemetry.StreamGone
 	defer func() { ended(reason) }()
+
 	out := &eventWriter{w: w, control: http.NewResponseController(w)}
 	w.Header().Set("Content-Type", apitype.EventStreamType)
 	w.Header().Set("X-Accel-Buffering", "no") // disable buffering in nginx and compatible proxies
@@ -168,12 +170,15 @@ func (h *Hub) Serve(w http.ResponseWriter, r *http.Request, from auth.Caller, su
 	if !out.write([]byte("retry: " + strconv.FormatInt(reconnectDelay.Milliseconds(), 10) + "\n\n")) {
 		return
 	}
+
 	var expiry <-chan time.Time
 	if !from.Expires.IsZero() {
 		expiry = time.After(from.Expires.Sub(h.Now()))
 	}
+
 	beat := time.NewTicker(h.Heartbeat)
 	defer beat.Stop()
+
 	for {
 		select {
 		case <-r.Context().Done():
@@ -196,6 +201,7 @@ func (h *Hub) Serve(w http.ResponseWriter, r *http.Request, from auth.Caller, su
 				reason = telemetry.StreamSlow
 				return
 			}
+
 			beat.Reset(h.Heartbeat)
 			if e.final {
 				reason = telemetry.StreamEnded

@@ -95,25 +95,31 @@ func (h *Hub) SubscribeList(ctx context.Context, req *http.Request, from auth.Ca
 	if !l.isRunning() {
 		return nil, notRunning()
 	}
+
 	release, err := h.acquire(from)
 	if err != nil {
 		return nil, err
 	}
+
 	first, err := l.snapshot(ctx)
 	if err != nil {
 		release()
 		return nil, err
 	}
+
 	r := &Subscriber{events: make(chan *event, maxBehind), lastID: first.id}
 	if req.Header.Get("Last-Event-ID") != first.id {
 		r.events <- first
 	}
+
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	if !l.running { // stopped while the list was being built
 		release()
 		return nil, notRunning()
 	}
+
 	l.subscribers[r] = struct{}{}
 	l.changed() // the list may have changed since the snapshot
 	r.unsubscribe = func() {
@@ -122,6 +128,7 @@ func (h *Hub) SubscribeList(ctx context.Context, req *http.Request, from auth.Ca
 		delete(l.subscribers, r)
 		release()
 	}
+
 	return r, nil
 }
 

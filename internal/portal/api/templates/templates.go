@@ -54,6 +54,7 @@ func (h *Handlers) List(c *httpx.Call, _ httpx.Empty) (apitype.TemplateInstances
 	if err = cmp.Or(httpx.CheckQuery(c.Request, "q", "parent", "limit"), err); err != nil {
 		return out, err
 	}
+
 	words := strings.Fields(strings.ToLower(query.Get("q")))
 	children := childIndex{}
 	err = h.each(c.Ctx, func(doc apitype.TemplateInstance) {
@@ -69,6 +70,7 @@ func (h *Handlers) List(c *httpx.Call, _ httpx.Empty) (apitype.TemplateInstances
 			out.Failed++
 		}
 	})
+
 	slices.SortFunc(out.Instances, func(a, b apitype.TemplateInstanceSummary) int {
 		return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(a.Name, b.Name))
 	})
@@ -77,6 +79,7 @@ func (h *Handlers) List(c *httpx.Call, _ httpx.Empty) (apitype.TemplateInstances
 	for i := range out.Instances {
 		children.count(&out.Instances[i], templatesv1.MaxDepth)
 	}
+
 	return out, err
 }
 
@@ -136,19 +139,23 @@ func document(i *templatesv1.TemplateInstance) apitype.TemplateInstance {
 		AppliedObjectsOmitted: status.AppliedObjectsOmitted,
 		RandomOmitted:         status.RandomOmitted,
 	}
+
 	if ready := meta.FindStatusCondition(status.Conditions, templatesv1.ConditionReady); ready != nil && status.Phase == templatesv1.PhaseFailed {
 		out.Reason = ready.Reason
 	}
+
 	for _, fields := range status.Random {
 		id := manifest.ID{Kind: fields.Kind, Namespace: fields.Namespace, Name: fields.Name}
 		out.Random = append(out.Random, apitype.TemplateRandomFields{Object: id.String(), Kept: fields.Kept, Unkept: fields.Unkept})
 	}
+
 	if held := status.HeldPrune; held != nil {
 		out.HeldDeletions = held.Count + held.Nested
 		if held.Data != nil {
 			out.DataDeletions, out.DataToDelete = held.Data.Count, held.Data.Objects
 		}
 	}
+
 	if pending := status.PendingPrune; pending != nil {
 		out.DataDeletions = pending.Data.Count
 		out.DataToDelete = pending.Data.Objects
@@ -156,6 +163,7 @@ func document(i *templatesv1.TemplateInstance) apitype.TemplateInstance {
 			out.DeleteAfter = &pending.DeleteAfter
 		}
 	}
+
 	for _, name := range slices.Sorted(maps.Keys(status.Outputs)) {
 		for _, object := range slices.Sorted(maps.Keys(status.Outputs[name])) {
 			out.Outputs = append(out.Outputs, apitype.TemplateOutput{Name: name, Object: object, Value: status.Outputs[name][object]})

@@ -100,6 +100,7 @@ func (c *Controller) reconcileAll(ctx context.Context, all []*v1alpha1.ZaentrumA
 func (c *Controller) reconcile(ctx context.Context, a *v1alpha1.ZaentrumAddon, request v1alpha1.AtomicRequest, o *observer) error {
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
+
 	// The database is read only for a healthy addon, so that an outage there does not delay the rollback of a broken one.
 	var registered addons.Registration
 	if request.IsPending() && progressOf(a, "") == healthy {
@@ -108,6 +109,7 @@ func (c *Controller) reconcile(ctx context.Context, a *v1alpha1.ZaentrumAddon, r
 			return err
 		}
 	}
+
 	seen := o.observe(a, registration.StateOf(a, registered.Attempt), c.Addons.Now())
 	seen.manifestError = registered.Error
 
@@ -128,6 +130,7 @@ func (c *Controller) reconcile(ctx context.Context, a *v1alpha1.ZaentrumAddon, r
 			return c.Addons.DeleteKeepingValues(ctx, a)
 		})
 	}
+
 	return nil
 }
 

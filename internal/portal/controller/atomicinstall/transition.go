@@ -60,11 +60,13 @@ func next(a *v1alpha1.ZaentrumAddon, request v1alpha1.AtomicRequest, seen observ
 	case request.IsRollback():
 		return awaitRollback(request, seen, now)
 	}
+
 	decided, failure := verdict(&request, seen, now)
 	if !decided {
 		return wait, request
 	}
 	request.Reason = failure
+
 	switch revision, err := addons.RollbackTarget(a, request.Revision); {
 	case failure == "":
 		request.State, request.Note = v1alpha1.AtomicSucceeded, ""
@@ -82,6 +84,7 @@ func next(a *v1alpha1.ZaentrumAddon, request v1alpha1.AtomicRequest, seen observ
 		request.Deadline.Time = now.Add(max(time.Duration(request.TimeoutSeconds)*time.Second, startGrace))
 		return rollBack, request
 	}
+
 	return record, request
 }
 

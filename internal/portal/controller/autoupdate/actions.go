@@ -37,6 +37,7 @@ func (c *Controller) judge(ctx context.Context, a *v1alpha1.ZaentrumAddon, polic
 	if err != nil {
 		return judgment{}, err
 	}
+
 	j := judgment{planned: preview.Addon, hold: preview.Addon.Hold()}
 	if j.hold != nil {
 		listed := chart.WithOrigins(ctx, chart.Origins{j.planned.Chart.Ref: chart.OriginsOf(a).Of(a.Spec.Chart.Ref)}) // by the same index
@@ -45,6 +46,7 @@ func (c *Controller) judge(ctx context.Context, a *v1alpha1.ZaentrumAddon, polic
 		}
 		return j, nil
 	}
+
 	pending := a.DeepCopy()
 	pending.Spec.Suspend, pending.Status.Plan = true, j.planned.Plan
 	j.request, err = c.Addons.NewAtomicRequest(ctx, pending, apitype.AtomicOptions{TimeoutSeconds: policy.TimeoutSeconds})
@@ -56,6 +58,7 @@ func (c *Controller) judge(ctx context.Context, a *v1alpha1.ZaentrumAddon, polic
 	case j.request.Irreversible:
 		j.hold = &apitype.Hold{Reason: apitype.HeldIrreversible, Detail: j.request.Note}
 	}
+
 	return j, nil
 }
 

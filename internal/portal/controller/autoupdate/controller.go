@@ -110,15 +110,18 @@ func (c *Controller) reconcileAll(ctx context.Context, all []*v1alpha1.ZaentrumA
 			idle = append(idle, a)
 		}
 	}
+
 	c.Metrics.UpdatesInReview(reviews)
 	for _, a := range started {
 		_, err := c.reconcile(ctx, a)
 		c.logFailure(ctx, a, err)
 	}
+
 	// A failed backup can delay an update for its whole window, which must not keep the other addons from being updated.
 	if slices.ContainsFunc(started, func(a *v1alpha1.ZaentrumAddon) bool { return a.BackupWait() != v1alpha1.ReasonBackupFailed }) {
 		return
 	}
+
 	maps.DeleteFunc(c.failures, func(_ types.UID, f failure) bool { return !c.Addons.Now().Before(f.retryAt) })
 	for _, a := range idle {
 		if f, failed := c.failures[a.UID]; failed && f.resourceVersion == a.ResourceVersion {

@@ -76,9 +76,11 @@ func next(o observation) action {
 		}
 		return action{finish, addons.Candidate{Version: result.Version, Review: result}, status}
 	}
+
 	if auto == nil || auto.Skipped != "" || o.published == nil || o.interval == 0 {
 		return action{}
 	}
+
 	candidates, recorded := addons.Candidates(a, o.published, auto.Range), len(status.Planned)
 	status.Planned = slices.DeleteFunc(status.Planned, func(planned addons.Candidate) bool {
 		return !slices.ContainsFunc(candidates, func(c addons.Candidate) bool { return c.Version == planned.Version })
@@ -86,6 +88,7 @@ func next(o observation) action {
 	if len(status.Planned) < recorded {
 		return action{kind: forget, status: status}
 	}
+
 	for _, c := range candidates {
 		switch {
 		case c.Reverted():
@@ -98,6 +101,7 @@ func next(o observation) action {
 			return action{} // until the window opens
 		}
 	}
+
 	return action{}
 }
 

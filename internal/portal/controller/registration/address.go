@@ -38,6 +38,7 @@ func (s *Service) RegisterAddress(c *httpx.Call, in apitype.AddressRequest) (Add
 		audit.From(c.WriteCtx).SetDryRun()
 		c.Status = http.StatusOK
 	}
+
 	address, err := appmanifest.ParseAddress(in.ProxyURL, s.Cluster.Namespace)
 	if err != nil {
 		return zero, fmt.Errorf("proxyUrl: %w", err)
@@ -50,14 +51,17 @@ func (s *Service) RegisterAddress(c *httpx.Call, in apitype.AddressRequest) (Add
 	if in.Space != "" && !appmanifest.IsKey(in.Space) {
 		return zero, httpx.Invalid("space may only contain letters, digits, '-', '_' and '.'")
 	}
+
 	manifest, err := s.Fetcher.manifest(c.Ctx, address.URL())
 	if err != nil {
 		return zero, manifestFault(err)
 	}
 	audit.From(c.WriteCtx).SetAddon(manifest.Service)
+
 	if err := s.checkAddressConflicts(c.Ctx, manifest, address); err != nil {
 		return zero, err
 	}
+
 	r := store.Registration{
 		Source:         store.SourceAddress,
 		Manifest:       manifest,
@@ -66,23 +70,28 @@ func (s *Service) RegisterAddress(c *httpx.Call, in apitype.AddressRequest) (Add
 		DryRun:         in.DryRun,
 		Place:          appmanifest.Place{ProxyURL: address.URL(), Workload: address.Workload(), PublicOrigin: s.PublicOrigin},
 	}
+
 	if in.Space != "" {
 		if r.Place.Space, err = s.space(c.Ctx, manifest, in.Space); err != nil {
 			return zero, err
 		}
 	}
+
 	before, err := s.Store.Addon(c.Ctx, manifest.Service)
 	if err != nil {
 		return zero, err
 	}
+
 	old := ""
 	if before != nil {
 		old = before.Address
 	}
 	audit.From(c.WriteCtx).SetAddress(old, old)
+
 	if err := s.Store.Register(c.WriteCtx, r); err != nil {
 		return zero, err
 	}
+
 	out := AddressResult{AddressAnswer: addressResponse(r, before != nil), Manifest: manifest, PreviousAddress: old}
 	if before != nil {
 		out.Changed = new(differs(manifest, before))
@@ -90,6 +99,7 @@ func (s *Service) RegisterAddress(c *httpx.Call, in apitype.AddressRequest) (Add
 	if in.DryRun {
 		return out, nil
 	}
+
 	audit.From(c.WriteCtx).SetAddress(old, address.URL())
 	// A chart addon with this name may have been created concurrently. It takes precedence, so undo the registration.
 	if before == nil {
@@ -100,6 +110,7 @@ func (s *Service) RegisterAddress(c *httpx.Call, in apitype.AddressRequest) (Add
 			return zero, err
 		}
 	}
+
 	return out, nil
 }
 

@@ -90,6 +90,7 @@ func (s *Service) runTerm(ctx context.Context, informer *cluster.Watch, election
 	if err != nil {
 		return fmt.Errorf("election: %w", err)
 	}
+
 	// client-go would log the API server's error text on every retry.
 	quiet := klog.NewContext(context.WithoutCancel(ctx), logr.Discard())
 	candidate, resign := context.WithCancel(quiet)
@@ -103,6 +104,7 @@ func (s *Service) runTerm(ctx context.Context, informer *cluster.Watch, election
 		<-ended
 		release(quiet, lock)
 	}()
+
 	select {
 	case <-ctx.Done():
 		return nil
@@ -115,6 +117,7 @@ func (s *Service) runTerm(ctx context.Context, informer *cluster.Watch, election
 			s.Metrics.Registering(false)
 			s.Log.Info("stopped registering addons", "lease", LeaseName, "identity", election.Identity)
 		}()
+
 		both, cancel := context.WithCancel(ctx)
 		defer cancel()
 		defer context.AfterFunc(leading, cancel)()

@@ -86,9 +86,11 @@ func (f *Fetcher) read(ctx context.Context, span trace.Context, address string) 
 		return 0, nil, fault.New(fault.Invalid, "%s is not a valid URL", httpx.Sanitize(address))
 	}
 	request.Header.Set("Accept", "application/json")
+
 	if span.Valid() {
 		request.Header.Set(trace.HeaderParent, span.String())
 	}
+
 	response, err := f.client.Do(request)
 	if errors.Is(err, errRedirect) {
 		return 0, nil, fault.New(fault.Unreachable, "%s %s", address, errRedirect).WithCause(errNoManifest)
@@ -104,10 +106,12 @@ func (f *Fetcher) read(ctx context.Context, span trace.Context, address string) 
 		}
 		return response.StatusCode, nil, failure
 	}
+
 	raw, err := io.ReadAll(io.LimitReader(response.Body, appmanifest.MaxBytes+1))
 	if err != nil {
 		return response.StatusCode, nil, fault.New(fault.Unreachable, "%s %s", address, proxy.DescribeError(err)).WithCause(err)
 	}
+
 	manifest, err := appmanifest.Parse(raw)
 	switch {
 	case err == nil:
@@ -116,5 +120,6 @@ func (f *Fetcher) read(ctx context.Context, span trace.Context, address string) 
 	case !bytes.Contains(raw, []byte(`"service"`)):
 		err = fault.From(err).WithCause(errNoManifest)
 	}
+
 	return response.StatusCode, manifest, err
 }

@@ -172,6 +172,7 @@ func (r *registrar) reconcile(ctx context.Context, name string) (time.Duration, 
 		// Keep any existing registration during upgrades and temporary failures.
 		return 0, nil
 	}
+
 	state, err := stateHash(addon)
 	if err != nil {
 		return 0, err
@@ -179,6 +180,7 @@ func (r *registrar) reconcile(ctx context.Context, name string) (time.Duration, 
 	if wait := r.untilRefresh(name, state); wait > 0 {
 		return wait, nil
 	}
+
 	revision := deployedRevision(addon)
 	r.resetBackoff(name, revision)
 	err = r.register(ctx, addon)
@@ -191,6 +193,7 @@ func (r *registrar) reconcile(ctx context.Context, name string) (time.Duration, 
 		}
 		return 0, r.recordFailure(ctx, name, revision, err)
 	}
+
 	r.markDatabaseUp()
 	return r.scheduleRefresh(name, revision, state), nil
 }
@@ -277,6 +280,7 @@ func (r *registrar) register(ctx context.Context, addon *v1alpha1.ZaentrumAddon)
 	if parent, ok := trace.Parse(addon.Traceparent()); ok {
 		ctx = trace.With(ctx, parent)
 	}
+
 	place := appmanifest.Place{ProxyURL: "http://" + primary, Workload: primary, PublicOrigin: r.svc.PublicOrigin}
 	if access.Isolated(addon) {
 		if !r.svc.Hosts.Enabled() {
@@ -284,6 +288,7 @@ func (r *registrar) register(ctx context.Context, addon *v1alpha1.ZaentrumAddon)
 		}
 		place.Origin = r.svc.Hosts.URL(addon.Name)
 	}
+
 	manifest, err := r.svc.manifestOf(ctx, addon, place.ProxyURL)
 	if err != nil {
 		return err
@@ -294,14 +299,17 @@ func (r *registrar) register(ctx context.Context, addon *v1alpha1.ZaentrumAddon)
 	if err := r.svc.checkReservedNames(manifest, primary); err != nil {
 		return err
 	}
+
 	if err := r.checkProxyKey(addon.Name, manifest.ProxyKey); err != nil {
 		return err
 	}
+
 	for _, part := range manifest.ComponentsOrDefault(primary) {
 		if err := r.checkWorkload(addon.Name, part.Workload); err != nil {
 			return err
 		}
 	}
+
 	applied := addon.Status.LastAppliedChart
 	desired := store.Registration{
 		Source:   store.SourceChart,
@@ -310,6 +318,7 @@ func (r *registrar) register(ctx context.Context, addon *v1alpha1.ZaentrumAddon)
 		Manifest: manifest,
 		At:       r.svc.Now(),
 	}
+
 	same, err := r.upToDate(ctx, desired)
 	if err != nil {
 		return err
@@ -321,9 +330,11 @@ func (r *registrar) register(ctx context.Context, addon *v1alpha1.ZaentrumAddon)
 	if !r.isLeader() {
 		return errNotLeader
 	}
+
 	if err := r.svc.Store.Register(ctx, desired); err != nil {
 		return err
 	}
+
 	r.svc.Metrics.Registration(telemetry.RegistrationNew)
 	r.svc.Log.Info("addon registered", append(traceAttrs(addon), telemetry.KeyAddon, addon.Name, "chart", cluster.RedactRef(applied.Ref), "version", applied.Version)...)
 	return nil

@@ -91,23 +91,28 @@ func (i *Issuer) roleClaims(roles []string) map[string]any {
 func (i *Issuer) currentSigner(ctx context.Context) (jose.Signer, error) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
+
 	now := i.Now()
 	if now.Before(i.rotateAt) {
 		return i.signer, nil
 	}
+
 	private, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return nil, err
 	}
+
 	key := jose.JSONWebKey{Key: private, KeyID: rand.Text(), Algorithm: string(jose.ES256), Use: "sig"}
 	signer, err := jose.NewSigner(jose.SigningKey{Algorithm: jose.ES256, Key: key}, (&jose.SignerOptions{}).WithType("JWT"))
 	if err != nil {
 		return nil, err
 	}
+
 	public, err := key.Public().MarshalJSON()
 	if err != nil {
 		return nil, err
 	}
+
 	if err := i.Store.PublishKey(ctx, key.KeyID, string(public), now, now.Add(keyLifetime+keyOverlap)); err != nil {
 		if now.Before(i.usableUntil) {
 			i.rotateAt = now.Add(TokenLifetime)
@@ -115,6 +120,7 @@ func (i *Issuer) currentSigner(ctx context.Context) (jose.Signer, error) {
 		}
 		return nil, err
 	}
+
 	i.signer, i.rotateAt = signer, now.Add(keyLifetime)
 	i.usableUntil = i.rotateAt.Add(keyOverlap - 2*TokenLifetime)
 	return signer, nil

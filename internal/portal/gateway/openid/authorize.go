@@ -132,18 +132,21 @@ func (p *Provider) issueCode(r *http.Request, request *oidc.AuthRequest, addon *
 	if err := checkRequest(request, r.Form); err != nil {
 		return "", err
 	}
+
 	kept := url.Values{
 		"redirect_uri":   {request.RedirectURI},
 		"nonce":          {request.Nonce},
 		"code_challenge": {request.CodeChallenge},
 		"scope":          request.Scopes,
 	}.Encode()
+
 	if len(kept) > maxRequestBytes {
 		return "", oidc.ErrInvalidRequest().WithDescription("the nonce, scope or code_challenge is too long")
 	}
 	if r.Form.Has(askedParameter) { // another replica may just have renewed the session
 		p.sessions.People.Cache.Sync(r.Context())
 	}
+
 	user, err := p.admitted(r.Context(), addon, session, errNeedsSignIn)
 	if err != nil {
 		return "", err
@@ -151,12 +154,14 @@ func (p *Provider) issueCode(r *http.Request, request *oidc.AuthRequest, addon *
 	if !isRecent(request, r.Form, int64(user.AuthenticatedAt), p.sessions.Now()) {
 		return "", errNotRecent
 	}
+
 	if request.IDTokenHint != "" { // it can only cause a refusal, so its signature does not matter
 		var hint oidc.TokenClaims
 		if _, err := oidc.ParseToken(request.IDTokenHint, &hint); err != nil || hint.Subject != user.OpenIDSubject {
 			return "", oidc.ErrLoginRequired().WithDescription("the user of id_token_hint is not signed in")
 		}
 	}
+
 	code, now := rand.Text(), p.sessions.Now()
 	return code, p.store.AddGrant(r.Context(), store.Grant{
 		Code:      route.SecretHash(code),

@@ -85,30 +85,36 @@ func (k *signingKey) refresh(ctx context.Context) (*jose.JSONWebKey, error) {
 func (k *signingKey) load(ctx context.Context) (*jose.JSONWebKey, error) {
 	reading, cancel := context.WithTimeout(ctx, k.cluster.Timing.Timeouts.SigningKey)
 	defer cancel()
+
 	secret, err := k.encryptionKey(reading)
 	if err != nil {
 		return nil, err
 	}
+
 	id := route.SecretHash(string(secret))
 	stored, err := k.store.SigningKey(reading, id)
 	if err != nil {
 		return nil, err
 	}
+
 	if stored == nil {
 		if err := k.create(ctx, id, secret); err != nil {
 			return nil, err
 		}
 		return k.load(ctx) // another replica or a restore may have stored a key first
 	}
+
 	k.unsaved = encryptedKey{}
 	encrypted, err := jose.ParseEncryptedJSON(*stored, []jose.KeyAlgorithm{jose.DIRECT}, []jose.ContentEncryption{jose.A256GCM})
 	if err != nil {
 		return nil, err
 	}
+
 	text, err := encrypted.Decrypt(secret)
 	if err != nil {
 		return nil, err
 	}
+
 	key := new(jose.JSONWebKey)
 	return key, key.UnmarshalJSON(text)
 }

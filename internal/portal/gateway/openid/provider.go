@@ -121,6 +121,7 @@ func (p *Provider) Serve(w http.ResponseWriter, r *http.Request, name string) er
 	case !hasIssuer(addon):
 		return errOff
 	}
+
 	var endpoint func(*http.Request, *v1alpha1.ZaentrumAddon) (any, error)
 	methods := []string{http.MethodGet, http.MethodHead}
 	switch strings.TrimPrefix(r.URL.Path, route.OIDCPath) {
@@ -135,12 +136,14 @@ func (p *Provider) Serve(w http.ResponseWriter, r *http.Request, name string) er
 	default:
 		return httpx.ErrUnknownEndpoint
 	}
+
 	ctx := r.Context()
 	r = r.Clone(ctx)
 	r.URL.RawQuery = "" // credentials do not belong in a URL
 	if err := ParseForm(w, r, methods...); err != nil {
 		return err
 	}
+
 	body, err := endpoint(r, addon)
 	if refusal, ok := errors.AsType[*oidc.Error](err); ok {
 		p.logRefusal(ctx, name, refusal)
@@ -151,6 +154,7 @@ func (p *Provider) Serve(w http.ResponseWriter, r *http.Request, name string) er
 		w.Header().Set("Pragma", "no-cache")
 		httpx.WriteJSON(w, http.StatusOK, "application/json", body)
 	}
+
 	return err
 }
 

@@ -45,12 +45,15 @@ func (p *Provider) token(r *http.Request, addon *v1alpha1.ZaentrumAddon) (any, e
 	case r.Form.Get("grant_type") != string(oidc.GrantTypeCode):
 		return nil, oidc.ErrUnsupportedGrantType().WithDescription("grant_type must be authorization_code")
 	}
+
 	key, err := p.key.get(r.Context()) // first, so that a failure does not use up the code
 	if err != nil {
 		return nil, err
 	}
+
 	ctx, cancel := context.WithTimeout(r.Context(), requestTimeout) // excludes the wait for a new key
 	defer cancel()
+
 	token := rand.Text()
 	now := p.sessions.Now()
 	grant, err := p.store.RedeemGrant(ctx, store.Grant{
@@ -62,10 +65,12 @@ func (p *Provider) token(r *http.Request, addon *v1alpha1.ZaentrumAddon) (any, e
 	if err != nil || grant == nil {
 		return nil, cmp.Or[error](err, oidc.ErrInvalidGrant().WithDescription("the code is unknown, has expired or was already used"))
 	}
+
 	authorized, _ := url.ParseQuery(grant.Request) // issueCode encoded it
 	if err := checkBinding(request, authorized); err != nil {
 		return nil, err
 	}
+
 	user, err := p.admitted(ctx, addon, grant.SessionID, oidc.ErrInvalidGrant().WithDescription("the user's access has ended"))
 	if err != nil {
 		return nil, err
@@ -73,6 +78,7 @@ func (p *Provider) token(r *http.Request, addon *v1alpha1.ZaentrumAddon) (any, e
 	if err := p.sessions.People.MarkReported(ctx, user, addon.Name, p.identity.LastLoss(addon.DeployedRoute(), user)); err != nil {
 		return nil, err
 	}
+
 	lifetime := max(user.Expires.Sub(now), time.Second)
 	claims := &oidc.IDTokenClaims{
 		Claims: p.claims(addon, user, authorized),
@@ -85,10 +91,12 @@ func (p *Provider) token(r *http.Request, addon *v1alpha1.ZaentrumAddon) (any, e
 			Expiration: oidc.FromTime(now.Add(min(lifetime, idTokenLifetime))),
 		},
 	}
+
 	signer, err := jose.NewSigner(jose.SigningKey{Algorithm: jose.RS256, Key: key}, new(jose.SignerOptions).WithType("JWT"))
 	if err != nil {
 		return nil, err
 	}
+
 	idToken, err := crypto.Sign(claims, signer)
 	return &oidc.AccessTokenResponse{AccessToken: token, TokenType: oidc.BearerToken, ExpiresIn: uint64(lifetime.Seconds()), IDToken: idToken}, err
 }

@@ -108,22 +108,26 @@ func (s *Service) User(ctx context.Context, addon *v1alpha1.ZaentrumAddon, passw
 	if !access.AcceptsPasswords(addon) {
 		return nil, notAccepted(addon)
 	}
+
 	key := route.SecretHash(password)
 	found, err := s.find(ctx, key)
 	if found == nil || found.AddonUID != string(addon.UID) {
 		return nil, err
 	}
 	s.sessions.People.RecordUse(ctx, key, found.Used, func(ctx context.Context, now time.Time) error { return s.store.SetPasswordUsed(ctx, key, now) })
+
 	user, err := s.sessions.People.ForAddon(ctx, addon, auth.Credential{Account: found.UserID})
 	if errors.Is(err, people.ErrNoAccount) {
 		return nil, nil
 	} else if err != nil {
 		return nil, err
 	}
+
 	user.Expires = user.IssuedAt.Add(s.lifetime)
 	if user.HasPassword { // zae sees every change at the bundled provider, so it needs no recent sign-in
 		user.Expires = s.sessions.Now().Add(s.lifetime)
 	}
+
 	switch {
 	case !s.sessions.Now().Before(user.Expires):
 		stale := fault.New(fault.Forbidden, "the password is suspended, because your last sign-in was too long ago").
@@ -133,6 +137,7 @@ func (s *Service) User(ctx context.Context, addon *v1alpha1.ZaentrumAddon, passw
 	case !access.Admits(addon, user.Roles):
 		return nil, s.sessions.Refuse(ctx, user, addon.Name)
 	}
+
 	return user, nil
 }
 

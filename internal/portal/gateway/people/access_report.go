@@ -23,6 +23,7 @@ func (s *Service) accessReport(ctx context.Context, user store.User, why reason)
 	if err != nil {
 		return nil, err
 	}
+
 	report := &apitype.AccessEnded{SignIns: len(held.SignIns), Sessions: len(held.Sessions)}
 	if why == nameTaken {
 		report.Ended = append(report.Ended, "all access of the former account "+accountLabel(&user))
@@ -33,16 +34,20 @@ func (s *Service) accessReport(ctx context.Context, user store.User, why reason)
 	if report.Sessions > 0 {
 		report.Ended = append(report.Ended, display.Count(report.Sessions, "session")+" on applications")
 	}
+
 	if why.revokesSecrets() {
 		report.Passwords = held.Passwords
 		report.Tokens = held.Tokens
 	}
+
 	for _, password := range report.Passwords {
 		report.Ended = append(report.Ended, fmt.Sprintf("password %q (for %s, %s)", password.Name, password.Addon, lastUse(password.UsedAt)))
 	}
+
 	for _, token := range report.Tokens {
 		report.Ended = append(report.Ended, tokenLabel(token))
 	}
+
 	report.Remaining = remaining(held, why)
 	knownToApplications := user.Name != "" || user.Assigned
 	if knownToApplications && why != accountUnblocked {
@@ -51,10 +56,12 @@ func (s *Service) accessReport(ctx context.Context, user store.User, why reason)
 	if why == nameTaken || why == accountUnblocked {
 		return report, nil
 	}
+
 	namesakes, err := s.namesakes(ctx, &user)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, other := range namesakes {
 		report.Remaining = append(report.Remaining, fmt.Sprintf("another account with this name, %s: zae user show %s", accountLabel(&other), other.ID()))
 	}

@@ -19,10 +19,12 @@ func (s *Service) ChangeAccount(c *httpx.Call, in apitype.AccountChange) (none a
 		return none, httpx.Invalid("this installation does not use the bundled provider").
 			WithHint("manage accounts at %s", s.Auth.Issuer)
 	}
+
 	ctx := c.WriteCtx
 	entry := audit.From(ctx)
 	note := httpx.Sanitize(strings.Join(append([]string{in.Action, in.User}, in.Roles...), " "))
 	entry.SetNote(note)
+
 	if in.Action != apitype.AccountAdd {
 		subject, err := s.subjectOf(c.Ctx, in.User)
 		if err != nil {
@@ -33,24 +35,29 @@ func (s *Service) ChangeAccount(c *httpx.Call, in apitype.AccountChange) (none a
 			return none, err
 		}
 	}
+
 	// An admin must be able to make these changes during a database outage, so only Dex's storage can fail the request.
 	report, err := s.reportOfChange(ctx, in)
 	if err != nil {
 		s.Log.WarnContext(ctx, "cannot list the access that ends", "error", err)
 	}
+
 	result, err := s.dex.Change(ctx, in, s.Now())
 	if err != nil {
 		return none, err
 	}
+
 	out := result.Public()
 	out.AccessEnded = report
 	out.Warnings = s.roleWarnings(in.Roles)
 	entry.SetUser(s.keyOf(result.Account).ID(), note)
+
 	user, warnings, err := s.recordChange(ctx, result)
 	if err != nil {
 		s.Log.WarnContext(ctx, "cannot record the change of an account yet", "error", err)
 		return out, nil
 	}
+
 	entry.SetUser(user.ID(), note)
 	out.Warnings = append(out.Warnings, warnings...)
 	return out, nil

@@ -95,17 +95,20 @@ func (s *Service) admitToken(ctx context.Context, user *auth.Person, c auth.Cred
 	user.Client = token.Client
 	user.Expires = token.Expires
 	user.AuthenticatedAt = token.AuthenticatedAt
+
 	// The bundled Dex has no auth_time. It asks for the password before every code, and a refreshed token has no c_hash.
 	if user.HasPassword && c.CodeHash != "" {
 		user.AuthenticatedAt = store.SecondsOf(token.IssuedAt)
 		session = c.CodeHash
 	}
+
 	if user.AuthenticatedAt == 0 || c.Machine { // nothing connects this token to a device
 		if store.MillisOf(token.IssuedAt) < max(user.Record.SignedOutAt, user.Record.ClientSignedOutAt[token.Client]) {
 			return auth.ErrSignedOut
 		}
 		return nil
 	}
+
 	authenticated := user.AuthenticatedAt.Time()
 	if store.MillisOf(authenticated) < user.Record.SignedOutAt {
 		return auth.ErrSignedOut
@@ -113,6 +116,7 @@ func (s *Service) admitToken(ctx context.Context, user *auth.Person, c auth.Cred
 	if c.Untrusted || !s.ServesAddons {
 		return nil
 	}
+
 	user.SignIn = route.SecretHash(fmt.Sprintln(token.ID, token.Client, session, user.AuthenticatedAt))[:16]
 	return s.recordSignIn(ctx, store.Credential{
 		ID:      user.SignIn,

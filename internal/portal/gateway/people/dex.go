@@ -186,12 +186,14 @@ func (s *Service) recordDexAccount(ctx context.Context, account *dex.Account) er
 	if found != nil && isRecorded(found.user.Record, account) {
 		return nil
 	}
+
 	var report *apitype.AccessEnded
 	if found != nil {
 		if report, err = s.accessReport(ctx, *found.user.Record, reasonOf(account)); err != nil {
 			return err
 		}
 	}
+
 	var ended bool // by this call, and not by another replica
 	err = s.updateUser(ctx, key, func(ctx context.Context, tx *transaction, user *store.User) error {
 		ended = false
@@ -206,6 +208,7 @@ func (s *Service) recordDexAccount(ctx context.Context, account *dex.Account) er
 		if ended, err = tx.recordPassword(ctx, user, account); err != nil {
 			return err
 		}
+
 		applyRoles(user, account)
 		user.Claims.Username = account.Name
 		user.Claims.Email = account.Email
@@ -215,6 +218,7 @@ func (s *Service) recordDexAccount(ctx context.Context, account *dex.Account) er
 	if err != nil {
 		return err
 	}
+
 	if ended && report != nil {
 		s.Audit.AccessEnded(ctx, found.user.ID, Label(found.user.Record), report)
 	}

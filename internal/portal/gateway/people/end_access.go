@@ -59,13 +59,16 @@ func (s *Service) endAccess(ctx context.Context, user *store.User, why reason, a
 	if err != nil {
 		return nil, err
 	}
+
 	// This is first, because a refreshed token would be later than the cutoff. Its time limit leaves time for the rest.
 	limited, cancel := context.WithTimeout(ctx, s.Timing.Timeouts.People)
 	defer cancel()
+
 	revokeErr := s.revokeAtDex(limited, user, "")
 	if revokeErr != nil && why == accountUnblocked { // only the block still refuses those tokens
 		return nil, revokeErr
 	}
+
 	err = s.updateUser(ctx, user.Identity, func(ctx context.Context, tx *transaction, user *store.User) error {
 		if err := tx.endAccess(ctx, user, why); err != nil {
 			return err
@@ -78,10 +81,12 @@ func (s *Service) endAccess(ctx context.Context, user *store.User, why reason, a
 	if err != nil {
 		return nil, err
 	}
+
 	audit.From(ctx).AddEnded(report)
 	if why.isLasting() { // the block refuses any refresh token that is left, and an unblock deletes it
 		return report, nil
 	}
+
 	// Tokens state whole seconds, so a new sign-in in this second would be refused too.
 	async.Sleep(ctx, time.Second-time.Duration(s.Now().Nanosecond()))
 	return report, revokeErr

@@ -31,15 +31,18 @@ func (s *Service) List(c *httpx.Call, _ httpx.Empty) (apitype.Users, error) {
 	if err := httpx.CheckQuery(c.Request, "search", "offset", "limit"); err != nil {
 		return out, err
 	}
+
 	query := c.Request.URL.Query()
 	offset, err := httpx.PositiveParam(query, "offset", 0, math.MaxInt32)
 	if err != nil {
 		return out, err
 	}
+
 	limit, err := httpx.PositiveParam(query, "limit", defaultPageSize, maxPageSize)
 	if err != nil {
 		return out, err
 	}
+
 	s.recordAccounts(c.Ctx)
 	users, err := s.Store.SearchUsers(c.Ctx, httpx.Sanitize(query.Get("search")), int(offset), int(limit)+1)
 	if err != nil {
@@ -49,6 +52,7 @@ func (s *Service) List(c *httpx.Call, _ httpx.Empty) (apitype.Users, error) {
 		users = users[:limit]
 		out.Next = offset + limit
 	}
+
 	for _, user := range slices.DeleteFunc(users, s.isWithdrawnInvitation) {
 		described, err := s.describe(c.Ctx, &user)
 		if err != nil {
@@ -98,21 +102,25 @@ func (s *Service) find(ctx context.Context, ref string) (*store.User, error) {
 			return user, nil
 		}
 	}
+
 	users, err := s.Store.SearchUsers(ctx, ref, 0, maxPageSize)
 	if err != nil {
 		return nil, err
 	}
+
 	truncated := len(users) == maxPageSize
 	users = slices.DeleteFunc(users, func(u store.User) bool {
 		identity, _ := s.provider.identityOf(&u.Account)
 		return identity.Subject != ref && !strings.EqualFold(loginOf(&u), ref) && !strings.EqualFold(u.Claims.Email, ref)
 	})
+
 	unused := func(u store.User) bool {
 		return s.provider.isFormer(&u.Account) || u.Replaced || s.isWithdrawnInvitation(u)
 	}
 	if current := slices.DeleteFunc(slices.Clone(users), unused); len(current) > 0 {
 		users = current
 	}
+
 	switch {
 	case truncated || len(users) > 1:
 		return nil, httpx.Invalid("%s matches several users", ref).WithHint("use the ID from zae user list")
@@ -128,6 +136,7 @@ func (s *Service) describe(ctx context.Context, u *store.User) (apitype.User, er
 	if err != nil {
 		return apitype.User{}, err
 	}
+
 	identity, _ := s.provider.identityOf(&u.Account)
 	out := apitype.User{
 		ID:           u.ID(),
@@ -142,10 +151,12 @@ func (s *Service) describe(ctx context.Context, u *store.User) (apitype.User, er
 		Sessions:     []apitype.UserSession{},
 		HasPassword:  account != nil,
 	}
+
 	sessions, err := s.Store.SessionsOf(ctx, out.ID, s.Now())
 	if err != nil {
 		return out, err
 	}
+
 	for _, session := range sessions {
 		if addon := s.imports.known()[types.UID(session.AddonUID)]; addon != nil {
 			out.Sessions = append(out.Sessions, apitype.UserSession{
@@ -156,6 +167,7 @@ func (s *Service) describe(ctx context.Context, u *store.User) (apitype.User, er
 			})
 		}
 	}
+
 	if out.Passwords, err = s.Passwords(ctx, out.ID); err != nil {
 		return out, err
 	}
@@ -168,9 +180,11 @@ func (s *Service) describe(ctx context.Context, u *store.User) (apitype.User, er
 	if account != nil {
 		out.LinkExpiresAt = OptionalTime(account.LinkExpiry())
 	}
+
 	if out.EmailWithheld, err = s.emailWithheld(ctx, u); err != nil {
 		return out, err
 	}
+
 	out.Status, err = s.status(ctx, u, account)
 	return out, err
 }
@@ -219,10 +233,12 @@ func (s *Service) Migrate(c *httpx.Call, in apitype.UserMigrationRequest) (apity
 	if match < 0 {
 		return out, httpx.Invalid("match must be name or subject")
 	}
+
 	accounts, err := s.Store.AllUsers(c.Ctx)
 	if err != nil {
 		return out, err
 	}
+
 	accounts = slices.DeleteFunc(accounts, func(a store.User) bool {
 		nothingToPass := a.Name == "" && (!a.Blocked || a.Assigned)
 		return !s.provider.isFormer(&a.Account) || nothingToPass
@@ -232,6 +248,7 @@ func (s *Service) Migrate(c *httpx.Call, in apitype.UserMigrationRequest) (apity
 			out.Issuers = append(out.Issuers, identity.Issuer)
 		}
 	}
+
 	out.Users = len(accounts)
 	entry := audit.From(c.WriteCtx)
 	entry.SetNote(fmt.Sprintf("%d matched by %s", out.Users, in.Match))
@@ -239,6 +256,7 @@ func (s *Service) Migrate(c *httpx.Call, in apitype.UserMigrationRequest) (apity
 		entry.SetDryRun()
 		return out, nil
 	}
+
 	err = s.updateUsers(c.WriteCtx, accounts, func(ctx context.Context, tx *transaction, user *store.User) error {
 		user.Successor = s.provider.successorKeys(user)[match]
 		user.SuccessorIssuer = s.provider.issuer
@@ -247,5 +265,6 @@ func (s *Service) Migrate(c *httpx.Call, in apitype.UserMigrationRequest) (apity
 	if err != nil {
 		return out, err
 	}
+
 	return out, s.linkAll(c.WriteCtx)
 }

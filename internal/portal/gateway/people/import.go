@@ -144,6 +144,7 @@ func (s *Service) importConfigMap(ctx context.Context, name, merged string) (str
 		s.Log.WarnContext(ctx, "ignoring a ConfigMap of names and blocks that has an owner", "name", name)
 		return source.ResourceVersion, nil
 	}
+
 	var saved []mirrorEntry
 	for _, data := range source.BinaryData {
 		entries, err := decodeAccounts(data)
@@ -152,9 +153,11 @@ func (s *Service) importConfigMap(ctx context.Context, name, merged string) (str
 		}
 		saved = append(saved, entries...)
 	}
+
 	if err := s.mergeEntries(ctx, saved); err != nil {
 		return "", err
 	}
+
 	// Accounts follow their blocks. The mirror is only a copy of Dex's storage, so it restores none.
 	if s.dex != nil && name == restoredName {
 		ctx, cancel := context.WithTimeout(ctx, s.Timing.Timeouts.People) // the next attempt continues with the rest
@@ -169,6 +172,7 @@ func (s *Service) importConfigMap(ctx context.Context, name, merged string) (str
 			return "", err
 		}
 	}
+
 	return source.ResourceVersion, nil
 }
 
@@ -238,11 +242,13 @@ func (s *Service) linkSessions(ctx context.Context) error {
 	if _, err := s.receivesRoles(ctx, s.Auth.WebClient, true); err != nil { // their roles came from its tokens
 		return err
 	}
+
 	return updateEach(ctx, s, sessions, func(ctx context.Context, tx *transaction, session store.Session) error {
 		user, err := tx.Get(ctx, store.Identity{Issuer: s.Auth.Issuer, Subject: session.Subject})
 		if err != nil {
 			return err
 		}
+
 		claims, err := tx.UnlinkedClaims(ctx, user.Subject)
 		if err != nil {
 			return err
@@ -255,6 +261,7 @@ func (s *Service) linkSessions(ctx context.Context) error {
 		if !user.Claims.RolesKnown {
 			user.Claims = *claims
 		}
+
 		if err := tx.claimName(ctx, user, claims.Username); err != nil {
 			return err
 		}

@@ -82,23 +82,28 @@ func (tx *transaction) mergeProfile(ctx context.Context, user *store.User, saved
 		}
 		saved.Profile = explicitProfile(&saved)
 	}
+
 	if !outranks(saved, user.Account) {
 		return nil
 	}
+
 	rivals, err := tx.WithOpenIDSubject(ctx, saved.OpenIDSubject())
 	if err != nil {
 		return err
 	}
+
 	holder, err := tx.Holder(ctx, saved.Name)
 	if err != nil {
 		return err
 	}
+
 	if holder != nil && holder.ID() != user.ID() {
 		if !outranks(saved, holder.Account) {
 			return nil
 		}
 		rivals = append(rivals, *holder)
 	}
+
 	for _, rival := range rivals {
 		if rival.ID() == user.ID() {
 			continue
@@ -110,6 +115,7 @@ func (tx *transaction) mergeProfile(ctx context.Context, user *store.User, saved
 			return err
 		}
 	}
+
 	user.Profile = saved.Profile
 	user.NamedAt = saved.NamedAt
 	user.Assigned = saved.Assigned

@@ -96,10 +96,12 @@ func (s *Service) writeMirror(ctx context.Context) error {
 	if len(accounts) == 0 {
 		return nil
 	}
+
 	mirror, err := s.configMap(ctx, MirrorName)
 	if err != nil {
 		return err
 	}
+
 	// The database may have been replaced with an older copy, so nothing is overwritten before it is merged.
 	saved, damage := decodeAccounts(mirror.BinaryData[mirrorKey])
 	if damage == nil && len(mirror.OwnerReferences) == 0 && !covers(accounts, saved) {
@@ -110,22 +112,27 @@ func (s *Service) writeMirror(ctx context.Context) error {
 			return err
 		}
 	}
+
 	data, err := encodeAccounts(accounts)
 	if err != nil {
 		return err
 	}
+
 	switch {
 	case bytes.Equal(data, mirror.BinaryData[mirrorKey]):
 		return nil
 	case len(data) > corev1.MaxSecretSize:
 		return fmt.Errorf("%d accounts and addresses do not fit into ConfigMap %s", len(accounts), MirrorName)
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, s.Timing.Timeouts.People)
 	defer cancel()
+
 	desired := corev1apply.ConfigMap(MirrorName, s.Cluster.Namespace).WithBinaryData(map[string][]byte{mirrorKey: data})
 	if err := s.Cluster.API.Apply(ctx, desired, cluster.FieldManager, client.ForceOwnership); err != nil {
 		return cluster.Fault(err, "write ConfigMap "+MirrorName)
 	}
+
 	s.mirror.current.Store(false) // check again, because this may have overwritten another replica's newer write
 	return nil
 }

@@ -107,6 +107,7 @@ func (tx *transaction) assignName(ctx context.Context, user *store.User, name st
 	if err != nil {
 		return err
 	}
+
 	previous := explicitProfile(&user.Account)
 	next := previous
 	reserved := store.Profile{Name: previous.Name, FormerNameOf: previous.AppSubject}
@@ -123,6 +124,7 @@ func (tx *transaction) assignName(ctx context.Context, user *store.User, name st
 			return err
 		}
 	}
+
 	next.Name = name
 	tx.setProfile(user, next)
 	if err := tx.putAccounts(ctx, user); err != nil {
@@ -131,6 +133,7 @@ func (tx *transaction) assignName(ctx context.Context, user *store.User, name st
 	if store.FoldName(previous.Name) == store.FoldName(name) {
 		return nil
 	}
+
 	return tx.reserve(ctx, reserved)
 }
 

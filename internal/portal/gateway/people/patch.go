@@ -102,6 +102,7 @@ func (s *Service) setName(c *httpx.Call, target *store.User, name string, take b
 		return nil, httpx.Invalid("a name must have 1 to %d bytes, without control characters or surrounding spaces", auth.MaxName)
 	}
 	audit.From(ctx).SetNote(fmt.Sprintf("name of %s set to %s", Label(target), httpx.Sanitize(name)))
+
 	assign := func(ctx context.Context, tx *transaction) error {
 		user, err := tx.Get(ctx, target.Identity)
 		if err != nil {
@@ -109,10 +110,12 @@ func (s *Service) setName(c *httpx.Call, target *store.User, name string, take b
 		}
 		return tx.assignName(ctx, user, name, take)
 	}
+
 	holder, err := s.holderOf(ctx, name)
 	if err != nil {
 		return nil, err
 	}
+
 	switch {
 	case holder == nil || holder.ID() == target.ID():
 		return nil, s.update(ctx, assign)
@@ -123,6 +126,7 @@ func (s *Service) setName(c *httpx.Call, target *store.User, name string, take b
 		return nil, httpx.Invalid("passing on your name would end your own access").
 			WithHint("sign in as %s and try again, or ask another admin", accountLabel(target))
 	}
+
 	report, err := s.endAccess(ctx, holder, nameTaken, assign)
 	if err != nil {
 		return nil, err
@@ -131,6 +135,7 @@ func (s *Service) setName(c *httpx.Call, target *store.User, name string, take b
 		s.Log.WarnContext(ctx, "cannot delete the password of a replaced account", "user", holder.ID(), "error", err)
 		report.Remaining = append(report.Remaining, "its password, although zae refuses it: zae user remove "+holder.ID())
 	}
+
 	return report, nil
 }
 

@@ -26,12 +26,14 @@ func (s *Service) resolve(ctx context.Context, c auth.Credential, addon string) 
 	if err != nil {
 		return nil, err
 	}
+
 	switch {
 	case issued != nil:
 		id = issued.UserID
 	case c.Token != nil:
 		id = c.Token.ID
 	}
+
 	found, err := s.record(ctx, id)
 	if err != nil {
 		return nil, err
@@ -39,6 +41,7 @@ func (s *Service) resolve(ctx context.Context, c auth.Credential, addon string) 
 	if found == nil || !found.current {
 		return nil, ErrNoAccount
 	}
+
 	user := found.user
 	blocked, err := s.isBlocked(ctx, user.Record)
 	if err != nil {
@@ -47,12 +50,14 @@ func (s *Service) resolve(ctx context.Context, c auth.Credential, addon string) 
 	if blocked {
 		return nil, s.refuse(ctx, user, addon, errBlocked)
 	}
+
 	switch {
 	case issued != nil:
 		err = s.admitIssued(ctx, &user, issued)
 	case c.Token != nil:
 		err = s.admitToken(ctx, &user, c)
 	}
+
 	if errors.Is(err, auth.ErrSignedOut) && !s.Bundled() {
 		return nil, auth.ErrProviderSignedOut
 	}
@@ -79,10 +84,12 @@ func (s *Service) ForAddon(ctx context.Context, addon *v1alpha1.ZaentrumAddon, c
 			return nil, err
 		}
 	}
+
 	user, err := s.resolve(ctx, c, addon.Name)
 	if err != nil {
 		return nil, err
 	}
+
 	if user.Username == "" {
 		if err := s.name(ctx, user.Record, c.Token); err != nil {
 			return nil, err
@@ -92,6 +99,7 @@ func (s *Service) ForAddon(ctx context.Context, addon *v1alpha1.ZaentrumAddon, c
 			return nil, err
 		}
 	}
+
 	switch {
 	case user.Username == "":
 		return nil, s.refuse(ctx, *user, addon.Name, namelessError(user.Record.Claims.Username))
@@ -100,6 +108,7 @@ func (s *Service) ForAddon(ctx context.Context, addon *v1alpha1.ZaentrumAddon, c
 		user.Groups = c.Token.Groups
 		user.RolesKnown = false
 	}
+
 	return user, nil
 }
 

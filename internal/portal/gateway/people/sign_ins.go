@@ -37,6 +37,7 @@ func (s *Service) EndSignIn(ctx context.Context, userID, id string) (bool, error
 	if signIn == nil || signIn.UserID != userID || signIn.Kind != store.KindSignIn {
 		return false, nil
 	}
+
 	user, err := s.Store.User(ctx, userID)
 	if err != nil {
 		return false, err
@@ -47,6 +48,7 @@ func (s *Service) EndSignIn(ctx context.Context, userID, id string) (bool, error
 	if err := s.revokeAtDex(ctx, user, signIn.Client); err != nil {
 		return false, err
 	}
+
 	return true, s.updateUser(ctx, user.Identity, func(ctx context.Context, tx *transaction, user *store.User) error {
 		if err := tx.EndSignIn(ctx, *signIn, ""); err != nil {
 			return err

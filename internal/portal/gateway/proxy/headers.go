@@ -85,6 +85,7 @@ func (p *Proxy) rewriteRequestHeaders(ex *exchange, in *http.Request, out http.H
 	out.Del("Authorization")
 	ex.setIdentity(out)
 	out.Del("Cookie")
+
 	for _, c := range in.Cookies() {
 		if name, ours := strings.CutPrefix(c.Name, ex.cookiePrefix()); ours && name != "" {
 			cookie := &http.Cookie{Name: name, Value: c.Value, Quoted: c.Quoted}
@@ -96,18 +97,21 @@ func (p *Proxy) rewriteRequestHeaders(ex *exchange, in *http.Request, out http.H
 			}
 		}
 	}
+
 	p.setForwardedFor(in, out)
 	out.Set("X-Forwarded-Prefix", ex.base)
 	if ex.origin != nil {
 		out.Set("X-Forwarded-Host", ex.origin.Host)
 		out.Set("X-Forwarded-Proto", ex.origin.Scheme)
 	}
+
 	if ex.protocols != nil {
 		out.Del("Sec-Websocket-Protocol")
 		if len(ex.protocols) > 0 {
 			out.Set("Sec-Websocket-Protocol", strings.Join(ex.protocols, ", "))
 		}
 	}
+
 	out.Del("Traceparent")
 	out.Del("Tracestate")
 	if ex.trace.Valid() {
@@ -140,9 +144,11 @@ func (ex *exchange) rewriteResponseHeaders(res *http.Response) error {
 	if err := ex.rewriteLocation(res); err != nil {
 		return err
 	}
+
 	ex.rewriteCookies(res)
 	policies := h.Values("Content-Security-Policy")
 	maps.DeleteFunc(h, func(name string, _ []string) bool { return isDroppedResponseHeader(name) })
+
 	// Keep only Bearer challenges. Other schemes would make the browser show a password prompt that appears to come
 	// from the portal.
 	challenges := slices.DeleteFunc(h.Values("Www-Authenticate"), func(c string) bool {
@@ -153,10 +159,12 @@ func (ex *exchange) rewriteResponseHeaders(res *http.Response) error {
 	if len(challenges) > 0 {
 		h["Www-Authenticate"] = challenges
 	}
+
 	hasBody := res.StatusCode >= 200 && res.StatusCode != http.StatusNoContent && res.StatusCode != http.StatusNotModified
 	if hasBody && h.Get("Content-Type") == "" {
 		h.Set("Content-Type", "application/octet-stream") // prevent content sniffing
 	}
+
 	if ex.mount == mountAPI {
 		h.Set("Content-Security-Policy", apiPolicy)
 		h.Del("Cache-Control")
@@ -164,6 +172,7 @@ func (ex *exchange) rewriteResponseHeaders(res *http.Response) error {
 		h.Del("Pragma")
 		return nil
 	}
+
 	h["Content-Security-Policy"] = append([]string{consolePolicy}, policies...)
 	h.Set("Cross-Origin-Opener-Policy", "same-origin-allow-popups") // must differ from the page's; see auth.PageToken
 	h.Set("Referrer-Policy", "same-origin")
@@ -183,6 +192,7 @@ func (ex *exchange) rewriteCookies(res *http.Response) {
 	if ex.isolated() {
 		return
 	}
+
 	for _, c := range cookies[:min(len(cookies), maxCookies)] {
 		path := ex.base + "/"
 		switch {
@@ -191,6 +201,7 @@ func (ex *exchange) rewriteCookies(res *http.Response) {
 		case c.Path != "" && c.Path != "/" && apppath.Problem(c.Path) == "":
 			path = ex.base + c.Path
 		}
+
 		cookie := &http.Cookie{
 			Name:     ex.cookiePrefix() + c.Name,
 			Value:    c.Value,
@@ -202,6 +213,7 @@ func (ex *exchange) rewriteCookies(res *http.Response) {
 			Secure:   c.Secure || ex.origin != nil && ex.origin.Scheme == "https",
 			SameSite: c.SameSite,
 		}
+
 		if cookie.SameSite != http.SameSiteStrictMode {
 			cookie.SameSite = http.SameSiteLaxMode
 		}
@@ -277,11 +289,13 @@ func (ex *exchange) portalPath(u *url.URL) (string, bool) {
 		}
 		path = ex.base + current.ResolveReference(&url.URL{Path: u.Path, RawPath: u.RawPath}).EscapedPath()
 	}
+
 	for _, base := range []string{ex.base, ex.otherBase} {
 		if rest, ok := strings.CutPrefix(path, base); ok && rest != "" && apppath.Problem(rest) != "" {
 			return "", false
 		}
 	}
+
 	out := path
 	if u.RawQuery != "" {
 		out += "?" + u.RawQuery

@@ -44,10 +44,12 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 		httpx.SetSecurityHeaders(w.Header(), p.Origin)
 		return p.OpenID.Serve(w, r, name)
 	}
+
 	addon, err := p.Sessions.Addon(name)
 	if err != nil {
 		return err
 	}
+
 	ex := &exchange{mount: mountHost, rest: rawPath(r)}
 	switch {
 	case r.Method == http.MethodConnect:
@@ -55,11 +57,13 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 	case strings.HasPrefix(ex.rest, route.ReservedPrefix):
 		return p.serveReserved(w, r, addon)
 	}
+
 	if socket, _ := isWebSocket(r); socket {
 		ex.protocols = []string{}
 	} else {
 		r.Header.Del("Upgrade") // h2c would let later requests bypass the checks
 	}
+
 	ex.foreign = isForeign(r, ex.protocols != nil)
 	public := isPublic(addon, ex.rest)
 	who, err := p.hostCaller(r, addon, ex, public)
@@ -92,6 +96,7 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 	default:
 		return errNoSession
 	}
+
 	ex.cookies = p.cookiePolicyFor(r, addon, who, err == nil && !ex.foreign)
 	if ex.cookies.receipts, err = p.receiptKeyFor(r.Context(), addon, who.user); err != nil {
 		return err
@@ -102,11 +107,13 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 	if err := p.followSignOut(r, addon, ex, who); err != nil {
 		return err
 	}
+
 	release, err := p.acquire(ex, who.key())
 	if err != nil {
 		return err
 	}
 	defer release()
+
 	p.forward(w, r, ex)
 	return nil
 }

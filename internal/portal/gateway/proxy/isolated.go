@@ -199,6 +199,7 @@ func (p *Proxy) isolate(ctx context.Context, ex *exchange, addon *v1alpha1.Zaent
 	ex.app, ex.target = to.app, to.target
 	ex.userHeader = addon.DeployedRoute().UserHeader
 	ex.allowed = func(ctx context.Context) bool { return p.stillAllowed(ctx, addon, who, ex.rest) }
+
 	if who.user == nil {
 		return nil
 	}
@@ -206,6 +207,7 @@ func (p *Proxy) isolate(ctx context.Context, ex *exchange, addon *v1alpha1.Zaent
 		return fault.New(fault.Forbidden, "your roles have changed, and %s has not learned of that yet", addon.Name).
 			WithHint("open it once from %s; your passwords and tokens then work again", p.Sessions.Portal)
 	}
+
 	// Many applications answer 401 to an Authorization header that they do not recognize. A session's requests therefore get
 	// one only if the addon serves a capability manifest, which shows that it was written for zae.
 	bearer := who.token != nil || to.knowsZae
@@ -223,6 +225,7 @@ func (p *Proxy) isolate(ctx context.Context, ex *exchange, addon *v1alpha1.Zaent
 	if err != nil {
 		return err
 	}
+
 	ex.identity = *headers
 	if bearer {
 		ex.token = headers.Get(identity.HeaderToken)

@@ -58,10 +58,12 @@ func (p *Proxy) acquire(ex *exchange, from string) (func(), error) {
 		perCaller = httpx.Quota{Key: "calls " + key + " " + from, Max: p.Limits.PerCaller}
 		quotas = []httpx.Quota{total, {Key: "calls " + key, Max: p.Limits.PerApp}, perCaller}
 	}
+
 	release, full := p.open.Acquire(quotas...)
 	if release != nil {
 		return release, nil
 	}
+
 	name := displayName(ex.app)
 	switch full {
 	case total:

@@ -82,6 +82,7 @@ func New(d *Dialer, o Options) *Proxy {
 		tokens:     memo.Cache[string, auth.Credential]{MaxAge: lookupAge, Now: o.Now},
 		identities: memo.Cache[identityKey, http.Header]{MaxAge: identityAge, Now: o.Now, Size: identityBytes, MaxBytes: maxIdentityBytes},
 	}
+
 	p.closed, p.close = context.WithCancel(context.Background())
 	transport := &http.Transport{
 		Proxy: nil, // ignore HTTP_PROXY
@@ -102,6 +103,7 @@ func New(d *Dialer, o Options) *Proxy {
 		MaxResponseHeaderBytes: 64 << 10,
 		DisableCompression:     true, // pass encoded bodies through
 	}
+
 	p.transport = &rotatingTransport{now: o.Now, current: transport}
 	patient := transport.Clone()
 	patient.DialContext, patient.ResponseHeaderTimeout = withRedial(d.Dial, redialPause), 0
@@ -199,16 +201,20 @@ func (ex *exchange) isolated() bool { return ex.allowed != nil }
 func (p *Proxy) forward(w http.ResponseWriter, r *http.Request, ex *exchange) {
 	ctx, cancel := context.WithCancel(context.WithValue(r.Context(), exchangeKey{}, ex))
 	defer cancel()
+
 	ex.w, ex.cancel, ex.untrack = w, cancel, func() {}
 	defer func() { ex.untrack() }()
+
 	if ex.isolated() {
 		defer p.cancelWhenRevoked(ctx, ex).Stop()
 	}
+
 	reverse, end := p.hostReverse, func(int, string) {} // on its own host, an addon receives the client's trace
 	if ex.mount != mountHost {
 		reverse = p.reverse
 		ex.trace, end = p.Tracing.Call(trace.From(ctx), "proxy")
 	}
+
 	ex.result = telemetry.ProxyAborted // until the outcome is known
 	closed := p.Metrics.Proxying(ex.mount.pattern())
 	defer func() {
@@ -216,6 +222,7 @@ func (p *Proxy) forward(w http.ResponseWriter, r *http.Request, ex *exchange) {
 		p.Metrics.Proxied(ex.mount.pattern(), ex.result)
 		end(ex.status, ex.result)
 	}()
+
 	control := http.NewResponseController(w)
 	r = r.WithContext(ctx)
 	body := &deadlineBody{ReadCloser: r.Body, control: control, timeout: p.Limits.Caller}
@@ -224,6 +231,7 @@ func (p *Proxy) forward(w http.ResponseWriter, r *http.Request, ex *exchange) {
 	} else {
 		r.Body = body
 	}
+
 	writer := &isolatedWriter{
 		w:       w,
 		control: control,
@@ -235,6 +243,7 @@ func (p *Proxy) forward(w http.ResponseWriter, r *http.Request, ex *exchange) {
 		},
 	}
 	defer writer.done()
+
 	reverse.ServeHTTP(writer, r)
 	if ex.result == telemetry.ProxyAborted && ex.status != 0 {
 		ex.result = telemetry.ProxyAnswered
@@ -246,6 +255,7 @@ func (p *Proxy) admit(r *http.Request, w mount, key, rest string) (*exchange, fu
 	ex := &exchange{mount: w, rest: rest, origin: p.Origin}
 	ctx, cancel := context.WithTimeout(r.Context(), p.RequestTimeout)
 	defer cancel()
+
 	from, err := p.authenticate(ctx, r, ex)
 	if err != nil {
 		return nil, nil, err
@@ -258,12 +268,14 @@ func (p *Proxy) admit(r *http.Request, w mount, key, rest string) (*exchange, fu
 			return nil, nil, httpx.Malformed("cannot proxy the request: %s", reason)
 		}
 	}
+
 	if ex.app, err = p.Store.App(ctx, key); err != nil {
 		return nil, nil, err
 	}
 	if ex.app == nil {
 		return nil, nil, appNotFound(key)
 	}
+
 	ex.base, ex.otherBase = w.base(key), w.otherBase(key)
 	if ex.target, err = targetOf(ex.app); err != nil {
 		return nil, nil, err
@@ -271,6 +283,7 @@ func (p *Proxy) admit(r *http.Request, w mount, key, rest string) (*exchange, fu
 	if err := p.replaceToken(ctx, ex, r.Header, access.Admits); err != nil {
 		return nil, nil, err
 	}
+
 	release, err := p.acquire(ex, from)
 	return ex, release, err
 }
@@ -281,6 +294,7 @@ func (p *Proxy) authenticate(ctx context.Context, r *http.Request, ex *exchange)
 	if err != nil {
 		return "", err
 	}
+
 	if socket {
 		var token string
 		token, ex.protocols = webSocketToken(r.Header.Values("Sec-Websocket-Protocol"))
@@ -291,6 +305,7 @@ func (p *Proxy) authenticate(ctx context.Context, r *http.Request, ex *exchange)
 			return "", err
 		}
 	}
+
 	read := !socket && (r.Method == http.MethodGet || r.Method == http.MethodHead)
 	anonymous := len(r.Header.Values("Authorization")) == 0
 	if ex.mount == mountConsole || p.AnonymousReads && read && anonymous {
@@ -304,6 +319,7 @@ func (p *Proxy) authenticate(ctx context.Context, r *http.Request, ex *exchange)
 			return "", nil
 		}
 	}
+
 	who, err := p.Auth.Authenticate(ctx, r)
 	if ex.mount == mountConsole && fault.CodeOf(err) == fault.Unauthenticated {
 		err = httpx.WithHint(err, "a console accepts only the provider's tokens; an application's own credentials need an isolated addon with a public path")
@@ -311,6 +327,7 @@ func (p *Proxy) authenticate(ctx context.Context, r *http.Request, ex *exchange)
 	if err != nil {
 		return "", err
 	}
+
 	ex.token, err = auth.BearerToken(r)
 	ex.expires = who.Expires
 	return who.Key(), err
@@ -402,24 +419,29 @@ func (p *Proxy) modifyResponse(res *http.Response) error {
 			confineResponse(res.Header)
 			return p.trackStream(ex, res)
 		}
+
 		header := http.Header{}
 		for _, name := range []string{"Connection", "Upgrade", "Sec-Websocket-Accept", "Sec-Websocket-Protocol", "Sec-Websocket-Extensions"} {
 			if values := res.Header.Values(name); len(values) > 0 {
 				header[name] = values
 			}
 		}
+
 		res.Header = header
 		return p.trackStream(ex, res)
 	}
+
 	if res.StatusCode < 200 {
 		return errStatus
 	}
+
 	if ex.mount == mountHost {
 		confineResponse(res.Header)
 		ex.cookies.applyToResponse(res.Header)
 	} else if err := ex.rewriteResponseHeaders(res); err != nil {
 		return err
 	}
+
 	ex.status = res.StatusCode
 	res.Trailer = nil
 	res.Body = &upstreamBody{res.Body, ex, res.Request.Context()}

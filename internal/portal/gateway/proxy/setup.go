@@ -48,6 +48,7 @@ func (p *Proxy) Setup(c *httpx.Call, _ httpx.Empty) (apitype.Setup, error) {
 		return out, fault.New(fault.NotFound, "addon %s is not registered", c.Name).
 			WithHint("run zae addon list to see installed addons")
 	}
+
 	var manifest appmanifest.Manifest
 	if err := json.Unmarshal(addon.Manifest, &manifest); err != nil {
 		return out, errors.New("cannot decode the manifest of addon " + addon.Key)
@@ -56,6 +57,7 @@ func (p *Proxy) Setup(c *httpx.Call, _ httpx.Empty) (apitype.Setup, error) {
 		return out, fault.New(fault.NotFound, "addon %s has no setup checklist", c.Name).
 			WithHint("it needs no setup, or is set up in its own console")
 	}
+
 	app, err := p.Store.App(c.Ctx, addon.Key)
 	if err != nil {
 		return out, err
@@ -63,6 +65,7 @@ func (p *Proxy) Setup(c *httpx.Call, _ httpx.Empty) (apitype.Setup, error) {
 	if app == nil {
 		return out, appNotFound(c.Name)
 	}
+
 	status, err := p.fetchSetup(c.Ctx, c.Request, c.Caller, app, manifest.Setup.Path)
 	if err != nil {
 		out.Note = err.Error()
@@ -81,17 +84,21 @@ func (p *Proxy) fetchSetup(ctx context.Context, r *http.Request, from string, ap
 	if ex.token, err = auth.BearerToken(r); err != nil {
 		return status, err
 	}
+
 	// An admin sees the checklist even without a role that the addon admits.
 	if err := p.replaceToken(ctx, ex, r.Header, func(*v1alpha1.ZaentrumAddon, []string) bool { return true }); err != nil {
 		return status, err
 	}
+
 	release, err := p.acquire(ex, from)
 	if err != nil {
 		return status, err
 	}
 	defer release()
+
 	ctx, cancel := context.WithTimeout(ctx, p.Timing.Timeouts.Setup)
 	defer cancel()
+
 	span, end := p.Tracing.Call(trace.From(ctx), "setup")
 	ex.trace = span
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, strings.TrimSuffix(ex.target.String(), "/")+path, nil)
@@ -100,6 +107,7 @@ func (p *Proxy) fetchSetup(ctx context.Context, r *http.Request, from string, ap
 	}
 	p.rewriteRequestHeaders(ex, &http.Request{RemoteAddr: r.RemoteAddr}, request.Header)
 	request.Header.Set("Accept", "application/json")
+
 	response, err := p.transport.RoundTrip(request) // does not follow redirects
 	if err != nil {
 		result, err := setupFault(app, ex, request, err)
@@ -107,6 +115,7 @@ func (p *Proxy) fetchSetup(ctx context.Context, r *http.Request, from string, ap
 		return status, err
 	}
 	defer func() { _ = response.Body.Close() }()
+
 	status, err = readSetup(app, response)
 	result := telemetry.ProxyAnswered
 	if err != nil {
@@ -167,6 +176,7 @@ func setupSections(addon string, declared []appmanifest.SetupSection, status set
 			}
 		}
 	}
+
 	slices.SortStableFunc(declared, func(a, b appmanifest.SetupSection) int { return cmp.Compare(a.Ord, b.Ord) })
 	out := make([]apitype.SetupSection, 0, len(declared))
 	for _, d := range declared {
@@ -178,13 +188,16 @@ func setupSections(addon string, declared []appmanifest.SetupSection, status set
 			Target:      appmanifest.Target(addon, appmanifest.BaseURL(addon), d.Target),
 			State:       apitype.SetupUnknown,
 		}
+
 		for _, reported := range status.Sections {
 			if reported.Key == d.Key {
 				item.State, item.Summary = setupState(reported.State), appmanifest.PlainText(reported.Summary, maxSetupSummary)
 				break
 			}
 		}
+
 		out = append(out, item)
 	}
+
 	return out
 }

@@ -96,14 +96,17 @@ func (s *Service) EndOfUser(c *httpx.Call, _ httpx.Empty) (none apitype.Sessions
 	if err != nil {
 		return none, err
 	}
+
 	query := c.Request.URL.Query()
 	if !query.Has("session") {
 		return s.People.SignOut(c.WriteCtx, user)
 	}
+
 	all, err := s.Store.SessionsOf(c.Ctx, user.ID(), s.Now())
 	if err != nil {
 		return none, err
 	}
+
 	id := httpx.Sanitize(query.Get("session"))
 	if i := slices.IndexFunc(all, func(session store.Session) bool { return session.PublicID() == id }); i >= 0 {
 		ids, err := s.Store.EndSession(c.WriteCtx, all[i].ID)
@@ -112,6 +115,7 @@ func (s *Service) EndOfUser(c *httpx.Call, _ httpx.Empty) (none apitype.Sessions
 		}
 		return s.ended(c.WriteCtx, ids), nil
 	}
+
 	out, err := s.endSignIn(c.WriteCtx, user.ID(), id)
 	if err != nil {
 		return none, err

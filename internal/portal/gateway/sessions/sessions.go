@@ -120,14 +120,17 @@ func (s *Service) Begin(c *httpx.Call, in apitype.SessionRequest) (apitype.Sessi
 	if raw, err := base64.RawURLEncoding.DecodeString(in.Challenge); err != nil || len(raw) != sha256.Size {
 		return zero, httpx.Invalid("the challenge is invalid").WithHint("open the application's own address to sign in")
 	}
+
 	to := cmp.Or(in.To, "/")
 	if _, err := url.ParseRequestURI(to); err != nil || to[0] != '/' || len(to) > maxReturn {
 		return zero, httpx.Invalid("to must be a path of at most %d bytes", maxReturn)
 	}
+
 	addon, err := s.Addon(in.Addon)
 	if err != nil {
 		return zero, err
 	}
+
 	token, err := s.Auth.Identify(c.Ctx, c.Request)
 	if err != nil {
 		return zero, err
@@ -135,6 +138,7 @@ func (s *Service) Begin(c *httpx.Call, in apitype.SessionRequest) (apitype.Sessi
 	if _, err := s.claimBrowser(c.WriteCtx, in.Browser, token); err != nil {
 		return zero, err
 	}
+
 	user, err := s.Caller(c, addon)
 	if err != nil {
 		return zero, err
@@ -142,6 +146,7 @@ func (s *Service) Begin(c *httpx.Call, in apitype.SessionRequest) (apitype.Sessi
 	if !access.Admits(addon, user.Roles) {
 		return zero, s.Refuse(c.Ctx, user, addon.Name)
 	}
+
 	code := rand.Text()
 	now := s.Now()
 	begun := store.Session{
@@ -155,12 +160,14 @@ func (s *Service) Begin(c *httpx.Call, in apitype.SessionRequest) (apitype.Sessi
 		ReturnTo:        to,
 		Expires:         now.Add(codeLifetime),
 	}
+
 	if in.Browser != "" {
 		begun.Browser = hash(in.Browser)
 	}
 	if err := s.Store.BeginSession(c.Ctx, begun, now); err != nil {
 		return zero, err
 	}
+
 	// A sign-out before the session was stored could not end it.
 	s.People.Cache.Sync(c.Ctx)
 	if _, err := s.Caller(c, addon); err != nil {
@@ -217,9 +224,11 @@ func (s *Service) Complete(ctx context.Context, addon *v1alpha1.ZaentrumAddon, c
 		Now:      now,
 		Expires:  now.Add(s.Lifetime),
 	}
+
 	for _, nonce := range browser.Nonces {
 		completion.Challenges = append(completion.Challenges, hash(nonce))
 	}
+
 	session, err := s.Store.CompleteSession(ctx, completion)
 	if err != nil {
 		return nil, err
@@ -227,11 +236,13 @@ func (s *Service) Complete(ctx context.Context, addon *v1alpha1.ZaentrumAddon, c
 	if session == nil {
 		return nil, errInvalidCode
 	}
+
 	s.People.Cache.Sync(ctx)
 	renewed := session.ID == completion.Previous
 	if renewed {
 		secret = browser.Secret
 	}
+
 	user, err := s.User(ctx, addon, secret)
 	if err != nil {
 		return nil, err
@@ -242,6 +253,7 @@ func (s *Service) Complete(ctx context.Context, addon *v1alpha1.ZaentrumAddon, c
 	if !renewed {
 		s.Audit.UserEvent(ctx, store.VerbSignIn, user, addon.Name)
 	}
+
 	return &SignIn{User: user, Secret: secret, ReturnURL: s.Apps.URL(addon.Name) + session.ReturnTo}, nil
 }
 

@@ -42,6 +42,7 @@ func (s *Service) StartSignIn(c *httpx.Call, in apitype.SignInRequest) (none api
 	if err != nil {
 		return none, err
 	}
+
 	credential, err := s.Auth.Credential(c.Ctx, c.Request)
 	if err != nil {
 		return none, err
@@ -50,10 +51,12 @@ func (s *Service) StartSignIn(c *httpx.Call, in apitype.SignInRequest) (none api
 		return none, fault.New(fault.Forbidden, "accessToken was not issued together with this ID token").
 			WithHint("sign in again")
 	}
+
 	previous, err := s.cookieSignIn(c)
 	if err != nil {
 		return none, err
 	}
+
 	sameUser := previous != nil && previous.UserID == user.ID
 	secret := auth.NewSecret(auth.PrefixSignIn)
 	expires := s.Now().Add(s.People.SignInLifetime)
@@ -67,6 +70,7 @@ func (s *Service) StartSignIn(c *httpx.Call, in apitype.SignInRequest) (none api
 		}
 		signIn.Hash = route.SecretHash(secret)
 		signIn.Expires = expires
+
 		if err := tx.PutCredential(ctx, *signIn); err != nil {
 			return err
 		}
@@ -78,11 +82,13 @@ func (s *Service) StartSignIn(c *httpx.Call, in apitype.SignInRequest) (none api
 	if err != nil {
 		return none, err
 	}
+
 	if previous != nil && !sameUser {
 		if _, err := s.People.EndSignIn(c.WriteCtx, previous.UserID, previous.ID); err != nil {
 			return none, err
 		}
 	}
+
 	s.People.Cache.Sync(c.WriteCtx)
 	s.Audit.UserEvent(c.WriteCtx, store.VerbSignIn, user, "")
 	if in.Cookie {
@@ -93,6 +99,7 @@ func (s *Service) StartSignIn(c *httpx.Call, in apitype.SignInRequest) (none api
 		cookie.Set(c.Header, int(s.People.SignInLifetime.Seconds()))
 		secret = cookie.Token
 	}
+
 	return apitype.NewSignIn{Token: secret, ExpiresAt: metav1.NewTime(expires)}, nil
 }
 

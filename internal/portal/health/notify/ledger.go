@@ -97,6 +97,7 @@ func (l *Ledger) track(o Observation) (untracked int) {
 	for i, p := range o.Problems {
 		listed[p.ID] = &o.Problems[i]
 	}
+
 	records, size := map[string]Record{}, 0
 	for id, record := range l.Records {
 		switch p := listed[id]; {
@@ -107,11 +108,13 @@ func (l *Ledger) track(o Observation) (untracked int) {
 		default:
 			record = record.absent(o)
 		}
+
 		if record.Phase != "" {
 			records[id] = record
 			size += len(id) + recordBytes
 		}
 	}
+
 	for _, p := range o.Problems {
 		if _, known := records[p.ID]; known || !p.NeedsAction() {
 			continue
@@ -123,6 +126,7 @@ func (l *Ledger) track(o Observation) (untracked int) {
 		}
 		records[p.ID] = Record{Phase: pending, Found: o.Now, Caused: p.CausedBy != ""}
 	}
+
 	l.Records = records
 	return untracked
 }

@@ -25,20 +25,24 @@ func addonDegraded(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 	default:
 		return nil
 	}
+
 	jobFailed := slices.ContainsFunc(addon.Status.Jobs, func(job v1alpha1.JobRun) bool { return job.State == v1alpha1.JobFailed })
 	if jobFailed {
 		f.reason = cmp.Or(f.reason, "JobFailed")
 	}
+
 	// Only a container that ran has logs, unlike one whose image is missing.
 	if jobFailed || worst.Cause != "" {
 		f.next = step("Read its logs", "zae addon logs NAME", viewLogs)
 	}
+
 	f.next = cmp.Or(undoStep(addon), f.next)
 	f.impact = outageImpact(addon.Status.Components)
 	if worst.Code == health.CodeScaledToZero {
 		f.next = step("Start it", health.StartCommand(in.Namespace, worst.Name), "")
 		f.impact = impactUnusable
 	}
+
 	f.outage = f.impact != ""
 	in.explainByServices(f, addon)
 	return f

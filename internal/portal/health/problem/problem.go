@@ -94,6 +94,7 @@ func (r rule) problem(in *Input, name string, f *finding) apitype.HealthProblem 
 	if r.failure {
 		severity = apitype.SeverityFailure
 	}
+
 	p := apitype.HealthProblem{
 		ID:       r.kind + "/" + name,
 		Kind:     r.kind,
@@ -108,6 +109,7 @@ func (r rule) problem(in *Input, name string, f *finding) apitype.HealthProblem 
 		Outage:   f.outage,
 		Affects:  f.affects,
 	}
+
 	// A silence covers one ID, so a silenced outage does not hide what it causes.
 	if !in.Silences[f.causedBy].After(in.Now) {
 		p.CausedBy = f.causedBy
@@ -115,10 +117,12 @@ func (r rule) problem(in *Input, name string, f *finding) apitype.HealthProblem 
 	if p.Reason == lostnode.Reason {
 		p.Next = restoreNode
 	}
+
 	p.Next.Text = strings.ReplaceAll(cmp.Or(f.nextText, p.Next.Text), "NAMESPACE", in.Namespace)
 	if f.nodeSuspected {
 		p.Next.Text = checkNodesFirst + lowerFirst(p.Next.Text)
 	}
+
 	p.Next.Command = withName(strings.ReplaceAll(p.Next.Command, "NAMESPACE", cmp.Or(f.namespace, in.Namespace)), name)
 	if until := in.Silences[p.ID]; until.After(in.Now) {
 		p.SilencedUntil = until
