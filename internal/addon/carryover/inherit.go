@@ -18,7 +18,12 @@ type PreviewFunc func(apitype.PreviewRequest) (*apitype.AddonChart, error)
 
 // Inherit returns the fields that a request with Inherit takes from kept data or from a failed first install, or nil. planned
 // is the request's preview, and status has its routes. preview is called only to check that a kept version is available.
-func Inherit(request apitype.PreviewRequest, planned *apitype.AddonChart, status *v1alpha1.PreviewStatus, preview PreviewFunc) *apitype.Inherited {
+func Inherit(
+	request apitype.PreviewRequest,
+	planned *apitype.AddonChart,
+	status *v1alpha1.PreviewStatus,
+	preview PreviewFunc,
+) *apitype.Inherited {
 	if request.Inherit == nil || planned.Plan == nil {
 		return nil
 	}

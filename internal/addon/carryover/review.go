@@ -127,7 +127,13 @@ func ReviewReplacement(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon, previous []v
 		}
 		replacement := planned.Service.String()
 		text := fmt.Sprintf("%s switches from %s to %s; the data in %[2]s is not copied, and no longer used", path, datastore, replacement)
-		plan.AddDataRisk(p, v1alpha1.Difference{ID: v1alpha1.DetailDatastoreReplaced, Path: path, From: datastore.String(), To: replacement, Message: text})
+		plan.AddDataRisk(p, v1alpha1.Difference{
+			ID:      v1alpha1.DetailDatastoreReplaced,
+			Path:    path,
+			From:    datastore.String(),
+			To:      replacement,
+			Message: text,
+		})
 		return // an application may take its host, user and password from separate inputs
 	}
 }

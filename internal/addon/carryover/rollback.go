@@ -18,7 +18,11 @@ const (
 
 // RestoredSpec returns the spec that comes closest to a revision, pinned to its archive, and a note for each part of the
 // revision that it does not restore. Values that are not loaded count as not recorded.
-func RestoredSpec(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation, secrets Secrets) (spec v1alpha1.ZaentrumAddonSpec, notes []string) {
+func RestoredSpec(
+	a *v1alpha1.ZaentrumAddon,
+	revision v1alpha1.Installation,
+	secrets Secrets,
+) (spec v1alpha1.ZaentrumAddonSpec, notes []string) {
 	spec = *a.Spec.DeepCopy()
 	spec.Chart = v1alpha1.ChartSource(revision.Chart)
 	if !revision.ValuesLeftOut {

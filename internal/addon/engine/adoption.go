@@ -36,14 +36,17 @@ func checkOwnership(owner apply.Owner, obs *apply.Observation, chartDeployed boo
 			case origin.Restored:
 				f.Message += "; it appears to have been restored from a backup: run zae addon adopt " + addon
 			case validRelease(origin.HelmRelease):
-				f.Message += fmt.Sprintf("; it belongs to a Helm release: run zae addon adopt %s --helm-release %s", addon, origin.HelmRelease)
+				f.Message += fmt.Sprintf("; it belongs to a Helm release: run zae addon adopt %s --helm-release %s",
+					addon, origin.HelmRelease)
 			case origin.HelmHook && owner.Adopt.HelmRelease != "":
-				f.Message += fmt.Sprintf("; it is a Helm hook, but no record of release %s lists it: if it is no longer needed, delete it and repeat the command",
+				f.Message += fmt.Sprintf(
+					"; it is a Helm hook, but no record of release %s lists it: if it is no longer needed, delete it and repeat the command",
 					owner.Adopt.HelmRelease)
 			case origin.HelmHook:
 				f.Message += fmt.Sprintf("; it is a Helm hook: run zae addon adopt %s --helm-release RELEASE", addon)
 			case chartDeployed && obs.ForeignOwners[id] == "" && !id.IsDataKind():
-				f.Message += fmt.Sprintf("; if it replaced the addon's own, delete it so that zae recreates it: kubectl delete -n %s %s", owner.Namespace, id)
+				f.Message += fmt.Sprintf("; if it replaced the addon's own, delete it so that zae recreates it: kubectl delete -n %s %s",
+					owner.Namespace, id)
 			}
 			all = append(all, f)
 		}
@@ -80,8 +83,9 @@ func unusedKeptWarnings(obs *apply.Observation) (warnings []string) {
 		return nil
 	}
 	for _, id := range obs.UnusedKept {
-		warnings = append(warnings, id.String()+" was kept when the addon was removed, but is not taken back because this plan does not render it; "+
-			"to use its data, pass the chart and values of the removed addon")
+		warnings = append(warnings,
+			id.String()+" was kept when the addon was removed, but is not taken back because this plan does not render it; "+
+				"to use its data, pass the chart and values of the removed addon")
 	}
 	return warnings
 }
@@ -125,7 +129,8 @@ func addAdoptionEffects(p *v1alpha1.Plan, owner apply.Owner, obs *apply.Observat
 	isData := func(field string) bool { return strings.HasPrefix(field, "data") }
 	for _, ch := range changes {
 		if ch.ID.Kind == "Secret" && slices.Contains(obs.Adopted, ch.ID) && slices.ContainsFunc(ch.Fields, isData) {
-			plan.AddEffect(p, v1alpha1.DetailOverwritten, plan.Ref(ch.ID), "is overwritten with different data; to keep its values, set them as secret inputs first")
+			plan.AddEffect(p, v1alpha1.DetailOverwritten, plan.Ref(ch.ID),
+				"is overwritten with different data; to keep its values, set them as secret inputs first")
 		}
 	}
 }

@@ -252,6 +252,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 		return nil, err
 	}
 	c = withSignature(c, archive.Signature)
+
 	routeFacts.Spec = r.plannedRoute(c)
 	if refused := r.refuseShared(c, routeFacts); refused != nil {
 		return refused, nil
@@ -279,7 +280,6 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 		generated:   generated,
 		unsupported: len(versionWarnings) > 0,
 	}
-
 	out.addRequest(r)
 	out.addRender(result, versionWarnings)
 	out.setRoutes(routeFacts, r)
@@ -291,11 +291,18 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	out.Findings = e.AllowRules.Apply(guard.Check(facts))
 	out.Notices = guard.Notices(facts)
 	out.checkPrimary(r.Name)
+
 	return out, nil
 }
 
 // renderStep renders the chart. A render that exceeds a limit becomes a values error, which may be retryable.
-func (e *Engine) renderStep(ctx context.Context, r Request, archive *chart.Archive, generated map[string]string, platform map[string]any) (_ *worker.Result, retryable bool, _ error) {
+func (e *Engine) renderStep(
+	ctx context.Context,
+	r Request,
+	archive *chart.Archive,
+	generated map[string]string,
+	platform map[string]any,
+) (_ *worker.Result, retryable bool, _ error) {
 	end := e.step(ctx, StepRender)
 	result, err := e.renderWithKeys(ctx, r, archive, worker.Job{
 		Name:         r.Name,
@@ -351,7 +358,8 @@ func (c *Checked) addRender(result *worker.Result, versionWarnings []string) {
 	c.Warnings = slices.Concat(c.Warnings, variationWarnings(result), result.Leaks, result.Notes.Strings(),
 		c.Chart.Notes, versionWarnings, misspellings(c.Chart))
 	if c.Taint != nil && c.Taint.Omitted > 0 {
-		c.Warnings = append(c.Warnings, fmt.Sprintf("too many rendered strings derive from secrets; %d of them cannot be redacted", c.Taint.Omitted))
+		c.Warnings = append(c.Warnings, fmt.Sprintf("too many rendered strings derive from secrets; %d of them cannot be redacted",
+			c.Taint.Omitted))
 	}
 }
 

@@ -28,6 +28,7 @@ func (c *Checked) CompareWithKept(p *v1alpha1.Plan) {
 	}
 
 	p.Kept = kept
+
 	same, unset := compareKeptValues(kept, c.spec)
 	var inherited []string
 	if kept.Version == p.Chart.Version {

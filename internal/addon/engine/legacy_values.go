@@ -35,6 +35,7 @@ func (e *Engine) render(ctx context.Context, r Request, archive *chart.Archive, 
 		if !forbidsKey(current.ValuesErrors, key) {
 			continue
 		}
+
 		job.Platform = maps.Clone(job.Platform)
 		delete(job.Platform, key)
 		current, err = e.Worker.Render(ctx, archive, job)

@@ -25,10 +25,13 @@ func (c *Checked) signInWarnings(r Request) (warnings []string) {
 		return nil
 	}
 	if r.Route.PassThrough {
-		warnings = append(warnings, "the application is exposed: anyone can send it requests, and its own sessions and keys outlive a block in zae")
+		warnings = append(warnings,
+			"the application is exposed: anyone can send it requests, and its own sessions and keys outlive a block in zae")
 	}
 	suggested, _ := route.Suggested(c.Chart.Facts.Annotations)
-	missing := slices.DeleteFunc(suggested.OIDCCallbacks, func(callback string) bool { return slices.Contains(r.Route.OIDCCallbacks, callback) })
+	missing := slices.DeleteFunc(suggested.OIDCCallbacks, func(callback string) bool {
+		return slices.Contains(r.Route.OIDCCallbacks, callback)
+	})
 	if len(missing) > 0 {
 		warnings = append(warnings, "the route lacks the chart's OpenID Connect callback "+strings.Join(missing, " and ")+
 			", so a sign-in may fail; set --oidc-callback or spec.route.oidcCallbacks")

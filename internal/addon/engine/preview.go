@@ -113,7 +113,14 @@ type reusable struct {
 type observer func(context.Context, apply.Owner, []manifest.ID) (*apply.Observation, error)
 
 // plan compares a checked chart with the cluster.
-func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked Checked, observe observer, reuse reusable) (_ *Previewed, err error) {
+func (e *Engine) plan(
+	ctx context.Context,
+	r Request,
+	owner apply.Owner,
+	checked Checked,
+	observe observer,
+	reuse reusable,
+) (_ *Previewed, err error) {
 	out := &Previewed{Checked: &checked}
 	decoration := checked.Decoration(owner)
 	checked.Objects = r.withRestarts(checked.Objects, nil)
@@ -129,10 +136,14 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 
 	checked.Objects = r.withRestarts(checked.Objects, out.Observed.Owned)
 	out.SkippedJobs = skippedJobs(checked.Objects, decoration, r.Jobs, out.Observed.Owned)
+
 	foreign := len(out.Observed.Foreign)
 	allForeignTerminating := foreign > 0 && foreign == len(out.Observed.ForeignTerminating)
 	if allForeignTerminating && !checked.Blocked() {
-		return nil, &Waiting{Reason: fmt.Sprintf("waiting for the previous %s to be deleted", out.Observed.ForeignTerminating[0]), After: deletionPollInterval}
+		return nil, &Waiting{
+			Reason: fmt.Sprintf("waiting for the previous %s to be deleted", out.Observed.ForeignTerminating[0]),
+			After:  deletionPollInterval,
+		}
 	}
 
 	chartDeployed := r.DeployedDigest != "" && r.DeployedDigest == checked.Chart.Facts.Digest
@@ -145,7 +156,6 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 	out.Plan = checked.Plan(out.Observed.Owned)
 	r.omitKept(out.Plan, out.Observed.Owned)
 	out.Plan.Changes.Added = withoutRefs(out.Plan.Changes.Added, out.SkippedJobs)
-
 	for _, id := range out.Observed.Adopted {
 		out.Plan.Changes.Adopted = append(out.Plan.Changes.Adopted, plan.Ref(id))
 	}
@@ -160,9 +170,9 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 	if err != nil {
 		return nil, err
 	}
+
 	checked.Findings = append(checked.Findings, conflicts...)
 	setFindings(out.Plan, &checked)
-
 	if checked.Blocked() {
 		out.Desired = nil
 		return out, nil
@@ -176,7 +186,11 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 	}
 
 	for _, refusal := range out.Changeset.Refused {
-		plan.Add(out.Plan, refusal.String(), v1alpha1.PlanDetail{List: v1alpha1.PlanViolations, ID: v1alpha1.DetailRejected, Object: plan.Ref(refusal.ID)})
+		plan.Add(out.Plan, refusal.String(), v1alpha1.PlanDetail{
+			List:   v1alpha1.PlanViolations,
+			ID:     v1alpha1.DetailRejected,
+			Object: plan.Ref(refusal.ID),
+		})
 	}
 
 	plan.AddChanges(out.Plan, changes(out.Changeset), out.Desired)
@@ -187,7 +201,12 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 
 // observeWithHooks reads the live objects. If the addon adopts a Helm release and one of them is a hook, it sets
 // owner.Hooks and reads them again.
-func (e *Engine) observeWithHooks(ctx context.Context, owner *apply.Owner, ids []manifest.ID, observe observer) (*apply.Observation, error) {
+func (e *Engine) observeWithHooks(
+	ctx context.Context,
+	owner *apply.Owner,
+	ids []manifest.ID,
+	observe observer,
+) (*apply.Observation, error) {
 	observed, err := observe(ctx, *owner, ids)
 	if err != nil {
 		return nil, err
@@ -260,18 +279,32 @@ func setFindings(p *v1alpha1.Plan, c *Checked) {
 	plan.AddImageWarnings(p)
 	plan.Warn(p, c.Warnings...)
 	p.Findings = nil
+
 	for _, f := range slices.Concat(c.Findings, c.Notices) {
 		object := v1alpha1.ObjectRef{Kind: f.Kind, Name: f.Name}
 		level := v1alpha1.FindingWarns
-		detail := v1alpha1.PlanDetail{List: v1alpha1.PlanWarnings, ID: v1alpha1.DetailGuardrail, Rule: f.Rule, Object: object, Text: f.Message}
+		detail := v1alpha1.PlanDetail{
+			List:   v1alpha1.PlanWarnings,
+			ID:     v1alpha1.DetailGuardrail,
+			Rule:   f.Rule,
+			Object: object,
+			Text:   f.Message,
+		}
 		if isRefusal(f) {
 			level = v1alpha1.FindingRefuses
 			detail.List = v1alpha1.PlanViolations
 		}
+
 		isEffect := c.unreachable && c.isAboutPrimarySelector(f)
 		if !isEffect {
 			plan.Add(p, f.String(), detail)
 		}
-		p.Findings = append(p.Findings, v1alpha1.Finding{ID: f.Rule, Level: level, Object: object, Path: f.Path, Title: ruleTitles()[f.Rule]})
+		p.Findings = append(p.Findings, v1alpha1.Finding{
+			ID:     f.Rule,
+			Level:  level,
+			Object: object,
+			Path:   f.Path,
+			Title:  ruleTitles()[f.Rule],
+		})
 	}
 }

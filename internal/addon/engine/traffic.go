@@ -24,7 +24,13 @@ var trafficKinds = []schema.GroupVersionKind{
 
 // checkTraffic checks new selectors, labels and names against foreign objects in the namespace. It sends no request if
 // nothing is new, or if reuse.results is set and the same changes passed the previous check.
-func (e *Engine) checkTraffic(ctx context.Context, owner apply.Owner, desired manifest.Set, obs *apply.Observation, reuse reusable) ([]guard.Finding, error) {
+func (e *Engine) checkTraffic(
+	ctx context.Context,
+	owner apply.Owner,
+	desired manifest.Set,
+	obs *apply.Observation,
+	reuse reusable,
+) ([]guard.Finding, error) {
 	changed := guard.NeedNeighborCheck(desired, without(obs.Owned, obs.Adopted)) // adopted objects were never checked
 	if len(changed) == 0 {
 		return nil, nil
@@ -34,7 +40,6 @@ func (e *Engine) checkTraffic(ctx context.Context, owner apply.Owner, desired ma
 	for _, o := range changed {
 		all = append(all, o.ID(), guard.Selector(o), guard.AntiAffinity(o))
 	}
-
 	text, err := json.Marshal(all)
 	if err != nil {
 		return nil, err
@@ -82,6 +87,7 @@ func (e *Engine) neighbors(ctx context.Context, owner apply.Owner, live manifest
 	for _, o := range others {
 		if own[o.ID] { // about to be adopted
 			continue
+
 		}
 		// A restore fills a PVC before the addon takes it. No chart can set this label.
 		isBackupJob := o.Labels[v1alpha1.LabelBackupTask] != ""
@@ -98,6 +104,7 @@ func (e *Engine) neighbors(ctx context.Context, owner apply.Owner, live manifest
 		if own[p.Owner] || isGarbage {
 			continue
 		}
+
 		n := guard.Neighbor{Kind: p.Owner.Kind, Name: p.Owner.Name, Labels: p.Labels}
 		if n.Kind == "" {
 			n.Kind = "Pod"

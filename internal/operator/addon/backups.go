@@ -28,7 +28,10 @@ func (r *reconciler) awaitBackup(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 		if err := r.cancelUpgradeBackups(ctx, a); err != nil {
 			return err
 		}
-		return &addonbackup.Hold{Reason: v1alpha1.ReasonWaitingForBackup, Message: "the update window has closed, so the update is being withdrawn"}
+		return &addonbackup.Hold{
+			Reason:  v1alpha1.ReasonWaitingForBackup,
+			Message: "the update window has closed, so the update is being withdrawn",
+		}
 	}
 	return r.backups.AwaitBackup(ctx, a)
 }
@@ -120,11 +123,18 @@ func (c addonController) backupSources(r *reconciler, fetcher charts.Fetcher, po
 		spec.Chart, err = new(charts.URLs).Restore(ctx, r.live, a, spec.Chart)
 		return spec, err
 	}
-	plan := func(ctx context.Context, a *v1alpha1.ZaentrumAddon, spec v1alpha1.ZaentrumAddonSpec, values []client.Object) (addonbackup.SpecPlan, error) {
+
+	plan := func(
+		ctx context.Context,
+		a *v1alpha1.ZaentrumAddon,
+		spec v1alpha1.ZaentrumAddonSpec,
+		values []client.Object,
+	) (addonbackup.SpecPlan, error) {
 		p := &v1alpha1.ZaentrumAddonPreview{Spec: v1alpha1.PreviewSpec{Addon: a.Name, Proposed: spec}}
 		p.Namespace = a.Namespace
 		run := c.newPreviewRun(r, pods, preview.ClientWithValues(ctx, r.client, p, values), c.Fetcher, a)
 		run.restores = true
+
 		status, err := run.status(ctx, p.Spec)
 		if err != nil {
 			return addonbackup.SpecPlan{}, err
@@ -134,5 +144,6 @@ func (c addonController) backupSources(r *reconciler, fetcher charts.Fetcher, po
 		}
 		return addonbackup.SpecPlan{DeletesData: status.Plan.DeletesData}, nil
 	}
+
 	return addonbackup.Addons{Fetch: fetcher.Fetch, DeployedSpec: deployedSpec, Plan: plan}
 }

@@ -168,10 +168,17 @@ func (r *reconciler) canBind(ctx context.Context, namespace string, ref services
 
 func isMissingService(err error) bool { return apierrors.IsNotFound(err) || meta.IsNoMatchError(err) }
 
-func (r *reconciler) reviewAddedBinding(ctx context.Context, a *v1alpha1.ZaentrumAddon, ref services.Ref, declared []inputs.Input, p *v1alpha1.Plan) {
+func (r *reconciler) reviewAddedBinding(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	ref services.Ref,
+	declared []inputs.Input,
+	p *v1alpha1.Plan,
+) {
 	warn := func(format string, args ...any) {
 		plan.Warn(p, "service "+ref.String()+" "+fmt.Sprintf(format, args...))
 	}
+
 	service, err := r.getService(ctx, a.Namespace, ref)
 	if isMissingService(err) {
 		// Clients preview an addon's own service before they create it.
@@ -185,6 +192,7 @@ func (r *reconciler) reviewAddedBinding(ctx context.Context, a *v1alpha1.Zaentru
 		warn("cannot be read (%s), so its state and other consumers are unknown", reasonOf(err))
 		return
 	}
+
 	if service.Status.Phase != services.PhaseReady {
 		warn("is not ready")
 	}

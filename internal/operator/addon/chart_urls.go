@@ -24,7 +24,8 @@ func (r *reconciler) storeChartURLs(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	}
 	err := r.state(a).chartURLs.Write(ctx, r.client, r.live, a, refs)
 	if err != nil {
-		r.warnOnce(ctx, a, reasonURLNotStored, fmt.Sprintf("cannot store the chart URL in a Secret, so a rollback cannot restore its query: %s", reasonOf(err)))
+		r.warnOnce(ctx, a, reasonURLNotStored,
+			fmt.Sprintf("cannot store the chart URL in a Secret, so a rollback cannot restore its query: %s", reasonOf(err)))
 	}
 	stored := err == nil
 	for _, c := range status.Charts() {

@@ -82,7 +82,13 @@ func (o *outcome) addRisks(a *v1alpha1.ZaentrumAddon, deployed, planned *compare
 // revision derives from secrets are added to known, because the plan lists the revision's object names and images.
 //
 // Live objects cannot stand in for the result: they also have server defaults and the changes of admission webhooks.
-func (r *reconciler) checkDeployed(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, w engine.Worker, known *redaction.Secrets) *engine.Checked {
+func (r *reconciler) checkDeployed(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	request engine.Request,
+	w engine.Worker,
+	known *redaction.Secrets,
+) *engine.Checked {
 	ctx, cancel := context.WithTimeout(ctx, deployedRenderTimeout)
 	defer cancel()
 
@@ -92,8 +98,8 @@ func (r *reconciler) checkDeployed(ctx context.Context, a *v1alpha1.ZaentrumAddo
 		a.Spec.Values = history[0].Values
 		a.Spec.ValuesFrom = history[0].ValuesFrom
 	}
-
 	a.Spec.Chart = v1alpha1.ChartSource(*a.Status.LastAppliedChart)
+
 	from, err := r.resolveValuesFrom(ctx, a, known)
 	if err != nil {
 		return nil
@@ -120,6 +126,7 @@ func (r *reconciler) checkDeployed(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	if err != nil {
 		return nil
 	}
+
 	known.AddDerived(checked.Taint)
 	return checked
 }

@@ -95,7 +95,10 @@ func (addonController) CacheOptions() cache.Options {
 	utilruntime.Must(err)
 	o := cache.Options{ByObject: map[client.Object]cache.ByObject{}, DefaultTransform: stripMetadata}
 	for _, gvk := range resources.Kinds {
-		o.ByObject[resources.New(gvk)] = cache.ByObject{Label: selector, Transform: apply.Pack(v1alpha1.ReservedPrefix, v1alpha1.LabelAddon)}
+		o.ByObject[resources.New(gvk)] = cache.ByObject{
+			Label:     selector,
+			Transform: apply.Pack(v1alpha1.ReservedPrefix, v1alpha1.LabelAddon),
+		}
 	}
 	return o
 }
@@ -184,8 +187,17 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 		return nil, err
 	}
 
-	collector := &secretgc.Collector{Client: r.client, Live: r.live, Cache: s.Cache, Now: c.Now, Log: c.Log, Events: s.Events(), References: references}
+	collector := &secretgc.Collector{
+		Client:     r.client,
+		Live:       r.live,
+		Cache:      s.Cache,
+		Now:        c.Now,
+		Log:        c.Log,
+		Events:     s.Events(),
+		References: references,
+	}
 	registerMetrics(s, c.Telemetry)
+
 	waitPreviews, err := c.setupPreviews(ctx, r, pods)
 	if err != nil {
 		return nil, err

@@ -79,7 +79,6 @@ func (r *reconciler) deleteData(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	if err != nil {
 		return err
 	}
-
 	for _, m := range data {
 		if owner(a).OriginOf(resources.IDOf(m), m).Restored { // it outlives the addon, and may be unreadable without the values
 			withValues = false
@@ -104,6 +103,7 @@ func (r *reconciler) deleteData(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 		if m.DeletionTimestamp != nil || len(withoutOwner(m.OwnerReferences, a)) > 0 {
 			continue
 		}
+
 		kind := m.Kind
 		unmodified := client.Preconditions{UID: &m.UID, ResourceVersion: &m.ResourceVersion}
 		if err := r.client.Delete(ctx, m, unmodified); client.IgnoreNotFound(err) != nil {
@@ -134,6 +134,8 @@ func (r *reconciler) dataDeletionRequested(ctx context.Context, a *v1alpha1.Zaen
 		return false, err
 	}
 	owned := slices.ContainsFunc(services, func(m *metav1.PartialObjectMetadata) bool { return ownedBy(m, a) })
-	orphaned := slices.ContainsFunc(services, func(m *metav1.PartialObjectMetadata) bool { return owner(a).OriginOf(resources.IDOf(m), m).Restored })
+	orphaned := slices.ContainsFunc(services, func(m *metav1.PartialObjectMetadata) bool {
+		return owner(a).OriginOf(resources.IDOf(m), m).Restored
+	})
 	return owned || !orphaned, nil
 }

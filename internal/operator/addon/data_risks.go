@@ -31,10 +31,17 @@ type dataRisks struct {
 }
 
 // findDataRisks reviews a plan before it is applied. It returns nil if the plan is blocked, or is not a new change.
-func (r *reconciler) findDataRisks(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, p *engine.Previewed, known *redaction.Secrets) *dataRisks {
+func (r *reconciler) findDataRisks(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	request engine.Request,
+	p *engine.Previewed,
+	known *redaction.Secrets,
+) *dataRisks {
 	if p.Blocked() {
 		return nil
 	}
+
 	change := renderKey{a.Generation, p.Chart.Facts.Digest, p.Checksum}
 	if r.state(a).reportedChange == change { // an apply can take several reconciles
 		return nil
@@ -43,6 +50,7 @@ func (r *reconciler) findDataRisks(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	if !isNewRevision(a.Status.History, a, deployedChart(a, p.Chart.Facts)) && !request.ChangesValues(p.Checked) {
 		return nil
 	}
+
 	risks := &dataRisks{change: change}
 	review := &outcome{plan: p.Plan.DeepCopy()}
 	if needsComparison(a, p) {
@@ -50,16 +58,24 @@ func (r *reconciler) findDataRisks(ctx context.Context, a *v1alpha1.ZaentrumAddo
 		review.addComparison(a, deployed, p)
 		risks.mountsUnknown = mountsUnknown(a, deployed.Version())
 	}
+
 	_, dropped := bindingChanges(a)
 	for _, ref := range dropped {
 		r.reviewDroppedBinding(ctx, a, ref, review.plan)
 	}
+
 	risks.messages = append(plan.DataEffects(review.plan), p.NewKeyWarnings(p.Plan, known.Generated)...)
 	return risks
 }
 
 // recordDataRisks reports the risks with the first write of their change, since the apply may never complete.
-func (r *reconciler) recordDataRisks(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *redaction.Secrets, risks *dataRisks, c *engine.Converged) {
+func (r *reconciler) recordDataRisks(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	known *redaction.Secrets,
+	risks *dataRisks,
+	c *engine.Converged,
+) {
 	started := c.Applied || len(c.Report.Applied) > 0
 	if risks == nil || !started {
 		return

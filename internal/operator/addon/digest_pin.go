@@ -90,7 +90,11 @@ func (r *reconciler) pinDigest(ctx context.Context, a *v1alpha1.ZaentrumAddon) (
 		// This replica's cached archive may be older than the one that another replica deployed.
 		return pin, nil
 	case current.signature.Refused() && slices.Contains(deployedDigests(a), planned):
-		pin.republished = &republished{planned, current.digest, "keeping the deployed content, because the new one is " + current.signature.String()}
+		pin.republished = &republished{
+			planned,
+			current.digest,
+			"keeping the deployed content, because the new one is " + current.signature.String(),
+		}
 	default:
 		pin.digest = current.digest
 		pin.republished = &republished{planned, current.digest, "rolling out the new content"}
@@ -193,7 +197,8 @@ type republished struct{ oldDigest, newDigest, consequence string }
 
 // message describes the change. The chart reference comes last, because a long one may be truncated.
 func (m *republished) message(a *v1alpha1.ZaentrumAddon) string {
-	return fmt.Sprintf("the chart was published again, %s replaces %s: %s (%s)", m.newDigest, m.oldDigest, m.consequence, charts.DisplayRef(a.Spec.Chart))
+	return fmt.Sprintf("the chart was published again, %s replaces %s: %s (%s)",
+		m.newDigest, m.oldDigest, m.consequence, charts.DisplayRef(a.Spec.Chart))
 }
 
 // republishedWarning returns the plan's warning that the tag moved to digest, or "".

@@ -112,7 +112,13 @@ func faultOutcome(a *v1alpha1.ZaentrumAddon, message string, f *fault.Fault) *ou
 
 // finish is deferred by Reconcile. It ends the span and handles what can interrupt any step: a panic, a shutdown or a
 // missing permission.
-func (r *reconciler) finish(ctx context.Context, a *v1alpha1.ZaentrumAddon, span *telemetry.ReconcileSpan, result *ctrl.Result, err *error) {
+func (r *reconciler) finish(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	span *telemetry.ReconcileSpan,
+	result *ctrl.Result,
+	err *error,
+) {
 	if p := recover(); p != nil { // controller-runtime would log the panic value, which may contain a secret
 		*result = ctrl.Result{}
 		*err = fault.Recovered(p, "reconcile panicked; see the previous log line for the stack")

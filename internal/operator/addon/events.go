@@ -97,7 +97,12 @@ func (r *reconciler) recordEvictions(a *v1alpha1.ZaentrumAddon, before *v1alpha1
 }
 
 // recordRepublished reports a moved tag once per digest.
-func (r *reconciler) recordRepublished(ctx context.Context, a *v1alpha1.ZaentrumAddon, before *v1alpha1.ZaentrumAddonStatus, m *republished) {
+func (r *reconciler) recordRepublished(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	before *v1alpha1.ZaentrumAddonStatus,
+	m *republished,
+) {
 	s := r.state(a)
 	if m == nil || s.reportedDigest == m.newDigest {
 		return
@@ -120,7 +125,9 @@ func (r *reconciler) recordApply(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 	r.telemetry.Recreated(deleted)
 
 	if len(report.Applied)+len(report.Rerun) > 0 {
-		r.logAddon(ctx, a, slog.LevelInfo, "applied", slog.Int("objects", len(report.Applied)), slog.Int("unchanged", len(report.Unchanged)),
+		r.logAddon(ctx, a, slog.LevelInfo, "applied",
+			slog.Int("objects", len(report.Applied)),
+			slog.Int("unchanged", len(report.Unchanged)),
 			slog.Int("rerun", len(report.Rerun)))
 	}
 
@@ -128,7 +135,6 @@ func (r *reconciler) recordApply(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 	for _, id := range deleted {
 		drifts = append(drifts, apply.Drift{ID: id})
 	}
-
 	reports := r.state(a).drift.Record(drifts, r.now())
 	if len(reports) == 0 {
 		return
@@ -136,6 +142,7 @@ func (r *reconciler) recordApply(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 
 	redactor := known.Redactor()
 	text := display.Fit(redactor.Line(drift.Message(reports)), maxNote)
+
 	var related runtime.Object
 	if id := reports[0].ID; len(reports) == 1 && redactor.Line(id.Name) == id.Name {
 		o := resources.Metadata(id.GVK())

@@ -194,6 +194,10 @@ func (r *reconciler) orphanValuesSecrets(ctx context.Context, a *v1alpha1.Zaentr
 }
 
 // listLive lists the metadata of the objects with the addon's label from the API server.
-func (r *reconciler) listLive(ctx context.Context, a *v1alpha1.ZaentrumAddon, gvks ...schema.GroupVersionKind) ([]*metav1.PartialObjectMetadata, error) {
+func (r *reconciler) listLive(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	gvks ...schema.GroupVersionKind,
+) ([]*metav1.PartialObjectMetadata, error) {
 	return resources.ListLive(ctx, r.live, client.ObjectKeyFromObject(a), gvks...)
 }

@@ -53,6 +53,7 @@ func (r *reconciler) generator(a *v1alpha1.ZaentrumAddon, known *redaction.Secre
 			if err != nil {
 				return nil, err
 			}
+
 			known.Add(v)
 			out[in.Path] = v
 			missing[in.Path] = []byte(v)
@@ -62,6 +63,7 @@ func (r *reconciler) generator(a *v1alpha1.ZaentrumAddon, known *redaction.Secre
 		if len(missing) == 0 {
 			return out, nil
 		}
+
 		if secret == nil {
 			err = r.createGenerated(ctx, a, missing)
 		} else {

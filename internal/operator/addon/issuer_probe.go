@@ -134,6 +134,7 @@ func (r *reconciler) fetchIssuerKeys(ctx context.Context, issuer string) conditi
 	failed := func(reason, cause string) condition {
 		return condition{metav1.ConditionFalse, reason, "pods cannot reach " + issuer + ": " + cause}
 	}
+
 	request, _ := http.NewRequestWithContext(ctx, http.MethodGet, issuer+"/keys", nil) // the name and the domain are valid
 	response, err := transport.RoundTrip(request)
 	operation, _ := errors.AsType[*net.OpError](err)
@@ -152,7 +153,8 @@ func (r *reconciler) fetchIssuerKeys(ctx context.Context, issuer string) conditi
 	var set struct{ Keys []any }
 	err = json.NewDecoder(io.LimitReader(response.Body, 1<<20)).Decode(&set)
 	if err != nil || len(set.Keys) == 0 {
-		return failed("UnexpectedResponse", fmt.Sprintf("it answers %d without its keys; check the ingress and zae's API server", response.StatusCode))
+		return failed("UnexpectedResponse",
+			fmt.Sprintf("it answers %d without its keys; check the ingress and zae's API server", response.StatusCode))
 	}
 	return condition{metav1.ConditionTrue, "Reachable", "pods can reach " + issuer}
 }

@@ -68,7 +68,13 @@ func (r *reconciler) needsRecord(ctx context.Context, a *v1alpha1.ZaentrumAddon)
 
 // recordRevision stores the revision that is about to be applied, because even an incomplete apply can migrate the data.
 // It reports whether the addon has a record.
-func (r *reconciler) recordRevision(ctx context.Context, a *v1alpha1.ZaentrumAddon, inherited *kept.Record, p *engine.Previewed, known *redaction.Secrets) (bool, error) {
+func (r *reconciler) recordRevision(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	inherited *kept.Record,
+	p *engine.Previewed,
+	known *redaction.Secrets,
+) (bool, error) {
 	if p.Changeset == nil || p.Blocked() {
 		return false, nil
 	}
@@ -77,7 +83,6 @@ func (r *reconciler) recordRevision(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	if err != nil {
 		return false, err
 	}
-
 	inherits := inherited.IsolatedRoute() != nil || inherited.RevisionBefore(a.UID) != nil
 	if !needed && !inherits {
 		return false, nil
@@ -85,7 +90,13 @@ func (r *reconciler) recordRevision(ctx context.Context, a *v1alpha1.ZaentrumAdd
 
 	first := kept.Record{AddonUID: a.UID, Route: p.PlannedRoute()}
 	if inherits {
-		first = kept.Record{AddonUID: a.UID, Route: inherited.Route, Inherited: inherited.Revision, Services: inherited.Services, Retained: inherited.Retained}
+		first = kept.Record{
+			AddonUID:  a.UID,
+			Route:     inherited.Route,
+			Inherited: inherited.Revision,
+			Services:  inherited.Services,
+			Retained:  inherited.Retained,
+		}
 	}
 	if inherited.FailedInstall(a.UID) != nil {
 		first.Route = p.PlannedRoute()
@@ -101,10 +112,12 @@ func (r *reconciler) recordRevision(ctx context.Context, a *v1alpha1.ZaentrumAdd
 		if record.AddonUID != a.UID {
 			*record = first
 		}
+
 		if installed && !a.AtomicOpen() {
 			record.Inherited = nil
 			record.InheritedRoute = nil
 		}
+
 		record.Revision = revision
 		record.AddServices(a.Name, a.Spec.ValuesFrom)
 	})
@@ -150,7 +163,13 @@ func (r *reconciler) backfillRecord(ctx context.Context, a *v1alpha1.ZaentrumAdd
 		if record.AddonUID == a.UID {
 			return
 		}
-		*record = kept.Record{AddonUID: a.UID, Route: a.DeployedRoute(), Revision: r.deployedRevision(ctx, a), Services: record.Services, Retained: record.Retained}
+		*record = kept.Record{
+			AddonUID: a.UID,
+			Route:    a.DeployedRoute(),
+			Revision: r.deployedRevision(ctx, a),
+			Services: record.Services,
+			Retained: record.Retained,
+		}
 		for _, revision := range a.Status.History {
 			record.AddServices(a.Name, revision.ValuesFrom)
 		}
@@ -216,5 +235,6 @@ func recordFault(a *v1alpha1.ZaentrumAddon, err error) error {
 		return err
 	}
 	// The record has no secret that the message could quote.
-	return fault.New(fault.Cluster, "cannot record the addon's version and access in ConfigMap %s: %v", v1alpha1.RecordName(a.Name), err).WithCause(err)
+	return fault.New(fault.Cluster, "cannot record the addon's version and access in ConfigMap %s: %v",
+		v1alpha1.RecordName(a.Name), err).WithCause(err)
 }

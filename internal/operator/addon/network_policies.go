@@ -179,8 +179,9 @@ func addIngressEffect(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) {
 		detail := v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: v1alpha1.DetailIsolated}
 		plan.Add(p.Plan, ingress+" admits only zae's API server and the addon's own pods", detail)
 	default:
-		plan.Announce(p.Plan, ingress+" admits only zae's API server, the addon's own pods and the listed peers, which can claim to be any user; "+
-			"to list another addon, select its label "+v1alpha1.LabelAddon)
+		plan.Announce(p.Plan,
+			ingress+" admits only zae's API server, the addon's own pods and the listed peers, which can claim to be any user; "+
+				"to list another addon, select its label "+v1alpha1.LabelAddon)
 	}
 }
 

@@ -70,10 +70,12 @@ func (r *reconciler) probeNetwork(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		if result != nil && result.Status == metav1.ConditionTrue {
 			interval = enforcedProbeInterval
 		}
+
 		expired := result != nil && r.now().Sub(last.started) >= interval
 		if ready && !expired && last.policyVersion == s.policies.ingress {
 			return
 		}
+
 		last.cancel() // during a rollout, a failed connection proves nothing
 		s.probe = nil
 	}
@@ -91,7 +93,6 @@ func (r *reconciler) probeNetwork(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	run := &probeRun{policyVersion: s.policies.ingress, started: r.now(), cancel: cancel}
 	key := client.ObjectKeyFromObject(a)
 	s.probe = run
-
 	r.probes.running.Go(func() {
 		defer cancel()
 		if result := r.probes.prober.Probe(background, target); background.Err() == nil {

@@ -137,7 +137,8 @@ func previewOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 		return o
 	}
 	o.phase = v1alpha1.PhasePlanned
-	o.message = fmt.Sprintf("%s %s is planned: %s", p.Plan.Chart.Name, p.Plan.Chart.Version, summarizePlan(p.Plan)) + staleNote(p.Stale, p.Chart.Facts.Digest)
+	o.message = fmt.Sprintf("%s %s is planned: %s", p.Plan.Chart.Name, p.Plan.Chart.Version, summarizePlan(p.Plan)) +
+		staleNote(p.Stale, p.Chart.Facts.Digest)
 	o.planned.message = o.message
 	o.markUnchanged(p)
 	return o
@@ -265,7 +266,9 @@ func deployedChart(a *v1alpha1.ZaentrumAddon, facts v1alpha1.PlanChart) *v1alpha
 func ignoredVersionWarning(a *v1alpha1.ZaentrumAddon, facts v1alpha1.PlanChart) []string {
 	requested := a.Spec.Chart.Version
 	if actual := deployedChart(a, facts).Version; actual != requested {
-		return []string{fmt.Sprintf("spec.chart.version %s is ignored: the archive at spec.chart.ref has version %s; to change the version, change the URL", requested, actual)}
+		return []string{fmt.Sprintf(
+			"spec.chart.version %s is ignored: the archive at spec.chart.ref has version %s; to change the version, change the URL",
+			requested, actual)}
 	}
 	return nil
 }

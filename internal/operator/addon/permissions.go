@@ -94,6 +94,7 @@ func (c addonController) Permissions() []operator.Permission {
 		if k.list != "" {
 			listImpact += "; the lookup fails"
 		}
+
 		add("list", "cache objects with the addon label"+k.list, listImpact)
 		add("watch", "detect drift and health changes", noWatch)
 		add("get", "explain name conflicts; adopt objects"+k.get, "addons that need the lookup fail")
@@ -104,29 +105,39 @@ func (c addonController) Permissions() []operator.Permission {
 
 	optional := func(group, resource, purpose, impact string, verbs ...string) {
 		for _, verb := range verbs {
-			all = append(all, operator.Permission{Group: group, Resource: resource, Verb: verb, Optional: true, Purpose: purpose, Impact: impact})
+			all = append(all, operator.Permission{
+				Group:    group,
+				Resource: resource,
+				Verb:     verb,
+				Optional: true,
+				Purpose:  purpose,
+				Impact:   impact,
+			})
 		}
 	}
 
 	const noPreviews = "previews, diffs and dry runs are unavailable"
 	optional(group, "zaentrumaddonpreviews", "compute previews; delete expired ones", noPreviews, "list", "watch", "delete")
 	optional(group, "zaentrumaddonpreviews/status", "report preview results", noPreviews, "patch")
+
 	const tasks, noBackups = "zaentrumbackuptasks", "no backup or restore runs"
 	optional(group, tasks, "run backup tasks; delete expired ones", noBackups, "get", "list", "watch", "patch", "delete")
 	optional(group, tasks+"/status", "report their progress", noBackups, "patch")
-
 	if c.Backups.Repository != "" {
 		const only = "with a backup repository: "
 		optional(group, tasks, only+"start backups", "no scheduled backups, and changes of version wait", "create")
 		optional("", "pods/log", only+"read the progress and results of backup Jobs", noBackups, "get")
 		optional("", "events", only+"report why a backup Job has no pod", "the task times out without the cause", "list")
 		optional(group, "zaentrumaddons", only+"restore a missing addon", "that restore fails", "create")
-		optional(services.GroupVersion.Group, "postgresclusters", only+"restore a missing service, unless `services.apiReadOnly` is set", "create the service first", "create")
+		optional(services.GroupVersion.Group, "postgresclusters", only+"restore a missing service, unless `services.apiReadOnly` is set",
+			"create the service first", "create")
 	}
 
 	const networking, policies = "networking.k8s.io", "networkpolicies"
-	optional(networking, policies, "restrict the ingress of isolated addons and the egress of VPN pods", "these addons fail and are not applied", "get", "create", "update")
-	optional(networking, policies, "detect drift of policies", "drift is corrected only on resync, and unused policies remain", "list", "watch")
+	optional(networking, policies, "restrict the ingress of isolated addons and the egress of VPN pods",
+		"these addons fail and are not applied", "get", "create", "update")
+	optional(networking, policies, "detect drift of policies",
+		"drift is corrected only on resync, and unused policies remain", "list", "watch")
 	optional(networking, policies, "remove unused policies", "unused policies remain", "delete")
 
 	if c.Certificates != "" {
@@ -142,7 +153,8 @@ func (c addonController) Permissions() []operator.Permission {
 		optional(networking, "ingresses", only+"react to changes", stale, "watch")
 		optional(certManager, "issuers", only+"react to changes", stale, "watch")
 		optional(certManager, "certificates", only+"react to changes", stale, "watch")
-		optional(certManager, "certificates/status", only+"retry a failed one", "their state is not updated until cert-manager retries", "patch")
+		optional(certManager, "certificates/status", only+"retry a failed one",
+			"their state is not updated until cert-manager retries", "patch")
 	}
 
 	for _, kind := range services.Kinds() {

@@ -53,7 +53,13 @@ func (c addonController) setupPreviews(ctx context.Context, r *reconciler, pods 
 	return fetcher.Wait, preview.Setup(r.shard, c.Options.Options, plan)
 }
 
-func (c addonController) newPreviewRun(r *reconciler, pods *podwatch.Watch, dryRun client.Client, fetcher charts.Fetcher, current *v1alpha1.ZaentrumAddon) previewRun {
+func (c addonController) newPreviewRun(
+	r *reconciler,
+	pods *podwatch.Watch,
+	dryRun client.Client,
+	fetcher charts.Fetcher,
+	current *v1alpha1.ZaentrumAddon,
+) previewRun {
 	recorder := &preview.Recorder{Worker: c.Worker}
 	e := *r.engine
 	e.Fetch = charts.Stored{Next: fetcher, Client: dryRun, Live: r.live}
@@ -63,6 +69,7 @@ func (c addonController) newPreviewRun(r *reconciler, pods *podwatch.Watch, dryR
 	e.Cluster.OwnerExists = func(context.Context, apply.Owner) (bool, error) { return true, nil }
 	e.Cluster.Client = dryRun
 	e.Cluster.OwnerExistsCached = nil
+
 	deployed := charts.Stored{Next: c.Fetcher, Client: dryRun, Live: r.live}
 	run := previewRun{
 		reconciler: &reconciler{
@@ -75,6 +82,7 @@ func (c addonController) newPreviewRun(r *reconciler, pods *podwatch.Watch, dryR
 		recorder: recorder,
 		current:  current,
 	}
+
 	r.mu.Lock()
 	if state := r.states[client.ObjectKeyFromObject(current)]; state != nil {
 		run.state(current).derived = state.derived
@@ -89,7 +97,6 @@ func (r previewRun) status(ctx context.Context, spec v1alpha1.PreviewSpec) (out 
 	a.Spec = spec.Proposed
 	a.SpecError = ""
 	a.Spec.Suspend = true
-
 	for key, value := range spec.Annotations {
 		metav1.SetMetaDataAnnotation(&a.ObjectMeta, key, value)
 	}
@@ -117,8 +124,8 @@ func (r previewRun) status(ctx context.Context, spec v1alpha1.PreviewSpec) (out 
 	for _, c := range status.Charts() {
 		c.Ref = v1alpha1.HideQuery(c.Ref)
 	}
-
 	statuslimit.Shrink(&status, statuslimit.MaxBytes)
+
 	if o.waiting != "" {
 		return out, &engine.Waiting{Reason: status.Message, After: max(o.retryAfter, operator.CacheRetry)}
 	}
@@ -126,7 +133,13 @@ func (r previewRun) status(ctx context.Context, spec v1alpha1.PreviewSpec) (out 
 		status.Phase = v1alpha1.PhasePlanFailed
 	}
 
-	out = v1alpha1.PreviewStatus{Phase: status.Phase, Message: status.Message, Plan: status.Plan, Diff: diff, ValuesSecrets: status.ValuesSecrets}
+	out = v1alpha1.PreviewStatus{
+		Phase:         status.Phase,
+		Message:       status.Message,
+		Plan:          status.Plan,
+		Diff:          diff,
+		ValuesSecrets: status.ValuesSecrets,
+	}
 	if out.Plan != nil {
 		out.FirstRoute = carryover.FirstRoute(r.current, out.Plan.SuggestedRoute)
 		out.RestrictedRoute = carryover.RestrictedRoute(r.current, out.Plan.SuggestedRoute)
@@ -134,7 +147,11 @@ func (r previewRun) status(ctx context.Context, spec v1alpha1.PreviewSpec) (out 
 	return out, nil
 }
 
-func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *redaction.Secrets) (*outcome, []v1alpha1.ObjectDiff, error) {
+func (r previewRun) planAndDiff(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	known *redaction.Secrets,
+) (*outcome, []v1alpha1.ObjectDiff, error) {
 	platform, err := r.getPlatform(ctx, a.Namespace)
 	if err != nil {
 		return nil, nil, err
@@ -185,7 +202,8 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 			deployed = r.recorder.PublicRender(ctx, checked, owner(a))
 		}
 		if deployed == nil {
-			o.addWarning(v1alpha1.DiffWarningPrefix + "old values, because the deployed revision cannot be rendered with placeholder secrets")
+			o.addWarning(v1alpha1.DiffWarningPrefix +
+				"old values, because the deployed revision cannot be rendered with placeholder secrets")
 		}
 	}
 

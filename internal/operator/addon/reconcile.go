@@ -121,6 +121,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (result ct
 	if backoff > 0 && a.Status.ObservedGeneration == a.Generation { // a new spec does not wait
 		return requeue(backoff, nil)
 	}
+
 	return r.reconcileFully(ctx, a, versions)
 }
 
@@ -193,7 +194,12 @@ func (r *reconciler) checkCurrent(ctx context.Context, a *v1alpha1.ZaentrumAddon
 
 // planAndApply resolves the addon's inputs, plans it and, unless it is suspended, applies the plan. It adds the secret
 // values that it reads or generates to known.
-func (r *reconciler) planAndApply(ctx context.Context, a *v1alpha1.ZaentrumAddon, inherited *kept.Record, known *redaction.Secrets) (*outcome, error) {
+func (r *reconciler) planAndApply(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	inherited *kept.Record,
+	known *redaction.Secrets,
+) (*outcome, error) {
 	if err := chart.CheckName(a.Name); err != nil {
 		return nil, &preconditionError{reasonName, err}
 	}
@@ -266,7 +272,8 @@ func (r *reconciler) getPlatform(ctx context.Context, namespace string) (*v1alph
 			names = append(names, list.Items[i].Name)
 		}
 		slices.Sort(names)
-		err = fmt.Errorf("found %d Zaentrum platforms (%s) in namespace %s; there must be exactly one", len(names), strings.Join(names, ", "), namespace)
+		err = fmt.Errorf("found %d Zaentrum platforms (%s) in namespace %s; there must be exactly one",
+			len(names), strings.Join(names, ", "), namespace)
 	}
 	if err != nil {
 		return nil, &preconditionError{reasonPlatform, err}
@@ -275,7 +282,13 @@ func (r *reconciler) getPlatform(ctx context.Context, namespace string) (*v1alph
 }
 
 // buildRequest resolves the addon's values and takes ownership of the Secrets they come from.
-func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon, platform *v1alpha1.Zaentrum, inherited *kept.Record, known *redaction.Secrets) (engine.Request, error) {
+func (r *reconciler) buildRequest(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	platform *v1alpha1.Zaentrum,
+	inherited *kept.Record,
+	known *redaction.Secrets,
+) (engine.Request, error) {
 	from, err := r.resolveValuesFrom(ctx, a, known)
 	if err != nil {
 		return engine.Request{}, err
@@ -347,7 +360,12 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 }
 
 // check renders an addon, and adds what it derives from secrets to known, so that all later output is redacted.
-func (r *reconciler) check(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, known *redaction.Secrets) (*engine.Checked, error) {
+func (r *reconciler) check(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	request engine.Request,
+	known *redaction.Secrets,
+) (*engine.Checked, error) {
 	checked, err := r.engine.Check(ctx, request)
 	if err != nil {
 		return nil, err
@@ -362,7 +380,12 @@ func (r *reconciler) check(ctx context.Context, a *v1alpha1.ZaentrumAddon, reque
 }
 
 // planForReview builds the plan that a user confirms, for a suspended addon or a preview.
-func (r *reconciler) planForReview(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, known *redaction.Secrets) (*outcome, *engine.Previewed, error) {
+func (r *reconciler) planForReview(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	request engine.Request,
+	known *redaction.Secrets,
+) (*outcome, *engine.Previewed, error) {
 	checked, err := r.check(ctx, a, request, known)
 	if err != nil {
 		return nil, nil, err
@@ -384,7 +407,12 @@ func (r *reconciler) planForReview(ctx context.Context, a *v1alpha1.ZaentrumAddo
 }
 
 // preview plans a suspended addon.
-func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, known *redaction.Secrets) (*outcome, error) {
+func (r *reconciler) preview(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	request engine.Request,
+	known *redaction.Secrets,
+) (*outcome, error) {
 	o, previewed, err := r.planForReview(ctx, a, request, known)
 	if err != nil {
 		return nil, err
@@ -402,7 +430,13 @@ func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, req
 }
 
 // converge plans and applies an addon.
-func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, inherited *kept.Record, known *redaction.Secrets) (*outcome, error) {
+func (r *reconciler) converge(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	request engine.Request,
+	inherited *kept.Record,
+	known *redaction.Secrets,
+) (*outcome, error) {
 	// Deployed pods need their VPN policy even if the chart cannot be fetched or the plan is blocked.
 	ensurePolicy := r.vpnEnsurer(a, request.Platform.Spec.VPN)
 	if err := ensurePolicy(ctx, request.Workloads); err != nil {
@@ -440,7 +474,6 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 		if _, err := r.syncFinalizers(ctx, a, prepared); err != nil {
 			return nil, err
 		}
-
 		if err := r.storeRandom(ctx, a, request.Random, checked.Random.Record); err != nil {
 			return nil, err
 		}

@@ -18,7 +18,9 @@ func trackSources(history []v1alpha1.Installation, objects valuesObjects, applie
 		history[0].Sources = nil
 		for _, from := range history[0].ValuesFrom {
 			source := v1alpha1.RevisionSource{Kind: from.Kind, Name: from.Name}
-			if !slices.ContainsFunc(history[0].Sources, func(s v1alpha1.RevisionSource) bool { return s.Kind == from.Kind && s.Name == from.Name }) {
+			if !slices.ContainsFunc(history[0].Sources, func(s v1alpha1.RevisionSource) bool {
+				return s.Kind == from.Kind && s.Name == from.Name
+			}) {
 				source.Digest = objects.contentDigest(source, history[0].ValuesFrom)
 				history[0].Sources = append(history[0].Sources, source)
 			}

@@ -39,7 +39,8 @@ type valuesObjectID struct {
 func (r *reconciler) valuesObjects(ctx context.Context, a *v1alpha1.ZaentrumAddon) (valuesObjects, error) {
 	all := valuesObjects{}
 	for _, kind := range []v1alpha1.ValuesSourceKind{v1alpha1.ValuesFromSecret, v1alpha1.ValuesFromConfigMap} {
-		items, err := resources.ListCached(ctx, r.client, client.ObjectKeyFromObject(a), corev1.SchemeGroupVersion.WithKind(string(kind)), client.UnsafeDisableDeepCopy)
+		items, err := resources.ListCached(ctx, r.client, client.ObjectKeyFromObject(a),
+			corev1.SchemeGroupVersion.WithKind(string(kind)), client.UnsafeDisableDeepCopy)
 		if err != nil {
 			return nil, err
 		}
@@ -101,7 +102,12 @@ func dropStoredSecrets(history []v1alpha1.Installation, objects valuesObjects, k
 
 // storeValues moves large values from the status to ConfigMaps, or all values if the status is too large. It reports
 // whether that succeeded. Values that cannot be stored are left out, so that the status can still be written.
-func (r *reconciler) storeValues(ctx context.Context, a *v1alpha1.ZaentrumAddon, status *v1alpha1.ZaentrumAddonStatus, objects valuesObjects) bool {
+func (r *reconciler) storeValues(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	status *v1alpha1.ZaentrumAddonStatus,
+	objects valuesObjects,
+) bool {
 	stored := true
 	storeAbove := func(limit int) {
 		for i := range status.History {
@@ -109,6 +115,7 @@ func (r *reconciler) storeValues(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 			if revision.Values == nil || len(revision.Values.Raw) <= limit {
 				continue
 			}
+
 			parts := values.Compress(revision.Values.Raw)
 			statuslimit.OmitValues(revision)
 			var err error
@@ -116,10 +123,12 @@ func (r *reconciler) storeValues(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 			if err != nil {
 				stored = false
 				r.warnOnce(ctx, a, reasonValuesNotStored,
-					fmt.Sprintf("cannot store the values of revision %d in a ConfigMap, so a rollback cannot restore them: %s", revision.Revision, reasonOf(err)))
+					fmt.Sprintf("cannot store the values of revision %d in a ConfigMap, so a rollback cannot restore them: %s",
+						revision.Revision, reasonOf(err)))
 			}
 		}
 	}
+
 	storeAbove(maxHistoryValuesBytes)
 	if statuslimit.Size(status) > statuslimit.MaxBytes {
 		storeAbove(0)
@@ -129,7 +138,13 @@ func (r *reconciler) storeValues(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 
 // createValuesConfigMaps stores one values document. The names derive from the content, so revisions with the same
 // values share them, and from the addon's UID, so a recreated addon never relies on objects that are being deleted.
-func (r *reconciler) createValuesConfigMaps(ctx context.Context, a *v1alpha1.ZaentrumAddon, digest string, parts [][]byte, objects valuesObjects) (names []string, _ error) {
+func (r *reconciler) createValuesConfigMaps(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	digest string,
+	parts [][]byte,
+	objects valuesObjects,
+) (names []string, _ error) {
 	for i, part := range parts {
 		name := fmt.Sprintf("%srevision-%s-%d", v1alpha1.ValuesObjectPrefix(a.Name), resources.KeyedDigest(string(a.UID), digest), i)
 		names = append(names, name)

@@ -70,7 +70,12 @@ type patchResult struct {
 
 // patchStatus writes the outcome to the status. If the installed CRD rejects that status, patchStatus writes one that
 // reports the rejection and has no plan.
-func (r *reconciler) patchStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon, o *outcome, known *redaction.Secrets) (patchResult, error) {
+func (r *reconciler) patchStatus(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	o *outcome,
+	known *redaction.Secrets,
+) (patchResult, error) {
 	result, err := r.writeStatus(ctx, a, o, known, historyLimit(a))
 	if apierrors.IsInvalid(err) && len(a.Status.History) == v1alpha1.MaxHistory { // the CRD may be an earlier release's
 		result, err = r.writeStatus(ctx, a, o, known, v1alpha1.MaxHistory)
@@ -95,7 +100,13 @@ func (r *reconciler) patchStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 }
 
 // writeStatus completes the next status and stores it, together with the values of its revisions.
-func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon, o *outcome, known *redaction.Secrets, maxRevisions int) (patchResult, error) {
+func (r *reconciler) writeStatus(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	o *outcome,
+	known *redaction.Secrets,
+	maxRevisions int,
+) (patchResult, error) {
 	secrets := a.Status.ValuesSecrets
 	var objects valuesObjects                        // nil if the cache cannot be read
 	if usable, _ := r.shard.Cache.Usable(); usable { // reading an unsynced cache would block
@@ -110,19 +121,21 @@ func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 	r.setNetworkCondition(&status, a)
 	r.setCertificateCondition(&status, a)
 	status.Backups = r.backups.Summary(a)
+
 	status.History = trimHistory(a, status.History, maxRevisions)
 	if objects != nil {
 		trackSources(status.History, objects, o.applied != nil)
 		dropStoredSecrets(status.History, objects, known)
 	}
-
 	known.RedactStatus(&status)
+
 	var result patchResult
 	urlsStored := r.storeChartURLs(ctx, a, &status)
 	valuesStored := r.storeValues(ctx, a, &status, objects)
 	if !valuesStored || !urlsStored {
 		result.deferredFor = r.maxRetryDelay
 	}
+
 	result.truncated = statuslimit.Shrink(&status, statuslimit.Room(a))
 	forgetDigests(status.History)
 	r.format.Normalize(&status)
@@ -134,31 +147,39 @@ func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 	}
 	result.onlyProgress = deferredFor > 0 && result.deferredFor == 0
 	result.deferredFor = cmp.Or(deferredFor, result.deferredFor)
+
 	// With a CRD that drops the history, only the status of an apply names the ConfigMaps that are in use.
 	if deferredFor == 0 && o.applied != nil && o.plan != nil {
 		return result, r.deleteUnusedValues(ctx, history, objects)
 	}
-
 	return result, nil
 }
 
 // sendStatus patches the status if it has changed, updates a, and records events. If the patch is rate-limited, it
 // returns when the patch is due.
-func (r *reconciler) sendStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon, o *outcome, status v1alpha1.ZaentrumAddonStatus) (time.Duration, error) {
+func (r *reconciler) sendStatus(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	o *outcome,
+	status v1alpha1.ZaentrumAddonStatus,
+) (time.Duration, error) {
 	if a.StatusError == "" && equality.Semantic.DeepEqual(a.Status, status) {
 		return 0, nil
 	}
+
 	state := r.state(a)
 	if onlyProgressChanged(&a.Status, &status) {
 		if delay := r.progress.delay(state.lastWriteAt, r.now()); delay > 0 {
 			return delay, nil
 		}
 	}
+
 	patched := a.DeepCopy()
 	patched.Status = status
 	if err := r.client.Status().Patch(ctx, patched, r.format); err != nil {
 		return 0, client.IgnoreNotFound(fmt.Errorf("status: %w", err))
 	}
+
 	if a.StatusError != "" {
 		r.warnOnce(ctx, a, reasonUndecodable, a.StatusError+"; the status was rebuilt")
 	}

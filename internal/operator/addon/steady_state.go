@@ -52,11 +52,11 @@ type inputVersions map[types.UID]string
 // readVersions returns the versions of the addon's inputs, or nil if one of them is not cached.
 func (r *reconciler) readVersions(ctx context.Context, a *v1alpha1.ZaentrumAddon) (inputVersions, error) {
 	versions := inputVersions{}
+
 	var platforms v1alpha1.ZaentrumList
 	if err := r.client.List(ctx, &platforms, client.InNamespace(a.Namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return nil, err
 	}
-
 	for i := range platforms.Items {
 		versions[platforms.Items[i].UID] = strconv.FormatInt(platforms.Items[i].Generation, 10)
 	}
@@ -82,7 +82,6 @@ func (r *reconciler) readVersions(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if err != nil {
 		return nil, err
 	}
-
 	for _, u := range objects {
 		versions[u.GetUID()] = u.GetResourceVersion()
 	}
@@ -92,6 +91,7 @@ func (r *reconciler) readVersions(ctx context.Context, a *v1alpha1.ZaentrumAddon
 			return nil, nil
 		}
 	}
+
 	return versions, nil
 }
 

@@ -41,7 +41,9 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 	}
 
 	bindings := bindingRevisions(secrets)
-	requests := slices.DeleteFunc(secrets, func(s unstructured.Unstructured) bool { return s.GetAnnotations()[v1alpha1.AnnotationStop] == "" })
+	requests := slices.DeleteFunc(secrets, func(s unstructured.Unstructured) bool {
+		return s.GetAnnotations()[v1alpha1.AnnotationStop] == ""
+	})
 	if len(requests) > 0 {
 		return r.stop(ctx, a, requests, bindings)
 	}
@@ -58,6 +60,7 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 	if !slices.ContainsFunc(deployments, func(d manifest.Object) bool { return isStopped(a, d.Unstructured()) }) {
 		return r.planAndApply(ctx, a, inherited, known)
 	}
+
 	if err := r.ensureIngressPolicy(ctx, a, inherited); err != nil {
 		return nil, err
 	}
@@ -107,12 +110,18 @@ func isStopped(a *v1alpha1.ZaentrumAddon, deployment metav1.Object) bool {
 
 // stop scales the addon to zero and then acknowledges the requests. An addon's reconciles never overlap, so no apply
 // can follow the acknowledgment.
-func (r *reconciler) stop(ctx context.Context, a *v1alpha1.ZaentrumAddon, requests []unstructured.Unstructured, bindings string) (*outcome, error) {
+func (r *reconciler) stop(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	requests []unstructured.Unstructured,
+	bindings string,
+) (*outcome, error) {
 	err := r.editDeployments(ctx, a, func(d *appsv1.Deployment) bool {
 		changed := preserveModes(d, r.backups.HidesFiles(a))
 		if *d.Spec.Replicas == 0 {
 			return changed
 		}
+
 		if !isStopped(a, d) {
 			state, _ := json.Marshal(resumeState{*d.Spec.Replicas, bindings}) // plain data
 			metav1.SetMetaDataAnnotation(&d.ObjectMeta, v1alpha1.AnnotationResume, string(state))
@@ -142,7 +151,8 @@ func (r *reconciler) stop(ctx context.Context, a *v1alpha1.ZaentrumAddon, reques
 	}
 
 	slices.Sort(requesters)
-	return r.heldOutcome(ctx, a, v1alpha1.ReasonStopped, "stopped while "+strings.Join(requesters, " and ")+" copies its data; changes are applied afterwards")
+	return r.heldOutcome(ctx, a, v1alpha1.ReasonStopped,
+		"stopped while "+strings.Join(requesters, " and ")+" copies its data; changes are applied afterwards")
 }
 
 // resume starts the stopped Deployments that may start, and reports whether others remain.

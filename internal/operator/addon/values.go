@@ -149,6 +149,7 @@ func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.
 			o.refuse("", "valuesFrom targetPath %s: %v", src.TargetPath, err)
 			return
 		}
+
 		if secret {
 			o.known.Add(text)
 		}
@@ -163,10 +164,10 @@ func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.
 		o.refuse(where, "%s key %s: %v", id, src.Key(), err)
 		return
 	}
+
 	if secret {
 		o.known.AddTree(document)
 	}
-
 	o.from = append(o.from, values.From{Document: document, Secret: secret})
 }
 
@@ -174,7 +175,12 @@ var errNotLabeled = errors.New("the object does not have the addon's label")
 
 // getValuesObject returns one of the addon's Secrets or ConfigMaps, or nil if it does not exist. The cache may be
 // behind, so a miss falls back to the API server, where the label is checked before any data is read.
-func (r *reconciler) getValuesObject(ctx context.Context, a *v1alpha1.ZaentrumAddon, kind v1alpha1.ValuesSourceKind, name string) (*unstructured.Unstructured, error) {
+func (r *reconciler) getValuesObject(
+	ctx context.Context,
+	a *v1alpha1.ZaentrumAddon,
+	kind v1alpha1.ValuesSourceKind,
+	name string,
+) (*unstructured.Unstructured, error) {
 	get := func(from client.Reader, o client.Object) error {
 		if err := from.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: name}, o); err != nil {
 			return err
@@ -266,7 +272,9 @@ func references(a *v1alpha1.ZaentrumAddon, name string) bool {
 }
 
 func readsSecret(sources []v1alpha1.ValuesSource, name string) bool {
-	return slices.ContainsFunc(sources, func(src v1alpha1.ValuesSource) bool { return src.Kind == v1alpha1.ValuesFromSecret && src.Name == name })
+	return slices.ContainsFunc(sources, func(src v1alpha1.ValuesSource) bool {
+		return src.Kind == v1alpha1.ValuesFromSecret && src.Name == name
+	})
 }
 
 // restorableSources returns the valuesFrom entries of the deployed revision and the rollback target.
