@@ -155,6 +155,7 @@ func flagError(cmd *cobra.Command, args []string, err error) error {
 	if cmd.HasSubCommands() && len(rest) > 0 && !declared { // the real mistake is the command name
 		return cmdutil.UnknownCommand(cmd, rest[0])
 	}
+
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
 		name := unknown.GetSpecifiedName()
 		dashes := "--"
@@ -167,6 +168,7 @@ func flagError(cmd *cobra.Command, args []string, err error) error {
 		}
 		return fault.New(fault.Usage, "unknown flag %s", dashes+name).WithHint("%s", flagHint(cmd, dashes+name))
 	}
+
 	if bad, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
 		if _, ok := bad.GetFlag().Value.(*guard.AllowList); ok {
 			return fault.New(fault.Usage, "--allow-rule must be one of %s", strings.Join(guard.AllowableIDs(), ", ")).WithCause(err)
@@ -176,6 +178,7 @@ func flagError(cmd *cobra.Command, args []string, err error) error {
 		}
 		return fault.New(fault.Usage, "--%s must be %s", bad.GetFlag().Name, expected(bad.GetFlag())).WithCause(err)
 	}
+
 	if missing, ok := errors.AsType[*pflag.ValueRequiredError](err); ok {
 		return fault.New(fault.Usage, "%s requires a value", flagName(missing.GetSpecifiedName())).WithCause(err)
 	}

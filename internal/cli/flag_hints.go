@@ -73,6 +73,7 @@ func helmFlagHint(cmd *cobra.Command, flag string) string {
 	}
 
 	has := func(name string) bool { return cmd.Flags().Lookup(name) != nil }
+
 	switch flag {
 	case "-n", "--namespace", "--create-namespace":
 		if has("platform") {

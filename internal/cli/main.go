@@ -54,12 +54,14 @@ func run(p Process, timing cmdutil.Timing) int {
 	if err != nil && !a.Started {
 		err = asUsage(err) // cobra rejected the command line
 	}
+
 	if err == nil && errors.Is(a.Out.Err(), syscall.EPIPE) {
 		return exitBrokenPipe
 	}
 	if err == nil && a.Out.Err() != nil {
 		err = fault.New(fault.Internal, "cannot write output").WithCause(a.Out.Err())
 	}
+
 	if err == nil {
 		a.Err.Flush()
 		return 0
@@ -84,9 +86,9 @@ func withSignals(parent context.Context) (ctx context.Context, interrupt, stop f
 	// Catch SIGPIPE so that a closed pipe becomes a write error and a pending change is still reverted.
 	broken := make(chan os.Signal, 1)
 	signal.Notify(broken, syscall.SIGPIPE)
+
 	done := make(chan struct{})
 	finished := make(chan struct{})
-
 	go func() {
 		defer close(finished)
 

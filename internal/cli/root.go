@@ -79,12 +79,13 @@ Select the server with --url, ZAE_URL or zae context. Authenticate with zae logi
 		auth.NewLogin(a), auth.NewLogout(a), auth.NewWhoami(a), auth.NewToken(a),
 		serve.NewAPI(a), serve.NewOperator(a), serve.NewRegistry(a),
 	)
-
 	root.AddCommand(topics()...)
+
 	customizeHelp(root)
 	if completion.Requested(a.Process.Args) {
 		completion.Register(a, root)
 	}
+
 	return root
 }
 

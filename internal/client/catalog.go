@@ -32,7 +32,11 @@ func (c *Client) Updates(ctx context.Context) (*Response[apitype.Updates], error
 
 // UpdatesWithImages is like Updates, and also lists newer tags of the addons' images.
 func (c *Client) UpdatesWithImages(ctx context.Context) (*Response[apitype.Updates], error) {
-	got, err := call[apitype.Updates](ctx, c, request{method: http.MethodGet, path: apitype.PathUpdates, query: url.Values{"images": {"true"}}})
+	got, err := call[apitype.Updates](ctx, c, request{
+		method: http.MethodGet,
+		path:   apitype.PathUpdates,
+		query:  url.Values{"images": {"true"}},
+	})
 	if err != nil {
 		return nil, explainMissingEndpoint(err, "checking images for updates", upgradeHint)
 	}

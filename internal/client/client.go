@@ -257,6 +257,7 @@ func (c *Client) send(ctx context.Context, r request) (json.RawMessage, http.Hea
 	limited = httptrace.WithClientTrace(limited, &httptrace.ClientTrace{
 		GotConn: func(httptrace.GotConnInfo) { connections.Add(1) },
 	})
+
 	req, token, err := c.prepare(ctx, limited, r)
 	if err != nil {
 		return nil, nil, classifyConnection(err, false) // an outage can include the issuer
@@ -331,9 +332,9 @@ func (c *Client) build(ctx context.Context, r request, token string) (*http.Requ
 	if err != nil {
 		return nil, fault.New(fault.Internal, "cannot build the request for %s %s", r.method, r.path).WithCause(err)
 	}
+
 	req.Header.Set("Accept", cmp.Or(r.accept, "application/json")+", "+apitype.ProblemType)
 	req.Header.Set(apitype.HeaderShapes, apitype.ShapesNative)
-
 	if body != nil {
 		req.Header.Set("Content-Type", "application/json")
 	}

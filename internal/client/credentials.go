@@ -36,6 +36,9 @@ func (c *Client) StartSignIn(ctx context.Context, accessToken string) (*Response
 
 // EndSignIn ends the sign-in of the client's token.
 func (c *Client) EndSignIn(ctx context.Context) error {
-	_, err := call[apitype.SessionsEnded](ctx, c, request{method: http.MethodDelete, path: apitype.PathSignIns + "/" + apitype.CurrentSignIn})
+	_, err := call[apitype.SessionsEnded](ctx, c, request{
+		method: http.MethodDelete,
+		path:   apitype.PathSignIns + "/" + apitype.CurrentSignIn,
+	})
 	return err
 }

@@ -98,6 +98,7 @@ func (c *Client) FollowLogs(ctx context.Context, name string, o LogOptions, onLo
 					fresh.Notes = append(fresh.Notes, note)
 				}
 			}
+
 			return false, onLogs(fresh)
 		},
 	}

@@ -31,6 +31,7 @@ func (c *Client) problem(ctx context.Context, endpoint string, res *http.Respons
 		c.server.CompareAndSwap(serverUnknown, serverZae)
 		c.answered.Store(true)
 	}
+
 	if !c.isAPIError(ctx, res.StatusCode, kind) {
 		return c.foreignError(endpoint, res.StatusCode, kind, res.Request.Header.Get("Authorization"))
 	}
@@ -45,7 +46,6 @@ func (c *Client) problem(ctx context.Context, endpoint string, res *http.Respons
 		Message string `json:"message"`
 		Error   string `json:"error"`
 	}
-
 	if kind == "text/plain" || kind == "" {
 		p.Detail = strings.TrimSpace(string(raw))
 	} else if json.Unmarshal(raw, &p) != nil {
@@ -53,7 +53,9 @@ func (c *Client) problem(ctx context.Context, endpoint string, res *http.Respons
 	}
 
 	code := codeOf(p.Code, res.StatusCode)
-	text := firstNonBlank(p.Detail, p.Note, p.Message, p.Error, p.Title, strings.ToLower(http.StatusText(res.StatusCode)), fmt.Sprintf("status %d", res.StatusCode))
+	text := firstNonBlank(p.Detail, p.Note, p.Message, p.Error, p.Title,
+		strings.ToLower(http.StatusText(res.StatusCode)), fmt.Sprintf("status %d", res.StatusCode))
+
 	f := fault.New(code, "%s", display.Truncate(text, maxText)).WithFields(p.Fields...)
 	if code == fault.Database {
 		f = f.WithHint(databaseDownHint)

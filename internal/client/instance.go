@@ -42,6 +42,7 @@ func parseInstance(raw string, allowHTTP bool) (Instance, error) {
 		return Instance{}, fault.New(fault.Usage, "the server URL %s", reason).
 			WithHint("set it to https://host with --url, ZAE_URL or url in the config file")
 	}
+
 	trimmed := strings.TrimSpace(raw)
 	if trimmed == "" {
 		return invalid("is empty")
@@ -71,6 +72,7 @@ func parseInstance(raw string, allowHTTP bool) (Instance, error) {
 	if port == "" || port == defaultPorts[u.Scheme] {
 		host = strings.TrimSuffix(strings.TrimSuffix(host, port), ":")
 	}
+
 	return Instance{base: u.Scheme + "://" + host + strings.TrimRight(u.EscapedPath(), "/")}, nil
 }
 

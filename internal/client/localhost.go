@@ -40,7 +40,8 @@ func dial(ctx context.Context, network, address string) (net.Conn, error) {
 		return nil, err
 	}
 	return nil, fault.New(fault.Unreachable, "nothing listens on port %s", port).WithCause(err).
-		WithHint("keep this running, with your installation's namespace: %s", ShellLoop("kubectl -n zaentrum port-forward svc/zae-api "+port+":80"))
+		WithHint("keep this running, with your installation's namespace: %s",
+			ShellLoop("kubectl -n zaentrum port-forward svc/zae-api "+port+":80"))
 }
 
 // ShellLoop returns a line that restarts a command whenever it exits, for PowerShell on Windows and sh elsewhere.

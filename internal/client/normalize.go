@@ -121,7 +121,8 @@ func completePlan(addon *apitype.AddonChart) {
 	}
 	if addon.Suspended && addon.LastAppliedChart != nil {
 		addon.PlanIncomplete = true // the plan would suggest that a change of values has no effect
-		plan.Warn(p, "the platform lists only added and removed objects and new images; other objects may change too, and new values restart the pods")
+		plan.Warn(p,
+			"the platform lists only added and removed objects and new images; other objects may change too, and new values restart the pods")
 	}
 	schema, _ := inputs.DescribeWithOutline([]byte(p.ValuesSchema), "") // the plan already reports schema errors
 	for _, in := range schema.Inputs() {

@@ -103,7 +103,12 @@ func (c *Client) appsFromList(ctx context.Context) (*Response[apitype.Apps], err
 	got := new(Response[apitype.Apps])
 	for _, addon := range list.Doc.Addons {
 		if addon.Registered {
-			got.Doc.Apps = append(got.Doc.Apps, apitype.App{Key: addon.Name, Addon: addon.Name, Title: addon.Title, BaseURL: "/portal/app/" + addon.Name})
+			got.Doc.Apps = append(got.Doc.Apps, apitype.App{
+				Key:     addon.Name,
+				Addon:   addon.Name,
+				Title:   addon.Title,
+				BaseURL: "/portal/app/" + addon.Name,
+			})
 		}
 	}
 	return got, nil

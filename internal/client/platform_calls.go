@@ -66,7 +66,6 @@ func (c *Client) restrict(ctx context.Context, r request) (request, error) {
 	if n, ok := body["generation"].(json.Number); ok {
 		generation = n.String()
 	}
-
 	delete(body, "generation")
 	r.query.Del("generation")
 
@@ -74,7 +73,6 @@ func (c *Client) restrict(ctx context.Context, r request) (request, error) {
 	for name := range r.query {
 		fields = append(fields, "?"+name)
 	}
-
 	for _, field := range fields {
 		if !slices.Contains(allowed, field) {
 			return r, c.unsupported("the option " + strconv.Quote(strings.TrimPrefix(field, "?")))
@@ -156,5 +154,6 @@ func (c *Client) unsupportedCall(r request) error {
 // unsupported returns a NotFound fault, as an older zae server does for an unknown endpoint. It wraps
 // errors.ErrUnsupported.
 func (c *Client) unsupported(feature string) *fault.Fault {
-	return fault.New(fault.NotFound, "the platform's portal-api at %s does not support %s", c.o.Instance, feature).WithCause(errors.ErrUnsupported)
+	return fault.New(fault.NotFound, "the platform's portal-api at %s does not support %s", c.o.Instance, feature).
+		WithCause(errors.ErrUnsupported)
 }

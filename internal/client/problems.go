@@ -21,7 +21,11 @@ func (c *Client) Silence(ctx context.Context, body apitype.SilenceRequest) (*Res
 
 // Unsilence ends the silence of a problem.
 func (c *Client) Unsilence(ctx context.Context, id string) (*Response[apitype.Silence], error) {
-	got, err := call[apitype.Silence](ctx, c, request{method: http.MethodPost, path: apitype.PathUnsilence, body: apitype.UnsilenceRequest{ID: id}})
+	got, err := call[apitype.Silence](ctx, c, request{
+		method: http.MethodPost,
+		path:   apitype.PathUnsilence,
+		body:   apitype.UnsilenceRequest{ID: id},
+	})
 	return got, explainMissingEndpoint(err, "silences", upgradeHint)
 }
 

@@ -128,6 +128,7 @@ func (c *Client) retry(ctx context.Context, repeatable bool, try func() error) e
 		if !again {
 			break
 		}
+
 		if answered {
 			c.recordOutage(err)
 		}

@@ -18,5 +18,10 @@ func (c *Client) Rollback(ctx context.Context, name string, revision int64, keep
 // have apitype.FeatureAtomic.
 func (c *Client) InstallAtomic(ctx context.Context, name, etag string, o apitype.AtomicOptions) (*Response[apitype.WriteAnswer], error) {
 	body := apitype.InstallRequest{Atomic: &o}
-	return call[apitype.WriteAnswer](ctx, c, request{method: http.MethodPost, path: addonPath(name) + "/install", body: body, ifMatch: etag})
+	return call[apitype.WriteAnswer](ctx, c, request{
+		method:  http.MethodPost,
+		path:    addonPath(name) + "/install",
+		body:    body,
+		ifMatch: etag,
+	})
 }

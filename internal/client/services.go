@@ -31,13 +31,23 @@ func (c *Client) Service(ctx context.Context, ref servicesv1.Ref) (*Response[api
 }
 
 // CreateService creates a service. It fails with fault.NameTaken if the service already exists.
-func (c *Client) CreateService(ctx context.Context, ref servicesv1.Ref, spec map[string]any, o WriteOptions) (*Response[apitype.ServiceChange], error) {
+func (c *Client) CreateService(
+	ctx context.Context,
+	ref servicesv1.Ref,
+	spec map[string]any,
+	o WriteOptions,
+) (*Response[apitype.ServiceChange], error) {
 	body := apitype.CreateServiceRequest{Kind: ref.Kind.Alias(), Name: ref.Name, Spec: spec}
 	return call[apitype.ServiceChange](ctx, c, request{method: http.MethodPost, path: apitype.PathServices, query: o.query(), body: body})
 }
 
 // PatchService merges spec into a service's spec. A nil value removes a field.
-func (c *Client) PatchService(ctx context.Context, ref servicesv1.Ref, spec map[string]any, o WriteOptions) (*Response[apitype.ServiceChange], error) {
+func (c *Client) PatchService(
+	ctx context.Context,
+	ref servicesv1.Ref,
+	spec map[string]any,
+	o WriteOptions,
+) (*Response[apitype.ServiceChange], error) {
 	body := apitype.PatchServiceRequest{Spec: spec}
 	return call[apitype.ServiceChange](ctx, c, request{method: http.MethodPatch, path: servicePath(ref), query: o.query(), body: body})
 }
@@ -59,7 +69,11 @@ func (c *Client) Capability(ctx context.Context, id string) (*Response[servicesv
 
 // HandOverCapability asks the controller to give up ownership of an operator's Helm release.
 func (c *Client) HandOverCapability(ctx context.Context, id string, o WriteOptions) (*Response[apitype.CapabilityClaim], error) {
-	return call[apitype.CapabilityClaim](ctx, c, request{method: http.MethodPost, path: capabilityPath(id) + "/hand-over", query: o.query()})
+	return call[apitype.CapabilityClaim](ctx, c, request{
+		method: http.MethodPost,
+		path:   capabilityPath(id) + "/hand-over",
+		query:  o.query(),
+	})
 }
 
 // ClaimCapability asks the controller to take ownership of an operator's Helm release.

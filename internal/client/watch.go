@@ -80,6 +80,7 @@ type watcher[T any] struct {
 
 func (w *watcher[T]) run(ctx context.Context) error {
 	ctx = WithoutRetries(ctx)
+
 	pause := time.Duration(0)
 	failures := 0
 	for failures < maxFailures && !w.c.knownPlatform() {
@@ -205,11 +206,12 @@ func (w *watcher[T]) stream(ctx context.Context) (gotEvent bool, end apitype.End
 		return false, "", w.c.transportError(ctx, err)
 	}
 	defer func() { _ = res.Body.Close() }()
+
 	if res.StatusCode != http.StatusOK || mediaType(res.Header) != apitype.EventStreamType {
 		return false, "", w.handleNonStream(ctx, r, res, token)
 	}
-
 	w.c.recordSuccess()
+
 	gotData := false
 	body := &notifyingReader{
 		Reader: res.Body,
@@ -240,7 +242,6 @@ func (w *watcher[T]) stream(ctx context.Context) (gotEvent bool, end apitype.End
 
 		return nil
 	})
-
 	if !gotData && errors.Is(context.Cause(limited), errIdle) {
 		return false, "", errNoStream
 	}
@@ -298,6 +299,7 @@ func (r *notifyingReader) Read(p []byte) (int, error) {
 func readEvents(from io.Reader, retry *time.Duration, handle func(kind, id string, data []byte) error) error {
 	lines := bufio.NewScanner(from)
 	lines.Buffer(nil, maxEvent)
+
 	var kind, id string
 	var data []byte
 	for lines.Scan() {
@@ -341,5 +343,7 @@ func readEvents(from io.Reader, retry *time.Duration, handle func(kind, id strin
 }
 
 func isTransient(err error) bool {
-	return slices.Contains([]fault.Code{fault.Unreachable, fault.Cluster, fault.Database, fault.RateLimited, fault.Busy, fault.SignIn}, fault.CodeOf(err))
+	return slices.Contains([]fault.Code{
+		fault.Unreachable, fault.Cluster, fault.Database, fault.RateLimited, fault.Busy, fault.SignIn,
+	}, fault.CodeOf(err))
 }

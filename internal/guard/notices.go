@@ -94,7 +94,10 @@ func workloadIdentity(_ *scope, o *object) []hit {
 	var hits []hit
 	for _, metadata := range o.metadataMaps() {
 		for _, k := range metadata.keys() {
-			for _, cloud := range []string{"eks.amazonaws.com/", "iam.amazonaws.com/", "iam.gke.io/", "azure.workload.identity/", "aadpodidbinding", "pod-identity.alibabacloud.com/"} {
+			for _, cloud := range []string{
+				"eks.amazonaws.com/", "iam.amazonaws.com/", "iam.gke.io/",
+				"azure.workload.identity/", "aadpodidbinding", "pod-identity.alibabacloud.com/",
+			} {
 				if strings.HasPrefix(k, cloud) {
 					hits = append(hits, metadata.at(k).hit("requests a cloud identity"))
 				}

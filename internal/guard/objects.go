@@ -82,6 +82,7 @@ func noWellKnownName(s *scope, o *object) []hit {
 	reservedFor := func(owner string) []hit {
 		return []hit{o.root.at("metadata", "name").hit("name is reserved for %s", owner)}
 	}
+
 	switch name := o.id.Name; {
 	case name == "":
 		return nil
@@ -276,9 +277,9 @@ func uniqueListEntry(_ *scope, o *object) []hit {
 	for _, list := range []string{"volumes", "initContainers", "containers", "resourceClaims", "schedulingGates", "evictionResponders"} {
 		check(pod.at(list), "name")
 	}
-
 	check(pod.at("hostAliases"), "ip")
 	check(pod.at("topologySpreadConstraints"), "topologyKey", "whenUnsatisfiable")
+
 	for _, c := range o.containers() {
 		check(c.at("env"), "name")
 		check(c.at("ports"), "containerPort", "protocol")

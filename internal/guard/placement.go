@@ -81,7 +81,8 @@ func isControlPlaneKey(key string) bool {
 
 func isWorkerLabel(key string) bool {
 	switch key {
-	case "node-role.kubernetes.io/worker", "node-role.kubernetes.io/agent", "node-role.kubernetes.io/node", "node-role.kubernetes.io/compute":
+	case "node-role.kubernetes.io/worker", "node-role.kubernetes.io/agent",
+		"node-role.kubernetes.io/node", "node-role.kubernetes.io/compute":
 		return true
 	}
 	return false

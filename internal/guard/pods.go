@@ -171,6 +171,7 @@ func noSchedulingGroup(_ *scope, o *object) []hit {
 func linuxPods(_ *scope, o *object) []hit {
 	const what = "only Linux pods are allowed"
 	pod := o.pod()
+
 	var hits []hit
 	if v := pod.at("os", "name"); !v.anyOf("linux") {
 		hits = append(hits, v.hit(what))

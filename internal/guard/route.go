@@ -46,13 +46,16 @@ func validRoute(s *scope) []hit {
 	primary := s.primaryObject()
 	return slices.Concat(
 		failIf(r.URL == "", "the mode Isolated needs a domain for applications; "+route.DomainHint),
-		failIf(host != "" && host == hostname("//"+r.PortalHost), "the addon's host would be the portal's host, "+host+"; choose another name"),
-		failIf(host != "" && host == hostname(r.Issuer), "the addon's host would be the identity provider's host, "+host+"; choose another name"),
+		failIf(host != "" && host == hostname("//"+r.PortalHost),
+			"the addon's host would be the portal's host, "+host+"; choose another name"),
+		failIf(host != "" && host == hostname(r.Issuer),
+			"the addon's host would be the identity provider's host, "+host+"; choose another name"),
 		failIf(slices.ContainsFunc(r.Spec.OIDCCallbacks, invalidCallback), "an OpenID Connect callback is invalid; "+route.CallbackHint),
 		failIf(r.Spec.PassThrough && route.ForbidsPassThrough(s.Chart.Annotations),
 			"the application has no sign-in of its own, so pass-through would admit everyone; turn it off, or list public paths"),
 		failIf(!ValidPeers(r.Spec.Peers), "a peer has an invalid label name or value"),
-		failIf(primary.raw != nil && primary.at("spec", "selector").blank(), "the primary Service of an isolated addon must have a selector"),
+		failIf(primary.raw != nil && primary.at("spec", "selector").blank(),
+			"the primary Service of an isolated addon must have a selector"),
 	)
 }
 

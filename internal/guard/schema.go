@@ -50,7 +50,12 @@ type schema struct {
 // schemas holds the schemas of the allowed kinds, derived from the Kubernetes Go types. Unreviewed fields are omitted so
 // that they are refused.
 var schemas = sync.OnceValue(func() map[manifest.ID]*schema {
-	b := schemaBuilder{done: map[reflect.Type]*schema{}, reviewed: reviewedFields(), constraints: fieldConstraints(), validators: structValidators()}
+	b := schemaBuilder{
+		done:        map[reflect.Type]*schema{},
+		reviewed:    reviewedFields(),
+		constraints: fieldConstraints(),
+		validators:  structValidators(),
+	}
 	out := map[manifest.ID]*schema{}
 	for kind, of := range map[string]any{
 		kindServiceAccount: corev1.ServiceAccount{},
@@ -88,6 +93,7 @@ func (c *schemaChecker) check(s *schema, v value) {
 	wrong := func(message string) {
 		c.found = append(c.found, schemaError{hit: v.hit("wrong type, must be %s", message)})
 	}
+
 	switch {
 	case s.fields != nil:
 		if _, ok := v.raw.(map[string]any); !ok {
@@ -131,6 +137,7 @@ func (c *schemaChecker) check(s *schema, v value) {
 			wrong("a list")
 			return
 		}
+
 		for _, e := range v.items() {
 			c.check(s.items, e)
 		}
@@ -192,13 +199,13 @@ func (b *schemaBuilder) build(t reflect.Type) *schema {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()
 	}
-
 	if s, ok := b.done[t]; ok {
 		return s
 	}
 
 	s := &schema{}
 	b.done[t] = s
+
 	switch {
 	case customTypeCheck(t) != nil:
 		s.scalar = customTypeCheck(t)

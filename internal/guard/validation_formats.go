@@ -43,7 +43,10 @@ var formats = map[string]validator{
 	"data-keys":   validateDataKeys,
 }
 
-var labelValue = stringFormat("must be at most 63 letters, digits, -, _ and ., starting and ending with a letter or digit", validation.IsValidLabelValue)
+var labelValue = stringFormat(
+	"must be at most 63 letters, digits, -, _ and ., starting and ending with a letter or digit",
+	validation.IsValidLabelValue,
+)
 
 const (
 	msgDNSLabel      = "must be at most 63 lowercase letters, digits and -"

@@ -80,8 +80,8 @@ func secretKeys(v value) []hit {
 	data := v.at("data")
 	text := v.at("stringData")
 	has := func(key string) bool { return data.at(key).raw != nil || text.at(key).raw != nil }
-	var hits []hit
 
+	var hits []hit
 	want := func(key string) {
 		if !has(key) {
 			hits = append(hits, data.at(key).hit("required for this Secret type"))
@@ -115,10 +115,10 @@ func secretKeys(v value) []hit {
 			size += decodedLen(data.at(k))
 		}
 	}
-
 	for _, k := range text.keys() {
 		size += len(text.at(k).text())
 	}
+
 	return append(hits, validateDataSize(data, size)...)
 }
 
@@ -207,5 +207,6 @@ func servicePorts(v value) []hit {
 	if v.at("sessionAffinity").is("ClientIP") { // the API server drops the config otherwise
 		hits = append(hits, between(1, 86400)(v.at("sessionAffinityConfig", "clientIP", "timeoutSeconds"))...)
 	}
+
 	return hits
 }

@@ -223,6 +223,7 @@ func podSpec(v value) []hit {
 	if servers := v.at("dnsConfig", "nameservers"); v.at("dnsPolicy").is("None") && servers.absent() {
 		hits = append(hits, servers.hit("required when dnsPolicy is None"))
 	}
+
 	return hits
 }
 

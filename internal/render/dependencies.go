@@ -27,8 +27,8 @@ func pruneDisabled(h *helmchart.Chart, values map[string]any, path string) error
 	if deps == nil {
 		return nil
 	}
-	instantiate(h, deps)
 
+	instantiate(h, deps)
 	seen, err := coalesce(h, values, false)
 	if err != nil {
 		return err
@@ -54,6 +54,7 @@ func pruneDisabled(h *helmchart.Chart, values map[string]any, path string) error
 			return err
 		}
 	}
+
 	return nil
 }
 

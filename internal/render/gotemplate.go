@@ -51,6 +51,7 @@ func (g *GoTemplate) parse(t *template.Template, text string) error {
 			if err != nil {
 				return "", err
 			}
+
 			nested := clone.New(fmt.Sprintf("tpl#%d", g.depth+1))
 			if err := g.parse(nested, text); err != nil {
 				return "", err
@@ -68,6 +69,7 @@ func (g *GoTemplate) parse(t *template.Template, text string) error {
 			addNilChecks(defined.Root)
 		}
 	}
+
 	return nil
 }
 

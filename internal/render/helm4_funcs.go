@@ -32,7 +32,8 @@ func mentionsHelm4(source []byte) bool {
 }
 
 func callsHelm4(source []byte) bool {
-	return mentionsHelm4(source) && slices.ContainsFunc(slices.Collect(maps.Values(functionCalls(string(source)))), helm4Names().MatchString)
+	return mentionsHelm4(source) &&
+		slices.ContainsFunc(slices.Collect(maps.Values(functionCalls(string(source)))), helm4Names().MatchString)
 }
 
 // helm4Replacement returns the expression that replaces a function of Helm 4, or "" for any other function.

@@ -35,6 +35,7 @@ func UnpackForHelm(name string, files []chart.File) (root string, remove func(),
 		remove()
 		return "", nil, fault.New(fault.Internal, "helm lint: cannot unpack the chart").WithCause(err)
 	}
+
 	if root, err = filepath.Abs(filepath.Join(dir, filepath.Base(filepath.FromSlash(name)))); err != nil {
 		return fail(err)
 	}
@@ -46,6 +47,7 @@ func UnpackForHelm(name string, files []chart.File) (root string, remove func(),
 		if isHelm4Template || f.Name == chart.IgnoreFile || filepath.Base(f.Name) == "values.schema.json" {
 			continue
 		}
+
 		to := filepath.Join(root, filepath.FromSlash(f.Name))
 		if err := os.MkdirAll(filepath.Dir(to), 0o700); err != nil {
 			return fail(err)

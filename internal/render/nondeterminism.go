@@ -102,10 +102,18 @@ func (d *differences) object(a, b manifest.Object) {
 func (d *differences) unmatched(only, others manifest.Set) {
 	for _, o := range only {
 		if slices.ContainsFunc(others, func(p manifest.Object) bool { return p.Source == o.Source && p.ID().Kind == o.ID().Kind }) {
-			d.add(Variation{Source: shown(o.Source), Message: shown(o.ID().Kind) + ": the name of an object differs each time it is rendered"})
+			d.add(Variation{
+				Source:  shown(o.Source),
+				Message: shown(o.ID().Kind) + ": the name of an object differs each time it is rendered",
+			})
 		} else {
 			object := shown(o.ID().String())
-			d.add(Variation{Cause: PresenceDiffers, Object: object, Source: shown(o.Source), Message: object + " is rendered only sometimes"})
+			d.add(Variation{
+				Cause:   PresenceDiffers,
+				Object:  object,
+				Source:  shown(o.Source),
+				Message: object + " is rendered only sometimes",
+			})
 		}
 	}
 }

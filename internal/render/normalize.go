@@ -32,7 +32,6 @@ func normalize(o manifest.Object) (warnings Notes) {
 	if o.ID().Kind == "Service" {
 		paths = slices.Concat(paths, []string{"spec.selector"})
 	}
-
 	for _, path := range paths {
 		m, _ := lookup(o.Tree, path).(map[string]any)
 		for key, v := range m {
@@ -52,11 +51,13 @@ func normalize(o manifest.Object) (warnings Notes) {
 		dedupe(asMap(c), "ports", "containerPort", func(first, next map[string]any, _ []any) bool {
 			return reflect.DeepEqual(first, next)
 		})
+
 		dedupe(asMap(c), "env", "name", func(first, _ map[string]any, following []any) bool {
 			name, ok := first["name"].(string)
 			if !ok || !inlineEnv(name, first, following) {
 				return false
 			}
+
 			message := fmt.Sprintf("env %s is set more than once; the last value is used", shown(name))
 			warnings = append(warnings, Note{Object: shown(o.ID().String()), Source: o.Source, Message: message})
 			return true

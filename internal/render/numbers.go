@@ -38,6 +38,7 @@ func executeWithNumbers(in Input) output {
 	var best output
 	var tried []int
 	fewest := math.MaxInt
+
 	limits := []float64{smallAsFloat, allAsFloat, noneAsFloat}
 	if in.Legacy {
 		limits = []float64{smallAsFloat, noneAsFloat, allAsFloat}
@@ -58,16 +59,16 @@ func executeWithNumbers(in Input) output {
 			}
 			return v
 		})
-
 		if slices.Contains(tried, converted) {
 			continue // same values as an earlier attempt
 		}
-
 		tried = append(tried, converted)
+
 		out.files, out.err = execute(out.chart, in, out.values)
 		if limit == noneAsFloat {
 			out.warnings = []string{integerWarning}
 		}
+
 		if n := out.problems(); n < fewest {
 			best = out
 			fewest = n

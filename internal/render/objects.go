@@ -111,10 +111,10 @@ func appendObjects(set manifest.Set, source string, doc any) (manifest.Set, erro
 	if tree["kind"] != "List" {
 		return append(set, manifest.Object{Source: source, Tree: tree}), nil
 	}
+
 	if v := tree["apiVersion"]; v != nil && v != "v1" {
 		return set, errors.New("a List must have apiVersion v1")
 	}
-
 	for key, v := range tree {
 		if v != nil && !slices.Contains([]string{"apiVersion", "kind", "metadata", "items"}, key) {
 			return set, errors.New("a List has an unknown field")
@@ -125,13 +125,13 @@ func appendObjects(set manifest.Set, source string, doc any) (manifest.Set, erro
 	if !ok && tree["items"] != nil {
 		return set, errors.New("the items of a List must be a list")
 	}
-
 	for _, item := range items {
 		var err error
 		if set, err = appendObjects(set, source, item); err != nil {
 			return set, errors.New("a List item is not an object")
 		}
 	}
+
 	return set, nil
 }
 

@@ -42,8 +42,9 @@ func findRenderedErrors(files map[string]string, h *helmchart.Chart, values map[
 			}
 			reported[name] = true
 			out = append(out, layers.Error{
-				Path:      display.Name(strings.TrimPrefix(name, h.Name()+"/")),
-				Message:   "an error of " + strings.ReplaceAll(e.functions, "|", " or ") + " was rendered in place of a value: check the format of its input",
+				Path: display.Name(strings.TrimPrefix(name, h.Name()+"/")),
+				Message: "an error of " + strings.ReplaceAll(e.functions, "|", " or ") +
+					" was rendered in place of a value: check the format of its input",
 				Functions: e.functions,
 			})
 		}

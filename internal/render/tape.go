@@ -134,12 +134,13 @@ func (t *Tape) function(name, site string) any {
 		if results == nil {
 			results = t.draw(call, args)
 		}
+
 		call.Result = encodeResult(results[0])
 		t.Calls = append(t.Calls, call)
-
 		if t.tracksLoops() {
 			t.Items[call.ID] = t.currentItems()
 		}
+
 		return results
 	}).Interface()
 }

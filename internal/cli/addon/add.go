@@ -72,6 +72,7 @@ To change only some settings of an installed addon, use zae addon upgrade.`,
 				if err := o.check(); err != nil {
 					return err
 				}
+
 				o.address.Yes = o.yes
 				o.address.DryRun = o.dryRun
 				o.address.Output = o.output
@@ -90,7 +91,8 @@ To change only some settings of an installed addon, use zae addon upgrade.`,
 	o.values.RegisterUnset(flags, "the kept values and secret inputs")
 	flags.BoolVar(&o.resetValues, "reset-values", false, "ignore the values, secret inputs and bindings that a removal kept")
 	o.route.register(flags)
-	flags.BoolVar(&o.createServices, "create-services", false, "at the first install, create and bind a service for each required input that asks for one")
+	flags.BoolVar(&o.createServices, "create-services", false,
+		"at the first install, create and bind a service for each required input that asks for one")
 	o.register(flags, "json", "yaml", "table", "name", diff.FormatMarkdown)
 	o.registerNoResume(flags)
 	o.registerModes(flags)
@@ -113,6 +115,7 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	if err != nil {
 		return err
 	}
+
 	name, err := o.addonName()
 	if err != nil {
 		return err
@@ -122,10 +125,12 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	if err != nil {
 		return err
 	}
+
 	body, err := o.prepare(ctx, ch, src)
 	if err != nil {
 		return ch.noteCancelled(err)
 	}
+
 	if !o.dryRun && ch.waitsByDefault(body.Route) {
 		ch.flags.wait = true
 	}
@@ -168,6 +173,7 @@ func (o *addOptions) prepare(ctx context.Context, ch *change, src v1alpha1.Chart
 	if err := ch.checkPending(ctx, replaced...); err != nil {
 		return nil, err
 	}
+
 	if err := o.readValues(ctx, ch, src); err != nil {
 		return nil, err
 	}
@@ -192,6 +198,7 @@ func (o *addOptions) prepare(ctx context.Context, ch *change, src v1alpha1.Chart
 		ch.canCreateServices = !o.planOnly && o.adopt == ""
 		return body, o.completeNew(ctx, ch, body)
 	}
+
 	if len(ch.values.Unset) > 0 {
 		return nil, fault.New(fault.Usage, "--unset applies only to kept values, and %s is installed", ch.name).
 			WithHint("omit it, because add replaces all plain values")
@@ -202,10 +209,10 @@ func (o *addOptions) prepare(ctx context.Context, ch *change, src v1alpha1.Chart
 	if err != nil {
 		return nil, err
 	}
+
 	if !ch.values.Guessed() { // a secret needs no preview, because a refused change is reverted
 		return body, nil
 	}
-
 	return body, ch.previewValues(ctx, apitype.PreviewRequest{Create: body})
 }
 
@@ -249,7 +256,8 @@ func (o *addOptions) warnExisting(a *cmdutil.App, doc *apitype.AddonChart) {
 		return
 	}
 	if doc.LastAppliedChart == nil {
-		a.Err.Printf("addon %s already exists (%s); its chart and values will be replaced\n", doc.Name, strings.Join(ui.NonEmpty(doc.Chart.Version, string(doc.Phase)), ", "))
+		a.Err.Printf("addon %s already exists (%s); its chart and values will be replaced\n",
+			doc.Name, strings.Join(ui.NonEmpty(doc.Chart.Version, string(doc.Phase)), ", "))
 		return
 	}
 	if o.yes || o.dryRun { // a script repeats the command on purpose, and the plan lists each dropped value

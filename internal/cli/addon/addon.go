@@ -39,7 +39,8 @@ func Commands(a *cmdutil.App) []*cobra.Command {
 	return append(addonbackup.Commands(a, waitRestored),
 		newAdd(a), newAdopt(a), newInstall(a), newUpgrade(a), newValues(a), newRollback(a), addonremove.New(a),
 		newDiscard(a), newSuspend(a), newResume(a), autoupdate.New(a), address.NewRefresh(a), diff.New(a, &proposal{}),
-		addonview.NewEvents(a), addonview.NewExport(a), addonview.NewHistory(a), addonview.NewList(a), addonview.NewOpen(a), addonview.NewStatus(a),
+		addonview.NewEvents(a), addonview.NewExport(a), addonview.NewHistory(a), addonview.NewList(a),
+		addonview.NewOpen(a), addonview.NewStatus(a),
 		addonview.NewOutdated(a), addonview.NewSearch(a), addonview.NewShow(a),
 	)
 }
@@ -75,7 +76,8 @@ type changeFlags struct {
 func (f *changeFlags) register(flags *pflag.FlagSet, formats ...string) {
 	flags.BoolVarP(&f.yes, "yes", "y", false, "skip the confirmation prompt; a refused plan is never installed")
 	flags.BoolVar(&f.wait, "wait", false, "wait until the addon is Ready and registered and its Jobs have completed")
-	flags.BoolVar(&f.refuseDeletion, "no-delete-data", false, "refuse a plan that deletes data, unmounts a PVC, replaces a datastore, drops a generated value or leaves an earlier secret unset, which --yes would confirm")
+	flags.BoolVar(&f.refuseDeletion, "no-delete-data", false,
+		"refuse a plan that deletes data, unmounts a PVC, replaces a datastore, drops a generated value or leaves an earlier secret unset, which --yes would confirm")
 	flags.BoolVar(&f.details, "details", false, planview.DetailsUsage)
 	f.waitFlag = flags.Lookup("wait")
 	flags.DurationVar(&f.timeout, "timeout", cmdutil.ChangeTimeout, "maximum `DURATION` of each wait, such as 90s")
@@ -85,7 +87,8 @@ func (f *changeFlags) register(flags *pflag.FlagSet, formats ...string) {
 
 // registerModes adds the flags that decide what happens to a new plan.
 func (f *changeFlags) registerModes(flags *pflag.FlagSet) {
-	flags.BoolVar(&f.planOnly, "plan-only", false, "store the change for zae addon install, and suspend the addon; to only read the plan, use --dry-run")
+	flags.BoolVar(&f.planOnly, "plan-only", false,
+		"store the change for zae addon install, and suspend the addon; to only read the plan, use --dry-run")
 	f.registerDryRun(flags)
 	f.registerAtomic(flags)
 	f.registerIncludePending(flags)

@@ -35,6 +35,7 @@ would delete the adopted objects.`,
 				}
 				o.adopt = v1alpha1.AdoptHelmPrefix + release
 			}
+
 			return runAdopt(cmd.Context(), a, args[0], &o)
 		},
 	}
@@ -45,6 +46,7 @@ would delete the adopted objects.`,
 	o.register(flags)
 	o.registerDryRun(flags)
 	o.registerIncludePending(flags)
+
 	return cmd
 }
 
@@ -63,5 +65,13 @@ func runAdopt(ctx context.Context, a *cmdutil.App, name string, o *upgradeOption
 	if o.chart.ref == "" {
 		return fault.New(fault.NotFound, "addon %s not found", name).WithHint("to create it, pass --chart")
 	}
-	return runAdd(ctx, a, &addOptions{changeFlags: o.changeFlags, values: o.values, chart: o.chart, route: o.route, name: name, adopt: o.adopt, resetValues: o.resetValues})
+	return runAdd(ctx, a, &addOptions{
+		changeFlags: o.changeFlags,
+		values:      o.values,
+		chart:       o.chart,
+		route:       o.route,
+		name:        name,
+		adopt:       o.adopt,
+		resetValues: o.resetValues,
+	})
 }

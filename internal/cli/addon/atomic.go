@@ -125,9 +125,10 @@ func (ch *change) warnNotAtomic(doc *apitype.AddonChart) {
 func (ch *change) followAtomic(ctx context.Context, installed int64) error {
 	f := &atomicFollower{ch: ch, installed: installed, start: ch.a.Process.Now(), view: ch.newProgress()}
 	follow := func() error {
-		return watch.Addon(ctx, ch.a, ch.c, ch.name, 2*ch.flags.timeout+verdictSlack, func(got *client.Response[apitype.AddonChart]) (bool, error) {
-			return f.observe(ctx, &got.Doc)
-		})
+		return watch.Addon(ctx, ch.a, ch.c, ch.name, 2*ch.flags.timeout+verdictSlack,
+			func(got *client.Response[apitype.AddonChart]) (bool, error) {
+				return f.observe(ctx, &got.Doc)
+			})
 	}
 	err := follow()
 	for errors.Is(err, watch.ErrTimeout) && f.deadlinePostponed() {
@@ -139,7 +140,8 @@ func (ch *change) followAtomic(ctx context.Context, installed int64) error {
 	}
 	registered := f.last.RegistrationState == apitype.RegistrationSucceeded
 	if !registered {
-		ch.a.Err.Notef("%s is not registered, so it has no route: %s", ch.name, cmp.Or(f.last.RegistrationError, "its manifest was not fetched yet"))
+		ch.a.Err.Notef("%s is not registered, so it has no route: %s",
+			ch.name, cmp.Or(f.last.RegistrationError, "its manifest was not fetched yet"))
 	}
 	if err := ch.waitCertificate(ctx, f.last); err != nil {
 		ch.emitEnd(ui.EndInstalled, "")
@@ -181,7 +183,6 @@ func (f *atomicFollower) observe(ctx context.Context, doc *apitype.AddonChart) (
 		return false, fault.From(watch.ConflictError(ch.name, doc.Generation, f.installed)).
 			WithHint("that change ends --atomic, so nothing more is rolled back; see: zae addon status %s", ch.name)
 	}
-
 	if doc.Atomic.State == v1alpha1.AtomicPending && ch.predatesRerun(doc) {
 		return false, nil
 	}
@@ -189,6 +190,7 @@ func (f *atomicFollower) observe(ctx context.Context, doc *apitype.AddonChart) (
 	wasPending := f.undecided()
 	f.last = doc
 	f.status = *doc.Atomic
+
 	switch f.status.State {
 	case v1alpha1.AtomicPending, v1alpha1.AtomicSucceeded:
 		f.view.Update(doc, f.installed)
@@ -255,12 +257,13 @@ func (f *atomicFollower) rolledBack(doc *apitype.AddonChart) bool {
 func (f *atomicFollower) failure(err error) error {
 	ch := f.ch
 	state := f.status.State
+
 	undecided := f.undecided()
 	rollbackTimedOut := errors.Is(err, watch.ErrTimeout) && !undecided && state != v1alpha1.AtomicRemoving
 	lastSeenUnready := f.last != nil && f.last.Phase != v1alpha1.PhaseReady
-
 	// The server deletes the addon right after its verdict, which a client that polls can miss.
 	missedRemoval := undecided && ch.planned.LastAppliedChart == nil && lastSeenUnready
+
 	failed := func(outcome ui.Outcome, format string, args ...any) *fault.Fault {
 		ch.emitEnd(outcome, "")
 		reason := f.status.Reason
@@ -269,6 +272,7 @@ func (f *atomicFollower) failure(err error) error {
 		}
 		return fault.New(fault.NotReady, "%s %s; "+format, append([]any{ch.name, reason}, args...)...)
 	}
+
 	const check = "to check: zae addon status %s"
 	switch code := fault.CodeOf(err); {
 	case code == fault.NotFound && (state == v1alpha1.AtomicRemoving || missedRemoval):
@@ -291,6 +295,7 @@ func (f *atomicFollower) failure(err error) error {
 	}
 
 	ch.emitEnd(ui.EndInstalled, "")
+
 	if f.last != nil && backupFailure(f.last) != nil {
 		return err
 	}

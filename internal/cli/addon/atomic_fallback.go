@@ -34,7 +34,8 @@ func (ch *change) prepareFallback(ctx context.Context) error {
 		}
 	}
 	if deployed := ch.deployedRevision(ctx); deployed == nil || deployed.ValuesLeftOut {
-		return fault.New(fault.Invalid, "cannot use --atomic: the deployed values of %s are not recorded; %s", ch.name, valueflags.NothingSent).
+		return fault.New(fault.Invalid, "cannot use --atomic: the deployed values of %s are not recorded; %s",
+			ch.name, valueflags.NothingSent).
 			WithHint("pass --wait instead")
 	}
 	return nil
@@ -54,7 +55,8 @@ func (ch *change) undoFailed(ctx context.Context, cause error) error {
 	err := undo(ctx)
 	if unready, ok := errors.AsType[unreadyRollbackError](err); ok {
 		ch.emitEnd(ui.EndLeft, "")
-		return fault.New(fault.NotReady, "%s; --atomic restored the previous spec, but %s", fault.From(cause).Message, fault.From(unready.error).Message).
+		return fault.New(fault.NotReady, "%s; --atomic restored the previous spec, but %s",
+			fault.From(cause).Message, fault.From(unready.error).Message).
 			WithCause(unready.error).WithHint("to check: zae addon status %s", ch.name)
 	}
 	if err != nil {
@@ -81,6 +83,7 @@ func (ch *change) rollBackFailed(ctx context.Context) error {
 
 	ch.a.Err.Printf("%s did not become Ready; rolling back to %s\n", ch.name, cmp.Or(ch.deployed.Chart.Version, "the previous chart"))
 	ch.noteDataKept(&now.Doc, ch.planned.DesiredVersion, ch.before.DeployedVersion, ch.deployed.Revision)
+
 	rollback := &change{
 		a:      ch.a,
 		c:      ch.c,
@@ -106,7 +109,6 @@ func (ch *change) rollBackFailed(ctx context.Context) error {
 		}
 		return err
 	}
-
 	if err := rollback.clearTemporary(ctx); err != nil {
 		return err
 	}

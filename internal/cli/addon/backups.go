@@ -17,7 +17,13 @@ import (
 
 // waitRestored is an addonbackup.WaitReadyFunc.
 func waitRestored(ctx context.Context, a *cmdutil.App, c *client.Client, name string, generation int64, f addonbackup.Flags) error {
-	ch := &change{a: a, c: c, name: name, progress: progress{generation: generation}, flags: changeFlags{timeout: f.Timeout, output: f.Output}}
+	ch := &change{
+		a:        a,
+		c:        c,
+		name:     name,
+		progress: progress{generation: generation},
+		flags:    changeFlags{timeout: f.Timeout, output: f.Output},
+	}
 	return ch.waitReady(ctx)
 }
 

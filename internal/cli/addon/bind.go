@@ -55,9 +55,10 @@ func (ch *change) waitForPlan(ctx context.Context) (*client.Response[apitype.Add
 		return got, err
 	}
 	ch.a.Err.Printf("waiting for the service connection …\n")
-	err = watch.Addon(ctx, ch.a, ch.c, ch.name, min(ch.flags.timeout, bindingTimeout), func(update *client.Response[apitype.AddonChart]) (bool, error) {
-		return !lacksBindingSecret(&update.Doc), nil
-	})
+	err = watch.Addon(ctx, ch.a, ch.c, ch.name, min(ch.flags.timeout, bindingTimeout),
+		func(update *client.Response[apitype.AddonChart]) (bool, error) {
+			return !lacksBindingSecret(&update.Doc), nil
+		})
 	if errors.Is(err, watch.ErrTimeout) {
 		ch.a.Err.Notef("no binding Secret was created; check the service and that the services controller is running")
 	} else if err != nil {

@@ -24,6 +24,7 @@ func (ch *change) waitCertificate(ctx context.Context, doc *apitype.AddonChart) 
 	if ch.stage == stageInstalled {
 		ch.stage = stageHealthy
 	}
+
 	if doc == nil || doc.Certificate == nil {
 		return nil
 	}
@@ -37,6 +38,7 @@ func (ch *change) waitCertificate(ctx context.Context, doc *apitype.AddonChart) 
 		if !lacksCertificate(doc) || ch.certificate.Failed(ch.a, *doc.Certificate) {
 			return true, nil
 		}
+
 		if doc.Certificate.Message != printed {
 			printed = doc.Certificate.Message
 			ch.a.Err.WaitingFor("the certificate: " + printed)

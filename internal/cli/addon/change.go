@@ -98,7 +98,13 @@ func newChange(ctx context.Context, a *cmdutil.App, name string, flags *changeFl
 }
 
 // newChangeToExisting is like newChange, and also reads the addon's current state.
-func newChangeToExisting(ctx context.Context, a *cmdutil.App, name string, flags *changeFlags, valueFlags *valueflags.Flags) (*change, error) {
+func newChangeToExisting(
+	ctx context.Context,
+	a *cmdutil.App,
+	name string,
+	flags *changeFlags,
+	valueFlags *valueflags.Flags,
+) (*change, error) {
 	ch, err := newChange(ctx, a, name, flags, valueFlags)
 	if err != nil {
 		return nil, err

@@ -68,9 +68,11 @@ func (f chartFlags) addTo(patch *apitype.PatchRequest, addon *apitype.AddonChart
 			return noOtherVersions(addon.Name)
 		}
 		if versionNeedsRepo {
-			return fault.New(fault.Usage, "cannot use --version: %s was installed from an archive URL; %s", addon.Name, valueflags.NothingSent).
+			return fault.New(fault.Usage, "cannot use --version: %s was installed from an archive URL; %s",
+				addon.Name, valueflags.NothingSent).
 				WithHint("pass --chart with the URL of the new archive, or --repo")
 		}
+
 		f.ref = addon.Chart.Ref
 		f.version = cmp.Or(f.version, addon.Chart.Version)
 	}

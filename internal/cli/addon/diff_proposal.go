@@ -32,11 +32,13 @@ func (p *proposal) Empty() bool { return p.empty() && !p.revisionFlag.Changed }
 
 func (p *proposal) Preview(ctx context.Context, a *cmdutil.App, name string, timeout time.Duration) (*diff.Result, error) {
 	if p.revisionFlag.Changed && (p.revision < 1 || !p.empty()) {
-		return nil, fault.New(fault.Usage, "--revision must be at least 1 and cannot be combined with flags that change the chart or values")
+		return nil, fault.New(fault.Usage,
+			"--revision must be at least 1 and cannot be combined with flags that change the chart or values")
 	}
 	if err := p.chart.readLocal(a, &p.values); err != nil {
 		return nil, err
 	}
+
 	ch, err := newChangeToExisting(ctx, a, name, &changeFlags{dryRun: true, timeout: timeout}, &p.values)
 	if fault.CodeOf(err) == fault.NotFound && p.chart.ref != "" {
 		add := ui.CommandLine("zae addon add", chartForHint(cmp.Or(p.chart.path, p.chart.ref)), "--name", name, "--dry-run")
@@ -45,6 +47,7 @@ func (p *proposal) Preview(ctx context.Context, a *cmdutil.App, name string, tim
 	if err != nil {
 		return nil, err
 	}
+
 	patch, err := p.request(ctx, ch)
 	if err != nil {
 		return nil, err
@@ -53,6 +56,7 @@ func (p *proposal) Preview(ctx context.Context, a *cmdutil.App, name string, tim
 	if err != nil {
 		return nil, err
 	}
+
 	result := &diff.Result{Preview: &got.Doc}
 	if !p.Empty() { // otherwise there is no command to describe
 		result.Warnings = slices.Concat(ch.effects, ch.notes)

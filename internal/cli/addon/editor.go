@@ -85,6 +85,7 @@ func newEdit(ch *change, editor, resume string) (*edit, error) {
 	if err := os.WriteFile(e.file, []byte(text), 0o600); err != nil {
 		return nil, errors.Join(fault.New(fault.Usage, "cannot create a temporary file").WithCause(err), os.RemoveAll(dir))
 	}
+
 	return e, nil
 }
 
@@ -142,7 +143,8 @@ func (e *edit) keep() {
 		_ = e.cleanup() // best effort
 		return
 	}
-	e.ch.a.Err.Printf("your edit is saved in %s; to resume: %s\n", e.file, ui.CommandLine("zae addon values", e.ch.name, "--resume", e.file))
+	e.ch.a.Err.Printf("your edit is saved in %s; to resume: %s\n",
+		e.file, ui.CommandLine("zae addon values", e.ch.name, "--resume", e.file))
 }
 
 func (e *edit) emptyOrUnmodified() bool {
@@ -221,7 +223,10 @@ func (e *edit) read(ctx context.Context) (map[string]any, []ui.Detail, error) {
 	}
 	var problems []ui.Detail
 	if line := valueflags.RoundedLine(text); line > 0 && valueflags.RoundedLine([]byte(e.original)) == 0 {
-		problems = append(problems, ui.Detail{Message: fmt.Sprintf("line %d: integer is too large to represent exactly", line), Fix: "quote it if the chart expects a string"})
+		problems = append(problems, ui.Detail{
+			Message: fmt.Sprintf("line %d: integer is too large to represent exactly", line),
+			Fix:     "quote it if the chart expects a string",
+		})
 	}
 	return tree, append(problems, e.validate(tree)...), nil
 }

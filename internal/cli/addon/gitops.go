@@ -48,7 +48,9 @@ func (ch *change) clearTemporary(ctx context.Context) error {
 	patch.Generation = &ch.generation
 	got, err := ch.c.Patch(ctx, ch.name, patch)
 	if err != nil {
-		return fault.From(err).WithHint("the plan was installed; remove any spec.chart.digest and %s annotation with kubectl", v1alpha1.AnnotationAdopt)
+		return fault.From(err).
+			WithHint("the plan was installed; remove any spec.chart.digest and %s annotation with kubectl",
+				v1alpha1.AnnotationAdopt)
 	}
 	ch.generation = got.Doc.Generation
 	return waitErr

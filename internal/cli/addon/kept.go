@@ -52,13 +52,14 @@ func (ch *change) previewInheriting(ctx context.Context, req apitype.PreviewRequ
 	if ch.before != nil && ch.before.Route.Isolated() {
 		status.FirstRoute = ch.before.Route
 	}
-	got.Doc.Inherited = carryover.Inherit(asking, &got.Doc.Addon, &status, func(candidate apitype.PreviewRequest) (*apitype.AddonChart, error) {
-		planned, err := ch.awaitPreview(ctx, candidate)
-		if err != nil {
-			return nil, err
-		}
-		return &planned.Doc.Addon, nil
-	})
+	got.Doc.Inherited = carryover.Inherit(asking, &got.Doc.Addon, &status,
+		func(candidate apitype.PreviewRequest) (*apitype.AddonChart, error) {
+			planned, err := ch.awaitPreview(ctx, candidate)
+			if err != nil {
+				return nil, err
+			}
+			return &planned.Doc.Addon, nil
+		})
 	return got, context.Cause(ctx)
 }
 
@@ -74,6 +75,7 @@ func (ch *change) inherit(preview *apitype.Preview) (bool, error) {
 
 	request := ch.inheritance.request
 	ch.inheritance = nil
+
 	var inherited apitype.Inherited
 	if preview.Inherited != nil {
 		inherited = *preview.Inherited
@@ -88,17 +90,18 @@ func (ch *change) inherit(preview *apitype.Preview) (bool, error) {
 	if err != nil {
 		return false, err
 	}
+
 	if len(keptValues) > 0 {
 		request.Values = ch.values.ApplyTo(keptValues)
 	}
 	if inherited.SecretRefs != nil {
 		request.SecretRefs = inherited.SecretRefs
 	}
-
 	if inherited.Version != "" {
 		ch.a.Err.Notef("using the kept version; for the latest, pass --version %s", preview.Addon.Plan.Chart.Version)
 		request.Version = inherited.Version
 	}
+
 	return len(keptValues) > 0 || inherited.SecretRefs != nil || inherited.Version != "", nil
 }
 

@@ -46,7 +46,6 @@ func (f *chartFlags) readLocal(a *cmdutil.App, inputs *valueflags.Flags) error {
 	if err != nil {
 		return err
 	}
-
 	switch {
 	case f.version != "" && f.version != src.Version:
 		return fault.New(fault.Usage, "chart %s has version %s", f.ref, src.Version).
@@ -54,7 +53,6 @@ func (f *chartFlags) readLocal(a *cmdutil.App, inputs *valueflags.Flags) error {
 	case f.digest != "" && f.digest != src.Digest:
 		return fault.New(fault.Digest, "chart %s: digest mismatch: expected %s, got %s", f.ref, f.digest, src.Digest)
 	}
-
 	if err := cmdutil.CheckUpload(archive); err != nil {
 		return err
 	}

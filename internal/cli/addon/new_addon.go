@@ -43,6 +43,7 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 	if err != nil {
 		return err
 	}
+
 	mode := o.modeFor(ch, server)
 	ch.inheritance = o.inheritanceFor(server, body)
 

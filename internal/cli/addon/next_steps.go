@@ -40,7 +40,8 @@ func (ch *change) fixHint(doc *apitype.AddonChart, flagValues *valueflags.Values
 	v := planview.New(doc, nil, flagValues)
 	switch problems := flagValues.UnknownPaths(v.Schema); {
 	case len(problems) > 0:
-		return "to fix it: " + ui.CommandLine("zae addon upgrade", append([]string{ch.name}, flagValues.Corrections(problems, v.Schema)...)...)
+		return "to fix it: " + ui.CommandLine("zae addon upgrade",
+			append([]string{ch.name}, flagValues.Corrections(problems, v.Schema)...)...)
 	case flagValues.CheckPlainSecrets(v.Schema, "") != nil:
 		var args []string
 		for _, path := range v.Schema.PlainSecrets(flagValues.Merged) {
@@ -84,6 +85,7 @@ func (ch *change) discardHint(doc *apitype.AddonChart) string {
 	case deployed.Ref != doc.Chart.Ref && addonargs.HasQuery(deployed.Ref):
 		return "to revert: zae addon upgrade " + ch.name + ", with --chart and the previous URL"
 	default:
-		return "to revert: " + ui.CommandLine("zae addon upgrade", append([]string{ch.name}, addonargs.PinChart(doc.Chart.Ref, deployed)...)...)
+		return "to revert: " + ui.CommandLine("zae addon upgrade",
+			append([]string{ch.name}, addonargs.PinChart(doc.Chart.Ref, deployed)...)...)
 	}
 }

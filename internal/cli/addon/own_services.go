@@ -51,7 +51,8 @@ func (ch *change) bindOwnServices(ctx context.Context, v *planview.View, all boo
 			return f.WithHint("%s", strings.Join(ui.NonEmpty(f.Hint, instead), "; "))
 		}
 		if err != nil {
-			ch.a.Err.Notef("cannot offer a %s service: %s", kind, strings.Join(ui.NonEmpty(fault.From(err).Message, fault.From(err).Hint), "; "))
+			ch.a.Err.Notef("cannot offer a %s service: %s",
+				kind, strings.Join(ui.NonEmpty(fault.From(err).Message, fault.From(err).Hint), "; "))
 			continue
 		}
 
@@ -76,7 +77,6 @@ func (ch *change) bindOwnServices(ctx context.Context, v *planview.View, all boo
 		for _, path := range paths[kind] {
 			ch.values.Refs[path] = apitype.SecretRef{Name: own.ref.BindingSecretName(ch.name), Key: servicesv1.KeyURI}
 		}
-
 		ch.services = append(ch.services, own)
 	}
 
@@ -166,7 +166,10 @@ func (own *ownService) facts() []planview.Fact {
 	text := strings.Join(ui.NonEmpty("new "+own.ref.String(), strings.Join(settings, "; ")), ": ")
 	facts := []planview.Fact{{Label: "service", Text: text}}
 	if len(operators) > 0 {
-		facts = append(facts, planview.Fact{Label: "operators", Text: "installs " + strings.Join(operators, ", ") + " for the whole cluster"})
+		facts = append(facts, planview.Fact{
+			Label: "operators",
+			Text:  "installs " + strings.Join(operators, ", ") + " for the whole cluster",
+		})
 	}
 	return facts
 }

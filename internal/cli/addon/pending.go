@@ -54,10 +54,10 @@ func (ch *change) checkPending(ctx context.Context, replaced ...string) error {
 	if !ch.flags.dryRun {
 		return conflict
 	}
+
 	ch.pendingConflict = conflict
 	ch.notef("the plan includes the pending change (%s)", pending.Summary)
 	ch.notef("without --include-pending, add and upgrade refuse to install it")
-
 	return nil
 }
 

@@ -24,6 +24,7 @@ func (ch *change) printPlan(v *planview.View) {
 	if v.Empty() {
 		return
 	}
+
 	if e := ch.a.Err.Events; e != nil {
 		planview.EmitPlan(e, v)
 	}
@@ -50,7 +51,6 @@ func (ch *change) printPlan(v *planview.View) {
 	if keepsObjects && v.Doc.LastAppliedChart != nil && !ch.isNoopPlan(v.Doc) {
 		ch.a.Err.Notef("no objects of %s will change", ch.name)
 	}
-
 	for _, note := range ch.values.Notes(v.Schema) {
 		ch.a.Err.Notef("%s", note)
 	}

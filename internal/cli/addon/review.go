@@ -89,6 +89,7 @@ func (ch *change) reviewPlan(ctx context.Context, preview *apitype.AddonChart) e
 		if resent {
 			continue
 		}
+
 		if ch.repeatsSecrets(ch.planned) { // its plan would announce a revision
 			return ch.discardNoop(ctx)
 		}
@@ -242,6 +243,7 @@ func (ch *change) planChangedError() error {
 // askMissing prompts for missing inputs, and returns the patch that sets them.
 func (ch *change) askMissing(ctx context.Context, v *planview.View) (patch apitype.PatchRequest, _ error) {
 	ch.a.Err.Printf("Required values are missing (%s)\n", ch.a.Prompter().KeyHelp())
+
 	tree, err := valueflags.Normalize(v.Doc.Values)
 	if err != nil {
 		return patch, err

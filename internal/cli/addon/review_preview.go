@@ -56,6 +56,7 @@ func (ch *change) reviewPreview(ctx context.Context, req apitype.PreviewRequest)
 		if v == nil {
 			return nil, nil
 		}
+
 		ch.stage = stagePreviewed
 		pinVersion(req, v.Doc.Chart.Version)
 
@@ -68,6 +69,7 @@ func (ch *change) reviewPreview(ctx context.Context, req apitype.PreviewRequest)
 			return nil, err
 		}
 		addAnswers(req, answers)
+
 		if err := ch.renewUpload(ctx); err != nil {
 			return nil, err
 		}

@@ -55,11 +55,11 @@ The operator keeps the last 10 revisions: list them with zae addon history and s
 			return fault.New(fault.Usage, "--to must be at least 1").
 				WithHint("to list revisions: zae addon rollback %s --list", display.Printable(args[0]))
 		}
-
 		usesPositions := o.to != 0 || o.list
 		if cmd.Flags().Changed("revision") && (o.revision < 1 || usesPositions) {
 			return fault.New(fault.Usage, "--revision must be at least 1 and cannot be combined with --to or --list")
 		}
+
 		if o.withData {
 			return rollBackWithData(cmd.Context(), cmd, a, args[0], &o)
 		}
@@ -148,6 +148,7 @@ func (ch *change) rollBack(ctx context.Context, rollback *apitype.Rollback, keep
 	target := rollback.Target
 	patch := rollback.Patch
 	patch.Generation = nil // the change is conditional on the state that it started from
+
 	replaced := []string{apitype.PendingChart}
 	if !keepSecrets {
 		replaced = append(replaced, apitype.PendingSecrets)
@@ -155,7 +156,6 @@ func (ch *change) rollBack(ctx context.Context, rollback *apitype.Rollback, keep
 	if !target.ValuesLeftOut {
 		replaced = append(replaced, apitype.PendingValues)
 	}
-
 	if err := ch.checkPending(ctx, replaced...); err != nil {
 		return err
 	}
@@ -274,7 +274,8 @@ func (ch *change) findRevision(ctx context.Context, number int64, position int) 
 	}
 	switch {
 	case number != 0:
-		return apitype.Install{}, fault.New(fault.Usage, "--revision %d: not in the history of %s; %s", number, ch.name, valueflags.NothingSent).
+		return apitype.Install{}, fault.New(fault.Usage, "--revision %d: not in the history of %s; %s",
+			number, ch.name, valueflags.NothingSent).
 			WithHint("to list revisions: zae addon history %s", ch.name)
 	case position != 0:
 		count := display.Count(len(history.Doc.Installs), "revision")
@@ -320,7 +321,8 @@ func (ch *change) checkRestores(rollback *apitype.Rollback) error {
 	case !rollback.Unchanged:
 		return nil
 	case len(rollback.Notes) > 0:
-		return fault.New(fault.Invalid, "cannot roll back: nothing of that revision can be restored (%s); %s", strings.Join(rollback.Notes, "; "), valueflags.NothingSent).
+		return fault.New(fault.Invalid, "cannot roll back: nothing of that revision can be restored (%s); %s",
+			strings.Join(rollback.Notes, "; "), valueflags.NothingSent).
 			WithHint("to see what differs between revisions: zae addon history %s", ch.name)
 	case !ch.before.Suspended:
 		return fault.New(fault.Usage, "%s is already at that revision; %s", ch.name, valueflags.NothingSent)

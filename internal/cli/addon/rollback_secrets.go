@@ -35,7 +35,9 @@ func (ch *change) offerCurrentSecrets(ctx context.Context, rollback *apitype.Rol
 		return false, context.Cause(ctx) // the stored plan reports the secrets too
 	}
 
-	changes := slices.DeleteFunc(slices.Clone(got.Doc.Addon.Summary().Entries), func(e plan.Entry) bool { return e.Alert != effect.AlertSecret })
+	changes := slices.DeleteFunc(slices.Clone(got.Doc.Addon.Summary().Entries), func(e plan.Entry) bool {
+		return e.Alert != effect.AlertSecret
+	})
 	if len(changes) == 0 {
 		return false, nil
 	}

@@ -19,7 +19,11 @@ import (
 
 var (
 	routeModes  = map[string]v1alpha1.RouteMode{"isolated": v1alpha1.RouteIsolated, "shared": v1alpha1.RouteShared}
-	accessRules = map[string]v1alpha1.Access{"signed-in": v1alpha1.AccessSignedIn, "roles": v1alpha1.AccessRoles, "public": v1alpha1.AccessPublic}
+	accessRules = map[string]v1alpha1.Access{
+		"signed-in": v1alpha1.AccessSignedIn,
+		"roles":     v1alpha1.AccessRoles,
+		"public":    v1alpha1.AccessPublic,
+	}
 )
 
 // routeFlags change a route. A list is nil unless its flag is set.
@@ -33,8 +37,10 @@ func (f *routeFlags) register(flags *pflag.FlagSet) {
 	flags.StringVar(&f.mode, "mode", "", "`MODE`: isolated, on its own host, or shared, where the addon can act as its users")
 	flags.StringVar(&f.access, "access", "", "`WHO` may use an isolated addon: signed-in, roles or public")
 	flags.StringSliceVar(&f.roles, "role", nil, "admit only users with this `ROLE`; repeatable, replaces the list")
-	flags.StringSliceVar(&f.publicPaths, "public-path", nil, "serve the prefix `PATH` without sign-in; repeatable, replaces the list, and '' clears it")
-	flags.StringArrayVar(&f.peers, "peer", nil, "let other `PODS` connect, as NAMESPACE[:LABEL=VALUE,...]; repeatable, replaces the list, and '' clears it")
+	flags.StringSliceVar(&f.publicPaths, "public-path", nil,
+		"serve the prefix `PATH` without sign-in; repeatable, replaces the list, and '' clears it")
+	flags.StringArrayVar(&f.peers, "peer", nil,
+		"let other `PODS` connect, as NAMESPACE[:LABEL=VALUE,...]; repeatable, replaces the list, and '' clears it")
 	f.identity.register(flags)
 	flags.Lookup("mode").Annotations = map[string][]string{cmdutil.AnnotationChoices: slices.Sorted(maps.Keys(routeModes))}
 	flags.Lookup("access").Annotations = map[string][]string{cmdutil.AnnotationChoices: slices.Sorted(maps.Keys(accessRules))}
@@ -65,7 +71,8 @@ func (f *routeFlags) apply(base *v1alpha1.Route) (*v1alpha1.Route, error) {
 	case f.access != "" && access == "":
 		return nil, fault.New(fault.Usage, "--access must be signed-in, roles or public")
 	case f.identity.isSet() && !route.Isolated():
-		return nil, fault.New(fault.Usage, "--passwords, --sign-in-path, --user-header, --group, --own-client, --oidc-callback and --pass-through require --mode isolated")
+		return nil, fault.New(fault.Usage,
+			"--passwords, --sign-in-path, --user-header, --group, --own-client, --oidc-callback and --pass-through require --mode isolated")
 	case f.needIsolation() && !route.Isolated():
 		return nil, fault.New(fault.Usage, "--access, --role, --public-path and --peer require --mode isolated")
 	}
@@ -172,7 +179,6 @@ func (ch *change) routeChange(ctx context.Context, f *routeFlags) (*v1alpha1.Rou
 	if err != nil {
 		return nil, err
 	}
-
 	switch {
 	case route.Equal(current):
 		return nil, nil
@@ -184,12 +190,13 @@ func (ch *change) routeChange(ctx context.Context, f *routeFlags) (*v1alpha1.Rou
 	if err != nil {
 		return nil, err
 	}
-
 	switch {
 	case server != nil && server.AppsDomain != "":
 		return route, nil
 	case route.Isolated():
-		return nil, fault.New(fault.Invalid, "the isolated mode needs a domain for applications, and this server has none; %s", valueflags.NothingSent).
+		return nil, fault.New(fault.Invalid,
+			"the isolated mode needs a domain for applications, and this server has none; %s",
+			valueflags.NothingSent).
 			WithHint(addonroute.DomainHint)
 	case ch.kind == kindAdd && server.Supports(apitype.FeatureSharedRoute): // the choice overrides a restriction of the chart
 		return route, nil

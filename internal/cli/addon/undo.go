@@ -127,7 +127,6 @@ func reverseUpgradeCommand(before, now *apitype.AddonChart) string {
 	if previous == nil || before.Suspended { // the previous spec was never deployed
 		previous = new(v1alpha1.AppliedChart(before.Chart))
 	}
-
 	if chartChanged(now, previous) {
 		if addonargs.HasQuery(previous.Ref) && previous.Ref != now.Chart.Ref {
 			return ""
@@ -138,22 +137,23 @@ func reverseUpgradeCommand(before, now *apitype.AddonChart) string {
 	if len(valueflags.PlainSecrets(before)) > 0 {
 		return ""
 	}
-
 	plain, ok := valueflags.Diff(now.Values, before.Values, nil)
 	if !ok {
 		return ""
 	}
+
 	args = slices.Concat(args, plain, addonargs.Route(now.Route, before.Route), reverseSecretArgs(before, now))
 	if len(args) == 1 || valueflags.AnyUnknown(before, args[1:]) {
 		return ""
 	}
+
 	if before.Suspended {
 		args = append(args, "--plan-only")
 	}
-
 	if before.Pending != nil {
 		args = append(args, "--include-pending")
 	}
+
 	if text := ui.CommandLine("zae addon upgrade", args...); len(text) <= addonargs.MaxCommand {
 		return text
 	}

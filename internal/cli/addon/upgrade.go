@@ -69,6 +69,7 @@ To install a new addon, use zae addon add.`,
 			if reuseValues && o.resetValues {
 				return fault.New(fault.Usage, "--reuse-values and --reset-values are mutually exclusive")
 			}
+
 			if all {
 				return runUpgradeAll(cmd.Context(), cmd, a, o.changeFlags)
 			}
@@ -156,6 +157,7 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 	if changesNothing && !o.dryRun {
 		return ch.finishNoop(ctx)
 	}
+
 	if !o.chart.empty() && ch.values.Guessed() { // a secret needs no preview, because a refused upgrade is reverted
 		if err := ch.previewValues(ctx, req); err != nil {
 			return ch.noteCancelled(err)
@@ -179,7 +181,8 @@ func (o *upgradeOptions) prepare(ctx context.Context, ch *change) (apitype.Patch
 		return patch, err
 	}
 	ch.noteUnknownRefs(ctx)
-	if err := valueflags.PromptSecrets(ctx, ch.a, ch.values, valueflags.PlannedSchema(ch.before)); err != nil { // also fills patch.SecretValues, the same map
+	if err := valueflags.PromptSecrets(ctx, ch.a, ch.values,
+		valueflags.PlannedSchema(ch.before)); err != nil { // also fills patch.SecretValues, the same map
 		return patch, err
 	}
 	if err := o.chart.upload(ctx, ch); err != nil {
@@ -217,10 +220,10 @@ func (o *upgradeOptions) patch(ch *change) (apitype.PatchRequest, error) {
 		ClearSecrets: ch.values.Clear,
 		Suspend:      new(true),
 	}
-
 	if o.adopt != "" {
 		patch.Adopt = &o.adopt
 	}
+
 	if err := o.chart.addTo(&patch, ch.before); err != nil {
 		return patch, err
 	}
@@ -241,10 +244,10 @@ func (o *upgradeOptions) patch(ch *change) (apitype.PatchRequest, error) {
 			return patch, err
 		}
 	}
-
 	if err := ch.checkClearSecrets(schema); err != nil {
 		return patch, err
 	}
+
 	if ch.values.Merged == nil && len(ch.values.Unset) == 0 && !o.resetValues {
 		return patch, nil
 	}

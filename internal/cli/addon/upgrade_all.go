@@ -95,7 +95,6 @@ func runUpgradeAll(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, flag
 	if err != nil || len(failed) == 0 {
 		return err
 	}
-
 	return fault.New(fault.NotReady, "%s of %d failed: %s", display.Count(len(failed), "upgrade"), len(results), fault.JoinFirst(failed))
 }
 
@@ -133,11 +132,13 @@ func upgradeOutdated(ctx context.Context, a *cmdutil.App, addon apitype.Outdated
 	if err != nil {
 		return result.withError(a, err)
 	}
-	if choice := addon.Choice; choice != nil && choice.OutOfRange != "" {
-		chosen.notes = append(chosen.notes, choice.OutOfRange+" is outside the range; to install it: "+upgradeCommand(addon.Name, choice.OutOfRange))
-	}
 
+	if choice := addon.Choice; choice != nil && choice.OutOfRange != "" {
+		chosen.notes = append(chosen.notes,
+			choice.OutOfRange+" is outside the range; to install it: "+upgradeCommand(addon.Name, choice.OutOfRange))
+	}
 	result.Message = strings.Join(chosen.notes, "; ")
+
 	if chosen.version == "" {
 		if chosen.blocked {
 			result.Result = resultFailed

@@ -59,6 +59,7 @@ To change the version or the access too, use zae addon upgrade.`,
 	o.register(flags)
 	o.registerModes(flags)
 	flags.Lookup("output").Usage += "; on its own, prints the plain values"
+
 	return cmd
 }
 
@@ -124,7 +125,8 @@ func printSecrets(a *cmdutil.App, name string, list []apitype.ValuesSecret) {
 	var t ui.Table
 	t.Header("SECRET", "KEYS", "USED FOR", "CREATED", "NOTE")
 	for _, s := range list {
-		t.Row(s.Name, ui.OrDash(strings.Join(s.Keys, ", ")), ui.OrDash(strings.Join(s.Referenced, ", ")), ui.OrDash(a.Since(s.CreatedAt)), secretNote(s))
+		t.Row(s.Name, ui.OrDash(strings.Join(s.Keys, ", ")), ui.OrDash(strings.Join(s.Referenced, ", ")),
+			ui.OrDash(a.Since(s.CreatedAt)), secretNote(s))
 	}
 	t.Print(a.Out)
 	unused := func(s apitype.ValuesSecret) bool {
@@ -132,7 +134,8 @@ func printSecrets(a *cmdutil.App, name string, list []apitype.ValuesSecret) {
 	}
 	if i := slices.IndexFunc(list, unused); i >= 0 {
 		ref := apitype.SecretRef{Name: list[i].Name, Key: list[i].Keys[0]}
-		a.Err.Printf("to use one for an input: %s\n", ui.CommandLine("zae addon values", name, "--secret-ref", valueflags.FormatRef(ref.Key, ref)))
+		a.Err.Printf("to use one for an input: %s\n",
+			ui.CommandLine("zae addon values", name, "--secret-ref", valueflags.FormatRef(ref.Key, ref)))
 	}
 }
 

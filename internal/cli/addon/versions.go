@@ -41,7 +41,6 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 	if err != nil {
 		return "", err
 	}
-
 	got, err := c.Get(ctx, name)
 	if err != nil {
 		return "", err
@@ -72,7 +71,9 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 	newer := newerVersions{Name: name, Chart: current, Versions: append([]string{}, listed...)} // never null in JSON
 	switch {
 	case len(newer.Versions) == 0:
-		return "", a.Print(o.output, newer, nil, func() { a.Out.Printf("%s is already at the latest version, %s\n", name, current.Version) })
+		return "", a.Print(o.output, newer, nil, func() {
+			a.Out.Printf("%s is already at the latest version, %s\n", name, current.Version)
+		})
 	case !o.yes && a.Interactive():
 		return askVersion(ctx, a, &newer)
 	}
@@ -86,13 +87,21 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 		return "", err
 	}
 
-	return "", fault.New(fault.Usage, "no version specified: %s is at %s, with %s available; nothing was sent", name, current.Version, display.Count(len(newer.Versions), "newer version")).
+	return "", fault.New(fault.Usage, "no version specified: %s is at %s, with %s available; nothing was sent",
+		name, current.Version, display.Count(len(newer.Versions), "newer version")).
 		WithHint("%s", ui.CommandLine("zae addon upgrade", name, "--version", newer.Versions[0]))
 }
 
 // listNewer returns newer versions, newest first. It tries the server first, which may reach registries that this
 // machine cannot, and falls back to an anonymous query.
-func listNewer(ctx context.Context, a *cmdutil.App, c *client.Client, name string, current apitype.Chart, loopback []string) ([]string, error) {
+func listNewer(
+	ctx context.Context,
+	a *cmdutil.App,
+	c *client.Client,
+	name string,
+	current apitype.Chart,
+	loopback []string,
+) ([]string, error) {
 	listed, err := c.Versions(ctx, name)
 	if err != nil && ctx.Err() != nil {
 		return nil, err
@@ -116,7 +125,8 @@ func listNewerInRegistry(ctx context.Context, a *cmdutil.App, current apitype.Ch
 
 func askVersion(ctx context.Context, a *cmdutil.App, newer *newerVersions) (string, error) {
 	options := slices.Clone(newer.Versions[:min(len(newer.Versions), offeredVersions)])
-	a.Err.Printf("%s is at %s; newer versions: %s (%s)\n", newer.Name, newer.Chart.Version, fault.JoinFirst(newer.Versions), a.Prompter().KeyHelp())
+	a.Err.Printf("%s is at %s; newer versions: %s (%s)\n",
+		newer.Name, newer.Chart.Version, fault.JoinFirst(newer.Versions), a.Prompter().KeyHelp())
 	i, err := a.Prompter().Choose(ctx, prompt.Question{Label: "Version:", Help: "newest first"}, options)
 	if err != nil {
 		a.Err.Printf("nothing was sent; %s is unchanged\n", newer.Name)

@@ -60,7 +60,8 @@ func (ch *change) printReady(doc *apitype.AddonChart, version string, registered
 	if registered {
 		suffix = " and registered"
 	}
-	ch.a.Out.Printf("%s%s is %s%s\n", ch.a.Out.Mark(ui.Good), strings.Join(ui.NonEmpty(ch.name, version), " "), ui.Style(ui.Good, "Ready"), suffix)
+	ch.a.Out.Printf("%s%s is %s%s\n",
+		ch.a.Out.Mark(ui.Good), strings.Join(ui.NonEmpty(ch.name, version), " "), ui.Style(ui.Good, "Ready"), suffix)
 	if !ch.wasInstalled() {
 		ch.printAddress(doc)
 	}
@@ -97,7 +98,8 @@ func (w *readyWaiter) degraded() error {
 			continue
 		}
 		if olderServer := w.last.RegistrationState == ""; olderServer { // it serves neither logs nor reruns
-			return fault.From(err).WithHint("run kubectl logs job/%s in the platform's namespace; the Job runs again when it changes", j.Name)
+			return fault.From(err).
+				WithHint("run kubectl logs job/%s in the platform's namespace; the Job runs again when it changes", j.Name)
 		}
 		return fault.From(err).WithHint("see: zae addon logs %[1]s %[2]s; to retry: zae addon rerun %[1]s %[2]s", w.ch.name, j.Name)
 	}
@@ -136,6 +138,7 @@ func (w *readyWaiter) observe(got *client.Response[apitype.AddonChart]) (bool, e
 	if doc.ObservedGeneration < w.ch.generation || doc.BackupWait != "" {
 		return false, backupFailure(doc) // the status predates the install
 	}
+
 	if doc.LastAppliedChart != nil {
 		w.version = doc.LastAppliedChart.Version
 	}

@@ -74,6 +74,7 @@ func (d *decider) judgeObjects() {
 	state.brake = d.Brakes.Objects
 	state.brake.Deferred = d.stillDeferred()
 	engaged := state.brake.Engaged
+
 	var impact template.Impact
 	for i := range d.Objects {
 		o := &d.Objects[i]
@@ -83,6 +84,7 @@ func (d *decider) judgeObjects() {
 
 		hidesData := d.isNearFailure(o) && o.isLost() && (o.Child || o.hasData() || o.Impact.Keys)
 		state.partial = state.partial || (engaged && hidesData) // pruning without that data would disengage the brake
+
 		if d.isCounted(o) {
 			state.counted = append(state.counted, o)
 			impact.Objects += o.Weight
@@ -90,11 +92,11 @@ func (d *decider) judgeObjects() {
 			impact.Keys = impact.Keys || o.Impact.Keys
 		}
 	}
-
 	impact.Objects -= d.alreadyCounted(impact)
 
 	// The size is remembered, so that objects which are created while deletions wait do not make them look like a small share.
 	state.brake.Baseline = cmp.Or(state.brake.Baseline, d.Size)
+
 	approved := d.approves(state.counted)
 	holds := !approved && state.brake.Holds(impact, d.Now)
 	state.undecided = d.Mode == Applied && d.Relatives.Unsettled && (approved || (holds && !engaged))
@@ -111,6 +113,7 @@ func (d *decider) judgeData() {
 	state := &d.data
 	state.brake = d.Brakes.Data
 	engaged := state.brake.Engaged
+
 	var deleted, others []manifest.ID
 	for i := range d.Objects {
 		o := &d.Objects[i]
@@ -128,15 +131,16 @@ func (d *decider) judgeData() {
 	size := d.DataSize.Total()
 	state.brake.Baseline = min(cmp.Or(state.brake.Baseline, size), size)
 	state.brake.BaselineByKind = template.DataCount(state.brake.BaselineByKind).Baseline(d.DataSize, deleted)
+
 	if d.Mode != Applied || d.objects.held {
 		return
 	}
 
 	approved := d.objects.approved || d.approves(state.counted)
 	state.approved = approved && !d.Relatives.Unsettled
+
 	known := !d.Relatives.AnyUnsettled && d.Relatives.Unrendered == ""
 	state.byKind = state.brake.HoldsOnlyByKind(deleted, others, d.Now)
-
 	holds := state.byKind || state.brake.HoldsData(len(deleted), d.Now)
 	state.held = !state.approved && (engaged || known) && holds
 	state.brake.Engaged = state.held || (engaged && state.partial)

@@ -35,6 +35,7 @@ func Decide(s Situation) Plan {
 	d.judgeObjects()
 	d.judgeData()
 	d.startTimers()
+
 	for name, o := range d.lostNamespaces {
 		if decision := d.decide(o); !decision.Removes() && s.Mode != TornDown {
 			d.waitingNamespaces[name] = decision

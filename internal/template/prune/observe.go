@@ -55,6 +55,7 @@ func (in Inventory) observeWhole(mode Mode, isolation template.Isolation) (objec
 	withHolders := template.UnversionedIDs(family.HandedOverData(in.Obsolete))
 	withKeys := template.Namespaces(template.QualifiedIDs(family.KeysIn(in.Obsolete)))
 	namespaces := template.Namespaces(in.Rendered)
+
 	dataOwners := sets.New[types.UID]()
 	lastStage := 0
 	for _, live := range in.Owned {
@@ -89,8 +90,11 @@ func (in Inventory) observeWhole(mode Mode, isolation template.Isolation) (objec
 		// If a retired instance is itself a grant, so is everything that it takes with it.
 		partOfGrant := in.Instance.Retired() && template.IsGrantInstance(in.Instance) && !template.MayHoldData(live) && !o.HandedOver
 		o.Grant = family.IsGrant(live) || partOfGrant
+
 		o.NearFailure = isolation.Keeps(live)
-		o.Replaced = slices.ContainsFunc(in.Terminating, func(other manifest.ID) bool { return other.GVK().GroupKind() == id.GVK().GroupKind() })
+		o.Replaced = slices.ContainsFunc(in.Terminating, func(other manifest.ID) bool {
+			return other.GVK().GroupKind() == id.GVK().GroupKind()
+		})
 		if o.Orphan && withKeys.Has(o.Namespace) { // the key does not wait, and then nothing would keep its Namespace
 			o.NearFailure = false
 			o.Replaced = false
