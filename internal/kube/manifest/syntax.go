@@ -36,7 +36,7 @@ func SyntaxCause(data []byte) string {
 		return ": indented with a tab; use spaces"
 	case strings.HasPrefix(reason, "mapping values are not allowed"):
 		return ": " + reason + "; check the indentation, and quote values that contain a colon"
-	case reason == "did not find expected key":
+	case reason == "did not find expected key", reason == "did not find expected '-' indicator":
 		return ": " + reason + "; check the indentation and the quotes"
 	}
 	return ": " + reason
