@@ -175,6 +175,12 @@ func TestQuestion_InstallsWhatWasConfirmed(t *testing.T) {
 	c.confirm().wantExit(0, 1)
 	d.waitLive("1.0.0 theirs old-token")
 
+	// After a conflict, the hint repeats only the edit.
+	c = d.converse("values desk").confirm(func() { d.changeAsAdmin("other") })
+	c.expect("to apply only your changes: zae addon values desk --set")
+	c.expect("level=mine\r\n")
+	c.wantExit(1, 1)
+
 	d.converse("values desk --wait").confirm().wantExit(0, 1)
 	d.waitLive("1.0.0 mine old-token")
 

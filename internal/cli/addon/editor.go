@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/cli/addonargs"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -137,14 +138,29 @@ func (e *edit) offerRetry(ctx context.Context, refusal error) error {
 	return e.annotate(ctx, refusal)
 }
 
-// keep prints how to resume the edit. An empty or unmodified file is deleted instead.
-func (e *edit) keep() {
+// keep prints how to resume an edit that ended with outcome. An empty or unmodified file is deleted instead.
+func (e *edit) keep(outcome error) {
 	if e.temporary && e.emptyOrUnmodified() {
 		_ = e.cleanup() // best effort
 		return
 	}
+	if fault.CodeOf(outcome) == fault.Conflict {
+		e.explainOutdated()
+		return
+	}
 	e.ch.a.Err.Printf("your edit is saved in %s; to resume: %s\n",
 		e.file, ui.CommandLine("zae addon values", e.ch.name, "--resume", e.file))
+}
+
+// explainOutdated replaces the hint to resume after a conflict. The file has all values, so it would undo the other change.
+func (e *edit) explainOutdated() {
+	e.ch.a.Err.Printf("your edit is saved in %s; --resume would undo the other client's changes to the values\n", e.file)
+
+	flags, expressible := valueflags.Diff(e.before, e.ch.values.FromFiles, nil)
+	command := ui.CommandLine("zae addon values", append([]string{e.ch.name}, flags...)...)
+	if expressible && len(command) <= addonargs.MaxCommand {
+		e.ch.a.Err.Printf("to apply only your changes: %s\n", command)
+	}
 }
 
 func (e *edit) emptyOrUnmodified() bool {
@@ -335,12 +351,12 @@ func editValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOptio
 
 	err = e.loop(ctx)
 	if o.dryRun {
-		e.keep()
+		e.keep(err)
 		return err
 	}
 	if err != nil && !ch.reached(stageWritten) {
 		ch.reportUnsent()
-		e.keep()
+		e.keep(err)
 		return err
 	}
 	if err != nil {
@@ -362,7 +378,7 @@ func (e *edit) closeAfterFailure(err error) error {
 	if e.ch.reached(stageInstalled) && !e.ch.flags.atomic {
 		return errors.Join(err, e.cleanup())
 	}
-	e.keep()
+	e.keep(err)
 	return err
 }
 

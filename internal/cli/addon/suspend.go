@@ -118,9 +118,11 @@ func (s stateChange) apply(ctx context.Context, ch *change) (string, error) {
 	if noopMessage != "" {
 		return noopMessage, nil
 	}
-	return s.done, ch.write(ctx, func(ctx context.Context) (*client.Response[apitype.WriteAnswer], error) {
+
+	err = ch.write(ctx, func(ctx context.Context) (*client.Response[apitype.WriteAnswer], error) {
 		return s.send(ch.c, ctx, ch.name, ch.before.Generation)
 	})
+	return s.done, ch.explainConflict(ctx, err, ch.before.Generation)
 }
 
 func checkSuspend(_ context.Context, ch *change) (string, error) {
