@@ -165,17 +165,20 @@ func BenchmarkPruning(b *testing.B) {
 
 // awaitChildren waits until n children have a number of objects, and nothing left to prune.
 func (f *fixture) awaitChildren(n, objects int) {
-	events, err := f.admin.Watch(f.Context(), &v1alpha1.TemplateInstanceList{}, client.InNamespace(f.ns), client.HasLabels{v1alpha1.LabelOwner})
-	f.must(err)
-	defer events.Stop()
-	for done := sets.New[string](); done.Len() < n; {
-		instance, ok := (<-events.ResultChan()).Object.(*v1alpha1.TemplateInstance)
-		if !ok {
-			f.Fatal("the watch ended early")
+	for done := sets.New[string](); done.Len() < n; { // the API server ends a watch that falls behind
+		events, err := f.admin.Watch(f.Context(), &v1alpha1.TemplateInstanceList{}, client.InNamespace(f.ns), client.HasLabels{v1alpha1.LabelOwner})
+		f.must(err)
+
+		for e := range events.ResultChan() {
+			instance, ok := e.Object.(*v1alpha1.TemplateInstance)
+			if ok && instance.Status.MessageRoutine && instance.Status.Objects == objects {
+				done.Insert(instance.Name)
+			}
+			if done.Len() == n {
+				break
+			}
 		}
-		if instance.Status.MessageRoutine && instance.Status.Objects == objects {
-			done.Insert(instance.Name)
-		}
+		events.Stop()
 	}
 }
 
