@@ -23,7 +23,12 @@ type Checkpoint struct {
 	SavedKeysIn []string `json:"savedKeysIn,omitempty"`
 	// DataLeftIn are those in which they orphan or hand over data. "*" stands for too many to list.
 	DataLeftIn []string `json:"dataLeftIn,omitempty"`
+	// KeysBesideOrphans are the namespaces in which this instance has orphaned data, and still owns keys.
+	KeysBesideOrphans []string `json:"keysBesideOrphans,omitempty"`
 }
+
+// AnyNamespace replaces a list of namespaces that is too long for a checkpoint.
+const AnyNamespace = "*"
 
 // CheckpointOf returns an empty checkpoint if the instance has no valid one.
 func CheckpointOf(instance *templates.TemplateInstance) Checkpoint {

@@ -151,6 +151,25 @@ func (f Family) Kept(instance *templates.TemplateInstance, owned manifest.Set) (
 	return f.kept(instance, owned, false, templates.MaxDepth)
 }
 
+// OrphansDataIn returns the namespaces in which the removal of an object, which may be a child, orphans data. Neither a
+// Namespace itself nor data that is handed over counts.
+func (f Family) OrphansDataIn(o manifest.Object, orphaned bool) (namespaces []string) {
+	var kept manifest.Set
+	if child := f.Instance(o); child != nil && !f.IsHandedOver(o) {
+		owned, _ := f.listRemaining(child) // Impact returns these errors
+		kept, _ = f.kept(child, owned, orphaned, templates.MaxDepth)
+	} else if orphaned {
+		kept = manifest.Set{o}
+	}
+
+	for _, data := range DataIn(kept) {
+		if namespace := data.QualifiedID().Namespace; namespace != "" && !f.IsHandedOver(data) {
+			namespaces = append(namespaces, namespace)
+		}
+	}
+	return namespaces
+}
+
 // kept returns all of them for an orphaned instance.
 func (f Family) kept(instance *templates.TemplateInstance, owned manifest.Set, orphaned bool, depth int) (manifest.Set, error) {
 	var kept manifest.Set

@@ -55,6 +55,7 @@ type instanceDiff struct {
 	pruning       prune.Plan
 	path          []string              // see template.Result.Path
 	handedOver    sets.Set[manifest.ID] // by any instance
+	besideOrphans sets.Set[string]      // the namespaces in which even a shared key is saved
 	isolated      bool                  // see spec.isolateFailures
 	unowned       []manifest.ID         // the conflicting objects that no instance manages
 

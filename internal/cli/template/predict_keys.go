@@ -53,9 +53,10 @@ func (p *predictor) planRetiredKeys(ctx context.Context, d *instanceDiff, live m
 	remains := func(id manifest.ID) bool { return !p.source.inDeletedNamespace(ctx, id) }
 	for _, id := range slices.SortedFunc(maps.Keys(desired), manifest.CompareIDs) {
 		want := desired[id]
+		needed := d.besideOrphans.HasAny(id.Namespace, template.AnyNamespace)
 		for _, key := range after.Random.RetiredKeys(live[id], want) {
 			retired := keyChange{Action: keyRetired, Secret: id.String(), Key: after.Parameters.Redact(key)}
-			if holder, found := copies.Find(template.NewSavedKey(live[id], key, p.now), remains); found {
+			if holder, found := copies.Find(template.NewSavedKey(live[id], key, p.now), remains); found && !needed {
 				retired.LiveIn = holder.String()
 			}
 			d.Keys = append(d.Keys, retired)

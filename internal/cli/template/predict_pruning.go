@@ -87,6 +87,7 @@ func (p *predictor) forecast(ctx context.Context, d *instanceDiff, mode prune.Mo
 	}
 
 	d.pruning = plan
+	d.besideOrphans = plan.OrphansDataIn().Insert(template.CheckpointOf(live).KeysBesideOrphans...)
 	d.Plan.Data = template.ListData(plan.Data(), len(plan.Data()))
 	d.PruneHeld = plan.Held(0) != nil
 	d.holdsOnlyData = plan.Has(prune.DataHeld)

@@ -15,6 +15,7 @@ import (
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
+	"zaentrum.io/zae/internal/template/prune"
 )
 
 // save stores the keys of a Secret that a render removes, and returns the version of the Secret that it has read. want is
@@ -78,9 +79,51 @@ func (k *keyStore) save(ctx context.Context, cached, want manifest.Object) (mani
 	return live, nil
 }
 
+// noteOrphans finds the namespaces in which even a shared key is saved. It stores them before their data is orphaned,
+// because a later pass may prune the key, and no longer sees that data.
+func (k *keyStore) noteOrphans(ctx context.Context, mode prune.Mode) error {
+	p := k.pass
+	stored := sets.New(p.checkpoint.KeysBesideOrphans...)
+	k.besideOrphans = p.pruned.OrphansDataIn().Union(stored)
+	if len(k.besideOrphans) == 0 || mode != prune.Applied || p.pruned.Incomplete() {
+		return nil
+	}
+
+	withKeys := sets.New[string]()
+	for _, o := range p.observed.Owned {
+		if template.HoldsKeys(o) {
+			withKeys.Insert(o.QualifiedID().Namespace)
+		}
+	}
+
+	orphaned := stored.Clone()
+	for _, d := range p.pruned.Decisions {
+		if d.Removes() {
+			orphaned.Insert(d.OrphansDataIn...)
+		}
+		if template.HoldsKeys(d.Live) { // an overflow lasts only while keys are obsolete
+			withKeys.Insert(anyNamespace)
+		}
+	}
+
+	namespaces := sets.List(orphaned.Intersection(withKeys))
+	if len(namespaces) > maxLeftNamespaces {
+		namespaces = append(namespaces[:maxLeftNamespaces], anyNamespace)
+	}
+	p.checkpoint.KeysBesideOrphans = namespaces
+	if stored.HasAll(namespaces...) {
+		return nil
+	}
+	return p.writeCheckpoint(ctx)
+}
+
 // findLiveCopy returns the Secret that makes it unnecessary to save a key, if the API server confirms it.
 func (k *keyStore) findLiveCopy(ctx context.Context, key template.SavedKey) (manifest.ID, bool) {
 	p := k.pass
+	if k.besideOrphans.HasAny(key.Secret.Namespace, anyNamespace) {
+		return manifest.ID{}, false
+	}
+
 	if k.copies == nil {
 		rendered := slices.Concat(p.ids, template.QualifiedIDs(p.partial.desired))
 		k.copies = new(p.state.rendered.random.LiveCopies(p.instance.Key(), rendered, p.observed.Owned))

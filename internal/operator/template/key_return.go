@@ -29,6 +29,8 @@ type keyStore struct {
 	returning []template.SavedKey
 	copies    *template.LiveCopies // see findLiveCopy
 	unsaved   error                // the first failure to save a key of a desired Secret
+
+	besideOrphans sets.Set[string] // see noteOrphans
 }
 
 func (k *keyStore) list(ctx context.Context, options ...client.ListOption) ([]template.SavedKey, error) {

@@ -23,7 +23,7 @@ import (
 
 const (
 	maxLeftNamespaces = 500 // in the checkpoint
-	anyNamespace      = "*"
+	anyNamespace      = template.AnyNamespace
 )
 
 // namespacesByRoot collects namespaces by root instance, for the root's checkpoint.

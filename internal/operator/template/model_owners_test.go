@@ -279,21 +279,25 @@ func (f *fixture) awaitNoSecrets(namespace string) {
 	})
 }
 
-// predictHolds returns the keys of the instances that would need an approval, according to zae template diff.
-func (m *ownerModel) predictHolds(manifests string) []string {
+// diff returns the output of zae template diff.
+func (f *fixture) diff(kubeconfig, format, manifests string) string {
 	var stdout, stderr strings.Builder
 	cmd := templatecmd.New(cmdutil.NewApp(cmdutil.Process{
 		Env:    func(string) (string, bool) { return "", false },
-		Stdin:  strings.NewReader(strings.ReplaceAll(manifests, "$NS", m.ns)),
+		Stdin:  strings.NewReader(strings.ReplaceAll(manifests, "$NS", f.ns)),
 		Stdout: &stdout,
 		Stderr: &stderr,
-		Now:    m.options.Now,
+		Now:    f.options.Now,
 	}, cmdutil.DefaultTiming))
-	cmd.SetArgs([]string{"diff", "-f", "-", "-o", "json", "--kubeconfig", m.kubeconfig})
-	if err := cmd.ExecuteContext(m.Context()); err != nil {
-		m.Fatalf("zae template diff: %v\n%s%s", err, &stdout, &stderr)
+	cmd.SetArgs([]string{"diff", "-f", "-", "-o", format, "--kubeconfig", kubeconfig})
+	if err := cmd.ExecuteContext(f.Context()); err != nil {
+		f.Fatalf("zae template diff: %v\n%s%s", err, &stdout, &stderr)
 	}
+	return stdout.String()
+}
 
+// predictHolds returns the keys of the instances that would need an approval, according to zae template diff.
+func (m *ownerModel) predictHolds(manifests string) []string {
 	var report struct {
 		HeldParents []string `json:"heldParents"`
 		Instances   []struct {
@@ -301,7 +305,7 @@ func (m *ownerModel) predictHolds(manifests string) []string {
 			PruneHeld bool   `json:"pruneHeld"`
 		} `json:"instances"`
 	}
-	m.must(json.Unmarshal([]byte(stdout.String()), &report))
+	m.must(json.Unmarshal([]byte(m.diff(m.kubeconfig, "json", manifests)), &report))
 
 	held := sets.New(report.HeldParents...)
 	for _, i := range report.Instances {

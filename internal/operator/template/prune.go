@@ -99,6 +99,9 @@ func (p *pass) prune(ctx context.Context, mode prune.Mode, terminating ...manife
 	if err := p.noteLeftData(ctx); err != nil {
 		return err
 	}
+	if err := p.keys.noteOrphans(ctx, mode); err != nil {
+		return err
+	}
 	err := p.execute(ctx, p.pruned)
 	if observeErr != nil {
 		return observeErr

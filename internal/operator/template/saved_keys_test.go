@@ -1,6 +1,7 @@
 package template
 
 import (
+	"encoding/base64"
 	"errors"
 	"fmt"
 	"net/http"
@@ -184,6 +185,58 @@ func TestRetiredKeys_LiveCopiesWinAndAnEmptiedKeyIsNew(t *testing.T) {
 	f.instance("x", literal("a", "b"))
 	f.await("x", "Ready")
 	f.equal([]bool{value("b") == nil, value("b") == old, value("b") == own}, "[false false false]")
+}
+
+func TestRetiredKeys_SharedKeyIsSavedOnlyBesideOrphanedData(t *testing.T) {
+	f, _ := newDataFixture(t)
+	f.grant("", allVerbs, "secrets")
+	stop := f.start()
+	f.template("x", `{{ $key := randAlpha 24 }}{{ $orphan := "annotations: {templates.zaentrum.io/deletion-policy: Orphan}" }}
+{{ range .parameters.names }}{{ $ns := print "$NS-" (trimSuffix "-pvc" .) }}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: {{ $ns }}, {{ if eq . "empty" }}{{ $orphan }}{{ end }} }}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: s, namespace: {{ $ns }} }, stringData: {key: {{ $key }} }}
+{{ if hasSuffix "-pvc" . }}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: db, namespace: {{ $ns }}, {{ $orphan }} }, `+pvcSpec+`}
+{{ end }}{{ end }}`)
+	f.instance("x", literal("home", "empty", "now-pvc", "earlier-pvc"))
+	f.await("x", "Ready")
+	key := f.field(secretKind, f.ns+"-home/s", "data", "key")
+
+	f.instance("x", literal("home", "empty", "now-pvc", "earlier"))
+	f.await("x", "Ready")
+	f.awaitEvent("Orphaned")
+	stop()
+
+	const edit = `---
+{apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, metadata: {name: x},
+  spec: {templateRef: {name: x}, parameters: [{name: names, value: [home]}]}}`
+	diff := strings.Join(strings.Fields(f.diff(f.adminKubeconfig(), "table", edit)), " ")
+	for _, want := range []string{
+		"within 7 days Secret/$NS-earlier/s: key Secret/$NS-now/s: key to list",
+		"without being saved Secret/$NS-empty/s: key, still in",
+	} {
+		if !strings.Contains(diff, strings.ReplaceAll(want, "$NS", f.ns)) {
+			t.Errorf("the diff lacks %q: %s", want, diff)
+		}
+	}
+
+	f.instance("x", literal("home"))
+	f.start()
+	f.awaitNoSecrets(f.ns + "-empty")
+	for _, namespace := range []string{f.ns + "-now", f.ns + "-earlier"} {
+		f.awaitGone(secretKind, namespace+"/s")
+		var secrets corev1.SecretList
+		f.must(f.admin.List(t.Context(), &secrets, client.InNamespace(namespace)))
+
+		var values []string
+		for _, secret := range secrets.Items {
+			values = append(values, base64.StdEncoding.EncodeToString(secret.Data["zae-saved-value"]))
+		}
+		f.equal(values, []any{key})
+	}
 }
 
 // Version 0.9.0 marked a Secret with a random key as data, and did not record its keys.

@@ -86,6 +86,7 @@ func (in Inventory) observeWhole(mode Mode, isolation template.Isolation) (objec
 
 		outlivesRoot := (in.KeepData && template.MayHoldData(live)) || family.LeavesAdoptedKey(in.Instance, live)
 		o.Orphan = !o.HandedOver && (orphans.Has(id.Unversioned()) || outlivesRoot)
+		o.OrphansDataIn = family.OrphansDataIn(live, o.Orphan)
 
 		// If a retired instance is itself a grant, so is everything that it takes with it.
 		partOfGrant := in.Instance.Retired() && template.IsGrantInstance(in.Instance) && !template.MayHoldData(live) && !o.HandedOver

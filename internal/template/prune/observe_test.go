@@ -146,3 +146,20 @@ func TestPlan_ReportsWaitingPolicies(t *testing.T) {
 		}
 	}
 }
+
+func TestPlan_OrphansDataIn(t *testing.T) {
+	for c, want := range map[scene]bool{
+		{obsolete: "a/pvc.orphan"}:                                   true,
+		{obsolete: "a/pvc.adopted", mode: Failed}:                    true,
+		{obsolete: "a/child", beneath: "a/pvc.orphan"}:               true,
+		{obsolete: "a/child", beneath: "a/pvc"}:                      false,
+		{obsolete: "a/pvc a/config.orphan"}:                          false,
+		{obsolete: "a/namespace.orphan"}:                             false,
+		{obsolete: "a/pvc.orphan", handedOver: "a/pvc.orphan"}:       false,
+		{obsolete: "a/child", beneath: "a/pvc", handedOver: "a/pvc"}: false,
+	} {
+		if got := Decide(c.observe(t)).OrphansDataIn().Has("a"); got != want {
+			t.Errorf("%+v: got %t, want %t", c, got, want)
+		}
+	}
+}

@@ -109,6 +109,16 @@ func (p Plan) Data() (data manifest.Set) {
 	return data
 }
 
+// OrphansDataIn returns the namespaces in which data is orphaned, now or after a wait. That data may need a shared key
+// after its other copies are deleted, so keys are always saved there.
+func (p Plan) OrphansDataIn() sets.Set[string] {
+	namespaces := sets.New[string]()
+	for _, d := range p.Decisions {
+		namespaces.Insert(d.OrphansDataIn...)
+	}
+	return namespaces
+}
+
 // isPending reports whether data is deleted once its grace period has ended and the other instances agree.
 func (p Plan) isPending(d Decision) bool {
 	return d.pendingData && p.decider.hasGracePeriod(d.Object)

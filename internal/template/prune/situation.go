@@ -63,6 +63,8 @@ type Object struct {
 	Namespace string // its name, if it is a Namespace
 	Restricts string // its namespace, if template.RestrictsNamespace
 
+	OrphansDataIn []string // see Family.OrphansDataIn
+
 	// Impact is that of deleting it, and DataUIDs identify Impact.Data. Weight is what the brake counts.
 	Impact   template.Impact
 	DataUIDs []types.UID
