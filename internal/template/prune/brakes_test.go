@@ -59,7 +59,13 @@ func TestBrakes_AcrossPasses(t *testing.T) {
 		},
 		"a held kind holds no later revocation": {
 			{0, "abcdef/namespace abcdef/binding", volumes, "DataHeld"},
+			{1, "abcdef/namespace abcdef/binding", volumes, "DataHeld"},
 			{60, "abcdef/namespace", volumes + " abcdef/binding", "DataHeld Obsolete"},
+		},
+		"a held kind does not count if it is restored within the grace period": {
+			{0, "abc/namespace abc/binding abc/key abc/policy abc/quota", "abc/pvc", "DataHeld"},
+			{0, "abc/namespace abc/binding abc/key abc/policy abc/quota abc/pvc", "", ""},
+			{1, "abc/namespace abc/pvc a/binding a/key a/policy a/quota", "bc/binding bc/key bc/policy bc/quota", "Obsolete"},
 		},
 	} {
 		var brakes Brakes
@@ -79,6 +85,13 @@ func TestBrakes_AcrossPasses(t *testing.T) {
 			brakes = plan.Brakes(func(o *Object) bool { return slices.Contains(removed, o.UID) })
 			timers = plan.Timers()
 		}
+	}
+}
+
+func TestBrakes_HeldKindIsReconciledWhenItsGracePeriodEnds(t *testing.T) {
+	s := scene{rendered: "abc/namespace", obsolete: "abc/pvc"}.observe(t)
+	if d := Decide(s).Decisions[0]; d.Reason != DataHeld || !d.Until.Equal(now.Add(s.GracePeriod)) {
+		t.Errorf("got %s until %s, want DataHeld until the grace period ends", d.Reason, d.Until)
 	}
 }
 

@@ -69,6 +69,10 @@ func (d *decider) decide(o *Object) Decision {
 		decision.Until = d.timers.grantDeadline(o.UID)
 	case GracePeriod:
 		decision.Until = d.graceDeadline(o)
+	case DataHeld, HeldByParent:
+		if d.isHeldByKind(decision) {
+			decision.Until = d.graceDeadline(o)
+		}
 	case AwaitsNamespace:
 		decision.needsRepair = d.waitingNamespaces[o.Restricts].needsRepair
 	case RelativeFailed:

@@ -5,14 +5,21 @@ import (
 )
 
 // Some deletions pass the object brake, and can then wait for days. If they counted all that time, the brake would hold
-// an ordinary revocation later. It therefore records them at once, as if they were done, and stores their number in
-// Brake.Deferred so that they do not count twice.
+// an ordinary revocation later. It therefore records them when they are due, as if they were done, and stores their
+// number in Brake.Deferred so that they do not count twice.
 
 // isDeferred reports whether a decision is such a wait.
 func (d *decider) isDeferred(decision Decision) bool {
-	switch decision.Reason {
-	case AwaitsNamespace:
+	if decision.Reason == AwaitsNamespace {
 		return !d.Relatives.Unsettled // otherwise it may yet be handed over
+	}
+
+	// Data would not be deleted before its grace period ends, so a mistake that is reverted by then does not count.
+	return d.isHeldByKind(decision) && !d.timers.blocked && !d.Now.Before(d.graceDeadline(decision.Object))
+}
+
+func (d *decider) isHeldByKind(decision Decision) bool {
+	switch decision.Reason {
 	case DataHeld:
 		return d.data.byKind
 	case HeldByParent:

@@ -18,7 +18,7 @@ type Decision struct {
 	*Object
 	// Rule has its Action adapted to the object.
 	Rule
-	// Until is set if a timer ends the wait, and Blocker if the repair of that instance does.
+	// Until is set if a timer ends the wait or defers the deletion, and Blocker if that instance must be repaired.
 	Until   time.Time
 	Blocker string
 }
