@@ -100,6 +100,7 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 		return nil, source.err
 	}
 
+	p.markKeysInDeletedNamespaces()
 	for _, d := range p.diffs {
 		d.handedOver = p.family.HandedOver
 		d.addWaits(p.report.HeldParents)

@@ -9,6 +9,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
@@ -26,6 +27,10 @@ type keyChange struct {
 	InheritedFrom string `json:"inheritedFrom,omitempty"`
 	// LiveIn is the Secret that still has the value of a retired key, if that is therefore not saved.
 	LiveIn string `json:"liveIn,omitempty"`
+	// NamespaceDeleted is true if the edit also deletes the Namespace in which a retired key is saved.
+	NamespaceDeleted bool `json:"namespaceDeleted,omitempty"`
+
+	namespace string // of a retired key
 }
 
 type keyAction string
@@ -56,10 +61,27 @@ func (p *predictor) planRetiredKeys(ctx context.Context, d *instanceDiff, live m
 		needed := d.besideOrphans.HasAny(id.Namespace, template.AnyNamespace)
 		for _, key := range after.Random.RetiredKeys(live[id], want) {
 			retired := keyChange{Action: keyRetired, Secret: id.String(), Key: after.Parameters.Redact(key)}
+			retired.namespace = id.Namespace
 			if holder, found := copies.Find(template.NewSavedKey(live[id], key, p.now), remains); found && !needed {
 				retired.LiveIn = holder.String()
 			}
 			d.Keys = append(d.Keys, retired)
+		}
+	}
+}
+
+// markKeysInDeletedNamespaces needs all plans, because another instance may own the Namespace of a key.
+func (p *predictor) markKeysInDeletedNamespaces() {
+	deleted := sets.New[string]()
+	for _, id := range template.QualifiedIDs(p.data) {
+		if template.IsNamespace(id) {
+			deleted.Insert(id.Name)
+		}
+	}
+
+	for _, d := range p.diffs {
+		for i, key := range d.Keys {
+			d.Keys[i].NamespaceDeleted = key.LiveIn == "" && deleted.Has(key.namespace)
 		}
 	}
 }
@@ -119,12 +141,16 @@ func (s *liveSource) savedKeys(ctx context.Context, namespace string) []template
 // printKeyChanges names the keys that any instance retires or restores.
 func printKeyChanges(p *ui.Printer, flags clusterFlags, instances []instanceDiff, all bool) {
 	lines := map[keyAction][]string{}
-	var unsaved []string
+	var unsaved, lost []string
 	for _, d := range instances {
 		for _, c := range d.Keys {
 			line := c.Secret + ": " + c.Key
 			if c.LiveIn != "" {
 				unsaved = append(unsaved, line+", still in "+c.LiveIn)
+				continue
+			}
+			if c.NamespaceDeleted {
+				lost = append(lost, line)
 				continue
 			}
 			if c.InheritedFrom != "" {
@@ -135,6 +161,7 @@ func printKeyChanges(p *ui.Printer, flags clusterFlags, instances []instanceDiff
 	}
 	list := flags.commandLine("kubectl", "get", "secrets", "-A", "-l", templates.LabelSavedKey)
 	printRandomSection(p, "Keys that are saved and removed, and return if rendered within 7 days", lines[keyRetired], "to list saved keys: "+list, all)
+	printRandomSection(p, "Keys that are removed, and saved only until their Namespace is deleted", lost, "", all)
 	printRandomSection(p, "Copies of shared keys that are removed without being saved", unsaved, "", all)
 	printRandomSection(p, "Saved keys that return", lines[keyRestored], "", all)
 }

@@ -215,7 +215,8 @@ func TestRetiredKeys_SharedKeyIsSavedOnlyBesideOrphanedData(t *testing.T) {
   spec: {templateRef: {name: x}, parameters: [{name: names, value: [home]}]}}`
 	diff := strings.Join(strings.Fields(f.diff(f.adminKubeconfig(), "table", edit)), " ")
 	for _, want := range []string{
-		"within 7 days Secret/$NS-earlier/s: key Secret/$NS-now/s: key to list",
+		"within 7 days Secret/$NS-now/s: key to list",
+		"until their Namespace is deleted Secret/$NS-earlier/s: key Copies",
 		"without being saved Secret/$NS-empty/s: key, still in",
 	} {
 		if !strings.Contains(diff, strings.ReplaceAll(want, "$NS", f.ns)) {
