@@ -6,8 +6,6 @@ import (
 	"maps"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/util/sets"
-
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/ignore"
@@ -19,7 +17,7 @@ import (
 // compare plans the creates and updates from an instance's live objects to the objects rendered after an edit, and
 // returns the obsolete objects. Where possible, it finds updates by comparing the renders before and after the edit,
 // because live objects also hold defaults and other writers' fields. restored is live with the saved keys that return.
-func compare(live, restored map[manifest.ID]manifest.Object, adoptable sets.Set[manifest.ID], before, after template.Result, ignoreFields []string) (plan templates.Plan, obsolete manifest.Set, err error) {
+func compare(live, restored, adoptable map[manifest.ID]manifest.Object, before, after template.Result, ignoreFields []string) (plan templates.Plan, obsolete manifest.Set, err error) {
 	add := func(action templates.Action, o manifest.Object, fields []string) {
 		plan.Add(change(action, o, redactAll(fields, after, before)))
 	}
@@ -31,8 +29,15 @@ func compare(live, restored map[manifest.ID]manifest.Object, adoptable sets.Set[
 	for _, o := range whole {
 		id := o.QualifiedID().Unversioned()
 		if _, exists := live[id]; !exists {
-			if adoptable.Has(id) {
-				add(templates.ActionUpdate, o, []string{"metadata.annotations." + templates.AnnotationOwner})
+			if existing, found := adoptable[id]; found {
+				var fields []string
+				if template.IsRBAC(o.ID()) { // the new owner may grant other access
+					desired := manifest.Object{Tree: edited[id]}.Clone().Tree
+					current := apply.Project(existing.Tree, desired)
+					ignored.Copy(desired, current)
+					fields = apply.ChangedFields(current, desired)
+				}
+				add(templates.ActionUpdate, o, append(fields, "metadata.annotations."+templates.AnnotationOwner))
 			} else {
 				add(templates.ActionCreate, o, nil)
 			}

@@ -91,6 +91,25 @@ func TestCompare_CountsAReturningKeyAsAnUpdate(t *testing.T) {
 	}
 }
 
+func TestCompare_ShowsTheSubjectsOfAnAdoptedBinding(t *testing.T) {
+	t.Parallel()
+	binding := func(group string) manifest.Set {
+		objects, err := template.DecodeFile("input", []byte(`{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding,
+  metadata: {name: edit}, subjects: [{kind: Group, name: `+group+`}]}`))
+		check(t, err)
+		return objects
+	}
+	live := binding("ant")[0]
+	id := live.QualifiedID().Unversioned()
+	after := newVersion(template.Result{Objects: binding("bee")}, binding("bee"))
+
+	plan, _, err := compare(nil, nil, map[manifest.ID]manifest.Object{id: live}, template.Result{}, after.Result, nil)
+	check(t, err)
+	if got := describeChanges(plan.Changes, version{}, after)[id]; !strings.HasPrefix(got[0], "subjects") {
+		t.Errorf("got %q, want the subjects first", got)
+	}
+}
+
 func TestChangedItems_DoesNotHideAReordering(t *testing.T) {
 	t.Parallel()
 	if _, _, ok := changedItems(apply.ValueChange{From: []any{"a", "b"}, To: []any{"b", "a", "c"}}); ok {

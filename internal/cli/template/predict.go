@@ -243,7 +243,7 @@ func (p *predictor) plan(ctx context.Context, t *templates.Template, live *templ
 	existing := p.findExisting(ctx, &d, owned, after.Result)
 	returning := p.returningKeys(ctx, existing.writable, after.Result)
 	restored := template.WithKeys(d.Instance, owned, returning)
-	plan, obsolete, err := compare(owned, restored, sets.KeySet(existing.writable), before.Result, after.Result, t.Spec.IgnoreFields)
+	plan, obsolete, err := compare(owned, restored, existing.writable, before.Result, after.Result, t.Spec.IgnoreFields)
 	if err != nil {
 		return d, err
 	}
