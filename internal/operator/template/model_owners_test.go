@@ -160,7 +160,8 @@ func (m *ownerModel) revertSlip(slip ownerSlip) {
 // offboardLast removes one tenant, which must lose its key at once, and its data without an approval.
 func (m *ownerModel) offboardLast() {
 	last := len(m.tenants) - 1
-	home := m.home(m.tenants[last])
+	tenant := m.tenants[last]
+	home := m.home(tenant)
 	m.Logf("%s is offboarded", home)
 	m.tenants = m.tenants[:last]
 	edit := m.manifests(ownerChild)
@@ -170,6 +171,9 @@ func (m *ownerModel) offboardLast() {
 	m.awaitGone(secretKind, home+"/api")
 	m.await("x", "will be deleted after")
 	m.checkIntact(modelPolicyKind, home+"/deny")
+	if !m.roots {
+		m.awaitField(nil, instanceKind, tenant, "status", "random")
+	}
 
 	m.awaitHolds(nil)
 	m.awaitGone(modelPolicyKind, home+"/deny")

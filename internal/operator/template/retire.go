@@ -38,9 +38,21 @@ func (p *pass) retire(ctx context.Context) error {
 	if err := p.pruneAll(ctx, prune.Retired, scopes, p.listCached); err != nil {
 		return err
 	}
-	p.setAppliedObjects(p.pruned.Select(func(d prune.Decision) bool { return !d.Removes() }))
+
+	remaining := p.pruned.Select(func(d prune.Decision) bool { return !d.Removes() })
+	p.setAppliedObjects(remaining)
+	p.unlistPrunedKeys(remaining)
 	p.setWaiting("no longer rendered by "+p.instance.Parent()+", which will delete it", nil)
 	return partialErr
+}
+
+// unlistPrunedKeys keeps the status from suggesting commands for Secrets that the instance no longer has.
+func (p *pass) unlistPrunedKeys(remaining manifest.Set) {
+	ids := template.UnversionedIDs(remaining)
+	p.status.Random = slices.DeleteFunc(slices.Clone(p.status.Random), func(f v1alpha1.RandomFields) bool {
+		id := manifest.ID{APIVersion: "v1", Kind: f.Kind, Namespace: f.Namespace, Name: f.Name}
+		return f.Kind == secretKind.Kind && !ids.Has(id.Unversioned())
+	})
 }
 
 // resumeChildren removes the mark from the children that were applied, and publishes their versions. A child whose update
