@@ -102,13 +102,13 @@ func (k *keyStore) noteOrphans(ctx context.Context, mode prune.Mode) error {
 			orphaned.Insert(d.OrphansDataIn...)
 		}
 		if template.HoldsKeys(d.Live) { // an overflow lasts only while keys are obsolete
-			withKeys.Insert(anyNamespace)
+			withKeys.Insert(template.AnyNamespace)
 		}
 	}
 
 	namespaces := sets.List(orphaned.Intersection(withKeys))
 	if len(namespaces) > maxLeftNamespaces {
-		namespaces = append(namespaces[:maxLeftNamespaces], anyNamespace)
+		namespaces = append(namespaces[:maxLeftNamespaces], template.AnyNamespace)
 	}
 	p.checkpoint.KeysBesideOrphans = namespaces
 	if stored.HasAll(namespaces...) {
@@ -120,7 +120,7 @@ func (k *keyStore) noteOrphans(ctx context.Context, mode prune.Mode) error {
 // findLiveCopy returns the Secret that makes it unnecessary to save a key, if the API server confirms it.
 func (k *keyStore) findLiveCopy(ctx context.Context, key template.SavedKey) (manifest.ID, bool) {
 	p := k.pass
-	if k.besideOrphans.HasAny(key.Secret.Namespace, anyNamespace) {
+	if k.besideOrphans.HasAny(key.Secret.Namespace, template.AnyNamespace) {
 		return manifest.ID{}, false
 	}
 

@@ -21,10 +21,7 @@ import (
 // Deleting a root instance deletes its keys and saved keys, so that a new root gets new ones. Data that outlives the root
 // may need them, so they are saved and stay in the namespaces in which the root or a descendant has left data.
 
-const (
-	maxLeftNamespaces = 500 // in the checkpoint
-	anyNamespace      = template.AnyNamespace
-)
+const maxLeftNamespaces = 500 // in the checkpoint
 
 // namespacesByRoot collects namespaces by root instance, for the root's checkpoint.
 type namespacesByRoot struct {
@@ -105,7 +102,7 @@ func (k *keyStore) deleteIn(ctx context.Context, namespace string) error {
 	left := k.pass.leftData(ctx)
 	var kept []string
 	for _, key := range saved {
-		if left.HasAny(key.Secret.Namespace, anyNamespace) {
+		if left.HasAny(key.Secret.Namespace, template.AnyNamespace) {
 			kept = append(kept, describeSaved(key))
 			continue
 		}
@@ -145,8 +142,8 @@ func (p *pass) noteLeftData(ctx context.Context) error {
 // listLeftData returns the value of Checkpoint.DataLeftIn.
 func (p *pass) listLeftData() []string {
 	namespaces := p.dataLeftIn.get(p.instance.Key()).Insert(p.checkpoint.DataLeftIn...)
-	if len(namespaces) > maxLeftNamespaces || namespaces.Has(anyNamespace) {
-		return []string{anyNamespace}
+	if len(namespaces) > maxLeftNamespaces || namespaces.Has(template.AnyNamespace) {
+		return []string{template.AnyNamespace}
 	}
 	return sets.List(namespaces)
 }
@@ -155,7 +152,7 @@ func (p *pass) listLeftData() []string {
 func (p *pass) leftData(ctx context.Context) sets.Set[string] {
 	root := p.cachedInstance(ctx, p.root())
 	if root == nil {
-		return sets.New(anyNamespace)
+		return sets.New(template.AnyNamespace)
 	}
 	return p.dataLeftIn.get(root.Key()).Insert(template.CheckpointOf(root).DataLeftIn...)
 }
@@ -163,5 +160,5 @@ func (p *pass) leftData(ctx context.Context) sets.Set[string] {
 // discards reports whether the keys in a namespace are deleted without being saved.
 func (k *keyStore) discards(ctx context.Context, namespace string) bool {
 	p := k.pass
-	return p.family.RootDeleted && !p.pruned.Incomplete() && !p.leftData(ctx).HasAny(namespace, anyNamespace)
+	return p.family.RootDeleted && !p.pruned.Incomplete() && !p.leftData(ctx).HasAny(namespace, template.AnyNamespace)
 }
