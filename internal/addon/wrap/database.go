@@ -172,7 +172,7 @@ func (s *search) describeConnection(kind, addon string, paths [][]string) (_ Ite
 		product = other
 		steps = fmt.Sprintf("run a %s server outside zae, and install with %s", other, setFlags(paths))
 		if slices.Contains(offered, "postgresql") || slices.Contains(offered, "postgres") {
-			steps += ". The chart also supports PostgreSQL: select it in values.yaml to bind these values to a zae service instead"
+			steps += ". The chart also supports PostgreSQL: select it in values.yaml to bind these values to a managed database instead"
 		}
 	}
 

@@ -80,11 +80,12 @@ func (in *installation) differences(effects []effect.Effect) ui.Table {
 			continue
 		}
 		change := e.Subject + ": " + e.From + " → " + e.To
-		if e.To == "" {
+		switch {
+		case e.To == "":
 			change = e.Subject + " (value not shown)"
-		} else if e.From == unset {
+		case e.From == unset:
 			change = e.Subject + ": " + in.shorten(e.To)
-		} else if e.Subject == "image" {
+		case e.Subject == "image":
 			change = e.Subject + ": " + in.shorten(e.From) + " → " + in.shorten(e.To)
 		}
 		t.Row(ui.Style(ui.Changed, "set"), change)
