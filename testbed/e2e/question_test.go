@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
@@ -209,4 +210,11 @@ func TestQuestion_InstallsWhatWasConfirmed(t *testing.T) {
 	c.press("my-token\r")
 	c.confirm(expire).wantExit(0, 1)
 	d.waitLive("2.0.0 mine my-token")
+
+	// --yes has no question, and so sends no preview.
+	log := d.zae(0, d.args("upgrade desk --set level=scripted --yes --wait --debug")...).Stderr
+	t.Logf("the requests of --yes:\n%s", log)
+	if !strings.Contains(log, "debug: PATCH") || strings.Contains(log, "addon-previews") {
+		t.Error("want a PATCH, and no preview")
+	}
 }
