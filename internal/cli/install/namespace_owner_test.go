@@ -35,9 +35,13 @@ func (c *testCluster) asOwner() *testCluster {
 func (c *testCluster) grantInTeam(role, resource string) {
 	c.must(c.kube.Create(c.Context(), decode[rbacv1.RoleBinding](c.T, "metadata: {namespace: team, generateName: owner-}, "+
 		"subjects: [{kind: User, name: owner}], roleRef: {kind: ClusterRole, name: '"+role+"'}")))
+	c.awaitGrant("namespace: team, verb: list, resource: " + resource)
+}
+
+func (c *testCluster) awaitGrant(attributes string) {
 	wait.For(c, func() error {
 		review := decode[authorizationv1.SubjectAccessReview](c.T,
-			"spec: {user: owner, resourceAttributes: {namespace: team, verb: list, resource: "+resource+"}}")
+			"spec: {user: owner, resourceAttributes: {"+attributes+"}}")
 		c.must(c.kube.Create(c.Context(), review))
 		if !review.Status.Allowed {
 			return errors.New("the binding is not in effect")
@@ -82,7 +86,44 @@ func (c *testCluster) checkNamespaceOwner(install string) {
 	})
 	owner.run(NewInstall, install+"--set podLabels.a=b", "rejects the pods of zae-api", "maximum memory usage", "nothing was changed")
 	owner.run(NewInstall, install+"--set podLabels.a=b --skip-pod-check", "zae upgraded")
+
+	c.checkUninstallPermissions(install + "--skip-pod-check --set operator.apiServerEndpoints=true")
+}
+
+// checkUninstallPermissions needs an install command that creates a Role and a RoleBinding in default.
+func (c *testCluster) checkUninstallPermissions(install string) {
+	const roles = " roles.rbac.authorization.k8s.io in default"
+	const bindings = " rolebindings.rbac.authorization.k8s.io in default"
+	owner := c.asOwner()
+	c.run(NewInstall, install, "zae upgraded")
+
+	c.Log("one message lists the reads and deletions that an uninstall lacks")
+	owner.run(NewUninstall, "-n team --yes --delete-crds", "delete,get"+roles, "delete,get"+bindings,
+		"delete,get customresourcedefinitions", "!in team", "nothing was deleted")
+
+	c.Log("a reader gets a plan, but deletes nothing")
+	c.grantOnEndpointsRole("get")
+	owner.run(NewUninstall, "-n team --dry-run", "warning you lack", "Plan for team/zae", "!error:")
+	owner.run(NewUninstall, "-n team --yes", "delete"+roles, "delete"+bindings, "nothing was deleted")
+	c.run(NewInstall, install, "zae unchanged")
+
+	c.Log("a role that names its objects suffices")
+	c.grantOnEndpointsRole("delete")
 	owner.run(NewUninstall, "-n team --yes", "zae uninstalled")
+}
+
+// grantOnEndpointsRole lets the owner use a verb on only the release's objects in default.
+func (c *testCluster) grantOnEndpointsRole(verb string) {
+	const name = "zae-operator-apiserver.team"
+	metadata := "metadata: {namespace: default, name: " + verb + "}, "
+	role := decode[rbacv1.Role](c.T, metadata+"rules: [{apiGroups: [rbac.authorization.k8s.io], "+
+		"resources: [roles, rolebindings], resourceNames: ['"+name+"'], verbs: ["+verb+"]}]")
+	binding := decode[rbacv1.RoleBinding](c.T, metadata+
+		"subjects: [{kind: User, name: owner}], roleRef: {kind: Role, name: "+verb+"}")
+
+	c.must(c.kube.Create(c.Context(), role))
+	c.must(c.kube.Create(c.Context(), binding))
+	c.awaitGrant("namespace: default, group: " + rbacv1.GroupName + ", resource: roles, name: " + name + ", verb: " + verb)
 }
 
 func TestPreflight_PublishedCRDs(t *testing.T) {

@@ -13,11 +13,14 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/dex"
 )
+
+const lacksPermissions = "you lack these permissions:"
 
 type permission = authorizationv1.ResourceAttributes
 
@@ -55,16 +58,11 @@ func (p *preflight) checkPermissions(ctx context.Context) error {
 		needed.Insert(granted...)
 	}
 
-	missing := slices.Clone(p.deniedReads)
-	for need := range needed {
-		allowed, err := p.allowed(ctx, need)
-		if err != nil {
-			return err
-		}
-		if !allowed {
-			missing = append(missing, need)
-		}
+	missing, err := missingPermissions(ctx, p.Kube, needed)
+	if err != nil {
+		return err
 	}
+	missing = append(missing, p.deniedReads...)
 
 	if len(missing) == 0 {
 		p.pass("permissions")
@@ -72,18 +70,31 @@ func (p *preflight) checkPermissions(ctx context.Context) error {
 	}
 
 	p.forbidden = true
-	p.fail("you lack these permissions:", describePermissions(missing)...)
+	p.fail(lacksPermissions, describePermissions(missing)...)
 	if fixes := p.waysAround(missing); len(fixes) > 0 {
 		p.report(ui.Normal, "hint", "to install in one namespace:", fixes...)
 	}
 	return nil
 }
 
-func (p *preflight) allowed(ctx context.Context, need permission) (bool, error) {
-	review := &authorizationv1.SelfSubjectAccessReview{}
-	review.Spec.ResourceAttributes = &need
-	err := p.Kube.Create(ctx, review)
-	return review.Status.Allowed, err
+func missingPermissions(ctx context.Context, c client.Client, needed sets.Set[permission]) ([]permission, error) {
+	var missing []permission
+	for need := range needed {
+		review := &authorizationv1.SelfSubjectAccessReview{}
+		review.Spec.ResourceAttributes = &need
+		if err := c.Create(ctx, review); err != nil {
+			return nil, err
+		}
+		if !review.Status.Allowed {
+			missing = append(missing, need)
+		}
+	}
+	return missing, nil
+}
+
+func (in *installation) allowed(ctx context.Context, needs ...permission) (bool, error) {
+	missing, err := missingPermissions(ctx, in.Kube, sets.New(needs...))
+	return err == nil && len(missing) == 0, err
 }
 
 // neededToGrant returns the permissions in a role that the plan writes. Kubernetes requires the caller to hold them,

@@ -64,12 +64,9 @@ func runUninstall(ctx context.Context, a *cmdutil.App, o *uninstallOptions) erro
 		return fault.New(fault.NotFound, "there is no zae release in namespace %q", o.Namespace).
 			WithHint("pass its namespace with -n; to delete what an earlier uninstall kept, run zae install first")
 	}
-	if err := spareForeign(ctx, release, nil); err != nil {
-		return err
-	}
 
 	r := &removal{Release: release}
-	if err := r.find(ctx, o); err != nil {
+	if err := r.prepare(ctx, a, o); err != nil {
 		return err
 	}
 

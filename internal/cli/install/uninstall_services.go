@@ -139,9 +139,11 @@ func (r *removal) findOperators(ctx context.Context, remove bool, removed []stri
 	return err
 }
 
+func (r *removal) deletesServices() bool { return len(r.services)+len(r.operators) > 0 }
+
 // deleteServices deletes the services while their controller still runs, and waits until it has uninstalled the operators.
 func (r *removal) deleteServices(ctx context.Context, a *cmdutil.App, o *uninstallOptions) error {
-	if len(r.services)+len(r.operators) == 0 {
+	if !r.deletesServices() {
 		return nil
 	}
 	if err := r.deleteCertificates(ctx, a, o); err != nil {
@@ -180,22 +182,33 @@ func pendingUninstall(capabilities []*services.Capability, ids []string) (pendin
 // deleteCertificates deletes the Certificates and the Issuer, which would keep cert-manager installed. It begins with
 // their owners in the release, from which they would be recreated.
 func (r *removal) deleteCertificates(ctx context.Context, a *cmdutil.App, o *uninstallOptions) error {
-	if _, enabled := r.Stored.Objects.Find(settingsID); !enabled {
-		return nil
-	}
-	for _, kind := range []schema.GroupVersionKind{
-		settingsID.GVK(), schema.FromAPIVersionAndKind("networking.k8s.io/v1", "Ingress"),
-		schema.FromAPIVersionAndKind(certmanager.APIVersion, "Certificate"), schema.FromAPIVersionAndKind(certmanager.APIVersion, "Issuer"),
-	} {
-		found, err := list(ctx, r.Kube, kind, client.InNamespace(r.Namespace))
+	for _, kind := range r.certificateKinds() {
+		found, err := r.findCertificateObjects(ctx, kind)
 		if err != nil {
 			return cmdutil.KubeError(err)
 		}
-		if err := r.delete(ctx, a, o, slices.DeleteFunc(found, func(o manifest.Object) bool { return !r.requestsCertificates(o) })); err != nil {
+		if err := r.delete(ctx, a, o, found); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+func (r *removal) certificateKinds() []schema.GroupVersionKind {
+	if _, enabled := r.Stored.Objects.Find(settingsID); !enabled {
+		return nil
+	}
+	return []schema.GroupVersionKind{
+		settingsID.GVK(),
+		schema.FromAPIVersionAndKind("networking.k8s.io/v1", "Ingress"),
+		schema.FromAPIVersionAndKind(certmanager.APIVersion, "Certificate"),
+		schema.FromAPIVersionAndKind(certmanager.APIVersion, "Issuer"),
+	}
+}
+
+func (r *removal) findCertificateObjects(ctx context.Context, kind schema.GroupVersionKind) (manifest.Set, error) {
+	found, err := list(ctx, r.Kube, kind, client.InNamespace(r.Namespace))
+	return slices.DeleteFunc(found, func(o manifest.Object) bool { return !r.requestsCertificates(o) }), err
 }
 
 func (r *removal) requestsCertificates(o manifest.Object) bool {
