@@ -34,10 +34,26 @@ func (in *installation) sqliteVolume(ctx context.Context) (volumeState, error) {
 	if err := in.Kube.Get(ctx, client.ObjectKey{Name: claim.Spec.VolumeName}, &volume); err != nil {
 		return volumeExclusive, ignoreForbidden(ignoreAbsent(err))
 	}
-	if namesOneHost(volume.Spec.NodeAffinity) {
-		return volumePinned, nil
+	if !namesOneHost(volume.Spec.NodeAffinity) {
+		return volumeExclusive, nil
 	}
-	return volumeExclusive, nil
+
+	if err := in.tryReadingRoom(ctx); err != nil {
+		return volumeExclusive, ignoreForbidden(err)
+	}
+	return volumePinned, nil
+}
+
+// tryReadingRoom tries the reads of blockedByOldPod. Without them, a rollout that has no room would never finish.
+func (in *installation) tryReadingRoom(ctx context.Context) error {
+	for _, into := range []client.ObjectList{&corev1.PodList{}, &corev1.ResourceQuotaList{}} {
+		if err := in.Kube.List(ctx, into, client.InNamespace(in.Namespace), client.Limit(1)); err != nil {
+			return err
+		}
+	}
+
+	anyNode := client.ObjectKey{Name: apiName} // authorization precedes the lookup
+	return client.IgnoreNotFound(in.Kube.Get(ctx, anyNode, &corev1.Node{}))
 }
 
 // namesOneHost reports whether all terms, which are alternatives, require the same hostname.

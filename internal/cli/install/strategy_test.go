@@ -11,7 +11,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
-	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/internal/cli/helmcmd"
@@ -64,11 +63,25 @@ func TestSQLiteVolume(t *testing.T) {
 	}
 }
 
-func forbidVolumes(ctx context.Context, c client.WithWatch, key client.ObjectKey, into client.Object, _ ...client.GetOption) error {
-	if _, isVolume := into.(*corev1.PersistentVolume); isVolume {
-		return apierrors.NewForbidden(corev1.Resource("persistentvolumes"), key.Name, errors.New("denied"))
+// forbid returns a client that may not get or list a T.
+func forbid[T any](c client.Client) client.Client { return forbidding[T]{c} }
+
+type forbidding[T any] struct{ client.Client }
+
+var errDenied = apierrors.NewForbidden(corev1.Resource("any"), "", errors.New("denied"))
+
+func (c forbidding[T]) Get(ctx context.Context, key client.ObjectKey, into client.Object, _ ...client.GetOption) error {
+	if _, denied := any(into).(*T); denied {
+		return errDenied
 	}
-	return c.Get(ctx, key, into)
+	return c.Client.Get(ctx, key, into)
+}
+
+func (c forbidding[T]) List(ctx context.Context, into client.ObjectList, opts ...client.ListOption) error {
+	if _, denied := any(into).(*T); denied {
+		return errDenied
+	}
+	return c.Client.List(ctx, into, opts...)
 }
 
 func TestChooseStrategy(t *testing.T) {
@@ -78,9 +91,12 @@ func TestChooseStrategy(t *testing.T) {
 		changed  = "podLabels: {a: b}, "
 		restarts = "while the API server restarts"
 	)
+	noVolumes := forbid[corev1.PersistentVolume]
+
 	for name, tc := range map[string]struct {
 		previous, desired  string
-		noWait, unreadable bool
+		noWait             bool
+		restrict           func(client.Client) client.Client
 		rolls, mayRecreate bool
 		downtime           string
 	}{
@@ -89,15 +105,17 @@ func TestChooseStrategy(t *testing.T) {
 		"no change":                 {},
 		"no change, and no wait":    {previous: rolling, noWait: true, rolls: true},
 		"no wait":                   {previous: rolling, desired: changed, noWait: true, downtime: restarts},
-		"an unreadable volume":      {previous: rolling, desired: changed, unreadable: true, downtime: restarts},
+		"an unreadable volume":      {previous: rolling, desired: changed, restrict: noVolumes, downtime: restarts},
+		"unreadable nodes":          {desired: changed, restrict: forbid[corev1.Node], downtime: restarts},
+		"unreadable quotas":         {desired: changed, restrict: forbid[corev1.ResourceQuotaList], downtime: restarts},
 		"a port-forward":            {desired: "portForward: true, apps: {domain: apps.localhost}", downtime: restarts},
 		"a return from PostgreSQL":  {previous: "postgresql: {url: 'postgres://db/zae'}", downtime: restarts},
 		"Recreate is set":           {desired: changed + "api: {strategy: Recreate}", downtime: restarts},
-		"RollingUpdate is set":      {previous: rolling, desired: changed + rolling, unreadable: true, rolls: true},
+		"RollingUpdate is set":      {previous: rolling, desired: changed + rolling, restrict: noVolumes, rolls: true},
 	} {
 		p := newUpgrade(t, tc.previous, tc.desired, boundVolume(t, "ReadWriteOnce", onHostA)...)
-		if tc.unreadable {
-			p.Kube = interceptor.NewClient(p.Kube.(client.WithWatch), interceptor.Funcs{Get: forbidVolumes})
+		if tc.restrict != nil {
+			p.Kube = tc.restrict(p.Kube)
 		}
 		values := encode(p.spec.Values)
 		if err := p.chooseStrategy(t.Context(), !tc.noWait); err != nil {
