@@ -99,7 +99,7 @@ func (c *testCluster) checkUninstallPermissions(install string) {
 
 	c.Log("one message lists the reads and deletions that an uninstall lacks")
 	owner.run(NewUninstall, "-n team --yes --delete-crds", "delete,get"+roles, "delete,get"+bindings,
-		"delete,get customresourcedefinitions", "!in team", "nothing was deleted")
+		"delete,get customresourcedefinitions", "list deployments.apps (cluster-wide)", "!in team", "nothing was deleted")
 
 	c.Log("a reader gets a plan, but deletes nothing")
 	c.grantOnEndpointsRole("get")
@@ -123,7 +123,8 @@ func (c *testCluster) grantOnEndpointsRole(verb string) {
 
 	c.must(c.kube.Create(c.Context(), role))
 	c.must(c.kube.Create(c.Context(), binding))
-	c.awaitGrant("namespace: default, group: " + rbacv1.GroupName + ", resource: roles, name: " + name + ", verb: " + verb)
+	c.awaitGrant("namespace: default, group: " + rbacv1.GroupName +
+		", resource: roles, name: " + name + ", verb: " + verb)
 }
 
 func TestPreflight_PublishedCRDs(t *testing.T) {

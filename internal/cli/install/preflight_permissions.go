@@ -155,6 +155,8 @@ func describePermissions(permissions []permission) (lines []string) {
 		}
 		if need.Namespace != "" {
 			resource += " in " + need.Namespace
+		} else {
+			resource += " (cluster-wide)"
 		}
 		verbs[resource] = append(verbs[resource], need.Verb)
 	}
