@@ -19,19 +19,21 @@ const maxNamedResources = 4
 type Access struct {
 	Namespace string // empty for the whole cluster
 	Resource  string // such as deployments.apps
-	Verbs     []string
+	// Verbs starts with the one that is required. A role may withhold the others, or limit them to some names, so they
+	// are only reported with it.
+	Verbs []string
 }
 
 // ManageAccess returns the access that is needed to create, change and delete objects.
 func ManageAccess(namespace string, resources ...string) (all []Access) {
-	verbs := []string{"get", "create", "update", "patch", "delete"}
+	verbs := []string{"create", "get", "update", "patch", "delete"}
 	for _, resource := range resources {
 		all = append(all, Access{Namespace: namespace, Resource: resource, Verbs: verbs})
 	}
 	return all
 }
 
-// ReleaseAccess returns the access that the catalog's charts need in the namespace of their release.
+// ReleaseAccess returns the access that a datastore's chart needs in the namespace of its release.
 func ReleaseAccess(namespace string) []Access {
 	return ManageAccess(namespace, "deployments.apps", "statefulsets.apps", "services", "serviceaccounts", "configmaps",
 		"secrets", "persistentvolumeclaims")
@@ -46,15 +48,9 @@ func (m *Manager) MissingAccess(ctx context.Context, required []Access) (string,
 
 	var missing []string
 	for _, access := range required {
-		var denied []string
-		for _, verb := range access.Verbs {
-			allowed, err := m.allows(ctx, access, verb)
-			if err != nil {
-				return "", err
-			}
-			if !allowed {
-				denied = append(denied, verb)
-			}
+		denied, err := m.deniedVerbs(ctx, access)
+		if err != nil {
+			return "", err
 		}
 
 		description := strings.Join(denied, "/") + " " + access.Resource
@@ -63,6 +59,23 @@ func (m *Manager) MissingAccess(ctx context.Context, required []Access) (string,
 		}
 	}
 	return display.JoinFirst(missing, maxNamedResources), nil
+}
+
+// deniedVerbs returns nothing if the required verb is allowed.
+func (m *Manager) deniedVerbs(ctx context.Context, access Access) (denied []string, _ error) {
+	for i, verb := range access.Verbs {
+		allowed, err := m.allows(ctx, access, verb)
+		if err != nil {
+			return nil, err
+		}
+
+		if !allowed {
+			denied = append(denied, verb)
+		} else if i == 0 {
+			break
+		}
+	}
+	return denied, nil
 }
 
 func (m *Manager) allows(ctx context.Context, access Access, verb string) (bool, error) {
@@ -81,6 +94,7 @@ func (m *Manager) allows(ctx context.Context, access Access, verb string) (bool,
 }
 
 // checkOperatorAccess precedes a change to an operator's release, which Helm would abandon at the first denied request.
+// It does not require bind and escalate, because a role can grant the permissions that it holds without them.
 func (m *Manager) checkOperatorAccess(ctx context.Context, d *Descriptor) error {
 	clusterWide := ManageAccess("",
 		"customresourcedefinitions.apiextensions.k8s.io",
@@ -89,9 +103,10 @@ func (m *Manager) checkOperatorAccess(ctx context.Context, d *Descriptor) error 
 		"mutatingwebhookconfigurations.admissionregistration.k8s.io",
 		"validatingwebhookconfigurations.admissionregistration.k8s.io",
 	)
-	grant := Access{Resource: "clusterroles.rbac.authorization.k8s.io", Verbs: []string{"bind", "escalate"}}
+	namespaced := ManageAccess(d.Release.Namespace,
+		"deployments.apps", "services", "serviceaccounts", "configmaps", "secrets")
 
-	missing, err := m.MissingAccess(ctx, slices.Concat(clusterWide, []Access{grant}, ReleaseAccess(d.Release.Namespace)))
+	missing, err := m.MissingAccess(ctx, slices.Concat(clusterWide, namespaced))
 	if err != nil || missing == "" {
 		return err
 	}
