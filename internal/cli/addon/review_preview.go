@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/fault"
 )
@@ -89,7 +90,7 @@ func (ch *change) previewForReview(ctx context.Context, req apitype.PreviewReque
 
 	got, err := ch.preview(previewCtx, req)
 	if optional && isPreviewUnavailable(err) && ctx.Err() == nil {
-		ch.a.Err.Notef("%s; storing the change instead, which suspends %s until you answer", fault.From(err).Message, ch.name)
+		ch.noteStoring(fault.From(err).Message)
 		return nil, nil
 	}
 	if err != nil {
@@ -106,6 +107,27 @@ func (ch *change) previewForReview(ctx context.Context, req apitype.PreviewReque
 
 	omitDiffWarnings(&doc)
 	return ch.previewView(ctx, doc), nil
+}
+
+// noteStoring explains why the question is asked on the stored plan.
+func (ch *change) noteStoring(reason string) {
+	ch.a.Err.Notef("%s; storing the change instead, which suspends %s until you answer", reason, ch.name)
+}
+
+// mayRejectPlaceholder reports whether a preview has a values error that the placeholder for a new binding can cause.
+// Only a stored plan has the real connection.
+func (ch *change) mayRejectPlaceholder(preview *apitype.AddonChart) bool {
+	for _, problem := range preview.Summary().ValuesErrors {
+		for path, ref := range preview.SecretRefs {
+			isNewBinding := cmdutil.IsBound(preview, path) && ref != ch.before.SecretRefs[path]
+			isTemplateError := problem.Path == ""
+			concernsInput := path == problem.Path || strings.HasPrefix(path, problem.Path+".")
+			if isNewBinding && (isTemplateError || concernsInput) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // isPreviewUnavailable reports whether a preview failed for a reason that a stored plan may not have.
@@ -126,6 +148,11 @@ func omitDiffWarnings(doc *apitype.AddonChart) {
 func (ch *change) confirmPreview(ctx context.Context, v *planview.View) (*apitype.AddonChart, error) {
 	if ch.kind == kindAdd && v.NeedsAdoption() && len(ch.services) == 0 {
 		return nil, nil // the stored plan is refused too, and leaves the addon that zae addon adopt needs
+	}
+
+	if ch.kind != kindAdd && ch.mayRejectPlaceholder(v.Doc) {
+		ch.noteStoring("a preview cannot check the new binding")
+		return nil, nil
 	}
 
 	changesNothing := v.Refusal() == nil && (ch.repeatsSecrets(v.Doc) || ch.isNoopPlan(v.Doc))
