@@ -158,6 +158,9 @@ func (ch *change) confirmPreview(ctx context.Context, v *planview.View) (*apityp
 	changesNothing := v.Refusal() == nil && (ch.repeatsSecrets(v.Doc) || ch.isNoopPlan(v.Doc))
 	if changesNothing {
 		ch.noop = v.Doc.Repo == ch.before.Repo // only a write records another repository for the same archive
+		if ch.noop && !ch.repeatsSecrets(v.Doc) {
+			ch.printPlan(v)
+		}
 		return nil, nil
 	}
 
