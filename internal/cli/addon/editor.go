@@ -355,7 +355,7 @@ func editValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOptio
 		return err
 	}
 	if err != nil && !ch.reached(stageWritten) {
-		ch.reportUnsent()
+		ch.reportUnsent(ctx)
 		e.keep(err)
 		return err
 	}

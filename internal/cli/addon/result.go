@@ -26,7 +26,7 @@ func (ch *change) fail(ctx context.Context, err error) error {
 	case ch.reached(stageWritten):
 		ch.abort(ctx)
 	case ch.reviewedExisting():
-		ch.reportUnsent()
+		ch.reportUnsent(ctx)
 	case !ch.createdService():
 		return ch.noteCancelled(err)
 	}
@@ -37,14 +37,19 @@ func (ch *change) fail(ctx context.Context, err error) error {
 func (ch *change) reviewedExisting() bool { return ch.reached(stagePreviewed) && ch.kind != kindAdd }
 
 // reportUnsent prints the outcome of a change that ended before its first write.
-func (ch *change) reportUnsent() {
+func (ch *change) reportUnsent(ctx context.Context) {
 	if !ch.reviewedExisting() {
 		ch.printNothingSent()
 		return
 	}
 
-	// Another client may have changed the addon during the question, so this does not describe its state.
 	ch.a.Err.Printf("this command did not change %s\n", ch.name)
+
+	// Another client may have changed the addon during the question.
+	stillSuspended := ch.before.Suspended && ch.checkUnmodified(ctx) == nil
+	if stillSuspended {
+		ch.printPending(ch.before, nil)
+	}
 	ch.emitEnd(ui.EndReverted, "")
 }
 
