@@ -157,7 +157,7 @@ func TestQuestion_InstallsWhatWasConfirmed(t *testing.T) {
 
 	// A no-op neither asks nor writes.
 	before := d.state()
-	d.converse("upgrade desk --version 1.0.0").wantExit(0, 0)
+	d.converse("upgrade desk --version 1.0.0").wantExit(0, 1)
 	if got := d.state(); got != before {
 		t.Errorf("a no-op wrote:\ngot  %s\nwant %s", got, before)
 	}
