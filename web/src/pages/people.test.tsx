@@ -59,3 +59,15 @@ it('keeps another admin’s change of a person’s roles', async () => {
   await click('Save')
   await waitFor(() => expect(written()).toMatchObject([{ roles: ['finance', 'sales'] }]))
 })
+
+it.each([
+  ['', ['viewer'], ['family']],
+  ['viewer', [], ['family', 'viewer']],
+  ['viewer', ['admin', 'viewer'], ['family', 'viewer']],
+])('saves the access "%s" for a person who had %j and is an admin by now', async (access, listed, roles) => {
+  const written = await manage({ roles: listed }, { roles: ['admin', 'family'] })
+  await click('Change roles')
+  await fill('Access to zae', access)
+  await click('Save')
+  await waitFor(() => expect(written()).toMatchObject([{ roles }]))
+})

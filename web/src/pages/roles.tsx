@@ -65,11 +65,18 @@ export function RolesDialog({
   const { roles, fields } = useRoleFields(before, own)
   const withdrawn = before.filter((role) => !roles.includes(role))
   const granted = roles.filter((role) => !before.includes(role))
+
+  // The access to zae is one field, so an edit also replaces what another admin has chosen there.
+  const editsAccess = split(roles, own).access !== split(before, own).access
+  const ownRoles = [own.adminRole, own.viewerRole]
+  const removed = editsAccess ? [...withdrawn, ...ownRoles] : withdrawn
+  const added = editsAccess ? [...roles.filter((role) => ownRoles.includes(role)), ...granted] : granted
+
   // The list of people may be old, so the edits apply to the latest roles.
   const saveEdits = async () => {
     const { roles: latest = [] } = await api.user(user.id)
-    const kept = latest.filter((role) => !withdrawn.includes(role))
-    return api.changeAccount({ action: 'set-roles', user: user.id, roles: [...new Set([...kept, ...granted])] })
+    const kept = latest.filter((role) => !removed.includes(role))
+    return api.changeAccount({ action: 'set-roles', user: user.id, roles: [...new Set([...kept, ...added])] })
   }
   const save = () =>
     run(saveEdits(), ({ warnings }) => {
