@@ -83,8 +83,11 @@ function PolicyDialog({ doc, onChanged, onClose }: { doc: AddonChart; onChanged:
   // A field follows the stored policy until it is edited, so that a save keeps another user's change.
   const [editedRange, setRange] = useState<string>()
   const [editedTimes, setTimes] = useState<string>()
-  const range = editedRange ?? autoUpdate?.range ?? (deployed ? `^${deployed}` : '')
-  const times = editedTimes ?? autoUpdate?.window ?? ''
+  // If another user turns updates off, the defaults would widen the range and drop the window.
+  const [initial] = useState(autoUpdate)
+  const policy = autoUpdate ?? initial
+  const range = editedRange ?? policy?.range ?? (deployed ? `^${deployed}` : '')
+  const times = editedTimes ?? policy?.window ?? ''
   const done = () => {
     onChanged()
     onClose()

@@ -86,3 +86,16 @@ it('keeps another user’s change of automatic updates', async () => {
   const saved = { range: '~1.2', window: 'Sat 02:00-05:00' }
   await waitFor(() => expect(server.writes().map((request) => request.at(-1))).toEqual([saved]))
 })
+
+it('keeps the range and the window if another user turns automatic updates off', async () => {
+  const autoUpdate = { range: '~1.2', window: 'Sat 02:00-05:00' }
+  const server = new FakeServer()
+  server.put('example', { lastAppliedChart: { ref: 'oci://example.org/example', version: '1.2.0' }, autoUpdate })
+  visit(server, { page: 'addon', name: 'example' })
+  await click('Edit automatic updates')
+
+  server.charts.set('example', { ...server.get('example'), autoUpdate: undefined })
+  act(() => server.notify('example'))
+  await click('Turn on')
+  await waitFor(() => expect(server.writes().map((request) => request.at(-1))).toEqual([autoUpdate]))
+})
