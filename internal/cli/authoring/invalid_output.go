@@ -14,10 +14,14 @@ import (
 const (
 	quotedLines    = 3
 	maxQuotedRunes = 200
+
+	// maxSearchedBytes limits the search for the broken line, which parses the output about a hundred times.
+	maxSearchedBytes = 64 << 10
 )
 
 // secretKind finds a Secret in output that does not parse. Its data is confidential even if it comes from plain values.
-var secretKind = lazy.Regexp(`kind\W+Secret`)
+// Like the masker, it ignores case. stringData identifies a Secret whose kind is missing.
+var secretKind = lazy.Regexp(`(?i)kind\W+Secret|stringData`)
 
 // quoteInvalidOutput prints the rendered lines that lead up to a YAML error. It also corrects the line number of a
 // syntax error, for which the parser reports the start of the enclosing block.
@@ -29,6 +33,10 @@ func quoteInvalidOutput(a *cmdutil.App, problem *values.Error) {
 	if output.Text == "" || secretKind().MatchString(output.Text) {
 		a.Err.Notef("the output of %s is not shown, because it may contain a secret; "+
 			"run zae addon lint to find the line in the template", problem.Path)
+		return
+	}
+
+	if output.Syntax && len(output.Text) > maxSearchedBytes {
 		return
 	}
 
