@@ -30,13 +30,14 @@ func quoteInvalidOutput(a *cmdutil.App, problem *values.Error) {
 	if !output.Syntax && output.Line == 0 {
 		return
 	}
+
+	const notShown = "the output of %s is not shown, because it %s; run zae addon lint to find the line in the template"
 	if output.Text == "" || secretKind().MatchString(output.Text) {
-		a.Err.Notef("the output of %s is not shown, because it may contain a secret; "+
-			"run zae addon lint to find the line in the template", problem.Path)
+		a.Err.Notef(notShown, problem.Path, "may contain a secret")
 		return
 	}
-
 	if output.Syntax && len(output.Text) > maxSearchedBytes {
+		a.Err.Notef(notShown, problem.Path, "is too large")
 		return
 	}
 
