@@ -109,6 +109,9 @@ func (p *pass) act(ctx context.Context, d prune.Decision) (removed bool, _ error
 		return p.cluster.DeleteOrOrphan(ctx, p.owner, d.Live, policy.release)
 	case prune.Delete:
 		live, err := p.keys.saveBeforeDeletion(ctx, d.Live)
+		if err != nil && p.keys.saveTimedOut(d.Live.QualifiedID()) {
+			return false, p.keys.orphanUnsaved(ctx, d.Live, policy, err)
+		}
 		if err != nil {
 			return false, unsavedError{err}
 		}

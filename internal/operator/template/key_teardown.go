@@ -2,6 +2,7 @@ package template
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"sync"
 
@@ -14,6 +15,7 @@ import (
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/template/prune"
 )
@@ -161,4 +163,32 @@ func (p *pass) leftData(ctx context.Context) sets.Set[string] {
 func (k *keyStore) discards(ctx context.Context, namespace string) bool {
 	p := k.pass
 	return p.family.RootDeleted && !p.pruned.Incomplete() && !p.leftData(ctx).HasAny(namespace, template.AnyNamespace)
+}
+
+// saveTimedOut records a failure to save the keys of a Secret. It reports whether that has blocked the deletion of the
+// root for a grace period. The first failures are retried, because the teardown may itself delete a full quota.
+func (k *keyStore) saveTimedOut(id manifest.ID) bool {
+	p := k.pass
+	if !p.family.RootDeleted || p.pruned.Incomplete() {
+		return false
+	}
+
+	deadline, failedBefore := p.state.saveBy[id]
+	if !failedBefore {
+		p.state.saveBy[id] = p.Now().Add(p.GracePeriod)
+	}
+	return failedBefore && !p.Now().Before(deadline)
+}
+
+// orphanUnsaved leaves a Secret beside the data that may need it. Waiting longer would also keep the grants of its
+// instance's ancestors, for all tenants.
+func (k *keyStore) orphanUnsaved(ctx context.Context, secret manifest.Object, policy orphaning, cause error) error {
+	p := k.pass
+	policy.all = true
+
+	orphaned, err := p.cluster.DeleteOrOrphan(ctx, p.owner, secret, policy.release)
+	if orphaned {
+		p.event(corev1.EventTypeWarning, "Orphaned", fmt.Sprintf("orphaned %s: %s", secret.QualifiedID(), cause))
+	}
+	return err
 }

@@ -332,3 +332,32 @@ func TestKeys_OutliveTheRootBesideItsData(t *testing.T) {
 	f.equal(f.savedKeys(), fmt.Sprintf("[key of Secret/%s/created key of Secret/%[1]s/offboarded]", f.ns))
 	f.awaitNoSecrets(f.ns + "-other")
 }
+
+func TestKeys_ThatCannotBeSavedDoNotBlockTheDeletionOfTheRoot(t *testing.T) {
+	f, advance := newDataFixture(t)
+	f.grant(f.ns, allVerbs, "secrets")
+	var refuse atomic.Bool
+	f.intercept(func(r *http.Request, next http.RoundTripper) (*http.Response, error) {
+		if refuse.Load() && r.Method == http.MethodPost && strings.HasSuffix(r.URL.Path, "/secrets") {
+			return nil, errors.New("refused by the test")
+		}
+		return next.RoundTrip(r)
+	})
+	f.start()
+
+	f.template("x", keyFields+`
+---
+{apiVersion: v1, kind: PersistentVolumeClaim,
+  metadata: {name: db, annotations: {templates.zaentrum.io/deletion-policy: Orphan}}, `+pvcSpec+`}`)
+	f.instance("x", literal("password"))
+	f.await("x", "Ready")
+	data := f.field(secretKind, "s", "data")
+
+	refuse.Store(true)
+	f.must(f.delete(instanceKind, "x"))
+	f.await("x", "Deleting", "saves the retired key")
+
+	advance(2 * time.Hour)
+	f.awaitGone(instanceKind, "x")
+	f.equal(f.field(secretKind, "s", "data"), data)
+}
