@@ -135,6 +135,40 @@ func Clear(p *v1alpha1.Plan, list v1alpha1.PlanList) {
 	load(p).without(func(m message) bool { return m.List == list }).store(p)
 }
 
+// Without returns a copy of a plan as it would be stored without the messages that have an ID. Unlike store, it keeps
+// the order of the details. p may be nil.
+func Without(p *v1alpha1.Plan, id string) *v1alpha1.Plan {
+	if p == nil {
+		return nil
+	}
+
+	out := *p
+	for {
+		i := slices.IndexFunc(out.Details, func(d v1alpha1.PlanDetail) bool { return d.ID == id })
+		if i < 0 {
+			return &out
+		}
+		removeMessage(&out, i)
+	}
+}
+
+// removeMessage removes a detail and its sentence. It does not modify the previous slices.
+func removeMessage(p *v1alpha1.Plan, detail int) {
+	removed := p.Details[detail]
+	p.Details = slices.Concat(p.Details[:detail], p.Details[detail+1:])
+
+	list := sentences(p, removed.List)
+	if i := int(removed.Index); i >= 0 && i < len(*list) {
+		*list = slices.Concat((*list)[:i], (*list)[i+1:])
+	}
+
+	for i, d := range p.Details {
+		if d.List == removed.List && d.Index > removed.Index {
+			p.Details[i].Index--
+		}
+	}
+}
+
 // SetOwners names the other addon in each violation about one of its objects.
 func SetOwners(p *v1alpha1.Plan, owners map[v1alpha1.ObjectRef]string) {
 	all := load(p)

@@ -98,7 +98,11 @@ func checkInstallable(a *v1alpha1.ZaentrumAddon) error {
 // planETag identifies an addon's UID, generation and plan, so that an install can require the plan the user reviewed.
 // A suspension by another admin changes it too. Progress (phase, conditions, components) does not.
 func planETag(a *v1alpha1.ZaentrumAddon) string {
+	// An autoscaler can cause or end this warning at any time. Install checks it separately.
+	reviewed := plan.Without(a.Status.Plan, v1alpha1.DetailScaledToZero)
+	isCurrent := a.Status.ObservedGeneration >= a.Generation
+
 	sum := sha256.New()
-	_ = json.NewEncoder(sum).Encode([]any{a.UID, a.Generation, a.Status.ObservedGeneration >= a.Generation, a.Status.Plan, keepSuspended(a)}) // cannot fail
+	_ = json.NewEncoder(sum).Encode([]any{a.UID, a.Generation, isCurrent, reviewed, keepSuspended(a)}) // cannot fail
 	return `"` + base64.RawURLEncoding.EncodeToString(sum.Sum(nil)) + `"`
 }
