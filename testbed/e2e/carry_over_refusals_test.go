@@ -47,7 +47,8 @@ func (c *carried) checkRenamedSecret() {
 func (c *carried) checkIdleAddon() {
 	c.kubectl("scale", "deploy/"+c.name, "--replicas=0")
 	c.waitPhase(c.name, "Degraded")
-	c.cli(0, "upgrade NAME --version 1.0.0 --atomic --dry-run")
+	noop := c.cli(0, "upgrade NAME --version 1.0.0 --atomic --dry-run")
+	c.must(wait.NotContains(noop, "will not be Ready"))
 	c.cli(1, "upgrade NAME --set level=next --atomic", "--atomic refuses the plan", "kubectl scale")
 
 	c.store("patch", object{"values": object{"level": "next"}})

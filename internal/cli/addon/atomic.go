@@ -101,10 +101,12 @@ func (ch *change) sendInstall(ctx context.Context, tag string) (*client.Response
 	return ch.c.InstallAtomic(ctx, ch.name, tag, apitype.AtomicOptions{TimeoutSeconds: seconds})
 }
 
-// checkAtomic refuses --atomic for a plan that would only be applied and rolled back.
+// checkAtomic refuses --atomic for a plan that would only be applied and rolled back. A dry run only shows the plan's
+// warning, because the addon may be running again by the time of the deploy.
 func (ch *change) checkAtomic(doc *apitype.AddonChart) error {
 	idle := plan.ScaledToZero(doc.Plan)
-	if !ch.flags.atomic || idle == "" || ch.repeatsSecrets(doc) {
+	installsAtomically := ch.flags.atomic && !ch.flags.dryRun
+	if !installsAtomically || idle == "" || ch.repeatsSecrets(doc) {
 		return nil
 	}
 	return fault.New(fault.PlanBlocked, "--atomic refuses the plan, because %s", idle).
