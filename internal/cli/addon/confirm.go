@@ -74,7 +74,9 @@ func (ch *change) writeInstall(ctx context.Context, tag string) (bool, error) {
 	outcomeUnknown := err != nil && ch.generation == 0
 	if outcomeUnknown {
 		ch.generation = previous.generation
-		return false, err
+		if fault.CodeOf(err) != fault.Conflict { // the server replays an accepted install, so a conflict is a rejection
+			return false, err
+		}
 	}
 	rejected := err != nil && ch.generation == previous.generation
 	if !rejected {

@@ -91,7 +91,8 @@ func (ch *change) unlessInstalled(ctx context.Context, installErr error) error {
 	}
 	doc := &now.Doc
 	resumed := !doc.Suspended && doc.Generation == ch.generation+1
-	if !resumed || !sameSpec(doc, ch.planned) {
+	lostPin := doc.Chart.Digest != ch.planned.Chart.Digest && !ch.flags.rollback // only a rollback's install removes it
+	if !resumed || lostPin || !sameSpec(doc, ch.planned) {
 		return installErr
 	}
 
