@@ -62,6 +62,7 @@ func (r Request) suggestedRoute(c *worker.Chart) *v1alpha1.Route {
 }
 
 // plannedRoute returns the request's route. Roles that it inherits from another chart are limited to those of this one.
+// If none remains, the route has no access rule, which the guardrails refuse: an admin has to choose.
 func (r Request) plannedRoute(c *worker.Chart) *v1alpha1.Route {
 	if !r.OmitsAccess || !r.inheritsFromOtherChart(c) || len(r.KeptRoute.Roles) == 0 {
 		return r.Route
@@ -71,6 +72,10 @@ func (r Request) plannedRoute(c *worker.Chart) *v1alpha1.Route {
 	planned := r.Route.DeepCopy()
 	planned.Access = suggested.Access
 	planned.Roles = suggested.Roles
+	if route.Widens(r.Route, planned) {
+		planned.Access = ""
+		planned.Roles = nil
+	}
 	return planned
 }
 
