@@ -14,6 +14,7 @@ func (c *carried) checkRefusals() {
 	c.checkDiscardKeepsRestriction()
 	c.checkRenamedSecret()
 	c.checkIdleAddon()
+	c.checkDiscardWhileSuspended()
 
 	c.remove("keepData=true")
 	const deploy = "add CHART --reset-values --no-delete-data"
@@ -32,6 +33,16 @@ func (c *carried) checkDiscardKeepsRestriction() {
 	c.waitPhase(c.name, "Ready")
 	c.waitField("zaddon/"+c.name, ".status.route.publicPaths}{.spec.values.level", "")
 	wait.For(c, "the path needs a sign-in", func() error { return wait.Equal(c.anonymousStatus(c.name), http.StatusUnauthorized) })
+}
+
+func (c *carried) checkDiscardWhileSuspended() {
+	const restricted = `{"spec": {"suspend": true, "route": {"access": "Roles", "roles": ["finance"]}}}`
+	c.cli(0, "suspend NAME")
+	c.kubectl("patch", "zaddon", c.name, "--type=merge", "-p", restricted)
+	c.cli(0, "discard NAME", "stays suspended with its route pending", "zae addon install "+c.name)
+
+	c.cli(0, "install NAME --wait")
+	c.waitField("zaddon/"+c.name, ".status.route.roles[*]", "finance")
 }
 
 func (c *carried) checkRenamedSecret() {

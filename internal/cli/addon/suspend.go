@@ -1,6 +1,7 @@
 package addon
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/spf13/cobra"
@@ -18,6 +19,8 @@ type stateChange struct {
 	check func(context.Context, *change) (string, error)
 	send  func(*client.Client, context.Context, string, int64) (*client.Response[apitype.WriteAnswer], error)
 	done  string // success message, printed after the addon's name
+	// verify is optional, and runs after the request. It returns a message if done does not describe the result.
+	verify func(context.Context, *change) (string, error)
 	// fallback is the hint for servers without the endpoint.
 	fallback string
 	confirms bool
@@ -59,6 +62,7 @@ func newDiscard(a *cmdutil.App) *cobra.Command {
 	return stateChange{
 		check:    checkDiscard,
 		send:     (*client.Client).Discard,
+		verify:   verifyDiscard,
 		confirms: true,
 		done:     "is back at its deployed revision; the pending change was discarded",
 		fallback: "restore the deployed version and values with zae addon upgrade",
@@ -122,7 +126,12 @@ func (s stateChange) apply(ctx context.Context, ch *change) (string, error) {
 	err = ch.write(ctx, func(ctx context.Context) (*client.Response[apitype.WriteAnswer], error) {
 		return s.send(ch.c, ctx, ch.name, ch.before.Generation)
 	})
-	return s.done, ch.explainConflict(ctx, err, ch.before.Generation)
+	if err != nil || s.verify == nil {
+		return s.done, ch.explainConflict(ctx, err, ch.before.Generation)
+	}
+
+	message, err := s.verify(ctx, ch)
+	return cmp.Or(message, s.done), err
 }
 
 func checkSuspend(_ context.Context, ch *change) (string, error) {
@@ -175,9 +184,21 @@ func (ch *change) printDiscarded() {
 	for _, restriction := range pending.Restrictions {
 		ch.a.Err.Notef("a restriction that is already in force stays (%s)", restriction)
 	}
-	if len(pending.Restrictions) > 0 && ch.before.KeepSuspended {
-		ch.a.Err.Notef("the route stays pending; to apply it and resume the addon: zae addon install %s", ch.name)
+}
+
+// verifyDiscard reports a kept restriction that is still pending, because the addon stays suspended.
+func verifyDiscard(ctx context.Context, ch *change) (string, error) {
+	if ch.before.Pending == nil || len(ch.before.Pending.Restrictions) == 0 {
+		return "", nil
 	}
+
+	now, err := ch.c.Get(ctx, ch.name)
+	if err != nil || now.Doc.Pending == nil {
+		return "", err
+	}
+
+	ch.a.Err.Notef("to apply the route and resume the addon: zae addon install %s", ch.name)
+	return "stays suspended with its route pending; the rest was discarded", nil
 }
 
 func notInstalled(name string) error {
