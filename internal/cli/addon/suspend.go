@@ -20,7 +20,7 @@ type stateChange struct {
 	send  func(*client.Client, context.Context, string, int64) (*client.Response[apitype.WriteAnswer], error)
 	done  string // success message, printed after the addon's name
 	// verify is optional, and runs after the request. It returns a message if done does not describe the result.
-	verify func(context.Context, *change) (string, error)
+	verify func(context.Context, *change) string
 	// fallback is the hint for servers without the endpoint.
 	fallback string
 	confirms bool
@@ -129,9 +129,7 @@ func (s stateChange) apply(ctx context.Context, ch *change) (string, error) {
 	if err != nil || s.verify == nil {
 		return s.done, ch.explainConflict(ctx, err, ch.before.Generation)
 	}
-
-	message, err := s.verify(ctx, ch)
-	return cmp.Or(message, s.done), err
+	return cmp.Or(s.verify(ctx, ch), s.done), nil
 }
 
 func checkSuspend(_ context.Context, ch *change) (string, error) {
@@ -187,18 +185,21 @@ func (ch *change) printDiscarded() {
 }
 
 // verifyDiscard reports a kept restriction that is still pending, because the addon stays suspended.
-func verifyDiscard(ctx context.Context, ch *change) (string, error) {
+func verifyDiscard(ctx context.Context, ch *change) string {
 	if ch.before.Pending == nil || len(ch.before.Pending.Restrictions) == 0 {
-		return "", nil
+		return ""
 	}
 
 	now, err := ch.c.Get(ctx, ch.name)
-	if err != nil || now.Doc.Pending == nil {
-		return "", err
+	if err != nil {
+		return "may still have its route pending; the rest was discarded"
+	}
+	if now.Doc.Pending == nil {
+		return ""
 	}
 
 	ch.a.Err.Notef("to apply the route and resume the addon: zae addon install %s", ch.name)
-	return "stays suspended with its route pending; the rest was discarded", nil
+	return "stays suspended with its route pending; the rest was discarded"
 }
 
 func notInstalled(name string) error {
