@@ -13,6 +13,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -276,13 +277,26 @@ func (r *removal) delete(ctx context.Context, a *cmdutil.App, o *uninstallOption
 		}
 	}
 	return r.await(ctx, a, o, "check its finalizers with kubectl describe", func() (string, error) {
-		for _, object := range objects {
-			if live, err := get(ctx, r.Kube, object.QualifiedID()); live != nil || err != nil {
-				return "the deletion of " + object.QualifiedID().String(), err
-			}
-		}
-		return "", nil
+		return r.pendingDeletion(ctx, objects)
 	})
+}
+
+// pendingDeletion names a deleted object that still exists. The operator restarts a task that is due under the same
+// name, so that one is left to releaseTasks.
+func (r *removal) pendingDeletion(ctx context.Context, objects manifest.Set) (string, error) {
+	for _, object := range objects {
+		id := object.QualifiedID()
+		live, err := get(ctx, r.Kube, id)
+
+		replaced := live != nil && live.GetUID() != object.Unstructured().GetUID()
+		if replaced && id.Kind == v1alpha1.KindZaentrumBackupTask {
+			continue
+		}
+		if live != nil || err != nil {
+			return "the deletion of " + id.String(), err
+		}
+	}
+	return "", nil
 }
 
 // deletionPolicy selects foreground deletion for an addon, so that its objects are deleted first. They cannot be

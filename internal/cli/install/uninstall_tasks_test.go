@@ -1,9 +1,40 @@
 package install
 
 import (
+	"testing"
+
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"zaentrum.io/zae/internal/cli/helmcmd"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
+
+func TestPendingDeletion_SkipsOnlyARestartedTask(t *testing.T) {
+	t.Parallel()
+	newObject := func(kind, uid string) manifest.Object {
+		metadata := "metadata: {namespace: zaentrum, name: a, uid: " + uid + "}"
+		return manifest.Object{Tree: *decode[map[string]any](t, "apiVersion: zaentrum.io/v1alpha1, kind: "+kind+", "+metadata)}
+	}
+
+	for _, tc := range []struct {
+		kind, liveUID string
+		waits         bool
+	}{
+		{"ZaentrumBackupTask", "deleted", true},
+		{"ZaentrumBackupTask", "successor", false},
+		{"ZaentrumAddon", "successor", true},
+	} {
+		cluster := fake.NewClientBuilder().WithObjects(newObject(tc.kind, tc.liveUID).Unstructured()).Build()
+		r := &removal{Release: &helmcmd.Release{Cluster: &helmcmd.Cluster{Kube: cluster}}}
+
+		pending, err := r.pendingDeletion(t.Context(), manifest.Set{newObject(tc.kind, "deleted")})
+		if err != nil || (pending != "") != tc.waits {
+			t.Errorf("%+v: got %q, %v", tc, pending, err)
+		}
+	}
+}
 
 // checkUnfinishedTasks uninstalls while tasks have the operator's finalizer, and installs again.
 func (c *testCluster) checkUnfinishedTasks(install string) {
