@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path"
 	"strings"
+	"time"
 
 	"k8s.io/apiextensions-apiserver/pkg/apihelpers"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -16,11 +17,21 @@ import (
 	"zaentrum.io/zae/internal/kube/informer"
 )
 
+// cleanupTimeout limits the wait for the finalizer of a dependent, so that a broken operator can still be uninstalled.
+const cleanupTimeout = time.Minute
+
 // customResources summarizes the objects that would be left without a controller by an uninstall.
 type customResources struct {
 	count      int
 	first      string
 	finalizing bool // an object that zae created is still being deleted
+	// dependentDeleted is the latest deletion of a dependent that still has a finalizer, such as an ACME Challenge.
+	dependentDeleted time.Time
+}
+
+// cleaningUp reports whether the operator may still remove a finalizer, which would block the deletion of a namespace.
+func (r customResources) cleaningUp() bool {
+	return time.Since(r.dependentDeleted) < cleanupTimeout
 }
 
 func (r customResources) String() string {
@@ -42,12 +53,20 @@ func (m *Manager) findCustomResources(ctx context.Context, d *Descriptor, crds [
 			continue
 		}
 		err := eachItem(ctx, informer.Select(m.metadata.Resource(resource), "", "").ListWithContext, func(o metav1.Object) {
+			if helmrelease.ReleaseOf(o) == d.Release {
+				return
+			}
+
 			// A dependent such as a CertificateRequest is either counted through its owner or about to be garbage
 			// collected.
 			owner := metav1.GetControllerOfNoCopy(o)
-			if helmrelease.ReleaseOf(o) == d.Release || owner != nil && strings.HasPrefix(owner.APIVersion, resource.Group+"/") {
+			if owner != nil && strings.HasPrefix(owner.APIVersion, resource.Group+"/") {
+				if deleted := o.GetDeletionTimestamp(); deleted != nil && deleted.After(found.dependentDeleted) {
+					found.dependentDeleted = deleted.Time
+				}
 				return
 			}
+
 			if found.count++; found.count == 1 {
 				found.first = crd.Spec.Names.Kind + " " + path.Join(o.GetNamespace(), o.GetName())
 			}

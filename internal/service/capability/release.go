@@ -137,6 +137,8 @@ func (m *Manager) uninstall(ctx context.Context, d *Descriptor, state *releaseSt
 			m.emit(state, corev1.EventTypeWarning, ReasonUninstallBlocked, "%s", blocked)
 		}
 		return blocked
+	case remaining.cleaningUp():
+		return errPostponed
 	}
 
 	if err := m.helm.Uninstall(ctx, d.Release, d.timeout()); err != nil {

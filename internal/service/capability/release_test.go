@@ -5,6 +5,7 @@ import (
 	"errors"
 	"strings"
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -89,20 +90,40 @@ func TestRelease_IsBlockedByCustomResources(t *testing.T) {
 
 func TestRelease_WaitsForFinalizers(t *testing.T) {
 	t.Parallel()
-	f := newFixture(t)
-	f.opts.IgnoreCustomResources = true
-	f.install()
-	widget := f.createWidget(func(o metav1.Object) {
-		helmrelease.DefaultMarks().Stamp(o)
-		o.SetFinalizers([]string{"test.example/operator"})
-	})
-	f.delete(widget)
-	if err := f.m.uninstall(t.Context(), f.d, f.m.capabilities[f.d.ID]); !errors.Is(err, errPostponed) {
-		t.Fatalf("uninstall returned %v", err)
+	for name, mark := range map[string]func(*fixture, metav1.Object){
+		"created by zae": func(_ *fixture, o metav1.Object) { helmrelease.DefaultMarks().Stamp(o) },
+		"created by the operator": func(f *fixture, o metav1.Object) {
+			owner := &metav1.ObjectMeta{Name: "deleted", UID: "deleted"}
+			o.SetOwnerReferences([]metav1.OwnerReference{*metav1.NewControllerRef(owner, f.kind("Widget"))})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			f := newFixture(t)
+			f.opts.IgnoreCustomResources = true
+			f.install()
+			widget := f.createWidget(func(o metav1.Object) {
+				mark(f, o)
+				o.SetFinalizers([]string{"test.example/operator"})
+			})
+
+			f.delete(widget)
+			if err := f.m.uninstall(t.Context(), f.d, f.m.capabilities[f.d.ID]); !errors.Is(err, errPostponed) {
+				t.Fatalf("uninstall returned %v", err)
+			}
+
+			f.patch(widget, `{"metadata":{"finalizers":null}}`)
+			f.release()
+			f.expect(f.d, Absent)
+		})
 	}
-	f.patch(widget, `{"metadata":{"finalizers":null}}`)
-	f.release()
-	f.expect(f.d, Absent)
+}
+
+func TestRelease_DoesNotWaitForStuckDependent(t *testing.T) {
+	stuck := customResources{dependentDeleted: time.Now().Add(-2 * time.Minute)}
+	if stuck.cleaningUp() {
+		t.Error("a broken operator cannot be uninstalled")
+	}
 }
 
 func TestRelease_SkipsObjectThatUserReplaced(t *testing.T) {
