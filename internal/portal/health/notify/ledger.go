@@ -4,9 +4,11 @@ package notify
 import (
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/portal/health/problem"
 )
 
 const (
@@ -106,7 +108,7 @@ func (l *Ledger) track(o Observation) (untracked int) {
 			record = record.present(o, !p.NeedsAction())
 		case record.announced() && o.Undecided(id):
 		default:
-			record = record.absent(o)
+			record = record.absent(o, id)
 		}
 
 		if record.Phase != "" {
@@ -186,14 +188,21 @@ func (r Record) present(o Observation, silenced bool) Record {
 
 // absent is like present, for a problem that is not listed. A short absence changes nothing, since a crashing container is
 // ready now and then.
-func (r Record) absent(o Observation) Record {
+func (r Record) absent(o Observation, id string) Record {
 	if r.Absent.IsZero() {
 		r.Absent = o.Now
 	}
+
+	// The first registration of a new pod often fails, until its Service routes to it. Such failures must not add up.
+	registered := strings.HasPrefix(id, problem.KindAddonUnregistered+"/") && !o.Undecided(id)
 	absence, required := o.Now.Sub(r.Absent), o.Delay
-	if r.Recurring && r.announced() {
+	switch {
+	case r.Recurring && r.announced():
 		required *= recurrenceDelays
+	case r.Phase == pending && registered:
+		required = 0
 	}
+
 	switch {
 	case absence < required:
 	case r.announced():

@@ -104,6 +104,17 @@ func TestLedger(t *testing.T) {
 		"a crash loop":  {flap(time.Minute, 30*time.Second), "+a, -a"},
 		"slow flapping": {flap(10*time.Minute, 10*time.Minute), "+a, -a, +a, -a"},
 		"silenced":      {func(s *simulation) { s.silence = true; s.run(time.Hour, "a") }, ""},
+		"a registration that is retried after each rollout": {func(s *simulation) {
+			for range 5 {
+				s.run(15*time.Second, "addon-unregistered/a")
+				s.run(2 * time.Minute)
+			}
+		}, ""},
+		"a registration that keeps failing": {func(s *simulation) {
+			s.run(4*time.Minute, "addon-unregistered/a")
+			s.run(time.Minute)
+			s.run(time.Hour, "addon-unregistered/a")
+		}, "+addon-unregistered/a, -addon-unregistered/a"},
 		"an outage and its effect": {func(s *simulation) {
 			s.run(time.Minute, "effect")
 			s.run(time.Hour, "effect", "cause")

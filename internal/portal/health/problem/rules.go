@@ -6,6 +6,7 @@ import "zaentrum.io/zae/internal/apitype"
 const (
 	KindNoBackup           = "no-backup"
 	KindNotifications      = "notifications-failing"
+	KindAddonUnregistered  = "addon-unregistered"
 	kindAddonFailed        = "addon-failed"
 	kindAddonDegraded      = "addon-degraded"
 	kindAddonStuck         = "addon-stuck"
@@ -120,7 +121,7 @@ var rules = []rule{
 		next:     addonStatus,
 	},
 	{
-		kind:     "addon-unregistered",
+		kind:     KindAddonUnregistered,
 		check:    checkAddons,
 		finder:   eachAddon(addonUnregistered).from(Database),
 		summary:  "addon NAME cannot be registered",
