@@ -126,6 +126,21 @@ func TestRelease_DoesNotWaitForStuckDependent(t *testing.T) {
 	}
 }
 
+func TestRelease_RetriesSoonAfterBlockEnds(t *testing.T) {
+	m := &Manager{opts: Options{RetryInterval: time.Second}}
+	state := &releaseState{
+		notify: func() {},
+		err:    blockedError("a custom resource remains"),
+		retry:  backoff{delay: time.Minute},
+	}
+	defer state.retry.reset()
+
+	m.finish(state, errPostponed)
+	if state.retry.delay != time.Second {
+		t.Errorf("the next attempt is in %s", state.retry.delay)
+	}
+}
+
 func TestRelease_SkipsObjectThatUserReplaced(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)

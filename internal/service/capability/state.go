@@ -173,6 +173,12 @@ func (m *Manager) launch(d *Descriptor, state *releaseState, op operation, run f
 func (m *Manager) finish(state *releaseState, err error) {
 	state.mu.Lock()
 	defer state.mu.Unlock()
+
+	_, wasBlocked := errors.AsType[blockedError](state.err)
+	if wasBlocked && errors.Is(err, errPostponed) {
+		state.retry.reset() // the wait for a finalizer is short
+	}
+
 	state.running, state.err, state.hookProblem = false, err, ""
 	state.reuseCRDs = false // the watch may not have the operation's changes yet
 	if err == nil {
