@@ -74,7 +74,7 @@ func TestUpgradeFromRelease_0_7_0_TemplateKeys(t *testing.T) {
 	}
 
 	t.Log("a diff in another namespace leads to this one, where nothing changes")
-	diff := s.run(s.suggested("zae template diff", s.run("zae template diff -f keys.yaml -n default")))
+	diff := s.run(s.suggested("zae template diff", s.run("zae template diff -f keys.yaml -n default")) + " --all")
 	prints("/blue: db.url, id, password", "0 add, 0 update")(s, diff)
 	s.run(s.suggested("zae extension list", s.run("KUBECONFIG="+bed.Kubeconfig+" zae extension list")))
 
@@ -90,7 +90,7 @@ func TestUpgradeFromRelease_0_7_0_TemplateKeys(t *testing.T) {
 	t.Log("the hint for an immutable Secret deletes it")
 	key := h.get("secret/green", ".data.key")
 	s.write("keys.yaml", strings.ReplaceAll(keysTemplate, "kind: Secret\n    metadata: {name: blue}", "kind: Secret\n    metadata: {name: red}"))
-	s.run(s.suggested("kubectl delete secret", s.run("zae template diff -f keys.yaml")))
+	s.run(s.suggested("kubectl delete secret", s.run("zae template diff -f keys.yaml --all")))
 	wait.For(h, "the Secret has a new key", func() error {
 		got := h.get("secret/green", ".data.key")
 		return wait.That(got != "" && got != key, "the key is missing or unchanged")
