@@ -45,6 +45,9 @@ func (ch *change) reportUnsent(ctx context.Context) {
 
 	ch.a.Err.Printf("this command did not change %s\n", ch.name)
 
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), ch.a.Timing.Revert)
+	defer cancel()
+
 	// Another client may have changed the addon during the question.
 	stillSuspended := ch.before.Suspended && ch.checkUnmodified(ctx) == nil
 	if stillSuspended {

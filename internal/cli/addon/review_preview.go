@@ -106,7 +106,12 @@ func (ch *change) previewForReview(ctx context.Context, req apitype.PreviewReque
 	}
 
 	omitDiffWarnings(&doc)
-	return ch.previewView(ctx, doc), nil
+	v := ch.previewView(ctx, doc)
+	if optional && ch.mayRejectPlaceholder(v) {
+		ch.noteStoring("a preview cannot check the new binding")
+		return nil, nil
+	}
+	return v, nil
 }
 
 // noteStoring explains why the question is asked on the stored plan.
@@ -114,17 +119,13 @@ func (ch *change) noteStoring(reason string) {
 	ch.a.Err.Notef("%s; storing the change instead, which suspends %s until you answer", reason, ch.name)
 }
 
-// mayRejectPlaceholder reports whether a preview has a values error that the placeholder for a new binding can cause.
-// Only a stored plan has the real connection.
-func (ch *change) mayRejectPlaceholder(preview *apitype.AddonChart) bool {
-	for _, problem := range preview.Summary().ValuesErrors {
-		for path, ref := range preview.SecretRefs {
-			isNewBinding := cmdutil.IsBound(preview, path) && ref != ch.before.SecretRefs[path]
-			isTemplateError := problem.Path == ""
-			concernsInput := path == problem.Path || strings.HasPrefix(path, problem.Path+".")
-			if isNewBinding && (isTemplateError || concernsInput) {
-				return true
-			}
+// mayRejectPlaceholder reports whether a preview with a new binding is refused. The binding's placeholder can cause any
+// refusal, even a missing input. Only a stored plan has the real connection.
+func (ch *change) mayRejectPlaceholder(v *planview.View) bool {
+	for path, ref := range v.Doc.SecretRefs {
+		isNewBinding := cmdutil.IsBound(v.Doc, path) && ref != ch.before.SecretRefs[path]
+		if isNewBinding {
+			return v.Refusal() != nil || ch.checkLosses(v.Doc) != nil
 		}
 	}
 	return false
@@ -148,11 +149,6 @@ func omitDiffWarnings(doc *apitype.AddonChart) {
 func (ch *change) confirmPreview(ctx context.Context, v *planview.View) (*apitype.AddonChart, error) {
 	if ch.kind == kindAdd && v.NeedsAdoption() && len(ch.services) == 0 {
 		return nil, nil // the stored plan is refused too, and leaves the addon that zae addon adopt needs
-	}
-
-	if ch.kind != kindAdd && ch.mayRejectPlaceholder(v.Doc) {
-		ch.noteStoring("a preview cannot check the new binding")
-		return nil, nil
 	}
 
 	changesNothing := v.Refusal() == nil && (ch.repeatsSecrets(v.Doc) || ch.isNoopPlan(v.Doc))
