@@ -24,6 +24,10 @@ func (v *View) isMissingSecret(e addonplan.Entry) bool {
 
 // keepSecretsHint explains how to keep all of MissingSecrets.
 func (v *View) keepSecretsHint() string {
+	if v.FromFile {
+		return "a manifest inherits no secrets, so set it in spec.valuesFrom"
+	}
+
 	kept := v.Doc.Plan.Kept
 	if kept == nil {
 		return "to restore it, roll back without --keep-secrets; " + addonplan.OtherSecretsReturn

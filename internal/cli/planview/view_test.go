@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	addonplan "zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -43,6 +44,29 @@ func TestInputHint_BoundInteger(t *testing.T) {
 	doc := &apitype.AddonChart{Name: "notes", SecretRefs: map[string]apitype.SecretRef{"db.port": {Name: "zaentrum-addon-notes-bind.postgres.main", Key: "port"}}}
 	if got := New(doc, nil, nil).inputHint(inputs.Input{Path: "db.port", Type: inputs.TypeInteger}); !strings.Contains(got, "bound to postgres/main:port") {
 		t.Errorf("got %q", got)
+	}
+}
+
+func TestMissingSecrets_HintFitsTheSource(t *testing.T) {
+	t.Parallel()
+	source := v1alpha1.ValuesSource{
+		Kind:       v1alpha1.ValuesFromSecret,
+		Name:       "zaentrum-addon-notes-login",
+		TargetPath: "password",
+	}
+	plan := &v1alpha1.Plan{Kept: &v1alpha1.KeptRevision{ValuesFrom: []v1alpha1.ValuesSource{source}}}
+	addonplan.Add(plan, "the kept secret password is not used", v1alpha1.PlanDetail{
+		List: v1alpha1.PlanWarnings,
+		ID:   v1alpha1.DetailKeptSecretUnused,
+		Path: source.TargetPath,
+	})
+
+	for fromFile, want := range map[bool]string{false: "--secret-ref password=", true: "spec.valuesFrom"} {
+		v := New(&apitype.AddonChart{Name: "notes", Plan: plan}, nil, nil)
+		v.FromFile = fromFile
+		if got := v.MissingSecrets(); len(got) != 1 || !strings.Contains(got[0].Hint, want) {
+			t.Errorf("got %+v, want a hint with %q", got, want)
+		}
 	}
 }
 
