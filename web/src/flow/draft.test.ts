@@ -61,6 +61,7 @@ it.each<[name: string, was: AddonRoute | undefined, ours: AddonRoute, theirs: Ad
   ['we changed the roles and they the access', staff, sales, signedIn, sales],
   ['we changed the access and they the roles', staff, signedIn, sales, signedIn],
   ['both isolated it', undefined, { ...signedIn, ...pub }, staff, { ...staff, ...pub }],
+  ['we isolated it and they kept it public', undefined, signedIn, { mode: 'Isolated', access: 'Public' }, signedIn],
   ['we shared it', staff, shared, { ...staff, ...hooks }, shared],
   ['they shared it', staff, sales, shared, sales],
   ['both made the same edit', staff, sales, { ...sales, ...hooks }, undefined],

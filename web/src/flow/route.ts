@@ -28,7 +28,9 @@ export function mergeRoutes(
   const before = withDefaults(base)
   const after = withDefaults(ours)
   const edited = Object.keys({ ...before, ...after }).filter((key) => !deepEqual(before[key], after[key]))
-  if (edited.includes('access') || edited.includes('roles')) edited.push('access', 'roles')
+  // Anyone can read a shared addon, so isolating it also chooses against public access.
+  const endsPublicAccess = !isIsolated(base) && theirs?.access === 'Public'
+  if (endsPublicAccess || edited.includes('access') || edited.includes('roles')) edited.push('access', 'roles')
 
   const edits = Object.fromEntries(edited.map((key) => [key, getOwn<unknown>(ours, key)]))
   return { ...theirs, ...edits, mode: ours.mode }
