@@ -109,7 +109,7 @@ func (p *pass) act(ctx context.Context, d prune.Decision) (removed bool, _ error
 		return p.cluster.DeleteOrOrphan(ctx, p.owner, d.Live, policy.release)
 	case prune.Delete:
 		live, err := p.keys.saveBeforeDeletion(ctx, d.Live)
-		if err != nil && p.keys.saveTimedOut(d.Live.QualifiedID()) {
+		if err != nil && p.family.RootDeleted && !p.pruned.Incomplete() {
 			return false, p.keys.orphanUnsaved(ctx, d.Live, policy, err)
 		}
 		if err != nil {

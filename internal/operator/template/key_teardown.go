@@ -165,23 +165,9 @@ func (k *keyStore) discards(ctx context.Context, namespace string) bool {
 	return p.family.RootDeleted && !p.pruned.Incomplete() && !p.leftData(ctx).HasAny(namespace, template.AnyNamespace)
 }
 
-// saveTimedOut records a failure to save the keys of a Secret. It reports whether that has blocked the deletion of the
-// root for a grace period. The first failures are retried, because the teardown may itself delete a full quota.
-func (k *keyStore) saveTimedOut(id manifest.ID) bool {
-	p := k.pass
-	if !p.family.RootDeleted || p.pruned.Incomplete() {
-		return false
-	}
-
-	deadline, failedBefore := p.state.saveBy[id]
-	if !failedBefore {
-		p.state.saveBy[id] = p.Now().Add(p.GracePeriod)
-	}
-	return failedBefore && !p.Now().Before(deadline)
-}
-
-// orphanUnsaved leaves a Secret beside the data that may need it. Waiting longer would also keep the grants of its
-// instance's ancestors, for all tenants.
+// orphanUnsaved leaves a Secret of a deleted root beside the data that may need it. A retry would keep the grants of its
+// instance's ancestors, for all tenants. It could also succeed only because the teardown has deleted a full quota, under
+// which a new root could not restore the key.
 func (k *keyStore) orphanUnsaved(ctx context.Context, secret manifest.Object, policy orphaning, cause error) error {
 	p := k.pass
 	policy.all = true

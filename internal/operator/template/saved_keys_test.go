@@ -334,7 +334,7 @@ func TestKeys_OutliveTheRootBesideItsData(t *testing.T) {
 }
 
 func TestKeys_ThatCannotBeSavedDoNotBlockTheDeletionOfTheRoot(t *testing.T) {
-	f, advance := newDataFixture(t)
+	f, _ := newDataFixture(t)
 	f.grant(f.ns, allVerbs, "secrets")
 	var refuse atomic.Bool
 	f.intercept(func(r *http.Request, next http.RoundTripper) (*http.Response, error) {
@@ -355,9 +355,12 @@ func TestKeys_ThatCannotBeSavedDoNotBlockTheDeletionOfTheRoot(t *testing.T) {
 
 	refuse.Store(true)
 	f.must(f.delete(instanceKind, "x"))
-	f.await("x", "Deleting", "saves the retired key")
-
-	advance(2 * time.Hour)
 	f.awaitGone(instanceKind, "x")
+	f.equal(f.field(secretKind, "s", "data"), data)
+	f.awaitEvent("Orphaned")
+
+	t.Log("a new root needs no room for another Secret")
+	f.instance("x", literal("password"))
+	f.await("x", "Ready")
 	f.equal(f.field(secretKind, "s", "data"), data)
 }

@@ -32,8 +32,6 @@ type instanceState struct {
 	childBrake v1alpha1.BrakeStatus // likewise
 	failures   int
 	loadBy     time.Time // the end of loadGrace; zero once a pass has had an outcome
-
-	saveBy map[manifest.ID]time.Time // see keyStore.saveTimedOut
 }
 
 // coalesceDelay turns a burst of events into one reconcile.
@@ -50,7 +48,6 @@ func (r *reconciler) stateOf(instance *v1alpha1.TemplateInstance) *instanceState
 		loadBy:  r.Now().Add(loadGrace),
 		patched: map[manifest.ID]appliedFields{},
 		records: map[manifest.ID]fieldRecord{},
-		saveBy:  map[manifest.ID]time.Time{},
 		subscriber: r.watches.newSubscriber(func(changed scope) {
 			if !changed.owned {
 				r.results.noteEvent(key.String())
