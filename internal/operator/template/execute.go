@@ -39,6 +39,9 @@ func (p *pass) execute(ctx context.Context, plan prune.Plan) error {
 	}
 
 	slices.Reverse(byAction[prune.Delete])
+	if p.family.RootDeleted {
+		byAction[prune.Delete] = keysFirst(byAction[prune.Delete])
+	}
 
 	removed := sets.New[*prune.Object]()
 	defer func() { setBrakes(p.status, plan.Brakes(removed.Has)) }() // a deletion that keeps failing must not count on every retry

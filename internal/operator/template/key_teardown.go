@@ -165,9 +165,22 @@ func (k *keyStore) discards(ctx context.Context, namespace string) bool {
 	return p.family.RootDeleted && !p.pruned.Incomplete() && !p.leftData(ctx).HasAny(namespace, template.AnyNamespace)
 }
 
-// orphanUnsaved leaves a Secret of a deleted root beside the data that may need it. A retry would keep the grants of its
-// instance's ancestors, for all tenants. It could also succeed only because the teardown has deleted a full quota, under
-// which a new root could not restore the key.
+// keysFirst orders the deletions of a deleted root, so that keys are saved while their quota exists. Otherwise the saved
+// keys could fill it, and a new root could not create their Secret.
+func keysFirst(deletions []prune.Decision) []prune.Decision {
+	var keys, others []prune.Decision
+	for _, d := range deletions {
+		if template.HoldsKeys(d.Live) {
+			keys = append(keys, d)
+		} else {
+			others = append(others, d)
+		}
+	}
+	return append(keys, others...)
+}
+
+// orphanUnsaved leaves a Secret of a deleted root beside the data that may need it. Waiting would keep the grants of its
+// instance's ancestors, for all tenants.
 func (k *keyStore) orphanUnsaved(ctx context.Context, secret manifest.Object, policy orphaning, cause error) error {
 	p := k.pass
 	policy.all = true

@@ -336,8 +336,12 @@ func TestKeys_OutliveTheRootBesideItsData(t *testing.T) {
 func TestKeys_ThatCannotBeSavedDoNotBlockTheDeletionOfTheRoot(t *testing.T) {
 	f, _ := newDataFixture(t)
 	f.grant(f.ns, allVerbs, "secrets")
-	var refuse atomic.Bool
+	f.grant("", allVerbs, "resourcequotas")
+	var refuse atomic.Bool // a fake of the quota's admission
 	f.intercept(func(r *http.Request, next http.RoundTripper) (*http.Response, error) {
+		if r.Method == http.MethodDelete && strings.Contains(r.URL.Path, "/resourcequotas/") {
+			refuse.Store(false)
+		}
 		if refuse.Load() && r.Method == http.MethodPost && strings.HasSuffix(r.URL.Path, "/secrets") {
 			return nil, errors.New("refused by the test")
 		}
@@ -346,6 +350,8 @@ func TestKeys_ThatCannotBeSavedDoNotBlockTheDeletionOfTheRoot(t *testing.T) {
 	f.start()
 
 	f.template("x", keyFields+`
+---
+{apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, spec: {hard: {secrets: 1}}}
 ---
 {apiVersion: v1, kind: PersistentVolumeClaim,
   metadata: {name: db, annotations: {templates.zaentrum.io/deletion-policy: Orphan}}, `+pvcSpec+`}`)
@@ -358,8 +364,9 @@ func TestKeys_ThatCannotBeSavedDoNotBlockTheDeletionOfTheRoot(t *testing.T) {
 	f.awaitGone(instanceKind, "x")
 	f.equal(f.field(secretKind, "s", "data"), data)
 	f.awaitEvent("Orphaned")
+	f.equal(f.savedKeys(), "[]")
 
-	t.Log("a new root needs no room for another Secret")
+	t.Log("a new root adopts the Secret")
 	f.instance("x", literal("password"))
 	f.await("x", "Ready")
 	f.equal(f.field(secretKind, "s", "data"), data)
