@@ -68,7 +68,32 @@ func TestSelfUpgrade(t *testing.T) {
 		h.Log(h.run(1, "install --yes --set podLabels.a=b", "must specify limits.cpu", "nothing was changed"))
 		h.failAndReturn("--set podLabels.a=b --skip-pod-check", "quota team requires")
 	})
+	h.kubectl("delete", "quota", "team")
+
+	v.returnFromOutage()
 	h.must(wait.Equal(h.get(addonPod, ".status.containerStatuses[0].restartCount"), "0"))
+}
+
+// returnFromOutage follows the hint after a crashing pod has taken the only room for an API server.
+func (v *appVisit) returnFromOutage() {
+	v.kubectl("create", "quota", "full", "--hard=pods="+strconv.Itoa(len(v.list("pod", ""))))
+	wait.For(v, "the quota is in effect", func() error { return wait.NotEqual(v.get("resourcequotas/full", ".status.used"), "") })
+
+	const tooSmall = "--set api.resources.limits.memory=10Mi,api.resources.requests.memory=10Mi"
+	failed := v.run(1, "install --yes --timeout 1m "+tooSmall, "no API server is ready")
+	v.Log(failed)
+
+	v.goBack(failed)
+	wait.For(v, "the application responds", func() error {
+		_, body, _ := v.send(http.MethodPost, v.origin+"/cgi-bin/count", "abc")
+		return wait.Equal(body, "3")
+	})
+}
+
+// goBack runs the command in the hint of a failed upgrade.
+func (h *harness) goBack(failed stack.Result) {
+	_, command, _ := strings.Cut(failed.Stderr, "go back: zae ")
+	h.run(0, command+" --yes", "zae upgraded")
 }
 
 // failAndReturn runs an upgrade that fails, and then the command in its hint.
@@ -79,8 +104,7 @@ func (h *harness) failAndReturn(flags, cause string) {
 	wait.For(h, "zae check reports the rollout", func() error { return wait.Contains(h.run(0, "check").Stdout, "rollout zae-api") })
 	h.Log(h.run(1, "check --strict", cause))
 
-	_, command, _ := strings.Cut(failed.Stderr, "go back: zae ")
-	h.run(0, command+" --yes", "zae upgraded")
+	h.goBack(failed)
 	wait.For(h, "only the old pod remains", func() error { return wait.Equal(strings.Join(h.list("pod", apiPods), " "), serving) })
 	if check := h.run(0, "check"); strings.Contains(check.Stdout, "rollout") {
 		h.Errorf("after the return: %s", check)

@@ -57,7 +57,9 @@ func (in *installation) chooseStrategy(ctx context.Context, waits bool) error {
 		return nil
 	}
 
-	if !waits { // nothing would notice a second pod without room
+	// Without a wait, nothing would notice a second pod without room. During an outage, the old pod only takes that room.
+	isDown := api.live != nil && !health.HasReadyPods(api.live)
+	if !waits || isDown {
 		return in.renderStrategy(ctx, recreate)
 	}
 	in.strategy.mayRecreate = api.live != nil

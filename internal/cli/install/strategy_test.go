@@ -95,7 +95,7 @@ func TestChooseStrategy(t *testing.T) {
 
 	for name, tc := range map[string]struct {
 		previous, desired  string
-		noWait             bool
+		noWait, down       bool
 		restrict           func(client.Client) client.Client
 		rolls, mayRecreate bool
 		downtime           string
@@ -105,6 +105,8 @@ func TestChooseStrategy(t *testing.T) {
 		"no change":                 {},
 		"no change, and no wait":    {previous: rolling, noWait: true, rolls: true},
 		"no wait":                   {previous: rolling, desired: changed, noWait: true, downtime: restarts},
+		"an outage":                 {previous: rolling, desired: changed, down: true, downtime: restarts},
+		"no change in an outage":    {previous: rolling, down: true, rolls: true},
 		"an unreadable volume":      {previous: rolling, desired: changed, restrict: noVolumes, downtime: restarts},
 		"unreadable nodes":          {desired: changed, restrict: forbid[corev1.Node], downtime: restarts},
 		"unreadable quotas":         {desired: changed, restrict: forbid[corev1.ResourceQuotaList], downtime: restarts},
@@ -116,6 +118,9 @@ func TestChooseStrategy(t *testing.T) {
 		p := newUpgrade(t, tc.previous, tc.desired, boundVolume(t, "ReadWriteOnce", onHostA)...)
 		if tc.restrict != nil {
 			p.Kube = tc.restrict(p.Kube)
+		}
+		if !tc.down {
+			p.apiTarget().live.Object["status"] = map[string]any{"readyReplicas": int64(1)}
 		}
 		values := encode(p.spec.Values)
 		if err := p.chooseStrategy(t.Context(), !tc.noWait); err != nil {

@@ -13,6 +13,9 @@ func HasOldPods(deployment *unstructured.Unstructured) bool {
 	return r.total > r.updated
 }
 
+// HasReadyPods reports whether any pod of a Deployment is ready.
+func HasReadyPods(deployment *unstructured.Unstructured) bool { return rolloutOf(deployment).ready > 0 }
+
 // IsRolledOut reports whether a Deployment has only pods of its current template, and all are available.
 func IsRolledOut(deployment *unstructured.Unstructured) bool {
 	r := rolloutOf(deployment)
