@@ -61,7 +61,7 @@ func (c *testCluster) checkNamespaceOwner(install string) {
 	owner.run(NewInstall, install+"--set templates.enabled=true",
 		"create,get,list,patch,watch zaentrums.zaentrum.io in team", "list pods.metrics.k8s.io in team",
 		"create,get,patch roles.rbac.authorization.k8s.io in default", "set operator.apiServerEndpoints=false",
-		"set templates.enabled=false", fixCRDs, "1 preflight check failed")
+		"set templates.enabled=false", fixCRDs, "1 preflight check failed", hintAskAdmin)
 
 	c.Log("the owner installs without reading the CRDs")
 	c.grantInTeam("cluster-admin", "pods")

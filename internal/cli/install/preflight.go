@@ -56,11 +56,13 @@ func (in *installation) preflight(ctx context.Context, a *cmdutil.App, o *instal
 	if p.failures == 0 {
 		return nil
 	}
-	code := fault.Refused
+
+	const failed = "%s failed; nothing was changed"
+	checks := display.Count(p.failures, "preflight check")
 	if p.forbidden {
-		code = fault.Forbidden
+		return fault.New(fault.Forbidden, failed, checks).WithHint(hintAskAdmin)
 	}
-	return fault.New(code, "%s failed; nothing was changed", display.Count(p.failures, "preflight check"))
+	return fault.New(fault.Refused, failed, checks)
 }
 
 func (p *preflight) report(role ui.Role, status, message string, fixes ...string) {

@@ -20,7 +20,10 @@ import (
 	"zaentrum.io/zae/internal/dex"
 )
 
-const lacksPermissions = "you lack these permissions:"
+const (
+	lacksPermissions = "you lack these permissions:"
+	hintAskAdmin     = "ask a cluster admin to grant the permissions, or to run this command"
+)
 
 type permission = authorizationv1.ResourceAttributes
 

@@ -60,8 +60,7 @@ func (r *removal) prepare(ctx context.Context, a *cmdutil.App, o *uninstallOptio
 		return nil
 	}
 	p.fail(lacksPermissions, describePermissions(missing)...)
-	return fault.New(fault.Forbidden, "permissions are missing; nothing was deleted").
-		WithHint("ask a cluster admin to grant them, or to run this command")
+	return fault.New(fault.Forbidden, "permissions are missing; nothing was deleted").WithHint(hintAskAdmin)
 }
 
 // removalNeeds collects the permissions of an uninstall. They name their objects, because a role may do so. Errors of

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/test/clustertest"
 	"zaentrum.io/zae/internal/test/wait"
@@ -63,7 +64,7 @@ func (c *testCluster) run(command func(*cmdutil.App) *cobra.Command, flags strin
 	cmd.SilenceErrors, cmd.SilenceUsage = true, true
 	cmd.SetArgs(strings.Fields("--kubeconfig " + c.kubeconfig + " " + flags))
 	if err := cmd.ExecuteContext(c.Context()); err != nil {
-		out.WriteString("error: " + err.Error())
+		out.WriteString("error: " + err.Error() + "\n" + fault.From(err).Hint)
 	}
 	for _, text := range want {
 		if part, absent := strings.CutPrefix(text, "!"); strings.Contains(strings.Join(strings.Fields(out.String()), " "), part) == absent {
