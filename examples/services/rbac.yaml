@@ -26,9 +26,10 @@ rules:
   - apiGroups: [admissionregistration.k8s.io]
     resources: [validatingwebhookconfigurations]
     verbs: [list]
+  # Also block chart pulls from the addresses of the Kubernetes API.
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
-    verbs: [list]
+    verbs: [get, list, watch]
   # Watch the databases and their consumers.
   - apiGroups: [postgresql.cnpg.io]
     resources: [backups, clusters, databases, scheduledbackups]

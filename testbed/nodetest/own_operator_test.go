@@ -33,6 +33,9 @@ func TestOwnCloudNativePG(t *testing.T) {
 	bound := h.get("clusterrolebindings", `.items[?(@.roleRef.name=="cluster-admin")].subjects[*].name`)
 	h.must(wait.Contains(bound, "system:masters"))
 	h.must(wait.NotContains(bound, "zae-services"))
+	for _, verb := range []string{"get", "watch"} { // chart pulls must not reach the Kubernetes API
+		h.kubectl("auth", "can-i", verb, "endpointslices/kubernetes", "-n", "default", "--as", "system:serviceaccount:zae-services:zae-services")
+	}
 
 	h.run(0, "service create postgres/pair --instances 2 --consumers-only --extensions bloom --yes --wait --timeout 8m")
 	h.checkProvenance("cloudnative-pg", "adopted")
