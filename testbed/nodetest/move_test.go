@@ -27,7 +27,7 @@ func (d *dexHarness) checkMoveToPostgres(adminPassword string) {
 
 	d.Log("a failed copy leaves zae on SQLite")
 	d.psql("zae", "CREATE TABLE invoices ()")
-	d.Log(d.cli(1, moveCommand, "Downtime\n", "it has the table invoices", "zae still runs on SQLite"))
+	d.Log(d.cli(1, moveCommand, "Downtime all applications are unavailable", "it has the table invoices", "zae still runs on SQLite"))
 	d.psql("zae", "DROP TABLE invoices")
 	d.must(d.WaitForAPI(d.ctx))
 	d.cli(0, "token revoke revoked")
