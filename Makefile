@@ -57,7 +57,7 @@ NODE_TESTS     = $(TESTBED_TEST) ./nodetest -count=1 -v -run '$(or $(RUN),.)'
 RACE_FAST     := $(patsubst %,./internal/%,client kube/lastwrite login)
 RACE_ALL      := $(patsubst %,./internal/%/...,addon/engine chart client kube/apply kube/lastwrite login operator portal render/worker service/capability telemetry)
 # These take longest, so they start first and the others run while they wait.
-LONG_TESTS    := $(patsubst %,./internal/%,operator/service operator/addonbackup operator/addon portal operator/template)
+LONG_TESTS    := $(patsubst %,./internal/%,operator/service operator/addon/backup operator/addon portal operator/template)
 # The settings page is built if Node.js is installed; PAGE=no omits it. Images, tests and releases require it.
 NODE          := $(shell hack/page node)
 PAGE          ?= $(if $(NODE)$(filter image test test-main test-e2e test-testbed test-versions test-node test-cluster test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)

@@ -101,7 +101,7 @@ func TestLock_HonorsContext(t *testing.T) {
 
 func TestModules_PinVersions(t *testing.T) {
 	t.Parallel()
-	dir := filepath.Join(Root(), "testbed")
+	dir := filepath.Join(Root(), "testbed", "thirdparty")
 	for _, m := range modules() {
 		if v, err := requiredVersion(filepath.Join(dir, m.dir, "go.mod"), m.require); err != nil || !strings.HasPrefix(v, "v") {
 			t.Errorf("%s: %s, %v", m.dir, v, err)

@@ -19,7 +19,7 @@ func TestMarkers_PreserveOutput(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	dirs = append(dirs, "../../examples/example/1.2.0", "../../examples/example/1.3.0", "../../examples/tiny", "../cli/scaffold/chart")
+	dirs = append(dirs, "../../examples/example/1.2.0", "../../examples/example/1.3.0", "../../examples/tiny", "../cli/addon/authoring/scaffold/chart")
 	compared, found := 0, 0
 	for _, dir := range dirs {
 		archive, err := chart.ReadLocal(dir)
