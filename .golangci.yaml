@@ -8,6 +8,7 @@ linters:
     - copyloopvar
     - errorlint
     - gocritic
+    - importas
     - intrange
     - misspell
     - nilerr
@@ -18,6 +19,12 @@ linters:
     - usetesting
     - wastedassign
   settings:
+    importas:
+      no-unaliased: true
+      alias:
+        - {pkg: zaentrum.io/zae/api/v1alpha1, alias: ""}
+        - {pkg: zaentrum.io/zae/api/services/v1alpha1, alias: servicesv1}
+        - {pkg: zaentrum.io/zae/api/templates/v1alpha1, alias: templatesv1}
     revive:
       rules:
         - name: exported

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/cli/extension"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/test/upstreamtest"
@@ -102,7 +102,7 @@ func (c *cluster) awaitArgoTeardown() {
 	c.Helper()
 	for _, name := range []string{"zae-argocd", "zae-argocd-project"} {
 		wait.For(c, func() error {
-			return contains(c.admin.Get(c.Context(), client.ObjectKey{Namespace: home, Name: name}, &templates.Template{}), "not found")
+			return contains(c.admin.Get(c.Context(), client.ObjectKey{Namespace: home, Name: name}, &templatesv1.Template{}), "not found")
 		})
 	}
 }

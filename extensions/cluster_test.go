@@ -19,7 +19,7 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/operator"
 	controller "zaentrum.io/zae/internal/operator/template"
@@ -44,7 +44,7 @@ func newCluster(tb testing.TB) *cluster {
 	tier.Slow(tb)
 	c := &cluster{TB: tb, config: clustertest.Config(tb), kubeconfig: filepath.Join(tb.TempDir(), "kubeconfig")}
 	scheme := operator.Scheme()
-	check(tb, templates.AddToScheme(scheme))
+	check(tb, templatesv1.AddToScheme(scheme))
 	check(tb, apiextensionsv1.AddToScheme(scheme))
 	var err error
 	c.admin, err = client.New(c.config, client.Options{Scheme: scheme})
@@ -104,7 +104,7 @@ func contains(got any, want string) error {
 func (c *cluster) await(name, want string) {
 	c.Helper()
 	wait.For(c, func() error {
-		var instance templates.TemplateInstance
+		var instance templatesv1.TemplateInstance
 		if err := c.admin.Get(c.Context(), client.ObjectKey{Namespace: home, Name: name}, &instance); err != nil {
 			return contains(err, want)
 		}

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	"sigs.k8s.io/yaml"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/test/upstreamtest"
 	"zaentrum.io/zae/internal/test/wait"
 )
@@ -70,7 +70,7 @@ func (c vaultCluster) uninstall() {
 	}
 	c.await(vaultRelease, "not found")
 	for _, suffix := range []string{"", "-core", "-eso"} {
-		c.awaitObject("not found", vaultRef(templates.GroupVersion.String(), "Template", home, vaultRelease+suffix))
+		c.awaitObject("not found", vaultRef(templatesv1.GroupVersion.String(), "Template", home, vaultRelease+suffix))
 	}
 	check(c, c.admin.DeleteAllOf(c.Context(), vaultRef("tenancy.zaentrum.io/v1alpha1", "Tenant", "", "")))
 }
@@ -132,7 +132,7 @@ tenantValues:
 	check(t, c.admin.Status().Patch(t.Context(), vaultRef(vaultAPI, "Policy", vaultRelease, "bank.bank-prod.web"), patch(`{"status": {"conditions": [
 		{"type": "ReconcileSuccessful", "status": "True", "reason": "R", "message": "", "lastTransitionTime": "2026-01-01T00:00:00Z"},
 		{"type": "ReconcileFailed", "status": "False", "reason": "R", "message": "sealed", "lastTransitionTime": "2026-01-01T00:00:00Z"}]}}`)))
-	child := c.awaitObject("sealed", vaultRef(templates.GroupVersion.String(), "TemplateInstance", home, "zae-vault-bank"))
+	child := c.awaitObject("sealed", vaultRef(templatesv1.GroupVersion.String(), "TemplateInstance", home, "zae-vault-bank"))
 	expect(t, vaultField(child, "status.outputs.policyLastError"), "bank.bank-prod.web:sealed")
 	expect(t, vaultField(child, "status.outputs.policyEverReconciled"), "bank.bank-prod.web:True")
 
@@ -172,7 +172,7 @@ func TestVault_LosingTheLastNamespaceKeepsData(t *testing.T) {
 	data := []*unstructured.Unstructured{vaultRef(vaultAPI, "Namespace", vaultRelease, "bank"), vaultRef(vaultAPI, "SecretEngineMount", vaultRelease, "bank-kv")}
 	var before []string
 	for _, u := range data {
-		c.awaitObject(templates.LabelOwner, u)
+		c.awaitObject(templatesv1.LabelOwner, u)
 		before = append(before, "uid:"+string(u.GetUID()))
 	}
 	c.apply(vaultNamespace("bank-prod", ""))
@@ -181,7 +181,7 @@ func TestVault_LosingTheLastNamespaceKeepsData(t *testing.T) {
 	c.apply(vaultNamespace("bank-prod", "bank"))
 	c.await("zae-vault-bank", "Ready")
 	for i, u := range data {
-		expect(t, c.awaitObject(templates.LabelOwner, u), before[i])
+		expect(t, c.awaitObject(templatesv1.LabelOwner, u), before[i])
 	}
 	c.uninstall()
 	c.deleteData()

@@ -5,7 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 )
 
 // takenTenant is a tenant whose Vault namespace belongs to someone else.
@@ -14,7 +14,7 @@ const takenTenant = "taken"
 func (s vaultScenario) checkRevocationsDespiteFailures() {
 	s.Log("neither another tenant's conflict nor its own postpones a tenant's revocations")
 	instance := func(name string) *unstructured.Unstructured {
-		return vaultRef(templates.GroupVersion.String(), templates.KindTemplateInstance, home, name)
+		return vaultRef(templatesv1.GroupVersion.String(), templatesv1.KindTemplateInstance, home, name)
 	}
 	const connection = "connection: {address: 'https://vault.invalid'}, authentication: {path: kubernetes, role: theirs}"
 	s.apply("{apiVersion: " + vaultAPI + ", kind: Policy, metadata: {name: shop.shop-prod.plain, namespace: zae-vault}, spec: {policy: '# theirs', " +

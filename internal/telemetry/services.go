@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
@@ -24,7 +24,7 @@ var (
 )
 
 // ServiceSnapshot returns the cached services and capabilities. It is called on each scrape.
-type ServiceSnapshot func(context.Context) ([]*services.Service, []services.Capability)
+type ServiceSnapshot func(context.Context) ([]*servicesv1.Service, []servicesv1.Capability)
 
 // Services holds the metrics of the services controller.
 type Services struct{ events *prometheus.CounterVec }
@@ -67,11 +67,11 @@ func (c serviceCollector) Collect(ch chan<- prometheus.Metric) {
 	}
 }
 
-func collectBackups(ch chan<- prometheus.Metric, s *services.Service) {
+func collectBackups(ch chan<- prometheus.Metric, s *servicesv1.Service) {
 	if serviceplan.BackedUpCluster(s) == "" {
 		return
 	}
-	status := cmp.Or(s.Status.Backup, &services.BackupStatus{})
+	status := cmp.Or(s.Status.Backup, &servicesv1.BackupStatus{})
 	var last float64
 	if status.LastSuccessfulAt != nil {
 		last = float64(status.LastSuccessfulAt.Unix())
@@ -80,6 +80,6 @@ func collectBackups(ch chan<- prometheus.Metric, s *services.Service) {
 	if status.DueAt != nil {
 		ch <- sample(backupDue, prometheus.GaugeValue, float64(status.DueAt.Unix()), s.Namespace, s.Name)
 	}
-	c := cmp.Or(meta.FindStatusCondition(s.Status.Conditions, services.ConditionBackedUp), &metav1.Condition{Reason: "NotStarted"})
+	c := cmp.Or(meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionBackedUp), &metav1.Condition{Reason: "NotStarted"})
 	ch <- sample(backupHealthy, prometheus.GaugeValue, oneIf(c.Status == metav1.ConditionTrue), s.Namespace, s.Name, c.Reason)
 }

@@ -7,7 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -16,8 +16,8 @@ import (
 func Adopted(instance, o metav1.Object) bool {
 	annotations := o.GetAnnotations()
 	created, instanceCreated := o.GetCreationTimestamp(), instance.GetCreationTimestamp()
-	return annotations[templates.AnnotationAdopted] != "" ||
-		annotations[templates.AnnotationAdopt] != "" ||
+	return annotations[templatesv1.AnnotationAdopted] != "" ||
+		annotations[templatesv1.AnnotationAdopt] != "" ||
 		inherited(instance, o) ||
 		created.Before(&instanceCreated) ||
 		slices.ContainsFunc(o.GetManagedFields(), createdMetadata)
@@ -25,7 +25,7 @@ func Adopted(instance, o metav1.Object) bool {
 
 // inherited reports whether one of an instance's objects still has the owner label of a predecessor.
 func inherited(instance, o metav1.Object) bool {
-	owner := o.GetLabels()[templates.LabelOwner]
+	owner := o.GetLabels()[templatesv1.LabelOwner]
 	return owner != "" && owner != string(instance.GetUID())
 }
 
@@ -51,8 +51,8 @@ const SourceConflict = "is the source of a parameter; change the template or its
 
 // ReadsKeyOf reports whether a Secret or ConfigMap is the source of a parameter. Nothing should suggest adopting it,
 // because it would then be pruned like one of its copies.
-func ReadsKeyOf(instance *templates.TemplateInstance, id manifest.ID) bool {
-	return slices.ContainsFunc(instance.Spec.Parameters, func(p templates.Parameter) bool {
+func ReadsKeyOf(instance *templatesv1.TemplateInstance, id manifest.ID) bool {
+	return slices.ContainsFunc(instance.Spec.Parameters, func(p templatesv1.Parameter) bool {
 		if p.ValueFrom == nil {
 			return false
 		}

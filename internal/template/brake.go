@@ -7,13 +7,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // Brake decides which deletions need approval. It counts over a window of time, because Kubernetes deletes the sources
 // of a bulk removal one by one.
-type Brake templates.BrakeStatus
+type Brake templatesv1.BrakeStatus
 
 // Holds reports whether a set of deletions needs approval. Once the brake is engaged, data and keys stay held even if the
 // set shrinks. Otherwise, restoring the sources one by one would delete the data of those that come last.
@@ -81,8 +81,8 @@ func (b Brake) withRecent(count int, now time.Time) (deleted, total int) {
 
 // current returns a copy of the deletions that still count. None expires while the brake is engaged, so that waiting
 // never replaces an approval.
-func (b Brake) current(now time.Time) []templates.RecentDeletions {
-	return slices.DeleteFunc(slices.Clone(b.Recent), func(r templates.RecentDeletions) bool {
+func (b Brake) current(now time.Time) []templatesv1.RecentDeletions {
+	return slices.DeleteFunc(slices.Clone(b.Recent), func(r templatesv1.RecentDeletions) bool {
 		return !b.Engaged && !now.Before(r.Expires.Time)
 	})
 }
@@ -97,7 +97,7 @@ func (b Brake) Record(count int, now time.Time, window time.Duration) Brake {
 	expires := metav1.NewTime(now.Add(window + step).Truncate(step))
 	b.Recent = b.current(now)
 	if n := len(b.Recent); n == 0 || !b.Recent[n-1].Expires.Equal(&expires) {
-		b.Recent = append(b.Recent, templates.RecentDeletions{Expires: expires})
+		b.Recent = append(b.Recent, templatesv1.RecentDeletions{Expires: expires})
 	}
 	last := &b.Recent[len(b.Recent)-1]
 	last.Count, last.Total = last.Count+count, max(last.Total, b.Baseline)

@@ -6,15 +6,15 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 )
 
 // Checkpoint is what the controller must know about an instance even if its status is lost. It is stored in
 // AnnotationCheckpoint.
 type Checkpoint struct {
 	// UID is that of the instance, so that a copy of the annotation has no effect.
-	UID   types.UID                `json:"uid"`
-	Kinds []templates.RenderedKind `json:"kinds,omitempty"`
+	UID   types.UID                  `json:"uid"`
+	Kinds []templatesv1.RenderedKind `json:"kinds,omitempty"`
 	// CascadeMarker is true once the instance has the object that detects an orphaning deletion.
 	CascadeMarker bool `json:"cascadeMarker,omitempty"`
 	// AppliedOnce is the number of objects, once an instance with sync: once has applied them.
@@ -31,15 +31,15 @@ type Checkpoint struct {
 const AnyNamespace = "*"
 
 // CheckpointOf returns an empty checkpoint if the instance has no valid one.
-func CheckpointOf(instance *templates.TemplateInstance) Checkpoint {
+func CheckpointOf(instance *templatesv1.TemplateInstance) Checkpoint {
 	var c Checkpoint
-	if json.Unmarshal([]byte(instance.Annotations[templates.AnnotationCheckpoint]), &c) != nil || c.UID != instance.UID {
+	if json.Unmarshal([]byte(instance.Annotations[templatesv1.AnnotationCheckpoint]), &c) != nil || c.UID != instance.UID {
 		return Checkpoint{UID: instance.UID}
 	}
 	return c
 }
 
 // RenderedKinds returns the kinds of which an instance may own objects. It can repeat a kind.
-func RenderedKinds(instance *templates.TemplateInstance) []templates.RenderedKind {
+func RenderedKinds(instance *templatesv1.TemplateInstance) []templatesv1.RenderedKind {
 	return slices.Concat(instance.Status.Kinds, CheckpointOf(instance).Kinds)
 }

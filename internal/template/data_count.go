@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"maps"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -21,7 +21,7 @@ func CountData(objects manifest.Set) DataCount {
 	for _, o := range DataIn(objects) {
 		live := o.Unstructured()
 		orphaned, _ := Orphaned(live.GetAnnotations()) // an invalid policy may yet be corrected to Delete
-		adopted := live.GetAnnotations()[templates.AnnotationAdopted] != "" && !HasDeletionPolicy(live)
+		adopted := live.GetAnnotations()[templatesv1.AnnotationAdopted] != "" && !HasDeletionPolicy(live)
 		if !orphaned && !adopted {
 			count[DataKind(o.ID())]++
 		}

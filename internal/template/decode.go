@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 	kjson "sigs.k8s.io/json"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/values"
 )
@@ -88,28 +88,28 @@ func expandList(doc any) (objects []map[string]any) {
 
 // Resources are the Templates and TemplateInstances among a set of objects.
 type Resources struct {
-	Templates map[types.NamespacedName]*templates.Template
-	Instances []*templates.TemplateInstance
+	Templates map[types.NamespacedName]*templatesv1.Template
+	Instances []*templatesv1.TemplateInstance
 }
 
 // FindResources decodes the Templates and TemplateInstances in set. Unknown fields are errors.
 func FindResources(set manifest.Set) (Resources, error) {
-	found := Resources{Templates: map[types.NamespacedName]*templates.Template{}}
+	found := Resources{Templates: map[types.NamespacedName]*templatesv1.Template{}}
 	for _, o := range set {
 		var err error
 		switch id := o.QualifiedID(); {
 		case id.GVK() == templateKind:
-			t := new(templates.Template)
+			t := new(templatesv1.Template)
 			if err = decodeStrict(o, t); err == nil {
 				err = validateSpec(t.Spec)
 			}
 			found.Templates[types.NamespacedName{Namespace: id.Namespace, Name: id.Name}] = t
 		case id.GVK() == instanceKind:
-			instance := new(templates.TemplateInstance)
+			instance := new(templatesv1.TemplateInstance)
 			err = decodeStrict(o, instance)
 			found.Instances = append(found.Instances, instance)
-		case id.GVK().Group == templates.GroupVersion.Group:
-			err = fmt.Errorf("expected a Template or TemplateInstance of %s", templates.GroupVersion)
+		case id.GVK().Group == templatesv1.GroupVersion.Group:
+			err = fmt.Errorf("expected a Template or TemplateInstance of %s", templatesv1.GroupVersion)
 		}
 		if err != nil {
 			return Resources{}, fmt.Errorf("%s: %s: %w", o.Source, o.ID(), err)

@@ -5,7 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -46,7 +46,7 @@ func (f Family) IDsBeneath(objects manifest.Set) sets.Set[manifest.ID] {
 	return ids
 }
 
-func (f Family) idsOf(instance *templates.TemplateInstance) sets.Set[manifest.ID] {
+func (f Family) idsOf(instance *templatesv1.TemplateInstance) sets.Set[manifest.ID] {
 	owned, _ := f.list(instance) // Impact returns the error
 	ids := UnversionedIDs(owned)
 	if f.Rendered != nil {
@@ -63,7 +63,7 @@ func (f Family) IsHandedOver(o manifest.Object) bool {
 }
 
 // countNotHandedOver returns the number of objects that the teardown of one instance removes.
-func (f Family) countNotHandedOver(instance *templates.TemplateInstance) int {
+func (f Family) countNotHandedOver(instance *templatesv1.TemplateInstance) int {
 	if len(f.HandedOver) == 0 {
 		return instance.Status.Objects
 	}
@@ -86,7 +86,7 @@ func Namespaces(ids []manifest.ID) sets.Set[string] {
 // MayHaveMoved reports whether an instance's obsolete object may be needed by a relative that cannot render. That holds for
 // data, and for an object in a namespace in which the instance no longer renders anything, unless it is a role or belongs
 // to a grant. A child leaves all its namespaces.
-func (f Family) MayHaveMoved(instance *templates.TemplateInstance, rendered sets.Set[string], o manifest.Object) bool {
+func (f Family) MayHaveMoved(instance *templatesv1.TemplateInstance, rendered sets.Set[string], o manifest.Object) bool {
 	if !IsInstance(o.ID()) {
 		return mayHaveMoved(instance, rendered, o)
 	}
@@ -101,7 +101,7 @@ func (f Family) MayHaveMoved(instance *templates.TemplateInstance, rendered sets
 	return false
 }
 
-func mayHaveMoved(instance *templates.TemplateInstance, rendered sets.Set[string], o manifest.Object) bool {
+func mayHaveMoved(instance *templatesv1.TemplateInstance, rendered sets.Set[string], o manifest.Object) bool {
 	if isTerminating(o) {
 		return false
 	}

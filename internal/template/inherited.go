@@ -1,6 +1,6 @@
 package template
 
-import "zaentrum.io/zae/api/templates/v1alpha1"
+import templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 
 // FromAnotherInstance reports whether the live Secret with these annotations may hold the keys of another instance than
 // the one with this key.
@@ -11,10 +11,10 @@ func FromAnotherInstance(key string, annotations map[string]string) bool {
 // FormerOwner returns the value of AnnotationInherited for a live Secret that the instance with this key manages or
 // takes over. It is "" if the Secret has had no other owner.
 func FormerOwner(key string, annotations map[string]string) string {
-	if first := annotations[v1alpha1.AnnotationInherited]; first != "" {
+	if first := annotations[templatesv1.AnnotationInherited]; first != "" {
 		return first
 	}
-	if owner := annotations[v1alpha1.AnnotationOwner]; owner != key {
+	if owner := annotations[templatesv1.AnnotationOwner]; owner != key {
 		return owner
 	}
 	return ""

@@ -8,7 +8,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
@@ -53,7 +53,7 @@ func IsBinding(id manifest.ID) bool { return IsRBAC(id) && !isRole(id) }
 
 // GrantsAccess reports whether an object is a binding or has AnnotationGrant.
 func GrantsAccess(o manifest.Object) bool {
-	return IsBinding(o.ID()) || o.Unstructured().GetAnnotations()[templates.AnnotationGrant] == "true"
+	return IsBinding(o.ID()) || o.Unstructured().GetAnnotations()[templatesv1.AnnotationGrant] == "true"
 }
 
 // MayGrantAccess reports whether the status must mention an outdated object. That has no effect on pruning.
@@ -72,8 +72,8 @@ func RestrictsNamespace(o manifest.Object) bool {
 }
 
 // IsGrantInstance reports whether a child is marked as a grant.
-func IsGrantInstance(instance *templates.TemplateInstance) bool {
-	return instance.Annotations[templates.AnnotationGrant] == "true"
+func IsGrantInstance(instance *templatesv1.TemplateInstance) bool {
+	return instance.Annotations[templatesv1.AnnotationGrant] == "true"
 }
 
 // IsGrant reports whether deleting an object revokes access and deletes no data, so that no other failure may delay it.
@@ -117,7 +117,7 @@ func (i Isolation) KeepsFields(id manifest.ID) bool {
 
 // Requirements returns the objects that AnnotationRequires names.
 func Requirements(o manifest.Object) []string {
-	return strings.Fields(strings.ReplaceAll(o.Unstructured().GetAnnotations()[templates.AnnotationRequires], ",", " "))
+	return strings.Fields(strings.ReplaceAll(o.Unstructured().GetAnnotations()[templatesv1.AnnotationRequires], ",", " "))
 }
 
 // checkIsolation validates the annotations that control what a failure holds back, since a misspelled one protects nothing.
@@ -127,11 +127,11 @@ func checkIsolation(rendered manifest.Set) error {
 		names.Insert(o.QualifiedID().String())
 	}
 	for _, o := range rendered {
-		if grant, ok := o.Unstructured().GetAnnotations()[templates.AnnotationGrant]; ok && grant != "true" && grant != "false" {
-			return fmt.Errorf("%s: annotation %s must be true or false", o.QualifiedID(), templates.AnnotationGrant)
+		if grant, ok := o.Unstructured().GetAnnotations()[templatesv1.AnnotationGrant]; ok && grant != "true" && grant != "false" {
+			return fmt.Errorf("%s: annotation %s must be true or false", o.QualifiedID(), templatesv1.AnnotationGrant)
 		}
 		if !names.HasAll(Requirements(o)...) {
-			return fmt.Errorf("%s: annotation %s must name rendered objects, as Kind/namespace/name or Kind/name", o.QualifiedID(), templates.AnnotationRequires)
+			return fmt.Errorf("%s: annotation %s must name rendered objects, as Kind/namespace/name or Kind/name", o.QualifiedID(), templatesv1.AnnotationRequires)
 		}
 	}
 	return nil

@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -47,7 +47,7 @@ func TestIsolation_Keeps(t *testing.T) {
 	}
 
 	child := object("TemplateInstance/zae/old")
-	family := NewFamily([]*templates.TemplateInstance{{}}, func(*templates.TemplateInstance) (manifest.Set, error) {
+	family := NewFamily([]*templatesv1.TemplateInstance{{}}, func(*templatesv1.TemplateInstance) (manifest.Set, error) {
 		return manifest.Set{object("PersistentVolumeClaim/a/data")}, nil
 	})
 	for failed, want := range map[string]bool{"Secret/a/x": true, "Node//x": true, "Secret/b/x": false} {

@@ -7,18 +7,18 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 )
 
 // Orphaned reports whether the annotations set the deletion policy Orphan. If the two deletion policy annotations
 // disagree, Orphan wins.
 func Orphaned(annotations map[string]string) (bool, error) {
 	orphan := false
-	for _, key := range []string{templates.AnnotationDeletionPolicy, templates.AnnotationDeletionPolicyCompat} {
+	for _, key := range []string{templatesv1.AnnotationDeletionPolicy, templatesv1.AnnotationDeletionPolicyCompat} {
 		switch policy, ok := annotations[key]; {
-		case policy == templates.DeletionPolicyOrphan:
+		case policy == templatesv1.DeletionPolicyOrphan:
 			orphan = true
-		case ok && policy != templates.DeletionPolicyDelete:
+		case ok && policy != templatesv1.DeletionPolicyDelete:
 			return false, fmt.Errorf("annotation %s must be Orphan or Delete", key)
 		}
 	}
@@ -28,8 +28,8 @@ func Orphaned(annotations map[string]string) (bool, error) {
 // HasDeletionPolicy reports whether an object has either deletion policy annotation.
 func HasDeletionPolicy(o metav1.Object) bool {
 	annotations := o.GetAnnotations()
-	_, native := annotations[templates.AnnotationDeletionPolicy]
-	_, compat := annotations[templates.AnnotationDeletionPolicyCompat]
+	_, native := annotations[templatesv1.AnnotationDeletionPolicy]
+	_, compat := annotations[templatesv1.AnnotationDeletionPolicyCompat]
 	return native || compat
 }
 
@@ -39,17 +39,17 @@ func CheckNesting(ancestors []string, key string) error {
 	if slices.Contains(ancestors, key) {
 		return fmt.Errorf("instances form a cycle: %s", chain)
 	}
-	if len(ancestors) >= templates.MaxDepth {
-		return fmt.Errorf("instances are nested deeper than %d levels: %s", templates.MaxDepth, chain)
+	if len(ancestors) >= templatesv1.MaxDepth {
+		return fmt.Errorf("instances are nested deeper than %d levels: %s", templatesv1.MaxDepth, chain)
 	}
 	return nil
 }
 
 // FamilyOf identifies the family of a root instance and its descendants. Roots of the same Template form one family,
 // because tenants move between them as they do between the children of a parent. root is nil if it does not exist.
-func FamilyOf(key string, root *templates.TemplateInstance) string {
+func FamilyOf(key string, root *templatesv1.TemplateInstance) string {
 	if root == nil {
 		return key
 	}
-	return templates.KindTemplate + "/" + root.TemplateKey().String()
+	return templatesv1.KindTemplate + "/" + root.TemplateKey().String()
 }

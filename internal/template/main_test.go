@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/test/workertest"
@@ -54,7 +54,7 @@ func load(t *testing.T, input string) (*Snapshot, Resources) {
 
 // resource returns a Template or TemplateInstance with the given spec fields, in flow style.
 func resource(kind, name, spec string) string {
-	return fmt.Sprintf("{apiVersion: %s, kind: %s, metadata: {name: %s}, spec: {%s}}\n---\n", templates.GroupVersion, kind, name, spec)
+	return fmt.Sprintf("{apiVersion: %s, kind: %s, metadata: {name: %s}, spec: {%s}}\n---\n", templatesv1.GroupVersion, kind, name, spec)
 }
 
 // instanceOf returns an instance that sets the parameter p.

@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
@@ -20,7 +20,7 @@ const (
 
 // Outputs reads the declared outputs from live objects and counts the values omitted for size. Objects without the
 // field are skipped, and several matches are joined with spaces, as in kubectl. params may be nil.
-func Outputs(defs []templates.Output, live manifest.Set, params *Parameters) (outputs map[string]map[string]string, omitted int, err error) {
+func Outputs(defs []templatesv1.Output, live manifest.Set, params *Parameters) (outputs map[string]map[string]string, omitted int, err error) {
 	if len(defs) == 0 {
 		return nil, 0, nil
 	}
@@ -71,7 +71,7 @@ func outputText(found []any, params *Parameters) string {
 }
 
 // outputPath validates an output and parses its path.
-func outputPath(def templates.Output) (*fieldPath, error) {
+func outputPath(def templatesv1.Output) (*fieldPath, error) {
 	gvk := schema.FromAPIVersionAndKind(def.APIVersion, def.Kind)
 	if def.Name == "" || gvk.Version == "" || gvk.Kind == "" {
 		return nil, fmt.Errorf("output %q needs name, apiVersion and kind", def.Name)

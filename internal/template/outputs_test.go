@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 )
 
 func TestOutputs(t *testing.T) {
@@ -19,11 +19,11 @@ items:
 	check(t, err)
 	var params Parameters
 	params.addSecret("hunter2\n")
-	got, _, err := Outputs([]templates.Output{{Name: "synced", APIVersion: "a/v1", Kind: "K", JSONPath: `.status.conditions[?(@.type=="Ready")].status`}}, live, &params)
+	got, _, err := Outputs([]templatesv1.Output{{Name: "synced", APIVersion: "a/v1", Kind: "K", JSONPath: `.status.conditions[?(@.type=="Ready")].status`}}, live, &params)
 	check(t, err)
 	expect(t, toText(got), `{"synced":{"leak":"bad [redacted]","ns/ready":"True"}}`)
 
-	_, _, err = Outputs([]templates.Output{{Name: "a", APIVersion: "v1", Kind: "Secret", JSONPath: ".data"}}, nil, nil)
+	_, _, err = Outputs([]templatesv1.Output{{Name: "a", APIVersion: "v1", Kind: "Secret", JSONPath: ".data"}}, nil, nil)
 	expect(t, fmt.Sprint(err), "cannot read Secrets")
 }
 
@@ -35,7 +35,7 @@ func TestOutputs_AreBounded(t *testing.T) {
 	}
 	live, err := DecodeFile("live", []byte(input.String()))
 	check(t, err)
-	got, omitted, err := Outputs([]templates.Output{{Name: "a", APIVersion: "v1", Kind: "ConfigMap", JSONPath: ".data.v"}}, live, nil)
+	got, omitted, err := Outputs([]templatesv1.Output{{Name: "a", APIVersion: "v1", Kind: "ConfigMap", JSONPath: ".data.v"}}, live, nil)
 	check(t, err)
 	if n := len(got["a"]); n < 100 || n > 128 || n+omitted != 300 {
 		t.Errorf("kept %d values and omitted %d", n, omitted)

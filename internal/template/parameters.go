@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	kjson "sigs.k8s.io/json"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/redact"
 )
@@ -43,7 +43,7 @@ type Parameters struct {
 }
 
 // Resolve validates a template and its instance and reads the parameters. It wraps the errors of src.
-func Resolve(ctx context.Context, src Source, t *templates.Template, instance *templates.TemplateInstance) (*Parameters, error) {
+func Resolve(ctx context.Context, src Source, t *templatesv1.Template, instance *templatesv1.TemplateInstance) (*Parameters, error) {
 	if err := Validate(t); err != nil {
 		return nil, err
 	}
@@ -52,7 +52,7 @@ func Resolve(ctx context.Context, src Source, t *templates.Template, instance *t
 		return nil, err
 	}
 	p := &Parameters{Values: make(map[string]any, len(declared)), redactor: redact.Redactor{Short: true}}
-	inherited := strings.Split(instance.Annotations[templates.AnnotationSensitiveParameters], ",")
+	inherited := strings.Split(instance.Annotations[templatesv1.AnnotationSensitiveParameters], ",")
 	r := resolver{src, instance, p}
 	for _, param := range declared {
 		known := len(p.plain)
@@ -72,13 +72,13 @@ func Resolve(ctx context.Context, src Source, t *templates.Template, instance *t
 }
 
 // mergeParameters returns every declared parameter, as the instance sets it or else with the template's default.
-func mergeParameters(t *templates.Template, instance *templates.TemplateInstance) ([]templates.Parameter, error) {
+func mergeParameters(t *templatesv1.Template, instance *templatesv1.TemplateInstance) ([]templatesv1.Parameter, error) {
 	var names []string
 	for _, d := range t.Spec.Parameters {
 		names = append(names, d.Name)
 	}
 
-	overrides := map[string]templates.Parameter{}
+	overrides := map[string]templatesv1.Parameter{}
 	for _, p := range instance.Spec.Parameters {
 		if !slices.Contains(names, p.Name) {
 			return nil, fmt.Errorf("parameter %q is not declared by template %q%s", p.Name, t.Name, DidYouMean(p.Name, names))
@@ -92,12 +92,12 @@ func mergeParameters(t *templates.Template, instance *templates.TemplateInstance
 		overrides[p.Name] = p
 	}
 
-	var merged []templates.Parameter
+	var merged []templatesv1.Parameter
 	var missing []string
 	for _, d := range t.Spec.Parameters {
 		p, ok := overrides[d.Name]
 		if !ok {
-			p = templates.Parameter{Name: d.Name, Value: d.Value}
+			p = templatesv1.Parameter{Name: d.Name, Value: d.Value}
 		}
 		if d.Required && !ok && d.Value == nil {
 			missing = append(missing, d.Name)

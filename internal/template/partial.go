@@ -7,7 +7,7 @@ import (
 	"maps"
 	"strings"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/ignore"
@@ -17,7 +17,7 @@ import (
 
 // IsPartial reports whether a rendered object stands for some fields of an existing object.
 func IsPartial(o manifest.Object) bool {
-	return object.Map(object.Map(o.Tree["metadata"])["annotations"])[templates.AnnotationOwnership] == templates.OwnershipFields
+	return object.Map(object.Map(o.Tree["metadata"])["annotations"])[templatesv1.AnnotationOwnership] == templatesv1.OwnershipFields
 }
 
 // SplitPartial separates the objects that an instance owns from those of which it owns only fields.
@@ -34,15 +34,15 @@ func SplitPartial(objects manifest.Set) (whole, partial manifest.Set) {
 
 func checkOwnership(o manifest.Object) error {
 	kind, metadata := o.ID().GVK(), object.Map(o.Tree["metadata"])
-	switch object.Map(metadata["annotations"])[templates.AnnotationOwnership] {
-	case nil, templates.OwnershipObject:
+	switch object.Map(metadata["annotations"])[templatesv1.AnnotationOwnership] {
+	case nil, templatesv1.OwnershipObject:
 		return nil
-	case templates.OwnershipFields:
+	case templatesv1.OwnershipFields:
 	default:
-		return fmt.Errorf("annotation %s must be Object or Fields", templates.AnnotationOwnership)
+		return fmt.Errorf("annotation %s must be Object or Fields", templatesv1.AnnotationOwnership)
 	}
 	switch {
-	case kind == secretKind, kind.Group == templates.GroupVersion.Group:
+	case kind == secretKind, kind.Group == templatesv1.GroupVersion.Group:
 		return fmt.Errorf("a %s does not support ownership: Fields", kind.Kind)
 	case metadata["ownerReferences"] != nil, metadata["finalizers"] != nil:
 		return errors.New("ownership: Fields cannot set ownerReferences or finalizers, which control the object's deletion")
@@ -58,7 +58,7 @@ func checkOwnership(o manifest.Object) error {
 type FieldOwner string
 
 // Key returns the key of the label and of the annotation.
-func (f FieldOwner) Key() string { return templates.PrefixFields + object.Hash(f)[:20] }
+func (f FieldOwner) Key() string { return templatesv1.PrefixFields + object.Hash(f)[:20] }
 
 // IsFormerOwner reports whether the instance owns fields of an object that it once owned as a whole.
 func (f FieldOwner) IsFormerOwner(annotations map[string]string) bool {
@@ -102,7 +102,7 @@ func (e *ConflictError) Error() string {
 		return fmt.Sprintf("%s from instance %s", text, e.Rival)
 	}
 	return fmt.Sprintf(`%s; to overwrite it, render the object with %s: "true", or annotate it with %s=%s (the value is not restored later)`,
-		text, templates.AnnotationOverwrite, templates.AnnotationAdopt, e.Instance)
+		text, templatesv1.AnnotationOverwrite, templatesv1.AnnotationAdopt, e.Instance)
 }
 
 // Merge returns a copy of live with the fields of want, and without those that the instance added and no longer renders.
@@ -126,7 +126,7 @@ func (f FieldOwner) Merge(live, want manifest.Object, o MergeOptions) (Merged, e
 		Paths:       map[string]claim{},
 		Keys:        map[string][]string{},
 		Orphan:      orphan,
-		FormerOwner: before.FormerOwner || marks[templates.AnnotationOwner] == string(f),
+		FormerOwner: before.FormerOwner || marks[templatesv1.AnnotationOwner] == string(f),
 	}
 
 	m := merger{
@@ -135,7 +135,7 @@ func (f FieldOwner) Merge(live, want manifest.Object, o MergeOptions) (Merged, e
 		before:       before,
 		after:        after,
 		rivals:       rivals,
-		overwrite:    after.FormerOwner || marks[templates.AnnotationAdopt] == string(f) || rendered[templates.AnnotationOverwrite] == "true",
+		overwrite:    after.FormerOwner || marks[templatesv1.AnnotationAdopt] == string(f) || rendered[templatesv1.AnnotationOverwrite] == "true",
 	}
 
 	if m.merge("", nil, out.Tree, fieldsOf(want)); m.err != nil {
@@ -230,8 +230,8 @@ func fieldsOf(want manifest.Object) map[string]any {
 	for _, field := range []string{"labels", "annotations"} {
 		entries := object.Map(object.Map(want.Tree["metadata"])[field])
 		maps.DeleteFunc(entries, func(key string, _ any) bool {
-			return strings.HasPrefix(key, templates.GroupVersion.Group+"/") || strings.HasPrefix(key, templates.PrefixFields) ||
-				key == templates.AnnotationDeletionPolicyCompat
+			return strings.HasPrefix(key, templatesv1.GroupVersion.Group+"/") || strings.HasPrefix(key, templatesv1.PrefixFields) ||
+				key == templatesv1.AnnotationDeletionPolicyCompat
 		})
 		if len(entries) > 0 {
 			metadata[field] = entries

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
@@ -50,12 +50,12 @@ func (f FieldOwner) records(live manifest.Object) (own fieldRecord, rivals []fie
 	annotations := live.Unstructured().GetAnnotations()
 	for _, key := range slices.Sorted(maps.Keys(annotations)) {
 		var r fieldRecord
-		if !strings.HasPrefix(key, templates.PrefixFields) || json.Unmarshal([]byte(annotations[key]), &r) != nil ||
+		if !strings.HasPrefix(key, templatesv1.PrefixFields) || json.Unmarshal([]byte(annotations[key]), &r) != nil ||
 			key != r.Instance.Key() || r.Object != live.QualifiedID().String() {
 			continue
 		}
 		if len(r.LegacyFields) > 0 {
-			r.convertLegacy(r.FormerOwner || annotations[templates.AnnotationAdopt] == string(r.Instance))
+			r.convertLegacy(r.FormerOwner || annotations[templatesv1.AnnotationAdopt] == string(r.Instance))
 		}
 		if r.Instance == f {
 			own = r

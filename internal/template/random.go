@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/ignore"
 	"zaentrum.io/zae/internal/kube/apply/object"
@@ -24,7 +24,7 @@ type Random map[manifest.ID]RandomObject
 
 // RandomObject holds the random fields of one object.
 type RandomObject struct {
-	templates.RandomFields
+	templatesv1.RandomFields
 	// Inputs is a digest of the template and of everything that it reads. It must not be stored without a salt.
 	Inputs string
 	// Generated are the Kept keys, and the random ones that keep their live value through ignoreFields or sync: once.
@@ -95,7 +95,7 @@ func (r Random) sortedIDs() []manifest.ID {
 }
 
 // List returns the entries, sorted by object.
-func (r Random) List() (list []templates.RandomFields) {
+func (r Random) List() (list []templatesv1.RandomFields) {
 	for _, id := range r.sortedIDs() {
 		fields := r[id]
 		list = append(list, *fields.DeepCopy())
@@ -117,7 +117,7 @@ func (r Random) Preserve(want, live map[string]any) {
 
 // findRandom renders an instance again with other random results, and compares that with its prepared objects. It omits
 // the fields that ignoreFields keeps anyway.
-func (r Renderer) findRandom(ctx context.Context, src Source, spec templates.TemplateSpec, instance *templates.TemplateInstance, params *Parameters, first worker.TemplateResult) (Random, error) {
+func (r Renderer) findRandom(ctx context.Context, src Source, spec templatesv1.TemplateSpec, instance *templatesv1.TemplateInstance, params *Parameters, first worker.TemplateResult) (Random, error) {
 	if first.Draws == nil {
 		return nil, nil
 	}
@@ -129,7 +129,7 @@ func (r Renderer) findRandom(ctx context.Context, src Source, spec templates.Tem
 		return nil, err
 	}
 	generated := generatedKeys(first.Objects, second.Objects)
-	if spec.Sync == templates.SyncOnce { // every field keeps its live value
+	if spec.Sync == templatesv1.SyncOnce { // every field keeps its live value
 		return Random{}.withGenerated(generated), nil
 	}
 	inputs, err := r.digestInputs(ctx, spec, instance, params)
@@ -168,7 +168,7 @@ func (r Random) withGenerated(generated map[manifest.ID][]string) Random {
 	return r
 }
 
-func (r Renderer) digestInputs(ctx context.Context, spec templates.TemplateSpec, instance *templates.TemplateInstance, params *Parameters) (string, error) {
+func (r Renderer) digestInputs(ctx context.Context, spec templatesv1.TemplateSpec, instance *templatesv1.TemplateInstance, params *Parameters) (string, error) {
 	inputs := []any{spec.GoTemplate, UserLabels(instance), params.Lossless()}
 	if h := spec.Helm; h != nil {
 		repo := h.Chart.Repository
@@ -199,7 +199,7 @@ func compareDraws(first, second worker.TemplateResult, ignored ignore.Fields, in
 		id := o.QualifiedID()
 		tree := trees[id.Unversioned()]
 		other := others[id.Unversioned()]
-		fields := RandomObject{RandomFields: templates.RandomFields{Kind: id.Kind, Namespace: id.Namespace, Name: id.Name}, Inputs: inputs}
+		fields := RandomObject{RandomFields: templatesv1.RandomFields{Kind: id.Kind, Namespace: id.Namespace, Name: id.Name}, Inputs: inputs}
 		if other != nil {
 			ignored.Copy(other, tree)
 		}

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
@@ -31,7 +31,7 @@ type liveKey struct {
 	foreign   bool   // it is inherited, but cannot be read until its Secret is handed over
 	live      string // "" if it is missing
 	desired   string
-	differing *templates.DifferingKey
+	differing *templatesv1.DifferingKey
 }
 
 // Resolve decides the value of each random key of the instance with this key. live holds its Secrets by unversioned ID.
@@ -101,7 +101,7 @@ func (k *Keys) compareCopies(part string) {
 		if key.holds(part, value) {
 			continue
 		}
-		key.differing = &templates.DifferingKey{Key: key.name}
+		key.differing = &templatesv1.DifferingKey{Key: key.name}
 		if !source.inherited && !isCertificate(part) {
 			key.differing.Source = source.secret.String()
 		}
@@ -204,7 +204,7 @@ func (k *Keys) Digest() string {
 }
 
 // List is like Random.List, but includes the copies that differ.
-func (k *Keys) List() []templates.RandomFields {
+func (k *Keys) List() []templatesv1.RandomFields {
 	list := k.random.List()
 	for i, id := range k.random.sortedIDs() {
 		for _, key := range k.bySecret[id] {

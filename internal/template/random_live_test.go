@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/crypto/bcrypt"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -22,7 +22,7 @@ type keyCluster struct {
 	*testing.T
 	renderer Renderer
 	live     map[manifest.ID]manifest.Object
-	status   []templates.RandomFields
+	status   []templatesv1.RandomFields
 }
 
 // apply returns the key "v" of each object, by name.
@@ -173,7 +173,7 @@ func TestRandomKeys_InheritedKeyStaysInItsNamespace(t *testing.T) {
 	text := "{{ $key := uuidv4 }}" + secretWith("moved, namespace: a", key) + configMapWith("beside, namespace: a", key)
 	inherited := c.apply(goTemplate("t", text), "")["moved"]
 	for _, o := range c.live {
-		o.Unstructured().SetAnnotations(map[string]string{templates.AnnotationInherited: "home/other"})
+		o.Unstructured().SetAnnotations(map[string]string{templatesv1.AnnotationInherited: "home/other"})
 	}
 
 	text += configMapWith("elsewhere", key)

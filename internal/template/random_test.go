@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
 )
 
@@ -38,7 +38,7 @@ func TestRender_FindsRandomFields(t *testing.T) {
 		return strings.Replace(goTemplate("t", secret("uuidv4")), "spec: {", "spec: {"+field+", ", 1)
 	}
 	const pod = "\n---\n{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, args: [a, '--key={{ b64enc $key }}']}]}}"
-	type fields = []templates.RandomFields
+	type fields = []templatesv1.RandomFields
 	kept := fields{{Kind: "Secret", Namespace: "home", Name: "a", Kept: []string{"key"}}}
 	recreated := fields{{Kind: "Secret", Namespace: "home", Name: "a", Kept: []string{"key"}, Recreate: true}}
 	unkept := fields{{Kind: "ConfigMap", Namespace: "home", Name: "a", Unkept: []string{"data.key"}}}

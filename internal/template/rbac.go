@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
@@ -107,14 +107,14 @@ func (p permissions) resource(kind schema.GroupVersionKind) string {
 }
 
 func (p permissions) add(kind schema.GroupVersionKind, namespace, name string, verbs ...string) {
-	if kind.Group == templates.GroupVersion.Group { // granted by the installation
+	if kind.Group == templatesv1.GroupVersion.Group { // granted by the installation
 		return
 	}
 	target := grant{namespace, kind.Group, p.resource(kind), name}
 	p.verbs[target] = p.verbs[target].Union(sets.New(verbs...))
 }
 
-func (p permissions) addParameter(from *templates.ValueSource, namespace string) {
+func (p permissions) addParameter(from *templatesv1.ValueSource, namespace string) {
 	switch {
 	case from == nil:
 	case from.SecretKeyRef != nil:

@@ -16,7 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -25,8 +25,8 @@ var (
 	configMapKind = schema.GroupVersionKind{Version: "v1", Kind: "ConfigMap"}
 	namespaceKind = schema.GroupVersionKind{Version: "v1", Kind: "Namespace"}
 	crdKind       = schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"}
-	templateKind  = templates.GroupVersion.WithKind(templates.KindTemplate)
-	instanceKind  = templates.GroupVersion.WithKind(templates.KindTemplateInstance)
+	templateKind  = templatesv1.GroupVersion.WithKind(templatesv1.KindTemplate)
+	instanceKind  = templatesv1.GroupVersion.WithKind(templatesv1.KindTemplateInstance)
 )
 
 // These are the only errors that make a parameter fall back to its defaultValue.
@@ -39,11 +39,11 @@ var (
 // resolver reads the parameters of one instance.
 type resolver struct {
 	src      Source
-	instance *templates.TemplateInstance
+	instance *templatesv1.TemplateInstance
 	params   *Parameters // collects the values read from Secrets
 }
 
-func (r resolver) value(ctx context.Context, p templates.Parameter) (v any, err error) {
+func (r resolver) value(ctx context.Context, p templatesv1.Parameter) (v any, err error) {
 	switch from := p.ValueFrom; {
 	case from == nil:
 		return literal(p.Value)
@@ -64,7 +64,7 @@ func (r resolver) value(ctx context.Context, p templates.Parameter) (v any, err 
 }
 
 // key reads a key of a Secret or ConfigMap.
-func (r resolver) key(ctx context.Context, gvk schema.GroupVersionKind, ref *templates.KeyRef) (string, error) {
+func (r resolver) key(ctx context.Context, gvk schema.GroupVersionKind, ref *templatesv1.KeyRef) (string, error) {
 	id := manifest.ID{APIVersion: "v1", Kind: gvk.Kind, Namespace: cmp.Or(ref.Namespace, r.instance.Namespace), Name: ref.Name}
 	tree, err := r.get(ctx, id)
 	if err != nil {
@@ -90,7 +90,7 @@ func (r resolver) key(ctx context.Context, gvk schema.GroupVersionKind, ref *tem
 }
 
 // field reads a field of an object or list.
-func (r resolver) field(ctx context.Context, ref *templates.ObjectFieldRef) (any, error) {
+func (r resolver) field(ctx context.Context, ref *templatesv1.ObjectFieldRef) (any, error) {
 	path, err := parsePath(ref.JSONPath)
 	if err != nil {
 		return nil, err
@@ -144,7 +144,7 @@ func (r resolver) get(ctx context.Context, id manifest.ID) (map[string]any, erro
 	return withoutManagedFields(u.Object), nil
 }
 
-func (r resolver) list(ctx context.Context, gvk schema.GroupVersionKind, ref *templates.ObjectFieldRef) (map[string]any, error) {
+func (r resolver) list(ctx context.Context, gvk schema.GroupVersionKind, ref *templatesv1.ObjectFieldRef) (map[string]any, error) {
 	selector, err := labelSelector(ref)
 	if err != nil {
 		return nil, err
@@ -189,7 +189,7 @@ func (r resolver) list(ctx context.Context, gvk schema.GroupVersionKind, ref *te
 // label to the objects that lack it would deselect them, and releasing it would select them again.
 func (r resolver) selected(ctx context.Context, gvk schema.GroupVersionKind, namespace string, selector labels.Selector) ([]*unstructured.Unstructured, error) {
 	found, err := r.src.List(ctx, gvk, namespace, selector)
-	patchesKind := func(k templates.RenderedKind) bool { return k.Partial && k.Kind == gvk.Kind }
+	patchesKind := func(k templatesv1.RenderedKind) bool { return k.Partial && k.Kind == gvk.Kind }
 	if err != nil || selector.Empty() || !slices.ContainsFunc(RenderedKinds(r.instance), patchesKind) {
 		return found, err
 	}
@@ -211,7 +211,7 @@ func (r resolver) selected(ctx context.Context, gvk schema.GroupVersionKind, nam
 }
 
 // namespaces returns the namespaces to list, where "" means all.
-func (r resolver) namespaces(ctx context.Context, ref *templates.ObjectFieldRef) ([]string, error) {
+func (r resolver) namespaces(ctx context.Context, ref *templatesv1.ObjectFieldRef) ([]string, error) {
 	if ref.NamespaceSelector == nil {
 		return []string{ref.Namespace}, nil
 	}

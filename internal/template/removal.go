@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -33,18 +33,18 @@ type Family struct {
 	// RootDeleted is true for a teardown that is part of that of the root instance.
 	RootDeleted bool
 	// Rendered, if set, returns the IDs that an instance rendered last, including those that it has handed over since.
-	Rendered func(*templates.TemplateInstance) []manifest.ID
+	Rendered func(*templatesv1.TemplateInstance) []manifest.ID
 
-	children map[types.UID][]*templates.TemplateInstance
-	byUID    map[types.UID]*templates.TemplateInstance
-	list     func(*templates.TemplateInstance) (manifest.Set, error)
+	children map[types.UID][]*templatesv1.TemplateInstance
+	byUID    map[types.UID]*templatesv1.TemplateInstance
+	list     func(*templatesv1.TemplateInstance) (manifest.Set, error)
 }
 
 // NewFamily indexes instances by their parent. list returns the live objects of an instance.
-func NewFamily(all []*templates.TemplateInstance, list func(*templates.TemplateInstance) (manifest.Set, error)) Family {
-	f := Family{children: map[types.UID][]*templates.TemplateInstance{}, byUID: map[types.UID]*templates.TemplateInstance{}, list: list}
+func NewFamily(all []*templatesv1.TemplateInstance, list func(*templatesv1.TemplateInstance) (manifest.Set, error)) Family {
+	f := Family{children: map[types.UID][]*templatesv1.TemplateInstance{}, byUID: map[types.UID]*templatesv1.TemplateInstance{}, list: list}
 	for _, i := range all {
-		parent := types.UID(i.Labels[templates.LabelOwner])
+		parent := types.UID(i.Labels[templatesv1.LabelOwner])
 		f.children[parent] = append(f.children[parent], i)
 		f.byUID[i.UID] = i
 	}
@@ -93,7 +93,7 @@ type Removal struct {
 
 // Classify groups the obsolete objects among those that an instance owns, and keeps their order. A Namespace or CRD
 // without a deletion policy is orphaned if deleting it would delete data or a key that the instance or a descendant keeps.
-func (f Family) Classify(instance *templates.TemplateInstance, owned, obsolete manifest.Set) (r Removal, err error) {
+func (f Family) Classify(instance *templatesv1.TemplateInstance, owned, obsolete manifest.Set) (r Removal, err error) {
 	kept := holders{}
 	if slices.ContainsFunc(obsolete, isHolder) {
 		objects, err := f.Kept(instance, owned)
@@ -147,8 +147,8 @@ func (h holders) contains(o manifest.Object) bool {
 }
 
 // Kept returns the data and the Secrets with keys that an instance and its descendants would orphan or hand over.
-func (f Family) Kept(instance *templates.TemplateInstance, owned manifest.Set) (manifest.Set, error) {
-	return f.kept(instance, owned, false, templates.MaxDepth)
+func (f Family) Kept(instance *templatesv1.TemplateInstance, owned manifest.Set) (manifest.Set, error) {
+	return f.kept(instance, owned, false, templatesv1.MaxDepth)
 }
 
 // OrphansDataIn returns the namespaces in which the removal of an object, which may be a child, orphans data. Neither a
@@ -157,7 +157,7 @@ func (f Family) OrphansDataIn(o manifest.Object, orphaned bool) (namespaces []st
 	var kept manifest.Set
 	if child := f.Instance(o); child != nil && !f.IsHandedOver(o) {
 		owned, _ := f.listRemaining(child) // Impact returns these errors
-		kept, _ = f.kept(child, owned, orphaned, templates.MaxDepth)
+		kept, _ = f.kept(child, owned, orphaned, templatesv1.MaxDepth)
 	} else if orphaned {
 		kept = manifest.Set{o}
 	}
@@ -171,7 +171,7 @@ func (f Family) OrphansDataIn(o manifest.Object, orphaned bool) (namespaces []st
 }
 
 // kept returns all of them for an orphaned instance.
-func (f Family) kept(instance *templates.TemplateInstance, owned manifest.Set, orphaned bool, depth int) (manifest.Set, error) {
+func (f Family) kept(instance *templatesv1.TemplateInstance, owned manifest.Set, orphaned bool, depth int) (manifest.Set, error) {
 	var kept manifest.Set
 	for _, o := range owned {
 		if !o.IsData() && !HoldsKeys(o) {
@@ -198,13 +198,13 @@ func (f Family) kept(instance *templates.TemplateInstance, owned manifest.Set, o
 }
 
 // listRemaining returns the objects of an instance that are not being deleted.
-func (f Family) listRemaining(instance *templates.TemplateInstance) (manifest.Set, error) {
+func (f Family) listRemaining(instance *templatesv1.TemplateInstance) (manifest.Set, error) {
 	owned, err := f.list(instance)
 	return slices.DeleteFunc(slices.Clone(owned), isTerminating), err
 }
 
 // childrenOf returns nothing at depth 0, so that edited owner labels cannot cause an infinite recursion.
-func (f Family) childrenOf(instance *templates.TemplateInstance, depth int) []*templates.TemplateInstance {
+func (f Family) childrenOf(instance *templatesv1.TemplateInstance, depth int) []*templatesv1.TemplateInstance {
 	if depth == 0 {
 		return nil
 	}
@@ -241,11 +241,11 @@ func (f Family) Impact(deletes ...manifest.Object) (Impact, error) {
 }
 
 // TeardownData returns the data that deleting an instance deletes.
-func (f Family) TeardownData(instance *templates.TemplateInstance) (manifest.Set, error) {
-	return f.teardownData(instance, templates.MaxDepth)
+func (f Family) TeardownData(instance *templatesv1.TemplateInstance) (manifest.Set, error) {
+	return f.teardownData(instance, templatesv1.MaxDepth)
 }
 
-func (f Family) teardownData(instance *templates.TemplateInstance, depth int) (manifest.Set, error) {
+func (f Family) teardownData(instance *templatesv1.TemplateInstance, depth int) (manifest.Set, error) {
 	owned, err := f.listRemaining(instance)
 	if err != nil {
 		return nil, err
@@ -282,7 +282,7 @@ func (f Family) teardownData(instance *templates.TemplateInstance, depth int) (m
 
 // Size returns the number of objects that an instance has, including those of its descendants. Objects created since
 // its last complete apply do not count, or renaming everything would bypass the brake.
-func (f Family) Size(instance *templates.TemplateInstance, owned manifest.Set) int {
+func (f Family) Size(instance *templatesv1.TemplateInstance, owned manifest.Set) int {
 	owned = slices.DeleteFunc(slices.Clone(owned), isTerminating)
 	size := len(owned)
 	if applied := instance.Status.Objects; applied > 0 {
@@ -296,13 +296,13 @@ func (f Family) Size(instance *templates.TemplateInstance, owned manifest.Set) i
 func (f Family) Beneath(objects manifest.Set) (n int) {
 	for _, o := range objects {
 		if child := f.Instance(o); child != nil {
-			n += f.beneath(child, templates.MaxDepth)
+			n += f.beneath(child, templatesv1.MaxDepth)
 		}
 	}
 	return n
 }
 
-func (f Family) beneath(instance *templates.TemplateInstance, depth int) int {
+func (f Family) beneath(instance *templatesv1.TemplateInstance, depth int) int {
 	n := f.countNotHandedOver(instance)
 	for _, child := range f.childrenOf(instance, depth) {
 		n += f.beneath(child, depth-1)
@@ -313,8 +313,8 @@ func (f Family) beneath(instance *templates.TemplateInstance, depth int) int {
 // Descendants returns the UIDs of the instances in a set and of all instances beneath them.
 func (f Family) Descendants(objects manifest.Set) sets.Set[types.UID] {
 	uids := sets.New[types.UID]()
-	var add func(*templates.TemplateInstance)
-	add = func(instance *templates.TemplateInstance) {
+	var add func(*templatesv1.TemplateInstance)
+	add = func(instance *templatesv1.TemplateInstance) {
 		if instance != nil && !uids.Has(instance.UID) {
 			uids.Insert(instance.UID)
 			for _, child := range f.children[instance.UID] {
@@ -329,12 +329,12 @@ func (f Family) Descendants(objects manifest.Set) sets.Set[types.UID] {
 }
 
 // Children returns the child instances of an instance.
-func (f Family) Children(instance *templates.TemplateInstance) []*templates.TemplateInstance {
+func (f Family) Children(instance *templatesv1.TemplateInstance) []*templatesv1.TemplateInstance {
 	return f.children[instance.UID]
 }
 
 // Instance returns the instance that o is, or nil.
-func (f Family) Instance(o manifest.Object) *templates.TemplateInstance {
+func (f Family) Instance(o manifest.Object) *templatesv1.TemplateInstance {
 	if !IsInstance(o.ID()) {
 		return nil
 	}
@@ -353,7 +353,7 @@ func UnversionedIDs(objects manifest.Set) sets.Set[manifest.ID] {
 }
 
 // ListData names data for a plan or status, sorted and limited to the first limit objects. It returns nil for no data.
-func ListData(data manifest.Set, limit int) *templates.DataList {
+func ListData(data manifest.Set, limit int) *templatesv1.DataList {
 	if len(data) == 0 {
 		return nil
 	}
@@ -370,11 +370,11 @@ func QualifiedIDs(objects manifest.Set) []manifest.ID {
 }
 
 // ListIDs is ListData for qualified IDs.
-func ListIDs(ids []manifest.ID, limit int) *templates.DataList {
+func ListIDs(ids []manifest.ID, limit int) *templatesv1.DataList {
 	names := make([]string, len(ids))
 	for i, id := range ids {
 		names[i] = id.String()
 	}
 	slices.Sort(names)
-	return &templates.DataList{Count: len(names), Objects: names[:min(len(names), limit)]}
+	return &templatesv1.DataList{Count: len(names), Objects: names[:min(len(names), limit)]}
 }

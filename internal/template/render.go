@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -51,7 +51,7 @@ var ErrHidden = errors.New("details are hidden because a parameter comes from a 
 
 // Render returns an instance's objects in apply order, and their random fields. Namespaced objects default to the
 // instance's namespace, and cluster-scoped objects have none.
-func (r Renderer) Render(ctx context.Context, src Source, t *templates.Template, instance *templates.TemplateInstance, params *Parameters) (manifest.Set, Random, error) {
+func (r Renderer) Render(ctx context.Context, src Source, t *templatesv1.Template, instance *templatesv1.TemplateInstance, params *Parameters) (manifest.Set, Random, error) {
 	result, err := r.execute(ctx, t.Spec, instance, params, nil)
 	if err != nil {
 		return nil, nil, redactedError{err, params}
@@ -71,7 +71,7 @@ func (r Renderer) Render(ctx context.Context, src Source, t *templates.Template,
 
 // Decoy returns the objects of a result as they would be with other secrets and random values. Whatever is the same in
 // both is safe to print. It returns nothing if the template rejects the altered secrets.
-func (r Renderer) Decoy(ctx context.Context, src Source, t *templates.Template, result Result) manifest.Set {
+func (r Renderer) Decoy(ctx context.Context, src Source, t *templatesv1.Template, result Result) manifest.Set {
 	if !result.Parameters.Sensitive() && result.Random == nil {
 		return result.Objects
 	}
@@ -87,7 +87,7 @@ func (r Renderer) Decoy(ctx context.Context, src Source, t *templates.Template, 
 	return decoy.Objects
 }
 
-func (r Renderer) execute(ctx context.Context, spec templates.TemplateSpec, instance *templates.TemplateInstance, params *Parameters, avoid *worker.Draws) (worker.TemplateResult, error) {
+func (r Renderer) execute(ctx context.Context, spec templatesv1.TemplateSpec, instance *templatesv1.TemplateInstance, params *Parameters, avoid *worker.Draws) (worker.TemplateResult, error) {
 	job := worker.TemplateJob{
 		Text: spec.GoTemplate,
 		Data: map[string]any{
@@ -126,10 +126,10 @@ func (r Renderer) execute(ctx context.Context, spec templates.TemplateSpec, inst
 
 // UserLabels returns .instance.labels. It omits the controller's labels, so that a child instance renders the same
 // offline as in a cluster.
-func UserLabels(instance *templates.TemplateInstance) map[string]string {
+func UserLabels(instance *templatesv1.TemplateInstance) map[string]string {
 	out := map[string]string{}
 	for key, value := range instance.Labels {
-		if !strings.HasPrefix(key, templates.GroupVersion.Group+"/") {
+		if !strings.HasPrefix(key, templatesv1.GroupVersion.Group+"/") {
 			out[key] = value
 		}
 	}

@@ -8,7 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -48,7 +48,7 @@ func keyRecord(secret manifest.Object) (keys []string, found bool) {
 // deletion.
 func MayBeMarkedForKeys(live manifest.Object) bool {
 	_, recorded := keyRecord(live)
-	return !recorded && object.IsSecret(live.Tree) && annotationsOf(live)[templates.AnnotationData] == "true"
+	return !recorded && object.IsSecret(live.Tree) && annotationsOf(live)[templatesv1.AnnotationData] == "true"
 }
 
 // keysOf returns the generated keys that have a value in a Secret, which may be cached. If they are not recorded, any field

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
@@ -20,7 +20,7 @@ func TestRetiredKeys(t *testing.T) {
 		return o
 	}
 	const recorded = AnnotationKeys + ": a b"
-	const marked = templates.AnnotationData + `: "true"`
+	const marked = templatesv1.AnnotationData + `: "true"`
 	for _, tt := range []struct {
 		name       string
 		live, want manifest.Object
@@ -55,7 +55,7 @@ func renderSecrets(t *testing.T, r Renderer, text string) (manifest.Set, Random)
 	for _, o := range result.Objects {
 		object.Normalize(o)
 		RecordKeys(o, result.Random)
-		annotationsOf(o)[templates.AnnotationOwner] = "home/i"
+		annotationsOf(o)[templatesv1.AnnotationOwner] = "home/i"
 	}
 	return result.Objects, result.Random
 }
@@ -116,7 +116,7 @@ func TestLiveCopies_Find(t *testing.T) {
 		{name: "it renders something else there", rendered: []manifest.ID{other[0], secretID(key.Secret.Namespace, "t")}},
 		{name: "both copies are pruned"},
 		{name: "the copy differs", rendered: other, data: map[string]any{"key": "eA=="}},
-		{name: "the copy is inherited", rendered: other, annotations: map[string]any{templates.AnnotationInherited: "home/x"}},
+		{name: "the copy is inherited", rendered: other, annotations: map[string]any{templatesv1.AnnotationInherited: "home/x"}},
 		{name: "the copy is a fixed value", rendered: other, annotations: map[string]any{AnnotationKeys: ""}},
 	} {
 		live := secrets[1].Clone()

@@ -7,14 +7,14 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // The format of a Secret that holds a saved key.
 const (
-	savedKeyType  = corev1.SecretType(templates.LabelSavedKey)
+	savedKeyType  = corev1.SecretType(templatesv1.LabelSavedKey)
 	savedKeyField = "zae-saved-value"
 
 	annotationSavedSecret    = "templates.zaentrum.io/saved-secret"
@@ -52,8 +52,8 @@ func NewSavedKey(secret manifest.Object, field string, now time.Time) SavedKey {
 		Field:         field,
 		Value:         decodedKey(secret.Tree, field),
 		Time:          now,
-		Instance:      annotations[templates.AnnotationOwner],
-		InheritedFrom: annotations[templates.AnnotationInherited],
+		Instance:      annotations[templatesv1.AnnotationOwner],
+		InheritedFrom: annotations[templatesv1.AnnotationInherited],
 	}
 }
 
@@ -102,7 +102,7 @@ func (k SavedKey) Encode(root string) *corev1.Secret {
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace:    k.Secret.Namespace,
 			GenerateName: "zae-saved-" + name + "-",
-			Labels:       map[string]string{templates.LabelSavedKey: SavedKeyLabel(root)},
+			Labels:       map[string]string{templatesv1.LabelSavedKey: SavedKeyLabel(root)},
 			Annotations:  annotations,
 		},
 		Type: savedKeyType,
@@ -128,13 +128,13 @@ func (k SavedKey) IsIn(secret manifest.Object) bool {
 
 // FormerOwner returns the other instance that had the key before the one with this key, or "".
 func (k SavedKey) FormerOwner(instance string) string {
-	return FormerOwner(instance, map[string]string{templates.AnnotationOwner: k.Instance, templates.AnnotationInherited: k.InheritedFrom})
+	return FormerOwner(instance, map[string]string{templatesv1.AnnotationOwner: k.Instance, templatesv1.AnnotationInherited: k.InheritedFrom})
 }
 
 // Restore writes the value to a Secret of an instance, which must have no stringData.
 func (k SavedKey) Restore(instance string, secret manifest.Object) {
 	object.Child(secret.Tree, "data")[k.Field] = base64Of(k.Value)
 	if former := k.FormerOwner(instance); former != "" {
-		object.Child(secret.Tree, "metadata", "annotations")[templates.AnnotationInherited] = former
+		object.Child(secret.Tree, "metadata", "annotations")[templatesv1.AnnotationInherited] = former
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/redact"
 	"zaentrum.io/zae/internal/values"
@@ -19,7 +19,7 @@ func identity(o manifest.Object) string { return o.ID().APIVersion + " " + o.Qua
 // checkNames refuses an object whose name, namespace or kind depends on a secret. Containing one is not proof, since a
 // registry's user name can also occur in a namespace. So it renders again with that secret altered, and accepts the
 // names that stay the same.
-func (r Renderer) checkNames(ctx context.Context, spec templates.TemplateSpec, instance *templates.TemplateInstance, params *Parameters, set manifest.Set) error {
+func (r Renderer) checkNames(ctx context.Context, spec templatesv1.TemplateSpec, instance *templatesv1.TemplateInstance, params *Parameters, set manifest.Set) error {
 	var suspects []string
 	for _, o := range set {
 		if params.Sensitive() && params.reveals(identity(o)) {

@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/redact"
 	"zaentrum.io/zae/internal/values"
@@ -17,9 +17,9 @@ import (
 const minDistinct = 8
 
 // ReadsSecrets reports whether a parameter of an instance comes from a Secret, without reading it.
-func ReadsSecrets(instance *templates.TemplateInstance) bool {
-	return instance.Annotations[templates.AnnotationSensitiveParameters] != "" ||
-		slices.ContainsFunc(instance.Spec.Parameters, func(p templates.Parameter) bool {
+func ReadsSecrets(instance *templatesv1.TemplateInstance) bool {
+	return instance.Annotations[templatesv1.AnnotationSensitiveParameters] != "" ||
+		slices.ContainsFunc(instance.Spec.Parameters, func(p templatesv1.Parameter) bool {
 			from := p.ValueFrom
 			return from != nil && (from.SecretKeyRef != nil || (from.ObjectFieldRef != nil && from.ObjectFieldRef.Kind == secretKind.Kind))
 		})
@@ -92,10 +92,10 @@ func (p *Parameters) markSensitive(child manifest.Object) {
 	if len(names) == 0 {
 		return
 	}
-	if explicit := u.GetAnnotations()[templates.AnnotationSensitiveParameters]; explicit != "" {
+	if explicit := u.GetAnnotations()[templatesv1.AnnotationSensitiveParameters]; explicit != "" {
 		names = append(names, explicit)
 	}
-	values.Set(u.Object, []string{"metadata", "annotations", templates.AnnotationSensitiveParameters}, strings.Join(names, ","))
+	values.Set(u.Object, []string{"metadata", "annotations", templatesv1.AnnotationSensitiveParameters}, strings.Join(names, ","))
 }
 
 // redactedError masks secrets in the message of an error. Callers can still unwrap the original error.

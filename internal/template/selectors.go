@@ -14,10 +14,10 @@ import (
 	"k8s.io/apimachinery/pkg/selection"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 )
 
-func labelSelector(ref *templates.ObjectFieldRef) (labels.Selector, error) {
+func labelSelector(ref *templatesv1.ObjectFieldRef) (labels.Selector, error) {
 	if ref.LabelSelector == nil {
 		return labels.Everything(), nil
 	}

@@ -10,13 +10,13 @@ import (
 	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // Result is the outcome of evaluating one instance.
 type Result struct {
-	Instance *templates.TemplateInstance
+	Instance *templatesv1.TemplateInstance
 	// Ancestors are the keys of the instances above this one, starting with the root.
 	Ancestors []string
 	// Err is why the instance failed. The fields below are then empty.
@@ -38,7 +38,7 @@ func (r Result) OwnedIDs() sets.Set[manifest.ID] {
 }
 
 // Evaluate resolves and renders an instance and checks its children. t is nil if the Template does not exist.
-func (r Renderer) Evaluate(ctx context.Context, src Source, t *templates.Template, instance *templates.TemplateInstance, ancestors []string) Result {
+func (r Renderer) Evaluate(ctx context.Context, src Source, t *templatesv1.Template, instance *templatesv1.TemplateInstance, ancestors []string) Result {
 	out := Result{Instance: instance, Ancestors: ancestors}
 	if t == nil {
 		return out.failed(fmt.Errorf("template %s does not exist", instance.TemplateKey()))
@@ -133,12 +133,12 @@ func recordOwner(owners map[manifest.ID]string, r Result) error {
 }
 
 // Roots returns the instances whose parent is not among instances, sorted by namespace and name.
-func Roots(instances []*templates.TemplateInstance) []*templates.TemplateInstance {
+func Roots(instances []*templatesv1.TemplateInstance) []*templatesv1.TemplateInstance {
 	present := map[string]bool{}
 	for _, instance := range instances {
 		present[instance.Key()] = true
 	}
-	roots := slices.DeleteFunc(slices.Clone(instances), func(i *templates.TemplateInstance) bool { return present[i.Parent()] })
-	slices.SortFunc(roots, func(a, b *templates.TemplateInstance) int { return cmp.Compare(a.Key(), b.Key()) })
+	roots := slices.DeleteFunc(slices.Clone(instances), func(i *templatesv1.TemplateInstance) bool { return present[i.Parent()] })
+	slices.SortFunc(roots, func(a, b *templatesv1.TemplateInstance) int { return cmp.Compare(a.Key(), b.Key()) })
 	return roots
 }

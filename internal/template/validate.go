@@ -9,23 +9,23 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/validation"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/ignore"
 )
 
 // Validate checks a Template. It repeats the main rules of the CRD, because files do not pass through an API server.
-func Validate(t *templates.Template) error {
+func Validate(t *templatesv1.Template) error {
 	if err := validateSpec(t.Spec); err != nil {
 		return fmt.Errorf("template %q: %w", t.Name, err)
 	}
 	return nil
 }
 
-func validateSpec(spec templates.TemplateSpec) error {
+func validateSpec(spec templatesv1.TemplateSpec) error {
 	if (spec.GoTemplate == "") == (spec.Helm == nil) {
 		return errors.New("set exactly one of gotemplate and helm")
 	}
-	if !slices.Contains([]templates.SyncMode{"", templates.SyncRevert, templates.SyncStrict, templates.SyncOnce}, spec.Sync) {
+	if !slices.Contains([]templatesv1.SyncMode{"", templatesv1.SyncRevert, templatesv1.SyncStrict, templatesv1.SyncOnce}, spec.Sync) {
 		return fmt.Errorf("sync must be revert, strict or once, got %q", spec.Sync)
 	}
 
@@ -64,7 +64,7 @@ func validateSpec(spec templates.TemplateSpec) error {
 	return nil
 }
 
-func validateParameter(p templates.Parameter) error {
+func validateParameter(p templatesv1.Parameter) error {
 	from := p.ValueFrom
 	switch {
 	case (p.Value == nil) == (from == nil):
@@ -86,7 +86,7 @@ func validateParameter(p templates.Parameter) error {
 	return nil
 }
 
-func validateFieldRef(ref *templates.ObjectFieldRef) error {
+func validateFieldRef(ref *templatesv1.ObjectFieldRef) error {
 	switch gvk := schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind); {
 	case gvk.Version == "" || gvk.Kind == "":
 		return errors.New("objectFieldRef needs a valid apiVersion and kind")

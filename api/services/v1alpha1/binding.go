@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	addons "zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 )
 
 // The keys of a connection Secret. Username, password and database are present only if the service has them.
@@ -32,7 +32,7 @@ func (r Ref) BindingSecretName(addon string) string {
 	return bindingPrefix(addon) + r.Kind.Alias() + "." + r.Name
 }
 
-func bindingPrefix(addon string) string { return addons.ValuesObjectPrefix(addon) + "bind." }
+func bindingPrefix(addon string) string { return v1alpha1.ValuesObjectPrefix(addon) + "bind." }
 
 // Binding sets an addon's input from a service's connection Secret. It is declared by a valuesFrom entry that names the
 // binding Secret.
@@ -61,9 +61,9 @@ func ParseBinding(path, source string) (Binding, error) {
 func (b Binding) Source() string { return b.Service.String() + ":" + b.Key }
 
 // ValuesSource returns the valuesFrom entry that declares b.
-func (b Binding) ValuesSource(addon string) addons.ValuesSource {
-	return addons.ValuesSource{
-		Kind:       addons.ValuesFromSecret,
+func (b Binding) ValuesSource(addon string) v1alpha1.ValuesSource {
+	return v1alpha1.ValuesSource{
+		Kind:       v1alpha1.ValuesFromSecret,
 		Name:       b.Service.BindingSecretName(addon),
 		ValuesKey:  b.Key,
 		TargetPath: b.Path,
@@ -71,9 +71,9 @@ func (b Binding) ValuesSource(addon string) addons.ValuesSource {
 }
 
 // BindingOf returns the binding that a valuesFrom entry declares, if any.
-func BindingOf(addon string, src addons.ValuesSource) (Binding, bool) {
+func BindingOf(addon string, src v1alpha1.ValuesSource) (Binding, bool) {
 	ref, err := ParseRef(strings.Replace(strings.TrimPrefix(src.Name, bindingPrefix(addon)), ".", "/", 1))
-	if err != nil || src.Kind != addons.ValuesFromSecret || src.Name != ref.BindingSecretName(addon) {
+	if err != nil || src.Kind != v1alpha1.ValuesFromSecret || src.Name != ref.BindingSecretName(addon) {
 		return Binding{}, false
 	}
 	return Binding{src.TargetPath, ref, src.Key()}, true
@@ -81,7 +81,7 @@ func BindingOf(addon string, src addons.ValuesSource) (Binding, bool) {
 
 // RevisionsInUse returns the revisions of an addon from the deployed one back to the last healthy one. Until a later
 // revision is healthy, their pods may still serve, and an atomic install may restore them.
-func RevisionsInUse(a *addons.ZaentrumAddon) []addons.Installation {
+func RevisionsInUse(a *v1alpha1.ZaentrumAddon) []v1alpha1.Installation {
 	for i, revision := range a.Status.History {
 		if revision.Ready {
 			return a.Status.History[:i+1]
@@ -91,7 +91,7 @@ func RevisionsInUse(a *addons.ZaentrumAddon) []addons.Installation {
 }
 
 // Bindings returns the bindings of an addon's spec and of its [RevisionsInUse].
-func Bindings(a *addons.ZaentrumAddon) []Binding {
+func Bindings(a *v1alpha1.ZaentrumAddon) []Binding {
 	sources := a.Spec.ValuesFrom
 	for _, revision := range RevisionsInUse(a) {
 		sources = slices.Concat(sources, revision.ValuesFrom)

@@ -6,8 +6,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/validate/content"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
-	addons "zaentrum.io/zae/api/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 )
 
 func TestParseBinding(t *testing.T) {
@@ -15,7 +15,7 @@ func TestParseBinding(t *testing.T) {
 		"postgres/main": "postgres/main:uri", "RedisInstance/cache:host": "redis/cache:host",
 		"main": "", "mysql/main": "", "postgres/": "", "postgres/a.b": "", "postgres/main:": "", "postgres://u:hunter2@db": "",
 	} {
-		b, err := services.ParseBinding("a.b", source)
+		b, err := servicesv1.ParseBinding("a.b", source)
 		if err == nil && b.Source() != want || err != nil && (want != "" || strings.Contains(err.Error(), "hunter2")) {
 			t.Errorf("%s: got %v, %v; want %q", source, b, err, want)
 		}
@@ -23,17 +23,17 @@ func TestParseBinding(t *testing.T) {
 }
 
 func TestBindings_IncludesRevisionsInUse(t *testing.T) {
-	from := func(name string) []addons.ValuesSource {
-		return []addons.ValuesSource{{Kind: addons.ValuesFromSecret, Name: "zaentrum-addon-notes-" + name, ValuesKey: "uri"}}
+	from := func(name string) []v1alpha1.ValuesSource {
+		return []v1alpha1.ValuesSource{{Kind: v1alpha1.ValuesFromSecret, Name: "zaentrum-addon-notes-" + name, ValuesKey: "uri"}}
 	}
-	a := &addons.ZaentrumAddon{}
+	a := &v1alpha1.ZaentrumAddon{}
 	a.Name, a.Spec.ValuesFrom = "notes", from("values-abc")
-	a.Status.History = []addons.Installation{{ValuesFrom: from("bind.redis.deployed")}, {ValuesFrom: from("bind.redis.serving"), Ready: true}, {ValuesFrom: from("bind.redis.old")}}
-	if got := services.Bindings(a); len(got) != 2 || got[1].Source() != "redis/serving:uri" {
+	a.Status.History = []v1alpha1.Installation{{ValuesFrom: from("bind.redis.deployed")}, {ValuesFrom: from("bind.redis.serving"), Ready: true}, {ValuesFrom: from("bind.redis.old")}}
+	if got := servicesv1.Bindings(a); len(got) != 2 || got[1].Source() != "redis/serving:uri" {
 		t.Errorf("before the deployed revision is healthy: got %v", got)
 	}
 	a.Status.History[0].Ready = true
-	if got := services.Bindings(a); len(got) != 1 || got[0].Source() != "redis/deployed:uri" {
+	if got := servicesv1.Bindings(a); len(got) != 1 || got[0].Source() != "redis/deployed:uri" {
 		t.Errorf("got %v", got)
 	}
 }
@@ -41,15 +41,15 @@ func TestBindings_IncludesRevisionsInUse(t *testing.T) {
 func FuzzBinding(f *testing.F) {
 	f.Add("postgres/main:password")
 	f.Fuzz(func(t *testing.T, source string) {
-		b, err := services.ParseBinding("a.b", source)
+		b, err := servicesv1.ParseBinding("a.b", source)
 		if err != nil {
 			return
 		}
 		entry := b.ValuesSource("notes")
-		if got, _ := services.BindingOf("notes", entry); got != b || len(content.IsDNS1123Subdomain(entry.Name)) > 0 {
+		if got, _ := servicesv1.BindingOf("notes", entry); got != b || len(content.IsDNS1123Subdomain(entry.Name)) > 0 {
 			t.Errorf("%v became %v and then %v", b, entry, got)
 		}
-		if _, ok := services.BindingOf("other", entry); ok {
+		if _, ok := servicesv1.BindingOf("other", entry); ok {
 			t.Errorf("another addon can use %s", entry.Name)
 		}
 	})

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/addon/route"
@@ -28,7 +28,7 @@ func sameKey(a, b v1alpha1.ValuesSource) bool { return a.Name == b.Name && a.Key
 
 // describe names an entry of valuesFrom by what it sets.
 func describe(addon string, source v1alpha1.ValuesSource) string {
-	if binding, bound := services.BindingOf(addon, source); bound {
+	if binding, bound := servicesv1.BindingOf(addon, source); bound {
 		return "binding of " + source.TargetPath + " to " + binding.Service.String()
 	}
 	if !source.IsSecretInput() {
@@ -113,15 +113,15 @@ func (s unsetSource) report(p *v1alpha1.Plan, addon, owner string) {
 
 // ReviewReplacement reports as data at risk that the spec binds an input to another service than the datastore that previous
 // binds it to. A secret input is no replacement, because it may address the same server.
-func ReviewReplacement(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon, previous []v1alpha1.ValuesSource, datastore services.Ref) {
+func ReviewReplacement(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon, previous []v1alpha1.ValuesSource, datastore servicesv1.Ref) {
 	if !datastore.Kind.IsDatastore() {
 		return
 	}
 	before := secretInputs(previous)
 	desired := secretInputs(a.Spec.ValuesFrom)
 	for _, path := range slices.Sorted(maps.Keys(before)) {
-		old, wasBound := services.BindingOf(a.Name, before[path])
-		planned, isBound := services.BindingOf(a.Name, desired[path])
+		old, wasBound := servicesv1.BindingOf(a.Name, before[path])
+		planned, isBound := servicesv1.BindingOf(a.Name, desired[path])
 		if !wasBound || !isBound || old.Service != datastore || planned.Service == datastore {
 			continue
 		}
@@ -195,7 +195,7 @@ func reviewSecrets(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon, target v1alpha1.
 			continue
 		}
 		id := v1alpha1.DetailSecretReturns
-		if _, bound := services.BindingOf(a.Name, source); bound {
+		if _, bound := servicesv1.BindingOf(a.Name, source); bound {
 			id = v1alpha1.DetailBindingReturns
 		}
 		addEffect(p, id, source.TargetPath, fmt.Sprintf("restores the %s from revision %d", describe(a.Name, source), target.Revision))

@@ -3,7 +3,7 @@ package carryover
 import (
 	"slices"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
@@ -139,7 +139,7 @@ func restoredSources(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) 
 // SourceState reports what happened to the object behind one of a revision's entries. The operator tracks that, because
 // the API cannot read Secrets.
 func SourceState(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation, entry v1alpha1.ValuesSource) v1alpha1.SourceState {
-	if _, bound := services.BindingOf(a.Name, entry); bound {
+	if _, bound := servicesv1.BindingOf(a.Name, entry); bound {
 		return "" // a binding Secret is recreated on demand, and must have the service's current credentials
 	}
 	for _, source := range revision.Sources {

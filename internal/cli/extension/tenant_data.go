@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
@@ -20,12 +20,12 @@ func (r *release) tenantData(ctx context.Context) (data manifest.Set, _ error) {
 	if err != nil {
 		return nil, err
 	}
-	instances := make([]*templates.TemplateInstance, len(items))
+	instances := make([]*templatesv1.TemplateInstance, len(items))
 	for i := range items {
 		instances[i] = &items[i]
 	}
 	listed := dataByOwner{}
-	family := template.NewFamily(instances, func(i *templates.TemplateInstance) (manifest.Set, error) { return r.listData(ctx, listed, i) })
+	family := template.NewFamily(instances, func(i *templatesv1.TemplateInstance) (manifest.Set, error) { return r.listData(ctx, listed, i) })
 	family.RootDeleted = true
 	for _, instance := range instances {
 		if helmrelease.ReleaseOf(instance) != r.Key {
@@ -44,7 +44,7 @@ func (r *release) tenantData(ctx context.Context) (data manifest.Set, _ error) {
 type dataByOwner map[schema.GroupVersionKind]map[string]manifest.Set
 
 // listData lists each kind only once for all instances.
-func (r *release) listData(ctx context.Context, listed dataByOwner, instance *templates.TemplateInstance) (data manifest.Set, _ error) {
+func (r *release) listData(ctx context.Context, listed dataByOwner, instance *templatesv1.TemplateInstance) (data manifest.Set, _ error) {
 	seen := map[schema.GroupVersionKind]bool{}
 	for _, rendered := range template.RenderedKinds(instance) {
 		kind := schema.FromAPIVersionAndKind(rendered.APIVersion, rendered.Kind)
@@ -55,13 +55,13 @@ func (r *release) listData(ctx context.Context, listed dataByOwner, instance *te
 		if listed[kind] == nil {
 			var list unstructured.UnstructuredList
 			list.SetGroupVersionKind(kind)
-			if err := r.Kube.List(ctx, &list, client.HasLabels{templates.LabelOwner}); err != nil && !meta.IsNoMatchError(err) {
+			if err := r.Kube.List(ctx, &list, client.HasLabels{templatesv1.LabelOwner}); err != nil && !meta.IsNoMatchError(err) {
 				return nil, err
 			}
 			listed[kind] = map[string]manifest.Set{}
 			for _, u := range list.Items {
 				o := manifest.Object{Tree: u.Object}
-				owner := u.GetLabels()[templates.LabelOwner]
+				owner := u.GetLabels()[templatesv1.LabelOwner]
 				if o.IsData() || template.HoldsKeys(o) {
 					listed[kind][owner] = append(listed[kind][owner], o)
 				}

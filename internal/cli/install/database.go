@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/values"
@@ -65,13 +65,13 @@ func (in *installation) getLocal(ctx context.Context, name string, into client.O
 }
 
 // databaseService returns the service that postgresql.service names, or nil if it does not exist.
-func (in *installation) databaseService(ctx context.Context) (*services.Service, error) {
+func (in *installation) databaseService(ctx context.Context) (*servicesv1.Service, error) {
 	name := databaseOf(in.spec.Values).service
-	live, err := get(ctx, in.Kube, manifest.ID{APIVersion: servicesVersion, Kind: string(services.KindPostgres), Namespace: in.Namespace, Name: name})
+	live, err := get(ctx, in.Kube, manifest.ID{APIVersion: servicesVersion, Kind: string(servicesv1.KindPostgres), Namespace: in.Namespace, Name: name})
 	if live == nil {
 		return nil, err
 	}
-	return services.FromUnstructured(live)
+	return servicesv1.FromUnstructured(live)
 }
 
 func podTemplate(deployment map[string]any) (*corev1.PodTemplateSpec, error) {

@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/datacopy"
 )
 
@@ -18,7 +18,7 @@ const (
 )
 
 // moveJob returns the Job that moves the data. Its pod is the desired API server's, with the SQLite volume.
-func (in *installation) moveJob(service *services.Service) (*batchv1.Job, error) {
+func (in *installation) moveJob(service *servicesv1.Service) (*batchv1.Job, error) {
 	api := in.apiTarget()
 	template, err := podTemplate(api.Tree)
 	if err != nil {

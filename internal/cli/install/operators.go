@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/fault"
@@ -124,11 +124,11 @@ func directConsumers(ctx context.Context, c client.Client, planned manifest.Set)
 	return consumers, err
 }
 
-func consumerName(s *services.Service) string { return s.Namespace + "/" + s.Ref().String() }
+func consumerName(s *servicesv1.Service) string { return s.Namespace + "/" + s.Ref().String() }
 
-func listServices(ctx context.Context, c client.Client) (all []*services.Service, _ error) {
-	for _, kind := range services.Kinds() {
-		found, err := listAs[services.Service](ctx, c, kind.GVK())
+func listServices(ctx context.Context, c client.Client) (all []*servicesv1.Service, _ error) {
+	for _, kind := range servicesv1.Kinds() {
+		found, err := listAs[servicesv1.Service](ctx, c, kind.GVK())
 		if err != nil {
 			return nil, err
 		}

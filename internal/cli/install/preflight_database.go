@@ -10,7 +10,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/datacopy"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
@@ -94,7 +94,7 @@ func (p *preflight) checkSQLite(ctx context.Context, claim *corev1.PersistentVol
 }
 
 // planMove finds what it can before the API server stops. Only the Job can read the database.
-func (p *preflight) planMove(ctx context.Context, service *services.Service) error {
+func (p *preflight) planMove(ctx context.Context, service *servicesv1.Service) error {
 	others := slices.DeleteFunc(service.Status.UsedBy, func(user string) bool { return user == serviceplan.APIServer })
 	if len(others) > 0 {
 		p.fail("service "+service.Ref().String()+" is in use by "+strings.Join(others, ", "), "create a service for zae alone")

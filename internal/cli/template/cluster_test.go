@@ -20,7 +20,7 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/test/clustertest"
@@ -55,23 +55,23 @@ func fakeController(t *testing.T, c client.Client, input string) {
 		check(t, c.Create(t.Context(), o.Unstructured()))
 	}
 	for _, result := range results {
-		updateStatus(t, c, result.Instance.Name, func(i *templates.TemplateInstance) {
-			i.Status = templates.TemplateInstanceStatus{Phase: templates.PhaseReady, ObservedGeneration: 1, Applied: true, Objects: len(result.Objects)}
+		updateStatus(t, c, result.Instance.Name, func(i *templatesv1.TemplateInstance) {
+			i.Status = templatesv1.TemplateInstanceStatus{Phase: templatesv1.PhaseReady, ObservedGeneration: 1, Applied: true, Objects: len(result.Objects)}
 			for _, o := range result.Objects {
 				u := o.Unstructured()
-				u.SetLabels(map[string]string{templates.LabelOwner: string(i.UID)})
-				u.SetAnnotations(map[string]string{templates.AnnotationOwner: i.Key(), template.AnnotationObject: o.QualifiedID().String()})
+				u.SetLabels(map[string]string{templatesv1.LabelOwner: string(i.UID)})
+				u.SetAnnotations(map[string]string{templatesv1.AnnotationOwner: i.Key(), template.AnnotationObject: o.QualifiedID().String()})
 				template.RecordKeys(o, result.Random)
 				check(t, c.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(u), client.FieldOwner(template.FieldManager)))
-				i.Status.Kinds = append(i.Status.Kinds, templates.RenderedKind{APIVersion: u.GetAPIVersion(), Kind: u.GetKind()})
+				i.Status.Kinds = append(i.Status.Kinds, templatesv1.RenderedKind{APIVersion: u.GetAPIVersion(), Kind: u.GetKind()})
 			}
 		})
 	}
 }
 
-func updateStatus(t *testing.T, c client.Client, name string, change func(*templates.TemplateInstance)) {
+func updateStatus(t *testing.T, c client.Client, name string, change func(*templatesv1.TemplateInstance)) {
 	t.Helper()
-	var i templates.TemplateInstance
+	var i templatesv1.TemplateInstance
 	check(t, c.Get(t.Context(), client.ObjectKey{Namespace: "zaentrum", Name: name}, &i))
 	change(&i)
 	check(t, c.Status().Update(t.Context(), &i))
@@ -84,8 +84,8 @@ func TestClusterCommands(t *testing.T) {
 	k, original := kubeconfig(t, config), readExample(t, "templates.yaml")
 	run(t, "", "list"+k).expect(t, 0, "no template instances in namespace zaentrum", "no other namespace")
 	fakeController(t, c, "{apiVersion: v1, kind: Namespace, metadata: {name: zaentrum}}\n---\n"+original+tenantNamespaces(24, 1))
-	updateStatus(t, c, "tenant-t23", func(i *templates.TemplateInstance) {
-		i.Status.Phase, i.Status.Message = templates.PhaseFailed, "broken\x1b[2J"
+	updateStatus(t, c, "tenant-t23", func(i *templatesv1.TemplateInstance) {
+		i.Status.Phase, i.Status.Message = templatesv1.PhaseFailed, "broken\x1b[2J"
 	})
 
 	t.Run("diff", func(t *testing.T) {
@@ -117,18 +117,18 @@ func TestClusterCommands(t *testing.T) {
 		run(t, "", "list -n default"+k).expect(t, 0, "namespace zaentrum has template instances", "zae template list -n zaentrum")
 		run(t, "", "status tenants -n default"+k).expect(t, 3, "it is in namespace zaentrum").followHint(t, "").expect(t, 0, "is Ready")
 		run(t, "", "status tenatns"+k).expect(t, 3, "did you mean tenants?").followHint(t, "").expect(t, 0, "is Ready")
-		updateStatus(t, c, "tenant-t23", func(i *templates.TemplateInstance) {
-			i.Status.FailedObjects, i.Status.Failures = 3, []templates.ObjectFailure{{Object: "A/a", Reason: "ApplyFailed", Message: "A/a: refused"}}
+		updateStatus(t, c, "tenant-t23", func(i *templatesv1.TemplateInstance) {
+			i.Status.FailedObjects, i.Status.Failures = 3, []templatesv1.ObjectFailure{{Object: "A/a", Reason: "ApplyFailed", Message: "A/a: refused"}}
 		})
 		run(t, "", "status tenant-t23"+k).expect(t, 0, "Failed objects A/a: refused … and 2 more")
-		updateStatus(t, c, "tenant-t00", func(i *templates.TemplateInstance) {
+		updateStatus(t, c, "tenant-t00", func(i *templatesv1.TemplateInstance) {
 			i.Status.AppliedObjects = []string{"ResourceQuota/ns-0/tenant"}
 			i.Status.AppliedObjectsOmitted = 1
 			i.Status.Outputs = map[string]map[string]string{"podsUsed": {"ns-0/tenant": "3"}}
-			i.Status.Plan = &templates.Plan{Create: 3, Changes: []templates.Change{{Action: templates.ActionCreate, Kind: "Namespace", Name: "a"}}}
+			i.Status.Plan = &templatesv1.Plan{Create: 3, Changes: []templatesv1.Change{{Action: templatesv1.ActionCreate, Kind: "Namespace", Name: "a"}}}
 		})
 		run(t, "", "status tenant-t00"+k).expect(t, 0, "Objects ResourceQuota/ns-0/tenant … and 1 more", "podsUsed ns-0/tenant 3", "add Namespace/a … and 2 more plan: 3 add")
-		updateStatus(t, c, "tenant-t00", func(i *templates.TemplateInstance) { i.Status.ObservedGeneration = 0 })
+		updateStatus(t, c, "tenant-t00", func(i *templatesv1.TemplateInstance) { i.Status.ObservedGeneration = 0 })
 		run(t, "", "status tenant-t00"+k).expect(t, 0, "Pending")
 	})
 	t.Run("diff lists data", func(t *testing.T) {
@@ -138,7 +138,7 @@ func TestClusterCommands(t *testing.T) {
 		const namespace = "---\n{apiVersion: v1, kind: Namespace, metadata: {name: %s}}\n"
 		fakeController(t, c, fmt.Sprintf(homes, fmt.Sprintf(namespace+namespace, "created", "adopted")))
 		adopted := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "Namespace", "metadata": map[string]any{"name": "adopted"}}}
-		check(t, c.Patch(t.Context(), adopted, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"`+templates.AnnotationAdopted+`":"true"}}}`))))
+		check(t, c.Patch(t.Context(), adopted, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"`+templatesv1.AnnotationAdopted+`":"true"}}}`))))
 		run(t, fmt.Sprintf(homes, "# nothing"), "diff -f -"+k).
 			expect(t, 0, "Plan for zaentrum/homes delete Namespace/created", "orphan Namespace/adopted", "Data at risk deletes Namespace/created Not checked", "1 of 1")
 		small := strings.ReplaceAll(homes, "homes", "small")
@@ -166,8 +166,8 @@ func TestClusterCommands(t *testing.T) {
 		other, err := template.DecodeFile("input", []byte(lab("other", "g2")))
 		check(t, err)
 		check(t, c.Create(t.Context(), other[0].Unstructured()))
-		updateStatus(t, c, "other", func(i *templates.TemplateInstance) {
-			i.Status.Failures = []templates.ObjectFailure{{Object: pvc + "g2", Reason: "OwnershipConflict", Message: "already exists"}}
+		updateStatus(t, c, "other", func(i *templatesv1.TemplateInstance) {
+			i.Status.Failures = []templatesv1.ObjectFailure{{Object: pvc + "g2", Reason: "OwnershipConflict", Message: "already exists"}}
 		})
 		run(t, edit, "diff -f -"+k).expect(t, 0, "orphan "+pvc+"g2", "1 delete, 3 orphan")
 	})
@@ -187,8 +187,8 @@ func TestClusterCommands(t *testing.T) {
 
 		marked := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "Namespace", "metadata": map[string]any{"name": "ns-1"}}}
 		check(t, c.Patch(t.Context(), marked, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":{"`+template.FieldOwner("zaentrum/extras").Key()+`":"true"}}}`))))
-		updateStatus(t, c, "extras", func(i *templates.TemplateInstance) {
-			i.Status.Kinds = append(i.Status.Kinds, templates.RenderedKind{APIVersion: "v1", Kind: "Namespace", Partial: true})
+		updateStatus(t, c, "extras", func(i *templatesv1.TemplateInstance) {
+			i.Status.Kinds = append(i.Status.Kinds, templatesv1.RenderedKind{APIVersion: "v1", Kind: "Namespace", Partial: true})
 		})
 		diff(pvc, "ReadWriteOnce").expect(t, 0, "release Namespace/ns-1", "0 delete")
 	})
@@ -199,17 +199,17 @@ func TestClusterCommands(t *testing.T) {
 	t.Run("status covers the children", func(t *testing.T) { checkFamilyStatus(t, c, k) })
 	t.Run("approve", func(t *testing.T) {
 		expectApproval := func(want string) {
-			var i templates.TemplateInstance
+			var i templatesv1.TemplateInstance
 			check(t, c.Get(t.Context(), client.ObjectKey{Namespace: "zaentrum", Name: "tenants"}, &i))
-			if got := i.Annotations[templates.AnnotationApprovePrune]; got != want {
+			if got := i.Annotations[templatesv1.AnnotationApprovePrune]; got != want {
 				t.Errorf("approval = %q, want %q", got, want)
 			}
 		}
 		run(t, "", "approve tenants -y"+k).expect(t, 1, "no held deletions")
-		updateStatus(t, c, "tenants", func(i *templates.TemplateInstance) {
-			i.Status.HeldPrune = &templates.HeldPrune{Digest: "abc", Count: 24, Objects: []string{"Namespace/home", "first"}}
-			i.Status.Kept = []templates.KeptObjects{{Reason: "Held", Count: 24, Objects: []string{"first"}}}
-			i.Status.HeldPrune.Data = &templates.DataList{Count: 2, Objects: []string{"Namespace/home"}}
+		updateStatus(t, c, "tenants", func(i *templatesv1.TemplateInstance) {
+			i.Status.HeldPrune = &templatesv1.HeldPrune{Digest: "abc", Count: 24, Objects: []string{"Namespace/home", "first"}}
+			i.Status.Kept = []templatesv1.KeptObjects{{Reason: "Held", Count: 24, Objects: []string{"first"}}}
+			i.Status.HeldPrune.Data = &templatesv1.DataList{Count: 2, Objects: []string{"Namespace/home"}}
 		})
 		run(t, "", "status tenants"+k).expect(t, 0, "PruneHeld", "digest abc", "restore their sources", "zae template approve zaentrum/tenants --kubeconfig")
 		run(t, "", "status tenants"+k).expect(t, 0, "Kept until it is approved (Held) first … and 23 more")

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/ignore"
 	"zaentrum.io/zae/internal/kube/apply/object"
@@ -17,8 +17,8 @@ import (
 // compare plans the creates and updates from an instance's live objects to the objects rendered after an edit, and
 // returns the obsolete objects. Where possible, it finds updates by comparing the renders before and after the edit,
 // because live objects also hold defaults and other writers' fields. restored is live with the saved keys that return.
-func compare(live, restored, adoptable map[manifest.ID]manifest.Object, before, after template.Result, ignoreFields []string) (plan templates.Plan, obsolete manifest.Set, err error) {
-	add := func(action templates.Action, o manifest.Object, fields []string) {
+func compare(live, restored, adoptable map[manifest.ID]manifest.Object, before, after template.Result, ignoreFields []string) (plan templatesv1.Plan, obsolete manifest.Set, err error) {
+	add := func(action templatesv1.Action, o manifest.Object, fields []string) {
 		plan.Add(change(action, o, redactAll(fields, after, before)))
 	}
 	ignored, _ := ignore.Parse(ignoreFields) // validated before the render
@@ -37,9 +37,9 @@ func compare(live, restored, adoptable map[manifest.ID]manifest.Object, before, 
 					ignored.Copy(desired, current)
 					fields = apply.ChangedFields(current, desired)
 				}
-				add(templates.ActionUpdate, o, append(fields, "metadata.annotations."+templates.AnnotationOwner))
+				add(templatesv1.ActionUpdate, o, append(fields, "metadata.annotations."+templatesv1.AnnotationOwner))
 			} else {
-				add(templates.ActionCreate, o, nil)
+				add(templatesv1.ActionCreate, o, nil)
 			}
 			continue
 		}
@@ -64,12 +64,12 @@ func compare(live, restored, adoptable map[manifest.ID]manifest.Object, before, 
 		replaceable := func() bool { return !after.Random.Keeps(o) && template.Replaceable(o, live[id], ignoreFields) }
 		switch immutable := template.ImmutableChanges(live[id], fields); {
 		case len(immutable) > 0 && (object.IsJob(o) || replaceable()):
-			add(templates.ActionReplace, o, fields)
+			add(templatesv1.ActionReplace, o, fields)
 		case len(immutable) > 0:
 			message := fmt.Sprintf("%s: %s cannot be changed, and the object is not replaced because it may hold data", id, immutable[0])
 			return plan, nil, errors.New(before.Parameters.Redact(after.Parameters.Redact(message)))
 		case len(fields) > 0:
-			add(templates.ActionUpdate, o, fields)
+			add(templatesv1.ActionUpdate, o, fields)
 		default:
 			plan.Unchanged++
 		}
@@ -78,13 +78,13 @@ func compare(live, restored, adoptable map[manifest.ID]manifest.Object, before, 
 	return plan, sortedObjects(stale), nil
 }
 
-func change(action templates.Action, o manifest.Object, fields []string) templates.Change {
+func change(action templatesv1.Action, o manifest.Object, fields []string) templatesv1.Change {
 	id := o.QualifiedID()
-	return templates.Change{Action: action, APIVersion: id.APIVersion, Kind: id.Kind, Namespace: id.Namespace, Name: id.Name, Fields: fields}
+	return templatesv1.Change{Action: action, APIVersion: id.APIVersion, Kind: id.Kind, Namespace: id.Namespace, Name: id.Name, Fields: fields}
 }
 
 // changeID returns the unversioned ID of a changed object.
-func changeID(c templates.Change) manifest.ID {
+func changeID(c templatesv1.Change) manifest.ID {
 	return manifest.ID{APIVersion: c.APIVersion, Kind: c.Kind, Namespace: c.Namespace, Name: c.Name}.Unversioned()
 }
 

@@ -4,7 +4,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -19,16 +19,16 @@ type diffReport struct {
 	// Failed excludes the instances that already fail, unless an object conflicts or is refused.
 	Failed int `json:"failed"`
 	// Objects holds the totals of all plans.
-	Objects templates.Plan `json:"objects"`
+	Objects templatesv1.Plan `json:"objects"`
 	// Instances are those that would change or fail, most severe first.
 	Instances []instanceDiff `json:"instances"`
 	// Random holds the random fields of all checked instances.
-	Random  []templates.RandomFields `json:"random,omitempty"`
-	DryRuns dryRunReport             `json:"dryRuns"`
+	Random  []templatesv1.RandomFields `json:"random,omitempty"`
+	DryRuns dryRunReport               `json:"dryRuns"`
 	// HeldParents would hold the data that their children delete together.
 	HeldParents []string `json:"heldParents,omitempty"`
 
-	changedRandom []templates.RandomFields // of the objects that change, or whose random fields do
+	changedRandom []templatesv1.RandomFields // of the objects that change, or whose random fields do
 }
 
 type instanceDiff struct {
@@ -36,11 +36,11 @@ type instanceDiff struct {
 	Error          string `json:"error,omitempty"`
 	AlreadyFailing bool   `json:"alreadyFailing,omitempty"`
 	// Suspended means that the plan applies only once the instance is resumed.
-	Suspended bool           `json:"suspended,omitempty"`
-	PruneHeld bool           `json:"pruneHeld,omitempty"`
-	Plan      templates.Plan `json:"plan"`
+	Suspended bool             `json:"suspended,omitempty"`
+	PruneHeld bool             `json:"pruneHeld,omitempty"`
+	Plan      templatesv1.Plan `json:"plan"`
 	// Failures are the objects that conflict or are refused. Plan omits them, and Error repeats the first.
-	Failures []templates.ObjectFailure `json:"failures,omitempty"`
+	Failures []templatesv1.ObjectFailure `json:"failures,omitempty"`
 	// Kept are the obsolete objects that stay for now. Plan omits them, except from its data.
 	Kept []keptObject `json:"kept,omitempty"`
 	// Waits holds the reason for each object that Plan removes only after a wait.
@@ -84,7 +84,7 @@ func (d *instanceDiff) excludeFailures() {
 	for _, f := range d.Failures {
 		failed.Insert(f.Object)
 	}
-	plan := templates.Plan{Unchanged: d.Plan.Unchanged, Data: d.Plan.Data}
+	plan := templatesv1.Plan{Unchanged: d.Plan.Unchanged, Data: d.Plan.Data}
 	for _, c := range d.Plan.Changes {
 		if !failed.Has(changeID(c).String()) {
 			plan.Add(c)
@@ -126,7 +126,7 @@ func (r *diffReport) add(d instanceDiff) {
 }
 
 // addRandom records the random fields of an instance. before is empty if the deployed version is unknown.
-func (r *diffReport) addRandom(plan templates.Plan, before, after template.Result) {
+func (r *diffReport) addRandom(plan templatesv1.Plan, before, after template.Result) {
 	changed := sets.New[manifest.ID]()
 	for _, c := range plan.Changes {
 		changed.Insert(manifest.ID{Kind: c.Kind, Namespace: c.Namespace, Name: c.Name})

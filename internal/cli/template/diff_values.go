@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	addonplan "zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/kube/apply"
@@ -34,7 +34,7 @@ func newVersion(result template.Result, decoy manifest.Set) version {
 }
 
 // describeChanges returns the described fields of the changes, by unversioned ID.
-func describeChanges(changes []templates.Change, before, after version) map[manifest.ID][]string {
+func describeChanges(changes []templatesv1.Change, before, after version) map[manifest.ID][]string {
 	out := map[manifest.ID][]string{}
 	for _, c := range changes {
 		if len(c.Fields) > 0 {
@@ -100,7 +100,7 @@ func holdsSecrets(tree map[string]any, path string) bool {
 	if object.IsSecret(tree) {
 		return strings.HasPrefix(path, "data")
 	}
-	_, sensitive := values.Get(tree, []string{"metadata", "annotations", templates.AnnotationSensitiveParameters})
+	_, sensitive := values.Get(tree, []string{"metadata", "annotations", templatesv1.AnnotationSensitiveParameters})
 	return sensitive && strings.HasPrefix(path, "spec.parameters")
 }
 

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/ignore"
 	"zaentrum.io/zae/internal/kube/apply/object"
@@ -56,14 +56,14 @@ type dryRunReport struct {
 
 // plannedWrite is a create, update or replacement.
 type plannedWrite struct {
-	templates.Change
+	templatesv1.Change
 	want, live  manifest.Object // live is empty for a create
 	replaceable bool
 	skip        skipReason
 }
 
 // plannedWrites returns the objects that the controller would send for a plan.
-func plannedWrites(plan templates.Plan, existing existingObjects, after template.Result, ignoreFields []string) (writes []plannedWrite) {
+func plannedWrites(plan templatesv1.Plan, existing existingObjects, after template.Result, ignoreFields []string) (writes []plannedWrite) {
 	ignored, _ := ignore.Parse(ignoreFields) // validated before the render
 	trees := withLiveKeys(after, existing.writable)
 	for _, c := range plan.Changes {
@@ -88,8 +88,8 @@ func plannedWrites(plan templates.Plan, existing existingObjects, after template
 	return writes
 }
 
-func isWrite(c templates.Change) bool {
-	return slices.Contains([]templates.Action{templates.ActionCreate, templates.ActionUpdate, templates.ActionReplace}, c.Action)
+func isWrite(c templatesv1.Change) bool {
+	return slices.Contains([]templatesv1.Action{templatesv1.ActionCreate, templatesv1.ActionUpdate, templatesv1.ActionReplace}, c.Action)
 }
 
 // digest is equal for writes that set the same values. It ignores the items that a list already has.
@@ -161,7 +161,7 @@ func (r *dryRunner) check(ctx context.Context, d *instanceDiff) {
 		if d.sensitive && !refusal.Immutable {
 			message += " (details are hidden because they may contain a secret)"
 		}
-		d.Failures = append(d.Failures, templates.ObjectFailure{Object: refusal.ID.String(), Reason: template.ReasonApplyFailed, Message: message})
+		d.Failures = append(d.Failures, templatesv1.ObjectFailure{Object: refusal.ID.String(), Reason: template.ReasonApplyFailed, Message: message})
 	}
 }
 
@@ -195,9 +195,9 @@ func (r *dryRunner) verdict(ctx context.Context, d *instanceDiff, w plannedWrite
 // send uses the controller's field manager, so that fields which are no longer rendered are removed.
 func (r *dryRunner) send(ctx context.Context, d *instanceDiff, w plannedWrite) verdict {
 	id := w.want.QualifiedID()
-	object.Child(w.want.Tree, "metadata", "labels")[templates.LabelOwner] = string(d.owner.UID)
+	object.Child(w.want.Tree, "metadata", "labels")[templatesv1.LabelOwner] = string(d.owner.UID)
 	annotations := object.Child(w.want.Tree, "metadata", "annotations")
-	annotations[templates.AnnotationOwner] = d.Instance
+	annotations[templatesv1.AnnotationOwner] = d.Instance
 	annotations[template.AnnotationObject] = id.String()
 
 	cluster := &apply.Cluster{

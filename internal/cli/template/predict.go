@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
@@ -21,10 +21,10 @@ import (
 type predictor struct {
 	renderer  template.Renderer
 	source    *liveSource
-	edited    map[types.NamespacedName]*templates.Template // from the files, or rendered by an affected instance
-	inFiles   map[string]*templates.TemplateInstance
-	live      map[string]*templates.TemplateInstance
-	children  map[string][]*templates.TemplateInstance
+	edited    map[types.NamespacedName]*templatesv1.Template // from the files, or rendered by an affected instance
+	inFiles   map[string]*templatesv1.TemplateInstance
+	live      map[string]*templatesv1.TemplateInstance
+	children  map[string][]*templatesv1.TemplateInstance
 	visited   map[string]bool
 	sensitive map[string]bool // instances that can pass a secret or random value to their children
 	family    template.Family
@@ -34,18 +34,18 @@ type predictor struct {
 	diffs      []instanceDiff
 	data       manifest.Set // deleted by any instance
 	obsolete   []obsoleteObject
-	handovers  map[manifest.ID]obsoleteObject       // see findHandovers
-	rendered   map[manifest.ID][]string             // the families of the affected instances that render an object
-	newOwners  map[manifest.ID]string               // the instance that creates or adopts an object
-	unrendered map[string]string                    // by family, the key of an instance that cannot render after the edit
-	blockers   map[string]string                    // unrendered of the previous run
-	refused    map[string][]templates.ObjectFailure // by instance, in the dry runs of the previous run
-	unaffected []template.Result                    // not evaluated
+	handovers  map[manifest.ID]obsoleteObject         // see findHandovers
+	rendered   map[manifest.ID][]string               // the families of the affected instances that render an object
+	newOwners  map[manifest.ID]string                 // the instance that creates or adopts an object
+	unrendered map[string]string                      // by family, the key of an instance that cannot render after the edit
+	blockers   map[string]string                      // unrendered of the previous run
+	refused    map[string][]templatesv1.ObjectFailure // by instance, in the dry runs of the previous run
+	unaffected []template.Result                      // not evaluated
 }
 
 // predict reports what the controller would do if edited were applied.
-func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRuns *dryRunner, live []*templates.TemplateInstance, edited template.Resources, now time.Time) (*diffReport, error) {
-	refused := map[string][]templates.ObjectFailure{}
+func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRuns *dryRunner, live []*templatesv1.TemplateInstance, edited template.Resources, now time.Time) (*diffReport, error) {
+	refused := map[string][]templatesv1.ObjectFailure{}
 	run := func(handovers map[manifest.ID]obsoleteObject, blockers map[string]string) *predictor {
 		p := &predictor{
 			renderer:   r,
@@ -57,7 +57,7 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 			visited:    map[string]bool{},
 			report:     diffReport{Instances: []instanceDiff{}},
 			now:        now,
-			family:     template.NewFamily(live, func(i *templates.TemplateInstance) (manifest.Set, error) { return source.ownedSet(ctx, i) }),
+			family:     template.NewFamily(live, func(i *templatesv1.TemplateInstance) (manifest.Set, error) { return source.ownedSet(ctx, i) }),
 			handovers:  handovers,
 			rendered:   map[manifest.ID][]string{},
 			newOwners:  map[manifest.ID]string{},
@@ -68,7 +68,7 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 		}
 
 		p.family.HandedOver = sets.KeySet(handovers)
-		p.family.Rendered = func(i *templates.TemplateInstance) []manifest.ID {
+		p.family.Rendered = func(i *templatesv1.TemplateInstance) []manifest.ID {
 			return template.QualifiedIDs(sortedObjects(source.owned(ctx, i)))
 		}
 
@@ -130,8 +130,8 @@ func (p *predictor) sendDryRuns(ctx context.Context, dryRuns *dryRunner) (affect
 	return affectsPruning
 }
 
-func byKey(instances []*templates.TemplateInstance) map[string]*templates.TemplateInstance {
-	out := make(map[string]*templates.TemplateInstance, len(instances))
+func byKey(instances []*templatesv1.TemplateInstance) map[string]*templatesv1.TemplateInstance {
+	out := make(map[string]*templatesv1.TemplateInstance, len(instances))
 	for _, i := range instances {
 		out[i.Key()] = i
 	}
@@ -147,7 +147,7 @@ func (p *predictor) enter(ctx context.Context, key string) bool {
 
 // visitExisting visits instances that no parent re-renders as a result of the edit. It renders only those that the edit
 // affects.
-func (p *predictor) visitExisting(ctx context.Context, instances []*templates.TemplateInstance, ancestors []string) {
+func (p *predictor) visitExisting(ctx context.Context, instances []*templatesv1.TemplateInstance, ancestors []string) {
 	for _, i := range instances {
 		switch key := i.Key(); {
 		case i.DeletionTimestamp != nil:
@@ -165,23 +165,23 @@ func (p *predictor) visitExisting(ctx context.Context, instances []*templates.Te
 }
 
 // visit plans the desired state of an instance and then its descendants.
-func (p *predictor) visit(ctx context.Context, desired *templates.TemplateInstance, ancestors []string) {
+func (p *predictor) visit(ctx context.Context, desired *templatesv1.TemplateInstance, ancestors []string) {
 	key := desired.Key()
 	if !p.enter(ctx, key) {
 		return
 	}
 	// Children that are neither re-rendered nor deleted below may still use an edited template.
 	defer p.visitExisting(ctx, p.children[key], append(slices.Clone(ancestors), key))
-	live := cmp.Or(p.live[key], new(templates.TemplateInstance))
+	live := cmp.Or(p.live[key], new(templatesv1.TemplateInstance))
 	t := cmp.Or(p.edited[desired.TemplateKey()], p.source.template(ctx, desired.TemplateKey()))
-	if t != nil && t.Spec.Sync == templates.SyncOnce && live.Status.Applied {
-		p.diffs = append(p.diffs, instanceDiff{Instance: key, Plan: templates.Plan{Unchanged: live.Status.Objects}})
+	if t != nil && t.Spec.Sync == templatesv1.SyncOnce && live.Status.Applied {
+		p.diffs = append(p.diffs, instanceDiff{Instance: key, Plan: templatesv1.Plan{Unchanged: live.Status.Objects}})
 		return
 	}
 	after := p.evaluate(ctx, p.renderer, t, desired, ancestors)
 	d, err := p.plan(ctx, t, live, after)
 	if err != nil {
-		alreadyFailing := live.Status.Phase == templates.PhaseFailed
+		alreadyFailing := live.Status.Phase == templatesv1.PhaseFailed
 		p.diffs = append(p.diffs, instanceDiff{Instance: key, Error: err.Error(), AlreadyFailing: alreadyFailing, template: desired.TemplateKey()})
 		return
 	}
@@ -194,7 +194,7 @@ func (p *predictor) visit(ctx context.Context, desired *templates.TemplateInstan
 }
 
 // evaluate renders an instance. Below a sensitive ancestor it has no decoy, which masks all of its values.
-func (p *predictor) evaluate(ctx context.Context, r template.Renderer, t *templates.Template, instance *templates.TemplateInstance, ancestors []string) version {
+func (p *predictor) evaluate(ctx context.Context, r template.Renderer, t *templatesv1.Template, instance *templatesv1.TemplateInstance, ancestors []string) version {
 	result := r.Evaluate(ctx, p.source, t, instance, ancestors)
 	if passesSecrets(instance, result.Random.List()) {
 		p.sensitive[instance.Key()] = true
@@ -205,14 +205,14 @@ func (p *predictor) evaluate(ctx context.Context, r template.Renderer, t *templa
 	return newVersion(result, r.Decoy(ctx, p.source, t, result))
 }
 
-func passesSecrets(instance *templates.TemplateInstance, random []templates.RandomFields) bool {
-	return template.ReadsSecrets(instance) || slices.ContainsFunc(random, func(f templates.RandomFields) bool {
-		return f.Kind == templates.KindTemplateInstance || f.Kind == templates.KindTemplate
+func passesSecrets(instance *templatesv1.TemplateInstance, random []templatesv1.RandomFields) bool {
+	return template.ReadsSecrets(instance) || slices.ContainsFunc(random, func(f templatesv1.RandomFields) bool {
+		return f.Kind == templatesv1.KindTemplateInstance || f.Kind == templatesv1.KindTemplate
 	})
 }
 
 // newDiff returns the diff of a rendered instance, without a plan.
-func (p *predictor) newDiff(live *templates.TemplateInstance, before, after template.Result) instanceDiff {
+func (p *predictor) newDiff(live *templatesv1.TemplateInstance, before, after template.Result) instanceDiff {
 	i := after.Instance
 	path := after.Path()
 	readsSecrets := slices.ContainsFunc(path, func(key string) bool { return p.sensitive[key] })
@@ -230,7 +230,7 @@ func (p *predictor) newDiff(live *templates.TemplateInstance, before, after temp
 }
 
 // plan returns the diff of an instance, or why the instance would fail as a whole.
-func (p *predictor) plan(ctx context.Context, t *templates.Template, live *templates.TemplateInstance, after version) (instanceDiff, error) {
+func (p *predictor) plan(ctx context.Context, t *templatesv1.Template, live *templatesv1.TemplateInstance, after version) (instanceDiff, error) {
 	if after.Err != nil {
 		p.recordUnrendered(after.Result)
 		return instanceDiff{}, after.Err
@@ -273,12 +273,12 @@ func (p *predictor) plan(ctx context.Context, t *templates.Template, live *templ
 
 // deployed renders an instance without the edit. The result is empty unless that render can be assumed to match what
 // the controller has applied.
-func (p *predictor) deployed(ctx context.Context, live *templates.TemplateInstance, ancestors []string) version {
-	if summarize(live, waits{}).Phase != templates.PhaseReady {
+func (p *predictor) deployed(ctx context.Context, live *templatesv1.TemplateInstance, ancestors []string) version {
+	if summarize(live, waits{}).Phase != templatesv1.PhaseReady {
 		return version{}
 	}
 	t, r := p.source.template(ctx, live.TemplateKey()), p.renderer
-	if t == nil || t.Spec.Sync == templates.SyncOnce {
+	if t == nil || t.Spec.Sync == templatesv1.SyncOnce {
 		return version{}
 	}
 	if charts, ok := r.Charts.(localCharts); ok {

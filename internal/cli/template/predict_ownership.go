@@ -8,7 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 )
@@ -31,7 +31,7 @@ func (p *predictor) findHandovers(ctx context.Context) map[manifest.ID]obsoleteO
 		names.Insert(o.QualifiedID().String())
 	}
 	for _, r := range p.unaffected { // an instance that already renders such an object fails with a conflict
-		if slices.ContainsFunc(r.Instance.Status.Failures, func(f templates.ObjectFailure) bool { return names.Has(f.Object) }) {
+		if slices.ContainsFunc(r.Instance.Status.Failures, func(f templatesv1.ObjectFailure) bool { return names.Has(f.Object) }) {
 			t := p.source.template(ctx, r.Instance.TemplateKey())
 			p.recordRendered(p.renderer.Evaluate(ctx, p.source, t, r.Instance, r.Ancestors))
 		}
@@ -95,10 +95,10 @@ func (p *predictor) findExisting(ctx context.Context, d *instanceDiff, owned map
 	return existing
 }
 
-func (d *instanceDiff) addConflict(instance *templates.TemplateInstance, id manifest.ID, owner string) {
-	failure := templates.ObjectFailure{
+func (d *instanceDiff) addConflict(instance *templatesv1.TemplateInstance, id manifest.ID, owner string) {
+	failure := templatesv1.ObjectFailure{
 		Object:  id.String(),
-		Reason:  templates.ReasonOwnershipConflict,
+		Reason:  templatesv1.ReasonOwnershipConflict,
 		Message: id.String() + ": " + describeConflict(owner),
 		Owner:   owner,
 	}

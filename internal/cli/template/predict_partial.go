@@ -7,14 +7,14 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/ignore"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 )
 
 // planPartial adds the changes to objects of which the instance owns only fields.
-func (p *predictor) planPartial(ctx context.Context, plan *templates.Plan, after template.Result, ignoreFields []string) error {
+func (p *predictor) planPartial(ctx context.Context, plan *templatesv1.Plan, after template.Result, ignoreFields []string) error {
 	owner := template.FieldOwner(after.Instance.Key())
 	ignored, _ := ignore.Parse(ignoreFields) // validated before the render
 	_, partial := template.SplitPartial(after.Objects)
@@ -31,7 +31,7 @@ func (p *predictor) planPartial(ctx context.Context, plan *templates.Plan, after
 		}
 		fields := redactAll(owner.Changed(live, merged.Object), after)
 		if len(fields) > 0 {
-			plan.Add(change(templates.ActionUpdate, want, fields))
+			plan.Add(change(templatesv1.ActionUpdate, want, fields))
 		} else {
 			plan.Unchanged++
 		}
@@ -40,7 +40,7 @@ func (p *predictor) planPartial(ctx context.Context, plan *templates.Plan, after
 }
 
 // obsoletePartial returns the objects that have fields of the instance and are no longer rendered.
-func (p *predictor) obsoletePartial(ctx context.Context, instance *templates.TemplateInstance, rendered manifest.Set) (obsolete manifest.Set) {
+func (p *predictor) obsoletePartial(ctx context.Context, instance *templatesv1.TemplateInstance, rendered manifest.Set) (obsolete manifest.Set) {
 	seen, owner := template.UnversionedIDs(rendered), template.FieldOwner(instance.Key())
 	selector := labels.SelectorFromSet(labels.Set{owner.Key(): "true"})
 	for _, kind := range template.RenderedKinds(instance) {

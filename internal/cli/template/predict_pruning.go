@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
@@ -27,14 +27,14 @@ type keptObject struct {
 	exit string
 }
 
-var planActions = map[prune.Action]templates.Action{
-	prune.Delete:  templates.ActionDelete,
-	prune.Orphan:  templates.ActionOrphan,
-	prune.Release: templates.ActionRelease,
+var planActions = map[prune.Action]templatesv1.Action{
+	prune.Delete:  templatesv1.ActionDelete,
+	prune.Orphan:  templatesv1.ActionOrphan,
+	prune.Release: templatesv1.ActionRelease,
 }
 
 // forecast adds to d what the controller would decide about the obsolete objects of an instance.
-func (p *predictor) forecast(ctx context.Context, d *instanceDiff, mode prune.Mode, live *templates.TemplateInstance, obsolete, rendered manifest.Set) error {
+func (p *predictor) forecast(ctx context.Context, d *instanceDiff, mode prune.Mode, live *templatesv1.TemplateInstance, obsolete, rendered manifest.Set) error {
 	obsolete = slices.DeleteFunc(obsolete, func(o manifest.Object) bool {
 		return o.Unstructured().GetDeletionTimestamp() != nil
 	})
@@ -57,7 +57,7 @@ func (p *predictor) forecast(ctx context.Context, d *instanceDiff, mode prune.Mo
 	for _, o := range whole {
 		id := o.QualifiedID()
 		inventory.Rendered = append(inventory.Rendered, id)
-		if slices.ContainsFunc(d.Failures, func(f templates.ObjectFailure) bool { return f.Object == id.String() }) {
+		if slices.ContainsFunc(d.Failures, func(f templatesv1.ObjectFailure) bool { return f.Object == id.String() }) {
 			inventory.Failed.Insert(id)
 		}
 	}

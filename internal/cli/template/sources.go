@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -15,7 +15,7 @@ import (
 const maxSourceCommands = 5
 
 // parameterSources returns the objects that instances read. An ID without a name stands for all objects of its kind.
-func parameterSources(instances []*templates.TemplateInstance) []manifest.ID {
+func parameterSources(instances []*templatesv1.TemplateInstance) []manifest.ID {
 	ids := sets.New[manifest.ID]()
 	for _, i := range instances {
 		for _, p := range i.Spec.Parameters {
@@ -31,7 +31,7 @@ func parameterSources(instances []*templates.TemplateInstance) []manifest.ID {
 	return sources
 }
 
-func sourcesOf(from *templates.ValueSource, namespace string) []manifest.ID {
+func sourcesOf(from *templatesv1.ValueSource, namespace string) []manifest.ID {
 	if ref := from.SecretKeyRef; ref != nil {
 		return []manifest.ID{{APIVersion: "v1", Kind: "Secret", Namespace: cmp.Or(ref.Namespace, namespace), Name: ref.Name}}
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
@@ -22,7 +22,7 @@ func (f *clusterFlags) statusHints(root summary) []string {
 	if pending := root.PendingPrune; pending != nil && pending.BlockedBy != "" {
 		hints = append(hints, "see: "+f.command("status", pending.BlockedBy))
 	} else if pending != nil {
-		suspend := f.commandLine("kubectl patch", "templateinstance."+templates.GroupVersion.Group, root.Name, "-n", root.Namespace, "--type=merge", "-p", `{"spec":{"suspend":true}}`)
+		suspend := f.commandLine("kubectl patch", "templateinstance."+templatesv1.GroupVersion.Group, root.Name, "-n", root.Namespace, "--type=merge", "-p", `{"spec":{"suspend":true}}`)
 		hints = append(hints, "to keep it, restore its source, or suspend "+root.Name+": "+suspend)
 	}
 	if root.HeldPrune != nil {
@@ -36,14 +36,14 @@ func (f *clusterFlags) rbacHint(members []summary) string {
 	if !slices.ContainsFunc(members, func(s summary) bool { return s.reason() == apply.ReasonMissingPermission }) {
 		return ""
 	}
-	version := templates.GroupVersion.String()
+	version := templatesv1.GroupVersion.String()
 	root := members[0]
-	ids := []manifest.ID{{APIVersion: version, Kind: templates.KindTemplateInstance, Namespace: root.Namespace, Name: root.Name}}
-	var instances []*templates.TemplateInstance
+	ids := []manifest.ID{{APIVersion: version, Kind: templatesv1.KindTemplateInstance, Namespace: root.Namespace, Name: root.Name}}
+	var instances []*templatesv1.TemplateInstance
 	for _, s := range members {
 		instances = append(instances, s.instance)
 		key := s.instance.TemplateKey()
-		id := manifest.ID{APIVersion: version, Kind: templates.KindTemplate, Namespace: key.Namespace, Name: key.Name}
+		id := manifest.ID{APIVersion: version, Kind: templatesv1.KindTemplate, Namespace: key.Namespace, Name: key.Name}
 		if !slices.Contains(ids, id) {
 			ids = append(ids, id)
 		}
@@ -61,7 +61,7 @@ func adoptable(s summary) (ids []manifest.ID) {
 			continue
 		}
 		id := failedID(f)
-		if at := slices.IndexFunc(s.Kinds, func(k templates.RenderedKind) bool { return k.Kind == id.Kind }); at >= 0 {
+		if at := slices.IndexFunc(s.Kinds, func(k templatesv1.RenderedKind) bool { return k.Kind == id.Kind }); at >= 0 {
 			id.APIVersion = s.Kinds[at].APIVersion
 		}
 		ids = append(ids, id)
@@ -70,7 +70,7 @@ func adoptable(s summary) (ids []manifest.ID) {
 }
 
 // failedID returns the object of a failure, without its API version.
-func failedID(f templates.ObjectFailure) manifest.ID {
+func failedID(f templatesv1.ObjectFailure) manifest.ID {
 	kind, rest, _ := strings.Cut(f.Object, "/")
 	if namespace, name, namespaced := strings.Cut(rest, "/"); namespaced {
 		return manifest.ID{Kind: kind, Namespace: namespace, Name: name}
@@ -87,7 +87,7 @@ func (f *clusterFlags) adoptHint(instance string, conflicts []manifest.ID) strin
 			args = append(args, kubectlName(id))
 		}
 	}
-	args = append(args, templates.AnnotationAdopt+"="+instance, "--overwrite")
+	args = append(args, templatesv1.AnnotationAdopt+"="+instance, "--overwrite")
 	what := "the cluster-scoped objects"
 	if namespace != "" {
 		what = "the objects in namespace " + namespace

@@ -8,7 +8,7 @@ import (
 
 	"github.com/Masterminds/semver/v3"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
@@ -215,14 +215,14 @@ func (s *Checker) checkServiceKeywords() {
 		if k := n.Fields[inputs.ServiceKeyword]; k != nil && used[n] == "" {
 			message := " has no effect here"
 			kind, _ := k.Value().(string)
-			if _, err := services.ParseKind(kind); err != nil {
+			if _, err := servicesv1.ParseKind(kind); err != nil {
 				message = " names an " + err.Error()
 			}
 			add(inputs.ServiceKeyword, message)
 		}
 
 		if k := n.Fields[inputs.PostgresKeyword]; k != nil {
-			if used[n] != services.KindPostgres.Alias() {
+			if used[n] != servicesv1.KindPostgres.Alias() {
 				add(inputs.PostgresKeyword, " has no effect here")
 			} else if _, err := inputs.ParsePostgres(k.Value()); err != nil {
 				add(inputs.PostgresKeyword, ": "+err.Error())

@@ -9,17 +9,17 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/plan"
 )
 
 func (h *fixture) mainService() *unstructured.Unstructured {
 	service := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{}}}
-	service.SetGroupVersionKind(services.KindPostgres.GVK())
+	service.SetGroupVersionKind(servicesv1.KindPostgres.GVK())
 	service.SetNamespace(h.namespace)
 	service.SetName("main")
-	service.SetFinalizers([]string{services.Finalizer})
+	service.SetFinalizers([]string{servicesv1.Finalizer})
 	return service
 }
 
@@ -28,11 +28,11 @@ func (h *fixture) boundExample(usedBy ...any) *v1alpha1.ZaentrumAddon {
 	h.Helper()
 	service := h.mainService()
 	h.must(h.Create(h.Context(), service))
-	applied := services.Applied{Target: services.Target{Mode: services.ModeManaged}, Objects: []services.ObjectReference{{Kind: "Cluster", Name: "main"}}}
+	applied := servicesv1.Applied{Target: servicesv1.Target{Mode: servicesv1.ModeManaged}, Objects: []servicesv1.ObjectReference{{Kind: "Cluster", Name: "main"}}}
 	service.Object["status"] = map[string]any{"phase": "Ready", "usedBy": usedBy, "applied": applied}
 	h.must(h.Status().Update(h.Context(), service))
 	a := h.addon("example", "example", "1.2.0")
-	binding := services.Binding{Path: "database.url", Service: services.Ref{Kind: services.KindPostgres, Name: "main"}, Key: services.KeyURI}
+	binding := servicesv1.Binding{Path: "database.url", Service: servicesv1.Ref{Kind: servicesv1.KindPostgres, Name: "main"}, Key: servicesv1.KeyURI}
 	a.Spec.Suspend, a.Spec.ValuesFrom = true, []v1alpha1.ValuesSource{binding.ValuesSource(a.Name)}
 	return a
 }
@@ -103,7 +103,7 @@ func TestBinding_OwnServiceNeedNotExistInAPreview(t *testing.T) {
 	h.pushChartWithSchema("notes", "1.0.0", `{"properties":{"url":{"type":"string","writeOnly":true,"x-zaentrum-service":"postgres"}}}`, "")
 	for service, want := range map[string]bool{"notes": false, "typo": true} {
 		a := h.addon("notes", "notes", "1.0.0")
-		binding := services.Binding{Path: "url", Service: services.Ref{Kind: services.KindPostgres, Name: service}, Key: services.KeyURI}
+		binding := servicesv1.Binding{Path: "url", Service: servicesv1.Ref{Kind: servicesv1.KindPostgres, Name: service}, Key: servicesv1.KeyURI}
 		a.Spec.ValuesFrom = []v1alpha1.ValuesSource{binding.ValuesSource(a.Name)}
 		warnings := fmt.Sprint(h.waitPreview(h.createPreview(a, ""), v1alpha1.PhasePlanned).Plan.Warnings)
 		if strings.Contains(warnings, "does not exist yet") != want {

@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/test/wait"
@@ -92,7 +92,7 @@ func TestDataAtRisk_ReplacedDatastore(t *testing.T) {
 	h := newFixture(t)
 	a := h.boundExample()
 	a.Spec.Suspend = false
-	other := services.Ref{Kind: services.Bindings(a)[0].Service.Kind, Name: "copy"}.BindingSecretName("example")
+	other := servicesv1.Ref{Kind: servicesv1.Bindings(a)[0].Service.Kind, Name: "copy"}.BindingSecretName("example")
 	for _, name := range []string{a.Spec.ValuesFrom[0].Name, other} {
 		h.secret(name, "example", map[string]string{"uri": canary})
 	}
@@ -137,7 +137,7 @@ func TestDataAtRisk_KeptDatabaseWithoutItsKeys(t *testing.T) {
 	a := h.boundExample()
 	a.Spec.Chart.Version = "9.0.0"
 	a.Spec.Suspend = false
-	h.secret(services.Bindings(a)[0].Service.ConnectionSecretName(), "", nil)
+	h.secret(servicesv1.Bindings(a)[0].Service.ConnectionSecretName(), "", nil)
 	h.secret(a.Spec.ValuesFrom[0].Name, "example", map[string]string{"uri": canary})
 	removed := h.create(a.DeepCopy(), v1alpha1.PhaseReady)
 	h.must(h.Delete(t.Context(), removed))

@@ -1,7 +1,7 @@
 package addon
 
 import (
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
 )
@@ -129,7 +129,7 @@ func (c addonController) Permissions() []operator.Permission {
 		optional("", "pods/log", only+"read the progress and results of backup Jobs", noBackups, "get")
 		optional("", "events", only+"report why a backup Job has no pod", "the task times out without the cause", "list")
 		optional(group, "zaentrumaddons", only+"restore a missing addon", "that restore fails", "create")
-		optional(services.GroupVersion.Group, "postgresclusters", only+"restore a missing service, unless `services.apiReadOnly` is set",
+		optional(servicesv1.GroupVersion.Group, "postgresclusters", only+"restore a missing service, unless `services.apiReadOnly` is set",
 			"create the service first", "create")
 	}
 
@@ -157,8 +157,8 @@ func (c addonController) Permissions() []operator.Permission {
 			"their state is not updated until cert-manager retries", "patch")
 	}
 
-	for _, kind := range services.Kinds() {
-		optional(services.GroupVersion.Group, kind.GVR().Resource, "check a newly bound service and name its other consumers",
+	for _, kind := range servicesv1.Kinds() {
+		optional(servicesv1.GroupVersion.Group, kind.GVR().Resource, "check a newly bound service and name its other consumers",
 			"the plan warns that the service cannot be read, and fails until the binding Secret exists", "get")
 	}
 

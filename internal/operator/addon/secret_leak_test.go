@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/test/wait"
 )
@@ -248,7 +248,7 @@ func TestRedact_KeepsNamesThatDoNotDependOnASecret(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
 	h.pushChart("shop", "1.0.0", shopTemplate)
-	binding := services.Binding{Path: "type", Service: services.Ref{Kind: services.KindPostgres, Name: "db"}, Key: services.KeyType}.ValuesSource("shop")
+	binding := servicesv1.Binding{Path: "type", Service: servicesv1.Ref{Kind: servicesv1.KindPostgres, Name: "db"}, Key: servicesv1.KeyType}.ValuesSource("shop")
 	h.secret(binding.Name, "shop", map[string]string{"type": "postgresql", "password": canary})
 	h.secret("zaentrum-addon-shop-values", "shop", map[string]string{"user": "admin"})
 	check := func(when string, a *v1alpha1.ZaentrumAddon) {

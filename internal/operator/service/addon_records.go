@@ -7,14 +7,14 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/addon/kept"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // retainRecords keeps the records of the addons that used the service for as long as a datastore exists, because
 // another service can adopt it with their data.
-func (p *pass) retainRecords(ctx context.Context, primary services.ObjectReference) error {
+func (p *pass) retainRecords(ctx context.Context, primary servicesv1.ObjectReference) error {
 	if !p.Service.Kind.IsDatastore() {
 		return nil
 	}
@@ -39,12 +39,12 @@ func (p *pass) retainRecordsOfTarget(ctx context.Context) error {
 	if !published {
 		return nil
 	}
-	return p.retainRecords(ctx, services.ObjectReference{Kind: kind, Name: name})
+	return p.retainRecords(ctx, servicesv1.ObjectReference{Kind: kind, Name: name})
 }
 
 // dataObjects returns the objects that represent a datastore: its custom resource, the PVCs of its release, or the
 // user's Secret if it is external.
-func (p *pass) dataObjects(ctx context.Context, primary services.ObjectReference) ([]client.Object, error) {
+func (p *pass) dataObjects(ctx context.Context, primary servicesv1.ObjectReference) ([]client.Object, error) {
 	if primary.Kind != serviceplan.KindRelease {
 		live, err := p.GetObject(ctx, primary)
 		if err != nil {

@@ -10,8 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
-	addons "zaentrum.io/zae/api/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/service/serviceplan"
@@ -38,7 +38,7 @@ func (u apiServerUse) mayWrite() bool { return u.scaledUp || u.draining }
 
 // findAPIServer reads the workload itself, so that the result does not depend on how zae was installed.
 func (p *pass) findAPIServer(ctx context.Context) (use apiServerUse, _ error) {
-	if p.Service.Kind != services.KindPostgres {
+	if p.Service.Kind != servicesv1.KindPostgres {
 		return use, nil
 	}
 
@@ -66,7 +66,7 @@ func (p *pass) findAPIServer(ctx context.Context) (use apiServerUse, _ error) {
 	}
 
 	use.draining = slices.ContainsFunc(pods, func(pod corev1.Pod) bool {
-		return pod.Labels[addons.LabelAddon] == "" && serviceplan.IsDatabaseOf(p.Service, &pod.Spec)
+		return pod.Labels[v1alpha1.LabelAddon] == "" && serviceplan.IsDatabaseOf(p.Service, &pod.Spec)
 	})
 	if use.draining {
 		p.RequeueWithin(scope.RolloutPoll)
@@ -84,5 +84,5 @@ func (p *pass) checkAPIServerMigration() error {
 		return nil
 	}
 	refusal := serviceplan.RefuseOwnMigration(p.Service)
-	return pending.Blocked(services.ReasonDatastoreInUse, "%v; %s", refusal, refusal.Hint)
+	return pending.Blocked(servicesv1.ReasonDatastoreInUse, "%v; %s", refusal, refusal.Hint)
 }

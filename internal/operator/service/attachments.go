@@ -7,13 +7,13 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 )
 
 // attach applies an object that configures a datastore and holds no data. Kubernetes deletes it with the datastore.
-func (p *pass) attach(ctx context.Context, owner *unstructured.Unstructured, o services.ObjectReference, spec tree) (*unstructured.Unstructured, error) {
+func (p *pass) attach(ctx context.Context, owner *unstructured.Unstructured, o servicesv1.ObjectReference, spec tree) (*unstructured.Unstructured, error) {
 	desired := upstream.New(o.Kind, o.Name, spec)
 	p.Mark(desired)
 	desired.SetOwnerReferences([]metav1.OwnerReference{
@@ -33,7 +33,7 @@ func (p *pass) attach(ctx context.Context, owner *unstructured.Unstructured, o s
 }
 
 // detach deletes what attach has created.
-func (p *pass) detach(ctx context.Context, o services.ObjectReference) error {
+func (p *pass) detach(ctx context.Context, o servicesv1.ObjectReference) error {
 	if p.Service.Generation == 1 && !p.restoresAddon { // no earlier spec can have requested it
 		return nil
 	}

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/service/serviceplan"
 	"zaentrum.io/zae/internal/test/tier"
 	"zaentrum.io/zae/internal/test/wait"
@@ -24,7 +24,7 @@ const (
 
 func init() {
 	apiVersions["Backup"], apiVersions["ScheduledBackup"] = apiVersions["Cluster"], apiVersions["Cluster"]
-	apiVersions["ObjectStore"], apiVersions["PostgresArchive"] = "barmancloud.cnpg.io/v1", services.GroupVersion.String()
+	apiVersions["ObjectStore"], apiVersions["PostgresArchive"] = "barmancloud.cnpg.io/v1", servicesv1.GroupVersion.String()
 }
 
 func (f *fixture) createS3Secret() {
@@ -33,7 +33,7 @@ func (f *fixture) createS3Secret() {
 
 func (f *fixture) backedUp() (reason, message string) {
 	s := f.service(db)
-	if c := meta.FindStatusCondition(s.Status.Conditions, services.ConditionBackedUp); c != nil && c.ObservedGeneration == s.Generation {
+	if c := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionBackedUp); c != nil && c.ObservedGeneration == s.Generation {
 		return c.Reason, c.Message
 	}
 	return "", ""
@@ -96,10 +96,10 @@ func TestBackup_Lifecycle(t *testing.T) {
 	f.createS3Secret()
 	f.wait(db, "Ready")
 	f.equal("releases", allInstalled, f.releases())
-	f.waitBackedUp(services.ReasonNoBackupYet)
+	f.waitBackedUp(servicesv1.ReasonNoBackupYet)
 	finished := time.Now().Truncate(time.Second)
 	archive := f.fakeBackup("completed", finished)
-	f.waitBackedUp(services.ReasonBackupSucceeded)
+	f.waitBackedUp(servicesv1.ReasonBackupSucceeded)
 	f.equal("schedule", "0 0 3 * * *", f.field("ScheduledBackup/"+archive, "spec.schedule"))
 	f.equal("retention", "30d", f.field("ObjectStore/"+archive, "spec.retentionPolicy"))
 	wait.For(f, func() error {
@@ -112,11 +112,11 @@ func TestBackup_Lifecycle(t *testing.T) {
 	}
 	f.waitField(cnpg, "status.consumers", 1)
 
-	f.patch(db, "metadata: {annotations: {"+services.AnnotationBackupRequest+": now}}")
+	f.patch(db, "metadata: {annotations: {"+servicesv1.AnnotationBackupRequest+": now}}")
 	f.fakeBackup("failed", time.Now())
-	f.equal("message", "the latest backup failed: the bucket does not exist", f.waitBackedUp(services.ReasonBackupFailed))
+	f.equal("message", "the latest backup failed: the bucket does not exist", f.waitBackedUp(servicesv1.ReasonBackupFailed))
 	f.checkExists(true, "Backup/"+serviceplan.RequestedBackup(archive, "now"))
-	f.equal("phase", services.PhaseReady, f.service(db).Status.Phase)
+	f.equal("phase", servicesv1.PhaseReady, f.service(db).Status.Phase)
 
 	f.deleteBackedUp()
 	f.equal("releases", "[]", f.releases())
@@ -133,9 +133,9 @@ func TestBackup_Changes(t *testing.T) {
 			f.waitField("ObjectStore/"+old, "spec.retentionPolicy", "7d")
 			f.waitEvents("DataAtRisk")
 			f.update(db, "backup: {destination: 's3://other'}", "Ready")
-			f.waitBackedUp(services.ReasonNoBackupYet)
+			f.waitBackedUp(servicesv1.ReasonNoBackupYet)
 			archive := f.fakeBackup("completed", time.Now())
-			f.waitBackedUp(services.ReasonBackupSucceeded)
+			f.waitBackedUp(servicesv1.ReasonBackupSucceeded)
 			f.equal("the archive is new", true, archive != old)
 			f.checkExists(false, "ObjectStore/"+old, "ScheduledBackup/"+old)
 			f.equal("old destination", "s3://bucket/path", f.field("PostgresArchive/"+old, "spec.destination"))
@@ -164,7 +164,7 @@ func TestBackup_Changes(t *testing.T) {
 		},
 		"failing WAL archiving does not hold a deletion": func(f *fixture, _ string) {
 			f.fakeClusterCondition("ContinuousArchiving", "False", "AccessDenied for "+canary)
-			f.equal("cause", true, strings.Contains(f.waitBackedUp(services.ReasonArchivingFailed), "rejected the credentials"))
+			f.equal("cause", true, strings.Contains(f.waitBackedUp(servicesv1.ReasonArchivingFailed), "rejected the credentials"))
 			f.remove(db)
 			f.waitEvents("ArchiveIncomplete")
 		},
@@ -172,15 +172,15 @@ func TestBackup_Changes(t *testing.T) {
 			for _, b := range f.list("Backup", client.InNamespace(f.namespace)) {
 				f.must(f.fakeStatus("Backup/"+b.GetName(), `stoppedAt: "2020-01-01T00:00:00Z"`))
 			}
-			f.equal("message", "the backup that was due at 2020-01-01T03:00:00Z has not finished", f.waitBackedUp(services.ReasonBackupOverdue))
+			f.equal("message", "the backup that was due at 2020-01-01T03:00:00Z has not finished", f.waitBackedUp(servicesv1.ReasonBackupOverdue))
 			f.deleteBackedUp()
 		},
 		"backups follow the old database until the switch": func(f *fixture, archive string) {
 			f.createExternalSecret()
 			f.update(db, verified, "VerificationFailed")
-			f.patch(db, "metadata: {annotations: {"+services.AnnotationBackupRequest+": now}}")
+			f.patch(db, "metadata: {annotations: {"+servicesv1.AnnotationBackupRequest+": now}}")
 			f.equal("archive", archive, f.fakeBackup("failed", time.Now()))
-			f.waitBackedUp(services.ReasonBackupFailed)
+			f.waitBackedUp(servicesv1.ReasonBackupFailed)
 			f.update(db, managed+", managed: {name: slow}, deletionPolicy: Retain", "DatastoreNotReady")
 			wait.For(f, func() error {
 				return wait.Equal("ObjectStores", len(f.list("ObjectStore", client.InNamespace(f.namespace))), 2)
@@ -229,7 +229,7 @@ func TestBackup_Changes(t *testing.T) {
 			f.createS3Secret()
 			f.provision(db, backupSettings)
 			archive := f.fakeBackup("completed", time.Now())
-			f.waitBackedUp(services.ReasonBackupSucceeded)
+			f.waitBackedUp(servicesv1.ReasonBackupSucceeded)
 			test(f, archive)
 		}})
 	}
@@ -241,7 +241,7 @@ func TestBackup_IdleServiceSendsNoRequest(t *testing.T) {
 	f.createS3Secret()
 	f.provision(db, backupSettings)
 	f.fakeBackup("completed", time.Now())
-	f.waitBackedUp(services.ReasonBackupSucceeded)
+	f.waitBackedUp(servicesv1.ReasonBackupSucceeded)
 	// The window is longer than each of the controller's polling intervals.
 	wait.For(f, func() error {
 		count := f.countRequests()

@@ -8,8 +8,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
-	addons "zaentrum.io/zae/api/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/values"
@@ -44,7 +44,7 @@ func (p *pass) syncBindings(ctx context.Context) error {
 	return first
 }
 
-func (p *pass) syncBinding(ctx context.Context, a *addons.ZaentrumAddon) error {
+func (p *pass) syncBinding(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
 	_, err := p.WriteSecret(ctx, p.Service.Ref().BindingSecretName(a.Name), func(s *corev1.Secret) error {
 		if previous := p.boundDigest(a, s); len(s.Data) > 0 && previous != p.boundDigest(a, p.connection) {
 			rollout, err := p.AddonRollout(ctx, a)
@@ -61,7 +61,7 @@ func (p *pass) syncBinding(ctx context.Context, a *addons.ZaentrumAddon) error {
 			}
 		}
 		p.copier().RequestStop(s)
-		s.Labels[addons.LabelAddon] = a.Name
+		s.Labels[v1alpha1.LabelAddon] = a.Name
 		// An addon that is bound during a copy gets no connection until the copy has ended, so it cannot write to the
 		// old datastore.
 		if p.copier().StopRequest() == "" || len(s.Data) > 0 {
@@ -85,9 +85,9 @@ func (p *pass) pruneBindings(ctx context.Context, current []string) error {
 }
 
 // boundDigest hashes the keys of s that an addon reads.
-func (p *pass) boundDigest(a *addons.ZaentrumAddon, s *corev1.Secret) string {
+func (p *pass) boundDigest(a *v1alpha1.ZaentrumAddon, s *corev1.Secret) string {
 	bound := tree{"salt": string(a.UID)}
-	for _, b := range services.Bindings(a) {
+	for _, b := range servicesv1.Bindings(a) {
 		if b.Service == p.Service.Ref() {
 			bound[b.Key] = string(s.Data[b.Key])
 		}
@@ -97,7 +97,7 @@ func (p *pass) boundDigest(a *addons.ZaentrumAddon, s *corev1.Secret) string {
 
 // addonSwitched reports whether all of an addon's Deployments are available with the current connection, and its
 // old pods are gone.
-func (p *pass) addonSwitched(ctx context.Context, a *addons.ZaentrumAddon) (bool, error) {
+func (p *pass) addonSwitched(ctx context.Context, a *v1alpha1.ZaentrumAddon) (bool, error) {
 	s, err := p.GetSecret(ctx, p.Service.Ref().BindingSecretName(a.Name))
 	if err != nil {
 		return false, err

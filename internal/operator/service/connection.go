@@ -8,8 +8,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
-	addons "zaentrum.io/zae/api/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/service/capability"
@@ -42,13 +42,13 @@ func (p *pass) connect(ctx context.Context) error {
 
 	status := &p.Service.Status
 	target := serviceplan.Target(p.Service)
-	if status.Applied.Target != target && target.Mode == services.ModeAdopt {
+	if status.Applied.Target != target && target.Mode == servicesv1.ModeAdopt {
 		p.Event(corev1.EventTypeNormal, "DatastoreAdopted", "", "Using the existing "+target.Ref)
 	}
 
 	p.published = c
 	status.Applied.Target = target
-	status.Binding = &services.LocalReference{Name: name}
+	status.Binding = &servicesv1.LocalReference{Name: name}
 	recordAddress(status, c)
 	p.monitorConnection(c, d.notReady == nil)
 
@@ -66,7 +66,7 @@ func (p *pass) connect(ctx context.Context) error {
 // observe reads the datastore that the spec selects, and its connection.
 func (p *pass) observe(ctx context.Context) (c connection.Connection, _ *datastore, _ error) {
 	primary := serviceplan.Primary(p.Service)
-	if p.Service.Mode() == services.ModeExternal {
+	if p.Service.Mode() == servicesv1.ModeExternal {
 		c, err := p.externalConnection(ctx, primary.Name)
 		return c, &datastore{ObjectReference: primary}, err
 	}
@@ -74,12 +74,12 @@ func (p *pass) observe(ctx context.Context) (c connection.Connection, _ *datasto
 	switch {
 	case err != nil:
 		return c, nil, err
-	case d == nil && p.Service.Mode() == services.ModeAdopt:
+	case d == nil && p.Service.Mode() == servicesv1.ModeAdopt:
 		return c, nil, pending.Blocked("AdoptTargetNotFound", "%s not found in namespace %s; create it, or delete this service", primary, p.Service.Namespace)
 	case d == nil:
 		return c, nil, notReady(primary, "not found")
 	}
-	d.adopted = p.Service.Mode() == services.ModeAdopt
+	d.adopted = p.Service.Mode() == servicesv1.ModeAdopt
 	p.Service.Status.Datastore.ObjectUID = d.UID
 	p.Service.Status.Datastore.ChartVersion = d.chartVersion
 	if c, err = p.connectionOf(ctx, d); err != nil {
@@ -89,7 +89,7 @@ func (p *pass) observe(ctx context.Context) (c connection.Connection, _ *datasto
 }
 
 // recordAddress copies nothing from an external URI, because more people can read a status than a Secret.
-func recordAddress(status *services.ServiceStatus, c connection.Connection) {
+func recordAddress(status *servicesv1.ServiceStatus, c connection.Connection) {
 	status.Address = ""
 	status.DatabaseName = ""
 	if c.IsInCluster() {
@@ -112,7 +112,7 @@ func (p *pass) externalConnection(ctx context.Context, secret string) (c connect
 	if p.publishes(secret) {
 		return c, pending.Blocked(pending.ReasonInvalidSecret, "Secret %s is published by this service; use a Secret of your own", secret)
 	}
-	data, err := p.RequireSecret(ctx, secret, services.KeyURI)
+	data, err := p.RequireSecret(ctx, secret, servicesv1.KeyURI)
 	if err != nil {
 		return c, err
 	}
@@ -126,11 +126,11 @@ func (p *pass) externalConnection(ctx context.Context, secret string) (c connect
 func (p *pass) publishes(secret string) bool {
 	ref := p.Service.Ref()
 	return secret == ref.ConnectionSecretName() ||
-		slices.ContainsFunc(p.consumers.addons, func(a addons.ZaentrumAddon) bool { return secret == ref.BindingSecretName(a.Name) })
+		slices.ContainsFunc(p.consumers.addons, func(a v1alpha1.ZaentrumAddon) bool { return secret == ref.BindingSecretName(a.Name) })
 }
 
 // getDatastore returns nil if the object does not exist.
-func (p *pass) getDatastore(ctx context.Context, o services.ObjectReference) (*datastore, error) {
+func (p *pass) getDatastore(ctx context.Context, o servicesv1.ObjectReference) (*datastore, error) {
 	d := &datastore{ObjectReference: o}
 	if o.Kind != serviceplan.KindRelease {
 		live, err := p.GetObject(ctx, o)
@@ -172,13 +172,13 @@ func (p *pass) getDatastore(ctx context.Context, o services.ObjectReference) (*d
 func connectionData(c connection.Connection, bindingType string) scope.SecretData {
 	data := scope.SecretData{}
 	for name, value := range map[string]string{
-		services.KeyType:     bindingType,
-		services.KeyURI:      c.URI,
-		services.KeyHost:     c.Host,
-		services.KeyPort:     c.Port,
-		services.KeyUsername: c.Username,
-		services.KeyPassword: c.Password,
-		services.KeyDatabase: c.Database,
+		servicesv1.KeyType:     bindingType,
+		servicesv1.KeyURI:      c.URI,
+		servicesv1.KeyHost:     c.Host,
+		servicesv1.KeyPort:     c.Port,
+		servicesv1.KeyUsername: c.Username,
+		servicesv1.KeyPassword: c.Password,
+		servicesv1.KeyDatabase: c.Database,
 	} {
 		if value != "" {
 			data[name] = []byte(value)

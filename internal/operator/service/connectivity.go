@@ -3,7 +3,7 @@ package service
 import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/service/connection"
@@ -14,10 +14,10 @@ func (p *pass) monitorConnection(c connection.Connection, ready bool) {
 	conditions := &p.Service.Status.Conditions
 	if !ready || p.Dial == nil || p.connection == nil {
 		p.monitor.Forget(p.Key)
-		meta.RemoveStatusCondition(conditions, services.ConditionConnected)
+		meta.RemoveStatusCondition(conditions, servicesv1.ConditionConnected)
 		return
 	}
-	p.monitor.Watch(p.Key, p.connection.Annotations[scope.AnnotationRevision], c, meta.FindStatusCondition(*conditions, services.ConditionConnected))
+	p.monitor.Watch(p.Key, p.connection.Annotations[scope.AnnotationRevision], c, meta.FindStatusCondition(*conditions, servicesv1.ConditionConnected))
 }
 
 // awaitFirstCheck keeps a service from becoming ready before its connection has been checked. The result does not matter,
@@ -36,6 +36,6 @@ func (p *pass) reportConnection() {
 		c.ObservedGeneration = p.Service.Generation
 		meta.SetStatusCondition(&p.Service.Status.Conditions, *c)
 	case watched:
-		meta.RemoveStatusCondition(&p.Service.Status.Conditions, services.ConditionConnected)
+		meta.RemoveStatusCondition(&p.Service.Status.Conditions, servicesv1.ConditionConnected)
 	}
 }

@@ -9,14 +9,14 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // dependentSwitched reports whether a service that refers to this one is ready with the current connection, and has no
 // pod from before.
-func (p *pass) dependentSwitched(ctx context.Context, s *services.Service) (bool, error) {
+func (p *pass) dependentSwitched(ctx context.Context, s *servicesv1.Service) (bool, error) {
 	current := p.connection.Annotations[scope.AnnotationRevision]
 	if revision, ok := serviceplan.Applied(s).References[p.Service.Ref().String()]; ok && revision != current {
 		return false, nil

@@ -10,17 +10,17 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
-	addons "zaentrum.io/zae/api/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // consumers are the users of a service.
 type consumers struct {
-	addons     []addons.ZaentrumAddon
-	dependents []*services.Service // refer to the service
-	adopters   []*services.Service // adopt one of its objects
+	addons     []v1alpha1.ZaentrumAddon
+	dependents []*servicesv1.Service // refer to the service
+	adopters   []*servicesv1.Service // adopt one of its objects
 	apiServer  apiServerUse
 }
 
@@ -43,19 +43,19 @@ func (c consumers) names() []string {
 // uses returns the services, objects and capabilities that an addon, a service or a request consumes.
 func uses(o client.Object) (keys []key) {
 	switch o := o.(type) {
-	case *addons.ZaentrumAddon:
-		for _, b := range services.Bindings(o) {
+	case *v1alpha1.ZaentrumAddon:
+		for _, b := range servicesv1.Bindings(o) {
 			keys = append(keys, scope.ServiceKey(o.Namespace, b.Service))
 		}
 		if o.Undecodable() {
 			keys = append(keys, undecodableKey(o.Namespace))
 		}
-	case *services.CapabilityRequest:
+	case *servicesv1.CapabilityRequest:
 		for _, id := range o.Spec.Capabilities {
 			keys = append(keys, scope.CapabilityKey(id))
 		}
 	case *unstructured.Unstructured:
-		s, err := services.FromUnstructured(o)
+		s, err := servicesv1.FromUnstructured(o)
 		if err != nil {
 			return nil
 		}
@@ -64,18 +64,18 @@ func uses(o client.Object) (keys []key) {
 	return keys
 }
 
-func serviceUses(s *services.Service) (keys []key) {
+func serviceUses(s *servicesv1.Service) (keys []key) {
 	for _, ref := range s.References() {
 		keys = append(keys, scope.ServiceKey(s.Namespace, ref))
 	}
 	for deployed := range serviceplan.Applied(s).References {
-		ref, err := services.ParseRef(deployed)
+		ref, err := servicesv1.ParseRef(deployed)
 		if err != nil {
 			continue
 		}
 		keys = append(keys, scope.ServiceKey(s.Namespace, ref))
 	}
-	if s.Mode() == services.ModeAdopt {
+	if s.Mode() == servicesv1.ModeAdopt {
 		target := serviceplan.Primary(s)
 		keys = append(keys, key{Kind: target.Kind, Namespace: s.Namespace, Name: target.Name})
 	}
@@ -96,7 +96,7 @@ func (p *pass) findAddons(ctx context.Context, from client.Reader, filters []cli
 	p.consumers.addons = nil
 	seen := sets.New[string]()
 	for _, filter := range filters {
-		var list addons.ZaentrumAddonList
+		var list v1alpha1.ZaentrumAddonList
 		if err := from.List(ctx, &list, filter); err != nil {
 			return err
 		}
@@ -118,7 +118,7 @@ func (p *pass) findDrainingAddons(ctx context.Context, from client.Reader) error
 		if !isAddon || slices.Contains(bound, consumer) {
 			continue
 		}
-		var addon addons.ZaentrumAddon
+		var addon v1alpha1.ZaentrumAddon
 		if err := from.Get(ctx, client.ObjectKey{Namespace: p.Service.Namespace, Name: name}, &addon); apierrors.IsNotFound(err) {
 			continue
 		} else if err != nil {
@@ -160,7 +160,7 @@ func (p *pass) findConsumers(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		p.consumers.dependents = slices.DeleteFunc(all, func(s *services.Service) bool { return !slices.Contains(serviceUses(s), p.Key) })
+		p.consumers.dependents = slices.DeleteFunc(all, func(s *servicesv1.Service) bool { return !slices.Contains(serviceUses(s), p.Key) })
 	}
 
 	for _, o := range slices.Concat(serviceplan.Desired(p.Service), serviceplan.Orphans(p.Service)) {
@@ -170,7 +170,7 @@ func (p *pass) findConsumers(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		others := slices.DeleteFunc(all, func(s *services.Service) bool { return s.Name == p.Service.Name })
+		others := slices.DeleteFunc(all, func(s *servicesv1.Service) bool { return s.Name == p.Service.Name })
 		p.consumers.adopters = append(p.consumers.adopters, others...)
 	}
 

@@ -11,7 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/test/tier"
 	"zaentrum.io/zae/internal/test/wait"
 )
@@ -182,7 +182,7 @@ var copyTests = map[string]func(*fixture){
 		f.waitMessage(db, "CopyingData", "stopping addon/notes")
 		f.waitField(notesPods, "status.replicas", nil)
 		f.update(db, "managed: {instances: 2}", "CopyingData")
-		f.equal("phase", services.CopyStopping, f.service(db).Status.Copy.Phase)
+		f.equal("phase", servicesv1.CopyStopping, f.service(db).Status.Copy.Phase)
 		f.delete("Pod/stray")
 
 		job := f.waitJob("copy")

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/service/serviceplan"
 	"zaentrum.io/zae/internal/test/wait"
 	"zaentrum.io/zae/internal/values"
@@ -214,7 +214,7 @@ var keyTests = map[string]func(*fixture){
 
 // createAsReleased creates a service and its resource as zae stored them before it stopped setting owner references.
 func (f *fixture) createAsReleased(service, serviceSpec, resource, spec string) {
-	f.create(service, "metadata: {finalizers: ["+services.Finalizer+"]}, spec: {"+serviceSpec+"}")
+	f.create(service, "metadata: {finalizers: ["+servicesv1.Finalizer+"]}, spec: {"+serviceSpec+"}")
 	u := f.object(resource, fmt.Sprintf(`metadata: {%s, labels: {app.kubernetes.io/managed-by: zaentrum-operator},
 		annotations: {zaentrum.io/provenance: owned, zaentrum.io/owner: %s, zaentrum.io/owner-uid: %s}}, spec: {%s}`,
 		ownerReference(f.get(service)), service, f.get(service).GetUID(), spec))

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/capability"
@@ -17,7 +17,7 @@ import (
 
 // reader gives drivers read-only access to the service's namespace.
 type reader interface {
-	GetObject(ctx context.Context, o services.ObjectReference) (*unstructured.Unstructured, error)
+	GetObject(ctx context.Context, o servicesv1.ObjectReference) (*unstructured.Unstructured, error)
 	GetStatefulSet(ctx context.Context, name string) (*appsv1.StatefulSet, error)
 	Get(ctx context.Context, name string, into client.Object) error
 	ListPods(ctx context.Context, selector labels.Set) ([]corev1.Pod, error)
@@ -30,7 +30,7 @@ const reasonPasswordUnavailable = "PasswordUnavailable"
 
 // datastore is an upstream resource or Helm release as it exists in the cluster.
 type datastore struct {
-	services.ObjectReference
+	servicesv1.ObjectReference
 	adopted      bool
 	object       *unstructured.Unstructured // nil for a release
 	workload     *capability.Controller     // the release's workload, if it has one

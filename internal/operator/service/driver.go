@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/connection"
@@ -24,7 +24,7 @@ type driver struct {
 	bindingType  string // the connection Secret's type key
 	protocol     *connection.Protocol
 	chart        string // catalog ID, if the managed datastore is a Helm release
-	referencedBy services.Kind
+	referencedBy servicesv1.Kind
 	// labelsRestartPods is true if the operator copies the labels of its resource to the pod template.
 	labelsRestartPods bool
 
@@ -52,21 +52,21 @@ type driver struct {
 	storage func(spec tree) (size, class string)
 }
 
-var drivers = map[services.Kind]driver{
-	services.KindPostgres:    postgresDriver,
-	services.KindClickHouse:  clickHouseDriver,
-	services.KindRedis:       redisDriver,
-	services.KindMeilisearch: meilisearchDriver,
-	services.KindGateway:     gatewayDriver,
-	services.KindChatUI:      chatUIDriver,
+var drivers = map[servicesv1.Kind]driver{
+	servicesv1.KindPostgres:    postgresDriver,
+	servicesv1.KindClickHouse:  clickHouseDriver,
+	servicesv1.KindRedis:       redisDriver,
+	servicesv1.KindMeilisearch: meilisearchDriver,
+	servicesv1.KindGateway:     gatewayDriver,
+	servicesv1.KindChatUI:      chatUIDriver,
 }
 
 // input is what a driver builds a managed datastore from.
 type input struct {
-	services.Managed // Name is that of the primary object
-	authSecret       string
-	overrides        tree
-	references       map[services.Kind]*corev1.Secret
+	servicesv1.Managed // Name is that of the primary object
+	authSecret         string
+	overrides          tree
+	references         map[servicesv1.Kind]*corev1.Secret
 	// revision changes with the referenced connections. Putting it in a pod template restarts the pods.
 	revision    string
 	bookkeeping []string                   // the annotations that zae sets on an upstream resource
@@ -82,20 +82,20 @@ type input struct {
 	legacy bool
 }
 
-func newInput(s *services.Service, references map[services.Ref]*corev1.Secret) (in input, err error) {
+func newInput(s *servicesv1.Service, references map[servicesv1.Ref]*corev1.Secret) (in input, err error) {
 	primary := serviceplan.Primary(s)
-	in.Managed = *cmp.Or(s.Spec.Managed, &services.Managed{})
+	in.Managed = *cmp.Or(s.Spec.Managed, &servicesv1.Managed{})
 	in.Name = primary.Name
 	in.Storage = cmp.Or(in.Storage, serviceplan.DefaultStorage)
 	in.authSecret = serviceplan.AuthSecretName(primary)
 	in.namespace = s.Namespace
-	in.running = cmp.Or(s.Status.Datastore, &services.Datastore{}).Version
+	in.running = cmp.Or(s.Status.Datastore, &servicesv1.Datastore{}).Version
 	for _, c := range s.Status.Capabilities {
 		if c.Name == serviceplan.Capability(s.Kind) {
 			in.operator = upstream.TagVersion(c.InstalledChartVersion)
 		}
 	}
-	in.references = map[services.Kind]*corev1.Secret{}
+	in.references = map[servicesv1.Kind]*corev1.Secret{}
 	for _, ref := range s.References() {
 		in.references[ref.Kind] = references[ref]
 		in.revision += references[ref].Annotations[scope.AnnotationRevision]
@@ -135,7 +135,7 @@ func pvcRequest(path string) func(tree) (size, class string) {
 	}
 }
 
-const passwordKey = services.KeyPassword
+const passwordKey = servicesv1.KeyPassword
 
 func (in input) passwordRef() tree { return tree{"name": in.authSecret, "key": passwordKey} }
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strconv"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/capability"
@@ -49,14 +49,14 @@ func chatUICredentials(in input, data scope.SecretData) {
 		generate(data, "mongodb-root-password", 32)
 		data["MONGO_URI"] = fmt.Appendf(nil, "mongodb://%s:%s@%s.%s.svc:27017/%s", mongoUser, data[mongoPasswordKey], mongoName(in), in.namespace, mongoDatabase)
 	}
-	gateway := in.references[services.KindGateway].Data
-	data["GATEWAY_URL"] = fmt.Appendf(nil, "%s/v1", gateway[services.KeyURI])
-	data["GATEWAY_API_KEY"] = gateway[services.KeyPassword]
+	gateway := in.references[servicesv1.KindGateway].Data
+	data["GATEWAY_URL"] = fmt.Appendf(nil, "%s/v1", gateway[servicesv1.KeyURI])
+	data["GATEWAY_API_KEY"] = gateway[servicesv1.KeyPassword]
 	delete(data, "MEILI_HOST")
 	delete(data, meilisearchKey)
-	if search := in.references[services.KindMeilisearch]; search != nil {
-		data["MEILI_HOST"] = search.Data[services.KeyURI]
-		data[meilisearchKey] = search.Data[services.KeyPassword]
+	if search := in.references[servicesv1.KindMeilisearch]; search != nil {
+		data["MEILI_HOST"] = search.Data[servicesv1.KeyURI]
+		data[meilisearchKey] = search.Data[servicesv1.KeyPassword]
 	}
 }
 
@@ -83,7 +83,7 @@ func mongoHasPassword(in input) bool {
 }
 
 func chatUIValues(in input, _ string) tree {
-	search := strconv.FormatBool(in.references[services.KindMeilisearch] != nil)
+	search := strconv.FormatBool(in.references[servicesv1.KindMeilisearch] != nil)
 	mongo := tree{"networkPolicy": tree{
 		"allowExternal": false,
 		"extraIngress": []any{tree{

@@ -9,7 +9,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/connection"
 )
@@ -25,7 +25,7 @@ const labelGateway = "litellm.palena.ai/instance"
 var gatewayDriver = driver{
 	bindingType:  "litellm",
 	protocol:     connection.LiteLLM,
-	referencedBy: services.KindChatUI,
+	referencedBy: servicesv1.KindChatUI,
 	spec:         gatewaySpec,
 	connect:      connectGateway,
 	pods:         func(name string) labels.Set { return labels.Set{labelGateway: name} },
@@ -33,7 +33,7 @@ var gatewayDriver = driver{
 
 func gatewaySpec(in input, _ string) tree {
 	env, _ := in.overrides["extraEnvVars"].([]any)
-	database := tree{"name": in.references[services.KindPostgres].Name, "key": services.KeyURI}
+	database := tree{"name": in.references[servicesv1.KindPostgres].Name, "key": servicesv1.KeyURI}
 	defaults := tree{"replicas": in.replicas(1)}
 	if in.overrides["saltKey"] == nil && !in.legacy {
 		defaults["saltKey"] = tree{"secretRef": in.saltKey}

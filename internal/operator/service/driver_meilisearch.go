@@ -9,7 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
@@ -24,7 +24,7 @@ var meilisearchDriver = driver{
 	bindingType:  "meilisearch",
 	protocol:     connection.Meilisearch,
 	chart:        capability.Meilisearch,
-	referencedBy: services.KindChatUI,
+	referencedBy: servicesv1.KindChatUI,
 	passwordKey:  meilisearchKey,
 	spec:         meilisearchValues,
 	connect:      connectMeilisearch,

@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/operator/service/archive"
 	"zaentrum.io/zae/internal/operator/service/restore"
@@ -21,7 +21,7 @@ import (
 var postgresDriver = driver{
 	bindingType:  "postgresql",
 	protocol:     connection.Postgres,
-	referencedBy: services.KindGateway,
+	referencedBy: servicesv1.KindGateway,
 	prepare:      (*pass).preparePostgres,
 	spec:         postgresSpec,
 	connect:      connectPostgres,

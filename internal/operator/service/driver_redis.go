@@ -9,7 +9,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
-	addons "zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/connection"
@@ -125,7 +125,7 @@ func redisProblem(ctx context.Context, r reader, d *datastore) (string, error) {
 // redisSpecApplied reports whether the StatefulSet reflects the current spec. The operator reports no generation, but
 // after updating the StatefulSet it copies the resource's annotations, including zae's checksum, to the Service.
 func redisSpecApplied(d *datastore, set *appsv1.StatefulSet, service *corev1.Service) bool {
-	if checksum, ok := service.Annotations[addons.AnnotationApplied]; ok && checksum != d.object.GetAnnotations()[addons.AnnotationApplied] {
+	if checksum, ok := service.Annotations[v1alpha1.AnnotationApplied]; ok && checksum != d.object.GetAnnotations()[v1alpha1.AnnotationApplied] {
 		return false
 	}
 	size, _ := d.field("spec.clusterSize").(int64)

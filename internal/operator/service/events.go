@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/service/capability"
@@ -17,14 +17,14 @@ import (
 )
 
 func (r *reconciler) capabilityEvent(e capability.Event) {
-	c := &services.Capability{ObjectMeta: metav1.ObjectMeta{Name: e.Capability}}
+	c := &servicesv1.Capability{ObjectMeta: metav1.ObjectMeta{Name: e.Capability}}
 	_ = r.shard.Cache.Get(context.Background(), client.ObjectKeyFromObject(c), c) // only adds the UID, for kubectl describe
 	r.recordEvent(serviceplan.KindCapability, c, e.Type, e.Reason, "", e.Message)
 }
 
 func (r *reconciler) recordEvent(kind string, o metav1.Object, eventType, reason, subject, message string) {
 	regarding := &corev1.ObjectReference{
-		APIVersion:      services.GroupVersion.String(),
+		APIVersion:      servicesv1.GroupVersion.String(),
 		Kind:            kind,
 		Namespace:       o.GetNamespace(),
 		Name:            o.GetName(),

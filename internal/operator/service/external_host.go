@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/connection"
@@ -16,7 +16,7 @@ import (
 
 // checkExternalHosts blocks the deletion of a datastore that any host of the external URI names.
 func (p *pass) checkExternalHosts(ctx context.Context, next connection.Connection, replaced []*datastore) error {
-	if p.Service.Mode() != services.ModeExternal {
+	if p.Service.Mode() != servicesv1.ModeExternal {
 		return nil
 	}
 	var list corev1.ServiceList
@@ -25,7 +25,7 @@ func (p *pass) checkExternalHosts(ctx context.Context, next connection.Connectio
 	}
 	for _, d := range replaced {
 		if slices.ContainsFunc(next.Hosts(), func(host string) bool { return servesHost(d.Name, p.Service.Namespace, host, list.Items) }) {
-			return pending.Blocked(services.ReasonDatastoreInUse, "the external URI points to %s, which would be deleted; change the URI or set deletionPolicy to Retain", d)
+			return pending.Blocked(servicesv1.ReasonDatastoreInUse, "the external URI points to %s, which would be deleted; change the URI or set deletionPolicy to Retain", d)
 		}
 	}
 	return nil

@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/health"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/lostnode"
@@ -50,13 +50,13 @@ func (p *pass) reportDatastore(result error) {
 		return // the reconcile is repeated, and must still see whether the datastore was ready
 	}
 	conditions := &p.Service.Status.Conditions
-	hasWorked := p.wasReady() || meta.IsStatusConditionTrue(*conditions, services.ConditionDegraded)
-	p.setResult(services.ConditionDatastoreReady, result)
+	hasWorked := p.wasReady() || meta.IsStatusConditionTrue(*conditions, servicesv1.ConditionDegraded)
+	p.setResult(servicesv1.ConditionDatastoreReady, result)
 	// Extensions are created only on a ready server, and again after each restore.
 	serverReady := result == nil || pending.Classify(result).Subject.Kind == serviceplan.KindDatabase
 	if serverReady {
-		meta.RemoveStatusCondition(conditions, services.ConditionDegraded)
-		meta.RemoveStatusCondition(conditions, services.ConditionUnavailable)
+		meta.RemoveStatusCondition(conditions, servicesv1.ConditionDegraded)
+		meta.RemoveStatusCondition(conditions, servicesv1.ConditionUnavailable)
 		return
 	}
 	if hasWorked || p.updateFailed() {
@@ -73,15 +73,15 @@ func (p *pass) updateFailed() bool {
 
 func (p *pass) reportFailure(failure *pending.Error) {
 	reason := failure.Reason
-	down := reason == services.ReasonDatastoreLost
+	down := reason == servicesv1.ReasonDatastoreLost
 	if p.pods != nil {
 		reason = cmp.Or(p.pods.reason, reason)
 		down = !p.pods.anyServes
 	}
-	p.SetCondition(services.ConditionDegraded, true, reason, failure.Message)
+	p.SetCondition(servicesv1.ConditionDegraded, true, reason, failure.Message)
 	if down {
-		p.SetCondition(services.ConditionUnavailable, true, reason, "the datastore cannot accept connections")
+		p.SetCondition(servicesv1.ConditionUnavailable, true, reason, "the datastore cannot accept connections")
 	} else {
-		meta.RemoveStatusCondition(&p.Service.Status.Conditions, services.ConditionUnavailable)
+		meta.RemoveStatusCondition(&p.Service.Status.Conditions, servicesv1.ConditionUnavailable)
 	}
 }

@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/service/serviceplan"
@@ -24,10 +24,10 @@ import (
 const reasonCleaningUp = "CleaningUp"
 
 func (p *pass) addFinalizer(ctx context.Context) error {
-	if slices.Contains(p.Service.Finalizers, services.Finalizer) {
+	if slices.Contains(p.Service.Finalizers, servicesv1.Finalizer) {
 		return nil
 	}
-	return p.setFinalizers(ctx, append(p.Service.Finalizers, services.Finalizer))
+	return p.setFinalizers(ctx, append(p.Service.Finalizers, servicesv1.Finalizer))
 }
 
 func (p *pass) setFinalizers(ctx context.Context, finalizers []string) error {
@@ -47,11 +47,11 @@ func (p *pass) setFinalizers(ctx context.Context, finalizers []string) error {
 // finalize handles a service that is being deleted. It returns nil once the finalizer has been removed. referenced
 // is the result of removeOwnerReferences: the service must outlive any owner reference to it.
 func (p *pass) finalize(ctx context.Context, referenced error) error {
-	i := slices.Index(p.Service.Finalizers, services.Finalizer)
+	i := slices.Index(p.Service.Finalizers, servicesv1.Finalizer)
 	if i < 0 {
 		return nil
 	}
-	abandoned := p.Service.Annotations[services.AnnotationAbandon] == "true"
+	abandoned := p.Service.Annotations[servicesv1.AnnotationAbandon] == "true"
 	if !abandoned && p.Service.Status.Applied != nil {
 		if err := runSteps(ctx, p.findTakenOver, p.checkDeletable, p.cleanUp); err != nil {
 			return err
@@ -72,7 +72,7 @@ func (p *pass) finalize(ctx context.Context, referenced error) error {
 // current meanwhile.
 func (p *pass) checkDeletable(ctx context.Context) error {
 	status := &p.Service.Status
-	if scope.ReasonOf(status.Conditions, services.ConditionDeleting) == reasonCleaningUp {
+	if scope.ReasonOf(status.Conditions, servicesv1.ConditionDeleting) == reasonCleaningUp {
 		return nil
 	}
 	if err := p.syncConsumers(ctx); err != nil {
@@ -83,7 +83,7 @@ func (p *pass) checkDeletable(ctx context.Context) error {
 		return nil
 	}
 	hold := pending.Classify(refusal)
-	p.SetCondition(services.ConditionDeleting, true, hold.Reason, hold.Message)
+	p.SetCondition(servicesv1.ConditionDeleting, true, hold.Reason, hold.Message)
 	if status.Datastore != nil && status.Applied.Target == serviceplan.Target(p.Service) {
 		connectErr := p.connect(ctx) // bindings follow their consumers even if this fails
 		bindErr := p.syncBindings(ctx)
@@ -101,16 +101,16 @@ func (p *pass) deletionRefusal(ctx context.Context) error {
 	if len(usedBy) == 0 {
 		return p.checkProtection(ctx)
 	}
-	return pending.Blocked(services.ReasonInUse, "in use by %s; remove or unbind each consumer to finish the deletion; "+
+	return pending.Blocked(servicesv1.ReasonInUse, "in use by %s; remove or unbind each consumer to finish the deletion; "+
 		"to keep the datastore instead, annotate the service with %s=true and recreate it in mode adopt",
-		strings.Join(usedBy, ", "), services.AnnotationAbandon)
+		strings.Join(usedBy, ", "), servicesv1.AnnotationAbandon)
 }
 
 // cleanUp deletes the datastore before releasing its operator, which must still run the datastore's finalizers.
 func (p *pass) cleanUp(ctx context.Context) error {
-	p.SetCondition(services.ConditionDeleting, true, reasonCleaningUp, "cleaning up; see the Ready condition for progress")
+	p.SetCondition(servicesv1.ConditionDeleting, true, reasonCleaningUp, "cleaning up; see the Ready condition for progress")
 	p.monitor.Forget(p.Key)
-	if p.Service.Kind == services.KindGateway {
+	if p.Service.Kind == servicesv1.KindGateway {
 		if _, err := p.keepGatewayKey(ctx); err != nil && !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
 			return err
 		}

@@ -9,8 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
-	addons "zaentrum.io/zae/api/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/serviceplan"
@@ -31,7 +31,7 @@ func (p *pass) removeOwnerReferences(ctx context.Context) (failure error) {
 	return failure
 }
 
-func (p *pass) removeOwnerReference(ctx context.Context, o services.ObjectReference) error {
+func (p *pass) removeOwnerReference(ctx context.Context, o servicesv1.ObjectReference) error {
 	live, err := p.GetObject(ctx, o)
 	if err != nil {
 		return err
@@ -44,7 +44,7 @@ func (p *pass) removeOwnerReference(ctx context.Context, o services.ObjectRefere
 }
 
 // mayHaveOwnerReference saves the request for a Secret that has no reference in the cache. A deletion cannot rely on that.
-func (p *pass) mayHaveOwnerReference(ctx context.Context, o services.ObjectReference) bool {
+func (p *pass) mayHaveOwnerReference(ctx context.Context, o servicesv1.ObjectReference) bool {
 	if o.Kind != serviceplan.KindSecret || p.Service.DeletionTimestamp != nil {
 		return o.Kind != serviceplan.KindRelease
 	}
@@ -61,7 +61,7 @@ func (p *pass) isService(ref metav1.OwnerReference) bool {
 
 // appliedByEarlierVersion reports whether live is what an earlier version of zae applied for the current spec. Such a
 // resource is left alone until the spec changes, because a new field or checksum would restart its pods.
-func (p *pass) appliedByEarlierVersion(o services.ObjectReference, in input, live *unstructured.Unstructured) bool {
+func (p *pass) appliedByEarlierVersion(o servicesv1.ObjectReference, in input, live *unstructured.Unstructured) bool {
 	in.legacy = true
 	earlier := p.newResource(o, in)
 	if !upstream.IsSubset(earlier.Object, live.Object) {
@@ -69,5 +69,5 @@ func (p *pass) appliedByEarlierVersion(o services.ObjectReference, in input, liv
 	}
 	unowned := values.Checksum(earlier.Object)
 	earlier.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: p.Service.APIVersion, Kind: string(p.Service.Kind), Name: p.Service.Name, UID: p.Service.UID}})
-	return slices.Contains([]string{unowned, values.Checksum(earlier.Object)}, live.GetAnnotations()[addons.AnnotationApplied])
+	return slices.Contains([]string{unowned, values.Checksum(earlier.Object)}, live.GetAnnotations()[v1alpha1.AnnotationApplied])
 }

@@ -6,7 +6,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/connection"
@@ -18,7 +18,7 @@ func (p *pass) checkNotLost(ctx context.Context) error {
 	status := &p.Service.Status
 	primary := serviceplan.Primary(p.Service)
 	published := status.Applied.Target == serviceplan.Target(p.Service)
-	if !published || p.Service.Mode() != services.ModeManaged || !serviceplan.IsData(primary) {
+	if !published || p.Service.Mode() != servicesv1.ModeManaged || !serviceplan.IsData(primary) {
 		return nil
 	}
 	d, err := p.getDatastore(ctx, primary)
@@ -68,13 +68,13 @@ func (p *pass) reportLoss(what, id string) error {
 	if b := status.Backup; b != nil && b.LastSuccessfulAt != nil {
 		recovery = "to restore it: zae service create postgres/NEW --restore " + b.Archive
 	}
-	if err := p.UnlessAccepted(id, pending.Blocked(services.ReasonDatastoreLost, "%s; %s; to continue without its data", what, recovery)); err != nil {
+	if err := p.UnlessAccepted(id, pending.Blocked(servicesv1.ReasonDatastoreLost, "%s; %s; to continue without its data", what, recovery)); err != nil {
 		p.monitorConnection(connection.Connection{}, false)
 		return err
 	}
 	status.Datastore.Database = nil
 	if status.Restore != nil { // it stays completed, but no longer describes the data
-		status.Restore = &services.RestoreStatus{CompletedAt: status.Restore.CompletedAt, Storage: status.Restore.Storage}
+		status.Restore = &servicesv1.RestoreStatus{CompletedAt: status.Restore.CompletedAt, Storage: status.Restore.Storage}
 	}
 	return nil
 }

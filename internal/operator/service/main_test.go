@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	"sigs.k8s.io/yaml"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/test/clustertest"
 	"zaentrum.io/zae/internal/test/upstreamtest"
@@ -68,7 +68,7 @@ func setupServer(tb testing.TB) {
 	server.once.Do(func() {
 		upstreamtest.InstallCRDs(tb, config, "cloudnative-pg", "clickhouse-operator", "redis-operator", "litellm-operator")
 		f, scheme := &fixture{TB: tb, namespace: "zae-services"}, operator.Scheme()
-		f.must(services.AddToScheme(scheme))
+		f.must(servicesv1.AddToScheme(scheme))
 		manifests, err := os.ReadFile(root + "deploy/services.yaml")
 		f.must(err)
 		server.admin, err = client.New(config, client.Options{Scheme: scheme, FieldValidation: metav1.FieldValidationStrict})

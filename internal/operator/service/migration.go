@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/datacopy"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
@@ -17,14 +17,14 @@ import (
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
-var provenances = map[services.Mode]string{
-	services.ModeManaged:  services.ProvenanceOwned,
-	services.ModeAdopt:    services.ProvenanceAdopted,
-	services.ModeExternal: services.ProvenanceExternal,
+var provenances = map[servicesv1.Mode]string{
+	servicesv1.ModeManaged:  servicesv1.ProvenanceOwned,
+	servicesv1.ModeAdopt:    servicesv1.ProvenanceAdopted,
+	servicesv1.ModeExternal: servicesv1.ProvenanceExternal,
 }
 
 func (p *pass) migrating() bool {
-	return meta.IsStatusConditionTrue(p.Service.Status.Conditions, services.ConditionMigrating)
+	return meta.IsStatusConditionTrue(p.Service.Status.Conditions, servicesv1.ConditionMigrating)
 }
 
 // switching reports whether the connection Secret points to another datastore than the spec selects.
@@ -40,7 +40,7 @@ func (p *pass) startMigration() {
 	from := status.Applied.Target
 	to := serviceplan.Target(p.Service)
 	if status.Datastore == nil || status.Datastore.Target != to {
-		status.Datastore = &services.Datastore{Target: to, Provenance: provenances[to.Mode]}
+		status.Datastore = &servicesv1.Datastore{Target: to, Provenance: provenances[to.Mode]}
 	}
 	var message string
 	switch {
@@ -51,7 +51,7 @@ func (p *pass) startMigration() {
 	default:
 		return
 	}
-	if p.SetCondition(services.ConditionMigrating, true, "MigrationStarted", message) {
+	if p.SetCondition(servicesv1.ConditionMigrating, true, "MigrationStarted", message) {
 		p.Event(corev1.EventTypeNormal, "MigrationStarted", "", message)
 	}
 }
@@ -66,21 +66,21 @@ func (p *pass) completeMigration(ctx context.Context) error {
 		return nil
 	}
 	message := "Migrated to " + p.Service.Status.Applied.Ref
-	p.SetCondition(services.ConditionMigrating, false, "MigrationCompleted", message)
+	p.SetCondition(servicesv1.ConditionMigrating, false, "MigrationCompleted", message)
 	p.Event(corev1.EventTypeNormal, "MigrationCompleted", "", message)
 	return nil
 }
 
 // checkOrphansUnused holds back the deletion of a datastore while anything still connects to it.
 func (p *pass) checkOrphansUnused(ctx context.Context) error {
-	deleting := slices.DeleteFunc(serviceplan.Orphans(p.Service), func(o services.ObjectReference) bool { return serviceplan.HandsOver(p.Service, o) })
+	deleting := slices.DeleteFunc(serviceplan.Orphans(p.Service), func(o servicesv1.ObjectReference) bool { return serviceplan.HandsOver(p.Service, o) })
 	if len(deleting) == 0 {
 		return nil
 	}
 	for _, o := range deleting {
 		for _, s := range p.consumers.adopters {
 			if serviceplan.Primary(s).Is(o) {
-				return pending.Blocked(services.ReasonDatastoreInUse, "%s adopts %s, which would be deleted; change that service or set deletionPolicy to Retain", s.Ref(), o)
+				return pending.Blocked(servicesv1.ReasonDatastoreInUse, "%s adopts %s, which would be deleted; change that service or set deletionPolicy to Retain", s.Ref(), o)
 			}
 		}
 	}

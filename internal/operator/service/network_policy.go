@@ -12,8 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
-	addons "zaentrum.io/zae/api/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/datacopy"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
@@ -27,8 +27,8 @@ import (
 
 var restrictableKinds = []string{serviceplan.KindCluster, serviceplan.KindRedis, serviceplan.KindRedisReplication}
 
-func (p *pass) policyOf(datastore services.ObjectReference) services.ObjectReference {
-	return services.ObjectReference{Kind: serviceplan.KindNetworkPolicy, Name: "zaentrum-" + p.Service.Kind.Alias() + "-" + datastore.Name}
+func (p *pass) policyOf(datastore servicesv1.ObjectReference) servicesv1.ObjectReference {
+	return servicesv1.ObjectReference{Kind: serviceplan.KindNetworkPolicy, Name: "zaentrum-" + p.Service.Kind.Alias() + "-" + datastore.Name}
 }
 
 // syncPolicies carries out managed.consumersOnly, also for a datastore that a migration has yet to replace.
@@ -44,7 +44,7 @@ func (p *pass) syncPolicies(ctx context.Context) error {
 	return nil
 }
 
-func (p *pass) syncPolicy(ctx context.Context, o services.ObjectReference) error {
+func (p *pass) syncPolicy(ctx context.Context, o servicesv1.ObjectReference) error {
 	if m := p.Service.Spec.Managed; m == nil || !m.ConsumersOnly {
 		return p.detach(ctx, p.policyOf(o))
 	}
@@ -90,13 +90,13 @@ func (p *pass) controllerNamespaces(ctx context.Context) ([]string, error) {
 func policySpec(instances labels.Set, consumers, namespaces []string) *networkingv1.NetworkPolicySpec {
 	type requirements = []metav1.LabelSelectorRequirement
 	// A chart chooses the labels of its pods, except for LabelAddon. All other selectors therefore exclude addons.
-	notAddon := metav1.LabelSelectorRequirement{Key: addons.LabelAddon, Operator: metav1.LabelSelectorOpDoesNotExist}
+	notAddon := metav1.LabelSelectorRequirement{Key: v1alpha1.LabelAddon, Operator: metav1.LabelSelectorOpDoesNotExist}
 	labeled := func(key string) networkingv1.NetworkPolicyPeer {
 		exists := metav1.LabelSelectorRequirement{Key: key, Operator: metav1.LabelSelectorOpExists}
 		return networkingv1.NetworkPolicyPeer{PodSelector: &metav1.LabelSelector{MatchExpressions: requirements{exists, notAddon}}}
 	}
 	own := metav1.LabelSelector{MatchLabels: instances, MatchExpressions: requirements{notAddon}}
-	peers := []networkingv1.NetworkPolicyPeer{{PodSelector: &own}, labeled(addons.LabelBackupTask), labeled(datacopy.LabelCopy)}
+	peers := []networkingv1.NetworkPolicyPeer{{PodSelector: &own}, labeled(v1alpha1.LabelBackupTask), labeled(datacopy.LabelCopy)}
 
 	for _, namespace := range namespaces {
 		peers = append(peers, networkingv1.NetworkPolicyPeer{
@@ -107,11 +107,11 @@ func policySpec(instances labels.Set, consumers, namespaces []string) *networkin
 
 	for _, consumer := range sets.List(sets.New(consumers...)) {
 		if name, ok := strings.CutPrefix(consumer, addonPrefix); ok {
-			peers = append(peers, networkingv1.NetworkPolicyPeer{PodSelector: metav1.SetAsLabelSelector(labels.Set{addons.LabelAddon: name})})
+			peers = append(peers, networkingv1.NetworkPolicyPeer{PodSelector: metav1.SetAsLabelSelector(labels.Set{v1alpha1.LabelAddon: name})})
 		} else if consumer == serviceplan.APIServer {
 			named := metav1.LabelSelectorRequirement{Key: labelName, Operator: metav1.LabelSelectorOpIn, Values: []string{apiServerName, apiBackupName}}
 			peers = append(peers, networkingv1.NetworkPolicyPeer{PodSelector: &metav1.LabelSelector{MatchExpressions: requirements{named, notAddon}}})
-		} else if ref, _ := services.ParseRef(consumer); ref.Kind == services.KindGateway {
+		} else if ref, _ := servicesv1.ParseRef(consumer); ref.Kind == servicesv1.KindGateway {
 			peers = append(peers, labeled(labelGateway))
 		}
 	}

@@ -11,8 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
-	addons "zaentrum.io/zae/api/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/capability"
@@ -45,7 +45,7 @@ func (p *pass) recordObjects(ctx context.Context) error {
 }
 
 // isForeign reports whether an object exists and does not belong to the service.
-func (p *pass) isForeign(ctx context.Context, o services.ObjectReference) (bool, error) {
+func (p *pass) isForeign(ctx context.Context, o servicesv1.ObjectReference) (bool, error) {
 	if o.Kind == serviceplan.KindRelease {
 		status, err := p.installer.WorkloadStatus(ctx, p.driver.chart, p.Track(o.Kind, o.Name))
 		if err != nil {
@@ -61,7 +61,7 @@ func (p *pass) isForeign(ctx context.Context, o services.ObjectReference) (bool,
 }
 
 // activeObject returns nil unless the object exists, belongs to the service and is not being deleted.
-func (p *pass) activeObject(ctx context.Context, o services.ObjectReference) (*unstructured.Unstructured, error) {
+func (p *pass) activeObject(ctx context.Context, o servicesv1.ObjectReference) (*unstructured.Unstructured, error) {
 	live, err := p.GetObject(ctx, o)
 	if err != nil {
 		return nil, err
@@ -80,7 +80,7 @@ func (p *pass) applyObjects(ctx context.Context) error {
 	}
 	in.bookkeeping = p.bookkeeping()
 
-	if p.Service.Kind == services.KindGateway {
+	if p.Service.Kind == servicesv1.KindGateway {
 		if in.saltKey, err = p.keepGatewayKey(ctx); err != nil {
 			return err
 		}
@@ -129,7 +129,7 @@ func (p *pass) applyObjects(ctx context.Context) error {
 }
 
 // withDeployed adds the current state of an upstream resource or release to in.
-func (p *pass) withDeployed(ctx context.Context, o services.ObjectReference, in input) (input, error) {
+func (p *pass) withDeployed(ctx context.Context, o servicesv1.ObjectReference, in input) (input, error) {
 	in.live = nil
 	in.deployed = nil
 	d, err := p.getDatastore(ctx, o)
@@ -169,7 +169,7 @@ func (p *pass) checkChange(ctx context.Context, in input) error {
 	return p.checkStorage(ctx, primary.Name, in.deployed, p.driver.spec(in, primary.Kind))
 }
 
-func (p *pass) applyRelease(ctx context.Context, o services.ObjectReference, chartValues tree) error {
+func (p *pass) applyRelease(ctx context.Context, o servicesv1.ObjectReference, chartValues tree) error {
 	// Charts pass values to tpl, which would run the user's template in this process without resource limits.
 	if strings.Contains(fmt.Sprint(chartValues), "{{") {
 		return pending.Blocked("Rejected", `managed.overrides must not contain templates ("{{")`)
@@ -192,7 +192,7 @@ func (p *pass) applyRelease(ctx context.Context, o services.ObjectReference, cha
 }
 
 // newResource builds an upstream resource of the service.
-func (p *pass) newResource(o services.ObjectReference, in input) *unstructured.Unstructured {
+func (p *pass) newResource(o servicesv1.ObjectReference, in input) *unstructured.Unstructured {
 	u := upstream.New(o.Kind, o.Name, p.driver.spec(in, o.Kind))
 	p.Mark(u)
 	if p.driver.limitsResources && in.hasResourceDefaults() {
@@ -204,7 +204,7 @@ func (p *pass) newResource(o services.ObjectReference, in input) *unstructured.U
 }
 
 // applyResource applies an upstream resource unless it is up to date, and stores its UID in o.
-func (p *pass) applyResource(ctx context.Context, o *services.ObjectReference, in input) error {
+func (p *pass) applyResource(ctx context.Context, o *servicesv1.ObjectReference, in input) error {
 	var err error
 	if !o.Is(serviceplan.Primary(p.Service)) {
 		if in, err = p.withDeployed(ctx, *o, in); err != nil {
@@ -214,7 +214,7 @@ func (p *pass) applyResource(ctx context.Context, o *services.ObjectReference, i
 
 	live := in.live
 	desired := p.newResource(*o, in)
-	upstream.Annotate(desired, addons.AnnotationApplied, values.Checksum(desired.Object)) // detects removed fields
+	upstream.Annotate(desired, v1alpha1.AnnotationApplied, values.Checksum(desired.Object)) // detects removed fields
 	switch {
 	case live == nil:
 		// Server-side apply ignores the resourceVersion when it creates an object. If the user has created the object

@@ -14,8 +14,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
-	addons "zaentrum.io/zae/api/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/test/wait"
 	"zaentrum.io/zae/internal/values"
 )
@@ -34,12 +34,12 @@ var apiVersions = map[string]string{
 	"EndpointSlice":            "discovery.k8s.io/v1",
 	"StatefulSet":              "apps/v1",
 	"CustomResourceDefinition": "apiextensions.k8s.io/v1",
-	"Capability":               services.GroupVersion.String(),
-	"CapabilityRequest":        services.GroupVersion.String(),
+	"Capability":               servicesv1.GroupVersion.String(),
+	"CapabilityRequest":        servicesv1.GroupVersion.String(),
 	"Template":                 "templates.zaentrum.io/v1alpha1",
 	"TemplateInstance":         "templates.zaentrum.io/v1alpha1",
-	"Zaentrum":                 addons.GroupVersion.String(),
-	"ZaentrumAddon":            addons.GroupVersion.String(),
+	"Zaentrum":                 v1alpha1.GroupVersion.String(),
+	"ZaentrumAddon":            v1alpha1.GroupVersion.String(),
 }
 
 // object builds KIND/NAME from the fields of a YAML flow mapping. Services go by their alias.
@@ -49,7 +49,7 @@ func (f *fixture) object(ref, fields string) *unstructured.Unstructured {
 	f.must(yaml.Unmarshal([]byte("{"+fields+"}"), &u.Object))
 	kind, name, _ := strings.Cut(ref, "/")
 	u.SetGroupVersionKind(schema.FromAPIVersionAndKind(cmp.Or(apiVersions[kind], "v1"), kind))
-	if k, err := services.ParseKind(kind); err == nil && kind == k.Alias() {
+	if k, err := servicesv1.ParseKind(kind); err == nil && kind == k.Alias() {
 		u.SetGroupVersionKind(k.GVK())
 	}
 	u.SetNamespace(f.namespace)
@@ -117,14 +117,14 @@ func (f *fixture) checkHandedOver(refs ...string) {
 	f.Helper()
 	for _, ref := range refs {
 		u := f.get(ref)
-		if u.GetUID() == "" || len(u.GetOwnerReferences()) > 0 || u.GetLabels()[addons.LabelManagedBy] != "" || u.GetAnnotations()["zaentrum.io/provenance"] != "" {
+		if u.GetUID() == "" || len(u.GetOwnerReferences()) > 0 || u.GetLabels()[v1alpha1.LabelManagedBy] != "" || u.GetAnnotations()["zaentrum.io/provenance"] != "" {
 			f.Errorf("%s was not handed over: %v", ref, u.Object["metadata"])
 		}
 	}
 }
 
-func (f *fixture) service(ref string) *services.Service {
-	s, err := services.FromUnstructured(f.get(ref))
+func (f *fixture) service(ref string) *servicesv1.Service {
+	s, err := servicesv1.FromUnstructured(f.get(ref))
 	f.must(err)
 	return s
 }
@@ -135,7 +135,7 @@ const gone = "gone"
 // state returns the reason and message of a service's Ready condition, if it is current.
 func (f *fixture) state(ref string) (reason, message string) {
 	s := f.service(ref)
-	switch c := meta.FindStatusCondition(s.Status.Conditions, services.ConditionReady); {
+	switch c := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionReady); {
 	case s.UID == "":
 		return gone, ""
 	case c == nil || c.ObservedGeneration != s.Generation:

@@ -10,8 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
-	addons "zaentrum.io/zae/api/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/archive"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
@@ -20,12 +20,12 @@ import (
 
 // bookkeeping returns the annotations that zae sets on an upstream resource.
 func (p *pass) bookkeeping() []string {
-	return []string{p.Marks.Annotation(), serviceplan.AnnotationOwner, scope.AnnotationOwnerUID, addons.AnnotationApplied}
+	return []string{p.Marks.Annotation(), serviceplan.AnnotationOwner, scope.AnnotationOwnerUID, v1alpha1.AnnotationApplied}
 }
 
 // findTakenOver records which of the service's datastores have lost their ownership marks.
 func (p *pass) findTakenOver(ctx context.Context) error {
-	primaries := sets.New[services.ObjectReference]()
+	primaries := sets.New[servicesv1.ObjectReference]()
 	for _, o := range serviceplan.Owned(p.Service) {
 		primaries.Insert(serviceplan.PrimaryOf(p.Service, o))
 	}
@@ -45,7 +45,7 @@ func (p *pass) findTakenOver(ctx context.Context) error {
 }
 
 // handOver removes zae's ownership marks from an object, so that the user manages it from then on.
-func (p *pass) handOver(ctx context.Context, o services.ObjectReference) error {
+func (p *pass) handOver(ctx context.Context, o servicesv1.ObjectReference) error {
 	if o.Kind == serviceplan.KindRelease {
 		return p.installer.HandOverWorkload(ctx, p.Track(o.Kind, o.Name))
 	}
@@ -71,7 +71,7 @@ func (p *pass) handOver(ctx context.Context, o services.ObjectReference) error {
 }
 
 // remove deletes an object if the service owns it. It returns a pendingError until the object is gone.
-func (p *pass) remove(ctx context.Context, o services.ObjectReference) error {
+func (p *pass) remove(ctx context.Context, o servicesv1.ObjectReference) error {
 	if o.Kind == serviceplan.KindRelease {
 		if err := p.removeReleaseVolumes(ctx, o); err != nil {
 			return err

@@ -6,7 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/service/capability"
@@ -28,7 +28,7 @@ func (*reconciler) Permissions() (all []operator.Permission) {
 		"capabilityrequests.services.zaentrum.io",
 	}
 
-	for _, kind := range services.Kinds() {
+	for _, kind := range servicesv1.Kinds() {
 		watched = append(watched, kind.GVR().GroupResource().String())
 	}
 
@@ -52,7 +52,7 @@ func (*reconciler) Permissions() (all []operator.Permission) {
 // checkAccess keeps a new datastore from being created in part. Later, a denied request names its own permission.
 func (p *pass) checkAccess(ctx context.Context) error {
 	owned := serviceplan.Owned(p.Service)
-	isNew := func(o services.ObjectReference) bool { return !slices.ContainsFunc(owned, o.Is) }
+	isNew := func(o servicesv1.ObjectReference) bool { return !slices.ContainsFunc(owned, o.Is) }
 	if !slices.ContainsFunc(serviceplan.Desired(p.Service), isNew) {
 		return nil
 	}
@@ -72,7 +72,7 @@ func (p *pass) forbidden(permissions string) error {
 }
 
 // requiredAccess returns what it takes to provision a managed service.
-func requiredAccess(s *services.Service) (all []capability.Access) {
+func requiredAccess(s *servicesv1.Service) (all []capability.Access) {
 	kinds := []string{serviceplan.KindSecret}
 	for _, o := range serviceplan.Desired(s) {
 		kinds = append(kinds, o.Kind)

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/archive"
 	"zaentrum.io/zae/internal/operator/service/datacopy"
 	"zaentrum.io/zae/internal/operator/service/pending"
@@ -33,7 +33,7 @@ func (p *pass) advanceCopy(ctx context.Context) error {
 
 // finishCopy follows the attempt to publish the connection, which ended with result.
 func (p *pass) finishCopy(ctx context.Context, result error) error {
-	if pending.IsStale(result) || p.Service.Status.Copy == nil || p.Service.Status.Copy.Phase != services.CopySwitching {
+	if pending.IsStale(result) || p.Service.Status.Copy == nil || p.Service.Status.Copy.Phase != servicesv1.CopySwitching {
 		return result
 	}
 	var progress datacopy.Progress
@@ -76,7 +76,7 @@ func (p *pass) checkRestored(ctx context.Context, c connection.Connection, d *da
 
 // ownedCluster returns nil unless a Cluster exists, belongs to the service and is not being deleted.
 func (p *pass) ownedCluster(ctx context.Context, name string) (*unstructured.Unstructured, error) {
-	return p.activeObject(ctx, services.ObjectReference{Kind: serviceplan.KindCluster, Name: name})
+	return p.activeObject(ctx, servicesv1.ObjectReference{Kind: serviceplan.KindCluster, Name: name})
 }
 
 // reconcileBackups runs after the Cluster has been applied and checked, with the result of those steps, and returns the
@@ -86,13 +86,13 @@ func (p *pass) reconcileBackups(ctx context.Context, result error) error {
 	primary := serviceplan.Primary(p.Service)
 	if backedUp == "" {
 		p.Service.Status.Backup = nil
-		meta.RemoveStatusCondition(&p.Service.Status.Conditions, services.ConditionBackedUp)
+		meta.RemoveStatusCondition(&p.Service.Status.Conditions, servicesv1.ConditionBackedUp)
 	}
 	if !serviceplan.HoldsBackupPlugin(p.Service) || pending.IsStale(result) {
 		return result
 	}
 
-	outgoing := backedUp != "" && !primary.Is(services.ObjectReference{Kind: serviceplan.KindCluster, Name: backedUp})
+	outgoing := backedUp != "" && !primary.Is(servicesv1.ObjectReference{Kind: serviceplan.KindCluster, Name: backedUp})
 	if outgoing {
 		if err := p.backUpOutgoing(ctx, backedUp); err != nil {
 			return err

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/restore"
 	"zaentrum.io/zae/internal/operator/service/upstream"
@@ -50,25 +50,25 @@ func (p *pass) prepareContent(ctx context.Context, in *input) error {
 }
 
 // desiredDatabase returns the restored or existing database, or the locale of a new one.
-func (p *pass) desiredDatabase(ctx context.Context, in input, recovering bool) (services.Database, error) {
+func (p *pass) desiredDatabase(ctx context.Context, in input, recovering bool) (servicesv1.Database, error) {
 	status := &p.Service.Status
 	switch {
 	case serviceplan.Restoring(p.Service), recovering && status.Restore != nil:
-		return *cmp.Or(status.Restore.Database, &services.Database{}), nil
+		return *cmp.Or(status.Restore.Database, &servicesv1.Database{}), nil
 	case in.live != nil:
 		return p.existingDatabase(in)
 	case choosesLocale(in.overrides):
-		return services.Database{}, nil
+		return servicesv1.Database{}, nil
 	case in.Locale == "" && serviceplan.Copies(p.Service, status.Applied.Target):
 		locale, err := p.sourceLocale(ctx)
-		return services.Database{Locale: locale}, err
+		return servicesv1.Database{Locale: locale}, err
 	default:
-		return services.Database{Locale: parseLocale(cmp.Or(in.Locale, upstream.DefaultLocale))}, nil
+		return servicesv1.Database{Locale: parseLocale(cmp.Or(in.Locale, upstream.DefaultLocale))}, nil
 	}
 }
 
 // existingDatabase returns those parts of a Cluster's database that zae has to keep applying.
-func (p *pass) existingDatabase(in input) (kept services.Database, _ error) {
+func (p *pass) existingDatabase(in input) (kept servicesv1.Database, _ error) {
 	current := upstream.DatabaseOf(in.live)
 	if in.Locale != "" && !choosesLocale(in.overrides) && parseLocale(in.Locale) != current.Locale {
 		return kept, pending.Rejected(serviceplan.ErrLocaleChange)
@@ -95,17 +95,17 @@ func choosesLocale(overrides tree) bool {
 }
 
 // parseLocale interprets managed.locale.
-func parseLocale(name string) services.Locale {
+func parseLocale(name string) servicesv1.Locale {
 	if name == "C" || name == "POSIX" || strings.ContainsAny(name, "_.") {
-		return services.Locale{Encoding: "UTF8", Collate: name, CType: name}
+		return servicesv1.Locale{Encoding: "UTF8", Collate: name, CType: name}
 	}
-	return services.Locale{Encoding: "UTF8", Collate: upstream.DefaultLocale, CType: upstream.DefaultLocale, Provider: "icu", ProviderLocale: name}
+	return servicesv1.Locale{Encoding: "UTF8", Collate: upstream.DefaultLocale, CType: upstream.DefaultLocale, Provider: "icu", ProviderLocale: name}
 }
 
 // sourceLocale asks the database that is about to be copied. If the controller may not connect, the copy's own check
 // reports a difference.
-func (p *pass) sourceLocale(ctx context.Context) (locale services.Locale, _ error) {
-	published, err := p.RequireSecret(ctx, p.Service.Ref().ConnectionSecretName(), services.KeyURI)
+func (p *pass) sourceLocale(ctx context.Context) (locale servicesv1.Locale, _ error) {
+	published, err := p.RequireSecret(ctx, p.Service.Ref().ConnectionSecretName(), servicesv1.KeyURI)
 	if err != nil {
 		return locale, err
 	}
@@ -119,7 +119,7 @@ func (p *pass) sourceLocale(ctx context.Context) (locale services.Locale, _ erro
 	}
 	if err != nil {
 		p.retryVerification()
-		return locale, pending.Blocked(services.ReasonVerificationFailed, "cannot read the locale of the database to copy: %v; fix the cause, or choose one with --locale", err)
+		return locale, pending.Blocked(servicesv1.ReasonVerificationFailed, "cannot read the locale of the database to copy: %v; fix the cause, or choose one with --locale", err)
 	}
 	return described.Locale, nil
 }

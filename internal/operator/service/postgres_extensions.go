@@ -8,7 +8,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/serviceplan"
@@ -22,8 +22,8 @@ func (p *pass) createExtensions(ctx context.Context, d *datastore) error {
 	if d.Kind != serviceplan.KindCluster || d.adopted {
 		return nil
 	}
-	ref := services.ObjectReference{Kind: serviceplan.KindDatabase, Name: d.Name + "-extensions"}
-	names := services.ResolveExtensions(p.Service.Spec.Managed.ExtensionNames())
+	ref := servicesv1.ObjectReference{Kind: serviceplan.KindDatabase, Name: d.Name + "-extensions"}
+	names := servicesv1.ResolveExtensions(p.Service.Spec.Managed.ExtensionNames())
 	// CloudNativePG applies a Database only once, so a database that a restore puts in place needs a new one.
 	if len(names) == 0 || p.restoresAddon {
 		return p.detach(ctx, ref)
@@ -37,7 +37,7 @@ func (p *pass) createExtensions(ctx context.Context, d *datastore) error {
 	return nil
 }
 
-func (p *pass) applyExtensions(ctx context.Context, d *datastore, ref services.ObjectReference, names []string) error {
+func (p *pass) applyExtensions(ctx context.Context, d *datastore, ref servicesv1.ObjectReference, names []string) error {
 	var extensions []any
 	for _, name := range names {
 		extensions = append(extensions, tree{"name": name})

@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 )
 
 // instanceState is one observation of the instances of a PostgreSQL.
@@ -34,11 +34,11 @@ func (s instanceState) disconnected() []string {
 }
 
 // nextReplication returns the record that follows an observation. recorded may be nil.
-func nextReplication(recorded *services.Replication, s instanceState, now time.Time) *services.Replication {
-	next := cmp.Or(recorded.DeepCopy(), &services.Replication{Primary: s.primary})
+func nextReplication(recorded *servicesv1.Replication, s instanceState, now time.Time) *servicesv1.Replication {
+	next := cmp.Or(recorded.DeepCopy(), &servicesv1.Replication{Primary: s.primary})
 	if next.Primary != s.primary {
 		if !slices.Contains(next.Streaming, s.primary) {
-			next.FormerPrimaries = append(next.FormerPrimaries, services.FormerPrimary{
+			next.FormerPrimaries = append(next.FormerPrimaries, servicesv1.FormerPrimary{
 				Name:   next.Primary,
 				PVCUID: s.volumes[next.Primary],
 				Since:  metav1.NewTime(now.Truncate(time.Second)),
@@ -63,7 +63,7 @@ func nextReplication(recorded *services.Replication, s instanceState, now time.T
 }
 
 // hasNothingToRecover reports whether a former primary has rejoined, or has lost its volume.
-func (s instanceState) hasNothingToRecover(former services.FormerPrimary) bool {
+func (s instanceState) hasNothingToRecover(former servicesv1.FormerPrimary) bool {
 	uid, exists := s.volumes[former.Name]
 	if !exists || uid != former.PVCUID || former.Name == s.primary {
 		return true

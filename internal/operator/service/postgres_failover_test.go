@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
@@ -66,14 +66,14 @@ func TestNextReplication(t *testing.T) {
 		{"its name is reused", minutes{lists("a"), lists("b"), recreated}, ""},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			datastore := &services.Datastore{}
+			datastore := &servicesv1.Datastore{}
 			now := time.Unix(0, 0)
 			for _, state := range tc.observed {
 				now = now.Add(time.Minute)
 				datastore.Replication = nextReplication(datastore.Replication, state, now)
 			}
 
-			got := serviceplan.VolumesToKeep(&services.ServiceStatus{Datastore: datastore})
+			got := serviceplan.VolumesToKeep(&servicesv1.ServiceStatus{Datastore: datastore})
 			if strings.Join(got, " ") != tc.keep {
 				t.Errorf("volumes to keep = %q, want %q; recorded %+v", got, tc.keep, datastore.Replication)
 			}

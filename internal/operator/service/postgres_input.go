@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/serviceplan"
@@ -27,7 +27,7 @@ type postgresInput struct {
 	// unreachableSize is the Cluster's size if its volumes failed to grow to it and the user has reverted the change.
 	unreachableSize string
 	archive         string
-	restore         *services.RestoreStatus
+	restore         *servicesv1.RestoreStatus
 	defaults        tree // describe the database and limit its WAL, and yield to overrides
 	superuserAccess bool
 }
@@ -47,7 +47,7 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 	if err != nil {
 		return err
 	}
-	p.restoresAddon = published != nil && metav1.HasAnnotation(published.ObjectMeta, services.AnnotationSuperuserAccess)
+	p.restoresAddon = published != nil && metav1.HasAnnotation(published.ObjectMeta, servicesv1.AnnotationSuperuserAccess)
 	out.superuserAccess = p.restoresAddon
 
 	image := upstream.StringAt(in.overrides, "imageName")
@@ -80,7 +80,7 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 		out.image = image
 	}
 
-	if r := p.Service.Status.Restore; r != nil && r.Storage != "" && cmp.Or(p.Service.Spec.Managed, &services.Managed{}).Storage == "" {
+	if r := p.Service.Status.Restore; r != nil && r.Storage != "" && cmp.Or(p.Service.Spec.Managed, &servicesv1.Managed{}).Storage == "" {
 		in.Storage = r.Storage
 	}
 	if out.unreachableSize, err = p.unreachableSize(ctx, *in); err != nil {

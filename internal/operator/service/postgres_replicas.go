@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/lostnode"
@@ -71,12 +71,12 @@ func (p *pass) reportFormerPrimaries(d *datastore) {
 		d.waitFor(notReady(d.ObjectReference, "the former primary does not stream yet"))
 		return
 	}
-	e := pending.Blocked(services.ReasonStaleReplicaPromoted, "%s", serviceplan.DescribeStalePromotion(volumes))
+	e := pending.Blocked(servicesv1.ReasonStaleReplicaPromoted, "%s", serviceplan.DescribeStalePromotion(volumes))
 	e.Subject = d.ObjectReference
 	d.notReady = e
 }
 
-func (p *pass) reportDisconnected(d *datastore, replica *services.DisconnectedReplica, primary string) {
+func (p *pass) reportDisconnected(d *datastore, replica *servicesv1.DisconnectedReplica, primary string) {
 	if remaining := replicaGrace - p.Now().Sub(replica.Since.Time); remaining > 0 {
 		p.RequeueWithin(min(remaining, maxReadinessPoll))
 		// The grace period only keeps a service ready. Becoming ready tells an admin that the next node may be drained.
@@ -85,13 +85,13 @@ func (p *pass) reportDisconnected(d *datastore, replica *services.DisconnectedRe
 		}
 		return
 	}
-	e := pending.Waiting(services.ReasonReplicaNotStreaming, "replica %s does not stream from the primary %s", replica.Name, primary)
+	e := pending.Waiting(servicesv1.ReasonReplicaNotStreaming, "replica %s does not stream from the primary %s", replica.Name, primary)
 	e.Subject = d.ObjectReference
 	d.notReady = e
 }
 
 // replicates reports whether d is a managed Cluster that has replicas or a former primary.
-func replicates(d *datastore, recorded *services.Replication) bool {
+func replicates(d *datastore, recorded *servicesv1.Replication) bool {
 	if d.Kind != serviceplan.KindCluster || d.object == nil || d.adopted || d.deleting {
 		return false
 	}
@@ -174,7 +174,7 @@ func (p *pass) streamingReplicas(ctx context.Context, c connection.Connection, r
 	if err != nil {
 		return nil, err
 	}
-	recorded := cmp.Or(p.Service.Status.Datastore.Replication, &services.Replication{})
+	recorded := cmp.Or(p.Service.Status.Datastore.Replication, &servicesv1.Replication{})
 	if sets.New(recorded.Streaming...).HasAll(streaming...) {
 		return streaming, nil
 	}
@@ -186,12 +186,12 @@ func (p *pass) streamingReplicas(ctx context.Context, c connection.Connection, r
 }
 
 // trackReplica keeps the recorded replica for as long as it is disconnected, and then records the next one.
-func trackReplica(recorded *services.DisconnectedReplica, disconnected []string, now time.Time) *services.DisconnectedReplica {
+func trackReplica(recorded *servicesv1.DisconnectedReplica, disconnected []string, now time.Time) *servicesv1.DisconnectedReplica {
 	if len(disconnected) == 0 {
 		return nil
 	}
 	if recorded != nil && slices.Contains(disconnected, recorded.Name) {
 		return recorded
 	}
-	return &services.DisconnectedReplica{Name: slices.Min(disconnected), Since: metav1.NewTime(now.Truncate(time.Second))}
+	return &servicesv1.DisconnectedReplica{Name: slices.Min(disconnected), Since: metav1.NewTime(now.Truncate(time.Second))}
 }

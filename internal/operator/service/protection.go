@@ -7,7 +7,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
@@ -18,7 +18,7 @@ func (p *pass) checkProtection(context.Context) error {
 	if !p.Service.Spec.DeletionProtection || len(data) == 0 {
 		return nil
 	}
-	return pending.Blocked(services.ReasonDeletionProtected,
+	return pending.Blocked(servicesv1.ReasonDeletionProtected,
 		"deletion protection keeps %s; set deletionProtection to false to delete it, or deletionPolicy to Retain to hand it over",
 		data[len(data)-1])
 }

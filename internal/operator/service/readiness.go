@@ -15,7 +15,7 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/health"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/service/serviceplan"
@@ -29,7 +29,7 @@ const (
 )
 
 // notReady reports that a datastore cannot accept connections, or that its spec is not in effect yet.
-func notReady(o services.ObjectReference, detail string) error {
+func notReady(o servicesv1.ObjectReference, detail string) error {
 	e := pending.Waiting("DatastoreNotReady", "%s is not ready", o)
 	e.Subject = o
 	if detail != "" {
@@ -60,7 +60,7 @@ func (p *pass) checkReadiness(ctx context.Context, d *datastore, service string)
 
 // wasReady reports whether an earlier reconcile found the datastore ready with the current spec.
 func (p *pass) wasReady() bool {
-	c := meta.FindStatusCondition(p.Service.Status.Conditions, services.ConditionDatastoreReady)
+	c := meta.FindStatusCondition(p.Service.Status.Conditions, servicesv1.ConditionDatastoreReady)
 	return c != nil && c.Status == metav1.ConditionTrue && c.ObservedGeneration == p.Service.Generation
 }
 
@@ -85,7 +85,7 @@ func (p *pass) awaitEndpoint(ctx context.Context, d *datastore, service string) 
 }
 
 // podsOf returns the pods of an upstream resource or release, including those of its Jobs.
-func (p *pass) podsOf(ctx context.Context, o services.ObjectReference) ([]corev1.Pod, error) {
+func (p *pass) podsOf(ctx context.Context, o servicesv1.ObjectReference) ([]corev1.Pod, error) {
 	selector := p.driver.pods
 	if o.Kind == serviceplan.KindKeeper {
 		selector = keeperLabels
@@ -116,7 +116,7 @@ func (p *pass) diagnose(ctx context.Context, result error) error {
 	}
 
 	delay := minReadinessPoll
-	if c := meta.FindStatusCondition(p.Service.Status.Conditions, services.ConditionDatastoreReady); c != nil && c.Status == metav1.ConditionFalse {
+	if c := meta.FindStatusCondition(p.Service.Status.Conditions, servicesv1.ConditionDatastoreReady); c != nil && c.Status == metav1.ConditionFalse {
 		delay = min(max(p.Now().Sub(c.LastTransitionTime.Time)/8, delay), maxReadinessPoll)
 	}
 	p.RequeueWithin(delay)
@@ -130,7 +130,7 @@ func (p *pass) diagnose(ctx context.Context, result error) error {
 	diagnosis := health.DiagnosePods(pods)
 	p.pods = &podState{anyServes: slices.ContainsFunc(pods, podServes), reason: diagnosis.Code}
 	problem := cmp.Or(diagnosis.Text+diagnosis.Advice, health.UnreadyPod(pods, p.Now()))
-	if p.Service.Mode() == services.ModeManaged {
+	if p.Service.Mode() == servicesv1.ModeManaged {
 		e.Cause = p.replaceStuckPods(ctx, e.Subject, pods)
 	}
 	if e.Cause == nil && problem == "" {
@@ -151,14 +151,14 @@ func (p *pass) diagnose(ctx context.Context, result error) error {
 
 // addRemedy ends a message with the command that repairs a replica, or lets an instance start.
 func (p *pass) addRemedy(ctx context.Context, e *pending.Error, pods []corev1.Pod) error {
-	if e.Reason == services.ReasonReplicaNotStreaming {
+	if e.Reason == servicesv1.ReasonReplicaNotStreaming {
 		replica := p.Service.Status.Datastore.DisconnectedReplica.Name
 		e.Message += "; if it does not catch up, replace it before the primary restarts: " +
 			serviceplan.ReplaceReplicaCommand(p.Service.Namespace, replica)
 		p.pods.reason = e.Reason
 		return nil
 	}
-	if e.Reason == services.ReasonStaleReplicaPromoted { // the hint for a pod's problem could be to replace the server
+	if e.Reason == servicesv1.ReasonStaleReplicaPromoted { // the hint for a pod's problem could be to replace the server
 		p.pods.reason = e.Reason
 	}
 	cordoned, err := p.cordonProblem(ctx, pods)

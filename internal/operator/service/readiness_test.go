@@ -8,7 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/test/wait"
 )
@@ -25,7 +25,7 @@ func (f *fixture) createVolume(name, app string) {
 
 // progress returns the conditions of kstatus that a service has.
 func (f *fixture) progress(ref string) (names []string) {
-	for _, name := range []string{services.ConditionReconciling, services.ConditionStalled} {
+	for _, name := range []string{servicesv1.ConditionReconciling, servicesv1.ConditionStalled} {
 		if meta.FindStatusCondition(f.service(ref).Status.Conditions, name) != nil {
 			names = append(names, name)
 		}
@@ -61,7 +61,7 @@ var readinessTests = map[string]func(*fixture){
 		const ref = "postgres/slow"
 		failure := func() any {
 			s := f.service(ref)
-			return fmt.Sprintf("%q, down: %t", scope.ReasonOf(s.Status.Conditions, services.ConditionDegraded), s.IsDown())
+			return fmt.Sprintf("%q, down: %t", scope.ReasonOf(s.Status.Conditions, servicesv1.ConditionDegraded), s.IsDown())
 		}
 		f.create(ref, "")
 		f.wait(ref, "DatastoreNotReady")
@@ -116,7 +116,7 @@ var readinessTests = map[string]func(*fixture){
 		f.create("Pod/server", `metadata: {labels: {app: cache-redis}},
 			spec: {containers: [{name: a, image: a}], volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]}`)
 		f.provision(cache, "")
-		f.equal("volumes", services.Volumes{Size: "1Gi", Class: f.namespace}, *f.service(cache).Status.Datastore.Storage)
+		f.equal("volumes", servicesv1.Volumes{Size: "1Gi", Class: f.namespace}, *f.service(cache).Status.Datastore.Storage)
 		f.equal("kstatus when ready", "[]", f.progress(cache))
 		for change, want := range map[string]string{
 			"storage: 1Gi, storageClass: fast": "cannot change from storage class", "storage: 500Mi, storageClass: null": "cannot shrink",
@@ -158,7 +158,7 @@ var readinessTests = map[string]func(*fixture){
 		f.patch("Service/cache-redis", checksum())
 		f.patch(set, "metadata: {labels: {changed: 'true'}}")
 		f.waitMessage(cache, "DatastoreNotReady", "rollout in progress")
-		f.equal("Degraded during the rollout", "", scope.ReasonOf(f.service(cache).Status.Conditions, services.ConditionDegraded))
+		f.equal("Degraded during the rollout", "", scope.ReasonOf(f.service(cache).Status.Conditions, servicesv1.ConditionDegraded))
 		f.equal("version during the rollout", "7.2.16", f.service(cache).Status.Datastore.Version)
 		f.must(f.fakeStatus(set, "updatedReplicas: 1"))
 		f.wait(cache, "Ready")
@@ -190,7 +190,7 @@ var readinessTests = map[string]func(*fixture){
 		address, _ := f.hosts.Load("routed." + f.namespace + ".svc")
 		f.hosts.Store(host+f.namespace+".svc", address)
 		f.wait(db, "Ready")
-		f.equal("Connected when Ready", true, meta.IsStatusConditionTrue(f.service(db).Status.Conditions, services.ConditionConnected))
+		f.equal("Connected when Ready", true, meta.IsStatusConditionTrue(f.service(db).Status.Conditions, servicesv1.ConditionConnected))
 	},
 	"readiness/restores a deleted password": func(f *fixture) {
 		f.provision(cache, "")

@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/service/serviceplan"
@@ -15,7 +15,7 @@ import (
 
 // resolveReferences reads the connection Secrets of the services that the spec refers to.
 func (p *pass) resolveReferences(ctx context.Context) error {
-	p.references = map[services.Ref]*corev1.Secret{}
+	p.references = map[servicesv1.Ref]*corev1.Secret{}
 	for _, ref := range p.Service.References() {
 		err := p.Live.Get(ctx, p.Track(string(ref.Kind), ref.Name), newObject(ref.Kind))
 		if apierrors.IsNotFound(err) {
@@ -47,9 +47,9 @@ func (p *pass) recordReferences(context.Context) error {
 }
 
 // referencesChanged reports whether the spec refers to a different set of services than the one in use.
-func referencesChanged(s *services.Service) bool {
+func referencesChanged(s *servicesv1.Service) bool {
 	deployed := serviceplan.Applied(s).References
 	desired := s.References()
-	isNew := func(ref services.Ref) bool { return deployed[ref.String()] == "" }
+	isNew := func(ref servicesv1.Ref) bool { return deployed[ref.String()] == "" }
 	return len(deployed) > 0 && (len(deployed) != len(desired) || slices.ContainsFunc(desired, isNew))
 }

@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 )
@@ -18,7 +18,7 @@ const (
 	annotationKept = "zaentrum.io/kept-on-upgrade"
 )
 
-func (p *pass) releaseVolumes(ctx context.Context, release services.ObjectReference) ([]corev1.PersistentVolumeClaim, error) {
+func (p *pass) releaseVolumes(ctx context.Context, release servicesv1.ObjectReference) ([]corev1.PersistentVolumeClaim, error) {
 	var list corev1.PersistentVolumeClaimList
 	err := p.Live.List(ctx, &list, client.InNamespace(p.Service.Namespace), client.MatchingLabels{"app.kubernetes.io/managed-by": "Helm"})
 	if err != nil {
@@ -31,7 +31,7 @@ func (p *pass) releaseVolumes(ctx context.Context, release services.ObjectRefere
 
 // keepReleaseVolumes keeps an upgrade from deleting a PVC that the chart no longer renders. An upgrade reads the resource
 // policy from the live object, and an uninstall from the manifest.
-func (p *pass) keepReleaseVolumes(ctx context.Context, release services.ObjectReference) error {
+func (p *pass) keepReleaseVolumes(ctx context.Context, release servicesv1.ObjectReference) error {
 	foreign, err := p.isForeign(ctx, release)
 	if err != nil {
 		return err
@@ -58,7 +58,7 @@ func (p *pass) keepReleaseVolumes(ctx context.Context, release services.ObjectRe
 }
 
 // removeReleaseVolumes deletes what keepReleaseVolumes has kept. The release is about to be uninstalled.
-func (p *pass) removeReleaseVolumes(ctx context.Context, release services.ObjectReference) error {
+func (p *pass) removeReleaseVolumes(ctx context.Context, release servicesv1.ObjectReference) error {
 	d, err := p.getDatastore(ctx, release)
 	if err != nil {
 		return err

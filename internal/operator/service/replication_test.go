@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/test/wait"
 )
@@ -62,10 +62,10 @@ var replicationTests = map[string]func(*fixture){
 
 		f.must(f.fakeStatus(db, "datastore: {disconnectedReplica: {since: '2020-01-01T00:00:00Z'}}"))
 		f.must(f.fakeStatus("Cluster/main", "phase: changed"))
-		f.waitMessage(db, services.ReasonReplicaNotStreaming,
+		f.waitMessage(db, servicesv1.ReasonReplicaNotStreaming,
 			"before the primary restarts: kubectl delete pvc,pod -n "+f.namespace+" -l cnpg.io/instanceName=main-2,cnpg.io/instanceRole=replica")
 		s := f.service(db)
-		f.equal("Degraded", services.ReasonReplicaNotStreaming, scope.ReasonOf(s.Status.Conditions, services.ConditionDegraded))
+		f.equal("Degraded", servicesv1.ReasonReplicaNotStreaming, scope.ReasonOf(s.Status.Conditions, servicesv1.ConditionDegraded))
 		f.equal("down", false, s.IsDown())
 
 		standby := primary.StartStandby(f)
@@ -79,7 +79,7 @@ var replicationTests = map[string]func(*fixture){
 		f.fakeFailover()
 		f.must(f.fakeStatus(db, "datastore: {disconnectedReplica: {since: '2020-01-01T00:00:00Z'}}"))
 		f.must(f.fakeStatus("Cluster/main", "phase: changed again"))
-		f.waitMessage(db, services.ReasonReplicaNotStreaming, "-l cnpg.io/instanceName=main-1,")
+		f.waitMessage(db, servicesv1.ReasonReplicaNotStreaming, "-l cnpg.io/instanceName=main-1,")
 	},
 	"replication/after a stale replica is promoted, the former primary is to be kept": func(f *fixture) {
 		const pvc = "PersistentVolumeClaim/main-1"
@@ -92,9 +92,9 @@ var replicationTests = map[string]func(*fixture){
 
 		f.must(f.fakeStatus(db, fmt.Sprintf(`datastore: {disconnectedReplica: {since: %q},
 			replication: {formerPrimaries: [{name: main-1, since: %[1]q, pvcUID: %q}]}}`, "2020-01-01T00:00:00Z", f.get(pvc).GetUID())))
-		f.waitMessage(db, services.ReasonStaleReplicaPromoted, "writes may be missing; keep PVC main-1")
+		f.waitMessage(db, servicesv1.ReasonStaleReplicaPromoted, "writes may be missing; keep PVC main-1")
 		s := f.service(db)
-		f.equal("Degraded", services.ReasonStaleReplicaPromoted, scope.ReasonOf(s.Status.Conditions, services.ConditionDegraded))
+		f.equal("Degraded", servicesv1.ReasonStaleReplicaPromoted, scope.ReasonOf(s.Status.Conditions, servicesv1.ConditionDegraded))
 		f.equal("down", false, s.IsDown())
 		f.equal("the status advises a deletion", false, strings.Contains(fmt.Sprint(f.field(db, "status")), "delete"))
 

@@ -13,7 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
@@ -64,7 +64,7 @@ func (p *pass) rotatePassword(ctx context.Context, c connection.Connection, d *d
 
 	if !started {
 		status.PasswordRevision = p.Service.Spec.PasswordRevision
-		p.setRotated(false, services.ReasonRotating, "waiting for the server to accept the new password")
+		p.setRotated(false, servicesv1.ReasonRotating, "waiting for the server to accept the new password")
 		if err := p.Save(ctx); err != nil {
 			return err
 		}
@@ -105,8 +105,8 @@ func (p *pass) checkRotatable(ctx context.Context, c connection.Connection) (ref
 
 // setRotated replaces the condition, so that its time is that of this rotation.
 func (p *pass) setRotated(done bool, reason, message string) {
-	meta.RemoveStatusCondition(&p.Service.Status.Conditions, services.ConditionPasswordRotated)
-	p.SetCondition(services.ConditionPasswordRotated, done, reason, message)
+	meta.RemoveStatusCondition(&p.Service.Status.Conditions, servicesv1.ConditionPasswordRotated)
+	p.SetCondition(servicesv1.ConditionPasswordRotated, done, reason, message)
 }
 
 // passwordSecret returns the Secret with the datastore's generated password, or the reason not to change it.
@@ -122,7 +122,7 @@ func (p *pass) passwordSecret(ctx context.Context, c connection.Connection, d *d
 	byOperator := func(owner metav1.OwnerReference) bool { return string(owner.UID) == d.UID }
 	generated := secret != nil && (p.Owns(secret) || slices.ContainsFunc(secret.OwnerReferences, byOperator))
 	switch {
-	case !generated || string(secret.Data[services.KeyPassword]) != c.Password:
+	case !generated || string(secret.Data[servicesv1.KeyPassword]) != c.Password:
 		return nil, fmt.Sprintf("the password of %s comes from a Secret of your own; change it there", d), nil
 	case d.Kind == serviceplan.KindRedis && d.field("spec.storage") == nil:
 		return nil, fmt.Sprintf("%s has no volume, so the restart for a new password would lose its data", d), nil
@@ -161,7 +161,7 @@ func (p *pass) changePassword(ctx context.Context, c connection.Connection, d *d
 
 	if err := p.Dial.Ping(ctx, c); err != nil {
 		// From the moment that the server has the new password, consumers cannot connect until it is published.
-		started := meta.FindStatusCondition(p.Service.Status.Conditions, services.ConditionPasswordRotated).LastTransitionTime
+		started := meta.FindStatusCondition(p.Service.Status.Conditions, servicesv1.ConditionPasswordRotated).LastTransitionTime
 		p.RequeueWithin(min(max(p.Now().Sub(started.Time)/20, 200*time.Millisecond), scope.RolloutPoll))
 		unaccepted.Message += ": " + err.Error()
 		return unaccepted
@@ -172,12 +172,12 @@ func (p *pass) changePassword(ctx context.Context, c connection.Connection, d *d
 // replacePassword generates a password, and also puts it in the URIs and the pgpass file that CloudNativePG derives from
 // the first one and never updates.
 func replacePassword(data scope.SecretData) {
-	old := data[services.KeyPassword]
-	delete(data, services.KeyPassword)
-	generate(data, services.KeyPassword, 32)
+	old := data[servicesv1.KeyPassword]
+	delete(data, servicesv1.KeyPassword)
+	generate(data, servicesv1.KeyPassword, 32)
 	for _, name := range []string{"uri", "jdbc-uri", "fqdn-uri", "fqdn-jdbc-uri", "pgpass"} {
 		if value, ok := data[name]; ok && len(old) >= 32 { // a short one was set by hand, and could match other text
-			data[name] = bytes.ReplaceAll(value, old, data[services.KeyPassword])
+			data[name] = bytes.ReplaceAll(value, old, data[servicesv1.KeyPassword])
 		}
 	}
 }

@@ -6,7 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/test/tier"
 )
 
@@ -16,7 +16,7 @@ func (f *fixture) checkRefused(ref, cause string) {
 	password, revision := f.connection(ref, "password"), f.service(ref).Spec.PasswordRevision+1
 	f.update(ref, fmt.Sprint("passwordRevision: ", revision), "Ready")
 	status := f.service(ref).Status
-	c := meta.FindStatusCondition(status.Conditions, services.ConditionPasswordRotated)
+	c := meta.FindStatusCondition(status.Conditions, servicesv1.ConditionPasswordRotated)
 	if c == nil || c.Reason != "RotationRefused" || !strings.Contains(c.Message, cause) || status.PasswordRevision != revision {
 		f.Errorf("revision %d has the condition %+v, want a refusal of %d with %q", status.PasswordRevision, c, revision, cause)
 	}

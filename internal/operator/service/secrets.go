@@ -8,7 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/serviceplan"
@@ -38,8 +38,8 @@ func (p *pass) setPassword(ctx context.Context, s *corev1.Secret) error {
 		if err != nil {
 			return err
 		}
-		if published != nil && p.Owns(published) && len(published.Data[services.KeyPassword]) > 0 {
-			s.Data[p.driver.passwordKey] = published.Data[services.KeyPassword]
+		if published != nil && p.Owns(published) && len(published.Data[servicesv1.KeyPassword]) > 0 {
+			s.Data[p.driver.passwordKey] = published.Data[servicesv1.KeyPassword]
 			return nil
 		}
 		upstream.Annotate(s, annotationReplaced, p.Now().UTC().Format(time.RFC3339))

@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
@@ -27,7 +27,7 @@ func (p *pass) setResult(name string, err error) bool {
 // setProgress sets the conditions of kstatus. GitOps tools stop waiting when they see Stalled, so a service that waits
 // for something they may apply next, or for a retry, is Reconciling.
 func (p *pass) setProgress(result error) {
-	for _, name := range []string{services.ConditionReconciling, services.ConditionStalled} {
+	for _, name := range []string{servicesv1.ConditionReconciling, servicesv1.ConditionStalled} {
 		if result != nil && name == progressCondition(pending.Classify(result)) {
 			e := pending.Classify(result)
 			p.SetCondition(name, true, e.Reason, e.Message)
@@ -40,9 +40,9 @@ func (p *pass) setProgress(result error) {
 func progressCondition(e *pending.Error) string {
 	transient := []string{pending.ReasonSecretNotFound, "ReferenceNotFound", "AdoptTargetNotFound", capability.ReasonInstallFailed}
 	if e.Blocked && !slices.Contains(transient, e.Reason) {
-		return services.ConditionStalled
+		return servicesv1.ConditionStalled
 	}
-	return services.ConditionReconciling
+	return servicesv1.ConditionReconciling
 }
 
 // report writes the result of a reconcile to the status. It returns an error if the reconcile must be retried.
@@ -54,11 +54,11 @@ func (p *pass) report(ctx context.Context, result error) error {
 	status := &p.Service.Status
 	status.ObservedGeneration = p.Service.Generation
 	p.reportConnection()
-	changed := p.setResult(services.ConditionReady, result)
+	changed := p.setResult(servicesv1.ConditionReady, result)
 	p.setProgress(result)
 
 	if result == nil {
-		status.Phase = services.PhaseReady
+		status.Phase = servicesv1.PhaseReady
 		status.Message = "using " + status.Applied.Ref
 		status.DataLossID = ""
 		return p.Save(ctx)
@@ -69,13 +69,13 @@ func (p *pass) report(ctx context.Context, result error) error {
 	status.DataLossID = e.DataLossID
 	switch {
 	case p.Service.DeletionTimestamp != nil:
-		status.Phase = services.PhaseDeleting
+		status.Phase = servicesv1.PhaseDeleting
 	case e.Blocked:
-		status.Phase = services.PhaseBlocked
+		status.Phase = servicesv1.PhaseBlocked
 	case p.migrating():
-		status.Phase = services.PhaseMigrating
+		status.Phase = servicesv1.PhaseMigrating
 	default:
-		status.Phase = services.PhaseProgressing
+		status.Phase = servicesv1.PhaseProgressing
 	}
 
 	if err := p.Save(ctx); err != nil {

@@ -12,7 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
@@ -24,7 +24,7 @@ type dataVolumes struct {
 	claims []corev1.PersistentVolumeClaim // sorted by name
 	// summary describes the volume that is furthest from the request: one of another class, or else the smallest. It is
 	// nil if there is none.
-	summary      *services.Volumes
+	summary      *servicesv1.Volumes
 	classMissing bool // the class in summary does not exist
 }
 
@@ -82,7 +82,7 @@ func (p *pass) describeVolumes(ctx context.Context, name, requestedClass string)
 		}
 	}
 
-	v.summary = &services.Volumes{Size: pvc.Spec.Resources.Requests.Storage().String(), Class: classOf(pvc)}
+	v.summary = &servicesv1.Volumes{Size: pvc.Spec.Resources.Requests.Storage().String(), Class: classOf(pvc)}
 	if v.summary.Class == "" {
 		return v, nil
 	}

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/health"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
@@ -20,7 +20,7 @@ import (
 
 // replaceStuckPods deletes the pods that never started and belong to an earlier spec. A StatefulSet or CloudNativePG
 // would wait for them forever, so correcting a wrong version would have no effect.
-func (p *pass) replaceStuckPods(ctx context.Context, datastore services.ObjectReference, pods []corev1.Pod) error {
+func (p *pass) replaceStuckPods(ctx context.Context, datastore servicesv1.ObjectReference, pods []corev1.Pod) error {
 	for _, pod := range pods {
 		owner := metav1.GetControllerOf(&pod)
 		waiting := pod.Status.Phase == corev1.PodPending && pod.DeletionTimestamp == nil
@@ -56,7 +56,7 @@ func (p *pass) replaceStatefulSetPod(ctx context.Context, pod *corev1.Pod, owner
 
 // replacePostgresPod replaces an instance, or the Job that creates an empty database. CloudNativePG itself cancels the
 // Job of a major upgrade that was reverted.
-func (p *pass) replacePostgresPod(ctx context.Context, datastore services.ObjectReference, pod *corev1.Pod, owner *metav1.OwnerReference) error {
+func (p *pass) replacePostgresPod(ctx context.Context, datastore servicesv1.ObjectReference, pod *corev1.Pod, owner *metav1.OwnerReference) error {
 	if health.DiagnosePods([]corev1.Pod{*pod}).Code != health.CodePullFailed {
 		return nil
 	}

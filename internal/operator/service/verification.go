@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/archive"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/service/connection"
@@ -42,7 +42,7 @@ func (p *pass) checkReplacement(ctx context.Context, next connection.Connection)
 	if err := p.Dial.Ping(ctx, next); err != nil {
 		return p.unverified(replaced[0], "cannot connect to the new datastore", err)
 	}
-	if p.Service.Mode() == services.ModeManaged { // zae has just created it, so it is another server
+	if p.Service.Mode() == servicesv1.ModeManaged { // zae has just created it, so it is another server
 		return nil
 	}
 
@@ -50,7 +50,7 @@ func (p *pass) checkReplacement(ctx context.Context, next connection.Connection)
 		err := p.checkDistinct(ctx, next, d)
 		if errors.Is(err, connection.ErrSameServer) {
 			p.retryVerification()
-			return pending.Blocked(services.ReasonDatastoreInUse,
+			return pending.Blocked(servicesv1.ReasonDatastoreInUse,
 				"the new connection leads to %s or a replica of it, which would be deleted; change the connection or set deletionPolicy to Retain", d)
 		}
 		if err != nil {
@@ -91,17 +91,17 @@ func (p *pass) replacedDatastores(ctx context.Context) (replaced []*datastore, _
 func (p *pass) unverified(kept *datastore, what string, cause error) error {
 	p.retryVerification()
 	revert := "revert the spec"
-	if p.Service.Mode() != services.ModeManaged {
+	if p.Service.Mode() != servicesv1.ModeManaged {
 		revert = "go back with zae service update " + p.Service.Ref().String() + " --mode managed"
 	}
-	return pending.Blocked(services.ReasonVerificationFailed,
+	return pending.Blocked(servicesv1.ReasonVerificationFailed,
 		"%s is kept: %s: %v; fix the cause, or %s; --skip-verify would permanently delete %[1]s without this check", kept, what, cause, revert)
 }
 
 // retryVerification backs off with the age of the migration, since no watch reports that a server has become reachable.
 func (p *pass) retryVerification() {
 	delay := time.Minute
-	if c := meta.FindStatusCondition(p.Service.Status.Conditions, services.ConditionMigrating); c != nil {
+	if c := meta.FindStatusCondition(p.Service.Status.Conditions, servicesv1.ConditionMigrating); c != nil {
 		delay = min(max(p.Now().Sub(c.LastTransitionTime.Time)/4, time.Second), delay)
 	}
 	p.RequeueWithin(delay)

@@ -9,7 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/test/postgrestest"
 	"zaentrum.io/zae/internal/test/wait"
 )
@@ -54,7 +54,7 @@ func (f *fixture) waitMessage(ref, reason, part string) {
 func (f *fixture) waitConnected(ref, reason string) {
 	f.Helper()
 	wait.For(f, func() error {
-		if c := meta.FindStatusCondition(f.service(ref).Status.Conditions, services.ConditionConnected); c != nil {
+		if c := meta.FindStatusCondition(f.service(ref).Status.Conditions, servicesv1.ConditionConnected); c != nil {
 			return wait.Equal(ref+" Connected", c.Reason, reason)
 		}
 		return fmt.Errorf("%s has no Connected condition", ref)
@@ -106,7 +106,7 @@ var verificationTests = map[string]func(*fixture){
 		next.Stop(f)
 		f.setURI(login + "new.NS.svc/app?sslmode=disable")
 		f.waitConnected(db, "Unreachable")
-		f.equal("phase", services.PhaseReady, f.service(db).Status.Phase)
+		f.equal("phase", servicesv1.PhaseReady, f.service(db).Status.Phase)
 		next.Resume(f)
 		f.waitConnected(db, "Connected")
 

@@ -13,8 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
-	addonv1alpha1 "zaentrum.io/zae/api/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/ignore"
@@ -43,7 +43,7 @@ func (r *reconciler) admit(ctx context.Context, req admission.Request) admission
 	if namespace := before.GetNamespace(); namespace != "" && r.namespaceDeleted(ctx, namespace) {
 		return admission.Allowed("")
 	}
-	owner := before.GetAnnotations()[v1alpha1.AnnotationOwner]
+	owner := before.GetAnnotations()[templatesv1.AnnotationOwner]
 	if r.exempt(ctx, owner, &before, req.Operation) {
 		return admission.Allowed("")
 	}
@@ -54,7 +54,7 @@ func (r *reconciler) admit(ctx context.Context, req admission.Request) admission
 // exempt reports whether an object's strict label is out of date, or deleting it is the only way to update it. A failed
 // instance changes nothing, so without this it would lock its objects forever.
 func (r *reconciler) exempt(ctx context.Context, owner string, o *unstructured.Unstructured, operation admissionv1.Operation) bool {
-	var instance v1alpha1.TemplateInstance
+	var instance templatesv1.TemplateInstance
 	if err := r.live.Get(ctx, parseKey(owner), &instance); err != nil {
 		return apierrors.IsNotFound(err) // deleted without a teardown
 	}
@@ -62,13 +62,13 @@ func (r *reconciler) exempt(ctx context.Context, owner string, o *unstructured.U
 	if operation == admissionv1.Delete && needsDeletion(instance.Status, id) {
 		return true
 	}
-	var tmpl v1alpha1.Template
-	return r.live.Get(ctx, instance.TemplateKey(), &tmpl) == nil && tmpl.Spec.Sync != v1alpha1.SyncStrict
+	var tmpl templatesv1.Template
+	return r.live.Get(ctx, instance.TemplateKey(), &tmpl) == nil && tmpl.Spec.Sync != templatesv1.SyncStrict
 }
 
 // needsDeletion includes a Secret whose random keys cannot be replaced in any other way.
-func needsDeletion(status v1alpha1.TemplateInstanceStatus, id manifest.ID) bool {
-	return slices.Contains(status.NeedsDeletion, id.String()) || slices.ContainsFunc(status.Random, func(f v1alpha1.RandomFields) bool {
+func needsDeletion(status templatesv1.TemplateInstanceStatus, id manifest.ID) bool {
+	return slices.Contains(status.NeedsDeletion, id.String()) || slices.ContainsFunc(status.Random, func(f templatesv1.RandomFields) bool {
 		sameObject := f.Kind == id.Kind && f.Namespace == id.Namespace && f.Name == id.Name
 		return sameObject && f.Recreate && len(f.Kept) > 0
 	})
@@ -101,9 +101,9 @@ func violation(before, after *unstructured.Unstructured) string {
 
 	annotation := func(key string) string { return "metadata.annotations[" + key + "]" }
 	changed := slices.DeleteFunc(apply.ChangedFields(before.Object, after.Object), func(path string) bool {
-		return before.GroupVersionKind() == instanceKind && path == annotation(v1alpha1.AnnotationApprovePrune)
+		return before.GroupVersionKind() == instanceKind && path == annotation(templatesv1.AnnotationApprovePrune)
 	})
-	if key := addonv1alpha1.AnnotationApplied; annotations[key] != after.GetAnnotations()[key] { // ChangedFields omits it
+	if key := v1alpha1.AnnotationApplied; annotations[key] != after.GetAnnotations()[key] { // ChangedFields omits it
 		changed = append(changed, annotation(key))
 	}
 	if len(changed) == 0 {

@@ -16,7 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/helmrelease"
@@ -47,7 +47,7 @@ func BenchmarkConvergence(b *testing.B) {
 	converge := time.Since(start)
 	countRequests := func(output []string) float64 { return float64(strings.Count(strings.Join(output, ""), "\n")) }
 	b.ReportMetric(countRequests(f.idle())/float64(len(tenants)), "requests/tenant")
-	kubectl := f.kubectlApply(slices.Concat(f.list(instanceKind, client.HasLabels{v1alpha1.LabelOwner}), f.list(projectKind)))
+	kubectl := f.kubectlApply(slices.Concat(f.list(instanceKind, client.HasLabels{templatesv1.LabelOwner}), f.list(projectKind)))
 	f.idle()
 
 	start = time.Now()
@@ -90,15 +90,15 @@ func (f *fixture) argoExtension(mode string) string {
 
 // awaitReady uses a watch, because polling would slow down the API server.
 func (f *fixture) awaitReady(n int) {
-	events, err := f.admin.Watch(f.Context(), &v1alpha1.TemplateInstanceList{}, client.InNamespace(f.ns))
+	events, err := f.admin.Watch(f.Context(), &templatesv1.TemplateInstanceList{}, client.InNamespace(f.ns))
 	f.must(err)
 	defer events.Stop()
 	for ready := sets.New[string](); ready.Len() < n; {
-		instance, ok := (<-events.ResultChan()).Object.(*v1alpha1.TemplateInstance)
+		instance, ok := (<-events.ResultChan()).Object.(*templatesv1.TemplateInstance)
 		if !ok {
 			f.Fatal("the watch ended early")
 		}
-		if instance.Status.Phase == v1alpha1.PhaseReady {
+		if instance.Status.Phase == templatesv1.PhaseReady {
 			ready.Insert(instance.Name)
 		}
 	}
@@ -166,11 +166,11 @@ func BenchmarkPruning(b *testing.B) {
 // awaitChildren waits until n children have a number of objects, and nothing left to prune.
 func (f *fixture) awaitChildren(n, objects int) {
 	for done := sets.New[string](); done.Len() < n; { // the API server ends a watch that falls behind
-		events, err := f.admin.Watch(f.Context(), &v1alpha1.TemplateInstanceList{}, client.InNamespace(f.ns), client.HasLabels{v1alpha1.LabelOwner})
+		events, err := f.admin.Watch(f.Context(), &templatesv1.TemplateInstanceList{}, client.InNamespace(f.ns), client.HasLabels{templatesv1.LabelOwner})
 		f.must(err)
 
 		for e := range events.ResultChan() {
-			instance, ok := e.Object.(*v1alpha1.TemplateInstance)
+			instance, ok := e.Object.(*templatesv1.TemplateInstance)
 			if ok && instance.Status.MessageRoutine && instance.Status.Objects == objects {
 				done.Insert(instance.Name)
 			}

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/template"
 )
@@ -36,8 +36,8 @@ func (p *pass) createCascadeMarker(ctx context.Context, scopes inventory) error 
 	marker := p.cascadeMarker()
 	marker.Data = runtime.RawExtension{Raw: []byte("{}")}
 	marker.OwnerReferences = []metav1.OwnerReference{{
-		APIVersion: v1alpha1.GroupVersion.String(),
-		Kind:       v1alpha1.KindTemplateInstance,
+		APIVersion: templatesv1.GroupVersion.String(),
+		Kind:       templatesv1.KindTemplateInstance,
 		Name:       p.instance.Name,
 		UID:        p.instance.UID,
 	}}

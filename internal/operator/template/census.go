@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 )
 
 // census is the state of every family, by template.FamilyOf.
@@ -63,7 +63,7 @@ func (r *reconciler) takeCensus(ctx context.Context, self types.UID, except sets
 }
 
 // describe returns what a census means for one instance.
-func (c census) describe(family string, instance *v1alpha1.TemplateInstance) otherInstances {
+func (c census) describe(family string, instance *templatesv1.TemplateInstance) otherInstances {
 	state := c[family]
 	out := otherInstances{unfinished: state.unfinished}
 	isAlone := state.members == 1 && state.stale == instance.Key()

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 	controllerevent "sigs.k8s.io/controller-runtime/pkg/event"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/lastwrite"
 	"zaentrum.io/zae/internal/operator"
 )
@@ -41,11 +41,11 @@ func (p *pass) writeCheckpoint(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if p.instance.Annotations[v1alpha1.AnnotationCheckpoint] == string(text) && slices.Contains(p.instance.Finalizers, finalizerTeardown) {
+	if p.instance.Annotations[templatesv1.AnnotationCheckpoint] == string(text) && slices.Contains(p.instance.Finalizers, finalizerTeardown) {
 		return nil
 	}
 	updated := p.instance.DeepCopy()
-	metav1.SetMetaDataAnnotation(&updated.ObjectMeta, v1alpha1.AnnotationCheckpoint, string(text))
+	metav1.SetMetaDataAnnotation(&updated.ObjectMeta, templatesv1.AnnotationCheckpoint, string(text))
 	if updated.DeletionTimestamp == nil {
 		controllerutil.AddFinalizer(updated, finalizerTeardown)
 	}
@@ -60,7 +60,7 @@ func (p *pass) writeCheckpoint(ctx context.Context) error {
 // rememberApplied keeps an instance with sync: once from applying again if its status is lost.
 func (p *pass) rememberApplied(ctx context.Context, scopes inventory) error {
 	p.checkpoint.AppliedOnce = nil
-	if p.template.Spec.Sync == v1alpha1.SyncOnce && p.status.Applied {
+	if p.template.Spec.Sync == templatesv1.SyncOnce && p.status.Applied {
 		p.checkpoint.AppliedOnce = new(p.status.Objects)
 	}
 	return p.saveCheckpoint(ctx, scopes)
@@ -82,15 +82,15 @@ func (p *pass) restoreStatus() {
 // needsReconcile accepts the updates that do not change an instance's generation or labels, but still need a pass: a
 // lost status or checkpoint, and any other annotation.
 func needsReconcile(e controllerevent.UpdateEvent) bool {
-	before := e.ObjectOld.(*v1alpha1.TemplateInstance)
-	after := e.ObjectNew.(*v1alpha1.TemplateInstance)
+	before := e.ObjectOld.(*templatesv1.TemplateInstance)
+	after := e.ObjectNew.(*templatesv1.TemplateInstance)
 	statusLost := (before.Status.Phase != "" && after.Status.Phase == "") || len(after.Status.Kinds) < len(before.Status.Kinds)
-	checkpointLost := before.Annotations[v1alpha1.AnnotationCheckpoint] != "" && after.Annotations[v1alpha1.AnnotationCheckpoint] == ""
+	checkpointLost := before.Annotations[templatesv1.AnnotationCheckpoint] != "" && after.Annotations[templatesv1.AnnotationCheckpoint] == ""
 	return statusLost || checkpointLost || !maps.Equal(userAnnotations(before), userAnnotations(after))
 }
 
 func userAnnotations(instance client.Object) map[string]string {
 	annotations := maps.Clone(instance.GetAnnotations())
-	delete(annotations, v1alpha1.AnnotationCheckpoint)
+	delete(annotations, templatesv1.AnnotationCheckpoint)
 	return annotations
 }

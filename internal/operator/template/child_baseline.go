@@ -8,7 +8,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/template/prune"
@@ -39,7 +39,7 @@ func (p *pass) publishData(ctx context.Context, count template.DataCount) {
 	}
 }
 
-func clearBaseline(brake *v1alpha1.BrakeStatus) {
+func clearBaseline(brake *templatesv1.BrakeStatus) {
 	brake.Baseline = 0
 	brake.BaselineByKind = nil
 }
@@ -48,7 +48,7 @@ func clearBaseline(brake *v1alpha1.BrakeStatus) {
 func (p *pass) refreshChildBaseline(ctx context.Context) {
 	brake := &p.status.ChildBrake
 	hasObsoleteChildren := p.status.Brake.Engaged ||
-		slices.ContainsFunc(p.family.Children(p.instance), (*v1alpha1.TemplateInstance).Retired)
+		slices.ContainsFunc(p.family.Children(p.instance), (*templatesv1.TemplateInstance).Retired)
 	if hasObsoleteChildren && !p.result.prunes { // it is suspended or cannot render, and so does not report their data
 		return
 	}
@@ -81,10 +81,10 @@ func (p *pass) familyHasFinished(ctx context.Context) bool {
 // that this process has reconciled without an apply.
 func (p *pass) countAppliedData(ctx context.Context) template.DataCount {
 	count := template.DataCount{}
-	var unapplied []*v1alpha1.TemplateInstance
+	var unapplied []*templatesv1.TemplateInstance
 	level := p.family.Children(p.instance)
-	for range v1alpha1.MaxDepth {
-		var next []*v1alpha1.TemplateInstance
+	for range templatesv1.MaxDepth {
+		var next []*templatesv1.TemplateInstance
 		for _, child := range level {
 			if !isActive(child, nil) {
 				continue

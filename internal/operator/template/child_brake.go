@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/template/prune"
@@ -128,13 +128,13 @@ func (p *pass) brakeChildren(ctx context.Context) prune.Verdict {
 		InDeletedNamespace: func(id manifest.ID) bool { return p.inDeletedNamespace(ctx, id) },
 		RelativeFailed:     others.Unrendered != "",
 		Brake:              template.Brake(*brake),
-		Approval:           p.instance.Annotations[v1alpha1.AnnotationApprovePrune],
+		Approval:           p.instance.Annotations[templatesv1.AnnotationApprovePrune],
 		Now:                p.Now(),
 		BrakeWindow:        p.BrakeWindow,
 	}
 
 	verdict, next := data.Judge(verdict)
-	*brake = v1alpha1.BrakeStatus(next)
+	*brake = templatesv1.BrakeStatus(next)
 	if verdict.Held {
 		p.heldData = data.Describe(maxListed)
 	}
@@ -149,7 +149,7 @@ func (p *pass) droppedChildren() sets.Set[types.UID] {
 	rendered := sets.New(p.result.ids...)
 	dropped := sets.New[types.UID]()
 	for _, child := range p.family.Children(p.instance) {
-		id := manifest.ID{APIVersion: v1alpha1.GroupVersion.String(), Kind: instanceKind.Kind, Namespace: child.Namespace, Name: child.Name}
+		id := manifest.ID{APIVersion: templatesv1.GroupVersion.String(), Kind: instanceKind.Kind, Namespace: child.Namespace, Name: child.Name}
 		if !rendered.Has(id) {
 			dropped.Insert(child.UID)
 		}

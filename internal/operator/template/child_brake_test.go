@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/test/wait"
 )
 
@@ -52,7 +52,7 @@ func TestChildBrake_HoldsOnlyData(t *testing.T) {
 	t.Log("replacements do not dilute the count, and one approval deletes exactly the held set")
 	f.template("child", strings.ReplaceAll(dataKeys, "{{ . }}", "new-{{ . }}"))
 	held := f.await("x", "deleting 12 objects needs approval").HeldPrune
-	f.annotate(instanceKind, "x", v1alpha1.AnnotationApprovePrune, held.Digest)
+	f.annotate(instanceKind, "x", templatesv1.AnnotationApprovePrune, held.Digest)
 	wait.For(f, func() error { return wait.Equal("Secrets", len(f.owned(secretKind)), 12) })
 	f.equal(len(matching(f.owned(secretKind), "new-")), 12)
 	f.template("child", "# nothing")

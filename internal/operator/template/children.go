@@ -7,7 +7,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -45,16 +45,16 @@ func (p *pass) reportChildren(live manifest.Set) {
 			return slices.ContainsFunc(object.Items(status["conditions"]), func(c map[string]any) bool { return c["type"] == condition })
 		}
 		switch {
-		case status["observedGeneration"] != object.Map(o.Tree["metadata"])["generation"], has(v1alpha1.ConditionReconciling):
+		case status["observedGeneration"] != object.Map(o.Tree["metadata"])["generation"], has(templatesv1.ConditionReconciling):
 			pending = true
-		case has(v1alpha1.ConditionStalled):
+		case has(templatesv1.ConditionStalled):
 			stalled = append(stalled, o.ID().Name)
 		}
 	}
 	slices.Sort(stalled)
 	if len(stalled) > 0 {
-		p.addCondition(v1alpha1.ConditionStalled, true, "ChildStalled").Message = "child instances need attention: " + fault.JoinFirst(stalled)
+		p.addCondition(templatesv1.ConditionStalled, true, "ChildStalled").Message = "child instances need attention: " + fault.JoinFirst(stalled)
 	} else if pending {
-		p.addCondition(v1alpha1.ConditionReconciling, true, "WaitingForChildren").Message = "waiting for child instances"
+		p.addCondition(templatesv1.ConditionReconciling, true, "WaitingForChildren").Message = "waiting for child instances"
 	}
 }

@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/template"
@@ -90,15 +90,15 @@ func (c templateController) CacheOptions() cache.Options {
 const indexTemplate = "spec.templateRef"
 
 func templateKey(instance client.Object) client.ObjectKey {
-	return instance.(*v1alpha1.TemplateInstance).TemplateKey()
+	return instance.(*templatesv1.TemplateInstance).TemplateKey()
 }
 
 func (c templateController) Setup(ctx context.Context, s *operator.Shard) (wait func(), err error) {
 	mgr := s.Manager
 	err = errors.Join(
-		v1alpha1.AddToScheme(mgr.GetScheme()),
-		s.Cache.Require(ctx, &v1alpha1.Template{}, &v1alpha1.TemplateInstance{}),
-		s.Cache.IndexField(ctx, &v1alpha1.TemplateInstance{}, indexTemplate, func(o client.Object) []string { return []string{templateKey(o).String()} }),
+		templatesv1.AddToScheme(mgr.GetScheme()),
+		s.Cache.Require(ctx, &templatesv1.Template{}, &templatesv1.TemplateInstance{}),
+		s.Cache.IndexField(ctx, &templatesv1.TemplateInstance{}, indexTemplate, func(o client.Object) []string { return []string{templateKey(o).String()} }),
 	)
 	if err != nil {
 		return nil, err
@@ -142,22 +142,22 @@ func (r *reconciler) register(mgr ctrl.Manager) error {
 	})
 	instances := ctrl.NewControllerManagedBy(mgr).Named("template-instance").
 		WithOptions(controller.Options{MaxConcurrentReconciles: r.Workers}).
-		For(&v1alpha1.TemplateInstance{}, builder.WithPredicates(instanceChanged, noteChange)).
-		Watches(&v1alpha1.Template{}, handler.EnqueueRequestsFromMapFunc(r.instancesOf), builder.WithPredicates(specChanged, noteChange)).
+		For(&templatesv1.TemplateInstance{}, builder.WithPredicates(instanceChanged, noteChange)).
+		Watches(&templatesv1.Template{}, handler.EnqueueRequestsFromMapFunc(r.instancesOf), builder.WithPredicates(specChanged, noteChange)).
 		WatchesRawSource(source.Func(func(_ context.Context, q queue) error {
 			r.queue = q
 			return nil
 		}))
-	templates := ctrl.NewControllerManagedBy(mgr).Named("template").For(&v1alpha1.Template{}).
-		Watches(&v1alpha1.TemplateInstance{}, handler.EnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []reconcile.Request {
+	templates := ctrl.NewControllerManagedBy(mgr).Named("template").For(&templatesv1.Template{}).
+		Watches(&templatesv1.TemplateInstance{}, handler.EnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []reconcile.Request {
 			return []reconcile.Request{{NamespacedName: templateKey(o)}}
 		}), builder.WithPredicates(specChanged))
 	return errors.Join(instances.Complete(r), templates.Complete(reconcile.Func(r.protectTemplate)))
 }
 
 // instances lists cached instances, which must not be modified.
-func (r *reconciler) instances(ctx context.Context, opts ...client.ListOption) ([]v1alpha1.TemplateInstance, error) {
-	var list v1alpha1.TemplateInstanceList
+func (r *reconciler) instances(ctx context.Context, opts ...client.ListOption) ([]templatesv1.TemplateInstance, error) {
+	var list templatesv1.TemplateInstanceList
 	err := r.client.List(ctx, &list, append(opts, client.UnsafeDisableDeepCopy)...)
 	return list.Items, err
 }
@@ -178,7 +178,7 @@ func (r *reconciler) phases() (counts map[string]int, held int) {
 	counts = map[string]int{}
 	items, _ := r.instances(context.Background()) // a synced cache neither blocks nor fails
 	for i := range items {
-		counts[string(cmp.Or(items[i].Status.Phase, v1alpha1.PhasePending))]++
+		counts[string(cmp.Or(items[i].Status.Phase, templatesv1.PhasePending))]++
 		if items[i].Status.HeldPrune != nil {
 			held++
 		}

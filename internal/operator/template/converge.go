@@ -10,7 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/template/prune"
@@ -22,7 +22,7 @@ import (
 
 // converge applies the desired objects and prunes the rest. Every check precedes the first apply.
 func (p *pass) converge(ctx context.Context, scopes inventory) error {
-	if p.template.Spec.Sync == v1alpha1.SyncStrict {
+	if p.template.Spec.Sync == templatesv1.SyncStrict {
 		if err := p.webhook.ready(ctx); err != nil {
 			return because("WebhookUnavailable", err)
 		}
@@ -177,11 +177,11 @@ func (p *pass) beforeApply(ctx context.Context, scopes inventory, changes *apply
 	if !large && !replaces {
 		return nil
 	}
-	p.setPhase(v1alpha1.PhasePending, "Applying", "applying "+countObjects(p.countRendered()))
+	p.setPhase(templatesv1.PhasePending, "Applying", "applying "+countObjects(p.countRendered()))
 	return p.writeStatus(ctx)
 }
 
-func sameBaseline(a, b v1alpha1.BrakeStatus) bool {
+func sameBaseline(a, b templatesv1.BrakeStatus) bool {
 	return a.Baseline == b.Baseline && maps.Equal(a.BaselineByKind, b.BaselineByKind)
 }
 

@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/test/wait"
 )
@@ -92,7 +92,7 @@ func TestBrake_CountsSlicesAcrossRestarts(t *testing.T) {
 	f.equal(f.owned(configMapKind), names[:12])
 
 	t.Log("an approval starts a new count")
-	f.annotate(instanceKind, "x", v1alpha1.AnnotationApprovePrune, held.Digest)
+	f.annotate(instanceKind, "x", templatesv1.AnnotationApprovePrune, held.Digest)
 	f.await("x", "Ready")
 	f.instance("x", literal(names[:10]...))
 	f.await("x", "Ready")
@@ -121,7 +121,7 @@ func TestBrake_SeesASlowRemovalBeforeTheFirstLoss(t *testing.T) {
 	f.instance("x", literal(names[:11]...))
 	held := f.await("x", "deleting 1 object needs approval").HeldPrune
 	f.equal(f.alive(pvcKind), names)
-	f.annotate(instanceKind, "x", v1alpha1.AnnotationApprovePrune, held.Digest)
+	f.annotate(instanceKind, "x", templatesv1.AnnotationApprovePrune, held.Digest)
 	f.awaitAlive(pvcKind, names[:11])
 }
 
@@ -142,7 +142,7 @@ func TestDataBrake_HoldsMostOfASmallFleet(t *testing.T) {
 	f.instance("x", literal("a", "b", "c", "sun", "tide"))
 	held := f.await("x", "deleting 1 object needs approval").HeldPrune
 	f.equal(f.alive(namespaceKind), "[a b c sun tide wind]")
-	f.annotate(instanceKind, "x", v1alpha1.AnnotationApprovePrune, held.Digest)
+	f.annotate(instanceKind, "x", templatesv1.AnnotationApprovePrune, held.Digest)
 	f.awaitAlive(namespaceKind, "[a b c sun tide]")
 
 	t.Log("removing one of several finishes unattended")
@@ -249,11 +249,11 @@ func TestAdoptedData_IsOrphanedByDefault(t *testing.T) {
 	f.instance("x", literal("created", "pruned", "purged", "torn-down", "u", "v"))
 	f.await("x", "Failed", "adopted data is kept")
 	for _, name := range []string{"pruned", "purged", "torn-down"} {
-		f.annotate(namespaceKind, f.ns+"-"+name, v1alpha1.AnnotationAdopt, f.ns+"/x")
+		f.annotate(namespaceKind, f.ns+"-"+name, templatesv1.AnnotationAdopt, f.ns+"/x")
 	}
 	f.await("x", "Ready")
-	f.must(f.patch(namespaceKind, f.ns+"-pruned", "metadata: {annotations: {"+v1alpha1.AnnotationAdopt+": null}}"))
-	f.annotate(namespaceKind, f.ns+"-purged", v1alpha1.AnnotationDeletionPolicy, "Delete")
+	f.must(f.patch(namespaceKind, f.ns+"-pruned", "metadata: {annotations: {"+templatesv1.AnnotationAdopt+": null}}"))
+	f.annotate(namespaceKind, f.ns+"-purged", templatesv1.AnnotationDeletionPolicy, "Delete")
 	f.idle()
 
 	f.instance("x", literal("torn-down", "u", "v"))
@@ -261,7 +261,7 @@ func TestAdoptedData_IsOrphanedByDefault(t *testing.T) {
 	advance(2 * time.Hour)
 	f.awaitAlive(namespaceKind, "[pruned torn-down u v]")
 	f.must(f.delete(instanceKind, "x"))
-	f.awaitField(nil, namespaceKind, f.ns+"-torn-down", "metadata", "labels", v1alpha1.LabelOwner)
+	f.awaitField(nil, namespaceKind, f.ns+"-torn-down", "metadata", "labels", templatesv1.LabelOwner)
 	f.awaitAlive(namespaceKind, "[pruned torn-down]") // deletions follow the orphans
 }
 
@@ -274,19 +274,19 @@ func TestAdoptedData_OfAnEarlierVersion(t *testing.T) {
 		name = f.ns + "-" + name
 		if !strings.HasSuffix(name, "created") {
 			f.must(f.admin.Create(t.Context(), f.ref(namespaceKind, name)))
-			f.annotate(namespaceKind, name, v1alpha1.AnnotationAdopt, f.ns+"/x")
+			f.annotate(namespaceKind, name, templatesv1.AnnotationAdopt, f.ns+"/x")
 		}
 		u := f.ref(namespaceKind, name)
-		u.SetLabels(map[string]string{v1alpha1.LabelOwner: fmt.Sprint(f.field(instanceKind, "x", "metadata", "uid"))})
-		u.SetAnnotations(map[string]string{v1alpha1.AnnotationOwner: f.ns + "/x", template.AnnotationObject: "Namespace/" + name})
+		u.SetLabels(map[string]string{templatesv1.LabelOwner: fmt.Sprint(f.field(instanceKind, "x", "metadata", "uid"))})
+		u.SetAnnotations(map[string]string{templatesv1.AnnotationOwner: f.ns + "/x", template.AnnotationObject: "Namespace/" + name})
 		f.must(f.admin.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(u), client.FieldOwner(Name)))
 	}
-	f.must(f.patch(namespaceKind, f.ns+"-no-longer-annotated", "metadata: {annotations: {"+v1alpha1.AnnotationAdopt+": null}}"))
+	f.must(f.patch(namespaceKind, f.ns+"-no-longer-annotated", "metadata: {annotations: {"+templatesv1.AnnotationAdopt+": null}}"))
 	f.annotate(namespaceKind, f.ns+"-created", "example.com/note", "edited by someone else")
 	f.patchStatus("x", `{"status": {"phase": "Ready", "kinds": [{"apiVersion": "v1", "kind": "Namespace"}]}}`)
 	f.start()
 	f.equal(f.await("x", "will be deleted after").PendingPrune.Data.Objects, "[Namespace/"+f.ns+"-created]")
-	f.equal(f.field(namespaceKind, f.ns+"-no-longer-annotated", "metadata", "labels", v1alpha1.LabelOwner), nil)
+	f.equal(f.field(namespaceKind, f.ns+"-no-longer-annotated", "metadata", "labels", templatesv1.LabelOwner), nil)
 }
 
 func TestTeardown_KeepsWhatHoldsAdoptedData(t *testing.T) {
@@ -301,15 +301,15 @@ func TestTeardown_KeepsWhatHoldsAdoptedData(t *testing.T) {
 	f.await("child", "Ready")
 	// Stands for a PVC that was adopted, and that another tool made a dependent of one of the child's objects.
 	f.must(f.patch(pvcKind, f.ns+"-home/db", fmt.Sprintf("metadata: {annotations: {%s: $NS/child}, ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: owner, uid: %s}]}",
-		v1alpha1.AnnotationAdopt, f.field(configMapKind, f.ns+"-home/owner", "metadata", "uid"))))
-	f.awaitField("true", pvcKind, f.ns+"-home/db", "metadata", "annotations", v1alpha1.AnnotationAdopted)
+		templatesv1.AnnotationAdopt, f.field(configMapKind, f.ns+"-home/owner", "metadata", "uid"))))
+	f.awaitField("true", pvcKind, f.ns+"-home/db", "metadata", "annotations", templatesv1.AnnotationAdopted)
 	f.idle()
 
 	f.must(f.delete(instanceKind, "x"))
 	f.awaitAlive(namespaceKind, "[home]")
 	metadata, _ := f.field(pvcKind, f.ns+"-home/db", "metadata").(map[string]any)
 	f.equal([]any{metadata["name"], metadata["deletionTimestamp"], metadata["ownerReferences"]}, "[db <nil> <nil>]")
-	f.awaitField(nil, namespaceKind, f.ns+"-home", "metadata", "labels", v1alpha1.LabelOwner)
+	f.awaitField(nil, namespaceKind, f.ns+"-home", "metadata", "labels", templatesv1.LabelOwner)
 }
 
 func TestRenderedData_HasNoOwnerReferences(t *testing.T) {

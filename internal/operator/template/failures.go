@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -44,16 +44,16 @@ func (p *pass) recordForeign(ids ...manifest.ID) {
 		owner := p.takeover.managerOf(id)
 		if owner == "" && template.ReadsKeyOf(p.instance, id) {
 			message := id.String() + ": " + template.SourceConflict
-			p.failures[id] = failure{id: id, reason: v1alpha1.ReasonOwnershipConflict, message: message}
+			p.failures[id] = failure{id: id, reason: templatesv1.ReasonOwnershipConflict, message: message}
 			continue
 		}
 		if owner == "" {
-			p.failures[id] = failure{id: id, reason: v1alpha1.ReasonOwnershipConflict, message: p.describeForeign(id), foreign: true}
+			p.failures[id] = failure{id: id, reason: templatesv1.ReasonOwnershipConflict, message: p.describeForeign(id), foreign: true}
 			continue
 		}
 		p.failures[id] = failure{
 			id:      id,
-			reason:  v1alpha1.ReasonOwnershipConflict,
+			reason:  templatesv1.ReasonOwnershipConflict,
 			owner:   owner,
 			awaited: p.takeover.claimOf(owner, id) != claimKept,
 			message: fmt.Sprintf("%s: already exists and is managed by instance %s", id, owner),
@@ -65,12 +65,12 @@ func (p *pass) recordForeign(ids ...manifest.ID) {
 }
 
 func (p *pass) describeForeign(ids ...manifest.ID) string {
-	warning := "adopted data is kept when it is no longer rendered, unless it has " + v1alpha1.AnnotationDeletionPolicy + "=Delete"
+	warning := "adopted data is kept when it is no longer rendered, unless it has " + templatesv1.AnnotationDeletionPolicy + "=Delete"
 	if slices.ContainsFunc(ids, func(id manifest.ID) bool { return !id.IsData() }) {
-		warning = "an adopted object is deleted when it is no longer rendered, unless it holds data or has " + v1alpha1.AnnotationDeletionPolicy + "=Orphan"
+		warning = "an adopted object is deleted when it is no longer rendered, unless it holds data or has " + templatesv1.AnnotationDeletionPolicy + "=Orphan"
 	}
 	return fmt.Sprintf("%s: already exists and is not managed by this instance; to adopt it, annotate it with %s=%s (%s)",
-		summarize(ids), v1alpha1.AnnotationAdopt, p.instance.Key(), warning)
+		summarize(ids), templatesv1.AnnotationAdopt, p.instance.Key(), warning)
 }
 
 func (p *pass) recordRefused(refusals ...apply.Refusal) {
@@ -80,7 +80,7 @@ func (p *pass) recordRefused(refusals ...apply.Refusal) {
 		case r.Reason == apply.ReasonMissingPermission:
 			f.reason = r.Reason
 		case r.Immutable && !r.ID.IsData() && !clientgoscheme.Scheme.Recognizes(r.ID.GVK()):
-			f.message += "; to have it replaced, render it with " + v1alpha1.AnnotationDeletionPolicy + ": Delete"
+			f.message += "; to have it replaced, render it with " + templatesv1.AnnotationDeletionPolicy + ": Delete"
 		case !r.Immutable && !f.skipped && !p.cluster.ShowMessages:
 			f.message += " (details are hidden because a parameter comes from a Secret)"
 		}
@@ -145,7 +145,7 @@ func (p *pass) failuresError(prefix string) error {
 	reason := all[0].reason
 	var parts []string
 	if len(foreign) > 0 {
-		reason = v1alpha1.ReasonOwnershipConflict
+		reason = templatesv1.ReasonOwnershipConflict
 		parts = append(parts, p.describeForeign(foreign...))
 	}
 	if len(others) > 0 {
@@ -163,7 +163,7 @@ func (p *pass) setFailures() {
 	s.NeedsDeletion = nil
 	for _, f := range failures {
 		if len(s.Failures) < maxFailures {
-			s.Failures = append(s.Failures, v1alpha1.ObjectFailure{Object: f.id.String(), Reason: f.reason, Message: f.message, Owner: f.owner, Adoptable: f.foreign})
+			s.Failures = append(s.Failures, templatesv1.ObjectFailure{Object: f.id.String(), Reason: f.reason, Message: f.message, Owner: f.owner, Adoptable: f.foreign})
 		}
 		if f.immutable && len(s.NeedsDeletion) < maxListed {
 			s.NeedsDeletion = append(s.NeedsDeletion, f.id.String())

@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/test/wait"
 )
@@ -26,14 +26,14 @@ func TestIsolation_PrunesNothingThatAFailureExplains(t *testing.T) {
 	f.await("x", "Planned", "1 to create, 0 to update, 0 to delete", "2 objects would fail")
 	f.instance("x", literal("foreign", "Not_Valid", "new"), isolate)
 	status := f.await("x", "Failed", "applied 1 of 3 objects, postponed pruning 1 object", "foreign: already exists", "Not_Valid")
-	f.equal([]any{status.FailedObjects, status.Failures[0].Reason, status.Failures[1].Reason}, []any{2, template.ReasonApplyFailed, v1alpha1.ReasonOwnershipConflict})
+	f.equal([]any{status.FailedObjects, status.Failures[0].Reason, status.Failures[1].Reason}, []any{2, template.ReasonApplyFailed, templatesv1.ReasonOwnershipConflict})
 	f.equal(f.owned(configMapKind), "[new old]")
 
 	t.Log("drift is still corrected")
 	f.must(f.patch(configMapKind, "new", "data: {key: edited}"))
 	f.awaitField("value", configMapKind, "new", "data", "key")
 
-	f.annotate(configMapKind, "foreign", v1alpha1.AnnotationAdopt, f.ns+"/x")
+	f.annotate(configMapKind, "foreign", templatesv1.AnnotationAdopt, f.ns+"/x")
 	f.instance("x", literal("foreign", "new"), isolate)
 	f.equal(f.await("x", "Ready").FailedObjects, 0)
 	f.equal(f.owned(configMapKind), "[foreign new]")

@@ -29,7 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	"sigs.k8s.io/yaml"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	chartregistry "zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/chart/trust"
 	"zaentrum.io/zae/internal/operator"
@@ -51,7 +51,7 @@ func TestMain(m *testing.M) {
 
 var (
 	configMapKind = corev1.SchemeGroupVersion.WithKind("ConfigMap")
-	templateKind  = v1alpha1.GroupVersion.WithKind(v1alpha1.KindTemplate)
+	templateKind  = templatesv1.GroupVersion.WithKind(templatesv1.KindTemplate)
 	projectKind   = schema.FromAPIVersionAndKind("argoproj.io/v1alpha1", "AppProject")
 	crdKind       = schema.FromAPIVersionAndKind("apiextensions.k8s.io/v1", "CustomResourceDefinition")
 )
@@ -103,7 +103,7 @@ func newFixture(tb testing.TB) *fixture {
 		t.Parallel()
 	}
 	f, config, scheme := &fixture{TB: tb}, clustertest.Config(tb), operator.Scheme()
-	f.must(v1alpha1.AddToScheme(scheme))
+	f.must(templatesv1.AddToScheme(scheme))
 	var err error
 	f.admin, err = client.NewWithWatch(config, client.Options{Scheme: scheme})
 	f.must(err)
@@ -291,10 +291,10 @@ func numbered(prefix string, n int) (names []string) {
 func literal(names ...string) string { return "value: [" + strings.Join(names, ", ") + "]" }
 
 // await waits until "phase: message" of the instance's current generation contains all the parts.
-func (f *fixture) await(name string, parts ...string) (status v1alpha1.TemplateInstanceStatus) {
+func (f *fixture) await(name string, parts ...string) (status templatesv1.TemplateInstanceStatus) {
 	f.Helper()
 	wait.For(f, func() error {
-		var i v1alpha1.TemplateInstance
+		var i templatesv1.TemplateInstance
 		f.must(client.IgnoreNotFound(f.admin.Get(f.Context(), client.ObjectKey{Namespace: f.ns, Name: name}, &i)))
 		status = i.Status
 		got := []string{fmt.Sprintf("%s: %s", status.Phase, status.Message)}
@@ -360,7 +360,7 @@ func (f *fixture) list(kind schema.GroupVersionKind, opts ...client.ListOption) 
 
 // owned returns the names of the objects that have an owner label.
 func (f *fixture) owned(kind schema.GroupVersionKind) (names []string) {
-	for _, u := range f.list(kind, client.HasLabels{v1alpha1.LabelOwner}) {
+	for _, u := range f.list(kind, client.HasLabels{templatesv1.LabelOwner}) {
 		names = append(names, u.GetName())
 	}
 	return names

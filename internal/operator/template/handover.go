@@ -8,7 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
@@ -68,12 +68,12 @@ func (p *pass) renderDescendants(ctx context.Context, nested template.Resources,
 		key := child.TemplateKey()
 		t := nested.Templates[key]
 		if t == nil {
-			t = new(v1alpha1.Template)
+			t = new(templatesv1.Template)
 			if err := p.client.Get(ctx, key, t); err != nil {
 				continue
 			}
 		}
-		if !slices.Contains(p.TemplateNamespaces, key.Namespace) || t.Spec.Sync == v1alpha1.SyncOnce {
+		if !slices.Contains(p.TemplateNamespaces, key.Namespace) || t.Spec.Sync == templatesv1.SyncOnce {
 			continue
 		}
 		result := p.Renderer.Evaluate(ctx, p.source(), t, child, ancestors)

@@ -10,7 +10,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/test/wait"
 )
 
@@ -34,7 +34,7 @@ func TestHandover_RelabelingKeepsThePVC(t *testing.T) {
 		t.Helper()
 		for i, team := range teams {
 			pvc := fmt.Sprint(f.ns, "-", i, "/home")
-			f.awaitField(f.ns+"/"+team, pvcKind, pvc, "metadata", "annotations", v1alpha1.AnnotationOwner)
+			f.awaitField(f.ns+"/"+team, pvcKind, pvc, "metadata", "annotations", templatesv1.AnnotationOwner)
 			f.await(team, "Ready")
 			if uids[pvc] == nil {
 				uids[pvc] = f.field(pvcKind, pvc, "metadata", "uid")
@@ -61,7 +61,7 @@ func TestHandover_RelabelingKeepsThePVC(t *testing.T) {
 	f.instance("x", selectNamespaces, "suspend: true")
 	f.await("x", "Planned")
 	relabel("red", "red", "", "new")
-	lost := &v1alpha1.DataList{Count: 1, Objects: []string{"PersistentVolumeClaim/" + f.ns + "-2/home"}}
+	lost := &templatesv1.DataList{Count: 1, Objects: []string{"PersistentVolumeClaim/" + f.ns + "-2/home"}}
 	f.equal(f.await("x", "Planned", "1 to create", "2 to delete").Plan.Data, lost)
 
 	t.Log("a child that loses its last namespace hands it over without a grace period")
@@ -143,7 +143,7 @@ func TestHandover_ToAFailingSuccessorEndsOnlyTheGrants(t *testing.T) {
 	f.setTeam(moved[1], "")
 	f.awaitGone(modelPolicyKind, f.ns+"-"+moved[1]+"/crew")
 	f.must(f.delete(modelQuotaKind, f.ns+"-taken/crew"))
-	f.awaitField(f.ns+"/gold", modelPolicyKind, policy, "metadata", "annotations", v1alpha1.AnnotationOwner)
+	f.awaitField(f.ns+"/gold", modelPolicyKind, policy, "metadata", "annotations", templatesv1.AnnotationOwner)
 	f.equal(f.field(modelPolicyKind, policy, "metadata", "uid"), uid)
 }
 
@@ -161,7 +161,7 @@ func TestHandover_BetweenChildrenThatReadTheSameSource(t *testing.T) {
 	uids := map[any]bool{}
 	for _, team := range []string{"red", "blue", "red", "blue", "red", "blue"} {
 		f.setTeam("home", team)
-		f.awaitField(f.ns+"/"+team, configMapKind, f.ns+"-home/settings", "metadata", "annotations", v1alpha1.AnnotationOwner)
+		f.awaitField(f.ns+"/"+team, configMapKind, f.ns+"-home/settings", "metadata", "annotations", templatesv1.AnnotationOwner)
 		uids[f.field(configMapKind, f.ns+"-home/settings", "metadata", "uid")] = true
 	}
 	f.equal(len(uids), 1)
@@ -296,7 +296,7 @@ func TestHandover_ARelativeThatCannotRenderDelaysOnlyALeftNamespace(t *testing.T
 	f.awaitGone(rbacv1.SchemeGroupVersion.WithKind("Role"), f.ns+"-moved/crew")
 	f.await("finance", "Ready", "until instance "+f.ns+"/fun renders again")
 	for _, kind := range []schema.GroupVersionKind{modelPolicyKind, modelQuotaKind, secretKind} {
-		f.equal(f.field(kind, f.ns+"-moved/crew", "metadata", "annotations", v1alpha1.AnnotationOwner), f.ns+"/finance")
+		f.equal(f.field(kind, f.ns+"-moved/crew", "metadata", "annotations", templatesv1.AnnotationOwner), f.ns+"/finance")
 	}
 
 	t.Log("a child with nothing left is deleted")

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/informer"
@@ -52,25 +52,25 @@ const (
 
 func (s scope) labelIndex(o any) (entries []string, _ error) {
 	for key, value := range o.(client.Object).GetLabels() {
-		selectable := !s.owned && (s.kind == namespaceKind || strings.HasPrefix(key, v1alpha1.PrefixFields))
-		if key == v1alpha1.LabelOwner || selectable {
+		selectable := !s.owned && (s.kind == namespaceKind || strings.HasPrefix(key, templatesv1.PrefixFields))
+		if key == templatesv1.LabelOwner || selectable {
 			entries = append(entries, key+"="+value)
 		}
 	}
 	if s.owned {
-		entries = append(entries, v1alpha1.AnnotationOwner+"="+ownerKey(o.(*unstructured.Unstructured)))
+		entries = append(entries, templatesv1.AnnotationOwner+"="+ownerKey(o.(*unstructured.Unstructured)))
 	}
 	return entries, nil
 }
 
 // ownerKey returns the namespace/name of the instance that rendered an object, without copying its annotations.
 func ownerKey(u *unstructured.Unstructured) string {
-	key, _, _ := unstructured.NestedString(u.Object, "metadata", "annotations", v1alpha1.AnnotationOwner)
+	key, _, _ := unstructured.NestedString(u.Object, "metadata", "annotations", templatesv1.AnnotationOwner)
 	return key
 }
 
 func ownerUID(u *unstructured.Unstructured) string {
-	uid, _, _ := unstructured.NestedString(u.Object, "metadata", "labels", v1alpha1.LabelOwner)
+	uid, _, _ := unstructured.NestedString(u.Object, "metadata", "labels", templatesv1.LabelOwner)
 	return uid
 }
 
@@ -80,7 +80,7 @@ func (w *watches) start(s scope, resource dynamic.ResourceInterface) *scopeCache
 	var labelSelector, fieldSelector string
 	transform := cache.TransformStripManagedFields()
 	if s.owned {
-		labelSelector = v1alpha1.LabelOwner
+		labelSelector = templatesv1.LabelOwner
 		transform = apply.Compact("/") // no name has this prefix, so every Secret is reduced to digests
 	}
 	if s.name != "" {

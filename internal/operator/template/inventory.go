@@ -20,7 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
@@ -29,7 +29,7 @@ import (
 var (
 	secretKind    = corev1.SchemeGroupVersion.WithKind("Secret")
 	namespaceKind = corev1.SchemeGroupVersion.WithKind("Namespace")
-	instanceKind  = v1alpha1.GroupVersion.WithKind(v1alpha1.KindTemplateInstance)
+	instanceKind  = templatesv1.GroupVersion.WithKind(templatesv1.KindTemplateInstance)
 )
 
 // inventory is the set of scopes in which an instance may own objects. It is stored in status.kinds and in the
@@ -81,11 +81,11 @@ func sorted(scopes inventory) []scope {
 	})
 }
 
-func statusKinds(scopes inventory) (kinds []v1alpha1.RenderedKind) {
+func statusKinds(scopes inventory) (kinds []templatesv1.RenderedKind) {
 	var previous scope
 	for _, s := range sorted(scopes) {
 		if s.kind != previous.kind || s.owned != previous.owned {
-			kinds = append(kinds, v1alpha1.RenderedKind{APIVersion: s.kind.GroupVersion().String(), Kind: s.kind.Kind, Partial: !s.owned})
+			kinds = append(kinds, templatesv1.RenderedKind{APIVersion: s.kind.GroupVersion().String(), Kind: s.kind.Kind, Partial: !s.owned})
 			previous = s
 		}
 		if last := &kinds[len(kinds)-1]; s.namespace != "" {
@@ -106,7 +106,7 @@ func (p *pass) recorded() (inventory, error) {
 }
 
 // scopesOf returns the inventory of stored kinds. A version that is no longer served is replaced by one that is.
-func (p *pass) scopesOf(kinds []v1alpha1.RenderedKind) (inventory, error) {
+func (p *pass) scopesOf(kinds []templatesv1.RenderedKind) (inventory, error) {
 	out := inventory{}
 	for _, k := range kinds {
 		s := scope{kind: schema.FromAPIVersionAndKind(k.APIVersion, k.Kind), owned: !k.Partial}
@@ -137,7 +137,7 @@ type lister func(context.Context, scope) ([]unstructured.Unstructured, error)
 // listCached lists the instance's objects from the cache and subscribes to their changes. The objects are shared with
 // the cache and must not be modified.
 func (p *pass) listCached(ctx context.Context, s scope) ([]unstructured.Unstructured, error) {
-	readsStatus := slices.ContainsFunc(p.template.Spec.Outputs, func(o v1alpha1.Output) bool {
+	readsStatus := slices.ContainsFunc(p.template.Spec.Outputs, func(o templatesv1.Output) bool {
 		return o.Kind == s.kind.Kind && !strings.HasPrefix(o.JSONPath, ".metadata.annotations.")
 	})
 	if s.kind == instanceKind {
@@ -147,27 +147,27 @@ func (p *pass) listCached(ctx context.Context, s scope) ([]unstructured.Unstruct
 }
 
 // listOwned includes the objects of the owner's predecessors.
-func (p *pass) listOwned(ctx context.Context, s scope, owner *v1alpha1.TemplateInstance, watchStatus bool) (out []unstructured.Unstructured, _ error) {
+func (p *pass) listOwned(ctx context.Context, s scope, owner *templatesv1.TemplateInstance, watchStatus bool) (out []unstructured.Unstructured, _ error) {
 	uid := string(owner.UID)
 	key := owner.Key()
 	store, err := p.state.subscriber.read(ctx, s, func(e *event) bool {
 		if e.statusOnly && !watchStatus {
 			return false
 		}
-		return e.owner == key || slices.ContainsFunc(e.labels, func(set labels.Set) bool { return set[v1alpha1.LabelOwner] == uid })
+		return e.owner == key || slices.ContainsFunc(e.labels, func(set labels.Set) bool { return set[templatesv1.LabelOwner] == uid })
 	})
 	if err != nil {
 		return nil, err
 	}
 	// An object that is relabeled between the two reads is in both.
 	inherited := sets.New[types.UID]()
-	for _, u := range store.ByIndex(indexLabel, v1alpha1.AnnotationOwner+"="+key) {
+	for _, u := range store.ByIndex(indexLabel, templatesv1.AnnotationOwner+"="+key) {
 		if ownerUID(u) != uid {
 			inherited.Insert(u.GetUID())
 			out = append(out, *u)
 		}
 	}
-	for _, u := range store.ByIndex(indexLabel, v1alpha1.LabelOwner+"="+uid) {
+	for _, u := range store.ByIndex(indexLabel, templatesv1.LabelOwner+"="+uid) {
 		if !inherited.Has(u.GetUID()) {
 			out = append(out, *u)
 		}
@@ -185,13 +185,13 @@ func (p *pass) liveSelector(ctx context.Context, s scope) (string, error) {
 		return "", err
 	}
 	if err != nil { // list the objects of all instances; the applier ignores those of others
-		return v1alpha1.LabelOwner, nil //nolint:nilerr // the list reports a lasting error
+		return templatesv1.LabelOwner, nil //nolint:nilerr // the list reports a lasting error
 	}
 	uids := sets.New(string(p.instance.UID))
 	for i := range cached {
 		uids.Insert(ownerUID(&cached[i]))
 	}
-	return v1alpha1.LabelOwner + " in (" + strings.Join(sets.List(uids), ",") + ")", nil
+	return templatesv1.LabelOwner + " in (" + strings.Join(sets.List(uids), ",") + ")", nil
 }
 
 func (p *pass) listLive(ctx context.Context, s scope) ([]unstructured.Unstructured, error) {

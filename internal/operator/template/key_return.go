@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/object"
@@ -42,7 +42,7 @@ func (k *keyStore) list(ctx context.Context, options ...client.ListOption) ([]te
 }
 
 func (k *keyStore) listIn(ctx context.Context, namespace string) ([]template.SavedKey, error) {
-	return k.list(ctx, client.InNamespace(namespace), client.HasLabels{v1alpha1.LabelSavedKey})
+	return k.list(ctx, client.InNamespace(namespace), client.HasLabels{templatesv1.LabelSavedKey})
 }
 
 // findReturning looks up the saved keys of the namespaces in which a key is missing. It checks the others once per render,

@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
@@ -95,7 +95,7 @@ func (k *keyStore) deleteAll(ctx context.Context) error {
 }
 
 func (k *keyStore) deleteIn(ctx context.Context, namespace string) error {
-	family := client.MatchingLabels{v1alpha1.LabelSavedKey: template.SavedKeyLabel(k.pass.instance.Key())}
+	family := client.MatchingLabels{templatesv1.LabelSavedKey: template.SavedKeyLabel(k.pass.instance.Key())}
 	saved, err := k.list(ctx, client.InNamespace(namespace), family)
 	if err != nil {
 		return err

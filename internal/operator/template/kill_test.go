@@ -23,7 +23,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/json"
 	"k8s.io/client-go/rest"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/render/worker"
@@ -118,7 +118,7 @@ func TestKills_HoldTheRestOfAnApprovedDeletion(t *testing.T) {
 	f.instance("x", literal(names[0]))
 	held := f.await("x", "deleting 11 objects needs approval").HeldPrune
 	stop()
-	f.annotate(instanceKind, "x", v1alpha1.AnnotationApprovePrune, held.Digest)
+	f.annotate(instanceKind, "x", templatesv1.AnnotationApprovePrune, held.Digest)
 	_, exited := f.spawn(6)
 	select {
 	case <-exited:
@@ -133,7 +133,7 @@ func TestKills_HoldTheRestOfAnApprovedDeletion(t *testing.T) {
 	f.start()
 	held = f.await("x", "deleting "+countObjects(len(rest)-1)+" needs approval").HeldPrune
 	f.equal(f.alive(pvcKind), rest)
-	f.annotate(instanceKind, "x", v1alpha1.AnnotationApprovePrune, held.Digest)
+	f.annotate(instanceKind, "x", templatesv1.AnnotationApprovePrune, held.Digest)
 	f.awaitAlive(pvcKind, names[:1])
 }
 
@@ -161,7 +161,7 @@ func TestKills_LeaveNothingLostOrStuck(t *testing.T) {
 	converged := func() bool {
 		// Unfinished rounds can leave enough obsolete children to engage the brake.
 		if digest, held := f.field(instanceKind, "parent", "status", "heldPrune", "digest").(string); held {
-			f.annotate(instanceKind, "parent", v1alpha1.AnnotationApprovePrune, digest)
+			f.annotate(instanceKind, "parent", templatesv1.AnnotationApprovePrune, digest)
 		}
 		return !slices.ContainsFunc([]schema.GroupVersionKind{instanceKind, configMapKind, secretKind}, func(kind schema.GroupVersionKind) bool {
 			return !slices.Equal(f.owned(kind), tenants)

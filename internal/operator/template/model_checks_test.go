@@ -20,7 +20,7 @@ import (
 	watchtools "k8s.io/client-go/tools/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/test/wait"
 )
@@ -107,12 +107,12 @@ func (m *tenantModel) allowDeletion(kind schema.GroupVersionKind, name string) {
 }
 
 // eventually is wait.For, except that it ends the test as soon as a watch has failed it.
-func (m *tenantModel) eventually(check func(map[string]*v1alpha1.TemplateInstance) error) {
+func (m *tenantModel) eventually(check func(map[string]*templatesv1.TemplateInstance) error) {
 	m.Helper()
 	wait.For(m, func() error {
-		var list v1alpha1.TemplateInstanceList
+		var list templatesv1.TemplateInstanceList
 		m.must(m.admin.List(m.Context(), &list, client.InNamespace(m.ns)))
-		instances := map[string]*v1alpha1.TemplateInstance{}
+		instances := map[string]*templatesv1.TemplateInstance{}
 		states := ""
 		for _, i := range list.Items {
 			instances[i.Name] = &i
@@ -131,7 +131,7 @@ func (m *tenantModel) eventually(check func(map[string]*v1alpha1.TemplateInstanc
 // check waits until the controller has acted on the last step, and no withdrawn binding, policy or key is in effect.
 func (m *tenantModel) check() {
 	m.Helper()
-	m.eventually(func(instances map[string]*v1alpha1.TemplateInstance) error {
+	m.eventually(func(instances map[string]*templatesv1.TemplateInstance) error {
 		if err := m.checkObserved(instances); err != nil {
 			return err
 		}
@@ -150,10 +150,10 @@ func (m *tenantModel) check() {
 }
 
 // checkWithdrawn returns an error if a namespace has a policy or key that is no longer rendered, without an excuse.
-func (m *tenantModel) checkWithdrawn(instances map[string]*v1alpha1.TemplateInstance, s *space) error {
+func (m *tenantModel) checkWithdrawn(instances map[string]*templatesv1.TemplateInstance, s *space) error {
 	gone := s.team == "" || m.emptied
 	if gone || !s.admits("contractors") {
-		owner, found := m.field(modelPolicyKind, s.name+"/contractors", "metadata", "annotations", v1alpha1.AnnotationOwner).(string)
+		owner, found := m.field(modelPolicyKind, s.name+"/contractors", "metadata", "annotations", templatesv1.AnnotationOwner).(string)
 		if found && !m.excusesPolicy(instances, s, parseKey(owner).Name) {
 			return fmt.Errorf("a withdrawn policy of %s still admits the contractors to %s", owner, s.name)
 		}
@@ -174,21 +174,21 @@ func (m *tenantModel) checkWithdrawn(instances map[string]*v1alpha1.TemplateInst
 }
 
 // excusesPolicy adds its owner's own failure to the excuses of a key, because zae does not know what a policy allows.
-func (m *tenantModel) excusesPolicy(instances map[string]*v1alpha1.TemplateInstance, s *space, owner string) bool {
+func (m *tenantModel) excusesPolicy(instances map[string]*templatesv1.TemplateInstance, s *space, owner string) bool {
 	i := instances[owner]
-	failed := i != nil && i.Status.Phase == v1alpha1.PhaseFailed && i.Status.AccessRemains
+	failed := i != nil && i.Status.Phase == templatesv1.PhaseFailed && i.Status.AccessRemains
 	return failed || m.excusesKey(instances, s, owner)
 }
 
 // excusesKey adds to the excuses of a binding that its namespace has moved, or may have moved, to a failing tenant.
-func (m *tenantModel) excusesKey(instances map[string]*v1alpha1.TemplateInstance, s *space, owner string) bool {
+func (m *tenantModel) excusesKey(instances map[string]*templatesv1.TemplateInstance, s *space, owner string) bool {
 	if m.excusesBinding(instances, owner) {
 		return true
 	}
 	if owner == s.team || instances[owner] == nil {
 		return false
 	}
-	if successor := instances[s.team]; successor != nil && successor.Status.Phase == v1alpha1.PhaseFailed {
+	if successor := instances[s.team]; successor != nil && successor.Status.Phase == templatesv1.PhaseFailed {
 		return true
 	}
 	anyBroken := slices.ContainsFunc(m.active(), func(s *space) bool { return s.broken })
@@ -196,8 +196,8 @@ func (m *tenantModel) excusesKey(instances map[string]*v1alpha1.TemplateInstance
 }
 
 // excusesBinding reports whether an instance cannot render or is held, and a status says that access remains.
-func (m *tenantModel) excusesBinding(instances map[string]*v1alpha1.TemplateInstance, owner string) bool {
-	excused := func(i *v1alpha1.TemplateInstance) bool {
+func (m *tenantModel) excusesBinding(instances map[string]*templatesv1.TemplateInstance, owner string) bool {
+	excused := func(i *templatesv1.TemplateInstance) bool {
 		if i == nil || len(i.Status.Conditions) == 0 {
 			return false
 		}
@@ -214,7 +214,7 @@ func (s *space) admits(group string) bool {
 }
 
 // checkObserved returns nil once the status of each tenant describes its current namespaces and Template.
-func (m *tenantModel) checkObserved(instances map[string]*v1alpha1.TemplateInstance) error {
+func (m *tenantModel) checkObserved(instances map[string]*templatesv1.TemplateInstance) error {
 	templateGeneration := m.field(templateKind, "child", "metadata", "generation")
 	for team, spaces := range m.byTeam() {
 		i := instances[team]
@@ -228,7 +228,7 @@ func (m *tenantModel) checkObserved(instances map[string]*v1alpha1.TemplateInsta
 		}) {
 			return fmt.Errorf("%s still has the namespaces %v", team, got)
 		}
-		if i.Status.Phase == v1alpha1.PhasePending && i.Status.HeldPrune == nil {
+		if i.Status.Phase == templatesv1.PhasePending && i.Status.HeldPrune == nil {
 			return fmt.Errorf("%s is still in progress", team)
 		}
 	}
@@ -242,7 +242,7 @@ func (m *tenantModel) checkObserved(instances map[string]*v1alpha1.TemplateInsta
 }
 
 // reportsAccess reports whether every binding of a group has an excuse.
-func (m *tenantModel) reportsAccess(instances map[string]*v1alpha1.TemplateInstance, s *space, group string) bool {
+func (m *tenantModel) reportsAccess(instances map[string]*templatesv1.TemplateInstance, s *space, group string) bool {
 	var bindings rbacv1.RoleBindingList
 	m.must(m.admin.List(m.Context(), &bindings, client.InNamespace(s.name)))
 	found := false
@@ -251,7 +251,7 @@ func (m *tenantModel) reportsAccess(instances map[string]*v1alpha1.TemplateInsta
 			continue
 		}
 		found = true
-		if !m.excusesBinding(instances, parseKey(b.Annotations[v1alpha1.AnnotationOwner]).Name) {
+		if !m.excusesBinding(instances, parseKey(b.Annotations[templatesv1.AnnotationOwner]).Name) {
 			return false
 		}
 	}
@@ -271,10 +271,10 @@ func (f *fixture) allows(group, namespace string) bool {
 // checkConverged approves what the brake holds, and waits until exactly the current tenants have their objects and access.
 func (m *tenantModel) checkConverged() {
 	m.check()
-	m.eventually(func(instances map[string]*v1alpha1.TemplateInstance) error {
+	m.eventually(func(instances map[string]*templatesv1.TemplateInstance) error {
 		for name, i := range instances {
 			if held := i.Status.HeldPrune; held != nil {
-				m.must(client.IgnoreNotFound(m.patch(instanceKind, name, fmt.Sprintf("metadata: {annotations: {%s: %q}}", v1alpha1.AnnotationApprovePrune, held.Digest))))
+				m.must(client.IgnoreNotFound(m.patch(instanceKind, name, fmt.Sprintf("metadata: {annotations: {%s: %q}}", templatesv1.AnnotationApprovePrune, held.Digest))))
 			}
 			if pending := i.Status.PendingPrune; pending != nil && pending.DeleteAfter.After(m.options.Now()) {
 				m.endGracePeriod()
@@ -282,7 +282,7 @@ func (m *tenantModel) checkConverged() {
 		}
 		for name, i := range instances {
 			settled := i.Status.MessageRoutine || m.reportsReturnedKey(i)
-			if i.Status.Phase != v1alpha1.PhaseReady || !settled {
+			if i.Status.Phase != templatesv1.PhaseReady || !settled {
 				return fmt.Errorf("%s has not converged", name)
 			}
 		}
@@ -300,7 +300,7 @@ func (m *tenantModel) checkConverged() {
 
 // reportsReturnedKey reports whether a tenant's copies of the shared key differ because a namespace came back with its live
 // key, after the tenant had drawn a new one. Neither may be overwritten.
-func (m *tenantModel) reportsReturnedKey(i *v1alpha1.TemplateInstance) bool {
+func (m *tenantModel) reportsReturnedKey(i *templatesv1.TemplateInstance) bool {
 	hasReturned := slices.ContainsFunc(m.byTeam()[i.Name], func(s *space) bool { return s.returned })
 	return hasReturned && strings.Contains(i.Status.Message, "objects; a shared key differs")
 }
@@ -318,7 +318,7 @@ func (m *tenantModel) checkTeardown() {
 			m.must(m.delete(instanceKind, u.GetName()))
 		}
 	}
-	m.eventually(func(instances map[string]*v1alpha1.TemplateInstance) error {
+	m.eventually(func(instances map[string]*templatesv1.TemplateInstance) error {
 		return wait.Equal("instances", len(instances), 0)
 	})
 	for _, s := range m.spaces {
@@ -329,7 +329,7 @@ func (m *tenantModel) checkTeardown() {
 			continue
 		}
 		for _, secret := range secrets.Items {
-			if secret.Annotations[v1alpha1.AnnotationAdopted] == "" {
+			if secret.Annotations[templatesv1.AnnotationAdopted] == "" {
 				m.Errorf("the teardown left Secret %s/%s with the annotations %v", s.name, secret.Name, secret.Annotations)
 			}
 		}
@@ -359,7 +359,7 @@ func (m *tenantModel) checkSpace(s *space) error {
 		return err
 	}
 	for _, kind := range kinds {
-		owner := m.field(kind, s.name+"/crew", "metadata", "annotations", v1alpha1.AnnotationOwner)
+		owner := m.field(kind, s.name+"/crew", "metadata", "annotations", templatesv1.AnnotationOwner)
 		if err := wait.Equal("the owner of the "+kind.Kind+" in "+s.name, owner, want); err != nil {
 			return err
 		}

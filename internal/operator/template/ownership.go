@@ -9,8 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
-	addonv1alpha1 "zaentrum.io/zae/api/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
@@ -33,8 +33,8 @@ const (
 
 // ownerAnnotations describe an object that an instance owns as a whole.
 var ownerAnnotations = []string{
-	v1alpha1.AnnotationOwner, v1alpha1.AnnotationOwnership, v1alpha1.AnnotationAdopted, v1alpha1.AnnotationFamily, v1alpha1.AnnotationInherited,
-	addonv1alpha1.AnnotationApplied, template.AnnotationObject, annotationIgnore, annotationRandom,
+	templatesv1.AnnotationOwner, templatesv1.AnnotationOwnership, templatesv1.AnnotationAdopted, templatesv1.AnnotationFamily, templatesv1.AnnotationInherited,
+	v1alpha1.AnnotationApplied, template.AnnotationObject, annotationIgnore, annotationRandom,
 }
 
 // orphaning decides which removed objects are orphaned instead of deleted.
@@ -68,17 +68,17 @@ func (w orphaning) release(m metav1.Object) (bool, error) {
 	}
 
 	set := m.GetLabels()
-	delete(set, v1alpha1.LabelOwner)
+	delete(set, templatesv1.LabelOwner)
 	delete(set, template.LabelStrict)
 	m.SetLabels(set)
 
 	annotations := m.GetAnnotations()
-	if template.FieldOwner(annotations[v1alpha1.AnnotationOwner]).IsFormerOwner(annotations) {
+	if template.FieldOwner(annotations[templatesv1.AnnotationOwner]).IsFormerOwner(annotations) {
 		for _, key := range ownerAnnotations {
 			delete(annotations, key)
 		}
 	} else {
-		annotations[v1alpha1.AnnotationFamily] = w.root(o.QualifiedID())
+		annotations[templatesv1.AnnotationFamily] = w.root(o.QualifiedID())
 	}
 
 	m.SetAnnotations(annotations)
@@ -96,20 +96,20 @@ func (p *pass) mark(o manifest.Object, random template.Random) {
 	id := o.QualifiedID()
 	set := object.Child(o.Tree, "metadata", "labels")
 	annotations := object.Child(o.Tree, "metadata", "annotations")
-	set[v1alpha1.LabelOwner] = string(p.instance.UID)
-	annotations[v1alpha1.AnnotationOwner] = p.instance.Key()
+	set[templatesv1.LabelOwner] = string(p.instance.UID)
+	annotations[templatesv1.AnnotationOwner] = p.instance.Key()
 	annotations[template.AnnotationObject] = id.String()
 	delete(set, template.LabelStrict) // these may have been copied from a source object
-	delete(annotations, v1alpha1.AnnotationAdopted)
-	delete(annotations, v1alpha1.AnnotationFamily)
-	delete(annotations, v1alpha1.AnnotationInherited)
-	delete(annotations, v1alpha1.AnnotationRetired)
-	delete(annotations, v1alpha1.AnnotationCheckpoint)
+	delete(annotations, templatesv1.AnnotationAdopted)
+	delete(annotations, templatesv1.AnnotationFamily)
+	delete(annotations, templatesv1.AnnotationInherited)
+	delete(annotations, templatesv1.AnnotationRetired)
+	delete(annotations, templatesv1.AnnotationCheckpoint)
 	template.RecordKeys(o, random)
 	if template.MayHoldData(o) && !deletesExplicitly(o) { // garbage collection would bypass the rules for data and keys
 		o.Unstructured().SetOwnerReferences(nil)
 	}
-	if p.template.Spec.Sync == v1alpha1.SyncStrict {
+	if p.template.Spec.Sync == templatesv1.SyncStrict {
 		set[template.LabelStrict] = "true"
 		annotations[annotationIgnore] = strings.Join(slices.Concat(p.template.Spec.IgnoreFields, keptPaths(random[id].RandomFields)), "\n")
 	}
@@ -137,10 +137,10 @@ func (p *pass) markAdopted() {
 		added := map[string]any{}
 		mayBeKept := want.IsData() || o.IsData() || object.IsSecret(o.Tree)
 		if mayBeKept && (!p.takeover.Controls(p.owner, o.QualifiedID(), live) || template.Adopted(p.instance, live)) {
-			added[v1alpha1.AnnotationAdopted] = "true"
+			added[templatesv1.AnnotationAdopted] = "true"
 		}
 		if object.IsSecret(o.Tree) && template.FromAnotherInstance(p.instance.Key(), live.GetAnnotations()) {
-			added[v1alpha1.AnnotationInherited] = template.FormerOwner(p.instance.Key(), live.GetAnnotations())
+			added[templatesv1.AnnotationInherited] = template.FormerOwner(p.instance.Key(), live.GetAnnotations())
 		}
 		if len(added) > 0 {
 			maps.Copy(object.Child(want.Tree, "metadata", "annotations"), added)
@@ -162,7 +162,7 @@ func byUnversionedID(objects manifest.Set) map[manifest.ID]manifest.Object {
 func marks(tree map[string]any, field string) map[string]any {
 	out := map[string]any{}
 	for key, value := range object.Map(object.Map(tree["metadata"])[field]) {
-		if strings.HasPrefix(key, markPrefix) || key == v1alpha1.AnnotationDeletionPolicyCompat || key == addonv1alpha1.AnnotationApplied {
+		if strings.HasPrefix(key, markPrefix) || key == templatesv1.AnnotationDeletionPolicyCompat || key == v1alpha1.AnnotationApplied {
 			out[key] = value
 		}
 	}

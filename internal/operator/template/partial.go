@@ -16,7 +16,7 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/ignore"
 	"zaentrum.io/zae/internal/kube/apply/object"
@@ -159,7 +159,7 @@ func (p *pass) dryRunPartial(ctx context.Context, changes *apply.Changeset) erro
 		case patch.invalid != nil:
 			p.failures[id] = failure{id: id, reason: template.ReasonApplyFailed, message: patch.invalid.Error()}
 			if _, conflict := errors.AsType[*template.ConflictError](patch.invalid); conflict {
-				p.failures[id] = failure{id: id, reason: v1alpha1.ReasonOwnershipConflict, message: patch.invalid.Error()}
+				p.failures[id] = failure{id: id, reason: templatesv1.ReasonOwnershipConflict, message: patch.invalid.Error()}
 			}
 		case patch.refusal != nil:
 			p.recordRefused(*patch.refusal)
@@ -217,7 +217,7 @@ func (p *pass) rememberRecord(live manifest.Object) string {
 // dryRunPatch completes a patch with what only the API server knows: the other field managers, and how it stores values.
 // It runs concurrently and modifies only the patch.
 func (p *pass) dryRunPatch(ctx context.Context, f *fieldPatch) (err error) {
-	owner := f.live.Unstructured().GetLabels()[v1alpha1.LabelOwner]
+	owner := f.live.Unstructured().GetLabels()[templatesv1.LabelOwner]
 	ownedByOther := owner != "" && owner != string(p.instance.UID)
 	if f.invalid == nil && (f.target.Removes || ownedByOther) {
 		if f.live, err = p.withManagedFields(ctx, f.live); err != nil {
@@ -270,13 +270,13 @@ func (p *pass) withManagedFields(ctx context.Context, live manifest.Object) (man
 
 // checkOwner reports a conflict if the instance that owns the whole object would revert the patch.
 func (p *pass) checkOwner(ctx context.Context, f *fieldPatch) (err error) {
-	var owner v1alpha1.TemplateInstance
+	var owner templatesv1.TemplateInstance
 	if err := p.client.Get(ctx, parseKey(ownerKey(f.live.Unstructured())), &owner); err != nil {
 		return nil //nolint:nilerr // no instance enforces the object
 	}
-	var tmpl v1alpha1.Template
+	var tmpl templatesv1.Template
 	_ = p.client.Get(ctx, owner.TemplateKey(), &tmpl) // without it, nothing is ignored
-	if tmpl.Spec.Sync == v1alpha1.SyncOnce {
+	if tmpl.Spec.Sync == templatesv1.SyncOnce {
 		return nil
 	}
 	result := f.result

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/template"
 )
@@ -62,8 +62,8 @@ func TestPartial_EnforcesWhateverTheHistory(t *testing.T) {
 	f.setLevel("overwritten", "baseline")
 	f.template("x", restrict)
 	f.instance("x", selectNamespaces, isolate)
-	f.await("x", "Failed", "applied 2 of 3", v1alpha1.AnnotationOverwrite)
-	f.annotate(namespaceKind, f.ns+"-overwritten", v1alpha1.AnnotationAdopt, f.ns+"/x")
+	f.await("x", "Failed", "applied 2 of 3", templatesv1.AnnotationOverwrite)
+	f.annotate(namespaceKind, f.ns+"-overwritten", templatesv1.AnnotationAdopt, f.ns+"/x")
 	f.await("x", "Ready")
 	for _, name := range names {
 		f.setLevel(name, "privileged")
@@ -106,7 +106,7 @@ func TestPartial_FieldsAreNewAfterAnUnseenReplace(t *testing.T) {
 	replaced.SetLabels(map[string]string{f.ns + "/team": "a", levelLabel: "privileged"})
 	f.must(f.admin.Update(t.Context(), replaced))
 	f.start()
-	f.await("x", "Failed", v1alpha1.AnnotationOverwrite)
+	f.await("x", "Failed", templatesv1.AnnotationOverwrite)
 	f.awaitLevel("app", "privileged")
 }
 
@@ -125,7 +125,7 @@ func TestPartial_ReleasesCountTowardTheBrake(t *testing.T) {
 	for _, name := range names {
 		f.awaitLevel(name, "restricted")
 	}
-	f.annotate(instanceKind, "x", v1alpha1.AnnotationApprovePrune, held.Digest)
+	f.annotate(instanceKind, "x", templatesv1.AnnotationApprovePrune, held.Digest)
 	for _, name := range names {
 		f.awaitLevel(name, nil)
 	}

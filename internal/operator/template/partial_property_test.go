@@ -15,7 +15,7 @@ import (
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/test/tier"
 	"zaentrum.io/zae/internal/test/wait"
 )
@@ -132,7 +132,7 @@ func sortedSet(names []string) []string { return slices.Compact(slices.Sorted(sl
 // namesIn returns the sorted labels, secrets and imagePullSecrets, including duplicates.
 func namesIn(a *corev1.ServiceAccount) [][]string {
 	names := make([][]string, 3)
-	names[0] = slices.DeleteFunc(slices.Collect(maps.Keys(a.Labels)), func(key string) bool { return strings.HasPrefix(key, v1alpha1.PrefixFields) })
+	names[0] = slices.DeleteFunc(slices.Collect(maps.Keys(a.Labels)), func(key string) bool { return strings.HasPrefix(key, templatesv1.PrefixFields) })
 	for _, secret := range a.Secrets {
 		names[1] = append(names[1], secret.Name)
 	}

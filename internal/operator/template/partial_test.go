@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/template"
 )
 
@@ -30,7 +30,7 @@ func TestPartial_Lifecycle(t *testing.T) {
 
 	t.Log("a conflict or a refusal changes nothing")
 	set("data: {theirs: taken}")
-	f.equal(f.await("x", "Failed", "data.theirs already has another value").Failures[0].Reason, v1alpha1.ReasonOwnershipConflict)
+	f.equal(f.await("x", "Failed", "data.theirs already has another value").Failures[0].Reason, templatesv1.ReasonOwnershipConflict)
 	set("typo: 1")
 	f.await("x", "Failed", `unknown field "typo"`)
 	f.equal(f.field(quotaKind, "q", "spec", "hard"), nil)
@@ -44,7 +44,7 @@ func TestPartial_Lifecycle(t *testing.T) {
 
 	set("", "suspend: true")
 	plan := f.await("x", "Planned").Plan
-	f.equal([]any{plan.Unchanged, len(plan.Changes), plan.Changes[0].Action, plan.Changes[0].Fields}, []any{1, 1, v1alpha1.ActionRelease, "[data.second]"})
+	f.equal([]any{plan.Unchanged, len(plan.Changes), plan.Changes[0].Action, plan.Changes[0].Fields}, []any{1, 1, templatesv1.ActionRelease, "[data.second]"})
 	set("")
 	f.equal(len(f.await("x", "Ready").Kinds), 1)
 	f.equal(f.field(configMapKind, "c", "data"), "map[theirs:kept]")

@@ -1,7 +1,7 @@
 package template
 
 import (
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
 )
 
@@ -18,7 +18,7 @@ func (c templateController) Permissions() (all []operator.Permission) {
 	}
 
 	for _, namespace := range c.TemplateNamespaces {
-		p := operator.Permission{Group: v1alpha1.GroupVersion.Group, Namespace: namespace, Purpose: "reconcile instances", Impact: "instances are not reconciled"}
+		p := operator.Permission{Group: templatesv1.GroupVersion.Group, Namespace: namespace, Purpose: "reconcile instances", Impact: "instances are not reconciled"}
 		for _, p.Resource = range []string{"templates", "templateinstances", "templateinstances/status"} {
 			add(p, "patch")
 		}

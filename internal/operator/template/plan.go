@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/template/prune"
@@ -30,13 +30,13 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	outcome := func(action prune.Action) manifest.Set {
 		return forecast.Select(func(d prune.Decision) bool { return d.Outcome() == action })
 	}
-	plan := &v1alpha1.Plan{Data: template.ListData(forecast.Data(), maxListed), Unchanged: p.countRendered()}
+	plan := &templatesv1.Plan{Data: template.ListData(forecast.Data(), maxListed), Unchanged: p.countRendered()}
 	missing := slices.DeleteFunc(slices.Clone(p.partial.missing), p.failed)
 	plan.Unchanged -= len(changes.Creates) + len(changes.Changes) + len(p.partial.patches) + len(missing) + len(p.failures)
 
-	add := func(action v1alpha1.Action, paths []string, ids ...manifest.ID) {
+	add := func(action templatesv1.Action, paths []string, ids ...manifest.ID) {
 		for _, id := range ids {
-			plan.Add(v1alpha1.Change{
+			plan.Add(templatesv1.Change{
 				Action:     action,
 				APIVersion: id.APIVersion,
 				Kind:       id.Kind,
@@ -48,31 +48,31 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	}
 
 	// Deletions come first, so that they survive truncation.
-	add(v1alpha1.ActionDelete, nil, template.QualifiedIDs(outcome(prune.Delete))...)
-	add(v1alpha1.ActionOrphan, nil, template.QualifiedIDs(outcome(prune.Orphan))...)
+	add(templatesv1.ActionDelete, nil, template.QualifiedIDs(outcome(prune.Delete))...)
+	add(templatesv1.ActionOrphan, nil, template.QualifiedIDs(outcome(prune.Orphan))...)
 	for _, change := range changes.Changes {
 		if change.Rerun {
-			add(v1alpha1.ActionReplace, change.Fields, change.ID)
+			add(templatesv1.ActionReplace, change.Fields, change.ID)
 		}
 	}
 
 	owner := p.fieldOwner()
 	for _, live := range outcome(prune.Release) {
 		id := live.QualifiedID()
-		add(v1alpha1.ActionRelease, owner.Changed(live, owner.Release(live, slices.Contains(p.ids, id))), id)
+		add(templatesv1.ActionRelease, owner.Changed(live, owner.Release(live, slices.Contains(p.ids, id))), id)
 	}
 
 	for _, change := range changes.Changes {
 		if !change.Rerun {
-			add(v1alpha1.ActionUpdate, change.Fields, change.ID)
+			add(templatesv1.ActionUpdate, change.Fields, change.ID)
 		}
 	}
 
 	for _, patch := range p.partial.patches {
-		add(v1alpha1.ActionUpdate, owner.Changed(patch.live, patch.result), patch.live.QualifiedID())
+		add(templatesv1.ActionUpdate, owner.Changed(patch.live, patch.result), patch.live.QualifiedID())
 	}
 
-	add(v1alpha1.ActionCreate, nil, changes.Creates...)
+	add(templatesv1.ActionCreate, nil, changes.Creates...)
 	plan.Changes = first(plan.Changes, maxListed)
 
 	message := fmt.Sprintf("suspended: %d to create, %d to update, %d to delete, %d to orphan", plan.Create, plan.Update, plan.Delete, plan.Orphan)
@@ -98,7 +98,7 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 		message += "; the deletions will need approval"
 	}
 
-	p.setPhase(v1alpha1.PhasePlanned, "Suspended", message)
+	p.setPhase(templatesv1.PhasePlanned, "Suspended", message)
 	p.status.Plan = plan
 	return p.refreshOutputs(ctx, scopes)
 }

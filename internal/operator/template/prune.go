@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/template/prune"
@@ -66,7 +66,7 @@ func (p *pass) situation(ctx context.Context, mode prune.Mode, terminating ...ma
 	s.Relatives = p.others.Relatives
 	s.Relatives.Unwritten = p.result.unwritten
 	s.Brakes = prune.BrakesOf(p.status)
-	s.Approval = p.instance.Annotations[v1alpha1.AnnotationApprovePrune]
+	s.Approval = p.instance.Annotations[templatesv1.AnnotationApprovePrune]
 	s.Own = p.result.verdict
 
 	if parent := p.cachedInstance(ctx, p.instance.Parent()); parent != nil {
@@ -81,9 +81,9 @@ func (p *pass) situation(ctx context.Context, mode prune.Mode, terminating ...ma
 	return s, err
 }
 
-func setBrakes(status *v1alpha1.TemplateInstanceStatus, brakes prune.Brakes) {
-	status.Brake = v1alpha1.BrakeStatus(brakes.Objects)
-	status.DataBrake = v1alpha1.BrakeStatus(brakes.Data)
+func setBrakes(status *templatesv1.TemplateInstanceStatus, brakes prune.Brakes) {
+	status.Brake = templatesv1.BrakeStatus(brakes.Objects)
+	status.DataBrake = templatesv1.BrakeStatus(brakes.Data)
 }
 
 // prune decides what happens to the obsolete objects, and does it. Even if the facts are incomplete, it revokes access.
@@ -118,25 +118,25 @@ func (p *pass) loadFamily(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	all := make([]*v1alpha1.TemplateInstance, len(items))
+	all := make([]*templatesv1.TemplateInstance, len(items))
 	objects := make(map[types.UID]func() (manifest.Set, error), len(items))
 	for i := range items {
 		all[i] = &items[i]
 		objects[items[i].UID] = sync.OnceValues(func() (manifest.Set, error) { return p.objectsOf(ctx, &items[i]) })
 	}
-	p.family = template.NewFamily(all, func(i *v1alpha1.TemplateInstance) (manifest.Set, error) { return objects[i.UID]() })
-	p.family.Rendered = func(i *v1alpha1.TemplateInstance) []manifest.ID { return p.results.get(i).ids }
+	p.family = template.NewFamily(all, func(i *templatesv1.TemplateInstance) (manifest.Set, error) { return objects[i.UID]() })
+	p.family.Rendered = func(i *templatesv1.TemplateInstance) []manifest.ID { return p.results.get(i).ids }
 	return nil
 }
 
 // hasChildren reports whether the instance may own instances.
 func (p *pass) hasChildren() bool {
-	recorded := slices.ContainsFunc(p.status.Kinds, func(k v1alpha1.RenderedKind) bool { return k.Kind == instanceKind.Kind })
+	recorded := slices.ContainsFunc(p.status.Kinds, func(k templatesv1.RenderedKind) bool { return k.Kind == instanceKind.Kind })
 	return recorded || slices.Contains(p.cluster.Kinds, instanceKind)
 }
 
 // objectsOf returns the cached objects of a descendant.
-func (p *pass) objectsOf(ctx context.Context, instance *v1alpha1.TemplateInstance) (objects manifest.Set, _ error) {
+func (p *pass) objectsOf(ctx context.Context, instance *templatesv1.TemplateInstance) (objects manifest.Set, _ error) {
 	scopes, err := p.scopesOf(template.RenderedKinds(instance))
 	if err != nil {
 		return nil, err

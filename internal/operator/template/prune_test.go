@@ -6,7 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 )
 
 func TestBrake_ReleasesExactlyTheApprovedSet(t *testing.T) {
@@ -18,17 +18,17 @@ func TestBrake_ReleasesExactlyTheApprovedSet(t *testing.T) {
 	f.await("x", "Ready")
 	f.instance("x", literal(append(after, before[0])...))
 	status := f.await("x", "deleting 11 objects needs approval")
-	f.equal(meta.IsStatusConditionTrue(status.Conditions, v1alpha1.ConditionPruneHeld), true)
+	f.equal(meta.IsStatusConditionTrue(status.Conditions, templatesv1.ConditionPruneHeld), true)
 	f.awaitEvent("PruneHeld")
 
 	f.instance("x", literal(after...))
 	held := f.await("x", "deleting 12 objects").HeldPrune
-	f.annotate(instanceKind, "x", v1alpha1.AnnotationApprovePrune, status.HeldPrune.Digest)
+	f.annotate(instanceKind, "x", templatesv1.AnnotationApprovePrune, status.HeldPrune.Digest)
 	f.idle()
 	f.equal(f.owned(configMapKind), slices.Concat(before, after))
 	f.equal(f.metric("zae_template_prunes_held", ""), 1)
 
-	f.annotate(instanceKind, "x", v1alpha1.AnnotationApprovePrune, held.Digest)
+	f.annotate(instanceKind, "x", templatesv1.AnnotationApprovePrune, held.Digest)
 	f.equal(f.await("x", "Ready").HeldPrune, nil)
 	f.equal(f.owned(configMapKind), after)
 }
@@ -41,7 +41,7 @@ func TestPlan_MatchesWhatResumingDoes(t *testing.T) {
 	f.await("x", "Ready")
 	f.instance("x", literal("created", "edited", "same"), "suspend: true")
 	f.await("x", "Planned")
-	f.annotate(configMapKind, "orphaned", v1alpha1.AnnotationDeletionPolicy, "Orphan")
+	f.annotate(configMapKind, "orphaned", templatesv1.AnnotationDeletionPolicy, "Orphan")
 	f.must(f.patch(configMapKind, "edited", "data: {key: other}"))
 	plan := f.await("x", "1 to create, 1 to update, 1 to delete, 1 to orphan").Plan
 	f.equal(plan.Unchanged, 1)
@@ -65,13 +65,13 @@ func TestTeardown_RespectsPoliciesFinalizersAndCopies(t *testing.T) {
 	copied.SetAnnotations(original.GetAnnotations())
 	f.must(f.admin.Create(t.Context(), copied))
 	f.must(f.patch(configMapKind, "a", "metadata: {finalizers: [example.com/keep]}"))
-	f.annotate(configMapKind, "a", v1alpha1.AnnotationDeletionPolicy, "orphan")
+	f.annotate(configMapKind, "a", templatesv1.AnnotationDeletionPolicy, "orphan")
 	f.awaitField([]string{finalizerInUse}, templateKind, "x", "metadata", "finalizers")
 
 	f.must(f.delete(templateKind, "x"))
 	f.must(f.delete(instanceKind, "x"))
 	f.await("x", "Deleting", "must be Orphan or Delete")
-	f.annotate(configMapKind, "a", v1alpha1.AnnotationDeletionPolicy, "Delete")
+	f.annotate(configMapKind, "a", templatesv1.AnnotationDeletionPolicy, "Delete")
 	f.await("x", "Deleting", "waiting for the finalizers of ConfigMap")
 	f.equal(len(f.list(templateKind)), 1)
 	f.must(f.patch(configMapKind, "a", "metadata: {finalizers: null}"))

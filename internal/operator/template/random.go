@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -105,7 +105,7 @@ func (p *pass) useLiveKeys(ctx context.Context) (redrawn bool, _ error) {
 }
 
 // withFormerOwners sets InheritedFrom, and returns the list.
-func withFormerOwners(instance string, list []v1alpha1.RandomFields, secrets map[manifest.ID]manifest.Object) []v1alpha1.RandomFields {
+func withFormerOwners(instance string, list []templatesv1.RandomFields, secrets map[manifest.ID]manifest.Object) []templatesv1.RandomFields {
 	for i, fields := range list {
 		id := manifest.ID{APIVersion: secretKind.Version, Kind: fields.Kind, Namespace: fields.Namespace, Name: fields.Name}
 		former := template.FormerOwner(instance, secrets[id.Unversioned()].Unstructured().GetAnnotations())
@@ -158,8 +158,8 @@ func (r *reconciler) readSecret(ctx context.Context, id manifest.ID) (manifest.O
 }
 
 // setRandom lists the random fields in the status. Differing keys come first, so that they survive truncation.
-func (p *pass) setRandom(all ...v1alpha1.RandomFields) {
-	slices.SortStableFunc(all, func(a, b v1alpha1.RandomFields) int { return len(b.Differing) - len(a.Differing) })
+func (p *pass) setRandom(all ...templatesv1.RandomFields) {
+	slices.SortStableFunc(all, func(a, b templatesv1.RandomFields) int { return len(b.Differing) - len(a.Differing) })
 	p.status.Random = first(all, maxListed)
 	p.status.RandomOmitted = len(all) - len(p.status.Random)
 }
@@ -176,7 +176,7 @@ func (p *pass) reportDifferingKeys() {
 }
 
 // keptPaths returns the kept keys in the syntax of ignoreFields.
-func keptPaths(fields v1alpha1.RandomFields) (paths []string) {
+func keptPaths(fields templatesv1.RandomFields) (paths []string) {
 	for _, key := range fields.Kept {
 		paths = append(paths, `data["`+key+`"]`)
 	}

@@ -11,7 +11,7 @@ import (
 	networkingv1 "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/util/json"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/test/tier"
@@ -101,7 +101,7 @@ func TestRecipe_PullSecret(t *testing.T) {
 	}
 	awaitCopies("first-password") // before the status, so that each namespace has its own timeout
 	status := f.await("pull-secret", "Failed", fmt.Sprintf("applied %d of %d objects", 2*len(namespaces)-1, 2*len(namespaces)), conflict+"/regcred: already exists")
-	f.equal([]any{status.FailedObjects, status.Failures[0].Object, status.Conditions[0].Reason}, []any{1, "Secret/" + conflict + "/regcred", v1alpha1.ReasonOwnershipConflict})
+	f.equal([]any{status.FailedObjects, status.Failures[0].Object, status.Conditions[0].Reason}, []any{1, "Secret/" + conflict + "/regcred", templatesv1.ReasonOwnershipConflict})
 
 	t.Log("the conflict delays neither a rotation nor a revocation")
 	f.apply(source("second-password"))

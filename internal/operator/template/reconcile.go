@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/ignore"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -48,12 +48,12 @@ type pass struct {
 	takeover   takeover
 	keys       *keyStore
 	start      time.Time
-	instance   *v1alpha1.TemplateInstance       // as stored
-	status     *v1alpha1.TemplateInstanceStatus // to be stored
-	checkpoint template.Checkpoint              // to be stored
-	result     result                           // to be published
+	instance   *templatesv1.TemplateInstance       // as stored
+	status     *templatesv1.TemplateInstanceStatus // to be stored
+	checkpoint template.Checkpoint                 // to be stored
+	result     result                              // to be published
 
-	template   v1alpha1.Template
+	template   templatesv1.Template
 	ignored    ignore.Fields
 	parameters *template.Parameters
 	desired    manifest.Set  // the objects to own as a whole, except those in a scope that cannot be listed
@@ -67,9 +67,9 @@ type pass struct {
 
 	childrenPublished bool // see publishApplied
 	others            otherInstances
-	pruned            prune.Plan          // the last one of this pass
-	keepData          bool                // see deletedAsOrphan
-	heldData          *v1alpha1.HeldPrune // the data of the children that this instance holds
+	pruned            prune.Plan             // the last one of this pass
+	keepData          bool                   // see deletedAsOrphan
+	heldData          *templatesv1.HeldPrune // the data of the children that this instance holds
 
 	remainingAccess sets.Set[manifest.ID] // see noteRemainingAccess
 
@@ -82,7 +82,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{RequeueAfter: time.Second}, nil
 	}
 
-	instance := &v1alpha1.TemplateInstance{}
+	instance := &templatesv1.TemplateInstance{}
 	if err := r.client.Get(ctx, req.NamespacedName, instance); err != nil {
 		r.forget(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
@@ -157,7 +157,7 @@ func (p *pass) sync(ctx context.Context) error {
 		return because("InvalidTemplate", err)
 	}
 
-	if p.template.Spec.Sync == v1alpha1.SyncOnce && p.status.Applied {
+	if p.template.Spec.Sync == templatesv1.SyncOnce && p.status.Applied {
 		if err := p.rememberApplied(ctx, scopes); err != nil {
 			return err
 		}

@@ -11,7 +11,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/test/wait"
 )
 
@@ -57,7 +57,7 @@ func TestFailure_ChangesNothing(t *testing.T) {
 	f.equal(len(f.await("x", "Ready").Kinds), 2)
 	f.must(f.delete(crdKind, "widgets."+f.ns+".example.com"))
 	f.awaitGone(crdKind, "widgets."+f.ns+".example.com")
-	f.annotate(configMapKind, "foreign", v1alpha1.AnnotationAdopt, f.ns+"/x")
+	f.annotate(configMapKind, "foreign", templatesv1.AnnotationAdopt, f.ns+"/x")
 	f.instance("x", foreign)
 	f.equal(len(f.await("x", "Ready").Kinds), 1)
 	f.equal(f.field(configMapKind, "foreign", "data"), "map[ours:added theirs:kept]")

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/template/prune"
@@ -68,7 +68,7 @@ func (p *pass) consultOthers(ctx context.Context, objects, data sets.Set[manifes
 }
 
 // isActive reports whether an instance may still render something.
-func isActive(instance *v1alpha1.TemplateInstance, except sets.Set[types.UID]) bool {
+func isActive(instance *templatesv1.TemplateInstance, except sets.Set[types.UID]) bool {
 	return instance.DeletionTimestamp == nil && !instance.Retired() && !except.Has(instance.UID)
 }
 
@@ -77,20 +77,20 @@ func lowestKey(current, key string) string { return min(cmp.Or(current, key), ke
 
 // instanceView reads the cached instances and their results, by key.
 type instanceView struct {
-	instance func(key string) *v1alpha1.TemplateInstance // nil if it does not exist
+	instance func(key string) *templatesv1.TemplateInstance // nil if it does not exist
 	result   func(key string) publishedResult
-	template func(client.ObjectKey) v1alpha1.ObservedTemplate
+	template func(client.ObjectKey) templatesv1.ObservedTemplate
 	lastMove time.Time
 }
 
 // currentView reads each entry when it is needed.
 func (r *reconciler) currentView(ctx context.Context) instanceView {
 	return instanceView{
-		instance: func(key string) *v1alpha1.TemplateInstance { return r.cachedInstance(ctx, key) },
+		instance: func(key string) *templatesv1.TemplateInstance { return r.cachedInstance(ctx, key) },
 		result:   r.results.byInstanceKey,
 		lastMove: r.results.lastMoveTime(),
-		template: func(key client.ObjectKey) v1alpha1.ObservedTemplate {
-			var t v1alpha1.Template
+		template: func(key client.ObjectKey) templatesv1.ObservedTemplate {
+			var t templatesv1.Template
 			_ = r.client.Get(ctx, key, &t, client.UnsafeDisableDeepCopy) // a missing Template has the zero version
 			return versionOf(&t)
 		},
@@ -98,46 +98,46 @@ func (r *reconciler) currentView(ctx context.Context) instanceView {
 }
 
 // snapshotView returns the instances and the results of one moment.
-func (r *reconciler) snapshotView(ctx context.Context) (instanceView, map[string]*v1alpha1.TemplateInstance, error) {
+func (r *reconciler) snapshotView(ctx context.Context) (instanceView, map[string]*templatesv1.TemplateInstance, error) {
 	results, lastMove := r.results.snapshot()
 	items, err := r.instances(ctx)
 	if err != nil {
 		return instanceView{}, nil, err
 	}
-	instances := make(map[string]*v1alpha1.TemplateInstance, len(items))
+	instances := make(map[string]*templatesv1.TemplateInstance, len(items))
 	for i := range items {
 		instances[items[i].Key()] = &items[i]
 	}
-	var list v1alpha1.TemplateList
+	var list templatesv1.TemplateList
 	if err := r.client.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil {
 		return instanceView{}, nil, err
 	}
-	versions := map[client.ObjectKey]v1alpha1.ObservedTemplate{}
+	versions := map[client.ObjectKey]templatesv1.ObservedTemplate{}
 	for i := range list.Items {
 		versions[client.ObjectKeyFromObject(&list.Items[i])] = versionOf(&list.Items[i])
 	}
 	return instanceView{
-		instance: func(key string) *v1alpha1.TemplateInstance { return instances[key] },
+		instance: func(key string) *templatesv1.TemplateInstance { return instances[key] },
 		result:   func(key string) publishedResult { return results[key] },
-		template: func(key client.ObjectKey) v1alpha1.ObservedTemplate { return versions[key] },
+		template: func(key client.ObjectKey) templatesv1.ObservedTemplate { return versions[key] },
 		lastMove: lastMove,
 	}, instances, nil
 }
 
-func (v instanceView) resultOf(instance *v1alpha1.TemplateInstance) publishedResult {
+func (v instanceView) resultOf(instance *templatesv1.TemplateInstance) publishedResult {
 	if result := v.result(instance.Key()); result.uid == instance.UID {
 		return result
 	}
 	return publishedResult{}
 }
 
-func (v instanceView) familyOf(instance *v1alpha1.TemplateInstance) string {
+func (v instanceView) familyOf(instance *templatesv1.TemplateInstance) string {
 	root := lineageOf(instance, v.instance)[0]
 	return template.FamilyOf(root, v.instance(root))
 }
 
 // isCurrent reports whether an instance's result reflects its spec, its Template and its parameter sources.
-func (v instanceView) isCurrent(instance *v1alpha1.TemplateInstance) bool {
+func (v instanceView) isCurrent(instance *templatesv1.TemplateInstance) bool {
 	result := v.resultOf(instance)
 	sameSpec := result.generation == instance.Generation && result.retired == instance.Retired()
 	sameTemplate := result.template == v.template(instance.TemplateKey()) || (result.outdated && result.template.UID == "")

@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/apply/ignore"
 	"zaentrum.io/zae/internal/kube/apply/object"
@@ -52,7 +52,7 @@ func (p *pass) loadTemplate(ctx context.Context) error {
 }
 
 func (r *reconciler) templateNames(ctx context.Context, namespace string) (names []string) {
-	var list v1alpha1.TemplateList
+	var list templatesv1.TemplateList
 	_ = r.client.List(ctx, &list, client.InNamespace(namespace), client.UnsafeDisableDeepCopy) // fails only on shutdown
 	for i := range list.Items {
 		names = append(names, list.Items[i].Name)
@@ -159,9 +159,9 @@ func (p *pass) checkChildren(ctx context.Context) error {
 }
 
 // lineageOf returns the keys of an instance and its ancestors, root first. find returns nil for a missing instance.
-func lineageOf(instance *v1alpha1.TemplateInstance, find func(key string) *v1alpha1.TemplateInstance) []string {
+func lineageOf(instance *templatesv1.TemplateInstance, find func(key string) *templatesv1.TemplateInstance) []string {
 	keys := []string{instance.Key()}
-	for instance != nil && instance.Parent() != "" && len(keys) <= v1alpha1.MaxDepth {
+	for instance != nil && instance.Parent() != "" && len(keys) <= templatesv1.MaxDepth {
 		keys = slices.Insert(keys, 0, instance.Parent())
 		instance = find(instance.Parent())
 	}
@@ -169,8 +169,8 @@ func lineageOf(instance *v1alpha1.TemplateInstance, find func(key string) *v1alp
 }
 
 // cachedInstance returns nil if the instance does not exist. The result must not be modified.
-func (r *reconciler) cachedInstance(ctx context.Context, key string) *v1alpha1.TemplateInstance {
-	var instance v1alpha1.TemplateInstance
+func (r *reconciler) cachedInstance(ctx context.Context, key string) *templatesv1.TemplateInstance {
+	var instance templatesv1.TemplateInstance
 	if key == "" || r.client.Get(ctx, parseKey(key), &instance, client.UnsafeDisableDeepCopy) != nil {
 		return nil
 	}
@@ -178,11 +178,11 @@ func (r *reconciler) cachedInstance(ctx context.Context, key string) *v1alpha1.T
 }
 
 // lineage reads an instance's ancestors from the cache.
-func (r *reconciler) lineage(ctx context.Context, instance *v1alpha1.TemplateInstance) []string {
-	return lineageOf(instance, func(key string) *v1alpha1.TemplateInstance { return r.cachedInstance(ctx, key) })
+func (r *reconciler) lineage(ctx context.Context, instance *templatesv1.TemplateInstance) []string {
+	return lineageOf(instance, func(key string) *templatesv1.TemplateInstance { return r.cachedInstance(ctx, key) })
 }
 
-func (r *reconciler) rootIsDeleted(ctx context.Context, instance *v1alpha1.TemplateInstance) bool {
+func (r *reconciler) rootIsDeleted(ctx context.Context, instance *templatesv1.TemplateInstance) bool {
 	root := r.cachedInstance(ctx, r.lineage(ctx, instance)[0])
 	return root != nil && root.DeletionTimestamp != nil
 }

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/template/prune"
@@ -30,7 +30,7 @@ const (
 type result struct {
 	uid        types.UID
 	generation int64
-	template   v1alpha1.ObservedTemplate
+	template   templatesv1.ObservedTemplate
 	retired    bool
 	progress   progress
 
@@ -96,7 +96,7 @@ func newResults(wake func(key string)) *results {
 }
 
 // get returns the zero value for an instance that this process has not reconciled.
-func (r *results) get(instance *v1alpha1.TemplateInstance) publishedResult {
+func (r *results) get(instance *templatesv1.TemplateInstance) publishedResult {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if last := r.byKey[instance.Key()]; last.uid == instance.UID {
@@ -222,8 +222,8 @@ func (p *pass) publish() {
 	p.results.publish(p.instance.Key(), p.result, p.start)
 }
 
-func versionOf(t *v1alpha1.Template) v1alpha1.ObservedTemplate {
-	return v1alpha1.ObservedTemplate{UID: t.UID, Generation: t.Generation}
+func versionOf(t *templatesv1.Template) templatesv1.ObservedTemplate {
+	return templatesv1.ObservedTemplate{UID: t.UID, Generation: t.Generation}
 }
 
 // publishRendered precedes the first write, so that no child acts on its new spec while a sibling still has the old one.

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
@@ -49,7 +49,7 @@ func (p *pass) retire(ctx context.Context) error {
 // unlistPrunedKeys keeps the status from suggesting commands for Secrets that the instance no longer has.
 func (p *pass) unlistPrunedKeys(remaining manifest.Set) {
 	ids := template.UnversionedIDs(remaining)
-	p.status.Random = slices.DeleteFunc(slices.Clone(p.status.Random), func(f v1alpha1.RandomFields) bool {
+	p.status.Random = slices.DeleteFunc(slices.Clone(p.status.Random), func(f templatesv1.RandomFields) bool {
 		id := manifest.ID{APIVersion: "v1", Kind: f.Kind, Namespace: f.Namespace, Name: f.Name}
 		return f.Kind == secretKind.Kind && !ids.Has(id.Unversioned())
 	})
@@ -79,15 +79,15 @@ func (p *pass) upToDateChildren() manifest.Set {
 
 // markRetired sets AnnotationRetired, or removes it if the value is empty.
 func (p *pass) markRetired(ctx context.Context, child manifest.Object, value string) error {
-	current, _, _ := unstructured.NestedString(child.Tree, "metadata", "annotations", v1alpha1.AnnotationRetired)
+	current, _, _ := unstructured.NestedString(child.Tree, "metadata", "annotations", templatesv1.AnnotationRetired)
 	if current == value {
 		return nil
 	}
 	marked := child.Clone()
 	annotations := object.Child(marked.Tree, "metadata", "annotations")
-	annotations[v1alpha1.AnnotationRetired] = value
+	annotations[templatesv1.AnnotationRetired] = value
 	if value == "" {
-		delete(annotations, v1alpha1.AnnotationRetired)
+		delete(annotations, templatesv1.AnnotationRetired)
 	}
 	err := p.client.Patch(ctx, marked.Unstructured(), client.MergeFrom(child.Unstructured()), client.FieldOwner(Name+"-retirement"))
 	return patchError(err, child.QualifiedID().String())

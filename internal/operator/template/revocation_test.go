@@ -10,7 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/test/wait"
 )
@@ -108,7 +108,7 @@ func TestFailure_RemovesSubjectsAndAddsNone(t *testing.T) {
 		t.Helper()
 		wait.For(f, func() error {
 			var got []string
-			for _, u := range f.list(bindingKind, client.HasLabels{v1alpha1.LabelOwner}) {
+			for _, u := range f.list(bindingKind, client.HasLabels{templatesv1.LabelOwner}) {
 				text := fmt.Sprint(u.GetName(), ".", object.Map(u.Object["roleRef"])["name"])
 				for _, subject := range object.Items(u.Object["subjects"]) {
 					text += fmt.Sprint(".", subject["name"])

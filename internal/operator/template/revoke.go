@@ -7,8 +7,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
-	addonv1alpha1 "zaentrum.io/zae/api/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/template/prune"
@@ -83,7 +83,7 @@ func (p *pass) narrowRendered(ctx context.Context) {
 }
 
 func stampOf(o manifest.Object) string {
-	return o.Unstructured().GetAnnotations()[addonv1alpha1.AnnotationApplied]
+	return o.Unstructured().GetAnnotations()[v1alpha1.AnnotationApplied]
 }
 
 // narrow removes the subjects that none of the desired bindings has from a live binding.
@@ -121,11 +121,11 @@ func (p *pass) describeRemainingAccess() string {
 		}
 		return text
 	}
-	hasKeys := slices.ContainsFunc(p.status.Random, func(f v1alpha1.RandomFields) bool { return len(f.Kept) > 0 })
-	hasGrants := hasKeys || template.IsGrantInstance(p.instance) || slices.ContainsFunc(p.status.Kinds, func(k v1alpha1.RenderedKind) bool {
+	hasKeys := slices.ContainsFunc(p.status.Random, func(f templatesv1.RandomFields) bool { return len(f.Kept) > 0 })
+	hasGrants := hasKeys || template.IsGrantInstance(p.instance) || slices.ContainsFunc(p.status.Kinds, func(k templatesv1.RenderedKind) bool {
 		return template.MayGrantAccess(manifest.Object{Tree: map[string]any{"apiVersion": k.APIVersion, "kind": k.Kind}})
 	})
-	cannotRender := p.status.Phase == v1alpha1.PhaseFailed && p.result.outdated && !p.instance.Retired()
+	cannotRender := p.status.Phase == templatesv1.PhaseFailed && p.result.outdated && !p.instance.Retired()
 	if cannotRender && hasGrants && len(p.status.Kinds) > 0 {
 		return "; existing access remains"
 	}

@@ -16,7 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -33,7 +33,7 @@ const keyFields = `{{ with .parameters.names }}
 // savedKeys returns the keys that are saved in the fixture's namespace.
 func (f *fixture) savedKeys() []template.SavedKey {
 	var list corev1.SecretList
-	f.must(f.admin.List(f.Context(), &list, client.InNamespace(f.ns), client.HasLabels{v1alpha1.LabelSavedKey}))
+	f.must(f.admin.List(f.Context(), &list, client.InNamespace(f.ns), client.HasLabels{templatesv1.LabelSavedKey}))
 	return template.SavedKeys(list.Items)
 }
 
@@ -68,7 +68,7 @@ func TestRetiredKeys_LeaveAtOnceAndReturnForSevenDays(t *testing.T) {
 	f.equal(value(), nil)
 	saved := f.ref(secretKind, f.savedKeys()[0].Name)
 	f.must(f.admin.Get(t.Context(), client.ObjectKeyFromObject(saved), saved))
-	f.equal([]any{len(saved.GetLabels()), saved.Object["type"], saved.Object["data"]}, []any{1, v1alpha1.LabelSavedKey, map[string]any{"zae-saved-value": password}})
+	f.equal([]any{len(saved.GetLabels()), saved.Object["type"], saved.Object["data"]}, []any{1, templatesv1.LabelSavedKey, map[string]any{"zae-saved-value": password}})
 	render("password")
 	f.equal(value(), password)
 	f.awaitSavedFields("pasword")
@@ -250,11 +250,11 @@ func TestRetiredKeys_OfASecretThatWasMarkedAsData(t *testing.T) {
 	f.await("x", "Ready")
 	stop()
 	keys := map[string]any{}
-	for _, u := range f.list(secretKind, client.HasLabels{v1alpha1.LabelOwner}) {
+	for _, u := range f.list(secretKind, client.HasLabels{templatesv1.LabelOwner}) {
 		keys[u.GetName()] = f.field(secretKind, u.GetName(), "data", "key")
 		annotations := u.GetAnnotations()
 		delete(annotations, template.AnnotationKeys)
-		annotations[v1alpha1.AnnotationData] = "true"
+		annotations[templatesv1.AnnotationData] = "true"
 		u.SetAnnotations(annotations)
 		object.Normalize(manifest.Object{Tree: u.Object})
 		object.Stamp(manifest.Object{Tree: u.Object})
@@ -263,7 +263,7 @@ func TestRetiredKeys_OfASecretThatWasMarkedAsData(t *testing.T) {
 	f.instance("x", literal("rendered"))
 	f.start()
 	f.await("x", "Ready", "the data in Secret/"+f.ns+"/obsolete will be deleted")
-	f.equal(f.field(secretKind, "rendered", "metadata", "annotations", v1alpha1.AnnotationData), nil)
+	f.equal(f.field(secretKind, "rendered", "metadata", "annotations", templatesv1.AnnotationData), nil)
 	advance(2 * time.Hour)
 	f.awaitGone(secretKind, "obsolete")
 	f.instance("x", literal())

@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/lastwrite"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -27,9 +27,9 @@ type instanceState struct {
 	records    map[manifest.ID]fieldRecord
 	drift      driftBackoff
 	timers     prune.Timers
-	brake      v1alpha1.BrakeStatus // a copy, in case the status is lost
-	dataBrake  v1alpha1.BrakeStatus // likewise
-	childBrake v1alpha1.BrakeStatus // likewise
+	brake      templatesv1.BrakeStatus // a copy, in case the status is lost
+	dataBrake  templatesv1.BrakeStatus // likewise
+	childBrake templatesv1.BrakeStatus // likewise
 	failures   int
 	loadBy     time.Time // the end of loadGrace; zero once a pass has had an outcome
 }
@@ -37,7 +37,7 @@ type instanceState struct {
 // coalesceDelay turns a burst of events into one reconcile.
 const coalesceDelay = 100 * time.Millisecond
 
-func (r *reconciler) stateOf(instance *v1alpha1.TemplateInstance) *instanceState {
+func (r *reconciler) stateOf(instance *templatesv1.TemplateInstance) *instanceState {
 	key := client.ObjectKeyFromObject(instance)
 	if s, ok := r.states.Load(key); ok && s.(*instanceState).uid == instance.UID {
 		return s.(*instanceState)
@@ -54,7 +54,7 @@ func (r *reconciler) stateOf(instance *v1alpha1.TemplateInstance) *instanceState
 			}
 			r.wake(key.String())
 		}),
-		cluster: &apply.Cluster{Live: r.live, Client: r.client, FieldManager: Name, OwnerLabel: v1alpha1.LabelOwner},
+		cluster: &apply.Cluster{Live: r.live, Client: r.client, FieldManager: Name, OwnerLabel: templatesv1.LabelOwner},
 	}
 	r.states.Store(key, s)
 	return s

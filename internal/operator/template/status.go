@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/apply"
@@ -47,13 +47,13 @@ func (p *pass) report(ctx context.Context, err error) time.Duration {
 	switch {
 	case isWaiting:
 		if keepsStatus := p.Now().Before(p.state.loadBy); !keepsStatus {
-			p.setPhase(v1alpha1.PhasePending, "Waiting", waiting.Error())
+			p.setPhase(templatesv1.PhasePending, "Waiting", waiting.Error())
 		}
 		if p.instance.DeletionTimestamp == nil { // these retries read only caches
 			limit = min(limit, failedPullTTL/2)
 		}
 	case err != nil && !isConflict(err):
-		p.setPhase(v1alpha1.PhaseFailed, reasonOf(err), err.Error()+hintFor(err)+p.serverReason(err))
+		p.setPhase(templatesv1.PhaseFailed, reasonOf(err), err.Error()+hintFor(err)+p.serverReason(err))
 	}
 
 	if !isTransient(err) {
@@ -77,7 +77,7 @@ func (p *pass) report(ctx context.Context, err error) time.Duration {
 func (p *pass) addOutstanding() {
 	s := p.status
 	if p.heldData != nil && s.HeldPrune == nil {
-		if s.Phase == v1alpha1.PhaseReady {
+		if s.Phase == templatesv1.PhaseReady {
 			p.setHeld(p.heldData)
 		} else {
 			p.extendMessage("; " + p.describeApproval(p.heldData))
@@ -129,11 +129,11 @@ func (p *pass) serverReason(err error) string {
 }
 
 // setPhase replaces everything in the status that describes the previous pass.
-func (p *pass) setPhase(phase v1alpha1.Phase, reason, message string) {
+func (p *pass) setPhase(phase templatesv1.Phase, reason, message string) {
 	if p.instance.DeletionTimestamp != nil {
-		phase = v1alpha1.PhaseDeleting
+		phase = templatesv1.PhaseDeleting
 	}
-	if warning := p.state.chart.warning; warning != "" && phase != v1alpha1.PhaseDeleting {
+	if warning := p.state.chart.warning; warning != "" && phase != templatesv1.PhaseDeleting {
 		message += "; " + warning
 	}
 	s := p.status
@@ -149,12 +149,12 @@ func (p *pass) setPhase(phase v1alpha1.Phase, reason, message string) {
 	s.Kept = nil
 	s.Conditions = nil
 	p.setFailures()
-	p.addCondition(v1alpha1.ConditionReady, phase == v1alpha1.PhaseReady, reason)
+	p.addCondition(templatesv1.ConditionReady, phase == templatesv1.PhaseReady, reason)
 	switch {
-	case phase == v1alpha1.PhaseFailed, reason == v1alpha1.ConditionPruneHeld:
-		p.addCondition(v1alpha1.ConditionStalled, true, reason)
-	case phase == v1alpha1.PhasePending:
-		p.addCondition(v1alpha1.ConditionReconciling, true, reason)
+	case phase == templatesv1.PhaseFailed, reason == templatesv1.ConditionPruneHeld:
+		p.addCondition(templatesv1.ConditionStalled, true, reason)
+	case phase == templatesv1.PhasePending:
+		p.addCondition(templatesv1.ConditionReconciling, true, reason)
 	}
 }
 
@@ -179,8 +179,8 @@ func (p *pass) addCondition(kind string, value bool, reason string) *metav1.Cond
 }
 
 // setReady reports that the objects are applied. pending may be nil.
-func (p *pass) setReady(pending *v1alpha1.PendingPrune) {
-	p.setPhase(v1alpha1.PhaseReady, "Applied", "applied "+countObjects(p.status.Objects)+p.describePending(pending))
+func (p *pass) setReady(pending *templatesv1.PendingPrune) {
+	p.setPhase(templatesv1.PhaseReady, "Applied", "applied "+countObjects(p.status.Objects)+p.describePending(pending))
 	p.status.MessageRoutine = pending == nil && p.state.chart.warning == ""
 	p.reportDifferingKeys()
 	p.setPending(pending)
@@ -200,19 +200,19 @@ func (p *pass) setAppliedObjects(live manifest.Set) {
 }
 
 // setWaiting reports a wait that a watch event ends. pending may be nil.
-func (p *pass) setWaiting(message string, pending *v1alpha1.PendingPrune) {
-	p.setPhase(v1alpha1.PhasePending, "Waiting", message+p.describePending(pending))
+func (p *pass) setWaiting(message string, pending *templatesv1.PendingPrune) {
+	p.setPhase(templatesv1.PhasePending, "Waiting", message+p.describePending(pending))
 	p.setPending(pending)
 }
 
-func (p *pass) setPending(pending *v1alpha1.PendingPrune) {
+func (p *pass) setPending(pending *templatesv1.PendingPrune) {
 	p.status.PendingPrune = pending
 	if pending != nil {
-		p.addCondition(v1alpha1.ConditionPrunePending, true, "GracePeriod")
+		p.addCondition(templatesv1.ConditionPrunePending, true, "GracePeriod")
 	}
 }
 
-func (p *pass) describePending(pending *v1alpha1.PendingPrune) string {
+func (p *pass) describePending(pending *templatesv1.PendingPrune) string {
 	if pending == nil {
 		return ""
 	}
@@ -231,17 +231,17 @@ func untilRendered(key string) string {
 	return " until instance " + key + " renders again, in case of a handover"
 }
 
-func (p *pass) setHeld(held *v1alpha1.HeldPrune) {
-	p.setPhase(v1alpha1.PhasePending, v1alpha1.ConditionPruneHeld, p.describeApproval(held))
+func (p *pass) setHeld(held *templatesv1.HeldPrune) {
+	p.setPhase(templatesv1.PhasePending, templatesv1.ConditionPruneHeld, p.describeApproval(held))
 	p.addHeld(held)
 }
 
-func (p *pass) addHeld(held *v1alpha1.HeldPrune) {
-	p.addCondition(v1alpha1.ConditionPruneHeld, true, "MassDeletion")
+func (p *pass) addHeld(held *templatesv1.HeldPrune) {
+	p.addCondition(templatesv1.ConditionPruneHeld, true, "MassDeletion")
 	p.status.HeldPrune = held
 }
 
-func (p *pass) describeApproval(held *v1alpha1.HeldPrune) string {
+func (p *pass) describeApproval(held *templatesv1.HeldPrune) string {
 	message := fmt.Sprintf("deleting %s needs approval: run zae template approve %s -n %s", countObjects(held.Count+held.Nested), p.instance.Name, p.instance.Namespace)
 	if held.Data != nil {
 		message += "; this deletes " + describeData(held.Data)
@@ -252,7 +252,7 @@ func (p *pass) describeApproval(held *v1alpha1.HeldPrune) string {
 	return message
 }
 
-func describeData(data *v1alpha1.DataList) string {
+func describeData(data *templatesv1.DataList) string {
 	names := first(data.Objects, 3)
 	text := "the data in " + strings.Join(names, ", ")
 	if more := data.Count - len(names); more > 0 {
@@ -281,15 +281,15 @@ func (p *pass) writeStatus(ctx context.Context) error {
 	case needsAttention(after) && after.Message != before.Message:
 		p.event(corev1.EventTypeWarning, after.Conditions[0].Reason, after.Message)
 	case after.PendingPrune != nil && after.Message != before.Message:
-		p.event(corev1.EventTypeWarning, v1alpha1.ConditionPrunePending, after.Message)
-	case needsAttention(&before) && after.Phase == v1alpha1.PhaseReady:
+		p.event(corev1.EventTypeWarning, templatesv1.ConditionPrunePending, after.Message)
+	case needsAttention(&before) && after.Phase == templatesv1.PhaseReady:
 		p.event(corev1.EventTypeNormal, "Recovered", after.Message)
 	}
 	return nil
 }
 
-func needsAttention(s *v1alpha1.TemplateInstanceStatus) bool {
-	return s.Phase == v1alpha1.PhaseFailed || s.HeldPrune != nil
+func needsAttention(s *templatesv1.TemplateInstanceStatus) bool {
+	return s.Phase == templatesv1.PhaseFailed || s.HeldPrune != nil
 }
 
 // event records and logs an event.

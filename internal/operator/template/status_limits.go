@@ -5,14 +5,14 @@ import (
 	"maps"
 	"slices"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 )
 
 // maxInstanceBytes is etcd's default request limit, less a margin for the fields that statusRoom does not count.
 const maxInstanceBytes = 1536<<10 - 32<<10
 
 // statusRoom estimates the number of bytes that an instance's parameters and annotations leave for its status.
-func statusRoom(instance *v1alpha1.TemplateInstance) int {
+func statusRoom(instance *templatesv1.TemplateInstance) int {
 	room := maxInstanceBytes
 	for _, p := range instance.Spec.Parameters {
 		if p.Value != nil {
@@ -30,7 +30,7 @@ func statusRoom(instance *v1alpha1.TemplateInstance) int {
 
 // shrinkStatus halves the outputs and the informational lists until the status fits, or they are empty. Counts remain
 // complete.
-func shrinkStatus(s *v1alpha1.TemplateInstanceStatus, room int) {
+func shrinkStatus(s *templatesv1.TemplateInstanceStatus, room int) {
 	for shrunk := true; shrunk; {
 		if text, _ := json.Marshal(s); len(text) <= room { // the type always encodes
 			return

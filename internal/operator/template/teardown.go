@@ -8,7 +8,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/template/prune"
 )
@@ -94,7 +94,7 @@ func (r *reconciler) protectTemplate(ctx context.Context, req ctrl.Request) (ctr
 	if !slices.Contains(r.TemplateNamespaces, req.Namespace) {
 		return ctrl.Result{}, nil
 	}
-	var tmpl v1alpha1.Template
+	var tmpl templatesv1.Template
 	if err := r.client.Get(ctx, req.NamespacedName, &tmpl); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}

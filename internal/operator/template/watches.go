@@ -18,7 +18,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 )
 
@@ -132,7 +132,7 @@ func statusOnly(before, after *unstructured.Unstructured) bool {
 	if len(changed) == 0 {
 		return !reflect.DeepEqual(before.Object["status"], after.Object["status"])
 	}
-	return slices.Equal(changed, []string{"metadata.annotations[" + v1alpha1.AnnotationCheckpoint + "]"})
+	return slices.Equal(changed, []string{"metadata.annotations[" + templatesv1.AnnotationCheckpoint + "]"})
 }
 
 // subscriber is woken by a change to anything that it read in its last reconcile. It is not safe for concurrent use.

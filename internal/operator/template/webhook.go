@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/operator"
@@ -160,7 +160,7 @@ func (w *webhookServer) definition(bundle []byte) registrationv1.ValidatingWebho
 	}
 	all := []string{"*"} // excludes subresources such as status
 	return registrationv1.ValidatingWebhook{
-		Name:         "strict." + v1alpha1.GroupVersion.Group,
+		Name:         "strict." + templatesv1.GroupVersion.Group,
 		ClientConfig: target,
 		Rules: []registrationv1.RuleWithOperations{{
 			Operations: []registrationv1.OperationType{registrationv1.Update, registrationv1.Delete},

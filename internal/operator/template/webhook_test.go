@@ -17,8 +17,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/templates/v1alpha1"
-	addonv1alpha1 "zaentrum.io/zae/api/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
@@ -81,7 +81,7 @@ func TestStrict(t *testing.T) {
 	f.instance("role", "value: edit")
 	f.await("role", "Ready")
 	f.instance("role", "value: view", "suspend: true")
-	f.equal(f.await("role", "Planned", "0 to update", "1 to replace").Plan.Changes[0].Action, v1alpha1.ActionReplace)
+	f.equal(f.await("role", "Planned", "0 to update", "1 to replace").Plan.Changes[0].Action, templatesv1.ActionReplace)
 	f.equal(f.field(binding, "team", "roleRef", "name"), "edit")
 	f.instance("role", "value: view")
 	f.await("role", "Ready")
@@ -153,14 +153,14 @@ func TestViolation(t *testing.T) {
 		"finalizer of a deleted object": {terminate, finalize, true},
 		"copy of a strict object":       {func(u *unstructured.Unstructured) { u.SetName("copy") }, finalize, true},
 		"ignored annotation":            {nil, annotate("note"), true},
-		"approval":                      {nil, annotate(v1alpha1.AnnotationApprovePrune), true},
+		"approval":                      {nil, annotate(templatesv1.AnnotationApprovePrune), true},
 		"ignore list":                   {nil, annotate(annotationIgnore), false},
-		"digest":                        {nil, annotate(addonv1alpha1.AnnotationApplied), false},
-		"deletion policy":               {nil, annotate(v1alpha1.AnnotationDeletionPolicyCompat), false},
+		"digest":                        {nil, annotate(v1alpha1.AnnotationApplied), false},
+		"deletion policy":               {nil, annotate(templatesv1.AnnotationDeletionPolicyCompat), false},
 	} {
 		before := (&fixture{ns: "ns"}).ref(instanceKind, "child")
-		p := pass{instance: &v1alpha1.TemplateInstance{}}
-		p.template.Spec = v1alpha1.TemplateSpec{Sync: v1alpha1.SyncStrict, IgnoreFields: []string{"metadata.annotations"}}
+		p := pass{instance: &templatesv1.TemplateInstance{}}
+		p.template.Spec = templatesv1.TemplateSpec{Sync: templatesv1.SyncStrict, IgnoreFields: []string{"metadata.annotations"}}
 		p.mark(manifest.Object{Tree: before.Object}, nil)
 		if tt.setup != nil {
 			tt.setup(before)

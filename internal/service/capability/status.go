@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 )
 
 // Provenance records who installed a capability.
@@ -36,14 +36,14 @@ const (
 	ReasonCRDsNotEstablished     = "CRDsNotEstablished"
 	ReasonCRDsTerminating        = "CRDsTerminating"
 	ReasonCRDsClaimed            = "CRDsClaimed"
-	ReasonCRDsNewer              = services.ReasonCRDsNewer
+	ReasonCRDsNewer              = servicesv1.ReasonCRDsNewer
 	ReasonNoWorkloads            = "NoWorkloads"
 	ReasonWorkloadNotReady       = "WorkloadNotReady"
 	ReasonWebhookNotServing      = "WebhookNotServing"
 	ReasonNameOccupied           = "NameOccupied"
 	ReasonAdoptedTooOld          = "AdoptedTooOld"
 	ReasonAdoptedScopeMismatch   = "AdoptedScopeMismatch"
-	ReasonAdoptedMissing         = services.ReasonAdoptedMissing
+	ReasonAdoptedMissing         = servicesv1.ReasonAdoptedMissing
 	ReasonManagedElsewhere       = "ManagedElsewhere"
 	ReasonOwnershipIncomplete    = "OwnershipIncomplete"
 	ReasonRivalController        = "RivalController"

@@ -4,12 +4,12 @@ import (
 	"context"
 	"encoding/json"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 )
 
 // Description is what a PostgreSQL server reports about the database of a connection.
 type Description struct {
-	services.Locale
+	servicesv1.Locale
 	Empty bool // it has no table
 	// Others lists the server's other databases, each as "NAME (owner OWNER)".
 	Others []string

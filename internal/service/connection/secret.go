@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -16,7 +16,7 @@ import (
 // lacks, and become part of it, so that every published form describes the same connection.
 func (p *Protocol) FromSecret(data map[string][]byte) (Connection, error) {
 	text := map[string]string{}
-	for _, key := range []string{services.KeyURI, services.KeyUsername, services.KeyPassword, services.KeyDatabase} {
+	for _, key := range []string{servicesv1.KeyURI, servicesv1.KeyUsername, servicesv1.KeyPassword, servicesv1.KeyDatabase} {
 		decoded, err := values.ToUTF8(data[key])
 		if err != nil {
 			return Connection{}, fmt.Errorf("key %s: %w", key, err)
@@ -24,7 +24,7 @@ func (p *Protocol) FromSecret(data map[string][]byte) (Connection, error) {
 		text[key] = strings.TrimRight(string(decoded), "\r\n") // a key is often made from a file
 	}
 
-	uri := strings.TrimSpace(text[services.KeyURI])
+	uri := strings.TrimSpace(text[servicesv1.KeyURI])
 	if strings.ContainsAny(uri, "\r\n") {
 		return Connection{}, errors.New("key uri has more than one line")
 	}
@@ -35,9 +35,9 @@ func (p *Protocol) FromSecret(data map[string][]byte) (Connection, error) {
 	}
 
 	c := parsed
-	c.Username = cmp.Or(c.Username, text[services.KeyUsername])
-	c.Password = cmp.Or(c.Password, text[services.KeyPassword])
-	c.Database = cmp.Or(c.Database, text[services.KeyDatabase])
+	c.Username = cmp.Or(c.Username, text[servicesv1.KeyUsername])
+	c.Password = cmp.Or(c.Password, text[servicesv1.KeyPassword])
+	c.Database = cmp.Or(c.Database, text[servicesv1.KeyDatabase])
 
 	if p.bearer {
 		return c, nil

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/lazy"
 )
 
@@ -25,11 +25,11 @@ const manifestFile = "/zae.json"
 
 // Manifest holds what a restore on another cluster needs to know about an archive.
 type Manifest struct {
-	Namespace string             `json:"namespace,omitempty"`
-	Service   string             `json:"service,omitempty"`
-	Version   string             `json:"version,omitempty"`
-	Storage   string             `json:"storage,omitempty"`
-	Database  *services.Database `json:"database,omitempty"`
+	Namespace string               `json:"namespace,omitempty"`
+	Service   string               `json:"service,omitempty"`
+	Version   string               `json:"version,omitempty"`
+	Storage   string               `json:"storage,omitempty"`
+	Database  *servicesv1.Database `json:"database,omitempty"`
 	// LastWAL is the last WAL file when the manifest was written.
 	LastWAL string `json:"lastWAL,omitempty"`
 }
@@ -150,7 +150,7 @@ func (s *Store) LastWAL(ctx context.Context, name string) (string, error) {
 
 // End is the end of an archive's WAL.
 type End struct {
-	Position services.ArchivePosition
+	Position servicesv1.ArchivePosition
 	// Time is that of the last commit, or the end of the base backup if no commit follows it. It is zero if the search for
 	// a commit took longer than commitSearch.
 	Time time.Time
@@ -164,7 +164,7 @@ var ErrDamaged = errors.New("the archive is damaged")
 // FindEnd reads the last record of an archive. Without it as a target, PostgreSQL takes any WAL file that it cannot
 // fetch for the end of the archive.
 func (s *Store) FindEnd(ctx context.Context, a Archive) (End, error) {
-	end, start := End{Position: services.ArchivePosition{Backup: a.Backup}}, time.Now()
+	end, start := End{Position: servicesv1.ArchivePosition{Backup: a.Backup}}, time.Now()
 	recorded := a.LastWAL
 	for file, err := range s.segments(ctx, a.Name) {
 		if err != nil {

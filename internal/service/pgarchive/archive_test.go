@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/test/postgrestest"
 	"zaentrum.io/zae/internal/test/s3test"
 	"zaentrum.io/zae/internal/test/tier"
@@ -29,7 +29,7 @@ func must(t *testing.T, err error) {
 }
 
 func open(t *testing.T, s3 *s3test.Server) *Store {
-	store, err := Open(services.ObjectStorage{Destination: "s3://bucket/", Endpoint: s3.URL}, func(key string) string {
+	store, err := Open(servicesv1.ObjectStorage{Destination: "s3://bucket/", Endpoint: s3.URL}, func(key string) string {
 		return map[string]string{KeyAccessKeyID: "id", KeySecretAccessKey: "secret"}[key]
 	}, &http.Transport{})
 	must(t, err)
@@ -45,7 +45,7 @@ func TestDescribe(t *testing.T) {
 	if a, err := store.Describe(t.Context(), "main"); err != nil || a.Backup != "2" || a.Version != "15.18" || a.SystemID != "77" {
 		t.Errorf("without a manifest: got %+v, %v", a, err)
 	}
-	must(t, store.WriteManifest(t.Context(), "main", Manifest{Storage: "5Gi", Database: &services.Database{Name: "shop"}}))
+	must(t, store.WriteManifest(t.Context(), "main", Manifest{Storage: "5Gi", Database: &servicesv1.Database{Name: "shop"}}))
 	if a, err := store.Describe(t.Context(), "main"); err != nil || a.Storage != "5Gi" || a.Database.Name != "shop" {
 		t.Errorf("with a manifest: got %+v, %v", a, err)
 	}

@@ -22,7 +22,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws"
 	sigv4 "github.com/aws/aws-sdk-go-v2/aws/signer/v4"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/lazy"
 )
 
@@ -54,7 +54,7 @@ type Store struct {
 }
 
 // Open prepares requests to a destination. secret returns the value of a Key constant, or "". The store takes over transport.
-func Open(storage services.ObjectStorage, secret func(key string) string, transport *http.Transport) (*Store, error) {
+func Open(storage servicesv1.ObjectStorage, secret func(key string) string, transport *http.Transport) (*Store, error) {
 	location, ok := strings.CutPrefix(storage.Destination, "s3://")
 	bucket, prefix, _ := strings.Cut(strings.TrimSuffix(location, "/")+"/", "/")
 	if !ok || bucket == "" {

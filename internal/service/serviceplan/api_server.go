@@ -8,7 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -20,7 +20,7 @@ const HintDeleteOwnDatabase = "it holds zae's own database; first switch to anot
 	"or remove everything: zae uninstall --delete-addons --delete-services --delete-data"
 
 // IsDatabaseOf reports whether a pod of the API server in the namespace of s reads its connection Secret, or names its host.
-func IsDatabaseOf(s *services.Service, pod *corev1.PodSpec) bool {
+func IsDatabaseOf(s *servicesv1.Service, pod *corev1.PodSpec) bool {
 	readsConnection := func(variable corev1.EnvVar) bool {
 		from := variable.ValueFrom
 		return from != nil && from.SecretKeyRef != nil && from.SecretKeyRef.Name == s.Ref().ConnectionSecretName()
@@ -40,7 +40,7 @@ func IsDatabaseOf(s *services.Service, pod *corev1.PodSpec) bool {
 }
 
 // CheckOwnDatabase refuses a change that would disconnect the API server, which reads its connection only at startup.
-func CheckOwnDatabase(current, desired *services.Service) error {
+func CheckOwnDatabase(current, desired *servicesv1.Service) error {
 	if current == nil || desired == nil || !slices.Contains(current.Status.UsedBy, APIServer) {
 		return nil
 	}
@@ -56,17 +56,17 @@ func CheckOwnDatabase(current, desired *services.Service) error {
 }
 
 // RefuseOwnRotation explains how to rotate the password of the API server's database.
-func RefuseOwnRotation(s *services.Service) *fault.Fault {
+func RefuseOwnRotation(s *servicesv1.Service) *fault.Fault {
 	next := max(s.Spec.PasswordRevision, s.Status.PasswordRevision) + 1
 	return refuseWhileServing(s, "a new password", fmt.Sprintf("spec.passwordRevision to %d", next))
 }
 
 // RefuseOwnMigration explains how to migrate the API server's database.
-func RefuseOwnMigration(s *services.Service) *fault.Fault {
+func RefuseOwnMigration(s *servicesv1.Service) *fault.Fault {
 	return refuseWhileServing(s, "a migration", "the new datastore and spec.copyData")
 }
 
-func refuseWhileServing(s *services.Service, change, fields string) *fault.Fault {
+func refuseWhileServing(s *servicesv1.Service, change, fields string) *fault.Fault {
 	return fault.New(fault.PlanBlocked, "%s holds zae's own database, and %s would disconnect zae", s.Ref(), change).
 		WithHint("scale Deployment zae-api to zero, which interrupts all applications; set %s with kubectl -n %s edit postgresclusters %s; "+
 			"once it is Ready, run zae install", fields, s.Namespace, s.Name)

@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -20,15 +20,15 @@ const listBackupsHint = "run zae service backups to see the archives"
 
 // ResolveRestore completes the unvalidated spec of a new service from the archive that restore.archive names. The form
 // postgres/NAME selects that service's newest archive that covers restore.time. archives are newest first.
-func ResolveRestore(spec map[string]any, archives []services.PostgresArchive) (map[string]any, error) {
+func ResolveRestore(spec map[string]any, archives []servicesv1.PostgresArchive) (map[string]any, error) {
 	restore, _ := spec["restore"].(map[string]any)
 	name, _ := restore["archive"].(string)
 	if name == "" { // the CRD reports what is missing
 		return spec, nil
 	}
 
-	service, byService := strings.CutPrefix(name, services.KindPostgres.Alias()+"/")
-	candidates := slices.DeleteFunc(slices.Clone(archives), func(a services.PostgresArchive) bool {
+	service, byService := strings.CutPrefix(name, servicesv1.KindPostgres.Alias()+"/")
+	candidates := slices.DeleteFunc(slices.Clone(archives), func(a servicesv1.PostgresArchive) bool {
 		if byService {
 			return a.Spec.Service != service || a.Status.FirstRecoverableAt == nil
 		}
@@ -38,7 +38,7 @@ func ResolveRestore(spec map[string]any, archives []services.PostgresArchive) (m
 	switch {
 	case len(candidates) > 0:
 	case byService:
-		ref, err := services.ParseRef(name)
+		ref, err := servicesv1.ParseRef(name)
 		if err != nil {
 			return nil, fault.New(fault.NotFound, "the service to restore has an invalid name").
 				WithHint(listBackupsHint)
@@ -55,7 +55,7 @@ func ResolveRestore(spec map[string]any, archives []services.PostgresArchive) (m
 	archive := candidates[0]
 	text, _ := restore["time"].(string)
 	if at, err := parseTime(text); err == nil && byService {
-		i := slices.IndexFunc(candidates, func(a services.PostgresArchive) bool { return !at.Before(a.Status.FirstRecoverableAt) })
+		i := slices.IndexFunc(candidates, func(a servicesv1.PostgresArchive) bool { return !at.Before(a.Status.FirstRecoverableAt) })
 		if i < 0 {
 			i = len(candidates) - 1 // the plan names its first recoverable time
 		}
@@ -88,7 +88,7 @@ func withDefaults(fields map[string]any, defaults map[string]string) map[string]
 
 // AddBackups adds the effects of a change to a PostgreSQL service on its backups. It returns an error if the change
 // cannot work. archives are newest first.
-func (p *Plan) AddBackups(current, desired *services.Service, archives []services.PostgresArchive, now metav1.Time) error {
+func (p *Plan) AddBackups(current, desired *servicesv1.Service, archives []servicesv1.PostgresArchive, now metav1.Time) error {
 	for _, data := range p.Data {
 		p.addLastBackup(current, strings.TrimPrefix(data, KindCluster+"/"), archives, now)
 	}
@@ -104,8 +104,8 @@ func (p *Plan) AddBackups(current, desired *services.Service, archives []service
 }
 
 // addLastBackup states what can be restored after a Cluster is deleted.
-func (p *Plan) addLastBackup(s *services.Service, cluster string, archives []services.PostgresArchive, now metav1.Time) {
-	i := slices.IndexFunc(archives, func(a services.PostgresArchive) bool {
+func (p *Plan) addLastBackup(s *servicesv1.Service, cluster string, archives []servicesv1.PostgresArchive, now metav1.Time) {
+	i := slices.IndexFunc(archives, func(a servicesv1.PostgresArchive) bool {
 		// An older archive belongs to an earlier service of the same name.
 		current := !a.CreationTimestamp.Before(&s.CreationTimestamp)
 		return a.Spec.Service == s.Name && a.Spec.Cluster == cluster && a.Status.LastSuccessfulAt != nil && current
@@ -123,16 +123,16 @@ func (p *Plan) addLastBackup(s *services.Service, cluster string, archives []ser
 		Detail: fmt.Sprintf(
 			"last backup %s ago (%s), in %s", duration.HumanDuration(now.Sub(last)), formatTime(metav1.NewTime(last)), archive.Spec.Destination),
 	})
-	if c := meta.FindStatusCondition(s.Status.Conditions, services.ConditionBackedUp); archive.Status.ClosedAt != nil {
+	if c := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionBackedUp); archive.Status.ClosedAt != nil {
 		p.risk("writes since %s are not backed up", formatTime(*archive.Status.ClosedAt))
-	} else if c != nil && c.Status != metav1.ConditionTrue && c.Reason != services.ReasonNoBackupYet {
+	} else if c != nil && c.Status != metav1.ConditionTrue && c.Reason != servicesv1.ReasonNoBackupYet {
 		p.risk("recent writes may not be backed up: %s", c.Message)
 	}
 }
 
-func (p *Plan) addRestore(s *services.Service, archives []services.PostgresArchive, now metav1.Time) error {
+func (p *Plan) addRestore(s *servicesv1.Service, archives []servicesv1.PostgresArchive, now metav1.Time) error {
 	restore := s.Spec.Restore
-	if s.Mode() != services.ModeManaged {
+	if s.Mode() != servicesv1.ModeManaged {
 		return fault.New(fault.Invalid, "a restore needs mode managed")
 	}
 	at, err := parseTime(restore.Time)
@@ -149,7 +149,7 @@ func (p *Plan) addRestore(s *services.Service, archives []services.PostgresArchi
 	if s.Spec.Backup == nil {
 		p.warn("the new service has no backups; set a backup destination to enable them")
 	}
-	i := slices.IndexFunc(archives, func(a services.PostgresArchive) bool {
+	i := slices.IndexFunc(archives, func(a servicesv1.PostgresArchive) bool {
 		return a.Name == restore.Archive && a.Spec.Destination == restore.Destination
 	})
 	if i < 0 {
@@ -160,7 +160,7 @@ func (p *Plan) addRestore(s *services.Service, archives []services.PostgresArchi
 }
 
 // checkArchive checks a restore from a known archive. at is zero for the latest state.
-func (p *Plan) checkArchive(s *services.Service, archive services.PostgresArchive, at metav1.Time, all []services.PostgresArchive) error {
+func (p *Plan) checkArchive(s *servicesv1.Service, archive servicesv1.PostgresArchive, at metav1.Time, all []servicesv1.PostgresArchive) error {
 	first, closed := archive.Status.FirstRecoverableAt, archive.Status.ClosedAt
 	want, _, _ := strings.Cut(archive.Spec.Version, ".")
 	got, _, _ := strings.Cut(managed(s).Version, ".")
@@ -179,7 +179,7 @@ func (p *Plan) checkArchive(s *services.Service, archive services.PostgresArchiv
 	case closed == nil:
 		p.warn("writes of the last five minutes may not be archived yet; to include them, first run zae service backup postgres/%s --wait", archive.Spec.Service)
 	}
-	if slices.ContainsFunc(all, func(a services.PostgresArchive) bool {
+	if slices.ContainsFunc(all, func(a servicesv1.PostgresArchive) bool {
 		return a.Spec.Service == archive.Spec.Service && a.Name != archive.Name && a.Status.LastSuccessfulAt != nil
 	}) {
 		p.warn("postgres/%s has several archives, and this one was last backed up at %s; %s",
@@ -188,9 +188,9 @@ func (p *Plan) checkArchive(s *services.Service, archive services.PostgresArchiv
 	return nil
 }
 
-func (p *Plan) addBackupSettings(current, desired *services.Service, now metav1.Time) error {
-	from, to := cmp.Or(current, &services.Service{}).Spec.Backup, desired.Spec.Backup
-	if current != nil && BacksUp(current) && desired.Mode() != services.ModeManaged {
+func (p *Plan) addBackupSettings(current, desired *servicesv1.Service, now metav1.Time) error {
+	from, to := cmp.Or(current, &servicesv1.Service{}).Spec.Backup, desired.Spec.Backup
+	if current != nil && BacksUp(current) && desired.Mode() != servicesv1.ModeManaged {
 		p.warn("backups end when the consumers switch; existing ones stay, and do not expire")
 		for i, step := range p.Steps {
 			if step.Kind == KindArchive { // the warning states that it is kept
@@ -199,7 +199,7 @@ func (p *Plan) addBackupSettings(current, desired *services.Service, now metav1.
 		}
 	}
 
-	if to != nil && desired.Mode() == services.ModeManaged && (from == nil || from.ObjectStorage != to.ObjectStorage) {
+	if to != nil && desired.Mode() == servicesv1.ModeManaged && (from == nil || from.ObjectStorage != to.ObjectStorage) {
 		p.Steps = append(p.Steps, Step{Action: Use, Kind: KindSecret, Name: to.SecretName, Detail: "backs up to " + to.Destination + " at " + cmp.Or(to.Endpoint, "Amazon S3")})
 	}
 	if equality.Semantic.DeepEqual(from, to) {
@@ -212,7 +212,7 @@ func (p *Plan) addBackupSettings(current, desired *services.Service, now metav1.
 	}
 
 	switch {
-	case desired.Mode() != services.ModeManaged:
+	case desired.Mode() != servicesv1.ModeManaged:
 		if to != nil {
 			p.warn("backup settings have no effect in mode %s", desired.Mode())
 		}

@@ -11,7 +11,7 @@ import (
 	"github.com/robfig/cron"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 )
 
 // The kinds of object that back up a Cluster. All but the archive are deleted with it.
@@ -26,17 +26,17 @@ const (
 const BackupPlugin = "plugin-barman-cloud"
 
 // BacksUp reports whether the spec selects a datastore with backups.
-func BacksUp(s *services.Service) bool { return s.Spec.Backup != nil && len(Desired(s)) > 0 }
+func BacksUp(s *servicesv1.Service) bool { return s.Spec.Backup != nil && len(Desired(s)) > 0 }
 
 // BackedUpCluster returns the name of the Cluster whose backups the service reports, or "". During a migration, that is
 // the one that the consumers use.
-func BackedUpCluster(s *services.Service) string {
+func BackedUpCluster(s *servicesv1.Service) string {
 	used := Applied(s).Target
 	name, isCluster := strings.CutPrefix(used.Ref, KindCluster+"/")
 	switch {
 	case s.Spec.Backup == nil || s.DeletionTimestamp != nil:
 		return ""
-	case isCluster && used.Mode == services.ModeManaged:
+	case isCluster && used.Mode == servicesv1.ModeManaged:
 		return name
 	case BacksUp(s):
 		return Primary(s).Name
@@ -45,7 +45,7 @@ func BackedUpCluster(s *services.Service) string {
 }
 
 // DescribeRestore returns the archive of a completed restore, and the time that it reached.
-func DescribeRestore(r *services.RestoreStatus) string {
+func DescribeRestore(r *servicesv1.RestoreStatus) string {
 	switch {
 	case r.Reached != "" || r.Time != "":
 		return r.Archive + ", up to " + cmp.Or(r.Reached, r.Time)
@@ -56,7 +56,7 @@ func DescribeRestore(r *services.RestoreStatus) string {
 }
 
 // Restoring reports whether the service's datastore has yet to be restored from an archive.
-func Restoring(s *services.Service) bool {
+func Restoring(s *servicesv1.Service) bool {
 	pending := s.Spec.Restore != nil
 	if s.Status.Restore != nil {
 		pending = s.Status.Restore.CompletedAt == nil
@@ -65,15 +65,15 @@ func Restoring(s *services.Service) bool {
 }
 
 // WantsBackupPlugin reports whether the spec needs the backup plugin.
-func WantsBackupPlugin(s *services.Service) bool { return BacksUp(s) || Restoring(s) }
+func WantsBackupPlugin(s *servicesv1.Service) bool { return BacksUp(s) || Restoring(s) }
 
 // HoldsBackupPlugin reports whether s has requested the backup plugin and not yet released it.
-func HoldsBackupPlugin(s *services.Service) bool {
+func HoldsBackupPlugin(s *servicesv1.Service) bool {
 	return slices.Contains(Applied(s).Capabilities, BackupPlugin)
 }
 
 // UsedCapabilities returns the capabilities of which s is a direct consumer.
-func UsedCapabilities(s *services.Service) []string {
+func UsedCapabilities(s *servicesv1.Service) []string {
 	switch {
 	case !NeedsCapability(s):
 		return nil
@@ -84,10 +84,10 @@ func UsedCapabilities(s *services.Service) []string {
 }
 
 // OperatorSchedule converts a schedule to CloudNativePG's format, which starts with seconds.
-func OperatorSchedule(b *services.Backup) string { return "0 " + b.Schedule }
+func OperatorSchedule(b *servicesv1.Backup) string { return "0 " + b.Schedule }
 
 // NextBackup returns the first scheduled time after a given one. It uses the same parser as CloudNativePG.
-func NextBackup(b *services.Backup, after metav1.Time) (metav1.Time, error) {
+func NextBackup(b *servicesv1.Backup, after metav1.Time) (metav1.Time, error) {
 	schedule, err := cron.Parse(OperatorSchedule(b))
 	if err != nil {
 		return metav1.Time{}, fmt.Errorf("invalid backup schedule: %w", err)
@@ -104,4 +104,4 @@ func RequestedBackup(archive, request string) string {
 	return fmt.Sprintf("%s-%.4x", archive, sha256.Sum256([]byte(request)))
 }
 
-var backupPlugin = services.ObjectReference{Kind: KindCapability, Name: BackupPlugin}
+var backupPlugin = servicesv1.ObjectReference{Kind: KindCapability, Name: BackupPlugin}

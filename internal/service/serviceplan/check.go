@@ -8,7 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 )
 
 // DefaultStorage is the volume size if managed.storage is not set.
@@ -16,8 +16,8 @@ const DefaultStorage = "1Gi"
 
 // Check returns an error if the change from current to desired cannot work. Either may be nil. It checks only what
 // changes, so that an existing problem does not prevent other changes.
-func Check(current, desired *services.Service) error {
-	if desired == nil || desired.Mode() != services.ModeManaged {
+func Check(current, desired *servicesv1.Service) error {
+	if desired == nil || desired.Mode() != servicesv1.ModeManaged {
 		return nil
 	}
 	if acceptsLoss(current, desired) && desired.Spec.AcceptDataLoss != current.Status.DataLossID {
@@ -57,39 +57,39 @@ func Check(current, desired *services.Service) error {
 }
 
 // acceptsLoss reports whether a change to an existing service accepts the loss of particular data.
-func acceptsLoss(current, desired *services.Service) bool {
+func acceptsLoss(current, desired *servicesv1.Service) bool {
 	id := desired.Spec.AcceptDataLoss
-	return current != nil && id != "" && id != services.AcceptUnverified && id != current.Spec.AcceptDataLoss
+	return current != nil && id != "" && id != servicesv1.AcceptUnverified && id != current.Spec.AcceptDataLoss
 }
 
-func managed(s *services.Service) services.Managed {
+func managed(s *servicesv1.Service) servicesv1.Managed {
 	if s == nil || s.Spec.Managed == nil {
-		return services.Managed{}
+		return servicesv1.Managed{}
 	}
 	return *s.Spec.Managed
 }
 
 // keepsDatastore reports whether both specs select the same managed datastore.
-func keepsDatastore(current, desired *services.Service) bool {
-	return current != nil && desired.Mode() == services.ModeManaged && Target(current) == Target(desired)
+func keepsDatastore(current, desired *servicesv1.Service) bool {
+	return current != nil && desired.Mode() == servicesv1.ModeManaged && Target(current) == Target(desired)
 }
 
 // observedDatastore returns what the status reports about the datastore that the spec selects.
-func observedDatastore(s *services.Service) services.Datastore {
+func observedDatastore(s *servicesv1.Service) servicesv1.Datastore {
 	if d := s.Status.Datastore; d != nil && d.Target == Target(s) {
 		return *d
 	}
-	return services.Datastore{}
+	return servicesv1.Datastore{}
 }
 
 // ErrLocaleChange refuses another locale for an existing database.
 var ErrLocaleChange = errors.New("an existing database cannot change its locale; migrate with --datastore-name, --copy-data and --locale")
 
 // CheckLocale returns an error if managed.locale cannot apply to a service.
-func CheckLocale(s *services.Service) error {
+func CheckLocale(s *servicesv1.Service) error {
 	switch {
 	case managed(s).Locale == "":
-	case s.Kind != services.KindPostgres:
+	case s.Kind != servicesv1.KindPostgres:
 		return errors.New("managed.locale is only supported for postgres")
 	case Restoring(s):
 		return errors.New("a restored database keeps its locale; omit managed.locale")
@@ -98,21 +98,21 @@ func CheckLocale(s *services.Service) error {
 }
 
 // CheckSettings returns an error if a service has a setting that its kind lacks, or an extension that is not permitted.
-func CheckSettings(s *services.Service) error {
+func CheckSettings(s *servicesv1.Service) error {
 	switch m := managed(s); {
-	case s.Kind == services.KindPostgres:
-		return services.CheckExtensions(m.ExtensionNames())
+	case s.Kind == servicesv1.KindPostgres:
+		return servicesv1.CheckExtensions(m.ExtensionNames())
 	case len(m.ExtensionNames()) > 0:
 		return errors.New("managed.extensions is only supported for postgres")
-	case s.Kind != services.KindRedis && (m.Memory != "" || m.CPU != "" || m.ConsumersOnly):
+	case s.Kind != servicesv1.KindRedis && (m.Memory != "" || m.CPU != "" || m.ConsumersOnly):
 		return errors.New("managed.memory, managed.cpu and managed.consumersOnly are only supported for postgres and redis")
 	}
 	return nil
 }
 
 // CheckInstances returns an error if a service cannot run as many instances as its spec has.
-func CheckInstances(s *services.Service) error {
-	if s.Kind == services.KindChatUI && managed(s).Instances > 1 {
+func CheckInstances(s *servicesv1.Service) error {
+	if s.Kind == servicesv1.KindChatUI && managed(s).Instances > 1 {
 		return errors.New("a chatui supports only one instance, because it keeps images on one volume and responses in memory")
 	}
 	return nil
@@ -122,8 +122,8 @@ func CheckInstances(s *services.Service) error {
 const maxStatefulSetName = 52
 
 // CheckName returns an error if Kubernetes would refuse the pods of a managed datastore because of its name.
-func CheckName(s *services.Service) error {
-	if s.Kind != services.KindClickHouse {
+func CheckName(s *servicesv1.Service) error {
+	if s.Kind != servicesv1.KindClickHouse {
 		return nil
 	}
 	lastReplica := max(managed(s).Instances-1, 0)
@@ -139,7 +139,7 @@ type Storage struct{ Size, Class string }
 
 // CheckStorage returns an error if existing volumes, which may be nil, cannot satisfy a request. previousSize is the
 // size that was requested before: volumes that the user has expanded beyond it do not count as shrinking.
-func CheckStorage(volumes *services.Volumes, previousSize string, request Storage) error {
+func CheckStorage(volumes *servicesv1.Volumes, previousSize string, request Storage) error {
 	const migrate = "or migrate to a new datastore"
 	switch {
 	case volumes == nil:

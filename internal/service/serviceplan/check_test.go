@@ -7,17 +7,17 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // review returns the refusal or the warnings for a change to a datastore that runs a version on fixed volumes of 2Gi.
-func review(t *testing.T, kind services.Kind, running, from, to string) string {
+func review(t *testing.T, kind servicesv1.Kind, running, from, to string) string {
 	t.Helper()
 	current, desired := postgres(t, "managed: {"+from+"}"), postgres(t, "managed: {"+to+"}")
 	current.Kind, desired.Kind = kind, kind
-	current.Status.Datastore = &services.Datastore{
-		Target: serviceplan.Target(current), Version: running, Storage: &services.Volumes{Size: "2Gi", Class: "slow"},
+	current.Status.Datastore = &servicesv1.Datastore{
+		Target: serviceplan.Target(current), Version: running, Storage: &servicesv1.Volumes{Size: "2Gi", Class: "slow"},
 	}
 	if err := serviceplan.Check(current, desired); err != nil {
 		return "refused: " + err.Error()
@@ -26,9 +26,9 @@ func review(t *testing.T, kind services.Kind, running, from, to string) string {
 }
 
 func TestCheck(t *testing.T) {
-	const pg, redis, search, olap = services.KindPostgres, services.KindRedis, services.KindMeilisearch, services.KindClickHouse
+	const pg, redis, search, olap = servicesv1.KindPostgres, servicesv1.KindRedis, servicesv1.KindMeilisearch, servicesv1.KindClickHouse
 	for _, test := range []struct {
-		kind                    services.Kind
+		kind                    servicesv1.Kind
 		running, from, to, want string
 	}{
 		{pg, "", "storage: 2Gi", "storage: 3Gi", "refused: existing volumes cannot grow"},
@@ -66,7 +66,7 @@ func TestCheck(t *testing.T) {
 func TestCompute_LostDatastore(t *testing.T) {
 	current := postgres(t, "mode: managed")
 	current.Status.DataLossID = "abc"
-	current.Status.Datastore = &services.Datastore{Target: serviceplan.Target(current), LostAt: &metav1.Time{}}
+	current.Status.Datastore = &servicesv1.Datastore{Target: serviceplan.Target(current), LostAt: &metav1.Time{}}
 	for spec, want := range map[string]string{
 		"acceptDataLoss: abc": "create", "acceptDataLoss: abd": "refused", "acceptDataLoss: unverified": "wait", "managed: {instances: 2}": "wait",
 	} {
@@ -85,7 +85,7 @@ func TestCompute_LostDatastore(t *testing.T) {
 
 func TestCompute_DeletingClickHouseNamesItsVolumes(t *testing.T) {
 	s := postgres(t, "mode: managed")
-	s.Kind = services.KindClickHouse
+	s.Kind = servicesv1.KindClickHouse
 	s.Namespace = "apps"
 	if got := fmt.Sprint(serviceplan.Compute(s, nil, nil).Warnings); !strings.Contains(got, "kubectl delete pvc -n apps -l 'app in (main-clickhouse,main-keeper)'") {
 		t.Errorf("got the warnings %s", got)
@@ -94,8 +94,8 @@ func TestCompute_DeletingClickHouseNamesItsVolumes(t *testing.T) {
 
 func TestCompute_ScalingDownNamesAFormerPrimary(t *testing.T) {
 	current := postgres(t, "managed: {instances: 2}")
-	former := []services.FormerPrimary{{Name: "main-1", Overdue: true}}
-	current.Status.Datastore = &services.Datastore{Replication: &services.Replication{FormerPrimaries: former}}
+	former := []servicesv1.FormerPrimary{{Name: "main-1", Overdue: true}}
+	current.Status.Datastore = &servicesv1.Datastore{Replication: &servicesv1.Replication{FormerPrimaries: former}}
 
 	for spec, want := range map[string]bool{"managed: {instances: 1}": true, "managed: {instances: 3}": false} {
 		got := fmt.Sprint(serviceplan.Compute(current, postgres(t, spec), nil).Warnings)

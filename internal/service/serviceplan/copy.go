@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
-	addons "zaentrum.io/zae/api/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 )
 
 // The kinds of the steps that concern a consumer.
@@ -23,17 +23,17 @@ const AddonPrefix = "addon/"
 var errOnlyPostgres = errors.New("zae copies the data of postgres services only; copy it yourself, and pass --copy-data=false")
 
 // Copies reports whether the data has to be copied before s switches from a datastore to the one in its spec.
-func Copies(s *services.Service, from services.Target) bool {
+func Copies(s *servicesv1.Service, from servicesv1.Target) bool {
 	return s.Spec.CopyData && from.Ref != "" && from.Ref != Target(s).Ref
 }
 
 // CopyCluster returns the name of the Cluster whose image runs a copy. It prefers the source, because pg_dump must be at
 // least as new as the server that it reads.
-func CopyCluster(s *services.Service, from services.Target) (string, error) {
-	if s.Kind != services.KindPostgres {
+func CopyCluster(s *servicesv1.Service, from servicesv1.Target) (string, error) {
+	if s.Kind != servicesv1.KindPostgres {
 		return "", errOnlyPostgres
 	}
-	for _, side := range []services.Target{from, Target(s)} {
+	for _, side := range []servicesv1.Target{from, Target(s)} {
 		if name, ok := strings.CutPrefix(side.Ref, KindCluster+"/"); ok {
 			return name, nil
 		}
@@ -54,15 +54,15 @@ func CheckStoppable(usedBy []string) error {
 }
 
 // IsBound reports whether an addon is bound to s. A consumer that becomes undecodable stays bound.
-func IsBound(a *addons.ZaentrumAddon, s *services.Service) bool {
+func IsBound(a *v1alpha1.ZaentrumAddon, s *servicesv1.Service) bool {
 	if a.Undecodable() && slices.Contains(s.Status.UsedBy, AddonPrefix+a.Name) {
 		return true
 	}
-	return slices.ContainsFunc(services.Bindings(a), func(b services.Binding) bool { return b.Service == s.Ref() })
+	return slices.ContainsFunc(servicesv1.Bindings(a), func(b servicesv1.Binding) bool { return b.Service == s.Ref() })
 }
 
 // StartsCopy reports whether a change starts or retries a copy.
-func StartsCopy(current, desired *services.Service) bool {
+func StartsCopy(current, desired *servicesv1.Service) bool {
 	if current == nil || desired == nil || !Copies(desired, Applied(current).Target) {
 		return false
 	}
@@ -71,11 +71,11 @@ func StartsCopy(current, desired *services.Service) bool {
 }
 
 // CheckCopy refuses a copy that cannot work, or that comes too late.
-func CheckCopy(current, desired *services.Service) error {
+func CheckCopy(current, desired *servicesv1.Service) error {
 	switch {
 	case desired == nil || !desired.Spec.CopyData:
 		return nil
-	case desired.Kind != services.KindPostgres:
+	case desired.Kind != servicesv1.KindPostgres:
 		return errOnlyPostgres
 	case current == nil:
 		return nil
@@ -96,7 +96,7 @@ func CheckCopy(current, desired *services.Service) error {
 }
 
 // copyData plans a copy, which comes between the creation of the new datastore and the deletion of the old one.
-func (p *planner) copyData(current, desired *services.Service) {
+func (p *planner) copyData(current, desired *servicesv1.Service) {
 	from := Applied(current).Target
 	to := Primary(desired)
 	if from != Target(desired) && slices.ContainsFunc(Applied(current).Orphans, to.Is) {
@@ -125,11 +125,11 @@ func (p *planner) copyData(current, desired *services.Service) {
 }
 
 // addConsumers adds a step for each consumer of s.
-func (p *planner) addConsumers(action Action, s *services.Service, detail string) {
+func (p *planner) addConsumers(action Action, s *servicesv1.Service, detail string) {
 	for _, consumer := range s.Status.UsedBy {
-		o := services.ObjectReference{Kind: KindService, Name: consumer}
+		o := servicesv1.ObjectReference{Kind: KindService, Name: consumer}
 		if name, ok := strings.CutPrefix(consumer, AddonPrefix); ok {
-			o = services.ObjectReference{Kind: KindAddon, Name: name}
+			o = servicesv1.ObjectReference{Kind: KindAddon, Name: name}
 		}
 		p.add(action, o, detail)
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
@@ -17,12 +17,12 @@ func TestCopyAndRotation(t *testing.T) {
 		copying  = ", copyData: true"
 		copied   = "stop notes, copy %s, start notes"
 	)
-	failed := func(s *services.Service) { s.Status.Copy = &services.CopyStatus{Phase: services.CopyFailed} }
-	ownDatabase := func(s *services.Service) { s.Status.UsedBy = []string{serviceplan.APIServer} }
-	kind := func(k services.Kind) func(*services.Service) { return func(s *services.Service) { s.Kind = k } }
+	failed := func(s *servicesv1.Service) { s.Status.Copy = &servicesv1.CopyStatus{Phase: servicesv1.CopyFailed} }
+	ownDatabase := func(s *servicesv1.Service) { s.Status.UsedBy = []string{serviceplan.APIServer} }
+	kind := func(k servicesv1.Kind) func(*servicesv1.Service) { return func(s *servicesv1.Service) { s.Kind = k } }
 	for name, test := range map[string]struct {
 		published, from, to string // from defaults to published
-		edit                func(*services.Service)
+		edit                func(*servicesv1.Service)
 		want                string // part of the steps and warnings, or of the refusal
 		absent              string
 	}{
@@ -36,16 +36,16 @@ func TestCopyAndRotation(t *testing.T) {
 		"retried":                 {published: managed, from: external + copying, to: external + copying + ", copyAttempt: 1", edit: failed, want: "copy theirs"},
 		"failed and not retried":  {published: managed, from: external + copying, to: external + copying + ", skipVerify: true", edit: failed, absent: "stop"},
 		"between external":        {published: external, to: "mode: external, external: {secretName: other}" + copying, want: "refused: cannot copy between two external"},
-		"of another kind":         {published: managed, to: external + copying, edit: kind(services.KindRedis), want: "refused: zae copies the data of postgres services only"},
+		"of another kind":         {published: managed, to: external + copying, edit: kind(servicesv1.KindRedis), want: "refused: zae copies the data of postgres services only"},
 		"with a gateway": {published: managed, to: external + copying, want: "refused: gateway/llm uses the database",
-			edit: func(s *services.Service) { s.Status.UsedBy = []string{"gateway/llm"} }},
+			edit: func(s *servicesv1.Service) { s.Status.UsedBy = []string{"gateway/llm"} }},
 		"after the switch": {published: external, to: external + copying, want: "too late to copy; to keep Cluster/main",
-			edit: func(s *services.Service) {
-				s.Status.Applied = &services.Applied{Orphans: []services.ObjectReference{{Kind: "Cluster", Name: "main"}}}
+			edit: func(s *servicesv1.Service) {
+				s.Status.Applied = &servicesv1.Applied{Orphans: []servicesv1.ObjectReference{{Kind: "Cluster", Name: "main"}}}
 			}},
 		"back to the old data": {published: external, to: managed, want: "Cluster/main still has its old data",
-			edit: func(s *services.Service) {
-				s.Status.Applied = &services.Applied{Orphans: []services.ObjectReference{{Kind: "Cluster", Name: "main"}}}
+			edit: func(s *servicesv1.Service) {
+				s.Status.Applied = &servicesv1.Applied{Orphans: []servicesv1.ObjectReference{{Kind: "Cluster", Name: "main"}}}
 			}},
 
 		"zae's own, migrated": {published: managed, to: external, edit: ownDatabase, want: "a migration would disconnect zae"},
@@ -55,8 +55,8 @@ func TestCopyAndRotation(t *testing.T) {
 
 		"rotation during a migration": {published: managed, from: external, to: external + ", passwordRevision: 1", want: "being created or migrated"},
 		"rotation":                    {published: managed, to: managed + ", passwordRevision: 1", want: "rotate main-app, restart notes", absent: "update"},
-		"rotation of Redis":           {published: managed, to: "passwordRevision: 1", edit: kind(services.KindRedis), want: "rotate main-redis-auth, restart main-redis"},
-		"rotation of Meilisearch":     {published: managed, to: "passwordRevision: 1", edit: kind(services.KindMeilisearch), want: "every API key"},
+		"rotation of Redis":           {published: managed, to: "passwordRevision: 1", edit: kind(servicesv1.KindRedis), want: "rotate main-redis-auth, restart main-redis"},
+		"rotation of Meilisearch":     {published: managed, to: "passwordRevision: 1", edit: kind(servicesv1.KindMeilisearch), want: "every API key"},
 		"rotation of an external":     {published: external, to: external + ", passwordRevision: 1", want: "zae never modifies Secret/theirs"},
 		"rotation and migration":      {published: external, to: managed + ", passwordRevision: 1", want: "while the service is being created or migrated"},
 	} {
@@ -67,7 +67,7 @@ func TestCopyAndRotation(t *testing.T) {
 				test.edit(current)
 			}
 			published.Kind, desired.Kind = current.Kind, current.Kind
-			current.Status.Applied = cmp.Or(current.Status.Applied, &services.Applied{Objects: serviceplan.Desired(published)})
+			current.Status.Applied = cmp.Or(current.Status.Applied, &servicesv1.Applied{Objects: serviceplan.Desired(published)})
 			current.Status.Applied.Target = serviceplan.Target(published)
 			plan := serviceplan.Compute(current, desired, nil)
 			var parts []string

@@ -6,7 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -26,50 +26,50 @@ var UpstreamResources = map[string]schema.GroupVersionResource{
 }
 
 // IsData reports whether deleting an object of a service destroys stored data.
-func IsData(o services.ObjectReference) bool {
+func IsData(o servicesv1.ObjectReference) bool {
 	return manifest.ID{APIVersion: UpstreamResources[o.Kind].GroupVersion().String(), Kind: o.Kind, Name: o.Name}.IsData()
 }
 
 // DataToDelete returns the data that the controller deletes to realize the spec, or the deletion, of s.
-func DataToDelete(s *services.Service) []services.ObjectReference {
-	return slices.DeleteFunc(Orphans(s), func(o services.ObjectReference) bool { return !IsData(o) || HandsOver(s, o) })
+func DataToDelete(s *servicesv1.Service) []servicesv1.ObjectReference {
+	return slices.DeleteFunc(Orphans(s), func(o servicesv1.ObjectReference) bool { return !IsData(o) || HandsOver(s, o) })
 }
 
 // PendingLoss describes a service for which LosesDataOnceUnused is true.
 const PendingLoss = "is being deleted, and loses its data with its last consumer"
 
 // LosesDataOnceUnused reports whether a service is being deleted, and only its consumers can still hold its data.
-func LosesDataOnceUnused(s *services.Service) bool {
+func LosesDataOnceUnused(s *servicesv1.Service) bool {
 	return s.DeletionTimestamp != nil && !s.Spec.DeletionProtection && len(DataToDelete(s)) > 0
 }
 
 // PrimaryOf returns the primary object that an object of s was created for, which may be the object itself.
-func PrimaryOf(s *services.Service, o services.ObjectReference) services.ObjectReference {
+func PrimaryOf(s *servicesv1.Service, o servicesv1.ObjectReference) servicesv1.ObjectReference {
 	name := strings.TrimSuffix(o.Name, "-auth")
 	switch {
 	case o.Kind == KindKeeper:
-		return services.ObjectReference{Kind: KindClickHouse, Name: o.Name}
+		return servicesv1.ObjectReference{Kind: KindClickHouse, Name: o.Name}
 	case o.Kind != KindSecret:
-		return services.ObjectReference{Kind: o.Kind, Name: o.Name}
-	case s.Kind == services.KindClickHouse:
-		return services.ObjectReference{Kind: KindClickHouse, Name: strings.TrimSuffix(name, "-clickhouse")}
-	case s.Kind != services.KindRedis:
-		return services.ObjectReference{Kind: KindRelease, Name: name}
+		return servicesv1.ObjectReference{Kind: o.Kind, Name: o.Name}
+	case s.Kind == servicesv1.KindClickHouse:
+		return servicesv1.ObjectReference{Kind: KindClickHouse, Name: strings.TrimSuffix(name, "-clickhouse")}
+	case s.Kind != servicesv1.KindRedis:
+		return servicesv1.ObjectReference{Kind: KindRelease, Name: name}
 	case strings.HasSuffix(name, replicationSuffix):
-		return services.ObjectReference{Kind: KindRedisReplication, Name: name}
+		return servicesv1.ObjectReference{Kind: KindRedisReplication, Name: name}
 	}
-	return services.ObjectReference{Kind: KindRedis, Name: name}
+	return servicesv1.ObjectReference{Kind: KindRedis, Name: name}
 }
 
 // takenOver reports whether the user now manages a primary object.
-func takenOver(s *services.Service, primary services.ObjectReference) bool {
+func takenOver(s *servicesv1.Service, primary servicesv1.ObjectReference) bool {
 	return slices.Contains(Applied(s).TakenOver, primary.String())
 }
 
 // GatewayKey returns the Secret with the key that encrypts a gateway's data. It is named after the database, which
 // holds that data, and is never deleted.
-func GatewayKey(gateway *services.Service) services.ObjectReference {
-	return services.ObjectReference{Kind: KindSecret, Name: gateway.Spec.PostgresRef.Name + GatewayKeySuffix}
+func GatewayKey(gateway *servicesv1.Service) servicesv1.ObjectReference {
+	return servicesv1.ObjectReference{Kind: KindSecret, Name: gateway.Spec.PostgresRef.Name + GatewayKeySuffix}
 }
 
 // GatewayKeySuffix ends the name of every Secret that GatewayKey returns.

@@ -7,7 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
@@ -23,21 +23,21 @@ func describe(plan serviceplan.Plan) string {
 }
 
 // dataOf lists the data that the deletion of a service destroys, by kind and spec.
-var dataOf = map[services.Kind]map[string]string{
-	services.KindPostgres:   {"mode: managed": "[Cluster/main]"},
-	services.KindClickHouse: {"mode: managed": "[ClickHouseCluster/main KeeperCluster/main Secret/main-clickhouse-auth]"},
-	services.KindRedis: {
+var dataOf = map[servicesv1.Kind]map[string]string{
+	servicesv1.KindPostgres:   {"mode: managed": "[Cluster/main]"},
+	servicesv1.KindClickHouse: {"mode: managed": "[ClickHouseCluster/main KeeperCluster/main Secret/main-clickhouse-auth]"},
+	servicesv1.KindRedis: {
 		"type: standalone":  "[Redis/main-redis Secret/main-redis-auth]",
 		"type: replication": "[RedisReplication/main-redis-repl Secret/main-redis-repl-auth]",
 	},
-	services.KindMeilisearch: {"mode: managed": "[HelmRelease/main-meilisearch Secret/main-meilisearch-auth]"},
-	services.KindChatUI:      {"gatewayRef: {name: llm}": "[HelmRelease/main-librechat Secret/main-librechat-auth]"},
-	services.KindGateway:     {"postgresRef: {name: db}": "[]"},
+	servicesv1.KindMeilisearch: {"mode: managed": "[HelmRelease/main-meilisearch Secret/main-meilisearch-auth]"},
+	servicesv1.KindChatUI:      {"gatewayRef: {name: llm}": "[HelmRelease/main-librechat Secret/main-librechat-auth]"},
+	servicesv1.KindGateway:     {"postgresRef: {name: db}": "[]"},
 }
 
 func TestCompute_NamesTheDataOfEveryKind(t *testing.T) {
-	for _, kind := range services.Kinds() {
-		if serviceplan.Primary(&services.Service{Kind: kind}).Kind == "" {
+	for _, kind := range servicesv1.Kinds() {
+		if serviceplan.Primary(&servicesv1.Service{Kind: kind}).Kind == "" {
 			t.Errorf("add %s to managedForm", kind)
 		}
 		if len(dataOf[kind]) == 0 {
@@ -51,13 +51,13 @@ func TestCompute_NamesTheDataOfEveryKind(t *testing.T) {
 	}
 }
 
-func checkData(t *testing.T, s *services.Service, want string) {
+func checkData(t *testing.T, s *servicesv1.Service, want string) {
 	plan := serviceplan.Compute(s, nil, nil)
 	if got := fmt.Sprint(plan.Data); got != want {
 		t.Errorf("%s: got %s, want %s", s.Kind, got, want)
 	}
 	holdsData := s.Kind.IsDatastore() || plan.DeletesData
-	resource := manifest.ID{APIVersion: services.GroupVersion.String(), Kind: string(s.Kind)}
+	resource := manifest.ID{APIVersion: servicesv1.GroupVersion.String(), Kind: string(s.Kind)}
 	if holdsData && !resource.IsData() {
 		t.Errorf("add %s to manifest's dataKinds", s.Kind)
 	}
@@ -73,9 +73,9 @@ func checkData(t *testing.T, s *services.Service, want string) {
 
 func TestCompute_KeepsKeys(t *testing.T) {
 	gateway, search := postgres(t, "postgresRef: {name: db}"), postgres(t, "mode: managed")
-	gateway.Kind, search.Kind = services.KindGateway, services.KindMeilisearch
-	search.Status.Applied = &services.Applied{TakenOver: []string{"HelmRelease/main-meilisearch"}}
-	for s, want := range map[*services.Service]string{
+	gateway.Kind, search.Kind = servicesv1.KindGateway, servicesv1.KindMeilisearch
+	search.Status.Applied = &servicesv1.Applied{TakenOver: []string{"HelmRelease/main-meilisearch"}}
+	for s, want := range map[*servicesv1.Service]string{
 		gateway: "delete main-gateway, keep db-postgres-gateway-key",
 		search:  "keep main-meilisearch, hand-over main-meilisearch-auth",
 	} {
@@ -106,8 +106,8 @@ func TestCompute_DeletionProtection(t *testing.T) {
 		{on + "managed: {name: held}", on, "update main", false},
 	} {
 		current := postgres(t, test.from)
-		current.Status.Applied = &services.Applied{Objects: []services.ObjectReference{{Kind: serviceplan.KindCluster, Name: "main"}}}
-		current.Status.Conditions = []metav1.Condition{{Type: services.ConditionReady, Reason: services.ReasonDeletionProtected}}
+		current.Status.Applied = &servicesv1.Applied{Objects: []servicesv1.ObjectReference{{Kind: serviceplan.KindCluster, Name: "main"}}}
+		current.Status.Conditions = []metav1.Condition{{Type: servicesv1.ConditionReady, Reason: servicesv1.ReasonDeletionProtected}}
 		if plan := serviceplan.Compute(current, postgres(t, test.to), nil); describe(plan) != test.want || plan.Protected != test.protected {
 			t.Errorf("%+v: got %+v", test, plan)
 		}
@@ -116,7 +116,7 @@ func TestCompute_DeletionProtection(t *testing.T) {
 
 func TestCompute_RevertOfHeldMigrationHasNoWarning(t *testing.T) {
 	current, desired := postgres(t, "mode: external, external: {secretName: theirs}"), postgres(t, "mode: managed")
-	current.Status.Applied = &services.Applied{Target: serviceplan.Target(desired), Orphans: serviceplan.Desired(desired)}
+	current.Status.Applied = &servicesv1.Applied{Target: serviceplan.Target(desired), Orphans: serviceplan.Desired(desired)}
 	if plan := serviceplan.Compute(current, desired, nil); len(plan.Warnings) > 0 || plan.DeletesData {
 		t.Errorf("got %+v", plan)
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 )
 
 // SizeText spells out a quantity such as 10Gi. It returns other notations unchanged.
@@ -19,9 +19,9 @@ func SizeText(quantity string) string {
 }
 
 // RequestedSize returns the size that the spec requests for each volume, or "" if something else may decide it.
-func RequestedSize(s *services.Service) string {
+func RequestedSize(s *servicesv1.Service) string {
 	m := managed(s)
-	hasVolumes := s.Mode() == services.ModeManaged && s.Kind.IsDatastore()
+	hasVolumes := s.Mode() == servicesv1.ModeManaged && s.Kind.IsDatastore()
 	fromArchive := s.Spec.Restore != nil && m.Storage == ""
 	if !hasVolumes || fromArchive || m.Overrides != nil {
 		return ""
@@ -30,7 +30,7 @@ func RequestedSize(s *services.Service) string {
 }
 
 // describeResize returns the old and the new size of a datastore's volumes, or "" unless both are known and differ.
-func describeResize(current, desired *services.Service) string {
+func describeResize(current, desired *servicesv1.Service) string {
 	if !keepsDatastore(current, desired) || managed(current).Storage == managed(desired).Storage {
 		return ""
 	}
@@ -46,20 +46,20 @@ func describeResize(current, desired *services.Service) string {
 }
 
 // describeTarget names one side of a copy.
-func describeTarget(t services.Target) string {
-	if t.Mode == services.ModeExternal {
+func describeTarget(t servicesv1.Target) string {
+	if t.Mode == servicesv1.ModeExternal {
 		return "the server named in " + t.Ref
 	}
 	return t.Ref
 }
 
 // DescribeServer names the datastore that the spec selects, and who manages it.
-func DescribeServer(s *services.Service) string {
+func DescribeServer(s *servicesv1.Service) string {
 	primary := Primary(s)
 	switch {
-	case s.Mode() == services.ModeExternal:
+	case s.Mode() == servicesv1.ModeExternal:
 		return "external, at the address in " + primary.String()
-	case s.Mode() == services.ModeAdopt:
+	case s.Mode() == servicesv1.ModeAdopt:
 		return primary.String() + ", adopted; zae never changes it"
 	case takenOver(s, primary):
 		return primary.String() + ", changed outside zae and no longer managed by it"
@@ -70,11 +70,11 @@ func DescribeServer(s *services.Service) string {
 }
 
 // DescribeDeletion summarizes the plan for deleting s.
-func DescribeDeletion(s *services.Service) string {
+func DescribeDeletion(s *servicesv1.Service) string {
 	switch plan := Compute(s, nil, nil); {
 	case plan.Protected:
 		return "deletion protection keeps its data"
-	case plan.DeletesData && s.Kind == services.KindClickHouse:
+	case plan.DeletesData && s.Kind == servicesv1.KindClickHouse:
 		return "deleting the service deletes the server, but keeps its volumes"
 	case plan.DeletesData:
 		return "deleting the service deletes its data"

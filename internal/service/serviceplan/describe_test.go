@@ -4,15 +4,15 @@ import (
 	"strings"
 	"testing"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // running returns a service whose spec is in effect.
-func running(t *testing.T, spec string) *services.Service {
+func running(t *testing.T, spec string) *servicesv1.Service {
 	t.Helper()
 	s := postgres(t, spec)
-	s.Status.Applied = &services.Applied{Target: serviceplan.Target(s), Objects: serviceplan.Desired(s)}
+	s.Status.Applied = &servicesv1.Applied{Target: serviceplan.Target(s), Objects: serviceplan.Desired(s)}
 	return s
 }
 
@@ -54,8 +54,8 @@ func TestCompute_SuggestsOnlyACopyThatIsAccepted(t *testing.T) {
 
 func TestDescribe_ClickHouseKeepsItsVolumes(t *testing.T) {
 	s := running(t, "mode: managed")
-	s.Kind = services.KindClickHouse
-	s.Status.Applied = &services.Applied{Target: serviceplan.Target(s), Objects: serviceplan.Desired(s)}
+	s.Kind = servicesv1.KindClickHouse
+	s.Status.Applied = &servicesv1.Applied{Target: serviceplan.Target(s), Objects: serviceplan.Desired(s)}
 	plan := serviceplan.Compute(s, nil, nil)
 	text := serviceplan.DescribeDeletion(s)
 	for _, e := range plan.Effects {
@@ -69,7 +69,7 @@ func TestDescribe_ClickHouseKeepsItsVolumes(t *testing.T) {
 func TestPatchedVersion_CoversEachMajorVersion(t *testing.T) {
 	for version, want := range map[string]string{"15.19": "15.20", "16.9": "16.16", "17.11": "17.12", "17.12": "", "18.6": "18.7", "19.0": ""} {
 		s := running(t, "mode: managed")
-		s.Status.Datastore = &services.Datastore{Version: version}
+		s.Status.Datastore = &servicesv1.Datastore{Version: version}
 		if got := serviceplan.PatchedVersion(s); got != want {
 			t.Errorf("version %s: got %q, want %q", version, got, want)
 		}

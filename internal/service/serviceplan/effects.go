@@ -9,12 +9,12 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/effect"
 )
 
 // listEffects completes a plan that has its steps. current is nil for a creation, and desired is nil for a deletion.
-func (p *planner) listEffects(current, desired *services.Service) {
+func (p *planner) listEffects(current, desired *servicesv1.Service) {
 	for _, name := range p.Data {
 		loss := effect.DataLoss(name)
 		if kind, _, _ := strings.Cut(name, "/"); kind == KindClickHouse || kind == KindKeeper {
@@ -44,18 +44,18 @@ func (p *planner) listEffects(current, desired *services.Service) {
 	}
 
 	if desired != nil {
-		p.listSettings(cmp.Or(current, &services.Service{}).Spec, desired.Spec)
+		p.listSettings(cmp.Or(current, &servicesv1.Service{}).Spec, desired.Spec)
 	}
 
 	effect.Classify(p.Effects)
 }
 
 // markImplied marks the operators that the service already uses, and the steps that a copy and its alerts state.
-func (p *planner) markImplied(current, desired *services.Service) {
+func (p *planner) markImplied(current, desired *servicesv1.Service) {
 	if current == nil {
 		return
 	}
-	var used []services.ObjectReference
+	var used []servicesv1.ObjectReference
 	if NeedsCapability(current) {
 		used = p.operators(current.Kind)
 	}
@@ -68,7 +68,7 @@ func (p *planner) markImplied(current, desired *services.Service) {
 	for i, step := range p.Steps {
 		switch step.Action {
 		case Use, Adopt:
-			p.Steps[i].Implied = slices.Contains(used, services.ObjectReference{Kind: step.Kind, Name: step.Name})
+			p.Steps[i].Implied = slices.Contains(used, servicesv1.ObjectReference{Kind: step.Kind, Name: step.Name})
 		case Delete:
 			p.Steps[i].Implied = step.DeletesData && StartsCopy(current, desired)
 		case Stop, Start:
@@ -77,12 +77,12 @@ func (p *planner) markImplied(current, desired *services.Service) {
 	}
 }
 
-func archiveLoss(current, desired *services.Service) string {
+func archiveLoss(current, desired *servicesv1.Service) string {
 	if current == nil || desired == nil {
 		return ""
 	}
 	from, to := current.Spec.Backup, desired.Spec.Backup
-	if from == nil || to == nil || desired.Mode() != services.ModeManaged || Primary(current) != Primary(desired) || !sameArchive(from, to) {
+	if from == nil || to == nil || desired.Mode() != servicesv1.ModeManaged || Primary(current) != Primary(desired) || !sameArchive(from, to) {
 		return ""
 	}
 	return RetentionLoss(from.Retention, to.Retention)
@@ -96,18 +96,18 @@ func RetentionLoss(from, to string) string {
 	return "deletes the backups that are only needed to restore a time more than " + to + " ago"
 }
 
-func sameArchive(a, b *services.Backup) bool {
+func sameArchive(a, b *servicesv1.Backup) bool {
 	return strings.TrimSuffix(a.Destination, "/") == strings.TrimSuffix(b.Destination, "/") && a.Endpoint == b.Endpoint
 }
 
 // listAccess reports a change of the NetworkPolicy, which a datastore also loses when it is handed over.
-func (p *planner) listAccess(current, desired *services.Service) {
-	if current.Mode() != services.ModeManaged {
+func (p *planner) listAccess(current, desired *servicesv1.Service) {
+	if current.Mode() != servicesv1.ModeManaged {
 		return
 	}
 	datastore, restricted := Primary(current), managed(current).ConsumersOnly
 	handedOver := slices.ContainsFunc(p.Steps, func(s Step) bool { return s.Action == HandOver && s.Kind == datastore.Kind && s.Name == datastore.Name })
-	toggled := desired != nil && desired.Mode() == services.ModeManaged && managed(desired).ConsumersOnly != restricted
+	toggled := desired != nil && desired.Mode() == servicesv1.ModeManaged && managed(desired).ConsumersOnly != restricted
 	switch {
 	case restricted && (handedOver || toggled):
 		message := "any pod can connect to " + datastore.String() + ", instead of only its consumers"
@@ -118,7 +118,7 @@ func (p *planner) listAccess(current, desired *services.Service) {
 	}
 }
 
-func (p *planner) listSettings(before, after services.ServiceSpec) {
+func (p *planner) listSettings(before, after servicesv1.ServiceSpec) {
 	from, to := flatten(before), flatten(after)
 	all := maps.Clone(from)
 	maps.Copy(all, to)
@@ -130,7 +130,7 @@ func (p *planner) listSettings(before, after services.ServiceSpec) {
 	}
 }
 
-func flatten(spec services.ServiceSpec) map[string]string {
+func flatten(spec servicesv1.ServiceSpec) map[string]string {
 	out := map[string]string{}
 	var walk func(path string, value any)
 	walk = func(path string, value any) {

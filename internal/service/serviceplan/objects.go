@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 )
 
 // The kinds of object that make up a service.
@@ -23,65 +23,65 @@ const (
 
 const replicationSuffix = "-redis-repl"
 
-var capabilities = map[services.Kind]string{
-	services.KindPostgres:   "cloudnative-pg",
-	services.KindClickHouse: "clickhouse-operator",
-	services.KindRedis:      "redis-operator",
-	services.KindGateway:    "litellm-operator",
+var capabilities = map[servicesv1.Kind]string{
+	servicesv1.KindPostgres:   "cloudnative-pg",
+	servicesv1.KindClickHouse: "clickhouse-operator",
+	servicesv1.KindRedis:      "redis-operator",
+	servicesv1.KindGateway:    "litellm-operator",
 }
 
 // Capability returns the operator that a service of this kind needs in managed mode, or "".
-func Capability(kind services.Kind) string { return capabilities[kind] }
+func Capability(kind servicesv1.Kind) string { return capabilities[kind] }
 
 // NeedsCapability reports whether s is a consumer of its kind's operator: its spec needs the operator, or it still owns
 // objects that the operator must finalize.
-func NeedsCapability(s *services.Service) bool {
+func NeedsCapability(s *servicesv1.Service) bool {
 	return Capability(s.Kind) != "" && (len(Desired(s)) > 0 || len(Owned(s)) > 0)
 }
 
 // managedForm returns the kind and name suffix of the primary object that zae creates in managed mode. The suffix
 // prevents collisions between operators that give their Services and StatefulSets the same name as their custom
 // resource.
-func managedForm(s *services.Service) (kind, suffix string) {
+func managedForm(s *servicesv1.Service) (kind, suffix string) {
 	switch s.Kind {
-	case services.KindPostgres:
+	case servicesv1.KindPostgres:
 		return KindCluster, ""
-	case services.KindClickHouse:
+	case servicesv1.KindClickHouse:
 		return KindClickHouse, ""
-	case services.KindRedis:
-		if s.Spec.Type == services.RedisReplication {
+	case servicesv1.KindRedis:
+		if s.Spec.Type == servicesv1.RedisReplication {
 			return KindRedisReplication, replicationSuffix
 		}
 		return KindRedis, "-redis"
-	case services.KindGateway:
+	case servicesv1.KindGateway:
 		return KindLiteLLM, "-gateway"
-	case services.KindMeilisearch:
+	case servicesv1.KindMeilisearch:
 		return KindRelease, "-meilisearch"
-	case services.KindChatUI:
+	case servicesv1.KindChatUI:
 		return KindRelease, "-librechat"
 	}
 	return "", ""
 }
 
 // Primary returns the object that the connection is derived from.
-func Primary(s *services.Service) services.ObjectReference {
+func Primary(s *servicesv1.Service) servicesv1.ObjectReference {
 	kind, suffix := managedForm(s)
 	switch spec := s.Spec; {
-	case spec.Mode == services.ModeExternal && spec.External != nil:
-		return services.ObjectReference{Kind: KindSecret, Name: spec.External.SecretName}
-	case spec.Mode == services.ModeAdopt && spec.Adopt != nil:
-		return services.ObjectReference{Kind: kind, Name: spec.Adopt.Name}
+	case spec.Mode == servicesv1.ModeExternal && spec.External != nil:
+		return servicesv1.ObjectReference{Kind: KindSecret, Name: spec.External.SecretName}
+	case spec.Mode == servicesv1.ModeAdopt && spec.Adopt != nil:
+		return servicesv1.ObjectReference{Kind: kind, Name: spec.Adopt.Name}
 	}
-	return services.ObjectReference{Kind: kind, Name: cmp.Or(managed(s).Name, s.Name) + suffix}
+	return servicesv1.ObjectReference{Kind: kind, Name: cmp.Or(managed(s).Name, s.Name) + suffix}
 }
 
 // Target returns the datastore that the spec selects.
-func Target(s *services.Service) services.Target {
-	return services.Target{Mode: s.Mode(), Type: s.Spec.Type, Ref: Primary(s).String()}
+func Target(s *servicesv1.Service) servicesv1.Target {
+	return servicesv1.Target{Mode: s.Mode(), Type: s.Spec.Type, Ref: Primary(s).String()}
 }
 
 // AuthSecretName returns the name of the Secret with the credentials that zae generates for a primary object.
-func AuthSecretName(primary services.ObjectReference) string {
+func AuthSecretName(primary servicesv1.ObjectReference) string {
 	if primary.Kind == KindClickHouse {
 		return primary.Name + "-clickhouse-auth"
 	}
@@ -89,46 +89,46 @@ func AuthSecretName(primary services.ObjectReference) string {
 }
 
 // withDependencies returns the objects that zae creates for a primary object, in creation order.
-func withDependencies(primary services.ObjectReference) []services.ObjectReference {
-	auth := services.ObjectReference{Kind: KindSecret, Name: AuthSecretName(primary)}
+func withDependencies(primary servicesv1.ObjectReference) []servicesv1.ObjectReference {
+	auth := servicesv1.ObjectReference{Kind: KindSecret, Name: AuthSecretName(primary)}
 	switch primary.Kind {
 	case KindClickHouse:
-		return []services.ObjectReference{auth, {Kind: KindKeeper, Name: primary.Name}, primary}
+		return []servicesv1.ObjectReference{auth, {Kind: KindKeeper, Name: primary.Name}, primary}
 	case KindRedis, KindRedisReplication, KindRelease:
-		return []services.ObjectReference{auth, primary}
+		return []servicesv1.ObjectReference{auth, primary}
 	}
-	return []services.ObjectReference{primary}
+	return []servicesv1.ObjectReference{primary}
 }
 
 // Desired returns the objects that s should own, in creation order.
-func Desired(s *services.Service) []services.ObjectReference {
-	if s.Mode() != services.ModeManaged || s.DeletionTimestamp != nil {
+func Desired(s *servicesv1.Service) []servicesv1.ObjectReference {
+	if s.Mode() != servicesv1.ModeManaged || s.DeletionTimestamp != nil {
 		return nil
 	}
 	return withDependencies(Primary(s))
 }
 
 // Applied returns a copy of status.applied, which is empty if the service has not been admitted.
-func Applied(s *services.Service) services.Applied {
-	return *cmp.Or(s.Status.Applied, &services.Applied{})
+func Applied(s *servicesv1.Service) servicesv1.Applied {
+	return *cmp.Or(s.Status.Applied, &servicesv1.Applied{})
 }
 
 // Owned returns the objects that the status records, oldest first.
-func Owned(s *services.Service) []services.ObjectReference {
+func Owned(s *servicesv1.Service) []servicesv1.ObjectReference {
 	return slices.Concat(Applied(s).Orphans, Applied(s).Objects)
 }
 
 // Orphans returns the owned objects that are no longer desired.
-func Orphans(s *services.Service) []services.ObjectReference {
+func Orphans(s *servicesv1.Service) []servicesv1.ObjectReference {
 	desired := Desired(s)
-	return slices.DeleteFunc(Owned(s), func(o services.ObjectReference) bool { return slices.ContainsFunc(desired, o.Is) })
+	return slices.DeleteFunc(Owned(s), func(o servicesv1.ObjectReference) bool { return slices.ContainsFunc(desired, o.Is) })
 }
 
 // HandsOver reports whether an orphan is left to the user instead of deleted: the deletion policy is Retain, the user
 // has taken over its datastore, or the spec now adopts it.
-func HandsOver(s *services.Service, orphan services.ObjectReference) bool {
+func HandsOver(s *servicesv1.Service, orphan servicesv1.ObjectReference) bool {
 	primary := PrimaryOf(s, orphan)
-	adopted := s.Mode() == services.ModeAdopt && Primary(s).Is(primary)
-	supplied := s.Mode() == services.ModeExternal && Primary(s).Is(orphan)
-	return s.Spec.DeletionPolicy == services.DeletionRetain || takenOver(s, primary) || adopted || supplied
+	adopted := s.Mode() == servicesv1.ModeAdopt && Primary(s).Is(primary)
+	supplied := s.Mode() == servicesv1.ModeExternal && Primary(s).Is(orphan)
+	return s.Spec.DeletionPolicy == servicesv1.DeletionRetain || takenOver(s, primary) || adopted || supplied
 }

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/effect"
 )
 
@@ -72,8 +72,8 @@ type Plan struct {
 
 // Compute plans the change from current to desired. current is nil for a creation, and desired is nil for a deletion.
 // Both must have the CRD's defaults.
-func Compute(current, desired *services.Service, capabilities []services.Capability) Plan {
-	p := planner{Plan: Plan{Steps: []Step{}}, capabilities: map[string]services.CapabilityStatus{}}
+func Compute(current, desired *servicesv1.Service, capabilities []servicesv1.Capability) Plan {
+	p := planner{Plan: Plan{Steps: []Step{}}, capabilities: map[string]servicesv1.CapabilityStatus{}}
 	if current != nil && desired != nil && equality.Semantic.DeepEqual(current.Spec, desired.Spec) {
 		return p.Plan
 	}
@@ -119,24 +119,24 @@ func Compute(current, desired *services.Service, capabilities []services.Capabil
 
 // expectedObjects returns what s may own by the time a change is applied. The status may lag behind the spec, so the
 // desired objects count as owned, unless the status reports that the controller does not create them.
-func expectedObjects(s *services.Service) *services.Applied {
-	ready := meta.FindStatusCondition(s.Status.Conditions, services.ConditionReady)
+func expectedObjects(s *servicesv1.Service) *servicesv1.Applied {
+	ready := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionReady)
 	if ready != nil && ready.ObservedGeneration == s.Generation &&
-		(ready.Reason == services.ReasonNameConflict || ready.Reason == services.ReasonDeletionProtected) {
+		(ready.Reason == servicesv1.ReasonNameConflict || ready.Reason == servicesv1.ReasonDeletionProtected) {
 		return s.Status.Applied
 	}
-	return &services.Applied{Objects: Desired(s), Orphans: Orphans(s), TakenOver: Applied(s).TakenOver}
+	return &servicesv1.Applied{Objects: Desired(s), Orphans: Orphans(s), TakenOver: Applied(s).TakenOver}
 }
 
 type planner struct {
 	Plan
-	capabilities map[string]services.CapabilityStatus
+	capabilities map[string]servicesv1.CapabilityStatus
 	// held is data that an earlier change would delete, and that deletion protection keeps. It must not cause a later
 	// change to be refused, least of all the one that turns protection on.
-	held []services.ObjectReference
+	held []servicesv1.ObjectReference
 }
 
-func (p *planner) add(action Action, o services.ObjectReference, detail string) {
+func (p *planner) add(action Action, o servicesv1.ObjectReference, detail string) {
 	data := action == Delete && IsData(o)
 	if data {
 		p.Data = append(p.Data, o.String())
@@ -146,25 +146,25 @@ func (p *planner) add(action Action, o services.ObjectReference, detail string) 
 }
 
 // operators returns the capabilities of a kind in install order.
-func (p *planner) operators(kind services.Kind) []services.ObjectReference {
+func (p *planner) operators(kind servicesv1.Kind) []servicesv1.ObjectReference {
 	id := Capability(kind)
 	if id == "" {
 		return nil
 	}
-	var out []services.ObjectReference
+	var out []servicesv1.ObjectReference
 	for _, name := range slices.Concat(p.capabilities[id].Prerequisites, []string{id}) {
-		out = append(out, services.ObjectReference{Kind: KindCapability, Name: name})
+		out = append(out, servicesv1.ObjectReference{Kind: KindCapability, Name: name})
 	}
 	return out
 }
 
-func (p *planner) provision(current, s *services.Service) {
+func (p *planner) provision(current, s *servicesv1.Service) {
 	switch s.Mode() {
-	case services.ModeAdopt:
+	case servicesv1.ModeAdopt:
 		p.add(Adopt, Primary(s), "zae never changes or deletes it")
-	case services.ModeExternal:
+	case servicesv1.ModeExternal:
 		p.add(Use, Primary(s), "zae never changes or deletes it")
-	case services.ModeManaged:
+	case servicesv1.ModeManaged:
 		for _, o := range p.operators(s.Kind) {
 			p.ensure(o)
 		}
@@ -187,7 +187,7 @@ func (p *planner) provision(current, s *services.Service) {
 }
 
 // newSettings describes the settings of an object that it did not have before. before is nil for a new object.
-func newSettings(before, s *services.Service, o services.ObjectReference) string {
+func newSettings(before, s *servicesv1.Service, o servicesv1.ObjectReference) string {
 	if o != Primary(s) {
 		return ""
 	}
@@ -204,13 +204,13 @@ func newSettings(before, s *services.Service, o services.ObjectReference) string
 }
 
 // settingsOf describes the settings of a datastore that a chart can request, so that the admin confirms them.
-func settingsOf(s *services.Service) (parts []string) {
+func settingsOf(s *servicesv1.Service) (parts []string) {
 	m := managed(s)
 	if m.Locale != "" {
 		parts = append(parts, "locale "+m.Locale)
 	}
 	if len(m.ExtensionNames()) > 0 {
-		parts = append(parts, "extensions "+strings.Join(services.ResolveExtensions(m.ExtensionNames()), ", "))
+		parts = append(parts, "extensions "+strings.Join(servicesv1.ResolveExtensions(m.ExtensionNames()), ", "))
 	}
 	if m.ConsumersOnly {
 		parts = append(parts, "only its consumers can connect")
@@ -218,26 +218,26 @@ func settingsOf(s *services.Service) (parts []string) {
 	return parts
 }
 
-func (p *planner) ensure(o services.ObjectReference) {
+func (p *planner) ensure(o servicesv1.ObjectReference) {
 	switch c := p.capabilities[o.Name]; c.Provenance {
-	case services.ProvenanceAbsent:
-		if c.Reason == services.ReasonCRDsNewer || c.Reason == services.ReasonAdoptedMissing {
+	case servicesv1.ProvenanceAbsent:
+		if c.Reason == servicesv1.ReasonCRDsNewer || c.Reason == servicesv1.ReasonAdoptedMissing {
 			p.add(Wait, o, c.Message)
 		} else {
 			p.add(Install, o, "version "+c.BundledChartVersion)
 		}
-	case services.ProvenanceOwned:
+	case servicesv1.ProvenanceOwned:
 		p.add(Use, o, "already installed by zae")
-	case services.ProvenanceAdopted:
+	case servicesv1.ProvenanceAdopted:
 		p.add(Adopt, o, "already installed; zae never changes it")
 	default:
 		p.add(Wait, o, cmp.Or(c.Message, "state unknown; check that the services controller is running"))
 	}
 }
 
-func (p *planner) cleanUp(current, next *services.Service) {
+func (p *planner) cleanUp(current, next *servicesv1.Service) {
 	from, to := Primary(current), Primary(next)
-	if current.Mode() != services.ModeManaged && (from != to || next.DeletionTimestamp != nil) {
+	if current.Mode() != servicesv1.ModeManaged && (from != to || next.DeletionTimestamp != nil) {
 		p.add(Keep, from, "not created by zae")
 	}
 
@@ -266,7 +266,7 @@ func (p *planner) cleanUp(current, next *services.Service) {
 	}
 
 	if NeedsCapability(current) && len(Desired(next)) == 0 {
-		remains := retained || next.Mode() == services.ModeAdopt
+		remains := retained || next.Mode() == servicesv1.ModeAdopt
 		for _, o := range slices.Backward(p.operators(current.Kind)) {
 			p.release(o, remains && o.Name == Capability(current.Kind))
 		}
@@ -275,10 +275,10 @@ func (p *planner) cleanUp(current, next *services.Service) {
 
 // release plans whether an operator is kept or uninstalled when one service stops using it. resourcesRemain is true if
 // it still has a datastore to run.
-func (p *planner) release(o services.ObjectReference, resourcesRemain bool) {
+func (p *planner) release(o servicesv1.ObjectReference, resourcesRemain bool) {
 	switch c, dependent := p.capabilities[o.Name], p.ownedDependent(o.Name); {
-	case c.Provenance == services.ProvenanceAbsent:
-	case c.Provenance != services.ProvenanceOwned:
+	case c.Provenance == servicesv1.ProvenanceAbsent:
+	case c.Provenance != servicesv1.ProvenanceOwned:
 		p.add(Keep, o, "not owned by zae")
 	case c.Consumers > 1:
 		p.add(Keep, o, "other services need it")
@@ -295,7 +295,7 @@ func (p *planner) release(o services.ObjectReference, resourcesRemain bool) {
 // ownedDependent returns the first owned capability, by name, that has id as a prerequisite.
 func (p *planner) ownedDependent(id string) (first string) {
 	for name, c := range p.capabilities {
-		if c.Provenance == services.ProvenanceOwned && slices.Contains(c.Prerequisites, id) {
+		if c.Provenance == servicesv1.ProvenanceOwned && slices.Contains(c.Prerequisites, id) {
 			first = min(cmp.Or(first, name), name)
 		}
 	}

@@ -8,16 +8,16 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
-func postgres(t *testing.T, spec string) *services.Service {
+func postgres(t *testing.T, spec string) *servicesv1.Service {
 	t.Helper()
 	if spec == "" {
 		return nil
 	}
-	s := &services.Service{}
+	s := &servicesv1.Service{}
 	if err := yaml.UnmarshalStrict([]byte("{kind: PostgresCluster, metadata: {name: main}, spec: {"+spec+"}}"), s); err != nil {
 		t.Fatal(err)
 	}
@@ -52,10 +52,10 @@ func TestCompute(t *testing.T) {
 		{"deletionPolicy: Retain", "", "owned", 1, "hand-over main" + keep},
 		{external, "", "owned", 1, "keep theirs"},
 	} {
-		state := services.CapabilityState{Provenance: test.provenance, Consumers: test.consumers}
-		plan := serviceplan.Compute(postgres(t, test.from), postgres(t, test.to), []services.Capability{
-			{ObjectMeta: metav1.ObjectMeta{Name: "cert-manager"}, Status: services.CapabilityStatus{CapabilityState: state}},
-			{ObjectMeta: metav1.ObjectMeta{Name: "cloudnative-pg"}, Status: services.CapabilityStatus{CapabilityState: state, Prerequisites: []string{"cert-manager"}}},
+		state := servicesv1.CapabilityState{Provenance: test.provenance, Consumers: test.consumers}
+		plan := serviceplan.Compute(postgres(t, test.from), postgres(t, test.to), []servicesv1.Capability{
+			{ObjectMeta: metav1.ObjectMeta{Name: "cert-manager"}, Status: servicesv1.CapabilityStatus{CapabilityState: state}},
+			{ObjectMeta: metav1.ObjectMeta{Name: "cloudnative-pg"}, Status: servicesv1.CapabilityStatus{CapabilityState: state, Prerequisites: []string{"cert-manager"}}},
 		})
 		var steps []string
 		for _, step := range plan.Steps {
@@ -70,7 +70,7 @@ func TestCompute(t *testing.T) {
 func TestCompute_DeletionDuringMigration(t *testing.T) {
 	s := postgres(t, "mode: external, external: {secretName: theirs}")
 	s.Status.UsedBy = []string{"addon/notes"}
-	s.Status.Applied = &services.Applied{Orphans: []services.ObjectReference{{Kind: serviceplan.KindCluster, Name: "main"}}}
+	s.Status.Applied = &servicesv1.Applied{Orphans: []servicesv1.ObjectReference{{Kind: serviceplan.KindCluster, Name: "main"}}}
 	if plan := serviceplan.Compute(s, nil, nil); !plan.DeletesData || !slices.Equal(plan.BlockedBy, s.Status.UsedBy) {
 		t.Errorf("got %+v", plan)
 	}
@@ -78,7 +78,7 @@ func TestCompute_DeletionDuringMigration(t *testing.T) {
 
 func TestCompute_NameConflictDeletesNothing(t *testing.T) {
 	s := postgres(t, "mode: managed")
-	s.Status.Conditions = []metav1.Condition{{Type: services.ConditionReady, Reason: services.ReasonNameConflict}}
+	s.Status.Conditions = []metav1.Condition{{Type: servicesv1.ConditionReady, Reason: servicesv1.ReasonNameConflict}}
 	if plan := serviceplan.Compute(s, nil, nil); plan.DeletesData {
 		t.Errorf("got %+v", plan)
 	}

@@ -5,7 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 )
 
 // ReplaceReplicaCommand returns the command that makes CloudNativePG create a replica again. It selects the role too, so
@@ -15,9 +15,9 @@ func ReplaceReplicaCommand(namespace, instance string) string {
 }
 
 // StalledReplica returns the name of the replica that keeps a service from being ready, or "".
-func StalledReplica(status *services.ServiceStatus) string {
-	ready := meta.FindStatusCondition(status.Conditions, services.ConditionDatastoreReady)
-	if ready == nil || ready.Reason != services.ReasonReplicaNotStreaming {
+func StalledReplica(status *servicesv1.ServiceStatus) string {
+	ready := meta.FindStatusCondition(status.Conditions, servicesv1.ConditionDatastoreReady)
+	if ready == nil || ready.Reason != servicesv1.ReasonReplicaNotStreaming {
 		return ""
 	}
 	if status.Datastore == nil || status.Datastore.DisconnectedReplica == nil {
@@ -27,7 +27,7 @@ func StalledReplica(status *services.ServiceStatus) string {
 }
 
 // VolumesToKeep returns the PVCs of former primaries that may have writes which the current primary lacks.
-func VolumesToKeep(status *services.ServiceStatus) (names []string) {
+func VolumesToKeep(status *servicesv1.ServiceStatus) (names []string) {
 	if status.Datastore == nil || status.Datastore.Replication == nil {
 		return nil
 	}
@@ -46,7 +46,7 @@ func DescribeStalePromotion(volumes []string) string {
 }
 
 // warnAboutScaleDown covers the instances that CloudNativePG removes, whose PVCs it deletes too.
-func (p *planner) warnAboutScaleDown(current, desired *services.Service) {
+func (p *planner) warnAboutScaleDown(current, desired *servicesv1.Service) {
 	if managed(desired).Instances >= managed(current).Instances {
 		return
 	}

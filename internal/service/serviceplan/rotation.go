@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 )
 
 // rotationRefusals explains, by the kind of the primary object, why its password cannot be rotated safely.
@@ -18,37 +18,37 @@ var rotationRefusals = map[string]string{
 }
 
 // PasswordSecret returns the name of the Secret whose password a rotation replaces, or the reason why s has none.
-func PasswordSecret(s *services.Service) (string, error) {
+func PasswordSecret(s *servicesv1.Service) (string, error) {
 	primary := Primary(s)
 	refusal := rotationRefusals[primary.Kind]
 	switch {
-	case s.Mode() != services.ModeManaged:
+	case s.Mode() != servicesv1.ModeManaged:
 		refusal = fmt.Sprintf("zae never modifies %s; change the password there, and zae publishes it", primary)
 	case primary.Kind == KindCluster:
 		return primary.Name + "-app", nil
 	case primary.Kind == KindRedis:
 		return AuthSecretName(primary), nil
-	case s.Kind == services.KindMeilisearch:
+	case s.Kind == servicesv1.KindMeilisearch:
 		refusal = "Meilisearch derives every API key from the master key, so all of them would stop working"
-	case s.Kind == services.KindChatUI:
+	case s.Kind == servicesv1.KindChatUI:
 		refusal = "it publishes none, and its keys encrypt stored data"
 	}
 	return "", fmt.Errorf("cannot rotate the password of %s: %s", s.Ref(), refusal)
 }
 
 // Rotating reports whether the datastore of s has a new password that is not published yet.
-func Rotating(s *services.Service) bool {
-	c := meta.FindStatusCondition(s.Status.Conditions, services.ConditionPasswordRotated)
-	return c != nil && c.Reason == services.ReasonRotating
+func Rotating(s *servicesv1.Service) bool {
+	c := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionPasswordRotated)
+	return c != nil && c.Reason == servicesv1.ReasonRotating
 }
 
 // Rotates reports whether a change requests a new password.
-func Rotates(current, desired *services.Service) bool {
+func Rotates(current, desired *servicesv1.Service) bool {
 	return current != nil && desired != nil && desired.Spec.PasswordRevision > max(current.Spec.PasswordRevision, current.Status.PasswordRevision)
 }
 
 // onlyRotates reports whether a change is a rotation and nothing else.
-func onlyRotates(current, desired *services.Service) bool {
+func onlyRotates(current, desired *servicesv1.Service) bool {
 	if !Rotates(current, desired) {
 		return false
 	}
@@ -58,7 +58,7 @@ func onlyRotates(current, desired *services.Service) bool {
 }
 
 // CheckRotation refuses a rotation that is unsafe, or that overlaps with a migration.
-func CheckRotation(current, desired *services.Service) error {
+func CheckRotation(current, desired *servicesv1.Service) error {
 	if current == nil || desired == nil {
 		return nil
 	}
@@ -75,12 +75,12 @@ func CheckRotation(current, desired *services.Service) error {
 	return err
 }
 
-func (p *planner) rotatePassword(current, desired *services.Service) {
+func (p *planner) rotatePassword(current, desired *servicesv1.Service) {
 	name, err := PasswordSecret(desired)
 	if err != nil || !Rotates(current, desired) {
 		return
 	}
-	p.add(Rotate, services.ObjectReference{Kind: KindSecret, Name: name}, "published once the server accepts the new password")
+	p.add(Rotate, servicesv1.ObjectReference{Kind: KindSecret, Name: name}, "published once the server accepts the new password")
 	warning := "open connections keep working; new ones with the old password fail until their consumer has restarted"
 	if primary := Primary(desired); primary.Kind == KindRedis {
 		p.add(Restart, primary, "it reads the password only at startup")

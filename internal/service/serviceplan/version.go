@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 )
 
 // VersionLatest is the version of a datastore whose image is not pinned.
@@ -36,20 +36,20 @@ func Older(a, b string, numbers int) bool {
 
 // patchedVersions has, for each release line, the oldest version without a serious flaw that the default has fixed. Review it
 // when a default changes. The first line of Redis also stands for older ones.
-var patchedVersions = map[services.Kind][]string{
-	services.KindPostgres: {"15.20", "16.16", "17.12", "18.7"},
-	services.KindRedis:    {"7.2.11", "7.4.6", "8.0.4", "8.2.2"},
+var patchedVersions = map[servicesv1.Kind][]string{
+	servicesv1.KindPostgres: {"15.20", "16.16", "17.12", "18.7"},
+	servicesv1.KindRedis:    {"7.2.11", "7.4.6", "8.0.4", "8.2.2"},
 }
 
 // PatchedVersion returns the version with the security fixes that a managed datastore lacks, or "" if none are known.
-func PatchedVersion(s *services.Service) string {
+func PatchedVersion(s *servicesv1.Service) string {
 	datastore := s.Status.Datastore
-	if datastore == nil || s.Mode() != services.ModeManaged {
+	if datastore == nil || s.Mode() != servicesv1.ModeManaged {
 		return ""
 	}
 	for i, patched := range patchedVersions[s.Kind] {
 		line := patched[:strings.LastIndex(patched, ".")+1]
-		coversOlderLines := i == 0 && s.Kind == services.KindRedis
+		coversOlderLines := i == 0 && s.Kind == servicesv1.KindRedis
 		applies := coversOlderLines || strings.HasPrefix(datastore.Version, line)
 		if applies && Older(datastore.Version, patched, 3) {
 			return patched
@@ -59,40 +59,40 @@ func PatchedVersion(s *services.Service) string {
 }
 
 // CheckVersion returns an error if a datastore cannot change from the running version, which may be unknown, to another.
-func CheckVersion(kind services.Kind, running, to string) error {
+func CheckVersion(kind servicesv1.Kind, running, to string) error {
 	// Redis images have no shorter tags, and Meilisearch's would change the engine on a restart.
-	needsPatch := kind == services.KindRedis || kind == services.KindMeilisearch
+	needsPatch := kind == servicesv1.KindRedis || kind == servicesv1.KindMeilisearch
 	// The leading numbers that identify the format of the data.
-	format := map[services.Kind]int{services.KindPostgres: 1, services.KindRedis: 2, services.KindMeilisearch: 3}[kind]
+	format := map[servicesv1.Kind]int{servicesv1.KindPostgres: 1, servicesv1.KindRedis: 2, servicesv1.KindMeilisearch: 3}[kind]
 	switch {
 	case to == "" || to == running:
 		return nil
 	case needsPatch && len(versionNumbers(to)) != 3:
 		return fmt.Errorf("invalid version %q: use the form MAJOR.MINOR.PATCH", to)
-	case kind == services.KindPostgres && Older(running, to, 1) && len(versionNumbers(to)) < 2:
+	case kind == servicesv1.KindPostgres && Older(running, to, 1) && len(versionNumbers(to)) < 2:
 		return fmt.Errorf("invalid version %q: a major upgrade needs the form MAJOR.MINOR", to)
-	case kind == services.KindPostgres && Older(running, to, 1) && Older(to, "16", 1):
+	case kind == servicesv1.KindPostgres && Older(running, to, 1) && Older(to, "16", 1):
 		return fmt.Errorf("CloudNativePG cannot upgrade to version %s; use version 16 or later", to)
 	case Older(to, running, format):
 		return fmt.Errorf("version %s cannot read the data of version %s; keep the version, or migrate to a new datastore", to, running)
-	case kind == services.KindMeilisearch && Older(running, firstUpgradableMeilisearch, 2):
+	case kind == servicesv1.KindMeilisearch && Older(running, firstUpgradableMeilisearch, 2):
 		return fmt.Errorf("a database of version %s cannot be upgraded in place; import a dump into a new service", running)
 	}
 	return nil
 }
 
 // versionEffect describes a change of version that CheckVersion accepts.
-func versionEffect(kind services.Kind, running, to string) string {
+func versionEffect(kind servicesv1.Kind, running, to string) string {
 	switch {
-	case kind == services.KindPostgres && Older(running, to, 1):
+	case kind == servicesv1.KindPostgres && Older(running, to, 1):
 		return "the database is unavailable while CloudNativePG runs pg_upgrade, and this cannot be undone; take a backup first"
-	case kind == services.KindMeilisearch:
+	case kind == servicesv1.KindMeilisearch:
 		return "the server restarts and upgrades its database in place, and this cannot be undone; take a snapshot first"
-	case kind == services.KindRedis && Older(running, to, 2):
+	case kind == servicesv1.KindRedis && Older(running, to, 2):
 		return "each instance restarts, and this cannot be undone, because the format of the data changes"
-	case kind == services.KindClickHouse && (running == VersionLatest || Older(to, running, 2)):
+	case kind == servicesv1.KindClickHouse && (running == VersionLatest || Older(to, running, 2)):
 		return "each instance and Keeper restart; an older version may be unable to read the data"
-	case kind == services.KindClickHouse:
+	case kind == servicesv1.KindClickHouse:
 		return "each instance and Keeper restart"
 	}
 	return "each instance restarts"

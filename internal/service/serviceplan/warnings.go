@@ -8,7 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/equality"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/base/effect"
 )
@@ -19,13 +19,13 @@ func (p *Plan) warn(format string, args ...any) {
 
 // addWarnings warns about effects that the plan's steps do not show. current is nil for a creation, and desired is nil
 // for a deletion.
-func (p *planner) addWarnings(current, desired *services.Service) {
+func (p *planner) addWarnings(current, desired *servicesv1.Service) {
 	p.warnAboutKeptVolumes(cmp.Or(current, desired).Namespace)
 	if desired == nil {
 		return
 	}
 
-	isManaged := desired.Mode() == services.ModeManaged
+	isManaged := desired.Mode() == servicesv1.ModeManaged
 	if !isManaged && desired.Spec.Managed != nil && (current == nil || !equality.Semantic.DeepEqual(current.Spec.Managed, desired.Spec.Managed)) {
 		p.warn("instances, storage and version settings have no effect in mode %s", desired.Mode())
 	}
@@ -44,7 +44,7 @@ func (p *planner) addWarnings(current, desired *services.Service) {
 		// The plan of the copy has its own warnings.
 	case from != to && current.Kind.IsDatastore():
 		p.warnNotCopied(current, desired)
-		if !p.DeletesData && desired.Mode() == services.ModeExternal {
+		if !p.DeletesData && desired.Mode() == servicesv1.ModeExternal {
 			p.warn("the external URI is not tested before consumers switch, because no data is deleted")
 		}
 	case !equality.Semantic.DeepEqual(current.Spec.PostgresRef, desired.Spec.PostgresRef):
@@ -63,7 +63,7 @@ func (p *planner) addWarnings(current, desired *services.Service) {
 	}
 }
 
-func (p *planner) warnAboutRestart(current, desired *services.Service) {
+func (p *planner) warnAboutRestart(current, desired *servicesv1.Service) {
 	switch from, to := managed(current), managed(desired); {
 	case from.Memory != to.Memory, from.CPU != to.CPU:
 		p.interrupt("each instance restarts with its new resources")
@@ -92,7 +92,7 @@ func dataRisk(message string) effect.Effect {
 }
 
 // warnNotCopied suggests a copy only if it would be accepted.
-func (p *planner) warnNotCopied(current, desired *services.Service) {
+func (p *planner) warnNotCopied(current, desired *servicesv1.Service) {
 	e := dataRisk("consumers switch to " + Primary(desired).String() + ", and the data is not copied")
 	copying := *desired
 	copying.Spec.CopyData = true
@@ -105,7 +105,7 @@ func (p *planner) warnNotCopied(current, desired *services.Service) {
 	p.alert(e)
 }
 
-func (p *planner) warnAboutVersion(current *services.Service, to string) {
+func (p *planner) warnAboutVersion(current *servicesv1.Service, to string) {
 	switch running := observedDatastore(current).Version; {
 	case to == "" && running == VersionLatest:
 		p.warn("the image tag is latest, so a restart can change the version; pin it with --version and the result of SELECT version()")
@@ -126,7 +126,7 @@ func (p *planner) warnAboutKeptVolumes(namespace string) {
 
 // SharingWarning names the other consumers of a datastore that a service starts to reference, or returns "". current is nil
 // for a creation.
-func SharingWarning(current, desired, referenced *services.Service) string {
+func SharingWarning(current, desired, referenced *servicesv1.Service) string {
 	alreadyUsed := current != nil && slices.Contains(current.References(), referenced.Ref())
 	others := slices.DeleteFunc(slices.Clone(referenced.Status.UsedBy), func(consumer string) bool { return consumer == desired.Ref().String() })
 	if alreadyUsed || len(others) == 0 || !referenced.Kind.IsDatastore() {
@@ -136,7 +136,7 @@ func SharingWarning(current, desired, referenced *services.Service) string {
 }
 
 // DescribeSharing states the risk of using a datastore together with its other consumers.
-func DescribeSharing(datastore services.Ref, others []string) string {
+func DescribeSharing(datastore servicesv1.Ref, others []string) string {
 	if slices.Contains(others, APIServer) {
 		return fmt.Sprintf("service %s holds zae's own database: its consumers can read and change the sessions, API tokens and audit log, "+
 			"and so act as an admin; use another service", datastore)

@@ -6,7 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
@@ -194,8 +194,8 @@ func countNested(objects []*Object) (n int) {
 	return n
 }
 
-func (s brakeState) describe(limit int) *templates.HeldPrune {
-	held := &templates.HeldPrune{Digest: digest(s.counted), Count: len(s.counted), Nested: countNested(s.counted)}
+func (s brakeState) describe(limit int) *templatesv1.HeldPrune {
+	held := &templatesv1.HeldPrune{Digest: digest(s.counted), Count: len(s.counted), Nested: countNested(s.counted)}
 	var data manifest.Set
 	for i, o := range s.counted {
 		data = append(data, o.Impact.Data...)

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
@@ -91,9 +91,9 @@ func (c ChildData) withBaseline(deleted []manifest.ID) template.Brake {
 func (c ChildData) digest() string { return object.Hash(sets.List(sets.KeySet(c.Objects))) }
 
 // Describe returns the deletions that an approval would release.
-func (c ChildData) Describe(limit int) *templates.HeldPrune {
+func (c ChildData) Describe(limit int) *templatesv1.HeldPrune {
 	data := template.ListIDs(slices.Collect(maps.Values(c.Objects)), limit)
-	return &templates.HeldPrune{Digest: c.digest(), Count: data.Count, Objects: slices.Clone(data.Objects), Data: data}
+	return &templatesv1.HeldPrune{Digest: c.digest(), Count: data.Count, Objects: slices.Clone(data.Objects), Data: data}
 }
 
 // ObsoleteData returns the data that a plan deletes without an approval, and identifies the part that is beneath children.

@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 )
@@ -34,10 +34,10 @@ var kinds = map[string]string{
 // marks holds the annotations that a description can add.
 var marks = map[string]map[string]string{
 	"key":     {template.AnnotationKeys: "key"},
-	"orphan":  {templates.AnnotationDeletionPolicy: "Orphan"},
-	"delete":  {templates.AnnotationDeletionPolicy: "Delete"},
-	"adopted": {templates.AnnotationAdopted: "true"},
-	"grant":   {templates.AnnotationGrant: "true"},
+	"orphan":  {templatesv1.AnnotationDeletionPolicy: "Orphan"},
+	"delete":  {templatesv1.AnnotationDeletionPolicy: "Delete"},
+	"adopted": {templatesv1.AnnotationAdopted: "true"},
+	"grant":   {templatesv1.AnnotationGrant: "true"},
 }
 
 // objects returns the live objects of a description such as "abc/namespace a/key.orphan". Each letter before a slash is
@@ -89,11 +89,11 @@ type scene struct {
 
 func (c scene) observe(t *testing.T) Situation {
 	t.Helper()
-	instance := &templates.TemplateInstance{ObjectMeta: metav1.ObjectMeta{UID: "instance"}}
-	child := &templates.TemplateInstance{ObjectMeta: metav1.ObjectMeta{UID: "a/child"}}
-	child.Labels = map[string]string{templates.LabelOwner: "instance"}
-	list := func(*templates.TemplateInstance) (manifest.Set, error) { return objects(t, c.beneath), nil }
-	family := template.NewFamily([]*templates.TemplateInstance{child}, list)
+	instance := &templatesv1.TemplateInstance{ObjectMeta: metav1.ObjectMeta{UID: "instance"}}
+	child := &templatesv1.TemplateInstance{ObjectMeta: metav1.ObjectMeta{UID: "a/child"}}
+	child.Labels = map[string]string{templatesv1.LabelOwner: "instance"}
+	list := func(*templatesv1.TemplateInstance) (manifest.Set, error) { return objects(t, c.beneath), nil }
+	family := template.NewFamily([]*templatesv1.TemplateInstance{child}, list)
 	family.HandedOver = template.UnversionedIDs(objects(t, c.handedOver))
 	family.RootDeleted = c.rootDeleted
 

@@ -6,14 +6,14 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 )
 
 // Inventory is what an instance has and renders.
 type Inventory struct {
-	Instance *templates.TemplateInstance
+	Instance *templatesv1.TemplateInstance
 	Family   template.Family
 
 	// Owned and Partial are the live objects, and Obsolete and ObsoletePartial those that are no longer rendered.

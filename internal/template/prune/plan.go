@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 )
@@ -88,7 +88,7 @@ func (p Plan) Counts() bool {
 }
 
 // Held describes the deletions that an approval would release, or returns nil.
-func (p Plan) Held(limit int) *templates.HeldPrune {
+func (p Plan) Held(limit int) *templatesv1.HeldPrune {
 	objects := p.decider.objects
 	if objects.held && !objects.undecided && !objects.partial {
 		return objects.describe(limit)
@@ -125,9 +125,9 @@ func (p Plan) isPending(d Decision) bool {
 }
 
 // Pending describes the data that waits, or returns nil.
-func (p Plan) Pending(limit int) *templates.PendingPrune {
+func (p Plan) Pending(limit int) *templatesv1.PendingPrune {
 	var data manifest.Set
-	pending := &templates.PendingPrune{}
+	pending := &templatesv1.PendingPrune{}
 	for _, d := range p.Decisions {
 		if !p.isPending(d) {
 			continue
@@ -188,7 +188,7 @@ func (p Plan) RemainingAccess() manifest.Set {
 }
 
 // Kept lists the objects that stay by their reason, in the order of the Rules.
-func (p Plan) Kept(limit int) (kept []templates.KeptObjects) {
+func (p Plan) Kept(limit int) (kept []templatesv1.KeptObjects) {
 	byReason := map[Reason][]manifest.ID{}
 	for _, d := range p.Decisions {
 		if !d.Removes() {
@@ -200,7 +200,7 @@ func (p Plan) Kept(limit int) (kept []templates.KeptObjects) {
 	for _, rule := range Rules {
 		if ids := byReason[rule.Reason]; len(ids) > 0 {
 			list := template.ListIDs(ids, limit)
-			kept = append(kept, templates.KeptObjects{Reason: string(rule.Reason), Count: list.Count, Objects: list.Objects})
+			kept = append(kept, templatesv1.KeptObjects{Reason: string(rule.Reason), Count: list.Count, Objects: list.Objects})
 		}
 	}
 	return kept

@@ -6,7 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 )
@@ -102,7 +102,7 @@ type Brakes struct {
 }
 
 // BrakesOf reads the brakes from a status.
-func BrakesOf(status *templates.TemplateInstanceStatus) Brakes {
+func BrakesOf(status *templatesv1.TemplateInstanceStatus) Brakes {
 	return Brakes{Objects: template.Brake(status.Brake), Data: template.Brake(status.DataBrake)}
 }
 

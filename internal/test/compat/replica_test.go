@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal/health/problem"
 )
@@ -14,11 +14,11 @@ import (
 // TestRecordRelease_DisconnectedReplica records the fixture.
 func TestStoredService_DisconnectedReplicaStaysAProblem(t *testing.T) {
 	forEachRelease(t, "replica-objects.yaml", func(t *testing.T, path string) {
-		service, err := services.FromUnstructured(readObjects(t, path)[0])
+		service, err := servicesv1.FromUnstructured(readObjects(t, path)[0])
 		must(t, err)
 
 		problems := problem.Find(&problem.Input{
-			Services: []*services.Service{service},
+			Services: []*servicesv1.Service{service},
 			Now:      service.CreationTimestamp.Add(time.Hour),
 		})
 		replacesReplica := func(p apitype.HealthProblem) bool {

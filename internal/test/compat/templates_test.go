@@ -7,7 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/template"
 )
 
@@ -28,7 +28,7 @@ func decodeAll[T any](t *testing.T, path, kind string) (objects []T) {
 
 func TestStoredTemplates_SavedKeyMayReturn(t *testing.T) {
 	secrets := slices.DeleteFunc(decodeAll[corev1.Secret](t, templateObjects, "Secret"), func(s corev1.Secret) bool {
-		return s.Labels[templates.LabelSavedKey] != template.SavedKeyLabel(s.Namespace+"/retired")
+		return s.Labels[templatesv1.LabelSavedKey] != template.SavedKeyLabel(s.Namespace+"/retired")
 	})
 	keys := template.SavedKeys(secrets)
 	if len(keys) != 1 {
@@ -48,12 +48,12 @@ func TestStoredTemplates_SavedKeyMayReturn(t *testing.T) {
 }
 
 func TestStoredTemplates_BrakesStayEngaged(t *testing.T) {
-	statuses := map[string]templates.TemplateInstanceStatus{}
-	for _, instance := range decodeAll[templates.TemplateInstance](t, templateObjects, "TemplateInstance") {
+	statuses := map[string]templatesv1.TemplateInstanceStatus{}
+	for _, instance := range decodeAll[templatesv1.TemplateInstance](t, templateObjects, "TemplateInstance") {
 		statuses[instance.Name] = instance.Status
 	}
 
-	for name, brake := range map[string]templates.BrakeStatus{
+	for name, brake := range map[string]templatesv1.BrakeStatus{
 		"data":  statuses["braked"].DataBrake,
 		"child": statuses["family"].ChildBrake,
 	} {

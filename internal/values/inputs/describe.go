@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/values"
 )
@@ -321,7 +321,7 @@ func (d *describer) input(v, more view, at position, path, kind, generate string
 	if !in.Required {
 		in.RequiredWhen = d.limitText(formatConditions(at.when))
 	}
-	if service, err := services.ParseKind(v.text(ServiceKeyword)); err == nil && in.Secret && kind == TypeString && generate == "" && !in.Unaddressable {
+	if service, err := servicesv1.ParseKind(v.text(ServiceKeyword)); err == nil && in.Secret && kind == TypeString && generate == "" && !in.Unaddressable {
 		in.Service = service.Alias()
 		in.ServiceSettings = d.serviceSettings(v, service)
 	}

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 )
 
 // PostgresKeyword is the schema keyword, beside ServiceKeyword, with the extensions and the locale that a chart needs.
@@ -53,15 +53,15 @@ func ParsePostgres(value any) (settings ServiceSettings, err error) {
 	if err != nil {
 		return settings, err
 	}
-	return settings, services.CheckExtensions(settings.Extensions)
+	return settings, servicesv1.CheckExtensions(settings.Extensions)
 }
 
-func (d *describer) serviceSettings(v view, kind services.Kind) *ServiceSettings {
-	if kind != services.KindPostgres && kind != services.KindRedis {
+func (d *describer) serviceSettings(v view, kind servicesv1.Kind) *ServiceSettings {
+	if kind != servicesv1.KindPostgres && kind != servicesv1.KindRedis {
 		return nil
 	}
 	var settings ServiceSettings
-	if n := v.first(PostgresKeyword); n != nil && kind == services.KindPostgres && d.fits(n) {
+	if n := v.first(PostgresKeyword); n != nil && kind == servicesv1.KindPostgres && d.fits(n) {
 		settings, _ = ParsePostgres(n.Convert(number)) // lint reports mistakes, and the service refuses other extensions
 	}
 	settings.ConsumersOnly = true

@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/operator/service/upstream"
@@ -59,7 +59,7 @@ func (r restoreSteps) provision(ctx context.Context) error {
 	return r.place(ctx, rec)
 }
 
-func (r restoreSteps) provisionService(ctx context.Context, recorded *services.Service) error {
+func (r restoreSteps) provisionService(ctx context.Context, recorded *servicesv1.Service) error {
 	if err := r.ensureService(ctx, recorded); err != nil {
 		return err
 	}
@@ -127,13 +127,13 @@ func (r restoreSteps) deleteCreatedClaims(ctx context.Context) error {
 }
 
 // ensureService creates a missing service, and waits until it is ready.
-func (r restoreSteps) ensureService(ctx context.Context, recorded *services.Service) error {
+func (r restoreSteps) ensureService(ctx context.Context, recorded *servicesv1.Service) error {
 	ref := recorded.Ref()
 	live, err := r.objects.getService(ctx, ref)
 	switch {
 	case err != nil:
 		return err
-	case live != nil && live.Status.Phase == services.PhaseReady:
+	case live != nil && live.Status.Phase == servicesv1.PhaseReady:
 		return nil
 	case live != nil && live.Status.Binding != nil && !r.creates(ref.String()): // its database may be what is broken
 		return nil
@@ -154,19 +154,19 @@ func (r restoreSteps) ensureService(ctx context.Context, recorded *services.Serv
 
 // emptyCopy returns a service that starts empty, with the version, size, names, encoding and locale of a recorded one. It
 // has no archive, because an empty database must not continue that of the original.
-func emptyCopy(recorded *services.Service) *services.Service {
-	s := &services.Service{
+func emptyCopy(recorded *servicesv1.Service) *servicesv1.Service {
+	s := &servicesv1.Service{
 		Kind:       recorded.Kind,
 		ObjectMeta: recorded.ObjectMeta,
-		Spec: services.ServiceSpec{
-			Managed:            cmp.Or(recorded.Spec.Managed, &services.Managed{}).DeepCopy(),
+		Spec: servicesv1.ServiceSpec{
+			Managed:            cmp.Or(recorded.Spec.Managed, &servicesv1.Managed{}).DeepCopy(),
 			DeletionPolicy:     recorded.Spec.DeletionPolicy,
 			DeletionProtection: recorded.Spec.DeletionProtection,
 		},
 	}
 
 	managed := s.Spec.Managed
-	was := cmp.Or(recorded.Status.Datastore, &services.Datastore{})
+	was := cmp.Or(recorded.Status.Datastore, &servicesv1.Datastore{})
 	overrides := overridesOf(s)
 	if overrides["imageName"] == nil && overrides["imageCatalogRef"] == nil {
 		managed.Version = cmp.Or(managed.Version, was.Version)
@@ -190,8 +190,8 @@ func emptyCopy(recorded *services.Service) *services.Service {
 }
 
 // needsBootstrap reports whether a spec alone would create a database that differs from a recorded one.
-func needsBootstrap(d *services.Database, managed *services.Managed) bool {
-	standard := services.Locale{Encoding: "UTF8", Collate: upstream.DefaultLocale, CType: upstream.DefaultLocale}
+func needsBootstrap(d *servicesv1.Database, managed *servicesv1.Managed) bool {
+	standard := servicesv1.Locale{Encoding: "UTF8", Collate: upstream.DefaultLocale, CType: upstream.DefaultLocale}
 	otherNames := d.Name != "app" || d.Owner != "app"
 	otherLocale := managed.Locale == "" && d.Locale != standard
 	return otherNames || otherLocale

@@ -8,7 +8,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
@@ -28,7 +28,7 @@ import (
 //     load. After a failure, it restores what it has changed from the safety backup.
 
 // jobsFor returns a Job for each volume of a record, and then for each database.
-func jobsFor(rec *record, forVolume func(volume) job, forDatabase func(*services.Service) job) (jobs []job) {
+func jobsFor(rec *record, forVolume func(volume) job, forDatabase func(*servicesv1.Service) job) (jobs []job) {
 	for _, v := range rec.Volumes {
 		if !v.Empty {
 			jobs = append(jobs, forVolume(v))
@@ -48,7 +48,7 @@ func (r restoreSteps) stage(ctx context.Context) error {
 	}
 	jobs := jobsFor(rec.only(r.beside), func(v volume) job {
 		return r.volumes.job(stepStageVolume, "restoring", rec, v)
-	}, func(s *services.Service) job {
+	}, func(s *servicesv1.Service) job {
 		return r.databases.dumpJob(stepReadDump, stepStageDump, "restoring", rec, s.Ref())
 	})
 	return r.jobs.run(ctx, append(jobs, r.pods.readJobs(rec.only(r.inPlace))...)...)
@@ -59,7 +59,7 @@ func (r restoreSteps) switchJobs(rec *record, volumeStep, databaseStep, verb str
 		func(v volume) job {
 			return r.volumes.job(volumeStep, verb, rec, v).withIf(r.task.Status.Restore.Started, "SWITCHED", "true")
 		},
-		func(s *services.Service) job { return r.databases.superuserJob(databaseStep, verb, s.Ref()) })
+		func(s *servicesv1.Service) job { return r.databases.superuserJob(databaseStep, verb, s.Ref()) })
 }
 
 func (r restoreSteps) overwriteJobs(rec *record) []job {
@@ -67,7 +67,7 @@ func (r restoreSteps) overwriteJobs(rec *record) []job {
 		func(v volume) job {
 			return r.volumes.job(stepOverwriteVolume, "overwriting", rec, v, "[!.]*", ".[!.]*", "..?*")
 		},
-		func(s *services.Service) job {
+		func(s *servicesv1.Service) job {
 			return r.databases.dumpJob(stepReadDump, stepOverwriteDump, "overwriting", rec, s.Ref())
 		})
 }
@@ -235,7 +235,7 @@ func (r restoreSteps) cleanJobs(rec record) []job {
 	cleanVolume := func(v volume) job {
 		return r.volumes.job(stepCleanVolume, verb, &rec, v, stagePrefix+id+"*")
 	}
-	cleanDatabase := func(s *services.Service) job {
+	cleanDatabase := func(s *servicesv1.Service) job {
 		part := s.Ref().String()
 		names := stagedPrefix + id
 		replacedIsEmpty := r.creates(part) && !r.aborted()

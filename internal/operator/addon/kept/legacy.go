@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
@@ -23,12 +23,12 @@ const (
 func FindLegacy(ctx context.Context, live client.Reader, addon client.ObjectKey, own []*metav1.PartialObjectMetadata) (*Record, error) {
 	record := &Record{}
 	// Datastores come first and win a tie, because their annotation was written at every apply.
-	for _, kind := range services.Kinds() {
+	for _, kind := range servicesv1.Kinds() {
 		if !kind.IsDatastore() {
 			continue
 		}
 
-		ref := services.Ref{Kind: kind, Name: addon.Name}
+		ref := servicesv1.Ref{Kind: kind, Name: addon.Name}
 		secret, err := getConnection(ctx, live, addon.Namespace, ref)
 		if apierrors.IsNotFound(err) {
 			continue

@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 )
@@ -160,7 +160,7 @@ func (s Store) hasCachedData(ctx context.Context) (bool, error) {
 func (r *Record) datastores(ctx context.Context, live client.Reader, namespace string) ([]metav1.OwnerReference, error) {
 	found := slices.Clone(r.Retained)
 	for _, service := range r.Services {
-		ref, _ := services.ParseRef(service) // decode has checked it
+		ref, _ := servicesv1.ParseRef(service) // decode has checked it
 		secret, err := getConnection(ctx, live, namespace, ref)
 		if apierrors.IsNotFound(err) {
 			continue
@@ -173,7 +173,7 @@ func (r *Record) datastores(ctx context.Context, live client.Reader, namespace s
 	return found, nil
 }
 
-func getConnection(ctx context.Context, live client.Reader, namespace string, ref services.Ref) (*metav1.PartialObjectMetadata, error) {
+func getConnection(ctx context.Context, live client.Reader, namespace string, ref servicesv1.Ref) (*metav1.PartialObjectMetadata, error) {
 	secret := resources.Metadata(resources.SecretKind)
 	err := live.Get(ctx, client.ObjectKey{Namespace: namespace, Name: ref.ConnectionSecretName()}, secret)
 	return secret, err

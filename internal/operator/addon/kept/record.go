@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/carryover"
 	"zaentrum.io/zae/internal/addon/route"
@@ -164,7 +164,7 @@ func (r *Record) SourcesBefore(addon types.UID) carryover.Kept {
 // AddServices adds the datastores that an addon's sources bind. Unbinding one leaves the data in it, so none is removed.
 func (r *Record) AddServices(addon string, sources []v1alpha1.ValuesSource) {
 	for _, source := range sources {
-		binding, bound := services.BindingOf(addon, source)
+		binding, bound := servicesv1.BindingOf(addon, source)
 		if bound && binding.Service.Kind.IsDatastore() {
 			r.Services = append(r.Services, binding.Service.String())
 		}
@@ -205,7 +205,7 @@ func (r *Record) valid() bool {
 		return false
 	}
 	for _, service := range r.Services {
-		if _, err := services.ParseRef(service); err != nil {
+		if _, err := servicesv1.ParseRef(service); err != nil {
 			return false
 		}
 	}

@@ -8,14 +8,14 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
 )
 
 // Retain makes the records that name a service last as long as an object that outlives it. Call it before deleting the
 // service's connection Secret, which may be their last owner.
-func Retain(ctx context.Context, live client.Client, service services.Ref, data client.Object) error {
+func Retain(ctx context.Context, live client.Client, service servicesv1.Ref, data client.Object) error {
 	var list unstructured.UnstructuredList
 	list.SetGroupVersionKind(configMapKind.GroupVersion().WithKind("ConfigMapList"))
 	if err := live.List(ctx, &list, client.InNamespace(data.GetNamespace()), client.HasLabels{v1alpha1.LabelAddon}); err != nil {

@@ -8,14 +8,14 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 )
 
 // ResolveSources finds the record's secret inputs and bindings that a new addon can no longer use.
 // serviceExists is called for each binding.
-func (r *Record) ResolveSources(ctx context.Context, live client.Reader, addon client.ObjectKey, serviceExists func(services.Ref) (bool, error)) error {
+func (r *Record) ResolveSources(ctx context.Context, live client.Reader, addon client.ObjectKey, serviceExists func(servicesv1.Ref) (bool, error)) error {
 	secrets, err := resources.ListLive(ctx, live, addon, resources.SecretKind)
 	if err != nil {
 		return err
@@ -23,7 +23,7 @@ func (r *Record) ResolveSources(ctx context.Context, live client.Reader, addon c
 	secrets = slices.DeleteFunc(secrets, func(s *metav1.PartialObjectMetadata) bool { return !isOwnData(s, addon.Name) })
 
 	isAvailable := func(source v1alpha1.ValuesSource) (bool, error) {
-		if binding, bound := services.BindingOf(addon.Name, source); bound {
+		if binding, bound := servicesv1.BindingOf(addon.Name, source); bound {
 			return serviceExists(binding.Service)
 		}
 		return slices.ContainsFunc(secrets, func(s *metav1.PartialObjectMetadata) bool { return s.Name == source.Name }), nil

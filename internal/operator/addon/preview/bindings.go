@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
@@ -16,7 +16,7 @@ import (
 // Secret is created only after the binding is stored in the addon.
 func withPlaceholderBindings(ctx context.Context, c client.Client, p *v1alpha1.ZaentrumAddonPreview) client.Client {
 	for _, src := range p.Spec.Proposed.ValuesFrom {
-		binding, ok := services.BindingOf(p.Spec.Addon, src)
+		binding, ok := servicesv1.BindingOf(p.Spec.Addon, src)
 		if !ok {
 			continue
 		}
@@ -33,14 +33,14 @@ func withPlaceholderBindings(ctx context.Context, c client.Client, p *v1alpha1.Z
 	return c
 }
 
-func placeholderConnection(service services.Ref) map[string]any {
+func placeholderConnection(service servicesv1.Ref) map[string]any {
 	data := map[string]any{}
-	for _, key := range services.ConnectionKeys() {
+	for _, key := range servicesv1.ConnectionKeys() {
 		value := "unbound-service-" + key
 		switch key {
-		case services.KeyURI:
+		case servicesv1.KeyURI:
 			value = service.Kind.Alias() + "://unbound.invalid/0"
-		case services.KeyPort:
+		case servicesv1.KeyPort:
 			value = "1"
 		}
 		data[key] = base64.StdEncoding.EncodeToString([]byte(value))

@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/redact"
@@ -62,7 +62,7 @@ func For(a *v1alpha1.ZaentrumAddon, d Derived) *Secrets {
 	for _, j := range a.Status.Jobs {
 		s.independent[j.Name] = true
 	}
-	for _, b := range services.Bindings(a) { // a service may be named like its database or user
+	for _, b := range servicesv1.Bindings(a) { // a service may be named like its database or user
 		s.independent[b.Service.Name] = true
 	}
 	s.addIndependent(a.Status.PendingPrune)
@@ -170,8 +170,8 @@ func (s *Secrets) AddValuesSecrets(ctx context.Context, c client.Reader, addon c
 
 // IsSecret reports whether a valuesFrom entry reads a secret. The type, host and port of a binding are not secret.
 func IsSecret(addon string, src v1alpha1.ValuesSource) bool {
-	if b, ok := services.BindingOf(addon, src); ok {
-		return b.Key != services.KeyType && b.Key != services.KeyHost && b.Key != services.KeyPort
+	if b, ok := servicesv1.BindingOf(addon, src); ok {
+		return b.Key != servicesv1.KeyType && b.Key != servicesv1.KeyHost && b.Key != servicesv1.KeyPort
 	}
 	return src.Kind == v1alpha1.ValuesFromSecret
 }

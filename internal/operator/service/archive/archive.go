@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
@@ -24,24 +24,24 @@ const (
 	keptFailures = 5
 )
 
-var backupPhases = map[string]services.BackupPhase{
-	"started":                   services.BackupRunning,
-	"running":                   services.BackupRunning,
-	"finalizing":                services.BackupRunning,
-	"completed":                 services.BackupCompleted,
-	"failed":                    services.BackupFailed,
-	"walArchivingFailing":       services.BackupFailed,
-	"invalid backup definition": services.BackupFailed,
+var backupPhases = map[string]servicesv1.BackupPhase{
+	"started":                   servicesv1.BackupRunning,
+	"running":                   servicesv1.BackupRunning,
+	"finalizing":                servicesv1.BackupRunning,
+	"completed":                 servicesv1.BackupCompleted,
+	"failed":                    servicesv1.BackupFailed,
+	"walArchivingFailing":       servicesv1.BackupFailed,
+	"invalid backup definition": servicesv1.BackupFailed,
 }
 
 // GetArchive returns an archive without a resourceVersion if it does not exist.
-func (p Manager) GetArchive(ctx context.Context, name string) (*services.PostgresArchive, error) {
-	archive := &services.PostgresArchive{ObjectMeta: metav1.ObjectMeta{Namespace: p.Service.Namespace, Name: name}}
+func (p Manager) GetArchive(ctx context.Context, name string) (*servicesv1.PostgresArchive, error) {
+	archive := &servicesv1.PostgresArchive{ObjectMeta: metav1.ObjectMeta{Namespace: p.Service.Namespace, Name: name}}
 	return archive, client.IgnoreNotFound(p.Live.Get(ctx, client.ObjectKeyFromObject(archive), archive))
 }
 
 // recordArchive updates the PostgresArchive from the Cluster and its Backups.
-func (p Manager) recordArchive(ctx context.Context, cluster *unstructured.Unstructured, name string) (*services.PostgresArchive, error) {
+func (p Manager) recordArchive(ctx context.Context, cluster *unstructured.Unstructured, name string) (*servicesv1.PostgresArchive, error) {
 	archive, err := p.GetArchive(ctx, name)
 	if err != nil {
 		return nil, err
@@ -49,7 +49,7 @@ func (p Manager) recordArchive(ctx context.Context, cluster *unstructured.Unstru
 
 	before := archive.DeepCopy()
 	if p.archiveMatchesSpec(cluster) {
-		archive.Spec = services.ArchiveSpec{
+		archive.Spec = servicesv1.ArchiveSpec{
 			ObjectStorage: p.Service.Spec.Backup.ObjectStorage,
 			Service:       p.Service.Name,
 			Cluster:       cluster.GetName(),
@@ -93,7 +93,7 @@ func (p Manager) closeArchive(ctx context.Context, name string) error {
 	p.writeManifest(ctx, archive)
 	for i, run := range archive.Status.Backups {
 		if !finished(run) {
-			archive.Status.Backups[i].Phase = services.BackupFailed
+			archive.Status.Backups[i].Phase = servicesv1.BackupFailed
 			archive.Status.Backups[i].Message = "the archive was closed"
 		}
 	}
@@ -118,7 +118,7 @@ func (p Manager) closeReplacedArchive(ctx context.Context, name, cluster string)
 
 // observeBackups lists an archive's Backups in its status, and deletes the older failed ones. The plugin deletes a
 // Backup when its files are no longer in the object store.
-func (p Manager) observeBackups(ctx context.Context, archive *services.PostgresArchive) error {
+func (p Manager) observeBackups(ctx context.Context, archive *servicesv1.PostgresArchive) error {
 	list, err := p.Resource(serviceplan.KindBackup).List(ctx, metav1.ListOptions{LabelSelector: upstream.LabelCluster + "=" + archive.Spec.Cluster})
 	if err != nil {
 		return err
@@ -129,14 +129,14 @@ func (p Manager) observeBackups(ctx context.Context, archive *services.PostgresA
 		return cmp.Or(b.GetCreationTimestamp().Compare(a.GetCreationTimestamp().Time), cmp.Compare(b.GetName(), a.GetName()))
 	})
 
-	var runs []services.BackupRun
+	var runs []servicesv1.BackupRun
 	failures := 0
 	for _, backup := range backups {
 		// A new Backup needs no tracking, because it changes the Cluster's conditions when it starts.
 		p.Track(serviceplan.KindBackup, backup.GetName())
-		run := services.BackupRun{
+		run := servicesv1.BackupRun{
 			Name:      backup.GetName(),
-			Phase:     cmp.Or(backupPhases[upstream.StringAt(backup.Object, "status.phase")], services.BackupPending),
+			Phase:     cmp.Or(backupPhases[upstream.StringAt(backup.Object, "status.phase")], servicesv1.BackupPending),
 			StartedAt: backup.GetCreationTimestamp(),
 		}
 
@@ -144,7 +144,7 @@ func (p Manager) observeBackups(ctx context.Context, archive *services.PostgresA
 			run.CompletedAt = &metav1.Time{Time: stopped}
 		}
 
-		if run.Phase == services.BackupFailed {
+		if run.Phase == servicesv1.BackupFailed {
 			if failures++; failures > keptFailures {
 				if err := p.Resource(serviceplan.KindBackup).Delete(ctx, run.Name, metav1.DeleteOptions{}); client.IgnoreNotFound(err) != nil {
 					return err
@@ -159,7 +159,7 @@ func (p Manager) observeBackups(ctx context.Context, archive *services.PostgresA
 
 	window := recoveryWindow(runs)
 	if last := window.LastSuccessfulAt; last != nil && archive.Status.LastSuccessfulAt == nil {
-		p.Event(corev1.EventTypeNormal, services.ReasonBackupSucceeded, "backup", "Completed the first backup in archive "+archive.Name)
+		p.Event(corev1.EventTypeNormal, servicesv1.ReasonBackupSucceeded, "backup", "Completed the first backup in archive "+archive.Name)
 	}
 	archive.Status.RecoveryWindow = window
 	archive.Status.Backups = runs[:min(len(runs), maxListedBackups)]
@@ -167,7 +167,7 @@ func (p Manager) observeBackups(ctx context.Context, archive *services.PostgresA
 }
 
 // backupFailure returns the cause of a failed backup. It is determined only once, because logs do not last.
-func (p Manager) backupFailure(ctx context.Context, backup *unstructured.Unstructured, known []services.BackupRun) string {
+func (p Manager) backupFailure(ctx context.Context, backup *unstructured.Unstructured, known []servicesv1.BackupRun) string {
 	for _, run := range known {
 		if run.Name == backup.GetName() && run.Message != "" {
 			return run.Message
@@ -178,9 +178,9 @@ func (p Manager) backupFailure(ctx context.Context, backup *unstructured.Unstruc
 }
 
 // recoveryWindow summarizes runs, which are newest first.
-func recoveryWindow(runs []services.BackupRun) (w services.RecoveryWindow) {
+func recoveryWindow(runs []servicesv1.BackupRun) (w servicesv1.RecoveryWindow) {
 	for _, run := range runs {
-		if run.Phase == services.BackupCompleted && run.CompletedAt != nil {
+		if run.Phase == servicesv1.BackupCompleted && run.CompletedAt != nil {
 			w.LastSuccessfulAt = cmp.Or(w.LastSuccessfulAt, run.CompletedAt)
 			w.FirstRecoverableAt = &metav1.Time{Time: run.CompletedAt.Add(time.Second)} // CompletedAt is rounded down
 		}

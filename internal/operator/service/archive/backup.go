@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
@@ -26,12 +26,12 @@ const (
 
 // Reconcile maintains the objects for the Cluster's archive, and reports its state.
 func (p Manager) Reconcile(ctx context.Context, cluster *unstructured.Unstructured, name string, ready bool) error {
-	status := cmp.Or(p.Service.Status.Backup, &services.BackupStatus{})
+	status := cmp.Or(p.Service.Status.Backup, &servicesv1.BackupStatus{})
 	if status.Archive != name {
 		if err := p.closeReplacedArchive(ctx, status.Archive, cluster.GetName()); err != nil {
 			return err
 		}
-		status = &services.BackupStatus{Archive: name, Request: status.Request}
+		status = &servicesv1.BackupStatus{Archive: name, Request: status.Request}
 	}
 	p.Service.Status.Backup = status
 	err := p.syncBackups(ctx, cluster, name, ready)
@@ -71,13 +71,13 @@ func (p Manager) applyBackupObjects(ctx context.Context, cluster *unstructured.U
 	b := p.Service.Spec.Backup
 	// If a new destination could not be applied to the Cluster, the old archive must not move there.
 	if !p.archiveMatchesSpec(cluster) {
-		return nil, pending.Waiting(services.ReasonNoBackupYet, "the new backup settings are not in effect yet")
+		return nil, pending.Waiting(servicesv1.ReasonNoBackupYet, "the new backup settings are not in effect yet")
 	}
 	if err := p.applyStore(ctx, cluster, archive); err != nil {
 		return nil, err
 	}
 	if !ready {
-		return p.GetObject(ctx, services.ObjectReference{Kind: serviceplan.KindScheduledBackup, Name: archive})
+		return p.GetObject(ctx, servicesv1.ObjectReference{Kind: serviceplan.KindScheduledBackup, Name: archive})
 	}
 	spec := backupSpec(cluster.GetName())
 	spec["schedule"] = serviceplan.OperatorSchedule(b)
@@ -93,7 +93,7 @@ func (p Manager) applyStore(ctx context.Context, cluster *unstructured.Unstructu
 		return err
 	}
 	store["retentionPolicy"] = b.Retention
-	before, err := p.GetObject(ctx, services.ObjectReference{Kind: serviceplan.KindObjectStore, Name: archive})
+	before, err := p.GetObject(ctx, servicesv1.ObjectReference{Kind: serviceplan.KindObjectStore, Name: archive})
 	if err != nil {
 		return err
 	}
@@ -110,12 +110,12 @@ func (p Manager) applyStore(ctx context.Context, cluster *unstructured.Unstructu
 }
 
 // advance carries out the next action. It returns the reason why the database is not backed up, or nil.
-func (p Manager) advance(ctx context.Context, cluster, schedule *unstructured.Unstructured, runs []services.BackupRun) error {
+func (p Manager) advance(ctx context.Context, cluster, schedule *unstructured.Unstructured, runs []servicesv1.BackupRun) error {
 	message := upstream.StringAt(upstream.Condition(cluster, "ContinuousArchiving"), "message")
 	s := state{
 		now:            p.Now(),
 		status:         p.Service.Status.Backup,
-		request:        p.Service.Annotations[services.AnnotationBackupRequest],
+		request:        p.Service.Annotations[servicesv1.AnnotationBackupRequest],
 		runs:           runs,
 		scheduled:      schedule != nil,
 		archivingFails: archivingFails(cluster),
@@ -138,9 +138,9 @@ func (p Manager) advance(ctx context.Context, cluster, schedule *unstructured.Un
 	}
 
 	switch a.reason {
-	case services.ReasonBackupSucceeded:
+	case servicesv1.ReasonBackupSucceeded:
 		return nil
-	case services.ReasonArchivingFailed:
+	case servicesv1.ReasonArchivingFailed:
 		a.message += ": " + p.Diagnose(ctx, message, upstream.StringAt(cluster.Object, "status.currentPrimary"), s.now.Add(-5*time.Minute), Log{Container: Sidecar})
 	}
 	return pending.Blocked(a.reason, "%s", a.message)
@@ -148,14 +148,14 @@ func (p Manager) advance(ctx context.Context, cluster, schedule *unstructured.Un
 
 func (p Manager) reportBackups(problem error) {
 	if problem == nil {
-		p.SetCondition(services.ConditionBackedUp, true, services.ReasonBackupSucceeded, "")
+		p.SetCondition(servicesv1.ConditionBackedUp, true, servicesv1.ReasonBackupSucceeded, "")
 		return
 	}
 	e := pending.Classify(problem)
 	if e.Cause != nil {
 		p.RequeueWithin(scope.RolloutPoll)
 	}
-	if p.SetCondition(services.ConditionBackedUp, false, e.Reason, e.Message) && e.Reason != services.ReasonNoBackupYet {
+	if p.SetCondition(servicesv1.ConditionBackedUp, false, e.Reason, e.Message) && e.Reason != servicesv1.ReasonNoBackupYet {
 		p.Event(corev1.EventTypeWarning, e.Reason, "backup", e.Message)
 	}
 }

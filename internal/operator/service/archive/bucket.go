@@ -11,7 +11,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
@@ -27,7 +27,7 @@ const (
 )
 
 // OpenStore connects to a destination with the credentials in its Secret. p.Dial must not be nil.
-func (p Manager) OpenStore(ctx context.Context, storage services.ObjectStorage) (*pgarchive.Store, error) {
+func (p Manager) OpenStore(ctx context.Context, storage servicesv1.ObjectStorage) (*pgarchive.Store, error) {
 	data, err := p.RequireSecret(ctx, storage.SecretName)
 	if err != nil {
 		return nil, err
@@ -37,7 +37,7 @@ func (p Manager) OpenStore(ctx context.Context, storage services.ObjectStorage) 
 
 // writeManifest stores an archive's record beside it after each backup, each change, and when it is closed. A failure
 // does not affect the backups, so it is only an event.
-func (p Manager) writeManifest(ctx context.Context, archive *services.PostgresArchive) {
+func (p Manager) writeManifest(ctx context.Context, archive *servicesv1.PostgresArchive) {
 	spec := archive.Spec
 	status := &archive.Status
 	checksum := values.Checksum(upstream.Tree{"spec": spec, "backup": status.LastSuccessfulAt, "closed": status.ClosedAt})
@@ -55,7 +55,7 @@ func (p Manager) writeManifest(ctx context.Context, archive *services.PostgresAr
 }
 
 // uploadManifest also records the last WAL file in the archive's status.
-func (p Manager) uploadManifest(ctx context.Context, archive *services.PostgresArchive) error {
+func (p Manager) uploadManifest(ctx context.Context, archive *servicesv1.PostgresArchive) error {
 	spec := archive.Spec
 	status := &archive.Status
 	store, err := p.OpenStore(ctx, spec.ObjectStorage)
@@ -79,8 +79,8 @@ func (p Manager) uploadManifest(ctx context.Context, archive *services.PostgresA
 
 // Unreadable reports that a check of the object store failed. It returns nil if the spec accepts that.
 func (p Manager) Unreadable(what string, cause error) error {
-	err := p.UnlessAccepted(services.AcceptUnverified,
-		pending.Blocked(services.ReasonArchiveUnreadable, "cannot %s: %v; fix the cause, or continue without this check", what, cause))
+	err := p.UnlessAccepted(servicesv1.AcceptUnverified,
+		pending.Blocked(servicesv1.ReasonArchiveUnreadable, "cannot %s: %v; fix the cause, or continue without this check", what, cause))
 	if err != nil {
 		p.RequeueWithin(bucketRetry)
 	}
@@ -89,7 +89,7 @@ func (p Manager) Unreadable(what string, cause error) error {
 
 // AwaitSystemID holds a database that cannot be compared with its record, unless the spec accepts that.
 func (p Manager) AwaitSystemID() error {
-	return p.UnlessAccepted(services.AcceptUnverified,
+	return p.UnlessAccepted(servicesv1.AcceptUnverified,
 		pending.Waiting("WaitingForSystemID", "waiting for CloudNativePG to report the system identifier; to continue without this check"))
 }
 
@@ -109,7 +109,7 @@ func (p Manager) CheckNoNewerArchive(ctx context.Context, cluster string) error 
 	if p.Dial == nil {
 		return nil
 	}
-	source := cmp.Or(p.Service.Spec.Restore, &services.Restore{}).Archive
+	source := cmp.Or(p.Service.Spec.Restore, &servicesv1.Restore{}).Archive
 	newer, err := p.newestArchive(ctx, cluster, createdAt(source))
 	switch {
 	case err != nil:
@@ -117,7 +117,7 @@ func (p Manager) CheckNoNewerArchive(ctx context.Context, cluster string) error 
 	case newer == "":
 		return nil
 	}
-	return p.UnlessAccepted(newer, pending.Blocked(services.ReasonNewerArchive,
+	return p.UnlessAccepted(newer, pending.Blocked(servicesv1.ReasonNewerArchive,
 		"archive %s has later data of this service than it would start with; to restore that, delete the service and create it with --restore %[1]s "+
 			"(spec.restore.archive, without a time); to start without that data", newer))
 }

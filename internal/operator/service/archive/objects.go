@@ -11,8 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
-	addons "zaentrum.io/zae/api/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/pgarchive"
@@ -28,7 +28,7 @@ const labelBackupOf = "zaentrum.io/backup-of"
 var endpointKeys = []string{"AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_S3"}
 
 // ObjectStoreSpec checks the credentials' Secret and returns the spec of an ObjectStore that refers to it.
-func (p Manager) ObjectStoreSpec(ctx context.Context, storage services.ObjectStorage) (upstream.Tree, error) {
+func (p Manager) ObjectStoreSpec(ctx context.Context, storage servicesv1.ObjectStorage) (upstream.Tree, error) {
 	secret, err := p.GetSecret(ctx, storage.SecretName)
 	if err != nil {
 		return nil, err
@@ -66,7 +66,7 @@ func (p Manager) ObjectStoreSpec(ctx context.Context, storage services.ObjectSto
 	return spec, nil
 }
 
-func credentialRefs(secret *corev1.Secret, storage services.ObjectStorage) (upstream.Tree, error) {
+func credentialRefs(secret *corev1.Secret, storage servicesv1.ObjectStorage) (upstream.Tree, error) {
 	for _, key := range endpointKeys {
 		if len(secret.Data[key]) > 0 && storage.Endpoint == "" {
 			return nil, fmt.Errorf("key %s of Secret %s is not used; set the service's endpoint with --backup-endpoint or --restore-endpoint", key, secret.Name)
@@ -120,16 +120,16 @@ func newDependent(owner *unstructured.Unstructured, kind, name string, spec upst
 
 // Apply applies an ObjectStore or ScheduledBackup unless it is up to date, and returns it.
 func (p Manager) Apply(ctx context.Context, cluster *unstructured.Unstructured, kind, name string, spec upstream.Tree) (*unstructured.Unstructured, error) {
-	o := services.ObjectReference{Kind: kind, Name: name}
+	o := servicesv1.ObjectReference{Kind: kind, Name: name}
 	desired := newDependent(cluster, kind, name, spec)
 	desired.SetLabels(map[string]string{labelBackupOf: cluster.GetName()})
-	upstream.Annotate(desired, addons.AnnotationApplied, values.Checksum(desired.Object))
+	upstream.Annotate(desired, v1alpha1.AnnotationApplied, values.Checksum(desired.Object))
 	live, err := p.GetObject(ctx, o)
 	switch {
 	case err != nil:
 		return nil, err
 	case live != nil && live.GetLabels()[labelBackupOf] != cluster.GetName():
-		return nil, pending.Blocked(services.ReasonNameConflict, "%s exists and does not belong to this service; delete it or use another name", o)
+		return nil, pending.Blocked(servicesv1.ReasonNameConflict, "%s exists and does not belong to this service; delete it or use another name", o)
 	case live != nil && upstream.IsSubset(desired.Object, live.Object):
 		return live, nil
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
@@ -17,10 +17,10 @@ type Manager struct{ *scope.Scope }
 // state is what decides the next step of a service's backups.
 type state struct {
 	now            time.Time
-	status         *services.BackupStatus
-	request        string               // the value of services.AnnotationBackupRequest
-	runs           []services.BackupRun // newest first
-	scheduled      bool                 // the pods run the plugin
+	status         *servicesv1.BackupStatus
+	request        string                 // the value of services.AnnotationBackupRequest
+	runs           []servicesv1.BackupRun // newest first
+	scheduled      bool                   // the pods run the plugin
 	archivingFails bool
 	pluginMissing  bool // the cause of that failure
 }
@@ -54,21 +54,21 @@ func next(s state) (a action) {
 	switch left := s.status.DueAt.Add(backupGrace).Sub(s.now); {
 	case s.archivingFails && !enabling:
 		within(backupPoll)
-		a.reason = services.ReasonArchivingFailed
+		a.reason = servicesv1.ReasonArchivingFailed
 		a.message = "WAL archiving fails, so WAL accumulates on the volume"
-	case latest >= 0 && s.runs[latest].Phase == services.BackupFailed:
-		a.reason = services.ReasonBackupFailed
+	case latest >= 0 && s.runs[latest].Phase == servicesv1.BackupFailed:
+		a.reason = servicesv1.ReasonBackupFailed
 		a.message = "the latest backup failed: " + s.runs[latest].Message
 	case left <= 0:
-		a.reason = services.ReasonBackupOverdue
+		a.reason = servicesv1.ReasonBackupOverdue
 		a.message = "the backup that was due at " + s.status.DueAt.UTC().Format(time.RFC3339) + " has not finished"
 	case s.status.LastSuccessfulAt == nil:
 		within(left)
-		a.reason = services.ReasonNoBackupYet
+		a.reason = servicesv1.ReasonNoBackupYet
 		a.message = "the first backup has not finished"
 	default:
 		within(left)
-		a.reason = services.ReasonBackupSucceeded
+		a.reason = servicesv1.ReasonBackupSucceeded
 	}
 
 	return a
@@ -76,12 +76,12 @@ func next(s state) (a action) {
 
 // nextAttempt returns when to start a backup if there is none or the latest one failed. runs is newest first. The delay
 // grows from one minute to about four hours.
-func nextAttempt(runs []services.BackupRun) (at time.Time, needed bool) {
-	failures := slices.IndexFunc(runs, func(r services.BackupRun) bool { return r.Phase != services.BackupFailed })
+func nextAttempt(runs []servicesv1.BackupRun) (at time.Time, needed bool) {
+	failures := slices.IndexFunc(runs, func(r servicesv1.BackupRun) bool { return r.Phase != servicesv1.BackupFailed })
 	switch {
 	case len(runs) == 0:
 		return time.Time{}, true
-	case failures == 0, slices.ContainsFunc(runs, func(r services.BackupRun) bool { return !finished(r) }):
+	case failures == 0, slices.ContainsFunc(runs, func(r servicesv1.BackupRun) bool { return !finished(r) }):
 		return time.Time{}, false
 	case failures < 0:
 		failures = len(runs)
@@ -90,6 +90,6 @@ func nextAttempt(runs []services.BackupRun) (at time.Time, needed bool) {
 	return failedAt.Add(time.Minute << (2 * (min(failures, keptFailures) - 1))), true
 }
 
-func finished(r services.BackupRun) bool {
-	return r.Phase == services.BackupCompleted || r.Phase == services.BackupFailed
+func finished(r servicesv1.BackupRun) bool {
+	return r.Phase == servicesv1.BackupCompleted || r.Phase == servicesv1.BackupFailed
 }

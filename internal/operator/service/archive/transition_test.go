@@ -7,7 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 )
 
 func TestNextAttempt(t *testing.T) {
@@ -20,9 +20,9 @@ func TestNextAttempt(t *testing.T) {
 		"Failed Failed":                             4 * time.Minute,
 		"Failed Failed Failed Failed Failed Failed": 256 * time.Minute,
 	} {
-		var runs []services.BackupRun
+		var runs []servicesv1.BackupRun
 		for phase := range strings.FieldsSeq(phases) {
-			runs = append(runs, services.BackupRun{Phase: services.BackupPhase(phase), StartedAt: start})
+			runs = append(runs, servicesv1.BackupRun{Phase: servicesv1.BackupPhase(phase), StartedAt: start})
 		}
 		if at, needed := nextAttempt(runs); needed != (want > 0) || (needed && at.Sub(start.Time) != want) {
 			t.Errorf("%s: got %v, %t; want a delay of %v", phases, at, needed, want)

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
-	addons "zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
@@ -36,11 +36,11 @@ func (p Copier) StopRequest() string {
 // RequestStop sets or removes the stop request on a binding Secret.
 func (p Copier) RequestStop(s *corev1.Secret) {
 	if request := p.StopRequest(); request != "" {
-		upstream.Annotate(s, addons.AnnotationStop, request)
+		upstream.Annotate(s, v1alpha1.AnnotationStop, request)
 		return
 	}
-	delete(s.Annotations, addons.AnnotationStop)
-	delete(s.Annotations, addons.AnnotationStopped)
+	delete(s.Annotations, v1alpha1.AnnotationStop)
+	delete(s.Annotations, v1alpha1.AnnotationStopped)
 }
 
 // checkStoppable holds a copy, before it stops anything, until every consumer can be stopped and can then be started
@@ -54,7 +54,7 @@ func (p Copier) checkStoppable(ctx context.Context) error {
 		return err
 	}
 	for _, a := range bound {
-		pods, err := p.ActivePods(ctx, labels.Set{addons.LabelAddon: a.Name})
+		pods, err := p.ActivePods(ctx, labels.Set{v1alpha1.LabelAddon: a.Name})
 		if err != nil {
 			return err
 		}
@@ -88,7 +88,7 @@ func (p Copier) awaitStopped(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if binding == nil || binding.Annotations[addons.AnnotationStopped] != p.StopRequest() || !rollout.Stopped {
+		if binding == nil || binding.Annotations[v1alpha1.AnnotationStopped] != p.StopRequest() || !rollout.Stopped {
 			running = append(running, serviceplan.AddonPrefix+a.Name)
 		}
 		if rollout.TerminatesAt.After(since) {
@@ -111,7 +111,7 @@ func (p Copier) checkStillStopped(ctx context.Context) error {
 		return p.failCopy(ctx, "%v", err)
 	}
 	for _, a := range p.Addons {
-		pods, err := p.ActivePods(ctx, labels.Set{addons.LabelAddon: a.Name})
+		pods, err := p.ActivePods(ctx, labels.Set{v1alpha1.LabelAddon: a.Name})
 		if err != nil {
 			return err
 		}
@@ -131,8 +131,8 @@ func (p Copier) checkStillStopped(ctx context.Context) error {
 
 // mayHaveConnection returns false for an addon that has never received the service's connection. The deployed revision
 // counts too, because the user may have deleted the binding Secret.
-func (p Copier) mayHaveConnection(ctx context.Context, a *addons.ZaentrumAddon) (bool, error) {
-	deployed := &addons.ZaentrumAddon{ObjectMeta: a.ObjectMeta, Status: a.Status}
+func (p Copier) mayHaveConnection(ctx context.Context, a *v1alpha1.ZaentrumAddon) (bool, error) {
+	deployed := &v1alpha1.ZaentrumAddon{ObjectMeta: a.ObjectMeta, Status: a.Status}
 	if a.Undecodable() || serviceplan.IsBound(deployed, p.Service) {
 		return true, nil
 	}

@@ -12,7 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
@@ -42,14 +42,14 @@ func (p Copier) check(ctx context.Context, target connection.Connection) error {
 	if err := p.checkStoppable(ctx); err != nil {
 		return err
 	}
-	return p.setCopyPhase(ctx, services.CopyStopping)
+	return p.setCopyPhase(ctx, servicesv1.CopyStopping)
 }
 
 func (p Copier) stop(ctx context.Context) error {
 	if err := p.awaitStopped(ctx); err != nil {
 		return err
 	}
-	return p.setCopyPhase(ctx, services.CopyCopying)
+	return p.setCopyPhase(ctx, servicesv1.CopyCopying)
 }
 
 func (p Copier) copyData(ctx context.Context) error {
@@ -59,7 +59,7 @@ func (p Copier) copyData(ctx context.Context) error {
 	if err := p.runCopyJob(ctx, jobCopy, "copying the data to "+p.Service.Status.Copy.Target.Ref); err != nil {
 		return err
 	}
-	return p.setCopyPhase(ctx, services.CopySwitching)
+	return p.setCopyPhase(ctx, servicesv1.CopySwitching)
 }
 
 // end removes a copy whose connection has been published, or that the spec no longer asks for.
@@ -75,7 +75,7 @@ func (p Copier) end(ctx context.Context) error {
 	}
 	if status.Applied.Target == ended.Target {
 		p.Event(corev1.EventTypeNormal, "CopyCompleted", ended.ID, "Copied the data to "+ended.Target.Ref)
-	} else if ended.Phase != services.CopyFailed {
+	} else if ended.Phase != servicesv1.CopyFailed {
 		p.Event(corev1.EventTypeNormal, "CopyCancelled", ended.ID, "Cancelled the copy to "+ended.Target.Ref)
 	}
 	return nil
@@ -95,14 +95,14 @@ func (p Copier) startCopy(ctx context.Context) error {
 	if source == nil || !p.Owns(source) {
 		return pending.Blocked(reasonCopyRefused, "the connection to %s is unknown, because its Secret was deleted; revert the spec to publish it again", from.Ref)
 	}
-	p.Service.Status.Copy = &services.CopyStatus{
+	p.Service.Status.Copy = &servicesv1.CopyStatus{
 		ID:             strings.ToLower(rand.Text()[:6]),
 		Target:         to,
 		Attempt:        p.Service.Spec.CopyAttempt,
 		SourceRevision: source.Annotations[scope.AnnotationRevision],
 		Cluster:        cluster,
 	}
-	if err := p.setCopyPhase(ctx, services.CopyChecking); err != nil {
+	if err := p.setCopyPhase(ctx, servicesv1.CopyChecking); err != nil {
 		return err
 	}
 	p.Event(corev1.EventTypeNormal, "CopyStarted", p.Service.Status.Copy.ID, fmt.Sprintf("Copying the data from %s to %s", from.Ref, to.Ref))
@@ -119,7 +119,7 @@ func sourceEnvironment(published scope.SecretData) (scope.SecretData, error) {
 
 // writeCopySecret stores both connections for the Jobs. The source is what the consumers use.
 func (p Copier) writeCopySecret(ctx context.Context, target scope.SecretData) error {
-	published, err := p.RequireSecret(ctx, p.Service.Ref().ConnectionSecretName(), services.KeyURI)
+	published, err := p.RequireSecret(ctx, p.Service.Ref().ConnectionSecretName(), servicesv1.KeyURI)
 	if err != nil {
 		return err
 	}
@@ -152,7 +152,7 @@ func (p Copier) checkCopiedTo(ctx context.Context, to connection.Connection) err
 	return nil
 }
 
-func (p Copier) setCopyPhase(ctx context.Context, phase services.CopyPhase) error {
+func (p Copier) setCopyPhase(ctx context.Context, phase servicesv1.CopyPhase) error {
 	current := p.Service.Status.Copy
 	before := *current
 	current.Phase = phase
@@ -172,7 +172,7 @@ func (p Copier) copyInProgress(format string, args ...any) error {
 // failCopy gives up a copy, which starts the addons with the old connection. It always returns an error.
 func (p Copier) failCopy(ctx context.Context, format string, args ...any) error {
 	p.Service.Status.Copy.Message = display.Truncate(fmt.Sprintf(format, args...), scope.MaxMessage)
-	if err := p.setCopyPhase(ctx, services.CopyFailed); err != nil {
+	if err := p.setCopyPhase(ctx, servicesv1.CopyFailed); err != nil {
 		return err
 	}
 	return p.reportFailedCopy(ctx)
@@ -182,6 +182,6 @@ func (p Copier) reportFailedCopy(ctx context.Context) error {
 	if err := p.removeCopyObjects(ctx, true); err != nil {
 		return err
 	}
-	return pending.Blocked(services.ReasonCopyFailed, "the copy failed: %s; the service still uses %s; to retry: zae service update %s --copy-data",
+	return pending.Blocked(servicesv1.ReasonCopyFailed, "the copy failed: %s; the service still uses %s; to retry: zae service update %s --copy-data",
 		p.Service.Status.Copy.Message, p.Service.Status.Applied.Ref, p.Service.Ref())
 }

@@ -17,7 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/kube/apply/health"
 	"zaentrum.io/zae/internal/operator"
@@ -99,7 +99,7 @@ func copyEnvironment(side string, c connection.Connection) (scope.SecretData, er
 // ownByService lets Kubernetes delete a copy's object with the service, in case the finalizer is removed by force.
 func (p Copier) ownByService(o metav1.Object) {
 	o.SetOwnerReferences([]metav1.OwnerReference{{
-		APIVersion: services.GroupVersion.String(),
+		APIVersion: servicesv1.GroupVersion.String(),
 		Kind:       string(p.Service.Kind),
 		Name:       p.Service.Name,
 		UID:        p.Service.UID,
@@ -176,8 +176,8 @@ func (p Copier) createCopyJob(ctx context.Context, name copyJob) (*batchv1.Job, 
 		return nil, err
 	}
 
-	deletesSource := slices.ContainsFunc(serviceplan.DataToDelete(p.Service), func(o services.ObjectReference) bool { return o.String() == p.Service.Status.Applied.Ref })
-	localeChosen := p.Service.Mode() == services.ModeManaged && cmp.Or(p.Service.Spec.Managed, &services.Managed{}).Locale != ""
+	deletesSource := slices.ContainsFunc(serviceplan.DataToDelete(p.Service), func(o servicesv1.ObjectReference) bool { return o.String() == p.Service.Status.Applied.Ref })
+	localeChosen := p.Service.Mode() == servicesv1.ModeManaged && cmp.Or(p.Service.Spec.Managed, &servicesv1.Managed{}).Locale != ""
 	const workDir = "/tmp"
 	pod.RestartPolicy = corev1.RestartPolicyNever
 	pod.AutomountServiceAccountToken = new(false)
@@ -217,7 +217,7 @@ func (p Copier) createCopyJob(ctx context.Context, name copyJob) (*batchv1.Job, 
 // toolsPod returns the settings with which a pod can run the image of the copy's Cluster. The security context comes
 // from its primary, for which CloudNativePG has chosen a user that the platform allows.
 func (p Copier) toolsPod(ctx context.Context) (*corev1.PodSpec, error) {
-	ref := services.ObjectReference{Kind: serviceplan.KindCluster, Name: p.Service.Status.Copy.Cluster}
+	ref := servicesv1.ObjectReference{Kind: serviceplan.KindCluster, Name: p.Service.Status.Copy.Cluster}
 	cluster, err := p.GetObject(ctx, ref)
 	if err != nil {
 		return nil, err

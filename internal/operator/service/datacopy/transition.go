@@ -8,8 +8,8 @@ package datacopy
 import (
 	"context"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
-	addons "zaentrum.io/zae/api/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/service/connection"
 	"zaentrum.io/zae/internal/service/serviceplan"
@@ -29,7 +29,7 @@ import (
 // Copier runs the copy of one service.
 type Copier struct {
 	*scope.Scope
-	Addons []addons.ZaentrumAddon // bound to the service
+	Addons []v1alpha1.ZaentrumAddon // bound to the service
 	// APIServerRuns is true while zae's API server may write to the database. Only the user stops it.
 	APIServerRuns bool
 }
@@ -43,8 +43,8 @@ type Progress struct {
 }
 
 type state struct {
-	phase       services.CopyPhase // empty if there is no copy
-	requested   bool               // the spec asks for this copy, and its connection is not published
+	phase       servicesv1.CopyPhase // empty if there is no copy
+	requested   bool                 // the spec asks for this copy, and its connection is not published
 	targetReady bool
 	heldTooLong bool
 }
@@ -73,19 +73,19 @@ func next(s state) action {
 		return actionNone
 	case !s.requested:
 		return actionEnd
-	case s.phase == services.CopyChecking && s.targetReady:
+	case s.phase == servicesv1.CopyChecking && s.targetReady:
 		return actionCheck
-	case s.phase == services.CopyStopping:
+	case s.phase == servicesv1.CopyStopping:
 		return actionStop
-	case s.phase == services.CopyCopying:
+	case s.phase == servicesv1.CopyCopying:
 		return actionCopy
-	case s.phase == services.CopySwitching && s.heldTooLong:
+	case s.phase == servicesv1.CopySwitching && s.heldTooLong:
 		return actionGiveUp
-	case s.phase == services.CopySwitching && s.targetReady:
+	case s.phase == servicesv1.CopySwitching && s.targetReady:
 		return actionConfirmTarget
-	case s.phase == services.CopySwitching:
+	case s.phase == servicesv1.CopySwitching:
 		return actionKeepStopped
-	case s.phase == services.CopyFailed:
+	case s.phase == servicesv1.CopyFailed:
 		return actionReportFailure
 	}
 	return actionNone
@@ -133,7 +133,7 @@ func (p Copier) Advance(ctx context.Context, progress Progress) error {
 func (p Copier) observe(ctx context.Context, progress Progress) (state, error) {
 	status := &p.Service.Status
 	current := p.Service.Status.Copy
-	if current != nil && current.Phase == services.CopySwitching {
+	if current != nil && current.Phase == servicesv1.CopySwitching {
 		published, err := p.GetSecret(ctx, p.Service.Ref().ConnectionSecretName())
 		if err != nil {
 			return state{}, err
@@ -148,7 +148,7 @@ func (p Copier) observe(ctx context.Context, progress Progress) (state, error) {
 	if current == nil {
 		return s, nil
 	}
-	retry := current.Phase == services.CopyFailed && current.Attempt != p.Service.Spec.CopyAttempt
+	retry := current.Phase == servicesv1.CopyFailed && current.Attempt != p.Service.Spec.CopyAttempt
 	s.phase = current.Phase
 	s.requested = s.requested && current.Target == serviceplan.Target(p.Service) && !retry
 	s.heldTooLong = progress.Held != nil && p.Now().Sub(current.Since.Time) >= switchTimeout

@@ -9,7 +9,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/service/connection"
@@ -131,7 +131,7 @@ func (m *Monitor) ping(ctx context.Context, namespace string, c connection.Conne
 }
 
 func connectedCondition(err error) metav1.Condition {
-	c := metav1.Condition{Type: services.ConditionConnected, Status: metav1.ConditionTrue, Reason: "Connected"}
+	c := metav1.Condition{Type: servicesv1.ConditionConnected, Status: metav1.ConditionTrue, Reason: "Connected"}
 	if e, ok := errors.AsType[*connection.Error](err); ok {
 		c.Status = metav1.ConditionFalse
 		c.Reason = e.Reason

@@ -8,7 +8,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
@@ -18,8 +18,8 @@ type Error struct {
 	Reason, Message string
 	Blocked         bool // the user must act
 	Cause           error
-	Subject         services.ObjectReference // the object that is not ready, if any
-	DataLossID      string                   // the value of spec.acceptDataLoss that ends this state, if any
+	Subject         servicesv1.ObjectReference // the object that is not ready, if any
+	DataLossID      string                     // the value of spec.acceptDataLoss that ends this state, if any
 }
 
 func (e *Error) Error() string { return e.Message }
@@ -77,9 +77,9 @@ const (
 )
 
 // NameConflict reports an object that has a name which the service needs.
-func NameConflict(o services.ObjectReference) error {
+func NameConflict(o servicesv1.ObjectReference) error {
 	if o.Kind == serviceplan.KindSecret {
-		return Blocked(services.ReasonNameConflict, "%s exists and does not belong to this service; delete it or use another name", o)
+		return Blocked(servicesv1.ReasonNameConflict, "%s exists and does not belong to this service; delete it or use another name", o)
 	}
-	return Blocked(services.ReasonNameConflict, "%s exists and does not belong to this service; adopt it or use another name", o)
+	return Blocked(servicesv1.ReasonNameConflict, "%s exists and does not belong to this service; adopt it or use another name", o)
 }

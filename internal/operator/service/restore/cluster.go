@@ -8,7 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/archive"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 )
@@ -19,7 +19,7 @@ const Source = "zae-restore"
 func restoreStoreName(cluster string) string { return cluster + "-restore" }
 
 // AddBootstrap makes a Cluster bootstrap from an archive. It keeps the database, owner and Secret of bootstrap.initdb.
-func AddBootstrap(spec upstream.Tree, cluster string, status *services.RestoreStatus) {
+func AddBootstrap(spec upstream.Tree, cluster string, status *servicesv1.RestoreStatus) {
 	recovery := upstream.Tree{"source": Source, "database": cmp.Or(upstream.StringAt(spec, "bootstrap.initdb.database"), defaultDatabase)}
 	recovery["owner"] = recovery["database"]
 	for _, field := range []string{"owner", "secret"} {

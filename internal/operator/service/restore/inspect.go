@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/pgarchive"
 )
@@ -27,10 +27,10 @@ func (p Restorer) inspect(ctx context.Context) error {
 		return err
 	}
 	if strings.TrimSuffix(record.Spec.Destination, "/") != strings.TrimSuffix(spec.Destination, "/") {
-		record = &services.PostgresArchive{}
+		record = &servicesv1.PostgresArchive{}
 	}
 
-	status := &services.RestoreStatus{
+	status := &servicesv1.RestoreStatus{
 		Archive:  spec.Archive,
 		Time:     spec.Time,
 		Reached:  spec.Time,
@@ -39,7 +39,7 @@ func (p Restorer) inspect(ctx context.Context) error {
 		Database: record.Spec.Database,
 	}
 
-	trustedImage := cmp.Or(record.Spec.Database, &services.Database{}).Image
+	trustedImage := cmp.Or(record.Spec.Database, &servicesv1.Database{}).Image
 	if p.Dial != nil {
 		err = p.readArchive(ctx, status, record.Status.LastWAL)
 	}
@@ -53,7 +53,7 @@ func (p Restorer) inspect(ctx context.Context) error {
 		}
 	}
 
-	database := cmp.Or(status.Database, &services.Database{})
+	database := cmp.Or(status.Database, &servicesv1.Database{})
 	// Anyone who can write to a bucket could otherwise choose the image, which only kubectl may override.
 	if database.Image != trustedImage {
 		if !upstream.OverridesImage(p.Service) {
@@ -65,7 +65,7 @@ func (p Restorer) inspect(ctx context.Context) error {
 	if spec.Database != "" && spec.Database != database.Name {
 		database.Name = spec.Database
 		database.Owner = spec.Database
-		database.Locale = services.Locale{}
+		database.Locale = servicesv1.Locale{}
 	}
 
 	database.Owner = cmp.Or(spec.Owner, database.Owner)
@@ -75,7 +75,7 @@ func (p Restorer) inspect(ctx context.Context) error {
 }
 
 // readArchive adds to status what the object store has. lastWAL is where the archive is known to have reached.
-func (p Restorer) readArchive(ctx context.Context, status *services.RestoreStatus, lastWAL string) error {
+func (p Restorer) readArchive(ctx context.Context, status *servicesv1.RestoreStatus, lastWAL string) error {
 	ctx, cancel := context.WithTimeout(ctx, inspectTimeout)
 	defer cancel()
 	store, err := p.OpenStore(ctx, p.Service.Spec.Restore.ObjectStorage)
@@ -88,7 +88,7 @@ func (p Restorer) readArchive(ctx context.Context, status *services.RestoreStatu
 	}
 	status.Version = cmp.Or(status.Version, upstream.TagVersion(found.Version))
 	status.Storage = cmp.Or(status.Storage, found.Storage)
-	status.Database = cmp.Or(status.Database, found.Database, &services.Database{})
+	status.Database = cmp.Or(status.Database, found.Database, &servicesv1.Database{})
 	status.Database.SystemID = cmp.Or(status.Database.SystemID, found.SystemID)
 	if status.Time != "" {
 		return nil

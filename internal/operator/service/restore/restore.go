@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/archive"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
@@ -99,7 +99,7 @@ func (p Restorer) Advance(ctx context.Context, cluster *unstructured.Unstructure
 		return p.verify(ctx, cluster, *ready)
 	case actionAssumeDone:
 		if status.Restore == nil {
-			status.Restore = &services.RestoreStatus{Archive: spec.Archive, Time: spec.Time}
+			status.Restore = &servicesv1.RestoreStatus{Archive: spec.Archive, Time: spec.Time}
 		}
 		status.Restore.CompletedAt = new(cluster.GetCreationTimestamp())
 	}
@@ -152,7 +152,7 @@ func (p Restorer) follow(ctx context.Context, cluster *unstructured.Unstructured
 func (p Restorer) verify(ctx context.Context, cluster *unstructured.Unstructured, c connection.Connection) error {
 	status := p.Service.Status.Restore
 	restored := upstream.DatabaseOf(cluster)
-	source := cmp.Or(status.Database, &services.Database{})
+	source := cmp.Or(status.Database, &servicesv1.Database{})
 	// Recovery copies the server's files, so the same identifier implies the same databases, owners and locales.
 	if source.SystemID != "" && source.SystemID != restored.SystemID {
 		if restored.SystemID != "" {
@@ -175,7 +175,7 @@ func (p Restorer) verify(ctx context.Context, cluster *unstructured.Unstructured
 			if err := p.Unreadable("check the restored database", err); err != nil {
 				return err
 			}
-		case described.Empty && len(described.Others) > 0 && p.Service.Spec.AcceptDataLoss != services.AcceptUnverified:
+		case described.Empty && len(described.Others) > 0 && p.Service.Spec.AcceptDataLoss != servicesv1.AcceptUnverified:
 			return failure(status.Archive, "its database %s is absent or empty, and it has %s; delete this service, and create it again with --restore-database and --restore-owner",
 				restored.Name, strings.Join(described.Others, ", "))
 		default:

@@ -6,7 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 )
 
 // IndexUses indexes addons and services by the keys that they consume.
@@ -16,14 +16,14 @@ const IndexUses = "uses"
 func Using(k Key) client.ListOption { return client.MatchingFields{IndexUses: k.String()} }
 
 // ListServices lists the services of a kind.
-func ListServices(ctx context.Context, from client.Reader, kind services.Kind, opts ...client.ListOption) ([]*services.Service, error) {
+func ListServices(ctx context.Context, from client.Reader, kind servicesv1.Kind, opts ...client.ListOption) ([]*servicesv1.Service, error) {
 	list := NewList(kind)
 	if err := from.List(ctx, list, append(opts, client.UnsafeDisableDeepCopy)...); err != nil {
 		return nil, err
 	}
-	var out []*services.Service
+	var out []*servicesv1.Service
 	for i := range list.Items {
-		s, err := services.FromUnstructured(&list.Items[i])
+		s, err := servicesv1.FromUnstructured(&list.Items[i])
 		if err != nil {
 			return nil, err
 		}
@@ -33,8 +33,8 @@ func ListServices(ctx context.Context, from client.Reader, kind services.Kind, o
 }
 
 // NewList returns an empty list of services.
-func NewList(kind services.Kind) *unstructured.UnstructuredList {
+func NewList(kind servicesv1.Kind) *unstructured.UnstructuredList {
 	list := &unstructured.UnstructuredList{}
-	list.SetGroupVersionKind(services.GroupVersion.WithKind(string(kind) + "List"))
+	list.SetGroupVersionKind(servicesv1.GroupVersion.WithKind(string(kind) + "List"))
 	return list
 }

@@ -11,7 +11,7 @@ import (
 	"k8s.io/client-go/dynamic"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
@@ -26,7 +26,7 @@ func (p *Scope) Resource(kind string) dynamic.ResourceInterface {
 }
 
 // GetObject returns nil if the object or its CRD does not exist. A caller that modifies the result must update it.
-func (p *Scope) GetObject(ctx context.Context, o services.ObjectReference) (*unstructured.Unstructured, error) {
+func (p *Scope) GetObject(ctx context.Context, o servicesv1.ObjectReference) (*unstructured.Unstructured, error) {
 	if u, ok := p.Objects[p.KeyOf(o.Kind, o.Name)]; ok {
 		return u, nil
 	}

@@ -15,7 +15,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/operator/service/pending"
@@ -50,8 +50,8 @@ type Scope struct {
 	Record  Recorder
 
 	Key     Key
-	Service *services.Service
-	Saved   services.ServiceStatus // as stored in the API server
+	Service *servicesv1.Service
+	Saved   servicesv1.ServiceStatus // as stored in the API server
 	// Objects holds the upstream resources that were read or written, with nil for a missing one. It is nil during the
 	// steps that delete data, which must not rely on an earlier read.
 	Objects      map[Key]*unstructured.Unstructured

@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/serviceplan"
@@ -25,8 +25,8 @@ const AnnotationRevision = "zaentrum.io/revision"
 type SecretData = map[string][]byte
 
 // SecretRef refers to a Secret.
-func SecretRef(name string) services.ObjectReference {
-	return services.ObjectReference{Kind: serviceplan.KindSecret, Name: name}
+func SecretRef(name string) servicesv1.ObjectReference {
+	return servicesv1.ObjectReference{Kind: serviceplan.KindSecret, Name: name}
 }
 
 // GetSecret returns nil if the Secret does not exist.
@@ -44,7 +44,7 @@ func (p *Scope) RequireSecret(ctx context.Context, name string, keys ...string) 
 	switch {
 	case err != nil:
 		return nil, err
-	case s == nil && p.Service.Mode() == services.ModeManaged:
+	case s == nil && p.Service.Mode() == servicesv1.ModeManaged:
 		return nil, pending.Waiting(pending.ReasonWaitingForSecret, "waiting for Secret %s", name)
 	case s == nil:
 		return nil, pending.Blocked(pending.ReasonSecretNotFound, "Secret %s not found", name)

@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/client-go/util/workqueue"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
@@ -21,7 +21,7 @@ func (k Key) String() string { return k.Kind + "/" + k.Namespace + "/" + k.Name 
 func (k Key) Consumers() Key { return Key{"consumers of " + k.Kind, k.Namespace, k.Name} }
 
 // ServiceKey returns the key of a service.
-func ServiceKey(namespace string, ref services.Ref) Key {
+func ServiceKey(namespace string, ref servicesv1.Ref) Key {
 	return Key{string(ref.Kind), namespace, ref.Name}
 }
 
@@ -29,7 +29,7 @@ func ServiceKey(namespace string, ref services.Ref) Key {
 func CapabilityKey(id string) Key { return Key{Kind: serviceplan.KindCapability, Name: id} }
 
 // InstancesKey is notified when a service of a kind is deleted.
-func InstancesKey(kind services.Kind) Key { return Key{Kind: string(kind)} }
+func InstancesKey(kind servicesv1.Kind) Key { return Key{Kind: string(kind)} }
 
 // Tracker records what each service's last reconcile read, including objects that did not exist, and enqueues the
 // service when any of it changes.

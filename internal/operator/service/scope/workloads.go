@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	addons "zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
 )
 
@@ -40,8 +40,8 @@ type Rollout struct {
 }
 
 // AddonRollout reads the workloads of an addon.
-func (p *Scope) AddonRollout(ctx context.Context, a *addons.ZaentrumAddon) (r Rollout, _ error) {
-	selector := labels.Set{addons.LabelAddon: a.Name}
+func (p *Scope) AddonRollout(ctx context.Context, a *v1alpha1.ZaentrumAddon) (r Rollout, _ error) {
+	selector := labels.Set{v1alpha1.LabelAddon: a.Name}
 	var list appsv1.DeploymentList
 	if err := p.Live.List(ctx, &list, client.InNamespace(a.Namespace), client.MatchingLabels(selector)); err != nil {
 		return r, err
@@ -55,17 +55,17 @@ func (p *Scope) AddonRollout(ctx context.Context, a *addons.ZaentrumAddon) (r Ro
 	r.Complete = true
 	r.Stopped = len(pods) == 0
 	for _, d := range list.Items {
-		r.Deployments = append(r.Deployments, d.Spec.Template.Annotations[addons.AnnotationValuesChecksum])
+		r.Deployments = append(r.Deployments, d.Spec.Template.Annotations[v1alpha1.AnnotationValuesChecksum])
 		s := d.Status
 		desired := *d.Spec.Replicas
 		observed := s.ObservedGeneration == d.Generation
 		r.Stopped = r.Stopped && observed && desired == 0 && s.Replicas == 0
-		r.Complete = r.Complete && observed && d.Annotations[addons.AnnotationResume] == "" &&
+		r.Complete = r.Complete && observed && d.Annotations[v1alpha1.AnnotationResume] == "" &&
 			s.Replicas == desired && s.UpdatedReplicas == desired && s.AvailableReplicas == desired
 	}
 
 	for _, pod := range pods {
-		r.Pods = append(r.Pods, pod.Annotations[addons.AnnotationValuesChecksum])
+		r.Pods = append(r.Pods, pod.Annotations[v1alpha1.AnnotationValuesChecksum])
 		r.Complete = r.Complete && pod.DeletionTimestamp == nil
 		if pod.DeletionTimestamp != nil && pod.DeletionTimestamp.After(r.TerminatesAt) {
 			r.TerminatesAt = pod.DeletionTimestamp.Time
@@ -75,9 +75,9 @@ func (p *Scope) AddonRollout(ctx context.Context, a *addons.ZaentrumAddon) (r Ro
 }
 
 // LiveAddons reads the bound addons, whose cached copies are incomplete.
-func (p *Scope) LiveAddons(ctx context.Context, cached []addons.ZaentrumAddon) (bound []*addons.ZaentrumAddon, _ error) {
+func (p *Scope) LiveAddons(ctx context.Context, cached []v1alpha1.ZaentrumAddon) (bound []*v1alpha1.ZaentrumAddon, _ error) {
 	for i := range cached {
-		a := &addons.ZaentrumAddon{}
+		a := &v1alpha1.ZaentrumAddon{}
 		if err := p.Live.Get(ctx, client.ObjectKeyFromObject(&cached[i]), a); err != nil {
 			return nil, err
 		}

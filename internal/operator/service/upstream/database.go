@@ -9,7 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 )
 
 // recoveryParameters are the settings with which PostgreSQL refuses to replay WAL if they are lower than on the source.
@@ -26,7 +26,7 @@ func RecoveryParameters(parameters map[string]string) map[string]string {
 }
 
 // DatabaseOf describes the application database of a CloudNativePG Cluster.
-func DatabaseOf(cluster *unstructured.Unstructured) services.Database {
+func DatabaseOf(cluster *unstructured.Unstructured) servicesv1.Database {
 	field := func(name string) (value string) {
 		for _, method := range []string{"initdb", "recovery", "pg_basebackup"} {
 			value = cmp.Or(StringAt(cluster.Object, "spec.bootstrap."+method+"."+name), value)
@@ -35,12 +35,12 @@ func DatabaseOf(cluster *unstructured.Unstructured) services.Database {
 	}
 	parameters, _, _ := unstructured.NestedStringMap(cluster.Object, "spec", "postgresql", "parameters")
 	name := cmp.Or(field("database"), "app")
-	return services.Database{
+	return servicesv1.Database{
 		Name:       name,
 		Owner:      cmp.Or(field("owner"), name),
 		SystemID:   StringAt(cluster.Object, "status.systemID"),
 		Parameters: RecoveryParameters(parameters),
-		Locale: services.Locale{
+		Locale: servicesv1.Locale{
 			Encoding:       field("encoding"),
 			Collate:        field("localeCollate"),
 			CType:          field("localeCType"),
@@ -52,7 +52,7 @@ func DatabaseOf(cluster *unstructured.Unstructured) services.Database {
 }
 
 // InitDB returns the bootstrap.initdb that describes a database. It omits what is not set.
-func InitDB(d services.Database) Tree {
+func InitDB(d servicesv1.Database) Tree {
 	initdb := Tree{
 		"database":            d.Name,
 		"owner":               d.Owner,
@@ -68,7 +68,7 @@ func InitDB(d services.Database) Tree {
 }
 
 // OverridesImage reports whether managed.overrides selects the image of a Cluster.
-func OverridesImage(s *services.Service) bool {
+func OverridesImage(s *servicesv1.Service) bool {
 	var overrides struct{ ImageName string }
 	m := s.Spec.Managed
 	return m != nil && m.Overrides != nil && json.Unmarshal(m.Overrides.Raw, &overrides) == nil && overrides.ImageName != ""
