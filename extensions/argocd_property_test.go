@@ -37,7 +37,7 @@ func (m argoModel) generate(random *rand.Rand) (input string, want map[string]st
 	for _, name := range strings.Fields("007 a a-prod argocd b-prod-2 kube-system multi-tenant-operator my-kube-x null team-1 zaentrum") {
 		owner := pick(pick(tenants...), pick(tenants...), pick(tenants...), pick("", "A", "unknown"))
 		docs = append(docs, argoNamespace(name, owner))
-		reserved := name == home || name == "multi-tenant-operator" || name == "argocd" && !m.controlPlane
+		reserved := name == home || name == "multi-tenant-operator" || (name == "argocd" && !m.controlPlane)
 		if !reserved && !strings.HasPrefix(name, prefix) && !strings.HasSuffix(name, "-prod") {
 			allowed[owner] = append(allowed[owner], name)
 		}
@@ -46,7 +46,7 @@ func (m argoModel) generate(random *rand.Rand) (input string, want map[string]st
 	for _, name := range tenants {
 		group, key, value := pick(slices.Sorted(maps.Keys(argoGroups))...), pick("enabled", "enabled", "other"), pick("true", "true", "false", "yes")
 		docs = append(docs, argoTenant(name, group, key, value))
-		optedIn := m.mode == "Always" || m.mode == "OnAnnotation" && key == "enabled" && value == "true"
+		optedIn := m.mode == "Always" || (m.mode == "OnAnnotation" && key == "enabled" && value == "true")
 		if optedIn && argoGroups[group] != "" {
 			want[name] = fmt.Sprintf("%q %q", allowed[name], [][]string{{argoGroups[group], "admins"}, {"admins"}, {"admins"}})
 		}

@@ -58,7 +58,7 @@ func TestArgoCD_RBACOutlivesTheExtension(t *testing.T) {
 			continue
 		}
 		expect(t, object, `"helm.sh/resource-policy":"keep"`, "Prune=false,Delete=false")
-		if strings.Contains(object, `"create"`) || strings.Contains(object, "ClusterRole") && strings.Contains(object, `"patch"`) {
+		if strings.Contains(object, `"create"`) || (strings.Contains(object, "ClusterRole") && strings.Contains(object, `"patch"`)) {
 			t.Errorf("too many permissions: %s", object)
 		}
 	}

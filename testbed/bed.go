@@ -370,7 +370,7 @@ type Program struct {
 // Run starts a program and waits until it is ready; ctx covers only that wait. The program is stopped before the
 // control plane and never outlives this process.
 func (b *Bed) Run(ctx context.Context, p Program) (*Process, error) {
-	if old := b.Process(p.Name); old != nil && old.Running() || p.Name == "" || p.Name != filepath.Base(p.Name) {
+	if old := b.Process(p.Name); (old != nil && old.Running()) || p.Name == "" || p.Name != filepath.Base(p.Name) {
 		return nil, fmt.Errorf("run %q: the name is invalid or in use", p.Name)
 	}
 	c := &child{spawner: b.spawner, path: p.Path, args: p.Args, env: p.Env, dir: p.Dir, log: b.logPath(p.Name), ready: p.Ready}

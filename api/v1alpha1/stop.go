@@ -28,7 +28,7 @@ func (a *ZaentrumAddon) Stopped() bool {
 // BackupWait returns ReasonWaitingForBackup or ReasonBackupFailed while a change of chart version waits for a backup, or "".
 func (a *ZaentrumAddon) BackupWait() string {
 	ready := meta.FindStatusCondition(a.Status.Conditions, ConditionReady)
-	if ready == nil || ready.Reason != ReasonWaitingForBackup && ready.Reason != ReasonBackupFailed {
+	if ready == nil || (ready.Reason != ReasonWaitingForBackup && ready.Reason != ReasonBackupFailed) {
 		return ""
 	}
 	return ready.Reason

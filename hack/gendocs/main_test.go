@@ -22,7 +22,7 @@ func TestWrite_CompleteAndReproducible(t *testing.T) {
 	}
 	pages := 0
 	for c := range everyCommand(cli.Commands()) {
-		if c.Hidden || !c.IsAvailableCommand() && !c.IsAdditionalHelpTopicCommand() {
+		if c.Hidden || (!c.IsAvailableCommand() && !c.IsAdditionalHelpTopicCommand()) {
 			continue
 		}
 		page := filepath.Join("man", strings.ReplaceAll(c.CommandPath(), " ", "-")+".1")

@@ -79,7 +79,7 @@ func TestRelease_DetectsDefects(t *testing.T) {
 			r.checkChecksums()
 			r.checkReproducible(second)
 			found := strings.Join(r.problems, "\n")
-			if tc.finds == "" && found != "" || !strings.Contains(found, tc.finds) {
+			if (tc.finds == "" && found != "") || !strings.Contains(found, tc.finds) {
 				t.Errorf("found %q, want %q", found, tc.finds)
 			}
 		})
@@ -159,7 +159,7 @@ func TestCheckTree(t *testing.T) {
 				r.checkTree("x.tar.gz", have, map[string]want{"README.md": {sum([]byte("text")), 0o644}})
 			}
 			found := strings.Join(r.problems, "\n")
-			if tc.finds == "" && found != "" || !strings.Contains(found, tc.finds) {
+			if (tc.finds == "" && found != "") || !strings.Contains(found, tc.finds) {
 				t.Errorf("found %q, want %q", found, tc.finds)
 			}
 		})
@@ -279,7 +279,7 @@ func TestCheckSBOM(t *testing.T) {
 			write(t, r.dir, r.bom(to), tc.text)
 			r.checkSBOM(to, b)
 			found := strings.Join(r.problems, "\n")
-			if tc.finds == "" && found != "" || !strings.Contains(found, tc.finds) {
+			if (tc.finds == "" && found != "") || !strings.Contains(found, tc.finds) {
 				t.Errorf("found %q, want %q", found, tc.finds)
 			}
 		})
@@ -319,7 +319,7 @@ func TestCheckEmbeddedPage(t *testing.T) {
 			r := &release{page: tc.page}
 			r.checkEmbeddedPage("x", []byte(tc.binary))
 			found := strings.Join(r.problems, "\n")
-			if tc.finds == "" && found != "" || !strings.Contains(found, tc.finds) {
+			if (tc.finds == "" && found != "") || !strings.Contains(found, tc.finds) {
 				t.Errorf("found %q, want %q", found, tc.finds)
 			}
 		})

@@ -34,7 +34,7 @@ func fromTar(r io.Reader) (tree, error) {
 		if err != nil {
 			return nil, err
 		}
-		if h.Uid != 0 || h.Gid != 0 || h.Uname != "" && h.Uname != "root" || h.Gname != "" && h.Gname != "root" {
+		if h.Uid != 0 || h.Gid != 0 || (h.Uname != "" && h.Uname != "root") || (h.Gname != "" && h.Gname != "root") {
 			return nil, fmt.Errorf("%s is owned by %d:%d %s:%s, not root", h.Name, h.Uid, h.Gid, h.Uname, h.Gname)
 		}
 

@@ -219,7 +219,7 @@ func NeedsVersion(r Reference) *fault.Fault {
 
 // CheckVersion accepts an exact version, or none.
 func CheckVersion(version string) error {
-	if version == "" || len(version) <= maxVersion && versionPattern().MatchString(version) {
+	if version == "" || (len(version) <= maxVersion && versionPattern().MatchString(version)) {
 		return nil
 	}
 	if _, err := semver.NewConstraint(version); err == nil && len(version) <= maxVersion {

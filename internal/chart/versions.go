@@ -42,7 +42,12 @@ func Newer(versions []string, than string) []string {
 	var out []string
 	for _, text := range versions {
 		v, problem := semver.StrictNewVersion(strings.TrimPrefix(text, "v"))
-		if problem != nil || err == nil && !v.GreaterThan(was) || v.Prerelease() != "" && (err != nil || was.Prerelease() == "") {
+		if problem != nil {
+			continue
+		}
+		notNewer := err == nil && !v.GreaterThan(was)
+		unwantedPrerelease := v.Prerelease() != "" && (err != nil || was.Prerelease() == "")
+		if notNewer || unwantedPrerelease {
 			continue
 		}
 		out = append(out, text)
@@ -86,7 +91,11 @@ var wildcardVersion = lazy.Regexp(`^v?\d+(\.\d+)?(\.[xX])+$`)
 // IsRange reports whether version is a semver range, such as ^1.2, 1.x or *. A partial version such as 1.2 is treated
 // as a tag, not a range.
 func IsRange(version string) bool {
-	if version == "" || len(version) > maxVersion || versionPattern().MatchString(version) && !wildcardVersion().MatchString(version) {
+	if version == "" || len(version) > maxVersion {
+		return false
+	}
+	isTag := versionPattern().MatchString(version) && !wildcardVersion().MatchString(version)
+	if isTag {
 		return false
 	}
 	_, err := semver.NewConstraint(version)

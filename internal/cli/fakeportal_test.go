@@ -570,7 +570,7 @@ func (p *fakePortal) get(w http.ResponseWriter, addon *fakeAddon) {
 	}
 	writeJSON(w, http.StatusOK, addon.AddonChart)
 	// Another client installs different values right after this read.
-	if p.mode == "meddle-early" || p.mode == "meddle-planned" && addon.Suspended && addon.PlanCurrent() {
+	if p.mode == "meddle-early" || (p.mode == "meddle-planned" && addon.Suspended && addon.PlanCurrent()) {
 		p.mode = ""
 		addon.Values, addon.Suspended = map[string]any{"worker": map[string]any{"replicas": 9}}, false
 		addon.changed()
@@ -592,7 +592,7 @@ func (p *fakePortal) step(addon *fakeAddon, counts bool) bool {
 				if addon.planned++; addon.planned == 2 && p.mode == "meddle" {
 					addon.Generation++
 				}
-				addon.moved = addon.moved || addon.planned == 2 && p.mode == "moves"
+				addon.moved = addon.moved || (addon.planned == 2 && p.mode == "moves")
 			}
 			p.plan(addon)
 		} else if len(p.frames) > 0 {

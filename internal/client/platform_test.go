@@ -111,7 +111,7 @@ func FuzzNormalize(f *testing.F) {
 	f.Fuzz(func(t *testing.T, raw []byte) {
 		for _, doc := range []any{new(apitype.Addons), new(apitype.AddonChart), new(apitype.AddressAnswer), new(apitype.DeleteAnswer)} {
 			once := normalize(doc, request{}, raw)
-			if json.Valid(raw) && !json.Valid(once) || string(normalize(doc, request{}, once)) != string(once) {
+			if (json.Valid(raw) && !json.Valid(once)) || string(normalize(doc, request{}, once)) != string(once) {
 				t.Errorf("%T: %s became %s, which is invalid or not stable", doc, raw, once)
 			}
 		}

@@ -119,7 +119,7 @@ func TestConstraints_AreAllExercised(t *testing.T) {
 			for message, less := range map[string]constraint{
 				"!": {nonEmpty: l.nonEmpty, format: l.format}, "+": {required: l.required, format: l.format}, "form": {required: l.required, nonEmpty: l.nonEmpty},
 			} {
-				if message == "!" && !l.required || message == "+" && !l.nonEmpty || message == "form" && l.format == nil {
+				if (message == "!" && !l.required) || (message == "+" && !l.nonEmpty) || (message == "form" && l.format == nil) {
 					continue
 				}
 				without := fieldConstraints()

@@ -35,7 +35,7 @@ func TestBudget(t *testing.T) {
 			if got := b.summary(false); b.renders != tc.renders || got != tc.summary {
 				t.Errorf("got %d renders and %q, want %d and %q", b.renders, got, tc.renders, tc.summary)
 			}
-			if want := tc.summary == ""; b.complete() != want || b.allows(1) && !want {
+			if want := tc.summary == ""; b.complete() != want || (b.allows(1) && !want) {
 				t.Errorf("complete = %t and allows(1) = %t with the summary %q", b.complete(), b.allows(1), tc.summary)
 			}
 		})

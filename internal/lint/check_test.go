@@ -388,7 +388,7 @@ func TestAgainst_ComparesScenarios(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			found, _ := scan(t, pool, tc.after, lint.Options{Against: withFiles(t, "tiny", tc.before)})
-			if tc.want != "" && !strings.Contains(found, tc.want+"\n") || tc.want == "" && strings.Contains(found, "input-newly-required") {
+			if (tc.want != "" && !strings.Contains(found, tc.want+"\n")) || (tc.want == "" && strings.Contains(found, "input-newly-required")) {
 				t.Errorf("no %q:\n%s", tc.want, found)
 			}
 		})

@@ -113,7 +113,7 @@ func (l *linter) validateCIFile(file string, tree map[string]any) {
 			return false
 		}
 		in, known := l.space.Schema.Input(path)
-		return known && in.Secret || !known && l.onlySecrets(path)
+		return (known && in.Secret) || (!known && l.onlySecrets(path))
 	}))
 }
 

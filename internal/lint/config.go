@@ -83,7 +83,7 @@ func parseConfig(text []byte) (c config) {
 
 	for i := 0; i+1 < len(root.Content); i += 2 {
 		key, value := root.Content[i], root.Content[i+1]
-		if key.Value != "ignore" && key.Value != "unsupported" || value.Kind != yaml.SequenceNode {
+		if (key.Value != "ignore" && key.Value != "unsupported") || value.Kind != yaml.SequenceNode {
 			bad(key, "", "invalid key %q: expected a list named ignore or unsupported", key.Value)
 			continue
 		}

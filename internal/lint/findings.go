@@ -57,7 +57,8 @@ var digitRuns = lazy.Regexp(`[0-9]+`)
 // mergeKey is shared by findings that may have the same cause. It is empty for static findings.
 func (s *entry) mergeKey() string {
 	inRender := slices.ContainsFunc(s.scenarios, func(n int) bool { return n != explore.Always })
-	if !inRender && (s.values == nil || s.Object == "") || !strings.Contains(s.File, "templates/") {
+	isStatic := !inRender && (s.values == nil || s.Object == "")
+	if isStatic || !strings.Contains(s.File, "templates/") {
 		return ""
 	}
 	message := digitRuns().ReplaceAllString(s.Message, "#")

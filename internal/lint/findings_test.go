@@ -13,7 +13,7 @@ func TestMergeEntries(t *testing.T) {
 	common := func(scenarios []int) []string {
 		a, b := true, true
 		for _, n := range scenarios {
-			a, b = a && (n >= 1 && n <= 3 || n == 6), b && n >= 4
+			a, b = a && ((n >= 1 && n <= 3) || n == 6), b && n >= 4
 		}
 		var out []string
 		if a {

@@ -45,7 +45,7 @@ func (l *linter) checkFormatting(set manifest.Set, numbers []trial, index int) {
 // hasExponent reports whether the field contains the integer v in scientific notation.
 func hasExponent(f leaf, v any) bool {
 	n, ok := v.(int64)
-	if !ok || n < exponentThreshold && n > -exponentThreshold {
+	if !ok || (n < exponentThreshold && n > -exponentThreshold) {
 		return false
 	}
 	text := strconv.FormatFloat(float64(n), 'g', -1, 64)
@@ -56,7 +56,7 @@ func hasExponent(f leaf, v any) bool {
 func (l *linter) largeIntegers(vals explore.ValueSet) []trial {
 	var out []trial
 	for _, in := range l.space.Schema.Inputs() {
-		if in.Unaddressable || in.Type != inputs.TypeInteger && in.Type != inputs.TypeNumber {
+		if in.Unaddressable || (in.Type != inputs.TypeInteger && in.Type != inputs.TypeNumber) {
 			continue
 		}
 		v, found := l.space.Effective(vals, strings.Split(in.Path, "."))

@@ -88,7 +88,7 @@ func isNotQuantity(g guard.Finding) bool {
 
 // blameQuantityInput reports an unconstrained string input whose sample ended up in a quantity field.
 func (l *linter) blameQuantityInput(g guard.Finding, set manifest.Set, index int) bool {
-	if !isNotQuantity(g) || index < 0 && index != explore.OnAltPlatform {
+	if !isNotQuantity(g) || (index < 0 && index != explore.OnAltPlatform) {
 		return false
 	}
 	for _, o := range set {

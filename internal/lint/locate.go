@@ -74,7 +74,7 @@ func (l *linter) unlocated() []*locateBatch {
 		if index == explore.OnAltPlatform {
 			platform = l.alt
 		}
-		if index < 0 || index == 0 && e.Object != "" {
+		if index < 0 || (index == 0 && e.Object != "") {
 			index = l.baseline
 		}
 

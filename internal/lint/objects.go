@@ -47,7 +47,7 @@ func leaves(o manifest.Object) []leaf {
 					out = append(out, leaf{path: path, text: key, key: true})
 				}
 				annotation := strings.HasSuffix(path, "annotations") && (strings.Contains(key, "checksum") || strings.Contains(key, "hash"))
-				walk(at, v[key], data || secret && path == "" && (key == "data" || key == "stringData"), checksum || annotation)
+				walk(at, v[key], data || (secret && path == "" && (key == "data" || key == "stringData")), checksum || annotation)
 			}
 		case []any:
 			for i, item := range v {

@@ -50,7 +50,7 @@ func (l *linter) checkPortability(ctx context.Context, vals explore.ValueSet) er
 func (l *linter) checkReleaseName(ctx context.Context, base *worker.Result, vals explore.ValueSet) error {
 	primary := manifest.ID{APIVersion: "v1", Kind: "Service", Name: l.primary()}
 	service, found := base.Objects.Find(primary)
-	if !l.budget.allows(1) || !found || !strings.Contains(l.Text[service.Source], "elease") && !l.helpersReadRelease() {
+	if !l.budget.allows(1) || !found || (!strings.Contains(l.Text[service.Source], "elease") && !l.helpersReadRelease()) {
 		return nil // nothing depends on the name
 	}
 	result, _, err := l.runJob(ctx, l.src.Archive, vals.Job("zs-other-name", l.platform))
@@ -159,7 +159,7 @@ func (l *linter) compareIdentities(a, b manifest.Set) {
 			l.addField("name-changes", o, "metadata.name", "the name changes with the version or app version", 0)
 			continue
 		}
-		if kind := o.ID().Kind; kind != "Deployment" && kind != "Service" || explore.Equal(fieldValue(o, "spec.selector"), fieldValue(other, "spec.selector")) {
+		if kind := o.ID().Kind; (kind != "Deployment" && kind != "Service") || explore.Equal(fieldValue(o, "spec.selector"), fieldValue(other, "spec.selector")) {
 			continue
 		}
 		message := "the selector changes with the version or app version"

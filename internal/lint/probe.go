@@ -159,7 +159,7 @@ func (l *linter) isSchemaError(problems values.Errors) bool {
 func (l *linter) addProbeFailure(rule, path, cause string, problem values.Error, g explore.ValueSet) {
 	one := l.renderFailure(problem)
 	if slices.ContainsFunc(l.findings.list, func(f *entry) bool {
-		return f.Rule == rule && f.Path == path || f.Rule == one.Rule && f.File == one.File && f.Message == one.Message
+		return (f.Rule == rule && f.Path == path) || (f.Rule == one.Rule && f.File == one.File && f.Message == one.Message)
 	}) {
 		return
 	}

@@ -79,7 +79,7 @@ func (l *linter) stringTrials(vals explore.ValueSet) (empty, odd []trial) {
 	found := map[string]bool{}
 	for _, s := range l.slots(vals) {
 		in, ok := l.space.Schema.Input(s.input)
-		if !ok || s.secret || in.Type != inputs.TypeString && in.Type != inputs.TypeJSON {
+		if !ok || s.secret || (in.Type != inputs.TypeString && in.Type != inputs.TypeJSON) {
 			continue
 		}
 
@@ -278,7 +278,7 @@ func blame(set manifest.Set, f guard.Finding, trials []trial) (trial, string, bo
 				continue
 			}
 			for _, t := range trials {
-				if text := cmp.Or(t.sample, fmt.Sprint(t.value)); leaf.text == text || t.sample != "" && strings.Contains(leaf.text, text) {
+				if text := cmp.Or(t.sample, fmt.Sprint(t.value)); leaf.text == text || (t.sample != "" && strings.Contains(leaf.text, text)) {
 					return t, o.ID().String(), true
 				}
 			}

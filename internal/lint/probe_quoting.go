@@ -219,7 +219,7 @@ func (l *linter) addQuotingFinding(o sink, class int, vals explore.ValueSet) {
 	switch {
 	case o.slot.secret:
 		f.Rule = "secret-text"
-	case class == lineClass || class != typeClass && !o.whole:
+	case class == lineClass || (class != typeClass && !o.whole):
 		f.Severity = rules.Info // realistic values are unlikely to trigger it
 	}
 	if o.encoded {

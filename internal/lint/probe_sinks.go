@@ -107,7 +107,7 @@ func align(before, after []string, changes func(string) int) map[int][]string {
 
 		next := len(after)
 		for k := j + 1; k < min(j+maxResync, len(after)); k++ {
-			if i+1 < len(before) && (before[i+1] == after[k] || holds(before[i+1]) && sameStart(before[i+1], after[k])) {
+			if i+1 < len(before) && (before[i+1] == after[k] || (holds(before[i+1]) && sameStart(before[i+1], after[k]))) {
 				next = k
 				break
 			}
@@ -169,7 +169,7 @@ func (o *sink) corrupted(m *probedLine, n int) bool {
 		return false // the template transforms or escapes it
 	}
 	want := m.toProbe.Replace(old.text)
-	if !m.valid || m.toProbe.Replace(old.path) != old.path || old.key && len(want) < minSecretLength { // short keys are not among the leaves
+	if !m.valid || m.toProbe.Replace(old.path) != old.path || (old.key && len(want) < minSecretLength) { // short keys are not among the leaves
 		return !m.valid
 	}
 	return !slices.ContainsFunc(m.probed, func(f objectLeaf) bool {

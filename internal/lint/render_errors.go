@@ -160,7 +160,7 @@ func (l *linter) addRenderWarnings(result *worker.Result, index int) {
 		variations = slices.DeleteFunc(variations, key.Covers)
 	}
 	for _, v := range variations {
-		if v.Cause == render.ReadsClock || v.Cause == render.ContentDiffers && l.orderOnly() {
+		if v.Cause == render.ReadsClock || (v.Cause == render.ContentDiffers && l.orderOnly()) {
 			continue // the static check reports it with a column
 		}
 		l.findings.add(report.Finding{Rule: "not-deterministic", File: v.Source, Object: v.Object, Path: v.Path, Message: v.Message}, index)

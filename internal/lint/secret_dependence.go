@@ -84,7 +84,11 @@ func (l *linter) compareSecretRenders(a, b manifest.Set, before, after map[strin
 
 		for _, leaf := range leaves(o) {
 			text, found := fields[leaf.path]
-			if !found || text == leaf.text || leaf.key || leaf.data || leaf.checksum && isDigest(leaf.text, text, before) || reported[report.Sanitize(o.ID().String())+"\x00"+report.Sanitize(leaf.path)] {
+			if !found || text == leaf.text || leaf.key || leaf.data {
+				continue
+			}
+			isChecksum := leaf.checksum && isDigest(leaf.text, text, before)
+			if isChecksum || reported[report.Sanitize(o.ID().String())+"\x00"+report.Sanitize(leaf.path)] {
 				continue
 			}
 			if path := embeddedSecret(leaf.text, text, before, after); path != "" {
@@ -155,7 +159,7 @@ func isDigest(text, other string, secrets map[string]string) bool {
 			base64.StdEncoding.EncodeToString([]byte(secret)), base64.URLEncoding.EncodeToString([]byte(secret)),
 		} {
 			form = strings.ToLower(form)
-			if strings.Contains(low, form) || len(low) >= minFragment && strings.Contains(form, low) {
+			if strings.Contains(low, form) || (len(low) >= minFragment && strings.Contains(form, low)) {
 				return false
 			}
 		}

@@ -57,7 +57,7 @@ func keyringAvailable(env func(string) (string, bool), goos string, uid int, exi
 	case "linux", "freebsd", "netbsd", "openbsd", "dragonfly":
 		bus, _ := env("DBUS_SESSION_BUS_ADDRESS")
 		at := "/run/user/" + strconv.Itoa(uid)
-		return bus != "" && bus != "autolaunch:" || exists(at+"/bus") || exists(at+"/dbus-session")
+		return (bus != "" && bus != "autolaunch:") || exists(at+"/bus") || exists(at+"/dbus-session")
 	default:
 		return false
 	}

@@ -156,7 +156,7 @@ func (x *RBAC) lookup(right apply.Permission) (apply.Permission, Permission) {
 	for _, n := range x.required {
 		r := x.scoped(n)
 		same := r.Verb == right.Verb && (r.Resource == right.Resource ||
-			right.Resource == apply.OwnerFinalizers && strings.HasSuffix(n.Resource, "/finalizers"))
+			(right.Resource == apply.OwnerFinalizers && strings.HasSuffix(n.Resource, "/finalizers")))
 		if same && (right.Namespace == "" || r.Namespace == apply.AllNamespaces || r.Namespace == right.Namespace) {
 			return r, n
 		}

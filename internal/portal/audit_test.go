@@ -144,7 +144,7 @@ func TestAudit_LifecycleOmitsValues(t *testing.T) {
 		t.Error(diff)
 	}
 	for i, e := range got.Entries {
-		if e.Time.IsZero() || time.Since(e.Time.Time) > time.Hour || len(e.Trace) != 32 || i > 0 && e.ID >= got.Entries[i-1].ID {
+		if e.Time.IsZero() || time.Since(e.Time.Time) > time.Hour || len(e.Trace) != 32 || (i > 0 && e.ID >= got.Entries[i-1].ID) {
 			t.Errorf("%+v", e)
 		}
 	}

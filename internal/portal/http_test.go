@@ -90,7 +90,7 @@ func TestServer_WithoutCluster(t *testing.T) {
 		t.Errorf("%+v", out)
 	}
 	for _, p := range adminPaths() {
-		if strings.HasPrefix(p[1], apitype.PathAddons) || p[0] == http.MethodGet && p[1] == apitype.PathAddonCharts {
+		if strings.HasPrefix(p[1], apitype.PathAddons) || (p[0] == http.MethodGet && p[1] == apitype.PathAddonCharts) {
 			continue
 		}
 		got := b.expectProblem(b.do(p[0], p[1], `{"secretValues":{"a":"`+canary+`"}}`), http.StatusServiceUnavailable, "unavailable")

@@ -254,7 +254,7 @@ func acceptsGzip(header http.Header) bool {
 		coding, weight, weighed := strings.Cut(item, ";")
 		_, value, _ := strings.Cut(weight, "=")
 		quality, err := strconv.ParseFloat(strings.TrimSpace(value), 64)
-		accepted := !weighed || err == nil && quality > 0
+		accepted := !weighed || (err == nil && quality > 0)
 		switch strings.ToLower(strings.TrimSpace(coding)) {
 		case "gzip":
 			return accepted

@@ -266,7 +266,7 @@ func TestAPI_RandomRequests(t *testing.T) {
 				}
 				var p struct{ Code string }
 				_ = json.Unmarshal(r.body, &p)
-				if r.status >= 500 && !strings.HasPrefix(p.Code, "addon-") && p.Code != "registry" || p.Code == "internal" {
+				if (r.status >= 500 && !strings.HasPrefix(p.Code, "addon-") && p.Code != "registry") || p.Code == "internal" {
 					t.Errorf("%s %s %q: %s", method, at, body, r)
 				}
 			}

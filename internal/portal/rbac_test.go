@@ -92,7 +92,7 @@ func TestRole_EffectivePermissions(t *testing.T) {
 					b.must(limited.Create(t.Context(), review))
 					asked++
 					// A permission without resourceNames covers every name.
-					if review.Status.Allowed && (name == "" || !got[permission(verb, group, resource.Name, "")] && !want[permission(verb, group, resource.Name, "")]) {
+					if review.Status.Allowed && (name == "" || (!got[permission(verb, group, resource.Name, "")] && !want[permission(verb, group, resource.Name, "")])) {
 						got[permission(verb, group, resource.Name, name)] = true
 					}
 				}

@@ -51,7 +51,7 @@ func NewTracing(ctx context.Context, o TracingOptions) (*Tracing, error) {
 	var options []otlptracehttp.Option
 	if o.Endpoint != "" {
 		u, err := url.Parse(o.Endpoint)
-		if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" {
+		if err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.Host == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" {
 			return nil, fault.New(fault.Usage, "invalid OTLP endpoint: expected a URL such as http://host:4318").
 				WithHint("set credentials in OTEL_EXPORTER_OTLP_HEADERS")
 		}

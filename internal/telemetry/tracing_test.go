@@ -162,7 +162,7 @@ func TestReconcileSpan_ExportedOnWriteOrError(t *testing.T) {
 		t.Fatalf("%d spans: %+v", n, collector.Spans())
 	}
 	for _, name := range []string{"wrote", "failed"} {
-		if s := collector.Named(name); len(s) != 1 || s[0].Failed != (name == "failed") || s[0].Failed && s[0].Attributes["error.type"] != "registry" {
+		if s := collector.Named(name); len(s) != 1 || s[0].Failed != (name == "failed") || (s[0].Failed && s[0].Attributes["error.type"] != "registry") {
 			t.Errorf("%s: %+v", name, s)
 		}
 	}

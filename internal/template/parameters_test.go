@@ -143,7 +143,7 @@ func FuzzPath(f *testing.F) {
 			return
 		}
 		v, err := path.value(map[string]any{"a": []any{map[string]any{"b": "canary"}, nil}})
-		if (v == nil) == (err == nil) || err != nil && strings.Contains(err.Error(), "canary") {
+		if (v == nil) == (err == nil) || (err != nil && strings.Contains(err.Error(), "canary")) {
 			t.Errorf("got %v, %v", v, err)
 		}
 	})

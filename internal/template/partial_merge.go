@@ -85,12 +85,12 @@ func (m *merger) mergeValue(path string, live, want any) any {
 		// Of two instances that shared a value, the one that changes it first keeps the field.
 		rival := slices.IndexFunc(m.rivals, func(r fieldRecord) bool {
 			theirs := r.Paths[path].Digest
-			return r.claims(path) && theirs != next.Digest && (!owned || theirs == current && m.before.Paths[path].Digest != current)
+			return r.claims(path) && theirs != next.Digest && (!owned || (theirs == current && m.before.Paths[path].Digest != current))
 		})
 		if rival >= 0 {
 			m.conflict.Rival = m.rivals[rival].Instance
 		}
-		if rival >= 0 || !owned && !m.overwrite {
+		if rival >= 0 || (!owned && !m.overwrite) {
 			m.conflict.Paths = append(m.conflict.Paths, path)
 		}
 		if next.Origin == originEqual {
@@ -185,7 +185,7 @@ func (m *merger) listKeys(path string, fields []string, live []any) map[string]a
 		m.after.Keys[path] = slices.Sorted(maps.Keys(defaults))
 	}
 	recorded := m.before.Keys[path]
-	if recorded == nil || slices.Equal(recorded, m.after.Keys[path]) || m.builtIn() && m.convertClaims(path, live) {
+	if recorded == nil || slices.Equal(recorded, m.after.Keys[path]) || (m.builtIn() && m.convertClaims(path, live)) {
 		return defaults
 	}
 	m.after.Keys[path] = recorded

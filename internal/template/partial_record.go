@@ -113,7 +113,7 @@ func (r fieldRecord) remove(path string, node any, applied sets.Set[string]) any
 		}
 		empty = len(value) == 0
 	case []any:
-		if isScalarList(value) || applied.Has(path) && r.Keys[path] == nil {
+		if isScalarList(value) || (applied.Has(path) && r.Keys[path] == nil) {
 			break
 		}
 		for i := len(value) - 1; i >= 0; i-- {
@@ -126,7 +126,13 @@ func (r fieldRecord) remove(path string, node any, applied sets.Set[string]) any
 		}
 		node, empty = value, len(value) == 0
 	}
-	if c, ok := r.Paths[path]; ok && !applied.Has(path) && (c.Digest == "" && empty || c.Digest != "" && c.Digest == digestOf(node)) {
+	c, recorded := r.Paths[path]
+	if !recorded || applied.Has(path) {
+		return node
+	}
+	stillEmpty := c.Digest == "" && empty
+	unchanged := c.Digest != "" && c.Digest == digestOf(node)
+	if stillEmpty || unchanged {
 		return nil
 	}
 	return node
@@ -136,7 +142,7 @@ func (r fieldRecord) remove(path string, node any, applied sets.Set[string]) any
 func AppliedPaths(o manifest.Object, manager string) sets.Set[string] {
 	paths := sets.New[string]()
 	for _, entry := range o.Unstructured().GetManagedFields() {
-		if entry.Operation != metav1.ManagedFieldsOperationApply || entry.FieldsV1 == nil || manager != "" && entry.Manager != manager {
+		if entry.Operation != metav1.ManagedFieldsOperationApply || entry.FieldsV1 == nil || (manager != "" && entry.Manager != manager) {
 			continue
 		}
 		raw, _ := entry.FieldsV1.MarshalJSON()

@@ -52,7 +52,7 @@ func FuzzDecode(f *testing.F) {
 		_, _ = DecodeFile([]byte(s))
 		want := map[string]any{s: []any{s, 1e-9, int64(-1), nil}}
 		data, _ := json.MarshalIndent(want, "\t", "\t")
-		if got, err := Decode(data); err != nil || utf8.ValidString(s) && !cmp.Equal(want, got) {
+		if got, err := Decode(data); err != nil || (utf8.ValidString(s) && !cmp.Equal(want, got)) {
 			t.Errorf("%s: got %v, %v", data, got, err)
 		}
 	})

@@ -34,7 +34,7 @@ const cidrHint = "list the cluster's pod and Service ranges, such as 10.42.0.0/1
 
 func validProxy(proxy string) bool {
 	u, err := url.Parse(proxy)
-	if err != nil || u.Hostname() == "" || proxy != "socks5://"+u.Host && proxy != "socks5h://"+u.Host {
+	if err != nil || u.Hostname() == "" || (proxy != "socks5://"+u.Host && proxy != "socks5h://"+u.Host) {
 		return false
 	}
 	port, err := strconv.ParseUint(u.Port(), 10, 16)

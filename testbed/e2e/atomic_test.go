@@ -235,7 +235,7 @@ func TestAtomic_KilledAPI(t *testing.T) {
 		if result.Exit == 0 && !at.works {
 			t.Errorf("%+v: a failed upgrade exited with 0:\n%s", at, result)
 		}
-		if installed := at.write > 1 || at.write == 1 && at.after; installed || r.atomicRequest() != "" {
+		if installed := at.write > 1 || (at.write == 1 && at.after); installed || r.atomicRequest() != "" {
 			r.waitOutcome(at.works)
 		} else {
 			r.wantUntouched()

@@ -286,7 +286,7 @@ func TestAPI_Contract(t *testing.T) {
 	h.checkKeys("an addon of the list", addons[0].(map[string]any), "name chart phase suspended registered components", "title registrationError changedAt changedBy changes desiredVersion deployedVersion update url hasSetup access appVersion")
 	for path, field := range map[string]string{"/api/portal/apps": "apps", "/api/portal/tiles": "tiles", "/api/portal/slots": "slots"} {
 		got := h.request(viewer, http.MethodGet, path, "")
-		if rows, ok := got.doc[field].([]any); got.status != http.StatusOK || !ok || field == "apps" && len(rows) != 1 {
+		if rows, ok := got.doc[field].([]any); got.status != http.StatusOK || !ok || (field == "apps" && len(rows) != 1) {
 			t.Errorf("GET %s by a viewer: %d %s", path, got.status, got.text)
 		}
 	}
@@ -349,7 +349,7 @@ func TestAPI_Contract(t *testing.T) {
 	}
 	wait.For(h, "the addon is deleted", func() error { return wait.Equal(h.get("zaddon/example", ".metadata.name"), "") })
 	<-events.done
-	if !slices.Contains(events.phases, "Planned") || !slices.Contains(events.phases, "Ready") || !slices.Contains(events.phases, "PlanFailed") || !slices.Contains(events.kinds, "end") && !slices.Contains(events.kinds, "deleted") {
+	if !slices.Contains(events.phases, "Planned") || !slices.Contains(events.phases, "Ready") || !slices.Contains(events.phases, "PlanFailed") || (!slices.Contains(events.kinds, "end") && !slices.Contains(events.kinds, "deleted")) {
 		t.Errorf("the stream reported phases %v and events %v", events.phases, slices.Compact(events.kinds))
 	}
 	if sorted := slices.Clone(events.ids); len(sorted) != len(slices.Compact(sorted)) {

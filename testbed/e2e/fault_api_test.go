@@ -96,7 +96,7 @@ func TestFault_KilledAPI(t *testing.T) {
 				t.Fatalf("%s: add: %d %s", name, got.status, got.text)
 			}
 			count(kills, "add", killed)
-			if made, used := secretsOf(name), referred(name); len(used) != 1 || n == 1 && !slices.Equal(withoutSuffix(made, "generated"), used) {
+			if made, used := secretsOf(name), referred(name); len(used) != 1 || (n == 1 && !slices.Equal(withoutSuffix(made, "generated"), used)) {
 				t.Errorf("%s: after add, Secrets %v exist and %v are referenced", name, made, used)
 			}
 			h.waitPhase(name, "Planned")
@@ -115,7 +115,7 @@ func TestFault_KilledAPI(t *testing.T) {
 			got, killed = h.writeWithKill(g, token, http.MethodPost, one+"/install", "", n, after, false)
 			// Without a key, retrying a successful install can find the plan outdated.
 			happened := killed && got.code() == "no-current-plan"
-			if got.status != http.StatusAccepted && !happened || h.get("zaddon/"+name, ".spec.suspend") == "true" {
+			if (got.status != http.StatusAccepted && !happened) || h.get("zaddon/"+name, ".spec.suspend") == "true" {
 				t.Fatalf("%s: install: %d %s", name, got.status, got.text)
 			}
 			count(kills, "install", killed)

@@ -34,7 +34,7 @@ func serveFaultyRegistry(t *testing.T) *faultyRegistry {
 			b.mu.Lock()
 			fault := b.fault
 			b.mu.Unlock()
-			if fault == nil || r.Method != http.MethodGet && r.Method != http.MethodHead {
+			if fault == nil || (r.Method != http.MethodGet && r.Method != http.MethodHead) {
 				next.ServeHTTP(w, r)
 				return
 			}

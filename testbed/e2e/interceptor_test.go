@@ -65,7 +65,7 @@ func (g *interceptor) match(r *http.Request) *breakpoint {
 		return &breakpoint{after: true, action: func() {}, fired: make(chan struct{})}
 	}
 	p := g.breakpoint
-	if p == nil || p.writes && (r.Method == http.MethodGet || r.URL.Query().Has("dryRun")) {
+	if p == nil || (p.writes && (r.Method == http.MethodGet || r.URL.Query().Has("dryRun"))) {
 		return nil
 	}
 	if g.seen++; g.seen <= p.n {

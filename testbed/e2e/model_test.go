@@ -197,7 +197,7 @@ func (w *model) retry(what string, try func(context.Context) error) {
 		if err == nil {
 			return
 		}
-		if status := apierrors.APIStatus(nil); errors.As(err, &status) && (apierrors.IsInvalid(err) || apierrors.IsBadRequest(err)) || time.Now().After(deadline) {
+		if status := apierrors.APIStatus(nil); (errors.As(err, &status) && (apierrors.IsInvalid(err) || apierrors.IsBadRequest(err))) || time.Now().After(deadline) {
 			w.Fatalf("%s: %v", what, err)
 		}
 		time.Sleep(100 * time.Millisecond)
@@ -375,7 +375,7 @@ func (w *model) initAddonWith(m *modelAddon, suspended bool, s state) {
 
 // expectApplied records the desired state as applied, unless the addon is suspended.
 func (w *model) expectApplied(m *modelAddon) {
-	if m.suspended || m.applied != nil && *m.applied == m.desired {
+	if m.suspended || (m.applied != nil && *m.applied == m.desired) {
 		return
 	}
 	desired := m.desired
@@ -530,7 +530,7 @@ func (w *model) diffCreateCounts() []string {
 				return ok && !strings.Contains(hash, "-")
 			}), m.replicaSets},
 		} {
-			if c.got > c.want || c.got < c.want && !w.lossy {
+			if c.got > c.want || (c.got < c.want && !w.lossy) {
 				problems = append(problems, fmt.Sprintf("%s: %s %d times, want %d", m.name, c.what, c.got, c.want))
 			}
 		}

@@ -60,7 +60,7 @@ func TestRestore_S3Faults(t *testing.T) {
 		}
 		for _, r := range group {
 			h.checkRestoreHeld(r)
-			if r.file == files[len(files)-2] && r.fault == "fail" || !r.controllerOK && r.fault == "truncate" {
+			if (r.file == files[len(files)-2] && r.fault == "fail") || (!r.controllerOK && r.fault == "truncate") {
 				remaining = append(remaining, r)
 			} else {
 				h.kubectl("delete", "--wait=false", "postgresclusters/"+r.name())

@@ -16,7 +16,7 @@ func TestParseBinding(t *testing.T) {
 		"main": "", "mysql/main": "", "postgres/": "", "postgres/a.b": "", "postgres/main:": "", "postgres://u:hunter2@db": "",
 	} {
 		b, err := servicesv1.ParseBinding("a.b", source)
-		if err == nil && b.Source() != want || err != nil && (want != "" || strings.Contains(err.Error(), "hunter2")) {
+		if (err == nil && b.Source() != want) || (err != nil && (want != "" || strings.Contains(err.Error(), "hunter2"))) {
 			t.Errorf("%s: got %v, %v; want %q", source, b, err, want)
 		}
 	}

@@ -47,7 +47,7 @@ func ParseAddress(raw, namespace string) (Address, error) {
 		return invalid("must start with http://")
 	case u.User != nil:
 		return invalid("must not contain credentials")
-	case u.Path != "" && u.Path != "/" || u.RawQuery != "" || u.ForceQuery || strings.Contains(raw, "#"):
+	case (u.Path != "" && u.Path != "/") || u.RawQuery != "" || u.ForceQuery || strings.Contains(raw, "#"):
 		return invalid("must not have a path, query or fragment")
 	}
 
@@ -71,13 +71,13 @@ func ParseAddress(raw, namespace string) (Address, error) {
 	}
 
 	// Service names start with a letter, which rules out every numeric IP notation.
-	if !IsServiceName(a.Service) || a.Namespace != "" && !IsLabel(a.Namespace) || strings.Contains(u.Host, "[") {
+	if !IsServiceName(a.Service) || (a.Namespace != "" && !IsLabel(a.Namespace)) || strings.Contains(u.Host, "[") {
 		return invalid("the host must be the name of a Service, not an IP address")
 	}
 	if a.Service == "localhost" {
 		return invalid("the host must be the name of a Service, not localhost")
 	}
-	if a.Namespace == "default" && a.Service == "kubernetes" || strings.HasPrefix(a.Namespace, "kube-") {
+	if (a.Namespace == "default" && a.Service == "kubernetes") || strings.HasPrefix(a.Namespace, "kube-") {
 		return invalid("Kubernetes system Services cannot be addons")
 	}
 

@@ -314,7 +314,7 @@ func FuzzParse(f *testing.F) {
 func checkInvariants(t *testing.T, m *appmanifest.Manifest) {
 	t.Helper()
 	label := regexp.MustCompile(`^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$`)
-	if !label.MatchString(m.Service) || len(m.Service) > 40 || m.ProxyKey != "" && !label.MatchString(m.ProxyKey) {
+	if !label.MatchString(m.Service) || len(m.Service) > 40 || (m.ProxyKey != "" && !label.MatchString(m.ProxyKey)) {
 		t.Fatalf("names %q, %q", m.Service, m.ProxyKey)
 	}
 	// A path must stay inside the service at every level of decoding.
@@ -355,7 +355,7 @@ func checkInvariants(t *testing.T, m *appmanifest.Manifest) {
 			primaries++
 		}
 	}
-	if len(m.Components) > 16 || len(m.Components) > 0 && primaries != 1 {
+	if len(m.Components) > 16 || (len(m.Components) > 0 && primaries != 1) {
 		t.Fatalf("%d components, %d primary", len(m.Components), primaries)
 	}
 	rows := m.Rows(appmanifest.Place{PublicOrigin: "https://media.example.org"})
@@ -364,7 +364,7 @@ func checkInvariants(t *testing.T, m *appmanifest.Manifest) {
 		// Resolve the target as a browser on the portal would.
 		base, _ := url.Parse("https://media.example.org/portal/")
 		target, err := base.Parse(tile.Target)
-		if err != nil || target.Host != "media.example.org" || target.Scheme != "https" || target.Path != "/portal/app/"+m.Service && !strings.HasPrefix(target.Path, "/portal/app/"+m.Service+"/") {
+		if err != nil || target.Host != "media.example.org" || target.Scheme != "https" || (target.Path != "/portal/app/"+m.Service && !strings.HasPrefix(target.Path, "/portal/app/"+m.Service+"/")) {
 			t.Fatalf("target %q leaves the console", tile.Target)
 		}
 		if keys[tile.Key] || !strings.HasPrefix(tile.Key, "addon."+m.Service) {
@@ -373,7 +373,7 @@ func checkInvariants(t *testing.T, m *appmanifest.Manifest) {
 		keys[tile.Key] = true
 	}
 	for _, slot := range rows.Slots {
-		if u, err := url.Parse(slot.URL); slot.URL != "" && (err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || u.User != nil) {
+		if u, err := url.Parse(slot.URL); slot.URL != "" && (err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Host == "" || u.User != nil) {
 			t.Fatalf("slot address %q", slot.URL)
 		}
 	}

@@ -268,7 +268,7 @@ func urlProblem(raw string) string {
 		return "must not contain control characters or backslashes"
 	}
 	u, err := url.Parse(raw)
-	if err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" {
+	if err != nil || u.Host == "" || (u.Scheme != "https" && u.Scheme != "http") {
 		return "must be a path starting with / or an http or https URL"
 	}
 	if u.User != nil {

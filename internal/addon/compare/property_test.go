@@ -121,7 +121,7 @@ func TestPlan_EveryFieldIsHeldOrListed(t *testing.T) {
 				field := strings.Join(path, ".")
 				got := compare.Plan(version("1.0.0", with(base, path, pair[0])), version("1.0.1", with(base, path, pair[1])))
 				want := listed(kind, field, sample)
-				if got.Harmless != (want != "") || len(got.Differences) == 0 || got.Harmless && got.Differences[0].ID != want {
+				if got.Harmless != (want != "") || len(got.Differences) == 0 || (got.Harmless && got.Differences[0].ID != want) {
 					t.Errorf("%s %s from %v to %v: got %+v, want the harmless ID %q", kind, field, pair[0], pair[1], got, want)
 				}
 			}

@@ -71,7 +71,7 @@ func FuzzSuggested(f *testing.F) {
 			v1alpha1.ChartAnnotationMode: mode, v1alpha1.ChartAnnotationAccess: access,
 			v1alpha1.ChartAnnotationRoles: roles, v1alpha1.ChartAnnotationPublicPaths: paths,
 		})
-		if (r.Access == v1alpha1.AccessRoles) != (len(r.Roles) > 0) || !r.Isolated() && (r.Access != "" || r.PublicPaths != nil) {
+		if (r.Access == v1alpha1.AccessRoles) != (len(r.Roles) > 0) || (!r.Isolated() && (r.Access != "" || r.PublicPaths != nil)) {
 			t.Errorf("inconsistent route %+v", r)
 		}
 		if err := route.Validate(r); err != nil {

@@ -180,7 +180,7 @@ func (s *search) sampleInputs(sample Sampler) map[string]any {
 	for _, in := range schema.Inputs() {
 		path := strings.Split(in.Path, ".")
 		_, hasGroup := values.Get(s.defaults, parent(path))
-		isRequired := in.Required || in.RequiredInGroup && hasGroup
+		isRequired := in.Required || (in.RequiredInGroup && hasGroup)
 		if !isRequired || in.Generate != "" || !isEmpty(at[any](s.defaults, path...)) {
 			continue
 		}

@@ -211,7 +211,7 @@ func (c *guardedTransport) checkRedirect(req *http.Request, via []*http.Request)
 }
 
 func (c *guardedTransport) schemeAllowed(req *http.Request) bool {
-	return req.URL.Scheme == "https" || req.URL.Scheme == "http" && c.loopback[hostport(req.URL)]
+	return req.URL.Scheme == "https" || (req.URL.Scheme == "http" && c.loopback[hostport(req.URL)])
 }
 
 // hostport returns the address to dial for a URL.

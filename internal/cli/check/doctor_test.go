@@ -30,7 +30,7 @@ func TestCompact_KeepsFailuresWithinLimit(t *testing.T) {
 		if err := json.Unmarshal(line, &got); err != nil || len(line) > maxReport || len(got.Checks) != 3 {
 			t.Fatalf("%d bytes, %d checks, %v", len(line), len(got.Checks), err)
 		}
-		if kept := got.Checks[1].D; kept == "" || len(detail) < maxReport && kept != detail {
+		if kept := got.Checks[1].D; kept == "" || (len(detail) < maxReport && kept != detail) {
 			t.Errorf("kept %d of %d bytes of the failure", len(kept), len(detail))
 		}
 	}

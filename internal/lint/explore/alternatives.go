@@ -76,7 +76,7 @@ func (f *branchFinder) condition(path []string, parent []*source.JSONNode, n *so
 	when := f.satisfy(f.build.apply(n.Fields["if"]), parent, path, 0)
 	if !slices.ContainsFunc(Flatten(path, when), func(a Assignment) bool {
 		in, known := f.space.Schema.Input(strings.Join(a.Path, "."))
-		return !known || in.Enum == nil && in.Type != inputs.TypeBoolean
+		return !known || (in.Enum == nil && in.Type != inputs.TypeBoolean)
 	}) {
 		return
 	}

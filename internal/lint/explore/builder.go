@@ -203,7 +203,8 @@ func (b *builder) described(nodes []*source.JSONNode, depth int) bool {
 		return items != nil && (items.Is(values.JSONArray) || b.described(b.apply(items), depth+1))
 	case kinds[0] == "object":
 		extra := source.Keyword(nodes, "additionalProperties")
-		return source.Keyword(nodes, "properties") != nil || source.Keyword(nodes, "patternProperties") != nil || extra != nil && b.described(b.apply(extra), depth+1)
+		hasProperties := source.Keyword(nodes, "properties") != nil || source.Keyword(nodes, "patternProperties") != nil
+		return hasProperties || (extra != nil && b.described(b.apply(extra), depth+1))
 	}
 	return true
 }
@@ -268,7 +269,7 @@ func (b *builder) object(nodes []*source.JSONNode, at string, depth int) (any, b
 	}
 
 	open := source.Keyword(nodes, "properties") == nil && b.full && depth < fullDepth && b.described(nodes, depth) && !strings.HasSuffix(at, ".limits") && !strings.HasSuffix(at, ".requests")
-	for i := 0; open && i < 2 || len(out) < countOf(nodes, "minProperties", 0); i++ {
+	for i := 0; (open && i < 2) || len(out) < countOf(nodes, "minProperties", 0); i++ {
 		key := "zae" + strconv.Itoa(i)
 		if names := source.Keyword(nodes, "propertyNames"); names != nil {
 			made, ok := b.string(b.apply(names), at+"."+key)

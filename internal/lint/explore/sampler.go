@@ -202,7 +202,7 @@ func (m Sampler) nullable(in inputs.Input) bool {
 	nodes := b.apply(m.doc.Properties(strings.Split(in.Path, "."))...)
 	for _, name := range []string{"type", "enum"} {
 		if list := source.Keyword(nodes, name); list != nil && slices.ContainsFunc(list.Items, func(n *source.JSONNode) bool {
-			return n.Value() == nil || n.Text == "null" && name == "type"
+			return n.Value() == nil || (n.Text == "null" && name == "type")
 		}) {
 			return true
 		}

@@ -23,7 +23,7 @@ type Scenario struct {
 
 // Undeclared reports whether a scenario changes a value that the schema does not declare.
 func (s *Space) Undeclared(r Scenario) bool {
-	return r.undeclared || s.schemaless && len(s.Settings(r)) > 0
+	return r.undeclared || (s.schemaless && len(s.Settings(r)) > 0)
 }
 
 // FileScenarios returns the scenario for a values file, without its unsupported paths. If the file mixes declared and
@@ -169,12 +169,12 @@ func (s *Space) batch(left []single, add func(picks []int) bool) (out int) {
 func (s *Space) accepts(picks []int) bool {
 	key := fmt.Sprint(picks)
 	ok, known := s.accepted[key]
-	s.Exhausted = s.Exhausted || len(s.accepted) >= s.maxValidations || s.Stopped != nil && s.Stopped()
+	s.Exhausted = s.Exhausted || len(s.accepted) >= s.maxValidations || (s.Stopped != nil && s.Stopped())
 	if !known && !s.Exhausted {
 		ok = len(s.Validate(s.Values(Scenario{Picks: picks}))) == 0
 		s.accepted[key] = ok
 	}
-	return ok || !known && s.Exhausted
+	return ok || (!known && s.Exhausted)
 }
 
 // WithOptionalInputs extends a scenario to set every string, list and map that the schema allows. It returns false if
@@ -186,7 +186,11 @@ func (s *Space) WithOptionalInputs(r Scenario) (Scenario, bool) {
 	picks := slices.Clone(r.Picks)
 	key := s.Values(r).Key()
 	for i, p := range s.Params {
-		if picks[i] != 0 || len(p.choices) < 2 || p.input.Enum != nil || p.input.Type != inputs.TypeString && p.input.Type != inputs.TypeJSON || p.choices[1].Set[0].Value == nil {
+		if picks[i] != 0 || len(p.choices) < 2 {
+			continue
+		}
+		isFreeText := p.input.Enum == nil && (p.input.Type == inputs.TypeString || p.input.Type == inputs.TypeJSON)
+		if !isFreeText || p.choices[1].Set[0].Value == nil {
 			continue
 		}
 		picks[i] = 1

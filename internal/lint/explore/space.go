@@ -89,7 +89,7 @@ func NewSpace(schema *inputs.Schema, c *chart.Chart, defaults map[string]any, o 
 	forks := len(s.Params)
 	for _, in := range s.Inputs {
 		switch {
-		case in.Generate != "" || s.Stopped != nil && s.Stopped():
+		case in.Generate != "" || (s.Stopped != nil && s.Stopped()):
 			continue
 		case len(s.Params) == maxParams:
 			s.dropped++
@@ -225,7 +225,7 @@ func (s *Space) addSwitches() {
 			return true
 		}
 		_, isBool := a.Value.(bool)
-		return !isBool || a.Path[0] == v1alpha1.PlatformKey || s.isUnsupported(a.Path) || s.Reads != nil && !s.Reads(a.Path)
+		return !isBool || a.Path[0] == v1alpha1.PlatformKey || s.isUnsupported(a.Path) || (s.Reads != nil && !s.Reads(a.Path))
 	})
 	rank := func(a Assignment) int {
 		n := len(a.Path)

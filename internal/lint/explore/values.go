@@ -39,7 +39,7 @@ func (s *Space) complete(r Scenario, picked bool) ValueSet {
 	delete(spec, v1alpha1.PlatformKey)
 	var nulls []string
 	for _, a := range s.assignments(r) {
-		if _, found := values.Get(spec, a.Path); !picked || found && r.File != "" {
+		if _, found := values.Get(spec, a.Path); !picked || (found && r.File != "") {
 			continue
 		}
 		values.Set(spec, a.Path, values.Clone(a.Value))

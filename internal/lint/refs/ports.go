@@ -58,7 +58,9 @@ func (t target) declaredBy(w workload) (found, hasPorts bool) {
 	for _, c := range w.serving() {
 		for _, p := range c.at("ports").items() {
 			hasPorts = true
-			if protocol(p) == t.protocol && (t.name != "" && p.at("name").text() == t.name || t.name == "" && p.at("containerPort").raw == t.number) {
+			matchesName := t.name != "" && p.at("name").text() == t.name
+			matchesNumber := t.name == "" && p.at("containerPort").raw == t.number
+			if protocol(p) == t.protocol && (matchesName || matchesNumber) {
 				found = true
 			}
 		}

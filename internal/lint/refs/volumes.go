@@ -180,7 +180,7 @@ func (c *podChecker) strategy() node { return rootOf(c.Object).at("spec", "strat
 
 // surges reports whether a rollout keeps every old pod until a new one is ready.
 func (c *podChecker) surges() bool {
-	if t := c.strategy().at("type").text(); c.ID().Kind != "Deployment" || t != "" && t != "RollingUpdate" {
+	if t := c.strategy().at("type").text(); c.ID().Kind != "Deployment" || (t != "" && t != "RollingUpdate") {
 		return false
 	}
 	replicas := int(c.replicas().number(1))

@@ -87,7 +87,7 @@ func (c *Files) LocateField(file, path string) Position {
 // IsLiteral reports whether name is a file name or appears verbatim in a template, and so is safe to print.
 func (c *Files) IsLiteral(name string) bool {
 	for file, text := range c.Text {
-		if path.Base(file) == name || IsTemplate(file) && strings.Contains(text, name) {
+		if path.Base(file) == name || (IsTemplate(file) && strings.Contains(text, name)) {
 			return true
 		}
 	}

@@ -8,7 +8,7 @@ import (
 func TestMarkers_RoundTrip(t *testing.T) {
 	t.Parallel()
 	for n := range maxMarks {
-		if r := markRune(n); !utf8.ValidRune(r) || r >= firstMark+maxMarks && r < secondMark {
+		if r := markRune(n); !utf8.ValidRune(r) || (r >= firstMark+maxMarks && r < secondMark) {
 			t.Fatalf("%d is %U", n, r)
 		}
 	}

@@ -174,7 +174,7 @@ func (s *Checker) checkMisplacedKeywords() {
 		}
 	}
 	s.document.Root.Walk(nil, func(path []string, n *source.JSONNode) {
-		if known[n] || n.Fields == nil || n.Fields["$ref"] != nil || len(path) > 0 && nameMaps[path[len(path)-1]] ||
+		if known[n] || n.Fields == nil || n.Fields["$ref"] != nil || (len(path) > 0 && nameMaps[path[len(path)-1]]) ||
 			slices.Contains(path, "definitions") || slices.Contains(path, "default") || slices.Contains(path, "examples") {
 			return
 		}
@@ -242,7 +242,7 @@ func (s *Checker) rejectsObjects() bool {
 	}
 	nodes := s.document.Resolve(-1, root)
 	kinds := source.Types(nodes)
-	if root.IsFalse() || source.Keyword(nodes, "type") != nil && !slices.Contains(kinds, "object") {
+	if root.IsFalse() || (source.Keyword(nodes, "type") != nil && !slices.Contains(kinds, "object")) {
 		s.Add(report.Finding{
 			Rule:    "schema-invalid",
 			File:    source.SchemaFile,

@@ -20,7 +20,7 @@ func (s *Checker) checkConditions() {
 			known, boolean := s.canSwitch(path)
 			found, switches = found || known, switches || boolean
 		}
-		if switches || !found && s.facts.Schema == nil { // without a schema, values.yaml may omit it
+		if switches || (!found && s.facts.Schema == nil) { // without a schema, values.yaml may omit it
 			continue
 		}
 		dotted := strings.Join(c.Paths[0], ".")
@@ -49,7 +49,7 @@ func (s *Checker) canSwitch(path []string) (known, boolean bool) {
 	if in, ok := s.Schema.Input(strings.Join(path, ".")); ok {
 		return true, boolean || in.Type == inputs.TypeBoolean || in.Type == inputs.TypeJSON
 	}
-	return known, boolean || s.facts.Schema != nil && s.Declares(path)
+	return known, boolean || (s.facts.Schema != nil && s.Declares(path))
 }
 
 // conditionAt locates a dependency's condition in Chart.yaml.

@@ -50,7 +50,7 @@ func (s *Checker) checkInput(in inputs.Input) {
 	if !found || chartValue == "" {
 		free := in.Type == inputs.TypeString && in.Enum == nil && in.Pattern == "" && in.Format == "" && in.Generate == "" &&
 			(in.MinLength == "" || in.MinLength == "0")
-		if (in.Required || in.RequiredInGroup && !in.Conditional) && free {
+		if (in.Required || (in.RequiredInGroup && !in.Conditional)) && free {
 			f := report.Finding{Rule: "required-may-be-empty", File: source.SchemaFile, Path: in.Path, Message: in.Path + ": is required but may be an empty string"}
 			if in.Secret {
 				f.Fix = `Add "minLength": 1 or a pattern.`
@@ -84,7 +84,7 @@ var plainPath = lazy.Regexp(`^[A-Za-z0-9_.-]*$`)
 func (s *Checker) checkSecretDefault(in inputs.Input, path []string) {
 	v, found := values.Get(s.Defaults, path)
 	own, _ := values.Get(s.Chart.Defaults, path)
-	if !found || v == nil || own == nil && v == "" { // an empty string in a subchart is a placeholder
+	if !found || v == nil || (own == nil && v == "") { // an empty string in a subchart is a placeholder
 		return
 	}
 	f := report.Finding{Rule: "secret-default", Path: in.Path, Message: in.Path + ": a secret input must not have a default"}

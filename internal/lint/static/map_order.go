@@ -67,7 +67,7 @@ func (s *Checker) hasAtMostOneKey(path []string) bool {
 	return slices.ContainsFunc(s.document.Resolve(-1, s.document.Property(path)), func(n *source.JSONNode) bool {
 		properties, _ := n.Fields["properties"].Value().(map[string]any)
 		closed := n.Fields["additionalProperties"].Value() == false && n.Fields["patternProperties"] == nil
-		return closed && len(properties) <= 1 || n.Fields["maxProperties"].Value() == int64(1)
+		return (closed && len(properties) <= 1) || n.Fields["maxProperties"].Value() == int64(1)
 	})
 }
 

@@ -178,7 +178,7 @@ func (r *Usage) Reads(path []string) bool {
 		return true
 	}
 	return slices.ContainsFunc(r.list, func(one read) bool {
-		return hasPrefix(one.path, path) || one.whole && hasPrefix(path, one.path)
+		return hasPrefix(one.path, path) || (one.whole && hasPrefix(path, one.path))
 	})
 }
 

@@ -22,12 +22,12 @@ func (s *Checker) isExternal(path []string) bool {
 func (s *Checker) Declares(path []string) bool {
 	dotted := strings.Join(path, ".")
 	for _, in := range s.inputs {
-		if in.Path == dotted || strings.HasPrefix(in.Path, dotted+".") || in.Type == inputs.TypeJSON && strings.HasPrefix(dotted, in.Path+".") {
+		if in.Path == dotted || strings.HasPrefix(in.Path, dotted+".") || (in.Type == inputs.TypeJSON && strings.HasPrefix(dotted, in.Path+".")) {
 			return true
 		}
 	}
 	for _, g := range s.groups {
-		if g.Path == dotted || g.Open && strings.HasPrefix(dotted, g.Path+".") {
+		if g.Path == dotted || (g.Open && strings.HasPrefix(dotted, g.Path+".")) {
 			return true
 		}
 	}
@@ -100,7 +100,7 @@ func (s *Checker) known(path []string) bool { return s.Declares(path) || defines
 // guarded by a condition or a default also qualifies if the chart has no schema, or if the read is in a subchart, whose
 // other parent charts may define the value.
 func (s *Checker) mayBeUndefined(r read) bool {
-	if r.local || r.tested && (s.facts.Schema == nil || strings.HasPrefix(r.file, "charts/")) {
+	if r.local || (r.tested && (s.facts.Schema == nil || strings.HasPrefix(r.file, "charts/"))) {
 		return true
 	}
 	return slices.ContainsFunc(r.alternatives, func(path []string) bool { return len(path) > 0 && (s.isExternal(path) || s.known(path)) }) ||

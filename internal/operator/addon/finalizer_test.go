@@ -345,7 +345,7 @@ func TestKeepValues_CoversReferencedSecrets(t *testing.T) {
 				s := &corev1.Secret{}
 				h.must(client.IgnoreNotFound(h.Get(t.Context(), h.key("zaentrum-addon-example-"+name), s)))
 				kept := s.Labels[v1alpha1.LabelKeep] == "true"
-				if kept != want || kept && (len(s.OwnerReferences) > 0 || s.Annotations[v1alpha1.AnnotationUnreferencedSince] != "") {
+				if kept != want || (kept && (len(s.OwnerReferences) > 0 || s.Annotations[v1alpha1.AnnotationUnreferencedSince] != "")) {
 					t.Errorf("%s: labels %v, annotations %v, owners %v", name, s.Labels, s.Annotations, s.OwnerReferences)
 				}
 			}

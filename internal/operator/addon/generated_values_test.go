@@ -188,7 +188,7 @@ func TestGenerated_SurvivesLostResponse(t *testing.T) {
 	lost := map[string]int{} // once each: creating the Secret, and extending it
 	h.api.lose(func(r *http.Request) bool {
 		path := resourcePath(r)
-		if !isWrite(r) || path != "secrets" && path != "secrets/"+v1alpha1.GeneratedSecretName("gen") {
+		if !isWrite(r) || (path != "secrets" && path != "secrets/"+v1alpha1.GeneratedSecretName("gen")) {
 			return false
 		}
 		lost[r.Method]++

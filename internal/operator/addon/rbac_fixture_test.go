@@ -202,7 +202,7 @@ func (r *requests) wasDenied(g granted) bool {
 	defer r.mu.Unlock()
 	return slices.ContainsFunc(r.denied, func(permission apply.Permission) bool {
 		return permission.Verb == g.verb && (permission.Resource == g.resource ||
-			permission.Resource == apply.OwnerFinalizers && strings.HasSuffix(g.resource, "/finalizers"))
+			(permission.Resource == apply.OwnerFinalizers && strings.HasSuffix(g.resource, "/finalizers")))
 	})
 }
 

@@ -54,7 +54,7 @@ func (h *fixture) eventsOf(addon, reason string) []eventsv1.Event {
 	var list eventsv1.EventList
 	h.must(h.List(h.Context(), &list, client.InNamespace(h.namespace)))
 	list.Items = slices.DeleteFunc(list.Items, func(e eventsv1.Event) bool {
-		return e.Regarding.Name != addon || reason != "" && e.Reason != reason
+		return e.Regarding.Name != addon || (reason != "" && e.Reason != reason)
 	})
 	slices.SortStableFunc(list.Items, func(a, b eventsv1.Event) int { return a.EventTime.Compare(b.EventTime.Time) })
 	return list.Items

@@ -185,7 +185,7 @@ func checkClickHouse(d *datastore) error {
 		return nil
 	}
 	for _, name := range []string{"SpecValid", "ClusterSizeAligned", "ConfigurationInSync", "Healthy"} {
-		if status, outdated := d.condition(name); outdated || status != "" && status != "True" {
+		if status, outdated := d.condition(name); outdated || (status != "" && status != "True") {
 			return notReady(d.ObjectReference, "waiting for its condition "+name)
 		}
 	}

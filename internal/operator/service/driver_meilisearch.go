@@ -97,7 +97,7 @@ func adoptedMeilisearch(ctx context.Context, r reader, d *datastore, name string
 	}
 	command := strings.Join(slices.Concat(containers[0].Command, containers[0].Args), " ")
 	configFile := env["MEILI_CONFIG_FILE_PATH"] != "" || strings.Contains(command, "--config-file-path")
-	if strings.Contains(command, "--master-key") || configFile && env[meilisearchKey] == "" {
+	if strings.Contains(command, "--master-key") || (configFile && env[meilisearchKey] == "") {
 		return c, pending.Blocked(reasonPasswordUnavailable, "the master key of %s is not in its environment; set spec.mode to external instead", d)
 	}
 	return connection.Connection{

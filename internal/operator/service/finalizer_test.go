@@ -17,7 +17,7 @@ var finalizerTests = map[string]func(*fixture){
 		f.checkExists(false, "Cluster/main", "Secret/main-postgres-connection")
 		requests, _ := audit()
 		for _, r := range requests {
-			if o := r.ObjectRef; o.Namespace == f.namespace && (r.Verb == "create" && o.Resource != "events" || r.Verb == "patch" && o.Resource == "clusters") {
+			if o := r.ObjectRef; o.Namespace == f.namespace && ((r.Verb == "create" && o.Resource != "events") || (r.Verb == "patch" && o.Resource == "clusters")) {
 				f.Errorf("attempted a creation: %+v", r)
 			}
 		}

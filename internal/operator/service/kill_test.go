@@ -115,7 +115,7 @@ func (f *fixture) checkConsistent() {
 	f.Helper()
 	recorded := slices.ContainsFunc(f.releases(), func(r string) bool { return strings.HasPrefix(r, "cnpg:") })
 	controllers := len(f.list("Deployment", client.MatchingLabels{"app.kubernetes.io/name": "cloudnative-pg"}))
-	if controllers > 1 || controllers == 1 && !recorded {
+	if controllers > 1 || (controllers == 1 && !recorded) {
 		f.Errorf("%d controllers; release recorded: %t", controllers, recorded)
 	}
 	if f.exists("Cluster/main") && (controllers == 0 || len(serviceplan.Owned(f.service(db))) == 0) {

@@ -59,7 +59,7 @@ func serveController() {
 		return roundTripper(func(r *http.Request) (*http.Response, error) {
 			fmt.Println(r.Method, r.URL.RequestURI())
 			resp, err := next.RoundTrip(r)
-			write := r.Method == http.MethodDelete || r.Method == http.MethodPatch && !r.URL.Query().Has("dryRun")
+			write := r.Method == http.MethodDelete || (r.Method == http.MethodPatch && !r.URL.Query().Has("dryRun"))
 			if write && err == nil && resp.StatusCode < 300 && writes.Add(1) == c.KillAfter {
 				self, _ := os.FindProcess(os.Getpid())
 				_ = self.Kill()

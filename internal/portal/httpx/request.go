@@ -77,7 +77,7 @@ func DecodeBody(w http.ResponseWriter, r *http.Request, into any) error {
 	}
 
 	media, params, err := mime.ParseMediaType(r.Header.Get("Content-Type"))
-	if charset := strings.ToLower(params["charset"]); err != nil || media != "application/json" || charset != "" && charset != "utf-8" {
+	if charset := strings.ToLower(params["charset"]); err != nil || media != "application/json" || (charset != "" && charset != "utf-8") {
 		return fault.New(fault.NotJSON, "unsupported Content-Type").
 			WithHint("send Content-Type: application/json")
 	}

@@ -63,7 +63,7 @@ func withRedial(dial dialFunc, pause time.Duration) dialFunc {
 	return func(ctx context.Context, network, addr string) (net.Conn, error) {
 		for attempt := 0; ; attempt++ {
 			conn, err := dial(ctx, network, addr)
-			if attempt == redials || !errors.Is(err, syscall.ECONNREFUSED) && !errors.Is(err, syscall.EHOSTUNREACH) {
+			if attempt == redials || (!errors.Is(err, syscall.ECONNREFUSED) && !errors.Is(err, syscall.EHOSTUNREACH)) {
 				return conn, err
 			}
 			select {

@@ -63,7 +63,7 @@ func (s *nameServer) reply(query []byte) []byte {
 	out[2], out[3] = 0x81, 0x80
 	clear(out[6:12])
 	kind, address := binary.BigEndian.Uint16(query[end-4:]), s.addr.AsSlice()
-	if kind == 1 && s.addr.Is4() || kind == 28 && s.addr.Is6() {
+	if (kind == 1 && s.addr.Is4()) || (kind == 28 && s.addr.Is6()) {
 		out[7] = 1
 		out = append(out, 0xc0, 12, 0, byte(kind), 0, 1, 0, 0, 0, 0, 0, byte(len(address)))
 		out = append(out, address...)

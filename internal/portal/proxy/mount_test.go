@@ -23,7 +23,7 @@ func TestSplitPath(t *testing.T) {
 		"/api/portal/addons":           {},
 	} {
 		w, key, rest, ok := splitPath(in)
-		if w != want.way && ok || key != want.key || rest != want.rest || ok != want.ok {
+		if (w != want.way && ok) || key != want.key || rest != want.rest || ok != want.ok {
 			t.Errorf("%s: %v %q %q %v", in, w, key, rest, ok)
 		}
 	}

@@ -70,7 +70,7 @@ func (m *Manager) findCustomResources(ctx context.Context, d *Descriptor, crds [
 			if found.count++; found.count == 1 {
 				found.first = crd.Spec.Names.Kind + " " + path.Join(o.GetNamespace(), o.GetName())
 			}
-			found.finalizing = found.finalizing || m.opts.Marks.Owns(o) && o.GetDeletionTimestamp() != nil
+			found.finalizing = found.finalizing || (m.opts.Marks.Owns(o) && o.GetDeletionTimestamp() != nil)
 		})
 		if err != nil {
 			return found, fmt.Errorf("list %s: %w", name, err)

@@ -27,7 +27,7 @@ func (id Identity) validate() error {
 		return errors.New("identity needs labels or images")
 	}
 	for _, set := range id.Labels {
-		if len(set) == 0 || len(set) == 1 && set.Has("control-plane") {
+		if len(set) == 0 || (len(set) == 1 && set.Has("control-plane")) {
 			return errors.New("identity.labels has a label set that would match unrelated controllers")
 		}
 	}

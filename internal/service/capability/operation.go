@@ -101,7 +101,7 @@ func plan(d *Descriptor, o *observation, policy UpgradePolicy) operation {
 
 	// The catalog's values are written for the pinned version and may select its image, so a capability at any other
 	// version keeps its deployed values.
-	if held || !d.isWorkload() && op.version != d.Chart.Version {
+	if held || (!d.isWorkload() && op.version != d.Chart.Version) {
 		if op.verb == reconfigure {
 			return operation{}
 		}

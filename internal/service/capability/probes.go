@@ -18,7 +18,7 @@ import (
 // needsPolling reports whether a problem depends on objects that are not watched: pods, webhooks or other releases.
 func (o *observation) needsPolling() bool {
 	return o.webhookProblem != "" || slices.ContainsFunc(o.workloads, (*liveWorkload).waitsForPods) ||
-		len(o.workloads) == 0 && slices.ContainsFunc(o.crds, func(crd liveCRD) bool { return crd.claimed })
+		(len(o.workloads) == 0 && slices.ContainsFunc(o.crds, func(crd liveCRD) bool { return crd.claimed }))
 }
 
 func (w *liveWorkload) waitsForPods() bool { return w.problem != "" && w.problem != scaledToZero }

@@ -145,7 +145,7 @@ func parsePostgres(uri string, s scheme) (Connection, bool) {
 func (u postgresURI) namesEveryHost() bool {
 	decoded, _ := url.PathUnescape(u.value("host", u.hosts))
 	return !slices.ContainsFunc(strings.Split(decoded, ","), func(host string) bool {
-		return strings.TrimSpace(host) == "" || strings.HasPrefix(host, ":") && !strings.HasPrefix(host, "::")
+		return strings.TrimSpace(host) == "" || (strings.HasPrefix(host, ":") && !strings.HasPrefix(host, "::"))
 	})
 }
 

@@ -99,7 +99,7 @@ func NextBackup(b *servicesv1.Backup, after metav1.Time) (metav1.Time, error) {
 	return next, nil
 }
 
-// RequestedBackup returns the name of the backup for a value of services.AnnotationBackupRequest.
+// RequestedBackup returns the name of the backup for a value of servicesv1.AnnotationBackupRequest.
 func RequestedBackup(archive, request string) string {
 	return fmt.Sprintf("%s-%.4x", archive, sha256.Sum256([]byte(request)))
 }

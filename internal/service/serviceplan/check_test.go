@@ -57,7 +57,7 @@ func TestCheck(t *testing.T) {
 		{olap, "", "", "name: " + strings.Repeat("a", 37), "the ClickHouse operator does not delete volumes"},
 		{olap, "", "", "name: " + strings.Repeat("a", 38), "refused: the name of a managed ClickHouse can have at most 37"},
 	} {
-		if got := review(t, test.kind, test.running, test.from, test.to); !strings.HasPrefix(got, test.want) || test.want == "" && got != "" {
+		if got := review(t, test.kind, test.running, test.from, test.to); !strings.HasPrefix(got, test.want) || (test.want == "" && got != "") {
 			t.Errorf("%+v: got %q", test, got)
 		}
 	}

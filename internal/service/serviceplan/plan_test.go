@@ -99,7 +99,7 @@ func TestCompute_Warnings(t *testing.T) {
 		{"postgresRef: {name: a}", "postgresRef: {name: b}", "another database"},
 	} {
 		got := strings.Join(serviceplan.Compute(postgres(t, test.from), postgres(t, test.to), nil).Warnings, "; ")
-		if !strings.Contains(got, test.want) || test.want == "" && got != "" {
+		if !strings.Contains(got, test.want) || (test.want == "" && got != "") {
 			t.Errorf("%+v: got %q", test, got)
 		}
 	}

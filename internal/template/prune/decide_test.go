@@ -174,7 +174,7 @@ func violation(s Situation, d Decision) string {
 	if stays && o.Revokes() && !o.Grant && slices.Contains([]Reason{GracePeriod, AwaitsParent, RelativeFailed}, d.Reason) {
 		return "a key waits like data"
 	}
-	if d.Action == Delete && !o.Grant && (o.HandedOver || o.Orphan || s.Incomplete && !o.Revokes()) {
+	if d.Action == Delete && !o.Grant && (o.HandedOver || o.Orphan || (s.Incomplete && !o.Revokes())) {
 		return "only a grant may be deleted despite a successor, a policy or unseen objects"
 	}
 	if d.Action == Delete && !o.Grant && o.HandsOverBeneath && s.Mode != TornDown && d.Reason != Approved {

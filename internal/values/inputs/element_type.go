@@ -60,7 +60,7 @@ func (d *describer) mapOf(v view, kind string) string {
 					continue // a boolean schema has no type
 				}
 				switch one := d.scalarType([]*subschema{k.sub}); {
-				case one == "" || of != "" && of != one:
+				case one == "" || (of != "" && of != one):
 					return ""
 				default:
 					of = one

@@ -291,7 +291,7 @@ func matchesType(n *node, v any) bool {
 	case n.Kind != values.JSONString: // invalid schema
 		return true
 	}
-	return n.Text == typeOf(v) || n.Text == "integer" && typeOf(v) == "number"
+	return n.Text == typeOf(v) || (n.Text == "integer" && typeOf(v) == "number")
 }
 
 // differs reports whether v certainly differs from n. Numbers, lists and objects are compared only by type.

@@ -10,7 +10,7 @@ import (
 // WithoutSecretDefaults removes the defaults of inputs that are or contain secrets. It returns the schema unchanged if
 // there are none or it is invalid.
 func WithoutSecretDefaults(schema []byte) []byte {
-	if len(schema) > MaxSchemaBytes || !bytes.Contains(schema, []byte("writeOnly")) && !bytes.Contains(schema, []byte(`\u`)) {
+	if len(schema) > MaxSchemaBytes || (!bytes.Contains(schema, []byte("writeOnly")) && !bytes.Contains(schema, []byte(`\u`))) {
 		return schema
 	}
 

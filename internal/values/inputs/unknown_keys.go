@@ -15,7 +15,7 @@ func (s *Schema) UnknownKeys(tree map[string]any) []string {
 }
 
 func (s *Schema) undeclared(path []string) bool {
-	return s.PathKind(path) == PathUndeclared || len(s.Outline()) > 0 && len(s.inputs) == 0
+	return s.PathKind(path) == PathUndeclared || (len(s.Outline()) > 0 && len(s.inputs) == 0)
 }
 
 // InDefaults reports whether values.yaml has the path, or one of its parents as an empty placeholder such as
@@ -24,7 +24,7 @@ func (s *Schema) InDefaults(path []string) bool {
 	for n := len(path); n > 0; n-- {
 		if v, exists := values.Get(s.Outline(), path[:n]); exists {
 			object, isObject := v.(map[string]any)
-			return n == len(path) || (v == nil || isObject && len(object) == 0) && s.PathKind(path[:n]) != PathGroup
+			return n == len(path) || ((v == nil || (isObject && len(object) == 0)) && s.PathKind(path[:n]) != PathGroup)
 		}
 	}
 	return false

@@ -39,8 +39,8 @@ func TestParseRequest(t *testing.T) {
 		"other version":   {file: edit("v1alpha1", "v2"), err: "apiVersion must be"},
 	} {
 		got, _, err := parseRequest([]byte(tt.file), tt.name)
-		if tt.err != "" && !strings.Contains(fmt.Sprint(err), tt.err) ||
-			tt.err == "" && (err != nil || got.Name != "example" || got.Spec.Values["size"] != int64(9007199254740993)) {
+		if (tt.err != "" && !strings.Contains(fmt.Sprint(err), tt.err)) ||
+			(tt.err == "" && (err != nil || got.Name != "example" || got.Spec.Values["size"] != int64(9007199254740993))) {
 			t.Errorf("%s: got %+v, %v", title, got, err)
 		}
 	}

@@ -47,7 +47,7 @@ func nextSequence(b []byte) (n int, draws bool) {
 			return 0, false
 		}
 		r, n := utf8.DecodeRune(b)
-		return n, strings.ContainsRune("\b\t\n\r", r) || !unicode.IsControl(r) && (r != utf8.RuneError || n > 1)
+		return n, strings.ContainsRune("\b\t\n\r", r) || (!unicode.IsControl(r) && (r != utf8.RuneError || n > 1))
 	}
 	p := ansi.GetParser()
 	defer ansi.PutParser(p)

@@ -277,7 +277,7 @@ func parseSecret(text string) (source, error) {
 func parseRef(text string) (string, apitype.SecretRef, error) {
 	path, target, ok := strings.Cut(text, "=")
 	name, key, hasKey := strings.Cut(target, "/")
-	if !ok || name == "" || hasKey && key == "" {
+	if !ok || name == "" || (hasKey && key == "") {
 		return "", apitype.SecretRef{}, fault.New(fault.Usage, "--secret-ref needs PATH=SECRET or PATH=SECRET/KEY").
 			WithHint("for example --secret-ref database.url=zaentrum-addon-example-values-abcde")
 	}

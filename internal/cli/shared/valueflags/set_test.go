@@ -100,7 +100,7 @@ func TestSet(t *testing.T) {
 		if d := cmp.Diff(decode(t, tc.want), g.Merged); d != "" {
 			t.Errorf("%s: %s", tc.arg, d)
 		}
-		if notes := strings.Join(g.Notes(schema), "\n"); !strings.Contains(notes, tc.note) || tc.note == "" && notes != "" {
+		if notes := strings.Join(g.Notes(schema), "\n"); !strings.Contains(notes, tc.note) || (tc.note == "" && notes != "") {
 			t.Errorf("%s: notes %q, want %q", tc.arg, notes, tc.note)
 		}
 	}
@@ -140,7 +140,7 @@ func TestCheckPaths_AcceptsPathsInDefaults(t *testing.T) {
 		"title=a,image.tga=2":    "did you mean image.tag?", "worker.cuont=1": "did you mean worker.count?",
 	} {
 		err := applied(t, nil, setting{flagSet, text}).CheckPaths(schema, NothingSent)
-		if (err == nil) != (hint == "") || err != nil && fault.From(err).Hint != hint {
+		if (err == nil) != (hint == "") || (err != nil && fault.From(err).Hint != hint) {
 			t.Errorf("%s: got %#v, want hint %q", text, err, hint)
 		}
 	}
@@ -260,7 +260,7 @@ func FuzzSet(f *testing.F) {
 			settings := []setting{{flag, text}}
 			_, early := parseSettings(settings, nil)
 			assigned, err := parseSettings(settings, schema)
-			if (early == nil) != (err == nil) || err != nil && fault.CodeOf(err) != fault.Usage {
+			if (early == nil) != (err == nil) || (err != nil && fault.CodeOf(err) != fault.Usage) {
 				t.Fatalf("%s: %v without the schema, %v with it", flag, early, err)
 			}
 			for _, a := range assigned {

@@ -139,7 +139,7 @@ func TestAssess_PodProblems(t *testing.T) {
 				if c := h.Components[0]; h.State != tc.state || h.Reason+h.Advice != "Deployment/d: "+tc.reason || c.Reason != tc.reason {
 					t.Errorf("%s: %v, %s, want %v, %s", which, h.State, h.Reason, tc.state, tc.reason)
 				}
-				if cause := h.Components[0].Cause; strings.Contains(h.Reason+cause, "zae addon logs") || h.Advice != "" && cause+h.Advice != tc.reason {
+				if cause := h.Components[0].Cause; strings.Contains(h.Reason+cause, "zae addon logs") || (h.Advice != "" && cause+h.Advice != tc.reason) {
 					t.Errorf("%s: the advice is not separate: %+v", which, h)
 				}
 				if strings.Contains(fmt.Sprint(h), "c4n4ry") {

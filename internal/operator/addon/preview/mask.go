@@ -60,7 +60,7 @@ func (m *masker) value(path string, v any) string {
 		return v1alpha1.Masked
 	}
 	for _, public := range m.public[path] {
-		if reflect.DeepEqual(public, v) || strings.Contains(path, ".resources.") && canonicalQuantity(public) == v {
+		if reflect.DeepEqual(public, v) || (strings.Contains(path, ".resources.") && canonicalQuantity(public) == v) {
 			return m.encode(public)
 		}
 	}

@@ -178,7 +178,7 @@ func TestLimitStatus_WorstCase(t *testing.T) {
 		if left > 0 {
 			want = strings.TrimPrefix(want+fmt.Sprintf(", %d list entries", left), ", ")
 		}
-		if want != "" && !strings.HasSuffix(s.Message, "omitted: "+want+")") || want == "" && strings.Contains(s.Message, "omitted") {
+		if (want != "" && !strings.HasSuffix(s.Message, "omitted: "+want+")")) || (want == "" && strings.Contains(s.Message, "omitted")) {
 			t.Fatalf("seed %d: %d entries are gone, want %q in %q", seed, left, want, s.Message[max(0, len(s.Message)-100):])
 		}
 		for _, problem := range texts {
@@ -217,7 +217,7 @@ func lost(whole, cut reflect.Value, path string) (int, []string) {
 		}
 	case reflect.Slice:
 		textual := whole.Type().Elem().Kind() == reflect.String && !strings.HasSuffix(path, ".Images")
-		if w, c := whole.Len(), cut.Len(); w > c || textual && w > 0 && w == c && whole.Index(w-1).String() != cut.Index(c-1).String() {
+		if w, c := whole.Len(), cut.Len(); w > c || (textual && w > 0 && w == c && whole.Index(w-1).String() != cut.Index(c-1).String()) {
 			gone := w - c + 1
 			if textual {
 				if had := 0; strings.HasPrefix(whole.Index(w-1).String(), "… and ") {

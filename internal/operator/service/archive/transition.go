@@ -18,7 +18,7 @@ type Manager struct{ *scope.Scope }
 type state struct {
 	now            time.Time
 	status         *servicesv1.BackupStatus
-	request        string                 // the value of services.AnnotationBackupRequest
+	request        string                 // the value of servicesv1.AnnotationBackupRequest
 	runs           []servicesv1.BackupRun // newest first
 	scheduled      bool                   // the pods run the plugin
 	archivingFails bool

@@ -119,7 +119,7 @@ func (t *topic) push(next state) {
 	if newest != nil {
 		// A deletion normally has a newer resourceVersion, but a tombstone repeats the last one seen.
 		order, err := resourceversion.CompareResourceVersion(next.addon.ResourceVersion, newest.ResourceVersion)
-		if err == nil && (order < 0 && next.addon.UID != newest.UID || order <= 0 && !next.deleted) {
+		if err == nil && ((order < 0 && next.addon.UID != newest.UID) || (order <= 0 && !next.deleted)) {
 			return
 		}
 	}

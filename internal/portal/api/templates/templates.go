@@ -62,7 +62,7 @@ func (h *Handlers) List(c *httpx.Call, _ httpx.Empty) (apitype.TemplateInstances
 		if c.Viewer {
 			doc.Outputs = nil // a search would reveal them
 		}
-		if query.Has("parent") && doc.Parent != query.Get("parent") || !matches(doc, words) {
+		if (query.Has("parent") && doc.Parent != query.Get("parent")) || !matches(doc, words) {
 			return
 		}
 		out.Instances = append(out.Instances, doc.TemplateInstanceSummary)
