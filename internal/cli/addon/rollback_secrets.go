@@ -27,7 +27,7 @@ func (ch *change) offerCurrentSecrets(ctx context.Context, rollback *apitype.Rol
 		return false, nil
 	}
 
-	previewCtx, cancel := ch.withPreviewTimeout(ctx)
+	previewCtx, cancel := withPreviewTimeout(ctx, ch.name, ch.flags.timeout)
 	defer cancel()
 
 	got, err := ch.awaitPreview(previewCtx, apitype.PreviewRequest{Name: ch.name, Patch: &rollback.Patch})
