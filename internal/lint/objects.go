@@ -79,7 +79,7 @@ func (l *linter) checkObjects(set manifest.Set, g explore.ValueSet, index int) {
 
 // checkHelmAnnotations reports helm.sh annotations, which have no effect without a Helm release.
 func (l *linter) checkHelmAnnotations(o manifest.Object, index int) {
-	all, _ := fieldValue(o, "metadata.annotations").(map[string]any)
+	all, _ := values.Lookup(o.Tree, "metadata.annotations").(map[string]any)
 	for _, key := range slices.Sorted(maps.Keys(all)) {
 		name, ok := strings.CutPrefix(key, "helm.sh/")
 		if !ok {
@@ -142,8 +142,3 @@ var imageName = lazy.Regexp(`^(?:(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0
 	`(?:@(?:sha256:[a-f0-9]{64}|sha384:[a-f0-9]{96}|sha512:[a-f0-9]{128}))?$`)
 
 var imagePath = lazy.Regexp(`^spec\.template\.spec\.(?:initContainers|containers)\[[0-9]+\]\.image$`)
-
-func fieldValue(o manifest.Object, path string) any {
-	v, _ := values.Get(o.Tree, strings.Split(path, "."))
-	return v
-}

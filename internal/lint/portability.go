@@ -159,7 +159,7 @@ func (l *linter) compareIdentities(a, b manifest.Set) {
 			l.addField("name-changes", o, "metadata.name", "the name changes with the version or app version", 0)
 			continue
 		}
-		if kind := o.ID().Kind; (kind != "Deployment" && kind != "Service") || explore.Equal(fieldValue(o, "spec.selector"), fieldValue(other, "spec.selector")) {
+		if kind := o.ID().Kind; (kind != "Deployment" && kind != "Service") || explore.Equal(values.Lookup(o.Tree, "spec.selector"), values.Lookup(other.Tree, "spec.selector")) {
 			continue
 		}
 		message := "the selector changes with the version or app version"

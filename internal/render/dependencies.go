@@ -91,7 +91,7 @@ func matchesDependency(d *helmchart.Dependency, sub *helmchart.Chart) bool {
 // none, the tags do. The default is true.
 func enabled(d *helmchart.Dependency, values map[string]any, path string) bool {
 	for _, c := range conditionsOf(d) {
-		if on, ok := lookup(values, path+c).(bool); ok {
+		if on, ok := layers.Lookup(values, path+c).(bool); ok {
 			return on
 		}
 	}
@@ -109,12 +109,6 @@ func enabled(d *helmchart.Dependency, values map[string]any, path string) bool {
 // conditionsOf returns the dotted paths in the condition of a dependency.
 func conditionsOf(d *helmchart.Dependency) []string {
 	return strings.FieldsFunc(strings.TrimSpace(d.Condition), func(r rune) bool { return r == ',' })
-}
-
-// lookup returns the value at a dotted path, or nil.
-func lookup(values map[string]any, path string) any {
-	v, _ := layers.Get(values, strings.Split(path, "."))
-	return v
 }
 
 // importValues merges import-values into each parent's defaults, innermost first. The parent's own values take
@@ -150,7 +144,7 @@ func importValues(h *helmchart.Chart) error {
 				continue
 			}
 
-			if t, ok := lookup(all, d.Name+"."+from).(map[string]any); ok {
+			if t, ok := layers.Lookup(all, d.Name+"."+from).(map[string]any); ok {
 				if len(t) == 0 {
 					t = map[string]any{} // Helm shares only non-empty maps with the subchart
 				}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
 // stringMaps are the maps in which the API server reads null as "".
@@ -33,7 +34,7 @@ func normalize(o manifest.Object) (warnings Notes) {
 		paths = slices.Concat(paths, []string{"spec.selector"})
 	}
 	for _, path := range paths {
-		m, _ := lookup(o.Tree, path).(map[string]any)
+		m, _ := values.Lookup(o.Tree, path).(map[string]any)
 		for key, v := range m {
 			if v == nil {
 				m[key] = ""
@@ -41,7 +42,7 @@ func normalize(o manifest.Object) (warnings Notes) {
 		}
 	}
 
-	pod := asMap(lookup(o.Tree, "spec.template.spec"))
+	pod := asMap(values.Lookup(o.Tree, "spec.template.spec"))
 	dedupe(pod, "hostAliases", "ip", func(first, next map[string]any, _ []any) bool {
 		next["hostnames"] = slices.Concat(asList(first["hostnames"]), asList(next["hostnames"]))
 		return true

@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/values"
 	layers "zaentrum.io/zae/internal/values"
 )
 
@@ -136,7 +137,7 @@ func appendObjects(set manifest.Set, source string, doc any) (manifest.Set, erro
 }
 
 func isTestHook(tree map[string]any) bool {
-	hooks, _ := asMap(lookup(tree, "metadata.annotations"))[hookAnnotation].(string)
+	hooks, _ := asMap(values.Lookup(tree, "metadata.annotations"))[hookAnnotation].(string)
 	for _, hook := range strings.Split(hooks, ",") {
 		switch strings.ToLower(strings.TrimSpace(hook)) {
 		case "test", "test-success":

@@ -49,6 +49,19 @@ func Get(tree map[string]any, path []string) (any, bool) {
 	return at, true
 }
 
+// At returns the value at a path, or the zero value if there is none of type T.
+func At[T any](tree any, path ...string) T {
+	object, _ := tree.(map[string]any)
+	found, _ := Get(object, path)
+	value, _ := found.(T)
+	return value
+}
+
+// Lookup returns the value at a dotted path, or nil.
+func Lookup(tree map[string]any, path string) any {
+	return At[any](tree, strings.Split(path, ".")...)
+}
+
 // Set stores v at path, creating parents and replacing any that are not objects. An empty path is a no-op.
 func Set(tree map[string]any, path []string, v any) {
 	if len(path) == 0 {

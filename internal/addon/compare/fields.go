@@ -112,17 +112,9 @@ func diffLists(ch change, from, to []any) (changes []change) {
 func byName(list []any) (items map[string]any, names []string) {
 	items = map[string]any{}
 	for _, item := range list {
-		if name := get[string](item, "name"); name != "" {
+		if name := values.At[string](item, "name"); name != "" {
 			items[name], names = item, append(names, name)
 		}
 	}
 	return items, names
-}
-
-// get returns the value at a path, or the zero value if there is none of type T.
-func get[T any](tree any, path ...string) T {
-	object, _ := tree.(map[string]any)
-	found, _ := values.Get(object, path)
-	value, _ := found.(T)
-	return value
 }

@@ -123,10 +123,10 @@ func (l *allowList) addsGeneratedValue(p pair, ch change) bool {
 	if p.ref().Kind == "Secret" {
 		return (ch.pattern == "data[]" || ch.pattern == "stringData[]") && l.isNewlyGenerated(ch.to)
 	}
-	ref := get[map[string]any](ch.to, "valueFrom", "secretKeyRef")
+	ref := values.At[map[string]any](ch.to, "valueFrom", "secretKeyRef")
 	return containerField(ch) == "env[]" && slices.ContainsFunc(l.after.Objects, func(o manifest.Object) bool {
 		id := o.ID()
-		return id.Kind == "Secret" && id.Name == ref["name"] && l.isNewlyGenerated(dataOf(o)[get[string](ref, "key")])
+		return id.Kind == "Secret" && id.Name == ref["name"] && l.isNewlyGenerated(dataOf(o)[values.At[string](ref, "key")])
 	})
 }
 
@@ -138,8 +138,8 @@ func (l *allowList) isGeneratedSecret(o manifest.Object) bool {
 			return false
 		}
 	}
-	kind := get[string](o.Tree, "type")
-	isPlain := (kind == "" || kind == "Opaque") && len(get[map[string]any](o.Tree, "metadata", "annotations")) == 0
+	kind := values.At[string](o.Tree, "type")
+	isPlain := (kind == "" || kind == "Opaque") && len(values.At[map[string]any](o.Tree, "metadata", "annotations")) == 0
 	return o.ID().Kind == "Secret" && isPlain && len(data) > 0
 }
 
@@ -147,7 +147,7 @@ func (l *allowList) isGeneratedSecret(o manifest.Object) bool {
 func dataOf(o manifest.Object) map[string]any {
 	all := map[string]any{}
 	for _, field := range dataFields {
-		for key, value := range get[map[string]any](o.Tree, field) {
+		for key, value := range values.At[map[string]any](o.Tree, field) {
 			all[key] = value
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"zaentrum.io/zae/internal/base/imageref"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
 const podSpec = "spec.template.spec."
@@ -19,8 +20,8 @@ type container struct {
 
 func containers(o manifest.Object) (all []container) {
 	for _, list := range []string{"initContainers", "containers"} {
-		for _, tree := range get[[]any](o.Tree, "spec", "template", "spec", list) {
-			all = append(all, container{podSpec + list + "[" + get[string](tree, "name") + "]", get[string](tree, "image"), tree})
+		for _, tree := range values.At[[]any](o.Tree, "spec", "template", "spec", list) {
+			all = append(all, container{podSpec + list + "[" + values.At[string](tree, "name") + "]", values.At[string](tree, "image"), tree})
 		}
 	}
 	return all
@@ -68,18 +69,18 @@ type mount struct{ container, claim, at string }
 
 func mounts(o manifest.Object) (all []mount) {
 	claims := map[string]string{}
-	for _, volume := range get[[]any](o.Tree, "spec", "template", "spec", "volumes") {
-		claims[get[string](volume, "name")] = get[string](volume, "persistentVolumeClaim", "claimName")
+	for _, volume := range values.At[[]any](o.Tree, "spec", "template", "spec", "volumes") {
+		claims[values.At[string](volume, "name")] = values.At[string](volume, "persistentVolumeClaim", "claimName")
 	}
 	for _, c := range containers(o) {
-		for _, m := range slices.Concat(get[[]any](c.tree, "volumeMounts"), get[[]any](c.tree, "volumeDevices")) {
-			at := get[string](m, "mountPath") + get[string](m, "devicePath")
+		for _, m := range slices.Concat(values.At[[]any](c.tree, "volumeMounts"), values.At[[]any](c.tree, "volumeDevices")) {
+			at := values.At[string](m, "mountPath") + values.At[string](m, "devicePath")
 			for _, field := range []string{"subPath", "subPathExpr"} {
-				if sub := get[string](m, field); sub != "" {
+				if sub := values.At[string](m, field); sub != "" {
 					at += " (" + field + " " + sub + ")"
 				}
 			}
-			if claim := claims[get[string](m, "name")]; claim != "" {
+			if claim := claims[values.At[string](m, "name")]; claim != "" {
 				all = append(all, mount{c.path, claim, at})
 			}
 		}

@@ -275,7 +275,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 		Chart:       c,
 		Stale:       archive.Stale,
 		Retryable:   retryable,
-		PartOf:      stringAt(platform, "partOf"),
+		PartOf:      values.At[string](platform, "partOf"),
 		Warnings:    signatureWarnings(r.Chart, archive, c.Facts.Version),
 		generated:   generated,
 		unsupported: len(versionWarnings) > 0,
@@ -409,9 +409,9 @@ func Facts(addon, namespace string, c *worker.Chart, objects manifest.Set, platf
 		Objects:     objects,
 		NotRendered: !rendered,
 	}
-	f.VPN = stringAt(platform, "vpn", "proxy") != ""
-	f.MediaClaim = stringAt(platform, "media", "claimName")
-	f.EventsTLSSecret = stringAt(platform, "events", "tlsSecret")
+	f.VPN = values.At[string](platform, "vpn", "proxy") != ""
+	f.MediaClaim = values.At[string](platform, "media", "claimName")
+	f.EventsTLSSecret = values.At[string](platform, "events", "tlsSecret")
 	list, _ := platform["imagePullSecrets"].([]any)
 	for _, item := range list {
 		if name, ok := item.(string); ok {
@@ -419,10 +419,4 @@ func Facts(addon, namespace string, c *worker.Chart, objects manifest.Set, platf
 		}
 	}
 	return f
-}
-
-func stringAt(tree map[string]any, path ...string) string {
-	v, _ := values.Get(tree, path)
-	s, _ := v.(string)
-	return s
 }

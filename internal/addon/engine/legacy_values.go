@@ -48,7 +48,7 @@ func (e *Engine) render(ctx context.Context, r Request, archive *chart.Archive, 
 		return current, nil
 	}
 
-	sameMeaning := stringAt(job.Platform, "vpn", "proxy") == "" && job.Platform["issuer"] == job.LegacyPlatform["issuer"]
+	sameMeaning := values.At[string](job.Platform, "vpn", "proxy") == "" && job.Platform["issuer"] == job.LegacyPlatform["issuer"]
 	job.Platform = job.LegacyPlatform
 	legacy, err := e.Worker.Render(ctx, archive, job)
 	if err != nil {
@@ -74,7 +74,7 @@ func (r Request) deployedWith(checksum string, rendered manifest.Set) bool {
 		return false
 	}
 	hasChecksum := func(o manifest.Object) bool {
-		return stringAt(o.Tree, "spec", "template", "metadata", "annotations", v1alpha1.AnnotationValuesChecksum) == checksum
+		return values.At[string](o.Tree, "spec", "template", "metadata", "annotations", v1alpha1.AnnotationValuesChecksum) == checksum
 	}
 	hasRun := func(o manifest.Object) bool {
 		if o.ID().Kind != "Job" {

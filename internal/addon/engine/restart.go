@@ -7,6 +7,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
 // withRestarts returns objects with the time of the last restart or rerun on each pod template. A later time changes
@@ -43,7 +44,7 @@ func (r Request) lastRestart(o manifest.Object, live manifest.Set) time.Time {
 		return time.Time{}
 	}
 	if deployed, found := live.Find(o.ID()); found {
-		applied := stringAt(deployed.Tree, "spec", "template", "metadata", "annotations", v1alpha1.AnnotationRestartedAt)
+		applied := values.At[string](deployed.Tree, "spec", "template", "metadata", "annotations", v1alpha1.AnnotationRestartedAt)
 		times = append(times, v1alpha1.RequestTime(applied).Time)
 	}
 	return slices.MaxFunc(times, time.Time.Compare)

@@ -6,13 +6,14 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
 // addPodEffects reports the Deployments whose pods all stop, and those whose pods keep outdated variables.
 func addPodEffects(p *v1alpha1.Plan, changes []Change, desired manifest.Set) {
 	for _, o := range desired {
 		ref := Ref(o.ID())
-		hasNoPods := field(o.Tree, "spec")["replicas"] == int64(0) || slices.Contains(p.Changes.Added, ref)
+		hasNoPods := values.At[any](o.Tree, "spec", "replicas") == int64(0) || slices.Contains(p.Changes.Added, ref)
 		if ref.Kind != "Deployment" || hasNoPods {
 			continue
 		}
@@ -51,15 +52,15 @@ func changedEnvSources(workload manifest.Object, changes []Change) (sources []st
 			sources = append(sources, ref.String())
 		}
 	}
-	pod := field(workload.Tree, "spec", "template", "spec")
+	pod := values.At[map[string]any](workload.Tree, "spec", "template", "spec")
 	for _, c := range slices.Concat(items(pod, "initContainers"), items(pod, "containers")) {
 		for _, source := range items(c, "envFrom") {
-			check("ConfigMap", field(source, "configMapRef"))
-			check("Secret", field(source, "secretRef"))
+			check("ConfigMap", values.At[map[string]any](source, "configMapRef"))
+			check("Secret", values.At[map[string]any](source, "secretRef"))
 		}
 		for _, variable := range items(c, "env") {
-			check("ConfigMap", field(variable, "valueFrom", "configMapKeyRef"))
-			check("Secret", field(variable, "valueFrom", "secretKeyRef"))
+			check("ConfigMap", values.At[map[string]any](variable, "valueFrom", "configMapKeyRef"))
+			check("Secret", values.At[map[string]any](variable, "valueFrom", "secretKeyRef"))
 		}
 	}
 	slices.Sort(sources)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/imageref"
 )
 
 // The operations of a Row.
@@ -229,22 +230,17 @@ func imageTexts(all []v1alpha1.ImageChange, o v1alpha1.ObjectRef) []string {
 
 // imageText omits a repository that stays the same.
 func imageText(c v1alpha1.ImageChange) string {
-	oldRepository, oldTag, hadTag := splitImage(c.From)
-	newRepository, newTag, hasTag := splitImage(c.To)
-	if hadTag && hasTag && oldRepository == newRepository {
+	oldRepository, oldTag, oldDigest := imageref.Split(c.From)
+	newRepository, newTag, newDigest := imageref.Split(c.To)
+
+	sameRepository := oldRepository == newRepository
+	onlyTags := oldTag != "" && newTag != "" && oldDigest == "" && newDigest == ""
+	onlyDigests := oldDigest != "" && newDigest != "" && oldTag == newTag
+	if sameRepository && onlyTags {
 		return "image " + oldTag + " → " + newTag
 	}
+	if sameRepository && onlyDigests {
+		return "image " + oldDigest + " → " + newDigest
+	}
 	return "image " + c.From + " → " + c.To
-}
-
-// splitImage separates the repository from the tag or digest.
-func splitImage(image string) (repository, rest string, ok bool) {
-	if r, d, found := strings.Cut(image, "@"); found {
-		return r, d, true
-	}
-	i := strings.LastIndexByte(image, ':')
-	if i < 0 || strings.Contains(image[i:], "/") {
-		return image, "", false
-	}
-	return image[:i], image[i+1:], true
 }

@@ -3,6 +3,7 @@ package plan
 import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
 const kindClaim = "PersistentVolumeClaim"
@@ -10,7 +11,7 @@ const kindClaim = "PersistentVolumeClaim"
 // volumes returns the sizes of the rendered PVCs. It skips a size that is not a string, because only strings are redacted.
 func volumes(desired manifest.Set) (all []v1alpha1.PlanVolume) {
 	for _, o := range desired {
-		size, isString := field(o.Tree, "spec", "resources", "requests")["storage"].(string)
+		size, isString := values.At[any](o.Tree, "spec", "resources", "requests", "storage").(string)
 		if isString && o.ID().Kind == kindClaim {
 			all = append(all, v1alpha1.PlanVolume{Name: o.ID().Name, Size: size})
 		}

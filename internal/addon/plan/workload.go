@@ -6,6 +6,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
 // isWorkload ignores the API version, so that a plan also shows workloads in versions that the guardrails refuse.
@@ -37,7 +38,7 @@ type container struct {
 
 // containers returns init containers, then containers. It skips malformed fields, which the guardrails report.
 func containers(o manifest.Object) []container {
-	spec := field(o.Tree, "spec", "template", "spec")
+	spec := values.At[map[string]any](o.Tree, "spec", "template", "spec")
 	var out []container
 	for _, list := range []string{"initContainers", "containers"} {
 		for _, item := range items(spec, list) {
@@ -53,14 +54,6 @@ func containers(o manifest.Object) []container {
 		}
 	}
 	return out
-}
-
-// field returns the object at a path, or nil.
-func field(tree map[string]any, path ...string) map[string]any {
-	for _, name := range path {
-		tree, _ = tree[name].(map[string]any)
-	}
-	return tree
 }
 
 func items(tree map[string]any, name string) []map[string]any {

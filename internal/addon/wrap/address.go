@@ -42,7 +42,7 @@ func (s *search) checkAddress(ctx context.Context, final outcome, o Options) ([]
 	if path == nil {
 		return append(items, todo(topicAddress, "if the application needs its public URL, pass the address from the installation plan%s", s.variableHint())), nil
 	}
-	if !isEmpty(at[any](s.chart.Defaults, path...)) {
+	if !isEmpty(values.At[any](s.chart.Defaults, path...)) {
 		return append(items, done(topicAddress, "the wrapper passes %s", values.JoinPath(path))), nil
 	}
 	return append(items, s.suggestAddress(ctx, path, o)), nil
@@ -59,7 +59,7 @@ func (s *search) findAddress(ctx context.Context, paths [][]string) ([]string, e
 		if err != nil {
 			return nil, err
 		}
-		isPath := got.hasProbeInPath() || strings.HasPrefix(at[string](s.defaults, path...), "/")
+		isPath := got.hasProbeInPath() || strings.HasPrefix(values.At[string](s.defaults, path...), "/")
 		if isPath || !strings.Contains(got.configuration(), probeHost) {
 			continue
 		}
@@ -100,7 +100,7 @@ func (s *search) suggestAddress(ctx context.Context, path []string, o Options) I
 		address = "https://" + o.Name + ".APPS_DOMAIN"
 		notes = ", replacing APPS_DOMAIN with your addons' domain"
 	}
-	example := at[string](s.defaults, path...)
+	example := values.At[string](s.defaults, path...)
 	if !s.isPublicURL(path) && !strings.Contains(example, "://") {
 		var scheme string
 		scheme, address, _ = strings.Cut(address, "://")

@@ -30,7 +30,7 @@ func (s *search) databaseSwitches(on bool) (all []databaseSwitch) {
 		if server == "" && len(path) > 2 && last(path) == "enabled" {
 			server = last(parent(path))
 		}
-		if databaseImage().MatchString(server) && at[any](current, path...) == on {
+		if databaseImage().MatchString(server) && values.At[any](current, path...) == on {
 			all = append(all, databaseSwitch{path, server})
 		}
 	}

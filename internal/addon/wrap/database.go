@@ -83,7 +83,7 @@ func (s *search) checkDatabase(ctx context.Context, addon string) (items []Item,
 		items = append(items, item)
 
 		for _, path := range paths {
-			if !item.Done && isEmpty(at[any](s.chart.Defaults, path...)) {
+			if !item.Done && isEmpty(values.At[any](s.chart.Defaults, path...)) {
 				bound = append(bound, values.JoinPath(path))
 			}
 		}
@@ -110,7 +110,7 @@ func (s *search) checkBundled(ctx context.Context, server workload) (_ Item, cre
 	}
 	var paths [][]string
 	for _, path := range s.activePaths() {
-		if !credentialName().MatchString(last(path)) || !isEmpty(at[any](s.defaults, path...)) {
+		if !credentialName().MatchString(last(path)) || !isEmpty(values.At[any](s.defaults, path...)) {
 			continue
 		}
 		got, err := s.probe(ctx, path, probeHost)
@@ -135,8 +135,8 @@ var serverVariable = lazy.Regexp(`(^|_)(DB|DATABASE|POSTGRES|MYSQL|REDIS)_HOST(N
 func (s *search) describeUnknownServers() Item {
 	application, _ := s.current.server(s.application)
 	for _, container := range application.containers() {
-		for _, variable := range at[[]any](container, "env") {
-			if name := at[string](variable, "name"); serverVariable().MatchString(name) {
+		for _, variable := range values.At[[]any](container, "env") {
+			if name := values.At[string](variable, "name"); serverVariable().MatchString(name) {
 				return todo(topicDatabase, "the chart sets %s, but runs no server: pass each server that the application needs%s", name, s.variableHint())
 			}
 		}
@@ -177,7 +177,7 @@ func (s *search) describeConnection(kind, addon string, paths [][]string) (_ Ite
 	}
 
 	switch {
-	case !isEmpty(at[any](s.chart.Defaults, paths[0]...)):
+	case !isEmpty(values.At[any](s.chart.Defaults, paths[0]...)):
 		return done(topicDatabase, "the wrapper passes %s", values.JoinPath(paths[0])), true
 	case wasRemoved:
 		return todo(topicDatabase, "%s is turned off: %s", removed.ID(), steps), true
@@ -212,7 +212,7 @@ func (s *search) otherDatabase(kind string, address []string) string {
 	if removed, found := s.initial.databaseServer(kind); found {
 		return otherDatabaseImages[removed.database()]
 	}
-	if port := at[any](s.defaults, child(parent(address), "port")...); !isEmpty(port) {
+	if port := values.At[any](s.defaults, child(parent(address), "port")...); !isEmpty(port) {
 		return otherDatabasePorts[fmt.Sprint(port)]
 	}
 	if offered := s.offeredServers(kind); len(offered) == 1 {
@@ -240,7 +240,7 @@ func (s *search) connectionPaths(ctx context.Context, kind string) ([][]string, 
 	for _, path := range paths {
 		key := connectionKey(path)
 		// Bound values are strings, so a numeric default stays. Services use the standard ports.
-		_, isNumber := at[any](s.defaults, path...).(int64)
+		_, isNumber := values.At[any](s.defaults, path...).(int64)
 		isPart := key != "" && key != "host" && groupOf(path) == groupOf(host)
 		hasKey := kind == "postgres" || key == "password" || key == "port"
 		if isPart && hasKey && !isNumber {
@@ -254,9 +254,9 @@ func (s *search) connectionPaths(ctx context.Context, kind string) ([][]string, 
 func (s *search) bundledURLVariables(kind string) (paths [][]string) {
 	application, _ := s.initial.server(s.application)
 	for _, container := range application.containers() {
-		for _, variable := range at[[]any](container, "env") {
-			if scheme, _, isURL := strings.Cut(at[string](variable, "value"), "://"); isURL && strings.HasPrefix(scheme, kind) {
-				paths = append(paths, []string{s.key, "env", at[string](variable, "name")})
+		for _, variable := range values.At[[]any](container, "env") {
+			if scheme, _, isURL := strings.Cut(values.At[string](variable, "value"), "://"); isURL && strings.HasPrefix(scheme, kind) {
+				paths = append(paths, []string{s.key, "env", values.At[string](variable, "name")})
 			}
 		}
 	}

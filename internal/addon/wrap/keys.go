@@ -44,7 +44,7 @@ func (s *search) checkKeys(final outcome, bound []string) []Item {
 		if !isSecret(path) || declared[dotted] || slices.Contains(bound, dotted) {
 			continue
 		}
-		value := at[string](s.defaults, path...)
+		value := values.At[string](s.defaults, path...)
 		if value != "" && (strings.Contains(configuration, value) || isSet(s.chart.Defaults, path)) {
 			public = append(public, dotted)
 		} else if value == "" && len(generated) == 0 && applicationKey().MatchString(withinChart(path)) {

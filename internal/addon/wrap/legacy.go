@@ -42,7 +42,7 @@ func (w *wrapper) legacyRecord(current map[string]any) (record, error) {
 		}
 	}
 	for _, path := range values.LeafPaths(current) {
-		value := at[any](current, path...)
+		value := values.At[any](current, path...)
 		isUnchanged := slices.Contains([]any{false, "ClusterIP", "Deployment", "deployment"}, value)
 		if isUnchanged && strings.HasPrefix(field(root, path...).LineComment, "# otherwise refused: ") {
 			r.Values = append(r.Values, setting{Path: path, Value: value})

@@ -10,6 +10,7 @@ import (
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
 // outcome is one render.
@@ -61,9 +62,11 @@ func (o outcome) server(name string) (workload, bool) {
 
 func (w workload) name() string { return w.ID().Name }
 
-func (w workload) pod() map[string]any { return at[map[string]any](w.Tree, "spec", "template", "spec") }
+func (w workload) pod() map[string]any {
+	return values.At[map[string]any](w.Tree, "spec", "template", "spec")
+}
 
-func (w workload) containers() []any { return at[[]any](w.pod(), "containers") }
+func (w workload) containers() []any { return values.At[[]any](w.pod(), "containers") }
 
 var databaseImage = lazy.Regexp(`(?:^|/)(postgres|postgresql|postgis|pgvector|mysql|mariadb|mongo|mongodb|redis|valkey|clickhouse|clickhouse-server)(?:[:@][^/]*)?$`)
 
@@ -72,7 +75,7 @@ func (w workload) database() string {
 	if len(w.containers()) == 0 {
 		return ""
 	}
-	match := databaseImage().FindStringSubmatch(at[string](w.containers()[0], "image"))
+	match := databaseImage().FindStringSubmatch(values.At[string](w.containers()[0], "image"))
 	if match == nil {
 		return ""
 	}
@@ -81,7 +84,7 @@ func (w workload) database() string {
 
 func (w workload) isSelectedBy(selector map[string]any) bool {
 	for key, value := range selector {
-		if label := at[string](w.Tree, "spec", "template", "metadata", "labels", key); label != value {
+		if label := values.At[string](w.Tree, "spec", "template", "metadata", "labels", key); label != value {
 			return false
 		}
 	}

@@ -22,7 +22,7 @@ func (s *search) findPasswords(ctx context.Context, kept []random.Field) (map[ra
 		if len(found) == len(kept) {
 			break
 		}
-		isUnset := isEmpty(at[any](s.defaults, path...)) && !isSet(s.chart.Defaults, path) && !isSet(s.samples, path)
+		isUnset := isEmpty(values.At[any](s.defaults, path...)) && !isSet(s.chart.Defaults, path) && !isSet(s.samples, path)
 		isPassword := passwordName().MatchString(withinChart(path)) && isSecret(path)
 		if !isUnset || !isPassword {
 			continue

@@ -55,7 +55,7 @@ func pathsIn(text string, prefix []string) (paths [][]string) {
 func isDisabled(tree map[string]any, path []string) bool {
 	for i := 1; i < len(path); i++ {
 		partSwitch := child(path[:i], "enabled")
-		if at[any](tree, partSwitch...) == false && !slices.Equal(partSwitch, path) {
+		if values.At[any](tree, partSwitch...) == false && !slices.Equal(partSwitch, path) {
 			return true
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
 // endpoint is a port of a Service that selects a workload.
@@ -22,14 +23,14 @@ type endpoint struct {
 	rank      []int // lower is more likely the web interface
 }
 
-func (e endpoint) port() any { return at[[]any](e.service.Tree, "spec", "ports")[e.portIndex] }
+func (e endpoint) port() any { return values.At[[]any](e.service.Tree, "spec", "ports")[e.portIndex] }
 
 func (e endpoint) targetPort() any {
-	return cmp.Or(at[any](e.port(), "targetPort"), at[any](e.port(), "port"))
+	return cmp.Or(values.At[any](e.port(), "targetPort"), values.At[any](e.port(), "port"))
 }
 
 func (e endpoint) selector() map[string]any {
-	return at[map[string]any](e.service.Tree, "spec", "selector")
+	return values.At[map[string]any](e.service.Tree, "spec", "selector")
 }
 
 func (o outcome) primaryID() manifest.ID {
@@ -43,12 +44,12 @@ var auxiliaryName = lazy.Regexp(`-(worker|metrics|exporter|agent|headless)$`)
 func (o outcome) endpoints() (all []endpoint) {
 	servers := o.servers()
 	for _, service := range o.Objects {
-		selector := at[map[string]any](service.Tree, "spec", "selector")
+		selector := values.At[map[string]any](service.Tree, "spec", "selector")
 		i := slices.IndexFunc(servers, func(w workload) bool { return w.isSelectedBy(selector) })
 		if service.ID().Kind != "Service" || i < 0 {
 			continue
 		}
-		for index, port := range at[[]any](service.Tree, "spec", "ports") {
+		for index, port := range values.At[[]any](service.Tree, "spec", "ports") {
 			all = append(all, endpoint{
 				service:   service,
 				portIndex: index,
@@ -85,7 +86,7 @@ func oneIf(applies bool) int {
 }
 
 func servesHTTP(port any) bool {
-	return slices.Contains([]string{"http", "web", "http-web", "ui"}, at[string](port, "name")) || fmt.Sprint(at[any](port, "port")) == "80"
+	return slices.Contains([]string{"http", "web", "http-web", "ui"}, values.At[string](port, "name")) || fmt.Sprint(values.At[any](port, "port")) == "80"
 }
 
 const primaryHeader = `# zae addon init --update replaces this file. To edit it, move it to templates/.
@@ -161,7 +162,7 @@ func followingPrimary(name string, target endpoint, objects manifest.Set) []byte
 		scope = fmt.Sprintf("(index %s.Subcharts %q)", scope, segments[2*level+1])
 	}
 	text := []byte(primaryHeader)
-	text = fmt.Appendf(text, findService, "/"+target.service.Source, scope, distinctSuffix(target.service, objects), at[string](target.port(), "name"))
+	text = fmt.Appendf(text, findService, "/"+target.service.Source, scope, distinctSuffix(target.service, objects), values.At[string](target.port(), "name"))
 	return fmt.Appendf(text, primaryService, name, "{{ toJson $service.spec.selector }}", "{{ $port.targetPort | default $port.port | toJson }}")
 }
 

@@ -51,7 +51,7 @@ func (s *search) hintAt(text string, matches func(key string) bool) string {
 
 // describeValue names a value, and its shape if that is a list: charts take variables in either a list or a map.
 func (s *search) describeValue(path []string) string {
-	if _, isList := at[any](s.defaults, path...).([]any); isList {
+	if _, isList := values.At[any](s.defaults, path...).([]any); isList {
 		return values.JoinPath(path) + " (a list)"
 	}
 	return values.JoinPath(path)

@@ -165,8 +165,8 @@ func (g generated) checkObjects(t *testing.T, objects manifest.Set) {
 	}
 	var mounted []string
 	for _, o := range objects {
-		for _, volume := range at[[]any](o.Tree, "spec", "template", "spec", "volumes") {
-			mounted = append(mounted, at[string](volume, "persistentVolumeClaim", "claimName"))
+		for _, volume := range values.At[[]any](o.Tree, "spec", "template", "spec", "volumes") {
+			mounted = append(mounted, values.At[string](volume, "persistentVolumeClaim", "claimName"))
 		}
 	}
 	for _, name := range g.workloads {

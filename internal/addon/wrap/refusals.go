@@ -177,7 +177,7 @@ func (s *search) remedy(f guard.Finding) string {
 func (s *search) emptyStorageClasses() string {
 	var names []string
 	for _, path := range s.activePaths() {
-		if strings.HasPrefix(last(path), "storageClass") && at[any](s.defaults, path...) == "" {
+		if strings.HasPrefix(last(path), "storageClass") && values.At[any](s.defaults, path...) == "" {
 			names = append(names, values.JoinPath(path))
 		}
 	}
@@ -186,9 +186,9 @@ func (s *search) emptyStorageClasses() string {
 
 func (s *search) refusedClaim(f guard.Finding) string {
 	w, _ := s.current.server(f.Name)
-	for i, volume := range at[[]any](w.pod(), "volumes") {
+	for i, volume := range values.At[[]any](w.pod(), "volumes") {
 		if strings.Contains(f.Path, fmt.Sprintf(".volumes[%d].", i)) {
-			return at[string](volume, "persistentVolumeClaim", "claimName")
+			return values.At[string](volume, "persistentVolumeClaim", "claimName")
 		}
 	}
 	return ""

@@ -125,7 +125,7 @@ func (s *search) findRequired(ctx context.Context) (all []requirement, _ error) 
 // resolve adds the sample that makes an error disappear, and returns its path, or nil.
 func (s *search) resolve(ctx context.Context, problem values.Error) ([]string, error) {
 	for _, path := range s.suspects(problem) {
-		isUnset := isEmpty(at[any](s.defaults, path...)) && !isSet(s.samples, path)
+		isUnset := isEmpty(values.At[any](s.defaults, path...)) && !isSet(s.samples, path)
 		if len(path) < 2 || path[0] != s.key || !isUnset {
 			continue
 		}
@@ -181,7 +181,7 @@ func (s *search) sampleInputs(sample Sampler) map[string]any {
 		path := strings.Split(in.Path, ".")
 		_, hasGroup := values.Get(s.defaults, parent(path))
 		isRequired := in.Required || (in.RequiredInGroup && hasGroup)
-		if !isRequired || in.Generate != "" || !isEmpty(at[any](s.defaults, path...)) {
+		if !isRequired || in.Generate != "" || !isEmpty(values.At[any](s.defaults, path...)) {
 			continue
 		}
 		values.Set(samples, path, sample(schema, in, sampleText(path)))

@@ -57,9 +57,9 @@ func isAnyOf(input *values.JSONNode, forms ...*values.JSONNode) bool {
 
 // declareImage makes inputs of the chart's image.repository and image.tag, if it has such values.
 func (w *wrapper) declareImage() error {
-	image := at[map[string]any](render.Defaults(w.Upstream.Chart), "image")
+	image := values.At[map[string]any](render.Defaults(w.Upstream.Chart), "image")
 	tag := tagInput(image["tag"])
-	hasImage := tag != nil && validRepository().MatchString(at[string](image, "repository"))
+	hasImage := tag != nil && validRepository().MatchString(values.At[string](image, "repository"))
 	err := w.editSchema(func(root *values.JSONNode) {
 		if !hasImage {
 			removeImageInputs(root.Field("properties").Field(w.key).Field("properties"))
@@ -118,7 +118,7 @@ func (w *wrapper) declareRequired(path []string) error {
 	if err != nil {
 		return err
 	}
-	if at[any](render.Defaults(w.Upstream.Chart), path[1:]...) == nil {
+	if values.At[any](render.Defaults(w.Upstream.Chart), path[1:]...) == nil {
 		return nil
 	}
 	return w.editValues(nil, []setting{{Path: path, reason: "a required input"}}) // null deletes the chart's empty default

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/util/sets"
+
+	"zaentrum.io/zae/internal/values"
 )
 
 // A chart with bundled databases has over a hundred switches, and few of them affect a refusal.
@@ -20,7 +22,7 @@ func (s *search) candidateSwitches(ctx context.Context) ([]setting, error) {
 	var all []setting
 	current := s.effective()
 	for _, path := range s.activePaths() {
-		other := alternative(last(path), at[any](current, path...))
+		other := alternative(last(path), values.At[any](current, path...))
 		if other != nil && !isSet(s.chart.Defaults, path) {
 			all = append(all, setting{Path: path, Value: other})
 		}

@@ -28,10 +28,10 @@ func (s *search) storageSwitches() (all []setting) {
 		if !s.isStorageValue(path) {
 			continue
 		}
-		if volume := at[map[string]any](current, path...); last(path) == "data" && volume != nil && len(volume) == 0 {
+		if volume := values.At[map[string]any](current, path...); last(path) == "data" && volume != nil && len(volume) == 0 {
 			all = append(all, setting{Path: child(path, "name"), Value: "data"}) // it has no switch, and is on once it has values
 		}
-		switch at[any](current, path...) {
+		switch values.At[any](current, path...) {
 		case false:
 			all = append(all, setting{Path: path, Value: true})
 		case nil, "":
@@ -103,7 +103,7 @@ func (s *search) tryStorage(ctx context.Context, one setting) (attempt, error) {
 	if err != nil {
 		return attempt{}, err
 	}
-	hasDefaults := len(at[map[string]any](s.defaults, parent(one.Path)...)) > 0
+	hasDefaults := len(values.At[map[string]any](s.defaults, parent(one.Path)...)) > 0
 	if hasDefaults && len(got.ValuesErrors) == 0 {
 		return attempt{c, got}, nil
 	}
@@ -114,8 +114,8 @@ func (s *search) tryStorage(ctx context.Context, one setting) (attempt, error) {
 
 func (s *search) missingClaimValues(volume []string) (c change) {
 	for _, key := range values.LeafPaths(claimDefaults) {
-		one := setting{Path: child(volume, key...), Value: at[any](claimDefaults, key...)}
-		if isEmpty(at[any](s.defaults, one.Path...)) && s.mayApply(change{one}) {
+		one := setting{Path: child(volume, key...), Value: values.At[any](claimDefaults, key...)}
+		if isEmpty(values.At[any](s.defaults, one.Path...)) && s.mayApply(change{one}) {
 			c = append(c, one)
 		}
 	}
@@ -126,7 +126,7 @@ func (s *search) missingClaimValues(volume []string) (c change) {
 func (s *search) completeVolumes(ctx context.Context) error {
 	var c change
 	for _, path := range s.activePaths() {
-		isOn := last(path) == "enabled" && at[bool](s.defaults, path...)
+		isOn := last(path) == "enabled" && values.At[bool](s.defaults, path...)
 		if isOn && s.isStorageValue(path) {
 			c = append(c, s.missingClaimValues(parent(path))...)
 		}
@@ -169,7 +169,7 @@ func (o outcome) claimSpecs() (specs []any) {
 		if object.ID().Kind == "PersistentVolumeClaim" {
 			specs = append(specs, object.Tree["spec"])
 		}
-		specs = append(specs, at[[]any](object.Tree, "spec", "volumeClaimTemplates")...)
+		specs = append(specs, values.At[[]any](object.Tree, "spec", "volumeClaimTemplates")...)
 	}
 	return specs
 }

@@ -21,7 +21,7 @@ func (s *search) checkFiles(ctx context.Context) (items []Item, _ error) {
 	}
 
 	for _, o := range s.current.Objects {
-		if slices.Contains(at[[]any](o.Tree, "spec", "accessModes"), any("ReadWriteMany")) {
+		if slices.Contains(values.At[[]any](o.Tree, "spec", "accessModes"), any("ReadWriteMany")) {
 			items = append(items, todo(topicFiles, "%s is ReadWriteMany: if the cluster's storage lacks that, set its access mode to ReadWriteOnce", o.ID()))
 		}
 	}

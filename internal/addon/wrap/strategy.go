@@ -1,6 +1,9 @@
 package wrap
 
-import "zaentrum.io/zae/internal/base/lazy"
+import (
+	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/values"
+)
 
 // countRollingWithPVC counts the Deployments whose new pod would wait for a PVC that the only old pod holds.
 func countRollingWithPVC(o outcome) (n int) {
@@ -12,7 +15,7 @@ func countRollingWithPVC(o outcome) (n int) {
 
 func (w workload) rollsWithPVC() bool {
 	isRolling := w.ID().Kind == "Deployment" && !w.UsesRecreate()
-	return isRolling && at[int64](w.Tree, "spec", "replicas") <= 1 && len(w.persistentVolumes()) > 0
+	return isRolling && values.At[int64](w.Tree, "spec", "replicas") <= 1 && len(w.persistentVolumes()) > 0
 }
 
 var strategyKey = lazy.Regexp(`(?i)strategy(\.?type)?$`)
@@ -24,7 +27,7 @@ func (s *search) strategyChanges() (all []change) {
 		}
 		for _, typePath := range [][]string{child(path, "type"), path} {
 			c := change{{Path: typePath, Value: "Recreate"}}
-			if rolling := child(parent(typePath), "rollingUpdate"); at[any](s.defaults, rolling...) != nil {
+			if rolling := child(parent(typePath), "rollingUpdate"); values.At[any](s.defaults, rolling...) != nil {
 				c = append(c, setting{Path: rolling})
 			}
 			all = append(all, c)

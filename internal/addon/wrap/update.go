@@ -118,7 +118,7 @@ func (w *wrapper) obsoleteValues(before files) ([]string, error) {
 	current := render.Defaults(w.Upstream.Chart)
 	mentioned := mentionedPaths(w.Upstream.Chart)
 	var obsolete []string
-	for _, path := range values.LeafPaths(at[map[string]any](own, w.key)) {
+	for _, path := range values.LeafPaths(values.At[map[string]any](own, w.key)) {
 		missing := compare.FirstMissing(current, path)
 		isMentioned := slices.ContainsFunc(mentioned, func(other []string) bool { return hasPrefix(other, missing) })
 		if _, existed := values.Get(previous, missing); missing != nil && existed && !isMentioned {

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"zaentrum.io/zae/internal/values"
 )
 
 // exampleUser is suggested if neither the chart nor the author names a user.
@@ -13,7 +15,7 @@ const exampleUser int64 = 1000
 
 // runAsUser returns that field of a container or else of its pod, or nil.
 func (w workload) runAsUser(container any) any {
-	return cmp.Or(at[any](container, "securityContext", "runAsUser"), at[any](w.pod(), "securityContext", "runAsUser"))
+	return cmp.Or(values.At[any](container, "securityContext", "runAsUser"), values.At[any](w.pod(), "securityContext", "runAsUser"))
 }
 
 // userOf returns a container's runAsUser. It is 0 if that is unset.
@@ -36,14 +38,14 @@ func (w workload) countWithoutUser() (n int) {
 	for _, container := range w.containers() {
 		n += oneIf(w.userOf(container) == 0)
 	}
-	for _, container := range at[[]any](w.pod(), "initContainers") {
-		n += oneIf(w.userOf(container) == 0 && at[any](container, "securityContext", "runAsUser") == nil)
+	for _, container := range values.At[[]any](w.pod(), "initContainers") {
+		n += oneIf(w.userOf(container) == 0 && values.At[any](container, "securityContext", "runAsUser") == nil)
 	}
 	return n
 }
 
 func (w workload) lacksGroup() bool {
-	return len(w.persistentVolumes()) > 0 && at[any](w.pod(), "securityContext", "fsGroup") == nil
+	return len(w.persistentVolumes()) > 0 && values.At[any](w.pod(), "securityContext", "fsGroup") == nil
 }
 
 // setUser runs the application as the user, and also each other container that has none. With 0, it does nothing.
@@ -86,7 +88,7 @@ func (s *search) securityChanges(name string, id int64) []change {
 	var pods, others, switches []change
 	for _, path := range s.activePaths() {
 		isSwitch := strings.HasSuffix(strings.ToLower(withinChart(path)), "securitycontext.enabled")
-		if isSwitch && at[any](s.defaults, path...) == false {
+		if isSwitch && values.At[any](s.defaults, path...) == false {
 			switches = append(switches, change{{Path: path, Value: true}})
 		}
 	}

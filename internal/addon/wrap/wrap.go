@@ -91,7 +91,7 @@ func New(ctx context.Context, o Options, own map[string]any) (*Result, error) {
 // withoutPrefix also accepts values under the chart's name, as the checklist prints them, unless it has such a key.
 func (u Upstream) withoutPrefix(own map[string]any) map[string]any {
 	own = values.CloneTree(own)
-	prefixed := at[map[string]any](own, u.Name)
+	prefixed := values.At[map[string]any](own, u.Name)
 	known := slices.Concat(values.LeafPaths(render.Defaults(u.Chart)), mentionedPaths(u.Chart))
 	if prefixed == nil || slices.ContainsFunc(known, func(path []string) bool { return path[0] == u.Name }) {
 		return own
@@ -219,12 +219,4 @@ func (f files) list() (all []chart.File) {
 		all = append(all, chart.File{Name: name, Data: f[name]})
 	}
 	return all
-}
-
-// at returns the value at a path in a tree, or the zero value.
-func at[T any](tree any, path ...string) T {
-	object, _ := tree.(map[string]any)
-	value, _ := values.Get(object, path)
-	typed, _ := value.(T)
-	return typed
 }

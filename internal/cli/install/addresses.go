@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/effect"
+	"zaentrum.io/zae/internal/values"
 )
 
 // addressChange is an isolated addon whose URL stops working. To is empty if it gets no other URL.
@@ -22,8 +23,8 @@ type addressChange struct {
 
 // findAddressChanges adds the isolated addons that a change of apps.domain affects to the plan.
 func (p *preflight) findAddressChanges(ctx context.Context) error {
-	origin := func(values map[string]any, addon string) string {
-		address := sampleAddonURL(values)
+	origin := func(tree map[string]any, addon string) string {
+		address := sampleAddonURL(tree)
 		if address == nil {
 			return ""
 		}
@@ -38,7 +39,7 @@ func (p *preflight) findAddressChanges(ctx context.Context) error {
 		return nil
 	}
 	for _, o := range addons {
-		if name := o.ID().Name; field(o.Tree, "status.route.mode") == string(v1alpha1.RouteIsolated) {
+		if name := o.ID().Name; values.Lookup(o.Tree, "status.route.mode") == string(v1alpha1.RouteIsolated) {
 			p.addresses = append(p.addresses, addressChange{Addon: name, From: origin(p.Stored.Values, name), To: origin(p.spec.Values, name)})
 		}
 	}

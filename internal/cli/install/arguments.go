@@ -10,11 +10,12 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
 // checkArguments runs each server's own checks on the arguments of its Deployment. With Recreate, the working pod is
 // deleted before the new one starts, so an invalid argument would take the API down.
-func checkArguments(ctx context.Context, objects manifest.Set, values map[string]any) error {
+func checkArguments(ctx context.Context, objects manifest.Set, tree map[string]any) error {
 	for _, o := range objects {
 		if serverArgs(o.Tree) == nil {
 			continue
@@ -32,7 +33,7 @@ func checkArguments(ctx context.Context, objects manifest.Set, values map[string
 		// The argument at fault is the first one that causes this error.
 		for i := 1; i < len(args); i++ {
 			if partial := serve.CheckArgs(ctx, args[:i+1], env); partial != nil && partial.Error() == err.Error() {
-				message = fmt.Sprintf("invalid %s: %s", valuePath(values, strings.TrimPrefix(o.ID().Name, "zae-"), args[i]), message)
+				message = fmt.Sprintf("invalid %s: %s", valuePath(tree, strings.TrimPrefix(o.ID().Name, "zae-"), args[i]), message)
 				break
 			}
 		}
@@ -44,7 +45,7 @@ func checkArguments(ctx context.Context, objects manifest.Set, values map[string
 // commandLine returns a Deployment's arguments with their variables expanded, and its environment. It omits arguments
 // that depend on a variable whose value is known only in the pod.
 func commandLine(deployment manifest.Object) (args []string, env map[string]string) {
-	container := object.Items(field(deployment.Tree, "spec.template.spec.containers"))[0]
+	container := object.Items(values.Lookup(deployment.Tree, "spec.template.spec.containers"))[0]
 	env = map[string]string{"POD_NAMESPACE": deployment.QualifiedID().Namespace}
 	for _, variable := range object.Items(container["env"]) {
 		if value, ok := variable["value"].(string); ok {
@@ -81,20 +82,20 @@ var valueByFlag = map[string]string{
 }
 
 // valuePath returns the path of the value that produced an argument, or else the flag.
-func valuePath(values map[string]any, component, arg string) string {
+func valuePath(tree map[string]any, component, arg string) string {
 	for _, path := range []string{component + ".extraArgs", "extraArgs"} {
-		list, _ := field(values, path).([]any)
+		list, _ := values.Lookup(tree, path).([]any)
 		if i := slices.Index(list, any(arg)); i >= 0 {
 			return fmt.Sprintf("%s[%d]", path, i)
 		}
 	}
-	for i, source := range slices.Backward(object.Items(field(values, "catalog.sources"))) {
+	for i, source := range slices.Backward(object.Items(values.Lookup(tree, "catalog.sources"))) {
 		if arg == fmt.Sprintf("--catalog-source=%v=%v", source["name"], source["url"]) {
 			return fmt.Sprintf("catalog.sources[%d]", i)
 		}
 	}
 	flag, _, _ := strings.Cut(arg, "=")
-	for key := range object.Map(values["signIn"]) {
+	for key := range object.Map(tree["signIn"]) {
 		if strings.EqualFold(key, strings.ReplaceAll(flag, "-", "")) {
 			return "signIn." + key
 		}

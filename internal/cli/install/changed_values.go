@@ -78,7 +78,7 @@ func formatValue(value any) string {
 // changes reports whether this is a first installation, or one of the values differs from the previous one.
 func (in *installation) changes(paths ...string) bool {
 	return in.Record == nil || slices.ContainsFunc(paths, func(path string) bool {
-		return encode(field(in.Stored.Values, path)) != encode(field(in.spec.Values, path))
+		return encode(values.Lookup(in.Stored.Values, path)) != encode(values.Lookup(in.spec.Values, path))
 	})
 }
 

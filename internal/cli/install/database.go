@@ -34,12 +34,12 @@ func (d database) isSQLite() bool { return d == database{} }
 // defaultReplicas sets two replicas of the API server for a service, and unsets them for a return to SQLite.
 func defaultReplicas(previous, tree map[string]any) {
 	path := []string{"api", "replicas"}
-	replicas := field(tree, "api.replicas")
+	replicas := values.Lookup(tree, "api.replicas")
 	if databaseOf(tree).service != "" && replicas == nil {
 		values.Set(tree, path, int64(2))
 	}
 	returnsToSQLite := databaseOf(previous).service != "" && databaseOf(tree).isSQLite()
-	if returnsToSQLite && encode(replicas) == encode(field(previous, "api.replicas")) {
+	if returnsToSQLite && encode(replicas) == encode(values.Lookup(previous, "api.replicas")) {
 		values.Delete(tree, path)
 	}
 }
@@ -100,7 +100,7 @@ func (m *databaseMove) effects() []effect.Effect {
 		{Kind: effect.Kept, Message: "sessions, API tokens, client passwords and the audit log"},
 		{Kind: effect.Kept, Message: "the SQLite file in PVC " + sqliteClaim + ", which is never served again"},
 	}
-	if encode(field(m.spec.Values, "api.replicas")) == "1" {
+	if encode(values.Lookup(m.spec.Values, "api.replicas")) == "1" {
 		effects = append(effects, effect.Effect{Kind: effect.Warning, Message: "api.replicas is 1, so a drain still interrupts all applications"})
 	}
 	return effects

@@ -116,8 +116,8 @@ func (o *installOptions) deriveValues(tree map[string]any) error {
 			}
 			return nil
 		}
-		setDefault(tree, "ingress.enabled", field(tree, "httpRoute.enabled") != true)
-		if field(tree, "ingress.enabled") != true { // whatever routes the hosts also terminates TLS
+		setDefault(tree, "ingress.enabled", values.Lookup(tree, "httpRoute.enabled") != true)
+		if values.Lookup(tree, "ingress.enabled") != true { // whatever routes the hosts also terminates TLS
 			return nil
 		}
 	}
@@ -134,7 +134,7 @@ func (o *installOptions) deriveValues(tree map[string]any) error {
 // deriveProvider deploys Dex if there is no issuer, and lets it follow a changed domain.
 func (o *installOptions) deriveProvider(tree map[string]any) error {
 	issuer := text(tree, "issuer")
-	bundled := field(tree, "dex.enabled")
+	bundled := values.Lookup(tree, "dex.enabled")
 	missing := issuer == "" && bundled != false
 	derived := bundled == true && strings.Contains(issuer, "://id.")
 	if o.issuer != "" || (!missing && !derived) {
@@ -151,7 +151,7 @@ func (o *installOptions) deriveProvider(tree map[string]any) error {
 }
 
 func setDefault(tree map[string]any, path string, value any) {
-	if current := field(tree, path); current == nil || current == "" {
+	if current := values.Lookup(tree, path); current == nil || current == "" {
 		values.Set(tree, strings.Split(path, "."), value)
 	}
 }
@@ -159,7 +159,7 @@ func setDefault(tree map[string]any, path string, value any) {
 // selectIngressClass uses the cluster's only IngressClass, which need not be its default.
 func (in *installation) selectIngressClass(ctx context.Context) error {
 	classes, err := list(ctx, in.Kube, networkingv1.SchemeGroupVersion.WithKind("IngressClass"))
-	if len(classes) == 1 && field(in.spec.Values, "ingress.className") == nil {
+	if len(classes) == 1 && values.Lookup(in.spec.Values, "ingress.className") == nil {
 		values.Set(in.spec.Values, []string{"ingress", "className"}, classes[0].ID().Name)
 	}
 	return ignoreForbidden(err)

@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/values"
 )
 
 // inheritedRouteEffects predicts the access that addons without spec.route lose. Releases up to 0.5.0 kept their whole
@@ -22,14 +23,14 @@ func (in *installation) inheritedRouteEffects(ctx context.Context) (effects []ef
 	}
 
 	namespace := in.Namespace
-	if field(in.spec.Values, "operator.allNamespaces") == true {
+	if values.Lookup(in.spec.Values, "operator.allNamespaces") == true {
 		namespace = ""
 	}
 
 	addons, err := list(ctx, in.Kube, addonKind, client.InNamespace(namespace))
 	for _, o := range addons {
-		deployed := object.Map(field(o.Tree, "status.route"))
-		if deployed == nil || field(o.Tree, "spec.route") != nil {
+		deployed := object.Map(values.Lookup(o.Tree, "status.route"))
+		if deployed == nil || values.Lookup(o.Tree, "spec.route") != nil {
 			continue
 		}
 

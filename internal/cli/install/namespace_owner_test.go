@@ -18,6 +18,7 @@ import (
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/test/wait"
+	"zaentrum.io/zae/internal/values"
 )
 
 // asOwner returns the cluster as a user who has only the roles of grantInTeam.
@@ -130,15 +131,17 @@ func (c *testCluster) grantOnEndpointsRole(verb string) {
 func TestPreflight_PublishedCRDs(t *testing.T) {
 	t.Parallel()
 	for want, change := range map[string]func(schema map[string]any){
-		"lacks v1alpha1.spec.route": func(schema map[string]any) { delete(object.Map(field(schema, "properties.spec.properties")), "route") },
-		"is not zae's":              func(schema map[string]any) { schema["description"] = "The platform's." },
+		"lacks v1alpha1.spec.route": func(schema map[string]any) {
+			delete(object.Map(values.Lookup(schema, "properties.spec.properties")), "route")
+		},
+		"is not zae's": func(schema map[string]any) { schema["description"] = "The platform's." },
 	} {
 		p, out := newPreflight(t, "url: 'https://zae.invalid'")
 		p.Stored = &helmrelease.Rendered{}
 		crd, _ := p.desired.CRDs.Find(takeovers["crd"])
 		published := crd.Clone().Unstructured()
-		version := object.Items(field(published.Object, "spec.versions"))[0]
-		change(object.Map(field(version, "schema.openAPIV3Schema")))
+		version := object.Items(values.Lookup(published.Object, "spec.versions"))[0]
+		change(object.Map(values.Lookup(version, "schema.openAPIV3Schema")))
 		p.publishedCRDs = []target{{crd, published, classify(crd, published, client.ObjectKey{Name: releaseName})}}
 
 		if err := p.checkPublishedCRDs(t.Context()); err != nil || p.failures != 1 || !strings.Contains(out.String(), want) {

@@ -44,7 +44,7 @@ func namespaceObject(name string) manifest.Object {
 }
 
 func definedKind(crd manifest.Object) schema.GroupVersionKind {
-	return schema.GroupVersionKind{Group: fmt.Sprint(field(crd.Tree, "spec.group")), Version: "v1alpha1", Kind: fmt.Sprint(field(crd.Tree, "spec.names.kind"))}
+	return schema.GroupVersionKind{Group: fmt.Sprint(values.Lookup(crd.Tree, "spec.group")), Version: "v1alpha1", Kind: fmt.Sprint(values.Lookup(crd.Tree, "spec.names.kind"))}
 }
 
 // get returns nil if the object or its kind does not exist.
@@ -75,21 +75,15 @@ func ignoreAbsent(err error) error {
 	return err
 }
 
-// field returns the value at a dotted path, or nil.
-func field(tree map[string]any, path string) any {
-	value, _ := values.Get(tree, strings.Split(path, "."))
-	return value
-}
-
 // text returns the string at a dotted path, or "".
 func text(tree map[string]any, path string) string {
-	value, _ := field(tree, path).(string)
+	value, _ := values.Lookup(tree, path).(string)
 	return value
 }
 
 // serverArgs returns the arguments of a Deployment's zae container, or nil if it has none.
 func serverArgs(deployment map[string]any) []string {
-	for _, container := range object.Items(field(deployment, "spec.template.spec.containers")) {
+	for _, container := range object.Items(values.Lookup(deployment, "spec.template.spec.containers")) {
 		args, _, _ := unstructured.NestedStringSlice(container, "args")
 		if len(args) > 0 && (args[0] == "serve-api" || args[0] == "serve-operator") {
 			return args

@@ -14,6 +14,7 @@ import (
 
 	"zaentrum.io/zae/internal/kube/apply/health"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
 // checkAdmission dry-runs the new objects whose namespace exists, to find quota, policy and RBAC escalation errors.
@@ -93,7 +94,7 @@ func (p *preflight) reportRefusedPod(deployment target, err error) {
 
 // rollsWithinItsShare reports whether each new pod takes the place of an old one with the same resources.
 func (p *preflight) rollsWithinItsShare(deployment target) bool {
-	surges := encode(field(deployment.Tree, "spec.strategy.rollingUpdate.maxSurge")) != "0"
+	surges := encode(values.Lookup(deployment.Tree, "spec.strategy.rollingUpdate.maxSurge")) != "0"
 	component := strings.TrimPrefix(deployment.ID().Name, "zae-")
 	return deployment.live != nil && !surges && !p.changes(component+".resources", component+".replicas")
 }

@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
 const certManager = "cert-manager.io"
@@ -25,7 +26,7 @@ func (p *preflight) checkCertificateRequest(ctx context.Context, tls networkingv
 	if !strings.HasPrefix(wildcard, "*.") {
 		wildcard = ""
 	}
-	if wildcard == tls.Hosts[0] && field(p.spec.Values, "ingress.tlsSecret") == tls.SecretName {
+	if wildcard == tls.Hosts[0] && values.Lookup(p.spec.Values, "ingress.tlsSecret") == tls.SecretName {
 		p.warnRoute("both Ingresses name the Secret "+tls.SecretName+", so cert-manager issues a certificate for only one of them",
 			"change apps.tlsSecret, or set ingress.combined=true")
 	}
@@ -51,7 +52,7 @@ func (p *preflight) checkCertificateRequest(ctx context.Context, tls networkingv
 		p.warnRoute(certificate+" needs "+id.String()+", which does not exist", "install cert-manager, and create that issuer")
 	case wildcard != "" && !issuesWildcard(issuer.Object, wildcard):
 		p.warnRoute(id.String()+" has no DNS-01 solver for "+wildcard, "add one, because HTTP-01 cannot validate a wildcard")
-	case !slices.ContainsFunc(object.Items(field(issuer.Object, "status.conditions")), isReadyCondition):
+	case !slices.ContainsFunc(object.Items(values.Lookup(issuer.Object, "status.conditions")), isReadyCondition):
 		p.warnRoute(certificate+" needs "+id.String()+", which is not ready", "for the cause, run kubectl describe on it")
 	default:
 		p.pass(id.String() + " is ready to request " + certificate)
@@ -65,14 +66,14 @@ func isReadyCondition(c map[string]any) bool { return c["type"] == "Ready" && c[
 // issuesWildcard reports whether an issuer needs no ACME challenge, or has a DNS-01 solver whose selector admits the host.
 func issuesWildcard(issuer map[string]any, host string) bool {
 	inZone := func(zone any) bool { return strings.HasSuffix(host, "."+strings.TrimSuffix(fmt.Sprint(zone), ".")) }
-	for _, solver := range object.Items(field(issuer, "spec.acme.solvers")) {
-		names, _ := field(solver, "selector.dnsNames").([]any)
-		zones, _ := field(solver, "selector.dnsZones").([]any)
+	for _, solver := range object.Items(values.Lookup(issuer, "spec.acme.solvers")) {
+		names, _ := values.Lookup(solver, "selector.dnsNames").([]any)
+		zones, _ := values.Lookup(solver, "selector.dnsZones").([]any)
 		nameMatches := len(names) == 0 || slices.Contains(names, any(host))
 		zoneMatches := len(zones) == 0 || slices.ContainsFunc(zones, inZone)
 		if solver["dns01"] != nil && nameMatches && zoneMatches {
 			return true
 		}
 	}
-	return field(issuer, "spec.acme") == nil
+	return values.Lookup(issuer, "spec.acme") == nil
 }

@@ -12,6 +12,7 @@ import (
 
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
 // checkOpenShift recognizes OpenShift by the annotation that it sets on every namespace.
@@ -70,13 +71,13 @@ func (p *preflight) checkNetworkPolicies(ctx context.Context) error {
 }
 
 func deniedByDefault(policy map[string]any) (directions []string) {
-	if len(object.Map(field(policy, "spec.podSelector"))) > 0 {
+	if len(object.Map(values.Lookup(policy, "spec.podSelector"))) > 0 {
 		return nil
 	}
 	allowsAll := func(rule map[string]any) bool { return len(rule) == 0 }
-	types, _ := field(policy, "spec.policyTypes").([]any)
+	types, _ := values.Lookup(policy, "spec.policyTypes").([]any)
 	for _, t := range types {
-		if direction := strings.ToLower(fmt.Sprint(t)); !slices.ContainsFunc(object.Items(field(policy, "spec."+direction)), allowsAll) {
+		if direction := strings.ToLower(fmt.Sprint(t)); !slices.ContainsFunc(object.Items(values.Lookup(policy, "spec."+direction)), allowsAll) {
 			directions = append(directions, direction)
 		}
 	}

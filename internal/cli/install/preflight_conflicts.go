@@ -14,6 +14,7 @@ import (
 
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
 // alternatives lists, by object name, the ways to resolve a conflict with an object that a platform usually has.
@@ -75,7 +76,7 @@ func (p *preflight) checkOtherOperators(ctx context.Context) error {
 	operators, err := list(ctx, p.Kube, appsv1.SchemeGroupVersion.WithKind(kindDeployment), client.MatchingLabels{nameLabel: operatorName})
 	for _, o := range operators {
 		watched := serverFlags(o.Tree)["--watch-namespace"]
-		overlaps := len(watched) == 0 || slices.Contains(watched, p.Namespace) || field(p.spec.Values, "operator.allNamespaces") == true
+		overlaps := len(watched) == 0 || slices.Contains(watched, p.Namespace) || values.Lookup(p.spec.Values, "operator.allNamespaces") == true
 		if id := o.QualifiedID(); overlaps && id.Namespace != p.Namespace && isRunningServer(o) {
 			p.fail(id.String()+" already manages the same addons", "remove it, or pass --set operator.enabled=false")
 		}
@@ -84,7 +85,7 @@ func (p *preflight) checkOtherOperators(ctx context.Context) error {
 }
 
 func isRunningServer(deployment manifest.Object) bool {
-	return serverArgs(deployment.Tree) != nil && field(deployment.Tree, "spec.replicas") != int64(0)
+	return serverArgs(deployment.Tree) != nil && values.Lookup(deployment.Tree, "spec.replicas") != int64(0)
 }
 
 // checkLeases warns if another controller holds a Lease before a takeover. This is only a warning, because a Lease does

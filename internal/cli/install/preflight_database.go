@@ -13,6 +13,7 @@ import (
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/datacopy"
 	"zaentrum.io/zae/internal/service/serviceplan"
+	"zaentrum.io/zae/internal/values"
 )
 
 // checkDatabase plans a move, and reports a database that the API server would refuse at its start.
@@ -60,7 +61,7 @@ func (p *preflight) checkDatabase(ctx context.Context) error {
 }
 
 func (p *preflight) warnNotCopied() {
-	hadAPI := deploys(p.Stored, apiName) || (p.resumed && field(p.Stored.Values, "api.enabled") != false)
+	hadAPI := deploys(p.Stored, apiName) || (p.resumed && values.Lookup(p.Stored.Values, "api.enabled") != false)
 	if hadAPI && databaseOf(p.Stored.Values) != databaseOf(p.spec.Values) {
 		p.warn("the API server's database changes, and its data is not copied", "to keep the audit log and manual registrations, run zae registry copy first")
 	}

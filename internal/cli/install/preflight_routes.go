@@ -16,6 +16,7 @@ import (
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/certmanager"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -88,7 +89,7 @@ func (p *preflight) checkIngressClass(ctx context.Context, ingress *networkingv1
 		isDefault := class.Unstructured().GetAnnotations()[networkingv1.AnnotationIsDefaultIngressClass] == "true"
 		if name == wanted || (wanted == "" && isDefault) {
 			p.pass("IngressClass " + name)
-			if field(class.Tree, "spec.controller") == traefikController {
+			if values.Lookup(class.Tree, "spec.controller") == traefikController {
 				return p.checkTraefik(ctx)
 			}
 			return nil
@@ -162,7 +163,7 @@ func certificateProblem(encoded string, hosts []string, now time.Time) string {
 }
 
 func (p *preflight) checkGateways(ctx context.Context, route manifest.Object) error {
-	for _, parent := range object.Items(field(route.Tree, "spec.parentRefs")) {
+	for _, parent := range object.Items(values.Lookup(route.Tree, "spec.parentRefs")) {
 		if kind, _ := parent["kind"].(string); kind != "" && kind != "Gateway" {
 			continue
 		}

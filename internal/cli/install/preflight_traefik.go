@@ -10,6 +10,7 @@ import (
 
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -50,7 +51,7 @@ func (p *preflight) checkTraefik(ctx context.Context) error {
 // hasDefaultReadTimeout recognizes the arguments of Traefik's chart. It cannot read a configuration file.
 func hasDefaultReadTimeout(workload manifest.Object) bool {
 	const entryPoint = "--entrypoints.websecure."
-	for _, container := range object.Items(field(workload.Tree, "spec.template.spec.containers")) {
+	for _, container := range object.Items(values.Lookup(workload.Tree, "spec.template.spec.containers")) {
 		args := strings.ToLower(fmt.Sprint(container["args"]))
 		if strings.Contains(args, entryPoint+"address") && !strings.Contains(args, "--configfile") {
 			return !strings.Contains(args, entryPoint+"transport.respondingtimeouts.readtimeout")

@@ -9,13 +9,14 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
 // guardsOnlyKeys reports whether an addon has the data finalizer only for its generated values. No Secret depends on that
 // finalizer to survive, because the operator has removed their owner references.
 func guardsOnlyKeys(addon manifest.Object) bool {
 	u := addon.Unstructured()
-	claims, _ := field(addon.Tree, "status.volumeClaims").([]any)
+	claims, _ := values.Lookup(addon.Tree, "status.volumeClaims").([]any)
 	onlyFinalizer := len(u.GetFinalizers()) == 1 && controllerutil.ContainsFinalizer(u, v1alpha1.FinalizerData)
 	typed := v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Annotations: u.GetAnnotations()}}
 	return onlyFinalizer && len(claims) == 0 && !typed.KeepsValues() && u.GetDeletionTimestamp() == nil

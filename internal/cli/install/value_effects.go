@@ -9,6 +9,7 @@ import (
 	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/helmrelease"
+	"zaentrum.io/zae/internal/values"
 )
 
 // valueEffects returns what changed values mean for the users of an existing installation.
@@ -30,15 +31,15 @@ func (in *installation) valueEffects() (effects []effect.Effect) {
 	}
 
 	paths := []string{"issuer"}
-	if field(before, "dex.enabled") == true && field(after, "dex.enabled") == true { // its accounts do not depend on its address
+	if values.Lookup(before, "dex.enabled") == true && values.Lookup(after, "dex.enabled") == true { // its accounts do not depend on its address
 		paths = nil
 		if from, to := text(before, "issuer"), text(after, "issuer"); from != to {
 			effects = append(effects, addressEffect("the bundled provider", from, to))
 		}
 	}
 
-	for _, values := range []map[string]any{before, after} {
-		for key := range object.Map(values["signIn"]) {
+	for _, tree := range []map[string]any{before, after} {
+		for key := range object.Map(tree["signIn"]) {
 			paths = append(paths, "signIn."+key)
 		}
 	}
@@ -66,7 +67,9 @@ func (in *installation) bindingEffects() (effects []effect.Effect) {
 		if text(t.Tree, "roleRef.name") != clusterAdmin {
 			continue
 		}
-		same := func(path string) bool { return encode(field(t.live.Object, path)) == encode(field(t.Tree, path)) }
+		same := func(path string) bool {
+			return encode(values.Lookup(t.live.Object, path)) == encode(values.Lookup(t.Tree, path))
+		}
 		if t.live != nil && same("roleRef") && same("subjects") {
 			continue
 		}
@@ -87,8 +90,8 @@ func (in *installation) bindingEffects() (effects []effect.Effect) {
 }
 
 // setting formats a value, or returns "" if it is empty.
-func setting(values map[string]any, path string) string {
-	value := field(values, path)
+func setting(tree map[string]any, path string) string {
+	value := values.Lookup(tree, path)
 	if items, isList := value.([]any); value == nil || value == false || (isList && len(items) == 0) {
 		return ""
 	}
@@ -97,7 +100,7 @@ func setting(values map[string]any, path string) string {
 
 var backupsStop = effect.Effect{Kind: effect.Backups, Message: "scheduled backups of addons stop; the repository is kept"}
 
-func backsUp(r *helmrelease.Rendered, values map[string]any) bool {
-	scheduled := field(values, "addonBackups.schedule") != "" // nil selects the default
-	return deploys(r, operatorName) && text(values, "addonBackups.repository") != "" && scheduled
+func backsUp(r *helmrelease.Rendered, tree map[string]any) bool {
+	scheduled := values.Lookup(tree, "addonBackups.schedule") != "" // nil selects the default
+	return deploys(r, operatorName) && text(tree, "addonBackups.repository") != "" && scheduled
 }

@@ -13,6 +13,7 @@ import (
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/capability"
+	"zaentrum.io/zae/internal/values"
 )
 
 // reader gives drivers read-only access to the service's namespace.
@@ -50,7 +51,7 @@ func (d *datastore) waitFor(err error) {
 }
 
 // field returns the value at a dotted path, or nil.
-func (d *datastore) field(path string) any { return upstream.ValueAt(d.object.Object, path) }
+func (d *datastore) field(path string) any { return values.Lookup(d.object.Object, path) }
 
 func (d *datastore) stringField(path string) string { return upstream.StringAt(d.object.Object, path) }
 

@@ -10,6 +10,7 @@ import (
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/capability"
 	"zaentrum.io/zae/internal/service/connection"
+	"zaentrum.io/zae/internal/values"
 )
 
 var chatUIDriver = driver{
@@ -72,9 +73,9 @@ func mongoName(in input) string { return in.Name + "-mongodb" }
 // mongoHasPassword reports whether zae manages the credentials of the chart's MongoDB. The image creates users only in
 // an empty volume, so a release that was installed without them relies on the NetworkPolicy alone.
 func mongoHasPassword(in input) bool {
-	ownServer := upstream.ValueAt(in.overrides, "mongodb.enabled") == false || upstream.ValueAt(in.overrides, "librechat.configEnv.MONGO_URI") != nil
+	ownServer := values.Lookup(in.overrides, "mongodb.enabled") == false || values.Lookup(in.overrides, "librechat.configEnv.MONGO_URI") != nil
 	switch {
-	case ownServer, upstream.ValueAt(in.overrides, "mongodb.auth") != nil:
+	case ownServer, values.Lookup(in.overrides, "mongodb.auth") != nil:
 		return false
 	case in.deployed == nil:
 		return true

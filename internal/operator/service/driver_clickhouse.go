@@ -67,7 +67,7 @@ func clickHouseSpec(in input, kind string) tree {
 		return in.merge(spec, clickHouseImage(in))
 	}
 
-	if in.hasNewDefaults() && upstream.ValueAt(in.overrides, "containerTemplate.resources") == nil {
+	if in.hasNewDefaults() && values.Lookup(in.overrides, "containerTemplate.resources") == nil {
 		values.Set(spec, []string{"containerTemplate", "resources"}, clickHouseResources("512Mi", "2Gi")) // the operator's 512Mi is too little
 	}
 	if in.operator == "0.0.7" { // with transparent huge pages, its version probe exceeds the default limit

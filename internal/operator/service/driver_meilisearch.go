@@ -16,6 +16,7 @@ import (
 	"zaentrum.io/zae/internal/service/capability"
 	"zaentrum.io/zae/internal/service/connection"
 	"zaentrum.io/zae/internal/service/serviceplan"
+	"zaentrum.io/zae/internal/values"
 )
 
 const meilisearchKey = "MEILI_MASTER_KEY"
@@ -52,7 +53,7 @@ func meilisearchValues(in input, _ string) tree {
 	if serviceplan.Older(upstream.TagVersion(tag), "1.51", 2) {
 		upgrade = "MEILI_EXPERIMENTAL_DUMPLESS_UPGRADE"
 	}
-	if deployed := upstream.ValueAt(in.deployed, "environment."+upgrade); deployed != nil {
+	if deployed := values.Lookup(in.deployed, "environment."+upgrade); deployed != nil {
 		defaults["environment"] = tree{upgrade: deployed}
 	}
 	if in.Version != "" && in.running != "" && in.Version != in.running {

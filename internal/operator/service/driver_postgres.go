@@ -71,7 +71,7 @@ func postgresSpec(in input, _ string) tree {
 }
 
 func postgresStorage(spec tree) (size, class string) {
-	if upstream.ValueAt(spec, "storage.resizeInUseVolumes") == false {
+	if values.Lookup(spec, "storage.resizeInUseVolumes") == false {
 		return "", ""
 	}
 	return upstream.StringAt(spec, "storage.size"), upstream.StringAt(spec, "storage.storageClass")

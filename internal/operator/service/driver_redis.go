@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/imageref"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/connection"
@@ -68,7 +69,7 @@ func selectRedisImage(in input) string {
 	if in.Version == "" || in.Version == upstream.ImageVersion(image) {
 		return image
 	}
-	if _, tag := upstream.SplitImage(image); strings.HasPrefix(tag, "v") { // the official images have no such prefix
+	if _, tag, _ := imageref.Split(image); strings.HasPrefix(tag, "v") { // the official images have no such prefix
 		return upstream.WithTag(image, "v"+in.Version)
 	}
 	return upstream.WithTag(image, in.Version)

@@ -39,7 +39,7 @@ func (p *pass) prepareContent(ctx context.Context, in *input) error {
 		return err
 	}
 	out.defaults = tree{}
-	otherBootstrap := upstream.ValueAt(in.overrides, "bootstrap.recovery") != nil || upstream.ValueAt(in.overrides, "bootstrap.pg_basebackup") != nil
+	otherBootstrap := values.Lookup(in.overrides, "bootstrap.recovery") != nil || values.Lookup(in.overrides, "bootstrap.pg_basebackup") != nil
 	if initdb := upstream.InitDB(database); len(initdb) > 0 && !otherBootstrap {
 		out.defaults["bootstrap"] = tree{"initdb": initdb}
 	}
@@ -88,7 +88,7 @@ func (p *pass) existingDatabase(in input) (kept servicesv1.Database, _ error) {
 
 // choosesLocale reports whether overrides set any part of the encoding or locale, with which a default could conflict.
 func choosesLocale(overrides tree) bool {
-	initdb, _ := upstream.ValueAt(overrides, "bootstrap.initdb").(tree)
+	initdb, _ := values.Lookup(overrides, "bootstrap.initdb").(tree)
 	return slices.ContainsFunc(slices.Collect(maps.Keys(initdb)), func(name string) bool {
 		return name == "encoding" || name == "options" || strings.Contains(strings.ToLower(name), "locale")
 	})

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/base/imageref"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/serviceplan"
@@ -137,7 +138,7 @@ func postgresImage(base, version string) (string, error) {
 	if !strings.Contains(version, ".") {
 		return "", pending.Blocked("Rejected", "managed.version must include the minor version, such as %s.1, so that the image is pinned", version)
 	}
-	_, tag := upstream.SplitImage(base)
+	_, tag, _ := imageref.Split(base)
 	isBuildNumber := func(part string) bool { return strings.Trim(part, "0123456789") == "" }
 	flavor := slices.DeleteFunc(strings.Split(tag, "-")[1:], isBuildNumber)
 	return upstream.WithTag(base, strings.Join(append([]string{version}, flavor...), "-")), nil

@@ -6,7 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/yaml"
 
-	"zaentrum.io/zae/internal/operator/service/upstream"
+	"zaentrum.io/zae/internal/values"
 )
 
 func TestWALDefaults(t *testing.T) {
@@ -49,8 +49,8 @@ func TestWALDefaults(t *testing.T) {
 			t.Fatal(err)
 		}
 		got := walDefaults(in)
-		parameters, _ := upstream.ValueAt(got, "postgresql.parameters").(tree)
-		dropsSlots := upstream.ValueAt(got, "replicationSlots.highAvailability.enabled") == false
+		parameters, _ := values.Lookup(got, "postgresql.parameters").(tree)
+		dropsSlots := values.Lookup(got, "replicationSlots.highAvailability.enabled") == false
 		if fmt.Sprint(parameters) != "map["+tc.parameters+"]" || dropsSlots != tc.dropsSlots {
 			t.Errorf("%s: got %v, want the parameters %q and dropped slots: %t", name, got, tc.parameters, tc.dropsSlots)
 		}

@@ -6,6 +6,7 @@ import (
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/upstream"
+	"zaentrum.io/zae/internal/values"
 )
 
 func TestMeilisearchValues_KeepOrUpgradeTheEngine(t *testing.T) {
@@ -19,7 +20,7 @@ func TestMeilisearchValues_KeepOrUpgradeTheEngine(t *testing.T) {
 		{"", "1.51.0", "v1.51.0 map[MEILI_UPGRADE_DB:true]"},
 	} {
 		deployed = meilisearchValues(input{Managed: servicesv1.Managed{Version: step.version}, running: step.running, deployed: deployed}, "")
-		if got := fmt.Sprintf("%v %v", upstream.ValueAt(deployed, "image.tag"), deployed["environment"]); got != step.want {
+		if got := fmt.Sprintf("%v %v", values.Lookup(deployed, "image.tag"), deployed["environment"]); got != step.want {
 			t.Errorf("version %q while %q runs: got %s, want %s", step.version, step.running, got, step.want)
 		}
 	}
@@ -39,7 +40,7 @@ func TestChatUIValues_EnableAuthenticationOnlyForANewMongoDB(t *testing.T) {
 		in := fresh
 		in.deployed, in.overrides = test.deployed, test.overrides
 		got := chatUIValues(in, "")
-		if upstream.ValueAt(got, "mongodb.auth.enabled") != test.want || upstream.ValueAt(got, "mongodb.networkPolicy.allowExternal") != false {
+		if values.Lookup(got, "mongodb.auth.enabled") != test.want || values.Lookup(got, "mongodb.networkPolicy.allowExternal") != false {
 			t.Errorf("%s: got %v, want auth.enabled %v and no external access", name, got["mongodb"], test.want)
 		}
 	}
@@ -48,7 +49,7 @@ func TestChatUIValues_EnableAuthenticationOnlyForANewMongoDB(t *testing.T) {
 func TestChatUIValues_RecreatePodsOfANewRelease(t *testing.T) {
 	for want, deployed := range map[string]tree{"Recreate Recreate 120": nil, "<nil> <nil> <nil>": {"replicaCount": 1}} {
 		v := chatUIValues(input{deployed: deployed}, "")
-		got := fmt.Sprintf("%v %v %v", upstream.ValueAt(v, "updateStrategy.type"), upstream.ValueAt(v, "mongodb.updateStrategy.type"), upstream.ValueAt(v, "livenessProbe.initialDelaySeconds"))
+		got := fmt.Sprintf("%v %v %v", values.Lookup(v, "updateStrategy.type"), values.Lookup(v, "mongodb.updateStrategy.type"), values.Lookup(v, "livenessProbe.initialDelaySeconds"))
 		if got != want {
 			t.Errorf("got %s, want %s", got, want)
 		}
@@ -60,7 +61,7 @@ func TestReleaseValues_RestrictOnlyNewPods(t *testing.T) {
 		fresh := d.spec(input{}, "")
 		for name, deployed := range map[string]tree{"new": nil, "upgraded": fresh, "earlier": {"replicaCount": 1}} {
 			got := d.spec(input{deployed: deployed}, "")
-			if restricted := upstream.ValueAt(got, "podSecurityContext.seccompProfile") != nil && got["securityContext"] != nil; restricted == (name == "earlier") {
+			if restricted := values.Lookup(got, "podSecurityContext.seccompProfile") != nil && got["securityContext"] != nil; restricted == (name == "earlier") {
 				t.Errorf("%s release of %s: got %v", name, d.chart, got)
 			}
 		}
@@ -75,7 +76,7 @@ func TestClickHouseSpec_SetsMemoryOnlyWhereNeeded(t *testing.T) {
 		"<nil> false": {overrides: tree{"containerTemplate": tree{"resources": tree{"requests": tree{"memory": "8Gi"}}}}},
 	} {
 		spec := clickHouseSpec(in, "ClickHouseCluster")
-		if got := fmt.Sprint(upstream.ValueAt(spec, "containerTemplate.resources.limits.memory"), " ", spec["versionProbeTemplate"] != nil); got != want {
+		if got := fmt.Sprint(values.Lookup(spec, "containerTemplate.resources.limits.memory"), " ", spec["versionProbeTemplate"] != nil); got != want {
 			t.Errorf("got %s, want %s", got, want)
 		}
 	}

@@ -20,7 +20,7 @@ func (in input) hasResourceDefaults() bool {
 func (in input) resources(paths ...string) tree {
 	useDefaults := in.hasResourceDefaults()
 	for _, path := range paths {
-		useDefaults = useDefaults && upstream.ValueAt(in.overrides, path) == nil
+		useDefaults = useDefaults && values.Lookup(in.overrides, path) == nil
 	}
 	out := tree{}
 	if useDefaults {

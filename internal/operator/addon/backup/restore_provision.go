@@ -17,6 +17,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/operator/service/upstream"
+	"zaentrum.io/zae/internal/values"
 )
 
 // provision waits until everything exists that the data is staged in. The addon keeps running, unless it could use that too early.
@@ -177,7 +178,7 @@ func emptyCopy(recorded *servicesv1.Service) *servicesv1.Service {
 
 	if d := was.Database; d != nil && needsBootstrap(d, managed) {
 		overrides = maps.Collect(maps.All(overrides))
-		initdb, _ := upstream.ValueAt(overrides, "bootstrap.initdb").(map[string]any)
+		initdb, _ := values.Lookup(overrides, "bootstrap.initdb").(map[string]any)
 		merged := upstream.InitDB(*d)
 		maps.Copy(merged, initdb)
 		overrides["bootstrap"] = map[string]any{"initdb": merged}

@@ -26,6 +26,7 @@ import (
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/connection"
 	"zaentrum.io/zae/internal/service/serviceplan"
+	"zaentrum.io/zae/internal/values"
 )
 
 //go:embed copy.sh
@@ -229,9 +230,9 @@ func (p Copier) toolsPod(ctx context.Context) (*corev1.PodSpec, error) {
 	pod := &corev1.PodSpec{}
 	err = runtime.DefaultUnstructuredConverter.FromUnstructured(upstream.Tree{
 		"containers":       []any{upstream.Tree{"image": cmp.Or(upstream.StringAt(cluster.Object, "status.image"), upstream.StringAt(cluster.Object, "spec.imageName"))}},
-		"imagePullSecrets": upstream.ValueAt(cluster.Object, "spec.imagePullSecrets"),
-		"nodeSelector":     upstream.ValueAt(cluster.Object, "spec.affinity.nodeSelector"),
-		"tolerations":      upstream.ValueAt(cluster.Object, "spec.affinity.tolerations"),
+		"imagePullSecrets": values.Lookup(cluster.Object, "spec.imagePullSecrets"),
+		"nodeSelector":     values.Lookup(cluster.Object, "spec.affinity.nodeSelector"),
+		"tolerations":      values.Lookup(cluster.Object, "spec.affinity.tolerations"),
 	}, pod)
 	if err != nil {
 		return nil, err

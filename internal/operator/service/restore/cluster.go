@@ -11,6 +11,7 @@ import (
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/archive"
 	"zaentrum.io/zae/internal/operator/service/upstream"
+	"zaentrum.io/zae/internal/values"
 )
 
 // Source names the archive in the externalClusters of a Cluster.
@@ -23,7 +24,7 @@ func AddBootstrap(spec upstream.Tree, cluster string, status *servicesv1.Restore
 	recovery := upstream.Tree{"source": Source, "database": cmp.Or(upstream.StringAt(spec, "bootstrap.initdb.database"), defaultDatabase)}
 	recovery["owner"] = recovery["database"]
 	for _, field := range []string{"owner", "secret"} {
-		if v := upstream.ValueAt(spec, "bootstrap.initdb."+field); v != nil {
+		if v := values.Lookup(spec, "bootstrap.initdb."+field); v != nil {
 			recovery[field] = v
 		}
 	}

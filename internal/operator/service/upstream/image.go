@@ -1,23 +1,13 @@
 package upstream
 
 import (
-	"strings"
-
+	"zaentrum.io/zae/internal/base/imageref"
 	"zaentrum.io/zae/internal/base/lazy"
 )
 
-// SplitImage returns the repository and the tag of an image. It drops a digest.
-func SplitImage(image string) (repository, tag string) {
-	image, _, _ = strings.Cut(image, "@")
-	if i := strings.LastIndexAny(image, ":/"); i >= 0 && image[i] == ':' {
-		return image[:i], image[i+1:]
-	}
-	return image, ""
-}
-
 // WithTag replaces the tag of an image.
 func WithTag(image, tag string) string {
-	repository, _ := SplitImage(image)
+	repository, _, _ := imageref.Split(image)
 	return repository + ":" + tag
 }
 
@@ -33,6 +23,6 @@ func TagVersion(tag string) string {
 
 // ImageVersion returns the version in the tag of an image, or "".
 func ImageVersion(image string) string {
-	_, tag := SplitImage(image)
+	_, tag, _ := imageref.Split(image)
 	return TagVersion(tag)
 }

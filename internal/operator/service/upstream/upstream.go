@@ -3,7 +3,6 @@ package upstream
 
 import (
 	"slices"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -16,15 +15,9 @@ import (
 // Tree is a JSON object.
 type Tree = map[string]any
 
-// ValueAt returns the value at a dotted path, or nil.
-func ValueAt(t Tree, path string) any {
-	v, _ := values.Get(t, strings.Split(path, "."))
-	return v
-}
-
 // StringAt returns the string at a dotted path, or "".
 func StringAt(t Tree, path string) string {
-	s, _ := ValueAt(t, path).(string)
+	s, _ := values.Lookup(t, path).(string)
 	return s
 }
 
