@@ -54,19 +54,21 @@ func TestReviewRollback(t *testing.T) {
 		neverReady       bool
 		want             string
 	}{
-		"only the release":          {},
-		"a rotated secret":          {target: with(old), deployed: with(current), want: v1alpha1.DetailSecretReturns},
-		"a secret stored again":     {target: with(old), deployed: with(current), sameValue: true},
-		"a cleared secret":          {target: with(old), want: v1alpha1.DetailSecretReturns},
-		"an added secret":           {deployed: with(current), want: v1alpha1.DetailSecretCleared},
-		"a kept secret":             {target: with(old), deployed: with(current), spec: sources{current}},
-		"a secret set now":          {target: with(old), deployed: with(current), spec: sources{secret("third", "token")}},
-		"another binding":           {target: with(secret("bind.redis.a", "url")), deployed: with(secret("bind.redis.b", "url")), want: v1alpha1.DetailBindingReturns},
-		"a failed revision":         {neverReady: true, want: v1alpha1.DetailNeverReady},
-		"a second rollback":         {deployed: v1alpha1.Installation{RollbackTo: 7}, want: v1alpha1.DetailRolledBack},
-		"a path opened since":       {target: v1alpha1.Installation{Route: closed}, route: open, want: v1alpha1.DetailWiderThanRevision},
-		"a path closed since":       {target: v1alpha1.Installation{Route: open}, route: closed},
-		"a route that is not known": {route: open},
+		"only the release":                {},
+		"a rotated secret":                {target: with(old), deployed: with(current), want: v1alpha1.DetailSecretReturns},
+		"a secret stored again":           {target: with(old), deployed: with(current), sameValue: true},
+		"a cleared secret":                {target: with(old), want: v1alpha1.DetailSecretReturns},
+		"an added secret":                 {deployed: with(current), want: v1alpha1.DetailSecretCleared},
+		"the same secret":                 {target: with(old), deployed: with(old)},
+		"the same value in another input": {target: with(old), deployed: with(secret("new", "apiKey")), sameValue: true, want: v1alpha1.DetailSecretReturns + " " + v1alpha1.DetailSecretCleared},
+		"a kept secret":                   {target: with(old), deployed: with(current), spec: sources{current}},
+		"a secret set now":                {target: with(old), deployed: with(current), spec: sources{secret("third", "token")}},
+		"another binding":                 {target: with(secret("bind.redis.a", "url")), deployed: with(secret("bind.redis.b", "url")), want: v1alpha1.DetailBindingReturns},
+		"a failed revision":               {neverReady: true, want: v1alpha1.DetailNeverReady},
+		"a second rollback":               {deployed: v1alpha1.Installation{RollbackTo: 7}, want: v1alpha1.DetailRolledBack},
+		"a path opened since":             {target: v1alpha1.Installation{Route: closed}, route: open, want: v1alpha1.DetailWiderThanRevision},
+		"a path closed since":             {target: v1alpha1.Installation{Route: open}, route: closed},
+		"a route that is not known":       {route: open},
 	} {
 		tc.target.Revision = 1
 		tc.target.Ready = !tc.neverReady
@@ -106,6 +108,8 @@ func TestInherit_SkipsNamedSecrets(t *testing.T) {
 		"a similar path":  {secretKeys: []string{"tokens"}, want: "mail.password token"},
 		"its parent":      {secretKeys: []string{"mail"}, want: "token"},
 		"a plain value":   {values: map[string]any{"token": "x"}, want: "mail.password"},
+		"a key below it":  {values: map[string]any{"token": map[string]any{"value": "x"}}, want: "mail.password"},
+		"an empty group":  {values: map[string]any{"mail": map[string]any{}}, want: "mail.password token"},
 		"a plain sibling": {values: map[string]any{"mail": map[string]any{"host": "x"}}, want: "mail.password token"},
 	} {
 		request := apitype.PreviewRequest{Create: &apitype.CreateRequest{Values: tc.values}, Inherit: &apitype.Inherit{Secrets: true}}
@@ -120,6 +124,9 @@ func TestInherit_ReportsUnavailableVersion(t *testing.T) {
 	request := apitype.PreviewRequest{Create: &apitype.CreateRequest{}, Inherit: &apitype.Inherit{Version: true}}
 	for name, preview := range map[string]PreviewFunc{
 		"is refused": func(apitype.PreviewRequest) (*apitype.AddonChart, error) { return nil, errors.New("not found") },
+		"has no archive": func(apitype.PreviewRequest) (*apitype.AddonChart, error) {
+			return &apitype.AddonChart{Message: "not found", Plan: &v1alpha1.Plan{}}, nil
+		},
 		"has no chart": func(apitype.PreviewRequest) (*apitype.AddonChart, error) {
 			return &apitype.AddonChart{Message: "not found"}, nil
 		},
@@ -170,6 +177,11 @@ func TestHasNewerSecrets(t *testing.T) {
 		a.Spec.ValuesFrom = a.Status.History[0].ValuesFrom
 		if got := HasNewerSecrets(a, history[len(history)-tc.target]); got != tc.want {
 			t.Errorf("%s: got %t, want %t", name, got, tc.want)
+		}
+
+		a.Spec.ValuesFrom = sources{secret("pending", "token")}
+		if HasNewerSecrets(a, history[len(history)-tc.target]) {
+			t.Errorf("%s: the revision's secrets are newer than one that is not deployed yet", name)
 		}
 	}
 }

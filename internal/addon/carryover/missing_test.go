@@ -103,6 +103,7 @@ var unsetCases = map[string]struct {
 	"the same input":            {earlier: earlierToken, spec: sources{earlierToken}},
 	"a rotated input":           {earlier: earlierToken, spec: sources{secret("new", "token")}},
 	"an input set otherwise":    {earlier: earlierToken, setInPlain: true},
+	"an input in its place":     {earlier: sealed, spec: sources{earlierToken}, rollback: alert, add: alert},
 	"the same document":         {earlier: sealed, spec: sources{sealed}},
 	"a replaced document":       {earlier: sealed, spec: sources{secretDocument("next")}},
 	"a ConfigMap in its place":  {earlier: sealed, spec: sources{document("settings")}, rollback: alert, add: alert},
@@ -165,5 +166,32 @@ func TestReviewKept_NamesTheSecretsOfAFailedInstall(t *testing.T) {
 	ReviewKept(&p, shopWith(nil), Kept{Failed: sources{earlierToken}}, factsFor(t, declaresToken, notLoaded))
 	if got := reportOf(&p, earlierToken); got != warning {
 		t.Errorf("got %q, want %q", got, warning)
+	}
+}
+
+func TestReviewKept_AnEarlierDocumentReplacesNoOther(t *testing.T) {
+	second := secretDocument("second")
+	var p v1alpha1.Plan
+	ReviewKept(&p, shopWith(sources{second}), Kept{Sources: sources{sealed, second}}, factsFor(t, declaresToken, notLoaded))
+	want := []string{"the removed addon had the values in Secret/zaentrum-addon-shop-sealed, which spec.valuesFrom does not list now"}
+	if !slices.Equal(p.Effects, want) {
+		t.Errorf("got %q, want %q", p.Effects, want)
+	}
+}
+
+func TestReviewKept_ValuesFileDeclaresAnInput(t *testing.T) {
+	for outline, want := range map[string]string{`{"token": ""}`: refusal, `{"other": ""}`: warning} {
+		schema, err := inputs.DescribeWithOutline([]byte(renamesToken), outline)
+		if err != nil {
+			t.Fatal(err)
+		}
+		facts := factsFor(t, notLoaded, notLoaded)
+		facts.Planned = schema
+
+		var p v1alpha1.Plan
+		ReviewKept(&p, shopWith(nil), Kept{Sources: sources{earlierToken}}, facts)
+		if got := reportOf(&p, earlierToken); got != want {
+			t.Errorf("with the defaults %s: got %q, want %q", outline, got, want)
+		}
 	}
 }
