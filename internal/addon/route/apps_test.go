@@ -14,12 +14,41 @@ func TestApps_SetURL(t *testing.T) {
 		"https://apps.example.org": "https://a.apps.example.org", "https://Apps.Example.org:8443/": "https://a.apps.example.org:8443",
 		"http://localhost:8080": "http://a.localhost:8080", "http://apps.localhost": "http://a.apps.localhost",
 		"apps.example.org": "", "http://apps.example.org": "", "http://notlocalhost": "", "https://*.example.org": "", "https://example.org/apps": "",
-		"https://user@example.org": "", "https://example.org?x": "", "https://": "",
+		"https://user@example.org": "", "https://example.org?x": "", "https://": "", "https://%zz": "", "ftp://localhost": "",
 	} {
 		var apps route.Apps
 		if err := apps.SetURL(raw); (err != nil) != (want == "") || (err == nil && apps.URL("a") != want) {
 			t.Errorf("SetURL(%q): got %s, %v; want %q", raw, apps.URL("a"), err, want)
 		}
+	}
+}
+
+func TestApps_SetIssuer(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct{ raw, want string }{
+		"http":           {"http://zae-api.zaentrum.svc/identity", "http://zae-api.zaentrum.svc/identity/a"},
+		"https":          {"https://example.org/", "https://example.org/a"},
+		"another scheme": {"ftp://example.org", ""},
+		"no host":        {"https:///identity", ""},
+		"a query":        {"https://example.org?x", ""},
+		"a user":         {"https://user@example.org", ""},
+		"not a URL":      {"https://%zz", ""},
+	} {
+		var apps route.Apps
+		got := ""
+		if err := apps.SetIssuer(tc.raw); err == nil {
+			got = apps.IssuerOf("a")
+		}
+		if got != tc.want {
+			t.Errorf("%s: got the issuer %q, want %q", name, got, tc.want)
+		}
+	}
+}
+
+func TestApps_WithoutDomainMatchesNoHost(t *testing.T) {
+	t.Parallel()
+	if name, ok := (route.Apps{}).Subdomain("a.."); ok {
+		t.Errorf("the host names the addon %q", name)
 	}
 }
 

@@ -36,6 +36,9 @@ func TestFailedInstall(t *testing.T) {
 		"the admin's opening":        {signedIn, public, signedIn, signedIn, public},
 		"an unknown suggestion":      {nil, hrOpenAPI, finance, hr, hrOpenAPI},
 		"an unreadable restriction":  {openAPI, openAPI, unreadable, unreadable, openAPI},
+		"the admin's shared mode":    {signedIn, shared, finance, finance, shared},
+		"the admin's isolation":      {shared, signedIn, shared, signedIn, signedIn},
+		"an attempt without a rule":  {unreadable, unreadable, openAPI, openAPI, unreadable},
 		"an attempt without a route": {signedIn, nil, finance, finance, nil},
 	} {
 		failed := FailedInstall{Route: tc.route, Suggested: tc.suggested}

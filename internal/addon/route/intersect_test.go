@@ -78,3 +78,52 @@ func TestSettings_NameEverySuggestion(t *testing.T) {
 		}
 	}
 }
+
+func TestIntersect_KeepsWhatBothAdmit(t *testing.T) {
+	// Each route also gets a client of its own, so that neither is within the other.
+	for name, tc := range map[string]struct{ older, newer, want string }{
+		"public access":             {"access: Public, signInPaths: [/a]", "access: Public, signInPaths: [/b]", "access: Public, signInPaths: [/a, /b]"},
+		"an older sign-in":          {"access: SignedIn", "access: Public, signInPaths: [/a]", "signInPaths: [/a]"},
+		"a newer sign-in":           {"access: Public, signInPaths: [/a]", "access: SignedIn", "signInPaths: [/a]"},
+		"older roles":               {"access: Roles, roles: [a]", "access: SignedIn", "access: Roles, roles: [a]"},
+		"newer roles":               {"access: SignedIn", "access: Roles, roles: [a]", "access: Roles, roles: [a]"},
+		"a common role":             {"access: Roles, roles: [a, b]", "access: Roles, roles: [b, c]", "access: Roles, roles: [b]"},
+		"passwords in both":         {"passwords: true", "passwords: true", "passwords: true"},
+		"passwords in one":          {"passwords: true", "passwords: false", ""},
+		"a common group":            {"groups: [a, b]", "groups: [b, c]", "groups: [b]"},
+		"only older groups":         {"groups: [a]", "access: SignedIn", "groups: [a]"},
+		"only newer groups":         {"access: SignedIn", "groups: [a]", "groups: [a]"},
+		"only an older user header": {"userHeader: X-Old", "access: SignedIn", "userHeader: X-Old"},
+		"two user headers":          {"userHeader: X-Old", "userHeader: X-New", "userHeader: X-New"},
+		"a common peer":             {"peers: [{namespace: a}, {namespace: b}]", "peers: [{namespace: b}]", "peers: [{namespace: b}]"},
+	} {
+		got := Intersect(parse(t, tc.older+", clients: [older]"), parse(t, tc.newer+", clients: [newer]"))
+		if want := parse(t, tc.want); !got.Equal(want) {
+			t.Errorf("%s: got %+v, want %+v", name, got, want)
+		}
+	}
+}
+
+func TestFollow(t *testing.T) {
+	const (
+		chosen    = "access: Roles, roles: [hr], publicPaths: [/feed]"
+		suggested = "access: Roles, roles: [staff], publicPaths: [/api], passwords: true"
+	)
+	for name, tc := range map[string]struct{ current, suggested, annotation, want string }{
+		"roles":                   {chosen, suggested, v1alpha1.ChartAnnotationRoles, "access: Roles, roles: [staff], publicPaths: [/feed]"},
+		"public paths":            {chosen, suggested, v1alpha1.ChartAnnotationPublicPaths, "access: Roles, roles: [hr], publicPaths: [/api]"},
+		"a withdrawn suggestion":  {chosen, "", v1alpha1.ChartAnnotationPublicPaths, "access: Roles, roles: [hr]"},
+		"the mode that it has":    {chosen, suggested, v1alpha1.ChartAnnotationMode, chosen},
+		"an addon that is shared": {"none", suggested, v1alpha1.ChartAnnotationRoles, suggested},
+		"a chart that is shared":  {chosen, "mode: Shared", v1alpha1.ChartAnnotationMode, "mode: Shared"},
+	} {
+		current := parse(t, tc.current)
+		got := Follow(current, parse(t, tc.suggested), tc.annotation)
+		if want := parse(t, tc.want); !got.Equal(want) {
+			t.Errorf("%s: got %+v, want %+v", name, got, want)
+		}
+		if !current.Equal(parse(t, tc.current)) {
+			t.Errorf("%s: the current route was modified", name)
+		}
+	}
+}

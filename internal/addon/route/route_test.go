@@ -104,3 +104,42 @@ func TestAnnotations_AreDocumented(t *testing.T) {
 		}
 	}
 }
+
+func TestChanges_NameTheSettingsThatWiden(t *testing.T) {
+	for name, tc := range map[string]struct{ from, to, want string }{
+		"a path of a public addon":           {"access: Public", "access: Public, publicPaths: [/a]", ""},
+		"a path of a partly public addon":    {"access: Public, signInPaths: [/a]", "access: Public, signInPaths: [/a], passThrough: true", "passThrough"},
+		"an addon that becomes shared":       {"access: Public, publicPaths: [/a]", "mode: Shared", "access"},
+		"an addon that stays shared":         {"none", "mode: Shared", ""},
+		"a shared addon that becomes public": {"none", "access: Public", "access"},
+		"another group":                      {"groups: [a]", "groups: [b]", "groups"},
+	} {
+		var fields []string
+		for _, c := range Changes(parse(t, tc.from), parse(t, tc.to)) {
+			if c.Widens {
+				fields = append(fields, c.Field)
+			}
+		}
+		if got := strings.Join(fields, " "); got != tc.want {
+			t.Errorf("%s: got %q, want %q", name, got, tc.want)
+		}
+	}
+}
+
+func TestAdmits(t *testing.T) {
+	for name, tc := range map[string]struct {
+		route string
+		want  bool
+	}{
+		"the default":      {"", true},
+		"signed-in users":  {"access: SignedIn", true},
+		"public access":    {"access: Public", true},
+		"one of the roles": {"access: Roles, roles: [hr, staff]", true},
+		"another role":     {"access: Roles, roles: [hr]", false},
+		"an unknown rule":  {"access: Admins", false},
+	} {
+		if got := Admits(parse(t, tc.route), []string{"staff"}); got != tc.want {
+			t.Errorf("%s: got %t for a user with the role staff, want %t", name, got, tc.want)
+		}
+	}
+}

@@ -3,6 +3,7 @@ package route_test
 import (
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -40,6 +41,17 @@ func TestSuggested(t *testing.T) {
 		{"public-paths=/.zae/health", standard, "public-paths"},
 		{"user-header=Remote-User", v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessSignedIn, UserHeader: "Remote-User"}, ""},
 		{"public-paths=/api/*", standard, "public-paths"},
+		{"user-header=Authorization", standard, "user-header"},
+		{"passwords=false", standard, ""},
+		{"pass-through=true", v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessSignedIn, PassThrough: true}, ""},
+		{"pass-through=never", standard, ""},
+		{"mode=isolated;access=public", isolated(v1alpha1.AccessPublic, nil, nil), ""},
+		{"mode=shared;title=x", shared, ""},
+		{"access=signed-in;roles=a", standard, "roles"},
+		{"roles=" + strings.Repeat("a,", 64), isolated(v1alpha1.AccessRoles, slices.Repeat([]string{"a"}, 64), nil), ""},
+		{"roles=" + strings.Repeat("a", 256), isolated(v1alpha1.AccessRoles, []string{strings.Repeat("a", 256)}, nil), ""},
+		{"roles=" + strings.Repeat("a", 257), standard, "roles"},
+		{"roles=a" + strings.Repeat(" ", 4096), standard, "roles"},
 	} {
 		annotations := map[string]string{}
 		for pair := range strings.SplitSeq(tc.annotations, ";") {
