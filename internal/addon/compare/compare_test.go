@@ -18,18 +18,18 @@ func TestVersions_Pods(t *testing.T) {
 		{image("host:5000/a:1"), image("host:5001/a:1"), compare.ImageRepository},
 		{image("example.org/a:1"), image("docker.io/example.org/a:1"), compare.ImageRepository},
 		{image("acme/a:1"), image("library/acme/a:1"), compare.ImageRepository},
+		{image("app:1"), image("app:latest"), compare.FieldChanged},
+		{image("app:1"), image("app"), compare.FieldChanged},
+		{image("app:1"), image("app:latest@sha256:0"), compare.ImageTag},
+		{image("app:1"), image("app:1") + `, initContainers: [{name: b, image: "app:1"}]`, compare.FieldChanged},
+		{image("app:1"), image("app:1") + `, initContainers: [{name: b, image: "other:1"}]`, compare.ImageRepository + " " + compare.FieldChanged},
 		{`initContainers: [{name: a}, {name: b}]`, `initContainers: [{name: b}, {name: a}]`, compare.FieldChanged},
 		{`volumes: [{name: a}]`, `volumes: [{name: a, emptyDir: {}}]`, compare.FieldChanged},
 		{`containers: [{name: a}]`, `containers: [{name: a, resources: {}, env: [], args: null}], nodeSelector: {}`, ""},
 	} {
-		workload := func(pod string) any {
-			return decode(t, "{kind: Deployment, metadata: {name: a}, spec: {template: {spec: {"+pod+"}}}}")
-		}
-		var ids []string
-		for _, f := range compare.Versions(version("1.0.0", workload(tc.before)), version("1.0.1", workload(tc.after))) {
-			ids = append(ids, f.ID)
-		}
-		if got := strings.Join(ids, " "); got != tc.want {
+		before := rendered(t, "1.0.0", workload("Deployment", "a", tc.before))
+		after := rendered(t, "1.0.1", workload("Deployment", "a", tc.after))
+		if got := findingIDs(before, after); got != tc.want {
 			t.Errorf("from %s to %s: got %q, want %q", tc.before, tc.after, got, tc.want)
 		}
 	}
@@ -54,6 +54,12 @@ func TestPlan_NeedsBothRenders(t *testing.T) {
 	unrendered.Objects = nil
 	if compare.Plan(nil, version("1.0.1")).Harmless || compare.Plan(version("1.0.0"), unrendered).Harmless {
 		t.Error("a version is harmless although its objects were not compared")
+	}
+	if got := compare.Plan(unrendered, version("1.0.2")); got.Harmless || got.Differences[0].ID != compare.NotCompared {
+		t.Errorf("with a deployed revision that does not render: got %+v, want %s", got, compare.NotCompared)
+	}
+	if got := findingIDs(rendered(t, "1.0.0", workload("Deployment", "a", "")), unrendered); got != "" {
+		t.Errorf("the objects of a version that does not render count as removed: %s", got)
 	}
 }
 
