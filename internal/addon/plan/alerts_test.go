@@ -25,18 +25,20 @@ func TestSummary_WhatNeedsConfirmation(t *testing.T) {
 		alert   string
 		confirm bool
 	}{
-		"deleted data":             {stored(v1alpha1.PlanEffects, v1alpha1.DetailDataDeleted, ""), effect.AlertData, true},
-		"wider access":             {stored(v1alpha1.PlanEffects, v1alpha1.DetailAccessWidened, "route.access"), effect.AlertWider, true},
-		"narrower access":          {stored(v1alpha1.PlanEffects, v1alpha1.DetailRouteChanged, "route.access"), "", false},
-		"a new public addon":       {stored(v1alpha1.PlanEffects, v1alpha1.DetailAccessWidened, ""), effect.AlertAccess, true},
-		"a new shared addon":       {stored(v1alpha1.PlanEffects, v1alpha1.DetailRouteChanged, ""), effect.AlertAccess, false},
-		"an older application":     {stored(v1alpha1.PlanWarnings, v1alpha1.DetailDowngrade, ""), effect.AlertDowngrade, true},
-		"older than the kept data": {stored(v1alpha1.PlanWarnings, v1alpha1.DetailKeptDowngrade, ""), effect.AlertDowngrade, true},
-		"an older chart":           {chartChange("1.10.0", "1.9.0"), effect.AlertDowngrade, true},
-		"a prerelease":             {chartChange("1.0.0", "1.0.0-rc.1"), effect.AlertDowngrade, true},
-		"the same version":         {chartChange("1.0.0", "1.0.0"), "", false},
-		"another chart":            {chartChange("wiki", "notes"), "", false},
-		"downtime":                 {stored(v1alpha1.PlanEffects, v1alpha1.DetailPodsStopped, ""), effect.AlertDowntime, false},
+		"deleted data":                {stored(v1alpha1.PlanEffects, v1alpha1.DetailDataDeleted, ""), effect.AlertData, true},
+		"wider access":                {stored(v1alpha1.PlanEffects, v1alpha1.DetailAccessWidened, "route.access"), effect.AlertWider, true},
+		"narrower access":             {stored(v1alpha1.PlanEffects, v1alpha1.DetailRouteChanged, "route.access"), "", false},
+		"a new public addon":          {stored(v1alpha1.PlanEffects, v1alpha1.DetailAccessWidened, ""), effect.AlertAccess, true},
+		"a new shared addon":          {stored(v1alpha1.PlanEffects, v1alpha1.DetailRouteChanged, ""), effect.AlertAccess, false},
+		"an older application":        {stored(v1alpha1.PlanWarnings, v1alpha1.DetailDowngrade, ""), effect.AlertDowngrade, true},
+		"older than the kept data":    {stored(v1alpha1.PlanWarnings, v1alpha1.DetailKeptDowngrade, ""), effect.AlertDowngrade, true},
+		"an older chart":              {chartChange("1.10.0", "1.9.0"), effect.AlertDowngrade, true},
+		"a prerelease":                {chartChange("1.0.0", "1.0.0-rc.1"), effect.AlertDowngrade, true},
+		"the same version":            {chartChange("1.0.0", "1.0.0"), "", false},
+		"an invalid deployed version": {chartChange("next", "1.0.0"), "", false},
+		"a replaced key":              {stored(v1alpha1.PlanWarnings, v1alpha1.DetailKeyReplaced, "key"), effect.AlertData, true},
+		"another chart":               {chartChange("wiki", "notes"), "", false},
+		"downtime":                    {stored(v1alpha1.PlanEffects, v1alpha1.DetailPodsStopped, ""), effect.AlertDowntime, false},
 	} {
 		s := plan.Summarize(tc.plan)
 		first := s.Entries[0]
@@ -88,6 +90,22 @@ func TestAddScaleDown_AlertsOnlyAtZero(t *testing.T) {
 		isDowntime := func(e plan.Entry) bool { return e.Alert == effect.AlertDowntime }
 		if got := slices.ContainsFunc(plan.Summarize(p).Entries, isDowntime); got != want {
 			t.Errorf("scaling to %s is downtime: %t, want %t", replicas, got, want)
+		}
+	}
+}
+
+func TestEntry_IsMissingInput(t *testing.T) {
+	t.Parallel()
+	for id, want := range map[string]bool{
+		v1alpha1.DetailSecretMissing:    true,
+		v1alpha1.DetailKeptSecretUnused: true,
+		v1alpha1.DetailSecretLeftOut:    false,
+		v1alpha1.DetailSecretCleared:    false,
+	} {
+		p := &v1alpha1.Plan{}
+		plan.Add(p, "a message", v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: id})
+		if got := plan.Summarize(p).Entries[0].IsMissingInput(); got != want {
+			t.Errorf("%s: got %t, want %t", id, got, want)
 		}
 	}
 }

@@ -53,3 +53,24 @@ func TestOmitFalseDowngrade(t *testing.T) {
 		}
 	}
 }
+
+func TestAppImage(t *testing.T) {
+	repository := v1alpha1.PlanInput{Path: "image.repository", ChartValue: `"example/app"`}
+	tag := v1alpha1.PlanInput{Path: "image.tag"}
+	for name, tc := range map[string]struct {
+		inputs         []v1alpha1.PlanInput
+		rendered, want string
+	}{
+		"the default repository":      {[]v1alpha1.PlanInput{repository, tag}, "example/app:1", "example/app:1"},
+		"the tag as first input":      {[]v1alpha1.PlanInput{tag, repository}, "example/app:1", "example/app:1"},
+		"a separate registry":         {[]v1alpha1.PlanInput{repository, tag}, "ghcr.io/example/app:1", "ghcr.io/example/app:1"},
+		"another repository":          {[]v1alpha1.PlanInput{repository, tag}, "example/other:1", ""},
+		"no input for the tag":        {[]v1alpha1.PlanInput{repository}, "example/app:1", ""},
+		"no input for the repository": {[]v1alpha1.PlanInput{tag}, "app:1", ""},
+	} {
+		p := &v1alpha1.Plan{Inputs: tc.inputs, Workloads: []v1alpha1.Workload{{Images: []string{tc.rendered}}}}
+		if got := plan.AppImage(p, ""); got != tc.want {
+			t.Errorf("%s: got %q, want %q", name, got, tc.want)
+		}
+	}
+}

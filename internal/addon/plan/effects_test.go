@@ -44,6 +44,9 @@ func TestAddChanges_Effects(t *testing.T) {
 		"a Deployment without dry-run support": {plan.Change{Ref: ref("Deployment", "worker"), Unknown: true}, []string{"Deployment/worker may roll its pods: the cluster does not support dry runs"}},
 		"a Job without dry-run support":        {plan.Change{Ref: ref("Job", "migrate"), Unknown: true}, []string{"Job/migrate may run again: the cluster does not support dry runs"}},
 		"a Deployment terminating":             {plan.Change{Ref: ref("Deployment", "worker"), Terminating: true}, []string{"Deployment/worker is being deleted and will be recreated"}},
+		"a Service without dry-run support":    {plan.Change{Ref: ref("Service", "web"), Unknown: true}, nil},
+		"a refused change of the pod template": {plan.Change{Ref: ref("Deployment", "worker"), Refused: true, Fields: []string{checksum}}, nil},
+		"a whole pod template":                 {plan.Change{Ref: ref("Deployment", "worker"), Fields: []string{"spec.template"}}, []string{"Deployment/worker rolls its pods: spec.template"}},
 		"what is refused":                      {plan.Change{Ref: ref("Deployment", "worker"), Refused: true}, nil},
 		"a ConfigMap":                          {plan.Change{Ref: ref("ConfigMap", "c"), Fields: []string{"data.a"}}, nil},
 	} {
@@ -83,5 +86,77 @@ func TestAddChanges_TruncatesFields(t *testing.T) {
 	}
 	if fields[plan.MaxFields-1] != "data.k039" {
 		t.Error("the input was modified")
+	}
+}
+
+func TestAddChanges_Downtime(t *testing.T) {
+	t.Parallel()
+	const (
+		recreate = "strategy: {type: Recreate}"
+		template = "spec.template.spec.volumes"
+		replaces = "Deployment/web replaces its pods: volumes"
+	)
+	web := v1alpha1.ObjectRef{Kind: "Deployment", Name: "web"}
+	for name, tc := range map[string]struct {
+		spec, field string
+		want        []string
+	}{
+		"the strategy Recreate": {recreate, template, []string{replaces, "Deployment/web stops until its new pods are ready (strategy Recreate)"}},
+		"a rolling update":      {"", template, []string{"Deployment/web rolls its pods: volumes"}},
+		"no new pods":           {recreate, "metadata.labels[a]", nil},
+		"no running pods":       {recreate + ", replicas: 0", template, []string{replaces}},
+	} {
+		desired := set(t, "{kind: Deployment, metadata: {name: web}, spec: {"+tc.spec+"}}\n---\n"+
+			"{kind: Deployment, metadata: {name: unchanged}, spec: {"+recreate+"}}")
+		p := &v1alpha1.Plan{}
+		plan.AddChanges(p, []plan.Change{{Ref: web, Fields: []string{tc.field}}}, desired)
+		if d := cmp.Diff(tc.want, p.Effects); d != "" {
+			t.Errorf("%s (-want +got):\n%s", name, d)
+		}
+	}
+}
+
+// A mutating webhook can make the deployed image differ from the rendered one.
+func TestAddChanges_KeepsImageChangesThatTheDryRunConfirms(t *testing.T) {
+	t.Parallel()
+	change := func(kind, name string, fields ...string) []plan.Change {
+		return []plan.Change{{Ref: v1alpha1.ObjectRef{Kind: kind, Name: name}, Fields: fields}}
+	}
+	const pod = "spec.template.spec."
+	for name, tc := range map[string]struct {
+		changes []plan.Change
+		want    bool
+	}{
+		"the container's image":      {change("Deployment", "web", pod+"containers[app].image"), true},
+		"an init container's image":  {change("Deployment", "web", pod+"initContainers[app].image"), true},
+		"the whole container":        {change("Deployment", "web", pod+"containers[app]"), true},
+		"unknown fields":             {change("Deployment", "web"), true},
+		"another container's image":  {change("Deployment", "web", pod+"containers[proxy].image"), false},
+		"another field":              {change("Deployment", "web", pod+"containers[app].args"), false},
+		"an object of another name":  {change("Deployment", "worker"), false},
+		"an object of another kind":  {change("Job", "web"), false},
+		"a dry run without a change": {nil, false},
+	} {
+		image := v1alpha1.ImageChange{Kind: "Deployment", Name: "web", Container: "app", From: "mirror/app:1", To: "app:1"}
+		p := &v1alpha1.Plan{Changes: v1alpha1.Changes{Images: []v1alpha1.ImageChange{image}}}
+		plan.AddChanges(p, tc.changes, nil)
+		if got := len(p.Changes.Images) > 0; got != tc.want {
+			t.Errorf("%s: the plan changes the image: %t, want %t", name, got, tc.want)
+		}
+	}
+}
+
+func TestLimitFields(t *testing.T) {
+	t.Parallel()
+	type object = v1alpha1.ModifiedObject
+	for name, tc := range map[string]struct{ object, want object }{
+		"at the limit":      {object{Fields: []string{"a", "b"}}, object{Fields: []string{"a", "b"}}},
+		"above the limit":   {object{Fields: []string{"a", "b", "c"}}, object{Fields: []string{"a", "… and 2 more"}, Omitted: 2}},
+		"shortened earlier": {object{Fields: []string{"a", "b", "… and 5 more"}, Omitted: 5}, object{Fields: []string{"a", "… and 6 more"}, Omitted: 6}},
+	} {
+		plan.LimitFields(&tc.object, 2)
+		if d := cmp.Diff(tc.want, tc.object); d != "" {
+			t.Errorf("%s (-want +got):\n%s", name, d)
+		}
 	}
 }

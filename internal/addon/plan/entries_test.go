@@ -27,18 +27,33 @@ func TestEntries_GuardrailWarningIsHiddenOnlyIfKnown(t *testing.T) {
 	added := v1alpha1.Changes{Added: []v1alpha1.ObjectRef{web}}
 	builtin := v1alpha1.PlanChart{Requested: &v1alpha1.AppliedChart{Ref: chart.BuiltinRepository + "/miniflux"}}
 	chosenTag := []v1alpha1.PlanInput{{Path: "image.tag", State: v1alpha1.InputSet}}
+	chosenRepository := []v1alpha1.PlanInput{{Path: "image.repository", State: v1alpha1.InputSet}}
+	otherInputs := []v1alpha1.PlanInput{{Path: "image.tag", State: v1alpha1.InputFromChart}, {Path: "title", State: v1alpha1.InputSet}}
+	thirdParty := v1alpha1.PlanChart{Requested: &v1alpha1.AppliedChart{Ref: "oci://example.org/notes"}}
+	routeEffect := func(path string) (p v1alpha1.Plan) {
+		plan.Add(&p, "a route", v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: v1alpha1.DetailRouteChanged, Path: path})
+		return p
+	}
 	for name, tc := range map[string]struct {
 		plan v1alpha1.Plan
 		want string
 	}{
-		"a first install":        {v1alpha1.Plan{Changes: added}, plan.PlaceWarning},
-		"a built-in image":       {v1alpha1.Plan{Changes: added, Chart: builtin}, plan.PlaceDetail},
-		"a chosen tag":           {v1alpha1.Plan{Changes: added, Chart: builtin, Inputs: chosenTag}, plan.PlaceWarning},
-		"no change":              {v1alpha1.Plan{}, plan.PlaceUnchanged},
-		"a new warning":          {differs(v1alpha1.Difference{ID: v1alpha1.DifferenceNewWarning, Object: web, To: "pinned-digest"}), plan.PlaceWarning},
-		"another new warning":    {differs(v1alpha1.Difference{ID: v1alpha1.DifferenceNewWarning, Object: web, To: "root-group"}), plan.PlaceUnchanged},
-		"no deployed chart":      {differs(v1alpha1.Difference{ID: v1alpha1.DifferenceNotCompared}), plan.PlaceWarning},
-		"a truncated comparison": {v1alpha1.Plan{Comparison: &v1alpha1.Comparison{Omitted: 1}}, plan.PlaceWarning},
+		"a first install":          {v1alpha1.Plan{Changes: added}, plan.PlaceWarning},
+		"a built-in image":         {v1alpha1.Plan{Changes: added, Chart: builtin}, plan.PlaceDetail},
+		"a chosen tag":             {v1alpha1.Plan{Changes: added, Chart: builtin, Inputs: chosenTag}, plan.PlaceWarning},
+		"a chosen repository":      {v1alpha1.Plan{Changes: added, Chart: builtin, Inputs: chosenRepository}, plan.PlaceWarning},
+		"other inputs":             {v1alpha1.Plan{Changes: added, Chart: builtin, Inputs: otherInputs}, plan.PlaceDetail},
+		"another chart's image":    {v1alpha1.Plan{Changes: added, Chart: thirdParty}, plan.PlaceWarning},
+		"a refused plan":           {v1alpha1.Plan{Violations: []string{"refused"}}, plan.PlaceWarning},
+		"a first route":            {routeEffect(""), plan.PlaceWarning},
+		"another mode":             {routeEffect("route.mode"), plan.PlaceWarning},
+		"other roles":              {routeEffect("route.access"), plan.PlaceUnchanged},
+		"another object's warning": {differs(v1alpha1.Difference{ID: v1alpha1.DifferenceNewWarning, To: "pinned-digest"}), plan.PlaceUnchanged},
+		"no change":                {v1alpha1.Plan{}, plan.PlaceUnchanged},
+		"a new warning":            {differs(v1alpha1.Difference{ID: v1alpha1.DifferenceNewWarning, Object: web, To: "pinned-digest"}), plan.PlaceWarning},
+		"another new warning":      {differs(v1alpha1.Difference{ID: v1alpha1.DifferenceNewWarning, Object: web, To: "root-group"}), plan.PlaceUnchanged},
+		"no deployed chart":        {differs(v1alpha1.Difference{ID: v1alpha1.DifferenceNotCompared}), plan.PlaceWarning},
+		"a truncated comparison":   {v1alpha1.Plan{Comparison: &v1alpha1.Comparison{Omitted: 1}}, plan.PlaceWarning},
 	} {
 		plan.Add(&tc.plan, "no digest", v1alpha1.PlanDetail{List: v1alpha1.PlanWarnings, ID: v1alpha1.DetailGuardrail, Rule: "pinned-digest", Object: web})
 		if got := entriesWithID(&tc.plan, v1alpha1.DetailGuardrail); len(got) != 1 || got[0].Place != tc.want {
@@ -80,6 +95,7 @@ func TestEntries_SuggestedRouteOnlyRestricts(t *testing.T) {
 		{v1alpha1.ChartAnnotationAccess, "public", plan.PlaceWarning, ""},
 		{v1alpha1.ChartAnnotationMode, "shared", plan.PlaceWarning, ""},
 		{v1alpha1.ChartAnnotationPublicPaths, "/feed", plan.PlaceDetail, ""},
+		{v1alpha1.ChartAnnotationSignInPaths, "not a path", plan.PlaceDetail, ""},
 	} {
 		difference := v1alpha1.Difference{ID: v1alpha1.DifferenceAccessChanged, Path: "annotations[" + tc.annotation + "]"}
 		got := entriesWithID(&v1alpha1.Plan{
@@ -100,7 +116,8 @@ func TestEntries_SuggestedRouteOnlyRestricts(t *testing.T) {
 func TestAddChanges_StaleVariables(t *testing.T) {
 	t.Parallel()
 	var web manifest.Object
-	err := yaml.Unmarshal([]byte(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [
+	err := yaml.Unmarshal([]byte(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {template: {spec: {
+  initContainers: [{envFrom: [{secretRef: {name: init}}]}], containers: [
   {envFrom: [{configMapRef: {name: all}}], env: [{name: A, valueFrom: {secretKeyRef: {name: one, key: a}}}]}]}}}}`), &web.Tree)
 	if err != nil {
 		t.Fatal(err)
@@ -113,17 +130,105 @@ func TestAddChanges_StaleVariables(t *testing.T) {
 		changes []plan.Change
 		want    int
 	}{
-		"envFrom":      {[]plan.Change{change("ConfigMap/all", "data.x")}, 1},
-		"a used key":   {[]plan.Change{change("Secret/one", "data.a")}, 1},
-		"another key":  {[]plan.Change{change("Secret/one", "data.b")}, 0},
-		"a label":      {[]plan.Change{change("ConfigMap/all", "metadata.labels.x")}, 0},
-		"with scaling": {[]plan.Change{change("ConfigMap/all", "data.x"), change("Deployment/web", "spec.replicas")}, 1},
-		"new pods":     {[]plan.Change{change("ConfigMap/all", "data.x"), change("Deployment/web", "spec.template.spec.volumes")}, 0},
+		"envFrom":             {[]plan.Change{change("ConfigMap/all", "data.x")}, 1},
+		"a used key":          {[]plan.Change{change("Secret/one", "data.a")}, 1},
+		"an init container":   {[]plan.Change{change("Secret/init", "data.x")}, 1},
+		"a key in brackets":   {[]plan.Change{change("Secret/one", "data[a]")}, 1},
+		"envFrom in brackets": {[]plan.Change{change("ConfigMap/all", "data[x.y]")}, 1},
+		"all data":            {[]plan.Change{change("ConfigMap/all", "data")}, 1},
+		"another object":      {[]plan.Change{change("ConfigMap/other", "data.x")}, 0},
+		"another key":         {[]plan.Change{change("Secret/one", "data.b")}, 0},
+		"a label":             {[]plan.Change{change("ConfigMap/all", "metadata.labels.x")}, 0},
+		"with scaling":        {[]plan.Change{change("ConfigMap/all", "data.x"), change("Deployment/web", "spec.replicas")}, 1},
+		"new pods":            {[]plan.Change{change("ConfigMap/all", "data.x"), change("Deployment/web", "spec.template.spec.volumes")}, 0},
 	} {
 		p := &v1alpha1.Plan{}
 		plan.AddChanges(p, tc.changes, manifest.Set{web})
 		if got := entriesWithID(p, v1alpha1.DetailStaleEnv); len(got) != tc.want {
 			t.Errorf("%s: got %+v, want %d entries", name, got, tc.want)
 		}
+	}
+}
+
+func TestEntries_PlaceOfAnEffect(t *testing.T) {
+	t.Parallel()
+	type detail = v1alpha1.PlanDetail
+	web := v1alpha1.ObjectRef{Kind: "Deployment", Name: "web"}
+	for name, tc := range map[string]struct {
+		detail       detail
+		firstInstall bool
+		want         string
+	}{
+		"new pods":                       {detail{ID: v1alpha1.DetailRollout, Object: web}, false, plan.PlaceRow},
+		"stale variables":                {detail{ID: v1alpha1.DetailStaleEnv, Object: web}, false, plan.PlaceNote},
+		"downtime":                       {detail{ID: v1alpha1.DetailPodsStopped, Object: web}, false, plan.PlaceAlert},
+		"an earlier secret":              {detail{ID: v1alpha1.DetailSecretReturns, Path: "token"}, false, plan.PlaceAlert},
+		"a generated input":              {detail{ID: v1alpha1.DetailGenerated, Path: "key"}, true, plan.PlaceNote},
+		"a generated platform value":     {detail{ID: v1alpha1.DetailGenerated, Path: "zaentrum.oidc.clientSecret"}, true, plan.PlaceDetail},
+		"the isolation of a new addon":   {detail{ID: v1alpha1.DetailIsolated}, true, plan.PlaceDetail},
+		"the isolation of a running one": {detail{ID: v1alpha1.DetailIsolated}, false, plan.PlaceNote},
+	} {
+		p := &v1alpha1.Plan{Objects: []v1alpha1.ObjectRef{web}}
+		if tc.firstInstall {
+			p.Changes.Added = p.Objects
+		} else {
+			p.Changes.Modified = []v1alpha1.ModifiedObject{{Kind: web.Kind, Name: web.Name}}
+		}
+		tc.detail.List = v1alpha1.PlanEffects
+		plan.Add(p, "an effect", tc.detail)
+
+		if got := entriesWithID(p, tc.detail.ID); len(got) != 1 || got[0].Place != tc.want || !got[0].IsEffect() {
+			t.Errorf("%s: got %+v, want one effect at %s", name, got, tc.want)
+		}
+	}
+}
+
+func TestEffects_OmitsWarningsAndRemarks(t *testing.T) {
+	t.Parallel()
+	p := &v1alpha1.Plan{
+		Warnings:   []string{"a warning"},
+		Comparison: &v1alpha1.Comparison{Harmless: true, Differences: []v1alpha1.Difference{{ID: "image-tag", Harmless: true}}},
+	}
+	if got := slices.Concat(plan.Effects(p), plan.Effects(nil)); len(got) > 0 {
+		t.Errorf("got %+v, want no effect", got)
+	}
+}
+
+// The command for one annotation must not undo another, or widen the route.
+func TestEntries_SuggestedRouteHasEveryNewRestriction(t *testing.T) {
+	t.Parallel()
+	annotations := map[string]string{
+		v1alpha1.ChartAnnotationRoles:       "staff",
+		v1alpha1.ChartAnnotationSignInPaths: "/admin",
+		v1alpha1.ChartAnnotationPasswords:   "true",
+	}
+	p := &v1alpha1.Plan{
+		Chart:          v1alpha1.PlanChart{Annotations: annotations},
+		Route:          isolatedRoute(v1alpha1.Route{PublicPaths: []string{"/feed"}}),
+		SuggestedRoute: route.ForNewAddon(annotations),
+		Comparison: &v1alpha1.Comparison{Differences: []v1alpha1.Difference{
+			{ID: v1alpha1.DifferenceFieldChanged, Path: "annotations[" + v1alpha1.ChartAnnotationPublicPaths + "]"}, // too long to compare
+		}},
+	}
+	for _, key := range []string{v1alpha1.ChartAnnotationRoles, v1alpha1.ChartAnnotationSignInPaths, v1alpha1.ChartAnnotationPasswords} {
+		difference := v1alpha1.Difference{ID: v1alpha1.DifferenceAccessChanged, Path: "annotations[" + key + "]"}
+		p.Comparison.Differences = append(p.Comparison.Differences, difference)
+	}
+	offered := func() (routes []string) {
+		for _, e := range entriesWithID(p, v1alpha1.DifferenceAccessChanged) {
+			if e.SuggestedRoute != nil {
+				routes = append(routes, route.Describe(e.SuggestedRoute))
+			}
+		}
+		return routes
+	}
+
+	const want = "isolated, for users with the role staff, public paths /feed, sign-in paths /admin"
+	if got := offered(); !slices.Equal(got, []string{want, want}) {
+		t.Errorf("got %q, want %q for both restrictions", got, want)
+	}
+	p.SuggestedRoute = nil
+	if got := offered(); got != nil {
+		t.Errorf("without a domain for applications: got %q, want no route", got)
 	}
 }

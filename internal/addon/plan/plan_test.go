@@ -158,6 +158,23 @@ spec: {template: {spec: {containers: [{name: proxy, image: "example/proxy:0"}]}}
 				},
 			},
 		},
+		"a PVC has its size, if that is a string": {
+			desired: `
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a}, spec: {resources: {requests: {storage: 1Gi}}}}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: b}, spec: {resources: {requests: {storage: 1000}}}}
+`,
+			owned: "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: b}}\n---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}}",
+			want: v1alpha1.Plan{
+				Objects: []v1alpha1.ObjectRef{ref("PersistentVolumeClaim", "a"), ref("PersistentVolumeClaim", "b")},
+				Volumes: []v1alpha1.PlanVolume{{Name: "a", Size: "1Gi"}},
+				Changes: v1alpha1.Changes{
+					Added:   []v1alpha1.ObjectRef{ref("PersistentVolumeClaim", "a")},
+					Removed: []v1alpha1.ObjectRef{ref("PersistentVolumeClaim", "c")},
+				},
+				DeletesData: []v1alpha1.ObjectRef{ref("PersistentVolumeClaim", "c")},
+			},
+		},
 		"a duplicate is added once": {
 			desired: "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}",
 			want: v1alpha1.Plan{
@@ -194,7 +211,7 @@ spec:
       initContainers: x
       containers:
       - x
-      - {name: 1, image: 2, ports: [{containerPort: http}, {containerPort: 3000000000}, {containerPort: -1}, {containerPort: 1.5}, 4]}
+      - {name: 1, image: 2, ports: [{containerPort: http}, {containerPort: 3000000000}, {containerPort: -1}, {containerPort: 0}, {containerPort: 1.5}, 4]}
 ---
 apiVersion: apps/v1
 kind: Deployment

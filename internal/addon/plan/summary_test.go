@@ -216,6 +216,7 @@ func TestImageTexts(t *testing.T) {
 		"image a/i:1 → b/i:1":               {"a/i:1", "b/i:1"},
 		"image sha256:a → sha256:b":         {"r/i@sha256:a", "r/i@sha256:b"},
 		"image host:5000/i → host:5000/i:2": {"host:5000/i", "host:5000/i:2"},
+		"image i:1 → i":                     {"i:1", "i"},
 		"image host:5000/i → host:5000/j":   {"host:5000/i", "host:5000/j"},
 	} {
 		got := imageTexts([]v1alpha1.ImageChange{{Kind: "Deployment", Name: "d", From: c[0], To: c[1]}}, o)
@@ -242,5 +243,122 @@ func TestSummarizeFields_DistinguishesPodMetadata(t *testing.T) {
 	got := strings.Join(SummarizeFields([]string{"metadata.annotations.a", "spec.template.metadata.annotations.a"}, 0), ", ")
 	if want := "metadata.annotations.a, template.metadata.annotations.a"; got != want {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestSummarize_RowOfOneObject(t *testing.T) {
+	t.Parallel()
+	const (
+		pod          = "spec.template.spec."
+		versionLabel = "metadata.labels[app.kubernetes.io/version]"
+	)
+	for name, tc := range map[string]struct {
+		object   string
+		fields   []string
+		newImage bool
+		detail   string
+		want     string
+	}{
+		"unknown fields":              {object: "Deployment/a", want: "update: values or chart changed"},
+		"one field of two containers": {object: "Deployment/a", fields: []string{pod + "containers[a].args", pod + "containers[b].args"}, want: "update: args"},
+		"an init container":           {object: "Deployment/a", fields: []string{pod + "initContainers[a].args"}, want: "update: initContainers[a].args"},
+		"a whole container":           {object: "Deployment/a", fields: []string{pod + "containers[a]"}, want: "update: containers[a]"},
+		"an image that is not listed": {object: "Deployment/a", fields: []string{pod + "containers[a].image", "spec.replicas"}, want: "update: image, replicas"},
+		"an image and an argument":    {object: "Deployment/a", fields: []string{pod + "containers[a].args", pod + "containers[a].image"}, newImage: true, want: "update: image 1 → 2, args"},
+		"an image and its labels":     {object: "Deployment/a", fields: []string{versionLabel, pod + "containers[a].image"}, newImage: true, want: "update: image 1 → 2"},
+		"bookkeeping and a field":     {object: "Deployment/a", fields: []string{versionLabel, "metadata.labels[helm.sh/chart]", checksumField, "spec.replicas"}, want: "update: replicas"},
+		"only version labels":         {object: "Deployment/a", fields: []string{versionLabel, "spec.template." + versionLabel}, want: "update: " + versionLabel},
+		"only the checksum":           {object: "Deployment/a", fields: []string{checksumField}, want: "update: values checksum"},
+		"only omitted fields":         {object: "Deployment/a", fields: []string{"… and 5 more"}, want: "update: 5 more fields"},
+		"a rejected object":           {object: "Service/a", detail: v1alpha1.DetailRejected, want: "refused: rejected by the cluster"},
+		"a Job that runs again":       {object: "Job/a", fields: []string{"spec.completions"}, detail: v1alpha1.DetailRerun, want: "re-run: completions"},
+		"a Job that is recreated":     {object: "Job/a", fields: []string{"spec.completions"}, detail: v1alpha1.DetailRecreated, want: "re-run: completions"},
+		"a Job that is updated":       {object: "Job/a", fields: []string{"spec.suspend"}, want: "update: suspend"},
+	} {
+		o := object(tc.object)
+		p := &v1alpha1.Plan{Objects: []v1alpha1.ObjectRef{o, object("Deployment/unchanged")}}
+		p.Changes.Modified = []v1alpha1.ModifiedObject{{Kind: o.Kind, Name: o.Name, Fields: tc.fields}}
+		if tc.newImage {
+			p.Changes.Images = []v1alpha1.ImageChange{{Kind: o.Kind, Name: o.Name, From: "app:1", To: "app:2"}}
+		}
+		AddEffect(p, tc.detail, o, "has an effect")
+		AddEffect(p, v1alpha1.DetailRerun, object("Job/other"), "runs again")
+
+		if got := Summarize(p).Rows; len(got) != 1 || got[0].Op+": "+got[0].Change != tc.want {
+			t.Errorf("%s: got %+v, want one row with %q", name, got, tc.want)
+		}
+	}
+}
+
+func TestSummarize_AddedObjects(t *testing.T) {
+	t.Parallel()
+	added := objects("Service/a Deployment/a Deployment/b PersistentVolumeClaim/a PersistentVolumeClaim/b")
+	p := &v1alpha1.Plan{
+		Objects:   added,
+		Changes:   v1alpha1.Changes{Added: added},
+		Workloads: []v1alpha1.Workload{{Kind: "Deployment", Name: "a", Images: []string{"app:1"}}},
+		Volumes:   []v1alpha1.PlanVolume{{Name: "a", Size: "1Gi"}},
+	}
+	var got []string
+	for _, row := range Summarize(p).Rows {
+		got = append(got, row.Change)
+	}
+	if want := []string{"", "image app:1", "", "size 1Gi", ""}; !reflect.DeepEqual(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestSummarize_ListsSeriousEffects(t *testing.T) {
+	t.Parallel()
+	p := &v1alpha1.Plan{}
+	AddGenerated(p, "key")
+	AddDataLoss(p, "deletes a database")
+	got := Summarize(p)
+	if !reflect.DeepEqual(got.Serious, []string{"deletes a database"}) || len(got.Effects) != 2 {
+		t.Errorf("got %q of the effects %q, want only the deletion of two", got.Serious, got.Effects)
+	}
+}
+
+func TestValuesError_String(t *testing.T) {
+	t.Parallel()
+	for want, e := range map[string]ValuesError{"a: is required": {Path: "a", Message: "is required"}, "template error": {Message: "template error"}} {
+		if got := e.String(); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestSubject_MatchesTheGuardrails(t *testing.T) {
+	t.Parallel()
+	for _, o := range objects("Chart Route Chart/a Job Job/a /a") {
+		want := guard.Finding{Kind: o.Kind, Name: o.Name, Message: "a problem"}.String()
+		if got := subject(o) + ": a problem"; got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestSummarize_NoPlan(t *testing.T) {
+	t.Parallel()
+	if Summarize(nil) != nil || SummarizeAddon(&v1alpha1.ZaentrumAddon{}) != nil {
+		t.Error("an addon without a plan has a summary")
+	}
+}
+
+func TestLegacyMessages(t *testing.T) {
+	t.Parallel()
+	p := &v1alpha1.Plan{
+		Warnings: []string{"the chart was published again, sha256:2 differs"},
+		Effects:  []string{"waits for a backup", "Job/a may run again (no dry run)"},
+	}
+	want := []v1alpha1.PlanDetail{
+		{List: v1alpha1.PlanWarnings, ID: v1alpha1.DetailRepublished, Digest: "sha256:2"},
+		{List: v1alpha1.PlanEffects},
+		{List: v1alpha1.PlanEffects, ID: "other", Object: object("Job/a"), Text: "may run again (no dry run)"},
+	}
+	for i, m := range legacyMessages(p) {
+		if m.PlanDetail != want[i] {
+			t.Errorf("%s: got %+v, want %+v", m.sentence, m.PlanDetail, want[i])
+		}
 	}
 }
