@@ -100,6 +100,28 @@ func TestRender_HelmIdioms(t *testing.T) {
 	}
 }
 
+// Only a Service has a map of strings as its selector.
+func TestNormalize_NullInASelector(t *testing.T) {
+	for name, tc := range map[string]struct{ kind, selector, want string }{
+		"a Service's label":          {"Service", "{app: null}", `{app: ""}`},
+		"a Deployment's label":       {"Deployment", "{matchLabels: {app: null}}", `{matchLabels: {app: ""}}`},
+		"a Deployment's expressions": {"Deployment", "{matchExpressions: null}", "{matchExpressions: null}"},
+	} {
+		object := func(selector string) manifest.Object {
+			docs, err := manifest.Decode([]byte("{kind: " + tc.kind + ", spec: {selector: " + selector + "}}"))
+			if err != nil {
+				t.Fatal(err)
+			}
+			return manifest.Object{Tree: asMap(docs[0])}
+		}
+		got := object(tc.selector)
+		normalize(got)
+		if d := cmp.Diff(object(tc.want).Tree, got.Tree); d != "" {
+			t.Errorf("%s (-want +got):\n%s", name, d)
+		}
+	}
+}
+
 func TestRender_NamesDuplicateKeyUnlessComputed(t *testing.T) {
 	for key, want := range map[string]string{
 		"tier":                              ` "tier"`,
