@@ -155,6 +155,7 @@ func TestRestrictedRoute_EndsWithTheFirstHealthyRevision(t *testing.T) {
 
 func TestHasNewerSecrets(t *testing.T) {
 	history := []v1alpha1.Installation{
+		{Revision: 7, ValuesFrom: sources{secret("old", "token")}},
 		{Revision: 6},
 		{Revision: 5, ValuesFrom: sources{secret("new", "token")}, RollbackTo: 2},
 		{Revision: 4, ValuesFrom: sources{secret("old", "token")}},
@@ -166,11 +167,12 @@ func TestHasNewerSecrets(t *testing.T) {
 		deployed, target int
 		want             bool
 	}{
-		"a rollback past a rotation":   {2, 1, false},
-		"undoing that rollback":        {3, 2, true},
-		"undoing it after an upgrade":  {4, 2, true},
-		"undoing the undo":             {5, 4, false},
-		"after the secret was cleared": {6, 5, false},
+		"a rollback past a rotation":              {2, 1, false},
+		"undoing that rollback":                   {3, 2, true},
+		"undoing it after an upgrade":             {4, 2, true},
+		"undoing the undo":                        {5, 4, false},
+		"after the secret was cleared":            {6, 5, false},
+		"after an admin set the old secret again": {7, 5, false},
 	} {
 		a := &v1alpha1.ZaentrumAddon{}
 		a.Status.History = history[len(history)-tc.deployed:]

@@ -34,14 +34,15 @@ func declare(t *testing.T, v *compare.Version, chart chartInputs, set string) {
 func TestVersions_Inputs(t *testing.T) {
 	t.Parallel()
 	const (
-		other     = `"other": {"type": "string"}`
-		text      = other + `, "a": {"type": "string"}`
-		secret    = other + `, "a": {"type": "string", "writeOnly": true}`
-		secrets   = other + `, "a": {"type": "array", "items": {"writeOnly": true}}`
-		generated = other + `, "a": {"type": "string", "x-zaentrum-generate": "random-hex-32"}`
-		group     = other + `, "a": {"type": "object", "properties": {"b": {"type": "string"}}}`
-		object    = other + `, "a": {"type": "object"}`
-		subchart  = other + `, "sub": {"type": "object", "additionalProperties": true, "properties": {"on": {"type": "boolean"}}}`
+		other       = `"other": {"type": "string"}`
+		text        = other + `, "a": {"type": "string"}`
+		secret      = other + `, "a": {"type": "string", "writeOnly": true}`
+		secrets     = other + `, "a": {"type": "array", "items": {"writeOnly": true}}`
+		generated   = other + `, "a": {"type": "string", "x-zaentrum-generate": "random-hex-32"}`
+		group       = other + `, "a": {"type": "object", "properties": {"b": {"type": "string"}}}`
+		strictGroup = `"a": {"type": "object", "required": ["b"], "properties": {"b": {"type": "string"}}}`
+		object      = other + `, "a": {"type": "object"}`
+		subchart    = other + `, "sub": {"type": "object", "additionalProperties": true, "properties": {"on": {"type": "boolean"}}}`
 
 		removed   = "input-removed: a: input was removed since the previous version"
 		dropped   = "generated-value-dropped: a: the stored generated value is no longer used, so whatever it encrypts or signs may become unusable"
@@ -63,6 +64,9 @@ func TestVersions_Inputs(t *testing.T) {
 		"a required input that is set":  {chart{properties: text}, chart{text, `"a"`, ""}, "a: x", "input-compatible: a: description or constraints change"},
 		"an input that was missing too": {before: chart{text, `"a"`, ""}, after: chart{text, `"a"`, ""}},
 		"a lost default":                {chart{text, `"a"`, "a: x"}, chart{text, `"a"`, ""}, "", "input-newly-required: a: required input no longer has a usable default"},
+		"a lost default in a group": {
+			chart{strictGroup, "", "a: {b: x}"}, chart{strictGroup, "", "a: {c: x}"}, "", "input-newly-required: a.b: required input no longer has a usable default",
+		},
 
 		"a removed input":                  {chart{properties: text}, chart{properties: other}, "", removed},
 		"a removed input that is set":      {chart{properties: text}, chart{properties: other}, "a: x", removed},
@@ -87,6 +91,11 @@ func TestVersions_Inputs(t *testing.T) {
 		"a subchart's removed value": {
 			chart{subchart, "", "sub: {size: 1, old: {a: 1, b: 1}}"}, chart{subchart, "", "sub: {size: 1}"}, "sub: {old: {a: 2, b: 2}}",
 			"input-removed: sub.old: value is set, but this version of the chart no longer has it",
+		},
+		"two removed values of a subchart": {
+			chart{subchart, "", "sub: {size: 1, a: 1, b: 1}"}, chart{subchart, "", "sub: {size: 1}"}, "sub: {a: 2, b: 2}",
+			"input-removed: sub.a: value is set, but this version of the chart no longer has it\n" +
+				"input-removed: sub.b: value is set, but this version of the chart no longer has it",
 		},
 		"a subchart's value":           {chart{subchart, "", "sub: {size: 1}"}, chart{subchart, "", "sub: {size: 1}"}, "sub: {size: 2}", ""},
 		"a value that no subchart had": {chart{subchart, "", "sub: {size: 1}"}, chart{subchart, "", "sub: {size: 1}"}, "sub: {extra: 2}", ""},

@@ -81,6 +81,21 @@ func TestSummarizeAddon_DowngradeFromAChartThatIsGone(t *testing.T) {
 	}
 }
 
+func TestSummarizeAddon_ReportsAComparedDowngradeOnce(t *testing.T) {
+	t.Parallel()
+	downgrade := v1alpha1.Difference{ID: v1alpha1.DifferenceVersionNotRaised, From: "2.0.0", To: "1.0.0"}
+	var a v1alpha1.ZaentrumAddon
+	a.Status.LastAppliedChart = &v1alpha1.AppliedChart{Version: "2.0.0", Digest: "sha256:2"}
+	a.Status.Plan = &v1alpha1.Plan{
+		Chart:      v1alpha1.PlanChart{Version: "1.0.0", Digest: "sha256:1"},
+		Comparison: &v1alpha1.Comparison{Differences: []v1alpha1.Difference{downgrade}},
+	}
+	alerts := slices.DeleteFunc(plan.SummarizeAddon(&a).Entries, func(e plan.Entry) bool { return e.Alert != effect.AlertDowngrade })
+	if len(alerts) != 1 {
+		t.Errorf("got %+v, want one alert", alerts)
+	}
+}
+
 func TestAddScaleDown_AlertsOnlyAtZero(t *testing.T) {
 	t.Parallel()
 	for replicas, want := range map[string]bool{"0": true, "1": false} {

@@ -41,6 +41,7 @@ func TestOmitFalseDowngrade(t *testing.T) {
 		warns bool
 	}{
 		"an init container has the same image": {web, false},
+		"another Deployment has run it":        {v1alpha1.ImageChange{Kind: "Deployment", Name: "worker", From: web.From, To: web.To}, true},
 		"a Job may have run it":                {v1alpha1.ImageChange{Kind: "Job", Name: "web", From: web.From, To: web.To}, true},
 		"a sidecar's pull may have failed":     {v1alpha1.ImageChange{Kind: "Deployment", Name: "web", From: "proxy:2", To: "proxy:1"}, true},
 	} {

@@ -86,6 +86,16 @@ func TestMarkUnchangedWarnings(t *testing.T) {
 	}
 }
 
+func TestMarkUnchangedWarnings_MarksNoViolation(t *testing.T) {
+	t.Parallel()
+	p := &v1alpha1.Plan{}
+	plan.Add(p, "no digest", v1alpha1.PlanDetail{List: v1alpha1.PlanViolations, ID: v1alpha1.DetailGuardrail, Rule: "pinned-digest"})
+	plan.MarkUnchangedWarnings(p, []v1alpha1.Finding{{ID: "pinned-digest"}})
+	if p.Details[0].Unchanged {
+		t.Error("a violation is marked as unchanged")
+	}
+}
+
 func TestEntries_SuggestedRouteOnlyRestricts(t *testing.T) {
 	t.Parallel()
 	planned := v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessSignedIn, PublicPaths: []string{"/feed"}}
@@ -230,5 +240,15 @@ func TestEntries_SuggestedRouteHasEveryNewRestriction(t *testing.T) {
 	p.SuggestedRoute = nil
 	if got := offered(); got != nil {
 		t.Errorf("without a domain for applications: got %q, want no route", got)
+	}
+}
+
+// The platform's plans have no effects.
+func TestDataEffects_NameEveryRemovedPVC(t *testing.T) {
+	t.Parallel()
+	removed := []v1alpha1.ObjectRef{{Kind: "PersistentVolumeClaim", Name: "a"}, {Kind: "PersistentVolumeClaim", Name: "b"}}
+	want := []string{"deletes the data in PersistentVolumeClaim/a", "deletes the data in PersistentVolumeClaim/b"}
+	if got := plan.DataEffects(&v1alpha1.Plan{Changes: v1alpha1.Changes{Removed: removed}}); !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -216,6 +216,8 @@ func TestImageTexts(t *testing.T) {
 		"image a/i:1 → b/i:1":               {"a/i:1", "b/i:1"},
 		"image sha256:a → sha256:b":         {"r/i@sha256:a", "r/i@sha256:b"},
 		"image host:5000/i → host:5000/i:2": {"host:5000/i", "host:5000/i:2"},
+		"image i:1 → i:1@sha256:b":          {"i:1", "i:1@sha256:b"},
+		"image i:1@sha256:a → i:2@sha256:b": {"i:1@sha256:a", "i:2@sha256:b"},
 		"image i:1 → i":                     {"i:1", "i"},
 		"image host:5000/i → host:5000/j":   {"host:5000/i", "host:5000/j"},
 	} {
@@ -259,21 +261,22 @@ func TestSummarize_RowOfOneObject(t *testing.T) {
 		detail   string
 		want     string
 	}{
-		"unknown fields":              {object: "Deployment/a", want: "update: values or chart changed"},
-		"one field of two containers": {object: "Deployment/a", fields: []string{pod + "containers[a].args", pod + "containers[b].args"}, want: "update: args"},
-		"an init container":           {object: "Deployment/a", fields: []string{pod + "initContainers[a].args"}, want: "update: initContainers[a].args"},
-		"a whole container":           {object: "Deployment/a", fields: []string{pod + "containers[a]"}, want: "update: containers[a]"},
-		"an image that is not listed": {object: "Deployment/a", fields: []string{pod + "containers[a].image", "spec.replicas"}, want: "update: image, replicas"},
-		"an image and an argument":    {object: "Deployment/a", fields: []string{pod + "containers[a].args", pod + "containers[a].image"}, newImage: true, want: "update: image 1 → 2, args"},
-		"an image and its labels":     {object: "Deployment/a", fields: []string{versionLabel, pod + "containers[a].image"}, newImage: true, want: "update: image 1 → 2"},
-		"bookkeeping and a field":     {object: "Deployment/a", fields: []string{versionLabel, "metadata.labels[helm.sh/chart]", checksumField, "spec.replicas"}, want: "update: replicas"},
-		"only version labels":         {object: "Deployment/a", fields: []string{versionLabel, "spec.template." + versionLabel}, want: "update: " + versionLabel},
-		"only the checksum":           {object: "Deployment/a", fields: []string{checksumField}, want: "update: values checksum"},
-		"only omitted fields":         {object: "Deployment/a", fields: []string{"… and 5 more"}, want: "update: 5 more fields"},
-		"a rejected object":           {object: "Service/a", detail: v1alpha1.DetailRejected, want: "refused: rejected by the cluster"},
-		"a Job that runs again":       {object: "Job/a", fields: []string{"spec.completions"}, detail: v1alpha1.DetailRerun, want: "re-run: completions"},
-		"a Job that is recreated":     {object: "Job/a", fields: []string{"spec.completions"}, detail: v1alpha1.DetailRecreated, want: "re-run: completions"},
-		"a Job that is updated":       {object: "Job/a", fields: []string{"spec.suspend"}, want: "update: suspend"},
+		"unknown fields":               {object: "Deployment/a", want: "update: values or chart changed"},
+		"one field of two containers":  {object: "Deployment/a", fields: []string{pod + "containers[a].args", pod + "containers[b].args"}, want: "update: args"},
+		"an init container":            {object: "Deployment/a", fields: []string{pod + "initContainers[a].args"}, want: "update: initContainers[a].args"},
+		"a whole container":            {object: "Deployment/a", fields: []string{pod + "containers[a]"}, want: "update: containers[a]"},
+		"an image that is not listed":  {object: "Deployment/a", fields: []string{pod + "containers[a].image", "spec.replicas"}, want: "update: image, replicas"},
+		"an image and an argument":     {object: "Deployment/a", fields: []string{pod + "containers[a].args", pod + "containers[a].image"}, newImage: true, want: "update: image 1 → 2, args"},
+		"an image and its labels":      {object: "Deployment/a", fields: []string{versionLabel, pod + "containers[a].image"}, newImage: true, want: "update: image 1 → 2"},
+		"bookkeeping and a field":      {object: "Deployment/a", fields: []string{versionLabel, "metadata.labels[helm.sh/chart]", checksumField, "spec.replicas"}, want: "update: replicas"},
+		"only version labels":          {object: "Deployment/a", fields: []string{versionLabel, "spec.template." + versionLabel}, want: "update: " + versionLabel},
+		"only the checksum":            {object: "Deployment/a", fields: []string{checksumField}, want: "update: values checksum"},
+		"only omitted fields":          {object: "Deployment/a", fields: []string{"… and 5 more"}, want: "update: 5 more fields"},
+		"a rejected object":            {object: "Service/a", detail: v1alpha1.DetailRejected, want: "refused: rejected by the cluster"},
+		"a rejected change of a field": {object: "Service/a", fields: []string{"spec.type"}, detail: v1alpha1.DetailRejected, want: "update: type"},
+		"a Job that runs again":        {object: "Job/a", fields: []string{"spec.completions"}, detail: v1alpha1.DetailRerun, want: "re-run: completions"},
+		"a Job that is recreated":      {object: "Job/a", fields: []string{"spec.completions"}, detail: v1alpha1.DetailRecreated, want: "re-run: completions"},
+		"a Job that is updated":        {object: "Job/a", fields: []string{"spec.suspend"}, want: "update: suspend"},
 	} {
 		o := object(tc.object)
 		p := &v1alpha1.Plan{Objects: []v1alpha1.ObjectRef{o, object("Deployment/unchanged")}}
@@ -348,17 +351,22 @@ func TestSummarize_NoPlan(t *testing.T) {
 func TestLegacyMessages(t *testing.T) {
 	t.Parallel()
 	p := &v1alpha1.Plan{
-		Warnings: []string{"the chart was published again, sha256:2 differs"},
+		Warnings: []string{"Job/a: no limits", "the chart was published again, sha256:2 differs", "Job/b: output is not deterministic"},
+		Findings: []v1alpha1.Finding{{ID: "limits", Level: v1alpha1.FindingWarns, Object: object("Job/a")}},
 		Effects:  []string{"waits for a backup", "Job/a may run again (no dry run)"},
 	}
 	want := []v1alpha1.PlanDetail{
+		{List: v1alpha1.PlanWarnings, ID: v1alpha1.DetailGuardrail, Rule: "limits", Object: object("Job/a"), Text: "no limits"},
 		{List: v1alpha1.PlanWarnings, ID: v1alpha1.DetailRepublished, Digest: "sha256:2"},
+		{List: v1alpha1.PlanWarnings},
 		{List: v1alpha1.PlanEffects},
 		{List: v1alpha1.PlanEffects, ID: "other", Object: object("Job/a"), Text: "may run again (no dry run)"},
 	}
-	for i, m := range legacyMessages(p) {
-		if m.PlanDetail != want[i] {
-			t.Errorf("%s: got %+v, want %+v", m.sentence, m.PlanDetail, want[i])
-		}
+	var got []v1alpha1.PlanDetail
+	for _, m := range legacyMessages(p) {
+		got = append(got, m.PlanDetail)
+	}
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("got %+v, want %+v", got, want)
 	}
 }

@@ -22,24 +22,29 @@ func TestFailedInstall(t *testing.T) {
 	openAPI.PublicPaths = []string{"/api"}
 	hrOpenAPI := isolated(v1alpha1.AccessRoles, "hr")
 	hrOpenAPI.PublicPaths = openAPI.PublicPaths
+	closedAdmin := isolated(v1alpha1.AccessSignedIn)
+	closedAdmin.SignInPaths = []string{"/admin"}
 
 	for name, tc := range map[string]struct{ suggested, route, corrected, retry, restrict *v1alpha1.Route }{
-		"a stricter chart":           {openAPI, openAPI, finance, finance, finance},
-		"a wider chart":              {signedIn, signedIn, openAPI, openAPI, signedIn},
-		"other roles":                {hr, hr, finance, finance, hr},
-		"no roles":                   {hr, hr, public, hr, hr},
-		"a chart that was shared":    {shared, shared, finance, finance, finance},
-		"a chart that is shared":     {signedIn, hr, shared, hr, hr},
-		"the admin's role":           {openAPI, hrOpenAPI, finance, hr, hr},
-		"the admin's closed path":    {openAPI, signedIn, openAPI, signedIn, signedIn},
-		"the admin's weaker rule":    {public, signedIn, finance, finance, signedIn},
-		"the admin's opening":        {signedIn, public, signedIn, signedIn, public},
-		"an unknown suggestion":      {nil, hrOpenAPI, finance, hr, hrOpenAPI},
-		"an unreadable restriction":  {openAPI, openAPI, unreadable, unreadable, openAPI},
-		"the admin's shared mode":    {signedIn, shared, finance, finance, shared},
-		"the admin's isolation":      {shared, signedIn, shared, signedIn, signedIn},
-		"an attempt without a rule":  {unreadable, unreadable, openAPI, openAPI, unreadable},
-		"an attempt without a route": {signedIn, nil, finance, finance, nil},
+		"a stricter chart":                 {openAPI, openAPI, finance, finance, finance},
+		"a wider chart":                    {signedIn, signedIn, openAPI, openAPI, signedIn},
+		"other roles":                      {hr, hr, finance, finance, hr},
+		"no roles":                         {hr, hr, public, hr, hr},
+		"a chart that was shared":          {shared, shared, finance, finance, finance},
+		"a chart that is shared":           {signedIn, hr, shared, hr, hr},
+		"the admin's role":                 {openAPI, hrOpenAPI, finance, hr, hr},
+		"the admin's closed path":          {openAPI, signedIn, openAPI, signedIn, signedIn},
+		"the admin's weaker rule":          {public, signedIn, finance, finance, signedIn},
+		"the admin's opening":              {signedIn, public, signedIn, signedIn, public},
+		"an unknown suggestion":            {nil, hrOpenAPI, finance, hr, hrOpenAPI},
+		"an unreadable restriction":        {openAPI, openAPI, unreadable, unreadable, openAPI},
+		"the admin's shared mode":          {signedIn, shared, finance, finance, shared},
+		"the admin's isolation":            {shared, signedIn, shared, signedIn, signedIn},
+		"an opening after the shared mode": {shared, shared, openAPI, openAPI, openAPI},
+		"a withdrawn sign-in path":         {closedAdmin, closedAdmin, signedIn, signedIn, closedAdmin},
+		"an unreadable sign-in path":       {closedAdmin, closedAdmin, unreadable, unreadable, closedAdmin},
+		"an attempt without a rule":        {unreadable, unreadable, openAPI, openAPI, unreadable},
+		"an attempt without a route":       {signedIn, nil, finance, finance, nil},
 	} {
 		failed := FailedInstall{Route: tc.route, Suggested: tc.suggested}
 		if got := failed.Retry(tc.corrected); !got.Equal(tc.retry) || Chosen(got) != Chosen(tc.retry) {

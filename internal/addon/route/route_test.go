@@ -70,6 +70,9 @@ func TestDroppedRestriction_RouteWithoutAccessRule(t *testing.T) {
 	if DroppedRestriction(map[string]string{v1alpha1.ChartAnnotationRoles: "staff"}, parse(t, "")) == "" {
 		t.Error("the default access replaces the chart's role")
 	}
+	if got := DroppedRestriction(nil, parse(t, "")); got != "" {
+		t.Errorf("the default access is refused for a chart without roles: %s", got)
+	}
 }
 
 func read(t *testing.T, name string) string {
