@@ -41,6 +41,7 @@ func TestOmitFalseDowngrade(t *testing.T) {
 		warns bool
 	}{
 		"an init container has the same image": {web, false},
+		"another Deployment has run it":        {v1alpha1.ImageChange{Kind: "Deployment", Name: "worker", From: web.From, To: web.To}, true},
 		"a Job may have run it":                {v1alpha1.ImageChange{Kind: "Job", Name: "web", From: web.From, To: web.To}, true},
 		"a sidecar's pull may have failed":     {v1alpha1.ImageChange{Kind: "Deployment", Name: "web", From: "proxy:2", To: "proxy:1"}, true},
 	} {
@@ -50,6 +51,27 @@ func TestOmitFalseDowngrade(t *testing.T) {
 		plan.OmitFalseDowngrade(p, []string{"web"})
 		if strings.Contains(p.Warnings[0], "downgraded") != tc.warns || p.Warnings[p.Details[len(p.Details)-1].Index] != "no digest" {
 			t.Errorf("%s: got %q with %+v", name, p.Warnings, p.Details)
+		}
+	}
+}
+
+func TestAppImage(t *testing.T) {
+	repository := v1alpha1.PlanInput{Path: "image.repository", ChartValue: `"example/app"`}
+	tag := v1alpha1.PlanInput{Path: "image.tag"}
+	for name, tc := range map[string]struct {
+		inputs         []v1alpha1.PlanInput
+		rendered, want string
+	}{
+		"the default repository":      {[]v1alpha1.PlanInput{repository, tag}, "example/app:1", "example/app:1"},
+		"the tag as first input":      {[]v1alpha1.PlanInput{tag, repository}, "example/app:1", "example/app:1"},
+		"a separate registry":         {[]v1alpha1.PlanInput{repository, tag}, "ghcr.io/example/app:1", "ghcr.io/example/app:1"},
+		"another repository":          {[]v1alpha1.PlanInput{repository, tag}, "example/other:1", ""},
+		"no input for the tag":        {[]v1alpha1.PlanInput{repository}, "example/app:1", ""},
+		"no input for the repository": {[]v1alpha1.PlanInput{tag}, "app:1", ""},
+	} {
+		p := &v1alpha1.Plan{Inputs: tc.inputs, Workloads: []v1alpha1.Workload{{Images: []string{tc.rendered}}}}
+		if got := plan.AppImage(p, ""); got != tc.want {
+			t.Errorf("%s: got %q, want %q", name, got, tc.want)
 		}
 	}
 }
