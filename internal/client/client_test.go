@@ -86,7 +86,8 @@ func TestClient_NonAPIResponseIsUnreachable(t *testing.T) {
 		"a list":               {send(200, "application/json", `[]`), "unexpected JSON"},
 		"an empty answer":      {send(200, "application/json", ""), "invalid JSON"},
 		"no content":           {send(204, "application/json", ""), "invalid JSON"},
-		"a broken problem":     {send(500, apitype.ProblemType, "{"), "invalid JSON"},
+		"a broken problem":     {send(400, apitype.ProblemType, "{"), "invalid JSON"},
+		"a broken 5xx problem": {send(500, apitype.ProblemType, "{"), "instead of an API error"},
 		"a redirect": {func(w http.ResponseWriter, r *http.Request) {
 			http.Redirect(w, r, "https://sso.example.org/login?state="+token, http.StatusFound)
 		}, "to https://sso.example.org; redirects are not followed"},
@@ -202,7 +203,12 @@ func TestProblem_UnknownCodeUsesStatus(t *testing.T) {
 		415: fault.NotJSON, 418: fault.Invalid, 422: fault.Refused, 429: fault.RateLimited, 500: fault.Internal, 501: fault.Internal,
 		502: fault.Cluster, 503: fault.Unavailable,
 	} {
-		for _, body := range []string{`{"code":"unheard-of"}`, `{}`} {
+		bodies := []string{`{"code":"unheard-of"}`}
+		if status < 500 { // a 5xx without a code is a proxy's
+			bodies = append(bodies, `{}`)
+		}
+
+		for _, body := range bodies {
 			_, err := newTestClient(t, send(status, apitype.ProblemType, body)).Get(t.Context(), "example")
 			if got := fault.CodeOf(err); got != want {
 				t.Errorf("%d %s: got %s, want %s", status, body, got, want)
@@ -509,9 +515,12 @@ func FuzzResponse(f *testing.F) {
 	f.Add(200, "application/json", `{"name":"x"}`)
 	f.Add(404, "application/problem+json", `{"code":"not-found","detail":"`+token+`"}`)
 	f.Add(302, "text/html", "x")
+	f.Add(522, "application/problem+json", `{"code":522}`)
 	f.Fuzz(func(t *testing.T, status int, kind, body string) {
 		res := &http.Response{StatusCode: status, Header: http.Header{"Content-Type": {kind}}, Body: io.NopCloser(strings.NewReader(body))}
+		res.Request = new(http.Request)
 		c := New(Options{Instance: Instance{base: "https://i"}})
+		c.server.Store(serverZae) // otherwise an error starts a probe
 		raw, err := c.read(t.Context(), request{method: "GET", path: "/x"}, res)
 		if err == nil {
 			if !json.Valid(raw) {

@@ -27,18 +27,21 @@ var traceID = lazy.Regexp(`^[0-9a-f]{32}$`)
 // problem converts an error response to a fault.
 func (c *Client) problem(ctx context.Context, endpoint string, res *http.Response) error {
 	kind := mediaType(res.Header)
+	authorization := res.Request.Header.Get("Authorization")
+	if !c.mayBeAPIError(ctx, res.StatusCode, kind) {
+		return c.foreignError(endpoint, res.StatusCode, kind, authorization)
+	}
+
+	raw, readErr := c.readBody(endpoint, res.Body, maxProblem)
 	if kind == apitype.ProblemType {
+		if isProxyProblem(res.StatusCode, raw) {
+			return c.foreignError(endpoint, res.StatusCode, kind, authorization)
+		}
 		c.server.CompareAndSwap(serverUnknown, serverZae)
 		c.answered.Store(true)
 	}
-
-	if !c.isAPIError(ctx, res.StatusCode, kind) {
-		return c.foreignError(endpoint, res.StatusCode, kind, res.Request.Header.Get("Authorization"))
-	}
-
-	raw, err := c.readBody(endpoint, res.Body, maxProblem)
-	if err != nil {
-		return err
+	if readErr != nil {
+		return readErr
 	}
 
 	var p struct {
@@ -73,21 +76,39 @@ func (c *Client) problem(ctx context.Context, endpoint string, res *http.Respons
 	return f
 }
 
-// isAPIError reports whether to read an error response as the API's. zae sends only problem details, but the platform sends
-// plain text or JSON.
-func (c *Client) isAPIError(ctx context.Context, status int, kind string) bool {
-	switch kind {
-	case apitype.ProblemType:
+// mayBeAPIError reports whether the status and the media type of an error response fit the API. zae sends only problem
+// details, but the platform sends plain text or JSON.
+func (c *Client) mayBeAPIError(ctx context.Context, status int, kind string) bool {
+	if kind == apitype.ProblemType {
 		return true
+	}
+	if status >= firstCloudflareStatus {
+		return false
+	}
+
+	switch kind {
 	case "application/json":
-		// A gateway's refusal, such as a 401, means the same as the API's. Its 404 or 503 does not.
-		mayBeOutage := status == http.StatusNotFound || isGatewayError(status)
+		// A gateway's refusal, such as a 401, means the same as the API's. Its 404 or 5xx does not.
+		mayBeOutage := status == http.StatusNotFound || status >= http.StatusInternalServerError
 		return !mayBeOutage || c.IsPlatform(ctx)
 	case "text/plain", "":
 		return c.IsPlatform(ctx)
 	default:
 		return false
 	}
+}
+
+// isProxyProblem reports whether problem details are a proxy's. Proxies such as Cloudflare use that format if the request
+// accepts it, but each of zae's problems has a code.
+func isProxyProblem(status int, body []byte) bool {
+	if status < http.StatusInternalServerError {
+		return false
+	}
+
+	var problem struct {
+		Code string `json:"code"`
+	}
+	return json.Unmarshal(body, &problem) != nil || problem.Code == ""
 }
 
 // redirectError describes a redirect without its parameters, which may hold credentials.
@@ -138,8 +159,16 @@ func (c *Client) foreignError(endpoint string, status int, kind, authorization s
 	}
 }
 
+// Cloudflare reports an unreachable origin or a disconnected tunnel with a status in this range.
+const (
+	firstCloudflareStatus = 520
+	lastCloudflareStatus  = 530
+)
+
 func isGatewayError(status int) bool {
-	return status >= http.StatusBadGateway && status <= http.StatusGatewayTimeout
+	standard := status >= http.StatusBadGateway && status <= http.StatusGatewayTimeout
+	cloudflare := status >= firstCloudflareStatus && status <= lastCloudflareStatus
+	return standard || cloudflare
 }
 
 // headerLimit is slightly below the 8 KiB that nginx and other proxies allow for one header by default.

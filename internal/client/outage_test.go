@@ -159,6 +159,10 @@ func TestRetry_ByRequestAndFailure(t *testing.T) {
 		"502":           {true, badGateway},
 		"JSON 503":      {true, send(503, "application/json", `{"message":"no healthy upstream"}`)},
 		"504":           {true, send(504, "text/plain", "timeout")},
+		"JSON 500":      {true, send(500, "application/json", cloudflareError)},
+		"problem 502":   {true, send(502, apitype.ProblemType, cloudflareError)},
+		"JSON 522":      {true, send(522, "application/json", cloudflareError)},
+		"problem 530":   {true, send(530, apitype.ProblemType, cloudflareError)},
 	}
 
 	for requestName, request := range requests {
@@ -203,6 +207,9 @@ func TestRetry_Limits(t *testing.T) {
 		"zae's 503":            {false, send(503, apitype.ProblemType, `{"code":"unavailable"}`), 1, 0},
 		"a sign-in proxy":      {false, send(401, "text/html", "<html>"), 1, 0},
 		"502 at first":         {true, badGateway, 3, 1500 * time.Millisecond},
+		"520 at first":         {true, send(520, "application/json", cloudflareError), 3, 1500 * time.Millisecond},
+		"530 at first":         {true, send(530, apitype.ProblemType, cloudflareError), 3, 1500 * time.Millisecond},
+		"531 at first":         {true, send(531, "text/html", "<html>"), 1, 0},
 		"404 at first":         {true, http.NotFound, 1, 0},
 		"no response at first": {true, cutOff, 1, 0},
 	} {
@@ -260,6 +267,7 @@ func TestRetry_OutcomeStaysUnknown(t *testing.T) {
 		unknown bool
 	}{
 		"after a 502":                     {badGateway, true},
+		"after a 522":                     {send(522, apitype.ProblemType, cloudflareError), true},
 		"after net/http resent the write": {cutOff, true},
 		"after only refusals":             {zaeRateLimit, false},
 	} {

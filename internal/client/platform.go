@@ -87,7 +87,8 @@ func (c *Client) probe(ctx context.Context, path string) (*RawResponse, error) {
 	}
 
 	unavailable := res.Status >= http.StatusInternalServerError || res.Status == http.StatusTooManyRequests
-	if unavailable && res.MediaType != apitype.ProblemType {
+	fromZae := res.MediaType == apitype.ProblemType && !isProxyProblem(res.Status, res.Body)
+	if unavailable && !fromZae {
 		outage := c.foreignError("GET "+path, res.Status, res.MediaType, "")
 		return nil, c.classifyResponse(outage, res.Status, res.header)
 	}

@@ -22,7 +22,7 @@ func withUnknownOutcome(err error) error {
 type transientError struct {
 	error
 	ambiguous  bool // the server may have handled the request
-	gateway    bool // a proxy responded with 502, 503 or 504
+	gateway    bool // a proxy responded with 502 to 504, or 520 to 530
 	retryAfter time.Duration
 }
 
