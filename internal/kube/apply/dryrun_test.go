@@ -136,7 +136,7 @@ func TestDryRun_ReportsRefusals(t *testing.T) {
 		"quota exceeded": {
 			empty:  true,
 			change: []string{"metadata: {name: config}", "metadata: {name: over-quota}"},
-			want:   []string{"ConfigMap/over-quota: not accepted by the cluster (Forbidden)"},
+			want:   []string{"ConfigMap/over-quota: not accepted by the cluster (Forbidden); it exceeds ResourceQuota q"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -1,17 +1,30 @@
 package apply
 
-import "zaentrum.io/zae/internal/base/lazy"
+import (
+	"errors"
 
-var quotaName = lazy.Regexp(`exceeded quota: ([a-z0-9.-]+),`)
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"zaentrum.io/zae/internal/base/lazy"
+)
+
+// quotaDenial matches the error of the ResourceQuota admission plugin. It is anchored so that a webhook or a policy
+// quoting its input cannot match.
+var quotaDenial = lazy.Regexp(`^[a-z0-9.-]+(?: "[^"]*")? is forbidden: exceeded quota: ([a-z0-9.-]+),`)
 
 // ExceededQuota returns the name of the ResourceQuota that refused a request, or "".
 func ExceededQuota(err error) string {
-	if !isQuotaExceeded(err) {
+	var status apierrors.APIStatus
+	if !errors.As(err, &status) || !apierrors.IsForbidden(err) {
 		return ""
 	}
-	match := quotaName().FindStringSubmatch(err.Error())
+
+	match := quotaDenial().FindStringSubmatch(status.Status().Message)
 	if match == nil {
 		return ""
 	}
 	return match[1]
 }
+
+// QuotaHint explains a refusal by the ResourceQuota of that name. It omits the amounts, which can come from values.
+func QuotaHint(quota string) string { return "it exceeds ResourceQuota " + quota }

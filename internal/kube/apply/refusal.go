@@ -29,6 +29,8 @@ type Refusal struct {
 	Paths []string
 	// Immutable is set if Paths cannot be changed on the existing object.
 	Immutable bool
+	// Quota is the name of the ResourceQuota that the object exceeds, if any.
+	Quota string
 	// Hint suggests a fix, if one is known.
 	Hint string
 	// Message is the API server's message, which can quote values. It is empty unless Cluster.ShowMessages is set.
@@ -141,6 +143,9 @@ func (c *Cluster) refusal(want manifest.Object, live *unstructured.Unstructured,
 		}
 	case errors.As(err, &status):
 		r.addStatus(status.Status(), want, live)
+	}
+	if r.Quota = ExceededQuota(err); r.Quota != "" {
+		r.Hint = QuotaHint(r.Quota)
 	}
 	return r
 }
@@ -272,6 +277,9 @@ func RequestError(err error, format string, args ...any) error {
 		what += ": " + reason
 	} else if errors.As(err, &status) && status.Status().Code != 0 {
 		what += fmt.Sprintf(": status %d", status.Status().Code)
+	}
+	if quota := ExceededQuota(err); quota != "" {
+		what += "; " + QuotaHint(quota)
 	}
 	return fault.New(fault.Cluster, "failed to %s", what).WithCause(err)
 }

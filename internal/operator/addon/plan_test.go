@@ -129,7 +129,7 @@ func TestPlan_BlockedByDryRun(t *testing.T) {
 	h.pushChart("full", "1.0.0", configMap("full-a"))
 	h.waitQuotaEnforced(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, GenerateName: "probe-"}})
 	a = h.create(h.addon("full", "full", "1.0.0"), v1alpha1.PhaseFailed)
-	if d := cmp.Diff([]string{"ConfigMap/full-a: not accepted by the cluster (Forbidden)"}, a.Status.Plan.Violations); d != "" || h.exists(&corev1.Service{}, "full") {
+	if d := cmp.Diff([]string{"ConfigMap/full-a: not accepted by the cluster (Forbidden); it exceeds ResourceQuota q"}, a.Status.Plan.Violations); d != "" || h.exists(&corev1.Service{}, "full") {
 		t.Error(d)
 	}
 	h.must(h.Delete(t.Context(), quota))
