@@ -39,7 +39,7 @@ jobs:
             fast: test SHORT=no
             slow: test-integration page-test test-main
             go: stable
-            node: latest
+            node: lts/* # the newest release can be an alpha
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     env:
