@@ -383,3 +383,22 @@ func TestLostStatus_IsRebuiltAndLeaksNothing(t *testing.T) {
 	f.awaitGone(instanceKind, "x")
 	f.equal([]any{f.owned(configMapKind), f.owned(secretKind)}, "[[first] []]")
 }
+
+func TestWaitingNamespace_KeepsItsPolicyWithoutCallingItAccess(t *testing.T) {
+	f, _ := newDataFixture(t)
+	f.grant("", allVerbs, "networkpolicies.networking.k8s.io")
+	f.start()
+	f.template("x", `{{ range .parameters.names }}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: $NS-{{ . }} }}
+---
+{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny, namespace: $NS-{{ . }} }, spec: {podSelector: {}}}
+{{ end }}`)
+	f.instance("x", literal("a", "b"))
+	f.await("x", "Ready")
+
+	f.instance("x", literal("a"))
+	status := f.await("x", "unless an instance renders it by then", "keeping NetworkPolicy/"+f.ns+"-b/deny until the Namespace is deleted")
+	f.equal(strings.Contains(status.Message, "access remains"), false)
+	f.equal(status.AccessRemains, true)
+}

@@ -75,13 +75,18 @@ func (p *pass) describeForeign(ids ...manifest.ID) string {
 
 func (p *pass) recordRefused(refusals ...apply.Refusal) {
 	for _, r := range refusals {
+		if r.Quota != "" {
+			rendered := slices.Concat(p.ids, template.QualifiedIDs(p.partial.desired))
+			r = template.WithQuotaAdvice(r, rendered, p.template.Spec.Sync)
+		}
+
 		f := failure{id: r.ID, reason: template.ReasonApplyFailed, message: r.String(), immutable: r.Immutable, skipped: r.Needs != manifest.ID{}}
 		switch {
 		case r.Reason == apply.ReasonMissingPermission:
 			f.reason = r.Reason
 		case r.Immutable && !r.ID.IsData() && !clientgoscheme.Scheme.Recognizes(r.ID.GVK()):
 			f.message += "; to have it replaced, render it with " + templatesv1.AnnotationDeletionPolicy + ": Delete"
-		case !r.Immutable && !f.skipped && !p.cluster.ShowMessages:
+		case !r.Immutable && r.Quota == "" && !f.skipped && !p.cluster.ShowMessages:
 			f.message += " (details are hidden because a parameter comes from a Secret)"
 		}
 		p.failures[r.ID] = f

@@ -169,7 +169,7 @@ func TestOnce_OnlyRefreshesOutputs(t *testing.T) {
 	f.must(f.patch(configMapKind, "a", "data: {key: edited}"))
 	f.awaitField("edited", instanceKind, "x", "status", "outputs", "key", f.ns+"/a")
 	f.instance("x", literal("b"))
-	f.await("x", "Ready")
+	f.await("x", "Ready", "applied 1 object once; later changes and deletions are not reverted")
 	f.equal(f.owned(configMapKind), "[a]")
 }
 

@@ -115,11 +115,7 @@ func (p *pass) noteRemainingAccess(objects ...manifest.Object) {
 // describeRemainingAccess returns a suffix for the message of a failed or held instance, or "".
 func (p *pass) describeRemainingAccess() string {
 	if len(p.remainingAccess) > 0 {
-		text := "; access remains in " + summarize(slices.SortedFunc(maps.Keys(p.remainingAccess), manifest.CompareIDs))
-		if p.pruned.Has(prune.Held) && p.status.HeldPrune == nil {
-			text += ", whose deletion will need approval"
-		}
-		return text
+		return p.describeRemainingObjects()
 	}
 	hasKeys := slices.ContainsFunc(p.status.Random, func(f templatesv1.RandomFields) bool { return len(f.Kept) > 0 })
 	hasGrants := hasKeys || template.IsGrantInstance(p.instance) || slices.ContainsFunc(p.status.Kinds, func(k templatesv1.RenderedKind) bool {
@@ -130,4 +126,22 @@ func (p *pass) describeRemainingAccess() string {
 		return "; existing access remains"
 	}
 	return ""
+}
+
+// describeRemainingObjects does not call it access if a policy stays in order to isolate a waiting Namespace.
+func (p *pass) describeRemainingObjects() (text string) {
+	awaitsNamespace := func(d prune.Decision) bool { return d.Reason == prune.AwaitsNamespace }
+	policies := sets.New(template.QualifiedIDs(p.pruned.Select(awaitsNamespace))...).Intersection(p.remainingAccess)
+
+	if others := p.remainingAccess.Difference(policies); len(others) > 0 {
+		text = "; access remains in " + summarize(slices.SortedFunc(maps.Keys(others), manifest.CompareIDs))
+		if p.pruned.Has(prune.Held) && p.status.HeldPrune == nil {
+			text += ", whose deletion will need approval"
+		}
+	}
+	if len(policies) > 0 {
+		text += "; keeping " + summarize(slices.SortedFunc(maps.Keys(policies), manifest.CompareIDs))
+		text += " until " + prune.AwaitsNamespace.Exit()
+	}
+	return text
 }

@@ -12,12 +12,9 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
@@ -140,19 +137,11 @@ func TestRetiredKeys_StayIfTheyCannotBeSaved(t *testing.T) {
 	}
 
 	t.Log("a full quota is named")
-	full := corev1.ResourceList{corev1.ResourceSecrets: resource.MustParse("1")}
-	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "few"}}
-	quota.Spec.Hard = full
-	f.must(f.admin.Create(t.Context(), quota))
-	quota.Status = corev1.ResourceQuotaStatus{Hard: full, Used: full} // there is no controller manager
-	f.must(f.admin.Status().Update(t.Context(), quota))
-	wait.For(f, func() error {
-		err := f.admin.Create(t.Context(), f.ref(secretKind, "probe"), client.DryRunAll)
-		return wait.Equal("the exceeded quota", apply.ExceededQuota(err), "few")
-	})
+	f.apply(`{apiVersion: v1, kind: ResourceQuota, metadata: {name: few}, spec: {hard: {secrets: "1"}}}`)
+	f.fillSecretQuota("few", "1")
 	refuse.Store(false)
 	f.await("x", "Failed", "ResourceQuota few is full; raise that quota, or delete another Secret")
-	f.must(f.admin.Delete(t.Context(), quota))
+	f.must(f.delete(quotaKind, "few"))
 	f.awaitGone(secretKind, "s")
 	f.awaitSavedFields("a", "b")
 }

@@ -180,7 +180,12 @@ func (p *pass) addCondition(kind string, value bool, reason string) *metav1.Cond
 
 // setReady reports that the objects are applied. pending may be nil.
 func (p *pass) setReady(pending *templatesv1.PendingPrune) {
-	p.setPhase(templatesv1.PhaseReady, "Applied", "applied "+countObjects(p.status.Objects)+p.describePending(pending))
+	message := "applied " + countObjects(p.status.Objects)
+	if p.template.Spec.Sync == templatesv1.SyncOnce {
+		message += " once; later changes and deletions are not reverted"
+	}
+
+	p.setPhase(templatesv1.PhaseReady, "Applied", message+p.describePending(pending))
 	p.status.MessageRoutine = pending == nil && p.state.chart.warning == ""
 	p.reportDifferingKeys()
 	p.setPending(pending)
@@ -223,7 +228,7 @@ func (p *pass) describePending(pending *templatesv1.PendingPrune) string {
 	case pending.BlockedBy != "":
 		return fmt.Sprintf("; deleting %s needs the approval of instance %s", data, pending.BlockedBy)
 	default:
-		return fmt.Sprintf("; %s will be deleted after %s", data, pending.DeleteAfter.UTC().Format(time.RFC3339))
+		return fmt.Sprintf("; %s will be deleted after %s, unless an instance renders it by then", data, pending.DeleteAfter.UTC().Format(time.RFC3339))
 	}
 }
 
