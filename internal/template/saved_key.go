@@ -60,22 +60,31 @@ func NewSavedKey(secret manifest.Object, field string, now time.Time) SavedKey {
 // SavedKeys decodes Secrets that have LabelSavedKey. It skips those without a value or a time.
 func SavedKeys(secrets []corev1.Secret) (keys []SavedKey) {
 	for _, s := range secrets {
-		at, err := time.Parse(time.RFC3339Nano, s.Annotations[annotationSavedAt])
-		if err != nil || len(s.Data[savedKeyField]) == 0 {
-			continue
+		key, valid := SavedKeyFromMetadata(s.ObjectMeta)
+		key.Value = string(s.Data[savedKeyField])
+		if valid && key.Value != "" {
+			keys = append(keys, key)
 		}
-		keys = append(keys, SavedKey{
-			Name:          s.Name,
-			Secret:        secretID(s.Namespace, s.Annotations[annotationSavedSecret]),
-			Field:         s.Annotations[annotationSavedField],
-			Value:         string(s.Data[savedKeyField]),
-			Instance:      s.Annotations[annotationSavedBy],
-			InheritedFrom: s.Annotations[annotationSavedInherited],
-			Time:          at,
-			Superseded:    s.Annotations[AnnotationSuperseded] == "true",
-		})
 	}
 	return keys
+}
+
+// SavedKeyFromMetadata decodes a saved key without its value. It reports false if the key has no time.
+func SavedKeyFromMetadata(secret metav1.ObjectMeta) (SavedKey, bool) {
+	at, err := time.Parse(time.RFC3339Nano, secret.Annotations[annotationSavedAt])
+	if err != nil {
+		return SavedKey{}, false
+	}
+
+	return SavedKey{
+		Name:          secret.Name,
+		Secret:        secretID(secret.Namespace, secret.Annotations[annotationSavedSecret]),
+		Field:         secret.Annotations[annotationSavedField],
+		Instance:      secret.Annotations[annotationSavedBy],
+		InheritedFrom: secret.Annotations[annotationSavedInherited],
+		Time:          at,
+		Superseded:    secret.Annotations[AnnotationSuperseded] == "true",
+	}, true
 }
 
 func secretID(namespace, name string) manifest.ID {

@@ -101,6 +101,7 @@ func TestClusterCommands(t *testing.T) {
 		diff("name: view", "name: edit").expect(t, 0, "replace RoleBinding/tenant-viewers in 23 namespaces roleRef.name view → edit", "0 add, 0 update, 24 replace, 0 delete")
 		diff("tenant-viewers", "renamed").expect(t, 0, "24 add, 0 update, 24 delete")
 		diff("io/tenant", "io/typo").expect(t, 0, "would be held", "72 delete")
+		diff("io/tenant", "io/typo").expect(t, 0, "RoleBinding/tenant-viewers in 24 namespaces waits (Held)")
 		diff("small: 10", "tiny: 10").expect(t, 1, "would fail:", "23 instances would fail")
 		diff("kind: Namespace", "kind: secret").expect(t, 1, "must be spelled Secret")
 		child := strings.Replace(strings.Split(original, "\n---\n")[1], "small: 10", "small: 20", 1)
@@ -196,6 +197,8 @@ func TestClusterCommands(t *testing.T) {
 	t.Run("a wait names its cause", func(t *testing.T) { checkWaitsAreExplained(t, c, config) })
 	fakeController(t, c, crews)
 	t.Run("diff sends dry runs and finds conflicts", func(t *testing.T) { checkDryRuns(t, c, config) })
+	t.Run("diff names a quota", func(t *testing.T) { checkDiffNamesQuota(t, c, k) })
+	t.Run("status names superseded keys", func(t *testing.T) { checkSupersededKeys(t, c, config) })
 	t.Run("status covers the children", func(t *testing.T) { checkFamilyStatus(t, c, k) })
 	t.Run("approve", func(t *testing.T) {
 		expectApproval := func(want string) {
@@ -219,6 +222,9 @@ func TestClusterCommands(t *testing.T) {
 		expectApproval("")
 		run(t, "", "approve tenants -y --digest abc"+k).expect(t, 0, "24 objects", "on cluster "+config.Host+" (context x)")
 		expectApproval("abc")
+
+		updateStatus(t, c, "tenants", func(i *templatesv1.TemplateInstance) { i.Status.HeldPrune.Nested = 48 })
+		run(t, "", "approve tenants -y"+k).expect(t, 0, "approved the deletion of 72 objects")
 	})
 	t.Run("forbidden", func(t *testing.T) {
 		config.Impersonate.UserName = "reader"

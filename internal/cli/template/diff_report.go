@@ -52,6 +52,7 @@ type instanceDiff struct {
 	values        map[manifest.ID][]string // see describeChanges
 	holdsOnlyData bool
 	retired       bool // its parent cannot delete it at once
+	heldAbove     bool // an ancestor's brake holds its deletion, so it prunes nothing
 	pruning       prune.Plan
 	path          []string              // see template.Result.Path
 	handedOver    sets.Set[manifest.ID] // by any instance
@@ -63,6 +64,8 @@ type instanceDiff struct {
 	owner     apply.Owner
 	ownership template.Ownership
 	writes    []plannedWrite
+	rendered  []manifest.ID
+	sync      templatesv1.SyncMode
 	sensitive bool // the API server's messages may quote a secret
 	redact    func(string) string
 }

@@ -157,8 +157,9 @@ func (r *dryRunner) check(ctx context.Context, d *instanceDiff) {
 		}
 		refusal := *v.refusal
 		refusal.ID = w.want.QualifiedID()
+		refusal = template.WithQuotaAdvice(refusal, d.rendered, d.sync)
 		message := d.redact(refusal.String())
-		if d.sensitive && !refusal.Immutable {
+		if d.sensitive && !refusal.Immutable && refusal.Quota == "" {
 			message += " (details are hidden because they may contain a secret)"
 		}
 		d.Failures = append(d.Failures, templatesv1.ObjectFailure{Object: refusal.ID.String(), Reason: template.ReasonApplyFailed, Message: message})
@@ -236,6 +237,10 @@ func (r *dryRunner) send(ctx context.Context, d *instanceDiff, w plannedWrite) v
 
 // interpret skips the refusals that the controller need not get.
 func (w plannedWrite) interpret(refusal apply.Refusal) verdict {
+	if refusal.Quota != "" { // a quota applies to every user
+		return verdict{refusal: &refusal}
+	}
+
 	forbidden := refusal.Reason == string(metav1.StatusReasonForbidden)
 	strict := w.live.Unstructured().GetLabels()[template.LabelStrict] != ""
 	switch {

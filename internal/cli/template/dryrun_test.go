@@ -12,9 +12,8 @@ import (
 	"testing"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -138,12 +137,7 @@ func checkDryRuns(t *testing.T, c client.Client, config *rest.Config) {
 
 	for field, age := range map[string]time.Duration{"recent": time.Hour, "old": template.KeyReturnPeriod + time.Hour} {
 		secret := manifest.ID{Namespace: "ns-3", Name: "crew"}
-		saved := template.SavedKey{Secret: secret, Field: field, Value: "value", Instance: "zaentrum/former", Time: time.Now().Add(-age)}
-		tree, err := runtime.DefaultUnstructuredConverter.ToUnstructured(saved.Encode("zaentrum/crews"))
-		check(t, err)
-		u := &unstructured.Unstructured{Object: tree}
-		u.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
-		check(t, c.Create(t.Context(), u))
+		createSavedKey(t, c, template.SavedKey{Secret: secret, Field: field, Value: "value", Instance: "zaentrum/former", Time: time.Now().Add(-age)})
 	}
 	run(t, strings.Replace(crews, "{key: ", "{old: {{ randAlpha 9 }}, recent: {{ randAlpha 9 }}, key: ", 1), "diff -f -"+k).
 		expect(t, 0, "Saved keys that return Secret/ns-3/crew: recent, inherited from zaentrum/former Not checked")
@@ -165,4 +159,27 @@ func checkDryRuns(t *testing.T, c client.Client, config *rest.Config) {
 	wait.For(t, func() error { return wait.Equal("exit code of list", run(t, "", "list"+k).exit, 0) })
 	run(t, strings.Replace(crews, "8Gi", "8GB", 1), "diff -f -"+k).
 		expect(t, 0, "8Gi → 8GB", fmt.Sprintf("Not checked: 20 objects (%s)", skipExplanations[skipForbidden]))
+}
+
+// checkDiffNamesQuota is a part of TestClusterCommands.
+func checkDiffNamesQuota(t *testing.T, c client.Client, k string) {
+	const input = `{apiVersion: templates.zaentrum.io/v1alpha1, kind: Template, metadata: {name: shop, namespace: zaentrum}, spec: {gotemplate: %q}}
+---
+{apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, metadata: {name: shop, namespace: zaentrum}, spec: {templateRef: {name: shop}}}`
+	const quota = "{apiVersion: v1, kind: ResourceQuota, metadata: {name: team, namespace: ns-22}}\n---\n"
+	fakeController(t, c, fmt.Sprintf(input, quota))
+
+	live := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "ResourceQuota"}}
+	live.SetNamespace("ns-22")
+	live.SetName("team")
+	const full = `{"secrets": "0", "count/roles.rbac.authorization.k8s.io": "0"}`
+	status := client.RawPatch(types.MergePatchType, []byte(`{"status": {"hard": `+full+`, "used": `+full+`}}`))
+	check(t, c.Status().Patch(t.Context(), live, status)) // there is no controller manager
+
+	for _, kind := range []string{"apiVersion: v1, kind: Secret", "apiVersion: rbac.authorization.k8s.io/v1, kind: Role"} {
+		edit := fmt.Sprintf(input, quota+"{"+kind+", metadata: {name: new, namespace: ns-22}}")
+		wait.For(t, func() error { return wait.Equal("exit code of diff", run(t, edit, "diff -f -"+k).exit, 1) })
+		run(t, edit, "diff -f -"+k).expect(t, 1, "new: not accepted by the cluster (Forbidden)",
+			"it exceeds ResourceQuota team, which this instance renders", "kubectl edit resourcequota team -n ns-22")
+	}
 }

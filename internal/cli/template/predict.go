@@ -267,6 +267,8 @@ func (p *predictor) plan(ctx context.Context, t *templatesv1.Template, live *tem
 	d.addReturningKeys(returning, after.Result)
 	d.values = describeChanges(d.Plan.Changes, before, after)
 	d.writes = plannedWrites(d.Plan, existing, after.Result, t.Spec.IgnoreFields)
+	d.rendered = template.QualifiedIDs(after.Objects)
+	d.sync = t.Spec.Sync
 	p.report.addRandom(d.Plan, before.Result, after.Result)
 	return d, nil
 }

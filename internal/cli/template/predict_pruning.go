@@ -155,9 +155,15 @@ func (d *instanceDiff) addWaits(heldParents []string) {
 
 	d.Waits = map[string]prune.Reason{}
 	for i, decision := range plan.Decisions {
-		waits := !decision.Removes() && decision.Reason != prune.TeardownOrder
-		if waits && d.pruning.Decisions[i].Outcome() != prune.Keep {
-			d.Waits[decision.Live.QualifiedID().String()] = decision.Reason
+		if d.pruning.Decisions[i].Outcome() == prune.Keep {
+			continue
+		}
+
+		name := decision.Live.QualifiedID().String()
+		if d.heldAbove {
+			d.Waits[name] = prune.Held
+		} else if !decision.Removes() && decision.Reason != prune.TeardownOrder {
+			d.Waits[name] = decision.Reason
 		}
 	}
 }
@@ -176,6 +182,7 @@ func (p *predictor) visitDropped(ctx context.Context, parent instanceDiff) {
 		}
 		d := instanceDiff{Instance: child.Key(), template: child.TemplateKey(), path: append(slices.Clone(parent.path), child.Key())}
 		d.retired = decision.Action == prune.Retire
+		d.heldAbove = parent.heldAbove || decision.Reason == prune.Held
 		owned := p.source.owned(ctx, child)
 		if err := p.forecast(ctx, &d, mode, child, sortedObjects(owned), nil); err != nil {
 			d.Error = err.Error()
