@@ -34,7 +34,8 @@ func (f *fixture) fillSecretQuota(name, limit string) {
 
 func TestQuota_BlocksItsOwnRaiseUntilItIsEdited(t *testing.T) {
 	f := newFixture(t)
-	f.grant(f.ns, allVerbs, "secrets", "resourcequotas")
+	f.grant(f.ns, allVerbs, "secrets")
+	f.grant("", allVerbs, "resourcequotas")
 	f.start()
 	f.template("x", `{apiVersion: v1, kind: ResourceQuota, metadata: {name: team}, spec: {hard: {secrets: "{{ len .parameters.names }}"}}}
 {{ range .parameters.names }}
