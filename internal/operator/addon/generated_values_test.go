@@ -316,7 +316,7 @@ func TestGenerated_ReportsStoreFailure(t *testing.T) {
 	h.must(h.Status().Update(h.Context(), quota))
 	h.waitQuotaEnforced(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, GenerateName: "probe-"}})
 	h.must(h.Create(h.Context(), a))
-	h.waitMessage("example", v1alpha1.PhaseFailed, "generated values: cannot write Secret zaentrum-addon-example-generated: Forbidden")
+	h.waitMessage("example", v1alpha1.PhaseFailed, "generated values: cannot write Secret zaentrum-addon-example-generated: Forbidden; it exceeds ResourceQuota no-more")
 	h.must(h.Delete(h.Context(), quota))
 	h.waitMessage("example", v1alpha1.PhaseInstalling, "")
 }

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
@@ -42,9 +43,12 @@ func (c *Client) Diagnose(ctx context.Context, err error, action string) error {
 
 // Fault translates a Kubernetes API error. The server's message is dropped because it may quote submitted values.
 func Fault(err error, action string) error {
-	switch {
+	switch quota := apply.ExceededQuota(err); {
 	case kindMissing(err):
 		return fault.New(fault.Unavailable, noteNoCRD)
+	case quota != "":
+		return fault.New(fault.Refused, "cannot %s: denied by the cluster (Forbidden); %s", action, apply.QuotaHint(quota)).
+			WithHint("raise that quota, or delete objects that count toward it").WithCause(err)
 	case errors.Is(err, context.DeadlineExceeded), apierrors.IsTimeout(err), apierrors.IsServerTimeout(err):
 		return fault.New(fault.Cluster, "cannot %s: the Kubernetes API server timed out", action).WithCause(err)
 	case errors.Is(err, context.Canceled):
