@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -17,8 +18,7 @@ func TestGitOpsExample_ArgoCDHealth(t *testing.T) {
 		t.Skip("needs argocd in PATH")
 	}
 	h := newHarness(t)
-	dir, live := filepath.Join(testbed.Root(), "examples", "gitops"), filepath.Join(t.TempDir(), "live.yaml")
-	example, err := os.ReadFile(filepath.Join(dir, "addons", "example.yaml"))
+	example, err := os.ReadFile(filepath.Join(testbed.Root(), "examples", "gitops", "addons", "example.yaml"))
 	h.must(err)
 	commit := func(edits ...string) {
 		edits = append(edits, "oci://ghcr.io/example/charts/example", h.ref("example"), "namespace: zaentrum", "namespace: "+h.Namespace)
@@ -29,11 +29,11 @@ func TestGitOpsExample_ArgoCDHealth(t *testing.T) {
 		if phase != "" {
 			h.waitPhase("example", phase)
 		}
-		h.must(os.WriteFile(live, []byte(h.kubectl("get", "zaddon/example", "-o", "yaml")), 0o600))
-		out, err := exec.CommandContext(h.ctx, "argocd", "admin", "settings", "resource-overrides", "health", live,
-			"--argocd-cm-path", filepath.Join(dir, "argocd-cm.yaml"), "--kubeconfig", bed.Kubeconfig).CombinedOutput()
-		if err != nil || !strings.Contains(string(out), "STATUS: "+health) {
-			t.Errorf("phase %q: want %s, got %v\n%s", phase, health, err, out)
+		if phase == "Ready" {
+			h.waitJob("example", "example-migrate Complete")
+		}
+		if got := h.argoCDHealth(h.kubectl("get", "zaddon/example", "-o", "yaml")); got != health {
+			t.Errorf("phase %q: got %s, want %s", phase, got, health)
 		}
 	}
 	setFault := func(fault string) {
@@ -64,4 +64,20 @@ func TestGitOpsExample_ArgoCDHealth(t *testing.T) {
 	commit()
 	check("", "Progressing") // the status is stale
 	h.must(h.Operator.Start(h.ctx))
+}
+
+var argoCDStatus = regexp.MustCompile(`STATUS: (\w+)`)
+
+// argoCDHealth returns the health that the argocd CLI computes for an object with the example's configuration.
+func (h *harness) argoCDHealth(object string) string {
+	h.Helper()
+	file := filepath.Join(h.TempDir(), "live.yaml")
+	h.must(os.WriteFile(file, []byte(object), 0o600))
+	out, err := exec.CommandContext(h.ctx, "argocd", "admin", "settings", "resource-overrides", "health", file,
+		"--argocd-cm-path", filepath.Join(testbed.Root(), "examples", "gitops", "argocd-cm.yaml"), "--kubeconfig", bed.Kubeconfig).CombinedOutput()
+	status := argoCDStatus.FindSubmatch(out)
+	if err != nil || status == nil {
+		h.Fatalf("argocd: %v\n%s", err, out)
+	}
+	return string(status[1])
 }

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/internal/wait"
@@ -169,6 +170,7 @@ func TestAddonBackup_OneCluster(t *testing.T) {
 	b.runCases([]backupCase{
 		{"rows and files agree", (*backupHarness).testConsistency},
 		{"rollback with data", (*backupHarness).testRollbackWithData},
+		{"slow Job", (*backupHarness).testRestoreWaitsForJob},
 		{"failures are named", (*backupHarness).testFailures},
 		{"rejected dump", (*backupHarness).testRejectedDump},
 		{"quota", (*backupHarness).testQuota},
@@ -218,6 +220,66 @@ func (b *backupHarness) testRollbackWithData() {
 	if got := b.psql("ledger", "select count(*) from entries where tag = 'kept'"); got != "3" || b.entries() != 3 {
 		b.Errorf("%s rows have their column back, want 3", got)
 	}
+}
+
+// testRestoreWaitsForJob restores a backup whose values rerun the migration, which lasts until the test ends it.
+func (b *backupHarness) testRestoreWaitsForJob() {
+	const (
+		settleTime = 10 * time.Second
+		ready      = `.status.conditions[?(@.type=="Ready")]`
+		openGate   = "insert into gate values (1)"
+		awaitGate  = `"DO 'BEGIN WHILE NOT EXISTS (SELECT FROM gate) LOOP PERFORM pg_sleep(0.2); END LOOP; END'"`
+	)
+	setMigration := func(value string) {
+		b.kubectl("patch", "zaddon/ledger", "--type=merge", "-p", `{"spec": {"values": {"migration": `+value+`}}}`)
+		b.kubectl("wait", "--for=condition=Ready", "zaddon/ledger", "--timeout=4m")
+	}
+	b.setEntries(2)
+	b.psql("ledger", "set role app; create table gate (n int); "+openGate)
+	setMigration(awaitGate)
+	b.psql("ledger", "delete from gate")
+	id := b.runTask(backUpLedger+", live: true", "").Backup.ID
+	setMigration("null")
+	b.setEntries(7)
+
+	task := b.startTask("action: Restore, addon: ledger, confirmed: true, backup: '" + id + "'")
+	b.awaitTask(task, "Starting")
+	wait.For(b, "only the Job is left", func() error {
+		got := b.get("zaddon/ledger", ".status.phase} {"+ready+".status} {"+ready+".message")
+		return wait.Equal(got, "Ready False waiting for Job/ledger-migrate to finish")
+	})
+
+	pod := b.ledgerPod()
+	const keepsBoth = "Starting, previous files: true, previous database: true"
+	state := func() string {
+		hasFiles := strings.Contains(b.exec(pod, "ls -A /data"), ".zae-restore-")
+		hasDatabase := b.psql("ledger", "select count(*) from pg_database where datname ~ '^zae_replaced_'") != "0"
+		return fmt.Sprintf("%s, previous files: %t, previous database: %t", b.get(task, ".status.phase"), hasFiles, hasDatabase)
+	}
+	for start := time.Now(); time.Since(start) < 2*settleTime; {
+		if got := state(); got != keepsBoth {
+			b.Fatalf("while the Job runs, the restore is %s", got)
+		}
+	}
+
+	b.psql("ledger", openGate)
+	wait.For(b, "the addon is Ready", func() error { return wait.Equal(b.get("zaddon/ledger", ready+".status"), "True") })
+	readyAt, err := time.Parse(time.RFC3339, b.get("zaddon/ledger", ready+".lastTransitionTime"))
+	b.must(err)
+	wait.For(b, "the restore continues", func() error { return wait.NotEqual(state(), keepsBoth) })
+	kept := time.Since(readyAt)
+	b.Logf("the previous data was kept for %.1f s of readiness", kept.Seconds())
+	if kept < settleTime {
+		b.Errorf("the restore continued after %s of readiness, want at least %s", kept, settleTime)
+	}
+
+	b.awaitTask(task, "Succeeded")
+	if got := state(); got != "Succeeded, previous files: false, previous database: false" {
+		b.Fatalf("in the end, the restore is %s", got)
+	}
+	b.checkEntries(2)
+	setMigration("null")
+	b.psql("ledger", "drop table gate")
 }
 
 func (b *backupHarness) testFailures() {

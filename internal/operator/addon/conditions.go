@@ -10,9 +10,10 @@ import (
 )
 
 // setConditions writes the outcome's conditions to the next status, following kstatus: Ready is true only if the spec
-// is deployed and healthy.
+// is deployed and healthy, and its Jobs have finished.
 func setConditions(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, o *outcome, now metav1.Time) {
 	ready := readyCondition(s, a, o)
+	restartAfterJobWait(s, a, ready, now)
 	setCondition(s, a, v1alpha1.ConditionPlanned, o.planned, now)
 	setCondition(s, a, v1alpha1.ConditionReady, ready, now)
 
@@ -39,6 +40,27 @@ func readyCondition(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, 
 	deployed := cmp.Or(next.DeployedVersion(), "the previous revision")
 	message := "the addon is suspended and its plan is not applied; " + deployed + " is deployed: " + o.ready.message
 	return condition{metav1.ConditionFalse, v1alpha1.ReasonPlanPending, message}
+}
+
+// restartAfterJobWait resets the transition times when an addon that only waited for a Job enters another state. Problems
+// are timed by them, so a stop or a rollout would otherwise seem to have lasted as long as the Job.
+func restartAfterJobWait(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, ready condition, now metav1.Time) {
+	before := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionReady)
+	if before == nil || before.Reason != reasonProgressing {
+		return
+	}
+
+	waitedForJob := a.Status.Phase != v1alpha1.PhaseInstalling && !v1alpha1.JobsFinished(a.Status.Jobs)
+	stateChanged := s.Phase != a.Status.Phase || ready.reason != before.Reason
+	if !waitedForJob || !stateChanged {
+		return
+	}
+
+	for _, conditionType := range []string{v1alpha1.ConditionReady, v1alpha1.ConditionReconciling} {
+		if c := meta.FindStatusCondition(s.Conditions, conditionType); c != nil {
+			c.LastTransitionTime = now
+		}
+	}
 }
 
 func setCondition(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, conditionType string, c condition, now metav1.Time) {

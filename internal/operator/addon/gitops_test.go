@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -66,6 +67,22 @@ func TestGitOps_KstatusAgreesWithEachPhase(t *testing.T) {
 	step("3.0.0", true, v1alpha1.PhasePlanFailed, kstatus.FailedStatus)
 	step("3.0.0", false, v1alpha1.PhaseFailed, kstatus.FailedStatus)
 	step("1.0.0", false, v1alpha1.PhaseReady, kstatus.CurrentStatus)
+}
+
+func TestGitOps_KstatusWaitsForJobs(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	values := h.jobAddon()
+	h.assertKstatus("jobs", kstatus.InProgressStatus)
+	first := h.finishJob(batchv1.JobComplete)
+	h.assertKstatus("jobs", kstatus.CurrentStatus)
+
+	values(`{"job":true,"tag":2}`)
+	h.waitNewJob(first)
+	h.waitMessage("jobs", v1alpha1.PhaseReady, "waiting for Job/setup to finish")
+	h.assertKstatus("jobs", kstatus.InProgressStatus)
+	h.finishJob(batchv1.JobFailed)
+	h.assertKstatus("jobs", kstatus.FailedStatus)
 }
 
 func TestGitOps_CommitAfterRollback(t *testing.T) {

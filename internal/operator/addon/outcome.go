@@ -28,8 +28,8 @@ const (
 	reasonRBAC        = "RightsLacking"       // Planned: the operator is missing a permission
 	reasonCluster     = "ClusterFailed"       // Planned: an API request failed
 	reasonRefused     = "Refused"             // Planned or Ready: the API server rejected an object
-	reasonReady       = "AllReady"            // Ready: every component is ready
-	reasonProgressing = "Progressing"         // Ready: a rollout is in progress
+	reasonReady       = "AllReady"            // Ready: every component is ready, and every Job has finished
+	reasonProgressing = "Progressing"         // Ready: a rollout is in progress, or a Job has not finished
 	reasonDegraded    = "Degraded"            // Ready: a component is not ready, or its rollout stalled
 	reasonNotApplied  = "NotApplied"          // Ready: the addon was never installed
 	reasonNotPlanned  = "NotPlanned"          // Ready: planning failed
@@ -204,7 +204,8 @@ func healthAfterApply(c *engine.Converged) health.Status {
 	return h
 }
 
-// setHealth sets the Ready condition and, unless the addon is suspended, the phase and message.
+// setHealth sets the Ready condition and, unless the addon is suspended, the phase and message. Only the condition waits
+// for Jobs, because the specification defines the phase by the components.
 func (o *outcome) setHealth(a *v1alpha1.ZaentrumAddon, h health.Status) {
 	phase := v1alpha1.PhaseDegraded
 	ready := condition{metav1.ConditionFalse, reasonDegraded, h.Reason}
@@ -212,6 +213,9 @@ func (o *outcome) setHealth(a *v1alpha1.ZaentrumAddon, h health.Status) {
 	case health.Ready:
 		phase = v1alpha1.PhaseReady
 		ready = condition{metav1.ConditionTrue, reasonReady, fmt.Sprintf("%d of %[1]d components are ready", len(h.Components))}
+		if !v1alpha1.JobsFinished(h.Jobs) {
+			ready = condition{metav1.ConditionFalse, reasonProgressing, waitingForJobs(h.Jobs)}
+		}
 	case health.Installing:
 		phase = v1alpha1.PhaseInstalling
 		ready.reason = reasonProgressing
@@ -224,6 +228,18 @@ func (o *outcome) setHealth(a *v1alpha1.ZaentrumAddon, h health.Status) {
 	}
 	o.health = &h
 	o.ready = ready
+}
+
+// waitingForJobs returns a message that names the unfinished Jobs.
+func waitingForJobs(jobs []v1alpha1.JobRun) string {
+	const maxNames = 3
+	var names []string
+	for _, job := range jobs {
+		if !v1alpha1.JobsFinished([]v1alpha1.JobRun{job}) {
+			names = append(names, "Job/"+job.Name)
+		}
+	}
+	return "waiting for " + display.JoinFirst(names, maxNames) + " to finish"
 }
 
 // markUnchanged lets later reconciles skip planning while nothing changes (the steady state), unless the plan depends

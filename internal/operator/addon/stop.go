@@ -203,6 +203,7 @@ func setHeld(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, o *outc
 	}
 	s.Components = slices.Clone(o.health.Components)
 	s.Jobs = slices.Clone(o.health.Jobs)
+	restartAfterJobWait(s, a, o.ready, now)
 	setCondition(s, a, v1alpha1.ConditionReady, o.ready, now)
 	setAbnormalConditions(s, a, o.ready, now)
 }

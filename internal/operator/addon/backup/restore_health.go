@@ -15,7 +15,7 @@ import (
 const (
 	// settleTime is how long the addon must stay Ready. Without a readiness probe, a container is ready until it crashes.
 	settleTime = 10 * time.Second
-	// failingTimeout and startingTimeout end the wait for an addon that is failing, and for one that is not.
+	// failingTimeout and startingTimeout end the wait for an addon that is failing, and for one that is starting or runs a Job.
 	failingTimeout  = time.Minute
 	startingTimeout = 10 * time.Minute
 )
@@ -32,11 +32,17 @@ func crashLoops(a *v1alpha1.ZaentrumAddon) bool {
 	return crashes && observed(a) && v1alpha1.JobsFinished(a.Status.Jobs)
 }
 
+// isReady needs the condition too, because the phase is Ready while a Job still runs.
+func isReady(a *v1alpha1.ZaentrumAddon) bool {
+	return a.Status.Phase == v1alpha1.PhaseReady && meta.IsStatusConditionTrue(a.Status.Conditions, v1alpha1.ConditionReady)
+}
+
+// healthy reports whether the addon has been Ready for settleTime.
 func (r restoreSteps) healthy() bool {
-	ready := meta.FindStatusCondition(r.addon.Status.Conditions, v1alpha1.ConditionReady)
-	if !observed(r.addon) || r.addon.Status.Phase != v1alpha1.PhaseReady || ready == nil {
+	if !observed(r.addon) || !isReady(r.addon) {
 		return false
 	}
+	ready := meta.FindStatusCondition(r.addon.Status.Conditions, v1alpha1.ConditionReady)
 	return min(r.elapsed(), r.now().Sub(ready.LastTransitionTime.Time)) >= settleTime
 }
 
@@ -82,6 +88,7 @@ func (r restoreSteps) awaitStart(ctx context.Context, needsHealth bool) error {
 	failed := observed(a) && a.Status.Phase == v1alpha1.PhaseFailed
 	applied := observed(a) && !failed && a.Status.LastAppliedChart != nil
 	stalled := failed && meta.IsStatusConditionTrue(a.Status.Conditions, v1alpha1.ConditionStalled)
+	waitsForJob := a.Status.Phase == v1alpha1.PhaseReady && !isReady(a)
 	timeout := startingTimeout
 	if failed || a.Status.Phase == v1alpha1.PhaseDegraded || crashLoops(a) {
 		timeout = failingTimeout
@@ -92,7 +99,9 @@ func (r restoreSteps) awaitStart(ctx context.Context, needsHealth bool) error {
 		return failf(v1alpha1.BackupCanceled, "the task was canceled")
 	case r.healthy(), !needsHealth && (applied || changed):
 		return nil
-	case r.elapsed() < timeout, a.Status.Phase == v1alpha1.PhaseReady:
+	case r.elapsed() < timeout && waitsForJob:
+		return waitf("starting the addon: %s", a.Status.Message)
+	case r.elapsed() < timeout, isReady(a):
 		return waitf("starting the addon")
 	case stalled && !changed:
 		// Without pods, nothing was written that switching back would lose.

@@ -127,6 +127,75 @@ func TestRestore_KeepsPreviousDataUntilHealthy(t *testing.T) {
 	})
 }
 
+// restoreWithSlowJob returns a restore whose addon has started, and runs a Job.
+func (c *fakeCluster) restoreWithSlowJob() *task {
+	c.Helper()
+	c.diverge()
+	restore := c.await(c.start(restoreNotes), v1alpha1.BackupReplacing)
+	c.migrating = true
+	return c.await(restore, v1alpha1.BackupStarting)
+}
+
+// outlastWait lets a restore's wait for its addon expire.
+func (c *fakeCluster) outlastWait(restore *task) {
+	c.Helper()
+	c.clock = c.clock.Add(startingTimeout)
+	c.await(restore, v1alpha1.BackupUnhealthy)
+	c.equal("the phase", restore.Status.Phase, v1alpha1.BackupUnhealthy)
+	c.contains(restore.Status.Message, "waiting for Job/migrate")
+	c.equal("both copies", c.files("cat saved .zae-restore-*/old/current"), "saved\ncurrent")
+}
+
+// finishJob ends the Job, and checks that the restore then succeeds no earlier than the addon has settled.
+func (c *fakeCluster) finishJob(restore *task) {
+	c.Helper()
+	c.migrating = false
+	c.settle()
+	readyAt := c.addon("notes").Status.Conditions[0].LastTransitionTime
+	c.await(restore, v1alpha1.BackupCleaning)
+	if waited := restore.Status.Since.Sub(readyAt.Time); waited < settleTime {
+		c.Errorf("the previous data is deleted after %s of readiness, want at least %s", waited, settleTime)
+	}
+	c.finish(restore, "")
+	c.expect("saved")
+}
+
+func TestRestore_KeepsPreviousDataWhileAJobRuns(t *testing.T) {
+	t.Parallel()
+	t.Run("within the wait", func(t *testing.T) {
+		c := newCluster(t)
+		restore := c.restoreWithSlowJob()
+		for range 12 { // longer than failingTimeout
+			c.await(restore, v1alpha1.BackupStarting)
+			c.equal("the phase", restore.Status.Phase, v1alpha1.BackupStarting)
+		}
+		c.contains(restore.Status.Message, "waiting for Job/migrate")
+		c.finishJob(restore)
+	})
+	t.Run("after the wait", func(t *testing.T) {
+		c := newCluster(t)
+		restore := c.restoreWithSlowJob()
+		c.outlastWait(restore)
+		c.finishJob(restore)
+	})
+	t.Run("accept", func(t *testing.T) {
+		c := newCluster(t)
+		restore := c.restoreWithSlowJob()
+		c.outlastWait(restore)
+		c.decide(restore, true)
+		c.finish(restore, "")
+		c.expect("saved")
+	})
+	t.Run("switch back", func(t *testing.T) {
+		c := newCluster(t)
+		restore := c.restoreWithSlowJob()
+		c.outlastWait(restore)
+		c.decide(restore, false)
+		c.finish(restore, v1alpha1.BackupCanceled)
+		c.expect("current")
+	})
+}
+
 func TestRestore_RefusedChartNeverStopsTheAddon(t *testing.T) {
 	c := newCluster(t)
 	c.diverge()
