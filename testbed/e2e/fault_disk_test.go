@@ -41,15 +41,14 @@ func (zeros) Read(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// The chart cache is on a small tmpfs that fills up while the operator runs and stays full across restarts.
-func TestFault_FullDisk(t *testing.T) {
-	slow(t)
-	own := serveFaultyRegistry(t)
-	dir := filepath.Join(bed.Dir, "small-disk")
+// smallDisk mounts a tmpfs of a size such as 256k until the test ends, and returns its directory.
+func smallDisk(t *testing.T, size string) string {
+	t.Helper()
+	dir := filepath.Join(bed.Dir, "disk-"+t.Name())
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=256k,mode=0700"); err != nil {
+	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "mode=0700,size="+size); err != nil {
 		if errors.Is(err, syscall.EPERM) {
 			t.Skip("mounting a tmpfs is not permitted")
 		}
@@ -60,6 +59,40 @@ func TestFault_FullDisk(t *testing.T) {
 			t.Error(err)
 		}
 	})
+	return dir
+}
+
+func TestFault_FullDatabaseDisk(t *testing.T) {
+	slow(t)
+	dir := smallDisk(t, "8m")
+	h := newHarnessWith(t, options{apiArgs: []string{"--database", filepath.Join(dir, "registry.db")}})
+	h.login()
+	h.zae(0, h.addArgs("--yes", "--wait")...)
+	h.zae(0, "check")
+
+	free := fill(t, dir)
+	refused := h.zae(1, "addon", "restart", "example")
+	h.Log(refused)
+	h.checkOutput(refused, "error: the disk of zae's database is full", "hint: .*PVC zae-api-registry")
+	for range 2 { // the first check's own write must not clear the failure
+		h.checkOutput(h.zae(1, "check"), "failed +database +the disk of zae's database is full", "PVC zae-api-registry")
+	}
+	h.checkOutput(h.zae(0, "problem", "list"), "database-full/zae")
+	h.zae(0, "addon", "status", "example")
+	if ready := string(httpGet(h, h.URL+"/readyz", "")); !strings.HasSuffix(ready, "ok\n") || strings.Contains(ready, "full") {
+		t.Errorf("the readiness probe reports %q", ready)
+	}
+
+	free()
+	h.zae(0, "check")
+	h.zae(0, "addon", "restart", "example")
+}
+
+// The chart cache is on a small tmpfs that fills up while the operator runs and stays full across restarts.
+func TestFault_FullDisk(t *testing.T) {
+	slow(t)
+	own := serveFaultyRegistry(t)
+	dir := smallDisk(t, "256k")
 	// With leader election, each restart would wait for the lease to expire.
 	h := newHarnessWith(t, options{operatorArgs: []string{"--leader-elect=false", "--resync", "2s", "--cache-dir", dir, "--allow-loopback-registry", own.Addr()}})
 	digests := map[string]string{}

@@ -53,11 +53,10 @@ func Copy(ctx context.Context, from, to string) (int, error) {
 		return 0, err
 	}
 	defer func() { _ = source.db.Close() }()
-	opened, err := Open(ctx, to)
+	target, err := openMigrated(ctx, to, "")
 	if err != nil {
 		return 0, err
 	}
-	target := opened.(*sqlStore)
 	rows, err := copyRows(ctx, source, target, tables, func(querier) error { return nil })
 	return rows, errors.Join(err, target.db.Close())
 }

@@ -34,7 +34,8 @@ func Cause(err error) string {
 	return ""
 }
 
-// classify turns outages into fault.Database and scrubs other errors. Faults pass through unchanged.
+// classify turns outages into fault.Database and scrubs other errors. Faults pass through unchanged. It remembers a full
+// disk for CheckDisk.
 func (s *sqlStore) classify(err error) error {
 	if _, ok := errors.AsType[*fault.Fault](err); ok || err == nil {
 		return err
@@ -45,6 +46,9 @@ func (s *sqlStore) classify(err error) error {
 		return fault.New(fault.Database, "zae's database timed out").WithCause(dbErr)
 	case errors.Is(err, context.Canceled):
 		return fault.New(fault.Database, "the request was cancelled before the database responded").WithCause(dbErr)
+	case isDiskFull(err):
+		s.diskFull.Store(true)
+		return s.diskFullError().WithCause(dbErr)
 	case IsReadOnly(err):
 		return fault.New(fault.Database, "zae's database is read-only").
 			WithHint("after a switchover, try again shortly; otherwise make its address lead to a primary that accepts writes").WithCause(dbErr)
@@ -119,7 +123,7 @@ func isPoolerError(err error) bool {
 	return ok && (dbErr.Code == "42P05" || dbErr.Code == "26000")
 }
 
-// isUnavailable reports whether the database is reachable but cannot do the work, for example because its disk is full.
+// isUnavailable reports whether the database is reachable but cannot do the work, for example because it is busy.
 func isUnavailable(err error) bool {
 	if dbErr, ok := errors.AsType[*pgconn.PgError](err); ok {
 		switch sqlStateClass(dbErr) {
@@ -130,7 +134,7 @@ func isUnavailable(err error) bool {
 	}
 	if dbErr, ok := errors.AsType[*sqlite.Error](err); ok {
 		switch dbErr.Code() & 0xff {
-		case sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED, sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_READONLY,
+		case sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_READONLY,
 			sqlite3.SQLITE_CANTOPEN, sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB, sqlite3.SQLITE_PERM, sqlite3.SQLITE_NOMEM:
 			return true
 		}

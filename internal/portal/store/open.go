@@ -27,9 +27,21 @@ const migrationTimeout = 5 * time.Minute
 // fault.Refused for a database that Move has retired or not finished, fault.Usage for a bad dsn, and fault.Database if the
 // database is unreachable or read-only. Errors never contain the password.
 func Open(ctx context.Context, dsn string) (Store, error) {
+	s, err := openMigrated(ctx, dsn, sqliteClaim)
+	if err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+// openMigrated implements Open. claim is the PVC that holds an SQLite file, or "" if it is not known.
+func openMigrated(ctx context.Context, dsn, claim string) (*sqlStore, error) {
 	s, err := open(dsn, readWrite)
 	if err != nil {
 		return nil, err
+	}
+	if s.dialect.goose == goose.DialectSQLite3 {
+		s.claim = claim
 	}
 	if err := s.prepare(ctx); err != nil {
 		_ = s.db.Close()

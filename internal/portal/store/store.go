@@ -144,5 +144,8 @@ type Store interface {
 	TrimAudit(ctx context.Context, before time.Time, limit int) error
 	// Ping fails if the database cannot be read, or is a read-only PostgreSQL server.
 	Ping(ctx context.Context) error
+	// CheckDisk fails if a write of this process has found the disk full. Only then does it try a small write, whose success
+	// clears that state.
+	CheckDisk(ctx context.Context) error
 	Close() error
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"zaentrum.io/zae/internal/base/async"
@@ -22,6 +23,10 @@ type sqlStore struct {
 	dialect dialect
 	// awaitsSwitchover makes a call reconnect until its deadline, because a service replaces a drained primary within seconds.
 	awaitsSwitchover bool
+	// claim is the PVC that holds the database, if that is known.
+	claim string
+	// diskFull is set by a write that finds the disk full, and cleared by CheckDisk.
+	diskFull atomic.Bool
 
 	mu        sync.Mutex
 	lastAudit int64 // the last audit id that this process assigned

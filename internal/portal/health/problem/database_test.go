@@ -9,6 +9,7 @@ import (
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
 )
 
 func TestChecks_FailWhileTheDatabaseIsReadOnly(t *testing.T) {
@@ -21,6 +22,22 @@ func TestChecks_FailWhileTheDatabaseIsReadOnly(t *testing.T) {
 	}
 	if !slices.ContainsFunc(checks, failed) {
 		t.Errorf("no check fails: %+v", checks)
+	}
+}
+
+func (i *installation) fillDisk() {
+	i.DatabaseFull = fault.New(fault.Database, "full").WithHint("free space on the disk of PVC data")
+}
+
+func TestDatabaseFull_NamesThePVCAndSuspendsNoOtherFinding(t *testing.T) {
+	i := healthy()
+	i.fillDisk()
+	got := i.wantGroups(t, "database-full/zae")[0]
+	if !strings.HasPrefix(got.Next.Text, "Free space on the disk of PVC data") {
+		t.Errorf("got the step %q, want the error's hint", got.Next.Text)
+	}
+	if i.Undecided(KindAddonUnregistered + "/notes") {
+		t.Error("the problems that are read from the database cannot end")
 	}
 }
 

@@ -23,6 +23,13 @@ func databaseUnsaved(in *Input, service *servicesv1.Service) *finding {
 	return &finding{detail: "it has neither scheduled snapshots nor an archive, and addon backups omit it"}
 }
 
+// databaseDiskFull takes its next step from the error, which knows where the database is stored.
+func databaseDiskFull(in *Input, report func(string, *finding)) {
+	if in.DatabaseFull != nil {
+		report("zae", &finding{nextText: upperFirst(in.DatabaseFull.Hint) + "; then check again"})
+	}
+}
+
 // explainDatabase completes the finding that the API server cannot read its database.
 func (in *Input) explainDatabase(f *finding) {
 	if in.DatabaseReadOnly {

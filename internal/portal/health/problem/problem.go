@@ -132,6 +132,8 @@ func (r rule) problem(in *Input, name string, f *finding) apitype.HealthProblem 
 
 func lowerFirst(text string) string { return strings.ToLower(text[:1]) + text[1:] }
 
+func upperFirst(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
+
 func withName(text, name string) string { return strings.ReplaceAll(text, "NAME", name) }
 
 // parseID returns the rule and the object's name. The rule is zero for an unknown kind.

@@ -455,6 +455,17 @@ var rules = []rule{
 		next:     step("Repair the ingress controller or, if this shows it running, open its ports in the firewall", "kubectl get pods,services --all-namespaces", ""),
 	},
 	{
+		kind:     "database-full",
+		check:    checkDatabase,
+		failure:  true,
+		finder:   finder{"", "zae", databaseDiskFull},
+		summary:  "the disk of zae's database is full",
+		resolved: "the disk of zae's database is no longer full",
+		reason:   "DiskFull",
+		impact:   "people cannot sign in, and addons cannot be changed or backed up on request",
+		next:     apitype.NextStep{Command: "zae check"},
+	},
+	{
 		kind:     "addon-unmanaged",
 		check:    checkOperator,
 		failure:  true,
