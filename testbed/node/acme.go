@@ -53,17 +53,18 @@ func (n *Node) startACME(ctx context.Context, b *boot) error {
 		if !n.Transport.TLSClientConfig.RootCAs.AppendCertsFromPEM(certificate) {
 			return errors.Join(errors.New("no root certificate"), err)
 		}
-		return n.writeTrusted(certificate)
+		// Pebble's earlier roots stay, because the certificates that they issued survive a boot.
+		return n.writeTrusted(n.CAFile, certificate)
 	})
 }
 
-// writeTrusted writes the node's CA and more certificates to CAFile.
-func (n *Node) writeTrusted(more []byte) error {
-	own, err := os.ReadFile(n.pki.CAFile())
+// writeTrusted writes the certificates of a file and more certificates to CAFile.
+func (n *Node) writeTrusted(file string, more []byte) error {
+	trusted, err := os.ReadFile(file)
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(n.CAFile, append(own, more...), 0o644)
+	return os.WriteFile(n.CAFile, append(trusted, more...), 0o644)
 }
 
 // RateLimitFile returns a path. While that file exists, the ACME service refuses new orders.

@@ -152,7 +152,7 @@ func (n *Node) prepare() (err error) {
 	n.LogDir, n.CAFile = n.path("logs"), n.pki.CAFile()
 	if n.options.ACME {
 		n.CAFile = n.path("etc/trusted.crt")
-		if err := n.writeTrusted(nil); err != nil {
+		if err := n.writeTrusted(n.pki.CAFile(), nil); err != nil {
 			return err
 		}
 	}
