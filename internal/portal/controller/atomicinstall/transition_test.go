@@ -128,6 +128,22 @@ func TestNext_OnlyAServiceExtendsAShortTimeout(t *testing.T) {
 	}
 }
 
+func TestObserve_RunningJobIsPartOfTheRollout(t *testing.T) {
+	t.Parallel()
+	a := &v1alpha1.ZaentrumAddon{Status: v1alpha1.ZaentrumAddonStatus{
+		Phase: v1alpha1.PhaseReady,
+		Jobs:  []v1alpha1.JobRun{{Name: "migrate", State: v1alpha1.JobRunning}},
+		Conditions: []metav1.Condition{
+			{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Reason: "Progressing"},
+			{Type: v1alpha1.ConditionReconciling, Status: metav1.ConditionTrue, Reason: "Progressing"},
+		},
+	}}
+	var o observer
+	if seen := o.observe(a, "", time.Unix(1000, 0)); seen.progress != rollingOut || seen.message != "Job migrate has not finished" {
+		t.Errorf("got %+v, want a rollout that waits for the Job", seen)
+	}
+}
+
 func TestObserve_CrashLoopCountsAfterJobsAndDependencies(t *testing.T) {
 	t.Parallel()
 	type step struct {
