@@ -241,7 +241,7 @@ testbed: need-linux need-go ## install the local control plane; KUBERNETES=1.29
 	@$(BUILD) testbed
 
 .PHONY: test-unit
-test-unit: need-go $(SLOW_PROGRAMS) ## run the unit tests; they need no control plane
+test-unit: need-go $(SLOW_PROGRAMS) ## run the unit tests and the CLI's scripts; they need no control plane
 	@$(LESS_GC) $(GOTEST) -short ./...
 
 .PHONY: test-main

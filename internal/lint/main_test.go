@@ -15,7 +15,6 @@ import (
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/rules"
 	"zaentrum.io/zae/internal/render/worker"
-	"zaentrum.io/zae/internal/test/tier"
 	"zaentrum.io/zae/internal/test/workertest"
 )
 
@@ -26,7 +25,6 @@ func TestMain(m *testing.M) { workertest.Main(m) }
 // newPool returns a pool with generous time limits, so that machine load cannot cause findings.
 func newPool(tb testing.TB) *worker.Pool {
 	tb.Helper()
-	tier.Integration(tb, "many processes")
 	return workertest.Pool(tb, worker.Options{Max: 2, Limits: workertest.GenerousLimits()})
 }
 

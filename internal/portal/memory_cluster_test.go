@@ -31,7 +31,6 @@ import (
 	"zaentrum.io/zae/internal/dex"
 	"zaentrum.io/zae/internal/kube/lenient"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/test/tier"
 )
 
 // newMemoryFixture is newFixture for tests that use the cluster only as storage. With the race detector, or if
@@ -41,7 +40,6 @@ func newMemoryFixture(t *testing.T, adjust ...func(*portal.Options)) *fixture {
 	if raceDetector || os.Getenv("ZAE_TEST_API_SERVER") != "" {
 		return newFixture(t, adjust...)
 	}
-	tier.Integration(t, "a cluster")
 	memory := &memoryCluster{t: t, store: newMemoryStore()}
 	b := &fixture{t: t, namespace: "portal", transport: &testTransport{}, inMemory: true}
 	b.cluster = memory.client(nil)

@@ -5,7 +5,8 @@ import (
 	"testing"
 )
 
-// Integration skips a test with -short. what names the server or program that makes it slow.
+// Integration skips a test with -short. what names the real server or program that it needs. A test with a fake
+// server should run with -short.
 func Integration(tb testing.TB, what string) {
 	tb.Helper()
 	if testing.Short() {
