@@ -35,10 +35,12 @@ var (
 
 // addSource adds the parts of the interface that only the source lists.
 func (e *entries) addSource(t *testing.T) {
-	for dir, files := range parsePackages(t, "api", "internal") {
+	packages := parsePackages(t, "api", "internal")
+	structs := indexStructs(packages)
+	for dir, files := range packages {
 		e.addReasons(files)
 		for _, file := range files {
-			e.addWireNames(recordedName(dir), file)
+			e.addWireNames(recordedName(dir), file, structs[recordedName(dir)])
 			if strings.HasPrefix(dir, "api/") {
 				e.addExports(dir, file)
 			}
@@ -67,7 +69,7 @@ func parsePackages(t *testing.T, dirs ...string) map[string][]*ast.File {
 }
 
 // addWireNames adds metric names, marks and JSON fields.
-func (e *entries) addWireNames(pkg string, file *ast.File) {
+func (e *entries) addWireNames(pkg string, file *ast.File, structs structIndex) {
 	for node := range ast.Preorder(file) {
 		switch node := node.(type) {
 		case *ast.BasicLit:
@@ -78,18 +80,71 @@ func (e *entries) addWireNames(pkg string, file *ast.File) {
 				e.add("mark", node.Value)
 			}
 		case *ast.StructType:
-			var fields []string
-			for _, field := range node.Fields.List {
-				if tag := jsonTag(field); tag != "" && tag != "-" {
-					fields = append(fields, tag)
-				}
-			}
+			fields := structs.jsonFields(file.Name.Name, node)
 			if len(fields) > 0 && slices.Contains(jsonPackages, pkg) {
 				slices.Sort(fields)
 				e.add("json", pkg+"/", strings.Join(fields, " "))
 			}
 		}
 	}
+}
+
+// structIndex has the structs of one package tree, by PACKAGE.TYPE.
+type structIndex map[string]*ast.StructType
+
+// indexStructs returns an index for each recorded name in jsonPackages.
+func indexStructs(packages map[string][]*ast.File) map[string]structIndex {
+	indexes := map[string]structIndex{}
+	for _, name := range jsonPackages {
+		indexes[name] = structIndex{}
+	}
+
+	for dir, files := range packages {
+		index, isRecorded := indexes[recordedName(dir)]
+		if !isRecorded {
+			continue
+		}
+		for _, file := range files {
+			index.addFile(file)
+		}
+	}
+	return indexes
+}
+
+func (index structIndex) addFile(file *ast.File) {
+	for node := range ast.Preorder(file) {
+		spec, isType := node.(*ast.TypeSpec)
+		if !isType {
+			continue
+		}
+		if s, isStruct := spec.Type.(*ast.StructType); isStruct {
+			index[file.Name.Name+"."+spec.Name.Name] = s
+		}
+	}
+}
+
+// jsonFields returns the JSON tags of a struct in the package pkg. Like encoding/json, it includes those of embedded
+// structs, if they are in the index.
+func (index structIndex) jsonFields(pkg string, s *ast.StructType) (fields []string) {
+	for _, field := range s.Fields.List {
+		tag := jsonTag(field)
+		if tag != "" && tag != "-" {
+			fields = append(fields, tag)
+		}
+		if tag != "" || len(field.Names) > 0 {
+			continue
+		}
+
+		name := types.ExprString(field.Type)
+		if !strings.Contains(name, ".") {
+			name = pkg + "." + name
+		}
+		if embedded := index[name]; embedded != nil {
+			embeddedPkg, _, _ := strings.Cut(name, ".")
+			fields = append(fields, index.jsonFields(embeddedPkg, embedded)...)
+		}
+	}
+	return fields
 }
 
 func jsonTag(field *ast.Field) string {
@@ -105,6 +160,7 @@ func (e *entries) addExports(dir string, file *ast.File) {
 	if dir == "api/v1alpha1" {
 		prefix = "go" // the only public package of the first release
 	}
+	useRecordedImportName(file)
 	ast.FileExports(file)
 	ast.Inspect(file, func(node ast.Node) bool {
 		switch node := node.(type) {
@@ -134,6 +190,19 @@ func (e *entries) addExports(dir string, file *ast.File) {
 		}
 		return false
 	})
+}
+
+// useRecordedImportName qualifies the types of api/v1alpha1 as interface.txt does. An import's name is not part of the interface.
+func useRecordedImportName(file *ast.File) {
+	for node := range ast.Preorder(file) {
+		selector, isSelector := node.(*ast.SelectorExpr)
+		if !isSelector {
+			continue
+		}
+		if qualifier, isName := selector.X.(*ast.Ident); isName && qualifier.Name == "v1alpha1" {
+			qualifier.Name = "addons"
+		}
+	}
 }
 
 func typesOf(list *ast.FieldList) []string {
