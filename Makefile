@@ -24,8 +24,8 @@ CONDA_CREATE  := "$(CONDA)" create -qy --override-channels -c conda-forge -p
 VERSION       := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 LDFLAGS       := -s -w -X zaentrum.io/zae/internal/cli.Version=$(VERSION)
 # The releases that upgrades are tested from, and the supported Kubernetes versions. CI uses only RELEASED.
-RELEASED      := 4ca1b493
-OLD_RELEASES  := 4a91e65 4e9ff69 e70cd4f4 2b74509b 2146646c ed07d9c7 ac1d291a 3504a1b1 172a4002
+RELEASED      := 99aa7c78
+OLD_RELEASES  := 4a91e65 4e9ff69 e70cd4f4 2b74509b 2146646c ed07d9c7 ac1d291a 3504a1b1 172a4002 4ca1b493
 OLDEST_K8S    := 1.29
 NEWEST_K8S    := 1.37
 MAIN_TESTS    := TestMainJob|TestCLI_Lifecycle|TestSelfInstall_Lifecycle
@@ -286,7 +286,7 @@ test-testbed: $(E2E_NEEDS)
 
 .PHONY: test-node
 test-node: TEST_TIMEOUT := 90m
-test-node: need-linux need-browser $(if $(ZAE_TEST_ALL),$(call releases,$(RELEASED) 172a4002 3504a1b1 ac1d291a ed07d9c7 2146646c 2b74509b)) bin/zae ## run the tests with real pods, as root; RUN=Pattern
+test-node: need-linux need-browser $(if $(ZAE_TEST_ALL),$(call releases,$(RELEASED) 4ca1b493 172a4002 3504a1b1 ac1d291a ed07d9c7 2146646c 2b74509b)) bin/zae ## run the tests with real pods, as root; RUN=Pattern
 	@hack/need curl dbus-daemon iproute2 jq libsystemd-shared procps $(if $(ZAE_TEST_ALL),g++ python3)
 	$(NODE_TESTS)
 

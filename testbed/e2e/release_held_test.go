@@ -31,6 +31,8 @@ type randomSecrets struct {
 	*upgradeHarness
 	name       string
 	annotation string
+	// configMaps is the number of ConfigMaps in each instance. They have the same annotation.
+	configMaps int
 }
 
 // render sets the number of Secrets in each instance.
@@ -48,7 +50,13 @@ spec:
     metadata: {name: {{ $.instance.name }}-{{ . }}, labels: {example.org/template: %[1]s}, annotations: { %[3]s } }
     stringData: {key: {{ randAlphaNum 32 | quote }} }
     {{- end }}
-`, s.name, count, s.annotation))
+    {{- range until %[4]d }}
+    ---
+    apiVersion: v1
+    kind: ConfigMap
+    metadata: {name: {{ $.instance.name }}-{{ . }}, annotations: { %[3]s } }
+    {{- end }}
+`, s.name, count, s.annotation, s.configMaps))
 }
 
 // keys describes the live Secrets of all instances.
@@ -121,8 +129,10 @@ func (h *upgradeHarness) leaveRemovals(release string) []releasedRemoval {
 		return nil
 	case release090: // a random key alone makes a Secret data, and a brake needs over 10 deletions
 		return []releasedRemoval{h.holdParent(3, "")}
-	default:
+	case release0100:
 		return []releasedRemoval{h.holdParent(1, dataAnnotation), h.holdData(), h.saveKey()}
+	default:
+		return []releasedRemoval{h.holdParent(1, dataAnnotation), h.holdData(), h.holdKind(), h.saveKey()}
 	}
 }
 
@@ -175,6 +185,29 @@ func (h *upgradeHarness) holdData() releasedRemoval {
 			h.template("approve", "braked", "--yes")
 			secrets.waitCount(2)
 			secrets.revert(3, keys)
+		},
+	}
+}
+
+// holdKind engages an instance's data brake for all of its Secrets, although they are only two of seven objects of data.
+func (h *upgradeHarness) holdKind() releasedRemoval {
+	h.Helper()
+	secrets := randomSecrets{upgradeHarness: h, name: "mixed", annotation: dataAnnotation, configMaps: 5}
+	secrets.render(2)
+	keys := secrets.deploy("mixed", 2)
+
+	secrets.render(0)
+	h.waitBrake("mixed", "dataBrake", 2)
+
+	return releasedRemoval{
+		checkUnchanged: func(step string) {
+			secrets.checkHeld(step, keys, "mixed")
+			h.waitBrake("mixed", "dataBrake", 2)
+		},
+		finish: func() {
+			h.template("approve", "mixed", "--yes")
+			secrets.waitCount(0)
+			secrets.revert(2, keys)
 		},
 	}
 }

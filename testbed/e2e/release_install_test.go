@@ -15,6 +15,8 @@ import (
 
 func TestUpgradeFromRelease_Installation(t *testing.T) { upgradeInstallation(t, latestRelease) }
 
+func TestUpgradeFromRelease_0_10_0_Installation(t *testing.T) { upgradeInstallation(t, release0100) }
+
 func TestUpgradeFromRelease_0_9_0_Installation(t *testing.T) { upgradeInstallation(t, release090) }
 
 func TestUpgradeFromRelease_0_8_0_Installation(t *testing.T) { upgradeInstallation(t, release080) }
@@ -96,7 +98,7 @@ func upgradeInstallation(t *testing.T, release string) {
 	schemas := func() string { return h.kubectl("get", "crds", "-o", "jsonpath={.items[*].metadata.generation}") }
 	before = schemas()
 	switch release {
-	case latestRelease: // it warns only once a CRD has gained a field
+	case release0100, latestRelease: // it warns only once a CRD has gained a field
 		h.install(0, h.pushFlags()+" --yes")
 	case release060, release070, release080, release090:
 		h.install(0, h.pushFlags()+" --yes", "zaentrumaddons.zaentrum.io is newer and is kept")

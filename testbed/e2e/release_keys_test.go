@@ -132,6 +132,11 @@ func (h *upgradeHarness) rollouts() string {
 
 func TestUpgradeFromRelease_Keys(t *testing.T) { upgradeKeys(t, latestRelease) }
 
+func TestUpgradeFromRelease_0_10_0_Keys(t *testing.T) {
+	slow(t)
+	upgradeKeys(t, release0100)
+}
+
 func TestUpgradeFromRelease_0_9_0_Keys(t *testing.T) {
 	slow(t)
 	upgradeKeys(t, release090)

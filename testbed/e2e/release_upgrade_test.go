@@ -3,6 +3,7 @@ package e2e
 import (
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -27,7 +28,8 @@ const (
 	release070    = "ac1d291a"
 	release080    = "3504a1b1"
 	release090    = "172a4002"
-	latestRelease = "4ca1b493"
+	release0100   = "4ca1b493"
+	latestRelease = "99aa7c78"
 )
 
 // releaseDir returns the checkout of a release, in which the Makefile has built bin/zae.
@@ -148,7 +150,13 @@ func (h *upgradeHarness) leavePendingPlan() (install func()) {
 		digest := h.api(200, "admin", http.MethodGet, "/api/portal/addon-charts/pending", nil)["planDigest"]
 		return fmt.Sprintln(digest, h.get("zaddon/pending", ".status.plan.effects"), h.get("zaddon/pending", ".status.plan.warnings"))
 	}
+	author := func() map[string]any {
+		pending, _ := h.api(200, "admin", http.MethodGet, "/api/portal/addon-charts/pending", nil)["pending"].(map[string]any)
+		maps.DeleteFunc(pending, func(key string, _ any) bool { return key != "changedBy" && key != "changedAt" })
+		return pending
+	}
 	before := describe()
+	authorBefore := author() // empty before 0.11.0
 	h.must(wait.Contains(before, "sha256:", "replaces its pods", "strategy Recreate", "is downgraded", "has no digest"))
 
 	return func() {
@@ -158,6 +166,9 @@ func (h *upgradeHarness) leavePendingPlan() (install func()) {
 		})
 		if after := describe(); after != before {
 			h.Errorf("the upgrade changed the pending plan:\nbefore:\n%safter:\n%s", before, after)
+		}
+		if after := author(); !extendsJSON(authorBefore, after) {
+			h.Errorf("the upgrade changed the author of the pending change from %v to %v", authorBefore, after)
 		}
 		h.zae(0, "addon", "install", "pending", "--yes")
 		h.waitField("deploy/pending", ".spec.template.spec.containers[0].image", "ghcr.io/example/tiny:1.0.0")
@@ -169,6 +180,11 @@ func TestUpgradeFromRelease_Latest(t *testing.T) { upgradeControllers(t, latestR
 func TestUpgradeFromRelease_LatestWithoutDomain(t *testing.T) {
 	slow(t)
 	upgradeControllers(t, latestRelease, false)
+}
+
+func TestUpgradeFromRelease_0_10_0(t *testing.T) {
+	slow(t)
+	upgradeControllers(t, release0100, true)
 }
 
 func TestUpgradeFromRelease_0_9_0(t *testing.T) {
@@ -214,7 +230,13 @@ func TestUpgradeFromRelease_0_2_0(t *testing.T) {
 // upgradeControllers upgrades the API server and all controllers. The operator charts are stand-ins, and CloudNativePG is
 // a fake. The CRDs are the current ones from the start; TestUpgradeFromRelease_Installation upgrades those too.
 func upgradeControllers(t *testing.T, release string, withDomain bool) {
-	h := newUpgradeHarness(t, release)
+	o := options{services: true}
+	var webhook *fakeWebhook
+	if release == latestRelease { // later releases add kinds of problems, which an earlier one has not reported
+		webhook = newFakeWebhook(t)
+		o.apiArgs = webhook.apiArgs()
+	}
+	h := newUpgradeHarnessWith(t, release, o)
 	h.apps = withDomain
 	services := h.startServices()
 	h.must(h.StartFakePostgresOperator(t.Context()))
@@ -232,7 +254,7 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 	h.zae(0, "addon", "upgrade", "example", "--version", "1.3.0", "--yes", "--wait")
 	installPending := func() {}
 	// Earlier releases list other effects.
-	if slices.Contains([]string{release070, release080, release090, latestRelease}, release) {
+	if slices.Contains([]string{release070, release080, release090, release0100, latestRelease}, release) {
 		installPending = h.leavePendingPlan()
 	}
 	h.waitJob("example", "example-migrate Complete")
@@ -254,6 +276,11 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 		t.Fatalf("the release left datastores with the owners %q, want unbound", owners)
 	}
 
+	checkNotifications := func() {}
+	if webhook != nil {
+		checkNotifications = h.recordNotifications(webhook)
+	}
+
 	t.Log("upgrade")
 	h.must(h.UpgradeManifests(h.ctx))
 	h.upgrade()
@@ -273,7 +300,7 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 		t.Errorf("the upgrade changed objects:\nbefore:\n%s\nafter:\n%s", before, after)
 	}
 	revisions := "1"
-	if release != latestRelease { // 0.10.0 changed the catalog's values
+	if release != latestRelease && release != release0100 { // 0.10.0 changed the catalog's values
 		revisions = "1 2"
 	}
 	wait.For(h, "CloudNativePG has the revisions "+revisions, func() error {
@@ -281,6 +308,7 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 	})
 
 	checkRoutes()
+	checkNotifications()
 	installPending()
 	if withDomain {
 		t.Log("only a new addon would get a host of its own")

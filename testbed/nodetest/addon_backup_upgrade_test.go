@@ -15,7 +15,7 @@ import (
 func TestAddonBackup_UpgradeFromRelease(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	for _, release := range []string{"2b74509b", "2146646c", "ed07d9c7", "ac1d291a", "3504a1b1", "172a4002", "4ca1b493"} {
+	for _, release := range []string{"2b74509b", "2146646c", "ed07d9c7", "ac1d291a", "3504a1b1", "172a4002", "4ca1b493", "99aa7c78"} {
 		t.Run(release, func(t *testing.T) { testRestoreAcrossUpgrade(t, release) })
 	}
 }

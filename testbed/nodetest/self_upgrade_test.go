@@ -27,16 +27,12 @@ printf 'Content-Type: text/plain\r\n\r\n%s' "$(head -c "$CONTENT_LENGTH" | wc -c
 END`
 )
 
-// TestSelfUpgrade upgrades zae on SQLite, while a signed-in user sends ten requests a second to an application.
-func TestSelfUpgrade(t *testing.T) {
-	tier.Slow(t)
+// installRelease installs a release on SQLite, with an application that a user has signed in to. The node's CLI is the
+// symbolic link that it returns.
+func installRelease(t *testing.T, commit string) (v *appVisit, link string) {
 	h := newNode(t)
-	link := filepath.Join(t.TempDir(), "zae")
-	useCLI := func(program string) {
-		h.must(os.RemoveAll(link))
-		h.must(os.Symlink(program, link))
-	}
-	useCLI(filepath.Join(os.Getenv("ZAE_RELEASES"), "zae-4ca1b493", "bin", "zae"))
+	link = filepath.Join(t.TempDir(), "zae")
+	h.useCLI(link, filepath.Join(os.Getenv("ZAE_RELEASES"), "zae-"+commit, "bin", "zae"))
 	var err error
 	h.Real, err = stack.OnNode(h.Node, stack.Options{Zae: link, Namespace: h.Namespace})
 	h.must(err)
@@ -44,17 +40,43 @@ func TestSelfUpgrade(t *testing.T) {
 	h.install("--set", "apps.domain="+h.Node.AppsDomain())
 	h.addWorkloads("files", "{files: {}}")
 	h.exec("deploy/files", addByteCounter)
+	return visitAppWithToken(h, "files", h.Token), link
+}
+
+func (h *harness) useCLI(link, program string) {
+	h.must(os.RemoveAll(link))
+	h.must(os.Symlink(program, link))
+}
+
+// The API server of 0.10.0 stops without a delay, so the upgrade from it announces that requests can fail.
+func TestSelfUpgrade_From0_10_0(t *testing.T) {
+	tier.Slow(t)
+	v, link := installRelease(t, "4ca1b493")
+	addonPod := v.list("pod", "app=files")[0]
+
+	v.useCLI(link, zae)
+	v.failuresDuring("the upgrade from 0.10.0", func() {
+		v.Log(v.run(0, "install --yes --push-image "+v.Registry+"/tools", "a few seconds"))
+	})
+	v.wantCounted(strings.NewReader("abc"), 3)
+	v.must(wait.Equal(v.get(addonPod, ".status.containerStatuses[0].restartCount"), "0"))
+}
+
+// TestSelfUpgrade upgrades zae from the latest release, while a signed-in user sends ten requests a second to an application.
+func TestSelfUpgrade(t *testing.T) {
+	tier.Slow(t)
+	v, link := installRelease(t, "99aa7c78")
+	h := v.harness
 	addonPod := h.list("pod", "app=files")[0]
-	v := visitAppWithToken(h, "files", h.Token)
 	push := "--push-image " + h.Registry + "/tools"
 
-	useCLI(zae)
-	v.failuresDuring("the upgrade from 0.10.0", func() { h.Log(h.run(0, "install --yes "+push, "a few seconds")) })
+	h.useCLI(link, zae)
+	v.wantUninterrupted("the upgrade from the release", func() { h.Log(h.run(0, "install --yes "+push, "zae upgraded")) })
 
 	program, err := os.ReadFile(zae)
 	h.must(err)
 	h.must(os.WriteFile(link+"-next", append(program, 0), 0o700))
-	useCLI(link + "-next")
+	h.useCLI(link, link+"-next")
 	v.wantUninterrupted("a new image", func() { v.upgradeDuringUpload(push) })
 	v.wantUninterrupted("a changed setting", func() { v.upgradeDuringUpload("--set apps.sessionLifetime=9h") })
 	v.wantUninterrupted("a missing image", func() { h.failAndReturn("--image "+h.Registry+"/zae:typo", "not found") })

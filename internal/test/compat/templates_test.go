@@ -2,17 +2,41 @@ package compat
 
 import (
 	"encoding/json"
+	"path/filepath"
 	"slices"
+	"strconv"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 )
 
-// templateObjects has the first saved key and data brake. TestRecordRelease_TemplateKeys records it.
-const templateObjects = "testdata/4ca1b493/template-objects.yaml"
+// TestRecordRelease_TemplateKeys records these fixtures.
+const (
+	// firstBrakeObjects has the first saved key and data brake.
+	firstBrakeObjects = "testdata/4ca1b493/template-objects.yaml"
+	// kindBaselineObjects also has the first baselines by kind.
+	kindBaselineObjects = "testdata/99aa7c78/template-objects.yaml"
+)
+
+func forEachBrakeFixture(t *testing.T, test func(t *testing.T, path string)) {
+	t.Helper()
+	for _, path := range []string{firstBrakeObjects, kindBaselineObjects} {
+		t.Run(filepath.Base(filepath.Dir(path)), func(t *testing.T) { test(t, path) })
+	}
+}
+
+func readStatuses(t *testing.T, path string) map[string]templatesv1.TemplateInstanceStatus {
+	t.Helper()
+	statuses := map[string]templatesv1.TemplateInstanceStatus{}
+	for _, instance := range decodeAll[templatesv1.TemplateInstance](t, path, "TemplateInstance") {
+		statuses[instance.Name] = instance.Status
+	}
+	return statuses
+}
 
 func decodeAll[T any](t *testing.T, path, kind string) (objects []T) {
 	t.Helper()
@@ -26,8 +50,10 @@ func decodeAll[T any](t *testing.T, path, kind string) (objects []T) {
 	return objects
 }
 
-func TestStoredTemplates_SavedKeyMayReturn(t *testing.T) {
-	secrets := slices.DeleteFunc(decodeAll[corev1.Secret](t, templateObjects, "Secret"), func(s corev1.Secret) bool {
+func TestStoredTemplates_SavedKeyMayReturn(t *testing.T) { forEachBrakeFixture(t, checkSavedKey) }
+
+func checkSavedKey(t *testing.T, path string) {
+	secrets := slices.DeleteFunc(decodeAll[corev1.Secret](t, path, "Secret"), func(s corev1.Secret) bool {
 		return s.Labels[templatesv1.LabelSavedKey] != template.SavedKeyLabel(s.Namespace+"/retired")
 	})
 	keys := template.SavedKeys(secrets)
@@ -47,18 +73,41 @@ func TestStoredTemplates_SavedKeyMayReturn(t *testing.T) {
 	}
 }
 
-func TestStoredTemplates_BrakesStayEngaged(t *testing.T) {
-	statuses := map[string]templatesv1.TemplateInstanceStatus{}
-	for _, instance := range decodeAll[templatesv1.TemplateInstance](t, templateObjects, "TemplateInstance") {
-		statuses[instance.Name] = instance.Status
-	}
+func TestStoredTemplates_BrakesStayEngaged(t *testing.T) { forEachBrakeFixture(t, checkBrakes) }
 
+func checkBrakes(t *testing.T, path string) {
+	statuses := readStatuses(t, path)
 	for name, brake := range map[string]templatesv1.BrakeStatus{
 		"data":  statuses["braked"].DataBrake,
 		"child": statuses["family"].ChildBrake,
 	} {
 		if !brake.Engaged || brake.Baseline == 0 {
 			t.Errorf("the %s brake is %+v, want it engaged with a baseline", name, brake)
+		}
+	}
+}
+
+// The instance mixed had five ConfigMaps and two Secrets as data, and the children of family had four Secrets.
+func TestStoredTemplates_BaselinesByKind(t *testing.T) {
+	statuses := readStatuses(t, kindBaselineObjects)
+	for _, tt := range []struct {
+		name  string
+		brake templatesv1.BrakeStatus
+		kind  string
+		count int
+		holds bool
+	}{
+		{"all Secrets", statuses["mixed"].DataBrake, "Secret", 2, true},
+		{"most ConfigMaps", statuses["mixed"].DataBrake, "ConfigMap", 3, true},
+		{"a minority of the ConfigMaps", statuses["mixed"].DataBrake, "ConfigMap", 2, false},
+		{"half of the children's Secrets", statuses["family"].ChildBrake, "Secret", 2, false},
+	} {
+		var deleted []manifest.ID
+		for i := range tt.count {
+			deleted = append(deleted, manifest.ID{APIVersion: "v1", Kind: tt.kind, Name: strconv.Itoa(i)})
+		}
+		if got := template.Brake(tt.brake).HoldsOnlyByKind(deleted, nil, recordedAt); got != tt.holds {
+			t.Errorf("%s: the brake %+v holds: %t, want %t", tt.name, tt.brake, got, tt.holds)
 		}
 	}
 }
