@@ -52,8 +52,8 @@ func init() {
 // plainValue hides a value's method IsBoolFlag, for which pflag appends [=true|false] to the flag's name.
 type plainValue struct{ pflag.Value }
 
-// flagUsages lists flags with their descriptions, wrapped to width.
-func flagUsages(flags *pflag.FlagSet, width int) string {
+// flagUsages lists flags with their descriptions, one on each line.
+func flagUsages(flags *pflag.FlagSet) string {
 	var shown pflag.FlagSet
 	flags.VisitAll(func(f *pflag.Flag) {
 		flag := *f
@@ -62,7 +62,7 @@ func flagUsages(flags *pflag.FlagSet, width int) string {
 		}
 		shown.AddFlag(&flag)
 	})
-	return shown.FlagUsagesWrapped(width)
+	return shown.FlagUsages()
 }
 
 // flagSections returns a command's own flags by task, then those of no group, and last those for the platform.

@@ -82,6 +82,6 @@ func (p *preflight) warnReadTimeout(ctx context.Context, workload manifest.ID) e
 		return ignoreForbidden(err)
 	}
 	p.warn(problem, "to allow an hour and redirect HTTP to HTTPS, for every Ingress of the cluster, run:")
-	p.app.Err.Printf("\n" + configureK3sTraefik + "\n\n")
+	p.app.Err.Verbatimf("\n" + configureK3sTraefik + "\n\n")
 	return ignoreForbidden(err)
 }

@@ -3,6 +3,7 @@ package addonargs
 
 import (
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -56,7 +57,7 @@ func Route(from, to *v1alpha1.Route) (args []string) {
 
 	switch to.Access {
 	case v1alpha1.AccessRoles:
-		list("--role", nil, to.Roles)
+		list("--role", nil, quoteItems(to.Roles))
 	case v1alpha1.AccessPublic:
 		args = append(args, "--access", "public")
 	default:
@@ -67,16 +68,27 @@ func Route(from, to *v1alpha1.Route) (args []string) {
 		args = append(args, "--passwords="+strconv.FormatBool(to.Passwords))
 	}
 
-	list("--public-path", from.PublicPaths, to.PublicPaths)
-	list("--oidc-callback", from.OIDCCallbacks, to.OIDCCallbacks)
+	list("--public-path", from.PublicPaths, quoteItems(to.PublicPaths))
+	list("--oidc-callback", from.OIDCCallbacks, quoteItems(to.OIDCCallbacks))
 	if from.PassThrough != to.PassThrough {
 		args = append(args, "--pass-through="+strconv.FormatBool(to.PassThrough))
 	}
 
-	list("--sign-in-path", from.SignInPaths, to.SignInPaths)
+	list("--sign-in-path", from.SignInPaths, quoteItems(to.SignInPaths))
 	list("--user-header", strings.Fields(from.UserHeader), strings.Fields(to.UserHeader))
-	list("--group", from.Groups, to.Groups)
-	list("--own-client", from.Clients, to.Clients)
+	list("--group", from.Groups, quoteItems(to.Groups))
+	list("--own-client", from.Clients, quoteItems(to.Clients))
 	list("--peer", route.FormatPeers(from.Peers), route.FormatPeers(to.Peers))
 	return args
+}
+
+// quoteItems quotes the items that a flag with a comma-separated list would split or refuse. Such a flag reads CSV.
+func quoteItems(items []string) []string {
+	quoted := slices.Clone(items)
+	for i, item := range items {
+		if strings.ContainsAny(item, `,"`) {
+			quoted[i] = `"` + strings.ReplaceAll(item, `"`, `""`) + `"`
+		}
+	}
+	return quoted
 }

@@ -100,7 +100,7 @@ func (e *Emitter) note() {
 // End emits the outcome of a change.
 func (e *Emitter) End(addon string, outcome Outcome, undo string) {
 	e.Flush()
-	e.Emit(endEvent{e.Head("end"), e.Printer.Sanitize(addon), outcome, e.Printer.WithServerURL(e.Printer.Sanitize(undo))})
+	e.Emit(endEvent{e.Head("end"), e.Printer.Sanitize(addon), outcome, e.Printer.WithServerURL(e.Printer.Pastable(undo))})
 }
 
 // JSON encodes doc on one line without HTML escaping.

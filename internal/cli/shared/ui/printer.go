@@ -6,7 +6,6 @@ import (
 	"io"
 	"os"
 	"reflect"
-	"slices"
 	"strings"
 	"sync"
 
@@ -15,7 +14,6 @@ import (
 	"golang.org/x/term"
 
 	"zaentrum.io/zae/internal/base/display"
-	"zaentrum.io/zae/internal/base/lazy"
 )
 
 // Printer writes to a stream, removing control characters and secrets from format arguments. It is safe for concurrent
@@ -34,6 +32,7 @@ type Printer struct {
 	err      error
 	// ServerURL returns the --url to add to suggested commands, if any. It may be nil.
 	ServerURL func() string
+	Commands  CommandTree
 }
 
 // DetectTerminal detects the stream's capabilities without querying the terminal. plain disables all escape sequences.
@@ -67,30 +66,33 @@ func (p *Printer) Err() error {
 	return p.err
 }
 
-// Printf prints with sanitized arguments. The format itself is trusted.
+// Printf prints prose with sanitized arguments; the format itself is trusted. It adds --url to suggested commands and,
+// on a terminal, wraps each complete line.
 func (p *Printer) Printf(format string, args ...any) {
+	var out strings.Builder
+	for line := range strings.Lines(p.sprintf(format, args...)) {
+		text, complete := strings.CutSuffix(line, "\n")
+		text = p.WithServerURL(text)
+		if complete {
+			text = strings.Join(p.layout().Line(text), "\n") + "\n"
+		}
+		out.WriteString(text)
+	}
+	p.Raw(out.String())
+}
+
+// Verbatimf is Printf for text that must be neither wrapped nor rewritten: documents, logs, diffs, names and values.
+func (p *Printer) Verbatimf(format string, args ...any) { p.Raw(p.sprintf(format, args...)) }
+
+func (p *Printer) sprintf(format string, args ...any) string {
 	clean := make([]any, len(args))
 	for i, a := range args {
 		clean[i] = p.Safe(a)
 	}
-	p.Raw(p.WithServerURL(fmt.Sprintf(p.toASCII(format), clean...)))
+	return fmt.Sprintf(p.toASCII(format), clean...)
 }
 
-// suggestedCommand matches the start of a suggested command that talks to a server.
-var suggestedCommand = lazy.Regexp(`\bzae addon (list\b|outdated\b|search\b|upgrade --all|backups?\b|restore\b|(plan|inputs) --addon |` +
-	`(add|adopt|auto-update|diff|discard|events|export|history|install|logs|open|refresh|remove|rerun|restart|resume|rollback|show|status|suspend|upgrade|values) [a-z0-9'.])` +
-	`|\bzae (service|capability) (list\b|(create|status|show) [a-z])`)
-
-// WithServerURL adds --url to the commands suggested in text, so that they reach the same server.
-func (p *Printer) WithServerURL(text string) string {
-	if p.ServerURL == nil || !suggestedCommand().MatchString(text) || p.ServerURL() == "" {
-		return text
-	}
-	return suggestedCommand().ReplaceAllStringFunc(text, func(command string) string {
-		words := strings.SplitN(command, " ", 4)
-		return strings.Join(slices.Insert(words, 3, "--url", p.ServerURL()), " ")
-	})
-}
+func (p *Printer) layout() Layout { return Layout{Width: p.Width, Commands: p.Commands} }
 
 // Raw writes text without sanitizing it. With --events, each line becomes a note.
 func (p *Printer) Raw(text string) {
@@ -103,7 +105,7 @@ func (p *Printer) Raw(text string) {
 	p.write(text)
 }
 
-// Redraw replaces the last n lines of a live terminal.
+// Redraw replaces the last n rows of a live terminal.
 func (p *Printer) Redraw(n int, lines []string) {
 	if n > 0 {
 		p.Raw(fmt.Sprintf("\x1b[%dA\x1b[J", n))
@@ -111,32 +113,21 @@ func (p *Printer) Redraw(n int, lines []string) {
 	p.Raw(strings.Join(lines, "\n") + "\n")
 }
 
+// Rows returns the number of rows that lines occupy. The terminal continues a long command on the next row.
+func (p *Printer) Rows(lines []string) int {
+	rows := len(lines)
+	for _, line := range lines {
+		if p.Width > 0 {
+			rows += max(Width(line)-1, 0) / p.Width
+		}
+	}
+	return rows
+}
+
 // write writes text and records the first error. The caller must hold p.mu.
 func (p *Printer) write(text string) {
 	if _, err := io.WriteString(p.Writer, text); err != nil && p.err == nil {
 		p.err = err
-	}
-}
-
-// Wrapped prints text after a prefix, wrapped with a hanging indent.
-func (p *Printer) Wrapped(before string, text any) {
-	at := Width(before)
-	if p.Width > 0 && at > p.Width/2 {
-		at = Indent
-	}
-	room := 0
-	if p.Width > 0 {
-		room = p.Width - Width(before)
-	}
-	role := Normal
-	if s, ok := text.(Styled); ok {
-		role = s.Role
-	}
-	for i, part := range Wrap(p.Plain(text), room) {
-		if i > 0 {
-			before = strings.Repeat(" ", at)
-		}
-		p.Raw(before + p.paint(role, part) + "\n")
 	}
 }
 
@@ -180,12 +171,26 @@ func (p *Printer) Sanitize(text string) string {
 
 var asciiFallback = strings.NewReplacer("…", "...", "→", "->")
 
-// toASCII replaces zae's own symbols on a terminal without UTF-8.
+// toASCII replaces zae's own symbols on a terminal without UTF-8, except in the quoted arguments of commands.
 func (p *Printer) toASCII(text string) string {
 	if !p.ASCII {
 		return text
 	}
-	return asciiFallback.Replace(text)
+	words := splitWords(text)
+	for i, w := range words {
+		if !strings.HasPrefix(w.bare, "'") {
+			words[i].text = asciiFallback.Replace(w.text)
+		}
+	}
+	return joinWords(words)
+}
+
+// Pastable returns command, or "" if sanitizing would change one of its arguments.
+func (p *Printer) Pastable(command string) string {
+	if p.Sanitize(command) != command {
+		return ""
+	}
+	return command
 }
 
 // truncate shortens sanitized text to room cells, ending with an ellipsis.
@@ -229,6 +234,19 @@ func (p *Printer) Plain(c any) string {
 		return p.Sanitize(s.Text)
 	}
 	return fmt.Sprint(p.Safe(c))
+}
+
+// prepare returns a cell as it is laid out: sanitized, and with --url in its commands.
+func (p *Printer) prepare(c any) Styled {
+	cell, _ := c.(Styled)
+	cell.Text = p.Plain(c)
+	switch {
+	case cell.content == contentProse:
+		cell.Text = p.WithServerURL(cell.Text)
+	case cell.content == contentCommand && p.ServerURL != nil && p.ServerURL() != "":
+		cell.Text += " --url " + p.ServerURL()
+	}
+	return cell
 }
 
 // IsTerminal reports whether a stream is a terminal.

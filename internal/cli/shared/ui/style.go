@@ -1,6 +1,8 @@
 package ui
 
 import (
+	"fmt"
+
 	"charm.land/lipgloss/v2"
 	"github.com/charmbracelet/x/ansi"
 )
@@ -40,12 +42,35 @@ func (r Role) Style() lipgloss.Style {
 
 // Styled is text with a role.
 type Styled struct {
-	Role Role
-	Text string
+	Role    Role
+	Text    string
+	content content
 }
 
+// content decides how text is searched for commands.
+type content int
+
+const (
+	contentProse content = iota
+	contentValue
+	contentCommand
+)
+
 // Style attaches a role to text.
-func Style(r Role, text string) Styled { return Styled{r, text} }
+func Style(r Role, text string) Styled { return Styled{Role: r, Text: text} }
+
+// Value marks a string or Styled text as a user's or a chart's, so that Table and Wrapped add nothing to it.
+func Value(text any) Styled {
+	value, isStyled := text.(Styled)
+	if !isStyled {
+		value.Text = fmt.Sprint(text)
+	}
+	value.content = contentValue
+	return value
+}
+
+// ServerCommand marks a cell as a command that the server declares, and that is therefore not in the CommandTree.
+func ServerCommand(command string) Styled { return Styled{Text: command, content: contentCommand} }
 
 // Width returns the number of terminal cells that text occupies.
 func Width(text string) int { return lipgloss.Width(text) }

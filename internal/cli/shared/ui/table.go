@@ -1,13 +1,12 @@
 package ui
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 )
 
-// Table aligns rows in columns. On a narrow terminal it wraps cells and moves trailing columns below their row; it
-// truncates only in Fit.
+// Table aligns rows in columns. On a narrow terminal it wraps cells, and moves trailing columns and long commands below
+// their row; it truncates only in Fit.
 type Table struct {
 	Indent    string
 	hasHeader bool
@@ -39,6 +38,8 @@ const (
 	Indent = 4
 	// minColumnWidth is the narrowest width at which wrapped text is readable.
 	minColumnWidth = 16
+	// widestRune is the width of a character that cannot be split to fit a column.
+	widestRune = 2
 )
 
 // Print writes the table to p.
@@ -73,7 +74,7 @@ func (t *Table) Widths(p *Printer) []int {
 				natural, minimum = append(natural, 0), append(minimum, 0)
 			}
 
-			text := p.Plain(c)
+			text := p.prepare(c).Text
 			natural[i] = max(natural[i], Width(text))
 			minimum[i] = max(minimum[i], min(Width(text), minColumnWidth))
 			for word := range strings.FieldsSeq(text) {
@@ -126,59 +127,71 @@ func sum(all []int) int {
 	return n
 }
 
-// columnLines formats the cells of a row that fit side by side.
+// columnLines formats the cells of a row that fit side by side. From a command that is too long for its column, the
+// rest of the cell follows below them.
 func (t *Table) columnLines(p *Printer, row []any, widths []int) []string {
 	row = row[:min(len(row), len(widths))]
 	parts := make([][]string, len(row))
-	height := 1
+	var below []string
+	start := Width(t.Indent)
 	for i, c := range row {
-		room := 0
-		if p.Width > 0 {
-			room = widths[i]
+		cell := p.prepare(c)
+		moved := false
+		for _, text := range p.layout().cellLines(cell, widths[i]) {
+			moved = moved || Width(text) > max(widths[i], widestRune)
+			if moved {
+				below = append(below, spaces(p.layout().indent(start, text))+p.paint(cell.Role, text))
+			} else {
+				parts[i] = append(parts[i], p.paint(cell.Role, text))
+			}
 		}
-		parts[i] = Wrap(p.Plain(c), room)
-		height = max(height, len(parts[i]))
+		start += widths[i] + ColumnGap
+	}
+
+	lines := t.sideBySide(parts, widths)
+	if len(below) > 0 && lines[0] == "" {
+		return below
+	}
+	return append(lines, below...)
+}
+
+// sideBySide joins the lines of a row's cells. It returns at least one line.
+func (t *Table) sideBySide(parts [][]string, widths []int) []string {
+	height := 1
+	for _, lines := range parts {
+		height = max(height, len(lines))
 	}
 
 	out := make([]string, height)
 	for n := range out {
-		var line strings.Builder
-		line.WriteString(t.Indent)
-		gap := 0 // padding before the next non-empty cell
-		for i, c := range row {
+		line := t.Indent
+		for i, lines := range parts {
 			text := ""
-			if n < len(parts[i]) {
-				text = parts[i][n]
+			if n < len(lines) {
+				text = lines[n]
 			}
-			if text != "" {
-				line.WriteString(strings.Repeat(" ", gap))
-				line.WriteString(t.styled(p, c, text))
-				gap = 0
-			}
-			gap += widths[i] - Width(text) + ColumnGap
+			line += text + spaces(widths[i]-Width(text)+ColumnGap)
 		}
-
-		out[n] = strings.TrimRight(line.String(), " ")
+		out[n] = strings.TrimRight(line, " ")
 	}
-
 	return out
 }
 
 // overflowLines formats a cell that does not fit beside the others. Empty cells are omitted.
 func (t *Table) overflowLines(p *Printer, c any, label string) []string {
-	text := p.Plain(c)
-	if text == "" || text == "-" {
+	cell := p.prepare(c)
+	if cell.Text == "" || cell.Text == "-" {
 		return nil
 	}
-	if first, _, _ := strings.Cut(text, ","); first+": " == label { // the cell names its own column
-		label = ""
+	if first, _, _ := strings.Cut(cell.Text, ","); first+": " != label { // otherwise the cell names its own column
+		cell.Text = label + cell.Text
 	}
-	indent := strings.Repeat(" ", min(Width(t.Indent)+Indent, max(p.Width-8, 0)))
-	parts := Wrap(label+text, max(1, p.Width-Width(indent)))
-	for i, part := range parts {
-		parts[i] = indent + t.styled(p, c, part)
+	indent := min(Width(t.Indent)+Indent, max(p.Width-8, 0))
+	lines := p.layout().cellLines(cell, max(1, p.Width-indent))
+	for i, line := range lines {
+		lines[i] = spaces(indent) + p.paint(cell.Role, line)
 	}
-	return parts
+	return lines
 }
 
 // label returns the prefix for an overflow column.
@@ -187,11 +200,4 @@ func (t *Table) label(p *Printer, at int) string {
 		return ""
 	}
 	return strings.ToLower(p.Plain(t.Rows[0][at])) + ": "
-}
-
-func (t *Table) styled(p *Printer, c any, text string) string {
-	if s, ok := c.(Styled); ok {
-		return fmt.Sprint(p.Safe(Styled{s.Role, text}))
-	}
-	return text
 }

@@ -36,8 +36,8 @@ func (t *Table) Fit(p *Printer) (dropped []string) {
 	t.DropColumns(dropped...)
 	for _, row := range t.Rows {
 		for at, cell := range row {
-			styled, _ := cell.(Styled)
-			row[at] = Style(styled.Role, p.truncate(p.Plain(cell), widths[at]))
+			prepared := p.prepare(cell)
+			row[at] = Value(Style(prepared.Role, p.truncate(prepared.Text, widths[at]))) // it already has its --url
 		}
 	}
 	return dropped

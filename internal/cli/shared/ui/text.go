@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"zaentrum.io/zae/internal/base/display"
 )
 
@@ -58,44 +56,4 @@ func ShellQuote(word string) string {
 		return word
 	}
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
-}
-
-// Wrap breaks text into lines of at most width cells, at spaces if possible. A width of 0 disables wrapping.
-func Wrap(text string, width int) []string {
-	if width <= 0 || Width(text) <= width {
-		return []string{text}
-	}
-
-	var out []string
-	line, used := "", 0
-	end := func() {
-		if line = strings.TrimRight(line, " "); line != "" {
-			out = append(out, line)
-		}
-		line, used = "", 0
-	}
-
-	for word := range strings.SplitAfterSeq(text, " ") {
-		if used+Width(strings.TrimRight(word, " ")) > width {
-			end()
-		}
-
-		for Width(strings.TrimRight(word, " ")) > width { // an overlong word, such as an image reference
-			part := ansi.Truncate(word, width, "")
-			if part == "" { // a single character is wider than the line
-				break
-			}
-			if at := strings.LastIndexByte(part, '/'); at > len(part)/3 {
-				part = part[:at+1]
-			}
-			out = append(out, part)
-			word = word[len(part):]
-		}
-
-		line += word
-		used += Width(word)
-	}
-
-	end()
-	return out
 }
