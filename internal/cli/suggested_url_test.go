@@ -19,7 +19,7 @@ func TestServerURL_FollowsTheCommandTree(t *testing.T) {
 	t.Parallel()
 	p := printerWithURL()
 	withoutServer := []string{
-		"addon explain", "addon lint", "addon package", "addon push", "addon render", "completion", "context", "environment", "exit-codes",
+		"addon explain", "addon lint", "addon package", "addon push", "addon render", "capability scan", "completion", "context", "environment", "exit-codes",
 		"extension", "help", "install", "registry", "serve-", "template", "uninstall", "version",
 	}
 	for _, cmd := range allCommands(t) {
@@ -34,7 +34,7 @@ func TestServerURL_FollowsTheCommandTree(t *testing.T) {
 
 		canUseBoth := path == "zae addon exec" || cmd.Flags().Lookup("direct") != nil
 		if want && cmd.Flags().Lookup("kubeconfig") != nil && !canUseBoth {
-			t.Errorf("%s refuses --url; add it with addWithoutServer", path)
+			t.Errorf("%s refuses --url; mark it with cmdutil.NoServer", path)
 		}
 	}
 }
