@@ -166,7 +166,7 @@ func (s *search) describeConnection(kind, addon string, paths [][]string) (_ Ite
 	}
 
 	service := kind + "/" + addon
-	steps := fmt.Sprintf("run zae service create %s --wait, and install with %s", service, bindFlags(paths, service))
+	steps := fmt.Sprintf("run zae service create %s --wait; then install with %s", service, bindFlags(paths, service))
 	product := serviceProducts[kind]
 	if other := s.otherDatabase(kind, paths[0]); other != "" {
 		product = other
