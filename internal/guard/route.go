@@ -1,6 +1,7 @@
 package guard
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strings"
@@ -16,6 +17,7 @@ import (
 // RouteFacts describe where the addon is to be served.
 type RouteFacts struct {
 	Spec *v1alpha1.Route // nil if the spec has none
+	Kept *v1alpha1.Route // that of the data which a removed addon of this name left, or nil
 	URL  string          // the addon's own origin; empty if the installation has no domain for applications
 	New  bool            // the addon has never been deployed
 
@@ -32,7 +34,10 @@ func keptRestriction(s *scope) []hit {
 	if !s.Route.New {
 		return nil
 	}
-	problem := route.DroppedRestriction(s.Chart.Annotations, s.Route.Spec)
+	problem := cmp.Or(
+		route.UnchosenRoles(s.Chart.Annotations, s.Route.Kept, s.Route.Spec),
+		route.DroppedRestriction(s.Chart.Annotations, s.Route.Spec),
+	)
 	return failIf(problem != "", problem)
 }
 

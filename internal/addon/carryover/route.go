@@ -9,7 +9,7 @@ import (
 func earlierAttempt(stored *v1alpha1.ZaentrumAddon) route.FailedInstall {
 	attempt := route.FailedInstall{Route: stored.DesiredRoute()}
 	if p := stored.Status.Plan; p != nil && stored.Status.ObservedGeneration >= stored.Generation {
-		attempt.Suggested = p.SuggestedRoute
+		attempt.Suggested = withChartRoles(p)
 	}
 	return attempt
 }
@@ -37,20 +37,31 @@ func RestrictedRoute(stored *v1alpha1.ZaentrumAddon, suggested *v1alpha1.Route) 
 	return restricted
 }
 
-// IsOtherChart reports whether kept data is known to come from a chart of another name. kept may be nil.
-func IsOtherChart(kept *v1alpha1.KeptRevision, chartName string) bool {
-	return kept != nil && kept.ChartName != "" && kept.ChartName != chartName
+// ProposedRoutes returns FirstRoute and RestrictedRoute for the plan of a preview. If the kept roles and the chart's are
+// disjoint, neither adds an access rule that no admin has chosen.
+func ProposedRoutes(stored *v1alpha1.ZaentrumAddon, p *v1alpha1.Plan) (first, restricted *v1alpha1.Route) {
+	first = FirstRoute(stored, p.SuggestedRoute)
+	restricted = RestrictedRoute(stored, withChartRoles(p))
+	if !omitsChartRoles(p) {
+		return first, restricted
+	}
+
+	if first != nil && hasSuggestedAccess(stored) {
+		first = withoutAccess(first)
+	}
+	if restricted != nil && !route.Chosen(stored.DesiredRoute()) {
+		restricted = withoutAccess(restricted)
+	}
+	return first, restricted
 }
 
-// OtherChartRoute returns the route for a chart that reuses the name of another chart's kept data. The kept route only
-// restricts the suggested one. If they have no role in common, the chart's roles apply.
-func OtherChartRoute(kept, suggested *v1alpha1.Route) *v1alpha1.Route {
-	both := route.Intersect(kept, suggested).Override(kept).DeepCopy()
-	if !route.Chosen(suggested) { // an admin has to choose; see route.ForNewAddon
-		both.Access = ""
-		both.Roles = nil
+// hasSuggestedAccess reports whether the stored addon is known to have the access rule that its plan suggested.
+func hasSuggestedAccess(stored *v1alpha1.ZaentrumAddon) bool {
+	attempt := earlierAttempt(stored)
+	if attempt.Suggested == nil {
+		return false
 	}
-	return both
+	return route.DescribeAccess(attempt.Route) == route.DescribeAccess(stored.Status.Plan.SuggestedRoute)
 }
 
 // RouteAfterDiscard returns the deployed route with the restrictions of the confirmed one, which are already in force. It

@@ -28,7 +28,7 @@ func TestOtherChartRoute(t *testing.T) {
 		"a kept callback":        {withCallback, signedIn(), signedIn()},
 		"a kept role":            {forRoles("staff"), public, forRoles("staff")},
 		"a common role":          {forRoles("staff", "hr"), forRoles("hr", "admin"), forRoles("hr")},
-		"disjoint roles":         {forRoles("staff"), forRoles("admin"), forRoles("admin")},
+		"disjoint roles":         {forRoles("staff"), forRoles("admin"), forRoles("staff")}, // no rule of its own
 		"a chart that is shared": {public, shared, signedIn()},
 	} {
 		if got := OtherChartRoute(tc.kept, tc.suggested).Inherit(tc.kept); !got.Equal(tc.want) {

@@ -19,6 +19,9 @@ import (
 // routeFacts describes the request's route. It needs the platform's own values, before they are set for an isolated addon.
 func (r Request) routeFacts(platform map[string]any) guard.RouteFacts {
 	facts := guard.RouteFacts{Spec: r.Route, PortalHost: stringAt(platform, "hostname"), Issuer: stringAt(platform, "issuer")}
+	if r.FailedInstall == nil {
+		facts.Kept = r.KeptRoute
+	}
 	if r.Apps.Enabled() {
 		facts.URL = r.Apps.URL(r.Name)
 		facts.HostAliases = r.Apps.HostAliases(r.Name)

@@ -23,8 +23,8 @@ func TestRoutes_OfKeptData(t *testing.T) {
 		"the same chart":                       {"shell", true, "staff", "staff", "staff"},
 		"an unrecorded chart":                  {"", true, "staff", "staff", "staff"},
 		"another chart with a common role":     {"files", true, "admin staff", "admin", "admin"},
-		"another chart without a common role":  {"files", true, "staff", "admin", ""},
-		"another chart with an explicit route": {"files", false, "staff", "admin", "staff"},
+		"another chart without a common role":  {"files", true, "staff", "", ""},
+		"another chart with an explicit route": {"files", false, "staff", "", "staff"},
 	} {
 		kept := &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessRoles, Roles: strings.Fields(tc.kept)}
 		r := Request{

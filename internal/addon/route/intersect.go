@@ -27,6 +27,14 @@ func Intersect(older, newer *v1alpha1.Route) *v1alpha1.Route {
 	return out
 }
 
+// DisjointRoles reports whether two routes, either of which may be nil, are limited to roles and have none in common.
+func DisjointRoles(a, b *v1alpha1.Route) bool {
+	if !a.Isolated() || !b.Isolated() {
+		return false
+	}
+	return len(a.Roles) > 0 && len(b.Roles) > 0 && len(common(a.Roles, b.Roles)) == 0
+}
+
 // Follow returns current with the setting that one of a chart's annotations suggests, so that the admin's other choices stay.
 func Follow(current, suggested *v1alpha1.Route, annotation string) *v1alpha1.Route {
 	if !current.Isolated() || !suggested.Isolated() {

@@ -31,6 +31,17 @@ func DroppedRestriction(annotations map[string]string, r *v1alpha1.Route) string
 	return ""
 }
 
+// UnchosenRoles explains why a new addon's route needs an access rule if the roles of its kept data and those of its chart
+// are disjoint. Otherwise it returns "". Either route may be nil.
+func UnchosenRoles(annotations map[string]string, kept, r *v1alpha1.Route) string {
+	suggested := ForNewAddon(annotations)
+	if Chosen(r) || !DisjointRoles(kept, suggested) {
+		return ""
+	}
+	return "the kept data is limited to " + DescribeAccess(kept) + ", and the chart admits only " + DescribeAccess(suggested) +
+		"; choose who may use the addon"
+}
+
 // Chosen reports whether a route, which may be nil, states who has access.
 func Chosen(r *v1alpha1.Route) bool { return r != nil && (!r.Isolated() || r.Access != "") }
 

@@ -113,12 +113,12 @@ func (r *Record) UndoInstall(plan *v1alpha1.Plan) {
 	}
 }
 
-// inheritedSuggestion returns the route that the addon got unless an admin chose another. plan may be nil.
+// inheritedSuggestion returns the route that does not count as an admin's restriction of the kept data. plan may be nil.
 func (r *Record) inheritedSuggestion(plan *v1alpha1.Plan) *v1alpha1.Route {
 	if plan == nil || !carryover.IsOtherChart(r.RevisionBefore(r.AddonUID), plan.Chart.Name) {
 		return r.InheritedRoute
 	}
-	return carryover.OtherChartRoute(r.InheritedRoute, route.ForNewAddon(plan.Chart.Annotations))
+	return carryover.WithinKeptRoute(r.InheritedRoute, route.ForNewAddon(plan.Chart.Annotations))
 }
 
 // predecessor returns the revision that an addon's predecessor left, or nil. r may be nil.
