@@ -145,10 +145,11 @@ func (r *reconciler) answer(ctx context.Context, p *v1alpha1.ZaentrumAddonPrevie
 		return status, err
 	}
 
-	c = withPlaceholderBindings(ctx, c, p)
+	c, unbound := withPlaceholderBindings(ctx, c, p)
 	if status, err = r.plan(ctx, c, p); errors.Is(ctx.Err(), context.DeadlineExceeded) {
 		return failed(fmt.Sprintf("planning timed out after %s", planTimeout)), nil
 	}
+	warnOfPlaceholders(&status, unbound)
 	return status, cmp.Or(ctx.Err(), err)
 }
 

@@ -24,5 +24,6 @@ func ClientWithValues(ctx context.Context, c client.Client, p *v1alpha1.Zaentrum
 		u.SetNamespace(p.Namespace)
 		c = withSecret(c, p, u)
 	}
-	return withPlaceholderBindings(ctx, c, p)
+	c, _ = withPlaceholderBindings(ctx, c, p)
+	return c
 }
