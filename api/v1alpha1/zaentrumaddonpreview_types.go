@@ -158,6 +158,14 @@ type KeptObject struct {
 	// +optional
 	NeedsAdoption bool `json:"needsAdoption,omitempty"`
 
+	// OnlySecrets is true if the addon is removed, and none of its PVCs or datastores remains.
+	// +optional
+	OnlySecrets bool `json:"onlySecrets,omitempty"`
+
+	// Namespace is the object's namespace.
+	// +optional
+	Namespace string `json:"namespace,omitempty"`
+
 	CreatedAt metav1.Time `json:"createdAt"`
 }
 

@@ -546,10 +546,17 @@ spec:
                       type: string
                     name:
                       type: string
+                    namespace:
+                      description: Namespace is the object's namespace.
+                      type: string
                     needsAdoption:
                       description: |-
                         NeedsAdoption is true for a PVC that was orphaned or restored instead of kept. A new addon takes it back only when
                         asked to adopt it.
+                      type: boolean
+                    onlySecrets:
+                      description: OnlySecrets is true if the addon is removed, and
+                        none of its PVCs or datastores remains.
                       type: boolean
                     size:
                       description: Size is the storage that a PVC requests.

@@ -30,7 +30,8 @@ type RemovalImpact struct {
 	SecretInputs []string `json:"secretInputs"`
 	// The paths of the generated values that are deleted likewise. If this is empty and losesKeys is set, they are unknown.
 	GeneratedValues []string `json:"generatedValues"`
-	// The values Secrets in use that are never deleted, such as those kept from an earlier addon of the same name.
+	// The values Secrets that are never deleted, such as those kept from an earlier addon of the same name, even if they are
+	// no longer in use. A new addon of this name inherits the values while one of them exists.
 	KeptSecrets []string `json:"keptSecrets"`
 	// When a new addon of this name inherits the access: always, withValues (if keepValues or keepData is set) or withData
 	// (if keepData is set). Omitted if it does not.
@@ -118,26 +119,22 @@ func isForeign(p *v1alpha1.Plan, o v1alpha1.ObjectRef) bool {
 }
 
 func (a *AddonChart) valuesImpact(keptSecrets []string) RemovalImpact {
-	impact := RemovalImpact{SecretInputs: []string{}, GeneratedValues: []string{}, KeptSecrets: []string{}}
+	impact := RemovalImpact{SecretInputs: []string{}, GeneratedValues: []string{}, KeptSecrets: append([]string{}, keptSecrets...)}
+	slices.Sort(impact.KeptSecrets)
+
 	for _, path := range a.SecretKeys {
 		ref := a.SecretRefs[path]
-		switch _, bound := ref.Binding(a.Name, path); {
-		case bound: // the service owns the value
-		case slices.Contains(keptSecrets, ref.Name):
-			impact.KeptSecrets = append(impact.KeptSecrets, ref.Name)
-		default:
+		_, bound := ref.Binding(a.Name, path) // the service then owns the value
+		if !bound && !slices.Contains(keptSecrets, ref.Name) {
 			impact.SecretInputs = append(impact.SecretInputs, path)
 		}
 	}
-	if generated := v1alpha1.GeneratedSecretName(a.Name); slices.Contains(keptSecrets, generated) {
-		impact.KeptSecrets = append(impact.KeptSecrets, generated)
-	} else {
+
+	if !slices.Contains(keptSecrets, v1alpha1.GeneratedSecretName(a.Name)) {
 		impact.GeneratedValues = append(impact.GeneratedValues, a.GeneratedPaths()...)
 		unknown := a.Plan == nil || (a.Plan.ValuesSchema == "" && a.Plan.Blocked())
 		impact.LosesKeys = a.mayHaveRun() && (unknown || len(impact.GeneratedValues) > 0)
 	}
-	slices.Sort(impact.KeptSecrets)
-	impact.KeptSecrets = slices.Compact(impact.KeptSecrets)
 	return impact
 }
 

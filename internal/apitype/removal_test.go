@@ -19,7 +19,7 @@ func TestRemovalOf(t *testing.T) {
 	}{
 		"deployed":      {func(*AddonChart) {}, nil, nil, "[data] true true [url] [key] []"},
 		"pending prune": {func(a *AddonChart) { a.PendingPrune = []v1alpha1.ObjectRef{claim("old")} }, nil, nil, "[data old] true true [url] [key] []"},
-		"kept Secrets":  {func(*AddonChart) {}, nil, []string{"values", generated, "unused"}, "[data] true false [] [] [values " + generated + "]"},
+		"kept Secrets":  {func(*AddonChart) {}, nil, []string{"values", generated, "unused"}, "[data] true false [] [] [unused values " + generated + "]"},
 		"no plan":       {func(a *AddonChart) { a.Plan = nil }, []string{"data"}, nil, "[data] true true [url] [] []"},
 		"never installed": {
 			func(a *AddonChart) { a.Suspended, a.LastAppliedChart = true, nil }, nil, nil, "[] false false [url] [key] []",

@@ -48,29 +48,48 @@ func (r *reconciler) listKept(ctx context.Context, namespace string) (v1alpha1.P
 	return status, err
 }
 
-// addRecorded sets the access and the version of kept objects, which are sorted by addon.
+// addRecorded adds what their addons' records know to kept objects, which are sorted by addon.
 func (r *reconciler) addRecorded(ctx context.Context, namespace string, objects []v1alpha1.KeptObject) (err error) {
-	var record *kept.Record
+	var recorded v1alpha1.KeptObject
 	for i := range objects {
 		object := &objects[i]
 		if i == 0 || objects[i-1].Addon != object.Addon {
-			record, err = kept.Find(ctx, r.live, client.ObjectKey{Namespace: namespace, Name: object.Addon})
-			_, invalid := errors.AsType[*kept.InvalidError](err) // the next plan reports that
-			if err != nil && !invalid {
+			recorded, err = r.describeRecord(ctx, client.ObjectKey{Namespace: namespace, Name: object.Addon})
+			if err != nil {
 				return err
 			}
 		}
-		if record == nil {
-			continue
-		}
-		if record.Route.Isolated() {
-			object.Access = route.DescribeAccess(record.Route) + route.DescribeOpenings(record.Route)
-		}
-		if record.Revision != nil && !record.Revision.ValuesLeftOut {
-			object.Version = record.Revision.Version
-		}
+		object.Access = recorded.Access
+		object.Version = recorded.Version
+		object.OnlySecrets = recorded.OnlySecrets
 	}
 	return nil
+}
+
+// describeRecord returns the fields that all kept objects of an addon share.
+func (r *reconciler) describeRecord(ctx context.Context, addon client.ObjectKey) (out v1alpha1.KeptObject, _ error) {
+	record, err := kept.Find(ctx, r.live, addon)
+	_, invalid := errors.AsType[*kept.InvalidError](err) // the next plan reports that
+	if err != nil && !invalid {
+		return out, err
+	}
+	if record == nil {
+		return out, nil
+	}
+
+	if record.Route.Isolated() {
+		out.Access = route.DescribeAccess(record.Route) + route.DescribeOpenings(record.Route)
+	}
+	if record.Revision != nil && !record.Revision.ValuesLeftOut {
+		out.Version = record.Revision.Version
+	}
+
+	err = r.live.Get(ctx, addon, &v1alpha1.ZaentrumAddon{})
+	if !apierrors.IsNotFound(err) {
+		return out, err
+	}
+	out.OnlySecrets, err = record.OnlySecretsRemain(ctx, r.live, addon)
+	return out, err
 }
 
 // describeKept returns nil unless a removed addon left the object, and no addon uses it again.
@@ -108,6 +127,7 @@ func (r *reconciler) describeKept(ctx context.Context, u *unstructured.Unstructu
 		Addon:         a.Name,
 		Kind:          id.Kind,
 		Name:          known.Redactor().Line(id.Name),
+		Namespace:     key.Namespace,
 		Size:          size,
 		Inputs:        inputs,
 		NeedsAdoption: leftData && origin.Restored,

@@ -47,6 +47,28 @@ func Find(ctx context.Context, live client.Reader, addon client.ObjectKey) (*Rec
 	return record, nil
 }
 
+// OnlySecretsRemain reports whether no PVC or datastore of an addon name exists. The record is the one that Find returned.
+func (r *Record) OnlySecretsRemain(ctx context.Context, live client.Reader, addon client.ObjectKey) (bool, error) {
+	if r.AddonUID == "" { // a legacy record does not list the datastores
+		return false, nil
+	}
+
+	own, err := ownData(ctx, live, addon)
+	if err != nil {
+		return false, err
+	}
+	isClaim := func(o *metav1.PartialObjectMetadata) bool { return o.GroupVersionKind() != resources.SecretKind }
+	if slices.ContainsFunc(own, isClaim) {
+		return false, nil
+	}
+
+	datastores, err := r.datastores(ctx, live, addon.Namespace)
+	if err != nil {
+		return false, err
+	}
+	return len(datastores) == 0, nil
+}
+
 // AnyCached reports whether the cache has the record or any of the addon's own data.
 func (s Store) AnyCached(ctx context.Context) (bool, error) {
 	object, err := s.Cached(ctx)
