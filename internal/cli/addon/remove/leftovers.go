@@ -107,7 +107,9 @@ func (left *leftovers) load(ctx context.Context, c *client.Client, addon string)
 }
 
 // valuesRecorded reports whether the server has confirmed that it recorded the plain values.
-func (left *leftovers) valuesRecorded() bool { return len(left.listed) > 0 && left.listed[0].Version != "" }
+func (left *leftovers) valuesRecorded() bool {
+	return len(left.listed) > 0 && left.listed[0].Version != ""
+}
 
 // printDeleteHint explains how to delete Secrets that the user did not ask to keep. It prints the command only if the server
 // knows of no PVC or datastore, whose content may be encrypted with them.
