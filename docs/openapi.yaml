@@ -2742,9 +2742,16 @@ components:
           type: string
         name:
           type: string
+        namespace:
+          description: Namespace is the object's namespace.
+          type: string
         needsAdoption:
           description: NeedsAdoption is true for a PVC that was orphaned or restored
             instead of kept. A new addon takes it back only when asked to adopt it.
+          type: boolean
+        onlySecrets:
+          description: OnlySecrets is true if the addon is removed, and none of its
+            PVCs or datastores remains.
           type: boolean
         size:
           description: Size is the storage that a PVC requests.
@@ -4199,8 +4206,9 @@ components:
             is set). Omitted if it does not.'
           type: string
         keptSecrets:
-          description: The values Secrets in use that are never deleted, such as those
-            kept from an earlier addon of the same name.
+          description: The values Secrets that are never deleted, such as those kept
+            from an earlier addon of the same name, even if they are no longer in
+            use. A new addon of this name inherits the values while one of them exists.
           items:
             type: string
           type: array
