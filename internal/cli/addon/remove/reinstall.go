@@ -37,7 +37,7 @@ func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, left *leftovers) {
 		args = append(args, reinstallRoute(doc)...)
 	}
 
-	anyKept := inheritsValues || left.hasSecret(v1alpha1.GeneratedSecretName(doc.Name))
+	anyKept := left.requested || left.hasSecret(v1alpha1.GeneratedSecretName(doc.Name))
 	inheritsSecrets := specDeployed && doc.Supports(apitype.FeatureCarryOver)
 	for _, path := range slices.Sorted(maps.Keys(doc.SecretRefs)) {
 		bound := cmdutil.IsBound(doc, path)
