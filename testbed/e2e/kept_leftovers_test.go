@@ -60,7 +60,8 @@ func TestKeptData_AnotherChartWithDisjointRoles(t *testing.T) {
 	c.remove("keepData=true")
 
 	for _, flags := range []string{" --no-delete-data", " --public-path /hooks", " --mode isolated"} {
-		c.cli(1, addOther+flags, refusal, "chart-restriction")
+		plan := c.cli(1, addOther+flags, refusal, "chart-restriction", "access not chosen")
+		h.must(wait.NotContains(plan, "Wider access"))
 	}
 	for _, flags := range []string{" --role hr", " --access signed-in", " --mode shared"} {
 		c.cli(0, addOther+flags+" --dry-run")
@@ -69,7 +70,7 @@ func TestKeptData_AnotherChartWithDisjointRoles(t *testing.T) {
 	t.Log("a manifest is refused too, and so is a change of another setting")
 	h.apply(fmt.Sprintf(`{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, metadata: {name: books},
   spec: {chart: {ref: %q, version: 1.0.0}}}`, other))
-	h.waitPhase("books", "PlanFailed")
+	h.waitPhase("books", "Failed")
 	h.must(wait.Contains(h.get("zaddon/books", ".status.plan.violations"), refusal))
 	c.cli(1, "upgrade NAME --mode isolated --public-path /hooks", refusal)
 	c.remove("keepData=true")
@@ -109,14 +110,16 @@ func TestKeptData_PlainRemovalAfterAKeptOne(t *testing.T) {
 func TestKeptData_OfABoundDatabase(t *testing.T) {
 	h := newHarnessWith(t, options{apps: true, services: true})
 	h.startServices()
+	h.must(h.StartFakePostgresOperator(t.Context()))
 	c := h.newBooks(`{"required": ["database"], "properties": {
   "database": {"type": "string", "writeOnly": true, "x-zaentrum-service": "postgres", "pattern": "^postgresql://[^:]+:[^@]+@"},
-  "token": {"type": "string", "writeOnly": true, "pattern": "^(?:third|.*svc)"},
+  "token": {"type": "string", "writeOnly": true, "pattern": "svc"},
   "key": {"type": "string", "writeOnly": true, "x-zaentrum-generate": "random-base64-32"}}}`)
 
 	t.Log("the placeholder has the form of the real connection")
 	c.cli(0, "add CHART --version 1.0.0 --create-services --wait")
 	c.remove("keepData=true")
+	h.waitField("secret/zaentrum-addon-books-bind.postgres.books", ".metadata.name", "")
 	c.cli(1, "add CHART --bind token=postgres/books --dry-run", "placeholder for the connection to postgres/books", "--plan-only")
 
 	t.Log("the Secrets must stay for a database that only an earlier addon used")

@@ -23,6 +23,11 @@ func (o *outcome) noteInherited(a *v1alpha1.ZaentrumAddon, c *engine.Checked) {
 }
 
 func (o *outcome) compareWithKeptRoute(kept, planned *v1alpha1.Route) {
+	awaitsChoice := len(kept.Roles) > 0 && planned.Isolated() && !route.Chosen(planned)
+	if awaitsChoice { // the plan is refused, and has no access rule to compare
+		return
+	}
+
 	if kept.Equal(planned) {
 		plan.Announce(o.plan, "inherits the removed addon's access: "+route.Describe(planned))
 		return
