@@ -57,7 +57,7 @@ func TestKeptData_AnotherChartWithDisjointRoles(t *testing.T) {
 	const refusal = "the kept data is limited to users with the role hr, and the chart admits only users with the role interns"
 
 	c.cli(0, "add CHART --version 1.0.0 --wait")
-	c.remove("keepData=true")
+	c.remove("keepValues=true") // --atomic cannot undo an install that takes back a PVC
 
 	for _, flags := range []string{" --no-delete-data", " --public-path /hooks", " --mode isolated"} {
 		plan := c.cli(1, addOther+flags, refusal, "chart-restriction", "access not chosen")
@@ -73,7 +73,7 @@ func TestKeptData_AnotherChartWithDisjointRoles(t *testing.T) {
 	h.waitPhase("books", "Failed")
 	h.must(wait.Contains(h.get("zaddon/books", ".status.plan.violations"), refusal))
 	c.cli(1, "upgrade NAME --mode isolated --public-path /hooks", refusal)
-	c.remove("keepData=true")
+	c.remove("keepValues=true")
 
 	t.Log("a failed install for the chart's role leaves the kept one")
 	c.cli(1, addOther+" --role interns --set level=broken --atomic", "it was removed")
