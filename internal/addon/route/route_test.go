@@ -70,6 +70,9 @@ func TestDroppedRestriction_RouteWithoutAccessRule(t *testing.T) {
 	if DroppedRestriction(map[string]string{v1alpha1.ChartAnnotationRoles: "staff"}, parse(t, "")) == "" {
 		t.Error("the default access replaces the chart's role")
 	}
+	if got := DroppedRestriction(nil, parse(t, "")); got != "" {
+		t.Errorf("the default access is refused for a chart without roles: %s", got)
+	}
 }
 
 func read(t *testing.T, name string) string {
@@ -101,6 +104,45 @@ func TestAnnotations_AreDocumented(t *testing.T) {
 	for key := range Annotations {
 		if !strings.Contains(page, "`"+path.Base(key)+"`") {
 			t.Errorf("the page on charts lacks %s", key)
+		}
+	}
+}
+
+func TestChanges_NameTheSettingsThatWiden(t *testing.T) {
+	for name, tc := range map[string]struct{ from, to, want string }{
+		"a path of a public addon":           {"access: Public", "access: Public, publicPaths: [/a]", ""},
+		"a path of a partly public addon":    {"access: Public, signInPaths: [/a]", "access: Public, signInPaths: [/a], passThrough: true", "passThrough"},
+		"an addon that becomes shared":       {"access: Public, publicPaths: [/a]", "mode: Shared", "access"},
+		"an addon that stays shared":         {"none", "mode: Shared", ""},
+		"a shared addon that becomes public": {"none", "access: Public", "access"},
+		"another group":                      {"groups: [a]", "groups: [b]", "groups"},
+	} {
+		var fields []string
+		for _, c := range Changes(parse(t, tc.from), parse(t, tc.to)) {
+			if c.Widens {
+				fields = append(fields, c.Field)
+			}
+		}
+		if got := strings.Join(fields, " "); got != tc.want {
+			t.Errorf("%s: got %q, want %q", name, got, tc.want)
+		}
+	}
+}
+
+func TestAdmits(t *testing.T) {
+	for name, tc := range map[string]struct {
+		route string
+		want  bool
+	}{
+		"the default":      {"", true},
+		"signed-in users":  {"access: SignedIn", true},
+		"public access":    {"access: Public", true},
+		"one of the roles": {"access: Roles, roles: [hr, staff]", true},
+		"another role":     {"access: Roles, roles: [hr]", false},
+		"an unknown rule":  {"access: Admins", false},
+	} {
+		if got := Admits(parse(t, tc.route), []string{"staff"}); got != tc.want {
+			t.Errorf("%s: got %t for a user with the role staff, want %t", name, got, tc.want)
 		}
 	}
 }
