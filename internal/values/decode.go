@@ -32,6 +32,7 @@ func Documents(data []byte) ([]any, error) {
 	}
 	docs, err := manifest.Decode(data)
 	if err != nil {
+		manifest.Locate(err)
 		malformed := fault.New(fault.Malformed, "%s%s%s", err, manifest.SyntaxCause(data), pasteError(data)).WithCause(err)
 		if decodeErr, ok := errors.AsType[*manifest.DecodeError](err); ok {
 			malformed.Position.Line = decodeErr.Line

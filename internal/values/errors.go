@@ -16,6 +16,9 @@ type Error struct {
 	Keyword string
 	// Location is where a template failed, as file[:line[:offset]], if that is known.
 	Location string
+	// Cause is a detail that is not part of Message: the template engine's message with the user's values masked, if
+	// that was requested, or the limit that a render exceeded.
+	Cause string
 	// Secret names the Secret that was not found.
 	Secret string
 	// Functions are the template functions, separated by |, of which one rendered its error instead of failing.
@@ -30,8 +33,8 @@ type OutputError struct {
 	Cause string
 	// Line is 0 if it is unknown. FirstLine is where a duplicate key was first set.
 	Line, FirstLine int
-	// Syntax means that the output does not parse, and NotObject that a document is not a mapping.
-	Syntax, NotObject bool
+	// NotObject means that a document is not a mapping.
+	NotObject bool
 	// Text is the template's whole output, if verbatim errors were requested. It may contain a Secret, so it is never
 	// part of a message.
 	Text string
@@ -43,6 +46,11 @@ func (e Error) String() string {
 		return e.Message
 	}
 	return e.Path + ": " + e.Message
+}
+
+// IsInTemplate reports whether a template failed, or rendered invalid output.
+func (e Error) IsInTemplate() bool {
+	return e.Location != "" || e.Functions != "" || e.Output != OutputError{}
 }
 
 // Errors is a list of errors.

@@ -23,8 +23,10 @@ type DecodeError struct {
 	Key     string // the duplicate key, if any; it may derive from a secret
 	// FirstLine is where a duplicate key was first set.
 	FirstLine int
-	// Syntax is set if the text does not parse. Line is then the start of the enclosing block.
+	// Syntax is set if the text does not parse. Line is then the start of the enclosing block, until Locate corrects it.
 	Syntax bool
+
+	text []byte // the text that does not parse
 }
 
 // Error implements error.
@@ -58,7 +60,7 @@ func Decode(text []byte) ([]any, error) {
 			return docs, nil
 		}
 		if err != nil {
-			return nil, syntaxError(err)
+			return nil, syntaxError(err, text)
 		}
 		if hasTags {
 			restoreStringTags(&node, lines())
@@ -93,11 +95,11 @@ func restoreStringTags(n *yaml.Node, lines []string) {
 }
 
 // syntaxError keeps the line number of a parser error and drops its message, which may quote a value.
-func syntaxError(err error) *DecodeError {
+func syntaxError(err error, text []byte) *DecodeError {
 	_, rest, _ := strings.Cut(err.Error(), "line ")
 	digits, _, _ := strings.Cut(rest, ":")
 	line, _ := strconv.Atoi(digits)
-	return &DecodeError{Line: line, Message: "not valid YAML", Syntax: true}
+	return &DecodeError{Line: line, Message: "not valid YAML", Syntax: true, text: text}
 }
 
 func convert(n *yaml.Node, depth int, budget *int) (any, error) {
