@@ -12,7 +12,6 @@ import (
 
 	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/values/inputs"
 )
@@ -66,13 +65,15 @@ type Result struct {
 
 // New derives the wrapper of a chart. own holds the author's values for that chart, which are never changed.
 func New(ctx context.Context, o Options, own map[string]any) (*Result, error) {
-	defaults, err := encode(map[string]any{o.Upstream.Name: o.Upstream.withoutPrefix(own)})
+	own, notes := o.Upstream.withoutPrefix(own)
+	defaults, err := encode(map[string]any{o.Upstream.Name: own})
 	if err != nil {
 		return nil, err
 	}
 	w := &wrapper{
 		Options: o,
 		key:     o.Upstream.Name,
+		notes:   notes,
 		files: files{
 			chartFile:         newMetadata(o.Name, o.Upstream),
 			valuesFile:        defaults,
@@ -86,18 +87,6 @@ func New(ctx context.Context, o Options, own map[string]any) (*Result, error) {
 	}
 	result.Writes = w.files.list()
 	return result, nil
-}
-
-// withoutPrefix also accepts values under the chart's name, as the checklist prints them, unless it has such a key.
-func (u Upstream) withoutPrefix(own map[string]any) map[string]any {
-	own = values.CloneTree(own)
-	prefixed := values.At[map[string]any](own, u.Name)
-	known := slices.Concat(values.LeafPaths(render.Defaults(u.Chart)), mentionedPaths(u.Chart))
-	if prefixed == nil || slices.ContainsFunc(known, func(path []string) bool { return path[0] == u.Name }) {
-		return own
-	}
-	delete(own, u.Name)
-	return values.Overlay(own, prefixed)
 }
 
 // wrapper is a wrapper in memory.
