@@ -80,7 +80,7 @@ func (l *linter) ciScenarios() []explore.Scenario {
 			l.findings.add(report.Finding{
 				Rule:    "ci-refused",
 				File:    name,
-				Line:    source.BrokenLine(string(texts[name])),
+				Line:    fault.PositionOf(err).Line,
 				Column:  1,
 				Message: "cannot parse the values file: " + err.Error(),
 				Fix:     "Make the file a valid YAML mapping.",
@@ -115,6 +115,18 @@ func (l *linter) validateCIFile(file string, tree map[string]any) {
 		in, known := l.space.Schema.Input(path)
 		return (known && in.Secret) || (!known && l.onlySecrets(path))
 	}))
+}
+
+// setsSecret reports whether the values of a file include a secret or generated input.
+func (l *linter) setsSecret(tree map[string]any) bool {
+	if len(tree) == 0 {
+		return false
+	}
+	setsGenerated := slices.ContainsFunc(l.space.Schema.Inputs(), func(in inputs.Input) bool {
+		v, _ := values.Get(tree, strings.Split(in.Path, "."))
+		return in.Generate != "" && v != nil && v != ""
+	})
+	return setsGenerated || len(l.space.Schema.PlainSecrets(tree)) > 0
 }
 
 // onlySecrets reports whether every required input of a group is secret or generated.

@@ -9,6 +9,8 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"zaentrum.io/zae/internal/addon/compare"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/rules"
@@ -69,7 +71,10 @@ func parseConfig(text []byte) (c config) {
 	if converted, err := values.ToYAML(text); err != nil {
 		bad(&yaml.Node{Line: 1, Column: 1}, "", "%s", err)
 	} else if yaml.Unmarshal(converted, &doc) != nil {
-		bad(&yaml.Node{Line: source.BrokenLine(string(text)), Column: 1}, "", "the file is not valid YAML")
+		_, err := values.Documents(text)
+		line := fault.PositionOf(err).Line
+		bad(&yaml.Node{Line: line, Column: 1}, "", "the file is not valid YAML")
+		c.invalid[0].Cause = strings.TrimPrefix(manifest.SyntaxCause(converted), ": ")
 	}
 	if len(doc.Content) == 0 {
 		return c

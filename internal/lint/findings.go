@@ -28,11 +28,17 @@ func (c *collector) add(f report.Finding, index int) *entry {
 	f.Message, f.Object, f.Path = report.Sanitize(f.Message), report.Sanitize(f.Object), report.Sanitize(f.Path)
 	e := c.index[f.Key()]
 	if e == nil {
-		e = &entry{Finding: f, template: f.File}
+		e = &entry{Finding: f, template: f.File, causes: map[int]string{}}
 		c.index[f.Key()], c.list = e, append(c.list, e)
 	}
 	if e.Line == 0 {
 		e.Line, e.Column = f.Line, f.Column
+	}
+	if f.Cause != "" {
+		e.causes[index] = f.Cause
+		if e.Cause == "" { // earlier scenarios hide it
+			e.Cause, e.Fix = f.Cause, f.Fix
+		}
 	}
 	if !slices.Contains(e.scenarios, index) {
 		e.scenarios = append(e.scenarios, index)
@@ -47,6 +53,9 @@ type entry struct {
 	template  string            // Helm's path of the object's template; File may be a helper that it includes
 	values    *explore.ValueSet // values that reproduce a probe's finding
 	located   bool              // the position was found by rendering with markers
+	causes    map[int]string    // by scenario
+	probed    bool              // first found by a probe
+	inTest    bool              // in a test hook
 	ignored   bool
 	failure   values.Error // the render or schema error that the finding reports, if any
 	preamble  string       // the part of the message before that error
@@ -64,6 +73,9 @@ func (s *entry) mergeKey() string {
 	message := digitRuns().ReplaceAllString(s.Message, "#")
 	if rule, known := rules.RuleByID(s.Rule); known && rule.Guardrail {
 		message = "" // varies with the offending value
+	}
+	if s.Rule == "text-unquoted" || s.Rule == "secret-text" {
+		message, _, _ = strings.Cut(message, ": ") // the input; the rest varies with the probe string
 	}
 	return strings.Join([]string{s.Rule, string(s.Severity), s.File, message}, "\x00")
 }
@@ -92,6 +104,9 @@ func mergeEntries(all []entry, common func(scenarios []int) []string) []entry {
 			continue
 		}
 		first := &out[byKey[key][i]]
+		if first.Line == 0 {
+			first.Line, first.Column = e.Line, e.Column
+		}
 		first.scenarios = append(first.scenarios, e.scenarios...)
 		slices.Sort(first.scenarios)
 		first.scenarios = slices.Compact(first.scenarios)
@@ -100,12 +115,13 @@ func mergeEntries(all []entry, common func(scenarios []int) []string) []entry {
 }
 
 // sameCause reports whether two findings with one mergeKey have the same cause: they share a template position, or they
-// never occur together and their triggers overlap.
+// never occur together and their triggers overlap. An unknown position does not tell them apart.
 func sameCause(a, b *entry, common func(scenarios []int) []string) bool {
-	if a.Line > 0 && a.Line == b.Line && a.Column == b.Column {
-		return true
+	if a.Line > 0 && b.Line > 0 {
+		return a.Line == b.Line && a.Column == b.Column
 	}
-	if a.Line != b.Line || a.Column != b.Column || a.fieldKey() != b.fieldKey() || slices.ContainsFunc(a.scenarios, func(n int) bool { return slices.Contains(b.scenarios, n) }) {
+	occurTogether := slices.ContainsFunc(a.scenarios, func(n int) bool { return slices.Contains(b.scenarios, n) })
+	if occurTogether || a.fieldKey() != b.fieldKey() {
 		return false
 	}
 	return len(common(a.scenarios)) == 0 || len(common(b.scenarios)) == 0 || len(common(slices.Concat(a.scenarios, b.scenarios))) > 0
@@ -141,7 +157,9 @@ func (l *linter) finish() *report.Report {
 	l.applyIgnores()
 	var all []entry
 	for _, e := range l.findings.list {
-		all = append(all, *e)
+		if l.hasEffect(e) {
+			all = append(all, *e)
+		}
 	}
 
 	for _, e := range mergeEntries(all, func(at []int) []string { return l.space.Common(l.scenarios, at) }) {
@@ -151,6 +169,9 @@ func (l *linter) finish() *report.Report {
 		}
 
 		l.applyScope(&e)
+		l.adviseConstraint(&e)
+		e.Cause = explore.ElideSentinels(l.causeOf(&e))
+		e.Mode = l.modeOf(&e)
 		e.With, e.First = l.space.Trigger(l.scenarios, e.scenarios)
 		for _, n := range e.scenarios {
 			if n >= 0 && !l.scenarios[n].Auxiliary {
@@ -162,9 +183,27 @@ func (l *linter) finish() *report.Report {
 		l.out.Findings = append(l.out.Findings, e.Finding)
 	}
 
+	l.out.NeedsMode = l.needsMode()
 	report.SortFindings(l.out.Findings)
 	l.out.Findings = report.Group(l.out.Findings)
 	return l.out
+}
+
+// hasEffect reports whether a finding concerns anything that zae installs. The others are still collected, so that an
+// entry that ignores one does not fail --strict as unused.
+func (l *linter) hasEffect(e *entry) bool {
+	if e.Rule != "undeclared-value" && e.Rule != "unknown-platform-value" {
+		return !e.inTest
+	}
+	return !source.IsOnlyTest(l.Text[e.template]) && !l.space.IsUnsupported(strings.Split(e.Path, "."))
+}
+
+// causeOf returns the cause in the scenario that a finding names, or else the first one.
+func (l *linter) causeOf(e *entry) string {
+	if smallest, ok := l.space.Smallest(l.scenarios, e.scenarios); ok {
+		return cmp.Or(e.causes[smallest], e.Cause)
+	}
+	return e.Cause
 }
 
 // applyScope lowers the severity of a finding that only undeclared values trigger.

@@ -63,9 +63,7 @@ func (l *linter) addGuardrail(g guard.Finding, index int) {
 	default:
 		at = l.LocateKey(source.ChartFile, chartRules[g.Rule]...)
 	}
-	if isNotBase64(g) {
-		f.Fix = base64Fix
-	}
+	f.Fix = guardrailFix(g)
 	l.findings.add(f.At(at), index)
 }
 

@@ -20,8 +20,8 @@ func (l *linter) runHelmLint(ctx context.Context, vals explore.ValueSet) error {
 	}
 	defer remove()
 	all, err := l.opts.Worker.HelmLint(ctx, l.src.Archive, vals.Job(l.name(), l.platform), root)
-	if overrun := overrunOf(err); overrun != "" {
-		l.findings.add(report.Finding{Rule: "helm-lint", Message: "helm lint was aborted: " + overrun}, explore.Always)
+	if overrun := overrunOf(err); overrun != nil {
+		l.findings.add(report.Finding{Rule: "helm-lint", Message: "helm lint was aborted: " + overrun.Message, Cause: overrun.Limit}, explore.Always)
 		return ctx.Err()
 	}
 	for _, h := range all {

@@ -71,7 +71,11 @@ func Check(ctx context.Context, src Source, o Options) (*report.Report, error) {
 // Unreadable returns the report for a chart that could not be read or fetched.
 func Unreadable(src Source, why *fault.Fault) *report.Report {
 	l := newLinter(Source{Label: src.Label, Dir: src.Dir, Tracked: src.Tracked}, Options{})
-	l.findings.add(report.Finding{Rule: "chart-unreadable", Message: why.Message, Fix: why.Hint}, explore.Always)
+	f := report.Finding{Rule: "chart-unreadable", Message: why.Message, Fix: why.Hint}
+	if why.Position.File == source.ChartFile {
+		f.Line = why.Position.Line
+	}
+	l.findings.add(f, explore.Always)
 	return l.finish()
 }
 
@@ -93,6 +97,7 @@ type linter struct {
 	budget   budget
 
 	previousChart *worker.Chart
+	namesNoMode   bool // the chart is rendered in both modes
 
 	scenarios    []explore.Scenario
 	baseline     int           // the first scenario that renders

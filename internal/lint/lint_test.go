@@ -399,7 +399,7 @@ func TestCheck_LimitsHelmLint(t *testing.T) {
 	}
 	pool := workertest.Pool(t, worker.Options{Limits: worker.Limits{CPU: time.Minute, Wall: 5 * time.Minute}})
 	rep := check(t, pool, lint.Source{Label: "harm", Archive: archive}, lint.Options{})
-	if got := lines(rep); got != "Chart.yaml:0:0 warning helm-lint helm lint was aborted: memory limit exceeded\n" {
+	if got := lines(rep); got != "Chart.yaml:0:0 warning helm-lint helm lint was aborted: memory limit exceeded: the limit is 384 MiB\n" {
 		t.Errorf("got %q", got)
 	}
 }

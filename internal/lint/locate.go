@@ -1,7 +1,6 @@
 package lint
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -33,7 +32,7 @@ func (l *linter) locateFindings(ctx context.Context) error {
 
 		for _, b := range batches {
 			result, err := l.opts.Worker.Render(ctx, marked, b.job)
-			if overrunOf(err) != "" {
+			if overrunOf(err) != nil {
 				continue
 			}
 			if err != nil {
@@ -107,7 +106,7 @@ func (l *linter) locateEntry(e *entry, output *source.Output) {
 	e.located = true
 	e.File = origin.File
 	e.Finding = e.At(origin.At)
-	if problem := e.failure.Output; problem.Syntax || problem.Line > 0 {
+	if problem := e.failure.Output; problem.Line > 0 {
 		cause := problem.Cause + firstSet(output, problem.FirstLine, origin.File)
 		e.Message = report.Sanitize(e.preamble + e.failure.Path + ": rendered output: " + cause)
 	}
@@ -115,8 +114,6 @@ func (l *linter) locateEntry(e *entry, output *source.Output) {
 
 func (l *linter) originOf(e *entry, output *source.Output) (source.Origin, bool) {
 	switch problem := e.failure.Output; {
-	case problem.Syntax: // the parser reports the start of the enclosing block
-		return output.Above(cmp.Or(source.BrokenLine(output.Text), problem.Line))
 	case problem.NotObject:
 		return output.Above(source.FirstNonObject(output.Text))
 	case problem.Line > 0:

@@ -18,7 +18,7 @@ import (
 
 // checkReferences reports broken references between objects.
 func (l *linter) checkReferences(set manifest.Set, platform map[string]any, index int) {
-	for _, f := range refs.Check(set, platform, l.primary(), l.IsLiteral) {
+	for _, f := range refs.Check(set, platform, l.primary(), l.IsLiteral, l.Text[source.ValuesFile]) {
 		l.addLocated(f, index)
 	}
 }

@@ -21,6 +21,7 @@ import (
 func (l *linter) chooseModes() {
 	l.alt = explore.AltPlatform()
 	mode := route.ParseMode(l.chart.Facts.Annotations[v1alpha1.ChartAnnotationMode])
+	l.namesNoMode = mode == ""
 	suggested, _ := route.Suggested(l.chart.Facts.Annotations)
 	if mode == v1alpha1.RouteIsolated {
 		l.platform = explore.Isolated(l.platform, l.name(), suggested.HasOIDC())
@@ -30,6 +31,27 @@ func (l *linter) chooseModes() {
 		l.alt = explore.Isolated(l.alt, l.name(), suggested.HasOIDC())
 		l.alt["issuerHostAliasIP"] = aliasIP
 	}
+}
+
+// modeOf returns the only mode in which a finding occurred, or "" if the chart names its mode or that cannot matter.
+func (l *linter) modeOf(e *entry) string {
+	isolated := slices.Contains(e.scenarios, explore.OnAltPlatform)
+	shared := slices.ContainsFunc(e.scenarios, func(n int) bool { return n >= 0 })
+	switch {
+	case !l.namesNoMode || isolated == shared:
+		return ""
+	case isolated:
+		return "isolated"
+	case e.Rule == "render-fails" || l.chart.MentionsURL:
+		return "shared"
+	}
+	return ""
+}
+
+// needsMode reports whether a chart that names no mode fails to render or mentions its URL.
+func (l *linter) needsMode() bool {
+	failsToRender := slices.ContainsFunc(l.findings.list, func(e *entry) bool { return e.Rule == "render-fails" && e.failure.IsInTemplate() })
+	return l.namesNoMode && (failsToRender || l.chart.MentionsURL)
 }
 
 // checkPortability renders the baseline for a platform with non-default settings.

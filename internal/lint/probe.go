@@ -64,6 +64,13 @@ func fieldHash(scope, path string) uint64 {
 
 // runProbes tries edge-case strings and numbers, using as few scenarios as possible to cover every rendered field.
 func (l *linter) runProbes(ctx context.Context) error {
+	known := len(l.findings.list)
+	defer func() {
+		for _, e := range l.findings.list[known:] {
+			e.probed = true
+		}
+	}()
+
 	left := map[uint64]bool{}
 	for _, v := range l.coverage {
 		maps.Copy(left, v.fields)
@@ -133,14 +140,14 @@ func (l *linter) probe(ctx context.Context, index int) error {
 
 // renderProbe renders values without recording findings, and returns either a result or the render errors.
 func (l *linter) renderProbe(ctx context.Context, vals explore.ValueSet, texts bool) (*worker.Result, values.Errors, error) {
-	job := vals.Job(l.name(), l.platform)
+	job := l.explainedJob(vals, l.platform)
 	job.Texts = texts
 	result, overrun, err := l.runJob(ctx, l.src.Archive, job)
 	switch {
 	case err != nil:
 		return nil, nil, err
-	case overrun != "":
-		return nil, values.Errors{{Message: "rendering was aborted: " + overrun}}, nil
+	case overrun != nil:
+		return nil, values.Errors{{Message: "rendering was aborted: " + overrun.Message, Cause: overrun.Limit}}, nil
 	case len(result.ValuesErrors) > 0:
 		return nil, result.ValuesErrors, nil
 	}
@@ -165,6 +172,7 @@ func (l *linter) addProbeFailure(rule, path, cause string, problem values.Error,
 	}
 	preamble := path + ": " + cause + ", but rendering then fails: "
 	one.Rule = rule
+	one.Fix = "" // the rule's fix applies, not that of a template error
 	one.Path = path
 	one.Message = preamble + problem.String()
 	if one.File == "" {

@@ -226,7 +226,9 @@ func (l *linter) addQuotingFinding(o sink, class int, vals explore.ValueSet) {
 		f.Message = o.slot.path + ": written to data without base64 encoding"
 		f.Fix = base64Fix
 	}
-	l.addLocated(f, explore.Always).values = &vals
+	added := l.addLocated(f, explore.Always)
+	added.values = &vals
+	added.inTest = o.inTest
 }
 
 // quotingProbe compares a scenario's output with its output for strings that are special in YAML.

@@ -164,44 +164,53 @@ func (l *linter) checkBaseline(ctx context.Context, base *worker.Result) error {
 	return nil
 }
 
-// overrunOf describes the resource limit that err reports, or returns "".
-func overrunOf(err error) string {
-	if over := (*worker.Overrun)(nil); errors.As(err, &over) {
-		return over.Message
-	}
-	return ""
+// overrunOf returns the exceeded limit that err reports, or nil.
+func overrunOf(err error) *worker.Overrun {
+	overrun, _ := errors.AsType[*worker.Overrun](err)
+	return overrun
 }
 
 // runJob renders once and charges the budget. If the chart exceeds a limit, overrun is set instead of result.
-func (l *linter) runJob(ctx context.Context, a *chart.Archive, job worker.Job) (result *worker.Result, overrun string, err error) {
+func (l *linter) runJob(ctx context.Context, a *chart.Archive, job worker.Job) (result *worker.Result, overrun *worker.Overrun, err error) {
 	result, err = l.opts.Worker.Render(ctx, a, job)
 	overrun = overrunOf(err)
 	keys := 0
 	if result != nil {
 		keys = result.Random.PrivateKeys
 	}
-	l.budget.charge(keys, overrun != "")
+	l.budget.charge(keys, overrun != nil)
 	if l.opts.Progress != nil {
 		l.opts.Progress(l.budget.progress())
 	}
 	if ctx.Err() != nil {
-		return nil, "", ctx.Err()
+		return nil, nil, ctx.Err()
 	}
-	if overrun != "" {
+	if overrun != nil {
 		return nil, overrun, nil
 	}
-	return result, "", err
+	return result, nil, err
+}
+
+// explainedJob returns a job whose template errors have a cause, unless a file in ci/ sets a secret input. All other
+// secrets are samples.
+func (l *linter) explainedJob(vals explore.ValueSet, platform map[string]any) worker.Job {
+	job := vals.Job(l.name(), platform)
+	if !l.setsSecret(vals.File) {
+		job.Explain = true
+		job.Masked = render.ValuesToMask(l.opts.Values, vals.File)
+	}
+	return job
 }
 
 // renderValues renders a value set. If validation or rendering fails, it records why and returns no result.
 func (l *linter) renderValues(ctx context.Context, a *chart.Archive, vals explore.ValueSet, platform map[string]any, index int) (*worker.Result, error) {
-	job := vals.Job(l.name(), platform)
+	job := l.explainedJob(vals, platform)
 	result, overrun, err := l.runJob(ctx, a, job)
 	switch {
 	case err != nil:
 		return nil, err
-	case overrun != "":
-		l.findings.add(report.Finding{Rule: "render-fails", Message: "rendering was aborted: " + overrun}, index)
+	case overrun != nil:
+		l.findings.add(report.Finding{Rule: "render-fails", Message: "rendering was aborted: " + overrun.Message, Cause: overrun.Limit}, index)
 		return nil, nil
 	case len(result.ValuesErrors) == 0:
 		return result, nil

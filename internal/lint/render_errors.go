@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
@@ -25,7 +26,13 @@ var templateLocation = lazy.Regexp(`^(.+?)(?::([0-9]+)(?::([0-9]+))?)?$`)
 
 // renderFailure converts a render error to a finding.
 func (l *linter) renderFailure(e values.Error) report.Finding {
-	f := report.Finding{Rule: "render-fails", Message: e.String()}
+	f := report.Finding{Rule: "render-fails", Message: e.String(), Cause: display.Replace(e.Cause, display.IsControl, ' ')}
+	switch e.ID {
+	case v1alpha1.DetailTemplateFailed:
+		f.Fix = templateFix(e.Cause)
+	case v1alpha1.DetailTemplateWithheld:
+		f.Fix = "The chart's message is hidden, because it may contain a secret from a file in ci/. Run zae addon render with these inputs to see it."
+	}
 	m := templateLocation().FindStringSubmatch(e.Location)
 	if m == nil {
 		if resolved, _ := l.Resolve(e.Path); l.Text[resolved] != "" {
@@ -86,9 +93,9 @@ func (l *linter) locateLoadError(one report.Finding, at fault.Position) report.F
 // addLoadError records err as a finding if the chart caused it, and returns it otherwise.
 func (l *linter) addLoadError(err error) error {
 	var f *fault.Fault
-	switch {
-	case overrunOf(err) != "":
-		l.findings.add(report.Finding{Rule: "chart-unreadable", Message: "loading the chart was aborted: " + overrunOf(err)}, explore.Always)
+	switch overrun := overrunOf(err); {
+	case overrun != nil:
+		l.findings.add(report.Finding{Rule: "chart-unreadable", Message: "loading the chart was aborted: " + overrun.Message, Cause: overrun.Limit}, explore.Always)
 	case errors.As(err, &f) && f.Code == fault.Chart:
 		finding := report.Finding{Rule: "chart-unreadable", Message: f.Message, Fix: f.Hint}
 		l.findings.add(l.locateLoadError(finding, f.Position), explore.Always)

@@ -30,6 +30,11 @@ func (l *linter) loadPrevious(ctx context.Context) (*explore.Space, error) {
 		return nil, fmt.Errorf("previous version: %w", err)
 	}
 	l.previousChart = before
+	l.out.Against = &report.Previous{
+		Version: report.Sanitize(before.Facts.Version),
+		Digest:  l.opts.Against.Digest,
+		Same:    chart.SameFiles(l.opts.Against, l.src.Archive),
+	}
 	if before.SchemaError != "" {
 		return nil, fault.New(fault.Chart, "previous version has an invalid schema: %s", before.SchemaError)
 	}
@@ -78,8 +83,8 @@ func (l *linter) compareScenario(ctx context.Context, r explore.Scenario, index 
 	switch {
 	case err != nil:
 		return err
-	case overrun != "":
-		return fault.New(fault.Overrun, "rendering the previous version was aborted: %s", overrun)
+	case overrun != nil:
+		return fault.New(fault.Overrun, "rendering the previous version was aborted: %s", overrun.WithLimit())
 	case len(result.ValuesErrors) > 0 && index > 0:
 		return nil
 	case len(result.ValuesErrors) > 0:
@@ -120,7 +125,7 @@ func (l *linter) renderedVersion(c *worker.Chart, vals explore.ValueSet, result 
 // addDifferences reports the differences that would hold an automatic update.
 func (l *linter) addDifferences(before, after *compare.Version, index int) {
 	for _, d := range compare.Versions(before, after) {
-		onlyRepackaged := d.ID == compare.VersionNotRaised && chart.SameFiles(l.opts.Against, l.src.Archive)
+		onlyRepackaged := d.ID == compare.VersionNotRaised && l.out.Against.Same
 		if d.Harmless() || onlyRepackaged {
 			continue
 		}

@@ -51,7 +51,7 @@ func FuzzSanitiser(f *testing.F) {
 			return
 		}
 		h := c.Helm()
-		assertLocation(t, engineError(errors.New(failure), h, false).String(), templateNames(h))
+		assertLocation(t, engineError(errors.New(failure), h, Input{}).String(), templateNames(h))
 		overrides := map[string]any{"secret": canary, "list": []any{canary, map[string]any{"x": canary}}, "map": map[string]any{"a": canary, "b": map[string]any{canary: canary}}}
 		_, errs := renderStrings(t.Context(), inputOf(c, overrides))
 		for _, e := range errs {

@@ -130,6 +130,7 @@ func (g *GoTemplate) Execute(data any, limit int, verbatim bool) ([]any, error) 
 	}
 	docs, err := manifest.DecodeRendered(out.text.String())
 	if err != nil {
+		manifest.Locate(err)
 		return nil, fmt.Errorf("output of %s: %w", g.t.Name(), err)
 	}
 	return docs, nil

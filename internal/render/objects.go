@@ -54,6 +54,7 @@ var errNotObject = errors.New("a rendered YAML document is not an object")
 
 // outputError describes invalid output. It makes clear that a line number refers to the output, not the template.
 func outputError(source, text string, err error, in Input) layers.Error {
+	manifest.Locate(err)
 	e := layers.Error{Path: display.Name(source), Message: err.Error()}
 	if errors.Is(err, errNotObject) {
 		e.Output = layers.OutputError{Cause: e.Message, NotObject: true}
@@ -62,7 +63,7 @@ func outputError(source, text string, err error, in Input) layers.Error {
 	if !ok {
 		return e
 	}
-	e.Output = layers.OutputError{Cause: d.Message, Line: d.Line, FirstLine: d.FirstLine, Syntax: d.Syntax}
+	e.Output = layers.OutputError{Cause: d.Message, Line: d.Line, FirstLine: d.FirstLine}
 	if in.Verbatim {
 		e.Output.Text = text
 	}
@@ -106,7 +107,7 @@ func appendObjects(set manifest.Set, source string, doc any) (manifest.Set, erro
 	if !ok {
 		return set, errNotObject
 	}
-	if isTestHook(tree) {
+	if IsTestHook(tree) {
 		return set, nil
 	}
 	if tree["kind"] != "List" {
@@ -136,7 +137,8 @@ func appendObjects(set manifest.Set, source string, doc any) (manifest.Set, erro
 	return set, nil
 }
 
-func isTestHook(tree map[string]any) bool {
+// IsTestHook reports whether an object is a Helm test, which Render skips.
+func IsTestHook(tree map[string]any) bool {
 	hooks, _ := asMap(values.Lookup(tree, "metadata.annotations"))[hookAnnotation].(string)
 	for _, hook := range strings.Split(hooks, ",") {
 		switch strings.ToLower(strings.TrimSpace(hook)) {

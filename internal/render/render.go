@@ -44,6 +44,10 @@ type Input struct {
 	// Verbatim appends the original message to template errors. It can quote any value, so set it only when the values
 	// hold no secrets.
 	Verbatim bool
+	// Explain sets the Cause of template errors, in which the strings in Masked are replaced. A template can transform a
+	// value beyond recognition, so set it only when the values hold no secret input.
+	Explain bool
+	Masked  []string
 	// Legacy reads subchart schemas as draft-07, and tries integers before floats, as earlier releases did.
 	Legacy bool
 	// MaxOutput overrides the default limit on the total output, in bytes.
@@ -139,7 +143,7 @@ func contextError(ctx context.Context) layers.Errors {
 func renderFiles(in Input) (output, layers.Errors) {
 	out := executeWithNumbers(in)
 	if out.err != nil {
-		return output{}, layers.Errors{engineError(out.err, out.chart, in.Verbatim)}
+		return output{}, layers.Errors{engineError(out.err, out.chart, in)}
 	}
 	size := 0
 	for _, text := range out.files {

@@ -1,6 +1,7 @@
 package render
 
 import (
+	"bytes"
 	"cmp"
 	"path"
 	"slices"
@@ -45,6 +46,16 @@ func sources(h *helmchart.Chart, prefix string, at []string, out *[]Source) {
 			sources(sub, prefix, append(slices.Clip(at), key), out)
 		}
 	}
+}
+
+// MentionsURL reports whether a template of a chart or its subcharts mentions the addon's URL.
+func MentionsURL(c *chart.Chart) bool { return mentionsURL(c.Helm()) }
+
+func mentionsURL(h *helmchart.Chart) bool {
+	mentions := func(f *helmchart.File) bool {
+		return bytes.Contains(f.Data, []byte("zaentrum.url")) || bytes.Contains(f.Data, []byte("zaentrum).url"))
+	}
+	return slices.ContainsFunc(withoutNotes(h.Templates), mentions) || slices.ContainsFunc(h.Dependencies(), mentionsURL)
 }
 
 // keysOf returns the keys that hold a subchart's values: its aliases, or its name.

@@ -22,8 +22,8 @@ var position = lazy.Regexp(`^(:[0-9]{1,7}(?::[0-9]{1,7})?)?(?:\)|: )`)
 // maxMessage limits a verbatim message, in bytes.
 const maxMessage = 1000
 
-// engineError describes an error of the template engine. It has only the location, unless verbatim is set.
-func engineError(err error, h *helmchart.Chart, verbatim bool) layers.Error {
+// engineError describes an error of the template engine. It has only the location, unless in asks for more.
+func engineError(err error, h *helmchart.Chart, in Input) layers.Error {
 	if m, ok := errors.AsType[*subchartTypeError](err); ok {
 		return layers.Error{Message: m.Error()}
 	}
@@ -37,9 +37,13 @@ func engineError(err error, h *helmchart.Chart, verbatim bool) layers.Error {
 		e.Location = display.Name(file) + pos
 		e.Message += preposition + e.Location
 	}
-	if verbatim {
+	switch {
+	case in.Verbatim:
 		e.ID = v1alpha1.DetailTemplateFailed
 		e.Message = withMessage(e.Message, message)
+	case in.Explain:
+		e.ID = v1alpha1.DetailTemplateFailed
+		e.Cause = display.Truncate(maskValues(message, in), maxMessage)
 	}
 	return e
 }

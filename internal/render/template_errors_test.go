@@ -50,7 +50,7 @@ func TestRender_ErrorsOmitValues(t *testing.T) {
 		"a function that panics":              {one("{{ substr 5 1 .Values.secret }}"), "template error"},
 		"a division by zero":                  {one("{{ div 1 0 }}{{ .Values.secret }}"), "template error at example/templates/worker.yaml:1:3"},
 		"YAML that cannot be parsed":          {one("a: b\nc: {{ .Values.secret }}: x: y\n"), "templates/worker.yaml: line 2 of its output: " + strayColon},
-		"an alias that is a value":            {one("a: *{{ .Values.secret }}\n"), "templates/worker.yaml: not valid YAML: unknown alias; quote values that start with *"},
+		"an alias that is a value":            {one("a: *{{ .Values.secret }}\n"), "templates/worker.yaml: line 1 of its output: not valid YAML: unknown alias; quote values that start with *"},
 		"a duplicate key that is a value":     {one("{{ .Values.secret }}: 1\n{{ .Values.secret }}: 2\n"), "templates/worker.yaml: line 2 of its output: duplicate key, first set on line 1"},
 		"a key that is a mapping":             {one("? {a: {{ .Values.secret }}}\n: 1\n"), "templates/worker.yaml: line 1 of its output: map key is not a string"},
 		"a document that is a value":          {one("{{ .Values.secret }}\n"), "templates/worker.yaml: a rendered YAML document is not an object"},

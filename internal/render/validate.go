@@ -37,7 +37,7 @@ func Validate(in Input, schema *inputs.Schema) layers.Errors {
 	h := cloneChart(in.Chart.Helm())
 	values := layers.CloneTree(in.Values)
 	if err := prepareValues(h, values); err != nil {
-		return layers.Errors{engineError(err, h, false)}
+		return layers.Errors{engineError(err, h, Input{})}
 	}
 	return append(schema.Validate(values), validateSubcharts(in, h, values, "")...).Sorted()
 }

@@ -29,6 +29,7 @@ import (
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/render/random"
 	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/values"
@@ -80,6 +81,8 @@ type Request struct {
 	// Verbatim includes the chart's own message in template errors. It can quote secrets, so the operator never sets
 	// it.
 	Verbatim bool
+	// Explain includes that message with the values of Spec masked. It is for offline plans without secrets.
+	Explain bool
 	// Jobs are the runs recorded in the addon's status.
 	Jobs []v1alpha1.JobRun
 	// Components are the components recorded in the addon's status.
@@ -304,7 +307,7 @@ func (e *Engine) renderStep(
 	platform map[string]any,
 ) (_ *worker.Result, retryable bool, _ error) {
 	end := e.step(ctx, StepRender)
-	result, err := e.renderWithKeys(ctx, r, archive, worker.Job{
+	job := worker.Job{
 		Name:         r.Name,
 		Namespace:    r.Namespace,
 		Spec:         r.Spec,
@@ -313,11 +316,16 @@ func (e *Engine) renderStep(
 		Platform:     platform,
 		ValidateOnly: len(r.FromErrors) > 0, // rendering would report the missing values again
 		Verbatim:     r.Verbatim,
+		Explain:      r.Explain,
 		Taint:        true,
-	})
+	}
+	if r.Explain {
+		job.Masked = render.ValuesToMask(r.Spec)
+	}
+	result, err := e.renderWithKeys(ctx, r, archive, job)
 	end(err)
 	if over, ok := errors.AsType[*worker.Overrun](err); ok {
-		stopped := values.Error{Message: "rendering the chart was stopped: " + over.Message}
+		stopped := values.Error{Message: "rendering the chart was stopped: " + over.WithLimit()}
 		return &worker.Result{ValuesErrors: values.Errors{stopped}}, over.Retryable, nil
 	}
 	return result, false, err
@@ -350,7 +358,13 @@ func (c *Checked) addRender(result *worker.Result, versionWarnings []string) {
 	c.Random = result.Random
 	c.LeakedInputs = result.LeakedInputs
 	c.Nondeterministic = len(result.Warnings) > 0
-	c.ValuesErrors = append(c.ValuesErrors, result.ValuesErrors...).Sorted()
+	for _, problem := range result.ValuesErrors {
+		if problem.Cause != "" {
+			problem.Message += ": " + problem.Cause
+		}
+		c.ValuesErrors = append(c.ValuesErrors, problem)
+	}
+	c.ValuesErrors = c.ValuesErrors.Sorted()
 	if len(c.ValuesErrors) == 0 {
 		c.Objects = result.Objects
 		c.rendered = result.Objects
@@ -369,7 +383,7 @@ func inspectError(src v1alpha1.ChartSource, err error) error {
 	if !errors.As(err, &over) {
 		return err
 	}
-	return fault.New(fault.Overrun, "chart %s: loading was aborted: %s", src.Ref, over.Message).WithCause(err)
+	return fault.New(fault.Overrun, "chart %s: loading was aborted: %s", src.Ref, over.WithLimit()).WithCause(err)
 }
 
 // generated returns values for the generated inputs that the user did not set.

@@ -98,7 +98,7 @@ func (f *branchFinder) appendChoice(list []Choice, path []string, tree map[strin
 	var labels []string
 	set := Flatten(path, tree)
 	for _, a := range set {
-		if f.space.isUnsupported(a.Path) {
+		if f.space.IsUnsupported(a.Path) {
 			return list
 		}
 		dotted := strings.Join(a.Path, ".")

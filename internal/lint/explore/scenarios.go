@@ -32,7 +32,7 @@ func (s *Space) FileScenarios(name string, tree map[string]any, declares func(pa
 	full := Scenario{Picks: s.picksOf(), File: name, Tree: map[string]any{}}
 	declared := Scenario{Picks: s.picksOf(), File: name, Tree: map[string]any{}}
 	for _, a := range Flatten(nil, tree) {
-		if a.Path[0] == v1alpha1.PlatformKey || s.isUnsupported(a.Path) {
+		if a.Path[0] == v1alpha1.PlatformKey || s.IsUnsupported(a.Path) {
 			continue
 		}
 		values.Set(full.Tree, a.Path, a.Value)

@@ -82,7 +82,7 @@ func NewSpace(schema *inputs.Schema, c *chart.Chart, defaults map[string]any, o 
 
 	s.Base = s.withSampleSecrets(o.Base)
 	s.Inputs = slices.DeleteFunc(schema.Inputs(), func(in inputs.Input) bool {
-		return in.Unaddressable || s.isUnsupported(strings.Split(in.Path, "."))
+		return in.Unaddressable || s.IsUnsupported(strings.Split(in.Path, "."))
 	})
 	s.Params = s.alternativeParams()
 
@@ -108,7 +108,8 @@ func NewSpace(schema *inputs.Schema, c *chart.Chart, defaults map[string]any, o 
 	return s
 }
 
-func (s *Space) isUnsupported(path []string) bool {
+// IsUnsupported reports whether a path is at or below one that the author lists as unsupported.
+func (s *Space) IsUnsupported(path []string) bool {
 	return slices.ContainsFunc(s.Unsupported, func(prefix []string) bool { return slices.Equal(prefix, path[:min(len(path), len(prefix))]) })
 }
 
@@ -225,7 +226,7 @@ func (s *Space) addSwitches() {
 			return true
 		}
 		_, isBool := a.Value.(bool)
-		return !isBool || a.Path[0] == v1alpha1.PlatformKey || s.isUnsupported(a.Path) || (s.Reads != nil && !s.Reads(a.Path))
+		return !isBool || a.Path[0] == v1alpha1.PlatformKey || s.IsUnsupported(a.Path) || (s.Reads != nil && !s.Reads(a.Path))
 	})
 	rank := func(a Assignment) int {
 		n := len(a.Path)

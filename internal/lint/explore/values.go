@@ -18,6 +18,7 @@ type ValueSet struct {
 	generated map[string]string
 	Secrets   map[string]string // every secret by path, for leak detection
 	Missing   []string          // required inputs for which no sample was found
+	File      map[string]any    // the values from a file in ci/, if any
 }
 
 // Values returns a scenario's values, with samples for missing required inputs.
@@ -90,6 +91,7 @@ func (s *Space) complete(r Scenario, picked bool) ValueSet {
 	}
 
 	vals.Missing = missing
+	vals.File = r.Tree
 	return vals
 }
 

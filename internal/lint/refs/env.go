@@ -1,6 +1,7 @@
 package refs
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -25,7 +26,7 @@ func (c *podChecker) checkVariables() {
 		for _, e := range env {
 			for _, name := range variablesIn(e.at("value").text()) {
 				if !before[name] && (all[name] || !c.isServiceLink(name)) {
-					c.add("missing-variable", e.at("value"), "refers to %s, which is not defined earlier and will not be expanded", c.printable(name, "a variable"))
+					c.addMissingVariable(e.at("value"), name, rules.Warning, "is not defined earlier and will not be expanded")
 				}
 			}
 			before[e.at("name").text()] = true
@@ -35,7 +36,7 @@ func (c *podChecker) checkVariables() {
 			for _, name := range variablesIn(part.text()) {
 				// In a shell script, $(...) is command substitution.
 				if !all[name] && !c.isServiceLink(name) && !strings.ContainsAny(part.text(), " \n\t;") {
-					c.add("missing-variable", part, "refers to %s, which is not defined and will not be expanded", c.printable(name, "a variable"))
+					c.addMissingVariable(part, name, rules.Warning, "is not defined and will not be expanded")
 				}
 			}
 		}
@@ -43,10 +44,18 @@ func (c *podChecker) checkVariables() {
 		for _, m := range container.at("volumeMounts").items() {
 			for _, name := range variablesIn(m.at("subPathExpr").text()) {
 				if !all[name] {
-					c.addWithSeverity("missing-variable", m.at("subPathExpr"), rules.Error, "refers to %s, which is not defined, so the container cannot start", c.printable(name, "a variable"))
+					c.addMissingVariable(m.at("subPathExpr"), name, rules.Error, "is not defined, so the container cannot start")
 				}
 			}
 		}
+	}
+}
+
+// addMissingVariable names a variable from the defaults in the fix, because the message is part of the fingerprint.
+func (c *podChecker) addMissingVariable(at node, name string, severity rules.Severity, problem string) {
+	c.addWithSeverity("missing-variable", at, severity, "refers to %s, which %s", c.printable(name, "a variable"), problem)
+	if !c.isLiteral(name) && strings.Contains(c.defaults, "$("+name+")") {
+		c.findings[len(c.findings)-1].Fix = fmt.Sprintf("Define %s earlier in env, or write $$(%[1]s) in values.yaml for the literal text.", name)
 	}
 }
 

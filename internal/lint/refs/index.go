@@ -19,6 +19,7 @@ type objectIndex struct {
 	fromPlatform map[string]bool // Secrets provided by the platform
 
 	isLiteral func(string) bool
+	defaults  string
 	findings  []report.Finding
 }
 

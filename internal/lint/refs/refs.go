@@ -12,10 +12,11 @@ import (
 )
 
 // Check returns the broken references among objects. Findings quote a name only if isLiteral accepts it, because any
-// other name may come from a value.
-func Check(set manifest.Set, platform map[string]any, primary string, isLiteral func(string) bool) []report.Finding {
+// other name may come from a value. They also quote a variable that is in defaults, the text of the chart's values.yaml.
+func Check(set manifest.Set, platform map[string]any, primary string, isLiteral func(string) bool, defaults string) []report.Finding {
 	r := newObjectIndex(set, platform)
 	r.isLiteral = isLiteral
+	r.defaults = defaults
 	for _, w := range r.pods {
 		c := &podChecker{r, w}
 		c.checkKeys()

@@ -26,7 +26,7 @@ func findingsIn(t *testing.T, text string) []string {
 	}
 	platform := map[string]any{"events": map[string]any{"tlsSecret": "zs-other-tls"}}
 	out := []string{}
-	for _, f := range Check(set, platform, "web", func(string) bool { return false }) {
+	for _, f := range Check(set, platform, "web", func(string) bool { return false }, "") {
 		out = append(out, fmt.Sprintf("%s %s %s", f.Severity, f.Rule, f.Path))
 	}
 	slices.Sort(out)

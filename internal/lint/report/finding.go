@@ -14,7 +14,8 @@ import (
 	"zaentrum.io/zae/internal/lint/source"
 )
 
-// Finding is one violation of a rule. It never quotes template text, and quotes a value only if the schema lists it.
+// Finding is one violation of a rule. Except in Cause, it never quotes template text, and quotes a value only if the
+// schema lists it.
 type Finding struct {
 	Rule     string         `json:"rule"`
 	Severity rules.Severity `json:"severity"`
@@ -25,6 +26,11 @@ type Finding struct {
 	Path     string         `json:"path,omitempty"`   // field path or input path
 	Message  string         `json:"message"`
 	Fix      string         `json:"fix,omitempty"`
+	// Cause is the template engine's message with the author's values masked, or the limit that a render exceeded. It
+	// varies with the values, so it is not part of the Key.
+	Cause string `json:"cause,omitempty"`
+	// Mode is the mode in which the finding occurred, if the chart names none and it may matter.
+	Mode string `json:"mode,omitempty"`
 	// With lists the inputs that trigger the finding, such as "worker.mode=host". It is empty if the default values
 	// trigger it.
 	With []string `json:"with,omitempty"`
@@ -59,8 +65,11 @@ func (f Finding) Text() string {
 	if f.Object != "" && !strings.Contains(f.Message, f.Object) {
 		text = f.Object + ": " + text
 	}
-	if len(f.With) > 0 {
-		text += " (" + f.trigger() + ")"
+	if f.Cause != "" {
+		text += ": " + f.Cause
+	}
+	if conditions := f.conditions(); len(conditions) > 0 {
+		text += " (" + strings.Join(conditions, "; ") + ")"
 	}
 	if len(f.Similar) > 0 {
 		var names []string
@@ -95,6 +104,17 @@ func Group(findings []Finding) []Finding {
 		}
 	}
 	return out
+}
+
+// conditions describes the inputs and the mode with which the finding occurs.
+func (f Finding) conditions() (all []string) {
+	if len(f.With) > 0 {
+		all = append(all, f.trigger())
+	}
+	if f.Mode != "" {
+		all = append(all, "in the "+f.Mode+" mode")
+	}
+	return all
 }
 
 // trigger describes the inputs that cause the finding.

@@ -22,10 +22,31 @@ type Report struct {
 	// Renders counts the renders, and Space summarizes what they covered.
 	Renders int    `json:"renders"`
 	Space   string `json:"space"`
+	// Against is the version that the chart was compared with, if any.
+	Against *Previous `json:"against,omitempty"`
+	// NeedsMode is set if the chart names no mode, and the findings may differ in the isolated one.
+	NeedsMode bool `json:"-"`
 
 	// Dir is the chart's directory, and Tracked its path in the repository. Either may be empty.
 	Dir     string `json:"-"`
 	Tracked string `json:"-"`
+}
+
+// Previous identifies the version from which an upgrade was checked.
+type Previous struct {
+	Version string `json:"version"`
+	Digest  string `json:"digest"`
+	// Same is set if it has the same files as the chart, so that the comparison finds nothing.
+	Same bool `json:"same"`
+}
+
+// String describes the comparison.
+func (p *Previous) String() string {
+	text := "compared with version " + p.Version
+	if p.Same {
+		text += ", which is the same chart"
+	}
+	return text
 }
 
 // Count returns the number of findings with a severity.

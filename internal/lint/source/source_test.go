@@ -31,28 +31,11 @@ func TestMarkers_RoundTrip(t *testing.T) {
 	}
 }
 
-func TestBrokenLine(t *testing.T) {
-	t.Parallel()
-	for text, want := range map[string]int{
-		"a: b\nc: \"d\" e\nf: g\n":                              2,
-		"a:\n  b: c\n  d:\n    e: f\n   g: h\ni: j\n":           5,
-		"a: [1,\n  2,\n  3]\nb: \"x\n  y\"\nc: 'd' 'e'\nf: 1\n": 6,
-		"a: b\n---\nc: |\n  d\ne: {{\n":                         5,
-		"a: \"b\n":                                              1,
-		"a: b\n\tc: d":                                          2,
-	} {
-		if got := BrokenLine(text); got != want {
-			t.Errorf("%q: line %d, not %d", text, got, want)
-		}
-	}
-}
-
 // FuzzLocate checks that locating a path in arbitrary output terminates.
 func FuzzLocate(f *testing.F) {
 	f.Add("apiVersion: v1\nkind: List\nitems:\n- &a {kind: x, metadata: {name: y, a.b/c: [1, {d: e}]}}\n- *a\n", "metadata[a.b/c][1].d")
 	f.Add("a: \"b\nc: d", "a")
 	f.Fuzz(func(_ *testing.T, text, path string) {
-		BrokenLine(text)
 		for _, doc := range documents(text) {
 			descend(doc, path)
 		}

@@ -3,6 +3,8 @@ package source
 import (
 	"strings"
 	"text/template/parse"
+
+	"zaentrum.io/zae/internal/base/lazy"
 )
 
 // IsTemplate reports whether a file is a template of the chart or a subchart.
@@ -29,4 +31,15 @@ func ParseTemplate(text string) map[string]*parse.Tree {
 		set[MainTree] = tree
 	}
 	return set
+}
+
+var (
+	testHook = lazy.Regexp(`(?m)^\s+["']?helm\.sh/hook["']?: *["']?test(-success)?["']?\s*$`)
+	kindLine = lazy.Regexp(`(?m)^kind:`)
+)
+
+// IsOnlyTest reports whether a template's text consists of Helm tests, as far as that can be seen without rendering it.
+func IsOnlyTest(text string) bool {
+	hooks := len(testHook().FindAllString(text, -1))
+	return hooks > 0 && hooks == len(kindLine().FindAllString(text, -1))
 }

@@ -1,11 +1,8 @@
 package source
 
 import (
-	"errors"
-	"io"
 	"maps"
 	"slices"
-	"sort"
 	"strconv"
 	"strings"
 
@@ -62,34 +59,6 @@ func walkKeys(n *yaml.Node, path []string, visit func(*yaml.Node, []string)) {
 		}
 	}
 }
-
-// BrokenLine returns the first line at which text stops being valid YAML, or 0 if it is valid.
-func BrokenLine(text string) int {
-	lines := strings.SplitAfter(text, "\n")
-	broken := func(n int) bool {
-		d := yaml.NewDecoder(strings.NewReader(strings.Join(lines[:n], "")))
-		for {
-			var doc yaml.Node
-			if err := d.Decode(&doc); err != nil {
-				return !errors.Is(err, io.EOF)
-			}
-		}
-	}
-	if !broken(len(lines)) {
-		return 0
-	}
-	n := sort.Search(len(lines), broken)
-	// A multi-line string or flow collection is invalid until it is closed.
-	for ahead := n; ahead < min(n+maxLookahead, len(lines)); ahead++ {
-		if !broken(ahead) {
-			n = ahead + 1
-		}
-	}
-	return n
-}
-
-// maxLookahead is how many lines to search for the end of a multi-line value.
-const maxLookahead = 100
 
 // FirstNonObject returns the line of the first document that is not a mapping.
 func FirstNonObject(text string) int {

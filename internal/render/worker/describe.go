@@ -10,6 +10,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/values/inputs"
 )
@@ -38,6 +39,8 @@ type Chart struct {
 	KubeVersion string
 	// Deprecated is the field of Chart.yaml.
 	Deprecated bool
+	// MentionsURL is set if a template mentions zaentrum.url, which only an isolated addon has.
+	MentionsURL bool
 	// Truncated lists zae's annotations that are too long, and so are incomplete in Facts.
 	Truncated []string
 	// Notes report what this description omits or truncates.
@@ -51,6 +54,7 @@ func (l *loaded) describe() *Chart {
 	out := &Chart{Facts: c.Facts(), APIVersion: c.APIVersion, Type: c.Type, CRDs: c.CRDs, KubeVersion: c.Helm().Metadata.KubeVersion}
 	out.limit()
 	out.Deprecated = c.Helm().Metadata.Deprecated
+	out.MentionsURL = render.MentionsURL(c)
 	out.ValuesOutline = values.Outline(l.defaults())
 	if len(l.schemaText) <= inputs.MaxSchemaBytes {
 		out.Schema = l.schemaText

@@ -30,6 +30,9 @@ type Job struct {
 	ValidateOnly bool
 	// Verbatim keeps the original message in template errors; see render.Input.
 	Verbatim bool
+	// Explain reports that message as the error's cause instead, without the strings in Masked; see render.Input.
+	Explain bool
+	Masked  []string
 	// Taint requests Result.Taint.
 	Taint bool
 	// Texts requests the raw template output instead of objects.
@@ -120,7 +123,17 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 		out.LegacyChecksum = values.Checksum(legacy)
 	}
 
-	in := render.Input{Chart: l.chart, Name: j.Name, Namespace: j.Namespace, Values: merged, PlainValues: j.Spec, Verbatim: j.Verbatim, Legacy: j.Legacy}
+	in := render.Input{
+		Chart:       l.chart,
+		Name:        j.Name,
+		Namespace:   j.Namespace,
+		Values:      merged,
+		PlainValues: j.Spec,
+		Verbatim:    j.Verbatim,
+		Explain:     j.Explain,
+		Masked:      j.Masked,
+		Legacy:      j.Legacy,
+	}
 	var skipped render.Notes
 	in.OnSkippedSchema = func(note render.Note) { skipped = append(skipped, note) }
 	if l.schemaErr == nil {

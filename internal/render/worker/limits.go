@@ -1,6 +1,7 @@
 package worker
 
 import (
+	"fmt"
 	"sync/atomic"
 	"time"
 )
@@ -74,6 +75,8 @@ const (
 type Overrun struct {
 	// Message is the message for users.
 	Message string
+	// Limit states the limit on CPU time or memory, if one of them was exceeded.
+	Limit string
 	// Cause is one of OverrunCauses.
 	Cause string
 	// Retryable means that a retry may succeed, because the cause may be an overloaded machine, not the chart.
@@ -96,3 +99,22 @@ const (
 
 // Error implements error.
 func (o *Overrun) Error() string { return o.Message }
+
+// WithLimit returns the message and the limit.
+func (o *Overrun) WithLimit() string {
+	if o.Limit == "" {
+		return o.Message
+	}
+	return o.Message + ": " + o.Limit
+}
+
+// describe states the limit that an overrun with the cause has exceeded, or returns "".
+func (l Limits) describe(cause string) string {
+	switch cause {
+	case causeProcessor:
+		return fmt.Sprintf("the limit is %s, or longer for a chart with random functions", l.CPU)
+	case causeMemory:
+		return fmt.Sprintf("the limit is %d MiB", l.Memory>>20)
+	}
+	return ""
+}

@@ -287,6 +287,7 @@ func (p *Pool) run(ctx context.Context, a *chart.Archive, q *request, mustBeNew 
 		case over == nil:
 			return nil, errInvalidResponse
 		}
+		over.Limit = p.o.Limits.describe(over.Cause)
 		return nil, over
 	}
 	p.release(w, r.Retire)

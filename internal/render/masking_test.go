@@ -1,0 +1,61 @@
+package render
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestRender_ExplainMasksValues(t *testing.T) {
+	const fail = `{{ fail (print "got " %s) }}`
+	for name, tc := range map[string]struct {
+		value      any
+		text, want string // a text without an action is the argument of fail
+	}{
+		"plain":                 {"c4n4ry", ".Values.v", "got [value]"},
+		"short":                 {"c4n", ".Values.v", "got [value]"},
+		"upper case":            {"c4n4ry", "(upper .Values.v)", "got [value]"},
+		"base64":                {"c4n4ry", "(b64enc .Values.v)", "got [value]"},
+		"quoted":                {`c4 "n4" ry`, "(quote .Values.v)", `got "[value]"`},
+		"JSON":                  {"c4 <n4> ry", "(toJson .Values.v)", `got "[value]"`},
+		"YAML":                  {"*c4 'n4' ry", "(toYaml .Values.v)", "got '[value]'"},
+		"folded YAML":           {strings.Repeat("c4n ", 40) + "y", "(toYaml .Values.v)", "got [value]"},
+		"several lines":         {"c4\n  n4ry", ".Values.v", "got [value]"},
+		"a number":              {int64(12345678), ".Values.v", "got [value]"},
+		"an integer":            {int64(12345678), "(int .Values.v)", "got [value]"},
+		"a small number":        {int64(3), ".Values.v", "got 3"},
+		"in a list":             {[]any{map[string]any{"a": "c4n4ry"}}, ".Values.v", "got [map[a:[value]]]"},
+		"longer than the limit": {strings.Repeat("c4n4ry", maxMessage), ".Values.v", "got [value]"},
+		"part of a URL":         {"db://user:c4n4ry@host", `(index (splitList "@" .Values.v) 0 | splitList ":" | last)`, "got [value]"},
+		"part of a template":    {"a{{c4n4ry}}", "{{ tpl .Values.v . }}", `function "[value]" not defined`},
+		"a word of the chart":   {"smtp.example.org", "{{ .Values.smtp.host }}", "<.Values.smtp.host>: nil pointer evaluating interface {}.host"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			text := tc.text
+			if !strings.HasPrefix(text, "{{") {
+				text = strings.Replace(fail, "%s", text, 1)
+			}
+			in := inputOf(chartOf(t, exampleChart("templates/worker.yaml", text)), map[string]any{"v": tc.value})
+			in.Masked = ValuesToMask(map[string]any{"v": tc.value})
+			_, hidden := Render(t.Context(), in)
+			if len(hidden) != 1 || hidden[0].Cause != "" {
+				t.Fatalf("without Explain: got %+v, want one error without a cause", hidden)
+			}
+
+			in.Explain = true
+			_, errs := Render(t.Context(), in)
+			if len(errs) != 1 || !strings.HasSuffix(errs[0].Cause, tc.want) || strings.Contains(errs[0].Cause, "c4n") {
+				t.Fatalf("got %+v, want a cause that ends with %q", errs, tc.want)
+			}
+			if errs[0].Message != hidden[0].Message {
+				t.Errorf("got the message %q, want %q", errs[0].Message, hidden[0].Message)
+			}
+		})
+	}
+}
+
+func TestFromYAML_KeepsItsError(t *testing.T) {
+	const want = "line 1: not valid YAML"
+	if got := fromYAML("# comment\na: 1\nb:\n  c: 1\n d: 2\n")["Error"]; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
