@@ -51,7 +51,7 @@ func newShell(h *harness) *shell {
 
 var (
 	// contactsRegistry matches the commands that push or pull a chart without the server.
-	contactsRegistry = regexp.MustCompile(`^zae (addon push|addon lint|extension push) `)
+	contactsRegistry = regexp.MustCompile(`(?m)^ *zae (addon push|addon lint|extension push) `)
 	localApplication = regexp.MustCompile(`http://([\w-]+)\.apps\.localhost:\d+`)
 	address          = regexp.MustCompile(`(?:oci|https?)://([\w.-]+)|([\w.-]*example\.org)`)
 )

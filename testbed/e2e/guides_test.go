@@ -245,7 +245,7 @@ var addonGuides = []guide{
 		},
 	}},
 	{page: "docs/reference/api.md", setup: installExampleWithToken, after: steps{"curl": prints(`"phase":"Ready"`, "planSummary")}},
-	{page: "docs/addons/write-a-chart.md", after: steps{"addon render": prints("kind: Deployment")}},
+	chartGuide,
 	{page: "docs/operate/registries.md"},
 	{page: "docs/operate/sign-in.md", after: steps{"whoami": prints("zaentrum-admin")}},
 }
