@@ -275,7 +275,12 @@ func TestReports_QuoteNoValuesOrTemplates(t *testing.T) {
 		if found := sentinels.FindString(all.String()); found != "" {
 			t.Errorf("%s: sample value in the report: %s", dir, found)
 		}
-		for _, part := range []string{"{{", "}}", ".Values", "an address is needed", "changeit"} {
+		for _, f := range rep.Findings {
+			if strings.Contains(f.Message, "an address is needed") {
+				t.Errorf("%s: the chart's message is in the finding's message, and not only in its cause", dir)
+			}
+		}
+		for _, part := range []string{"{{", "}}", ".Values", "changeit"} {
 			if strings.Contains(all.String(), part) && !strings.Contains(strings.Join(ruleTexts(), "\n"), part) {
 				t.Errorf("%s: %q in the report", dir, part)
 			}
