@@ -90,8 +90,13 @@ func TestValuesFile_ErrorNamesTheMovedLine(t *testing.T) {
 		name := fmt.Sprintf("moved%d.yaml", i)
 		fmt.Fprintf(&files, "-- %s --\n%s", name, text)
 		near := fmt.Sprintf("(%d|%d|%d|%d|%d)", line-2, line-1, line, line+1, line+2)
-		for _, command := range []string{"addon plan ./chart", "addon upgrade example --yes", "addon lint ./chart", "template render"} {
-			fmt.Fprintf(&script, "exits 2 zae %s -f %s\nstderr '%[2]s: line %s: not valid YAML'\n", command, name, near)
+		for _, command := range []string{
+			"exits 2 zae addon plan ./chart",
+			"exits 2 zae addon upgrade example --yes",
+			"exits 2 zae addon lint ./chart",
+			"exits 1 zae template render",
+		} {
+			fmt.Fprintf(&script, "%s -f %s\nstderr '%[2]s: line %s: not valid YAML'\n", command, name, near)
 		}
 		fmt.Fprintf(&script, "cp %s chart/values.yaml\nexits 1 zae addon lint ./chart -o github\nstdout 'file=chart/values.yaml,line=%s,'\n", name, near)
 	}
