@@ -133,6 +133,44 @@ describe('requests', () => {
   })
 })
 
+describe('a proxy’s error', () => {
+  const response = (status: number, type: string, body: unknown) =>
+    new Response(JSON.stringify(body), { status, headers: { 'Content-Type': `application/${type}` } })
+  const proxyError = (status: number) => response(status, 'problem+json', { title: 'Origin is unreachable', status })
+
+  it.each([
+    [503, 'problem+json', { title: 'Unavailable' }, 'foreign'],
+    [503, 'problem+json', { code: 1033 }, 'foreign'],
+    [503, 'problem+json', { code: '' }, 'foreign'],
+    [503, 'problem+json', null, 'foreign'],
+    [503, 'json', { code: 'unavailable' }, 'foreign'],
+    [503, 'problem+json', { code: 'from-a-later-release' }, 'from-a-later-release'],
+    [409, 'json', { code: 'conflict' }, 'conflict'],
+  ])('differs from the API’s: %i in %s with %j has the code %s', async (status, type, body, code) => {
+    const { api } = instance([response(status, type, body)])
+    expect((await refused(api.tiles())).code).toBe(code)
+  })
+
+  it.each([502, 504, 520, 524, 530])('with the status %i repeats a write with the same key', async (status) => {
+    const { api, sent } = instance([proxyError(status), ok(written)])
+    await api.patch('example', { suspend: true })
+    expect(sent.map((s) => s.headers['Idempotency-Key'])).toEqual(['key-1', 'key-1'])
+  })
+
+  it.each([500, 519, 531])('with the status %i does not repeat a write', async (status) => {
+    const { api, sent } = instance([proxyError(status), ok(written)])
+    await refused(api.patch('example', { suspend: true }))
+    expect(sent).toHaveLength(1)
+  })
+
+  it('never repeats the creation of a token, or a deletion', async () => {
+    const { api, sent } = instance([proxyError(524), proxyError(524)])
+    await refused(api.createToken({ name: 'ci', role: 'viewer' }))
+    await refused(api.remove('example', false, { generation: 1 }))
+    expect(sent.map((s) => s.method)).toEqual(['POST', 'DELETE'])
+  })
+})
+
 describe('writes', () => {
   it('retries a lost response with the same key', async () => {
     const { api, sent } = instance(['nothing', problem(409, 'in-flight'), ok(written)])

@@ -1,5 +1,5 @@
 import { parse, stringify } from './json'
-import { ApiError, asApiError, errorFromResponse, unreachable } from './problem'
+import { ApiError, asApiError, errorFromResponse, isGatewayStatus, unreachable } from './problem'
 import type {
   Account,
   AccountChange,
@@ -342,7 +342,7 @@ export class Api {
         return await readJson<T>(await this.send(keyed))
       } catch (err) {
         const { code, status } = asApiError(err)
-        const lost = code === 'unreachable' || code === 'in-flight' || status === 502 || status === 504
+        const lost = code === 'unreachable' || code === 'in-flight' || isGatewayStatus(status)
         if (delay === undefined || (!lost && !(sent && code === 'no-provider')))
           throw sent && code === 'no-provider' ? unreachable() : err
         sent ||= lost

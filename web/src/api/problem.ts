@@ -69,18 +69,25 @@ export function providerUnavailable(): ApiError {
   })
 }
 
+/** Whether a gateway may have lost the server's response. CDNs use the statuses 520 to 530 for that. */
+export const isGatewayStatus = (status: number) => status === 502 || status === 504 || (status >= 520 && status <= 530)
+
+/** Returns no fields unless the body can be the API's. A 5xx in another media type is a proxy's, even if it has a code. */
+async function readProblem(res: Response): Promise<Partial<Problem>> {
+  const mediaType = res.status >= 500 ? 'application/problem+json' : 'json'
+  if (!res.headers.get('Content-Type')?.includes(mediaType)) return {}
+  try {
+    return ((await res.json()) as Partial<Problem> | null) ?? {}
+  } catch {
+    return {}
+  }
+}
+
 export async function errorFromResponse(res: Response): Promise<ApiError> {
   const after = Number(res.headers.get('Retry-After') ?? '')
   const retryAfter = Number.isFinite(after) && after > 0 ? after : undefined
-  let body: Partial<Problem> = {}
-  if ((res.headers.get('Content-Type') ?? '').includes('json')) {
-    try {
-      body = (await res.json()) as Partial<Problem>
-    } catch {
-      body = {}
-    }
-  }
-  if (typeof body.code !== 'string') {
+  const body = await readProblem(res)
+  if (typeof body.code !== 'string' || body.code === '') {
     return new ApiError({
       status: res.status,
       code: 'foreign',
