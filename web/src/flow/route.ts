@@ -5,16 +5,22 @@ import { sanitize } from '../ui/text'
 export const isIsolated = (route: AddonRoute | undefined) => route?.mode === 'Isolated'
 
 /** Leaves out empty fields, which have no effect. */
-const withDefaults = (route: AddonRoute = { mode: 'Shared' }): Record<string, unknown> => ({
-  access: 'SignedIn',
-  ...Object.fromEntries(
+const settingsOf = (route: AddonRoute = { mode: 'Shared' }): Record<string, unknown> =>
+  Object.fromEntries(
     Object.entries<unknown>(route).filter(([, value]) => (Array.isArray(value) ? value.length > 0 : Boolean(value))),
-  ),
+  )
+
+const withDefaults = (route: AddonRoute | undefined): Record<string, unknown> => ({
+  access: 'SignedIn',
+  ...settingsOf(route),
 })
 
-/** Whether two routes have the same effect. An addon without one is shared. */
+/**
+ * Whether two routes have the same effect. An addon without one is shared. A missing access rule differs from SignedIn,
+ * because it keeps deployed roles, and a chart can require a choice.
+ */
 export const sameRoute = (a: AddonRoute | undefined, b: AddonRoute | undefined) =>
-  deepEqual(withDefaults(a), withDefaults(b))
+  deepEqual(settingsOf(a), settingsOf(b))
 
 /** A three-way merge: only the settings that ours has changed replace theirs. Access and roles are one setting. */
 export function mergeRoutes(

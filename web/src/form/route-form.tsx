@@ -21,6 +21,7 @@ type TextField = 'roles' | 'publicPaths' | 'signInPaths' | 'oidcCallbacks' | 'us
 
 interface Fields extends Record<TextField, string> {
   mode: string
+  /** Empty if the route has no access rule. */
   access: string
   passThrough: boolean
   passwords: boolean
@@ -30,6 +31,9 @@ interface Fields extends Record<TextField, string> {
 const callback = /^(?!https?:)([a-z][a-z0-9.+-]*:)?\/[\w.~@+/:?&=-]*$/
 const userHeader = /^([Xx]-[A-Za-z0-9-]{1,62}|Remote-User)$/
 const publicPath = /^(\/\.?[\w~@+-][\w.~@+-]*)+\/?$/
+
+const noAccessRuleHelp =
+  'Without a choice, deployed roles stay in force. If there are none, any signed-in user has access, unless the plan is refused.'
 
 function listOf(text: string, separator: RegExp): string[] | undefined {
   const items = text.split(separator).flatMap((item) => item.trim() || [])
@@ -48,7 +52,7 @@ function parse({ mode, access, roles, publicPaths, passwords, ...more }: Fields,
       : {
           ...base,
           mode,
-          access,
+          access: access || undefined,
           roles: access === 'Roles' ? listOf(roles, /\n/) : undefined,
           publicPaths: listOf(publicPaths, /[\s,]/),
           passwords: passwords || undefined,
@@ -78,7 +82,7 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
   const from = isIsolated(route) ? route : initial
   const fields: Fields = {
     mode: route?.mode ?? 'Shared',
-    access: from?.access ?? 'SignedIn',
+    access: from?.access ?? '',
     roles: from?.roles?.join('\n') ?? '',
     publicPaths: from?.publicPaths?.join(', ') ?? '',
     passwords: from?.passwords ?? false,
@@ -140,10 +144,12 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
           <>
             <Select
               label="Access"
+              help={fields.access === '' ? noAccessRuleHelp : undefined}
               value={fields.access}
               disabled={disabled}
               onChange={(e) => finish({ ...edit, access: e.target.value })}
             >
+              {from?.access ? null : <option value="">Not chosen</option>}
               <option value="SignedIn">Any signed-in user</option>
               <option value="Roles">Users with a role</option>
               <option value="Public">Anyone, without sign-in</option>

@@ -104,6 +104,20 @@ describe('the route of a new addon', () => {
     await waitFor(() => expect(server.charts.get('feeds')?.route).toEqual({ mode: 'Isolated' }))
   })
 
+  it('has no access rule until the user chooses one', async () => {
+    server.inherited = { route: { mode: 'Isolated' } }
+    server.plan = { ...server.plan, violations: ['choose who may use the addon'] }
+    const previewed = () => server.previews().at(-1)?.create?.route
+    await add()
+    await waitFor(() => plan().getByText('Not chosen'))
+    expect(screen.getByLabelText<HTMLSelectElement>('Access').value).toBe('')
+    await fill('Public paths', '/v1')
+    fireEvent.click(screen.getByLabelText(/^Let users create passwords/))
+    await waitFor(() => expect(previewed()).toEqual({ mode: 'Isolated', publicPaths: ['/v1'], passwords: true }))
+    await fill('Access', 'SignedIn')
+    await waitFor(() => expect(previewed()?.access).toBe('SignedIn'))
+  })
+
   it('can be shared, with a warning', async () => {
     await add()
     await fill('Mode', 'Shared')
@@ -175,6 +189,17 @@ describe('the route of an installed addon', () => {
       suspend: true,
       generation: 1,
     })
+  })
+
+  it('keeps the deployed roles if its spec omits the access, until the user chooses', async () => {
+    server.put('feeds', { route: { mode: 'Isolated' }, deployedRoute: route })
+    const previewed = () => server.previews().at(-1)?.patch?.route
+    visit(server, { page: 'values', name: 'feeds' })
+    await fill('User header', 'X-User')
+    await waitFor(() => expect(previewed()).toEqual({ mode: 'Isolated', userHeader: 'X-User' }))
+    await click('Discard edits')
+    await fill('Access', 'SignedIn')
+    await waitFor(() => expect(previewed()).toEqual({ mode: 'Isolated', access: 'SignedIn' }))
   })
 
   it('is shown with the address, the network warning and the bound services', async () => {

@@ -3,7 +3,7 @@ import type { AddonChart, Change, ObjectDiff, Plan, Workload } from '../api/type
 import { chartFailed, countBlockers } from '../flow/plan-errors'
 import { describeReference } from '../flow/reference'
 import { entriesAt, sortObjects, nameOf, versionChange } from '../flow/plan-rows'
-import { routeFacts, splitRouteFacts } from '../flow/route'
+import { isIsolated, routeFacts, splitRouteFacts } from '../flow/route'
 import { Badge, Card, count, Fold, Notice, Table, Facts } from '../ui'
 import { sanitize, sentence } from '../ui/text'
 import { ReleaseNotes, signerOf } from './chart-facts'
@@ -80,11 +80,19 @@ function accessInOverview(doc: AddonChart): boolean {
   return !doc.lastAppliedChart && !entriesAt(doc, 'alert').some((entry) => entry.kind === 'access')
 }
 
-function applicationFacts(doc: AddonChart, { route, workloads = [], volumes = [] }: Plan) {
+/** A plan can be refused for its missing access rule, so the default does not describe it. */
+function accessFacts(plan: Plan) {
+  const { access } = splitRouteFacts(plan.route)
+  const unchosen = isIsolated(plan.route) && !plan.route?.access && countBlockers(plan) > 0
+  return unchosen ? { ...access, Access: 'Not chosen' } : access
+}
+
+function applicationFacts(doc: AddonChart, plan: Plan) {
+  const { route, workloads = [], volumes = [] } = plan
   const images = [...new Set(workloads.flatMap((workload) => workload.images ?? []))]
   return {
     Address: route?.url && <code>{route.url}</code>,
-    ...(accessInOverview(doc) ? splitRouteFacts(route).access : {}),
+    ...(accessInOverview(doc) ? accessFacts(plan) : {}),
     Images: images.length > 0 && <code>{sanitize(images.join(', '))}</code>,
     Volumes: sanitize(volumes.map(({ name, size }) => `${name} (${size})`).join(', ')),
   }
