@@ -401,6 +401,32 @@ describe('removal', () => {
     expect(screen.queryByLabelText(/Type "example"/)).toBeNull()
   })
 
+  it.each([
+    ['always', 'the values and access'],
+    [undefined, 'the values'],
+  ])('says what a new addon inherits from kept Secrets if the access is kept %s', async (keptAccess, what) => {
+    answerRemoval([], { keptSecrets: ['zaentrum-addon-example-values-1'], keptAccess })
+    instance.put('example')
+    visit(instance, { page: 'remove', name: 'example' })
+    expect((await screen.findByText(/^A new addon named/)).textContent).toBe(
+      `A new addon named example inherits ${what}. To ignore the values, add it with zae addon add --reset-values.`,
+    )
+  })
+
+  it.each([false, true])('names the command for the kept Secrets unless Keep values is checked: %s', async (keep) => {
+    const secret = { addon: 'example', kind: 'Secret', name: 'kept-1', namespace: 'zae', onlySecrets: true }
+    instance.always('GET /addon-kept-objects', () => json({ objects: [secret] }))
+    answerRemoval([], { keptSecrets: ['kept-1'], secretInputs: ['token'] })
+    instance.put('example')
+    visit(instance, { page: 'remove', name: 'example' })
+    const checkbox = await screen.findByLabelText('Keep values')
+    if (keep) fireEvent.click(checkbox)
+    await click('Remove example')
+    await screen.findByText('No addons yet')
+    if (keep) expect(instance.requests.map((request) => request.path)).not.toContain('/addon-kept-objects')
+    else await screen.findByText('kubectl delete secret kept-1 -n zae')
+  })
+
   it('lists deletions and requires the name', async () => {
     instance.put('example', {
       plan,

@@ -2,6 +2,7 @@ import { useCallback, useEffect, useState, type ReactNode, type SyntheticEvent }
 import { asApiError, type ApiError } from '../api/problem'
 import type { Addon, AddonChart, Removal, RemovalImpact } from '../api/types'
 import { parseServiceId } from '../flow/binding'
+import { deleteSecretsCommand } from '../flow/kept-secrets'
 import { nameOf } from '../flow/plan-rows'
 import { useAddon, useFetch } from '../flow/watch'
 import { Link, useIsCurrentPage, useRouter } from '../router'
@@ -11,28 +12,39 @@ import { LastBackup } from './backups/card'
 import { StreamStatus, PageHeader, ErrorNotice, ManagedNotice } from './common'
 import { useAction } from '../flow/action'
 
+/** What to report once the addon is deleted. */
+interface Outcome {
+  text: string
+  /** Secrets of an earlier addon remain, although the user asked to keep nothing. */
+  leavesSecrets: boolean
+}
+
 /** Lists what will be deleted. If that includes data, the user must type the addon's name. */
 export default function RemovePage({ name }: { name: string }) {
   const { doc, stream, error, gone, refresh } = useAddon(name)
   const { api, flash } = useServices()
   const { go } = useRouter()
-  const [successMessage, setSuccessMessage] = useState<string>()
+  const [outcome, setOutcome] = useState<Outcome>()
   // Addons registered by address have no resource and appear only in the list.
   const list = useFetch(useCallback((signal: AbortSignal) => api.addons(signal), [api]))
   const row = list.doc?.addons.find((a) => a.name === name)
   const planned = doc !== undefined && doc.suspended && !doc.lastAppliedChart
 
   useEffect(() => {
-    if (!gone || successMessage === undefined) return
-    flash({ kind: 'good', text: successMessage })
+    if (!gone || outcome === undefined) return
+    flash({ kind: 'good', text: outcome.text })
     go({ page: 'list' })
-  }, [gone, successMessage, flash, go])
+    if (!outcome.leavesSecrets) return
+    void deleteSecretsCommand(api, name).then((command) => {
+      const text = 'To delete the kept Secrets permanently, unless external data is encrypted with them, run:'
+      if (command) flash({ kind: 'info', text, hint: command })
+    })
+  }, [api, name, gone, outcome, flash, go])
 
   let body: ReactNode
-  if (doc && !gone)
-    body = <RemoveChart doc={doc} planned={planned} onRequested={setSuccessMessage} onChanged={refresh} />
+  if (doc && !gone) body = <RemoveChart doc={doc} planned={planned} onRequested={setOutcome} onChanged={refresh} />
   else if (row && row.address !== undefined) body = <RemoveAddress addon={row} />
-  else if (gone && list.doc && successMessage === undefined)
+  else if (gone && list.doc && outcome === undefined)
     body = <Notice kind="warn" live title={`Addon ${name} not found`} />
   else if (error && !gone) body = <ErrorNotice error={error} onRetry={refresh} />
   else body = <Skeleton label="Loading" />
@@ -57,7 +69,7 @@ function RemoveChart({
 }: {
   doc: AddonChart
   planned: boolean
-  onRequested: (text: string | undefined) => void
+  onRequested: (outcome: Outcome | undefined) => void
   onChanged: () => void
 }) {
   const { api, flash } = useServices()
@@ -106,7 +118,10 @@ function RemoveChart({
       : keepValues
         ? '; its secrets and generated values were kept'
         : ''
-    onRequested(planned ? `${name} was cancelled; nothing was installed` : `${name} was removed${kept}`)
+    onRequested({
+      text: planned ? `${name} was cancelled; nothing was installed` : `${name} was removed${kept}`,
+      leavesSecrets: !keepValues && impact.keptSecrets.length > 0,
+    })
     try {
       await api.remove(name, keepValues, removal, keepData || dataChecked)
     } catch (err) {
@@ -269,9 +284,16 @@ function Deletions({
       ))}
       {keepValues ? <p className="good-text">Kept: secrets and generated values</p> : null}
       {!keepValues && impact.keptSecrets.length > 0 ? (
-        <p className="good-text">
-          Kept from a previous install: <span className="mono">{impact.keptSecrets.join(', ')}</span>
-        </p>
+        <>
+          <p className="good-text">
+            Kept from a previous install: <span className="mono">{impact.keptSecrets.join(', ')}</span>
+          </p>
+          <p>
+            A new addon named {removal.name} inherits the{' '}
+            {impact.keptAccess === 'always' ? 'values and access' : 'values'}. To ignore the values, add it with{' '}
+            <code>zae addon add --reset-values</code>.
+          </p>
+        </>
       ) : null}
     </>
   )
