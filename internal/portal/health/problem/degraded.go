@@ -12,6 +12,12 @@ import (
 	"zaentrum.io/zae/internal/portal/cluster"
 )
 
+// The impacts of a fault that leaves each component with a ready pod.
+const (
+	impactFailedRollout = "new pods fail; the previous pods still serve"
+	impactStillRunning  = "the addon is still running"
+)
+
 // addonDegraded also covers what the phase hides: a suspended addon, and a crash loop before the rollout's deadline.
 func addonDegraded(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 	ready := readyOf(addon)
@@ -45,7 +51,33 @@ func addonDegraded(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 
 	f.outage = f.impact != ""
 	in.explainByServices(f, addon)
+	serviceDown := f.causedBy != ""
+	if !f.outage && !serviceDown {
+		f.impact = runningImpact(addon)
+	}
 	return f
+}
+
+// runningImpact describes an addon that is not down. It returns "" for one without a ready pod, such as one with only Jobs.
+func runningImpact(addon *v1alpha1.ZaentrumAddon) string {
+	switch {
+	case previousPodsServe(addon):
+		return impactFailedRollout
+	case slices.ContainsFunc(addon.Status.Components, func(c v1alpha1.Component) bool { return c.Ready > 0 }):
+		return impactStillRunning
+	}
+	return ""
+}
+
+// previousPodsServe reports whether a change has failed and replaced no pod of the failing components. The status counts
+// old and new pods together, so only a component that fails with all of its replicas ready is known to have old ones.
+func previousPodsServe(addon *v1alpha1.ZaentrumAddon) bool {
+	history := addon.Status.History
+	changeUnfinished := len(history) > 1 && !history[0].Ready
+	lostPods := slices.ContainsFunc(addon.Status.Components, func(c v1alpha1.Component) bool {
+		return c.Failing && (c.Ready < c.Desired || c.Code == health.ReasonEvicted)
+	})
+	return changeUnfinished && worstComponent(addon).Failing && !lostPods
 }
 
 // worstComponent returns the failing component with the fewest ready pods, or the zero value.
