@@ -1,4 +1,5 @@
 import { stringify } from '../api/json'
+import type { Input } from '../api/types'
 import { escapeInvisible } from '../ui/text'
 import type { Field, ControlKind } from './fields'
 import {
@@ -7,17 +8,17 @@ import {
   validate,
   validateType,
   withArticle,
-  formatJson,
   formatValue,
   parseInput,
   parseEntry,
   type ParseResult,
 } from './validate'
 import { isObject } from './tree'
+import { fieldToJson, isBlank } from './yaml'
 
 // Conversions between values and the contents of form controls.
 
-/** Picks the control for a value, falling back to JSON if the field's own control cannot represent it. */
+/** Picks the control for a value, falling back to the editor for YAML if the field's own control cannot represent it. */
 export function controlOf(field: Field, value: unknown): ControlKind {
   const { kind, input } = field
   if (value === undefined) return kind
@@ -41,24 +42,30 @@ export function controlOf(field: Field, value: unknown): ControlKind {
   }
 }
 
-export function textOf(control: ControlKind, value: unknown): string {
+/** Returns the text of a string or number input. */
+export function textOf(value: unknown): string {
   if (value === undefined) return ''
-  if (control === 'json') return formatJson(value)
   return typeof value === 'string' ? value : stringify(value)
 }
 
+/** Parses and validates YAML or JSON. */
+export function parseDocument(input: Input, text: string): ParseResult {
+  if (isBlank(text)) return { cleared: true }
+  const json = fieldToJson(text)
+  return typeof json === 'string' ? parseInput(input, json) : { problem: `is not valid YAML at ${json.problem}` }
+}
+
 export function fromText(field: Field, control: ControlKind, text: string): ParseResult {
-  if (control === 'json' && field.kind !== 'json') {
-    // JSON fallback: parse any JSON, then validate it against the field's type.
-    if (text.trim() === '') return { cleared: true }
-    const read = parseInput({ ...field.input, type: 'json', enum: [] }, text)
-    if (!('value' in read)) return read
-    const wrongType = validateType(field.input.type, read.value)
-    if (wrongType) return { problem: `${wrongType}, not ${withArticle(typeOf(read.value))}` }
-    const problem = validate(field.input, read.value)
-    return problem ? { problem } : read
-  }
-  return parseInput(field.input, control === 'json' && text.trim() === '' ? '' : text)
+  if (control !== 'json') return parseInput(field.input, text)
+  if (field.kind === 'json') return parseDocument(field.input, text)
+
+  // The fallback parses any value, and then validates it against the field's type.
+  const read = parseDocument({ ...field.input, type: 'json', enum: [] }, text)
+  if (!('value' in read)) return read
+  const wrongType = validateType(field.input.type, read.value)
+  if (wrongType) return { problem: `${wrongType}, not ${withArticle(typeOf(read.value))}` }
+  const problem = validate(field.input, read.value)
+  return problem ? { problem } : read
 }
 
 /** Whether an empty string is known to be valid, and differs from the default. Only the server checks patterns and formats. */

@@ -132,7 +132,7 @@ it('edits extra values without affecting fields', () => {
   expect(applyEdits(form, values, edits)).toEqual({ z: [2], a: { b: 'x' }, c: 'y' })
   expect(parseExtraValues(form, 'z:\n  - 2')).toEqual(result)
   expect(parseExtraValues(form, '')).toEqual({ value: {} })
-  expect(parseExtraValues(form, '[]')).toEqual({ problem: 'must be an object: {"key": value}' })
+  expect(parseExtraValues(form, '[]')).toEqual({ problem: 'must be a mapping, such as key: value' })
   expect(validateExtraValues(form, { a: { b: 1 } })).toBe('must not contain a.b, which has its own field')
   expect(validateExtraValues(form, { zaentrum: {} })).toContain('platform')
 })

@@ -28,7 +28,7 @@ export function extraValues(form: Form, values: Values): Values {
 }
 
 export function validateExtraValues(form: Form, value: unknown): string | undefined {
-  if (!isObject(value)) return 'must be an object: {"key": value}'
+  if (!isObject(value)) return 'must be a mapping, such as key: value'
   if (Object.hasOwn(value, 'zaentrum')) return 'must not contain the key zaentrum, which is reserved for the platform'
   const field = form.fields.find((f) => getIn(value, f.keys) !== undefined)
   return field ? `must not contain ${field.input.path}, which has its own field` : undefined

@@ -1,10 +1,14 @@
+import { useMemo } from 'react'
 import { stringify } from '../api/json'
 import type { Values } from '../api/types'
+import { sanitize } from '../ui/text'
+import { parseDocument } from './control'
+import { useDocumentText } from './document-text'
 import { extraValuesId, extraValues, validateExtraValues, type Edit } from './edit-buffer'
 import type { Form } from './fields'
-import { FieldLayout, DocumentArea } from './field-layout'
-import { formatJson, parseInput, type FieldError, type ParseResult } from './validate'
-import { toJson } from './yaml'
+import { FieldLayout, DocumentArea, Warning } from './field-layout'
+import { suspectedSecrets } from './pasted'
+import type { FieldError, ParseResult } from './validate'
 
 interface Props {
   form: Form
@@ -20,20 +24,23 @@ interface Props {
 const noInput = { path: '', type: 'json' as const, required: false, requiredInGroup: false, secret: false, order: 0 }
 
 export function parseExtraValues(form: Form, text: string): ParseResult {
-  if (text.trim() === '') return { value: {} }
-  const json = toJson(text)
-  if (typeof json !== 'string') return { problem: `is not valid YAML at ${json.problem}` }
-  const read = parseInput(noInput, json)
-  if (!('value' in read)) return read
+  const read = parseDocument(noInput, text)
+  if ('cleared' in read) return { value: {} }
+  if ('problem' in read) return read
   const problem = validateExtraValues(form, read.value)
   return problem ? { problem } : read
 }
 
+const plainSecretsText = (paths: string[]) =>
+  `These look like secrets, but are stored as plain values: ${sanitize(paths.join(', '))}. ` +
+  'To store one in a Secret, remove it here and pass it to the CLI with --set-secret.'
+
 /** Editor for values that have no field, so that every value is visible. */
 export function ExtraValues({ form, values, edit, errors, disabled, onEdit, onEnter, onLeave }: Props) {
-  const others = extraValues(form, values)
+  const others = useMemo(() => extraValues(form, values), [form, values])
   const keys = Object.keys(others)
-  const text = typeof edit?.draft === 'string' ? edit.draft : keys.length === 0 ? '' : formatJson(others)
+  const text = useDocumentText(keys.length === 0 ? undefined : others, edit)
+  const secrets = useMemo(() => suspectedSecrets(others), [others])
   const invalid = edit?.flushed && 'problem' in edit.result ? edit.result.problem : undefined
   const refused = edit === undefined && keys.length > 0 ? validateExtraValues(form, others) : undefined
   const problem = invalid ?? refused
@@ -59,6 +66,7 @@ export function ExtraValues({ form, values, edit, errors, disabled, onEdit, onEn
           />
         )}
       </FieldLayout>
+      {secrets.length > 0 ? <Warning>{plainSecretsText(secrets)}</Warning> : null}
     </div>
   )
 }

@@ -1,8 +1,8 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { StrictMode, useState } from 'react'
-import { beforeEach, expect, it, vi } from 'vitest'
-import type { AddonChart, Change } from '../api/types'
+import { beforeEach, describe, expect, it, vi } from 'vitest'
+import type { AddonChart, Change, Values } from '../api/types'
 import { fakeClock } from '../testing/clock'
 import { addonOf, corpus } from '../testing/corpus'
 import { Announcer } from '../ui'
@@ -299,10 +299,69 @@ it('shows group errors on a relevant field', () => {
 it('edits extra values', () => {
   const { sent, debounce } = renderForm(addonOf('nested'))
   const rest = document.getElementById('inputs-rest') as HTMLTextAreaElement
-  expect(JSON.parse(rest.value)).toEqual({ a: { b: { c: { unknown: 1 } }, other: 'kept' } })
+  expect(rest.value).toBe('a:\n  b:\n    c:\n      unknown: 1\n  other: kept')
   fireEvent.change(rest, { target: { value: '{"more": [1, 9007199254740993]}' } })
   debounce()
   expect(sent).toEqual([{ values: { more: [1, 9007199254740993n], a: { b: { c: { d: 'deep' } } } } }])
+})
+
+describe.each([
+  ['the values box', 'inputs-rest', (value: Values) => value],
+  ['an object input', 'input-resources', (value: Values) => ({ resources: value })],
+])('%s', (_, id, valuesWith) => {
+  const editor = () => document.getElementById(id) as HTMLTextAreaElement
+  const enter = (text: string) => {
+    fireEvent.focus(editor())
+    fireEvent.change(editor(), { target: { value: text } })
+    fireEvent.blur(editor())
+  }
+
+  it('changes no other value or type when one value is edited', () => {
+    const others = {
+      strings: ['no', 'on', 'y', '1.20', '010', '1_000', '2026-01-01', 'null'],
+      nothing: null,
+      large: 9223372036854775807n,
+      '<<': { merged: false },
+      config: 'a = 1\nb = 2\n',
+    }
+    const { sent } = renderForm(addonOf('json', { values: valuesWith({ timeout: 30, ...others }) }))
+    expect(editor().value).toContain('config: |\n  a = 1\n  b = 2')
+    enter(editor().value.replace('timeout: 30', 'timeout: 60'))
+    expect(sent).toEqual([{ values: valuesWith({ timeout: 60, ...others }) }])
+  })
+
+  it.each(['# A comment\nlimits: {cpu: 1}\n', '{"limits": {"cpu": 1}}'])('keeps %j until the value changes', (text) => {
+    const { sent, answer } = renderForm(addonOf('json', { values: {} }))
+    enter(text)
+    expect(sent).toEqual([{ values: valuesWith({ limits: { cpu: 1 } }) }])
+    expect(editor().value).toBe(text)
+    answer({ values: valuesWith({ limits: { cpu: 2 } }) })
+    expect(editor().value).toBe('limits:\n  cpu: 2')
+  })
+
+  it('reports invalid YAML without quoting it', () => {
+    const { sent } = renderForm(addonOf('json', { values: {} }))
+    enter('a: canary\na: 2')
+    const error = editor().closest('.form-field')?.querySelector('.field-error')
+    expect([error?.textContent, sent]).toEqual(['Value is not valid YAML at line 2, column 1: duplicate key', []])
+  })
+})
+
+it('warns about a password among the extra values', () => {
+  renderForm(addonOf('json', { values: { smtp: { host: 'mail', password: 'canary' } } }))
+  expect(screen.getByText(/^These look like secrets, but are stored as plain values: smtp.password\./)).toBeTruthy()
+})
+
+it('adds an item to the default of a list', async () => {
+  const list = { path: 'admins', type: 'json', listOf: 'string', state: 'chart', chartValue: ['root'] } as const
+  const inputs = [{ ...list, required: false, requiredInGroup: false, secret: false, order: 0 }]
+  const { sent, user, debounce } = renderForm(addonOf('flat', { inputs, groups: [], values: {} }))
+  await user.click(control('admins'))
+  debounce()
+  expect(sent).toEqual([])
+  fireEvent.change(screen.getByLabelText('item 2'), { target: { value: 'ada' } })
+  debounce()
+  expect(sent).toEqual([{ values: { admins: ['root', 'ada'] } }])
 })
 
 it('renders chart text without markup', () => {

@@ -25,7 +25,7 @@ function limitsText(i: Input): string {
   else if (i.mapOf) out.push(`a map of ${plural(i.mapOf)}`)
   else if (i.type === 'integer') out.push('an integer')
   else if (i.type === 'number') out.push('a number')
-  else if (i.type === 'json' && !i.enum && !i.secret) out.push('as JSON')
+  else if (i.type === 'json' && !i.enum && !i.secret) out.push('as YAML or JSON')
   if (!of) {
     if (i.minimum !== undefined) out.push(`at least ${i.minimum}`)
     if (i.exclusiveMinimum !== undefined) out.push(`more than ${i.exclusiveMinimum}`)

@@ -244,6 +244,9 @@ function extractSecrets(doc: Document, inputs: Input[] | undefined): Pasted {
   return out
 }
 
+/** Returns the paths of the values that look like secrets. */
+export const suspectedSecrets = (values: Values) => findSecrets(values, [], undefined).map(({ keys }) => keys.join('.'))
+
 interface Leaf {
   keys: Keys
   /** Undefined for numbers, which stay in place because a secret would turn them into strings. */

@@ -1,6 +1,7 @@
 import { memo, useState, type KeyboardEvent } from 'react'
 import { deepEqual, stringify } from '../api/json'
 import { controlOf, fromText, offersEmptyString, optionsOf, textOf, type Option } from './control'
+import { useDocumentText } from './document-text'
 import { RowEditor } from './row-editor'
 import type { ControlKind } from './fields'
 import { Action, FieldLayout, type ControlAttributes, Warning, DocumentArea } from './field-layout'
@@ -118,7 +119,7 @@ function Control(props: ControlProps) {
     case 'select':
       return <SelectControl {...props} />
     case 'json':
-      return <JsonControl {...props} />
+      return <DocumentControl {...props} />
     default:
       return <TextControl {...props} />
   }
@@ -127,7 +128,7 @@ function Control(props: ControlProps) {
 /** A string or number input that becomes a textarea for multiline strings. */
 function TextControl({ field, control, value, edit, state, disabled, wiring, onEdit, onDone }: ControlProps) {
   const { input } = field
-  const draft = typeof edit?.draft === 'string' ? edit.draft : textOf(control, value)
+  const draft = typeof edit?.draft === 'string' ? edit.draft : textOf(value)
   const [multiline, setMultiline] = useState(false)
   // An <input> would strip line breaks.
   const lines =
@@ -235,8 +236,9 @@ function SelectControl({ field, control, value, state, disabled, wiring, onEdit 
   )
 }
 
-function JsonControl({ field, control, value, edit, state, disabled, wiring, onEdit }: ControlProps) {
+function DocumentControl({ field, control, value, edit, state, disabled, wiring, onEdit }: ControlProps) {
   const [opened, setOpened] = useState(false)
+  const draft = useDocumentText(value, edit)
   if (field.input.holdsSecrets && value !== undefined && edit === undefined && !opened) {
     return (
       <div className="row tight">
@@ -257,7 +259,6 @@ function JsonControl({ field, control, value, edit, state, disabled, wiring, onE
       </div>
     )
   }
-  const draft = typeof edit?.draft === 'string' ? edit.draft : textOf(control, value)
   const replaced = field.kind !== 'json' && value !== undefined && edit === undefined
   return (
     <>
@@ -275,7 +276,7 @@ function JsonControl({ field, control, value, edit, state, disabled, wiring, onE
         onChange={(e) => onEdit(field, control, e.target.value, fromText(field, control, e.target.value))}
       />
       {replaced ? (
-        <Warning>The current value has the wrong type and is shown as JSON. Clear it to start over.</Warning>
+        <Warning>The current value has the wrong type and is shown as YAML. Clear it to start over.</Warning>
       ) : null}
       {field.input.holdsSecrets ? (
         <Warning>Parts of this value are secret. The plan is refused if you set them here.</Warning>

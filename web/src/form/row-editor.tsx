@@ -1,6 +1,7 @@
 import { useRef } from 'react'
+import { deepEqual } from '../api/json'
 import { Button } from '../ui'
-import { fromRows, rowsOf, type Row } from './control'
+import { controlOf, fromRows, rowsOf, type Row } from './control'
 import type { ControlAttributes } from './field-layout'
 import { isMultiline, SingleLineInput } from './single-line-input'
 import type { PlainProps } from './plain-field-props'
@@ -12,6 +13,7 @@ export function RowEditor({
   value,
   edit,
   errors,
+  state,
   disabled,
   wiring,
   onEdit,
@@ -20,10 +22,15 @@ export function RowEditor({
   const rows: Row[] = Array.isArray(edit?.draft) ? (edit.draft as Row[]) : rowsOf(control, value)
   const type = (control === 'list' ? field.input.listOf : field.input.mapOf) ?? 'string'
   const noun = control === 'list' ? 'item' : 'entry'
+  // A list replaces the chart's default, unlike a map, so its first new item follows the default's items.
+  const { chartValue } = field.input
+  const usesDefaultList = value === undefined && state === 'chart' && controlOf(field, chartValue) === 'list'
+  const defaultRows = usesDefaultList ? rowsOf('list', chartValue) : []
   const change = (next: Row[]) => {
-    // Adding a blank row must not turn an unset value into an empty list.
-    const nothing = value === undefined && next.every((r) => !r.given)
-    onEdit(field, control, next, nothing ? { cleared: true } : fromRows(field, control, next))
+    // Adding a blank row must not set a value.
+    const given = next.filter((r) => r.given)
+    const staysUnset = value === undefined && deepEqual(given, defaultRows)
+    onEdit(field, control, next, staysUnset ? { cleared: true } : fromRows(field, control, next))
   }
   const put = (id: number, part: Partial<Row>) =>
     change(rows.map((r) => (r.id === id ? { ...r, given: true, ...part } : r)))
@@ -47,12 +54,13 @@ export function RowEditor({
     onChange: (e: { target: { value: string } }) => put(row.id, { text: e.target.value }),
   })
   const add = () => {
-    const id = Math.max(-1, ...rows.map((r) => r.id)) + 1
+    const existing = rows.length > 0 ? rows : defaultRows
+    const id = Math.max(-1, ...existing.map((r) => r.id)) + 1
     change([
-      ...rows,
+      ...existing,
       { id, name: '', text: type === 'boolean' ? 'true' : '', given: type === 'boolean' && control === 'list' },
     ])
-    focusRow(rows.length)
+    focusRow(existing.length)
   }
   const remove = (at: number) => {
     change(rows.filter((_, i) => i !== at))

@@ -139,6 +139,13 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
     if (sent || ref?.name !== '') pause.current = setTimeout(() => part.current.send(), debounceMs)
   }
   const focus = () => requestAnimationFrame(() => document.getElementById(id)?.focus())
+  /** Submitting removes the input, which would leave the focus on the document. */
+  const submitAndKeepFocus = () => {
+    submit()
+    requestAnimationFrame(() => {
+      if (document.activeElement === document.body) document.getElementById(id)?.focus()
+    })
+  }
   /** Discards the typed text, and passes on a change that replaces it. */
   const reset = (change?: Change) => {
     if (change) onChange(change)
@@ -253,6 +260,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
               controlRef={control}
               onMultiline={setMultiline}
               onInput={onInput}
+              onSubmit={submitAndKeepFocus}
               onCancel={() => reset()}
             />
           ) : (
@@ -298,6 +306,7 @@ interface SecretInputProps {
   controlRef: RefObject<HTMLInputElement | HTMLTextAreaElement | null>
   onMultiline: (multiline: boolean) => void
   onInput: (text: string) => void
+  onSubmit: () => void
   onCancel: () => void
 }
 
@@ -310,6 +319,7 @@ function SecretInput({
   controlRef,
   onMultiline,
   onInput,
+  onSubmit,
   onCancel,
 }: SecretInputProps) {
   const kept = useRef('')
@@ -349,7 +359,7 @@ function SecretInput({
   )
   const keys = (e: KeyboardEvent<HTMLElement>) => {
     if (e.key === 'Escape') onCancel()
-    if (e.key === 'Enter' && !multiline) e.currentTarget.blur()
+    if (e.key === 'Enter' && !multiline) onSubmit()
   }
   if (multiline)
     return (

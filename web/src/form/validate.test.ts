@@ -118,7 +118,7 @@ it('falls back to the JSON editor', () => {
 it('preserves whitespace in strings', () => {
   expect(fromText(fieldOf({ type: 'string' }), 'text', ' 5 ')).toEqual({ value: ' 5 ' })
   expect(fromText(fieldOf({ type: 'integer' }), 'number', ' 5 ')).toEqual({ value: 5 })
-  expect(textOf('number', 9007199254740993n)).toBe('9007199254740993')
+  expect(textOf(9007199254740993n)).toBe('9007199254740993')
 })
 
 it('round-trips list and map rows', () => {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { toJson } from './yaml'
+import { parse } from '../api/json'
+import { fieldToJson, toJson, toYaml } from './yaml'
 
 it.each([
   ['\ufeff---\r\n# comment\r\na: |\r\n  x\r\n  y\r\n', '{"a":"x\\ny\\n"}'],
@@ -31,4 +32,49 @@ it.each([
   const result = JSON.stringify(toJson(yaml))
   expect(result).toContain(cause)
   expect(result).not.toContain('canary')
+})
+
+const readBack = (value: unknown) => parse(fieldToJson(toYaml(value)) as string)
+
+it('formats text as a block, and quotes only what would change its type', () => {
+  const value = { config: 'a = 1\nb = 2\n', list: ['a', 1], answer: 'no', '<<': { on: '1_000' }, day: '2026-01-01' }
+  expect(toYaml(value)).toBe(
+    'config: |\n  a = 1\n  b = 2\nlist:\n  - a\n  - 1\nanswer: "no"\n"<<":\n  "on": "1_000"\nday: "2026-01-01"',
+  )
+})
+
+const ambiguous =
+  'no on y N 1.20 010 0o10 0X1f 1_000 1__0 1e3 1:30 .inf 2026-01-01 null ~ true << = #a *a [a {a - ``` ---'
+const whitespace = [
+  '',
+  ' ',
+  ' a',
+  'a ',
+  '\n',
+  'a\n',
+  'a\n\n',
+  ' a\n b',
+  'a\r\nb',
+  'a\tb',
+  '\u00a0a',
+  '\ufeffa',
+  'a\u2028b',
+]
+
+it.each([...ambiguous.split(' '), ...whitespace, '__proto__', 'a: b', 'a #b'])('reads the string %j back', (text) => {
+  for (const value of [text, [text], { a: text }, { [text]: { b: 1 } }]) expect(readBack(value)).toEqual(value)
+})
+
+it.each([[null], [true], [1.2], [1.5e-7], [1e21], [9223372036854775807n], [{}], [[]]])('reads %s back', (value) => {
+  expect(readBack({ a: value })).toEqual({ a: value })
+  expect(readBack(value)).toEqual(value)
+})
+
+it.each([
+  ['[a, 1]', '["a",1]'],
+  ['{a: "no"}', '{"a":"no"}'],
+  ['{"a": 1.0}', '{"a": 1.0}'],
+  ['{"a": 1', '{"a": 1'],
+])('converts the field %j', (text, json) => {
+  expect(fieldToJson(text)).toBe(json)
 })

@@ -1,11 +1,51 @@
-import { isScalar, parseDocument, visit, type Scalar } from 'yaml'
-import { stringify } from '../api/json'
-import { formatPosition } from './json-scanner'
+import { Document, isScalar, parseDocument, visit, type Scalar } from 'yaml'
+import { deepEqual, parse, stringify } from '../api/json'
+import { formatPosition, scan } from './json-scanner'
+import { formatJson } from './validate'
+
+type Conversion = string | { problem: string }
+
+const startsLikeJson = (text: string) => /^\s*[{[]/.test(text)
 
 /** Converts YAML to JSON, and returns JSON unchanged. A problem never quotes the text, which may contain secrets. */
-export function toJson(text: string): string | { problem: string } {
+export function toJson(text: string): Conversion {
   const source = text.replace(/^\ufeff/, '')
-  if (/^\s*[{[]/.test(source)) return source
+  return startsLikeJson(source) ? source : convertYaml(source)
+}
+
+/** Like toJson, for the text of a field, which can also be a JSON scalar or YAML in flow style, such as [a, b]. */
+export function fieldToJson(text: string): Conversion {
+  if (scan(text).whole) return text
+  const json = convertYaml(text)
+  // The caller's JSON parser describes a mistake in JSON better.
+  return typeof json !== 'string' && startsLikeJson(text) ? text : json
+}
+
+/** Whether a document has only blank lines and comments. */
+export const isBlank = (text: string) => text.split('\n').every((line) => /^\s*(#|$)/.test(line))
+
+/** Formats a value as YAML that fieldToJson and Helm read back unchanged. */
+export function toYaml(value: unknown): string {
+  const doc = new Document(value, { compat: 'yaml-1.1', aliasDuplicateObjects: false })
+  visit(doc, {
+    Scalar(_, node) {
+      if (typeof node.value !== 'string') return
+      const changesType = helmValue({ type: 'PLAIN', source: node.value, value: node.value }) !== node.value
+      if (changesType || node.value === '<<') node.type = 'QUOTE_DOUBLE'
+    },
+  })
+  const yaml = doc.toString({ lineWidth: 0, doubleQuotedAsJSON: true })
+  // The final line break matters only in a block of text that keeps its trailing blank lines.
+  const exact = [yaml.replace(/\n$/, ''), yaml].find((text) => readsAs(text, value))
+  return exact ?? formatJson(value)
+}
+
+function readsAs(text: string, value: unknown): boolean {
+  const json = fieldToJson(text)
+  return typeof json === 'string' && scan(json).whole && deepEqual(parse(json), value)
+}
+
+function convertYaml(source: string): Conversion {
   const at = (offset: number, cause: string) => ({ problem: `${formatPosition(source, offset)}: ${cause}` })
   if (source.trimStart().startsWith('```')) return at(source.indexOf('```'), 'remove the Markdown code fence')
   try {
@@ -39,7 +79,7 @@ export function toJson(text: string): string | { problem: string } {
 }
 
 /** Like Helm and the CLI, reads the booleans and integers of YAML 1.1. */
-function helmValue({ type, tag, source = '', value }: Scalar): unknown {
+function helmValue({ type, tag, source = '', value }: Pick<Scalar, 'type' | 'tag' | 'source' | 'value'>): unknown {
   if (type !== 'PLAIN' || tag) return value
   if (/^(y|Y|yes|Yes|YES|on|On|ON)$/.test(source)) return true
   if (/^(n|N|no|No|NO|off|Off|OFF)$/.test(source)) return false
