@@ -1,9 +1,9 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
-import { beforeEach, describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it, vi } from 'vitest'
 import type { LogLine } from '../api/types'
 import { FakeServer, json, problem } from '../testing/fake-server'
 import { healthProblem } from '../testing/problems'
-import { click, visit, waitForPage } from '../testing/visit'
+import { click, fill, visit, waitForPage } from '../testing/visit'
 
 let instance: FakeServer
 
@@ -50,7 +50,7 @@ describe('a crash loop', () => {
     ]
     visit(instance, { page: 'list' })
     await screen.findByRole('link', { name: 'starting' })
-    fireEvent.change(screen.getByLabelText('Show'), { target: { value: 'attention' } })
+    await click('Needs attention 1')
     expect(screen.queryByRole('link', { name: 'starting' })).toBeNull()
     await screen.findByText(crashing.reason)
 
@@ -71,6 +71,30 @@ describe('logs', () => {
     )
     visit(instance, { page: 'logs', name: 'crash' })
     expect((await screen.findByRole('alert')).textContent).toMatch(/kubectl logs/)
+  })
+
+  it('shows each day once, filters the lines and downloads those that match', async () => {
+    const nextDay = { ...line('ERROR late'), time: '2026-01-03T03:04:05Z' }
+    instance.always('GET /addon-charts/crash/logs', () => json({ lines: [line('error early'), line('fine'), nextDay] }))
+    const createObjectURL = vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:logs')
+    const save = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue()
+    visit(instance, { page: 'logs', name: 'crash' })
+    await screen.findByText('fine')
+    expect(document.querySelectorAll('.log-date')).toHaveLength(2)
+
+    await fill('Filter the loaded lines', 'Error')
+    await screen.findByText('2 of 3 lines')
+    expect(screen.queryByText('fine')).toBeNull()
+    await click('Download')
+    expect(save.mock.contexts).toMatchObject([{ download: 'crash.log' }])
+    const file = createObjectURL.mock.calls[0]?.[0] as Blob
+    expect(await file.text()).toBe(
+      '2026-01-02T03:04:05.1Z crash-1/app error early\n2026-01-03T03:04:05Z crash-1/app ERROR late\n',
+    )
+
+    await fill('Filter the loaded lines', '.*')
+    await screen.findByText('No line matches the filter')
+    expect(queries('logs')).toHaveLength(1)
   })
 
   it('follows across a reconnect without repeating lines', async () => {

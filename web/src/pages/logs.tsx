@@ -1,10 +1,10 @@
-import { useCallback, useLayoutEffect, useRef, useState } from 'react'
+import { useCallback, useDeferredValue, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import type { LogLine } from '../api/types'
 import { maxLines, useLogs } from '../flow/logs'
 import { useFetch } from '../flow/watch'
 import { useRouter } from '../router'
 import { useServices } from '../services'
-import { Button, Checkbox, Notice, Select, Skeleton } from '../ui'
+import { Button, Checkbox, Notice, Select, Skeleton, TextInput, count } from '../ui'
 import { ErrorNotice, PageHeader } from './common'
 import './logs.css'
 
@@ -16,6 +16,7 @@ export default function LogsPage({ name, workload = '' }: { name: string; worklo
   const [since, setSince] = useState('')
   const [tail, setTail] = useState('200')
   const [mode, setMode] = useState<'current' | 'follow' | 'previous'>('current')
+  const [filter, setFilter] = useState('')
 
   const query = Object.entries({
     workload,
@@ -25,6 +26,9 @@ export default function LogsPage({ name, workload = '' }: { name: string; worklo
     previous: mode === 'previous' ? 'true' : '',
   }).filter(([, value]) => value !== '')
   const { lines, notes, error, reload } = useLogs(name, new URLSearchParams(query).toString(), mode === 'follow')
+  const needle = useDeferredValue(filter).toLowerCase()
+  const shown = useMemo(() => lines?.filter((line) => line.text.toLowerCase().includes(needle)), [lines, needle])
+  const noLines = mode === 'follow' ? 'Waiting for new lines' : 'No log lines found'
   const pods = useFetch(useCallback((signal: AbortSignal) => api.pods(name, signal), [api, name]))
   const allPods = pods.doc?.pods ?? []
   const workloads = choices(workload, ...allPods.map((p) => p.workload))
@@ -47,6 +51,12 @@ export default function LogsPage({ name, workload = '' }: { name: string; worklo
       >
         <Button icon="again" onClick={refresh}>
           Refresh
+        </Button>
+        <Button
+          disabledReason={shown?.length ? undefined : 'No lines are shown'}
+          onClick={() => download(`${workload || name}.log`, shown ?? [])}
+        >
+          Download
         </Button>
       </PageHeader>
       <div className="log-options">
@@ -84,9 +94,20 @@ export default function LogsPage({ name, workload = '' }: { name: string; worklo
           onChange={(e) => setMode(e.target.checked ? 'previous' : 'current')}
         />
       </div>
+      <div className="log-filter">
+        <TextInput
+          type="search"
+          label="Filter the loaded lines"
+          value={filter}
+          onChange={(e) => setFilter(e.target.value)}
+        />
+        <span className="small faint" role="status">
+          {needle && lines && shown ? `${shown.length} of ${count(lines.length, 'line')}` : ''}
+        </span>
+      </div>
       {error ? <ErrorNotice error={error} onRetry={refresh} /> : null}
-      {lines ? (
-        <LogLines lines={lines} empty={mode === 'follow' ? 'Waiting for new lines' : 'No log lines found'} />
+      {shown ? (
+        <LogLines lines={shown} empty={lines?.length ? 'No line matches the filter' : noLines} />
       ) : error ? null : (
         <Skeleton label="Loading logs" lines={8} />
       )}
@@ -100,6 +121,19 @@ export default function LogsPage({ name, workload = '' }: { name: string; worklo
     </>
   )
 }
+
+/** Saves lines as a text file, each with its time and its container. */
+function download(fileName: string, lines: LogLine[]) {
+  const text = lines.map((line) => `${line.time} ${line.pod}/${line.container} ${line.text}\n`)
+  const link = document.createElement('a')
+  link.href = URL.createObjectURL(new Blob(text, { type: 'text/plain' }))
+  link.download = fileName
+  link.click()
+  setTimeout(() => URL.revokeObjectURL(link.href), downloadStartMs)
+}
+
+/** How long a browser may take to start reading a download. */
+const downloadStartMs = 60_000
 
 /** Returns a sorted option for each distinct name. */
 function choices(...names: string[]) {
@@ -131,8 +165,11 @@ function LogLines({ lines, empty }: { lines: LogLine[]; empty: string }) {
       {lines.length === 0 ? <p className="soft">{empty}</p> : null}
       {lines.map((line, i) => {
         const before = lines[i - 1]
+        const time = new Date(line.time)
+        const sameDay = before !== undefined && new Date(before.time).toDateString() === time.toDateString()
         return (
           <div key={i}>
+            {sameDay ? null : <p className="log-date">{calendar.format(time)}</p>}
             {before?.pod === line.pod && before.container === line.container ? null : (
               <p className="log-source">
                 {line.pod}/{line.container}
@@ -140,7 +177,7 @@ function LogLines({ lines, empty }: { lines: LogLine[]; empty: string }) {
             )}
             <p className="log-line">
               <time className="faint" dateTime={line.time} title={line.time}>
-                {clock.format(new Date(line.time))}
+                {clock.format(time)}
               </time>
               <span>{line.text}</span>
             </p>
@@ -151,4 +188,5 @@ function LogLines({ lines, empty }: { lines: LogLine[]; empty: string }) {
   )
 }
 
+const calendar = new Intl.DateTimeFormat(undefined, { dateStyle: 'full' })
 const clock = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium', hourCycle: 'h23' })
