@@ -19,7 +19,8 @@ export type Route =
   | { page: 'open'; name: string }
   | { page: 'list' }
   | { page: 'add' }
-  | { page: 'addon' | 'plan' | 'upgrade' | 'values' | 'remove' | 'setup' | 'backups'; name: string }
+  | { page: 'addon' | 'plan' | 'upgrade' | 'remove' | 'setup' | 'backups'; name: string }
+  | { page: 'values'; name: string; section?: 'access' }
   | { page: 'logs'; name: string; workload?: string }
   | { page: 'services' | 'create-service' | 'templates' | 'people' | 'audit' | 'kept' | 'addon-backups' }
   | { page: 'service' | 'edit-service'; kind: string; name: string }
@@ -97,11 +98,12 @@ export function pathOf(route: Route): string {
       return `${base}/addon/${encodeURIComponent(route.name)}`
     case 'plan':
     case 'upgrade':
-    case 'values':
     case 'remove':
     case 'setup':
     case 'backups':
       return `${base}/addon/${encodeURIComponent(route.name)}/${route.page}`
+    case 'values':
+      return `${base}/addon/${encodeURIComponent(route.name)}/values${route.section ? `#${route.section}` : ''}`
     case 'logs':
       return `${base}/addon/${encodeURIComponent(route.name)}/logs${route.workload ? `/${encodeURIComponent(route.workload)}` : ''}`
     case 'service':

@@ -78,7 +78,7 @@ describe('addon list', () => {
         row('a', { components: [{ name: 'w', kind: 'Deployment', ready: 0, desired: 1 }] }),
         row('a', { components: [{ name: 'w', kind: 'Deployment', ready: 1, desired: 1 }] }),
       ),
-    ).toBe('1/1 ready')
+    ).toBe('1/1 pods ready')
   })
 
   describe('installed and pending changes', () => {

@@ -1,8 +1,9 @@
-import type { Addon, AddonChart } from '../api/types'
+import type { Addon, AddonChart, Component } from '../api/types'
 
 export interface LastChange {
   text: string
   at: number
+  by?: string | undefined
 }
 
 /** Describes the difference between two snapshots of an addon, or returns '' if it is insignificant. */
@@ -19,7 +20,7 @@ export function describeTransition(prev: Addon, next: Addon): string {
     return `${prev.phase || 'new'} → ${next.phase || 'waiting'}`
   }
   if (prev.registered !== next.registered) return next.registered ? 'registered' : 'no longer registered'
-  if (readyCount(prev) !== readyCount(next)) return `${readyCount(next)} ready`
+  if (readyPods(prev) !== readyPods(next)) return readyPods(next)
   if ((prev.registrationError ?? '') !== (next.registrationError ?? '') && next.registrationError)
     return 'registration failed'
   return ''
@@ -31,14 +32,17 @@ export function lastRevision(addon: Addon): LastChange | undefined {
   if (Number.isNaN(at)) return undefined
   if (addon.address !== undefined) return { text: 'registered', at }
   if (!addon.chart?.lastApplied) return { text: 'added', at }
-  const what = addon.changes?.join('; ') ?? 'installed'
-  return { text: addon.changedBy ? `${what} by ${addon.changedBy}` : what, at }
+  return { text: addon.changes?.join('; ') ?? 'installed', at, by: addon.changedBy }
 }
 
-/** Formats ready and total components, such as "2/3". */
-export function readyCount(addon: Pick<Addon, 'components'>): string {
-  const ready = addon.components.filter((c) => c.ready >= c.desired && !c.reason).length
-  return `${ready}/${addon.components.length}`
+/** Counts the ready pods of one component. The surplus pods of a rolling update do not count. */
+export const readyReplicas = ({ ready, desired }: Component) => Math.min(ready, desired)
+
+/** Formats the ready and the desired pods of all components, such as "2/3 pods ready". */
+export function readyPods({ components }: Pick<Addon, 'components'>): string {
+  const ready = components.reduce((sum, component) => sum + readyReplicas(component), 0)
+  const desired = components.reduce((sum, component) => sum + component.desired, 0)
+  return `${ready}/${desired} pods ready`
 }
 
 /** The health of the deployed revision while the phase describes a pending change; otherwise undefined. */

@@ -54,6 +54,14 @@ export const needsAction = (problem: HealthProblem) => problem.severity !== 'inf
 
 export const isOutage = (problem: HealthProblem) => problem.outage === true && needsAction(problem)
 
+/** Whether the server reports that the addon itself is down. Silencing the problem does not change that. */
+export const isDown = (problems: HealthProblem[] = []) =>
+  problems.some((problem) => problem.outage === true && problem.object.kind === 'addon')
+
+/** Whether one of the problems already shows this cause. */
+export const reportsCause = (problems: HealthProblem[], cause: string | undefined) =>
+  cause ? problems.some(({ detail }) => detail?.includes(cause)) : false
+
 /** Whether the problem lies in the installation's settings, although it names an addon. */
 export const isInstallationNotice = (problem: HealthProblem) => problem.reason === 'BackupsOff'
 

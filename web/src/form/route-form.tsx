@@ -117,6 +117,14 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
   useLayoutEffect(() => unsaved.setDirty('route', dirty), [unsaved, dirty])
   useEffect(() => unsaved.register('route', { send: () => flush.current(), drop: () => setEdit(undefined) }), [unsaved])
 
+  // The link Change access leads here, past the chart's inputs.
+  const card = useRef<HTMLElement>(null)
+  useEffect(() => {
+    if (window.location.hash !== '#access') return
+    card.current?.scrollIntoView({ block: 'center' })
+    card.current?.focus({ preventScroll: true })
+  }, [])
+
   const text = (name: TextField) => ({
     value: fields[name],
     readOnly: disabled,
@@ -124,7 +132,7 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
     onBlur: () => finish({ ...edit }),
   })
   return (
-    <Card title="Address and access">
+    <Card title="Address and access" focusRef={card}>
       <div className="form stack">
         <Select
           label="Mode"

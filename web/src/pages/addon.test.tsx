@@ -122,6 +122,32 @@ describe('install progress', () => {
     expect(document.querySelector('.badge.good')).toBeNull()
   })
 
+  it('shows a healthy addon without bars, and folds all events but warnings and the last three', async () => {
+    const at = new Date().toISOString()
+    const event = (reason: string) => ({ at, count: 1, type: reason === 'B' ? 'Warning' : 'Normal', reason, note: '' })
+    instance.put('example')
+    instance.always('GET /addon-charts/example/event-log', () => json({ events: 'A B C D E F'.split(' ').map(event) }))
+    visit(instance, { page: 'addon', name: 'example' })
+    await screen.findByText('2 more events')
+    expect([...document.querySelectorAll('.events')].map((list) => list.textContent.match(/[A-F](?=:)/g))).toEqual([
+      ['F', 'E', 'D', 'B'],
+      ['C', 'A'],
+    ])
+    expect(screen.queryByRole('progressbar')).toBeNull()
+  })
+
+  it('links the address, and Change access focuses its card', async () => {
+    const url = 'https://example.apps.example.org/'
+    instance.availability = { available: true, appsDomain: 'apps.example.org' }
+    instance.put('example', { url })
+    visit(instance, { page: 'addon', name: 'example' })
+    const address = await screen.findByText(url)
+    expect(address.getAttribute('href')).toBe(screen.getByRole('link', { name: 'Open' }).getAttribute('href'))
+    fireEvent.click(screen.getByRole('link', { name: 'Change access' }))
+    const card = await screen.findByRole('region', { name: 'Address and access' })
+    await waitFor(() => expect(document.activeElement).toBe(card))
+  })
+
   it('suspends an addon', async () => {
     instance.put('example')
     visit(instance, { page: 'addon', name: 'example' })

@@ -1,18 +1,20 @@
-import { useCallback, useEffect, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { getOwn } from '../api/json'
-import type { Addon, AddonChart } from '../api/types'
+import type { Addon, AddonChart, HealthProblem } from '../api/types'
 import { boundService } from '../flow/binding'
 import { countMissingInputs } from '../flow/plan-errors'
-import { isOutage, problemsByAddon, useProblems } from '../flow/problems'
+import { isDown, isOutage, problemsByAddon, reportsCause, useProblems } from '../flow/problems'
 import { describeReference } from '../flow/reference'
 import { routeFacts } from '../flow/route'
-import { useAddon, useAddons, useFetch, useDebounced } from '../flow/watch'
+import { useAddon, useAddons } from '../flow/watch'
 import { Link } from '../router'
 import { useServices } from '../services'
-import { Ago, Badge, Skeleton, Button, Card, count, Icon, Notice, useAnnounce, useNow, Facts } from '../ui'
+import { Skeleton, Button, Card, count, Notice, useAnnounce, Facts } from '../ui'
 import { capitalize, sanitize, sentence } from '../ui/text'
 import { ActionMenu } from './action-menu'
 import { AddonActions } from './addon-actions'
+import { Events } from './addon-events'
+import { Progress } from './addon-progress'
 import { RegisterDialog } from './address'
 import { UpdatesCard } from './auto-update'
 import { BackupsCard } from './backups/card'
@@ -26,10 +28,9 @@ import {
   ManagedNotice,
   backToList,
 } from './common'
-import { OpenLink } from './open-link'
+import { AddressLink, OpenLink } from './open-link'
 import { PendingNotice, PendingPruneNotice, SuspendedNotice } from './pending'
 import { ProblemList, ProblemsUnknown } from './problems'
-import { RestartButton, WorkloadActions } from './restart'
 import { AtomicNotice, Revisions } from './revisions'
 import { Consumers } from './services/common'
 import { UsageCard } from './usage'
@@ -58,11 +59,11 @@ export default function AddonPage({ name }: { name: string }) {
         back={backToList}
         badge={
           <>
-            {doc ? <PhaseBadge addon={doc} /> : null}
+            {doc ? <PhaseBadge addon={doc} down={isDown(problems)} /> : null}
             <StreamStatus stream={stream} onRefresh={refresh} />
           </>
         }
-        sub={problems.some(isOutage) && !doc?.backupWait ? undefined : text}
+        sub={doc && problemsReplaceSummary(doc, problems) ? undefined : text}
       >
         {doc && !doc.deleting ? <AddonActions doc={doc} problems={problems} /> : null}
       </PageHeader>
@@ -90,9 +91,9 @@ export default function AddonPage({ name }: { name: string }) {
           <PendingPruneNotice doc={doc} />
           <div className="columns">
             <div className="stack wide">
-              <Progress doc={doc} />
-              <Events doc={doc} />
+              <Progress doc={doc} problems={problems} />
               <Revisions doc={doc} />
+              <Events doc={doc} />
             </div>
             <div className="stack wide">
               <Details doc={doc} />
@@ -211,6 +212,14 @@ function OperationNotices({ doc: { name, backups, operations = [] } }: { doc: Ad
     ))
 }
 
+/** Whether the problems below the heading state what the summary would. */
+function problemsReplaceSummary(doc: AddonChart, problems: HealthProblem[]): boolean {
+  if (doc.backupWait) return false
+  const summaryIsMessage = summaryOf(doc) === undefined
+  const degraded = doc.phase === 'Degraded' && problems.some((problem) => problem.kind === 'addon-degraded')
+  return problems.some(isOutage) || (summaryIsMessage && (degraded || reportsCause(problems, doc.message)))
+}
+
 /** Summarizes an addon's status in one line. */
 function summaryOf(doc: AddonChart): string | undefined {
   if (doc.deleting) return 'Removing'
@@ -240,94 +249,12 @@ function summaryOf(doc: AddonChart): string | undefined {
   }
 }
 
-/** Shows a row for each component and Job, and one for a registration that is not complete. */
-function Progress({ doc }: { doc: AddonChart }) {
-  const { isAdmin } = useServices()
-  const restartAll = isAdmin && doc.components.length > 1 ? <RestartButton doc={doc} /> : null
-  const done = doc.phase === 'Ready' && doc.registered
-  if (doc.components.length === 0 && doc.jobs.length === 0 && !doc.lastAppliedChart && doc.suspended) return null
-  const observed = doc.observedGeneration >= doc.generation
-  return (
-    <Card title={done ? 'Components' : 'Progress'} aside={observed ? restartAll : <Badge tone="busy">Accepted</Badge>}>
-      <ul className="progress">
-        {doc.components.map((c) => {
-          const ready = c.ready >= c.desired && !c.reason
-          // While Installing, a reason describes progress unless the component is failing.
-          const progressing = !ready && !c.failing && (doc.phase === 'Installing' || !observed)
-          const invalid = c.reason !== undefined && c.reason !== '' && !progressing
-          return (
-            <li key={c.name}>
-              <span className={ready ? 'good-text' : invalid ? 'warn-text' : 'faint'}>
-                <Icon name={ready ? 'good' : invalid ? 'warn' : 'clock'} />
-              </span>
-              <div className="stack tight">
-                <span>{c.name}</span>
-                {c.reason ? (
-                  <span className={invalid ? 'small warn-text' : 'small soft'}>{sentence(c.reason, c.name)}</span>
-                ) : null}
-                <WorkloadActions doc={doc} component={c.name} />
-              </div>
-              <span className="small faint">
-                {progressing && c.ready >= c.desired ? 'Rolling out' : `${c.ready}/${c.desired} ready`}
-              </span>
-              {progressing && c.ready >= c.desired ? (
-                // The ready pods belong to the previous revision.
-                <progress className="meter" aria-label={`${c.name}: rolling out`} />
-              ) : (
-                <progress
-                  className={ready ? 'meter full' : 'meter'}
-                  value={ready ? c.desired || 1 : Math.min(c.ready, c.desired)}
-                  max={c.desired || 1}
-                  aria-label={`${c.name}: ${c.ready} of ${c.desired} ready`}
-                />
-              )}
-            </li>
-          )
-        })}
-        {doc.jobs.map((j) => (
-          <li key={`job ${j.name}`}>
-            <span className={j.state === 'Complete' ? 'good-text' : j.state === 'Failed' ? 'bad-text' : 'faint'}>
-              <Icon name={j.state === 'Complete' ? 'good' : j.state === 'Failed' ? 'bad' : 'clock'} />
-            </span>
-            <div className="stack tight">
-              <span>Job {j.name}</span>
-              {j.reason ? (
-                <span
-                  className={`small ${j.state === 'Failed' ? 'bad-text' : j.state === 'Running' ? 'warn-text' : 'soft'}`}
-                >
-                  {sentence(j.reason, j.name)}
-                </span>
-              ) : null}
-              <WorkloadActions doc={doc} job={j} />
-            </div>
-            <span className="small faint">{j.state}</span>
-          </li>
-        ))}
-        {(doc.registered && !doc.registrationError) || (doc.suspended && !doc.lastAppliedChart) ? null : (
-          <li>
-            <span className={doc.registrationError ? 'bad-text' : 'faint'}>
-              <Icon name={doc.registrationError ? 'bad' : 'clock'} />
-            </span>
-            <div className="stack tight">
-              <span>Registration</span>
-              {doc.registrationError ? <span className="small bad-text">{doc.registrationError}</span> : null}
-            </div>
-            <span className="small faint">
-              {doc.registrationError ? 'Refused' : doc.phase === 'Ready' ? 'In progress' : 'Waiting for Ready'}
-            </span>
-          </li>
-        )}
-      </ul>
-    </Card>
-  )
-}
-
 function Details({ doc }: { doc: AddonChart }) {
   const { isAdmin, appsDomain } = useServices()
   const setup = useSetupLink(doc)
   const access =
     isAdmin && appsDomain ? (
-      <Link className="button" to={{ page: 'values', name: doc.name }}>
+      <Link className="button" to={{ page: 'values', name: doc.name, section: 'access' }}>
         Change access
       </Link>
     ) : undefined
@@ -336,7 +263,7 @@ function Details({ doc }: { doc: AddonChart }) {
   const desired = doc.desiredVersion || doc.chart.version
   const facts = {
     Name: doc.name,
-    Address: doc.url && <code>{doc.url}</code>,
+    Address: doc.url && <AddressLink url={doc.url} />,
     ...routeFacts(doc.deployedRoute ?? (doc.lastAppliedChart ? { mode: 'Shared' } : undefined)),
     Services: services.length > 0 && <Consumers ids={services} />,
     Chart: <code>{describeReference(doc.chart.ref)}</code>,
@@ -345,8 +272,6 @@ function Details({ doc }: { doc: AddonChart }) {
     'Signed by': !doc.pending && signerOf(doc.plan?.chart?.signature),
     'Managed by': doc.managedBy,
     'Secret inputs': secrets.length > 0 && `${secrets.join(', ')} set`,
-    Message:
-      doc.phase !== 'Ready' && !doc.backupWait && summaryOf(doc) !== undefined && sentence(doc.message ?? '', doc.name),
   }
   return (
     <Card
@@ -361,44 +286,6 @@ function Details({ doc }: { doc: AddonChart }) {
       }
     >
       <Facts facts={facts} />
-    </Card>
-  )
-}
-
-/** Debounce for reloading events after the addon changes. */
-const eventsDebounceMs = 1500
-
-/** Shows the addon's events. They are reloaded when it changes, not polled. */
-function Events({ doc }: { doc: AddonChart }) {
-  const { api } = useServices()
-  const now = useNow(15_000)
-  const settled = useDebounced(doc, eventsDebounceMs)
-  // An error is ignored, because the page works without events.
-  const { doc: log } = useFetch(
-    useCallback((signal: AbortSignal) => api.eventLog(settled.name, signal), [api, settled]),
-  )
-  const events = log?.events
-  return (
-    <Card title="Events">
-      {events === undefined ? (
-        <Skeleton label="Loading events" lines={2} />
-      ) : events.length === 0 ? (
-        <p className="soft small">No events in the last hour</p>
-      ) : (
-        <ul className="events">
-          {[...events].reverse().map((e, i) => (
-            <li key={i}>
-              <span className="faint">
-                <Ago at={e.at} now={now} />
-              </span>
-              <p className={e.type === 'Warning' ? 'warn-text' : undefined}>
-                <strong>{e.reason}:</strong> {sentence(e.note, doc.name)}
-                {e.count > 1 ? <span className="faint"> ({e.count} times)</span> : null}
-              </p>
-            </li>
-          ))}
-        </ul>
-      )}
     </Card>
   )
 }

@@ -401,6 +401,12 @@ describe('a typed secret', () => {
   })
 })
 
+it('states the chart’s version before the application’s', async () => {
+  server.plan = { chart: { ...server.plan.chart, appVersion: '4.1.0' } }
+  await add()
+  await waitFor(() => expect(plan().getByText('Version').nextElementSibling?.textContent).toBe('1.0.0 (app 4.1.0)'))
+})
+
 it('says that a removal keeps the bound services', async () => {
   server.put('feeds')
   const note = 'the addon’s data stays in it'

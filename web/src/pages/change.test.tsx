@@ -140,7 +140,7 @@ describe('plan', () => {
     expect(warning.getAttribute('href')).toBe('/portal/settings/addons/rules/resource-limits')
   })
 
-  it('starts with the versions and alerts, folds the objects, and shows each entry once', async () => {
+  it('starts with the versions and alerts, opens the objects, and shows each entry once', async () => {
     instance.summary = {
       ...cleanSummary,
       entries: [
@@ -167,8 +167,8 @@ describe('plan', () => {
       'example has a pending change',
     ])
     expect(screen.getByText('Generates config.key').closest('details')).toBeNull()
-    for (const text of [/rolls its pods/i, 'No probe', /^sha256:/])
-      expect(screen.getByText(text).closest('details')?.open).toBe(false)
+    expect(screen.getByText(/rolls its pods/i).closest('details')?.open).toBe(true)
+    for (const text of ['No probe', /^sha256:/]) expect(screen.getByText(text).closest('details')?.open).toBe(false)
   })
 
   it.each([
@@ -673,7 +673,8 @@ describe('cancelling a new addon', () => {
     visit(instance, { page: 'plan', name: 'new' })
     await screen.findByRole('region', { name: 'Images and ports table' })
     fireEvent.click(screen.getByRole('button', { name: 'Cancel install' }))
-    await click('Cancel new')
+    await screen.findByText('The planned addon; nothing was installed')
+    await click('Cancel install')
     await waitForPage('Addons')
     expect(screen.getByText('new was cancelled; nothing was installed')).toBeTruthy()
     expect(instance.writes()).toEqual([['DELETE /addon-charts/new?keepValues=false&generation=1', undefined]])
@@ -738,8 +739,14 @@ describe('chart URL query string', () => {
     })
   })
 
-  it.each(['list', 'addon', 'plan', 'upgrade'] as const)('is hidden on the %s page', async (page) => {
-    visit(instance, page === 'list' ? { page } : { page, name: 'example' })
+  it('is hidden on the list page', async () => {
+    visit(instance, { page: 'list' })
+    await screen.findByRole('link', { name: 'example' })
+    expect(allPageText()).not.toContain('canary-94')
+  })
+
+  it.each(['addon', 'plan', 'upgrade'] as const)('is hidden on the %s page', async (page) => {
+    visit(instance, { page, name: 'example' })
     await screen.findAllByText((_, el) => el?.textContent.includes('example-1.0.0.tgz?…') ?? false)
     expect(allPageText()).not.toContain('canary-94')
   })

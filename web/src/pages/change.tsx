@@ -265,7 +265,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
           </div>
           {hasPlan ? (
             <div
-              className={`stack tight ${dimmed}`}
+              className={`plan-body stack tight ${dimmed}`}
               aria-busy={!current && !review.error}
               role="group"
               aria-label="plan"

@@ -99,17 +99,21 @@ const tones: Record<Phase, Tone> = {
   Failed: 'bad',
 }
 
-/** Shows the addon's phase. For a suspended addon, shows the deployed health and the state of any pending change. */
-export function PhaseBadge({ addon }: { addon: Addon | AddonChart }) {
+/**
+ * Shows the addon's phase, or that it is down. For a suspended addon, shows the deployed health and the state of any
+ * pending change.
+ */
+export function PhaseBadge({ addon, down = false }: { addon: Addon | AddonChart; down?: boolean }) {
   if ('deleting' in addon && addon.deleting) return <Badge tone="busy">Removing</Badge>
   if ('address' in addon && addon.address !== undefined)
     return <Badge>{addon.registered ? 'Registered' : 'Not registered'}</Badge>
   const phase = addon.phase ?? ''
   const health = deployedHealth(addon)
+  const downBadge = down ? <Badge tone="bad">Down</Badge> : undefined
   if (health) {
     return (
       <span className="row tight">
-        <Badge tone={tones[health]}>{health}</Badge>
+        {downBadge ?? <Badge tone={tones[health]}>{health}</Badge>}
         <Badge tone="warn">Suspended</Badge>
         {!addon.pending ? null : phase === 'Planned' ? (
           <Badge>Change planned</Badge>
@@ -119,6 +123,7 @@ export function PhaseBadge({ addon }: { addon: Addon | AddonChart }) {
       </span>
     )
   }
+  if (downBadge) return downBadge
   if ('plan' in addon && phase === 'PlanFailed' && countMissingInputs(addon) > 0) return <Badge>Inputs needed</Badge>
   if (phase === 'Installing' && addon.components.some((c) => c.failing))
     return <Badge tone="warn">Installing, failing</Badge>

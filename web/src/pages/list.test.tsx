@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { fakeClock } from '../testing/clock'
 import { FakeServer, json, pending, problem } from '../testing/fake-server'
 import { healthProblem } from '../testing/problems'
-import { waitForPage, visit } from '../testing/visit'
+import { click, waitForPage, visit } from '../testing/visit'
 
 let instance: FakeServer
 
@@ -45,9 +45,9 @@ describe('addon list', () => {
     await waitForPage('Addons')
     await screen.findByRole('link', { name: 'alpha' })
     expect(row('alpha').textContent).toContain('Ready')
-    expect(row('alpha').textContent).toContain('1/1 ready')
+    expect(row('alpha').textContent).toContain('1/1 pods ready')
     expect(row('alpha').textContent).toContain('1.0.0')
-    expect(row('beta').textContent).toContain('1/2 ready')
+    expect(row('beta').textContent).toContain('1/3 pods ready')
     expect(row('beta').textContent).toContain('1.0.0 deployed, 1.1.0 desired')
     await waitFor(() => expect(row('beta').textContent).toContain('beta-worker: ImagePullBackOff: not found'))
     expect(row('gamma').textContent).toContain('The manifest names another service')
@@ -82,7 +82,7 @@ describe('addon list', () => {
     instance.always('GET /addons', () => json({ addons: listed }))
     visit(instance, { page: 'list' })
     await screen.findByRole('link', { name: 'alpha' })
-    expect(row('alpha').textContent).toContain('Version 1.3.0 to 1.0.0; values: level by kubectl-patch3 d ago')
+    expect(row('alpha').textContent).toContain('Version 1.3.0 to 1.0.0; values: level3 d ago by kubectl-patch')
     expect(row('beta').textContent).toContain('Installed3 d ago')
     expect(row('delta').textContent).toContain('Registered3 d ago')
   })
@@ -113,11 +113,11 @@ describe('addon list', () => {
     expect(screen.getByText('1 of 3 addons')).toBeTruthy()
     expect(window.location.search).toBe('?q=charts%2F+BET')
     fireEvent.change(screen.getByRole('searchbox'), { target: { value: '' } })
-    fireEvent.change(screen.getByRole('combobox'), { target: { value: 'attention' } })
+    await click('Needs attention 1')
     await waitFor(() =>
       expect(screen.getAllByRole('link', { name: /^(alpha|beta|gamma)$/ }).map((a) => a.textContent)).toEqual(['beta']),
     )
-    fireEvent.change(screen.getByRole('combobox'), { target: { value: 'planned' } })
+    await click('Suspended 1')
     await waitFor(() =>
       expect(screen.getAllByRole('link', { name: /^(alpha|beta|gamma)$/ }).map((a) => a.textContent)).toEqual([
         'gamma',
@@ -126,6 +126,46 @@ describe('addon list', () => {
     fireEvent.change(screen.getByRole('searchbox'), { target: { value: 'nothing' } })
     fireEvent.click(await screen.findByRole('button', { name: 'Show all' }))
     await waitFor(() => expect(screen.getAllByRole('link', { name: /^(alpha|beta|gamma)$/ }).length).toBe(3))
+  })
+
+  it('counts the updates of 100 addons, sorts them first and shows them with one click', async () => {
+    const names = Array.from({ length: 100 }, (_, i) => `addon-${String(i).padStart(2, '0')}`)
+    const outdated = names.slice(-7)
+    for (const name of names) instance.put(name)
+    for (const name of outdated) instance.updates.set(name, { version: '2.0.0', latest: '2.0.0', state: 'Available' })
+    visit(instance, { page: 'list' })
+    const rows = () => [...document.querySelectorAll<HTMLElement>('.list-row')].map((e) => e.dataset.name)
+    await waitFor(() => expect(rows().slice(0, 7)).toEqual(outdated))
+    const buttons = [...document.querySelectorAll('.filter')]
+    expect(buttons.map((e) => e.textContent)).toEqual(['All 100', 'Needs attention 0', 'Updates 7', 'Suspended 0'])
+    fireEvent.click(buttons[2] as HTMLElement)
+    expect([rows(), window.location.search]).toEqual([outdated, '?show=updates'])
+    expect(buttons.map((e) => e.getAttribute('aria-pressed'))).toEqual(['false', 'false', 'true', 'false'])
+  })
+
+  it.each([
+    ['any signed-in user', false],
+    ['any signed-in user; anyone at /api', true],
+    ['any signed-in user; anyone can send requests', true],
+    ['anyone, without sign-in', true],
+    ['anyone (shared)', true],
+    ['users with the role staff', true],
+  ])('omits only the default access and the registry: %s', async (access, shown) => {
+    instance.put('alpha')
+    const addons = instance.list().addons.map((addon) => ({ ...addon, access }))
+    instance.always('GET /addons/events', () => problem(404, 'not-found', 'there is no such call'))
+    instance.always('GET /addons', () => json({ addons }))
+    visit(instance, { page: 'list' })
+    await screen.findByRole('link', { name: 'alpha' })
+    expect(row('alpha').querySelector('.cell-name')?.textContent).toBe(shown ? `alphaAccess: ${access}` : 'alpha')
+  })
+
+  it('does not offer a restore while backups are off', async () => {
+    instance.put('alpha')
+    instance.problems = [healthProblem('addon', 'alpha', { reason: 'BackupsOff' })]
+    visit(instance, { page: 'list' })
+    await screen.findByText(/^Backups are off/)
+    expect(screen.queryByText('Restore from a backup')).toBeNull()
   })
 
   it('shows and searches failure reasons', async () => {

@@ -1,6 +1,7 @@
 import { memo, useDeferredValue, useEffect, useId, useMemo, useState } from 'react'
 import type { Addon, Availability, HealthProblem, ProblemGroup } from '../api/types'
 import {
+  isDown,
   isInstallationNotice,
   isOutage,
   isShownElsewhere,
@@ -8,13 +9,21 @@ import {
   problemsByAddon,
   useProblems,
 } from '../flow/problems'
-import { describeReference } from '../flow/reference'
-import { lastRevision, readyCount, deployedHealth, type LastChange } from '../flow/last-change'
+import { lastRevision, readyPods, type LastChange } from '../flow/last-change'
+import {
+  filterLabels,
+  filters,
+  matchesFilter,
+  matchesSearch,
+  parseFilter,
+  rank,
+  type Filter,
+} from '../flow/list-filter'
 import { initialSearch, useScrollRestoration } from '../flow/scroll-restoration'
 import { useAddons } from '../flow/watch'
 import { Link, useRouter, type Route } from '../router'
 import { useServices } from '../services'
-import { ago, Skeleton, Button, count, Icon, Select, useAnnounce, useNow } from '../ui'
+import { ago, Skeleton, Button, count, Icon, useAnnounce, useNow } from '../ui'
 import { StreamStatus, PageHeader, PhaseBadge, ErrorNotice, UnavailableNotice } from './common'
 import { AppVersion } from './chart-facts'
 import { OpenLink } from './open-link'
@@ -25,7 +34,8 @@ import { CheckUpdatesButton, UpdateStatus } from './update-status'
 import { sanitize, sentence } from '../ui/text'
 import './list.css'
 
-type Filter = 'all' | 'attention' | 'planned' | 'ready'
+/** The server's words for an isolated addon that has no roles and no opening. Any other access is shown. */
+const defaultAccess = 'any signed-in user'
 
 /** Shows a live list of all addons. */
 export function ListPage({ availability }: { availability: Availability | undefined }) {
@@ -53,11 +63,13 @@ export function ListPage({ availability }: { availability: Availability | undefi
   const shown = useMemo(
     () =>
       (doc?.addons ?? []).filter(
-        (a) => matches(a, asked, byAddon.get(a.name)) && matchesFilter(a, show, byAddon.get(a.name)),
+        (a) => matchesSearch(a, asked, byAddon.get(a.name)) && matchesFilter(a, show, byAddon.get(a.name)),
       ),
     [doc, asked, show, byAddon],
   )
   const all = doc?.addons.length ?? 0
+  const countOf = (filter: Filter) => doc?.addons.filter((a) => matchesFilter(a, filter, byAddon.get(a.name))).length
+  const backupsOff = problems.some(isInstallationNotice)
 
   const news = doc?.news
   useEffect(() => {
@@ -70,7 +82,7 @@ export function ListPage({ availability }: { availability: Availability | undefi
     if (found) announce(found)
   }, [found, announce])
 
-  const ranked = [...shown].sort((a, b) => rank(byAddon.get(a.name)) - rank(byAddon.get(b.name)))
+  const ranked = [...shown].sort((a, b) => rank(a, byAddon.get(a.name)) - rank(b, byAddon.get(b.name)))
   const outsideRows = groups.filter((group) => !belongsInRow(group) && !isShownElsewhere(group))
   const rows = (
     <>
@@ -89,6 +101,7 @@ export function ListPage({ availability }: { availability: Availability | undefi
             seen={doc?.seen.get(a.name)}
             problems={inRows.get(a.name)}
             outage={byAddon.get(a.name)?.some(isOutage) ?? false}
+            down={isDown(byAddon.get(a.name))}
             onSilenced={reloadProblems}
           />
         ))}
@@ -127,19 +140,20 @@ export function ListPage({ availability }: { availability: Availability | undefi
             spellCheck={false}
           />
         </div>
-        <div className="show">
-          <Select
-            label={<span className="sr-only">Show</span>}
-            value={show}
-            onChange={(e) => setShow(parseFilter(e.target.value))}
-          >
-            <option value="all">All</option>
-            <option value="attention">Needs attention</option>
-            <option value="planned">Planned or suspended</option>
-            <option value="ready">Ready</option>
-          </Select>
+        <div className="row tight" role="group" aria-label="Show">
+          {filters.map((filter) => (
+            <Button
+              key={filter}
+              small
+              className="filter"
+              aria-pressed={filter === show}
+              onClick={() => setShow(filter)}
+            >
+              {filterLabels[filter]} <span className="filter-count">{countOf(filter)}</span>
+            </Button>
+          ))}
         </div>
-        <span className="small faint result-count">{doc ? found || count(all, 'addon') : ''}</span>
+        <span className="small faint result-count">{found}</span>
       </div>
       {doc === undefined ? (
         error ? null : (
@@ -189,7 +203,7 @@ export function ListPage({ availability }: { availability: Availability | undefi
       {isAdmin ? (
         <p className="small row">
           <Link to={{ page: 'kept' }}>Data kept by removed addons</Link>
-          <Link to={{ page: 'addon-backups' }}>Restore from a backup</Link>
+          {backupsOff ? null : <Link to={{ page: 'addon-backups' }}>Restore from a backup</Link>}
         </p>
       ) : null}
     </>
@@ -202,48 +216,6 @@ function belongsInRow(group: ProblemGroup): boolean {
   return ofOneAddon && !isOutage(group) && !isInstallationNotice(group)
 }
 
-const needsAttention = (problems: HealthProblem[]) =>
-  problems.some((problem) => needsAction(problem) && !isInstallationNotice(problem))
-
-function rank(problems: HealthProblem[] = []): number {
-  if (problems.some(isOutage)) return 0
-  return needsAttention(problems) ? 1 : 2
-}
-
-function parseFilter(text: string | null): Filter {
-  return text === 'attention' || text === 'planned' || text === 'ready' ? text : 'all'
-}
-
-function matches(a: Addon, query: string, problems: HealthProblem[] = []): boolean {
-  const text = [
-    a.name,
-    a.title,
-    a.chart?.ref,
-    a.chart?.version,
-    a.address,
-    ...problems.flatMap((p) => [p.summary, p.detail]),
-  ]
-    .join(' ')
-    .toLowerCase()
-  return query
-    .toLowerCase()
-    .split(/\s+/)
-    .every((word) => text.includes(word))
-}
-
-function matchesFilter(a: Addon, show: Filter, problems: HealthProblem[] = []): boolean {
-  switch (show) {
-    case 'attention':
-      return needsAttention(problems)
-    case 'planned':
-      return a.suspended
-    case 'ready':
-      return a.phase === 'Ready' || deployedHealth(a) === 'Ready' || (a.address !== undefined && a.registered)
-    default:
-      return true
-  }
-}
-
 function latest(a: LastChange | undefined, b: LastChange | undefined): LastChange | undefined {
   if (!a || !b) return a ?? b
   return a.at > b.at ? a : b
@@ -254,16 +226,18 @@ interface RowProps {
   /** The last transition since the page loaded. */
   seen: LastChange | undefined
   problems: HealthProblem[] | undefined
+  /** The addon or one of its services has an outage that is not silenced. */
   outage: boolean
+  down: boolean
   onSilenced: () => void
 }
 
 /** Memoized so that an update re-renders only the affected row. */
-const AddonRow = memo(function AddonRow({ addon, seen, problems, outage, onSilenced }: RowProps) {
+const AddonRow = memo(function AddonRow({ addon, seen, problems, outage, down, onSilenced }: RowProps) {
   const to: Route = { page: 'addon', name: addon.name }
   const title = sanitize(addon.title || addon.name)
-  const where = addon.chart ? describeReference(addon.chart.ref) : addon.address
-  const needsName = title !== addon.name && !where?.startsWith(`${addon.name} `)
+  const titleIsName = title.toLowerCase() === addon.name
+  const subtitle = [titleIsName ? '' : addon.name, addon.address].filter(Boolean).join(' · ')
   const { isAdmin } = useServices()
   const progress = addon.phase === 'Installing' ? addon.components.find((c) => c.reason && !c.failing) : undefined
   const change = latest(lastRevision(addon), seen)
@@ -271,19 +245,18 @@ const AddonRow = memo(function AddonRow({ addon, seen, problems, outage, onSilen
     <li className={outage ? 'list-row list-outage' : 'list-row'} data-name={addon.name}>
       <div className="cell-name">
         <Link to={to}>{title}</Link>
-        <span className="small faint mono truncate" title={where}>
-          {needsName ? `${addon.name} · ` : ''}
-          {where}
-        </span>
-        {addon.access ? (
-          <span className="small soft truncate-2" title={sanitize(addon.access)}>
-            Access: {sanitize(addon.access)}
+        {subtitle ? (
+          <span className="small faint mono truncate" title={subtitle}>
+            {subtitle}
           </span>
+        ) : null}
+        {addon.access && addon.access !== defaultAccess ? (
+          <span className="small soft cell-access">Access: {sanitize(addon.access)}</span>
         ) : null}
       </div>
       <div className="cell-state">
-        <PhaseBadge addon={addon} />
-        {addon.components.length > 0 ? <span className="small soft">{readyCount(addon)} ready</span> : null}
+        <PhaseBadge addon={addon} down={down} />
+        {addon.components.length > 0 ? <span className="small soft">{readyPods(addon)}</span> : null}
         {progress ? (
           <span className="small soft truncate-2" title={progress.reason}>
             {progress.name}: {progress.reason}
@@ -332,7 +305,7 @@ function Version({ addon }: { addon: Addon }) {
     )
   }
   return (
-    <span className="small">
+    <span className="small truncate" title={addon.appVersion && sanitize(`Application ${addon.appVersion}`)}>
       {deployed ?? desired ?? ''}
       <AppVersion version={addon.appVersion} />
     </span>
@@ -344,9 +317,10 @@ function LastChangeCell({ change }: { change: LastChange }) {
   return (
     <>
       <span className="truncate-2">{sentence(sanitize(change.text))}</span>
-      <time className="faint" dateTime={new Date(change.at).toISOString()}>
-        {ago(change.at, now)}
-      </time>
+      <span className="faint truncate-2">
+        <time dateTime={new Date(change.at).toISOString()}>{ago(change.at, now)}</time>
+        {change.by ? ` by ${sanitize(change.by)}` : ''}
+      </span>
     </>
   )
 }

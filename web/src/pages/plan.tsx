@@ -6,7 +6,7 @@ import { entriesAt, sortObjects, nameOf, versionChange } from '../flow/plan-rows
 import { isIsolated, routeFacts, splitRouteFacts } from '../flow/route'
 import { Badge, Card, count, Fold, Notice, Table, Facts } from '../ui'
 import { sanitize, sentence } from '../ui/text'
-import { ReleaseNotes, signerOf } from './chart-facts'
+import { AppVersion, ReleaseNotes, signerOf } from './chart-facts'
 import { ChangeChart } from './plan-alerts'
 import { ObjectChanges } from './plan-changes'
 import { EntryList } from './plan-entries'
@@ -23,18 +23,23 @@ interface Props {
 export function PlanView({ doc, diff, onChange, children }: Props) {
   const { plan, planSummary } = doc
   if (!plan) return null
-  // The changed fields are all that an edit of values has to show.
-  const isEdit = doc.lastAppliedChart !== undefined && !versionChange(doc)
+  const installed = doc.lastAppliedChart !== undefined
+  const objects = planSummary ? <ObjectChanges plan={plan} summary={planSummary} diff={diff} open={installed} /> : null
+  // On a phone, the lead precedes the form. The objects of an edit follow it, because they change with every field.
+  const objectsLead = versionChange(doc) !== undefined
   return (
     <>
-      {doc.backupWarning && countBlockers(plan) === 0 ? (
-        <Notice>
-          <p className="small soft">{sentence(doc.backupWarning)}</p>
-        </Notice>
-      ) : null}
-      <Overview doc={doc} plan={plan} onChange={onChange} />
+      <div className="plan-lead stack tight">
+        {doc.backupWarning && countBlockers(plan) === 0 ? (
+          <Notice>
+            <p className="small soft">{sentence(doc.backupWarning)}</p>
+          </Notice>
+        ) : null}
+        <Overview doc={doc} plan={plan} onChange={onChange} />
+        {objectsLead ? objects : null}
+      </div>
       {children}
-      {planSummary ? <ObjectChanges plan={plan} summary={planSummary} diff={diff} open={isEdit} /> : null}
+      {objectsLead ? null : objects}
       <Workloads plan={plan} />
       <Details doc={doc} plan={plan} />
     </>
@@ -49,8 +54,16 @@ function Overview({ doc, plan, onChange }: { doc: AddonChart; plan: Plan; onChan
   // A refused plan may not have rendered the application's image.
   const appChanges =
     countBlockers(plan) === 0 && doc.appVersion !== undefined && appVersion !== '' && doc.appVersion !== appVersion
+  const version = chart.version ? (
+    <>
+      {sanitize(chart.version)}
+      <AppVersion version={appVersion} />
+    </>
+  ) : (
+    appVersion
+  )
   const facts = isNew
-    ? { Version: appVersion || chart.version, ...applicationFacts(doc, plan) }
+    ? { Version: version, ...applicationFacts(doc, plan) }
     : { Application: appChanges && sanitize(`${doc.appVersion} → ${appVersion}`) }
   const notes = entriesAt(doc, 'note').filter((entry) => entry.kind !== 'access' || !accessInOverview(doc))
   const warnings = entriesAt(doc, 'warning')

@@ -1,5 +1,6 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
-import { beforeEach, expect, it, vi } from 'vitest'
+import { beforeEach, describe, expect, it, vi } from 'vitest'
+import type { HealthProblem } from '../api/types'
 import { fakeClock } from '../testing/clock'
 import { FakeServer, json, problem } from '../testing/fake-server'
 import { healthProblem } from '../testing/problems'
@@ -49,7 +50,7 @@ it('reports a list that cannot be read', async () => {
 
 it('names the installation and a built-in chart', async () => {
   instance.put('notes', { chart: { ref: 'oci://zae.alt/builtin/gitea', version: '1.0.0' } })
-  visit(instance, { page: 'list' })
+  visit(instance, { page: 'addon', name: 'notes' })
   await screen.findByText('gitea (built-in)')
   expect(document.querySelector('.brand')?.textContent).toBe(`zae ${window.location.hostname}`)
 })
@@ -99,7 +100,7 @@ it('shows an outage first, and a notice about several addons once', async () => 
     )
   expect(order()).toEqual([outage.id, 'no-backup/notes', 'wiki', 'notes'])
   expect(screen.queryByText(rollback.command)).toBeNull()
-  fireEvent.change(screen.getByRole('combobox'), { target: { value: 'attention' } })
+  await click('Needs attention 1')
   await waitFor(() => expect(order()).not.toContain('notes'))
   fireEvent.click(
     within(screen.getByRole('group', { name: 'no-backup/notes' })).getByRole('button', { name: 'Silence for a week' }),
@@ -119,6 +120,58 @@ it.each([
   await waitFor(() => expect([...document.querySelectorAll('.primary')].map((e) => e.textContent)).toEqual([text]))
   expect(screen.queryByText('Remove')).toBeNull()
 })
+
+describe.each([{ page: 'list' }, { page: 'addon', name: 'notes' }] as const)(
+  'a failing addon on the page $page',
+  (to) => {
+    const cause = 'CrashLoopBackOff: container app exited with code 1 repeatedly'
+    const message = `Deployment/notes: ${cause}: run zae addon logs notes notes`
+    const badges = () =>
+      [...document.querySelectorAll('.badge:not(.plain)')].map((e) => `${e.className}: ${e.textContent}`)
+
+    async function show(phase: 'Installing' | 'Degraded', ready: number, verdict: Partial<HealthProblem>) {
+      const reason = `${cause}: run zae addon logs notes notes`
+      const components = [{ name: 'notes', kind: 'Deployment', ready, desired: 1, failing: true, cause, reason }]
+      const events = [{ at: new Date().toISOString(), count: 1, type: 'Warning', reason: 'Degraded', note: message }]
+      instance.put('notes', { phase, message, components })
+      instance.always('GET /addon-charts/notes/event-log', () => json({ name: 'notes', events }))
+      instance.problems = [
+        healthProblem('addon', 'notes', { kind: 'addon-degraded', detail: `notes: ${cause}`, ...verdict }),
+      ]
+      visit(instance, to)
+      await screen.findByText(`notes: ${cause}`)
+      await screen.findByText(to.page === 'addon' ? '1 more event' : `${ready}/1 pods ready`)
+      const visible = screen
+        .getAllByText(cause, { exact: false })
+        .filter((e) => !e.closest('details:not([open]), .sr-only'))
+      expect(visible).toHaveLength(1)
+    }
+
+    it.each(['Installing', 'Degraded'] as const)(
+      'is not down while it is %s and its previous pods serve',
+      async (phase) => {
+        await show(phase, 1, { impact: 'new pods fail; the previous pods still serve' })
+        expect(screen.getByText('New pods fail; the previous pods still serve')).toBeTruthy()
+        expect(screen.getByText('1/1 pods ready')).toBeTruthy()
+        expect(badges()).toEqual([expect.stringMatching(/^badge warn/)])
+        expect(screen.queryByRole('progressbar')).toBeNull()
+      },
+    )
+
+    it.each([undefined, '2030-01-01T00:00:00Z'])(
+      'is down in an outage that is silenced until %s',
+      async (silencedUntil) => {
+        await show('Degraded', 0, { outage: true, silencedUntil })
+        expect(badges()).toEqual(['badge bad: Down'])
+      },
+    )
+
+    it('is down only if the server reports that', async () => {
+      await show('Degraded', 0, { impact: 'the addon is still running' })
+      expect(badges()).toEqual(['badge warn: Degraded'])
+    })
+  },
+)
 
 it('starts the backup that a problem asks for', async () => {
   instance.problems = [

@@ -51,7 +51,7 @@ export default function RemovePage({ name }: { name: string }) {
   return (
     <>
       <PageHeader
-        title={planned ? `Cancel ${name}` : `Remove ${name}`}
+        title={planned ? `Cancel the install of ${name}` : `Remove ${name}`}
         pageKey={`remove/${name}`}
         back={{ to: doc && !gone ? { page: 'addon', name } : { page: 'list' }, text: doc && !gone ? name : 'Addons' }}
         badge={doc && !gone ? <StreamStatus stream={stream} onRefresh={refresh} /> : null}
@@ -182,7 +182,7 @@ function RemoveChart({
                   }
                   showReason={data}
                 >
-                  {planned ? `Cancel ${name}` : `Remove ${name}`}
+                  {planned ? 'Cancel install' : `Remove ${name}`}
                 </Button>
                 <Button onClick={() => go({ page: 'addon', name })}>Back</Button>
               </div>
@@ -190,7 +190,13 @@ function RemoveChart({
           }
         >
           <div className="stack">
-            <Deletions removal={removal} impact={impact} keepData={keepData} keepValues={keepValues} />
+            <Deletions
+              planned={planned}
+              removal={removal}
+              impact={impact}
+              keepData={keepData}
+              keepValues={keepValues}
+            />
             {doc.backups ? (
               <p className={doc.backups.last ? undefined : 'warn-text'}>
                 Last backup: <LastBackup backups={doc.backups} />
@@ -224,11 +230,13 @@ function RemoveChart({
 
 /** Lists what is deleted, data first, and then what is kept. */
 function Deletions({
+  planned,
   removal,
   impact,
   keepData,
   keepValues,
 }: {
+  planned: boolean
   removal: Removal
   impact: RemovalImpact
   keepData: boolean
@@ -265,6 +273,7 @@ function Deletions({
         {!keepValues && impact.secretInputs.length > 0 ? (
           <li>Secret inputs: {impact.secretInputs.join(', ')}</li>
         ) : null}
+        {planned ? <li>The planned addon; nothing was installed</li> : null}
         {removal.objects.map((o) => (
           <li key={nameOf(o)} className="mono">
             {nameOf(o)}

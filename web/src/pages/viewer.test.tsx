@@ -40,9 +40,11 @@ beforeEach(() => {
   server.always('GET /backups', () => json({ archives: [] }))
 })
 
+const filters = ['All 1', 'Needs attention 0', 'Updates 1', 'Suspended 1']
+
 it.each<[Route, string, string[]]>([
-  [{ page: 'list' }, '2.0.0 available', ['Check for updates', 'notes', 'Open']],
-  [{ page: 'addon', name: 'notes' }, 'Revisions', ['Addons', 'Open', 'View plan']],
+  [{ page: 'list' }, '2.0.0 available', ['Check for updates', ...filters, 'notes', 'Open']],
+  [{ page: 'addon', name: 'notes' }, 'Revisions', ['Addons', 'Open', 'View plan', '/portal/app/notes/']],
   [{ page: 'plan', name: 'notes' }, '1 input needed to plan', ['notes']],
   [{ page: 'values', name: 'notes' }, 'Admin access required', ['Addons']],
   [{ page: 'services' }, 'None yet', ['postgres/main']],

@@ -1,4 +1,4 @@
-import { useId, type ReactNode } from 'react'
+import { useId, type ReactNode, type Ref } from 'react'
 
 interface Props {
   title?: ReactNode
@@ -9,13 +9,21 @@ interface Props {
   actions?: ReactNode
   className?: string
   id?: string
+  /** Makes the card a target for focus. */
+  focusRef?: Ref<HTMLElement>
   children?: ReactNode
 }
 
-export function Card({ title, aside, foot, actions, className, id, children }: Props) {
+export function Card({ title, aside, foot, actions, className, id, focusRef, children }: Props) {
   const heading = useId()
   return (
-    <section id={id} className={`card ${className ?? ''}`} aria-labelledby={title ? heading : undefined}>
+    <section
+      id={id}
+      ref={focusRef}
+      tabIndex={focusRef ? -1 : undefined}
+      className={`card ${className ?? ''}`}
+      aria-labelledby={title ? heading : undefined}
+    >
       {title ? (
         <div className="card-head">
           <h2 id={heading}>{title}</h2>
