@@ -59,8 +59,10 @@ export function UpdatesCard({ doc, onChanged }: { doc: AddonChart; onChanged: ()
 
 const outcomes: Record<string, string> = { Held: 'held for review', RolledBack: 'rolled back' }
 
+const hourSeconds = 3600
+
 function ageText(seconds: number): string {
-  if (seconds % 3600 === 0) return `${seconds / 3600} h`
+  if (seconds % hourSeconds === 0) return `${seconds / hourSeconds} h`
   return seconds % 60 === 0 ? `${seconds / 60} min` : `${seconds} s`
 }
 
@@ -83,11 +85,13 @@ function PolicyDialog({ doc, onChanged, onClose }: { doc: AddonChart; onChanged:
   // A field follows the stored policy until it is edited, so that a save keeps another user's change.
   const [editedRange, setRange] = useState<string>()
   const [editedTimes, setTimes] = useState<string>()
+  const [editedHours, setHours] = useState<string>()
   // If another user turns updates off, the defaults would widen the range and drop the window.
   const [initial] = useState(autoUpdate)
   const policy = autoUpdate ?? initial
   const range = editedRange ?? policy?.range ?? (deployed ? `^${deployed}` : '')
   const times = editedTimes ?? policy?.window ?? ''
+  const hours = editedHours ?? (policy?.minAgeSeconds ? String(policy.minAgeSeconds / hourSeconds) : '')
   const done = () => {
     onChanged()
     onClose()
@@ -95,8 +99,10 @@ function PolicyDialog({ doc, onChanged, onClose }: { doc: AddonChart; onChanged:
   const save = (e: SyntheticEvent) => {
     e.preventDefault()
     if (disabledReason) return
-    const stored = autoUpdate && policyOf(autoUpdate)
-    run(api.setAutoUpdate(name, { ...stored, range: range.trim(), window: times.trim() || undefined }), done)
+    const stored = policy && policyOf(policy)
+    const minAgeSeconds = Math.round(Number(hours) * hourSeconds) || undefined
+    const edited = { range: range.trim(), window: times.trim() || undefined, minAgeSeconds }
+    run(api.setAutoUpdate(name, { ...stored, ...edited }), done)
   }
   const actions = (
     <>
@@ -129,6 +135,15 @@ function PolicyDialog({ doc, onChanged, onClose }: { doc: AddonChart; onChanged:
           help="Such as Sat,Sun 02:00-05:00 Europe/Zurich. Leave empty to update at any time."
           value={times}
           onChange={(e) => setTimes(e.target.value)}
+        />
+        <TextInput
+          label="Minimum age in hours"
+          help="How long a version must have been available. Leave empty to install it at once."
+          type="number"
+          min={0}
+          step="any"
+          value={hours}
+          onChange={(e) => setHours(e.target.value)}
         />
       </form>
       {error ? <ErrorNotice error={error} /> : null}

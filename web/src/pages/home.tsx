@@ -70,8 +70,12 @@ export default function HomePage({ api, userName, denied, onSignOut, onSwitchUse
       </h1>
       {denied && !hasSettings ? (
         <Notice title="You do not have access to the settings">
-          <p>{capitalize(denied.error.message)}</p>
-          {denied.error.hint ? <p className="soft">{capitalize(denied.error.hint)}</p> : null}
+          <p>Ask an admin for access, or sign in with another account.</p>
+          <details>
+            <summary>Details for admins</summary>
+            <p>{capitalize(denied.error.message)}</p>
+            {denied.error.hint ? <p className="soft">{capitalize(denied.error.hint)}</p> : null}
+          </details>
           <div className="row">
             <Button small onClick={() => onSwitchUser(denied.address)}>
               Sign in as another user
@@ -144,7 +148,11 @@ function TileCard({ tile }: { tile: Tile }) {
         ) : (
           <span className="tile-title">{title}</span>
         )}
-        <p id={description} className={href ? 'small soft' : 'small warn-text'}>
+        <p
+          id={description}
+          className={href ? 'small soft tile-description' : 'small warn-text'}
+          title={sanitize(tile.description ?? '')}
+        >
           {href ? sanitize(tile.description ?? '') : 'This tile has an invalid address'}
         </p>
         {tile.down ? (

@@ -88,6 +88,11 @@ function People({ search }: { search: string }) {
             ) : (
               <p className="soft">No people found</p>
             )}
+            {users.some((user) => user.status === 'new') ? (
+              <p className="small soft">
+                A person is New until they first open an application, which assigns their name.
+              </p>
+            ) : null}
           </Card>
           {adding ? (
             <AddPersonDialog

@@ -87,8 +87,24 @@ it('keeps another user’s change of automatic updates', async () => {
   await waitFor(() => expect(server.writes().map((request) => request.at(-1))).toEqual([saved]))
 })
 
-it('keeps the range and the window if another user turns automatic updates off', async () => {
-  const autoUpdate = { range: '~1.2', window: 'Sat 02:00-05:00' }
+it.each([
+  ['1.5', 5400],
+  ['', undefined],
+])('sets the minimum age of automatic updates to %j hours', async (hours, minAgeSeconds) => {
+  const server = new FakeServer()
+  server.put('example', { autoUpdate: { range: '^1.2', minAgeSeconds: 259_200 } })
+  visit(server, { page: 'addon', name: 'example' })
+  await click('Edit automatic updates')
+  expect(screen.getByLabelText<HTMLInputElement>('Minimum age in hours').value).toBe('72')
+  await fill('Minimum age in hours', hours)
+  await click('Save')
+  await waitFor(() =>
+    expect(server.writes().map((request) => request.at(-1))).toEqual([{ range: '^1.2', minAgeSeconds }]),
+  )
+})
+
+it('keeps the whole policy if another user turns automatic updates off', async () => {
+  const autoUpdate = { range: '~1.2', window: 'Sat 02:00-05:00', minAgeSeconds: 100, timeoutSeconds: 600 }
   const server = new FakeServer()
   server.put('example', { lastAppliedChart: { ref: 'oci://example.org/example', version: '1.2.0' }, autoUpdate })
   visit(server, { page: 'addon', name: 'example' })

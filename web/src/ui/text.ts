@@ -5,11 +5,12 @@ export function count(n: number, noun: string): string {
 
 export const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 
-/** Formats a server's message for the page. It is capitalized unless it starts with a path, zae, or the object that `name` names. */
+/** Formats a server's message for the page. It is capitalized unless it starts with a path, a key, zae, or the object that `name` names. */
 export function sentence(text: string, name?: string): string {
   const word = /^[a-z]+(?:-in)?(?=[ ,;]|$)/.exec(text)?.[0]
   const startsWithName = word === undefined || ['zae', 'kubectl', name].includes(word)
-  return sanitize(startsWithName ? text : capitalize(text))
+  const startsWithKey = /^\S+ is not in the chart's schema/.test(text)
+  return sanitize(startsWithName || startsWithKey ? text : capitalize(text))
 }
 
 /** Shows the timestamps in a server's message in the user's time zone and format, except a flag's argument. */

@@ -1,7 +1,7 @@
 import { fireEvent, render, screen } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
 import { Button, count, Table, TextInput } from '.'
-import { withLocalTimes } from './text'
+import { sentence, withLocalTimes } from './text'
 
 it('a disabled button exposes its reason and ignores clicks', () => {
   const press = vi.fn()
@@ -41,4 +41,9 @@ it('timestamps are shown in local time, except in a command', () => {
 
 it('count pluralizes', () => {
   expect([count(1, 'object'), count(0, 'object')]).toEqual(['1 object', '0 objects'])
+})
+
+it('does not capitalize a key of the values', () => {
+  const warning = "config is not in the chart's schema or values.yaml, and may have no effect"
+  expect(sentence(warning)).toBe(warning)
 })
