@@ -165,11 +165,11 @@ export class Visitor {
     }
   }
 
-  /** Fails on serious or critical axe violations. */
-  async expectAccessible(): Promise<void> {
+  /** Fails on axe violations with one of these impacts. */
+  async expectAccessible(impacts = ['serious', 'critical']): Promise<void> {
     // Evaluated directly because the CSP would block a script tag.
     if (!(await this.page.evaluate(() => 'axe' in globalThis))) await this.page.evaluate(axe.source)
-    const found = await this.page.evaluate(async () => {
+    const found = await this.page.evaluate(async (failing) => {
       const lib = (globalThis as unknown as { axe: typeof axe }).axe
       // Disable transitions so that contrast is measured on the final colors.
       const still = new CSSStyleSheet()
@@ -179,9 +179,9 @@ export class Visitor {
       document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== still)
       if (passes.length === 0) return ['axe ran no checks']
       return violations
-        .filter((v) => v.impact === 'serious' || v.impact === 'critical')
+        .filter((v) => failing.includes(v.impact ?? ''))
         .map((v) => `${v.id}: ${v.help}\n${v.nodes.map((n) => `  ${n.html}\n  ${n.failureSummary ?? ''}`).join('\n')}`)
-    })
+    }, impacts)
     expect(found).toEqual([])
   }
 
@@ -311,11 +311,21 @@ export class Visitor {
     return (await this.field(path)).locator(`[id="input-${path}"]`)
   }
 
+  /** Finds one of the list's filters, whose name ends in a count. */
+  filter(label: string): Locator {
+    return this.button(new RegExp(`^${label} \\d+$`))
+  }
+
   row(name: string): Locator {
     return this.page
       .getByRole('list', { name: 'addons' })
       .getByRole('listitem')
       .filter({ has: this.page.getByRole('link', { name, exact: true }) })
+  }
+
+  /** Finds a component's row on an addon's page. */
+  component(name: string): Locator {
+    return this.page.locator('.progress > li').filter({ has: this.page.getByText(name, { exact: true }) })
   }
 
   /** Waits for a button to be enabled. Disabled buttons use aria-disabled. */

@@ -12,14 +12,14 @@ const phone = { width: 390, height: 664 }
 test.each([laptop, phone])('shows the outage and its button at $width pixels', async (viewport) => {
   const v = await visit({ viewport })
   await v.signIn()
-  await waitVisible(v.page.getByText('20 addons', { exact: true }))
+  await waitVisible(v.button('All 20'))
   await waitVisible(v.button('Roll back wiki'))
   await v.expectInView(v.page.locator('.problem-outage'), v.button('Roll back wiki'))
   expect(await v.page.getByRole('group', { name: /^no-backup/ }).count()).toBe(1)
   expect(await v.page.locator('.list-row').first().getAttribute('data-name')).toBe('wiki')
   await v.checkPage()
   if (viewport === laptop) await v.screenshot('addons', laptop.height)
-  await v.page.getByLabel('Show').selectOption('attention')
+  await v.button('Needs attention 1').click()
   await waitVisible(v.page.getByText('1 of 20 addons'))
 })
 

@@ -110,7 +110,7 @@ test('saves a secret once without leaking it, then installs', async () => {
   await waitInstalled(v)
   expect((await control({ do: 'secret-holds', name, path: 'database.url' })).holds).toBe(true)
   for (const component of ['example', 'example-worker']) {
-    await waitVisible(v.page.getByRole('progressbar', { name: `${component}: 1 of 1 ready` }))
+    await waitVisible(v.component(component).getByText('1/1 pods ready'))
   }
   await v.checkPage()
   expect(await v.link('Open').getAttribute('href')).toMatch(/^\//)
@@ -211,20 +211,18 @@ test('upgrades to the latest version and rolls back', async () => {
   await v.enabledButton('Upgrade')
   await v.expectInView(v.heading('Plan for example 1.2.0 → 1.3.0'))
   await v.screenshot('upgrade')
-  await v.unfold('Objects')
   await (await v.input('worker.replicas')).fill('3')
   await waitVisible(v.page.getByText('replicas: 1 → 3'))
   await v.checkPage()
   expect(v.requests('PATCH')).toBe(0)
   await v.button('Upgrade').click()
   await waitInstalled(v)
-  await waitVisible(v.page.getByRole('progressbar', { name: 'example-worker: 3 of 3 ready' }))
+  await waitVisible(v.component('example-worker').getByText('3/3 pods ready'))
   expect((await addon()).chart.version).toBe('1.3.0')
   // The obsolete ConfigMap is pruned once the Job has completed, which would change the plan under review.
   await eventually('the obsolete ConfigMap is pruned', async () => ((await addon()).pendingPrune ?? []).length === 0)
 
   await v.selectAction(name, 'Roll back')
-  await v.unfold('Objects')
   await waitVisible(v.page.getByText('replicas: 3 → 1'))
   await v.applyConfirmed('Roll back', 'Downgrade')
   await waitInstalled(v)

@@ -248,7 +248,7 @@ test('installs through a saved plan if previews are unavailable', async () => {
   await v.checkPage()
   await v.button('Save and plan').click()
   await (await v.enabledButton('Install')).click()
-  await waitVisible(v.page.getByRole('progressbar', { name: 'tiny: 1 of 1 ready' }))
+  await waitVisible(v.component('tiny').getByText('1/1 pods ready'))
 })
 
 test('lists addons when the server cannot install charts', async () => {
