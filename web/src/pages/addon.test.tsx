@@ -122,6 +122,32 @@ describe('install progress', () => {
     expect(document.querySelector('.badge.good')).toBeNull()
   })
 
+  it('shows a healthy addon without bars, and folds all events but warnings and the last three', async () => {
+    const at = new Date().toISOString()
+    const event = (reason: string) => ({ at, count: 1, type: reason === 'B' ? 'Warning' : 'Normal', reason, note: '' })
+    instance.put('example')
+    instance.always('GET /addon-charts/example/event-log', () => json({ events: 'A B C D E F'.split(' ').map(event) }))
+    visit(instance, { page: 'addon', name: 'example' })
+    await screen.findByText('2 more events')
+    expect([...document.querySelectorAll('.events')].map((list) => list.textContent.match(/[A-F](?=:)/g))).toEqual([
+      ['F', 'E', 'D', 'B'],
+      ['C', 'A'],
+    ])
+    expect(screen.queryByRole('progressbar')).toBeNull()
+  })
+
+  it('links the address, and Change access focuses its card', async () => {
+    const url = 'https://example.apps.example.org/'
+    instance.availability = { available: true, appsDomain: 'apps.example.org' }
+    instance.put('example', { url })
+    visit(instance, { page: 'addon', name: 'example' })
+    const address = await screen.findByText(url)
+    expect(address.getAttribute('href')).toBe(screen.getByRole('link', { name: 'Open' }).getAttribute('href'))
+    fireEvent.click(screen.getByRole('link', { name: 'Change access' }))
+    const card = await screen.findByRole('region', { name: 'Address and access' })
+    await waitFor(() => expect(document.activeElement).toBe(card))
+  })
+
   it('suspends an addon', async () => {
     instance.put('example')
     visit(instance, { page: 'addon', name: 'example' })
@@ -399,6 +425,32 @@ describe('removal', () => {
     )
     expect(screen.queryByText(/becomes unreadable/)).toBeNull()
     expect(screen.queryByLabelText(/Type "example"/)).toBeNull()
+  })
+
+  it.each([
+    ['always', 'the values and access'],
+    [undefined, 'the values'],
+  ])('says what a new addon inherits from kept Secrets if the access is kept %s', async (keptAccess, what) => {
+    answerRemoval([], { keptSecrets: ['zaentrum-addon-example-values-1'], keptAccess })
+    instance.put('example')
+    visit(instance, { page: 'remove', name: 'example' })
+    expect((await screen.findByText(/^A new addon named/)).textContent).toBe(
+      `A new addon named example inherits ${what}. To ignore the values, add it with zae addon add --reset-values.`,
+    )
+  })
+
+  it.each([false, true])('names the command for the kept Secrets unless Keep values is checked: %s', async (keep) => {
+    const secret = { addon: 'example', kind: 'Secret', name: 'kept-1', namespace: 'zae', onlySecrets: true }
+    instance.always('GET /addon-kept-objects', () => json({ objects: [secret] }))
+    answerRemoval([], { keptSecrets: ['kept-1'], secretInputs: ['token'] })
+    instance.put('example')
+    visit(instance, { page: 'remove', name: 'example' })
+    const checkbox = await screen.findByLabelText('Keep values')
+    if (keep) fireEvent.click(checkbox)
+    await click('Remove example')
+    await screen.findByText('No addons yet')
+    if (keep) expect(instance.requests.map((request) => request.path)).not.toContain('/addon-kept-objects')
+    else await screen.findByText('kubectl delete secret kept-1 -n zae')
   })
 
   it('lists deletions and requires the name', async () => {

@@ -2,6 +2,7 @@ import { useCallback, useEffect, useState, type ReactNode, type SyntheticEvent }
 import { asApiError, type ApiError } from '../api/problem'
 import type { Addon, AddonChart, Removal, RemovalImpact } from '../api/types'
 import { parseServiceId } from '../flow/binding'
+import { deleteSecretsCommand } from '../flow/kept-secrets'
 import { nameOf } from '../flow/plan-rows'
 import { useAddon, useFetch } from '../flow/watch'
 import { Link, useIsCurrentPage, useRouter } from '../router'
@@ -11,35 +12,46 @@ import { LastBackup } from './backups/card'
 import { StreamStatus, PageHeader, ErrorNotice, ManagedNotice } from './common'
 import { useAction } from '../flow/action'
 
+/** What to report once the addon is deleted. */
+interface Outcome {
+  text: string
+  /** Secrets of an earlier addon remain, although the user asked to keep nothing. */
+  leavesSecrets: boolean
+}
+
 /** Lists what will be deleted. If that includes data, the user must type the addon's name. */
 export default function RemovePage({ name }: { name: string }) {
   const { doc, stream, error, gone, refresh } = useAddon(name)
   const { api, flash } = useServices()
   const { go } = useRouter()
-  const [successMessage, setSuccessMessage] = useState<string>()
+  const [outcome, setOutcome] = useState<Outcome>()
   // Addons registered by address have no resource and appear only in the list.
   const list = useFetch(useCallback((signal: AbortSignal) => api.addons(signal), [api]))
   const row = list.doc?.addons.find((a) => a.name === name)
   const planned = doc !== undefined && doc.suspended && !doc.lastAppliedChart
 
   useEffect(() => {
-    if (!gone || successMessage === undefined) return
-    flash({ kind: 'good', text: successMessage })
+    if (!gone || outcome === undefined) return
+    flash({ kind: 'good', text: outcome.text })
     go({ page: 'list' })
-  }, [gone, successMessage, flash, go])
+    if (!outcome.leavesSecrets) return
+    void deleteSecretsCommand(api, name).then((command) => {
+      const text = 'To delete the kept Secrets permanently, unless external data is encrypted with them, run:'
+      if (command) flash({ kind: 'info', text, hint: command })
+    })
+  }, [api, name, gone, outcome, flash, go])
 
   let body: ReactNode
-  if (doc && !gone)
-    body = <RemoveChart doc={doc} planned={planned} onRequested={setSuccessMessage} onChanged={refresh} />
+  if (doc && !gone) body = <RemoveChart doc={doc} planned={planned} onRequested={setOutcome} onChanged={refresh} />
   else if (row && row.address !== undefined) body = <RemoveAddress addon={row} />
-  else if (gone && list.doc && successMessage === undefined)
+  else if (gone && list.doc && outcome === undefined)
     body = <Notice kind="warn" live title={`Addon ${name} not found`} />
   else if (error && !gone) body = <ErrorNotice error={error} onRetry={refresh} />
   else body = <Skeleton label="Loading" />
   return (
     <>
       <PageHeader
-        title={planned ? `Cancel ${name}` : `Remove ${name}`}
+        title={planned ? `Cancel the install of ${name}` : `Remove ${name}`}
         pageKey={`remove/${name}`}
         back={{ to: doc && !gone ? { page: 'addon', name } : { page: 'list' }, text: doc && !gone ? name : 'Addons' }}
         badge={doc && !gone ? <StreamStatus stream={stream} onRefresh={refresh} /> : null}
@@ -57,7 +69,7 @@ function RemoveChart({
 }: {
   doc: AddonChart
   planned: boolean
-  onRequested: (text: string | undefined) => void
+  onRequested: (outcome: Outcome | undefined) => void
   onChanged: () => void
 }) {
   const { api, flash } = useServices()
@@ -106,7 +118,10 @@ function RemoveChart({
       : keepValues
         ? '; its secrets and generated values were kept'
         : ''
-    onRequested(planned ? `${name} was cancelled; nothing was installed` : `${name} was removed${kept}`)
+    onRequested({
+      text: planned ? `${name} was cancelled; nothing was installed` : `${name} was removed${kept}`,
+      leavesSecrets: !keepValues && impact.keptSecrets.length > 0,
+    })
     try {
       await api.remove(name, keepValues, removal, keepData || dataChecked)
     } catch (err) {
@@ -167,7 +182,7 @@ function RemoveChart({
                   }
                   showReason={data}
                 >
-                  {planned ? `Cancel ${name}` : `Remove ${name}`}
+                  {planned ? 'Cancel install' : `Remove ${name}`}
                 </Button>
                 <Button onClick={() => go({ page: 'addon', name })}>Back</Button>
               </div>
@@ -175,7 +190,13 @@ function RemoveChart({
           }
         >
           <div className="stack">
-            <Deletions removal={removal} impact={impact} keepData={keepData} keepValues={keepValues} />
+            <Deletions
+              planned={planned}
+              removal={removal}
+              impact={impact}
+              keepData={keepData}
+              keepValues={keepValues}
+            />
             {doc.backups ? (
               <p className={doc.backups.last ? undefined : 'warn-text'}>
                 Last backup: <LastBackup backups={doc.backups} />
@@ -209,11 +230,13 @@ function RemoveChart({
 
 /** Lists what is deleted, data first, and then what is kept. */
 function Deletions({
+  planned,
   removal,
   impact,
   keepData,
   keepValues,
 }: {
+  planned: boolean
   removal: Removal
   impact: RemovalImpact
   keepData: boolean
@@ -250,6 +273,7 @@ function Deletions({
         {!keepValues && impact.secretInputs.length > 0 ? (
           <li>Secret inputs: {impact.secretInputs.join(', ')}</li>
         ) : null}
+        {planned ? <li>The planned addon; nothing was installed</li> : null}
         {removal.objects.map((o) => (
           <li key={nameOf(o)} className="mono">
             {nameOf(o)}
@@ -269,9 +293,16 @@ function Deletions({
       ))}
       {keepValues ? <p className="good-text">Kept: secrets and generated values</p> : null}
       {!keepValues && impact.keptSecrets.length > 0 ? (
-        <p className="good-text">
-          Kept from a previous install: <span className="mono">{impact.keptSecrets.join(', ')}</span>
-        </p>
+        <>
+          <p className="good-text">
+            Kept from a previous install: <span className="mono">{impact.keptSecrets.join(', ')}</span>
+          </p>
+          <p>
+            A new addon named {removal.name} inherits the{' '}
+            {impact.keptAccess === 'always' ? 'values and access' : 'values'}. To ignore the values, add it with{' '}
+            <code>zae addon add --reset-values</code>.
+          </p>
+        </>
       ) : null}
     </>
   )
