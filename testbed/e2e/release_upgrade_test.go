@@ -262,6 +262,11 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 	h.waitField("templateinstance/stores", ".status.phase", "Ready")
 	h.waitIdle(4)
 
+	checkNotifications := func() {}
+	if webhook != nil {
+		checkNotifications = h.recordNotifications(webhook)
+	}
+
 	datastores := func(path string) string {
 		return h.kubectl("get", "clusters.postgresql.cnpg.io", "-o", "jsonpath={.items[*].metadata."+path+"}")
 	}
@@ -274,11 +279,6 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 	dataBefore, before, checkRoutes := data(), snapshot(), h.recordRoutes()
 	if owners := datastores("ownerReferences[*].name"); release == release020 && owners != "unbound" {
 		t.Fatalf("the release left datastores with the owners %q, want unbound", owners)
-	}
-
-	checkNotifications := func() {}
-	if webhook != nil {
-		checkNotifications = h.recordNotifications(webhook)
 	}
 
 	t.Log("upgrade")
