@@ -134,6 +134,9 @@ func (l *linter) checkTemplates(result *worker.Result, index int) {
 			f.Severity = rules.Info // a wrapper cannot change its dependency, and must be able to pass --strict
 			f.Fix = "To validate a value, or to make it a secret input, declare it in your own values.schema.json."
 		}
+		if note.HelmFailsAt != "" { // the file and the message are part of the fingerprint
+			f.Fix = "Helm fails at " + note.HelmFailsAt + ". Pipe the number through int there."
+		}
 		l.findings.add(f, index)
 	}
 }

@@ -9,6 +9,8 @@ type Note struct {
 	Message        string
 	// SkippedSchema means that Source is a subchart's schema that was not used.
 	SkippedSchema bool
+	// HelmFailsAt is the template and position at which Helm fails without the adjustment, if known.
+	HelmFailsAt string
 }
 
 func (n Note) String() string {

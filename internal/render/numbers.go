@@ -28,7 +28,7 @@ type output struct {
 	chart    *helmchart.Chart
 	values   map[string]any
 	files    map[string]string
-	warnings []string
+	warnings Notes
 	err      error
 }
 
@@ -37,6 +37,7 @@ type output struct {
 func executeWithNumbers(in Input) output {
 	var best output
 	var tried []int
+	var floatFailure string // the location of an error with Helm's numbers
 	fewest := math.MaxInt
 
 	limits := []float64{smallAsFloat, allAsFloat, noneAsFloat}
@@ -66,7 +67,9 @@ func executeWithNumbers(in Input) output {
 
 		out.files, out.err = execute(out.chart, in, out.values)
 		if limit == noneAsFloat {
-			out.warnings = []string{integerWarning}
+			out.warnings = Notes{{Message: integerWarning, HelmFailsAt: floatFailure}}
+		} else if out.err != nil {
+			floatFailure = engineError(out.err, out.chart, Input{}).Location
 		}
 
 		if n := out.problems(); n < fewest {

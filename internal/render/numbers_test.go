@@ -38,6 +38,19 @@ func TestRender_NumberTypes(t *testing.T) {
 	}
 }
 
+func TestRender_IntegerWarningHasTheLocation(t *testing.T) {
+	c := chartOf(t, exampleChart("values.yaml", "two: 2", "templates/a.yaml", "a: 1\nb: {{ gt .Values.two 1 }}"))
+	in := inputOf(c, nil)
+	var got Notes
+	in.Warn = func(warnings Notes) { got = warnings }
+
+	mustRender(t, in)
+
+	if len(got) != 1 || !strings.HasSuffix(got[0].HelmFailsAt, "templates/a.yaml:2:6") {
+		t.Errorf("got %+v, want one warning at templates/a.yaml:2:6", got)
+	}
+}
+
 func TestRender_NumberFallbackReportsRealError(t *testing.T) {
 	for _, one := range []string{"1", "1.0"} {
 		c := chartOf(t, exampleChart("values.yaml", "two: 2", "templates/a.yaml", "a: {{ gt .Values.two "+one+" }}\n{{ fail `x` }}"))

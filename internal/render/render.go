@@ -75,7 +75,7 @@ func Render(ctx context.Context, in Input) (manifest.Set, layers.Errors) {
 			return nil, errs
 		}
 		set, errs := decodeObjects(ctx, in, out.files)
-		warnings = NotesOf(out.warnings)
+		warnings = out.warnings
 		for _, o := range set {
 			warnings = append(warnings, normalize(o)...)
 		}
