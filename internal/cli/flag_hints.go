@@ -84,6 +84,10 @@ func helmFlagHint(cmd *cobra.Command, flag string) string {
 		if cmd.Name() == "upgrade" {
 			return "to install an addon, or replace its chart and values: zae addon add REF --name NAME"
 		}
+	case "--force":
+		if cmd.Name() == "upgrade" {
+			return "to restart an addon's pods: zae addon restart NAME"
+		}
 	case "--reuse-values", "--reset-then-reuse-values":
 		if cmd.Name() == "add" {
 			return "add replaces the values; to keep them: zae addon upgrade NAME"
