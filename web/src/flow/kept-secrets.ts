@@ -1,8 +1,4 @@
 import type { Api } from '../api/client'
-import type { KeptObject } from '../api/types'
-
-/** An operator of an earlier release reports neither field. */
-type Leftover = KeptObject & { namespace?: string; onlySecrets?: boolean }
 
 /**
  * Returns the command that deletes a removed addon's kept Secrets by name. There is none unless the server confirms that
@@ -11,7 +7,7 @@ type Leftover = KeptObject & { namespace?: string; onlySecrets?: boolean }
 export async function deleteSecretsCommand(api: Pick<Api, 'kept'>, addon: string): Promise<string | undefined> {
   // The removal has succeeded, so a failure only omits the hint.
   const kept = await api.kept().catch(() => undefined)
-  const leftovers: Leftover[] = kept?.objects.filter((object) => object.addon === addon) ?? []
+  const leftovers = kept?.objects.filter((object) => object.addon === addon) ?? []
   const namespace = leftovers[0]?.namespace
   const onlySecrets = leftovers.every((object) => object.kind === 'Secret' && object.onlySecrets)
   if (!namespace || !onlySecrets) return undefined
