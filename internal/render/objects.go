@@ -11,7 +11,6 @@ import (
 
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/kube/manifest"
-	"zaentrum.io/zae/internal/values"
 	layers "zaentrum.io/zae/internal/values"
 )
 
@@ -139,7 +138,7 @@ func appendObjects(set manifest.Set, source string, doc any) (manifest.Set, erro
 
 // IsTestHook reports whether an object is a Helm test, which Render skips.
 func IsTestHook(tree map[string]any) bool {
-	hooks, _ := asMap(values.Lookup(tree, "metadata.annotations"))[hookAnnotation].(string)
+	hooks, _ := asMap(layers.Lookup(tree, "metadata.annotations"))[hookAnnotation].(string)
 	for _, hook := range strings.Split(hooks, ",") {
 		switch strings.ToLower(strings.TrimSpace(hook)) {
 		case "test", "test-success":
