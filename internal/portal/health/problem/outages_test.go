@@ -313,3 +313,11 @@ func TestVolumeFull_AllowsForTheWriteAheadLog(t *testing.T) {
 		}
 	}
 }
+
+func TestOfAddon_ALongStopIsAnOutage(t *testing.T) {
+	i := healthy()
+	i.setPhase(v1alpha1.PhaseInstalling, v1alpha1.ReasonStopped, 2*time.Hour)
+	if got := OfAddon(Find(&i.Input), "notes"); len(got) != 1 || !got[0].Outage {
+		t.Errorf("got the problems %+v, want one outage", got)
+	}
+}

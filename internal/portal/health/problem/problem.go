@@ -157,12 +157,12 @@ func Resolution(id string) string {
 	return cmp.Or(withName(r.resolved, name), id+" is no longer reported")
 }
 
-// OfAddon returns the problems that explain why an addon does not work: those of its rollout, and those of its services.
+// OfAddon returns the problems that explain why an addon does not work: those of its rollout or a long stop, and those of its services.
 func OfAddon(problems []apitype.HealthProblem, addon string) []apitype.HealthProblem {
-	rollout := []string{kindAddonFailed, kindAddonDegraded, kindAddonStuck}
+	ownKinds := []string{kindAddonFailed, kindAddonDegraded, kindAddonStuck, kindAddonStopped}
 	var found []apitype.HealthProblem
 	for _, p := range problems {
-		own := p.Object.Name == addon && slices.Contains(rollout, p.Kind)
+		own := p.Object.Name == addon && slices.Contains(ownKinds, p.Kind)
 		if own || slices.Contains(p.Affects, addon) {
 			found = append(found, p)
 		}

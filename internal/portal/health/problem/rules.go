@@ -10,6 +10,7 @@ const (
 	kindAddonFailed        = "addon-failed"
 	kindAddonDegraded      = "addon-degraded"
 	kindAddonStuck         = "addon-stuck"
+	kindAddonStopped       = "addon-stopped"
 	kindBackupFailed       = "backup-failed"
 	kindCheckFailed        = "check-failed"
 	kindServiceNotReady    = "service-not-ready"
@@ -99,7 +100,7 @@ var rules = []rule{
 		next:     addonStatus,
 	},
 	{
-		kind:     "addon-stopped",
+		kind:     kindAddonStopped,
 		check:    checkAddons,
 		finder:   eachAddon(addonStopped),
 		summary:  "addon NAME has been stopped for more than an hour",
