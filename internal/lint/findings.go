@@ -37,7 +37,8 @@ func (c *collector) add(f report.Finding, index int) *entry {
 	if f.Cause != "" {
 		e.causes[index] = f.Cause
 		if e.Cause == "" { // earlier scenarios hide it
-			e.Cause, e.Fix = f.Cause, f.Fix
+			e.Cause = f.Cause
+			e.Fix = f.Fix
 		}
 	}
 	if !slices.Contains(e.scenarios, index) {
@@ -105,7 +106,8 @@ func mergeEntries(all []entry, common func(scenarios []int) []string) []entry {
 		}
 		first := &out[byKey[key][i]]
 		if first.Line == 0 {
-			first.Line, first.Column = e.Line, e.Column
+			first.Line = e.Line
+			first.Column = e.Column
 		}
 		first.scenarios = append(first.scenarios, e.scenarios...)
 		slices.Sort(first.scenarios)

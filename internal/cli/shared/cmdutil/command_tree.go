@@ -44,7 +44,8 @@ func (a *App) SetCommands(root *cobra.Command) {
 }
 
 func findCommand(root *cobra.Command, words []string) ui.Command {
-	cmd, depth := root, 0
+	cmd := root
+	depth := 0
 	usesServer := true
 	for _, word := range words {
 		at := slices.IndexFunc(cmd.Commands(), func(c *cobra.Command) bool { return c.Name() == word || c.HasAlias(word) })

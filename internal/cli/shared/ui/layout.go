@@ -156,7 +156,8 @@ func (l Layout) split(text Styled) []part {
 	var parts []part
 	piped := false // the previous command ends with an operator
 	for words := splitWords(text.Text); len(words) > 0; {
-		kind, n := partWord, 1
+		kind := partWord
+		n := 1
 		if text.content == contentProse {
 			kind, n = l.firstPart(words)
 		}
@@ -206,11 +207,13 @@ func splitLongQuotes(parts []part, width int) []part {
 func fill(parts []part, firstWidth, width int) []string {
 	parts = splitLongQuotes(parts, width)
 	var lines []string
-	current, room := "", firstWidth
+	current := ""
+	room := firstWidth
 	endLine := func() {
 		if text := strings.TrimRight(current, " "); text != "" {
 			lines = append(lines, text)
-			current, room = "", width
+			current = ""
+			room = width
 		}
 	}
 
