@@ -95,8 +95,8 @@ func Rules() []Rule {
 			ZaeOnly: true,
 			Kinds:   route,
 			chart:   keptRestriction,
-			Why:     "A restriction that is misspelled, invalid or cannot be enforced would admit more people than the chart's author intends.",
-			Fix:     "Correct the annotation, or choose the access with --role, --access or spec.route. That needs a domain: zae install --set apps.domain=DOMAIN. Without one, only --mode shared is possible, which opens the addon's pages to anyone.",
+			Why:     "A restriction that is misspelled, invalid or cannot be enforced would admit more people than the chart's author intends. Another chart's kept data must not open to this chart's roles unless an admin chooses that.",
+			Fix:     "Choose the access with --role, --access or spec.route, or correct an invalid annotation. If the installation has no domain, run zae install --set apps.domain=DOMAIN. Without one, only --mode shared is possible, which opens the addon's pages to anyone.",
 		},
 		{
 			ID:      "shared-origin",
@@ -223,7 +223,7 @@ func Rules() []Rule {
 			ZaeOnly: true,
 			object:  unknownField,
 			Why:     "The guardrails cannot check an unknown field, and a misspelled field has no effect.",
-			Fix:     "Correct the field name, or remove the field if it is newer than this version of zae.",
+			Fix:     "Correct the field's name or its indentation, or remove the field if it is newer than this version of zae.",
 		},
 		{
 			ID:      "unique-list-entry",

@@ -41,8 +41,6 @@ func guardrailFix(g guard.Finding) string {
 		return "Write a quantity such as 128Mi, 1G or 500m."
 	case g.Rule == "wrong-type" && wantsCollection:
 		return "Check the indentation and the dashes of list items. Print a map or a list with toYaml and nindent."
-	case g.Rule == "unknown-field":
-		return "Correct the field's name or its indentation, or remove the field if it is newer than this version of zae."
 	}
 	return ""
 }
