@@ -1,5 +1,5 @@
 import type { Addon, HealthProblem } from '../api/types'
-import { isInstallationNotice, isOutage, needsAction } from './problems'
+import { isDown, isInstallationNotice, isOutage, needsAction } from './problems'
 
 /** The list's filters, by their name in the URL. */
 export const filterLabels = {
@@ -34,7 +34,8 @@ export function matchesFilter(addon: Addon, filter: Filter, problems: HealthProb
 export function matchesSearch(addon: Addon, query: string, problems: HealthProblem[] = []): boolean {
   const { name, title, chart, address } = addon
   const ofProblems = problems.flatMap(({ summary, detail }) => [summary, detail])
-  const text = [name, title, chart?.ref, chart?.version, address, ...ofProblems].join(' ').toLowerCase()
+  const badges = isDown(problems) ? 'down outage' : ''
+  const text = [name, title, chart?.ref, chart?.version, address, badges, ...ofProblems].join(' ').toLowerCase()
   const words = query.toLowerCase().split(/\s+/)
   return words.every((word) => text.includes(word))
 }

@@ -421,7 +421,7 @@ describe('removal', () => {
     visit(instance, { page: 'remove', name: 'example' })
     await waitForPage('Remove example')
     expect((await screen.findByText('zaentrum-addon-example-generated')).closest('p')?.textContent).toContain(
-      'Kept from a previous install',
+      'Secrets kept from a previous install',
     )
     expect(screen.queryByText(/becomes unreadable/)).toBeNull()
     expect(screen.queryByLabelText(/Type "example"/)).toBeNull()
@@ -435,7 +435,7 @@ describe('removal', () => {
     instance.put('example')
     visit(instance, { page: 'remove', name: 'example' })
     expect((await screen.findByText(/^A new addon named/)).textContent).toBe(
-      `A new addon named example inherits ${what}. To ignore the values, add it with zae addon add --reset-values.`,
+      `A new addon named example inherits ${what}. To ignore the values, pass --reset-values to zae addon add.`,
     )
   })
 

@@ -39,8 +39,9 @@ export default function KeptPage() {
               foot={
                 <p className="small soft">
                   The new addon inherits the listed access. It starts from the listed version with its values and
-                  secrets; without one, enter the removed addon’s version and values. To delete an object permanently,
-                  run <code>kubectl delete</code> in the platform’s namespace.
+                  secrets. If no version is listed, enter the removed addon’s version and values. To delete an object
+                  permanently, run <code>kubectl delete</code> in the addons’ namespace. A remaining PVC or database can
+                  be encrypted with a kept Secret.
                 </p>
               }
             >

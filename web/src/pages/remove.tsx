@@ -295,12 +295,12 @@ function Deletions({
       {!keepValues && impact.keptSecrets.length > 0 ? (
         <>
           <p className="good-text">
-            Kept from a previous install: <span className="mono">{impact.keptSecrets.join(', ')}</span>
+            Secrets kept from a previous install: <span className="mono">{impact.keptSecrets.join(', ')}</span>
           </p>
           <p>
             A new addon named {removal.name} inherits the{' '}
-            {impact.keptAccess === 'always' ? 'values and access' : 'values'}. To ignore the values, add it with{' '}
-            <code>zae addon add --reset-values</code>.
+            {impact.keptAccess === 'always' ? 'values and access' : 'values'}. To ignore the values, pass{' '}
+            <code>--reset-values</code> to <code>zae addon add</code>.
           </p>
         </>
       ) : null}
