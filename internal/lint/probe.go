@@ -147,7 +147,8 @@ func (l *linter) renderProbe(ctx context.Context, vals explore.ValueSet, texts b
 	case err != nil:
 		return nil, nil, err
 	case overrun != nil:
-		return nil, values.Errors{{Message: "rendering was aborted: " + overrun.Message, Cause: overrun.Limit}}, nil
+		aborted := values.Error{Message: "rendering was aborted: " + overrun.Message, Cause: overrun.Limit}
+		return nil, values.Errors{aborted}, nil //nolint:nilerr // the overrun is a fault of the chart
 	case len(result.ValuesErrors) > 0:
 		return nil, result.ValuesErrors, nil
 	}

@@ -214,7 +214,7 @@ func (l *linter) renderValues(ctx context.Context, a *chart.Archive, vals explor
 		return nil, err
 	case overrun != nil:
 		l.findings.add(report.Finding{Rule: "render-fails", Message: "rendering was aborted: " + overrun.Message, Cause: overrun.Limit}, index)
-		return nil, nil
+		return nil, nil //nolint:nilerr // the overrun is now a finding
 	case len(result.ValuesErrors) == 0:
 		return result, nil
 	}
