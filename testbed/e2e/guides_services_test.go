@@ -7,6 +7,8 @@ import (
 
 const enableServices = "## Enable services"
 
+var enableServicesGuide = guide{page: "docs/services/databases.md", from: enableServices, after: steps{"capability scan": prints("cloudnative-pg")}}
+
 var databaseGuide = guide{page: "docs/services/databases.md", until: enableServices, after: steps{
 	"addon add": leaves("postgresclusters/main", ".status.usedBy[*]", "addon/miniflux"),
 	"service status": func(s *shell, _ string) {
@@ -70,7 +72,7 @@ func TestGuides_RecordedServices(t *testing.T) {
 	h.startServices()
 	h.must(h.StartFakePostgresOperator(t.Context()))
 	h.login()
-	s := newShell(h)
+	s := newGuideShell(h)
 	for _, g := range serviceGuides {
 		g.run(s)
 	}

@@ -28,7 +28,19 @@ type shell struct {
 	settle func()
 }
 
+// newShell returns a shell whose kubeconfig selects zae's namespace.
 func newShell(h *harness) *shell {
+	h.Helper()
+	return newShellIn(h, h.Namespace)
+}
+
+// newGuideShell returns a shell whose kubeconfig selects the namespace default, as a reader's does.
+func newGuideShell(h *harness) *shell {
+	h.Helper()
+	return newShellIn(h, "default")
+}
+
+func newShellIn(h *harness, namespace string) *shell {
 	h.Helper()
 	bin := h.TempDir()
 	h.must(os.Symlink(zae, filepath.Join(bin, "zae")))
@@ -38,7 +50,7 @@ func newShell(h *harness) *shell {
 	}
 	config, err := clientcmd.LoadFromFile(h.Bed.Kubeconfig)
 	h.must(err)
-	config.Contexts[config.CurrentContext].Namespace = h.Namespace
+	config.Contexts[config.CurrentContext].Namespace = namespace
 	kubeconfig := filepath.Join(bin, "kubeconfig")
 	h.must(clientcmd.WriteToFile(*config, kubeconfig))
 
@@ -53,17 +65,19 @@ var (
 	// contactsRegistry matches the commands that push or pull a chart without the server.
 	contactsRegistry = regexp.MustCompile(`(?m)^ *zae (addon push|addon lint|extension push) `)
 	localApplication = regexp.MustCompile(`http://([\w-]+)\.apps\.localhost:\d+`)
+	zaeNamespace     = regexp.MustCompile(`(?m)(-n |--namespace[ =]|namespace: )zaentrum($|[\s,})])`)
 	address          = regexp.MustCompile(`(?:oci|https?)://([\w.-]+)|([\w.-]*example\.org)`)
 )
 
-// localize replaces the manual's example addresses with the testbed's. Any other address fails the test, except those
-// that are only stored in an object.
+// localize replaces the manual's example addresses and namespace with the testbed's. Any other address fails the test,
+// except those that are only stored in an object.
 func (s *shell) localize(text string) string {
 	s.Helper()
 	allow := "--allow-loopback-registry " + s.Bed.Registry + " "
 	if strings.Contains(text, "registry.example.org/charts") {
 		text = contactsRegistry.ReplaceAllString(text, "${0}"+allow)
 	}
+	text = zaeNamespace.ReplaceAllString(text, "${1}"+s.Namespace+"${2}")
 	text = strings.NewReplacer(
 		"--push-image registry.example.org", allow+"--push-image "+s.Bed.Registry,
 		"registry.example.org", s.Bed.Registry,

@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"encoding/base64"
 	"io/fs"
 	"maps"
 	"os"
@@ -9,7 +8,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/internal/transcript"
@@ -22,8 +20,8 @@ type guide struct {
 	page string
 	// from and until limit the run to the text between two headings.
 	from, until string
-	// mistake is a part of the one command that must fail as a usage error. All others must succeed.
-	mistake string
+	// exits has the exit status of each command that contains the key. All other commands must succeed.
+	exits map[string]int
 	// apps sets a domain for isolated addons.
 	apps bool
 	// apiArgs are further flags of the API server.
@@ -75,8 +73,10 @@ func (g guide) runCommand(s *shell, command guideCommand) string {
 	s.Helper()
 	text := strings.TrimSpace(command.text)
 	exit := 0
-	if g.mistake != "" && strings.Contains(text, g.mistake) {
-		exit = 2
+	for key, status := range g.exits {
+		if strings.Contains(text, key) {
+			exit = status
+		}
 	}
 	if command.recorded {
 		output := s.runOnTerminal(text, transcript.Columns, exit)
@@ -145,18 +145,6 @@ func linkExamples(s *shell) {
 	s.must(os.Symlink(filepath.Join(testbed.Root(), "examples"), s.path("examples")))
 }
 
-const tryTheInstallation = "## Try the installation"
-
-var gettingStarted = guide{page: "docs/start/try-locally.md", until: "## Services", setup: func(s *shell) {
-	s.zae(0, s.addArgs("--yes", "--wait")...)
-}, after: steps{
-	"addon upgrade":            workers("3"),
-	"addon rollback":           workers("2"),
-	"kubectl delete configmap": leaves("configmap/example-settings", ".metadata.name", "example-settings"),
-	"addon add":                leaves("zaddon/hello", ".status.phase", "Ready"),
-	"addon remove":             deletes("deploy/hello"),
-}}
-
 var readme = guide{page: "README.md", apps: true, setup: linkExamples, after: steps{
 	"addon add":      runsNotes("1.0.0"),
 	"addon upgrade":  runsNotes("1.1.0"),
@@ -169,92 +157,8 @@ func runsNotes(tag string) func(*shell, string) {
 	return leaves("deploy/notes", ".spec.template.spec.containers[0].image", "ghcr.io/example/notes:"+tag)
 }
 
-var installGuide = guide{page: "docs/addons/install.md", apps: true, apiArgs: []string{"--backups-off"}, mistake: "worker.replica=", after: steps{
-	"addon add":     workers("2"),
-	"--plan-only":   workers("2"),
-	"addon install": workers("3"),
-	"--kept":        prints("example-data"),
-}}
-
 // addonGuides each start with an operator, an API server and a signed-in admin.
-var addonGuides = []guide{
-	readme,
-	installGuide,
-	{page: "docs/addons/values.md", setup: func(s *shell) {
-		installExample(s)
-		s.apply(`{apiVersion: v1, kind: Secret, metadata: {name: kept, labels: {zaentrum.io/addon: example, zaentrum.io/keep: "true"}}}`)
-	}, after: steps{
-		"-f values.yaml":        workers("3"),
-		"kubectl delete secret": deletes("secret/kept"),
-	}},
-	{page: "docs/addons/upgrade.md", setup: installExample, after: steps{
-		"addon outdated":          prints("1.3.0"),
-		"upgrade example":         deploys("1.3.0"),
-		"addon diff":              prints("ConfigMap/example-legacy"),
-		"rollback example --wait": deploys("1.2.0"),
-		"--revision 2":            deploys("1.3.0"),
-		"auto-update":             prints("^1.2"),
-	}},
-	{page: "docs/addons/access.md", apps: true, setup: func(s *shell) {
-		s.zae(0, "addon", "add", s.initChart("notes", "--image", "registry.invalid/notes:1"), "--yes", "--wait")
-	}, after: steps{
-		"--role":          leaves("zaddon/notes", ".status.route.roles[*]", "readers"),
-		"--public-path /": leaves("zaddon/notes", ".status.route.publicPaths[*]", "/v1"),
-		"--access public": leaves("zaddon/notes", ".status.route.access} {.status.route.signInPaths[*]", "Public /admin"),
-	}},
-	{page: "docs/addons/previews.md", setup: installExample, after: steps{"addon diff": workers("1")}},
-	{page: "docs/addons/catalog.md", after: steps{"addon add": deploys("1.2.0")}},
-	{page: "docs/addons/troubleshoot.md", setup: installExample, after: steps{
-		"addon restart": func(s *shell, _ string) {
-			// The annotation further down needs a later time, in whole seconds.
-			wait.For(s, "a second has passed", func() error {
-				return wait.NotContains(s.get("zaddon/example", ".metadata.annotations"), time.Now().UTC().Format("2006-01-02T15:04:05"))
-			})
-			leaves("deploy/example-worker", ".metadata.generation", "2")(s, "")
-		},
-		"kubectl annotate": leaves("deploy/example-worker", ".metadata.generation", "3"),
-	}},
-	{page: "docs/reference/status.md", setup: installExample},
-	{page: "docs/addons/gitops.md", setup: installExample, after: steps{
-		"addon export": func(s *shell, _ string) {
-			s.write("example.yaml", strings.Replace(s.read("example.yaml"), `database.url: ""`, "database.url: postgres://db/example", 1))
-		},
-		"kubectl wait": func(s *shell, _ string) {
-			s.waitField("secret/example-env", ".data.database-url", base64.StdEncoding.EncodeToString([]byte("postgres://db/example")))
-		},
-	}},
-	{page: "docs/addons/adopt.md", setup: func(s *shell) {
-		requiredEnv(s.T, "ZAE_HELM")
-		chart := filepath.Join(testbed.Root(), "examples/example/1.2.0")
-		s.run("helm install example " + chart + " -f " + chart + "/ci/values.yaml --set worker.replicas=2")
-	}, after: steps{
-		"helm get values": func(s *shell, _ string) {
-			// The keys are sorted: config and database are secret, and zaentrum belongs to the platform.
-			secrets, rest, _ := strings.Cut(s.read("values.yaml"), "worker:")
-			plain, _, _ := strings.Cut(rest, "zaentrum:")
-			s.write("secrets.yaml", secrets)
-			s.write("values.yaml", "worker:"+plain)
-		},
-		"addon adopt":    leaves("deploy/example-worker", ".metadata.ownerReferences[0].kind", "ZaentrumAddon"),
-		"kubectl delete": workers("2"),
-	}},
-	{page: "docs/reference/scripting.md", setup: installExampleWithToken, after: steps{
-		"addon upgrade": func(s *shell, _ string) {
-			prints(`"phase": "Ready"`)(s, s.read("example.json"))
-			prints(`"event":"plan"`, `"outcome":"ready"`)(s, s.read("progress.jsonl"))
-		},
-	}},
-	{page: "docs/reference/api.md", setup: installExampleWithToken, after: steps{"curl": prints(`"phase":"Ready"`, "planSummary")}},
-	chartGuide,
-	{page: "docs/operate/registries.md"},
-	{page: "docs/operate/sign-in.md", after: steps{"whoami": prints("zaentrum-admin")}},
-}
-
-func TestGuides_GettingStarted(t *testing.T) {
-	h := newHarnessWith(t, options{apps: true}) // as the demo does
-	h.login()
-	gettingStarted.run(newShell(h))
-}
+var addonGuides = slices.Concat([]guide{readme}, lifecycleGuides, deliveryGuides, operatorGuides)
 
 // The guides with recorded output run in the fast tier, so that a change of wording cannot leave them out of date.
 func TestGuides_Recorded(t *testing.T) { runAddonGuides(t, true) }
@@ -276,7 +180,7 @@ func runAddonGuides(t *testing.T, recorded bool) {
 			apiArgs := append([]string{"--catalog-source=example=oci://" + bed.Registry + "/charts/example"}, g.apiArgs...)
 			h := newHarnessWith(t, options{apps: g.apps, apiArgs: apiArgs})
 			h.login()
-			g.run(newShell(h))
+			g.run(newGuideShell(h))
 		})
 	}
 }

@@ -32,6 +32,8 @@ var (
 		`-values-[a-z0-9]{10}\b`, // the random suffix of a values Secret
 		`\b\d+\.\d [KM]iB\b`,     // a measured size
 	}, "|"))
+	// ageColumn matches the age at the end of a row of kubectl get.
+	ageColumn = regexp.MustCompile(`(?m)   (\d+[hms])+$`)
 	// formKeys replaces the keys of the line prompts, which tests get with TERM=dumb, with those that a real terminal shows.
 	// The CLI's script prompt_missing_inputs checks the latter.
 	formKeys = strings.NewReplacer("(? for help, Ctrl-C to cancel)", "(Enter to confirm, Esc to cancel)")
@@ -101,5 +103,6 @@ func withoutTimedLines(output string) string {
 func completeAnswers(output string) string { return typedYes.ReplaceAllString(output, "$1 yes") }
 
 func normalize(output string) string {
+	output = ageColumn.ReplaceAllString(output, " *")
 	return volatile.ReplaceAllString(strings.Join(strings.Fields(output), " "), "*")
 }
