@@ -34,7 +34,7 @@ func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, left *leftovers) {
 	args = append(args, plain...)
 
 	if inheritsAccess := left.requested && left.keepsAccess; !inheritsAccess {
-		args = append(args, reinstallRoute(doc)...)
+		args = append(args, reinstallRoute(doc, left.keepsAccess)...)
 	}
 
 	anyKept := left.requested || left.hasSecret(v1alpha1.GeneratedSecretName(doc.Name))
@@ -88,11 +88,16 @@ func reinstallChart(doc *apitype.AddonChart) []string {
 	return slices.Concat([]string{ref}, pin, name)
 }
 
-// reinstallRoute returns the flags that set an addon's route, whatever its chart suggests.
-func reinstallRoute(doc *apitype.AddonChart) []string {
+// reinstallRoute returns the flags that set an addon's route, whatever its chart suggests. They override a kept route, so they
+// then repeat that one: a pending change may admit more users.
+func reinstallRoute(doc *apitype.AddonChart, keepsAccess bool) []string {
 	var suggested *v1alpha1.Route
 	if doc.Plan != nil {
 		suggested = doc.Plan.SuggestedRoute
+	}
+
+	if keepsAccess {
+		return addonargs.Route(suggested, doc.Deployed())
 	}
 	return addonargs.Route(suggested, doc.Route)
 }
