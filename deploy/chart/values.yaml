@@ -227,13 +227,13 @@ httpRoute:
 # An existing database to use instead of SQLite.
 postgresql:
   # The name of a postgres service in this namespace. zae install moves the data there, and sets api.replicas to 2 unless you
-  # have set it. Helm does neither; see docs/operate/servers.md.
+  # have set it. Helm does neither; see docs/operate/database.md.
   service: ""
   # For any other database: postgres://USER@HOST:5432/NAME, without the password.
   url: ""
   passwordSecret: {name: "", key: password}
 
-# The CronJob zae-backup, which copies the database to an existing PVC.
+# The CronJob zae-backup, which copies the database to an existing PVC; see docs/operate/database.md.
 backup:
   claimName: ""
   # Without a schedule, it runs only on demand.

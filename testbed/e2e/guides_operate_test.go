@@ -1,23 +1,83 @@
 package e2e
 
+import (
+	"net/http"
+	"strings"
+
+	"zaentrum.io/zae/testbed/internal/wait"
+)
+
+const (
+	registriesPage = "docs/operate/registries.md"
+	databasePage   = "docs/operate/database.md"
+)
+
 // operatorGuides are the guides to operating zae that need no installation.
 var operatorGuides = []guide{
-	{page: "docs/operate/registries.md"},
-	{page: "docs/operate/sign-in.md", after: steps{"whoami": prints("zaentrum-admin")}},
+	{page: registriesPage, until: "## Private images", after: steps{"zae check": installsNothing}},
+	signInGuide,
+	peopleGuide,
+	problemsGuide,
 }
+
+func installsNothing(s *shell, _ string) {
+	wait.For(s, "no addon remains", func() error { return wait.Len(s.list("zaddon", ""), 0) })
+}
+
+var signInGuide = guide{page: "docs/operate/sign-in.md", setup: installExample, after: steps{
+	"whoami": prints("zaentrum-admin"),
+	"token create": func(s *shell, _ string) {
+		s.run("ZAE_TOKEN=$(cat ci-token) zae addon suspend example")
+		s.runOnTerminal("ZAE_TOKEN=$(cat ci-token) zae addon add "+s.ref("tiny")+" --version 1.0.0 --yes", wideColumns, 5)
+	},
+	"token revoke": func(s *shell, _ string) { s.awaitStatus(strings.TrimSpace(s.read("ci-token")), http.StatusUnauthorized) },
+	"logout":       func(s *shell, _ string) { s.zae(5, "addon", "list") },
+}}
+
+// awaitStatus waits until the API responds to a token with a status.
+func (s *shell) awaitStatus(token string, status int) {
+	s.Helper()
+	wait.For(s, "the list of addons responds with "+http.StatusText(status), func() error {
+		return wait.Equal(s.request(token, http.MethodGet, "/api/portal/addons", "").status, status)
+	})
+}
+
+var peopleGuide = guide{page: "docs/operate/people.md", apps: true, setup: auditorGets(http.StatusOK), after: steps{
+	"user block":   func(s *shell, _ string) { auditorGets(http.StatusForbidden)(s) },
+	"user unblock": func(s *shell, _ string) { auditorGets(http.StatusOK)(s) },
+	"set-name":     func(s *shell, _ string) { prints("auditor@")(s, s.run("zae user show audrey")) },
+}}
+
+// auditorGets waits until a new sign-in of the user auditor gets a status.
+func auditorGets(status int) func(*shell) {
+	return func(s *shell) {
+		s.Helper()
+		wait.For(s, "the auditor gets "+http.StatusText(status), func() error {
+			return wait.Equal(s.request(s.token("auditor", "zae"), http.MethodGet, "/api/portal/addons", "").status, status)
+		})
+	}
+}
+
+// The output of zae problem list and zae check is not recorded, because it gains a problem when the release is 90 days old.
+var problemsGuide = guide{page: "docs/operate/problems.md", setup: func(s *shell) {
+	installExample(s)
+	s.kubectl("patch", "zaddon/example", "--type=merge", "-p", `{"spec": {"chart": {"version": "9.9.9"}}}`)
+	s.awaitProblem("addon-failed/example")
+}, after: steps{
+	"zae check":       func(s *shell, _ string) { s.zae(1, "check", "--strict") },
+	"problem silence": func(s *shell, _ string) { prints("addon-failed/example", "silence")(s, s.run("zae problem list")) },
+}}
 
 var serverGuides = []guide{
-	{page: "docs/operate/servers.md", setup: func(s *shell) {
+	{page: databasePage, setup: func(s *shell) {
 		s.run("zae addon remove example")
-		s.apply(`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: zae-backup},
-  spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`)
-	}, after: steps{"kubectl create job": leaves("job/before-upgrade", ".status.succeeded", "1")}},
+		s.write("backup-pvc.yaml", yamlBlock(s, databasePage, "PersistentVolumeClaim"))
+	}, after: steps{"create job": leaves("job/first-backup", ".status.succeeded", "1")}},
 }
 
-var zaeInstallGuide = guide{page: "docs/operate/install.md", setup: func(s *shell) {
+// zaeInstallGuide installs zae with kubectl. TestGuides_Upgrade runs the rest of the page.
+var zaeInstallGuide = guide{page: installPage, from: installWithOtherTools, setup: func(s *shell) {
 	image := s.kubectl("get", "deploy/zae-api", "-o", "jsonpath={..image}")
 	s.write("values.yaml", s.read("testbed-values.yaml")+"image: "+image+"\n")
-}, after: steps{
-	"zae uninstall":    deletes("deploy/zae-api"),
-	"--export=objects": func(s *shell, _ string) { s.run("zae addon list") },
-}}
+	s.run("zae uninstall")
+}, after: steps{"--export=objects": func(s *shell, _ string) { s.run("zae addon list") }}}

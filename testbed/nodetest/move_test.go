@@ -130,7 +130,7 @@ func (d *dexHarness) checkRetiredFile() {
 
 // checkManualCopy runs the manual's Job, into a second database on the same server.
 func (d *dexHarness) checkManualCopy() {
-	page, err := os.ReadFile(filepath.Join(testbed.Root(), "docs/operate/servers.md"))
+	page, err := os.ReadFile(filepath.Join(testbed.Root(), "docs/reference/servers.md"))
 	d.must(err)
 	job := regexp.MustCompile("apiVersion: batch/v1[^`]*").Find(page)
 	d.psql("zae", "CREATE DATABASE zae OWNER app")

@@ -55,7 +55,7 @@ func (h *harness) checkStalePromotion() {
 }
 
 func (h *harness) recoverRowsFromGuide(former, primary string) {
-	guide, err := os.ReadFile(filepath.Join(testbed.Root(), "docs/operate/nodes.md"))
+	guide, err := os.ReadFile(filepath.Join(testbed.Root(), "docs/reference/replicas.md"))
 	h.must(err)
 	script := regexp.MustCompile("kubectl -n zaentrum exec FORMER[^`]*").FindString(string(guide))
 	if script == "" {

@@ -62,7 +62,7 @@ var (
 	testDestination = step("Correct the URL in the Secret, and test it", "zae problem test-notification", "")
 )
 
-// rules has one entry for each kind of problem. docs/operate/problems.md lists them.
+// rules has one entry for each kind of problem. docs/reference/problems.md lists them.
 //
 // Scripts run zae check before they deploy a fix, so only a fault of zae itself may become a new failure.
 var rules = []rule{
