@@ -14,13 +14,14 @@ const (
 
 // operatorGuides are the guides to operating zae that need no installation.
 var operatorGuides = []guide{
-	{page: registriesPage, until: "## Private images", after: steps{"zae check": installsNothing}},
+	{page: registriesPage, until: "## Private images", after: steps{"zae check": pullsWithoutInstalling}},
 	signInGuide,
 	peopleGuide,
 	problemsGuide,
 }
 
-func installsNothing(s *shell, _ string) {
+func pullsWithoutInstalling(s *shell, output string) {
+	prints("the operator pulled example 1.2.0")(s, output)
 	wait.For(s, "no addon remains", func() error { return wait.Len(s.list("zaddon", ""), 0) })
 }
 
@@ -42,6 +43,7 @@ func (s *shell) awaitStatus(token string, status int) {
 	})
 }
 
+// The output of zae user is not recorded, because IDs depend on the address of the issuer.
 var peopleGuide = guide{page: "docs/operate/people.md", apps: true, setup: auditorGets(http.StatusOK), after: steps{
 	"user block":   func(s *shell, _ string) { auditorGets(http.StatusForbidden)(s) },
 	"user unblock": func(s *shell, _ string) { auditorGets(http.StatusOK)(s) },
