@@ -65,7 +65,8 @@ func TestGuides_Upgrade(t *testing.T) {
 	slow(t)
 	runParallel(t, false)
 	h := newEmptyCluster(t, filepath.Join(releaseDir(t, latestRelease), "bin", "zae"))
-	h.install(0, h.pushFlags()+" --yes --set templates.enabled=true,operator.replicas=1,templates.replicas=1")
+	// Without the check for updates, the list of addons does not depend on when that check runs.
+	h.install(0, h.pushFlags()+" --yes --set templates.enabled=true,operator.replicas=1,templates.replicas=1,catalog.updateInterval=0s")
 	h.login()
 	h.addExample()
 	s := newGuideShell(h.harness)
@@ -191,5 +192,6 @@ func addWrapper(s *shell) {
 	s.write("board/values.yaml", "imagePullSecrets: []")
 	s.write("board/templates/objects.yaml", publicChartObjects)
 	s.run("zae addon init notes --chart ./board")
-	s.run("zae addon add ./notes --mode shared --wait")
+	s.run("zae addon add ./notes --mode shared --yes")
+	leaves("zaddon/notes", ".status.phase", "Ready")(s, "")
 }
