@@ -31,8 +31,10 @@ var signInGuide = guide{page: "docs/operate/sign-in.md", setup: installExample, 
 		s.run("ZAE_TOKEN=$(cat ci-token) zae addon suspend example")
 		s.runOnTerminal("ZAE_TOKEN=$(cat ci-token) zae addon add "+s.ref("tiny")+" --version 1.0.0 --yes", wideColumns, 5)
 	},
-	"token revoke": func(s *shell, _ string) { s.awaitStatus(strings.TrimSpace(s.read("ci-token")), http.StatusUnauthorized) },
-	"logout":       func(s *shell, _ string) { s.zae(5, "addon", "list") },
+	"token revoke": func(s *shell, _ string) {
+		s.awaitStatus(strings.TrimSpace(s.read("ci-token")), http.StatusUnauthorized)
+	},
+	"logout": func(s *shell, _ string) { s.zae(5, "addon", "list") },
 }}
 
 // awaitStatus waits until the API responds to a token with a status.
