@@ -78,3 +78,10 @@ it.each([
 ])('converts the field %j', (text, json) => {
   expect(fieldToJson(text)).toBe(json)
 })
+
+it.each(['{\n  // the port\n  "port": 80\n}', '{"debug": flase}', '[{"a": None}]', '{"ports": [80\n443]}'])(
+  'does not read the invalid JSON %j as YAML',
+  (text) => {
+    expect(fieldToJson(text)).toBe(text)
+  },
+)

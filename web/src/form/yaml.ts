@@ -7,6 +7,8 @@ type Conversion = string | { problem: string }
 
 const startsLikeJson = (text: string) => /^\s*[{[]/.test(text)
 
+const hasQuotedKey = (text: string) => /"\s*:/.test(text)
+
 /** Converts YAML to JSON, and returns JSON unchanged. A problem never quotes the text, which may contain secrets. */
 export function toJson(text: string): Conversion {
   const source = text.replace(/^\ufeff/, '')
@@ -15,7 +17,9 @@ export function toJson(text: string): Conversion {
 
 /** Like toJson, for the text of a field, which can also be a JSON scalar or YAML in flow style, such as [a, b]. */
 export function fieldToJson(text: string): Conversion {
-  if (scan(text).whole) return text
+  // YAML would read a mistake in JSON, such as a comment or a misspelled true, as part of a key or a string.
+  const isMeantAsJson = startsLikeJson(text) && hasQuotedKey(text)
+  if (isMeantAsJson || scan(text).whole) return text
   const json = convertYaml(text)
   // The caller's JSON parser describes a mistake in JSON better.
   return typeof json !== 'string' && startsLikeJson(text) ? text : json
