@@ -122,6 +122,14 @@ describe('install progress', () => {
     expect(document.querySelector('.badge.good')).toBeNull()
   })
 
+  it('shows what an install waits for if no component is the cause', async () => {
+    const message = "waiting for the addon's OpenID Connect issuer: no such host"
+    instance.put('example', { phase: 'Installing', components: [], message })
+    visit(instance, { page: 'addon', name: 'example' })
+    const about = await screen.findByRole('region', { name: 'About' })
+    expect(about.textContent).toContain("Waiting for the addon's OpenID Connect issuer: no such host")
+  })
+
   it('shows a healthy addon without bars, and folds all events but warnings and the last three', async () => {
     const at = new Date().toISOString()
     const event = (reason: string) => ({ at, count: 1, type: reason === 'B' ? 'Warning' : 'Normal', reason, note: '' })

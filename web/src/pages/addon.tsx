@@ -249,6 +249,13 @@ function summaryOf(doc: AddonChart): string | undefined {
   }
 }
 
+/** Returns the operator's message if the summary replaces it, and no failing component shows the cause. */
+function omittedMessage(doc: AddonChart): string {
+  const summaryIsMessage = Boolean(doc.backupWait) || summaryOf(doc) === undefined
+  const failing = doc.components.some((component) => component.failing)
+  return doc.phase === 'Ready' || summaryIsMessage || failing ? '' : sentence(doc.message ?? '', doc.name)
+}
+
 function Details({ doc }: { doc: AddonChart }) {
   const { isAdmin, appsDomain } = useServices()
   const setup = useSetupLink(doc)
@@ -272,6 +279,7 @@ function Details({ doc }: { doc: AddonChart }) {
     'Signed by': !doc.pending && signerOf(doc.plan?.chart?.signature),
     'Managed by': doc.managedBy,
     'Secret inputs': secrets.length > 0 && `${secrets.join(', ')} set`,
+    Message: omittedMessage(doc),
   }
   return (
     <Card
