@@ -51,10 +51,13 @@ func maskValues(message string, in Input) string {
 		for _, form := range append(redact.Forms(value), asYAML) {
 			redactor.Add(display.OneLine(form))
 		}
-		// A function that parses a value, such as tpl or urlParse, quotes the part at which it fails.
+	}
+
+	// A function that parses a value, such as tpl or fromYaml, quotes the part at which it fails.
+	rest := redactor.Redact(message)
+	for _, value := range in.Masked {
 		for _, word := range longWord().FindAllString(value, -1) {
-			isPart := !strings.ContainsAny(value, " \n") && strings.Contains(message, word)
-			if isPart && !isInTemplate(word) {
+			if strings.Contains(rest, word) && !isInTemplate(word) {
 				redactor.Add(word)
 			}
 		}

@@ -27,6 +27,8 @@ func TestRender_ExplainMasksValues(t *testing.T) {
 		"longer than the limit": {strings.Repeat("c4n4ry", maxMessage), ".Values.v", "got [value]"},
 		"part of a URL":         {"db://user:c4n4ry@host", `(index (splitList "@" .Values.v) 0 | splitList ":" | last)`, "got [value]"},
 		"part of a template":    {"a{{c4n4ry}}", "{{ tpl .Values.v . }}", `function "[value]" not defined`},
+		"part of a file":        {"user: a\npassword: c4n4ry\n", "{{ range (fromYaml .Values.v).password }}{{ end }}", "range can't iterate over [value]"},
+		"part of a line":        {"--user a --password c4n4ry", `(splitList " " .Values.v | last)`, "got [value]"},
 		"a word of the chart":   {"smtp.example.org", "{{ .Values.smtp.host }}", "<.Values.smtp.host>: nil pointer evaluating interface {}.host"},
 	} {
 		t.Run(name, func(t *testing.T) {
