@@ -90,7 +90,7 @@ func TestCheck_OmitsFindingsWithoutEffect(t *testing.T) {
 	const hook = `apiVersion: v1
 kind: Pod
 metadata:
-  name: {{ .Values.name }}
+  name: {{ quote .Values.name }}
   labels: {a: {{ quote .Values.undeclared }} }
   annotations:
     "helm.sh/hook": test
@@ -100,7 +100,7 @@ metadata:
 		"values.schema.json":       schemaOf(`"name": {"type": "string"}`),
 		"templates/tests/pod.yaml": hook,
 		"templates/more.yaml":      configMap("a", "a: {{ .Values.name }}", "b: {{ if .Values.scaling.target }}x{{ end }}x", "c: x{{ .Values.typo }}"),
-		lint.ConfigFile:            "unsupported: [scaling]\nignore: [{rule: text-unquoted, file: templates/tests/pod.yaml, reason: a test}]",
+		lint.ConfigFile:            "unsupported: [scaling]\nignore: [{rule: undeclared-value, file: templates/tests/pod.yaml, reason: a test}]",
 	})}, lint.Options{})
 	got := lines(rep)
 	if strings.Contains(got, "tests/") || strings.Contains(got, "scaling.target") || strings.Contains(got, "ignore-unused") {
@@ -108,5 +108,26 @@ metadata:
 	}
 	if !strings.Contains(got, "text-unquoted ConfigMap/a") || !strings.Contains(got, "undeclared-value typo") {
 		t.Errorf("want the same findings for the ConfigMap:\n%s", got)
+	}
+}
+
+// Render parses a test hook before it skips it, so a password that breaks the hook's YAML prevents the install.
+func TestCheck_ReportsUnquotedSecretInTestHook(t *testing.T) {
+	t.Parallel()
+	const hook = `apiVersion: v1
+kind: Secret
+metadata:
+  name: login-test
+  annotations:
+    helm.sh/hook: test
+stringData:
+  token: {{ .Values.token }}
+`
+	rep := check(t, newPool(t), lint.Source{Archive: withFiles(t, "tiny", map[string]string{
+		"values.schema.json":         schemaOf(`"token": {"type": "string", "writeOnly": true}`, `, "required": ["token"]`),
+		"templates/tests/login.yaml": hook,
+	})}, lint.Options{})
+	if found := findingsOf(rep, "secret-text"); len(found) != 1 || found[0].Severity != rules.Error {
+		t.Errorf("want one error of secret-text:\n%s", lines(rep))
 	}
 }

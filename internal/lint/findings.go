@@ -56,7 +56,6 @@ type entry struct {
 	located   bool              // the position was found by rendering with markers
 	causes    map[int]string    // by scenario
 	probed    bool              // first found by a probe
-	inTest    bool              // in a test hook
 	ignored   bool
 	failure   values.Error // the render or schema error that the finding reports, if any
 	preamble  string       // the part of the message before that error
@@ -195,7 +194,7 @@ func (l *linter) finish() *report.Report {
 // entry that ignores one does not fail --strict as unused.
 func (l *linter) hasEffect(e *entry) bool {
 	if e.Rule != "undeclared-value" && e.Rule != "unknown-platform-value" {
-		return !e.inTest
+		return true
 	}
 	return !source.IsOnlyTest(l.Text[e.template]) && !l.space.IsUnsupported(strings.Split(e.Path, "."))
 }

@@ -228,7 +228,6 @@ func (l *linter) addQuotingFinding(o sink, class int, vals explore.ValueSet) {
 	}
 	added := l.addLocated(f, explore.Always)
 	added.values = &vals
-	added.inTest = o.inTest
 }
 
 // quotingProbe compares a scenario's output with its output for strings that are special in YAML.

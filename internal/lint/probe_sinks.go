@@ -20,7 +20,6 @@ type sink struct {
 	path    string
 	whole   bool // the field contains nothing but the input
 	encoded bool // the field must be base64
-	inTest  bool // the object is a test hook
 }
 
 func (o sink) same(other sink) bool {
@@ -163,7 +162,6 @@ func (o *sink) corrupted(m *probedLine, n int) bool {
 	}
 	old := m.fields[i]
 	o.object, o.path, o.whole = m.toOriginal.Replace(old.object), m.toOriginal.Replace(old.path), old.text == mark
-	o.inTest = old.inTest
 	if o.encoded = old.data && strings.HasPrefix(old.path, "data") && strings.Trim(o.text, base64Letters) != ""; o.encoded {
 		return true
 	}
@@ -186,7 +184,6 @@ type objectLeaf struct {
 	leaf
 	index  int // of the object in the document
 	object string
-	inTest bool
 }
 
 // parseLeaves returns the leaves of a rendered document, or false if it does not parse.
@@ -214,7 +211,7 @@ func parseLeaves(lines []string) ([]objectLeaf, bool) {
 
 		o := manifest.Object{Tree: tree}
 		for _, leaf := range leaves(o) {
-			out = append(out, objectLeaf{leaf, index, o.ID().String(), render.IsTestHook(tree)})
+			out = append(out, objectLeaf{leaf, index, o.ID().String()})
 		}
 
 		index++

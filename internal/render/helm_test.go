@@ -100,7 +100,7 @@ func helmDocuments(text string) ([]map[string]any, error) {
 
 // listed returns an object, or the items of a List, as normalized JSON.
 func listed(tree map[string]any) ([]string, error) {
-	if tree == nil || (tree["kind"] != "List" && IsTestHook(tree)) {
+	if tree == nil || (tree["kind"] != "List" && isTestHook(tree)) {
 		return nil, nil
 	}
 	if tree["kind"] != "List" {

@@ -106,7 +106,7 @@ func appendObjects(set manifest.Set, source string, doc any) (manifest.Set, erro
 	if !ok {
 		return set, errNotObject
 	}
-	if IsTestHook(tree) {
+	if isTestHook(tree) {
 		return set, nil
 	}
 	if tree["kind"] != "List" {
@@ -136,8 +136,8 @@ func appendObjects(set manifest.Set, source string, doc any) (manifest.Set, erro
 	return set, nil
 }
 
-// IsTestHook reports whether an object is a Helm test, which Render skips.
-func IsTestHook(tree map[string]any) bool {
+// isTestHook reports whether an object is a Helm test, which Render skips.
+func isTestHook(tree map[string]any) bool {
 	hooks, _ := asMap(layers.Lookup(tree, "metadata.annotations"))[hookAnnotation].(string)
 	for _, hook := range strings.Split(hooks, ",") {
 		switch strings.ToLower(strings.TrimSpace(hook)) {
