@@ -208,7 +208,7 @@ test('reports a stalled rollout and its recovery', async () => {
   })
   await v.row('stalling').waitFor({ state: 'detached', timeout: 120_000 })
   await v.filter('All').click()
-  await waitVisible(v.row('stalling').filter({ hasText: 'Ready' }))
+  await waitVisible(v.row('stalling').locator('.badge.good', { hasText: 'Ready' }))
   // Unregistered addons also need attention, so wait for the registration.
   await eventually('it is registered', async () => (await addon('stalling')).registered)
   await v.filter('Needs attention').click()
