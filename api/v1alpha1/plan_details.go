@@ -87,7 +87,7 @@ const (
 	DetailWiderThanKept     = "access-wider-than-kept"     // the access is wider than that of the kept data
 	DetailKeptSecretUnused  = "kept-secret-unused"         // a kept secret input or binding is not set, although the chart declares it
 
-	DetailScaledToZero = "scaled-to-zero" // the addon was scaled to zero from outside, and the plan does not start it
+	DetailScaledToZero = "scaled-to-zero" // the addon was scaled to zero by an autoscaler or kubectl scale, and the plan does not start it
 )
 
 // The IDs of effects.
@@ -112,7 +112,7 @@ const (
 	DetailBindingReturns    = "binding-returns"    // a rollback restores an earlier binding
 	DetailSecretCleared     = "secret-cleared"     // a rollback clears a secret input or a binding
 	DetailSecretMissing     = "secret-missing"     // a rollback leaves a secret input or binding of the revision unset
-	DetailSecretLeftOut     = "secret-left-out"    // an earlier secret was deleted or cleared, or a secret document is not used
+	DetailSecretLeftOut     = "secret-left-out"    // a secret of the target revision or the removed addon was deleted or cleared, or a Secret with a whole values file is not used
 	DetailKeptSecretReused  = "kept-secret-reused" // a new addon uses a kept secret input or binding
 
 	DetailAccessWidened  = "access-widened"        // the route admits more users or requests

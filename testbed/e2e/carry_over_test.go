@@ -163,7 +163,7 @@ var carryOverCases = []carryOverCase{{
 	shown:   []string{"Missing secret", "the kept secret token is not used", "the kept binding of database to postgres/beta is not used"},
 }}
 
-// TestCarryOver checks the table in docs/operate/data.md: every operation against every part of an addon.
+// TestCarryOver checks the table in docs/reference/kept-data.md: every operation against every part of an addon.
 func TestCarryOver(t *testing.T) {
 	h := newHarnessWith(t, options{apps: true, services: true})
 	h.checkSpecIsCarried()

@@ -13,5 +13,5 @@
 //	restore                     the backup's    the backup's              never wider than the last rule (route.Intersect)
 //
 // The API server calls RestoredSpec and Inherit. The operator calls the functions for routes, and those that add to a plan.
-// docs/operate/data.md has the same table for users.
+// docs/reference/kept-data.md has the same table for users.
 package carryover

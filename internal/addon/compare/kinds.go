@@ -19,7 +19,7 @@ import "zaentrum.io/zae/api/v1alpha1"
 //   - immutable-field: Changes a field that Kubernetes does not allow to change.
 //   - replicas-changed: Has another number of replicas, such as zero.
 //   - primary-changed: Names another primary Service.
-//   - access-changed: Suggests another mode, access rule, roles or public paths, or the plan changes them.
+//   - access-changed: Suggests another mode, access, roles or public paths, or the plan changes them.
 //   - chart-deprecated: Is newly deprecated.
 //   - input-removed: Removes an input, or a key of values.yaml that the addon sets.
 //   - input-changed: Changes whether an input is secret, its generator, or the service, extensions or locale that it asks
@@ -27,7 +27,7 @@ import "zaentrum.io/zae/api/v1alpha1"
 //   - object-removed, object-added: Renders other objects.
 //   - new-warning: Has a guardrail warning that the same object did not have, or excludes the cluster's Kubernetes
 //     version.
-//   - default-changed: Changes a default that the addon uses, which may be the cause of another held change.
+//   - default-changed: Changes a default that the addon uses, which may be the cause of another change that needs review.
 //   - field-changed: Changes any other field, including one that zae does not know, or has a zaentrum.io/ annotation that
 //     is too long to compare.
 const (
