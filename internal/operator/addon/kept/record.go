@@ -23,14 +23,17 @@ const formatVersion = 1
 // maxValuesBytes leaves room for the values in the plan of a new addon.
 const maxValuesBytes = 128 << 10
 
-// Record is the stored format, which docs/reference/status.md describes.
+// Record is the stored format: the key record.json of the ConfigMap zaentrum-addon-record.NAME.
 type Record struct {
-	FormatVersion int         `json:"formatVersion"`
-	UpdatedAt     metav1.Time `json:"updatedAt"`
+	FormatVersion int `json:"formatVersion"`
+	// UpdatedAt is when the record was written.
+	UpdatedAt metav1.Time `json:"updatedAt"`
 	// AddonUID identifies the addon that wrote the record.
-	AddonUID types.UID       `json:"addonUID"`
-	Route    *v1alpha1.Route `json:"route,omitempty"`
-	Revision *Revision       `json:"revision,omitempty"`
+	AddonUID types.UID `json:"addonUID"`
+	// Route holds the deployed access settings.
+	Route *v1alpha1.Route `json:"route,omitempty"`
+	// Revision is the last deployed revision.
+	Revision *Revision `json:"revision,omitempty"`
 	// Inherited is the revision of the addon's predecessor, until the first install can no longer be undone.
 	Inherited *Revision `json:"inherited,omitempty"`
 	// InheritedRoute is the route of the predecessor's data, for as long as Inherited.
@@ -49,11 +52,12 @@ type Record struct {
 
 // Revision is a chart version with its inputs.
 type Revision struct {
-	ChartName     string                `json:"chartName"`
-	Version       string                `json:"version"`
-	AppImage      string                `json:"appImage,omitempty"`
-	Values        *runtime.RawExtension `json:"values,omitempty"`
-	ValuesLeftOut bool                  `json:"valuesLeftOut,omitempty"`
+	ChartName string                `json:"chartName"`
+	Version   string                `json:"version"`
+	AppImage  string                `json:"appImage,omitempty"`
+	Values    *runtime.RawExtension `json:"values,omitempty"`
+	// ValuesLeftOut is set instead of Values if they exceed maxValuesBytes or contain a secret.
+	ValuesLeftOut bool `json:"valuesLeftOut,omitempty"`
 	// ValuesFrom lists the secret inputs and bindings. It is nil, rather than empty, if an earlier release wrote the record.
 	ValuesFrom []v1alpha1.ValuesSource `json:"valuesFrom,omitzero"`
 	// OtherSources is the rest of spec.valuesFrom. Release 0.10.0 would take them for inputs if they were in ValuesFrom.
