@@ -17,7 +17,7 @@ func TestGitOpsExample_ArgoCDHealth(t *testing.T) {
 	if _, err := exec.LookPath("argocd"); err != nil {
 		t.Skip("needs argocd in PATH")
 	}
-	h := newHarness(t)
+	h := newHarnessWith(t, options{apps: true})
 	example, err := os.ReadFile(filepath.Join(testbed.Root(), "examples", "gitops", "addons", "example.yaml"))
 	h.must(err)
 	commit := func(edits ...string) {

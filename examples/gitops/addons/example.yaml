@@ -4,6 +4,10 @@ metadata:
   name: example
   namespace: zaentrum
 spec:
+  # This serves the addon on its own host, behind the sign-in, and needs a domain for applications (apps.domain).
+  # Without a domain, set mode: Shared. With that mode, or without a route, anyone can read the addon's pages.
+  route:
+    mode: Isolated
   chart:
     ref: oci://ghcr.io/example/charts/example
     version: 1.2.0
