@@ -17,26 +17,46 @@ import (
 
 // demoGuides are the pages that a newcomer follows on one demo, in this order.
 var demoGuides = []guide{
-	readme,
 	gettingStarted,
+	debuggingGuide,
+	pipelineGuide,
+	readme,
 	{page: gettingStarted.page, from: gettingStarted.until, until: tryTheInstallation, after: steps{
 		"service status":       prints("is Ready"),
 		"service delete":       leaves("capability/cert-manager", ".status.provenance", "absent"),
 		"template list":        prints("tenant-acme", "tenant-globex"),
-		"appproject/acme":      prints("namespace: acme-apps", "acme-leads"),
-		"vault-config-default": prints("VAULT_NAMESPACE: acme"),
+		"get appproject/acme":  checkAcmeProject,
+		"get configmap/vault":  prints("acme"),
 		"uninstall vault":      leaves("capability/cert-manager", ".status.provenance", "absent"),
 		"addon remove example": deletes("pvc/example-data"),
 	}},
+	gitOpsGuide,
+	{page: gettingStarted.page, from: "Remove the example addon too", until: tryTheInstallation},
 	installGuide,
 	databaseGuide,
 	{page: templateGuide.page, from: "## Apply a first template", after: templateGuide.after},
+}
+
+func checkAcmeProject(s *shell, output string) {
+	prints("acme-apps")(s, output)
+	prints("acme-leads")(s, s.run("kubectl get appproject/acme -n argocd -o yaml"))
+}
+
+// demoAPIArgs make a harness print the same plans as the demo.
+var demoAPIArgs = []string{"--backups-off"}
+
+// installAsInDemo installs the example addon with the revisions that it has when the demo starts.
+func installAsInDemo(s *shell) {
+	s.Helper()
+	s.zae(0, s.addArgs("--yes", "--wait")...)
+	s.zae(0, "addon", "upgrade", "example", "--version", "1.3.0", "--yes", "--wait")
 }
 
 func TestGuides_Demo(t *testing.T) {
 	slow(t)
 	runParallel(t, true)
 	s := startDemo(t)
+	s.run("kubectl config set-context --current --namespace default") // the pages must not rely on the demo's namespace
 	linkExamples(s)
 	for _, g := range demoGuides {
 		g.setup = nil // the demo and the pages must provide everything

@@ -4,12 +4,10 @@ import "testing"
 
 const tryTheInstallation = "## Try the installation"
 
-var gettingStarted = guide{page: "docs/start/try-locally.md", until: "## Services", setup: func(s *shell) {
-	s.zae(0, s.addArgs("--yes", "--wait")...)
-}, after: steps{
+var gettingStarted = guide{page: "docs/start/try-locally.md", until: "## Services", setup: installAsInDemo, after: steps{
 	"addon upgrade":            workers("3"),
 	"addon rollback":           workers("2"),
-	"kubectl delete configmap": leaves("configmap/example-settings", ".metadata.name", "example-settings"),
+	"kubectl delete configmap": reportsEvent("DriftCorrected"),
 	"addon add":                leaves("zaddon/hello", ".status.phase", "Ready"),
 	"addon remove":             deletes("deploy/hello"),
 }}
@@ -17,7 +15,7 @@ var gettingStarted = guide{page: "docs/start/try-locally.md", until: "## Service
 var tryInstallationGuide = guide{page: "docs/start/try-locally.md", from: tryTheInstallation, after: steps{"addon add": deploys("1.2.0")}}
 
 func TestGuides_GettingStarted(t *testing.T) {
-	h := newHarnessWith(t, options{apps: true}) // as the demo does
+	h := newHarnessWith(t, options{apps: true, apiArgs: demoAPIArgs}) // as the demo does
 	h.login()
 	gettingStarted.run(newGuideShell(h))
 }

@@ -190,7 +190,6 @@ func runAddonGuides(t *testing.T, recorded bool) {
 func TestGuides_CoverTheManual(t *testing.T) {
 	covered := []string{
 		"docs/reference/commands.md", "docs/start/tutorial.md", "docs/addons/backups.md", "docs/development/testing.md", "docs/development/benchmarks.md",
-		pipelineGuide, // TestPipeline_CommentDescribesDeploy runs it
 	}
 	for _, g := range slices.Concat(addonGuides, serviceGuides, installationGuides) {
 		covered = append(covered, g.page)

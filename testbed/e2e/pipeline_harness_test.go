@@ -18,12 +18,7 @@ import (
 	"zaentrum.io/zae/testbed/stack"
 )
 
-const (
-	pipelineGuide = "docs/addons/pipelines.md"
-	pipelineSteps = "## Run it"
-)
-
-// pipeline is a copy of examples/pipeline. Its script has only the token that the guide creates.
+// pipeline is a copy of examples/pipeline. Its script has only a token for its addon, as in the guide.
 type pipeline struct{ *shell }
 
 func newPipeline(h *harness) pipeline {
@@ -32,9 +27,9 @@ func newPipeline(h *harness) pipeline {
 	p := pipeline{newShell(h)}
 	h.must(os.CopyFS(p.dir, os.DirFS(filepath.Join(testbed.Root(), "examples", "pipeline"))))
 	h.editFile(p.path("chart/templates/migrate.yaml"), `backoffLimit: \d+`, "backoffLimit: 0") // so that it fails quickly
-	guide{page: pipelineGuide, until: pipelineSteps}.run(p.shell)
+	token := strings.TrimSpace(h.zae(0, "token", "create", "shop-ci", "--addon", "shop").Stdout)
 	home := h.TempDir()
-	p.export("HOME="+home, "XDG_CONFIG_HOME="+home, "ZAE_URL="+h.URL, "ZAE_TOKEN="+strings.TrimSpace(p.read("token.txt")), "IMAGE_TAG=1.0.0")
+	p.export("HOME="+home, "XDG_CONFIG_HOME="+home, "ZAE_URL="+h.URL, "ZAE_TOKEN="+token, "IMAGE_TAG=1.0.0")
 	return p
 }
 

@@ -22,15 +22,14 @@ func TestPipeline_CommentDescribesDeploy(t *testing.T) {
 	p := newPipeline(newHarnessWith(t, options{apps: true, first: true}))
 	p.gateMigration()
 
-	t.Log("a first install, and unchanged reruns")
+	t.Log("a first install, and an unchanged rerun")
 	p.deploy("ConfigMap/shop " + shopWorkloads + " Secret/shop Service/shop")
 	pods := p.list("pod", "")
 	if r := p.deploy("", "no changes|up to date"); strings.Contains(r.Stderr, "warning:") || strings.Contains(r.Stderr, "note:") {
 		t.Errorf("the unchanged rerun printed %s", r.Stderr)
 	}
-	guide{page: pipelineGuide, from: pipelineSteps}.run(p.shell)
 	if got := p.list("pod", ""); !slices.Equal(got, pods) {
-		t.Errorf("the reruns replaced the pods %v with %v", pods, got)
+		t.Errorf("the rerun replaced the pods %v with %v", pods, got)
 	}
 
 	t.Log("a new tag, a deleted value and a rotated secret")
