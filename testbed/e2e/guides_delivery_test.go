@@ -9,29 +9,39 @@ import (
 // deliveryGuides describe how a chart is published, deployed without a terminal, and debugged.
 var deliveryGuides = []guide{debuggingGuide, gitOpsGuide, pipelineGuide, chartGuide}
 
-var debuggingGuide = guide{page: "docs/addons/troubleshoot.md", apps: true, apiArgs: demoAPIArgs, setup: installAsInDemo, after: steps{
-	"fault=crash-loop": func(s *shell, _ string) {
-		leaves("zaddon/example", `.status.components[?(@.name=="example-worker")].ready`, "0")(s, "")
-		leaves("zaddon/example", ".status.phase", "Degraded")(s, "")
+var debuggingGuide = guide{
+	page:    "docs/addons/troubleshoot.md",
+	apps:    true,
+	apiArgs: demoAPIArgs,
+	setup:   installAsInDemo,
+	exits:   map[string]int{"addon logs": 1}, // simulated pods have no logs
+	after: steps{
+		"fault=crash-loop": func(s *shell, _ string) {
+			leaves("zaddon/example", `.status.components[?(@.name=="example-worker")].ready`, "0")(s, "")
+			leaves("zaddon/example", ".status.phase", "Degraded")(s, "")
+		},
+		"addon status": prints("CrashLoopBackOff"),
+		"addon events": prints("Degraded"),
+		"addon logs": func(s *shell, output string) {
+			prints("the node did not return it")(s, output)
+			checkNothingRestarted(s)
+		},
+		"addon restart": func(s *shell, _ string) {
+			leaves("deploy/example-worker", ".status.readyReplicas", "2")(s, "")
+			s.run("restarted=$(" + printWorkerTemplate + "); job=$(" + printJobUID + ")")
+		},
+		"addon rerun": func(s *shell, _ string) {
+			s.run(`test "$(` + printJobUID + `)" != "$job"`)
+			leaves("job/example-migrate", ".status.succeeded", "1")(s, "")
+			waitForNextSecond(s)
+		},
+		"kubectl annotate --overwrite": func(s *shell, _ string) {
+			wait.For(s, "the workers restart again", func() error {
+				return wait.NotEqual(s.run(printWorkerTemplate), s.run(`printf %s "$restarted"`))
+			})
+		},
 	},
-	"addon status": prints("CrashLoopBackOff"),
-	"addon events": prints("Degraded"),
-	"addon logs":   checkNothingRestarted,
-	"addon restart": func(s *shell, _ string) {
-		leaves("deploy/example-worker", ".status.readyReplicas", "2")(s, "")
-		s.run("restarted=$(" + printWorkerTemplate + "); job=$(" + printJobUID + ")")
-	},
-	"addon rerun": func(s *shell, _ string) {
-		s.run(`test "$(` + printJobUID + `)" != "$job"`)
-		leaves("job/example-migrate", ".status.succeeded", "1")(s, "")
-		waitForNextSecond(s)
-	},
-	"kubectl annotate --overwrite": func(s *shell, _ string) {
-		wait.For(s, "the workers restart again", func() error {
-			return wait.NotEqual(s.run(printWorkerTemplate), s.run(`printf %s "$restarted"`))
-		})
-	},
-}}
+}
 
 const (
 	printWorkerTemplate = "kubectl get deploy/example-worker -n zaentrum -o jsonpath={.spec.template.metadata.annotations}"
@@ -39,7 +49,7 @@ const (
 )
 
 // checkNothingRestarted checks that the page has requested no restart or rerun so far, which would delete the logs.
-func checkNothingRestarted(s *shell, _ string) {
+func checkNothingRestarted(s *shell) {
 	annotations := s.kubectl("get", "zaddon/example", "-o", "jsonpath={.metadata.annotations}")
 	s.must(wait.NotContains(annotations, "restart.zaentrum.io"))
 	s.must(wait.NotContains(annotations, "rerun.zaentrum.io"))

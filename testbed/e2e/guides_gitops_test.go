@@ -47,7 +47,7 @@ const sharedExamplePath = "/portal/app/example/"
 
 func checkExampleNeedsSignIn(s *shell, _ string) {
 	s.waitAnonymousGet(s.exampleHost(), "/", http.StatusUnauthorized)
-	s.waitAnonymousGet("", sharedExamplePath, http.StatusNotFound)
+	s.waitAnonymousGet("", sharedExamplePath, http.StatusTemporaryRedirect) // to its own host
 }
 
 // checkAccessEdits applies the edits of the route that the page describes.
