@@ -20,7 +20,7 @@ type progress int
 
 const (
 	rollingOut   progress = iota // the install may still succeed or fail
-	stopped                      // a service or a restore has stopped the addon
+	stopped                      // a service, a backup or a restore has stopped the addon
 	backingUp                    // the operator delays the change until a backup has finished
 	crashing                     // a component has no ready pod and keeps crashing, although it waits for nothing
 	broken                       // the addon is Failed or Degraded
@@ -34,8 +34,6 @@ func progressOf(a *v1alpha1.ZaentrumAddon, registration apitype.RegistrationStat
 	retrying := meta.IsStatusConditionTrue(status.Conditions, v1alpha1.ConditionReconciling) // such as a registry outage
 	rerunning := slices.ContainsFunc(status.Jobs, func(j v1alpha1.JobRun) bool { return j.State == v1alpha1.JobFailed && a.RerunPending(j) })
 	switch {
-	case a.Stopped() && takesBackup(status.Backups):
-		return backingUp
 	case a.Stopped():
 		return stopped
 	case a.BackupWait() != "":
@@ -52,14 +50,6 @@ func progressOf(a *v1alpha1.ZaentrumAddon, registration apitype.RegistrationStat
 		return unregistered
 	}
 	return healthy
-}
-
-// takesBackup reports whether a backup has begun. One that is pending may be waiting for a service.
-func takesBackup(backups *v1alpha1.AddonBackups) bool {
-	if backups == nil || backups.TaskAction != v1alpha1.ActionBackup {
-		return false
-	}
-	return backups.TaskPhase != "" && backups.TaskPhase != v1alpha1.BackupPending
 }
 
 // observation is an addon's progress and how long it has lasted.

@@ -26,7 +26,8 @@ const (
 	// registrationGrace is how long a manifest may fail. The first attempts can fail until the Service routes to the
 	// new pods.
 	registrationGrace = 30 * time.Second
-	// startGrace is the least time that an addon gets to become healthy after a service has started it again.
+	// startGrace is the least time that an addon gets to become healthy after a stop. A stop restarts every component, even
+	// those that the change does not touch and that its timeout therefore does not allow for.
 	startGrace = 4 * time.Minute
 	// rollbackGrace is how long the cluster may refuse a rollback before the request fails.
 	rollbackGrace = 30 * time.Second

@@ -103,27 +103,28 @@ func TestNext_TimeoutDoesNotRunDuringBackup(t *testing.T) {
 	}
 }
 
-func TestNext_OnlyAServiceExtendsAShortTimeout(t *testing.T) {
+// The timeout fits the rollout of the changed component, but the stop for the backup also restarts a slow one.
+func TestNext_ShortTimeoutAllowsForTheRestartAfterABackup(t *testing.T) {
 	t.Parallel()
-	const timeout = 2 * time.Minute
-	for name, tc := range map[string]struct {
-		backups *v1alpha1.AddonBackups
-		want    time.Duration
-	}{
-		"a service":                  {nil, startGrace},
-		"a service, before a backup": {&v1alpha1.AddonBackups{TaskAction: v1alpha1.ActionBackup, TaskPhase: v1alpha1.BackupPending}, startGrace},
-		"a backup":                   {&v1alpha1.AddonBackups{TaskAction: v1alpha1.ActionBackup, TaskPhase: v1alpha1.BackupSaving}, timeout},
+	const timeout = time.Minute
+	stoppedAt := time.Unix(1000, 0)
+	request := v1alpha1.AtomicRequest{State: v1alpha1.AtomicPending, TimeoutSeconds: int64(timeout.Seconds()), Deadline: metav1.NewTime(stoppedAt)}
+	a := &v1alpha1.ZaentrumAddon{Status: v1alpha1.ZaentrumAddonStatus{
+		Phase:      v1alpha1.PhaseInstalling,
+		Backups:    &v1alpha1.AddonBackups{TaskAction: v1alpha1.ActionBackup, TaskPhase: v1alpha1.BackupSaving},
+		Conditions: []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonStopped}},
+	}}
+	var o observer
+	_, request = next(a, request, o.observe(a, "", stoppedAt), stoppedAt)
+
+	a.Status = v1alpha1.ZaentrumAddonStatus{Phase: v1alpha1.PhaseInstalling}
+	for elapsed, want := range map[time.Duration]v1alpha1.AtomicState{
+		3 * time.Minute:          v1alpha1.AtomicPending,
+		startGrace + time.Minute: v1alpha1.AtomicRemoving,
 	} {
-		a := &v1alpha1.ZaentrumAddon{Status: v1alpha1.ZaentrumAddonStatus{
-			Backups:    tc.backups,
-			Conditions: []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonStopped}},
-		}}
-		now := time.Unix(1000, 0)
-		request := v1alpha1.AtomicRequest{State: v1alpha1.AtomicPending, TimeoutSeconds: int64(timeout.Seconds()), Deadline: metav1.NewTime(now)}
-		var o observer
-		_, request = next(a, request, o.observe(a, "", now), now)
-		if left := request.Deadline.Sub(now); left < tc.want || left > tc.want+time.Minute {
-			t.Errorf("stopped by %s: %s are left, want %s and at most a minute more", name, left, tc.want)
+		now := stoppedAt.Add(elapsed)
+		if _, got := next(a, request, o.observe(a, "", now), now); got.State != want {
+			t.Errorf("%s after the stop, the request is %s, want %s", elapsed, got.State, want)
 		}
 	}
 }
