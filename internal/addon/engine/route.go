@@ -59,6 +59,9 @@ func (r Request) suggestedRoute(c *worker.Chart) *v1alpha1.Route {
 		return r.FailedInstall.Retry(suggested)
 	}
 	if r.inheritsFromOtherChart(c) {
+		if route.DisjointRoles(r.KeptRoute, suggested) { // both may admit the admins, under different names
+			route.ResolveAdminRole(suggested, r.Annotations[route.AnnotationAdminRole])
+		}
 		return carryover.OtherChartRoute(r.KeptRoute, suggested)
 	}
 	return cmp.Or(r.KeptRoute, suggested)

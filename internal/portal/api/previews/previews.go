@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
@@ -87,6 +88,7 @@ func (h *Handlers) plan(ctx, writeCtx context.Context, caller string, in apitype
 				v1alpha1.AnnotationAdopt:    addon.Annotations[v1alpha1.AnnotationAdopt],
 				v1alpha1.AnnotationRollback: rollbackMark(addon),
 				chart.AnnotationOrigins:     addon.Annotations[chart.AnnotationOrigins],
+				route.AnnotationAdminRole:   h.AdminRole,
 			},
 		},
 	}
@@ -134,20 +136,20 @@ func rollbackMark(proposed *v1alpha1.ZaentrumAddon) string {
 
 // suggestAdminRole lets a chart admit only admins, without knowing the name of their role.
 func (h *Handlers) suggestAdminRole(result *v1alpha1.PreviewStatus) {
-	const placeholder = "zaentrum-admin"
-	if result.Plan == nil || result.Plan.SuggestedRoute == nil || h.AdminRole == "" {
+	if result.Plan == nil || result.Plan.SuggestedRoute == nil {
 		return
 	}
-	if !slices.Contains(result.Plan.SuggestedRoute.Roles, placeholder) {
+
+	suggested := result.Plan.SuggestedRoute
+	if !route.Chosen(suggested) { // it omits the chart's roles, but the restricted route may have them
+		suggested = route.ForNewAddon(result.Plan.Chart.Annotations)
+	}
+	if !slices.Contains(suggested.Roles, route.AdminPlaceholder) {
 		return
 	}
-	for _, route := range []*v1alpha1.Route{result.Plan.SuggestedRoute, result.FirstRoute, result.RestrictedRoute} {
-		if route == nil {
-			continue
-		}
-		if i := slices.Index(route.Roles, placeholder); i >= 0 {
-			route.Roles[i] = h.AdminRole
-		}
+
+	for _, r := range []*v1alpha1.Route{result.Plan.SuggestedRoute, result.FirstRoute, result.RestrictedRoute} {
+		route.ResolveAdminRole(r, h.AdminRole)
 	}
 }
 

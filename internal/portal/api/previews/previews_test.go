@@ -17,3 +17,21 @@ func TestSuggestAdminRole_UsesConfiguredName(t *testing.T) {
 		t.Errorf("got the roles %q and %q, want %q", route.Roles, first.Roles, want)
 	}
 }
+
+func TestSuggestAdminRole_WithoutACommonRole(t *testing.T) {
+	result := &v1alpha1.PreviewStatus{
+		Plan: &v1alpha1.Plan{
+			Chart:          v1alpha1.PlanChart{Annotations: map[string]string{v1alpha1.ChartAnnotationRoles: "zaentrum-admin"}},
+			SuggestedRoute: &v1alpha1.Route{Mode: v1alpha1.RouteIsolated},
+		},
+		RestrictedRoute: &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessRoles, Roles: []string{"zaentrum-admin"}},
+	}
+	(&Handlers{AdminRole: "operators"}).suggestAdminRole(result)
+
+	if got := result.RestrictedRoute.Roles; !slices.Equal(got, []string{"operators"}) {
+		t.Errorf("the restricted route has the roles %q, want only operators", got)
+	}
+	if got := result.Plan.SuggestedRoute.Roles; len(got) > 0 {
+		t.Errorf("the suggested route has the roles %q, want none", got)
+	}
+}
