@@ -25,7 +25,7 @@ func TestServicePlan_NamesMissingSecrets(t *testing.T) {
 			`"mode":"external","external":{"secretName":"s3"}`,
 		} {
 			plan := b.changeService("POST", apitype.PathServices+"?dryRun=true", `{"kind":"postgres","name":"main","spec":{`+spec+`}}`, 200).Plan
-			if got := strings.Count(fmt.Sprint(plan.Warnings), "Secret s3 does not exist"); got != want {
+			if got := strings.Count(fmt.Sprint(plan.Warnings), "Secret s3 does not exist in namespace "+b.namespace); got != want {
 				t.Errorf("%s: got %q, want %d warnings about the Secret", spec, plan.Warnings, want)
 			}
 		}
@@ -37,7 +37,7 @@ func TestServicePlan_NamesMissingSecrets(t *testing.T) {
 
 	b.changeService("POST", apitype.PathServices, `{"kind":"postgres","name":"main","spec":{`+backupSettings+`}}`, 202)
 	plan := b.changeService("PATCH", mainPath+"?dryRun=true", `{"spec":{"backup":{"secretName":"typo"}}}`, 200).Plan
-	if !strings.Contains(fmt.Sprint(plan.Warnings), "Secret typo does not exist") {
+	if !strings.Contains(fmt.Sprint(plan.Warnings), "Secret typo does not exist in namespace "+b.namespace) {
 		t.Errorf("warnings for another Secret: %q", plan.Warnings)
 	}
 }

@@ -2,6 +2,7 @@ package services
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -21,7 +22,8 @@ func (h *Handlers) secretWarnings(ctx context.Context, current, desired *service
 		}
 		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: desired.Namespace, Name: name}}
 		if h.Cluster.API.Create(ctx, secret, client.DryRunAll) == nil {
-			warnings = append(warnings, "Secret "+name+" does not exist; this change cannot take effect until you create it")
+			const format = "Secret %s does not exist in namespace %s; this change cannot take effect until you create it"
+			warnings = append(warnings, fmt.Sprintf(format, name, desired.Namespace))
 		}
 	}
 	return warnings
