@@ -158,7 +158,7 @@ func runsNotes(tag string) func(*shell, string) {
 }
 
 // addonGuides each start with an operator, an API server and a signed-in admin.
-var addonGuides = slices.Concat([]guide{readme}, lifecycleGuides, deliveryGuides, operatorGuides)
+var addonGuides = slices.Concat([]guide{readme, openIDConnectGuide}, lifecycleGuides, deliveryGuides, operatorGuides)
 
 // The guides with recorded output run in the fast tier, so that a change of wording cannot leave them out of date.
 func TestGuides_Recorded(t *testing.T) { runAddonGuides(t, true) }

@@ -34,7 +34,10 @@ const (
 // other addresses, make and kind are fakes that do the same work. The workflow kind runs it with the real ones.
 func TestLaptop(t *testing.T) {
 	l := newLaptop(t)
-	commands := strings.Split(strings.TrimSpace(shellBlock.FindStringSubmatch(l.takeSection("Install"))[1]), "\n")
+	var commands []string
+	for _, block := range shellBlock.FindAllStringSubmatch(l.takeSection("Install"), -1) {
+		commands = append(commands, strings.Split(strings.TrimSpace(block[1]), "\n")...)
+	}
 	if len(commands) != 6 {
 		t.Fatalf("the guide has these commands, want six: %q", commands)
 	}
