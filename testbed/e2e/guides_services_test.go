@@ -101,7 +101,7 @@ func (s *shell) checkServiceRows(command string, limit int) string {
 }
 
 func TestGuides_RecordedServices(t *testing.T) {
-	h := newHarnessWith(t, options{services: true, apps: true})
+	h := newHarnessWith(t, options{services: true, apps: true, apiArgs: []string{"--backups-off"}}) // as the demo does
 	h.startServices()
 	h.must(h.StartFakePostgresOperator(t.Context()))
 	h.login()
