@@ -33,7 +33,8 @@ var databaseGuide = guide{page: "docs/services/databases.md", until: enableServi
 	},
 	"delete postgres/main --wait": func(s *shell, _ string) {
 		deletes(mainCluster)(s, "")
-		s.waitOperatorsAbsent()
+		leaves("capability/cloudnative-pg", ".status.provenance", "absent")(s, "")
+		leaves("capability/cert-manager", ".status.provenance", "absent")(s, "")
 		s.run("zae service delete postgres/company --yes --wait")
 		leaves("secret/company-db", ".metadata.name", "company-db")(s, "")
 	},
@@ -81,9 +82,10 @@ var gatewayGuide = guide{page: "docs/services/gateways.md", after: steps{"gatewa
 // serviceGuides run in this order, on what the demo has: stand-in operator charts and a fake CloudNativePG.
 var serviceGuides = []guide{databaseGuide, migrationGuide, archiveGuide, provenanceGuide, gatewayGuide}
 
+// waitForOneConsumer uses kubectl, because waitField cannot read the demo's cluster.
 func waitForOneConsumer(s *shell) {
-	s.waitField("capability/cloudnative-pg", ".status.consumers", "1")
-	s.waitField("capability/cert-manager", ".status.consumers", "1")
+	leaves("capability/cloudnative-pg", ".status.consumers", "1")(s, "")
+	leaves("capability/cert-manager", ".status.consumers", "1")(s, "")
 }
 
 // checkServiceRows runs a command on a terminal with 80 columns, and checks the size of its output.
