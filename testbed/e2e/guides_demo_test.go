@@ -34,7 +34,7 @@ var demoGuides = []guide{
 	{page: gettingStarted.page, from: "Remove the example addon too", until: tryTheInstallation},
 	installGuide,
 	databaseGuide,
-	{page: templateGuide.page, from: "## Apply a first template", after: templateGuide.after},
+	{page: templateGuide.page, from: "## Apply a first template", exits: templateGuide.exits, after: templateGuide.after},
 }
 
 func checkAcmeProject(s *shell, output string) {

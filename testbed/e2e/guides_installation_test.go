@@ -17,7 +17,6 @@ var installationGuides = slices.Concat(
 	[]guide{tryInstallationGuide},
 	serverGuides,
 	[]guide{enableServicesGuide},
-	tenantGuides,
 	[]guide{zaeInstallGuide},
 )
 

@@ -191,7 +191,7 @@ func TestGuides_CoverTheManual(t *testing.T) {
 	covered := []string{
 		"docs/reference/commands.md", "docs/start/tutorial.md", "docs/addons/backups.md", "docs/development/testing.md", "docs/development/benchmarks.md",
 	}
-	for _, g := range slices.Concat(addonGuides, serviceGuides, installationGuides) {
+	for _, g := range slices.Concat(addonGuides, serviceGuides, tenantGuides, installationGuides) {
 		covered = append(covered, g.page)
 	}
 	pages, err := fs.Glob(os.DirFS(testbed.Root()), "docs/*/*.md")

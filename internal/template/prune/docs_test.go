@@ -11,7 +11,7 @@ func TestRules_MatchTheReference(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, section, _ := strings.Cut(string(page), "\n## Deletion\n")
+	_, section, _ := strings.Cut(string(page), "\n### Order of the rules\n")
 	section, _, _ = strings.Cut(section, "\n#")
 	var rows []string
 	for line := range strings.Lines(section) {

@@ -13,7 +13,7 @@ spec:
   versions:
     - {name: v1alpha1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
 ---
-# The tenant of docs/reference/templates.md.
+# The tenant of docs/tenants/argocd.md.
 apiVersion: tenancy.zaentrum.io/v1alpha1
 kind: IntegrationConfig
 metadata: {name: default}
