@@ -10,10 +10,7 @@ import (
 
 var workspaceTenants = []string{"billing", "mail", "search", "shop", "wiki"}
 
-const (
-	savedKeyLabel   = "templates.zaentrum.io/saved-key"
-	awaitWorkspaces = "zae template status workspaces -n zaentrum --wait"
-)
+const awaitWorkspaces = "zae template status workspaces -n zaentrum --wait"
 
 // workspaceParts are the arguments of kubectl get that identify each part of a tenant's workspace. An object that is
 // being deleted does not equal its former self.
