@@ -146,8 +146,13 @@ func unknownUsage(text string) (problems []string) {
 	root := commandTree()
 	var code []string
 	for _, match := range codeBlock.FindAllStringSubmatch(text, -1) {
+		// A line of output, such as "zae uninstalled", is not a command.
+		script := match[2]
+		if match[1] == "console" {
+			script = strings.Join(promptedCommand.FindAllString(script, -1), "\n")
+		}
 		if slices.Contains([]string{"", "sh", "console"}, match[1]) {
-			code = append(code, strings.ReplaceAll(match[2], "\\\n", " "))
+			code = append(code, strings.ReplaceAll(script, "\\\n", " "))
 		}
 	}
 	for _, match := range codeSpan.FindAllStringSubmatch(codeBlock.ReplaceAllString(text, ""), -1) {
