@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"net/http"
 	"net/url"
 	"strings"
 
@@ -204,11 +203,6 @@ func (c *carried) database() string {
 // anonymousStatus returns the proxy's response to a request for probedPath without credentials.
 func (h *harness) anonymousStatus(addon string) int {
 	h.Helper()
-	request, err := http.NewRequestWithContext(h.ctx, http.MethodGet, h.URL+probedPath+"/openid-configuration", nil)
-	h.must(err)
-	request.Host = strings.TrimPrefix(h.AppURL(addon), "http://")
-	response, err := http.DefaultTransport.RoundTrip(request)
-	h.must(err)
-	defer response.Body.Close()
-	return response.StatusCode
+	status, _ := h.getFromHost(h.appHost(addon), probedPath+"/openid-configuration", "")
+	return status
 }

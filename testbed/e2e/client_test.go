@@ -7,6 +7,8 @@ import (
 	"io"
 	"net/http"
 	"strings"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // response is a decoded API response.
@@ -126,3 +128,34 @@ func (h *harness) call(token, method, path string) (int, http.Header, string) {
 	r := h.request(token, method, path, "")
 	return r.status, r.header, r.text
 }
+
+// getFromHost sends a GET request to the API server under another host name, and follows no redirect. An empty host is
+// the portal's, and an empty token sends no Authorization header.
+func (h *harness) getFromHost(host, path, token string) (status int, body string) {
+	h.Helper()
+	req, err := http.NewRequestWithContext(h.ctx, http.MethodGet, h.URL+path, nil)
+	h.must(err)
+	req.Host = host
+	if token != "" {
+		req.Header.Set("Authorization", "Bearer "+token)
+	}
+
+	resp, err := http.DefaultTransport.RoundTrip(req)
+	h.must(err)
+	defer resp.Body.Close()
+	text, err := io.ReadAll(resp.Body)
+	h.must(err)
+	return resp.StatusCode, string(text)
+}
+
+// waitAnonymousGet waits until a request without credentials gets a status.
+func (h *harness) waitAnonymousGet(host, path string, want int) {
+	h.Helper()
+	wait.For(h, "an anonymous request for "+host+path+" gets "+http.StatusText(want), func() error {
+		status, _ := h.getFromHost(host, path, "")
+		return wait.Equal(status, want)
+	})
+}
+
+// appHost returns the host of an isolated addon.
+func (h *harness) appHost(addon string) string { return strings.TrimPrefix(h.AppURL(addon), "http://") }

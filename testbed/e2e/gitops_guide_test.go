@@ -68,15 +68,7 @@ func (h *gitOpsHarness) followGuide(tool gitOpsTool) {
 	h.zae(0, "addon", "add", h.ref(name), "--version", "1.0.0", "--create-services", "--role", "staff", "--public-path", "/.well-known", "--set", "state=working", "--yes", "--wait")
 	waitAnonymous := func(want int) {
 		t.Helper()
-		wait.For(h, "an anonymous request gets "+http.StatusText(want), func() error {
-			request, err := http.NewRequestWithContext(h.ctx, http.MethodGet, h.URL+"/.well-known/openid-configuration", nil)
-			h.must(err)
-			request.Host = strings.TrimPrefix(h.AppURL(name), "http://")
-			response, err := http.DefaultTransport.RoundTrip(request)
-			h.must(err)
-			defer response.Body.Close()
-			return wait.Equal(response.StatusCode, want)
-		})
+		h.waitAnonymousGet(h.appHost(name), "/.well-known/openid-configuration", want)
 	}
 	waitAnonymous(http.StatusOK)
 

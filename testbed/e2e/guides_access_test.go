@@ -2,9 +2,7 @@ package e2e
 
 import (
 	"fmt"
-	"io"
 	"net/http"
-	"strings"
 
 	"zaentrum.io/zae/testbed/internal/wait"
 )
@@ -71,27 +69,17 @@ func (s *shell) checkAdmission(addon, role string, want admission, paths ...stri
 // requestOutcome sends a request to an addon's host. An empty token sends it anonymously.
 func (s *shell) requestOutcome(addon, path, token string) string {
 	s.Helper()
-	request, err := http.NewRequestWithContext(s.ctx, http.MethodGet, s.URL+path, nil)
-	s.must(err)
-	request.Host = strings.TrimPrefix(s.AppURL(addon), "http://")
-	if token != "" {
-		request.Header.Set("Authorization", "Bearer "+token)
-	}
-	response, err := http.DefaultTransport.RoundTrip(request)
-	s.must(err)
-	defer response.Body.Close()
-	body, err := io.ReadAll(response.Body)
-	s.must(err)
+	status, body := s.getFromHost(s.appHost(addon), path, token)
 
 	// A simulated application has no such path, so it answers with net/http's own 404, which differs from zae's errors.
-	unknownToApplication := string(body) == "404 page not found\n"
+	unknownToApplication := body == "404 page not found\n"
 	switch {
-	case response.StatusCode == http.StatusOK, unknownToApplication:
+	case status == http.StatusOK, unknownToApplication:
 		return outcomeServed
-	case response.StatusCode == http.StatusUnauthorized:
+	case status == http.StatusUnauthorized:
 		return outcomeSignIn
-	case response.StatusCode == http.StatusForbidden:
+	case status == http.StatusForbidden:
 		return outcomeForbidden
 	}
-	return fmt.Sprintf("%s: %.200s", response.Status, body)
+	return fmt.Sprintf("%d: %.200s", status, body)
 }

@@ -91,17 +91,3 @@ func (s *shell) exampleHost() string {
 	}
 	return address.Host
 }
-
-// waitAnonymousGet waits for the response to a request without credentials. An empty host is the portal's.
-func (s *shell) waitAnonymousGet(host, path string, status int) {
-	s.Helper()
-	wait.For(s, "an anonymous request for "+host+path+" gets "+http.StatusText(status), func() error {
-		request, err := http.NewRequestWithContext(s.ctx, http.MethodGet, s.URL+path, nil)
-		s.must(err)
-		request.Host = host
-		response, err := http.DefaultTransport.RoundTrip(request)
-		s.must(err)
-		defer response.Body.Close()
-		return wait.Equal(response.StatusCode, status)
-	})
-}

@@ -3,7 +3,6 @@ package e2e
 import (
 	"errors"
 	"net/http"
-	"strings"
 
 	"zaentrum.io/zae/testbed/internal/wait"
 )
@@ -18,11 +17,11 @@ var openIDConnectGuide = guide{page: "docs/addons/openid-connect.md", apps: true
 	s.zae(0, "addon", "add", "miniflux", "--set-secret", "database.url=env:DATABASE_URL", "--oidc-callback", "", "--yes", "--wait")
 }, after: steps{
 	"--oidc-callback": func(s *shell, _ string) {
-		s.waitAnonymousMinifluxStatus(issuerDiscoveryPath, http.StatusOK)
-		s.waitAnonymousMinifluxStatus(applicationPath, http.StatusUnauthorized)
+		s.waitAnonymousGet(s.appHost("miniflux"), issuerDiscoveryPath, http.StatusOK)
+		s.waitAnonymousGet(s.appHost("miniflux"), applicationPath, http.StatusUnauthorized)
 	},
 	"--pass-through": func(s *shell, _ string) {
-		s.waitAnonymousMinifluxStatus(applicationPath, http.StatusOK)
+		s.waitAnonymousGet(s.appHost("miniflux"), applicationPath, http.StatusOK)
 		s.write("client-secret", minifluxClientSecret(s))
 		s.write("pod-annotations", minifluxPodAnnotations(s))
 	},
@@ -43,18 +42,4 @@ func minifluxClientSecret(s *shell) string {
 
 func minifluxPodAnnotations(s *shell) string {
 	return s.get("deploy/miniflux", ".spec.template.metadata.annotations")
-}
-
-// waitAnonymousMinifluxStatus waits until a request without credentials gets a status from the addon's host.
-func (s *shell) waitAnonymousMinifluxStatus(path string, want int) {
-	s.Helper()
-	wait.For(s, "an anonymous request for "+path+" gets "+http.StatusText(want), func() error {
-		request, err := http.NewRequestWithContext(s.ctx, http.MethodGet, s.URL+path, nil)
-		s.must(err)
-		request.Host = strings.TrimPrefix(s.AppURL("miniflux"), "http://")
-		response, err := http.DefaultTransport.RoundTrip(request)
-		s.must(err)
-		defer response.Body.Close()
-		return wait.Equal(response.StatusCode, want)
-	})
 }
