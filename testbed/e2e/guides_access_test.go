@@ -40,6 +40,10 @@ var accessGuide = guide{page: "docs/addons/access.md", apps: true, setup: func(s
 		if generation := s.get("deploy/notes", ".metadata.generation"); generation != "1" {
 			s.Errorf("the access settings changed the Deployment, whose generation is %s", generation)
 		}
+
+		// The guide's last command must also close these two openings.
+		s.zae(0, "addon", "upgrade", "notes", "--role", "readers", "--sign-in-path", "", "--public-path", "/v1", "--pass-through", "--yes", "--wait")
+		s.checkAdmission("notes", "readers", admitsAnyone, "/", "/v1")
 		s.must(s.Operator.Stop()) // as the guide's next command assumes
 	},
 	"patch zaddon": func(s *shell, _ string) {

@@ -19,6 +19,7 @@ var (
 	timedLine = regexp.MustCompile(strings.Join([]string{
 		`^(\d{4}-\d\d-\d\dT)?\d\d:\d\d:\d\dZ? `, // progress
 		`^waiting for the (plan|service connection|certificate:) `,
+		`^applying …`,
 		`^version \S+ is available: `,
 	}, "|"))
 	// volatile matches the text that differs between two runs.
