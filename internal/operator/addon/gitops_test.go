@@ -77,6 +77,11 @@ func TestGitOps_KstatusWaitsForJobs(t *testing.T) {
 	first := h.finishJob(batchv1.JobComplete)
 	h.assertKstatus("jobs", kstatus.CurrentStatus)
 
+	h.waitFor("the event Ready", func() bool { return len(h.eventsOf("jobs", "Ready")) > 0 })
+	if note := h.eventsOf("jobs", "Ready")[0].Note; !strings.HasSuffix(note, "components are ready") {
+		t.Errorf("after the Job has finished, the event Ready reads %q", note)
+	}
+
 	values(`{"job":true,"tag":2}`)
 	h.waitNewJob(first)
 	h.waitMessage("jobs", v1alpha1.PhaseReady, "waiting for Job/setup to finish")

@@ -212,7 +212,7 @@ func (o *outcome) setHealth(a *v1alpha1.ZaentrumAddon, h health.Status) {
 	switch h.State {
 	case health.Ready:
 		phase = v1alpha1.PhaseReady
-		ready = condition{metav1.ConditionTrue, reasonReady, fmt.Sprintf("%d of %[1]d components are ready", len(h.Components))}
+		ready = condition{metav1.ConditionTrue, reasonReady, allReady(len(h.Components))}
 		if !v1alpha1.JobsFinished(h.Jobs) {
 			ready = condition{metav1.ConditionFalse, reasonProgressing, waitingForJobs(h.Jobs)}
 		}
@@ -228,6 +228,10 @@ func (o *outcome) setHealth(a *v1alpha1.ZaentrumAddon, h health.Status) {
 	}
 	o.health = &h
 	o.ready = ready
+}
+
+func allReady(components int) string {
+	return fmt.Sprintf("%d of %[1]d components are ready", components)
 }
 
 // waitingForJobs returns a message that names the unfinished Jobs.
