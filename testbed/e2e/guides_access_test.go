@@ -42,7 +42,7 @@ var accessGuide = guide{page: "docs/addons/access.md", apps: true, setup: func(s
 		}
 
 		// The guide's last command must also close these two openings.
-		s.zae(0, "addon", "upgrade", "notes", "--role", "readers", "--sign-in-path", "", "--public-path", "/v1", "--pass-through", "--yes", "--wait")
+		s.zae(0, "addon", "upgrade", "notes", "--access", "signed-in", "--sign-in-path", "", "--public-path", "/v1", "--pass-through", "--yes", "--wait")
 		s.checkAdmission("notes", "readers", admitsAnyone, "/", "/v1")
 		s.must(s.Operator.Stop()) // as the guide's next command assumes
 	},
