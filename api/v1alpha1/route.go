@@ -24,7 +24,7 @@ const (
 	// ChartAnnotationPassThrough set to "true" suggests that every request reaches the application.
 	ChartAnnotationPassThrough = "zaentrum.io/pass-through"
 	// ChartAnnotationPasswords suggests Route.Passwords, as "true" or "false".
-	ChartAnnotationPasswords = "zaentrum.io/passwords" //nolint:gosec // a key
+	ChartAnnotationPasswords = "zaentrum.io/passwords"
 	// ChartAnnotationClientHelp explains to a user who creates a password how to connect a client.
 	ChartAnnotationClientHelp = "zaentrum.io/client-help"
 	// ChartAnnotationRedirectFetches set to "true" answers a page's background requests without a session with a redirect

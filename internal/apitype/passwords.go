@@ -3,7 +3,7 @@ package apitype
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // PathPasswords lists, creates and revokes the caller's passwords for clients that are not browsers.
-const PathPasswords = "/api/portal/passwords" //nolint:gosec // a path
+const PathPasswords = "/api/portal/passwords"
 
 // Password describes a user's password for one isolated addon.
 type Password struct {

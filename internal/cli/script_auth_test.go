@@ -121,7 +121,7 @@ func testBrowser() {
 	if os.Args[1] == "idle" { // the user never signs in
 		os.Exit(0)
 	}
-	res, err := http.Get(os.Args[len(os.Args)-1]) //nolint:noctx,gosec // a browser opens what it is given
+	res, err := http.Get(os.Args[len(os.Args)-1]) //nolint:noctx // a browser opens what it is given
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)

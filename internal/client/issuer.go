@@ -10,7 +10,7 @@ import (
 )
 
 // unsignedToken is a JWT for RS256 with no claims and an invalid signature. A server must contact its issuer to refuse it.
-const unsignedToken = "eyJhbGciOiJSUzI1NiJ9.e30.AAAA" //nolint:gosec // no server accepts it
+const unsignedToken = "eyJhbGciOiJSUzI1NiJ9.e30.AAAA" // no server accepts it
 
 // IssuerProblem returns why the server cannot verify any token, or "". It needs no session, and finds causes that exist
 // only in the server's pod, such as a missing CA.

@@ -15,7 +15,7 @@ import (
 // proxy exempts the names under localhost, which net/http would send to a proxy.
 func proxy(r *http.Request) (*url.URL, error) {
 	if netguard.IsLocalhost(r.URL.Hostname()) {
-		return nil, nil //nolint:nilnil // nil means no proxy
+		return nil, nil // nil means no proxy
 	}
 	return http.ProxyFromEnvironment(r)
 }

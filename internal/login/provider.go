@@ -57,7 +57,7 @@ func (w HTTPConfig) client(ctx context.Context) *http.Client {
 // guardedTransport rejects unsafe URLs and limits request time and response size. It buffers the body because some
 // libraries never close it.
 type guardedTransport struct {
-	ctx context.Context //nolint:containedctx // the client lives for a single operation
+	ctx context.Context // the client lives for a single operation
 	w   HTTPConfig
 }
 

@@ -531,5 +531,5 @@ func heap() int64 {
 	runtime.GC()
 	var m runtime.MemStats
 	runtime.ReadMemStats(&m)
-	return int64(m.HeapAlloc + m.StackInuse) //nolint:gosec // far from the limit
+	return int64(m.HeapAlloc + m.StackInuse)
 }

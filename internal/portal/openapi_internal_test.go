@@ -70,7 +70,7 @@ func checkGolden(t *testing.T, file string, want func(there string) string) {
 	}
 	wanted := want(string(there))
 	if *update {
-		if err := os.WriteFile(file, []byte(wanted), 0o644); err != nil { //nolint:gosec // a document
+		if err := os.WriteFile(file, []byte(wanted), 0o644); err != nil {
 			t.Fatal(err)
 		}
 		return

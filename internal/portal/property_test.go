@@ -230,7 +230,7 @@ func TestAPI_RandomRequests(t *testing.T) {
 		o.Apps.Scheme, o.Apps.Domain, o.Apps.Issuer = "https", appsDomain, appsIssuer
 	})
 	b.grant("api-services.yaml", apitype.PathServices, apitype.PathCapabilities)
-	m := &generator{Rand: rand.New(rand.NewPCG(*propertySeed, 0)), schemas: doc.Components.Schemas} //nolint:gosec // the same each time
+	m := &generator{Rand: rand.New(rand.NewPCG(*propertySeed, 0)), schemas: doc.Components.Schemas}
 	statuses, calls := map[int]int{}, 0
 	for _, path := range slices.Sorted(maps.Keys(doc.Paths)) {
 		for _, method := range slices.Sorted(maps.Keys(doc.Paths[path])) {

@@ -72,7 +72,7 @@ func TestToken_RejectsForgeries(t *testing.T) {
 	claims := b.issuer.adminClaims()
 	rsaKey, err := preparedKey()
 	b.must(err)
-	small, err := rsa.GenerateKey(rand.Reader, 1024) //nolint:gosec // too small, on purpose
+	small, err := rsa.GenerateKey(rand.Reader, 1024) // too small, on purpose
 	b.must(err)
 	other, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	b.must(err)

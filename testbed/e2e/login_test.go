@@ -111,7 +111,7 @@ func (h *oidcHarness) browser(user string) (program string, onLine func(string))
 	dir := h.TempDir()
 	program, address := filepath.Join(dir, "browser"), filepath.Join(dir, "address")
 	script := "#!/bin/sh\nprintf %s \"$1\" > '" + address + ".new'\nmv '" + address + ".new' '" + address + "'\n"
-	if err := os.WriteFile(program, []byte(script), 0o700); err != nil { //nolint:gosec // it is a program
+	if err := os.WriteFile(program, []byte(script), 0o700); err != nil {
 		h.Fatal(err)
 	}
 	return program, func(line string) {

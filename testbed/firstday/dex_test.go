@@ -80,7 +80,7 @@ func (h *harness) startFakeDex(address, config string) (stop func()) {
 		if err != nil {
 			return err
 		}
-		res, err := http.Get(callback) //nolint:noctx,gosec // the CLI's loopback listener
+		res, err := http.Get(callback) //nolint:noctx // the CLI's loopback listener
 		if err != nil {
 			return err
 		}

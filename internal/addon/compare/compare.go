@@ -127,7 +127,7 @@ func Plan(deployed, planned *Version) *v1alpha1.Comparison {
 	listed := findings[:min(len(findings), maxDifferences)]
 	out := &v1alpha1.Comparison{
 		Harmless: planned.Objects != nil && !slices.ContainsFunc(findings, isHeld),
-		Omitted:  int32(len(findings) - len(listed)), //nolint:gosec // the size of a render is limited
+		Omitted:  int32(len(findings) - len(listed)), // the size of a render is limited
 	}
 	for _, f := range listed {
 		out.Differences = append(out.Differences, f.Difference())

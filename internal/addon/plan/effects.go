@@ -109,6 +109,6 @@ func LimitFields(m *v1alpha1.ModifiedObject, limit int) {
 	if len(m.Fields) > limit {
 		omitted := len(m.Fields) - limit + max(int(m.Omitted), 1)
 		m.Fields = append(slices.Clone(m.Fields[:limit-1]), display.More(omitted))
-		m.Omitted = int32(omitted) //nolint:gosec // the size of a render is limited
+		m.Omitted = int32(omitted) // the size of a render is limited
 	}
 }

@@ -89,7 +89,7 @@ func (all messages) without(matches func(message) bool) messages {
 func Add(p *v1alpha1.Plan, sentence string, d v1alpha1.PlanDetail) {
 	list := sentences(p, d.List)
 	if d.ID != "" {
-		d.Index = int32(len(*list)) //nolint:gosec // the size of a render is limited
+		d.Index = int32(len(*list)) // the size of a render is limited
 		p.Details = append(p.Details, d)
 	}
 	*list = append(*list, sentence)

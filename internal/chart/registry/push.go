@@ -237,7 +237,7 @@ func newPushTarget(ctx context.Context, ref chart.Reference, o PushOptions) (*pu
 
 	t.base.Proxy = func(req *http.Request) (*url.URL, error) {
 		if t.loopback[hostport(req.URL)] {
-			return nil, nil //nolint:nilnil // nil means no proxy
+			return nil, nil // nil means no proxy
 		}
 		return o.proxy(req)
 	}

@@ -18,7 +18,7 @@ const hookPoll = 5 * time.Second
 
 // hookMonitor records why a hook's Job does not complete. Helm reports only a timeout, and may then delete the Job.
 type hookMonitor struct {
-	ctx      context.Context //nolint:containedctx // Helm's interface has no context
+	ctx      context.Context // Helm's interface has no context
 	kube     client.Reader
 	onChange func(problem string) // optional
 	problem  string

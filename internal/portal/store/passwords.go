@@ -28,7 +28,7 @@ type Passwords interface {
 	DeletePasswords(ctx context.Context, userID, id string) ([]Password, error)
 }
 
-const passwordColumns = "hash, id, user_id, addon, addon_uid, name, created, used" //nolint:gosec // names of columns
+const passwordColumns = "hash, id, user_id, addon, addon_uid, name, created, used"
 
 func scanPassword(r *sql.Rows) (p Password, err error) {
 	err = r.Scan(&p.Hash, &p.ID, &p.UserID, &p.Addon, &p.AddonUID, &p.Name, (*millis)(&p.Created), (*millis)(&p.Used))

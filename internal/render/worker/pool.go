@@ -307,7 +307,7 @@ func (p *Pool) acquire(mustBeNew bool) (w *process, fresh bool, err error) {
 		w.idleTimer.Stop()
 		return w, false, nil
 	}
-	w, err = start(exec.Command(p.o.Program, p.o.Limits.args()...)) //nolint:gosec,noctx // our own binary; Close kills it
+	w, err = start(exec.Command(p.o.Program, p.o.Limits.args()...)) //nolint:noctx // Close kills it
 	if err != nil {
 		return nil, false, fault.New(fault.Internal, "render worker: failed to start").WithCause(err)
 	}

@@ -90,7 +90,7 @@ func (w *clickHouseWire) write(fields ...any) {
 	for _, field := range fields {
 		switch v := field.(type) {
 		case int:
-			packet = binary.AppendUvarint(packet, uint64(v)) //nolint:gosec // constants
+			packet = binary.AppendUvarint(packet, uint64(v))
 		case string:
 			packet = append(binary.AppendUvarint(packet, uint64(len(v))), v...)
 		}

@@ -117,6 +117,6 @@ func clickHouseTLS(u *url.URL) *tls.Config {
 	}
 	return &tls.Config{
 		ServerName:         strings.TrimSpace(query.Get("tls_server_name")),
-		InsecureSkipVerify: flag("skip_verify", false), //nolint:gosec // the URI asks for it
+		InsecureSkipVerify: flag("skip_verify", false),
 	}
 }

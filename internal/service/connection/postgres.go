@@ -58,7 +58,7 @@ func distinctPostgres(ctx context.Context, dial Dialer, next, old Connection) er
 	}
 	defer func() { _ = session.Close(ctx) }()
 
-	class, object := rand.Int32(), rand.Int32() //nolint:gosec // only needs to be unique
+	class, object := rand.Int32(), rand.Int32() // only needs to be unique
 	if _, err := query(ctx, session, fmt.Sprintf("SELECT pg_catalog.pg_advisory_lock(%d, %d)", class, object)); err != nil {
 		return oldServerError(err)
 	}

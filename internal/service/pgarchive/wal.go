@@ -66,7 +66,7 @@ func scanSegment(r io.Reader) (found segment, _ error) {
 				if remaining = int(le.Uint32(page[offset:])); remaining < recordHeader {
 					break // the file is filled with zeros after a switch
 				}
-				start, record = le.Uint64(page[8:])+uint64(offset), record[:0] //nolint:gosec // offset is within the page
+				start, record = le.Uint64(page[8:])+uint64(offset), record[:0] // offset is within the page
 			}
 
 			n := min(remaining, pageSize-offset)
@@ -92,7 +92,7 @@ func commitTime(record []byte) time.Time {
 	for offset := recordHeader; offset < len(record) && commitHeaders[record[offset]] > 0; {
 		id := record[offset]
 		if offset += commitHeaders[id]; id >= 254 && offset+8 <= len(record) {
-			microseconds := int64(binary.LittleEndian.Uint64(record[offset:])) //nolint:gosec // it is signed
+			microseconds := int64(binary.LittleEndian.Uint64(record[offset:])) // the timestamp is signed
 			return time.UnixMicro(epoch*1e6 + microseconds).UTC()
 		}
 	}

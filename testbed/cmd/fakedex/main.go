@@ -71,7 +71,7 @@ func run(ctx context.Context, file string) error {
 	probes, failed := http.NewServeMux(), make(chan error)
 	probes.HandleFunc("/healthz/ready", func(http.ResponseWriter, *http.Request) {})
 	for address, handler := range map[string]http.Handler{c.Web.HTTP: handler, c.Telemetry.HTTP: probes} {
-		go func() { failed <- http.ListenAndServe(address, handler) }() //nolint:gosec // only in tests
+		go func() { failed <- http.ListenAndServe(address, handler) }()
 	}
 	return <-failed
 }

@@ -29,7 +29,7 @@ func main() {
 		fmt.Fprint(w, `{"data": []}`)
 	})
 	for _, port := range []string{"4000", "9002", "9009", "9123"} {
-		go func() { log.Fatal(http.Serve(listen(port), nil)) }() //nolint:gosec // only the test's pods connect
+		go func() { log.Fatal(http.Serve(listen(port), nil)) }()
 	}
 	go serve(listen("9000"), answerClickHouse)
 	go serve(listen("9001"), answerClickHouse)

@@ -196,7 +196,7 @@ func (l *load) measure() (usage, error) {
 
 // metric returns the sum of the series with the given prefix.
 func metric(url, prefix string) (float64, error) {
-	resp, err := http.Get(url) //nolint:gosec,noctx // the operator's own address
+	resp, err := http.Get(url) //nolint:noctx // the operator's own address
 	if err != nil {
 		return 0, err
 	}

@@ -57,7 +57,7 @@ func runPackage(ctx context.Context, a *cmdutil.App, dir string, o *packageOptio
 		return err
 	}
 	path := filepath.Join(o.dir, name)
-	if err := os.MkdirAll(o.dir, 0o755); err != nil { //nolint:gosec // charts are not secret
+	if err := os.MkdirAll(o.dir, 0o755); err != nil {
 		return fault.New(fault.Usage, "cannot create %s", o.dir).WithCause(err)
 	}
 	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {

@@ -240,7 +240,7 @@ func replaceFile(name string, data []byte) error {
 	if data == nil {
 		return os.Remove(name)
 	}
-	if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil { //nolint:gosec // charts are not secret
+	if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
 		return err
 	}
 	return writeAtomic(name, data, 0o644)

@@ -71,7 +71,7 @@ const (
 	placeholderUser     = "unbounduser"
 	placeholderDatabase = "unbounddatabase"
 	// placeholderPassword has the 64 characters of a generated one.
-	placeholderPassword = "unboundpasswordx" + "unboundpasswordx" + "unboundpasswordx" + "unboundpasswordx" //nolint:gosec // a placeholder
+	placeholderPassword = "unboundpasswordx" + "unboundpasswordx" + "unboundpasswordx" + "unboundpasswordx"
 )
 
 // placeholderConnection has every key, because an external service may have those that a managed one lacks.

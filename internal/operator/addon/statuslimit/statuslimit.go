@@ -133,7 +133,7 @@ func truncateJobs(jobs []v1alpha1.JobRun, limit int) []v1alpha1.JobRun {
 func truncatePlan(p *v1alpha1.Plan, limit int, omitted *int) {
 	plan.LimitMessages(p, limit)
 	if c := p.Comparison; c != nil && len(c.Differences) > limit {
-		cut := int32(len(c.Differences) - limit) //nolint:gosec // a comparison lists few differences
+		cut := int32(len(c.Differences) - limit) // a comparison lists few differences
 		p.Comparison = &v1alpha1.Comparison{Harmless: c.Harmless, Differences: truncateList(c.Differences, limit, omitted), Omitted: c.Omitted + cut}
 	}
 	p.Inputs = truncateList(p.Inputs, limit, omitted)
