@@ -135,6 +135,9 @@ func rollbackMark(proposed *v1alpha1.ZaentrumAddon) string {
 }
 
 // suggestAdminRole lets a chart admit only admins, without knowing the name of their role.
+//
+// The engine resolves the role earlier only if a kept route would otherwise share no role with the chart. Resolving it
+// there in every case would add the admin role to routes that are inherited from another chart.
 func (h *Handlers) suggestAdminRole(result *v1alpha1.PreviewStatus) {
 	if result.Plan == nil || result.Plan.SuggestedRoute == nil {
 		return
