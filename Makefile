@@ -23,9 +23,9 @@ CONDA         := $(shell command -v micromamba || command -v mamba || command -v
 CONDA_CREATE  := "$(CONDA)" create -qy --override-channels -c conda-forge -p
 VERSION       := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 LDFLAGS       := -s -w -X zaentrum.io/zae/internal/cli.Version=$(VERSION)
-# The releases that upgrades are tested from, and the supported Kubernetes versions. CI uses only RELEASED.
-RELEASED      := 99aa7c78
-OLD_RELEASES  := 4a91e65 4e9ff69 e70cd4f4 2b74509b 2146646c ed07d9c7 ac1d291a 3504a1b1 172a4002 4ca1b493
+# The commits that upgrades are tested from, and the supported Kubernetes versions. CI uses only LATEST.
+RELEASES      := $(shell awk '{print $$2}' testbed/internal/releases/releases.txt)
+LATEST        := $(lastword $(RELEASES))
 OLDEST_K8S    := 1.29
 NEWEST_K8S    := 1.37
 MAIN_TESTS    := TestMainJob|TestCLI_Lifecycle|TestSelfInstall_Lifecycle
@@ -51,7 +51,7 @@ ASSETS        := KUBEBUILDER_ASSETS="$$(cd testbed && go run ./cmd/testbed asset
 TESTBED_TEST   = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST)
 E2E_QUIET      = $(TESTBED_TEST) ./e2e -count=1 $(PARALLEL)
 E2E            = $(E2E_QUIET) -v
-E2E_NEEDS     := need need-browser testbed $(ZAE_HELM) $(SLOW_PROGRAMS) $(call releases,$(RELEASED) $(if $(ZAE_TEST_ALL),$(OLD_RELEASES))) bin/zae
+E2E_NEEDS     := need need-browser testbed $(ZAE_HELM) $(SLOW_PROGRAMS) $(call releases,$(if $(ZAE_TEST_ALL),$(RELEASES),$(LATEST))) bin/zae
 NODE_TESTS     = $(TESTBED_TEST) ./nodetest -count=1 -v -run '$(or $(RUN),.)'
 # Packages with concurrency. CI uses the race detector only where it is cheap.
 RACE_FAST     := $(patsubst %,./internal/%,client kube/lastwrite login)
@@ -286,7 +286,7 @@ test-testbed: $(E2E_NEEDS)
 
 .PHONY: test-node
 test-node: TEST_TIMEOUT := 90m
-test-node: need-linux need-browser $(if $(ZAE_TEST_ALL),$(call releases,$(RELEASED) 4ca1b493 172a4002 3504a1b1 ac1d291a ed07d9c7 2146646c 2b74509b)) bin/zae ## run the tests with real pods, as root; RUN=Pattern
+test-node: need-linux need-browser $(if $(ZAE_TEST_ALL),$(call releases,$(RELEASES))) bin/zae ## run the tests with real pods, as root; RUN=Pattern
 	@hack/need curl dbus-daemon iproute2 jq libsystemd-shared procps $(if $(ZAE_TEST_ALL),g++ python3)
 	$(NODE_TESTS)
 
@@ -306,7 +306,7 @@ test-versions: bin/zae ## run the main tests on the oldest and the newest Kubern
 	export KUBERNETES=$(NEWEST_K8S) ZAE_TESTBED_BIN= && $(E2E) -run '$(MAIN_TESTS)'
 
 .PHONY: test-upgrade
-test-upgrade: $(call releases,$(RELEASED) $(OLD_RELEASES)) bin/zae ## upgrade from the released binaries to this one
+test-upgrade: $(call releases,$(RELEASES)) bin/zae ## upgrade from the released binaries to this one
 	export ZAE_TEST_ALL=1 && $(E2E) -run TestUpgradeFromRelease
 
 # No test opens a release's page, but zae install refuses a binary without one.

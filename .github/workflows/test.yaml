@@ -68,7 +68,7 @@ jobs:
             ~/.cache/golangci-lint
             ~/.cache/zae-testbed
             ~/.cache/zae-tools
-          key: tools-${{ strategy.job-index }}-${{ hashFiles('Makefile', 'testbed/conda.go', '**/go.sum') }}
+          key: tools-${{ strategy.job-index }}-${{ hashFiles('Makefile', 'testbed/conda.go', 'testbed/internal/releases/releases.txt', '**/go.sum') }}
       - name: Install system packages
         run: |
           sudo apt-get update

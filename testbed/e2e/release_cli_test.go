@@ -21,7 +21,7 @@ func TestUpgradeFromRelease_MixedVersions(t *testing.T) {
 
 // checkMainCommands adds, upgrades, rolls back and removes an addon with a CLI. It confirms on a terminal, and with --yes.
 func (h *upgradeHarness) checkMainCommands(cli, name string) {
-	const fixtures = "../../internal/test/compat/testdata/" + release080
+	fixtures := "../../internal/test/compat/testdata/" + release080
 	ref := h.pushRecordedChart(fixtures, name, "1.0.0")
 	h.pushRecordedChart(fixtures, name, "1.1.0")
 	terminal := newShell(h.harness)

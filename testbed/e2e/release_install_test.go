@@ -10,28 +10,15 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
+	"zaentrum.io/zae/testbed/internal/releases"
 	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 func TestUpgradeFromRelease_Installation(t *testing.T) { upgradeInstallation(t, latestRelease) }
 
-func TestUpgradeFromRelease_0_10_0_Installation(t *testing.T) { upgradeInstallation(t, release0100) }
-
-func TestUpgradeFromRelease_0_9_0_Installation(t *testing.T) { upgradeInstallation(t, release090) }
-
-func TestUpgradeFromRelease_0_8_0_Installation(t *testing.T) { upgradeInstallation(t, release080) }
-
-func TestUpgradeFromRelease_0_7_0_Installation(t *testing.T) { upgradeInstallation(t, release070) }
-
-func TestUpgradeFromRelease_0_6_0_Installation(t *testing.T) { upgradeInstallation(t, release060) }
-
-func TestUpgradeFromRelease_0_5_0_Installation(t *testing.T) { upgradeInstallation(t, release050) }
-
-func TestUpgradeFromRelease_0_4_0_Installation(t *testing.T) { upgradeInstallation(t, release040) }
-
-func TestUpgradeFromRelease_0_3_0_Installation(t *testing.T) { upgradeInstallation(t, release030) }
-
-func TestUpgradeFromRelease_0_2_0_Installation(t *testing.T) { upgradeInstallation(t, release020) }
+func TestUpgradeFromRelease_EarlierInstallation(t *testing.T) {
+	forEachEarlierRelease(t, "0.2.0", upgradeInstallation)
+}
 
 // upgradeInstallation runs a release's zae install with every component, both extensions and one resource of each kind,
 // and then the current one. The operator charts are stand-ins, and CloudNativePG is a fake.
@@ -97,10 +84,10 @@ func upgradeInstallation(t *testing.T, release string) {
 	h.must(os.Symlink(filepath.Join(releaseDir(t, release), "bin", "zae"), binary))
 	schemas := func() string { return h.kubectl("get", "crds", "-o", "jsonpath={.items[*].metadata.generation}") }
 	before = schemas()
-	switch release {
-	case release0100, latestRelease: // it warns only once a CRD has gained a field
+	switch {
+	case releases.AtLeast(release, "0.10.0"): // it warns only once a CRD has gained a field
 		h.install(0, h.pushFlags()+" --yes")
-	case release060, release070, release080, release090:
+	case releases.AtLeast(release, "0.6.0"):
 		h.install(0, h.pushFlags()+" --yes", "zaentrumaddons.zaentrum.io is newer and is kept")
 	default:
 		h.install(1, h.pushFlags()+" --yes", "zaentrumaddons.zaentrum.io exists and is not part of this installation")

@@ -132,20 +132,7 @@ func (h *upgradeHarness) rollouts() string {
 
 func TestUpgradeFromRelease_Keys(t *testing.T) { upgradeKeys(t, latestRelease) }
 
-func TestUpgradeFromRelease_0_10_0_Keys(t *testing.T) {
-	slow(t)
-	upgradeKeys(t, release0100)
-}
-
-func TestUpgradeFromRelease_0_9_0_Keys(t *testing.T) {
-	slow(t)
-	upgradeKeys(t, release090)
-}
-
-func TestUpgradeFromRelease_0_8_0_Keys(t *testing.T) {
-	slow(t)
-	upgradeKeys(t, release080)
-}
+func TestUpgradeFromRelease_EarlierKeys(t *testing.T) { forEachEarlierRelease(t, "0.8.0", upgradeKeys) }
 
 func upgradeKeys(t *testing.T, release string) {
 	h := newUpgradeHarnessWith(t, release, options{})

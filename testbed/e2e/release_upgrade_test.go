@@ -8,29 +8,37 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/releases"
 	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
-// The commits that upgrades are tested from.
-const (
-	release010    = "4a91e65"
-	release020    = "4e9ff69"
-	release030    = "e70cd4f4"
-	release040    = "2b74509b"
-	release050    = "2146646c"
-	release060    = "ed07d9c7"
-	release070    = "ac1d291a"
-	release080    = "3504a1b1"
-	release090    = "172a4002"
-	release0100   = "4ca1b493"
-	latestRelease = "99aa7c78"
+// The commits of the releases that some tests treat specially.
+var (
+	release010    = releases.Commit("0.1.0")
+	release020    = releases.Commit("0.2.0")
+	release030    = releases.Commit("0.3.0")
+	release070    = releases.Commit("0.7.0")
+	release080    = releases.Commit("0.8.0")
+	release090    = releases.Commit("0.9.0")
+	release0100   = releases.Commit("0.10.0")
+	latestRelease = releases.Latest()
 )
+
+// forEachEarlierRelease runs a slow subtest for each release from a version up to, but not including, the latest.
+func forEachEarlierRelease(t *testing.T, oldest string, test func(t *testing.T, commit string)) {
+	slow(t)
+	t.Parallel()
+	for _, release := range releases.Since(oldest) {
+		if release.Commit != latestRelease {
+			t.Run(release.Version, func(t *testing.T) { test(t, release.Commit) })
+		}
+	}
+}
 
 // releaseDir returns the checkout of a release, in which the Makefile has built bin/zae.
 func releaseDir(t *testing.T, commit string) string {
@@ -182,44 +190,8 @@ func TestUpgradeFromRelease_LatestWithoutDomain(t *testing.T) {
 	upgradeControllers(t, latestRelease, false)
 }
 
-func TestUpgradeFromRelease_0_10_0(t *testing.T) {
-	slow(t)
-	upgradeControllers(t, release0100, true)
-}
-
-func TestUpgradeFromRelease_0_9_0(t *testing.T) {
-	slow(t)
-	upgradeControllers(t, release090, true)
-}
-
-func TestUpgradeFromRelease_0_8_0(t *testing.T) {
-	slow(t)
-	upgradeControllers(t, release080, true)
-}
-
-func TestUpgradeFromRelease_0_7_0(t *testing.T) {
-	slow(t)
-	upgradeControllers(t, release070, true)
-}
-
-func TestUpgradeFromRelease_0_6_0(t *testing.T) {
-	slow(t)
-	upgradeControllers(t, release060, true)
-}
-
-func TestUpgradeFromRelease_0_5_0(t *testing.T) {
-	slow(t)
-	upgradeControllers(t, release050, true)
-}
-
-func TestUpgradeFromRelease_0_4_0(t *testing.T) {
-	slow(t)
-	upgradeControllers(t, release040, true)
-}
-
-func TestUpgradeFromRelease_0_3_0(t *testing.T) {
-	slow(t)
-	upgradeControllers(t, release030, true)
+func TestUpgradeFromRelease_Earlier(t *testing.T) {
+	forEachEarlierRelease(t, "0.3.0", func(t *testing.T, commit string) { upgradeControllers(t, commit, true) })
 }
 
 func TestUpgradeFromRelease_0_2_0(t *testing.T) {
@@ -254,7 +226,7 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 	h.zae(0, "addon", "upgrade", "example", "--version", "1.3.0", "--yes", "--wait")
 	installPending := func() {}
 	// Earlier releases list other effects.
-	if slices.Contains([]string{release070, release080, release090, release0100, latestRelease}, release) {
+	if releases.AtLeast(release, "0.7.0") {
 		installPending = h.leavePendingPlan()
 	}
 	h.waitJob("example", "example-migrate Complete")
@@ -300,7 +272,7 @@ func upgradeControllers(t *testing.T, release string, withDomain bool) {
 		t.Errorf("the upgrade changed objects:\nbefore:\n%s\nafter:\n%s", before, after)
 	}
 	revisions := "1"
-	if release != latestRelease && release != release0100 { // 0.10.0 changed the catalog's values
+	if !releases.AtLeast(release, "0.10.0") { // 0.10.0 changed the catalog's values
 		revisions = "1 2"
 	}
 	wait.For(h, "CloudNativePG has the revisions "+revisions, func() error {

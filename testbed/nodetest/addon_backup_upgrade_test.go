@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"zaentrum.io/zae/testbed/internal/releases"
 	"zaentrum.io/zae/testbed/internal/tier"
 	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
@@ -15,8 +16,8 @@ import (
 func TestAddonBackup_UpgradeFromRelease(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	for _, release := range []string{"2b74509b", "2146646c", "ed07d9c7", "ac1d291a", "3504a1b1", "172a4002", "4ca1b493", "99aa7c78"} {
-		t.Run(release, func(t *testing.T) { testRestoreAcrossUpgrade(t, release) })
+	for _, release := range releases.Since("0.4.0") {
+		t.Run(release.Version, func(t *testing.T) { testRestoreAcrossUpgrade(t, release.Commit) })
 	}
 }
 

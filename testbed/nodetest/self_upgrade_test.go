@@ -13,14 +13,16 @@ import (
 	"testing"
 	"time"
 
+	"zaentrum.io/zae/testbed/internal/releases"
 	"zaentrum.io/zae/testbed/internal/tier"
 	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
 
+var latestRelease = releases.Latest()
+
 const (
-	latestRelease = "99aa7c78"
-	apiPods       = "app.kubernetes.io/name=zae-api"
+	apiPods = "app.kubernetes.io/name=zae-api"
 	// addByteCounter adds a page that responds with the size of the request's body.
 	addByteCounter = `mkdir /tmp/cgi-bin && cd /tmp/cgi-bin && cat > count <<'END' && chmod +x count
 #!/bin/sh
@@ -52,7 +54,7 @@ func (h *harness) useCLI(link, program string) {
 // The API server of 0.10.0 stops without a delay, so the upgrade from it announces that requests can fail.
 func TestSelfUpgrade_From0_10_0(t *testing.T) {
 	tier.Slow(t)
-	v, link := installRelease(t, "4ca1b493")
+	v, link := installRelease(t, releases.Commit("0.10.0"))
 	addonPod := v.list("pod", "app=files")[0]
 
 	v.useCLI(link, zae)
