@@ -2,6 +2,7 @@ package compat
 
 import (
 	"flag"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -11,32 +12,63 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 )
 
-var record = flag.String("record", "", "record this checkout as the interface of the release `COMMIT`")
+// interfaceSnapshot is the interface of the latest release. It covers the earlier ones too, because recordInterface
+// only replaces a snapshot with a superset.
+const interfaceSnapshot = "testdata/interface.txt"
+
+var record = flag.String("record", "", "record this checkout as the release `COMMIT`")
 
 func TestInterface_OnlyGrows(t *testing.T) {
 	current := describeInterface(t)
 	if *record != "" {
-		dir := filepath.Join("testdata", *record)
-		must(t, os.MkdirAll(dir, 0o755))
-		must(t, os.WriteFile(filepath.Join(dir, "interface.txt"), []byte(strings.Join(current, "\n")+"\n"), 0o644))
+		must(t, recordInterface(interfaceSnapshot, current))
 	}
-	forEachRelease(t, "interface.txt", func(t *testing.T, path string) {
-		released := strings.Split(strings.TrimSpace(read(t, path)), "\n")
-		for _, entry := range missing(released, current) {
-			if !schemaless(entry, current) {
-				t.Errorf("removed or changed since the release: %s", entry)
-			}
-		}
-	})
+	must(t, checkInterface(interfaceSnapshot, current))
 }
 
-// schemaless reports whether the entry describes a list in plan.changes for which the CRD accepts any value. A CRD
-// cannot otherwise allow both zae's objects and the platform's strings. The Go and OpenAPI entries pin what zae writes.
-func schemaless(entry string, current []string) bool {
-	return slices.ContainsFunc([]string{"added", "images", "removed"}, func(field string) bool {
-		prefix := "zaentrumaddons .versions.v1alpha1.status.plan.changes." + field + "."
-		return strings.HasPrefix(entry, prefix) && slices.Contains(current, prefix+"x-kubernetes-preserve-unknown-fields true")
-	})
+// checkInterface returns an error that lists the entries of the snapshot that current lacks.
+func checkInterface(snapshot string, current []string) error {
+	data, err := os.ReadFile(snapshot)
+	if err != nil {
+		return err
+	}
+
+	released := strings.Split(strings.TrimSpace(string(data)), "\n")
+	if removed := missing(released, current); len(removed) > 0 {
+		return fmt.Errorf("removed or changed since the latest release:\n%s", strings.Join(removed, "\n"))
+	}
+	return nil
+}
+
+// recordInterface replaces the snapshot, unless that would drop one of its entries.
+func recordInterface(snapshot string, current []string) error {
+	if err := checkInterface(snapshot, current); err != nil {
+		return fmt.Errorf("nothing was recorded: %w", err)
+	}
+	return os.WriteFile(snapshot, []byte(strings.Join(current, "\n")+"\n"), 0o644)
+}
+
+func TestRecordInterface_KeepsEveryEntry(t *testing.T) {
+	const before = "flag zae --yes\njson cli/ name\n"
+	for name, tc := range map[string]struct {
+		current []string
+		refused bool
+		want    string
+	}{
+		"grown":         {[]string{"flag zae --yes", "json cli/ name url"}, false, "flag zae --yes\njson cli/ name url\n"},
+		"flag removed":  {[]string{"flag zae --no", "json cli/ name"}, true, before},
+		"field removed": {[]string{"flag zae --yes", "json cli/ url"}, true, before},
+	} {
+		snapshot := filepath.Join(t.TempDir(), "interface.txt")
+		must(t, os.WriteFile(snapshot, []byte(before), 0o644))
+
+		if err := recordInterface(snapshot, tc.current); (err != nil) != tc.refused {
+			t.Errorf("%s: recording returned %v, want a refusal: %t", name, err, tc.refused)
+		}
+		if got := read(t, snapshot); got != tc.want {
+			t.Errorf("%s: the snapshot is %q, want %q", name, got, tc.want)
+		}
+	}
 }
 
 // missing returns the released entries that current lacks.

@@ -27,6 +27,7 @@ func TestRecordRelease_Move(t *testing.T) {
 		t.Skip("records fixtures: needs the release in -record")
 	}
 	dir := filepath.Join("testdata", *record)
+	must(t, os.MkdirAll(dir, 0o755))
 	source := copyToTemp(t, moveSource)
 	target := postgrestest.URL(t)
 	_, err := store.Move(t.Context(), source, target, movedTo)
