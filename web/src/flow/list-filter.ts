@@ -1,5 +1,5 @@
 import type { Addon, HealthProblem } from '../api/types'
-import { isDown, isInstallationNotice, isOutage, needsAction } from './problems'
+import { isDown, isInstallationNotice, needsAction } from './problems'
 
 /** The list's filters, by their name in the URL. */
 export const filterLabels = {
@@ -15,7 +15,11 @@ export const filters = Object.keys(filterLabels) as Filter[]
 
 export const parseFilter = (text: string | null): Filter => filters.find((filter) => filter === text) ?? 'all'
 
+/** Includes an addon that is down during a change, although that needs no action yet. */
+const isUnsilencedOutage = (problem: HealthProblem) => problem.outage === true && !problem.silencedUntil
+
 const needsAttention = (problems: HealthProblem[]) =>
+  problems.some(isUnsilencedOutage) ||
   problems.some((problem) => needsAction(problem) && !isInstallationNotice(problem))
 
 export function matchesFilter(addon: Addon, filter: Filter, problems: HealthProblem[] = []): boolean {
@@ -42,7 +46,7 @@ export function matchesSearch(addon: Addon, query: string, problems: HealthProbl
 
 /** Sorts outages first, then other problems, and then updates. */
 export function rank(addon: Addon, problems: HealthProblem[] = []): number {
-  if (problems.some(isOutage)) return 0
+  if (problems.some(isUnsilencedOutage)) return 0
   if (needsAttention(problems)) return 1
   return addon.update ? 2 : 3
 }

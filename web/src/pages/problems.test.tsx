@@ -42,6 +42,20 @@ it('keeps a silenced problem visible, outside Needs attention', async () => {
   expect(instance.writes()).toEqual([['POST /problems/silence', { id: 'addon-failed/notes', seconds: 604_800 }]])
 })
 
+it('shows an addon that is down during a change, and offers neither a silence nor a rollback', async () => {
+  instance.put('wiki', { phase: 'Installing' })
+  const next = { text: 'Wait for its new pods, or read their logs', command: 'zae addon logs wiki', view: 'logs' }
+  instance.problems = [healthProblem('addon', 'wiki', { outage: true, severity: 'info', next })]
+  visit(instance, { page: 'list' })
+  await screen.findByRole('button', { name: 'Needs attention 1' })
+
+  const first = document.querySelector('.list-row') as HTMLElement
+  expect(first.dataset.name).toBe('wiki')
+  expect(within(first).getByText('Down')).toBeTruthy()
+  expect(within(first).getByRole('link', { name: 'Logs of wiki' })).toBeTruthy()
+  expect(screen.queryByRole('button', { name: /^(Silence|Roll back)/ })).toBeNull()
+})
+
 it('reports a list that cannot be read', async () => {
   instance.always('GET /problems', () => problem(500, 'internal', 'it broke'))
   visit(instance, { page: 'list' })

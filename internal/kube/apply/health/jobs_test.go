@@ -2,6 +2,7 @@ package health_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -78,6 +79,10 @@ func TestAssess_Jobs(t *testing.T) {
 		},
 		"a Job that failed": {
 			live: job("j", "", backoffExceeded), state: health.Degraded, reason: "Job/j failed (BackoffLimitExceeded)", jobs: run(v1alpha1.JobFailed, "BackoffLimitExceeded", atMinute(1)),
+		},
+		"a Job that exceeded activeDeadlineSeconds": {
+			live:  job("j", "activeDeadlineSeconds: 60", strings.Replace(backoffExceeded, "BackoffLimitExceeded", "DeadlineExceeded", 1)),
+			state: health.Degraded, reason: "Job/j failed (DeadlineExceeded)", jobs: run(v1alpha1.JobFailed, "DeadlineExceeded", atMinute(1)),
 		},
 		"a Job that failed, with its pod": {
 			live: job("j", "", backoffExceeded), pods: []*corev1.Pod{failedPod}, state: health.Degraded, reason: "Job/j failed (BackoffLimitExceeded: container w exited with code 3)",

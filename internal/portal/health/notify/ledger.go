@@ -72,6 +72,11 @@ type Observation struct {
 
 // Advance records an observation, and returns the message to send now, if any. Store the ledger before sending it.
 func (l *Ledger) Advance(o Observation) *Message {
+	// A problem that is only for information counts as not listed, even if a warning with its ID has not been delivered yet.
+	o.Problems = slices.DeleteFunc(slices.Clone(o.Problems), func(p apitype.HealthProblem) bool {
+		return p.Severity == apitype.SeverityInfo
+	})
+
 	untracked := l.track(o)
 	l.joinStarts(o)
 	message := l.unsent(o)
@@ -103,7 +108,7 @@ func (l *Ledger) track(o Observation) (untracked int) {
 	records, size := map[string]Record{}, 0
 	for id, record := range l.Records {
 		switch p := listed[id]; {
-		case p != nil && p.Severity != apitype.SeverityInfo:
+		case p != nil:
 			record = record.withCause(o, p.CausedBy != "")
 			record = record.present(o, !p.NeedsAction())
 		case record.announced() && o.Undecided(id):

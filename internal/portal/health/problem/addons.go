@@ -19,6 +19,8 @@ import (
 const (
 	maxRollout = 30 * time.Minute
 	maxStop    = time.Hour
+	// maxRestart is how long a change may leave a component without a ready pod before that is listed.
+	maxRestart = 2 * time.Minute
 	// maxDraft is how long a refused change may keep an installed addon suspended.
 	maxDraft = time.Hour
 	// memoryWindow is how long a kill for memory is reported, unless the pod is replaced.

@@ -18,6 +18,9 @@ const (
 	impactStillRunning  = "the addon is still running"
 )
 
+// reasonProgressing is the reason of the condition Ready during a rollout or a Job.
+const reasonProgressing = "Progressing"
+
 // addonDegraded also covers what the phase hides: a suspended addon, and a crash loop before the rollout's deadline.
 func addonDegraded(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 	ready := readyOf(addon)
@@ -29,7 +32,7 @@ func addonDegraded(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 	case worst.Failing:
 		f.detail = worst.Name + ": " + cmp.Or(worst.Cause, worst.Reason)
 	default:
-		return nil
+		return downDuringChange(in, addon)
 	}
 
 	jobFailed := slices.ContainsFunc(addon.Status.Jobs, func(job v1alpha1.JobRun) bool { return job.State == v1alpha1.JobFailed })
@@ -58,6 +61,29 @@ func addonDegraded(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 	return f
 }
 
+// downDuringChange reports a change that has left a component of a working addon without a ready pod. A migration may be
+// running, so it is only for information, and never advises a rollback.
+func downDuringChange(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
+	rollingOut := addon.Status.Phase == v1alpha1.PhaseInstalling && readyOf(addon).Reason == reasonProgressing
+	if !changeUnfinished(addon) || !rollingOut || !addon.EverHealthy() {
+		return nil
+	}
+
+	since := progressSince(addon)
+	impact := outageImpact(addon.Status.Components)
+	if impact == "" || !in.older(since, maxRestart) {
+		return nil
+	}
+	return &finding{
+		since:    since,
+		detail:   addon.Status.Message,
+		outage:   true,
+		impact:   impact,
+		severity: apitype.SeverityInfo,
+		next:     step("Wait for its new pods, or read their logs", "zae addon logs NAME", viewLogs),
+	}
+}
+
 // runningImpact describes an addon that is not down. It returns "" for one without a ready pod, such as one with only Jobs.
 func runningImpact(addon *v1alpha1.ZaentrumAddon) string {
 	switch {
@@ -72,12 +98,16 @@ func runningImpact(addon *v1alpha1.ZaentrumAddon) string {
 // previousPodsServe reports whether a change has failed and replaced no pod of the failing components. The status counts
 // old and new pods together, so only a component that fails with all of its replicas ready is known to have old ones.
 func previousPodsServe(addon *v1alpha1.ZaentrumAddon) bool {
-	history := addon.Status.History
-	changeUnfinished := len(history) > 1 && !history[0].Ready
 	lostPods := slices.ContainsFunc(addon.Status.Components, func(c v1alpha1.Component) bool {
 		return c.Failing && (c.Ready < c.Desired || c.Code == health.ReasonEvicted)
 	})
-	return changeUnfinished && worstComponent(addon).Failing && !lostPods
+	return changeUnfinished(addon) && worstComponent(addon).Failing && !lostPods
+}
+
+// changeUnfinished reports whether the deployed revision follows another, and has not been healthy yet.
+func changeUnfinished(addon *v1alpha1.ZaentrumAddon) bool {
+	history := addon.Status.History
+	return len(history) > 1 && !history[0].Ready
 }
 
 // worstComponent returns the failing component with the fewest ready pods, or the zero value.

@@ -2,8 +2,10 @@ package problem
 
 import (
 	"testing"
+	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
 )
 
 func TestAddonDegraded_StatesWhetherTheAddonStillWorks(t *testing.T) {
@@ -59,4 +61,84 @@ func TestAddonDegraded_StatesWhetherTheAddonStillWorks(t *testing.T) {
 			}
 		})
 	}
+}
+
+// recreate deploys a second revision whose only pod has been unready for a while, without failing.
+func (i *installation) recreate(age time.Duration) {
+	i.failUpgrade()
+	i.addon.Status.Conditions = nil
+	i.setPhase(v1alpha1.PhaseInstalling, reasonProgressing, age)
+	i.addon.Status.Message = "waiting for Deployment/web"
+	i.addon.Status.History[0].InstalledAt = *ago(age)
+	i.addon.Status.Components = []v1alpha1.Component{{Name: "web", Desired: 1}}
+}
+
+func TestDownDuringChange_IsAnOutageThatNeedsNoAction(t *testing.T) {
+	for _, age := range []time.Duration{2*time.Minute + time.Second, 6 * time.Minute, 29 * time.Minute} {
+		i := healthy()
+		i.recreate(age)
+
+		got := i.wantGroups(t, "addon-degraded/notes")[0]
+		if !got.Outage || got.Severity != apitype.SeverityInfo || got.NeedsAction() {
+			t.Errorf("after %s: got %+v, want an outage with the severity info", age, got)
+		}
+		if got.Impact != impactUnusable || got.Detail != i.addon.Status.Message || !got.Since.Equal(ago(age).Time) {
+			t.Errorf("after %s: got %+v, want the impact, the status's message and the start of the change", age, got)
+		}
+		if got.Next.Command != "zae addon logs notes" || got.Next.Action != "" {
+			t.Errorf("after %s: the next step is %+v, want the logs and no rollback", age, got.Next)
+		}
+		if line := i.check(checkAddons); line.State != apitype.CheckWarning || !line.Outage {
+			t.Errorf("after %s: the line of zae check is %+v, want an outage that does not fail the check", age, line)
+		}
+	}
+}
+
+func TestDownDuringChange_IgnoresOtherWaits(t *testing.T) {
+	type status = v1alpha1.ZaentrumAddonStatus
+	setReason := func(reason string) func(*status) {
+		return func(s *status) { s.Conditions[0].Reason = reason }
+	}
+	for name, change := range map[string]func(*status){
+		"the first two minutes":        func(s *status) { s.History[0].InstalledAt = *ago(119 * time.Second) },
+		"an old pod still serves":      func(s *status) { s.Components[0].Ready = 1 },
+		"a component with no replicas": func(s *status) { s.Components[0].Desired = 0 },
+		"a first install":              func(s *status) { s.History = s.History[:1] },
+		"a first install's retry":      func(s *status) { s.History[1].Ready = false },
+		"the start after a backup":     func(s *status) { s.History[0].Ready = true },
+		"a stop":                       setReason(v1alpha1.ReasonStopped),
+		"a wait for a backup":          setReason(v1alpha1.ReasonWaitingForBackup),
+	} {
+		i := healthy()
+		i.recreate(10 * time.Minute)
+		change(&i.addon.Status)
+		if got := Find(&i.Input); len(got) > 0 {
+			t.Errorf("%s: got %+v, want no problem", name, got)
+		}
+	}
+}
+
+func TestDownDuringChange_BecomesTheWarningWithItsRollback(t *testing.T) {
+	for name, fail := range map[string]func(*installation){
+		"a failing pod":         func(i *installation) { i.addon.Status.Components[0].Failing = true },
+		"the progress deadline": func(i *installation) { i.setPhase(v1alpha1.PhaseDegraded, "Degraded", 0) },
+	} {
+		i := healthy()
+		i.recreate(10 * time.Minute)
+		fail(i)
+
+		got := i.wantGroups(t, "addon-degraded/notes")[0]
+		if !got.Outage || got.Severity != apitype.SeverityWarning || got.Next.Command != "zae addon rollback notes" {
+			t.Errorf("%s: got %+v, want a warning that advises a rollback", name, got)
+		}
+	}
+}
+
+func TestFind_ALongJobIsNotAProblem(t *testing.T) {
+	i := healthy()
+	i.recreate(day)
+	i.addon.Status.Phase = v1alpha1.PhaseReady
+	i.addon.Status.Components[0].Ready = 1
+	i.addon.Status.Jobs = []v1alpha1.JobRun{{Name: "migrate", State: v1alpha1.JobRunning}}
+	i.wantGroups(t)
 }
