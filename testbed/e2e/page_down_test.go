@@ -62,7 +62,7 @@ func TestPage_DownDuringChange(t *testing.T) {
 
 	listed := h.zae(0, "problem", "list")
 	t.Log(listed.Stdout)
-	h.checkOutput(listed, `outage +addon recreated .*: people cannot use the application`, "zae addon logs recreated")
+	h.checkOutput(listed, `outage +addon recreated is down: people cannot use the application`, "zae addon logs recreated")
 	for _, unwanted := range []string{"gradual", "rollback"} {
 		h.must(wait.NotContains(listed.Stdout, unwanted))
 	}

@@ -89,7 +89,7 @@ func TestProblems_Addon(t *testing.T) {
 		return wait.Equal(strings.Contains(listed, `"reason": "ImagePullBackOff"`), true)
 	})
 	h.checkOutput(h.zae(0, "addon", "status", "diary"), "zae addon rollback diary")
-	h.checkOutput(h.zae(0, "check"), "addon diary is degraded") // a script can go on to repair it
+	h.checkOutput(h.zae(0, "check"), "addon diary is down") // a script can go on to repair it
 	h.zae(1, "check", "--strict")
 	h.followStep("addon-degraded/diary", "--yes", "--wait")
 	h.awaitEnd("addon-degraded/diary")

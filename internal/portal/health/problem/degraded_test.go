@@ -142,3 +142,24 @@ func TestFind_ALongJobIsNotAProblem(t *testing.T) {
 	i.addon.Status.Jobs = []v1alpha1.JobRun{{Name: "migrate", State: v1alpha1.JobRunning}}
 	i.wantGroups(t)
 }
+
+func TestAddonDegraded_CallsAnOutageDown(t *testing.T) {
+	for _, tc := range []struct {
+		ready        int32
+		one, several string
+	}{
+		{0, "addon blog is down", "addons blog, notes are down"},
+		{1, "addon blog is degraded", "addons blog, notes are degraded"},
+	} {
+		i := healthy()
+		i.failUpgrade()
+		i.addon.Status.Components[0].Ready = tc.ready
+		i.copyAddon("blog")
+
+		one := Find(&i.Input)[0].Summary
+		several := i.wantGroups(t, "addon-degraded/blog addon-degraded/notes")[0].Summary
+		if one != tc.one || several != tc.several {
+			t.Errorf("with %d ready pods: got %q and %q, want %q and %q", tc.ready, one, several, tc.one, tc.several)
+		}
+	}
+}

@@ -99,7 +99,8 @@ func merge(members []apitype.HealthProblem) apitype.HealthProblem {
 	slices.Sort(affects)
 	merged.Affects = slices.Compact(affects)
 	r, _ := parseID(merged.ID)
-	merged.Summary = withName(r.plural, display.JoinFirst(names, maxNames))
+	_, plural := r.summaries(merged.Outage)
+	merged.Summary = withName(plural, display.JoinFirst(names, maxNames))
 	if first := merged.Next; first.Command != members[1].Next.Command {
 		merged.Next = step("For each one, "+lowerFirst(first.Text), first.Command, "")
 	}

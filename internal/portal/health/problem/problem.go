@@ -22,6 +22,8 @@ type rule struct {
 	summary string
 	// plural is the summary for several objects. Problems of a kind without one are not grouped.
 	plural string
+	// down and downPlural, if set, replace summary and plural in an outage.
+	down, downPlural string
 	// resolved reports the end. It must not read as a new fault.
 	resolved string
 	reason   string
@@ -95,13 +97,14 @@ func (r rule) problem(in *Input, name string, f *finding) apitype.HealthProblem 
 		severity = apitype.SeverityFailure
 	}
 
+	summary, _ := r.summaries(f.outage)
 	p := apitype.HealthProblem{
 		ID:       r.kind + "/" + name,
 		Kind:     r.kind,
 		Severity: cmp.Or(f.severity, severity),
 		Object:   apitype.ProblemObject{Kind: r.finder.object, Name: name},
 		Since:    f.since.UTC(),
-		Summary:  withName(r.summary, name),
+		Summary:  withName(summary, name),
 		Detail:   f.detail,
 		Next:     cmp.Or(f.next, r.next),
 		Reason:   cmp.Or(f.reason, r.reason),
@@ -128,6 +131,14 @@ func (r rule) problem(in *Input, name string, f *finding) apitype.HealthProblem 
 		p.SilencedUntil = until
 	}
 	return p
+}
+
+// summaries returns the summary for one object, and that for several.
+func (r rule) summaries(outage bool) (singular, plural string) {
+	if outage && r.down != "" {
+		return r.down, r.downPlural
+	}
+	return r.summary, r.plural
 }
 
 func lowerFirst(text string) string { return strings.ToLower(text[:1]) + text[1:] }
