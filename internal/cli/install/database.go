@@ -12,13 +12,13 @@ import (
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/values"
 )
 
 const (
-	sqliteClaim = "zae-api-registry"
-	sqliteDir   = "/var/lib/zae"
-	sqliteFile  = sqliteDir + "/registry.db"
+	sqliteDir  = "/var/lib/zae"
+	sqliteFile = sqliteDir + "/registry.db"
 )
 
 // database is the API server's database. The zero value is SQLite.
@@ -98,7 +98,7 @@ func (in *installation) databaseEffects(ctx context.Context) ([]effect.Effect, e
 func (m *databaseMove) effects() []effect.Effect {
 	effects := []effect.Effect{
 		{Kind: effect.Kept, Message: "sessions, API tokens, client passwords and the audit log"},
-		{Kind: effect.Kept, Message: "the SQLite file in PVC " + sqliteClaim + ", which is never served again"},
+		{Kind: effect.Kept, Message: "the SQLite file in PVC " + store.SQLiteClaim + ", which is never served again"},
 	}
 	if encode(values.Lookup(m.spec.Values, "api.replicas")) == "1" {
 		effects = append(effects, effect.Effect{Kind: effect.Warning, Message: "api.replicas is 1, so a drain still interrupts all applications"})

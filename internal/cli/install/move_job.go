@@ -9,6 +9,7 @@ import (
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/datacopy"
+	"zaentrum.io/zae/internal/portal/store"
 )
 
 const (
@@ -39,7 +40,7 @@ func (in *installation) moveJob(service *servicesv1.Service) (*batchv1.Job, erro
 		}
 	}
 
-	claim := &corev1.PersistentVolumeClaimVolumeSource{ClaimName: sqliteClaim}
+	claim := &corev1.PersistentVolumeClaimVolumeSource{ClaimName: store.SQLiteClaim}
 	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: "registry", VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: claim}})
 	server := pod.Containers[0]
 	pod.Containers = []corev1.Container{{

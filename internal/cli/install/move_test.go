@@ -83,7 +83,7 @@ func (c *moveCluster) reset() {
 	c.must(db.PutApp(c.Context(), appmanifest.App{Key: "earlier", ProxyURL: "http://earlier"}))
 	c.must(db.Close())
 	c.must(c.kube.Patch(c.Context(), &appsv1.Deployment{ObjectMeta: inOther(apiName)}, mergePatch(`{"spec": {"replicas": 1}}`)))
-	c.must(c.kube.Patch(c.Context(), &corev1.PersistentVolumeClaim{ObjectMeta: inOther(sqliteClaim)},
+	c.must(c.kube.Patch(c.Context(), &corev1.PersistentVolumeClaim{ObjectMeta: inOther(store.SQLiteClaim)},
 		mergePatch(`{"metadata": {"annotations": {"`+annotationMovedTo+`": null}}}`)))
 	pod := &corev1.Pod{ObjectMeta: inOther(apiName), Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "api", Image: "zae"}}}}
 	pod.Labels = map[string]string{nameLabel: apiName}
@@ -101,7 +101,7 @@ func (c *moveCluster) replicas() int32 { return *c.server().Spec.Replicas }
 func (c *moveCluster) wantServer(replicas int32, hasVolume bool) {
 	c.Helper()
 	volumes := encode(c.server().Spec.Template.Spec.Volumes)
-	if c.replicas() != replicas || strings.Contains(volumes, sqliteClaim) != hasVolume {
+	if c.replicas() != replicas || strings.Contains(volumes, store.SQLiteClaim) != hasVolume {
 		c.Errorf("got %d replicas with the volumes %s", c.replicas(), volumes)
 	}
 }
@@ -232,7 +232,7 @@ func (c *testCluster) checkMove(install string) {
 	c.run(NewUninstall, "-n other --dry-run --delete-services --delete-data", "Data at risk deletes Cluster: zae")
 
 	c.Log("zae returns to SQLite once the file is deleted")
-	claim := &corev1.PersistentVolumeClaim{ObjectMeta: inOther(sqliteClaim)}
+	claim := &corev1.PersistentVolumeClaim{ObjectMeta: inOther(store.SQLiteClaim)}
 	c.must(c.kube.Patch(c.Context(), claim, mergePatch(`{"metadata": {"finalizers": null}}`)))
 	c.must(c.kube.Delete(c.Context(), claim))
 	c.run(NewInstall, install+"--unset postgresql.service", "its data is not copied", "zae upgraded")

@@ -12,6 +12,7 @@ import (
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/datacopy"
+	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/service/serviceplan"
 	"zaentrum.io/zae/internal/values"
 )
@@ -29,7 +30,7 @@ func (p *preflight) checkDatabase(ctx context.Context) error {
 	}
 
 	var claim corev1.PersistentVolumeClaim
-	if err := p.getLocal(ctx, sqliteClaim, &claim); err != nil {
+	if err := p.getLocal(ctx, store.SQLiteClaim, &claim); err != nil {
 		return err
 	}
 	if desired.isSQLite() {
@@ -79,7 +80,7 @@ func (p *preflight) checkSQLite(ctx context.Context, claim *corev1.PersistentVol
 	if service := claim.Annotations[annotationMovedTo]; service != "" {
 		p.fail("the SQLite file was moved, and would revive revoked credentials",
 			"pass --set postgresql.service="+service,
-			"or, to start empty: kubectl -n "+p.Namespace+" delete pvc "+sqliteClaim)
+			"or, to start empty: kubectl -n "+p.Namespace+" delete pvc "+store.SQLiteClaim)
 		return nil
 	}
 	var job batchv1.Job

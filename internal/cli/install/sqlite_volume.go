@@ -7,6 +7,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/internal/portal/store"
 )
 
 // volumeState describes whether two pods can use the SQLite volume at once.
@@ -20,7 +22,7 @@ const (
 
 func (in *installation) sqliteVolume(ctx context.Context) (volumeState, error) {
 	var claim corev1.PersistentVolumeClaim
-	if err := in.getLocal(ctx, sqliteClaim, &claim); err != nil {
+	if err := in.getLocal(ctx, store.SQLiteClaim, &claim); err != nil {
 		return volumeExclusive, ignoreForbidden(err)
 	}
 	if claim.Status.Phase != corev1.ClaimBound {

@@ -13,9 +13,10 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
+// SQLiteClaim is the PVC on which zae's chart puts the API server's SQLite file.
+const SQLiteClaim = "zae-api-registry"
+
 const (
-	// sqliteClaim is the PVC on which zae's chart puts the API server's SQLite file.
-	sqliteClaim = "zae-api-registry"
 	// probeID is not a hash, so it is not the ID of any request.
 	probeID = "disk-probe"
 	// probeBytes exceeds an ordinary write. A smaller one could fit in the space that a failed write has left in the

@@ -27,7 +27,7 @@ const migrationTimeout = 5 * time.Minute
 // fault.Refused for a database that Move has retired or not finished, fault.Usage for a bad dsn, and fault.Database if the
 // database is unreachable or read-only. Errors never contain the password.
 func Open(ctx context.Context, dsn string) (Store, error) {
-	s, err := openMigrated(ctx, dsn, sqliteClaim)
+	s, err := openMigrated(ctx, dsn, SQLiteClaim)
 	if err != nil {
 		return nil, err
 	}
