@@ -31,7 +31,7 @@ func withPlaceholderBindings(ctx context.Context, c client.Client, p *v1alpha1.Z
 		}
 		secret.SetNamespace(p.Namespace)
 		secret.SetName(src.Name)
-		secret.Object["data"] = secretData(placeholderConnection(binding.Service.Kind))
+		secret.Object["data"] = secretData(PlaceholderConnection(binding.Service.Kind))
 		c = withSecret(c, p, secret)
 		services = append(services, binding.Service)
 	}
@@ -48,7 +48,8 @@ func warnOfPlaceholders(status *v1alpha1.PreviewStatus, services []servicesv1.Re
 	}
 }
 
-// connectionShape is the form of a managed service's connection.
+// connectionShape is the form of a managed service's connection. The services controller's TestServices compares it
+// with what each driver publishes.
 type connectionShape struct {
 	bindingType, scheme, port string
 	// uriHasUser, uriHasPassword and uriHasDatabase are the optional parts of the URI.
@@ -74,8 +75,9 @@ const (
 	placeholderPassword = "unboundpasswordx" + "unboundpasswordx" + "unboundpasswordx" + "unboundpasswordx"
 )
 
-// placeholderConnection has every key, because an external service may have those that a managed one lacks.
-func placeholderConnection(kind servicesv1.Kind) map[string]string {
+// PlaceholderConnection returns the data of a new binding's placeholder Secret. It has every key,
+// because an external service may have those that a managed one lacks.
+func PlaceholderConnection(kind servicesv1.Kind) map[string]string {
 	shape := connectionShapes[kind]
 	password := placeholderPassword
 	if kind == servicesv1.KindGateway { // its key also has a prefix

@@ -9,33 +9,10 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-func TestPlaceholderConnection_HasTheFormOfAManagedService(t *testing.T) {
-	want := map[servicesv1.Kind]string{ // the type, the port and the URI
-		servicesv1.KindPostgres:    "postgresql 5432 postgresql://USER:PASSWORD@HOST:5432/DATABASE",
-		servicesv1.KindClickHouse:  "clickhouse 9000 clickhouse://USER:PASSWORD@HOST:9000/DATABASE",
-		servicesv1.KindRedis:       "redis 6379 redis://:PASSWORD@HOST:6379",
-		servicesv1.KindMeilisearch: "meilisearch 7700 http://HOST:7700",
-		servicesv1.KindGateway:     "litellm 4000 http://HOST:4000",
-		servicesv1.KindChatUI:      "librechat 3080 http://HOST:3080",
-	}
-	for _, kind := range servicesv1.Kinds() {
-		c := placeholderConnection(kind)
-		uri := strings.NewReplacer(
-			c[servicesv1.KeyUsername], "USER",
-			c[servicesv1.KeyPassword], "PASSWORD",
-			c[servicesv1.KeyHost], "HOST",
-			c[servicesv1.KeyDatabase], "DATABASE",
-		).Replace(c[servicesv1.KeyURI])
-		if got := c[servicesv1.KeyType] + " " + c[servicesv1.KeyPort] + " " + uri; got != want[kind] {
-			t.Errorf("%s: got %q, want %q", kind, got, want[kind])
-		}
-	}
-}
-
 func TestPlaceholderConnection_IsCompleteAndDistinctive(t *testing.T) {
 	distinctive := regexp.MustCompile(`^unbound[a-z]+$`)
 	for _, kind := range servicesv1.Kinds() {
-		c := placeholderConnection(kind)
+		c := PlaceholderConnection(kind)
 		for _, key := range servicesv1.ConnectionKeys() {
 			if c[key] == "" {
 				t.Errorf("%s: the key %s is missing", kind, key)
