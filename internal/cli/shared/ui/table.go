@@ -25,6 +25,13 @@ func (t *Table) Field(label string, texts ...string) {
 	}
 }
 
+// ValueField is like Field for a text that a user or a chart chose; see Value.
+func (t *Table) ValueField(label, text string) {
+	if text != "" {
+		t.Row(label, Value(text))
+	}
+}
+
 // Header adds the header row. It must be called first.
 func (t *Table) Header(cells ...any) {
 	t.hasHeader = true
