@@ -89,10 +89,15 @@ func NumberRevisions(history []Installation) {
 	}
 }
 
+// Healthy reports whether the deployed revision is rolled out, and its Jobs have finished.
+func (s *ZaentrumAddonStatus) Healthy() bool { return s.Phase == PhaseReady && JobsFinished(s.Jobs) }
+
+// AwaitsJobs reports whether the deployed revision is rolled out, but not yet healthy.
+func (s *ZaentrumAddonStatus) AwaitsJobs() bool { return s.Phase == PhaseReady && !s.Healthy() }
+
 // EverHealthy reports whether any revision has been healthy. The history always keeps the latest one that was.
 func (a *ZaentrumAddon) EverHealthy() bool {
-	healthyNow := a.Status.Phase == PhaseReady && JobsFinished(a.Status.Jobs)
-	return healthyNow || slices.ContainsFunc(a.Status.History, func(revision Installation) bool { return revision.Ready })
+	return a.Status.Healthy() || slices.ContainsFunc(a.Status.History, func(revision Installation) bool { return revision.Ready })
 }
 
 // DeployedVersion returns the version of the deployed chart, or "" if there is none or it is unknown.

@@ -110,7 +110,7 @@ func markHealthy(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon) {
 	accepted := request != nil && request.State == v1alpha1.AtomicSucceeded &&
 		request.Generation <= deployed.Generation && deployed.Generation <= request.Current
 	jobFailed := slices.ContainsFunc(s.Jobs, func(j v1alpha1.JobRun) bool { return j.State == v1alpha1.JobFailed })
-	healthy := s.Phase == v1alpha1.PhaseReady && v1alpha1.JobsFinished(s.Jobs) && !a.AtomicPending()
+	healthy := s.Healthy() && !a.AtomicPending()
 	switch {
 	case s.Phase == v1alpha1.PhaseDegraded && jobFailed: // earlier releases did not wait for Jobs
 		deployed.Ready = false

@@ -137,7 +137,7 @@ func releaseUpdatePin(a *v1alpha1.ZaentrumAddon, next *v1alpha1.ZaentrumAddonSpe
 // there would be nothing to roll back to.
 func AutoUpdateObstacle(a *v1alpha1.ZaentrumAddon) string {
 	_, deployed, listable := deployedOrigin(a)
-	healthy := a.Status.ObservedGeneration >= a.Generation && a.Status.Phase == v1alpha1.PhaseReady && v1alpha1.JobsFinished(a.Status.Jobs)
+	healthy := a.Status.ObservedGeneration >= a.Generation && a.Status.Healthy()
 	switch obstacle := upgradeObstacle(a); {
 	case a.Status.LastAppliedChart == nil:
 		return "the addon is not installed"

@@ -42,7 +42,7 @@ func progressOf(a *v1alpha1.ZaentrumAddon, registration apitype.RegistrationStat
 		return rollingOut
 	case status.Phase == v1alpha1.PhaseDegraded, status.Phase == v1alpha1.PhaseFailed && !retrying:
 		return broken
-	case status.Phase != v1alpha1.PhaseReady || !v1alpha1.JobsFinished(status.Jobs):
+	case !status.Healthy():
 		return rollingOut
 	case registration == apitype.RegistrationPending:
 		return registering
@@ -131,9 +131,11 @@ func describe(c v1alpha1.Component) string {
 // unhealthyReason explains why an addon is not healthy. It avoids the status message, which also has advice and pending
 // deletions that the rollback makes obsolete.
 func unhealthyReason(a *v1alpha1.ZaentrumAddon) string {
-	for _, job := range a.Status.Jobs {
-		if a.Status.Phase == v1alpha1.PhaseReady && !v1alpha1.JobsFinished([]v1alpha1.JobRun{job}) {
-			return "Job " + job.Name + " has not finished"
+	if a.Status.AwaitsJobs() {
+		for _, job := range a.Status.Jobs {
+			if !v1alpha1.JobsFinished([]v1alpha1.JobRun{job}) {
+				return "Job " + job.Name + " has not finished"
+			}
 		}
 	}
 	if ready := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionReady); ready != nil {
