@@ -6,6 +6,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/kube/apply/object"
 )
 
 // quotaDenial matches the error of the ResourceQuota admission plugin. It is anchored so that a webhook or a policy
@@ -24,6 +25,15 @@ func ExceededQuota(err error) string {
 		return ""
 	}
 	return match[1]
+}
+
+// RequestReason returns the reason of an API error, with the quota that caused it, or "" if it has none. It omits the error's
+// message, which could quote a secret.
+func RequestReason(err error) string {
+	if quota := ExceededQuota(err); quota != "" {
+		return "Forbidden; " + QuotaHint(quota)
+	}
+	return object.SafeReason(string(apierrors.ReasonForError(err)))
 }
 
 // QuotaHint explains a refusal by the ResourceQuota of that name. It omits the amounts, which can come from values.

@@ -273,13 +273,10 @@ func RequestError(err error, format string, args ...any) error {
 			WithHint("grant this permission to the operator's ServiceAccount").WithCause(err)
 	}
 	var status apierrors.APIStatus
-	if reason := object.SafeReason(string(apierrors.ReasonForError(err))); reason != "" {
+	if reason := RequestReason(err); reason != "" {
 		what += ": " + reason
 	} else if errors.As(err, &status) && status.Status().Code != 0 {
 		what += fmt.Sprintf(": status %d", status.Status().Code)
-	}
-	if quota := ExceededQuota(err); quota != "" {
-		what += "; " + QuotaHint(quota)
 	}
 	return fault.New(fault.Cluster, "failed to %s", what).WithCause(err)
 }
