@@ -90,8 +90,8 @@ func lostWithNode(pod *corev1.Pod, exit *corev1.ContainerStateTerminated) bool {
 	return exit.Reason == "Unknown" || pod.Status.Reason == "Terminated"
 }
 
-// explain returns why a Job's pod failed.
-func (j job) explain(pods []corev1.Pod) *failure {
+// explain returns why a Job's pod failed. secret names the repository's Secret.
+func (j job) explain(pods []corev1.Pod, secret string) *failure {
 	exit := decisiveExit(pods)
 	if exit == nil {
 		return failf(v1alpha1.BackupJobFailed, "%s: the pod was deleted or evicted", j.activity)
@@ -103,6 +103,11 @@ func (j job) explain(pods []corev1.Pod) *failure {
 		cause.message = "the pod ran out of memory; raise addonBackups.resources.limits.memory"
 	case exit.ExitCode == exitNoSnapshot && j.step == stepRead:
 		return &failure{reason: cause.reason, message: cause.message, exitCode: exit.ExitCode}
+	case exit.ExitCode == exitWrongPassword: // the log has nothing to add
+		message := fmt.Sprintf("%s: %s; correct it in the Secret %s", j.activity, cause.message, secret)
+		return &failure{reason: cause.reason, message: message, exitCode: exit.ExitCode}
+	case exit.ExitCode == exitWrongCredentials:
+		cause.message += " in the Secret " + secret + ", which may be wrong or read-only"
 	case rejection != "":
 		cause.message = exitCodes[exitRejected].message + " at " + rejection
 	case exit.ExitCode == exitRowSecurity:

@@ -187,7 +187,7 @@ func (r jobRunner) assess(ctx context.Context, j job, live *batchv1.Job, pods []
 		return nil
 	}
 	if slices.ContainsFunc(pods, operator.HasExited) || live.Status.Failed+live.Status.Succeeded > 0 {
-		return j.explain(pods)
+		return j.explain(pods, r.options.Secret)
 	}
 	progress, failed := r.progress(ctx, live, pods)
 	if failed != nil {
@@ -267,6 +267,11 @@ func (r jobRunner) create(ctx context.Context, meta metav1.ObjectMeta, j job) er
 // progress describes a Job that has not finished, and fails if it is taking too long to start.
 func (r jobRunner) progress(ctx context.Context, j *batchv1.Job, pods []corev1.Pod) (string, *failure) {
 	age := r.now().Sub(j.CreationTimestamp.Time)
+	// A pod whose init container has failed stays Pending for a moment. Once it has exited, explain names the cause.
+	if decisiveExit(pods) != nil && age <= startTimeout {
+		return "", nil
+	}
+
 	started := len(pods) > 0 && (pods[0].Status.Phase != corev1.PodPending ||
 		slices.ContainsFunc(pods[0].Status.InitContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Running != nil }))
 	problem := health.PodProblem(pods)

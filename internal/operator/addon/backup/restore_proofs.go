@@ -122,7 +122,7 @@ func awaitAll(outcomes []jobOutcome) error {
 func (r restoreSteps) explainUnrecoverable(f *failure) *failure {
 	f = failf(f.reason, "the safety backup could not be restored: %s", f.message)
 	if !r.task.Status.Restore.Accepted && !r.task.Spec.AllowUnsaved {
-		f.message += "; to overwrite the current data anyway, restore with --allow-unsaved"
+		f.message += "; " + r.allowUnsavedHint("to overwrite the current data anyway")
 	}
 	return f
 }

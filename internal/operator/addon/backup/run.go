@@ -292,7 +292,7 @@ func (r *run) explainSafetyBackup(f *failure) *failure {
 	}
 	f = failf(f.reason, "the safety backup of the current state failed: %s", f.message)
 	if !r.task.Spec.AllowUnsaved {
-		f.message += "; to save what can be saved and lose the rest, restore with --allow-unsaved"
+		f.message += "; " + r.allowUnsavedHint("to save what can be saved and lose the rest")
 	}
 	return f
 }

@@ -87,6 +87,21 @@ func (t *taskState) replacesData() bool {
 // overwrites reports whether existing data is deleted before the backup's is written.
 func (t *taskState) overwrites(part string) bool { return t.replaces(part) && t.inPlace(part) }
 
+// allowUnsavedHint advises --allow-unsaved for a purpose. It only warns of the flag if the restore overwrites a database in
+// place, as it does each one that zae does not manage, because no previous copy then stays on the server.
+func (t *taskState) allowUnsavedHint(purpose string) string {
+	var databases []string
+	for _, part := range cmp.Or(t.task.Status.Plan, &v1alpha1.RestorePlan{}).Replaces {
+		if t.inPlace(part) && !isClaim(part) {
+			databases = append(databases, part)
+		}
+	}
+	if len(databases) == 0 {
+		return purpose + ", restore with --allow-unsaved"
+	}
+	return "with --allow-unsaved, the restore would overwrite " + display.JoinFirst(databases, 5) + " even without a copy"
+}
+
 // setsAside reports whether the part is a database that the switch renames.
 func (t *taskState) setsAside(part string) bool {
 	return t.replaces(part) && t.beside(part) && !isClaim(part)
