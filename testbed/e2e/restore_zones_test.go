@@ -91,11 +91,8 @@ func (h *harness) seedRestore(name, affinity, pod string) {
 		fmt.Sprintf(`{"status": {"phase": "Planned", "since": %q, "restore": {}, "plan": {"backup": %s, "creates": %s}}}`, now, backup, data))
 }
 
-func TestRestore_VolumesShareTheZoneOfTheirPod(t *testing.T) {
-	slow(t)
-	h := newHarnessWith(t, options{serial: true})
-	h.addZones()
-	h.must(h.Operator.Stop())
+// startBackupOperator starts an operator with a repository that is never contacted. Stop the first operator before.
+func (h *harness) startBackupOperator() *stack.Operator {
 	h.kubectl("create", "secret", "generic", "backups", "--from-literal=RESTIC_PASSWORD=unused")
 	h.apply(`---
 {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: backups}, rules: [
@@ -103,16 +100,26 @@ func TestRestore_VolumesShareTheZoneOfTheirPod(t *testing.T) {
   {apiGroups: [""], resources: [pods/log, events], verbs: [get, list]}]}`)
 	h.kubectl("create", "rolebinding", "backups", "--role=backups", "--serviceaccount="+h.Namespace+":zae-operator")
 
+	operator, err := h.AddOperator(h.ctx, stack.OperatorOptions{Name: "restoring-" + h.Namespace, Args: []string{
+		"--backup-repository=s3:http://127.0.0.1:1/unused", "--backup-secret=backups",
+		"--backup-image=zae:1", "--backup-restic-image=restic:1", "--backup-postgres-image=postgres:1",
+	}})
+	h.must(err)
+	return operator
+}
+
+func TestRestore_VolumesShareTheZoneOfTheirPod(t *testing.T) {
+	slow(t)
+	h := newHarnessWith(t, options{serial: true})
+	h.addZones()
+	h.must(h.Operator.Stop())
+
 	const user = `"securityContext": {"runAsUser": 1000}`
 	inZoneC := `{"requiredDuringSchedulingIgnoredDuringExecution": ` + zoneSelector("c") + `}`
 	h.seedRestore("anywhere", "{}", `{`+user+`, "claims": ["anywhere-config", "anywhere-files"]}`)
 	h.seedRestore("pinned", inZoneC, `{`+user+`, "claims": ["pinned-config", "pinned-files"], "nodeAffinity": `+inZoneC+`}`)
 	h.seedRestore("older", "{}", `{`+user+`}`) // as 0.4.0 recorded it
-	_, err := h.AddOperator(h.ctx, stack.OperatorOptions{Name: "restoring-" + h.Namespace, Args: []string{
-		"--backup-repository=s3:http://127.0.0.1:1/unused", "--backup-secret=backups",
-		"--backup-image=zae:1", "--backup-restic-image=restic:1", "--backup-postgres-image=postgres:1",
-	}})
-	h.must(err)
+	h.startBackupOperator()
 	for _, name := range []string{"anywhere", "pinned", "older"} {
 		var last string
 		wait.For(h, name+" is restored", func() error {

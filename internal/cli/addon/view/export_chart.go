@@ -19,9 +19,6 @@ const maxClientSideArchive = 190 << 10
 func (x *export) addChart(ctx context.Context, c *client.Client, r *apitype.Resource) error {
 	src := v1alpha1.ChartSource(r.Spec.Chart)
 	hasRegistry := !chart.IsInternal(src.Ref)
-	if hasRegistry && src.Digest == "" { // a restore that stores a chart also pins it
-		return nil
-	}
 	got, err := c.StoredChart(ctx, x.name)
 	if code := fault.CodeOf(err); hasRegistry && (code == fault.NotFound || code == fault.Unavailable) {
 		return nil

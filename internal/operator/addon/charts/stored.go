@@ -23,9 +23,24 @@ var StoredKind = corev1.SchemeGroupVersion.WithKind("ConfigMap")
 
 type addonKey struct{}
 
+// fetchingAddon is the addon that a fetch is for.
+type fetchingAddon struct {
+	types.NamespacedName
+	deployed v1alpha1.AppliedChart // zero if it is not installed
+}
+
+func addonIn(ctx context.Context) fetchingAddon {
+	addon, _ := ctx.Value(addonKey{}).(fetchingAddon)
+	return addon
+}
+
 // ForAddon makes the fetches in ctx use an addon's stored archives, and the trust rules of its repositories.
 func ForAddon(ctx context.Context, addon *v1alpha1.ZaentrumAddon) context.Context {
-	return context.WithValue(chart.WithOrigins(ctx, chart.OriginsOf(addon)), addonKey{}, client.ObjectKeyFromObject(addon))
+	fetching := fetchingAddon{NamespacedName: client.ObjectKeyFromObject(addon)}
+	if deployed := addon.Status.LastAppliedChart; deployed != nil {
+		fetching.deployed = *deployed
+	}
+	return context.WithValue(chart.WithOrigins(ctx, chart.OriginsOf(addon)), addonKey{}, fetching)
 }
 
 // Store stores an archive in the cluster, so that fetching src for the addon needs no registry. src must have the archive's
@@ -80,14 +95,14 @@ type Stored struct {
 
 // Fetch implements Fetcher.
 func (s Stored) Fetch(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error) {
-	addon, _ := ctx.Value(addonKey{}).(types.NamespacedName)
+	addon := addonIn(ctx).NamespacedName
 	stored, err := s.read(ctx, addon, src)
 	if err != nil {
 		return nil, err
 	}
 	archive, err := s.Next.Fetch(chart.WithStored(ctx, stored), src)
 	if err != nil {
-		return archive, err
+		return s.fallBack(ctx, src, s.Next.Fetch, err)
 	}
 	needsStoring := stored == "" && chart.IsBuiltin(src.Ref) && addon.Name != ""
 	if !needsStoring {
@@ -99,12 +114,67 @@ func (s Stored) Fetch(ctx context.Context, src v1alpha1.ChartSource) (*chart.Arc
 
 // Resolve implements Fetcher.
 func (s Stored) Resolve(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error) {
-	addon, _ := ctx.Value(addonKey{}).(types.NamespacedName)
+	addon := addonIn(ctx).NamespacedName
 	stored, err := s.read(ctx, addon, src)
 	if err != nil {
 		return nil, err
 	}
-	return s.Next.Resolve(chart.WithStored(ctx, stored), src)
+	archive, err := s.Next.Resolve(chart.WithStored(ctx, stored), src)
+	if err != nil {
+		return s.fallBack(ctx, src, s.Next.Resolve, err)
+	}
+	return archive, nil
+}
+
+type fetchFunc func(context.Context, v1alpha1.ChartSource) (*chart.Archive, error)
+
+// fallBack returns the stored archive of a version that its registry does not serve, marked as stale. Only a restore or an
+// applied export stores such an archive. Without one, it returns cause, the error of the fetch.
+func (s Stored) fallBack(ctx context.Context, src v1alpha1.ChartSource, fetch fetchFunc, cause error) (*chart.Archive, error) {
+	code := fault.CodeOf(cause)
+	if code != fault.ChartMissing && code != fault.Registry {
+		return nil, cause
+	}
+	stored, err := s.readVersion(ctx, src)
+	if err != nil {
+		return nil, err
+	}
+	if stored == "" {
+		return nil, cause
+	}
+
+	archive, err := fetch(chart.WithStored(ctx, stored), src) // this applies the trust policy
+	if err != nil {
+		return nil, err
+	}
+	stale := *archive // the callers of one fetch share its result
+	stale.Stale = fault.From(cause).Message
+	return &stale, nil
+}
+
+// readVersion returns the only stored archive of a registry's version, or "". If that version is deployed, only the deployed
+// archive counts, because even the plan of a restore may store another one.
+func (s Stored) readVersion(ctx context.Context, src v1alpha1.ChartSource) (string, error) {
+	addon := addonIn(ctx)
+	hasQuery := queryID(src.Ref) != "" // it may select the version, and the archive's name omits it
+	if addon.Name == "" || src.Digest != "" || chart.IsInternal(src.Ref) || hasQuery {
+		return "", nil
+	}
+	if v1alpha1.SameRef(addon.deployed.Ref, src.Ref) && addon.deployed.Version == src.Version {
+		src.Digest = addon.deployed.Digest
+	}
+
+	all, err := ListStored(ctx, s.Client, addon.NamespacedName)
+	if err != nil {
+		return "", err
+	}
+	prefix := chart.StoredName(addon.Name, src)
+	matching := slices.DeleteFunc(all, func(u unstructured.Unstructured) bool { return !strings.HasPrefix(u.GetName(), prefix) })
+	if len(matching) != 1 {
+		return "", nil
+	}
+	archive, _ := resources.DataValue(&matching[0], chart.StoredKey)
+	return archive, nil
 }
 
 // read returns the stored archive for src, or "". Only a built-in chart is found without a digest: a registry decides
