@@ -27,7 +27,7 @@ func (w *workersHarness) testBackups(copyTo string) {
 func (w *workersHarness) testRecovery(storage string) {
 	d := prepareDexNode(w.loseNode(node.Options{}), storage)
 	password := d.installWithServices()
-	restored := d.cli(0, "addon restore --all --yes", "values skipped", "zae install --set postgresql.service=zae")
+	restored := d.cli(0, "addon restore --all --yes", "values to review", "zae install --set postgresql.service=zae")
 	d.Log(restored)
 	newTutorial(d.harness, "docs/addons/backups.md").shell(valuesCommands.FindString(restored.Stderr) + " --yes")
 	d.cli(0, createOwnDatabase)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/shared/ui"
 )
@@ -30,11 +31,28 @@ func (r *restorer) printRecovery(p *ui.Printer, plan *v1alpha1.RestorePlan) {
 		t.Row("creates", "Secret "+name)
 	}
 	t.Field("values to apply", strings.Join(recovery.Values, ", "))
-	if len(recovery.SkippedValues) > 0 {
-		t.Row("values skipped", strings.Join(recovery.SkippedValues, ", ")+" (already set, or specific to the old cluster)")
+	alreadySet, clusterSpecific := splitSkipped(recovery.SkippedValues)
+	if len(alreadySet) > 0 {
+		t.Row("values skipped", strings.Join(alreadySet, ", ")+" (already set)")
+	}
+	if len(clusterSpecific) > 0 {
+		t.Row("values to review", strings.Join(clusterSpecific, ", ")+" (specific to the old cluster; set those that this one needs)")
 	}
 	t.Field("not backed up", strings.Join(recovery.LeftOut, ", "))
 	t.Print(p)
+}
+
+// splitSkipped separates the skipped values that need nothing from those that an admin may have to set again. The plan does
+// not say whether a service holds zae's database, so a skipped value of that database is always one to review.
+func splitSkipped(paths []string) (alreadySet, clusterSpecific []string) {
+	for _, path := range paths {
+		if operation.IsClusterValue(path, true) {
+			clusterSpecific = append(clusterSpecific, path)
+		} else {
+			alreadySet = append(alreadySet, path)
+		}
+	}
+	return alreadySet, clusterSpecific
 }
 
 // noteValues remembers the commands that apply an installation's values. An addon whose restore has failed may need them.

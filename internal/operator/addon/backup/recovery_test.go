@@ -70,7 +70,9 @@ func TestRecovery_TwoLosses(t *testing.T) {
 	lost := status.Plan.Backup.Installation
 	c.equal("the plan", []any{plan.Values, plan.SkippedValues, plan.Secrets, plan.UsersSavedAt != nil, status.Restore.ValuesStored},
 		"[[api.drainSeconds compat notifications.secretName] [image url] [messages] true true]")
-	c.contains(plan.LeftOut, "API tokens")
+	for _, omitted := range []string{"API tokens", "invitation links", "without a backup", "no addon is bound to", "zae-backup", "spec.vpn"} {
+		c.contains(plan.LeftOut, omitted)
+	}
 	c.contains(plan.Commands, operation.MissingValuesKey+lost)
 	c.equal("the values to apply", c.secretValue(operation.RecoverySecret, operation.MissingValuesKey+lost), missing)
 	c.contains(c.secretValue(operation.RecoverySecret, allValuesKey+lost), "image: old")
