@@ -87,11 +87,17 @@ func (t *statusTable) addBackups() {
 }
 
 // WithDataHint returns a clause with the command that restores a revision with its data, or "" if no backup was taken
-// before the last upgrade. The revision is 0 if it is unknown.
+// before the last upgrade. The revision is 0 if it is unknown. If the status names no backup of the revision, only the
+// repository can tell whether it has one, so the clause has the command that lists them.
 func WithDataHint(doc *apitype.AddonChart, revision int64) string {
 	if doc.Backups == nil || doc.Backups.BeforeUpgrade == nil {
 		return ""
 	}
+	isOfRevision := func(b *v1alpha1.Backup) bool { return b != nil && b.Revision == revision }
+	if revision != 0 && !isOfRevision(doc.Backups.BeforeUpgrade) && !isOfRevision(doc.Backups.Last) {
+		return "; to look for a backup of that version: zae addon backups " + doc.Name
+	}
+
 	hint := "; to roll it back too: zae addon rollback " + doc.Name + " --with-data"
 	if revision != 0 { // after this rollback, the default target is another one
 		hint += fmt.Sprintf(" --revision %d", revision)

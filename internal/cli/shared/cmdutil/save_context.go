@@ -18,6 +18,9 @@ func (a *App) SaveContext(ctx context.Context, server client.Instance, previousU
 		return
 	}
 	if c.HasInstance(server) && !currentContextMoved(c, previousURL, server) {
+		if a.noteOtherContext(c, server) {
+			a.suggestContext(contextOf(c, server))
+		}
 		return
 	}
 
@@ -37,14 +40,45 @@ func (a *App) SaveContext(ctx context.Context, server client.Instance, previousU
 	})
 	switch {
 	case errors.Is(err, ErrUnchanged):
-		return
+		a.noteOtherContext(c, server)
 	case err != nil:
 		a.Err.Notef("%s", fault.From(err).Message)
 	case makeCurrent:
 		a.Err.Printf("the current context is now %s (%s)\n", name, c.Path)
 	default:
-		a.Err.Printf("to make it the current context: zae context use %s\n", name)
+		a.noteOtherContext(c, server)
+		a.suggestContext(name)
 	}
+}
+
+// noteOtherContext reports whether the current context is another server's, and prints it if so.
+func (a *App) noteOtherContext(c *configfile.Config, server client.Instance) bool {
+	current, found := c.Lookup(c.Get(configfile.KeyContext))
+	if !found {
+		return false
+	}
+	other, err := client.ParseInstance(current.URL)
+	if err != nil || other == server {
+		return false
+	}
+	a.Err.Printf("the current context is still %s (%s)\n", current.Name, other)
+	return true
+}
+
+func (a *App) suggestContext(name string) {
+	if name != "" {
+		a.Err.Printf("to make this server the current context: zae context use %s\n", name)
+	}
+}
+
+// contextOf returns the name of the server's context, or "".
+func contextOf(c *configfile.Config, server client.Instance) string {
+	for _, entry := range c.Contexts {
+		if entry.URL == server.String() {
+			return entry.Name
+		}
+	}
+	return ""
 }
 
 // currentContextMoved reports whether the current context has the server's former address.
@@ -59,10 +93,8 @@ func currentContextMoved(c *configfile.Config, previousURL string, server client
 
 // ensureContext returns the name of the server's context, which it adds if needed, or "" if no name is available.
 func ensureContext(c *configfile.Config, f *configfile.File, server client.Instance) string {
-	for _, entry := range c.Contexts {
-		if entry.URL == server.String() {
-			return entry.Name
-		}
+	if name := contextOf(c, server); name != "" {
+		return name
 	}
 	name, free := c.FreeName(server)
 	if !free {
