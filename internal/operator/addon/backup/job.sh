@@ -50,6 +50,8 @@ fail() {
 	! reported 'cap exceeded' || exit $EXIT_DOWNLOAD_CAP
 	! reported 'access ?denied|access ?key|signature|no credentials|unauthorized|forbidden|AuthenticationFailed' || exit $EXIT_WRONG_CREDENTIALS
 	! reported 'no space left|quota|insufficient storage|storage ?full|minimum free' || exit $EXIT_REPOSITORY_FULL
+	# Some servers, such as rclone, report a write that they do not permit as their own error.
+	! reported 'Save\(<.*internal (server )?error' || exit $EXIT_WRITE_FAILED
 	! reported 'did not respond|dial tcp|connection re|timeout|certificate|unavailable|bad gateway|internal (server )?error' || exit $EXIT_UNREACHABLE
 	! reported "$missing" || exit $EXIT_DAMAGED
 	! reported 'no snapshot found' || exit $EXIT_NO_SNAPSHOT

@@ -87,12 +87,12 @@ func (t *taskState) replacesData() bool {
 // overwrites reports whether existing data is deleted before the backup's is written.
 func (t *taskState) overwrites(part string) bool { return t.replaces(part) && t.inPlace(part) }
 
-// allowUnsavedHint advises --allow-unsaved for a purpose. It only warns of the flag if the restore overwrites a database in
-// place, as it does each one that zae does not manage, because no previous copy then stays on the server.
+// allowUnsavedHint advises --allow-unsaved for a purpose. If the restore overwrites a database in place, it warns of the flag
+// instead, because no previous copy stays on the server. That includes every database that zae does not manage.
 func (t *taskState) allowUnsavedHint(purpose string) string {
 	var databases []string
 	for _, part := range cmp.Or(t.task.Status.Plan, &v1alpha1.RestorePlan{}).Replaces {
-		if t.inPlace(part) && !isClaim(part) {
+		if t.overwrites(part) && !isClaim(part) {
 			databases = append(databases, part)
 		}
 	}
