@@ -185,11 +185,12 @@ func runAddonGuides(t *testing.T, recorded bool) {
 	}
 }
 
-// The command reference is generated, TestThreeCommands and TestGuides_Backups run their pages on the real node, and the
-// other exempt pages list the commands that run the tests and benchmarks.
+// The command reference is generated, TestThreeCommands, TestGuides_Backups and TestGuides_Recovery run their pages on the
+// real node, and the other exempt pages list the commands that run the tests and benchmarks.
 func TestGuides_CoverTheManual(t *testing.T) {
 	covered := []string{
-		"docs/reference/commands.md", "docs/start/tutorial.md", "docs/addons/backups.md", "docs/development/testing.md", "docs/development/benchmarks.md",
+		"docs/reference/commands.md", "docs/start/tutorial.md", "docs/addons/backups.md", "docs/operate/recovery.md",
+		"docs/development/testing.md", "docs/development/benchmarks.md",
 	}
 	for _, g := range slices.Concat(addonGuides, serviceGuides, tenantGuides, installationGuides) {
 		covered = append(covered, g.page)
