@@ -23,6 +23,8 @@ const (
 	// s3Address is in the node's network, where the server runs outside the cluster.
 	s3Address  = "10.200.0.2:9000"
 	repository = "s3:http://" + s3Address + "/backups"
+	// s3ReadOnlyKey is a second key of that server, which can write too unless a test calls enforceReadOnlyKey.
+	s3ReadOnlyKey = "c4n4ry-read-only-key"
 
 	backUpLedger = "action: Backup, addon: ledger"
 	// noSchedule keeps the backup that follows the restore of an older one from stopping the addon during a test.
@@ -95,7 +97,7 @@ func (b *backupHarness) startS3ServerAt(address string) {
 	rclone, err := images.RcloneProgram(b.ctx, os.Stderr)
 	b.must(err)
 	cmd := exec.CommandContext(b.ctx, b.Node.Enter, rclone, "serve", "s3", b.storage, "--config=", "--quiet", "--etag-hash=",
-		"--addr", address, "--auth-key", s3AccessKey+","+s3SecretKey)
+		"--addr", address, "--auth-key", s3AccessKey+","+s3SecretKey, "--auth-key", s3ReadOnlyKey+","+s3SecretKey)
 	b.must(cmd.Start())
 	b.stopS3 = func() {
 		_ = cmd.Process.Kill()

@@ -116,14 +116,32 @@ func (b *backupHarness) checkWebDAVExcludes(user string) {
 // loseNode stops the node and the S3 server, and returns an empty node.
 func (b *backupHarness) loseNode(o node.Options) *harness {
 	b.Helper()
+	b.stopNode()
+	return startNextNode(b.T, o)
+}
+
+// stopNode deletes the node with its data, and keeps the storage directory.
+func (b *backupHarness) stopNode() {
+	b.Helper()
 	b.stopS3()
 	b.must(b.Node.Stop())
 	b.dumped = true // nothing is left to dump
-	n, err := startNode(b.Context(), o)
-	b.must(err)
-	b.Cleanup(func() { b.must(n.Stop()) })
-	r, err := onNode(b.Context(), n, "zaentrum")
-	return wrap(b.T, r, err)
+}
+
+// startNextNode starts an empty node in the slot of one that the test or its parent has stopped.
+func startNextNode(t *testing.T, o node.Options) *harness {
+	t.Helper()
+	n, err := startNode(t.Context(), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		if err := n.Stop(); err != nil {
+			t.Error(err)
+		}
+	})
+	r, err := onNode(t.Context(), n, "zaentrum")
+	return wrap(t, r, err)
 }
 
 func (h *harness) signInToMiniflux(user string) {

@@ -3,7 +3,6 @@ package nodetest
 import (
 	"flag"
 	"net/http"
-	"net/http/httptest"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -26,8 +25,8 @@ const (
 	ntfyAddress = "10.200.0.2:9001"
 )
 
-// TestGuides_Backups follows the tutorial and the guide to backups. It loses the node twice, and keeps only the bucket, its
-// key and its password. It logs whether the provider is the real Dex.
+// TestGuides_Backups follows the tutorial and the guides to backups and recovery. It loses the node twice, and keeps only the
+// bucket, its key and its password. It logs whether the provider is the real Dex.
 func TestGuides_Backups(t *testing.T) {
 	tier.Slow(t)
 	g := newGuideNode(newNodeWith(t, node.Options{ACME: true}), t.TempDir(), "docs/start/tutorial.md", "admin")
@@ -67,7 +66,8 @@ type guideNode struct {
 	messages atomic.Int32
 }
 
-func newGuideNode(h *harness, storage, page, admin string) *guideNode {
+// newGuideNode applies edits to the page in addition to tutorialNames.
+func newGuideNode(h *harness, storage, page, admin string, edits ...string) *guideNode {
 	h.Helper()
 	values, provider, err := h.PushTutorial(h.ctx)
 	h.must(err)
@@ -78,14 +78,8 @@ func newGuideNode(h *harness, storage, page, admin string) *guideNode {
 	h.Cleanup(g.stopS3)
 	h.Cleanup(g.dumpTasks)
 
-	listener, err := h.Node.Listen(h.ctx, ntfyAddress)
-	h.must(err)
-	count := http.HandlerFunc(func(http.ResponseWriter, *http.Request) { g.messages.Add(1) })
-	ntfy := &httptest.Server{Listener: listener, Config: &http.Server{Handler: count}}
-	ntfy.Start()
-	h.Cleanup(ntfy.Close)
-
-	g.page = newTutorial(h, page, tutorialNames(values, "http://"+s3Address, ntfy.URL)...)
+	ntfyURL := h.serveAt(ntfyAddress, http.HandlerFunc(func(http.ResponseWriter, *http.Request) { g.messages.Add(1) }))
+	g.page = newTutorial(h, page, append(edits, tutorialNames(values, "http://"+s3Address, ntfyURL)...)...)
 	g.page.confirm = h.confirmAs(admin)
 	return g
 }
@@ -101,7 +95,8 @@ func (g *guideNode) checkRecordedSessions() {
 }
 
 func (g *guideNode) signIn(user string) (token string, _ error) {
-	return dex.Token(g.ctx, g.HTTP, "https://id."+node.Domain, user+"@"+node.Domain, g.passwords[user])
+	issuer := strings.Replace(g.URL, "https://zae.", "https://id.", 1)
+	return dex.Token(g.ctx, g.HTTP, issuer, user+"@"+node.Domain, g.passwords[user])
 }
 
 // replaceFirstAdmin signs in as a new admin, who blocks and removes the one who installed zae.
@@ -139,15 +134,21 @@ func (g *guideNode) addState(name string) {
 func (g *guideNode) restrictFiles() {
 	g.Helper()
 	g.run(0, "addon upgrade webdav --role zaentrum-admin --yes --wait")
+	g.awaitSaved("/routes", `"roles":["zaentrum-admin"]`)
+}
+
+// awaitSaved waits until a file of the installation's latest snapshot contains a string.
+func (g *guideNode) awaitSaved(file, want string) {
+	g.Helper()
 	var err error
 	g.restic, err = g.PushRestic(g.ctx)
 	g.must(err)
-	wait.For(g, "the rule is saved", func() error {
-		routes, err := g.resticCommand("dump", "--no-lock", "--tag", "part=installation", "latest", "/routes").Output()
+	wait.For(g, file+" is saved", func() error {
+		content, err := g.resticCommand("dump", "--no-lock", "--tag", "part=installation", "latest", file).Output()
 		if err != nil {
 			return err
 		}
-		return wait.That(strings.Contains(string(routes), `"roles":["zaentrum-admin"]`), "%s", routes)
+		return wait.Contains(string(content), want)
 	})
 }
 
@@ -178,24 +179,15 @@ func (g *guideNode) checkState(names ...string) {
 
 var valuesCommands = regexp.MustCompile(`(?m)^  kubectl .*\n  zae install .*`)
 
-// recoverOnNewNode loses the node, and runs the guide's commands and then those that the restore prints.
+// recoverOnNewNode loses the node, and runs those steps of the recovery guide that every installation needs.
 func (g *guideNode) recoverOnNewNode() *guideNode {
 	g.Helper()
-	next := newGuideNode(g.loseNode(node.Options{ACME: true}), g.storage, backupsGuide, g.admin)
+	next := newGuideNode(g.loseNode(node.Options{ACME: true}), g.storage, recoveryGuide, g.admin)
 	next.passwords = g.passwords
-	section := next.page.takeSection("After the loss of a cluster")
-	blocks := shellBlock.FindAllStringSubmatch(section, -1)
-	if len(blocks) != 2 {
-		g.Fatalf("the guide has %d blocks of commands, want one that installs and one that restores", len(blocks))
-	}
-	install := strings.Replace(blocks[0][1], "--email admin@", "--email "+g.admin+"@", 1)
-	next.passwords[g.admin] = dex.Password(next.page.shell(install))
-	output := next.page.shell(blocks[1][1], "users and blocks", "API tokens")
-	commands := valuesCommands.FindString(output)
-	if commands == "" {
-		g.Fatal("the restore printed no commands for the values")
-	}
-	next.page.shell(commands + " --yes") // there is no terminal to confirm the plan on
+	next.followInstall()
+	next.page.follow("5. Sign in")
+	restored := next.followOnTerminal("7. Restore the addons", "users and blocks", "API tokens")
+	next.followSettings(restored)
 	return next
 }
 
@@ -206,6 +198,7 @@ func tutorialNames(values, s3URL, ntfyURL string) []string {
 		"https://ntfy.example.org", ntfyURL,
 		"example.org", node.Domain,
 		"zae install --domain", "zae install -f " + values + " --domain",
+		"zae install --context practice --domain", "zae install -f " + values + " --context practice --domain",
 		"$RESTIC_PASSWORD", resticPassword,
 		"$AWS_ACCESS_KEY_ID", s3AccessKey,
 		"$AWS_SECRET_ACCESS_KEY", s3SecretKey,

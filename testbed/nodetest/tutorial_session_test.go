@@ -15,6 +15,7 @@ import (
 var (
 	sessionCommand = regexp.MustCompile(`(?m)^\$ (.*)$`)
 	confirmPrompt  = regexp.MustCompile(`\[(y/N|Y/n)\] $`)
+	dataLossPrompt = regexp.MustCompile(`Type "(\S+)" to confirm: $`)
 )
 
 // followSession runs the commands of a section's recorded sessions, and checks that their output contains each of want.
@@ -40,6 +41,18 @@ func (u *tutorial) followSession(heading string, want ...string) {
 	u.wantOutput(all, want)
 }
 
+// takeBlocks returns the shell blocks of a section, which must have that many.
+func (u *tutorial) takeBlocks(heading string, count int) (blocks []string) {
+	u.Helper()
+	for _, match := range shellBlock.FindAllStringSubmatch(u.takeSection(heading), -1) {
+		blocks = append(blocks, match[1])
+	}
+	if len(blocks) != count {
+		u.Fatalf("the section %q has %d blocks of commands, want %d", heading, len(blocks), count)
+	}
+	return blocks
+}
+
 // runOnTerminal runs a command that must succeed, confirms its plan, and returns what the terminal showed.
 func (u *tutorial) runOnTerminal(command string, columns uint16) string {
 	u.Helper()
@@ -59,6 +72,10 @@ func (u *tutorial) runOnTerminal(command string, columns uint16) string {
 		screen = append(screen, buffer[:n]...)
 		if confirmPrompt.Match(screen) {
 			_, err := io.WriteString(master, "y\r")
+			u.must(err)
+		}
+		if match := dataLossPrompt.FindSubmatch(screen); match != nil {
+			_, err := io.WriteString(master, string(match[1])+"\r")
 			u.must(err)
 		}
 	}

@@ -1,0 +1,214 @@
+package nodetest
+
+import (
+	"net/http"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"zaentrum.io/zae/testbed/dex"
+	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
+	"zaentrum.io/zae/testbed/stack"
+)
+
+const (
+	recoveryGuide = "docs/operate/recovery.md"
+	// wideTerminal has enough columns that no printed command is wrapped.
+	wideTerminal = 250
+
+	companyRows = "SELECT n FROM entries ORDER BY n"
+)
+
+// TestGuides_Recovery loses a cluster, and runs every command of the recovery guide: the practice run on a second node, and
+// then the recovery on a third.
+func TestGuides_Recovery(t *testing.T) {
+	tier.Slow(t)
+	lost := newLostCluster(t)
+	t.Run("practice", func(t *testing.T) { lost.testPractice(lost.startSuccessor(t)) })
+	t.Run("recovery", func(t *testing.T) { lost.testRecovery(lost.startSuccessor(t)) })
+}
+
+func (lost *lostCluster) testRecovery(g *guideNode) {
+	lost.company.connect(g.harness)
+	g.page.follow("1. Prepare")
+	g.followInstall()
+	g.followOnTerminal("4. Add your registry logins")
+	g.page.follow("5. Sign in")
+
+	services := g.page.takeBlocks("6. Create the other services", 2)
+	g.page.shell(strings.TrimSpace(services[0])+" || echo exit $?", "needs the service postgres/company", "exit 1")
+	g.page.runOnTerminal(services[1], wideTerminal)
+
+	restored := g.followOnTerminal("7. Restore the addons", "zae does not manage postgres/company", `Type "all" to confirm`)
+	if got := lost.company.query(g.harness, companyRows); got != "1 2 3" {
+		g.Errorf("after the restore, the external database has the rows %q, want those of the backup", got)
+	}
+	g.followSafetyRestore(restored)
+	g.followSettings(restored)
+	g.page.follow("10. Resume GitOps and pipelines")
+	g.awaitWiki("1.1.0")
+	g.page.follow("11. Check the result")
+
+	if got := lost.company.query(g.harness, companyRows); got != "1 2 3 4 5" {
+		g.Errorf("after the recovery, the external database has the rows %q, want the newer ones too", got)
+	}
+	lost.checkAddons(g, "1 2 3 4 5")
+	lost.checkTokens(g)
+	lost.checkLossesAreListed(g)
+	g.page.shell("zae whoami; zae user list; zae problem test-notification", "user admin", "delivered: ntfy")
+	g.checkWikiUpgrades()
+
+	g.page.takeSection(practiceHeading)
+	if block := shellBlock.FindString(g.page.text); block != "" {
+		g.Errorf("this part of the guide did not run:\n%s", block)
+	}
+}
+
+// followOnTerminal runs the one block of a section, confirms its plans, and checks that the output contains each of want.
+func (g *guideNode) followOnTerminal(heading string, want ...string) string {
+	g.Helper()
+	output := g.page.runOnTerminal(g.page.takeBlocks(heading, 1)[0], wideTerminal)
+	g.page.wantOutput(output, want)
+	return output
+}
+
+// followInstall installs zae for the admin who uses the CLI, and remembers their new password.
+func (g *guideNode) followInstall() {
+	g.Helper()
+	script := strings.Replace(g.page.takeBlocks("2. Install zae", 1)[0], "--email admin@", "--email "+g.admin+"@", 1)
+	g.passwords[g.admin] = dex.Password(g.page.runOnTerminal(script, wideTerminal))
+}
+
+var (
+	safetyBackupID = regexp.MustCompile(`to return to the replaced state: zae addon restore shop --backup (\w+)`)
+	installationID = regexp.MustCompile(`recovering installation (\w+):`)
+)
+
+// followSafetyRestore replaces the guide's example ID with the one that the restore printed.
+func (g *guideNode) followSafetyRestore(restored string) {
+	g.Helper()
+	id := safetyBackupID.FindStringSubmatch(restored)
+	if id == nil {
+		g.Fatal("the restore printed no safety backup of shop")
+	}
+	g.run(0, "addon backups shop", id[1])
+	script := g.page.takeBlocks("8. Return the newer rows of a surviving database", 1)[0]
+	g.page.runOnTerminal(strings.ReplaceAll(script, "12a8cd6a", id[1]), wideTerminal)
+}
+
+// followSettings also checks that the guide's commands are those that the restore printed, except for the example ID.
+func (g *guideNode) followSettings(restored string) {
+	g.Helper()
+	id := installationID.FindStringSubmatch(restored)
+	if id == nil {
+		g.Fatal("the restore named no installation")
+	}
+	script := strings.ReplaceAll(g.page.takeBlocks("9. Apply zae's settings", 1)[0], "92e4441a", id[1])
+	g.page.wantOutput(restored, strings.Split(strings.TrimSpace(script), "\n"))
+	g.page.runOnTerminal(script, wideTerminal)
+}
+
+// checkAddons reads the addons' rows and secrets, and their files as the user dev, who signs in with the old password.
+func (lost *lostCluster) checkAddons(g *guideNode, shopRows string) {
+	g.Helper()
+	if got := g.entries(); got != 3 {
+		g.Errorf("the ledger has %d rows and files, want 3", got)
+	}
+	if g.exec(g.ledgerPod(), `echo "$KEY $TOKEN"`) != lost.ledgerKey+" "+ledgerToken {
+		g.Error("the ledger's generated key or its secret input has changed")
+	}
+	rows := g.exec("deploy/shop", `psql -Atc "`+companyRows+`" "$DATABASE"`)
+	if got := strings.Join(strings.Fields(rows), " "); got != shopRows {
+		g.Errorf("shop reads the rows %q, want %q", got, shopRows)
+	}
+	g.awaitFile("ledger", "entries/2", "2")
+	g.awaitFile("shop", "invoice", "invoice")
+	g.awaitFile("wiki", "page", "welcome")
+}
+
+// awaitFile waits because an addon's certificate can be issued after it is Ready.
+func (g *guideNode) awaitFile(addon, path, want string) {
+	g.Helper()
+	token, err := g.signIn("dev")
+	g.must(err)
+	wait.For(g, addon+" serves "+path, func() error {
+		_, content, err := g.send(http.MethodGet, g.AddonURL(addon)+"/"+path, "", "Authorization", "Bearer "+token)
+		if err != nil {
+			return err
+		}
+		return wait.Equal(strings.TrimSpace(content), want)
+	})
+}
+
+// checkTokens checks that the token from the guide's command replaces the lost cluster's.
+func (lost *lostCluster) checkTokens(g *guideNode) {
+	g.Helper()
+	created, err := os.ReadFile(filepath.Join(g.page.dir, "ci-token"))
+	g.must(err)
+	for token, exit := range map[string]int{lost.apiToken: 5, strings.TrimSpace(string(created)): 0} {
+		result, err := g.Zae(g.ctx, stack.Call{Args: []string{"addon", "status", "wiki"}, Env: []string{"ZAE_TOKEN=" + token}})
+		g.must(err)
+		if result.Exit != exit {
+			g.Errorf("want exit %d with this token: %s", exit, result)
+		}
+	}
+}
+
+// loss is a row of the guide's list of what does not return, and a pattern for the objects that it explains.
+type loss struct {
+	row     string
+	objects *regexp.Regexp
+}
+
+var listedLosses = []loss{
+	{"An addon without a backup", regexp.MustCompile(`\blate\b`)},
+	{"A managed PostgreSQL that no addon is bound to", regexp.MustCompile(`\breports\b`)},
+	{"The CronJob `zae-backup`", regexp.MustCompile(`/zae-backup$`)},
+}
+
+// checkLossesAreListed compares the two clusters. The guide's list must have a row for each difference.
+func (lost *lostCluster) checkLossesAreListed(g *guideNode) {
+	g.Helper()
+	rows := []string{"API tokens"} // see checkTokens
+	current := g.durableObjects()
+	for _, object := range lost.objects {
+		if slices.Contains(current, object) {
+			continue
+		}
+		i := slices.IndexFunc(listedLosses, func(l loss) bool { return l.objects.MatchString(object) })
+		if i < 0 {
+			g.Errorf("%s did not return, and no row of the guide explains that", object)
+			continue
+		}
+		rows = append(rows, listedLosses[i].row)
+	}
+	if g.get("zaentrums/platform", ".spec.vpn") == "" {
+		rows = append(rows, "`spec.vpn`")
+	}
+	if users := g.run(0, "user list"); strings.Contains(users.Stderr, "reset-password guest") {
+		rows = append(rows, "Invitation links")
+	}
+
+	rows = slices.Compact(slices.Sorted(slices.Values(rows)))
+	g.Log("did not return:", rows)
+	g.page.wantOutput(g.page.takeSection("What does not return"), rows)
+}
+
+// checkWikiUpgrades changes only the version in the manifest, and applies it without --force-conflicts.
+func (g *guideNode) checkWikiUpgrades() {
+	g.Helper()
+	g.page.shell("sed -i s/1.1.0/1.2.0/ wiki.yaml; kubectl apply --server-side -f wiki.yaml")
+	g.awaitWiki("1.2.0")
+}
+
+// awaitWiki waits until a version of the wiki serves the file from its backup.
+func (g *guideNode) awaitWiki(version string) {
+	g.Helper()
+	g.awaitFile("wiki", "version", version)
+	g.awaitFile("wiki", "page", "welcome")
+	g.waitPhase("wiki", "Ready")
+}
