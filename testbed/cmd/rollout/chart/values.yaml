@@ -1,0 +1,3 @@
+version: v0
+sigterm: exit
+replicas: 1

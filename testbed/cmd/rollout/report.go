@@ -1,0 +1,72 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"text/tabwriter"
+	"time"
+)
+
+// reportTimes prints the median time of each milestone, and how much later than Helm each tool exited.
+func reportTimes(timed []measurement) error {
+	w := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', 0)
+	fmt.Fprintf(w, "ACTION\tSIGTERM\tTOOL\t%s\tRANGE\tAFTER HELM\n", strings.ToUpper(strings.Join(milestones, "\t")))
+	for _, action := range actions {
+		for _, sigterm := range sigtermModes {
+			helm := sortedTimes(timed, toolHelm, sigterm, action, commandExited)
+			for _, tool := range []string{toolZae, toolHelm} {
+				fmt.Fprintf(w, "%s\t%s\t%s\t", action, sigterm, tool)
+				for _, milestone := range milestones {
+					if times := sortedTimes(timed, tool, sigterm, action, milestone); len(times) > 0 {
+						fmt.Fprintf(w, "%.2fs\t", median(times))
+					} else {
+						fmt.Fprint(w, "-\t")
+					}
+				}
+				exits := sortedTimes(timed, tool, sigterm, action, commandExited)
+				fmt.Fprintf(w, "%.2fs to %.2fs\t%+.2fs\n", slices.Min(exits), slices.Max(exits), median(exits)-median(helm))
+			}
+		}
+	}
+	return w.Flush()
+}
+
+// sortedTimes returns the seconds until a milestone, in each round that reached it.
+func sortedTimes(timed []measurement, tool, sigterm, action, milestone string) []float64 {
+	var times []float64
+	for _, m := range timed {
+		took, reached := m.milestones[milestone]
+		if reached && m.tool == tool && m.sigterm == sigterm && m.action == action {
+			times = append(times, took.Seconds())
+		}
+	}
+	slices.Sort(times)
+	return times
+}
+
+func median(sorted []float64) float64 {
+	return (sorted[(len(sorted)-1)/2] + sorted[len(sorted)/2]) / 2
+}
+
+// reportRequests prints the tallies, and returns an error if a request failed or reached a replaced version.
+func reportRequests(tallies ...*tally) error {
+	var errs []error
+	w := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(w, "\nADDON\tREQUESTS\tFAILED\tOLD VERSION AFTER --wait\tSLOWEST")
+	for _, t := range tallies {
+		fmt.Fprintf(w, "%s\t%d\t%d\t%d\t%s\n", t.name, t.sent, len(t.failed), t.stale, t.slowest.Round(10*time.Millisecond))
+		if len(t.failed) > 0 {
+			errs = append(errs, fmt.Errorf("%s: the first failed request: %w", t.name, t.failed[0]))
+		}
+		if t.stale > 0 {
+			errs = append(errs, fmt.Errorf("%s: the replaced version answered after the command had exited", t.name))
+		}
+	}
+	if err := w.Flush(); err != nil {
+		return err
+	}
+	return errors.Join(errs...)
+}
