@@ -67,6 +67,7 @@ type deadlineBody struct {
 	control *http.ResponseController
 	timeout time.Duration
 	err     error
+	ended   atomic.Bool
 }
 
 func (b *deadlineBody) Read(p []byte) (int, error) {
@@ -85,12 +86,16 @@ func (b *deadlineBody) Read(p []byte) (int, error) {
 }
 
 // done clears the deadline. From now on the server reads only to detect a disconnect.
-func (b *deadlineBody) done() { _ = b.control.SetReadDeadline(time.Time{}) }
+func (b *deadlineBody) done() {
+	b.ended.Store(true)
+	_ = b.control.SetReadDeadline(time.Time{})
+}
 
 // isolatedWriter gives ReverseProxy its own header map and drops 1xx responses and trailers. ReverseProxy clears the
 // map after a 1xx response, which would otherwise let an app remove the portal's security headers.
 type isolatedWriter struct {
 	w           http.ResponseWriter
+	request     *deadlineBody
 	control     *http.ResponseController
 	timeout     time.Duration
 	header      http.Header
@@ -118,6 +123,11 @@ func (a *isolatedWriter) WriteHeader(status int) {
 	a.wroteHeader = true
 	a.w.Header()["Content-Type"] = nil // the server must not guess one
 	maps.Copy(a.w.Header(), a.header)
+	if !a.request.ended.Load() {
+		// To reuse the connection, the server would discard a part of the body, which the app may still be reading.
+		// EnableFullDuplex prevents that too, but makes the server panic if the app never reads the rest.
+		a.w.Header().Set("Connection", "close")
+	}
 	a.w.WriteHeader(status) // only buffers, so it needs no deadline
 }
 
