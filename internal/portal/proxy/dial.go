@@ -14,11 +14,6 @@ import (
 	"zaentrum.io/zae/internal/base/netguard"
 )
 
-const (
-	redials     = 3
-	redialPause = 500 * time.Millisecond
-)
-
 var errBlockedAddress = errors.New("resolves to a blocked address")
 
 // Dialer connects to Services by name only, and rejects IP literals. It checks the resolved address at connect time to
@@ -37,8 +32,12 @@ type Dialer struct {
 	resolver *net.Resolver
 }
 
-// Dial implements http.Transport.DialContext.
+// Dial implements http.Transport.DialContext. It takes at most RedialTime longer than Timeout.
 func (d *Dialer) Dial(ctx context.Context, network, addr string) (net.Conn, error) {
+	return redial(ctx, func(ctx context.Context) (net.Conn, error) { return d.dialOnce(ctx, network, addr) })
+}
+
+func (d *Dialer) dialOnce(ctx context.Context, network, addr string) (net.Conn, error) {
 	host, port, err := net.SplitHostPort(addr)
 	if err != nil {
 		return nil, errBlockedAddress
@@ -56,26 +55,6 @@ func (d *Dialer) Dial(ctx context.Context, network, addr string) (net.Conn, erro
 	guarded := net.Dialer{Timeout: d.Timeout, Resolver: d.resolver, Control: d.checkAddress}
 	return guarded.DialContext(ctx, network, addr)
 }
-
-// withRedial retries a connection that was refused or had no route. A Service's routing follows its pods with a delay,
-// so it can have no endpoint, or a deleted one, while the addon is ready. Nothing was sent, so any method is safe.
-func withRedial(dial dialFunc, pause time.Duration) dialFunc {
-	return func(ctx context.Context, network, addr string) (net.Conn, error) {
-		for attempt := 0; ; attempt++ {
-			conn, err := dial(ctx, network, addr)
-			if attempt == redials || (!errors.Is(err, syscall.ECONNREFUSED) && !errors.Is(err, syscall.EHOSTUNREACH)) {
-				return conn, err
-			}
-			select {
-			case <-ctx.Done():
-				return nil, err
-			case <-time.After(pause):
-			}
-		}
-	}
-}
-
-type dialFunc = func(ctx context.Context, network, addr string) (net.Conn, error)
 
 func (d *Dialer) checkAddress(_, address string, _ syscall.RawConn) error {
 	ap, err := netip.ParseAddrPort(address)
