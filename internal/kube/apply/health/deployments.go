@@ -130,8 +130,9 @@ func (r rollout) scalingUp(pods []*corev1.Pod, grace *gracePeriods) bool {
 	return len(pods) > 0 && int64(len(established)) <= r.available
 }
 
-// drainGrace is ample time for kube-proxy to stop sending connections to a terminating pod.
-const drainGrace = 10 * time.Second
+// drainGrace is time for kube-proxy to stop sending connections to a terminating pod, and for zae's proxy to stop reusing
+// its own. Each takes up to a second, and the time of a pod's deletion is rounded down to seconds.
+const drainGrace = 4 * time.Second
 
 // stillServes reports whether p is a pod of an old ReplicaSet that may still answer through a Service. A Deployment's
 // status does not count terminating pods.
