@@ -28,13 +28,22 @@ type Dialer struct {
 	Deny func(netip.Addr) (string, bool)
 	// Timeout limits each attempt to connect.
 	Timeout time.Duration
+	// Redial schedules the further attempts.
+	Redial Redial
 	// resolver overrides DNS in tests.
 	resolver *net.Resolver
 }
 
+// With returns a copy of d that has another schedule.
+func (d *Dialer) With(redial Redial) *Dialer {
+	changed := *d
+	changed.Redial = redial
+	return &changed
+}
+
 // Dial implements http.Transport.DialContext. It takes at most RedialTime longer than Timeout.
 func (d *Dialer) Dial(ctx context.Context, network, addr string) (net.Conn, error) {
-	return redial(ctx, func(ctx context.Context) (net.Conn, error) { return d.dialOnce(ctx, network, addr) })
+	return d.Redial.connect(ctx, func(ctx context.Context) (net.Conn, error) { return d.dialOnce(ctx, network, addr) })
 }
 
 func (d *Dialer) dialOnce(ctx context.Context, network, addr string) (net.Conn, error) {

@@ -6,10 +6,12 @@ import (
 	"errors"
 	"net"
 	"net/netip"
+	"os"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"zaentrum.io/zae/internal/portal/timing"
 )
@@ -154,4 +156,30 @@ func TestDial_BlocksNonServiceAddresses(t *testing.T) {
 	}
 	_ = conn.Close()
 	<-reached
+}
+
+// Each attempt resolves the name again, so a later one can get a blocked address.
+func TestDial_ChecksEveryAttempt(t *testing.T) {
+	t.Parallel()
+	names := newNameServer(t)
+	names.setAddr("127.0.0.1")
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer listener.Close()
+	_, port, _ := net.SplitHostPort(listener.Addr().String())
+
+	// The DNS server times out until the second attempt is due.
+	recovers := time.Now().Add(400 * time.Millisecond)
+	resolver := &net.Resolver{PreferGo: true, Dial: func(ctx context.Context, _, _ string) (net.Conn, error) {
+		if time.Now().Before(recovers) {
+			return nil, os.ErrDeadlineExceeded
+		}
+		return (&net.Dialer{}).DialContext(ctx, "udp", names.conn.LocalAddr().String())
+	}}
+	d := &Dialer{Timeout: time.Minute, resolver: resolver}
+	if _, err := d.Dial(t.Context(), "tcp", "example.other.svc:"+port); !errors.Is(err, errBlockedAddress) {
+		t.Errorf("got %v, want the later attempt to be blocked", err)
+	}
 }

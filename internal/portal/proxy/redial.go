@@ -1,6 +1,7 @@
 package proxy
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net"
@@ -10,45 +11,63 @@ import (
 	"zaentrum.io/zae/internal/base/async"
 )
 
-const (
-	dialAttempts   = 4
-	redialInterval = 500 * time.Millisecond
+// RedialTime is how long after the first attempt to connect the last one starts.
+const RedialTime = 1500 * time.Millisecond
 
-	// RedialTime is how long after the first attempt to connect the last one starts.
-	RedialTime = (dialAttempts - 1) * redialInterval
-)
+// Redial starts further attempts to connect until one succeeds. A Service's routing follows its pods with a delay, so it
+// can have no endpoint, or a deleted one, while the addon is ready, and an attempt stays with the pod that it was first
+// routed to. Earlier attempts continue, so a slow DNS server or link costs no extra time. Nothing has been sent, so this
+// is safe for every method.
+type Redial struct {
+	// Interval is the time between the starts of two attempts. The default is 500 ms.
+	Interval time.Duration
+	// AfterFailure, if set, limits how long the other attempts may take once one has failed.
+	AfterFailure time.Duration
+}
+
+// sharedRedial keeps the 503 of a shared addon prompt. Linux limits the rate of the ICMP errors with which a Service
+// without endpoints refuses connections, so the later attempts would often take their whole timeout.
+var sharedRedial = Redial{AfterFailure: RedialTime + 400*time.Millisecond}
 
 type dialResult struct {
 	conn net.Conn
 	err  error
 }
 
-// redial starts another attempt every redialInterval until one connects. A Service's routing follows its pods with a
-// delay, so it can have no endpoint, or a deleted one, while the addon is ready, and an attempt stays with the pod that
-// it was first routed to. Earlier attempts continue, so a slow DNS server or link costs no extra time.
-// Nothing has been sent, so this is safe for every method.
-func redial(ctx context.Context, dial func(context.Context) (net.Conn, error)) (net.Conn, error) {
+// connect returns the first connection, or else the first error.
+func (r Redial) connect(ctx context.Context, dial func(context.Context) (net.Conn, error)) (net.Conn, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 
+	interval := cmp.Or(r.Interval, 500*time.Millisecond)
+	attempts := 1 + RedialTime/interval
 	results := make(chan dialResult)
-	for attempt := range time.Duration(dialAttempts) {
-		go dialAfter(ctx, attempt*redialInterval, dial, results)
+	for attempt := range attempts {
+		go dialAfter(ctx, attempt*interval, dial, results)
 	}
 
-	var err error
-	for range dialAttempts {
+	var firstErr error
+	var giveUp <-chan time.Time
+	for range attempts {
 		select {
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		case <-giveUp:
+			return nil, firstErr
 		case result := <-results:
 			if !routingMayLag(result.err) {
 				return result.conn, result.err
 			}
-			err = result.err
-		case <-ctx.Done():
-			return nil, ctx.Err()
+			if firstErr != nil {
+				continue
+			}
+			firstErr = result.err
+			if r.AfterFailure > 0 {
+				giveUp = time.After(r.AfterFailure)
+			}
 		}
 	}
-	return nil, err
+	return nil, firstErr
 }
 
 // dialAfter makes one attempt, unless ctx is done before it is due. It closes a connection that is no longer needed.

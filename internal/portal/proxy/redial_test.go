@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net"
 	"os"
+	"slices"
 	"sync/atomic"
 	"syscall"
 	"testing"
@@ -20,6 +21,18 @@ type fakeAttempt struct {
 	err   error
 }
 
+const ms = time.Millisecond
+
+var (
+	connects   = fakeAttempt{}
+	slow       = fakeAttempt{takes: 1200 * ms}
+	refused    = fakeAttempt{err: syscall.ECONNREFUSED}
+	noRoute    = fakeAttempt{err: syscall.EHOSTUNREACH}
+	unanswered = fakeAttempt{takes: 5 * time.Second, err: os.ErrDeadlineExceeded}
+	blocked    = fakeAttempt{err: errBlockedAddress}
+	unknown    = fakeAttempt{err: &net.DNSError{IsNotFound: true}}
+)
+
 type fakeConn struct {
 	net.Conn
 	open *atomic.Int32
@@ -32,21 +45,7 @@ func (c fakeConn) Close() error {
 
 func TestRedial(t *testing.T) {
 	t.Parallel()
-	const ms = time.Millisecond
-	var (
-		connects   = fakeAttempt{}
-		slow       = fakeAttempt{takes: 1200 * ms}
-		refused    = fakeAttempt{err: syscall.ECONNREFUSED}
-		noRoute    = fakeAttempt{err: syscall.EHOSTUNREACH}
-		unanswered = fakeAttempt{takes: 5 * time.Second, err: os.ErrDeadlineExceeded}
-		blocked    = fakeAttempt{err: errBlockedAddress}
-		unknown    = fakeAttempt{err: &net.DNSError{IsNotFound: true}}
-	)
-	for name, tc := range map[string]struct {
-		attempts []fakeAttempt
-		takes    time.Duration
-		err      error
-	}{
+	for name, tc := range map[string]redialCase{
 		"the first attempt connects":       {[]fakeAttempt{connects}, 0, nil},
 		"routing catches up":               {[]fakeAttempt{noRoute, refused, connects}, 1000 * ms, nil},
 		"routed to a deleted pod":          {[]fakeAttempt{unanswered, unanswered, connects}, 1000 * ms, nil},
@@ -60,47 +59,74 @@ func TestRedial(t *testing.T) {
 		"a blocked address later":          {[]fakeAttempt{unanswered, blocked}, 500 * ms, blocked.err},
 		"no such Service":                  {[]fakeAttempt{unknown}, 0, unknown.err},
 	} {
-		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
-				var calls, open atomic.Int32
-				fakeDial := func(ctx context.Context) (net.Conn, error) {
-					attempt := tc.attempts[min(int(calls.Add(1)), len(tc.attempts))-1]
-					if !async.Sleep(ctx, attempt.takes) {
-						return nil, ctx.Err()
-					}
-					if attempt.err != nil {
-						return nil, attempt.err
-					}
-					open.Add(1)
-					return fakeConn{open: &open}, nil
-				}
-
-				start := time.Now()
-				conn, err := redial(t.Context(), fakeDial)
-				if took := time.Since(start); took != tc.takes || !errors.Is(err, tc.err) {
-					t.Errorf("got %v after %s, want %v after %s", err, took, tc.err, tc.takes)
-				}
-				if err == nil {
-					_ = conn.Close()
-				}
-
-				time.Sleep(time.Minute)
-				if int(calls.Load()) != len(tc.attempts) || open.Load() != 0 {
-					t.Errorf("made %d attempts and left %d connections open, want %d and 0", calls.Load(), open.Load(), len(tc.attempts))
-				}
-			})
-		})
+		t.Run(name, func(t *testing.T) { tc.check(t, Redial{}) })
 	}
+}
+
+func TestRedial_SharedAddon(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]redialCase{
+		"routing catches up":        {[]fakeAttempt{refused, unanswered, refused, connects}, 1500 * ms, nil},
+		"a slow DNS server or link": {[]fakeAttempt{{takes: 4900 * ms}, unanswered, unanswered, unanswered}, 4900 * ms, nil},
+		"ICMP errors are limited":   {[]fakeAttempt{refused, unanswered, unanswered, unanswered}, 1900 * ms, refused.err},
+	} {
+		t.Run(name, func(t *testing.T) { tc.check(t, sharedRedial) })
+	}
+}
+
+func TestRedial_ShortInterval(t *testing.T) {
+	t.Parallel()
+	redial := Redial{Interval: 100 * ms}
+	redialCase{[]fakeAttempt{refused, unanswered, connects}, 200 * ms, nil}.check(t, redial)
+	redialCase{slices.Repeat([]fakeAttempt{refused}, 16), RedialTime, refused.err}.check(t, redial)
+}
+
+// redialCase lists every attempt that must be made, and when and how they end.
+type redialCase struct {
+	attempts []fakeAttempt
+	takes    time.Duration
+	err      error
+}
+
+func (tc redialCase) check(t *testing.T, redial Redial) {
+	synctest.Test(t, func(t *testing.T) {
+		var calls, open atomic.Int32
+		fakeDial := func(ctx context.Context) (net.Conn, error) {
+			attempt := tc.attempts[min(int(calls.Add(1)), len(tc.attempts))-1]
+			if !async.Sleep(ctx, attempt.takes) {
+				return nil, ctx.Err()
+			}
+			if attempt.err != nil {
+				return nil, attempt.err
+			}
+			open.Add(1)
+			return fakeConn{open: &open}, nil
+		}
+
+		start := time.Now()
+		conn, err := redial.connect(t.Context(), fakeDial)
+		if took := time.Since(start); took != tc.takes || !errors.Is(err, tc.err) {
+			t.Errorf("got %v after %s, want %v after %s", err, took, tc.err, tc.takes)
+		}
+		if err == nil {
+			_ = conn.Close()
+		}
+
+		time.Sleep(time.Minute)
+		if int(calls.Load()) != len(tc.attempts) || open.Load() != 0 {
+			t.Errorf("made %d attempts and left %d connections open, want %d and 0", calls.Load(), open.Load(), len(tc.attempts))
+		}
+	})
 }
 
 func TestRedial_StopsWithItsContext(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		ctx, cancel := context.WithTimeout(t.Context(), redialInterval/2)
+		ctx, cancel := context.WithTimeout(t.Context(), 250*ms)
 		defer cancel()
 		start := time.Now()
-		_, err := redial(ctx, func(context.Context) (net.Conn, error) { return nil, syscall.ECONNREFUSED })
-		if took := time.Since(start); took != redialInterval/2 || !errors.Is(err, context.DeadlineExceeded) {
+		_, err := Redial{}.connect(ctx, func(context.Context) (net.Conn, error) { return nil, syscall.ECONNREFUSED })
+		if took := time.Since(start); took != 250*ms || !errors.Is(err, context.DeadlineExceeded) {
 			t.Errorf("got %v after %s, want the context's error at its deadline", err, took)
 		}
 	})
