@@ -60,6 +60,7 @@ var argoCDGuide = guide{page: "docs/tenants/argocd.md", setup: func(s *shell) {
 }}
 
 var vaultGuide = guide{page: "docs/tenants/vault.md", setup: func(s *shell) {
+	guide{page: "docs/tenants/argocd.md", from: "## Create a tenant", until: "## Install"}.run(s)
 	s.run("zae install --set services.enabled=true")
 	request := yamlBlock(s, "docs/services/operators.md", "CapabilityRequest")
 	s.apply(strings.Replace(request, "[external-secrets]", "[external-secrets, vault-config-operator]", 1))
