@@ -43,10 +43,10 @@ func TestTemplates_Tutorial(t *testing.T) {
 	h.apply(namespaces.String())
 	h.waitQuotas("10 10 10 10 10 10 80")
 	empty := h.tutorialFile("templates.yaml", ":= .parameters.sizes", ":= dict")
-	h.checkOutput(h.template("diff", "-f", empty), "would be held")
+	h.checkOutput(h.template("diff", "-f", empty), "would wait until you run zae template approve")
 	h.kubectl("apply", "-f", empty)
 	h.waitField("templateinstance/tenant-acme", ".status.heldPrune.count", "12")
-	h.checkOutput(h.template("status", "tenant-acme"), "Held deletions", "zae template approve")
+	h.checkOutput(h.template("status", "tenant-acme"), "Waiting deletions", "zae template approve")
 	h.waitQuotas("10 10 10 10 10 80") // globex is below the threshold
 	h.checkOutput(h.template("approve", "tenant-acme", "--yes"), "approved the deletion of 12 objects")
 	h.waitQuotas("")

@@ -100,7 +100,7 @@ func TestClusterCommands(t *testing.T) {
 		diff(`"small" .metadata`, `"large" .metadata`).expect(t, 0, "25 of 25", "48 update")
 		diff("name: view", "name: edit").expect(t, 0, "replace RoleBinding/tenant-viewers in 23 namespaces roleRef.name view → edit", "0 add, 0 update, 24 replace, 0 delete")
 		diff("tenant-viewers", "renamed").expect(t, 0, "24 add, 0 update, 24 delete")
-		diff("io/tenant", "io/typo").expect(t, 0, "would be held", "72 delete")
+		diff("io/tenant", "io/typo").expect(t, 0, "would wait until you run zae template approve", "72 delete")
 		diff("io/tenant", "io/typo").expect(t, 0, "RoleBinding/tenant-viewers in 24 namespaces waits (Held)")
 		diff("small: 10", "tiny: 10").expect(t, 1, "would fail:", "23 instances would fail")
 		diff("kind: Namespace", "kind: secret").expect(t, 1, "must be spelled Secret")
@@ -144,7 +144,7 @@ func TestClusterCommands(t *testing.T) {
 			expect(t, 0, "Plan for zaentrum/homes delete Namespace/created", "orphan Namespace/adopted", "Data at risk deletes Namespace/created Not checked", "1 of 1")
 		small := strings.ReplaceAll(homes, "homes", "small")
 		fakeController(t, c, fmt.Sprintf(small, fmt.Sprintf(namespace+namespace, "sun", "wind")))
-		run(t, fmt.Sprintf(small, "# nothing"), "diff -f -"+k).expect(t, 0, "Namespace/sun waits (DataHeld)", "the deletion of data would be held")
+		run(t, fmt.Sprintf(small, "# nothing"), "diff -f -"+k).expect(t, 0, "Namespace/sun waits (DataHeld)", "the deletion of data would wait")
 	})
 	t.Run("diff does not list data that is handed over", func(t *testing.T) {
 		const document = "---\n{apiVersion: templates.zaentrum.io/v1alpha1, kind: %s, metadata: {name: %s, namespace: zaentrum}, spec: %s}\n"
@@ -208,7 +208,7 @@ func TestClusterCommands(t *testing.T) {
 				t.Errorf("approval = %q, want %q", got, want)
 			}
 		}
-		run(t, "", "approve tenants -y"+k).expect(t, 1, "no held deletions")
+		run(t, "", "approve tenants -y"+k).expect(t, 1, "no deletions that need approval")
 		updateStatus(t, c, "tenants", func(i *templatesv1.TemplateInstance) {
 			i.Status.HeldPrune = &templatesv1.HeldPrune{Digest: "abc", Count: 24, Objects: []string{"Namespace/home", "first"}}
 			i.Status.Kept = []templatesv1.KeptObjects{{Reason: "Held", Count: 24, Objects: []string{"first"}}}

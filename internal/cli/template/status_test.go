@@ -39,9 +39,9 @@ func checkFamilyStatus(t *testing.T, c client.Client, k string) {
 	updateStatus(t, c, "crew-7", func(i *templatesv1.TemplateInstance) {
 		i.Status.HeldPrune = &templatesv1.HeldPrune{Digest: "abc", Count: 12}
 	})
-	run(t, "", "status crews --wait"+k).expect(t, 1, "is Ready; 1 of 20 child instances held", "error: 1 of 21 instances held")
+	run(t, "", "status crews --wait"+k).expect(t, 1, "is Ready; 1 of 20 child instances awaiting approval", "error: 1 of 21 instances awaiting approval")
 	fail(3, templatesv1.ReasonOwnershipConflict, "already exists")
-	runAt(t, 80, "", "status crews"+k).expectRows(t, 20).expect(t, 0, "is Ready; 1 of 20 child instances failed, 1 held",
+	runAt(t, 80, "", "status crews"+k).expectRows(t, 20).expect(t, 0, "is Ready; 1 of 20 child instances failed, 1 awaiting approval",
 		"kubectl annotate networkpolicy.networking.k8s.io/crew templates.zaentrum.io/adopt=zaentrum/crew-3 --overwrite -n ns-3")
 
 	updateStatus(t, c, "crew-7", func(i *templatesv1.TemplateInstance) { i.Status.HeldPrune = nil })

@@ -114,7 +114,7 @@ describe('template instances', () => {
       json({ instances: [...failed, other, root], matched: 22, failed: 21 }),
     )
     visit(server, { page: 'templates' })
-    for (const text of ['21 children failed', '1 child held', /^tenant-0 and 19 other/, 'Unknown size'])
+    for (const text of ['21 children failed', '1 child awaiting approval', /^tenant-0 and 19 other/, 'Unknown size'])
       await screen.findByText(text)
     expect(screen.getAllByText(/Invalid quota/)).toHaveLength(1)
   })

@@ -278,7 +278,7 @@ function InstanceState({ instance }: { instance: TemplateInstanceSummary }) {
     <span className="row tight">
       <Badge tone={stalled ? 'neutral' : (tones[phase] ?? 'busy')}>{phase}</Badge>
       {failedChildren ? <Badge tone="bad">{`${countChildren(failedChildren)} failed`}</Badge> : null}
-      {heldChildren ? <Badge tone="warn">{`${countChildren(heldChildren)} held`}</Badge> : null}
+      {heldChildren ? <Badge tone="warn">{`${countChildren(heldChildren)} awaiting approval`}</Badge> : null}
       {instance.heldDeletions ? <Badge tone="warn">Needs approval</Badge> : null}
       {instance.dataDeletions && !instance.heldDeletions ? <Badge tone="warn">Deleting data soon</Badge> : null}
     </span>

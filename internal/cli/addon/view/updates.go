@@ -179,7 +179,7 @@ func AddAutoUpdateRows(t *ui.Table, auto *apitype.AutoUpdate) {
 		t.Row("last update", describeOutcome(last))
 	}
 	if review != nil && (last == nil || last.Version != review.Version) {
-		t.Row("held update", describeOutcome(review))
+		t.Row("next update", describeOutcome(review))
 	}
 }
 
