@@ -29,7 +29,15 @@ func isDiskFull(err error) bool {
 		return dbErr.Code == "53100"
 	}
 	dbErr, ok := errors.AsType[*sqlite.Error](err)
-	return ok && dbErr.Code()&0xff == sqlite3.SQLITE_FULL
+	isFull := ok && dbErr.Code()&0xff == sqlite3.SQLITE_FULL
+	return isFull || isSharedMemoryFull(err)
+}
+
+// isSharedMemoryFull reports whether SQLite could not enlarge its -shm file, which is its first write after a start. It calls
+// that an I/O error.
+func isSharedMemoryFull(err error) bool {
+	dbErr, ok := errors.AsType[*sqlite.Error](err)
+	return ok && dbErr.Code() == sqlite3.SQLITE_IOERR_SHMSIZE
 }
 
 func (s *sqlStore) diskFullError() *fault.Fault {

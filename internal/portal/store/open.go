@@ -64,17 +64,21 @@ func (s *sqlStore) startupError(err error) error {
 	}
 	err = s.classify(err)
 	if f, ok := errors.AsType[*fault.Fault](err); ok && f.Code == fault.Database {
-		return fault.New(fault.Database, "database %s: %s", s.name, Cause(err)).WithHint("%s", f.Hint).WithCause(err)
+		cause := Cause(err)
+		if isSharedMemoryFull(err) {
+			cause += ", which usually means that the disk is full"
+		}
+		return fault.New(fault.Database, "database %s: %s", s.name, cause).WithHint("%s", f.Hint).WithCause(err)
 	}
 	return fmt.Errorf("database %s: %w", s.name, err)
 }
 
-// accessMode selects the PostgreSQL servers that a store accepts.
+// accessMode is the access that a store needs to its database.
 type accessMode int
 
 const (
 	readWrite accessMode = iota
-	// readOnly also accepts a standby.
+	// readOnly also accepts a PostgreSQL standby. With openExisting, it accepts an SQLite file that cannot be written.
 	readOnly
 )
 
