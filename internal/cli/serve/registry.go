@@ -32,8 +32,8 @@ func newRegistryCopy(a *cmdutil.App) *cobra.Command {
 		Short: "copy the database to an empty one",
 		Long: `Copy the database to an empty one, as a backup or to migrate between SQLite and PostgreSQL. FROM and
 TO are SQLite file paths or postgres://USER@HOST:5432/NAME; put passwords in PGPASSWORD or
-PGPASSFILE. FROM may be in use: the copy is a consistent snapshot. Sessions, API tokens and the
-passwords that users created for their clients are not copied.`,
+PGPASSFILE. FROM may be in use or read-only: the copy is a consistent snapshot. Sessions, API tokens
+and the passwords that users created for their clients are not copied.`,
 		Example: `  zae registry copy /var/lib/zae/registry.db backup.db
   zae registry copy /var/lib/zae/registry.db postgres://zae@db:5432/zae`,
 		Args: cmdutil.ExactArgs("FROM", "TO"),

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/pressly/goose/v3"
+
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -45,29 +47,42 @@ var tableSince = map[string]int64{
 	"credentials":           17,
 }
 
-// Copy copies a snapshot of one database into another and returns the number of rows. The source may be in use and is
-// not migrated. The target is created if needed and must be empty. On error no rows are copied.
+// Copy copies a snapshot of one database into another and returns the number of rows. The source may be in use or
+// read-only, and is not migrated. The target is created if needed and must be empty. It receives all rows or none.
 func Copy(ctx context.Context, from, to string) (int, error) {
-	source, err := openExisting(ctx, from)
+	source, err := openExisting(ctx, from, readOnly)
 	if err != nil {
 		return 0, err
 	}
-	defer func() { _ = source.db.Close() }()
+	defer func() { _ = source.Close() }()
 	target, err := openMigrated(ctx, to, "")
 	if err != nil {
 		return 0, err
 	}
 	rows, err := copyRows(ctx, source, target, tables, func(querier) error { return nil })
-	return rows, errors.Join(err, target.db.Close())
+	if err == nil {
+		err = target.checkpoint(ctx)
+	}
+	return rows, errors.Join(err, target.Close())
+}
+
+// checkpoint moves an SQLite database's rows from its -wal file into the main file, which users save as the whole backup.
+// Closing does that too, but does not report a failure.
+func (s *sqlStore) checkpoint(ctx context.Context) error {
+	if s.dialect.goose != goose.DialectSQLite3 {
+		return nil
+	}
+	_, err := s.db.ExecContext(ctx, "PRAGMA wal_checkpoint")
+	return s.startupError(err)
 }
 
 // UncopiedTokens returns the API tokens that Copy leaves behind in a database.
 func UncopiedTokens(ctx context.Context, from string) ([]Credential, error) {
-	source, err := openExisting(ctx, from)
+	source, err := openExisting(ctx, from, readOnly)
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = source.db.Close() }()
+	defer func() { _ = source.Close() }()
 	version, err := source.schemaVersion(ctx)
 	if err != nil {
 		return nil, err
@@ -79,21 +94,29 @@ func UncopiedTokens(ctx context.Context, from string) ([]Credential, error) {
 }
 
 // openExisting opens a database without creating or migrating it.
-func openExisting(ctx context.Context, dsn string) (*sqlStore, error) {
-	if !strings.Contains(dsn, "://") {
-		if _, err := os.Stat(dsn); err != nil {
-			return nil, fault.New(fault.Usage, "database %s not found", dsn).WithCause(err)
-		}
-	}
-	s, err := open(dsn, readOnly)
+func openExisting(ctx context.Context, dsn string, mode accessMode) (*sqlStore, error) {
+	s, err := openWithoutCreating(ctx, dsn, mode)
 	if err != nil {
 		return nil, err
 	}
 	if err := s.checkCopyable(ctx); err != nil {
-		_ = s.db.Close()
+		_ = s.Close()
 		return nil, err
 	}
 	return s, nil
+}
+
+func openWithoutCreating(ctx context.Context, dsn string, mode accessMode) (*sqlStore, error) {
+	if strings.Contains(dsn, "://") {
+		return open(dsn, mode)
+	}
+	if _, err := os.Stat(dsn); err != nil {
+		return nil, fault.New(fault.Usage, "database %s not found", dsn).WithCause(err)
+	}
+	if mode == readOnly {
+		return openSQLiteSource(ctx, dsn)
+	}
+	return open(dsn, mode)
 }
 
 // checkCopyable fails unless Copy can read the database's schema.

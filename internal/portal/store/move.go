@@ -45,7 +45,7 @@ type move struct {
 }
 
 func openMove(ctx context.Context, from, to, serviceUID string) (*move, error) {
-	source, err := openExisting(ctx, from)
+	source, err := openExisting(ctx, from, readWrite)
 	if err != nil {
 		return nil, err
 	}

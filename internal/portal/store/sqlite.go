@@ -18,19 +18,18 @@ const InMemory = ":memory:"
 // maxReaders is the connection pool size. SQLite allows only one writer regardless.
 const maxReaders = 4
 
+const busyTimeout = "busy_timeout(5000)"
+
 func openSQLite(path string) (*sqlStore, error) {
 	// Immediate transactions make writers queue up instead of failing halfway. Writes are rare, so full sync is cheap.
 	query := url.Values{
 		"_txlock": {"immediate"},
 		"_pragma": {
-			"busy_timeout(5000)", "journal_mode(WAL)", "foreign_keys(1)", "synchronous(FULL)",
+			busyTimeout, "journal_mode(WAL)", "foreign_keys(1)", "synchronous(FULL)",
 		},
 	}
 
-	connections := maxReaders
-	if path == InMemory {
-		connections = 1 // each connection would get a separate database
-	} else {
+	if path != InMemory {
 		// Create the file as private. SQLite copies its mode to the WAL and shared memory files.
 		f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600)
 		if err == nil {
@@ -39,6 +38,14 @@ func openSQLite(path string) (*sqlStore, error) {
 		if err != nil {
 			return nil, fault.New(fault.Database, "database: %s", err).WithCause(err)
 		}
+	}
+	return connectSQLite(path, query)
+}
+
+func connectSQLite(path string, query url.Values) (*sqlStore, error) {
+	connections := maxReaders
+	if path == InMemory {
+		connections = 1 // each connection would get a separate database
 	}
 
 	dsn := "file:" + (&url.URL{Path: path}).EscapedPath() + "?" + query.Encode()

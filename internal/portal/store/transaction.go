@@ -3,8 +3,10 @@ package store
 import (
 	"context"
 	"database/sql"
+	"errors"
 	"fmt"
 	"math/rand/v2"
+	"os"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -25,6 +27,8 @@ type sqlStore struct {
 	awaitsSwitchover bool
 	// claim is the PVC that holds the database, if that is known.
 	claim string
+	// temporaryDir holds a temporary copy of an SQLite file. Close deletes it.
+	temporaryDir string
 	// diskFull is set by a write that finds the disk full, and cleared by CheckDisk.
 	diskFull atomic.Bool
 
@@ -61,7 +65,13 @@ func (s *sqlStore) Ping(ctx context.Context) error {
 	})
 }
 
-func (s *sqlStore) Close() error { return s.db.Close() }
+func (s *sqlStore) Close() error {
+	err := s.db.Close()
+	if s.temporaryDir != "" {
+		err = errors.Join(err, os.RemoveAll(s.temporaryDir))
+	}
+	return err
+}
 
 // query runs do without a transaction.
 func (s *sqlStore) query(ctx context.Context, do func(context.Context, querier) error) error {
