@@ -94,6 +94,8 @@ type ownerState struct {
 	writes  lastwrite.Tracker[manifest.ID, write] // so that a lagging cache causes no second write
 	dryRuns map[dryRunKey]dryRunResult
 	checked [sha256.Size]byte // see MarkChecked
+
+	unrepairable map[manifest.ID]string // see planRepair
 }
 
 type write struct {

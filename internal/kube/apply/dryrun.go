@@ -69,7 +69,7 @@ type step struct {
 	foreign bool // found only if failures are isolated
 	missing prerequisite
 	version string // resourceVersion precondition, if any
-	patch   []byte // sent before the apply; see resolveConflicts
+	patch   []byte // sent before the apply; see resolveConflicts and keepEmptiedFields
 
 	adopts, fromHelm bool
 }
@@ -121,6 +121,9 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 		if err != nil {
 			return nil, err
 		}
+		if upToDate && c.planRepair(ctx, o, want, &s) {
+			upToDate = false
+		}
 
 		switch {
 		case exists && u.GetDeletionTimestamp() != nil:
@@ -138,6 +141,7 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 		}
 	}
 
+	c.forgetRepairs(o, r.live)
 	if err := c.dryRunSteps(ctx, o, r.steps, anyAge); err != nil {
 		return nil, err
 	}
@@ -255,6 +259,7 @@ func (c *Cluster) dryRunStep(ctx context.Context, o Owner, s *step, anyAge bool)
 	}
 	s.sentAt = c.now()
 	result, err := c.dryRunWrite(ctx, o, s)
+	result, err = c.keepEmptiedFields(ctx, o, s, result, err)
 	if c.mayConflict(*s, result, err) {
 		resolved, failure := c.resolveConflicts(ctx, s)
 		if failure != nil {

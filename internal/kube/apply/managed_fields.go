@@ -70,8 +70,9 @@ func (c *Cluster) upToDate(want manifest.Object, live *unstructured.Unstructured
 	if !ok {
 		return false
 	}
-	if c.Types == nil && !scheme.Scheme.Recognizes(want.ID().GVK()) {
-		return intact(want.Tree, live.Object, mine) && !c.needsTakeover(live, mine)
+	if c.Types == nil && isCustomResource(want.ID()) {
+		covered := mine.Union(c.satisfiedEmptyLists(want, live, mine))
+		return intact(want.Tree, live.Object, covered) && !c.needsTakeover(live, mine)
 	}
 	fields, err := c.fieldSet(want)
 	if err != nil {

@@ -15,7 +15,8 @@ func intact(want, live map[string]any, mine *fieldpath.Set) bool {
 	return contains(live, want) && ownsFields(mine.Union(neverOwned), want)
 }
 
-// contains reports whether live has all the fields of want, and its list items in the same order.
+// contains reports whether live has all the fields of want, and its list items in the same order. It accepts a
+// missing value for an empty map or list; see planRepair.
 func contains(live, want any) bool {
 	switch want := want.(type) {
 	case map[string]any:
