@@ -2,7 +2,7 @@ package v1alpha1
 
 import "slices"
 
-// KeepsData reports whether the addon's PVCs outlive it.
+// KeepsData reports whether the addon's PVCs are kept when it is deleted, and when its chart no longer renders them.
 func (a *ZaentrumAddon) KeepsData() bool { return a.Annotations[AnnotationKeepData] == "true" }
 
 // KeepsValues reports whether the addon's values Secrets outlive it. Kept data may be unreadable without them.

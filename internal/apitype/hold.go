@@ -40,9 +40,17 @@ type Hold struct {
 
 func (h Hold) String() string {
 	if h.Detail == "" {
-		return HoldReasons[h.Reason]
+		return h.Summary()
 	}
-	return HoldReasons[h.Reason] + ": " + h.Detail
+	return h.Summary() + ": " + h.Detail
+}
+
+// Summary describes the hold without its detail, and so never quotes a value.
+func (h Hold) Summary() string {
+	if h.Difference == v1alpha1.DifferenceClaimDeleted { // the plan itself deletes no data, so the PVC is kept
+		return "it drops a PVC"
+	}
+	return HoldReasons[h.Reason]
 }
 
 // Hold returns why the planned change needs review. It returns nil only if the plan was compared with the deployed

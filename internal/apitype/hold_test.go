@@ -6,6 +6,19 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
+func TestHold_VersionThatDropsKeptPVC(t *testing.T) {
+	t.Parallel()
+	dropped := v1alpha1.Difference{ID: v1alpha1.DifferenceClaimDeleted, Message: "PersistentVolumeClaim/data: the PVC is no longer rendered"}
+	plan := &v1alpha1.Plan{
+		Chart:      v1alpha1.PlanChart{Digest: "sha256:a"},
+		Comparison: &v1alpha1.Comparison{Differences: []v1alpha1.Difference{dropped}},
+	}
+	hold := (&AddonChart{Phase: v1alpha1.PhasePlanned, Plan: plan}).Hold()
+	if want := "it drops a PVC: " + dropped.Message; hold == nil || hold.Reason != HeldDeletesData || hold.String() != want {
+		t.Errorf("got the hold %#v, want the reason DeletesData and the text %q", hold, want)
+	}
+}
+
 func TestHold(t *testing.T) {
 	t.Parallel()
 	harmless := &v1alpha1.Comparison{Harmless: true, Differences: []v1alpha1.Difference{{ID: "image-tag", Harmless: true}}}

@@ -77,9 +77,10 @@ func (c *comparer) compareObjects() {
 	c.compareWarnings(Chart, Chart)
 }
 
-// claimProblem describes a PVC that the new version lacks. The operator keeps the data of another chart.
+// claimProblem describes a PVC that the new version lacks. The operator keeps it on request, or if it is another chart's.
 func (c *comparer) claimProblem() string {
-	if !strings.EqualFold(c.before.Chart.Name, c.after.Chart.Name) {
+	otherChart := !strings.EqualFold(c.before.Chart.Name, c.after.Chart.Name)
+	if otherChart || c.after.KeepsData {
 		return "the PVC is no longer rendered"
 	}
 	return "the PVC is no longer rendered, so upgrading deletes it"

@@ -90,34 +90,6 @@ func unusedKeptWarnings(obs *apply.Observation) (warnings []string) {
 	return warnings
 }
 
-func wasKept(o manifest.Object) bool { return object.WasKept(o.ID(), o.Unstructured()) }
-
-// reasonToKeep returns why an obsolete object is kept instead of pruned by a plan, or "".
-func (r Request) reasonToKeep(p *v1alpha1.Plan, o manifest.Object) string {
-	otherChart := r.DeployedName != "" && !strings.EqualFold(r.DeployedName, p.Chart.Name)
-	switch id := o.ID(); {
-	case wasKept(o):
-		return "is kept again, because no healthy revision has used it since it was taken back"
-	case id.IsDataKind() && r.Atomic.IsRollback() && slices.Contains(r.Atomic.VolumeClaims, id.Name):
-		return "is kept, because nobody has reviewed the plan of an automatic rollback"
-	case id.IsDataKind() && otherChart:
-		return "is kept, because it holds the data of another chart, " + r.DeployedName + "; a rollback takes it back"
-	}
-	return ""
-}
-
-// omitKept removes the objects that are kept instead of pruned from a plan's deletions.
-func (r Request) omitKept(p *v1alpha1.Plan, owned manifest.Set) {
-	for _, o := range owned {
-		ref := plan.Ref(o.ID())
-		if reason := r.reasonToKeep(p, o); reason != "" && slices.Contains(p.Changes.Removed, ref) {
-			p.Changes.Removed = slices.DeleteFunc(p.Changes.Removed, func(removed v1alpha1.ObjectRef) bool { return removed == ref })
-			plan.AddEffect(p, v1alpha1.DetailKept, ref, reason)
-		}
-	}
-	p.DeletesData = plan.Data(p.Changes.Removed)
-}
-
 // addAdoptionEffects reports the kept data that is taken back, and adopted Secrets whose data changes, since stored
 // data may depend on the current values.
 func addAdoptionEffects(p *v1alpha1.Plan, owner apply.Owner, obs *apply.Observation, changes []apply.Change) {

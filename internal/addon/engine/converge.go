@@ -22,8 +22,10 @@ type Converged struct {
 	Pruned []manifest.ID
 	// Kept lists the obsolete data that no longer belongs to the addon, and that a revision can take back.
 	Kept []manifest.ID
-	// PendingPrune lists the obsolete objects that are kept until the revision is healthy.
+	// PendingPrune lists the obsolete objects that stay until the revision is healthy, and also those in Protected.
 	PendingPrune []manifest.ID
+	// Protected lists the obsolete PVCs that stay with the addon while it has the annotation zaentrum.io/keep-data.
+	Protected []manifest.ID
 	// Live are the addon's objects after the apply.
 	Live manifest.Set
 }
@@ -32,7 +34,8 @@ type Converged struct {
 // be pruned, and no kept data to be confirmed.
 func (c *Converged) Settled() bool {
 	changed := len(c.Report.Applied)+len(c.Pruned)+len(c.Kept) > 0
-	return c.Applied && !changed && len(c.PendingPrune) == 0 && !slices.ContainsFunc(c.Live, wasKept)
+	awaitsPrune := len(c.PendingPrune) > len(c.Protected)
+	return c.Applied && !changed && !awaitsPrune && !slices.ContainsFunc(c.Live, wasKept)
 }
 
 // Converge applies the chart unless the plan is blocked. If it is blocked only because the cluster rejects an object,
@@ -78,12 +81,16 @@ func (e *Engine) prune(ctx context.Context, r Request, owner apply.Owner, out *C
 	defer func() { end(err) }()
 	for _, o := range e.Cluster.Obsolete(owner, desired, out.Observed) {
 		prunedAtOnce := object.IsDeployment(o) || object.IsJob(o) || object.Is(o, "", "Service")
+		decision, _ := r.decide(out.Plan, o)
 		switch id := o.ID(); {
-		case r.reasonToKeep(out.Plan, o) != "":
+		case decision == released:
 			if err := e.Cluster.Keep(ctx, owner, o); err != nil {
 				return err
 			}
 			out.Kept = append(out.Kept, id)
+		case decision == protected:
+			out.Protected = append(out.Protected, id)
+			out.PendingPrune = append(out.PendingPrune, id)
 		case !accepted && !prunedAtOnce:
 			out.PendingPrune = append(out.PendingPrune, id)
 		}

@@ -93,10 +93,16 @@ type Request struct {
 	Workloads manifest.Set
 	// Adopt is the value of the annotation zaentrum.io/adopt.
 	Adopt string
-	// Annotations are the addon's. They hold its restart and rerun requests.
+	// Annotations are the addon's. They hold its restart and rerun requests, and zaentrum.io/keep-data.
 	Annotations map[string]string
 	// Atomic is the atomic request that applies to this spec, or nil. It limits what is pruned.
 	Atomic *v1alpha1.AtomicRequest
+	// UnfinishedRollback is Atomic if that has restored a revision that is not healthy yet, and otherwise nil.
+	UnfinishedRollback *v1alpha1.AtomicRequest
+	// PendingAfterRollback lists the obsolete objects that remained when the restored revision was healthy.
+	PendingAfterRollback []v1alpha1.ObjectRef
+	// Protected lists the obsolete PVCs that the stored addon already protects. Keeping them is not an effect of a plan.
+	Protected []v1alpha1.ObjectRef
 	// KeptClaims lists the PVCs, as NAME=SIZE with the rendered size, that stay as they are if they are larger. With
 	// Reverts, every PVC does.
 	KeptClaims []string

@@ -31,7 +31,9 @@ type Previewed struct {
 	SkippedJobs []manifest.ID
 	// KeptClaims lists the PVCs that stay larger than rendered, as NAME=SIZE with the rendered size.
 	KeptClaims []string
-	Health     health.Status
+	// StillProtected lists the PVCs in Request.Protected that stay obsolete and protected.
+	StillProtected []v1alpha1.ObjectRef
+	Health         health.Status
 }
 
 // Blocked reports whether a values error, a guardrail or the cluster prevents applying.
@@ -154,7 +156,7 @@ func (e *Engine) plan(
 
 	out.KeptClaims = checked.keepClaimSizes(out.Observed.Owned, r)
 	out.Plan = checked.Plan(out.Observed.Owned)
-	r.omitKept(out.Plan, out.Observed.Owned)
+	out.StillProtected = r.omitKept(out.Plan, out.Observed.Owned)
 	out.Plan.Changes.Added = withoutRefs(out.Plan.Changes.Added, out.SkippedJobs)
 	for _, id := range out.Observed.Adopted {
 		out.Plan.Changes.Adopted = append(out.Plan.Changes.Adopted, plan.Ref(id))

@@ -165,7 +165,7 @@ func convergeOutcome(a *v1alpha1.ZaentrumAddon, c *engine.Converged) *outcome {
 		o.markApplied(a, c)
 	}
 	o.setHealth(a, healthAfterApply(c))
-	o.notes = staleNote(c.Stale, c.Chart.Facts.Digest) + terminatingNote(c) + pendingPruneNote(o.pendingPrune)
+	o.notes = staleNote(c.Stale, c.Chart.Facts.Digest) + terminatingNote(c) + pendingPruneNote(a, o.pendingPrune)
 	o.message += o.notes
 	return o
 }

@@ -199,7 +199,9 @@ func (c *Controller) report(ctx context.Context, a *v1alpha1.ZaentrumAddon, stat
 	detailed := note // details can quote values, so they stay out of the audit log
 	switch {
 	case result.Outcome == apitype.AutoUpdateHeld:
-		note, detailed = note+": "+apitype.HoldReasons[result.Reason], note+": "+result.Message
+		hold := apitype.Hold{Reason: result.Reason, Difference: result.Difference}
+		detailed = note + ": " + result.Message
+		note += ": " + hold.Summary()
 	case result.Message != "":
 		detailed = "version " + result.Version + ": " + result.Message
 	}

@@ -1,0 +1,72 @@
+package engine
+
+import (
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
+)
+
+// disposition is what happens to an object that the chart no longer renders.
+type disposition int
+
+const (
+	// pruned means that the object is deleted, at the latest when the revision is healthy.
+	pruned disposition = iota
+	// released means that the PVC becomes kept data, which belongs to no addon.
+	released
+	// protected means that the PVC stays with the addon, even when the revision is healthy.
+	protected
+)
+
+func wasKept(o manifest.Object) bool { return object.WasKept(o.ID(), o.Unstructured()) }
+
+// decide returns the disposition of an obsolete object under a plan and, unless it is pruned, the reason. The plan and the apply
+// both follow it.
+func (r Request) decide(p *v1alpha1.Plan, o manifest.Object) (_ disposition, reason string) {
+	id := o.ID()
+	otherChart := r.DeployedName != "" && !strings.EqualFold(r.DeployedName, p.Chart.Name)
+	terminating := o.Unstructured().GetDeletionTimestamp() != nil
+	// A PVC that is still pending after a rollback was protected, so the removal of the annotation deletes it.
+	droppedByRollback := r.Atomic.IsRollback() && !slices.Contains(r.PendingAfterRollback, plan.Ref(id))
+	switch {
+	case wasKept(o):
+		return released, "is kept again, because no healthy revision has used it since it was taken back"
+	case !id.IsDataKind():
+		return pruned, ""
+	case plan.ProtectsClaim(r.Annotations, r.UnfinishedRollback, id.Name) && !otherChart && !terminating:
+		return protected, "is no longer rendered, and is kept while the addon has the annotation " + v1alpha1.AnnotationKeepData
+	case droppedByRollback && slices.Contains(r.Atomic.VolumeClaims, id.Name):
+		return released, "is kept, because nobody has reviewed the plan of an automatic rollback"
+	case otherChart:
+		return released, "is kept, because it holds the data of another chart, " + r.DeployedName + "; a rollback takes it back"
+	}
+	return pruned, ""
+}
+
+// omitKept removes the objects that are not pruned from a plan's deletions, and reports each as an effect. It returns
+// those that were protected before instead, because a plan with an effect counts as a change.
+func (r Request) omitKept(p *v1alpha1.Plan, owned manifest.Set) (stillProtected []v1alpha1.ObjectRef) {
+	for _, o := range owned {
+		ref := plan.Ref(o.ID())
+		if !slices.Contains(p.Changes.Removed, ref) {
+			continue
+		}
+		decision, reason := r.decide(p, o)
+		if decision == pruned {
+			continue
+		}
+
+		p.Changes.Removed = slices.DeleteFunc(p.Changes.Removed, func(removed v1alpha1.ObjectRef) bool { return removed == ref })
+		if decision == protected && slices.Contains(r.Protected, ref) {
+			stillProtected = append(stillProtected, ref)
+		} else {
+			plan.AddEffect(p, v1alpha1.DetailKept, ref, reason)
+		}
+	}
+	p.DeletesData = plan.Data(p.Changes.Removed)
+	return stillProtected
+}
