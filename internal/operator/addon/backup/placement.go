@@ -13,6 +13,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/operator/addon/resources"
 )
 
 // podSettings decide where and as whom a Job's pod runs.
@@ -97,7 +98,8 @@ func (r volumeJobs) workloadSettings(ctx context.Context, claim string) (podSett
 	}
 
 	var s podSettings
-	for i, t := range slices.DeleteFunc(templates, func(t *corev1.PodSpec) bool { return mounter(t, claim) == nil }) {
+	mounting := slices.DeleteFunc(slices.Clone(templates), func(t *corev1.PodSpec) bool { return mounter(t, claim) == nil })
+	for i, t := range mounting {
 		if i == 0 {
 			s = settingsOf(t, mounter(t, claim))
 		}
@@ -113,6 +115,10 @@ func (r volumeJobs) workloadSettings(ctx context.Context, claim string) (podSett
 		return podSettings{}, err
 	}
 
+	if pod != nil && len(mounting) == 0 { // it is a pod of an earlier revision
+		s = settingsOf(&pod.Spec, mounter(&pod.Spec, claim))
+		s.include(&pod.Spec)
+	}
 	if pod != nil {
 		c := mounter(&pod.Spec, claim)
 		if settingsOf(&pod.Spec, c).SecurityContext.RunAsUser != nil { // admission assigns it, and will for the Job too
@@ -127,9 +133,31 @@ func (r volumeJobs) workloadSettings(ctx context.Context, claim string) (podSett
 		}
 	}
 
-	s.SecurityContext.RunAsUser = r.pods.ownSettings().SecurityContext.RunAsUser
+	if len(mounting) == 0 && r.isObsolete(claim) {
+		s.SecurityContext = formerContext(templates)
+	}
+	s.SecurityContext.RunAsUser = cmp.Or(s.SecurityContext.RunAsUser, r.pods.ownSettings().SecurityContext.RunAsUser)
 	s.UnknownUser = true
 	return s, nil
+}
+
+// isObsolete reports whether the addon has a PVC that its chart no longer renders.
+func (t *taskState) isObsolete(claim string) bool {
+	ref := v1alpha1.ObjectRef{Kind: resources.ClaimKind.Kind, Name: claim}
+	return t.addon != nil && slices.Contains(t.addon.Status.PendingPrune, ref)
+}
+
+// formerContext guesses as whom the files of an obsolete PVC were written: a workload that loses a mount keeps its user.
+func formerContext(templates []*corev1.PodSpec) corev1.PodSecurityContext {
+	for _, t := range templates {
+		for i := range t.Containers {
+			security := settingsOf(t, &t.Containers[i]).SecurityContext
+			if security.RunAsUser != nil && *security.RunAsUser != 0 {
+				return security
+			}
+		}
+	}
+	return corev1.PodSecurityContext{}
 }
 
 // place has the scheduler create each new volume where the workload can use it, together with the others of its pod.
