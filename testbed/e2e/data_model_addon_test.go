@@ -117,6 +117,7 @@ func (a *actor) awaitRollout(name string, v addonValues) {
 
 // addonSubject models these rules:
 //   - A PVC that the chart no longer renders may be deleted once the new revision is healthy.
+//   - With keep-data, such a PVC stays with the addon, until the annotation is removed and the revision is healthy.
 //   - A removal deletes the addon's PVCs, unless it keeps the data or orphans the objects.
 //   - A new addon of the same name takes back the kept PVCs that it renders, and leaves the others alone. Such a PVC
 //     is kept again if it is dropped before a healthy revision has used it.
@@ -145,7 +146,7 @@ func claims(names ...string) (objects []string) {
 func (s *addonSubject) operations(stopped bool) []operation {
 	if !s.exists {
 		return slices.Concat(
-			[]operation{{"create by GitOps", 4, func() { s.create(s.chance(80)); s.reapply() }}},
+			[]operation{{"create by GitOps", 4, s.createByGitOps}},
 			when(!stopped, operation{"add", 4, func() { s.create(s.chance(80)); s.zae("%s", s.addCommand()) }}),
 			when(!stopped && len(s.kept) > 0, operation{"failing add --atomic", 3, s.addAtomic}),
 		)
@@ -156,7 +157,7 @@ func (s *addonSubject) operations(stopped bool) []operation {
 			{"upgrade by GitOps", 3, func() { s.change(s.newValues(true)); s.reapply() }},
 			{"failing upgrade by GitOps", 3, func() { s.change(s.newValues(false)); s.reapply() }},
 			{"re-apply", 1, s.reapply},
-			{"toggle keep-data", 1, func() { s.keepData = !s.keepData; s.reapply() }},
+			{"toggle keep-data", 1, s.toggleKeepData},
 			{"delete pods", 1, func() { s.kubectl("delete", "pods", "-l", "app="+s.addon, "--wait=false") }},
 			{"kubectl delete", 4, s.kubectlDelete},
 		},
@@ -167,6 +168,8 @@ func (s *addonSubject) operations(stopped bool) []operation {
 			operation{"remove --keep-data", 2, func() { s.removed(true); s.zae("addon remove %s --keep-data --yes", s.addon) }},
 		),
 		when(!stopped && s.values.healthy(), operation{"failing upgrade --atomic", 2, s.failAtomic}, operation{"upgrade --atomic", 1, s.upgradeAtomic}),
+		when(s.keepData && len(s.obsolete()) > 0, operation{"remove keep-data from an obsolete PVC", 6, s.toggleKeepData}),
+		when(s.values.healthy() && len(s.obsolete()) > 0, operation{"kubectl delete an obsolete PVC", 2, s.deleteObsolete}),
 		when(!stopped && canRollBack, operation{"rollback", 6, func() { s.change(s.lastReady); s.zae("addon rollback %s --yes", s.addon) }}),
 	)
 }
@@ -192,6 +195,12 @@ func (s *addonSubject) create(healthy bool) {
 	s.exists = true
 }
 
+func (s *addonSubject) createByGitOps() {
+	s.create(s.chance(80))
+	s.keepData = s.chance(60)
+	s.reapply()
+}
+
 func (s *addonSubject) addCommand() string {
 	return fmt.Sprintf("addon add %s --version 1.0.0 %s", s.h.ref(s.addon), s.values.flags())
 }
@@ -205,11 +214,41 @@ func (s *addonSubject) change(v addonValues) {
 		s.takenBack = v.claim
 	}
 	s.values, s.kept, s.owned = v, slices.DeleteFunc(s.kept, isClaim), slices.DeleteFunc(s.owned, isClaim)
-	if v.healthy() {
-		s.allow(claims(s.owned...)...)
-		s.lastReady, s.deleted, s.owned = v, s.owned, nil
-	}
 	s.owned = append(s.owned, v.claim)
+	if v.healthy() {
+		s.lastReady = v
+	}
+	s.prune()
+}
+
+// obsolete returns the addon's PVCs that its values do not render.
+func (s *addonSubject) obsolete() []string {
+	return slices.DeleteFunc(slices.Clone(s.owned), func(name string) bool { return name == s.values.claim })
+}
+
+// prune expects the deletion of the obsolete PVCs, if the revision is healthy and the addon does not keep its data.
+func (s *addonSubject) prune() {
+	if s.values.healthy() && !s.keepData {
+		s.expectDeletion(s.obsolete()...)
+	}
+}
+
+func (s *addonSubject) expectDeletion(names ...string) {
+	s.allow(claims(names...)...)
+	s.deleted = append(s.deleted, names...)
+	s.owned = slices.DeleteFunc(s.owned, func(name string) bool { return slices.Contains(names, name) })
+}
+
+func (s *addonSubject) toggleKeepData() {
+	s.keepData = !s.keepData
+	s.prune()
+	s.reapply()
+}
+
+func (s *addonSubject) deleteObsolete() {
+	name := oneOf(s.random, s.obsolete()...)
+	s.expectDeletion(name)
+	s.kubectl("delete", "pvc", name, "--wait=false")
 }
 
 func (s *addonSubject) reapply() {
@@ -299,6 +338,11 @@ func (s *addonSubject) settle() {
 	case s.exists:
 		s.awaitRollout(s.addon, s.values)
 		s.protect(claims(s.values.claim)...)
+		for _, name := range s.obsolete() {
+			s.await(addonObject(s.addon), "still owns the obsolete PVC "+name, func(o *unstructured.Unstructured) bool {
+				return strings.Contains(fieldOf(o, "status.pendingPrune"), name)
+			})
+		}
 	case s.orphaned != "":
 		s.awaitGone(addonObject(s.orphaned))
 		s.kubectl("delete", "deploy,job,svc", "-l", "zaentrum.io/addon="+s.orphaned, "--wait=false")
