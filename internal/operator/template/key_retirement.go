@@ -40,7 +40,7 @@ func (k *keyStore) save(ctx context.Context, cached, want manifest.Object) (mani
 	}
 
 	var retired []string
-	defer func() { k.announce(corev1.EventTypeNormal, "KeyRetired", "retired the key ", retired) }()
+	defer func() { k.announce(corev1.EventTypeNormal, "KeyRetired", "removed the obsolete key ", retired) }()
 
 	for _, field := range p.state.rendered.random.RetiredKeys(live, want) {
 		isSaved := slices.ContainsFunc(saved, func(key template.SavedKey) bool {
@@ -62,11 +62,11 @@ func (k *keyStore) save(ctx context.Context, cached, want manifest.Object) (mani
 			break
 		}
 		if quota := apply.ExceededQuota(err); quota != "" {
-			return cached, fault.New(fault.Cluster, "cannot save the retired key %s: ResourceQuota %s is full", key, quota).
+			return cached, fault.New(fault.Cluster, "cannot save the obsolete key %s: ResourceQuota %s is full", key, quota).
 				WithHint("raise that quota, or delete another Secret in namespace %s", id.Namespace)
 		}
 		if err != nil {
-			return cached, apply.RequestError(err, "create the Secret that saves the retired key %s of %s", field, id)
+			return cached, apply.RequestError(err, "create the Secret that saves the obsolete key %s of %s", field, id)
 		}
 
 		key.Name = secret.Name

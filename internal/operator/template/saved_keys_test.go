@@ -131,7 +131,7 @@ func TestRetiredKeys_StayIfTheyCannotBeSaved(t *testing.T) {
 	refuse.Store(true)
 	for _, names := range [][]string{{"a"}, nil} {
 		f.instance("x", literal(names...))
-		f.equal(f.await("x", "Failed", "saves the retired key", "access remains in Secret/"+f.ns+"/s").AccessRemains, true)
+		f.equal(f.await("x", "Failed", "saves the obsolete key", "access remains in Secret/"+f.ns+"/s").AccessRemains, true)
 		f.equal(f.field(secretKind, "s", "data"), data)
 		f.equal(f.owned(configMapKind), names)
 	}
