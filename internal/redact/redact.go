@@ -98,7 +98,13 @@ func (r *Redactor) WithoutDerived() *Redactor {
 }
 
 // Redact replaces all known values in text. Values that overlap share a placeholder, so that no part of either remains.
-func (r *Redactor) Redact(text string) string {
+func (r *Redactor) Redact(text string) string { return r.RedactOutside(text, nil) }
+
+// Span is the part text[From:To] of a text.
+type Span struct{ From, To int }
+
+// RedactOutside is like Redact, but leaves each value that lies entirely within one of the public spans.
+func (r *Redactor) RedactOutside(text string, public []Span) string {
 	if r.Empty() {
 		return text
 	}
@@ -107,6 +113,9 @@ func (r *Redactor) Redact(text string) string {
 	for at := 0; at < len(text); at++ {
 		end := r.matchEnd(text, at)
 		if end <= max(at, done) || r.inPublicName(text, at, end) {
+			continue
+		}
+		if slices.ContainsFunc(public, func(s Span) bool { return s.From <= at && end <= s.To }) {
 			continue
 		}
 		if at >= done {

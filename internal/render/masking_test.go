@@ -55,6 +55,63 @@ func TestRender_ExplainMasksValues(t *testing.T) {
 	}
 }
 
+func TestRender_ExplainKeepsOrdinaryWords(t *testing.T) {
+	for name, tc := range map[string]struct {
+		value, text, want string
+	}{
+		"the chart's name":     {"example", `{{ fail (print .Chart.Name " needs a host") }}`, "example needs a host"},
+		"the engine's wording": {"error", `{{ include "shop.nope" . }}`, `at <include "shop.nope" .>: error calling include:`},
+		"a missing template":   {"shop", `{{ include   "shop.nope"   . }}`, `<include "shop.nope" .>: error calling include: template: no template "shop.nope"`},
+		"a named template":     {"shop", `{{ define "shop.host" }}{{ .a.b }}{{ end }}{{ include "shop.host" . }}`, `executing "shop.host" at <.a.b>`},
+		"a file":               {"worker", "{{ .Values.smtp.host }}", `executing "example/templates/worker.yaml" at`},
+		"a key":                {"host", "{{ .Values.smtp.host }}", "<.Values.smtp.host>: nil pointer evaluating interface {}.host"},
+		"a constant message":   {"database", `{{ required "set a database host" .Values.host }}`, "set a database host"},
+
+		"the same word as a value":  {"error", `{{ fail (print "level " .Values.v) }}`, "level [value]"},
+		"a value that a file has":   {"shop", `{{ if eq .Values.v "shop" }}{{ fail .Values.v }}{{ end }}`, "[value]"},
+		"a value as a name":         {"c4n4ry", "{{ include .Values.v . }}", `no template "[value]"`},
+		"an action in a value":      {`{{ index "c4n4ry" 9 }}`, "{{ tpl .Values.v . }}", `at <[value] "[value]" 9>`},
+		"a quotation in a value":    {"c4n at <.Values.v>: ry", "{{ fail (print .Values.v 1) }}", "[value]1"},
+		"a value beside a constant": {"c4n4ry", `{{ if false }}{{ fail "not " }}{{ end }}{{ fail (print "not " .Values.v) }}`, "not [value]"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			plain := map[string]any{"v": tc.value}
+			in := inputOf(chartOf(t, exampleChart("templates/worker.yaml", tc.text)), plain)
+			in.Explain = true
+			in.Masked = ValuesToMask(plain)
+			_, errs := Render(t.Context(), in)
+			if len(errs) != 1 || !strings.Contains(errs[0].Cause, tc.want) || strings.Contains(errs[0].Cause, "c4n") {
+				t.Fatalf("got %+v, want a cause that contains %q", errs, tc.want)
+			}
+		})
+	}
+}
+
+func TestRender_MasksSecretDefaults(t *testing.T) {
+	for name, tc := range map[string]struct {
+		secret, text, want string
+	}{
+		"quoted":             {"c4n4ry", `{{ fail (print "cannot use " (quote .Values.v)) }}`, `cannot use "[value]"`},
+		"the chart's name":   {"example", `{{ fail (print "cannot use " .Values.v) }}`, "cannot use [value]"},
+		"a constant message": {"password", `{{ fail "set a password" }}`, "set a password"},
+		"an ordinary word":   {"password", "{{ .Values.db.password }}", "<.Values.db.password>: nil pointer evaluating interface {}.password"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			in := inputOf(chartOf(t, exampleChart("templates/worker.yaml", tc.text)), map[string]any{"v": tc.secret})
+			in.SecretDefaults = []string{tc.secret}
+			in.Explain = true
+			if _, errs := Render(t.Context(), in); len(errs) != 1 || !strings.HasSuffix(errs[0].Cause, tc.want) {
+				t.Errorf("with Explain: got %+v, want a cause that ends with %q", errs, tc.want)
+			}
+
+			in.Verbatim = true
+			if _, errs := Render(t.Context(), in); len(errs) != 1 || !strings.HasSuffix(errs[0].Message, tc.want) {
+				t.Errorf("with Verbatim: got %+v, want a message that ends with %q", errs, tc.want)
+			}
+		})
+	}
+}
+
 func TestFromYAML_KeepsItsError(t *testing.T) {
 	const want = "line 1: not valid YAML"
 	if got := fromYAML("# comment\na: 1\nb:\n  c: 1\n d: 2\n")["Error"]; got != want {

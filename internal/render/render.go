@@ -48,6 +48,8 @@ type Input struct {
 	// value beyond recognition, so set it only when the values hold no secret input.
 	Explain bool
 	Masked  []string
+	// SecretDefaults are the chart's own values for its secret inputs. Both Verbatim and Explain replace them.
+	SecretDefaults []string
 	// Legacy reads subchart schemas as draft-07, and tries integers before floats, as earlier releases did.
 	Legacy bool
 	// MaxOutput overrides the default limit on the total output, in bytes.

@@ -40,10 +40,10 @@ func engineError(err error, h *helmchart.Chart, in Input) layers.Error {
 	switch {
 	case in.Verbatim:
 		e.ID = v1alpha1.DetailTemplateFailed
-		e.Message = withMessage(e.Message, message)
+		e.Message = withMessage(e.Message, maskValues(message, nil, in))
 	case in.Explain:
 		e.ID = v1alpha1.DetailTemplateFailed
-		e.Cause = display.Truncate(maskValues(message, in), maxMessage)
+		e.Cause = display.Truncate(maskValues(message, in.Masked, in), maxMessage)
 	}
 	return e
 }

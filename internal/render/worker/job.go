@@ -134,6 +134,9 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 		Masked:      j.Masked,
 		Legacy:      j.Legacy,
 	}
+	if j.Explain || j.Verbatim {
+		in.SecretDefaults = render.ValuesToMask(l.schema.PlainSecretValues(l.defaults()))
+	}
 	var skipped render.Notes
 	in.OnSkippedSchema = func(note render.Note) { skipped = append(skipped, note) }
 	if l.schemaErr == nil {
