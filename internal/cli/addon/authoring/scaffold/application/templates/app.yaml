@@ -27,6 +27,10 @@ spec:
           [[- end ]]
           ports:
             - {name: http, containerPort: [[ .Port ]]}
+          startupProbe: # notices the start within a second, and waits a day for a slow one
+            tcpSocket: {port: http}
+            periodSeconds: 1
+            failureThreshold: 86400
           readinessProbe:
             tcpSocket: {port: http}
             periodSeconds: 5

@@ -48,6 +48,13 @@ spec:
           envFrom:
             - secretRef:
                 name: "@NAME@-env"
+          # It notices the start within a second, and waits a minute for it. The other probes begin afterwards.
+          startupProbe:
+            httpGet:
+              path: /healthz
+              port: http
+            periodSeconds: 1
+            failureThreshold: 60
           readinessProbe:
             httpGet:
               path: /healthz
