@@ -31,8 +31,7 @@ func (s *search) avoidRefusals(ctx context.Context) error {
 				return err
 			}
 			if s.hasFewerRefusals(got) && s.isHarmless(got) {
-				s.adopt(a.change, got, "otherwise refused: "+s.avoidedBy(got))
-				s.switches = append(s.switches, a.change...)
+				s.adoptSwitch(a.change, got)
 			}
 		}
 		if len(s.settings) == before {
@@ -69,29 +68,62 @@ func (s *search) dropIneffectiveSwitches(ctx context.Context) error {
 }
 
 // findHelpful returns the harmless changes that avoid a refusal, starting with those that remove the least.
-func (s *search) findHelpful(ctx context.Context) (helpful []attempt, _ error) {
-	s.rejected = nil
+func (s *search) findHelpful(ctx context.Context) (helpful []attempt, err error) {
+	helpful, s.rejected, err = s.trySwitches(ctx, s.hasFewerRefusals)
+	return helpful, err
+}
+
+// trySwitches returns the single changes that reach a goal. The harmless ones start with those that remove the least.
+func (s *search) trySwitches(ctx context.Context, goal func(outcome) bool) (harmless, rejected []attempt, _ error) {
 	candidates, err := s.candidateSwitches(ctx)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	for _, one := range candidates {
 		c := change{one}
 		got, err := s.try(ctx, c)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
-		if !s.hasFewerRefusals(got) {
+		if !goal(got) {
 			continue
 		}
 		if s.isHarmless(got) && s.mayApply(c) {
-			helpful = append(helpful, attempt{c, got})
+			harmless = append(harmless, attempt{c, got})
 		} else {
-			s.rejected = append(s.rejected, attempt{c, got})
+			rejected = append(rejected, attempt{c, got})
 		}
 	}
-	slices.SortStableFunc(helpful, func(a, b attempt) int { return b.got.size() - a.got.size() })
-	return helpful, nil
+	slices.SortStableFunc(harmless, func(a, b attempt) int { return b.got.size() - a.got.size() })
+	return harmless, rejected, nil
+}
+
+// switchToDeployment adopts a harmless change that turns the application into a Deployment. That is progress even if
+// it adds refusals, because only the pod of an allowed kind is checked.
+func (s *search) switchToDeployment(ctx context.Context) (switched bool, _ error) {
+	isDeployment := func(o outcome) bool {
+		application, found := o.server(s.application)
+		return found && application.ID().Kind == "Deployment"
+	}
+	if s.application == "" || isDeployment(s.current) {
+		return false, nil
+	}
+
+	harmless, _, err := s.trySwitches(ctx, isDeployment)
+	if err != nil {
+		return false, err
+	}
+	if len(harmless) == 0 {
+		return false, nil
+	}
+	s.adoptSwitch(harmless[0].change, harmless[0].got)
+	return true, nil
+}
+
+// adoptSwitch adopts a change that avoids a refusal.
+func (s *search) adoptSwitch(c change, got outcome) {
+	s.adopt(c, got, "otherwise refused: "+s.avoidedBy(got))
+	s.switches = append(s.switches, c...)
 }
 
 func (s *search) hasFewerRefusals(got outcome) bool {

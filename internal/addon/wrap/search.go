@@ -107,20 +107,17 @@ func (s *search) run(ctx context.Context, user int64) error {
 		s.application = all[0].workload
 	}
 
-	// One change can make another possible: without its bundled database, a chart may offer a volume for SQLite.
-	for round := 0; ; round++ {
-		before := len(s.settings)
-		if err := s.enableStorage(ctx); err != nil {
-			return err
-		}
-		if err := s.setUser(ctx, user); err != nil {
-			return err
-		}
-		if round > 0 && len(s.settings) == before {
-			break
-		}
+	if err := s.runRounds(ctx, user); err != nil {
+		return err
+	}
 
-		if err := s.avoidRefusals(ctx); err != nil {
+	// This is the last resort, so that it does not affect a chart that passes without it.
+	switched, err := s.switchToDeployment(ctx)
+	if err != nil {
+		return err
+	}
+	if switched {
+		if err := s.runRounds(ctx, user); err != nil {
 			return err
 		}
 	}
@@ -136,6 +133,27 @@ func (s *search) run(ctx context.Context, user int64) error {
 	}
 
 	return s.dropUnneeded(ctx)
+}
+
+// runRounds derives the storage, the user and the switches until nothing changes. One change can make another possible:
+// without its bundled database, a chart may offer a volume for SQLite.
+func (s *search) runRounds(ctx context.Context, user int64) error {
+	for round := 0; ; round++ {
+		before := len(s.settings)
+		if err := s.enableStorage(ctx); err != nil {
+			return err
+		}
+		if err := s.setUser(ctx, user); err != nil {
+			return err
+		}
+		if round > 0 && len(s.settings) == before {
+			return nil
+		}
+
+		if err := s.avoidRefusals(ctx); err != nil {
+			return err
+		}
+	}
 }
 
 // isHarmless reports whether an outcome still has the application, and the storage of every workload. Only a bundled
