@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/values"
 )
@@ -51,8 +53,12 @@ func groupOf(path []string) string {
 
 // serviceKind returns the kind of service for the name of a value or of a database server.
 func serviceKind(name string) string {
-	if name = strings.ToLower(name); strings.Contains(name, "redis") || name == "valkey" {
+	name = strings.ToLower(name)
+	switch {
+	case strings.Contains(name, "redis") || name == "valkey":
 		return "redis"
+	case strings.Contains(name, "clickhouse"):
+		return "clickhouse"
 	}
 	return "postgres"
 }
@@ -60,12 +66,18 @@ func serviceKind(name string) string {
 // checkDatabase reports the databases that the chart runs, and how to bind those that it needs. It also returns the
 // values that it advises to bind or set.
 func (s *search) checkDatabase(ctx context.Context, addon string) (items []Item, bound []string, _ error) {
-	for _, kind := range []string{"postgres", "redis"} {
+	groups, err := s.databaseSettings(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
+
+	for _, kind := range []string{"postgres", "redis", "clickhouse"} {
 		if server, runs := s.current.databaseServer(kind); runs {
 			item, credentials, err := s.checkBundled(ctx, server)
 			if err != nil {
 				return nil, nil, err
 			}
+			item.Text += s.replacementHint(groups, kind)
 			items = append(items, item)
 			bound = append(bound, credentials...)
 			continue
@@ -76,7 +88,7 @@ func (s *search) checkDatabase(ctx context.Context, addon string) (items []Item,
 			return nil, nil, err
 		}
 
-		item, relevant := s.describeConnection(kind, addon, paths)
+		item, relevant := s.describeConnection(kind, addon, paths, s.addressHint(groups, kind))
 		if !relevant {
 			continue
 		}
@@ -89,8 +101,9 @@ func (s *search) checkDatabase(ctx context.Context, addon string) (items []Item,
 		}
 	}
 
+	items = append(items, s.describeOtherRemoved()...)
 	if len(items) == 0 {
-		return []Item{s.describeUnknownServers()}, nil, nil
+		return []Item{s.describeUnknownServers(groups)}, nil, nil
 	}
 	return items, bound, nil
 }
@@ -104,7 +117,7 @@ var (
 // checkBundled reports a server that the chart runs. If the chart connects to it without a password, it also returns
 // the values that complete the URL.
 func (s *search) checkBundled(ctx context.Context, server workload) (_ Item, credentials []string, _ error) {
-	lacksPassword := serviceKind(server.database()) != "redis" && emptyPassword().MatchString(s.current.configuration())
+	lacksPassword := serviceKind(server.database()) == "postgres" && emptyPassword().MatchString(s.current.configuration())
 	if !lacksPassword {
 		return s.current.unlessRefused(server, done(topicDatabase, "the chart runs %s", server.ID())), nil, nil
 	}
@@ -132,16 +145,40 @@ func (s *search) checkBundled(ctx context.Context, server workload) (_ Item, cre
 var serverVariable = lazy.Regexp(`(^|_)(DB|DATABASE|POSTGRES|MYSQL|REDIS)_HOST(NAME)?$`)
 
 // describeUnknownServers is for a chart that neither runs a database nor has a value for one.
-func (s *search) describeUnknownServers() Item {
+func (s *search) describeUnknownServers(groups []string) Item {
 	application, _ := s.current.server(s.application)
 	for _, container := range application.containers() {
 		for _, variable := range values.At[[]any](container, "env") {
 			if name := values.At[string](variable, "name"); serverVariable().MatchString(name) {
-				return todo(topicDatabase, "the chart sets %s, but runs no server: pass each server that the application needs%s", name, s.variableHint())
+				const advice = "the chart sets %s, but runs no server: pass each server that the application needs%s"
+				return todo(topicDatabase, advice, name, s.addressHint(groups, serviceKind(name)))
 			}
 		}
 	}
-	return todo(topicDatabase, "no database address was found in the chart's values: if the application needs a database, pass its address%s", s.variableHint())
+	const advice = "no database address was found in the chart's values: if the application needs a database, pass its address%s"
+	return todo(topicDatabase, advice, s.addressHint(groups, "postgres"))
+}
+
+// describeOtherRemoved lists the databases that are turned off, but that the line of their kind does not cover, such as
+// PostgreSQL beside MongoDB.
+func (s *search) describeOtherRemoved() (items []Item) {
+	covered := sets.New[string]()
+	for _, server := range s.current.servers() {
+		covered.Insert(server.database())
+	}
+	for _, server := range s.initial.servers() {
+		product := server.database()
+		if product == "" || covered.Has(product) {
+			continue
+		}
+		covered.Insert(product)
+		first, _ := s.initial.databaseServer(serviceKind(product))
+		_, kindRuns := s.current.databaseServer(serviceKind(product))
+		if kindRuns || first.database() != product {
+			items = append(items, todo(topicDatabase, "%s is turned off: pass the address of another server", server.ID()))
+		}
+	}
+	return items
 }
 
 // databaseServer returns the workload that a service of the kind would replace.
@@ -154,15 +191,16 @@ func (o outcome) databaseServer(kind string) (workload, bool) {
 	return workload{}, false
 }
 
-func (s *search) describeConnection(kind, addon string, paths [][]string) (_ Item, relevant bool) {
+// describeConnection advises how to set the paths. Without any, it ends with the hint.
+func (s *search) describeConnection(kind, addon string, paths [][]string, hint string) (_ Item, relevant bool) {
 	removed, wasRemoved := s.initial.databaseServer(kind)
 	offered := s.offeredServers(kind)
 	if paths == nil && wasRemoved {
-		return todo(topicDatabase, "%s is turned off: pass the address of another server%s", removed.ID(), s.variableHint()), true
+		return todo(topicDatabase, "%s is turned off: pass the address of another server%s", removed.ID(), hint), true
 	}
 	if paths == nil {
 		const advice = "the chart offers %s, which is off: if the application needs it, pass the address of another server%s"
-		return todo(topicDatabase, advice, strings.Join(offered, " or "), s.variableHint()), len(offered) > 0
+		return todo(topicDatabase, advice, strings.Join(offered, " or "), hint), len(offered) > 0
 	}
 
 	service := kind + "/" + addon
@@ -198,7 +236,7 @@ func (s *search) offeredServers(kind string) (servers []string) {
 	return servers
 }
 
-var serviceProducts = map[string]string{"postgres": "PostgreSQL", "redis": "Redis"}
+var serviceProducts = map[string]string{"postgres": "PostgreSQL", "redis": "Redis", "clickhouse": "ClickHouse"}
 
 // The databases that zae has no service for, by their images and ports.
 var (
@@ -242,7 +280,7 @@ func (s *search) connectionPaths(ctx context.Context, kind string) ([][]string, 
 		// Bound values are strings, so a numeric default stays. Services use the standard ports.
 		_, isNumber := values.At[any](s.defaults, path...).(int64)
 		isPart := key != "" && key != "host" && groupOf(path) == groupOf(host)
-		hasKey := kind == "postgres" || key == "password" || key == "port"
+		hasKey := kind != "redis" || key == "password" || key == "port"
 		if isPart && hasKey && !isNumber {
 			found = append(found, path)
 		}
