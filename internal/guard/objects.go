@@ -19,6 +19,8 @@ func allowedKind(_ *scope, o *object) []hit {
 	switch {
 	case o.id.Kind == "":
 		return []hit{o.root.at("kind").hit("no kind")}
+	case o.id.Kind == "CronJob":
+		return []hit{{message: `kind not allowed (see "Periodic tasks" in the manual)`}}
 	case version == "":
 		return []hit{{message: "kind not allowed"}}
 	case o.id.APIVersion != version:

@@ -89,8 +89,16 @@ func (w *wrapper) renderFault(problems values.Errors, missing []string) error {
 		return f
 	case w.previous.Version != "":
 		return f.WithHint("in the wrapper's values.yaml, under %s, set %s", w.key, strings.Join(missing, ", "))
+	case slices.ContainsFunc(missing, w.Upstream.mayRefuseFlag):
+		return f.WithHint("set %s in a YAML file, and pass --values FILE", strings.Join(missing, ", "))
 	}
 	return f.WithHint("pass --set %s=VALUE", strings.Join(missing, "=VALUE --set "))
+}
+
+// mayRefuseFlag reports whether --set may be refused for a value, because the chart has a schema but no default for it.
+func (u Upstream) mayRefuseFlag(path string) bool {
+	_, hasDefault := values.Get(render.Defaults(u.Chart), strings.Split(path, "."))
+	return len(render.Schema(u.Chart)) > 0 && !hasDefault
 }
 
 // requirement is a value without which the chart fails.

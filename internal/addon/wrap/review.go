@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/guard"
 )
 
@@ -45,7 +47,9 @@ const (
 	topicFiles    = "files"
 	topicKeys     = "keys"
 	topicDatabase = "database"
+	topicTasks    = "tasks"
 	topicAddress  = "address"
+	topicAccess   = "access"
 )
 
 func done(topic, format string, args ...any) Item {
@@ -97,7 +101,37 @@ func (w *wrapper) checklist(ctx context.Context, s *search, final outcome) ([]It
 	if err != nil {
 		return nil, err
 	}
-	return slices.Concat(user, storage, s.checkKeys(final, bound), database, address), nil
+	return slices.Concat(user, storage, s.checkKeys(final, bound), database, s.checkTasks(final), address, checkAccess(final)), nil
+}
+
+// checkTasks reports the CronJobs that the settings remove.
+func (s *search) checkTasks(final outcome) (items []Item) {
+	for _, object := range s.initial.Objects {
+		_, remains := final.Objects.Find(object.ID())
+		if object.ID().Kind == "CronJob" && !remains {
+			const advice = `%s is turned off, so its task never runs. If the application needs it, see "Periodic tasks" in the manual`
+			items = append(items, todo(topicTasks, advice, object.ID()))
+		}
+	}
+	return items
+}
+
+// checkAccess reports that only browsers can pass the sign-in, unless the wrapper suggests a way for other clients.
+func checkAccess(final outcome) []Item {
+	suggested := route.ForNewAddon(final.Chart.Facts.Annotations)
+	switch {
+	case !suggested.Isolated():
+		return nil // the pages of a shared addon need no sign-in
+	case suggested.PassThrough:
+		return []Item{done(topicAccess, "the wrapper suggests that all requests reach the application")}
+	case suggested.Access == v1alpha1.AccessPublic || len(suggested.PublicPaths) > 0:
+		return []Item{done(topicAccess, "the wrapper suggests paths that need no sign-in")}
+	case suggested.Passwords:
+		return []Item{done(topicAccess, "the wrapper suggests passwords for clients other than browsers")}
+	}
+	const advice = "only browsers can sign in, so desktop and mobile clients get 401. If you use any, and the application authenticates them " +
+		`itself, install with --public-path PATH or --pass-through. Both admit anyone: see "Control access" in the manual`
+	return []Item{todo(topicAccess, advice)}
 }
 
 // warnings lists the workloads that the settings remove, and the plan's warnings that affect the application.
