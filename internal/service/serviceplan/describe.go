@@ -71,13 +71,21 @@ func DescribeServer(s *servicesv1.Service) string {
 
 // DescribeDeletion summarizes the plan for deleting s.
 func DescribeDeletion(s *servicesv1.Service) string {
-	switch plan := Compute(s, nil, nil); {
+	plan := Compute(s, nil, nil)
+	server := "the server"
+	data := "its data"
+	if s.Mode() != servicesv1.ModeManaged { // only a datastore that an unfinished migration leaves can be deleted
+		server = "the previous " + strings.Join(plan.Data, " and ")
+		data = "the data in " + server
+	}
+
+	switch {
 	case plan.Protected:
-		return "deletion protection keeps its data"
+		return "deletion protection keeps " + data
 	case plan.DeletesData && s.Kind == servicesv1.KindClickHouse:
-		return "deleting the service deletes the server, but keeps its volumes"
+		return "deleting the service deletes " + server + ", but keeps its volumes"
 	case plan.DeletesData:
-		return "deleting the service deletes its data"
+		return "deleting the service deletes " + data
 	}
 	return "deleting the service keeps its data"
 }

@@ -34,6 +34,20 @@ func TestDescribe(t *testing.T) {
 	}
 }
 
+func TestDescribeDeletion_NamesThePreviousDatastoreOfAMigration(t *testing.T) {
+	for spec, want := range map[string]string{
+		"mode: external, external: {secretName: new}":                           "deleting the service deletes the data in the previous Cluster/main",
+		"mode: adopt, adopt: {name: theirs}":                                    "deleting the service deletes the data in the previous Cluster/main",
+		"mode: external, external: {secretName: new}, deletionProtection: true": "deletion protection keeps the data in the previous Cluster/main",
+	} {
+		s := postgres(t, spec)
+		s.Status = running(t, "mode: managed").Status
+		if got := serviceplan.DescribeDeletion(s); got != want {
+			t.Errorf("%s: got %q, want %q", spec, got, want)
+		}
+	}
+}
+
 func TestCompute_SuggestsOnlyACopyThatIsAccepted(t *testing.T) {
 	for _, test := range []struct{ from, consumer, want string }{
 		{"mode: managed", "addon/notes", "to copy it, pass --copy-data"},
