@@ -24,6 +24,11 @@ type blockedError string
 
 func (e blockedError) Error() string { return string(e) }
 
+// withAdvice is for events. The status omits the command, because zae uninstall prints it when that no longer works.
+func (e blockedError) withAdvice(id string) string {
+	return string(e) + "; to keep it and stop managing it: zae capability hand-over " + id
+}
+
 // Release uninstalls a capability and then its prerequisites, each only if it is owned and unused. It does not wait:
 // call it again on OnChange until the result is Done.
 func (m *Manager) Release(ctx context.Context, id string) (ReleaseResult, error) {
@@ -94,7 +99,7 @@ func (m *Manager) remove(ctx context.Context, d *Descriptor, state *releaseState
 	state.reported = Status{} // so that a later reinstall is not reported as a loss of readiness
 	m.launch(d, state, operation{verb: uninstall}, run)
 	if blocked, ok := errors.AsType[blockedError](state.err); ok {
-		return ReleaseResult{Done: true, Blocked: string(blocked)}, nil
+		return ReleaseResult{Done: true, Blocked: blocked.withAdvice(d.ID)}, nil
 	}
 	if state.running {
 		return ReleaseResult{}, nil
@@ -134,7 +139,7 @@ func (m *Manager) uninstall(ctx context.Context, d *Descriptor, state *releaseSt
 	case remaining.count > 0 && !m.opts.IgnoreCustomResources:
 		blocked := blockedError(d.ID + " stays installed because it manages " + remaining.String())
 		if !errors.Is(lastErr, blocked) {
-			m.emit(state, corev1.EventTypeWarning, ReasonUninstallBlocked, "%s", blocked)
+			m.emit(state, corev1.EventTypeWarning, ReasonUninstallBlocked, "%s", blocked.withAdvice(d.ID))
 		}
 		return blocked
 	case remaining.cleaningUp():

@@ -79,6 +79,7 @@ func TestRelease_IsBlockedByCustomResources(t *testing.T) {
 	f.opts.IgnoreCustomResources = false
 	f.install()
 	f.expectContains(f.release().Blocked, "Widget "+f.d.ID+"/data")
+	f.expectContains(f.release().Blocked, "zae capability hand-over "+f.d.ID)
 	f.expect(f.d, Owned)
 	f.delete(widget)
 	f.until(func() (bool, any) { return f.release().Blocked == "", "blocked" })
