@@ -37,7 +37,7 @@ var catalog = []extension{
 		chart:       "vault-bootstrap",
 		tenantChart: "vault-tenant",
 		operator:    vaultConfigOperator,
-		teardown:    "All tenants lose access to Vault. Their secrets are deleted, unless dataDeletionPolicy is Orphan or the operator's Vault policy denies it.",
+		teardown:    "All tenants lose access to Vault.",
 		deletesData: true,
 	},
 }
