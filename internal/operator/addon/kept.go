@@ -22,6 +22,7 @@ import (
 // listKept answers a preview with spec.listKept. The operator does this because the API server may not read Secrets.
 func (r *reconciler) listKept(ctx context.Context, namespace string) (v1alpha1.PreviewStatus, error) {
 	status := v1alpha1.PreviewStatus{Phase: v1alpha1.PhasePlanned}
+	addons := addonReader{live: r.live, read: map[client.ObjectKey]*v1alpha1.ZaentrumAddon{}}
 	for _, gvk := range append(resources.DataKinds(), resources.SecretKind) {
 		// Read from the API server, so that the list reflects a removal that has just finished.
 		list := &unstructured.UnstructuredList{}
@@ -34,7 +35,7 @@ func (r *reconciler) listKept(ctx context.Context, namespace string) (v1alpha1.P
 			return status, err
 		}
 		for i := range list.Items {
-			object, err := r.describeKept(ctx, &list.Items[i])
+			object, err := r.describeKept(ctx, addons, &list.Items[i])
 			if err != nil {
 				return status, err
 			}
@@ -44,17 +45,38 @@ func (r *reconciler) listKept(ctx context.Context, namespace string) (v1alpha1.P
 		}
 	}
 	slices.SortStableFunc(status.Kept, func(a, b v1alpha1.KeptObject) int { return cmp.Compare(a.Addon, b.Addon) })
-	err := r.addRecorded(ctx, namespace, status.Kept)
+	err := r.addRecorded(ctx, addons, namespace, status.Kept)
 	return status, err
 }
 
+// addonReader reads each addon from the API server only once, however many objects it has.
+type addonReader struct {
+	live client.Reader
+	read map[client.ObjectKey]*v1alpha1.ZaentrumAddon
+}
+
+// get returns an addon without a UID if it does not exist.
+func (r addonReader) get(ctx context.Context, key client.ObjectKey) (*v1alpha1.ZaentrumAddon, error) {
+	if addon, ok := r.read[key]; ok {
+		return addon, nil
+	}
+	addon := &v1alpha1.ZaentrumAddon{}
+	if err := r.live.Get(ctx, key, addon); apierrors.IsNotFound(err) {
+		addon = &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
+	} else if err != nil {
+		return nil, err
+	}
+	r.read[key] = addon
+	return addon, nil
+}
+
 // addRecorded adds what their addons' records know to kept objects, which are sorted by addon.
-func (r *reconciler) addRecorded(ctx context.Context, namespace string, objects []v1alpha1.KeptObject) (err error) {
+func (r *reconciler) addRecorded(ctx context.Context, addons addonReader, namespace string, objects []v1alpha1.KeptObject) (err error) {
 	var recorded v1alpha1.KeptObject
 	for i := range objects {
 		object := &objects[i]
 		if i == 0 || objects[i-1].Addon != object.Addon {
-			recorded, err = r.describeRecord(ctx, client.ObjectKey{Namespace: namespace, Name: object.Addon})
+			recorded, err = r.describeRecord(ctx, addons, client.ObjectKey{Namespace: namespace, Name: object.Addon})
 			if err != nil {
 				return err
 			}
@@ -67,7 +89,7 @@ func (r *reconciler) addRecorded(ctx context.Context, namespace string, objects 
 }
 
 // describeRecord returns the fields that all kept objects of an addon share.
-func (r *reconciler) describeRecord(ctx context.Context, addon client.ObjectKey) (out v1alpha1.KeptObject, _ error) {
+func (r *reconciler) describeRecord(ctx context.Context, addons addonReader, addon client.ObjectKey) (out v1alpha1.KeptObject, _ error) {
 	record, err := kept.Find(ctx, r.live, addon)
 	_, invalid := errors.AsType[*kept.InvalidError](err) // the next plan reports that
 	if err != nil && !invalid {
@@ -84,25 +106,26 @@ func (r *reconciler) describeRecord(ctx context.Context, addon client.ObjectKey)
 		out.Version = record.Revision.Version
 	}
 
-	err = r.live.Get(ctx, addon, &v1alpha1.ZaentrumAddon{})
-	if !apierrors.IsNotFound(err) {
+	current, err := addons.get(ctx, addon)
+	if err != nil {
 		return out, err
+	}
+	if current.UID != "" {
+		return out, nil
 	}
 	out.OnlySecrets, err = record.OnlySecretsRemain(ctx, r.live, addon)
 	return out, err
 }
 
 // describeKept returns nil unless a removed addon left the object, and no addon uses it again.
-func (r *reconciler) describeKept(ctx context.Context, u *unstructured.Unstructured) (*v1alpha1.KeptObject, error) {
+func (r *reconciler) describeKept(ctx context.Context, addons addonReader, u *unstructured.Unstructured) (*v1alpha1.KeptObject, error) {
 	key := client.ObjectKey{Namespace: u.GetNamespace(), Name: u.GetLabels()[v1alpha1.LabelAddon]}
 	if key.Name == "" || u.GetDeletionTimestamp() != nil {
 		return nil, nil
 	}
 
-	a := &v1alpha1.ZaentrumAddon{}
-	if err := r.live.Get(ctx, key, a); apierrors.IsNotFound(err) {
-		a = &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
-	} else if err != nil {
+	a, err := addons.get(ctx, key)
+	if err != nil {
 		return nil, err
 	}
 
