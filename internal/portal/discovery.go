@@ -16,7 +16,13 @@ import (
 
 const mediaYAML = "application/yaml"
 
-var openAPIJSON = sync.OnceValues(func() ([]byte, error) { return yaml.YAMLToJSON(docs.OpenAPI) })
+var openAPIJSON = sync.OnceValues(func() (pageFile, error) {
+	document, err := yaml.YAMLToJSON(docs.OpenAPI)
+	if err != nil {
+		return pageFile{}, err
+	}
+	return newPageFile(document, "application/json", false), nil
+})
 
 // The OpenAPI document is public, because it contains nothing specific to this server.
 func (s *Server) serveOpenAPIJSON(w http.ResponseWriter, r *http.Request) {
@@ -25,8 +31,15 @@ func (s *Server) serveOpenAPIJSON(w http.ResponseWriter, r *http.Request) {
 		httpx.WriteProblem(s.log, w, r, err)
 		return
 	}
-	w.Header().Set("Content-Type", "application/json")
-	_, _ = w.Write(document)
+
+	body := document.plain.body
+	if acceptsGzip(r.Header) { // the CLI downloads it to identify the server
+		w.Header().Set("Content-Encoding", "gzip")
+		body = document.gzipped.body
+	}
+	w.Header().Add("Vary", "Accept-Encoding")
+	w.Header().Set("Content-Type", document.media)
+	_, _ = w.Write(body)
 }
 
 func serveOpenAPIYAML(w http.ResponseWriter, _ *http.Request) {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"io"
 	"maps"
 	"net/http"
 	"net/http/httptest"
@@ -113,6 +114,25 @@ func TestOpenAPI_IsServed(t *testing.T) {
 	b.must(yaml.Unmarshal(there, &documented))
 	if r.header.Get("Content-Type") != "application/json" || fmt.Sprint(served) != fmt.Sprint(documented) {
 		t.Errorf("got %s", r)
+	}
+}
+
+func TestOpenAPI_IsCompressedOnRequest(t *testing.T) {
+	t.Parallel()
+	b := newClusterlessFixture(t)
+	plain := b.do(http.MethodGet, apitype.PathOpenAPI+".json", nil, withHeader("Accept-Encoding", "identity"))
+	if encoding := plain.header.Get("Content-Encoding"); encoding != "" || !json.Valid(plain.body) {
+		t.Errorf("without gzip, got the encoding %q, want plain JSON", encoding)
+	}
+
+	// Like the CLI's, this client asks for gzip and decompresses the response.
+	response, err := http.Get(b.url + apitype.PathOpenAPI + ".json")
+	b.must(err)
+	defer func() { _ = response.Body.Close() }()
+	body, err := io.ReadAll(response.Body)
+	b.must(err)
+	if !response.Uncompressed || !bytes.Equal(body, plain.body) {
+		t.Errorf("got %d bytes (compressed in transit: %t), want the same %d bytes, compressed", len(body), response.Uncompressed, len(plain.body))
 	}
 }
 
