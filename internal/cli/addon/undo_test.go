@@ -68,3 +68,25 @@ func TestUndo_Command(t *testing.T) {
 		}
 	}
 }
+
+func TestUndo_ReplacesUnhealthy(t *testing.T) {
+	for name, tc := range map[string]struct {
+		wasReady bool
+		phase    v1alpha1.Phase
+		job      v1alpha1.JobState
+		want     bool
+	}{
+		"its Job never finished":        {phase: v1alpha1.PhaseReady, job: v1alpha1.JobRunning, want: true},
+		"its rollout failed":            {phase: v1alpha1.PhaseDegraded, job: v1alpha1.JobComplete, want: true},
+		"it is healthy, but unrecorded": {phase: v1alpha1.PhaseReady, job: v1alpha1.JobComplete},
+		"it was healthy before a rerun": {wasReady: true, phase: v1alpha1.PhaseReady, job: v1alpha1.JobRunning},
+	} {
+		facts := installedUpgrade()
+		facts.deployed.Ready = tc.wasReady
+		facts.before.Phase = tc.phase
+		facts.before.Jobs = []v1alpha1.JobRun{{Name: "migrate", State: tc.job}}
+		if got := facts.replacesUnhealthy(); got != tc.want {
+			t.Errorf("%s: got %t, want %t", name, got, tc.want)
+		}
+	}
+}
