@@ -51,6 +51,36 @@ func (l Layout) Line(text string) []string {
 	return joinLines(l.wrap(strings.TrimSuffix(text, body), Style(Normal, body), hang))
 }
 
+// List wraps the lines of a list as Line does. If one second column has to start on the next line, all of them do.
+func (l Layout) List(lines []string) []string {
+	stacked := slices.ContainsFunc(lines, func(text string) bool {
+		head := l.columnHead(text)
+		return head != "" && !l.fits(text) && !l.hasRoomAfter(head)
+	})
+
+	var out []string
+	for _, text := range lines {
+		head := l.columnHead(text)
+		if stacked && head != "" && l.fits(text) {
+			indent := spaces(min(Width(head), 2*Indent))
+			out = append(out, strings.TrimRight(head, " "), indent+strings.TrimPrefix(text, head))
+		} else {
+			out = append(out, l.Line(text)...)
+		}
+	}
+	return out
+}
+
+// columnHead returns the start of a line up to its second column, or "" if it has no columns.
+func (l Layout) columnHead(text string) string {
+	body := strings.TrimLeft(text, " ")
+	label := l.firstColumn(body)
+	if label == "" {
+		return ""
+	}
+	return strings.TrimSuffix(text, body) + label
+}
+
 // firstColumn returns text through its first column gap, or "" if it has no columns.
 func (l Layout) firstColumn(text string) string {
 	words := splitWords(text)
@@ -84,6 +114,11 @@ func (l Layout) Example(text string) []string {
 
 func (l Layout) fits(text string) bool { return l.Width <= 0 || Width(text) <= l.Width }
 
+// hasRoomAfter reports whether a long text can start on the line of its label.
+func (l Layout) hasRoomAfter(head string) bool {
+	return l.Width-Width(head) >= min(minTextWidth, l.Width/2)
+}
+
 // wrap lays out text after head, and indents the following lines by hang.
 func (l Layout) wrap(head string, text Styled, hang int) []line {
 	if text.Text == "" || l.fits(head+text.Text) {
@@ -97,7 +132,7 @@ func (l Layout) wrap(head string, text Styled, hang int) []line {
 		}
 		head = spaces(indent)
 	}
-	if l.Width-Width(head) < min(minTextWidth, l.Width/2) {
+	if !l.hasRoomAfter(head) {
 		hang = min(hang, 2*Indent)
 		endHead(hang)
 	}
