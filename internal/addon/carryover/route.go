@@ -61,7 +61,7 @@ func hasSuggestedAccess(stored *v1alpha1.ZaentrumAddon) bool {
 	if attempt.Suggested == nil {
 		return false
 	}
-	return route.DescribeAccess(attempt.Route) == route.DescribeAccess(stored.Status.Plan.SuggestedRoute)
+	return route.SameAccess(attempt.Route, stored.Status.Plan.SuggestedRoute)
 }
 
 // RouteAfterDiscard returns the deployed route with the restrictions of the confirmed one, which are already in force. It

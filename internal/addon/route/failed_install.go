@@ -49,7 +49,7 @@ func (f FailedInstall) Restrict(suggested *v1alpha1.Route) *v1alpha1.Route {
 	}
 	next := f.Route.DeepCopy()
 	for _, s := range Settings {
-		fromChart := s.Text(f.Route) == s.Text(f.Suggested)
+		fromChart := s.same(f.Route, f.Suggested)
 		narrows := s.widens(suggested, f.Route) && !s.widens(f.Route, suggested)
 		if fromChart && narrows {
 			s.copy(next, suggested)

@@ -15,6 +15,8 @@ type Setting struct {
 	Field, Label string
 	// Text is empty if the setting is off.
 	Text func(*v1alpha1.Route) string
+	// same reports whether two routes have the same value for the setting.
+	same func(a, b *v1alpha1.Route) bool
 	// widens reports whether a change between two isolated routes may admit a request, or reveal more about users.
 	widens func(from, to *v1alpha1.Route) bool
 	// copy sets the setting in to as from has it.
@@ -49,6 +51,7 @@ var modeSetting = Setting{
 	Field:     "mode",
 	Label:     "mode",
 	Text:      func(r *v1alpha1.Route) string { return strings.ToLower(string(r.Mode)) },
+	same:      func(a, b *v1alpha1.Route) bool { return a.Mode == b.Mode },
 	widens:    never,
 	copy:      func(to, from *v1alpha1.Route) { to.Mode = from.Mode },
 	intersect: func(newer, _ *v1alpha1.Route) { newer.Mode = v1alpha1.RouteIsolated },
@@ -58,6 +61,7 @@ var accessSetting = Setting{
 	Field:       "access",
 	Label:       "access",
 	Text:        DescribeAccess,
+	same:        SameAccess,
 	widens:      admitsMore,
 	copy:        copyAccess,
 	intersect:   intersectAccess,
@@ -68,6 +72,9 @@ var userHeaderSetting = Setting{
 	Field: "userHeader",
 	Label: "user header",
 	Text:  func(r *v1alpha1.Route) string { return strings.Join(additionalUserHeaders(r), " ") },
+	same: func(a, b *v1alpha1.Route) bool {
+		return slices.Equal(additionalUserHeaders(a), additionalUserHeaders(b))
+	},
 	// Clients can set a header that zae no longer sets.
 	widens: func(from, to *v1alpha1.Route) bool {
 		return loses(additionalUserHeaders(from), additionalUserHeaders(to))
@@ -85,6 +92,7 @@ var peersSetting = Setting{
 	Field:     "peers",
 	Label:     "peers",
 	Text:      func(r *v1alpha1.Route) string { return strings.Join(FormatPeers(r.Peers), " ") },
+	same:      func(a, b *v1alpha1.Route) bool { return slices.Equal(FormatPeers(a.Peers), FormatPeers(b.Peers)) },
 	widens:    func(from, to *v1alpha1.Route) bool { return gains(FormatPeers(from.Peers), FormatPeers(to.Peers)) },
 	copy:      func(to, from *v1alpha1.Route) { to.Peers = from.Peers },
 	intersect: func(newer, older *v1alpha1.Route) { newer.Peers = common(newer.Peers, older.Peers) },
@@ -107,6 +115,7 @@ func listSetting(field, label string, kind listKind, items func(*v1alpha1.Route)
 		Field:     field,
 		Label:     label,
 		Text:      func(r *v1alpha1.Route) string { return strings.Join(*items(r), " ") },
+		same:      func(a, b *v1alpha1.Route) bool { return slices.Equal(*items(a), *items(b)) },
 		widens:    func(from, to *v1alpha1.Route) bool { return kind.widens(*items(from), *items(to)) },
 		copy:      func(to, from *v1alpha1.Route) { *items(to) = *items(from) },
 		intersect: func(newer, older *v1alpha1.Route) { *items(newer) = kind.intersect(*items(newer), *items(older)) },
@@ -124,6 +133,7 @@ func switchSetting(field, label, meaning string, on func(*v1alpha1.Route) *bool)
 			}
 			return ""
 		},
+		same:      func(a, b *v1alpha1.Route) bool { return *on(a) == *on(b) },
 		widens:    func(from, to *v1alpha1.Route) bool { return *on(to) && !*on(from) },
 		copy:      func(to, from *v1alpha1.Route) { *on(to) = *on(from) },
 		intersect: func(newer, older *v1alpha1.Route) { *on(newer) = *on(newer) && *on(older) },
@@ -198,6 +208,18 @@ func Admits(r *v1alpha1.Route, roles []string) bool {
 	return false
 }
 
+// SameAccess reports whether two routes, either of which may be nil, have the same access rule. A missing rule counts as
+// SignedIn, and the roles must be in the same order.
+func SameAccess(a, b *v1alpha1.Route) bool {
+	if !a.Isolated() || !b.Isolated() {
+		return a.Isolated() == b.Isolated()
+	}
+	if cmp.Or(a.Access, v1alpha1.AccessSignedIn) != cmp.Or(b.Access, v1alpha1.AccessSignedIn) {
+		return false
+	}
+	return a.Access != v1alpha1.AccessRoles || slices.Equal(a.Roles, b.Roles)
+}
+
 func admitsMore(from, to *v1alpha1.Route) bool {
 	if from.Access == v1alpha1.AccessRoles {
 		return to.Access != v1alpha1.AccessRoles || gains(from.Roles, to.Roles)
@@ -241,7 +263,7 @@ func Changes(from, to *v1alpha1.Route) (changes []Change) {
 		} else {
 			c.Widens = from.Isolated() && s.Field == "access"
 		}
-		if c.From != c.To || c.Widens {
+		if !s.same(from, to) || c.Widens {
 			changes = append(changes, c)
 		}
 	}
