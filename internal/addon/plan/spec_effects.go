@@ -67,7 +67,11 @@ func addRouteChanges(p *v1alpha1.Plan, addon *v1alpha1.ZaentrumAddon) {
 	planned := plannedRoute(p)
 	deployed := addon.DeployedRoute()
 	for _, c := range route.Changes(deployed, &planned.Route) {
-		addRouteEffect(p, c, cmp.Or(c.From, "none")+" → "+cmp.Or(c.To, "none"))
+		text := cmp.Or(c.From, "none") + " → " + cmp.Or(c.To, "none")
+		if c.Field == "access" {
+			text += route.DescribeKeptOpenings(deployed, &planned.Route)
+		}
+		addRouteEffect(p, c, text)
 	}
 	switch {
 	case deployed.Isolated() && addon.Status.Route.URL != planned.URL:

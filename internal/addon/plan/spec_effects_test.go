@@ -68,6 +68,7 @@ func TestAddSpecEffects_RouteChanges(t *testing.T) {
 	t.Parallel()
 	closed := isolatedRoute(v1alpha1.Route{})
 	open := isolatedRoute(v1alpha1.Route{PublicPaths: []string{"/api"}})
+	restricted := isolatedRoute(v1alpha1.Route{Access: v1alpha1.AccessRoles, Roles: []string{"editors"}, PublicPaths: open.PublicPaths})
 	moved := isolatedRoute(v1alpha1.Route{})
 	moved.URL = "https://notes.example.net"
 	const stopsWorking = "Address change: https://notes.example.org stops working"
@@ -80,6 +81,9 @@ func TestAddSpecEffects_RouteChanges(t *testing.T) {
 		"an opened path":               {closed, open, []string{"Wider access (confirm): public paths: none → /api"}},
 		"a closed path":                {open, closed, []string{"note: public paths: /api → none"}},
 		"another domain":               {closed, moved, []string{stopsWorking}},
+		"a role beside a public path": {open, restricted, []string{
+			"note: access: any signed-in user → users with the role editors; public paths stay open to anyone: /api",
+		}},
 		"an addon that becomes shared": {closed, nil, []string{
 			"Wider access (confirm): access: any signed-in user → anyone can read its pages, without sign-in",
 			"note: mode: isolated → shared",

@@ -3,6 +3,7 @@
 package route
 
 import (
+	"strconv"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/labels"
@@ -36,10 +37,22 @@ func DescribeAccess(r *v1alpha1.Route) string {
 	case v1alpha1.AccessPublic:
 		return "anyone, without sign-in"
 	case v1alpha1.AccessRoles:
-		return "users with the role " + strings.Join(r.Roles, " or ")
+		return "users with the role " + describeRoles(r.Roles)
 	default:
 		return "any signed-in user"
 	}
+}
+
+// describeRoles quotes a name with a comma, which would otherwise read as two roles.
+func describeRoles(roles []string) string {
+	var names []string
+	for _, role := range roles {
+		if strings.Contains(role, ",") {
+			role = strconv.Quote(role)
+		}
+		names = append(names, role)
+	}
+	return strings.Join(names, " or ")
 }
 
 // DescribeOpenings continues DescribeAccess with the requests to an isolated addon that need no sign-in, if any.
@@ -53,6 +66,24 @@ func DescribeOpenings(r *v1alpha1.Route) string {
 		return "; anyone at " + strings.Join(r.PublicPaths, " ")
 	}
 	return ""
+}
+
+// DescribeKeptOpenings continues the description of a new access rule with the requests that needed no sign-in before, and
+// still need none. Either route may be nil.
+func DescribeKeptOpenings(from, to *v1alpha1.Route) string {
+	if !from.Isolated() || !to.Isolated() || to.Access == v1alpha1.AccessPublic {
+		return ""
+	}
+	if from.PassThrough && to.PassThrough {
+		return "; pass-through stays on, so anyone can send requests"
+	}
+
+	// A new pass-through is a change of its own, and covers every path.
+	paths := common(to.PublicPaths, from.PublicPaths)
+	if to.PassThrough || len(paths) == 0 {
+		return ""
+	}
+	return "; public paths stay open to anyone: " + strings.Join(paths, " ")
 }
 
 // FormatPeers formats each peer as NAMESPACE, LABEL=VALUE,… or NAMESPACE:LABEL=VALUE,….

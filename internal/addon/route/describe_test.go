@@ -4,13 +4,14 @@ import "testing"
 
 func TestDescribe(t *testing.T) {
 	for name, tc := range map[string]struct{ route, want string }{
-		"no route":         {"none", "shared"},
-		"the default":      {"", "isolated, for any signed-in user"},
-		"roles":            {"access: Roles, roles: [hr, staff]", "isolated, for users with the role hr or staff"},
-		"public access":    {"access: Public, signInPaths: [/admin]", "isolated, for anyone, without sign-in, sign-in paths /admin"},
-		"pass-through":     {"passThrough: true", "isolated, for any signed-in user, pass-through all requests, without sign-in"},
-		"a user header":    {"userHeader: X-User", "isolated, for any signed-in user, user header X-User"},
-		"the usual header": {"userHeader: Remote-User", "isolated, for any signed-in user"},
+		"no route":            {"none", "shared"},
+		"the default":         {"", "isolated, for any signed-in user"},
+		"roles":               {"access: Roles, roles: [hr, staff]", "isolated, for users with the role hr or staff"},
+		"a role with a comma": {"access: Roles, roles: ['hr, it', staff]", `isolated, for users with the role "hr, it" or staff`},
+		"public access":       {"access: Public, signInPaths: [/admin]", "isolated, for anyone, without sign-in, sign-in paths /admin"},
+		"pass-through":        {"passThrough: true", "isolated, for any signed-in user, pass-through all requests, without sign-in"},
+		"a user header":       {"userHeader: X-User", "isolated, for any signed-in user, user header X-User"},
+		"the usual header":    {"userHeader: Remote-User", "isolated, for any signed-in user"},
 		"peers": {
 			"peers: [{namespace: a}, {podLabels: {app: b}}, {namespace: c, podLabels: {app: d}}]",
 			"isolated, for any signed-in user, peers a app=b c:app=d",
@@ -32,6 +33,22 @@ func TestDescribeAccess_WithOpenings(t *testing.T) {
 	} {
 		r := parse(t, tc.route)
 		if got := DescribeAccess(r) + DescribeOpenings(r); got != tc.want {
+			t.Errorf("%s: got %q, want %q", name, got, tc.want)
+		}
+	}
+}
+
+func TestDescribeKeptOpenings(t *testing.T) {
+	for name, tc := range map[string]struct{ from, to, want string }{
+		"no opening":          {"", "", ""},
+		"kept and new paths":  {"publicPaths: [/a, /b, /old]", "publicPaths: [/a, /b, /new]", "; public paths stay open to anyone: /a /b"},
+		"closed paths":        {"publicPaths: [/a]", "", ""},
+		"a kept pass-through": {"passThrough: true", "passThrough: true", "; pass-through stays on, so anyone can send requests"},
+		"a new pass-through":  {"publicPaths: [/a]", "publicPaths: [/a], passThrough: true", ""},
+		"public access":       {"publicPaths: [/a]", "publicPaths: [/a], access: Public", ""},
+		"a shared addon":      {"none", "publicPaths: [/a]", ""},
+	} {
+		if got := DescribeKeptOpenings(parse(t, tc.from), parse(t, tc.to)); got != tc.want {
 			t.Errorf("%s: got %q, want %q", name, got, tc.want)
 		}
 	}

@@ -42,8 +42,11 @@ export function mergeRoutes(
   return { ...theirs, ...edits, mode: ours.mode }
 }
 
+/** Quotes a name with a comma, which would otherwise read as two roles. */
+const roleName = (role: string) => (role.includes(',') ? JSON.stringify(role) : role)
+
 function accessText({ access, roles = [] }: AddonRoute): string {
-  if (access === 'Roles') return `Users with the role ${sanitize(roles.join(' or '))}`
+  if (access === 'Roles') return `Users with the role ${sanitize(roles.map(roleName).join(' or '))}`
   return access === 'Public' ? 'Anyone, without sign-in' : 'Any signed-in user'
 }
 

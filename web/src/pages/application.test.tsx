@@ -135,7 +135,7 @@ describe('the route of a new addon', () => {
     expect(server.writes()).toEqual([])
     await fill('Roles', 'cn=readers,ou=groups\n editors \n')
     await fill('Public paths', '')
-    await waitFor(() => plan().getByText('Users with the role cn=readers,ou=groups or editors'))
+    await waitFor(() => plan().getByText('Users with the role "cn=readers,ou=groups" or editors'))
     expect((await install()).route).toEqual({
       mode: 'Isolated',
       access: 'Roles',
