@@ -7,11 +7,32 @@ import "zaentrum.io/zae/internal/values"
 func (s *Schema) UnknownKeys(tree map[string]any) []string {
 	var unknown []string
 	for _, path := range values.LeafPaths(tree) {
-		if s.undeclared(path) && !s.InDefaults(path) && path[0] != "global" {
+		if s.isUnknown(path) {
 			unknown = append(unknown, values.JoinPath(path))
 		}
 	}
 	return unknown
+}
+
+// UnknownKeysByRoot returns the result of UnknownKeys by the dotted path of each one's topmost unknown key.
+func (s *Schema) UnknownKeysByRoot(tree map[string]any) map[string][]string {
+	groups := map[string][]string{}
+	for _, path := range values.LeafPaths(tree) {
+		if !s.isUnknown(path) {
+			continue
+		}
+		depth := len(path)
+		for depth > 1 && s.isUnknown(path[:depth-1]) {
+			depth--
+		}
+		root := values.JoinPath(path[:depth])
+		groups[root] = append(groups[root], values.JoinPath(path))
+	}
+	return groups
+}
+
+func (s *Schema) isUnknown(path []string) bool {
+	return s.undeclared(path) && !s.InDefaults(path) && path[0] != "global"
 }
 
 func (s *Schema) undeclared(path []string) bool {
