@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { parse } from '../api/json'
-import { fieldToJson, toJson, toYaml } from './yaml'
+import { fieldToJson, isBlank, toJson, toYaml } from './yaml'
 
 it.each([
   ['\ufeff---\r\n# comment\r\na: |\r\n  x\r\n  y\r\n', '{"a":"x\\ny\\n"}'],
@@ -10,6 +10,10 @@ it.each([
     '{"a":[true,false,"no",493,-1000,"_1",9007199254740993,1.5,"2026-01-01","1:30",null]}',
   ],
   ['a: &x {b: 1}\nc: {<<: *x, d: 2}', '{"a":{"b":1},"c":{"b":1,"d":2}}'],
+  ['---\na: 1\n---\n', '{"a":1}'],
+  ['---\n# comment\n---\na: 1\n--- # end', '{"a":1}'],
+  ['cron: "*/5 * * * *"', '{"cron":"*/5 * * * *"}'],
+  ['# comment', 'null'],
   ['on: 1\n1.10: 2', '{"on":1,"1.10":2}'],
   ['__proto__: {a: 1}', '{"__proto__":{"a":1}}'],
 ])('converts %j', (yaml, json) => {
@@ -18,9 +22,14 @@ it.each([
 
 it.each([
   ['a: canary\na: 2', 'line 2, column 1: duplicate key'],
-  ['a: 1\n---\nb: canary', 'multiple docs'],
-  ['a:\n\tb: canary', 'tab as indent'],
-  ['a: !canary x', 'tag resolve failed'],
+  ['a: 1\n---\nb: canary', 'line 2, column 1: expected one document'],
+  ['a:\n\tb: canary', 'indent with spaces'],
+  ['a: !canary x', 'starts with !; quote the value'],
+  ['canary: */5 * * * *', 'quote the value'],
+  ['a: canary: b', 'quote the value'],
+  ['a: @canary', 'quote the value'],
+  ['---\n---\na: 1\n---\nb: canary\n---', 'expected one document'],
+  ['a: 1\n--- ]canary', 'line 2, column 5: unexpected text'],
   ['a: {{ canary }}', 'a key must be a string'],
   ['```yaml\na: 1\n```', 'code fence'],
   ['a:\u00a01\nb: 2', 'non-breaking space'],
@@ -32,6 +41,14 @@ it.each([
   const result = JSON.stringify(toJson(yaml))
   expect(result).toContain(cause)
   expect(result).not.toContain('canary')
+})
+
+it.each([
+  ['---\n# comment\n--- # end\n', true],
+  ['--- a', false],
+  ['---#a', false],
+])('decides whether %j is blank', (text, blank) => {
+  expect(isBlank(text)).toBe(blank)
 })
 
 const readBack = (value: unknown) => parse(fieldToJson(toYaml(value)) as string)

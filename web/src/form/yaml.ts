@@ -1,4 +1,4 @@
-import { Document, isScalar, parseDocument, visit, type Scalar } from 'yaml'
+import { Document, isScalar, parseAllDocuments, visit, type ErrorCode, type Scalar } from 'yaml'
 import { deepEqual, parse, stringify } from '../api/json'
 import { formatPosition, scan } from './json-scanner'
 import { formatJson } from './validate'
@@ -25,8 +25,8 @@ export function fieldToJson(text: string): Conversion {
   return typeof json !== 'string' && startsLikeJson(text) ? text : json
 }
 
-/** Whether a document has only blank lines and comments. */
-export const isBlank = (text: string) => text.split('\n').every((line) => /^\s*(#|$)/.test(line))
+/** Whether a document has only blank lines, comments and document separators. */
+export const isBlank = (text: string) => text.split('\n').every((line) => /^(---(?!\S))?\s*(#|$)/.test(line))
 
 /** Formats a value as YAML that fieldToJson and Helm read back unchanged. */
 export function toYaml(value: unknown): string {
@@ -49,20 +49,44 @@ function readsAs(text: string, value: unknown): boolean {
   return typeof json === 'string' && scan(json).whole && deepEqual(parse(json), value)
 }
 
+/** Describes the common errors. The parser's own messages can quote the text. */
+const causes: Partial<Record<ErrorCode, string>> = {
+  BAD_ALIAS: 'a value starts with * or &; quote the value',
+  BAD_DQ_ESCAPE: 'invalid escape sequence; use single quotes',
+  BAD_INDENT: 'wrong indentation, or a missing closing bracket',
+  BAD_SCALAR_START: 'a value starts with a reserved character; quote the value',
+  BLOCK_AS_IMPLICIT_KEY: 'unexpected colon; quote the value, or correct the indentation',
+  MISSING_CHAR: 'a closing quote, colon, comma or space is missing',
+  TAB_AS_INDENT: 'indent with spaces, not tabs',
+  TAG_RESOLVE_FAILED: 'a value starts with !; quote the value',
+  UNEXPECTED_TOKEN: 'unexpected text; if it is part of a value, quote the value',
+}
+
+const describeError = (code: ErrorCode) => causes[code] ?? code.toLowerCase().replaceAll('_', ' ')
+
+/** Whether a document has no content, like the one that follows a trailing ---. */
+function isEmpty({ contents, errors }: Document.Parsed): boolean {
+  return errors.length === 0 && isScalar(contents) && contents.value === null && contents.source === ''
+}
+
 function convertYaml(source: string): Conversion {
   const at = (offset: number, cause: string) => ({ problem: `${formatPosition(source, offset)}: ${cause}` })
   if (source.trimStart().startsWith('```')) return at(source.indexOf('```'), 'remove the Markdown code fence')
   try {
-    const doc = parseDocument(source.replace(/\r(?!\n)/g, '\n'), {
+    const documents = parseAllDocuments(source.replace(/\r(?!\n)/g, '\n'), {
       schema: 'core',
       intAsBigInt: true,
       merge: true,
       prettyErrors: false,
       resolveKnownTags: false,
     })
-    const [error] = [...doc.errors, ...doc.warnings]
+    const [doc, second] = documents.filter((document) => !isEmpty(document))
+    const streamErrors = 'empty' in documents ? documents.errors : []
+    const [error] = doc ? [...doc.errors, ...doc.warnings] : streamErrors
     if (error && source.includes('\u00a0')) return at(source.indexOf('\u00a0'), 'non-breaking space')
-    if (error) return at(error.pos[0], error.code.toLowerCase().replaceAll('_', ' '))
+    if (error) return at(error.pos[0], describeError(error.code))
+    if (second) return at(second.range[0], 'expected one document, but another starts here')
+    if (!doc) return 'null'
     const problems: { problem: string }[] = []
     visit(doc, {
       Node(role, node) {
@@ -78,7 +102,7 @@ function convertYaml(source: string): Conversion {
     })
     return problems[0] ?? stringify(doc.toJS())
   } catch {
-    return at(0, 'an alias is undefined, or the document expands too far')
+    return at(0, 'an alias is undefined, or the document expands too far; quote a value that starts with *')
   }
 }
 
