@@ -55,7 +55,7 @@ test('shows an update to a viewer, who cannot act on it', async () => {
   await v.button('View plan').click()
   await waitVisible(v.page.getByText('Workloads'))
   await v.link('Audit').click()
-  await waitVisible(v.page.getByRole('row', { name: /admin Install addon bulletin Done/ }))
+  await waitVisible(v.page.getByRole('row', { name: /admin Apply change bulletin Done/ }))
   await v.checkPage()
   await v.screenshot('audit')
   expect(v.consoleLog.filter((line) => line.includes('403'))).toEqual([])
@@ -64,7 +64,7 @@ test('shows an update to a viewer, who cannot act on it', async () => {
 test('upgrades from the list', async () => {
   const v = await visit()
   await v.signIn()
-  const review = v.button(`Review upgrade of ${name} to 1.1.0`)
+  const review = v.button(`1.1.0 available: review upgrade of ${name}`)
   await waitVisible(review)
   await v.checkPage()
   await v.screenshot('update')

@@ -50,7 +50,7 @@ test('upgrades', async () => {
   const v = await visit()
   await v.signIn()
   await v.button('Check for updates').click()
-  await v.button('Review upgrade of miniflux to 9.0.1').click()
+  await v.button('9.0.1 available: review upgrade of miniflux').click()
   await (await v.enabledButton('Upgrade')).click()
   await waitVisible(v.heading(/^miniflux$/i))
   await waitVisible(ready(v), 300_000)

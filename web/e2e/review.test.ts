@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises'
+import type { Locator } from 'playwright-core'
 import { beforeAll, expect, test } from 'vitest'
 import { browserFixture, waitVisible, type Visitor } from './browser'
 import { api, control, testbed } from './testbed'
@@ -103,6 +104,10 @@ test('tells a failed rollout from an outage, like the CLI', async () => {
   await waitVisible(v.row('store').filter({ hasText: 'Down' }).filter({ hasText: '0/1 pods ready' }))
   expect([await occurrences(v, crash), await occurrences(v, missingImage)]).toEqual([1, 1])
   expect(await v.page.getByText(/^Access:/).allInnerTexts()).toEqual(['Access: any signed-in user; anyone at /api'])
+  await waitVisible(v.page.getByText('Addon store is down'))
+  const background = (locator: Locator) => locator.evaluate((e) => getComputedStyle(e).backgroundColor)
+  const amber = 'rgb(253, 241, 220)'
+  expect(await background(v.row('shop').getByRole('group', { name: 'addon-degraded/shop' }))).toBe(amber)
   await checkLayouts(v, 'failures')
 
   for (const { name, cause, verdict, down } of [
@@ -112,7 +117,10 @@ test('tells a failed rollout from an outage, like the CLI', async () => {
     await v.go(`/addon/${name}`)
     await waitVisible(v.page.getByText(verdict))
     await waitVisible(v.page.getByRole('region', { name: 'Events' }).getByRole('listitem'))
-    expect(await occurrences(v, cause)).toBe(1)
+    // The newest warning among the events may repeat the cause.
+    const inEvents = (await v.page.getByRole('region', { name: 'Events' }).innerText()).split(cause).length - 1
+    expect(inEvents).toBeLessThanOrEqual(1)
+    expect((await occurrences(v, cause)) - inEvents).toBe(1)
     expect(await v.page.locator('.badge.bad', { hasText: 'Down' }).count()).toBe(down)
     await checkLayouts(v, `failure-${name}`)
     expect(await zae('addon', 'status', name)).toContain(verdict)
@@ -179,6 +187,9 @@ test('shows the updates among 100 addons with one key, and loads less than 160 k
   expect(bytes).toBeGreaterThan(50_000)
   expect(bytes).toBeLessThan(160_000)
 
+  const height = async (name: string) => (await v.page.locator(`[data-name="${name}"]`).boundingBox())?.height
+  expect(await height('addon-15')).toBe(await height('addon-1'))
+
   await v.tabTo('Updates 7')
   await v.page.keyboard.press('Space')
   await expect.poll(() => v.page.locator('.list-row').count()).toBe(7)
@@ -209,4 +220,51 @@ test('filters and downloads logs by keyboard', async () => {
   expect(await readFile(await download.path(), 'utf8')).toBe(
     '2026-01-01T12:00:01Z site-1/app error: <img src=x>\n2026-01-02T12:00:03Z site-1/app error: timeout\n',
   )
+})
+
+test('names the paths that stay public, and quotes a role with a comma, like the CLI', async () => {
+  await zae('addon', 'upgrade', 'site', '--public-path', '/feed', '--yes', '--wait')
+  const kept = 'public paths stay open to anyone: /feed'
+  expect(await zae('addon', 'diff', 'site', '--role', 'editors')).toMatch(new RegExp(kept.replaceAll(' ', '\\s+')))
+
+  const v = await open('/addon/site/values')
+  await v.page.getByLabel('Access', { exact: true }).selectOption('Roles')
+  await v.textbox('Roles').fill('editors, staff')
+  await waitVisible(v.page.getByText(`users with the role "editors, staff"; ${kept}`))
+  await checkLayouts(v, 'role-plan')
+})
+
+test('explains invalid YAML, unknown values and a file that is too large to compare', async () => {
+  const v = await open('/addon/site/values')
+  const values = v.textbox('YAML or JSON')
+  await values.fill('cron: */5 * * * *')
+  await values.blur()
+  await waitVisible(v.page.getByText('quote the value'))
+  await checkLayouts(v, 'yaml-error')
+
+  await values.fill(`---\nold: {a: 1, b: {c: 2, d: 3}}\ntimeout: ${'x'.repeat(70_000)}\n---\n`)
+  await waitVisible(v.page.getByText('1 field omitted: the diff is too large'))
+  await waitVisible(v.page.getByText("3 values under old are not in the chart's schema"))
+  await checkLayouts(v, 'large-file')
+})
+
+test('prints a command that deletes kept data, and names the steps of a change', async () => {
+  await zae('addon', 'remove', 'site', '--keep-values', '--yes', '--wait')
+  const v = await visit({ viewport: desktop })
+  // This installation has no services.
+  await v.context.route('**/api/portal/services', (route) => route.fulfill({ json: { services: [] } }))
+  await v.signIn('admin', '/kept')
+  await waitVisible(v.page.getByRole('main').getByRole('link', { name: 'Services' }))
+  const command = await v.page.getByText(/^kubectl -n/).innerText()
+  const object = await v.page
+    .getByText(/^Secret\//)
+    .first()
+    .innerText()
+  await checkLayouts(v, 'kept')
+  const { out } = await control({ do: 'kubectl', args: command.replace('OBJECT', object).split(' ').slice(1) })
+  expect(out).toContain('deleted')
+
+  await v.go('/audit')
+  await waitVisible(v.page.getByRole('row', { name: /Apply change site Done/ }))
+  await checkLayouts(v, 'audit-steps')
 })

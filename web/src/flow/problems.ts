@@ -47,7 +47,9 @@ function withBackupTargets(group: ProblemGroup, problems: HealthProblem[]): Prob
 export function useProblems(changed?: unknown) {
   const { doc, error, reload } = useRefreshed(useServices().api.problems, changed)
   const groups = useMemo(() => doc?.groups?.map((group) => withBackupTargets(group, doc.problems)) ?? none, [doc])
-  return { problems: doc?.problems ?? none, groups, error: error?.code === 'unavailable' ? undefined : error, reload }
+  const unsupported = error?.code === 'unavailable'
+  const loaded = doc !== undefined || unsupported
+  return { problems: doc?.problems ?? none, groups, loaded, error: unsupported ? undefined : error, reload }
 }
 
 export const needsAction = (problem: HealthProblem) => problem.severity !== 'info' && !problem.silencedUntil

@@ -23,7 +23,10 @@ export function Events({ doc }: { doc: AddonChart }) {
   )
   const events = [...(log?.events ?? [])].reverse()
   const causes = currentCauses(doc)
-  const repeatsCause = (event: AddonEvent) => causes.some((cause) => event.note.includes(cause))
+  // Without the newest warning, a failed rollout would seem to end with an earlier event.
+  const newestWarning = events.find((event) => event.type === 'Warning')
+  const repeatsCause = (event: AddonEvent) =>
+    event !== newestWarning && causes.some((cause) => event.note.includes(cause))
   const shown = events.filter((event, i) => (i < recentEvents || event.type === 'Warning') && !repeatsCause(event))
   const folded = events.filter((event) => !shown.includes(event))
   return (

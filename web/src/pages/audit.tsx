@@ -53,7 +53,7 @@ function Entries({ addon }: { addon: string }) {
   const columns = {
     Time: (e: AuditEntry) => <Ago at={e.time} now={now} />,
     User: (e: AuditEntry) => <span title={`${e.subject} (${e.client})`}>{sanitize(e.user || e.subject)}</span>,
-    Action: (e: AuditEntry) => <span className="nowrap">{capitalize(e.action ?? e.verb)}</span>,
+    Action: (e: AuditEntry) => <span className="nowrap">{actionOf(e)}</span>,
     Target: (e: AuditEntry) => sanitize(e.addon ?? e.resource ?? '–'),
     Outcome: (e: AuditEntry) => (
       <Badge plain tone={tones[e.outcome]}>
@@ -93,6 +93,11 @@ function Entries({ addon }: { addon: string }) {
       )}
     </Loaded>
   )
+}
+
+/** Every change, also one of values or access, is stored first and then applied with the operation that installs. */
+function actionOf({ action, verb }: AuditEntry): string {
+  return verb === 'installAddonChart' ? 'Apply change' : capitalize(action ?? verb)
 }
 
 function detailsOf({ code, outcome, summary }: AuditEntry): string {

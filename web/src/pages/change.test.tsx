@@ -398,6 +398,13 @@ describe('editing', () => {
     ])
   })
 
+  it('says why a changed field is omitted, outside any fold', async () => {
+    instance.diff = [{ kind: 'Deployment', name: 'example', action: 'update', omitted: 1 }]
+    await editReplicas()
+    const note = await screen.findByText('1 field omitted: the diff is too large')
+    expect(note.closest('details:not([open])')).toBeNull()
+  })
+
   it('leaves nothing behind when the user walks away', async () => {
     const mayUnload = () => window.dispatchEvent(new Event('beforeunload', { cancelable: true }))
     await editReplicas('0')

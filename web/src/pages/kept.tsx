@@ -1,6 +1,7 @@
 import type { KeptObject } from '../api/types'
 import { nameOf } from '../flow/plan-rows'
 import { useFetch } from '../flow/watch'
+import { Link } from '../router'
 import { useServices } from '../services'
 import { Card, Table } from '../ui'
 import { sentence } from '../ui/text'
@@ -32,7 +33,7 @@ export default function KeptPage() {
         {({ objects }) =>
           objects.length === 0 ? (
             <Card>
-              <p className="soft">Removed addons left no data or values.</p>
+              <p className="soft">Removed addons left no volumes or secrets.</p>
             </Card>
           ) : (
             <Card
@@ -40,8 +41,8 @@ export default function KeptPage() {
                 <p className="small soft">
                   The new addon inherits the listed access. It starts from the listed version with its values and
                   secrets. If no version is listed, enter the removed addon’s version and values. To delete an object
-                  permanently, run <code>kubectl delete</code> in the addons’ namespace. A remaining PVC or database can
-                  be encrypted with a kept Secret.
+                  permanently, run <code>{deleteCommand(objects)}</code>. A remaining PVC or database can be encrypted
+                  with a kept Secret.
                 </p>
               }
             >
@@ -50,6 +51,23 @@ export default function KeptPage() {
           )
         }
       </Loaded>
+      <ServicesNote />
     </>
+  )
+}
+
+/** All kept objects are in the addons’ namespace, which an earlier server does not report. */
+function deleteCommand(objects: KeptObject[]): string {
+  return `kubectl -n ${objects[0]?.namespace ?? 'NAMESPACE'} delete OBJECT`
+}
+
+function ServicesNote() {
+  const { doc } = useFetch(useServices().api.services)
+  if (!doc) return null // the server has no services
+  return (
+    <p className="small soft">
+      A removed addon’s database is not listed here. If it remains, it is under{' '}
+      <Link to={{ page: 'services' }}>Services</Link>.
+    </p>
   )
 }

@@ -137,7 +137,9 @@ describe('addon list', () => {
     const rows = () => [...document.querySelectorAll<HTMLElement>('.list-row')].map((e) => e.dataset.name)
     await waitFor(() => expect(rows().slice(0, 7)).toEqual(outdated))
     const buttons = [...document.querySelectorAll('.filter')]
-    expect(buttons.map((e) => e.textContent)).toEqual(['All 100', 'Needs attention 0', 'Updates 7', 'Suspended 0'])
+    await waitFor(() =>
+      expect(buttons.map((e) => e.textContent)).toEqual(['All 100', 'Needs attention 0', 'Updates 7', 'Suspended 0']),
+    )
     fireEvent.click(buttons[2] as HTMLElement)
     expect([rows(), window.location.search]).toEqual([outdated, '?show=updates'])
     expect(buttons.map((e) => e.getAttribute('aria-pressed'))).toEqual(['false', 'false', 'true', 'false'])
@@ -251,6 +253,32 @@ describe('addon list', () => {
     visit(instance, { page: 'list' })
     fireEvent.click(await screen.findByRole('link', { name: 'Data kept by removed addons' }))
     await screen.findByRole('row', { name: 'notes PersistentVolumeClaim/notes-data 1Gi Add an addon named notes' })
+  })
+
+  it('names the namespace of kept data, and links to the services', async () => {
+    const objects = [{ addon: 'notes', kind: 'PersistentVolumeClaim', name: 'notes-data', namespace: 'apps' }]
+    instance.always('GET /addon-kept-objects', () => json({ objects }))
+    instance.always('GET /services', () => json({ services: [] }))
+    visit(instance, { page: 'kept' })
+    await screen.findByText('kubectl -n apps delete OBJECT')
+    const link = await within(screen.getByRole('main')).findByRole('link', { name: 'Services' })
+    expect(link.getAttribute('href')).toMatch(/\/services$/)
+  })
+
+  it('does not claim that no data is left, since a database may remain', async () => {
+    instance.always('GET /addon-kept-objects', () => json({ objects: [] }))
+    instance.always('GET /services', () => json({ services: [] }))
+    visit(instance, { page: 'kept' })
+    await screen.findByText('Removed addons left no volumes or secrets.')
+    await screen.findByText(/database is not listed here/)
+  })
+
+  it('shows an update as one button', async () => {
+    instance.put('alpha')
+    instance.updates.set('alpha', { version: '1.1.0', latest: '1.1.0', state: 'Available' })
+    visit(instance, { page: 'list' })
+    await screen.findByRole('button', { name: '1.1.0 available: review upgrade of alpha' })
+    expect(row('alpha').querySelector('.cell-update')?.textContent).toBe('1.0.01.1.0 available')
   })
 
   it('shows an empty state', async () => {

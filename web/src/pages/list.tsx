@@ -44,7 +44,7 @@ export function ListPage({ availability }: { availability: Availability | undefi
   const { go } = useRouter()
   const [query, setQuery] = useState(() => new URLSearchParams(initialSearch()).get('q') ?? '')
   const [show, setShow] = useState<Filter>(() => parseFilter(new URLSearchParams(initialSearch()).get('show')))
-  const { problems, groups, error: problemsError, reload: reloadProblems } = useProblems(doc)
+  const { problems, groups, loaded: problemsLoaded, error: problemsError, reload: reloadProblems } = useProblems(doc)
   const byAddon = useMemo(() => problemsByAddon(problems), [problems])
   const inRows = useMemo(() => problemsByAddon(groups.filter(belongsInRow)), [groups])
   const search = useId()
@@ -68,7 +68,10 @@ export function ListPage({ availability }: { availability: Availability | undefi
     [doc, asked, show, byAddon],
   )
   const all = doc?.addons.length ?? 0
-  const countOf = (filter: Filter) => doc?.addons.filter((a) => matchesFilter(a, filter, byAddon.get(a.name))).length
+  const countOf = (filter: Filter) => {
+    if (filter === 'attention' && !problemsLoaded) return undefined
+    return doc?.addons.filter((a) => matchesFilter(a, filter, byAddon.get(a.name))).length
+  }
   const backupsOff = problems.some(isInstallationNotice)
 
   const news = doc?.news
@@ -265,7 +268,7 @@ const AddonRow = memo(function AddonRow({ addon, seen, problems, outage, down, o
       </div>
       <div className="cell-update small">
         <Version addon={addon} />
-        {addon.update ? <UpdateStatus name={addon.name} update={addon.update} /> : null}
+        {addon.update ? <UpdateStatus name={addon.name} update={addon.update} inRow /> : null}
       </div>
       <div className="cell-last small">{change ? <LastChangeCell change={change} /> : null}</div>
       <div className="cell-actions">

@@ -72,7 +72,6 @@ function Change({ row, plan, diff }: { row: PlanRow; plan: Plan; diff: ObjectDif
   const fields = (diff?.fields ?? [])
     .filter((f) => f.path !== checksumField)
     .map((f) => ({ ...f, path: shortField(f.path) }))
-  const total = fields.length + (diff?.omitted ?? 0)
   // The reason summarizes the same fields.
   const reason =
     fields.length > 0 || row.op === 'add' ? '' : (row.change ?? (row.op === 'adopt' ? 'existing object' : ''))
@@ -85,15 +84,15 @@ function Change({ row, plan, diff }: { row: PlanRow; plan: Plan; diff: ObjectDif
         <span className="change-object mono">{nameOf(row.object)}</span>{' '}
         <span className="soft">{sanitize(notes.join('; '))}</span>
       </p>
-      {total > maxExpandedFields || diff?.omitted ? (
+      {fields.length > maxExpandedFields ? (
         <details>
-          <summary>{count(total, 'field')}</summary>
+          <summary>{count(fields.length, 'field')}</summary>
           {list}
-          {diff?.omitted ? <p className="faint">{count(diff.omitted, 'more field')} not shown</p> : null}
         </details>
       ) : fields.length > 0 ? (
         list
       ) : null}
+      {diff?.omitted ? <p className="soft">{count(diff.omitted, 'field')} omitted: the diff is too large</p> : null}
     </li>
   )
 }

@@ -62,6 +62,46 @@ it('reports a list that cannot be read', async () => {
   expect(await screen.findByText('Cannot check for problems')).toBeTruthy()
 })
 
+it('counts the addons that need attention only once the problems have loaded', async () => {
+  instance.problems = [healthProblem('addon', 'notes', { outage: true })]
+  let respond = () => {}
+  const loaded = new Promise<void>((resolve) => (respond = resolve))
+  instance.always('GET /problems', async () => {
+    await loaded
+    return json({ problems: instance.problems })
+  })
+  visit(instance, { page: 'list' })
+  await screen.findByRole('button', { name: 'All 1' })
+  expect(screen.getByRole('button', { name: /^Needs attention/ }).textContent.trim()).toBe('Needs attention')
+  respond()
+  await screen.findByRole('button', { name: 'Needs attention 1' })
+})
+
+it('keeps the newest warning among the events, and folds its repetitions', async () => {
+  const cause = 'ImagePullBackOff'
+  const event = (type: string, reason: string, note: string) => ({
+    at: new Date().toISOString(),
+    count: 1,
+    type,
+    reason,
+    note,
+  })
+  const events = [
+    event('Warning', 'Earlier', cause),
+    event('Normal', 'Installing', 'the rollout has not started'),
+    event('Warning', 'Degraded', cause),
+  ]
+  const components = [{ name: 'notes', kind: 'Deployment', ready: 0, desired: 1, failing: true, cause }]
+  instance.put('notes', { phase: 'Degraded', components })
+  instance.always('GET /addon-charts/notes/event-log', () => json({ name: 'notes', events }))
+  visit(instance, { page: 'addon', name: 'notes' })
+  await screen.findByText('1 more event')
+  const reasons = [...document.querySelectorAll('.events')].map((list) =>
+    [...list.querySelectorAll('strong')].map((e) => e.textContent),
+  )
+  expect(reasons).toEqual([['Degraded:', 'Installing:'], ['Earlier:']])
+})
+
 it('names the installation and a built-in chart', async () => {
   instance.put('notes', { chart: { ref: 'oci://zae.alt/builtin/gitea', version: '1.0.0' } })
   visit(instance, { page: 'addon', name: 'notes' })
@@ -154,10 +194,11 @@ describe.each([{ page: 'list' }, { page: 'addon', name: 'notes' }] as const)(
       ]
       visit(instance, to)
       await screen.findByText(`notes: ${cause}`)
-      await screen.findByText(to.page === 'addon' ? '1 more event' : `${ready}/1 pods ready`)
+      await screen.findByText(to.page === 'addon' ? 'Degraded:' : `${ready}/1 pods ready`)
+      // The newest warning stays among the events.
       const visible = screen
         .getAllByText(cause, { exact: false })
-        .filter((e) => !e.closest('details:not([open]), .sr-only'))
+        .filter((e) => !e.closest('details:not([open]), .sr-only, .events'))
       expect(visible).toHaveLength(1)
     }
 

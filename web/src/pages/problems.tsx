@@ -95,7 +95,7 @@ function BackupsOff({ problem, onChanged }: Props) {
   const { summary, next } = problem
   const look = needsAction(problem) ? 'warn' : 'info'
   return (
-    <div className={`problem problem-${look} small`} role="group" aria-label={problem.id}>
+    <div className={`problem problem-${look} problem-permanent small`} role="group" aria-label={problem.id}>
       <Icon name={look} />
       <details>
         <summary>Backups are off, so lost data cannot be restored</summary>

@@ -38,6 +38,20 @@ it('shows what each revision changed, and a rollback that would change nothing',
   expect(instance.writes()).toEqual([])
 })
 
+it.each([
+  ['Degraded', false, 'deployed, but never became Ready'],
+  ['Degraded', true, 'deployed'],
+  ['Installing', false, 'deployed'],
+] as const)('describes the deployed revision of a %s addon if ready is %s', async (phase, ready, state) => {
+  instance.put('example', { phase })
+  instance.always('GET /addon-charts/example/history', () =>
+    Response.json({ installs: [revision(2, { ready }), revision(1)] }),
+  )
+  visit(instance, { page: 'addon', name: 'example' })
+  const line = await screen.findByText(/^1.2.0 \(revision 2\)/)
+  expect(line.textContent).toMatch(new RegExp(` ${state}$`))
+})
+
 it('lets the server choose the revision to roll back to', async () => {
   instance.put('example')
   instance.once('GET /addon-charts/example/rollback', () =>

@@ -22,6 +22,7 @@ export function Revisions({ doc }: { doc: AddonChart }) {
   )
   const installs = history?.installs ?? []
   if (installs.length < 2) return null
+  const failing = doc.phase === 'Degraded' || doc.components.some((component) => component.failing)
 
   return (
     <Card title="Revisions">
@@ -33,7 +34,7 @@ export function Revisions({ doc }: { doc: AddonChart }) {
               <Ago at={revision.installedAt} now={now} />
             </span>
             <div className="row spread">
-              <Summary revision={revision} deployed={i === 0} />
+              <Summary revision={revision} deployed={i === 0} failing={failing} />
               {i === 0 || !isAdmin ? null : (
                 <Button
                   small
@@ -55,17 +56,16 @@ export function Revisions({ doc }: { doc: AddonChart }) {
 const label = ({ chartVersion, chart, revision }: Install) =>
   sanitize(chartVersion || chart.version || 'Archive URL') + (revision ? ` (revision ${revision})` : '')
 
-function Summary({ revision, deployed }: { revision: Install; deployed: boolean }) {
+function Summary({ revision, deployed, failing }: { revision: Install; deployed: boolean; failing: boolean }) {
+  // The deployed revision may still be rolling out.
+  const neverReady = !revision.ready && (!deployed || failing)
   const details = [...(revision.changes ?? []), ...(revision.changedBy ? [`by ${revision.changedBy}`] : [])]
   return (
     <div className="stack tight">
       <span>
         {label(revision)} <code className="small faint">{shortDigest(revision.chart.digest)}</code>
-        {deployed ? (
-          <span className="soft"> deployed</span>
-        ) : revision.ready ? null : (
-          <span className="warn-text"> never became Ready</span>
-        )}
+        {deployed ? <span className="soft"> deployed{neverReady ? ', but' : ''}</span> : null}
+        {neverReady ? <span className="warn-text"> never became Ready</span> : null}
       </span>
       {details.length > 0 ? <span className="small soft">{capitalize(sanitize(details.join('; ')))}</span> : null}
     </div>

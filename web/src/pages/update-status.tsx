@@ -13,27 +13,43 @@ const states: Record<string, string> = {
   NeedsReview: 'is waiting for review',
 }
 
+interface Props {
+  name: string
+  update: Update
+  /** Makes the status itself the button, so that the list's rows keep their height. */
+  inRow?: boolean
+}
+
 /** Shows a newer version and what happens to it, with a button that opens its plan. */
-export function UpdateStatus({ name, update: { version, state, message } }: { name: string; update: Update }) {
+export function UpdateStatus({ name, update: { version, state, message }, inRow }: Props) {
   const { isAdmin } = useServices()
   const { upgrade, dialog, disabledReason } = useLifecycle(name)
+  const text = `${version} ${states[state] ?? state}`
+  const status = <span className={state === 'NeedsReview' ? 'warn-text' : undefined}>{text}</span>
+  const canReview = isAdmin && state !== 'Installing'
+  const review = { disabledReason, onClick: () => upgrade(version) }
   return (
     <>
-      <span
-        className={state === 'NeedsReview' ? 'warn-text' : undefined}
-      >{`${version} ${states[state] ?? state}`}</span>
+      {canReview && inRow ? (
+        <Button
+          variant="quiet"
+          className="update-link"
+          title="Review upgrade"
+          aria-label={`${text}: review upgrade of ${name}`}
+          {...review}
+        >
+          {status}
+        </Button>
+      ) : (
+        status
+      )}
       {message ? (
         <span className="soft update-message" title={sanitize(message)}>
           {sanitize(message)}
         </span>
       ) : null}
-      {isAdmin && state !== 'Installing' ? (
-        <Button
-          small
-          aria-label={`Review upgrade of ${name} to ${version}`}
-          disabledReason={disabledReason}
-          onClick={() => upgrade(version)}
-        >
+      {canReview && !inRow ? (
+        <Button small aria-label={`Review upgrade of ${name} to ${version}`} {...review}>
           Review upgrade
         </Button>
       ) : null}

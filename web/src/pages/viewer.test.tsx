@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react'
+import { screen, waitFor } from '@testing-library/react'
 import { beforeEach, expect, it } from 'vitest'
 import type { Route } from '../router'
 import { fakeClock } from '../testing/clock'
@@ -52,8 +52,8 @@ it.each<[Route, string, string[]]>([
 ])('shows a viewer no control that writes on %j', async (route, text, controls) => {
   visit(server, route)
   await screen.findByText(text)
-  const shown = [...screen.getByRole('main').querySelectorAll('a, button')].map((e) => e.textContent)
-  expect(shown).toEqual(controls)
+  const shown = () => [...screen.getByRole('main').querySelectorAll('a, button')].map((e) => e.textContent)
+  await waitFor(() => expect(shown()).toEqual(controls))
   expect(server.requests.filter((r) => r.method !== 'GET')).toEqual([])
 })
 
@@ -83,6 +83,15 @@ it('pages through the audit log', async () => {
   await screen.findByText('Create addon')
   await click('Newer')
   await screen.findByText('Change addon')
+})
+
+it('calls the second step of a change Apply change', async () => {
+  const entry = { id: 1, time: new Date().toISOString(), subject: 's', client: 'c', addon: 'notes', outcome: 'done' }
+  server.always('GET /audit', () =>
+    json({ entries: [{ ...entry, verb: 'installAddonChart', action: 'install addon' }] }),
+  )
+  visit(server, { page: 'audit' })
+  await screen.findByRole('row', { name: /Apply change notes Done/ })
 })
 
 it('says that the outputs of a template instance are hidden', async () => {

@@ -155,7 +155,7 @@ it('opens the plan of an update from the list', async () => {
   server.updates.set('notes', { version: '1.1.0', latest: '2.0.0', state: 'NeedsReview' })
   server.put('notes')
   visit(server, { page: 'list' })
-  await click('Review upgrade of notes to 1.1.0')
+  await click('1.1.0 is waiting for review: review upgrade of notes')
   await click('Upgrade')
   await waitForPage('notes')
   expect(server.get('notes').chart.version).toBe('1.1.0')
