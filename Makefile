@@ -169,7 +169,7 @@ need-node:
 
 .PHONY: need-browser
 need-browser:
-	@hack/need chromium-headless-shell $(if $(ZAE_TEST_ALL),firefox-esr)
+	@hack/need chromium-headless-shell $(if $(ZAE_TEST_ALL),firefox-esr) $(if $(SCREENSHOTS),fonts-liberation)
 
 $(GOLANGCI_LINT):
 	@echo "building golangci-lint $(GOLANGCI), about 2 minutes, once"

@@ -69,6 +69,7 @@ const documented = new Set([
   'home',
   'install-form',
   'plan',
+  'plan-diff',
   'services',
   'templates',
 ])
@@ -88,6 +89,19 @@ function showExampleHosts(): () => void {
     texts.currentNode.nodeValue = shown.replace('http://', 'https://')
   }
   return () => originals.forEach((original, node) => (node.nodeValue = original))
+}
+
+/** Runs in the page, and replaces the system's fonts, which differ between machines. The result restores them. */
+async function useScreenshotFonts(): Promise<() => void> {
+  const { style } = document.documentElement
+  const fonts = { '--sans': 'Liberation Sans', '--mono': 'Liberation Mono' }
+  for (const [property, family] of Object.entries(fonts)) {
+    await new FontFace(family, `local("${family}")`).load().catch(() => {
+      throw new Error(`screenshots need the font ${family}, which is in Debian's fonts-liberation`)
+    })
+    style.setProperty(property, `"${family}"`)
+  }
+  return () => Object.keys(fonts).forEach((property) => style.removeProperty(property))
 }
 
 /** An isolated browser context that records its console output and requests. */
@@ -206,9 +220,11 @@ export class Visitor {
       }
     }
     if (testbed.screenshots !== '' && documented.has(name)) {
-      const restore = await this.page.evaluateHandle(showExampleHosts)
+      const fonts = await this.page.evaluateHandle(useScreenshotFonts)
+      const hosts = await this.page.evaluateHandle(showExampleHosts)
       await save(join(testbed.screenshots, `${name}.png`), size.width, 'light')
-      await restore.evaluate((undo) => undo())
+      await hosts.evaluate((restore) => restore())
+      await fonts.evaluate((restore) => restore())
     }
   }
 
