@@ -47,7 +47,7 @@ test('shows an update to a viewer, who cannot act on it', async () => {
   await v.signIn('auditor')
   await v.button('Check for updates').click()
   await waitVisible(v.row(name).getByText('1.1.0 available'))
-  const controls = v.page.getByRole('main').locator('.button')
+  const controls = v.page.getByRole('main').locator('.button:not(.filter)')
   expect(await controls.allTextContents()).toEqual(['Check for updates'])
   await v.link(name).click()
   await waitVisible(v.page.getByText('1.1.0 available'))
