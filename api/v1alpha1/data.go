@@ -10,8 +10,7 @@ func (a *ZaentrumAddon) KeepsValues() bool {
 	return a.Annotations[AnnotationKeepValues] == "true" || a.KeepsData()
 }
 
-// JobsFinished reports whether every Job is complete, or suspended by the chart. A revision is healthy once it is rolled
-// out and this holds.
+// JobsFinished reports whether every Job is complete, or suspended by the chart. See also ZaentrumAddonStatus.Healthy.
 func JobsFinished(jobs []JobRun) bool {
 	return !slices.ContainsFunc(jobs, func(j JobRun) bool { return j.State != JobComplete && j.State != JobSuspended })
 }
