@@ -42,6 +42,7 @@ func (h *harness) seedChartRestore(name string) {
 func TestRestore_ChartThatItsRegistryLacks(t *testing.T) {
 	slow(t)
 	h := newHarnessWith(t, options{serial: true})
+	h.login()
 	const name = "wiki"
 	waitMark := func(mark string) {
 		t.Helper()
