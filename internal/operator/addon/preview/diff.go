@@ -55,7 +55,7 @@ func (d *differ) object(ref v1alpha1.ObjectRef, action v1alpha1.DiffAction, chan
 	if action == v1alpha1.DiffCreate {
 		changed = slices.DeleteFunc(slices.Sorted(maps.Keys(after)), func(path string) bool { return isOwnerMark(path, after[path]) })
 	} else {
-		changed = expand(changed, before, after, m)
+		changed = expand(withoutAddedDefaults(changed, before, after), before, after, m)
 	}
 	var fields []v1alpha1.FieldDiff
 	for _, path := range changed {
@@ -64,6 +64,11 @@ func (d *differ) object(ref v1alpha1.ObjectRef, action v1alpha1.DiffAction, chan
 	// Sort after masking, so that the order reveals nothing.
 	slices.SortStableFunc(fields, func(a, b v1alpha1.FieldDiff) int { return strings.Compare(a.Path, b.Path) })
 	out := v1alpha1.ObjectDiff{Kind: ref.Kind, Name: m.name(), Action: action}
+	deletesClaim := action == v1alpha1.DiffDelete && plan.IsData(ref)
+	if deletesClaim && !d.isSecret(ref.Name) {
+		// No public render has a PVC that an earlier revision dropped, but the plan's effect names it anyway.
+		out.Name = ref.Name
+	}
 	for _, field := range slices.Compact(fields) {
 		encoded, _ := json.Marshal(field) // cannot fail
 		if len(encoded) > d.room || max(len(field.Old), len(field.New)) > maxFieldBytes {
@@ -74,6 +79,31 @@ func (d *differ) object(ref v1alpha1.ObjectRef, action v1alpha1.DiffAction, chan
 		out.Fields = append(out.Fields, field)
 	}
 	return out
+}
+
+// withoutAddedDefaults omits the paths that neither the live nor the rendered object has, unless nothing else changes. The
+// API server adds them, as it adds rollingUpdate to a Deployment that drops its strategy, and they would be masked.
+func withoutAddedDefaults(changed []string, before, after map[string]any) []string {
+	remaining := slices.DeleteFunc(slices.Clone(changed), func(path string) bool {
+		return !hasField(before, path) && !hasField(after, path)
+	})
+	if len(remaining) == 0 {
+		return changed
+	}
+	return remaining
+}
+
+// hasField reports whether one of the leaves is at or below a path.
+func hasField(leaves map[string]any, path string) bool {
+	if _, isLeaf := leaves[path]; isLeaf {
+		return true
+	}
+	for leaf := range leaves {
+		if isBelow(leaf, path) {
+			return true
+		}
+	}
+	return false
 }
 
 // expand replaces each changed subtree with its changed leaves. It skips removed leaves that the chart never rendered,

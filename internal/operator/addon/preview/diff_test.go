@@ -11,14 +11,18 @@ import (
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
-func TestDiff(t *testing.T) {
-	decode := func(body string) manifest.Set {
-		documents, err := manifest.Decode([]byte("metadata: {name: a}\n" + body))
-		if err != nil {
-			t.Fatal(err)
-		}
-		return manifest.Set{{Tree: documents[0].(map[string]any)}}
+// objectA returns an object named a with the given fields.
+func objectA(t *testing.T, body string) manifest.Set {
+	t.Helper()
+	documents, err := manifest.Decode([]byte("metadata: {name: a}\n" + body))
+	if err != nil {
+		t.Fatal(err)
 	}
+	return manifest.Set{{Tree: documents[0].(map[string]any)}}
+}
+
+func TestDiff(t *testing.T) {
+	decode := func(body string) manifest.Set { return objectA(t, body) }
 	large := strings.Repeat("x", maxFieldBytes*2/3)
 	for name, tt := range map[string]struct{ live, deployed, desired, want string }{
 		"quantity": {
@@ -44,5 +48,41 @@ func TestDiff(t *testing.T) {
 		if got := fmt.Sprint(diff[0].Fields, diff[0].Omitted); got != tt.want {
 			t.Errorf("%s: got %s, want %s", name, got, tt.want)
 		}
+	}
+}
+
+func TestDiff_OmitsAnAddedDefault(t *testing.T) {
+	live := objectA(t, "spec: {strategy: {type: Recreate}}")
+	desired := objectA(t, "spec: {}")
+	for changed, want := range map[string]string{
+		"spec.strategy.rollingUpdate spec.strategy.type": `[{spec.strategy.type "Recreate" }]`,
+		"spec.strategy.rollingUpdate":                    "[{spec.strategy.(masked)  }]",
+	} {
+		previewed := &engine.Previewed{
+			Desired:   desired,
+			Observed:  &apply.Observation{Owned: live},
+			Plan:      &v1alpha1.Plan{},
+			Changeset: &apply.Changeset{Changes: []apply.Change{{ID: live[0].ID(), Fields: strings.Fields(changed)}}},
+		}
+		diff := Diff(previewed, append(live, desired...), func(string) bool { return false })
+		if got := fmt.Sprint(diff[0].Fields); got != want {
+			t.Errorf("a change of %s has the fields %s, want %s", changed, got, want)
+		}
+	}
+}
+
+func TestDiff_NamesADeletedPVCThatNoRenderHas(t *testing.T) {
+	previewed := &engine.Previewed{Observed: &apply.Observation{}, Plan: &v1alpha1.Plan{}, Changeset: &apply.Changeset{}}
+	previewed.Plan.Changes.Removed = []v1alpha1.ObjectRef{
+		{Kind: "PersistentVolumeClaim", Name: "data"},
+		{Kind: "PersistentVolumeClaim", Name: "hunter2"},
+		{Kind: "ConfigMap", Name: "derived"},
+	}
+	var names []string
+	for _, o := range Diff(previewed, nil, func(text string) bool { return text == "hunter2" }) {
+		names = append(names, o.Name)
+	}
+	if got, want := strings.Join(names, " "), "data (masked) (masked)"; got != want {
+		t.Errorf("the deleted objects are named %q, want %q", got, want)
 	}
 }
