@@ -149,7 +149,7 @@ func undoStep(addon *v1alpha1.ZaentrumAddon) apitype.NextStep {
 	if workedSince {
 		return apitype.NextStep{}
 	}
-	if manager := cluster.ManagedBy(addon); manager == apitype.ManagerFlux || manager == apitype.ManagerArgoCD {
+	if manager := cluster.ManagedBy(addon); manager != "" { // its next apply would revert a rollback
 		return step("In the source for "+manager+", return to the last healthy revision", "zae addon history NAME", viewStatus)
 	}
 	return rollBack

@@ -140,6 +140,9 @@ func TestAddonDegraded_SuggestsARollbackOnlyIfItHelps(t *testing.T) {
 		"applied by Flux": {func(i *installation) {
 			i.addon.Labels = map[string]string{"kustomize.toolkit.fluxcd.io/name": "apps"}
 		}, "zae addon history notes"},
+		"applied with kubectl": {func(i *installation) {
+			i.addon.Annotations = map[string]string{"kubectl.kubernetes.io/last-applied-configuration": "{}"}
+		}, "zae addon history notes"},
 	} {
 		i := healthy()
 		i.failUpgrade()
