@@ -163,7 +163,10 @@ export function ManagedNotice({ addon }: { addon: AddonChart }) {
   if (!addon.managedBy) return null
   return (
     <Notice kind="warn" title={`${addon.name} is managed by ${addon.managedBy}`}>
-      <p>Changes made here may be reverted the next time its manifest is applied. Change the manifest instead.</p>
+      <p>
+        Changes made here may be reverted the next time its manifest is applied. That can also remove the values that
+        the manifest omits, and any PVC that depends on them. Change the manifest instead.
+      </p>
     </Notice>
   )
 }
