@@ -2144,6 +2144,22 @@ components:
       - kind
       - message
       type: object
+    EmptiedMap:
+      description: EmptiedMap is a map in a stored spec that loses its last key if
+        a file is applied server-side.
+      properties:
+        path:
+          description: The keys that lead from the spec to the map.
+          items:
+            type: string
+          type: array
+        shared:
+          description: True if the map stays even if the file omits it, usually because
+            another field manager owns it too.
+          type: boolean
+      required:
+      - path
+      type: object
     EventLog:
       description: 'EventLog is the response to GET /api/portal/addon-charts/{name}/event-log:
         the operator''s Kubernetes events for an addon, oldest first. By default,
@@ -3873,11 +3889,21 @@ components:
           description: The addon as it would be after the change is stored and planned;
             its phase is Planned or PlanFailed. Its generation is the current one,
             or 0 for a new addon. Send it as the precondition when you apply the change.
+        appliedClientSide:
+          description: 'For a request with spec: true if the addon has only been applied
+            client-side, which drops the nulls in a file.'
+          type: boolean
         diff:
           description: The objects that would be created, updated or deleted. Empty
             if a values error or a guardrail blocks the plan.
           items:
             $ref: '#/components/schemas/ObjectDiff'
+          type: array
+        emptied:
+          description: 'For a request with spec: the maps in its values for which
+            a server-side apply can store null.'
+          items:
+            $ref: '#/components/schemas/EmptiedMap'
           type: array
         inherited:
           $ref: '#/components/schemas/Inherited'

@@ -69,6 +69,10 @@ type Preview struct {
 	ValuesSecrets []ValuesSecret `json:"valuesSecrets,omitempty"`
 	// For a request with spec: what an apply keeps of the stored spec although its file omits it.
 	Undeclared []UndeclaredFields `json:"undeclared,omitempty"`
+	// For a request with spec: the maps in its values for which a server-side apply can store null.
+	Emptied []EmptiedMap `json:"emptied,omitempty"`
+	// For a request with spec: true if the addon has only been applied client-side, which drops the nulls in a file.
+	AppliedClientSide bool `json:"appliedClientSide,omitempty"`
 	// For a request with inherit. Omitted if it inherits nothing. The plan is that of the request as it was sent.
 	Inherited *Inherited `json:"inherited,omitempty"`
 }
@@ -79,6 +83,14 @@ type UndeclaredFields struct {
 	// The keys that lead from the spec to the object.
 	Path   []string       `json:"path,omitempty"`
 	Fields map[string]any `json:"fields"`
+}
+
+// EmptiedMap is a map in a stored spec that loses its last key if a file is applied server-side.
+type EmptiedMap struct {
+	// The keys that lead from the spec to the map.
+	Path []string `json:"path"`
+	// True if the map stays even if the file omits it, usually because another field manager owns it too.
+	Shared bool `json:"shared,omitempty"`
 }
 
 // PlanDigest identifies what a plan does, so that a stored plan can be compared with a previewed one. It is empty

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/kube/apply/object"
 )
@@ -15,9 +17,8 @@ func (r *Resource) Undeclared() []apitype.UndeclaredFields {
 	_, lastApplied := r.lastApplied()
 	addKeys(declared, lastApplied, "")
 	for _, e := range r.Object.GetManagedFields() {
-		// Another applier, which does not name the chart, keeps its own fields.
-		if fields := object.Map(fieldSet(e)["f:spec"]); appliesSpec(e) && fields["f:chart"] != nil {
-			addKeys(declared, fields, "f:")
+		if appliesFile(e) {
+			addKeys(declared, object.Map(fieldSet(e)["f:spec"]), "f:")
 		}
 	}
 	object.Child(declared, "chart", "ref") // every file has it, and it can hold a credential
@@ -25,6 +26,12 @@ func (r *Resource) Undeclared() []apitype.UndeclaredFields {
 		object.Child(declared, "suspend")
 	}
 	return undeclared(nil, object.Map(r.Object.Object["spec"]), declared)
+}
+
+// appliesFile reports whether an entry is a server-side apply of the addon's file. Another applier, which does not name
+// the chart, keeps its own fields.
+func appliesFile(e metav1.ManagedFieldsEntry) bool {
+	return appliesSpec(e) && object.Map(fieldSet(e)["f:spec"])["f:chart"] != nil
 }
 
 // addKeys adds the keys of tree that have a prefix to a tree of keys, without that prefix.

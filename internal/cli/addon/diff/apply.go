@@ -12,32 +12,53 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// previewApply previews the spec that applying the file would store. The warning names the stored fields that are in that
-// spec although the file omits them.
-func (f resourceFile) previewApply(ctx context.Context, c *client.Client) (_ *client.Response[apitype.Preview], warning string, _ error) {
+// previewApply previews the spec that applying the file would store. Its warnings say where that differs from the file.
+func (f resourceFile) previewApply(ctx context.Context, c *client.Client) (*Result, error) {
 	got, err := c.Preview(ctx, f.PreviewRequest)
 	if err != nil {
-		return nil, "", err
+		return nil, err
 	}
+
+	var dropped []string
+	if got.Doc.AppliedClientSide {
+		dropped = droppedNullWarnings(f.Spec.Values, "spec.values")
+	}
+	warnings := f.keepUndeclared(got.Doc.Undeclared)
+	warnings = append(warnings, f.nullEmptied(got.Doc.Emptied)...)
+
+	if differsFromFile := len(warnings) > 0; differsFromFile {
+		got, err = f.previewResource(ctx, c)
+		if err != nil {
+			return nil, fault.From(err).WithHint("%s", strings.Join(warnings, "; "))
+		}
+	}
+	return &Result{Preview: &got.Doc, Warnings: append(warnings, dropped...)}, nil
+}
+
+// previewResource previews f.resource with the changes that were made to it.
+func (f resourceFile) previewResource(ctx context.Context, c *client.Client) (*client.Response[apitype.Preview], error) {
+	request, err := requestFor(f.resource)
+	if err != nil {
+		return nil, err
+	}
+	return c.Preview(ctx, request)
+}
+
+// keepUndeclared adds the stored fields that an apply keeps although the file omits them, and names them in a warning.
+func (f resourceFile) keepUndeclared(undeclared []apitype.UndeclaredFields) (warnings []string) {
 	var kept []string
-	for _, stored := range got.Doc.Undeclared {
+	for _, stored := range undeclared {
 		path := append([]string{"spec"}, stored.Path...)
 		parent, _, _ := unstructured.NestedFieldNoCopy(f.resource.Object, path...) // nil if the apply removes it
 		kept = append(kept, addOmitted(parent, stored.Fields, strings.Join(path, "."))...)
 	}
 	if len(kept) == 0 {
-		return got, "", nil
+		return nil
 	}
+
 	slices.Sort(kept)
-	warning = "an apply keeps " + strings.Join(kept, ", ") + ", which the file has never set; to remove a field, first apply the file with it"
-	request, err := requestFor(f.resource)
-	if err == nil {
-		got, err = c.Preview(ctx, request)
-	}
-	if err != nil {
-		return nil, "", fault.From(err).WithHint("%s", warning)
-	}
-	return got, warning, nil
+	return []string{"an apply keeps " + strings.Join(kept, ", ") +
+		", which the file has never set; to remove a field, first apply the file with it"}
 }
 
 // addOmitted copies the stored fields that an object in the file omits into it, and returns their paths.

@@ -13,7 +13,6 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/shared/cmdutil"
 	"zaentrum.io/zae/internal/cli/shared/planview"
-	"zaentrum.io/zae/internal/cli/shared/ui"
 	"zaentrum.io/zae/internal/cli/shared/valueflags"
 	"zaentrum.io/zae/internal/fault"
 )
@@ -125,9 +124,5 @@ func (o *options) preview(ctx context.Context, a *cmdutil.App, name string) (*Re
 	ctx, cancel := context.WithTimeoutCause(ctx, o.timeout, fault.New(fault.NotReady, "the diff timed out after %s", o.timeout))
 	defer cancel()
 
-	got, warning, err := file.previewApply(ctx, c)
-	if err != nil {
-		return nil, err
-	}
-	return &Result{Preview: &got.Doc, Warnings: ui.NonEmpty(warning)}, nil
+	return file.previewApply(ctx, c)
 }

@@ -55,10 +55,13 @@ func (h *Handlers) Create(c *httpx.Call, in apitype.PreviewRequest) (apitype.Pre
 		return preview, nil
 	}
 	stored, err := h.Cluster.Get(c.Ctx, in.Name)
-	if err == nil {
-		preview.Undeclared = stored.Undeclared()
+	if err != nil {
+		return preview, err
 	}
-	return preview, err
+	preview.Undeclared = stored.Undeclared()
+	preview.Emptied = stored.Emptied(in.Spec.Values)
+	preview.AppliedClientSide = stored.AppliedClientSide()
+	return preview, nil
 }
 
 // Plan plans a change for a controller.
