@@ -3934,6 +3934,7 @@ components:
           additionalProperties:
             type: string
           description: Annotations to plan with, in addition to those of the addon.
+            With spec, zaentrum.io/keep-data counts only if it is set here.
           type: object
         archive:
           contentEncoding: base64

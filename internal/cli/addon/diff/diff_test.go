@@ -36,6 +36,9 @@ func TestParseRequest(t *testing.T) {
 		"misspelled":      {file: edit("values", "valeus"), err: `unknown field "spec.valeus"`},
 		"numeric version": {file: edit("1.2.0", "1.10"), err: "spec.chart.version has the wrong type"},
 		"no spec":         {file: edit("spec", "status"), err: "spec.chart.ref is required"},
+		"unquoted true":   {file: edit("name: example", "name: example, annotations: {zaentrum.io/keep-data: true}"), err: "in quotes"},
+		"unquoted number": {file: edit("name: example", "name: example, annotations: {argocd.argoproj.io/sync-wave: 1}")},
+		"no annotations":  {file: edit("name: example", "name: example, annotations: ")},
 		"other version":   {file: edit("v1alpha1", "v2"), err: "apiVersion must be"},
 	} {
 		got, _, err := parseRequest([]byte(tt.file), tt.name)

@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/shared/cmdutil"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -38,6 +39,10 @@ func readRequest(ctx context.Context, a *cmdutil.App, file, name string) (resour
 	}
 	if request.Spec.Suspend {
 		a.Err.Notef("the file sets spec.suspend, so nothing changes until the addon is resumed")
+	}
+	keepData, isSet := request.Annotations[v1alpha1.AnnotationKeepData]
+	if isSet && keepData != "true" && keepData != "false" {
+		a.Err.Notef(`the annotation %s keeps no data, because its value is not "true"`, v1alpha1.AnnotationKeepData)
 	}
 	return request, nil
 }
@@ -84,10 +89,12 @@ func objects(documents []any) []unstructured.Unstructured {
 
 // requestFor decodes the spec strictly, because a misspelled field would otherwise look like a removed one.
 func requestFor(addon unstructured.Unstructured) (apitype.PreviewRequest, error) {
-	request := apitype.PreviewRequest{Name: addon.GetName()}
-	if adopt, ok := addon.GetAnnotations()[v1alpha1.AnnotationAdopt]; ok {
-		request.Annotations = map[string]string{v1alpha1.AnnotationAdopt: adopt}
+	annotations, err := plannedAnnotations(addon)
+	if err != nil {
+		return apitype.PreviewRequest{}, err
 	}
+
+	request := apitype.PreviewRequest{Name: addon.GetName(), Annotations: annotations}
 	encoded, err := json.Marshal(map[string]any{"spec": addon.Object["spec"]})
 	if err != nil {
 		return request, errors.New("spec cannot be encoded as JSON")
@@ -109,4 +116,21 @@ func requestFor(addon unstructured.Unstructured) (apitype.PreviewRequest, error)
 		err = errors.New("spec.chart.ref is required")
 	}
 	return request, err
+}
+
+// plannedAnnotations returns those of an addon's annotations that affect its plan.
+func plannedAnnotations(addon unstructured.Unstructured) (map[string]string, error) {
+	inFile := object.Map(object.Map(addon.Object["metadata"])["annotations"])
+	planned := map[string]string{}
+	for _, key := range []string{v1alpha1.AnnotationAdopt, v1alpha1.AnnotationKeepData} {
+		if inFile[key] == nil {
+			continue
+		}
+		value, isString := inFile[key].(string)
+		if !isString {
+			return nil, fmt.Errorf("the annotation %s must be a string; put its value in quotes", key)
+		}
+		planned[key] = value
+	}
+	return planned, nil
 }
