@@ -31,7 +31,6 @@ var demoGuides = []guide{
 		"addon remove example": deletes("pvc/example-data"),
 	}},
 	gitOpsGuide,
-	{page: gettingStarted.page, from: "Remove the example addon too", until: tryTheInstallation},
 	installGuide,
 	databaseGuide,
 	{page: templateGuide.page, from: "## Apply a first template", exits: templateGuide.exits, after: templateGuide.after},
