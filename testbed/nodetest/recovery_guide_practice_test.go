@@ -53,12 +53,11 @@ func (lost *lostCluster) testPractice(g *guideNode) {
 		g.Errorf("the practice cluster sent %d notifications", n)
 	}
 
-	for _, command := range []string{"kubectl get nodes", "zae addon list"} {
-		productionRequests.Store(0)
-		g.page.shell(useOwnKubeconfig + "! " + command)
-		if productionRequests.Load() == 0 {
-			g.Errorf("%s did not reach production, so the check above proves nothing", command)
-		}
+	g.Log("a command without a target goes to production")
+	g.page.shell(useOwnKubeconfig+"! zae addon list", "not signed in to http://127.0.0.1:")
+	g.page.shell(useOwnKubeconfig + "! kubectl get nodes")
+	if productionRequests.Load() == 0 {
+		g.Error("kubectl did not reach production, so the count of its requests proves nothing")
 	}
 }
 

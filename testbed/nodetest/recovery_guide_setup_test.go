@@ -27,11 +27,13 @@ spec:
 // lostCluster is what is left of a cluster, and what the test remembers of it for comparison.
 type lostCluster struct {
 	storage   string
+	snapshot  string // of zae's database
 	company   *externalPostgres
 	passwords map[string]string
 
-	apiToken, ledgerKey string
-	objects             []string
+	apiToken string
+	secrets  string // see addonSecrets
+	objects  []string
 }
 
 // newLostCluster installs these addons, backs them up, and loses their node:
@@ -65,7 +67,7 @@ func newLostCluster(t *testing.T) *lostCluster {
 	g.run(0, "service create postgres/reports --yes")
 	g.waitPhase("wiki", "Ready")
 	g.setEntries(3)
-	lost.ledgerKey = g.exec(g.ledgerPod(), `echo "$KEY"`)
+	lost.secrets = g.addonSecrets()
 	lost.company.query(h, "INSERT INTO entries (n) VALUES (1), (2), (3)")
 	g.exec("deploy/shop", "echo invoice >/data/invoice")
 	g.exec("deploy/wiki", "echo welcome >/data/page")
@@ -73,20 +75,20 @@ func newLostCluster(t *testing.T) *lostCluster {
 		g.run(0, "addon backup "+addon)
 	}
 	g.awaitSaved("/values", "zae-notifications")
+	lost.snapshot = saveDatabase(h)
 
 	lost.company.query(h, "INSERT INTO entries (n) VALUES (4), (5)")
 	g.run(0, "addon add oci://"+g.Registry+"/charts/late --version 1.0.0 --yes --wait")
-	lost.objects = g.durableObjects()
+	lost.objects = g.durableObjects("!zaentrum.io/backup-task,owner!=helm")
 	g.stopNode()
 	return lost
 }
 
-// addSettings adds one setting that a recovery returns, and two that it does not.
+// addSettings adds one setting that a recovery returns, and one that it does not.
 func (g *guideNode) addSettings() {
 	g.Helper()
 	g.kubectl("create", "secret", "generic", "zae-notifications", "--from-literal=ntfy=http://"+ntfyAddress+"/topic")
-	g.apply("{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: zae-backup}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}")
-	g.run(0, "install --set notifications.secretName=zae-notifications,backup.claimName=zae-backup,backup.schedule=@daily --yes")
+	g.run(0, "install --set notifications.secretName=zae-notifications --yes")
 	g.kubectl("patch", "zaentrums", "platform", "--type=merge", "-p",
 		`{"spec": {"vpn": {"proxy": "socks5h://tunnel:1080", "clusterCIDRs": ["10.244.0.0/16", "10.96.0.0/16"]}}}`)
 }
@@ -113,13 +115,26 @@ func (lost *lostCluster) newGuideNode(h *harness) *guideNode {
 	h.must(os.WriteFile(filepath.Join(g.page.dir, "wiki.yaml"), []byte(wikiManifest("1.1.0")), 0o600))
 
 	g.pushLedger()
-	postgres := h.Image("cloudnative-pg/postgresql:" + images.PostgresVersion)
-	_, err := h.PushFS(h.ctx, "shop", os.DirFS("testdata/ledger"), "ledger", "shop", "POSTGRES", postgres)
-	h.must(err)
-	_, err = h.PushFS(h.ctx, "late", os.DirFS("testdata/wiki"), "wiki-server", "wiki-server", "wiki", "late") // with wiki's image
+	h.pushLedgerAs("shop")
+	_, err := h.PushFS(h.ctx, "late", os.DirFS("testdata/wiki"), "wiki-server", "wiki-server", "wiki", "late") // with wiki's image
 	h.must(err)
 	h.pushPrivateWiki()
 	return g
+}
+
+// pushLedgerAs pushes the ledger's chart with other names for itself and its objects.
+func (h *harness) pushLedgerAs(name string) string {
+	h.Helper()
+	postgres := h.Image("cloudnative-pg/postgresql:" + images.PostgresVersion)
+	ref, err := h.PushFS(h.ctx, name, os.DirFS("testdata/ledger"), "ledger", name, "POSTGRES", postgres)
+	h.must(err)
+	return ref
+}
+
+// addonSecrets returns the generated keys and the secret input that the pods of ledger and shop have.
+func (g *guideNode) addonSecrets() string {
+	g.Helper()
+	return g.exec(g.ledgerPod(), `echo "$KEY $TOKEN"`) + " " + g.exec("deploy/shop", `echo "$KEY"`)
 }
 
 // pushPrivateWiki pushes the wiki's image, and three versions of its chart.
@@ -145,8 +160,8 @@ func (h *harness) pushPrivateWiki() {
 }
 
 // durableObjects lists the objects of zae's namespace that hold data or settings.
-func (h *harness) durableObjects() []string {
+func (h *harness) durableObjects(labelSelector string) []string {
 	h.Helper()
 	const kinds = "zaddon,postgresclusters,pvc,deployments,cronjobs,secrets,configmaps"
-	return strings.Fields(h.kubectl("get", kinds, "-l", "!zaentrum.io/backup-task,owner!=helm", "-o", "name"))
+	return strings.Fields(h.kubectl("get", kinds, "-l", labelSelector, "-o", "name"))
 }

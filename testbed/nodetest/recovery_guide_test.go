@@ -36,6 +36,7 @@ func (lost *lostCluster) testRecovery(g *guideNode) {
 	lost.company.connect(g.harness)
 	g.page.follow("1. Prepare")
 	g.followInstall()
+	g.followDatabaseRestore(lost.snapshot)
 	g.followOnTerminal("4. Add your registry logins")
 	g.page.follow("5. Sign in")
 
@@ -60,7 +61,9 @@ func (lost *lostCluster) testRecovery(g *guideNode) {
 	lost.checkTokens(g)
 	lost.checkLossesAreListed(g)
 	g.page.shell("zae whoami; zae user list; zae problem test-notification", "user admin", "delivered: ntfy")
+	g.run(0, "audit --limit 0 -o json", "guest") // only the lost cluster has added that user
 	g.checkWikiUpgrades()
+	lost.checkSharedDatabaseStays(g)
 
 	g.page.takeSection(practiceHeading)
 	if block := shellBlock.FindString(g.page.text); block != "" {
@@ -81,6 +84,15 @@ func (g *guideNode) followInstall() {
 	g.Helper()
 	script := strings.Replace(g.page.takeBlocks("2. Install zae", 1)[0], "--email admin@", "--email "+g.admin+"@", 1)
 	g.passwords[g.admin] = dex.Password(g.page.runOnTerminal(script, wideTerminal))
+}
+
+// followDatabaseRestore runs the commands of the page that step 3 links to.
+func (g *guideNode) followDatabaseRestore(snapshot string) {
+	g.Helper()
+	g.page.wantOutput(g.page.takeSection("3. Restore zae's database"), []string{"(database.md#restore-a-backup)"})
+	page := newDatabasePage(g.harness)
+	page.write(snapshotFile, snapshot)
+	page.shell(page.commands("Restore a backup"))
 }
 
 var (
@@ -118,8 +130,8 @@ func (lost *lostCluster) checkAddons(g *guideNode, shopRows string) {
 	if got := g.entries(); got != 3 {
 		g.Errorf("the ledger has %d rows and files, want 3", got)
 	}
-	if g.exec(g.ledgerPod(), `echo "$KEY $TOKEN"`) != lost.ledgerKey+" "+ledgerToken {
-		g.Error("the ledger's generated key or its secret input has changed")
+	if g.addonSecrets() != lost.secrets {
+		g.Error("a generated key or a secret input has changed")
 	}
 	rows := g.exec("deploy/shop", `psql -Atc "`+companyRows+`" "$DATABASE"`)
 	if got := strings.Join(strings.Fields(rows), " "); got != shopRows {
@@ -174,7 +186,7 @@ var listedLosses = []loss{
 func (lost *lostCluster) checkLossesAreListed(g *guideNode) {
 	g.Helper()
 	rows := []string{"API tokens"} // see checkTokens
-	current := g.durableObjects()
+	current := g.durableObjects("")
 	for _, object := range lost.objects {
 		if slices.Contains(current, object) {
 			continue
@@ -196,6 +208,21 @@ func (lost *lostCluster) checkLossesAreListed(g *guideNode) {
 	rows = slices.Compact(slices.Sorted(slices.Values(rows)))
 	g.Log("did not return:", rows)
 	g.page.wantOutput(g.page.takeSection("What does not return"), rows)
+}
+
+// checkSharedDatabaseStays checks what step 7 promises for a database with several addons: once one of them is installed, the
+// restore of another leaves the newer rows.
+func (lost *lostCluster) checkSharedDatabaseStays(g *guideNode) {
+	g.Helper()
+	g.run(0, "addon add "+g.pushLedgerAs("till")+" --version 1.0.0 --bind database=postgres/company --yes --wait")
+	g.run(0, "addon backup till")
+	g.run(0, "addon remove till --yes --wait")
+	lost.company.query(g.harness, "INSERT INTO entries (n) VALUES (6)")
+
+	g.run(0, "addon restore till --yes", "postgres/company is not replaced, because addon/shop also uses it")
+	if got := lost.company.query(g.harness, companyRows); got != "1 2 3 4 5 6" {
+		g.Errorf("after the restore of a second addon, the shared database has the rows %q, want the newer one too", got)
+	}
 }
 
 // checkWikiUpgrades changes only the version in the manifest, and applies it without --force-conflicts.
