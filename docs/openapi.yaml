@@ -426,7 +426,8 @@ components:
             from the deployed revision.
         pendingPrune:
           description: The objects that the chart no longer renders, PVCs first. They
-            are deleted once the deployed revision is healthy.
+            are deleted once the deployed revision is healthy, except for those in
+            protectedClaims.
           items:
             $ref: '#/components/schemas/ObjectRef'
           type: array
@@ -455,6 +456,15 @@ components:
           items:
             $ref: '#/components/schemas/HealthProblem'
           type: array
+        protectedClaims:
+          description: The PVCs in pendingPrune that are kept while the addon has
+            the annotation zaentrum.io/keep-data.
+          items:
+            $ref: '#/components/schemas/ObjectRef'
+          type: array
+        protectedClaimsNote:
+          description: Names those PVCs, and how to delete them.
+          type: string
         registered:
           type: boolean
         registrationError:

@@ -220,8 +220,13 @@ type AddonChart struct {
 	Repo string `json:"repo,omitempty"`
 	// The zaentrum.io/adopt annotation.
 	Adopt string `json:"adopt,omitempty"`
-	// The objects that the chart no longer renders, PVCs first. They are deleted once the deployed revision is healthy.
+	// The objects that the chart no longer renders, PVCs first. They are deleted once the deployed revision is healthy,
+	// except for those in protectedClaims.
 	PendingPrune []v1alpha1.ObjectRef `json:"pendingPrune,omitempty"`
+	// The PVCs in pendingPrune that are kept while the addon has the annotation zaentrum.io/keep-data.
+	ProtectedClaims []v1alpha1.ObjectRef `json:"protectedClaims,omitempty"`
+	// Names those PVCs, and how to delete them.
+	ProtectedClaimsNote string `json:"protectedClaimsNote,omitempty"`
 	// Whether a refused plan is being computed again, because its change was submitted again.
 	Replanning bool `json:"replanning,omitempty"`
 	// All valuesFrom entries, in order, including the secret inputs.

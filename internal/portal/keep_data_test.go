@@ -4,6 +4,7 @@ import (
 	"errors"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -96,5 +97,38 @@ func TestListKept_AsksTheOperator(t *testing.T) {
 	b.must(b.cluster.Status().Patch(t.Context(), request, client.MergeFrom(before)))
 	if got := <-answered; !before.Spec.ListKept || got.status != http.StatusOK || !strings.Contains(got.String(), `"name":"left"`) {
 		t.Errorf("listKept is %t, and the response is %s", before.Spec.ListKept, got)
+	}
+}
+
+func TestGet_NamesProtectedClaims(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	claim := v1alpha1.ObjectRef{Kind: "PersistentVolumeClaim", Name: "old"}
+	note := "PersistentVolumeClaim/old is no longer rendered, but is kept; to delete it, " +
+		"remove the annotation zaentrum.io/keep-data or run: kubectl delete -n " + b.namespace + " pvc old"
+	for name, keep := range map[string]bool{"kept": true, "pruned": false} {
+		b.must(b.cluster.Create(t.Context(), &v1alpha1.ZaentrumAddon{
+			ObjectMeta: metav1.ObjectMeta{
+				Namespace:   b.namespace,
+				Name:        name,
+				Annotations: map[string]string{v1alpha1.AnnotationKeepData: strconv.FormatBool(keep)},
+			},
+			Spec: v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()},
+		}))
+		b.setStatus(name, func(a *v1alpha1.ZaentrumAddon) {
+			a.Status.PendingPrune = []v1alpha1.ObjectRef{claim, {Kind: "ConfigMap", Name: "old"}}
+		})
+
+		var want apitype.AddonChart
+		if keep {
+			want.ProtectedClaims = []v1alpha1.ObjectRef{claim}
+			want.ProtectedClaimsNote = note
+		}
+		var got apitype.AddonChart
+		b.expect(http.MethodGet, chartPath(name), nil, http.StatusOK, &got)
+		if !slices.Equal(got.ProtectedClaims, want.ProtectedClaims) || got.ProtectedClaimsNote != want.ProtectedClaimsNote {
+			t.Errorf("%s: got %v and %q, want %v and %q",
+				name, got.ProtectedClaims, got.ProtectedClaimsNote, want.ProtectedClaims, want.ProtectedClaimsNote)
+		}
 	}
 }

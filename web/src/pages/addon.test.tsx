@@ -13,6 +13,26 @@ beforeEach(() => {
   instance = new FakeServer()
 })
 
+describe('objects that the chart no longer renders', () => {
+  it('separates a kept PVC from those that are deleted', async () => {
+    const kept = { kind: 'PersistentVolumeClaim', name: 'files' }
+    const note = 'PersistentVolumeClaim/files is no longer rendered, but is kept'
+    instance.put('example', {
+      pendingPrune: [kept, { kind: 'ConfigMap', name: 'files' }],
+      protectedClaims: [kept],
+      protectedClaimsNote: note,
+    })
+    visit(instance, { page: 'addon', name: 'example' })
+    await waitForPage('example')
+    expect(await screen.findByText(note)).toBeTruthy()
+    expect(screen.getByRole('list', { name: 'objects pending deletion' }).textContent).toBe('ConfigMap/files')
+
+    act(() => instance.put('example', { pendingPrune: [kept], protectedClaims: [kept], protectedClaimsNote: note }))
+    await waitFor(() => expect(screen.queryByText('Pending deletion')).toBeNull())
+    expect(screen.getByText(note)).toBeTruthy()
+  })
+})
+
 describe('install progress', () => {
   const component = (name: string, ready: number, reason?: string) => ({
     name,

@@ -29,7 +29,7 @@ import {
   backToList,
 } from './common'
 import { AddressLink, OpenLink } from './open-link'
-import { PendingNotice, PendingPruneNotice, SuspendedNotice } from './pending'
+import { PendingNotice, PendingPruneNotice, ProtectedClaimsNotice, SuspendedNotice } from './pending'
 import { ProblemList, ProblemsUnknown } from './problems'
 import { AtomicNotice, Revisions } from './revisions'
 import { Consumers } from './services/common'
@@ -89,6 +89,7 @@ export default function AddonPage({ name }: { name: string }) {
             <SuspendedNotice name={name} />
           ) : null}
           <PendingPruneNotice doc={doc} />
+          <ProtectedClaimsNotice doc={doc} />
           <div className="columns">
             <div className="stack wide">
               <Progress doc={doc} problems={problems} />

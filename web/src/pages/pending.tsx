@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react'
-import type { AddonChart } from '../api/types'
+import type { AddonChart, ObjectRef } from '../api/types'
 import { useAction } from '../flow/action'
 import { useServices } from '../services'
 import { Button, Dialog, Notice } from '../ui'
@@ -93,14 +93,29 @@ export function SuspendedNotice({ name }: { name: string }) {
 
 /** Lists the objects that an installed plan has not deleted yet. */
 export function PendingPruneNotice({ doc }: { doc: AddonChart }) {
-  if (!doc.pendingPrune?.length) return null
+  const isKept = (o: ObjectRef) => doc.protectedClaims?.some((kept) => kept.kind === o.kind && kept.name === o.name)
+  const pending = doc.pendingPrune?.filter((o) => !isKept(o))
+  if (!pending?.length) return null
   return (
     <Notice kind="warn" title="Pending deletion">
       <p>
         The chart no longer renders these objects. They are deleted once this revision is healthy; until then, a
         rollback finds them intact.
       </p>
-      <ObjectList label="objects pending deletion" objects={doc.pendingPrune} />
+      <ObjectList label="objects pending deletion" objects={pending} />
+    </Notice>
+  )
+}
+
+/** Names the PVCs that only the annotation zaentrum.io/keep-data keeps, and how to delete them. */
+export function ProtectedClaimsNotice({ doc }: { doc: AddonChart }) {
+  if (!doc.protectedClaimsNote) return null
+  return (
+    <Notice kind="warn" title="Kept data that the addon does not use">
+      <p>{sanitize(doc.protectedClaimsNote)}</p>
+      <p className="soft">
+        To use the data again, roll back or revert the change. Once this revision is healthy, new backups leave it out.
+      </p>
     </Notice>
   )
 }
