@@ -288,7 +288,8 @@ func Rules() []Rule {
 			ZaeOnly: true,
 			object:  resourcePolicyKeep,
 			Why:     "The annotation is ignored: the object is deleted when the addon is removed or the chart stops rendering it.",
-			Fix:     "Remove the annotation. To keep a volume's data, use a StorageClass with reclaimPolicy: Retain.",
+			Fix: "Remove the annotation. To keep a volume's data, annotate the ZaentrumAddon with zaentrum.io/keep-data=true, " +
+				"or use a StorageClass with reclaimPolicy: Retain.",
 		},
 
 		// Secrets, Services, PVCs and ServiceAccounts.
