@@ -25,10 +25,6 @@ type Redial struct {
 	AfterFailure time.Duration
 }
 
-// sharedRedial keeps the 503 of a shared addon prompt. Linux limits the rate of the ICMP errors with which a Service
-// without endpoints refuses connections, so the later attempts would often take their whole timeout.
-var sharedRedial = Redial{AfterFailure: RedialTime + 400*time.Millisecond}
-
 type dialResult struct {
 	conn net.Conn
 	err  error
