@@ -938,7 +938,7 @@ func Rules() []Rule {
 			Level:    Refuse,
 			observed: true,
 			Why:      "An object with this kind and name already exists. It belongs to the platform or another addon, or was created manually.",
-			Fix:      "Rename the object in the chart, unless the existing one can be adopted. For a second instance, write another chart or wrapper with zae addon init OTHER-NAME.",
+			Fix:      "Rename the object in the chart, unless the existing one can be adopted. A built-in chart has only one instance. For a second instance of any other, write another chart or wrapper with zae addon init OTHER-NAME.",
 		},
 	}
 }
