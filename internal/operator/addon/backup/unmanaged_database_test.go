@@ -169,3 +169,17 @@ func TestRestore_WarnsOnlyOfUnmanagedDatabases(t *testing.T) {
 	})
 	c.contains(planRestore(), unmanagedWarning)
 }
+
+func TestRestore_WarnsOfASharedUnmanagedDatabase(t *testing.T) {
+	const warning = "no safety backup can replace postgres/ledger while several addons use it"
+	c := withPostgres(t, managed)
+	c.diverge()
+	planRestore := func() []string {
+		shared := &v1alpha1.SharedData{Databases: []string{"postgres/ledger"}}
+		return c.await(c.start(taskSpec{Action: v1alpha1.ActionRestore, Addon: "notes", Shared: shared}), v1alpha1.BackupPlanned).Status.Warnings
+	}
+	c.lacks(planRestore(), warning)
+
+	c.editService(func(s *servicesv1.Service) { s.Status.Applied.Mode = servicesv1.ModeExternal })
+	c.contains(planRestore(), warning)
+}
