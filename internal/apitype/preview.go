@@ -77,8 +77,8 @@ type Preview struct {
 	Inherited *Inherited `json:"inherited,omitempty"`
 }
 
-// UndeclaredFields are the fields of one object in a stored spec that the applied file did not set. They stay while the
-// file has that object.
+// UndeclaredFields are the fields of one object in a stored spec that the applied file did not set, or that another
+// field manager owns too. They stay while the file has that object.
 type UndeclaredFields struct {
 	// The keys that lead from the spec to the object.
 	Path   []string       `json:"path,omitempty"`

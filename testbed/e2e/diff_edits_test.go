@@ -161,6 +161,24 @@ var manifestEdits = []manifestEdit{
 		serverSide: editResult{pvc: pvcDeleted, warning: warnsOfSharedStorage},
 		clientSide: staysInUse,
 	},
+	{
+		name: "delete a value that a patch also set", defaults: pvcOnRequest, from: titleOnly, to: titleOnly,
+		meanwhile: func(b *board) {
+			b.patch(`{"persistence": {"enabled": true}}`)
+			b.commit(boardFile{values: "{title: a, persistence: {enabled: true}}"})
+		},
+		serverSide: editResult{pvc: pvcUsed, warning: "an apply keeps spec.values.persistence,.*"},
+		clientSide: isDeleted,
+	},
+	{
+		name: "delete a switch that a patch also set, and the annotation", from: titleOnly.annotated(), to: titleOnly,
+		meanwhile: func(b *board) {
+			b.patch(`{"persistence": {"enabled": false}}`)
+			b.commit(switchedOff.annotated())
+		},
+		serverSide: editResult{pvc: pvcDeleted, warning: "an apply keeps spec.values.persistence,.*"},
+		clientSide: staysInUse,
+	},
 
 	// Changes outside Git.
 	{

@@ -46,12 +46,12 @@ func (a managedAddon) apply(manager string, values map[string]any) {
 	}
 }
 
-// patch sets a value, as kubectl patch does.
+// patch sets a value, as kubectl patch does. It is one that randomValues uses too, so that a file can share it.
 func (a managedAddon) patch(path ...string) {
 	a.t.Helper()
 	patched := a.live().Object
 	last := len(path) - 1
-	object.Child(object.Child(patched.Object, "spec", "values"), path[:last]...)[path[last]] = "patched"
+	object.Child(object.Child(patched.Object, "spec", "values"), path[:last]...)[path[last]] = "1"
 	if err := a.manager.Update(patched, "kubectl-patch"); err != nil {
 		a.t.Fatal(err)
 	}

@@ -57,8 +57,8 @@ func (f resourceFile) keepUndeclared(undeclared []apitype.UndeclaredFields) (war
 	}
 
 	slices.Sort(kept)
-	return []string{"an apply keeps " + strings.Join(kept, ", ") +
-		", which the file has never set; to remove a field, first apply the file with it"}
+	return []string{"an apply keeps " + strings.Join(kept, ", ") + ", which the file has never set or does not own alone; " +
+		"to remove a field, first apply the file with it, and if it still stays, delete it with kubectl edit"}
 }
 
 // addOmitted copies the stored fields that an object in the file omits into it, and returns their paths.

@@ -62,7 +62,7 @@ func (h *Handlers) Create(c *httpx.Call, in apitype.PreviewRequest) (apitype.Pre
 	if err != nil {
 		return preview, err
 	}
-	preview.Undeclared = stored.Undeclared()
+	preview.Undeclared = append(stored.Undeclared(), stored.Retained(in.Spec.Values)...)
 	preview.Emptied = stored.Emptied(in.Spec.Values)
 	preview.AppliedClientSide = stored.AppliedClientSide()
 	return preview, nil
