@@ -6293,7 +6293,8 @@ components:
       type: object
     UndeclaredFields:
       description: UndeclaredFields are the fields of one object in a stored spec
-        that the applied file did not set. They stay while the file has that object.
+        that the applied file did not set, or that another field manager owns too.
+        They stay while the file has that object.
       properties:
         fields:
           type: object

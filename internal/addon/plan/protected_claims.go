@@ -44,19 +44,21 @@ func ProtectedClaims(a *v1alpha1.ZaentrumAddon, obsolete []v1alpha1.ObjectRef) (
 	return protected
 }
 
-// DescribeProtected names protected PVCs and both ways to delete them. It returns "" if there are none.
+// DescribeProtected names protected PVCs, how to use them again, and both ways to delete them. It returns "" if there are none.
 func DescribeProtected(namespace string, claims []v1alpha1.ObjectRef) string {
 	const ways = "remove the annotation " + v1alpha1.AnnotationKeepData + " or run: kubectl delete -n %s pvc %s"
 	if len(claims) == 0 {
 		return ""
 	}
 	if len(claims) == 1 {
-		return fmt.Sprintf("%s is no longer rendered, but is kept; to delete it, "+ways, claims[0], namespace, claims[0].Name)
+		const one = "%s is no longer rendered, but is kept; to use it again, revert the change; to delete it, " + ways
+		return fmt.Sprintf(one, claims[0], namespace, claims[0].Name)
 	}
 
 	var names []string
 	for _, claim := range claims {
 		names = append(names, claim.String())
 	}
-	return fmt.Sprintf("%s are no longer rendered, but are kept; to delete them, "+ways, fault.JoinFirst(names), namespace, "NAME")
+	const several = "%s are no longer rendered, but are kept; to use them again, revert the change; to delete them, " + ways
+	return fmt.Sprintf(several, fault.JoinFirst(names), namespace, "NAME")
 }

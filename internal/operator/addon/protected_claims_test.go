@@ -86,7 +86,7 @@ func TestProtectedClaim_StaysWithTheAddonUntilReverted(t *testing.T) {
 	h.waitClaimEvent("DataKept", "db-old")
 
 	a := h.getAddon("db")
-	want := "1 of 1 components are ready; PersistentVolumeClaim/db-old is no longer rendered, but is kept; to delete it, " +
+	want := "1 of 1 components are ready; PersistentVolumeClaim/db-old is no longer rendered, but is kept; to use it again, revert the change; to delete it, " +
 		"remove the annotation zaentrum.io/keep-data or run: kubectl delete -n " + h.namespace + " pvc db-old"
 	if a.Status.Message != want || !a.Status.History[0].Ready {
 		t.Errorf("got the message %q and healthy %t, want %q and true", a.Status.Message, a.Status.History[0].Ready, want)

@@ -113,9 +113,7 @@ export function ProtectedClaimsNotice({ doc }: { doc: AddonChart }) {
   return (
     <Notice kind="warn" title="Kept data that the addon does not use">
       <p>{sanitize(doc.protectedClaimsNote)}</p>
-      <p className="soft">
-        To use the data again, roll back or revert the change. Once this revision is healthy, new backups leave it out.
-      </p>
+      <p className="soft">Once this revision is healthy, new backups leave this data out.</p>
     </Notice>
   )
 }
