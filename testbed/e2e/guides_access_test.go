@@ -51,11 +51,14 @@ var accessGuide = guide{page: "docs/addons/access.md", apps: true, setup: func(s
 	},
 }}
 
+// roleHolders has a user for each role. Of one user's tokens from the same second, zae keeps the roles of the first.
+var roleHolders = map[string]string{"readers": "viewer", "finance": "auditor"}
+
 // checkAdmission waits until the proxy treats the requests for each path as expected. The caller without the role is an admin.
 func (s *shell) checkAdmission(addon, role string, want admission, paths ...string) {
 	s.Helper()
 	withoutRole := s.token("admin", "zae")
-	withRole, err := s.Bed.TokenWithRoles("viewer", "zae", role)
+	withRole, err := s.Bed.TokenWithRoles(roleHolders[role], "zae", role)
 	s.must(err)
 
 	for _, path := range paths {
