@@ -162,7 +162,7 @@ func TestProtectedClaim_InTheCLI(t *testing.T) {
 	zae(0, "upgrade keep --version 0.1.1 --yes", "up to date")
 	deletion := "kubectl delete -n " + s.Namespace + " pvc keep"
 	zae(0, "status keep", "kept PersistentVolumeClaim/keep is no longer rendered, but is kept; "+
-		"to delete it, remove the annotation zaentrum.io/keep-data or run: "+deletion)
+		"to use it again, revert the change; to delete it, remove the annotation zaentrum.io/keep-data or run: "+deletion)
 	if status := s.zae(0, "addon", "status", "keep").Stdout; strings.Count(status, "PersistentVolumeClaim/keep") != 1 {
 		t.Errorf("the status does not name the PVC exactly once:\n%s", status)
 	}
