@@ -6,7 +6,6 @@ package testbed
 
 import (
 	"context"
-	_ "embed"
 	"errors"
 	"fmt"
 	"io"
@@ -21,6 +20,7 @@ import (
 	"sync"
 	"time"
 
+	"zaentrum.io/zae/testbed/internal/audit"
 	"zaentrum.io/zae/testbed/oidc"
 	"zaentrum.io/zae/testbed/registry"
 )
@@ -83,9 +83,6 @@ type Bed struct {
 	stopErr error
 	admin   *http.Client // authenticated as cluster-admin
 }
-
-//go:embed audit-policy.yaml
-var auditPolicy []byte
 
 // Start starts a testbed and waits until pods can be scheduled. ctx covers only startup: the testbed runs until Stop is
 // called or this process exits. On error, nothing is left running.
@@ -161,7 +158,7 @@ func (b *Bed) prepare(dir string) error {
 		return err
 	}
 	b.CAFile = b.pki.CAFile()
-	if err := os.WriteFile(b.config("audit-policy.yaml"), auditPolicy, 0o644); err != nil {
+	if err := os.WriteFile(b.config("audit-policy.yaml"), audit.Policy, 0o644); err != nil {
 		return err
 	}
 	return b.writeStages(b.config("stages.yaml"))
@@ -255,7 +252,7 @@ func (b *Bed) startControlPlane(ctx context.Context, o Options) error {
 }
 
 func (b *Bed) apiServerArgs(etcdURL string, port int) []string {
-	return append([]string{
+	args := []string{
 		"--etcd-servers=" + etcdURL,
 		"--secure-port=" + strconv.Itoa(port),
 		"--bind-address=127.0.0.1",
@@ -264,12 +261,9 @@ func (b *Bed) apiServerArgs(etcdURL string, port int) []string {
 		"--service-cluster-ip-range=" + serviceCIDR,
 		"--kubelet-preferred-address-types=ExternalIP", // simulated nodes have none, so a request for logs dials nothing
 		"--allow-privileged=true",                      // as in real clusters
-		"--audit-policy-file=" + b.config("audit-policy.yaml"),
-		"--audit-log-path=" + b.AuditLog,
-		"--audit-log-mode=blocking", // tests read the log right after a request
-		"--audit-log-maxsize=1024",
 		"--shutdown-delay-duration=0s",
-	}, b.pki.APIServerArgs()...)
+	}
+	return slices.Concat(args, b.pki.APIServerArgs(), audit.APIServerArgs(b.config("audit-policy.yaml"), b.AuditLog))
 }
 
 // startServers starts the in-process servers.

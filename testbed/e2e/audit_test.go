@@ -1,120 +1,56 @@
 package e2e
 
 import (
-	"bufio"
-	"bytes"
-	"encoding/json"
-	"errors"
-	"io"
 	"maps"
-	"os"
 	"slices"
-	"strings"
 	"sync"
 	"time"
+
+	"zaentrum.io/zae/testbed/internal/audit"
 )
 
 // auditLog incrementally reads one namespace's entries from the API server's audit log.
 type auditLog struct {
 	mu        sync.Mutex
 	offset    int64
-	operators []auditEvent
-	apis      []auditEvent
+	operators []audit.Event
+	apis      []audit.Event
 	created   map[string]int // count by resource/name
-}
-
-// auditEvent is a completed request.
-type auditEvent struct {
-	Verb           string
-	RequestURI     string
-	Stage          string
-	StageTimestamp time.Time
-	User           struct {
-		Username string
-		Extra    map[string][]string
-	}
-	ObjectRef      struct{ Resource, Namespace, Name, Subresource string }
-	ResponseStatus struct{ Code int }
-}
-
-func (r auditEvent) credential() string {
-	return strings.Join(r.User.Extra["authentication.kubernetes.io/credential-id"], "")
-}
-
-func (r auditEvent) String() string {
-	return strings.TrimSuffix(r.Verb+" "+r.ObjectRef.Resource+"/"+r.ObjectRef.Name+"/"+r.ObjectRef.Subresource, "/")
-}
-
-func (r auditEvent) dryRun() bool { return strings.Contains(r.RequestURI, "dryRun=") }
-
-// isWrite reports whether the request changed an object, ignoring leader election.
-func (r auditEvent) isWrite() bool {
-	switch r.Verb {
-	case "get", "list", "watch":
-		return false
-	}
-	switch r.ObjectRef.Resource {
-	case "leases", "selfsubjectaccessreviews":
-		return false
-	case "events": // leader election events
-		if strings.HasPrefix(r.ObjectRef.Name, "zae-operator.") {
-			return false
-		}
-	}
-	return !r.dryRun() && r.ResponseStatus.Code < 300
 }
 
 // read consumes the entries written since the last call.
 func (a *auditLog) read(namespace string) error {
-	f, err := os.Open(bed.AuditLog)
+	events, next, err := audit.Read(bed.AuditLog, a.offset, namespace)
 	if err != nil {
 		return err
 	}
-	defer f.Close()
-	if _, err := f.Seek(a.offset, io.SeekStart); err != nil {
-		return err
-	}
+	a.offset = next
 	if a.created == nil {
 		a.created = map[string]int{}
 	}
-	lines := bufio.NewReaderSize(f, 1<<20)
-	for {
-		line, err := lines.ReadBytes('\n')
-		if errors.Is(err, io.EOF) {
-			return nil // a partial line is read again next time
-		}
-		if err != nil {
-			return err
-		}
-		a.offset += int64(len(line))
-		if !bytes.Contains(line, []byte(namespace)) {
-			continue
-		}
-		var r auditEvent
-		if json.Unmarshal(line, &r) != nil || r.Stage != "ResponseComplete" {
-			continue
-		}
+	for _, r := range events {
 		if r.User.Username == "system:serviceaccount:"+namespace+":zae-operator" {
 			a.operators = append(a.operators, r)
 		}
 		if r.User.Username == "system:serviceaccount:"+namespace+":zae-api" {
 			a.apis = append(a.apis, r)
 		}
-		if r.ObjectRef.Namespace == namespace && r.ObjectRef.Subresource == "" && r.ResponseStatus.Code == 201 && !r.dryRun() {
+		if r.ObjectRef.Namespace == namespace && r.ObjectRef.Subresource == "" && r.ResponseStatus.Code == 201 && !r.DryRun() {
 			a.created[r.ObjectRef.Resource+"/"+r.ObjectRef.Name]++
 		}
 	}
+	return nil
 }
 
 // requestsOf returns the operator requests made with any of the credentials, in order of completion.
-func (h *harness) requestsOf(credentials ...string) []auditEvent {
+func (h *harness) requestsOf(credentials ...string) []audit.Event {
 	h.Helper()
 	h.audit.mu.Lock()
 	defer h.audit.mu.Unlock()
 	h.must(h.audit.read(h.Namespace))
-	var out []auditEvent
+	var out []audit.Event
 	for _, r := range h.audit.operators {
-		if slices.Contains(credentials, r.credential()) {
+		if slices.Contains(credentials, r.Credential()) {
 			out = append(out, r)
 		}
 	}
@@ -122,7 +58,7 @@ func (h *harness) requestsOf(credentials ...string) []auditEvent {
 }
 
 // apiRequests returns the requests of zae's API to the cluster, in order of completion.
-func (h *harness) apiRequests() []auditEvent {
+func (h *harness) apiRequests() []audit.Event {
 	h.Helper()
 	h.audit.mu.Lock()
 	defer h.audit.mu.Unlock()
@@ -131,9 +67,9 @@ func (h *harness) apiRequests() []auditEvent {
 }
 
 // operatorWrites returns the first operator's successful writes.
-func (h *harness) operatorWrites() []auditEvent {
+func (h *harness) operatorWrites() []audit.Event {
 	h.Helper()
-	return slices.DeleteFunc(h.requestsOf(h.Credential), func(r auditEvent) bool { return !r.isWrite() })
+	return slices.DeleteFunc(h.requestsOf(h.Credential), func(r audit.Event) bool { return !r.IsWrite() })
 }
 
 // createCounts returns the number of creates by resource/name.
@@ -163,7 +99,7 @@ func (h *harness) checkOneDryRunPerObject(objects int) {
 	h.Helper()
 	last, total := map[string]time.Time{}, 0
 	for _, r := range h.requestsOf(h.Credential) {
-		if !r.dryRun() {
+		if !r.DryRun() {
 			continue
 		}
 		if age := r.StageTimestamp.Sub(last[r.String()]); age < 3*time.Second {

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"zaentrum.io/zae/testbed/internal/audit"
 	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/stack"
 )
@@ -24,7 +25,7 @@ type pair struct {
 // currentLeader waits for a leader and returns it and the standby.
 func (p *pair) currentLeader() (leader, other *replica) {
 	p.Helper()
-	var last auditEvent
+	var last audit.Event
 	wait.For(p, "a leader is elected", func() error {
 		for _, r := range p.requestsOf(p.replicas[0].Credential, p.replicas[1].Credential) {
 			if r.ObjectRef.Resource == "leases" && (r.Verb == "update" || r.Verb == "create") && r.ResponseStatus.Code < 300 {
@@ -33,7 +34,7 @@ func (p *pair) currentLeader() (leader, other *replica) {
 		}
 		return wait.That(time.Since(last.StageTimestamp) < 5*time.Second, "the Lease was last written at %s", last.StageTimestamp)
 	})
-	if last.credential() == p.replicas[0].Credential {
+	if last.Credential() == p.replicas[0].Credential {
 		return p.replicas[0], p.replicas[1]
 	}
 	return p.replicas[1], p.replicas[0]
@@ -157,7 +158,7 @@ func (p *pair) pauseLeader() {
 	wait.For(p, "the former leader has exited", func() error { return wait.That(!leader.Running(), "it is running") })
 	var wrote []string
 	for _, r := range p.requestsOf(leader.Credential) {
-		if r.isWrite() && r.StageTimestamp.After(resumed) {
+		if r.IsWrite() && r.StageTimestamp.After(resumed) {
 			wrote = append(wrote, r.String())
 		}
 	}

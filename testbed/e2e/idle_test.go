@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"zaentrum.io/zae/testbed/internal/audit"
 	"zaentrum.io/zae/testbed/internal/wait"
 )
 
@@ -118,9 +119,9 @@ func (h *harness) waitStable(what string, number func() int, passes int) {
 }
 
 // operatorRequests returns the first operator's requests from index seen, excluding leases and watches.
-func (h *harness) operatorRequests(seen int) []auditEvent {
+func (h *harness) operatorRequests(seen int) []audit.Event {
 	h.Helper()
-	return slices.DeleteFunc(h.requestsOf(h.Credential), func(r auditEvent) bool {
+	return slices.DeleteFunc(h.requestsOf(h.Credential), func(r audit.Event) bool {
 		return r.ObjectRef.Resource == "leases" || r.Verb == "watch"
 	})[seen:]
 }

@@ -10,6 +10,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/testbed/internal/audit"
 )
 
 // startCluster starts the programs in dependency order.
@@ -54,16 +56,25 @@ func (n *Node) startCluster(ctx context.Context, b *boot, started time.Time) err
 func (n *Node) firstPrograms() []program {
 	return []program{
 		{Name: "etcd", Args: []string{n.programs.Etcd, "--data-dir=/var/lib/etcd", "--log-level=warn", "--unsafe-no-fsync"}},
-		{Name: "kube-apiserver", Args: append([]string{
-			n.programs.APIServer,
-			"--etcd-servers=http://127.0.0.1:2379",
-			"--advertise-address=" + nodeIP,
-			"--service-cluster-ip-range=" + serviceCIDR,
-			"--kubelet-preferred-address-types=InternalIP",
-			"--allow-privileged=true",
-		}, n.pki.APIServerArgs()...)},
+		n.kubeAPIServer(),
 		n.containerd(n.Dir),
 	}
+}
+
+func (n *Node) kubeAPIServer() program {
+	args := []string{
+		n.programs.APIServer,
+		"--etcd-servers=http://127.0.0.1:2379",
+		"--advertise-address=" + nodeIP,
+		"--service-cluster-ip-range=" + serviceCIDR,
+		"--kubelet-preferred-address-types=InternalIP",
+		"--allow-privileged=true",
+	}
+	args = append(args, n.pki.APIServerArgs()...)
+	if n.options.Audit {
+		args = append(args, audit.APIServerArgs(n.path("etc/audit-policy.yaml"), n.AuditLog)...)
+	}
+	return program{Name: "kube-apiserver", Args: args}
 }
 
 func (n *Node) containerd(dir string) program {

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"text/template"
+
+	"zaentrum.io/zae/testbed/internal/audit"
 )
 
 const containerdSocket = "/run/containerd/containerd.sock"
@@ -44,6 +46,9 @@ func (n *Node) writeConfig() error {
 		"etc/hosts", "etc/resolv.conf", "etc/traefik-tls.yaml", "bin/iptables", "bin/ipset", "enter",
 		"etc/pebble.json", "bin/ctr")
 	if err != nil {
+		return err
+	}
+	if err := os.WriteFile(n.path("etc/audit-policy.yaml"), audit.Policy, 0o644); err != nil {
 		return err
 	}
 	links := map[string]string{"kubectl": n.programs.Kubectl}

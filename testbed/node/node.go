@@ -59,12 +59,15 @@ type Options struct {
 	ACME bool
 	// Workers is the number of additional nodes, which run only pods. See [Node.KillWorker].
 	Workers int
+	// Audit makes the API server log its requests to [Node.AuditLog].
+	Audit bool
 }
 
 // Node is a running cluster. Its fields are set by [Start] and must not be changed.
 type Node struct {
 	Dir        string
 	LogDir     string
+	AuditLog   string // path; exists only with [Options.Audit]
 	Kubeconfig string // path; has cluster-admin permissions, and works only inside the node's network
 	CAFile     string // signs the certificates of the API server, the registry, the provider and the ingress
 	// Enter is the path of a program that runs its arguments in the node's network, with KUBECONFIG and SSL_CERT_FILE
@@ -150,6 +153,7 @@ func (n *Node) prepare() (err error) {
 		}
 	}
 	n.LogDir, n.CAFile = n.path("logs"), n.pki.CAFile()
+	n.AuditLog = n.path("logs/audit.log")
 	if n.options.ACME {
 		n.CAFile = n.path("etc/trusted.crt")
 		if err := n.writeTrusted(n.pki.CAFile(), nil); err != nil {

@@ -32,9 +32,8 @@ END`
 
 // installRelease installs a release on SQLite, with an application that a user has signed in to. The node's CLI is the
 // symbolic link that it returns.
-func installRelease(t *testing.T, commit string) (v *appVisit, link string) {
-	h := newNode(t)
-	link = filepath.Join(t.TempDir(), "zae")
+func installRelease(h *harness, commit string) (v *appVisit, link string) {
+	link = filepath.Join(h.TempDir(), "zae")
 	h.useCLI(link, filepath.Join(os.Getenv("ZAE_RELEASES"), "zae-"+commit, "bin", "zae"))
 	var err error
 	h.Real, err = stack.OnNode(h.Node, stack.Options{Zae: link, Namespace: h.Namespace})
@@ -54,7 +53,7 @@ func (h *harness) useCLI(link, program string) {
 // The API server of 0.10.0 stops without a delay, so the upgrade from it announces that requests can fail.
 func TestSelfUpgrade_From0_10_0(t *testing.T) {
 	tier.Slow(t)
-	v, link := installRelease(t, releases.Commit("0.10.0"))
+	v, link := installRelease(newNode(t), releases.Commit("0.10.0"))
 	addonPod := v.list("pod", "app=files")[0]
 
 	v.useCLI(link, zae)
@@ -65,59 +64,10 @@ func TestSelfUpgrade_From0_10_0(t *testing.T) {
 	v.must(wait.Equal(v.get(addonPod, ".status.containerStatuses[0].restartCount"), "0"))
 }
 
-const migrationTemplate = `---
-apiVersion: batch/v1
-kind: Job
-metadata: {name: migrate}
-spec:
-  template:
-    spec:
-      restartPolicy: Never
-      securityContext: {runAsUser: 65532}
-      containers: [{name: migrate, image: REGISTRY/busybox:1, command: ["true"]}]
-`
-
-func TestSelfUpgrade_RollsNoPodAndSendsNoNotification(t *testing.T) {
-	tier.Slow(t)
-	const (
-		delay        = 30 * time.Second
-		monitorPause = 15 * time.Second
-	)
-	v, link := installRelease(t, latestRelease)
-	h := v.harness
-
-	receiver := &webhook{}
-	h.kubectl("create", "secret", "generic", "zae-notifications", "--from-literal=webhook="+h.serveOnNode(receiver))
-	h.install("--set", "notifications.secretName=zae-notifications,notifications.delay="+delay.String())
-	chart := h.pushChart("notes", "pods: {notes: {}}", workloadsTemplate+migrationTemplate)
-	h.run(0, "addon add "+chart+" --version 1.0.0 --yes --wait")
-
-	workloads := func() string {
-		const each = `{range .items[*]}{.kind}/{.metadata.name} {.metadata.uid} {.status.containerStatuses[*].restartCount}{"\n"}{end}`
-		return h.kubectl("get", "pods,jobs", "-l", "zaentrum.io/addon", "-o", "jsonpath="+each)
-	}
-	before := workloads()
-	if !strings.Contains(before, "Job/migrate") || !strings.Contains(before, "Pod/notes-") {
-		t.Fatalf("the addon lacks its Job or its pod:\n%s", before)
-	}
-
-	h.useCLI(link, zae)
-	h.run(0, "install --yes --push-image "+h.Registry+"/tools", "zae upgraded")
-	for start := time.Now(); time.Since(start) < delay+2*monitorPause; {
-		if got := workloads(); got != before {
-			t.Fatalf("the upgrade changed the workloads from\n%s\nto\n%s", before, got)
-		}
-		h.kubectl("wait", "--for=condition=Ready", "zaddon/notes", "--timeout=0")
-	}
-
-	receiver.take(h, "")
-	h.run(0, "problem test-notification", "delivered: webhook")
-}
-
 // TestSelfUpgrade upgrades zae from the latest release, while a signed-in user sends ten requests a second to an application.
 func TestSelfUpgrade(t *testing.T) {
 	tier.Slow(t)
-	v, link := installRelease(t, latestRelease)
+	v, link := installRelease(newNode(t), latestRelease)
 	h := v.harness
 	addonPod := h.list("pod", "app=files")[0]
 	push := "--push-image " + h.Registry + "/tools"

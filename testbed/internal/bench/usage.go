@@ -1,9 +1,6 @@
 package bench
 
 import (
-	"bufio"
-	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -12,6 +9,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/audit"
 )
 
 // Requests counts API requests by verb. Dry runs, subresources and events have their own keys.
@@ -42,25 +40,14 @@ func (r Requests) Totals() (reads, writes int) {
 
 // CountRequests counts a ServiceAccount's requests in the audit log, except watches, discovery and Leases.
 func CountRequests(bed *testbed.Bed, serviceAccount string) (Requests, error) {
-	file, err := os.Open(bed.AuditLog)
+	user := "system:serviceaccount:" + Namespace + ":" + serviceAccount
+	events, _, err := audit.Read(bed.AuditLog, 0, user)
 	if err != nil {
 		return nil, err
 	}
-	defer file.Close()
 	requests := Requests{}
-	user := "system:serviceaccount:" + Namespace + ":" + serviceAccount
-	lines := bufio.NewScanner(file)
-	lines.Buffer(nil, 16<<20)
-	for lines.Scan() {
-		if !bytes.Contains(lines.Bytes(), []byte(user)) {
-			continue
-		}
-		var e struct {
-			Stage, Verb, RequestURI string
-			User                    struct{ Username string }
-			ObjectRef               struct{ Resource, Subresource string }
-		}
-		if json.Unmarshal(lines.Bytes(), &e) != nil || e.User.Username != user || e.Stage != "ResponseComplete" {
+	for _, e := range events {
+		if e.User.Username != user {
 			continue
 		}
 		if e.Verb == "watch" || e.ObjectRef.Resource == "leases" || e.ObjectRef.Resource == "" {
@@ -68,7 +55,7 @@ func CountRequests(bed *testbed.Bed, serviceAccount string) (Requests, error) {
 		}
 		verb := e.Verb
 		switch {
-		case strings.Contains(e.RequestURI, "dryRun="):
+		case e.DryRun():
 			verb += " (dry run)"
 		case e.ObjectRef.Subresource != "":
 			verb += " " + e.ObjectRef.Subresource
@@ -77,7 +64,7 @@ func CountRequests(bed *testbed.Bed, serviceAccount string) (Requests, error) {
 		}
 		requests[verb]++
 	}
-	return requests, lines.Err()
+	return requests, nil
 }
 
 // CPUTime returns the CPU time of a process and of its running and exited children.

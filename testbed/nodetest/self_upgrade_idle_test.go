@@ -1,0 +1,167 @@
+package nodetest
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/audit"
+	"zaentrum.io/zae/testbed/internal/tier"
+	"zaentrum.io/zae/testbed/internal/wait"
+	"zaentrum.io/zae/testbed/node"
+)
+
+// migrationTemplate has a Job that writes to a PVC.
+const migrationTemplate = `---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: notes}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+---
+apiVersion: batch/v1
+kind: Job
+metadata: {name: migrate}
+spec:
+  template:
+    spec:
+      restartPolicy: Never
+      securityContext: {runAsUser: 65532}
+      volumes: [{name: data, persistentVolumeClaim: {claimName: notes}}]
+      containers:
+        - name: migrate
+          image: REGISTRY/busybox:1
+          command: [touch, /data/migrated]
+          volumeMounts: [{name: data, mountPath: /data}]
+`
+
+const widgetKind = `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: widgets.example.test}
+spec:
+  group: example.test
+  names: {kind: Widget, plural: widgets}
+  scope: Namespaced
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          type: object
+          properties: {spec: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: zae-templates-widgets
+  labels: {templates.zaentrum.io/aggregate-to-controller: "true"}
+rules: [{apiGroups: [example.test], resources: [widgets], verbs: [get, list, watch, create, update, patch, delete]}]
+`
+
+// widgets renders a map that is always empty, and one that is empty unless the parameter is set.
+const widgets = `apiVersion: templates.zaentrum.io/v1alpha1
+kind: Template
+metadata: {name: widgets}
+spec:
+  parameters: [{name: values}]
+  gotemplate: |
+    apiVersion: example.test/v1
+    kind: Widget
+    metadata: {name: empty, namespace: zaentrum}
+    spec: {values: {}}
+    ---
+    apiVersion: example.test/v1
+    kind: Widget
+    metadata: {name: emptied, namespace: zaentrum}
+    spec: {values: {{ .parameters.values }} }
+---
+apiVersion: templates.zaentrum.io/v1alpha1
+kind: TemplateInstance
+metadata: {name: widgets}
+spec: {templateRef: {name: widgets}, parameters: [{name: values, value: "VALUES"}]}
+`
+
+// The only object that the upgrade writes is the one whose emptied map the release stored as null.
+func TestSelfUpgrade_LeavesAddonsAndTemplatesAlone(t *testing.T) {
+	tier.Slow(t)
+	const (
+		delay        = 30 * time.Second
+		monitorPause = 15 * time.Second
+	)
+	v, link := installRelease(newNodeWith(t, node.Options{Audit: true}), latestRelease)
+	h := v.harness
+
+	receiver := &webhook{}
+	h.kubectl("create", "secret", "generic", "zae-notifications", "--from-literal=webhook="+h.serveOnNode(receiver))
+	h.install("--set", "templates.enabled=true,notifications.secretName=zae-notifications,notifications.delay="+delay.String())
+	h.addTenantsAndWidgets()
+	chart := h.pushChart("notes", "pods: {notes: {}}", workloadsTemplate+migrationTemplate)
+	h.run(0, "addon add "+chart+" --version 1.0.0 --yes --wait")
+	h.kubectl("annotate", "zaddon/notes", "zaentrum.io/keep-data=true")
+	h.waitNetworkIsolated("notes", "True")
+
+	workloads := func() string {
+		const each = `{range .items[*]}{.kind}/{.metadata.name} {.metadata.uid} {.status.containerStatuses[*].restartCount}{"\n"}{end}`
+		return h.kubectl("get", "pods,jobs", "-l", "zaentrum.io/addon", "-o", "jsonpath="+each)
+	}
+	before := workloads()
+	if !strings.Contains(before, "Job/migrate") || !strings.Contains(before, "Pod/notes-") {
+		t.Fatalf("the addon lacks its Job or its pod:\n%s", before)
+	}
+
+	upgradeStart := time.Now()
+	h.useCLI(link, zae)
+	h.run(0, "install --yes --push-image "+h.Registry+"/tools", "zae upgraded")
+	for start := time.Now(); time.Since(start) < delay+2*monitorPause; {
+		if got := workloads(); got != before {
+			t.Fatalf("the upgrade changed the workloads from\n%s\nto\n%s", before, got)
+		}
+		h.kubectl("wait", "--for=condition=Ready", "zaddon/notes", "--timeout=0")
+	}
+
+	h.must(wait.Equal(h.get("widgets.example.test/emptied", ".spec"), `{"values":{}}`))
+	if written := h.writtenByZae(upgradeStart); !slices.Equal(written, []string{"widgets/emptied"}) {
+		t.Errorf("the upgrade wrote %q, want only widgets/emptied", written)
+	}
+	receiver.take(h, "")
+	h.run(0, "problem test-notification", "delivered: webhook")
+}
+
+// addTenantsAndWidgets applies the example's parent with its children, and empties a map of a custom resource.
+func (h *harness) addTenantsAndWidgets() {
+	h.apply(widgetKind)
+	for _, file := range []string{"rbac.yaml", "tenants.yaml", "templates.yaml"} {
+		h.kubectl("apply", "-f", filepath.Join(testbed.Root(), "examples", "templates", file))
+	}
+	wait.For(h, "the tenants are Ready", func() error {
+		return wait.Equal(h.get("templateinstances", ".items[*].status.phase"), "Ready Ready Ready")
+	})
+
+	setValues := func(values, stored string) {
+		h.apply(strings.Replace(widgets, "VALUES", values, 1))
+		wait.For(h, "the widget has "+stored, func() error { return wait.Equal(h.get("widgets.example.test/emptied", ".spec"), stored) })
+	}
+	setValues("{size: 1}", `{"values":{"size":1}}`)
+	setValues("{}", `{"values":null}`)
+}
+
+// writtenByZae returns RESOURCE/NAME for each object that zae's servers have written since a time, except for events.
+func (h *harness) writtenByZae(since time.Time) []string {
+	servers := "system:serviceaccount:" + h.Namespace + ":zae-"
+	events, _, err := audit.Read(h.Node.AuditLog, 0, servers)
+	h.must(err)
+
+	var written []string
+	for _, e := range events {
+		byZae := strings.HasPrefix(e.User.Username, servers)
+		if byZae && e.IsWrite() && e.StageTimestamp.After(since) && e.ObjectRef.Resource != "events" {
+			h.Log(e)
+			written = append(written, e.ObjectRef.Resource+"/"+e.ObjectRef.Name)
+		}
+	}
+	slices.Sort(written)
+	return slices.Compact(written)
+}
