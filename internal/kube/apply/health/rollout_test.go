@@ -154,6 +154,31 @@ func TestAssess_WaitsForOldPods(t *testing.T) {
 	}
 }
 
+func TestAssess_WaitsLongerIfAServiceKeepsOldPods(t *testing.T) {
+	const template = "spec: {template: {metadata: {labels: {app: d}}}}, status: {"
+	live := strings.Replace(changedDeployment(20, counts(1, 1, 1), completed("d-2", 1)), "status: {", template, 1)
+	withService := func(spec string) string {
+		return live + "\n---\n{apiVersion: v1, kind: Service, metadata: {name: s}, spec: {" + spec + "}}"
+	}
+	deleted := func(seconds int) pods {
+		old := podAged(t, "d-1", 100, readiness("True", 100))
+		return pods{podAged(t, "d-2", 15, readiness("True", 15)), deletedAgo(old, seconds)}
+	}
+	const (
+		waits     = "old pods terminating: 1"
+		publishes = "selector: {app: d}, publishNotReadyAddresses: true"
+	)
+	for name, tc := range map[string]rolloutCase{
+		"it publishes unready addresses": {withService(publishes), deleted(9), health.Installing, waits},
+		"it is headless":                 {withService("selector: {app: d}, clusterIP: None"), deleted(9), health.Installing, waits},
+		"ten seconds have passed":        {withService(publishes), deleted(10), health.Ready, ""},
+		"it selects other pods":          {withService("selector: {app: other}, clusterIP: None"), deleted(4), health.Ready, ""},
+		"it is an ordinary Service":      {withService("selector: {app: d}, clusterIP: 10.96.0.9"), deleted(4), health.Ready, ""},
+	} {
+		t.Run(name, func(t *testing.T) { tc.check(t, health.Recorded{}) })
+	}
+}
+
 // zae's own pods have no addon labels.
 func TestAssessRollout_PodsOutsideAddons(t *testing.T) {
 	live := applytest.Parse(t, deployment("d", "replicas: 1", rolling))[0].Unstructured()
