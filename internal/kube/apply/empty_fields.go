@@ -105,7 +105,8 @@ func (c *Cluster) planRepair(ctx context.Context, o Owner, want manifest.Object,
 	if s.live.GetDeletionTimestamp() != nil || !isCustomResource(s.id) {
 		return false
 	}
-	lost := unsetIn(s.live, emptyFields(want.Tree, c.appliedFields(s.live)))
+	mine := c.appliedFields(s.live)
+	lost := unsetIn(s.live, emptyFields(want.Tree, mine))
 	if len(lost) == 0 {
 		return false
 	}
@@ -125,11 +126,21 @@ func (c *Cluster) planRepair(ctx context.Context, o Owner, want manifest.Object,
 		return false
 	}
 
-	// An error must not fail an object that needs no other write. After a failed request, the next call tries again.
 	result, err := c.write(ctx, o, *s, client.DryRunAll)
 	if err == nil && len(unsetIn(result, lost)) < len(lost) {
 		return true
 	}
+
+	// A list that we do not own may have been removed by someone else. That is drift, so its repair reports the error.
+	mayBeDrift := func(path fieldpath.Path) bool {
+		_, isList := valueAt(s.want.Tree, path).([]any)
+		return isList && !mine.Has(path)
+	}
+	if err != nil && slices.ContainsFunc(lost, mayBeDrift) {
+		return true
+	}
+
+	// Otherwise, an error must not fail an object that needs no other write. After a failed request, the next call tries again.
 	if err == nil || classify(err) == refused {
 		if state.unrepairable == nil {
 			state.unrepairable = map[manifest.ID]string{}
@@ -157,7 +168,11 @@ func (c *Cluster) satisfiedEmptyLists(want manifest.Object, live *unstructured.U
 		if inAtomicMap {
 			continue
 		}
-		items, _ := valueAt(live.Object, path).([]any)
+		stored := valueAt(live.Object, path)
+		items, isList := stored.([]any)
+		if stored != nil && !isList {
+			continue
+		}
 		if len(items) == 0 || c.othersOwnEntries(live, path) {
 			lists.Insert(path)
 		}

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	admissionv1 "k8s.io/api/admission/v1"
@@ -409,10 +410,12 @@ func TestApply_IdleIfAWebhookRemovesAnEmptyMap(t *testing.T) {
 }
 
 func TestApply_RevertsEditsOfEmptyFields(t *testing.T) {
-	const spec = "{args: [], labels: {}, selector: {names: []}}"
+	const spec = "{args: [], labels: {}, selector: {names: []}, values: {allow: []}}"
 	for _, edit := range []string{
 		`{"args": ["a"]}`,
 		`{"args": null}`,
+		`{"values": {"allow": "*"}}`,
+		`{"values": {"allow": {"all": true}}}`,
 		`{"labels": null}`,
 		`{"selector": null}`,
 		`{"selector": {"labels": {"a": "b"}}}`,
@@ -423,6 +426,28 @@ func TestApply_RevertsEditsOfEmptyFields(t *testing.T) {
 		b.mustApply(widget(spec))
 		b.expectSpec(spec)
 		b.expectIdle(spec, 0)
+	}
+}
+
+// An absent list can mean "allow everything", so the object must not count as applied.
+func TestApply_ReportsARemovedEmptyListUntilItIsRestored(t *testing.T) {
+	for field, spec := range map[string]string{"args": "{size: 1, args: []}", "ports": "{size: 1, ports: []}"} {
+		t.Run(field, func(t *testing.T) {
+			b := newWidgetFixture(t)
+			b.mustApply(widget(spec))
+			b.patch(b.live(), `{"spec": {"`+field+`": null}}`)
+			var frozen atomic.Bool
+			frozen.Store(true)
+			b.admitWidgets(func(_ map[string]any, response *admissionv1.AdmissionResponse) { response.Allowed = !frozen.Load() })
+
+			if refused := b.apply(widget(spec)).Refused; len(refused) != 1 {
+				t.Errorf("refused %v, want the widget", refused)
+			}
+			frozen.Store(false)
+			b.mustApply(widget(spec))
+			b.expectSpec(spec)
+			b.expectIdle(spec, 0)
+		})
 	}
 }
 
