@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 // manifestEdit is an edit of the manifest of an addon with a PVC.
@@ -319,6 +321,24 @@ func (e manifestEdit) check(b *board) {
 	if exact := want.predicted == "" && !want.refused; exact && diff.values(before) != b.renderedValues() {
 		b.Errorf("%s: the chart received %s, but the diff predicted %s", e.name, b.renderedValues(), diff.values(before))
 	}
+}
+
+// With this chart, null keeps the PVC, but the {} that the second apply stores deletes it.
+func TestDiff_AnnouncesADeletionThatNullDelays(t *testing.T) {
+	h := newHarness(t)
+	h.login()
+	b := h.newBoard("board", pvcByDefault+"\nephemeral: {enabled: true}", true)
+	b.commit(boardFile{values: "{title: a, ephemeral: {enabled: null}}"})
+	uid := b.uid("pvc/" + b.name)
+
+	b.write(boardFile{values: "{title: a, ephemeral: {}}"})
+	h.checkOutput(h.zae(0, "addon", "diff", "--file", b.file), "PersistentVolumeClaim/board is deleted.* once an apply stores", "may lose data")
+	h.must(wait.Contains(fmt.Sprint(b.diff().EffectDetails), "{data PersistentVolumeClaim/board is deleted"))
+
+	b.must(b.tryApply())
+	b.waitClaimState(uid, pvcUsed)
+	b.must(b.tryApply())
+	b.waitClaimState(uid, pvcDeleted)
 }
 
 // TestUpgradeFromRelease_DiffOfAFile previews files while only the CLI or only the servers are upgraded.

@@ -23,25 +23,38 @@ func (f resourceFile) previewApply(ctx context.Context, c *client.Client) (*Resu
 	if got.Doc.AppliedClientSide {
 		dropped = droppedNullWarnings(f.Spec.Values, "spec.values")
 	}
-	warnings := f.keepUndeclared(got.Doc.Undeclared)
-	warnings = append(warnings, f.nullEmptied(got.Doc.Emptied)...)
-
-	if differsFromFile := len(warnings) > 0; differsFromFile {
-		got, err = f.previewResource(ctx, c)
+	written := &got.Doc
+	kept := f.keepUndeclared(got.Doc.Undeclared)
+	if len(kept) > 0 {
+		written, err = f.previewResource(ctx, c, kept)
 		if err != nil {
-			return nil, fault.From(err).WithHint("%s", strings.Join(warnings, "; "))
+			return nil, err
 		}
 	}
-	return &Result{Preview: &got.Doc, Warnings: append(warnings, dropped...)}, nil
+
+	nulls := f.nullEmptied(got.Doc.Emptied)
+	result := &Result{Preview: written, Warnings: slices.Concat(kept, nulls, dropped)}
+	if len(nulls) > 0 {
+		result.Preview, err = f.previewResource(ctx, c, slices.Concat(kept, nulls))
+		if err != nil {
+			return nil, err
+		}
+		result.laterEffects = effectsAfterNull(written, result.Preview)
+	}
+	return result, nil
 }
 
-// previewResource previews f.resource with the changes that were made to it.
-func (f resourceFile) previewResource(ctx context.Context, c *client.Client) (*client.Response[apitype.Preview], error) {
+// previewResource previews f.resource with the changes that were made to it, which the warnings describe.
+func (f resourceFile) previewResource(ctx context.Context, c *client.Client, warnings []string) (*apitype.Preview, error) {
 	request, err := requestFor(f.resource)
 	if err != nil {
 		return nil, err
 	}
-	return c.Preview(ctx, request)
+	got, err := c.Preview(ctx, request)
+	if err != nil {
+		return nil, fault.From(err).WithHint("%s", strings.Join(warnings, "; "))
+	}
+	return &got.Doc, nil
 }
 
 // keepUndeclared adds the stored fields that an apply keeps although the file omits them, and names them in a warning.

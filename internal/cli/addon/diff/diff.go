@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/shared/cmdutil"
 	"zaentrum.io/zae/internal/cli/shared/planview"
 	"zaentrum.io/zae/internal/cli/shared/valueflags"
@@ -32,6 +33,8 @@ type Proposal interface {
 type Result struct {
 	Preview  *apitype.Preview
 	Warnings []string
+
+	laterEffects []effect.Effect // see effectsAfterNull
 }
 
 type options struct {
@@ -78,6 +81,7 @@ func run(ctx context.Context, a *cmdutil.App, name string, o *options) error {
 	}
 	r := newReport(got.Preview)
 	r.Warnings = slices.Concat(got.Warnings, r.Warnings)
+	r.addEffects(got.laterEffects)
 	if o.output == FormatMarkdown {
 		a.Out.Raw(r.markdown(a.Out.Sanitize))
 	} else if err := a.Print(o.output, r, nil, func() { r.print(a.Out) }); err != nil {

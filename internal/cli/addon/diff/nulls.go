@@ -7,7 +7,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/kube/apply/object"
 )
 
@@ -35,6 +37,20 @@ func (f resourceFile) nullEmptied(all []apitype.EmptiedMap) (warnings []string) 
 			strings.Join(path, ".")+" loses its last key, so server-side apply can make it null, "+result+"; "+advice)
 	}
 	return warnings
+}
+
+// effectsAfterNull returns the serious effects that only the file as written has. The null of an emptied map delays them
+// until the next apply.
+func effectsAfterNull(written, withNull *apitype.Preview) (later []effect.Effect) {
+	immediate := plan.Effects(withNull.Addon.Plan)
+	for _, e := range plan.Effects(written.Addon.Plan) {
+		isImmediate := slices.ContainsFunc(immediate, func(other effect.Effect) bool { return other.Message == e.Message })
+		if e.Serious() && !isImmediate {
+			e.Message += "; this happens once an apply stores the emptied map instead of null"
+			later = append(later, e)
+		}
+	}
+	return later
 }
 
 // setNull sets a field to null, and adds the parents that the file omits.

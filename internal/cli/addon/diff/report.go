@@ -53,6 +53,15 @@ func newReport(p *apitype.Preview) *report {
 	return r
 }
 
+// addEffects adds effects that the previewed plan does not have.
+func (r *report) addEffects(effects []effect.Effect) {
+	for _, e := range effects {
+		r.Changed = true
+		r.Effects = append(r.Effects, e.Message)
+	}
+	r.EffectDetails = slices.Concat(effects, r.EffectDetails)
+}
+
 // PrintMarkdown prints a command's dry run as a comment. refusal is why the command would refuse a valid plan, or nil.
 func PrintMarkdown(p *ui.Printer, v *planview.View, objects []v1alpha1.ObjectDiff, warnings []string, refusal error) {
 	r := newReport(&apitype.Preview{Addon: *v.Doc, Diff: objects})
