@@ -52,12 +52,7 @@ func maskValues(message string, plain []string, in Input) string {
 		return message
 	}
 
-	isName := func(text string) bool {
-		return strings.EqualFold(text, in.Chart.Name) || strings.EqualFold(text, in.Name)
-	}
-	masked := slices.DeleteFunc(slices.Clone(plain), isName)
-	masked = append(masked, in.SecretDefaults...)
-
+	masked := slices.Concat(plain, in.SecretDefaults)
 	redactor := &redact.Redactor{Placeholder: maskedValue}
 	for _, value := range masked {
 		redactor.AddDerived(value) // unlike Add, it also masks a short value
@@ -71,7 +66,7 @@ func maskValues(message string, plain []string, in Input) string {
 	rest := redactor.Redact(message)
 	for _, value := range masked {
 		for _, word := range longWord().FindAllString(value, -1) {
-			if strings.Contains(rest, word) && !strings.Contains(source, word) && !isName(word) {
+			if strings.Contains(rest, word) && !strings.Contains(source, word) {
 				redactor.Add(word)
 			}
 		}

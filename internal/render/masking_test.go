@@ -59,7 +59,6 @@ func TestRender_ExplainKeepsOrdinaryWords(t *testing.T) {
 	for name, tc := range map[string]struct {
 		value, text, want string
 	}{
-		"the chart's name":     {"example", `{{ fail (print .Chart.Name " needs a host") }}`, "example needs a host"},
 		"the engine's wording": {"error", `{{ include "shop.nope" . }}`, `at <include "shop.nope" .>: error calling include:`},
 		"a missing template":   {"shop", `{{ include   "shop.nope"   . }}`, `<include "shop.nope" .>: error calling include: template: no template "shop.nope"`},
 		"a named template":     {"shop", `{{ define "shop.host" }}{{ .a.b }}{{ end }}{{ include "shop.host" . }}`, `executing "shop.host" at <.a.b>`},
@@ -68,6 +67,7 @@ func TestRender_ExplainKeepsOrdinaryWords(t *testing.T) {
 		"a constant message":   {"database", `{{ required "set a database host" .Values.host }}`, "set a database host"},
 
 		"the same word as a value":  {"error", `{{ fail (print "level " .Values.v) }}`, "level [value]"},
+		"the chart's name":          {"example", `{{ fail (print "postgres://app:" .Values.v "@db") }}`, "postgres://app:[value]@db"},
 		"a value that a file has":   {"shop", `{{ if eq .Values.v "shop" }}{{ fail .Values.v }}{{ end }}`, "[value]"},
 		"a value as a name":         {"c4n4ry", "{{ include .Values.v . }}", `no template "[value]"`},
 		"an action in a value":      {`{{ index "c4n4ry" 9 }}`, "{{ tpl .Values.v . }}", `at <[value] "[value]" 9>`},
