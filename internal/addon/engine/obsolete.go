@@ -47,6 +47,15 @@ func (r Request) decide(p *v1alpha1.Plan, o manifest.Object) (_ disposition, rea
 	return pruned, ""
 }
 
+// addReuseEffects reports the protected PVCs that are rendered again. Their data may be older than the addon's.
+func (r Request) addReuseEffects(p *v1alpha1.Plan, desired manifest.Set) {
+	for _, id := range desired.IDs() {
+		if ref := plan.Ref(id); slices.Contains(r.Protected, ref) {
+			plan.AddEffect(p, v1alpha1.DetailTakenBack, ref, "was kept earlier, and is used again with the data that it had then")
+		}
+	}
+}
+
 // omitKept removes the objects that are not pruned from a plan's deletions, and reports each as an effect. It returns
 // those that were protected before instead, because a plan with an effect counts as a change.
 func (r Request) omitKept(p *v1alpha1.Plan, owned manifest.Set) (stillProtected []v1alpha1.ObjectRef) {

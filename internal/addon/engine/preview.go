@@ -198,6 +198,7 @@ func (e *Engine) plan(
 	plan.AddChanges(out.Plan, changes(out.Changeset), out.Desired)
 	addRerunEffects(out.Plan, r.Jobs)
 	addAdoptionEffects(out.Plan, owner, out.Observed, out.Changeset.Changes)
+	r.addReuseEffects(out.Plan, out.Desired)
 	return out, nil
 }
 

@@ -297,4 +297,21 @@ func TestProtectedClaim_Plans(t *testing.T) {
 	if !p.ChangesNothing() || !strings.Contains(fmt.Sprint(p.Warnings), "db-old is no longer rendered, but is kept") {
 		t.Errorf("the deployed spec has the changes %+v, the effects %q and the warnings %q", p.Changes, p.Effects, p.Warnings)
 	}
+
+	t.Log("a plan that renders it again says that it has data")
+	revert := slip
+	revert.Values = nil
+	previewed := h.previewKeepData(revert, "true")
+	if !strings.Contains(fmt.Sprint(previewed.Effects), "db-old was kept earlier, and is used again") {
+		t.Errorf("the revert has the effects %q", previewed.Effects)
+	}
+	h.change("db", func(a *v1alpha1.ZaentrumAddon) {
+		a.Spec = revert
+		a.Spec.Suspend = true
+	})
+	h.waitPhase("db", v1alpha1.PhasePlanned)
+	h.triggerReconcile("db", 1)
+	if stored := h.getAddon("db").Status.Plan; apitype.PlanDigest(stored) != apitype.PlanDigest(previewed) {
+		t.Errorf("the pending revert has the effects %q, but its preview had %q", stored.Effects, previewed.Effects)
+	}
 }
