@@ -102,6 +102,7 @@ func TestSelfUpgrade_LeavesAddonsAndTemplatesAlone(t *testing.T) {
 	h.run(0, "addon add "+chart+" --version 1.0.0 --yes --wait")
 	h.kubectl("annotate", "zaddon/notes", "zaentrum.io/keep-data=true")
 	h.waitNetworkIsolated("notes", "True")
+	receiver.take(h, "+", "no-backup/notes")
 
 	workloads := func() string {
 		const each = `{range .items[*]}{.kind}/{.metadata.name} {.metadata.uid} {.status.containerStatuses[*].restartCount}{"\n"}{end}`
@@ -148,7 +149,8 @@ func (h *harness) addTenantsAndWidgets() {
 	setValues("{}", `{"values":null}`)
 }
 
-// writtenByZae returns RESOURCE/NAME for each object that zae's servers have written since a time, except for events.
+// writtenByZae returns RESOURCE/NAME for each object that zae's servers have written since a time. It omits events, reviews,
+// and the ConfigMap in which the API server records the problems.
 func (h *harness) writtenByZae(since time.Time) []string {
 	servers := "system:serviceaccount:" + h.Namespace + ":zae-"
 	events, _, err := audit.Read(h.Node.AuditLog, 0, servers)
@@ -157,9 +159,10 @@ func (h *harness) writtenByZae(since time.Time) []string {
 	var written []string
 	for _, e := range events {
 		byZae := strings.HasPrefix(e.User.Username, servers)
-		if byZae && e.IsWrite() && e.StageTimestamp.After(since) && e.ObjectRef.Resource != "events" {
-			h.Log(e)
-			written = append(written, e.ObjectRef.Resource+"/"+e.ObjectRef.Name)
+		object := e.ObjectRef.Resource + "/" + e.ObjectRef.Name
+		omitted := e.ObjectRef.Resource == "events" || object == "selfsubjectreviews/" || object == "configmaps/zaentrum-addon-health"
+		if byZae && e.IsWrite() && e.StageTimestamp.After(since) && !omitted {
+			written = append(written, object)
 		}
 	}
 	slices.Sort(written)
