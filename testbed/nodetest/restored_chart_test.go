@@ -90,7 +90,10 @@ func TestRecovery_ChartsOfTheLatestRelease(t *testing.T) {
 	b.run(0, "addon export absent", "chart.tgz:")
 
 	b.kubectl("patch", "zaddon", "moved", "--type=json", "-p", commands[0][2])
-	b.waitMarked("moved", "other")
+	wait.For(b, "the addon keeps the backup's chart", func() error {
+		return wait.Contains(b.get("zaddon/moved", ".status.plan.warnings"), "keeping the restored content")
+	})
+	b.waitMarked("moved", "saved")
 	for _, name := range addons {
 		b.pushMarked(name, "1.1.0", "upgraded")
 		b.applyMarked(name, "1.0.0")

@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/plan"
@@ -58,8 +60,8 @@ type digestPin struct {
 }
 
 // pinDigest handles a tag that may have moved since it was planned. An addon that was ever planned while suspended
-// stays on the reviewed archive until the new one is planned too. Any other addon follows the tag, if the trust
-// policy allows it.
+// stays on the reviewed archive until the new one is planned too, and so does one whose archive a restore has stored.
+// Any other addon follows the tag, if the trust policy allows it.
 func (r *reconciler) pinDigest(ctx context.Context, a *v1alpha1.ZaentrumAddon) (digestPin, error) {
 	planned := plannedDigest(a)
 	if a.Spec.Chart.Digest != "" || planned == "" {
@@ -83,12 +85,19 @@ func (r *reconciler) pinDigest(ctx context.Context, a *v1alpha1.ZaentrumAddon) (
 		return pin, nil
 	}
 
+	restored, err := r.isRestoredArchive(ctx, a, planned)
+	if err != nil {
+		return digestPin{}, err
+	}
+
 	switch {
 	case a.Status.Reviewed != nil:
 		pin.republished = &republished{planned, current.digest, "keeping the reviewed content; " + replanHint(a)}
 	case current.stale != "":
 		// This replica's cached archive may be older than the one that another replica deployed.
 		return pin, nil
+	case restored:
+		pin.republished = &republished{planned, current.digest, "keeping the restored content; " + replanHint(a)}
 	case current.signature.Refused() && slices.Contains(deployedDigests(a), planned):
 		pin.republished = &republished{
 			planned,
@@ -101,6 +110,22 @@ func (r *reconciler) pinDigest(ctx context.Context, a *v1alpha1.ZaentrumAddon) (
 	}
 
 	return pin, nil
+}
+
+// isRestoredArchive reports whether a restore or an applied export has stored an archive of the spec's version. Nothing
+// else stores a registry's chart.
+func (r *reconciler) isRestoredArchive(ctx context.Context, a *v1alpha1.ZaentrumAddon, digest string) (bool, error) {
+	src := a.Spec.Chart
+	src.Digest = digest
+	if chart.IsInternal(src.Ref) {
+		return false, nil
+	}
+	stored, err := charts.ListStored(ctx, r.client, client.ObjectKeyFromObject(a))
+	if err != nil {
+		return false, err
+	}
+	name := chart.StoredName(a.Name, src)
+	return slices.ContainsFunc(stored, func(u unstructured.Unstructured) bool { return u.GetName() == name }), nil
 }
 
 // holdsBack reports whether newer content is available but not applied.

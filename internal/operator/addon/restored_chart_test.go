@@ -90,6 +90,19 @@ func (h *fixture) waitRendered(configMap string) {
 	h.waitPhase("notes", v1alpha1.PhaseReady)
 }
 
+// expectRestoredContent checks that notes reports its moved tag, and still runs the backup's chart.
+func (h *fixture) expectRestoredContent() {
+	h.Helper()
+	h.triggerReconcile("notes", 1)
+	h.waitFor("the plan reports the moved tag", func() bool {
+		return strings.Contains(fmt.Sprint(h.getAddon("notes").Status.Plan.Warnings), "keeping the restored content")
+	})
+	h.expectDriftCorrection("saved")
+	if h.exists(&corev1.ConfigMap{}, "moved") {
+		h.Fatal("content that nobody has seen was applied to the restored addon")
+	}
+}
+
 func TestRestoredChart_MissingLogin(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t, withRepository, withRegistryProxy(func(r *http.Request) int {
@@ -139,6 +152,24 @@ func TestRestoredChart_UnreachableRegistry(t *testing.T) {
 	h.restoreNotesFromStoredChart()
 }
 
+// Even the plan of a restore stores the archive, so a later installation can find it.
+func TestRestoredChart_PlanOfANewAddonNamesIt(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	a := h.addon("notes", "notes", "1.0.0")
+	archive := h.packNotes("1.0.0", "saved")
+	src := a.Spec.Chart
+	src.Digest = archive.Digest
+	h.must(charts.Store(h.Context(), h.Client, h.key("notes"), src, archive.Bytes))
+
+	a.Spec.Suspend = true
+	h.create(a, v1alpha1.PhasePlanned)
+	warnings := fmt.Sprint(h.getAddon("notes").Status.Plan.Warnings)
+	if !strings.Contains(warnings, "not found") || !strings.Contains(warnings, staleText) {
+		t.Errorf("got the warnings %s, want one that the registry lacks the chart", warnings)
+	}
+}
+
 // Each fetch outlasts a reconcile, so the registry's refusal and the search for a signature finish in different ones.
 func TestRestoredChart_SlowRegistry(t *testing.T) {
 	tier.Slow(t)
@@ -172,6 +203,11 @@ func TestRestoredChart_TagMovedBeforeTheRestore(t *testing.T) {
 	h.backups.Repository = ""
 	h.replaceOperator(nil)
 	h.must(h.Patch(t.Context(), h.getAddon("notes"), client.RawPatch(types.JSONPatchType, []byte(strings.Trim(patch, "'")))))
+	h.expectRestoredContent()
+
+	h.change("notes", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = true })
+	h.waitPhase("notes", v1alpha1.PhasePlanned)
+	h.change("notes", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = false })
 	h.waitRendered("moved")
 }
 
@@ -183,7 +219,12 @@ func TestRestoredChart_TagMovesAfterTheRestore(t *testing.T) {
 	h.backups.Repository = ""
 	h.replaceOperator(nil)
 	h.publishNotes("1.0.0", "moved")
+	h.expectRestoredContent()
+
+	h.change("notes", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Digest = h.packNotes("1.0.0", "moved").Digest })
 	h.waitRendered("moved")
+	h.change("notes", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Digest = "" })
+	h.waitReconciled("notes")
 
 	// The stored archive never replaces the deployed one.
 	failure.Store(http.StatusNotFound)
