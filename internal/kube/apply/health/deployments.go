@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -63,7 +65,7 @@ func (r rollout) assess(all []*corev1.Pod, live manifest.Set, recorded string, g
 
 	progress := r.progress()
 	if progress == "" {
-		draining := filter(own, func(p *corev1.Pod) bool { return r.stillServes(p, live, grace) })
+		draining := filter(own, func(p *corev1.Pod) bool { return r.stillServes(p, grace) })
 		if len(draining) > 0 {
 			return rollingOut(fmt.Sprintf("old pods terminating: %d", len(draining)))
 		}
@@ -126,6 +128,22 @@ func (r rollout) scalingUp(pods []*corev1.Pod, grace *gracePeriods) bool {
 	established := filter(pods, func(p *corev1.Pod) bool { return r.established(p, grace) })
 	// Counting the established pods works even if the pod cache has not seen the new ones yet.
 	return len(pods) > 0 && int64(len(established)) <= r.available
+}
+
+// drainGrace is time for a terminating pod to exit, or for its clients to leave it. kube-proxy usually needs only a second,
+// but another pod's open connection, a Service that publishes unready addresses and a slower kube-proxy all need longer.
+const drainGrace = 10 * time.Second
+
+// stillServes reports whether p is a pod of an old ReplicaSet that may still answer through a Service. A Deployment's
+// status does not count terminating pods.
+func (r rollout) stillServes(p *corev1.Pod, grace *gracePeriods) bool {
+	if r.replicaSet == "" || controller(p).Name == r.replicaSet || object.HasExited(p) {
+		return false
+	}
+	if p.DeletionTimestamp == nil { // the pod cache lags behind the Deployment
+		return r.progressing.updated != nil && !grace.expired(r.progressing.updated.Time, drainGrace)
+	}
+	return !grace.expired(deletionRequested(p), drainGrace)
 }
 
 func withProblem(progress string, p problem) string {

@@ -144,36 +144,11 @@ func TestAssess_WaitsForOldPods(t *testing.T) {
 		"terminating":                {live, pods{current, deletedAgo(ready("d-1", 100), 2)}, health.Installing, waits},
 		"its deletion is not cached": {live, pods{current, ready("d-1", 100)}, health.Installing, waits},
 		"nor is the new pod":         {live, pods{ready("d-1", 100)}, health.Installing, waits},
-		"routing may still lag":      {live, pods{current, deletedAgo(ready("d-1", 100), 3)}, health.Installing, waits},
-		"a long grace period":        {live, pods{current, deletedAgo(ready("d-1", 100), 4)}, health.Ready, ""},
+		"a slow shutdown":            {live, pods{current, deletedAgo(ready("d-1", 100), 9)}, health.Installing, waits},
+		"a long grace period":        {live, pods{current, deletedAgo(ready("d-1", 100), 10)}, health.Ready, ""},
 		"it has exited":              {live, pods{current, deletedAgo(podAged(t, "d-1", 10, "phase: Succeeded"), 2)}, health.Ready, ""},
 		"a scale-down":               {live, pods{current, deletedAgo(ready("d-2", 16), 2)}, health.Ready, ""},
 		"another Deployment's":       {live, pods{current, deletedAgo(ready("d-worker-1", 100), 2)}, health.Ready, ""},
-	} {
-		t.Run(name, func(t *testing.T) { tc.check(t, health.Recorded{}) })
-	}
-}
-
-func TestAssess_WaitsLongerIfAServiceKeepsOldPods(t *testing.T) {
-	const template = "spec: {template: {metadata: {labels: {app: d}}}}, status: {"
-	live := strings.Replace(changedDeployment(20, counts(1, 1, 1), completed("d-2", 1)), "status: {", template, 1)
-	withService := func(spec string) string {
-		return live + "\n---\n{apiVersion: v1, kind: Service, metadata: {name: s}, spec: {" + spec + "}}"
-	}
-	deleted := func(seconds int) pods {
-		old := podAged(t, "d-1", 100, readiness("True", 100))
-		return pods{podAged(t, "d-2", 15, readiness("True", 15)), deletedAgo(old, seconds)}
-	}
-	const (
-		waits     = "old pods terminating: 1"
-		publishes = "selector: {app: d}, publishNotReadyAddresses: true"
-	)
-	for name, tc := range map[string]rolloutCase{
-		"it publishes unready addresses": {withService(publishes), deleted(9), health.Installing, waits},
-		"it is headless":                 {withService("selector: {app: d}, clusterIP: None"), deleted(9), health.Installing, waits},
-		"ten seconds have passed":        {withService(publishes), deleted(10), health.Ready, ""},
-		"it selects other pods":          {withService("selector: {app: other}, clusterIP: None"), deleted(4), health.Ready, ""},
-		"it is an ordinary Service":      {withService("selector: {app: d}, clusterIP: 10.96.0.9"), deleted(4), health.Ready, ""},
 	} {
 		t.Run(name, func(t *testing.T) { tc.check(t, health.Recorded{}) })
 	}
