@@ -99,7 +99,7 @@ func (h *fixture) expectRestoredContent() {
 	})
 	h.expectDriftCorrection("saved")
 	if h.exists(&corev1.ConfigMap{}, "moved") {
-		h.Fatal("content that nobody has seen was applied to the restored addon")
+		h.Fatal("the restored addon runs the new content of its tag")
 	}
 }
 
