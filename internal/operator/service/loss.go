@@ -27,6 +27,7 @@ func (p *pass) checkNotLost(ctx context.Context) error {
 	}
 	if d != nil && !d.deleting {
 		status.Datastore.LostAt = nil
+		p.foundDatastore = true
 		return nil
 	}
 	if status.Datastore.LostAt == nil {

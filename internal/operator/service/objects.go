@@ -136,6 +136,9 @@ func (p *pass) withDeployed(ctx context.Context, o servicesv1.ObjectReference, i
 	if err != nil {
 		return in, err
 	}
+	if d == nil && p.foundDatastore && o.Is(serviceplan.Primary(p.Service)) {
+		return in, notReady(o, "it has just been deleted") // the next reconcile reports the loss
+	}
 	if d != nil {
 		in.live = d.object
 		in.deployed = d.spec
@@ -177,7 +180,13 @@ func (p *pass) applyRelease(ctx context.Context, o servicesv1.ObjectReference, c
 	if err := p.keepReleaseVolumes(ctx, o); err != nil {
 		return err
 	}
-	status, err := p.installer.EnsureWorkload(ctx, capability.Workload{Chart: p.driver.chart, Release: p.Track(o.Kind, o.Name), Values: chartValues})
+	workload := capability.Workload{
+		Chart:     p.driver.chart,
+		Release:   p.Track(o.Kind, o.Name),
+		Values:    chartValues,
+		MustExist: p.foundDatastore,
+	}
+	status, err := p.installer.EnsureWorkload(ctx, workload)
 	switch {
 	case err != nil:
 		return err

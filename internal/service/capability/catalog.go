@@ -63,6 +63,8 @@ type Descriptor struct {
 	ScopeHints    ScopeHints           `json:"scopeHints"`
 	Cleanup       Cleanup              `json:"cleanup"`
 	Timeout       metav1.Duration      `json:"timeout"`
+
+	mustExist bool // see Workload
 }
 
 // WorkloadChart is a chart that is installed once per service instead of once per cluster.

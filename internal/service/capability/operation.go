@@ -72,6 +72,9 @@ func (op operation) sameGoal(other operation) bool {
 func plan(d *Descriptor, o *observation, policy UpgradePolicy) operation {
 	s := detect(d, o)
 	op := operation{install, d.Chart.Version, helmrelease.Checksum(d.valuesFor(o.record))}
+	if s.Provenance == Absent && d.mustExist {
+		return operation{}
+	}
 	if s.Provenance == Absent {
 		return op
 	}

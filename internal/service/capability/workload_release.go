@@ -18,6 +18,8 @@ type Workload struct {
 	Release types.NamespacedName
 	// Values are merged over the catalog's values.
 	Values map[string]any
+	// MustExist forbids an installation, so that a release that has just been deleted is only reported as absent.
+	MustExist bool
 }
 
 // EnsureWorkload is the equivalent of Ensure for a workload. A release that zae does not own is reported with the
@@ -92,7 +94,7 @@ func (m *Manager) lookupWorkload(w Workload) (*Descriptor, *releaseState, error)
 	}
 	entry := m.opts.Catalog.Workloads[i]
 	merged := values.Overlay(values.CloneTree(entry.Values), w.Values)
-	return &Descriptor{ID: entry.ID, Release: w.Release, Chart: entry.Chart, Values: merged}, state, nil
+	return &Descriptor{ID: entry.ID, Release: w.Release, Chart: entry.Chart, Values: merged, mustExist: w.MustExist}, state, nil
 }
 
 func (d *Descriptor) isWorkload() bool { return len(d.CRDs) == 0 }

@@ -69,6 +69,26 @@ func TestWorkload_Lifecycle(t *testing.T) {
 	}
 }
 
+func TestWorkload_ThatMustExistIsNeverInstalled(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	w := f.workload(upstreamtest.ChartDir(t, Meilisearch), Meilisearch)
+	w.MustExist = true
+	if s, err := f.m.EnsureWorkload(t.Context(), w); err != nil || s.Reason != ReasonNotInstalled {
+		t.Fatalf("got %+v, %v, want the reason %s", s, err, ReasonNotInstalled)
+	}
+
+	w.MustExist = false
+	f.ensureWorkload(w, ReasonReady)
+	w.MustExist = true
+	w.Values = map[string]any{"replicaCount": 2}
+	f.ensureWorkload(w, ReasonReady)
+	set := &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Namespace: f.d.ID, Name: "app-meilisearch"}}
+	if !f.exists(set) || *set.Spec.Replicas != 2 {
+		t.Error("the existing release did not get its new values")
+	}
+}
+
 func TestWorkload_IsConfinedToItsNamespace(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
