@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -82,8 +83,7 @@ func upgradeInstallation(t *testing.T, release string) {
 	t.Log("the release replaces the newer CRD only on request")
 	h.must(os.Remove(binary))
 	h.must(os.Symlink(filepath.Join(releaseDir(t, release), "bin", "zae"), binary))
-	schemas := func() string { return h.kubectl("get", "crds", "-o", "jsonpath={.items[*].metadata.generation}") }
-	before = schemas()
+	before = h.crdSpecs()
 	switch {
 	case releases.AtLeast(release, "0.10.0"): // it warns only once a CRD has gained a field
 		h.install(0, h.pushFlags()+" --yes")
@@ -93,9 +93,19 @@ func upgradeInstallation(t *testing.T, release string) {
 		h.install(1, h.pushFlags()+" --yes", "zaentrumaddons.zaentrum.io exists and is not part of this installation")
 		h.install(0, h.pushFlags()+" --dry-run --take-over crd", "take-over CustomResourceDefinition/zaentrumaddons.zaentrum.io")
 	}
-	if after := schemas(); after != before {
-		t.Errorf("the generations of the CRDs changed from %s to %s", before, after)
+	if h.crdSpecs() != before {
+		t.Error("the release changed more than the descriptions in a CRD")
 	}
+}
+
+var schemaDescription = regexp.MustCompile(`"description":"(?:[^"\\]|\\.)*"`)
+
+// crdSpecs returns the specs of all CRDs without their descriptions. A CRD with the same fields does not count as newer,
+// so a release may restore its own wording.
+func (h *installHarness) crdSpecs() string {
+	specs := h.kubectl("get", "crds", "-o", "jsonpath={.items[*].spec}")
+	h.must(wait.Contains(specs, `"pendingPrune"`))
+	return schemaDescription.ReplaceAllString(specs, "")
 }
 
 // recordObjects writes zae's resources, the objects that carry its marks and the Helm releases to a file. Of other
