@@ -149,8 +149,8 @@ func (h *harness) addTenantsAndWidgets() {
 	setValues("{}", `{"values":null}`)
 }
 
-// writtenByZae returns RESOURCE/NAME for each object that zae's servers have written since a time. It omits events, reviews,
-// and the ConfigMap in which the API server records the problems.
+// writtenByZae returns RESOURCE/NAME for each object that zae's servers have written since a time. It omits events and
+// the ConfigMap in which the API server records the problems.
 func (h *harness) writtenByZae(since time.Time) []string {
 	servers := "system:serviceaccount:" + h.Namespace + ":zae-"
 	events, _, err := audit.Read(h.Node.AuditLog, 0, servers)
@@ -160,7 +160,7 @@ func (h *harness) writtenByZae(since time.Time) []string {
 	for _, e := range events {
 		byZae := strings.HasPrefix(e.User.Username, servers)
 		object := e.ObjectRef.Resource + "/" + e.ObjectRef.Name
-		omitted := e.ObjectRef.Resource == "events" || object == "selfsubjectreviews/" || object == "configmaps/zaentrum-addon-health"
+		omitted := e.ObjectRef.Resource == "events" || object == "configmaps/zaentrum-addon-health"
 		if byZae && e.IsWrite() && e.StageTimestamp.After(since) && !omitted {
 			written = append(written, object)
 		}

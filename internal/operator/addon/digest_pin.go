@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -120,12 +119,7 @@ func (r *reconciler) isRestoredArchive(ctx context.Context, a *v1alpha1.Zaentrum
 	if chart.IsInternal(src.Ref) {
 		return false, nil
 	}
-	stored, err := charts.ListStored(ctx, r.client, client.ObjectKeyFromObject(a))
-	if err != nil {
-		return false, err
-	}
-	name := chart.StoredName(a.Name, src)
-	return slices.ContainsFunc(stored, func(u unstructured.Unstructured) bool { return u.GetName() == name }), nil
+	return charts.HasStored(ctx, r.client, client.ObjectKeyFromObject(a), src)
 }
 
 // holdsBack reports whether newer content is available but not applied.

@@ -72,10 +72,10 @@ func (op operation) sameGoal(other operation) bool {
 func plan(d *Descriptor, o *observation, policy UpgradePolicy) operation {
 	s := detect(d, o)
 	op := operation{install, d.Chart.Version, helmrelease.Checksum(d.valuesFor(o.record))}
-	if s.Provenance == Absent && d.mustExist {
-		return operation{}
-	}
 	if s.Provenance == Absent {
+		if d.mustExist {
+			return operation{}
+		}
 		return op
 	}
 

@@ -54,14 +54,14 @@ func (e Event) String() string {
 // DryRun reports whether the request asked the API server to store nothing.
 func (e Event) DryRun() bool { return strings.Contains(e.RequestURI, "dryRun=") }
 
-// IsWrite reports whether the request wrote an object, ignoring leader election.
+// IsWrite reports whether the request wrote an object, ignoring leader election and reviews.
 func (e Event) IsWrite() bool {
 	switch e.Verb {
 	case "get", "list", "watch":
 		return false
 	}
 	switch e.ObjectRef.Resource {
-	case "leases", "selfsubjectaccessreviews":
+	case "leases", "selfsubjectaccessreviews", "selfsubjectreviews":
 		return false
 	case "events": // leader election events
 		if strings.HasPrefix(e.ObjectRef.Name, "zae-operator.") {

@@ -72,6 +72,16 @@ func ListStored(ctx context.Context, cache client.Reader, addon types.Namespaced
 	return all, nil
 }
 
+// HasStored reports whether the cache has the addon's archive for src, which must have a digest.
+func HasStored(ctx context.Context, cache client.Reader, addon types.NamespacedName, src v1alpha1.ChartSource) (bool, error) {
+	all, err := ListStored(ctx, cache, addon)
+	if err != nil {
+		return false, err
+	}
+	name := chart.StoredName(addon.Name, src)
+	return slices.ContainsFunc(all, func(u unstructured.Unstructured) bool { return u.GetName() == name }), nil
+}
+
 // IsStored reports whether a ConfigMap holds an archive. Charts cannot render an object with such a name.
 func IsStored(o client.Object) bool {
 	return strings.HasPrefix(o.GetName(), v1alpha1.ReservedPrefix) && o.GetLabels()[chart.LabelStored] == "true"
