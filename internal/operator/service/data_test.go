@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
+	"sync/atomic"
 	"testing"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -270,4 +271,26 @@ func TestUpgrade_MigratesResourcesWithoutRestartingThem(t *testing.T) {
 		f.update("gateway/"+name, "managed: {name: new-"+name+"}", "Ready")
 		f.equal("salt key", canary+name, f.saltKeyOf("new-"+name+"-gateway"))
 	}
+}
+
+// Server-side apply creates a missing object, whatever resourceVersion the request names.
+func TestChange_DoesNotRecreateADatastoreThatWasJustDeleted(t *testing.T) {
+	f := newCluster(t)
+	var armed atomic.Bool
+	f.start(func(next http.RoundTripper) http.RoundTripper {
+		return roundTripper(func(r *http.Request) (*http.Response, error) {
+			appliesCluster := r.Method == http.MethodPatch && r.URL.Path == f.clusterPath("main")
+			if appliesCluster && armed.CompareAndSwap(true, false) {
+				if err := server.admin.Delete(r.Context(), f.object("Cluster/main", "")); err != nil {
+					f.Error(err)
+				}
+			}
+			return next.RoundTrip(r)
+		})
+	})
+	f.provision(db, "")
+
+	armed.Store(true)
+	f.update(db, "managed: {instances: 2}", "DatastoreLost")
+	f.checkExists(false, "Cluster/main")
 }

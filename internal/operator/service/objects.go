@@ -238,6 +238,7 @@ func (p *pass) applyResource(ctx context.Context, o *servicesv1.ObjectReference,
 		return nil
 	default:
 		desired.SetResourceVersion(live.GetResourceVersion())
+		desired.SetUID(live.GetUID()) // otherwise, the apply would recreate an object that has just been deleted
 	}
 
 	if live, err = p.ApplyObject(ctx, desired); err != nil {
