@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/registry"
+	"zaentrum.io/zae/testbed/stack"
 )
 
 // seedChartRestore creates a confirmed restore of a backup that has a chart and no data. Its registry lacks that chart.
@@ -83,5 +84,24 @@ func TestRestore_ChartThatItsRegistryLacks(t *testing.T) {
 	h.kubectl("delete", "cm", "-l", "zaentrum.io/stored-chart=true")
 	h.waitObjectsDeleted(name)
 	h.must(applyServerSide(exported))
+	waitMark("saved")
+
+	t.Log("preview a file after the tag has moved")
+	h.publish(name, "1.0.0", "other")
+	h.must(h.Operator.Stop()) // so that it asks the registry again
+	h.restart(h.Operator)
+	diffFile := func(exit int, version string) stack.Result {
+		file := filepath.Join(h.TempDir(), "addon.yaml")
+		h.must(os.WriteFile(file, []byte(manifest(version)), 0o600))
+		return h.zae(exit, "addon", "diff", "--file", file, "--exit-code")
+	}
+	h.checkOutput(diffFile(0, "1.0.0"), "keeps the chart that a restore has stored")
+	h.checkOutput(diffFile(1, "1.1.0"), `mark: "upgraded"`)
+	h.checkOutput(h.zae(0, "addon", "diff", name, "--version", "1.0.0"), `mark: "other"`)
+
+	h.must(applyServerSide(manifest("1.0.0")))
+	wait.For(h, "the operator has seen the other content", func() error {
+		return wait.Contains(h.get("zaddon/"+name, ".status.message"), "keeping the restored content")
+	})
 	waitMark("saved")
 }

@@ -2,6 +2,7 @@ package addons
 
 import (
 	"cmp"
+	"context"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -54,13 +55,52 @@ func (s *Service) Archive(c *httpx.Call, _ httpx.Empty) (apitype.ChartArchive, e
 			src.Digest = cmp.Or(src.Digest, used.Digest)
 		}
 	}
-	var object corev1.ConfigMap
-	err = s.Cluster.API.Get(c.Ctx, client.ObjectKey{Namespace: s.Cluster.Namespace, Name: chart.StoredName(c.Name, src)}, &object)
-	if apierrors.IsNotFound(err) {
+	object, err := s.storedArchive(c.Ctx, c.Name, src)
+	if err != nil {
+		return zero, err
+	}
+	if object == nil {
 		return zero, fault.New(fault.NotFound, "the chart of addon %s is not stored in the cluster", c.Name)
 	}
-	if err != nil {
-		return zero, cluster.Fault(err, "read the chart's ConfigMap")
-	}
 	return apitype.ChartArchive{Archive: object.BinaryData[chart.StoredKey]}, nil
+}
+
+// RestoredDigest returns the digest of the deployed archive if a restore has stored it, and the operator would keep it
+// for the addon's spec even if the tag has moved. Otherwise, it returns "".
+func (s *Service) RestoredDigest(ctx context.Context, addon *v1alpha1.ZaentrumAddon) (string, error) {
+	src := addon.Spec.Chart
+	if src.Digest != "" || addon.Spec.Suspend || chart.IsInternal(src.Ref) {
+		return "", nil
+	}
+
+	selects := func(c *v1alpha1.AppliedChart) bool {
+		return c != nil && v1alpha1.SameRef(c.Ref, src.Ref) && c.Version == src.Version
+	}
+	deployed := addon.Status.LastAppliedChart
+	if !selects(deployed) {
+		return "", nil
+	}
+	if reviewed := addon.Status.Reviewed; selects(reviewed) && reviewed.Digest != deployed.Digest {
+		return "", nil // the reviewed archive is about to replace it
+	}
+
+	src.Digest = deployed.Digest
+	object, err := s.storedArchive(ctx, addon.Name, src)
+	if object == nil {
+		return "", err
+	}
+	return src.Digest, nil
+}
+
+// storedArchive returns nil if the archive is not stored for the addon.
+func (s *Service) storedArchive(ctx context.Context, addon string, src v1alpha1.ChartSource) (*corev1.ConfigMap, error) {
+	object := &corev1.ConfigMap{}
+	err := s.Cluster.API.Get(ctx, client.ObjectKey{Namespace: s.Cluster.Namespace, Name: chart.StoredName(addon, src)}, object)
+	if apierrors.IsNotFound(err) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, cluster.Fault(err, "read the chart's ConfigMap")
+	}
+	return object, nil
 }

@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
@@ -94,11 +95,21 @@ func (h *Handlers) plan(ctx, writeCtx context.Context, caller string, in apitype
 		return zero, nil, err
 	}
 
+	// A preview follows a moved tag, as a suspended addon does. An applied file does not, after a restore.
+	var restored string
+	if in.Spec != nil {
+		if restored, err = h.Addons.RestoredDigest(ctx, addon); err != nil {
+			return zero, nil, err
+		}
+	}
+	proposed := addon.Spec
+	proposed.Chart.Digest = cmp.Or(restored, proposed.Chart.Digest)
+
 	p := &v1alpha1.ZaentrumAddonPreview{
 		ObjectMeta: metav1.ObjectMeta{Namespace: addon.Namespace, Name: addon.Name + "-" + suffix},
 		Spec: v1alpha1.PreviewSpec{
 			Addon:    addon.Name,
-			Proposed: addon.Spec,
+			Proposed: proposed,
 			Annotations: map[string]string{
 				v1alpha1.AnnotationAdopt:    addon.Annotations[v1alpha1.AnnotationAdopt],
 				v1alpha1.AnnotationKeepData: addon.Annotations[v1alpha1.AnnotationKeepData],
@@ -130,6 +141,9 @@ func (h *Handlers) plan(ctx, writeCtx context.Context, caller string, in apitype
 		return zero, nil, err
 	}
 	h.suggestAdminRole(result)
+	if restored != "" && result.Plan != nil {
+		plan.Warn(result.Plan, "an apply keeps the chart that a restore has stored, even if its tag has moved")
+	}
 
 	reconciled := addon.Status.Phase != ""
 	preview, err := response(addon, result)
