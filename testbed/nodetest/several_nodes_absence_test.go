@@ -71,7 +71,8 @@ func (w *workersHarness) testAbsentPrimary() {
 	boot := sync.OnceValue(func() error { return w.Node.BootWorker(w.ctx, lost) })
 	defer boot() //nolint:errcheck // for the next steps, after a failure
 	wait.For(w, "the failover", func() error { return wait.Equal(w.get(ownCluster, ".status.currentPrimary"), replica) })
-	w.awaitServiceMessage("node "+lost+" is not responding", "ready: "+replica+" (primary)")
+	// A reconcile that spans the promotion names the new primary while it still reports the failover.
+	w.awaitServiceMessage("the primary is ready, but a replica is not", "node "+lost+" is not responding", "ready: "+replica+" (primary)")
 	w.must(wait.NotContains(w.get("postgrescluster/zae", ".status.message"), "Failing over"))
 	rows := w.passWeekend(replica)
 	w.must(boot())
