@@ -14,7 +14,8 @@ import (
 const httpd = `echo $HOSTNAME > /tmp/index.html; trap exit TERM; httpd -f -p 8080 -h /tmp & wait`
 
 // waitConnections waits until a Service answers the pods that are mapped to true, and the others' connections are refused.
-// Policies are applied asynchronously, and a new Service has no route until kube-proxy has seen it.
+// Policies are applied asynchronously, and a new Service has no route until kube-proxy has seen it. After a rollout,
+// kube-proxy briefly routes to a pod that has exited, and that connection times out.
 func (h *harness) waitConnections(service string, want map[string]bool) {
 	h.Helper()
 	// Static BusyBox cannot resolve names.
@@ -23,7 +24,8 @@ func (h *harness) waitConnections(service string, want map[string]bool) {
 		for pod, allowed := range want {
 			out := h.exec(pod, request)
 			answered, refused := strings.HasPrefix(out, service), strings.Contains(out, "Connection refused")
-			if !answered && !refused && !strings.Contains(out, "No route to host") {
+			transient := strings.Contains(out, "No route to host") || strings.Contains(out, "Terminated")
+			if !answered && !refused && !transient {
 				h.Fatalf("request from %s to %s: %s", pod, service, out)
 			}
 			if (allowed && !answered) || (!allowed && !refused) {
