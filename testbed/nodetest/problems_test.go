@@ -219,6 +219,7 @@ func TestProblems_AreReportedUntilRepaired(t *testing.T) {
 	receiver.down.Store(true)
 	d.setResticPassword("c4n4ry-wrong")
 	d.cli(1, "addon backup notes")
+	d.startTask("action: Sync") // one may be due anyway, so its failure is always expected
 	d.writeDatabase("damaged")
 	d.kubectl("delete", "pod", "-l", "app=notes")
 	wait.For(d, "the next step is to read the logs", func() error {
@@ -228,7 +229,13 @@ func TestProblems_AreReportedUntilRepaired(t *testing.T) {
 	d.cli(0, "check", "warning backups", "outage addons") // a script can go on to repair it
 	d.cli(1, "check --strict")
 	d.scaleDexAndServices("0")
-	faults := []string{"component-down/zae-dex", "component-down/zae-services", "addon-degraded/notes", "backup-failed/notes"}
+	faults := []string{
+		"component-down/zae-dex",
+		"component-down/zae-services",
+		"addon-degraded/notes",
+		"backup-failed/notes",
+		"people-unsaved/repository",
+	}
 	for _, id := range faults[:2] {
 		if out := d.kubectl(strings.Fields(d.nextStep(id))...); !strings.Contains(out, "0 desired") {
 			t.Errorf("the next step of %s printed:\n%s", id, out)
