@@ -51,6 +51,11 @@ func (c AppliedChart) SameArchive(other AppliedChart) bool {
 	return SameRef(c.Ref, other.Ref) && c.Digest == other.Digest && (c.Version == other.Version || strings.HasPrefix(c.Ref, "https://"))
 }
 
+// SameVersion reports whether c is not nil and has the reference and the version of src. It ignores the digest.
+func (c *AppliedChart) SameVersion(src ChartSource) bool {
+	return c != nil && SameRef(c.Ref, src.Ref) && c.Version == src.Version
+}
+
 // ValuesDigest identifies plain values, regardless of their formatting.
 func ValuesDigest(v *runtime.RawExtension) string {
 	canonical, _ := json.Marshal(valuesTree(v)) // decoded from JSON, so it cannot fail
@@ -135,8 +140,8 @@ func (a *ZaentrumAddon) DeployedSpec() (ZaentrumAddonSpec, bool) {
 		RevisionHistoryLimit: a.Spec.RevisionHistoryLimit,
 	}
 	// Without a digest, the operator applies the content that was last planned for this version.
-	r := a.Status.Reviewed
-	republished := r != nil && SameRef(r.Ref, spec.Chart.Ref) && r.Version == spec.Chart.Version && r.Digest != spec.Chart.Digest
+	reviewed := a.Status.Reviewed
+	republished := reviewed.SameVersion(spec.Chart) && reviewed.Digest != spec.Chart.Digest
 	if !deployed.DigestPinned && !republished {
 		spec.Chart.Digest = ""
 	}

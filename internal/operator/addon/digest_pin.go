@@ -138,7 +138,7 @@ func (p digestPin) explain(a *v1alpha1.ZaentrumAddon, err error) error {
 // addPin records the digest pin in the outcome of an apply.
 func (o *outcome) addPin(a *v1alpha1.ZaentrumAddon, pin digestPin) {
 	o.republished = pin.republished
-	if o.applied != nil && a.Spec.Chart.Digest != "" && matchesSpec(a, a.Status.Reviewed) {
+	if o.applied != nil && a.Spec.Chart.Digest != "" && a.Status.Reviewed.SameVersion(a.Spec.Chart) {
 		// An explicit digest counts as a review, so removing it from the spec later does not roll back to an archive
 		// that was reviewed earlier.
 		o.reviewed = chartAt(a, o.applied.Digest)
@@ -174,9 +174,9 @@ func (o *outcome) markReviewed(a *v1alpha1.ZaentrumAddon) {
 // plannedDigest returns the digest last planned or applied for the spec's reference and version, or "".
 func plannedDigest(a *v1alpha1.ZaentrumAddon) string {
 	switch s := &a.Status; {
-	case matchesSpec(a, s.Reviewed):
+	case s.Reviewed.SameVersion(a.Spec.Chart):
 		return s.Reviewed.Digest
-	case s.Plan != nil && matchesSpec(a, s.Plan.Chart.Requested):
+	case s.Plan != nil && s.Plan.Chart.Requested.SameVersion(a.Spec.Chart):
 		return s.Plan.Chart.Digest
 	case specIsDeployed(a):
 		return s.LastAppliedChart.Digest
@@ -200,15 +200,11 @@ func deployedDigests(a *v1alpha1.ZaentrumAddon) (digests []string) {
 	return digests
 }
 
-func matchesSpec(a *v1alpha1.ZaentrumAddon, c *v1alpha1.AppliedChart) bool {
-	return c != nil && v1alpha1.SameRef(c.Ref, a.Spec.Chart.Ref) && c.Version == a.Spec.Chart.Version
-}
-
 // specIsDeployed reports whether the spec selects the deployed chart. The version does not select an https archive.
 func specIsDeployed(a *v1alpha1.ZaentrumAddon) bool {
 	deployed := a.Status.LastAppliedChart
 	sameURL := deployed != nil && isArchiveURL(deployed.Ref) && v1alpha1.SameRef(deployed.Ref, a.Spec.Chart.Ref)
-	return sameURL || matchesSpec(a, deployed)
+	return sameURL || deployed.SameVersion(a.Spec.Chart)
 }
 
 // republished describes a chart whose content changed under the same reference and version.

@@ -170,7 +170,7 @@ func (s Stored) readVersion(ctx context.Context, src v1alpha1.ChartSource) (stri
 	if addon.Name == "" || src.Digest != "" || chart.IsInternal(src.Ref) || hasQuery {
 		return "", nil
 	}
-	if v1alpha1.SameRef(addon.deployed.Ref, src.Ref) && addon.deployed.Version == src.Version {
+	if addon.deployed.SameVersion(src) {
 		src.Digest = addon.deployed.Digest
 	}
 

@@ -51,7 +51,7 @@ func (s *Service) Archive(c *httpx.Call, _ httpx.Empty) (apitype.ChartArchive, e
 	}
 	src := r.Addon.Spec.Chart
 	for _, used := range r.Addon.Status.Charts() {
-		if v1alpha1.SameRef(used.Ref, src.Ref) && used.Version == src.Version {
+		if used.SameVersion(src) {
 			src.Digest = cmp.Or(src.Digest, used.Digest)
 		}
 	}
@@ -73,14 +73,11 @@ func (s *Service) RestoredDigest(ctx context.Context, addon *v1alpha1.ZaentrumAd
 		return "", nil
 	}
 
-	selects := func(c *v1alpha1.AppliedChart) bool {
-		return c != nil && v1alpha1.SameRef(c.Ref, src.Ref) && c.Version == src.Version
-	}
 	deployed := addon.Status.LastAppliedChart
-	if !selects(deployed) {
+	if !deployed.SameVersion(src) {
 		return "", nil
 	}
-	if reviewed := addon.Status.Reviewed; selects(reviewed) && reviewed.Digest != deployed.Digest {
+	if reviewed := addon.Status.Reviewed; reviewed.SameVersion(src) && reviewed.Digest != deployed.Digest {
 		return "", nil // the reviewed archive is about to replace it
 	}
 
