@@ -39,8 +39,8 @@ const (
 
 // The values of ManagedBy.
 const (
-	ManagerFlux    = "Flux"
-	ManagerArgoCD  = "Argo CD"
+	ManagerFlux    = v1alpha1.Flux
+	ManagerArgoCD  = v1alpha1.ArgoCD
 	ManagerHelm    = "Helm"
 	ManagerKubectl = "kubectl"
 )

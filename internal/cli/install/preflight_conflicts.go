@@ -12,6 +12,7 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/values"
@@ -40,7 +41,7 @@ func (p *preflight) checkOwnership() {
 			p.fail(id.String()+" is being deleted", "retry when it is gone")
 		case t.state == foreign:
 			message, fixes := id.String()+" exists and is not part of this installation", alternatives[id.Name]
-			if manager := externalManager(t.live); manager != "" && (helmrelease.ReleaseOf(t.live) != p.Key || helmrelease.GitOpsTool(t.live) != "") {
+			if manager := externalManager(t.live); manager != "" && (helmrelease.ReleaseOf(t.live) != p.Key || v1alpha1.GitOpsTracker(t.live) != "") {
 				message += "; it is managed by " + manager
 			}
 			if id.Kind == "Namespace" {

@@ -5,24 +5,14 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-)
 
-// GitOpsTool returns "Argo CD" or "Flux" if that tool tracks o, or "". Both leave Helm's annotations in place when they
-// take over an object.
-func GitOpsTool(o metav1.Object) string {
-	switch labels := o.GetLabels(); {
-	case labels["kustomize.toolkit.fluxcd.io/name"] != "", labels["helm.toolkit.fluxcd.io/name"] != "":
-		return "Flux"
-	case o.GetAnnotations()["argocd.argoproj.io/tracking-id"] != "", labels["argocd.argoproj.io/instance"] != "":
-		return "Argo CD"
-	}
-	return ""
-}
+	"zaentrum.io/zae/api/v1alpha1"
+)
 
 // WorkloadManager names the tool other than Helm that applies a workload's whole manifest, or returns "". Scaling,
 // restarting or patching a workload does not count, because none of them declares its selector.
 func WorkloadManager(o metav1.Object) string {
-	if tool := GitOpsTool(o); tool != "" {
+	if tool := v1alpha1.GitOpsTracker(o); tool != "" { // both tools leave Helm's annotations in place
 		return tool
 	}
 	for _, entry := range o.GetManagedFields() {

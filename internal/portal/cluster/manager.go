@@ -1,10 +1,8 @@
 package cluster
 
 import (
-	"cmp"
 	"encoding/json"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -16,17 +14,16 @@ import (
 
 // ManagedBy returns the tool that applies a resource from a file, or "" if there is none.
 func ManagedBy(o metav1.Object) string {
-	labels, annotations := o.GetLabels(), o.GetAnnotations()
+	if tool := v1alpha1.GitOpsTool(o); tool != "" {
+		return tool
+	}
+
+	annotations := o.GetAnnotations()
 	var applier string
 	if i := slices.IndexFunc(o.GetManagedFields(), appliesSpec); i >= 0 {
 		applier = o.GetManagedFields()[i].Manager
 	}
 	switch {
-	case cmp.Or(labels["kustomize.toolkit.fluxcd.io/name"], labels["helm.toolkit.fluxcd.io/name"]) != "", applier == "kustomize-controller":
-		return apitype.ManagerFlux
-	case cmp.Or(annotations["argocd.argoproj.io/tracking-id"], labels["argocd.argoproj.io/instance"]) != "",
-		slices.ContainsFunc(o.GetManagedFields(), isArgoCD):
-		return apitype.ManagerArgoCD
 	case annotations["meta.helm.sh/release-name"] != "":
 		return apitype.ManagerHelm
 	case applier != "":
@@ -36,8 +33,6 @@ func ManagedBy(o metav1.Object) string {
 	}
 	return ""
 }
-
-func isArgoCD(e metav1.ManagedFieldsEntry) bool { return strings.HasPrefix(e.Manager, "argocd-") }
 
 // appliesSpec reports whether an entry is a server-side apply of the spec.
 func appliesSpec(e metav1.ManagedFieldsEntry) bool {
@@ -60,13 +55,15 @@ func encodeFieldSet(set map[string]any) *metav1.FieldsV1 {
 	return fields
 }
 
-// stripUnusedFields reduces a cached addon's managedFields and last-applied annotation to what ManagedBy reads.
+// stripUnusedFields reduces a cached addon's managedFields and last-applied annotation to what ManagedBy and GitOpsTool read.
 func stripUnusedFields(object any) (any, error) {
 	a, ok := object.(*v1alpha1.ZaentrumAddon)
 	if !ok {
 		return object, nil
 	}
-	a.ManagedFields = slices.DeleteFunc(a.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return !appliesSpec(e) && !isArgoCD(e) })
+	a.ManagedFields = slices.DeleteFunc(a.ManagedFields, func(e metav1.ManagedFieldsEntry) bool {
+		return !appliesSpec(e) && !v1alpha1.IsGitOpsManager(e)
+	})
 	if a.Annotations[corev1.LastAppliedConfigAnnotation] != "" {
 		a.Annotations[corev1.LastAppliedConfigAnnotation] = "{}"
 	}
