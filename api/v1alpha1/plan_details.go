@@ -104,6 +104,7 @@ const (
 	DetailOverwritten = "secret-overwritten"   // an adopted Secret gets different data
 	DetailGenerated   = "value-generated"      // a value is generated
 	DetailKeyReplaced = "key-replaced"         // a deployed random key gets another value
+	DetailKeyNotKept  = "key-not-kept"         // a random key cannot be kept, so every upgrade replaces it
 	DetailUnreachable = "primary-without-pods" // the primary Service selects no pods
 	DetailBackupFirst = "backup-first"         // the addon is backed up before the change
 
