@@ -153,7 +153,7 @@ clean: ## delete build output
 
 .PHONY: need
 need:
-	@hack/need gcc libc6-dev git ca-certificates postgresql redis-server bash-completion dbus-daemon dbus-bin gnome-keyring bubblewrap busybox shellcheck
+	@hack/need gcc libc6-dev git ca-certificates postgresql redis-server nginx bash-completion dbus-daemon dbus-bin gnome-keyring bubblewrap busybox shellcheck
 
 .PHONY: need-go
 need-go:

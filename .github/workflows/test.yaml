@@ -72,7 +72,7 @@ jobs:
       - name: Install system packages
         run: |
           sudo apt-get update
-          sudo apt-get install -y --no-install-recommends postgresql bash-completion dbus-daemon dbus-bin gnome-keyring bubblewrap busybox redis-server
+          sudo apt-get install -y --no-install-recommends postgresql bash-completion dbus-daemon dbus-bin gnome-keyring bubblewrap busybox redis-server nginx
       - name: Allow user namespaces, which the tests of zae install need
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - name: Add swap, because the slow tier needs 20 GiB
