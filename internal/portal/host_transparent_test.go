@@ -110,9 +110,18 @@ func TestHost_IsTransparent(t *testing.T) {
 			emptyBody := name == "Content-Length" && values[0] == "0"
 			return slices.Contains(addedHeaders, name) || emptyBody
 		})
+		makePrivate(direct)
 		if diff := cmp.Diff(direct, proxied); diff != "" {
 			t.Fatalf("seed %d, %s %s (-direct +proxied):\n%s", seed, method, target, diff)
 		}
+	}
+}
+
+// makePrivate applies the documented change to the response to a signed-in user.
+func makePrivate(direct observed) {
+	directives := direct.ResponseHeader["Cache-Control"]
+	if len(directives) > 0 || direct.Status != http.StatusNotModified {
+		direct.ResponseHeader.Set("Cache-Control", strings.Join(append([]string{"private"}, directives...), ", "))
 	}
 }
 
