@@ -125,13 +125,16 @@ func TestProtectedClaim_BackupAndRestore(t *testing.T) {
 	t.Log(restored)
 	b.wantFile("board", "after a restore of the unhealthy revision")
 
-	t.Log("once the revision is healthy, backups leave the PVC out")
+	t.Log("once the revision is healthy, backups still have the PVC, and a restore leaves it alone")
 	b.exec("deploy/board", "echo newest >/data/file")
 	applyValues("{enabled: false}", "Ready") // the restore now owns the keys of storage
 	b.waitBoardKeepsClaim(true)
 	wait.For(b, "the old pod is deleted", func() error { return wait.Len(b.list("pod", "app=board"), 1) })
-	healthy := backUp("left out pvc/board")
-	t.Log(b.run(0, "addon restore board --backup "+healthy+" --yes", "pvc/board is not in the backup, and keeps its data"))
+	healthy := backUp("pvc/board")
+	if got := readFile(healthy); got != "newest\n" {
+		t.Errorf("the backup of the healthy revision has the file %q", got)
+	}
+	t.Log(b.run(0, "addon restore board --backup "+healthy+" --yes", "pvc/board is not replaced, because the addon only keeps it"))
 	b.waitBoardKeepsClaim(true)
 
 	t.Log("a restore still saves the PVC before it overwrites it")
@@ -144,4 +147,27 @@ func TestProtectedClaim_BackupAndRestore(t *testing.T) {
 	if got := b.exec("deploy/board", "cat /data/file"); got != "newest" {
 		t.Errorf("after the safety backup was restored, the file contains %q", got)
 	}
+}
+
+func TestProtectedClaim_ReturnsAfterItsLoss(t *testing.T) {
+	tier.Slow(t)
+	b := withBackups(newNode(t), seededStorage(t), noSchedule)
+	applyValues := b.addBoard()
+	applyValues(boardSlip, "Ready")
+	b.waitBoardKeepsClaim(true)
+	wait.For(b, "no pod holds the PVC", func() error { return wait.Len(b.list("pod", "app=board"), 1) })
+
+	for range 2 { // the second backup has a PVC that the addon has not taken since its restore
+		t.Log(b.run(0, "addon backup board", "data pvc/board"))
+		b.kubectl("delete", "zaddon/board", "pvc/board", "--ignore-not-found")
+		wait.For(b, "the pods are deleted", func() error { return wait.Len(b.list("pod", "app=board"), 0) })
+
+		t.Log(b.run(0, "addon restore board --yes", "pvc/board is created as kept data"))
+		if got := b.get("zaddon/board", ".status.pendingPrune[*].name"); got != "" {
+			t.Errorf("after the restore, %s is pending deletion", got)
+		}
+	}
+
+	applyValues(boardWithStorage, "Ready")
+	b.wantFile("board", "after the chart rendered the restored PVC")
 }

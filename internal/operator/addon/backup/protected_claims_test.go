@@ -49,7 +49,7 @@ func TestProtectedClaim_IsBackedUpUntilTheRevisionIsHealthy(t *testing.T) {
 	c.expect("saved")
 }
 
-func TestProtectedClaim_IsLeftOutOnceTheRevisionIsHealthy(t *testing.T) {
+func TestProtectedClaim_IsSavedWithoutAStopOnceTheRevisionIsHealthy(t *testing.T) {
 	c := newCluster(t)
 	c.writePrivate("saved")
 	before := c.backUp()
@@ -57,12 +57,13 @@ func TestProtectedClaim_IsLeftOutOnceTheRevisionIsHealthy(t *testing.T) {
 	c.protectClaim(true)
 
 	status := c.do(v1alpha1.ActionBackup, taskSpec{}, "")
-	c.equal("the backup", contents(status.Backup), "[] without [pvc/notes]")
-	c.contains(status.Warnings, "new backups leave out pvc/notes")
-	c.equal("the plan of an upgrade", c.controller.Effects(c.addon("notes")), "[backs up the addon first; the backup leaves out pvc/notes]")
+	c.equal("the backup", contents(status.Backup), "[pvc/notes] without []")
+	c.equal("stopped", status.StoppedAt != nil, false)
+	c.equal("the plan of an upgrade", c.controller.Effects(c.addon("notes")), "[backs up the addon first]")
 
 	t.Log("a backup without the PVC leaves its files alone")
-	restored := c.restore(taskSpec{Backup: status.Backup.ID}, "")
+	c.kill(jobSaveKept)
+	restored := c.restore(taskSpec{Backup: c.backUp()}, "")
 	c.equal("the deleted data", restored.Plan.Deletes, "[]")
 	c.contains(restored.Warnings, "pvc/notes is not in the backup, and keeps its data")
 	c.expect("current")
