@@ -3,18 +3,15 @@ package docs_test
 import (
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
-	"strings"
 	"testing"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"sigs.k8s.io/yaml"
 )
 
-// kubectl expands a category before it looks for a kind, so a category hides a kind's name. The plural must stay usable,
-// and the manual must use it.
-func TestCategories_HiddenKindsAreDocumented(t *testing.T) {
+// kubectl expands a category before it looks for a kind, so kubectl delete would select every kind in the category.
+func TestCategories_HideNoKind(t *testing.T) {
 	var all []apiextensionsv1.CustomResourceDefinitionNames
 	var categories []string
 	for _, text := range readAll(t, "../deploy/crds/*.yaml", "../deploy/crds/*/*.yaml") {
@@ -22,21 +19,12 @@ func TestCategories_HiddenKindsAreDocumented(t *testing.T) {
 		if err := yaml.Unmarshal([]byte(text), &crd); err != nil {
 			t.Fatal(err)
 		}
-		all, categories = append(all, crd.Spec.Names), append(categories, crd.Spec.Names.Categories...)
+		all = append(all, crd.Spec.Names)
+		categories = append(categories, crd.Spec.Names.Categories...)
 	}
-	manual := strings.Join(readAll(t, "*/*.md", "../README.md"), "\n")
 	for _, names := range all {
-		if slices.Contains(categories, names.Plural) {
-			t.Errorf("a category hides the plural %s", names.Plural)
-		}
-		if !slices.Contains(categories, names.Singular) {
-			continue
-		}
-		if !strings.Contains(manual, "kubectl get "+names.Plural) {
-			t.Errorf("a category hides %s, but the manual does not show kubectl get %s", names.Singular, names.Plural)
-		}
-		if hidden := regexp.MustCompile(`kubectl (get|describe|edit|patch|delete) ` + names.Singular + `( [a-zA-Z]|/)`).FindString(manual); hidden != "" {
-			t.Errorf("%q in the manual selects the category; use %s", hidden, names.Plural)
+		if slices.Contains(categories, names.Plural) || slices.Contains(categories, names.Singular) {
+			t.Errorf("a category has the name of the kind %s", names.Kind)
 		}
 	}
 }

@@ -4854,6 +4854,10 @@ components:
           items:
             $ref: '#/components/schemas/ServiceObjectReference'
           type: array
+        previous:
+          description: Previous is the datastore, as KIND/NAME, that the connection
+            Secret pointed to before an unfinished migration.
+          type: string
         ref:
           description: Ref is the third-party operator's custom resource, the Helm
             release or the external Secret, as KIND/NAME.
@@ -4864,6 +4868,10 @@ components:
           description: References maps each referenced service to the revision of
             its connection that is in use.
           type: object
+        restricted:
+          description: Restricted is the adopted datastore, as KIND/NAME, for which
+            the service was created with managed.consumersOnly.
+          type: string
         takenOver:
           description: TakenOver lists the datastores, as KIND/NAME, that zae created
             and the user now manages, for example after a helm upgrade. They are never
@@ -5281,7 +5289,8 @@ components:
       properties:
         consumersOnly:
           description: ConsumersOnly adds a NetworkPolicy to a PostgreSQL or Redis
-            that admits only its consumers, its operator and zae.
+            that admits only its consumers, its operator and zae. In adopt mode, it
+            applies only to the datastore that the service was created with.
           type: boolean
         cpu:
           description: CPU is the CPU limit of each PostgreSQL or Redis instance.
@@ -5577,6 +5586,10 @@ components:
           type: string
         restore:
           $ref: '#/components/schemas/ServiceRestoreStatus'
+        takenBack:
+          description: TakenBack is true if the service has taken over the datastore
+            and consumers of a pruned service of the same name.
+          type: boolean
         usedBy:
           description: UsedBy lists the addons and services that block deletion, such
             as addon/notes or gateway/llm.

@@ -152,7 +152,7 @@ spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 	}
 
 	// The PVC is named even if no revision can be planned.
-	d.kubectl("delete", "zaentrums", "--all") // the singular is a category that includes other tests' CapabilityRequests
+	d.kubectl("delete", "zaentrums", "--all")
 	d.kubectl("patch", "zaddon/archive", "--type=merge", "-p", `{"spec": {"suspend": true, "chart": {"version": "9.9.9"}}}`)
 	d.waitPhase("archive", "Failed") // a missing platform fails even a suspended addon
 	d.run(0, "remove archive --yes", "deleting PersistentVolumeClaim/archive")

@@ -33,7 +33,7 @@ const (
 
 // CommonSpec holds the fields that every kind has.
 type CommonSpec struct {
-	// Managed configures the objects that zae creates. It is ignored in adopt and external mode.
+	// Managed configures the objects that zae creates. It is ignored in adopt and external mode, except for consumersOnly.
 	Managed *Managed `json:"managed,omitempty"`
 
 	// DeletionPolicy applies when the service is deleted or migrated to another datastore. With Retain, zae leaves the
@@ -44,8 +44,8 @@ type CommonSpec struct {
 	// DeletionProtection holds any deletion or migration that would delete data, until it is set to false.
 	DeletionProtection bool `json:"deletionProtection,omitempty"`
 
-	// AcceptDataLoss lets a service continue without the data that its status reports as lost or newer. The status names
-	// the value, which applies only to that loss.
+	// AcceptDataLoss lets a service continue without the data that its status reports as lost, newer or not copied. The
+	// status names the value, which applies only to that loss.
 	// +kubebuilder:validation:MaxLength=253
 	AcceptDataLoss string `json:"acceptDataLoss,omitempty"`
 	// PasswordRevision replaces the generated password each time it is increased.
@@ -170,7 +170,8 @@ type Managed struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^([1-9][0-9]*m?|[0-9]+[.][0-9]{1,3})$')",message="must be an amount such as 500m or 2"
 	CPU string `json:"cpu,omitempty"`
 
-	// ConsumersOnly adds a NetworkPolicy to a PostgreSQL or Redis that admits only its consumers, its operator and zae.
+	// ConsumersOnly adds a NetworkPolicy to a PostgreSQL or Redis that admits only its consumers, its operator and zae. In
+	// adopt mode, it applies only to the datastore that the service was created with.
 	ConsumersOnly bool `json:"consumersOnly,omitempty"`
 
 	// Overrides is merged into the spec of the third-party operator's custom resource, or into the chart's values. It

@@ -39,6 +39,8 @@ const (
 	ReasonDatastoreInUse = "DatastoreInUse"
 	// ReasonVerificationFailed means that the new datastore is not known to work, or to be another server.
 	ReasonVerificationFailed = "VerificationFailed"
+	// ReasonDataNotCopied means that a migration would continue without the data, and spec.acceptDataLoss does not allow that.
+	ReasonDataNotCopied = "DataNotCopied"
 )
 
 // ReasonInUse is the reason of ConditionDeleting while consumers block the deletion.
@@ -77,6 +79,8 @@ type ServiceStatus struct {
 	Applied   *Applied   `json:"applied,omitempty"`
 	// UsedBy lists the addons and services that block deletion, such as addon/notes or gateway/llm.
 	UsedBy []string `json:"usedBy,omitempty"`
+	// TakenBack is true if the service has taken over the datastore and consumers of a pruned service of the same name.
+	TakenBack bool `json:"takenBack,omitempty"`
 
 	// Backup is set while backups are enabled. The condition BackedUp reports any failure.
 	Backup  *BackupStatus  `json:"backup,omitempty"`
@@ -166,6 +170,10 @@ type Volumes struct {
 // are recorded before they are created, so a crash cannot leak any.
 type Applied struct {
 	Target `json:",inline"`
+	// Previous is the datastore, as KIND/NAME, that the connection Secret pointed to before an unfinished migration.
+	Previous string `json:"previous,omitempty"`
+	// Restricted is the adopted datastore, as KIND/NAME, for which the service was created with managed.consumersOnly.
+	Restricted string `json:"restricted,omitempty"`
 	// References maps each referenced service to the revision of its connection that is in use.
 	References map[string]string `json:"references,omitempty"`
 	// Objects are the objects that the spec needs, in creation order.
