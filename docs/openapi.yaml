@@ -4433,6 +4433,12 @@ components:
           items:
             type: string
           type: array
+        keeps:
+          description: Keeps lists the databases that keep their rows, because they
+            have tables although the addon is not installed.
+          items:
+            type: string
+          type: array
         lastHealthy:
           description: LastHealthy is the ID of the newest backup that was taken while
             the addon was healthy. It is empty if Backup was.
@@ -4479,6 +4485,10 @@ components:
           items:
             type: string
           type: array
+        foundEmpty:
+          description: FoundEmpty is true once the databases that must be empty were
+            checked for the last time, so a load may have begun.
+          type: boolean
         lastError:
           type: string
         overwritten:

@@ -44,15 +44,11 @@ func (lost *lostCluster) testRecovery(g *guideNode) {
 	g.page.shell(strings.TrimSpace(services[0])+" || echo exit $?", "needs the service postgres/company", "exit 1")
 	g.page.runOnTerminal(services[1], wideTerminal)
 
-	restored := g.followOnTerminal("7. Restore the addons", "zae does not manage postgres/company", `Type "all" to confirm`)
-	if got := lost.company.query(g.harness, companyRows); got != "1 2 3" {
-		g.Errorf("after the restore, the external database has the rows %q, want those of the backup", got)
-	}
-	g.followSafetyRestore(restored)
+	restored := g.followOnTerminal("7. Restore the addons", "kept the current rows of postgres/company")
 	g.followSettings(restored)
-	g.page.follow("10. Resume GitOps and pipelines")
+	g.page.follow("9. Resume GitOps and pipelines")
 	g.awaitWiki("1.1.0")
-	g.page.follow("11. Check the result")
+	g.page.follow("10. Check the result")
 
 	if got := lost.company.query(g.harness, companyRows); got != "1 2 3 4 5" {
 		g.Errorf("after the recovery, the external database has the rows %q, want the newer ones too", got)
@@ -95,22 +91,7 @@ func (g *guideNode) followDatabaseRestore(snapshot string) {
 	page.shell(page.commands("Restore a backup"))
 }
 
-var (
-	safetyBackupID = regexp.MustCompile(`to return to the replaced state: zae addon restore shop --backup (\w+)`)
-	installationID = regexp.MustCompile(`recovering installation (\w+):`)
-)
-
-// followSafetyRestore replaces the guide's example ID with the one that the restore printed.
-func (g *guideNode) followSafetyRestore(restored string) {
-	g.Helper()
-	id := safetyBackupID.FindStringSubmatch(restored)
-	if id == nil {
-		g.Fatal("the restore printed no safety backup of shop")
-	}
-	g.run(0, "addon backups shop", id[1])
-	script := g.page.takeBlocks("8. Return the newer rows of a surviving database", 1)[0]
-	g.page.runOnTerminal(strings.ReplaceAll(script, "12a8cd6a", id[1]), wideTerminal)
-}
+var installationID = regexp.MustCompile(`recovering installation (\w+):`)
 
 // followSettings also checks that the guide's commands are those that the restore printed, except for the example ID.
 func (g *guideNode) followSettings(restored string) {
@@ -119,7 +100,7 @@ func (g *guideNode) followSettings(restored string) {
 	if id == nil {
 		g.Fatal("the restore named no installation")
 	}
-	script := strings.ReplaceAll(g.page.takeBlocks("9. Apply zae's settings", 1)[0], "92e4441a", id[1])
+	script := strings.ReplaceAll(g.page.takeBlocks("8. Apply zae's settings", 1)[0], "92e4441a", id[1])
 	g.page.wantOutput(restored, strings.Split(strings.TrimSpace(script), "\n"))
 	g.page.runOnTerminal(script, wideTerminal)
 }
@@ -210,8 +191,7 @@ func (lost *lostCluster) checkLossesAreListed(g *guideNode) {
 	g.page.wantOutput(g.page.takeSection("What does not return"), rows)
 }
 
-// checkSharedDatabaseStays checks what step 7 promises for a database with several addons: once one of them is installed, the
-// restore of another leaves the newer rows.
+// checkSharedDatabaseStays checks that the restore of a second addon also leaves the newer rows of a surviving database.
 func (lost *lostCluster) checkSharedDatabaseStays(g *guideNode) {
 	g.Helper()
 	g.run(0, "addon add "+g.pushLedgerAs("till")+" --version 1.0.0 --bind database=postgres/company --yes --wait")
@@ -219,7 +199,7 @@ func (lost *lostCluster) checkSharedDatabaseStays(g *guideNode) {
 	g.run(0, "addon remove till --yes --wait")
 	lost.company.query(g.harness, "INSERT INTO entries (n) VALUES (6)")
 
-	g.run(0, "addon restore till --yes", "postgres/company is not replaced, because addon/shop also uses it")
+	g.run(0, "addon restore till --yes", "postgres/company already has tables, so it keeps its rows")
 	if got := lost.company.query(g.harness, companyRows); got != "1 2 3 4 5 6" {
 		g.Errorf("after the restore of a second addon, the shared database has the rows %q, want the newer one too", got)
 	}

@@ -75,38 +75,9 @@ func (c *fakeCluster) useReadOnlyKey() {
 	c.controller.options.Repository = "rest:" + server.URL + "/"
 }
 
-func TestRecovery_ExternalDatabaseThatSurvived(t *testing.T) {
-	lost := withPostgres(t, external)
-	lost.diverge()
-	c := lost.successor()
-	needs := c.restore(taskSpec{}, v1alpha1.BackupUnavailable).Plan.Needs
-	c.contains(needs, "create it first. The restore then overwrites its database, also for its other clients")
-	c.contains(needs, "a practice run needs an empty database")
-
-	c.connectSurvivor(lost)
-	restore := c.await(c.start(taskSpec{Action: v1alpha1.ActionRestore, Addon: "notes"}), v1alpha1.BackupPlanned)
-	c.contains(restore.Status.Warnings, unmanagedWarning)
-	c.equal("the data to confirm", restore.Status.Plan.Replaces, "[postgres/ledger]")
-	c.equal("the rows before the confirmation", c.sql("TABLE words"), "current")
-
-	restore.Spec.Confirmed = true
-	c.must(c.api.Update(t.Context(), restore))
-	safety := c.finish(restore, "").Backup
-	c.expect("saved")
-	c.equal("the cause of the safety backup", safety.Cause, v1alpha1.CauseRestore)
-
-	c.sql("INSERT INTO words VALUES ('written meanwhile')")
-	undo := c.restore(taskSpec{Backup: safety.ID}, "")
-	c.equal("the rows from the safety backup", c.sql("TABLE words"), "current")
-	c.equal("the files", c.files("cat ./*"), "saved")
-	c.equal("the data that it replaces and deletes", fmt.Sprint(undo.Plan.Replaces, undo.Plan.Deletes), "[postgres/ledger] []")
-}
-
-func TestRecovery_ExternalDatabaseWithReadOnlyKey(t *testing.T) {
-	lost := withPostgres(t, external)
-	lost.diverge()
-	c := lost.successor()
-	c.connectSurvivor(lost)
+func TestRestore_ExternalDatabaseWithReadOnlyKey(t *testing.T) {
+	c := withPostgres(t, external)
+	c.diverge()
 	c.useReadOnlyKey()
 
 	message := c.restore(taskSpec{}, v1alpha1.BackupWrongCredentials).Message
@@ -124,7 +95,7 @@ func TestRecovery_IntoAnEmptyExternalDatabase(t *testing.T) {
 	c := lost.successor()
 	c.connectSurvivor(lost)
 	c.sql("DROP TABLE words")
-	c.restore(taskSpec{}, "")
+	c.equal("the replaced data", c.restore(taskSpec{}, "").Plan.Replaces, "[postgres/ledger]")
 	c.expect("saved")
 }
 
@@ -168,18 +139,4 @@ func TestRestore_WarnsOnlyOfUnmanagedDatabases(t *testing.T) {
 		s.Status.Applied.Mode = servicesv1.ModeAdopt
 	})
 	c.contains(planRestore(), unmanagedWarning)
-}
-
-func TestRestore_WarnsOfASharedUnmanagedDatabase(t *testing.T) {
-	const warning = "no safety backup can replace postgres/ledger while several addons use it"
-	c := withPostgres(t, managed)
-	c.diverge()
-	planRestore := func() []string {
-		shared := &v1alpha1.SharedData{Databases: []string{"postgres/ledger"}}
-		return c.await(c.start(taskSpec{Action: v1alpha1.ActionRestore, Addon: "notes", Shared: shared}), v1alpha1.BackupPlanned).Status.Warnings
-	}
-	c.lacks(planRestore(), warning)
-
-	c.editService(func(s *servicesv1.Service) { s.Status.Applied.Mode = servicesv1.ModeExternal })
-	c.contains(planRestore(), warning)
 }

@@ -62,6 +62,15 @@ it('shows the route of a restore, and plans again with an option', async () => {
   )
 })
 
+it('names a database that keeps its rows, without asking for the name', async () => {
+  serveTask('restore', { action: 'Restore' }, { phase: 'Planned', plan: { backup, keeps: ['postgres/company'] } })
+  visit(server, { page: 'backups', name: 'example' })
+  await click('Restore example from 4f2a91c0')
+  const database = await screen.findByText('postgres/company')
+  expect(database.parentElement?.textContent).toBe('Keeps the current rows of postgres/company')
+  expect(screen.queryByLabelText(/to confirm/)).toBeNull()
+})
+
 it('marks a bad backup, and shows what a recovery brings back', async () => {
   server = new FakeServer()
   serveTask(

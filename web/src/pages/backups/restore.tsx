@@ -168,6 +168,7 @@ function Plan({ plan }: { plan: RestorePlan }) {
         {rows('Replaces', plan.replaces, 'bad-text')}
         {rows('Overwrites in place:', plan.inPlace, 'bad-text')}
         {rows('Deletes', plan.deletes, 'bad-text')}
+        {rows('Keeps the current rows of', plan.keeps)}
         {rows('Creates', plan.creates)}
         <li>
           {sanitize(

@@ -1,0 +1,54 @@
+package backup
+
+import (
+	"cmp"
+	"context"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/service/pruned"
+)
+
+// The database of a pruned service keeps running, and a new service of the same name takes it back. Until then, backups leave
+// it out. A restore never creates that service, because it would replace the kept rows without a safety backup.
+
+// getPruned returns the record of a service that does not exist, or nil if the service was not pruned.
+func (r objectReader) getPruned(ctx context.Context, ref servicesv1.Ref) (*pruned.Record, error) {
+	return pruned.Get(ctx, r.live, r.owner.namespace, ref)
+}
+
+// describePruned names a pruned service, and how to bring it back.
+func describePruned(earlier *pruned.Record) string {
+	return "the service " + earlier.Service + ", which was pruned; " + earlier.Advice()
+}
+
+// leaveOutPruned adds the database of a missing service to what a backup leaves out. It fails unless the service was pruned.
+func (r capturer) leaveOutPruned(ctx context.Context, rec *record, ref servicesv1.Ref) error {
+	earlier, err := r.objects.getPruned(ctx, ref)
+	switch {
+	case err != nil:
+		return err
+	case earlier == nil:
+		return failf(v1alpha1.BackupUnavailable, "service %s does not exist", ref)
+	case r.task.Spec.Cause == v1alpha1.CauseUpgrade:
+		return failf(v1alpha1.BackupUnavailable, "the backup before a change needs %s", describePruned(earlier))
+	}
+
+	// A change that waits for a backup must not count this one, which could not undo its migration.
+	rec.Backup.Cause = cmp.Or(r.task.Spec.Cause, v1alpha1.CauseRequest)
+	rec.Backup.LeftOut = append(rec.Backup.LeftOut, ref.String())
+	r.warn("the backup leaves out the database of %s", describePruned(earlier))
+	return nil
+}
+
+// checkNotPruned fails if a service was pruned after the plan of a restore.
+func (r restoreSteps) checkNotPruned(ctx context.Context, ref servicesv1.Ref) error {
+	earlier, err := r.objects.getPruned(ctx, ref)
+	if err != nil {
+		return err
+	}
+	if earlier != nil {
+		return failf(v1alpha1.BackupUnavailable, "the restore needs %s", describePruned(earlier))
+	}
+	return nil
+}
