@@ -457,13 +457,13 @@ components:
             $ref: '#/components/schemas/HealthProblem'
           type: array
         protectedClaims:
-          description: The PVCs in pendingPrune that are kept while the addon has
-            the annotation zaentrum.io/keep-data.
+          description: The PVCs in pendingPrune that are kept, because no confirmed
+            plan deletes them.
           items:
             $ref: '#/components/schemas/ObjectRef'
           type: array
         protectedClaimsNote:
-          description: Names those PVCs, and how to delete them.
+          description: Names those PVCs, and how to use them again or delete them.
           type: string
         registered:
           type: boolean
@@ -3944,7 +3944,6 @@ components:
           additionalProperties:
             type: string
           description: Annotations to plan with, in addition to those of the addon.
-            With spec, zaentrum.io/keep-data counts only if it is set here.
           type: object
         archive:
           contentEncoding: base64

@@ -49,6 +49,8 @@ type AtomicRequest struct {
 	TimeoutSeconds int64 `json:"timeoutSeconds,omitempty"`
 	// VolumeClaims are the PVCs that the addon had before the install. A rollback never deletes them.
 	VolumeClaims []string `json:"volumeClaims,omitempty"`
+	// AddedClaims are the PVCs that the install's plan adds. A rollback deletes them without a confirmation.
+	AddedClaims []string `json:"addedClaims,omitempty"`
 	// ChangesRoute is true if the install changes the route. Route is then the previous one, which may be nil.
 	ChangesRoute bool   `json:"changesRoute,omitempty"`
 	Route        *Route `json:"route,omitempty"`

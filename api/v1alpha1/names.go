@@ -34,8 +34,8 @@ const (
 	// generated values when it is deleted.
 	AnnotationKeepValues = "zaentrum.io/keep-values"
 	// AnnotationKeepData with the value "true" on a ZaentrumAddon keeps its PVCs when it is deleted, and implies
-	// AnnotationKeepValues. It also keeps a PVC that the chart no longer renders, in status.pendingPrune. Removing the
-	// annotation deletes such a PVC once the deployed revision is healthy.
+	// AnnotationKeepValues. It also keeps a PVC that the chart no longer renders, which a confirmed plan would otherwise
+	// delete. With the value "false", such a PVC is deleted without a confirmation.
 	AnnotationKeepData = "zaentrum.io/keep-data"
 	// AnnotationOwner on an addon's PVC replaces the owner reference, so that garbage collection never deletes data. The
 	// value is <addon UID>/<PVC name>, or OwnerKept.

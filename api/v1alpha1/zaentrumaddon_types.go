@@ -266,8 +266,8 @@ type ZaentrumAddonStatus struct {
 	VolumeClaims []string `json:"volumeClaims,omitempty"`
 
 	// PendingPrune lists the objects that the chart no longer renders, PVCs first. They are deleted once the deployed
-	// revision is healthy; until then a rollback finds them intact. While the addon has the annotation
-	// zaentrum.io/keep-data, its PVCs stay in this list instead, except those that a failed atomic install created.
+	// revision is healthy; until then a rollback finds them intact. A PVC stays in this list instead, unless a confirmed
+	// plan deletes it, a failed atomic install created it, or the annotation zaentrum.io/keep-data is "false".
 	// +optional
 	// +listType=atomic
 	PendingPrune []ObjectRef `json:"pendingPrune,omitempty"`

@@ -72,6 +72,10 @@ type PreviewSpec struct {
 	// +optional
 	ListKept bool `json:"listKept,omitempty"`
 
+	// Unconfirmed plans the spec as if it were applied directly, as with kubectl. That confirms no deletion of a PVC.
+	// +optional
+	Unconfirmed bool `json:"unconfirmed,omitempty"`
+
 	// Annotations are added to those of the addon.
 	// +optional
 	Annotations map[string]string `json:"annotations,omitempty"`

@@ -223,9 +223,9 @@ type AddonChart struct {
 	// The objects that the chart no longer renders, PVCs first. They are deleted once the deployed revision is healthy,
 	// except for those in protectedClaims.
 	PendingPrune []v1alpha1.ObjectRef `json:"pendingPrune,omitempty"`
-	// The PVCs in pendingPrune that are kept while the addon has the annotation zaentrum.io/keep-data.
+	// The PVCs in pendingPrune that are kept, because no confirmed plan deletes them.
 	ProtectedClaims []v1alpha1.ObjectRef `json:"protectedClaims,omitempty"`
-	// Names those PVCs, and how to delete them.
+	// Names those PVCs, and how to use them again or delete them.
 	ProtectedClaimsNote string `json:"protectedClaimsNote,omitempty"`
 	// Whether a refused plan is being computed again, because its change was submitted again.
 	Replanning bool `json:"replanning,omitempty"`

@@ -105,7 +105,7 @@ func TestGet_NamesProtectedClaims(t *testing.T) {
 	b := newFixture(t)
 	claim := v1alpha1.ObjectRef{Kind: "PersistentVolumeClaim", Name: "old"}
 	note := "PersistentVolumeClaim/old is no longer rendered, but is kept; to use it again, revert the change; to delete it, " +
-		"remove the annotation zaentrum.io/keep-data or run: kubectl delete -n " + b.namespace + " pvc old"
+		"run: kubectl delete -n " + b.namespace + " pvc old"
 	for name, keep := range map[string]bool{"kept": true, "pruned": false} {
 		b.must(b.cluster.Create(t.Context(), &v1alpha1.ZaentrumAddon{
 			ObjectMeta: metav1.ObjectMeta{

@@ -60,8 +60,9 @@ const (
 // boardFile is the content of a manifest.
 type boardFile struct {
 	// values is omitted if it is empty.
-	values   string
-	keepData bool
+	values string
+	// keepData is the value of that annotation, which is omitted if it is empty.
+	keepData string
 }
 
 // board is an addon that kubectl applies from a file.
@@ -84,8 +85,8 @@ func (h *harness) newBoard(name, defaults string, serverSide bool) *board {
 func (b *board) write(file boardFile) {
 	b.Helper()
 	text := "apiVersion: zaentrum.io/v1alpha1\nkind: ZaentrumAddon\nmetadata:\n  name: " + b.name + "\n"
-	if file.keepData {
-		text += "  annotations: {zaentrum.io/keep-data: 'true'}\n"
+	if file.keepData != "" {
+		text += fmt.Sprintf("  annotations: {zaentrum.io/keep-data: %q}\n", file.keepData)
 	}
 	text += fmt.Sprintf("spec:\n  chart: {ref: %q, version: 1.0.0}\n", b.ref(b.name))
 	if file.values != "" {

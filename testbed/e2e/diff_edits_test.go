@@ -54,7 +54,13 @@ var (
 )
 
 func (f boardFile) annotated() boardFile {
-	f.keepData = true
+	f.keepData = "true"
+	return f
+}
+
+// pruning lets an apply delete the PVC.
+func (f boardFile) pruning() boardFile {
+	f.keepData = "false"
 	return f
 }
 
@@ -101,18 +107,18 @@ var manifestEdits = []manifestEdit{
 	},
 	{
 		name: "switch the PVC off", from: titleOnly, to: switchedOff,
-		serverSide: isDeleted, clientSide: isDeleted,
+		serverSide: isKept, clientSide: isKept,
 	},
 	{
 		name: "delete the key that switches the PVC on", defaults: pvcOnRequest,
 		from: boardFile{values: "{title: a, persistence: {enabled: true}}"}, to: titleOnly,
-		serverSide: isDeleted, clientSide: isDeleted,
+		serverSide: isKept, clientSide: isKept,
 	},
 
 	// Empty maps and nulls.
 	{
 		name: "empty a map", sample: true, from: withStorage, to: emptiedStorage,
-		serverSide: editResult{pvc: pvcDeleted, warning: warnsOfEmptyStorage},
+		serverSide: editResult{pvc: pvcKept, warning: warnsOfEmptyStorage},
 		clientSide: staysInUse,
 	},
 	{
@@ -128,14 +134,14 @@ var manifestEdits = []manifestEdit{
 	},
 	{
 		name: "set a map to null", from: withStorage, to: boardFile{values: "{title: a, storage: null}"},
-		serverSide: isDeleted,
-		clientSide: editResult{pvc: pvcUsed, predicted: pvcDeleted, warning: "spec.values.storage is null, which client-side apply drops.*"},
+		serverSide: isKept,
+		clientSide: editResult{pvc: pvcUsed, predicted: pvcKept, warning: "spec.values.storage is null, which client-side apply drops.*"},
 	},
 	{
 		name: "set a value to null whose default has no PVC", defaults: ephemeralByDefault,
-		from: boardFile{values: "{title: a, ephemeral: false}"}, to: boardFile{values: "{title: a, ephemeral: null}"},
+		from: boardFile{values: "{title: a, ephemeral: false}"}, to: boardFile{values: "{title: a, ephemeral: null}"}.pruning(),
 		serverSide: staysInUse,
-		clientSide: editResult{pvc: pvcDeleted, predicted: pvcUsed, warning: "spec.values.ephemeral is null, .*can delete data.*"},
+		clientSide: editResult{pvc: pvcDeleted, predicted: pvcUsed, warning: "spec.values.ephemeral is null, .*can drop a PVC.*"},
 	},
 	{
 		name: "delete a null", from: boardFile{values: "{title: a, resources: {limits: null}}"}, to: titleOnly,
@@ -145,7 +151,7 @@ var manifestEdits = []manifestEdit{
 	// Other field managers.
 	{
 		name: "delete a map that a patch added", from: titleOnly, meanwhile: patchThenCommit(withStorage), to: titleOnly,
-		serverSide: editResult{pvc: pvcDeleted, warning: warnsOfSharedStorage},
+		serverSide: editResult{pvc: pvcKept, warning: warnsOfSharedStorage},
 		clientSide: staysInUse,
 	},
 	{
@@ -160,7 +166,7 @@ var manifestEdits = []manifestEdit{
 			b.commit(boardFile{values: "{title: a, storage: {size: 1024Mi}}"}, "--field-manager=pipeline")
 			b.commit(withStorage)
 		},
-		serverSide: editResult{pvc: pvcDeleted, warning: warnsOfSharedStorage},
+		serverSide: editResult{pvc: pvcKept, warning: warnsOfSharedStorage},
 		clientSide: staysInUse,
 	},
 	{
@@ -170,7 +176,7 @@ var manifestEdits = []manifestEdit{
 			b.commit(boardFile{values: "{title: a, persistence: {enabled: true}}"})
 		},
 		serverSide: editResult{pvc: pvcUsed, warning: "an apply keeps spec.values.persistence,.*"},
-		clientSide: isDeleted,
+		clientSide: isKept,
 	},
 	{
 		name: "delete a switch that a patch also set, and the annotation", from: titleOnly.annotated(), to: titleOnly,
@@ -178,19 +184,19 @@ var manifestEdits = []manifestEdit{
 			b.patch(`{"persistence": {"enabled": false}}`)
 			b.commit(switchedOff.annotated())
 		},
-		serverSide: editResult{pvc: pvcDeleted, warning: "an apply keeps spec.values.persistence,.*"},
+		serverSide: editResult{pvc: pvcKept, warning: "an apply keeps spec.values.persistence,.*"},
 		clientSide: staysInUse,
 	},
 
 	// Changes outside Git.
 	{
 		name: "reapply after zae added a value", defaults: pvcOnRequest, from: titleOnly, meanwhile: enablePersistence, to: titleOnly,
-		serverSide: isDeleted, clientSide: isDeleted,
+		serverSide: isKept, clientSide: isKept,
 	},
 	{
 		name: "reapply after zae filled an empty map", from: emptiedStorage, to: emptiedStorage,
 		meanwhile:  func(b *board) { b.upgrade("storage.size=1024Mi") },
-		serverSide: editResult{pvc: pvcDeleted, warning: warnsOfSharedStorage},
+		serverSide: editResult{pvc: pvcKept, warning: warnsOfSharedStorage},
 		clientSide: staysInUse,
 	},
 	{
@@ -201,7 +207,7 @@ var manifestEdits = []manifestEdit{
 			b.upgrade("title=b")
 		},
 		serverSide: editResult{pvc: pvcUsed, warning: "an apply keeps spec.values.persistence,.*"},
-		clientSide: isDeleted,
+		clientSide: isKept,
 	},
 
 	// The annotation keep-data.
@@ -249,16 +255,41 @@ var manifestEdits = []manifestEdit{
 	},
 	{
 		name: "remove the annotation and switch the PVC off", from: titleOnly.annotated(), to: switchedOff,
-		serverSide: isDeleted, clientSide: isDeleted,
+		serverSide: isKept, clientSide: isKept,
 	},
 	{
-		name: "remove the annotation with a kept PVC", sample: true,
+		name: "remove the annotation with a kept PVC", sample: true, unchanged: true,
 		from: titleOnly.annotated(), meanwhile: switchOffAndKeep, to: switchedOff,
-		serverSide: isDeleted, clientSide: isDeleted,
+		serverSide: isKept, clientSide: isKept,
 	},
 	{
 		name: "switch the PVC off after kubectl annotate", from: titleOnly, to: switchedOff,
 		meanwhile:  func(b *board) { b.kubectl("annotate", "zaddon/"+b.name, "zaentrum.io/keep-data=true") },
+		serverSide: isKept, clientSide: isKept,
+	},
+
+	// The annotation keep-data with the value "false".
+	{
+		name: "opt out and switch the PVC off", from: titleOnly, to: switchedOff.pruning(),
+		serverSide: isDeleted, clientSide: isDeleted,
+	},
+	{
+		name: "empty a map after opting out", from: withStorage.pruning(), to: emptiedStorage.pruning(),
+		serverSide: editResult{pvc: pvcDeleted, warning: warnsOfEmptyStorage},
+		clientSide: staysInUse,
+	},
+	{
+		name: "opt out with a kept PVC", sample: true,
+		from: titleOnly.annotated(), meanwhile: switchOffAndKeep, to: switchedOff.pruning(),
+		serverSide: isDeleted, clientSide: isDeleted,
+	},
+	{
+		name: "switch the PVC off after kubectl annotate opted out", from: titleOnly, to: switchedOff,
+		meanwhile:  func(b *board) { b.kubectl("annotate", "zaddon/"+b.name, "zaentrum.io/keep-data=false") },
+		serverSide: isDeleted, clientSide: isDeleted,
+	},
+	{
+		name: "stop opting out and switch the PVC off", from: titleOnly.pruning(), to: switchedOff,
 		serverSide: editResult{pvc: pvcKept, predicted: pvcDeleted},
 		clientSide: editResult{pvc: pvcKept, predicted: pvcDeleted},
 	},
@@ -308,7 +339,7 @@ func (e manifestEdit) check(b *board) {
 	if wanted := cmp.Or(want.predicted, want.pvc); predicted != wanted {
 		b.Errorf("%s: the diff says that the PVC is %s, want %s: %+v", e.name, predicted, wanted, diff)
 	}
-	announced := predicted == pvcDeleted || strings.Contains(warnings, "can delete data")
+	announced := predicted == pvcDeleted || strings.Contains(warnings, "can drop a PVC")
 	if want.pvc == pvcDeleted && !announced {
 		b.Errorf("%s: the PVC was deleted unannounced: %+v", e.name, diff)
 	}
@@ -331,7 +362,7 @@ func TestDiff_AnnouncesADeletionThatNullDelays(t *testing.T) {
 	b.commit(boardFile{values: "{title: a, ephemeral: {enabled: null}}"})
 	uid := b.uid("pvc/" + b.name)
 
-	b.write(boardFile{values: "{title: a, ephemeral: {}}"})
+	b.write(boardFile{values: "{title: a, ephemeral: {}}"}.pruning())
 	h.checkOutput(h.zae(0, "addon", "diff", "--file", b.file), "PersistentVolumeClaim/board is deleted.* once an apply stores", "may lose data")
 	h.must(wait.Contains(fmt.Sprint(b.diff().EffectDetails), "{data PersistentVolumeClaim/board is deleted"))
 
@@ -360,20 +391,21 @@ func TestUpgradeFromRelease_DiffOfAFile(t *testing.T) {
 	t.Log("the current CLI with the released servers")
 	checkDiff(zae, titleOnly.annotated(), pvcUsed)
 	checkDiff(zae, switchedOff, pvcDeleted)
-	checkDiff(zae, switchedOff.annotated(), pvcDeleted) // that operator deletes it despite the annotation
+	checkDiff(zae, switchedOff.annotated(), pvcKept)
 
 	t.Log("the released CLI with the current servers")
 	h.must(h.UpgradeManifests(h.ctx))
 	h.upgradeServers()
 	checkDiff(h.released, titleOnly.annotated(), pvcUsed)
-	checkDiff(h.released, switchedOff, pvcDeleted)
+	checkDiff(h.released, switchedOff, pvcKept)
+	checkDiff(h.released, switchedOff.pruning(), pvcDeleted)
 	b.write(emptiedStorage)
 	b.diff() // it accepts a response that has an emptied map
 
 	t.Log("the current CLI and servers")
 	checkDiff(zae, switchedOff.annotated(), pvcKept)
-	checkDiff(zae, emptiedStorage, pvcDeleted)
+	checkDiff(zae, emptiedStorage.pruning(), pvcDeleted)
 
 	t.Log("without a file, the stored annotation counts")
-	h.checkOutput(h.zae(0, "addon", "diff", b.name, "--set", "persistence.enabled=false"), "is no longer rendered, and is kept")
+	h.checkOutput(h.zae(0, "addon", "diff", b.name, "--set", "persistence.enabled=false"), "is no longer rendered, but is kept")
 }

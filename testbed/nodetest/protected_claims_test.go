@@ -52,7 +52,7 @@ const (
 	boardSlip = "{storage: {}}"
 )
 
-// addBoard installs the addon board with the annotation keep-data, and writes the file that wantFile reads. It returns
+// addBoard installs the addon board without any annotation, and writes the file that wantFile reads. It returns
 // a function that applies other values as GitOps does.
 func (h *harness) addBoard() (applyValues func(values, phase string)) {
 	h.Helper()
@@ -61,7 +61,7 @@ func (h *harness) addBoard() (applyValues func(values, phase string)) {
 		h.Helper()
 		_, err := h.Kubectl(h.ctx, fmt.Sprintf(`apiVersion: zaentrum.io/v1alpha1
 kind: ZaentrumAddon
-metadata: {name: board, annotations: {zaentrum.io/keep-data: "true"}}
+metadata: {name: board}
 spec: {chart: {ref: %q, version: 1.0.0}, values: %s}`, ref, values), "apply", "--server-side", "--force-conflicts", "-f", "-")
 		h.must(err)
 		h.waitPhase("board", phase)

@@ -317,6 +317,10 @@ spec:
                 maxLength: 253
                 pattern: ^zaentrum-addon-[-a-z0-9]+$
                 type: string
+              unconfirmed:
+                description: Unconfirmed plans the spec as if it were applied directly,
+                  as with kubectl. That confirms no deletion of a PVC.
+                type: boolean
             type: object
             x-kubernetes-validations:
             - message: addon and proposed are required unless listKept is set

@@ -11,7 +11,7 @@ import "zaentrum.io/zae/api/v1alpha1"
 //   - tag-mismatch: Has another version in Chart.yaml than in its OCI tag, apart from a v prefix and _ for +.
 //   - not-compared: Was not compared, because the deployed revision cannot be fetched or rendered.
 //   - version-not-raised: Has no higher version, or is a different chart.
-//   - claim-deleted: No longer renders a PVC, even if the annotation zaentrum.io/keep-data keeps it.
+//   - claim-deleted: No longer renders a PVC, whether that PVC is deleted or kept.
 //   - input-newly-required: Requires an input that is not set.
 //   - mount-changed: No longer mounts a PVC at the same mountPath and subPath.
 //   - generated-value-dropped: Stops using a stored generated value, as when its input is renamed.

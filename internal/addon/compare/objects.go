@@ -60,7 +60,7 @@ func (c *comparer) compareObjects() {
 	for _, p := range c.pairs() {
 		switch ref := p.ref(); {
 		case p.after.Tree == nil && p.before.ID().IsDataKind():
-			c.add(Finding{ID: ClaimDeleted, Object: ref, Problem: c.claimProblem()})
+			c.add(Finding{ID: ClaimDeleted, Object: ref, Problem: c.claimProblem(ref)})
 		case p.after.Tree == nil:
 			c.add(Finding{ID: ObjectRemoved, Object: ref, Problem: "is no longer rendered"})
 		case p.before.Tree == nil && list.isGeneratedSecret(p.after):
@@ -77,10 +77,11 @@ func (c *comparer) compareObjects() {
 	c.compareWarnings(Chart, Chart)
 }
 
-// claimProblem describes a PVC that the new version lacks. The operator keeps it on request, or if it is another chart's.
-func (c *comparer) claimProblem() string {
+// claimProblem describes a PVC that the new version lacks. The operator always keeps that of another chart.
+func (c *comparer) claimProblem(claim v1alpha1.ObjectRef) string {
 	otherChart := !strings.EqualFold(c.before.Chart.Name, c.after.Chart.Name)
-	if otherChart || c.after.KeepsData {
+	kept := c.after.KeepsClaim != nil && c.after.KeepsClaim(claim)
+	if otherChart || kept {
 		return "the PVC is no longer rendered"
 	}
 	return "the PVC is no longer rendered, so upgrading deletes it"

@@ -8,16 +8,63 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
+func TestClaimPolicy_Protects(t *testing.T) {
+	claim := v1alpha1.ObjectRef{Kind: "PersistentVolumeClaim", Name: "data"}
+	named := []string{"data"}
+	pending := []v1alpha1.ObjectRef{claim}
+	for name, tt := range map[string]struct {
+		policy ClaimPolicy
+		want   bool
+	}{
+		"by default":                               {ClaimPolicy{}, true},
+		"an invalid annotation":                    {ClaimPolicy{KeepData: "False"}, true},
+		"keep-data is false":                       {ClaimPolicy{KeepData: "false", Pending: pending}, false},
+		"confirmed":                                {ClaimPolicy{Confirmed: named, Pending: pending}, false},
+		"another PVC is confirmed":                 {ClaimPolicy{Confirmed: []string{"other"}}, true},
+		"confirmed, but keep-data is true":         {ClaimPolicy{KeepData: "true", Confirmed: named}, true},
+		"dropped by a plan":                        {ClaimPolicy{ProposesDeletions: true}, false},
+		"dropped by a plan, but keep-data is true": {ClaimPolicy{KeepData: "true", ProposesDeletions: true}, true},
+		"pending before a plan":                    {ClaimPolicy{ProposesDeletions: true, Pending: pending}, true},
+		"of a failed install":                      {ClaimPolicy{KeepData: "true", OfFailedInstall: named}, false},
+	} {
+		if got := tt.policy.Protects(claim); got != tt.want {
+			t.Errorf("%s: got %t, want %t", name, got, tt.want)
+		}
+	}
+}
+
+func TestProtectedClaims_ConfirmationIsForOneGenerationOfOneAddon(t *testing.T) {
+	obsolete := []v1alpha1.ObjectRef{{Kind: "PersistentVolumeClaim", Name: "data"}}
+	for name, tt := range map[string]struct {
+		annotation string
+		protected  int
+	}{
+		"this generation":           {v1alpha1.FormatConfirmedDeletions("uid", 3, obsolete), 0},
+		"an earlier generation":     {v1alpha1.FormatConfirmedDeletions("uid", 2, obsolete), 1},
+		"copied from another addon": {v1alpha1.FormatConfirmedDeletions("other", 3, obsolete), 1},
+		"not JSON":                  {"data", 1},
+	} {
+		a := &v1alpha1.ZaentrumAddon{}
+		a.UID = "uid"
+		a.Generation = 3
+		a.Annotations = map[string]string{v1alpha1.AnnotationConfirmedDeletions: tt.annotation}
+		if got := ProtectedClaims(a, obsolete); len(got) != tt.protected {
+			t.Errorf("%s: got the protected PVCs %v, want %d", name, got, tt.protected)
+		}
+	}
+}
+
 func TestProtectedClaims_AfterAnAtomicRollback(t *testing.T) {
 	const (
 		installed = 2
 		restored  = 3
-		onlyOld   = "[PersistentVolumeClaim/old]"
-		both      = "[PersistentVolumeClaim/old PersistentVolumeClaim/new]"
+		others    = "[PersistentVolumeClaim/old PersistentVolumeClaim/later]"
+		all       = "[PersistentVolumeClaim/old PersistentVolumeClaim/new PersistentVolumeClaim/later]"
 	)
 	obsolete := []v1alpha1.ObjectRef{
 		{Kind: "PersistentVolumeClaim", Name: "old"},
 		{Kind: "PersistentVolumeClaim", Name: "new"},
+		{Kind: "PersistentVolumeClaim", Name: "later"}, // a values Secret has added and dropped it since
 		{Kind: "ConfigMap", Name: "old"},
 	}
 	request, err := json.Marshal(v1alpha1.AtomicRequest{
@@ -25,6 +72,7 @@ func TestProtectedClaims_AfterAnAtomicRollback(t *testing.T) {
 		Generation:   installed,
 		Current:      restored,
 		VolumeClaims: []string{"old"},
+		AddedClaims:  []string{"new"},
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -34,10 +82,10 @@ func TestProtectedClaims_AfterAnAtomicRollback(t *testing.T) {
 		deployed v1alpha1.Installation
 		want     string
 	}{
-		"the failed install was applied in part": {v1alpha1.Installation{Generation: 1, Ready: true}, onlyOld},
-		"the failed install is deployed":         {v1alpha1.Installation{Generation: installed}, onlyOld},
-		"the restored revision is not healthy":   {v1alpha1.Installation{Generation: restored}, onlyOld},
-		"the restored revision is healthy":       {v1alpha1.Installation{Generation: restored, Ready: true}, both},
+		"the failed install was applied in part": {v1alpha1.Installation{Generation: 1, Ready: true}, others},
+		"the failed install is deployed":         {v1alpha1.Installation{Generation: installed}, others},
+		"the restored revision is not healthy":   {v1alpha1.Installation{Generation: restored}, others},
+		"the restored revision is healthy":       {v1alpha1.Installation{Generation: restored, Ready: true}, all},
 	} {
 		a := &v1alpha1.ZaentrumAddon{}
 		a.Generation = restored

@@ -465,7 +465,7 @@ func Rules() []Rule {
 			ID:       "claim-deleted",
 			Title:    "upgrades keep existing PVCs",
 			Severity: Warning,
-			Why:      "A PVC that is no longer rendered is deleted. Depending on the storage class, so is its data.",
+			Why:      "The application loses access to the PVC's data, and confirming the upgrade's plan deletes the PVC.",
 			Fix:      "Keep the PVC and its name.",
 		},
 		{

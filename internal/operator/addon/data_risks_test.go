@@ -48,6 +48,7 @@ func TestDataAtRisk_EachEffectIsReportedOnce(t *testing.T) {
 	h.pushChartWithSchema("db", "1.0.0", schema, template)
 	h.pushChartWithSchema("db", "1.1.0", schema, strings.Replace(template, "mountPath:", "subPath: sub, mountPath:", 1))
 	h.create(h.addon("db", "db", "1.0.0"), v1alpha1.PhaseInstalling)
+	h.annotateKeepData("false")
 
 	var reported int
 	wantEvent := func(want string) {

@@ -21,22 +21,22 @@ const (
 	newClaim = "[PersistentVolumeClaim/db-new]"
 )
 
-func (h *fixture) setKeepData(keep bool) {
+// annotateKeepData sets the annotation keep-data, or removes it if value is "".
+func (h *fixture) annotateKeepData(value string) {
 	h.Helper()
 	h.change("db", func(a *v1alpha1.ZaentrumAddon) {
-		if keep {
-			metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepData, "true")
-		} else {
+		if value == "" {
 			delete(a.Annotations, v1alpha1.AnnotationKeepData)
+		} else {
+			metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepData, value)
 		}
 	})
 }
 
-// protectOldClaim replaces the PVC db-old with db-new in a healthy revision that keeps its data. It returns db-old.
+// protectOldClaim replaces the PVC db-old with db-new in a healthy revision that was not confirmed. It returns db-old.
 func (h *fixture) protectOldClaim() *corev1.PersistentVolumeClaim {
 	h.Helper()
 	claim := h.installStateful()
-	h.setKeepData(true)
 	h.setDBValues(`{"claim":"new"}`)
 	h.waitPendingPrune(oldObjects)
 	h.rollout("db", 1, 1)
@@ -66,10 +66,13 @@ func (h *fixture) waitClaimEvent(reason, claim string) {
 // previewKeepData previews a spec with a value of the annotation keep-data.
 func (h *fixture) previewKeepData(spec v1alpha1.ZaentrumAddonSpec, value string) *v1alpha1.Plan {
 	h.Helper()
-	p := &v1alpha1.ZaentrumAddonPreview{
-		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, GenerateName: "p-"},
-		Spec:       v1alpha1.PreviewSpec{Addon: "db", Proposed: spec, Annotations: map[string]string{v1alpha1.AnnotationKeepData: value}},
-	}
+	return h.previewDB(v1alpha1.PreviewSpec{Proposed: spec, Annotations: map[string]string{v1alpha1.AnnotationKeepData: value}})
+}
+
+func (h *fixture) previewDB(spec v1alpha1.PreviewSpec) *v1alpha1.Plan {
+	h.Helper()
+	spec.Addon = "db"
+	p := &v1alpha1.ZaentrumAddonPreview{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, GenerateName: "p-"}, Spec: spec}
 	h.must(h.Create(h.Context(), p))
 	return h.waitPreview(p, v1alpha1.PhasePlanned).Plan
 }
@@ -87,7 +90,7 @@ func TestProtectedClaim_StaysWithTheAddonUntilReverted(t *testing.T) {
 
 	a := h.getAddon("db")
 	want := "1 of 1 components are ready; PersistentVolumeClaim/db-old is no longer rendered, but is kept; to use it again, revert the change; to delete it, " +
-		"remove the annotation zaentrum.io/keep-data or run: kubectl delete -n " + h.namespace + " pvc db-old"
+		"run: kubectl delete -n " + h.namespace + " pvc db-old"
 	if a.Status.Message != want || !a.Status.History[0].Ready {
 		t.Errorf("got the message %q and healthy %t, want %q and true", a.Status.Message, a.Status.History[0].Ready, want)
 	}
@@ -100,7 +103,7 @@ func TestProtectedClaim_StaysWithTheAddonUntilReverted(t *testing.T) {
 
 	revert := a.Spec
 	revert.Values = nil
-	if changes := h.previewKeepData(revert, "true").Changes; len(changes.Adopted) > 0 || len(plan.Data(changes.Added)) > 0 {
+	if changes := h.previewKeepData(revert, "").Changes; len(changes.Adopted) > 0 || len(plan.Data(changes.Added)) > 0 {
 		t.Errorf("the revert adopts %v and adds %v, want it to use the addon's own PVC", changes.Adopted, changes.Added)
 	}
 	h.setDBValues(`{}`)
@@ -113,13 +116,13 @@ func TestProtectedClaim_StaysWithTheAddonUntilReverted(t *testing.T) {
 	}
 }
 
-func TestProtectedClaim_RemovingTheAnnotationDeletesItOnceHealthy(t *testing.T) {
+func TestProtectedClaim_KeepDataFalseDeletesItOnceHealthy(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
 	claim := h.protectOldClaim()
 	h.setDBValues(`{"claim":"new","next":true}`)
 	h.waitPhase("db", v1alpha1.PhaseInstalling)
-	h.setKeepData(false)
+	h.annotateKeepData("false")
 	h.waitMessage("db", v1alpha1.PhaseInstalling, "pending deletion: PersistentVolumeClaim/db-old")
 	h.wantIntact(claim)
 
@@ -135,8 +138,8 @@ func TestProtectedClaim_RemovingTheAnnotationDeletesItOnceHealthy(t *testing.T) 
 func TestProtectedClaim_IsDeletedFromTheSteadyState(t *testing.T) {
 	t.Parallel()
 	for name, remove := range map[string]func(*fixture){
-		"kubectl delete pvc":  func(h *fixture) { h.must(h.Delete(h.Context(), h.claim("db-old"))) },
-		"annotation, removed": func(h *fixture) { h.setKeepData(false) },
+		"kubectl delete pvc": func(h *fixture) { h.must(h.Delete(h.Context(), h.claim("db-old"))) },
+		"keep-data is false": func(h *fixture) { h.annotateKeepData("false") },
 		"kubectl delete pvc while the operator is stopped": func(h *fixture) {
 			h.stop()
 			h.must(h.Delete(h.Context(), h.claim("db-old")))
@@ -172,7 +175,9 @@ func TestProtectedClaim_RemovalTreatsItLikeTheOthers(t *testing.T) {
 			h := newFixture(t)
 			h.protectOldClaim()
 			h.stop()
-			h.setKeepData(keep)
+			if keep {
+				h.annotateKeepData("true")
+			}
 			h.must(h.Delete(t.Context(), h.getAddon("db")))
 			h.start()
 			h.waitDeleted("db")
@@ -208,6 +213,7 @@ func TestProtectedClaim_AtomicRollbackDeletesOnlyClaimsOfTheInstall(t *testing.T
 	t.Parallel()
 	h := newFixture(t)
 	claim := h.protectOldClaim()
+	h.annotateKeepData("true")
 	before := h.getAddon("db").Status.VolumeClaims
 	h.setDBValues(`{"claim":"failed"}`)
 	h.waitPendingPrune("[PersistentVolumeClaim/db-new PersistentVolumeClaim/db-old ConfigMap/db-new]")
@@ -218,6 +224,7 @@ func TestProtectedClaim_AtomicRollbackDeletesOnlyClaimsOfTheInstall(t *testing.T
 			Current:      a.Generation + 1,
 			State:        v1alpha1.AtomicRolledBack,
 			VolumeClaims: before,
+			AddedClaims:  []string{"db-failed"},
 		})
 		h.must(err)
 		metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationAtomic, string(request))
@@ -233,8 +240,8 @@ func TestProtectedClaim_AtomicRollbackDeletesOnlyClaimsOfTheInstall(t *testing.T
 		t.Errorf("the failed revision's PVC still exists, or %q was released", kept)
 	}
 
-	t.Log("the finished rollback does not turn the removal of the annotation into a release")
-	h.setKeepData(false)
+	t.Log("the finished rollback does not turn a deletion into a release")
+	h.annotateKeepData("false")
 	h.waitPendingPrune("[]")
 	if h.exists(&corev1.PersistentVolumeClaim{}, "db-old") {
 		t.Errorf("the PVC was not pruned; kept data: %q", h.listKept())
@@ -243,23 +250,23 @@ func TestProtectedClaim_AtomicRollbackDeletesOnlyClaimsOfTheInstall(t *testing.T
 
 func TestProtectedClaim_Plans(t *testing.T) {
 	t.Parallel()
-	const kept = "PersistentVolumeClaim/db-old is no longer rendered, and is kept"
+	const kept = "PersistentVolumeClaim/db-old is no longer rendered, but is kept; to use it again, revert the change; to delete it, run: kubectl"
 	h := newFixture(t)
 	template := strings.Replace(statefulTemplate, "envFrom:", "volumeMounts: [{name: data, mountPath: /data}], envFrom:", 1)
 	h.pushChartWithSchema("db", "1.0.0", generatedKeySchema, template)
 	h.pushChartWithSchema("db", "1.0.1", generatedKeySchema, strings.Replace(template, `"old"`, `"new"`, 1))
 	h.create(h.addon("db", "db", "1.0.0"), v1alpha1.PhaseInstalling)
-	h.setKeepData(true)
+	h.annotateKeepData("true")
 	wantDeleted := func(p *v1alpha1.Plan) {
 		t.Helper()
 		if fmt.Sprint(p.DeletesData) != oldClaim || strings.Contains(fmt.Sprint(p.Effects, p.Warnings), "is kept") {
-			t.Errorf("without the annotation, the plan deletes %v: %q %q", p.DeletesData, p.Effects, p.Warnings)
+			t.Errorf("want the PVC deleted, but the plan deletes %v: %q %q", p.DeletesData, p.Effects, p.Warnings)
 		}
 	}
 	wantKept := func(p *v1alpha1.Plan) {
 		t.Helper()
 		if len(p.DeletesData)+len(plan.Data(p.Changes.Removed)) > 0 || !strings.Contains(fmt.Sprint(p.Effects), kept) {
-			t.Errorf("with the annotation, the plan deletes %v: %q", p.Changes.Removed, p.Effects)
+			t.Errorf("want the PVC kept, but the plan deletes %v: %q", p.Changes.Removed, p.Effects)
 		}
 	}
 
@@ -270,6 +277,10 @@ func TestProtectedClaim_Plans(t *testing.T) {
 	upgrade.Chart.Version = "1.0.1"
 	for _, spec := range []v1alpha1.ZaentrumAddonSpec{slip, upgrade} {
 		wantDeleted(h.previewKeepData(spec, ""))
+		for value, want := range map[string]func(*v1alpha1.Plan){"": wantKept, "False": wantKept, "false": wantDeleted} {
+			annotations := map[string]string{v1alpha1.AnnotationKeepData: value}
+			want(h.previewDB(v1alpha1.PreviewSpec{Proposed: spec, Annotations: annotations, Unconfirmed: true}))
+		}
 		p := h.previewKeepData(spec, "true")
 		wantKept(p)
 		if loss := plan.DataLoss(p); !strings.Contains(loss, "PVC db-old is no longer mounted at /data") {
@@ -287,13 +298,13 @@ func TestProtectedClaim_Plans(t *testing.T) {
 	if note := h.waitDataRisks("db", 1); !strings.Contains(note, "no longer mounted") || strings.Contains(note, "is deleted") {
 		t.Errorf("got the event %q, want only the lost mount", note)
 	}
-	h.setKeepData(false)
+	h.annotateKeepData("false")
 	wantKept(h.previewKeepData(slip, "true"))
-	h.setKeepData(true)
+	h.annotateKeepData("")
 	h.rollout("db", 1, 1)
 	h.waitPendingPrune(oldClaim)
-	wantDeleted(h.previewKeepData(slip, ""))
-	p := h.previewKeepData(slip, "true")
+	wantDeleted(h.previewKeepData(slip, "false"))
+	p := h.previewKeepData(slip, "")
 	if !p.ChangesNothing() || !strings.Contains(fmt.Sprint(p.Warnings), "db-old is no longer rendered, but is kept") {
 		t.Errorf("the deployed spec has the changes %+v, the effects %q and the warnings %q", p.Changes, p.Effects, p.Warnings)
 	}
@@ -301,7 +312,7 @@ func TestProtectedClaim_Plans(t *testing.T) {
 	t.Log("a plan that renders it again says that it has data")
 	revert := slip
 	revert.Values = nil
-	previewed := h.previewKeepData(revert, "true")
+	previewed := h.previewKeepData(revert, "")
 	if !strings.Contains(fmt.Sprint(previewed.Effects), "db-old was kept earlier, and is used again") {
 		t.Errorf("the revert has the effects %q", previewed.Effects)
 	}

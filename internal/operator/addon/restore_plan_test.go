@@ -61,15 +61,19 @@ func TestRestorePlan_RendersTheChartWithTheBackupsValues(t *testing.T) {
 
 func TestRestorePlan_DeletesOnlyWhatTheOperatorPrunes(t *testing.T) {
 	t.Parallel()
-	for values, want := range map[string]string{
-		"claim: old": "[] [pvc/db-old is not in the backup, and keeps its data]",
-		"claim: new": "[pvc/db-old] []",
+	const kept = "[] [pvc/db-old is not in the backup, and keeps its data]"
+	for name, tc := range map[string]struct{ values, keepData, want string }{
+		"rendered":                        {"claim: old", "false", kept},
+		"dropped":                         {"claim: new", "", kept},
+		"dropped, and keep-data is false": {"claim: new", "false", "[pvc/db-old] []"},
 	} {
-		t.Run(values, func(t *testing.T) {
+		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			h := newRestoreFixture(t)
 			h.installStateful()
-			status := h.planRestore("db", values, "pvc/db-old")
+			h.annotateKeepData(tc.keepData)
+			status := h.planRestore("db", tc.values, "pvc/db-old")
+			want := tc.want
 			if got := fmt.Sprint(status.Plan.Deletes, status.Warnings); got != want || status.Error != "" {
 				t.Errorf("got the deletions and warnings %s, want %s; error: %s", got, want, status.Error)
 			}

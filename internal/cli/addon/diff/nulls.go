@@ -65,7 +65,7 @@ func droppedNullWarnings(values map[string]any, path string) (warnings []string)
 		switch value := values[key].(type) {
 		case nil:
 			warnings = append(warnings, path+"."+key+" is null, which client-side apply drops, so the chart's default applies "+
-				"and can delete data that this diff keeps; to store null, use server-side apply")
+				"and can drop a PVC that this diff uses; to store null, use server-side apply")
 		case map[string]any:
 			warnings = append(warnings, droppedNullWarnings(value, path+"."+key)...)
 		}
