@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zaentrum.io/zae/testbed/internal/gitops"
 	"zaentrum.io/zae/testbed/pods"
 )
 
@@ -54,13 +55,7 @@ func (h *gitOpsHarness) startSandbox(script, resources string, addresses ...stri
 // repository commits manifests to a Git repository, which it creates if needed, and returns its URL.
 func (h *gitOpsHarness) repository(name string, manifests ...string) string {
 	h.Helper()
-	dir := filepath.Join(h.dir, name)
-	h.must(os.MkdirAll(dir, 0o700))
-	h.must(os.WriteFile(filepath.Join(dir, "all.yaml"), []byte("---\n"+strings.Join(manifests, "\n---\n")), 0o600))
-	cmd := exec.CommandContext(h.ctx, "sh", "-ec", "git init -qb main; git add .; git -c user.name=test -c user.email=test@example.org commit -qm update")
-	cmd.Dir, cmd.Env = dir, []string{"PATH=" + os.Getenv("PATH"), "HOME=" + h.dir}
-	if out, err := cmd.CombinedOutput(); err != nil {
-		h.Fatalf("git: %v\n%s", err, out)
-	}
-	return "file://" + dir
+	url, err := gitops.Commit(h.ctx, filepath.Join(h.dir, name), manifests...)
+	h.must(err)
+	return url
 }
