@@ -2814,6 +2814,10 @@ components:
         chartName:
           description: ChartName and Version identify the chart.
           type: string
+        keepData:
+          description: KeepData is true if a user had set the annotation zaentrum.io/keep-data
+            to "true". An addon that is added through the API inherits it.
+          type: boolean
         removedAt:
           description: RemovedAt is when this was recorded.
           format: date-time
@@ -4233,8 +4237,9 @@ components:
             type: string
           type: array
         keepData:
-          description: Whether the addon has the annotation zaentrum.io/keep-data,
-            which makes keepData the default.
+          description: 'Whether the addon has the annotation zaentrum.io/keep-data,
+            which makes keepData the default. The marks of Flux and Argo CD do not:
+            they keep the data only if the resource is deleted without this API.'
           type: boolean
         keptAccess:
           description: 'When a new addon of this name inherits the access: always,
@@ -4244,7 +4249,9 @@ components:
         keptSecrets:
           description: The values Secrets that are never deleted, such as those kept
             from an earlier addon of the same name, even if they are no longer in
-            use. A new addon of this name inherits the values while one of them exists.
+            use. They include the addon's own while a PVC exists that a restore created
+            as kept data. A new addon of this name inherits the values while one of
+            them exists.
           items:
             type: string
           type: array
@@ -10188,7 +10195,8 @@ paths:
         schema:
           type: string
       - description: Set to true to keep the PVCs, which implies keepValues. Defaults
-          to the addon's zaentrum.io/keep-data annotation.
+          to the addon's zaentrum.io/keep-data annotation, even if Flux or Argo CD
+          manages the addon.
         in: query
         name: keepData
         schema:

@@ -34,6 +34,11 @@ type KeptRevision struct {
 	// +listType=atomic
 	ValuesFrom []ValuesSource `json:"valuesFrom,omitempty"`
 
+	// KeepData is true if a user had set the annotation zaentrum.io/keep-data to "true". An addon that is added through the
+	// API inherits it.
+	// +optional
+	KeepData bool `json:"keepData,omitempty"`
+
 	// RemovedAt is when this was recorded.
 	RemovedAt metav1.Time `json:"removedAt"`
 }

@@ -42,6 +42,8 @@ func TestKeepData_EveryCascadeModeWhileOperatorIsDown(t *testing.T) {
 		if state() != before {
 			t.Fatalf("%s: the PVC or the generated value was replaced", cascade)
 		}
+		h.kubectl("annotate", "zaddon", name, "zaentrum.io/keep-data-") // the new addon has inherited it
+		wait.For(h, "the operator has seen that", onlyDataFinalizer)
 	}
 
 	h.must(h.Operator.Stop())

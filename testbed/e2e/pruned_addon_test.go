@@ -89,7 +89,8 @@ func TestPrunedAddon_ReturnsToItsDatabase(t *testing.T) {
 	h.must(h.StartFakePostgresOperator(t.Context()))
 	h.login()
 	h.push(name, "1.0.0", map[string]string{
-		"values.schema.json": `{"type": "object", "properties": {"database": {"type": "string", "writeOnly": true, "x-zaentrum-service": "postgres"}}}`,
+		"values.schema.json": `{"type": "object", "required": ["database"], "properties": {"state": {"type": "string"},
+  "database": {"type": "string", "writeOnly": true, "x-zaentrum-service": "postgres"}}}`,
 		"templates/all.yaml": journalObjects,
 	})
 	h.zae(0, "addon", "add", h.ref(name), "--version", "1.0.0", "--create-services", "--role", "staff", "--set", "state=working", "--yes", "--wait")

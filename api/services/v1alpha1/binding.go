@@ -29,10 +29,8 @@ func (r Ref) ConnectionSecretName() string { return r.Name + "-" + r.Kind.Alias(
 
 // BindingSecretName returns the name of the values Secret that holds an addon's copy of the connection Secret.
 func (r Ref) BindingSecretName(addon string) string {
-	return bindingPrefix(addon) + r.Kind.Alias() + "." + r.Name
+	return v1alpha1.BindingSecretPrefix(addon) + r.Kind.Alias() + "." + r.Name
 }
-
-func bindingPrefix(addon string) string { return v1alpha1.ValuesObjectPrefix(addon) + "bind." }
 
 // Binding sets an addon's input from a service's connection Secret. It is declared by a valuesFrom entry that names the
 // binding Secret.
@@ -72,7 +70,7 @@ func (b Binding) ValuesSource(addon string) v1alpha1.ValuesSource {
 
 // BindingOf returns the binding that a valuesFrom entry declares, if any.
 func BindingOf(addon string, src v1alpha1.ValuesSource) (Binding, bool) {
-	ref, err := ParseRef(strings.Replace(strings.TrimPrefix(src.Name, bindingPrefix(addon)), ".", "/", 1))
+	ref, err := ParseRef(strings.Replace(strings.TrimPrefix(src.Name, v1alpha1.BindingSecretPrefix(addon)), ".", "/", 1))
 	if err != nil || src.Kind != v1alpha1.ValuesFromSecret || src.Name != ref.BindingSecretName(addon) {
 		return Binding{}, false
 	}

@@ -1861,6 +1861,11 @@ spec:
                       chartName:
                         description: ChartName and Version identify the chart.
                         type: string
+                      keepData:
+                        description: |-
+                          KeepData is true if a user had set the annotation zaentrum.io/keep-data to "true". An addon that is added through the
+                          API inherits it.
+                        type: boolean
                       removedAt:
                         description: RemovedAt is when this was recorded.
                         format: date-time

@@ -16,6 +16,9 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
+// KeptRevision returns the revision of a new addon's kept data, which may be of another chart, or nil.
+func (c *Checked) KeptRevision() *v1alpha1.KeptRevision { return c.keptRevision }
+
 // CompareWithKept adds to a new addon's plan how it differs from the revision of its kept data.
 func (c *Checked) CompareWithKept(p *v1alpha1.Plan) {
 	kept := c.keptRevision

@@ -3,7 +3,6 @@ package install
 import (
 	"context"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
@@ -18,7 +17,7 @@ func guardsOnlyKeys(addon manifest.Object) bool {
 	u := addon.Unstructured()
 	claims, _ := values.Lookup(addon.Tree, "status.volumeClaims").([]any)
 	onlyFinalizer := len(u.GetFinalizers()) == 1 && controllerutil.ContainsFinalizer(u, v1alpha1.FinalizerData)
-	typed := v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Annotations: u.GetAnnotations()}}
+	typed, _ := decodeAddon(addon) // the metadata is decoded first, and decides for an addon with this finalizer
 	return onlyFinalizer && len(claims) == 0 && !typed.KeepsValues() && u.GetDeletionTimestamp() == nil
 }
 

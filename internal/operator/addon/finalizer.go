@@ -37,6 +37,17 @@ func (r *reconciler) needsDataFinalizer(ctx context.Context, a *v1alpha1.Zaentru
 	if hasData || controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerData) {
 		return true, nil
 	}
+	// The values Secrets of an addon that may be pruned have no owner, so only this finalizer lets a removal delete them.
+	if a.KeepsData() && !a.AsksToKeepData() {
+		return true, nil
+	}
+	recovered, err := r.cachedRecoveredData(ctx, a)
+	if err != nil {
+		return false, err
+	}
+	if len(recovered) > 0 {
+		return true, nil
+	}
 	if next != nil && (next.UsesGenerated() || slices.ContainsFunc(next.Desired.IDs(), manifest.ID.IsDataKind)) {
 		return true, nil
 	}
@@ -57,7 +68,7 @@ func (r *reconciler) syncFinalizers(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	active := !r.cachedNamespaceTerminating(a.Namespace)
 	patched := a.DeepCopy()
 	operator.SetFinalizer(patched, v1alpha1.FinalizerData, active && guardsData)
-	operator.SetFinalizer(patched, v1alpha1.FinalizerValues, active && a.KeepsValues())
+	operator.SetFinalizer(patched, v1alpha1.FinalizerValues, active && patched.KeepsValues())
 	if slices.Equal(patched.Finalizers, a.Finalizers) {
 		return false, nil
 	}
@@ -110,17 +121,15 @@ func (r *reconciler) finalize(ctx context.Context, a *v1alpha1.ZaentrumAddon) er
 	return nil
 }
 
-// cleanUp keeps what the addon's annotations ask to keep, and deletes what garbage collection does not.
-func (r *reconciler) cleanUp(ctx context.Context, a *v1alpha1.ZaentrumAddon) (err error) {
+// cleanUp keeps what the addon's annotations or GitOps marks ask to keep, and deletes what garbage collection does not.
+func (r *reconciler) cleanUp(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
+	keepValues, err := r.valuesOutlive(ctx, a)
+	if err != nil {
+		return err
+	}
 	if err := r.finalizeRecord(ctx, a); err != nil {
 		r.warnOnce(ctx, a, reasonRecordNotStored, err.Error())
-		if a.KeepsValues() { // what is kept would lose its access rule
-			return err
-		}
-	}
-	keepValues := a.KeepsValues()
-	if keepValues && !a.KeepsData() { // without the platform, the values could never be reused
-		if keepValues, err = r.hasPlatform(ctx, a.Namespace); err != nil {
+		if keepValues { // what is kept would lose its access rule
 			return err
 		}
 	}
@@ -138,6 +147,24 @@ func (r *reconciler) cleanUp(ctx context.Context, a *v1alpha1.ZaentrumAddon) (er
 	default: // a client that sets the values finalizer may have replaced the whole list
 		return r.deleteData(ctx, a, false)
 	}
+}
+
+// valuesOutlive reports whether the values Secrets of a deleted addon are kept. It bypasses the cache.
+func (r *reconciler) valuesOutlive(ctx context.Context, a *v1alpha1.ZaentrumAddon) (bool, error) {
+	if a.KeepsData() {
+		return true, nil
+	}
+	data, err := r.listLive(ctx, a, resources.DataKinds()...)
+	if err != nil {
+		return false, err
+	}
+	if slices.ContainsFunc(data, func(m *metav1.PartialObjectMetadata) bool { return resources.IsRecoveredData(m) }) {
+		return true, nil
+	}
+	if !a.KeepsValues() {
+		return false, nil
+	}
+	return r.hasPlatform(ctx, a.Namespace) // without it, the values could never be reused
 }
 
 // hasPlatform reports whether the namespace has a platform that is not being deleted.

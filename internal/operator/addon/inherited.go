@@ -11,6 +11,9 @@ import (
 // spec alone.
 func (o *outcome) noteInherited(a *v1alpha1.ZaentrumAddon, c *engine.Checked) {
 	c.ReviewKeptSources(o.plan, a)
+	if inheritsKeepData(a, c.KeptRevision()) {
+		plan.Announce(o.plan, "inherits the removed addon's annotation "+v1alpha1.AnnotationKeepData+", so a removal keeps its data by default")
+	}
 	planned := c.PlannedRoute()
 	if c.KeptRoute != nil {
 		o.compareWithKeptRoute(c.KeptRoute, planned)

@@ -45,8 +45,8 @@ type unchanged struct {
 	owned manifest.Set
 }
 
-// inputVersions maps the platform, the record and each values object to its version, and the addon to the state of its backups
-// and its certificate.
+// inputVersions maps the platform, the record, each recovered PVC and each values object to its version, and the addon to the
+// state of its backups and its certificate.
 type inputVersions map[types.UID]string
 
 // readVersions returns the versions of the addon's inputs, or nil if one of them is not cached.
@@ -76,6 +76,15 @@ func (r *reconciler) readVersions(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	}
 	if record != nil {
 		versions[record.GetUID()] = record.GetResourceVersion()
+	}
+
+	recovered, err := r.cachedRecoveredData(ctx, a)
+	if err != nil {
+		return nil, err
+	}
+	for _, claim := range recovered {
+		u := claim.Unstructured()
+		versions[u.GetUID()] = u.GetResourceVersion()
 	}
 
 	objects, err := r.valuesObjects(ctx, a) // including those of earlier revisions, whose state the history reports

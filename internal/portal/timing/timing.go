@@ -25,6 +25,7 @@ type Timeouts struct {
 	LogPoll       time.Duration // listing the pods of a log stream
 	People        time.Duration // reading or writing the users' ConfigMaps and Dex's objects
 	PreviewDelete time.Duration // deleting a finished preview
+	UndoRemoval   time.Duration // restoring the annotations after a failed removal
 	Usage         time.Duration // reading pod metrics
 
 	// Addons.
@@ -68,6 +69,7 @@ var Default = Timing{
 		LogPoll:       10 * time.Second,
 		People:        5 * time.Second,
 		PreviewDelete: 5 * time.Second,
+		UndoRemoval:   5 * time.Second,
 		Usage:         4 * time.Second,
 
 		Dial:        5 * time.Second,

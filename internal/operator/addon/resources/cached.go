@@ -53,14 +53,15 @@ func CachedData(ctx context.Context, c client.Reader, addon types.NamespacedName
 	return Cached(ctx, c, addon, names...)
 }
 
-// HasRestoredData reports whether a PVC of the addon is waiting to be adopted. Its data may be useless without the
-// addon's values, so the values must not be deleted while the PVC exists. Call it only for an addon that owns no PVC.
+// HasRestoredData reports whether a PVC of the addon is waiting to be adopted, or IsRecoveredData. It may be useless without
+// the addon's values, so the values must not be deleted while the PVC exists. Call it only for an addon that owns no PVC.
 func HasRestoredData(ctx context.Context, c client.Reader, addon types.NamespacedName) (bool, error) {
 	data, err := CachedData(ctx, c, addon)
 	if err != nil {
 		return false, err
 	}
-	return slices.ContainsFunc(data, AwaitsAdoption(apply.Owner{Name: addon.Name})), nil
+	isRecovered := func(o manifest.Object) bool { return IsRecoveredData(o.Unstructured()) }
+	return slices.ContainsFunc(data, AwaitsAdoption(apply.Owner{Name: addon.Name})) || slices.ContainsFunc(data, isRecovered), nil
 }
 
 // AwaitsAdoption matches the objects that have the addon's labels but no owner, and were not kept.

@@ -97,6 +97,9 @@ func (s *Service) createMutation(ctx context.Context, in apitype.CreateRequest) 
 		},
 		annotate: func(r *cluster.Resource) {
 			from.record(r, source.Ref)
+			if r.Addon.UID == "" {
+				r.SetAnnotation(v1alpha1.AnnotationInherit, "true")
+			}
 			if in.Adopt != "" {
 				r.SetAnnotation(v1alpha1.AnnotationAdopt, in.Adopt)
 			}
