@@ -95,8 +95,8 @@ func Rules() []Rule {
 			ZaeOnly: true,
 			Kinds:   route,
 			chart:   keptRestriction,
-			Why:     "A restriction that is misspelled, invalid or cannot be enforced would admit more people than the chart's author intends. Another chart's kept data must not open to this chart's roles unless an admin chooses that.",
-			Fix:     "Choose the access with --role, --access or spec.route, or correct an invalid annotation. If the installation has no domain, run zae install --set apps.domain=DOMAIN. Without one, only --mode shared is possible, which opens the addon's pages to anyone.",
+			Why:     "A restriction that is misspelled, invalid or cannot be enforced would admit more people than the chart's author intends. So would an omitted route, if the chart declares its manifest or suggests part of a protected route. Another chart's kept data must not open to this chart's roles unless an admin chooses that.",
+			Fix:     "Choose the access with --role, --access or spec.route, or correct an invalid annotation. In a manifest without a route, write the one that the message names. If the installation has no domain, run zae install --set apps.domain=DOMAIN. Without one, only the shared mode (--mode shared, or mode: Shared) is possible, which opens the addon's pages to anyone.",
 		},
 		{
 			ID:      "shared-origin",

@@ -95,8 +95,8 @@ func TestRollout_HasOneVerdict(t *testing.T) {
 		installs = append(installs, h.newJudgedRollout("install-"+c.name, c))
 		upgrade := h.newJudgedRollout("upgrade-"+c.name, c)
 		upgrades = append(upgrades, upgrade)
-		h.apply(fmt.Sprintf("{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, metadata: {name: %s}, spec: {chart: {ref: %q, version: 1.0.0}}}",
-			upgrade.addon, h.ref(upgrade.addon)))
+		h.apply(fmt.Sprintf("{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, metadata: {name: %s}, "+
+			"spec: {chart: {ref: %q, version: 1.0.0}, route: {mode: Shared}}}", upgrade.addon, h.ref(upgrade.addon)))
 	}
 
 	for _, r := range installs {

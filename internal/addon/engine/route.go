@@ -19,6 +19,7 @@ import (
 // routeFacts describes the request's route. It needs the platform's own values, before they are set for an isolated addon.
 func (r Request) routeFacts(platform map[string]any) guard.RouteFacts {
 	facts := guard.RouteFacts{Spec: r.Route, PortalHost: values.At[string](platform, "hostname"), Issuer: values.At[string](platform, "issuer")}
+	facts.Unreviewed = r.Unreviewed
 	if r.FailedInstall == nil {
 		facts.Kept = r.KeptRoute
 	}
@@ -39,7 +40,7 @@ func (r Request) refuseShared(c *worker.Chart, facts guard.RouteFacts) *Checked 
 	}
 	message := route.NoDomain
 	if r.Apps.Enabled() {
-		message = "this chart needs the isolated mode; pass --mode isolated, or set spec.route"
+		message = "this chart needs the isolated mode; pass --mode isolated, or set spec.route to " + route.Literal(r.suggestedRoute(c))
 	}
 	refused := &Checked{Chart: c, ValuesErrors: values.Errors{{Message: message}}}
 	refused.setRoutes(facts, r)

@@ -51,13 +51,10 @@ func TestDroppedRestriction(t *testing.T) {
 		"role=staff": {true, true}, "access=roles": {true, true}, "roles=": {true, true}, "mode=shared;roles=staff": {true, true},
 		"access=public;sign-in-paths=admin": {true, true},
 	} {
-		annotations := map[string]string{}
-		for pair := range strings.SplitSeq(text, ";") {
-			key, value, _ := strings.Cut(pair, "=")
-			annotations["zaentrum.io/"+key] = value
-		}
+		annotations := annotationsOf(text)
 		refused := func(r *v1alpha1.Route) bool { return DroppedRestriction(annotations, r) != "" }
-		if with, without := refused(ForNewAddon(annotations)), refused(nil); with != want.withDomain || without != want.withoutDomain {
+		without := Omission{Annotations: annotations}.Problem() != ""
+		if with := refused(ForNewAddon(annotations)); with != want.withDomain || without != want.withoutDomain {
 			t.Errorf("%s: refused with a domain: %t, without one: %t; want %+v", text, with, without, want)
 		}
 		if refused(parse(t, "mode: Shared")) || refused(parse(t, "access: SignedIn")) {

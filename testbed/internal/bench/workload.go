@@ -107,6 +107,7 @@ spec:
   chart:
     ref: %[4]s
     version: %[5]s
+  route: {mode: Shared}
   valuesFrom:
     - {kind: Secret, name: zaentrum-addon-%[1]s-values, valuesKey: token, targetPath: token}
 `

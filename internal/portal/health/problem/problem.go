@@ -190,6 +190,8 @@ func (in *Input) Undecided(id string) bool {
 		return true
 	case r.kind == kindComponentDown:
 		return in.Unread[Source(name)] != ""
+	case r.kind == kindRouteMissing:
+		return slices.Contains(addonNames(in.Addons, chartUnknown), name)
 	case r.finder.source == Addons && r.check == checkAddons:
 		return slices.ContainsFunc(in.Addons, func(addon *v1alpha1.ZaentrumAddon) bool { return addon.Name == name && inProgress(addon) })
 	case r.kind == kindBackupFailed, r.kind == kindCheckFailed:
