@@ -120,7 +120,7 @@ func TestAtomic_SurvivesInterrupt(t *testing.T) {
 	claim, digest := r.get("pvc/"+r.name, ".metadata.uid"), r.field(".status.lastAppliedChart.digest")
 	r.publish("1.0.0", "republished")
 
-	call := r.call("upgrade --version 1.1.0 --set fault=image-pull,claim=renamed --atomic --timeout 10s --yes")
+	call := r.call("upgrade --version 1.1.0 --set fault=image-pull,claim=renamed --atomic --timeout 10s --yes --delete-data")
 	cmd := exec.CommandContext(r.ctx, r.Binary(), call.Args...)
 	var output strings.Builder
 	cmd.Env, cmd.Stdout, cmd.Stderr = append(r.Env(), call.Env...), &output, &output

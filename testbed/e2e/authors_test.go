@@ -70,7 +70,7 @@ func TestAuthors_SlipsLoseNoData(t *testing.T) {
 
 	t.Log("a pipeline names another chart")
 	wiki := h.initChart("wiki", "--image", "registry.invalid/wiki:1")
-	h.checkOutput(h.zae(0, "addon", "upgrade", "notes", "--chart", wiki, "--yes", "--wait"), "is kept, because it holds the data of another chart")
+	h.checkOutput(h.zae(0, "addon", "upgrade", "notes", "--chart", wiki, "--yes", "--delete-data", "--wait"), "is kept, because it holds the data of another chart")
 	h.checkOutput(h.zae(0, "addon", "list", "--kept"), strings.TrimPrefix(claim, "pvc/"))
 	h.zae(0, "addon", "rollback", "notes", "--yes", "--wait")
 

@@ -105,8 +105,8 @@ var carryOverCases = []carryOverCase{{
 	page: addOnPage(func(*carried) object { return object{"version": "1.2.0"} }, inheritAll),
 	want: liveState{"1.2.0", "default", "second-token", "beta", "200", "same", "same"},
 }, {
-	name: "rollback",
-	cli:  "rollback NAME",
+	name: "rollback that restores the secrets",
+	cli:  "rollback NAME --keep-secrets=false",
 	page: rollBackOnPage(false),
 	want: liveState{revisionOne.version, revisionOne.level, revisionOne.token, revisionOne.database, "200", "same", "same"},
 	shown: []string{
@@ -119,6 +119,11 @@ var carryOverCases = []carryOverCase{{
 	page:   rollBackOnPage(true),
 	want:   liveState{revisionOne.version, revisionOne.level, revisionTwo.token, revisionTwo.database, "200", "same", "same"},
 	shown:  []string{"Wider access", widerThanRevision},
+	absent: []string{"Data at risk", "Earlier secret"},
+}, {
+	name:   "rollback",
+	cli:    "rollback NAME",
+	want:   liveState{revisionOne.version, revisionOne.level, revisionTwo.token, revisionTwo.database, "200", "same", "same"},
 	absent: []string{"Data at risk", "Earlier secret"},
 }, {
 	name: "failed atomic change",

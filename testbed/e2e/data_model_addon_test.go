@@ -88,7 +88,7 @@ type addonValues struct{ claim, fault string }
 
 func (v addonValues) healthy() bool { return v.fault == "none" }
 func (v addonValues) flags() string {
-	return fmt.Sprintf("--set claim=%s,fault=%s --yes", v.claim, v.fault)
+	return fmt.Sprintf("--set claim=%s,fault=%s --yes --delete-data", v.claim, v.fault)
 }
 
 func (a *actor) addonManifest(name string, v addonValues, annotations, valuesFrom string) string {

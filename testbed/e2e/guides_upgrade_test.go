@@ -60,12 +60,12 @@ func (r *revisionSteps) afterRollbackToFirst(s *shell, _ string) {
 	s.run("printf postgres://db/rotated | zae addon upgrade example --set-secret database.url=- --yes --wait")
 }
 
-// afterKeepSecrets also rolls back without the flag, which restores the earlier secret in spite of --no-delete-data.
+// afterKeepSecrets also rolls back with --keep-secrets=false, which restores the earlier secret in spite of --no-delete-data.
 func (r *revisionSteps) afterKeepSecrets(s *shell, _ string) {
 	r.checkRolledOut(s, "1.3.0", "info")
 	s.checkDatabaseURL("postgres://db/rotated")
 
-	s.zae(0, "addon", "rollback", "example", "--revision", "2", "--no-delete-data", "--yes", "--wait")
+	s.zae(0, "addon", "rollback", "example", "--revision", "2", "--keep-secrets=false", "--no-delete-data", "--yes", "--wait")
 	s.checkUnchanged(r.first, "PVC", "generated value", "secret input", "plain value")
 	s.checkAdmission("example", "readers", admitsRole, "/healthz")
 }

@@ -96,7 +96,7 @@ spec:
     spec: {containers: [{name: web, image: "example.org/web:1"}]}
 `})
 	before := d.get("zaddon/example", ".spec")
-	d.run(1, "upgrade example --atomic --yes --reset-values --clear-secret database.url --chart "+d.ref("unpullable"), "ImagePullBackOff", "it was rolled back")
+	d.run(1, "upgrade example --atomic --yes --delete-data --reset-values --clear-secret database.url --chart "+d.ref("unpullable"), "ImagePullBackOff", "it was rolled back")
 	if after := d.get("zaddon/example", ".spec"); after != before {
 		d.Errorf("spec = %s, want %s", after, before)
 	}

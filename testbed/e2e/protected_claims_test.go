@@ -154,9 +154,10 @@ func TestProtectedClaim_InTheCLI(t *testing.T) {
 	t.Log("the change still needs a review")
 	zae(1, "upgrade --all --yes", "it drops a PVC: PersistentVolumeClaim/keep: the PVC is no longer rendered")
 	zae(1, "upgrade keep --version 0.1.1 --no-delete-data --yes", "no longer mounted at /data")
+	zae(1, "upgrade keep --version 0.1.1 --yes", "no longer mounted at /data", "pass --delete-data")
 	s.wantClaim(uid, true)
 
-	zae(0, "upgrade keep --version 0.1.1 --yes --wait",
+	zae(0, "upgrade keep --version 0.1.1 --yes --delete-data --wait",
 		"PersistentVolumeClaim/keep is no longer rendered, and is kept", "Data at risk", " 0 delete,")
 	s.wantClaim(uid, false)
 	zae(0, "upgrade keep --version 0.1.1 --yes", "up to date")

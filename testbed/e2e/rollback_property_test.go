@@ -94,7 +94,7 @@ func (m *rollbackModel) rollBack() {
 	if m.random.IntN(4) == 0 { // a rollback replaces a pending change
 		m.change("upgrade --plan-only --set level=" + m.unique())
 	}
-	result := m.try("rollback --yes --revision " + number)
+	result := m.try("rollback --yes --keep-secrets=false --revision " + number)
 	if result.Exit != 0 && !strings.Contains(result.Stderr, "nothing of that revision") {
 		m.Fatal(result)
 	}

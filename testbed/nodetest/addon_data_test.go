@@ -72,7 +72,7 @@ func TestAddonData_FailedAtomicUpgradeRenamesClaim(t *testing.T) {
 	h.own("zaddon/" + name)
 	h.addWithFile(name)
 	for _, failure := range []string{"tag=absent", "service=another"} { // a pod that never starts, and an invalid manifest
-		r := h.zae(1, "addon", "upgrade", name, "--set", "claim=new", "--set", failure, "--atomic", "--timeout", "90s", "--yes")
+		r := h.zae(1, "addon", "upgrade", name, "--set", "claim=new", "--set", failure, "--atomic", "--timeout", "90s", "--yes", "--delete-data")
 		if !strings.Contains(r.Stdout, "PersistentVolumeClaim/renamed-old") {
 			t.Errorf("the plan does not name the PVC: %s", r)
 		}
@@ -83,7 +83,7 @@ func TestAddonData_FailedAtomicUpgradeRenamesClaim(t *testing.T) {
 		wait.For(h, "the failed revision's PVC is deleted", func() error { return wait.Equal(h.get("pvc/renamed-new", ".metadata.uid"), "") })
 	}
 
-	h.run(0, "addon upgrade renamed --set claim=new --atomic --yes")
+	h.run(0, "addon upgrade renamed --set claim=new --atomic --yes --delete-data")
 	wait.For(h, "a successful upgrade deletes the old PVC", func() error {
 		return wait.Equal(h.get("pvc/renamed-old", ".metadata.uid"), "")
 	})

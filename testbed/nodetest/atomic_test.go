@@ -80,7 +80,7 @@ func TestAtomic_RollsBackWithDataIntact(t *testing.T) {
 			h.run(0, "addon add "+h.pushChart(name, "{fault: none, claim: first}", atomicTemplate)+" --version 1.0.0 --mode shared --yes --wait")
 			h.exec("deploy/"+name, "echo written before the upgrade > /data/note")
 
-			r := h.run(1, "addon upgrade "+name+" --set claim=second --set fault="+test.fault+" --atomic --yes --timeout "+test.timeout,
+			r := h.run(1, "addon upgrade "+name+" --set claim=second --set fault="+test.fault+" --atomic --yes --delete-data --timeout "+test.timeout,
 				test.reason, "it was rolled back because --atomic is set")
 			t.Log(r.Stderr)
 

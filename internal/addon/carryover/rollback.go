@@ -65,7 +65,7 @@ func withCurrentSecrets(restored, current []v1alpha1.ValuesSource) []v1alpha1.Va
 // has restored the current ones.
 func HasNewerSecrets(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) bool {
 	history := a.Status.History
-	if len(history) == 0 || !sameSecrets(history[0].ValuesFrom, a.Spec.ValuesFrom) {
+	if len(history) == 0 || !SameSecrets(history[0].ValuesFrom, a.Spec.ValuesFrom) {
 		return false
 	}
 	return secretsOrigin(history, revision) > secretsOrigin(history, history[0])
@@ -75,14 +75,15 @@ func HasNewerSecrets(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) 
 func secretsOrigin(history []v1alpha1.Installation, revision v1alpha1.Installation) int64 {
 	for _, older := range history {
 		isParent := older.Revision == revision.Revision-1 || older.Revision == revision.RollbackTo
-		if isParent && sameSecrets(older.ValuesFrom, revision.ValuesFrom) {
+		if isParent && SameSecrets(older.ValuesFrom, revision.ValuesFrom) {
 			revision = older
 		}
 	}
 	return revision.Revision
 }
 
-func sameSecrets(a, b []v1alpha1.ValuesSource) bool { return slices.Equal(secretsOf(a), secretsOf(b)) }
+// SameSecrets reports whether two lists of sources have the same Secrets.
+func SameSecrets(a, b []v1alpha1.ValuesSource) bool { return slices.Equal(secretsOf(a), secretsOf(b)) }
 
 // SourceName returns KIND/NAME of an entry's object.
 func SourceName(entry v1alpha1.ValuesSource) string { return string(entry.Kind) + "/" + entry.Name }

@@ -116,21 +116,21 @@ func variationWarnings(result *worker.Result) (warnings []string) {
 
 // addReplacedKeys adds an effect for each key that does not keep its value or its object.
 func (c *Checked) addReplacedKeys(p *v1alpha1.Plan) {
-	add := func(message, input string) {
+	add := func(id, message, input string) {
 		if !slices.Contains(p.Effects, message) {
-			plan.Add(p, message, v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: v1alpha1.DetailKeyReplaced, Path: input})
+			plan.Add(p, message, v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: id, Path: input})
 		}
 	}
 	reported := slices.Clone(c.Random.Held)
 	for _, unkept := range c.Random.Unkept {
 		if !slices.Contains(c.Random.Held, unkept.Field) {
-			add(unkept.String(), unkept.Input)
+			add(v1alpha1.DetailKeyNotKept, unkept.String(), unkept.Input)
 			reported = append(reported, unkept.Field)
 		}
 	}
 	for _, change := range c.Random.Changes {
 		if !slices.Contains(reported, change.Field) {
-			add(change.String(), change.Input)
+			add(v1alpha1.DetailKeyReplaced, change.String(), change.Input)
 		}
 	}
 	for _, rename := range c.Random.Renames {

@@ -137,7 +137,7 @@ func TestDataAtRisk_NamesItsSubject(t *testing.T) {
 
 func TestDataEffectIDs(t *testing.T) {
 	t.Parallel()
-	want := []string{"data-deleted", "datastore-replaced", "generated-value-dropped", "key-replaced", "mount-changed"}
+	want := []string{"data-deleted", "datastore-replaced", "generated-value-dropped", "key-not-kept", "key-replaced", "mount-changed"}
 	if got := plan.DataEffectIDs(); !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -12,6 +12,7 @@ import (
 var effectKinds = map[string]effect.Kind{
 	v1alpha1.DetailDataDeleted:    effect.Data,
 	v1alpha1.DetailKeyReplaced:    effect.Data,
+	v1alpha1.DetailKeyNotKept:     effect.Data,
 	v1alpha1.DetailUnreachable:    effect.Downtime,
 	v1alpha1.DetailAccessWidened:  effect.Access,
 	v1alpha1.DetailRouteChanged:   effect.Access,

@@ -29,6 +29,10 @@ func installedUpgrade() undoFacts {
 func TestUndo_Command(t *testing.T) {
 	const downgrade = "zae addon upgrade notes --version 1.0.0"
 	claim := []v1alpha1.ObjectRef{{Kind: "PersistentVolumeClaim", Name: "notes-data"}}
+	replaceSecret := func(f *undoFacts) {
+		f.planned.Features = []string{apitype.FeatureCarryOver}
+		f.planned.ValuesFrom = []v1alpha1.ValuesSource{{Kind: v1alpha1.ValuesFromSecret, Name: "new", TargetPath: "token"}}
+	}
 
 	for name, tc := range map[string]struct {
 		edit func(*undoFacts)
@@ -52,6 +56,11 @@ func TestUndo_Command(t *testing.T) {
 			f.planned.Plan.DeletesData = claim
 			f.installed = false
 		}, downgrade},
+		"a secret was replaced on a terminal": {replaceSecret, "zae addon rollback notes"},
+		"a secret was replaced with --yes": {func(f *undoFacts) {
+			replaceSecret(f)
+			f.yes = true
+		}, "zae addon rollback notes --keep-secrets=false"},
 		"a plan replaced a suspended spec": {func(f *undoFacts) {
 			f.before.Suspended = true
 			f.installed = false
