@@ -106,3 +106,54 @@ test('names downtime beside the button of a rollback, which keeps the current se
   expect(atob(out) === testbed.canary, 'the Secret has the current password').toBe(true)
   expect((await addon()).values).toEqual({})
 })
+
+/** Returns the UID of a PVC, or '' if it does not exist. */
+async function claimUid(volume: string): Promise<string> {
+  const args = ['get', `pvc/${name}-${volume}`, '--ignore-not-found', '-o', 'jsonpath={.metadata.uid}']
+  return (await control({ do: 'kubectl', args })).out ?? ''
+}
+
+const deploys = (volume: string) =>
+  eventually(`the addon is ready with the volume ${volume}`, async () => {
+    const { phase, generation, observedGeneration } = await addon()
+    return phase === 'Ready' && observedGeneration === generation && (await claimUid(volume)) !== ''
+  })
+
+test('deletes a PVC once the name is typed, and keeps one that a rollback drops', async () => {
+  await deploys('data')
+  const v = await visit({ viewport: laptop })
+  await v.signIn()
+  const dialog = v.page.getByRole('dialog')
+  const nameField = dialog.getByLabel(/^This permanently deletes data/)
+  const kept = v.page.getByRole('list', { name: 'kept data' })
+
+  await edit(v, 'volume', 'other')
+  await expectBesideButton(v, 'Data at risk')
+  await (await v.enabledButton('Apply changes')).click()
+  await nameField.fill(name)
+  expect(await kept.count()).toBe(0)
+  await v.checkPage()
+  await v.capture('deleted PVC dialog')
+  await dialog.getByRole('button', { name: 'Apply changes' }).click()
+  await deploys('other')
+  await eventually('the confirmed PVC is deleted', async () => (await claimUid('data')) === '')
+  const uid = await claimUid('other')
+
+  await rollBack(v, 4)
+  const advice = await kept.innerText()
+  expect(advice).toContain('is kept; to use it again, revert the change')
+  expect(await v.page.locator('.op-delete').count()).toBe(0)
+  await v.capture('kept PVC plan')
+  await (await v.enabledButton('Roll back')).click()
+  await waitVisible(dialog.getByRole('list', { name: 'kept data' }))
+  expect(await nameField.count()).toBe(0)
+  await v.checkPage()
+  await v.capture('kept PVC dialog')
+  await dialog.getByRole('button', { name: 'Roll back' }).click()
+  await deploys('data')
+  await waitVisible(v.page.getByText('Kept data that the addon does not use'))
+  expect(await claimUid('other')).toBe(uid)
+
+  await control({ do: 'kubectl', args: (advice.split('run: kubectl ')[1] ?? '').trim().split(' ') })
+  expect(await claimUid('other')).toBe('')
+})

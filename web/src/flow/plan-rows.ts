@@ -30,6 +30,9 @@ export function entriesAt(doc: AddonChart, place: (typeof places)[number]): Plan
   return (doc.planSummary?.entries ?? []).filter((entry) => placeOf(entry) === place)
 }
 
+/** Whether an entry names data that the plan stops using, but keeps. */
+export const isKeptData = (entry: PlanEntry) => entry.id === 'object-kept'
+
 /** Formats the deployed and the planned version of the chart, if they differ. */
 export function versionChange(doc: AddonChart): string | undefined {
   const deployed = doc.deployedVersion ?? doc.lastAppliedChart?.version

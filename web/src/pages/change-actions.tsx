@@ -3,8 +3,8 @@ import type { AddonChart } from '../api/types'
 import { canRebase, type Draft } from '../flow/draft'
 import type { EditorState } from '../flow/editor-state'
 import type { OwnServices } from '../flow/own-services'
-import { Button, Checkbox, Dialog } from '../ui'
-import { AlertTitles, EffectAlerts, hasAlerts } from './effects'
+import { Button, Checkbox } from '../ui'
+import { AlertTitles, hasAlerts } from './effects'
 import { ServiceProgress } from './own-services'
 
 interface Props {
@@ -90,31 +90,4 @@ function Status({ state: { blocker, verb, shown }, own }: Pick<Props, 'state' | 
 const focusOnRelease = {
   onMouseDown: (e: MouseEvent) => e.preventDefault(),
   onMouseUp: (e: MouseEvent<HTMLElement>) => e.currentTarget.focus(),
-}
-
-export function ConfirmationDialog({
-  doc,
-  verb,
-  onConfirm,
-  onClose,
-}: {
-  doc: AddonChart
-  verb: string
-  onConfirm: () => void
-  onClose: () => void
-}) {
-  return (
-    <Dialog
-      title={`Confirm the plan for ${doc.name}`}
-      note={<AlertTitles effects={doc.planSummary?.entries} />}
-      onClose={onClose}
-      actions={
-        <Button variant="danger" onClick={onConfirm}>
-          {verb}
-        </Button>
-      }
-    >
-      <EffectAlerts effects={doc.planSummary?.entries} name={doc.name} />
-    </Dialog>
-  )
 }

@@ -319,6 +319,30 @@ describe('plan', () => {
     expect(alert.textContent).toContain('Look at it again')
   })
 
+  it('asks for the name if the plan deletes a PVC', async () => {
+    const message = 'PersistentVolumeClaim/data is deleted with its data'
+    instance.summary = {
+      entries: [{ kind: 'data', place: 'alert', alert: 'Data at risk', confirm: true, message }],
+      rows: [{ op: 'delete', object: { kind: 'PersistentVolumeClaim', name: 'data' }, deletesData: true }],
+    }
+    planned()
+    visit(instance, { page: 'plan', name: 'example' })
+    await screen.findByRole('region', { name: 'Images and ports table' })
+    await ready()
+    fireEvent.click(install())
+    const dialog = within(screen.getByRole('dialog'))
+    const confirm = (name: string) => {
+      fireEvent.change(dialog.getByLabelText(/^This permanently deletes data/), { target: { value: name } })
+      fireEvent.click(dialog.getByRole('button', { name: 'Apply changes' }))
+    }
+    confirm('exampel')
+    expect(screen.getByRole('dialog')).toBeTruthy()
+    expect(instance.writes()).toEqual([])
+    confirm('example')
+    await waitForPage('example')
+    expect(instance.get('example').suspended).toBe(false)
+  })
+
   it('confirms a risk to data, defaulting to Cancel', async () => {
     const message = 'PVC data is no longer mounted'
     instance.summary = { entries: [{ kind: 'data', place: 'alert', alert: 'Data at risk', confirm: true, message }] }

@@ -17,7 +17,8 @@ import { UnsavedTracker } from '../form'
 import { useIsCurrentPage, useRouter } from '../router'
 import { useServices } from '../services'
 import { Skeleton, Notice, useAnnounce } from '../ui'
-import { ActionBar, ConfirmationDialog } from './change-actions'
+import { ActionBar } from './change-actions'
+import { ConfirmationDialog } from './change-confirmation'
 import {
   ConflictNotice,
   InheritedNotes,

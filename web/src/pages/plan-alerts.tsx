@@ -3,6 +3,7 @@ import type { AddonChart, Plan } from '../api/types'
 import { originOf } from '../flow/draft'
 import { useDraft } from '../flow/draft-context'
 import { chartFailed, valuesErrors, countMissingInputs, countBlockers } from '../flow/plan-errors'
+import { isKeptData } from '../flow/plan-rows'
 import { extraValuesId } from '../form/edit-buffer'
 import { buildForm, fieldAt, type Form } from '../form/fields'
 import { withExamples } from '../form/messages'
@@ -11,7 +12,7 @@ import { useServices } from '../services'
 import { count, Notice } from '../ui'
 import { sanitize, sentence } from '../ui/text'
 import { EffectAlerts } from './effects'
-import { RuleLink } from './plan-entries'
+import { EntryList, RuleLink } from './plan-entries'
 
 /** Shows what must not be missed: why a plan is refused, and then lost data, wider access and downtime. */
 export function PlanAlerts({ doc }: { doc: AddonChart }) {
@@ -20,7 +21,19 @@ export function PlanAlerts({ doc }: { doc: AddonChart }) {
     <>
       <Blockers doc={doc} plan={doc.plan} />
       <EffectAlerts effects={doc.planSummary?.entries} name={doc.name} withHints />
+      <KeptDataNotice doc={doc} />
     </>
+  )
+}
+
+/** Follows the alerts, because the one about a lost mount would otherwise read like a deletion. */
+export function KeptDataNotice({ doc }: { doc: AddonChart }) {
+  const kept = doc.planSummary?.entries?.filter(isKeptData) ?? []
+  if (kept.length === 0) return null
+  return (
+    <Notice title="Data that is kept">
+      <EntryList label="kept data" addon={doc.name} entries={kept} />
+    </Notice>
   )
 }
 

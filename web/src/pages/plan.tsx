@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import type { AddonChart, Change, ObjectDiff, Plan, Workload } from '../api/types'
+import type { AddonChart, Change, ObjectDiff, Plan, PlanEntry, Workload } from '../api/types'
 import { chartFailed, countBlockers } from '../flow/plan-errors'
 import { describeReference } from '../flow/reference'
-import { entriesAt, sortObjects, nameOf, versionChange } from '../flow/plan-rows'
+import { entriesAt, isKeptData, sortObjects, nameOf, versionChange } from '../flow/plan-rows'
 import { isIsolated, routeFacts, splitRouteFacts } from '../flow/route'
 import { Badge, Card, count, Fold, Notice, Table, Facts } from '../ui'
 import { sanitize, sentence } from '../ui/text'
@@ -65,7 +65,8 @@ function Overview({ doc, plan, onChange }: { doc: AddonChart; plan: Plan; onChan
   const facts = isNew
     ? { Version: version, ...applicationFacts(doc, plan) }
     : { Application: appChanges && sanitize(`${doc.appVersion} → ${appVersion}`) }
-  const notes = entriesAt(doc, 'note').filter((entry) => entry.kind !== 'access' || !accessInOverview(doc))
+  const shownElsewhere = (entry: PlanEntry) => isKeptData(entry) || (entry.kind === 'access' && accessInOverview(doc))
+  const notes = entriesAt(doc, 'note').filter((entry) => !shownElsewhere(entry))
   const warnings = entriesAt(doc, 'warning')
   const hasFacts = isNew || appChanges
   if (!hasFacts && notes.length + warnings.length === 0 && !doc.releaseNotes?.length) return null
