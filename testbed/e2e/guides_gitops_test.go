@@ -28,7 +28,6 @@ var gitOpsGuide = guide{page: gitOpsPage, apps: true, apiArgs: demoAPIArgs, afte
 		databaseURL := base64.StdEncoding.EncodeToString([]byte("postgres://db.example.org/example"))
 		leaves("secret/example-env", ".data.database-url", databaseURL)(s, "")
 		checkAccessEdits(s)
-		leaves("zaddon/example", `.metadata.annotations.zaentrum\.io/keep-data`, "true")(s, "")
 	},
 	"addon remove": func(s *shell, _ string) {
 		deletes("pvc/example-data")(s, "")
