@@ -5378,6 +5378,10 @@ components:
           items:
             type: string
           type: array
+        dataLossID:
+          description: DataLossID is set if a change other than a deletion deletes
+            data that it does not copy. Confirming the plan stores it in spec.acceptDataLoss.
+          type: string
         deletesData:
           type: boolean
         effects:

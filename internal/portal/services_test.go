@@ -141,6 +141,7 @@ func TestServices_MigrationNeedsConfirmation(t *testing.T) {
 	confirm := b.changeService("PATCH", mainPath+"?dryRun=true", migrate, 200).Confirm
 	p := b.postgres()
 	p.Status = servicesv1.ServiceStatus{Phase: servicesv1.PhaseReady, ObservedGeneration: p.Generation}
+	p.Status.Applied = &servicesv1.Applied{Target: servicesv1.Target{Mode: servicesv1.ModeManaged, Ref: "Cluster/main"}}
 	updateStatus := sync.OnceValue(func() error { return b.cluster.Status().Update(t.Context(), p) })
 	b.transport.intercept(func(r *http.Request) *http.Response {
 		if r.Method == http.MethodPatch && !r.URL.Query().Has("dryRun") {
@@ -153,6 +154,9 @@ func TestServices_MigrationNeedsConfirmation(t *testing.T) {
 	var got apitype.Service
 	if b.expect("GET", mainPath, nil, 200, &got); got.Spec.Mode != servicesv1.ModeExternal || got.Status.Phase != servicesv1.PhaseProgressing {
 		t.Errorf("got %+v", got)
+	}
+	if got.Spec.AcceptDataLoss != "Cluster/main:Secret/prod" {
+		t.Errorf("after the confirmation, acceptDataLoss is %q", got.Spec.AcceptDataLoss)
 	}
 
 	var log apitype.Audit

@@ -16,6 +16,7 @@ type database struct {
 	// Either managed names the datastore, or external names a Secret.
 	managed, external                      string
 	retain, protected, skipVerify, abandon bool
+	acceptedLoss                           string
 }
 
 func postgresObject(name string) string { return "postgresclusters.services.zaentrum.io/" + name }
@@ -33,7 +34,8 @@ func (d database) manifest(name string) string {
 	return fmt.Sprintf(`apiVersion: services.zaentrum.io/v1alpha1
 kind: PostgresCluster
 metadata: {name: %s, annotations: {zaentrum.io/abandon: "%t"}}
-spec: {%s, deletionPolicy: %s, deletionProtection: %t, skipVerify: %t}`, name, d.abandon, target, deletionPolicy(d.retain), d.protected, d.skipVerify)
+spec: {%s, deletionPolicy: %s, deletionProtection: %t, skipVerify: %t, acceptDataLoss: %q}`,
+		name, d.abandon, target, deletionPolicy(d.retain), d.protected, d.skipVerify, d.acceptedLoss)
 }
 
 // fate is what happens to a managed datastore.
@@ -75,6 +77,22 @@ func newDatabaseSubject(a *actor) subject { return &databaseSubject{actor: a} }
 func (s *databaseSubject) cluster() string { return clusterResource + "/" + s.datastore }
 func (s *databaseSubject) migrating() bool { return s.datastore != "" && s.datastore != s.spec.managed }
 
+// replacesWithEmpty reports whether the spec selects a new Cluster, and does not accept the loss of the data.
+func (s *databaseSubject) replacesWithEmpty() bool {
+	return s.migrating() && s.spec.managed != "" && s.original == "" && s.spec.acceptedLoss == ""
+}
+
+func (s *databaseSubject) acceptEmpty() {
+	s.spec.acceptedLoss = "Cluster/" + s.datastore + ":Cluster/" + s.spec.managed
+}
+
+func (s *databaseSubject) toggleRetain() {
+	if s.replacesWithEmpty() { // otherwise the result of a second toggle would depend on whether the switch came first
+		s.acceptEmpty()
+	}
+	s.spec.retain = !s.spec.retain
+}
+
 // affected returns the Clusters that fate applies to.
 func (s *databaseSubject) affected() (clusters []string) {
 	if s.datastore != "" {
@@ -100,7 +118,7 @@ func (s *databaseSubject) fate() fate {
 		return held
 	case s.deleting:
 		return deleted
-	case !s.spec.skipVerify, s.sameServer, len(s.stuckPods) > 0 && s.original == "", s.consumer != "" && !s.consumerValues.healthy():
+	case s.replacesWithEmpty(), !s.spec.skipVerify, s.sameServer, len(s.stuckPods) > 0 && s.original == "", s.consumer != "" && !s.consumerValues.healthy():
 		return held
 	}
 	return deleted
@@ -111,7 +129,7 @@ func (s *databaseSubject) decide() {
 	if s.fate() == deleted {
 		s.allow(s.affected()...)
 	}
-	if s.migrating() && s.spec.skipVerify && !s.spec.protected && !s.sameServer {
+	if s.migrating() && s.spec.skipVerify && !s.spec.protected && !s.sameServer && !s.replacesWithEmpty() {
 		s.switched = true
 	}
 }
@@ -136,7 +154,7 @@ func (s *databaseSubject) operations(bool) []operation {
 	return slices.Concat(
 		[]operation{
 			s.edit("re-apply", 1, func() {}),
-			s.edit("toggle Retain", 2, func() { s.spec.retain = !s.spec.retain }),
+			s.edit("toggle Retain", 2, s.toggleRetain),
 			s.edit("toggle deletionProtection", 2, func() { s.spec.protected = !s.spec.protected }),
 		},
 		when(stable,
@@ -160,6 +178,7 @@ func (s *databaseSubject) operations(bool) []operation {
 		when(!s.deleting, operation{"kubectl delete", 4, s.kubectlDelete}),
 		when(s.deleting, s.edit("abandon", 2, func() { s.spec.abandon = true })),
 		when(!s.deleting && s.migrating() && !s.spec.skipVerify, s.edit("set skipVerify", 4, func() { s.spec.skipVerify = true })),
+		when(!s.deleting && s.replacesWithEmpty(), s.edit("accept the loss", 4, s.acceptEmpty)),
 		when(!s.deleting && s.migrating() && !s.switched, s.edit("revert", 5, s.revert)),
 		when(stable && s.datastore != "" && len(s.stuckPods) == 0, operation{"delete the Cluster by hand", 3, s.loseCluster}),
 	)
@@ -207,6 +226,10 @@ func (s *databaseSubject) migrate() {
 	if s.datastore != "" && s.chance(70) {
 		s.useExternal(s.chance(45))
 	}
+	s.spec.acceptedLoss = ""
+	if s.replacesWithEmpty() && (s.spec.retain || s.chance(50)) {
+		s.acceptEmpty()
+	}
 }
 
 func (s *databaseSubject) useExternal(sameServer bool) {
@@ -230,6 +253,9 @@ func (s *databaseSubject) migrateWithCLI() {
 	s.useExternal(false)
 	s.spec.skipVerify = s.chance(65)
 	command := fmt.Sprintf("service update postgres/%s --external %s --skip-verify=%t --yes", s.service, s.spec.external, s.spec.skipVerify)
+	if s.datastore != "" {
+		command += " --accept-data-loss Cluster/" + s.datastore + ":Secret/" + s.spec.external
+	}
 	if s.refusesDataLoss() {
 		s.spec = before
 		s.zaeFails("%s", command)
@@ -346,7 +372,7 @@ func (s *databaseSubject) settle() {
 
 // awaitHeld waits until the status gives a reason for keeping the datastore.
 func (a *actor) awaitHeld(service string) {
-	reasons := []string{"InUse", "DeletionProtected", "DatastoreInUse", "VerificationFailed", "WaitingForConsumers"}
+	reasons := []string{"InUse", "DeletionProtected", "DataNotCopied", "DatastoreInUse", "VerificationFailed", "WaitingForConsumers"}
 	a.await(service, "reports why it keeps its datastore", func(o *unstructured.Unstructured) bool {
 		conditions := fieldOf(o, "status.conditions")
 		return observed(o) && slices.ContainsFunc(reasons, func(reason string) bool { return strings.Contains(conditions, "reason:"+reason+" ") })

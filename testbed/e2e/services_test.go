@@ -46,7 +46,10 @@ func TestServices_Lifecycle(t *testing.T) {
 	external := url.URL{Scheme: "postgresql", User: url.UserPassword("app", h.canary), Host: "db.example.org:5432", Path: "app"}
 	h.kubectl("create", "secret", "generic", "company-db", "--from-literal=uri="+external.String())
 	version := h.get("secret/company-db", ".metadata.resourceVersion")
-	h.checkOutput(h.zae(1, "service", "update", "postgres/main", "--external", "company-db", "--yes", "--wait"),
+	const loss = "Cluster/main:Secret/company-db"
+	h.checkOutput(h.zae(1, "service", "update", "postgres/main", "--external", "company-db", "--yes"), "--yes does not confirm", loss)
+	h.waitField("postgresclusters/main", ".spec.mode", "managed")
+	h.checkOutput(h.zae(1, "service", "update", "postgres/main", "--external", "company-db", "--accept-data-loss", loss, "--yes", "--wait"),
 		"deletes the data in Cluster/main", "Cluster/main is kept", "--skip-verify") // no database runs here
 	h.waitConnection("main-rw", h.canary, "")
 	h.checkOutput(h.zae(0, "service", "update", "postgres/main", "--skip-verify", "--yes", "--wait"),

@@ -172,7 +172,7 @@ func (h *harness) checkLiteLLMOperator() {
 	// While its next pod cannot be scheduled, the gateway is not ready, and the database of its running pod stays.
 	h.kubectl("patch", gateway, "--type=merge", "-p", `{"spec": {"managed": {"overrides": {"resources": {"requests": {"memory": "900Ti"}}}}}}`)
 	waitMessage(gateway, "Unschedulable: no node is available: not enough memory")
-	h.run(0, "service update postgres/db --datastore-name next --yes")
+	h.run(0, "service update postgres/db --datastore-name next --accept-data-loss Cluster/db:Cluster/next --yes")
 	waitMessage("postgresclusters/db", "old pods to terminate")
 	h.checkFields(map[string]string{"litellminstances/llm-gateway .status.ready": "true", "clusters.postgresql.cnpg.io/db .metadata.name}{.metadata.deletionTimestamp": "db"})
 	h.kubectl("patch", gateway, "--type=merge", "-p", `{"spec": {"managed": {"overrides": null}}}`)

@@ -76,7 +76,7 @@ func (h *harness) migrateWithVerification(keptPassword string) {
 	}
 	kept := "kept-rw." + h.Namespace + ".svc"
 	setTarget("wrong", kept)
-	h.run(1, "service update postgres/source --external target --yes --wait", "deletes the data in Cluster/source", "rejected the credentials")
+	h.run(1, "service update postgres/source --external target --accept-data-loss Cluster/source:Secret/target --yes --wait", "deletes the data in Cluster/source", "rejected the credentials")
 	for _, attempt := range []struct{ password, host, want string }{
 		{"wrong", kept, "rejected the credentials"},
 		{keptPassword, "no-server." + h.Namespace + ".svc", "cannot connect to the new datastore: connection refused"},

@@ -32,7 +32,7 @@ var specFlags = []struct {
 	{name: "extensions", path: "managed.extensions", usage: "comma-separated `NAMES` of the extensions to create in a postgres database"},
 	{name: "memory", path: "managed.memory", usage: "memory `LIMIT` per postgres or redis replica (initially 2Gi)"},
 	{name: "cpu", path: "managed.cpu", usage: "`LIMIT` on CPU per postgres or redis replica, such as 500m (default none)"},
-	{name: "accept-data-loss", path: "acceptDataLoss", usage: "continue without the data that the status reports, by the `ID` that it names"},
+	{name: "accept-data-loss", path: "acceptDataLoss", usage: "continue without the data that the status or a refused change names, by its `ID`"},
 	{name: "deletion-policy", path: "deletionPolicy", usage: "`POLICY` for managed data that is no longer needed: Delete or Retain"},
 	{name: "type", path: "type", usage: "`TYPE` of a redis service: standalone or replication"},
 	{name: "postgres", path: "postgresRef.name", usage: "`NAME` of the postgres service that a gateway uses"},

@@ -47,7 +47,7 @@ func (p *pass) connect(ctx context.Context) error {
 	}
 
 	p.published = c
-	status.Applied.Target = target
+	serviceplan.Publish(status.Applied, target)
 	status.Binding = &servicesv1.LocalReference{Name: name}
 	recordAddress(status, c)
 	p.monitorConnection(c, d.notReady == nil)

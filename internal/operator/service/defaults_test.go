@@ -114,7 +114,7 @@ var defaultsTests = map[string]func(*fixture){
 		f.update("postgres/older", "managed: {overrides: null}", "Ready")
 		f.equal("an existing database's locale", nil, f.field("Cluster/older", "spec.bootstrap.initdb.localeCollate"))
 		f.update(db, "managed: {locale: de-DE}", "Rejected")
-		f.update(db, "managed: {name: german}"+skipVerify, "Ready")
+		f.update(db, "managed: {name: german}, acceptDataLoss: 'Cluster/main:Cluster/german'"+skipVerify, "Ready")
 		f.update(db, "managed: {locale: null}", "Ready")
 		f.equal("locale", "de-DE", f.field("Cluster/german", "spec.bootstrap.initdb.icuLocale"))
 	},

@@ -2,6 +2,7 @@ package service_test
 
 import (
 	"fmt"
+	"net/http"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -45,13 +46,14 @@ var migrationTests = map[string]func(*fixture){
 		const ref = "redis/cache"
 		f.provision(ref, "")
 		f.checkExists(true, "Redis/cache-redis")
-		f.update(ref, "type: replication"+skipVerify, "Ready")
+		f.patch(ref, "spec: {type: replication"+skipVerify+"}")
+		f.acceptLoss(ref, "DataNotCopied")
 		f.equal("uri", "redis://:"+f.secret("cache-redis-repl-auth", "password")+"@cache-redis-repl-master.NS.svc:6379", f.connection(ref, "uri"))
 		f.checkExists(false, "Redis/cache-redis", "Secret/cache-redis-auth")
 	},
 	"migration/rename waits for the new datastore": func(f *fixture) {
 		f.provision(db, "")
-		f.update(db, "managed: {name: slow}"+skipVerify, "DatastoreNotReady")
+		f.update(db, "managed: {name: slow}, acceptDataLoss: 'Cluster/main:Cluster/slow'"+skipVerify, "DatastoreNotReady")
 		f.equal("host", "main-rw.NS.svc", f.connection(db, "host"))
 		f.equal("orphans", "[Cluster/main]", f.service(db).Status.Applied.Orphans)
 		f.checkExists(true, "Cluster/main")
@@ -59,6 +61,55 @@ var migrationTests = map[string]func(*fixture){
 		f.wait(db, "Ready")
 		f.equal("host", "slow-rw.NS.svc", f.connection(db, "host"))
 		f.checkExists(false, "Cluster/main")
+	},
+	"migration/an empty datastore waits, and a revert is free": func(f *fixture) {
+		f.provision(db, "managed: {name: pantry}"+skipVerify)
+		uid := f.get("Cluster/pantry").GetUID()
+		f.update(db, "managed: null", "DataNotCopied")
+		f.waitMessage(db, "DataNotCopied", "--accept-data-loss Cluster/pantry:Cluster/main")
+		f.update(db, "acceptDataLoss: 'Cluster/pantry:Cluster/other'", "DataNotCopied")
+		f.checkExists(false, "Cluster/main")
+		f.equal("host", "pantry-rw.NS.svc", f.connection(db, "host"))
+		f.update(db, "managed: {name: pantry}", "Ready")
+		f.equal("UID", uid, f.get("Cluster/pantry").GetUID())
+
+		f.update(db, "managed: null, deletionPolicy: Retain", "Ready")
+		f.checkHandedOver("Cluster/pantry")
+	},
+	"migration/an empty datastore does not replace a lost one": func(f *fixture) {
+		f.provision(db, "managed: {name: pantry}, deletionPolicy: Retain")
+		f.delete("Cluster/pantry")
+		f.wait(db, "DatastoreLost")
+		f.update(db, "managed: null", "DataNotCopied")
+		f.checkExists(false, "Cluster/main")
+		f.acceptLoss(db, "DataNotCopied")
+		f.equal("host", "main-rw.NS.svc", f.connection(db, "host"))
+	},
+	"migration/the target of an abandoned copy is still empty": func(f *fixture) {
+		f.provision(db, managed+skipVerify)
+		f.update(db, "managed: {name: slow, locale: C}, copyData: true", "DatastoreNotReady")
+		f.update(db, "copyData: false", "DataNotCopied")
+		f.must(f.fakeReady("Cluster/slow"))
+		f.update(db, "managed: {instances: 2}", "DataNotCopied")
+		f.equal("host", "main-rw.NS.svc", f.connection(db, "host"))
+	},
+	"migration/a commit does not delete data for an existing server": func(f *fixture) {
+		f.createExternalSecret()
+		f.create(db, fluxLabel+", spec: {}")
+		f.wait(db, "Ready")
+		f.update(db, external, "DataNotCopied")
+		f.equal("host", "main-rw.NS.svc", f.connection(db, "host"))
+		f.acceptLoss(db, "DataNotCopied")
+		f.checkExists(false, "Cluster/main")
+	},
+	"migration/returns to the old datastore after the switch": func(f *fixture) {
+		f.provision(db, managed+skipVerify)
+		allow := f.deny(http.MethodDelete, f.clusterPath("main"))
+		defer allow()
+		f.update(db, "managed: {name: next}, acceptDataLoss: 'Cluster/main:Cluster/next'", "Forbidden")
+		f.equal("host after the switch", "next-rw.NS.svc", f.connection(db, "host"))
+		f.update(db, "managed: null", "Ready")
+		f.equal("host after the revert", "main-rw.NS.svc", f.connection(db, "host"))
 	},
 	"migration/reverted before cleanup": func(f *fixture) {
 		f.provision(db, "")

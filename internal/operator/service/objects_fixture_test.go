@@ -207,6 +207,7 @@ const (
 	skipVerify   = ", skipVerify: true" // the fake operators run no server
 	external     = verified + skipVerify
 	externalURI  = "postgres://user:" + canary + "@db.example.org/notes?sslmode=require"
+	fluxLabel    = "metadata: {labels: {kustomize.toolkit.fluxcd.io/name: apps}}"
 	clusterSpec  = "spec: {instances: 1, storage: {size: 1Gi}}"
 	workloadSpec = "spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: a}]}}}"
 )

@@ -112,8 +112,8 @@ var verificationTests = map[string]func(*fixture){
 
 		// A new managed datastore must accept connections too.
 		f.update(db, managed, "Ready")
-		f.update(db, "managed: {name: second}", "VerificationFailed")
-		f.update(db, "managed: {name: third}", "Ready")
+		f.update(db, "managed: {name: second}, acceptDataLoss: 'Cluster/main:Cluster/second'", "VerificationFailed")
+		f.update(db, "managed: {name: third}, acceptDataLoss: 'Cluster/main:Cluster/third'", "Ready")
 		f.checkExists(false, "Cluster/main", "Cluster/second")
 	},
 	"verification/is repeated after the switch": func(f *fixture) {

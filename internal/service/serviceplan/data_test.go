@@ -121,3 +121,41 @@ func TestCompute_RevertOfHeldMigrationHasNoWarning(t *testing.T) {
 		t.Errorf("got %+v", plan)
 	}
 }
+
+func TestCompute_NamesUncopiedData(t *testing.T) {
+	const external = "mode: external, external: {secretName: theirs}"
+	const renamed, retain = "managed: {name: next}", ", deletionPolicy: Retain"
+	for _, test := range []struct{ published, from, to, want string }{
+		{"mode: managed", "mode: managed", renamed, "Cluster/main:Cluster/next"},
+		{"mode: managed", "mode: managed", external, "Cluster/main:Secret/theirs"},
+		{"mode: managed", "mode: managed, skipVerify: true", external + ", skipVerify: true", "Cluster/main:Secret/theirs"},
+		{"mode: managed", "mode: managed", renamed + ", copyData: true", ""},
+		{"mode: managed", "mode: managed", renamed + retain, ""},
+		{"mode: managed", "mode: managed", "", ""},
+		// A migration has yet to switch.
+		{"mode: managed", renamed, "mode: managed", ""},
+		{"mode: managed", renamed, "managed: {name: next, instances: 2}", "Cluster/main:Cluster/next"},
+		{"mode: managed", renamed + ", copyData: true", renamed, "Cluster/main:Cluster/next"},
+		{"mode: managed", external + ", acceptDataLoss: 'Cluster/main:Secret/theirs'", external + ", acceptDataLoss: 'Cluster/main:Secret/theirs', skipVerify: true", ""},
+		// It has switched, and Cluster/main still exists.
+		{renamed, renamed, "managed: {name: next, instances: 2}", ""},
+		{renamed, renamed, "mode: managed", "Cluster/next:Cluster/main"},
+		{renamed, renamed + ", deletionProtection: true", renamed, "Cluster/main:Cluster/next"},
+	} {
+		current, desired := postgres(t, test.from), postgres(t, test.to)
+		current.Status.Applied = &servicesv1.Applied{
+			Target:  serviceplan.Target(postgres(t, test.published)),
+			Objects: []servicesv1.ObjectReference{{Kind: serviceplan.KindCluster, Name: "main"}},
+		}
+		if got := serviceplan.Compute(current, desired, nil).DataLossID; got != test.want {
+			t.Errorf("%+v: got %q", test, got)
+		}
+		if test.want == "" {
+			continue
+		}
+		desired.Spec.AcceptDataLoss = test.want
+		if err := serviceplan.Check(current, desired); err != nil {
+			t.Errorf("%+v: accepting the loss fails: %v", test, err)
+		}
+	}
+}

@@ -113,6 +113,14 @@ func Applied(s *servicesv1.Service) servicesv1.Applied {
 	return *cmp.Or(s.Status.Applied, &servicesv1.Applied{})
 }
 
+// Publish records that the connection Secret points to a datastore.
+func Publish(applied *servicesv1.Applied, target servicesv1.Target) {
+	if applied.Ref != target.Ref {
+		applied.Previous = applied.Ref
+	}
+	applied.Target = target
+}
+
 // Owned returns the objects that the status records, oldest first.
 func Owned(s *servicesv1.Service) []servicesv1.ObjectReference {
 	return slices.Concat(Applied(s).Orphans, Applied(s).Objects)

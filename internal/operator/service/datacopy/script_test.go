@@ -168,11 +168,21 @@ func TestCopyScript_RefusesToLeaveOtherDatabases(t *testing.T) {
 		t.Errorf("reported %q, want wiki", got)
 	}
 	f.server.Do(t, "DROP DATABASE wiki")
-	f.run("check", "shop", "shop", 0)
+	f.run("check", "shop", "shop", 21) // the other databases were reported first
 	f.server.Do(t, "CREATE TABLE pages ()")
 	if got := f.run("copy", "shop", "shop", 17); got != "postgres" {
 		t.Errorf("reported %q, want postgres", got)
 	}
+}
+
+func TestCopyScript_RefusesASourceWithoutTables(t *testing.T) {
+	f := &scriptFixture{T: t, server: postgrestest.Start(t)}
+	f.bin = filepath.Dir(f.server.Program("psql"))
+	f.create("stock")
+	f.create("app")
+	f.run("check", "stock", "app", 21)
+	f.query("stock", "SET ROLE stock; CREATE TABLE items ()")
+	f.run("check", "stock", "app", 0)
 }
 
 func TestCopyScript_KeepsLocaleAndSettings(t *testing.T) {

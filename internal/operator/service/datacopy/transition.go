@@ -139,7 +139,7 @@ func (p Copier) observe(ctx context.Context, progress Progress) (state, error) {
 			return state{}, err
 		}
 		if published != nil && published.Annotations[scope.AnnotationRevision] != current.SourceRevision {
-			status.Applied.Target = current.Target // the controller may have exited before it stored this
+			serviceplan.Publish(status.Applied, current.Target) // the controller may have exited before it stored this
 		}
 	}
 	s := state{targetReady: progress.Target != nil}
