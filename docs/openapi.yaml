@@ -4095,6 +4095,37 @@ components:
       - kind
       - name
       type: object
+    PrunedService:
+      description: PrunedService is what remains of a service that was deleted without
+        its data. A new service of the same name takes it back.
+      properties:
+        advice:
+          description: How to bring the service back.
+          type: string
+        datastores:
+          description: The managed datastores that keep running, as KIND/NAME.
+          items:
+            type: string
+          type: array
+        deleteCommands:
+          description: The shell commands that permanently delete the datastores,
+            their keys and the remaining Secrets.
+          items:
+            type: string
+          type: array
+        service:
+          description: The service, as KIND/NAME.
+          type: string
+        usedBy:
+          description: The addons and services that still connect to it.
+          items:
+            type: string
+          type: array
+      required:
+      - service
+      - advice
+      - deleteCommands
+      type: object
     Readiness:
       description: Readiness is the JSON response to GET /readyz. The status is 200
         if ready, otherwise 503.
@@ -5284,6 +5315,12 @@ components:
     ServiceList:
       description: ServiceList is the response to GET /api/portal/services.
       properties:
+        kept:
+          description: The services that were pruned, and have left data or consumers
+            behind.
+          items:
+            $ref: '#/components/schemas/PrunedService'
+          type: array
         services:
           description: Grouped by kind and sorted by name.
           items:

@@ -69,10 +69,10 @@ rules:
   - apiGroups: [""]
     resources: [secrets]
     verbs: [create, update, patch, delete]
-  # Keep an addon's record with a retained database. Some clusters require delete to change an owner reference.
+  # Record a pruned service, and keep an addon's record with a retained database.
   - apiGroups: [""]
     resources: [configmaps]
-    verbs: [list, patch, delete]
+    verbs: [list, create, patch, delete]
   # Copy data in a migration.
   - apiGroups: [batch]
     resources: [jobs]

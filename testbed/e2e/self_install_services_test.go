@@ -38,7 +38,25 @@ func TestSelfInstall_ServicesWithCatalog(t *testing.T) {
 
 	h.checkControllerHints()
 	h.addExample()
+	h.checkUninstallKeepsPruned()
+	h.kubectl("label", "postgresclusters/main", "kustomize.toolkit.fluxcd.io/name=apps") // the uninstall is not a prune
 	h.checkCompleteRemoval()
+}
+
+// checkUninstallKeepsPruned prunes a service, reads the plan, and then deletes its data.
+func (h *installHarness) checkUninstallKeepsPruned() {
+	h.run(0, "service create postgres/orchard --yes --wait")
+	h.kubectl("label", "postgresclusters/orchard", "kustomize.toolkit.fluxcd.io/name=apps")
+	h.kubectl("delete", "postgresclusters/orchard")
+	plan := h.run(0, "uninstall --dry-run --delete-addons --delete-services --details", "pruned service postgres/orchard")
+	if strings.Contains(plan, "uninstall cloudnative-pg") || strings.Contains(plan, "uninstall cert-manager") {
+		h.Errorf("the plan uninstalls an operator that the kept database needs:\n%s", plan)
+	}
+	h.run(0, "service create postgres/orchard --yes --wait")
+	h.run(0, "service delete postgres/orchard --yes --wait")
+	wait.For(h, "only postgres/main uses the operators", func() error {
+		return wait.Equal(h.kubectl("get", "capability/cloudnative-pg", "capability/cert-manager", "-o", "jsonpath={.items[*].status.consumers}"), "1 1")
+	})
 }
 
 // checkControllerHints runs the hints for a controller that is stopped, and for one that is not installed.
@@ -82,6 +100,9 @@ func (h *installHarness) checkCompleteRemoval() {
 	})
 	if left := h.kubectl("get", "deployments,crds", "-A", "-o", "name"); strings.Contains(left, "deployment") || strings.Contains(left, "zaentrum.io") {
 		h.Errorf("the uninstall left:\n%s", left)
+	}
+	if left := h.kubectl("get", clusterResource, "-o", "name"); left != "" {
+		h.Errorf("the uninstall left %s", left)
 	}
 	h.kubectl("delete", "namespace", "zaentrum", "zae-services", "cert-manager", "cnpg-system", "--timeout=2m")
 }

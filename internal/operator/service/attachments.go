@@ -14,11 +14,7 @@ import (
 
 // attach applies an object that configures a datastore and holds no data. Kubernetes deletes it with the datastore.
 func (p *pass) attach(ctx context.Context, owner *unstructured.Unstructured, o servicesv1.ObjectReference, spec tree) (*unstructured.Unstructured, error) {
-	desired := upstream.New(o.Kind, o.Name, spec)
-	p.Mark(desired)
-	desired.SetOwnerReferences([]metav1.OwnerReference{
-		{APIVersion: owner.GetAPIVersion(), Kind: owner.GetKind(), Name: owner.GetName(), UID: owner.GetUID()},
-	})
+	desired := p.newAttachment(owner, o, spec)
 	live, err := p.GetObject(ctx, o)
 	if err != nil {
 		return nil, err
@@ -32,9 +28,19 @@ func (p *pass) attach(ctx context.Context, owner *unstructured.Unstructured, o s
 	return p.ApplyObject(ctx, desired)
 }
 
+func (p *pass) newAttachment(owner *unstructured.Unstructured, o servicesv1.ObjectReference, spec tree) *unstructured.Unstructured {
+	u := upstream.New(o.Kind, o.Name, spec)
+	p.Mark(u)
+	u.SetOwnerReferences([]metav1.OwnerReference{
+		{APIVersion: owner.GetAPIVersion(), Kind: owner.GetKind(), Name: owner.GetName(), UID: owner.GetUID()},
+	})
+	return u
+}
+
 // detach deletes what attach has created.
 func (p *pass) detach(ctx context.Context, o servicesv1.ObjectReference) error {
-	if p.Service.Generation == 1 && !p.restoresAddon { // no earlier spec can have requested it
+	hasEarlierSpec := p.Service.Generation > 1 || p.Service.Status.TakenBack
+	if !hasEarlierSpec && !p.restoresAddon {
 		return nil
 	}
 	live, err := p.activeObject(ctx, o)

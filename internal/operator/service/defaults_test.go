@@ -95,17 +95,17 @@ var defaultsTests = map[string]func(*fixture){
 		f.update(db, "managed: {extensions: null}", "Ready")
 		f.checkExists(false, database)
 	},
-	"defaults/the NetworkPolicy is restored, and deleted when zae stops managing it": func(f *fixture) {
+	"defaults/the NetworkPolicy is restored, and deleted only when it is turned off": func(f *fixture) {
 		const policy = "NetworkPolicy/zaentrum-redis-cache-redis"
 		f.provision(cache, "deletionPolicy: Retain, managed: {consumersOnly: true}")
 		f.delete(policy)
 		f.waitField(policy, "spec.podSelector.matchLabels.app", "cache-redis")
 		f.update(cache, "managed: {consumersOnly: false}", "Ready")
-		f.checkExists(false, policy)
+		f.waitField(policy, "metadata.uid", nil)
 		f.update(cache, "managed: {consumersOnly: true}", "Ready")
 		f.checkExists(true, policy)
 		f.remove(cache)
-		f.checkExists(false, policy)
+		f.checkExists(true, policy)
 	},
 	"defaults/a new database has a Unicode locale, and keeps it": func(f *fixture) {
 		f.provision(db, "")

@@ -18,6 +18,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	chartregistry "zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/operator"
@@ -159,6 +160,10 @@ func (f *fixture) deleteEverything() {
 	for _, kinds := range []string{"chatui gateway postgres clickhouse redis meilisearch", upstreamKinds} {
 		for kind := range strings.FieldsSeq(kinds) {
 			for _, u := range f.list(kind) {
+				if v1alpha1.DeletionKeepsData(&u) { // a kept release would not be deleted below
+					unmark := f.mergePatch(`metadata: {annotations: {zaentrum.io/keep-data: "false"}}`)
+					f.must(client.IgnoreNotFound(server.admin.Patch(context.Background(), &u, unmark)))
+				}
 				f.must(client.IgnoreNotFound(server.admin.Delete(context.Background(), &u)))
 			}
 		}

@@ -8,6 +8,7 @@ import (
 
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
+	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // keeperIdentity is the key of the operator's Secret with which ClickHouse authenticates to Keeper.
@@ -21,7 +22,7 @@ func (p *pass) keepKeeperIdentity(ctx context.Context, in *input) error {
 	if err != nil {
 		return err
 	}
-	saved, err := p.GetSecret(ctx, name+"-"+keeperIdentity)
+	saved, err := p.GetSecret(ctx, serviceplan.KeeperIdentity(in.Name))
 	if err != nil {
 		return err
 	}
@@ -37,7 +38,7 @@ func (p *pass) keepKeeperIdentity(ctx context.Context, in *input) error {
 	case in.live == nil && saved != nil && len(current.OwnerReferences) > 0:
 		return pending.Waiting(pending.ReasonWaitingForDeletion, "waiting for Secret %s of the previous ClickHouseCluster to be deleted", name)
 	case in.live != nil && saved == nil && current != nil && len(current.Data[keeperIdentity]) > 0:
-		return create(name+"-"+keeperIdentity, current)
+		return create(serviceplan.KeeperIdentity(in.Name), current)
 	}
 	return nil
 }

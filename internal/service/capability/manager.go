@@ -36,6 +36,8 @@ type Options struct {
 	Upgrade UpgradePolicy
 	// IgnoreCustomResources allows uninstalling a capability while the user's custom resources exist.
 	IgnoreCustomResources bool
+	// NeededByKeptData, which is optional, reports whether IgnoreCustomResources does not apply to a capability.
+	NeededByKeptData func(ctx context.Context, id string) (bool, error)
 	// RetryInterval is the first delay after a failure and between polls. It defaults to 5 seconds.
 	RetryInterval time.Duration
 	// InUse reports whether any service needs a capability. It must read from the API server, not from a cache.

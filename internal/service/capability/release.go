@@ -131,12 +131,16 @@ func (m *Manager) uninstall(ctx context.Context, d *Descriptor, state *releaseSt
 
 	crds := slices.Compact(slices.Sorted(slices.Values(slices.Concat(d.CRDs, record.CRDs))))
 	remaining, err := m.findCustomResources(ctx, d, crds)
+	if err != nil {
+		return err
+	}
+	ignored, err := m.ignoresCustomResources(ctx, d.ID)
 	switch {
 	case err != nil:
 		return err
 	case remaining.finalizing:
 		return errPostponed
-	case remaining.count > 0 && !m.opts.IgnoreCustomResources:
+	case remaining.count > 0 && !ignored:
 		blocked := blockedError(d.ID + " stays installed because it manages " + remaining.String())
 		if !errors.Is(lastErr, blocked) {
 			m.emit(state, corev1.EventTypeWarning, ReasonUninstallBlocked, "%s", blocked.withAdvice(d.ID))
@@ -155,6 +159,14 @@ func (m *Manager) uninstall(ctx context.Context, d *Descriptor, state *releaseSt
 		return m.purge(ctx, d, state, record.CRDs)
 	}
 	return nil
+}
+
+func (m *Manager) ignoresCustomResources(ctx context.Context, id string) (bool, error) {
+	if !m.opts.IgnoreCustomResources || m.opts.NeededByKeptData == nil {
+		return m.opts.IgnoreCustomResources, nil
+	}
+	needed, err := m.opts.NeededByKeptData(ctx, id)
+	return !needed, err
 }
 
 // purge deletes the CRDs of an uninstalled release, unless a custom resource or another installation uses them.

@@ -62,6 +62,22 @@ func (r Record) HasDatastore() bool {
 	return slices.ContainsFunc(serviceplan.Owned(r.Earlier()), serviceplan.IsData)
 }
 
+// Datastores returns what keeps running, as KIND/NAME.
+func (r Record) Datastores() (names []string) {
+	s := r.Earlier()
+	for _, o := range serviceplan.Owned(s) {
+		if serviceplan.PrimaryOf(s, o).Is(o) {
+			names = append(names, o.String())
+		}
+	}
+	return names
+}
+
+// Needs reports whether a kept object needs an operator.
+func (r Record) Needs(capability string) bool {
+	return slices.Contains(serviceplan.UsedCapabilities(r.Earlier()), capability) && len(r.Datastores()) > 0
+}
+
 // Advice states how to bring the service back.
 func (r Record) Advice() string {
 	return "restore its manifest in Git, or run zae service create " + r.Service + " with its earlier settings"
@@ -102,6 +118,16 @@ func List(ctx context.Context, from client.Reader, namespace string) ([]*Record,
 		}
 	}
 	return records, nil
+}
+
+// Find returns the record of a service among those of one namespace, or nil.
+func Find(records []*Record, ref servicesv1.Ref) *Record {
+	for _, record := range records {
+		if record.Ref() == ref {
+			return record
+		}
+	}
+	return nil
 }
 
 func decode(object *corev1.ConfigMap) (*Record, error) {

@@ -159,3 +159,50 @@ func TestCompute_NamesUncopiedData(t *testing.T) {
 		}
 	}
 }
+
+func TestCompute_DeletionOfAMarkedService(t *testing.T) {
+	for keepData, want := range map[string]string{"": "delete main", "false": "delete main", "true": "keep main"} {
+		s := postgres(t, "deletionProtection: true, managed: {consumersOnly: true}")
+		s.Annotations = map[string]string{"argocd.argoproj.io/tracking-id": "farm", "zaentrum.io/keep-data": keepData}
+		plan := serviceplan.Compute(s, nil, nil)
+		if describe(plan) != want || plan.Protected != (keepData != "true") || s.Annotations["zaentrum.io/keep-data"] != keepData {
+			t.Errorf("keep-data %q: got %+v, want %s", keepData, plan, want)
+		}
+	}
+}
+
+func TestCompute_HandOverKeepsThePolicy(t *testing.T) {
+	current := postgres(t, "deletionPolicy: Retain, managed: {consumersOnly: true}")
+	for _, to := range []string{"", "mode: adopt, adopt: {name: main}"} {
+		for _, e := range serviceplan.Compute(current, postgres(t, to), nil).Effects {
+			if e.Widens {
+				t.Errorf("to %q: %s", to, e.Message)
+			}
+		}
+	}
+}
+
+func TestCheck_ConsumersOnlyMustHaveAnEffect(t *testing.T) {
+	const on, adopt, external = ", managed: {consumersOnly: true}", "mode: adopt, adopt: {name: theirs}", "mode: external, external: {secretName: theirs}"
+	for _, test := range []struct {
+		from, to, restricted string
+		refused              bool
+	}{
+		{to: adopt + on},
+		{to: external + on, refused: true},
+		{from: adopt, to: adopt + on, refused: true},
+		{from: adopt, to: adopt + on, restricted: "Cluster/theirs"},
+		{from: "mode: managed" + on, to: external + on},
+	} {
+		current, desired := postgres(t, test.from), postgres(t, test.to)
+		if current != nil {
+			current.Status.Applied = &servicesv1.Applied{Restricted: test.restricted}
+		}
+		if err := serviceplan.Check(current, desired); (err != nil) != test.refused {
+			t.Errorf("%+v: got %v", test, err)
+		}
+	}
+	if warnings := serviceplan.Compute(nil, postgres(t, adopt+on), nil).Warnings; len(warnings) > 0 {
+		t.Errorf("adopting with consumersOnly warns %q", warnings)
+	}
+}

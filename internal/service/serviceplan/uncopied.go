@@ -41,7 +41,7 @@ func (p *planner) lossID(current, desired *servicesv1.Service) string {
 		return ""
 	}
 
-	wasKept := current.Spec.DeletionProtection || current.Spec.DeletionPolicy == servicesv1.DeletionRetain
+	wasKept := p.takesBack || current.Spec.DeletionProtection || current.Spec.DeletionPolicy == servicesv1.DeletionRetain
 	leavesSource := slices.Contains(p.Data, from.Ref) && desired.DeletionTimestamp == nil && !Copies(desired, from)
 	var id string
 	switch {

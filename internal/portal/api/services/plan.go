@@ -17,8 +17,10 @@ import (
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
+type planFunc func(current, desired *servicesv1.Service, capabilities []servicesv1.Capability) serviceplan.Plan
+
 // planChange describes the change from current to desired, one of which may be nil.
-func planChange(current, desired *servicesv1.Service, capabilities []servicesv1.Capability) (apitype.ServiceChange, error) {
+func planChange(current, desired *servicesv1.Service, capabilities []servicesv1.Capability, compute planFunc) (apitype.ServiceChange, error) {
 	before, after := cmp.Or(current, &servicesv1.Service{}), cmp.Or(desired, current)
 	// Overrides can set arbitrary pod fields, which would let a portal admin bypass the addon guardrails.
 	if !reflect.DeepEqual(overrides(before), overrides(after)) {
@@ -31,7 +33,7 @@ func planChange(current, desired *servicesv1.Service, capabilities []servicesv1.
 	if err := cmp.Or(serviceplan.Check(current, desired), serviceplan.CheckCopy(current, desired), serviceplan.CheckRotation(current, desired)); err != nil {
 		return apitype.ServiceChange{}, fault.New(fault.PlanBlocked, "%v", err)
 	}
-	out := apitype.NewServiceChange(document(after), serviceplan.Compute(current, desired, capabilities))
+	out := apitype.NewServiceChange(document(after), compute(current, desired, capabilities))
 	out.Confirm = confirmation(before, out)
 	return out, nil
 }

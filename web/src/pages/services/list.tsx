@@ -1,9 +1,9 @@
-import type { Service } from '../../api/types'
+import type { PrunedService, Service } from '../../api/types'
 import { serviceId } from '../../flow/binding'
 import { usePolled } from '../../flow/watch'
 import { Link, useRouter } from '../../router'
 import { useServices } from '../../services'
-import { Button, Card, Table } from '../../ui'
+import { Button, Card, Notice, Table } from '../../ui'
 import { capitalize, sentence } from '../../ui/text'
 import { PageHeader } from '../common'
 import { Loaded } from '../loaded'
@@ -40,8 +40,11 @@ export default function ServiceListPage() {
         ) : null}
       </PageHeader>
       <Loaded from={list}>
-        {({ services }) => (
+        {({ services, kept = [] }) => (
           <>
+            {kept.map((pruned) => (
+              <Kept key={pruned.service} pruned={pruned} />
+            ))}
             <Card>
               {services.length > 0 ? (
                 <Table label="Services" rows={services} rowKey={serviceId} columns={columns} />
@@ -54,6 +57,25 @@ export default function ServiceListPage() {
         )}
       </Loaded>
     </>
+  )
+}
+
+function Kept({ pruned: { service, datastores, usedBy, advice, deleteCommands } }: { pruned: PrunedService }) {
+  return (
+    <Notice kind="warn" title={`${service} was pruned`}>
+      <p>{`zae keeps ${datastores?.join(', ') ?? 'its connection'}. To bring the service back, ${advice}.`}</p>
+      {usedBy ? (
+        <p>
+          Still used by <Consumers ids={usedBy} />
+        </p>
+      ) : null}
+      <p>{`To delete what it left permanently, ${usedBy ? 'first remove or unbind its consumers, and then ' : ''}run:`}</p>
+      {deleteCommands.map((command) => (
+        <p key={command}>
+          <code>{command}</code>
+        </p>
+      ))}
+    </Notice>
   )
 }
 

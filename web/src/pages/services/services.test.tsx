@@ -54,6 +54,16 @@ describe('services', () => {
     await screen.findByText(/No services yet/)
   })
 
+  it('lists a pruned service with the ways to bring it back and to delete its data', async () => {
+    const command = 'kubectl delete -n zaentrum clusters.postgresql.cnpg.io/orchard'
+    const pruned = { service: 'postgres/orchard', datastores: ['Cluster/orchard'], advice: 'restore its manifest' }
+    listed = () => json({ services: [], kept: [{ ...pruned, usedBy: ['addon/picker'], deleteCommands: [command] }] })
+    visit(server, { page: 'services' })
+    await screen.findByText('zae keeps Cluster/orchard. To bring the service back, restore its manifest.')
+    expect(screen.getByText('addon/picker').getAttribute('href')).toMatch(/\/addon\/picker$/)
+    expect(screen.getByText(command).tagName).toBe('CODE')
+  })
+
   it('explains why services are unavailable', async () => {
     listed = () => problem(503, 'unavailable', 'not allowed', { hint: 'apply deploy/api-services.yaml' })
     visit(server, { page: 'services' })

@@ -1,0 +1,224 @@
+package service
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/operator/service/archive"
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/scope"
+	"zaentrum.io/zae/internal/service/pruned"
+	"zaentrum.io/zae/internal/service/serviceplan"
+)
+
+// A pruned service leaves its datastore running with zae's marks, and stores its status in a record. A new service of the
+// same name starts from that status, so every check of a migration or a loss applies as if there had been no prune.
+
+// leavesRecord reports whether a later service needs to know about this one. It runs once the orphans that are not kept
+// are gone.
+func (p *pass) leavesRecord() bool {
+	s := p.Service
+	if !serviceplan.KeepsData(s) {
+		return false
+	}
+	leftoverSetting := serviceplan.RestrictsAdopted(s) && s.Status.Applied.Restricted != serviceplan.Primary(s).String()
+	return len(serviceplan.Owned(s)) > 0 || len(s.Status.UsedBy) > 0 || p.switching() || leftoverSetting
+}
+
+// keep leaves the remaining objects and the connection Secret in place, and writes the record.
+func (p *pass) keep(ctx context.Context) error {
+	record := p.newRecord()
+	var owners []client.Object
+	for _, o := range serviceplan.Owned(p.Service) {
+		if !serviceplan.PrimaryOf(p.Service, o).Is(o) {
+			continue
+		}
+		if err := p.keepRunning(ctx, o); err != nil {
+			return err
+		}
+		objects, err := p.dataObjects(ctx, o)
+		if err != nil {
+			return err
+		}
+		owners = append(owners, objects...)
+		if o.Kind == serviceplan.KindRelease {
+			for _, pvc := range objects {
+				record.Volumes = append(record.Volumes, pvc.GetName())
+			}
+		}
+	}
+
+	err := p.writeRecord(ctx, record, owners)
+	if apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
+		return nil
+	}
+	if err != nil {
+		return fmt.Errorf("record the kept data: %w", err)
+	}
+	for _, name := range record.Datastores() {
+		p.Event(corev1.EventTypeNormal, "DataKept", name, "Kept "+name+", which a service named "+record.Service+" takes back")
+	}
+	return nil
+}
+
+func (p *pass) newRecord() pruned.Record {
+	status := p.Service.Status.DeepCopy()
+	record := pruned.Record{
+		Service: p.Service.Ref().String(),
+		Spec:    *p.Service.Spec.DeepCopy(),
+		Status:  servicesv1.ServiceStatus{Applied: status.Applied, Datastore: status.Datastore, Restore: status.Restore, UsedBy: status.UsedBy},
+	}
+	if record.Spec.Managed != nil {
+		record.Spec.Managed.Overrides = nil
+	}
+	if len(serviceplan.Owned(p.Service)) == 0 {
+		record.Status.Applied.Capabilities = nil
+	}
+	return record
+}
+
+// keepRunning keeps the records of a datastore's addons, and restarts it if it was shut down for a deletion.
+func (p *pass) keepRunning(ctx context.Context, primary servicesv1.ObjectReference) error {
+	if err := p.retainRecords(ctx, primary); err != nil {
+		return err
+	}
+	if primary.Kind != serviceplan.KindCluster {
+		return nil
+	}
+	live, err := p.activeObject(ctx, primary)
+	if err != nil {
+		return err
+	}
+	if live == nil || !archive.ClearStop(live) {
+		return nil
+	}
+	return p.UpdateObject(ctx, live)
+}
+
+// writeRecord makes the record last as long as one of its owners or, without any, as the Secrets that remain.
+func (p *pass) writeRecord(ctx context.Context, record pruned.Record, owners []client.Object) (err error) {
+	if len(owners) == 0 {
+		if owners, err = p.remainingSecrets(ctx); err != nil {
+			return err
+		}
+	}
+	if err := p.deleteRecord(ctx); err != nil { // of an earlier attempt
+		return err
+	}
+	if len(owners) == 0 {
+		return nil
+	}
+
+	object := record.ConfigMap(p.Service.Namespace)
+	for _, owner := range owners {
+		kind, err := p.Live.GroupVersionKindFor(owner)
+		if err != nil {
+			return err
+		}
+		object.OwnerReferences = append(object.OwnerReferences,
+			metav1.OwnerReference{APIVersion: kind.GroupVersion().String(), Kind: kind.Kind, Name: owner.GetName(), UID: owner.GetUID()})
+	}
+	return p.Live.Create(ctx, object)
+}
+
+func (p *pass) remainingSecrets(ctx context.Context) (secrets []client.Object, _ error) {
+	for _, o := range append(serviceplan.Owned(p.Service), scope.SecretRef(p.Service.Ref().ConnectionSecretName())) {
+		if o.Kind != serviceplan.KindSecret {
+			continue
+		}
+		live, err := p.activeObject(ctx, o)
+		if err != nil {
+			return nil, err
+		}
+		if live != nil {
+			secrets = append(secrets, live)
+		}
+	}
+	return secrets, nil
+}
+
+func (p *pass) deleteRecord(ctx context.Context) error {
+	object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: p.Service.Namespace, Name: pruned.Name(p.Service.Ref())}}
+	return client.IgnoreNotFound(p.Live.Delete(ctx, object))
+}
+
+// takeBack starts the status of a new service from the record of its name, if there is one.
+func (p *pass) takeBack(ctx context.Context) error {
+	records, err := pruned.List(ctx, p.Live, p.Service.Namespace)
+	if err != nil {
+		return err
+	}
+	record := pruned.Find(records, p.Service.Ref())
+	if record == nil {
+		return nil
+	}
+
+	sameRestore := equality.Semantic.DeepEqual(p.Service.Spec.Restore, record.Spec.Restore)
+	restores := p.Service.Spec.Restore != nil && !sameRestore
+	if restores && record.HasDatastore() { // the kept data would pass for the archive's
+		p.RequeueWithin(scope.RolloutPoll) // records are not watched
+		return pending.Blocked(servicesv1.ReasonNameConflict,
+			"%s was kept from an earlier %s, with its data; to use it, recreate the service without restore; to restore, use another name",
+			strings.Join(record.Datastores(), ", "), record.Service)
+	}
+
+	status := &p.Service.Status
+	current := status.UsedBy
+	status.UsedBy = record.Status.UsedBy
+	err = p.pruneBindings(ctx, current)
+	status.UsedBy = current
+	if err != nil {
+		return err
+	}
+
+	status.TakenBack = true
+	if !restores {
+		status.Applied = record.Status.Applied
+		status.Datastore = record.Status.Datastore
+		status.Restore = record.Status.Restore
+	}
+	p.Event(corev1.EventTypeNormal, "TakenBack", "", "Continuing from the pruned "+record.Service)
+	return nil
+}
+
+// takingBack reports whether the service has started from a record, and has yet to publish a connection itself.
+func (p *pass) takingBack() bool {
+	return p.Service.Status.TakenBack && p.Service.Status.Binding == nil
+}
+
+// dropTakenRecord deletes the record once the stored status replaces it.
+func (p *pass) dropTakenRecord(ctx context.Context) error {
+	if !p.takingBack() {
+		return nil
+	}
+	return p.deleteRecord(ctx)
+}
+
+// prunedConsumers returns the consumers that pruned services have left connected to a datastore.
+func (p *pass) prunedConsumers(ctx context.Context, datastore servicesv1.ObjectReference) (consumers []string, _ error) {
+	records, err := pruned.List(ctx, p.Live, p.Service.Namespace)
+	if err != nil {
+		return nil, err
+	}
+	for _, record := range records {
+		if serviceplan.Applied(record.Earlier()).Ref == datastore.String() {
+			consumers = append(consumers, record.Status.UsedBy...)
+		}
+	}
+	return consumers, nil
+}
+
+// neededByKeptData reports whether the datastore of a pruned service needs an operator.
+func (r *reconciler) neededByKeptData(ctx context.Context, id string) (bool, error) {
+	records, err := pruned.List(ctx, r.live, metav1.NamespaceAll)
+	return slices.ContainsFunc(records, func(record *pruned.Record) bool { return record.Needs(id) }), err
+}

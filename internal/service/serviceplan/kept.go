@@ -1,0 +1,47 @@
+package serviceplan
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// KeepsData reports whether s is being deleted, and leaves its data for a later service of the same name.
+func KeepsData(s *servicesv1.Service) bool {
+	return s.DeletionTimestamp != nil && v1alpha1.DeletionKeepsData(s)
+}
+
+// IsKept reports whether an orphan outlives its service with zae's marks. Besides data, that is whatever the consumers
+// still connect to.
+func IsKept(s *servicesv1.Service, o servicesv1.ObjectReference) bool {
+	needed := IsData(o) || len(s.Status.UsedBy) > 0
+	return needed && KeepsData(s) && !HandsOver(s, o)
+}
+
+// LooksPrunedOnDeletion reports whether the controller would take the deletion of s for a prune, unless it is first
+// annotated as confirmed. A confirmation does not override keep-data "true".
+func LooksPrunedOnDeletion(s *servicesv1.Service) bool {
+	return v1alpha1.MayBePruned(s) && s.Annotations[v1alpha1.AnnotationKeepData] != "true"
+}
+
+// confirmedDeletion returns a copy of s as the controller sees it once the user has deleted it with zae.
+func confirmedDeletion(s *servicesv1.Service) servicesv1.Service {
+	confirmed := *s
+	confirmed.ObjectMeta = *s.ObjectMeta.DeepCopy()
+	confirmed.DeletionTimestamp = &metav1.Time{}
+	if LooksPrunedOnDeletion(s) {
+		metav1.SetMetaDataAnnotation(&confirmed.ObjectMeta, v1alpha1.AnnotationKeepData, "false")
+	}
+	return confirmed
+}
+
+// Restrictable reports whether consumersOnly can apply to a datastore.
+func Restrictable(o servicesv1.ObjectReference) bool {
+	return o.Kind == KindCluster || o.Kind == KindRedis || o.Kind == KindRedisReplication
+}
+
+// RestrictsAdopted reports whether the spec of s asks for consumersOnly on a datastore that it adopts.
+func RestrictsAdopted(s *servicesv1.Service) bool {
+	return s.Mode() == servicesv1.ModeAdopt && managed(s).ConsumersOnly && Restrictable(Primary(s))
+}

@@ -1,0 +1,71 @@
+package e2e
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
+)
+
+const orchardManifest = `apiVersion: services.zaentrum.io/v1alpha1
+kind: PostgresCluster
+metadata:
+  name: orchard
+  annotations: {argocd.argoproj.io/tracking-id: "farm:services.zaentrum.io/PostgresCluster:zaentrum/orchard"}
+spec:
+  managed: {consumersOnly: true}`
+
+func TestServices_Pruned(t *testing.T) {
+	const service, cluster = "postgresclusters/orchard", clusterResource + "/orchard"
+	h := newHarnessWith(t, options{services: true})
+	h.startServices()
+	h.must(h.StartFakePostgresOperator(t.Context()))
+	h.login()
+	commit := func() {
+		h.apply(orchardManifest)
+		h.zae(0, "service", "status", "postgres/orchard", "--wait")
+	}
+	prune := func() {
+		h.kubectl("delete", service, "--wait=false")
+		h.waitField(service, ".metadata.name", "")
+	}
+
+	commit()
+	h.zae(0, "addon", "add", h.ref("example"), "--version", "1.2.0", "--bind", "database.url=postgres/orchard", "--yes", "--wait")
+	uid := h.get(cluster, ".metadata.uid")
+	pods := h.get("deploy/example", ".spec.template.metadata.annotations")
+
+	prune()
+	h.checkOutput(h.zae(0, "service", "list"), `postgres/orchard +- +Kept +addon/example`, "first remove or unbind addon/example")
+	h.checkOutput(h.zae(0, "service", "create", "postgres/orchard", "--dry-run"), `use +Cluster/orchard +kept from the earlier postgres/orchard`)
+	h.checkOutput(h.zae(1, "service", "create", "postgres/orchard", "--restore", "orchard-20260101000000-abcdef",
+		"--restore-destination", "s3://backups", "--restore-secret", "s3", "--yes"), "Cluster/orchard was kept")
+	wait.For(h, "the missing service is a problem", func() error {
+		return wait.Contains(h.zae(0, "problem", "list", "-o", "name").Stdout, "service-missing/postgres/orchard")
+	})
+
+	commit()
+	h.waitField(cluster, ".metadata.uid}{.metadata.deletionTimestamp", uid)
+	h.waitField("deploy/example", ".spec.template.metadata.annotations", pods)
+	wait.For(h, "the problem ends", func() error {
+		return wait.NotContains(h.zae(0, "problem", "list", "-o", "name").Stdout, "service-missing")
+	})
+
+	t.Log("removing the last consumer deletes nothing, and the listed command deletes everything")
+	prune()
+	h.checkOutput(h.zae(0, "addon", "remove", "example", "--yes"), "postgres/orchard.*pruned")
+	h.waitField("zaddon/example", ".metadata.name", "")
+	h.waitField("capability/cloudnative-pg", `.status.conditions[?(@.type=="UninstallBlocked")].status`, "True")
+	h.waitField(cluster, ".metadata.uid}{.metadata.deletionTimestamp", uid)
+	command := regexp.MustCompile(`(?m)^  kubectl (delete .*)$`).FindStringSubmatch(h.zae(0, "service", "list").Stdout)
+	if command == nil {
+		t.Fatal("zae service list prints no command that deletes the data")
+	}
+	h.kubectl(strings.Fields(command[1])...)
+	h.waitOperatorsAbsent()
+	h.checkOutput(h.zae(0, "service", "list"), "no services found")
+	if left := h.kubectl("get", "secrets,configmaps", "-o", "name"); strings.Contains(left, "postgres.orchard") || strings.Contains(left, "orchard-postgres") {
+		t.Errorf("the command left:\n%s", left)
+	}
+}
