@@ -126,6 +126,31 @@ func TestArgoCD_AdoptedProjectLosesItsAccess(t *testing.T) {
 	c.awaitArgoTeardown()
 }
 
+func TestArgoCD_FailedTenantLosesRemovedMembers(t *testing.T) {
+	c := newArgoCluster(t)
+	defer c.deleteArgoTenants()
+	applyTenant := func(repositories, owners string) {
+		c.apply(fmt.Sprintf(`{apiVersion: tenancy.zaentrum.io/v1alpha1, kind: Tenant, spec: {accessControl: {owners: {users: [%s]}}},
+  metadata: {name: argo-a, annotations: {argocd.zaentrum.io/enabled: "true", argocd.zaentrum.io/source-repos: %q}}}`, owners, repositories))
+	}
+	applyTenant(`["https://git.example.org/a"]`, "rye, spelt, wheat")
+	expect(t, c.zaeExtension(argoInstall+"-y"), "exit 0")
+	c.awaitProject("argo-a", "groups:[rye spelt wheat admins]")
+
+	applyTenant("https://git.example.org/a", "oat, spelt, wheat")
+	c.await("zae-argocd-argo-a", "must be a JSON list")
+	c.awaitProject("argo-a", "groups:[spelt wheat admins]")
+	applyTenant("[]", `oat, spelt, "role:admin"`)
+	c.await("zae-argocd-argo-a", "invalid user or group")
+	c.awaitProject("argo-a", "groups:[spelt admins]")
+	c.awaitProject("argo-a", "sourceRepos:[https://git.example.org/a]")
+
+	applyTenant("[]", "oat, spelt")
+	c.awaitProject("argo-a", "groups:[oat spelt admins]")
+	expect(t, c.zaeExtension("uninstall argocd -y"), "exit 0")
+	c.awaitArgoTeardown()
+}
+
 func TestArgoCD_HelmUninstallFinishesTeardown(t *testing.T) {
 	c := newArgoCluster(t)
 	defer c.deleteArgoTenants()

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -159,6 +160,48 @@ func TestArgoCD_RealServer(t *testing.T) {
 	expect(t, s.cli("proj role list-tokens argo-a argo-a-edit"), "pipeline")
 	expect(t, s.canI(token, "applications/sync", "argo-a"), `"yes"`)
 	expect(t, s.canI(token, "applications/sync", "argo-b"), `"no"`)
+	s.checkWithdrawal(token)
+
+	t.Log("an uninstall withdraws nothing")
 	expect(t, c.zaeExtension("uninstall argocd -y"), "exit 0")
 	c.awaitArgoTeardown()
+	c.awaitProject("argo-a", "groups:[owners admins]")
+	expect(t, s.canI(token, "applications/sync", "argo-a"), `"yes"`)
+}
+
+// checkWithdrawal drops the tenant argo-a, whose project is orphaned, and then so many tenants that the parent holds them.
+func (s argoServer) checkWithdrawal(token string) {
+	awaitAccess := func(want string) {
+		s.Helper()
+		for _, credential := range []string{token, s.session("member", "owners")} {
+			wait.For(s, func() error { return contains(s.canI(credential, "applications/sync", "argo-a"), want) })
+		}
+		s.awaitProject("argo-a", "namespace:argo-a-dev")
+		s.awaitProject("argo-a", "id:pipeline")
+	}
+	tenant := func(name string) *unstructured.Unstructured {
+		return vaultRef("tenancy.zaentrum.io/v1alpha1", "Tenant", "", name)
+	}
+
+	s.Log("a deleted tenant's members and tokens lose their access, until it is restored")
+	check(s, s.admin.Delete(s.Context(), tenant("argo-a")))
+	s.await("zae-argocd-argo-a", "not found")
+	awaitAccess(`"no"`)
+	s.apply(readFile(s, "testdata/argocd-cluster.yaml"))
+	awaitAccess(`"yes"`)
+
+	s.Log("they need no approval for that")
+	for i := range 5 {
+		name := fmt.Sprint("argo-", i)
+		s.apply(`{apiVersion: tenancy.zaentrum.io/v1alpha1, kind: Tenant,
+  metadata: {name: ` + name + `, annotations: {argocd.zaentrum.io/enabled: "true", argocd.zaentrum.io/on-delete-purge: "true"}}}`)
+		defer func() { check(s, s.admin.Delete(s.Context(), tenant(name))) }()
+		s.await("zae-argocd-"+name, "Ready")
+	}
+	expect(s, s.zaeExtension("install argocd -y --set scaffolding.mode=Never"), "exit 0")
+	s.await("zae-argocd", "needs approval")
+	awaitAccess(`"no"`)
+	s.awaitProject("argo-b", "policies:[]")
+	expect(s, s.zaeExtension("install argocd -y --set scaffolding.mode=OnAnnotation"), "exit 0")
+	awaitAccess(`"yes"`)
 }

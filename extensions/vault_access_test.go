@@ -9,7 +9,10 @@ import (
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 )
 
 // The secrets that shop-prod/web and bank-prod/web own, and one that shop shares with bank.
@@ -147,6 +150,51 @@ func (s vaultScenario) checkUninstall() {
 	s.operator.sync()
 	web.denied("GET " + bankSecret)
 	expect(s, web.as(vaultRootToken).must(http.MethodGet, bankSecret, nil), vaultSecret)
+	s.deleteData()
+}
+
+func TestVault_LargestTenantLosesAccessWithoutAnApproval(t *testing.T) {
+	program(t, "vault")
+	s := installVaultScenario(t, vaultCluster{cluster: newCluster(t)}, "")
+	s.operator = &vaultFakeOperator{vaultCluster: s.vaultCluster, servers: map[string]vaultClient{}}
+	for i := range 6 {
+		name := fmt.Sprint("worker-", i)
+		s.apply("{apiVersion: v1, kind: ServiceAccount, metadata: {name: " + name + ", namespace: shop-prod, annotations: {vault.stakater.com/access: read}}}")
+		defer func() { check(t, s.admin.Delete(t.Context(), vaultRef("v1", "ServiceAccount", "shop-prod", name))) }()
+		s.awaitObject("uid", vaultRef(vaultAPI, "KubernetesAuthEngineRole", vaultRelease, "shop.shop-prod."+name))
+	}
+	s.await("zae-vault-shop", "Ready")
+	s.operator.sync()
+	web := s.workload("shop-prod", "web", "VAULT_")
+	web.only("PUT " + shopSecret)
+
+	check(t, s.admin.Delete(t.Context(), vaultRef("tenancy.zaentrum.io/v1alpha1", "Tenant", "", "shop")))
+	s.await(vaultRelease, "needs approval")
+	s.await("zae-vault-shop", "after an approval")
+	s.awaitObject("not found", vaultRef(vaultAPI, "AuthEngineMount", vaultRelease, "shop"))
+	s.operator.sync()
+	web.denied("GET " + shopSecret)
+	expect(t, s.loginAsShop("shop-prod", "web"), "403 Forbidden")
+	s.awaitObject("uid", vaultRef(vaultAPI, "SecretEngineMount", vaultRelease, "shop-kv"))
+
+	t.Log("a revert restores the login, and the secret is still there")
+	s.apply(readFile(t, vaultFixture))
+	s.await("zae-vault-shop", "Ready")
+	s.operator.sync()
+	expect(t, s.workload("shop-prod", "web", "VAULT_").must(http.MethodGet, shopSecret, nil), vaultSecret)
+
+	t.Log("an uninstall predicts and keeps the data of a marked instance")
+	root := vaultRef(templatesv1.GroupVersion.String(), templatesv1.KindTemplateInstance, home, vaultRelease)
+	expect(t, s.zaeExtension("uninstall vault --dry-run"), "Data at risk", "SecretEngineMount/zae-vault/shop-kv")
+	mark := client.RawPatch(types.MergePatchType, []byte(`{"metadata": {"annotations": {"example.org/synced": "true"}}}`))
+	check(t, s.admin.Patch(t.Context(), root, mark, client.FieldOwner("argocd-controller")))
+	plan := s.zaeExtension("uninstall vault --dry-run")
+	expect(t, plan, "Their secrets are kept, because Argo CD manages instance zae-vault.")
+	if strings.Contains(plan, "Data at risk") {
+		t.Errorf("the plan lists kept data:\n%s", plan)
+	}
+	s.uninstall()
+	s.awaitObject(templatesv1.LabelKept, vaultRef(vaultAPI, "SecretEngineMount", vaultRelease, "shop-kv"))
 	s.deleteData()
 }
 

@@ -57,6 +57,11 @@ type TemplateInstance struct {
 	DataToDelete []string `json:"dataToDelete,omitempty"`
 	// The end of the grace period for that data. Absent if the deletions need approval.
 	DeleteAfter *metav1.Time `json:"deleteAfter,omitempty"`
+	// Whether deleting this top-level instance orphans its data, because a GitOps tool manages it or it has the annotation
+	// zaentrum.io/keep-data.
+	KeepsData bool `json:"keepsData,omitempty"`
+	// Whether withdrawn access may still work. The message names the objects.
+	AccessRemains bool `json:"accessRemains,omitempty"`
 	// The output values, sorted by name and object.
 	Outputs []TemplateOutput `json:"outputs"`
 	// The number of output values that did not fit in the status.

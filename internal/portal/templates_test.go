@@ -28,7 +28,9 @@ func TestTemplateInstances_Search(t *testing.T) {
 		b.must(b.cluster.Create(t.Context(), i))
 		return i
 	}
-	create("root", false)
+	root := create("root", false)
+	root.Labels = map[string]string{"kustomize.toolkit.fluxcd.io/name": "tenants"}
+	b.must(b.cluster.Update(t.Context(), root))
 	children := tier.Pick(20, 1000)
 	for n := range children - 1 {
 		create(fmt.Sprintf("child-%03d", n), true)
@@ -71,6 +73,11 @@ func TestTemplateInstances_Search(t *testing.T) {
 	b.expect("GET", apitype.PathTemplateInstances+"/zeta", nil, 200, &one)
 	if one.HeldDeletions != 12 || one.DataDeletions != 2 || !slices.Equal(one.DataToDelete, []string{"Namespace/a"}) {
 		t.Errorf("with held deletions, got %+v", one)
+	}
+	var marked apitype.TemplateInstance
+	b.expect("GET", apitype.PathTemplateInstances+"/root", nil, 200, &marked)
+	if !marked.KeepsData || one.KeepsData {
+		t.Errorf("keepsData is %t for a root that Flux manages, and %t for its child", marked.KeepsData, one.KeepsData)
 	}
 	expectChildren := func(failed, held int) {
 		t.Helper()

@@ -56,3 +56,11 @@ func ManagerOf(id manifest.ID, m metav1.Object) string {
 	}
 	return annotations[templatesv1.AnnotationOwner]
 }
+
+// OrphanedBy returns the value of AnnotationFamily for an orphan that is not being deleted, and otherwise "".
+func OrphanedBy(m metav1.Object) string {
+	if m.GetLabels()[templatesv1.LabelOwner] != "" || m.GetDeletionTimestamp() != nil {
+		return ""
+	}
+	return m.GetAnnotations()[templatesv1.AnnotationFamily]
+}

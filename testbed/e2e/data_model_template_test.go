@@ -53,7 +53,7 @@ func weight(entries []store) int {
 // instanceSubject models these rules:
 //   - Data that an instance no longer renders may be deleted after the grace period.
 //   - If that makes more than 10 recent deletions and more than half of the objects, none is deleted without an approval.
-//   - Two deletions of data may need an approval too.
+//   - Fewer deletions of data may need an approval too, even the last or a replaced one of its kind.
 //   - An approval covers one exact set. If the controller is killed after deleting a part, the rest may need another.
 //   - Deleting the instance deletes its data, unless the cascade mode is orphan.
 //   - Data that existed before the instance adopted it is never deleted, nor is a Namespace with an orphaned PVC.
@@ -266,7 +266,7 @@ func (s *instanceSubject) settleBraked() {
 
 // settlePruned waits for the deletions. Near the threshold the rule leaves open whether they need an approval.
 func (s *instanceSubject) settlePruned() {
-	mayHold := len(s.dropped) > 0 && s.mostRecent+weight(s.dropped) > 1
+	mayHold := len(s.dropped) > 0
 	held := false
 	s.await(s.object(), "is Ready and has pruned its data", func(o *unstructured.Unstructured) bool {
 		held = mayHold && isHeld(o)

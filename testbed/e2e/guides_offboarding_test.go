@@ -104,8 +104,8 @@ func checkDataDeleted(s *shell, _ string) {
 }
 
 func checkDataKept(s *shell, _ string) {
-	s.checkKept("billing", "namespace", "volume")
-	s.checkDeleted("billing", "policy", "binding", "password")
+	s.checkKept("billing", "namespace", "volume", "policy")
+	s.checkDeleted("billing", "binding", "password")
 	s.checkSavedKeys("billing", s.read("billing.password"))
 	s.waitAccess("billing", "no")
 }
@@ -153,12 +153,17 @@ func checkControllerCanBeDisabled(s *shell) {
 }
 
 func checkOrphansOutliveInstances(s *shell) {
-	s.run(`sed 's/dig "keepData" false/dig "keepData" true/' workspaces.yaml | kubectl apply -f -`)
-	s.run(awaitWorkspaces)
+	s.run("kubectl annotate templateinstance workspaces -n zaentrum zaentrum.io/keep-data=true")
 	s.run("kubectl delete templateinstance/workspaces -n zaentrum")
 	leaves("templateinstances", ".items[*].metadata.name", "")(s, "")
 	for _, tenant := range workspaceTenants {
-		s.checkKept(tenant, "namespace", "volume")
-		s.checkDeleted(tenant, "policy", "binding")
+		s.checkKept(tenant, "namespace", "volume", "policy")
+		s.checkDeleted(tenant, "binding")
+		s.checkSavedKeys(tenant, s.read(tenant+".password"))
 	}
+
+	listed := s.run("zae template list -n zaentrum")
+	prints("Namespace/team-shop", "PersistentVolumeClaim/team-wiki/files")(s, listed)
+	s.run(s.suggested("kubectl delete", listed))
+	s.checkDeleted("shop", "namespace", "volume", "policy")
 }

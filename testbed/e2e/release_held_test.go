@@ -33,6 +33,8 @@ type randomSecrets struct {
 	annotation string
 	// configMaps is the number of ConfigMaps in each instance. They have the same annotation.
 	configMaps int
+	// grants adds a ConfigMap that is marked as a grant for each Secret.
+	grants bool
 }
 
 // render sets the number of Secrets in each instance.
@@ -49,6 +51,12 @@ spec:
     kind: Secret
     metadata: {name: {{ $.instance.name }}-{{ . }}, labels: {example.org/template: %[1]s}, annotations: { %[3]s } }
     stringData: {key: {{ randAlphaNum 32 | quote }} }
+    {{- if %[5]t }}
+    ---
+    apiVersion: v1
+    kind: ConfigMap
+    metadata: {name: grant-{{ . }}, labels: {example.org/template: %[1]s}, annotations: {templates.zaentrum.io/grant: "true"} }
+    {{- end }}
     {{- end }}
     {{- range until %[4]d }}
     ---
@@ -56,7 +64,7 @@ spec:
     kind: ConfigMap
     metadata: {name: {{ $.instance.name }}-{{ . }}, annotations: { %[3]s } }
     {{- end }}
-`, s.name, count, s.annotation, s.configMaps))
+`, s.name, count, s.annotation, s.configMaps, s.grants))
 }
 
 // keys describes the live Secrets of all instances.
@@ -132,7 +140,7 @@ func (h *upgradeHarness) leaveRemovals(release string) []releasedRemoval {
 	case release0100:
 		return []releasedRemoval{h.holdParent(1, dataAnnotation), h.holdData(), h.saveKey()}
 	default:
-		return []releasedRemoval{h.holdParent(1, dataAnnotation), h.holdData(), h.holdKind(), h.saveKey()}
+		return []releasedRemoval{h.holdParent(1, dataAnnotation), h.holdData(), h.holdKind(), h.holdAccess(), h.saveKey()}
 	}
 }
 
@@ -208,6 +216,35 @@ func (h *upgradeHarness) holdKind() releasedRemoval {
 			h.template("approve", "mixed", "--yes")
 			secrets.waitCount(0)
 			secrets.revert(2, keys)
+		},
+	}
+}
+
+// holdAccess engages the brake for all objects. The upgrade must end the access that it holds, and keep the data.
+func (h *upgradeHarness) holdAccess() releasedRemoval {
+	h.Helper()
+	const count = 6
+	secrets := randomSecrets{upgradeHarness: h, name: "granting", annotation: dataAnnotation, grants: true}
+	waitGrants := func(want int) {
+		h.Helper()
+		wait.For(h, "the number of grants", func() error { return wait.Len(h.list("configmaps", "example.org/template=granting"), want) })
+	}
+	secrets.render(count)
+	keys := secrets.deploy("granting", count)
+
+	secrets.render(0)
+	h.waitBrake("granting", "brake", 2*count)
+	waitGrants(count)
+
+	return releasedRemoval{
+		checkUnchanged: func(step string) {
+			waitGrants(0)
+			secrets.checkHeld(step, keys, "granting")
+			h.waitBrake("granting", "brake", count)
+		},
+		finish: func() {
+			secrets.revert(count, keys)
+			waitGrants(count)
 		},
 	}
 }

@@ -45,10 +45,13 @@ func TestTemplates_Tutorial(t *testing.T) {
 	empty := h.tutorialFile("templates.yaml", ":= .parameters.sizes", ":= dict")
 	h.checkOutput(h.template("diff", "-f", empty), "would wait until you run zae template approve")
 	h.kubectl("apply", "-f", empty)
-	h.waitField("templateinstance/tenant-acme", ".status.heldPrune.count", "12")
+	h.waitField("templateinstance/tenant-acme", ".status.heldPrune.count", "6")
+	wait.For(h, "the bindings are deleted without an approval", func() error {
+		return wait.Equal(h.kubectl("get", "rolebindings", "-A", "--field-selector=metadata.name=tenant-viewers", "-o", "name"), "")
+	})
 	h.checkOutput(h.template("status", "tenant-acme"), "Waiting deletions", "zae template approve")
 	h.waitQuotas("10 10 10 10 10 80") // globex is below the threshold
-	h.checkOutput(h.template("approve", "tenant-acme", "--yes"), "approved the deletion of 12 objects")
+	h.checkOutput(h.template("approve", "tenant-acme", "--yes"), "approved the deletion of 6 objects")
 	h.waitQuotas("")
 
 	t.Log("deleting the parent deletes everything")

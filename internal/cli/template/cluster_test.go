@@ -101,7 +101,8 @@ func TestClusterCommands(t *testing.T) {
 		diff("name: view", "name: edit").expect(t, 0, "replace RoleBinding/tenant-viewers in 23 namespaces roleRef.name view → edit", "0 add, 0 update, 24 replace, 0 delete")
 		diff("tenant-viewers", "renamed").expect(t, 0, "24 add, 0 update, 24 delete")
 		diff("io/tenant", "io/typo").expect(t, 0, "would wait until you run zae template approve", "72 delete")
-		diff("io/tenant", "io/typo").expect(t, 0, "RoleBinding/tenant-viewers in 24 namespaces waits (Held)")
+		diff("io/tenant", "io/typo").expect(t, 0, "ResourceQuota/tenant in 24 namespaces waits (Held)",
+			"delete RoleBinding/tenant-viewers in 24 namespaces Not checked")
 		diff("small: 10", "tiny: 10").expect(t, 1, "would fail:", "23 instances would fail")
 		diff("kind: Namespace", "kind: secret").expect(t, 1, "must be spelled Secret")
 		child := strings.Replace(strings.Split(original, "\n---\n")[1], "small: 10", "small: 20", 1)

@@ -45,6 +45,8 @@ type instanceDiff struct {
 	Kept []keptObject `json:"kept,omitempty"`
 	// Waits holds the reason for each object that Plan removes only after a wait.
 	Waits map[string]prune.Reason `json:"waits,omitempty"`
+	// Revoked are the objects that lose their members at once, although they wait or are orphaned.
+	Revoked []string `json:"revoked,omitempty"`
 	// Keys are the random keys that the plan retires or restores.
 	Keys []keyChange `json:"keys,omitempty"`
 
@@ -52,7 +54,7 @@ type instanceDiff struct {
 	values        map[manifest.ID][]string // see describeChanges
 	holdsOnlyData bool
 	retired       bool // its parent cannot delete it at once
-	heldAbove     bool // an ancestor's brake holds its deletion, so it prunes nothing
+	heldAbove     bool // an ancestor's brake holds its deletion, so it only ends access
 	pruning       prune.Plan
 	path          []string              // see template.Result.Path
 	handedOver    sets.Set[manifest.ID] // by any instance

@@ -41,6 +41,8 @@ type predictor struct {
 	blockers   map[string]string                      // unrendered of the previous run
 	refused    map[string][]templatesv1.ObjectFailure // by instance, in the dry runs of the previous run
 	unaffected []template.Result                      // not evaluated
+
+	orphanedNamespaces sets.Set[string] // by the plans so far
 }
 
 // predict reports what the controller would do if edited were applied.
@@ -65,6 +67,8 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 			unrendered: map[string]string{},
 			blockers:   blockers,
 			refused:    refused,
+
+			orphanedNamespaces: sets.New[string](),
 		}
 
 		p.family.HandedOver = sets.KeySet(handovers)

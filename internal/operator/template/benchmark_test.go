@@ -135,8 +135,8 @@ func (f *fixture) kubectl(input string, args ...string) {
 	}
 }
 
-// BenchmarkPruning measures the CPU time that the controller's process needs to create TENANTS children, and then to prune
-// one object in each. Both should grow in proportion to their number. Run it on Linux with -benchtime 1x.
+// BenchmarkPruning measures the CPU time that the controller's process needs to create TENANTS children, to update
+// their objects, and then to prune one object in each. All should grow in proportion to their number. Run it on Linux with -benchtime 1x.
 func BenchmarkPruning(b *testing.B) {
 	f := newFixture(b)
 	tenants := numbered("bench", envInt("TENANTS", 100))
@@ -146,32 +146,38 @@ func BenchmarkPruning(b *testing.B) {
 	f.await("warm-up", "Ready")
 	f.template("child", configMaps)
 	f.template("x", childInstances)
-	measure := func(step string, objects int, change func()) {
+	total := 0.0
+	measure := func(step string, change func()) {
 		f.idle()
 		before := f.cpuSeconds(cmd.Process.Pid)
 		start := time.Now()
 		change()
-		f.awaitChildren(len(tenants), objects)
+		f.awaitChildren(len(tenants), f.field(templateKind, "child", "metadata", "generation"))
 		b.ReportMetric(time.Since(start).Seconds(), step+"-s")
 		requests := strings.Count(strings.Join(f.idle(), ""), "\n")
-		b.ReportMetric(f.cpuSeconds(cmd.Process.Pid)-before, step+"-cpu-s")
+		cpu := f.cpuSeconds(cmd.Process.Pid) - before
+		total += cpu
+		b.ReportMetric(cpu, step+"-cpu-s")
 		b.ReportMetric(float64(requests)/float64(len(tenants)), step+"-requests/tenant")
 	}
-	measure("converge", 3, func() { f.instance("x", literal(tenants...)) })
-	measure("prune", 2, func() { f.template("child", strings.Replace(configMaps, "range ", "range rest ", 1)) })
+	measure("converge", func() { f.instance("x", literal(tenants...)) })
+	updated := strings.Replace(configMaps, "value", "other", 1)
+	measure("update", func() { f.template("child", updated) })
+	measure("prune", func() { f.template("child", strings.Replace(updated, "range ", "range rest ", 1)) })
+	b.ReportMetric(total, "total-cpu-s")
 	f.equal(len(f.owned(configMapKind)), 2*len(tenants)+1)
 	b.ReportMetric(0, "ns/op")
 }
 
-// awaitChildren waits until n children have a number of objects, and nothing left to prune.
-func (f *fixture) awaitChildren(n, objects int) {
+// awaitChildren waits until n children have applied a generation of their Template, and have nothing left to prune.
+func (f *fixture) awaitChildren(n int, generation any) {
 	for done := sets.New[string](); done.Len() < n; { // the API server ends a watch that falls behind
 		events, err := f.admin.Watch(f.Context(), &templatesv1.TemplateInstanceList{}, client.InNamespace(f.ns), client.HasLabels{templatesv1.LabelOwner})
 		f.must(err)
 
 		for e := range events.ResultChan() {
 			instance, ok := e.Object.(*templatesv1.TemplateInstance)
-			if ok && instance.Status.MessageRoutine && instance.Status.Objects == objects {
+			if ok && instance.Status.MessageRoutine && instance.Status.ObservedTemplate.Generation == generation {
 				done.Insert(instance.Name)
 			}
 			if done.Len() == n {

@@ -23,7 +23,7 @@ func (p *pass) watchChildren(s scope) {
 	key := p.instance.Key()
 	request := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(p.instance)}
 	delay := coalesceDelay + time.Duration(len(p.ids))*delayPerObject
-	_, _ = p.state.subscriber.subscribe(s, func(e *event) bool { // the read that follows reports the error
+	_, _ = p.state.subscriber.subscribe(topic{s, key}, func(e *event) bool { // the read that follows reports the error
 		if e.statusOnly && e.owner == key {
 			queue.AddAfter(request, delay)
 		}

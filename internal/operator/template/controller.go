@@ -8,8 +8,10 @@ import (
 	"errors"
 	"net"
 	"net/url"
+	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -23,6 +25,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/template"
@@ -79,11 +82,30 @@ type templateController struct{ Options }
 func (templateController) Name() string { return Name }
 
 func (c templateController) CacheOptions() cache.Options {
-	o := cache.Options{DefaultNamespaces: map[string]cache.Config{}, DefaultTransform: cache.TransformStripManagedFields()}
+	o := cache.Options{DefaultNamespaces: map[string]cache.Config{}, DefaultTransform: stripManagedFields}
 	for _, namespace := range c.TemplateNamespaces {
 		o.DefaultNamespaces[namespace] = cache.Config{}
 	}
 	return o
+}
+
+// stripManagedFields keeps only the names of the GitOps tools among the field managers, which can be an instance's only mark.
+func stripManagedFields(cached any) (any, error) {
+	o, ok := cached.(metav1.Object)
+	if !ok {
+		return cached, nil
+	}
+
+	var kept []metav1.ManagedFieldsEntry
+	for _, entry := range o.GetManagedFields() {
+		if v1alpha1.IsGitOpsManager(entry) {
+			kept = append(kept, metav1.ManagedFieldsEntry{Manager: entry.Manager})
+		}
+	}
+	if !slices.Equal(kept, o.GetManagedFields()) { // the transform can run again on an object that is already shared
+		o.SetManagedFields(kept)
+	}
+	return cached, nil
 }
 
 // indexTemplate indexes instances by the namespace/name of their Template.

@@ -212,12 +212,15 @@ func TestGrace_CoversTheKeySecretOfAChild(t *testing.T) {
 	f.start()
 	f.template("child", `{apiVersion: v1, kind: Secret, metadata: {name: {{ .instance.name }} }}`)
 	f.template("x", childInstances)
-	f.instance("x", literal("cache-redis-auth", "plain"))
+	f.instance("x", literal("cache-redis-auth", "other-redis-auth", "plain"))
+	f.await("other-redis-auth", "Ready")
 	f.await("cache-redis-auth", "Ready")
 	f.await("plain", "Ready")
-	f.instance("x", literal())
+	f.instance("x", literal("other-redis-auth"))
 	f.await("x", "the data in Secret/"+f.ns+"/cache-redis-auth will be deleted")
-	wait.For(f, func() error { return wait.Equal("owned objects", f.owned(secretKind), "[cache-redis-auth]") })
+	wait.For(f, func() error {
+		return wait.Equal("owned objects", f.owned(secretKind), "[cache-redis-auth other-redis-auth]")
+	})
 }
 
 func TestGrace_EndsWithoutAnEvent(t *testing.T) {
@@ -285,7 +288,7 @@ func TestAdoptedData_OfAnEarlierVersion(t *testing.T) {
 	f.annotate(namespaceKind, f.ns+"-created", "example.com/note", "edited by someone else")
 	f.patchStatus("x", `{"status": {"phase": "Ready", "kinds": [{"apiVersion": "v1", "kind": "Namespace"}]}}`)
 	f.start()
-	f.equal(f.await("x", "will be deleted after").PendingPrune.Data.Objects, "[Namespace/"+f.ns+"-created]")
+	f.equal(f.await("x", "needs approval").HeldPrune.Data.Objects, "[Namespace/"+f.ns+"-created]")
 	f.equal(f.field(namespaceKind, f.ns+"-no-longer-annotated", "metadata", "labels", templatesv1.LabelOwner), nil)
 }
 

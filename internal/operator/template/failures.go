@@ -58,7 +58,7 @@ func (p *pass) recordForeign(ids ...manifest.ID) {
 			awaited: p.takeover.claimOf(owner, id) != claimKept,
 			message: fmt.Sprintf("%s: already exists and is managed by instance %s", id, owner),
 		}
-		_, _ = p.state.subscriber.subscribe(scopeOf(id), func(e *event) bool { // a failed pass is also retried
+		_, _ = p.state.subscriber.subscribe(topic{scopeOf(id), anyOwner}, func(e *event) bool { // a failed pass is also retried
 			return !e.statusOnly && e.namespace == id.Namespace && e.name == id.Name
 		})
 	}

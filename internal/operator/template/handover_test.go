@@ -177,7 +177,7 @@ func TestHandover_IsNotPredictedBetweenDeletedChildren(t *testing.T) {
 	f.instance("x", literal("a", "b"))
 	f.await("b", "Failed", "already exists")
 	f.instance("x", literal())
-	f.equal(f.await("x", "will be deleted after").PendingPrune.Data.Objects, "[PersistentVolumeClaim/"+f.ns+"/home]")
+	f.equal(f.await("x", "needs approval").HeldPrune.Data.Objects, "[PersistentVolumeClaim/"+f.ns+"/home]")
 }
 
 func TestHandover_OutsideTheFamilyPassesOnData(t *testing.T) {
@@ -238,10 +238,11 @@ func TestGrace_ClassifiesTheLiveObject(t *testing.T) {
 	f.template("x", configMaps+childInstances+`{{ range .parameters.names }}
 ---
 {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: {{ . }} }, spec: {selector: {matchLabels: {a: b}},
-  {{ if eq . "db" }}persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete},{{ end }}
+  {{ if has . (list "db" "new") }}persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete},{{ end }}
   template: {metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: a}]}}, volumeClaimTemplates: [{metadata: {name: data}, `+pvcSpec+`}]}}
 {{ end }}`)
-	f.instance("x", literal("db", "web"))
+	f.instance("x", literal("db", "web", "new"))
+	f.await("new", "Ready")
 	f.await("db", "Ready")
 	f.await("web", "Ready")
 	f.await("x", "Ready")

@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -150,12 +149,11 @@ func (p *pass) listCached(ctx context.Context, s scope) ([]unstructured.Unstruct
 func (p *pass) listOwned(ctx context.Context, s scope, owner *templatesv1.TemplateInstance, watchStatus bool) (out []unstructured.Unstructured, _ error) {
 	uid := string(owner.UID)
 	key := owner.Key()
-	store, err := p.state.subscriber.read(ctx, s, func(e *event) bool {
-		if e.statusOnly && !watchStatus {
-			return false
-		}
-		return e.owner == key || slices.ContainsFunc(e.labels, func(set labels.Set) bool { return set[templatesv1.LabelOwner] == uid })
-	})
+	affects := func(e *event) bool { return watchStatus || !e.statusOnly }
+	if _, err := p.state.subscriber.subscribe(topic{s, key}, affects); err != nil {
+		return nil, err
+	}
+	store, err := p.state.subscriber.readTopic(ctx, topic{s, uid}, affects)
 	if err != nil {
 		return nil, err
 	}

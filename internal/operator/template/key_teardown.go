@@ -21,7 +21,8 @@ import (
 )
 
 // Deleting a root instance deletes its keys and saved keys, so that a new root gets new ones. Data that outlives the root
-// may need them, so they are saved and stay in the namespaces in which the root or a descendant has left data.
+// may need them, so they are saved and stay in the namespaces in which the root or a descendant has left data. A pruned
+// root saves and leaves them everywhere.
 
 const maxLeftNamespaces = 500 // in the checkpoint
 
@@ -71,7 +72,7 @@ func (k *keyStore) deleteAll(ctx context.Context) error {
 	p := k.pass
 	namespaces := k.namespaces()
 	mayHaveKeys := len(namespaces) > 0 || p.checkpoint.CascadeMarker
-	if p.instance.Parent() != "" || !mayHaveKeys {
+	if p.instance.Parent() != "" || !mayHaveKeys || p.family.KeepsData {
 		return nil
 	}
 	review := &authorizationv1.SelfSubjectAccessReview{}
@@ -162,21 +163,8 @@ func (p *pass) leftData(ctx context.Context) sets.Set[string] {
 // discards reports whether the keys in a namespace are deleted without being saved.
 func (k *keyStore) discards(ctx context.Context, namespace string) bool {
 	p := k.pass
-	return p.family.RootDeleted && !p.pruned.Incomplete() && !p.leftData(ctx).HasAny(namespace, template.AnyNamespace)
-}
-
-// keysFirst orders the deletions of a deleted root, so that keys are saved while their quota exists. Otherwise the saved
-// keys could fill it, and a new root could not create their Secret.
-func keysFirst(deletions []prune.Decision) []prune.Decision {
-	var keys, others []prune.Decision
-	for _, d := range deletions {
-		if template.HoldsKeys(d.Live) {
-			keys = append(keys, d)
-		} else {
-			others = append(others, d)
-		}
-	}
-	return append(keys, others...)
+	deletesKeys := p.family.RootDeleted && !p.family.KeepsData && !p.pruned.Incomplete()
+	return deletesKeys && !p.leftData(ctx).HasAny(namespace, template.AnyNamespace)
 }
 
 // orphanUnsaved leaves a Secret of a deleted root beside the data that may need it. Waiting would keep the grants of its

@@ -180,9 +180,10 @@ func (m *tenantModel) excusesPolicy(instances map[string]*templatesv1.TemplateIn
 	return failed || m.excusesKey(instances, s, owner)
 }
 
-// excusesKey adds to the excuses of a binding that its namespace has moved, or may have moved, to a failing tenant.
+// excusesKey adds to the excuses of a binding that its deletion is held, or that its namespace has moved, or may have moved,
+// to a failing tenant.
 func (m *tenantModel) excusesKey(instances map[string]*templatesv1.TemplateInstance, s *space, owner string) bool {
-	if m.excusesBinding(instances, owner) {
+	if excusesBinding(instances[owner]) || reportsHeldAccess(instances[owner]) {
 		return true
 	}
 	if owner == s.team || instances[owner] == nil {
@@ -195,18 +196,21 @@ func (m *tenantModel) excusesKey(instances map[string]*templatesv1.TemplateInsta
 	return anyBroken && instances[owner].Status.AccessRemains
 }
 
-// excusesBinding reports whether an instance cannot render or is held, and a status says that access remains.
-func (m *tenantModel) excusesBinding(instances map[string]*templatesv1.TemplateInstance, owner string) bool {
-	excused := func(i *templatesv1.TemplateInstance) bool {
-		if i == nil || len(i.Status.Conditions) == 0 {
-			return false
-		}
-		held := i.Status.Brake.Engaged || strings.Contains(i.Status.Message, "will need approval")
-		blocked := held || i.Status.Conditions[0].Reason == "RenderFailed"
-		return blocked && i.Status.AccessRemains && strings.Contains(i.Status.Message, "access remains")
+// excusesBinding reports whether an instance cannot render, and reports that access remains.
+func excusesBinding(i *templatesv1.TemplateInstance) bool {
+	return reportsRemainingAccess(i) && i.Status.Conditions[0].Reason == "RenderFailed"
+}
+
+// reportsHeldAccess reports whether an instance or its parent is held, and it reports that access remains.
+func reportsHeldAccess(i *templatesv1.TemplateInstance) bool {
+	if !reportsRemainingAccess(i) {
+		return false
 	}
-	heldByParent := m.byTeam()[owner] == nil && excused(instances["x"])
-	return excused(instances[owner]) || heldByParent
+	return i.Status.Brake.Engaged || i.AwaitsApproval() || strings.Contains(i.Status.Message, "will need approval")
+}
+
+func reportsRemainingAccess(i *templatesv1.TemplateInstance) bool {
+	return i != nil && len(i.Status.Conditions) > 0 && i.Status.AccessRemains && strings.Contains(i.Status.Message, "access remains")
 }
 
 func (s *space) admits(group string) bool {
@@ -251,7 +255,7 @@ func (m *tenantModel) reportsAccess(instances map[string]*templatesv1.TemplateIn
 			continue
 		}
 		found = true
-		if !m.excusesBinding(instances, parseKey(b.Annotations[templatesv1.AnnotationOwner]).Name) {
+		if !excusesBinding(instances[parseKey(b.Annotations[templatesv1.AnnotationOwner]).Name]) {
 			return false
 		}
 	}
@@ -308,6 +312,10 @@ func (m *tenantModel) reportsReturnedKey(i *templatesv1.TemplateInstance) bool {
 // checkTeardown deletes the root instances, which must leave the password of the data that remains. Elsewhere, it may
 // leave only adopted keys.
 func (m *tenantModel) checkTeardown() {
+	spaces := m.spaces
+	if m.pruned { // a restored root does not know what its predecessor left in other namespaces
+		spaces = m.active()
+	}
 	m.mu.Lock()
 	for _, s := range m.spaces {
 		s.team = ""
@@ -321,10 +329,11 @@ func (m *tenantModel) checkTeardown() {
 	m.eventually(func(instances map[string]*templatesv1.TemplateInstance) error {
 		return wait.Equal("instances", len(instances), 0)
 	})
-	for _, s := range m.spaces {
+	for _, s := range spaces {
 		var secrets corev1.SecretList
 		m.must(m.admin.List(m.Context(), &secrets, client.InNamespace(s.name)))
-		if m.field(configMapKind, s.name+"/files", "metadata", "uid") != nil {
+		exists := func(name string) bool { return m.field(configMapKind, s.name+"/"+name, "metadata", "uid") != nil }
+		if exists("files") || exists("flies") {
 			m.checkPasswordRemains(s, secrets.Items)
 			continue
 		}

@@ -114,6 +114,7 @@ type tenantModel struct {
 	emptied  bool // the child's Template renders nothing
 	renamed  bool // the child's Template mistypes the field of the password
 	teams    int
+	pruned   bool // the roots have been pruned and restored
 
 	mu        sync.Mutex // guards what the watches read
 	spaces    []*space
@@ -133,12 +134,13 @@ func TestModel_TenantsLoseNothing(t *testing.T) {
 			if !m.roots {
 				m.applyCrewParent(m.isolated)
 			}
-			m.run()
+			m.run(seed%3 == 1)
 		})
 	}
 }
 
-func (m *tenantModel) run() {
+// run ends with a prune of the roots, if that is requested. Afterwards all data is adopted, and so never deleted.
+func (m *tenantModel) run(prune bool) {
 	m.watch()
 	for _, size := range []int{3, 1, 1, 1, 1}[:2+m.random.IntN(4)] {
 		team := m.newTeam()
@@ -151,6 +153,7 @@ func (m *tenantModel) run() {
 	steps := []func(){
 		m.onboard, m.move, m.move, m.split, m.offboard, m.removeGuest, m.removeGuest, m.causeConflict,
 		m.breakTenant, m.repair, m.revertBrokenTemplate, m.revertMistypedField, m.revertMistypedLabel, m.endGracePeriod,
+		m.revertRenamedVolume, m.revertLargestDeparture,
 	}
 	for _, i := range m.random.Perm(len(steps)) {
 		steps[i]()
@@ -161,6 +164,9 @@ func (m *tenantModel) run() {
 	}
 	m.repair()
 	m.checkConverged()
+	if prune {
+		m.revertPrune()
+	}
 	m.checkTeardown()
 }
 
@@ -343,6 +349,63 @@ func (m *tenantModel) revertMistypedLabel() {
 	m.assign(s, "")
 	m.outlastGracePeriod()
 	m.assign(s, team)
+}
+
+// revertRenamedVolume replaces half of every tenant's data, which the watch does not allow to be deleted.
+func (m *tenantModel) revertRenamedVolume() {
+	m.Log("the name of a volume is mistyped and reverted")
+	m.template("child", strings.Replace(fleetChild, "name: files", "name: flies", 1))
+	m.outlastGracePeriod()
+	m.template("child", fleetChild)
+}
+
+// revertLargestDeparture offboards the tenant with the most namespaces, and restores it. No hold excuses its bindings.
+func (m *tenantModel) revertLargestDeparture() {
+	teams := m.byTeam()
+	team := slices.MaxFunc(slices.Sorted(maps.Keys(teams)), func(a, b string) int { return len(teams[a]) - len(teams[b]) })
+	m.Logf("%s, the largest tenant, leaves and returns", team)
+	defer m.slip(teams[team]...)()
+	for _, s := range teams[team] {
+		m.allowDeletion(configMapKind, s.name+"/files")
+		m.allowDeletion(configMapKind, s.name+"/mail")
+		m.assign(s, "")
+	}
+
+	m.check()
+	for _, s := range teams[team] {
+		m.assign(s, team)
+	}
+}
+
+// revertPrune deletes the tenants' roots as a GitOps tool does. Only their access and their live keys may go.
+func (m *tenantModel) revertPrune() {
+	m.Log("the roots are pruned and restored")
+	m.pruned = true
+	for _, s := range m.active() {
+		m.allowDeletion(secretKind, s.name+"/crew")
+		m.allowDeletion(secretKind, s.name+"/db")
+	}
+
+	teams := slices.Sorted(maps.Keys(m.byTeam()))
+	if m.roots {
+		m.prune(teams...)
+	} else {
+		m.prune("x")
+	}
+	for _, s := range m.active() {
+		for group := range s.groups {
+			m.awaitAccess(group, strings.TrimPrefix(s.name, m.ns+"-"), false)
+		}
+	}
+
+	m.restart()
+	for _, team := range teams {
+		m.applyRoot(team)
+	}
+	if !m.roots {
+		m.applyCrewParent(m.isolated)
+	}
+	m.checkConverged()
 }
 
 // slip allows the deletion of everything but data in namespaces. end waits until the controller has seen the correction.

@@ -78,6 +78,7 @@ type rendering struct {
 	differing []manifest.ID         // see Keys.Differing
 	err       error
 	retryAt   time.Time
+	admitted  manifest.Set // after an error; see renderAdmitted
 }
 
 // brokenRetry is the delay before retrying a template that is invalid or exceeded a worker's limits. A change to its
@@ -112,7 +113,7 @@ func (p *pass) render(ctx context.Context) error {
 func (p *pass) newRendering(ctx context.Context, inputs string) rendering {
 	objects, random, err := p.renderObjects(ctx)
 	if err != nil {
-		failed := rendering{inputs: inputs, err: err}
+		failed := rendering{inputs: inputs, err: err, admitted: p.renderAdmitted(ctx)}
 		if _, overrun := errors.AsType[*worker.Overrun](err); overrun || fault.CodeOf(err) == fault.Invalid {
 			failed.retryAt = p.Now().Add(brokenRetry)
 		}

@@ -137,8 +137,10 @@ func TestRetiredChild_RevokesDuringTheGracePeriod(t *testing.T) {
 	f.applyCrewParent(true)
 	home := f.ns + "-home"
 	f.setTeam("home", "red")
+	f.setTeam("other", "blue") // so that the data of red is not the last
 	stop := f.start()
-	f.await("x", "Ready", "1 object")
+	f.await("x", "Ready", "2 objects")
+	f.await("blue", "Ready")
 	f.await("red", "Ready")
 	key := f.field(secretKind, home+"/crew", "data", "key")
 	f.setTeam("home", "")

@@ -128,8 +128,7 @@ func (t takeover) claimOf(ownerKey string, id manifest.ID) claim {
 
 	wanted := view.resultOf(parent)
 	dropped := wanted.prunes && !slices.ContainsFunc(wanted.ids, func(id manifest.ID) bool { return template.IsInstance(id) && id.Key() == ownerKey })
-	retiring := dropped && !parent.Status.Brake.Engaged
-	if retiring || wanted.writesChildren() || view.awaitsChild(wanted, ownerKey) {
+	if dropped || wanted.writesChildren() || view.awaitsChild(wanted, ownerKey) {
 		return claimUndecided
 	}
 	return claimKept

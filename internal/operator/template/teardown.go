@@ -31,6 +31,7 @@ func (p *pass) teardown(ctx context.Context) error {
 		return err
 	}
 
+	_ = p.loadTemplate(ctx)   // only for its ignoreFields, without which the teardown can proceed
 	p.cluster.Isolate = false // a missing permission or an unavailable webhook is not a refusal
 	// Fields are released first. The error is checked last, so that it delays nothing else.
 	var releaseErr error

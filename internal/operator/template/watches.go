@@ -3,6 +3,7 @@ package template
 import (
 	"context"
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"sync"
@@ -38,9 +39,21 @@ type watches struct {
 }
 
 type sharedWatch struct {
-	cache       *scopeCache
-	subscribers map[*subscriber][]filter
+	cache *scopeCache
+	// subscribers are indexed by topic.owner, so that the cost of an event does not grow with the number of instances.
+	subscribers map[string]map[*subscriber][]filter
 }
+
+// topic is the part of a scope's events that a filter sees.
+type topic struct {
+	scope scope
+	owner string // the key or the UID of the instance that manages the objects, anyOwner or noOwner
+}
+
+const (
+	anyOwner = ""
+	noOwner  = "-" // no event has it, so the subscriber is woken only if the cache fails or recovers
+)
 
 // event is a change to an object. Its labels are decoded once for all subscribers.
 type event struct {
@@ -117,8 +130,21 @@ func (w *watches) notify(s scope, before, after *unstructured.Unstructured) {
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if shared := w.scopes[s]; shared != nil {
-		for sub, filters := range shared.subscribers {
+	shared := w.scopes[s]
+	if shared == nil {
+		return
+	}
+
+	owners := []string{anyOwner, e.owner}
+	for _, set := range e.labels {
+		owners = append(owners, set[templatesv1.LabelOwner])
+	}
+	if e.labels == nil {
+		owners = slices.Collect(maps.Keys(shared.subscribers))
+	}
+	slices.Sort(owners)
+	for _, owner := range slices.Compact(owners) {
+		for sub, filters := range shared.subscribers[owner] {
 			if e.labels == nil || slices.ContainsFunc(filters, func(affects filter) bool { return affects(e) }) {
 				sub.wake(s)
 			}
@@ -139,11 +165,11 @@ func statusOnly(before, after *unstructured.Unstructured) bool {
 type subscriber struct {
 	watches           *watches
 	wake              func(changed scope)
-	previous, current map[scope][]filter
+	previous, current map[topic][]filter
 }
 
 func (w *watches) newSubscriber(wake func(changed scope)) *subscriber {
-	return &subscriber{watches: w, wake: wake, current: map[scope][]filter{}}
+	return &subscriber{watches: w, wake: wake, current: map[topic][]filter{}}
 }
 
 // restartDelay keeps the subscribers of a failed informer from each restarting it.
@@ -151,22 +177,27 @@ const restartDelay = time.Second
 
 // read returns the cache of a scope. It subscribes first, so that no event is missed.
 func (sub *subscriber) read(ctx context.Context, s scope, affects filter) (*objectCache, error) {
-	c, err := sub.subscribe(s, affects)
+	return sub.readTopic(ctx, topic{s, anyOwner}, affects)
+}
+
+func (sub *subscriber) readTopic(ctx context.Context, t topic, affects filter) (*objectCache, error) {
+	c, err := sub.subscribe(t, affects)
 	if err != nil {
 		return nil, err
 	}
-	return c.objects, c.wait(ctx, s.kind.Kind)
+	return c.objects, c.wait(ctx, t.scope.kind.Kind)
 }
 
 // prefetch starts the informers of scopes that are about to be read, so that they sync concurrently.
 func (sub *subscriber) prefetch(scopes ...scope) {
 	for _, s := range scopes {
-		_, _ = sub.subscribe(s, func(*event) bool { return false }) // the read reports the error
+		_, _ = sub.subscribe(topic{s, noOwner}, func(*event) bool { return false }) // the read reports the error
 	}
 }
 
-func (sub *subscriber) subscribe(s scope, affects filter) (*scopeCache, error) {
+func (sub *subscriber) subscribe(t topic, affects filter) (*scopeCache, error) {
 	w := sub.watches
+	s := t.scope
 	mapping, err := w.mapping(s.kind.GroupKind(), s.kind.Version)
 	if err != nil {
 		return nil, err
@@ -174,7 +205,7 @@ func (sub *subscriber) subscribe(s scope, affects filter) (*scopeCache, error) {
 	w.mu.Lock()
 	shared := w.scopes[s]
 	if shared == nil {
-		shared = &sharedWatch{subscribers: map[*subscriber][]filter{}}
+		shared = &sharedWatch{subscribers: map[string]map[*subscriber][]filter{}}
 		w.scopes[s] = shared
 	}
 	c := shared.cache
@@ -182,9 +213,12 @@ func (sub *subscriber) subscribe(s scope, affects filter) (*scopeCache, error) {
 		c = w.start(s, w.client.Resource(mapping.Resource).Namespace(s.namespace))
 		shared.cache = c
 	}
-	shared.subscribers[sub] = append(shared.subscribers[sub], affects)
+	if shared.subscribers[t.owner] == nil {
+		shared.subscribers[t.owner] = map[*subscriber][]filter{}
+	}
+	shared.subscribers[t.owner][sub] = append(shared.subscribers[t.owner][sub], affects)
 	w.mu.Unlock()
-	sub.current[s] = append(sub.current[s], affects)
+	sub.current[t] = append(sub.current[t], affects)
 	return c, nil
 }
 
@@ -193,18 +227,21 @@ func (sub *subscriber) commit() {
 	w := sub.watches
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	for s, filters := range sub.current {
-		w.scopes[s].subscribers[sub] = filters
-		delete(sub.previous, s)
+	for t, filters := range sub.current {
+		w.scopes[t.scope].subscribers[t.owner][sub] = filters
+		delete(sub.previous, t)
 	}
-	for s := range sub.previous {
-		shared := w.scopes[s]
-		delete(shared.subscribers, sub)
+	for t := range sub.previous {
+		shared := w.scopes[t.scope]
+		delete(shared.subscribers[t.owner], sub)
+		if len(shared.subscribers[t.owner]) == 0 {
+			delete(shared.subscribers, t.owner)
+		}
 		if len(shared.subscribers) == 0 {
 			shared.cache.stop()
-			delete(w.scopes, s)
+			delete(w.scopes, t.scope)
 		}
 	}
 	sub.previous = sub.current
-	sub.current = map[scope][]filter{}
+	sub.current = map[topic][]filter{}
 }

@@ -40,14 +40,18 @@ func TestBrakes_AcrossPasses(t *testing.T) {
 			{2, "abc/namespace c/pvc", "b/pvc", "GracePeriod"},
 		},
 		"policies are deleted with their Namespace": {
-			{0, "", "a/namespace a/policy", "GracePeriod AwaitsNamespace"},
-			{1, "", "a/namespace a/policy", "Obsolete"},
+			{0, "z/namespace", "a/namespace a/policy", "GracePeriod AwaitsNamespace"},
+			{1, "z/namespace", "a/namespace a/policy", "Obsolete"},
+		},
+		"deleted grants keep the rest held": {
+			{0, "", "abcdef/limits abcdef/binding", "Held Obsolete"},
+			{60, "", "abcdef/limits", "Held"},
 		},
 		"waiting policies count once": {
 			{0, "efg/binding", sites, "DataHeld AwaitsNamespace"},
 			{1, "efg/binding", sites, "DataHeld AwaitsNamespace"},
 			{2, "g/binding", sites + " ef/binding", "DataHeld AwaitsNamespace Obsolete"},
-			{3, "", sites + " g/binding", "Held"},
+			{3, "", sites + " g/binding", "Held Obsolete"},
 		},
 		"waiting policies hold no later revocation": {
 			{0, "efg/binding", sites, "DataHeld AwaitsNamespace"},
@@ -55,7 +59,7 @@ func TestBrakes_AcrossPasses(t *testing.T) {
 		},
 		"a held kind counts within the window": {
 			{0, "abcdef/namespace abcdef/binding", volumes, "DataHeld"},
-			{5, "abcdef/namespace", volumes + " abcdef/binding", "Held"},
+			{5, "abcdef/namespace", volumes + " abcdef/binding", "Held Obsolete"},
 		},
 		"a held kind holds no later revocation": {
 			{0, "abcdef/namespace abcdef/binding", volumes, "DataHeld"},
@@ -101,7 +105,8 @@ func TestChildData_Judge(t *testing.T) {
 		before            string // the stored count
 		staying, obsolete string
 		others            string
-		held              bool
+		replaced          string
+		topLevel, held    bool
 	}{
 		{name: "every volume", staying: "abc/namespace", obsolete: "abc/pvc", held: true},
 		{name: "one of three tenants", staying: "bc/namespace bc/pvc", obsolete: "a/namespace a/pvc"},
@@ -110,6 +115,10 @@ func TestChildData_Judge(t *testing.T) {
 		{name: "a terminating namespace", obsolete: "t/pvc.1 t/pvc.2"},
 		{name: "replacements", before: "ab/pvc", staying: "cd/pvc", obsolete: "ab/pvc", held: true},
 		{name: "a fleet that has shrunk", before: "abcde/pvc", staying: "c/pvc", obsolete: "ab/pvc", held: true},
+		{name: "the last of a kind", staying: "ab/namespace", obsolete: "a/pvc", topLevel: true, held: true},
+		{name: "the same beneath another parent", staying: "ab/namespace", obsolete: "a/pvc"},
+		{name: "half is renamed", before: "ab/pvc.1 ab/pvc", staying: "ab/pvc.1 ab/pvc.2", obsolete: "ab/pvc", replaced: "ab/pvc", held: true},
+		{name: "one child replaces another", before: "abc/pvc", staying: "abd/pvc", obsolete: "c/pvc", topLevel: true},
 		{name: "a new kind", before: "ab/namespace", staying: "ab/namespace ab/pvc.1", obsolete: "ab/pvc"},
 	} {
 		data := ChildData{
@@ -119,6 +128,8 @@ func TestChildData_Judge(t *testing.T) {
 			InDeletedNamespace: func(id manifest.ID) bool { return id.Namespace == "t" },
 			Brake:              template.Brake{BaselineByKind: template.CountData(objects(t, tt.before))},
 			Approval:           "stale",
+			Replaced:           sets.New(template.QualifiedIDs(objects(t, tt.replaced))...),
+			TopLevel:           tt.topLevel,
 		}
 		for _, o := range objects(t, tt.obsolete) {
 			data.Objects[o.Unstructured().GetUID()] = o.QualifiedID()
@@ -135,5 +146,39 @@ func TestChildData_Judge(t *testing.T) {
 		if verdict, brake = data.Judge(Verdict{}); brake.Engaged || !verdict.Approved.Equal(data.Due) {
 			t.Errorf("%s: after the approval, got %+v and %+v", tt.name, verdict, brake)
 		}
+	}
+}
+
+func TestBrakes_HoldTheLastAndReplacedData(t *testing.T) {
+	for name, tt := range map[string]struct {
+		scene    scene
+		want     string
+		replaced int // for the parent
+	}{
+		"the last of a kind":          {scene{rendered: "abc/namespace", obsolete: "a/pvc"}, "DataHeld", 0},
+		"the same in a child":         {scene{isChild: true, rendered: "abc/namespace", obsolete: "a/pvc"}, "GracePeriod", 0},
+		"with its Namespace":          {scene{rendered: "bc/namespace", obsolete: "a/namespace a/pvc"}, "GracePeriod", 0},
+		"one of two is dropped":       {scene{rendered: "a/pvc.1", obsolete: "a/pvc.2"}, "GracePeriod", 0},
+		"one of two is renamed":       {scene{rendered: "a/pvc.1", obsolete: "a/pvc.2", created: "a/pvc.3"}, "DataHeld", 1},
+		"a child renames it":          {scene{isChild: true, rendered: "a/pvc.1", obsolete: "a/pvc.2", created: "a/pvc.3"}, "GracePeriod", 1},
+		"another kind is created":     {scene{rendered: "a/pvc.1", obsolete: "a/pvc.2", created: "b/namespace"}, "GracePeriod", 0},
+		"a tenant is exchanged":       {scene{rendered: "ab/namespace ab/pvc", obsolete: "c/namespace c/pvc", created: "d/namespace d/pvc"}, "GracePeriod", 0},
+		"two Namespaces are renamed":  {scene{rendered: "ab/namespace", obsolete: "cd/namespace", created: "ef/namespace"}, "DataHeld", 2},
+		"a child renames a Namespace": {scene{isChild: true, rendered: "a/namespace", obsolete: "b/namespace", created: "c/namespace"}, "GracePeriod", 1},
+	} {
+		plan := Decide(tt.scene.observe(t))
+		if got := reasons(plan); got != tt.want || len(plan.ReplacedData()) != tt.replaced {
+			t.Errorf("%s: got %s and replaced %v, want %s and %d", name, got, plan.ReplacedData(), tt.want, tt.replaced)
+		}
+	}
+}
+
+func TestBrakes_RememberReplacedDataAfterAHandover(t *testing.T) {
+	first := Decide(scene{isChild: true, rendered: "a/pvc.1", obsolete: "a/pvc.2 b/pvc", handedOver: "b/pvc", created: "a/pvc.3"}.observe(t))
+	s := scene{isChild: true, rendered: "a/pvc.1 a/pvc.3", obsolete: "a/pvc.2"}.observe(t)
+	s.Brakes = first.Brakes(func(o *Object) bool { return o.HandedOver })
+	s.Timers = first.Timers()
+	if replaced := Decide(s).ReplacedData(); len(replaced) != 1 {
+		t.Errorf("the replaced data is %v, want a/pvc.2", replaced)
 	}
 }

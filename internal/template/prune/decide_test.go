@@ -50,10 +50,11 @@ func unchanged(*Situation) {}
 
 var dimensions = []dimension{
 	{
-		"applied":   func(s *Situation) { s.Mode = Applied },
-		"failed":    func(s *Situation) { s.Mode = Failed },
-		"retired":   func(s *Situation) { s.Mode = Retired },
-		"torn down": func(s *Situation) { s.Mode = TornDown },
+		"applied":    func(s *Situation) { s.Mode = Applied },
+		"failed":     func(s *Situation) { s.Mode = Failed },
+		"retired":    func(s *Situation) { s.Mode = Retired },
+		"held above": func(s *Situation) { s.Mode, s.HeldAbove = Retired, true },
+		"torn down":  func(s *Situation) { s.Mode = TornDown },
 	},
 	{
 		"an object":           unchanged,
@@ -63,6 +64,7 @@ var dimensions = []dimension{
 		"data":                fact(withData),
 		"fields":              fact(func(o *Object) { o.Fields = true }),
 		"a grant":             fact(func(o *Object) { o.Grant = true }),
+		"a revocable grant":   fact(func(o *Object) { o.Grant, o.Revocable = true, true }),
 		"a renamed grant":     fact(func(o *Object) { o.Grant, o.Replacements = true, oneObject }),
 		"a policy in an obsolete Namespace": func(s *Situation) {
 			namespace := Object{UID: "namespace", Namespace: "home"}
@@ -76,7 +78,7 @@ var dimensions = []dimension{
 	},
 	{
 		"lost":     unchanged,
-		"orphaned": fact(func(o *Object) { o.Orphan = true; withoutImpact(o) }),
+		"orphaned": fact(func(o *Object) { o.Orphan, o.Revocable = true, false; withoutImpact(o) }),
 		"with a successor": fact(func(o *Object) {
 			o.HandedOver = !o.Child && !o.Fields
 			o.HandsOverData = o.HandedOver && o.hasData()
@@ -165,13 +167,17 @@ func violation(s Situation, d Decision) string {
 	}
 	if stays && o.Grant {
 		brake := d.Reason == Held && (o.Weight > 10 || s.Brakes.Objects.Engaged || s.Approval == theDigest)
+		brake = (brake || s.HeldAbove) && !o.Revocable
 		twoSeconds := d.Until.After(now) && d.Until.Sub(now) <= 2*time.Second
 		childrenFirst := s.Mode == TornDown && o.HasDependents // their teardown may need the grant
 		if !brake && !twoSeconds && !childrenFirst {
-			return "only a brake or the two-second wait may keep a grant"
+			return "only the two-second wait may keep a grant, or a brake if a revert would not restore it"
 		}
 	}
-	if stays && o.Revokes() && !o.Grant && slices.Contains([]Reason{GracePeriod, AwaitsParent, RelativeFailed}, d.Reason) {
+	if s.HeldAbove && d.Removes() && !o.Revocable && d.Reason != DataHandedOver {
+		return "a held child does more than end access"
+	}
+	if stays && o.Revokes() && !o.Grant && !s.HeldAbove && slices.Contains([]Reason{GracePeriod, AwaitsParent, RelativeFailed}, d.Reason) {
 		return "a key waits like data"
 	}
 	if d.Action == Delete && !o.Grant && (o.HandedOver || o.Orphan || (s.Incomplete && !o.Revokes())) {
@@ -194,7 +200,7 @@ func violation(s Situation, d Decision) string {
 		if d.Action == Delete && d.Reason != Approved && len(s.Brakes.Data.Recent) > 0 && o.hasData() && !o.Child {
 			return "most of the data is deleted without an approval"
 		}
-		if d.Action == Delete && d.Reason != Approved && held {
+		if d.Action == Delete && d.Reason != Approved && held && !o.Revocable {
 			return "a held object is deleted"
 		}
 	}
@@ -204,8 +210,8 @@ func violation(s Situation, d Decision) string {
 	if d.Reason == RelativeFailed && !o.MayHaveMoved {
 		return "an object that cannot have moved waits for a relative"
 	}
-	if d.Action == Retire && s.Mode.hasBrakes() && o.Weight > 10 {
-		return "a child is retired although the brake holds it"
+	if held := s.HeldAbove || (s.Mode.hasBrakes() && o.Weight > 10); held && d.Action == Retire && !d.AwaitsApproval {
+		return "a child gets the ordinary mark although a brake holds it"
 	}
 	return ""
 }

@@ -9,11 +9,14 @@
 //   - An orphan stays in the cluster without an owner.
 //   - A teardown removes the objects of a deleted instance.
 //   - A retired child is an obsolete instance that its parent cannot delete yet. It prunes what need not wait.
+//     While an approval is pending, it only ends access.
+//   - A protection is a NetworkPolicy, LimitRange or quota. See template.RestrictsNamespace.
 //   - A retired key is a random field of a Secret that is no longer rendered. It is saved, and then removed at once.
 //
 // A brake holds deletions until the user approves them. It compares them with its baseline, which is what existed
 // before. It is engaged while it holds. There are three:
-//   - The object brake counts all objects of an instance and its descendants. Only it can hold grants and keys.
+//   - The object brake counts all objects of an instance and its descendants. Only it can hold keys. It counts grants,
+//     but holds none that a revert would restore.
 //   - The data brake counts the instance's own data.
 //   - The child brake counts the data of all children of a parent together. See ChildData.
 package prune

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/apply/ignore"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 )
@@ -28,7 +29,13 @@ var kinds = map[string]string{
 	"secret-quota": "apiVersion: v1, kind: ResourceQuota, spec: {hard: {count/secrets: 1}}",
 	"policy":       "apiVersion: networking.k8s.io/v1, kind: NetworkPolicy",
 	"binding":      "apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding",
-	"child":        "apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance",
+	"role":         "apiVersion: rbac.authorization.k8s.io/v1, kind: Role",
+	"crew":         "apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, subjects: [{kind: Group, name: crew}]",
+	"operators": "apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, " +
+		"subjects: [{kind: Group, name: crew}, {kind: ServiceAccount, name: controller, namespace: zae}]",
+	"project": "apiVersion: argoproj.io/v1alpha1, kind: AppProject, " +
+		"spec: {destinations: [{namespace: a}], roles: [{name: owner, groups: [crew], policies: [all], jwtTokens: [{id: ci}]}]}",
+	"child": "apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance",
 }
 
 // marks holds the annotations that a description can add.
@@ -84,18 +91,41 @@ type scene struct {
 	rendered, obsolete string
 	beneath            string // the objects of a/child
 	handedOver, failed string
+	created            string // rendered, but not yet live
 	rootDeleted        bool
+	keepsData          bool
+	dataLeftIn         string // a namespace
+	orphaned           string // a Namespace that a relative has orphaned
+	isChild, heldAbove bool
+	appliedOnce        bool
+	ignored            string // a path
 }
 
 func (c scene) observe(t *testing.T) Situation {
 	t.Helper()
 	instance := &templatesv1.TemplateInstance{ObjectMeta: metav1.ObjectMeta{UID: "instance"}}
+	if c.isChild || c.heldAbove {
+		instance.Labels = map[string]string{templatesv1.LabelOwner: "parent"}
+		metav1.SetMetaDataAnnotation(&instance.ObjectMeta, templatesv1.AnnotationOwner, "zae/parent")
+	}
+	if c.heldAbove {
+		metav1.SetMetaDataAnnotation(&instance.ObjectMeta, templatesv1.AnnotationRetired, "parent"+templatesv1.RetiredHeldSuffix)
+	}
+	if c.appliedOnce {
+		metav1.SetMetaDataAnnotation(&instance.ObjectMeta, templatesv1.AnnotationCheckpoint, `{"uid": "instance", "appliedOnce": 1}`)
+	}
+	ignored, err := ignore.Parse(strings.Fields(c.ignored))
+	if err != nil {
+		t.Fatal(err)
+	}
+
 	child := &templatesv1.TemplateInstance{ObjectMeta: metav1.ObjectMeta{UID: "a/child"}}
 	child.Labels = map[string]string{templatesv1.LabelOwner: "instance"}
 	list := func(*templatesv1.TemplateInstance) (manifest.Set, error) { return objects(t, c.beneath), nil }
 	family := template.NewFamily([]*templatesv1.TemplateInstance{child}, list)
 	family.HandedOver = template.UnversionedIDs(objects(t, c.handedOver))
-	family.RootDeleted = c.rootDeleted
+	family.RootDeleted = c.rootDeleted || c.keepsData
+	family.KeepsData = c.keepsData
 
 	s, err := Observe(c.mode, Inventory{
 		Instance: instance,
@@ -104,6 +134,12 @@ func (c scene) observe(t *testing.T) Situation {
 		Obsolete: objects(t, c.obsolete),
 		Rendered: template.QualifiedIDs(objects(t, c.rendered)),
 		Failed:   sets.New(template.QualifiedIDs(objects(t, c.failed))...),
+		Desired:  objects(t, c.rendered+" "+c.created),
+		Ignored:  ignored,
+
+		DataLeftIn:          sets.New(strings.Fields(c.dataLeftIn)...),
+		ControllerNamespace: "zae",
+		IsOrphanedNamespace: func(name string) bool { return name == c.orphaned },
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -40,12 +40,12 @@ func TestObserveAndDecide(t *testing.T) {
 		},
 		{
 			name:  "a Namespace waits",
-			scene: scene{obsolete: "a/namespace a/policy a/limits a/quota"},
+			scene: scene{rendered: "z/namespace", obsolete: "a/namespace a/policy a/limits a/quota"},
 			want:  "GracePeriod AwaitsNamespace",
 		},
 		{
 			name:  "what does not wait with it",
-			scene: scene{obsolete: "a/namespace a/binding a/key a/secret-quota a/policy.grant a/config b/policy"},
+			scene: scene{rendered: "z/namespace", obsolete: "a/namespace a/binding a/key a/secret-quota a/policy.grant a/config b/policy"},
 			want:  "GracePeriod Obsolete",
 		},
 		{
@@ -60,7 +60,7 @@ func TestObserveAndDecide(t *testing.T) {
 		},
 		{
 			name:  "a Namespace that is to be orphaned",
-			scene: scene{mode: Retired, obsolete: "a/namespace.orphan a/policy"},
+			scene: scene{mode: Retired, obsolete: "a/namespace.orphan a/policy a/policy.delete"},
 			want:  "AwaitsParent Obsolete",
 		},
 		{
@@ -80,7 +80,7 @@ func TestObserveAndDecide(t *testing.T) {
 		},
 		{
 			name:  "the Namespace has the policy Delete",
-			scene: scene{obsolete: "a/namespace.delete a/key.orphan"},
+			scene: scene{rendered: "z/namespace", obsolete: "a/namespace.delete a/key.orphan"},
 			want:  "GracePeriod Orphaned",
 		},
 		{
@@ -136,7 +136,7 @@ func TestObserveAndDecide(t *testing.T) {
 }
 
 func TestPlan_ReportsWaitingPolicies(t *testing.T) {
-	s := scene{obsolete: "a/namespace a/policy a/quota a/binding"}.observe(t)
+	s := scene{rendered: "z/namespace", obsolete: "a/namespace a/policy a/quota a/binding"}.observe(t)
 	for _, s.Relatives.AnyUnsettled = range []bool{false, true} {
 		plan := Decide(s)
 		got := fmt.Sprint(template.QualifiedIDs(plan.RemainingAccess()), plan.Kept(1))

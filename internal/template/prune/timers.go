@@ -5,6 +5,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
+
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // maxGrantWait spares the subjects that both owners of a binding admit a gap in their access.
@@ -17,6 +19,8 @@ const maxGracePeriods = 10
 type Timers struct {
 	grants, data timerSet
 	blocked      bool // a relative could not render
+	// replaced stays so while it is obsolete, even if the count of its kind returns to the baseline.
+	replaced sets.Set[manifest.ID]
 }
 
 func (t Timers) grantDeadline(uid types.UID) time.Time { return t.grants.since[uid].Add(maxGrantWait) }

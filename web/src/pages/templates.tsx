@@ -69,18 +69,30 @@ function Overview({ doc, onRefresh }: { doc: TemplateInstance; onRefresh: () => 
           <p>To keep it, restore its source or suspend this instance.</p>
         </Notice>
       ) : null}
+      {doc.accessRemains ? (
+        <Notice kind="warn" title="Withdrawn access may still work">
+          <p>The message below gives the reason.</p>
+        </Notice>
+      ) : null}
       <Card title="Overview" aside={<Refresh onClick={onRefresh} />}>
         <Facts
           facts={{
             Template: doc.template,
             Parent: doc.parent && instanceLink(doc.parent),
             Objects: String(doc.objects),
+            'If deleted': describeDeletion(doc),
             Message: message(doc),
           }}
         />
       </Card>
     </>
   )
+}
+
+/** A child has no such fact, because its parent deletes it. */
+function describeDeletion(doc: TemplateInstance) {
+  if (doc.parent) return undefined
+  return doc.keepsData ? 'Its data is kept' : 'Its data is deleted, unless it is adopted or has the policy Orphan'
 }
 
 function DataToDelete({ doc }: { doc: TemplateInstance }) {

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -138,6 +139,8 @@ func document(i *templatesv1.TemplateInstance) apitype.TemplateInstance {
 		AppliedObjects:        status.AppliedObjects,
 		AppliedObjectsOmitted: status.AppliedObjectsOmitted,
 		RandomOmitted:         status.RandomOmitted,
+		KeepsData:             i.Parent() == "" && v1alpha1.DeletionKeepsData(i),
+		AccessRemains:         status.AccessRemains,
 	}
 
 	if ready := meta.FindStatusCondition(status.Conditions, templatesv1.ConditionReady); ready != nil && status.Phase == templatesv1.PhaseFailed {

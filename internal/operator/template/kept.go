@@ -1,0 +1,77 @@
+package template
+
+import (
+	"context"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/template"
+	"zaentrum.io/zae/internal/template/prune"
+)
+
+// A GitOps tool deletes a root instance whose file is merely missing from a commit. That teardown therefore orphans all data
+// and saves all keys, so that a revert finds them.
+
+// rootKeepsData reports whether the data outlives the instance's root.
+func (p *pass) rootKeepsData(ctx context.Context) bool {
+	root := p.cachedInstance(ctx, p.root())
+	return root != nil && v1alpha1.DeletionKeepsData(root)
+}
+
+// keptLabel returns the value of LabelKept for an object that is orphaned now, or "".
+func (p *pass) keptLabel(d prune.Decision) string {
+	isKept := p.family.KeepsData && !d.HandsOverData && (d.Live.IsData() || d.Restricts != "")
+	if !isKept {
+		return ""
+	}
+	return template.KeptLabel(p.root())
+}
+
+// recordKept stores the template.KeptRecord of a pruned root, while its descendants still own their objects.
+func (p *pass) recordKept(ctx context.Context) error {
+	if !p.family.KeepsData || p.instance.Parent() != "" {
+		return nil
+	}
+
+	objects := slices.Concat(p.observed.Owned, p.family.ObjectsBeneath(p.observed.Owned...))
+	if !slices.ContainsFunc(objects, manifest.Object.IsData) {
+		return nil
+	}
+
+	err := p.extendKeptRecord(ctx, objects)
+	if err != nil && !apierrors.IsForbidden(err) { // the record only serves zae template list, and must not block the teardown
+		return apply.RequestError(err, "record the kept data")
+	}
+	return nil
+}
+
+// extendKeptRecord adds objects to the record. It replaces a stored one, whose content is immutable.
+func (p *pass) extendKeptRecord(ctx context.Context, objects manifest.Set) error {
+	key := client.ObjectKeyFromObject(template.KeptRecord{Instance: p.instance.Name}.Encode(p.instance.Namespace))
+	stored := &appsv1.ControllerRevision{}
+	err := p.live.Get(ctx, key, stored)
+	if client.IgnoreNotFound(err) != nil {
+		return err
+	}
+
+	exists := err == nil
+	previous := template.DecodeKeptRecord(stored)
+	record := previous.Add(objects)
+	record.Instance = p.instance.Name
+	if equality.Semantic.DeepEqual(record, previous) {
+		return nil
+	}
+	if exists {
+		if err := p.client.Delete(ctx, stored); client.IgnoreNotFound(err) != nil {
+			return err
+		}
+	}
+	return p.client.Create(ctx, record.Encode(p.instance.Namespace))
+}

@@ -1,0 +1,244 @@
+package template
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/json"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/test/wait"
+)
+
+// homes renders a Namespace with a volume, a policy, a binding and a key for each name, and another key outside it.
+const homes = `{{ range .parameters.names }}{{ $home := print "$NS-" . }}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: {{ $home }} }}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, ` + pvcSpec + `,
+  metadata: {name: files, namespace: {{ $home }}, annotations: {templates.zaentrum.io/deletion-policy: Delete}}}
+---
+{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny, namespace: {{ $home }} }, spec: {podSelector: {}}}
+---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: crew, namespace: {{ $home }} },
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}, subjects: [{kind: Group, name: {{ $.instance.name }} }]}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: db, namespace: {{ $home }} }, stringData: {key: {{ randAlphaNum 32 | quote }} }}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: {{ . }} }, stringData: {key: {{ randAlphaNum 32 | quote }} }}
+{{ end }}`
+
+// startHomes starts the parent x with a child of the Template homes for each tenant.
+func (f *fixture) startHomes(tenants ...string) (stop func()) {
+	f.useCrews(homes)
+	f.template("x", childPerName)
+	stop = f.start()
+	f.applyHomes(tenants...)
+	return stop
+}
+
+func (f *fixture) applyHomes(tenants ...string) {
+	f.Helper()
+	f.instance("x", literal(tenants...))
+	for _, tenant := range tenants {
+		f.await(tenant, "Ready")
+		f.awaitAccess(tenant, tenant, true)
+	}
+	f.await("x", "Ready")
+}
+
+// awaitAccess waits until a group has access to the namespace $NS-name, or has none.
+func (f *fixture) awaitAccess(group, name string, want bool) {
+	f.Helper()
+	wait.For(f, func() error { return wait.Equal("the access of "+group, f.allows(group, f.ns+"-"+name), want) })
+}
+
+// homeUIDs identifies the Namespaces, volumes and policies of the Template homes, none of which may be terminating.
+func (f *fixture) homeUIDs(names ...string) (uids []any) {
+	f.Helper()
+	for _, name := range names {
+		home := f.ns + "-" + name
+		for i, kind := range []schema.GroupVersionKind{namespaceKind, pvcKind, modelPolicyKind} {
+			object := home + []string{"", "/files", "/deny"}[i]
+			f.checkIntact(kind, object)
+			uids = append(uids, f.field(kind, object, "metadata", "uid"))
+		}
+	}
+	return uids
+}
+
+func (f *fixture) homeKeys(names ...string) (keys []any) {
+	for _, name := range names {
+		keys = append(keys, f.field(secretKind, f.ns+"-"+name+"/db", "data", "key"), f.field(secretKind, name, "data", "key"))
+	}
+	return keys
+}
+
+// markAsArgoCD leaves the only mark of Argo CD's tracking by label, which is its field manager.
+func (f *fixture) markAsArgoCD(instance string) {
+	f.Helper()
+	patch := client.RawPatch(types.MergePatchType, []byte(`{"metadata": {"labels": {"app.kubernetes.io/instance": "tenants"}}}`))
+	f.must(f.admin.Patch(f.Context(), f.ref(instanceKind, instance), patch, client.FieldOwner("argocd-controller")))
+}
+
+// prune deletes root instances as a GitOps tool does, and waits for their teardown.
+func (f *fixture) prune(roots ...string) {
+	f.Helper()
+	for _, root := range roots {
+		f.markAsArgoCD(root)
+		f.must(f.delete(instanceKind, root))
+	}
+	for _, root := range roots {
+		f.awaitGone(instanceKind, root)
+	}
+}
+
+type listedOrphans struct {
+	Instance       string   `json:"instance"`
+	Objects        []string `json:"objects"`
+	DeleteCommands []string `json:"deleteCommands"`
+}
+
+func (f *fixture) listOrphans(kubeconfig string) []listedOrphans {
+	var list struct {
+		Orphaned []listedOrphans `json:"orphaned"`
+	}
+	f.must(json.Unmarshal([]byte(f.runCLI("", "list", "-o", "json", "--kubeconfig", kubeconfig)), &list))
+	return list.Orphaned
+}
+
+func TestPrunedRoot_KeepsDataAndKeysUntilItIsRestored(t *testing.T) {
+	f, _ := newDataFixture(t)
+	kubeconfig := f.adminKubeconfig()
+	tenants := []string{"a", "b", "c"}
+	f.startHomes(tenants...)
+	uids := f.homeUIDs(tenants...)
+	keys := f.homeKeys(tenants...)
+	f.apply(`{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: foreign, namespace: $NS-a},
+  roleRef: {kind: ClusterRole, name: view}}`)
+	f.apply("{apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: $NS-a}}")
+	f.apply("{apiVersion: v1, kind: Pod, metadata: {name: foreign, namespace: $NS-a}, spec: {containers: [{name: a, image: a}]}}")
+
+	f.prune("x")
+	f.equal(f.homeUIDs(tenants...), uids)
+	f.equal(f.homeKeys(tenants...), make([]any, len(keys)))
+	for _, tenant := range tenants {
+		f.equal(f.field(bindingKind, f.ns+"-"+tenant+"/crew", "metadata", "uid"), nil)
+	}
+	f.checkIntact(bindingKind, f.ns+"-a/foreign")
+	f.checkIntact(schema.FromAPIVersionAndKind("v1", "Pod"), f.ns+"-a/foreign")
+
+	listed := f.runCLI("", "list", "--kubeconfig", kubeconfig)
+	f.equal(len(matching([]string{listed}, "deleted instance "+f.ns+"/x", "Namespace/"+f.ns+"-a", "PersistentVolumeClaim/"+f.ns+"-c/files")), 1)
+
+	t.Log("the revert adopts the data, and leaves nothing to list")
+	f.applyHomes(tenants...)
+	f.equal(f.homeUIDs(tenants...), uids)
+	f.equal(f.homeKeys(tenants...), keys)
+	f.equal(f.field(namespaceKind, f.ns+"-a", "metadata", "annotations", templatesv1.AnnotationAdopted), "true")
+	f.equal(f.listOrphans(kubeconfig), "[]")
+
+	t.Log("the listed commands delete only what is still orphaned")
+	f.prune("x")
+	f.applyHomes("a", "b")
+	orphans := f.listOrphans(kubeconfig)[0]
+	f.equal(orphans.Objects, fmt.Sprintf("[Namespace/%s-c PersistentVolumeClaim/%[1]s-c/files]", f.ns))
+	f.equal(len(orphans.DeleteCommands), 1)
+	f.runSuggestion(orphans.DeleteCommands[0])
+	f.equal(f.alive(namespaceKind), "[a b]")
+	f.equal(f.homeUIDs("a", "b"), uids[:6])
+
+	f.prune("x")
+	for _, command := range f.listOrphans(kubeconfig)[0].DeleteCommands {
+		f.runSuggestion(command)
+	}
+	f.equal([]any{f.alive(namespaceKind), f.alive(secretKind), f.listOrphans(kubeconfig)}, []any{"[]", []string{certificateSecret}, "[]"})
+}
+
+// runSuggestion runs a kubectl delete command that names its kubeconfig. No controller would finish the deletions.
+func (f *fixture) runSuggestion(command string) {
+	f.Helper()
+	cmd := exec.CommandContext(f.Context(), "/bin/sh", "-c", command+" --wait=false")
+	cmd.Env = []string{"PATH=" + os.Getenv("KUBEBUILDER_ASSETS"), "HOME=" + f.TempDir(), "KUBECONFIG=" + os.DevNull}
+	if output, err := cmd.CombinedOutput(); err != nil {
+		f.Fatalf("%s: %v\n%s", command, err, output)
+	}
+}
+
+func TestDeletedRoot_KeepsDataOnlyIfItIsMarked(t *testing.T) {
+	f, _ := newDataFixture(t)
+	f.template("child", namespaces+pvcs)
+	f.start()
+	const flux = "labels: {kustomize.toolkit.fluxcd.io/name: tenants}"
+	for name, metadata := range map[string]string{
+		"unmarked":  "",
+		"flux":      flux,
+		"annotated": fmt.Sprintf(`annotations: {%s: "true"}`, v1alpha1.AnnotationKeepData),
+		"opted-out": fmt.Sprintf(`%s, annotations: {%s: "false"}`, flux, v1alpha1.AnnotationKeepData),
+	} {
+		f.apply(fmt.Sprintf(`{apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, metadata: {name: %s, %s},
+  spec: {templateRef: {name: child}, parameters: [{name: names, value: [%[1]s]}]}}`, name, metadata))
+		f.await(name, "Ready")
+		f.must(f.delete(instanceKind, name))
+	}
+
+	f.awaitAlive(pvcKind, "[annotated flux]")
+	f.awaitAlive(instanceKind, "[]")
+	for _, name := range []string{"annotated", "flux"} {
+		f.awaitGone(instanceKind, name)
+		f.checkIntact(namespaceKind, f.ns+"-"+name)
+		f.checkIntact(pvcKind, name)
+	}
+}
+
+func TestOrphanedNamespace_KeepsItsPolicy(t *testing.T) {
+	const (
+		namespace = `{{ range .parameters.names }}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: $NS-{{ . }}, annotations: {templates.zaentrum.io/deletion-policy: Orphan}}}
+{{ end }}`
+		policy = `{{ range .parameters.names }}
+---
+{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny, namespace: $NS-{{ . }} }, spec: {podSelector: {}}}
+{{ end }}`
+	)
+	for name, tt := range map[string]struct{ parent, child string }{
+		"the child owns both":           {"", namespace + policy},
+		"the parent owns the Namespace": {namespace, policy},
+		"the parent owns the policy":    {policy, namespace},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f, _ := newDataFixture(t)
+			f.useCrews(tt.child)
+			f.template("x", tt.parent+childPerName)
+			f.start()
+			f.instance("x", literal("a", "b"), isolate)
+			for _, instance := range []string{"a", "b", "x"} {
+				f.await(instance, "Ready")
+			}
+
+			plan := f.diff(f.adminKubeconfig(), "text", instanceManifest("x", "b"))
+			f.equal(strings.Contains(strings.Join(strings.Fields(plan), " "), "orphan NetworkPolicy/"+f.ns+"-a/deny"), true)
+			f.instance("x", literal("b"), isolate)
+			f.awaitGone(instanceKind, "a")
+			f.await("x", "Ready")
+			f.must(f.delete(instanceKind, "x"))
+			f.awaitGone(instanceKind, "x")
+			f.checkIntact(modelPolicyKind, f.ns+"-a/deny")
+			f.checkIntact(modelPolicyKind, f.ns+"-b/deny")
+		})
+	}
+}
+
+// instanceManifest returns an instance of the Template of the same name, for zae template diff.
+func instanceManifest(name string, names ...string) string {
+	return fmt.Sprintf(`{apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, metadata: {name: %s},
+  spec: {templateRef: {name: %[1]s}, parameters: [{name: names, %s}]}}`, name, literal(names...))
+}
