@@ -76,3 +76,26 @@ func TestSummarize_NotesWhatItOmits(t *testing.T) {
 		t.Errorf("got %d keywords, %d defaults and the notes %q", len(s.Keywords), len(s.Defaults), notes)
 	}
 }
+
+func TestSummarize_LimitsAliases(t *testing.T) {
+	aliases := "[&k " + strings.Repeat("x", 100<<10) + strings.Repeat(", *k", 100) + "]"
+	summarize := func(metadata, defaults string) (*Summary, error) {
+		archive, err := Repack("a", []File{{"Chart.yaml", []byte("name: a\n" + metadata)}, {"values.yaml", []byte(defaults)}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return Summarize(archive)
+	}
+
+	if _, err := summarize("keywords: "+aliases, ""); err == nil || !strings.Contains(err.Error(), "Chart.yaml: line 2: too many alias expansions") {
+		t.Errorf("aliases in Chart.yaml: got %v", err)
+	}
+
+	s, err := summarize("annotations: {artifacthub.io/changes: '"+aliases+"'}", "a: "+aliases)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(s.Defaults) > 0 || len(s.ReleaseNotes) != 1 {
+		t.Errorf("got %d defaults and %d release notes, want no defaults and the notes as one text", len(s.Defaults), len(s.ReleaseNotes))
+	}
+}

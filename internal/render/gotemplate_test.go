@@ -42,3 +42,17 @@ func TestParseGoTemplate_ExplainsSyntaxErrors(t *testing.T) {
 		t.Errorf("got %v, want %s", err, want)
 	}
 }
+
+func TestGoTemplate_LimitsAliasesInAllDocuments(t *testing.T) {
+	const text = "{{ range until 10 }}---\na: [&k {{ repeat 10000 \"x\" }}{{ repeat 100 \", *k\" }}]\n{{ end }}"
+	template, err := ParseGoTemplate("tenant", text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	template.Tape = &Tape{}
+
+	const want = "output of tenant: line 18: too many alias expansions: they add more than 8 MiB"
+	if _, err := template.Execute(nil, 1<<20, false); err == nil || err.Error() != want {
+		t.Errorf("got %v, want %s", err, want)
+	}
+}

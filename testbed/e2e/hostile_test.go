@@ -32,7 +32,7 @@ var renderTimedOut = regexp.MustCompile("(was stopped|loading was aborted): (tim
 
 // hostile has the expected message for each chart in examples/hostile, and the phase if it is not PlanFailed.
 var hostile = map[string]struct{ message, phase string }{
-	"aliases":            {message: "templates/config.yaml: line 6 of its output: too many alias expansions"},
+	"aliases":            {message: "templates/config.yaml: line 11 of its output: too many alias expansions"},
 	"depth":              {message: "templates/config.yaml: line 6 of its output: nested deeper than 100 levels"},
 	"fail-location":      {message: "template error at fail-location/templates/config.yaml"},
 	"fail-secret":        {message: "template error at fail-secret/templates/config.yaml:1:4"},

@@ -13,6 +13,7 @@ import (
 
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 const (
@@ -40,10 +41,13 @@ type yamlIndex[T any] struct {
 	chart, key string
 	part, rest []byte
 	continued  bool // the chart has several parts
+	// line is the number of the current line, and partLine that of the first line of the current part.
+	line, partLine int
 
 	// anchors holds the anchored values of earlier parts. It is nil until the index seems to have an anchor.
 	anchors     map[string]*yaml.Node
 	anchorBytes int
+	aliases     manifest.AliasBudget
 }
 
 type indexDocument struct {
@@ -59,6 +63,7 @@ func (y *yamlIndex[T]) walk(r *bufio.Reader) error {
 			return err
 		}
 		if atLineStart {
+			y.line++
 			if err := y.startLine(text); err != nil {
 				return err
 			}
@@ -84,6 +89,7 @@ func (y *yamlIndex[T]) startLine(line []byte) (err error) {
 			y.continued = true
 			err = y.flush()
 			y.part = append(y.part, y.key...)
+			y.partLine = y.line - 1
 		}
 	case indent == 0:
 		err = y.flush()
@@ -93,6 +99,7 @@ func (y *yamlIndex[T]) startLine(line []byte) (err error) {
 		name, _, _ := bytes.Cut(content, []byte(":"))
 		y.chart, y.key = string(bytes.Trim(name, `"' `)), string(line)
 		y.chartIndent, y.versionIndent, y.continued = indent, 0, false
+		y.partLine = y.line
 	}
 	return err
 }
@@ -130,7 +137,7 @@ func (y *yamlIndex[T]) flush() error {
 	defer indexDecoding.Unlock()
 	doc, err := y.parse(part)
 	if err != nil {
-		return y.visit(y.chart, nil, errInvalidIndex)
+		return y.visit(y.chart, nil, err)
 	}
 	return y.visitAll(doc)
 }
@@ -147,8 +154,8 @@ func (y *yamlIndex[T]) parse(part []byte) (doc indexDocument, _ error) {
 	}
 	head := "anchors: [" + strings.Join(slices.Collect(maps.Keys(placeholders)), ", ") + "]\nentries:\n"
 	var root yaml.Node
-	if err := yaml.Unmarshal(append([]byte(head), part...), &root); err != nil {
-		return doc, err
+	if yaml.Unmarshal(append([]byte(head), part...), &root) != nil {
+		return doc, errInvalidIndex
 	}
 	fields := root.Content[0].Content
 	for _, placeholder := range fields[1].Content {
@@ -157,8 +164,19 @@ func (y *yamlIndex[T]) parse(part []byte) (doc indexDocument, _ error) {
 	if y.anchors != nil {
 		y.keepAnchors(fields[3])
 	}
-	err := root.Decode(&doc)
-	return doc, err
+	root.Content[0].Content = fields[2:] // the aliases in the placeholders were charged with their own parts
+	return y.decode(&root, y.partLine-1-strings.Count(head, "\n"))
+}
+
+// decode decodes a parsed text if its aliases are within the budget. lineOffset converts its lines to those of the index.
+func (y *yamlIndex[T]) decode(root *yaml.Node, lineOffset int) (doc indexDocument, _ error) {
+	if excess, ok := errors.AsType[*manifest.DecodeError](y.aliases.Spend(root)); ok {
+		return doc, refuse("use the chart's OCI reference or archive URL", "line %d of the index: %s", excess.Line+lineOffset, excess.Message)
+	}
+	if root.Decode(&doc) != nil {
+		return doc, errInvalidIndex
+	}
+	return doc, nil
 }
 
 // keepAnchors records the anchors of a tree, and returns its size. An alias to an anchor that is over the budget makes
@@ -187,8 +205,15 @@ func (y *yamlIndex[T]) finish() error {
 	}
 	indexDecoding.Lock()
 	defer indexDecoding.Unlock()
-	var doc indexDocument
-	if yaml.Unmarshal(y.rest, &doc) != nil || doc.APIVersion == "" {
+	var root yaml.Node
+	if yaml.Unmarshal(y.rest, &root) != nil {
+		return errInvalidIndex
+	}
+	doc, err := y.decode(&root, 0)
+	if err != nil {
+		return err
+	}
+	if doc.APIVersion == "" {
 		return errInvalidIndex
 	}
 	return y.visitAll(doc)

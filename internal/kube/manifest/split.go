@@ -12,6 +12,7 @@ import (
 // whole text.
 func DecodeRendered(text string) ([]any, error) {
 	var docs []any
+	var aliases AliasBudget
 	rest := strings.TrimPrefix(strings.TrimLeftFunc(text, unicode.IsSpace), "---")
 	for rest != "" {
 		rest = strings.TrimLeft(rest, " \t\r\n\f")
@@ -19,7 +20,8 @@ func DecodeRendered(text string) ([]any, error) {
 		part = strings.TrimPrefix(strings.TrimSpace(part), "---") // separators can be consecutive
 		firstLine, body, _ := strings.Cut(part+"\n", "\n")
 		part = strings.TrimLeftFunc(firstLine, unicode.IsSpace) + "\n" + body
-		decoded, err := Decode([]byte("---\n" + part))
+		aliasesBefore := aliases
+		decoded, err := decode([]byte("---\n"+part), &aliases)
 		if err != nil {
 			// Trimming breaks a uniformly indented document. Helm rejects it, but installed addons may rely on it.
 			if whole, wholeErr := Decode([]byte(text)); wholeErr == nil {
@@ -27,7 +29,7 @@ func DecodeRendered(text string) ([]any, error) {
 			}
 			// Decode again with padding so that the line numbers are relative to the whole text.
 			padding := strings.Repeat("\n", strings.Count(text[:len(text)-len(rest)], "\n"))
-			_, padded := Decode([]byte(padding + part))
+			_, padded := decode([]byte(padding+part), &aliasesBefore)
 			if invalid, ok := errors.AsType[*DecodeError](padded); ok && invalid.Syntax {
 				invalid.Message += SyntaxCause([]byte(padding + part))
 			}

@@ -60,7 +60,7 @@ func TestPool_IsolatesHostileCharts(t *testing.T) {
 		objects         int
 		warnings        []string
 	}{
-		"aliases":            {render: "templates/config.yaml: line 6 of its output: too many alias expansions"},
+		"aliases":            {render: "templates/config.yaml: line 11 of its output: too many alias expansions"},
 		"depth":              {render: "templates/config.yaml: line 6 of its output: nested deeper than 100 levels"},
 		"fail-location":      {render: "template error at fail-location/templates/config.yaml"},
 		"fail-secret":        {render: "template error at fail-secret/templates/config.yaml:1:4"},
