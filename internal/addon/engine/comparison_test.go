@@ -147,6 +147,11 @@ func TestComparison(t *testing.T) {
 			releases: [2]release{1: {edits: []string{"version: 1.0.1", "version: 0.5.0"}, tag: "1.0.1"}}, held: "tag-mismatch version-not-raised",
 			message: "the tag is 1.0.1, but Chart.yaml has version 0.5.0",
 		},
+		"a signed chart under another calendar tag": {
+			releases: [2]release{1: {tag: "2026.09.0", signature: signed(v1alpha1.SignedWithKey, "acme").signature}}, held: "tag-mismatch",
+			message: "the tag is 2026.09.0, but Chart.yaml has version 1.0.1",
+		},
+		"a calendar tag with leading zeros":      {releases: [2]release{1: {edits: []string{"version: 1.0.1", "version: 2026.1.5"}, tag: "2026.01.5"}}},
 		"a tag with a prefix and build metadata": {releases: [2]release{1: {edits: []string{"version: 1.0.1", "version: 1.0.1+b", `"." "-"`, `"." "-" | replace "+" "-"`}, tag: "v1.0.1_b"}}},
 		"a lost signature":                       {releases: [2]release{signed(v1alpha1.SignedWithProvenance, "acme")}, held: "chart-unverified", message: "signed by acme (Helm provenance)"},
 		"an unverified chart":                    {releases: [2]release{1: {signature: &v1alpha1.ChartSignature{Message: "it has no signature"}}}, held: "chart-unverified"},

@@ -163,3 +163,21 @@ func TestCatalog_Upgrades(t *testing.T) {
 		}
 	}
 }
+
+func TestCatalog_CalendarVersions(t *testing.T) {
+	t.Parallel()
+	c := &Catalog{Versions: chart.SortVersions([]string{"2026.01.5", "20270101", "2025.11.3", "2027.1", "2026.09.0", "2026.2.0"})}
+	const newer = "2026.09.0 2026.2.0"
+	if got := c.Latest(); got != "2026.09.0" {
+		t.Errorf("the latest version is %s, want 2026.09.0", got)
+	}
+	if got, err := c.match("~2026.1"); err != nil || got != "2026.01.5" {
+		t.Errorf("~2026.1 selects %q, %v; want 2026.01.5", got, err)
+	}
+	if got := strings.Join(c.Upgrades("", "2026.01.5"), " "); got != newer {
+		t.Errorf("the upgrades of 2026.01.5 are %q, want %q", got, newer)
+	}
+	if got := strings.Join(chart.Newer(c.Versions, "2026.01.5"), " "); got != newer {
+		t.Errorf("newer than 2026.01.5 are %q, want %q", got, newer)
+	}
+}

@@ -221,6 +221,16 @@ func TestIsOtherVersion(t *testing.T) {
 	}
 }
 
+func TestIsOtherVersion_CalendarVersions(t *testing.T) {
+	for tag, want := range map[string]bool{"2026.01.5": false, "2026.1.5": false, "2026.09.0": true, "20260105": false} {
+		for _, version := range []string{"2026.1.5", "2026.01.5"} {
+			if got := IsOtherVersion(v1alpha1.ChartSource{Ref: "oci://example.org/a", Version: tag}, version); got != want {
+				t.Errorf("tag %s of chart %s: got %t, want %t", tag, version, got, want)
+			}
+		}
+	}
+}
+
 func TestVerify_AppliesTheRuleOfTheListingRepository(t *testing.T) {
 	t.Parallel()
 	signer, archive := signtest.New(t, "release"), tartest.Example(t, "a")
