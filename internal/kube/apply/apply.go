@@ -59,6 +59,9 @@ type Cluster struct {
 	OwnerExistsCached func(context.Context, Owner) (bool, error)
 	// CachedPods, if set, returns an owner's cached pods.
 	CachedPods func(namespace, owner string) []*corev1.Pod
+	// OnlyProxyConnects, if set, reports whether the only outside client of an owner's pods is a proxy that connects to
+	// them directly, and so leaves a pod as soon as it is terminating.
+	OnlyProxyConnects func(Owner) bool
 	// Types provides the object schemas. If nil, the schemas of the built-in kinds are used.
 	Types managedfields.TypeConverter
 	// Ownership, if set, lets objects be cluster-scoped or in any namespace. IDs then include the namespace, and

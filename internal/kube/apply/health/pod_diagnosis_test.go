@@ -247,6 +247,7 @@ func TestPodChanged(t *testing.T) {
 		"stuck, and gone":                             {pulling, nil, true},
 		"new and stuck":                               {nil, pulling, true},
 		"stuck, and being deleted":                    {pulling, deleted(pulling), true},
+		"an old pod that is terminating":              {running, deleted(running), true},
 		"an old pod that has terminated":              {deleted(running), nil, true},
 		"an evicted pod":                              {running, pod(t, evictedStatus(emptyDirMessage, 1)), true},
 		"a pod that loses readiness":                  {running, podAged(t, "d-1", 60, readiness("False", 1)), true},

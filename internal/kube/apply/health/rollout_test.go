@@ -154,6 +154,30 @@ func TestAssess_WaitsForOldPods(t *testing.T) {
 	}
 }
 
+func TestAssessBehindDirectProxy(t *testing.T) {
+	one := changedDeployment(20, counts(1, 1, 1), completed("d-2", 1))
+	two := one + "\n---\n" + strings.Replace(one, "name: d,", "name: worker,", 1)
+	for name, tc := range map[string]struct {
+		live   string
+		change func(old *corev1.Pod)
+		want   health.State
+	}{
+		"a terminating pod":          {one, func(*corev1.Pod) {}, health.Ready},
+		"its deletion is not cached": {one, func(p *corev1.Pod) { p.DeletionTimestamp = nil }, health.Installing},
+		"a second Deployment":        {two, func(*corev1.Pod) {}, health.Installing},
+		"a mesh's sidecar":           {one, func(p *corev1.Pod) { p.Annotations = map[string]string{"sidecar.istio.io/status": "{}"} }, health.Installing},
+		"a reserved pod network":     {one, func(p *corev1.Pod) { p.Status.PodIPs[0].IP = "240.0.0.1" }, health.Installing},
+		"the node's network":         {one, func(p *corev1.Pod) { p.Spec.HostNetwork = true }, health.Installing},
+	} {
+		old := deletedAgo(podAged(t, "d-1", 100, readiness("True", 100)+"podIPs: [{ip: 192.0.2.1}]"), 2)
+		tc.change(old)
+		cached := pods{health.SlimPod(podAged(t, "d-2", 15, readiness("True", 15))), health.SlimPod(health.SlimPod(old))}
+		if got := health.AssessBehindDirectProxy(applytest.Parse(t, tc.live), cached, health.Recorded{}, now); got.State != tc.want {
+			t.Errorf("%s: got state %v (%s), want %v", name, got.State, got.Reason, tc.want)
+		}
+	}
+}
+
 // zae's own pods have no addon labels.
 func TestAssessRollout_PodsOutsideAddons(t *testing.T) {
 	live := applytest.Parse(t, deployment("d", "replicas: 1", rolling))[0].Unstructured()
