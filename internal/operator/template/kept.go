@@ -7,6 +7,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -19,10 +20,19 @@ import (
 // A GitOps tool deletes a root instance whose file is merely missing from a commit. That teardown therefore orphans all data
 // and saves all keys, so that a revert finds them.
 
-// rootKeepsData reports whether the data outlives the instance's root.
-func (p *pass) rootKeepsData(ctx context.Context) bool {
+// rootIsPruned reports whether the instance's root is deleted, and the data outlives it.
+func (p *pass) rootIsPruned(ctx context.Context) bool {
 	root := p.cachedInstance(ctx, p.root())
-	return root != nil && v1alpha1.DeletionKeepsData(root)
+	return root != nil && root.DeletionTimestamp != nil && v1alpha1.DeletionKeepsData(root)
+}
+
+// listBesidesDeletedData is listLive for the teardown of a pruned root. That must not wait for the finalizers of data that was
+// deleted earlier, because no revert takes effect until the root is gone.
+func (p *pass) listBesidesDeletedData(ctx context.Context, s scope) ([]unstructured.Unstructured, error) {
+	items, err := p.listLive(ctx, s)
+	return slices.DeleteFunc(items, func(u unstructured.Unstructured) bool {
+		return u.GetDeletionTimestamp() != nil && manifest.Object{Tree: u.Object}.IsData()
+	}), err
 }
 
 // keptLabel returns the value of LabelKept for an object that is orphaned now, or "".

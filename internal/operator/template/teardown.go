@@ -41,8 +41,13 @@ func (p *pass) teardown(ctx context.Context) error {
 	}
 	p.partial.obsolete = nil
 
+	list := p.listLive
+	if p.rootIsPruned(ctx) {
+		list = p.listBesidesDeletedData
+	}
+
 	for {
-		if err := p.pruneAll(ctx, prune.TornDown, scopes, p.listLive); err != nil {
+		if err := p.pruneAll(ctx, prune.TornDown, scopes, list); err != nil {
 			return err
 		}
 		switch {
