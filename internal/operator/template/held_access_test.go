@@ -37,7 +37,7 @@ func TestHeldTenant_LosesOnlyItsAccess(t *testing.T) {
 	}
 	awaitAccess(true)
 
-	plan := strings.Join(strings.Fields(f.diff(f.adminKubeconfig(), "text", instanceManifest("x", "small.d"))), " ")
+	plan := strings.Join(strings.Fields(f.diff(f.adminKubeconfig(), "table", instanceManifest("x", "small.d"))), " ")
 	f.equal(strings.Contains(plan, "NetworkPolicy/deny in 3 namespaces waits (Held)"), true)
 	f.equal(strings.Contains(plan, "RoleBinding/crew in 3 namespaces waits"), false)
 
@@ -65,6 +65,21 @@ func TestHeldTenant_LosesOnlyItsAccess(t *testing.T) {
 	f.instance("x", literal("small.d"))
 	f.annotate(instanceKind, "x", templatesv1.AnnotationApprovePrune, f.await("x", "needs approval").HeldPrune.Digest)
 	f.awaitField("Deleting", instanceKind, "large", "status", "phase")
+}
+
+func TestFailedParent_RevokesNothing(t *testing.T) {
+	f, _ := newDataFixture(t)
+	f.startHomes("a", "b", "c")
+	f.template("x", `{{ fail "broken" }}`)
+	f.await("x", "Failed", "broken")
+
+	f.instance("x", literal("a", "b"))
+	f.await("x", "Failed", "broken")
+	f.idle()
+	f.equal(f.allows("c", f.ns+"-c"), true)
+
+	f.template("x", childPerName)
+	f.awaitAccess("c", "c", false)
 }
 
 // ownBinding renders a RoleBinding for each name. The one named "own" also admits the controller.

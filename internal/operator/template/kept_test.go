@@ -162,6 +162,43 @@ func TestPrunedRoot_KeepsDataAndKeysUntilItIsRestored(t *testing.T) {
 	f.equal([]any{f.alive(namespaceKind), f.alive(secretKind), f.listOrphans(kubeconfig)}, []any{"[]", []string{certificateSecret}, "[]"})
 }
 
+// The commit removes the Templates too, while the controller is down and the departure of a tenant waits for approval.
+func TestPrunedRoot_KeepsHeldData(t *testing.T) {
+	f, _ := newDataFixture(t)
+	f.useCrews(homes)
+	f.template("x", childPerEntry)
+	f.instance("x", literal("large.a.b.c", "small.d"))
+	stop := f.start()
+	for _, name := range []string{"large", "small", "x"} {
+		f.await(name, "Ready")
+	}
+	names := []string{"a", "b", "c", "d"}
+	uids := f.homeUIDs(names...)
+	keys := f.homeKeys(names...)
+
+	f.markAsArgoCD("x")
+	f.instance("x", literal("small.d"))
+	f.await("large", "after an approval")
+	stop()
+	f.must(f.delete(templateKind, "child"))
+	f.must(f.delete(templateKind, "x"))
+	f.must(f.delete(instanceKind, "x"))
+	f.start()
+	f.awaitGone(templateKind, "child")
+	f.awaitGone(templateKind, "x")
+	f.equal(f.homeUIDs(names...), uids)
+	f.awaitAccess("small", "d", false)
+
+	f.template("child", homes)
+	f.template("x", childPerEntry)
+	f.instance("x", literal("large.a.b.c", "small.d"))
+	for _, name := range []string{"large", "small", "x"} {
+		f.await(name, "Ready")
+	}
+	f.equal([]any{f.homeUIDs(names...), f.homeKeys(names...)}, []any{uids, keys})
+	f.awaitAccess("large", "a", true)
+}
+
 // runSuggestion runs a kubectl delete command that names its kubeconfig. No controller would finish the deletions.
 func (f *fixture) runSuggestion(command string) {
 	f.Helper()
@@ -224,7 +261,7 @@ func TestOrphanedNamespace_KeepsItsPolicy(t *testing.T) {
 				f.await(instance, "Ready")
 			}
 
-			plan := f.diff(f.adminKubeconfig(), "text", instanceManifest("x", "b"))
+			plan := f.diff(f.adminKubeconfig(), "table", instanceManifest("x", "b"))
 			f.equal(strings.Contains(strings.Join(strings.Fields(plan), " "), "orphan NetworkPolicy/"+f.ns+"-a/deny"), true)
 			f.instance("x", literal("b"), isolate)
 			f.awaitGone(instanceKind, "a")

@@ -231,7 +231,7 @@ func TestRetiredKeys_SharedKeyIsSavedOnlyBesideOrphanedData(t *testing.T) {
 
 // Version 0.9.0 marked a Secret with a random key as data, and did not record its keys.
 func TestRetiredKeys_OfASecretThatWasMarkedAsData(t *testing.T) {
-	f, advance := newDataFixture(t)
+	f, _ := newDataFixture(t)
 	f.grant(f.ns, allVerbs, "secrets")
 	stop := f.start()
 	f.template("x", strings.Replace(dataKeys, `, annotations: {templates.zaentrum.io/data: "true"}`, " ", 1))
@@ -251,9 +251,9 @@ func TestRetiredKeys_OfASecretThatWasMarkedAsData(t *testing.T) {
 	}
 	f.instance("x", literal("rendered"))
 	f.start()
-	f.await("x", "Ready", "the data in Secret/"+f.ns+"/obsolete will be deleted")
+	held := f.await("x", "needs approval", "the data in Secret/"+f.ns+"/obsolete").HeldPrune // it is now the last data
 	f.equal(f.field(secretKind, "rendered", "metadata", "annotations", templatesv1.AnnotationData), nil)
-	advance(2 * time.Hour)
+	f.annotate(instanceKind, "x", templatesv1.AnnotationApprovePrune, held.Digest)
 	f.awaitGone(secretKind, "obsolete")
 	f.instance("x", literal())
 	f.awaitGone(secretKind, "rendered")

@@ -22,6 +22,7 @@ import (
 var kinds = map[string]string{
 	"namespace":    "apiVersion: v1, kind: Namespace",
 	"pvc":          "apiVersion: v1, kind: PersistentVolumeClaim",
+	"database":     "apiVersion: services.zaentrum.io/v1alpha1, kind: PostgresCluster",
 	"config":       "apiVersion: v1, kind: ConfigMap",
 	"key":          "apiVersion: v1, kind: Secret, data: {key: eA==}",
 	"limits":       "apiVersion: v1, kind: LimitRange",

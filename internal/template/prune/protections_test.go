@@ -34,6 +34,10 @@ func TestObserve_OrphansProtectionsWithWhatTheyProtect(t *testing.T) {
 			scene{mode: TornDown, keepsData: true, obsolete: "a/pvc.delete a/key ab/policy " + exempt},
 			"[PersistentVolumeClaim/a/pvc.delete NetworkPolicy/a/policy]",
 		},
+		"its service": {
+			scene{mode: TornDown, keepsData: true, obsolete: "a/database.delete a/policy"},
+			"[PostgresCluster/a/database.delete NetworkPolicy/a/policy]",
+		},
 		"the data of its child":  {scene{mode: TornDown, keepsData: true, obsolete: "ab/policy a/child", beneath: "a/pvc"}, "[NetworkPolicy/a/policy]"},
 		"the data of a relative": {scene{mode: TornDown, keepsData: true, obsolete: "ab/policy", dataLeftIn: "b"}, "[NetworkPolicy/b/policy]"},
 		"a deleted root":         {scene{mode: TornDown, rootDeleted: true, obsolete: "a/namespace a/pvc a/policy"}, none},
