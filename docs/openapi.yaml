@@ -6042,6 +6042,10 @@ components:
         Parameters are never returned, because a parent can pass secret values to
         its children.
       properties:
+        accessRemains:
+          description: Whether withdrawn access may still work. The message names
+            the objects.
+          type: boolean
         appliedObjects:
           description: The first objects of the last apply, apart from child instances,
             as Kind/namespace/name or Kind/name.
@@ -6076,6 +6080,10 @@ components:
         heldDeletions:
           description: The number of deletions that are waiting for approval.
           type: integer
+        keepsData:
+          description: Whether deleting this top-level instance orphans its data,
+            because a GitOps tool manages it or it has the annotation zaentrum.io/keep-data.
+          type: boolean
         message:
           type: string
         messageRoutine:
