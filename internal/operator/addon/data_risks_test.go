@@ -20,6 +20,9 @@ metadata: {name: db}
 stringData:
   KEY: {{ quote .Values.key }}
   start.sh: exec app --workers {{ .Values.workers | default 2 }} --secret-key {{ randAlphaNum 24 }}
+  {{- if .Values.token }}
+  TOKEN: {{ tpl "{{ randAlphaNum 32 }}" . | quote }}
+  {{- end }}
 `
 
 // waitDataRisks waits until the addon has had exactly n warnings about its data, and returns the last.
@@ -37,6 +40,7 @@ func TestDataAtRisk_EachEffectIsReportedOnce(t *testing.T) {
 	t.Parallel()
 	changes := map[string]struct{ value, want string }{
 		v1alpha1.DetailDataDeleted:          {`"claim":"new"`, "PersistentVolumeClaim/db-old is deleted"},
+		v1alpha1.DetailKeyNotKept:           {`"token":true`, "Secret/db TOKEN cannot be kept"},
 		v1alpha1.DetailKeyReplaced:          {`"workers":4`, "replaces a key in Secret/db start.sh"},
 		v1alpha1.DifferenceMountChanged:     {`"mount":"/moved"`, "/moved"},
 		v1alpha1.DifferenceGeneratedDropped: {`"key":"my-own-key"`, "key: "},

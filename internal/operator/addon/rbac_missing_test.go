@@ -99,6 +99,7 @@ func (l *rbacFixture) runLifecycle(permission granted) bool {
 	a := l.example()
 	a.Annotations = map[string]string{v1alpha1.AnnotationKeepValues: "true"}
 	a.Annotations[v1alpha1.AnnotationAdopt] = v1alpha1.AdoptRestored // makes the operator get each object
+	a.Annotations[v1alpha1.AnnotationKeepData] = "false"             // makes it delete the PVC that the change drops
 	l.must(l.Create(l.Context(), a))
 	if l.waitDoneOrReported("add", reported, phase("1.2.0")) {
 		return true
