@@ -359,7 +359,8 @@ func TestRegistration_OrdinaryApplication(t *testing.T) {
 
 	h.createAddon("shared", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	h.setStatus("shared", running)
-	h.waitForRegistration("shared", false, "http://shared returned HTML instead of a manifest; serve one at /.well-known/zaentrum-capability.json, or declare it")
+	h.waitForRegistration("shared", false, "http://shared returned HTML instead of a manifest; to open the addon behind zae's sign-in, use the isolated mode; "+
+		"to publish its pages without a sign-in, serve one at /.well-known/zaentrum-capability.json, or declare it")
 
 	h.createAddon("closed", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	h.setStatus("closed", func(a *v1alpha1.ZaentrumAddon) {

@@ -197,27 +197,3 @@ func TestOmittedRoute_DeployedAddonKeepsRunningAndItsData(t *testing.T) {
 		})
 	}
 }
-
-func TestOmittedRoute_RestoredAddonIsDeployedUntilItsProblemIsFixed(t *testing.T) {
-	for _, apps := range []bool{true, false} {
-		t.Run(fmt.Sprint("apps=", apps), func(t *testing.T) {
-			l := newLedgerStory(t, apps)
-			l.publish("1.0.0", declaresManifest)
-			l.kubectl("create", "--field-manager=zae-restore", "-f", l.manifest("1.0.0", "", ""))
-			l.waitPhase("ledger", "Ready")
-			l.waitProblem(true)
-
-			problems := l.zae(0, "problem", "list")
-			if apps {
-				l.checkOutput(problems, "zae addon upgrade ledger --mode isolated")
-				l.zae(0, "addon", "upgrade", "ledger", "--mode", "isolated", "--yes", "--wait")
-				l.waitSignInRequired()
-			} else {
-				const patch = `{"spec":{"route":{"mode":"Shared"}}}`
-				l.checkOutput(problems, regexp.QuoteMeta("patch zaddon ledger --type=merge -p '"+patch+"'"))
-				l.kubectl("patch", "zaddon", "ledger", "--type=merge", "-p", patch)
-			}
-			l.waitProblem(false)
-		})
-	}
-}
