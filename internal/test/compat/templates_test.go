@@ -106,7 +106,7 @@ func TestStoredTemplates_BaselinesByKind(t *testing.T) {
 		for i := range tt.count {
 			deleted = append(deleted, manifest.ID{APIVersion: "v1", Kind: tt.kind, Name: strconv.Itoa(i)})
 		}
-		if got := template.Brake(tt.brake).HoldsOnlyByKind(deleted, nil, recordedAt); got != tt.holds {
+		if got := template.Brake(tt.brake).HoldsOnlyByKind(template.Deletions{Counted: deleted, TopLevel: true}, recordedAt); got != tt.holds {
 			t.Errorf("%s: the brake %+v holds: %t, want %t", tt.name, tt.brake, got, tt.holds)
 		}
 	}
