@@ -80,20 +80,25 @@ func (ch *change) asksFor(risk plan.Entry) bool {
 }
 
 // refuseBeforeCreating runs refuseSideEffects on a preview of a new addon, whose write cannot be reverted. Its plan can
-// replace the keys of kept or adopted data.
+// replace the keys of kept or adopted data. An ordinary addon is spared that preview, because the stored plan is checked too.
 func (ch *change) refuseBeforeCreating(ctx context.Context, body *apitype.CreateRequest) error {
 	req := apitype.PreviewRequest{Create: body}
 	previewsAnyway := ch.flags.dryRun || ch.asksOnPreview(req)
 	if ch.before != nil || previewsAnyway || !ch.flags.refusesSideEffects() {
 		return nil
 	}
-	if ch.chartPreview != nil && ch.refuseSideEffects(ch.chartPreview) == nil {
+
+	mayBeRefused := body.Adopt != ""
+	if ch.chartPreview != nil {
+		mayBeRefused = ch.refuseSideEffects(ch.chartPreview) != nil
+	}
+	if !mayBeRefused {
 		return nil
 	}
 
 	previewed, err := ch.previewChart(ctx, req)
 	if err != nil {
-		return context.Cause(ctx) // the stored plan is checked too
+		return context.Cause(ctx) // the stored plan reports any other problem
 	}
 	refusal := ch.refuseSideEffects(previewed.Doc)
 	if refusal != nil {
