@@ -47,11 +47,10 @@ func TestConfirmedDeletion_OnlyTheInstallCallConfirms(t *testing.T) {
 	r.waitClaims("second third", "second")
 
 	t.Log("a rollback, whose plan explains what to do with the PVC")
-	rollback := r.run(0, "rollback --yes --wait",
+	r.deploy("rollback",
 		"PersistentVolumeClaim/third is no longer rendered, but is kept; to use it again, revert the change; "+
 			"to delete it, run: kubectl delete -n "+r.Namespace+" pvc third",
 		"PersistentVolumeClaim/second was kept earlier, and is used again", " 0 delete,")
-	t.Log(rollback)
 	r.waitClaims("second third", "third")
 
 	t.Log("a later plan deletes only what it drops")

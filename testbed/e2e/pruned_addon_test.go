@@ -86,6 +86,7 @@ func TestPrunedAddon_FailedAtomicInstallDeletesItsClaim(t *testing.T) {
 func TestPrunedAddon_ReturnsToItsDatabase(t *testing.T) {
 	const name = "journal"
 	h := newHarnessWith(t, options{services: true, apps: true})
+	h.startServices()
 	h.must(h.StartFakePostgresOperator(t.Context()))
 	h.login()
 	h.push(name, "1.0.0", map[string]string{
