@@ -24,6 +24,7 @@ import (
 	"zaentrum.io/zae/internal/kube/lenient"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/health/problem"
+	"zaentrum.io/zae/internal/service/pruned"
 )
 
 // sources watches the Kubernetes objects that problems are computed from, other than addons.
@@ -119,6 +120,14 @@ func (s *sources) fillComponentPods(ctx context.Context, in *problem.Input) {
 func (s *sources) fillServices(ctx context.Context, in *problem.Input) {
 	for _, kind := range s.services {
 		in.Services = append(in.Services, readInto(ctx, in, problem.Services, kind)...)
+	}
+	for _, ref := range in.MissingServices() {
+		record, err := pruned.Get(ctx, s.cluster.API, in.Namespace, ref)
+		if err != nil {
+			in.Unread[problem.Services] = explain(err, "get ConfigMap "+pruned.Name(ref)).Error()
+		} else if record != nil {
+			in.PrunedServices = append(in.PrunedServices, record)
+		}
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -80,7 +81,21 @@ func (r Record) Needs(capability string) bool {
 
 // Advice states how to bring the service back.
 func (r Record) Advice() string {
+	if retained := r.retained(); retained != "" { // its earlier manifest would conflict with the datastore
+		return "adopt its retained datastore in its manifest, or run zae service create " + r.Service + " --adopt " + retained
+	}
 	return "restore its manifest in Git, or run zae service create " + r.Service + " with its earlier settings"
+}
+
+// retained returns the name of the published datastore if the deletion policy has handed it over, or "".
+func (r Record) retained() string {
+	s := r.Earlier()
+	published := serviceplan.Applied(s).Target
+	if published.Mode != servicesv1.ModeManaged || s.Spec.DeletionPolicy != servicesv1.DeletionRetain || !s.Kind.IsDatastore() {
+		return ""
+	}
+	_, name, _ := strings.Cut(published.Ref, "/")
+	return name
 }
 
 // ConfigMap returns the object that stores the record.

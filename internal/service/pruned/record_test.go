@@ -1,6 +1,7 @@
 package pruned_test
 
 import (
+	"strings"
 	"testing"
 
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -37,5 +38,20 @@ func TestGetAndList(t *testing.T) {
 	records, err := pruned.List(t.Context(), reader, "")
 	if err != nil || len(records) != 2 {
 		t.Errorf("List = %d records, %v; want the 2 valid ones", len(records), err)
+	}
+}
+
+func TestAdvice_RetainedDatastoreMustBeAdopted(t *testing.T) {
+	t.Parallel()
+	for policy, want := range map[servicesv1.DeletionPolicy]string{
+		servicesv1.DeletionDelete: "restore its manifest in Git",
+		servicesv1.DeletionRetain: "zae service create postgres/main --adopt pantry",
+	} {
+		record := recordOf("postgres/main")
+		record.Spec.DeletionPolicy = policy
+		record.Status.Applied.Target = servicesv1.Target{Mode: servicesv1.ModeManaged, Ref: "Cluster/pantry"}
+		if got := record.Advice(); !strings.Contains(got, want) {
+			t.Errorf("with the policy %s, the advice is %q, want %q", policy, got, want)
+		}
 	}
 }

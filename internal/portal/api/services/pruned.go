@@ -53,6 +53,24 @@ func (h *Handlers) listPruned(ctx context.Context, existing []*servicesv1.Servic
 	return docs, nil
 }
 
+// ReadPruned describes what a service that does not exist has left. It returns nil unless the service was pruned.
+func (h *Handlers) ReadPruned(ctx context.Context, ref servicesv1.Ref) (*apitype.PrunedService, error) {
+	existing, err := h.readAll(ctx)
+	if err != nil {
+		return nil, err
+	}
+	docs, err := h.listPruned(ctx, existing)
+	if err != nil {
+		return nil, err
+	}
+	for _, doc := range docs {
+		if doc.Service == ref.String() {
+			return &doc, nil
+		}
+	}
+	return nil, nil
+}
+
 // usersOf returns the current consumers of a pruned service. The record has those at the time of the prune.
 func usersOf(record *pruned.Record, addons []*v1alpha1.ZaentrumAddon, services []*servicesv1.Service) (users []string) {
 	earlier := record.Earlier()

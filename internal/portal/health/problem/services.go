@@ -13,6 +13,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/service/capability"
+	"zaentrum.io/zae/internal/service/pruned"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
@@ -63,6 +64,34 @@ func (in *Input) servicesOf(addon *v1alpha1.ZaentrumAddon) (bound []*servicesv1.
 		}
 	}
 	return bound
+}
+
+// MissingServices returns the services that an addon is bound to, but that do not exist.
+func (in *Input) MissingServices() (missing []servicesv1.Ref) {
+	if in.Unread[Services] != "" {
+		return nil
+	}
+	for _, addon := range in.Addons {
+		for _, binding := range servicesv1.Bindings(addon) {
+			exists := slices.ContainsFunc(in.Services, func(s *servicesv1.Service) bool { return s.Ref() == binding.Service })
+			if !exists && !slices.Contains(missing, binding.Service) {
+				missing = append(missing, binding.Service)
+			}
+		}
+	}
+	return missing
+}
+
+func servicesPruned(in *Input, report func(string, *finding)) {
+	for _, record := range in.PrunedServices {
+		earlier := record.Earlier()
+		bound := addonNames(in.Addons, func(addon *v1alpha1.ZaentrumAddon) bool { return serviceplan.IsBound(addon, earlier) })
+		report(record.Service, &finding{
+			detail:   "it was pruned; its data is kept, and still used by " + display.JoinFirst(bound, maxNames),
+			nextText: "To bring it back, " + record.Advice() + ". To list what it has left",
+			affects:  bound,
+		})
+	}
 }
 
 func serviceNotReady(in *Input, service *servicesv1.Service) *finding {
@@ -164,6 +193,10 @@ func serviceBackupFailed(in *Input, service *servicesv1.Service) *finding {
 
 func capabilitiesFailed(in *Input, report func(string, *finding)) {
 	for _, c := range in.Capabilities {
+		servesPruned := slices.ContainsFunc(in.PrunedServices, func(record *pruned.Record) bool { return record.Needs(c.Name) })
+		if servesPruned && c.Status.Ready && meta.IsStatusConditionTrue(c.Status.Conditions, servicesv1.ConditionUninstallBlocked) {
+			continue // it has to stay, and service-pruned reports why
+		}
 		if c.Status.Consumers > 0 || c.Status.Provenance == servicesv1.ProvenanceOwned {
 			report(c.Name, capabilityFailed(in, &c.Status))
 		}

@@ -16,8 +16,11 @@ metadata:
 spec:
   managed: {consumersOnly: true}`
 
-func TestServices_Pruned(t *testing.T) {
+// The operator charts are stand-ins, and CloudNativePG is a fake.
+func TestProblems_PrunedService(t *testing.T) {
 	const service, cluster = "postgresclusters/orchard", clusterResource + "/orchard"
+	const problem = "service-pruned/postgres/orchard"
+	const uninstallBlocked = `.status.conditions[?(@.type=="UninstallBlocked")].status`
 	h := newHarnessWith(t, options{services: true})
 	h.startServices()
 	h.must(h.StartFakePostgresOperator(t.Context()))
@@ -33,7 +36,10 @@ func TestServices_Pruned(t *testing.T) {
 
 	commit()
 	h.zae(0, "addon", "add", h.ref("example"), "--version", "1.2.0", "--bind", "database.url=postgres/orchard", "--yes", "--wait")
-	uid := h.get(cluster, ".metadata.uid")
+	identity := func() string {
+		return h.kubectl("get", cluster, "-o", "jsonpath={.metadata.uid}{.metadata.deletionTimestamp}")
+	}
+	uid := identity()
 	pods := h.get("deploy/example", ".spec.template.metadata.annotations")
 
 	prune()
@@ -41,23 +47,22 @@ func TestServices_Pruned(t *testing.T) {
 	h.checkOutput(h.zae(0, "service", "create", "postgres/orchard", "--dry-run"), `use +Cluster/orchard +kept from the earlier postgres/orchard`)
 	h.checkOutput(h.zae(1, "service", "create", "postgres/orchard", "--restore", "orchard-20260101000000-abcdef",
 		"--restore-destination", "s3://backups", "--restore-secret", "s3", "--yes"), "Cluster/orchard was kept")
-	wait.For(h, "the missing service is a problem", func() error {
-		return wait.Contains(h.zae(0, "problem", "list", "-o", "name").Stdout, "service-missing/postgres/orchard")
-	})
+	h.checkOutput(h.followStep(problem), "restore its manifest in Git")
+	h.checkOutput(h.zae(0, "addon", "status", "example"), "postgres/orchard: it was pruned", "restore its manifest in Git")
+	h.waitField("capability/cloudnative-pg", uninstallBlocked, "True")
+	h.must(wait.NotContains(h.zae(0, "problem", "list", "-o", "name").Stdout, "capability-failed"))
 
 	commit()
-	h.waitField(cluster, ".metadata.uid}{.metadata.deletionTimestamp", uid)
+	h.must(wait.Equal(identity(), uid))
 	h.waitField("deploy/example", ".spec.template.metadata.annotations", pods)
-	wait.For(h, "the problem ends", func() error {
-		return wait.NotContains(h.zae(0, "problem", "list", "-o", "name").Stdout, "service-missing")
-	})
+	h.awaitEnd(problem)
 
 	t.Log("removing the last consumer deletes nothing, and the listed command deletes everything")
 	prune()
 	h.checkOutput(h.zae(0, "addon", "remove", "example", "--yes"), "postgres/orchard.*pruned")
 	h.waitField("zaddon/example", ".metadata.name", "")
-	h.waitField("capability/cloudnative-pg", `.status.conditions[?(@.type=="UninstallBlocked")].status`, "True")
-	h.waitField(cluster, ".metadata.uid}{.metadata.deletionTimestamp", uid)
+	h.waitField("capability/cloudnative-pg", uninstallBlocked, "True")
+	h.must(wait.Equal(identity(), uid))
 	command := regexp.MustCompile(`(?m)^  kubectl (delete .*)$`).FindStringSubmatch(h.zae(0, "service", "list").Stdout)
 	if command == nil {
 		t.Fatal("zae service list prints no command that deletes the data")
