@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/service/pruned"
@@ -223,4 +224,32 @@ func TestPruned_OperatorStaysUntilTheDatastoreIsDeleted(t *testing.T) {
 
 	f.delete("Cluster/main")
 	f.waitField(cnpg, "status.provenance", "absent")
+}
+
+func TestPruned_ArchivingContinues(t *testing.T) {
+	f := startCluster(t)
+	f.createS3Secret()
+	f.provisionFromGit(db, backupSettings)
+	old := f.fakeBackup("completed", time.Now())
+	f.waitBackedUp(servicesv1.ReasonBackupSucceeded)
+	kept := []string{"Cluster/main", "ObjectStore/" + old, "ScheduledBackup/" + old}
+	before := f.uids(kept...)
+
+	f.remove(db)
+	f.equal("objects after the prune", before, f.uids(kept...))
+	f.waitStopped(false)
+	f.equal("the Cluster writes to its archive", true, strings.Contains(fmt.Sprint(f.field("Cluster/main", "spec.plugins")), old))
+	f.equal("releases", allInstalled, f.releases())
+
+	f.provisionFromGit(db, backupSettings)
+	archive := f.fakeBackup("completed", time.Now())
+	f.waitBackedUp(servicesv1.ReasonBackupSucceeded)
+	f.equal("the archive is new", true, archive != old)
+	f.equal("the Cluster after the revert", before[:1], f.uids("Cluster/main"))
+	f.equal("the Cluster writes to the new archive", true, strings.Contains(fmt.Sprint(f.field("Cluster/main", "spec.plugins")), archive))
+	f.waitField("ScheduledBackup/"+old, "metadata.uid", nil)
+	f.checkExists(true, "PostgresArchive/"+old)
+
+	f.patch(db, `metadata: {annotations: {zaentrum.io/keep-data: "false"}}`)
+	f.deleteBackedUp()
 }
