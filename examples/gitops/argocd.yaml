@@ -15,6 +15,6 @@ spec:
   syncPolicy:
     automated:
       selfHeal: true
-      prune: false # pruning an addon deletes its PVCs
+      prune: true # zae keeps the data of a pruned addon or service
     syncOptions:
       - ServerSideApply=true # client-side apply drops null values

@@ -12,4 +12,4 @@ spec:
   interval: 10m
   wait: true
   timeout: 10m
-  prune: false # pruning an addon deletes its PVCs
+  prune: true # zae keeps the data of a pruned addon or service

@@ -43,7 +43,7 @@ func newFluxHarness(t *testing.T) *fluxHarness {
 	return &fluxHarness{h, server.URL}
 }
 
-// kustomization applies the example's Kustomization to a repository, under that repository's name and with pruning.
+// kustomization applies the example's Kustomization to a repository, under that repository's name.
 func (h *fluxHarness) kustomization(repository, extraField string) {
 	h.Helper()
 	name := filepath.Base(repository)
@@ -52,7 +52,7 @@ func (h *fluxHarness) kustomization(repository, extraField string) {
 	example, err := os.ReadFile(filepath.Join(testbed.Root(), "examples", "gitops", "flux.yaml"))
 	h.must(err)
 	edits := strings.NewReplacer("name: addons", "name: "+name, "name: flux-system", "name: "+name,
-		"namespace: flux-system", "namespace: "+h.Namespace, "./addons", "./", "prune: false", "prune: true")
+		"namespace: flux-system", "namespace: "+h.Namespace, "./addons", "./")
 	h.apply(edits.Replace(string(example)) + "  " + extraField)
 }
 

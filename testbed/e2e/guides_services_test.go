@@ -21,8 +21,10 @@ var databaseGuide = guide{page: "docs/services/databases.md", until: enableServi
 		s.write("manifests.yaml", s.localize(yamlBlock(s, "docs/services/databases.md", "PostgresCluster")))
 		s.run("kubectl apply --dry-run=server --validate=strict -f manifests.yaml")
 	},
-	"--storage":  leaves(mainCluster, ".spec.storage.size", "10Gi"),
-	"--external": leaves("postgresclusters/company", ".status.phase}{.status.address", "Ready"),
+	"--storage":                        leaves(mainCluster, ".spec.storage.size", "10Gi"),
+	"--external":                       leaves("postgresclusters/company", ".status.phase}{.status.address", "Ready"),
+	"zaentrum delete postgresclusters": leaves(mainCluster, ".metadata.name}{.metadata.deletionTimestamp", "main"),
+	"create postgres/main --storage":   leaves(mainService, ".status.takenBack", "true"),
 	"delete postgres/main --dry-run": func(s *shell, _ string) {
 		s.runOnTerminal("zae service delete postgres/main --yes", wideColumns, 1)
 		leaves(mainService, ".status.phase}{.metadata.deletionTimestamp", "Ready")(s, "")
