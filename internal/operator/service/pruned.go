@@ -154,6 +154,11 @@ func (p *pass) deleteRecord(ctx context.Context) error {
 // takeBack starts the status of a new service from the record of its name, if there is one.
 func (p *pass) takeBack(ctx context.Context) error {
 	records, err := pruned.List(ctx, p.Live, p.Service.Namespace)
+	if apierrors.IsForbidden(err) { // the namespace may have no RoleBinding at all, so report the other permissions first
+		if denied := p.checkAccess(ctx); denied != nil {
+			return denied
+		}
+	}
 	if err != nil {
 		return err
 	}
