@@ -40,6 +40,7 @@ func TestLocalChart_NeedsNoRegistryOrCache(t *testing.T) {
 	deploys("second")
 
 	// An archive that was deleted by hand can be uploaded again.
+	prints(0, "add spec.route, without which a fresh install is refused", "addon", "export", "notes")
 	exported := h.zae(0, "addon", "export", "notes").Stdout
 	_, rest, _ := strings.Cut(exported, "zaentrum-addon-notes-chart-")
 	h.kubectl("delete", "configmap", "zaentrum-addon-notes-chart-"+strings.Fields(rest)[0])
@@ -65,5 +66,7 @@ func TestLocalChart_NeedsNoRegistryOrCache(t *testing.T) {
 	h.kubectl("delete", "configmap", "-l", "zaentrum.io/stored-chart")
 	h.waitObjectsDeleted("notes")
 	h.apply(exported)
+	h.waitPhase("notes", "Failed")
+	h.kubectl("patch", "zaddon", "notes", "--type=merge", "--patch", `{"spec": {"route": {"mode": "Shared"}}}`)
 	deploys("second")
 }

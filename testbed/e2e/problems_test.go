@@ -97,7 +97,7 @@ func TestProblems_Addon(t *testing.T) {
 
 	r.release("1.1.0", movedMount...)
 	r.run(0, "auto-update --range ~1.1")
-	h.checkOutput(h.followStep("update-held/diary", "--yes", "--wait"), "/var/lib/app")
+	h.checkOutput(h.followStep("update-held/diary", "--yes", "--delete-data", "--wait"), "/var/lib/app")
 	h.awaitEnd("update-held/diary")
 	r.wantRunning("1.1.0 info")
 

@@ -158,12 +158,12 @@ func TestProtectedClaim_InTheCLI(t *testing.T) {
 	s.wantClaim(uid, true)
 
 	zae(0, "upgrade keep --version 0.1.1 --yes --delete-data --wait",
-		"PersistentVolumeClaim/keep is no longer rendered, and is kept", "Data at risk", " 0 delete,")
+		"PersistentVolumeClaim/keep is no longer rendered, but is kept", "Data at risk", " 0 delete,")
 	s.wantClaim(uid, false)
 	zae(0, "upgrade keep --version 0.1.1 --yes", "up to date")
 	deletion := "kubectl delete -n " + s.Namespace + " pvc keep"
 	zae(0, "status keep", "kept PersistentVolumeClaim/keep is no longer rendered, but is kept; "+
-		"to use it again, revert the change; to delete it, remove the annotation zaentrum.io/keep-data or run: "+deletion)
+		"to use it again, revert the change; to delete it, run: "+deletion)
 	if status := s.zae(0, "addon", "status", "keep").Stdout; strings.Count(status, "PersistentVolumeClaim/keep") != 1 {
 		t.Errorf("the status does not name the PVC exactly once:\n%s", status)
 	}
