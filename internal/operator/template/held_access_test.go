@@ -8,6 +8,7 @@ import (
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/test/wait"
 )
 
 // childPerEntry renders an instance of the Template "child" for each entry CHILD.NAME.NAME...
@@ -65,6 +66,29 @@ func TestHeldTenant_LosesOnlyItsAccess(t *testing.T) {
 	f.instance("x", literal("small.d"))
 	f.annotate(instanceKind, "x", templatesv1.AnnotationApprovePrune, f.await("x", "needs approval").HeldPrune.Digest)
 	f.awaitField("Deleting", instanceKind, "large", "status", "phase")
+}
+
+// Without data or keys, only the count keeps the brake engaged, and half of what it counted is deleted.
+func TestHeldTenant_StaysHeldOnceItsGrantsAreGone(t *testing.T) {
+	f, advance := newDataFixture(t)
+	f.useCrews(ownBinding + configMaps)
+	f.template("x", childPerEntry)
+	f.instance("x", literal("large.a.b.c.d.e.f", "small.g"))
+	stop := f.start()
+	for _, name := range []string{"large", "small", "x"} {
+		f.await(name, "Ready")
+	}
+
+	f.instance("x", literal("small.g"))
+	digest := f.await("x", "needs approval").HeldPrune.Digest
+	wait.For(f, func() error { return wait.Equal("the bindings", f.owned(bindingKind), "[g]") })
+	stop()
+	f.start()
+	f.idle()
+	advance(24 * time.Hour)
+	f.idle()
+	f.equal(f.await("x", "needs approval").HeldPrune.Digest, digest)
+	f.equal(f.owned(configMapKind), "[a b c d e f g]")
 }
 
 func TestFailedParent_RevokesNothing(t *testing.T) {
