@@ -5,6 +5,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/wait"
 )
 
 func TestArgoCD_TenantProject(t *testing.T) {
@@ -59,9 +61,17 @@ func TestArgoCD_TenantProject(t *testing.T) {
 	h.kubectl("annotate", "tenant/team", `argocd.zaentrum.io/cluster-resource-blacklist=[{"group": "", "kind": "Node"}]`) // expires the controller's project cache
 	h.waitHealth("unlisted", "Healthy")
 
+	t.Log("the Applications of a deleted tenant still sync")
+	h.kubectl("delete", "tenant/team")
+	h.waitField("templateinstance/zae-argocd-team", ".metadata.name", "")
+	h.waitField("appproject/team", ".spec.roles[*].policies[*]", "")
+	h.repository("tenant-own", fmt.Sprintf(configMap, "later", ""))
+	h.kubectl("annotate", "application/own", "argocd.argoproj.io/refresh=hard")
+	wait.For(h, "the new commit is synced", func() error { return wait.Contains(configMaps(), "team-dev/later") })
+
 	h.deleteApplications()
 	h.uninstallArgoExtension()
-	h.kubectl("delete", "tenant/team", "namespace/team-dev", "namespace/team-admin", "namespace/team-other")
+	h.kubectl("delete", "namespace/team-dev", "namespace/team-admin", "namespace/team-other")
 }
 
 func TestArgoCD_TemplatesExample(t *testing.T) {
