@@ -56,7 +56,7 @@ const (
 	BackupJobFailed        = "JobFailed"             // A pod failed for another reason, which its log shows
 	BackupTimedOut         = "TimedOut"              // A deadline passed
 	BackupInterrupted      = "Interrupted"           // The addon was started, changed or removed meanwhile, or the node restarted
-	BackupUnavailable      = "Unavailable"           // Something else that the task needs is missing, such as the chart
+	BackupUnavailable      = "Unavailable"           // Something else that the task needs is missing, such as the chart, or the storage refuses a deletion
 	BackupCanceled         = "Canceled"              // The task was deleted
 	BackupNotHealthy       = "NotHealthy"            // The restored addon did not become healthy
 	BackupAmbiguous        = "AmbiguousOrigin"       // Several origins have backups; status.backups has the choices
