@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -177,11 +178,25 @@ func (g *guideNode) checkState(names ...string) {
 	}
 }
 
+// awaitTasks waits until no backup task runs. One that is killed with the node could leave an exclusive lock, which blocks the
+// next node's backups for 30 minutes.
+func (g *guideNode) awaitTasks() {
+	g.Helper()
+	wait.For(g, "the backup tasks have finished", func() error {
+		const phases = `jsonpath={range .items[*]}{.metadata.name}={.status.phase}{"\n"}{end}`
+		tasks := slices.DeleteFunc(strings.Fields(g.kubectl("get", "zbackup", "-o", phases)), func(task string) bool {
+			return strings.HasSuffix(task, "=Succeeded") || strings.HasSuffix(task, "=Failed")
+		})
+		return wait.Len(tasks, 0)
+	})
+}
+
 var valuesCommands = regexp.MustCompile(`(?m)^  kubectl .*\n  zae install .*`)
 
 // recoverOnNewNode loses the node, and runs those steps of the recovery guide that every installation needs.
 func (g *guideNode) recoverOnNewNode() *guideNode {
 	g.Helper()
+	g.awaitTasks()
 	next := newGuideNode(g.loseNode(node.Options{ACME: true}), g.storage, recoveryGuide, g.admin)
 	next.passwords = g.passwords
 	next.followInstall()
