@@ -71,6 +71,15 @@ it('names a database that keeps its rows, without asking for the name', async ()
   expect(screen.queryByLabelText(/to confirm/)).toBeNull()
 })
 
+it('warns before the restore of an addon that another tool applies', async () => {
+  server.put('example', { managedBy: 'Flux' })
+  serveTask('restore', { action: 'Restore' }, { phase: 'Planned', plan: { backup, deployedVersion: '1.0.0' } })
+  visit(server, { page: 'backups', name: 'example' })
+  await click('Restore example from 4f2a91c0')
+  await screen.findByText('example is managed by Flux')
+  await screen.findByText(/Its next apply replaces the restored version and values/)
+})
+
 it('marks a bad backup, and shows what a recovery brings back', async () => {
   server = new FakeServer()
   serveTask(

@@ -3,6 +3,7 @@ import type { AddonChart, Backup, Recovery, RestorePlan, RestoreRequest } from '
 import { useAction } from '../../flow/action'
 import { describeOrigin, isFinished, useTask } from '../../flow/backup-task'
 import { routeFacts } from '../../flow/route'
+import { useFetch } from '../../flow/watch'
 import { useRouter } from '../../router'
 import { useServices } from '../../services'
 import { Button, Checkbox, Dialog, Facts, Notice, Skeleton, TextInput } from '../../ui'
@@ -73,6 +74,7 @@ function RestoreDialog({
       actions={actions}
     >
       {plan ? <Plan plan={plan} /> : !task && !state.error && <Skeleton label="Planning the restore" />}
+      {confirmable && plan?.deployedVersion ? <ManagedRestoreNotice name={name} /> : null}
       {plan?.recovery ? (
         <RecoveryPlan recovery={plan.recovery} valuesStored={task?.status.restore?.valuesStored === true} />
       ) : null}
@@ -97,6 +99,19 @@ function RestoreDialog({
         <p className="small soft">The restore continues if you close this dialog.</p>
       ) : null}
     </Dialog>
+  )
+}
+
+/** Warns that the tool that applies an installed addon will undo part of its restore. */
+function ManagedRestoreNotice({ name }: { name: string }) {
+  const { api } = useServices()
+  const { doc: addon } = useFetch(useCallback((signal: AbortSignal) => api.addon(name, signal), [api, name]))
+  const manager = addon?.doc.managedBy
+  if (!manager) return null
+  return (
+    <Notice kind="warn" title={`${name} is managed by ${manager}`}>
+      <p>Its next apply replaces the restored version and values. Revert the manifest or pause the tool first.</p>
+    </Notice>
   )
 }
 
