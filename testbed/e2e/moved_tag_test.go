@@ -2,6 +2,8 @@ package e2e
 
 import (
 	"net/http"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -80,5 +82,44 @@ func TestMovedTag_RollsOutWithoutReview(t *testing.T) {
 	}
 	if got := h.get("zaddon/"+name, ".status.lastAppliedChart.digest"); got != two {
 		t.Errorf("lastAppliedChart is %s, not %s", got, two)
+	}
+}
+
+// TestRestore_ChartThatItsRegistryLacks has the case of a restored addon.
+func TestMovedTag_DiffShowsWhatAnApplyDeploys(t *testing.T) {
+	h := newHarness(t)
+	h.login()
+	for name, want := range map[string]string{"reviewed": "one", "unreviewed": "two"} {
+		file := filepath.Join(t.TempDir(), "addon.yaml")
+		apply := func(fields string) {
+			manifest := "apiVersion: zaentrum.io/v1alpha1\nkind: ZaentrumAddon\nmetadata: {name: " + name + "}\n" +
+				"spec: {chart: {ref: \"" + h.ref(name) + "\", version: 1.0.0}" + fields + "}\n"
+			h.must(os.WriteFile(file, []byte(manifest), 0o600))
+			h.kubectl("apply", "--server-side", "-f", file)
+		}
+		h.publish(name, "1.0.0", "one")
+		if name == "reviewed" {
+			apply(", suspend: true")
+			h.waitPhase(name, "Planned")
+		}
+		apply("")
+		h.waitPhase(name, "Ready")
+		moved := h.publish(name, "1.0.0", "two")
+
+		previewed := "two"
+		if diff := h.zae(0, "addon", "diff", "--file", file); !strings.Contains(diff.Stdout, `mark: "two"`) {
+			previewed = h.mark(name) // the operator may already have followed the tag
+		}
+		if previewed != want {
+			t.Errorf("%s: diff --file previews the chart %q, want %q", name, previewed, want)
+		}
+		if name == "reviewed" {
+			h.checkOutput(h.zae(0, "addon", "diff", name, "--version", "1.0.0"), `mark: "two"`)
+		}
+
+		apply("")
+		h.kubectl("annotate", "zaddon", name, "reconcile=again")
+		wait.For(h, "the operator has seen the moved tag", func() error { return wait.Contains(strings.Join(h.contentChanged(), "\n"), moved) })
+		wait.For(h, "the previewed chart is deployed", func() error { return wait.Equal(h.mark(name), want) })
 	}
 }
