@@ -52,12 +52,11 @@ const (
 	boardSlip = "{storage: {}}"
 )
 
-// addBoard installs the addon board without any annotation, and writes the file that wantFile reads. It returns
-// a function that applies other values as GitOps does.
-func (h *harness) addBoard() (applyValues func(values, phase string)) {
+// pushBoard pushes the chart board. It returns a function that applies the addon with some values, as GitOps does.
+func (h *harness) pushBoard() (applyValues func(values, phase string)) {
 	h.Helper()
 	ref := h.pushChart("board", "{enabled: true, storage: {size: 1Gi}, probe: 8080}", boardTemplate)
-	applyValues = func(values, phase string) {
+	return func(values, phase string) {
 		h.Helper()
 		_, err := h.Kubectl(h.ctx, fmt.Sprintf(`apiVersion: zaentrum.io/v1alpha1
 kind: ZaentrumAddon
@@ -66,6 +65,12 @@ spec: {chart: {ref: %q, version: 1.0.0}, values: %s}`, ref, values), "apply", "-
 		h.must(err)
 		h.waitPhase("board", phase)
 	}
+}
+
+// addBoard installs the addon board without any annotation, and writes the file that wantFile reads.
+func (h *harness) addBoard() (applyValues func(values, phase string)) {
+	h.Helper()
+	applyValues = h.pushBoard()
 	applyValues(boardWithStorage, "Ready")
 	h.exec("deploy/board", "umask 077 && echo precious >/data/file")
 	return applyValues
@@ -127,7 +132,7 @@ func TestProtectedClaim_BackupAndRestore(t *testing.T) {
 
 	t.Log("once the revision is healthy, backups still have the PVC, and a restore leaves it alone")
 	b.exec("deploy/board", "echo newest >/data/file")
-	applyValues("{enabled: false}", "Ready") // the restore now owns the keys of storage
+	applyValues("{enabled: false}", "Ready") // the restored keys of storage stay, although the file omits them
 	b.waitBoardKeepsClaim(true)
 	wait.For(b, "the old pod is deleted", func() error { return wait.Len(b.list("pod", "app=board"), 1) })
 	healthy := backUp("pvc/board")

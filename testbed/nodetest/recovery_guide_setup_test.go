@@ -24,6 +24,17 @@ spec:
 `
 }
 
+// applyLedgerService applies the manifest of the ledger's managed PostgreSQL server-side, with further flags of kubectl.
+func (h *harness) applyLedgerService(storage string, flags ...string) {
+	h.Helper()
+	manifest := `apiVersion: services.zaentrum.io/v1alpha1
+kind: PostgresCluster
+metadata: {name: ledger}
+spec: {managed: {storage: ` + storage + `}}`
+	_, err := h.Kubectl(h.ctx, manifest, append([]string{"apply", "--server-side", "-f", "-"}, flags...)...)
+	h.must(err)
+}
+
 // lostCluster is what is left of a cluster, and what the test remembers of it for comparison.
 type lostCluster struct {
 	storage   string
@@ -38,10 +49,11 @@ type lostCluster struct {
 
 // newLostCluster installs these addons, backs them up, and loses their node:
 //
-//   - ledger has three files, and three rows in a managed PostgreSQL.
+//   - ledger has three files, and three rows in a managed PostgreSQL, which has a manifest.
 //   - shop has a file, and three rows in the external database company, which gets two more after the backup.
 //   - wiki has a file. It is applied from a manifest, and its chart and image are private. The manifest gets a newer
 //     version after the backup.
+//   - board has a file on a PVC that its chart no longer renders.
 func newLostCluster(t *testing.T) *lostCluster {
 	h := newNodeWith(t, node.Options{ACME: true})
 	h.extendTimeout(time.Hour)
@@ -64,6 +76,7 @@ func newLostCluster(t *testing.T) *lostCluster {
 	g.apply(wikiManifest("1.0.0"))
 	g.run(0, "addon add oci://"+g.Registry+"/charts/shop --version 1.0.0 --bind database=postgres/company --yes --wait")
 	g.addLedger()
+	g.applyLedgerService("1Gi", "--force-conflicts")
 	g.run(0, "service create postgres/reports --yes")
 	g.waitPhase("wiki", "Ready")
 	g.setEntries(3)
@@ -71,7 +84,10 @@ func newLostCluster(t *testing.T) *lostCluster {
 	lost.company.query(h, "INSERT INTO entries (n) VALUES (1), (2), (3)")
 	g.exec("deploy/shop", "echo invoice >/data/invoice")
 	g.exec("deploy/wiki", "echo welcome >/data/page")
-	for _, addon := range []string{"ledger", "shop", "wiki"} {
+	applyBoard := g.addBoard()
+	applyBoard(boardSlip, "Ready")
+	g.waitBoardKeepsClaim(true)
+	for _, addon := range []string{"board", "ledger", "shop", "wiki"} {
 		g.run(0, "addon backup "+addon)
 	}
 	g.awaitSaved("/values", "zae-notifications")
@@ -80,6 +96,7 @@ func newLostCluster(t *testing.T) *lostCluster {
 	lost.company.query(h, "INSERT INTO entries (n) VALUES (4), (5)")
 	g.run(0, "addon add oci://"+g.Registry+"/charts/late --version 1.0.0 --yes --wait")
 	lost.objects = g.durableObjects("!zaentrum.io/backup-task,owner!=helm")
+	g.awaitTasks()
 	g.stopNode()
 	return lost
 }
@@ -119,6 +136,7 @@ func (lost *lostCluster) newGuideNode(h *harness) *guideNode {
 	_, err := h.PushFS(h.ctx, "late", os.DirFS("testdata/wiki"), "wiki-server", "wiki-server", "wiki", "late") // with wiki's image
 	h.must(err)
 	h.pushPrivateWiki()
+	h.pushBoard()
 	return g
 }
 

@@ -59,7 +59,10 @@ func (lost *lostCluster) testRecovery(g *guideNode) {
 	g.page.shell("zae whoami; zae user list; zae problem test-notification", "user admin", "delivered: ntfy")
 	g.run(0, "audit --limit 0 -o json", "guest") // only the lost cluster has added that user
 	g.checkWikiUpgrades()
+	g.checkKeptClaim()
+	lost.checkOverwrite(g, restored)
 	lost.checkSharedDatabaseStays(g)
+	g.checkServiceChanges()
 
 	g.page.takeSection(practiceHeading)
 	if block := shellBlock.FindString(g.page.text); block != "" {
@@ -191,6 +194,32 @@ func (lost *lostCluster) checkLossesAreListed(g *guideNode) {
 	g.page.wantOutput(g.page.takeSection("What does not return"), rows)
 }
 
+// checkKeptClaim checks that the PVC of board has returned as kept data, and reads its file once the chart renders it again.
+func (g *guideNode) checkKeptClaim() {
+	g.Helper()
+	if owner := g.get("pvc/board", `.metadata.annotations.zaentrum\.io/owner`); owner != "kept" {
+		g.Errorf("the PVC of board has the owner %q, want kept", owner)
+	}
+	applyBoard := g.pushBoard()
+	applyBoard(boardWithStorage, "Ready")
+	g.wantFile("board", "after the chart rendered the recovered PVC")
+}
+
+var overwriteCommand = regexp.MustCompile(`(?s)postgres/company already has tables.*?zae\s+(addon\s+restore\s+shop\s+--backup\s+\w+)`)
+
+// checkOverwrite runs the command that the restore printed for the surviving database.
+func (lost *lostCluster) checkOverwrite(g *guideNode, restored string) {
+	g.Helper()
+	command := overwriteCommand.FindStringSubmatch(restored)
+	if command == nil {
+		g.Fatal("the restore printed no command that overwrites the surviving database")
+	}
+	g.run(0, command[1]+" --yes")
+	if got := lost.company.query(g.harness, companyRows); got != "1 2 3" {
+		g.Errorf("after the printed command, the external database has the rows %q, want the backup's", got)
+	}
+}
+
 // checkSharedDatabaseStays checks that the restore of a second addon also leaves the newer rows of a surviving database.
 func (lost *lostCluster) checkSharedDatabaseStays(g *guideNode) {
 	g.Helper()
@@ -200,7 +229,7 @@ func (lost *lostCluster) checkSharedDatabaseStays(g *guideNode) {
 	lost.company.query(g.harness, "INSERT INTO entries (n) VALUES (6)")
 
 	g.run(0, "addon restore till --yes", "postgres/company already has tables, so it keeps its rows")
-	if got := lost.company.query(g.harness, companyRows); got != "1 2 3 4 5 6" {
+	if got := lost.company.query(g.harness, companyRows); got != "1 2 3 6" {
 		g.Errorf("after the restore of a second addon, the shared database has the rows %q, want the newer one too", got)
 	}
 }
@@ -210,6 +239,16 @@ func (g *guideNode) checkWikiUpgrades() {
 	g.Helper()
 	g.page.shell("sed -i s/1.1.0/1.2.0/ wiki.yaml; kubectl apply --server-side -f wiki.yaml")
 	g.awaitWiki("1.2.0")
+}
+
+// checkServiceChanges applies the manifest of a restored service as the guide says, and then a change without --force-conflicts.
+func (g *guideNode) checkServiceChanges() {
+	g.Helper()
+	g.applyLedgerService("1Gi", "--force-conflicts")
+	g.applyLedgerService("2Gi")
+	if got := g.entries(); got != 3 {
+		g.Errorf("after a change of its service, the ledger has %d rows and files, want 3", got)
+	}
 }
 
 // awaitWiki waits until a version of the wiki serves the file from its backup.
