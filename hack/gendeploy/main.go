@@ -31,11 +31,12 @@ backup: {claimName: zae-backup}
 type plainManifest struct{ name, namespace, values, comment string }
 
 var manifests = []plainManifest{
-	{name: "operator.yaml", comment: "The addon operator. Set the image."},
+	// The operator's flags must not assume that api.yaml is applied, because the proxy may be the platform's.
+	{name: "operator.yaml", values: "api: {directProxy: false}", comment: "The addon operator. Set the image."},
 	{
 		name:      "operator-all-namespaces.yaml",
 		namespace: "zaentrum-system",
-		values:    "operator: {allNamespaces: true}",
+		values:    "operator: {allNamespaces: true}\napi: {directProxy: false}",
 		comment:   "A cluster-wide operator, instead of operator.yaml. Set the image, and apply it in the namespace zaentrum-system.",
 	},
 	{name: "apiserver-endpoints.yaml",

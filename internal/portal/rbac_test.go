@@ -188,6 +188,7 @@ func TestRole_EveryPermissionIsUsed(t *testing.T) {
 	b, _ := newLogsFixture(t, func(o *portal.Options) { withLogs = o })
 	b = b.replica(resolving(map[string]*primary{"example": app}), b.withMetricsAPI, func(o *portal.Options) {
 		o.Pods = withLogs.Pods
+		o.DirectProxy = true
 		o.Apps.Scheme, o.Apps.Domain, o.Apps.Issuer = "https", appsDomain, appsIssuer
 		o.Election = &portal.Election{
 			Leases:   coordinationv1client.NewForConfigOrDie(configOver(b.transport)),

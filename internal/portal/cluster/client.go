@@ -32,6 +32,8 @@ type Client struct {
 	Log              *slog.Logger
 	Now              func() time.Time
 	Timing           timing.Timing
+	// Endpoints is nil unless the server connects to the addons' pods.
+	Endpoints *Endpoints
 
 	watch      atomic.Pointer[Watch] // nil unless a Watch is running
 	configMaps sync.Map              // the informers of WatchConfigMap, by name

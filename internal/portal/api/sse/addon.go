@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"slices"
 	"sync"
+	"time"
 
 	"k8s.io/apimachinery/pkg/util/resourceversion"
 	"k8s.io/client-go/util/workqueue"
@@ -46,6 +47,8 @@ type topic struct {
 	stale bool
 	// absent counts consecutive resyncs that did not find the addon in the cache.
 	absent int
+	// recheck is the timer of checkAgain, which only the worker uses.
+	recheck *time.Timer
 }
 
 type state struct {
@@ -207,7 +210,11 @@ func (s *addonStreams) process(ctx context.Context, name string) {
 
 	s.mu.Unlock()
 	for _, next := range pending {
-		e := addonEvent(next.addon, reg)
+		draining := !next.deleted && s.hub.Addons.Cluster.Endpoints.Draining(ctx, next.addon)
+		if draining {
+			s.checkAgain(name, t)
+		}
+		e := addonEvent(next.addon, reg, draining)
 		s.mu.Lock()
 		t.publish(next, e, reg)
 		s.mu.Unlock()
@@ -216,6 +223,18 @@ func (s *addonStreams) process(ctx context.Context, name string) {
 	s.mu.Lock()
 	t.sendInitial(func(*Subscriber) bool { return true })
 	s.mu.Unlock()
+}
+
+// checkAgain processes a topic once more after cluster.DrainPoll.
+func (s *addonStreams) checkAgain(name string, t *topic) {
+	if t.recheck != nil {
+		t.recheck.Stop()
+	}
+	t.recheck = time.AfterFunc(cluster.DrainPoll, func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.enqueue(name)
+	})
 }
 
 // refetch queries the Kubernetes API server for an addon that is missing from the cache.
@@ -279,11 +298,14 @@ func (t *topic) end(e *event) {
 	}
 }
 
-func addonEvent(a *v1alpha1.ZaentrumAddon, reg addons.Registration) *event {
+func addonEvent(a *v1alpha1.ZaentrumAddon, reg addons.Registration, draining bool) *event {
 	doc, err := addons.Document(a, reg)
 	if err != nil { // publish the addon without its undecodable values
 		doc.Message = err.Error()
 		doc.MessageRoutine = false
+	}
+	if draining {
+		addons.MarkDraining(&doc)
 	}
 	return documentEvent(apitype.EventAddon, string(a.UID), doc)
 }

@@ -18,7 +18,7 @@ func TestTopic_SeparatesRecreatedAddon(t *testing.T) {
 		return &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Name: "example", UID: uid}}
 	}
 	was, is := addon("old"), addon("new")
-	before := addonEvent(was, addons.Registration{})
+	before := addonEvent(was, addons.Registration{}, false)
 	open := func(of types.UID, greeted bool) *Subscriber {
 		return &Subscriber{events: make(chan *event, maxBehind), uid: of, started: greeted}
 	}
@@ -27,7 +27,7 @@ func TestTopic_SeparatesRecreatedAddon(t *testing.T) {
 	for _, r := range []*Subscriber{follower, late, recreated} {
 		topic.subscribers[r] = struct{}{}
 	}
-	topic.publish(state{addon: is}, addonEvent(is, addons.Registration{}), addons.Registration{})
+	topic.publish(state{addon: is}, addonEvent(is, addons.Registration{}, false), addons.Registration{})
 	topic.sendInitial(func(*Subscriber) bool { return true })
 	got := func(r *Subscriber) string {
 		var kinds []string
