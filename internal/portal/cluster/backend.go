@@ -20,6 +20,8 @@ import (
 type backend struct {
 	service *corev1.Service
 	pods    []*corev1.Pod // the one that has been ready for longest comes first
+	// departure is the last one, or zero.
+	departure departure
 }
 
 // newBackend selects from the pods of the Service's addon.
@@ -122,7 +124,7 @@ func isReady(p *corev1.Pod) bool { return slices.ContainsFunc(p.Status.Condition
 
 func serves(p *corev1.Pod) bool { return isReady(p) && p.DeletionTimestamp == nil }
 
-// reducePod returns what a backend needs of a pod. The ports of all its containers end up in one.
+// reducePod returns what a backend needs of a pod. It merges all containers into one.
 func reducePod(p *corev1.Pod) *corev1.Pod {
 	reduced := &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{
@@ -146,6 +148,9 @@ func reducePod(p *corev1.Pod) *corev1.Pod {
 
 	if i := slices.IndexFunc(p.Status.Conditions, isReadyCondition); i >= 0 {
 		reduced.Status.Conditions = []corev1.PodCondition{p.Status.Conditions[i]}
+	}
+	if slices.ContainsFunc(slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses), hasRestarted) {
+		reduced.Status.ContainerStatuses = []corev1.ContainerStatus{{RestartCount: 1}}
 	}
 	return reduced
 }
