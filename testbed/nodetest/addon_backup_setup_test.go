@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -94,19 +93,9 @@ func (b *backupHarness) startS3Server() { b.startS3ServerAt(s3Address) }
 func (b *backupHarness) startS3ServerAt(address string) {
 	b.Helper()
 	b.stopS3()
-	rclone, err := images.RcloneProgram(b.ctx, os.Stderr)
+	stop, err := b.ServeS3(b.ctx, b.storage, address, s3AccessKey+","+s3SecretKey, s3ReadOnlyKey+","+s3SecretKey)
 	b.must(err)
-	cmd := exec.CommandContext(b.ctx, b.Node.Enter, rclone, "serve", "s3", b.storage, "--config=", "--quiet", "--etag-hash=",
-		"--addr", address, "--auth-key", s3AccessKey+","+s3SecretKey, "--auth-key", s3ReadOnlyKey+","+s3SecretKey)
-	b.must(cmd.Start())
-	b.stopS3 = func() {
-		_ = cmd.Process.Kill()
-		_ = cmd.Wait()
-	}
-	wait.For(b, "the S3 server listens", func() error {
-		_, _, err := b.send(http.MethodGet, "http://"+address, "")
-		return err
-	})
+	b.stopS3 = stop
 }
 
 func (b *backupHarness) resticCommand(args ...string) *exec.Cmd {

@@ -2,22 +2,22 @@ package main
 
 import (
 	"context"
-	"embed"
 	"errors"
 	"fmt"
-	"io/fs"
-	"math/rand/v2"
 	"os"
 	"os/exec"
-	"time"
+	"path/filepath"
 
-	"zaentrum.io/zae/testbed/images"
+	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/node"
 	"zaentrum.io/zae/testbed/stack"
 )
 
-//go:embed chart
-var files embed.FS
+const (
+	// s3Address is in the node's network, where the server runs outside the cluster.
+	s3Address    = "10.200.0.2:9000"
+	backupValues = "addonBackups.repository=s3:http://" + s3Address + "/backups,addonBackups.schedule=,addonBackups.checkSchedule="
+)
 
 // bench is a node with zae installed. Helm's releases share its namespace.
 type bench struct {
@@ -42,10 +42,10 @@ func start(ctx context.Context, o options) (_ *bench, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := pushApp(ctx, cluster); err != nil {
+	if err := cluster.PushRolloutApp(ctx); err != nil {
 		return nil, err
 	}
-	if err := cluster.Install(ctx, "--set", "apps.domain="+n.AppsDomain()); err != nil {
+	if err := cluster.Install(ctx, "--set", "apps.domain="+n.AppsDomain(), "--set", backupValues); err != nil {
 		return nil, err
 	}
 	timeline, err := watchTimeline(ctx, cluster)
@@ -55,84 +55,36 @@ func start(ctx context.Context, o options) (_ *bench, err error) {
 	return &bench{options: o, cluster: cluster, timeline: timeline}, nil
 }
 
-func pushApp(ctx context.Context, cluster *stack.Real) error {
-	binary, err := stack.BuildTestbedCommand(ctx, "rollout/app", cluster.Home)
+// startRepository serves the empty repository of the node's tests, whose key is cheap to derive.
+func (b *bench) startRepository(ctx context.Context) (stop func(), err error) {
+	if _, err := b.cluster.PushRestic(ctx); err != nil {
+		return nil, err
+	}
+	storage := filepath.Join(b.cluster.Home, "s3")
+	empty := os.DirFS(filepath.Join(testbed.Root(), "testbed/nodetest/testdata/empty-repository"))
+	if err := os.CopyFS(filepath.Join(storage, "backups"), empty); err != nil {
+		return nil, err
+	}
+	_, err = b.cluster.Kubectl(ctx, "", "create", "secret", "generic", "zae-backups", "--from-literal=RESTIC_PASSWORD=c4n4ry-restic-password",
+		"--from-literal=AWS_ACCESS_KEY_ID=benchmark", "--from-literal=AWS_SECRET_ACCESS_KEY=benchmark")
 	if err != nil {
-		return err
+		return nil, err
 	}
-	image, err := images.Program(binary)
-	if err != nil {
-		return err
-	}
-	_, err = cluster.PushImage(ctx, "rollout:1", image)
-	return err
+	return b.cluster.ServeS3(ctx, storage, s3Address, "benchmark,benchmark")
 }
 
-// measurement is the timeline of one change.
-type measurement struct {
-	tool, sigterm, action string
-	milestones            map[string]time.Duration
-}
-
-// cycleBoth runs a cycle with each application.
-func (b *bench) cycleBoth(ctx context.Context, r release, requests *tally) error {
-	for _, r.sigterm = range sigtermModes {
-		if _, err := b.cycle(ctx, r, requests); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// cycle installs, upgrades, rolls back and removes a release under a new name.
-func (b *bench) cycle(ctx context.Context, r release, requests *tally) (measured []measurement, err error) {
+// withRelease pushes the chart under a new name, calls use, which installs it, and removes the release.
+func (b *bench) withRelease(ctx context.Context, r release, use func(release) error) error {
 	b.releases++
 	r.name = fmt.Sprint("web-", b.releases)
-	chart, err := fs.Sub(files, "chart")
-	if err != nil {
-		return nil, err
+	var err error
+	if r.chart, err = b.cluster.PushRolloutChart(ctx, r.name); err != nil {
+		return err
 	}
-	if r.chart, err = b.cluster.PushFS(ctx, r.name, chart, "NAME", r.name); err != nil {
-		return nil, err
+	if err := use(r); err != nil {
+		return err
 	}
-
-	for _, action := range actions {
-		milestones, err := b.change(ctx, r, action, requests)
-		if err != nil {
-			return nil, err
-		}
-		fmt.Fprintf(os.Stderr, "%s: %s %s, %s on SIGTERM: %.1f s\n", r.name, r.tool, action, r.sigterm, milestones[commandExited].Seconds())
-		measured = append(measured, measurement{tool: r.tool, sigterm: r.sigterm, action: action, milestones: milestones})
-	}
-
-	if err := b.execute(ctx, r, actionRemove); err != nil {
-		return nil, err
-	}
-	settle()
-	return measured, nil
-}
-
-// change runs one command. Requests go through zae's proxy during an upgrade or a rollback, and until the node has settled.
-func (b *bench) change(ctx context.Context, r release, action string, requests *tally) (map[string]time.Duration, error) {
-	var load traffic
-	if r.tool == toolZae && action != actionInstall {
-		load.start(ctx, b.cluster, r.url(b.cluster))
-	}
-
-	b.timeline.begin(r.name)
-	err := b.execute(ctx, r, action)
-	exited := time.Now()
-	b.timeline.mark(r.name, commandExited)
-	settle()
-
-	requests.add(load.stop(), versionAfter[action], exited)
-	return b.timeline.end(), err
-}
-
-// settle lets the node become idle. The random part keeps the changes out of step with the one-second loops of the
-// kubelet and kube-proxy.
-func settle() {
-	time.Sleep(2*time.Second + rand.N(time.Second))
+	return b.execute(ctx, r, actionRemove)
 }
 
 func (b *bench) execute(ctx context.Context, r release, action string) error {
@@ -144,11 +96,12 @@ func (b *bench) execute(ctx context.Context, r release, action string) error {
 		return err
 	}
 
-	args := append([]string{b.helm, "--namespace", b.cluster.Namespace}, r.helmArgs(action)...)
-	cmd := exec.CommandContext(ctx, b.cluster.Enter, args...)
-	cmd.Env = []string{"HOME=" + b.cluster.Home, "PATH=" + os.Getenv("PATH")}
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("%s: %w\n%s", cmd, err, out)
+	for _, args := range r.helmCommands(b.helm, action) {
+		cmd := exec.CommandContext(ctx, b.cluster.Enter, append(args, "--namespace", b.cluster.Namespace)...)
+		cmd.Env = []string{"HOME=" + b.cluster.Home, "PATH=" + os.Getenv("PATH")}
+		if out, err := cmd.CombinedOutput(); err != nil {
+			return fmt.Errorf("%s: %w\n%s", cmd, err, out)
+		}
 	}
 	return nil
 }

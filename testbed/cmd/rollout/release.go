@@ -1,10 +1,6 @@
 package main
 
-import (
-	"fmt"
-
-	"zaentrum.io/zae/testbed/stack"
-)
+import "strings"
 
 const (
 	toolZae  = "zae"
@@ -13,58 +9,53 @@ const (
 	actionInstall  = "install"
 	actionUpgrade  = "upgrade"
 	actionRollback = "rollback"
+	actionRestart  = "restart"
+	actionBackup   = "backup"
 	actionRemove   = "remove"
-)
-
-var (
-	// actions are the timed changes, in their order.
-	actions = []string{actionInstall, actionUpgrade, actionRollback}
-	// versionAfter is the application's response after each of them.
-	versionAfter = map[string]string{actionInstall: "v1", actionUpgrade: "v2", actionRollback: "v1"}
 )
 
 // release is an addon or a Helm release of the benchmark's chart.
 type release struct {
-	tool, sigterm string
-	replicas      int
-	shared        bool
-	name, chart   string
+	tool        string
+	values      []string // for --set
+	shared      bool
+	name, chart string
 }
 
-func (r release) values(action string) string {
-	return fmt.Sprintf("--set=sigterm=%s,replicas=%d,version=%s", r.sigterm, r.replicas, versionAfter[action])
+func (r release) setVersion(version string) string {
+	return "--set=" + strings.Join(append([]string{"version=" + version}, r.values...), ",")
 }
 
 func (r release) zaeArgs(action string) []string {
 	switch action {
 	case actionInstall:
-		args := []string{"addon", "add", r.chart, "--version=1.0.0", r.values(action), "--yes", "--wait"}
+		args := []string{"addon", "add", r.chart, "--version=1.0.0", r.setVersion("v1"), "--yes", "--wait"}
 		if r.shared {
 			args = append(args, "--mode=shared")
 		}
 		return args
 	case actionUpgrade:
-		return []string{"addon", "upgrade", r.name, r.values(action), "--yes", "--wait"}
-	case actionRollback:
-		return []string{"addon", "rollback", r.name, "--yes", "--wait"}
+		return []string{"addon", "upgrade", r.name, r.setVersion("v2"), "--yes", "--wait"}
+	case actionRollback, actionRestart:
+		return []string{"addon", action, r.name, "--yes", "--wait"}
+	case actionBackup:
+		return []string{"addon", "backup", r.name}
 	}
 	return []string{"addon", "remove", r.name, "--yes"}
 }
 
-func (r release) helmArgs(action string) []string {
+// helmCommands returns the commands of an action. Helm has no restart, so its users run kubectl.
+func (r release) helmCommands(helm, action string) [][]string {
 	switch action {
-	case actionInstall, actionUpgrade:
-		return []string{action, r.name, r.chart, "--version=1.0.0", r.values(action), "--wait"}
+	case actionInstall:
+		return [][]string{{helm, "install", r.name, r.chart, "--version=1.0.0", r.setVersion("v1"), "--wait"}}
+	case actionUpgrade:
+		return [][]string{{helm, "upgrade", r.name, r.chart, "--version=1.0.0", r.setVersion("v2"), "--wait"}}
 	case actionRollback:
-		return []string{"rollback", r.name, "--wait"}
+		return [][]string{{helm, "rollback", r.name, "--wait"}}
+	case actionRestart:
+		deployment := "deployment/" + r.name
+		return [][]string{{"kubectl", "rollout", "restart", deployment}, {"kubectl", "rollout", "status", deployment}}
 	}
-	return []string{"uninstall", r.name}
-}
-
-// url is the addon's address at zae's proxy.
-func (r release) url(cluster *stack.Real) string {
-	if r.shared {
-		return cluster.URL + "/api/portal/apps/" + r.name + "/"
-	}
-	return cluster.AddonURL(r.name) + "/"
+	return [][]string{{helm, "uninstall", r.name}}
 }

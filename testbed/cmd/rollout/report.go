@@ -14,7 +14,7 @@ import (
 func reportTimes(timed []measurement) error {
 	w := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(w, "ACTION\tSIGTERM\tTOOL\t%s\tRANGE\tAFTER HELM\n", strings.ToUpper(strings.Join(milestones, "\t")))
-	for _, action := range actions {
+	for _, action := range timedActions {
 		for _, sigterm := range sigtermModes {
 			helm := sortedTimes(timed, toolHelm, sigterm, action, commandExited)
 			for _, tool := range []string{toolZae, toolHelm} {
@@ -51,18 +51,16 @@ func median(sorted []float64) float64 {
 	return (sorted[(len(sorted)-1)/2] + sorted[len(sorted)/2]) / 2
 }
 
-// reportRequests prints the tallies, and returns an error if a request failed or reached a replaced version.
-func reportRequests(tallies ...*tally) error {
+// reportRequests prints the tallies, and returns an error if a request failed or reached a replaced pod.
+func reportRequests(scenarios []*scenario) error {
 	var errs []error
 	w := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "\nADDON\tREQUESTS\tFAILED\tOLD VERSION AFTER --wait\tSLOWEST")
-	for _, t := range tallies {
-		fmt.Fprintf(w, "%s\t%d\t%d\t%d\t%s\n", t.name, t.sent, len(t.failed), t.stale, t.slowest.Round(10*time.Millisecond))
-		if len(t.failed) > 0 {
-			errs = append(errs, fmt.Errorf("%s: the first failed request: %w", t.name, t.failed[0]))
-		}
-		if t.stale > 0 {
-			errs = append(errs, fmt.Errorf("%s: the replaced version answered after the command had exited", t.name))
+	fmt.Fprintln(w, "\nADDON\tREQUESTS\tFAILED\tOLD POD AFTER --wait\tSLOWEST")
+	for _, s := range scenarios {
+		t := &s.tally
+		fmt.Fprintf(w, "%s\t%d\t%d\t%d\t%s\n", s.name, t.Sent, len(t.Failed), t.Stale, t.Slowest.Round(10*time.Millisecond))
+		if err := t.Err(); err != nil {
+			errs = append(errs, fmt.Errorf("%s: %w", s.name, err))
 		}
 	}
 	if err := w.Flush(); err != nil {

@@ -4,4 +4,3 @@ version: 1.0.0
 annotations:
   zaentrum.io/addon: "true"
   zaentrum.io/primary: NAME
-  zaentrum.io/manifest: "{}"

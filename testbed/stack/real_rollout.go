@@ -1,0 +1,29 @@
+package stack
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+
+	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/images"
+)
+
+// PushRolloutApp pushes the image of the application in cmd/rollout/app.
+func (r *Real) PushRolloutApp(ctx context.Context) error {
+	binary, err := BuildTestbedCommand(ctx, "rollout/app", r.Home)
+	if err != nil {
+		return err
+	}
+	image, err := images.Program(binary)
+	if err != nil {
+		return err
+	}
+	_, err = r.PushImage(ctx, "rollout:1", image)
+	return err
+}
+
+// PushRolloutChart pushes version 1.0.0 of that application's chart under a name, and returns the untagged reference.
+func (r *Real) PushRolloutChart(ctx context.Context, name string) (string, error) {
+	return r.PushFS(ctx, name, os.DirFS(filepath.Join(testbed.Root(), "testbed/cmd/rollout/chart")), "NAME", name)
+}
