@@ -152,19 +152,25 @@ func (h *harness) upgradeRelease(name string, release int) {
 	h.Helper()
 	want := strconv.Itoa(release)
 	h.run(0, "addon upgrade "+name+" --set release="+want+" --yes --wait")
+	registered := h.registeredVersion(name)
+	if served := h.servedVersion(name); registered != want || served != want {
+		h.Errorf("after the upgrade to %s, version %q is registered and %q is served", want, registered, served)
+	}
+}
+
+// registeredVersion returns the version in an addon's registered manifest, or "".
+func (h *harness) registeredVersion(name string) string {
+	h.Helper()
 	var discovery struct {
 		Services []struct{ Service, Version string }
 	}
 	h.decodeGet("/api/portal/cli/discovery", &discovery)
-	registered := ""
 	for _, manifest := range discovery.Services {
 		if manifest.Service == name {
-			registered = manifest.Version
+			return manifest.Version
 		}
 	}
-	if served := h.servedVersion(name); registered != want || served != want {
-		h.Errorf("after the upgrade to %s, version %q is registered and %q is served", want, registered, served)
-	}
+	return ""
 }
 
 // servedVersion returns the version of the pod that the proxy reaches.
