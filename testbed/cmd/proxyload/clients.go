@@ -30,7 +30,7 @@ func saturate(ctx context.Context, p *proxy, header string, values []string, dur
 	latencies := make([][]time.Duration, connections)
 	until := time.Now().Add(duration)
 	repeat := func(i int) error {
-		conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", p.address)
+		conn, err := network.DialContext(ctx, "tcp", p.address)
 		if err != nil {
 			return err
 		}
@@ -74,7 +74,7 @@ func readHead(reader *bufio.Reader, status string) error {
 func transfer(ctx context.Context, p *proxy) error {
 	request := p.request(ctx, http.MethodPut, "/large")
 	request.Body, request.ContentLength = io.NopCloser(io.LimitReader(zeros{}, large)), large
-	response, err := http.DefaultTransport.RoundTrip(request)
+	response, err := network.RoundTrip(request)
 	if err != nil {
 		return err
 	}
@@ -98,7 +98,7 @@ func holdSockets(ctx context.Context, p *proxy, idle time.Duration) error {
 		}
 	}()
 	for range sockets {
-		conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", p.address)
+		conn, err := network.DialContext(ctx, "tcp", p.address)
 		if err != nil {
 			return err
 		}

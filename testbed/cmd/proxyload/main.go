@@ -36,9 +36,18 @@ func main() {
 	round := flag.Duration("round", 3*time.Second, "duration of each round of requests")
 	idle := flag.Duration("idle", 10*time.Second, "how long the WebSockets stay idle")
 	users := flag.Int("users", 10_000, "number of users to sign in, each with five sessions")
+	pods := flag.Bool("pods", false, "only compare the rates, with zae and the application in pods of the real node")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
-	err := run(ctx, *zae, max(*users, activeUsers), *round, *idle)
+	var err error
+	switch {
+	case *zae == "":
+		err = errors.New("-zae is missing: run make bench-proxy")
+	case *pods:
+		err = runWithPods(ctx, *zae, *round)
+	default:
+		err = run(ctx, *zae, max(*users, activeUsers), *round, *idle)
+	}
 	stop()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "proxyload:", err)
@@ -47,9 +56,6 @@ func main() {
 }
 
 func run(ctx context.Context, binary string, users int, round, idle time.Duration) (err error) {
-	if binary == "" {
-		return errors.New("-zae is missing: run make bench-proxy")
-	}
 	app := httptest.NewServer(http.HandlerFunc(serveApp))
 	defer app.Close()
 	bed, err := testbed.Start(ctx, testbed.Full())
@@ -95,11 +101,11 @@ func compare(ctx context.Context, round time.Duration, cookies []string, zae, tr
 	tails := map[*proxy][]float64{}
 	for range rounds {
 		for _, p := range []*proxy{zae, traefik} {
-			before, _, beforeErr := bench.CPUTime(p.PID())
+			before, _, beforeErr := bench.CPUTime(p.pid)
 			latencies, err := saturate(ctx, p, "Cookie", cookies, round)
-			after, _, afterErr := bench.CPUTime(p.PID())
+			after, _, afterErr := bench.CPUTime(p.pid)
 			if err := errors.Join(err, beforeErr, afterErr); err != nil {
-				return fmt.Errorf("%s: %w", p.Name(), err)
+				return fmt.Errorf("%s: %w", p.name, err)
 			}
 			requests := len(latencies)
 			tails[p] = append(tails[p], latencies[requests*99/100].Seconds()*1000)
@@ -117,12 +123,12 @@ func compare(ctx context.Context, round time.Duration, cookies []string, zae, tr
 
 func withMemory(p *proxy, what string, do func() error) error {
 	// Reset the peak to the current size.
-	if err := os.WriteFile(fmt.Sprintf("/proc/%d/clear_refs", p.PID()), []byte("5"), 0); err != nil {
+	if err := os.WriteFile(fmt.Sprintf("/proc/%d/clear_refs", p.pid), []byte("5"), 0); err != nil {
 		return err
 	}
-	before, beforeErr := testbed.PeakMemory(p.PID())
+	before, beforeErr := testbed.PeakMemory(p.pid)
 	err := do()
-	after, afterErr := testbed.PeakMemory(p.PID())
+	after, afterErr := testbed.PeakMemory(p.pid)
 	if err := errors.Join(err, beforeErr, afterErr); err != nil {
 		return fmt.Errorf("%s: %w", what, err)
 	}

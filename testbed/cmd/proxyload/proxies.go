@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"net/url"
 	"os"
@@ -23,9 +24,13 @@ import (
 	"zaentrum.io/zae/testbed/stack"
 )
 
+// network reaches the proxies. With pods, they are in the node's network.
+var network = &http.Transport{DialContext: new(net.Dialer).DialContext}
+
 // proxy is a running proxy, and the Host and Cookie headers to send it.
 type proxy struct {
-	*testbed.Process
+	name                  string
+	pid                   int
 	address, host, cookie string
 	provider              *oidc.Provider
 	addon                 string
@@ -70,7 +75,7 @@ func startZae(ctx context.Context, bed *testbed.Bed, binary, app string) (*proxy
 	if err != nil {
 		return nil, err
 	}
-	p := &proxy{Process: s.API, provider: provider, addon: name, address: strings.TrimPrefix(s.URL, "http://"), host: strings.TrimPrefix(s.AppURL(name), "http://")}
+	p := &proxy{name: "zae", pid: s.API.PID(), provider: provider, addon: name, address: strings.TrimPrefix(s.URL, "http://"), host: strings.TrimPrefix(s.AppURL(name), "http://")}
 	for deadline := time.Now().Add(5 * time.Minute); ; time.Sleep(time.Second) { // until the addon is registered
 		if err = p.signIn(ctx, token); err == nil || ctx.Err() != nil || time.Now().After(deadline) {
 			return p, err
@@ -113,7 +118,7 @@ func (p *proxy) signIn(ctx context.Context, token string) error {
 	get := func(path string, status int) (location string, _ error) {
 		r := p.request(ctx, http.MethodGet, path)
 		r.Header.Set("Accept", "text/html")
-		response, err := http.DefaultTransport.RoundTrip(r)
+		response, err := network.RoundTrip(r)
 		if err != nil {
 			return "", err
 		}
@@ -143,7 +148,8 @@ func (p *proxy) signIn(ctx context.Context, token string) error {
 	if err := p.post(ctx, "sessions", token, body, &link); err != nil {
 		return err
 	}
-	if _, err := get(strings.TrimPrefix(link.URL, "http://"+p.host), http.StatusFound); err != nil {
+	_, callback, _ := strings.Cut(link.URL, p.host)
+	if _, err := get(callback, http.StatusFound); err != nil {
 		return err
 	}
 	_, err = get("/small", http.StatusOK)
@@ -157,7 +163,7 @@ func (p *proxy) post(ctx context.Context, path, token string, body []byte, into 
 		return err
 	}
 	r.Header = http.Header{"Authorization": {"Bearer " + token}, "Content-Type": {"application/json"}}
-	response, err := http.DefaultClient.Do(r)
+	response, err := network.RoundTrip(r)
 	if err != nil {
 		return err
 	}
@@ -165,28 +171,39 @@ func (p *proxy) post(ctx context.Context, path, token string, body []byte, into 
 	return json.NewDecoder(response.Body).Decode(into)
 }
 
-// startTraefik routes the same host to app, with Traefik's defaults and its access log.
+// startTraefik routes the same host to app.
 func startTraefik(ctx context.Context, bed *testbed.Bed, app string, like *proxy) (*proxy, error) {
-	program, err := testbed.Traefik(ctx, os.Stdout)
-	if err != nil {
-		return nil, err
-	}
 	address, err := bed.FreeAddr()
 	if err != nil {
 		return nil, err
 	}
-	hostname, _, _ := strings.Cut(like.host, ":")
-	routes := filepath.Join(bed.Dir, "routes.yaml")
+	command, err := traefikCommand(ctx, bed.Dir, address, like.host, app)
+	if err != nil {
+		return nil, err
+	}
+	process, err := bed.Run(ctx, testbed.Program{
+		Name: "traefik", Path: command[0], Args: command[1:], Ready: testbed.HTTPReady(http.DefaultClient, "http://"+address+"/ping"),
+	})
+	if err != nil {
+		return nil, err
+	}
+	return &proxy{name: "traefik", pid: process.PID(), address: address, host: like.host, cookie: like.cookie}, nil
+}
+
+// traefikCommand writes a route from host to app, and returns a command with Traefik's defaults and its access log.
+func traefikCommand(ctx context.Context, dir, address, host, app string) ([]string, error) {
+	program, err := testbed.Traefik(ctx, os.Stdout)
+	if err != nil {
+		return nil, err
+	}
+	hostname, _, _ := strings.Cut(host, ":")
+	routes := filepath.Join(dir, "routes.yaml")
 	config := fmt.Sprintf("http:\n  routers: {app: {rule: 'Host(`%s`)', service: app}}\n  services: {app: {loadBalancer: {servers: [{url: %q}]}}}\n", hostname, app)
 	if err := os.WriteFile(routes, []byte(config), 0o600); err != nil {
 		return nil, err
 	}
-	process, err := bed.Run(ctx, testbed.Program{
-		Name: "traefik", Path: program, Ready: testbed.HTTPReady(http.DefaultClient, "http://"+address+"/ping"),
-		Args: []string{
-			"--global.checkNewVersion=false", "--global.sendAnonymousUsage=false", "--entryPoints.web.address=" + address,
-			"--ping.entryPoint=web", "--providers.file.filename=" + routes, "--accessLog",
-		},
-	})
-	return &proxy{Process: process, address: address, host: like.host, cookie: like.cookie}, err
+	return []string{
+		program, "--global.checkNewVersion=false", "--global.sendAnonymousUsage=false", "--entryPoints.web.address=" + address,
+		"--ping.entryPoint=web", "--providers.file.filename=" + routes, "--accessLog",
+	}, nil
 }
