@@ -370,7 +370,12 @@ load-api: testbed bin/zae ## measure the API under load; ADDONS=1000, STREAMS=20
 bench-proxy: testbed bin/zae ## compare the proxy of an isolated addon with Traefik; IDLE=10s
 	cd testbed && go run ./cmd/proxyload -zae "$(CURDIR)/bin/zae" -idle $(or $(IDLE),10s)
 
-.PHONY: bench-rollout
-bench-rollout: need-linux bin/zae $(HELM4) ## compare one change with Helm on the real node, as root; ROUNDS=5
+.PHONY: bench-proxy-pods
+bench-proxy-pods: need-linux bin/zae ## compare them in front of a pod on the real node, as root
 	@hack/need iproute2
-	cd testbed && go run ./cmd/rollout -zae "$(CURDIR)/bin/zae" -helm "$(HELM4)" $(if $(ROUNDS),-rounds $(ROUNDS))
+	cd testbed && go run ./cmd/proxyload -zae "$(CURDIR)/bin/zae" -pods
+
+.PHONY: bench-rollout
+bench-rollout: need-linux bin/zae $(HELM4) ## compare one change with Helm on the real node, as root; ROUNDS=5, REQUESTS=20000
+	@hack/need iproute2
+	cd testbed && go run ./cmd/rollout -zae "$(CURDIR)/bin/zae" -helm "$(HELM4)" $(if $(ROUNDS),-rounds $(ROUNDS)) $(if $(REQUESTS),-requests $(REQUESTS))
