@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/internal/audit"
+	"zaentrum.io/zae/testbed/internal/releases"
 	"zaentrum.io/zae/testbed/internal/tier"
 	"zaentrum.io/zae/testbed/internal/wait"
 	"zaentrum.io/zae/testbed/node"
@@ -84,20 +85,30 @@ metadata: {name: widgets}
 spec: {templateRef: {name: widgets}, parameters: [{name: values, value: "VALUES"}]}
 `
 
-// The only object that the upgrade writes is the one whose emptied map the release stored as null.
 func TestSelfUpgrade_LeavesAddonsAndTemplatesAlone(t *testing.T) {
 	tier.Slow(t)
+	testIdleUpgrade(t, latestRelease, `{"values":{}}`)
+}
+
+// The only object that the upgrade writes is the one whose emptied map 0.12.0 stored as null.
+func TestSelfUpgrade_RepairsEmptiedMap(t *testing.T) {
+	tier.Slow(t)
+	testIdleUpgrade(t, releases.Commit("0.12.0"), `{"values":null}`, "widgets/emptied")
+}
+
+// testIdleUpgrade upgrades from a release that stores a widget with an emptied map as emptiedSpec.
+func testIdleUpgrade(t *testing.T, release, emptiedSpec string, wantWritten ...string) {
 	const (
 		delay        = 30 * time.Second
 		monitorPause = 15 * time.Second
 	)
-	v, link := installRelease(newNodeWith(t, node.Options{Audit: true}), latestRelease)
+	v, link := installRelease(newNodeWith(t, node.Options{Audit: true}), release)
 	h := v.harness
 
 	receiver := &webhook{}
 	h.kubectl("create", "secret", "generic", "zae-notifications", "--from-literal=webhook="+h.serveOnNode(receiver))
 	h.install("--set", "templates.enabled=true,notifications.secretName=zae-notifications,notifications.delay="+delay.String())
-	h.addTenantsAndWidgets()
+	h.addTenantsAndWidgets(emptiedSpec)
 	chart := h.pushChart("notes", "pods: {notes: {}}", workloadsTemplate+migrationTemplate)
 	h.run(0, "addon add "+chart+" --version 1.0.0 --yes --wait")
 	h.kubectl("annotate", "zaddon/notes", "zaentrum.io/keep-data=true")
@@ -124,15 +135,15 @@ func TestSelfUpgrade_LeavesAddonsAndTemplatesAlone(t *testing.T) {
 	}
 
 	h.must(wait.Equal(h.get("widgets.example.test/emptied", ".spec"), `{"values":{}}`))
-	if written := h.writtenByZae(upgradeStart); !slices.Equal(written, []string{"widgets/emptied"}) {
-		t.Errorf("the upgrade wrote %q, want only widgets/emptied", written)
+	if written := h.writtenByZae(upgradeStart); !slices.Equal(written, wantWritten) {
+		t.Errorf("the upgrade wrote %q, want %q", written, wantWritten)
 	}
 	receiver.take(h, "")
 	h.run(0, "problem test-notification", "delivered: webhook")
 }
 
 // addTenantsAndWidgets applies the example's parent with its children, and empties a map of a custom resource.
-func (h *harness) addTenantsAndWidgets() {
+func (h *harness) addTenantsAndWidgets(emptiedSpec string) {
 	h.apply(widgetKind)
 	for _, file := range []string{"rbac.yaml", "tenants.yaml", "templates.yaml"} {
 		h.kubectl("apply", "-f", filepath.Join(testbed.Root(), "examples", "templates", file))
@@ -146,7 +157,7 @@ func (h *harness) addTenantsAndWidgets() {
 		wait.For(h, "the widget has "+stored, func() error { return wait.Equal(h.get("widgets.example.test/emptied", ".spec"), stored) })
 	}
 	setValues("{size: 1}", `{"values":{"size":1}}`)
-	setValues("{}", `{"values":null}`)
+	setValues("{}", emptiedSpec)
 }
 
 // writtenByZae returns RESOURCE/NAME for each object that zae's servers have written since a time. It omits events and
