@@ -13,6 +13,8 @@ import (
 	"sync/atomic"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
@@ -174,4 +176,20 @@ func TestRead_HealthyRepositoryIsListedOnceAndNotWritten(t *testing.T) {
 	c.equal("the phase", plan.Status.Phase, v1alpha1.BackupPlanned)
 	c.equal("the commands", commands(), "[cat snapshots dump dump ls find]")
 	c.equal("the writes, including locks", writes.Load(), 0)
+}
+
+func TestRead_WaitsForNoOtherTask(t *testing.T) {
+	c := newCluster(t)
+	id := c.diverge()
+	check := c.await(c.start(taskSpec{Action: v1alpha1.ActionCheck}), v1alpha1.BackupChecking)
+	for _, pod := range items[*corev1.Pod](c, &corev1.PodList{}) { // the check's Job never finishes
+		pod.Status = corev1.PodStatus{Phase: corev1.PodRunning}
+		c.must(c.api.Status().Update(t.Context(), pod))
+	}
+
+	c.equal("the backups", c.listed(), []string{id})
+	plan := c.await(c.start(taskSpec{Action: v1alpha1.ActionRestore, Addon: "notes"}), v1alpha1.BackupPlanned)
+	c.equal("the phase of the restore", plan.Status.Phase, v1alpha1.BackupPlanned)
+	c.get(check.Name, check)
+	c.equal("the phase of the check", check.Status.Phase, v1alpha1.BackupChecking)
 }
