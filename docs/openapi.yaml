@@ -4888,6 +4888,12 @@ components:
           items:
             type: string
           type: array
+        expiredLossIDs:
+          description: ExpiredLossIDs are the values of spec.acceptDataLoss whose
+            migration has ended. They release no later migration.
+          items:
+            type: string
+          type: array
         mode:
           type: string
         objects:

@@ -172,6 +172,8 @@ type Applied struct {
 	Target `json:",inline"`
 	// Previous is the datastore, as KIND/NAME, that the connection Secret pointed to before an unfinished migration.
 	Previous string `json:"previous,omitempty"`
+	// ExpiredLossIDs are the values of spec.acceptDataLoss whose migration has ended. They release no later migration.
+	ExpiredLossIDs []string `json:"expiredLossIDs,omitempty"`
 	// Restricted is the adopted datastore, as KIND/NAME, for which the service was created with managed.consumersOnly.
 	Restricted string `json:"restricted,omitempty"`
 	// References maps each referenced service to the revision of its connection that is in use.

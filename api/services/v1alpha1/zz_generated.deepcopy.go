@@ -32,6 +32,11 @@ func (in *Adoption) DeepCopy() *Adoption {
 func (in *Applied) DeepCopyInto(out *Applied) {
 	*out = *in
 	out.Target = in.Target
+	if in.ExpiredLossIDs != nil {
+		in, out := &in.ExpiredLossIDs, &out.ExpiredLossIDs
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.References != nil {
 		in, out := &in.References, &out.References
 		*out = make(map[string]string, len(*in))

@@ -46,6 +46,10 @@ func (p *pass) connect(ctx context.Context) error {
 		p.Event(corev1.EventTypeNormal, "DatastoreAdopted", "", "Using the existing "+target.Ref)
 	}
 
+	if status.Applied.Target != target || p.migrating() { // a migration has switched, or was reverted
+		serviceplan.ExpireLossID(p.Service)
+	}
+
 	p.published = c
 	serviceplan.Publish(status.Applied, target)
 	status.Binding = &servicesv1.LocalReference{Name: name}

@@ -76,6 +76,32 @@ var migrationTests = map[string]func(*fixture){
 		f.update(db, "managed: null, deletionPolicy: Retain", "Ready")
 		f.checkHandedOver("Cluster/pantry")
 	},
+	"migration/an accepted loss does not release the same migration again": func(f *fixture) {
+		const accepted = "managed: {name: next}, acceptDataLoss: 'Cluster/main:Cluster/next'"
+		f.provisionFromGit(db, managed+skipVerify)
+		f.update(db, accepted, "Ready")
+		f.update(db, "managed: null", "DataNotCopied")
+		f.acceptLoss(db, "DataNotCopied")
+		before := f.uids("Cluster/main")
+
+		f.update(db, accepted, "DataNotCopied")
+		f.remove(db) // a prune does not renew it either
+		f.createFromGit(db, accepted+skipVerify)
+		f.waitMessage(db, "DataNotCopied", "--accept-data-loss Cluster/main:Cluster/next:2")
+		f.equal("the Cluster", before, f.uids("Cluster/main"))
+		f.checkExists(false, "Cluster/next")
+		f.acceptLoss(db, "DataNotCopied")
+		f.checkExists(false, "Cluster/main")
+	},
+	"migration/an accepted loss expires with a revert, and covers no lost datastore": func(f *fixture) {
+		f.provision(db, managed+skipVerify)
+		f.update(db, "managed: {name: slow}, acceptDataLoss: 'Cluster/main:Cluster/slow'", "DatastoreNotReady")
+		f.update(db, "managed: null", "Ready")
+		f.update(db, "managed: {name: slow}", "DataNotCopied")
+		f.update(db, "managed: null", "Ready")
+		f.delete("Cluster/main")
+		f.wait(db, "DatastoreLost")
+	},
 	"migration/an empty datastore does not replace a lost one": func(f *fixture) {
 		f.provision(db, "managed: {name: pantry}, deletionPolicy: Retain")
 		f.delete("Cluster/pantry")

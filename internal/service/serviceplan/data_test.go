@@ -160,6 +160,39 @@ func TestCompute_NamesUncopiedData(t *testing.T) {
 	}
 }
 
+func TestCompute_RepeatedMigrationNeedsANewID(t *testing.T) {
+	const first, second = "Cluster/main:Cluster/next", "Cluster/main:Cluster/next:2"
+	current := postgres(t, "acceptDataLoss: '"+first+"'")
+	current.Status.Applied = &servicesv1.Applied{Target: serviceplan.Target(current), Objects: serviceplan.Desired(current)}
+	serviceplan.ExpireLossID(current)
+	desired := postgres(t, "managed: {name: next}, acceptDataLoss: '"+first+"'")
+	if got := serviceplan.Compute(current, desired, nil).DataLossID; got != second {
+		t.Errorf("got the ID %q, want %q", got, second)
+	}
+	desired.Spec.AcceptDataLoss = second
+	if err := serviceplan.Check(current, desired); err != nil {
+		t.Errorf("accepting the loss fails: %v", err)
+	}
+}
+
+func TestAcceptedLoss(t *testing.T) {
+	for spec, want := range map[string]bool{
+		"acceptDataLoss: 7ebf0746":   true,
+		"acceptDataLoss: unverified": false,
+
+		"acceptDataLoss: 'Cluster/old:Cluster/main'":                 true,
+		"acceptDataLoss: 'Cluster/old:Cluster/main:2'":               true,
+		"acceptDataLoss: 'Cluster/old:Cluster/main', copyData: true": false,
+		"acceptDataLoss: 'Cluster/main:Cluster/reverted'":            false,
+
+		"acceptDataLoss: 'Cluster/main:Secret/theirs', mode: external, external: {secretName: theirs}": false,
+	} {
+		if got := serviceplan.AcceptedLoss(postgres(t, spec)); (got != "") != want {
+			t.Errorf("{%s}: got %q, want a loss: %t", spec, got, want)
+		}
+	}
+}
+
 func TestCompute_DeletionOfAMarkedService(t *testing.T) {
 	for keepData, want := range map[string]string{"": "delete main", "false": "delete main", "true": "keep main"} {
 		s := postgres(t, "deletionProtection: true, managed: {consumersOnly: true}")
