@@ -61,6 +61,13 @@ func MayGrantAccess(o manifest.Object) bool {
 	return GrantsAccess(o) || IsRBAC(o.ID()) || IsInstance(o.ID()) || o.ID().Kind == "NetworkPolicy" || HoldsKeys(o)
 }
 
+// DeniesAll reports whether an object is a NetworkPolicy without a rule that allows traffic.
+func DeniesAll(o manifest.Object) bool {
+	spec := object.Map(o.Tree["spec"])
+	rules := len(object.Items(spec["ingress"])) + len(object.Items(spec["egress"]))
+	return object.Is(o, "networking.k8s.io", "NetworkPolicy") && spec != nil && rules == 0
+}
+
 // RestrictsNamespace reports whether an object is a NetworkPolicy, a LimitRange or a quota. A quota that limits Secrets
 // does not count, because keeping it could prevent a key from being saved, and so from being revoked.
 func RestrictsNamespace(o manifest.Object) bool {

@@ -40,6 +40,8 @@ func TestDecide_AHoldEndsOnlyAccess(t *testing.T) {
 		{scene{obsolete: "a/role"}, "Keep, reported"},
 		{scene{obsolete: "a/key"}, "Keep, reported"},
 		{scene{obsolete: "a/policy"}, "Keep, reported"},
+		{scene{obsolete: "a/opening"}, "Keep, reported"},
+		{scene{obsolete: "a/denial"}, "Keep"},
 		{scene{obsolete: "a/crew.orphan"}, "Keep"},
 		{scene{obsolete: "a/child"}, "Retire"},
 		{scene{obsolete: "a/operators"}, "Keep [map[kind:ServiceAccount name:controller namespace:zae]]"},

@@ -29,6 +29,8 @@ var kinds = map[string]string{
 	"quota":        "apiVersion: v1, kind: ResourceQuota, spec: {hard: {pods: 1}}",
 	"secret-quota": "apiVersion: v1, kind: ResourceQuota, spec: {hard: {count/secrets: 1}}",
 	"policy":       "apiVersion: networking.k8s.io/v1, kind: NetworkPolicy",
+	"denial":       "apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, spec: {podSelector: {}}",
+	"opening":      "apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, spec: {podSelector: {}, ingress: [{}]}",
 	"binding":      "apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding",
 	"role":         "apiVersion: rbac.authorization.k8s.io/v1, kind: Role",
 	"crew":         "apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, subjects: [{kind: Group, name: crew}]",
