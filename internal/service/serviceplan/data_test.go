@@ -191,6 +191,15 @@ func TestAcceptedLoss(t *testing.T) {
 			t.Errorf("{%s}: got %q, want a loss: %t", spec, got, want)
 		}
 	}
+
+	pending := postgres(t, "acceptDataLoss: 'Cluster/old:Cluster/main'")
+	pending.Status.Applied = &servicesv1.Applied{
+		Target:  servicesv1.Target{Ref: "Cluster/old"},
+		Objects: []servicesv1.ObjectReference{{Kind: "Cluster", Name: "old"}},
+	}
+	if got := serviceplan.AcceptedLoss(pending); got != "" {
+		t.Errorf("got the loss %q, although the consumers still use the old datastore", got)
+	}
 }
 
 func TestCompute_DeletionOfAMarkedService(t *testing.T) {

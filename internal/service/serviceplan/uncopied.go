@@ -52,7 +52,8 @@ func AcceptedLoss(s *servicesv1.Service) string {
 		return id
 	}
 	target := strings.Split(id, ":")[1]
-	if s.Mode() == servicesv1.ModeManaged && target == Target(s).Ref && !s.Spec.CopyData {
+	_, isPending := UncopiedSource(s)
+	if s.Mode() == servicesv1.ModeManaged && target == Target(s).Ref && !s.Spec.CopyData && !isPending {
 		return id
 	}
 	return ""
