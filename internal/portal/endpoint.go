@@ -144,7 +144,7 @@ func decodeAndHandle[In, Out any](s *Server, rt route, from auth.Caller, c *http
 		return out, fault.New(fault.NotFound, "%s not found: the name is not valid", httpx.Sanitize(c.Name))
 	}
 	if rt.idempotent() {
-		return idempotency.Do(s.keys, c, in, do)
+		return idempotency.Do(s.keys, s.openID, c, in, do)
 	}
 	return do(c, in)
 }

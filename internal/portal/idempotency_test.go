@@ -1,14 +1,17 @@
 package portal_test
 
 import (
+	"context"
 	"net/http"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
 
+	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -33,9 +36,8 @@ func TestIdempotency_WritesOnce(t *testing.T) {
 	state := b.state()
 	b.transport.takeWrites()
 	for name, body := range map[string]string{
-		"the same":                       createExample,
-		"the same, written differently":  strings.ReplaceAll(createExample, ",", " , "),
-		"the same but for secret values": strings.ReplaceAll(createExample, canary, canary+" of another kind"),
+		"the same":                      createExample,
+		"the same, written differently": strings.ReplaceAll(createExample, ",", " , "),
 	} {
 		again := b.do(http.MethodPost, apitype.PathAddonCharts, body, withKey("one"))
 		if again.String() != first.String() || again.header.Get("Idempotent-Replayed") != "true" {
@@ -43,10 +45,11 @@ func TestIdempotency_WritesOnce(t *testing.T) {
 		}
 	}
 	for name, request := range map[string][3]string{
-		"another version": {http.MethodPost, apitype.PathAddonCharts, strings.Replace(createExample, "1.2.0", "1.3.0", 1)},
-		"other values":    {http.MethodPost, apitype.PathAddonCharts, strings.Replace(createExample, `"secret`, `"values":{"a":1},"secret`, 1)},
-		"another secret":  {http.MethodPost, apitype.PathAddonCharts, strings.Replace(createExample, "database.url", "database.uri", 1)},
-		"another call":    {http.MethodPatch, chartPath("example"), `{"version":"1.2.0"}`},
+		"another version":      {http.MethodPost, apitype.PathAddonCharts, strings.Replace(createExample, "1.2.0", "1.3.0", 1)},
+		"other values":         {http.MethodPost, apitype.PathAddonCharts, strings.Replace(createExample, `"secret`, `"values":{"a":1},"secret`, 1)},
+		"another secret":       {http.MethodPost, apitype.PathAddonCharts, strings.Replace(createExample, "database.url", "database.uri", 1)},
+		"another secret value": {http.MethodPost, apitype.PathAddonCharts, strings.Replace(createExample, canary, canary+" of another kind", 1)},
+		"another call":         {http.MethodPatch, chartPath("example"), `{"version":"1.2.0"}`},
 	} {
 		p := b.expectProblem(b.do(request[0], request[1], request[2], withKey("one")), http.StatusUnprocessableEntity, "key-reused")
 		if p.Hint == "" {
@@ -67,6 +70,63 @@ func TestIdempotency_WritesOnce(t *testing.T) {
 	}
 	if n := len(b.secrets()); n != 3 {
 		t.Errorf("%d Secrets, want 3", n)
+	}
+}
+
+func TestIdempotency_ComparesSecretValuesOfAPatch(t *testing.T) {
+	t.Parallel()
+	mayUseConfigMaps := func(rule rbacv1.PolicyRule) bool { return slices.Contains(rule.Resources, "configmaps") }
+	for name, role := range map[string][]rbacv1.PolicyRule{
+		"the shipped role":   shippedRole(t),
+		"without ConfigMaps": slices.DeleteFunc(shippedRole(t), mayUseConfigMaps),
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			b := newFixture(t)
+			b.setRole(role)
+			b.expect(http.MethodPost, apitype.PathAddonCharts, createExample, http.StatusAccepted, &apitype.WriteAnswer{})
+			patch := func(password string) reply {
+				return b.do(http.MethodPatch, chartPath("example"), `{"secretValues":{"password":"`+password+`"}}`, withKey("one"))
+			}
+			if r := patch("first"); r.status != http.StatusAccepted {
+				t.Fatalf("the first request got %s", r)
+			}
+
+			state := b.state()
+			b.expectProblem(patch("second"), http.StatusUnprocessableEntity, "key-reused")
+			if r := patch("first"); r.header.Get("Idempotent-Replayed") != "true" {
+				t.Errorf("a retry got %s, want a replay", r)
+			}
+			if b.state() != state {
+				t.Error("a request with a used key changed the addon or its Secrets")
+			}
+		})
+	}
+}
+
+// fingerprintStore records the fingerprint of the last request.
+type fingerprintStore struct {
+	store.Store
+	last *atomic.Value
+}
+
+func (s fingerprintStore) BeginRequest(ctx context.Context, r store.Request) (store.RequestStatus, error) {
+	s.last.Store(r.Fingerprint)
+	return s.Store.BeginRequest(ctx, r)
+}
+
+// If two installations stored the same fingerprint, a reader of one database could test guesses with the other.
+func TestIdempotency_FingerprintOfASecretDependsOnTheInstallation(t *testing.T) {
+	t.Parallel()
+	var fingerprints [2]atomic.Value
+	for i := range fingerprints {
+		b := newFixture(t, func(o *portal.Options) { o.Store = fingerprintStore{o.Store, &fingerprints[i]} })
+		if r := b.do(http.MethodPost, apitype.PathAddonCharts, createExample, withKey("one")); r.status != http.StatusAccepted {
+			t.Fatalf("got %s", r)
+		}
+	}
+	if first := fingerprints[0].Load(); first == fingerprints[1].Load() {
+		t.Errorf("both installations stored the fingerprint %v", first)
 	}
 }
 

@@ -2,7 +2,6 @@
 package idempotency
 
 import (
-	"bytes"
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
@@ -60,7 +59,7 @@ func From(ctx context.Context) *Attempt {
 }
 
 // Do runs do, or replays the stored response if the caller has already completed this request.
-func Do[In, Out any](s *Keys, c *httpx.Call, in In, do func(*httpx.Call, In) (Out, error)) (out Out, err error) {
+func Do[In, Out any](s *Keys, secrets KeyDeriver, c *httpx.Call, in In, do func(*httpx.Call, In) (Out, error)) (out Out, err error) {
 	key, err := parseKey(c.Request.Header)
 	if err != nil {
 		return out, err
@@ -70,7 +69,7 @@ func Do[In, Out any](s *Keys, c *httpx.Call, in In, do func(*httpx.Call, In) (Ou
 	}
 
 	a := &Attempt{id: digest(c.Caller, key), token: NewSuffix(), suffix: NewSuffix()}
-	sum, err := fingerprint(c.Request, in)
+	sum, err := fingerprint(c, secrets, key, in)
 	if err != nil {
 		return out, err
 	}
@@ -153,32 +152,6 @@ func parseKey(header http.Header) (string, error) {
 			WithHint("use a random UUID")
 	}
 	return key, nil
-}
-
-// fingerprint hashes the method, URL, precondition and decoded body. It covers only the paths of secret inputs, so that
-// no hash of a secret is stored.
-func fingerprint(r *http.Request, in any) (string, error) {
-	switch body := in.(type) {
-	case apitype.CreateRequest:
-		body.SecretValues = pathsOnly(body.SecretValues)
-		in = body
-	case apitype.PatchRequest:
-		body.SecretValues = pathsOnly(body.SecretValues)
-		in = body
-	}
-	var text bytes.Buffer
-	if err := json.NewEncoder(&text).Encode(in); err != nil {
-		return "", httpx.Invalid("the body cannot be encoded as JSON")
-	}
-	return digest(r.Method, r.URL.Path, r.URL.Query().Encode(), strings.Join(r.Header.Values("If-Match"), ","), text.String()), nil
-}
-
-func pathsOnly(values map[string]string) map[string]string {
-	paths := make(map[string]string, len(values))
-	for path := range values {
-		paths[path] = ""
-	}
-	return paths
 }
 
 // digest hashes length-prefixed parts.

@@ -11,7 +11,7 @@ import (
 type Request struct {
 	// ID is a hash of the caller and the key.
 	ID string
-	// Fingerprint is a hash of the request without secret values.
+	// Fingerprint is a hash of the request, in which secret values are replaced by their HMACs.
 	Fingerprint string
 	// Attempt is unique to this attempt.
 	Attempt string
