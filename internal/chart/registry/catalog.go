@@ -122,6 +122,9 @@ func (c *Catalog) Upgrades(versionRange, than string) (versions []string) {
 		if err != nil || !v.GreaterThan(current) {
 			break
 		}
+		if chart.IsEarlierPrerelease(v, current) {
+			continue
+		}
 		if newer = append(newer, text); constraint.Check(v) {
 			versions = append(versions, text)
 		}

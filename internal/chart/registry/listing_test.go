@@ -164,6 +164,30 @@ func TestCatalog_Upgrades(t *testing.T) {
 	}
 }
 
+func TestCatalog_OffersNoEarlierPrerelease(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct{ published, than, want string }{
+		{"3.0.0-rc9 3.0.0-rc10", "3.0.0-rc10", ""},
+		{"3.0.0-rc9 3.0.0-rc10 3.0.0-rc11", "3.0.0-rc10", "3.0.0-rc11"},
+		{"3.0.0-beta-9 3.0.0-beta-10", "3.0.0-beta-10", ""},
+		{"3.0.0-rc.9 3.0.0-rc.10", "3.0.0-rc.9", "3.0.0-rc.10"},
+		{"3.0.0-rc1 3.0.0-beta10", "3.0.0-beta10", "3.0.0-rc1"},
+		{"3.0.1-rc9 3.0.0-rc10", "3.0.0-rc10", "3.0.1-rc9"},
+		{"3.0.0 3.0.0-rc9", "3.0.0-rc10", "3.0.0"},
+	} {
+		c := &Catalog{Versions: chart.SortVersions(strings.Fields(tc.published))}
+		for source, versions := range map[string][]string{
+			"Upgrades":            c.Upgrades("", tc.than),
+			"Upgrades in a range": c.Upgrades(">=3.0.0-0", tc.than),
+			"Newer":               chart.Newer(c.Versions, tc.than),
+		} {
+			if got := strings.Join(versions, " "); got != tc.want {
+				t.Errorf("%s of %s among %s: got %q, want %q", source, tc.than, tc.published, got, tc.want)
+			}
+		}
+	}
+}
+
 func TestCatalog_CalendarVersions(t *testing.T) {
 	t.Parallel()
 	c := &Catalog{Versions: chart.SortVersions([]string{"2026.01.5", "20270101", "2025.11.3", "2027.1", "2026.09.0", "2026.2.0"})}
