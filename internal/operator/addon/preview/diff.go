@@ -19,6 +19,8 @@ const (
 	// maxDiffBytes leaves room for the spec and the plan within etcd's size limit.
 	maxDiffBytes  = 256 << 10
 	maxFieldBytes = 64 << 10
+	// omittedValue replaces a value that exceeds a limit. Like v1alpha1.Masked, it is not JSON.
+	omittedValue = "(too large)"
 )
 
 // Diff lists the changes of a plan with old and new values. It shows a name, path or value only if one of the public
@@ -70,15 +72,32 @@ func (d *differ) object(ref v1alpha1.ObjectRef, action v1alpha1.DiffAction, chan
 		out.Name = ref.Name
 	}
 	for _, field := range slices.Compact(fields) {
-		encoded, _ := json.Marshal(field) // cannot fail
-		if len(encoded) > d.room || max(len(field.Old), len(field.New)) > maxFieldBytes {
+		if encodedSize(field) > d.room || max(len(field.Old), len(field.New)) > maxFieldBytes {
+			field.Old = omitValue(field.Old)
+			field.New = omitValue(field.New)
+		}
+		size := encodedSize(field)
+		if size > d.room {
 			out.Omitted++
 			continue
 		}
-		d.room -= len(encoded)
+		d.room -= size
 		out.Fields = append(out.Fields, field)
 	}
 	return out
+}
+
+func encodedSize(field v1alpha1.FieldDiff) int {
+	encoded, _ := json.Marshal(field) // cannot fail
+	return len(encoded)
+}
+
+// omitValue drops the content of a value, but not whether it is unset or masked.
+func omitValue(value string) string {
+	if value == "" || value == v1alpha1.Masked {
+		return value
+	}
+	return omittedValue
 }
 
 // withoutAddedDefaults omits the paths that neither the live nor the rendered object has, unless nothing else changes. The

@@ -37,8 +37,10 @@ func TestDiff(t *testing.T) {
 		"constant Secret": {
 			"kind: Secret\ndata: {a: YQ==}", "kind: Secret\ndata: {a: YQ==}", "kind: Secret\ndata: {a: Yg==}", "[{data.a (masked) (masked)}] 0",
 		},
-		"large on both sides": {"a: " + large, "a: " + large, "a: y" + large, fmt.Sprintf("[{a %q %q}] 0", large, "y"+large)},
-		"too large":           {"", "", "b: 1\na: " + strings.Repeat("x", maxFieldBytes), "[{b  1}] 1"},
+		"large on both sides":            {"a: " + large, "a: " + large, "a: y" + large, fmt.Sprintf("[{a %q %q}] 0", large, "y"+large)},
+		"too large":                      {"", "", "b: 1\na: " + strings.Repeat("x", maxFieldBytes), "[{a  (too large)} {b  1}] 0"},
+		"grows too large":                {"a: x", "a: x", "a: " + large + large, "[{a (too large) (too large)}] 0"},
+		"too large after a masked value": {"a: secret", "a: placeholder", "a: " + large + large, "[{a (masked) (too large)}] 0"},
 	} {
 		live, desired := decode(tt.live), decode(tt.desired)
 		diff := Diff(&engine.Previewed{
@@ -48,6 +50,30 @@ func TestDiff(t *testing.T) {
 		if got := fmt.Sprint(diff[0].Fields, diff[0].Omitted); got != tt.want {
 			t.Errorf("%s: got %s, want %s", name, got, tt.want)
 		}
+	}
+}
+
+func TestDiff_StaysWithinItsLimit(t *testing.T) {
+	const keys = 400
+	var body strings.Builder
+	for i := range keys {
+		fmt.Fprintf(&body, "key%05d: %s\n", i, strings.Repeat("x", 1000))
+	}
+	live := objectA(t, "")
+	desired := objectA(t, body.String())
+	diff := Diff(&engine.Previewed{
+		Desired:   desired,
+		Observed:  &apply.Observation{Owned: live},
+		Plan:      &v1alpha1.Plan{},
+		Changeset: &apply.Changeset{Changes: []apply.Change{{ID: live[0].ID(), Fields: apply.ChangedFields(live[0].Tree, desired[0].Tree)}}},
+	}, desired, func(string) bool { return false })[0]
+
+	size := 0
+	for _, field := range diff.Fields {
+		size += encodedSize(field)
+	}
+	if size > maxDiffBytes || len(diff.Fields)+int(diff.Omitted) != keys {
+		t.Errorf("got %d fields of %d bytes and %d omitted ones, want %d in all within %d bytes", len(diff.Fields), size, diff.Omitted, keys, maxDiffBytes)
 	}
 }
 
