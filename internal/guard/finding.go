@@ -3,6 +3,7 @@ package guard
 import (
 	"cmp"
 	"slices"
+	"strings"
 )
 
 // Level is the severity of a finding.
@@ -61,6 +62,15 @@ func RuleByID(id string) (Rule, bool) {
 		}
 	}
 	return Rule{}, false
+}
+
+// FixFor returns the fix for a finding of a rule, or "" if the rule is unknown. text is or includes the finding's message.
+func FixFor(ruleID, text string) string {
+	if ruleID == "wrong-type" && strings.Contains(text, "must be "+aQuantity) {
+		return QuantityFix
+	}
+	rule, _ := RuleByID(ruleID)
+	return rule.Fix
 }
 
 // Finding is one violation of a rule. Its strings are safe to print.

@@ -23,6 +23,16 @@ func TestQuantity_MatchesKubernetes(t *testing.T) {
 	}
 }
 
+func TestQuantity_SuggestsTheUnit(t *testing.T) {
+	t.Parallel()
+	for text, unit := range map[string]string{"128MiB": "Mi", "512MB": "Mi", "1.5gi": "Gi", "1 Gi": "Gi", "500 m": "", "lots": ""} {
+		got := suggestUnit(text)
+		if (got == "") != (unit == "") || !strings.Contains(got, unit) {
+			t.Errorf("%q: got the suggestion %q, want the unit %q", text, got, unit)
+		}
+	}
+}
+
 // ParseQuantity reads these as zero, which is never intended.
 func TestQuantity_RequiresDigits(t *testing.T) {
 	t.Parallel()

@@ -270,8 +270,9 @@ func customTypeCheck(t reflect.Type) func(any) string {
 				if isQuantity(q) {
 					return ""
 				}
+				return aQuantity + suggestUnit(q)
 			}
-			return "a quantity"
+			return aQuantity
 		}
 	case reflect.TypeFor[intstr.IntOrString]():
 		checkInteger := primitiveTypeCheck(reflect.TypeFor[int32]())

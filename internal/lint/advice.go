@@ -38,7 +38,7 @@ func guardrailFix(g guard.Finding) string {
 	case isNotBase64(g):
 		return base64Fix
 	case isNotQuantity(g):
-		return "Write a quantity such as 128Mi, 1G or 500m."
+		return guard.QuantityFix
 	case g.Rule == "wrong-type" && wantsCollection:
 		return "Check the indentation and the dashes of list items. Print a map or a list with toYaml and nindent."
 	}
