@@ -42,7 +42,11 @@ func (c *Cluster) keepEmptiedFields(ctx context.Context, o Owner, s *step, resul
 
 	target := result.DeepCopy().Object
 	for _, path := range emptied {
-		if !setValueAt(target, path, valueAt(s.want.Tree, path)) {
+		empty := valueAt(s.want.Tree, path)
+		if empty == nil { // an omitted map
+			empty = map[string]any{}
+		}
+		if !setValueAt(target, path, empty) {
 			return c.dryRunWrite(ctx, o, s) // the list item is gone, so no patch can be built
 		}
 	}
@@ -69,10 +73,11 @@ func (c *Cluster) dryRunOtherChanges(ctx context.Context, o Owner, s step, empti
 	return c.write(ctx, o, s, client.DryRunAll)
 }
 
-// emptiedFields returns the empty maps and lists of want from which an apply would remove the last entry.
+// emptiedFields returns the maps and lists that would outlast an apply of want, but lose their last entry.
 func (c *Cluster) emptiedFields(want manifest.Object, live *unstructured.Unstructured) []fieldpath.Path {
 	mine := c.appliedFields(live)
-	return slices.DeleteFunc(emptyFields(want.Tree, mine), func(path fieldpath.Path) bool {
+	candidates := slices.Concat(emptyFields(want.Tree, mine), c.omittedSharedMaps(want, live, mine))
+	return slices.DeleteFunc(candidates, func(path fieldpath.Path) bool {
 		entries := fieldsBelow(mine, path)
 		if entries.Empty() || c.othersOwnEntries(live, path) {
 			return true
@@ -85,6 +90,22 @@ func (c *Cluster) emptiedFields(want manifest.Object, live *unstructured.Unstruc
 		}
 		return false
 	})
+}
+
+// omittedSharedMaps returns the maps that want no longer has, but that stay because another manager owns the map itself.
+func (c *Cluster) omittedSharedMaps(want manifest.Object, live *unstructured.Unstructured, mine *fieldpath.Set) (paths []fieldpath.Path) {
+	shared := fieldpath.NewSet()
+	for _, other := range c.otherManagers(live) {
+		shared = shared.Union(other.fields)
+	}
+	for path := range shared.All() {
+		isContent := *path[0].FieldName != "metadata" && *path[0].FieldName != "status"
+		isMap := path[len(path)-1].FieldName != nil && object.Map(valueAt(live.Object, path)) != nil
+		if isContent && isMap && valueAt(want.Tree, path) == nil && !fieldsBelow(mine, path).Empty() {
+			paths = append(paths, path.Copy())
+		}
+	}
+	return paths
 }
 
 // listsLostWithParent returns the empty lists whose parent a dry run has dropped. No manager can own an empty keyed list,

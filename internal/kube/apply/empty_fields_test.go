@@ -301,6 +301,30 @@ func TestApply_MapThatAnotherManagerCreatedIsRemovedOnceEmptied(t *testing.T) {
 	}
 }
 
+func TestApply_OmitsAMapThatAnotherManagerCreated(t *testing.T) {
+	for name, tc := range map[string]struct{ created, rendered, want string }{
+		"typed map":       {`{"labels": {"a": "b"}}`, "{size: 1, labels: {a: c}}", "{size: 2, labels: {}}"},
+		"schemaless map":  {`{"values": {"a": "b"}}`, "{size: 1, values: {a: c}}", "{size: 2, values: {}}"},
+		"nested map":      {`{"values": {"storage": {"a": "b"}}}`, "{size: 1, values: {storage: {a: c}}}", "{size: 2, values: {}}"},
+		"with other keys": {`{"labels": {"a": "b", "x": "z"}}`, "{size: 1, labels: {a: c}}", "{size: 2, labels: {x: z}}"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := newWidgetFixture(t)
+			b.mustApply(widget("{size: 1}"))
+			b.patch(b.live(), `{"spec": `+tc.created+`}`)
+			b.mustApply(widget(tc.rendered))
+
+			specs := b.applyAndRecordSpecs("{size: 2}")
+			b.expectSpec(tc.want)
+			if len(specs) != 2 {
+				t.Errorf("a client could read the specs %q, want only the old and the new one", specs)
+			}
+			b.restart()
+			b.expectIdle("{size: 2}", 0)
+		})
+	}
+}
+
 func TestApply_EmptiedMapKeepsIgnoredFields(t *testing.T) {
 	b := newWidgetFixture(t)
 	ignored, err := ignore.Parse([]string{"spec.size", "spec.values.cache"})
