@@ -42,6 +42,12 @@ func (h *fixture) publishNotes(version, renders string) {
 // "saved". It returns the status of the finished task.
 func (h *fixture) restoreNotes() v1alpha1.BackupTaskStatus {
 	h.Helper()
+	return h.restoreRecordedNotes(h.addon("notes", "notes", "1.0.0"))
+}
+
+// restoreRecordedNotes is restoreNotes for the addon as a backup has recorded it.
+func (h *fixture) restoreRecordedNotes(recorded *v1alpha1.ZaentrumAddon) v1alpha1.BackupTaskStatus {
+	h.Helper()
 	h.secret("backups", "", map[string]string{"RESTIC_PASSWORD": "unused"})
 	task := &v1alpha1.ZaentrumBackupTask{
 		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "restore"},
@@ -51,7 +57,7 @@ func (h *fixture) restoreNotes() v1alpha1.BackupTaskStatus {
 	h.waitFor("the task reads the repository", func() bool { return h.exists(task, task.Name) && task.Status.Message != "" })
 
 	archive := h.packNotes("1.0.0", "saved")
-	record, err := json.Marshal(map[string]any{"format": 1, "addon": h.addon("notes", "notes", "1.0.0"), "digest": archive.Digest})
+	record, err := json.Marshal(map[string]any{"format": 1, "addon": recorded, "digest": archive.Digest})
 	h.must(err)
 	for file, data := range map[string][]byte{"target.json": record, "target.tgz": archive.Bytes} {
 		blob := &corev1.Secret{Data: map[string][]byte{"data": data}}
