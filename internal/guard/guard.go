@@ -24,6 +24,8 @@ type Facts struct {
 	// IsPlaceholder optionally reports whether a string is a placeholder that lint generated. Format checks skip such
 	// strings.
 	IsPlaceholder func(text string) bool
+	// NeverRuns optionally reports whether an object is a hook that is never created.
+	NeverRuns func(manifest.Object) bool
 
 	// Platform objects that a chart may reference without rendering them.
 	MediaClaim       string   // zaentrum.media.claimName
@@ -137,6 +139,7 @@ func newScope(f Facts) *scope {
 	seen := map[[2]string]bool{}
 	for _, m := range f.Objects {
 		o := &object{source: m.Source, id: m.ID(), root: value{raw: m.Tree, skipPaths: true}}
+		o.neverRuns = f.NeverRuns != nil && f.NeverRuns(m)
 		if o.id.Name != "" {
 			key := [2]string{o.id.Kind, o.id.Name}
 			o.duplicate = seen[key]
@@ -157,6 +160,7 @@ type object struct {
 	id        manifest.ID
 	root      value
 	duplicate bool // an earlier object has the same kind and name
+	neverRuns bool // see Facts.NeverRuns
 
 	validated    bool
 	schemaErrors []schemaError // set once validated
@@ -164,7 +168,7 @@ type object struct {
 
 // withPaths returns a copy whose hits have paths.
 func (o *object) withPaths() *object {
-	return &object{source: o.source, id: o.id, root: value{raw: o.root.raw}, duplicate: o.duplicate}
+	return &object{source: o.source, id: o.id, root: value{raw: o.root.raw}, duplicate: o.duplicate, neverRuns: o.neverRuns}
 }
 
 // The allowed kinds. ChartKind and routeKind identify findings about the chart itself and about spec.route.

@@ -5,6 +5,9 @@ import "strings"
 // deleteHook warns about hooks that Helm would run only on uninstall or rollback.
 func deleteHook(_ *scope, o *object) []hit {
 	hook := o.root.at("metadata", "annotations", "helm.sh/hook")
+	if o.neverRuns {
+		return hook.hitIf(true, "this delete or rollback hook of a wrapped chart never runs")
+	}
 	has := func(event string) bool { return strings.Contains(strings.ToLower(hook.text()), event) }
 	isCleanup := has("-delete") || has("-rollback")
 	return hook.hitIf(isCleanup && !has("-install"),

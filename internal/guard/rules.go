@@ -278,7 +278,7 @@ func Rules() []Rule {
 			Level:   Warn,
 			ZaeOnly: true,
 			object:  deleteHook,
-			Why:     "Hooks are applied as ordinary objects, so a cleanup Job runs at install instead of at removal.",
+			Why:     "Nothing runs at a removal or rollback. A wrapped chart's cleanup Job is never created, and any other hook is applied at install.",
 			Fix:     "Remove the hook, or disable it in the chart's values.",
 		},
 		{

@@ -13,6 +13,7 @@ import (
 	"zaentrum.io/zae/internal/lint/refs"
 	"zaentrum.io/zae/internal/lint/rules"
 	"zaentrum.io/zae/internal/lint/source"
+	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -89,12 +90,18 @@ func (l *linter) checkHelmAnnotations(o manifest.Object, index int) {
 		_, isHook := all["helm.sh/hook"]
 		switch {
 		case name == "hook":
-			l.addField("hook", o, path, "the hook is applied as an ordinary object on every reconcile", index)
+			l.addField("hook", o, path, hookMessages[l.chart.Wrapped.ScheduleOf(o)], index)
 		case isHook && (name == "hook-weight" || name == "hook-delete-policy"): // covered by the hook finding
 		default:
 			l.addField("helm-annotation", o, path, "the annotation has no effect in zae", index)
 		}
 	}
+}
+
+var hookMessages = map[render.Schedule]string{
+	render.Always:    "the hook is applied as an ordinary object on every reconcile",
+	render.AtInstall: "the hook runs once, at the same time as the Deployments start",
+	render.Never:     "the hook never runs",
 }
 
 // checkJob reports settings that assume a Job runs only once.

@@ -138,12 +138,15 @@ func appendObjects(set manifest.Set, source string, doc any) (manifest.Set, erro
 
 // isTestHook reports whether an object is a Helm test, which Render skips.
 func isTestHook(tree map[string]any) bool {
-	hooks, _ := asMap(layers.Lookup(tree, "metadata.annotations"))[hookAnnotation].(string)
-	for _, hook := range strings.Split(hooks, ",") {
-		switch strings.ToLower(strings.TrimSpace(hook)) {
-		case "test", "test-success":
-			return true
-		}
+	hooks := hooksOf(tree)
+	return slices.Contains(hooks, "test") || slices.Contains(hooks, "test-success")
+}
+
+// hooksOf returns the Helm hooks of an object, in lower case.
+func hooksOf(tree map[string]any) (hooks []string) {
+	list, _ := asMap(layers.Lookup(tree, "metadata.annotations"))[hookAnnotation].(string)
+	for hook := range strings.SplitSeq(list, ",") {
+		hooks = append(hooks, strings.ToLower(strings.TrimSpace(hook)))
 	}
-	return false
+	return hooks
 }

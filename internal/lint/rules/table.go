@@ -320,7 +320,7 @@ func Rules() []Rule {
 			ID:       "hook",
 			Title:    "the chart does not rely on Helm hooks",
 			Severity: Info,
-			Why:      "Hooks other than tests are applied as ordinary objects on every reconcile. Order, weight and delete policy are ignored.",
+			Why:      "Hooks are applied as ordinary objects on every reconcile, except for tests and some Jobs of a wrapped chart. Order, weight and delete policy are ignored.",
 			Fix:      "Remove the annotation and wait for dependencies inside the pod. If the object can exist permanently, ignore the finding in .zaelint.yaml.",
 		},
 		{

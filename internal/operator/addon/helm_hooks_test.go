@@ -14,12 +14,12 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// createReleaseRecord stores a Helm release that has one Secret as a hook.
-func (h *fixture) createReleaseRecord(release, hook string) {
+// createReleaseRecord stores a Helm release that has one hook.
+func (h *fixture) createReleaseRecord(release, kind, hook string) {
 	h.Helper()
 	var zipped bytes.Buffer
 	w := gzip.NewWriter(&zipped)
-	_, err := fmt.Fprintf(w, `{"name":%q,"hooks":[{"kind":"Secret","name":%q}]}`, release, hook)
+	_, err := fmt.Fprintf(w, `{"name":%q,"hooks":[{"kind":%q,"name":%q}]}`, release, kind, hook)
 	h.must(err)
 	h.must(w.Close())
 	h.must(h.Create(h.Context(), &corev1.Secret{
@@ -39,14 +39,14 @@ func TestAdopt_OnlyHooksThatTheReleaseRecords(t *testing.T) {
 		StringData: map[string]string{"user": "app"},
 	}
 	h.must(h.Create(t.Context(), hook))
-	h.createReleaseRecord("other", "hooked")
+	h.createReleaseRecord("other", "Secret", "hooked")
 	a := h.addon("hooked", "hooked", "1.0.0")
 	a.Annotations, a.Spec.Suspend = map[string]string{v1alpha1.AnnotationAdopt: "helm:hooked"}, true
 	if got := fmt.Sprint(h.create(a, v1alpha1.PhasePlanFailed).Status.Plan.Violations); !strings.Contains(got, "it is a Helm hook, but no record of release hooked lists it") {
 		t.Fatalf("violations: %s", got)
 	}
 
-	h.createReleaseRecord("hooked", "hooked")
+	h.createReleaseRecord("hooked", "Secret", "hooked")
 	h.change("hooked", func(a *v1alpha1.ZaentrumAddon) { a.Annotations[v1alpha1.AnnotationReplan] = "again" })
 	h.waitFor("the requested plan", func() bool { return h.getAddon("hooked").Status.Plan.Replan == "again" })
 	if got := fmt.Sprint(h.waitPhase("hooked", v1alpha1.PhasePlanned).Status.Plan.Changes.Adopted); got != "[Secret/hooked]" {
