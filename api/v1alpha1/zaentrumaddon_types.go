@@ -476,7 +476,8 @@ type Component struct {
 	// +optional
 	RollingOut bool `json:"rollingOut,omitempty"`
 
-	// Crashes is how often a crash-looping container has exited. It is reported only while a rollout has no ready pod.
+	// Crashes is how often a crash-looping container has exited. It is reported only while a rollout has no ready pod or
+	// still has old ones, and once the container has crashed while the bound services were Ready.
 	// +optional
 	Crashes int32 `json:"crashes,omitempty"`
 

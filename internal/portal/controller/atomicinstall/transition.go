@@ -132,7 +132,7 @@ func verdict(request *v1alpha1.AtomicRequest, o observation, now time.Time) (dec
 	expired, settled := !now.Before(request.Deadline.Time), o.lasted >= settleTime
 	switch {
 	case o.progress == crashing && request.Revision != 0 && !request.Irreversible:
-		// No old pod is serving, as with the Recreate strategy, and a rollback ends that outage.
+		// With the Recreate strategy, no old pod is serving, and a rollback ends that outage.
 		return expired || settled, "kept crashing: " + o.message
 	case o.progress == rollingOut || o.progress == crashing:
 		return expired, "did not become healthy in time: " + cmp.Or(o.message, "the operator has not applied the change")
