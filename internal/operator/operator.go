@@ -44,6 +44,9 @@ type Options struct {
 	// LeaseLabels are set on the Lease by the leader.
 	LeaseLabels map[string]string
 
+	// Image is zae's own, if known. With it, the addons' Jobs wait until their NetworkPolicies admit them.
+	Image string
+
 	MetricsAddr string // "0" disables metrics
 	ProbeAddr   string // "0" disables probes
 

@@ -264,6 +264,7 @@ func withoutGeneratedFields(job map[string]any) map[string]any {
 	out := runtime.DeepCopyJSON(job)
 	unstructured.RemoveNestedField(out, "metadata", "finalizers")
 	unstructured.RemoveNestedField(out, "spec", "selector")
+	object.RemoveNetworkWait(out)
 	for _, label := range jobLabels {
 		unstructured.RemoveNestedField(out, "metadata", "labels", label)
 		unstructured.RemoveNestedField(out, "spec", "template", "metadata", "labels", label)

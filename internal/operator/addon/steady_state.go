@@ -133,9 +133,14 @@ func (r *reconciler) refreshIfSteady(ctx context.Context, a *v1alpha1.ZaentrumAd
 		return 0, nil // the full reconcile fetches again and reports any error
 	}
 
+	assessed := r.assess(a, owned)
+	if assessed.WaitFailed && !a.Spec.Suspend {
+		return 0, nil // the full reconcile replaces the Job
+	}
+
 	r.telemetry.RenderSkipped(len(last.objects))
 
-	o := last.outcome(a, r.assess(a, owned))
+	o := last.outcome(a, assessed)
 	if slow {
 		o.retryAfter = wait.After
 	}

@@ -36,6 +36,8 @@ type job struct {
 	// unexplained is set if the pods that could explain a failure may have been deleted.
 	unexplained bool
 	failing     bool // the controller has decided to fail it, and waits for its pods to terminate
+	// waitFailure is the code of the problem that keeps it from getting past object.WaitContainer.
+	waitFailure string
 }
 
 // jobs returns the runs of live Jobs and the recorded runs of deleted ones, sorted by name.
@@ -87,6 +89,13 @@ func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set, grace *grac
 	j.failing = condition(u, "FailureTarget").status == "True"
 	if complete.status != "True" && failed.status != "True" && !j.failing {
 		worst = worse(worst, diagnoseStartup(podSpecOf(u), pods, live, grace))
+	}
+
+	if complete.status != "True" && object.NetworkWait(o.Tree) != nil {
+		j.waitFailure = diagnoseWait(pods)
+		if awaitsFirstPod && !suspended && failed.status != "True" && activeFor(waitAdmissionGrace) { // admission may refuse its image
+			j.waitFailure = codes[createFailed]
+		}
 	}
 
 	switch {

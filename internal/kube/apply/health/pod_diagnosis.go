@@ -237,7 +237,8 @@ func logsCommand(p *corev1.Pod, container string) string {
 	if !isAddonPod(p) {
 		command = "kubectl logs --namespace " + p.Namespace + " " + p.Name
 	}
-	if len(containerStatuses(p)) > 1 {
+	own := slices.DeleteFunc(containerStatuses(p), func(c corev1.ContainerStatus) bool { return c.Name == object.WaitContainer })
+	if len(own) > 1 {
 		command += " --container " + container
 	}
 	return command
