@@ -38,6 +38,7 @@ type fakeKubelet struct {
 	// logs are keyed by "pod/container", with " previous" appended for the previous run.
 	logs    map[string]string
 	queries []url.Values
+	hangs   bool // it never answers
 }
 
 // logLine formats a line like the kubelet.
@@ -59,6 +60,9 @@ func (k *fakeKubelet) lastQuery() string {
 
 func (k *fakeKubelet) wrap(next http.RoundTripper) http.RoundTripper {
 	return roundTripper(func(r *http.Request) (*http.Response, error) {
+		if k.hangs {
+			<-r.Context().Done()
+		}
 		response, err := next.RoundTrip(r)
 		if err != nil || response.StatusCode >= 300 {
 			return response, err

@@ -240,7 +240,7 @@ func TestAutoUpdate_TwoReplicasActOnce(t *testing.T) {
 	u.apply(v1alpha1.PhaseReady)
 	u.waitChart("1.3.0", "")
 	u.apply(v1alpha1.PhaseReady)
-	u.waitUpdate("1.4.0 NeedsReview it was rolled back because it failed: Degraded")
+	u.waitUpdate("1.4.0 NeedsReview it was rolled back because it failed: Degraded; see: zae addon logs example --previous")
 	u.waitChecks()
 
 	u.publish("1.5.0", dropsClaim)

@@ -132,7 +132,8 @@ func startedOutcome(a *v1alpha1.ZaentrumAddon, status addons.UpdateStatus) *apit
 	case v1alpha1.AtomicSucceeded:
 		result.Outcome, result.Message = apitype.AutoUpdateInstalled, ""
 	case v1alpha1.AtomicRollingBack, v1alpha1.AtomicRolledBack:
-		result.Outcome, result.Message = apitype.AutoUpdateRolledBack, "it was rolled back because it "+failure
+		result.Outcome = apitype.AutoUpdateRolledBack
+		result.Message = "it was rolled back because it " + failure + "; see: zae addon logs " + a.Name + " --previous"
 	case v1alpha1.AtomicFailed:
 		result.Outcome, result.Message = apitype.AutoUpdateFailed, "it "+failure+"; "+httpx.Sanitize(request.Note)
 	default:
