@@ -1,0 +1,2 @@
+title: Corkboard
+image: busybox:1

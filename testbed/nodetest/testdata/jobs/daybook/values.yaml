@@ -1,0 +1,2 @@
+clientImage: POSTGRES
+greeting: hello

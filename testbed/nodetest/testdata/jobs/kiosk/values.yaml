@@ -1,0 +1,3 @@
+strategy: Recreate
+mode: good
+job: false
