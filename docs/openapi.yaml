@@ -1844,7 +1844,9 @@ components:
           type: string
         crashes:
           description: Crashes is how often a crash-looping container has exited.
-            It is reported only while a rollout has no ready pod.
+            It is reported only while a rollout has no ready pod or still has old
+            ones, and once the container has crashed while the bound services were
+            Ready.
           type: integer
         desired:
           type: integer
@@ -12668,7 +12670,8 @@ paths:
         required: true
         schema:
           type: string
-      - description: If true, read the previous run of each container that has restarted.
+      - description: If true, read the previous run of each container that has restarted,
+          and of the one that caused a rollback.
         in: query
         name: previous
         schema:

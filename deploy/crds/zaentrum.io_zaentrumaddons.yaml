@@ -946,9 +946,9 @@ spec:
                         such as CrashLoopBackOff or ImagePullBackOff.
                       type: string
                     crashes:
-                      description: Crashes is how often a crash-looping container
-                        has exited. It is reported only while a rollout has no ready
-                        pod.
+                      description: |-
+                        Crashes is how often a crash-looping container has exited. It is reported only while a rollout has no ready pod or
+                        still has old ones, and once the container has crashed while the bound services were Ready.
                       format: int32
                       type: integer
                     desired:
