@@ -32,12 +32,12 @@ type plainManifest struct{ name, namespace, values, comment string }
 
 var manifests = []plainManifest{
 	// The operator's flags must not assume that api.yaml is applied, because the proxy may be the platform's.
-	{name: "operator.yaml", values: "api: {directProxy: false}", comment: "The addon operator. Set the image."},
+	{name: "operator.yaml", values: "api: {directProxy: false}", comment: "The addon operator. Set the image, also in --image."},
 	{
 		name:      "operator-all-namespaces.yaml",
 		namespace: "zaentrum-system",
 		values:    "operator: {allNamespaces: true}\napi: {directProxy: false}",
-		comment:   "A cluster-wide operator, instead of operator.yaml. Set the image, and apply it in the namespace zaentrum-system.",
+		comment:   "A cluster-wide operator, instead of operator.yaml. Set the image, also in --image, and apply it in the namespace zaentrum-system.",
 	},
 	{name: "apiserver-endpoints.yaml",
 		comment: "Lets the operator block chart pulls from the Kubernetes API endpoints. Each platform needs its own RoleBinding."},
