@@ -33,32 +33,44 @@ func (s *Service) History(c *httpx.Call, _ httpx.Empty) (apitype.History, error)
 		return out, err
 	}
 
+	// Values can be large, so only those of a revision and its predecessor are held at a time.
 	history := r.Addon.Status.History
-	for i := range history {
-		// Values that cannot be read are reported as left out. Only restoring them is an error.
-		_ = s.LoadValues(c.Ctx, &r.Addon, &history[i])
+	var pair []v1alpha1.Installation
+	load := func(i int) {
+		if i < len(history) {
+			revision := history[i]
+			_ = s.LoadValues(c.Ctx, &r.Addon, &revision) // they are reported as left out; only restoring them is an error
+			pair = append(pair, revision)
+		}
 	}
 
-	desired := slices.IndexFunc(history, func(revision v1alpha1.Installation) bool { return len(differences(&r.Addon, revision)) == 0 })
+	load(0)
+	foundDesired := false
 	remainingBytes := maxHistoryValuesBytes
-	for i, revision := range history {
+	for i := range history {
+		load(i + 1)
+		revision := pair[0]
+		isDesired := !foundDesired && len(differences(&r.Addon, revision)) == 0
+		foundDesired = foundDesired || isDesired
+
+		if revision.Values != nil {
+			remainingBytes -= len(revision.Values.Raw)
+		}
+		overLimit := revision.Values != nil && remainingBytes < 0
+		if overLimit {
+			revision.Values = nil
+			revision.ValuesLeftOut = true
+		}
+
 		item, err := apiInstall(c.Name, revision)
 		if err != nil {
 			return out, err
 		}
-		item.Desired = i == desired
-		item.Changes = latestChanges(c.Name, history[i:], "values: not recorded")
-
-		if revision.Values != nil {
-			remainingBytes -= len(revision.Values.Raw)
-			if remainingBytes < 0 {
-				item.Values = map[string]any{}
-				item.ValuesLeftOut = true
-				item.ValuesStored = true
-			}
-		}
-
+		item.Desired = isDesired
+		item.ValuesStored = overLimit
+		item.Changes = latestChanges(c.Name, pair, "values: not recorded")
 		out.Installs = append(out.Installs, item)
+		pair = slices.Delete(pair, 0, 1)
 	}
 
 	return out, nil
