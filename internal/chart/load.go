@@ -257,7 +257,7 @@ func checkDependencies(h *helmchart.Chart, at string) error {
 	var names []string
 	for _, d := range h.Metadata.Dependencies {
 		found := slices.ContainsFunc(h.Dependencies(), func(sub *helmchart.Chart) bool {
-			return sub.Name() == d.Name && (d.Version == "" || chartutil.IsCompatibleRange(d.Version, sub.Metadata.Version))
+			return satisfies(d, sub.Name(), sub.Metadata.Version)
 		})
 		if !found {
 			names = append(names, Printable(strings.TrimSpace(d.Name+" "+d.Version)))
