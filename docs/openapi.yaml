@@ -3314,6 +3314,45 @@ components:
       required:
       - revoked
       type: object
+    Pasted:
+      additionalProperties: false
+      description: Pasted describes the YAML document that the values of a request
+        were read from.
+      properties:
+        written:
+          description: A tree like the values, with the text of each unquoted scalar
+            that JSON writes differently, such as 1.10 and no. The text of a key without
+            a value is empty.
+          type: object
+      type: object
+    PastedProblem:
+      description: PastedProblem is a value that would have no effect, or an unintended
+        one.
+      properties:
+        hint:
+          type: string
+        message:
+          type: string
+      required:
+      - message
+      - hint
+      type: object
+    PastedResult:
+      description: PastedResult is the result of comparing pasted values with the
+        chart.
+      properties:
+        problems:
+          description: Why the values must not be installed. At most 20 are listed.
+          items:
+            $ref: '#/components/schemas/PastedProblem'
+          type: array
+        values:
+          description: The values with the types that the chart expects. Use them
+            instead of those in the request.
+          type: object
+      required:
+      - values
+      type: object
     PatchRequest:
       additionalProperties: false
       description: PatchRequest is the body of PATCH /api/portal/addon-charts/{name}.
@@ -3512,6 +3551,12 @@ components:
             API server are not included.
           items:
             $ref: '#/components/schemas/Finding'
+          type: array
+        ignoredKeys:
+          description: IgnoredKeys are the paths of up to ten keys in spec.values
+            that seem to be mistyped, and do not affect the rendered objects.
+          items:
+            type: string
           type: array
         inputs:
           description: Inputs lists the source of each input's value, in schema order.
@@ -3925,6 +3970,10 @@ components:
           $ref: '#/components/schemas/Inherited'
           description: For a request with inherit. Omitted if it inherits nothing.
             The plan is that of the request as it was sent.
+        pasted:
+          $ref: '#/components/schemas/PastedResult'
+          description: For a request with pasted. Omitted if the chart's values are
+            unknown.
         undeclared:
           description: 'For a request with spec: what an apply keeps of the stored
             spec although its file omits it.'
@@ -3966,6 +4015,10 @@ components:
         name:
           description: The addon's name. Required with patch and spec.
           type: string
+        pasted:
+          $ref: '#/components/schemas/Pasted'
+          description: With create or patch, asks to check its values as the CLI checks
+            a values file.
         patch:
           $ref: '#/components/schemas/PatchRequest'
           description: A request that would patch the addon. An empty patch previews

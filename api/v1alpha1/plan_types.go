@@ -16,6 +16,12 @@ type Plan struct {
 	// +optional
 	ValuesOutline string `json:"valuesOutline,omitempty"`
 
+	// IgnoredKeys are the paths of up to ten keys in spec.values that seem to be mistyped, and do not affect the rendered objects.
+	//
+	// +optional
+	// +listType=atomic
+	IgnoredKeys []string `json:"ignoredKeys,omitempty"`
+
 	// ValuesErrors are schema and render errors, such as a missing required input.
 	//
 	// +optional

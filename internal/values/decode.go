@@ -42,6 +42,23 @@ func Documents(data []byte) ([]any, error) {
 	return docs, nil
 }
 
+// AsWritten returns the tree of a valid values file with the text of each unquoted scalar, and nil for any other scalar.
+func AsWritten(data []byte) map[string]any {
+	out := map[string]any{}
+	for _, doc := range DocumentsAsWritten(data) {
+		tree, _ := doc.(map[string]any)
+		Overlay(out, tree)
+	}
+	return out
+}
+
+// DocumentsAsWritten is like AsWritten, for any file that Documents accepts.
+func DocumentsAsWritten(data []byte) []any {
+	data, _ = ToYAML(data)
+	docs, _ := manifest.DecodeAsWritten(data)
+	return docs
+}
+
 // DecodeJSON parses one JSON value, with the types that Normalize returns.
 func DecodeJSON(data []byte) (any, error) {
 	dec := json.NewDecoder(bytes.NewReader(data))

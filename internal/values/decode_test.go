@@ -60,7 +60,7 @@ func FuzzDecode(f *testing.F) {
 
 func TestOutline(t *testing.T) {
 	got := Outline(tree(t, `{a: {pw: c4n4ry, e: "", n: 7, b: true}, l: [c4n4ry, 1], m: {}, z: null}`))
-	if want := `{"a":{"b":false,"e":"","n":0,"pw":"x"},"l":["x"],"m":{},"z":null}`; got != want {
+	if want := `{"a":{"b":false,"e":"","n":0,"pw":"x"},"l":["x",0],"m":{},"z":null}`; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 	wide := map[string]any{}
@@ -69,5 +69,8 @@ func TestOutline(t *testing.T) {
 	}
 	if got := Outline(map[string]any{"a": wide, "b": 1}); got != `{"a":{},"b":0}` || Outline(wide) != "" {
 		t.Errorf("the size limit was not applied: %.80s", got)
+	}
+	if got := Outline(map[string]any{"l": make([]any, maxOutline)}); got != `{"l":[null]}` {
+		t.Errorf("a list that does not fit was not cut to its first item: %.80s", got)
 	}
 }

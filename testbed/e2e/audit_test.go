@@ -93,12 +93,16 @@ func (h *harness) countCreates(match func(object string) bool) int {
 	return n
 }
 
-// checkOneDryRunPerObject checks the operator's dry runs so far. An accepted dry run expires after five seconds, so an
-// overloaded machine may repeat one. The audit log records when a request ended, hence the shorter limit here.
+// checkOneDryRunPerObject checks the operator's dry runs since its last preview. An accepted dry run expires after five
+// seconds, so an overloaded machine may repeat one. The audit log records when a request ended,
+// hence the shorter limit here.
 func (h *harness) checkOneDryRunPerObject(objects int) {
 	h.Helper()
 	last, total := map[string]time.Time{}, 0
 	for _, r := range h.requestsOf(h.Credential) {
+		if r.IsWrite() && r.ObjectRef.Resource == "zaentrumaddonpreviews" && r.ObjectRef.Subresource == "status" {
+			clear(last) // the values are checked on a preview, before the addon is created
+		}
 		if !r.DryRun() {
 			continue
 		}

@@ -1818,6 +1818,13 @@ spec:
                       type: object
                     type: array
                     x-kubernetes-list-type: atomic
+                  ignoredKeys:
+                    description: IgnoredKeys are the paths of up to ten keys in spec.values
+                      that seem to be mistyped, and do not affect the rendered objects.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
                   inputs:
                     description: Inputs lists the source of each input's value, in
                       schema order.

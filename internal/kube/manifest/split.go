@@ -21,7 +21,7 @@ func DecodeRendered(text string) ([]any, error) {
 		firstLine, body, _ := strings.Cut(part+"\n", "\n")
 		part = strings.TrimLeftFunc(firstLine, unicode.IsSpace) + "\n" + body
 		aliasesBefore := aliases
-		decoded, err := decode([]byte("---\n"+part), &aliases)
+		decoded, err := decoder{aliases: &aliases}.decode([]byte("---\n" + part))
 		if err != nil {
 			// Trimming breaks a uniformly indented document. Helm rejects it, but installed addons may rely on it.
 			if whole, wholeErr := Decode([]byte(text)); wholeErr == nil {
@@ -29,7 +29,7 @@ func DecodeRendered(text string) ([]any, error) {
 			}
 			// Decode again with padding so that the line numbers are relative to the whole text.
 			padding := strings.Repeat("\n", strings.Count(text[:len(text)-len(rest)], "\n"))
-			_, padded := decode([]byte(padding+part), &aliasesBefore)
+			_, padded := decoder{aliases: &aliasesBefore}.decode([]byte(padding + part))
 			if invalid, ok := errors.AsType[*DecodeError](padded); ok && invalid.Syntax {
 				invalid.Message += SyntaxCause([]byte(padding + part))
 			}

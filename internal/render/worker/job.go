@@ -70,6 +70,8 @@ type Result struct {
 	Leaks []string
 	// LeakedInputs are the paths of the inputs among them.
 	LeakedInputs []string
+	// IgnoredKeys are the paths of the keys in Job.Spec that seem to be mistyped, and do not affect the objects.
+	IgnoredKeys []string
 	// Notes are warnings about how the output was adjusted, such as a dropped duplicate env entry.
 	Notes render.Notes
 	// Taint is nil unless it was requested and there are secrets.
@@ -160,6 +162,9 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 		out.Notes = append(out.Notes, render.NotesOf(l.nextChangeNotes(j, in))...)
 		if twice && j.Taint && len(out.ValuesErrors) == 0 {
 			out.Taint = l.findTaint(ctx, in, out.Objects, l.secretsIn(j, merged), l.documentSecrets(j), cpu.halfway())
+		}
+		if twice && len(out.ValuesErrors) == 0 {
+			out.IgnoredKeys = l.findIgnoredKeys(ctx, in, out.Objects, cpu.halfway())
 		}
 	}
 

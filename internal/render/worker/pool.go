@@ -62,13 +62,14 @@ type Pool struct {
 
 // analysis holds the results that are computed only on a job's first render.
 type analysis struct {
-	warnings []render.Variation
-	taint    *Taint
-	unkept   []random.Unkept
+	warnings    []render.Variation
+	taint       *Taint
+	unkept      []random.Unkept
+	ignoredKeys []string
 }
 
 func (t analysis) size() int {
-	n := 0
+	n := textSize(t.ignoredKeys)
 	for _, w := range t.warnings {
 		n += textSize([]string{w.Object, w.Path, w.Source, w.Message})
 	}
@@ -192,8 +193,9 @@ func (p *Pool) Render(ctx context.Context, a *chart.Archive, j Job) (*Result, er
 		r.Result.Warnings = slices.Clone(before.warnings)
 		r.Result.Taint = before.taint
 		r.Result.Random.Unkept = before.unkept
+		r.Result.IgnoredKeys = slices.Clone(before.ignoredKeys)
 	} else {
-		first := analysis{slices.Clone(r.Result.Warnings), r.Result.Taint, r.Result.Random.Unkept}
+		first := analysis{slices.Clone(r.Result.Warnings), r.Result.Taint, r.Result.Random.Unkept, slices.Clone(r.Result.IgnoredKeys)}
 		p.analyses.put(key, first, first.size(), maxCacheBytes)
 	}
 	r.Result.Taint = r.Result.Taint.including(r.Result.Random.Derived) // never cached, because a new key differs each time

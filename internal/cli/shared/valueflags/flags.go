@@ -139,7 +139,7 @@ func (g *Flags) Parse() (*Parsed, error) {
 		if i := slices.IndexFunc(assigned, func(a assignment) bool { return slices.Equal(a.path, steps) }); i >= 0 {
 			return nil, conflict(text, "--unset", assigned[i].flag)
 		}
-		out.unset = append(out.unset, steps.keys())
+		out.unset = append(out.unset, steps.Keys())
 	}
 
 	if err := g.parseSecrets(out); err != nil {

@@ -1,33 +1,29 @@
 package valueflags
 
 import (
-	"fmt"
 	"strconv"
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/values"
 )
 
 // maxIndex is Helm's limit for a list index.
 const maxIndex = 65536
 
-// setPath is a sequence of object keys (string) and list indexes (int). It starts with a key.
-type setPath []any
-
 var (
-	pathStep   = lazy.Regexp(`^(?:\.((?:[^\\.,\[]|\\.)+)|\[(\d+)\])`)
-	keyEscape  = lazy.Regexp(`\\(.)`)
-	keySpecial = lazy.Regexp(`[\\.,=\[]`)
+	pathStep  = lazy.Regexp(`^(?:\.((?:[^\\.,\[]|\\.)+)|\[(\d+)\])`)
+	keyEscape = lazy.Regexp(`\\(.)`)
 )
 
 // parsePath parses Helm's path syntax, such as env[0].name or annotations.example\.com/key.
-func parsePath(flag, text string) (setPath, error) {
+func parsePath(flag, text string) (values.IndexedPath, error) {
 	if err := checkDotted(flag, strings.ReplaceAll(text, `\.`, `\_`)); err != nil {
 		return nil, err
 	}
-	var path setPath
+	var path values.IndexedPath
 	for rest := "." + text; rest != ""; {
 		step := pathStep().FindStringSubmatch(rest)
 		if step == nil {
@@ -50,48 +46,17 @@ func parsePath(flag, text string) (setPath, error) {
 	return path, nil
 }
 
-// String is the inverse of parsePath.
-func (p setPath) String() string {
-	var b strings.Builder
-	for _, step := range p {
-		if key, ok := step.(string); ok {
-			b.WriteString("." + keySpecial().ReplaceAllString(key, `\$0`))
-		} else {
-			fmt.Fprintf(&b, "[%d]", step)
-		}
-	}
-	return strings.TrimPrefix(b.String(), ".")
-}
+func formatKeys(keys []string) string { return values.PathOf(keys).String() }
 
-func formatKeys(keys []string) string {
-	path := make(setPath, len(keys))
-	for i, key := range keys {
-		path[i] = key
-	}
-	return path.String()
-}
-
-// keys returns the keys before the first index.
-func (p setPath) keys() (keys []string) {
-	for _, step := range p {
-		key, ok := step.(string)
-		if !ok {
-			break
-		}
-		keys = append(keys, key)
-	}
-	return keys
-}
-
-// set stores v inside parent and returns the updated parent. As in Helm, lists are padded with nulls.
-func (p setPath) set(parent, v any) any {
+// setIn stores v inside parent and returns the updated parent. As in Helm, lists are padded with nulls.
+func setIn(parent any, p values.IndexedPath, v any) any {
 	if len(p) == 0 {
 		return v
 	}
 	if i, ok := p[0].(int); ok {
 		list, _ := parent.([]any)
 		list = append(list, make([]any, max(0, i+1-len(list)))...)
-		list[i] = p[1:].set(list[i], v)
+		list[i] = setIn(list[i], p[1:], v)
 		return list
 	}
 	object, _ := parent.(map[string]any)
@@ -99,12 +64,12 @@ func (p setPath) set(parent, v any) any {
 		object = map[string]any{}
 	}
 	key, _ := p[0].(string)
-	object[key] = p[1:].set(object[key], v)
+	object[key] = setIn(object[key], p[1:], v)
 	return object
 }
 
 // inOutline returns the placeholder at the path in a values.Outline, where the first item represents a whole list.
-func (p setPath) inOutline(v any) any {
+func inOutline(v any, p values.IndexedPath) any {
 	for _, step := range p {
 		object, _ := v.(map[string]any)
 		list, _ := v.([]any)

@@ -47,7 +47,7 @@ func registerSettings(flags *pflag.FlagSet, all *[]setting) {
 // assignment is one PATH=VALUE pair of a setting.
 type assignment struct {
 	flag  string
-	path  setPath
+	path  values.IndexedPath
 	value any
 	file  string // replaces value for --set-file
 	note  string // how an ambiguous value was read
@@ -191,19 +191,19 @@ func (p *valueParser) scalarEnd(text string, anyPath bool) int {
 
 // knows reports whether the chart has a path or, for a nested path, its top-level object. The latter lets a typo
 // in a nested key be reported, instead of becoming part of the previous value.
-func (p *valueParser) knows(path setPath) bool {
-	_, hasDefault := p.schema.Outline()[path.keys()[0]]
-	kind := p.schema.PathKind(path.keys()[:1])
+func (p *valueParser) knows(path values.IndexedPath) bool {
+	_, hasDefault := p.schema.Outline()[path.Keys()[0]]
+	kind := p.schema.PathKind(path.Keys()[:1])
 	return hasDefault || kind == inputs.PathInput || kind == inputs.PathGroup
 }
 
 // typeAt returns the type from the schema, else from the chart's default, else "". An empty string default has no
 // type, because charts use it as a placeholder for numbers and booleans too.
-func (p *valueParser) typeAt(path setPath) string {
+func (p *valueParser) typeAt(path values.IndexedPath) string {
 	if kind := p.schema.TypeAt(path); kind != "" {
 		return kind
 	}
-	switch v := path.inOutline(p.schema.Outline()).(type) {
+	switch v := inOutline(p.schema.Outline(), path).(type) {
 	case bool:
 		return inputs.TypeBoolean
 	case float64:
@@ -220,7 +220,7 @@ func (p *valueParser) typeAt(path setPath) string {
 
 // scalar unescapes a value and converts it to the type for path. Unlike Helm, it keeps a backslash that escapes
 // nothing, as in \d or C:\dir.
-func (p *valueParser) scalar(path setPath, raw string) any {
+func (p *valueParser) scalar(path values.IndexedPath, raw string) any {
 	text := valueEscape().ReplaceAllString(raw, "$1")
 	if p.note == "" && strings.Contains(text, `\`) {
 		p.note = `\\ was read as \ and a backslash that escapes nothing was kept; use --set-literal to disable escapes`
@@ -236,7 +236,7 @@ func (p *valueParser) scalar(path setPath, raw string) any {
 	}
 
 	v := guessType(text)
-	in, _ := p.schema.Input(values.JoinPath(path.keys()))
+	in, _ := p.schema.Input(values.JoinPath(path.Keys()))
 	_, isFloat := v.(float64)
 	p.guessed = p.guessed || (isFloat && p.schema == nil)
 	switch kind, number := p.schema.TypeAt(path), strings.TrimPrefix(text, "+"); {
@@ -247,7 +247,7 @@ func (p *valueParser) scalar(path setPath, raw string) any {
 		if v, loss = decodeJSON(number); loss != "" {
 			v, p.loss = text, loss
 		}
-	case isFloat && kind == "" && path.inOutline(p.schema.Outline()) == "":
+	case isFloat && kind == "" && inOutline(p.schema.Outline(), path) == "":
 		return text // keep the string, as Helm does; the default is "", so this is typically an image tag
 	}
 
@@ -283,7 +283,7 @@ func jsonEnd(text string) int {
 func endsValue(rest string) bool { return rest == "" || rest == "," || nextPath(rest) != nil }
 
 // nextPath returns the path if rest starts with ",PATH=", and nil otherwise.
-func nextPath(rest string) (path setPath) {
+func nextPath(rest string) (path values.IndexedPath) {
 	if match := nextPair().FindStringSubmatch(rest); match != nil {
 		path, _ = parsePath("", match[1])
 	}

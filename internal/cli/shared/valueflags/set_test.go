@@ -267,7 +267,7 @@ func FuzzSet(f *testing.F) {
 				if again, err := parsePath(flag, a.path.String()); err != nil || !slices.Equal(again, a.path) {
 					t.Fatalf("path %s parses as %v, %v", a.path, again, err)
 				}
-				if _, err := json.Marshal(a.path.set(nil, a.value)); err != nil {
+				if _, err := json.Marshal(setIn(nil, a.path, a.value)); err != nil {
 					t.Fatal(err)
 				}
 			}

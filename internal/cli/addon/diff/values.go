@@ -1,0 +1,59 @@
+package diff
+
+import (
+	"reflect"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/shared/valueflags"
+	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/valuecheck"
+)
+
+// writtenValues returns spec.values of the addon in a file, as values.AsWritten does for a values file.
+func writtenValues(data []byte, name string) map[string]any {
+	documents, _ := values.Documents(data) // the caller has reported any error
+	written := objects(values.DocumentsAsWritten(data))
+	all := objects(documents)
+	for i, u := range all[:min(len(all), len(written))] {
+		if u.GetKind() == v1alpha1.KindZaentrumAddon && u.GetName() == name {
+			return values.At[map[string]any](written[i].Object, "spec", "values")
+		}
+	}
+	return nil
+}
+
+// valuesWarnings reports what would be refused or corrected if spec.values were a values file. The cluster stores a
+// manifest as YAML reads it.
+func (f resourceFile) valuesWarnings(planned *apitype.AddonChart) (warnings []string) {
+	const prefix = "spec.values: "
+	tree, _ := valueflags.Normalize(f.Spec.Values) // decoded JSON is valid
+	if values.IsEncrypted(tree) {
+		return []string{prefix + "the values are encrypted with SOPS; decrypt the file before it is applied"}
+	}
+	schema := valueflags.SchemaOf(planned)
+	if schema == nil {
+		return nil
+	}
+
+	retyped := valuecheck.Retype(tree, f.writtenValues, nil, schema)
+	for _, keys := range values.LeafPaths(tree) {
+		value := values.At[any](tree, keys...)
+		if reflect.DeepEqual(value, values.At[any](retyped, keys...)) {
+			continue
+		}
+		problem := " is read as a number, but the chart expects text; put it in quotes"
+		switch value.(type) {
+		case string:
+			problem = " is text, but the chart's default is a boolean; remove the quotes"
+		case []any:
+			problem = " has an item of another type than the chart expects; put text in quotes, but not true or false"
+		}
+		warnings = append(warnings, prefix+values.PathOf(keys).String()+problem)
+	}
+
+	for _, problem := range valuecheck.Check(valuecheck.Input{Values: tree, Written: f.writtenValues}, schema, planned.Plan.IgnoredKeys) {
+		warnings = append(warnings, prefix+problem.Message+"; "+problem.Hint)
+	}
+	return warnings
+}

@@ -1,0 +1,48 @@
+// Package valuecheck compares the values that a user passes with the chart that they are for. Retype corrects those
+// whose meaning is clear, and Check reports those that would have no effect or an unintended one.
+//
+// Apply it only to new input. Stored values must render as they always did.
+package valuecheck
+
+import (
+	"reflect"
+	"slices"
+
+	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
+)
+
+// Input holds the values that one command or one pasted document sets.
+type Input struct {
+	Values map[string]any
+	// Written has the text of the unquoted scalars in Values, as values.AsWritten returns it. It may omit those that
+	// print as they were written.
+	Written map[string]any
+	// Secrets are the paths of the secret inputs.
+	Secrets [][]string
+	// Indexes are the paths that flags set in lists that have no other source.
+	Indexes []values.IndexedPath
+	// Stored holds the addon's current values. A key that has no effect is accepted if it repeats them.
+	Stored map[string]any
+}
+
+// Problem is a value that must be refused. It never quotes the value.
+type Problem struct {
+	Path    values.IndexedPath
+	Message string // includes the path
+	Hint    string
+}
+
+// Check returns the problems of retyped values. ignoredKeys is that field of the plan for these values, if there is one.
+func Check(in Input, schema *inputs.Schema, ignoredKeys []string) []Problem {
+	if schema == nil {
+		return nil
+	}
+	return slices.Concat(in.unprefixedKeys(schema), in.misreadScalars(schema), in.shortenedLists(schema), in.mistypedKeys(schema, ignoredKeys))
+}
+
+func (in Input) isStored(keys []string) bool {
+	stored, found := values.Get(in.Stored, keys)
+	passed, _ := values.Get(in.Values, keys)
+	return found && reflect.DeepEqual(stored, passed)
+}

@@ -1,0 +1,193 @@
+package valuecheck
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
+)
+
+const chartDefaults = `
+image: {tag: "1.0"}
+sidecar: {image: {}}
+branch: main
+country: DE
+blank: ""
+fileMode: ""
+textMode: "0644"
+count: 1
+guests: {enabled: false}
+either: false
+storage: {persistent: true, size: 1Gi}
+annotations: {}
+env: [{name: A, value: a}, {name: B, value: b}]
+mixed: [{value: true}, {value: a}]
+`
+
+const chartSchema = `{"additionalProperties": true, "properties": {
+	"name": {"type": "string"}, "ratio": {"type": "number"}, "either": {"type": ["boolean", "string"]}}}`
+
+func decode(t *testing.T, text string) map[string]any {
+	t.Helper()
+	tree, err := values.DecodeFile([]byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return tree
+}
+
+func describe(t *testing.T, schema string, defaults map[string]any) *inputs.Schema {
+	t.Helper()
+	described, err := inputs.DescribeWithOutline([]byte(schema), values.Outline(defaults))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return described
+}
+
+func fileInput(t *testing.T, text string, schema *inputs.Schema) Input {
+	t.Helper()
+	written := values.AsWritten([]byte(text))
+	return Input{Values: Retype(decode(t, text), written, nil, schema), Written: written}
+}
+
+func paths(problems []Problem) string {
+	var found []string
+	for _, problem := range problems {
+		found = append(found, problem.Path.String())
+	}
+	return strings.Join(found, " ")
+}
+
+func TestRetype(t *testing.T) {
+	schema := describe(t, chartSchema, decode(t, chartDefaults))
+	for file, want := range map[string]string{
+		"image: {tag: 7.40}":                      `image: {tag: "7.40"}`,
+		`{"image": {"tag": 7.40}}`:                `image: {tag: "7.40"}`,
+		"sidecar: {image: {tag: 1.10}}":           `sidecar: {image: {tag: "1.10"}}`,
+		"branch: 0215":                            `branch: "0215"`,
+		"blank: 0049":                             `blank: "0049"`,
+		"name: 8080":                              `name: "8080"`,
+		"env: [{}, {}, {value: 1.0}]":             `env: [{}, {}, {value: "1.0"}]`,
+		"x: &x {tag: 1.10}\nimage: {<<: *x}":      `{x: {tag: 1.1}, image: {tag: "1.10"}}`,
+		"branch: 1.10\n---\nbranch: 1.20":         `branch: "1.20"`,
+		"textMode: 0600":                          `textMode: "0600"`,
+		`guests: {enabled: "false"}`:              "guests: {enabled: false}",
+		"guests: {enabled: tRuE}":                 "guests: {enabled: true}",
+		"blank: 8080":                             "",
+		"blank: false":                            "",
+		"branch: 7":                               "",
+		"branch: false":                           "",
+		"branch: !!int 0215":                      "",
+		"country: NO":                             "",
+		"fileMode: 0600":                          "",
+		"count: 010":                              "",
+		"ratio: 1.50":                             "",
+		"unknown: 1.50":                           "",
+		`branch: "false"`:                         "",
+		`either: "false"`:                         "",
+		`guests: {enabled: "no"}`:                 "",
+		`mixed: [{value: "false"}, {value: 1.0}]`: "",
+	} {
+		if want == "" {
+			want = file
+		}
+		if diff := cmp.Diff(decode(t, want), fileInput(t, file, schema).Values); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", file, diff)
+		}
+	}
+}
+
+func TestRetype_KeepsUnchangedText(t *testing.T) {
+	stored := decode(t, `guests: {enabled: "false"}`)
+	got := Retype(stored, nil, stored, describe(t, "", decode(t, chartDefaults)))
+	if diff := cmp.Diff(stored, got); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestCheck_Scalars(t *testing.T) {
+	schema := describe(t, chartSchema, decode(t, chartDefaults))
+	for file, want := range map[string]string{
+		"country: NO":                    "country",
+		"env: [{name: A, value: off}]":   "env[0].value",
+		"storage:\n  # size: 5Gi":        "storage",
+		`country: "NO"`:                  "",
+		"country: false":                 "",
+		"blank: no":                      "",
+		"guests: {enabled: off}":         "",
+		"storage: null":                  "",
+		"storage: ~":                     "",
+		"annotations:":                   "",
+		"branch:":                        "",
+		"storage:\n---\nstorage: {a: 1}": "",
+		chartDefaults:                    "",
+	} {
+		if got := paths(Check(fileInput(t, file, schema), schema, nil)); got != want {
+			t.Errorf("%s: got problems at %q, want %q", file, got, want)
+		}
+	}
+}
+
+func TestSuspects(t *testing.T) {
+	defaults := decode(t, chartDefaults)
+	for file, want := range map[string]string{
+		"storag: {persistent: true}":    "storage",
+		"storage: {Persistent: true}":   "persistent",
+		"storage.persistent: true":      "storage persistent",
+		"annotations.team: a":           "annotations team",
+		"annotations: {example.org: a}": "",
+		"storage.unknown: true":         "",
+		"storage: {side: a}":            "",
+		"{images: [], image: {}}":       "",
+		".storage: {}":                  "",
+		"BRANCH: a":                     "",
+		"unrelated: a":                  "",
+	} {
+		var got []string
+		for _, suspect := range Suspects(decode(t, file), defaults, nil) {
+			got = append(got, suspect.Meant...)
+		}
+		if strings.Join(got, " ") != want {
+			t.Errorf("%s: got the suggestion %q, want %q", file, got, want)
+		}
+	}
+}
+
+func TestCheck_RefusesOnlyNewIgnoredKeys(t *testing.T) {
+	schema := describe(t, "", decode(t, chartDefaults))
+	in := fileInput(t, "{storag: {size: 2Gi}, countri: NL}", schema)
+	if got := paths(Check(in, schema, []string{"storag"})); got != "storag" {
+		t.Errorf("got problems at %q, want storag", got)
+	}
+	in.Stored = decode(t, "storag: {size: 2Gi}")
+	if got := paths(Check(in, schema, []string{"storag"})); got != "" {
+		t.Errorf("got problems at %q for a stored key", got)
+	}
+}
+
+func TestCheck_WrapperPrefix(t *testing.T) {
+	defaults := decode(t, "{own: 1, web: {own: 1, tags: {a: true}, global: {a: 1}, auth: {open: true, password: ''}}}")
+	wrapper := describe(t, "", values.Marks{Wraps: "web"}.AddTo(defaults))
+	const unprefixed = "auth: {open: false}"
+	for name, tc := range map[string]struct {
+		in     Input
+		schema *inputs.Schema
+		want   string
+	}{
+		"no prefix":         {Input{Values: decode(t, unprefixed)}, wrapper, "auth.open"},
+		"a secret":          {Input{Secrets: [][]string{{"auth", "password"}}}, wrapper, "auth.password"},
+		"both paths":        {Input{Values: decode(t, unprefixed+"\nweb: {"+unprefixed+"}")}, wrapper, ""},
+		"global and tags":   {Input{Values: decode(t, "{global: {a: 2}, tags: {a: false}}")}, wrapper, ""},
+		"the wrapper's key": {Input{Values: decode(t, "own: 2")}, wrapper, ""},
+		"a stored key":      {Input{Values: decode(t, unprefixed), Stored: decode(t, unprefixed)}, wrapper, ""},
+		"an ordinary chart": {Input{Values: decode(t, unprefixed)}, describe(t, "", defaults), ""},
+	} {
+		if got := paths(Check(tc.in, tc.schema, nil)); got != tc.want {
+			t.Errorf("%s: got problems at %q, want %q", name, got, tc.want)
+		}
+	}
+}
