@@ -182,7 +182,7 @@ export class Api {
   }
 
   /** Plans a change without storing it. */
-  async preview(body: PreviewRequest, signal: AbortSignal): Promise<Preview> {
+  async preview(body: PreviewRequest, signal?: AbortSignal): Promise<Preview> {
     return readJson<Preview>(await this.send({ method: 'POST', path: `${root}/addon-previews`, body, signal }))
   }
 

@@ -246,3 +246,13 @@ it.each([
   ['webhookPort', '9443'],
   ['pinned', 'yes'],
 ])('%s does not look like a secret', (key, value) => expect(looksSecret(['group', key], value)).toBe(false))
+
+it.each([
+  ['values', 'tag: 7.40\ncountry: NO\nstorage:\n  # size: 5Gi\n', { tag: '7.40', country: 'NO', storage: '' }],
+  ['a resource', 'kind: ZaentrumAddon\nspec:\n  values: {ports: [80, 0049]}\n', { ports: [null, '0049'] }],
+  ['JSON', `{\n\t"chart": "${ref}",\n\t"values": {"tag": 1.10}\n}`, { tag: '1.10' }],
+  ['merged keys', 'a: &a {tag: 1.10}\nb: {<<: *a}\nc: {<<: *a, tag: x}\n', { a: { tag: '1.10' }, b: { tag: '1.10' } }],
+  ['what JSON preserves', 'a: "7.40"\nb: 8080\nc: true\nd: null\npassword: hunter2\n', undefined],
+])('keeps the text of unquoted scalars in %s', (_, text, written) => {
+  expect(parseOk(text).written).toEqual(written)
+})

@@ -5,7 +5,7 @@ import { isNumber } from './validate'
 import { looksSecret } from './secret-detection'
 import { depthOf, maxDepth, formatPosition, scan } from './json-scanner'
 import { getIn, isObject, deleteIn, type Keys } from './tree'
-import { toJson } from './yaml'
+import { asWritten, toJson } from './yaml'
 
 export interface Pasted {
   /** Undefined if the document contains only values. */
@@ -16,6 +16,8 @@ export interface Pasted {
   route?: AddonRoute
   /** Excludes detected secrets. */
   values: Values
+  /** The part of the values that JSON writes differently, as text. Undefined if there is none. */
+  written?: Values
   secretValues: Record<string, string>
   secretRefs: Record<string, SecretRef>
   /** Paths moved from values to secretValues, in document order. */
@@ -88,7 +90,15 @@ function read(source: string): Document {
   if (Object.hasOwn(out.values, 'zaentrum'))
     throw new ImportError('values: the key zaentrum is reserved for the platform')
   if (depthOf(out.values) > maxDepth) throw new ImportError(`Values are nested more than ${maxDepth} levels deep`)
-  return out
+  const document = asWritten(source)
+  const written = isObject(document) ? getIn(document, valuesKeys(doc)) : undefined
+  return isObject(written) ? { ...out, written } : out
+}
+
+/** Returns the keys that lead to a document's values. */
+function valuesKeys(doc: Values): Keys {
+  if (doc.kind === 'ZaentrumAddon') return ['spec', 'values']
+  return isRequest(doc) ? ['values'] : []
 }
 
 function isRequest(doc: Values): boolean {

@@ -1,6 +1,7 @@
 import { Document, isScalar, parseAllDocuments, visit, type ErrorCode, type Scalar } from 'yaml'
 import { deepEqual, parse, stringify } from '../api/json'
 import { formatPosition, scan } from './json-scanner'
+import { isObject } from './tree'
 import { formatJson } from './validate'
 
 type Conversion = string | { problem: string }
@@ -69,17 +70,55 @@ function isEmpty({ contents, errors }: Document.Parsed): boolean {
   return errors.length === 0 && isScalar(contents) && contents.value === null && contents.source === ''
 }
 
+function parseDocuments(source: string) {
+  return parseAllDocuments(source.replace(/\r(?!\n)/g, '\n'), {
+    schema: 'core',
+    intAsBigInt: true,
+    merge: true,
+    prettyErrors: false,
+    resolveKnownTags: false,
+  })
+}
+
+/**
+ * Returns the part of a valid document that JSON writes differently, as text: unquoted scalars such as 1.10 and no, and
+ * keys without a value. The result is undefined if there are none.
+ */
+export function asWritten(text: string): unknown {
+  const doc = parseDocuments(text.replace(/^\ufeff/, '')).find((document) => !isEmpty(document))
+  if (!doc || doc.errors.length > 0) return undefined
+  visit(doc, {
+    Scalar(role, node) {
+      if (role === 'key') {
+        if (node.source !== '<<') node.value = node.source
+        return
+      }
+      const value = helmValue(node)
+      const differs = node.type === 'PLAIN' && !node.tag && typeof value !== 'string' && String(value) !== node.source
+      node.value = differs ? node.source : null
+    },
+  })
+  return withoutNulls(doc.toJS())
+}
+
+/** Drops everything that contains no text. Items keep their indexes. */
+function withoutNulls(tree: unknown): unknown {
+  if (Array.isArray(tree)) {
+    const items = tree.map((item) => withoutNulls(item) ?? null)
+    return items.some((item) => item !== null) ? items : undefined
+  }
+  if (!isObject(tree)) return tree ?? undefined
+  const entries = Object.entries(tree)
+    .map(([key, item]): [string, unknown] => [key, withoutNulls(item)])
+    .filter(([, item]) => item !== undefined)
+  return entries.length > 0 ? Object.fromEntries(entries) : undefined
+}
+
 function convertYaml(source: string): Conversion {
   const at = (offset: number, cause: string) => ({ problem: `${formatPosition(source, offset)}: ${cause}` })
   if (source.trimStart().startsWith('```')) return at(source.indexOf('```'), 'remove the Markdown code fence')
   try {
-    const documents = parseAllDocuments(source.replace(/\r(?!\n)/g, '\n'), {
-      schema: 'core',
-      intAsBigInt: true,
-      merge: true,
-      prettyErrors: false,
-      resolveKnownTags: false,
-    })
+    const documents = parseDocuments(source)
     const [doc, second] = documents.filter((document) => !isEmpty(document))
     const streamErrors = 'empty' in documents ? documents.errors : []
     const [error] = doc ? [...doc.errors, ...doc.warnings] : streamErrors

@@ -173,6 +173,29 @@ spec:
     expect(allPageText()).not.toContain('canary-93')
   })
 
+  it('installs the values with the types that the server returns', async () => {
+    await open()
+    const values = { image: { tag: '7.40' } }
+    instance.pasted = { values }
+    paste(`chart: ${created.chart}\nversion: 1.2.0\nvalues:\n  image: {tag: 7.40}`)
+    await screen.findByRole('list', { name: 'from the document' })
+    plan()
+    expect(await install()).toEqual({ ...created, values })
+    expect(instance.previews()[0]?.pasted).toEqual({ written: values })
+  })
+
+  it('shows why the server refuses the values, and opens no plan', async () => {
+    await open()
+    instance.pasted = { values: {}, problems: [{ message: 'storage has no value', hint: 'delete the line' }] }
+    paste(`chart: ${created.chart}\nversion: 1.2.0\nvalues:\n  storage:`)
+    await screen.findByRole('list', { name: 'from the document' })
+    plan()
+    await screen.findByText(/storage has no value/)
+    expect(instance.previews()).toHaveLength(1)
+    fireEvent.click(screen.getByRole('button', { name: 'Discard imported values' }))
+    expect(screen.queryByText(/storage has no value/)).toBeNull()
+  })
+
   it('lists every imported path', async () => {
     await open()
     paste({ values: Object.fromEntries(Array.from({ length: 22 }, (_, i) => [`v${i}`, i])) })

@@ -17,7 +17,7 @@ type FieldErrors = Partial<Record<'ref' | 'version' | 'digest' | 'name' | 'plain
 export default function AddPage({ availability }: { availability: Availability | undefined }) {
   const [previous] = useDraft()
   const draft = previous?.catalog ? undefined : previous
-  const { review, notices, disabledReason } = useNewAddon()
+  const { review, notices, disabledReason, clearProblems } = useNewAddon()
   const [ref, setRef] = useState(draft?.patch.chart ?? '')
   const [version, setVersion] = useState(draft?.patch.version ?? '')
   const [digest, setDigest] = useState(draft?.patch.digest ?? '')
@@ -31,8 +31,13 @@ export default function AddPage({ availability }: { availability: Availability |
   const proposed = defaultName(ref)
   const unavailable = availability && !availability.available
 
-  const importDocument = (p: Pasted) => {
+  const replacePasted = (p: Pasted | undefined) => {
     setPasted(p)
+    clearProblems()
+  }
+
+  const importDocument = (p: Pasted) => {
+    replacePasted(p)
     setPlain(false)
     setInvalid({})
     // Keep the fields that the document does not set.
@@ -68,7 +73,7 @@ export default function AddPage({ availability }: { availability: Availability |
       versionIsDefault: source.ref.startsWith('oci://') && !source.version && !digest.trim(),
       patch: { ...inputs, chart: source.ref, version: source.version || undefined, digest: digest.trim() || undefined },
     }
-    review(applyChange(start, pasted ?? {}) ?? start)
+    review(applyChange(start, pasted ?? {}) ?? start, pasted && (pasted.written ?? {}))
   }
 
   return (
@@ -135,7 +140,7 @@ export default function AddPage({ availability }: { availability: Availability |
                   error={invalid.name}
                 />
                 {pasted ? (
-                  <ImportSummary pasted={pasted} onDrop={() => setPasted(undefined)}>
+                  <ImportSummary pasted={pasted} onDrop={() => replacePasted(undefined)}>
                     {pasted.left.length > 0 ? (
                       <Checkbox
                         id="add-plain"

@@ -10,6 +10,7 @@ import type {
   Inherited,
   Input,
   ObjectDiff,
+  PastedResult,
   PatchRequest,
   Plan,
   PlanSummary,
@@ -54,6 +55,8 @@ export class FakeServer {
   diff: ObjectDiff[] = []
   /** The answer to a preview that asks what it inherits. */
   inherited: Inherited | undefined
+  /** The answer to a preview of pasted values. */
+  pasted: PastedResult | undefined
   /** The inputs of a new addon. */
   inputs: Input[] | undefined
   /** The version that a range resolves to. */
@@ -303,11 +306,12 @@ export class FakeServer {
     }
   }
 
-  private preview({ name = '', create, patch = {}, inherit }: PreviewRequest): Response {
+  private preview({ name = '', create, patch = {}, inherit, pasted }: PreviewRequest): Response {
     const doc = create ? this.created(create) : this.patched(this.get(name), patch)
     return json({
       addon: withPlan({ ...doc, generation: this.charts.get(doc.name)?.generation ?? 0 }, this.plan, this.summary),
       diff: this.diff,
+      pasted: pasted && this.pasted,
       inherited: inherit &&
         this.inherited && { ...this.inherited, route: inherit.route ? this.inherited.route : undefined },
     })
