@@ -80,12 +80,14 @@ func (s *familySubject) settle() {
 	s.protect(dataOf(s.pvcs...)...)
 }
 
-// cascadeSubject models this rule: an object whose deletion garbage collects a PVC is protected like the PVC.
+// cascadeSubject models this rule: an object whose deletion garbage collects a PVC is protected like the PVC. As the
+// last data of its kind, it is deleted only after an approval.
 type cascadeSubject struct {
 	*actor
 	instance, pvc    string
 	owner            store
 	removed, deleted bool
+	held             bool
 }
 
 func newCascadeSubject(a *actor) subject { return &cascadeSubject{actor: a} }
@@ -99,7 +101,7 @@ func (s *cascadeSubject) operations(bool) []operation {
 	}
 	return append(when(!s.removed, operation{"remove", 3, func() {
 		s.removed = true
-		s.allowAfter(gracePeriod, s.pvc)
+		s.held = true
 		s.apply(storesInstance(s.instance, nil))
 	}}), operation{"kubectl delete", 1, func() {
 		cascade := s.cascade()
@@ -126,6 +128,12 @@ metadata: {name: %s, ownerReferences: [{apiVersion: %s, kind: %s, name: %[1]s, u
 spec: {accessModes: [ReadWriteOnce], storageClassName: unprovisioned, resources: {requests: {storage: 1Gi}}}`,
 			owner.GetName(), owner.GetAPIVersion(), owner.GetKind(), owner.GetUID()))
 		s.protect(s.pvc)
+	case s.held:
+		s.await(instance, "holds the deletion", isHeld)
+		s.held = false
+		s.allow(s.pvc)
+		s.zae("template approve %s --yes --kubeconfig %s -n %s", s.instance, bed.Kubeconfig, s.h.Namespace)
+		s.awaitDeleted(s.pvc)
 	case s.removed:
 		s.awaitDeleted(s.pvc)
 	case s.deleted:
