@@ -116,15 +116,18 @@ func (a *actor) awaitRollout(name string, v addonValues) {
 }
 
 // addonSubject models these rules:
-//   - A PVC that the chart no longer renders may be deleted once the new revision is healthy.
-//   - With keep-data, such a PVC stays with the addon, until the annotation is removed and the revision is healthy.
-//   - A removal deletes the addon's PVCs, unless it keeps the data or orphans the objects.
+//   - A PVC that the chart no longer renders stays with the addon. It is deleted only if the confirmed change that drops it
+//     becomes healthy.
+//   - With keep-data "true", not even that deletes it. With "false", any healthy revision does.
+//   - A removal deletes the addon's PVCs, unless it keeps the data or orphans the objects. A prune keeps them, except with "false".
 //   - A new addon of the same name takes back the kept PVCs that it renders, and leaves the others alone. Such a PVC
 //     is kept again if it is dropped before a healthy revision has used it.
 type addonSubject struct {
 	*actor
 	addon             string
-	exists, keepData  bool
+	exists            bool
+	keepData          string // the annotation
+	mayInherit        bool   // the CLI has just added the addon, so it may have its predecessor's annotation
 	values, lastReady addonValues
 	// The names of the PVCs that the addon has, that an earlier addon left, and that the user asked to delete.
 	owned, kept, deleted []string
@@ -147,7 +150,7 @@ func (s *addonSubject) operations(stopped bool) []operation {
 	if !s.exists {
 		return slices.Concat(
 			[]operation{{"create by GitOps", 4, s.createByGitOps}},
-			when(!stopped, operation{"add", 4, func() { s.create(s.chance(80)); s.zae("%s", s.addCommand()) }}),
+			when(!stopped, operation{"add", 4, s.add}),
 			when(!stopped && len(s.kept) > 0, operation{"failing add --atomic", 3, s.addAtomic}),
 		)
 	}
@@ -159,16 +162,17 @@ func (s *addonSubject) operations(stopped bool) []operation {
 			{"re-apply", 1, s.reapply},
 			{"toggle keep-data", 1, s.toggleKeepData},
 			{"delete pods", 1, func() { s.kubectl("delete", "pods", "-l", "app="+s.addon, "--wait=false") }},
-			{"kubectl delete", 4, s.kubectlDelete},
+			{"kubectl delete", 3, s.kubectlDelete},
+			{"prune", 2, s.pruneByGitOps},
 		},
 		when(!stopped,
 			operation{"upgrade", 2, func() { s.upgrade(true) }},
 			operation{"failing upgrade", 2, func() { s.upgrade(false) }},
-			operation{"remove", 1, func() { s.removed(s.keepData); s.zae("addon remove %s --yes", s.addon) }},
+			operation{"remove", 1, func() { s.removed(s.keepData == "true"); s.zae("addon remove %s --yes", s.addon) }},
 			operation{"remove --keep-data", 2, func() { s.removed(true); s.zae("addon remove %s --keep-data --yes", s.addon) }},
 		),
 		when(!stopped && s.values.healthy(), operation{"failing upgrade --atomic", 2, s.failAtomic}, operation{"upgrade --atomic", 1, s.upgradeAtomic}),
-		when(s.keepData && len(s.obsolete()) > 0, operation{"remove keep-data from an obsolete PVC", 6, s.toggleKeepData}),
+		when(len(s.obsolete()) > 0, operation{"toggle keep-data beside an obsolete PVC", 4, s.toggleKeepData}),
 		when(s.values.healthy() && len(s.obsolete()) > 0, operation{"kubectl delete an obsolete PVC", 2, s.deleteObsolete}),
 		when(!stopped && canRollBack, operation{"rollback", 6, func() { s.change(s.lastReady); s.zae("addon rollback %s --yes", s.addon) }}),
 	)
@@ -197,8 +201,14 @@ func (s *addonSubject) create(healthy bool) {
 
 func (s *addonSubject) createByGitOps() {
 	s.create(s.chance(80))
-	s.keepData = s.chance(60)
+	s.keepData = oneOf(s.random, "", "", "true", "false")
 	s.reapply()
+}
+
+func (s *addonSubject) add() {
+	s.create(s.chance(80))
+	s.mayInherit = true
+	s.zae("%s", s.addCommand())
 }
 
 func (s *addonSubject) addCommand() string {
@@ -226,10 +236,19 @@ func (s *addonSubject) obsolete() []string {
 	return slices.DeleteFunc(slices.Clone(s.owned), func(name string) bool { return name == s.values.claim })
 }
 
-// prune expects the deletion of the obsolete PVCs, if the revision is healthy and the addon does not keep its data.
+// prune expects the deletions that need no confirmation.
 func (s *addonSubject) prune() {
-	if s.values.healthy() && !s.keepData {
+	if s.values.healthy() && s.keepData == "false" {
 		s.expectDeletion(s.obsolete()...)
+	}
+}
+
+// confirmChange is change for a plan that is installed with --delete-data.
+func (s *addonSubject) confirmChange(v addonValues) {
+	previous := s.values.claim
+	s.change(v)
+	if v.healthy() && s.keepData != "true" && slices.Contains(s.obsolete(), previous) {
+		s.expectDeletion(previous)
 	}
 }
 
@@ -240,9 +259,20 @@ func (s *addonSubject) expectDeletion(names ...string) {
 }
 
 func (s *addonSubject) toggleKeepData() {
-	s.keepData = !s.keepData
-	s.prune()
+	others := slices.DeleteFunc([]string{"", "true", "false"}, func(value string) bool { return value == s.keepData })
+	s.setKeepData(oneOf(s.random, others...))
 	s.reapply()
+}
+
+// setKeepData uses kubectl annotate, because an apply would not remove an inherited annotation.
+func (s *addonSubject) setKeepData(value string) {
+	s.keepData = value
+	s.prune()
+	change := "zaentrum.io/keep-data=" + value
+	if value == "" {
+		change = "zaentrum.io/keep-data-"
+	}
+	s.kubectl("annotate", "--overwrite", addonObject(s.addon), change)
 }
 
 func (s *addonSubject) deleteObsolete() {
@@ -253,21 +283,21 @@ func (s *addonSubject) deleteObsolete() {
 
 func (s *addonSubject) reapply() {
 	annotations := ""
-	if s.keepData {
-		annotations = `zaentrum.io/keep-data: "true"`
+	if s.keepData != "" {
+		annotations = fmt.Sprintf("zaentrum.io/keep-data: %q", s.keepData)
 	}
 	s.apply(s.addonManifest(s.addon, s.values, annotations, ""))
 }
 
 func (s *addonSubject) upgrade(healthy bool) {
-	s.change(s.newValues(healthy))
+	s.confirmChange(s.newValues(healthy))
 	s.zae("addon upgrade %s %s", s.addon, s.values.flags())
 }
 
 // upgradeAtomic may delete the previous PVC only after the upgrade was accepted, some seconds after it became healthy.
 func (s *addonSubject) upgradeAtomic() {
 	previous := claims(s.values.claim)[0]
-	s.change(addonValues{claim: s.newName(), fault: "none"})
+	s.confirmChange(addonValues{claim: s.newName(), fault: "none"})
 	done := make(chan struct{})
 	defer close(done)
 	go func(addon string) {
@@ -304,18 +334,27 @@ func (s *addonSubject) addAtomic() {
 	s.zaeFails("%s --atomic --timeout 3s", s.addCommand())
 	if intact(s.get(addonObject(s.addon))) {
 		s.exists = true
+		s.mayInherit = true
 		s.change(s.values)
 		s.reapply()
 	}
 }
 
 func (s *addonSubject) kubectlDelete() {
-	if !s.keepData && s.chance(40) {
-		s.keepData = true
-		s.kubectl("annotate", addonObject(s.addon), "zaentrum.io/keep-data=true")
+	if s.chance(30) {
+		s.setKeepData("true")
 	}
+	s.deleteResource(s.keepData == "true")
+}
+
+func (s *addonSubject) pruneByGitOps() {
+	s.kubectl("label", addonObject(s.addon), fluxLabel+"=apps")
+	s.deleteResource(s.keepData != "false")
+}
+
+func (s *addonSubject) deleteResource(keep bool) {
 	cascade := s.cascade()
-	s.removed(s.keepData || cascade == "orphan")
+	s.removed(keep || cascade == "orphan")
 	s.delete(addonObject(s.addon), cascade)
 	if cascade == "orphan" {
 		s.leave(claims(s.kept...)...)
@@ -330,13 +369,17 @@ func (s *addonSubject) removed(keep bool) {
 		s.allow(claims(s.owned...)...)
 		s.deleted = s.owned
 	}
-	s.exists, s.keepData, s.owned, s.takenBack, s.lastReady = false, false, nil, "", addonValues{}
+	s.exists, s.keepData, s.owned, s.takenBack, s.lastReady = false, "", nil, "", addonValues{}
 }
 
 func (s *addonSubject) settle() {
 	switch {
 	case s.exists:
 		s.awaitRollout(s.addon, s.values)
+		if o := s.get(addonObject(s.addon)); s.mayInherit && o != nil {
+			s.keepData = o.GetAnnotations()["zaentrum.io/keep-data"]
+		}
+		s.mayInherit = false
 		s.protect(claims(s.values.claim)...)
 		for _, name := range s.obsolete() {
 			s.await(addonObject(s.addon), "still owns the obsolete PVC "+name, func(o *unstructured.Unstructured) bool {
