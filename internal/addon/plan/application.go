@@ -51,6 +51,22 @@ func AppImage(p *v1alpha1.Plan, repository string) string {
 	return ""
 }
 
+// ImageWithTag returns the first rendered image that has a tag, or "". Charts often add a v or a variant, as in v6.1-alpine.
+func ImageWithTag(p *v1alpha1.Plan, tag string) string {
+	if tag == "" {
+		return ""
+	}
+	for _, w := range p.Workloads {
+		for _, image := range w.Images {
+			_, rendered, _ := imageref.Parse(image)
+			if rendered == tag || strings.HasPrefix(strings.TrimPrefix(rendered, "v")+"-", tag+"-") {
+				return image
+			}
+		}
+	}
+	return ""
+}
+
 // AppVersion returns the application's version: the tag of its image if an admin can choose that, or else the chart's.
 func AppVersion(appImage, chartAppVersion string) string {
 	_, tag, _ := imageref.Parse(appImage)

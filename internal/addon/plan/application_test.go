@@ -75,3 +75,12 @@ func TestAppImage(t *testing.T) {
 		}
 	}
 }
+
+func TestImageWithTag(t *testing.T) {
+	p := &v1alpha1.Plan{Workloads: []v1alpha1.Workload{{Images: []string{"busybox", "proxy:6.10", "app:v6.1-alpine", "db:v7"}}}}
+	for tag, want := range map[string]string{"6.1": "app:v6.1-alpine", "6.10": "proxy:6.10", "v7": "db:v7", "6": "", "": ""} {
+		if got := plan.ImageWithTag(p, tag); got != want {
+			t.Errorf("tag %q: got %q, want %q", tag, got, want)
+		}
+	}
+}
