@@ -723,6 +723,10 @@ components:
         irreversible:
           description: Whether a failure will not be undone.
           type: boolean
+        keepsData:
+          description: Whether removing a failed first install keeps its PVCs, because
+            the addon has the annotation zaentrum.io/keep-data.
+          type: boolean
         note:
           description: Why the install cannot be undone, or what the rollback could
             not restore.

@@ -105,6 +105,8 @@ type AtomicStatus struct {
 	Deadline metav1.Time `json:"deadline"`
 	// Whether a failure will not be undone.
 	Irreversible bool `json:"irreversible,omitempty"`
+	// Whether removing a failed first install keeps its PVCs, because the addon has the annotation zaentrum.io/keep-data.
+	KeepsData bool `json:"keepsData,omitempty"`
 	// Why the install failed.
 	Reason string `json:"reason,omitempty"`
 	// Why the install cannot be undone, or what the rollback could not restore.

@@ -113,6 +113,20 @@ func TestAtomic_RemovesFailedFirstInstall(t *testing.T) {
 	}
 }
 
+func TestAtomic_ReportsThatAFailedFirstInstallKeepsItsData(t *testing.T) {
+	r := newHarness(t).newRevisions("first-install-kept")
+	r.run(0, "add --set migration=fail,size=1Gi --plan-only --yes")
+	r.kubectl("annotate", "zaddon/"+r.name, "zaentrum.io/keep-data=true")
+
+	result := r.run(1, "install --atomic --yes", "PersistentVolumeClaim/"+r.name+" is kept", "it was removed because --atomic is set")
+	if strings.Contains(result.Stderr, "this deletes") {
+		t.Errorf("the command announces a deletion: %s", result)
+	}
+	if got := r.get("pvc/"+r.name, ".metadata.name}{.metadata.deletionTimestamp"); got != r.name {
+		t.Errorf("the PVC is %q, want it to be kept", got)
+	}
+}
+
 // The rollback must find the PVC that the failed version renamed, and the archive that was deployed.
 func TestAtomic_SurvivesInterrupt(t *testing.T) {
 	r := newHarness(t).newRevisions("interrupted")
