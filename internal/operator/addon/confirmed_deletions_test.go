@@ -106,6 +106,18 @@ func TestConfirmedDeletion_NeverAppliesToALaterChange(t *testing.T) {
 			setClaim("new")
 			h.waitPhase("db", v1alpha1.PhaseInstalling)
 		},
+		"a guardrail refuses the render that has it": func(h *fixture, setClaim func(string)) {
+			taken := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "db-old"}}
+			taken.Spec.Ports = []corev1.ServicePort{{Port: 80}}
+			h.must(h.Create(h.Context(), taken))
+			setClaim("old")
+			h.waitMessage("db", v1alpha1.PhaseFailed, "Service/db-old")
+			if a := h.getAddon("db"); fmt.Sprint(plan.ProtectedClaims(a, a.Status.PendingPrune)) != oldClaim {
+				h.Errorf("after a refused revert, %v are pending deletion, and the PVC is not listed as kept", a.Status.PendingPrune)
+			}
+			setClaim("new")
+			h.waitPhase("db", v1alpha1.PhaseInstalling)
+		},
 		"keep-data is set and removed": func(h *fixture, _ func(string)) {
 			h.annotateKeepData("true")
 			h.waitConfirmationEnded()
