@@ -151,7 +151,7 @@ func (h *harness) addCorkboard(name string) {
 	h.must(os.CopyFS(wrapped, os.DirFS("testdata/jobs/corkboard")))
 	h.must(os.WriteFile(filepath.Join(wrapped, "values.yaml"), []byte("{title: one, image: "+h.Image("busybox:1")+"}"), 0o600))
 	wrapper := filepath.Join(h.TempDir(), name)
-	h.run(0, "addon init "+wrapper+" --chart "+wrapped)
+	h.run(0, "addon init "+name+" --dir "+wrapper+" --chart "+wrapped)
 	h.run(0, "addon add "+wrapper+" --yes --wait")
 }
 
