@@ -101,6 +101,7 @@ const (
 	DetailDataDeleted = "data-deleted"         // data is deleted
 	DetailKept        = "object-kept"          // an object is kept instead of deleted
 	DetailTakenBack   = "object-taken-back"    // an object that was kept earlier is used again, with its data
+	DetailEmptyClaim  = "claim-returns-empty"  // a rollback creates a PVC again that was deleted, without its data
 	DetailOverwritten = "secret-overwritten"   // an adopted Secret gets different data
 	DetailGenerated   = "value-generated"      // a value is generated
 	DetailKeyReplaced = "key-replaced"         // a deployed random key gets another value

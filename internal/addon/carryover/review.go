@@ -151,6 +151,7 @@ func ReviewRollback(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon, same SameValue,
 	target := history[i]
 	reviewSecrets(p, a, target, same)
 	reviewUnset(p, a, target, facts)
+	reviewClaims(p, a)
 	if i > 0 && !target.Ready {
 		addWarning(p, v1alpha1.DetailNeverReady, "", fmt.Sprintf("revision %d was never ready, and may fail again", target.Revision))
 	}
@@ -164,6 +165,17 @@ func ReviewRollback(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon, same SameValue,
 	if wider := widenings(target.Route, a.DesiredRoute()); wider != "" {
 		text := fmt.Sprintf("the access stays wider than revision %d had it (%s)", target.Revision, wider)
 		addWarning(p, v1alpha1.DetailWiderThanRevision, "", text)
+	}
+}
+
+// reviewClaims reports the PVCs that a rollback creates. A PVC that was kept still exists, so the plan does not add it.
+func reviewClaims(p *v1alpha1.Plan, a *v1alpha1.ZaentrumAddon) {
+	text := "no longer exists, and returns empty"
+	if backups := a.Status.Backups; backups != nil && backups.Last != nil {
+		text += "; to restore a backup of the revision, roll back with data instead"
+	}
+	for _, claim := range plan.Data(p.Changes.Added) {
+		plan.AddEffect(p, v1alpha1.DetailEmptyClaim, claim, text)
 	}
 }
 

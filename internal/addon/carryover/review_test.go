@@ -7,6 +7,7 @@ import (
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/base/effect"
 )
 
 func TestReviewReplacement(t *testing.T) {
@@ -95,6 +96,45 @@ func TestReviewRollback_WarnsOfTheRevision(t *testing.T) {
 		ReviewRollback(&p, a, sameKey, factsFor(t, declaresToken, declaresToken))
 		if got := detailIDs(&p); got != tc.want {
 			t.Errorf("%s: the plan has %q, want %q", name, got, tc.want)
+		}
+	}
+}
+
+func TestReviewRollback_ReportsEmptyClaims(t *testing.T) {
+	claim := v1alpha1.ObjectRef{Kind: "PersistentVolumeClaim", Name: "data"}
+	config := v1alpha1.ObjectRef{Kind: "ConfigMap", Name: "config"}
+	const empty = "PersistentVolumeClaim/data no longer exists, and returns empty"
+	type objects = []v1alpha1.ObjectRef
+	for name, tc := range map[string]struct {
+		annotation string
+		added      objects
+		backups    *v1alpha1.AddonBackups
+		want       []string
+	}{
+		"a deleted PVC":       {"0:1", objects{claim, config}, nil, []string{empty}},
+		"an empty repository": {"0:1", objects{claim}, &v1alpha1.AddonBackups{}, []string{empty}},
+		"a backup": {
+			"0:1", objects{claim}, &v1alpha1.AddonBackups{Last: &v1alpha1.Backup{}},
+			[]string{empty + "; to restore a backup of the revision, roll back with data instead"},
+		},
+		"a kept PVC":     {"0:1", objects{config}, nil, nil},
+		"not a rollback": {"", objects{claim}, nil, nil},
+	} {
+		a := shopWith(nil)
+		a.Annotations = map[string]string{v1alpha1.AnnotationRollback: tc.annotation}
+		a.Status.History = []v1alpha1.Installation{{Revision: 2}, {Revision: 1, Ready: true}}
+		a.Status.Backups = tc.backups
+
+		p := v1alpha1.Plan{Objects: objects{claim, config}, Changes: v1alpha1.Changes{Added: tc.added}}
+		ReviewRollback(&p, a, sameKey, factsFor(t, declaresToken, declaresToken))
+		var got []string
+		for _, entry := range plan.Summarize(&p).Entries {
+			if entry.Alert == effect.AlertEmptyVolume && entry.Confirm {
+				got = append(got, entry.Message)
+			}
+		}
+		if !slices.Equal(got, tc.want) {
+			t.Errorf("%s: got the alerts %q, want %q", name, got, tc.want)
 		}
 	}
 }

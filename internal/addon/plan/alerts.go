@@ -22,6 +22,7 @@ var decisions = map[string]string{
 	v1alpha1.DetailBindingReturns: effect.AlertSecret,
 	v1alpha1.DetailSecretCleared:  effect.AlertSecret,
 	v1alpha1.DetailNeverReady:     effect.AlertNeverReady,
+	v1alpha1.DetailEmptyClaim:     effect.AlertEmptyVolume,
 
 	v1alpha1.DetailSecretMissing:    effect.AlertMissingSecret,
 	v1alpha1.DetailSecretLeftOut:    effect.AlertMissingSecret,

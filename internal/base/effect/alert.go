@@ -8,6 +8,7 @@ const (
 	AlertSecret        = "Earlier secret"
 	AlertMissingSecret = "Missing secret"
 	AlertNeverReady    = "Never ready"
+	AlertEmptyVolume   = "Empty volume"
 	AlertAccess        = "Access"
 	AlertAddress       = "Address change"
 	AlertDowntime      = "Downtime"
