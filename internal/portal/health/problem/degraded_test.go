@@ -1,6 +1,8 @@
 package problem
 
 import (
+	"cmp"
+	"slices"
 	"testing"
 	"time"
 
@@ -161,5 +163,68 @@ func TestAddonDegraded_CallsAnOutageDown(t *testing.T) {
 		if one != tc.one || several != tc.several {
 			t.Errorf("with %d ready pods: got %q and %q, want %q and %q", tc.ready, one, several, tc.one, tc.several)
 		}
+	}
+}
+
+func TestAddonDegraded_StartsWithTheCause(t *testing.T) {
+	const symptom = "Deployment/api: 0 of 1 pods available"
+	api := v1alpha1.Component{Kind: "Deployment", Name: "api", Desired: 1, Reason: "0 of 1 pods available"}
+	db := func(ready int32, code string) v1alpha1.Component {
+		return v1alpha1.Component{Kind: "Deployment", Name: "db", Ready: ready, Desired: 1, Failing: true, Code: code, Reason: code}
+	}
+	failed := v1alpha1.JobRun{Name: "migrate", State: v1alpha1.JobFailed, Reason: "BackoffLimitExceeded"}
+	crashing := v1alpha1.JobRun{Name: "migrate", State: v1alpha1.JobRunning, Reason: "CrashLoopBackOff", LastExit: "exit code 1"}
+	waiting := v1alpha1.JobRun{Name: "migrate", State: v1alpha1.JobWaiting, Reason: "waiting for the previous Job"}
+
+	for name, tc := range map[string]struct {
+		other                     v1alpha1.Component
+		job                       v1alpha1.JobRun
+		serviceDown, duringChange bool
+		message, cause, reason    string
+	}{
+		"no other fault":        {job: waiting},
+		"another component":     {other: db(0, "CrashLoopBackOff"), cause: "Deployment/db: CrashLoopBackOff; ", reason: "CrashLoopBackOff"},
+		"one that still serves": {other: db(1, "ImagePullBackOff")},
+		"a failed Job":          {job: failed, cause: "Job/migrate failed: BackoffLimitExceeded; "},
+		"a component that the Job needs": {
+			other: db(0, "Unschedulable"), job: failed, cause: "Deployment/db: Unschedulable; ", reason: "Unschedulable",
+		},
+		"a service":                  {serviceDown: true, cause: "its service postgres/main is down; "},
+		"a service, during a change": {serviceDown: true, duringChange: true, cause: "its service postgres/main is down; "},
+		"a Job, during a change":     {job: crashing, duringChange: true, cause: "Job/migrate: exit code 1; "},
+		"a message with the cause":   {other: db(0, "CrashLoopBackOff"), message: "Deployment/db: CrashLoopBackOff"},
+		"a message about the data":   {other: db(0, "Unschedulable"), message: "PersistentVolumeClaim/data is being deleted"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			i := healthy()
+			i.failUpgrade()
+			if tc.duringChange {
+				i.recreate(10 * time.Minute)
+			}
+			if tc.serviceDown {
+				i.crashDatabase()
+			}
+			status := &i.addon.Status
+			status.Message = cmp.Or(tc.message, symptom)
+			for c := range status.Conditions {
+				status.Conditions[c].Message = status.Message
+			}
+			status.Components = []v1alpha1.Component{api, tc.other}
+			status.Components[0].Failing = !tc.duringChange
+			status.Jobs = []v1alpha1.JobRun{tc.job}
+
+			problems := Find(&i.Input)
+			at := slices.IndexFunc(problems, func(p apitype.HealthProblem) bool { return p.Kind == kindAddonDegraded })
+			if at < 0 {
+				t.Fatalf("got the problems %+v, want addon-degraded", problems)
+			}
+			got := problems[at]
+			if want := tc.cause + status.Message; got.Detail != want {
+				t.Errorf("got the detail %q, want %q", got.Detail, want)
+			}
+			if tc.reason != "" && got.Reason != tc.reason {
+				t.Errorf("got the reason %q, want %q", got.Reason, tc.reason)
+			}
+		})
 	}
 }
