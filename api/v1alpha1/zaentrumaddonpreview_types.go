@@ -153,6 +153,10 @@ type KeptObject struct {
 	// +optional
 	Access string `json:"access,omitempty"`
 
+	// ChartName is the name in the Chart.yaml of the removed addon, if it was recorded.
+	// +optional
+	ChartName string `json:"chartName,omitempty"`
+
 	// Version is the removed addon's chart version, if it was recorded together with its plain values.
 	// +optional
 	Version string `json:"version,omitempty"`

@@ -82,6 +82,7 @@ func (r *reconciler) addRecorded(ctx context.Context, addons addonReader, namesp
 			}
 		}
 		object.Access = recorded.Access
+		object.ChartName = recorded.ChartName
 		object.Version = recorded.Version
 		object.OnlySecrets = recorded.OnlySecrets
 	}
@@ -101,6 +102,9 @@ func (r *reconciler) describeRecord(ctx context.Context, addons addonReader, add
 
 	if record.Route.Isolated() {
 		out.Access = route.DescribeAccess(record.Route) + route.DescribeOpenings(record.Route)
+	}
+	if record.Revision != nil {
+		out.ChartName = record.Revision.ChartName
 	}
 	if record.Revision != nil && !record.Revision.ValuesLeftOut {
 		out.Version = record.Revision.Version

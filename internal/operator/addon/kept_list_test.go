@@ -15,8 +15,8 @@ import (
 	"zaentrum.io/zae/internal/operator/addon/resources"
 )
 
-func TestListKept_ReadsEachAddonOnce(t *testing.T) {
-	const claims = 5
+// withKeptClaims returns a cluster in which the addon notes has left PVCs.
+func withKeptClaims(claims int) *fake.ClientBuilder {
 	builder := fake.NewClientBuilder().WithScheme(operator.Scheme())
 	builder.WithIndex(&corev1.Secret{}, resources.IndexAddon, func(client.Object) []string { return nil })
 	for i := range claims {
@@ -27,7 +27,29 @@ func TestListKept_ReadsEachAddonOnce(t *testing.T) {
 			Annotations: map[string]string{v1alpha1.AnnotationOwner: v1alpha1.OwnerKept},
 		}})
 	}
+	return builder
+}
 
+func TestListKept_NamesTheChart(t *testing.T) {
+	const record = `{"formatVersion":1,"updatedAt":"2026-01-02T03:04:05Z","revision":{"chartName":"memos","version":"1.2.0","valuesLeftOut":true}}`
+	cluster := withKeptClaims(1).WithObjects(&corev1.ConfigMap{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "zaentrum", Name: v1alpha1.RecordName("notes")},
+		Data:       map[string]string{"record.json": record},
+	}).Build()
+	r := &reconciler{planner: &planner{environment: environment{live: cluster}, client: cluster}}
+
+	status, err := r.listKept(t.Context(), "zaentrum")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(status.Kept) != 1 || status.Kept[0].ChartName != "memos" {
+		t.Errorf("listed %+v, want one object of the chart memos", status.Kept)
+	}
+}
+
+func TestListKept_ReadsEachAddonOnce(t *testing.T) {
+	const claims = 5
+	builder := withKeptClaims(claims)
 	reads := 0
 	builder.WithInterceptorFuncs(interceptor.Funcs{
 		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, into client.Object, opts ...client.GetOption) error {

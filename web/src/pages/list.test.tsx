@@ -248,11 +248,24 @@ describe('addon list', () => {
 
   it('lists the data that removed addons kept', async () => {
     instance.always('GET /addon-kept-objects', () =>
-      json({ objects: [{ addon: 'notes', kind: 'PersistentVolumeClaim', name: 'notes-data', size: '1Gi' }] }),
+      json({
+        objects: [
+          {
+            addon: 'notes',
+            kind: 'PersistentVolumeClaim',
+            name: 'notes-data',
+            size: '1Gi',
+            chartName: 'memos',
+            version: '1.2.0',
+          },
+        ],
+      }),
     )
     visit(instance, { page: 'list' })
     fireEvent.click(await screen.findByRole('link', { name: 'Data kept by removed addons' }))
-    await screen.findByRole('row', { name: 'notes PersistentVolumeClaim/notes-data 1Gi Add an addon named notes' })
+    await screen.findByRole('row', {
+      name: 'notes PersistentVolumeClaim/notes-data memos 1.2.0 1Gi Add an addon named notes',
+    })
   })
 
   it('names the namespace of kept data, and links to the services', async () => {
