@@ -56,6 +56,14 @@ it('shows an addon that is down during a change, and offers neither a silence no
   expect(screen.queryByRole('button', { name: /^(Silence|Roll back)/ })).toBeNull()
 })
 
+it('states when a problem began', async () => {
+  const since = new Date(Date.now() - 120_000).toISOString()
+  instance.problems = [healthProblem('addon', 'notes', { summary: 'addon notes is down', since })]
+  visit(instance, { page: 'addon', name: 'notes' })
+  const summary = await screen.findByText('Addon notes is down')
+  expect(summary.parentElement?.textContent).toContain('is down · began 2 min ago')
+})
+
 it('reports a list that cannot be read', async () => {
   instance.always('GET /problems', () => problem(500, 'internal', 'it broke'))
   visit(instance, { page: 'list' })

@@ -70,7 +70,7 @@ export function ProblemItem({ problem, onChanged }: Props) {
         <p>
           {outage ? <Badge plain>Outage</Badge> : null} <strong>{sentence(summary, object.name)}</strong>{' '}
           <span className="small soft problem-time">
-            <Ago at={since} now={now} />
+            · began <Ago at={since} now={now} />
             {silencedUntil ? ` · silenced until ${new Date(silencedUntil).toLocaleString()}` : ''}
           </span>
         </p>
