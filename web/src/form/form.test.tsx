@@ -95,6 +95,38 @@ it('debounces edits and preserves other values', async () => {
   expect(sent).toEqual([{ values: { a: { ...(doc.values.a as object), f: 'hello' } } }])
 })
 
+it('keeps Extra values open when its text is emptied', async () => {
+  const { sent, user, debounce } = renderForm(addonOf('flat', { values: { unknown: 1 } }))
+  const area = screen.getByLabelText('YAML or JSON')
+  await user.clear(area)
+  debounce()
+  expect(sent).toEqual([{ values: {} }])
+  expect(area.closest('details')?.open).toBe(true)
+})
+
+it('does not call an input optional while the plan requires it, and does not move it', async () => {
+  const host = {
+    path: 'host',
+    type: 'string',
+    order: 0,
+    secret: false,
+    required: false,
+    requiredInGroup: false,
+  } as const
+  const inputs = (state: 'unset' | 'missing' | 'set') => [{ ...host, requiredWhen: 'when mail is true', state }]
+  const { user, answer } = renderForm(addonOf('flat', { inputs: inputs('unset'), groups: [], values: {} }))
+  const heading = () => screen.getByRole('heading', { level: 3 }).textContent
+  const field = control('host')
+  expect(heading()).toBe('Optional')
+
+  answer({ inputs: inputs('missing') })
+  expect(heading()).toBe('Other inputs')
+  await user.type(field, 'smtp')
+  answer({ inputs: inputs('set'), values: { host: 'smtp' } })
+  expect(heading()).toBe('Other inputs')
+  expect(document.activeElement).toBe(field)
+})
+
 it('prunes empty groups on clear', async () => {
   const { sent, user, debounce } = renderForm(addonOf('contract-installed'))
   await user.clear(control('worker.replicas'))

@@ -140,7 +140,7 @@ export function InstallForm(props: InstallFormProps) {
     >
       <div className="form">
         <SectionContents section={form.root} {...parts} />
-        <details className="form-group" open={others || form.fields.length === 0}>
+        <ExtraGroup expanded={others || form.fields.length === 0}>
           <summary>
             <span className="form-group-title">{form.fields.length === 0 ? 'Values' : 'Extra values'}</span>
           </summary>
@@ -173,10 +173,28 @@ export function InstallForm(props: InstallFormProps) {
               onLeave={onLeave}
             />
           </div>
-        </details>
+        </ExtraGroup>
       </div>
     </Card>
   )
+}
+
+function ExtraGroup({ expanded, children }: { expanded: boolean; children: ReactNode }) {
+  const box = useExpansion(expanded)
+  return (
+    <details className="form-group" ref={box}>
+      {children}
+    </details>
+  )
+}
+
+/** Returns a ref for a group that opens whenever `reason` changes to a truthy value. Only the user closes it. */
+function useExpansion(reason: boolean | number) {
+  const box = useRef<HTMLDetailsElement>(null)
+  useLayoutEffect(() => {
+    if (reason && box.current) box.current.open = true
+  }, [reason])
+  return box
 }
 
 /** Rebuilds the form only when the schema changes, not on every status update. */
@@ -250,13 +268,22 @@ function SectionContents({ section, ...props }: FormProps & { section: Section }
   if (required.length === 0 && !isRoot) return section.parts.map(render)
   const optional = section.parts.filter((part) => !isRequired(part))
   const ungrouped = optional.filter((part) => 'field' in part)
+  // Other values can make an input required. The heading changes then, because moving the input would take its focus.
+  const heading = (parts: Part[]) =>
+    fieldsIn(parts).some((f) => isRequiredNow(f, props)) ? 'Other inputs' : 'Optional'
   return (
     <>
       {required.map(render)}
-      {isRoot && optional.length > 0 ? <h3 className="form-optional">Optional</h3> : null}
+      {isRoot && optional.length > 0 ? <h3 className="form-optional">{heading(optional)}</h3> : null}
       {ungrouped.length > 0 ? (
         <FieldGroup
-          section={{ id: section.id, keys: [], title: isRoot ? 'General' : 'Optional', open: false, parts: ungrouped }}
+          section={{
+            id: section.id,
+            keys: [],
+            title: isRoot ? 'General' : heading(ungrouped),
+            open: false,
+            parts: ungrouped,
+          }}
           {...props}
         >
           {ungrouped.map(render)}
@@ -266,6 +293,18 @@ function SectionContents({ section, ...props }: FormProps & { section: Section }
     </>
   )
 }
+
+/** Whether the plan needs an input, or may need the value that it has. */
+function isRequiredNow({ id, input }: Field, { doc, needed }: FormProps): boolean {
+  const state = stateOf(doc, input)
+  if (state === 'missing' || needed.has(id)) return true
+  const conditional = Boolean(input.requiredWhen) || input.requiredInGroup
+  return conditional && !input.generate && state === 'set'
+}
+
+/** The form's inputs are those of its schema, so their states can be outdated. */
+const stateOf = (doc: AddonChart, { order, path }: Input) =>
+  doc.inputs?.find((input) => input.order === order && input.path === path)?.state
 
 function FormField({
   field,
@@ -287,7 +326,7 @@ function FormField({
   onDone,
 }: FormProps & { field: Field; group: string }) {
   const { input } = field
-  const state = (doc.inputs ?? noInputs).find((i) => i.order === input.order && i.path === input.path)?.state
+  const state = stateOf(doc, input)
   const ref = input.keys ? undefined : getOwn(doc.secretRefs, input.path)
   // The plan may predate setting this secret.
   const stalePlan = ref !== undefined && state === 'missing' && stale
@@ -413,10 +452,7 @@ function FieldGroup({ section, children, ...parts }: FormProps & { section: Sect
   )
   const [open] = useState(isRequired({ section }) || given || unresolved > 0)
   const changed = before ? fields.some((f) => isChanged(f, now, doc, before)) : false
-  const box = useRef<HTMLDetailsElement>(null)
-  useEffect(() => {
-    if ((given || unresolved > 0) && box.current) box.current.open = true
-  }, [given, unresolved])
+  const box = useExpansion(unresolved || given)
   const there = getIn(values, section.keys)
   return (
     <details className={section.keys.length > maxIndent ? 'form-group deep' : 'form-group'} ref={box} open={open}>
