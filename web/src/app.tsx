@@ -295,7 +295,11 @@ function Settings({
     setShownFlashes(flashes)
   }
   const appsDomain = availability?.appsDomain
-  const services = useMemo(() => ({ api, flash, isAdmin: !isViewer, appsDomain }), [api, flash, isViewer, appsDomain])
+  const username = me?.username
+  const services = useMemo(
+    () => ({ api, flash, isAdmin: !isViewer, username, appsDomain }),
+    [api, flash, isViewer, username, appsDomain],
+  )
 
   if (error?.status === 403) return null
   return (

@@ -5,6 +5,7 @@ import {
   useEffect,
   useLayoutEffect,
   useMemo,
+  useRef,
   useState,
   useSyncExternalStore,
   type AnchorHTMLAttributes,
@@ -133,7 +134,13 @@ interface Router {
   route: Route
   /** With `replace`, no history entry is added. */
   go: (to: Route, options?: NavigateOptions) => void
+  /** Like `go`, but the guard may ask the user first. */
+  leave: (to: Route, options?: NavigateOptions) => void
+  setGuard: (guard: Guard | undefined) => void
 }
+
+/** Calls `proceed`, now or later, unless the user decides to stay. */
+type Guard = (to: Route, proceed: () => void) => void
 
 const Context = createContext<Router | undefined>(undefined)
 
@@ -173,7 +180,18 @@ export function RouterProvider({ children }: { children: ReactNode }) {
     else if (path !== window.location.pathname) window.history.pushState({ from: window.location.pathname }, '', path)
     window.dispatchEvent(new Event(navigateEvent))
   }, [])
-  const router = useMemo(() => ({ route, go }), [route, go])
+  const guard = useRef<Guard>(undefined)
+  const setGuard = useCallback((next: Guard | undefined) => {
+    guard.current = next
+  }, [])
+  const leave = useCallback(
+    (to: Route, options?: NavigateOptions) => {
+      if (guard.current) guard.current(to, () => go(to, options))
+      else go(to, options)
+    },
+    [go],
+  )
+  const router = useMemo(() => ({ route, go, leave, setGuard }), [route, go, leave, setGuard])
   return <Context value={router}>{children}</Context>
 }
 
@@ -192,6 +210,15 @@ export function useIsCurrentPage(): () => boolean {
   return useCallback(() => window.location.pathname === at, [at])
 }
 
+/** Lets `guard` decide about links while the component is mounted. Only one component may have a guard. */
+export function useLeaveGuard(guard: Guard) {
+  const { setGuard } = useRouter()
+  useLayoutEffect(() => {
+    setGuard(guard)
+    return () => setGuard(undefined)
+  })
+}
+
 interface LinkProps extends Omit<AnchorHTMLAttributes<HTMLAnchorElement>, 'href'> {
   to: Route
   /** Treat as back navigation. */
@@ -201,12 +228,12 @@ interface LinkProps extends Omit<AnchorHTMLAttributes<HTMLAnchorElement>, 'href'
 
 /** Client-side link. Clicks with a modifier key keep the browser's default behavior. */
 export function Link({ to, back, onClick, children, ...rest }: LinkProps) {
-  const { go } = useRouter()
+  const { leave } = useRouter()
   const press = (e: MouseEvent<HTMLAnchorElement>) => {
     onClick?.(e)
     if (e.defaultPrevented || e.button !== 0 || e.metaKey || e.ctrlKey || e.shiftKey || e.altKey) return
     e.preventDefault()
-    go(to, back ? { back } : undefined)
+    leave(to, back ? { back } : undefined)
   }
   return (
     <a {...rest} href={pathOf(to)} onClick={press}>
@@ -225,4 +252,9 @@ export function usePage(title: string, heading: React.RefObject<HTMLElement | nu
     window.scrollTo(0, 0)
     heading.current?.focus({ preventScroll: true })
   }, [key, heading])
+}
+
+/** Moves the focus to the page's heading. Call it when the focused control is about to be removed. */
+export function focusHeading() {
+  document.querySelector<HTMLElement>('main h1')?.focus({ preventScroll: true })
 }

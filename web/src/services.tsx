@@ -13,6 +13,8 @@ export interface Services {
   flash: (flash: Flash) => void
   /** False for a viewer, who cannot write or read values, previews and logs. */
   isAdmin: boolean
+  /** The name that the server records as the author of the user's changes, if it is known. */
+  username?: string | undefined
   /** The domain under which isolated addons are served, if the installation has one. */
   appsDomain?: string | undefined
 }

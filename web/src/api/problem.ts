@@ -72,6 +72,10 @@ export function providerUnavailable(): ApiError {
 /** Whether a gateway may have lost the server's response. CDNs use the statuses 520 to 530 for that. */
 export const isGatewayStatus = (status: number) => status === 502 || status === 504 || (status >= 520 && status <= 530)
 
+/** Whether a write may have succeeded although its request failed. */
+export const isResponseLost = ({ code, status }: ApiError) =>
+  code === 'unreachable' || code === 'in-flight' || isGatewayStatus(status)
+
 /** Returns no fields unless the body can be the API's. A 5xx in another media type is a proxy's, even if it has a code. */
 async function readProblem(res: Response): Promise<Partial<Problem>> {
   const mediaType = res.status >= 500 ? 'application/problem+json' : 'json'

@@ -9,9 +9,9 @@ import {
   type ReactNode,
   type SetStateAction,
 } from 'react'
-import { useRouter, type Route } from '../router'
+import { pathOf, useLeaveGuard, useRouter, type Route } from '../router'
 import type { Draft } from './draft'
-import { useEvent } from '../ui'
+import { Button, Dialog, useEvent } from '../ui'
 
 const DraftContext = createContext<[Draft | undefined, Dispatch<SetStateAction<Draft | undefined>>]>([
   undefined,
@@ -20,18 +20,71 @@ const DraftContext = createContext<[Draft | undefined, Dispatch<SetStateAction<D
 
 export const useDraft = () => useContext(DraftContext)
 
-/** Holds the draft while the user works on it. Any other page drops it, so it cannot end up in a later change. */
+/** While typing, a field has text that is not in the draft. While writing, the draft is being stored. */
+type Activity = 'idle' | 'typing' | 'writing'
+
+const ActivityContext = createContext<(activity: Activity) => void>(() => undefined)
+
+/** Reports what the editor is doing, which decides whether leaving the page loses edits. */
+export function useEditorActivity(activity: Activity) {
+  const setActivity = useContext(ActivityContext)
+  useLayoutEffect(() => {
+    setActivity(activity)
+    return () => setActivity('idle')
+  }, [activity, setActivity])
+}
+
+/**
+ * Holds the draft while the user works on it. Any other page drops it, so it cannot end up in a later change. A link to
+ * such a page asks first.
+ */
 export function DraftProvider({ children }: { children: ReactNode }) {
   const { route } = useRouter()
   const state = useState<Draft>()
   const [draft, setDraft] = state
+  const [activity, setActivity] = useState<Activity>('idle')
+  const [leaving, setLeaving] = useState<{ proceed: () => void }>()
   const [lastRoute, setLastRoute] = useState(route)
   if (route !== lastRoute) {
     setLastRoute(route)
+    setLeaving(undefined)
     if (draft && !continues(draft, route)) setDraft(undefined)
   }
-  useUnloadWarning(draft !== undefined)
-  return <DraftContext value={state}>{children}</DraftContext>
+  useUnloadWarning(draft !== undefined || activity === 'typing')
+  useLeaveGuard((to, proceed) => {
+    const stays = pathOf(to) === pathOf(route)
+    if (!stays && losesEdits(draft, activity, to)) setLeaving({ proceed })
+    else proceed()
+  })
+  return (
+    <DraftContext value={state}>
+      <ActivityContext value={setActivity}>{children}</ActivityContext>
+      {leaving ? <LeaveDialog onLeave={leaving.proceed} onStay={() => setLeaving(undefined)} /> : null}
+    </DraftContext>
+  )
+}
+
+function LeaveDialog({ onLeave, onStay }: { onLeave: () => void; onStay: () => void }) {
+  return (
+    <Dialog
+      title="Discard your edits?"
+      closeText="Keep editing"
+      onClose={onStay}
+      actions={
+        <Button variant="danger" onClick={onLeave}>
+          Discard and leave
+        </Button>
+      }
+    >
+      <p>They have not been applied, and are lost if you leave this page.</p>
+    </Dialog>
+  )
+}
+
+function losesEdits(draft: Draft | undefined, activity: Activity, to: Route): boolean {
+  if (activity === 'writing') return false // the write continues in the background
+  if (draft && continues(draft, to)) return false
+  return activity === 'typing' || draft?.edited === true
 }
 
 function continues(draft: Draft, route: Route): boolean {

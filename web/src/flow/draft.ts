@@ -31,6 +31,8 @@ export interface Draft {
   inherited?: Inherited | undefined
   /** The chart's services were preselected, so an input that is empty now was cleared by the user. */
   servicesSuggested?: boolean
+  /** The user has entered inputs, so leaving the draft needs a confirmation. */
+  edited?: boolean | undefined
   /** Set if the patch restores a revision. The notes list what it cannot restore. */
   rollback?: { notes: string[]; target?: Install; secrets?: SecretsChoice | undefined }
 }

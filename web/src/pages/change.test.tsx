@@ -1,8 +1,8 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
-import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { Input, Plan } from '../api/types'
 import { fakeClock } from '../testing/clock'
-import { FakeServer, pending, problem } from '../testing/fake-server'
+import { FakeServer, pending, problem, type RecordedRequest } from '../testing/fake-server'
 import { click, waitForPage, allPageText, visit } from '../testing/visit'
 
 const secret = 'postgres://example:canary-93@db/x'
@@ -435,6 +435,7 @@ describe('editing', () => {
     await ready()
     expect(mayUnload()).toBe(false)
     fireEvent.click(screen.getByRole('link', { name: 'example' }))
+    await click('Discard and leave')
     await click('Edit values')
     await screen.findByText('No changes yet')
     expect(mayUnload()).toBe(true)
@@ -448,8 +449,50 @@ describe('editing', () => {
     fireEvent.click(await screen.findByRole('link', { name: 'Values for example' }))
     const replicas = await screen.findByLabelText<HTMLInputElement>('Replicas')
     expect(replicas.value).toBe('3')
+    act(() => screen.getByRole('button', { name: 'Discard edits' }).focus())
     await click('Discard edits')
     expect(replicas.value).toBe('')
+    await waitForPage('Values for example')
+  })
+
+  it.each([
+    ['an edit', 'example', '3', true],
+    ['an edit', 'Rules', '3', true],
+    ['text that is being typed', 'example', '3', false],
+    ['invalid text', 'example', '9', true],
+  ])('asks before it discards %s for the link %s', async (_, link, value, leavesField) => {
+    visit(instance, { page: 'values', name: 'example' })
+    const replicas = await screen.findByLabelText<HTMLInputElement>('Replicas')
+    enter('Replicas', value, leavesField)
+    fireEvent.click(screen.getByRole('link', { name: link }))
+    await click('Keep editing')
+    expect([screen.queryByRole('dialog'), replicas.isConnected, replicas.value]).toEqual([null, true, value])
+
+    fireEvent.click(screen.getByRole('link', { name: link }))
+    await click('Discard and leave')
+    await waitForPage(link)
+    expect(screen.queryByRole('dialog')).toBeNull()
+  })
+
+  it('leaves an upgrade’s plan without asking if no input was edited', async () => {
+    visit(instance, { page: 'upgrade', name: 'example' })
+    await click('Review plan')
+    await screen.findByRole('region', { name: 'Images and ports table' })
+    fireEvent.click(screen.getByRole('link', { name: 'example' }))
+    await waitForPage('example')
+  })
+
+  it.each([true, false])('orders the plan’s sections as they are shown (single column: %s)', async (matches) => {
+    const media = vi
+      .spyOn(window, 'matchMedia')
+      .mockReturnValue({ ...window.matchMedia(''), matches, addEventListener: vi.fn(), removeEventListener: vi.fn() })
+    onTestFinished(() => media.mockRestore())
+    await editReplicas()
+    await ready()
+    const parts = ['What changes', 'Inputs', 'Workloads']
+    const titles = [...document.querySelectorAll('h2, summary')].map((e) => e.textContent)
+    const order = titles.flatMap((title) => parts.filter((part) => title.startsWith(part)))
+    expect(order).toEqual(matches ? parts : ['What changes', 'Workloads', 'Inputs'])
   })
 
   it('ignores the preview of an earlier edit', async () => {
@@ -566,6 +609,56 @@ describe('editing', () => {
   })
 })
 
+describe('a write whose responses are lost', () => {
+  /** Applies an edit. The server runs `handle` for the first attempt, and no response arrives. */
+  async function applyWithoutResponse(handle: (request: RecordedRequest) => void) {
+    const lose = () => Promise.reject(new TypeError('Failed to fetch'))
+    instance.once('PATCH', (request) => {
+      handle(request)
+      return lose()
+    })
+    instance.always('PATCH', lose)
+    await editReplicas()
+    await apply()
+    await act(() => vi.advanceTimersByTimeAsync(5000))
+  }
+
+  it('can be installed if it was saved', async () => {
+    await applyWithoutResponse((request) => instance.handle(request))
+    await screen.findByText('Your change was saved, but not installed')
+    expect(screen.queryByText(/another user/)).toBeNull()
+    await confirm()
+    expect(instance.get('example')).toMatchObject({ suspended: false, values: three })
+  })
+
+  it('can be discarded if it is found to be saved later', async () => {
+    let save = () => {}
+    await applyWithoutResponse((request) => (save = () => instance.handle(request)))
+    await screen.findByText('The server did not respond')
+    save()
+    await screen.findByText('Your change was saved, but not installed')
+    await click('Discard pending change')
+    await click('Discard')
+    await screen.findByText('No changes yet')
+    expect(screen.queryByText(/saved, but not installed/)).toBeNull()
+    expect(instance.get('example')).toMatchObject({ suspended: false, values: {} })
+  })
+
+  it.each([
+    ['other values', { values: { theirs: 1 } }],
+    ['another secret', { secretRefs: { 'database.url': { name: 'theirs' } } }],
+    ['another author', { pending: { ...pending, changedBy: 'grace' } }],
+    ['a later generation', { generation: 3 }],
+  ])('is a conflict if the stored change has %s', async (_, theirs) => {
+    instance.always('GET /me', () => Response.json({ isAdmin: true, username: 'ada' }))
+    await applyWithoutResponse(() =>
+      instance.put('example', { generation: 2, suspended: true, pending, values: three, ...theirs }),
+    )
+    await screen.findByText('example was changed by another user')
+    expect(screen.queryByText(/saved, but not installed/)).toBeNull()
+  })
+})
+
 describe('a pending change', () => {
   const undecided = 'Include or discard the pending change first'
   beforeEach(() => {
@@ -594,6 +687,15 @@ describe('a pending change', () => {
     expect([instance.get('example').values, instance.get('example').chart.version]).toEqual([three, '1.0.0'])
   })
 
+  it('moves the focus to the heading once it is discarded', async () => {
+    visit(instance, { page: 'addon', name: 'example' })
+    const button = await screen.findByRole('button', { name: 'Discard pending change' })
+    act(() => button.focus())
+    fireEvent.click(button)
+    await click('Discard')
+    await waitForPage('example')
+  })
+
   it('is neither discarded nor installed after another user replaced it', async () => {
     visit(instance, { page: 'plan', name: 'example' })
     await click('Discard pending change')
@@ -615,6 +717,27 @@ describe('upgrade', () => {
     instance.latest = '3.0.0'
     await confirm()
     expect(instance.get('example')).toMatchObject({ suspended: false, chart: { version: '2.0.0' } })
+  })
+
+  it.each([
+    { Version: '1.3.0', Digest: `sha256:${'b'.repeat(64)}`, Chart: 'oci://registry.example.org/other/example' },
+    { Version: '', Digest: '', Chart: 'oci://registry.example.org/charts/example' },
+  ])('shows the draft again after going back from its plan: %j', async (fields) => {
+    const field = (label: string) => screen.getByLabelText<HTMLInputElement>(label, { selector: 'input' })
+    visit(instance, { page: 'upgrade', name: 'example' })
+    await screen.findByLabelText('Version')
+    for (const [label, value] of Object.entries(fields)) fireEvent.change(field(label), { target: { value } })
+    await click('Review plan')
+    await screen.findByRole('region', { name: 'Images and ports table' })
+
+    window.history.back()
+    await waitForPage('Upgrade example')
+    await screen.findByLabelText('Version')
+    for (const [label, value] of Object.entries(fields)) expect(field(label).value).toBe(value)
+    await click('Review plan')
+    await screen.findByRole('region', { name: 'Images and ports table' })
+    const [first, second] = instance.previews()
+    expect(second).toEqual(first)
   })
 
   describe('newer versions', () => {

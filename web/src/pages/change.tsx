@@ -1,12 +1,12 @@
 import { useCallback, useEffect, useLayoutEffect, useState, useSyncExternalStore } from 'react'
-import { asApiError, type ApiError } from '../api/problem'
+import { ApiError, asApiError, isResponseLost } from '../api/problem'
 import type { AddonChart, Change } from '../api/types'
 import { boundService } from '../flow/binding'
 import { applyChange, originOf, rebase, type Draft } from '../flow/draft'
-import { useDraft, useReloadableDraft, useUnloadWarning } from '../flow/draft-context'
+import { useDraft, useEditorActivity, useReloadableDraft } from '../flow/draft-context'
 import { editorState, type EditorStep } from '../flow/editor-state'
 import { useFocusInView } from '../flow/focus-in-view'
-import { installReviewed, saveDraft } from '../flow/install'
+import { installReviewed, saveDraft, wasSaved, type LostSave } from '../flow/install'
 import { useOwnServices } from '../flow/own-services'
 import { versionChange } from '../flow/plan-rows'
 import { usePreview } from '../flow/preview'
@@ -14,9 +14,9 @@ import { withSecretsKept } from '../flow/rollback'
 import { withSuggestions } from '../flow/suggestions'
 import { useAddon, useDelayedFlag } from '../flow/watch'
 import { UnsavedTracker } from '../form'
-import { useIsCurrentPage, useRouter } from '../router'
+import { focusHeading, useIsCurrentPage, useRouter } from '../router'
 import { useServices } from '../services'
-import { Skeleton, Notice, useAnnounce } from '../ui'
+import { Skeleton, Notice, useAnnounce, useSingleColumn } from '../ui'
 import { ActionBar } from './change-actions'
 import { ConfirmationDialog } from './change-confirmation'
 import {
@@ -31,7 +31,7 @@ import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice } 
 import { needsConfirmation } from './effects'
 import { Inputs } from './inputs'
 import { ServicePlans } from './own-services'
-import { PlanView } from './plan'
+import { PlanLead, PlanSections } from './plan'
 import { revealAndFocus, ChangeChart, PlanAlerts } from './plan-alerts'
 
 type Mode = 'plan' | 'values'
@@ -100,19 +100,26 @@ interface EditorProps {
   onVersions: (versions: string | undefined) => void
 }
 
+const savedNotInstalled = new ApiError({
+  status: 0,
+  code: 'unreachable',
+  detail: 'Your change was saved, but not installed',
+  hint: 'The server’s response was lost. Install the change, or discard it.',
+})
+
 function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
-  const { api, flash, appsDomain } = useServices()
+  const { api, flash, username, appsDomain } = useServices()
   const { go } = useRouter()
   const isCurrentPage = useIsCurrentPage()
   const announce = useAnnounce()
   const [draft, setDraft] = useDraft()
   const [unsaved] = useState(() => new UnsavedTracker())
   const typing = useSyncExternalStore(unsaved.subscribe, unsaved.getSnapshot)
-  useUnloadWarning(typing)
   // From the click on Install, live updates are ignored so that the plan cannot change under the confirmation.
   const [frozen, setFrozen] = useState<{ step: Exclude<EditorStep, 'editing'>; stored: AddonChart | undefined }>()
   const stored = frozen ? frozen.stored : live
   const step = frozen?.step ?? 'editing'
+  useEditorActivity(step === 'writing' ? 'writing' : typing ? 'typing' : 'idle')
   /** The generation whose stored change the user chose to install. Opening its plan counts as that choice. */
   const [accepted, setAccepted] = useState(mode === 'plan' && !draft ? live?.generation : undefined)
   const [mismatch, setMismatch] = useState(false)
@@ -126,6 +133,18 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
   useLayoutEffect(() => {
     if (suggested !== draft) setDraft((now) => (now === draft ? suggested : now))
   }, [draft, suggested, setDraft])
+
+  // If the response to a save is lost, only the stored addon can show that it succeeded.
+  const [lostSave, setLostSave] = useState<LostSave>()
+  const recovered = lostSave && stored && wasSaved(lostSave, stored, username) ? stored : undefined
+  // Before paint, so that the user's own change is never shown as a conflict.
+  useLayoutEffect(() => {
+    if (!recovered) return
+    setDraft((now) => (now && now !== lostSave?.draft ? rebase(now, recovered) : undefined))
+    setAccepted(recovered.generation)
+    setError(savedNotInstalled)
+    setLostSave(undefined)
+  }, [recovered, lostSave, setDraft])
 
   const state = editorState({
     stored,
@@ -144,6 +163,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
   // The last plan is dimmed if its replacement is slow.
   const dimmed = useDelayedFlag(hasPlan && !current, 1) ? 'stale' : ''
   const form = useFocusInView()
+  const singleColumn = useSingleColumn()
 
   useEffect(() => {
     if (announcement) announce(announcement)
@@ -152,7 +172,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
   const edit = useCallback(
     (change: Change) => {
       setMismatch(false)
-      setDraft((old) => applyChange(old ?? { name, base: stored, patch: {} }, change))
+      setDraft((old) => applyChange({ name, base: stored, patch: {}, ...old, edited: true }, change))
     },
     [setDraft, name, stored],
   )
@@ -198,6 +218,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
       }
     } catch (err) {
       failure = asApiError(err)
+      if (draft && saved === undefined && isResponseLost(failure)) setLostSave({ draft, previewed: reviewed })
     }
     if (!isCurrentPage())
       flash({
@@ -209,6 +230,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
     if (saved !== undefined) {
       setDraft((now) => (now === draft ? undefined : now))
       setAccepted(saved)
+      setLostSave(undefined)
     }
     setError(failure)
     setMismatch(reviewed !== undefined && !failure)
@@ -232,6 +254,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
     setDraft(undefined)
     setError(undefined)
     announce('Edits discarded')
+    focusHeading()
     if (!stored) go({ page: 'list' })
     else if (mode === 'plan' && !stored.suspended) go({ page: 'addon', name })
   }
@@ -240,6 +263,17 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
     if (draft || mode === 'values') void loadLatest()
     else go({ page: 'addon', name })
   }
+
+  const planBody = {
+    className: `plan-body stack tight ${dimmed}`,
+    'aria-busy': !current && !review.error,
+    role: 'group',
+  }
+  const sections = shown ? (
+    <PlanSections doc={shown} diff={review.diff}>
+      <ServicePlans own={own} />
+    </PlanSections>
+  ) : null
 
   return (
     <>
@@ -265,21 +299,15 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
             {draft ? <RollbackNotices draft={draft} notices={notices} /> : null}
           </div>
           {hasPlan ? (
-            <div
-              className={`plan-body stack tight ${dimmed}`}
-              aria-busy={!current && !review.error}
-              role="group"
-              aria-label="plan"
-            >
+            <div {...planBody} aria-label="plan">
               {shown ? (
-                <PlanView doc={shown} diff={review.diff} onChange={state.canSuggest ? edit : undefined}>
-                  <ServicePlans own={own} />
-                </PlanView>
+                <PlanLead doc={shown} diff={review.diff} onChange={state.canSuggest ? edit : undefined} />
               ) : review.error ? (
                 <ChangeChart name={name} isNew={!doc} />
               ) : (
                 <Loading />
               )}
+              {singleColumn ? null : sections}
             </div>
           ) : (
             <Notice title="No changes yet">
@@ -302,6 +330,11 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
             />
           ) : null}
         </div>
+        {singleColumn && sections ? (
+          <div {...planBody} aria-label="rest of the plan">
+            {sections}
+          </div>
+        ) : null}
       </div>
       {hasPlan ? (
         <ActionBar

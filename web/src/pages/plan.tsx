@@ -14,40 +14,52 @@ import { EntryList } from './plan-entries'
 interface Props {
   doc: AddonChart
   diff: ObjectDiff[]
-  /** Edits the draft, if it can be edited. */
-  onChange?: ((change: Change) => void) | undefined
-  children?: ReactNode
 }
 
-/** Shows the part of a plan that follows its alerts. The children describe the services that are created with the addon. */
-export function PlanView({ doc, diff, onChange, children }: Props) {
-  const { plan, planSummary } = doc
+/** Edits the draft, if it can be edited. */
+type OnChange = ((change: Change) => void) | undefined
+
+/** On a phone, the lead precedes the form. The objects of an edit follow it, because they change with every field. */
+const objectsLead = (doc: AddonChart) => versionChange(doc) !== undefined
+
+/** Shows the part of a plan that directly follows its alerts. */
+export function PlanLead({ doc, diff, onChange }: Props & { onChange?: OnChange }) {
+  const { plan } = doc
   if (!plan) return null
-  const installed = doc.lastAppliedChart !== undefined
-  const objects = planSummary ? <ObjectChanges plan={plan} summary={planSummary} diff={diff} open={installed} /> : null
-  // On a phone, the lead precedes the form. The objects of an edit follow it, because they change with every field.
-  const objectsLead = versionChange(doc) !== undefined
+  return (
+    <div className="plan-lead stack tight">
+      {doc.backupWarning && countBlockers(plan) === 0 ? (
+        <Notice>
+          <p className="small soft">{sentence(doc.backupWarning)}</p>
+        </Notice>
+      ) : null}
+      <Overview doc={doc} plan={plan} onChange={onChange} />
+      {objectsLead(doc) ? <Objects doc={doc} diff={diff} /> : null}
+    </div>
+  )
+}
+
+/** Shows the rest of a plan. The children describe the services that are created with the addon. */
+export function PlanSections({ doc, diff, children }: Props & { children?: ReactNode }) {
+  const { plan } = doc
+  if (!plan) return null
   return (
     <>
-      <div className="plan-lead stack tight">
-        {doc.backupWarning && countBlockers(plan) === 0 ? (
-          <Notice>
-            <p className="small soft">{sentence(doc.backupWarning)}</p>
-          </Notice>
-        ) : null}
-        <Overview doc={doc} plan={plan} onChange={onChange} />
-        {objectsLead ? objects : null}
-      </div>
       {children}
-      {objectsLead ? null : objects}
+      {objectsLead(doc) ? null : <Objects doc={doc} diff={diff} />}
       <Workloads plan={plan} />
       <Details doc={doc} plan={plan} />
     </>
   )
 }
 
+function Objects({ doc: { plan, planSummary, lastAppliedChart }, diff }: Props) {
+  if (!plan || !planSummary) return null
+  return <ObjectChanges plan={plan} summary={planSummary} diff={diff} open={lastAppliedChart !== undefined} />
+}
+
 /** Describes a new addon, or what is new for a deployed one. */
-function Overview({ doc, plan, onChange }: { doc: AddonChart; plan: Plan; onChange: Props['onChange'] }) {
+function Overview({ doc, plan, onChange }: { doc: AddonChart; plan: Plan; onChange: OnChange }) {
   const { chart = {} } = plan
   const isNew = !doc.lastAppliedChart
   const appVersion = sanitize(doc.planSummary?.appVersion ?? chart.appVersion ?? '')

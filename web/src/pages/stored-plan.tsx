@@ -3,7 +3,7 @@ import { useAddon } from '../flow/watch'
 import { Notice, Skeleton } from '../ui'
 import { ErrorNotice, PageHeader, PhaseBadge } from './common'
 import { PendingNotice } from './pending'
-import { PlanView } from './plan'
+import { PlanLead, PlanSections } from './plan'
 import { PlanAlerts } from './plan-alerts'
 
 /** Shows an addon's plan to a viewer, without inputs or actions. */
@@ -27,7 +27,8 @@ export default function StoredPlanPage({ name }: { name: string }) {
       {doc ? (
         <div className="stack">
           <PlanAlerts doc={doc} />
-          <PlanView doc={doc} diff={[]} />
+          <PlanLead doc={doc} diff={[]} />
+          <PlanSections doc={doc} diff={[]} />
         </div>
       ) : gone || error ? null : (
         <Skeleton label="Loading the plan" />

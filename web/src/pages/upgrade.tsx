@@ -36,18 +36,23 @@ export default function UpgradePage({ name }: { name: string }) {
 
 type FieldErrors = Partial<Record<'ref' | 'version' | 'digest', string>>
 
+/** The range that selects the latest stable version. */
+const latest = '*'
+
 function UpgradeForm({ doc }: { doc: AddonChart }) {
   const [draft, setDraft] = useDraft()
-  const { go } = useRouter()
+  const { go, leave } = useRouter()
+  const drafted = draft && !draft.rollback ? draft.patch : {}
   // The query string is redacted. If the field is left unchanged, the original URL is used.
+  const original = drafted.chart ?? doc.chart.ref
   const [edited, setRef] = useState<string>()
-  const shown = edited ?? redactReference(doc.chart.ref)
-  const [version, setVersion] = useState('')
-  const [digest, setDigest] = useState('')
+  const shown = edited ?? redactReference(original)
+  const [version, setVersion] = useState(drafted.version === latest ? '' : (drafted.version ?? ''))
+  const [digest, setDigest] = useState(drafted.digest ?? '')
   const [invalid, setInvalid] = useState<FieldErrors>({})
   const form = useRef<HTMLFormElement>(null)
   const name = doc.name
-  const ref = shown.trim() === redactReference(doc.chart.ref) ? doc.chart.ref : shown
+  const ref = [original, doc.chart.ref].find((known) => shown.trim() === redactReference(known)) ?? shown
   // A digest belongs to one version, so it does not select the latest.
   const defaultsToLatest =
     (ref.trim().startsWith('oci://') || (doc.repo !== undefined && ref === doc.chart.ref)) && !digest.trim()
@@ -66,7 +71,7 @@ function UpgradeForm({ doc }: { doc: AddonChart }) {
     const start = draft && !draft.rollback ? withoutInherited(draft) : { name, base: doc, patch: {} }
     const chart = {
       chart: source.ref === doc.chart.ref ? undefined : source.ref,
-      version: source.version || (defaultsToLatest ? '*' : undefined),
+      version: source.version || (defaultsToLatest ? latest : undefined),
       digest: digest.trim() || undefined,
     }
     setDraft({ ...start, patch: { ...start.patch, ...chart } })
@@ -95,7 +100,7 @@ function UpgradeForm({ doc }: { doc: AddonChart }) {
               >
                 Review plan
               </Button>
-              <Button onClick={() => go({ page: 'addon', name })}>Back</Button>
+              <Button onClick={() => leave({ page: 'addon', name })}>Back</Button>
             </div>
           }
         >
@@ -142,7 +147,7 @@ function UpgradeForm({ doc }: { doc: AddonChart }) {
               onChange={(e) => setDigest(e.target.value)}
               error={invalid.digest}
             />
-            <details>
+            <details open={drafted.chart !== undefined}>
               <summary>Use a different chart</summary>
               <TextInput
                 id="up-ref"

@@ -30,7 +30,8 @@ window.getComputedStyle = (element) => {
   return style
 }
 
-// jsdom implements neither scrolling nor modal dialogs.
+// jsdom implements neither scrolling, media queries nor modal dialogs.
+window.matchMedia = () => Object.assign(new EventTarget(), { matches: false }) as MediaQueryList
 window.scrollTo = () => undefined
 window.scrollBy = () => undefined
 window.CSS = { escape: (text: string) => text } as typeof CSS

@@ -77,7 +77,7 @@ function InstallForm({
     setInvalid(problem)
     if (problem || blocker) return
     const patch = { ...carriedOver(draft, name.trim()), chart: chart.chart, version }
-    review({ ...catalogDraft(chart), name: name.trim(), patch, versionIsDefault: chosen === '' })
+    review({ ...catalogDraft(chart), name: name.trim(), patch, versionIsDefault: chosen === '', edited: draft?.edited })
   }
   return (
     <form onSubmit={submit} noValidate className="catalog-install">
