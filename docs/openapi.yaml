@@ -2760,6 +2760,10 @@ components:
         addon:
           description: Addon is the name of the removed addon.
           type: string
+        chartName:
+          description: ChartName is the name in the Chart.yaml of the removed addon,
+            if it was recorded.
+          type: string
         createdAt:
           format: date-time
           type: string

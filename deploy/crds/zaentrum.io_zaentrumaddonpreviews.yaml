@@ -536,6 +536,10 @@ spec:
                     addon:
                       description: Addon is the name of the removed addon.
                       type: string
+                    chartName:
+                      description: ChartName is the name in the Chart.yaml of the
+                        removed addon, if it was recorded.
+                      type: string
                     createdAt:
                       format: date-time
                       type: string
