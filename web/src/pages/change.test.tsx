@@ -483,9 +483,8 @@ describe('editing', () => {
   })
 
   it.each([true, false])('orders the plan’s sections as they are shown (single column: %s)', async (matches) => {
-    const media = vi
-      .spyOn(window, 'matchMedia')
-      .mockReturnValue({ ...window.matchMedia(''), matches, addEventListener: vi.fn(), removeEventListener: vi.fn() })
+    const query = Object.assign(window.matchMedia(''), { matches })
+    const media = vi.spyOn(window, 'matchMedia').mockReturnValue(query)
     onTestFinished(() => media.mockRestore())
     await editReplicas()
     await ready()
@@ -606,6 +605,48 @@ describe('editing', () => {
     instance.put('example', { managedBy: 'Flux' })
     visit(instance, { page, name: 'example' })
     expect(await screen.findByText('example is managed by Flux')).toBeTruthy()
+  })
+})
+
+describe('a pasted document', () => {
+  async function importDocument(text: string) {
+    visit(instance, { page: 'values', name: 'example' })
+    fireEvent.click(await screen.findByText('Import a values file'))
+    fireEvent.change(screen.getByLabelText('Document'), { target: { value: text } })
+    await click('Import')
+  }
+
+  it('is merged with the addon’s values, and its secrets become secret inputs', async () => {
+    const secretRefs = { phrase: { name: 'stored', key: 'phrase' } }
+    instance.put('example', { values: { worker: { level: 'info' }, database: { url: 'plain' } }, secretRefs })
+    await importDocument('worker: {replicas: 3}\ndatabase: {url: canary-93}\nphrase: canary-93')
+    await screen.findByText('database.url, phrase')
+    expect(screen.getByLabelText<HTMLInputElement>('Replicas').value).toBe('3')
+    expect(allPageText()).not.toContain('canary-93')
+    await confirm()
+    expect(instance.writes()[0]?.[1]).toEqual({
+      values: { worker: { level: 'info', replicas: 3 } },
+      secretValues: { 'database.url': 'canary-93', phrase: 'canary-93' },
+      suspend: true,
+      generation: 1,
+    })
+  })
+
+  it('moves the focus to the heading when it is discarded', async () => {
+    await importDocument('users: [{password: hunter2-hunter2}]')
+    const discard = await screen.findByRole('button', { name: 'Discard imported values' })
+    act(() => discard.focus())
+    fireEvent.click(discard)
+    await waitForPage('Values for example')
+  })
+
+  it('sends a suspected secret as a plain value only on request', async () => {
+    await importDocument('users: [{password: hunter2-hunter2}]')
+    await screen.findByText(/These look like secrets but/)
+    expect(instance.previews()).toEqual([])
+    await click('Send them as plain values anyway')
+    await click('Discard edits')
+    expect(screen.queryByRole('list', { name: 'from the document' })).toBeNull()
   })
 })
 

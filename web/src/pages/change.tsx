@@ -29,6 +29,7 @@ import {
 } from './change-notices'
 import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice } from './common'
 import { needsConfirmation } from './effects'
+import { ImportValues } from './import-values'
 import { Inputs } from './inputs'
 import { ServicePlans } from './own-services'
 import { PlanLead, PlanSections } from './plan'
@@ -136,15 +137,17 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
 
   // If the response to a save is lost, only the stored addon can show that it succeeded.
   const [lostSave, setLostSave] = useState<LostSave>()
-  const recovered = lostSave && stored && wasSaved(lostSave, stored, username) ? stored : undefined
+  const [recovered, setRecovered] = useState<{ sent: Draft; saved: AddonChart }>()
+  if (lostSave && stored && wasSaved(lostSave, stored, username)) {
+    setLostSave(undefined)
+    setRecovered({ sent: lostSave.draft, saved: stored })
+    setAccepted(stored.generation)
+    setError(savedNotInstalled)
+  }
   // Before paint, so that the user's own change is never shown as a conflict.
   useLayoutEffect(() => {
-    if (!recovered) return
-    setDraft((now) => (now && now !== lostSave?.draft ? rebase(now, recovered) : undefined))
-    setAccepted(recovered.generation)
-    setError(savedNotInstalled)
-    setLostSave(undefined)
-  }, [recovered, lostSave, setDraft])
+    if (recovered) setDraft((now) => (now && now !== recovered.sent ? rebase(now, recovered.saved) : undefined))
+  }, [recovered, setDraft])
 
   const state = editorState({
     stored,
@@ -329,6 +332,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
               onChange={edit}
             />
           ) : null}
+          {stored && mode === 'values' && !state.locked ? <ImportValues stored={stored} /> : null}
         </div>
         {singleColumn && sections ? (
           <div {...planBody} aria-label="rest of the plan">

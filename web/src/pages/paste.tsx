@@ -1,19 +1,20 @@
 import { useState, type ReactNode } from 'react'
-import type { Values } from '../api/types'
+import type { Input, Values } from '../api/types'
 import { parsePasted, type Pasted } from '../form/pasted'
+import { focusHeading } from '../router'
 import { Button, Card, count, Notice, TextArea, useAnnounce } from '../ui'
 
 const areaId = 'add-paste'
 
 /** Imports a chart reference and values from YAML or JSON. The text is then cleared, since it may contain secrets. */
-export function Paste({ onImport }: { onImport: (pasted: Pasted) => void }) {
+export function Paste({ inputs, onImport }: { inputs?: Input[] | undefined; onImport: (pasted: Pasted) => void }) {
   const [problem, setProblem] = useState('')
   const announce = useAnnounce()
 
   const read = () => {
     const area = document.getElementById(areaId)
     if (!(area instanceof HTMLTextAreaElement)) return
-    const pasted = parsePasted(area.value)
+    const pasted = parsePasted(area.value, inputs)
     if ('problem' in pasted) {
       setProblem(pasted.problem)
       area.focus()
@@ -50,12 +51,16 @@ export function ImportSummary({
   children,
 }: {
   pasted: Pasted
-  onDrop: () => void
+  onDrop?: () => void
   children: ReactNode
 }) {
   const values = pathsOf(pasted.values).filter((path) => !pasted.left.includes(path))
   const given = Object.keys(pasted.secretValues).filter((path) => !pasted.moved.includes(path))
   const refs = Object.entries(pasted.secretRefs)
+  const drop = () => {
+    focusHeading()
+    onDrop?.()
+  }
   return (
     <Notice title="From the document">
       <ul className="list-plain small" aria-label="from the document">
@@ -91,11 +96,13 @@ export function ImportSummary({
         ) : null}
       </ul>
       {children}
-      <div className="row">
-        <Button small onClick={onDrop}>
-          Discard imported values
-        </Button>
-      </div>
+      {onDrop ? (
+        <div className="row">
+          <Button small onClick={drop}>
+            Discard imported values
+          </Button>
+        </div>
+      ) : null}
     </Notice>
   )
 }
