@@ -163,7 +163,7 @@ it.each([
   ['{\n  "a": {"b": 1,}\n}', 'Invalid JSON at line 2, column 16'],
   ['{"a": "canary', 'Invalid JSON at line 1, column 7'],
   ['{"a": 1', 'Invalid JSON at line 1, column 8: unexpected end of input'],
-  ['password: "canary', 'Invalid YAML at line 1, column 18: a closing quote, colon, comma or space is missing'],
+  ['password: "canary', 'Invalid YAML at line 1, column 11: the closing quote is missing'],
   ['{"a": {"b": 1, "b": 2}}', 'Duplicate key "b"'],
   [{ chart: ref, secretValue: { a: 'canary' } }, 'Unknown field "secretValue"'],
   [

@@ -14,6 +14,8 @@ it.each([
   ['---\n# comment\n---\na: 1\n--- # end', '{"a":1}'],
   ['cron: "*/5 * * * *"', '{"cron":"*/5 * * * *"}'],
   ['# comment', 'null'],
+  ['{a: 1}', '{"a":1}'],
+  ['{"a": flase}', '{"a": flase}'],
   ['on: 1\n1.10: 2', '{"on":1,"1.10":2}'],
   ['__proto__: {a: 1}', '{"__proto__":{"a":1}}'],
 ])('converts %j', (yaml, json) => {
@@ -41,6 +43,23 @@ it.each([
   const result = JSON.stringify(toJson(yaml))
   expect(result).toContain(cause)
   expect(result).not.toContain('canary')
+})
+
+it.each([
+  ['a: 1\nhost: *.example.com\n', 'line 2, column 7: undefined alias'],
+  ['a: 1\nb: "open\nc: 2\nd: 3\n', 'line 2, column 4: the closing quote is missing'],
+  ['a: "x"\nb: "open\nc: "y"\n', 'line 2, column 4: the closing quote is missing'],
+  ["a:\n  b: 'open\n  c: 2\nd: 3\n", 'line 2, column 6: the closing quote is missing'],
+  ['a: 1\nb: 2\n  c: 3\nd: 4', 'line 3, column 3: this line is indented too far'],
+  ['a:\n  - name: x\n     value: y\n', 'line 3, column 6: this line is indented too far'],
+  ['a:\n  b: x\n\n  # note\n    c: 3\n', 'line 5, column 5: wrong indentation'],
+  ['a: 1\nb:2\nc: 3', 'line 2, column 1: a colon, or the space after it, is missing'],
+  ['a: 1\nb: x: y\n', 'line 2, column 4: unexpected colon'],
+  ['a: 10\u00a0km\nb: 1\nb: 2', 'line 3, column 1: duplicate key'],
+  ['a: 10\u00a0km\nb:\u00a01\nc: 2\u00a0km', 'line 2, column 3: non-breaking space'],
+  ['a:\n  b: 10\u00a0km\n\u00a0\u00a0c: 2\n  d: 1', 'line 3, column 1: non-breaking space'],
+])('names the line to correct in %j', (yaml, problem) => {
+  expect(JSON.stringify(toJson(yaml))).toContain(problem)
 })
 
 it.each([

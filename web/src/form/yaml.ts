@@ -1,8 +1,9 @@
-import { Document, isScalar, parseAllDocuments, visit, type ErrorCode, type Scalar } from 'yaml'
+import { Document, isAlias, isScalar, parseAllDocuments, visit, type Scalar, type YAMLError } from 'yaml'
 import { deepEqual, parse, stringify } from '../api/json'
 import { formatPosition, scan } from './json-scanner'
 import { isObject } from './tree'
 import { formatJson } from './validate'
+import { locateMistake, locateNonBreakingSpace } from './yaml-errors'
 
 type Conversion = string | { problem: string }
 
@@ -10,13 +11,10 @@ const startsLikeJson = (text: string) => /^\s*[{[]/.test(text)
 
 const hasQuotedKey = (text: string) => /"\s*:/.test(text)
 
-/** Converts YAML to JSON, and returns JSON unchanged. A problem never quotes the text, which may contain secrets. */
-export function toJson(text: string): Conversion {
-  const source = text.replace(/^\ufeff/, '')
-  return startsLikeJson(source) ? source : convertYaml(source)
-}
+/** Like fieldToJson, for the text of a file. */
+export const toJson = (text: string) => fieldToJson(text.replace(/^\ufeff/, ''))
 
-/** Like toJson, for the text of a field, which can also be a JSON scalar or YAML in flow style, such as [a, b]. */
+/** Converts YAML to JSON, and returns JSON unchanged. A problem never quotes the text, which may contain secrets. */
 export function fieldToJson(text: string): Conversion {
   // YAML would read a mistake in JSON, such as a comment or a misspelled true, as part of a key or a string.
   const isMeantAsJson = startsLikeJson(text) && hasQuotedKey(text)
@@ -49,21 +47,6 @@ function readsAs(text: string, value: unknown): boolean {
   const json = fieldToJson(text)
   return typeof json === 'string' && scan(json).whole && deepEqual(parse(json), value)
 }
-
-/** Describes the common errors. The parser's own messages can quote the text. */
-const causes: Partial<Record<ErrorCode, string>> = {
-  BAD_ALIAS: 'a value starts with * or &; quote the value',
-  BAD_DQ_ESCAPE: 'invalid escape sequence; use single quotes',
-  BAD_INDENT: 'wrong indentation, or a missing closing bracket',
-  BAD_SCALAR_START: 'a value starts with a reserved character; quote the value',
-  BLOCK_AS_IMPLICIT_KEY: 'unexpected colon; quote the value, or correct the indentation',
-  MISSING_CHAR: 'a closing quote, colon, comma or space is missing',
-  TAB_AS_INDENT: 'indent with spaces, not tabs',
-  TAG_RESOLVE_FAILED: 'a value starts with !; quote the value',
-  UNEXPECTED_TOKEN: 'unexpected text; if it is part of a value, quote the value',
-}
-
-const describeError = (code: ErrorCode) => causes[code] ?? code.toLowerCase().replaceAll('_', ' ')
 
 /** Whether a document has no content, like the one that follows a trailing ---. */
 function isEmpty({ contents, errors }: Document.Parsed): boolean {
@@ -114,22 +97,42 @@ function withoutNulls(tree: unknown): unknown {
   return entries.length > 0 ? Object.fromEntries(entries) : undefined
 }
 
+/** Returns the first two documents that have content, and the first error. */
+function readDocuments(source: string) {
+  const documents = parseDocuments(source)
+  const [doc, second] = documents.filter((document) => !isEmpty(document))
+  const streamErrors = 'empty' in documents ? documents.errors : []
+  const [error] = doc ? [...doc.errors, ...doc.warnings] : streamErrors
+  return { doc, second, error }
+}
+
+/** Whether ordinary spaces would avoid an error. */
+function isFromNonBreakingSpace(source: string, error: YAMLError): boolean {
+  if (!source.includes('\u00a0')) return false
+  return readDocuments(source.replaceAll('\u00a0', ' ')).error?.pos[0] !== error.pos[0]
+}
+
 function convertYaml(source: string): Conversion {
   const at = (offset: number, cause: string) => ({ problem: `${formatPosition(source, offset)}: ${cause}` })
   if (source.trimStart().startsWith('```')) return at(source.indexOf('```'), 'remove the Markdown code fence')
   try {
-    const documents = parseDocuments(source)
-    const [doc, second] = documents.filter((document) => !isEmpty(document))
-    const streamErrors = 'empty' in documents ? documents.errors : []
-    const [error] = doc ? [...doc.errors, ...doc.warnings] : streamErrors
-    if (error && source.includes('\u00a0')) return at(source.indexOf('\u00a0'), 'non-breaking space')
-    if (error) return at(error.pos[0], describeError(error.code))
+    const { doc, second, error } = readDocuments(source)
+    if (error) {
+      const { offset, cause } = isFromNonBreakingSpace(source, error)
+        ? locateNonBreakingSpace(source, error)
+        : locateMistake(source, doc, error)
+      return at(offset, cause)
+    }
     if (second) return at(second.range[0], 'expected one document, but another starts here')
     if (!doc) return 'null'
     const problems: { problem: string }[] = []
+    const anchors = new Set<string>()
     visit(doc, {
       Node(role, node) {
         const reject = (cause: string) => problems.push(at(node.range?.[0] ?? 0, cause))
+        if (node.anchor) anchors.add(node.anchor)
+        if (isAlias(node) && !anchors.has(node.source))
+          reject('undefined alias; if a value starts with *, quote the value')
         if (!isScalar(node)) {
           if (role === 'key') reject('a key must be a string')
         } else if (role === 'key') {
@@ -141,7 +144,7 @@ function convertYaml(source: string): Conversion {
     })
     return problems[0] ?? stringify(doc.toJS())
   } catch {
-    return at(0, 'an alias is undefined, or the document expands too far; quote a value that starts with *')
+    return at(0, 'an alias refers to itself, or the document expands too far')
   }
 }
 
