@@ -243,7 +243,7 @@ test('explains invalid YAML, unknown values and a file that is too large to comp
   await checkLayouts(v, 'yaml-error')
 
   await values.fill(`---\nold: {a: 1, b: {c: 2, d: 3}}\ntimeout: ${'x'.repeat(70_000)}\n---\n`)
-  await waitVisible(v.page.getByText('1 field omitted: the diff is too large'))
+  await waitVisible(v.page.getByText('(too large)'))
   await waitVisible(v.page.getByText("3 values under old are not in the chart's schema"))
   await checkLayouts(v, 'large-file')
 })
