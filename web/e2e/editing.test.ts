@@ -98,11 +98,21 @@ test('shows the chosen version again, and tabs through its plan in order on a ph
 test('imports a values file into the installed addon', async () => {
   const v = await open(`/addon/${name}/values`)
   await v.unfold('Import a values file')
+  for (const [text, problem] of [
+    ['a: 1\nb: "open\nc: 2\n', /line 2, column 4: the closing quote is missing/],
+    ['a: 1\nb: 2\n  c: 3\n', /line 3, column 3: this line is indented too far/],
+    ['a: 10\u00a0km\nb: 1\nb: 2', /line 3, column 1: duplicate key/],
+    ['{"a": flase}', /Invalid JSON/],
+    ['a: 1\nhost: *.example.com', /line 2, column 7: undefined alias/],
+  ] as const) {
+    await paste(v, text)
+    await waitVisible(v.page.getByRole('main').getByText(problem))
+  }
   await paste(v, 'users: [{password: hunter2-hunter2}]')
   await v.button('Discard imported values').press('Enter')
   await expect.poll(() => v.focused()).toBe(`Values for ${name}`)
 
-  await paste(v, `image: {tag: "7.40"}\npassword: '${testbed.canary}'`)
+  await paste(v, `{image: {tag: "7.40"}, password: '${testbed.canary}'}`)
   const apply = await v.enabledButton('Apply changes')
   await v.checkPage()
   await v.screenshot('imported values')
@@ -111,6 +121,20 @@ test('imports a values file into the installed addon', async () => {
   await deployed()
   expect(await kubectl('get', `deployment/${name}-store`, '-o', 'jsonpath={..image}')).toMatch(/:7\.40$/)
   expect((await control({ do: 'secret-holds', name, path: 'password' })).holds).toBe(true)
+})
+
+test('carries a paste over from Add an addon', async () => {
+  const v = await open('/add')
+  await paste(v, 'mailHost: discarded')
+  await v.button('Discard imported values').press('Enter')
+  await expect.poll(() => v.focused()).toBe('Add an addon')
+
+  await paste(v, `chart: ${testbed.registry}${name}\nvalues: {mailHost: pasted}`)
+  await v.button('Review plan').click()
+  await v.link('Edit values').click()
+  await v.enabledButton('Apply changes')
+  expect(await (await v.input('mailHost')).inputValue()).toBe('pasted')
+  expect(await v.textbox('YAML or JSON').inputValue()).toContain('7.40')
 })
 
 test('offers to discard or install a change whose responses were lost', async () => {
@@ -178,7 +202,8 @@ test('starts an outage with its cause, and states when it began', async () => {
   }
   const v = await open(`/addon/${name}`)
   const problem = v.page.getByRole('group', { name: `addon-degraded/${name}` })
-  await waitVisible(problem.getByText(/^Deployment\/journal-store: .*; Deployment\/journal: /))
+  // The symptom follows only if the operator counts the unready pod as established.
+  await waitVisible(problem.getByText(/^Deployment\/journal-store: CrashLoopBackOff/))
   expect(await problem.innerText()).toMatch(/is down · began /)
   await v.screenshot('outage')
 })

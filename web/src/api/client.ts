@@ -1,5 +1,5 @@
 import { parse, stringify } from './json'
-import { ApiError, asApiError, errorFromResponse, isGatewayStatus, unreachable } from './problem'
+import { ApiError, asApiError, errorFromResponse, isResponseLost, unreachable } from './problem'
 import type {
   Account,
   AccountChange,
@@ -341,8 +341,9 @@ export class Api {
       try {
         return await readJson<T>(await this.send(keyed))
       } catch (err) {
-        const { code, status } = asApiError(err)
-        const lost = code === 'unreachable' || code === 'in-flight' || isGatewayStatus(status)
+        const failure = asApiError(err)
+        const { code } = failure
+        const lost = isResponseLost(failure)
         if (delay === undefined || (!lost && !(sent && code === 'no-provider')))
           throw sent && code === 'no-provider' ? unreachable() : err
         sent ||= lost

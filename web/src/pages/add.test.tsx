@@ -196,6 +196,26 @@ spec:
     expect(screen.queryByText(/storage has no value/)).toBeNull()
   })
 
+  it('carries the document over to an addon that has the name', async () => {
+    instance.put('example', { values: { kept: 1 } })
+    await open()
+    paste({ chart: created.chart, version: '1.2.0', values: { level: 'debug', password: secret } })
+    await screen.findByRole('list', { name: 'from the document' })
+    plan()
+    fireEvent.click(await screen.findByRole('link', { name: 'Edit values' }))
+    await waitForPage('Values for example')
+    const patch = { values: { kept: 1, level: 'debug' }, secretValues: { password: secret } }
+    await waitFor(() => expect(instance.previews().at(-1)).toEqual({ name: 'example', patch }))
+    expect(allPageText()).not.toContain('canary-93')
+  })
+
+  it('moves the focus to the heading when the document is discarded', async () => {
+    await open()
+    paste({ level: 'debug' })
+    fireEvent.click(await screen.findByRole('button', { name: 'Discard imported values' }))
+    await waitForPage('Add an addon')
+  })
+
   it('lists every imported path', async () => {
     await open()
     paste({ values: Object.fromEntries(Array.from({ length: 22 }, (_, i) => [`v${i}`, i])) })

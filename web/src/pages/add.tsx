@@ -17,7 +17,7 @@ type FieldErrors = Partial<Record<'ref' | 'version' | 'digest' | 'name' | 'plain
 export default function AddPage({ availability }: { availability: Availability | undefined }) {
   const [previous] = useDraft()
   const draft = previous?.catalog ? undefined : previous
-  const { review, notices, disabledReason, clearProblems } = useNewAddon()
+  const { review, notices, disabledReason, clearNotices } = useNewAddon()
   const [ref, setRef] = useState(draft?.patch.chart ?? '')
   const [version, setVersion] = useState(draft?.patch.version ?? '')
   const [digest, setDigest] = useState(draft?.patch.digest ?? '')
@@ -33,7 +33,7 @@ export default function AddPage({ availability }: { availability: Availability |
 
   const replacePasted = (p: Pasted | undefined) => {
     setPasted(p)
-    clearProblems()
+    clearNotices()
   }
 
   const importDocument = (p: Pasted) => {
@@ -47,6 +47,7 @@ export default function AddPage({ availability }: { availability: Availability |
       setDigest(p.digest ?? '')
     }
     if (p.name !== undefined) setName(p.name)
+    document.getElementById('add-ref')?.focus()
   }
 
   // Focus the first invalid field.
@@ -70,10 +71,11 @@ export default function AddPage({ availability }: { availability: Availability |
     const start = {
       name: addonName,
       base: undefined,
+      edited: pasted !== undefined || draft?.edited,
       versionIsDefault: source.ref.startsWith('oci://') && !source.version && !digest.trim(),
       patch: { ...inputs, chart: source.ref, version: source.version || undefined, digest: digest.trim() || undefined },
     }
-    review(applyChange(start, pasted ?? {}) ?? start, pasted && (pasted.written ?? {}))
+    review(applyChange(start, pasted ?? {}) ?? start, pasted)
   }
 
   return (

@@ -25,7 +25,6 @@ export function Paste({ inputs, onImport }: { inputs?: Input[] | undefined; onIm
     const moved = pasted.moved.length > 0 ? `, and ${count(pasted.moved.length, 'secret')} moved to secret inputs` : ''
     announce(`Document imported${moved}`)
     onImport(pasted)
-    document.getElementById('add-ref')?.focus()
   }
 
   return (
