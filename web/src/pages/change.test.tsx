@@ -632,6 +632,23 @@ describe('a pasted document', () => {
     })
   })
 
+  it('gets the types that the chart expects', async () => {
+    instance.pasted = { values: { image: { tag: '7.40' } } }
+    await importDocument('image: {tag: 7.40}')
+    await screen.findByRole('list', { name: 'from the document' })
+    expect(instance.previews()[0]).toMatchObject({ name: 'example', pasted: { written: { image: { tag: '7.40' } } } })
+    await confirm()
+    expect(instance.writes()[0]?.[1]).toMatchObject({ values: { image: { tag: '7.40' } } })
+  })
+
+  it('changes nothing if it does not fit the chart', async () => {
+    const problem = { message: 'the chart has no key wroker', hint: 'did you mean worker?' }
+    instance.pasted = { values: { wroker: 1 }, problems: [problem] }
+    await importDocument('wroker: 1')
+    await screen.findByText(/the chart has no key wroker/)
+    expect(screen.queryByRole('button', { name: 'Discard edits' })).toBeNull()
+  })
+
   it('moves the focus to the heading when it is discarded', async () => {
     await importDocument('users: [{password: hunter2-hunter2}]')
     const discard = await screen.findByRole('button', { name: 'Discard imported values' })
@@ -645,6 +662,7 @@ describe('a pasted document', () => {
     await screen.findByText(/These look like secrets but/)
     expect(instance.previews()).toEqual([])
     await click('Send them as plain values anyway')
+    await screen.findByRole('button', { name: 'Discard edits' })
     await click('Discard edits')
     expect(screen.queryByRole('list', { name: 'from the document' })).toBeNull()
   })

@@ -4,14 +4,14 @@ import type { AddonChart, PastedProblem } from '../api/types'
 import { useAction } from '../flow/action'
 import type { Draft } from '../flow/draft'
 import { useDraft } from '../flow/draft-context'
-import { checkPasted } from '../flow/pasted-check'
-import { withKnownSecrets, withPasted } from '../flow/pasted-import'
+import { checkPasted, importPasted } from '../flow/pasted-check'
+import { withKnownSecrets } from '../flow/pasted-import'
 import type { Pasted } from '../form/pasted'
 import { Link, useRouter } from '../router'
 import { useServices } from '../services'
 import { Notice } from '../ui'
-import { sanitize, sentence } from '../ui/text'
 import { ErrorNotice } from './common'
+import { PastedProblems } from './pasted-problems'
 
 /** Opens the plan of a new addon, unless its name is taken or its pasted values are refused. The caller renders `notices`. */
 export function useNewAddon() {
@@ -53,8 +53,11 @@ export function useNewAddon() {
     e.preventDefault()
     const { name } = taken.addon
     const unchanged = { name, base: taken.addon, patch: {} }
-    setDraft(withPasted(unchanged, withKnownSecrets(taken.pasted, unchanged)))
-    go({ page: 'values', name })
+    run(importPasted(api, unchanged, withKnownSecrets(taken.pasted, unchanged)), (checked) => {
+      if (checked.problems.length > 0) return setProblems(checked.problems)
+      setDraft(checked.draft)
+      go({ page: 'values', name })
+    })
   }
 
   const notices = error ? (
@@ -75,19 +78,4 @@ export function useNewAddon() {
     </Notice>
   ) : null
   return { review, notices, disabledReason, clearNotices }
-}
-
-function PastedProblems({ problems }: { problems: PastedProblem[] }) {
-  return (
-    <Notice kind="bad" live title="The pasted values do not fit the chart">
-      <ul>
-        {problems.map(({ message, hint }) => (
-          <li key={message}>
-            {sanitize(message)}. <span className="soft">{sentence(hint)}</span>
-          </li>
-        ))}
-      </ul>
-      <p>Correct the document, and paste it again.</p>
-    </Notice>
-  )
 }
