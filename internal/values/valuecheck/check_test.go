@@ -182,6 +182,7 @@ func TestCheck_WrapperPrefix(t *testing.T) {
 		"a secret":          {Input{Secrets: [][]string{{"auth", "password"}}}, wrapper, "auth.password"},
 		"both paths":        {Input{Values: decode(t, unprefixed+"\nweb: {"+unprefixed+"}")}, wrapper, ""},
 		"global and tags":   {Input{Values: decode(t, "{global: {a: 2}, tags: {a: false}}")}, wrapper, ""},
+		"an anchor":         {Input{Values: decode(t, "auth: &a {open: false}\nweb: {admin: *a}")}, wrapper, ""},
 		"the wrapper's key": {Input{Values: decode(t, "own: 2")}, wrapper, ""},
 		"a stored key":      {Input{Values: decode(t, unprefixed), Stored: decode(t, unprefixed)}, wrapper, ""},
 		"an ordinary chart": {Input{Values: decode(t, unprefixed)}, describe(t, "", defaults), ""},

@@ -2,6 +2,7 @@ package valuecheck
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 
 	"zaentrum.io/zae/internal/values"
@@ -28,7 +29,7 @@ func (in Input) unprefixedKeys(schema *inputs.Schema) (problems []Problem) {
 	skipped := map[string]bool{"global": true, "tags": true} // Helm reads both at the top level
 	for _, path := range values.LeafPaths(passed) {
 		first := path[0]
-		if skipped[first] || has(first) || !has(wrapped, first) {
+		if skipped[first] || has(first) || !has(wrapped, first) || isAnchorFor(passed[first], passed[wrapped]) {
 			skipped[first] = true
 			continue
 		}
@@ -40,8 +41,21 @@ func (in Input) unprefixedKeys(schema *inputs.Schema) (problems []Problem) {
 		problems = append(problems, Problem{
 			Path:    values.PathOf(path),
 			Message: fmt.Sprintf("%s has no effect, because this chart wraps %s", values.PathOf(path), wrapped),
-			Hint:    fmt.Sprintf("put it under the key %s, as in %s", wrapped, values.PathOf(prefixed)),
+			Hint:    fmt.Sprintf("nest it under the key %s; in a flag, its path is %s", wrapped, values.PathOf(prefixed)),
 		})
 	}
 	return problems
+}
+
+// isAnchorFor reports whether a map is repeated in a tree, as a YAML alias repeats it.
+func isAnchorFor(anchor, tree any) bool {
+	if _, isMap := anchor.(map[string]any); !isMap {
+		return false
+	}
+	for _, value := range values.All(tree) {
+		if reflect.DeepEqual(value, anchor) {
+			return true
+		}
+	}
+	return false
 }
