@@ -100,6 +100,7 @@ func TestValuesFile_IsCorrectedOrRefused(t *testing.T) {
 	run(0, add, "", "--yes", "-f", h.valuesFile("{image: {tag: 7.40}, guests: 'false', flags: [a, b, c]}"))
 	deploys("7.40 DE false false [a b c]")
 
+	h.waitPhase("till", "Ready") // without a current plan, a refused upgrade is written first, and reverted
 	generation := h.get("zaentrumaddon/till", ".metadata.generation")
 	for text, want := range mistakes {
 		run(2, upgrade, want, "-f", h.valuesFile(text))
