@@ -90,7 +90,7 @@ func TestOutput_LocalChart(t *testing.T) {
 	h.must(os.WriteFile(filepath.Join(dir, "templates", "fixed.yaml"), []byte("{apiVersion: v1, kind: ConfigMap, metadata: {name: fixed}}"), 0o600))
 
 	t.Log("a mistyped path and a second instance leave no addon")
-	h.checkOutput(h.zae(1, "addon", "add", dir, "--set", "memroy=1Gi", "--yes"), "did you mean memory")
+	h.checkOutput(h.zae(2, "addon", "add", dir, "--set", "memroy=1Gi", "--yes"), "did you mean memory")
 	h.checkNoAddons()
 	s.checkRows(s.screen("zae addon add ./hello --wait=false"), 22, "size 10Gi", "pinned-digest")
 	h.waitPhase("hello", "Ready")
