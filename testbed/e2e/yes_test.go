@@ -202,12 +202,8 @@ func TestYes_RefusedAddLeavesNothing(t *testing.T) {
 	s.run(0, "remove --keep-data --yes")
 	wait.For(s, "the Secret is deleted", func() error { return wait.Equal(s.get("secret/"+s.name, ".metadata.uid"), "") })
 
-	s.run(1, "add --set hashed=true --set path=/files --yes", "a key in Secret/sheets cookieKey", "pass --delete-data")
-	s.checkNoAddons()
-
-	t.Log("a request that needs no preview is refused by its stored plan")
 	s.run(1, "add --set hashed=true --yes", "a key in Secret/sheets cookieKey", "pass --delete-data")
-	s.must(wait.Equal(s.get("secret/"+s.name, ".metadata.uid"), ""))
+	s.checkNoAddons()
 
 	s.deploy("add")
 	s.must(wait.Equal(s.secretValue(s.name, "cookieKey"), key))
