@@ -110,7 +110,7 @@ func TestWatch_FallsBackToPolling(t *testing.T) {
 		options func(*Options)
 		stream  http.HandlerFunc
 	}{
-		"an older server":            {fastPolling, send(404, apitype.ProblemType, `{"status":404,"code":"not-found","detail":"no such endpoint"}`)},
+		"a server without streams":   {fastPolling, send(404, apitype.ProblemType, `{"status":404,"code":"not-found","detail":"no such endpoint"}`)},
 		"too many streams":           {fastPolling, send(429, apitype.ProblemType, `{"status":429,"code":"rate-limited"}`)},
 		"a busy server":              {fastPolling, send(503, apitype.ProblemType, `{"status":503,"code":"busy"}`)},
 		"another document":           {fastPolling, send(200, "application/json", `{}`)},
@@ -219,7 +219,7 @@ func TestWatchList_FallsBackToPolling(t *testing.T) {
 		options func(*Options)
 		refusal http.HandlerFunc
 	}{
-		"an older server":             {fastPolling, send(405, apitype.ProblemType, `{"status":405,"code":"malformed","detail":"method not allowed"}`)},
+		"a server without streams":    {fastPolling, send(405, apitype.ProblemType, `{"status":405,"code":"malformed","detail":"method not allowed"}`)},
 		"another server":              {fastPolling, send(404, apitype.ProblemType, `{"status":404,"code":"not-found","detail":"no such endpoint"}`)},
 		"too many streams":            {fastPolling, send(429, apitype.ProblemType, `{"status":429,"code":"rate-limited"}`)},
 		"a proxy that never responds": {idleTimeout(300 * time.Millisecond), func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }},

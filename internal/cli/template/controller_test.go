@@ -37,7 +37,7 @@ func checkWaitsAreExplained(t *testing.T, c client.Client, config *rest.Config) 
 	check(t, err)
 	expectAll("controller is not running", "kubectl get pods -n zaentrum")
 
-	t.Log("an older controller does not publish its namespaces")
+	t.Log("a Lease without labels restricts no namespace")
 	lease.Spec.RenewTime.Time = time.Now().Add(time.Hour)
 	lease, err = leases.Update(t.Context(), lease, metav1.UpdateOptions{})
 	check(t, err)
