@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/internal/releases"
@@ -124,6 +125,7 @@ func TestJobs_ChangeSurvivesADatabaseOutage(t *testing.T) {
 	const cluster = "clusters.postgresql.cnpg.io/tally"
 	h.kubectl("annotate", cluster, `cnpg.io/fencedInstances=["*"]`)
 	wait.For(h, "the database is down", func() error { return wait.NotEqual(h.get("postgresclusters/tally", ".status.phase"), "Ready") })
+	down := time.Now()
 	var upgrades sync.WaitGroup
 	defer upgrades.Wait()
 	for _, mode := range modes {
@@ -142,6 +144,7 @@ func TestJobs_ChangeSurvivesADatabaseOutage(t *testing.T) {
 		})
 	}
 	h.kubectl("annotate", cluster, "cnpg.io/fencedInstances-")
+	h.Logf("the database was down for %.0f s", time.Since(down).Seconds())
 }
 
 // addCorkboard wraps and installs the chart corkboard, whose hooks each append their name to /data/runs.

@@ -70,7 +70,7 @@ func (h *harness) addRolloutAddon(name, mode string, values ...string) *loadgen.
 }
 
 // changeUnderLoad runs commands that replace an addon's pods, and checks that no request fails or reaches a replaced pod.
-func (h *harness) changeUnderLoad(client *loadgen.Client, commands ...string) {
+func (h *harness) changeUnderLoad(client *loadgen.Client, commands ...string) (sent int) {
 	h.Helper()
 	for _, command := range commands {
 		var tally loadgen.Tally
@@ -82,7 +82,9 @@ func (h *harness) changeUnderLoad(client *loadgen.Client, commands ...string) {
 		if err := tally.Err(); err != nil {
 			h.Errorf("%s: %v", command, err)
 		}
+		sent += tally.Sent
 	}
+	return sent
 }
 
 func testIgnoredSIGTERM(h *harness) {
