@@ -44,6 +44,12 @@ func TestServices_PrunedServiceIsListedAndTakenBack(t *testing.T) {
 		t.Errorf("got %+v", got)
 	}
 
+	for _, method := range []string{"GET", "DELETE"} {
+		if p := b.expectProblem(b.do(method, apitype.PathServices+"/postgres/main", nil), 404, "not-found"); !strings.Contains(p.Detail, "zae keeps its data") {
+			t.Errorf("%s: got %q", method, p.Detail)
+		}
+	}
+
 	create := func(spec string) string { return `{"kind":"postgres","name":"main","spec":{` + spec + `}}` }
 	const same = `"managed":{"name":"pantry"}`
 	for _, spec := range []string{

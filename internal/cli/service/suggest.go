@@ -49,6 +49,10 @@ func nearestServices(ctx context.Context, a *cmdutil.App, typed string, failure 
 	if invalid == nil && slices.Contains(ids, ref.String()) { // something else was not found
 		return nil
 	}
+	kept := cmdutil.Names(got.Doc.Kept, func(s apitype.PrunedService) string { return s.Service })
+	if invalid == nil && slices.Contains(kept, ref.String()) { // the name is not mistyped
+		return nil
+	}
 	if id := display.Nearest(typed, ids); id != "" {
 		return []string{id}
 	}

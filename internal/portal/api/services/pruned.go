@@ -71,6 +71,19 @@ func (h *Handlers) ReadPruned(ctx context.Context, ref servicesv1.Ref) (*apitype
 	return nil, nil
 }
 
+// explainPruned replaces the error of Read for a pruned service, because "not found" would suggest that its data is gone.
+func (h *Handlers) explainPruned(ctx context.Context, ref servicesv1.Ref, notRead error) error {
+	if fault.CodeOf(notRead) != fault.NotFound {
+		return notRead
+	}
+	kept, err := h.ReadPruned(ctx, ref)
+	if err != nil || kept == nil {
+		return notRead
+	}
+	return fault.New(fault.NotFound, "service %s was pruned, and zae keeps its data", ref).
+		WithHint("to bring it back or to delete that data, see: zae service list")
+}
+
 // usersOf returns the current consumers of a pruned service. The record has those at the time of the prune.
 func usersOf(record *pruned.Record, addons []*v1alpha1.ZaentrumAddon, services []*servicesv1.Service) (users []string) {
 	earlier := record.Earlier()
