@@ -2,26 +2,23 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/wait"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/node"
 	"zaentrum.io/zae/testbed/stack"
 )
 
-// traefikOnNode is on the loopback interface of the node's own network. The node's ingress speaks only TLS.
-const traefikOnNode = "127.0.0.1:8088"
-
-// runWithPods compares the proxies on the real node, where zae and the application run in pods.
+// runWithPods compares the proxies on the real node, where both of them and the application run in pods.
 func runWithPods(ctx context.Context, binary string, round time.Duration) (err error) {
 	n, err := node.Start(ctx, node.Options{Progress: os.Stderr})
 	if err != nil {
@@ -38,11 +35,10 @@ func runWithPods(ctx context.Context, binary string, round time.Duration) (err e
 	if err != nil {
 		return err
 	}
-	traefik, stop, err := startTraefikOnNode(ctx, cluster, zae)
+	traefik, err := startTraefikPod(ctx, cluster, zae)
 	if err != nil {
 		return err
 	}
-	defer stop()
 
 	cookies, err := zae.signInUsers(ctx, activeUsers)
 	if err != nil {
@@ -64,7 +60,7 @@ func installZae(ctx context.Context, cluster *stack.Real) (*proxy, error) {
 	if err := cluster.Install(ctx, "--set", "apps.domain="+cluster.Node.AppsDomain()); err != nil {
 		return nil, err
 	}
-	result, err := cluster.Zae(ctx, stack.Call{Args: []string{"addon", "add", chart, "--version=1.0.0", "--yes", "--wait"}})
+	result, err := cluster.Zae(ctx, stack.Call{Args: []string{"addon", "add", chart, "--version=1.0.0", "--peer=app=traefik", "--yes", "--wait"}})
 	if err != nil {
 		return nil, err
 	}
@@ -84,38 +80,70 @@ func podAddress(ctx context.Context, cluster *stack.Real, selector string) (stri
 	return cluster.Kubectl(ctx, "", "get", "pod", "-l", selector, "-o", "jsonpath={.items[0].status.podIP}:8080")
 }
 
-// startTraefikOnNode routes the addon's host to its pod, as an Ingress would.
-func startTraefikOnNode(ctx context.Context, cluster *stack.Real, like *proxy) (_ *proxy, stop func(), err error) {
+// traefikPod has the CPU request of zae's API server, so that the kernel gives both the same share.
+const traefikPod = `
+apiVersion: v1
+kind: Pod
+metadata: {name: traefik, labels: {app: traefik}}
+spec:
+  containers:
+    - name: traefik
+      image: %s
+      args: %s
+      resources: {requests: {cpu: 50m}}
+      readinessProbe: {httpGet: {path: /ping, port: 8080}, periodSeconds: 1}
+      volumeMounts: [{name: routes, mountPath: /routes}]
+  volumes: [{name: routes, configMap: {name: traefik}}]
+`
+
+// startTraefikPod routes the addon's host to its pod, as an Ingress would.
+func startTraefikPod(ctx context.Context, cluster *stack.Real, like *proxy) (*proxy, error) {
 	app, err := podAddress(ctx, cluster, "app="+like.addon)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	command, err := traefikCommand(ctx, cluster.Home, traefikOnNode, like.host, "http://"+app)
+	routes := "--from-literal=routes.yaml=" + traefikRoutes(like.host, "http://"+app)
+	if _, err := cluster.Kubectl(ctx, "", "create", "configmap", "traefik", routes); err != nil {
+		return nil, err
+	}
+	if err := pushTraefik(ctx, cluster); err != nil {
+		return nil, err
+	}
+	args, err := json.Marshal(traefikArgs(":8080", "/routes/routes.yaml"))
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	log, err := os.Create(filepath.Join(cluster.Home, "traefik.log"))
-	if err != nil {
-		return nil, nil, err
+	if err := cluster.Apply(ctx, fmt.Sprintf(traefikPod, cluster.Image("traefik:1"), args)); err != nil {
+		return nil, err
 	}
-	defer log.Close()
-
-	cmd := exec.CommandContext(ctx, cluster.Enter, command...)
-	cmd.Stdout = log
-	if err := cmd.Start(); err != nil {
-		return nil, nil, err
-	}
-	stop = func() {
-		_ = cmd.Process.Kill()
-		_ = cmd.Wait()
+	if _, err := cluster.Kubectl(ctx, "", "wait", "--for=condition=Ready", "--timeout=3m", "pod/traefik"); err != nil {
+		return nil, err
 	}
 
-	p := &proxy{name: "traefik", pid: cmd.Process.Pid, address: traefikOnNode, host: like.host}
+	p := &proxy{name: "traefik", host: like.host}
+	if p.address, err = podAddress(ctx, cluster, "app=traefik"); err != nil {
+		return nil, err
+	}
+	if p.pid, err = findDescendant(os.Getpid(), "--providers.file.filename=/routes/routes.yaml"); err != nil {
+		return nil, err
+	}
 	if err := wait.PollUntilContextTimeout(ctx, 200*time.Millisecond, time.Minute, true, p.servesApp); err != nil {
-		stop()
-		return nil, nil, fmt.Errorf("wait for Traefik: %w", err)
+		return nil, fmt.Errorf("wait for Traefik: %w", err)
 	}
-	return p, stop, nil
+	return p, nil
+}
+
+func pushTraefik(ctx context.Context, cluster *stack.Real) error {
+	program, err := testbed.Traefik(ctx, os.Stdout)
+	if err != nil {
+		return err
+	}
+	image, err := images.Program(program)
+	if err != nil {
+		return err
+	}
+	_, err = cluster.PushImage(ctx, "traefik:1", image)
+	return err
 }
 
 func (p *proxy) servesApp(ctx context.Context) (bool, error) {

@@ -177,12 +177,16 @@ func startTraefik(ctx context.Context, bed *testbed.Bed, app string, like *proxy
 	if err != nil {
 		return nil, err
 	}
-	command, err := traefikCommand(ctx, bed.Dir, address, like.host, app)
+	program, err := testbed.Traefik(ctx, os.Stdout)
 	if err != nil {
 		return nil, err
 	}
+	routes := filepath.Join(bed.Dir, "routes.yaml")
+	if err := os.WriteFile(routes, []byte(traefikRoutes(like.host, app)), 0o600); err != nil {
+		return nil, err
+	}
 	process, err := bed.Run(ctx, testbed.Program{
-		Name: "traefik", Path: command[0], Args: command[1:], Ready: testbed.HTTPReady(http.DefaultClient, "http://"+address+"/ping"),
+		Name: "traefik", Path: program, Args: traefikArgs(address, routes), Ready: testbed.HTTPReady(http.DefaultClient, "http://"+address+"/ping"),
 	})
 	if err != nil {
 		return nil, err
@@ -190,20 +194,16 @@ func startTraefik(ctx context.Context, bed *testbed.Bed, app string, like *proxy
 	return &proxy{name: "traefik", pid: process.PID(), address: address, host: like.host, cookie: like.cookie}, nil
 }
 
-// traefikCommand writes a route from host to app, and returns a command with Traefik's defaults and its access log.
-func traefikCommand(ctx context.Context, dir, address, host, app string) ([]string, error) {
-	program, err := testbed.Traefik(ctx, os.Stdout)
-	if err != nil {
-		return nil, err
-	}
+// traefikRoutes returns a file with a route from host to app.
+func traefikRoutes(host, app string) string {
 	hostname, _, _ := strings.Cut(host, ":")
-	routes := filepath.Join(dir, "routes.yaml")
-	config := fmt.Sprintf("http:\n  routers: {app: {rule: 'Host(`%s`)', service: app}}\n  services: {app: {loadBalancer: {servers: [{url: %q}]}}}\n", hostname, app)
-	if err := os.WriteFile(routes, []byte(config), 0o600); err != nil {
-		return nil, err
-	}
+	return fmt.Sprintf("http:\n  routers: {app: {rule: 'Host(`%s`)', service: app}}\n  services: {app: {loadBalancer: {servers: [{url: %q}]}}}\n", hostname, app)
+}
+
+// traefikArgs keeps Traefik's defaults, and turns on its access log.
+func traefikArgs(address, routes string) []string {
 	return []string{
-		program, "--global.checkNewVersion=false", "--global.sendAnonymousUsage=false", "--entryPoints.web.address=" + address,
+		"--global.checkNewVersion=false", "--global.sendAnonymousUsage=false", "--entryPoints.web.address=" + address,
 		"--ping.entryPoint=web", "--providers.file.filename=" + routes, "--accessLog",
-	}, nil
+	}
 }
