@@ -57,6 +57,19 @@ func newNodeWith(t *testing.T, o node.Options) *harness {
 	t.Helper()
 	needNode(t)
 	awaitNodeSlot(t)
+	return startOwnNode(t, o)
+}
+
+// newOnlyNode is like newNodeWith, but no other node runs meanwhile.
+func newOnlyNode(t *testing.T, o node.Options) *harness {
+	t.Helper()
+	needNode(t)
+	awaitIdleMachine(t)
+	return startOwnNode(t, o)
+}
+
+func startOwnNode(t *testing.T, o node.Options) *harness {
+	t.Helper()
 	n, err := startNode(t.Context(), o)
 	if err != nil {
 		t.Fatal(err)

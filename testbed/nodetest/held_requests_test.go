@@ -8,12 +8,13 @@ import (
 	"zaentrum.io/zae/testbed/internal/loadgen"
 	"zaentrum.io/zae/testbed/internal/tier"
 	"zaentrum.io/zae/testbed/internal/wait"
+	"zaentrum.io/zae/testbed/node"
 )
 
 // Two API servers get the requests.
 func TestHeldRequests(t *testing.T) {
 	tier.Slow(t)
-	h := newNode(t)
+	h := newOnlyNode(t, node.Options{})
 	h.installForRollouts()
 
 	for _, c := range []struct {
@@ -99,12 +100,8 @@ func testHeldDuringChangeOfAccess(h *harness) {
 	h.must(wait.That(isUnavailable(r.Err), "the held request: got %+v, want 503", r))
 }
 
-// holdRequest replaces an addon's pod by one that does not start in time, and sends a request once the old pod is gone.
 func (h *harness) holdRequest(client *loadgen.Client, name string) <-chan loadgen.Response {
-	old := h.list("pod", "app="+name)[0]
-	h.run(0, "addon upgrade "+name+" --set startup=10m --yes")
-	h.kubectl("wait", "--for=delete", old)
-
+	h.startHold(name)
 	held := make(chan loadgen.Response, 1)
 	go func() { held <- client.Post(h.ctx) }()
 	return held

@@ -15,7 +15,7 @@ import (
 
 // Two API servers run on the first node, and the addons on a worker.
 func TestRollouts(t *testing.T) {
-	h := newNodeWith(t, node.Options{Workers: 1})
+	h := newOnlyNode(t, node.Options{Workers: 1})
 	worker := h.Node.Workers()[0]
 	h.kubectl("cordon", worker)
 	h.installForRollouts()
@@ -146,6 +146,14 @@ func (h *harness) expectUnavailable(client *loadgen.Client) {
 	})
 }
 
+// startHold replaces the pod of an addon with Recreate by one that does not become ready, and waits until the old one is gone.
+func (h *harness) startHold(name string) {
+	h.Helper()
+	old := h.list("pod", "app="+name)[0]
+	h.run(0, "addon upgrade "+name+" --set startup=10m --yes")
+	h.kubectl("wait", "--for=delete", old)
+}
+
 func testFullQueue(h *harness) {
 	const held, surplus = 1500, 20
 	h.kubectl("scale", "deployment/zae-api", "--replicas=1")
@@ -153,10 +161,7 @@ func testFullQueue(h *harness) {
 	client := h.addRolloutAddon("crowded", "isolated", "strategy=Recreate")
 	wait.For(h, "one API server is left", func() error { return wait.Len(h.list("pod", "app.kubernetes.io/name=zae-api"), 1) })
 
-	old := h.list("pod", "app=crowded")[0]
-	h.run(0, "addon upgrade crowded --set startup=12s --yes")
-	h.kubectl("wait", "--for=delete", old)
-
+	h.startHold("crowded")
 	responses := make(chan loadgen.Response, held+surplus)
 	for range cap(responses) {
 		go func() { responses <- client.Post(h.ctx) }()
@@ -169,6 +174,7 @@ func testFullQueue(h *harness) {
 	h.must(other.Post(h.ctx).Err)
 	h.run(0, "addon list", "crowded")
 
+	h.run(0, "addon upgrade crowded --set startup=0s --yes")
 	for range held {
 		h.must((<-responses).Err)
 	}

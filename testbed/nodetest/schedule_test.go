@@ -28,12 +28,31 @@ func awaitSharedSlot(t *testing.T) {
 
 // awaitNodeSlot marks the test as parallel, and waits until it may start a node.
 func awaitNodeSlot(t *testing.T) {
+	awaitSharedNode(t)
+	occupy(t, nodeSlots)
+}
+
+// exclusive lets one test at a time collect the node slots, since two would wait for each other.
+var exclusive sync.Mutex
+
+// awaitIdleMachine is like awaitNodeSlot, but lets no other node run. A test under load needs that, because the shared
+// mode answers 429 once a client's requests take a quarter of a second.
+func awaitIdleMachine(t *testing.T) {
+	awaitSharedNode(t)
+	exclusive.Lock()
+	defer exclusive.Unlock()
+	for range cap(nodeSlots) {
+		occupy(t, nodeSlots)
+	}
+}
+
+// awaitSharedNode marks the test as parallel, and waits until the shared node has stopped.
+func awaitSharedNode(t *testing.T) {
 	t.Parallel()
 	sharedUsers.Wait()
 	if err := stopShared(); err != nil {
 		t.Error(err)
 	}
-	occupy(t, nodeSlots)
 }
 
 func occupy(t *testing.T, slots chan struct{}) {
