@@ -5,6 +5,7 @@ import (
 	"context"
 	"net"
 	"net/mail"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -65,6 +66,20 @@ func (d domain) preset() map[string]any {
 	preset := map[string]any{"url": d.url("zae"), "apps": map[string]any{"domain": "apps." + string(d)}}
 	if d.local() {
 		preset["portForward"] = true
+	}
+	return preset
+}
+
+// presetOver is preset, but does not move an installation that already has this domain. One of its two addresses shows
+// that, and the user may have changed the other.
+func (d domain) presetOver(previous map[string]any) map[string]any {
+	preset := d.preset()
+	addresses := []string{"url", "apps.domain"}
+	unchanged := slices.ContainsFunc(addresses, func(path string) bool { return text(previous, path) == text(preset, path) })
+	for _, path := range addresses {
+		if unchanged && text(previous, path) != "" {
+			values.Set(preset, strings.Split(path, "."), text(previous, path))
+		}
 	}
 	return preset
 }
