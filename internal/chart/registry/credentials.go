@@ -86,6 +86,15 @@ func (optionalLogin) Resolve(target authn.Resource) (authn.Authenticator, error)
 	return authn.Anonymous, nil
 }
 
+func hasLogin(host string) bool {
+	target, err := name.NewRegistry(host)
+	if err != nil {
+		return false
+	}
+	found, err := loginKeychain{}.Resolve(target)
+	return err == nil && found != authn.Anonymous
+}
+
 func readDockerConfig(path string) (*configfile.ConfigFile, error) {
 	data, err := os.ReadFile(path)
 	if err == nil {

@@ -25,6 +25,10 @@ const (
 	hintReach = "check that the registry is running and reachable"
 )
 
+// ErrNoLogin is a cause of fault.ChartMissing if the registry denied access, and the user has no login for it. The chart
+// may then exist.
+var ErrNoLogin = errors.New("no login for the registry")
+
 // statusError is an unexpected HTTP status.
 type statusError struct{ status int }
 
@@ -65,6 +69,9 @@ func (f *Fetcher) explain(req request, err error) (flt *fault.Fault, outage bool
 		hint = "for a private registry, run helm registry login " + req.ref.Host + " or pass --registry-config"
 		if req.ref.Scheme == chart.SchemeHTTPS { // a registry login does not apply
 			hint = "for a private repository, pass --registry-config with a Docker config file that has a login for " + req.ref.Host
+		}
+		if req.ref.Scheme == chart.SchemeHTTPS || !hasLogin(req.ref.Host) {
+			err = errors.Join(err, ErrNoLogin)
 		}
 	case isDenied(status):
 		flt = fault.New(fault.ChartMissing, "%s not found, or not public", req.subject())
