@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/internal/base/atomicfile"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/values"
 )
@@ -111,7 +112,7 @@ func (w *dirWalker) checkEncoding(name string, data []byte) error {
 // omitPrivate removes the private files that the chart does not need, and those that the user passes secrets in.
 func (w *dirWalker) omitPrivate(secretFiles []string) (omitted []PrivateFile, _ error) {
 	for _, f := range w.files {
-		if !slices.ContainsFunc(secretFiles, func(secret string) bool { return sameFile(secret, filepath.Join(w.root, f.Name)) }) {
+		if !slices.ContainsFunc(secretFiles, func(secret string) bool { return atomicfile.SameFile(secret, filepath.Join(w.root, f.Name)) }) {
 			continue
 		}
 		if isStructural(f.Name) {
@@ -126,12 +127,6 @@ func (w *dirWalker) omitPrivate(secretFiles []string) (omitted []PrivateFile, _ 
 	omitted = append(omitted, slices.DeleteFunc(PrivateFiles(w.files), func(f PrivateFile) bool { return f.Needed })...)
 	w.files = slices.DeleteFunc(w.files, isOmitted)
 	return omitted, nil
-}
-
-func sameFile(a, b string) bool {
-	first, err := os.Stat(a)
-	second, secondErr := os.Stat(b)
-	return err == nil && secondErr == nil && os.SameFile(first, second)
 }
 
 // checkIgnored fails if .helmignore hides Chart.yaml or a dependency. Otherwise they would be reported as missing.

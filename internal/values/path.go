@@ -34,6 +34,11 @@ func ParsePath(dotted string) ([]string, error) {
 // JoinPath joins keys into a dotted path.
 func JoinPath(path []string) string { return strings.Join(path, ".") }
 
+// HasPrefix reports whether path is prefix, or lies below it.
+func HasPrefix(path, prefix []string) bool {
+	return len(prefix) <= len(path) && slices.Equal(path[:len(prefix)], prefix)
+}
+
 // Get returns the value at path and whether it exists. An explicit null counts as existing.
 func Get(tree map[string]any, path []string) (any, bool) {
 	var at any = tree

@@ -150,7 +150,7 @@ func (h installHooks) isRerun(last v1alpha1.JobRun) bool {
 		return false
 	}
 	started := last.RerunAt != nil && !last.RerunAt.Before(&requested)
-	return !started || !v1alpha1.JobsFinished([]v1alpha1.JobRun{last})
+	return !started || !last.Finished()
 }
 
 // isUnchanged reports whether applying a hook leaves its last run as it is, with its logs or its failure.

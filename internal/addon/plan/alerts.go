@@ -10,7 +10,7 @@ import (
 )
 
 // decisions lists the effects and warnings that the user must confirm, with the titles of their alerts. Data at risk and
-// a widened route follow from effectKinds, and need no row.
+// a widened route follow from effectKind, and need no row.
 var decisions = map[string]string{
 	v1alpha1.DetailDowngrade:     effect.AlertDowngrade,
 	v1alpha1.DetailKeptDowngrade: effect.AlertDowngrade,

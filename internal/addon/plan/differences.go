@@ -31,7 +31,7 @@ func AddScaleDown(p *v1alpha1.Plan, d v1alpha1.Difference) {
 	}
 }
 
-func risksData(d v1alpha1.Difference) bool { return effectKinds[d.ID] == effect.Data }
+func risksData(d v1alpha1.Difference) bool { return effectKind(d.ID) == effect.Data }
 
 // addDifferences adds what only the comparison with the deployed chart reveals.
 func (s *Summary) addDifferences(p *v1alpha1.Plan) {

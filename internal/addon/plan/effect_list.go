@@ -8,38 +8,40 @@ import (
 	"zaentrum.io/zae/internal/base/effect"
 )
 
-// effectKinds classifies the effects that a status stores, by their IDs.
-var effectKinds = map[string]effect.Kind{
-	v1alpha1.DetailDataDeleted:    effect.Data,
-	v1alpha1.DetailKeyReplaced:    effect.Data,
-	v1alpha1.DetailKeyNotKept:     effect.Data,
-	v1alpha1.DetailUnreachable:    effect.Downtime,
-	v1alpha1.DetailAccessWidened:  effect.Access,
-	v1alpha1.DetailRouteChanged:   effect.Access,
-	v1alpha1.DetailAddressRemoved: effect.Address,
-	v1alpha1.DetailPodsStopped:    effect.Downtime,
-	v1alpha1.DetailKept:           effect.Kept,
-
-	v1alpha1.DetailDatastoreReplaced:    effect.Data,
-	v1alpha1.DifferenceMountChanged:     effect.Data,
-	v1alpha1.DifferenceGeneratedDropped: effect.Data,
-	v1alpha1.DifferenceReplicasChanged:  effect.Downtime,
+// DataEffectIDs returns the IDs of the effects that put data at risk.
+func DataEffectIDs() []string {
+	return []string{
+		v1alpha1.DetailDataDeleted,
+		v1alpha1.DetailDatastoreReplaced,
+		v1alpha1.DifferenceGeneratedDropped,
+		v1alpha1.DetailKeyNotKept,
+		v1alpha1.DetailKeyReplaced,
+		v1alpha1.DifferenceMountChanged,
+	}
 }
 
-// DataEffectIDs returns the IDs of the effects that put data at risk.
-func DataEffectIDs() (ids []string) {
-	for id, kind := range effectKinds {
-		if kind == effect.Data {
-			ids = append(ids, id)
-		}
+// otherEffectKinds classifies the effects that are not in DataEffectIDs.
+var otherEffectKinds = map[string]effect.Kind{
+	v1alpha1.DetailUnreachable:         effect.Downtime,
+	v1alpha1.DetailAccessWidened:       effect.Access,
+	v1alpha1.DetailRouteChanged:        effect.Access,
+	v1alpha1.DetailAddressRemoved:      effect.Address,
+	v1alpha1.DetailPodsStopped:         effect.Downtime,
+	v1alpha1.DetailKept:                effect.Kept,
+	v1alpha1.DifferenceReplicasChanged: effect.Downtime,
+}
+
+// effectKind returns the kind of an effect that a status stores, or "" if its ID has none.
+func effectKind(id string) effect.Kind {
+	if slices.Contains(DataEffectIDs(), id) {
+		return effect.Data
 	}
-	slices.Sort(ids)
-	return ids
+	return otherEffectKinds[id]
 }
 
 func (m message) asEffect() effect.Effect {
 	e := effect.Effect{
-		Kind:    cmp.Or(effectKinds[m.ID], effect.Other),
+		Kind:    cmp.Or(effectKind(m.ID), effect.Other),
 		Message: m.sentence,
 		Subject: m.Path,
 		From:    m.From,

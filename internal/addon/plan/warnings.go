@@ -40,7 +40,7 @@ func (s *Summary) addWarningEntries(p *v1alpha1.Plan, warnings messages) {
 
 func (m message) asWarning() Entry {
 	e := Entry{Effect: m.asEffect(), ID: m.ID, Place: PlaceWarning}
-	e.Kind = cmp.Or(effectKinds[m.ID], effect.Warning)
+	e.Kind = cmp.Or(effectKind(m.ID), effect.Warning)
 	if e.Serious() || decisions[m.ID] != "" {
 		e.Place = PlaceAlert
 	}

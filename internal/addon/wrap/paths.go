@@ -17,10 +17,6 @@ func parent(path []string) []string { return path[:len(path)-1] }
 
 func child(path []string, keys ...string) []string { return slices.Concat(path, keys) }
 
-func hasPrefix(path, prefix []string) bool {
-	return len(prefix) <= len(path) && slices.Equal(path[:len(prefix)], prefix)
-}
-
 func matching(paths [][]string, matches func([]string) bool) [][]string {
 	return slices.DeleteFunc(slices.Clone(paths), func(path []string) bool { return !matches(path) })
 }

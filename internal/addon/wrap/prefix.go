@@ -49,18 +49,18 @@ type knownValues struct {
 // matches reports whether a path leads to a known value, or into one that may have any keys.
 func (k knownValues) matches(path []string) bool {
 	return slices.ContainsFunc(k.paths, func(known []string) bool {
-		if hasPrefix(known, path) {
+		if values.HasPrefix(known, path) {
 			return true
 		}
 		value, _ := values.Get(k.defaults, known)
 		_, isMap := value.(map[string]any)
-		return hasPrefix(path, known) && (isMap || value == nil)
+		return values.HasPrefix(path, known) && (isMap || value == nil)
 	})
 }
 
 // conflicts reports whether setting a path would replace a value in a tree.
 func conflicts(tree map[string]any, path []string) bool {
-	return slices.ContainsFunc(values.LeafPaths(tree), func(set []string) bool { return hasPrefix(set, path) || hasPrefix(path, set) })
+	return slices.ContainsFunc(values.LeafPaths(tree), func(set []string) bool { return values.HasPrefix(set, path) || values.HasPrefix(path, set) })
 }
 
 func deleteWithEmptyParents(tree map[string]any, path []string) {

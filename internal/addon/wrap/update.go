@@ -120,7 +120,7 @@ func (w *wrapper) obsoleteValues(before files) ([]string, error) {
 	var obsolete []string
 	for _, path := range values.LeafPaths(values.At[map[string]any](own, w.key)) {
 		missing := compare.FirstMissing(current, path)
-		isMentioned := slices.ContainsFunc(mentioned, func(other []string) bool { return hasPrefix(other, missing) })
+		isMentioned := slices.ContainsFunc(mentioned, func(other []string) bool { return values.HasPrefix(other, missing) })
 		if _, existed := values.Get(previous, missing); missing != nil && existed && !isMentioned {
 			obsolete = append(obsolete, w.key+"."+values.JoinPath(missing))
 		}

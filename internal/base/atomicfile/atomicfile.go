@@ -133,3 +133,13 @@ func Resolve(path string) (string, error) {
 	}
 	return "", &fs.PathError{Op: "readlink", Path: path, Err: errLinks}
 }
+
+// SameFile reports whether two paths lead to the same existing file.
+func SameFile(a, b string) bool {
+	first, err := os.Stat(a)
+	if err != nil {
+		return false
+	}
+	second, err := os.Stat(b)
+	return err == nil && os.SameFile(first, second)
+}

@@ -124,7 +124,7 @@ func (f *Fetcher) findEntry(ctx context.Context, req request) (indexEntry, error
 		if len(entry.URLs) == 0 {
 			continue
 		}
-		if strings.TrimPrefix(entry.Version, "v") == strings.TrimPrefix(req.version, "v") {
+		if chart.SameVersion(entry.Version, req.version) {
 			return entry, nil
 		}
 		available = append(available, entry.Version)

@@ -109,7 +109,7 @@ func (f *valueFinder) meantFor(subchart, key string, value any) string {
 }
 
 func (f *valueFinder) isSwitch(path []string) bool {
-	return slices.ContainsFunc(f.switches, func(other []string) bool { return hasPrefix(other, path) })
+	return slices.ContainsFunc(f.switches, func(other []string) bool { return values.HasPrefix(other, path) })
 }
 
 func (f *valueFinder) unknownBelow(parent []string, set, defaults any) (unknown []UnknownValue) {

@@ -8,6 +8,7 @@ import (
 
 	"zaentrum.io/zae/internal/lint/source"
 	"zaentrum.io/zae/internal/render"
+	"zaentrum.io/zae/internal/values"
 )
 
 // contextPath is a path from a template's root context, such as Values.image.tag. An empty path is the root.
@@ -178,10 +179,6 @@ func (r *Usage) Reads(path []string) bool {
 		return true
 	}
 	return slices.ContainsFunc(r.list, func(one read) bool {
-		return hasPrefix(one.path, path) || (one.whole && hasPrefix(path, one.path))
+		return values.HasPrefix(one.path, path) || (one.whole && values.HasPrefix(path, one.path))
 	})
-}
-
-func hasPrefix(path, prefix []string) bool {
-	return len(prefix) <= len(path) && slices.Equal(path[:len(prefix)], prefix)
 }

@@ -10,6 +10,7 @@ import (
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/source"
+	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/values/inputs"
 )
 
@@ -104,7 +105,7 @@ func (s *Checker) mayBeUndefined(r read) bool {
 		return true
 	}
 	return slices.ContainsFunc(r.alternatives, func(path []string) bool { return len(path) > 0 && (s.isExternal(path) || s.known(path)) }) ||
-		slices.ContainsFunc(s.Usage.written, func(path []string) bool { return hasPrefix(r.path, path) })
+		slices.ContainsFunc(s.Usage.written, func(path []string) bool { return values.HasPrefix(r.path, path) })
 }
 
 // defines reports whether tree has the path, or a free-form parent such as an empty map or a list.

@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/internal/lint/source"
 	"zaentrum.io/zae/internal/render"
+	"zaentrum.io/zae/internal/values"
 )
 
 // walker symbolically evaluates one template.
@@ -101,7 +102,7 @@ func (w *walker) record(r read, n parse.Node) {
 // isTested reports whether an enclosing condition tests the path or a parent.
 func (w *walker) isTested(p contextPath) bool {
 	return slices.ContainsFunc(w.tested, func(t contextPath) bool {
-		return slices.Equal(t.values, p.values) && hasPrefix(p.path, t.path)
+		return slices.Equal(t.values, p.values) && values.HasPrefix(p.path, t.path)
 	})
 }
 

@@ -15,7 +15,7 @@ func reverts(a *v1alpha1.ZaentrumAddon) bool {
 		if revision.Generation == a.Generation {
 			return false
 		}
-		sameChart := revision.Chart.SameArchive(*chartAt(a, revision.Chart.Digest))
+		sameChart := selectsChart(a, revision.Chart.Digest, revision.Chart)
 		return sameChart && (revision.HasValues(a.Spec.Values) || !revision.ValuesKnown())
 	})
 }

@@ -27,5 +27,5 @@ func undoesFailedRevision(a *v1alpha1.ZaentrumAddon) bool {
 		return false
 	}
 	previous := history[1]
-	return previous.Chart.SameArchive(*chartAt(a, previous.Chart.Digest)) && previous.HasValues(a.Spec.Values)
+	return selectsChart(a, previous.Chart.Digest, previous.Chart) && previous.HasValues(a.Spec.Values)
 }

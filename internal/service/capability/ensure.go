@@ -139,7 +139,7 @@ func (s *releaseState) deployedDigest(c Chart) string {
 	switch record := s.observed.record; {
 	case record == nil:
 		return ""
-	case record.ChartDigest == "" && sameVersion(record.Version, c.Version):
+	case record.ChartDigest == "" && chart.SameVersion(record.Version, c.Version):
 		return c.Digest
 	default:
 		return record.ChartDigest
@@ -167,7 +167,7 @@ func (m *Manager) fetch(ctx context.Context, c Chart, version, deployed string) 
 		return nil, err
 	}
 	// Detection would not recognize another chart, and a different version would trigger an upgrade on every reconcile.
-	if loaded.Name != c.Name || !sameVersion(loaded.Version, version) {
+	if loaded.Name != c.Name || !chart.SameVersion(loaded.Version, version) {
 		return nil, fmt.Errorf("expected chart %s %s but got %s %s; check the capability catalog", c.Name, version, loaded.Name, loaded.Version)
 	}
 	return archive, nil

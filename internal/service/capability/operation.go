@@ -1,10 +1,9 @@
 package capability
 
 import (
-	"strings"
-
 	"github.com/Masterminds/semver/v3"
 
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/values"
@@ -43,8 +42,6 @@ func (p UpgradePolicy) target(installed, pin string) string {
 	}
 	return pin
 }
-
-func sameVersion(a, b string) bool { return strings.TrimPrefix(a, "v") == strings.TrimPrefix(b, "v") }
 
 type verb int
 
@@ -96,7 +93,7 @@ func plan(d *Descriptor, o *observation, policy UpgradePolicy) operation {
 		op.verb = repair
 	case o.record.Checksum != op.checksum && o.record.Checksum != "":
 		op.verb = reconfigure
-	case !sameVersion(op.version, o.record.Version):
+	case !chart.SameVersion(op.version, o.record.Version):
 		op.verb = upgrade
 	default:
 		return operation{}

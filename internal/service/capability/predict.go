@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/client-go/rest"
 
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 )
 
@@ -40,7 +41,7 @@ func Predict(ctx context.Context, config *rest.Config, catalog *Catalog, marks h
 			return nil, detectionFailed(d.ID, err)
 		}
 		op := plan(d, o, policy)
-		if (op.verb == repair || op.verb == reconfigure) && !sameVersion(op.version, o.record.Version) {
+		if (op.verb == repair || op.verb == reconfigure) && !chart.SameVersion(op.version, o.record.Version) {
 			op.verb = upgrade
 		}
 		predictions[i] = Prediction{detect(d, o), actions[op.verb], op.version}

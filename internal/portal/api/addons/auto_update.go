@@ -118,8 +118,8 @@ func leftUnhealthy(a *v1alpha1.ZaentrumAddon, last *apitype.AutoUpdateResult) bo
 	if last == nil || (last.Outcome != apitype.AutoUpdateFailed && last.Outcome != apitype.AutoUpdateInterrupted) {
 		return false
 	}
-	wasHealthy := func(r v1alpha1.Installation) bool { return r.Ready && sameVersion(versionOf(r), last.Version) }
-	return sameVersion(currentVersion(a), last.Version) && !slices.ContainsFunc(a.Status.History, wasHealthy)
+	wasHealthy := func(r v1alpha1.Installation) bool { return r.Ready && chart.SameVersion(versionOf(r), last.Version) }
+	return chart.SameVersion(currentVersion(a), last.Version) && !slices.ContainsFunc(a.Status.History, wasHealthy)
 }
 
 // releaseUpdatePin removes the digest of a started update from next if that spec interrupts the update. The digest would

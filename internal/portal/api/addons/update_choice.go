@@ -3,7 +3,6 @@ package addons
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -73,11 +72,9 @@ func Candidates(a *v1alpha1.ZaentrumAddon, published *registry.Catalog, versionR
 
 // wasDeployed reports whether the addon has run, or tried to run, a version.
 func wasDeployed(a *v1alpha1.ZaentrumAddon, status UpdateStatus, version string) bool {
-	return slices.ContainsFunc(status.Tried, func(tried string) bool { return sameVersion(tried, version) }) ||
-		slices.ContainsFunc(a.Status.History, func(r v1alpha1.Installation) bool { return sameVersion(versionOf(r), version) })
+	return slices.ContainsFunc(status.Tried, func(tried string) bool { return chart.SameVersion(tried, version) }) ||
+		slices.ContainsFunc(a.Status.History, func(r v1alpha1.Installation) bool { return chart.SameVersion(versionOf(r), version) })
 }
-
-func sameVersion(a, b string) bool { return strings.TrimPrefix(a, "v") == strings.TrimPrefix(b, "v") }
 
 // updateOf returns the addon's update as of the last check, or nil if there is none. It sends no requests.
 func (s *Service) updateOf(a *v1alpha1.ZaentrumAddon) (*apitype.Update, *apitype.VersionChoice) {
