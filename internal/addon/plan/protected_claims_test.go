@@ -48,8 +48,35 @@ func TestProtectedClaims_ConfirmationIsForOneGenerationOfOneAddon(t *testing.T) 
 		a.UID = "uid"
 		a.Generation = 3
 		a.Annotations = map[string]string{v1alpha1.AnnotationConfirmedDeletions: tt.annotation}
-		if got := ProtectedClaims(a, obsolete); len(got) != tt.protected {
+		if got := ProtectedAmong(a, obsolete); len(got) != tt.protected {
 			t.Errorf("%s: got the protected PVCs %v, want %d", name, got, tt.protected)
+		}
+	}
+}
+
+func TestClaimPolicy_Decide(t *testing.T) {
+	ref := v1alpha1.ObjectRef{Kind: "PersistentVolumeClaim", Name: "data"}
+	deletes := ClaimPolicy{KeepData: "false"}
+	names := []string{ref.Name}
+	for name, tt := range map[string]struct {
+		policy ClaimPolicy
+		claim  ObsoleteClaim
+		want   Disposition
+	}{
+		"by default":                  {want: Protected},
+		"already being deleted":       {claim: ObsoleteClaim{Terminating: true}, want: Pruned},
+		"of another chart":            {claim: ObsoleteClaim{OtherChart: "other"}, want: Released},
+		"taken back":                  {claim: ObsoleteClaim{TakenBack: true}, want: Released},
+		"in a rollback":               {policy: ClaimPolicy{KeptByRollback: names}, want: Protected},
+		"deletable":                   {policy: deletes, want: Pruned},
+		"deletable, of another chart": {deletes, ObsoleteClaim{OtherChart: "other"}, Released},
+		"deletable, taken back":       {deletes, ObsoleteClaim{TakenBack: true}, Released},
+		"deletable, in a rollback":    {policy: ClaimPolicy{KeepData: "false", KeptByRollback: names}, want: Released},
+	} {
+		tt.claim.Ref = ref
+		got, reason := tt.policy.Decide(tt.claim)
+		if got != tt.want || (reason != "") != (got == Released) {
+			t.Errorf("%s: got the disposition %d with the reason %q, want %d, and a reason only for a release", name, got, reason, tt.want)
 		}
 	}
 }
@@ -91,7 +118,7 @@ func TestProtectedClaims_AfterAnAtomicRollback(t *testing.T) {
 		a.Generation = restored
 		a.Annotations = map[string]string{v1alpha1.AnnotationKeepData: "true", v1alpha1.AnnotationAtomic: string(request)}
 		a.Status.History = []v1alpha1.Installation{tt.deployed}
-		if got := fmt.Sprint(ProtectedClaims(a, obsolete)); got != tt.want {
+		if got := fmt.Sprint(ProtectedAmong(a, obsolete)); got != tt.want {
 			t.Errorf("%s: got %s, want %s", name, got, tt.want)
 		}
 	}

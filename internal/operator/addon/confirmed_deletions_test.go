@@ -112,7 +112,7 @@ func TestConfirmedDeletion_NeverAppliesToALaterChange(t *testing.T) {
 			h.must(h.Create(h.Context(), taken))
 			setClaim("old")
 			h.waitMessage("db", v1alpha1.PhaseFailed, "Service/db-old")
-			if a := h.getAddon("db"); fmt.Sprint(plan.ProtectedClaims(a, a.Status.PendingPrune)) != oldClaim {
+			if a := h.getAddon("db"); fmt.Sprint(plan.ProtectedClaims(a)) != oldClaim {
 				h.Errorf("after a refused revert, %v are pending deletion, and the PVC is not listed as kept", a.Status.PendingPrune)
 			}
 			setClaim("new")

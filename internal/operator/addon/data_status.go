@@ -40,20 +40,6 @@ func (o *outcome) setObjects(s *v1alpha1.ZaentrumAddonStatus) {
 	}
 }
 
-// pendingAfterRollback returns status.pendingPrune if the revision that an atomic request restored has been healthy.
-func pendingAfterRollback(a *v1alpha1.ZaentrumAddon) []v1alpha1.ObjectRef {
-	if !a.AtomicRequest().IsRollback() {
-		return nil
-	}
-
-	// If the failed install was never applied, its rollback adds no revision, and only the phase shows that it is done.
-	healthy := a.Status.Healthy() && a.Status.ObservedGeneration == a.Generation
-	if healthy || plan.UnfinishedRollback(a) == nil {
-		return a.Status.PendingPrune
-	}
-	return nil
-}
-
 func dataFirst(ids []manifest.ID) []v1alpha1.ObjectRef {
 	var data, others []v1alpha1.ObjectRef
 	for _, id := range ids {
@@ -68,7 +54,7 @@ func dataFirst(ids []manifest.ID) []v1alpha1.ObjectRef {
 
 // pendingPruneNote names the obsolete objects that await deletion, and then the PVCs that are kept instead.
 func pendingPruneNote(a *v1alpha1.ZaentrumAddon, pending []v1alpha1.ObjectRef) (note string) {
-	protected := plan.ProtectedClaims(a, pending)
+	protected := plan.ProtectedAmong(a, pending)
 	var names []string
 	for _, ref := range pending {
 		if !slices.Contains(protected, ref) {

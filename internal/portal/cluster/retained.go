@@ -6,7 +6,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/kube/apply/object"
 )
 
 // Retained returns the stored values that would stay although a file with these values omits them. Unlike Undeclared,
@@ -28,31 +27,9 @@ func (r *Resource) Retained(inFile map[string]any) []apitype.UndeclaredFields {
 	if len(inFile) == 0 && owners.removable() {
 		return nil
 	}
-	retained := owners.retained(object.Map(object.Map(r.Object.Object["spec"])["values"]), inFile)
+	retained := owners.predictApply(r.storedValues(), inFile).retained
 	if len(retained) == 0 {
 		return nil
 	}
 	return []apitype.UndeclaredFields{{Fields: map[string]any{"values": retained}}}
-}
-
-// retained returns the part of the map at o.path that stays although the file omits it. It leaves out the maps that lose
-// their last key, which emptied reports.
-func (o ownership) retained(stored, inFile map[string]any) map[string]any {
-	retained := map[string]any{}
-	for key, value := range stored {
-		child := o.child(key)
-		fromFile, isSet := inFile[key]
-		replaced := isSet && object.Map(fromFile) == nil
-		removed := !isSet && child.removable()
-		if replaced || removed {
-			continue
-		}
-
-		if below := child.retained(object.Map(value), object.Map(fromFile)); len(below) > 0 {
-			retained[key] = below
-		} else if isLeaf := len(object.Map(value)) == 0; isLeaf && !isSet {
-			retained[key] = value
-		}
-	}
-	return retained
 }
