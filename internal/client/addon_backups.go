@@ -2,12 +2,13 @@ package client
 
 import (
 	"context"
-	"errors"
 	"net/http"
 	"net/url"
 
 	"zaentrum.io/zae/internal/apitype"
 )
+
+var addonBackupsFeature = feature{name: "addon backups", hint: upgradeHint, namesPlatform: true}
 
 // BackUpAddon starts a backup.
 func (c *Client) BackUpAddon(ctx context.Context, body apitype.AddonBackupRequest) (*apitype.BackupTask, error) {
@@ -77,10 +78,7 @@ func (c *Client) DeleteBackupTask(ctx context.Context, name string) (*apitype.Ba
 func backupTaskPath(name string) string { return apitype.PathBackupTasks + "/" + url.PathEscape(name) }
 
 func (c *Client) backupTask(ctx context.Context, method, path string, body any) (*apitype.BackupTask, error) {
-	got, err := call[apitype.BackupTask](ctx, c, request{method: method, path: path, body: body})
-	if errors.Is(err, errUnknownEndpoint) { // the platform's error has its own hint
-		return nil, explainMissingEndpoint(err, "addon backups", upgradeHint)
-	}
+	got, err := call[apitype.BackupTask](ctx, c, request{method: method, path: path, body: body, feature: addonBackupsFeature})
 	if err != nil {
 		return nil, err
 	}

@@ -16,5 +16,9 @@ func (c *Client) Backups(ctx context.Context, service string) (*Response[apitype
 
 // RequestBackup asks the controller to back up a service now.
 func (c *Client) RequestBackup(ctx context.Context, ref servicesv1.Ref) (*Response[apitype.BackupRequest], error) {
-	return call[apitype.BackupRequest](ctx, c, request{method: http.MethodPost, path: servicePath(ref) + "/backups"})
+	return call[apitype.BackupRequest](ctx, c, request{
+		method:  http.MethodPost,
+		path:    servicePath(ref) + "/backups",
+		feature: servicesFeature,
+	})
 }

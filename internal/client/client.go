@@ -156,6 +156,8 @@ type request struct {
 	accept       string // defaults to JSON
 	lastEvent    string // Last-Event-ID
 
+	// feature is set if a server may lack the endpoint.
+	feature feature
 	// returnsSecret marks a write that the server cannot deduplicate, because it does not store the response.
 	returnsSecret bool
 }
@@ -172,6 +174,12 @@ func setParameters(all map[string]any) url.Values {
 }
 
 func call[T any](ctx context.Context, c *Client, r request) (*Response[T], error) {
+	got, err := exchange[T](ctx, c, r)
+	return got, c.explainMissingEndpoint(err, r.feature)
+}
+
+// exchange sends a request and decodes its response.
+func exchange[T any](ctx context.Context, c *Client, r request) (*Response[T], error) {
 	sent, err := c.adapt(ctx, r)
 	if err != nil {
 		return nil, err
@@ -182,7 +190,7 @@ func call[T any](ctx context.Context, c *Client, r request) (*Response[T], error
 	}
 	got, err := decodeResponse[T](c, r, raw)
 	if err != nil {
-		return nil, c.explainUnsupported(ctx, r, header, err)
+		return nil, c.detectUnsupported(ctx, r, header, err)
 	}
 	c.recordSuccess()
 	got.ETag = strongETag(header.Get("ETag"))
@@ -196,9 +204,9 @@ func call[T any](ctx context.Context, c *Client, r request) (*Response[T], error
 	return got, nil
 }
 
-// explainUnsupported replaces err if the platform's portal-api answered a call that it does not serve. header is nil
+// detectUnsupported replaces err if the platform's portal-api answered a call that it does not serve. header is nil
 // if there was no answer.
-func (c *Client) explainUnsupported(ctx context.Context, r request, header http.Header, err error) error {
+func (c *Client) detectUnsupported(ctx context.Context, r request, header http.Header, err error) error {
 	if header == nil || fault.CodeOf(err) == fault.Unauthenticated {
 		return err
 	}

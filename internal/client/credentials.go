@@ -8,23 +8,26 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 )
 
+var tokensFeature = feature{name: "API tokens", hint: upgradeHint}
+
 // Tokens lists the API tokens of all admins.
 func (c *Client) Tokens(ctx context.Context) (*Response[apitype.Tokens], error) {
-	got, err := call[apitype.Tokens](ctx, c, request{method: http.MethodGet, path: apitype.PathTokens})
-	return got, explainMissingEndpoint(err, "API tokens", upgradeHint)
+	return call[apitype.Tokens](ctx, c, request{method: http.MethodGet, path: apitype.PathTokens, feature: tokensFeature})
 }
 
 // CreateToken creates an API token, and returns it with its secret.
 func (c *Client) CreateToken(ctx context.Context, body apitype.TokenRequest) (*Response[apitype.Token], error) {
-	r := request{method: http.MethodPost, path: apitype.PathTokens, body: body, returnsSecret: true}
-	got, err := call[apitype.Token](ctx, c, r)
-	return got, explainMissingEndpoint(err, "API tokens", upgradeHint)
+	r := request{method: http.MethodPost, path: apitype.PathTokens, body: body, returnsSecret: true, feature: tokensFeature}
+	return call[apitype.Token](ctx, c, r)
 }
 
 // RevokeToken revokes an API token by name or ID.
 func (c *Client) RevokeToken(ctx context.Context, ref string) (*Response[apitype.Token], error) {
-	got, err := call[apitype.Token](ctx, c, request{method: http.MethodDelete, path: apitype.PathTokens + "/" + url.PathEscape(ref)})
-	return got, explainMissingEndpoint(err, "API tokens", upgradeHint)
+	return call[apitype.Token](ctx, c, request{
+		method:  http.MethodDelete,
+		path:    apitype.PathTokens + "/" + url.PathEscape(ref),
+		feature: tokensFeature,
+	})
 }
 
 // StartSignIn exchanges the client's new ID token of the bundled provider, with its access token, for a token that lasts.

@@ -42,34 +42,46 @@ func (c *Client) Pods(ctx context.Context, name string) (*Response[apitype.Pods]
 
 // Logs reads the logs of the addon's containers.
 func (c *Client) Logs(ctx context.Context, name string, o LogOptions) (*Response[apitype.Logs], error) {
-	got, err := call[apitype.Logs](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/logs", query: o.query()})
-	return got, explainNoLogs(err, name)
+	return call[apitype.Logs](ctx, c, request{
+		method:  http.MethodGet,
+		path:    addonPath(name) + "/logs",
+		query:   o.query(),
+		feature: logsFeature(name),
+	})
 }
 
 // Restart requests a rollout of one component, or of all if component is empty.
 func (c *Client) Restart(ctx context.Context, name, component string) (*Response[apitype.RestartAnswer], error) {
 	body := apitype.RestartRequest{Component: component}
-	got, err := call[apitype.RestartAnswer](ctx, c, request{method: http.MethodPost, path: addonPath(name) + "/restart", body: body})
-	return got, explainMissingEndpoint(err, "restarts", upgradeHint+", or use kubectl rollout restart in the platform's namespace")
+	return call[apitype.RestartAnswer](ctx, c, request{
+		method:  http.MethodPost,
+		path:    addonPath(name) + "/restart",
+		body:    body,
+		feature: feature{name: "restarts", hint: upgradeHint + ", or use kubectl rollout restart in the platform's namespace"},
+	})
 }
 
 // Rerun requests another run of a finished Job.
 func (c *Client) Rerun(ctx context.Context, name, job string) (*Response[apitype.RestartAnswer], error) {
 	body := apitype.RerunRequest{Job: job}
-	got, err := call[apitype.RestartAnswer](ctx, c, request{method: http.MethodPost, path: addonPath(name) + "/rerun", body: body})
-	return got, explainMissingEndpoint(err, "reruns", upgradeHint)
+	return call[apitype.RestartAnswer](ctx, c, request{
+		method:  http.MethodPost,
+		path:    addonPath(name) + "/rerun",
+		body:    body,
+		feature: feature{name: "reruns", hint: upgradeHint},
+	})
 }
 
-func explainNoLogs(err error, name string) error {
+func logsFeature(name string) feature {
 	command := "kubectl logs --selector " + v1alpha1.LabelAddon + "=" + name + " --all-containers --prefix"
-	return explainMissingEndpoint(err, "logs", upgradeHint+", or run this in the platform's namespace: "+command)
+	return feature{name: "logs", hint: upgradeHint + ", or run this in the platform's namespace: " + command}
 }
 
 // FollowLogs calls onLogs with recent and new lines until it fails, the followed Job finishes, the addon is deleted
 // (fault.NotFound) or ctx is done. It resumes broken streams without repeating lines.
 func (c *Client) FollowLogs(ctx context.Context, name string, o LogOptions, onLogs func(apitype.Logs) error) error {
 	if c.IsPlatform(ctx) {
-		return explainNoLogs(c.unsupported("logs"), name)
+		return c.explainMissingEndpoint(errNotOnPlatform, logsFeature(name))
 	}
 
 	// last holds the time of each container's last line, and resumed its value when the current stream was opened.
@@ -124,7 +136,7 @@ func (c *Client) FollowLogs(ctx context.Context, name string, o LogOptions, onLo
 			return fault.New(fault.TooLarge, "the log stream reached the server's size limit").
 				WithHint("select fewer containers, or run the command again")
 		case err != nil && !retryable:
-			return explainNoLogs(err, name)
+			return c.explainMissingEndpoint(err, logsFeature(name))
 		case time.Since(start) > maxBackoff: // short streams back off, because each one is audited
 			failures = 0
 		}
@@ -151,6 +163,10 @@ func (c *Client) GetWithUsage(ctx context.Context, name string) (*Response[apity
 // Exec records in the audit log that a command is about to run, and returns where to run it.
 func (c *Client) Exec(ctx context.Context, name, component string) (*Response[apitype.ExecTarget], error) {
 	body := apitype.ExecRequest{Component: component}
-	got, err := call[apitype.ExecTarget](ctx, c, request{method: http.MethodPost, path: addonPath(name) + "/exec", body: body})
-	return got, explainMissingEndpoint(err, "zae addon exec", upgradeHint+", or use kubectl exec")
+	return call[apitype.ExecTarget](ctx, c, request{
+		method:  http.MethodPost,
+		path:    addonPath(name) + "/exec",
+		body:    body,
+		feature: feature{name: "zae addon exec", hint: upgradeHint + ", or use kubectl exec"},
+	})
 }

@@ -10,6 +10,11 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
+var (
+	eventsFeature = feature{name: "listing events", namesPlatform: true, platformHint: "use kubectl events --for zaentrumaddon/NAME"}
+	exportFeature = feature{name: "exporting addons", namesPlatform: true, platformHint: "use kubectl get zaentrumaddon NAME -o yaml"}
+)
+
 // Availability reports whether the server can manage chart addons.
 func (c *Client) Availability(ctx context.Context) (*Response[apitype.Availability], error) {
 	return call[apitype.Availability](ctx, c, request{method: http.MethodGet, path: apitype.PathAddonCharts})
@@ -37,12 +42,20 @@ func (c *Client) Removal(ctx context.Context, name string) (*Response[apitype.Re
 
 // Resource exports the addon's ZaentrumAddon for kubectl apply.
 func (c *Client) Resource(ctx context.Context, name string) (*Response[apitype.Resource], error) {
-	return call[apitype.Resource](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/resource"})
+	return call[apitype.Resource](ctx, c, request{
+		method:  http.MethodGet,
+		path:    addonPath(name) + "/resource",
+		feature: exportFeature,
+	})
 }
 
 // History lists the addon's revisions, newest first.
 func (c *Client) History(ctx context.Context, name string) (*Response[apitype.History], error) {
-	return call[apitype.History](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/history"})
+	return call[apitype.History](ctx, c, request{
+		method:  http.MethodGet,
+		path:    addonPath(name) + "/history",
+		feature: historyFeature,
+	})
 }
 
 // Versions asks the server for the available versions of the addon's chart.
@@ -52,7 +65,11 @@ func (c *Client) Versions(ctx context.Context, name string) (*Response[apitype.C
 
 // EventLog lists the operator's Kubernetes events for the addon, oldest first.
 func (c *Client) EventLog(ctx context.Context, name string) (*Response[apitype.EventLog], error) {
-	return call[apitype.EventLog](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/event-log"})
+	return call[apitype.EventLog](ctx, c, request{
+		method:  http.MethodGet,
+		path:    addonPath(name) + "/event-log",
+		feature: eventsFeature,
+	})
 }
 
 // Check runs the server's diagnostics.

@@ -91,7 +91,7 @@ func (c *Client) sendWithRetry(ctx context.Context, r request) (raw json.RawMess
 			return nil
 		}
 		mayHaveApplied = mayHaveApplied || isAmbiguous(err)
-		return c.explainUnsupported(ctx, r, header, err)
+		return c.detectUnsupported(ctx, r, header, err)
 	})
 	if err != nil && isWrite && mayHaveApplied {
 		err = withUnknownOutcome(err)

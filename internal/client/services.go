@@ -9,6 +9,11 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 )
 
+var (
+	servicesFeature     = feature{name: "services and bindings", namesPlatform: true}
+	capabilitiesFeature = feature{name: "capabilities", namesPlatform: true}
+)
+
 // WriteOptions selects between planning a change and applying it.
 type WriteOptions struct {
 	DryRun bool
@@ -22,12 +27,16 @@ func (o WriteOptions) query() url.Values {
 
 // Services lists the platform services.
 func (c *Client) Services(ctx context.Context) (*Response[apitype.ServiceList], error) {
-	return call[apitype.ServiceList](ctx, c, request{method: http.MethodGet, path: apitype.PathServices})
+	return call[apitype.ServiceList](ctx, c, request{
+		method:  http.MethodGet,
+		path:    apitype.PathServices,
+		feature: servicesFeature,
+	})
 }
 
 // Service reads one service.
 func (c *Client) Service(ctx context.Context, ref servicesv1.Ref) (*Response[apitype.Service], error) {
-	return call[apitype.Service](ctx, c, request{method: http.MethodGet, path: servicePath(ref)})
+	return call[apitype.Service](ctx, c, request{method: http.MethodGet, path: servicePath(ref), feature: servicesFeature})
 }
 
 // CreateService creates a service. It fails with fault.NameTaken if the service already exists.
@@ -38,7 +47,13 @@ func (c *Client) CreateService(
 	o WriteOptions,
 ) (*Response[apitype.ServiceChange], error) {
 	body := apitype.CreateServiceRequest{Kind: ref.Kind.Alias(), Name: ref.Name, Spec: spec}
-	return call[apitype.ServiceChange](ctx, c, request{method: http.MethodPost, path: apitype.PathServices, query: o.query(), body: body})
+	return call[apitype.ServiceChange](ctx, c, request{
+		method:  http.MethodPost,
+		path:    apitype.PathServices,
+		query:   o.query(),
+		body:    body,
+		feature: servicesFeature,
+	})
 }
 
 // PatchService merges spec into a service's spec. A nil value removes a field.
@@ -49,36 +64,61 @@ func (c *Client) PatchService(
 	o WriteOptions,
 ) (*Response[apitype.ServiceChange], error) {
 	body := apitype.PatchServiceRequest{Spec: spec}
-	return call[apitype.ServiceChange](ctx, c, request{method: http.MethodPatch, path: servicePath(ref), query: o.query(), body: body})
+	return call[apitype.ServiceChange](ctx, c, request{
+		method:  http.MethodPatch,
+		path:    servicePath(ref),
+		query:   o.query(),
+		body:    body,
+		feature: servicesFeature,
+	})
 }
 
 // DeleteService starts deleting a service. It fails with fault.PlanBlocked if the service is in use.
 func (c *Client) DeleteService(ctx context.Context, ref servicesv1.Ref, o WriteOptions) (*Response[apitype.ServiceChange], error) {
-	return call[apitype.ServiceChange](ctx, c, request{method: http.MethodDelete, path: servicePath(ref), query: o.query()})
+	return call[apitype.ServiceChange](ctx, c, request{
+		method:  http.MethodDelete,
+		path:    servicePath(ref),
+		query:   o.query(),
+		feature: servicesFeature,
+	})
 }
 
 // Capabilities lists the operators in the catalog.
 func (c *Client) Capabilities(ctx context.Context) (*Response[apitype.CapabilityList], error) {
-	return call[apitype.CapabilityList](ctx, c, request{method: http.MethodGet, path: apitype.PathCapabilities})
+	return call[apitype.CapabilityList](ctx, c, request{
+		method:  http.MethodGet,
+		path:    apitype.PathCapabilities,
+		feature: capabilitiesFeature,
+	})
 }
 
 // Capability reads the state of one operator.
 func (c *Client) Capability(ctx context.Context, id string) (*Response[servicesv1.CapabilityStatus], error) {
-	return call[servicesv1.CapabilityStatus](ctx, c, request{method: http.MethodGet, path: capabilityPath(id)})
+	return call[servicesv1.CapabilityStatus](ctx, c, request{
+		method:  http.MethodGet,
+		path:    capabilityPath(id),
+		feature: capabilitiesFeature,
+	})
 }
 
 // HandOverCapability asks the controller to give up ownership of an operator's Helm release.
 func (c *Client) HandOverCapability(ctx context.Context, id string, o WriteOptions) (*Response[apitype.CapabilityClaim], error) {
 	return call[apitype.CapabilityClaim](ctx, c, request{
-		method: http.MethodPost,
-		path:   capabilityPath(id) + "/hand-over",
-		query:  o.query(),
+		method:  http.MethodPost,
+		path:    capabilityPath(id) + "/hand-over",
+		query:   o.query(),
+		feature: capabilitiesFeature,
 	})
 }
 
 // ClaimCapability asks the controller to take ownership of an operator's Helm release.
 func (c *Client) ClaimCapability(ctx context.Context, id string, o WriteOptions) (*Response[apitype.CapabilityClaim], error) {
-	return call[apitype.CapabilityClaim](ctx, c, request{method: http.MethodPost, path: capabilityPath(id) + "/claim", query: o.query()})
+	return call[apitype.CapabilityClaim](ctx, c, request{
+		method:  http.MethodPost,
+		path:    capabilityPath(id) + "/claim",
+		query:   o.query(),
+		feature: capabilitiesFeature,
+	})
 }
 
 func servicePath(ref servicesv1.Ref) string {
