@@ -464,25 +464,59 @@ func TestIgnore_UnusedNeedsFullCoverage(t *testing.T) {
 }
 
 // rulesMarkdown renders the catalog as tables for the documentation.
+// rulesMarkdown omits each rule's title, which restates its ID.
 func rulesMarkdown() string {
-	var b strings.Builder
-	table := func(guardrails, notices bool) {
-		b.WriteString("| Rule | Severity | Requirement | Why | Fix |\n|---|---|---|---|---|\n")
-		for _, r := range rules.Catalogue() {
-			if r.Guardrail == guardrails && r.Notice == notices {
-				if r.Allowable {
-					r.Severity += " (allowable)"
-				}
-				fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s |\n", r.ID, r.Severity, rules.EscapeMarkdown(r.Title), rules.EscapeMarkdown(r.Why), rules.EscapeMarkdown(r.Fix))
-			}
+	var errs, allowable, warnings, notices, lintRules, reviews []rules.Rule
+	review, _ := rules.RuleByID("field-changed")
+	for _, r := range rules.Catalogue() {
+		switch {
+		case r.Notice:
+			notices = append(notices, r)
+		case r.Allowable:
+			allowable = append(allowable, r)
+		case r.Guardrail && r.Severity == rules.Error:
+			errs = append(errs, r)
+		case r.Guardrail:
+			warnings = append(warnings, r)
+		case r.Fix == review.Fix:
+			reviews = append(reviews, r)
+		default:
+			lintRules = append(lintRules, r)
 		}
 	}
-	b.WriteString("## Guardrails\n\nThe operator checks these too. An error refuses the plan, and a chart cannot ignore it.\n")
-	b.WriteString("An admin can turn an allowable rule into a warning with `--allow-rule ID`.\n\n")
-	table(true, false)
-	b.WriteString("\n## Notices\n\nThese appear only in plans and never block an installation.\n\n")
-	table(true, true)
-	b.WriteString("\n## Lint rules\n\nOnly `zae addon lint` reports these.\n\n")
-	table(false, false)
-	return b.String()
+
+	return "## Guardrails\n\n### Errors\n\nThese refuse the plan.\n\n" + rulesTable(errs) +
+		"\n### Allowable errors\n\nThese refuse the plan, unless an admin [allows the rule](#allowing-a-rule).\n\n" + rulesTable(allowable) +
+		"\n### Warnings\n\n" + rulesTable(warnings) +
+		"\n## Notices\n\nThese appear only in plans and never block an installation.\n\n" + rulesTable(notices) +
+		"\n## Lint rules\n\nOnly `zae addon lint` reports these.\n\n" + rulesTable(lintRules) +
+		"\n### Changes that need review\n\nThese have the severity " + string(review.Severity) + ". " + review.Fix + "\n\n" + rulesTable(reviews)
+}
+
+// rulesTable omits a column in which all rules have the same text, because the section's introduction has it.
+func rulesTable(all []rules.Rule) string {
+	columns := []struct {
+		title string
+		text  func(rules.Rule) string
+	}{
+		{"Rule", func(r rules.Rule) string { return "`" + r.ID + "`" }},
+		{"Severity", func(r rules.Rule) string { return string(r.Severity) }},
+		{"Why", func(r rules.Rule) string { return rules.EscapeMarkdown(r.Why) }},
+		{"Fix", func(r rules.Rule) string { return rules.EscapeMarkdown(r.Fix) }},
+	}
+
+	header, separator := "|", "|"
+	rows := slices.Repeat([]string{"|"}, len(all))
+	for _, column := range columns {
+		varies := slices.ContainsFunc(all, func(r rules.Rule) bool { return column.text(r) != column.text(all[0]) })
+		if !varies {
+			continue
+		}
+		header += " " + column.title + " |"
+		separator += "---|"
+		for i, r := range all {
+			rows[i] += " " + column.text(r) + " |"
+		}
+	}
+	return header + "\n" + separator + "\n" + strings.Join(rows, "\n") + "\n"
 }
