@@ -463,8 +463,7 @@ func TestIgnore_UnusedNeedsFullCoverage(t *testing.T) {
 	}
 }
 
-// rulesMarkdown renders the catalog as tables for the documentation.
-// rulesMarkdown omits each rule's title, which restates its ID.
+// rulesMarkdown renders the catalog as tables. It omits each rule's title, which restates its ID.
 func rulesMarkdown() string {
 	var errs, allowable, warnings, notices, lintRules, reviews []rules.Rule
 	review, _ := rules.RuleByID("field-changed")
