@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"fmt"
@@ -25,12 +26,27 @@ type fakePlatform struct {
 	addresses map[string]string
 	// canned holds responses that scripts set, by path.
 	canned map[string]http.HandlerFunc
+	// charts holds the versions that scripts describe. Any other one installs cleanly.
+	charts map[string]platformChart
+	log    []string // "METHOD PATH[ BODY]"
 	writes []string
 	// strays are the writes and fields outside the platform's API, which the real server might ignore.
 	strays []string
 }
 
+// platformChart describes a version of a chart.
+type platformChart struct {
+	// Digest is that of the archive that the registry serves for the version.
+	Digest string
+	// Plan has the fields that replace those of the default plan.
+	Plan jsonObject
+	// Failure is why the version cannot be applied.
+	Failure string
+}
+
 type platformAddon struct {
+	charts                               map[string]platformChart
+	deployedDigest                       string
 	name, ref, version, digest, deployed string
 	values, secretRefs                   jsonObject
 	suspended                            bool
@@ -43,6 +59,7 @@ const platformSchema = `{"type":"object","required":["password"],"properties":{"
 func newFakePlatform() *fakePlatform {
 	p := &fakePlatform{
 		mux: http.NewServeMux(), addons: map[string]*platformAddon{}, addresses: map[string]string{}, canned: map[string]http.HandlerFunc{},
+		charts: map[string]platformChart{"6.6.6": {Failure: "quota"}},
 	}
 	fixed := func(doc any) func(*http.Request, jsonObject) (int, any) {
 		return func(*http.Request, jsonObject) (int, any) { return 200, doc }
@@ -68,6 +85,9 @@ func newFakePlatform() *fakePlatform {
 func (p *fakePlatform) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	body, _ := io.ReadAll(r.Body)
+	r.Body = io.NopCloser(bytes.NewReader(body))
+	p.log = append(p.log, describeRequest(r, body))
 	if h := p.canned[r.URL.Path]; h != nil {
 		h(w, r)
 		return
@@ -116,7 +136,7 @@ func (p *fakePlatform) create(_ *http.Request, body jsonObject) (int, any) {
 	if p.addresses[name] != "" {
 		return 409, jsonObject{"error": name + " is installed from an address"}
 	}
-	a := cmp.Or(p.addons[name], &platformAddon{name: name, secretRefs: jsonObject{}})
+	a := cmp.Or(p.addons[name], &platformAddon{name: name, charts: p.charts, secretRefs: jsonObject{}})
 	p.addons[name], a.values, a.suspended = a, nil, true
 	return a.write(body)
 }
@@ -143,12 +163,16 @@ func (p *fakePlatform) get(r *http.Request, _ jsonObject) (int, any) {
 	if a.observed > 0 {
 		doc["phase"], doc["plan"] = a.phase(), a.plan()
 	}
+	if a.observed > 0 && a.phase() == "Failed" {
+		doc["message"] = a.charts[a.version].Failure
+	}
 	if a.deployed != "" {
-		doc["lastAppliedChart"] = jsonObject{"ref": a.ref, "version": a.deployed}
+		doc["lastAppliedChart"] = jsonObject{"ref": a.ref, "version": a.deployed, "digest": a.deployedDigest}
 		doc["components"] = []jsonObject{{"name": a.name, "kind": "Deployment", "ready": 1, "desired": 1}}
 	}
 	if a.observed = a.generation; a.phase() == "Ready" {
 		a.deployed = a.version
+		a.deployedDigest = a.plannedDigest()
 	}
 	return 200, doc
 }
@@ -223,14 +247,15 @@ func (a *platformAddon) chart() jsonObject {
 	return jsonObject{"ref": a.ref, "version": a.version, "digest": a.digest}
 }
 
-// phase is Failed for version 6.6.6, which plans cleanly but cannot be applied.
+func (a *platformAddon) plannedDigest() string { return cmp.Or(a.digest, a.charts[a.version].Digest) }
+
 func (a *platformAddon) phase() string {
 	switch {
-	case a.secretRefs["password"] == nil:
+	case a.secretRefs["password"] == nil, a.charts[a.version].Plan["violations"] != nil:
 		return "PlanFailed"
 	case a.suspended:
 		return "Planned"
-	case a.version == "6.6.6":
+	case a.charts[a.version].Failure != "":
 		return "Failed"
 	default:
 		return "Ready"
@@ -239,17 +264,18 @@ func (a *platformAddon) phase() string {
 
 func (a *platformAddon) plan() jsonObject {
 	plan := jsonObject{
-		"chart": jsonObject{"name": a.name, "version": a.version}, "valuesSchema": platformSchema,
+		"chart": jsonObject{"name": a.name, "version": a.version, "digest": a.plannedDigest()}, "valuesSchema": platformSchema,
 		"objects":   []jsonObject{{"kind": "Service", "name": a.name}, {"kind": "Deployment", "name": a.name}},
 		"workloads": []jsonObject{{"kind": "Deployment", "name": a.name, "images": []string{"app:" + a.version}, "ports": []int{8080}}},
 	}
 	switch {
-	case a.phase() == "PlanFailed":
+	case a.secretRefs["password"] == nil:
 		plan["valuesErrors"] = []string{"at '': missing property 'password'"}
 	case a.deployed == "":
 		plan["changes"] = jsonObject{"added": []string{"Service/" + a.name, "Deployment/" + a.name}}
 	case a.deployed != a.version:
 		plan["changes"] = jsonObject{"images": []string{fmt.Sprintf("Deployment/%s: app:%s → app:%s", a.name, a.deployed, a.version)}}
 	}
+	maps.Copy(plan, a.charts[a.version].Plan)
 	return plan
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"encoding/json"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -35,8 +36,29 @@ func TestFakePlatform(t *testing.T) {
 		e.Setenv("ZAE_URL", srv.URL)
 		return err
 	}
-	params.Cmds["wrote"], params.Cmds["canned"] = cmdWrote, cmdCanned
+	params.Cmds["asked"] = cmdAskedPlatform
+	params.Cmds["canned"] = cmdCanned
+	params.Cmds["chart"] = cmdChart
+	params.Cmds["wrote"] = cmdWrote
 	testscript.Run(t, params)
+}
+
+// cmdAskedPlatform is cmdAsked for the platform's requests.
+func cmdAskedPlatform(ts *testscript.TestScript, _ bool, args []string) {
+	p := ts.Value(platformKey).(*fakePlatform)
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.log = checkAsked(ts, p.log, args)
+}
+
+// chart VERSION FILE describes a version of every chart; see platformChart.
+func cmdChart(ts *testscript.TestScript, _ bool, args []string) {
+	var described platformChart
+	ts.Check(json.Unmarshal([]byte(ts.ReadFile(args[1])), &described))
+	p := ts.Value(platformKey).(*fakePlatform)
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.charts[args[0]] = described
 }
 
 // wrote [METHOD…] checks and clears the writes that the platform received.

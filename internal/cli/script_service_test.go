@@ -24,7 +24,7 @@ import (
 )
 
 // responds METHOD PATH RESPONSE... sets the responses to a route below /api/portal, one per request. The last one
-// repeats. A response is a JSON file or an error code.
+// repeats. A response is a JSON file, an error code, or "default" for the fake's own.
 func cmdResponds(ts *testscript.TestScript, _ bool, args []string) {
 	var queue []string
 	for _, response := range args[2:] {
@@ -46,18 +46,23 @@ type responses struct {
 	earlier []trace.Context
 }
 
-func (s *responses) serve(w http.ResponseWriter, r *http.Request) {
+// serve sends the next response. It returns false if that is left to the fake.
+func (s *responses) serve(w http.ResponseWriter, r *http.Request) bool {
 	here, _ := trace.Parse(r.Header.Get(trace.HeaderParent))
 	late := slices.ContainsFunc(s.earlier, func(c trace.Context) bool { return c.Trace == here.Trace })
 	queue := s.queue
 	if len(queue) > 1 && !late {
 		s.queue = queue[1:]
 	}
-	if json.Valid([]byte(queue[0])) {
+	switch {
+	case queue[0] == "default":
+		return false
+	case json.Valid([]byte(queue[0])):
 		writeJSON(w, http.StatusOK, json.RawMessage(queue[0]))
-		return
+	default:
+		problem(w, fault.Code(queue[0]), "scripted "+queue[0])
 	}
-	problem(w, fault.Code(queue[0]), "scripted "+queue[0])
+	return true
 }
 
 // The cluster has no zae CRDs, and runs a CloudNativePG from plain manifests.
