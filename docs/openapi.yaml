@@ -1475,6 +1475,7 @@ components:
         It describes the requested version.
       properties:
         appVersion:
+          description: The appVersion in that version's Chart.yaml.
           type: string
         category:
           type: string
@@ -1563,6 +1564,7 @@ components:
         chart's publisher.
       properties:
         appVersion:
+          description: The appVersion in that version's Chart.yaml.
           type: string
         category:
           type: string
@@ -2236,12 +2238,12 @@ components:
       description: FieldDiff is the change to one field.
       properties:
         new:
-          description: New is the proposed value as JSON, or (masked). It is omitted
-            if the field is removed.
+          description: New is the proposed value as JSON, (masked) or (too large).
+            It is omitted if the field is removed.
           type: string
         old:
-          description: Old is the deployed value as JSON, or (masked). It is omitted
-            if the field is added.
+          description: Old is the deployed value as JSON, (masked) or (too large).
+            It is omitted if the field is added.
           type: string
         path:
           description: Path is the field, such as spec.template.spec.containers[worker].image.
@@ -2647,7 +2649,6 @@ components:
           type: boolean
         revision:
           description: A number that increases with each revision and never changes.
-            Omitted if the operator does not record it.
           type: integer
         rollbackTo:
           description: The revision that this one restored, if it was deployed by
@@ -3163,8 +3164,8 @@ components:
       properties:
         choice:
           $ref: '#/components/schemas/VersionChoice'
-          description: The versions that a bulk upgrade chooses from. Omitted by servers
-            that do not compare versions.
+          description: The versions that a bulk upgrade chooses from. Set whenever
+            update is.
         deployedVersion:
           type: string
         error:
@@ -3640,6 +3641,7 @@ components:
             type: string
           type: object
         appVersion:
+          description: AppVersion is the appVersion in Chart.yaml.
           type: string
         description:
           type: string
@@ -4274,8 +4276,7 @@ components:
           type: integer
         impact:
           $ref: '#/components/schemas/RemovalImpact'
-          description: What the deletion does to the addon's data and values. Omitted
-            by servers that do not support keepData.
+          description: What the deletion does to the addon's data and values.
         incomplete:
           description: Whether the list of objects may be incomplete, because the
             addon has no usable plan.
@@ -4305,7 +4306,7 @@ components:
           type: array
         uid:
           description: Pass this to DELETE, so that it fails if the addon was removed
-            and added again. Omitted by servers without that parameter.
+            and added again.
           type: string
         valuesSecrets:
           description: The Secrets with secret inputs and generated values. They are

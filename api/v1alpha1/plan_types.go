@@ -206,7 +206,7 @@ type PlanChart struct {
 	Name string `json:"name,omitempty"`
 	// +optional
 	Version string `json:"version,omitempty"`
-	// +optional
+	// AppVersion is the appVersion in Chart.yaml.
 	AppVersion string `json:"appVersion,omitempty"`
 	// +optional
 	Description string `json:"description,omitempty"`

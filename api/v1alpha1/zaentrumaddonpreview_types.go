@@ -210,11 +210,11 @@ type FieldDiff struct {
 	// Path is the field, such as spec.template.spec.containers[worker].image.
 	Path string `json:"path"`
 
-	// Old is the deployed value as JSON, or (masked). It is omitted if the field is added.
+	// Old is the deployed value as JSON, (masked) or (too large). It is omitted if the field is added.
 	// +optional
 	Old string `json:"old,omitempty"`
 
-	// New is the proposed value as JSON, or (masked). It is omitted if the field is removed.
+	// New is the proposed value as JSON, (masked) or (too large). It is omitted if the field is removed.
 	// +optional
 	New string `json:"new,omitempty"`
 }

@@ -348,12 +348,12 @@ spec:
                         description: FieldDiff is the change to one field.
                         properties:
                           new:
-                            description: New is the proposed value as JSON, or (masked).
-                              It is omitted if the field is removed.
+                            description: New is the proposed value as JSON, (masked)
+                              or (too large). It is omitted if the field is removed.
                             type: string
                           old:
-                            description: Old is the deployed value as JSON, or (masked).
-                              It is omitted if the field is added.
+                            description: Old is the deployed value as JSON, (masked)
+                              or (too large). It is omitted if the field is added.
                             type: string
                           path:
                             description: Path is the field, such as spec.template.spec.containers[worker].image.
@@ -677,6 +677,7 @@ spec:
                           type: string
                         type: object
                       appVersion:
+                        description: AppVersion is the appVersion in Chart.yaml.
                         type: string
                       description:
                         type: string

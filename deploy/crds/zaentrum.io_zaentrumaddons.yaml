@@ -1555,6 +1555,7 @@ spec:
                           type: string
                         type: object
                       appVersion:
+                        description: AppVersion is the appVersion in Chart.yaml.
                         type: string
                       description:
                         type: string

@@ -49,7 +49,7 @@ type CatalogEntry struct {
 	Repo  string `json:"repo,omitempty"`
 	// The latest stable version or, if there is none, the latest prerelease.
 	Version     string   `json:"version"`
-	AppVersion  string   `json:"appVersion,omitempty"`
+	AppVersion  string   `json:"appVersion,omitempty"` // The appVersion in that version's Chart.yaml.
 	Title       string   `json:"title,omitempty"`
 	Description string   `json:"description,omitempty"`
 	Keywords    []string `json:"keywords,omitempty"`

@@ -42,7 +42,7 @@ type History struct {
 
 // Install is a revision that differs from the previous one in chart, values or valuesFrom.
 type Install struct {
-	// A number that increases with each revision and never changes. Omitted if the operator does not record it.
+	// A number that increases with each revision and never changes.
 	Revision int64 `json:"revision,omitempty"`
 	// The applied chart, with the digest of its archive.
 	Chart  v1alpha1.AppliedChart `json:"chart"`

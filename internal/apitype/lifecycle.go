@@ -118,7 +118,7 @@ type Removal struct {
 	Name string `json:"name"`
 	// Pass this to DELETE, so that it fails if the addon has changed.
 	Generation int64 `json:"generation"`
-	// Pass this to DELETE, so that it fails if the addon was removed and added again. Omitted by servers without that parameter.
+	// Pass this to DELETE, so that it fails if the addon was removed and added again.
 	UID string `json:"uid,omitempty"`
 	// The deployed objects, except PVCs.
 	Objects []v1alpha1.ObjectRef `json:"objects"`
@@ -130,7 +130,7 @@ type Removal struct {
 	Rows []string `json:"rows"`
 	// Whether the list of objects may be incomplete, because the addon has no usable plan.
 	Incomplete bool `json:"incomplete,omitempty"`
-	// What the deletion does to the addon's data and values. Omitted by servers that do not support keepData.
+	// What the deletion does to the addon's data and values.
 	Impact *RemovalImpact `json:"impact,omitempty"`
 	// The services that the addon is bound to, and whose data is kept.
 	Services []KeptService `json:"services,omitempty"`

@@ -48,7 +48,7 @@ const (
 )
 
 // RemovalOf computes what deleting an addon would delete. The server calls it with the PVCs and kept Secrets in the
-// addon's status. A client calls it only for a server that does not report the impact itself.
+// addon's status. A client calls it only for the platform's API, which does not report the impact.
 func RemovalOf(addon *AddonChart, claims, keptSecrets []string) (Removal, RemovalImpact) {
 	objects, complete := addon.deployedObjects()
 	removal := Removal{

@@ -51,7 +51,7 @@ type OutdatedAddon struct {
 	Update          *Update `json:"update,omitempty"`
 	// What changed in the update's version.
 	ReleaseNotes []ReleaseNote `json:"releaseNotes,omitempty"`
-	// The versions that a bulk upgrade chooses from. Omitted by servers that do not compare versions.
+	// The versions that a bulk upgrade chooses from. Set whenever update is.
 	Choice *VersionChoice `json:"choice,omitempty"`
 	// Why a bulk upgrade must skip the addon: it is suspended, has a pending change or is managed by another tool.
 	Skip string `json:"skip,omitempty"`
