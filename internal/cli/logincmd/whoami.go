@@ -200,7 +200,7 @@ func printIdentityTable(a *cmdutil.App, w *identity, role string) {
 	if w.Name != "" && w.Name != user {
 		user = strings.TrimSpace(user + " (" + w.Name + ")")
 	}
-	t.ValueField("user", user)
+	t.Field("user", user)
 	t.Field("instance", w.Instance)
 
 	t.Field("from", map[string]string{
@@ -210,8 +210,8 @@ func printIdentityTable(a *cmdutil.App, w *identity, role string) {
 	}[w.Source])
 
 	t.Field("issuer", w.Issuer)
-	t.ValueField("client", w.Client)
-	t.ValueField("roles", strings.Join(w.Roles, ", "))
+	t.Field("client", w.Client)
+	t.Field("roles", strings.Join(w.Roles, ", "))
 	if w.Viewer {
 		t.Field("admin", "no (a viewer: cannot make changes or read values)")
 	} else if w.Admin != nil {

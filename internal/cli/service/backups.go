@@ -99,7 +99,8 @@ func printBackups(p *ui.Printer, archives []apitype.BackupArchive) {
 	t.Header("BACKUP", "PHASE", "STARTED", "COMPLETED", "MESSAGE")
 	for _, archive := range archives {
 		for _, run := range archive.Status.Backups {
-			t.Row(run.Name, ui.Style(backupRoles[run.Phase], string(run.Phase)), timeText(&run.StartedAt), timeText(run.CompletedAt), ui.OrDash(run.Message))
+			t.Row(run.Name, ui.Style(backupRoles[run.Phase], string(run.Phase)), timeText(&run.StartedAt), timeText(run.CompletedAt),
+				ui.Advice(ui.OrDash(run.Message)))
 		}
 	}
 	t.Print(p)

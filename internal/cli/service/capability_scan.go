@@ -78,12 +78,12 @@ func printVerdict(p *ui.Printer, s capability.Status) {
 	t := ui.Table{Indent: "  ", MinWidths: []int{len("installed")}}
 	t.Field("installed", s.InstalledChartVersion)
 	if !s.Ready && s.Reason != capability.ReasonNotInstalled {
-		t.Row(ui.Style(ui.Changed, "not ready"), cmp.Or(s.Message, s.Reason))
+		t.Row(ui.Style(ui.Changed, "not ready"), ui.Advice(cmp.Or(s.Message, s.Reason)))
 	}
 	t.Field("watches", s.WatchNamespaces...)
 	t.Field("evidence", s.Evidence...)
 	for _, w := range s.Warnings {
-		t.Row(ui.Style(ui.Changed, "warning"), w.Message)
+		t.Row(ui.Style(ui.Changed, "warning"), ui.Advice(w.Message))
 	}
 	t.Print(p)
 }

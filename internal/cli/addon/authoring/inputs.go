@@ -152,7 +152,7 @@ func printInputs(p *ui.Printer, column string, list []inputs.Input, value func(i
 	var t ui.Table
 	t.Header("INPUT", "TYPE", "REQUIRED", column, "SECRET", "TITLE")
 	for _, in := range list {
-		t.Row(in.Path, in.Type, requiredText(in), ui.Value(value(in)), ui.OrDash(planview.Secrecy(in)), ui.Value(ui.OrDash(in.Title)))
+		t.Row(in.Path, in.Type, requiredText(in), value(in), ui.OrDash(planview.Secrecy(in)), ui.OrDash(in.Title))
 	}
 	t.Print(p)
 }

@@ -184,21 +184,21 @@ func printRegistration(p *ui.Printer, got *client.Response[apitype.AddressAnswer
 	}
 
 	t := ui.Table{Indent: "  "}
-	t.Row("app", doc.App.Key, ui.Value(doc.App.Title))
+	t.Row("app", doc.App.Key, doc.App.Title)
 	for _, tile := range doc.Tiles {
 		in := ""
 		if tile.Space != nil {
 			in = " in " + tile.Space.Key
 		}
-		t.Row("tile", tile.Key, ui.Value(tile.Title+in))
+		t.Row("tile", tile.Key, tile.Title+in)
 	}
 
 	for _, slot := range doc.Slots {
-		t.Row("slot", slot.Key, ui.Value(strings.Join(ui.NonEmpty(slot.Label, "in "+slot.Slot), " ")))
+		t.Row("slot", slot.Key, strings.Join(ui.NonEmpty(slot.Label, "in "+slot.Slot), " "))
 	}
 
 	for _, part := range doc.Components {
-		t.Row("component", part.Name, ui.Value(strings.Join(ui.NonEmpty(part.Role, part.Summary), ": ")))
+		t.Row("component", part.Name, strings.Join(ui.NonEmpty(part.Role, part.Summary), ": "))
 	}
 
 	t.Print(p)

@@ -42,7 +42,7 @@ func (t *statusTable) addBackups() {
 		t.Row("backup", ui.Style(ui.Changed, "off"))
 	}
 	if doc.Atomic != nil && doc.Atomic.State == v1alpha1.AtomicRolledBack {
-		t.Row("data", "not rolled back"+WithDataHint(doc, doc.Atomic.Revision))
+		t.Row("data", ui.Advice("not rolled back"+WithDataHint(doc, doc.Atomic.Revision)))
 	}
 
 	backups := doc.Backups
@@ -51,7 +51,7 @@ func (t *statusTable) addBackups() {
 	}
 	t.Row("last backup", LastBackupText(a, backups))
 	if backups.FailedAt != nil {
-		t.Row("backup failed", ui.Style(ui.Bad, a.Since(backups.FailedAt)+": "+backups.Error))
+		t.Row("backup failed", ui.Advice(ui.Style(ui.Bad, a.Since(backups.FailedAt)+": "+backups.Error)))
 	}
 	if backups.DueAt != nil && a.Process.Now().Sub(backups.DueAt.Time) > apitype.BackupGrace {
 		t.Row("backup overdue", ui.Style(ui.Changed, "scheduled "+a.Since(backups.DueAt)))
@@ -61,26 +61,26 @@ func (t *statusTable) addBackups() {
 	case repository.SecretMissingAt != nil:
 		t.Row("repository", ui.Style(ui.Bad, "its Secret is missing, or has no RESTIC_PASSWORD"))
 	case repository.LostAt != nil:
-		t.Row("repository", ui.Style(ui.Bad, "missing or replaced; to accept that: zae addon backups --check --accept-loss"))
+		t.Row("repository", ui.Advice(ui.Style(ui.Bad, "missing or replaced; to accept that: zae addon backups --check --accept-loss")))
 	case repository.DamagedAt != nil:
-		t.Row("repository", ui.Style(ui.Bad, "damage found "+a.Since(repository.DamagedAt)+": "+repository.Error))
+		t.Row("repository", ui.Advice(ui.Style(ui.Bad, "damage found "+a.Since(repository.DamagedAt)+": "+repository.Error)))
 	case repository.Error != "":
-		t.Row("repository", ui.Style(ui.Changed, "cannot be checked: "+repository.Error))
+		t.Row("repository", ui.Advice(ui.Style(ui.Changed, "cannot be checked: "+repository.Error)))
 	case repository.CheckedAt != nil && t.details:
 		t.Row("repository", "checked "+a.Since(repository.CheckedAt))
 	}
 
 	if cause := backups.Repository.SyncError; cause != "" {
-		t.Row("repository", ui.Style(ui.Changed, "lacks the latest changes: "+cause))
+		t.Row("repository", ui.Advice(ui.Style(ui.Changed, "lacks the latest changes: "+cause)))
 	}
 	if trial := backups.Trial; trial != nil && trial.Error != "" {
-		t.Row("trial restore", ui.Style(ui.Bad, "failed "+a.Since(&trial.Time)+": "+trial.Error))
+		t.Row("trial restore", ui.Advice(ui.Style(ui.Bad, "failed "+a.Since(&trial.Time)+": "+trial.Error)))
 	} else if trial != nil && t.details {
 		t.Row("trial restore", "passed "+a.Since(&trial.Time)+" ("+trial.Backup+")")
 	}
 
 	for _, d := range backups.RetainedDatabases {
-		t.Row("old database", d.Name+" on "+d.Service+"; to delete it: zae addon backups "+doc.Name+" --delete-database "+d.Name)
+		t.Row("old database", ui.Advice(d.Name+" on "+d.Service+"; to delete it: zae addon backups "+doc.Name+" --delete-database "+d.Name))
 	}
 
 	t.Field("running task", backups.Task)

@@ -150,7 +150,7 @@ func listTable(doc *apitype.Addons) ui.Table {
 			registered = "unknown"
 		}
 		t.Row(addon.Name, phaseText(addon.Phase, addon.Suspended), ui.OrDash(desired), ui.OrDash(deployed), readyText(addon.Components),
-			registered, from, updateText(addon.Update), ui.Value(ui.OrDash(addon.Access)), ui.OrDash(addon.AppVersion))
+			ui.Advice(registered), from, updateText(addon.Update), ui.OrDash(addon.Access), ui.OrDash(addon.AppVersion))
 	}
 	return t
 }

@@ -110,10 +110,10 @@ func noteNewerVersion(ctx context.Context, a *cmdutil.App, c *client.Client, doc
 func printExternal(a *cmdutil.App, doc *apitype.Addon) {
 	var t ui.Table
 	t.Row("addon", doc.Name)
-	t.ValueField("title", doc.Title)
+	t.Field("title", doc.Title)
 	t.Row("address", doc.Address)
-	t.ValueField("access", doc.Access)
-	t.Row("registered", registeredText(doc.Registered, doc.RegistrationError))
+	t.Field("access", doc.Access)
+	t.Row("registered", ui.Advice(registeredText(doc.Registered, doc.RegistrationError)))
 	t.Print(a.Out)
 	a.Err.Printf("to reload its manifest: %s\n", ui.CommandLine("zae addon refresh", doc.Name))
 }

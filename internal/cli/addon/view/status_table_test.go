@@ -2,11 +2,24 @@ package view
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/shared/ui"
 )
+
+func cellTexts(rows [][]any) string {
+	p := &ui.Printer{Redactor: ui.NewRedactor()}
+	texts := make([][]string, len(rows))
+	for i, row := range rows {
+		for _, cell := range row {
+			texts[i] = append(texts[i], p.Plain(cell))
+		}
+	}
+	return fmt.Sprint(texts)
+}
 
 func TestStatus_ShowsTheFullestMeasuredUsage(t *testing.T) {
 	t.Parallel()
@@ -17,7 +30,7 @@ func TestStatus_ShowsTheFullestMeasuredUsage(t *testing.T) {
 	}}}
 	table.addUsage()
 	const want = "[[usage memory up to 90% of 10.0 MiB]]"
-	if got := fmt.Sprint(table.Rows); got != want {
+	if got := cellTexts(table.Rows); got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
@@ -39,7 +52,7 @@ func TestStatus_KeepsHealthyFactsShort(t *testing.T) {
 		table.addChart()
 		table.addAutoUpdate()
 		table.addUsage()
-		if got := fmt.Sprint(table.Rows); got != want {
+		if got := cellTexts(table.Rows); got != want {
 			t.Errorf("got %s, want %s", got, want)
 		}
 	}
@@ -49,4 +62,33 @@ func TestStatus_KeepsHealthyFactsShort(t *testing.T) {
 	last.Outcome = apitype.AutoUpdateFailed
 	doc.Usage = nil
 	check("[[chart oci://example.org/notes] [signature not verified: unsigned] [auto-update ^1] [last update 1.1.0 failed]]")
+}
+
+func TestStatus_AddsTheServerURLOnlyToAdvice(t *testing.T) {
+	t.Parallel()
+	table := &statusTable{doc: &apitype.AddonChart{
+		Message:             "web is crashing; see: zae addon logs notes",
+		ProtectedClaimsNote: "to delete the PVC: zae addon install notes",
+		ManagedBy:           "zae addon list",
+	}}
+	table.addProblems()
+	table.addChanges()
+	table.addChart()
+
+	p := &ui.Printer{
+		Redactor:  ui.NewRedactor(),
+		Width:     40,
+		ServerURL: func() string { return "https://staging" },
+		Commands:  func([]string) ui.Command { return ui.Command{PathLength: 2, TakesArgs: true, NeedsURL: true} },
+	}
+	got := strings.Join(table.Lines(p), "\n") + "\n"
+	for _, want := range []string{
+		" zae addon logs --url https://staging notes\n",
+		" zae addon install --url https://staging notes\n",
+		" zae addon list\n",
+	} {
+		if !strings.Contains(got, want) {
+			t.Errorf("the status lacks %q:\n%s", want, got)
+		}
+	}
 }

@@ -99,7 +99,7 @@ func printOutdated(a *cmdutil.App, addons []apitype.OutdatedAddon) {
 		case u.Version != u.Latest:
 			note = u.Version + " " + note
 		}
-		t.Row(addon.Name, addon.DeployedVersion, u.Latest, ui.OrDash(note))
+		t.Row(addon.Name, addon.DeployedVersion, u.Latest, ui.Advice(ui.OrDash(note)))
 	}
 	t.Print(a.Out)
 	for _, addon := range addons {
@@ -170,16 +170,16 @@ func AddAutoUpdateRows(t *ui.Table, auto *apitype.AutoUpdate) {
 	if auto.Skipped != "" {
 		policy = strings.Join(ui.NonEmpty(policy, "skipped: "+auto.Skipped), "; ")
 	}
-	t.Row("auto-update", policy)
+	t.Row("auto-update", ui.Advice(policy))
 	last, review := auto.Last, auto.Review
 	if last != nil && last.Outcome == apitype.AutoUpdateHeld { // it was never tried
 		last, review = nil, cmp.Or(review, last)
 	}
 	if last != nil {
-		t.Row("last update", describeOutcome(last))
+		t.Row("last update", ui.Advice(describeOutcome(last)))
 	}
 	if review != nil && (last == nil || last.Version != review.Version) {
-		t.Row("next update", describeOutcome(review))
+		t.Row("next update", ui.Advice(describeOutcome(review)))
 	}
 }
 

@@ -59,7 +59,7 @@ func (t *statusTable) addAllUsage() {
 		if usage.Unknown == "" {
 			text += ", measured " + t.app.Since(&metav1.Time{Time: usage.MeasuredAt})
 		}
-		t.Row(usage.Resource, text)
+		t.Row(usage.Resource, ui.Advice(text))
 	}
 }
 

@@ -30,7 +30,7 @@ func (v *View) printInputs(p *ui.Printer) {
 		if len(v.entries(func(e addonplan.Entry) bool { return generates(e, in) })) > 0 {
 			state = "generated now" // rather than kept from an earlier install
 		}
-		t.Row(in.Path, kind, ui.Value(state))
+		t.Row(in.Path, kind, state)
 	}
 	printTable(p, "Inputs", t)
 }

@@ -35,7 +35,7 @@ const (
 type line struct{ prefix, text string }
 
 // Paragraph wraps text without indentation.
-func (l Layout) Paragraph(text string) []string { return joinLines(l.wrap("", Style(Normal, text), 0)) }
+func (l Layout) Paragraph(text string) []string { return joinLines(l.wrap("", Advice(text), 0)) }
 
 // Line wraps a formatted line. It continues in the line's second column or, if there is none, with more indentation.
 func (l Layout) Line(text string) []string {
@@ -48,7 +48,7 @@ func (l Layout) Line(text string) []string {
 		body = body[len(label):]
 		hang = Width(strings.TrimSuffix(text, body))
 	}
-	return joinLines(l.wrap(strings.TrimSuffix(text, body), Style(Normal, body), hang))
+	return joinLines(l.wrap(strings.TrimSuffix(text, body), Advice(body), hang))
 }
 
 // List wraps the lines of a list as Line does. If one second column has to start on the next line, all of them do.
@@ -86,7 +86,7 @@ func (l Layout) firstColumn(text string) string {
 	words := splitWords(text)
 	last := slices.IndexFunc(words, func(w word) bool { return strings.HasSuffix(ansi.Strip(w.text), spaces(ColumnGap)) })
 	label := joinWords(words[:last+1])
-	if !l.fits(strings.TrimRight(label, " ")) || slices.ContainsFunc(l.split(Style(Normal, label)), part.isCommand) {
+	if !l.fits(strings.TrimRight(label, " ")) || slices.ContainsFunc(l.split(Advice(label)), part.isCommand) {
 		return ""
 	}
 	return label
@@ -193,7 +193,7 @@ func (l Layout) split(text Styled) []part {
 	for words := splitWords(text.Text); len(words) > 0; {
 		kind := partWord
 		n := 1
-		if text.content == contentProse {
+		if text.content == contentAdvice {
 			kind, n = l.firstPart(words)
 		}
 		if piped && kind != partCommand { // an unknown program, which runs to the end of its clause

@@ -30,13 +30,13 @@ var layouts = map[string]func(p *Printer, text string){
 	},
 	"last column": func(p *Printer, text string) {
 		t := Table{}
-		t.Field("a rather long label", text)
+		t.AdviceField("a rather long label", text)
 		t.Print(p)
 	},
 	"middle column": func(p *Printer, text string) {
 		t := Table{}
 		t.Header("NAME", "MESSAGE", "NOTE")
-		t.Row("notes", text, "a note that needs several lines of its own")
+		t.Row("notes", Advice(text), "a note that needs several lines of its own")
 		t.Print(p)
 	},
 }
@@ -121,7 +121,7 @@ func TestTable_MovesALongCommandBelowItsRow(t *testing.T) {
 	p, out := terminal(50)
 	table := Table{}
 	table.Header("NAME", "MESSAGE", "SIZE")
-	table.Row("main", "its data is lost; run zae service update postgres/main --accept-data-loss 1234, or restore it", "1 GiB")
+	table.Row("main", Advice("its data is lost; run zae service update postgres/main --accept-data-loss 1234, or restore it"), "1 GiB")
 	table.Print(p)
 	const want = `NAME  MESSAGE                                SIZE
 main  its data is lost; run                  1 GiB
@@ -157,9 +157,11 @@ func TestServerURL_LeavesValuesAndDocuments(t *testing.T) {
 		t.Errorf("Verbatimf printed %q", out)
 	}
 
-	p.Wrapped("", Value(text))
+	p.WrappedLiteral("", text)
 	table := Table{}
-	table.Row("greeting", Value(Style(Changed, text)))
+	table.Row("plain", text)
+	table.Row("styled", Style(Changed, text))
+	table.Field("field", text)
 	table.Print(p)
 	if strings.Contains(out.String(), "--url") {
 		t.Errorf("a value was rewritten:\n%s", out)
@@ -173,7 +175,7 @@ func TestTable_AddsTheServerURLOnce(t *testing.T) {
 	table := Table{}
 	table.Header("COMMAND")
 	table.Row(ServerCommand("zae kite scan"))
-	table.Row("zae addon list")
+	table.Row(Advice("zae addon list"))
 	table.Fit(p)
 	want := []string{"COMMAND", "zae kite scan --url https://staging", "zae addon list --url https://staging"}
 	if got := table.Lines(p); !slices.Equal(got, want) {

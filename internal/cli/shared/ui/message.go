@@ -5,8 +5,14 @@ import (
 	"strings"
 )
 
-// Wrapped prints a string or Styled text after a trusted prefix. On a terminal, it wraps with a hanging indent.
-func (p *Printer) Wrapped(before string, text any) {
+// Wrapped prints a string or Styled text as Advice, after a trusted prefix. On a terminal, it wraps with a hanging
+// indent.
+func (p *Printer) Wrapped(before string, text any) { p.printWrapped(before, Advice(text)) }
+
+// WrappedLiteral is like Wrapped for text that a user or a chart chose, to which nothing is added.
+func (p *Printer) WrappedLiteral(before, text string) { p.printWrapped(before, Style(Normal, text)) }
+
+func (p *Printer) printWrapped(before string, text Styled) {
 	cell := p.prepare(text)
 	var out strings.Builder
 	for _, line := range p.layout().wrap(before, cell, Width(before)) {

@@ -236,12 +236,12 @@ func (p *Printer) Plain(c any) string {
 	return fmt.Sprint(p.Safe(c))
 }
 
-// prepare returns a cell as it is laid out: sanitized, and with --url in its commands.
+// prepare returns a cell as it is laid out: sanitized and, if it is advice or a command, with --url.
 func (p *Printer) prepare(c any) Styled {
 	cell, _ := c.(Styled)
 	cell.Text = p.Plain(c)
 	switch {
-	case cell.content == contentProse:
+	case cell.content == contentAdvice:
 		cell.Text = p.WithServerURL(cell.Text)
 	case cell.content == contentCommand && p.ServerURL != nil && p.ServerURL() != "":
 		cell.Text += " --url " + p.ServerURL()

@@ -51,22 +51,23 @@ type Styled struct {
 type content int
 
 const (
-	contentProse content = iota
-	contentValue
-	contentCommand
+	contentLiteral content = iota // has no commands
+	contentAdvice                 // may have some
+	contentCommand                // is one
 )
 
 // Style attaches a role to text.
 func Style(r Role, text string) Styled { return Styled{Role: r, Text: text} }
 
-// Value marks a string or Styled text as a user's or a chart's, so that Table and Wrapped add nothing to it.
-func Value(text any) Styled {
-	value, isStyled := text.(Styled)
+// Advice marks a string or Styled text as a message of zae or its server, which may suggest commands. In a Table, those
+// get --url and stay on one line. Do not use it for text that a user or a chart chose.
+func Advice(text any) Styled {
+	advice, isStyled := text.(Styled)
 	if !isStyled {
-		value.Text = fmt.Sprint(text)
+		advice.Text = fmt.Sprint(text)
 	}
-	value.content = contentValue
-	return value
+	advice.content = contentAdvice
+	return advice
 }
 
 // ServerCommand marks a cell as a command that the server declares, and that is therefore not in the CommandTree.

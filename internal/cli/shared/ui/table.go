@@ -6,7 +6,7 @@ import (
 )
 
 // Table aligns rows in columns. On a narrow terminal it wraps cells, and moves trailing columns and long commands below
-// their row; it truncates only in Fit.
+// their row; it truncates only in Fit. A cell is literal text, unless it is marked with Advice or ServerCommand.
 type Table struct {
 	Indent    string
 	hasHeader bool
@@ -25,10 +25,10 @@ func (t *Table) Field(label string, texts ...string) {
 	}
 }
 
-// ValueField is like Field for a text that a user or a chart chose; see Value.
-func (t *Table) ValueField(label, text string) {
+// AdviceField is like Field for a message that may suggest commands; see Advice.
+func (t *Table) AdviceField(label, text string) {
 	if text != "" {
-		t.Row(label, Value(text))
+		t.Row(label, Advice(text))
 	}
 }
 

@@ -37,7 +37,7 @@ func (t *Table) Fit(p *Printer) (dropped []string) {
 	for _, row := range t.Rows {
 		for at, cell := range row {
 			prepared := p.prepare(cell)
-			row[at] = Value(Style(prepared.Role, p.truncate(prepared.Text, widths[at]))) // it already has its --url
+			row[at] = Style(prepared.Role, p.truncate(prepared.Text, widths[at])) // literal, since it already has its --url
 		}
 	}
 	return dropped

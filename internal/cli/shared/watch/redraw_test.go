@@ -25,7 +25,7 @@ func TestRedraw_ErasesTheRowsOfALongCommand(t *testing.T) {
 			web := v1alpha1.Component{Name: "web", Desired: 1, Reason: reason}
 			progress.Update(&apitype.AddonChart{Phase: v1alpha1.PhaseInstalling, Components: []v1alpha1.Component{web}}, 0)
 		},
-		"table": func() { list.Update(ui.Table{Rows: [][]any{{"NAME", "MESSAGE"}, {"web", reason}}}) },
+		"table": func() { list.Update(ui.Table{Rows: [][]any{{"NAME", "MESSAGE"}, {"web", ui.Advice(reason)}}}) },
 	} {
 		out.Reset()
 		update()
