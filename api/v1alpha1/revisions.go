@@ -95,7 +95,10 @@ func NumberRevisions(history []Installation) {
 }
 
 // Healthy reports whether the deployed revision is rolled out, and its Jobs have finished.
-func (s *ZaentrumAddonStatus) Healthy() bool { return s.Phase == PhaseReady && JobsFinished(s.Jobs) }
+func (s *ZaentrumAddonStatus) Healthy() bool { return IsHealthy(s.Phase, s.Jobs) }
+
+// IsHealthy is ZaentrumAddonStatus.Healthy for a caller that has no status.
+func IsHealthy(phase Phase, jobs []JobRun) bool { return phase == PhaseReady && JobsFinished(jobs) }
 
 // AwaitsJobs reports whether the deployed revision is rolled out, but not yet healthy.
 func (s *ZaentrumAddonStatus) AwaitsJobs() bool { return s.Phase == PhaseReady && !s.Healthy() }
