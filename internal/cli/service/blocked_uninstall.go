@@ -13,9 +13,7 @@ import (
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
-func handOverHint(id string) string {
-	return "to keep it and stop managing it: zae capability hand-over " + id
-}
+func handOverHint(id string) string { return serviceplan.HandOverHint(id) }
 
 // warnBlockedUninstall warns if an operator stays although the plan of a finished deletion uninstalls it. It is best
 // effort, because the deletion has succeeded.

@@ -8,6 +8,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // ReleaseResult is the progress of Manager.Release.
@@ -26,7 +28,7 @@ func (e blockedError) Error() string { return string(e) }
 
 // withAdvice is for events. The status omits the command, because zae uninstall prints it when that no longer works.
 func (e blockedError) withAdvice(id string) string {
-	return string(e) + "; to keep it and stop managing it: zae capability hand-over " + id
+	return string(e) + "; " + serviceplan.HandOverHint(id)
 }
 
 // Release uninstalls a capability and then its prerequisites, each only if it is owned and unused. It does not wait:

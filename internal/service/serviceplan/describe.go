@@ -89,3 +89,8 @@ func DescribeDeletion(s *servicesv1.Service) string {
 	}
 	return "deleting the service keeps its data"
 }
+
+// HandOverHint is the next step for a capability whose uninstall is blocked.
+func HandOverHint(id string) string {
+	return "to keep it and stop managing it: zae capability hand-over " + id
+}
