@@ -13,8 +13,6 @@ import (
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
-func handOverHint(id string) string { return serviceplan.HandOverHint(id) }
-
 // warnBlockedUninstall warns if an operator stays although the plan of a finished deletion uninstalls it. It is best
 // effort, because the deletion has succeeded.
 func warnBlockedUninstall(ctx context.Context, a *cmdutil.App, c *client.Client, plan serviceplan.Plan) {
@@ -27,7 +25,7 @@ func warnBlockedUninstall(ctx context.Context, a *cmdutil.App, c *client.Client,
 			return
 		}
 		if blocked != nil {
-			a.Err.Warnf("%s; %s", blocked.Message, handOverHint(step.Name))
+			a.Err.Warnf("%s; %s", blocked.Message, serviceplan.HandOverHint(step.Name))
 			return // the remaining steps are its prerequisites, which stay for its sake
 		}
 	}
