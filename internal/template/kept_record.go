@@ -25,7 +25,7 @@ type KeptRecord struct {
 	SavedKeys bool `json:"savedKeys,omitempty"`
 }
 
-// Add records the kinds of the data and the protections among live objects, and whether they have keys.
+// Add records the kinds of the data and the protections among live objects.
 func (r KeptRecord) Add(objects manifest.Set) KeptRecord {
 	data := sets.New(r.Data...)
 	protections := sets.New(r.Protections...)
@@ -35,7 +35,6 @@ func (r KeptRecord) Add(objects manifest.Set) KeptRecord {
 		} else if RestrictsNamespace(o) {
 			protections.Insert(DataKind(o.ID()))
 		}
-		r.SavedKeys = r.SavedKeys || HoldsKeys(o)
 	}
 
 	r.Data = sets.List(data)
@@ -51,7 +50,13 @@ func KeptSelector(root string) string {
 	return templatesv1.LabelKept + "=" + KeptLabel(root) + ",!" + templatesv1.LabelOwner
 }
 
-// Encode returns the object that stores the record in the instance's namespace.
+// TakenBackSelector selects what a pruned root has left, and an instance has adopted since.
+func TakenBackSelector(root string) string {
+	return templatesv1.LabelKept + "=" + KeptLabel(root) + "," + templatesv1.LabelOwner
+}
+
+// Encode returns the object that stores the record in the instance's namespace. It has the labels of the data and of the
+// saved keys, so that the command which deletes either can delete it too.
 func (r KeptRecord) Encode(namespace string) *appsv1.ControllerRevision {
 	label := KeptLabel(types.NamespacedName{Namespace: namespace, Name: r.Instance}.String())
 	data, _ := json.Marshal(r) // it has only strings
@@ -59,7 +64,7 @@ func (r KeptRecord) Encode(namespace string) *appsv1.ControllerRevision {
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: namespace,
 			Name:      FieldManager + "-kept-" + label,
-			Labels:    map[string]string{templatesv1.LabelKept: label},
+			Labels:    map[string]string{templatesv1.LabelKept: label, templatesv1.LabelSavedKey: label},
 		},
 		Data: runtime.RawExtension{Raw: data},
 	}

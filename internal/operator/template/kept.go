@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -35,13 +36,17 @@ func (p *pass) listBesidesDeletedData(ctx context.Context, s scope) ([]unstructu
 	}), err
 }
 
-// keptLabel returns the value of LabelKept for an object that is orphaned now, or "".
+// keptLabel returns the value of LabelKept for an object that is orphaned now, or "". What a revert took back counts as
+// adopted, so a later offboarding orphans it. It keeps its label then, and is listed again.
 func (p *pass) keptLabel(d prune.Decision) string {
-	isKept := p.family.KeepsData && !d.HandsOverData && (d.Live.IsData() || d.Restricts != "")
-	if !isKept {
+	mayBeKept := d.Live.IsData() || d.Restricts != ""
+	if !mayBeKept || d.HandsOverData {
 		return ""
 	}
-	return template.KeptLabel(p.root())
+	if p.family.KeepsData {
+		return template.KeptLabel(p.root())
+	}
+	return d.Live.Unstructured().GetLabels()[templatesv1.LabelKept]
 }
 
 // recordKept stores the template.KeptRecord of a pruned root, while its descendants still own their objects.
@@ -51,11 +56,12 @@ func (p *pass) recordKept(ctx context.Context) error {
 	}
 
 	objects := slices.Concat(p.observed.Owned, p.family.ObjectsBeneath(p.observed.Owned...))
-	if !slices.ContainsFunc(objects, manifest.Object.IsData) {
+	savedKeys := len(p.keys.namespaces()) > 0 || slices.ContainsFunc(objects, template.HoldsKeys)
+	if !savedKeys && !slices.ContainsFunc(objects, manifest.Object.IsData) {
 		return nil
 	}
 
-	err := p.extendKeptRecord(ctx, objects)
+	err := p.extendKeptRecord(ctx, objects, savedKeys)
 	if err != nil && !apierrors.IsForbidden(err) { // the record only serves zae template list, and must not block the teardown
 		return apply.RequestError(err, "record the kept data")
 	}
@@ -63,7 +69,7 @@ func (p *pass) recordKept(ctx context.Context) error {
 }
 
 // extendKeptRecord adds objects to the record. It replaces a stored one, whose content is immutable.
-func (p *pass) extendKeptRecord(ctx context.Context, objects manifest.Set) error {
+func (p *pass) extendKeptRecord(ctx context.Context, objects manifest.Set, savedKeys bool) error {
 	key := client.ObjectKeyFromObject(template.KeptRecord{Instance: p.instance.Name}.Encode(p.instance.Namespace))
 	stored := &appsv1.ControllerRevision{}
 	err := p.live.Get(ctx, key, stored)
@@ -75,6 +81,7 @@ func (p *pass) extendKeptRecord(ctx context.Context, objects manifest.Set) error
 	previous := template.DecodeKeptRecord(stored)
 	record := previous.Add(objects)
 	record.Instance = p.instance.Name
+	record.SavedKeys = previous.SavedKeys || savedKeys
 	if equality.Semantic.DeepEqual(record, previous) {
 		return nil
 	}

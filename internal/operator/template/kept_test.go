@@ -149,7 +149,7 @@ func TestPrunedRoot_KeepsDataAndKeysUntilItIsRestored(t *testing.T) {
 	f.prune("x")
 	f.applyHomes("a", "b")
 	orphans := f.listOrphans(kubeconfig)[0]
-	f.equal(orphans.Objects, fmt.Sprintf("[Namespace/%s-c PersistentVolumeClaim/%[1]s-c/files]", f.ns))
+	f.equal(orphans.Objects, fmt.Sprintf("[Namespace/%s-c NetworkPolicy/%[1]s-c/deny PersistentVolumeClaim/%[1]s-c/files]", f.ns))
 	f.equal(len(orphans.DeleteCommands), 1)
 	f.runSuggestion(orphans.DeleteCommands[0])
 	f.equal(f.alive(namespaceKind), "[a b]")
@@ -160,6 +160,79 @@ func TestPrunedRoot_KeepsDataAndKeysUntilItIsRestored(t *testing.T) {
 		f.runSuggestion(command)
 	}
 	f.equal([]any{f.alive(namespaceKind), f.alive(secretKind), f.listOrphans(kubeconfig)}, []any{"[]", []string{certificateSecret}, "[]"})
+}
+
+func TestRevertedPrune_ListsWhatAnOffboardingOrphans(t *testing.T) {
+	f, _ := newDataFixture(t)
+	kubeconfig := f.adminKubeconfig()
+	f.useCrews(strings.Replace(homes, ", annotations: {templates.zaentrum.io/deletion-policy: Delete}", "", 1))
+	f.template("x", childPerName)
+	f.start()
+	tenants := []string{"a", "b", "c", "d", "e"}
+	f.applyHomes(tenants...)
+	f.prune("x")
+	f.applyHomes(tenants...)
+	f.equal(f.listOrphans(kubeconfig), "[]")
+
+	for range 2 { // deleting the first tenant's data must not hide the second's
+		leaving := tenants[0]
+		tenants = tenants[1:]
+		f.applyHomes(tenants...)
+		f.awaitGone(instanceKind, leaving)
+
+		orphans := f.listOrphans(kubeconfig)
+		if len(orphans) != 1 {
+			t.Fatalf("after %s has left, listed %v, want its data", leaving, orphans)
+		}
+		f.equal(orphans[0].Objects, fmt.Sprintf("[Namespace/%s NetworkPolicy/%[1]s/deny PersistentVolumeClaim/%[1]s/files]", f.ns+"-"+leaving))
+		f.runSuggestion(orphans[0].DeleteCommands[0])
+		f.equal(f.alive(namespaceKind), tenants)
+		f.equal(f.listOrphans(kubeconfig), "[]")
+	}
+}
+
+func TestPrunedRoot_IsListedUntilNothingRemains(t *testing.T) {
+	const protected = `
+---
+{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {key: {{ randAlphaNum 32 | quote }} }}`
+	for name, tt := range map[string]struct {
+		text  string
+		kinds []string // that are listed before each command
+	}{
+		"its data is deleted by hand": {pvcs + protected, []string{"[NetworkPolicy Secret]", "[Secret]"}},
+		"it has only a key":           {protected, []string{"[Secret]"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f, _ := newDataFixture(t)
+			kubeconfig := f.adminKubeconfig()
+			f.useCrews(tt.text)
+			f.template("x", childPerName)
+			f.start()
+			f.instance("x", literal("a"))
+			f.await("a", "Ready")
+			f.prune("x")
+			f.must(client.IgnoreNotFound(f.delete(pvcKind, "a")))
+
+			for _, want := range tt.kinds {
+				orphans := f.listOrphans(kubeconfig)
+				if len(orphans) != 1 {
+					t.Fatalf("listed %v, want %s", orphans, want)
+				}
+				var kinds []string
+				for _, object := range orphans[0].Objects {
+					kind, _, _ := strings.Cut(object, "/")
+					kinds = append(kinds, kind)
+				}
+				f.equal(kinds, want)
+				f.runSuggestion(orphans[0].DeleteCommands[0])
+			}
+			records := f.alive(schema.FromAPIVersionAndKind("apps/v1", "ControllerRevision"))
+			f.equal(len(matching(records, "-kept-")), 0)
+			f.equal([]any{f.alive(modelPolicyKind), f.alive(secretKind)}, []any{"[]", []string{certificateSecret}})
+		})
+	}
 }
 
 // The commit removes the Templates too, while the controller is down and the departure of a tenant waits for approval.
