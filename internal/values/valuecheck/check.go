@@ -38,7 +38,13 @@ func Check(in Input, schema *inputs.Schema, ignoredKeys []string) []Problem {
 	if schema == nil {
 		return nil
 	}
-	return slices.Concat(in.unprefixedKeys(schema), in.misreadScalars(schema), in.shortenedLists(schema), in.mistypedKeys(schema, ignoredKeys))
+	return slices.Concat(
+		in.unprefixedKeys(schema),
+		in.WordsOverText(schema),
+		in.bareKeys(schema),
+		in.shortenedLists(schema),
+		in.mistypedKeys(schema, ignoredKeys),
+	)
 }
 
 func (in Input) isStored(keys []string) bool {

@@ -72,7 +72,7 @@ func TestRetype(t *testing.T) {
 		"blank: 0049":                             `blank: "0049"`,
 		"name: 8080":                              `name: "8080"`,
 		"env: [{}, {}, {value: 1.0}]":             `env: [{}, {}, {value: "1.0"}]`,
-		"x: &x {tag: 1.10}\nimage: {<<: *x}":      `{x: {tag: 1.1}, image: {tag: "1.10"}}`,
+		"x: &x {branch: 1.10}\n<<: *x":            `{x: {branch: 1.1}, branch: "1.10"}`,
 		"branch: 1.10\n---\nbranch: 1.20":         `branch: "1.20"`,
 		"textMode: 0600":                          `textMode: "0600"`,
 		`guests: {enabled: "false"}`:              "guests: {enabled: false}",
@@ -91,6 +91,35 @@ func TestRetype(t *testing.T) {
 		`either: "false"`:                         "",
 		`guests: {enabled: "no"}`:                 "",
 		`mixed: [{value: "false"}, {value: 1.0}]`: "",
+	} {
+		if want == "" {
+			want = file
+		}
+		if diff := cmp.Diff(decode(t, want), fileInput(t, file, schema).Values); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", file, diff)
+		}
+	}
+}
+
+func TestRetype_WithoutADefault(t *testing.T) {
+	const schemaText = `{"properties": {"tuningEnv": {"additionalProperties": {"type": "number"}}}}`
+	schema := describe(t, schemaText, decode(t, "{podAnnotations: {}, extraEnv: [], env: {UMASK: 2}, config: {}, minVersion: 1.2}"))
+	for file, want := range map[string]string{
+		"podAnnotations: {example.org/v: 1.10}": `podAnnotations: {example.org/v: "1.10"}`,
+		"commonLabels: {room: 022}":             `commonLabels: {room: "022"}`,
+		"env: {UMASK: 022, FILE_MODE: 0644}":    `env: {UMASK: "022", FILE_MODE: "0644"}`,
+		"env: {API: {value: 1.10}}":             `env: {API: {value: "1.10"}}`,
+		"extraEnv: [{name: A, value: 022}]":     `extraEnv: [{name: A, value: "022"}]`,
+		"extraArgs: [--api, 1.10]":              `extraArgs: [--api, "1.10"]`,
+		"config: {apiVersion: 1.10, pin: 0123}": `config: {apiVersion: "1.10", pin: "0123"}`,
+
+		"env: {PORT: 8080, RATIO: 0.5}":                     "",
+		"env: {tuning: {ratio: 0.50}}":                      "",
+		"tuningEnv: {RATIO: 0.50}":                          "",
+		"config: {ratio: 0.50, conversion: 1.10, hour: 03}": "",
+		"config: {umask: 022, permissions: {dir: 0755}}":    "",
+		"volumes: [{secret: {defaultMode: 0644}}]":          "",
+		"minVersion: 1.30":                                  "",
 	} {
 		if want == "" {
 			want = file
@@ -125,6 +154,20 @@ func TestCheck_Scalars(t *testing.T) {
 		"branch:":                        "",
 		"storage:\n---\nstorage: {a: 1}": "",
 		chartDefaults:                    "",
+	} {
+		if got := paths(Check(fileInput(t, file, schema), schema, nil)); got != want {
+			t.Errorf("%s: got problems at %q, want %q", file, got, want)
+		}
+	}
+}
+
+func TestCheck_BareKeyAmongRemovedEntries(t *testing.T) {
+	schema := describe(t, "", decode(t, "{jobs: {a: {x: 1}, b: {x: 1}}, app: {name: x, a: {x: 1}, b: {x: 1}}}"))
+	for file, want := range map[string]string{
+		"jobs:\n  a: null\n  b:": "",
+		"jobs:\n  a:\n  b:":      "jobs.a jobs.b",
+		"app:\n  a: null\n  b:":  "app.b",
+		"jobs: null\napp:":       "app",
 	} {
 		if got := paths(Check(fileInput(t, file, schema), schema, nil)); got != want {
 			t.Errorf("%s: got problems at %q, want %q", file, got, want)

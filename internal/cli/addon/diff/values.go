@@ -1,7 +1,7 @@
 package diff
 
 import (
-	"reflect"
+	"slices"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
@@ -36,23 +36,8 @@ func (f resourceFile) valuesWarnings(planned *apitype.AddonChart) (warnings []st
 		return nil
 	}
 
-	retyped := valuecheck.Retype(tree, f.writtenValues, nil, schema)
-	for _, keys := range values.LeafPaths(tree) {
-		value := values.At[any](tree, keys...)
-		if reflect.DeepEqual(value, values.At[any](retyped, keys...)) {
-			continue
-		}
-		problem := " is read as a number, but the chart expects text; put it in quotes"
-		switch value.(type) {
-		case string:
-			problem = " is text, but the chart's default is a boolean; remove the quotes"
-		case []any:
-			problem = " has an item of another type than the chart expects; put text in quotes, but not true or false"
-		}
-		warnings = append(warnings, prefix+values.PathOf(keys).String()+problem)
-	}
-
-	for _, problem := range valuecheck.Check(valuecheck.Input{Values: tree, Written: f.writtenValues}, schema, planned.Plan.IgnoredKeys) {
+	in := valuecheck.Input{Values: tree, Written: f.writtenValues}
+	for _, problem := range slices.Concat(in.WrongTypes(schema), valuecheck.Check(in, schema, planned.Plan.IgnoredKeys)) {
 		warnings = append(warnings, prefix+problem.Message+"; "+problem.Hint)
 	}
 	return warnings

@@ -23,6 +23,7 @@ type Flags struct {
 	// Offline ignores a zaentrum block in values files, so that files written for helm template can be used.
 	Offline bool
 
+	takesSecrets  bool // the command has the flags of RegisterInputs
 	values        []string
 	set           []setting
 	unset         []string
@@ -42,6 +43,7 @@ func (g *Flags) RegisterPlain(flags *pflag.FlagSet) {
 // RegisterInputs adds the flags shared by all commands that accept values.
 func (g *Flags) RegisterInputs(flags *pflag.FlagSet) {
 	g.RegisterPlain(flags)
+	g.takesSecrets = true
 	flags.StringArrayVar(&g.secrets, "set-secret", nil, "set the secret at `PATH`: prompt with hidden input, or use PATH"+SecretSources)
 	flags.StringArrayVar(&g.fileSecrets, "set-secret-file", nil, "read a secret from a file, without its final newline: `PATH=FILE`")
 	flags.StringArrayVar(&g.secretFiles, "secret-values", nil, "read secrets from a YAML or JSON `FILE`, or - for stdin (repeatable)")
@@ -86,8 +88,9 @@ type Parsed struct {
 	unbind  []string
 	Stdin   bool
 
-	secretFiles []string
-	owner       map[string]string // maps each secret path to the flag that sets it
+	takesSecrets bool
+	secretFiles  []string
+	owner        map[string]string // maps each secret path to the flag that sets it
 }
 
 // Empty reports whether no value flag was passed.
@@ -114,18 +117,19 @@ func (g *Flags) SecretFiles() []string {
 func (g *Flags) Parse() (*Parsed, error) {
 	g.values = splitFileLists(g.values)
 	out := &Parsed{
-		files:       g.values,
-		Set:         g.set,
-		clear:       g.clear,
-		secretFiles: g.secretFiles,
-		offline:     g.Offline,
-		refs:        map[string]apitype.SecretRef{},
-		owner:       map[string]string{},
-		bind:        map[string]servicesv1.Binding{},
-		unbind:      g.unbind,
+		files:        g.values,
+		Set:          g.set,
+		clear:        g.clear,
+		secretFiles:  g.secretFiles,
+		offline:      g.Offline,
+		takesSecrets: g.takesSecrets,
+		refs:         map[string]apitype.SecretRef{},
+		owner:        map[string]string{},
+		bind:         map[string]servicesv1.Binding{},
+		unbind:       g.unbind,
 	}
 
-	assigned, err := parseSettings(g.set, nil)
+	assigned, err := parseSettings(g.set, nil, nil)
 	if err != nil {
 		return nil, err
 	}

@@ -67,17 +67,3 @@ func setIn(parent any, p values.IndexedPath, v any) any {
 	object[key] = setIn(object[key], p[1:], v)
 	return object
 }
-
-// inOutline returns the placeholder at the path in a values.Outline, where the first item represents a whole list.
-func inOutline(v any, p values.IndexedPath) any {
-	for _, step := range p {
-		object, _ := v.(map[string]any)
-		list, _ := v.([]any)
-		if key, ok := step.(string); ok || len(list) == 0 {
-			v = object[key]
-		} else {
-			v = list[0]
-		}
-	}
-	return v
-}

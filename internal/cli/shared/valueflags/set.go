@@ -13,6 +13,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/values/inputs"
+	"zaentrum.io/zae/internal/values/valuecheck"
 )
 
 const (
@@ -71,7 +72,7 @@ var (
 
 // parseSettings splits settings into typed assignments. schema is nil if the chart is not known yet. Errors are the
 // same with or without a schema, and never quote a value.
-func parseSettings(settings []setting, schema *inputs.Schema) ([]assignment, error) {
+func parseSettings(settings []setting, schema *inputs.Schema, move Relocation) ([]assignment, error) {
 	var out []assignment
 	for _, s := range settings {
 		for rest, more := s.text, true; more; more = rest != "" {
@@ -87,7 +88,7 @@ func parseSettings(settings []setting, schema *inputs.Schema) ([]assignment, err
 			if !utf8.ValidString(rest) && s.flag != flagSetFile {
 				return nil, fault.New(fault.Usage, "%s %s: the value is not UTF-8 text", s.flag, path)
 			}
-			p := valueParser{assignment{flag: s.flag, path: path}, schema}
+			p := valueParser{assignment{flag: s.flag, path: move.path(path)}, schema, move}
 			rest = rest[len(start[0]):]
 			n, err := p.parse(rest)
 			if err != nil {
@@ -103,6 +104,7 @@ func parseSettings(settings []setting, schema *inputs.Schema) ([]assignment, err
 type valueParser struct {
 	assignment
 	schema *inputs.Schema
+	move   Relocation
 }
 
 // parse reads the value at the start of text and returns its length.
@@ -192,6 +194,7 @@ func (p *valueParser) scalarEnd(text string, anyPath bool) int {
 // knows reports whether the chart has a path or, for a nested path, its top-level object. The latter lets a typo
 // in a nested key be reported, instead of becoming part of the previous value.
 func (p *valueParser) knows(path values.IndexedPath) bool {
+	path = p.move.path(path)
 	_, hasDefault := p.schema.Outline()[path.Keys()[0]]
 	kind := p.schema.PathKind(path.Keys()[:1])
 	return hasDefault || kind == inputs.PathInput || kind == inputs.PathGroup
@@ -203,7 +206,7 @@ func (p *valueParser) typeAt(path values.IndexedPath) string {
 	if kind := p.schema.TypeAt(path); kind != "" {
 		return kind
 	}
-	switch v := inOutline(p.schema.Outline(), path).(type) {
+	switch v := valuecheck.DefaultAt(p.schema.Outline(), path).(type) {
 	case bool:
 		return inputs.TypeBoolean
 	case float64:
@@ -247,7 +250,7 @@ func (p *valueParser) scalar(path values.IndexedPath, raw string) any {
 		if v, loss = decodeJSON(number); loss != "" {
 			v, p.loss = text, loss
 		}
-	case isFloat && kind == "" && inOutline(p.schema.Outline(), path) == "":
+	case isFloat && kind == "" && valuecheck.DefaultAt(p.schema.Outline(), path) == "":
 		return text // keep the string, as Helm does; the default is "", so this is typically an image tag
 	}
 

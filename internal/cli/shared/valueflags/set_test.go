@@ -258,8 +258,8 @@ func FuzzSet(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		for flag := range setFlags {
 			settings := []setting{{flag, text}}
-			_, early := parseSettings(settings, nil)
-			assigned, err := parseSettings(settings, schema)
+			_, early := parseSettings(settings, nil, nil)
+			assigned, err := parseSettings(settings, schema, nil)
 			if (early == nil) != (err == nil) || (err != nil && fault.CodeOf(err) != fault.Usage) {
 				t.Fatalf("%s: %v without the schema, %v with it", flag, early, err)
 			}

@@ -62,10 +62,15 @@ func (h *Handlers) pastedInput(ctx context.Context, in apitype.PreviewRequest) (
 	var refs map[string]apitype.SecretRef
 	switch {
 	case in.Create != nil:
-		plain, secrets, refs = in.Create.Values, in.Create.SecretValues, in.Create.SecretRefs
+		plain = in.Create.Values
+		secrets = in.Create.SecretValues
+		refs = in.Create.SecretRefs
 	case in.Patch != nil && in.Patch.Values != nil:
-		plain, secrets, refs = *in.Patch.Values, in.Patch.SecretValues, in.Patch.SecretRefs
-		if passed.Stored, err = h.storedValues(ctx, in.Name); err != nil {
+		plain = *in.Patch.Values
+		secrets = in.Patch.SecretValues
+		refs = in.Patch.SecretRefs
+		passed.Stored, err = h.storedValues(ctx, in.Name)
+		if err != nil {
 			return passed, nil, err
 		}
 	default:
