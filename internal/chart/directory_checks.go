@@ -39,7 +39,10 @@ func checkDirectory(files []File) error {
 	if err := checkCopies(dependencies, vendored); err != nil {
 		return err
 	}
-	return checkLock(files, dependencies, vendored)
+	if err := checkLock(files, dependencies, vendored); err != nil {
+		return err
+	}
+	return checkWrapperValues(files)
 }
 
 // fileData returns the content of a file, or nil if there is none.

@@ -25,6 +25,19 @@ func TestReadLocal_ChecksDirectories(t *testing.T) {
 		return "dependencies:\n- {name: tiles, version: " + strings.Join(versions, "}\n- {name: tiles, version: ") + "}\n"
 	}
 	type files = map[string]string
+	wrapper := func(own string) files {
+		return files{
+			"Chart.yaml":                      meta + "dependencies: [{name: tiles, version: ^2, alias: web}]\n",
+			WrapperRecord:                     "{}",
+			"values.yaml":                     "web: " + own,
+			"values.schema.json":              `{"properties": {"web": {"properties": {"image": {"properties": {"tag": {"type": "string"}}}}}}}`,
+			"charts/tiles/Chart.yaml":         tiles("2.4.0"),
+			"charts/tiles/values.yaml":        "{open: true, either: true, country: DE, ratio: 1, image: {tag: '1'}}",
+			"charts/tiles/values.schema.json": `{"properties": {"either": {"type": ["boolean", "string"]}}}`,
+		}
+	}
+	umbrella := wrapper(`{open: "false"}`)
+	delete(umbrella, WrapperRecord)
 
 	for name, tc := range map[string]struct {
 		files   files
@@ -68,6 +81,13 @@ func TestReadLocal_ChecksDirectories(t *testing.T) {
 		"an appVersion that keeps it":   {files: files{"Chart.yaml": meta + "appVersion: 4.31\n"}},
 		"a quoted appVersion":           {files: files{"Chart.yaml": meta + "appVersion: '4.30'\n"}},
 		"a date as appVersion":          {files: files{"Chart.yaml": meta + "appVersion: 2026-01-05\n"}},
+
+		"a wrapper's quoted false":       {wrapper(`{open: "false"}`), "values.yaml: web.open is text, but the chart's default is a boolean"},
+		"a wrapper's tag that changes":   {wrapper("{image: {tag: 7.40}}"), "values.yaml: web.image.tag is read as a number"},
+		"a wrapper's tag as a number":    {wrapper("{image: {tag: 7.4}}"), "values.yaml: web.image.tag is read as a number"},
+		"a wrapper's word over text":     {wrapper("{country: NO}"), "values.yaml: web.country is read as a boolean"},
+		"a wrapper's harmless scalars":   {files: wrapper(`{open: "true", either: "false", country: "false", ratio: 0.50, defaultMode: 0644}`)},
+		"a quoted false in other charts": {files: umbrella},
 
 		"a Git LFS pointer":  {files{"Chart.yaml": meta, "files/logo.png": pointer}, "files/logo.png: is a Git LFS pointer"},
 		"an ignored pointer": {files: files{"Chart.yaml": meta, "files/logo.png": pointer, IgnoreFile: "*.png\n"}},
