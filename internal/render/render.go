@@ -52,6 +52,8 @@ type Input struct {
 	SecretDefaults []string
 	// Legacy reads subchart schemas as draft-07, and tries integers before floats, as earlier releases did.
 	Legacy bool
+	// Lenient keeps the functions required and fail from ending the render. The output is then only good for comparisons.
+	Lenient bool
 	// MaxOutput overrides the default limit on the total output, in bytes.
 	MaxOutput int
 	// Tape, if set, records and replays the random functions.
@@ -177,6 +179,9 @@ func execute(h *helmchart.Chart, in Input, values map[string]any) (map[string]st
 	}
 	if in.Tape != nil {
 		in.Tape.Calls = nil
+	}
+	if in.Lenient {
+		makeLenient(h)
 	}
 	if rewriteCalls(h, in.Tape) {
 		return engine.RenderWithClientProvider(h, top, functionsClient{tape: in.Tape})

@@ -11,33 +11,84 @@ import (
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
 	"zaentrum.io/zae/internal/values/valuecheck"
 )
 
-// maxSuspects limits the keys that findIgnoredKeys examines, since each can take a render.
+// maxSuspects limits the keys that are examined, since each can take a render.
 const maxSuspects = 10
 
 // findIgnoredKeys returns the paths of the suspect keys in the plain values without which the chart renders the same
 // objects. It stops when the process's CPU time passes the deadline (until).
-func (l *loaded) findIgnoredKeys(ctx context.Context, in render.Input, objects manifest.Set, until time.Duration) (ignored []string) {
+func (l *loaded) findIgnoredKeys(ctx context.Context, in render.Input, objects manifest.Set, until time.Duration) []string {
+	return ignoredAmong(l.suspects(in), in, until, func(without render.Input) bool {
+		rendered, errs := render.Render(ctx, without)
+		return len(errs) == 0 && reflect.DeepEqual(rendered, objects)
+	})
+}
+
+// findIgnoredKeysLeniently is findIgnoredKeys for values that the chart rejects, as when an input is missing. Otherwise, a
+// mistyped key would be stored with the blocked plan, and accepted from then on.
+func (l *loaded) findIgnoredKeysLeniently(ctx context.Context, in render.Input, until time.Duration) []string {
+	suspects := l.suspects(in)
+	if len(suspects) == 0 || cpuTime() > until {
+		return nil
+	}
+
+	in.Lenient = true
+	in.Values = l.withMissingText(in.Values)
+	in.Tape = &render.Tape{Now: time.Now(), StandIns: true}
+	texts, errs := render.Texts(ctx, in)
+	if len(errs) > 0 {
+		return nil
+	}
+	in.Tape.Replay = map[render.CallID]render.Draw{}
+	for _, call := range in.Tape.Calls {
+		in.Tape.Replay[call.ID] = call.Draw
+	}
+
+	return ignoredAmong(suspects, in, until, func(without render.Input) bool {
+		rendered, errs := render.Texts(ctx, without)
+		return len(errs) == 0 && slices.Equal(rendered, texts)
+	})
+}
+
+// withMissingText returns a copy of the values in which each required string is set, since functions such as b64enc fail
+// without one.
+func (l *loaded) withMissingText(merged map[string]any) map[string]any {
+	merged = values.CloneTree(merged)
+	for _, in := range l.schema.Inputs() {
+		path := strings.Split(in.Path, ".")
+		isRequiredText := in.Required && in.Type == inputs.TypeString && !in.Unaddressable
+		if isRequiredText && values.At[any](merged, path...) == nil {
+			values.Set(merged, path, "missing")
+		}
+	}
+	return merged
+}
+
+// suspects returns the suspect keys in the plain values that only a render can clear.
+func (l *loaded) suspects(in render.Input) []valuecheck.Suspect {
 	if len(in.PlainValues) == 0 {
 		return nil
 	}
 	suspects := valuecheck.Suspects(in.PlainValues, l.defaults(), l.schema)
-	merged := in.Values
-	for _, s := range suspects[:min(len(suspects), maxSuspects)] {
+	return slices.DeleteFunc(suspects[:min(len(suspects), maxSuspects)], func(s valuecheck.Suspect) bool {
+		// If no template names the similar key either, the map is free-form, and only its section may be disabled.
+		return l.names(s.Key, in.Values) || !l.names(s.Meant[0], in.Values)
+	})
+}
+
+// ignoredAmong returns the paths of the suspects for whose removal rendersSame reports true.
+func ignoredAmong(suspects []valuecheck.Suspect, in render.Input, until time.Duration, rendersSame func(render.Input) bool) (ignored []string) {
+	for _, s := range suspects {
 		if cpuTime() > until {
 			break
 		}
-		// If no template names the similar key either, the map is free-form, and only its section may be disabled.
-		if l.names(s.Key, merged) || !l.names(s.Meant[0], merged) {
-			continue
-		}
-
-		in.Values = values.CloneTree(merged)
-		delete(values.At[map[string]any](in.Values, s.Parent...), s.Key)
-		without, errs := render.Render(ctx, in)
-		if len(errs) == 0 && reflect.DeepEqual(without, objects) {
+		without := in
+		without.Values = values.CloneTree(in.Values)
+		delete(values.At[map[string]any](without.Values, s.Parent...), s.Key)
+		if rendersSame(without) {
 			ignored = append(ignored, s.Path().String())
 		}
 	}

@@ -146,6 +146,9 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 	}
 	out.ValuesErrors = l.validate(j, in)
 	if len(out.ValuesErrors) > 0 || j.ValidateOnly {
+		if twice && !j.ValidateOnly && !j.Trial && l.schemaErr == nil {
+			out.IgnoredKeys = l.findIgnoredKeysLeniently(ctx, in, cpu.halfway())
+		}
 		out.ValuesErrors = out.ValuesErrors.Sorted()
 		return out
 	}
@@ -165,6 +168,8 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 		}
 		if twice && len(out.ValuesErrors) == 0 {
 			out.IgnoredKeys = l.findIgnoredKeys(ctx, in, out.Objects, cpu.halfway())
+		} else if twice {
+			out.IgnoredKeys = l.findIgnoredKeysLeniently(ctx, in, cpu.halfway())
 		}
 	}
 
