@@ -10,9 +10,9 @@ import (
 )
 
 var (
-	secretName = lazy.Regexp(`(?i)(password|passwd|passphrase|[._]pass|token|secret|salt|(secret|encryption|signing|session|master|private|api|app|jwt)[._-]?key([_-]?base)?)(\.value)?$`)
+	secretName = lazy.Regexp(`(?i)(password|passwd|passphrase|[._]pass|token|secret|salt|(secret|secret[._-]?access|encryption|signing|session|master|private|api|app|jwt)[._-]?key([_-]?base)?)(\.value)?$`)
 	// secretReference matches the values that name a Secret or one of its fields.
-	secretReference = lazy.Regexp(`(?i)existing|(pull|tls|from|vars)secret`)
+	secretReference = lazy.Regexp(`(?i)existing|(pull|tls|from|vars)_?secret`)
 	applicationKey  = lazy.Regexp(`(?i)^(env\.|config\.)?\w*(secret|encryption|app)_?key$`)
 )
 
