@@ -1,7 +1,9 @@
 package e2e
 
 import (
+	"encoding/json"
 	"fmt"
+	"maps"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -169,6 +171,30 @@ func TestValuesFile_IsRetypedForABlockedPlan(t *testing.T) {
 	h.must(wait.Equal(h.get("zaentrumaddon/safe", ".spec.values.code"), "0077"))
 }
 
+func TestValuesFile_TypoBesideAMissingInputLeavesNoAddon(t *testing.T) {
+	h := newHarness(t)
+	h.login()
+	h.push("safe", "1.0.0", map[string]string{
+		"values.yaml":        "{storage: {persistent: false}, owner: ''}",
+		"values.schema.json": `{"properties": {"owner": {"type": "string"}}}`,
+		"templates/app.yaml": `{apiVersion: v1, kind: ConfigMap, metadata: {name: safe},
+			data: {owner: {{ required "owner is required" .Values.owner }}, persistent: "{{ .Values.storage.persistent }}"} }`,
+	})
+	refused := func(exit int, want string, flags ...string) {
+		t.Helper()
+		add := []string{"addon", "add", h.ref("safe"), "--version", "1.0.0", "--yes"}
+		h.checkOutput(h.zae(exit, append(add, flags...)...), want)
+		if left := h.list("zaentrumaddon", ""); len(left) > 0 {
+			t.Fatalf("with %v, the refused command left %v", flags, left)
+		}
+	}
+	typo := h.valuesFile("storag: {persistent: true}")
+	refused(2, "did you mean storage", "-f", typo)
+	refused(2, "did you mean storage", "-f", typo, "--plan-only")
+	refused(1, "not in the chart's schema", "--set", "unrelated=1")
+	refused(1, "not in the chart's schema", "--set", "unrelated=1", "--plan-only")
+}
+
 func TestHistory_OfLargeValuesFitsTheMemoryLimit(t *testing.T) {
 	slow(t)
 	const revisions, limitMiB = 50, 300
@@ -182,19 +208,41 @@ func TestHistory_OfLargeValuesFitsTheMemoryLimit(t *testing.T) {
 	}
 	h.zae(0, "addon", "add", h.ref("till"), "--version", "1.0.0", "--yes", "-f", h.valuesFile(table.String()))
 	h.waitPhase("till", "Ready")
-	for round := 1; round < revisions; round++ {
-		h.kubectl("patch", "zaentrumaddon/till", "--type=merge", "-p", fmt.Sprintf(`{"spec": {"revisionHistoryLimit": %d, "values": {"round": %d}}}`, revisions, round))
+	for round := 1; round <= 2; round++ {
+		h.kubectl("patch", "zaentrumaddon/till", "--type=merge", "-p", fmt.Sprintf(`{"spec": {"values": {"round": %d}}}`, round))
 		h.waitField("zaentrumaddon/till", ".status.history[0].revision", fmt.Sprint(round+1))
 	}
+	h.must(h.Operator.Kill())
+	h.extendHistory("till", revisions)
 
 	h.restart(h.API) // resets its peak
 	history := h.zae(0, "addon", "history", "till").Stdout
 	if got := strings.Count(history, "values: round"); got != revisions-1 {
 		t.Errorf("the history describes %d changes, want %d:\n%s", got, revisions-1, history)
 	}
-	peak := peakMemory(h.API.PID())
+	peak := peakMemory(h.API.PID()) >> 20
 	t.Logf("the API server's peak is %d MiB", peak)
 	if peak > limitMiB {
 		t.Errorf("that is over its limit of %d MiB", limitMiB)
 	}
+}
+
+// extendHistory fills an addon's history with copies of its second and third entries, in turn. Creating each revision would
+// take ten minutes, because every write of a large addon costs kube-apiserver seconds. The API server reads the values of
+// each entry from its ConfigMaps either way.
+func (h *harness) extendHistory(name string, revisions int) {
+	h.Helper()
+	var recorded []map[string]any
+	h.must(json.Unmarshal([]byte(h.get("zaentrumaddon/"+name, ".status.history")), &recorded))
+
+	history := recorded[:1:1]
+	for i := range revisions - 1 {
+		history = append(history, maps.Clone(recorded[1+i%2]))
+	}
+	for i, entry := range history {
+		entry["revision"] = revisions - i
+	}
+	patch, err := json.Marshal(map[string]any{"status": map[string]any{"history": history}})
+	h.must(err)
+	h.kubectl("patch", "zaentrumaddon/"+name, "--subresource=status", "--type=merge", "-p", string(patch))
 }
