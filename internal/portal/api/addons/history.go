@@ -15,8 +15,8 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/carryover"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/values"
@@ -35,11 +35,12 @@ func (s *Service) History(c *httpx.Call, _ httpx.Empty) (apitype.History, error)
 
 	// Values can be large, so only those of a revision and its predecessor are held at a time.
 	history := r.Addon.Status.History
+	specDigest := v1alpha1.ValuesDigest(r.Addon.Spec.Values)
 	var pair []v1alpha1.Installation
 	load := func(i int) {
 		if i < len(history) {
 			revision := history[i]
-			_ = s.LoadValues(c.Ctx, &r.Addon, &revision) // they are reported as left out; only restoring them is an error
+			_ = s.loadValues(c.Ctx, &r.Addon, specDigest, &revision) // they are reported as left out; only restoring them is an error
 			pair = append(pair, revision)
 		}
 	}
@@ -108,10 +109,15 @@ func authorOf(revision v1alpha1.Installation) string {
 // LoadValues fills in the values that the status leaves out of a revision, from the spec or from the revision's
 // ConfigMaps. They stay left out if they were not recorded or no longer exist.
 func (s *Service) LoadValues(ctx context.Context, a *v1alpha1.ZaentrumAddon, revision *v1alpha1.Installation) error {
+	return s.loadValues(ctx, a, v1alpha1.ValuesDigest(a.Spec.Values), revision)
+}
+
+// loadValues is LoadValues with the digest of the spec's values, which is costly for large ones.
+func (s *Service) loadValues(ctx context.Context, a *v1alpha1.ZaentrumAddon, specDigest string, revision *v1alpha1.Installation) error {
 	if !revision.ValuesLeftOut || len(revision.ValuesConfigMaps) == 0 {
 		return nil
 	}
-	if revision.HasValues(a.Spec.Values) {
+	if revision.ValuesDigest == specDigest {
 		revision.Values = a.Spec.Values
 		revision.ValuesLeftOut = false
 		return nil
@@ -141,7 +147,8 @@ func (s *Service) LoadValues(ctx context.Context, a *v1alpha1.ZaentrumAddon, rev
 	}
 
 	stored := &runtime.RawExtension{Raw: raw}
-	if revision.HasValues(stored) {
+	isCanonical := chart.DigestOf(raw) == revision.ValuesDigest // the usual case, which needs no decoding
+	if isCanonical || revision.HasValues(stored) {
 		revision.Values = stored
 		revision.ValuesLeftOut = false
 	}
@@ -179,14 +186,10 @@ func describeChanges(name string, from, to *v1alpha1.Installation, leftOut strin
 		changes = append(changes, "chart archive")
 	}
 
-	if !from.SameValues(to) {
-		if from.ValuesLeftOut || to.ValuesLeftOut {
-			changes = append(changes, leftOut)
-		} else {
-			old, _ := apiValues(name, from.Values) // History reports the error
-			updated, _ := apiValues(name, to.Values)
-			add("values", audit.ChangedPaths(old, updated))
-		}
+	if !from.ValuesLeftOut && !to.ValuesLeftOut {
+		add("values", changedValuePaths(name, from.Values, to.Values))
+	} else if !from.SameValues(to) {
+		changes = append(changes, leftOut)
 	}
 
 	var inputs, setAgain, objects []string
