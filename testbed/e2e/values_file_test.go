@@ -16,7 +16,7 @@ import (
 // pushTill publishes a chart whose ConfigMap shows the values that it gets.
 func (h *harness) pushTill() {
 	h.push("till", "1.0.0", map[string]string{
-		"values.yaml": "{image: {tag: '1.0'}, country: DE, guests: false, storage: {persistent: false}, flags: [a, b], round: 0, table: {}}",
+		"values.yaml": "{image: {tag: '1.0'}, country: DE, guests: false, storage: {persistent: false}, flags: [a, b], round: 0, table: []}",
 		"templates/app.yaml": `
 {apiVersion: v1, kind: Service, metadata: {name: till}, spec: {selector: {app: till}, ports: [{port: 80}]}}
 ---
@@ -202,7 +202,7 @@ func TestHistory_OfLargeValuesFitsTheMemoryLimit(t *testing.T) {
 	h.login()
 	h.pushTill()
 	var table strings.Builder
-	table.WriteString("table:\n")
+	table.WriteString("table:\n-\n") // outside a list, kube-apiserver would track the manager of each key
 	for i := range 42_000 {
 		fmt.Fprintf(&table, "  k%d: {v: 1}\n", i)
 	}
