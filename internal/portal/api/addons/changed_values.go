@@ -19,7 +19,7 @@ func changedValuePaths(name string, from, to *runtime.RawExtension) []string {
 		from = &runtime.RawExtension{Raw: before}
 		to = &runtime.RawExtension{Raw: after}
 	}
-	old, _ := apiValues(name, from) // History reports the error
+	old, _ := apiValues(name, from) // the cluster stores only JSON
 	updated, _ := apiValues(name, to)
 	return audit.ChangedPaths(old, updated)
 }

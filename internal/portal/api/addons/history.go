@@ -3,6 +3,7 @@ package addons
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -78,7 +79,7 @@ func (s *Service) History(c *httpx.Call, _ httpx.Empty) (apitype.History, error)
 }
 
 func apiInstall(name string, revision v1alpha1.Installation) (apitype.Install, error) {
-	tree, err := apiValues(name, revision.Values)
+	tree, err := encodedFields(name, revision.Values)
 	if err != nil {
 		return apitype.Install{}, err
 	}
@@ -95,6 +96,19 @@ func apiInstall(name string, revision v1alpha1.Installation) (apitype.Install, e
 		ChangedBy:     authorOf(revision),
 		RollbackTo:    revision.RollbackTo,
 	}, nil
+}
+
+// encodedFields returns values for a response. Each field stays JSON, since a decoded tree can take twenty times the memory.
+func encodedFields(name string, stored *runtime.RawExtension) (map[string]any, error) {
+	var fields map[string]json.RawMessage
+	if stored != nil && json.Unmarshal(stored.Raw, &fields) != nil {
+		return nil, fault.New(fault.Cluster, "cannot decode the values of addon %s", name)
+	}
+	tree := make(map[string]any, len(fields))
+	for key, field := range fields {
+		tree[key] = field
+	}
+	return tree, nil
 }
 
 // authorOf returns who made a revision, or "" if that is unknown. The API names its user. So its own field manager appears
