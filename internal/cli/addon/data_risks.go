@@ -1,7 +1,6 @@
 package addon
 
 import (
-	"context"
 	"slices"
 	"strings"
 
@@ -10,28 +9,40 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/shared/planview"
+	"zaentrum.io/zae/internal/cli/shared/valueflags"
 	"zaentrum.io/zae/internal/fault"
 )
 
+// riskPolicy decides which risks to data a command may install.
+type riskPolicy struct {
+	flags  *changeFlags
+	before *apitype.AddonChart // nil for a new addon
+	values *valueflags.Values
+}
+
+func (ch *change) riskPolicy() riskPolicy {
+	return riskPolicy{flags: &ch.flags, before: ch.before, values: ch.values}
+}
+
 // checkLosses refuses a plan that puts data at risk, as far as --yes, --delete-data and --no-delete-data rule that out.
-func (ch *change) checkLosses(doc *apitype.AddonChart) error {
-	if ch.flags.refuseDeletion {
-		return ch.refuseAnyLoss(doc)
+func (p riskPolicy) checkLosses(doc *apitype.AddonChart) error {
+	if p.flags.refuseDeletion {
+		return p.refuseAnyLoss(doc)
 	}
-	return ch.refuseSideEffects(doc)
+	return p.refuseSideEffects(doc)
 }
 
 // refuseAnyLoss implements --no-delete-data.
-func (ch *change) refuseAnyLoss(doc *apitype.AddonChart) error {
+func (p riskPolicy) refuseAnyLoss(doc *apitype.AddonChart) error {
 	const refusal = "--no-delete-data refuses the plan: %s"
 	if loss := plan.DataLoss(doc.Plan); loss != "" {
 		fix := "replace the flag with --delete-data"
-		if ch.flags.rollback {
+		if p.flags.rollback {
 			fix = "omit the flag"
 		}
 		return fault.New(fault.PlanBlocked, refusal, loss).WithHint("to accept that, %s", fix)
 	}
-	if missing := planview.New(doc, ch.before, ch.values).MissingSecrets(); len(missing) > 0 {
+	if missing := planview.New(doc, p.before, p.values).MissingSecrets(); len(missing) > 0 {
 		return fault.New(fault.PlanBlocked, refusal, missing[0].Message).
 			WithHint("%s; to accept the plan, omit --no-delete-data", missing[0].Hint)
 	}
@@ -46,14 +57,14 @@ func (f *changeFlags) refusesSideEffects() bool {
 }
 
 // refuseSideEffects keeps --yes from confirming a risk to data that the command did not ask for.
-func (ch *change) refuseSideEffects(doc *apitype.AddonChart) error {
-	if !ch.flags.refusesSideEffects() {
+func (p riskPolicy) refuseSideEffects(doc *apitype.AddonChart) error {
+	if !p.flags.refusesSideEffects() {
 		return nil
 	}
 
 	var risks []string
 	for _, e := range doc.Summary().Entries {
-		if e.Kind == effect.Data && !ch.asksFor(e) {
+		if e.Kind == effect.Data && !p.asksFor(e) {
 			risks = append(risks, e.Message)
 		}
 	}
@@ -67,42 +78,14 @@ func (ch *change) refuseSideEffects(doc *apitype.AddonChart) error {
 }
 
 // asksFor reports whether a risk to data is the purpose of the command, or comes with every plan of the chart.
-func (ch *change) asksFor(risk plan.Entry) bool {
+func (p riskPolicy) asksFor(risk plan.Entry) bool {
 	switch risk.ID {
 	case v1alpha1.DetailKeyNotKept:
 		return true
 	case v1alpha1.DetailDatastoreReplaced: // only a user changes a binding, and the old datastore keeps its data
 		return true
 	case v1alpha1.DetailKeyReplaced, v1alpha1.DifferenceGeneratedDropped:
-		return slices.Contains(ch.values.ChangedSecrets(), risk.Subject)
+		return slices.Contains(p.values.ChangedSecrets(), risk.Subject)
 	}
 	return false
-}
-
-// refuseBeforeCreating runs refuseSideEffects on a preview of a new addon, whose write cannot be reverted. Its plan can
-// replace the keys of kept or adopted data. An ordinary addon is spared that preview, because the stored plan is checked too.
-func (ch *change) refuseBeforeCreating(ctx context.Context, body *apitype.CreateRequest) error {
-	req := apitype.PreviewRequest{Create: body}
-	previewsAnyway := ch.flags.dryRun || ch.asksOnPreview(req)
-	if ch.before != nil || previewsAnyway || !ch.flags.refusesSideEffects() {
-		return nil
-	}
-
-	mayBeRefused := body.Adopt != ""
-	if ch.chartPreview != nil {
-		mayBeRefused = ch.refuseSideEffects(ch.chartPreview) != nil
-	}
-	if !mayBeRefused {
-		return nil
-	}
-
-	previewed, err := ch.previewChart(ctx, req)
-	if err != nil {
-		return context.Cause(ctx) // the stored plan reports any other problem
-	}
-	refusal := ch.refuseSideEffects(previewed.Doc)
-	if refusal != nil {
-		ch.printPlan(ch.previewView(ctx, *previewed.Doc))
-	}
-	return refusal
 }

@@ -50,14 +50,14 @@ func TestCheckLosses(t *testing.T) {
 			"--no-delete-data":               {flags: changeFlags{yes: true, refuseDeletion: true}, values: sets("key")},
 			"a rollback, --no-delete-data":   {flags: changeFlags{yes: true, rollback: true, refuseDeletion: true}},
 		} {
-			ch := &change{flags: tc.flags, values: &tc.values}
-			if err := ch.checkLosses(doc); (err == nil) != tc.allowed {
+			policy := riskPolicy{flags: &tc.flags, values: &tc.values}
+			if err := policy.checkLosses(doc); (err == nil) != tc.allowed {
 				t.Errorf("%s with %s: got %v, want allowed: %t", id, name, err, tc.allowed)
 			}
 		}
 
-		bulk := &change{flags: changeFlags{yes: true, bulk: true}}
-		if bulk.checkBulkPlan(doc) == nil {
+		bulk := changeFlags{yes: true, bulk: true}
+		if bulk.checkBulkPlan("notes", doc) == nil {
 			t.Errorf("--all --yes confirms %s", id)
 		}
 	}

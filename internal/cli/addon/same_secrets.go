@@ -12,20 +12,20 @@ import (
 
 // repeatsSecrets reports whether the change only sets secret inputs to the values that they have. The API server cannot
 // read Secrets, so it stores them again. Only the plan reveals that they are the same.
-func (ch *change) repeatsSecrets(doc *apitype.AddonChart) bool {
-	if !ch.sameExceptSources(doc) || !keepsMergedValues(doc.Plan) || len(ch.values.Secrets) == 0 {
+func (b baseline) repeatsSecrets(doc *apitype.AddonChart) bool {
+	if !b.sameExceptSources(doc) || !keepsMergedValues(doc.Plan) || len(b.secrets) == 0 {
 		return false
 	}
 	// Otherwise the previous Secrets may be lost or not deployed, or another source may override the new value.
-	applied := ch.before.Phase == v1alpha1.PhaseReady || ch.before.Phase == v1alpha1.PhaseDegraded
-	wasDeployed := applied && ch.before.PlanCurrent() && !ch.before.Plan.Blocked()
-	if !wasDeployed || len(otherSources(doc))+len(otherSources(ch.before)) > 0 {
+	applied := b.before.Phase == v1alpha1.PhaseReady || b.before.Phase == v1alpha1.PhaseDegraded
+	wasDeployed := applied && b.before.PlanCurrent() && !b.before.Plan.Blocked()
+	if !wasDeployed || len(otherSources(doc))+len(otherSources(b.before)) > 0 {
 		return false
 	}
-	previous := withDefaultKeys(ch.before.SecretRefs)
+	previous := withDefaultKeys(b.before.SecretRefs)
 	planned := withDefaultKeys(doc.SecretRefs)
-	for path := range ch.values.Secrets {
-		if !strings.HasPrefix(previous[path].Name, v1alpha1.ValuesSecretPrefix(ch.name)) {
+	for path := range b.secrets {
+		if !strings.HasPrefix(previous[path].Name, v1alpha1.ValuesSecretPrefix(b.name)) {
 			return false // the value replaces a binding, or the user's own Secret
 		}
 		planned[path] = previous[path]

@@ -130,20 +130,32 @@ func sameSpec(now, earlier *apitype.AddonChart) bool {
 	return source == earlier.Chart && sameInputs && now.Route.Equal(earlier.Route)
 }
 
+// baseline compares a change with the addon before it, to find a change that changes nothing.
+type baseline struct {
+	name     string
+	before   *apitype.AddonChart // nil for a new addon
+	secrets  map[string]string   // the secret inputs that the change sets
+	planOnly bool                // the change suspends the addon, so it always has an effect
+}
+
+func (ch *change) baseline() baseline {
+	return baseline{name: ch.name, before: ch.before, secrets: ch.values.Secrets, planOnly: ch.flags.planOnly}
+}
+
 // isNoopPlan reports whether neither the spec nor any object of a deployed addon changes. It is false with --plan-only.
-func (ch *change) isNoopPlan(doc *apitype.AddonChart) bool {
-	if !ch.sameExceptSources(doc) || !doc.Plan.ChangesNothing() {
+func (b baseline) isNoopPlan(doc *apitype.AddonChart) bool {
+	if !b.sameExceptSources(doc) || !doc.Plan.ChangesNothing() {
 		return false
 	}
-	return slices.Equal(doc.ValuesFrom, ch.before.ValuesFrom) &&
-		maps.Equal(withDefaultKeys(doc.SecretRefs), withDefaultKeys(ch.before.SecretRefs))
+	return slices.Equal(doc.ValuesFrom, b.before.ValuesFrom) &&
+		maps.Equal(withDefaultKeys(doc.SecretRefs), withDefaultKeys(b.before.SecretRefs))
 }
 
 // sameExceptSources reports whether a plan keeps the chart, plain values and route of a deployed addon.
-func (ch *change) sameExceptSources(doc *apitype.AddonChart) bool {
-	previous := ch.before
-	wasActive := ch.wasInstalled() && !previous.Suspended
-	if !wasActive || ch.flags.planOnly || doc.Plan == nil {
+func (b baseline) sameExceptSources(doc *apitype.AddonChart) bool {
+	previous := b.before
+	wasActive := isDeployed(b.before) && !previous.Suspended
+	if !wasActive || b.planOnly || doc.Plan == nil {
 		return false
 	}
 	sameChart := doc.Chart == previous.Chart && !chartChanged(doc, previous.LastAppliedChart)
@@ -151,15 +163,15 @@ func (ch *change) sameExceptSources(doc *apitype.AddonChart) bool {
 }
 
 // isNoopPatch reports whether a values-only patch would leave a deployed addon unchanged.
-func (ch *change) isNoopPatch(patch apitype.PatchRequest) bool {
-	if ch.before.Suspended || ch.flags.planOnly {
+func (b baseline) isNoopPatch(patch apitype.PatchRequest) bool {
+	if b.before.Suspended || b.planOnly {
 		return false
 	}
 	if setsChart(patch) || len(patch.SecretValues) > 0 {
 		return false
 	}
-	after := sentWrite{base: ch.before, patch: patch}
-	return after.matchesExceptChart(ch.before)
+	after := sentWrite{base: b.before, patch: patch}
+	return after.matchesExceptChart(b.before)
 }
 
 func setsChart(patch apitype.PatchRequest) bool {
