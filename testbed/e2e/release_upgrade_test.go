@@ -349,8 +349,12 @@ func TestUpgradeFromRelease_0_1_0(t *testing.T) {
 	}
 	h.zae(0, "whoami") // with the sign-in that the released CLI stored
 
+	// An export would be incomplete without a stored chart, which the release's rules do not let the API server read.
+	if r := h.zae(1, "addon", "export", "example"); !strings.Contains(r.Stderr, "cannot read the chart's ConfigMap") {
+		t.Errorf("the export does not name what it lacks: %s", r)
+	}
 	for _, command := range []string{
-		"check", "addon list", "addon status example", "addon events example", "addon export example",
+		"check", "addon list", "addon status example", "addon events example",
 		"addon upgrade example --version 1.3.0 --yes --wait",
 		"addon values example --set worker.replicas=1 --yes --wait",
 		"addon rollback example --yes --wait",
