@@ -134,11 +134,7 @@ func startTraefikPod(ctx context.Context, cluster *stack.Real, like *proxy) (*pr
 }
 
 func pushTraefik(ctx context.Context, cluster *stack.Real) error {
-	program, err := testbed.Traefik(ctx, os.Stdout)
-	if err != nil {
-		return err
-	}
-	image, err := images.Program(program)
+	image, err := images.Traefik(ctx, os.Stdout)
 	if err != nil {
 		return err
 	}
