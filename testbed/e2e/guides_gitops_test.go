@@ -21,7 +21,8 @@ var gitOpsGuide = guide{page: gitOpsPage, apps: true, apiArgs: demoAPIArgs, afte
 	"addon diff":         workers("2"),
 	"addon export": func(s *shell, _ string) {
 		workers("3")(s, "")
-		s.must(wait.NotContains(s.read("exported.yaml"), "postgres://"))
+		const described = "postgres://user:password@host:5432/example" // a comment quotes the schema
+		s.must(wait.NotContains(strings.ReplaceAll(s.read("exported.yaml"), described, ""), "postgres://"))
 	},
 	"--force-conflicts": func(s *shell, _ string) {
 		s.run("kubectl wait --for=condition=Ready zaddon/example -n zaentrum --timeout=2m")
