@@ -164,6 +164,7 @@ var listedLosses = []loss{
 	{"An addon without a backup", regexp.MustCompile(`\blate\b`)},
 	{"A managed PostgreSQL that no addon is bound to", regexp.MustCompile(`\breports\b`)},
 	{"The CronJob `zae-backup`", regexp.MustCompile(`/zae-backup$`)},
+	{"The key in the ConfigMap `zae-oidc`", regexp.MustCompile(`^configmap/zae-oidc$`)},
 }
 
 // checkLossesAreListed compares the two clusters. The guide's list must have a row for each difference.
