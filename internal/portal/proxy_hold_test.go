@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/portal"
 	"zaentrum.io/zae/internal/portal/cluster"
 )
@@ -163,6 +164,34 @@ func TestHold_LastsWhileBackupStopsAddon(t *testing.T) {
 		a.Status.Components[0].Desired = 0
 	})
 	post := f.heldPost("notes", f.token, "x")
+	f.startPod("notes", "new")
+	f.expectAnswer(post.reply(), "new")
+}
+
+func TestHold_BeginsWithTheOperatorsAnnouncement(t *testing.T) {
+	t.Parallel()
+	clock := &stoppedClock{}
+	f := newPodsFixture(t, longHold, clock.use)
+	old := f.startPod("notes", "old")
+	old.waitUntilPicked()
+	now := time.Now()
+	clock.set(now)
+	announce := func(pods string) {
+		service := &corev1.Service{}
+		f.must(f.cluster.Get(t.Context(), client.ObjectKey{Namespace: f.namespace, Name: "notes"}, service))
+		service.Annotations = map[string]string{object.AnnotationStoppingPods: pods}
+		f.must(f.cluster.Update(t.Context(), service))
+		f.waitForReplacement("notes", cluster.Replacement{Active: true, NoPod: true})
+	}
+
+	announce("notes-old")
+	post := f.heldPost("notes", f.token, "the change fails")
+	clock.set(now.Add(3 * time.Second))
+	f.expectAnswer(post.reply(), "old")
+
+	announce("notes-old,notes-worker")
+	post = f.heldPost("notes", f.token, "the change succeeds")
+	old.remove()
 	f.startPod("notes", "new")
 	f.expectAnswer(post.reply(), "new")
 }

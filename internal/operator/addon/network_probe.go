@@ -118,7 +118,7 @@ func (r *reconciler) probeTarget(ctx context.Context, a *v1alpha1.ZaentrumAddon)
 		if id := o.ID(); id.Kind == "Deployment" {
 			target.Deployments = append(target.Deployments, appsv1.Deployment{})
 			into = &target.Deployments[len(target.Deployments)-1]
-		} else if id.Name != a.Status.Plan.Chart.Annotations[v1alpha1.ChartAnnotationPrimary] {
+		} else if id.Name != primaryService(a) {
 			continue
 		}
 		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(o.Tree, into); err != nil {

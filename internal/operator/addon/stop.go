@@ -116,6 +116,7 @@ func (r *reconciler) stop(
 	requests []unstructured.Unstructured,
 	bindings string,
 ) (*outcome, error) {
+	r.announceStop(ctx, a, func(string) bool { return true })
 	err := r.editDeployments(ctx, a, func(d *appsv1.Deployment) bool {
 		changed := preserveModes(d, r.backups.HidesFiles(a))
 		if *d.Spec.Replicas == 0 {

@@ -22,6 +22,8 @@ type backend struct {
 	pods    []*corev1.Pod // the one that has been ready for longest comes first
 	// departure is the last one, or zero.
 	departure departure
+	// notice is the last one, or zero.
+	notice stopNotice
 }
 
 // newBackend selects from the pods of the Service's addon.

@@ -21,7 +21,7 @@ const (
 
 // Replacement is the progress of a replacement of a Service's pods.
 type Replacement struct {
-	// Active is set if a ready pod was deleted recently, and a successor is expected or has arrived.
+	// Active is set if a ready pod was deleted recently or is about to be, and a successor is expected or has arrived.
 	Active bool
 	// NoPod is set if it is known that no pod can answer.
 	NoPod bool
@@ -35,8 +35,12 @@ func (e *Endpoints) Replacement(service string) Replacement {
 	}
 
 	now := e.client.Now()
-	r := Replacement{NoPod: !slices.ContainsFunc(b.pods, func(p *corev1.Pod) bool { return serves(p) || lingers(p, now) })}
-	recent := slices.ContainsFunc(b.pods, isLeaving) || now.Sub(b.departure.at) < ReplacementTime
+	isAnnounced := func(p *corev1.Pod) bool { return serves(p) && b.notice.covers(p, now) }
+	canAnswer := func(p *corev1.Pod) bool { return (serves(p) && !isAnnounced(p)) || lingers(p, now) }
+
+	r := Replacement{NoPod: !slices.ContainsFunc(b.pods, canAnswer)}
+	leaving := slices.ContainsFunc(b.pods, isLeaving) || slices.ContainsFunc(b.pods, isAnnounced)
+	recent := leaving || now.Sub(b.departure.at) < ReplacementTime
 	if recent && !slices.ContainsFunc(b.pods, hasCrashed) {
 		addon, _ := e.client.Cached(addonOf(b.service))
 		r.Active = expectsPod(addon, b.departure.component)
