@@ -7,7 +7,10 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
@@ -70,9 +73,7 @@ func (p *pass) recordKept(ctx context.Context) error {
 
 // extendKeptRecord adds objects to the record. It replaces a stored one, whose content is immutable.
 func (p *pass) extendKeptRecord(ctx context.Context, objects manifest.Set, savedKeys bool) error {
-	key := client.ObjectKeyFromObject(template.KeptRecord{Instance: p.instance.Name}.Encode(p.instance.Namespace))
-	stored := &appsv1.ControllerRevision{}
-	err := p.live.Get(ctx, key, stored)
+	stored, err := p.getKeptRecord(ctx)
 	if client.IgnoreNotFound(err) != nil {
 		return err
 	}
@@ -91,4 +92,58 @@ func (p *pass) extendKeptRecord(ctx context.Context, objects manifest.Set, saved
 		}
 	}
 	return p.client.Create(ctx, record.Encode(p.instance.Namespace))
+}
+
+func (p *pass) getKeptRecord(ctx context.Context) (*appsv1.ControllerRevision, error) {
+	key := client.ObjectKeyFromObject(template.KeptRecord{Instance: p.instance.Name}.Encode(p.instance.Namespace))
+	stored := &appsv1.ControllerRevision{}
+	return stored, p.live.Get(ctx, key, stored)
+}
+
+// deleteUnusedKeptRecord deletes the record of an earlier prune, if the root's teardown has left nothing that it lists. Until
+// then the root needs it, because an offboarding orphans the data that the revert took back.
+func (p *pass) deleteUnusedKeptRecord(ctx context.Context) error {
+	if p.instance.Parent() != "" || p.family.KeepsData {
+		return nil
+	}
+
+	stored, err := p.getKeptRecord(ctx)
+	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
+		return nil
+	}
+	if err != nil {
+		return apply.RequestError(err, "read the record of the kept data")
+	}
+
+	if p.mayListAnything(ctx, template.DecodeKeptRecord(stored)) {
+		return nil
+	}
+	err = p.client.Delete(ctx, stored)
+	if client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
+		return apply.RequestError(err, "delete the record of the kept data")
+	}
+	return nil
+}
+
+func (p *pass) mayListAnything(ctx context.Context, record template.KeptRecord) bool {
+	savedKeys := client.MatchingLabels{templatesv1.LabelSavedKey: template.SavedKeyLabel(p.root())}
+	if record.SavedKeys && p.mayExist(ctx, "Secret", savedKeys) {
+		return true
+	}
+
+	kept := client.MatchingLabels{templatesv1.LabelKept: template.KeptLabel(p.root())}
+	return slices.ContainsFunc(slices.Concat(record.Data, record.Protections), func(kind string) bool { return p.mayExist(ctx, kind, kept) })
+}
+
+// mayExist reports whether any namespace has an object of a Kind.group with these labels, or cannot be checked.
+func (p *pass) mayExist(ctx context.Context, kind string, labels client.MatchingLabels) bool {
+	mapping, err := p.client.RESTMapper().RESTMapping(schema.ParseGroupKind(kind))
+	if err != nil {
+		return !meta.IsNoMatchError(err)
+	}
+
+	var list metav1.PartialObjectMetadataList
+	list.SetGroupVersionKind(mapping.GroupVersionKind)
+	err = p.live.List(ctx, &list, labels)
+	return err != nil || len(list.Items) > 0
 }

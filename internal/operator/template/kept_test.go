@@ -114,6 +114,24 @@ func (f *fixture) listOrphans(kubeconfig string) []listedOrphans {
 	return list.Orphaned
 }
 
+type listedProtections struct {
+	Namespace     string   `json:"namespace"`
+	Objects       []string `json:"objects"`
+	DeleteCommand string   `json:"deleteCommand"`
+}
+
+func (f *fixture) listProtections(kubeconfig string) []listedProtections {
+	var list struct {
+		Protections []listedProtections `json:"orphanedProtections"`
+	}
+	f.must(json.Unmarshal([]byte(f.runCLI("", "list", "-o", "json", "--kubeconfig", kubeconfig)), &list))
+	return list.Protections
+}
+
+func (f *fixture) countKeptRecords() int {
+	return len(matching(f.alive(schema.FromAPIVersionAndKind("apps/v1", "ControllerRevision")), "-kept-"))
+}
+
 func TestPrunedRoot_KeepsDataAndKeysUntilItIsRestored(t *testing.T) {
 	f, _ := newDataFixture(t)
 	kubeconfig := f.adminKubeconfig()
@@ -137,6 +155,7 @@ func TestPrunedRoot_KeepsDataAndKeysUntilItIsRestored(t *testing.T) {
 
 	listed := f.runCLI("", "list", "--kubeconfig", kubeconfig)
 	f.equal(len(matching([]string{listed}, "deleted instance "+f.ns+"/x", "Namespace/"+f.ns+"-a", "PersistentVolumeClaim/"+f.ns+"-c/files")), 1)
+	f.equal(f.listProtections(kubeconfig), "[]") // they are listed with the data
 
 	t.Log("the revert adopts the data, and leaves nothing to list")
 	f.applyHomes(tenants...)
@@ -191,6 +210,35 @@ func TestRevertedPrune_ListsWhatAnOffboardingOrphans(t *testing.T) {
 	}
 }
 
+func TestRevertedPrune_DeletesTheRecordUnlessItListsAnything(t *testing.T) {
+	const key = `{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {key: {{ randAlphaNum 32 | quote }} }}`
+	for name, tt := range map[string]struct {
+		text    string
+		records int
+	}{
+		"the deletion leaves nothing":       {key, 0},
+		"the deletion orphans adopted data": {pvcs, 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f, _ := newDataFixture(t)
+			f.useCrews(tt.text)
+			f.template("x", childPerName)
+			f.start()
+			f.instance("x", literal("a"))
+			f.await("a", "Ready")
+			f.prune("x")
+			f.equal(f.countKeptRecords(), 1)
+
+			f.instance("x", literal("a"))
+			f.await("a", "Ready")
+			f.must(f.delete(instanceKind, "x"))
+			f.awaitGone(instanceKind, "x")
+			f.equal(f.countKeptRecords(), tt.records)
+			f.equal(len(f.listOrphans(f.adminKubeconfig())), tt.records)
+		})
+	}
+}
+
 func TestPrunedRoot_IsListedUntilNothingRemains(t *testing.T) {
 	const protected = `
 ---
@@ -228,8 +276,7 @@ func TestPrunedRoot_IsListedUntilNothingRemains(t *testing.T) {
 				f.equal(kinds, want)
 				f.runSuggestion(orphans[0].DeleteCommands[0])
 			}
-			records := f.alive(schema.FromAPIVersionAndKind("apps/v1", "ControllerRevision"))
-			f.equal(len(matching(records, "-kept-")), 0)
+			f.equal(f.countKeptRecords(), 0)
 			f.equal([]any{f.alive(modelPolicyKind), f.alive(secretKind)}, []any{"[]", []string{certificateSecret}})
 		})
 	}
@@ -343,6 +390,16 @@ func TestOrphanedNamespace_KeepsItsPolicy(t *testing.T) {
 			f.awaitGone(instanceKind, "x")
 			f.checkIntact(modelPolicyKind, f.ns+"-a/deny")
 			f.checkIntact(modelPolicyKind, f.ns+"-b/deny")
+
+			kubeconfig := f.adminKubeconfig()
+			listed := f.listProtections(kubeconfig)
+			if len(listed) != 2 {
+				t.Fatalf("listed %v, want both policies", listed)
+			}
+			f.equal([]any{listed[0].Namespace, listed[0].Objects}, []any{f.ns + "-a", "[NetworkPolicy/deny]"})
+			f.runSuggestion(listed[0].DeleteCommand)
+			f.equal(f.field(modelPolicyKind, f.ns+"-a/deny", "metadata", "uid"), nil)
+			f.equal(f.listProtections(kubeconfig), listed[1:])
 		})
 	}
 }

@@ -89,6 +89,9 @@ func (p *pass) finalize(ctx context.Context) error {
 	} else if err := p.keys.deleteAll(ctx); err != nil {
 		return err
 	}
+	if err := p.deleteUnusedKeptRecord(ctx); err != nil {
+		return err
+	}
 	if err := p.setFinalizer(ctx, p.instance, finalizerTeardown, false); err != nil {
 		return err
 	}
