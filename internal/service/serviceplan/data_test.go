@@ -224,6 +224,15 @@ func TestCompute_HandOverKeepsThePolicy(t *testing.T) {
 	}
 }
 
+func TestCompute_HandOverNamesThePolicy(t *testing.T) {
+	for spec, want := range map[string]bool{"deletionPolicy: Retain": false, "deletionPolicy: Retain, managed: {consumersOnly: true}": true} {
+		step := serviceplan.Compute(postgres(t, spec), nil, nil).Steps[0]
+		if step.Action != serviceplan.HandOver || strings.Contains(step.Detail, "NetworkPolicy") != want {
+			t.Errorf("%s: got %+v", spec, step)
+		}
+	}
+}
+
 func TestCheck_ConsumersOnlyMustHaveAnEffect(t *testing.T) {
 	const on, adopt, external = ", managed: {consumersOnly: true}", "mode: adopt, adopt: {name: theirs}", "mode: external, external: {secretName: theirs}"
 	for _, test := range []struct {

@@ -41,6 +41,15 @@ func Restrictable(o servicesv1.ObjectReference) bool {
 	return o.Kind == KindCluster || o.Kind == KindRedis || o.Kind == KindRedisReplication
 }
 
+// describeHandOver mentions the NetworkPolicy, because no list shows a datastore once it is handed over.
+func describeHandOver(s *servicesv1.Service, o servicesv1.ObjectReference) string {
+	const detail = "kept, and no longer managed by zae"
+	if managed(s).ConsumersOnly && Restrictable(o) {
+		return detail + "; its NetworkPolicy stays until you delete the datastore"
+	}
+	return detail
+}
+
 // RestrictsAdopted reports whether the spec of s asks for consumersOnly on a datastore that it adopts.
 func RestrictsAdopted(s *servicesv1.Service) bool {
 	return s.Mode() == servicesv1.ModeAdopt && managed(s).ConsumersOnly && Restrictable(Primary(s))
