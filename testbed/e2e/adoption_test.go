@@ -133,19 +133,26 @@ func TestAdopt_RestoredBackup(t *testing.T) {
 	}
 }
 
-// helmInstall installs version 1.0.0 of a chart with the real helm.
-func (h *harness) helmInstall(name string) {
+// helm runs the real helm, and returns its output.
+func (h *harness) helm(args ...string) string {
 	h.Helper()
 	helm, err := exec.LookPath(cmp.Or(os.Getenv("ZAE_HELM"), "helm"))
 	if err != nil {
 		h.Fatalf("needs helm: run make e2e, or set ZAE_HELM: %v", err)
 	}
-	install := exec.CommandContext(h.ctx, helm, "install", name, h.ref(name), "--version", "1.0.0", "--plain-http", "--wait",
-		"--set", "key=from-helm,debug=true", "--kubeconfig", bed.Kubeconfig, "-n", h.Namespace)
-	install.Env = []string{"HOME=" + h.TempDir()}
-	if out, err := install.CombinedOutput(); err != nil {
+	cmd := exec.CommandContext(h.ctx, helm, append(args, "--kubeconfig", bed.Kubeconfig, "-n", h.Namespace)...)
+	cmd.Env = []string{"HOME=" + h.TempDir()}
+	out, err := cmd.CombinedOutput()
+	if err != nil {
 		h.Fatalf("%v: %s", err, out)
 	}
+	return string(out)
+}
+
+// helmInstall installs version 1.0.0 of a chart with the real helm, or upgrades its release.
+func (h *harness) helmInstall(name string) {
+	h.Helper()
+	h.helm("upgrade", "--install", name, h.ref(name), "--version", "1.0.0", "--plain-http", "--wait", "--set", "key=from-helm,debug=true")
 }
 
 func TestAdopt_HelmHooksAfterRefusal(t *testing.T) {
@@ -199,5 +206,36 @@ func TestAdopt_HelmRelease(t *testing.T) {
 	}
 	if out := h.kubectl("delete", "secret", "-l", "owner=helm,name="+name); !strings.Contains(out, "sh.helm.release") {
 		t.Errorf("the suggested command did not remove the release: %s", out)
+	}
+}
+
+func TestAdopt_HelmUninstallDeletesOnlyTheRecords(t *testing.T) {
+	const name = "uninstalled"
+	h := newAdoptionHarness(t, name)
+	h.helmInstall(name)
+	h.helmInstall(name) // Helm decides by the newest revision
+	flags := []string{"--helm-release", name, "--chart", h.ref(name), "--version", "1.0.0"}
+
+	h.zae(0, append([]string{"addon", "adopt", name, "--dry-run"}, flags...)...)
+	if status := h.helm("status", name); !strings.Contains(status, "STATUS: deployed") {
+		t.Errorf("a dry run changed the release:\n%s", status)
+	}
+
+	h.adopt(name, flags...)
+	if values := h.helm("get", "values", name); !strings.Contains(values, "key: from-helm") {
+		t.Errorf("the release lost its values:\n%s", values)
+	}
+
+	objects := func() string {
+		const identity = "jsonpath={range .items[*]}{.kind} {.metadata.uid} {.metadata.deletionTimestamp}, {end}"
+		return h.kubectl("get", "pvc,secret,svc,deploy", "--field-selector", "metadata.name="+name, "-o", identity)
+	}
+	adopted := objects()
+	h.helm("uninstall", name)
+	if got := objects(); got != adopted || !strings.Contains(got, "PersistentVolumeClaim") {
+		t.Errorf("after helm uninstall, the objects are %s\nwant %s", got, adopted)
+	}
+	if records := h.list("secret", "owner=helm,name="+name); len(records) > 0 {
+		t.Errorf("helm uninstall left %v", records)
 	}
 }

@@ -59,7 +59,7 @@ func hasForeignHook(obs *apply.Observation) bool {
 }
 
 // adoptionWarnings returns the warnings for a value of the adoption annotation.
-func adoptionWarnings(value string, obs *apply.Observation) []string {
+func (p *Previewed) adoptionWarnings(value string, owner apply.Owner) []string {
 	if value == "" {
 		return nil
 	}
@@ -67,12 +67,16 @@ func adoptionWarnings(value string, obs *apply.Observation) []string {
 	case origin == object.Origin{}:
 		return []string{fmt.Sprintf("the annotation %s is ignored: its value must be %s or %sRELEASE",
 			v1alpha1.AnnotationAdopt, v1alpha1.AdoptRestored, v1alpha1.AdoptHelmPrefix)}
-	case len(obs.Owned) == 0:
+	case len(p.Observed.Owned) == 0:
 		return []string{fmt.Sprintf("nothing to adopt: no object that the chart renders matches %s=%s", v1alpha1.AnnotationAdopt, value)}
+	case p.marksHelmRelease(owner) || p.helmRecord.uninstalled():
+		return []string{fmt.Sprintf("the adoption marks Helm release %s as uninstalled, so that helm uninstall deletes none of its objects; "+
+			"afterwards, remove Helm's record with kubectl delete secret -n %s -l owner=helm,name=%[1]s",
+			origin.HelmRelease, owner.Namespace)}
 	case origin.HelmRelease != "":
 		return []string{fmt.Sprintf("do not run helm uninstall %s: it would delete the adopted objects, including PVCs; "+
 			"after the adoption, remove only Helm's record with kubectl delete secret -n %s -l owner=helm,name=%[1]s",
-			origin.HelmRelease, obs.Owned[0].Unstructured().GetNamespace())}
+			origin.HelmRelease, owner.Namespace)}
 	}
 	return nil
 }

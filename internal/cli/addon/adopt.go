@@ -21,8 +21,8 @@ func newAdopt(a *cmdutil.App) *cobra.Command {
 the addon's labels or, with --helm-release, those of a Helm release. zae shows the plan and installs
 it when you confirm. Objects that another controller owns are never adopted, and guardrails apply.
 
-If the addon does not exist yet, pass its chart and values. Do not run helm uninstall afterwards: it
-would delete the adopted objects.`,
+If the addon does not exist yet, pass its chart and values. zae marks an adopted Helm release as
+uninstalled.`,
 		Example: `  zae addon adopt example --wait
   zae addon adopt example --helm-release example --values values.yaml \
     --chart oci://ghcr.io/example/charts/example --version 1.2.0`,

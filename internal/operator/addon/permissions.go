@@ -75,7 +75,7 @@ func (c addonController) Permissions() []operator.Permission {
 			list:     "; find values Secrets to keep or delete; find the hooks of a Helm release to adopt",
 			get:      "; read values",
 			create:   "; store generated values",
-			patch:    "; set owners of values Secrets",
+			patch:    "; set owners of values Secrets; mark an adopted Helm release as uninstalled",
 			delete:   "; delete unreferenced values Secrets",
 		},
 	} {
