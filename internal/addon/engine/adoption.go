@@ -33,6 +33,10 @@ func checkOwnership(owner apply.Owner, obs *apply.Observation, chartDeployed boo
 	for _, id := range obs.Foreign {
 		for _, f := range guard.CheckOwnership([]manifest.ID{id}, obs.ForeignOwners) {
 			switch origin := obs.Adoptable[id]; {
+			case obs.KeptBy[id] != "":
+				f.Message += fmt.Sprintf(
+					"; it is kept data of the removed addon %s: to use it, name this addon %[1]s; to delete it permanently, run kubectl delete -n %s %s",
+					obs.KeptBy[id], owner.Namespace, id)
 			case origin.Restored:
 				f.Message += "; it appears to have been restored from a backup: run zae addon adopt " + addon
 			case validRelease(origin.HelmRelease):

@@ -28,6 +28,8 @@ type Observation struct {
 	Foreign []manifest.ID
 	// ForeignOwners names the controller of each Foreign object, if that controller is of the same kind as the owner.
 	ForeignOwners map[manifest.ID]string
+	// KeptBy names the removed addon that has kept a Foreign object as its data.
+	KeptBy map[manifest.ID]string
 	// Adoptable holds the origin of each Foreign object that could be adopted.
 	Adoptable map[manifest.ID]object.Origin
 	// ForeignTerminating are the Foreign objects that are being deleted, or that await garbage collection because they
@@ -185,6 +187,12 @@ func (o *Observation) addForeign(id manifest.ID, m metav1.Object, owner Owner) {
 	o.Foreign = append(o.Foreign, id)
 	if origin := owner.OriginOf(id, m); origin != (object.Origin{}) {
 		o.Adoptable[id] = origin
+	}
+	if addon := object.KeptBy(id, m); addon != "" {
+		if o.KeptBy == nil {
+			o.KeptBy = map[manifest.ID]string{}
+		}
+		o.KeptBy[id] = addon
 	}
 	ref := metav1.GetControllerOf(m)
 	sameKind := ref != nil && ref.APIVersion == owner.APIVersion && ref.Kind == owner.Kind

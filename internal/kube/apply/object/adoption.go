@@ -53,6 +53,15 @@ func (o Owner) OriginOf(id manifest.ID, m metav1.Object) Origin {
 	return Origin{}
 }
 
+// KeptBy returns the addon that would take an object back as its kept data, or "".
+func KeptBy(id manifest.ID, m metav1.Object) string {
+	addon := Owner{Name: m.GetLabels()[v1alpha1.LabelAddon]}
+	if !addon.OriginOf(id, m).Kept {
+		return ""
+	}
+	return addon.Name
+}
+
 // Adopts reports whether an object is the owner's kept data, or has the origin that the user asked to adopt.
 func (o Owner) Adopts(id manifest.ID, m metav1.Object) bool {
 	origin := o.OriginOf(id, m)
