@@ -3,9 +3,11 @@ package backup
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/service/pruned"
 )
 
@@ -51,4 +53,39 @@ func (r restoreSteps) checkNotPruned(ctx context.Context, ref servicesv1.Ref) er
 		return failf(v1alpha1.BackupUnavailable, "the restore needs %s", describePruned(earlier))
 	}
 	return nil
+}
+
+// refuseDefaultWithoutRows fails if the default backup leaves out a database that an earlier one has, and that database has not
+// survived. After the loss of the cluster, the addon would otherwise start on an empty one, and count as restored.
+func (r readSteps) refuseDefaultWithoutRows(ctx context.Context, b stored, all []stored, target *record) error {
+	if r.namesBackup() {
+		return nil
+	}
+	for _, binding := range servicesv1.Bindings(&target.Addon) {
+		ref := binding.Service
+		withRows := lastWith(ref.String(), b.AddonUID, all)
+		if withRows == nil || !slices.Contains(b.LeftOut, ref.String()) {
+			continue
+		}
+		survived, err := r.objects.mayHaveKeptRows(ctx, ref)
+		if err != nil {
+			return err
+		}
+		if !survived {
+			return failf(v1alpha1.BackupUnavailable, "the newest backup of %s leaves out the database %s; "+
+				"to restore the last one that has it: %s; to restore only the newer files, once the service exists: %s",
+				b.Addon, ref, operation.RestoreCommand(b.Addon, withRows.ID), operation.RestoreCommand(b.Addon, b.ID))
+		}
+	}
+	return nil
+}
+
+// mayHaveKeptRows reports whether a service is pruned, or exists with a database that can be older than it.
+func (r objectReader) mayHaveKeptRows(ctx context.Context, ref servicesv1.Ref) (bool, error) {
+	live, err := r.getService(ctx, ref)
+	if err != nil || live != nil {
+		return maySurvive(live), err
+	}
+	earlier, err := r.getPruned(ctx, ref)
+	return earlier != nil, err
 }

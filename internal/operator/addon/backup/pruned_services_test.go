@@ -68,6 +68,34 @@ func TestPrunedService_BackupsSaveTheFiles(t *testing.T) {
 	c.expect("saved")
 }
 
+func TestPrunedService_RecoveryDoesNotDefaultToAnEmptyDatabase(t *testing.T) {
+	lost := withPostgres(t, managed)
+	withDatabase := lost.diverge()
+	lost.pruneService()
+	filesOnly := lost.backUp()
+
+	c := lost.successor()
+	wantRefusal := func() {
+		t.Helper()
+		message := c.restore(taskSpec{}, v1alpha1.BackupUnavailable).Message
+		c.contains(message, "the last one that has it: zae addon restore notes --backup "+withDatabase)
+		c.contains(message, "once the service exists: zae addon restore notes --backup "+filesOnly)
+	}
+	wantRefusal()
+
+	t.Log("an empty service of that name changes nothing")
+	empty, err := (&servicesv1.Service{Kind: database.Kind, ObjectMeta: named(database.Name), Spec: managed}).Unstructured()
+	c.must(err)
+	c.create(empty)
+	c.settleService()
+	wantRefusal()
+
+	c.restore(taskSpec{Backup: withDatabase}, "")
+	c.expect("saved")
+	c.restore(taskSpec{Backup: filesOnly}, "")
+	c.equal("the files and the rows", c.files("cat ./*")+" "+c.sql("TABLE words"), "current saved")
+}
+
 func TestPrunedService_ChangeStillWaitsForABackup(t *testing.T) {
 	c := withPostgres(t, managed)
 	c.write("saved")
