@@ -150,6 +150,23 @@ func TestHold_Ends(t *testing.T) {
 	}
 }
 
+func TestHold_EndsBeforeAShortDrain(t *testing.T) {
+	t.Parallel()
+	f := newGapFixture(t, "notes", func(o *portal.Options) { o.Proxy.Drain = time.Minute })
+	post := f.heldPost("notes", f.token, "x")
+	f.portal.Close()
+	post.expectUnavailable("did not receive the request")
+}
+
+func TestHold_LastsThroughALongDrain(t *testing.T) {
+	t.Parallel()
+	f := newGapFixture(t, "notes", func(o *portal.Options) { o.Proxy.Drain = 2 * time.Hour })
+	post := f.heldPost("notes", f.token, "x")
+	f.portal.Close()
+	f.startPod("notes", "new")
+	f.expectAnswer(post.reply(), "new")
+}
+
 func TestHold_LimitsEachRequestsWait(t *testing.T) {
 	t.Parallel()
 	f := newGapFixture(t, "notes", new(stoppedClock).use, func(o *portal.Options) { o.Proxy.Hold = shortTimeout })

@@ -143,6 +143,10 @@ func (p *Proxy) hold(r *http.Request, ex *exchange, q *holdQueue) (release func(
 
 	ctx, cancel := context.WithDeadline(r.Context(), ex.holdUntil)
 	defer cancel()
+	if p.Limits.Drain <= p.Limits.Hold { // the server would otherwise close the connection without a response
+		stop := context.AfterFunc(p.closed, cancel)
+		defer stop()
+	}
 	select {
 	case q.head <- struct{}{}:
 		defer func() { <-q.head }()
