@@ -254,14 +254,14 @@ func (h *harness) send(method, url, body string, headers ...string) (status int,
 }
 
 // pushChart pushes version 1.0.0 of a chart with one template file and a primary Service of the chart's name.
-func (h *harness) pushChart(name, values, template string) string {
+func (h *harness) pushChart(name, values, template string, annotations ...string) string {
 	h.Helper()
 	ref, err := h.PushFS(h.ctx, name, fstest.MapFS{
 		"Chart.yaml": {Data: fmt.Appendf(nil, `apiVersion: v2
 name: %s
 version: 1.0.0
-annotations: {zaentrum.io/addon: "true", zaentrum.io/primary: %[1]s}
-`, name)},
+annotations: {zaentrum.io/addon: "true", zaentrum.io/primary: %[1]s, %s}
+`, name, strings.Join(annotations, ", "))},
 		"values.yaml":        {Data: []byte(values)},
 		"templates/all.yaml": {Data: []byte(template)},
 	})

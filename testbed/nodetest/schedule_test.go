@@ -28,7 +28,7 @@ func awaitSharedSlot(t *testing.T) {
 
 // awaitNodeSlot marks the test as parallel, and waits until it may start a node.
 func awaitNodeSlot(t *testing.T) {
-	awaitSharedNode(t)
+	awaitSharedNodeStop(t)
 	occupy(t, nodeSlots)
 }
 
@@ -38,7 +38,7 @@ var exclusive sync.Mutex
 // awaitIdleMachine is like awaitNodeSlot, but lets no other node run. A test under load needs that, because the shared
 // mode answers 429 once a client's requests take a quarter of a second.
 func awaitIdleMachine(t *testing.T) {
-	awaitSharedNode(t)
+	awaitSharedNodeStop(t)
 	exclusive.Lock()
 	defer exclusive.Unlock()
 	for range cap(nodeSlots) {
@@ -46,8 +46,8 @@ func awaitIdleMachine(t *testing.T) {
 	}
 }
 
-// awaitSharedNode marks the test as parallel, and waits until the shared node has stopped.
-func awaitSharedNode(t *testing.T) {
+// awaitSharedNodeStop marks the test as parallel, and waits until the shared node has stopped.
+func awaitSharedNodeStop(t *testing.T) {
 	t.Parallel()
 	sharedUsers.Wait()
 	if err := stopShared(); err != nil {

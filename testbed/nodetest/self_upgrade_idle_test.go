@@ -1,6 +1,7 @@
 package nodetest
 
 import (
+	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -113,6 +114,7 @@ func testIdleUpgrade(t *testing.T, release, emptiedSpec string, wantWritten ...s
 	h.run(0, "addon add "+chart+" --version 1.0.0 --yes --wait")
 	h.kubectl("annotate", "zaddon/notes", "zaentrum.io/keep-data=true")
 	h.waitNetworkIsolated("notes", "True")
+	h.addWithoutRoute("open")
 	receiver.take(h, "+", "no-backup/notes")
 
 	workloads := func() string {
@@ -138,8 +140,15 @@ func testIdleUpgrade(t *testing.T, release, emptiedSpec string, wantWritten ...s
 	if written := h.writtenByZae(upgradeStart); !slices.Equal(written, wantWritten) {
 		t.Errorf("the upgrade wrote %q, want %q", written, wantWritten)
 	}
-	receiver.take(h, "")
+	receiver.take(h, "+", "route-missing/open") // the changelog announces it
 	h.run(0, "problem test-notification", "delivered: webhook")
+}
+
+// addWithoutRoute applies a manifest that only earlier releases deploy.
+func (h *harness) addWithoutRoute(name string) {
+	chart := h.pushChart(name, "pods: {"+name+": {}}", workloadsTemplate, `zaentrum.io/manifest: "{}"`)
+	h.apply(fmt.Sprintf(`{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, metadata: {name: %s}, spec: {chart: {ref: %q, version: 1.0.0}}}`, name, chart))
+	h.run(0, "addon status "+name+" --wait")
 }
 
 // addTenantsAndWidgets applies the example's parent with its children, and empties a map of a custom resource.

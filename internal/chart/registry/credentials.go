@@ -91,8 +91,8 @@ func hasLogin(host string) bool {
 	if err != nil {
 		return false
 	}
-	found, err := loginKeychain{}.Resolve(target)
-	return err == nil && found != authn.Anonymous
+	found, _ := optionalLogin{}.Resolve(target) // it returns no error
+	return found != authn.Anonymous
 }
 
 func readDockerConfig(path string) (*configfile.ConfigFile, error) {
