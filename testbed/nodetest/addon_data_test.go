@@ -108,6 +108,12 @@ func TestAddonData_KeepDataAndReinstall(t *testing.T) {
 	h.run(0, add)
 	h.wantFile(name, "after a foreground deletion and a reinstall")
 
+	h.run(0, "addon remove keeper --yes", "kept PersistentVolumeClaim/keeper-old") // it has inherited the annotation
+	wait.For(h, "the pods are deleted", podsDeleted)
+	h.run(0, add)
+	h.wantFile(name, "after a plain removal and a reinstall")
+
+	h.kubectl("annotate", "zaddon", name, "zaentrum.io/keep-data-")
 	h.run(0, "addon remove keeper --yes")
 	wait.For(h, "a plain removal deletes the PVC", func() error { return wait.Equal(h.get("pvc/keeper-old", ".metadata.uid"), "") })
 }
