@@ -148,7 +148,7 @@ func testIdleUpgrade(t *testing.T, release, emptiedSpec string, wantWritten ...s
 func (h *harness) addWithoutRoute(name string) {
 	chart := h.pushChart(name, "pods: {"+name+": {}}", workloadsTemplate, `zaentrum.io/manifest: "{}"`)
 	h.apply(fmt.Sprintf(`{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, metadata: {name: %s}, spec: {chart: {ref: %q, version: 1.0.0}}}`, name, chart))
-	h.run(0, "addon status "+name+" --wait")
+	h.waitPhase(name, "Ready")
 }
 
 // addTenantsAndWidgets applies the example's parent with its children, and empties a map of a custom resource.
