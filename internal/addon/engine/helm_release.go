@@ -21,8 +21,8 @@ import (
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
-// helm uninstall deletes every object that a release's newest record lists, whoever owns it by now, and ignores
-// annotations on the live objects. If that record is already marked as uninstalled, Helm deletes only the records.
+// helm uninstall deletes every object that a release's newest record lists, and ignores the owners and
+// annotations of the live objects. If that record is already marked as uninstalled, Helm deletes only the records.
 // An adoption therefore marks it, as helm uninstall --keep-history would, which also keeps the release's values.
 
 const helmUninstalled = "uninstalled"
@@ -34,25 +34,13 @@ type helmRecord struct {
 	info   map[string]any
 }
 
-// findHelmRecord returns the newest record of the release that the owner adopts. It returns nil if there is none that
-// can be decoded, for example because Helm uses another storage driver.
-func (e *Engine) findHelmRecord(ctx context.Context, owner apply.Owner) (*helmRecord, error) {
-	release := owner.Adopt.HelmRelease
-	if release == "" {
-		return nil, nil
+// newestHelmRecord returns nil if the newest record cannot be decoded. With another storage driver, Helm has no records.
+func newestHelmRecord(records []corev1.Secret) *helmRecord {
+	if len(records) == 0 {
+		return nil
 	}
-
-	var list corev1.SecretList
-	err := e.Cluster.Live.List(ctx, &list, client.InNamespace(owner.Namespace), client.MatchingLabels{"owner": "helm", "name": release})
-	if err != nil {
-		return nil, apply.RequestError(err, "list the records of Helm release %s", release)
-	}
-	if len(list.Items) == 0 {
-		return nil, nil
-	}
-
-	newest := slices.MaxFunc(list.Items, func(a, b corev1.Secret) int { return cmp.Compare(helmRevision(a), helmRevision(b)) })
-	return decodeHelmRecord(&newest), nil
+	newest := slices.MaxFunc(records, func(a, b corev1.Secret) int { return cmp.Compare(helmRevision(a), helmRevision(b)) })
+	return decodeHelmRecord(&newest)
 }
 
 func helmRevision(record corev1.Secret) int {

@@ -17,16 +17,27 @@ import (
 // maxReleaseRecord limits the decompressed size of a Helm release record.
 const maxReleaseRecord = 32 << 20
 
-// HelmHooks returns the hooks of a Helm release, of all its revisions. Helm puts no release marks on hooks, so its
-// release records are the only evidence that a hook belongs to the release. Records that cannot be decoded are skipped.
-func (c *Cluster) HelmHooks(ctx context.Context, namespace, release string) ([]manifest.ID, error) {
+// HelmRecords returns the records of all revisions of the Helm release that the owner adopts, if it adopts one.
+func (c *Cluster) HelmRecords(ctx context.Context, owner Owner) ([]corev1.Secret, error) {
+	release := owner.Adopt.HelmRelease
+	if release == "" {
+		return nil, nil
+	}
+
 	var records corev1.SecretList
-	if err := c.Live.List(ctx, &records, client.InNamespace(namespace), client.MatchingLabels{"owner": "helm", "name": release}); err != nil {
+	err := c.Live.List(ctx, &records, client.InNamespace(owner.Namespace), client.MatchingLabels{"owner": "helm", "name": release})
+	if err != nil {
 		return nil, RequestError(err, "list the records of Helm release %s", release)
 	}
+	return records.Items, nil
+}
+
+// HelmHooks returns the hooks in a release's records. Helm puts no release marks on hooks, so the records are the only
+// evidence that a hook belongs to the release. Records that cannot be decoded are skipped.
+func (c *Cluster) HelmHooks(records []corev1.Secret) []manifest.ID {
 	var ids []manifest.ID
-	for i := range records.Items {
-		for _, hook := range decodeHooks(records.Items[i].Data["release"]) {
+	for i := range records {
+		for _, hook := range decodeHooks(records[i].Data["release"]) {
 			for _, gvk := range c.Kinds {
 				if gvk.Kind == hook.Kind {
 					ids = append(ids, manifest.ID{APIVersion: gvk.GroupVersion().String(), Kind: hook.Kind, Name: hook.Name})
@@ -34,7 +45,7 @@ func (c *Cluster) HelmHooks(ctx context.Context, namespace, release string) ([]m
 			}
 		}
 	}
-	return ids, nil
+	return ids
 }
 
 type helmHook struct {

@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 )
 
@@ -62,19 +63,21 @@ func (r *reconciler) publishStoppingPods(ctx context.Context, a *v1alpha1.Zaentr
 	if err != nil {
 		return err
 	}
-	for _, o := range services {
-		service := resources.MetadataOf(o.Unstructured()).DeepCopy()
-		isPrimary := service.Name == primaryService(a) && metav1.IsControlledBy(service, a)
-		if !isPrimary || service.Annotations[object.AnnotationStoppingPods] == pods {
-			continue
-		}
-
-		before := client.MergeFrom(service.DeepCopy())
-		metav1.SetMetaDataAnnotation(&service.ObjectMeta, object.AnnotationStoppingPods, pods)
-		if err := r.client.Patch(ctx, service, before, client.FieldOwner(stopManager)); err != nil {
-			return err
-		}
-		async.Sleep(ctx, stopNotice)
+	primary, found := services.Find(manifest.ID{APIVersion: "v1", Kind: "Service", Name: primaryService(a)})
+	if !found {
+		return nil
 	}
+
+	service := resources.MetadataOf(primary.Unstructured()).DeepCopy()
+	if !metav1.IsControlledBy(service, a) || service.Annotations[object.AnnotationStoppingPods] == pods {
+		return nil
+	}
+
+	before := client.MergeFrom(service.DeepCopy())
+	metav1.SetMetaDataAnnotation(&service.ObjectMeta, object.AnnotationStoppingPods, pods)
+	if err := r.client.Patch(ctx, service, before, client.FieldOwner(stopManager)); err != nil {
+		return err
+	}
+	async.Sleep(ctx, stopNotice)
 	return nil
 }
