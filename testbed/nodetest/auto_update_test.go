@@ -129,7 +129,8 @@ func TestAutoUpdate_ThreeReleasesWithTwoReplicas(t *testing.T) {
 
 	// The review is an ordinary upgrade.
 	t.Log(h.run(0, "addon upgrade journal --version 1.3.0 --dry-run", "Release 1.3.0", "PersistentVolumeClaim/journal-first"))
-	t.Log(h.run(0, "addon upgrade journal --version 1.3.0 --yes --wait"))
+	h.run(1, "addon upgrade journal --version 1.3.0 --yes --wait", "pass --delete-data")
+	t.Log(h.run(0, "addon upgrade journal --version 1.3.0 --yes --delete-data --wait"))
 	h.run(0, "addon outdated", "no updates found")
 }
 

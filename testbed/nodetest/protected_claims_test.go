@@ -2,6 +2,7 @@ package nodetest
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"zaentrum.io/zae/testbed/internal/tier"
@@ -175,4 +176,54 @@ func TestProtectedClaim_ReturnsAfterItsLoss(t *testing.T) {
 
 	applyValues(boardWithStorage, "Ready")
 	b.wantFile("board", "after the chart rendered the restored PVC")
+}
+
+// deleteKeptBoard follows the guide "Delete kept data".
+func (h *harness) deleteKeptBoard() {
+	h.Helper()
+	h.kubectl("delete", "pvc", "board")
+	h.kubectl("delete", "secret", "-l", "zaentrum.io/addon=board,zaentrum.io/keep=true")
+}
+
+func TestProtectedClaim_KeptDataCanBeDeleted(t *testing.T) {
+	tier.Slow(t)
+	b := withBackups(newNode(t), seededStorage(t), noSchedule)
+	waitNothingLeft := func() {
+		t.Helper()
+		wait.For(b, "nothing of the addon is left", func() error {
+			return wait.Equal(b.kubectl("get", "pvc,secrets,configmaps,controllerrevisions", "-l", "zaentrum.io/addon=board", "-o", "name"), "")
+		})
+	}
+	applyValues := b.addBoard()
+	applyValues(boardSlip, "Ready")
+	b.waitBoardKeepsClaim(true)
+	wait.For(b, "no pod holds the PVC", func() error { return wait.Len(b.list("pod", "app=board"), 1) })
+	b.run(0, "addon backup board", "data pvc/board")
+	b.run(0, "addon remove board --yes")
+	waitNothingLeft()
+
+	t.Log("a PVC that a restore has created outlives the addon")
+	b.run(0, "addon restore board --yes", "pvc/board is created as kept data")
+	t.Log(b.run(0, "addon remove board --yes"))
+	t.Log(b.run(0, "addon list --kept", "board PersistentVolumeClaim/board"))
+	b.deleteKeptBoard()
+	waitNothingLeft()
+
+	t.Log("its backups stay until they are deleted")
+	ids := strings.Fields(b.run(0, "addon backups board -o name").Stdout)
+	b.must(wait.AtLeast(len(ids), 1))
+	for _, id := range ids {
+		b.run(0, "addon backups board --yes --delete "+id)
+	}
+	b.run(0, "addon backups board", "no backups found")
+	b.must(wait.NotContains(b.runRestic("snapshots", "--json"), "pvc/board"))
+
+	t.Log("an uninstall keeps and names the PVC of an addon from Git")
+	b.addBoard()
+	b.kubectl("label", "zaddon/board", "kustomize.toolkit.fluxcd.io/name=apps")
+	t.Log(b.run(0, "uninstall --delete-addons --details --yes", "PersistentVolumeClaim/zaentrum/board, because Flux manages addon board"))
+	b.waitGone("zaddon/board", "deploy/board")
+	b.must(wait.Equal(b.get("pvc/board", ".status.phase}{.metadata.deletionTimestamp"), "Bound"))
+	b.deleteKeptBoard()
+	waitNothingLeft()
 }

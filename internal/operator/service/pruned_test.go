@@ -2,12 +2,18 @@ package service_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/service/pruned"
+	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/upstreamtest"
 	"zaentrum.io/zae/internal/test/wait"
 )
 
@@ -51,6 +57,26 @@ func (f *fixture) uids(refs ...string) (uids []string) {
 		uids = append(uids, string(u.GetUID()))
 	}
 	return uids
+}
+
+// keepableObjects lists the objects of the kinds that a prune can keep. It omits what Kubernetes would go on to delete.
+func (f *fixture) keepableObjects() (refs []string) {
+	for kind := range strings.FieldsSeq(upstreamKinds + " Secret ConfigMap PersistentVolumeClaim NetworkPolicy Database") {
+		for _, u := range f.list(kind, client.InNamespace(f.namespace)) {
+			collected := len(u.GetOwnerReferences()) > 0 && !slices.ContainsFunc(u.GetOwnerReferences(), f.ownerExists)
+			if u.GetDeletionTimestamp() == nil && !collected {
+				refs = append(refs, kind+"/"+u.GetName())
+			}
+		}
+	}
+	return refs
+}
+
+func (f *fixture) ownerExists(owner metav1.OwnerReference) bool {
+	u := f.object(owner.Kind+"/"+owner.Name, "")
+	u.SetAPIVersion(owner.APIVersion)
+	f.must(client.IgnoreNotFound(server.admin.Get(f.Context(), client.ObjectKeyFromObject(u), u)))
+	return u.GetUID() == owner.UID
 }
 
 var prunedTests = map[string]func(*fixture){
@@ -148,6 +174,30 @@ var prunedTests = map[string]func(*fixture){
 		f.patch(chat, `metadata: {annotations: {zaentrum.io/keep-data: "false"}}`)
 		f.remove(chat)
 		f.equal("the PVC is deleted with the next service", true, !f.exists(chats) || f.get(chats).GetDeletionTimestamp() != nil)
+	},
+	"pruned/the listed commands delete what each kind has left": func(f *fixture) {
+		upstreamtest.NeedHelm(f)
+		const chat, gateway = "chatui/team", "gateway/llm"
+		services := []string{gateway, chat, cache, "redis/pair", "clickhouse/events", "meilisearch/find"}
+		specs := map[string]string{gateway: "postgresRef: {name: main}", chat: "gatewayRef: {name: llm}", "redis/pair": "type: replication, managed: {instances: 2}"}
+		f.provisionFromGit(db, "")
+		for _, ref := range services {
+			f.provisionFromGit(ref, specs[ref])
+		}
+		services = append(services, db)
+		for _, ref := range services {
+			f.remove(ref)
+		}
+		f.uids("Redis/cache-redis", "RedisReplication/pair-redis-repl", "ClickHouseCluster/events", "LiteLLMInstance/llm-gateway")
+
+		for _, ref := range services {
+			for _, command := range f.record(ref).DeleteCommands() {
+				// Nothing removes the finalizer of a PVC here.
+				upstreamtest.Shell(f, clustertest.Config(f), strings.Replace(command, "kubectl delete", "kubectl delete --wait=false", 1))
+			}
+		}
+		// The fake CloudNativePG does not own its Secret, and the database's backups need the gateway's key.
+		f.equal("what is left", []string{"Secret/main-app", "Secret/" + gatewayKey}, f.keepableObjects())
 	},
 	"pruned/a revert during a copy copies again before it publishes": func(f *fixture) {
 		const migration = "managed: {name: next, locale: C}, copyData: true" + skipVerify

@@ -61,6 +61,17 @@ func NeedHelm(tb testing.TB) {
 // Helm runs $ZAE_HELM against a test cluster and returns its standard output. It calls [NeedHelm].
 func Helm(tb testing.TB, config *rest.Config, args ...string) string {
 	tb.Helper()
+	return run(tb, config, os.Getenv("ZAE_HELM"), args...)
+}
+
+// Shell is like [Helm] for a command line, which can call helm and kubectl.
+func Shell(tb testing.TB, config *rest.Config, line string) string {
+	tb.Helper()
+	return run(tb, config, "/bin/sh", "-c", line)
+}
+
+func run(tb testing.TB, config *rest.Config, program string, args ...string) string {
+	tb.Helper()
 	NeedHelm(tb)
 	home := tb.TempDir()
 	kubeconfig := filepath.Join(home, "kubeconfig")
@@ -76,11 +87,12 @@ func Helm(tb testing.TB, config *rest.Config, args ...string) string {
 		}},
 	}, kubeconfig))
 	var stderr bytes.Buffer
-	cmd := exec.CommandContext(tb.Context(), os.Getenv("ZAE_HELM"), args...)
-	cmd.Env, cmd.Stderr = []string{"HOME=" + home, "KUBECONFIG=" + kubeconfig}, &stderr
+	cmd := exec.CommandContext(tb.Context(), program, args...)
+	path := filepath.Dir(os.Getenv("ZAE_HELM")) + ":" + os.Getenv("KUBEBUILDER_ASSETS")
+	cmd.Env, cmd.Stderr = []string{"HOME=" + home, "KUBECONFIG=" + kubeconfig, "PATH=" + path}, &stderr
 	out, err := cmd.Output()
 	if err != nil {
-		tb.Fatalf("helm %v: %v\n%s", args, err, &stderr)
+		tb.Fatalf("%s %v: %v\n%s", program, args, err, &stderr)
 	}
 	return string(out)
 }
