@@ -204,8 +204,8 @@ func TestProtectedClaim_KeptDataCanBeDeleted(t *testing.T) {
 
 	t.Log("a PVC that a restore has created outlives the addon")
 	b.run(0, "addon restore board --yes", "pvc/board is created as kept data")
-	t.Log(b.run(0, "addon remove board --yes"))
-	t.Log(b.run(0, "addon list --kept", "board PersistentVolumeClaim/board"))
+	b.run(0, "addon remove board --yes")
+	b.run(0, "addon list --kept", "board PersistentVolumeClaim/board", "board Secret/zaentrum-addon-board-generated")
 	b.deleteKeptBoard()
 	waitNothingLeft()
 
@@ -221,9 +221,11 @@ func TestProtectedClaim_KeptDataCanBeDeleted(t *testing.T) {
 	t.Log("an uninstall keeps and names the PVC of an addon from Git")
 	b.addBoard()
 	b.kubectl("label", "zaddon/board", "kustomize.toolkit.fluxcd.io/name=apps")
-	t.Log(b.run(0, "uninstall --delete-addons --details --yes", "PersistentVolumeClaim/zaentrum/board, because Flux manages addon board"))
+	b.run(0, "uninstall --delete-addons --details --yes",
+		"PersistentVolumeClaim/zaentrum/board, because Flux manages addon board", "ConfigMap/zaentrum/zaentrum-addon-record.board")
 	b.waitGone("zaddon/board", "deploy/board")
 	b.must(wait.Equal(b.get("pvc/board", ".status.phase}{.metadata.deletionTimestamp"), "Bound"))
 	b.deleteKeptBoard()
+	b.kubectl("delete", "configmap", "zaentrum-addon-record.board") // no operator is left to do that
 	waitNothingLeft()
 }
