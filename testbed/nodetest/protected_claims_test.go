@@ -87,14 +87,20 @@ func (h *harness) waitBoardKeepsClaim(healthy bool) {
 	})
 }
 
+// dropBoardStorage applies the values that omit the PVC, and waits until it is kept and no pod holds it.
+func (h *harness) dropBoardStorage(applyValues func(values, phase string)) {
+	h.Helper()
+	applyValues(boardSlip, "Ready")
+	h.waitBoardKeepsClaim(true)
+	wait.For(h, "no pod holds the PVC", func() error { return wait.Len(h.list("pod", "app=board"), 1) })
+}
+
 func TestProtectedClaim_FileSurvivesSlip(t *testing.T) {
 	h := newHarness(t)
 	h.own("zaddon/board", "pvc/board")
 	applyValues := h.addBoard()
 
-	applyValues(boardSlip, "Ready")
-	h.waitBoardKeepsClaim(true)
-	wait.For(h, "no pod holds the PVC", func() error { return wait.Len(h.list("pod", "app=board"), 1) })
+	h.dropBoardStorage(applyValues)
 
 	applyValues(boardWithStorage, "Ready")
 	h.wantFile("board", "after the revert")
@@ -159,9 +165,7 @@ func TestProtectedClaim_ReturnsAfterItsLoss(t *testing.T) {
 	tier.Slow(t)
 	b := withBackups(newNode(t), seededStorage(t), noSchedule)
 	applyValues := b.addBoard()
-	applyValues(boardSlip, "Ready")
-	b.waitBoardKeepsClaim(true)
-	wait.For(b, "no pod holds the PVC", func() error { return wait.Len(b.list("pod", "app=board"), 1) })
+	b.dropBoardStorage(applyValues)
 
 	for range 2 { // the second backup has a PVC that the addon has not taken since its restore
 		t.Log(b.run(0, "addon backup board", "data pvc/board"))
@@ -195,9 +199,7 @@ func TestProtectedClaim_KeptDataCanBeDeleted(t *testing.T) {
 		})
 	}
 	applyValues := b.addBoard()
-	applyValues(boardSlip, "Ready")
-	b.waitBoardKeepsClaim(true)
-	wait.For(b, "no pod holds the PVC", func() error { return wait.Len(b.list("pod", "app=board"), 1) })
+	b.dropBoardStorage(applyValues)
 	b.run(0, "addon backup board", "data pvc/board")
 	b.run(0, "addon remove board --yes")
 	waitNothingLeft()
