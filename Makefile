@@ -286,8 +286,8 @@ test-testbed: $(E2E_NEEDS)
 
 .PHONY: test-node
 test-node: TEST_TIMEOUT := 90m
-test-node: need-linux need-browser $(if $(ZAE_TEST_ALL),$(call releases,$(RELEASES))) bin/zae ## run the tests with real pods, as root; RUN=Pattern
-	@hack/need curl dbus-daemon iproute2 jq libsystemd-shared procps $(if $(ZAE_TEST_ALL),g++ python3)
+test-node: need-linux need-browser $(SLOW_PROGRAMS) $(if $(ZAE_TEST_ALL),$(call releases,$(RELEASES))) bin/zae ## run the tests with real pods, as root; RUN=Pattern
+	@hack/need curl dbus-daemon iproute2 jq libsystemd-shared procps $(if $(ZAE_TEST_ALL),bubblewrap g++ python3)
 	$(NODE_TESTS)
 
 .PHONY: test-cluster
@@ -302,11 +302,13 @@ test-race: need testbed $(RESTIC) ## run the concurrent packages' tests with the
 
 .PHONY: test-versions
 test-versions: bin/zae ## run the main tests on the oldest and the newest Kubernetes
+	@hack/need bubblewrap
 	export KUBERNETES=$(OLDEST_K8S) ZAE_TESTBED_BIN=$(OLDEST_BIN) && $(E2E) -run '$(MAIN_TESTS)'
 	export KUBERNETES=$(NEWEST_K8S) ZAE_TESTBED_BIN= && $(E2E) -run '$(MAIN_TESTS)'
 
 .PHONY: test-upgrade
 test-upgrade: $(call releases,$(RELEASES)) bin/zae ## upgrade from the released binaries to this one
+	@hack/need bubblewrap
 	export ZAE_TEST_ALL=1 && $(E2E) -run TestUpgradeFromRelease
 
 # No test opens a release's page, but zae install refuses a binary without one.
