@@ -24,6 +24,8 @@ type backend struct {
 	departure departure
 	// notice is the last one, or zero.
 	notice stopNotice
+	// succession is the last one, or zero.
+	succession succession
 }
 
 // newBackend selects from the pods of the Service's addon.
