@@ -6,7 +6,7 @@ SHELL := bash
 
 # Tools are built once per version and cached outside the checkout.
 CACHE         := $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/zae-tools
-GOLANGCI      := v2.15.0
+GOLANGCI      := v2.16.0
 GOLANGCI_LINT := $(CACHE)/golangci-lint-$(GOLANGCI)/golangci-lint
 RELEASER      := v2.15.1
 GORELEASER    := $(CACHE)/goreleaser-$(RELEASER)/goreleaser
@@ -61,7 +61,7 @@ LONG_TESTS    := $(patsubst %,./internal/%,operator/service operator/addon/backu
 # The settings page is built if Node.js is installed; PAGE=no omits it. Images, tests and releases require it.
 NODE          := $(shell hack/page node)
 PAGE          ?= $(if $(NODE)$(filter image test test-main test-e2e test-testbed test-versions test-node test-cluster test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)
-NO_PAGE       := the settings page is omitted: $(if $(NODE),PAGE=$(PAGE),it needs Node.js 20.19 or newer and npm)
+NO_PAGE       := the settings page is omitted: $(if $(NODE),PAGE=$(PAGE),it needs Node.js 26 or newer and npm)
 # A target with BUILD_ZAE depends on BUILD_NEEDS, and ends with BUILD_END.
 BUILD_NEEDS   := need-go $(if $(filter yes,$(PAGE)),need-node,no-page)
 BUILD_ZAE     := $(BUILD) $(if $(filter yes,$(PAGE)),page) zae

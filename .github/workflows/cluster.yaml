@@ -28,7 +28,7 @@ jobs:
           cache-dependency-path: "**/go.sum"
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v3
       - run: hack/k3s-runner packages
       - run: hack/k3s-runner dns

@@ -27,6 +27,6 @@ jobs:
           cache-dependency-path: "**/go.sum"
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - run: kind create cluster --image kindest/node:v1.35.1
       - run: KUBECONFIG="$HOME/.kube/config" ZAE_TEST_KIND=1 make test-cluster RUN=TestLaptop

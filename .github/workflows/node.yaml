@@ -41,7 +41,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - name: make test-node
         # containerd's overlay mounts cannot be on the container's own overlay file system.
         run: |

@@ -32,7 +32,7 @@ jobs:
           cache: false # a release depends only on the source
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
           package-manager-cache: false
       - name: Name the image after the repository
         run: echo "RELEASE_IMAGE=ghcr.io/${GITHUB_REPOSITORY,,}" >> "$GITHUB_ENV"

@@ -58,7 +58,7 @@ jobs:
           cache-dependency-path: "**/go.sum"
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node || 22 }}
+          node-version: ${{ matrix.node || 26 }}
           cache: npm
           cache-dependency-path: web/package-lock.json
       - uses: mamba-org/setup-micromamba@v3

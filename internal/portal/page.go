@@ -234,7 +234,7 @@ const pageMissing = `<!doctype html>
 <head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>addons</title></head>
 <body>
 <h1>This binary was built without the page</h1>
-<p>Use a release binary or image, or run <code>make build</code> with Node.js 20.19 or newer and without
+<p>Use a release binary or image, or run <code>make build</code> with Node.js 26 or newer and without
 <code>PAGE=no</code>.</p>
 <p>You can also manage addons from a terminal with <code>zae addon list</code>, <code>zae addon add</code> and related commands.</p>
 </body>

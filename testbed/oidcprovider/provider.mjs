@@ -16,7 +16,6 @@ const groupsOf = (user) => {
   return user === 'admin' ? [o.AdminRole || 'zaentrum-admin'] : ['users']
 }
 const rolesOf = (user) => (o.Groups ? { groups: groupsOf(user) } : { realm_access: { roles: groupsOf(user) } })
-// Node.js 20 can deadlock when it exports a key of generateKeyPairSync.
 const key = async (...args) => {
   const { privateKey } = await promisify(generateKeyPair)(...args)
   return privateKey.export({ format: 'jwk' })

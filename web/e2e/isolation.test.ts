@@ -45,7 +45,7 @@ async function signedIn(user: string, url: string, ...others: string[]): Promise
 }
 
 /** Fetches from a page with credentials. Returns the status, or 0 if the page may not read the response. */
-function status(page: Page, url: string, init: RequestInit = {}): Promise<number> {
+function status(page: Page, url: string, init: Omit<RequestInit, 'body'> = {}): Promise<number> {
   return page.evaluate(
     ([url, init]) =>
       fetch(url, { credentials: 'include', ...init }).then(

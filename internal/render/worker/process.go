@@ -168,7 +168,7 @@ var (
 )
 
 // runtimeSegfault starts the report of a fault in the Go runtime itself; in other code, a fault is a panic. The garbage
-// collector of Go 1.26 crashes this way if the kernel's memory limit denies it a work queue.
+// collector can crash this way if the kernel's memory limit denies it a work queue.
 const runtimeSegfault = "SIGSEGV: segmentation violation"
 
 // prefixBuffer keeps the start of a worker's stderr. It may contain chart output, so it is searched but never printed.

@@ -9,7 +9,7 @@ Error.stackTraceLimit = 10
 
 afterEach(cleanup)
 
-// Since Node.js 25, the process has its own Web Storage, which Vitest does not replace with jsdom's.
+// Node.js has its own Web Storage, which Vitest does not replace with jsdom's.
 declare const jsdom: { window: typeof window }
 for (const name of ['localStorage', 'sessionStorage', 'Storage'] as const) {
   Object.defineProperty(globalThis, name, { value: jsdom.window[name], configurable: true, writable: true })
@@ -23,9 +23,10 @@ function styleKey(element: Element | null): string {
   return `${styleKey(element.parentElement)}>${element.tagName},${attributes.join()}`
 }
 const styles = new Map<string, CSSStyleDeclaration>()
+const computeStyle = jsdom.window.getComputedStyle.bind(jsdom.window)
 window.getComputedStyle = (element) => {
   const key = styleKey(element)
-  const style = styles.get(key) ?? jsdom.window.getComputedStyle(element)
+  const style = styles.get(key) ?? computeStyle(element)
   styles.set(key, style)
   return style
 }
