@@ -63,11 +63,12 @@ func (c *idleConn) Write(p []byte) (int, error) {
 
 // deadlineBody replaces the server's whole-request timeout with a per-read timeout, to allow large uploads.
 type deadlineBody struct {
-	io.ReadCloser
+	body    io.Reader
 	control *http.ResponseController
 	timeout time.Duration
 	err     error
 	ended   atomic.Bool
+	closed  atomic.Bool
 }
 
 func (b *deadlineBody) Read(p []byte) (int, error) {
@@ -76,13 +77,23 @@ func (b *deadlineBody) Read(p []byte) (int, error) {
 	if b.err != nil {
 		return 0, b.err
 	}
+	if b.closed.Load() {
+		return 0, http.ErrBodyReadAfterClose
+	}
 	_ = b.control.SetReadDeadline(time.Now().Add(b.timeout)) // fails only on a closed connection
-	n, err := b.ReadCloser.Read(p)
+	n, err := b.body.Read(p)
 	if err != nil {
 		b.err = err
 		b.done()
 	}
 	return n, err
+}
+
+// Close ends one attempt to send the request. It leaves the client's body open, because a request that got no connection
+// is held again. The server closes that body.
+func (b *deadlineBody) Close() error {
+	b.closed.Store(true)
+	return nil
 }
 
 // done clears the deadline. From now on the server reads only to detect a disconnect.

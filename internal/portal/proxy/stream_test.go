@@ -13,7 +13,7 @@ import (
 func TestDeadlineBody_StaysAtEOFOnceTheResponseBegins(t *testing.T) {
 	lateRead := make(chan error, 1)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		body := &deadlineBody{ReadCloser: r.Body, control: http.NewResponseController(w), timeout: time.Minute}
+		body := &deadlineBody{body: r.Body, control: http.NewResponseController(w), timeout: time.Minute}
 		_, _ = io.CopyN(io.Discard, body, r.ContentLength) // as the transport does
 		_ = body.control.Flush()
 		_, err := body.Read(make([]byte, 1))
