@@ -1,6 +1,9 @@
 package e2e
 
 import (
+	"bytes"
+	"compress/gzip"
+	"io"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -69,4 +72,49 @@ func TestLocalChart_NeedsNoRegistryOrCache(t *testing.T) {
 	h.waitPhase("notes", "Failed")
 	h.kubectl("patch", "zaddon", "notes", "--type=merge", "--patch", `{"spec": {"route": {"mode": "Shared"}}}`)
 	deploys("second")
+}
+
+func TestLocalChart_OtherCompressionIsNoChange(t *testing.T) {
+	h := newHarness(t)
+	h.login()
+	dir := filepath.Join(t.TempDir(), "notes")
+	h.zae(0, "addon", "init", "notes", "--dir", dir)
+	packaged := t.TempDir()
+	h.zae(0, "addon", "package", dir, "--destination", packaged)
+	archives, err := filepath.Glob(filepath.Join(packaged, "*.tgz"))
+	h.must(err)
+	h.must(wait.Len(archives, 1))
+	h.recompress(archives[0])
+
+	h.zae(0, "addon", "add", archives[0], "--name", "notes", "--yes", "--wait")
+	digests := func() string { return h.get("zaddon/notes", ".status.history[*].chart.digest") }
+	installed := digests()
+	h.must(wait.Len(strings.Fields(installed), 1))
+
+	h.zae(0, "addon", "diff", "notes", "--chart", dir, "--exit-code")
+	h.zae(0, "addon", "upgrade", "notes", "--chart", dir, "--yes", "--wait")
+	h.must(wait.Equal(digests(), installed))
+	h.zae(0, "addon", "add", dir, "--yes", "--wait")
+	h.must(wait.Equal(digests(), installed))
+
+	h.must(os.WriteFile(filepath.Join(dir, "README.txt"), []byte("edited"), 0o600))
+	h.zae(0, "addon", "upgrade", "notes", "--chart", dir, "--yes", "--wait")
+	wait.For(h, "the edit is a revision", func() error { return wait.Len(strings.Fields(digests()), 2) })
+}
+
+// recompress changes an archive's bytes, but not its files.
+func (h *harness) recompress(path string) {
+	h.Helper()
+	data, err := os.ReadFile(path)
+	h.must(err)
+	r, err := gzip.NewReader(bytes.NewReader(data))
+	h.must(err)
+
+	var out bytes.Buffer
+	w, err := gzip.NewWriterLevel(&out, gzip.NoCompression)
+	h.must(err)
+	_, err = io.Copy(w, r)
+	h.must(err)
+	h.must(w.Close())
+	h.must(os.WriteFile(path, out.Bytes(), 0o600))
 }
