@@ -18,7 +18,7 @@ const (
 // Compress gzips a values document and splits it into parts that each fit in a ConfigMap.
 func Compress(document []byte) [][]byte {
 	var out bytes.Buffer
-	w := gzip.NewWriter(&out)
+	w, _ := gzip.NewWriterLevel(&out, gzip.BestCompression) // a valid level; the default may not compress base64
 	_, _ = w.Write(document) // writing to a buffer cannot fail
 	_ = w.Close()
 	return slices.Collect(slices.Chunk(out.Bytes(), maxPartBytes))

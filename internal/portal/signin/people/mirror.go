@@ -190,7 +190,7 @@ func (s *Service) storedEntries(ctx context.Context) (entries []mirrorEntry, _ e
 
 func encodeAccounts(accounts []mirrorEntry) ([]byte, error) {
 	var data bytes.Buffer
-	w := gzip.NewWriter(&data)
+	w, _ := gzip.NewWriterLevel(&data, gzip.BestCompression) // a valid level; the default may not compress base64
 	err := errors.Join(json.NewEncoder(w).Encode(accounts), w.Close())
 	return data.Bytes(), err
 }
