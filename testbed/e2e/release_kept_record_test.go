@@ -46,7 +46,7 @@ func TestRecordRelease_KeptData(t *testing.T) {
 		ref := h.pushRecordedChart(dir, name, "1.0.0")
 		h.run(0, "add "+ref+" --name "+name+" --set-secret token=env:DATABASE_URL --yes --wait "+flags)
 		// The record of random keys retains the password of the account that this upgrade removes.
-		h.pushRecordedChart(dir, name, "1.1.0")
+		h.pushRecordedArchive(name)
 		h.run(0, "upgrade "+name+" --version 1.1.0 --set image.tag=29.0.0 --set accounts=admin --set host=books.example.org"+
 			" --role "+name+"-staff --public-path /health --yes --wait")
 	}
@@ -80,6 +80,17 @@ func (h *harness) pushRecordedChart(dir, addon, version string) string {
 		return nil
 	}))
 	ref, _, err := h.PushArchive(h.ctx, tarball(h.T, entries...), h.Namespace+"/"+addon+"/ledger", version)
+	h.must(err)
+	return ref
+}
+
+// pushRecordedArchive pushes version 1.1.0 of that chart with the bytes that the releases deployed. Their records depend
+// on its digest, which another version of Go's compressor does not reproduce.
+func (h *harness) pushRecordedArchive(addon string) string {
+	h.Helper()
+	archive, err := os.ReadFile("../../internal/test/compat/testdata/ac1d291a/ledger-archives/" + addon + ".tgz")
+	h.must(err)
+	ref, _, err := h.PushArchive(h.ctx, archive, h.Namespace+"/"+addon+"/ledger", "1.1.0")
 	h.must(err)
 	return ref
 }

@@ -47,7 +47,7 @@ func addRemovedAddons(t *testing.T, dir string) {
 		"ledger": ledgerFlags,
 		"drafts": "", // its secret input returns by itself
 	} {
-		h.pushRecordedChart(dir, name, "1.1.0")
+		h.pushRecordedArchive(name)
 		add := "add " + h.pushRecordedChart(dir, name, "1.2.0") + " --name " + name + " " + flags
 		h.run(0, add+" --dry-run --unset image.tag", "downgraded from 29.0.0 to 28.4.0")
 		h.run(0, add+" --yes --wait")
@@ -63,7 +63,7 @@ func addRemovedAddons(t *testing.T, dir string) {
 	}
 
 	t.Log("a database alone keeps the access rule")
-	addFeeds := "add " + h.pushRecordedChart(dir, "feeds", "1.1.0") + " --name feeds --bind database=postgres/feeds"
+	addFeeds := "add " + h.pushRecordedArchive("feeds") + " --name feeds --bind database=postgres/feeds"
 	h.run(0, addFeeds+" --yes --wait")
 	h.checkRecorded(deployed, "zaentrumaddon/feeds", "spec.route")
 	h.waitExcluded("feeds")
