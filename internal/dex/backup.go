@@ -67,7 +67,7 @@ func editBackup(data []byte, edit func(*Account)) []byte {
 		return data
 	}
 	var out bytes.Buffer
-	w, _ := gzip.NewWriterLevel(&out, gzip.BestCompression) // a valid level; the default may not compress base64
+	w, _ := gzip.NewWriterLevel(&out, gzip.BestCompression)        // a valid level; the default may not compress base64
 	_ = errors.Join(json.NewEncoder(w).Encode(entries), w.Close()) // valid JSON, written to memory
 	return out.Bytes()
 }

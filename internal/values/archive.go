@@ -19,7 +19,7 @@ const (
 func Compress(document []byte) [][]byte {
 	var out bytes.Buffer
 	w, _ := gzip.NewWriterLevel(&out, gzip.BestCompression) // a valid level; the default may not compress base64
-	_, _ = w.Write(document) // writing to a buffer cannot fail
+	_, _ = w.Write(document)                                // writing to a buffer cannot fail
 	_ = w.Close()
 	return slices.Collect(slices.Chunk(out.Bytes(), maxPartBytes))
 }
