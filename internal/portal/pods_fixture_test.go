@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"maps"
 	"net"
 	"net/http"
 	"net/netip"
@@ -186,13 +187,23 @@ func (p *fakePod) remove() {
 // waitUntilPicked waits until both replicas connect only to this pod.
 func (p *fakePod) waitUntilPicked() {
 	p.f.t.Helper()
-	p.f.waitForEndpoints("only "+p.object.Name+" is picked", func(e *cluster.Endpoints) bool {
-		for range 50 {
-			if address, _ := e.Pick(p.object.Labels[v1alpha1.LabelAddon], 80); address != p.podAddress {
-				return false
-			}
+	p.f.waitForPicks(p.object.Labels[v1alpha1.LabelAddon], p)
+}
+
+// waitForPicks waits until both replicas connect to each of these pods, and to no other.
+func (f *podsFixture) waitForPicks(addon string, pods ...*fakePod) {
+	f.t.Helper()
+	want := map[netip.AddrPort]bool{}
+	for _, p := range pods {
+		want[p.podAddress] = true
+	}
+	f.waitForEndpoints("the expected pods are picked", func(e *cluster.Endpoints) bool {
+		picked := map[netip.AddrPort]bool{}
+		for range 200 {
+			address, _ := e.Pick(addon, 80)
+			picked[address] = true
 		}
-		return true
+		return maps.Equal(picked, want)
 	})
 }
 

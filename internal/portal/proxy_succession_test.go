@@ -1,15 +1,11 @@
 package portal_test
 
 import (
-	"maps"
-	"net/netip"
 	"testing"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-
-	"zaentrum.io/zae/internal/portal/cluster"
 )
 
 // startRevision creates a ready pod of a Deployment's revision.
@@ -21,23 +17,6 @@ func (f *podsFixture) startRevision(addon, name, revision string) *fakePod {
 	p.listen()
 	p.setReady(corev1.ConditionTrue)
 	return p
-}
-
-// waitForPicks waits until both replicas connect to each of these pods, and to no other.
-func (f *podsFixture) waitForPicks(addon string, pods ...*fakePod) {
-	f.t.Helper()
-	want := map[netip.AddrPort]bool{}
-	for _, p := range pods {
-		want[p.podAddress] = true
-	}
-	f.waitForEndpoints("the expected pods are picked", func(e *cluster.Endpoints) bool {
-		picked := map[netip.AddrPort]bool{}
-		for range 200 {
-			address, _ := e.Pick(addon, 80)
-			picked[address] = true
-		}
-		return maps.Equal(picked, want)
-	})
 }
 
 func TestDirectProxy_LeavesOldPodsBeforeTheirDeletion(t *testing.T) {
