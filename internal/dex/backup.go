@@ -5,8 +5,9 @@ import (
 	"compress/gzip"
 	"context"
 	"encoding/json"
-	"errors"
 	"io"
+
+	"zaentrum.io/zae/internal/base/compress"
 )
 
 // Accounts reach a backup and return from it through ConfigMaps, which must hold no hash. The operator adds the hashes when
@@ -66,10 +67,8 @@ func editBackup(data []byte, edit func(*Account)) []byte {
 	if !edited {
 		return data
 	}
-	var out bytes.Buffer
-	w, _ := gzip.NewWriterLevel(&out, gzip.BestCompression)        // a valid level; the default may not compress base64
-	_ = errors.Join(json.NewEncoder(w).Encode(entries), w.Close()) // valid JSON, written to memory
-	return out.Bytes()
+	out, _ := compress.JSON(entries) // valid JSON
+	return out
 }
 
 // SplitBackup returns a backup of people without its hashes, and its accounts with them.

@@ -3,7 +3,6 @@ package portal
 import (
 	"bytes"
 	"cmp"
-	"compress/gzip"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/json"
@@ -19,6 +18,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/compress"
 	"zaentrum.io/zae/internal/base/netguard"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/auth"
@@ -102,12 +102,9 @@ func newPageFile(body []byte, media string, immutable bool) pageFile {
 	sum := sha256.Sum256(body)
 	tag := base64.RawURLEncoding.EncodeToString(sum[:15])
 	f := pageFile{media: media, plain: representation{body, `"` + tag + `"`}, immutable: immutable}
-	gzipped := &bytes.Buffer{}
-	w, _ := gzip.NewWriterLevel(gzipped, gzip.BestCompression) // the level is valid
-	_, _ = w.Write(body)
-	_ = w.Close()
-	if gzipped.Len() < len(body)*9/10 {
-		f.gzipped = representation{gzipped.Bytes(), `"` + tag + `-gzip"`}
+	gzipped := compress.Bytes(body)
+	if len(gzipped) < len(body)*9/10 {
+		f.gzipped = representation{gzipped, `"` + tag + `-gzip"`}
 	}
 	return f
 }

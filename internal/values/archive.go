@@ -6,6 +6,8 @@ import (
 	"errors"
 	"io"
 	"slices"
+
+	"zaentrum.io/zae/internal/base/compress"
 )
 
 const (
@@ -17,11 +19,7 @@ const (
 
 // Compress gzips a values document and splits it into parts that each fit in a ConfigMap.
 func Compress(document []byte) [][]byte {
-	var out bytes.Buffer
-	w, _ := gzip.NewWriterLevel(&out, gzip.BestCompression) // a valid level; the default may not compress base64
-	_, _ = w.Write(document)                                // writing to a buffer cannot fail
-	_ = w.Close()
-	return slices.Collect(slices.Chunk(out.Bytes(), maxPartBytes))
+	return slices.Collect(slices.Chunk(compress.Bytes(document), maxPartBytes))
 }
 
 // Decompress reverses Compress.

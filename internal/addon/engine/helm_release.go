@@ -1,9 +1,7 @@
 package engine
 
 import (
-	"bytes"
 	"cmp"
-	"compress/gzip"
 	"context"
 	"encoding/base64"
 	"encoding/json"
@@ -16,6 +14,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"zaentrum.io/zae/internal/base/compress"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -68,15 +67,11 @@ func (r *helmRecord) encode() (_ []byte, err error) {
 		return nil, err
 	}
 
-	var zipped bytes.Buffer
-	w, _ := gzip.NewWriterLevel(&zipped, gzip.BestCompression) // the level is valid, and Helm's own
-	if err := json.NewEncoder(w).Encode(r.fields); err != nil {
+	zipped, err := compress.JSON(r.fields)
+	if err != nil {
 		return nil, err
 	}
-	if err := w.Close(); err != nil {
-		return nil, err
-	}
-	return base64.StdEncoding.AppendEncode(nil, zipped.Bytes()), nil
+	return base64.StdEncoding.AppendEncode(nil, zipped), nil
 }
 
 // marksHelmRelease reports whether applying the plan marks a release as uninstalled. An annotation that outlives its

@@ -5,7 +5,6 @@ import (
 	"compress/gzip"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"sync/atomic"
@@ -16,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/base/async"
+	"zaentrum.io/zae/internal/base/compress"
 	"zaentrum.io/zae/internal/dex"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/store"
@@ -113,7 +113,7 @@ func (s *Service) writeMirror(ctx context.Context) error {
 		}
 	}
 
-	data, err := encodeAccounts(accounts)
+	data, err := compress.JSON(accounts)
 	if err != nil {
 		return err
 	}
@@ -186,13 +186,6 @@ func (s *Service) storedEntries(ctx context.Context) (entries []mirrorEntry, _ e
 		entries = append(entries, mirrorEntry{Address: &addresses[i]})
 	}
 	return entries, nil
-}
-
-func encodeAccounts(accounts []mirrorEntry) ([]byte, error) {
-	var data bytes.Buffer
-	w, _ := gzip.NewWriterLevel(&data, gzip.BestCompression) // a valid level; the default may not compress base64
-	err := errors.Join(json.NewEncoder(w).Encode(accounts), w.Close())
-	return data.Bytes(), err
 }
 
 func decodeAccounts(data []byte) (accounts []mirrorEntry, _ error) {
