@@ -119,7 +119,7 @@ func (s *Service) writeMirror(ctx context.Context) error {
 	}
 
 	switch {
-	case bytes.Equal(data, mirror.BinaryData[mirrorKey]):
+	case sameContent(data, mirror.BinaryData[mirrorKey]):
 		return nil
 	case len(data) > corev1.MaxSecretSize:
 		return fmt.Errorf("%d accounts and addresses do not fit into ConfigMap %s", len(accounts), MirrorName)
@@ -188,12 +188,26 @@ func (s *Service) storedEntries(ctx context.Context) (entries []mirrorEntry, _ e
 	return entries, nil
 }
 
-func decodeAccounts(data []byte) (accounts []mirrorEntry, _ error) {
+// sameContent compares two mirrors uncompressed, because another build of zae may compress differently.
+func sameContent(a, b []byte) bool {
+	first, err := decompress(a)
+	if err != nil {
+		return false
+	}
+	second, err := decompress(b)
+	return err == nil && bytes.Equal(first, second)
+}
+
+func decompress(data []byte) ([]byte, error) {
 	r, err := gzip.NewReader(bytes.NewReader(data))
 	if err != nil {
 		return nil, err
 	}
-	text, err := io.ReadAll(io.LimitReader(r, maxDecoded))
+	return io.ReadAll(io.LimitReader(r, maxDecoded))
+}
+
+func decodeAccounts(data []byte) (accounts []mirrorEntry, _ error) {
+	text, err := decompress(data)
 	if err != nil {
 		return nil, err
 	}
