@@ -1,11 +1,8 @@
 package dex
 
 import (
-	"bytes"
-	"compress/gzip"
 	"context"
 	"encoding/json"
-	"io"
 
 	"zaentrum.io/zae/internal/base/compress"
 )
@@ -47,12 +44,12 @@ func byPassword(accounts []Account) map[passwordID]Account {
 // editBackup calls edit with each account in a backup of people, which is a gzipped JSON list. It keeps the other entries,
 // and returns damaged data unchanged, for the API server to report.
 func editBackup(data []byte, edit func(*Account)) []byte {
-	r, err := gzip.NewReader(bytes.NewReader(data))
+	text, err := compress.Expand(data, maxBackupBytes)
 	if err != nil {
 		return data
 	}
 	var entries []map[string]json.RawMessage
-	if text, err := io.ReadAll(io.LimitReader(r, maxBackupBytes)); err != nil || json.Unmarshal(text, &entries) != nil {
+	if json.Unmarshal(text, &entries) != nil {
 		return data
 	}
 	edited := false

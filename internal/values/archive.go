@@ -1,10 +1,6 @@
 package values
 
 import (
-	"bytes"
-	"compress/gzip"
-	"errors"
-	"io"
 	"slices"
 
 	"zaentrum.io/zae/internal/base/compress"
@@ -24,13 +20,5 @@ func Compress(document []byte) [][]byte {
 
 // Decompress reverses Compress.
 func Decompress(parts [][]byte) ([]byte, error) {
-	r, err := gzip.NewReader(bytes.NewReader(slices.Concat(parts...)))
-	if err != nil {
-		return nil, err
-	}
-	document, err := io.ReadAll(io.LimitReader(r, maxDocumentBytes+1))
-	if len(document) > maxDocumentBytes {
-		return nil, errors.New("the values document is too large")
-	}
-	return document, err
+	return compress.Expand(slices.Concat(parts...), maxDocumentBytes)
 }

@@ -5,6 +5,8 @@ import (
 	"bytes"
 	"compress/gzip"
 	"encoding/json"
+	"fmt"
+	"io"
 )
 
 // Bytes gzips data at the best level, because the default level may leave base64 uncompressed.
@@ -25,4 +27,21 @@ func JSON(value any) ([]byte, error) {
 		return nil, err
 	}
 	return Bytes(append(text, '\n')), nil
+}
+
+// Expand reverses Bytes and JSON. It refuses content of more than limit bytes.
+func Expand(data []byte, limit int) ([]byte, error) {
+	r, err := gzip.NewReader(bytes.NewReader(data))
+	if err != nil {
+		return nil, err
+	}
+
+	content, err := io.ReadAll(io.LimitReader(r, int64(limit)+1))
+	if err != nil {
+		return nil, err
+	}
+	if len(content) > limit {
+		return nil, fmt.Errorf("the uncompressed content is larger than %d bytes", limit)
+	}
+	return content, nil
 }

@@ -2,11 +2,9 @@ package people
 
 import (
 	"bytes"
-	"compress/gzip"
 	"context"
 	"encoding/json"
 	"fmt"
-	"io"
 	"sync/atomic"
 	"time"
 
@@ -113,15 +111,16 @@ func (s *Service) writeMirror(ctx context.Context) error {
 		}
 	}
 
-	data, err := compress.JSON(accounts)
+	text, err := json.Marshal(accounts)
 	if err != nil {
 		return err
 	}
-
-	switch {
-	case sameContent(data, mirror.BinaryData[mirrorKey]):
+	if hasContent(mirror.BinaryData[mirrorKey], text) {
 		return nil
-	case len(data) > corev1.MaxSecretSize:
+	}
+
+	data := compress.Bytes(text)
+	if len(data) > corev1.MaxSecretSize {
 		return fmt.Errorf("%d accounts and addresses do not fit into ConfigMap %s", len(accounts), MirrorName)
 	}
 
@@ -188,26 +187,14 @@ func (s *Service) storedEntries(ctx context.Context) (entries []mirrorEntry, _ e
 	return entries, nil
 }
 
-// sameContent compares two mirrors uncompressed, because another build of zae may compress differently.
-func sameContent(a, b []byte) bool {
-	first, err := decompress(a)
-	if err != nil {
-		return false
-	}
-	second, err := decompress(b)
-	return err == nil && bytes.Equal(first, second)
-}
-
-func decompress(data []byte) ([]byte, error) {
-	r, err := gzip.NewReader(bytes.NewReader(data))
-	if err != nil {
-		return nil, err
-	}
-	return io.ReadAll(io.LimitReader(r, maxDecoded))
+// hasContent compares a mirror uncompressed, because another build of zae may compress differently.
+func hasContent(mirror, text []byte) bool {
+	stored, err := compress.Expand(mirror, maxDecoded)
+	return err == nil && bytes.Equal(bytes.TrimSpace(stored), text)
 }
 
 func decodeAccounts(data []byte) (accounts []mirrorEntry, _ error) {
-	text, err := decompress(data)
+	text, err := compress.Expand(data, maxDecoded)
 	if err != nil {
 		return nil, err
 	}

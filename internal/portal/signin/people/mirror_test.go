@@ -9,7 +9,7 @@ import (
 	"zaentrum.io/zae/internal/base/compress"
 )
 
-func TestSameContent(t *testing.T) {
+func TestHasContent(t *testing.T) {
 	text := []byte(`[{"iss":"https://id.example.org","sub":"1","blocked":true}]`)
 	current := compress.Bytes(text)
 
@@ -26,11 +26,12 @@ func TestSameContent(t *testing.T) {
 	}{
 		"the same bytes":            {current, true},
 		"another compression level": {otherLevel.Bytes(), true},
+		"a final newline":           {compress.Bytes([]byte(string(text) + "\n")), true},
 		"other accounts":            {compress.Bytes([]byte(`[]`)), false},
 		"a truncated checksum":      {current[:len(current)-1], false},
 		"no mirror":                 {nil, false},
 	} {
-		if got := sameContent(current, tc.stored); got != tc.want {
+		if got := hasContent(tc.stored, text); got != tc.want {
 			t.Errorf("%s: got %t, want %t", name, got, tc.want)
 		}
 	}
