@@ -1,14 +1,17 @@
 package addon_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -45,6 +48,63 @@ func TestHistory_StoresLargeValuesInConfigMaps(t *testing.T) {
 	if old.ValuesKnown() || len(old.ValuesConfigMaps) > 0 {
 		t.Errorf("the revision still identifies those values: %+v", old)
 	}
+}
+
+// Another build of zae compresses differently, so it can have split the same values into more parts.
+func TestHistory_KeepsValuesThatAnotherBuildStored(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.pushChart("app", "1.0.0", configMap("app"))
+	h.pushChart("app", "2.0.0", configMap("app"))
+	a := h.addon("app", "app", "1.0.0")
+	a.Spec.Values = rawValues(`{"notes":"` + strings.Repeat("x", 17000) + `"}`)
+	h.create(a, v1alpha1.PhaseReady)
+	h.stop()
+
+	read := func(name string) (stored corev1.ConfigMap, _ error) {
+		err := h.Get(h.Context(), client.ObjectKey{Namespace: h.namespace, Name: name}, &stored)
+		return stored, err
+	}
+	a = h.waitPhase("app", v1alpha1.PhaseReady)
+	deployed := &a.Status.History[0]
+	whole, err := read(deployed.ValuesConfigMaps[0])
+	h.must(err)
+	h.must(h.Delete(h.Context(), &whole))
+
+	data := whole.BinaryData[v1alpha1.RevisionValuesKey]
+	digest := resources.KeyedDigest(string(a.UID), deployed.ValuesDigest)
+	var names []string
+	var part *corev1.ConfigMap
+	for i, half := range [][]byte{data[:len(data)/2], data[len(data)/2:]} {
+		name := fmt.Sprintf("zaentrum-addon-app-revision-%s-%d", digest, i) // as 0.13.0 names it
+		part = whole.DeepCopy()
+		part.ObjectMeta = metav1.ObjectMeta{Namespace: h.namespace, Name: name, Labels: whole.Labels, OwnerReferences: whole.OwnerReferences}
+		part.BinaryData[v1alpha1.RevisionValuesKey] = half
+		h.must(h.Create(h.Context(), part))
+		names = append(names, name)
+	}
+	deployed.ValuesConfigMaps = names
+	h.must(h.Status().Update(h.Context(), a))
+
+	h.start()
+	h.change("app", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version = "2.0.0" })
+	history := h.waitPhase("app", v1alpha1.PhaseReady).Status.History
+	if len(history) != 2 || !slices.Equal(history[0].ValuesConfigMaps, names) || !slices.Equal(history[1].ValuesConfigMaps, names) {
+		t.Fatalf("want two revisions with their values in %v: %+v", names, history)
+	}
+
+	h.must(h.Delete(h.Context(), part))
+	h.waitFor("both revisions have their values again", func() bool {
+		history := h.waitPhase("app", v1alpha1.PhaseReady).Status.History
+		var parts [][]byte
+		for _, name := range history[0].ValuesConfigMaps {
+			stored, _ := read(name) // a missing part fails below
+			parts = append(parts, stored.BinaryData[v1alpha1.RevisionValuesKey])
+		}
+		got, err := values.Decompress(parts)
+		shared := slices.Equal(history[0].ValuesConfigMaps, history[1].ValuesConfigMaps)
+		return err == nil && shared && string(got) == string(a.Spec.Values.Raw)
+	})
 }
 
 // A null removes a chart's default, so a revision without it would render other objects.
