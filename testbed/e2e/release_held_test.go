@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/testbed/internal/releases"
 	"zaentrum.io/zae/testbed/internal/wait"
 )
 
@@ -140,7 +141,7 @@ func (h *upgradeHarness) leaveRemovals(release string) []releasedRemoval {
 	case release0100:
 		return []releasedRemoval{h.holdParent(1, dataAnnotation), h.holdData(), h.saveKey()}
 	default:
-		return []releasedRemoval{h.holdParent(1, dataAnnotation), h.holdData(), h.holdKind(), h.holdAccess(), h.saveKey()}
+		return []releasedRemoval{h.holdParent(1, dataAnnotation), h.holdData(), h.holdKind(), h.holdAccess(release), h.saveKey()}
 	}
 }
 
@@ -220,8 +221,8 @@ func (h *upgradeHarness) holdKind() releasedRemoval {
 	}
 }
 
-// holdAccess engages the brake for all objects. The upgrade must end the access that it holds, and keep the data.
-func (h *upgradeHarness) holdAccess() releasedRemoval {
+// holdAccess engages the brake for all objects. The upgrade must end any access that it holds, and keep the data.
+func (h *upgradeHarness) holdAccess(release string) releasedRemoval {
 	h.Helper()
 	const count = 6
 	secrets := randomSecrets{upgradeHarness: h, name: "granting", annotation: dataAnnotation, grants: true}
@@ -232,9 +233,13 @@ func (h *upgradeHarness) holdAccess() releasedRemoval {
 	secrets.render(count)
 	keys := secrets.deploy("granting", count)
 
+	heldGrants := count
+	if releases.AtLeast(release, "0.14.0") {
+		heldGrants = 0
+	}
 	secrets.render(0)
-	h.waitBrake("granting", "brake", 2*count)
-	waitGrants(count)
+	h.waitBrake("granting", "brake", count+heldGrants)
+	waitGrants(heldGrants)
 
 	return releasedRemoval{
 		checkUnchanged: func(step string) {
