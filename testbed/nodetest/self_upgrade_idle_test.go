@@ -114,7 +114,10 @@ func testIdleUpgrade(t *testing.T, release, emptiedSpec string, wantWritten ...s
 	h.run(0, "addon add "+chart+" --version 1.0.0 --yes --wait")
 	h.kubectl("annotate", "zaddon/notes", "zaentrum.io/keep-data=true")
 	h.waitNetworkIsolated("notes", "True")
-	h.addWithoutRoute("open")
+	needsRoute := releases.AtLeast(release, "0.14.0")
+	if !needsRoute {
+		h.addWithoutRoute("open")
+	}
 	receiver.take(h, "+", "no-backup/notes")
 
 	workloads := func() string {
@@ -140,11 +143,13 @@ func testIdleUpgrade(t *testing.T, release, emptiedSpec string, wantWritten ...s
 	if written := h.writtenByZae(upgradeStart); !slices.Equal(written, wantWritten) {
 		t.Errorf("the upgrade wrote %q, want %q", written, wantWritten)
 	}
-	receiver.take(h, "+", "route-missing/open") // the changelog announces it
+	if !needsRoute {
+		receiver.take(h, "+", "route-missing/open") // the changelog announces it
+	}
 	h.run(0, "problem test-notification", "delivered: webhook")
 }
 
-// addWithoutRoute applies a manifest that only earlier releases deploy.
+// addWithoutRoute applies a manifest that only releases before 0.14.0 deploy.
 func (h *harness) addWithoutRoute(name string) {
 	chart := h.pushChart(name, "pods: {"+name+": {}}", workloadsTemplate, `zaentrum.io/manifest: "{}"`)
 	h.apply(fmt.Sprintf(`{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, metadata: {name: %s}, spec: {chart: {ref: %q, version: 1.0.0}}}`, name, chart))
