@@ -40,6 +40,8 @@ status: {podIPs: [{ip: 192.0.2.2}], conditions: [{type: Ready, status: "True", l
 		"an unready pod":                {named, edit(`"True"`, `"False"`), ""},
 		"a terminating pod":             {named, edit("name: b", `name: b, deletionTimestamp: "2026-01-03T00:00:00Z"`), ""},
 		"a mesh's sidecar":              {named, edit("name: b", "name: b, annotations: {sidecar.istio.io/status: x}"), ""},
+		"Istio's ambient mesh":          {named, edit("name: b", "name: b, annotations: {ambient.istio.io/redirection: enabled}"), ""},
+		"outside the ambient mesh":      {named, edit("name: b", "name: b, annotations: {ambient.istio.io/redirection: disabled}"), "192.0.2.1:3000"},
 		"a reserved address":            {named, edit("192.0.2.1", "240.0.0.1"), ""},
 		"the node's network":            {named, edit("spec: {", "spec: {hostNetwork: true, "), ""},
 	} {

@@ -165,6 +165,7 @@ func TestAssessBehindDirectProxy(t *testing.T) {
 		"a terminating pod":          {one, func(*corev1.Pod) {}, health.Ready},
 		"its deletion is not cached": {one, func(p *corev1.Pod) { p.DeletionTimestamp = nil }, health.Installing},
 		"a second Deployment":        {two, func(*corev1.Pod) {}, health.Installing},
+		"Istio's ambient mesh":       {one, func(p *corev1.Pod) { p.Annotations = map[string]string{"ambient.istio.io/redirection": "enabled"} }, health.Installing},
 		"a mesh's sidecar":           {one, func(p *corev1.Pod) { p.Annotations = map[string]string{"sidecar.istio.io/status": "{}"} }, health.Installing},
 		"a reserved pod network":     {one, func(p *corev1.Pod) { p.Status.PodIPs[0].IP = "240.0.0.1" }, health.Installing},
 		"the node's network":         {one, func(p *corev1.Pod) { p.Spec.HostNetwork = true }, health.Installing},

@@ -19,12 +19,18 @@ var serviceAnnotations = []string{
 	"sidecar.istio.io/status", "kuma.io/sidecar-injected", "consul.hashicorp.com/connect-inject-status", markNeedsService,
 }
 
+// annotationAmbient marks a pod in Istio's ambient mesh. It accepts connections to its own address, but they bypass the
+// policies of its Service's waypoint.
+const annotationAmbient = "ambient.istio.io/redirection"
+
 // NeedsService reports whether the proxy must reach a pod through its Service instead of its own address. The operator
 // and the API server both decide with it, so that Ready waits for every old pod that the proxy can still reach.
 func NeedsService(p *corev1.Pod) bool {
 	annotated := slices.ContainsFunc(serviceAnnotations, func(key string) bool { return metav1.HasAnnotation(p.ObjectMeta, key) })
+	redirection := p.Annotations[annotationAmbient]
+	ambient := redirection != "" && redirection != "disabled"
 	// A node's address may be that of the Kubernetes API server, which the address guard also refuses.
-	return annotated || p.Spec.HostNetwork || slices.ContainsFunc(p.Status.PodIPs, isRefused)
+	return annotated || ambient || p.Spec.HostNetwork || slices.ContainsFunc(p.Status.PodIPs, isRefused)
 }
 
 func isRefused(ip corev1.PodIP) bool {
