@@ -1,11 +1,9 @@
 package proxy
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
-	"io"
 	"net"
 	"net/http"
 	"sync"
@@ -24,8 +22,6 @@ const (
 	holdSpacing = 2 * time.Millisecond
 	// catchUpTime is how long after a gap new requests still queue behind the held ones.
 	catchUpTime = 5 * time.Second
-	// maxHeldBody is the size of the largest body that is read before its request is held.
-	maxHeldBody = 16 << 10
 )
 
 // holdRedial waits for a pod that is ready but does not accept connections yet.
@@ -89,7 +85,7 @@ func (p *Proxy) deliver(w http.ResponseWriter, r *http.Request, ex *exchange) er
 }
 
 func (p *Proxy) deliverOnce(w http.ResponseWriter, r *http.Request, ex *exchange) error {
-	release, err := p.acquireOrHold(r, ex)
+	release, err := p.acquireOrHold(w, r, ex)
 	if err != nil {
 		return err
 	}
@@ -110,7 +106,7 @@ func (p *Proxy) mayHoldAgain(ex *exchange, err error) bool {
 }
 
 // acquireOrHold is acquire, after any wait for a pod. A waiting request counts only against Limits.Held.
-func (p *Proxy) acquireOrHold(r *http.Request, ex *exchange) (release func(), err error) {
+func (p *Proxy) acquireOrHold(w http.ResponseWriter, r *http.Request, ex *exchange) (release func(), err error) {
 	replacement := p.dialer.replacement(ex.target.Hostname())
 	if !replacement.Active && !ex.unsent {
 		return p.acquire(ex, ex.from)
@@ -128,7 +124,7 @@ func (p *Proxy) acquireOrHold(r *http.Request, ex *exchange) (release func(), er
 	switch {
 	case leave != nil:
 		defer leave()
-		return p.hold(r, ex, q)
+		return p.hold(w, r, ex, q)
 	case mustWait:
 		return nil, p.notDelivered(ex, "too many requests are waiting for its next pod")
 	}
@@ -136,8 +132,8 @@ func (p *Proxy) acquireOrHold(r *http.Request, ex *exchange) (release func(), er
 }
 
 // hold waits in a queue for a pod and a concurrency slot.
-func (p *Proxy) hold(r *http.Request, ex *exchange, q *holdQueue) (release func(), err error) {
-	if err := bufferSmallBody(r); err != nil {
+func (p *Proxy) hold(w http.ResponseWriter, r *http.Request, ex *exchange, q *holdQueue) (release func(), err error) {
+	if err := p.bufferSmallBody(w, r, ex); err != nil {
 		return nil, httpx.Malformed("cannot read the request body")
 	}
 
@@ -165,19 +161,6 @@ func (p *Proxy) hold(r *http.Request, ex *exchange, q *holdQueue) (release func(
 		return nil, p.notDelivered(ex, "access to it changed while the request waited for its next pod")
 	}
 	return release, nil
-}
-
-// bufferSmallBody reads a small body, because only then does the server notice a client that gives up.
-func bufferSmallBody(r *http.Request) error {
-	if r.ContentLength <= 0 || r.ContentLength > maxHeldBody {
-		return nil
-	}
-	body := make([]byte, r.ContentLength)
-	if _, err := io.ReadFull(r.Body, body); err != nil {
-		return err
-	}
-	r.Body = io.NopCloser(bytes.NewReader(body))
-	return nil
 }
 
 // awaitPod reports whether a request can be sent. After a gap, it first waits until the pod accepts a connection, so that
