@@ -68,6 +68,7 @@ const (
 	DetailEmpty            = "value-empty"              // an input must not be empty
 	DetailTooComplex       = "validation-too-complex"   // validation against the schema takes too long
 	DetailSecretNotFound   = "secret-not-found"         // a Secret in valuesFrom does not exist
+	DetailGeneratedMissing = "generated-values-missing" // the Secret with the deployed generated values does not exist
 	DetailTemplateFailed   = "template-failed"          // a template fails
 	DetailTemplateWithheld = "template-failed-withheld" // a template fails, and its message is omitted because it may quote a value
 )

@@ -22,6 +22,7 @@ func PreviewSecretPrefix(addon string) string { return ValuesObjectPrefix(addon)
 // status once, and deletes the preview two minutes after its creation.
 //
 // +kubebuilder:object:root=true
+// +kubebuilder:metadata:annotations={"argocd.argoproj.io/sync-options=Prune=false,Delete=false","kustomize.toolkit.fluxcd.io/prune=disabled"}
 // +kubebuilder:subresource:status
 // +kubebuilder:printcolumn:name="Addon",type=string,JSONPath=`.spec.addon`
 // +kubebuilder:printcolumn:name="Phase",type=string,JSONPath=`.status.phase`
@@ -169,6 +170,14 @@ type KeptObject struct {
 	// OnlySecrets is true if the addon is removed, and none of its PVCs or datastores remains.
 	// +optional
 	OnlySecrets bool `json:"onlySecrets,omitempty"`
+
+	// KeptFor names the datastores for which a Secret with generated values stays. It is deleted with the last of them.
+	// +optional
+	KeptFor []string `json:"keptFor,omitempty"`
+
+	// Installed is true if an addon of that name is installed again, and does not use the object.
+	// +optional
+	Installed bool `json:"installed,omitempty"`
 
 	// Namespace is the object's namespace.
 	// +optional

@@ -20,7 +20,7 @@ type KeptObjects struct {
 
 // RemovalImpact is what deleting an addon does to its data and values.
 type RemovalImpact struct {
-	// Whether the addon has the annotation zaentrum.io/keep-data, which makes keepData the default. The marks of Flux and Argo CD
+	// Whether the addon has the annotation zaentrum.io/keep-data, which makes keepData the default. The marks of a tool that prunes
 	// do not: they keep the data only if the resource is deleted without this API.
 	KeepData bool `json:"keepData"`
 	// Whether the addon has, or may have, PVCs. They are deleted unless keepData is set.
@@ -31,10 +31,15 @@ type RemovalImpact struct {
 	SecretInputs []string `json:"secretInputs"`
 	// The paths of the generated values that are deleted likewise. If this is empty and losesKeys is set, they are unknown.
 	GeneratedValues []string `json:"generatedValues"`
-	// The values Secrets that are never deleted, such as those kept from an earlier addon of the same name, even if they are
-	// no longer in use. They include the addon's own while a PVC exists that a restore created as kept data. A new addon of this
-	// name inherits the values while one of them exists.
+	// The values Secrets that no removal deletes, such as those kept from an earlier addon of the same name, even if they are
+	// no longer in use. They include the addon's own while a PVC exists that a restore created as kept data, and the generated
+	// values if keysKeptFor is set. A new addon of this name inherits the values while one of them exists.
 	KeptSecrets []string `json:"keptSecrets"`
+	// The services, as KIND/NAME, for whose data the generated values and random keys stay. Unless keepValues or keepData is
+	// set, they are deleted with the last of those datastores.
+	KeysKeptFor []string `json:"keysKeptFor,omitempty"`
+	// The PVCs that were kept earlier, and that the addon does not use. No removal deletes them.
+	KeptPVCs []string `json:"keptPVCs,omitempty"`
 	// When a new addon of this name inherits the access: always, withValues (if keepValues or keepData is set) or withData
 	// (if keepData is set). Omitted if it does not.
 	KeptAccess string `json:"keptAccess,omitempty"`

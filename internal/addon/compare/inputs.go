@@ -12,7 +12,11 @@ import (
 	"zaentrum.io/zae/internal/values/inputs"
 )
 
-const generatedUnused = "the stored generated value is no longer used, so whatever it encrypts or signs may become unusable"
+// DroppedGenerated returns the finding for an input that stops using its stored generated value.
+func DroppedGenerated(path string) Finding {
+	const problem = "the stored generated value is no longer used, so whatever it encrypts or signs may become unusable"
+	return Finding{ID: GeneratedDropped, Object: Chart, Path: path, Problem: problem}
+}
 
 // input is an input of one version, with the source of its value.
 type input struct {
@@ -38,7 +42,7 @@ func (c *comparer) compareInputs(objectsHeld bool) {
 		add := func(id, problem string) { c.add(Finding{ID: id, Path: path, Problem: problem}) }
 		switch newlyMissing := after.state == v1alpha1.InputMissing && before.state != v1alpha1.InputMissing; {
 		case before.state == v1alpha1.InputGenerated && (after.state != v1alpha1.InputGenerated || c.stopsRendering(path)):
-			add(GeneratedDropped, generatedUnused)
+			c.add(DroppedGenerated(path))
 		case newlyMissing && (before.Required || before.RequiredInGroup):
 			add(InputRequired, "required input no longer has a usable default")
 		case newlyMissing:

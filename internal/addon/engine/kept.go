@@ -107,13 +107,19 @@ func isOtherChart(kept *v1alpha1.KeptRevision, p *v1alpha1.Plan) bool {
 	return carryover.IsOtherChart(kept, p.Chart.Name)
 }
 
-// compareKeptValues returns the paths of the kept values that spec has unchanged, and of those that it does not set.
-func compareKeptValues(kept *v1alpha1.KeptRevision, spec map[string]any) (same, unset []string) {
+// keptValues returns the plain values of a kept revision, or nil.
+func keptValues(kept *v1alpha1.KeptRevision) map[string]any {
 	if kept.Values == nil {
-		return nil, nil
+		return nil
 	}
 	decoded, _ := values.DecodeJSON(kept.Values.Raw) // the operator has validated the record
 	tree, _ := decoded.(map[string]any)
+	return tree
+}
+
+// compareKeptValues returns the paths of the kept values that spec has unchanged, and of those that it does not set.
+func compareKeptValues(kept *v1alpha1.KeptRevision, spec map[string]any) (same, unset []string) {
+	tree := keptValues(kept)
 	for _, keys := range values.LeafPaths(tree) {
 		before, _ := values.Get(tree, keys)
 		now, isSet := values.Get(spec, keys)

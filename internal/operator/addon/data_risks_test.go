@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
@@ -138,21 +137,13 @@ func TestDataAtRisk_EditedSourceAndIncompleteApply(t *testing.T) {
 func TestDataAtRisk_KeptDatabaseWithoutItsKeys(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
-	h.pushChartWithSchema("example", "9.0.0", generatedKeySchema, keysTemplate)
-	a := h.boundExample()
-	a.Spec.Chart.Version = "9.0.0"
-	a.Spec.Suspend = false
-	h.secret(servicesv1.Bindings(a)[0].Service.ConnectionSecretName(), "", nil)
-	h.secret(a.Spec.ValuesFrom[0].Name, "example", map[string]string{"uri": canary})
-	removed := h.create(a.DeepCopy(), v1alpha1.PhaseReady)
-	h.must(h.Delete(t.Context(), removed))
-	h.waitDeleted("example")
-	named := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Name: name} }
-	h.collect(removed.UID, &corev1.Service{ObjectMeta: named("example")}, &corev1.Secret{ObjectMeta: named("db")},
-		&corev1.Secret{ObjectMeta: named(v1alpha1.GeneratedSecretName("example"))})
+	a := h.installBound()
+	h.removeExample()
+	h.must(h.Delete(t.Context(), h.getSecret(exampleKeys)))
+	h.stop() // the cache must not have the Secret
+	h.start()
 
 	const want = "what is generated now: key, Secret/db start.sh"
-	a.Spec.ValuesFrom = nil // no services controller recreates the binding
 	if warnings := fmt.Sprint(h.waitPreview(h.createPreview(a, ""), v1alpha1.PhasePlanned).Plan.Warnings); !strings.Contains(warnings, want) {
 		t.Errorf("got the warnings %s, want %q", warnings, want)
 	}

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/carryover"
 	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/operator"
@@ -51,11 +52,12 @@ func (r *reconciler) needsDataFinalizer(ctx context.Context, a *v1alpha1.Zaentru
 	if next != nil && (next.UsesGenerated() || slices.ContainsFunc(next.Desired.IDs(), manifest.ID.IsDataKind)) {
 		return true, nil
 	}
-	if a.Status.LastAppliedChart == nil { // a key that was only planned protects nothing
-		return false, nil
-	}
 	generated, err := r.cachedGenerated(ctx, a)
-	return generated != nil, err
+	if err != nil || generated == nil {
+		return false, err
+	}
+	// A key that was only planned protects nothing.
+	return a.Status.LastAppliedChart != nil || resources.IsHeldByRecord(generated), nil
 }
 
 // syncFinalizers sets finalizers only on addons that have data or keep their values, so that a stopped operator does not
@@ -129,7 +131,8 @@ func (r *reconciler) cleanUp(ctx context.Context, a *v1alpha1.ZaentrumAddon) err
 	}
 	if err := r.finalizeRecord(ctx, a); err != nil {
 		r.warnOnce(ctx, a, reasonRecordNotStored, err.Error())
-		if keepValues { // what is kept would lose its access rule
+		// What is kept would lose its access rule, and a datastore its keys.
+		if keepValues || len(carryover.KeyDatastores(a)) > 0 {
 			return err
 		}
 	}
@@ -138,6 +141,8 @@ func (r *reconciler) cleanUp(ctx context.Context, a *v1alpha1.ZaentrumAddon) err
 			return err
 		}
 		r.logAddon(ctx, a, slog.LevelInfo, "values kept")
+	} else if err := r.recordStore(client.ObjectKeyFromObject(a)).HoldKeys(ctx, a.UID); err != nil {
+		return err
 	}
 	switch {
 	case a.KeepsData():
@@ -158,7 +163,10 @@ func (r *reconciler) valuesOutlive(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	if err != nil {
 		return false, err
 	}
-	if slices.ContainsFunc(data, func(m *metav1.PartialObjectMetadata) bool { return resources.IsRecoveredData(m) }) {
+	outlives := func(m *metav1.PartialObjectMetadata) bool {
+		return resources.IsRecoveredData(m) || r.becomesKeptData(a, m)
+	}
+	if slices.ContainsFunc(data, outlives) {
 		return true, nil
 	}
 	if !a.KeepsValues() {

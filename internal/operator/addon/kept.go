@@ -10,6 +10,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -23,30 +24,56 @@ import (
 func (r *reconciler) listKept(ctx context.Context, namespace string) (v1alpha1.PreviewStatus, error) {
 	status := v1alpha1.PreviewStatus{Phase: v1alpha1.PhasePlanned}
 	addons := addonReader{live: r.live, read: map[client.ObjectKey]*v1alpha1.ZaentrumAddon{}}
-	for _, gvk := range append(resources.DataKinds(), resources.SecretKind) {
-		// Read from the API server, so that the list reflects a removal that has just finished.
-		list := &unstructured.UnstructuredList{}
-		list.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
-		selector := client.ListOption(client.HasLabels{v1alpha1.LabelAddon})
-		if gvk == resources.SecretKind {
-			selector = client.MatchingLabels{v1alpha1.LabelKeep: "true"}
-		}
-		if err := r.live.List(ctx, list, client.InNamespace(namespace), selector); err != nil {
+	candidates, err := r.listKeptCandidates(ctx, namespace)
+	if err != nil {
+		return status, err
+	}
+	for i := range candidates {
+		object, err := r.describeKept(ctx, addons, &candidates[i])
+		if err != nil {
 			return status, err
 		}
-		for i := range list.Items {
-			object, err := r.describeKept(ctx, addons, &list.Items[i])
-			if err != nil {
-				return status, err
-			}
-			if object != nil {
-				status.Kept = append(status.Kept, *object)
-			}
+		if object != nil {
+			status.Kept = append(status.Kept, *object)
 		}
 	}
 	slices.SortStableFunc(status.Kept, func(a, b v1alpha1.KeptObject) int { return cmp.Compare(a.Addon, b.Addon) })
-	err := r.addRecorded(ctx, addons, namespace, status.Kept)
+	err = r.addRecorded(ctx, addons, namespace, status.Kept)
 	return status, err
+}
+
+// listKeptCandidates returns the PVCs of all addons, and the metadata of the Secrets that outlive theirs. It reads from
+// the API server, so that the list reflects a removal that has just finished.
+func (r *reconciler) listKeptCandidates(ctx context.Context, namespace string) (found []unstructured.Unstructured, _ error) {
+	selector := []client.ListOption{client.InNamespace(namespace), client.HasLabels{v1alpha1.LabelAddon}}
+	for _, gvk := range resources.DataKinds() {
+		var list unstructured.UnstructuredList
+		list.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
+		if err := r.live.List(ctx, &list, selector...); err != nil {
+			return nil, err
+		}
+		found = append(found, list.Items...)
+	}
+
+	var secrets metav1.PartialObjectMetadataList
+	secrets.SetGroupVersionKind(resources.SecretKind.GroupVersion().WithKind("SecretList"))
+	if err := r.live.List(ctx, &secrets, selector...); err != nil {
+		return nil, err
+	}
+	for i := range secrets.Items {
+		metadata := &secrets.Items[i]
+		if !resources.IsKept(metadata) && !resources.IsHeldByRecord(metadata) {
+			continue
+		}
+		tree, err := runtime.DefaultUnstructuredConverter.ToUnstructured(metadata)
+		if err != nil {
+			return nil, err
+		}
+		secret := unstructured.Unstructured{Object: tree}
+		secret.SetGroupVersionKind(resources.SecretKind)
+		found = append(found, secret)
+	}
+	return found, nil
 }
 
 // addonReader reads each addon from the API server only once, however many objects it has.
@@ -150,6 +177,14 @@ func (r *reconciler) describeKept(ctx context.Context, addons addonReader, u *un
 	var inputs []string
 	_ = json.Unmarshal([]byte(u.GetAnnotations()[v1alpha1.AnnotationKeptInputs]), &inputs) // only a hint
 
+	var keptFor []string
+	if resources.IsHeldByRecord(u) && !resources.IsKept(u) {
+		keptFor, err = kept.DatastoreNames(ctx, r.live, key)
+		if err != nil {
+			return nil, err
+		}
+	}
+
 	return &v1alpha1.KeptObject{
 		Addon:         a.Name,
 		Kind:          id.Kind,
@@ -158,6 +193,8 @@ func (r *reconciler) describeKept(ctx context.Context, addons addonReader, u *un
 		Size:          size,
 		Inputs:        inputs,
 		NeedsAdoption: leftData && origin.Restored,
+		KeptFor:       keptFor,
+		Installed:     a.Status.LastAppliedChart != nil && a.DeletionTimestamp == nil,
 		CreatedAt:     u.GetCreationTimestamp(),
 	}, nil
 }

@@ -81,7 +81,7 @@ func (s Store) AnyCached(ctx context.Context) (bool, error) {
 	return s.hasCachedData(ctx)
 }
 
-// Release is ReleaseLive, but sends no request if the cache shows nothing to do.
+// Release is HoldKeys and ReleaseLive, but sends no request if the cache shows nothing to do.
 func (s Store) Release(ctx context.Context) error {
 	object, err := s.Cached(ctx)
 	if err != nil {
@@ -89,6 +89,9 @@ func (s Store) Release(ctx context.Context) error {
 	}
 	if object == nil {
 		return nil
+	}
+	if err := s.holdOrphanedKeys(ctx); err != nil {
+		return err
 	}
 	hasData, err := s.hasCachedData(ctx)
 	if err != nil {

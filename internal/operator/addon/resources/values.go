@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -32,6 +33,18 @@ func IsValuesSecret(o client.Object, addon string) bool {
 
 // IsKept reports whether an object has the keep label.
 func IsKept(o client.Object) bool { return o.GetLabels()[v1alpha1.LabelKeep] == "true" }
+
+// IsHeldByRecord reports whether a Secret has the generated values of a removed addon, and stays for its datastores.
+func IsHeldByRecord(secret client.Object) bool {
+	return slices.ContainsFunc(secret.GetOwnerReferences(), IsRecordOf(secret.GetLabels()[v1alpha1.LabelAddon]))
+}
+
+// IsRecordOf matches an owner reference to an addon's record.
+func IsRecordOf(addon string) func(metav1.OwnerReference) bool {
+	return func(owner metav1.OwnerReference) bool {
+		return owner.Kind == "ConfigMap" && owner.Name == v1alpha1.RecordName(addon)
+	}
+}
 
 // DataValue returns the decoded value of a key in a Secret or ConfigMap.
 func DataValue(u *unstructured.Unstructured, key string) (string, bool) {

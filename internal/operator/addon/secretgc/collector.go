@@ -118,10 +118,11 @@ func (c *Collector) needs(a *v1alpha1.ZaentrumAddon, object *unstructured.Unstru
 	return c.References(a, object.GetName())
 }
 
-// orphan removes the addon's owner reference from a Secret that was labeled to be kept after it was adopted.
+// orphan removes the owner references to the addon and its record from a Secret that was labeled to be kept later.
 func (c *Collector) orphan(ctx context.Context, req ctrl.Request, s *unstructured.Unstructured) error {
 	others := slices.DeleteFunc(s.GetOwnerReferences(), func(ref metav1.OwnerReference) bool {
-		return ref.APIVersion == v1alpha1.GroupVersion.String() && ref.Kind == v1alpha1.KindZaentrumAddon && ref.Name == req.Name
+		isAddon := ref.APIVersion == v1alpha1.GroupVersion.String() && ref.Kind == v1alpha1.KindZaentrumAddon && ref.Name == req.Name
+		return isAddon || resources.IsRecordOf(req.Name)(ref)
 	})
 	if len(others) == len(s.GetOwnerReferences()) {
 		return nil
@@ -136,6 +137,9 @@ func (c *Collector) orphan(ctx context.Context, req ctrl.Request, s *unstructure
 func (c *Collector) collect(ctx context.Context, a *v1alpha1.ZaentrumAddon, req ctrl.Request, s *unstructured.Unstructured) (time.Duration, error) {
 	if resources.IsKept(s) {
 		return 0, c.orphan(ctx, req, s)
+	}
+	if resources.IsHeldByRecord(s) {
+		return 0, nil
 	}
 
 	stamp := s.GetAnnotations()[v1alpha1.AnnotationUnreferencedSince]
@@ -218,7 +222,7 @@ func (c *Collector) trackUnreferenced(key types.NamespacedName, a *v1alpha1.Zaen
 		_, err := time.Parse(time.RFC3339, s.GetAnnotations()[v1alpha1.AnnotationUnreferencedSince])
 		annotated := err == nil
 		needed := a != nil && c.needs(a, &s)
-		if annotated || needed || resources.IsKept(&s) {
+		if annotated || needed || resources.IsKept(&s) || resources.IsHeldByRecord(&s) {
 			continue
 		}
 		since, ok := c.firstSeen[key][s.GetUID()]

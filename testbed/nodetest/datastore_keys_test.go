@@ -1,0 +1,86 @@
+package nodetest
+
+import (
+	"testing"
+	"testing/fstest"
+
+	"zaentrum.io/zae/testbed/internal/wait"
+)
+
+// sealedTemplate runs PostgreSQL's client with a database and a generated key.
+const sealedTemplate = `apiVersion: v1
+kind: Secret
+metadata: {name: sealed}
+stringData: {URI: {{ quote .Values.uri }}, KEY: {{ quote .Values.key }}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: sealed}
+spec: {selector: {app: sealed}, ports: [{port: 80}]}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: sealed}
+spec:
+  selector: {matchLabels: {app: sealed}}
+  template:
+    metadata: {labels: {app: sealed}}
+    spec:
+      securityContext: {runAsUser: 26}
+      terminationGracePeriodSeconds: 1
+      containers:
+        - {name: app, image: {{ quote .Values.image }}, command: [sh, -c, sleep 3600], envFrom: [{secretRef: {name: sealed}}]}
+`
+
+func TestDatastoreKeys_OpenTheRowsAfterAReinstall(t *testing.T) {
+	const cluster = "clusters.postgresql.cnpg.io/sealed"
+	h := newHarness(t)
+	h.own("zaddon/sealed", "postgresclusters/sealed")
+	h.run(0, "service create postgres/sealed --yes --wait")
+	h.psql("sealed", "CREATE EXTENSION pgcrypto; SET ROLE app; CREATE TABLE notes (body bytea)")
+	chart, err := h.PushFS(h.ctx, "sealed", fstest.MapFS{
+		"Chart.yaml": {Data: []byte(`apiVersion: v2
+name: sealed
+version: 1.0.0
+annotations: {zaentrum.io/addon: "true", zaentrum.io/primary: sealed}
+`)},
+		"values.yaml": {Data: []byte("image: " + h.get(cluster, ".status.image"))},
+		"values.schema.json": {Data: []byte(`{"properties": {"uri": {"type": "string", "writeOnly": true},
+  "key": {"type": "string", "writeOnly": true, "x-zaentrum-generate": "random-hex-32"}}}`)},
+		"templates/all.yaml": {Data: []byte(sealedTemplate)},
+	})
+	h.must(err)
+
+	add := "addon add " + chart + " --version 1.0.0 --no-delete-data --yes --wait"
+	remove := func() {
+		t.Helper()
+		h.run(0, "addon remove sealed --yes", "for as long as the data of postgres/sealed exists")
+		wait.For(h, "the pods are deleted", func() error { return wait.Len(h.list("pod", "app=sealed"), 0) })
+		h.waitGone("secret/sealed", "deploy/sealed", "service/sealed")
+	}
+	query := func(statement string) (out string) {
+		t.Helper()
+		wait.For(h, "the application reaches its database", func() error {
+			_, err := h.Kubectl(h.ctx, "", "exec", "deploy/sealed", "--", "sh", "-c", `pg_isready -t 2 -d "$URI"`)
+			return err
+		})
+		return h.exec("deploy/sealed", `psql -qAt -c "`+statement+`" "$URI"`)
+	}
+
+	h.run(0, add+" --bind uri=postgres/sealed")
+	query("INSERT INTO notes VALUES (pgp_sym_encrypt('precious', '$KEY'))")
+	remove()
+	h.run(0, add)
+	if got := query("SELECT pgp_sym_decrypt(body, '$KEY') FROM notes"); got != "precious" {
+		t.Fatalf("after a reinstall, the application reads %q, want %q", got, "precious")
+	}
+
+	t.Log("nothing is left once the service is deleted too")
+	remove()
+	wait.For(h, "the service is unused", func() error { return wait.Equal(h.get("postgresclusters/sealed", ".status.usedBy"), "") })
+	h.run(0, "service delete postgres/sealed --yes --wait")
+	h.waitGone(cluster, "pvc/sealed-1")
+	wait.For(h, "the keys and the record are deleted", func() error {
+		return wait.Len(h.list("secret,configmap", "zaentrum.io/addon=sealed"), 0)
+	})
+}
