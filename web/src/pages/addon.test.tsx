@@ -455,6 +455,20 @@ describe('removal', () => {
     expect(screen.queryByLabelText(/Type "example"/)).toBeNull()
   })
 
+  it('lists the keys of a remaining database, and an unused PVC, as kept', async () => {
+    answerRemoval([], {
+      keptSecrets: ['zaentrum-addon-example-generated'],
+      keysKeptFor: ['postgres/main'],
+      keptPVCs: ['unused'],
+    })
+    instance.put('example')
+    visit(instance, { page: 'remove', name: 'example' })
+    await screen.findByText('Kept: generated values, for as long as the data of postgres/main exists')
+    expect(screen.getByText('PersistentVolumeClaim/unused').closest('p')?.textContent).toMatch(/^Kept: /)
+    expect(screen.getByLabelText('Keep values')).toBeTruthy()
+    expect(screen.queryByText(/previous install|becomes unreadable/)).toBeNull()
+  })
+
   it.each([
     ['always', 'the values and access'],
     [undefined, 'the values'],

@@ -268,6 +268,19 @@ describe('addon list', () => {
     })
   })
 
+  it('explains kept keys, and the kept data of an installed addon', async () => {
+    const objects = [
+      { addon: 'notes', kind: 'PersistentVolumeClaim', name: 'old', namespace: 'apps', installed: true },
+      { addon: 'wiki', kind: 'Secret', name: 'keys', namespace: 'apps', keptFor: ['postgres/wiki'] },
+    ]
+    instance.always('GET /addon-kept-objects', () => json({ objects }))
+    visit(instance, { page: 'kept' })
+    const command = await screen.findByText('kubectl -n apps delete secret keys')
+    expect(command.closest('p')?.textContent).toContain('The keys of wiki are deleted with postgres/wiki')
+    expect(screen.getByText('Revert the change after which notes no longer renders it')).toBeTruthy()
+    expect(screen.queryByText('Add an addon named notes')).toBeNull()
+  })
+
   it('names the namespace of kept data, and links to the services', async () => {
     const objects = [{ addon: 'notes', kind: 'PersistentVolumeClaim', name: 'notes-data', namespace: 'apps' }]
     instance.always('GET /addon-kept-objects', () => json({ objects }))

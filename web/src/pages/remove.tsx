@@ -99,6 +99,8 @@ function RemoveChart({
   const keepValues = valuesChecked || keepData
   const data =
     (impact.losesVolumes && !keepData) || (impact.losesKeys && !keepValues) || removal.deletedServices !== undefined
+  const hasKeys = impact.losesKeys || impact.generatedValues.length > 0 || impact.keysKeptFor !== undefined
+  const hasValuesToKeep = hasKeys || impact.secretInputs.length > 0
   const deleting = doc.deleting === true
 
   const submit = async (e: SyntheticEvent) => {
@@ -211,7 +213,7 @@ function RemoveChart({
                 onChange={(e) => setDataChecked(e.target.checked)}
               />
             ) : null}
-            {keepValues || impact.losesKeys || impact.secretInputs.length + impact.generatedValues.length > 0 ? (
+            {keepValues || hasValuesToKeep ? (
               <Checkbox
                 id="remove-keep"
                 label="Keep values"
@@ -242,7 +244,9 @@ function Deletions({
   keepData: boolean
   keepValues: boolean
 }) {
-  const pvcs = removal.pvcs.map((name) => nameOf({ kind: 'PersistentVolumeClaim', name }))
+  const claimName = (name: string) => nameOf({ kind: 'PersistentVolumeClaim', name })
+  const pvcs = removal.pvcs.map(claimName)
+  const keptPVCs = [...(keepData ? pvcs : []), ...(impact.keptPVCs ?? []).map(claimName)]
   const generated = impact.generatedValues.join(', ')
   return (
     <>
@@ -280,9 +284,9 @@ function Deletions({
           </li>
         ))}
       </ul>
-      {keepData && pvcs.length > 0 ? (
+      {keptPVCs.length > 0 ? (
         <p className="good-text">
-          Kept: <span className="mono">{pvcs.join(', ')}</span>
+          Kept: <span className="mono">{keptPVCs.join(', ')}</span>
         </p>
       ) : null}
       {removal.services?.map(({ service, note, deleteCommand }) => (
@@ -292,18 +296,30 @@ function Deletions({
         </p>
       ))}
       {keepValues ? <p className="good-text">Kept: secrets and generated values</p> : null}
-      {!keepValues && impact.keptSecrets.length > 0 ? (
-        <>
-          <p className="good-text">
-            Secrets kept from a previous install: <span className="mono">{impact.keptSecrets.join(', ')}</span>
-          </p>
-          <p>
-            A new addon named {removal.name} inherits the{' '}
-            {impact.keptAccess === 'always' ? 'values and access' : 'values'}. To ignore the values, pass{' '}
-            <code>--reset-values</code> to <code>zae addon add</code>.
-          </p>
-        </>
+      {!keepValues && impact.keptSecrets.length > 0 ? <KeptSecrets name={removal.name} impact={impact} /> : null}
+    </>
+  )
+}
+
+/** Lists the Secrets that stay although the user keeps no values. */
+function KeptSecrets({ name, impact }: { name: string; impact: RemovalImpact }) {
+  const datastores = impact.keysKeptFor?.join(', ')
+  const earlier = impact.keptSecrets.filter((secret) => !datastores || secret !== `zaentrum-addon-${name}-generated`)
+  return (
+    <>
+      {datastores ? (
+        <p className="good-text">Kept: generated values, for as long as the data of {datastores} exists</p>
       ) : null}
+      {earlier.length > 0 ? (
+        <p className="good-text">
+          Secrets kept from a previous install: <span className="mono">{earlier.join(', ')}</span>
+        </p>
+      ) : null}
+      <p>
+        A new addon named {name} inherits the {impact.keptAccess === 'always' ? 'values and access' : 'values'}. To
+        ignore the values, pass <code>--reset-values</code> to <code>zae addon add</code>.
+        {datastores ? ' It uses the generated values in either case.' : null}
+      </p>
     </>
   )
 }
