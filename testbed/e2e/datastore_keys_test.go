@@ -74,7 +74,7 @@ func TestDatastoreKeys_LastAsLongAsTheDatabase(t *testing.T) {
 
 	t.Log("a value that replaces a kept key has an alert")
 	c.cli(1, "add CHART --set-secret key=env:TOKEN --no-delete-data", "key: the stored generated value is no longer used")
-	c.waitRemoved()
+	remove()
 
 	t.Log("deleting the old database does not delete the keys of an addon with a new one")
 	createDatabase("second")
