@@ -73,7 +73,7 @@ func newShard(o Options, c Controller, namespace string) (*Shard, error) {
 		eventConfig.Wrap(writeOnlyIf(s.election.lock.HeldOrReleased))
 	}
 
-	if s.recorder, err = newEventRecorder(eventConfig, c.Name()); err != nil {
+	if s.recorder, err = newEventRecorder(eventConfig, c.Name(), o.Log); err != nil {
 		return nil, err
 	}
 
@@ -131,11 +131,7 @@ func (s *Shard) run(ctx context.Context, c Controller) error {
 	if err != nil {
 		return err
 	}
-	flush, err := s.recorder.start(s.options.Log)
-	if err != nil {
-		return err
-	}
-	defer flush()
+	defer s.recorder.stop()
 	if s.election != nil {
 		defer s.election.recordEvents()()
 	}
