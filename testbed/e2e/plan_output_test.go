@@ -185,7 +185,7 @@ func TestOutput_PlanAndDiffAgree(t *testing.T) {
 	})
 
 	write(unmount...)
-	ending := regexp.MustCompile(`Wider access\n.*anyone, without sign-in\nData at risk\n.*no longer mounted at /data\n` + regexp.QuoteMeta(planQuestion))
+	ending := regexp.MustCompile(`Wider access\n.*anyone, without sign-in\nData at risk\n.*no longer mounted at /data\nThis permanently deletes data. Type "wiki" to confirm`)
 	if plan := s.screen("zae addon upgrade wiki --chart ./wiki --access public"); !ending.MatchString(plan) {
 		t.Errorf("wider access and lost data must be directly above the question:\n%s", plan)
 	}

@@ -49,11 +49,27 @@ func (p riskPolicy) refuseAnyLoss(doc *apitype.AddonChart) error {
 	return nil
 }
 
-// refusesSideEffects reports whether the command installs only the risks to data that it asks for. A rollback must stay
-// available in an outage, --plan-only installs nothing, and --all has a stricter check.
+// acceptsRisks reports whether the command accepts every risk to data. A rollback must stay available in an outage.
+func (f *changeFlags) acceptsRisks() bool { return f.acceptDeletion || f.rollback }
+
+// refusesSideEffects reports whether the command installs only the risks to data that it asks for. --plan-only installs
+// nothing, and --all has a stricter check.
 func (f *changeFlags) refusesSideEffects() bool {
-	exempt := f.rollback || f.planOnly || f.bulk
-	return f.yes && !f.acceptDeletion && !f.refuseDeletion && !exempt
+	exempt := f.planOnly || f.bulk
+	return f.yes && !f.acceptsRisks() && !f.refuseDeletion && !exempt
+}
+
+// unacceptedRisks returns the risks to data that the command neither asks for nor accepts.
+func (p riskPolicy) unacceptedRisks(doc *apitype.AddonChart) (risks []string) {
+	if p.flags.acceptsRisks() {
+		return nil
+	}
+	for _, e := range doc.Summary().Entries {
+		if e.Kind == effect.Data && !p.asksFor(e) {
+			risks = append(risks, e.Message)
+		}
+	}
+	return risks
 }
 
 // refuseSideEffects keeps --yes from confirming a risk to data that the command did not ask for.
@@ -62,12 +78,7 @@ func (p riskPolicy) refuseSideEffects(doc *apitype.AddonChart) error {
 		return nil
 	}
 
-	var risks []string
-	for _, e := range doc.Summary().Entries {
-		if e.Kind == effect.Data && !p.asksFor(e) {
-			risks = append(risks, e.Message)
-		}
-	}
+	risks := p.unacceptedRisks(doc)
 	if len(risks) == 0 {
 		return nil
 	}
