@@ -53,7 +53,7 @@ func TestServices_PrunedServiceIsListedAndTakenBack(t *testing.T) {
 	create := func(spec string) string { return `{"kind":"postgres","name":"main","spec":{` + spec + `}}` }
 	const same = `"managed":{"name":"pantry"}`
 	for _, spec := range []string{
-		``,
+		`"managed":{"name":null}`,
 		`"mode":"external","external":{"secretName":"prod"}`,
 		same + `,"restore":{"archive":"main-20260101000000-abcdef","destination":"s3://backups","secretName":"s3"}`,
 	} {
@@ -103,7 +103,7 @@ func TestServices_DeletionIsNotTakenForAPrune(t *testing.T) {
 
 	b.transport.intercept(func(*http.Request) *http.Response { return nil })
 	b.changeService("DELETE", mainPath+"?confirm="+planned.Confirm, nil, 200)
-	if p := b.postgres(); p.DeletionTimestamp == nil || p.Annotations[v1alpha1.AnnotationKeepData] != "false" {
+	if p := b.postgres(); p.DeletionTimestamp == nil || v1alpha1.DeletionKeepsData(p) {
 		t.Errorf("after the deletion: %+v", p.ObjectMeta)
 	}
 }

@@ -377,7 +377,7 @@ function Page({ availability }: { availability: Availability | undefined }) {
     case 'service':
       return <ServicePage kind={route.kind} name={route.name} />
     case 'create-service':
-      return <CreateServicePage />
+      return <CreateServicePage id={route.id} />
     case 'edit-service':
       return <EditServicePage kind={route.kind} name={route.name} />
     case 'people':

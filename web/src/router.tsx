@@ -23,7 +23,8 @@ export type Route =
   | { page: 'addon' | 'plan' | 'upgrade' | 'remove' | 'setup' | 'backups'; name: string }
   | { page: 'values'; name: string; section?: 'access' }
   | { page: 'logs'; name: string; workload?: string }
-  | { page: 'services' | 'create-service' | 'templates' | 'people' | 'audit' | 'kept' | 'addon-backups' }
+  | { page: 'create-service'; id?: string }
+  | { page: 'services' | 'templates' | 'people' | 'audit' | 'kept' | 'addon-backups' }
   | { page: 'service' | 'edit-service'; kind: string; name: string }
   | { page: 'catalog'; source: string; name: string }
   | { page: 'template'; name: string }
@@ -81,6 +82,8 @@ export function routeOf(address: string): Route {
   }
   if (first === 'services' && second !== undefined && third !== undefined)
     return { page: 'service', kind: second, name: third }
+  if (first === 'create-service' && second !== undefined && third !== undefined)
+    return { page: 'create-service', id: `${second}/${third}` }
   if (first === 'catalog' && second !== undefined && third !== undefined)
     return { page: 'catalog', source: second, name: third }
   if (third !== undefined) return { page: 'not-found' }
@@ -109,6 +112,8 @@ export function pathOf(route: Route): string {
       return `${base}/addon/${encodeURIComponent(route.name)}/logs${route.workload ? `/${encodeURIComponent(route.workload)}` : ''}`
     case 'service':
       return `${base}/services/${encodeURIComponent(route.kind)}/${encodeURIComponent(route.name)}`
+    case 'create-service':
+      return `${base}/create-service${route.id ? `/${route.id}` : ''}`
     case 'edit-service':
       return `${pathOf({ ...route, page: 'service' })}/edit`
     case 'catalog':

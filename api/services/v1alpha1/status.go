@@ -81,6 +81,9 @@ type ServiceStatus struct {
 	UsedBy []string `json:"usedBy,omitempty"`
 	// TakenBack is true if the service has taken over the datastore and consumers of a pruned service of the same name.
 	TakenBack bool `json:"takenBack,omitempty"`
+	// TakeBackPending is true until the service has been Ready on the data that it took back. Until then, deleting the
+	// resource keeps that data again, unless the deletion is confirmed.
+	TakeBackPending bool `json:"takeBackPending,omitempty"`
 
 	// Backup is set while backups are enabled. The condition BackedUp reports any failure.
 	Backup  *BackupStatus  `json:"backup,omitempty"`

@@ -40,6 +40,10 @@ func (p *pass) connect(ctx context.Context) error {
 		return err
 	}
 
+	if err := p.dropTakenRecord(ctx); err != nil {
+		return err
+	}
+
 	status := &p.Service.Status
 	target := serviceplan.Target(p.Service)
 	if status.Applied.Target != target && target.Mode == servicesv1.ModeAdopt {

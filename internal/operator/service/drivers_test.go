@@ -15,7 +15,7 @@ func TestServices(t *testing.T) {
 	for _, tests := range []map[string]func(*fixture){
 		verificationTests, copyTests, bindingTests, rotationTests, apiServerTests, keyTests, readinessTests,
 		driverTests, migrationTests, finalizerTests, dataTests, defaultsTests, adoptionTests, replicationTests,
-		placeholderTests, prunedTests, policyTests,
+		placeholderTests, prunedTests, takeBackTests, policyTests,
 	} {
 		f.parallel(tests)
 	}

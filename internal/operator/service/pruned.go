@@ -36,7 +36,11 @@ func (p *pass) leavesRecord() bool {
 
 // keep leaves the remaining objects and the connection Secret in place, and writes the record.
 func (p *pass) keep(ctx context.Context) error {
-	record := p.newRecord()
+	record, err := p.newRecord(ctx)
+	if err != nil {
+		return err
+	}
+
 	var owners []client.Object
 	for _, o := range serviceplan.Owned(p.Service) {
 		if !serviceplan.PrimaryOf(p.Service, o).Is(o) {
@@ -57,7 +61,7 @@ func (p *pass) keep(ctx context.Context) error {
 		}
 	}
 
-	err := p.writeRecord(ctx, record, owners)
+	err = p.writeRecord(ctx, record, owners)
 	if apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
 		return nil
 	}
@@ -70,7 +74,7 @@ func (p *pass) keep(ctx context.Context) error {
 	return nil
 }
 
-func (p *pass) newRecord() pruned.Record {
+func (p *pass) newRecord(ctx context.Context) (pruned.Record, error) {
 	status := p.Service.Status.DeepCopy()
 	record := pruned.Record{
 		Service: p.Service.Ref().String(),
@@ -78,12 +82,35 @@ func (p *pass) newRecord() pruned.Record {
 		Status:  servicesv1.ServiceStatus{Applied: status.Applied, Datastore: status.Datastore, Restore: status.Restore, UsedBy: status.UsedBy},
 	}
 	if record.Spec.Managed != nil {
+		record.HadOverrides = record.Spec.Managed.Overrides != nil
 		record.Spec.Managed.Overrides = nil
 	}
 	if len(serviceplan.Owned(p.Service)) == 0 {
 		record.Status.Applied.Capabilities = nil
 	}
-	return record
+
+	// A spec that has never been in effect does not describe the kept data, unless it hands that data over.
+	if !p.takingBack() || p.Service.Spec.DeletionPolicy == servicesv1.DeletionRetain {
+		return record, nil
+	}
+	earlier, err := p.findRecord(ctx)
+	if err != nil {
+		return record, err
+	}
+	if earlier != nil && earlier.HasDatastore() {
+		record.Spec = earlier.Spec
+		record.HadOverrides = earlier.HadOverrides
+	}
+	return record, nil
+}
+
+// findRecord returns the record of the service's name, or nil.
+func (p *pass) findRecord(ctx context.Context) (*pruned.Record, error) {
+	records, err := pruned.List(ctx, p.Live, p.Service.Namespace)
+	if err != nil {
+		return nil, err
+	}
+	return pruned.Find(records, p.Service.Ref()), nil
 }
 
 // keepRunning keeps the records of a datastore's addons, and restarts it if it was shut down for a deletion.
@@ -153,7 +180,7 @@ func (p *pass) deleteRecord(ctx context.Context) error {
 
 // takeBack starts the status of a new service from the record of its name, if there is one.
 func (p *pass) takeBack(ctx context.Context) error {
-	records, err := pruned.List(ctx, p.Live, p.Service.Namespace)
+	record, err := p.findRecord(ctx)
 	if apierrors.IsForbidden(err) { // the namespace may have no RoleBinding at all, so report the other permissions first
 		if denied := p.checkAccess(ctx); denied != nil {
 			return denied
@@ -162,7 +189,6 @@ func (p *pass) takeBack(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	record := pruned.Find(records, p.Service.Ref())
 	if record == nil {
 		return nil
 	}
@@ -186,6 +212,7 @@ func (p *pass) takeBack(ctx context.Context) error {
 	}
 
 	status.TakenBack = true
+	status.TakeBackPending = record.HasDatastore()
 	if !restores {
 		status.Applied = record.Status.Applied
 		status.Datastore = record.Status.Datastore
@@ -200,7 +227,8 @@ func (p *pass) takingBack() bool {
 	return p.Service.Status.TakenBack && p.Service.Status.Binding == nil
 }
 
-// dropTakenRecord deletes the record once the stored status replaces it.
+// dropTakenRecord deletes the record that the service has started from. Until the service publishes a connection, a deletion
+// needs the settings in it.
 func (p *pass) dropTakenRecord(ctx context.Context) error {
 	if !p.takingBack() {
 		return nil
@@ -215,7 +243,8 @@ func (p *pass) prunedConsumers(ctx context.Context, datastore servicesv1.ObjectR
 		return nil, err
 	}
 	for _, record := range records {
-		if serviceplan.Applied(record.Earlier()).Ref == datastore.String() {
+		takenBack := record.Ref() == p.Service.Ref() // the service then has those consumers itself
+		if !takenBack && serviceplan.Applied(record.Earlier()).Ref == datastore.String() {
 			consumers = append(consumers, record.Status.UsedBy...)
 		}
 	}

@@ -61,6 +61,7 @@ func (p *pass) report(ctx context.Context, result error) error {
 		status.Phase = servicesv1.PhaseReady
 		status.Message = "using " + status.Applied.Ref
 		status.DataLossID = ""
+		status.TakeBackPending = false
 		return p.Save(ctx)
 	}
 

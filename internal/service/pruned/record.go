@@ -33,6 +33,8 @@ type Record struct {
 	Namespace string `json:"-"`
 	// Spec omits managed.overrides.
 	Spec servicesv1.ServiceSpec `json:"spec"`
+	// HadOverrides is true if the service had managed.overrides.
+	HadOverrides bool `json:"hadOverrides,omitempty"`
 	// Status has the fields that describe the datastores and the consumers. Its applied objects are those that were kept.
 	Status servicesv1.ServiceStatus `json:"status"`
 	// Volumes names the PVCs of the kept Helm releases.
@@ -56,6 +58,23 @@ func (r Record) Earlier() *servicesv1.Service {
 	s.Namespace = r.Namespace
 	s.Name = r.Ref().Name
 	return s
+}
+
+// Settings returns the spec that a request to create the service starts from. If the service was pruned while it migrated
+// away from a managed datastore, they omit whatever describes the migration's target.
+func (r Record) Settings() servicesv1.ServiceSpec {
+	settings := serviceplan.Settings(r.Spec)
+	published := serviceplan.Applied(r.Earlier()).Target
+	if published.Mode != servicesv1.ModeManaged || published == serviceplan.Target(r.Earlier()) {
+		return settings
+	}
+
+	settings.Mode = ""
+	settings.Type = published.Type
+	settings.Adopt = nil
+	settings.External = nil
+	settings.Managed = nil
+	return settings
 }
 
 // HasDatastore reports whether zae keeps managed data, which a new service of the same name takes back.
@@ -84,7 +103,7 @@ func (r Record) Advice() string {
 	if retained := r.retained(); retained != "" { // its earlier manifest would conflict with the datastore
 		return "adopt its retained datastore in its manifest, or run zae service create " + r.Service + " --adopt " + retained
 	}
-	return "restore its manifest in Git, or run zae service create " + r.Service + " with its earlier settings"
+	return "restore its manifest in Git, or run zae service create " + r.Service + ", which starts from its earlier settings"
 }
 
 // retained returns the name of the published datastore if the deletion policy has handed it over, or "".

@@ -46,6 +46,7 @@ func (h *Handlers) listPruned(ctx context.Context, existing []*servicesv1.Servic
 			Service:        record.Service,
 			Datastores:     record.Datastores(),
 			UsedBy:         usersOf(record, addons, running),
+			Spec:           record.Settings(),
 			Advice:         record.Advice(),
 			DeleteCommands: record.DeleteCommands(),
 		})
@@ -105,12 +106,8 @@ func usersOf(record *pruned.Record, addons []*v1alpha1.ZaentrumAddon, services [
 	return users
 }
 
-// predecessor returns the pruned service that a new one continues, or nil. It refuses a spec that would not use the kept data.
-func (h *Handlers) predecessor(ctx context.Context, desired *servicesv1.Service) (*servicesv1.Service, error) {
-	record, err := pruned.Get(ctx, h.Cluster.API, h.Cluster.Namespace, desired.Ref())
-	if err != nil {
-		return nil, cluster.Fault(err, "read the record of the pruned service "+desired.Ref().String())
-	}
+// predecessorOf returns the pruned service that a new one continues, or nil. It refuses a spec that would not use the kept data.
+func predecessorOf(desired *servicesv1.Service, record *pruned.Record) (*servicesv1.Service, error) {
 	if record == nil {
 		return nil, nil
 	}

@@ -1,14 +1,15 @@
 import { useCallback, useState } from 'react'
 import type { WriteMode } from '../../api/client'
-import type { CreateServiceRequest, Service } from '../../api/types'
-import { serviceId } from '../../flow/binding'
+import type { CreateServiceRequest, PrunedService, Service } from '../../api/types'
+import { parseServiceId, serviceId } from '../../flow/binding'
 import { useFetch } from '../../flow/watch'
 import { useServices } from '../../services'
+import { Notice } from '../../ui'
 import { PageHeader } from '../common'
 import { Loaded } from '../loaded'
 import { backToServices } from './common'
 import { PlanDialog } from './plan-dialog'
-import { kinds, specFields, specOf, type Draft, type SpecField } from './spec-fields'
+import { draftOf, kinds, specFields, specOf, takeBackSpecOf, type Draft, type SpecField } from './spec-fields'
 import { SpecForm } from './spec-form'
 
 const identity: SpecField[] = [
@@ -16,22 +17,31 @@ const identity: SpecField[] = [
   { path: 'name', label: 'Name', help: 'Up to 40 lowercase letters, digits and hyphens', required: true },
 ]
 
-/** Creates a service. Nothing is written until its plan is confirmed. */
-export default function CreateServicePage() {
+/** Creates a service, or brings back the pruned one with an ID. Nothing is written until its plan is confirmed. */
+export default function CreateServicePage({ id }: { id?: string | undefined }) {
   const list = useFetch(useServices().api.services)
   const [request, setRequest] = useState<CreateServiceRequest>()
   return (
     <>
       <PageHeader title="Create a service" pageKey="create-service" back={backToServices} />
-      <Loaded from={list}>{({ services }) => <Form services={services} onSubmit={setRequest} />}</Loaded>
+      <Loaded from={list}>
+        {({ services, kept = [] }) => <Form id={id} services={services} kept={kept} onSubmit={setRequest} />}
+      </Loaded>
       {request ? <Review request={request} onClose={() => setRequest(undefined)} /> : null}
     </>
   )
 }
 
-function Form({ services, onSubmit }: { services: Service[]; onSubmit: (request: CreateServiceRequest) => void }) {
+interface FormProps {
+  id: string | undefined
+  services: Service[]
+  kept: PrunedService[]
+  onSubmit: (request: CreateServiceRequest) => void
+}
+
+function Form({ id, services, kept, onSubmit }: FormProps) {
   const { api } = useServices()
-  const [draft, setDraft] = useState<Draft>({})
+  const [edits, setEdits] = useState<Draft>(() => (id ? { ...parseServiceId(id) } : {}))
   // If backups are unavailable, the form offers no restore.
   const backups = useFetch(useCallback((signal: AbortSignal) => api.backups({}, signal), [api]))
   const archives = (backups.doc?.archives ?? []).flatMap(({ name, spec, status: { lastSuccessfulAt } }) =>
@@ -44,15 +54,30 @@ function Form({ services, onSubmit }: { services: Service[]; onSubmit: (request:
         ]
       : [],
   )
-  const { kind = 'postgres', name = '' } = draft
+  const kind = edits.kind ?? 'postgres'
+  const name = edits.name?.trim() ?? ''
+  const pruned = kept.find(({ service }) => service === serviceId({ kind, name }))
+  const draft = { ...(pruned && draftOf(pruned.spec)), ...edits }
   const fields = specFields({ kind, services, archives: Object.fromEntries(archives) }, draft)
+
+  // Only what the user has changed is stored, so that another name does not inherit the pruned service's settings.
+  const edit = (next: Draft) => {
+    const changed = Object.entries(next).filter(([path, text]) => text !== draft[path])
+    setEdits({ ...edits, ...Object.fromEntries(changed) })
+  }
+  const submit = () => {
+    const spec = pruned ? takeBackSpecOf(fields, draft, pruned.spec) : specOf(fields, draft)
+    onSubmit({ kind, name, spec })
+  }
   return (
-    <SpecForm
-      fields={[...identity, ...fields]}
-      draft={draft}
-      onChange={setDraft}
-      onSubmit={() => onSubmit({ kind, name: name.trim(), spec: specOf(fields, draft) })}
-    />
+    <>
+      {pruned ? (
+        <Notice kind="info" live title={`${pruned.service} was pruned`}>
+          <p>The form starts from its earlier settings. The plan shows each setting that you change.</p>
+        </Notice>
+      ) : null}
+      <SpecForm fields={[...identity, ...fields]} draft={draft} onChange={edit} onSubmit={submit} />
+    </>
   )
 }
 

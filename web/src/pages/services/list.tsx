@@ -61,9 +61,16 @@ export default function ServiceListPage() {
 }
 
 function Kept({ pruned: { service, datastores, usedBy, advice, deleteCommands } }: { pruned: PrunedService }) {
+  const { isAdmin } = useServices()
+  const { go } = useRouter()
   return (
     <Notice kind="warn" title={`${service} was pruned`}>
       <p>{`zae keeps ${datastores?.join(', ') ?? 'its connection'}. To bring the service back, ${advice}.`}</p>
+      {isAdmin ? (
+        <p>
+          <Button onClick={() => go({ page: 'create-service', id: service })}>Bring back</Button>
+        </p>
+      ) : null}
       {usedBy ? (
         <p>
           Still used by <Consumers ids={usedBy} />

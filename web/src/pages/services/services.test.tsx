@@ -64,6 +64,51 @@ describe('services', () => {
     expect(screen.getByText(command).tagName).toBe('CODE')
   })
 
+  describe('a pruned service', () => {
+    const spec = { mode: 'managed', managed: { instances: 3, storage: '5Gi' }, deletionProtection: true }
+    const warning = 'managed.instances differs from the pruned service: 3 → 2'
+    const sent = () => server.writes().map(([, body]) => body)
+
+    beforeEach(() => {
+      listed = () =>
+        json({ services: [], kept: [{ service: 'postgres/ha', spec, advice: 'wait', deleteCommands: [] }] })
+      server.always('POST /services', planned({ deletesData: false, steps: [], warnings: [warning] }, 'c1'))
+    })
+
+    it('comes back with its settings, and the plan shows what differs', async () => {
+      visit(server, { page: 'services' })
+      await press('Bring back')
+      await screen.findByDisplayValue('5Gi')
+      await fill('Instances', '2')
+      await press('Review plan')
+      await screen.findByText(warning)
+      expect(sent()).toEqual([
+        { kind: 'postgres', name: 'ha', spec: { ...spec, managed: { instances: 2, storage: '5Gi' } } },
+      ])
+    })
+
+    it('fills the form for its name, and removes the settings that are emptied', async () => {
+      visit(server, { page: 'create-service' })
+      await fill('Name', 'ha')
+      await fill('Instances', '')
+      await fill('Deletion protection', '')
+      await press('Review plan')
+      await screen.findByText(warning)
+      const emptied = { mode: 'managed', managed: { instances: null, storage: '5Gi' }, deletionProtection: null }
+      expect(sent()).toEqual([{ kind: 'postgres', name: 'ha', spec: emptied }])
+    })
+
+    it('passes no settings to a name that only starts with its own', async () => {
+      visit(server, { page: 'create-service' })
+      await fill('Name', 'ha')
+      await screen.findByDisplayValue('5Gi')
+      await fill('Name', 'harbor')
+      await press('Review plan')
+      await screen.findByText(warning)
+      expect(sent()).toEqual([{ kind: 'postgres', name: 'harbor', spec: {} }])
+    })
+  })
+
   it('explains why services are unavailable', async () => {
     listed = () => problem(503, 'unavailable', 'not allowed', { hint: 'apply deploy/api-services.yaml' })
     visit(server, { page: 'services' })

@@ -190,6 +190,19 @@ export function draftOf(spec: Service['spec']): Draft {
 }
 
 /**
+ * Builds the spec of a service that starts from a pruned one's settings. It also removes each setting that was emptied,
+ * because the server keeps the ones that a request omits.
+ */
+export function takeBackSpecOf(fields: SpecField[], draft: Draft, recorded: Service['spec']): Values {
+  const was = draftOf(recorded)
+  const isSet = ({ path }: SpecField) => Boolean(draft[path]?.trim())
+  const emptied = fields.filter((field) => !isSet(field) && was[field.path])
+  let spec = specOf(fields, draft)
+  for (const { path, removes = path } of emptied) spec = setIn(spec, removes.split('.'), null)
+  return spec
+}
+
+/**
  * Builds a spec from the visible fields, so that text left in a hidden one is not sent. With the spec that is being
  * edited, it returns a merge patch with only the changed fields, which preserves concurrent changes to the others.
  */
