@@ -8,7 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// AnnotationAtomic on a ZaentrumAddon holds an AtomicRequest as JSON. Only the API server writes it.
+// AnnotationAtomic on a ZaentrumAddon holds an AtomicRequest as JSON. The API server writes it, and the operator only
+// removes names from AddedClaims.
 const AnnotationAtomic = "zaentrum.io/atomic"
 
 // AtomicState is the state of an atomic install.
@@ -49,7 +50,8 @@ type AtomicRequest struct {
 	TimeoutSeconds int64 `json:"timeoutSeconds,omitempty"`
 	// VolumeClaims are the PVCs that the addon had before the install. A rollback never deletes them.
 	VolumeClaims []string `json:"volumeClaims,omitempty"`
-	// AddedClaims are the PVCs that the install's plan adds. A rollback deletes them without a confirmation.
+	// AddedClaims are the PVCs that the install's plan adds. A rollback deletes them without a confirmation, so the
+	// operator first removes those that may hold data.
 	AddedClaims []string `json:"addedClaims,omitempty"`
 	// ChangesRoute is true if the install changes the route. Route is then the previous one, which may be nil.
 	ChangesRoute bool   `json:"changesRoute,omitempty"`

@@ -10,6 +10,7 @@ import (
 // ZaentrumAddon installs a Helm chart as an addon.
 //
 // +kubebuilder:object:root=true
+// +kubebuilder:metadata:annotations={"argocd.argoproj.io/sync-options=Prune=false,Delete=false","kustomize.toolkit.fluxcd.io/prune=disabled"}
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=zaddon
 // +kubebuilder:printcolumn:name="Phase",type=string,JSONPath=`.status.phase`
@@ -265,9 +266,15 @@ type ZaentrumAddonStatus struct {
 	// +listType=atomic
 	VolumeClaims []string `json:"volumeClaims,omitempty"`
 
+	// KeptVolumeClaims are the sorted names of the PVCs that are kept data of the addon's name. The addon does not own
+	// them, so they outlive it. A revision that renders one takes it back.
+	// +optional
+	// +listType=atomic
+	KeptVolumeClaims []string `json:"keptVolumeClaims,omitempty"`
+
 	// PendingPrune lists the objects that the chart no longer renders, PVCs first. They are deleted once the deployed
 	// revision is healthy; until then a rollback finds them intact. A PVC stays in this list instead, unless a confirmed
-	// plan deletes it, a failed atomic install created it, or the annotation zaentrum.io/keep-data is "false".
+	// plan deletes it, a failed atomic install created it and never used it, or the annotation zaentrum.io/keep-data is "false".
 	// +optional
 	// +listType=atomic
 	PendingPrune []ObjectRef `json:"pendingPrune,omitempty"`
@@ -371,6 +378,10 @@ type Installation struct {
 	// not restore it. It is omitted if an earlier release recorded the revision.
 	// +optional
 	Route *Route `json:"route,omitempty"`
+
+	// UserHeader is the header in which the chart expects the user's name, from its annotation zaentrum.io/user-header.
+	// +optional
+	UserHeader string `json:"userHeader,omitempty"`
 
 	// RenderVersion identifies the rules by which the chart's schema and values are read. A revision keeps its rules
 	// across upgrades of zae.

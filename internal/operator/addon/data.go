@@ -69,7 +69,31 @@ func (r *reconciler) keepData(ctx context.Context, a *v1alpha1.ZaentrumAddon) er
 	return nil
 }
 
-// deleteData deletes a deleted addon's data and, if withValues is set, its values Secrets.
+// becomesKeptData reports whether a PVC of a deleted addon is kept, although the addon's other data is deleted.
+func (r *reconciler) becomesKeptData(a *v1alpha1.ZaentrumAddon, claim *metav1.PartialObjectMetadata) bool {
+	id := resources.IDOf(claim)
+	if !owner(a).Controls(id, claim) || claim.DeletionTimestamp != nil {
+		return false
+	}
+
+	takenBack := marks.WasKept(id, claim) // and no healthy revision has used it since
+	optedOut := a.Annotations[v1alpha1.AnnotationKeepData] == "false"
+	if isFailedInstall(a) { // no user has chosen to delete anything
+		return takenBack || (!optedOut && r.mayHaveBeenUsed(a, id.Name))
+	}
+	return takenBack && !optedOut && !v1alpha1.RemovalDeletesData(a)
+}
+
+// isFailedInstall reports whether a deleted addon was removed because its atomic install failed.
+func isFailedInstall(a *v1alpha1.ZaentrumAddon) bool {
+	request := a.LastAtomicRequest()
+	if request == nil || request.State != v1alpha1.AtomicRemoving {
+		return false
+	}
+	return a.Generation <= request.Current+1 // the deletion increments the generation
+}
+
+// deleteData deletes a deleted addon's data, unless it becomesKeptData, and its values Secrets if withValues is set.
 func (r *reconciler) deleteData(ctx context.Context, a *v1alpha1.ZaentrumAddon, withValues bool) error {
 	if requested, err := r.dataDeletionRequested(ctx, a); err != nil || !requested {
 		return err
@@ -85,7 +109,18 @@ func (r *reconciler) deleteData(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 		}
 	}
 
-	toDelete := slices.DeleteFunc(data, func(m *metav1.PartialObjectMetadata) bool { return !owner(a).Controls(resources.IDOf(m), m) })
+	var toDelete []*metav1.PartialObjectMetadata
+	for _, m := range data {
+		if r.becomesKeptData(a, m) {
+			if err := r.markData(ctx, a, m, v1alpha1.OwnerKept); err != nil {
+				return err
+			}
+			r.logAddon(ctx, a, slog.LevelInfo, "data kept")
+		} else if owner(a).Controls(resources.IDOf(m), m) {
+			toDelete = append(toDelete, m)
+		}
+	}
+
 	if withValues {
 		secrets, err := r.listLive(ctx, a, resources.SecretKind)
 		if err != nil {

@@ -10,6 +10,7 @@ import (
 	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -32,10 +33,30 @@ func (o *outcome) setOwned(a *v1alpha1.ZaentrumAddon, objects manifest.Set) {
 	o.pendingPrune = dataFirst(pending)
 }
 
+// setKept records the PVCs that are kept data of the addon's name. It follows setOwned, because an apply takes some back.
+// released are those that this reconcile has turned into kept data.
+func (o *outcome) setKept(a *v1alpha1.ZaentrumAddon, observed *apply.Observation, released []manifest.ID) {
+	kept := slices.Concat(observed.UnusedKept, released)
+	for _, obj := range observed.Owned {
+		if id := obj.ID(); owner(a).OriginOf(id, obj.Unstructured()).Kept && !slices.Contains(o.claims, id.Name) {
+			kept = append(kept, id)
+		}
+	}
+
+	o.keptData = nil
+	for _, id := range kept {
+		o.keptData = append(o.keptData, id.Name)
+	}
+	slices.Sort(o.keptData)
+	o.keptData = slices.Compact(o.keptData)
+	o.claims = slices.DeleteFunc(o.claims, func(name string) bool { return slices.Contains(o.keptData, name) })
+}
+
 // setObjects writes the PVCs and the objects that are pending deletion to the status, if the reconcile observed them.
 func (o *outcome) setObjects(s *v1alpha1.ZaentrumAddonStatus) {
 	if o.claims != nil {
 		s.VolumeClaims = o.claims
+		s.KeptVolumeClaims = o.keptData
 		s.PendingPrune = o.pendingPrune
 	}
 }
@@ -53,10 +74,10 @@ func dataFirst(ids []manifest.ID) []v1alpha1.ObjectRef {
 }
 
 // pendingPruneNote names the obsolete objects that await deletion, and then the PVCs that are kept instead.
-func pendingPruneNote(a *v1alpha1.ZaentrumAddon, pending []v1alpha1.ObjectRef) (note string) {
-	protected := plan.ProtectedAmong(a, pending)
+func (o *outcome) pendingPruneNote(a *v1alpha1.ZaentrumAddon) (note string) {
+	protected := plan.ProtectedAmong(a, o.pendingPrune)
 	var names []string
-	for _, ref := range pending {
+	for _, ref := range o.pendingPrune {
 		if !slices.Contains(protected, ref) {
 			names = append(names, ref.String())
 		}
@@ -65,8 +86,8 @@ func pendingPruneNote(a *v1alpha1.ZaentrumAddon, pending []v1alpha1.ObjectRef) (
 	if len(names) > 0 {
 		note += "; pending deletion: " + fault.JoinFirst(names)
 	}
-	if len(protected) > 0 {
-		note += "; " + plan.DescribeProtected(a.Namespace, protected)
+	if unused := append(protected, plan.ClaimRefs(o.keptData)...); len(unused) > 0 {
+		note += "; " + plan.DescribeProtected(a.Namespace, unused)
 	}
 	return note
 }

@@ -17,6 +17,7 @@ import (
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/health"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/operator/addon/resources"
 )
 
 // maxSteadyResyncs is how many resyncs may skip rendering. The periodic full reconcile catches anything missed.
@@ -36,6 +37,7 @@ type steadyState struct {
 	// A postponed write may have had newer values of these than the status.
 	planned      condition
 	claims       []string
+	keptData     []string
 	pendingPrune []v1alpha1.ObjectRef
 }
 
@@ -45,7 +47,7 @@ type unchanged struct {
 	owned manifest.Set
 }
 
-// inputVersions maps the platform, the record, each recovered PVC and each values object to its version, and the addon to the
+// inputVersions maps the platform, the record, each kept PVC and each values object to its version, and the addon to the
 // state of its backups and its certificate.
 type inputVersions map[types.UID]string
 
@@ -78,13 +80,14 @@ func (r *reconciler) readVersions(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		versions[record.GetUID()] = record.GetResourceVersion()
 	}
 
-	recovered, err := r.cachedRecoveredData(ctx, a)
+	data, err := resources.CachedData(ctx, r.client, client.ObjectKeyFromObject(a))
 	if err != nil {
 		return nil, err
 	}
-	for _, claim := range recovered {
-		u := claim.Unstructured()
-		versions[u.GetUID()] = u.GetResourceVersion()
+	for _, claim := range data {
+		if u := claim.Unstructured(); owner(a).OriginOf(claim.ID(), u).Kept {
+			versions[u.GetUID()] = u.GetResourceVersion()
+		}
 	}
 
 	objects, err := r.valuesObjects(ctx, a) // including those of earlier revisions, whose state the history reports
@@ -173,6 +176,7 @@ func (s *steadyState) outcome(a *v1alpha1.ZaentrumAddon, h health.Status) *outco
 		plan:         a.Status.Plan,
 		planned:      s.planned,
 		claims:       s.claims,
+		keptData:     s.keptData,
 		pendingPrune: s.pendingPrune,
 	}
 	o.setHealth(a, h)
@@ -201,6 +205,7 @@ func (r *reconciler) saveSteadyState(a *v1alpha1.ZaentrumAddon, o *outcome, vers
 		messageSuffix: o.notes,
 		planned:       o.planned,
 		claims:        o.claims,
+		keptData:      o.keptData,
 		pendingPrune:  o.pendingPrune,
 	}
 	if patch.deferredFor == 0 {

@@ -28,6 +28,9 @@ import (
 // Watch caches addon pods and enqueues an addon when a pod's diagnosis changes. It is separate from the manager's
 // cache because permission to watch pods is optional: without it, health comes from Deployments and Jobs alone.
 type Watch struct {
+	// Mounts follows the use of new PVCs.
+	Mounts Mounts
+
 	pods    *informer.Informer[*corev1.Pod]
 	rbac    *operator.RBAC
 	deleted deletedPods
@@ -50,14 +53,23 @@ func New(s *operator.Shard) (*Watch, error) {
 		return nil, err
 	}
 	w := &Watch{rbac: s.RBAC, settled: make(chan struct{})}
-	w.pods = informer.New(informer.Select(c.Pods(s.Namespace), v1alpha1.LabelAddon, ""), informer.Options[*corev1.Pod]{
+	source := w.Mounts.resetOnGaps(informer.Select(c.Pods(s.Namespace), v1alpha1.LabelAddon, ""))
+	w.pods = informer.New(source, informer.Options[*corev1.Pod]{
 		Name:      "pods",
 		Indexers:  toolscache.Indexers{resources.IndexAddon: func(p any) ([]string, error) { return []string{resources.AddonOf(p.(*corev1.Pod)).String()}, nil }},
-		Transform: func(p any) (any, error) { return health.SlimPod(p.(*corev1.Pod)), nil },
+		Transform: func(p any) (any, error) { return slim(p.(*corev1.Pod)), nil },
 		OnChange:  w.changed,
 		OnState:   w.setState,
 	})
+	w.Mounts.watching = w.pods.Current
 	return w, nil
+}
+
+// slim returns what the diagnosis and Mounts read of a pod.
+func slim(pod *corev1.Pod) *corev1.Pod {
+	out := health.SlimPod(pod)
+	out.Spec.Volumes = claimVolumes(pod)
+	return out
 }
 
 // List returns an addon's cached pods, and deleted ones that explain a failure. Callers must not modify them.
@@ -113,6 +125,7 @@ func (w *Watch) setState(ctx context.Context, err error) {
 }
 
 func (w *Watch) changed(before, after *corev1.Pod) {
+	w.Mounts.observe(cmp.Or(after, before))
 	if after == nil {
 		w.deleted.add(before)
 	}

@@ -53,7 +53,7 @@ type Secrets struct {
 // public already, so they stay intact even if the chart cannot be rendered after a restart.
 func For(a *v1alpha1.ZaentrumAddon, d Derived) *Secrets {
 	s := &Secrets{addonName: a.Name, independent: map[string]bool{}}
-	for _, name := range a.Status.VolumeClaims {
+	for _, name := range slices.Concat(a.Status.VolumeClaims, a.Status.KeptVolumeClaims) {
 		s.independent[name] = true
 	}
 	for _, c := range a.Status.Components {
