@@ -80,7 +80,15 @@ func TestAddonData_FailedAtomicUpgradeRenamesClaim(t *testing.T) {
 		h.wantFile(name, "after the rollback from "+failure)
 		h.kubectl("delete", "pod", "-l", "app="+name)
 		h.wantFile(name, "after the pod was deleted")
-		wait.For(h, "the failed revision's PVC is deleted", func() error { return wait.Equal(h.get("pvc/renamed-new", ".metadata.uid"), "") })
+		if failure == "tag=absent" {
+			wait.For(h, "the unused PVC is deleted", func() error { return wait.Equal(h.get("pvc/renamed-new", ".metadata.uid"), "") })
+		}
+	}
+
+	// The pod with the invalid manifest was ready, so users may have written to its PVC.
+	h.run(0, "addon status renamed", "PersistentVolumeClaim/renamed-new is no longer rendered, but is kept")
+	if got := h.get("pvc/renamed-new", ".metadata.name}{.metadata.deletionTimestamp"); got != "renamed-new" {
+		t.Errorf("the PVC that a ready pod has mounted is %q, want it to be kept", got)
 	}
 
 	h.run(0, "addon upgrade renamed --set claim=new --atomic --yes --delete-data")
