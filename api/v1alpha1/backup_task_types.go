@@ -23,6 +23,7 @@ const (
 // and never deletes a backup. The operator deletes a task some time after it has finished.
 //
 // +kubebuilder:object:root=true
+// +kubebuilder:metadata:annotations={"argocd.argoproj.io/sync-options=Prune=false,Delete=false","kustomize.toolkit.fluxcd.io/prune=disabled"}
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=zbackup
 // +kubebuilder:printcolumn:name="Action",type=string,JSONPath=`.spec.action`

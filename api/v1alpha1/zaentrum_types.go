@@ -8,6 +8,7 @@ import (
 // Zaentrum is the platform. Another controller owns it; zae only reads the fields declared here.
 //
 // +kubebuilder:object:root=true
+// +kubebuilder:metadata:annotations={"argocd.argoproj.io/sync-options=Prune=false,Delete=false","kustomize.toolkit.fluxcd.io/prune=disabled"}
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:path=zaentrums
 type Zaentrum struct {

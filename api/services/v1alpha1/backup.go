@@ -121,6 +121,7 @@ type ArchivePosition struct {
 // and it outlives the service. Deleting it deletes nothing in the object store.
 //
 // +kubebuilder:object:root=true
+// +kubebuilder:metadata:annotations={"argocd.argoproj.io/sync-options=Prune=false,Delete=false","kustomize.toolkit.fluxcd.io/prune=disabled"}
 // +kubebuilder:printcolumn:name=Service,type=string,JSONPath=`.spec.service`
 // +kubebuilder:printcolumn:name=Destination,type=string,JSONPath=`.spec.destination`
 // +kubebuilder:printcolumn:name=Last backup,type=date,JSONPath=`.status.lastSuccessfulAt`

@@ -8,6 +8,7 @@ import (
 // Template renders Kubernetes objects from parameters, once for each TemplateInstance that references it.
 //
 // +kubebuilder:object:root=true
+// +kubebuilder:metadata:annotations={"argocd.argoproj.io/sync-options=Prune=false,Delete=false","kustomize.toolkit.fluxcd.io/prune=disabled"}
 // +kubebuilder:resource:shortName=ztpl
 // +kubebuilder:printcolumn:name="Sync",type=string,JSONPath=`.spec.sync`
 // +kubebuilder:printcolumn:name="Chart",type=string,JSONPath=`.spec.helm.chart.repository.name`

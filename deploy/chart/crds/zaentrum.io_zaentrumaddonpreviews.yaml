@@ -3,7 +3,9 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
     controller-gen.kubebuilder.io/version: v0.23.0
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: zaentrumaddonpreviews.zaentrum.io
 spec:
   group: zaentrum.io
@@ -136,9 +138,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       groups:
-                        description: Groups limits the user's groups and roles that
-                          the addon learns to these and Roles. A final * matches any
-                          text.
+                        description: |-
+                          Groups limits the user's groups and roles that the addon learns to these and Roles. A final * matches any text. It does
+                          not limit who may use the addon, so Access must be set when Groups is first set.
                         items:
                           maxLength: 256
                           minLength: 1
@@ -214,8 +216,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       roles:
-                        description: Roles are the roles or groups, as in the token's
-                          role claim, of which a user needs one.
+                        description: |-
+                          Roles are the roles or groups, as in the token's role claim, of which a user needs one. With the access Public, they
+                          guard SignInPaths: deployed roles then stay in force if the field is omitted, and an empty list lifts them.
                         items:
                           maxLength: 256
                           minLength: 1
@@ -243,9 +246,14 @@ spec:
                     - mode
                     type: object
                     x-kubernetes-validations:
-                    - message: roles must be set if and only if access is Roles
-                      rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
-                        && size(self.roles) > 0)
+                    - message: the access Roles requires roles
+                      rule: '!has(self.access) || self.access != ''Roles'' || (has(self.roles)
+                        && size(self.roles) > 0)'
+                    - message: roles require the access Roles, or the access Public
+                        with signInPaths
+                      rule: '!has(self.roles) || size(self.roles) == 0 || (has(self.access)
+                        && (self.access == ''Roles'' || (self.access == ''Public''
+                        && has(self.signInPaths) && size(self.signInPaths) > 0)))'
                     - message: passwords require the mode Isolated
                       rule: self.mode == 'Isolated' || !has(self.passwords) || !self.passwords
                     - message: access, publicPaths and peers require the mode Isolated
@@ -405,8 +413,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   groups:
-                    description: Groups limits the user's groups and roles that the
-                      addon learns to these and Roles. A final * matches any text.
+                    description: |-
+                      Groups limits the user's groups and roles that the addon learns to these and Roles. A final * matches any text. It does
+                      not limit who may use the addon, so Access must be set when Groups is first set.
                     items:
                       maxLength: 256
                       minLength: 1
@@ -480,8 +489,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   roles:
-                    description: Roles are the roles or groups, as in the token's
-                      role claim, of which a user needs one.
+                    description: |-
+                      Roles are the roles or groups, as in the token's role claim, of which a user needs one. With the access Public, they
+                      guard SignInPaths: deployed roles then stay in force if the field is omitted, and an empty list lifts them.
                     items:
                       maxLength: 256
                       minLength: 1
@@ -508,9 +518,14 @@ spec:
                 - mode
                 type: object
                 x-kubernetes-validations:
-                - message: roles must be set if and only if access is Roles
-                  rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
-                    && size(self.roles) > 0)
+                - message: the access Roles requires roles
+                  rule: '!has(self.access) || self.access != ''Roles'' || (has(self.roles)
+                    && size(self.roles) > 0)'
+                - message: roles require the access Roles, or the access Public with
+                    signInPaths
+                  rule: '!has(self.roles) || size(self.roles) == 0 || (has(self.access)
+                    && (self.access == ''Roles'' || (self.access == ''Public'' &&
+                    has(self.signInPaths) && size(self.signInPaths) > 0)))'
                 - message: passwords require the mode Isolated
                   rule: self.mode == 'Isolated' || !has(self.passwords) || !self.passwords
                 - message: access, publicPaths and peers require the mode Isolated
@@ -547,6 +562,17 @@ spec:
                       description: |-
                         Inputs lists the secret inputs that the last deployed revision read from a values Secret. It is empty for a Secret
                         that only an earlier revision used.
+                      items:
+                        type: string
+                      type: array
+                    installed:
+                      description: Installed is true if an addon of that name is installed
+                        again, and does not use the object.
+                      type: boolean
+                    keptFor:
+                      description: KeptFor names the datastores for which a Secret
+                        with generated values stays. It is deleted with the last of
+                        them.
                       items:
                         type: string
                       type: array
@@ -1104,9 +1130,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       groups:
-                        description: Groups limits the user's groups and roles that
-                          the addon learns to these and Roles. A final * matches any
-                          text.
+                        description: |-
+                          Groups limits the user's groups and roles that the addon learns to these and Roles. A final * matches any text. It does
+                          not limit who may use the addon, so Access must be set when Groups is first set.
                         items:
                           maxLength: 256
                           minLength: 1
@@ -1170,6 +1196,11 @@ spec:
                         maxItems: 32
                         type: array
                         x-kubernetes-list-type: atomic
+                      public:
+                        description: |-
+                          Public is set only in an addon's status.route, for a public addon with roles, whose access is stored as Roles there.
+                          An earlier release ignores the roles of a public addon, and would admit every user to its sign-in paths.
+                        type: boolean
                       publicPaths:
                         description: PublicPaths need no sign-in, and neither do the
                           paths below them. Use them for the application's own API
@@ -1182,8 +1213,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       roles:
-                        description: Roles are the roles or groups, as in the token's
-                          role claim, of which a user needs one.
+                        description: |-
+                          Roles are the roles or groups, as in the token's role claim, of which a user needs one. With the access Public, they
+                          guard SignInPaths: deployed roles then stay in force if the field is omitted, and an empty list lifts them.
                         items:
                           maxLength: 256
                           minLength: 1
@@ -1215,9 +1247,14 @@ spec:
                     - mode
                     type: object
                     x-kubernetes-validations:
-                    - message: roles must be set if and only if access is Roles
-                      rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
-                        && size(self.roles) > 0)
+                    - message: the access Roles requires roles
+                      rule: '!has(self.access) || self.access != ''Roles'' || (has(self.roles)
+                        && size(self.roles) > 0)'
+                    - message: roles require the access Roles, or the access Public
+                        with signInPaths
+                      rule: '!has(self.roles) || size(self.roles) == 0 || (has(self.access)
+                        && (self.access == ''Roles'' || (self.access == ''Public''
+                        && has(self.signInPaths) && size(self.signInPaths) > 0)))'
                     - message: passwords require the mode Isolated
                       rule: self.mode == 'Isolated' || !has(self.passwords) || !self.passwords
                     - message: access, publicPaths and peers require the mode Isolated
@@ -1256,9 +1293,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       groups:
-                        description: Groups limits the user's groups and roles that
-                          the addon learns to these and Roles. A final * matches any
-                          text.
+                        description: |-
+                          Groups limits the user's groups and roles that the addon learns to these and Roles. A final * matches any text. It does
+                          not limit who may use the addon, so Access must be set when Groups is first set.
                         items:
                           maxLength: 256
                           minLength: 1
@@ -1334,8 +1371,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       roles:
-                        description: Roles are the roles or groups, as in the token's
-                          role claim, of which a user needs one.
+                        description: |-
+                          Roles are the roles or groups, as in the token's role claim, of which a user needs one. With the access Public, they
+                          guard SignInPaths: deployed roles then stay in force if the field is omitted, and an empty list lifts them.
                         items:
                           maxLength: 256
                           minLength: 1
@@ -1363,9 +1401,14 @@ spec:
                     - mode
                     type: object
                     x-kubernetes-validations:
-                    - message: roles must be set if and only if access is Roles
-                      rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
-                        && size(self.roles) > 0)
+                    - message: the access Roles requires roles
+                      rule: '!has(self.access) || self.access != ''Roles'' || (has(self.roles)
+                        && size(self.roles) > 0)'
+                    - message: roles require the access Roles, or the access Public
+                        with signInPaths
+                      rule: '!has(self.roles) || size(self.roles) == 0 || (has(self.access)
+                        && (self.access == ''Roles'' || (self.access == ''Public''
+                        && has(self.signInPaths) && size(self.signInPaths) > 0)))'
                     - message: passwords require the mode Isolated
                       rule: self.mode == 'Isolated' || !has(self.passwords) || !self.passwords
                     - message: access, publicPaths and peers require the mode Isolated
@@ -1478,8 +1521,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   groups:
-                    description: Groups limits the user's groups and roles that the
-                      addon learns to these and Roles. A final * matches any text.
+                    description: |-
+                      Groups limits the user's groups and roles that the addon learns to these and Roles. A final * matches any text. It does
+                      not limit who may use the addon, so Access must be set when Groups is first set.
                     items:
                       maxLength: 256
                       minLength: 1
@@ -1553,8 +1597,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   roles:
-                    description: Roles are the roles or groups, as in the token's
-                      role claim, of which a user needs one.
+                    description: |-
+                      Roles are the roles or groups, as in the token's role claim, of which a user needs one. With the access Public, they
+                      guard SignInPaths: deployed roles then stay in force if the field is omitted, and an empty list lifts them.
                     items:
                       maxLength: 256
                       minLength: 1
@@ -1581,9 +1626,14 @@ spec:
                 - mode
                 type: object
                 x-kubernetes-validations:
-                - message: roles must be set if and only if access is Roles
-                  rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
-                    && size(self.roles) > 0)
+                - message: the access Roles requires roles
+                  rule: '!has(self.access) || self.access != ''Roles'' || (has(self.roles)
+                    && size(self.roles) > 0)'
+                - message: roles require the access Roles, or the access Public with
+                    signInPaths
+                  rule: '!has(self.roles) || size(self.roles) == 0 || (has(self.access)
+                    && (self.access == ''Roles'' || (self.access == ''Public'' &&
+                    has(self.signInPaths) && size(self.signInPaths) > 0)))'
                 - message: passwords require the mode Isolated
                   rule: self.mode == 'Isolated' || !has(self.passwords) || !self.passwords
                 - message: access, publicPaths and peers require the mode Isolated

@@ -3,7 +3,9 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
     controller-gen.kubebuilder.io/version: v0.23.0
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: zaentrumaddons.zaentrum.io
 spec:
   group: zaentrum.io
@@ -130,8 +132,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   groups:
-                    description: Groups limits the user's groups and roles that the
-                      addon learns to these and Roles. A final * matches any text.
+                    description: |-
+                      Groups limits the user's groups and roles that the addon learns to these and Roles. A final * matches any text. It does
+                      not limit who may use the addon, so Access must be set when Groups is first set.
                     items:
                       maxLength: 256
                       minLength: 1
@@ -205,8 +208,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   roles:
-                    description: Roles are the roles or groups, as in the token's
-                      role claim, of which a user needs one.
+                    description: |-
+                      Roles are the roles or groups, as in the token's role claim, of which a user needs one. With the access Public, they
+                      guard SignInPaths: deployed roles then stay in force if the field is omitted, and an empty list lifts them.
                     items:
                       maxLength: 256
                       minLength: 1
@@ -233,9 +237,14 @@ spec:
                 - mode
                 type: object
                 x-kubernetes-validations:
-                - message: roles must be set if and only if access is Roles
-                  rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
-                    && size(self.roles) > 0)
+                - message: the access Roles requires roles
+                  rule: '!has(self.access) || self.access != ''Roles'' || (has(self.roles)
+                    && size(self.roles) > 0)'
+                - message: roles require the access Roles, or the access Public with
+                    signInPaths
+                  rule: '!has(self.roles) || size(self.roles) == 0 || (has(self.access)
+                    && (self.access == ''Roles'' || (self.access == ''Public'' &&
+                    has(self.signInPaths) && size(self.signInPaths) > 0)))'
                 - message: passwords require the mode Isolated
                   rule: self.mode == 'Isolated' || !has(self.passwords) || !self.passwords
                 - message: access, publicPaths and peers require the mode Isolated
@@ -1154,9 +1163,9 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         groups:
-                          description: Groups limits the user's groups and roles that
-                            the addon learns to these and Roles. A final * matches
-                            any text.
+                          description: |-
+                            Groups limits the user's groups and roles that the addon learns to these and Roles. A final * matches any text. It does
+                            not limit who may use the addon, so Access must be set when Groups is first set.
                           items:
                             maxLength: 256
                             minLength: 1
@@ -1232,8 +1241,9 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         roles:
-                          description: Roles are the roles or groups, as in the token's
-                            role claim, of which a user needs one.
+                          description: |-
+                            Roles are the roles or groups, as in the token's role claim, of which a user needs one. With the access Public, they
+                            guard SignInPaths: deployed roles then stay in force if the field is omitted, and an empty list lifts them.
                           items:
                             maxLength: 256
                             minLength: 1
@@ -1261,9 +1271,14 @@ spec:
                       - mode
                       type: object
                       x-kubernetes-validations:
-                      - message: roles must be set if and only if access is Roles
-                        rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
-                          && size(self.roles) > 0)
+                      - message: the access Roles requires roles
+                        rule: '!has(self.access) || self.access != ''Roles'' || (has(self.roles)
+                          && size(self.roles) > 0)'
+                      - message: roles require the access Roles, or the access Public
+                          with signInPaths
+                        rule: '!has(self.roles) || size(self.roles) == 0 || (has(self.access)
+                          && (self.access == ''Roles'' || (self.access == ''Public''
+                          && has(self.signInPaths) && size(self.signInPaths) > 0)))'
                       - message: passwords require the mode Isolated
                         rule: self.mode == 'Isolated' || !has(self.passwords) || !self.passwords
                       - message: access, publicPaths and peers require the mode Isolated
@@ -1309,6 +1324,10 @@ spec:
                         type: object
                       type: array
                       x-kubernetes-list-type: atomic
+                    userHeader:
+                      description: UserHeader is the header in which the chart expects
+                        the user's name, from its annotation zaentrum.io/user-header.
+                      type: string
                     values:
                       description: Values are the spec.values of this revision.
                       type: object
@@ -1427,6 +1446,14 @@ spec:
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic
+              keptVolumeClaims:
+                description: |-
+                  KeptVolumeClaims are the sorted names of the PVCs that are kept data of the addon's name. The addon does not own
+                  them, so they outlive it. A revision that renders one takes it back.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
               lastAppliedChart:
                 description: LastAppliedChart is the deployed chart.
                 properties:
@@ -1452,7 +1479,7 @@ spec:
                 description: |-
                   PendingPrune lists the objects that the chart no longer renders, PVCs first. They are deleted once the deployed
                   revision is healthy; until then a rollback finds them intact. A PVC stays in this list instead, unless a confirmed
-                  plan deletes it, a failed atomic install created it, or the annotation zaentrum.io/keep-data is "false".
+                  plan deletes it, a failed atomic install created it and never used it, or the annotation zaentrum.io/keep-data is "false".
                 items:
                   description: ObjectRef names an object in the addon's namespace.
                   properties:
@@ -1982,9 +2009,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       groups:
-                        description: Groups limits the user's groups and roles that
-                          the addon learns to these and Roles. A final * matches any
-                          text.
+                        description: |-
+                          Groups limits the user's groups and roles that the addon learns to these and Roles. A final * matches any text. It does
+                          not limit who may use the addon, so Access must be set when Groups is first set.
                         items:
                           maxLength: 256
                           minLength: 1
@@ -2048,6 +2075,11 @@ spec:
                         maxItems: 32
                         type: array
                         x-kubernetes-list-type: atomic
+                      public:
+                        description: |-
+                          Public is set only in an addon's status.route, for a public addon with roles, whose access is stored as Roles there.
+                          An earlier release ignores the roles of a public addon, and would admit every user to its sign-in paths.
+                        type: boolean
                       publicPaths:
                         description: PublicPaths need no sign-in, and neither do the
                           paths below them. Use them for the application's own API
@@ -2060,8 +2092,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       roles:
-                        description: Roles are the roles or groups, as in the token's
-                          role claim, of which a user needs one.
+                        description: |-
+                          Roles are the roles or groups, as in the token's role claim, of which a user needs one. With the access Public, they
+                          guard SignInPaths: deployed roles then stay in force if the field is omitted, and an empty list lifts them.
                         items:
                           maxLength: 256
                           minLength: 1
@@ -2093,9 +2126,14 @@ spec:
                     - mode
                     type: object
                     x-kubernetes-validations:
-                    - message: roles must be set if and only if access is Roles
-                      rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
-                        && size(self.roles) > 0)
+                    - message: the access Roles requires roles
+                      rule: '!has(self.access) || self.access != ''Roles'' || (has(self.roles)
+                        && size(self.roles) > 0)'
+                    - message: roles require the access Roles, or the access Public
+                        with signInPaths
+                      rule: '!has(self.roles) || size(self.roles) == 0 || (has(self.access)
+                        && (self.access == ''Roles'' || (self.access == ''Public''
+                        && has(self.signInPaths) && size(self.signInPaths) > 0)))'
                     - message: passwords require the mode Isolated
                       rule: self.mode == 'Isolated' || !has(self.passwords) || !self.passwords
                     - message: access, publicPaths and peers require the mode Isolated
@@ -2134,9 +2172,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       groups:
-                        description: Groups limits the user's groups and roles that
-                          the addon learns to these and Roles. A final * matches any
-                          text.
+                        description: |-
+                          Groups limits the user's groups and roles that the addon learns to these and Roles. A final * matches any text. It does
+                          not limit who may use the addon, so Access must be set when Groups is first set.
                         items:
                           maxLength: 256
                           minLength: 1
@@ -2212,8 +2250,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       roles:
-                        description: Roles are the roles or groups, as in the token's
-                          role claim, of which a user needs one.
+                        description: |-
+                          Roles are the roles or groups, as in the token's role claim, of which a user needs one. With the access Public, they
+                          guard SignInPaths: deployed roles then stay in force if the field is omitted, and an empty list lifts them.
                         items:
                           maxLength: 256
                           minLength: 1
@@ -2241,9 +2280,14 @@ spec:
                     - mode
                     type: object
                     x-kubernetes-validations:
-                    - message: roles must be set if and only if access is Roles
-                      rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
-                        && size(self.roles) > 0)
+                    - message: the access Roles requires roles
+                      rule: '!has(self.access) || self.access != ''Roles'' || (has(self.roles)
+                        && size(self.roles) > 0)'
+                    - message: roles require the access Roles, or the access Public
+                        with signInPaths
+                      rule: '!has(self.roles) || size(self.roles) == 0 || (has(self.access)
+                        && (self.access == ''Roles'' || (self.access == ''Public''
+                        && has(self.signInPaths) && size(self.signInPaths) > 0)))'
                     - message: passwords require the mode Isolated
                       rule: self.mode == 'Isolated' || !has(self.passwords) || !self.passwords
                     - message: access, publicPaths and peers require the mode Isolated
@@ -2373,8 +2417,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   groups:
-                    description: Groups limits the user's groups and roles that the
-                      addon learns to these and Roles. A final * matches any text.
+                    description: |-
+                      Groups limits the user's groups and roles that the addon learns to these and Roles. A final * matches any text. It does
+                      not limit who may use the addon, so Access must be set when Groups is first set.
                     items:
                       maxLength: 256
                       minLength: 1
@@ -2437,6 +2482,11 @@ spec:
                     maxItems: 32
                     type: array
                     x-kubernetes-list-type: atomic
+                  public:
+                    description: |-
+                      Public is set only in an addon's status.route, for a public addon with roles, whose access is stored as Roles there.
+                      An earlier release ignores the roles of a public addon, and would admit every user to its sign-in paths.
+                    type: boolean
                   publicPaths:
                     description: PublicPaths need no sign-in, and neither do the paths
                       below them. Use them for the application's own API clients.
@@ -2448,8 +2498,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   roles:
-                    description: Roles are the roles or groups, as in the token's
-                      role claim, of which a user needs one.
+                    description: |-
+                      Roles are the roles or groups, as in the token's role claim, of which a user needs one. With the access Public, they
+                      guard SignInPaths: deployed roles then stay in force if the field is omitted, and an empty list lifts them.
                     items:
                       maxLength: 256
                       minLength: 1
@@ -2479,9 +2530,14 @@ spec:
                 - mode
                 type: object
                 x-kubernetes-validations:
-                - message: roles must be set if and only if access is Roles
-                  rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
-                    && size(self.roles) > 0)
+                - message: the access Roles requires roles
+                  rule: '!has(self.access) || self.access != ''Roles'' || (has(self.roles)
+                    && size(self.roles) > 0)'
+                - message: roles require the access Roles, or the access Public with
+                    signInPaths
+                  rule: '!has(self.roles) || size(self.roles) == 0 || (has(self.access)
+                    && (self.access == ''Roles'' || (self.access == ''Public'' &&
+                    has(self.signInPaths) && size(self.signInPaths) > 0)))'
                 - message: passwords require the mode Isolated
                   rule: self.mode == 'Isolated' || !has(self.passwords) || !self.passwords
                 - message: access, publicPaths and peers require the mode Isolated

@@ -9,7 +9,7 @@ kind: CustomResourceDefinition
 metadata:
   name: {{ $plural }}.dex.coreos.com
   annotations:
-    helm.sh/resource-policy: keep
+    {{- include "zae.keep" . | nindent 4 }}
 spec:
   group: dex.coreos.com
   scope: Namespaced

@@ -10,7 +10,7 @@ kind: Namespace
 metadata:
   name: {{ $ns }}
   annotations:
-    helm.sh/resource-policy: keep
+    {{- include "zae.keep" . | nindent 4 }}
 ---
 {{- end }}
 {{- $role := .Values.services.clusterRole | default "cluster-admin" }}

@@ -3,7 +3,9 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
     controller-gen.kubebuilder.io/version: v0.23.0
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: redisinstances.services.zaentrum.io
 spec:
   group: services.zaentrum.io
@@ -922,6 +924,11 @@ spec:
                 required:
                 - archive
                 type: object
+              takeBackPending:
+                description: |-
+                  TakeBackPending is true until the service has been Ready on the data that it took back. Until then, deleting the
+                  resource keeps that data again, unless the deletion is confirmed.
+                type: boolean
               takenBack:
                 description: TakenBack is true if the service has taken over the datastore
                   and consumers of a pruned service of the same name.

@@ -4,6 +4,7 @@ kind: Namespace
 metadata:
   name: {{ .Values.configNamespace.name | quote }}
   {{- include "vault.keep" . | nindent 2 }}
+    kustomize.toolkit.fluxcd.io/prune: disabled
 {{- end }}
 ---
 # vault-config-operator logs in to Vault as this ServiceAccount, also to remove grants after an uninstall.
