@@ -80,7 +80,7 @@ func (c *cluster) startController() {
 	c.Cleanup(func() { check(c, <-done) })
 }
 
-// apply applies YAML documents as an admin. Unknown fields are errors.
+// apply applies YAML documents as an admin with kubectl. Unknown fields are errors.
 func (c *cluster) apply(text string) {
 	c.Helper()
 	objects, err := template.DecodeFile("test", []byte(text))
@@ -88,7 +88,7 @@ func (c *cluster) apply(text string) {
 	for _, o := range objects {
 		u := o.Unstructured()
 		u.SetNamespace(cmp.Or(u.GetNamespace(), home))
-		check(c, c.admin.Apply(c.Context(), client.ApplyConfigurationFromUnstructured(u), client.FieldOwner("test"), client.ForceOwnership))
+		check(c, c.admin.Apply(c.Context(), client.ApplyConfigurationFromUnstructured(u), client.FieldOwner("kubectl"), client.ForceOwnership))
 	}
 }
 

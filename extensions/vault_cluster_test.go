@@ -64,6 +64,9 @@ func (c vaultCluster) install(values string) {
 func (c vaultCluster) uninstall() {
 	c.Helper()
 	if c.useHelm {
+		root := vaultRef(templatesv1.GroupVersion.String(), templatesv1.KindTemplateInstance, home, vaultRelease)
+		optOut := []byte(`{"metadata": {"annotations": {"zaentrum.io/keep-data": "false"}}}`) // otherwise Helm's deletion is a prune
+		check(c, c.admin.Patch(c.Context(), root, client.RawPatch(types.MergePatchType, optOut)))
 		c.helm("uninstall", vaultRelease)
 	} else {
 		expect(c, c.zaeExtension("uninstall vault --yes"), "on cluster https://", "exit 0")

@@ -207,7 +207,7 @@ type AddonChart struct {
 	NeverHealthy bool `json:"neverHealthy,omitempty"`
 	// Set if the addon is installed and suspended, and its spec differs from the deployed revision.
 	Pending *PendingChange `json:"pending,omitempty"`
-	// The tool that applies the resource and will revert changes made elsewhere: Flux, Argo CD, Helm, kubectl or the
+	// The tool whose next apply can revert changes made elsewhere, such as Flux, Argo CD, Helm, kubectl or the
 	// name of another field manager.
 	ManagedBy string `json:"managedBy,omitempty"`
 	// A digest of the plan's content. Equal digests mean that a stored plan matches a previewed one.
@@ -223,7 +223,8 @@ type AddonChart struct {
 	// The objects that the chart no longer renders, PVCs first. They are deleted once the deployed revision is healthy,
 	// except for those in protectedClaims.
 	PendingPrune []v1alpha1.ObjectRef `json:"pendingPrune,omitempty"`
-	// The PVCs in pendingPrune that are kept, because no confirmed plan deletes them.
+	// The PVCs that the addon runs without: those in pendingPrune that no confirmed plan deletes, and the kept data of its
+	// name that it has not taken back.
 	ProtectedClaims []v1alpha1.ObjectRef `json:"protectedClaims,omitempty"`
 	// Names those PVCs, and how to use them again or delete them.
 	ProtectedClaimsNote string `json:"protectedClaimsNote,omitempty"`
@@ -408,7 +409,7 @@ type Addon struct {
 	DesiredVersion string `json:"desiredVersion,omitempty"`
 	// Set if the addon is installed and suspended, and its spec differs from the deployed revision.
 	Pending *PendingChange `json:"pending,omitempty"`
-	// The tool that applies the resource and will revert changes made elsewhere: Flux, Argo CD, Helm, kubectl or the
+	// The tool whose next apply can revert changes made elsewhere, such as Flux, Argo CD, Helm, kubectl or the
 	// name of another field manager.
 	ManagedBy string `json:"managedBy,omitempty"`
 	// Who can open the addon now, in words. Omitted until it is installed.

@@ -37,14 +37,6 @@ const (
 	PendingAdoption = "adoption"
 )
 
-// The values of ManagedBy.
-const (
-	ManagerFlux    = v1alpha1.Flux
-	ManagerArgoCD  = v1alpha1.ArgoCD
-	ManagerHelm    = "Helm"
-	ManagerKubectl = "kubectl"
-)
-
 // Rollback is the response to GET /api/portal/addon-charts/{name}/rollback.
 type Rollback struct {
 	Name string `json:"name"`

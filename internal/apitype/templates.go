@@ -57,7 +57,7 @@ type TemplateInstance struct {
 	DataToDelete []string `json:"dataToDelete,omitempty"`
 	// The end of the grace period for that data. Absent if the deletions need approval.
 	DeleteAfter *metav1.Time `json:"deleteAfter,omitempty"`
-	// Whether deleting this top-level instance orphans its data, because a GitOps tool manages it or it has the annotation
+	// Whether deleting this top-level instance orphans its data, because a tool that prunes manages it, or it has the annotation
 	// zaentrum.io/keep-data.
 	KeepsData bool `json:"keepsData,omitempty"`
 	// Whether withdrawn access may still work. The message names the objects.

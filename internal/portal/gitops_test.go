@@ -20,8 +20,8 @@ import (
 func TestReapply_RevertsAPIChanges(t *testing.T) {
 	t.Parallel()
 	for manager, flags := range map[string][]string{
-		apitype.ManagerKubectl: nil,
-		apitype.ManagerFlux:    {"--server-side", "--field-manager=kustomize-controller"},
+		v1alpha1.Kubectl: nil,
+		v1alpha1.Flux:    {"--server-side", "--field-manager=kustomize-controller"},
 	} {
 		t.Run(manager, func(t *testing.T) {
 			t.Parallel()

@@ -5,9 +5,11 @@ import (
 	"io"
 	"maps"
 	"net/http"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -32,7 +34,9 @@ func (b *fixture) createMarked(name string, annotations map[string]string) {
 
 func retentionAnnotations(a *v1alpha1.ZaentrumAddon) map[string]string {
 	annotations := maps.Clone(a.Annotations)
-	maps.DeleteFunc(annotations, func(key, _ string) bool { return !strings.HasPrefix(key, "zaentrum.io/keep-") })
+	maps.DeleteFunc(annotations, func(key, _ string) bool {
+		return !strings.HasPrefix(key, "zaentrum.io/keep-") && key != v1alpha1.AnnotationRemoval
+	})
 	return annotations
 }
 
@@ -151,11 +155,11 @@ func TestDelete_LostResponseKeepsTheAnnotation(t *testing.T) {
 
 	b.do(http.MethodDelete, chartPath("example"), nil)
 	if a := b.addon("example"); a.DeletionTimestamp == nil || a.KeepsData() {
-		t.Errorf("deleted at %v with the annotations %v, want keep-data to stay false", a.DeletionTimestamp, a.Annotations)
+		t.Errorf("deleted at %v with the annotations %v, want the choice to stay", a.DeletionTimestamp, a.Annotations)
 	}
 }
 
-// Even a brief "false" would let the operator delete the PVCs that the chart no longer renders.
+// A choice to delete that is never written needs no withdrawal.
 func TestDelete_RefusalWritesNothing(t *testing.T) {
 	t.Parallel()
 	b := newFixture(t)
@@ -171,5 +175,33 @@ func TestDelete_RefusalWritesNothing(t *testing.T) {
 	response := b.do(http.MethodDelete, chartPath("example"), nil)
 	if a := b.addon("example"); response.status == http.StatusOK || a.ResourceVersion != before {
 		t.Errorf("after %s, the addon has changed: %v", response, a.ObjectMeta)
+	}
+}
+
+func TestDelete_UnwithdrawnChoiceLiftsNoProtection(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	b.createMarked("example", nil)
+	var down atomic.Bool
+	b.transport.intercept(func(r *http.Request) *http.Response {
+		if down.Load() || isRealDeletion(r) {
+			down.Store(true)
+			return failure(http.StatusInternalServerError, metav1.StatusReasonInternalError)
+		}
+		return nil
+	})
+
+	response := b.do(http.MethodDelete, chartPath("example"), nil)
+	a := b.addon("example")
+	if response.status == http.StatusOK || a.Annotations[v1alpha1.AnnotationRemoval] == "" {
+		t.Fatalf("after %s, the annotations are %v, want the choice", response, a.Annotations)
+	}
+	if a.Annotations[v1alpha1.AnnotationKeepData] != "" || !slices.Contains(a.Finalizers, v1alpha1.FinalizerValues) {
+		t.Errorf("the failed removal has left %v and the finalizers %q", a.Annotations, a.Finalizers)
+	}
+
+	a.DeletionTimestamp = &metav1.Time{Time: a.CreationTimestamp.Add(time.Hour)}
+	if !a.KeepsData() {
+		t.Errorf("a prune an hour later would delete the data: %v", a.Annotations)
 	}
 }

@@ -22,7 +22,7 @@ func (s *Server) removalRoutes() []route {
 			detail:  "Pass generation to fail if the addon was installed or changed since you read it.",
 			query: []parameter{
 				{"keepValues", "Set to true to keep the values Secrets and generated values. Defaults to false."},
-				{"keepData", "Set to true to keep the PVCs, which implies keepValues. Defaults to the addon's zaentrum.io/keep-data annotation, even if Flux or Argo CD manages the addon."},
+				{"keepData", "Set to true to keep the PVCs, which implies keepValues. Defaults to the addon's zaentrum.io/keep-data annotation, even if a tool such as Flux or Helm manages the addon."},
 				{"generation", "Only delete the addon if it is at this generation."},
 				{"uid", "Only delete the addon if it has this UID, from getRemoval. It makes the request safe to repeat."},
 			},

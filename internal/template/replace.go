@@ -8,12 +8,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // FieldManager is the field manager of the objects that the controller applies.
-const FieldManager = "zae-templates"
+const FieldManager = v1alpha1.TemplateFieldManager
 
 // Replaceable reports whether an object may be deleted and recreated to change an immutable field, which is the case if
 // that loses nothing. zae cannot know what a custom resource holds, so it needs the deletion policy Delete.

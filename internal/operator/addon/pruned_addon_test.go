@@ -188,6 +188,8 @@ func TestKeepData_Inheritance(t *testing.T) {
 			if got := h.waitPhase("db", v1alpha1.PhaseInstalling).Annotations[v1alpha1.AnnotationKeepData]; got != tc.want {
 				t.Errorf("keep-data is %q, want %q", got, tc.want)
 			}
+			h.rollout("db", 1, 1) // until then, the PVC would be kept in any case
+			h.waitPhase("db", v1alpha1.PhaseReady)
 			h.deleteDB()
 			if kept := h.exists(&corev1.PersistentVolumeClaim{}, "db-old"); kept != inherits {
 				t.Errorf("the PVC was kept: %t, want %t", kept, inherits)

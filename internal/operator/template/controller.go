@@ -8,7 +8,6 @@ import (
 	"errors"
 	"net"
 	"net/url"
-	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -89,21 +88,16 @@ func (c templateController) CacheOptions() cache.Options {
 	return o
 }
 
-// stripManagedFields keeps only the names of the GitOps tools among the field managers, which can be an instance's only mark.
+// stripManagedFields keeps only the entries that identify an instance's manager.
 func stripManagedFields(cached any) (any, error) {
 	o, ok := cached.(metav1.Object)
 	if !ok {
 		return cached, nil
 	}
 
-	var kept []metav1.ManagedFieldsEntry
-	for _, entry := range o.GetManagedFields() {
-		if v1alpha1.IsGitOpsManager(entry) {
-			kept = append(kept, metav1.ManagedFieldsEntry{Manager: entry.Manager})
-		}
-	}
-	if !slices.Equal(kept, o.GetManagedFields()) { // the transform can run again on an object that is already shared
-		o.SetManagedFields(kept)
+	// The transform can run again on an object that is already shared. Its entries then have no apiVersion.
+	if entries := o.GetManagedFields(); len(entries) > 0 && entries[0].APIVersion != "" {
+		o.SetManagedFields(v1alpha1.ManagerEntries(o))
 	}
 	return cached, nil
 }

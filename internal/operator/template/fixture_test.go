@@ -209,7 +209,7 @@ func (f *fixture) file(path string) string {
 	return string(data)
 }
 
-// apply applies YAML documents as an admin. $NS is the fixture's namespace, which is also the default.
+// apply applies YAML documents as an admin with kubectl. $NS is the fixture's namespace, which is also the default.
 func (f *fixture) apply(text string) {
 	f.Helper()
 	objects, err := template.DecodeFile("test", []byte(strings.ReplaceAll(text, "$NS", f.ns)))
@@ -218,7 +218,7 @@ func (f *fixture) apply(text string) {
 		u := o.Unstructured()
 		u.SetNamespace(cmp.Or(u.GetNamespace(), f.ns))
 		wait.For(f, func() error { // a new CRD takes a moment to be served
-			return f.admin.Apply(f.Context(), client.ApplyConfigurationFromUnstructured(u), client.FieldOwner("test"), client.ForceOwnership)
+			return f.admin.Apply(f.Context(), client.ApplyConfigurationFromUnstructured(u), client.FieldOwner("kubectl"), client.ForceOwnership)
 		})
 	}
 }

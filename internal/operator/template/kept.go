@@ -21,8 +21,8 @@ import (
 	"zaentrum.io/zae/internal/template/prune"
 )
 
-// A GitOps tool deletes a root instance whose file is merely missing from a commit. That teardown therefore orphans all data
-// and saves all keys, so that a revert finds them.
+// A tool such as Flux or Helm deletes a root instance whose file or value is merely missing. That teardown therefore orphans all
+// data and saves all keys, so that a revert finds them.
 
 // rootIsPruned reports whether the instance's root is deleted, and the data outlives it.
 func (p *pass) rootIsPruned(ctx context.Context) bool {

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/util/retry"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 )
 
@@ -21,7 +22,7 @@ func (r *Resource) DeclaredFields() []string {
 	_, spec := r.lastApplied()
 	declared := slices.Collect(maps.Keys(spec))
 	for _, e := range r.Object.GetManagedFields() {
-		if appliesSpec(e) {
+		if v1alpha1.AppliesSpec(e) {
 			for field := range object.Child(fieldSet(e), "f:spec") {
 				declared = append(declared, strings.TrimPrefix(field, "f:"))
 			}
@@ -77,7 +78,7 @@ func (r *Resource) updateLastApplied(fields []string) {
 // its other spec fields, so that an apply neither removes them nor conflicts with them.
 func (r *Resource) transferOwnership(fields []string) {
 	entries := r.Object.GetManagedFields()
-	to := slices.IndexFunc(entries, appliesSpec)
+	to := slices.IndexFunc(entries, v1alpha1.AppliesSpec)
 	if to < 0 {
 		// kubectl migrates this entry when a pipeline switches to server-side apply.
 		to = slices.IndexFunc(entries, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == "kubectl-client-side-apply" })

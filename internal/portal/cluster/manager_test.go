@@ -22,9 +22,9 @@ func TestManagedBy(t *testing.T) {
 		if err := json.Unmarshal([]byte("{"+metadata+"}"), &a.ObjectMeta); err != nil {
 			t.Fatal(err)
 		}
-		live := ManagedBy(&a)
-		if _, err := stripUnusedFields(&a); err != nil || live != want || ManagedBy(&a) != want {
-			t.Errorf("%s: got %q, cached %q, %v", metadata, live, ManagedBy(&a), err)
+		live := v1alpha1.ManagerOf(&a).Name
+		if _, err := stripUnusedFields(&a); err != nil || live != want || v1alpha1.ManagerOf(&a).Name != want {
+			t.Errorf("%s: got %q, cached %q, %v", metadata, live, v1alpha1.ManagerOf(&a).Name, err)
 		}
 	}
 }

@@ -15,6 +15,7 @@ import (
 	kjson "sigs.k8s.io/json"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
@@ -76,7 +77,7 @@ func (r *Resource) SetSpec(spec v1alpha1.ZaentrumAddonSpec) (bool, error) {
 
 	if old.Suspend != spec.Suspend {
 		fields["suspend"] = spec.Suspend
-		if !spec.Suspend && ManagedBy(r.Object) != "" {
+		if !spec.Suspend && v1alpha1.ManagerOf(r.Object).Name != "" {
 			fields["suspend"] = nil // remove the field, since the manager's file does not set it
 		}
 	}
@@ -95,7 +96,7 @@ func (r *Resource) SetSpec(spec v1alpha1.ZaentrumAddonSpec) (bool, error) {
 		}
 	}
 
-	if !old.Route.Equal(spec.Route) || !r.Addon.DesiredRoute().Equal(spec.Route.Inherit(r.Addon.DeployedRoute())) {
+	if !route.SameChoice(old.Route, spec.Route) || !r.Addon.DesiredRoute().Equal(spec.Route.Inherit(r.Addon.DeployedRoute())) {
 		fields["route"] = nil
 		if spec.Route != nil {
 			fields["route"] = spec.Route

@@ -7,6 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/kube/apply/object"
 )
@@ -31,7 +32,7 @@ func (r *Resource) Undeclared() []apitype.UndeclaredFields {
 // appliesFile reports whether an entry is a server-side apply of the addon's file. Another applier, which does not name
 // the chart, keeps its own fields.
 func appliesFile(e metav1.ManagedFieldsEntry) bool {
-	return appliesSpec(e) && object.Map(fieldSet(e)["f:spec"])["f:chart"] != nil
+	return v1alpha1.AppliesSpec(e) && object.Map(fieldSet(e)["f:spec"])["f:chart"] != nil
 }
 
 // addKeys adds the keys of tree that have a prefix to a tree of keys, without that prefix.

@@ -9,7 +9,11 @@ import (
 
 // KeepsData reports whether s is being deleted, and leaves its data for a later service of the same name.
 func KeepsData(s *servicesv1.Service) bool {
-	return s.DeletionTimestamp != nil && v1alpha1.DeletionKeepsData(s)
+	if s.DeletionTimestamp == nil {
+		return false
+	}
+	deletes := v1alpha1.RemovalDeletesData(s) || s.Annotations[v1alpha1.AnnotationKeepData] == "false"
+	return v1alpha1.DeletionKeepsData(s) || (ReturnsKeptData(s) && !deletes)
 }
 
 // IsKept reports whether an orphan outlives its service with zae's marks. Besides data, that is whatever the consumers
@@ -19,10 +23,12 @@ func IsKept(s *servicesv1.Service, o servicesv1.ObjectReference) bool {
 	return needed && KeepsData(s) && !HandsOver(s, o)
 }
 
-// LooksPrunedOnDeletion reports whether the controller would take the deletion of s for a prune, unless it is first
-// annotated as confirmed. A confirmation does not override keep-data "true".
-func LooksPrunedOnDeletion(s *servicesv1.Service) bool {
-	return v1alpha1.MayBePruned(s) && s.Annotations[v1alpha1.AnnotationKeepData] != "true"
+// RemovalChoice returns what a deletion with zae does with the data of s. It does not override keep-data "true".
+func RemovalChoice(s *servicesv1.Service) v1alpha1.Choice {
+	if v1alpha1.AsksToKeepData(s) {
+		return v1alpha1.ChoiceKeep
+	}
+	return v1alpha1.ChoiceDelete
 }
 
 // confirmedDeletion returns a copy of s as the controller sees it once the user has deleted it with zae.
@@ -30,9 +36,9 @@ func confirmedDeletion(s *servicesv1.Service) servicesv1.Service {
 	confirmed := *s
 	confirmed.ObjectMeta = *s.ObjectMeta.DeepCopy()
 	confirmed.DeletionTimestamp = &metav1.Time{}
-	if LooksPrunedOnDeletion(s) {
-		metav1.SetMetaDataAnnotation(&confirmed.ObjectMeta, v1alpha1.AnnotationKeepData, "false")
-	}
+
+	choice := v1alpha1.RemovalChoice{UID: s.UID, Data: RemovalChoice(s)}
+	metav1.SetMetaDataAnnotation(&confirmed.ObjectMeta, v1alpha1.AnnotationRemoval, choice.String())
 	return confirmed
 }
 

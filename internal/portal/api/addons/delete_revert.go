@@ -27,6 +27,16 @@ func changedAnnotations(r *cluster.Resource) annotationChanges {
 	return changes
 }
 
+// add records the changes of a later attempt, which may have replaced those of an earlier one.
+func (c annotationChanges) add(later annotationChanges) {
+	for key, change := range later {
+		if earlier, ok := c[key]; ok && earlier.after == change.before {
+			change.before = earlier.before
+		}
+		c[key] = change
+	}
+}
+
 // revert restores each annotation that nothing else has changed since, and reports whether there was one.
 func (c annotationChanges) revert(r *cluster.Resource) (reverted bool) {
 	for key, change := range c {
@@ -56,7 +66,7 @@ func (s *Service) revertAnnotations(ctx context.Context, name string, uid types.
 		return s.Cluster.Save(ctx, r)
 	})
 	if err != nil && fault.CodeOf(err) != fault.NotFound {
-		s.Cluster.Log.WarnContext(ctx, "a failed removal may have changed the annotations keep-data and keep-values",
+		s.Cluster.Log.WarnContext(ctx, "a failed removal may have changed the annotations removal, keep-data and keep-values",
 			telemetry.KeyAddon, name, "reason", cluster.Fault(err, "restore the annotations").Error())
 	}
 }

@@ -11,7 +11,6 @@ import (
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/imageref"
-	"zaentrum.io/zae/internal/portal/cluster"
 )
 
 // appVersion returns the version of the deployed application, or "".
@@ -31,7 +30,7 @@ func (s *Service) imageUpdates(ctx context.Context, all []*v1alpha1.ZaentrumAddo
 	for _, a := range all {
 		if history := a.Status.History; len(history) > 0 {
 			_, tagInput := plan.ImageInputs(cmp.Or(a.Status.Plan, &v1alpha1.Plan{}).Chart.Annotations)
-			updates = append(updates, apitype.ImageUpdate{Name: a.Name, Image: history[0].AppImage, TagInput: tagInput, ManagedBy: cluster.ManagedBy(a)})
+			updates = append(updates, apitype.ImageUpdate{Name: a.Name, Image: history[0].AppImage, TagInput: tagInput, ManagedBy: v1alpha1.ManagerOf(a).Name})
 		}
 	}
 	var checks errgroup.Group

@@ -15,7 +15,6 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/chart/registry"
-	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
@@ -201,7 +200,7 @@ func (l *VersionCache) IsUnverified(ctx context.Context, source v1alpha1.ChartSo
 
 // upgradeObstacle explains why only a command that names the addon may upgrade it, or returns "".
 func upgradeObstacle(a *v1alpha1.ZaentrumAddon) string {
-	if manager := cluster.ManagedBy(a); manager != "" {
+	if manager := v1alpha1.ManagerOf(a).Name; manager != "" {
 		return "the addon is managed by " + manager
 	}
 	if blocker := operation.Check(a, operation.Update); blocker != nil {
