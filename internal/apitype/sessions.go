@@ -8,6 +8,10 @@ const (
 	PathIdentity = "/api/portal/identity"
 )
 
+// HeaderSignedIn is the request header in which a client states when the sign-in behind a provider's token began, in Unix
+// seconds of the provider's clock. The server refuses the token if an admin has signed the user out since.
+const HeaderSignedIn = "Zae-Signed-In"
+
 // SessionRequest is the body of POST /api/portal/sessions. An addon's host passes these values to the settings page.
 type SessionRequest struct {
 	// The name of an isolated addon.

@@ -53,6 +53,8 @@ type Options struct {
 	Instance Instance
 	// Bearer returns the token for a call. Its errors are returned unchanged.
 	Bearer func(context.Context) (string, error)
+	// SignInTime optionally returns when the sign-in behind that token began, or the zero time.
+	SignInTime func(context.Context) time.Time
 	// Transport defaults to NewTransport.
 	Transport http.RoundTripper
 	// NewKey generates idempotency keys. They are random by default.
@@ -311,6 +313,11 @@ func (c *Client) prepare(ctx, limited context.Context, r request) (_ *http.Reque
 	req, err := c.build(limited, r, token)
 	if err != nil {
 		return nil, "", err
+	}
+	if token != "" && c.o.SignInTime != nil {
+		if at := c.o.SignInTime(ctx); !at.IsZero() {
+			req.Header.Set(apitype.HeaderSignedIn, strconv.FormatInt(at.Unix(), 10))
+		}
 	}
 	if c.o.Trace != nil {
 		if span := c.o.Trace(); span.Valid() {

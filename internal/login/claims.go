@@ -10,7 +10,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 )
 
-// Claims holds the unverified claims of an access token. Use them for display only.
+// Claims holds the unverified claims of an access token. They must not grant anything.
 type Claims struct {
 	Issuer  string
 	Subject string

@@ -38,6 +38,8 @@ type Session struct {
 	Expiry       time.Time `json:"expiry,omitzero"`   // of the access token; zero if unknown
 	Obtained     time.Time `json:"obtained,omitzero"` // when the access token was issued
 	SignedIn     time.Time `json:"signedIn"`
+	// FirstIssued is SignedIn by the provider's clock. It is set by the first refresh.
+	FirstIssued time.Time `json:"firstIssued,omitzero"`
 }
 
 // IssuedByServer reports whether the token is a sign-in of the zae server itself, which cannot be refreshed.

@@ -165,6 +165,7 @@ func (b TokenSource) refresh(ctx context.Context, instance string) (string, erro
 
 	next := b.NewSession(sess.Instance, sess.Issuer, sess.ClientID, token)
 	next.SignedIn, next.InKeyring, next.ClaimsFrom = sess.SignedIn, sess.InKeyring, sess.ClaimsFrom
+	next.FirstIssued = sess.signInTime()
 	if next.RefreshToken == "" {
 		next.RefreshToken = sess.RefreshToken // the issuer does not rotate refresh tokens
 	}

@@ -91,13 +91,13 @@ func runWhoami(ctx context.Context, a *cmdutil.App, o whoamiOptions) error {
 	}
 
 	who := identity{Instance: i.String()}
-	token, err := findToken(ctx, a, i, &who)
+	token, c, err := findToken(ctx, a, i, &who)
 	if err == nil {
 		a.Err.Redactor.Add(token)
 		who.setClaims(token)
 		var admin bool
-		if admin, err = verifyToken(ctx, a, i, token); err == nil {
-			who.addServerRoles(ctx, a.TokenClient(i, token))
+		if admin, err = verifyToken(ctx, c); err == nil {
+			who.addServerRoles(ctx, c)
 			who.Admin = new(admin && !who.Viewer) // a viewer can list addons too
 		}
 	}
@@ -115,16 +115,17 @@ func runWhoami(ctx context.Context, a *cmdutil.App, o whoamiOptions) error {
 	return verdict
 }
 
-// findToken returns the token and records its source in who.
-func findToken(ctx context.Context, a *cmdutil.App, i client.Instance, who *identity) (string, error) {
+// findToken returns the token and a client that sends it, and records its source in who.
+func findToken(ctx context.Context, a *cmdutil.App, i client.Instance, who *identity) (string, *client.Client, error) {
 	if token := a.Token(); token != "" {
 		who.Source = "ZAE_TOKEN"
-		return token, cmdutil.CheckEnvToken(token)
+		return token, a.TokenClient(i, token), cmdutil.CheckEnvToken(token)
 	}
 	b, err := a.Sessions()
 	if err != nil {
-		return "", err
+		return "", nil, err
 	}
+	b = b.WithCache()
 	token, err := cmdutil.SessionToken(ctx, b, i)
 	// Read the store afterwards: renewal may have deleted or moved the session.
 	if sess, ok, ferr := b.Store.Get(i.String()); ferr == nil && ok {
@@ -137,7 +138,7 @@ func findToken(ctx context.Context, a *cmdutil.App, i client.Instance, who *iden
 			who.Expires = &sess.Expiry
 		}
 	}
-	return token, err
+	return token, a.SessionClient(i, b, token), err
 }
 
 func (w *identity) setClaims(token string) {

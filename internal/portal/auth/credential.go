@@ -4,12 +4,15 @@ import (
 	"context"
 	"crypto/rand"
 	"net/http"
+	"strconv"
 	"strings"
 
 	"github.com/go-jose/go-jose/v4"
 	"github.com/zitadel/oidc/v3/pkg/oidc"
 
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/store"
 )
 
 // The prefixes of the bearer tokens that zae issues.
@@ -52,6 +55,9 @@ type Credential struct {
 	ProviderSession, CodeHash string
 	// Device describes the program that sent the token.
 	Device string
+	// SignedInAt is when the token's sign-in began according to that program, or 0. It is not verified, so it can only
+	// be a reason to refuse the token.
+	SignedInAt store.Seconds
 	// Secret is that of an API token or a sign-in.
 	Secret string
 	// Account is the ID of the owner of a session or a password.
@@ -90,7 +96,21 @@ func (a *Authenticator) read(ctx context.Context, r *http.Request) (p presented,
 		return p, err
 	}
 	p.Device = deviceOf(r.UserAgent())
+	p.SignedInAt = statedSignInTime(r.Header)
 	return p, nil
+}
+
+// statedSignInTime returns the value of apitype.HeaderSignedIn, or 0 if it is missing or invalid.
+func statedSignInTime(h http.Header) store.Seconds {
+	value := h.Get(apitype.HeaderSignedIn)
+	if value == "" {
+		return 0
+	}
+	seconds, err := strconv.ParseUint(value, 10, 40)
+	if err != nil {
+		return 0
+	}
+	return store.Seconds(seconds)
 }
 
 // Credential returns a request's credential for an addon, without consulting its account. It accepts what Identify does.

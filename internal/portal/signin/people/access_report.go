@@ -48,7 +48,10 @@ func (s *Service) accessReport(ctx context.Context, user store.User, why reason)
 		report.Ended = append(report.Ended, tokenLabel(token))
 	}
 
-	report.Remaining = remaining(held, why)
+	report.Remaining = remainingSecrets(held, why)
+	if why == signedOut && !held.HasPassword && !user.Blocked {
+		report.Remaining = append(report.Remaining, s.providerSession(held.ID))
+	}
 	knownToApplications := user.Name != "" || user.Assigned
 	if knownToApplications && why != accountUnblocked {
 		report.Remaining = append(report.Remaining, s.applicationKeys(ctx)...)
@@ -68,19 +71,26 @@ func (s *Service) accessReport(ctx context.Context, user store.User, why reason)
 	return report, nil
 }
 
-func remaining(held apitype.User, why reason) (all []string) {
-	if !why.revokesSecrets() {
-		if len(held.Passwords) > 0 {
-			all = append(all, fmt.Sprintf("%s for other clients: zae user revoke %s", display.Count(len(held.Passwords), "password"), held.ID))
-		}
-		for _, token := range held.Tokens {
-			all = append(all, fmt.Sprintf("API token %q: zae token revoke %s", token.Name, token.ID))
-		}
+func remainingSecrets(held apitype.User, why reason) (all []string) {
+	if why.revokesSecrets() {
+		return nil
 	}
-	if !held.HasPassword && !why.isLasting() {
-		all = append(all, "the session at the identity provider, if its tokens lack the claim auth_time")
+	if len(held.Passwords) > 0 {
+		all = append(all, fmt.Sprintf("%s for other clients: zae user revoke %s", display.Count(len(held.Passwords), "password"), held.ID))
+	}
+	for _, token := range held.Tokens {
+		all = append(all, fmt.Sprintf("API token %q: zae token revoke %s", token.Name, token.ID))
 	}
 	return all
+}
+
+// providerSession describes what a sign-out cannot end for a user whose password zae does not manage.
+func (s *Service) providerSession(userID string) string {
+	const session = "the session at the identity provider: this person can sign in again at once"
+	if s.Bundled() { // its refresh tokens are deleted
+		return session + ". To prevent that, block them: zae user block " + userID
+	}
+	return session + ", and with some providers a copied refresh token can still be used. To prevent both, block them: zae user block " + userID
 }
 
 // applicationKeys names the addons on which credentials that zae did not issue still work.

@@ -96,6 +96,11 @@ func (s *Service) admitToken(ctx context.Context, user *auth.Person, c auth.Cred
 	user.Expires = token.Expires
 	user.AuthenticatedAt = token.AuthenticatedAt
 
+	// Without auth_time, only the client knows that a refreshed token belongs to a sign-in that has ended.
+	if c.SignedInAt != 0 && store.MillisOf(c.SignedInAt.Time()) < user.Record.SignedOutAt {
+		return auth.ErrSignedOut
+	}
+
 	// The bundled Dex has no auth_time. It asks for the password before every code, and a refreshed token has no c_hash.
 	if user.HasPassword && c.CodeHash != "" {
 		user.AuthenticatedAt = store.SecondsOf(token.IssuedAt)

@@ -17,7 +17,8 @@ import (
 //     tokens.
 //   - A link to choose a password, in the same object: its use, a reset, a removal or a taken name. A block suspends it.
 //   - The provider's access or ID token, which the client holds: any reason, through SignedOutAt or the password's stamp.
-//   - The provider's refresh token: any reason. It is deleted at the bundled Dex, and otherwise refused by its auth_time.
+//   - The provider's refresh token: any reason. It is deleted at the bundled Dex, and otherwise refused by its auth_time,
+//     or by the sign-in time that zae's own clients send. Without either, only a block refuses it.
 //   - The CLI's sign-in (zaesi_), and the portal's cookie with the page's token (zaeck_), in the table credentials: any
 //     reason, signing out, or a change of password on another device.
 //   - An API token (zaetk_), in the table credentials: its revocation, or any reason except a sign-out.
