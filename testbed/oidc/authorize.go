@@ -1,9 +1,11 @@
 package oidc
 
 import (
+	"fmt"
 	"net/http"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -32,7 +34,7 @@ func (p *Provider) authorize(w http.ResponseWriter, r *http.Request) logEntry {
 		n.err = err
 		return p.page(w, http.StatusBadRequest, "Sign in", "The redirect URI is not allowed.", n)
 	}
-	user, remembered := p.rememberedUser(r, req)
+	user, authTime, remembered := p.rememberedUser(r, req)
 	if err := checkAuthorize(c, req, remembered); err != nil {
 		n.err = err
 		http.Redirect(w, r, p.redirectURL(req, url.Values{
@@ -44,23 +46,28 @@ func (p *Provider) authorize(w http.ResponseWriter, r *http.Request) logEntry {
 	defer p.mu.Unlock()
 	id, l := random(), &login{client: c, request: req}
 	if remembered {
-		return p.issueCode(w, r, l, user)
+		return p.issueCode(w, r, l, user, authTime)
 	}
 	p.logins[id] = l
 	http.Redirect(w, r, loginPath+"?"+url.Values{"id": {id}}.Encode(), http.StatusFound)
 	return n
 }
 
-// userCookie holds the browser's user with Options.SingleSignOn.
+// userCookie holds the browser's user, and when they authenticated, with Options.SingleSignOn.
 const userCookie = "provider-user"
 
-func (p *Provider) rememberedUser(r *http.Request, req *zoidc.AuthRequest) (User, bool) {
+func (p *Provider) rememberedUser(r *http.Request, req *zoidc.AuthRequest) (_ User, authTime time.Time, _ bool) {
 	cookie, err := r.Cookie(userCookie)
 	if err != nil || !p.o.SingleSignOn || slices.Contains(req.Prompt, zoidc.PromptLogin) {
-		return User{}, false
+		return User{}, time.Time{}, false
 	}
-	user, ok := p.users[cookie.Value]
-	return user, ok
+	when, name, _ := strings.Cut(cookie.Value, ".")
+	seconds, err := strconv.ParseInt(when, 10, 64)
+	if err != nil {
+		return User{}, time.Time{}, false
+	}
+	user, ok := p.users[name]
+	return user, time.Unix(seconds, 0), ok
 }
 
 func checkRedirect(c Client, uri string) error {
@@ -125,14 +132,15 @@ func (p *Provider) login(w http.ResponseWriter, r *http.Request) logEntry {
 		return p.page(w, http.StatusBadRequest, "Sign in", "The sign-in has expired or the user is unknown.", logEntry{err: errUserCode})
 	}
 	delete(p.logins, id)
+	now := p.o.Now()
 	if p.o.SingleSignOn {
-		http.SetCookie(w, &http.Cookie{Name: userCookie, Value: u.Name, Path: "/", HttpOnly: true})
+		http.SetCookie(w, &http.Cookie{Name: userCookie, Value: fmt.Sprintf("%d.%s", now.Unix(), u.Name), Path: "/", HttpOnly: true})
 	}
-	return p.issueCode(w, r, l, u)
+	return p.issueCode(w, r, l, u, now)
 }
 
 // issueCode returns the browser to the client. The caller holds p.mu.
-func (p *Provider) issueCode(w http.ResponseWriter, r *http.Request, l *login, u User) logEntry {
+func (p *Provider) issueCode(w http.ResponseWriter, r *http.Request, l *login, u User, authTime time.Time) logEntry {
 	n := logEntry{client: l.client.ID, user: u.Name}
 	c := random()
 	p.codes[c] = &code{
@@ -140,6 +148,7 @@ func (p *Provider) issueCode(w http.ResponseWriter, r *http.Request, l *login, u
 		redirect: l.request.RedirectURI,
 		expires:  p.o.Now().Add(codeLifetime),
 	}
+	p.codes[c].session.authTime = authTime
 	if l.request.CodeChallenge != "" {
 		p.codes[c].challenge = &zoidc.CodeChallenge{Challenge: l.request.CodeChallenge, Method: l.request.CodeChallengeMethod}
 	}

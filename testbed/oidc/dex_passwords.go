@@ -129,7 +129,7 @@ func (d fakeDex) signIn(w http.ResponseWriter, r *http.Request) logEntry {
 		return d.page(w, http.StatusBadRequest, "Bad Request", "Requested resource does not exist.", logEntry{})
 	}
 	delete(d.logins, r.FormValue("id"))
-	return d.issueCode(w, r, pending, found.user())
+	return d.issueCode(w, r, pending, found.user(), d.o.Now())
 }
 
 // token prefixes each refresh token with the name of its object, of which a user has one per client.

@@ -145,6 +145,9 @@ func (p *Provider) discovery(w http.ResponseWriter, r *http.Request) logEntry {
 	if p.o.Dex != nil {
 		doc.RevocationEndpoint, doc.EndSessionEndpoint = "", ""
 	}
+	if p.o.NoLogout {
+		doc.EndSessionEndpoint = ""
+	}
 	writeJSON(w, http.StatusOK, doc)
 	return logEntry{}
 }

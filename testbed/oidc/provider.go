@@ -57,6 +57,8 @@ type Options struct {
 	EndSessionOnReuse bool
 	// SingleSignOn remembers a browser's user until they sign out. Otherwise each authorization shows the login page.
 	SingleSignOn bool
+	// NoLogout omits the logout endpoint from discovery, so that a browser stays signed in to the provider.
+	NoLogout bool
 	// Dex, if set, replaces Keycloak's behavior with that of Dex.
 	Dex *Dex
 	// Now defaults to time.Now.
