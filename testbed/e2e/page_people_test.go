@@ -29,6 +29,11 @@ type localAddon struct {
 // "late" finds its session ageing, because it reaches a replica whose sessions last 24 hours instead of 8.
 func newPeopleHarness(t *testing.T, appsDomain string, addons ...localAddon) *pageHarness {
 	t.Helper()
+	return newPeopleHarnessWith(t, oidc.Options{SingleSignOn: true}, appsDomain, addons...)
+}
+
+func newPeopleHarnessWith(t *testing.T, provider oidc.Options, appsDomain string, addons ...localAddon) *pageHarness {
+	t.Helper()
 	front := httptest.NewUnstartedServer(nil)
 	t.Cleanup(front.Close)
 	_, port, _ := net.SplitHostPort(front.Listener.Addr().String())
@@ -38,10 +43,10 @@ func newPeopleHarness(t *testing.T, appsDomain string, addons ...localAddon) *pa
 	for _, addon := range addons {
 		apiArgs = append(apiArgs, "--resolve", addon.name+"="+addon.start(t, "http://"+addon.name+"."+domain))
 	}
-	users := append(oidc.DefaultUsers(), oidc.User{Name: "sam", Subject: "1"}, oidc.User{Name: "samuel", Subject: "1"},
+	provider.Users = append(oidc.DefaultUsers(), oidc.User{Name: "sam", Subject: "1"}, oidc.User{Name: "samuel", Subject: "1"},
 		oidc.User{Name: "second-sam", Username: "sam", Subject: "2"}, oidc.User{Name: "third-sam", Username: "Sam", Subject: "3"})
 	h := &pageHarness{ingress: &ingress{url: portal}}
-	h.oidcHarness = newOIDCHarnessWith(t, oidc.Options{SingleSignOn: true, Users: users}, options{
+	h.oidcHarness = newOIDCHarnessWith(t, provider, options{
 		first: true, timeout: 20 * time.Minute, operatorArgs: apps, apiArgs: apiArgs,
 	})
 	h.control = serveControl(h)

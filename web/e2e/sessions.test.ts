@@ -1,6 +1,7 @@
 // Signing in to an addon's host, renewing the session and signing out.
 import type { Page } from 'playwright-core'
 import { expect, test } from 'vitest'
+import type { User, UserSession } from '../src/api/types'
 import { openTile, originOf, signOutOfPortal, zae } from './addon-hosts'
 import { browserFixture, waitVisible, type Visitor } from './browser'
 import { testbed } from './testbed'
@@ -28,11 +29,24 @@ async function openInNewTab(v: Visitor, url: string): Promise<void> {
   expect(tab.url()).toBe(url)
 }
 
+async function sessions(): Promise<UserSession[]> {
+  return (JSON.parse(await zae('user', 'show', 'admin', '-o', 'json')) as User).sessions
+}
+
 async function hoursLeft(): Promise<number[]> {
-  const { sessions } = JSON.parse(await zae('user', 'show', 'admin', '-o', 'json')) as {
-    sessions: { expiresAt: string }[]
-  }
-  return sessions.map(({ expiresAt }) => Math.round((Date.parse(expiresAt) - Date.now()) / 3_600_000))
+  return (await sessions()).map(({ expiresAt }) => Math.round((Date.parse(expiresAt) - Date.now()) / 3_600_000))
+}
+
+/** Ends the sessions on addons, but not the sign-in to the portal. */
+async function endAddonSessions(): Promise<void> {
+  for (const { id } of await sessions()) await zae('user', 'sign-out', 'admin', '--session', id)
+}
+
+/** Signs in to the portal after an admin's sign-out. */
+async function signInAgain(v: Visitor): Promise<void> {
+  await v.go('/home')
+  await waitVisible(v.page.getByRole('dialog', { name: 'Your session has expired' }))
+  await v.signIn('admin', '/home')
 }
 
 test('a browser signs in, renews an ageing session and signs out', async () => {
@@ -71,6 +85,7 @@ test("a browser opens a tile as the portal's user, also with a service worker", 
   await zae('user', 'sign-out', 'admin')
   await v.page.goto(`${offline}/cached`)
   await shows(v.page, 'status 401')
+  await signInAgain(v)
   for (const addon of ['offline', 'pad']) {
     await v.go('/home')
     await openTile(v, addon)
@@ -92,7 +107,7 @@ test('a service worker cannot intercept an OpenID Connect sign-in', async () => 
   await v.signIn('admin', '/home')
   await openTile(v, 'offline')
   await v.page.waitForFunction(() => navigator.serviceWorker.controller !== null)
-  await zae('user', 'sign-out', 'admin')
+  await endAddonSessions()
   for (const state of ['without-session', 'with-session']) {
     const query = new URLSearchParams({
       client_id: 'offline',
@@ -136,6 +151,6 @@ test('tabs that open together each arrive at their URL', async () => {
   await v.signIn('admin', '/home')
   await waitVisible(v.heading('Home'))
   await Promise.all(Array.from({ length: 8 }, (_, i) => openInNewTab(v, `${pad}/tab/${i}`)))
-  await zae('user', 'sign-out', 'admin')
+  await endAddonSessions()
   await openInNewTab(v, `${pad}/long?${'a=%2F&'.repeat(1000)}#end`)
 })

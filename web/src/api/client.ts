@@ -73,6 +73,14 @@ export interface TokenSource {
   ended: () => void
   /** The provider's token, if `token` is not one. Shared addons accept no other. */
   providerToken?: () => Promise<string | undefined>
+  /** When the sign-in behind the provider's token began, in seconds of the provider's clock. */
+  signedInAt?: () => number | undefined
+}
+
+/** With the time of its sign-in, the server also refuses a token that was refreshed after an admin's sign-out. */
+export function credentialHeaders(token: string, signedInAt: number | undefined): Record<string, string> {
+  const headers = { Authorization: `Bearer ${token}` }
+  return signedInAt ? { ...headers, 'Zae-Signed-In': String(Math.floor(signedInAt)) } : headers
 }
 
 export interface Options {
@@ -379,7 +387,7 @@ export class Api {
     const headers: Record<string, string> = {
       Accept: 'application/json, application/problem+json',
       ...call.headers,
-      Authorization: `Bearer ${token}`,
+      ...credentialHeaders(token, this.bearer.signedInAt?.()),
     }
     headers['Zae-Shapes'] = 'native' // overrides serve-api --compat=platform
     const credentials = token.startsWith('zaeck_') ? 'same-origin' : 'omit' // see auth/lasting.ts

@@ -3,8 +3,6 @@
 import type { Me, NewSignIn } from '../api/types'
 
 export const lastingKey = 'zae.sign-in'
-/** Written and removed at once, to notify the other tabs. */
-export const signedOutKey = 'zae.signed-out'
 
 const timeoutMs = 20_000
 
@@ -35,7 +33,16 @@ export function storedLasting(): StoredLasting | undefined {
   }
 }
 
-function store(key: string, value: string | undefined) {
+/** Reads a value that the browser's tabs share. */
+export function readShared(key: string): string | undefined {
+  try {
+    return localStorage.getItem(key) ?? undefined
+  } catch {
+    return undefined // storage is disabled
+  }
+}
+
+export function writeShared(key: string, value: string | undefined) {
   try {
     if (value === undefined) localStorage.removeItem(key)
     else localStorage.setItem(key, value)
@@ -47,7 +54,7 @@ function store(key: string, value: string | undefined) {
 /** Exchanges a new token for a lasting sign-in. Without one, as for a connector's user, the tab uses the provider's tokens. */
 export async function startLasting(bearer: string, accessToken: string): Promise<Lasting | undefined> {
   const lasting = await exchange(bearer, accessToken).catch(() => undefined)
-  store(lastingKey, lasting && JSON.stringify(lasting, ['sub', 'userName', 'expiresAt']))
+  writeShared(lastingKey, lasting && JSON.stringify(lasting, ['sub', 'userName', 'expiresAt']))
   return lasting
 }
 
@@ -64,11 +71,4 @@ async function exchange(bearer: string, accessToken: string): Promise<Lasting | 
     body: JSON.stringify({ cookie: true, accessToken }),
   })
   return response.ok ? { ...((await response.json()) as NewSignIn), sub: me.subject, userName: me.username } : undefined
-}
-
-/** Signs out the browser's other tabs, with any provider. */
-export function announceSignOut() {
-  store(signedOutKey, '1')
-  store(signedOutKey, undefined)
-  store(lastingKey, undefined)
 }

@@ -3,6 +3,7 @@ import {
   UserManager,
   WebStorageStateStore,
   type INavigator,
+  type SigninRedirectArgs,
   type User,
   type UserManagerSettings,
 } from 'oidc-client-ts'
@@ -53,7 +54,7 @@ export class NewTabSignIn {
   }
 
   /** Must be called from a click handler, or the browser blocks the tab. */
-  async open(): Promise<'open' | 'blocked' | 'failed'> {
+  async open(request: SigninRedirectArgs): Promise<'open' | 'blocked' | 'failed'> {
     if (typeof BroadcastChannel === 'undefined') return 'blocked'
     const tab = window.open('about:blank', '_blank')
     if (!tab) return 'blocked'
@@ -64,7 +65,7 @@ export class NewTabSignIn {
       this.channel.onmessage = (e) => void this.onMessage(e.data as Message)
     }
     try {
-      await this.manager.signinRedirect()
+      await this.manager.signinRedirect(request)
       return 'open'
     } catch {
       return 'failed'

@@ -3,25 +3,26 @@ import {
   InMemoryWebStorage,
   UserManager,
   WebStorageStateStore,
+  type SigninRedirectArgs,
   type User,
   type UserManagerSettings,
 } from 'oidc-client-ts'
 import { NewTabSignIn, forwardResponse } from './new-tab'
-import type { TokenSource } from '../api/client'
+import { credentialHeaders, type TokenSource } from '../api/client'
 import { errorFromResponse, providerUnavailable } from '../api/problem'
 import { signedInAgain } from '../api/auth-events'
 import type { PageConfig } from '../api/types'
 import { currentAddress, pathOf, routeOf, type Route } from '../router'
+import { lastingKey, loadedLasting, startLasting, storedLasting, type Lasting, type StoredLasting } from './lasting'
 import {
   announceSignOut,
-  lastingKey,
-  loadedLasting,
+  clearLoginRequired,
+  isLoginRequired,
+  lastSignOut,
+  requireLogin,
   signedOutKey,
-  startLasting,
-  storedLasting,
-  type Lasting,
-  type StoredLasting,
-} from './lasting'
+  SignInRecord,
+} from './sign-in-record'
 import { TabLock } from './tab-lock'
 
 export type AuthState =
@@ -63,6 +64,11 @@ const consolePrefix = '/portal/app/'
 function redirectState(path: string): RedirectState {
   const { page } = routeOf(path)
   return { path: page === 'signed-in' || page === 'signed-out' ? pathOf({ page: 'list' }) : path }
+}
+
+/** Makes the provider authenticate the user again. With max_age, it must state when it did. */
+function forcedLogin(path: string): SigninRedirectArgs {
+  return { state: { ...redirectState(path), forced: true }, prompt: 'login', max_age: 0 }
 }
 
 /** Tokens are refreshed this long before they expire. */
@@ -110,6 +116,9 @@ export class Session implements TokenSource {
   private readonly newTab: NewTabSignIn
   private readonly store = storage()
   private readonly tab = new TabLock(this.store)
+  private readonly record = new SignInRecord(this.store)
+  /** The browser's last sign-out when this page was loaded or signed in. */
+  private knownSignOut = lastSignOut()
   /** The provider itself ended the session, as opposed to the API rejecting a token. */
   private endedByProvider = false
   /** Set between pagehide and pageshow. */
@@ -165,6 +174,13 @@ export class Session implements TokenSource {
   async start(href: string = window.location.href): Promise<string | undefined> {
     window.addEventListener('pagehide', this.onPageHide)
     window.addEventListener('pageshow', this.onPageShow)
+    document.addEventListener('visibilitychange', this.checkSignOut)
+    const path = await this.restoreOrComplete(href)
+    this.checkSignOut()
+    return path
+  }
+
+  private async restoreOrComplete(href: string): Promise<string | undefined> {
     const route = routeOf(new URL(href).pathname)
     if (route.page === 'signed-out') {
       await this.forget()
@@ -179,6 +195,7 @@ export class Session implements TokenSource {
         await this.forceLogin(url.pathname + url.search + url.hash)
         return undefined
       }
+      await this.discardSignedOutTokens()
       if (this.config.bundled && (await this.restoreLasting())) return undefined
       const user = await this.manager.getUser()
       if (user && (!user.expired || user.refresh_token)) {
@@ -214,8 +231,14 @@ export class Session implements TokenSource {
     return undefined
   }
 
+  private async discardSignedOutTokens() {
+    const user = await this.manager.getUser()
+    if (user && !this.record.resume(user)) await this.forget()
+  }
+
   private async completeSignIn(href: string): Promise<string | undefined> {
     const user = await this.manager.signinRedirectCallback(href)
+    this.beginSignIn(user)
     await this.tab.assignNewId()
     const { path = '', quiet, forced } = (user.state ?? {}) as Partial<RedirectState>
     const refusal = await this.testToken(this.bearer(user))
@@ -239,17 +262,23 @@ export class Session implements TokenSource {
     return routeOf(path).page === 'not-found' ? pathOf({ page: 'list' }) : path
   }
 
-  /** Makes the provider authenticate the user again. With max_age, it must state when it did. */
+  private beginSignIn(user: User) {
+    const { forced = false } = (user.state ?? {}) as Partial<RedirectState>
+    this.record.begin(user, forced)
+    this.knownSignOut = lastSignOut()
+  }
+
   private forceLogin(path: string): Promise<void> {
-    return this.manager.signinRedirect({
-      state: { ...redirectState(path), forced: true },
-      prompt: 'login',
-      max_age: 0,
-      redirectMethod: 'replace',
-    })
+    return this.manager.signinRedirect({ ...forcedLogin(path), redirectMethod: 'replace' })
+  }
+
+  /** After a sign-out, single sign-on must not let the user back in. */
+  private signInRequest(path: string): SigninRedirectArgs {
+    return isLoginRequired() ? forcedLogin(path) : { state: redirectState(path) }
   }
 
   private async adopt(user: User) {
+    clearLoginRequired()
     if (this.config.bundled) this.lasting = await startLasting(this.bearer(user), user.access_token)
     this.setUser(user)
   }
@@ -277,11 +306,19 @@ export class Session implements TokenSource {
     const { current } = this
     if (current.state !== 'in') return
     const lasting = key === lastingKey ? storedLasting() : undefined
-    if (key === signedOutKey) {
-      void this.forget()
-      this.setState({ state: 'out', why: 'left' })
-    } else if (lasting?.sub === current.sub) void this.followSignIn(lasting)
+    if (key === signedOutKey) this.followSignOut()
+    else if (lasting?.sub === current.sub) void this.followSignIn(lasting)
     else if (lasting) this.resetAndReload()
+  }
+
+  private followSignOut() {
+    void this.forget()
+    this.setState({ state: 'out', why: 'left' })
+  }
+
+  /** Follows a sign-out that this tab missed while it was starting or suspended. onPageShow handles a cached page. */
+  private readonly checkSignOut = () => {
+    if (this.current.state === 'in' && !this.unloading && this.knownSignOut !== lastSignOut()) this.followSignOut()
   }
 
   /** The user has signed in again. This tab's token stays valid, unless the previous sign-in had already ended. */
@@ -329,7 +366,7 @@ export class Session implements TokenSource {
   /** Returns the server's reason if it refuses a token. */
   private async testToken(token: string): Promise<AuthState | undefined> {
     const res = await fetch('/api/portal/me', {
-      headers: { Authorization: `Bearer ${token}` },
+      headers: credentialHeaders(token, this.signedInAt()),
       signal: AbortSignal.timeout(providerTimeoutSeconds * 1000),
     }).catch(() => undefined)
     if (res?.status !== 401) return undefined
@@ -346,6 +383,7 @@ export class Session implements TokenSource {
     this.lasting = undefined
     this.newTab.close()
     this.tab.forget()
+    this.record.forget()
     this.store.removeItem(lastSilentKey)
     this.store.removeItem(consentKey)
     await this.manager.removeUser()
@@ -361,6 +399,7 @@ export class Session implements TokenSource {
       this.setPrompt({ asking: true, tab: 'failed' })
       return
     }
+    this.beginSignIn(user)
     void this.adopt(user).then(() => window.dispatchEvent(new Event(signedInAgain)))
   }
 
@@ -369,7 +408,7 @@ export class Session implements TokenSource {
   }
 
   signInWithNewTab = async () => {
-    this.setPrompt({ asking: true, tab: await this.newTab.open() })
+    this.setPrompt({ asking: true, tab: await this.newTab.open(this.signInRequest(currentAddress())) })
   }
 
   dismissPrompt = () => {
@@ -379,14 +418,18 @@ export class Session implements TokenSource {
   /** Redirects to the provider, which returns to `path`. */
   signIn = async (path: string = currentAddress()) => {
     try {
-      await this.manager.signinRedirect({ state: redirectState(path) })
+      await this.manager.signinRedirect(this.signInRequest(path))
     } catch (err) {
       this.setState(failure(err))
     }
   }
 
   /** Like signIn, but the provider may not ask the user anything. */
-  signInWithoutPrompt = () => this.signInSilently(currentAddress(), { state: 'out', why: 'ended' })
+  signInWithoutPrompt = async () => {
+    const ended: AuthState = { state: 'out', why: 'ended' }
+    if (isLoginRequired()) this.setState(ended)
+    else await this.signInSilently(currentAddress(), ended)
+  }
 
   /** Clears the local session first, so that no further request uses it, then signs out at the provider. */
   signOut = async () => {
@@ -416,6 +459,7 @@ export class Session implements TokenSource {
     this.unloading = false
     if (!e.persisted) return
     const { current } = this
+    if (this.knownSignOut !== lastSignOut()) return this.resetAndReload()
     if (this.lasting && this.lasting.expiresAt !== storedLasting()?.expiresAt) return this.resetAndReload()
     if (current.state === 'in' && !this.user) return // it holds none of the provider's tokens
     if (current.state === 'in' && this.user?.access_token === this.storedToken()) {
@@ -458,6 +502,8 @@ export class Session implements TokenSource {
   }
 
   token = (): string | undefined => this.lasting?.token ?? this.freshToken()
+
+  signedInAt = (): number | undefined => this.record.signedInAt
 
   private freshToken(): string | undefined {
     if (!this.user || (this.secondsLeft(this.user) ?? Infinity) <= refreshMarginSeconds) return undefined
@@ -513,6 +559,8 @@ export class Session implements TokenSource {
   ended = () => {
     const { current } = this
     if (current.state !== 'in') return
+    const rejectedValidToken = this.user !== null && (this.secondsLeft(this.user) ?? Infinity) > 0
+    if (rejectedValidToken) requireLogin() // as after an admin's sign-out
     this.user = null
     this.lasting = undefined
     void this.manager.removeUser()

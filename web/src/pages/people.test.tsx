@@ -71,3 +71,21 @@ it.each([
   await click('Save')
   await waitFor(() => expect(written()).toMatchObject([{ roles }]))
 })
+
+it('confirms a block that follows a sign-out, if it deletes credentials', async () => {
+  const server = new FakeServer()
+  const passwords = [{ id: 'p', name: 'phone', addon: 'webdav', createdAt }]
+  server.always('GET /users', () =>
+    json({ users: [{ id: '1', subject: 'user', status: 'active', sessions: [], passwords }] }),
+  )
+  server.always('DELETE /users/1/sessions', () => json({ ended: 0, accessEnded: { remaining: ['1 password'] } }))
+  visit(server, { page: 'people' })
+  await click('Manage user')
+  await click('End all sign-ins')
+  await screen.findByRole('dialog', { name: 'user is signed out' })
+  await click('Block')
+  expect(await screen.findByText('Password phone for webdav')).toBeTruthy()
+  expect(server.writes()).toHaveLength(1)
+  await click('Block')
+  await waitFor(() => expect(server.writes().at(-1)?.at(-1)).toEqual({ blocked: true }))
+})

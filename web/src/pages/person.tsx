@@ -44,16 +44,16 @@ export function PersonDialog({
   const [name, setName] = useState(user.name ?? '')
   const [take, setTake] = useState(false)
   const [step, setStep] = useState<'reset' | 'roles' | 'remove' | 'block'>()
-  const [result, setResult] = useState<{ title: string; report: AccessEnded }>()
+  const [result, setResult] = useState<{ title: string; report: AccessEnded; offersBlock: boolean }>()
   const blocked = user.status === 'blocked'
   const removed = user.status === 'removed'
   const finish = () => {
     onClose()
     onChanged()
   }
-  const succeed = (text: string, report?: AccessEnded) => {
+  const succeed = (text: string, report?: AccessEnded, offersBlock = false) => {
     if (report && (report.ended ?? report.remaining)) {
-      setResult({ title: text, report })
+      setResult({ title: text, report, offersBlock })
       return
     }
     finish()
@@ -61,14 +61,37 @@ export function PersonDialog({
   }
   const change = (request: Promise<{ accessEnded?: AccessEnded }>, text: string) =>
     run(request, ({ accessEnded }) => succeed(text, accessEnded))
-  const signOut = () => change(api.endUserSessions(user.id), `${label} is signed out`)
+  const signOut = () =>
+    run(api.endUserSessions(user.id), ({ accessEnded }) => succeed(`${label} is signed out`, accessEnded, !blocked))
   const toggleBlock = () =>
     change(api.patchUser(user.id, { blocked: !blocked }), `${label} is ${blocked ? 'unblocked' : 'blocked'}`)
   const blockDeletesCredentials = !blocked && Boolean(user.tokens ?? user.passwords)
+  const confirmBlock = () => {
+    onChanged() // a sign-out may have come first
+    setResult(undefined)
+    setStep('block')
+  }
+  const blockButton = (
+    <Button
+      variant={blocked ? 'primary' : 'danger'}
+      disabledReason={busy}
+      onClick={blockDeletesCredentials ? confirmBlock : toggleBlock}
+    >
+      {blocked ? 'Unblock' : 'Block'}
+    </Button>
+  )
   if (result) {
     return (
-      <Dialog key="result" title={result.title} closeText="Done" onClose={finish}>
+      <Dialog
+        key={result.title}
+        title={result.title}
+        closeText="Done"
+        busy={busy}
+        onClose={finish}
+        actions={result.offersBlock ? blockButton : undefined}
+      >
         <AccessReport report={result.report} />
+        {error ? <ErrorNotice error={error} /> : null}
       </Dialog>
     )
   }
@@ -113,13 +136,7 @@ export function PersonDialog({
       <Button disabledReason={busy} onClick={signOut}>
         End all sign-ins
       </Button>
-      <Button
-        variant={blocked ? 'primary' : 'danger'}
-        disabledReason={busy}
-        onClick={blockDeletesCredentials ? () => setStep('block') : toggleBlock}
-      >
-        {blocked ? 'Unblock' : 'Block'}
-      </Button>
+      {blockButton}
     </>
   )
   return (
