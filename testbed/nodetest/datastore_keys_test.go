@@ -7,7 +7,7 @@ import (
 	"zaentrum.io/zae/testbed/internal/wait"
 )
 
-// sealedTemplate runs PostgreSQL's client with a database and a generated key.
+// sealedTemplate runs PostgreSQL's client with a database and a generated key, and a web server as the primary.
 const sealedTemplate = `apiVersion: v1
 kind: Secret
 metadata: {name: sealed}
@@ -16,7 +16,7 @@ stringData: {URI: {{ quote .Values.uri }}, KEY: {{ quote .Values.key }}}
 apiVersion: v1
 kind: Service
 metadata: {name: sealed}
-spec: {selector: {app: sealed}, ports: [{port: 80}]}
+spec: {selector: {app: sealed}, ports: [{port: 80, targetPort: 8080}]}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -30,6 +30,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - {name: app, image: {{ quote .Values.image }}, command: [sh, -c, sleep 3600], envFrom: [{secretRef: {name: sealed}}]}
+        - {name: web, image: "{{ .Values.registry }}/busybox:1", command: [httpd, -f, -p, "8080", -h, /etc]}
 `
 
 func TestDatastoreKeys_OpenTheRowsAfterAReinstall(t *testing.T) {
@@ -42,19 +43,19 @@ func TestDatastoreKeys_OpenTheRowsAfterAReinstall(t *testing.T) {
 		"Chart.yaml": {Data: []byte(`apiVersion: v2
 name: sealed
 version: 1.0.0
-annotations: {zaentrum.io/addon: "true", zaentrum.io/primary: sealed}
+annotations: {zaentrum.io/addon: "true", zaentrum.io/primary: sealed, zaentrum.io/manifest: "{}"}
 `)},
-		"values.yaml": {Data: []byte("image: " + h.get(cluster, ".status.image"))},
+		"values.yaml": {Data: []byte("image: " + h.get(cluster, ".status.image") + "\nregistry: " + h.Registry)},
 		"values.schema.json": {Data: []byte(`{"properties": {"uri": {"type": "string", "writeOnly": true},
   "key": {"type": "string", "writeOnly": true, "x-zaentrum-generate": "random-hex-32"}}}`)},
 		"templates/all.yaml": {Data: []byte(sealedTemplate)},
 	})
 	h.must(err)
 
-	add := "addon add " + chart + " --version 1.0.0 --no-delete-data --yes --wait"
-	remove := func() {
+	add := "addon add " + chart + " --version 1.0.0 --yes --wait"
+	remove := func(want ...string) {
 		t.Helper()
-		h.run(0, "addon remove sealed --yes", "for as long as the data of postgres/sealed exists")
+		h.run(0, "addon remove sealed --yes", want...)
 		wait.For(h, "the pods are deleted", func() error { return wait.Len(h.list("pod", "app=sealed"), 0) })
 		h.waitGone("secret/sealed", "deploy/sealed", "service/sealed")
 	}
@@ -70,13 +71,13 @@ annotations: {zaentrum.io/addon: "true", zaentrum.io/primary: sealed}
 	h.run(0, add+" --bind uri=postgres/sealed")
 	query("INSERT INTO notes VALUES (pgp_sym_encrypt('precious', '$KEY'))")
 	remove()
-	h.run(0, add)
+	h.run(0, add+" --no-delete-data")
 	if got := query("SELECT pgp_sym_decrypt(body, '$KEY') FROM notes"); got != "precious" {
 		t.Fatalf("after a reinstall, the application reads %q, want %q", got, "precious")
 	}
 
 	t.Log("nothing is left once the service is deleted too")
-	remove()
+	remove("for as long as the data of postgres/sealed exists")
 	wait.For(h, "the service is unused", func() error { return wait.Equal(h.get("postgresclusters/sealed", ".status.usedBy"), "") })
 	h.run(0, "service delete postgres/sealed --yes --wait")
 	h.waitGone(cluster, "pvc/sealed-1")
