@@ -151,9 +151,8 @@ components:
           description: Whether the registered manifest has a setup checklist.
           type: boolean
         managedBy:
-          description: 'The tool that applies the resource and will revert changes
-            made elsewhere: Flux, Argo CD, Helm, kubectl or the name of another field
-            manager.'
+          description: The tool whose next apply can revert changes made elsewhere,
+            such as Flux, Argo CD, Helm, kubectl or the name of another field manager.
           type: string
         message:
           description: Why the phase is PlanFailed, Degraded or Failed, or which fields
@@ -390,9 +389,8 @@ components:
         lastAppliedChart:
           $ref: '#/components/schemas/AppliedChart'
         managedBy:
-          description: 'The tool that applies the resource and will revert changes
-            made elsewhere: Flux, Argo CD, Helm, kubectl or the name of another field
-            manager.'
+          description: The tool whose next apply can revert changes made elsewhere,
+            such as Flux, Argo CD, Helm, kubectl or the name of another field manager.
           type: string
         message:
           type: string
@@ -457,8 +455,9 @@ components:
             $ref: '#/components/schemas/HealthProblem'
           type: array
         protectedClaims:
-          description: The PVCs in pendingPrune that are kept, because no confirmed
-            plan deletes them.
+          description: 'The PVCs that the addon runs without: those in pendingPrune
+            that no confirmed plan deletes, and the kept data of its name that it
+            has not taken back.'
           items:
             $ref: '#/components/schemas/ObjectRef'
           type: array
@@ -1972,7 +1971,9 @@ components:
         name:
           type: string
         spec:
-          description: The resource's spec. It must not set managed.overrides.
+          description: The resource's spec. It must not set managed.overrides. For
+            a pruned service, it is a JSON merge patch (RFC 7386) for the recorded
+            settings, unless it restores an archive or selects another mode.
           type: object
       required:
       - kind
@@ -2772,6 +2773,16 @@ components:
           description: Inputs lists the secret inputs that the last deployed revision
             read from a values Secret. It is empty for a Secret that only an earlier
             revision used.
+          items:
+            type: string
+          type: array
+        installed:
+          description: Installed is true if an addon of that name is installed again,
+            and does not use the object.
+          type: boolean
+        keptFor:
+          description: KeptFor names the datastores for which a Secret with generated
+            values stays. It is deleted with the last of them.
           items:
             type: string
           type: array
@@ -4181,6 +4192,10 @@ components:
         service:
           description: The service, as KIND/NAME.
           type: string
+        spec:
+          $ref: '#/components/schemas/ServiceSpec'
+          description: The recorded settings, from which a request to create the service
+            starts.
         usedBy:
           description: The addons and services that still connect to it.
           items:
@@ -4188,6 +4203,7 @@ components:
           type: array
       required:
       - service
+      - spec
       - advice
       - deleteCommands
       type: object
@@ -4333,7 +4349,7 @@ components:
           type: array
         keepData:
           description: 'Whether the addon has the annotation zaentrum.io/keep-data,
-            which makes keepData the default. The marks of Flux and Argo CD do not:
+            which makes keepData the default. The marks of a tool that prunes do not:
             they keep the data only if the resource is deleted without this API.'
           type: boolean
         keptAccess:
@@ -4341,12 +4357,25 @@ components:
             withValues (if keepValues or keepData is set) or withData (if keepData
             is set). Omitted if it does not.'
           type: string
+        keptPVCs:
+          description: The PVCs that were kept earlier, and that the addon does not
+            use. No removal deletes them.
+          items:
+            type: string
+          type: array
         keptSecrets:
-          description: The values Secrets that are never deleted, such as those kept
+          description: The values Secrets that no removal deletes, such as those kept
             from an earlier addon of the same name, even if they are no longer in
             use. They include the addon's own while a PVC exists that a restore created
-            as kept data. A new addon of this name inherits the values while one of
-            them exists.
+            as kept data, and the generated values if keysKeptFor is set. A new addon
+            of this name inherits the values while one of them exists.
+          items:
+            type: string
+          type: array
+        keysKeptFor:
+          description: The services, as KIND/NAME, for whose data the generated values
+            and random keys stay. Unless keepValues or keepData is set, they are deleted
+            with the last of those datastores.
           items:
             type: string
           type: array
@@ -4746,7 +4775,8 @@ components:
           type: array
         groups:
           description: Groups limits the user's groups and roles that the addon learns
-            to these and Roles. A final * matches any text.
+            to these and Roles. A final * matches any text. It does not limit who
+            may use the addon, so Access must be set when Groups is first set.
           items:
             type: string
           type: array
@@ -4783,8 +4813,10 @@ components:
             type: string
           type: array
         roles:
-          description: Roles are the roles or groups, as in the token's role claim,
-            of which a user needs one.
+          description: 'Roles are the roles or groups, as in the token''s role claim,
+            of which a user needs one. With the access Public, they guard SignInPaths:
+            deployed roles then stay in force if the field is omitted, and an empty
+            list lifts them.'
           items:
             type: string
           type: array
@@ -4822,7 +4854,8 @@ components:
           type: array
         groups:
           description: Groups limits the user's groups and roles that the addon learns
-            to these and Roles. A final * matches any text.
+            to these and Roles. A final * matches any text. It does not limit who
+            may use the addon, so Access must be set when Groups is first set.
           items:
             type: string
           type: array
@@ -4852,6 +4885,12 @@ components:
           items:
             $ref: '#/components/schemas/Peer'
           type: array
+        public:
+          description: Public is set only in an addon's status.route, for a public
+            addon with roles, whose access is stored as Roles there. An earlier release
+            ignores the roles of a public addon, and would admit every user to its
+            sign-in paths.
+          type: boolean
         publicPaths:
           description: PublicPaths need no sign-in, and neither do the paths below
             them. Use them for the application's own API clients.
@@ -4859,8 +4898,10 @@ components:
             type: string
           type: array
         roles:
-          description: Roles are the roles or groups, as in the token's role claim,
-            of which a user needs one.
+          description: 'Roles are the roles or groups, as in the token''s role claim,
+            of which a user needs one. With the access Public, they guard SignInPaths:
+            deployed roles then stay in force if the field is omitted, and an empty
+            list lifts them.'
           items:
             type: string
           type: array
@@ -5713,6 +5754,11 @@ components:
           type: string
         restore:
           $ref: '#/components/schemas/ServiceRestoreStatus'
+        takeBackPending:
+          description: TakeBackPending is true until the service has been Ready on
+            the data that it took back. Until then, deleting the resource keeps that
+            data again, unless the deletion is confirmed.
+          type: boolean
         takenBack:
           description: TakenBack is true if the service has taken over the datastore
             and consumers of a pruned service of the same name.
@@ -6152,7 +6198,7 @@ components:
           type: integer
         keepsData:
           description: Whether deleting this top-level instance orphans its data,
-            because a GitOps tool manages it or it has the annotation zaentrum.io/keep-data.
+            because a tool that prunes manages it, or it has the annotation zaentrum.io/keep-data.
           type: boolean
         message:
           type: string
@@ -10314,8 +10360,8 @@ paths:
         schema:
           type: string
       - description: Set to true to keep the PVCs, which implies keepValues. Defaults
-          to the addon's zaentrum.io/keep-data annotation, even if Flux or Argo CD
-          manages the addon.
+          to the addon's zaentrum.io/keep-data annotation, even if a tool such as
+          Flux or Helm manages the addon.
         in: query
         name: keepData
         schema:

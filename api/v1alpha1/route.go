@@ -15,7 +15,7 @@ const (
 	ChartAnnotationMode = "zaentrum.io/mode"
 	// ChartAnnotationAccess suggests an Access.
 	ChartAnnotationAccess = "zaentrum.io/access"
-	// ChartAnnotationRoles suggests the roles for AccessRoles, separated by commas.
+	// ChartAnnotationRoles suggests Route.Roles, separated by commas.
 	ChartAnnotationRoles = "zaentrum.io/roles"
 	// ChartAnnotationPublicPaths suggests public path prefixes, separated by commas.
 	ChartAnnotationPublicPaths = "zaentrum.io/public-paths"
@@ -32,7 +32,8 @@ const (
 	ChartAnnotationRedirectFetches = "zaentrum.io/redirect-fetches"
 	// ChartAnnotationSignInPaths suggests path prefixes that need a sign-in, separated by commas.
 	ChartAnnotationSignInPaths = "zaentrum.io/sign-in-paths"
-	// ChartAnnotationUserHeader suggests an additional header for the user's name.
+	// ChartAnnotationUserHeader names an additional header from which the application reads the user's name. Clients cannot
+	// set it, whatever the route says.
 	ChartAnnotationUserHeader = "zaentrum.io/user-header"
 )
 
@@ -66,7 +67,8 @@ const (
 
 // Route is how users and other pods reach an addon.
 //
-// +kubebuilder:validation:XValidation:rule="(has(self.access) && self.access == 'Roles') == (has(self.roles) && size(self.roles) > 0)",message="roles must be set if and only if access is Roles"
+// +kubebuilder:validation:XValidation:rule="!has(self.access) || self.access != 'Roles' || (has(self.roles) && size(self.roles) > 0)",message="the access Roles requires roles"
+// +kubebuilder:validation:XValidation:rule="!has(self.roles) || size(self.roles) == 0 || (has(self.access) && (self.access == 'Roles' || (self.access == 'Public' && has(self.signInPaths) && size(self.signInPaths) > 0)))",message="roles require the access Roles, or the access Public with signInPaths"
 // +kubebuilder:validation:XValidation:rule="self.mode == 'Isolated' || !has(self.passwords) || !self.passwords",message="passwords require the mode Isolated"
 // +kubebuilder:validation:XValidation:rule="self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths) || has(self.peers))",message="access, publicPaths and peers require the mode Isolated"
 // +kubebuilder:validation:XValidation:rule="self.mode == 'Isolated' || !(has(self.oidcCallbacks) || has(self.passThrough))",message="oidcCallbacks and passThrough require the mode Isolated"
@@ -80,13 +82,14 @@ type Route struct {
 	// +optional
 	Access Access `json:"access,omitempty"`
 
-	// Roles are the roles or groups, as in the token's role claim, of which a user needs one.
+	// Roles are the roles or groups, as in the token's role claim, of which a user needs one. With the access Public, they
+	// guard SignInPaths: deployed roles then stay in force if the field is omitted, and an empty list lifts them.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	// +kubebuilder:validation:items:MinLength=1
 	// +kubebuilder:validation:items:MaxLength=256
-	Roles []string `json:"roles,omitempty"`
+	Roles []string `json:"roles,omitzero"`
 
 	// PublicPaths need no sign-in, and neither do the paths below them. Use them for the application's own API clients.
 	// +optional
@@ -127,7 +130,8 @@ type Route struct {
 	// +kubebuilder:validation:Pattern=`^([Xx]-[A-Za-z0-9-]{1,62}|Remote-User)$`
 	UserHeader string `json:"userHeader,omitempty"`
 
-	// Groups limits the user's groups and roles that the addon learns to these and Roles. A final * matches any text.
+	// Groups limits the user's groups and roles that the addon learns to these and Roles. A final * matches any text. It does
+	// not limit who may use the addon, so Access must be set when Groups is first set.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
@@ -179,6 +183,33 @@ type RouteStatus struct {
 	// ClientSecretHash is the SHA-256 hash of the deployed OpenID Connect client's random secret.
 	// +optional
 	ClientSecretHash string `json:"clientSecretHash,omitempty"`
+
+	// Public is set only in an addon's status.route, for a public addon with roles, whose access is stored as Roles there.
+	// An earlier release ignores the roles of a public addon, and would admit every user to its sign-in paths.
+	// +optional
+	Public bool `json:"public,omitempty"`
+}
+
+// ForStatus returns the route, which may be nil, as an addon's status.route stores it.
+func (s *RouteStatus) ForStatus() *RouteStatus {
+	if s == nil || s.Access != AccessPublic || len(s.Roles) == 0 {
+		return s
+	}
+	stored := *s
+	stored.Access = AccessRoles
+	stored.Public = true
+	return &stored
+}
+
+// Effective is the inverse of ForStatus.
+func (s *RouteStatus) Effective() *RouteStatus {
+	if s == nil || !s.Public {
+		return s
+	}
+	effective := *s
+	effective.Access = AccessPublic
+	effective.Public = false
+	return &effective
 }
 
 // Isolated reports whether the route is set and has the mode RouteIsolated.
@@ -206,7 +237,7 @@ func (a *ZaentrumAddon) DeployedRoute() *Route {
 	if a.Status.Route == nil {
 		return nil
 	}
-	return &a.Status.Route.Route
+	return &a.Status.Route.Effective().Route
 }
 
 // restriction is a part of a route that stays in force when a spec omits it.
@@ -220,15 +251,6 @@ type restriction struct {
 
 var restrictions = []restriction{
 	{
-		inherit: func(r, previous *Route) {
-			if r.Access == "" && previous.Access == AccessRoles {
-				r.Access = previous.Access
-				r.Roles = previous.Roles
-			}
-		},
-		lift: func(r, _ *Route) { r.Access = cmp.Or(r.Access, AccessSignedIn) },
-	},
-	{
 		inherit: func(r, previous *Route) { r.UserHeader = cmp.Or(r.UserHeader, previous.UserHeader) },
 		lift: func(r, previous *Route) {
 			if previous.UserHeader != "" {
@@ -239,6 +261,32 @@ var restrictions = []restriction{
 	listRestriction(func(r *Route) *[]string { return &r.SignInPaths }),
 	listRestriction(func(r *Route) *[]string { return &r.OIDCCallbacks }),
 	listRestriction(func(r *Route) *[]string { return &r.Groups }),
+	{inherit: inheritRoles, lift: liftRoles}, // these depend on the sign-in paths above
+}
+
+func inheritRoles(r, previous *Route) {
+	if len(previous.Roles) == 0 {
+		return
+	}
+	switch {
+	case r.Access == "":
+		r.Access = AccessRoles
+		r.Roles = previous.Roles
+	case r.omitsSignInRoles():
+		r.Roles = previous.Roles
+	}
+}
+
+func liftRoles(r, previous *Route) {
+	r.Access = cmp.Or(r.Access, AccessSignedIn)
+	if r.omitsSignInRoles() && len(previous.Roles) > 0 {
+		r.Roles = []string{}
+	}
+}
+
+// omitsSignInRoles reports whether a public route has sign-in paths, and does not state who can open them.
+func (r *Route) omitsSignInRoles() bool {
+	return r.Access == AccessPublic && len(r.SignInPaths) > 0 && r.Roles == nil
 }
 
 // listRestriction describes a list that is inherited if it is nil, and lifted if it is empty.

@@ -12,6 +12,8 @@ func TestRoute_InheritAndOverride(t *testing.T) {
 	guarded := &Route{Mode: RouteIsolated, Access: AccessPublic, SignInPaths: []string{"/admin"}, UserHeader: "X-User", Groups: []string{"hr"}}
 	callbacks := &Route{Mode: RouteIsolated, OIDCCallbacks: []string{"/callback"}}
 	exposed := &Route{Mode: RouteIsolated, OIDCCallbacks: callbacks.OIDCCallbacks, PassThrough: true}
+	admin := &Route{Mode: RouteIsolated, Access: AccessPublic, SignInPaths: []string{"/admin"}}
+	adminForHR := &Route{Mode: RouteIsolated, Access: AccessPublic, SignInPaths: admin.SignInPaths, Roles: hr.Roles}
 	for _, tc := range []struct{ spec, previous, inherited, overridden *Route }{
 		{nil, nil, nil, nil},
 		{nil, shared, nil, nil},
@@ -26,6 +28,11 @@ func TestRoute_InheritAndOverride(t *testing.T) {
 		{isolated, exposed, callbacks, signedIn},
 		{shared, guarded, shared, shared},
 		{shared, hr, shared, shared},
+		{public, hr, public, public},
+		{admin, hr, adminForHR, admin},
+		{admin, adminForHR, adminForHR, admin},
+		{public, adminForHR, adminForHR, public},
+		{nil, adminForHR, &Route{Mode: RouteIsolated, Access: AccessRoles, Roles: hr.Roles, SignInPaths: admin.SignInPaths}, shared},
 	} {
 		if got := tc.spec.Inherit(tc.previous); !got.Equal(tc.inherited) {
 			t.Errorf("%v after %v is %v, want %v", tc.spec, tc.previous, got, tc.inherited)

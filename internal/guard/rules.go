@@ -90,12 +90,12 @@ func Rules() []Rule {
 		},
 		{
 			ID:      "chart-restriction",
-			Title:   "a new addon keeps its chart's restriction",
+			Title:   "no omission in the route widens access",
 			Level:   Refuse,
 			ZaeOnly: true,
 			Kinds:   route,
 			chart:   keptRestriction,
-			Why:     "A restriction that is misspelled, invalid or cannot be enforced would admit more people than the chart's author intends. So would an omitted route, if the chart declares its manifest or suggests part of a protected route. Another chart's kept data must not open to this chart's roles unless an admin chooses that.",
+			Why:     "A restriction that is misspelled, invalid or cannot be enforced would admit more people than the chart's author intends. So would an omitted route, if the chart declares its manifest or suggests part of a protected route. Another chart's kept data must not open to this chart's roles unless an admin chooses that, and groups without an access rule look like a restriction. The rule checks each chart that the addon has not deployed before, an addon that becomes isolated, and groups when they are first set.",
 			Fix:     "Choose the access with --role, --access or spec.route, or correct an invalid annotation. In a manifest without a route, write the one that the message names. If the installation has no domain, run zae install --set apps.domain=DOMAIN. Without one, only the shared mode (--mode shared, or mode: Shared) is possible, which opens the addon's pages to anyone.",
 		},
 		{

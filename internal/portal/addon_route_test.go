@@ -47,7 +47,7 @@ func TestRoute_Validation(t *testing.T) {
 		`{"mode":""}`:                                            "Isolated or Shared",
 		`{"mode":"Shared","access":"Public"}`:                    "require the mode Isolated",
 		`{"mode":"Isolated","access":"Staff"}`:                   "SignedIn, Roles or Public",
-		`{"mode":"Isolated","roles":["staff"]}`:                  "if and only if",
+		`{"mode":"Isolated","roles":["staff"]}`:                  "route.roles requires",
 		`{"mode":"Isolated","publicPaths":["/api","/a/../b"]}`:   "publicPaths[1]",
 		`{"mode":"Isolated","publicPaths":["/.zae"]}`:            "reserved",
 		`{"mode":"Isolated","peers":[{}]}`:                       "needs a namespace",

@@ -19,7 +19,6 @@ import (
 // routeFacts describes the request's route. It needs the platform's own values, before they are set for an isolated addon.
 func (r Request) routeFacts(platform map[string]any) guard.RouteFacts {
 	facts := guard.RouteFacts{Spec: r.Route, PortalHost: values.At[string](platform, "hostname"), Issuer: values.At[string](platform, "issuer")}
-	facts.Unreviewed = r.Unreviewed
 	if r.FailedInstall == nil {
 		facts.Kept = r.KeptRoute
 	}
@@ -79,6 +78,9 @@ func (r Request) plannedRoute(c *worker.Chart) *v1alpha1.Route {
 	planned := r.Route.DeepCopy()
 	planned.Access = suggested.Access
 	planned.Roles = suggested.Roles
+	if len(planned.Roles) > 0 { // public access is not inherited
+		planned.Access = v1alpha1.AccessRoles
+	}
 	if route.Widens(r.Route, planned) {
 		planned.Access = ""
 		planned.Roles = nil

@@ -21,7 +21,8 @@ func Describe(r *v1alpha1.Route) string {
 	}
 	text := "isolated, for " + DescribeAccess(r)
 	for _, s := range optionalSettings {
-		if value := s.Text(r); value != "" {
+		inAccess := s.Field == "signInPaths" && PartlyPublic(r)
+		if value := s.Text(r); value != "" && !inAccess {
 			text += ", " + s.Label + " " + value
 		}
 	}
@@ -33,14 +34,22 @@ func DescribeAccess(r *v1alpha1.Route) string {
 	if !r.Isolated() {
 		return SharedAccess
 	}
-	switch r.Access {
-	case v1alpha1.AccessPublic:
-		return "anyone, without sign-in"
-	case v1alpha1.AccessRoles:
-		return "users with the role " + describeRoles(r.Roles)
-	default:
+	if r.Access != v1alpha1.AccessPublic {
+		return DescribeAdmitted(r)
+	}
+	text := "anyone, without sign-in"
+	if PartlyPublic(r) {
+		text += "; at " + strings.Join(r.SignInPaths, " ") + ", " + DescribeAdmitted(r)
+	}
+	return text
+}
+
+// DescribeAdmitted describes who can open the paths of an isolated addon that need a sign-in.
+func DescribeAdmitted(r *v1alpha1.Route) string {
+	if len(r.Roles) == 0 {
 		return "any signed-in user"
 	}
+	return "users with the role " + describeRoles(r.Roles)
 }
 
 // describeRoles quotes a name with a comma, which would otherwise read as two roles.

@@ -19,6 +19,7 @@ func (f FailedInstall) Retry(suggested *v1alpha1.Route) *v1alpha1.Route {
 	if !next.Isolated() { // the admin may have asked for isolation
 		next = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessSignedIn}
 	}
+	suggestsPublic := next.Access == v1alpha1.AccessPublic
 	// A flag that repeats the suggested roles leaves no trace, so only other roles replace them.
 	if len(f.Route.Roles) > 0 && len(next.Roles) == 0 {
 		copyAccess(next, f.Route)
@@ -28,6 +29,9 @@ func (f FailedInstall) Retry(suggested *v1alpha1.Route) *v1alpha1.Route {
 		if restrictedByAdmin && s.widens(f.Route, next) {
 			s.copy(next, f.Route)
 		}
+	}
+	if next.Access == v1alpha1.AccessPublic && !suggestsPublic { // the attempt's roles stay, but its opening does not
+		next.Access = v1alpha1.AccessRoles
 	}
 	if !Chosen(next) { // see ForNewAddon
 		return next

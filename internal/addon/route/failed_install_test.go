@@ -72,3 +72,16 @@ func TestSettings_CopyEveryField(t *testing.T) {
 		}
 	})
 }
+
+func TestFailedInstall_RetryKeepsRolesButNotPublicAccess(t *testing.T) {
+	const guarded = "access: Public, signInPaths: [/admin], roles: [hr]"
+	attempt := FailedInstall{Route: parse(t, guarded), Suggested: parse(t, "access: SignedIn")}
+	for suggested, want := range map[string]string{
+		"access: SignedIn": "access: Roles, signInPaths: [/admin], roles: [hr]",
+		"access: Public":   guarded,
+	} {
+		if got := attempt.Retry(parse(t, suggested)); !got.Equal(parse(t, want)) {
+			t.Errorf("with the suggestion {%s}: got %+v, want {%s}", suggested, got, want)
+		}
+	}
+}

@@ -41,7 +41,7 @@ func randomRoute(t *testing.T, random *rand.Rand) *v1alpha1.Route {
 	fillRandomly(t, random, reflect.ValueOf(r).Elem())
 	r.Mode = v1alpha1.RouteIsolated
 	r.Access = []v1alpha1.Access{"", v1alpha1.AccessSignedIn, v1alpha1.AccessPublic}[random.IntN(3)]
-	if len(r.Roles) > 0 {
+	if len(r.Roles) > 0 && !PartlyPublic(r) {
 		r.Access = v1alpha1.AccessRoles
 	}
 	return r
@@ -54,7 +54,7 @@ func TestIntersect_WidensNoField(t *testing.T) {
 		older := randomRoute(t, random)
 		newer := randomRoute(t, random)
 		got := Intersect(older, newer)
-		validAccess := (got.Access == v1alpha1.AccessRoles) == (len(got.Roles) > 0)
+		validAccess := (got.Access == v1alpha1.AccessRoles) == (len(got.Roles) > 0) || PartlyPublic(got)
 		validMode := got.Isolated() || reflect.DeepEqual(got, &v1alpha1.Route{Mode: v1alpha1.RouteShared})
 		if !validAccess || !validMode || Widens(newer, got) {
 			t.Fatalf("the result is invalid, or widens the newer route:\nolder %+v\nnewer %+v\ngot   %+v", older, newer, got)
@@ -88,6 +88,8 @@ func TestIntersect_KeepsWhatBothAdmit(t *testing.T) {
 		"older roles":               {"access: Roles, roles: [a]", "access: SignedIn", "access: Roles, roles: [a]"},
 		"newer roles":               {"access: SignedIn", "access: Roles, roles: [a]", "access: Roles, roles: [a]"},
 		"a common role":             {"access: Roles, roles: [a, b]", "access: Roles, roles: [b, c]", "access: Roles, roles: [b]"},
+		"roles of a public addon":   {"access: Public, signInPaths: [/a], roles: [a]", "access: Public", "access: Public, signInPaths: [/a], roles: [a]"},
+		"those roles and a sign-in": {"access: Public, signInPaths: [/a], roles: [a]", "access: SignedIn", "access: Roles, roles: [a], signInPaths: [/a]"},
 		"passwords in both":         {"passwords: true", "passwords: true", "passwords: true"},
 		"passwords in one":          {"passwords: true", "passwords: false", ""},
 		"a common group":            {"groups: [a, b]", "groups: [b, c]", "groups: [b]"},

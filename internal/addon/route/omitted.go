@@ -12,20 +12,15 @@ type Omission struct {
 	Annotations map[string]string
 	// HasDomain is set if the installation has a domain for applications.
 	HasDomain bool
-	// Unreviewed is set if the addon is applied although it was never planned while suspended, as from a manifest.
-	Unreviewed bool
 }
 
-// Problem explains why the addon needs a route, and which one to set. Otherwise it returns "". The guardrails refuse a new
-// addon for it, and the list of problems names a deployed one.
+// Problem explains why the addon needs a route, and which one to set. Otherwise it returns "". The guardrails refuse a
+// chart for it that the addon has not deployed before, and the list of problems names a deployed one.
 func (o Omission) Problem() string {
-	// Without a domain, the shared mode is the only one, and a user who confirms the plan has read what it means.
-	accepted := !o.HasDomain && !o.Unreviewed
-
 	switch {
-	case Restricts(o.Annotations), unreadableRestriction(o.Annotations) != "":
+	case limitsAccess(o.Annotations):
 		return "the chart limits access, which needs the isolated mode; without a route, " + SharedAccess + "; " + o.fix()
-	case reliesOnSignIn(o.Annotations) && !accepted:
+	case reliesOnSignIn(o.Annotations):
 		return "the chart relies on zae's sign-in; without a route, " + SharedAccess + "; " + o.fix()
 	}
 	return ""
@@ -39,16 +34,25 @@ func (o Omission) fix() string {
 	return "set spec.route to " + Literal(ForNewAddon(o.Annotations)) + ", or to " + shared + " to accept that"
 }
 
-// reliesOnSignIn reports whether a chart declares its manifest or suggests a part of a protected route. Suggested alone
-// cannot decide that, because it isolates every chart by default. A chart that serves its manifest and suggests nothing
-// was written for the shared mode, and checks tokens itself.
+// NeedsOnlyAMode reports whether a chart needs a route, although it asks for no limit that the shared mode would drop.
+func NeedsOnlyAMode(annotations map[string]string) bool {
+	return reliesOnSignIn(annotations) && !limitsAccess(annotations)
+}
+
+func limitsAccess(annotations map[string]string) bool {
+	return Restricts(annotations) || unreadableRestriction(annotations) != ""
+}
+
+// reliesOnSignIn reports whether a chart declares its manifest, names a user header or suggests a part of a protected route.
+// Suggested alone cannot decide that, because it isolates every chart by default. A chart that serves its manifest and
+// suggests nothing was written for the shared mode, and checks tokens itself.
 func reliesOnSignIn(annotations map[string]string) bool {
 	suggested, _ := Suggested(annotations)
 	if !suggested.Isolated() || suggested.Access == v1alpha1.AccessPublic {
 		return false
 	}
 	for key := range annotations {
-		if key == v1alpha1.ChartAnnotationManifest || Annotations[key].Suggests() {
+		if key == v1alpha1.ChartAnnotationManifest || key == v1alpha1.ChartAnnotationUserHeader || Annotations[key].Suggests() {
 			return true
 		}
 	}

@@ -21,10 +21,10 @@ func annotationsOf(text string) map[string]string {
 }
 
 func TestOmission_Problem(t *testing.T) {
-	type refusals struct{ withDomain, unreviewed, reviewed bool }
-	never, application, always := refusals{}, refusals{true, true, false}, refusals{true, true, true}
+	type verdict struct{ refused, needsOnlyAMode bool }
+	never, application, always := verdict{}, verdict{true, true}, verdict{true, false}
 
-	for text, want := range map[string]refusals{
+	for text, want := range map[string]verdict{
 		"addon=true;primary=example;title=x;description=x;icon=x": never,
 		"manifest={};mode=shared":                                 never,
 		"manifest={};access=public":                               never,
@@ -44,12 +44,12 @@ func TestOmission_Problem(t *testing.T) {
 		"mode=shared;roles=staff":            always,
 		"access=public;sign-in-paths=/admin": always,
 	} {
-		refused := func(hasDomain, unreviewed bool) bool {
-			return Omission{Annotations: annotationsOf(text), HasDomain: hasDomain, Unreviewed: unreviewed}.Problem() != ""
-		}
-		got := refusals{withDomain: refused(true, false), unreviewed: refused(false, true), reviewed: refused(false, false)}
-		if got != want || refused(true, true) != want.withDomain {
-			t.Errorf("%s: refused %+v, want %+v", text, got, want)
+		annotations := annotationsOf(text)
+		for _, hasDomain := range []bool{true, false} {
+			got := verdict{Omission{Annotations: annotations, HasDomain: hasDomain}.Problem() != "", NeedsOnlyAMode(annotations)}
+			if got != want {
+				t.Errorf("%s, with a domain: %t: got %+v, want %+v", text, hasDomain, got, want)
+			}
 		}
 	}
 }
@@ -69,7 +69,7 @@ func TestOmission_NamesTheRouteToWrite(t *testing.T) {
 		{"roles=staff", false, "mode: Shared"},
 	} {
 		annotations := annotationsOf(tc.annotations)
-		problem := Omission{Annotations: annotations, HasDomain: tc.hasDomain, Unreviewed: true}.Problem()
+		problem := Omission{Annotations: annotations, HasDomain: tc.hasDomain}.Problem()
 		match := firstRoute.FindStringSubmatch(problem)
 		if match == nil {
 			t.Fatalf("%s: no route in %q", tc.annotations, problem)

@@ -32,6 +32,9 @@ func TestChanges_WidenInOneDirection(t *testing.T) {
 		{"publicPaths: [/a]", "publicPaths: [/a, /b]"}, {"", "passThrough: true"}, {"signInPaths: [/a]", ""}, {"userHeader: X-User", "userHeader: Remote-User"},
 		{"groups: [a]", ""}, {"groups: [a]", "groups: [a, b]"}, {"", "peers: [{namespace: a}]"}, {"", "clients: [a]"},
 		{"publicPaths: [/a]", "access: Public"}, {"passThrough: true", "access: Public"},
+		{"access: Roles, roles: [a], signInPaths: [/a]", "access: Public, roles: [a], signInPaths: [/a]"},
+		{"access: Public, roles: [a], signInPaths: [/a]", "access: Public, signInPaths: [/a]"},
+		{"access: Public, roles: [a], signInPaths: [/a]", "access: Public, roles: [a, b], signInPaths: [/a]"},
 	} {
 		narrow, wide := parse(t, pair[0]), parse(t, pair[1])
 		widens := func(c Change) bool { return c.Widens }
@@ -46,7 +49,7 @@ func TestChanges_WidenInOneDirection(t *testing.T) {
 
 func TestDroppedRestriction(t *testing.T) {
 	for text, want := range map[string]struct{ withDomain, withoutDomain bool }{
-		"title=x": {}, "access=public": {}, "mode=isolated": {}, "public-paths=*": {},
+		"title=x": {}, "access=public": {}, "mode=isolated": {false, true}, "public-paths=*": {false, true},
 		"roles=staff": {false, true}, "access=signed-in": {false, true},
 		"role=staff": {true, true}, "access=roles": {true, true}, "roles=": {true, true}, "mode=shared;roles=staff": {true, true},
 		"access=public;sign-in-paths=admin": {true, true},
@@ -137,6 +140,9 @@ func TestAdmits(t *testing.T) {
 		"one of the roles": {"access: Roles, roles: [hr, staff]", true},
 		"another role":     {"access: Roles, roles: [hr]", false},
 		"an unknown rule":  {"access: Admins", false},
+
+		"public, with one of the roles": {"access: Public, signInPaths: [/a], roles: [staff]", true},
+		"public, with another role":     {"access: Public, signInPaths: [/a], roles: [hr]", false},
 	} {
 		if got := Admits(parse(t, tc.route), []string{"staff"}); got != tc.want {
 			t.Errorf("%s: got %t for a user with the role staff, want %t", name, got, tc.want)

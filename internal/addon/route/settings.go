@@ -42,7 +42,7 @@ var optionalSettings = []Setting{
 	switchSetting("passwords", "passwords", "allowed for other clients", func(r *v1alpha1.Route) *bool { return &r.Passwords }).
 		suggestedBy(v1alpha1.ChartAnnotationPasswords),
 	userHeaderSetting,
-	listSetting("groups", "groups", filter, func(r *v1alpha1.Route) *[]string { return &r.Groups }),
+	listSetting("groups", "groups sent", filter, func(r *v1alpha1.Route) *[]string { return &r.Groups }),
 	listSetting("clients", "own clients", opening, func(r *v1alpha1.Route) *[]string { return &r.Clients }),
 	peersSetting,
 }
@@ -85,7 +85,6 @@ var userHeaderSetting = Setting{
 			newer.UserHeader = older.UserHeader
 		}
 	},
-	annotations: []string{v1alpha1.ChartAnnotationUserHeader},
 }
 
 var peersSetting = Setting{
@@ -197,15 +196,26 @@ func union(a, b []string) []string {
 
 func never(_, _ *v1alpha1.Route) bool { return false }
 
-// Admits reports whether a route admits a signed-in user with these roles.
+// Admits reports whether a route admits a signed-in user with these roles to whatever needs a sign-in.
 func Admits(r *v1alpha1.Route, roles []string) bool {
 	switch r.Access {
-	case "", v1alpha1.AccessSignedIn, v1alpha1.AccessPublic:
+	case "", v1alpha1.AccessSignedIn:
 		return true
+	case v1alpha1.AccessPublic:
+		return len(r.Roles) == 0 || hasAny(roles, r.Roles)
 	case v1alpha1.AccessRoles:
-		return slices.ContainsFunc(r.Roles, func(role string) bool { return slices.Contains(roles, role) })
+		return hasAny(roles, r.Roles)
 	}
 	return false
+}
+
+func hasAny(roles, required []string) bool {
+	return slices.ContainsFunc(required, func(role string) bool { return slices.Contains(roles, role) })
+}
+
+// PartlyPublic reports whether an isolated route is public except for its sign-in paths, which its roles then guard.
+func PartlyPublic(r *v1alpha1.Route) bool {
+	return r.Access == v1alpha1.AccessPublic && len(r.SignInPaths) > 0
 }
 
 // SameAccess reports whether two routes, either of which may be nil, have the same access rule. A missing rule counts as
@@ -217,27 +227,30 @@ func SameAccess(a, b *v1alpha1.Route) bool {
 	if cmp.Or(a.Access, v1alpha1.AccessSignedIn) != cmp.Or(b.Access, v1alpha1.AccessSignedIn) {
 		return false
 	}
-	return a.Access != v1alpha1.AccessRoles || slices.Equal(a.Roles, b.Roles)
+	return slices.Equal(a.Roles, b.Roles)
 }
 
 func admitsMore(from, to *v1alpha1.Route) bool {
-	if from.Access == v1alpha1.AccessRoles {
-		return to.Access != v1alpha1.AccessRoles || gains(from.Roles, to.Roles)
-	}
-	return to.Access == v1alpha1.AccessPublic && from.Access != v1alpha1.AccessPublic
+	publishes := to.Access == v1alpha1.AccessPublic && from.Access != v1alpha1.AccessPublic
+	return publishes || filtersLess(from.Roles, to.Roles)
 }
 
 func copyAccess(to, from *v1alpha1.Route) {
 	to.Access = from.Access
 	to.Roles = from.Roles
+	if PartlyPublic(from) && len(from.Roles) > 0 && len(to.SignInPaths) == 0 { // the roles would guard nothing
+		to.SignInPaths = from.SignInPaths
+	}
 }
 
 func intersectAccess(newer, older *v1alpha1.Route) {
-	if roles := common(newer.Roles, older.Roles); len(roles) > 0 {
-		newer.Roles = roles
-	}
-	if newer.Access != v1alpha1.AccessRoles && older.Access != v1alpha1.AccessPublic {
-		copyAccess(newer, older)
+	bothPublic := newer.Access == v1alpha1.AccessPublic && older.Access == v1alpha1.AccessPublic
+	newer.Roles = intersectFilters(newer.Roles, older.Roles)
+	switch {
+	case len(newer.Roles) > 0 && !bothPublic:
+		newer.Access = v1alpha1.AccessRoles
+	case older.Access != v1alpha1.AccessPublic:
+		newer.Access = older.Access
 	}
 }
 

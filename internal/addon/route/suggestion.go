@@ -20,6 +20,8 @@ func (s InvalidSuggestion) String() string {
 // maxSuggestionBytes is below the length at which a worker truncates annotations.
 const maxSuggestionBytes = 4096
 
+const rolesHint = "list 1 to 64 role names, separated by commas"
+
 var (
 	modes       = map[string]v1alpha1.RouteMode{"isolated": v1alpha1.RouteIsolated, "shared": v1alpha1.RouteShared}
 	accessRules = map[string]v1alpha1.Access{
@@ -50,13 +52,11 @@ func Suggested(annotations map[string]string) (*v1alpha1.Route, []InvalidSuggest
 	s.readAccess()
 	s.readList(v1alpha1.ChartAnnotationPublicPaths, &s.route.PublicPaths, paths)
 	s.readList(v1alpha1.ChartAnnotationSignInPaths, &s.route.SignInPaths, paths)
+	s.readSignInRoles()
 	s.readList(v1alpha1.ChartAnnotationOIDCCallbacks, &s.route.OIDCCallbacks, "list 1 to 64 callbacks, separated by commas; "+CallbackHint)
 	s.route.PassThrough = !ForbidsPassThrough(annotations) && s.enabled(v1alpha1.ChartAnnotationPassThrough)
 	s.route.Passwords = s.enabled(v1alpha1.ChartAnnotationPasswords)
-	header := strings.TrimSpace(annotations[v1alpha1.ChartAnnotationUserHeader])
-	if s.check(v1alpha1.ChartAnnotationUserHeader, userHeader().MatchString(header), "name a header that starts with X-, such as X-Remote-User") {
-		s.route.UserHeader = header
-	}
+	s.check(v1alpha1.ChartAnnotationUserHeader, ChartUserHeader(annotations) != "", "name a header that starts with X-, such as X-Remote-User")
 	return &s.route, s.ignored
 }
 
@@ -81,13 +81,24 @@ func (s *suggester) readAccess() {
 	s.check(v1alpha1.ChartAnnotationAccess, access != "", "use signed-in, roles or public")
 	roles := splitList(s.annotations[v1alpha1.ChartAnnotationRoles])
 	switch {
-	case access == v1alpha1.AccessSignedIn || access == v1alpha1.AccessPublic:
-		s.check(v1alpha1.ChartAnnotationRoles, false, "it needs the access roles")
+	case access == v1alpha1.AccessPublic: // see readSignInRoles
 		s.route.Access = access
-	case s.check(v1alpha1.ChartAnnotationRoles, roles != nil, "list 1 to 64 role names, separated by commas"):
+	case access == v1alpha1.AccessSignedIn:
+		s.check(v1alpha1.ChartAnnotationRoles, false, "it needs the access roles")
+	case s.check(v1alpha1.ChartAnnotationRoles, roles != nil, rolesHint):
 		s.route.Access, s.route.Roles = v1alpha1.AccessRoles, roles
 	case access == v1alpha1.AccessRoles:
 		s.check(v1alpha1.ChartAnnotationAccess, false, "it needs valid roles in "+v1alpha1.ChartAnnotationRoles)
+	}
+}
+
+// readSignInRoles reads the roles of a public route, once its sign-in paths are known.
+func (s *suggester) readSignInRoles() {
+	switch {
+	case PartlyPublic(&s.route):
+		s.readList(v1alpha1.ChartAnnotationRoles, &s.route.Roles, rolesHint)
+	case s.route.Access == v1alpha1.AccessPublic:
+		s.check(v1alpha1.ChartAnnotationRoles, false, "it needs the access roles, or sign-in paths")
 	}
 }
 

@@ -39,7 +39,10 @@ func TestSuggested(t *testing.T) {
 		{"access=roles;roles=a;public-paths=/", isolated(v1alpha1.AccessRoles, []string{"a"}, nil), "public-paths"},
 		{"public-paths=/a,/b/../c", standard, "public-paths"},
 		{"public-paths=/.zae/health", standard, "public-paths"},
-		{"user-header=Remote-User", v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessSignedIn, UserHeader: "Remote-User"}, ""},
+		{"user-header=X-User", standard, ""},
+		{"access=public;roles=a;sign-in-paths=/a", v1alpha1.Route{
+			Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessPublic, Roles: []string{"a"}, SignInPaths: []string{"/a"},
+		}, ""},
 		{"public-paths=/api/*", standard, "public-paths"},
 		{"user-header=Authorization", standard, "user-header"},
 		{"passwords=false", standard, ""},

@@ -41,8 +41,10 @@ func Validate(r *v1alpha1.Route) error {
 		return invalid("route.mode must be Isolated or Shared")
 	case !slices.Contains([]v1alpha1.Access{"", v1alpha1.AccessSignedIn, v1alpha1.AccessRoles, v1alpha1.AccessPublic}, r.Access):
 		return invalid("route.access must be SignedIn, Roles or Public")
-	case (r.Access == v1alpha1.AccessRoles) != (len(r.Roles) > 0):
-		return invalid("route.roles must be set if and only if route.access is Roles")
+	case r.Access == v1alpha1.AccessRoles && len(r.Roles) == 0:
+		return invalid("route.access Roles requires route.roles")
+	case r.Access != v1alpha1.AccessRoles && len(r.Roles) > 0 && !PartlyPublic(r):
+		return invalid("route.roles requires route.access Roles, or Public with route.signInPaths")
 	case slices.Contains(r.Roles, ""):
 		return invalid("route.roles has an empty role")
 	case slices.Contains(slices.Concat(r.SignInPaths, r.Groups, r.Clients), ""):

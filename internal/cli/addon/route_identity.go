@@ -21,7 +21,8 @@ const commaHelp = `; a,b is two names, so pass a name with a comma as '"Sales, E
 func (f *identityFlags) register(flags *pflag.FlagSet) {
 	const list = "; repeatable, replaces the list, and '' clears it"
 	flags.StringSliceVar(&f.signInPaths, "sign-in-path", nil, "require a sign-in for the prefix `PATH` of a public addon"+list)
-	flags.StringSliceVar(&f.groups, "group", nil, "send the addon only this `GROUP` or PREFIX* of a user's groups"+list+commaHelp)
+	flags.StringSliceVar(&f.groups, "group", nil,
+		"send the addon only this `GROUP` or PREFIX* of a user's groups; it does not limit access"+list+commaHelp)
 	flags.StringSliceVar(&f.clients, "own-client", nil, "pass on the tokens of the application's own `CLIENT` at the provider"+list)
 	flags.Bool("passwords", false, "let users create passwords for clients such as Git; =false turns them off")
 	flags.StringSliceVar(&f.callbacks, "oidc-callback", nil, "offer OpenID Connect with the redirect `PATH` or native URI"+list)

@@ -10,6 +10,7 @@ import (
 
 	"k8s.io/utils/ptr"
 
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 )
@@ -159,7 +160,7 @@ func (b baseline) sameExceptSources(doc *apitype.AddonChart) bool {
 		return false
 	}
 	sameChart := doc.Chart == previous.Chart && !chartChanged(doc, previous.LastAppliedChart)
-	return sameChart && sameTree(doc.Values, previous.Values) && doc.Route.Equal(previous.Route)
+	return sameChart && sameTree(doc.Values, previous.Values) && route.SameChoice(doc.Route, previous.Route)
 }
 
 // isNoopPatch reports whether a values-only patch would leave a deployed addon unchanged.
@@ -167,7 +168,8 @@ func (b baseline) isNoopPatch(patch apitype.PatchRequest) bool {
 	if b.before.Suspended || b.planOnly {
 		return false
 	}
-	if setsChart(patch) || len(patch.SecretValues) > 0 {
+	setsRoute := patch.Route != nil && !route.SameChoice(patch.Route, b.before.Route)
+	if setsChart(patch) || setsRoute || len(patch.SecretValues) > 0 {
 		return false
 	}
 	after := sentWrite{base: b.before, patch: patch}

@@ -39,7 +39,7 @@ func (m *routeMemory) restore(addon *v1alpha1.ZaentrumAddon, log *slog.Logger) {
 		if addon.Status.Route == nil {
 			addon.Status.Route = known.deployed
 		} else if known.deployed != nil {
-			addon.Status.Route.Route = *addon.DeployedRoute().Inherit(&known.deployed.Route)
+			addon.Status.Route.Route = *addon.DeployedRoute().Inherit(&known.deployed.Effective().Route)
 		}
 	}
 	if dropped && !known.dropped {
@@ -52,7 +52,7 @@ func (m *routeMemory) restore(addon *v1alpha1.ZaentrumAddon, log *slog.Logger) {
 // lostWithNextChange reports whether the next generation lacks a deployed restriction in both its spec and its status,
 // although the operator keeps what a spec omits. Replacing a CRD ends the watch, so this may be the first sign of it.
 func (k knownRoute) lostWithNextChange(addon *v1alpha1.ZaentrumAddon) bool {
-	wasDeployed := k.deployed != nil && k.spec.Equal(&k.deployed.Route)
+	wasDeployed := k.deployed != nil && k.spec.Equal(&k.deployed.Effective().Route)
 	if !wasDeployed || addon.Generation != k.generation+1 {
 		return false // a generation in between may have lifted it
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/shared/addonargs"
@@ -91,15 +92,28 @@ func reinstallChart(doc *apitype.AddonChart) []string {
 // reinstallRoute returns the flags that set an addon's route, whatever its chart suggests. They override a kept route, so they
 // then repeat that one: a pending change may admit more users.
 func reinstallRoute(doc *apitype.AddonChart, keepsAccess bool) []string {
-	var suggested *v1alpha1.Route
-	if doc.Plan != nil {
-		suggested = doc.Plan.SuggestedRoute
+	target := doc.Route
+	if keepsAccess {
+		target = doc.Deployed()
+	}
+	if doc.Plan == nil {
+		return addonargs.Route(nil, target)
 	}
 
-	if keepsAccess {
-		return addonargs.Route(suggested, doc.Deployed())
+	needsRoute := route.Omission{Annotations: doc.Plan.Chart.Annotations}.Problem() != ""
+	if target == nil && needsRoute {
+		if !runsPlannedChart(doc) {
+			return nil
+		}
+		target = route.OrShared(nil)
 	}
-	return addonargs.Route(suggested, doc.Route)
+	return addonargs.Route(doc.Plan.SuggestedRoute, target)
+}
+
+// runsPlannedChart reports whether an addon's plan, which is not nil, is for its deployed chart. The command must not accept
+// the shared mode for a chart that was refused without it.
+func runsPlannedChart(doc *apitype.AddonChart) bool {
+	return doc.LastAppliedChart != nil && doc.LastAppliedChart.Digest == doc.Plan.Chart.Digest
 }
 
 // reinstallValues returns flags that restore the plain values and, if --set cannot express them, the content of a

@@ -35,17 +35,41 @@ func HasQuery(ref string) bool {
 	return err != nil || u.RawQuery != ""
 }
 
-// Route returns the flags that change one route to another. Either may be nil.
-func Route(from, to *v1alpha1.Route) (args []string) {
+// Route returns the flags that change one route to another. Either may be nil. An addon that is new or becomes isolated starts
+// from its chart's suggestion, so use Isolate if that may have settings which the other route lacks.
+func Route(from, to *v1alpha1.Route) []string {
 	switch {
 	case from.Equal(to):
 		return nil
 	case !to.Isolated():
 		return []string{"--mode", "shared"}
 	case !from.Isolated():
-		from, args = &v1alpha1.Route{}, []string{"--mode", "isolated"}
+		return Isolate(route.OrShared(from), to)
 	}
+	return settings(from, to)
+}
 
+// anySuggestion has every setting that a chart can suggest. Only the presence of a list's items matters.
+var anySuggestion = &v1alpha1.Route{
+	Roles:         []string{"any"},
+	PublicPaths:   []string{"any"},
+	SignInPaths:   []string{"any"},
+	OIDCCallbacks: []string{"any"},
+}
+
+// Isolate returns the flags that give a shared addon an isolated route. suggested is its chart's suggestion, or nil if that
+// is unknown.
+func Isolate(suggested, to *v1alpha1.Route) []string {
+	if suggested == nil {
+		suggested = anySuggestion.DeepCopy()
+		suggested.Passwords = !to.Passwords
+		suggested.PassThrough = !to.PassThrough
+	}
+	return append([]string{"--mode", "isolated"}, settings(suggested, to)...)
+}
+
+// settings returns the flags that set an isolated route on top of another.
+func settings(from, to *v1alpha1.Route) (args []string) {
 	list := func(flag string, old, updated []string) {
 		if len(updated) == 0 && len(old) > 0 {
 			updated = []string{""}
@@ -60,6 +84,10 @@ func Route(from, to *v1alpha1.Route) (args []string) {
 		list("--role", nil, quoteItems(to.Roles))
 	case v1alpha1.AccessPublic:
 		args = append(args, "--access", "public")
+		list("--role", nil, quoteItems(to.Roles))
+		if route.PartlyPublic(to) && len(to.Roles) == 0 && len(from.Roles) > 0 {
+			args = append(args, "--clear-roles")
+		}
 	default:
 		args = append(args, "--access", "signed-in")
 	}
@@ -80,6 +108,14 @@ func Route(from, to *v1alpha1.Route) (args []string) {
 	list("--own-client", from.Clients, quoteItems(to.Clients))
 	list("--peer", route.FormatPeers(from.Peers), route.FormatPeers(to.Peers))
 	return args
+}
+
+// RoleFor returns the value of --role that admits the members of groups. A pattern names no role, so it becomes a placeholder.
+func RoleFor(groups []string) string {
+	if slices.ContainsFunc(groups, func(group string) bool { return strings.HasSuffix(group, "*") }) {
+		return "ROLE"
+	}
+	return strings.Join(quoteItems(groups), ",")
 }
 
 // quoteItems quotes the items that a flag with a comma-separated list would split or refuse. Such a flag reads CSV.

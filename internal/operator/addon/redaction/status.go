@@ -39,7 +39,7 @@ var safeFields = sets.New(
 var chartFields = sets.New(
 	"PlanChart.Name", "PlanChart.Version", "PlanChart.AppVersion", "PlanChart.Description", "PlanChart.Annotations", "PlanInput.Path",
 	"ChartSignature.Signer", "ChartSignature.Issuer", "ChartSignature.Message", "Installation.ChartName", "Installation.AppVersion",
-	"KeptRevision.ChartName", "KeptRevision.Version",
+	"Installation.UserHeader", "KeptRevision.ChartName", "KeptRevision.Version",
 )
 
 // RedactStatus removes secrets, control characters and excess length from every string that is not declared safe.

@@ -41,8 +41,12 @@ func WarnLockout(doc *apitype.AddonChart, roles []string) {
 		return
 	}
 	if admits(doc.DeployedRoute) {
-		text := "you will not be able to open " + doc.Name + ": it admits only " + route.DescribeAccess(&doc.Plan.Route.Route)
-		doc.PlanSummary.AddWarning(text)
+		planned := &doc.Plan.Route.Route
+		closed := doc.Name + ": it admits"
+		if route.PartlyPublic(planned) {
+			closed = "the sign-in paths of " + doc.Name + ": they admit"
+		}
+		doc.PlanSummary.AddWarning("you will not be able to open " + closed + " only " + route.DescribeAdmitted(planned))
 	}
 }
 

@@ -19,8 +19,7 @@ var routeMissingRule = rule{
 	next:     step("Set spec.route in its manifest, or isolate it", "zae addon upgrade NAME --mode isolated", viewValues),
 }
 
-var acceptSharedMode = step("Set a domain and isolate it, or accept the shared mode",
-	`kubectl -n NAMESPACE patch zaddon NAME --type=merge -p '{"spec":{"route":{"mode":"Shared"}}}'`, "")
+var acceptSharedMode = step("Set a domain and isolate it, or accept the shared mode", "zae addon upgrade NAME --mode shared", "")
 
 // routeMissing finds a deployed addon that would be refused if it were new. A route in the spec protects nothing until it
 // is deployed.
@@ -30,12 +29,7 @@ func routeMissing(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 		return nil
 	}
 
-	omission := route.Omission{
-		Annotations: status.Plan.Chart.Annotations,
-		HasDomain:   in.HasAppsDomain,
-		Unreviewed:  status.Reviewed == nil,
-	}
-	problem := omission.Problem()
+	problem := route.Omission{Annotations: status.Plan.Chart.Annotations, HasDomain: in.HasAppsDomain}.Problem()
 	if problem == "" {
 		return nil
 	}

@@ -69,7 +69,8 @@ func Describe(addon *v1alpha1.ZaentrumAddon) string {
 	}
 	deployed, confirmed := addon.DeployedRoute(), Confirmed(addon)
 	text := route.DescribeAccess(deployed)
-	if confirmed.Isolated() && confirmed.Access != v1alpha1.AccessPublic && !route.SameAccess(confirmed, deployed) {
+	limits := confirmed.Isolated() && (confirmed.Access != v1alpha1.AccessPublic || len(confirmed.Roles) > 0)
+	if limits && !route.SameAccess(confirmed, deployed) {
 		text += ", limited by the spec to " + route.DescribeAccess(confirmed)
 	}
 	return text + route.DescribeOpenings(deployed)

@@ -99,8 +99,10 @@ func (i *Issuer) headers(ctx context.Context, addon *v1alpha1.ZaentrumAddon, use
 	if omitted > 0 {
 		h.Set(HeaderOmitted, strconv.Itoa(omitted))
 	}
-	if name := addon.DeployedRoute().UserHeader; name != "" && h.Get(name) == "" {
-		h.Set(name, user.Username)
+	for _, name := range UserHeaders(addon) {
+		if h.Get(name) == "" {
+			h.Set(name, user.Username)
+		}
 	}
 	maps.DeleteFunc(h, func(_ string, values []string) bool { return values[0] == "" })
 	return h, err
