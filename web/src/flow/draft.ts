@@ -15,7 +15,7 @@ import type {
 import { isObject } from '../form/tree'
 import type { Route } from '../router'
 import { boundService } from './binding'
-import { mergeRoutes, sameRoute } from './route'
+import { isIsolated, mergeRoutes, sameRoute } from './route'
 
 /** A change that exists only in this tab's memory until the user confirms it. */
 export interface Draft {
@@ -125,9 +125,11 @@ export function applyChange(draft: Draft, change: Change): Draft | undefined {
   ].filter((path) => Object.hasOwn(stored, path))
   const values = change.values ?? old.values
   const route = change.route ?? old.route
+  // A chart can require the shared mode to be stated, so that is a change unless it only takes back the isolation.
+  const statesSharedMode = !base?.route && !isIsolated(old.route)
   const patch: PatchRequest = {
     ...old,
-    route: base && route && sameRoute(route, base.route) ? undefined : route,
+    route: base && sameRoute(route, base.route) && !statesSharedMode ? undefined : route,
     values: deepEqual(values, base?.values ?? {}) ? undefined : values,
     valuesRevision: change.values ? undefined : old.valuesRevision,
     secretValues: toRecord(merge(old.secretValues, change.secretValues)),

@@ -10,6 +10,11 @@ export function countBlockers(plan: Plan | undefined): number {
   return (plan?.violations ?? []).length + (plan?.valuesErrors ?? []).length
 }
 
+/** Whether the plan is refused because its chart needs a route, and the addon has none. */
+export function lacksRoute({ plan, planSummary }: Pick<AddonChart, 'plan' | 'planSummary'>): boolean {
+  return !plan?.route && (planSummary?.violations ?? []).some((v) => v.rule === 'chart-restriction')
+}
+
 /** Whether the plan failed because the chart is missing or unreadable, which no input can fix. */
 export function chartFailed(doc: Pick<AddonChart, 'phase' | 'plan'>): boolean {
   return (doc.phase === 'PlanFailed' || doc.phase === 'Failed') && countBlockers(doc.plan) === 0

@@ -45,10 +45,13 @@ export function mergeRoutes(
 /** Quotes a name with a comma, which would otherwise read as two roles. */
 const roleName = (role: string) => (role.includes(',') ? JSON.stringify(role) : role)
 
-function accessText({ access, roles = [] }: AddonRoute): string {
-  if (access === 'Roles') return `Users with the role ${sanitize(roles.map(roleName).join(' or '))}`
-  return access === 'Public' ? 'Anyone, without sign-in' : 'Any signed-in user'
-}
+/** Describes who can open the paths that need a sign-in. */
+const admittedText = ({ roles = [] }: AddonRoute) =>
+  roles.length > 0 ? `Users with the role ${sanitize(roles.map(roleName).join(' or '))}` : 'Any signed-in user'
+
+/** Whether a route is public except for its sign-in paths, which its roles then guard. */
+export const isPartlyPublic = ({ access, signInPaths = [] }: Pick<AddonRoute, 'access' | 'signInPaths'>) =>
+  access === 'Public' && signInPaths.length > 0
 
 type RouteFacts = Record<string, string | undefined>
 
@@ -71,14 +74,15 @@ export function routeFacts(route: AddonRoute | undefined): RouteFacts {
   )
   return {
     Mode: 'Isolated',
-    Access: accessText(route),
+    Access: route.access === 'Public' ? 'Anyone, without sign-in' : admittedText(route),
     'Pass-through': route.passThrough ? 'All requests, without sign-in' : undefined,
     'OpenID Connect callbacks': route.oidcCallbacks?.join(', '),
     'Public paths': route.publicPaths?.join(', '),
     'Sign-in paths': route.signInPaths?.join(', '),
+    'Access to sign-in paths': isPartlyPublic(route) ? admittedText(route) : undefined,
     Passwords: route.passwords ? 'Allowed for other clients' : undefined,
     'User header': route.userHeader,
-    Groups: route.groups?.map(sanitize).join(', '),
+    'Groups sent': route.groups?.map(sanitize).join(', '),
     'Own clients': route.clients?.map(sanitize).join(', '),
     Peers: peers?.join(', '),
   }

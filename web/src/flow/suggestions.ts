@@ -2,6 +2,7 @@ import type { AddonChart, Service } from '../api/types'
 import { bindingRef } from './binding'
 import { applyChange, draftInputs, inheritRequest, type Draft } from './draft'
 import type { Review } from './preview'
+import { isIsolated, sameRoute } from './route'
 
 /** Adds what a draft inherits, and then the services that a new addon's chart suggests. Returns the same draft if there is nothing to add. */
 export function withSuggestions(
@@ -11,7 +12,8 @@ export function withSuggestions(
   services: Service[] | undefined,
 ): Draft {
   const started = withInherited(draft, review)
-  if (started !== draft || draft.base) return started
+  if (started !== draft) return started
+  if (draft.base) return withSuggestedRoute(draft, review)
   // The draft can still be saved, and would be shared without a route.
   const cannotAsk = review.error?.code === 'unavailable'
   if (cannotAsk && appsDomain && !draft.patch.route)
@@ -41,6 +43,15 @@ function withInherited(draft: Draft, { doc, current, inherited }: Review): Draft
       route: inherited.route ?? patch.route,
     },
   }
+}
+
+/** A shared addon that becomes isolated starts from its chart's suggestion, as a new one does. */
+function withSuggestedRoute(draft: Draft, { doc, current }: Review): Draft {
+  const { base, patch } = draft
+  const onlyIsolates = !isIsolated(base?.route) && sameRoute(patch.route, { mode: 'Isolated' })
+  const route = current ? doc?.plan?.suggestedRoute : undefined
+  if (!onlyIsolates || !isIsolated(route) || sameRoute(route, patch.route)) return draft
+  return { ...draft, patch: { ...patch, route } }
 }
 
 /** Binds each empty input that names a kind of service to a new one. An existing service is never preselected. */

@@ -3,4 +3,5 @@ export { InstallForm, type DeployedValues, type InstallFormProps } from './insta
 export { UnsavedTracker } from './unsaved'
 export { parsePasted, type Pasted } from './pasted'
 export { RouteForm } from './route-form'
+export { SharedModeQuestion } from './shared-mode-question'
 export { Bindable } from './service-picker'

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
 import type { AddonRoute, Change } from '../api/types'
-import { isIsolated, sameRoute } from '../flow/route'
+import { isIsolated, isPartlyPublic, sameRoute } from '../flow/route'
 import { Card, Checkbox, Select, TextArea, TextInput } from '../ui'
 import { debounceMs } from './edit-buffer'
 import type { UnsavedTracker } from './unsaved'
@@ -8,7 +8,7 @@ import type { UnsavedTracker } from './unsaved'
 interface Props {
   /** The route with the user's edits. */
   route: AddonRoute | undefined
-  /** The settings to start from when the mode changes to Isolated. */
+  /** The settings to return to when the mode changes back to Isolated. */
   initial: AddonRoute | undefined
   /** The addon's host in the mode Isolated. */
   host: string
@@ -34,6 +34,8 @@ const publicPath = /^(\/\.?[\w~@+-][\w.~@+-]*)+\/?$/
 
 const noAccessRuleHelp =
   'Without a choice, deployed roles stay in force. If there are none, any signed-in user has access, unless the plan is refused.'
+const signInRolesHelp =
+  'One per line. A user needs any one of them for the sign-in paths. Leave empty to admit any signed-in user.'
 
 function listOf(text: string, separator: RegExp): string[] | undefined {
   const items = text.split(separator).flatMap((item) => item.trim() || [])
@@ -45,7 +47,15 @@ function pathError(paths: string[] | undefined): string | undefined {
   return invalid && `${invalid} is not a path prefix such as /api. Wildcards are not supported.`
 }
 
-function parse({ mode, access, roles, publicPaths, passwords, ...more }: Fields, base: AddonRoute | undefined) {
+/** A public addon has roles only for its sign-in paths. They keep their deployed values unless they are cleared explicitly. */
+function parseRoles({ access, roles, signInPaths }: Fields, base: AddonRoute | undefined): string[] | undefined {
+  if (access === 'Roles') return listOf(roles, /\n/)
+  if (!isPartlyPublic({ access, signInPaths: listOf(signInPaths, /[\s,]/) })) return undefined
+  return listOf(roles, /\n/) ?? (base?.roles && [])
+}
+
+function parse(fields: Fields, base: AddonRoute | undefined) {
+  const { mode, access, publicPaths, passwords, ...more } = fields
   const route: AddonRoute =
     mode === 'Shared'
       ? { mode }
@@ -53,7 +63,7 @@ function parse({ mode, access, roles, publicPaths, passwords, ...more }: Fields,
           ...base,
           mode,
           access: access || undefined,
-          roles: access === 'Roles' ? listOf(roles, /\n/) : undefined,
+          roles: parseRoles(fields, base),
           publicPaths: listOf(publicPaths, /[\s,]/),
           passwords: passwords || undefined,
           passThrough: more.passThrough || undefined,
@@ -79,11 +89,13 @@ function parse({ mode, access, roles, publicPaths, passwords, ...more }: Fields,
 export function RouteForm({ route, initial, host, disabled, unsaved, onChange }: Props) {
   // Holds the edited fields while they are invalid or being typed. The others follow the route, which may change.
   const [edit, setEdit] = useState<Partial<Fields>>()
+  // Making an addon public drops its roles until it has a sign-in path, which is entered afterwards.
+  const [lastRoles, setLastRoles] = useState<string[]>()
   const from = isIsolated(route) ? route : initial
   const fields: Fields = {
     mode: route?.mode ?? 'Shared',
     access: from?.access ?? '',
-    roles: from?.roles?.join('\n') ?? '',
+    roles: (from?.roles ?? lastRoles)?.join('\n') ?? '',
     publicPaths: from?.publicPaths?.join(', ') ?? '',
     passwords: from?.passwords ?? false,
     passThrough: from?.passThrough ?? false,
@@ -97,6 +109,7 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
 
   const send = (next: Partial<Fields>) => {
     const parsed = parse({ ...fields, ...next }, from)
+    if (from?.roles) setLastRoles(parsed.route.access === 'Public' ? from.roles : undefined)
     if (parsed.valid && !sameRoute(parsed.route, route)) onChange({ route: parsed.route })
     return parsed.valid
   }
@@ -162,10 +175,10 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
               <option value="Roles">Users with a role</option>
               <option value="Public">Anyone, without sign-in</option>
             </Select>
-            {fields.access === 'Roles' ? (
+            {fields.access === 'Roles' || isPartlyPublic(edited) ? (
               <TextArea
                 label="Roles"
-                help="One per line. A user needs any one of them."
+                help={fields.access === 'Roles' ? 'One per line. A user needs any one of them.' : signInRolesHelp}
                 rows={2}
                 error={errors.roles}
                 {...text('roles')}
@@ -212,8 +225,8 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
                   {...text('userHeader')}
                 />
                 <TextArea
-                  label="Groups"
-                  help="One per line. If set, the addon learns only these of a user’s groups."
+                  label="Groups sent"
+                  help="One per line. The addon learns only these of a user’s groups. This does not limit who can open it; roles do."
                   rows={2}
                   {...text('groups')}
                 />

@@ -1,10 +1,10 @@
 import { useMemo } from 'react'
 import type { AddonChart, Change, Service, ValuesSecret } from '../api/types'
 import { draftInputs, type Draft } from '../flow/draft'
-import { valuesErrors } from '../flow/plan-errors'
+import { lacksRoute, valuesErrors } from '../flow/plan-errors'
 import { isIsolated } from '../flow/route'
 import { useFetch } from '../flow/watch'
-import { Bindable, InstallForm, RouteForm, type DeployedValues, type UnsavedTracker } from '../form'
+import { Bindable, InstallForm, RouteForm, SharedModeQuestion, type DeployedValues, type UnsavedTracker } from '../form'
 import { useServices } from '../services'
 
 const none: ValuesSecret[] = []
@@ -39,9 +39,14 @@ export function Inputs({ doc: planned, stored, draft, previewSecrets, services, 
   const secrets = kept.doc?.secrets ?? previewSecrets ?? none
   const bindable = useMemo(() => ({ addon: name, services }), [name, services])
   const route = draft?.patch.route ?? stored?.route
+  // With a domain, a new addon is about to get its chart's suggestion.
+  const asksForMode = !route && lacksRoute(planned) && (stored !== undefined || !appsDomain)
   return (
     <Bindable value={bindable}>
       <InstallForm doc={doc} values={values} errors={errors} kept={secrets} before={before} {...form} />
+      {asksForMode ? (
+        <SharedModeQuestion hasDomain={Boolean(appsDomain)} disabled={form.disabled} onChange={form.onChange} />
+      ) : null}
       {(appsDomain && (stored || route)) || isIsolated(stored?.route) ? (
         <RouteForm
           route={route}
