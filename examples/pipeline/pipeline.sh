@@ -7,7 +7,8 @@ addon=shop
 values=${VALUES_FILE:-production.yaml}
 
 # The paths that need no sign-in, separated by commas. An omitted flag would keep the deployed ones, so it is always
-# passed. Delete it below if the installation has no domain for applications.
+# passed. If the installation has no domain for applications, replace it below with --mode shared, which lets anyone
+# read the addon's pages.
 public_paths=
 
 # The comment and the deploy share these flags, so the comment describes the deploy.
