@@ -42,7 +42,7 @@ func TestAuthors_PrivateFilesStayLocal(t *testing.T) {
 	} {
 		h.must(os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
 	}
-	add := []string{"addon", "add", dir, "--secret-values", filepath.Join(dir, "prod.yaml")}
+	add := []string{"addon", "add", dir, "--mode", "shared", "--secret-values", filepath.Join(dir, "prod.yaml")}
 	h.checkOutput(h.zae(0, append(add, "--dry-run")...), `omitted from the chart: prod.yaml .*\.env .*tls.key`, "ConfigMap/env")
 	wait.For(h, "the dry run has left nothing", func() error {
 		return wait.NotContains(h.kubectl("get", "configmaps,secrets,zaentrumaddonpreviews", "-o", "name"), "notes")

@@ -53,7 +53,7 @@ func TestFault_ProxyLosesEachResponse(t *testing.T) {
 		args       []string
 		generation string
 	}{
-		{[]string{"addon", "add", dir, "--atomic", "--yes"}, "2"},
+		{[]string{"addon", "add", dir, "--mode", "shared", "--atomic", "--yes"}, "2"},
 		{[]string{"addon", "upgrade", "notes", "--set", "logLevel=debug", "--wait", "--yes"}, "4"},
 		{[]string{"addon", "remove", "notes", "--yes"}, ""},
 	}

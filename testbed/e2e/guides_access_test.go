@@ -36,6 +36,10 @@ var accessGuide = guide{page: "docs/addons/access.md", apps: true, setup: func(s
 	},
 	"--access public": func(s *shell, _ string) {
 		s.checkAdmission("notes", "readers", admitsAnyone, "/", "/v10")
+		s.checkAdmission("notes", "readers", admitsRole, "/admin", "/admin/users")
+	},
+	"--clear-roles": func(s *shell, _ string) {
+		s.checkAdmission("notes", "readers", admitsAnyone, "/")
 		s.checkAdmission("notes", "readers", admitsSignedIn, "/admin", "/admin/users")
 		if generation := s.get("deploy/notes", ".metadata.generation"); generation != "1" {
 			s.Errorf("the access settings changed the Deployment, whose generation is %s", generation)

@@ -18,7 +18,7 @@ func TestImageUpdates_AreListedAndInstalled(t *testing.T) {
 	}
 	dir, repository := filepath.Join(t.TempDir(), "notes"), h.chartPrefix+"/charts/notes-image"
 	h.zae(0, "addon", "init", "notes", "--dir", dir, "--image", repository+":1.2.0-slim")
-	h.zae(0, "addon", "add", dir, "--yes", "--wait")
+	h.zae(0, "addon", "add", dir, "--mode", "shared", "--yes", "--wait")
 	h.checkOutput(h.zae(0, "addon", "outdated"), "no updates found")
 
 	outdated := h.zae(0, "addon", "outdated", "--images")

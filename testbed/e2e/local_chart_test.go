@@ -34,13 +34,17 @@ func TestLocalChart_NeedsNoRegistryOrCache(t *testing.T) {
 	upgrade := []string{"addon", "upgrade", "notes", "--chart", dir, "--yes", "--wait"}
 
 	edit("kind: ConfigMap\ndata: {text: first}")
-	t.Log(h.zae(0, "addon", "add", dir, "--yes", "--wait"))
+	t.Log(h.zae(0, "addon", "add", dir, "--mode", "shared", "--yes", "--wait"))
 	edit("kind: ConfigMap\ndata: {text: second}") // under the same version
 	prints(0, "- data.text: \"first\"\n+ data.text: \"second\"", "addon", "diff", "notes", "--chart", dir)
 	h.zae(0, "addon", "upgrade", "notes", "--chart", dir, "--dry-run")
 	deploys("first")
 	t.Log(h.zae(0, upgrade...))
 	deploys("second")
+
+	// The addon loses its route, as if an earlier release had added it.
+	h.kubectl("patch", "zaddon", "notes", "--type=merge", "--patch", `{"spec": {"route": null}}`)
+	h.waitField("zaddon/notes", ".status.route", "")
 
 	// An archive that was deleted by hand can be uploaded again.
 	prints(0, "add spec.route, without which a fresh install is refused", "addon", "export", "notes")
@@ -86,7 +90,7 @@ func TestLocalChart_OtherCompressionIsNoChange(t *testing.T) {
 	h.must(wait.Len(archives, 1))
 	h.recompress(archives[0])
 
-	h.zae(0, "addon", "add", archives[0], "--name", "notes", "--yes", "--wait")
+	h.zae(0, "addon", "add", archives[0], "--name", "notes", "--mode", "shared", "--yes", "--wait")
 	digests := func() string { return h.get("zaddon/notes", ".status.history[*].chart.digest") }
 	installed := digests()
 	h.must(wait.Len(strings.Fields(installed), 1))

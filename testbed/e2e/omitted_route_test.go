@@ -143,43 +143,48 @@ func TestOmittedRoute_WithoutDomain(t *testing.T) {
 	l.applyAccepted(l.manifest("1.0.0", "", "route: "+route), "Ready")
 	checkShared()
 
-	t.Log("a manifest that is suspended first")
-	l.applyAccepted(l.manifest("1.0.0", "", "suspend: true"), "Planned")
-	l.applyAccepted(l.manifest("1.0.0", "", ""), "Ready")
+	t.Log("a review does not replace the route")
+	l.kubectl("apply", "-f", l.manifest("1.0.0", "", "suspend: true"))
+	l.waitPhase("ledger", "PlanFailed")
+	l.applyRefused(l.manifest("1.0.0", "", ""))
+	l.applyAccepted(l.manifest("1.0.0", "", "suspend: true, route: "+route), "Planned")
+	l.applyAccepted(l.manifest("1.0.0", "", "route: "+route), "Ready")
 	checkShared()
 
 	t.Log("the CLI")
 	add := []string{"addon", "add", l.ref("ledger"), "--version", "1.0.0"}
-	l.zae(0, append(add, "--dry-run")...)
-	l.zae(0, append(add, "--yes", "--wait")...)
+	l.zae(1, append(add, "--dry-run")...)
+	l.zae(0, append(add, "--mode", "shared", "--dry-run")...)
+	l.zae(0, append(add, "--mode", "shared", "--yes", "--wait")...)
 	checkShared()
 
 	t.Log("the API")
 	const charts = "/api/portal/addon-charts"
 	l.api(http.StatusAccepted, "admin", http.MethodPost, charts, map[string]any{"chart": l.ref("ledger"), "version": "1.0.0"})
+	l.waitPhase("ledger", "PlanFailed")
+	l.api(http.StatusAccepted, "admin", http.MethodPatch, charts+"/ledger", `{"route": `+route+`}`)
 	l.waitPhase("ledger", "Planned")
 	l.api(http.StatusAccepted, "admin", http.MethodPost, charts+"/ledger/install", nil)
 	l.waitPhase("ledger", "Ready")
 	checkShared()
 }
 
-// The first version's chart needs no route, so the addon is deployed without one, as by an earlier release.
+// A restore deploys the addon without a route, as an earlier release did.
 func TestOmittedRoute_DeployedAddonKeepsRunningAndItsData(t *testing.T) {
 	for _, apps := range []bool{true, false} {
 		t.Run(fmt.Sprint("apps=", apps), func(t *testing.T) {
 			const fromFlux = "labels: {kustomize.toolkit.fluxcd.io/name: apps, kustomize.toolkit.fluxcd.io/namespace: flux-system}"
 			l := newLedgerStory(t, apps)
-			l.publish("1.0.0", "")
 			l.publish("2.0.0", declaresManifest)
-			l.applyAccepted(l.manifest("1.0.0", fromFlux, ""), "Ready")
-			l.waitProblem(false)
+			l.kubectl("create", "--field-manager=zae-restore", "-f", l.manifest("2.0.0", fromFlux, ""))
+			l.waitPhase("ledger", "Ready")
 			volume := l.get("pvc/ledger-data", ".metadata.uid")
 			checkVolume := func() {
 				t.Helper()
 				l.must(wait.Equal(l.get("pvc/ledger-data", ".metadata.uid}{.metadata.deletionTimestamp"), volume))
 			}
 
-			inGit := l.manifest("2.0.0", fromFlux, "")
+			inGit := l.manifest("2.0.0", fromFlux, "revisionHistoryLimit: 5")
 			l.applyAccepted(inGit, "Ready")
 			l.waitAnonymousGet("", sharedLedgerPage, http.StatusOK)
 			l.waitProblem(true)

@@ -2,7 +2,7 @@ package e2e
 
 import (
 	"fmt"
-	"regexp"
+	"net/http"
 	"testing"
 )
 
@@ -17,13 +17,12 @@ func TestProblems_MissingRoute(t *testing.T) {
 			l.waitPhase("ledger", "Ready")
 			l.waitProblem(true)
 
+			l.followStep(id, "--yes", "--wait")
 			if apps {
-				l.followStep(id, "--yes", "--wait")
 				l.waitSignInRequired()
 			} else {
-				const patch = `{"spec":{"route":{"mode":"Shared"}}}`
-				l.checkOutput(l.zae(0, "problem", "list"), regexp.QuoteMeta("patch zaddon ledger --type=merge -p '"+patch+"'"))
-				l.kubectl("patch", "zaddon", "ledger", "--type=merge", "-p", patch)
+				l.waitField("zaddon/ledger", ".spec.route.mode", "Shared")
+				l.waitAnonymousGet("", sharedLedgerPage, http.StatusOK)
 			}
 			l.awaitEnd(id)
 		})

@@ -25,7 +25,7 @@ type askingCommand struct {
 var askingCommands = []askingCommand{
 	{name: "upgrade", command: "upgrade desk --set level=mine --set-secret token=env:MINE", question: planQuestion},
 	{name: "missing input", command: "upgrade desk --clear-secret token", question: "(hidden)", yes: "my-token\r", no: ctrlC},
-	{name: "first add", command: "add CHART --set-secret token=env:MINE", question: planQuestion, isNew: true},
+	{name: "first add", command: "add CHART --mode shared --set-secret token=env:MINE", question: planQuestion, isNew: true},
 	{name: "second add", command: "add CHART --set-secret token=env:MINE", question: planQuestion},
 	{name: "editor", command: "values desk", question: planQuestion},
 	{name: "rollback", command: "rollback desk --revision 1 --keep-secrets", question: planQuestion},
@@ -83,7 +83,7 @@ func (d desk) prepareFor(asking askingCommand) {
 		d.deploy("remove desk --wait")
 		d.waitLive("")
 	case !asking.isNew && !d.exists():
-		d.deploy("add CHART --set level=one --set-secret token=env:OLD --wait")
+		d.deploy("add CHART --mode shared --set level=one --set-secret token=env:OLD --wait")
 		d.deploy("upgrade desk --set level=two --set-secret token=env:NEW --wait")
 	}
 
@@ -127,7 +127,7 @@ func (d desk) checkQuestion(asking askingCommand, count int) {
 
 		if event.other != nil {
 			if asking.isNew {
-				d.deploy("add CHART --set-secret token=env:NEW --wait")
+				d.deploy("add CHART --mode shared --set-secret token=env:NEW --wait")
 			}
 			level := fmt.Sprint("theirs-", i)
 			event.other(d, level)
@@ -146,12 +146,12 @@ func (d desk) checkQuestion(asking askingCommand, count int) {
 // TestQuestion_InstallsWhatWasConfirmed answers yes, and reads the live Secret.
 func TestQuestion_InstallsWhatWasConfirmed(t *testing.T) {
 	d := newDesk(newHarness(t))
-	d.deploy("add CHART --set level=one --set-secret token=env:OLD --wait")
+	d.deploy("add CHART --mode shared --set level=one --set-secret token=env:OLD --wait")
 
 	// A replacement with the same generation is not overwritten.
 	d.converse("upgrade desk --set level=mine").confirm(func() {
 		d.deploy("remove desk --wait")
-		d.deploy("add CHART --set level=theirs --set-secret token=env:OLD --wait")
+		d.deploy("add CHART --mode shared --set level=theirs --set-secret token=env:OLD --wait")
 	}).wantExit(1, 1)
 	d.waitLive("1.0.0 theirs old-token")
 

@@ -46,7 +46,7 @@ kind: ConfigMap
 metadata: {name: wiki-text}
 data: {text: ` + text + `}`
 		h.must(os.WriteFile(filepath.Join(dir, "templates", "extra.yaml"), []byte(objects), 0o600))
-		return pipeline(0, "addon", "add", dir, "--yes", "--wait")
+		return pipeline(0, "addon", "add", dir, "--mode", "shared", "--yes", "--wait")
 	}
 	deployed := func(text string) {
 		t.Helper()

@@ -115,7 +115,7 @@ func TestSuggestions_WithoutDomain(t *testing.T) {
 	t.Log("the suggested command reveals a template's message")
 	hello := h.initChart("hello")
 	h.must(os.WriteFile(filepath.Join(hello, "templates", "check.yaml"), []byte(`{{ $_ := required "set siteName" .Values.siteName }}`), 0o600))
-	refused := h.zae(1, "addon", "add", hello, "--yes")
+	refused := h.zae(1, "addon", "add", hello, "--mode", "shared", "--yes")
 	h.checkOutput(h.follow(1, refused, "zae addon render"), "set siteName")
 	h.follow(0, refused, "zae addon remove", "--yes")
 	h.checkNoAddons()

@@ -100,7 +100,7 @@ func TestRollout_HasOneVerdict(t *testing.T) {
 	}
 
 	for _, r := range installs {
-		r.start("add", h.ref(r.addon), "--version", "1.0.0")
+		r.start("add", h.ref(r.addon), "--version", "1.0.0", "--mode", "shared")
 	}
 	for _, r := range upgrades {
 		h.waitJob(r.addon, r.addon+" Complete")

@@ -134,7 +134,7 @@ func (h *harness) pushMarked(name, version, mark string) {
 func (h *harness) applyMarked(name, version string) {
 	h.Helper()
 	manifest := fmt.Sprintf(`---
-{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, metadata: {name: %s}, spec: {chart: {ref: "oci://%s/charts/%[1]s", version: %[3]s}}}`,
+{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, metadata: {name: %s}, spec: {chart: {ref: "oci://%s/charts/%[1]s", version: %[3]s}, route: {mode: Shared}}}`,
 		name, h.Registry, version)
 	wait.For(h, "the manifest of "+name+" is applied", func() error {
 		_, err := h.Kubectl(h.ctx, manifest, "apply", "--server-side", "-f", "-")

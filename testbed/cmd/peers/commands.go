@@ -60,7 +60,7 @@ func (t *trial) jobs(ctx context.Context, action, version string) (jobs []job, _
 func (t *trial) cliCommand(ctx context.Context, action, version string) *exec.Cmd {
 	args := []string{"addon", "upgrade", bench.Name(0)}
 	if action == "install" {
-		args = []string{"addon", "add", bench.Ref(t.bed, 0), "--set-secret", "token=env:TOKEN"}
+		args = []string{"addon", "add", bench.Ref(t.bed, 0), "--mode", "shared", "--set-secret", "token=env:TOKEN"}
 	}
 	cmd := exec.CommandContext(ctx, t.zae, append(args, "--version", version, "--yes", "--wait")...)
 	cmd.Env = append(t.stack.Env(), "TOKEN="+bench.Secret)
