@@ -83,11 +83,25 @@ func (a *actor) kubectl(args ...string) {
 	a.must(err)
 }
 
-// apply applies a manifest as a GitOps controller does.
-func (a *actor) apply(manifest string) {
-	a.note("  apply %.400s", strings.Join(strings.Fields(manifest)[2:], " "))
-	_, err := a.h.Kubectl(a.ctx, manifest, "apply", "--server-side", "--force-conflicts", "--field-manager=gitops", "-f", "-")
+// apply applies a manifest with kubectl's own field manager, which does not prune.
+func (a *actor) apply(manifest string) { a.applyAs("kubectl", manifest) }
+
+func (a *actor) applyAs(manager, manifest string) {
+	a.note("  apply as %s %.400s", manager, strings.Join(strings.Fields(manifest)[2:], " "))
+	_, err := a.h.Kubectl(a.ctx, manifest, "apply", "--server-side", "--force-conflicts", "--field-manager="+manager, "-f", "-")
 	a.must(err)
+}
+
+// markAsManaged leaves the mark of a random tool that prunes. manifest describes the object as it is.
+func (a *actor) markAsManaged(object, manifest string) {
+	switch oneOf(a.random, "label", "annotation", "field manager") {
+	case "label":
+		a.kubectl("label", object, oneOf(a.random, pruningLabels...)+"=apps")
+	case "annotation":
+		a.kubectl("annotate", object, "meta.helm.sh/release-name=apps")
+	default:
+		a.applyAs(unknownManager, manifest)
+	}
 }
 
 func (a *actor) cascade() string { return oneOf(a.random, "background", "foreground", "orphan") }

@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -119,9 +120,11 @@ func (a *actor) awaitRollout(name string, v addonValues) {
 //   - A PVC that the chart no longer renders stays with the addon. It is deleted only if the confirmed change that drops it
 //     becomes healthy.
 //   - With keep-data "true", not even that deletes it. With "false", any healthy revision does.
-//   - A removal deletes the addon's PVCs, unless it keeps the data or orphans the objects. A prune keeps them, except with "false".
+//   - A removal deletes the addon's PVCs, unless it keeps the data or orphans the objects. A prune by any tool keeps them,
+//     except with "false". A removal's choice holds if the manifest is applied again.
 //   - A new addon of the same name takes back the kept PVCs that it renders, and leaves the others alone. Such a PVC
-//     is kept again if it is dropped before a healthy revision has used it.
+//     is kept again if it is dropped, or the addon is deleted with kubectl, before a healthy revision has used it.
+//   - The new PVC of a failed atomic upgrade is either deleted with the rollback, or stays like any obsolete PVC.
 type addonSubject struct {
 	*actor
 	addon             string
@@ -133,6 +136,8 @@ type addonSubject struct {
 	owned, kept, deleted []string
 	// takenBack is the kept PVC that the current, failing revision renders.
 	takenBack string
+	// rolledBack is the PVC that the atomic upgrade which has just failed may have created.
+	rolledBack string
 	// orphaned is the name of the addon that was just deleted without its objects.
 	orphaned string
 }
@@ -171,6 +176,8 @@ func (s *addonSubject) operations(stopped bool) []operation {
 			operation{"remove", 1, func() { s.removed(s.keepData == "true"); s.zae("addon remove %s --yes", s.addon) }},
 			operation{"remove --keep-data", 2, func() { s.removed(true); s.zae("addon remove %s --keep-data --yes", s.addon) }},
 		),
+		when(stopped, operation{"remove and re-apply", 4, s.removeAndReapply}),
+		when(s.takenBack != "", operation{"kubectl delete before the data is used", 4, s.kubectlDelete}),
 		when(!stopped && s.values.healthy(), operation{"failing upgrade --atomic", 2, s.failAtomic}, operation{"upgrade --atomic", 1, s.upgradeAtomic}),
 		when(len(s.obsolete()) > 0, operation{"toggle keep-data beside an obsolete PVC", 4, s.toggleKeepData}),
 		when(s.values.healthy() && len(s.obsolete()) > 0, operation{"kubectl delete an obsolete PVC", 2, s.deleteObsolete}),
@@ -217,10 +224,8 @@ func (s *addonSubject) addCommand() string {
 
 func (s *addonSubject) change(v addonValues) {
 	isClaim := func(name string) bool { return name == v.claim }
-	if previous := s.takenBack; previous != "" {
-		s.kept, s.owned = append(s.kept, previous), slices.DeleteFunc(s.owned, func(name string) bool { return name == previous })
-	}
-	if s.takenBack = ""; !v.healthy() && slices.Contains(s.kept, v.claim) {
+	s.returnTakenBack()
+	if !v.healthy() && slices.Contains(s.kept, v.claim) {
 		s.takenBack = v.claim
 	}
 	s.values, s.kept, s.owned = v, slices.DeleteFunc(s.kept, isClaim), slices.DeleteFunc(s.owned, isClaim)
@@ -229,6 +234,15 @@ func (s *addonSubject) change(v addonValues) {
 		s.lastReady = v
 	}
 	s.prune()
+}
+
+func (s *addonSubject) returnTakenBack() {
+	if s.takenBack == "" {
+		return
+	}
+	s.kept = append(s.kept, s.takenBack)
+	s.owned = slices.DeleteFunc(s.owned, func(name string) bool { return name == s.takenBack })
+	s.takenBack = ""
 }
 
 // obsolete returns the addon's PVCs that its values do not render.
@@ -281,12 +295,14 @@ func (s *addonSubject) deleteObsolete() {
 	s.kubectl("delete", "pvc", name, "--wait=false")
 }
 
-func (s *addonSubject) reapply() {
+func (s *addonSubject) reapply() { s.apply(s.manifest()) }
+
+func (s *addonSubject) manifest() string {
 	annotations := ""
 	if s.keepData != "" {
 		annotations = fmt.Sprintf("zaentrum.io/keep-data: %q", s.keepData)
 	}
-	s.apply(s.addonManifest(s.addon, s.values, annotations, ""))
+	return s.addonManifest(s.addon, s.values, annotations, "")
 }
 
 func (s *addonSubject) upgrade(healthy bool) {
@@ -318,13 +334,36 @@ func (s *addonSubject) upgradeAtomic() {
 	s.zae("addon upgrade %s %s --atomic", s.addon, s.values.flags())
 }
 
-// failAtomic asks for no deletion: the PVC of the failed revision never held data, and all others stay.
+// failAtomic asks for no deletion: the PVC of the failed revision is deleted only if it never held data, and all others stay.
 func (s *addonSubject) failAtomic() {
 	failing := addonValues{claim: s.newName(), fault: s.newValues(false).fault}
+	s.rolledBack = failing.claim
 	s.zaeFails("addon upgrade %s %s --atomic --timeout 4s", s.addon, failing.flags())
 	// On a busy machine, the rollback can time out too.
 	if o := s.get(addonObject(s.addon)); fieldOf(o, "spec.values.claim") != s.values.claim || fieldOf(o, "spec.suspend") == "true" {
 		s.reapply()
+	}
+}
+
+// adoptRolledBack adds the PVC of a failed atomic upgrade to the model, if the addon reports that it has kept it.
+func (s *addonSubject) adoptRolledBack() {
+	name := s.rolledBack
+	s.rolledBack = ""
+	if name == "" || !intact(s.get(claims(name)[0])) {
+		return
+	}
+
+	var status struct {
+		ProtectedClaims []struct {
+			Name string `json:"name"`
+		} `json:"protectedClaims"`
+	}
+	s.must(json.Unmarshal([]byte(s.tryZae("addon status %s -o json", s.addon).Stdout), &status))
+	for _, claim := range status.ProtectedClaims {
+		if claim.Name == name {
+			s.protect(claims(name)...)
+			s.owned = append(s.owned, name)
+		}
 	}
 }
 
@@ -348,12 +387,24 @@ func (s *addonSubject) kubectlDelete() {
 }
 
 func (s *addonSubject) pruneByGitOps() {
-	s.kubectl("label", addonObject(s.addon), fluxLabel+"=apps")
+	s.markAsManaged(addonObject(s.addon), s.manifest())
 	s.deleteResource(s.keepData != "false")
+}
+
+// removeAndReapply needs a stopped operator, because the addon must still exist for the apply.
+func (s *addonSubject) removeAndReapply() {
+	manifest := s.manifest()
+	keep := s.chance(50)
+	s.removed(keep)
+	s.zae("addon remove %s --keep-data=%t --yes --wait=false", s.addon, keep)
+	s.applyAs(unknownManager, manifest)
 }
 
 func (s *addonSubject) deleteResource(keep bool) {
 	cascade := s.cascade()
+	if s.keepData != "false" {
+		s.returnTakenBack()
+	}
 	s.removed(keep || cascade == "orphan")
 	s.delete(addonObject(s.addon), cascade)
 	if cascade == "orphan" {
@@ -381,6 +432,7 @@ func (s *addonSubject) settle() {
 		}
 		s.mayInherit = false
 		s.protect(claims(s.values.claim)...)
+		s.adoptRolledBack()
 		for _, name := range s.obsolete() {
 			s.await(addonObject(s.addon), "still owns the obsolete PVC "+name, func(o *unstructured.Unstructured) bool {
 				return strings.Contains(fieldOf(o, "status.pendingPrune"), name)

@@ -47,7 +47,8 @@ var chartDefaults = deployedState{version: "1.1.0", tag: "1.0.0"}
 // reinstallSubject changes, removes and adds one addon name. It models these rules:
 //   - While any data exists, zae addon add returns to the last deployed state. Otherwise it uses the chart's defaults.
 //   - A resource inherits only the last deployed role, and causes a warning if it is older than the data.
-//   - The record is deleted with the last of the data.
+//   - The generated key lasts as long as the database or the PVC, however the addon is deleted.
+//   - The record is deleted with the last of the data, and so is a key that stayed only for the database.
 type reinstallSubject struct {
 	*actor
 	storage        storage
@@ -155,20 +156,25 @@ func (s *reinstallSubject) settle() {
 		s.change()
 	}
 	s.checkDeployed()
+	if s.storage == storesInDatabase {
+		s.protect(s.generated())
+	}
 }
 
 // awaitRemoval sometimes deletes what the addon has left, and reports whether any data remains.
 func (s *reinstallSubject) awaitRemoval() (hasData bool) {
 	s.awaitGone(s.object())
-	doomed := []string{"deploy/" + s.name, "service/" + s.name} // they may be orphaned
+	s.kubectl("delete", "--ignore-not-found", "deploy/"+s.name, "service/"+s.name) // they may be orphaned
 	if s.chance(20) {
-		doomed = append(doomed, s.claim(), s.generated(), postgresObject(s.name))
+		s.deleteData()
 	}
-	s.kubectl(append([]string{"delete", "--ignore-not-found"}, doomed...)...)
 	for _, object := range []string{s.claim(), s.generated()} {
 		s.await(object, "is kept or deleted", func(o *unstructured.Unstructured) bool {
-			return o == nil || (intact(o) && len(o.GetOwnerReferences()) == 0)
+			return o == nil || (intact(o) && (len(o.GetOwnerReferences()) == 0 || heldByRecord(o)))
 		})
+	}
+	if s.get(s.claim()) != nil && s.get(s.generated()) == nil {
+		s.fail("data loss: %s is kept, but its key was deleted", s.claim())
 	}
 	keptKey := strings.Contains(fieldOf(s.get(s.generated()), "metadata.labels"), "zaentrum.io/keep:true")
 	if keptKey || s.get(s.claim()) != nil || s.get(postgresObject(s.name)) != nil {
@@ -176,6 +182,23 @@ func (s *reinstallSubject) awaitRemoval() (hasData bool) {
 	}
 	s.awaitGone("configmaps/" + recordPrefix + s.name)
 	return false
+}
+
+// deleteData deletes what the addon has left. A key that stayed only for the database is deleted with it.
+func (s *reinstallSubject) deleteData() {
+	if s.ledger.entry(s.generated()) != nil {
+		s.allow(s.generated())
+	}
+	doomed := []string{s.claim(), postgresObject(s.name)}
+	if !heldByRecord(s.get(s.generated())) {
+		doomed = append(doomed, s.generated())
+	}
+	s.kubectl(append([]string{"delete", "--ignore-not-found"}, doomed...)...)
+	s.awaitDeleted(s.generated())
+}
+
+func heldByRecord(o *unstructured.Unstructured) bool {
+	return strings.Contains(fieldOf(o, "metadata.ownerReferences"), "name:"+recordPrefix)
 }
 
 func (s *reinstallSubject) addAgain(hasData bool) {

@@ -55,7 +55,7 @@ func weight(entries []store) int {
 //   - If that makes more than 10 recent deletions and more than half of the objects, none is deleted without an approval.
 //   - Fewer deletions of data may need an approval too, even the last or a replaced one of its kind.
 //   - An approval covers one exact set. If the controller is killed after deleting a part, the rest may need another.
-//   - Deleting the instance deletes its data, unless the cascade mode is orphan.
+//   - Deleting the instance deletes its data, unless the cascade mode is orphan. A prune by any tool keeps it.
 //   - Data that existed before the instance adopted it is never deleted, nor is a Namespace with an orphaned PVC.
 type instanceSubject struct {
 	*actor
@@ -81,7 +81,7 @@ func (s *instanceSubject) operations(stopped bool) []operation {
 	if s.instance == "" {
 		return []operation{{"create", 6, s.create}}
 	}
-	common := []operation{{"re-apply", 1, s.reapply}, {"kubectl delete", 3, s.kubectlDelete}}
+	common := []operation{{"re-apply", 1, s.reapply}, {"kubectl delete", 3, s.kubectlDelete}, {"prune", 2, s.prune}}
 	if s.braked {
 		return slices.Concat(common,
 			[]operation{{"restore", 4, s.restore}, {"wait", 2, func() { time.Sleep(gracePeriod) }}},
@@ -217,6 +217,24 @@ func (s *instanceSubject) kubectlDelete() {
 	}
 	s.allow(dataOf(s.dropped...)...)
 	s.delete(s.object(), cascade)
+}
+
+// prune deletes the children too, so what remains of each is its PVCs.
+func (s *instanceSubject) prune() {
+	s.markAsManaged(s.object(), storesInstance(s.instance, s.entries))
+	for _, e := range slices.Concat(s.entries, s.dropped) {
+		if e.Kind == kindInstance {
+			s.released = append(s.released, e.Entries...)
+		} else {
+			s.released = append(s.released, e)
+		}
+	}
+
+	s.entries = nil
+	s.dropped = nil
+	s.braked = false
+	s.deleting = true
+	s.delete(s.object(), oneOf(s.random, "background", "foreground"))
 }
 
 func isHeld(o *unstructured.Unstructured) bool {

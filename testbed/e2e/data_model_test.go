@@ -41,6 +41,7 @@ func TestDataModel(t *testing.T) {
 	addons.add(r, 1, "reinstall-database", reinstallWith(storesInDatabase))
 	addons.add(r, pick(0, 1), "reinstall-stateless", reinstallWith(storesNothing))
 	services.add(r, pick(2, 6), "db", newDatabaseSubject)
+	services.add(r, pick(1, 2), "pruned-db", newPrunedDatabaseSubject)
 	services.add(r, 1, "search", newSearchSubject)
 	services.add(r, pick(0, 1), "gateway", newGatewaySubject)
 	templates.add(r, pick(2, 5), "stores", newInstanceSubject)
