@@ -86,7 +86,7 @@ func (o *outcome) pendingPruneNote(a *v1alpha1.ZaentrumAddon) (note string) {
 	if len(names) > 0 {
 		note += "; pending deletion: " + fault.JoinFirst(names)
 	}
-	if unused := append(protected, plan.ClaimRefs(o.keptData)...); len(unused) > 0 {
+	if unused := slices.Concat(protected, plan.ClaimRefs(o.keptData)); len(unused) > 0 {
 		note += "; " + plan.DescribeProtected(a.Namespace, unused)
 	}
 	return note
