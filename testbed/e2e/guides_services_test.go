@@ -24,7 +24,7 @@ var databaseGuide = guide{page: "docs/services/databases.md", until: enableServi
 	"--storage":                        leaves(mainCluster, ".spec.storage.size", "10Gi"),
 	"--external":                       leaves("postgresclusters/company", ".status.phase}{.status.address", "Ready"),
 	"zaentrum delete postgresclusters": leaves(mainCluster, ".metadata.name}{.metadata.deletionTimestamp", "main"),
-	"still with 10 GiB":                leaves(mainService, ".status.takenBack} {.spec.managed.storage", "true 10Gi"),
+	"status postgres/main --wait":      leaves(mainService, ".status.takenBack} {.spec.managed.storage", "true 10Gi"),
 	"delete postgres/main --dry-run": func(s *shell, _ string) {
 		s.runOnTerminal("zae service delete postgres/main --yes", wideColumns, 1)
 		leaves(mainService, ".status.phase}{.metadata.deletionTimestamp", "Ready")(s, "")
