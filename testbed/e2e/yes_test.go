@@ -158,7 +158,9 @@ func TestYes_ConfirmedDeletionsHappen(t *testing.T) {
 	s.must(wait.That(s.claim() != "", "the PVC was not created again"))
 	c := desk{s.harness}.converse("upgrade sheets --set persistent=false")
 	c.expect("Data at risk")
-	s.must(wait.Equal(c.confirm().finish(), 0))
+	c.expect(`Type "sheets" to confirm`)
+	c.press("sheets\r")
+	s.must(wait.Equal(c.finish(), 0))
 	s.waitClaimDeleted()
 }
 
