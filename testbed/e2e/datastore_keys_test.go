@@ -136,6 +136,17 @@ func TestGeneratedValues_MessageRestoresADeletedSecret(t *testing.T) {
 	if h.secretValue("books", "key") != key || h.get("deploy/books", ".metadata.generation") != generation {
 		t.Error("the key or the pods were replaced")
 	}
+
+	t.Log("both commands without a literal accept new values")
+	h.kubectl("delete", booksKeys)
+	h.waitPhase("books", "Failed")
+	create, _, _ := strings.Cut(commands[1], "--from-literal")
+	h.kubectl(strings.Fields(create)...)
+	h.kubectl(strings.Fields(commands[2])...)
+	h.waitPhase("books", "Ready")
+	if h.secretValue("books", "key") == key {
+		t.Error("the deleted key is still in use")
+	}
 }
 
 func TestExport_FailsUntilItsSecretIsFilledIn(t *testing.T) {

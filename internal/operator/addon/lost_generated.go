@@ -81,6 +81,6 @@ func describeLostSecret(a *v1alpha1.ZaentrumAddon, problem, path string) string 
 	return strings.Join([]string{
 		"Secret " + name + " " + problem,
 		"to restore them, copy each value from the chart's Secrets: " + create + " && " + label,
-		"to accept new values, which cannot decrypt existing data, create the Secret without fields",
+		"to accept new values, which cannot decrypt existing data, run both commands with no literal",
 	}, "; ")
 }
