@@ -264,7 +264,9 @@ func TestCheck_Findings(t *testing.T) {
 		"a file without a required input":             {map[string]string{schema: schemaOf(secret+`, "count": {"type": "integer"}`, `, "required": ["p", "count"]`), "ci/a-values.yaml": "p: something\n"}, []string{"ci/a-values.yaml:0:0 error ci-refused count: is required"}},
 		"a file without secrets and generated inputs": {map[string]string{schema: schemaOf(`"g": {"type": "object", "required": ["p", "k"], "properties": {`+secret+`, "k": {"type": "string", "x-zaentrum-generate": "random-hex-32"}}}, "count": {"type": "integer"}`, `, "required": ["g", "count"]`), "ci/a-values.yaml": "count: 1\n"}, nil},
 		"primary named after the release": {map[string]string{"templates/tiny.yaml": "apiVersion: v1\nkind: Service\nmetadata:\n  name: {{ .Release.Name }}\nspec:\n  selector: {app: more}\n  ports: [{port: 80}]\n", more: deployment("", requests, "readinessProbe: {tcpSocket: {port: 80}}")},
-			[]string{"templates/tiny.yaml:4:3 warning name-changes Service/tiny: metadata.name: the primary Service is named after the release, so installing under any other name will fail"}},
+			nil},
+		"primary with another suffix in a copy": {map[string]string{"templates/tiny.yaml": "apiVersion: v1\nkind: Service\nmetadata:\n  name: {{ .Release.Name }}{{ if ne .Release.Name .Chart.Name }}-web{{ end }}\nspec:\n  selector: {app: more}\n  ports: [{port: 80}]\n", more: deployment("", requests, "readinessProbe: {tcpSocket: {port: 80}}")},
+			[]string{"templates/tiny.yaml:4:3 warning name-changes Service/tiny: metadata.name: in a copy, the primary Service has a name that zae cannot derive, so installing under another name will fail"}},
 		"invalid images": {map[string]string{more: strings.ReplaceAll(deployment("", requests), "ghcr.io/example/more:1", `"GHCR.io/X Y:::"`) + "---\n" + strings.NewReplacer("ghcr.io/example/more:1", `"x@sha256:zz"`, "name: more", "name: other").Replace(deployment("", requests))},
 			[]string{
 				"templates/more.yaml:14:11 error image-not-pinned Deployment/more: spec.template.spec.containers[0].image: invalid image reference: expected lowercase [HOST/]PATH with :TAG or @sha256:DIGEST",

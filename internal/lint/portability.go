@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/chart"
@@ -67,20 +68,27 @@ func (l *linter) checkPortability(ctx context.Context, vals explore.ValueSet) er
 	return nil
 }
 
-// checkReleaseName verifies that the primary Service keeps its name when the addon is installed under a name other than
-// the chart's.
+// checkReleaseName verifies that zae finds the primary Service of a copy. The copy's name contains the chart's, as a chart
+// from helm create requires.
 func (l *linter) checkReleaseName(ctx context.Context, base *worker.Result, vals explore.ValueSet) error {
 	primary := manifest.ID{APIVersion: "v1", Kind: "Service", Name: l.primary()}
 	service, found := base.Objects.Find(primary)
 	if !l.budget.allows(1) || !found || (!strings.Contains(l.Text[service.Source], "elease") && !l.helpersReadRelease()) {
 		return nil // nothing depends on the name
 	}
-	result, _, err := l.runJob(ctx, l.src.Archive, vals.Job("zs-other-name", l.platform))
+	copyName := l.name() + "-2"
+	if chart.CheckName(copyName) != nil {
+		return nil
+	}
+
+	result, _, err := l.runJob(ctx, l.src.Archive, vals.Job(copyName, l.platform))
 	if err != nil || result == nil {
 		return err
 	}
+	primary.Name = engine.PrimaryOf(copyName, l.chart.Facts, result.Objects)
 	if _, found = result.Objects.Find(primary); !found && len(result.ValuesErrors) == 0 {
-		l.addField("name-changes", service, "metadata.name", "the primary Service is named after the release, so installing under any other name will fail", explore.Always)
+		const message = "in a copy, the primary Service has a name that zae cannot derive, so installing under another name will fail"
+		l.addField("name-changes", service, "metadata.name", message, explore.Always)
 	}
 	return nil
 }

@@ -13,7 +13,7 @@ import "zaentrum.io/zae/api/v1alpha1"
 //   - version-not-raised: Has no higher version, or is a different chart.
 //   - claim-deleted: No longer renders a PVC, whether that PVC is deleted or kept.
 //   - input-newly-required: Requires an input that is not set.
-//   - mount-changed: No longer mounts a PVC at the same mountPath and subPath.
+//   - mount-changed: No longer mounts a PVC at the same mountPath and subPath, or is a different chart that takes a PVC over.
 //   - generated-value-dropped: Stops using a stored generated value, as when its input is renamed.
 //   - image-repository-changed: Runs an image from another repository, in a container, an init container or a Job.
 //   - immutable-field: Changes a field that Kubernetes does not allow to change.

@@ -30,6 +30,7 @@ func validRelease(name string) bool { return len(content.IsDNS1123Subdomain(name
 func checkOwnership(owner apply.Owner, obs *apply.Observation, chartDeployed bool) []guard.Finding {
 	addon := owner.Name
 	var all []guard.Finding
+	explainedCopy := false
 	for _, id := range obs.Foreign {
 		for _, f := range guard.CheckOwnership([]manifest.ID{id}, obs.ForeignOwners) {
 			switch origin := obs.Adoptable[id]; {
@@ -48,6 +49,9 @@ func checkOwnership(owner apply.Owner, obs *apply.Observation, chartDeployed boo
 					owner.Adopt.HelmRelease)
 			case origin.HelmHook:
 				f.Message += fmt.Sprintf("; it is a Helm hook: run zae addon adopt %s --helm-release RELEASE", addon)
+			case obs.ForeignOwners[id] != "" && !explainedCopy:
+				f.Message += "; to run both, the chart must name its objects after .Release.Name"
+				explainedCopy = true
 			case chartDeployed && obs.ForeignOwners[id] == "" && !id.IsDataKind():
 				f.Message += fmt.Sprintf("; if it replaced the addon's own, delete it so that zae recreates it: kubectl delete -n %s %s",
 					owner.Namespace, id)

@@ -21,6 +21,7 @@ func (c *Checked) Version() *compare.Version {
 		return nil
 	}
 	v := VersionOf(c.Chart)
+	v.IsCopy = c.isCopy
 	v.OtherTag = c.otherTag
 	v.Unsupported = c.unsupported
 	v.States = c.Inputs

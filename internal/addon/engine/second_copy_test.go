@@ -15,6 +15,9 @@ func TestPlan_SecondCopyIsNotOfferedAdoption(t *testing.T) {
 	if len(violations) != 2 {
 		t.Fatalf("got %q, want a violation for each of the two objects", violations)
 	}
+	if !strings.Contains(violations[0], "must name its objects after .Release.Name") {
+		t.Errorf("got %q, want the fix", violations[0])
+	}
 	for _, text := range violations {
 		if !strings.Contains(text, "by the addon first") || strings.Contains(text, "adopt") {
 			t.Errorf("got %q, want the other addon's name and no advice to adopt", text)

@@ -202,7 +202,8 @@ func TestLog_PanicOmitsValue(t *testing.T) {
 	h.counting.failing.Store(nil)
 	a := h.waitPhase(bad, v1alpha1.PhaseFailed) // its object names conflict with tiny's
 	const taken = ": exists and is not controlled by this addon, but by the addon tiny"
-	if v := a.Status.Plan.Violations; !slices.Equal(v, []string{"Service/tiny" + taken, "Deployment/tiny" + taken}) {
+	const fix = "; to run both, the chart must name its objects after .Release.Name"
+	if v := a.Status.Plan.Violations; !slices.Equal(v, []string{"Service/tiny" + taken + fix, "Deployment/tiny" + taken}) {
 		t.Errorf("violations: %q", v)
 	}
 }
