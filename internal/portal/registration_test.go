@@ -227,7 +227,7 @@ func TestRegistration_ReportsFailures(t *testing.T) {
 		operate func(*v1alpha1.ZaentrumAddon)
 		want    string
 	}{
-		"another service": {answer: serveText(`{"service":"other"}`), want: "service other does not match"},
+		"another service": {answer: serveText(`{"service":"other"}`), want: "service other does not match the addon name example; each copy must serve its own name"},
 		"no manifest":     {answer: func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNotFound) }, want: "returned HTTP 404"},
 		"no JSON":         {answer: serveText("hello " + canary), want: "not valid JSON"},
 		"HTML":            {answer: serveText("<html>" + canary), want: "returned HTML instead of a manifest"},

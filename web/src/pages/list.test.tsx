@@ -68,6 +68,21 @@ describe('addon list', () => {
     ])
   })
 
+  it('tells two copies of a chart apart by their names', async () => {
+    instance.addresses = ['shop', 'shop-staging'].map((name) => ({
+      name,
+      title: 'Shop',
+      chart: { ref: 'oci://registry.example.org/charts/shop' },
+      suspended: false,
+      registered: true,
+      components: [],
+    }))
+    visit(instance, { page: 'list' })
+    await waitForPage('Addons')
+    const links = await screen.findAllByRole('link', { name: 'Shop' })
+    expect(links.map((link) => link.parentElement?.textContent)).toEqual(['Shop', 'Shopshop-staging'])
+  })
+
   it('shows the newest revision as the last change', async () => {
     instance.put('alpha')
     instance.put('beta')
