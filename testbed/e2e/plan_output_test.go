@@ -94,7 +94,7 @@ func TestOutput_LocalChart(t *testing.T) {
 	h.checkNoAddons()
 	s.checkRows(s.screen("zae addon add ./hello --wait=false"), 22, "size 10Gi", "pinned-digest")
 	h.waitPhase("hello", "Ready")
-	h.checkOutput(h.zae(1, "addon", "add", dir, "--name", "second", "--yes"), "by the addon hello", "zae addon init OTHER-NAME")
+	h.checkOutput(h.zae(1, "addon", "add", dir, "--name", "second", "--yes"), "by the addon hello", `after \.Release\.Name`)
 	h.zae(3, "addon", "status", "second")
 	h.checkOutput(h.zae(0, "addon", "inputs", "hello", "--skeleton"), `# memory: "1Gi"`)
 

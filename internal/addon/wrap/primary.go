@@ -89,6 +89,8 @@ func servesHTTP(port any) bool {
 	return slices.Contains([]string{"http", "web", "http-web", "ui"}, values.At[string](port, "name")) || fmt.Sprint(values.At[any](port, "port")) == "80"
 }
 
+const releaseName = "{{ .Release.Name }}"
+
 const primaryHeader = `# zae addon init --update replaces this file. To edit it, move it to templates/.
 # zae sends the addon's requests to port 80 of this Service.
 `
@@ -135,16 +137,18 @@ func (w *wrapper) addPrimary(ctx context.Context, s *search) (outcome, error) {
 	if isRendered || !found {
 		return w.render(ctx, s.samples)
 	}
-	w.files[primaryFile] = followingPrimary(id.Name, target, s.current.Objects)
+
+	name := strings.Replace(id.Name, s.current.Chart.Facts.Name, releaseName, 1) // as the engine resolves it for a copy
+	w.files[primaryFile] = followingPrimary(name, target, s.current.Objects)
 	final, err := w.render(ctx, s.samples)
 	if err != nil {
 		return outcome{}, err
 	}
-	if got, found := final.endpointOf(s.application); found && got.service.ID() == id && got.hasTargetOf(target) {
+	if got, found := final.endpointOf(s.application); found && got.service.ID() == final.primaryID() && got.hasTargetOf(target) {
 		return final, nil
 	}
 	w.notes = append(w.notes, fmt.Sprintf("the primary is a copy of %s, because it cannot read that template: pass --update again after you change the chart's names or ports", target.service.ID()))
-	w.files[primaryFile], err = copiedPrimary(id.Name, target, w.Name)
+	w.files[primaryFile], err = copiedPrimary(name, target, w.Name)
 	if err != nil {
 		return outcome{}, err
 	}
@@ -183,7 +187,7 @@ func copiedPrimary(name string, target endpoint, release string) ([]byte, error)
 	for key, value := range target.selector() {
 		namesRelease := key == v1alpha1.LabelInstance || key == "release"
 		if namesRelease && value == release {
-			value = "{{ .Release.Name }}"
+			value = releaseName
 		}
 		labels[key] = value
 	}

@@ -29,6 +29,9 @@ func Update(ctx context.Context, o Options, existing []chart.File) (*Result, err
 	if err := w.replaceDependency(); err != nil {
 		return nil, err
 	}
+	if err := w.addRestrictions(); err != nil {
+		return nil, err
+	}
 
 	delete(w.files, primaryFile)
 	if w.hasLegacyPrimary(ctx, before) {

@@ -32,6 +32,9 @@ func TestWrapper_UpdateEqualsNewWrapper(t *testing.T) {
 		if objects := zae(t, config, "addon", "render", updated); !strings.Contains(objects, "targetPort: 9090") {
 			t.Errorf("the primary does not target the new version's port:\n%s", objects)
 		}
+		if objects := zae(t, config, "addon", "render", updated, "--name", "second"); !strings.Contains(objects, "name: second-primary") {
+			t.Errorf("the primary of a copy is not named after it:\n%s", objects)
+		}
 	})
 }
 

@@ -8,7 +8,7 @@ version: 0.1.0
 appVersion: "0.1.0"
 annotations:
   zaentrum.io/addon: "true"
-  # The Service to which zae's proxy sends requests, on port 80.
+  # The Service to which zae's proxy sends requests, on port 80. In a copy, the addon's name replaces the chart's.
   zaentrum.io/primary: "@NAME@"
   # The tile on the home page.
   zaentrum.io/title: "@NAME@"

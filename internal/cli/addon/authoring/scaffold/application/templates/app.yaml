@@ -1,15 +1,15 @@
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: "[[ .Name ]]"}
+metadata: {name: "{{ .Release.Name }}"}
 spec:
   [[- if .Data ]]
   strategy: {type: Recreate} # only one pod may use the volume
   [[- end ]]
   selector:
-    matchLabels: {app: "[[ .Name ]]"}
+    matchLabels: {app: "{{ .Release.Name }}"}
   template:
     metadata:
-      labels: {app: "[[ .Name ]]"}
+      labels: {app: "{{ .Release.Name }}"}
     spec:
       enableServiceLinks: false # variables such as NAME_PORT break some applications
       imagePullSecrets: [{{ range (.Values.zaentrum).imagePullSecrets }}{name: {{ quote . }} }, {{ end }}]
@@ -23,7 +23,7 @@ spec:
           imagePullPolicy: IfNotPresent # use an image that was loaded into the node, even with the tag latest
           [[- if or .Postgres .Callback ]]
           envFrom:
-            - secretRef: {name: "[[ .Name ]]-env"}
+            - secretRef: {name: "{{ .Release.Name }}-env"}
           [[- end ]]
           ports:
             - {name: http, containerPort: [[ .Port ]]}
@@ -49,15 +49,15 @@ spec:
         [[- end ]]
         [[- if .Callback ]]
         - name: ca
-          secret: {secretName: "[[ .Name ]]-env", items: [{key: OIDC_CA, path: ca.crt}]}
+          secret: {secretName: "{{ .Release.Name }}-env", items: [{key: OIDC_CA, path: ca.crt}]}
         [[- end ]]
         [[- if .Data ]]
         - name: data
-          persistentVolumeClaim: {claimName: "[[ .Name ]]-data"}
+          persistentVolumeClaim: {claimName: "{{ .Release.Name }}-data"}
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
-metadata: {name: "[[ .Name ]]-data"} # renaming it deletes the data
+metadata: {name: "{{ .Release.Name }}-data"} # renaming it deletes the data
 spec:
   accessModes: [ReadWriteOnce]
   resources:
@@ -67,7 +67,7 @@ spec:
 ---
 apiVersion: v1
 kind: Secret
-metadata: {name: "[[ .Name ]]-env"}
+metadata: {name: "{{ .Release.Name }}-env"}
 [[- if .Postgres ]]
 data:
   DATABASE_URL: {{ .Values.database.url | b64enc | quote }}
@@ -87,8 +87,8 @@ stringData: # use the names that the application reads
 ---
 apiVersion: v1
 kind: Service
-metadata: {name: "[[ .Name ]]"}
+metadata: {name: "{{ .Release.Name }}"}
 spec:
-  selector: {app: "[[ .Name ]]"}
+  selector: {app: "{{ .Release.Name }}"}
   ports:
     - {name: http, port: 80, targetPort: http}

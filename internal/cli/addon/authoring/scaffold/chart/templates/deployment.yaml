@@ -1,16 +1,16 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: "@NAME@"
+  name: "{{ .Release.Name }}"
 spec:
   replicas: 1
   selector:
     matchLabels:
-      app: "@NAME@"
+      app: "{{ .Release.Name }}"
   template:
     metadata:
       labels:
-        app: "@NAME@"
+        app: "{{ .Release.Name }}"
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -47,7 +47,7 @@ spec:
               value: {{ (.Values.zaentrum).issuer | default "" | quote }}
           envFrom:
             - secretRef:
-                name: "@NAME@-env"
+                name: "{{ .Release.Name }}-env"
           # It notices the start within a second, and waits a minute for it. The other probes begin afterwards.
           startupProbe:
             httpGet:

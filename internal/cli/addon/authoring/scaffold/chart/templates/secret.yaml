@@ -2,7 +2,7 @@
 apiVersion: v1
 kind: Secret
 metadata:
-  name: "@NAME@-env"
+  name: "{{ .Release.Name }}-env"
 type: Opaque
 stringData:
   CONFIG_KEY: {{ (.Values.config).key | default "" | quote }}

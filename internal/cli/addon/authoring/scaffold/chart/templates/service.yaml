@@ -2,11 +2,11 @@
 apiVersion: v1
 kind: Service
 metadata:
-  name: "@NAME@"
+  name: "{{ .Release.Name }}"
 spec:
   type: ClusterIP
   selector:
-    app: "@NAME@"
+    app: "{{ .Release.Name }}"
   ports:
     - name: http
       port: 80
