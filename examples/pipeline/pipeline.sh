@@ -3,7 +3,8 @@
 set -eu
 cd "$(dirname "$0")"
 
-addon=shop
+# For a copy such as staging, set ADDON and VALUES_FILE.
+addon=${ADDON:-shop}
 values=${VALUES_FILE:-production.yaml}
 
 # The paths that need no sign-in, separated by commas. An omitted flag would keep the deployed ones, so it is always

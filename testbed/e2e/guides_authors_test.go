@@ -2,7 +2,6 @@ package e2e
 
 import (
 	"maps"
-	"regexp"
 	"strings"
 
 	"sigs.k8s.io/yaml"
@@ -16,34 +15,35 @@ var chartGuide = guide{
 	after: steps{
 		"addon render":          prints("kind: Deployment"),
 		"helm create":           editStarterChart,
+		"--name hello-staging":  prints("hello-staging-data"),
 		"lint ./shop":           checkStarterChart,
 		"lint ./hello --strict": checkPublishing,
 	},
 }
 
-// editStarterChart makes the edits that the page leaves to the reader, including those for migrations and private images.
+// editStarterChart makes the edits that the page leaves to the reader, including those for periodic tasks and private images.
 func editStarterChart(s *shell, _ string) {
 	var values, replaced map[string]any
 	s.must(yaml.Unmarshal([]byte(s.read("shop/values.yaml")), &values))
-	s.must(yaml.Unmarshal([]byte(yamlBlock(s, chartGuidePage, "fullnameOverride")), &replaced))
+	s.must(yaml.Unmarshal([]byte(yamlBlock(s, chartGuidePage, "podSecurityContext")), &replaced))
 	maps.Copy(values, replaced)
 	text, err := yaml.Marshal(values)
 	s.must(err)
 	s.write("shop/values.yaml", string(text))
 
 	deployment := s.path("shop/templates/deployment.yaml")
-	additions := yamlBlock(s, chartGuidePage, "imagePullSecrets") + yamlBlock(s, chartGuidePage, "initContainers")
-	inPodSpec := regexp.MustCompile(`(?m)^\b|^ `).ReplaceAllString(additions, "      $0")
+	inPodSpec := "      " + yamlBlock(s, chartGuidePage, "imagePullSecrets")
 	s.editFile(deployment, `(?s) *\{\{- with .Values.imagePullSecrets }}.*?\{\{- end }}\n`, inPodSpec)
 	s.editFile(deployment, `containerPort: .*`, "containerPort: 8080")
+	s.write("shop/templates/report.yaml", yamlBlock(s, chartGuidePage, "zaentrum.io/schedule"))
 }
 
 func checkStarterChart(s *shell, output string) {
 	prints("0 errors, 0 warnings")(s, output)
 	s.write("platform.yaml", `{apiVersion: zaentrum.io/v1alpha1, kind: Zaentrum, metadata: {name: platform, namespace: zaentrum},
   spec: {imagePullSecrets: [registry-login]}}`)
-	rendered := s.run("zae addon render ./shop --name store --platform platform.yaml")
-	prints("name: registry-login", "name: migrate", "ghcr.io/example/shop:1.20", "runAsUser: 1000")(s, rendered)
+	rendered := s.run("zae addon render ./shop --name shop-staging --platform platform.yaml")
+	prints("name: registry-login", "name: shop-staging-report", "ghcr.io/example/shop:1.20", "runAsUser: 1000")(s, rendered)
 }
 
 // checkPublishing runs after the first release. It repeats the page's command for a release that deletes the PVC, and
@@ -62,13 +62,13 @@ func checkPublishing(s *shell, output string) {
 	}
 
 	s.editFile(s.path("hello/Chart.yaml"), "version: 0.1.0", "version: 0.2.0")
-	s.editFile(s.path("hello/templates/app.yaml"), "hello-data", "hello-files")
+	s.editFile(s.path("hello/templates/app.yaml"), "}}-data", "}}-files")
 	prints("claim-deleted", "compared with version 0.1.0")(s, s.runOnTerminal(publish, wideColumns, 1))
 	if isPublished("0.2.0") {
 		s.Error("the release that deletes the PVC was published")
 	}
 
-	s.editFile(s.path("hello/templates/app.yaml"), "hello-files", "hello-data")
+	s.editFile(s.path("hello/templates/app.yaml"), "}}-files", "}}-data")
 	s.run(publish)
 	if !isPublished("0.2.0") {
 		s.Error("the release that keeps the PVC was not published")

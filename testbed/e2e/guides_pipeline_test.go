@@ -29,7 +29,13 @@ var pipelineGuide = guide{
 		"1.1.0 repo/pipeline.sh deploy": runsShop("1.1.0"),
 		"1.2.0 repo/pipeline.sh deploy": runsShop("1.1.0"),
 		"pipeline.sh rollback":          runsShop("1.0.0"),
+		"ADDON=shop-staging":            checkStaging,
 	},
+}
+
+func checkStaging(s *shell, _ string) {
+	s.must(wait.Equal(s.get("cm/shop-staging", ".data.BANNER"), "Staging"))
+	s.must(wait.Equal(s.get("cm/shop", ".data.BANNER"), "Winter sale"))
 }
 
 // runsShop checks that the Deployment has an image when the command exits, and waits until no pod has another one.

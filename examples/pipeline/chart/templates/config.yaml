@@ -1,13 +1,13 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop
+  name: {{ .Release.Name }}
 data:
   BANNER: {{ quote .Values.banner }}
 ---
 apiVersion: v1
 kind: Secret
 metadata:
-  name: shop
+  name: {{ .Release.Name }}
 stringData:
   DATABASE_URL: {{ quote .Values.databaseUrl }}

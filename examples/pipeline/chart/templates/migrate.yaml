@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-migrate
+  name: {{ .Release.Name }}-migrate
 spec:
   backoffLimit: 2
   template:
@@ -14,7 +14,7 @@ spec:
           args: [migrate]
           envFrom:
             - secretRef:
-                name: shop
+                name: {{ .Release.Name }}
           resources:
             requests:
               cpu: 10m

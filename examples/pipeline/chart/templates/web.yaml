@@ -1,25 +1,25 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: shop
+  name: {{ .Release.Name }}
 spec:
   replicas: {{ .Values.replicas }}
   selector:
     matchLabels:
-      app: shop
+      app: {{ .Release.Name }}
   template:
     metadata:
       labels:
-        app: shop
+        app: {{ .Release.Name }}
     spec:
       containers:
         - name: shop
           image: "ghcr.io/example/shop:{{ .Values.image.tag }}"
           envFrom:
             - configMapRef:
-                name: shop
+                name: {{ .Release.Name }}
             - secretRef:
-                name: shop
+                name: {{ .Release.Name }}
           ports:
             - containerPort: 8080
           readinessProbe:
@@ -34,10 +34,10 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: shop
+  name: {{ .Release.Name }}
 spec:
   selector:
-    app: shop
+    app: {{ .Release.Name }}
   ports:
     - port: 80
       targetPort: 8080
