@@ -20,7 +20,7 @@ type Token struct {
 	Owner string `json:"owner"`
 	// One of admin and viewer.
 	Role string `json:"role"`
-	// If set, the token is an admin's only for these addons, and a viewer's otherwise.
+	// If set, the token is an admin's only for these names and prefixes. If one is a name, it is a viewer's otherwise.
 	Addons    []string    `json:"addons,omitempty"`
 	CreatedAt metav1.Time `json:"createdAt"`
 	ExpiresAt metav1.Time `json:"expiresAt"`
@@ -43,7 +43,8 @@ type TokenRequest struct {
 	Name string `json:"name"`
 	// One of admin and viewer.
 	Role string `json:"role"`
-	// The only addons that an admin token may change. They need not exist yet.
+	// The only addons that an admin token may change. They need not exist yet. An entry that ends in -*, such as shop-pr-*,
+	// covers the names with that prefix.
 	Addons []string `json:"addons,omitempty"`
 	// The lifetime, from 1 to 366 days. Defaults to 90.
 	Days int `json:"days,omitempty"`

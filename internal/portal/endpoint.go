@@ -114,6 +114,7 @@ func invoke[In, Out any](s *Server, rt route, w http.ResponseWriter, r *http.Req
 		return out, 0, err
 	}
 	c := &httpx.Call{Request: r, Caller: from.Key(), Viewer: from.Viewer, Name: r.PathValue("name"), Header: w.Header(), Status: rt.status, Ctx: ctx, WriteCtx: writeCtx}
+	c.Limited = isScoped(from)
 	if from.Person != nil {
 		c.PersonRoles = from.Person.Roles
 	}
@@ -125,6 +126,9 @@ func invoke[In, Out any](s *Server, rt route, w http.ResponseWriter, r *http.Req
 	out, err = decodeAndHandle(s, rt, from, c, w, do)
 	if from.Viewer && err == nil {
 		out = viewer.Redact(out).(Out)
+	}
+	if hasOnlyPrefixes(from) && err == nil {
+		out = s.prefixScope(from).filter(out).(Out)
 	}
 	return out, c.Status, err
 }

@@ -26,7 +26,7 @@ var scopedByBody = []string{
 
 func isScoped(from auth.Caller) bool { return from.APIToken != nil && len(from.APIToken.Addons) > 0 }
 
-// admitAPIToken decides what an admin's API token may do as an admin. One that is limited to addons is a viewer elsewhere.
+// admitAPIToken decides what an admin's API token may do as an admin. One that names addons is a viewer elsewhere.
 func (s *Server) admitAPIToken(ctx context.Context, rt route, r *http.Request, from auth.Caller) error {
 	switch {
 	case rt.peopleOnly:
@@ -35,14 +35,22 @@ func (s *Server) admitAPIToken(ctx context.Context, rt route, r *http.Request, f
 		return nil
 	case rt.path == apitype.PathCheck: // scripts run it first, and it summarizes what a viewer can read
 		return nil
-	case slices.Contains(scopedByBody, rt.id): // checkBodyScope decides
+	case slices.Contains(scopedByBody, rt.id), createsOwnService(rt, from): // checkBodyScope decides
 		return nil
+	case hasOnlyPrefixes(from) && slices.Contains(openToPrefixes, rt.id):
+		return nil
+	case hasOnlyPrefixes(from) && rt.id == "getService":
+		return s.prefixScope(from).checkServiceRead(ctx, r.PathValue("kind"), r.PathValue("name"))
 	}
 	addon, err := s.targetInPath(ctx, rt, r.PathValue("name"))
 	if err != nil {
 		return err
 	}
 	return rt.checkScope(from.APIToken, addon)
+}
+
+func createsOwnService(rt route, from auth.Caller) bool {
+	return rt.id == "createService" && from.APIToken.HasPrefixes()
 }
 
 // targetInPath returns the addon that a request's path refers to, or "".
@@ -60,16 +68,30 @@ func (s *Server) targetInPath(ctx context.Context, rt route, name string) (strin
 	return tasks.TargetOf(ctx, name)
 }
 
-// checkBodyScope checks the operations in scopedByBody. body points to the decoded request.
+// checkBodyScope checks the operations in scopedByBody, and the limits of a prefix. body points to the decoded request.
 func (s *Server) checkBodyScope(c *httpx.Call, rt route, from auth.Caller, body any) error {
-	if !isScoped(from) || !slices.Contains(scopedByBody, rt.id) {
+	if !isScoped(from) {
 		return nil
 	}
-	addon, err := s.targetInBody(c, body)
-	if err != nil {
-		return err
+	if request, isService := body.(*apitype.CreateServiceRequest); isService {
+		return s.prefixScope(from).checkNewService(request)
 	}
-	return rt.checkScope(from.APIToken, addon)
+
+	addon := c.Name
+	if slices.Contains(scopedByBody, rt.id) {
+		var err error
+		if addon, err = s.targetInBody(c, body); err != nil {
+			return err
+		}
+		if err := rt.checkScope(from.APIToken, addon); err != nil {
+			return err
+		}
+	}
+
+	if from.APIToken.Names(addon) {
+		return nil
+	}
+	return s.prefixScope(from).checkChange(c.Ctx, addon, body)
 }
 
 // targetInBody returns the addon that a request changes, or "". It writes a default name into the request, so that the
@@ -119,8 +141,11 @@ func (s *Server) addonOfProblem(c *httpx.Call, id string) (string, error) {
 
 // checkScope refuses a limited token, unless addon is one of its own.
 func (rt route) checkScope(token *store.Credential, addon string) error {
-	if slices.Contains(token.Addons, addon) {
+	if httpx.ValidName(addon) && token.Names(addon) {
 		return nil
+	}
+	if token.CoversByPrefix(addon) {
+		return rt.checkPrefixMayCall(token, addon)
 	}
 	limit := fmt.Sprintf("the API token %s may manage only %s", token.Name, fault.JoinFirst(token.Addons))
 	switch {
@@ -132,5 +157,14 @@ func (rt route) checkScope(token *store.Credential, addon string) error {
 			WithHint("name the addon: zae addon backups %s", token.Addons[0])
 	}
 	return fault.New(fault.Forbidden, "%s, so %q is refused", limit, audit.SpellOut(rt.id)).
+		WithHint("ask an admin to do it")
+}
+
+// checkPrefixMayCall refuses a restore, which can create, bind and overwrite whichever services its backup names.
+func (rt route) checkPrefixMayCall(token *store.Credential, addon string) error {
+	if rt.id != "planAddonRestore" && rt.id != "restoreAddon" {
+		return nil
+	}
+	return fault.New(fault.Forbidden, "the API token %s covers %s only by a prefix, so it cannot restore it", token.Name, httpx.Sanitize(addon)).
 		WithHint("ask an admin to do it")
 }

@@ -34,6 +34,8 @@ type Call struct {
 	Caller string
 	// Viewer is true if the caller may not read values. Their response is redacted afterwards.
 	Viewer bool
+	// Limited is true if the caller's API token is limited to some addons.
+	Limited bool
 	// PersonRoles are the caller's roles, or nil if the caller is not a person.
 	PersonRoles []string
 	// Name is the resource name in the path.

@@ -126,6 +126,7 @@ func service(s apitype.Service) apitype.Service {
 		MeilisearchRef:     s.Spec.MeilisearchRef,
 		DeletionPolicy:     s.Spec.DeletionPolicy,
 		DeletionProtection: s.Spec.DeletionProtection,
+		TemporaryAddon:     s.Spec.TemporaryAddon,
 	}
 	return s
 }

@@ -110,7 +110,7 @@ function CreateDialog({ onClose }: { onClose: () => void }) {
       {role === 'admin' ? (
         <TextInput
           label="Addons"
-          help="The only addons that it may change, separated by commas. Leave empty for all. It can still make them public, and bind any service, such as another addon’s database."
+          help="The only addons that it may change, separated by commas. Leave empty for all. It can still make them public, and bind any service, such as another addon’s database. A prefix such as shop-pr-* covers the names that start with it, and binds only the services that it creates for a temporary addon."
           value={addons}
           onChange={(e) => setAddons(e.target.value)}
         />
