@@ -32,6 +32,8 @@ type ResourceSpec struct {
 	Route *v1alpha1.Route `json:"route,omitempty"`
 	// The number of revisions to keep. Defaults to 10.
 	RevisionHistoryLimit int32 `json:"revisionHistoryLimit,omitempty"`
+	// Whether the addon is temporary. It cannot be changed.
+	Temporary bool `json:"temporary,omitempty"`
 }
 
 // History is the response to GET /api/portal/addon-charts/{name}/history, newest first.

@@ -6,6 +6,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/fault"
 )
 
 // LatestVersion is the version range that selects the latest stable version.
@@ -61,6 +62,9 @@ type RollbackChoice struct {
 	// preselect this choice.
 	Outdated bool `json:"outdated,omitempty"`
 }
+
+// FeatureTemporary in Availability means that the server accepts CreateRequest.Temporary.
+const FeatureTemporary = "temporary"
 
 // The entries of AddonChart.Features.
 const (
@@ -126,9 +130,17 @@ type Removal struct {
 	Impact *RemovalImpact `json:"impact,omitempty"`
 	// The services that the addon is bound to, and whose data is kept.
 	Services []KeptService `json:"services,omitempty"`
-	// The bound services, as KIND/NAME, that are being deleted and lose their data with their last consumer. If there is one,
-	// keepData is refused.
+	// The services, as KIND/NAME, that lose their data: bound ones that are being deleted, and those that were created for a
+	// temporary addon. If there is one, keepData is refused.
 	DeletedServices []string `json:"deletedServices,omitempty"`
+	// Whether the addon is temporary and has no annotation that keeps its data or values. If so, keepData and keepValues are refused.
+	Temporary bool `json:"temporary,omitempty"`
+}
+
+// KeepsNothingError refuses to keep the data or the values of an addon whose Removal is Temporary.
+func KeepsNothingError(addon string) error {
+	return fault.New(fault.Invalid, "addon %s is temporary, so it keeps neither data nor values; it was not removed", addon).
+		WithHint("omit --keep-data and --keep-values")
 }
 
 // KeptService is a service that outlives an addon.

@@ -13,7 +13,7 @@ func TestGuides_ShortLivedAddonLeavesNothing(t *testing.T) {
 	h.startServices()
 	h.must(h.StartFakePostgresOperator(t.Context()))
 	edits := strings.NewReplacer(
-		"oci://registry.example.org/charts/shop-pr-42", h.ref("example"),
+		"oci://registry.example.org/charts/shop", h.ref("example"),
 		"shop-pr-42", "example",
 		"namespace: zaentrum", "namespace: "+h.Namespace,
 	)

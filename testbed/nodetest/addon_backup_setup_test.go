@@ -122,11 +122,11 @@ func (b *backupHarness) pushLedger(edits ...string) string {
 	return ref
 }
 
-func (b *backupHarness) addLedger() {
+func (b *backupHarness) addLedger(flags ...string) {
 	b.Helper()
 	token := filepath.Join(b.TempDir(), "token")
 	b.must(os.WriteFile(token, []byte(ledgerToken), 0o600))
-	b.run(0, "addon add "+b.pushLedger()+" --version 1.0.0 --set-secret-file token="+token+" --create-services --yes --wait --timeout 15m")
+	b.run(0, "addon add "+b.pushLedger()+" --version 1.0.0 --set-secret-file token="+token+" --create-services --yes --wait --timeout 15m "+strings.Join(flags, " "))
 }
 
 // ledgerPod waits until the ledger runs, and returns its pod.

@@ -126,6 +126,8 @@ type ServiceSpec struct {
 
 	Backup  *Backup  `json:"backup,omitempty"`
 	Restore *Restore `json:"restore,omitempty"`
+
+	TemporaryAddon string `json:"temporaryAddon,omitempty"`
 }
 
 // FromUnstructured converts a resource of any service kind.

@@ -58,6 +58,7 @@ type CommonSpec struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.mode) || self.mode != 'adopt' || has(self.adopt)",message="mode adopt requires adopt.name"
 // +kubebuilder:validation:XValidation:rule="!has(self.mode) || self.mode != 'external' || has(self.external)",message="mode external requires external.secretName"
 // +kubebuilder:validation:XValidation:rule="!has(self.restore) || has(oldSelf.restore) && self.restore == oldSelf.restore",message="restore can only be set when the service is created; restore into a new service"
+// +kubebuilder:validation:XValidation:rule="has(self.temporaryAddon) ? has(oldSelf.temporaryAddon) && self.temporaryAddon == oldSelf.temporaryAddon : !has(oldSelf.temporaryAddon)",message="temporaryAddon can only be set when the service is created, and cannot be changed"
 type DatastoreSpec struct {
 	CommonSpec `json:",inline"`
 
@@ -88,6 +89,12 @@ type DatastoreSpec struct {
 	// Restore fills the service's first managed database from an archive, and has no effect after that. Only
 	// PostgresCluster supports it.
 	Restore *Restore `json:"restore,omitempty"`
+
+	// TemporaryAddon names the temporary addon that the service is created for. The service and its data are deleted with
+	// that addon, unless the service is protected, has another consumer, or has taken kept data back.
+	// +kubebuilder:validation:MaxLength=40
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	TemporaryAddon string `json:"temporaryAddon,omitempty"`
 }
 
 // RedisSpec is the desired state of a RedisInstance.

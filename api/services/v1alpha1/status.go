@@ -84,6 +84,8 @@ type ServiceStatus struct {
 	// TakeBackPending is true until the service has been Ready on the data that it took back. Until then, deleting the
 	// resource keeps that data again, unless the deletion is confirmed.
 	TakeBackPending bool `json:"takeBackPending,omitempty"`
+	// Temporary is Claimed once the addon in spec.temporaryAddon exists, and Released if the service no longer depends on it.
+	Temporary TemporaryState `json:"temporary,omitempty"`
 
 	// Backup is set while backups are enabled. The condition BackedUp reports any failure.
 	Backup  *BackupStatus  `json:"backup,omitempty"`

@@ -18,6 +18,9 @@ func AddSpecEffects(p *v1alpha1.Plan, addon *v1alpha1.ZaentrumAddon, droppedRevi
 	} else {
 		addRouteChanges(p, addon)
 	}
+	if addon.Spec.Temporary && addon.Status.LastAppliedChart == nil {
+		Announce(p, "the addon is temporary: it is not backed up, and any deletion deletes its data and the services that were created for it")
+	}
 	if parts := revisionChanges(p, addon); len(parts) > 0 && p.Changes.Empty() {
 		addEffect(p, v1alpha1.DetailRevision, "records a revision with a change to the "+strings.Join(parts, " and the ")+", but no object changes")
 	}

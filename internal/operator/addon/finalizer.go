@@ -38,6 +38,9 @@ func (r *reconciler) needsDataFinalizer(ctx context.Context, a *v1alpha1.Zaentru
 	if hasData || controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerData) {
 		return true, nil
 	}
+	if a.Spec.Temporary { // its stored charts and unreferenced Secrets have no owner
+		return true, nil
+	}
 	// The values Secrets of an addon that may be pruned have no owner, so only this finalizer lets a removal delete them.
 	if a.KeepsData() && !a.AsksToKeepData() {
 		return true, nil
@@ -125,6 +128,14 @@ func (r *reconciler) finalize(ctx context.Context, a *v1alpha1.ZaentrumAddon) er
 
 // cleanUp keeps what the addon's annotations or GitOps marks ask to keep, and deletes what garbage collection does not.
 func (r *reconciler) cleanUp(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
+	purges, err := r.temporary(a).purges(ctx)
+	if err != nil {
+		return err
+	}
+	if purges {
+		return r.purge(ctx, a)
+	}
+
 	keepValues, err := r.valuesOutlive(ctx, a)
 	if err != nil {
 		return err
@@ -152,6 +163,15 @@ func (r *reconciler) cleanUp(ctx context.Context, a *v1alpha1.ZaentrumAddon) err
 	default: // a client that sets the values finalizer may have replaced the whole list
 		return r.deleteData(ctx, a, false)
 	}
+}
+
+// purge deletes everything of a temporary addon, unless it is deleted with --cascade=orphan.
+func (r *reconciler) purge(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
+	requested, err := r.dataDeletionRequested(ctx, a)
+	if err != nil || !requested {
+		return err
+	}
+	return r.temporary(a).purge(ctx)
 }
 
 // valuesOutlive reports whether the values Secrets of a deleted addon are kept. It bypasses the cache.

@@ -95,6 +95,18 @@ func (c *Client) CheckRouteSupported(ctx context.Context, r *Resource) error {
 	return nil
 }
 
+// CheckTemporarySupported fails if the installed CRD would drop spec.temporary from a new addon.
+func (c *Client) CheckTemporarySupported(ctx context.Context, r *Resource) error {
+	if r.Addon.Spec.Temporary || !isTemporary(r.Object) {
+		return nil
+	}
+	if stored := r.Object.DeepCopy(); createOrUpdate(ctx, client.NewDryRunClient(c.API), stored) == nil && !isTemporary(stored) {
+		return fault.New(fault.Unavailable, "the ZaentrumAddon CRD does not support temporary addons").
+			WithHint("apply this release's CRDs, for example with zae install")
+	}
+	return nil
+}
+
 func createOrUpdate(ctx context.Context, w client.Writer, object client.Object) error {
 	if object.GetUID() == "" {
 		return w.Create(ctx, object, FieldManager)

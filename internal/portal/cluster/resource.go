@@ -82,6 +82,10 @@ func (r *Resource) SetSpec(spec v1alpha1.ZaentrumAddonSpec) (bool, error) {
 		}
 	}
 
+	if old.Temporary != spec.Temporary {
+		fields["temporary"] = spec.Temporary
+	}
+
 	if !reflect.DeepEqual(old.Values, spec.Values) {
 		fields["values"] = nil
 		if spec.Values != nil {
@@ -125,6 +129,11 @@ func (r *Resource) SetSpec(spec v1alpha1.ZaentrumAddonSpec) (bool, error) {
 func hasRoute(addon *unstructured.Unstructured) bool {
 	_, found, _ := unstructured.NestedFieldNoCopy(addon.Object, "spec", "route")
 	return found
+}
+
+func isTemporary(addon *unstructured.Unstructured) bool {
+	temporary, _, _ := unstructured.NestedBool(addon.Object, "spec", "temporary")
+	return temporary
 }
 
 // SetTrace links the addon's next generation to the trace in ctx, if there is one.

@@ -9,7 +9,7 @@ import (
 
 // KeepsData reports whether s is being deleted, and leaves its data for a later service of the same name.
 func KeepsData(s *servicesv1.Service) bool {
-	if s.DeletionTimestamp == nil {
+	if s.DeletionTimestamp == nil || DeletedWithAddon(s) {
 		return false
 	}
 	deletes := v1alpha1.RemovalDeletesData(s) || s.Annotations[v1alpha1.AnnotationKeepData] == "false"

@@ -24,6 +24,7 @@ func Settings(spec servicesv1.ServiceSpec) servicesv1.ServiceSpec {
 	settings.SkipVerify = false
 	settings.CopyAttempt = 0
 	settings.Restore = nil
+	settings.TemporaryAddon = ""
 	return settings
 }
 

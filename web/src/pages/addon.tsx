@@ -279,6 +279,7 @@ function Details({ doc }: { doc: AddonChart }) {
     Desired: desired !== (doc.deployedVersion || doc.lastAppliedChart?.version) && desired,
     'Signed by': !doc.pending && signerOf(doc.plan?.chart?.signature),
     'Managed by': doc.managedBy,
+    Temporary: doc.temporary && 'Not backed up; any deletion deletes its data and its own services',
     'Secret inputs': secrets.length > 0 && `${secrets.join(', ')} set`,
     Message: omittedMessage(doc),
   }

@@ -259,6 +259,7 @@ const AddonRow = memo(function AddonRow({ addon, seen, problems, outage, down, o
       </div>
       <div className="cell-state">
         <PhaseBadge addon={addon} down={down} />
+        {addon.temporary ? <span className="small soft">Temporary</span> : null}
         {addon.components.length > 0 ? <span className="small soft">{readyPods(addon)}</span> : null}
         {progress ? (
           <span className="small soft truncate-2" title={progress.reason}>

@@ -33,6 +33,11 @@ export function PlanLead({ doc, diff, onChange }: Props & { onChange?: OnChange 
           <p className="small soft">{sentence(doc.backupWarning)}</p>
         </Notice>
       ) : null}
+      {doc.temporary && doc.lastAppliedChart ? (
+        <Notice>
+          <p className="small soft">This addon is temporary, so it is not backed up before the change.</p>
+        </Notice>
+      ) : null}
       <Overview doc={doc} plan={plan} onChange={onChange} />
       {objectsLead(doc) ? <Objects doc={doc} diff={diff} /> : null}
     </div>

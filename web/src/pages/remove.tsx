@@ -101,6 +101,8 @@ function RemoveChart({
     (impact.losesVolumes && !keepData) || (impact.losesKeys && !keepValues) || removal.deletedServices !== undefined
   const hasKeys = impact.losesKeys || impact.generatedValues.length > 0 || impact.keysKeptFor !== undefined
   const hasValuesToKeep = hasKeys || impact.secretInputs.length > 0
+  const offersKeepData = !removal.temporary && (impact.losesVolumes || impact.keepData)
+  const offersKeepValues = !removal.temporary && (keepValues || hasValuesToKeep)
   const deleting = doc.deleting === true
 
   const submit = async (e: SyntheticEvent) => {
@@ -199,12 +201,12 @@ function RemoveChart({
               keepData={keepData}
               keepValues={keepValues}
             />
-            {doc.backups ? (
+            {doc.backups && !doc.temporary ? (
               <p className={doc.backups.last ? undefined : 'warn-text'}>
                 Last backup: <LastBackup backups={doc.backups} />
               </p>
             ) : null}
-            {impact.losesVolumes || impact.keepData ? (
+            {offersKeepData ? (
               <Checkbox
                 id="remove-keep-data"
                 label="Keep data"
@@ -213,7 +215,7 @@ function RemoveChart({
                 onChange={(e) => setDataChecked(e.target.checked)}
               />
             ) : null}
-            {keepValues || hasValuesToKeep ? (
+            {offersKeepValues ? (
               <Checkbox
                 id="remove-keep"
                 label="Keep values"
@@ -248,6 +250,9 @@ function Deletions({
   const pvcs = removal.pvcs.map(claimName)
   const keptPVCs = [...(keepData ? pvcs : []), ...(impact.keptPVCs ?? []).map(claimName)]
   const generated = impact.generatedValues.join(', ')
+  const serviceLoss = removal.temporary
+    ? 'it is deleted with the addon, and loses its data'
+    : 'it is being deleted, and loses its data with its last consumer'
   return (
     <>
       <ul className="list-plain">
@@ -258,8 +263,7 @@ function Deletions({
         ))}
         {removal.deletedServices?.map((service) => (
           <li key={service} className="bad-text">
-            <Link to={{ page: 'service', ...parseServiceId(service) }}>{service}</Link>: it is being deleted, and loses
-            its data with its last consumer
+            <Link to={{ page: 'service', ...parseServiceId(service) }}>{service}</Link>: {serviceLoss}
           </li>
         ))}
         {removal.incomplete && impact.losesVolumes && !keepData ? (

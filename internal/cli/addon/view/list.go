@@ -149,7 +149,11 @@ func listTable(doc *apitype.Addons) ui.Table {
 		if doc.Warning != "" {
 			registered = "unknown"
 		}
-		t.Row(addon.Name, phaseText(addon.Phase, addon.Suspended), ui.OrDash(desired), ui.OrDash(deployed), readyText(addon.Components),
+		phase := phaseText(addon.Phase, addon.Suspended)
+		if addon.Temporary {
+			phase.Text += ",temporary"
+		}
+		t.Row(addon.Name, phase, ui.OrDash(desired), ui.OrDash(deployed), readyText(addon.Components),
 			ui.Advice(registered), from, updateText(addon.Update), ui.OrDash(addon.Access), ui.OrDash(addon.AppVersion))
 	}
 	return t

@@ -18,7 +18,7 @@ import (
 //     has loaded].
 //   - Reverting in place overwrites the restored data. If the addon has run, the safety backup is read again first.
 //   - Cleaning deletes the previous files if the addon has been Ready for ten seconds after its Jobs, or was accepted. It
-//     drops the previous database if its safety dump has also loaded (mayDrop).
+//     drops the previous database if its safety dump has also loaded (mayDrop), or if the addon is temporary.
 //   - Cleaning after a failure deletes staged data and new PVCs if the switch never began, or was reverted.
 //   - Syncing deletes all but ten snapshots of the users once a new one is saved.
 //   - Deleting removes a backup or a retained database that an admin has named and no task needs.

@@ -70,7 +70,7 @@ func (s *Service) Commit(ctx context.Context, observed *v1alpha1.ZaentrumAddon, 
 	return err
 }
 
-// DeleteKeepingValues deletes an addon for a controller, under the same condition as Commit.
+// DeleteKeepingValues deletes an addon for a controller, under the same condition as Commit. A temporary addon keeps nothing.
 func (s *Service) DeleteKeepingValues(ctx context.Context, observed *v1alpha1.ZaentrumAddon) error {
 	r, err := s.Cluster.Get(ctx, observed.Name)
 	if err != nil {
@@ -79,6 +79,6 @@ func (s *Service) DeleteKeepingValues(ctx context.Context, observed *v1alpha1.Za
 	if !isCurrent(observed, &r.Addon) || r.Addon.DeletionTimestamp != nil {
 		return errStale
 	}
-	_, err = s.deleteAddon(ctx, observed.Name, deletion{keepValues: true, generation: &observed.Generation})
+	_, err = s.deleteAddon(ctx, observed.Name, deletion{keepValues: !r.Addon.LeavesNothing(), generation: &observed.Generation})
 	return err
 }

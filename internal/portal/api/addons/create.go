@@ -93,6 +93,7 @@ func (s *Service) createMutation(ctx context.Context, in apitype.CreateRequest) 
 			spec.Chart = source
 			spec.Values = tree
 			spec.Route = cmp.Or(in.Route, spec.Route)
+			spec.Temporary = spec.Temporary || in.Temporary
 			spec.Suspend = true
 		},
 		annotate: func(r *cluster.Resource) {

@@ -13,10 +13,10 @@ import (
 // still include it.
 const AnnotationNeedsNoBackup = "zaentrum.io/needs-no-backup"
 
-// LacksBackup reports whether an addon has no backup, and no admin has recorded that it needs none.
+// LacksBackup reports whether an addon has no backup, is not temporary, and no admin has recorded that it needs none.
 func LacksBackup(addon *v1alpha1.ZaentrumAddon) bool {
 	backedUp := addon.Status.Backups != nil && addon.Status.Backups.Last != nil
-	return !backedUp && addon.Annotations[AnnotationNeedsNoBackup] != "true"
+	return !backedUp && !addon.Spec.Temporary && addon.Annotations[AnnotationNeedsNoBackup] != "true"
 }
 
 // Databases returns the bound services that an addon's backup includes.

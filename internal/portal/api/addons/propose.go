@@ -93,6 +93,7 @@ func (s *Service) specMutation(name string, in apitype.ResourceSpec) (mutation, 
 				Route:                in.Route,
 				Suspend:              in.Suspend,
 				RevisionHistoryLimit: in.RevisionHistoryLimit,
+				Temporary:            in.Temporary,
 			}
 		},
 	}, nil

@@ -43,6 +43,6 @@ func (s *Service) Availability(c *httpx.Call, _ httpx.Empty) (apitype.Availabili
 	if err != nil {
 		return apitype.Availability{}, err
 	}
-	features := []string{apitype.FeatureSharedRoute, apitype.FeaturePreviewArchive, apitype.FeatureCarryOver}
+	features := []string{apitype.FeatureSharedRoute, apitype.FeaturePreviewArchive, apitype.FeatureCarryOver, apitype.FeatureTemporary}
 	return apitype.Availability{Available: note == "", Note: note, AppsDomain: s.Apps.Domain, Features: features}, nil
 }

@@ -51,12 +51,14 @@ export function BackupsCard({ doc, backups }: { doc: AddonChart; backups: AddonB
   const busy = running && backups.taskPhase !== 'Unhealthy'
   const actions = (
     <>
-      <Button
-        disabledReason={busy ? 'A backup or restore is in progress' : disabledReason}
-        onClick={() => start(api.backUpAddon(name))}
-      >
-        Back up now
-      </Button>
+      {doc.temporary ? null : (
+        <Button
+          disabledReason={busy ? 'A backup or restore is in progress' : disabledReason}
+          onClick={() => start(api.backUpAddon(name))}
+        >
+          Back up now
+        </Button>
+      )}
       <Link className="button" to={{ page: 'backups', name }}>
         List and restore
       </Link>
@@ -68,7 +70,7 @@ export function BackupsCard({ doc, backups }: { doc: AddonChart; backups: AddonB
       <div className="stack">
         <Facts
           facts={{
-            'Last backup': <LastBackup backups={backups} />,
+            'Last backup': doc.temporary ? 'None, because the addon is temporary' : <LastBackup backups={backups} />,
             Overdue: backups.dueAt && isOverdue(backups, now) && (
               <span className="warn-text">
                 Scheduled <Ago at={backups.dueAt} now={now} />

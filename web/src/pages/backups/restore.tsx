@@ -90,7 +90,11 @@ function RestoreDialog({
       {confirmable && losesData ? (
         <TextInput
           label={`This replaces data. Type "${name}" to confirm`}
-          help={`Changes to this data since the backup are lost. The current state is backed up first${request.allowUnsaved ? ', if possible' : ''}.`}
+          help={
+            task?.status.plan?.noSafetyBackup
+              ? 'The addon is temporary, so its current data is deleted without a backup.'
+              : `Changes to this data since the backup are lost. The current state is backed up first${request.allowUnsaved ? ', if possible' : ''}.`
+          }
           value={typed}
           onChange={(e) => setTyped(e.target.value)}
         />
