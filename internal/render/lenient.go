@@ -8,13 +8,16 @@ import (
 )
 
 // lenientFunctions maps each function with which a template rejects its values to one that takes the same arguments, and
-// returns the message instead.
-var lenientFunctions = map[string]string{"required": "default", "fail": "print"}
+// returns the message instead. The names have the same length, because a Tape identifies a call by its offset.
+var lenientFunctions = map[string]string{"required": "default ", "fail": "trim"}
 
-// makeLenient rewrites the templates of h and its subcharts for Input.Lenient. Helm's lint mode would log the messages,
-// which can quote a secret, and it cannot be combined with a Tape.
-func makeLenient(h *helmchart.Chart) {
+// makeLenient rewrites the templates of h and its subcharts for Input.Lenient, except the strict ones. Helm's lint mode would
+// log the messages, which can quote a secret, and it cannot be combined with a Tape.
+func makeLenient(h *helmchart.Chart, strict func(*helmchart.File) bool) {
 	for i, file := range h.Templates {
+		if strict(file) {
+			continue
+		}
 		text := string(file.Data)
 		calls := functionCalls(text)
 		for _, at := range slices.Backward(slices.Sorted(maps.Keys(calls))) {
@@ -25,6 +28,6 @@ func makeLenient(h *helmchart.Chart) {
 		h.Templates[i] = &helmchart.File{Name: file.Name, Data: []byte(text)}
 	}
 	for _, sub := range h.Dependencies() {
-		makeLenient(sub)
+		makeLenient(sub, strict)
 	}
 }

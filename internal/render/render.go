@@ -54,6 +54,8 @@ type Input struct {
 	Legacy bool
 	// Lenient keeps the functions required and fail from ending the render. The output is then only good for comparisons.
 	Lenient bool
+	// UpgradeHooks makes Render take the upgrade hook Jobs of wrapped charts from a second render, as an upgrade.
+	UpgradeHooks bool
 	// MaxOutput overrides the default limit on the total output, in bytes.
 	MaxOutput int
 	// Tape, if set, records and replays the random functions.
@@ -62,6 +64,8 @@ type Input struct {
 	Warn func(Notes)
 	// OnSkippedSchema, if set, lets Validate skip the unsupported schema of a subchart, and receives the warning.
 	OnSkippedSchema func(Note)
+
+	isUpgrade bool // set for that second render
 }
 
 // Render returns a chart's objects, or sorted errors that contain no template output unless in.Verbatim is set.
@@ -79,6 +83,9 @@ func Render(ctx context.Context, in Input) (manifest.Set, layers.Errors) {
 			return nil, errs
 		}
 		set, errs := decodeObjects(ctx, in, out.files)
+		if len(errs) == 0 && in.UpgradeHooks {
+			set, errs = withUpgradeHooks(ctx, in, set)
+		}
 		warnings = out.warnings
 		for _, o := range set {
 			warnings = append(warnings, normalize(o)...)
@@ -164,15 +171,19 @@ func renderFiles(in Input) (output, layers.Errors) {
 
 // execute runs Helm's engine. It modifies h, and templates can modify values.
 func execute(h *helmchart.Chart, in Input, values map[string]any) (map[string]string, error) {
+	revision := 1
+	if in.isUpgrade {
+		revision = 2
+	}
 	top := chartutil.Values{
 		"Chart":        h.Metadata,
 		"Capabilities": capabilities(),
 		"Release": map[string]any{
 			"Name":      in.Name,
 			"Namespace": in.Namespace,
-			"Revision":  1,
-			"IsInstall": true,
-			"IsUpgrade": false,
+			"Revision":  revision,
+			"IsInstall": !in.isUpgrade,
+			"IsUpgrade": in.isUpgrade,
 			"Service":   "Helm",
 		},
 		"Values": chartutil.Values(values),
@@ -180,8 +191,8 @@ func execute(h *helmchart.Chart, in Input, values map[string]any) (map[string]st
 	if in.Tape != nil {
 		in.Tape.Calls = nil
 	}
-	if in.Lenient {
-		makeLenient(h)
+	if in.Lenient || in.isUpgrade {
+		makeLenient(h, in.keepsStrict)
 	}
 	if rewriteCalls(h, in.Tape) {
 		return engine.RenderWithClientProvider(h, top, functionsClient{tape: in.Tape})

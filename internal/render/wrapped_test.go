@@ -19,10 +19,10 @@ func TestFindWrapped(t *testing.T) {
 		c.SetDependencies(dependencies...)
 		return c
 	}
-	const chooses = `helm.sh/hook: {{ .Release.IsInstall | ternary "post-install" "pre-upgrade" }}`
+	const chooses = `{kind: Job, helm.sh/hook: {{ .Release.IsInstall | ternary "post-install" "pre-upgrade" }}}`
 	addon := newChart("addon", "", newChart("inner", "{{ if .Release.IsInstall }}"))
 	addon.Metadata.Annotations = map[string]string{v1alpha1.ChartAnnotationAddon: "true"}
-	root := newChart("root", chooses, addon, newChart("aliased", "helm.sh/hook: pre-upgrade"), newChart("parent", "", newChart("sub", chooses)))
+	root := newChart("root", chooses, addon, newChart("aliased", "{kind: Job, helm.sh/hook: pre-upgrade}"), newChart("parent", "", newChart("sub", chooses)))
 	root.Metadata.Dependencies = []*helmchart.Dependency{{Name: "aliased", Alias: "a"}, {Name: "aliased", Alias: "b"}}
 
 	want := WrappedCharts{{"charts/addon/charts/inner/", false}, {"charts/a/", false}, {"charts/b/", false}, {"charts/parent/", true}}
@@ -32,7 +32,7 @@ func TestFindWrapped(t *testing.T) {
 }
 
 func TestScheduleOf(t *testing.T) {
-	wrapped := WrappedCharts{{Prefix: "charts/app/"}, {Prefix: "charts/chooser/", ChoosesHooks: true}}
+	wrapped := WrappedCharts{{Prefix: "charts/app/"}, {Prefix: "charts/chooser/", HooksMayDiffer: true}}
 	for _, tc := range []struct {
 		dir, kind, hooks string
 		want             Schedule
@@ -46,7 +46,7 @@ func TestScheduleOf(t *testing.T) {
 		{"charts/app/", "Job", "", Always},
 		{"charts/app/", "Secret", "pre-install", Always},
 		{"charts/app/", "ConfigMap", "pre-delete", Always},
-		{"charts/chooser/", "Job", "post-install", Always},
+		{"charts/chooser/", "Job", "post-install", AtInstall},
 		{"charts/chooser/", "Job", "pre-delete", Never},
 		{"charts/app-addon/", "Job", "post-install", Always},
 		{"", "Job", "post-install", Always},

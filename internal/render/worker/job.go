@@ -26,6 +26,8 @@ type Job struct {
 	Platform  map[string]any
 	// Random holds the values that random fields keep.
 	Random random.State
+	// UpgradeHooks renders the hook Jobs of wrapped charts as for an upgrade; see render.Input.
+	UpgradeHooks bool
 	// ValidateOnly skips rendering.
 	ValidateOnly bool
 	// Verbatim keeps the original message in template errors; see render.Input.
@@ -126,15 +128,16 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 	}
 
 	in := render.Input{
-		Chart:       l.chart,
-		Name:        j.Name,
-		Namespace:   j.Namespace,
-		Values:      merged,
-		PlainValues: j.Spec,
-		Verbatim:    j.Verbatim,
-		Explain:     j.Explain,
-		Masked:      j.Masked,
-		Legacy:      j.Legacy,
+		Chart:        l.chart,
+		Name:         j.Name,
+		Namespace:    j.Namespace,
+		Values:       merged,
+		PlainValues:  j.Spec,
+		Verbatim:     j.Verbatim,
+		Explain:      j.Explain,
+		Masked:       j.Masked,
+		Legacy:       j.Legacy,
+		UpgradeHooks: j.UpgradeHooks,
 	}
 	if j.Explain || j.Verbatim {
 		in.SecretDefaults = render.ValuesToMask(l.schema.PlainSecretValues(l.defaults()))
