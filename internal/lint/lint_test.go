@@ -34,8 +34,10 @@ const examples = "../../examples/"
 func TestCheck_ExamplesAreClean(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
-	for _, dir := range []string{"example/1.2.0", "example/1.3.0", "tiny"} {
-		if got := lines(check(t, pool, sourceOf(t, examples+dir), lint.Options{})); got != "" {
+	// The example follows the specification, in which hooks have no order.
+	for dir, hints := range map[string]int{"example/1.2.0": 1, "example/1.3.0": 1, "tiny": 0} {
+		rep := check(t, pool, sourceOf(t, examples+dir), lint.Options{})
+		if got := lines(rep); len(rep.Findings) != hints || len(findingsOf(rep, "migration-order")) != hints {
 			t.Errorf("%s:\n%s", dir, got)
 		}
 	}

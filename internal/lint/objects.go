@@ -7,7 +7,9 @@ import (
 	"strconv"
 	"strings"
 
+	"zaentrum.io/zae/internal/addon/schedule"
 	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/refs"
@@ -89,14 +91,22 @@ func (l *linter) checkHelmAnnotations(o manifest.Object, index int) {
 		path := "metadata.annotations[" + key + "]"
 		_, isHook := all["helm.sh/hook"]
 		switch {
+		case name == "hook" && schedule.IsScheduled(o):
+			l.addField("hook", o, path, "the hook is ignored, because the Job has a schedule", index)
+		case name == "hook" && runsFirst(o):
+			continue
 		case name == "hook":
 			l.addField("hook", o, path, hookMessages[l.chart.Wrapped.ScheduleOf(o)], index)
-		case isHook && (name == "hook-weight" || name == "hook-delete-policy"): // covered by the hook finding
+		case isHook && !runsFirst(o) && (name == "hook-weight" || name == "hook-delete-policy"):
+			continue // the hook finding covers it
 		default:
 			l.addField("helm-annotation", o, path, "the annotation has no effect in zae", index)
 		}
 	}
 }
+
+// runsFirst reports whether an upgrade waits for an object.
+func runsFirst(o manifest.Object) bool { return object.IsPreUpgradeJob(o) && !schedule.IsScheduled(o) }
 
 var hookMessages = map[render.Schedule]string{
 	render.Always:    "the hook is applied as an ordinary object on every reconcile",
@@ -104,11 +114,18 @@ var hookMessages = map[render.Schedule]string{
 	render.Never:     "the hook never runs",
 }
 
-// checkJob reports settings that assume a Job runs only once.
+// checkJob reports settings that assume a Job runs only once, and a migration that the rollout does not wait for.
 func (l *linter) checkJob(o manifest.Object, index int) {
 	spec, _ := o.Tree["spec"].(map[string]any)
 	if _, ok := spec["ttlSecondsAfterFinished"]; ok {
 		l.addField("job-runs-again", o, "spec.ttlSecondsAfterFinished", "is ignored; finished Jobs are kept", index)
+	}
+	if schedule.IsScheduled(o) {
+		return
+	}
+	isMigration := strings.Contains(o.ID().Name, "migrat")
+	if isMigration && !runsFirst(o) && !l.chart.Wrapped.Contains(o) {
+		l.addField("migration-order", o, "metadata.name", "the new version can serve requests before this Job has run; add the annotation helm.sh/hook: pre-upgrade", index)
 	}
 	if spec["backoffLimit"] == int64(0) {
 		l.addField("job-runs-again", o, "spec.backoffLimit", "is 0, so one failure leaves the addon degraded until the Job changes", index)

@@ -320,7 +320,7 @@ func Rules() []Rule {
 			ID:       "hook",
 			Title:    "the chart does not rely on Helm hooks",
 			Severity: Info,
-			Why:      "Hooks are applied as ordinary objects on every reconcile, except for tests and some Jobs of a wrapped chart. Order, weight and delete policy are ignored.",
+			Why:      "Hooks are applied as ordinary objects on every reconcile, except for tests and some Jobs of a wrapped chart. Only a Job with the hook pre-upgrade runs in order. Weight and delete policy are ignored.",
 			Fix:      "Remove the annotation and wait for dependencies inside the pod. If the object can exist permanently, ignore the finding in .zaelint.yaml.",
 		},
 		{
@@ -338,6 +338,13 @@ func Rules() []Rule {
 			Fix:      "Make the Job idempotent, allow retries, and remove ttlSecondsAfterFinished.",
 		},
 		{
+			ID:       "migration-order",
+			Title:    "a migration runs before the rollout",
+			Severity: Info,
+			Why:      "A Job starts together with the Deployments, so the new version serves requests before its migration has run, and also if that fails.",
+			Fix:      "Add the annotation helm.sh/hook: pre-install,pre-upgrade to the Job. An upgrade then changes the serving Deployments only after it has completed.",
+		},
+		{
 			ID:       "selector-changes",
 			Title:    "selectors are stable across versions",
 			Severity: Error,
@@ -349,7 +356,7 @@ func Rules() []Rule {
 			Title:    "object names are stable",
 			Severity: Warning,
 			Why:      "Renaming an object deletes the old one. For a PVC, that can delete its data.",
-			Fix:      "Keep versions out of object names, and give the primary Service the exact name from the chart's zaentrum.io/primary annotation.",
+			Fix:      "Keep versions out of object names. Name the primary Service as zaentrum.io/primary does, with .Release.Name in place of the chart's name.",
 		},
 		{
 			ID:       "image-not-pinned",
