@@ -137,7 +137,9 @@ func verdict(request *v1alpha1.AtomicRequest, o observation, now time.Time) (dec
 	case o.progress == rollingOut || o.progress == crashing:
 		return expired, "did not become healthy in time: " + cmp.Or(o.message, "the operator has not applied the change")
 	case o.progress == broken:
-		return expired || settled, "failed: " + o.message
+		// A first install serves no users, and its removal would delete the Job's log before the client has read it.
+		final := o.jobFailed && request.Revision != 0
+		return expired || settled || final, "failed: " + o.message
 	case o.progress == registering:
 		// Nothing shows that the manifest is broken, such as during a database outage.
 		return expired && o.lasted >= registrationGrace, ""

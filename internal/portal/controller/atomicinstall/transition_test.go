@@ -50,6 +50,32 @@ func TestVerdict(t *testing.T) {
 	}
 }
 
+func TestVerdict_FailedJobNeedsNoSettleTime(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		revision int64
+		states   []v1alpha1.JobState
+		decided  bool
+	}{
+		"failed during the install":    {1, []v1alpha1.JobState{v1alpha1.JobRunning, v1alpha1.JobFailed}, true},
+		"failed before, may be rerun":  {1, []v1alpha1.JobState{v1alpha1.JobFailed, v1alpha1.JobFailed}, false},
+		"cannot start, may still work": {1, []v1alpha1.JobState{v1alpha1.JobRunning, v1alpha1.JobRunning}, false},
+		"first install":                {0, []v1alpha1.JobState{v1alpha1.JobRunning, v1alpha1.JobFailed}, false},
+	} {
+		now := time.Unix(1000, 0)
+		var o observer
+		var seen observation
+		for _, state := range tc.states {
+			status := v1alpha1.ZaentrumAddonStatus{Phase: v1alpha1.PhaseDegraded, Jobs: []v1alpha1.JobRun{{Name: "migrate", State: state}}}
+			seen = o.observe(&v1alpha1.ZaentrumAddon{Status: status}, "", now)
+		}
+		request := &v1alpha1.AtomicRequest{Revision: tc.revision, Deadline: metav1.NewTime(now.Add(time.Minute))}
+		if decided, _ := verdict(request, seen, now); decided != tc.decided {
+			t.Errorf("%s: decided is %t, want %t", name, decided, tc.decided)
+		}
+	}
+}
+
 func TestNext(t *testing.T) {
 	t.Parallel()
 	now, chart := time.Unix(1000, 0), v1alpha1.AppliedChart{Ref: "oci://example.org/a", Version: "1.0.0", Digest: "sha256:a"}
