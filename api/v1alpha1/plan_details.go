@@ -110,6 +110,9 @@ const (
 	DetailUnreachable = "primary-without-pods" // the primary Service selects no pods
 	DetailBackupFirst = "backup-first"         // the addon is backed up before the change
 
+	DetailRunsFirst     = "job-runs-first"       // a pre-upgrade Job must complete before any serving Deployment changes
+	DetailStoppedForJob = "pods-stopped-for-job" // a Deployment has no pods while a pre-upgrade Job uses its PVC
+
 	DetailDatastoreReplaced = "datastore-replaced" // an input is bound to another datastore
 	DetailSecretReturns     = "secret-returns"     // a rollback restores an earlier value of a secret input
 	DetailBindingReturns    = "binding-returns"    // a rollback restores an earlier binding

@@ -9,6 +9,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine/decorate"
 	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/addon/schedule"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/health"
 	"zaentrum.io/zae/internal/kube/apply/object"
@@ -36,9 +37,9 @@ type ExistingData struct {
 	PendingJobs []string
 }
 
-// Deployable returns the rendered objects without the Jobs that are never created.
+// Deployable returns the rendered objects without the Jobs that are never created. A Job that has a schedule becomes a CronJob.
 func (c *Checked) Deployable() manifest.Set {
-	return slices.DeleteFunc(slices.Clone(c.Objects), c.Chart.Wrapped.NeverRuns)
+	return schedule.CronJobs(slices.DeleteFunc(slices.Clone(c.Objects), c.Chart.Wrapped.NeverRuns))
 }
 
 // installHooks decides which install hooks are applied.

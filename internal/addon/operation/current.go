@@ -27,7 +27,7 @@ func Current(addon *v1alpha1.ZaentrumAddon) []Operation {
 	case task.Kind == RestoreBlocked: // nothing else can end before it does
 		return []Operation{task}
 	}
-	all := []Operation{task, stopOf(addon, task), holdOf(addon), atomicOf(addon), jobsOf(addon)}
+	all := []Operation{task, stopOf(addon, task), holdOf(addon), atomicOf(addon), preUpgradeOf(addon), jobsOf(addon)}
 	return slices.DeleteFunc(all, func(o Operation) bool { return o.Kind == "" })
 }
 
@@ -136,8 +136,23 @@ func atomicOf(addon *v1alpha1.ZaentrumAddon) Operation {
 	return Operation{}
 }
 
-func jobsOf(addon *v1alpha1.ZaentrumAddon) Operation {
+func preUpgradeOf(addon *v1alpha1.ZaentrumAddon) Operation {
+	if !addon.Status.AwaitsPreUpgrade() {
+		return Operation{}
+	}
+	withdraw := "to withdraw the upgrade: zae addon rollback " + addon.Name
+	progress := cmp.Or(addon.Status.PreUpgrade, &v1alpha1.PreUpgrade{})
 	for _, job := range addon.Status.Jobs {
+		if job.State == v1alpha1.JobFailed && slices.Contains(progress.Jobs, job.Name) {
+			return Operation{PreUpgrade, "has an upgrade that waits for the Job " + job.Name + ", which failed",
+				"to retry: zae addon rerun " + addon.Name + " " + job.Name + "; " + withdraw}
+		}
+	}
+	return Operation{PreUpgrade, "has an upgrade that waits for its pre-upgrade Jobs", "it continues when they complete; " + withdraw}
+}
+
+func jobsOf(addon *v1alpha1.ZaentrumAddon) Operation {
+	for _, job := range slices.Concat(addon.Status.Jobs, v1alpha1.ScheduledRuns(addon.Status.Schedules)) {
 		if !job.Deleted && job.State == v1alpha1.JobRunning {
 			exit := "this ends with the Job; for its output: zae addon logs " + addon.Name
 			if addon.BackupWait() != "" {

@@ -45,6 +45,7 @@ var causes = map[Kind][]edit{
 	AtomicQueued:     {atomic("Pending"), ready(v1alpha1.ReasonWaitingForBackup)},
 	Atomic:           {atomic("Pending")},
 	RollingBack:      {atomic("RollingBack")},
+	PreUpgrade:       {func(a *v1alpha1.ZaentrumAddon) { a.Status.History = []v1alpha1.Installation{{AwaitsPreUpgrade: true}} }},
 	Jobs:             {func(a *v1alpha1.ZaentrumAddon) { a.Status.Jobs = []v1alpha1.JobRun{{State: v1alpha1.JobRunning}} }},
 }
 

@@ -37,6 +37,7 @@ const (
 	AtomicQueued     Kind = "AtomicQueued" // an atomic install during a BackupHold
 	Atomic           Kind = "Atomic"
 	RollingBack      Kind = "RollingBack"
+	PreUpgrade       Kind = "PreUpgrade"
 	Jobs             Kind = "Jobs"
 )
 
@@ -64,6 +65,7 @@ var table = map[Kind][numRequests]Verdict{
 	AtomicQueued:     {Change: Wait, Update: Refuse, Restart: Refuse, Copy: Refuse, Rotation: Refuse},
 	Atomic:           {Change: Wait, Update: Refuse, Backup: Wait, Restore: Wait, Copy: Wait},
 	RollingBack:      {Change: Wait, Update: Refuse, Backup: Wait, Restore: Wait, Copy: Wait},
+	PreUpgrade:       {Copy: Refuse, Rotation: Refuse}, // the waiting Deployments would keep the old connection
 	Jobs:             {Backup: Wait, UpgradeBackup: Wait, Copy: Wait},
 }
 

@@ -28,7 +28,7 @@ func (r *reconciler) announceRecreate(ctx context.Context, a *v1alpha1.ZaentrumA
 	}
 	r.announceStop(ctx, a, func(deployment string) bool {
 		return slices.ContainsFunc(prepared.Plan.Details, func(d v1alpha1.PlanDetail) bool {
-			return d.ID == v1alpha1.DetailPodsStopped && d.Object.Name == deployment
+			return d.ID == v1alpha1.DetailPodsStopped && d.Object.Name == deployment && !prepared.Postpones(d.Object)
 		})
 	})
 }

@@ -94,7 +94,7 @@ func expectsPod(addon *v1alpha1.ZaentrumAddon, component string) bool {
 	if addon == nil || addon.DeletionTimestamp != nil {
 		return false
 	}
-	resumes := addon.Stopped() || addon.Status.Phase == v1alpha1.PhaseInstalling
+	resumes := addon.Stopped() || addon.Status.AwaitsPreUpgrade() || addon.Status.Phase == v1alpha1.PhaseInstalling
 	for _, c := range addon.Status.Components {
 		if c.Name == component {
 			return !c.Failing && (c.Desired > 0 || resumes)

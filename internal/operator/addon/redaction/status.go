@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/operator/addon/statuslimit"
 	"zaentrum.io/zae/internal/redact"
@@ -22,9 +23,10 @@ var safeFields = sets.New(
 	// Constants and times.
 	"Phase", "JobState", "InputState", "FindingLevel", "PlanList", "BackupCause", "Time", "Condition.Type", "Condition.Status",
 	"Condition.Reason", "Finding.ID", "Finding.Title", "Difference.ID", "PlanDetail.ID", "PlanDetail.Rule", "ChartSignature.Method",
-	"BackupAction", "BackupPhase",
+	"BackupAction", "BackupPhase", "SuspendReason",
 	// Digests and names that zae generates.
-	"JobRun.Run", "PlanChart.Digest", "PlanDetail.Digest", "Installation.ValuesDigest", "Installation.ValuesConfigMaps", "RevisionSource",
+	"JobRun.Run", "PreUpgrade.Change", "ScheduledJob.CronJobUID",
+	"PlanChart.Digest", "PlanDetail.Digest", "Installation.ValuesDigest", "Installation.ValuesConfigMaps", "RevisionSource",
 	"Backup.ID", "Backup.Addon", "Backup.Installation", "Backup.AddonUID", "AddonBackups.Task", "AddonBackups.RestoredFrom",
 	"AddonBackups.Missing", "BackupRef.ID", "BackupTrial.Backup", "RetainedDatabase.Name", "Backup.BeforeLoss",
 	"RepositoryHealth.UnappliedValues",
@@ -111,5 +113,6 @@ func exception(name string, value reflect.Value, edit redact.Edit) redact.Edit {
 
 // isKnownKind reports whether a chart may render the kind, or it stands for the chart itself.
 func isKnownKind(kind string) bool {
-	return kind == "Chart" || slices.ContainsFunc(resources.Kinds, func(known schema.GroupVersionKind) bool { return known.Kind == kind })
+	isWatched := slices.ContainsFunc(resources.Kinds, func(known schema.GroupVersionKind) bool { return known.Kind == kind })
+	return isWatched || kind == "Chart" || kind == manifest.CronJobKind
 }

@@ -1,6 +1,8 @@
 package identity
 
 import (
+	"slices"
+
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/route"
 )
@@ -16,6 +18,12 @@ func UserHeaders(addon *v1alpha1.ZaentrumAddon) (names []string) {
 	}
 	if name := ChartUserHeader(addon); name != "" {
 		names = append(names, name)
+	}
+	// While an upgrade waits for its Jobs, the pods of an earlier revision trust that revision's header.
+	for _, revision := range v1alpha1.ServingRevisions(addon.Status.History) {
+		if revision.UserHeader != "" && !slices.Contains(names, revision.UserHeader) {
+			names = append(names, revision.UserHeader)
+		}
 	}
 	return names
 }
