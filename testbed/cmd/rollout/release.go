@@ -1,6 +1,9 @@
 package main
 
-import "strings"
+import (
+	"crypto/rand"
+	"strings"
+)
 
 const (
 	toolZae  = "zae"
@@ -10,6 +13,7 @@ const (
 	actionUpgrade  = "upgrade"
 	actionRollback = "rollback"
 	actionRestart  = "restart"
+	actionMigrate  = "migrate" // an upgrade with a pre-upgrade Job
 	actionBackup   = "backup"
 	actionRemove   = "remove"
 )
@@ -26,6 +30,11 @@ func (r release) setVersion(version string) string {
 	return "--set=" + strings.Join(append([]string{"version=" + version}, r.values...), ",")
 }
 
+// setMigration selects a new version with a Job that completes at once.
+func (r release) setMigration() string {
+	return r.setVersion("v"+rand.Text()) + ",migration=0s"
+}
+
 func (r release) zaeArgs(action string) []string {
 	switch action {
 	case actionInstall:
@@ -36,6 +45,8 @@ func (r release) zaeArgs(action string) []string {
 		return args
 	case actionUpgrade:
 		return []string{"addon", "upgrade", r.name, r.setVersion("v2"), "--yes", "--wait"}
+	case actionMigrate:
+		return []string{"addon", "upgrade", r.name, r.setMigration(), "--yes", "--wait"}
 	case actionRollback, actionRestart:
 		return []string{"addon", action, r.name, "--yes", "--wait"}
 	case actionBackup:
@@ -51,6 +62,8 @@ func (r release) helmCommands(helm, action string) [][]string {
 		return [][]string{{helm, "install", r.name, r.chart, "--version=1.0.0", r.setVersion("v1"), "--wait"}}
 	case actionUpgrade:
 		return [][]string{{helm, "upgrade", r.name, r.chart, "--version=1.0.0", r.setVersion("v2"), "--wait"}}
+	case actionMigrate:
+		return [][]string{{helm, "upgrade", r.name, r.chart, "--version=1.0.0", r.setMigration(), "--wait"}}
 	case actionRollback:
 		return [][]string{{helm, "rollback", r.name, "--wait"}}
 	case actionRestart:

@@ -10,7 +10,7 @@ import (
 
 var (
 	// timedActions are in the order in which they run.
-	timedActions = []string{actionInstall, actionUpgrade, actionRollback, actionRestart}
+	timedActions = []string{actionInstall, actionUpgrade, actionRollback, actionRestart, actionMigrate}
 	// sigtermModes are the two applications, named for what they do on SIGTERM.
 	sigtermModes = []string{"exit", "ignore"}
 )
@@ -47,6 +47,13 @@ func (b *bench) timeActions(ctx context.Context, tool, sigterm string) (measured
 	err = b.withRelease(ctx, release{tool: tool, values: []string{"sigterm=" + sigterm}}, func(r release) error {
 		settle()
 		for _, action := range timedActions {
+			if action == actionMigrate { // the timed one has to replace a finished Job
+				if err := b.execute(ctx, r, action); err != nil {
+					return err
+				}
+				settle()
+			}
+
 			b.timeline.begin(r.name)
 			if err := b.execute(ctx, r, action); err != nil {
 				return err

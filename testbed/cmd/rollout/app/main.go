@@ -1,5 +1,6 @@
 // Command app answers with the name of its pod, and with 409 if it has seen a POST's body before. It starts to listen
 // after $STARTUP, and exits at once on SIGTERM unless $SIGTERM is "ignore". With $VERSION "crash", it fails at its start.
+// With the argument migrate, it is a migration.
 package main
 
 import (
@@ -19,6 +20,12 @@ import (
 const journalPath = "/data/posts"
 
 func main() {
+	if len(os.Args) > 1 && os.Args[1] == "migrate" {
+		if err := migrate(); err != nil {
+			log.Fatal(err)
+		}
+		return
+	}
 	if os.Getenv("VERSION") == "crash" {
 		os.Exit(1)
 	}
@@ -35,7 +42,7 @@ func main() {
 	http.HandleFunc("GET /.well-known/zaentrum-capability.json", serveManifest)
 	http.HandleFunc("GET /small", serveSmall)
 	http.HandleFunc("GET /socket", serveEcho)
-	http.Handle("POST /", openJournal())
+	http.Handle("POST /", requireSchema(openJournal()))
 
 	startup, err := time.ParseDuration(os.Getenv("STARTUP"))
 	if err != nil {

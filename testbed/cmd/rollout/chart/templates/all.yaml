@@ -33,16 +33,28 @@ spec:
         - name: web
           image: REGISTRY/rollout:1
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
-          env: [{name: VERSION, value: {{ quote .Values.version }}}]
+          env:
+            - {name: VERSION, value: {{ quote .Values.version }}}
+            {{- if .Values.schema }}
+            - {name: SCHEMA, value: /schema}
+            {{- end }}
           envFrom: [{secretRef: {name: NAME}}, {configMapRef: {name: NAME}}]
-          volumeMounts: [{name: data, mountPath: /data}]
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            {{- if .Values.schema }}
+            - {name: schema, mountPath: /schema}
+            {{- end }}
           {{- if .Values.probe }}
           readinessProbe: {httpGet: {path: /, port: 8080}, periodSeconds: 1, timeoutSeconds: 10}
           {{- end }}
+      volumes:
+{{- if .Values.schema }}
+        - {name: schema, persistentVolumeClaim: {claimName: NAME-schema}}
+{{- end }}
 {{- if ne .Values.strategy "Recreate" }}
-      volumes: [{name: data, emptyDir: {}}]
+        - {name: data, emptyDir: {}}
 {{- else }}
-      volumes: [{name: data, persistentVolumeClaim: {claimName: NAME}}]
+        - {name: data, persistentVolumeClaim: {claimName: NAME}}
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
