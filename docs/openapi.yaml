@@ -180,6 +180,10 @@ components:
           type: string
         suspended:
           type: boolean
+        temporary:
+          description: 'Whether the addon is temporary: it is not backed up, and any
+            deletion deletes its data and its own services.'
+          type: boolean
         title:
           type: string
         update:
@@ -495,6 +499,12 @@ components:
           description: True if the desired route is only planned, and restricts no
             user until it is installed.
           type: boolean
+        schedules:
+          description: The Jobs that run on a schedule, sorted by name. They are not
+            in jobs, and do not affect the phase.
+          items:
+            $ref: '#/components/schemas/ScheduledJob'
+          type: array
         secretKeys:
           description: The sorted paths of the secret inputs that are set.
           items:
@@ -506,6 +516,10 @@ components:
           description: The source of each secret input, by path.
           type: object
         suspended:
+          type: boolean
+        temporary:
+          description: 'Whether the addon is temporary: it is not backed up, and any
+            deletion deletes its data and its own services.'
           type: boolean
         url:
           description: 'Where users open the addon: a URL, or a path on the portal''s
@@ -1952,6 +1966,11 @@ components:
           description: Secret inputs by dotted path. They are added to those already
             set.
           type: object
+        temporary:
+          description: Creates a temporary addon, which is not backed up and leaves
+            nothing behind. It is refused for an existing addon that is not temporary.
+            If omitted, a temporary addon stays temporary.
+          type: boolean
         values:
           description: Replaces the addon's plain values.
           type: object
@@ -2004,6 +2023,12 @@ components:
     DeleteAnswer:
       description: DeleteAnswer is the response to deleting an addon.
       properties:
+        deletedServices:
+          description: The services, as KIND/NAME, that were created for a temporary
+            addon of this name and are now being deleted.
+          items:
+            type: string
+          type: array
         keptData:
           description: Whether the addon's PVCs are kept.
           type: boolean
@@ -4281,9 +4306,9 @@ components:
         what deleting the addon would delete.'
       properties:
         deletedServices:
-          description: The bound services, as KIND/NAME, that are being deleted and
-            lose their data with their last consumer. If there is one, keepData is
-            refused.
+          description: 'The services, as KIND/NAME, that lose their data: bound ones
+            that are being deleted, and those that were created for a temporary addon.
+            If there is one, keepData is refused.'
           items:
             type: string
           type: array
@@ -4320,6 +4345,10 @@ components:
           items:
             $ref: '#/components/schemas/KeptService'
           type: array
+        temporary:
+          description: Whether the addon is temporary and has no annotation that keeps
+            its data or values. If so, keepData and keepValues are refused.
+          type: boolean
         uid:
           description: Pass this to DELETE, so that it fails if the addon was removed
             and added again.
@@ -4500,6 +4529,9 @@ components:
             has no route.
         suspend:
           type: boolean
+        temporary:
+          description: Whether the addon is temporary. It cannot be changed.
+          type: boolean
         values:
           type: object
         valuesFrom:
@@ -4579,6 +4611,10 @@ components:
           items:
             type: string
           type: array
+        noSafetyBackup:
+          description: NoSafetyBackup is true if the addon is temporary, so its data
+            is replaced or deleted without a backup.
+          type: boolean
         recovery:
           $ref: '#/components/schemas/Recovery'
           description: Recovery is set if another installation took the backup.
@@ -4920,6 +4956,48 @@ components:
           type: string
       required:
       - mode
+      type: object
+    ScheduledJob:
+      description: ScheduledJob is a Job that runs on a schedule. Its runs do not
+        affect the addon's phase or conditions.
+      properties:
+        cronJobUID:
+          description: CronJobUID identifies the CronJob that controls the runs.
+          type: string
+        failedRun:
+          $ref: '#/components/schemas/JobRun'
+          description: FailedRun is the newest run that failed or cannot start. It
+            is cleared when a run succeeds.
+        lastRun:
+          $ref: '#/components/schemas/JobRun'
+          description: LastRun is the newest run, which may not have finished. Its
+            name is that of the Job that the CronJob created.
+        name:
+          description: Name is the name of the Job in the chart.
+          type: string
+        nextRunTime:
+          description: NextRunTime is when the next run is due. It is in the past
+            while that run has to wait.
+          format: date-time
+          type: string
+        rerunAt:
+          description: RerunAt is the time of the last rerun request that was applied.
+          format: date-time
+          type: string
+        schedule:
+          description: Schedule is a cron expression.
+          type: string
+        suspendedFor:
+          description: SuspendedFor is set while no scheduled run starts. A run that
+            becomes due meanwhile starts afterwards.
+          type: string
+        timeZone:
+          description: TimeZone is the time zone of the schedule.
+          type: string
+      required:
+      - name
+      - schedule
+      - timeZone
       type: object
     SecretRef:
       additionalProperties: false
@@ -5696,6 +5774,8 @@ components:
           $ref: '#/components/schemas/ServiceRestore'
         skipVerify:
           type: boolean
+        temporaryAddon:
+          type: string
         type:
           type: string
       type: object
@@ -5763,6 +5843,10 @@ components:
           description: TakenBack is true if the service has taken over the datastore
             and consumers of a pruned service of the same name.
           type: boolean
+        temporary:
+          description: Temporary is Claimed once the addon in spec.temporaryAddon
+            exists, and Released if the service no longer depends on it.
+          type: string
         usedBy:
           description: UsedBy lists the addons and services that block deletion, such
             as addon/notes or gateway/llm.
@@ -6412,8 +6496,8 @@ components:
       description: Token describes an API token.
       properties:
         addons:
-          description: If set, the token is an admin's only for these addons, and
-            a viewer's otherwise.
+          description: If set, the token is an admin's only for these names and prefixes.
+            If one is a name, it is a viewer's otherwise.
           items:
             type: string
           type: array
@@ -6458,7 +6542,8 @@ components:
       properties:
         addons:
           description: The only addons that an admin token may change. They need not
-            exist yet.
+            exist yet. An entry that ends in -*, such as shop-pr-*, covers the names
+            with that prefix.
           items:
             type: string
           type: array
@@ -6870,6 +6955,12 @@ components:
           items:
             type: integer
           type: array
+        schedule:
+          description: Schedule is the cron expression of a CronJob.
+          type: string
+        timeZone:
+          description: TimeZone is the time zone of the schedule.
+          type: string
       required:
       - kind
       - name

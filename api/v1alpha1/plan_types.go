@@ -252,6 +252,12 @@ type Workload struct {
 	// +optional
 	// +listType=atomic
 	Ports []int32 `json:"ports,omitempty"`
+	// Schedule is the cron expression of a CronJob.
+	// +optional
+	Schedule string `json:"schedule,omitempty"`
+	// TimeZone is the time zone of the schedule.
+	// +optional
+	TimeZone string `json:"timeZone,omitempty"`
 }
 
 // Changes are the differences between the plan and the deployed objects.

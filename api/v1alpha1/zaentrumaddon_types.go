@@ -24,6 +24,7 @@ type ZaentrumAddon struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
+	// +kubebuilder:validation:XValidation:rule="(has(self.temporary) && self.temporary) == (has(oldSelf.temporary) && oldSelf.temporary)",message="temporary can only be set when the addon is created, and cannot be changed"
 	Spec ZaentrumAddonSpec `json:"spec"`
 
 	// Status has a default so that kstatus does not report a new addon as current before its first reconcile.
@@ -91,6 +92,11 @@ type ZaentrumAddonSpec struct {
 	// +kubebuilder:validation:Minimum=2
 	// +kubebuilder:validation:Maximum=50
 	RevisionHistoryLimit int32 `json:"revisionHistoryLimit,omitempty"`
+
+	// Temporary marks an addon that is not backed up, and whose deletion, even by a prune, deletes its data and the
+	// services that name it in spec.temporaryAddon. Only a new addon without kept data can be temporary.
+	// +optional
+	Temporary bool `json:"temporary,omitempty"`
 }
 
 // ChartSource names a chart.
@@ -285,6 +291,16 @@ type ZaentrumAddonStatus struct {
 	// +listType=atomic
 	Jobs []JobRun `json:"jobs,omitempty"`
 
+	// PreUpgrade is set while an upgrade waits for its pre-upgrade Jobs, or for the backup before them.
+	// +optional
+	// +structType=atomic
+	PreUpgrade *PreUpgrade `json:"preUpgrade,omitempty"`
+
+	// Schedules lists the Jobs that run on a schedule, sorted by name. They are not in jobs.
+	// +optional
+	// +listType=atomic
+	Schedules []ScheduledJob `json:"schedules,omitempty"`
+
 	// ValuesSecrets lists the addon's values Secrets without their data, sorted by name. It includes unreferenced
 	// Secrets, those kept from a previous addon of the same name, and the Secret with the generated values.
 	// +optional
@@ -387,6 +403,14 @@ type Installation struct {
 	// across upgrades of zae.
 	// +optional
 	RenderVersion int32 `json:"renderVersion,omitempty"`
+
+	// UpgradeHooks is true if the hook Jobs of a wrapped chart are rendered as for an upgrade.
+	// +optional
+	UpgradeHooks bool `json:"upgradeHooks,omitempty"`
+
+	// AwaitsPreUpgrade is true if the revision's Deployments were not applied, because a pre-upgrade Job has not completed.
+	// +optional
+	AwaitsPreUpgrade bool `json:"awaitsPreUpgrade,omitempty"`
 
 	// KeptClaims lists the PVCs that stayed larger than the revision renders them, as NAME=SIZE with the rendered size.
 	// +optional

@@ -270,6 +270,11 @@ spec:
                     description: Suspend makes the operator compute and report the
                       plan without applying or pruning anything.
                     type: boolean
+                  temporary:
+                    description: |-
+                      Temporary marks an addon that is not backed up, and whose deletion, even by a prune, deletes its data and the
+                      services that name it in spec.temporaryAddon. Only a new addon without kept data can be temporary.
+                    type: boolean
                   values:
                     description: 'Values are the non-secret values: a JSON object.'
                     type: object
@@ -1488,6 +1493,12 @@ spec:
                             type: integer
                           type: array
                           x-kubernetes-list-type: atomic
+                        schedule:
+                          description: Schedule is the cron expression of a CronJob.
+                          type: string
+                        timeZone:
+                          description: TimeZone is the time zone of the schedule.
+                          type: string
                       required:
                       - kind
                       - name

@@ -99,6 +99,9 @@ type CreateRequest struct {
 	Route *v1alpha1.Route `json:"route,omitempty"`
 	// Sets the zaentrum.io/adopt annotation, which lets the addon take over existing objects: restored or helm:RELEASE.
 	Adopt string `json:"adopt,omitempty"`
+	// Creates a temporary addon, which is not backed up and leaves nothing behind. It is refused for an existing addon
+	// that is not temporary. If omitted, a temporary addon stays temporary.
+	Temporary bool `json:"temporary,omitempty"`
 	// If set, the request fails unless the addon is at this generation. Use 0 to require that it does not exist.
 	Generation *int64 `json:"generation,omitempty"`
 }
@@ -179,9 +182,11 @@ type AddonChart struct {
 	Plan               *v1alpha1.Plan       `json:"plan,omitempty"`
 	Components         []v1alpha1.Component `json:"components"`
 	// The last run of each Job, sorted by name.
-	Jobs             []v1alpha1.JobRun      `json:"jobs"`
-	LastAppliedChart *v1alpha1.AppliedChart `json:"lastAppliedChart,omitempty"`
-	Values           map[string]any         `json:"values"`
+	Jobs []v1alpha1.JobRun `json:"jobs"`
+	// The Jobs that run on a schedule, sorted by name. They are not in jobs, and do not affect the phase.
+	Schedules        []v1alpha1.ScheduledJob `json:"schedules,omitempty"`
+	LastAppliedChart *v1alpha1.AppliedChart  `json:"lastAppliedChart,omitempty"`
+	Values           map[string]any          `json:"values"`
 	// Whether values is empty because the caller is a viewer.
 	ValuesHidden bool `json:"valuesHidden,omitempty"`
 	// The planned chart's inputs, in schema order. Omitted if the chart has no usable schema.
@@ -210,6 +215,8 @@ type AddonChart struct {
 	// The tool whose next apply can revert changes made elsewhere, such as Flux, Argo CD, Helm, kubectl or the
 	// name of another field manager.
 	ManagedBy string `json:"managedBy,omitempty"`
+	// Whether the addon is temporary: it is not backed up, and any deletion deletes its data and its own services.
+	Temporary bool `json:"temporary,omitempty"`
 	// A digest of the plan's content. Equal digests mean that a stored plan matches a previewed one.
 	PlanDigest string `json:"planDigest,omitempty"`
 	// The plan's changes and problems, prepared for display.
@@ -368,6 +375,8 @@ type DeleteAnswer struct {
 	KeptValues bool `json:"keptValues"`
 	// Whether the addon's PVCs are kept.
 	KeptData bool `json:"keptData,omitempty"`
+	// The services, as KIND/NAME, that were created for a temporary addon of this name and are now being deleted.
+	DeletedServices []string `json:"deletedServices,omitempty"`
 	// The registration rows that were removed, as kind/key.
 	Removed []string `json:"removed"`
 }
@@ -412,6 +421,8 @@ type Addon struct {
 	// The tool whose next apply can revert changes made elsewhere, such as Flux, Argo CD, Helm, kubectl or the
 	// name of another field manager.
 	ManagedBy string `json:"managedBy,omitempty"`
+	// Whether the addon is temporary: it is not backed up, and any deletion deletes its data and its own services.
+	Temporary bool `json:"temporary,omitempty"`
 	// Who can open the addon now, in words. Omitted until it is installed.
 	Access string `json:"access,omitempty"`
 	// A newer version, as of the server's last check.

@@ -260,6 +260,11 @@ spec:
                 description: Suspend makes the operator compute and report the plan
                   without applying or pruning anything.
                 type: boolean
+              temporary:
+                description: |-
+                  Temporary marks an addon that is not backed up, and whose deletion, even by a prune, deletes its data and the
+                  services that name it in spec.temporaryAddon. Only a new addon without kept data can be temporary.
+                type: boolean
               values:
                 description: 'Values are the non-secret values: a JSON object.'
                 type: object
@@ -308,6 +313,11 @@ spec:
             required:
             - chart
             type: object
+            x-kubernetes-validations:
+            - message: temporary can only be set when the addon is created, and cannot
+                be changed
+              rule: (has(self.temporary) && self.temporary) == (has(oldSelf.temporary)
+                && oldSelf.temporary)
           status:
             default:
               observedGeneration: 0
@@ -1073,6 +1083,10 @@ spec:
                     appVersion:
                       description: AppVersion is the appVersion in Chart.yaml.
                       type: string
+                    awaitsPreUpgrade:
+                      description: AwaitsPreUpgrade is true if the revision's Deployments
+                        were not applied, because a pre-upgrade Job has not completed.
+                      type: boolean
                     changedBy:
                       description: ChangedBy is the user who installed the revision
                         through the API, or else the field manager that wrote the
@@ -1324,6 +1338,10 @@ spec:
                         type: object
                       type: array
                       x-kubernetes-list-type: atomic
+                    upgradeHooks:
+                      description: UpgradeHooks is true if the hook Jobs of a wrapped
+                        chart are rendered as for an upgrade.
+                      type: boolean
                     userHeader:
                       description: UserHeader is the header in which the chart expects
                         the user's name, from its annotation zaentrum.io/user-header.
@@ -2367,12 +2385,43 @@ spec:
                             type: integer
                           type: array
                           x-kubernetes-list-type: atomic
+                        schedule:
+                          description: Schedule is the cron expression of a CronJob.
+                          type: string
+                        timeZone:
+                          description: TimeZone is the time zone of the schedule.
+                          type: string
                       required:
                       - kind
                       - name
                       type: object
                     type: array
                     x-kubernetes-list-type: atomic
+                type: object
+                x-kubernetes-map-type: atomic
+              preUpgrade:
+                description: PreUpgrade is set while an upgrade waits for its pre-upgrade
+                  Jobs, or for the backup before them.
+                properties:
+                  change:
+                    description: Change is a digest of the upgrade's chart and values.
+                    type: string
+                  immediate:
+                    description: Immediate names the Deployments that do not wait,
+                      because they served no requests when the change arrived.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  jobs:
+                    description: Jobs names the Jobs that the upgrade waits for. It
+                      is empty until the first objects are applied.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                required:
+                - change
                 type: object
                 x-kubernetes-map-type: atomic
               reviewed:
@@ -2549,6 +2598,143 @@ spec:
                     mode Isolated
                   rule: self.mode == 'Isolated' || !(has(self.signInPaths) || has(self.userHeader)
                     || has(self.groups) || has(self.clients))
+              schedules:
+                description: Schedules lists the Jobs that run on a schedule, sorted
+                  by name. They are not in jobs.
+                items:
+                  description: ScheduledJob is a Job that runs on a schedule. Its
+                    runs do not affect the addon's phase or conditions.
+                  properties:
+                    cronJobUID:
+                      description: CronJobUID identifies the CronJob that controls
+                        the runs.
+                      type: string
+                    failedRun:
+                      description: FailedRun is the newest run that failed or cannot
+                        start. It is cleared when a run succeeds.
+                      properties:
+                        deleted:
+                          description: Deleted is true if the Job was deleted after
+                            it finished.
+                          type: boolean
+                        finishTime:
+                          description: FinishTime is when the Job completed or failed.
+                          format: date-time
+                          type: string
+                        lastExit:
+                          description: LastExit is how the container of a crash-looping
+                            Job exited last.
+                          type: string
+                        name:
+                          type: string
+                        reason:
+                          description: Reason explains why the Job failed or cannot
+                            run.
+                          type: string
+                        rerunAt:
+                          description: RerunAt is the time of the last rerun request
+                            that was applied.
+                          format: date-time
+                          type: string
+                        run:
+                          description: Run is a digest of the Job's inputs. The Job
+                            runs again when the digest changes.
+                          type: string
+                        startTime:
+                          description: StartTime is when the Job was created.
+                          format: date-time
+                          type: string
+                        state:
+                          description: JobState is the state of a Job.
+                          enum:
+                          - Waiting
+                          - Running
+                          - Suspended
+                          - Complete
+                          - Failed
+                          type: string
+                      required:
+                      - name
+                      - state
+                      type: object
+                    lastRun:
+                      description: LastRun is the newest run, which may not have finished.
+                        Its name is that of the Job that the CronJob created.
+                      properties:
+                        deleted:
+                          description: Deleted is true if the Job was deleted after
+                            it finished.
+                          type: boolean
+                        finishTime:
+                          description: FinishTime is when the Job completed or failed.
+                          format: date-time
+                          type: string
+                        lastExit:
+                          description: LastExit is how the container of a crash-looping
+                            Job exited last.
+                          type: string
+                        name:
+                          type: string
+                        reason:
+                          description: Reason explains why the Job failed or cannot
+                            run.
+                          type: string
+                        rerunAt:
+                          description: RerunAt is the time of the last rerun request
+                            that was applied.
+                          format: date-time
+                          type: string
+                        run:
+                          description: Run is a digest of the Job's inputs. The Job
+                            runs again when the digest changes.
+                          type: string
+                        startTime:
+                          description: StartTime is when the Job was created.
+                          format: date-time
+                          type: string
+                        state:
+                          description: JobState is the state of a Job.
+                          enum:
+                          - Waiting
+                          - Running
+                          - Suspended
+                          - Complete
+                          - Failed
+                          type: string
+                      required:
+                      - name
+                      - state
+                      type: object
+                    name:
+                      description: Name is the name of the Job in the chart.
+                      type: string
+                    nextRunTime:
+                      description: NextRunTime is when the next run is due. It is
+                        in the past while that run has to wait.
+                      format: date-time
+                      type: string
+                    rerunAt:
+                      description: RerunAt is the time of the last rerun request that
+                        was applied.
+                      format: date-time
+                      type: string
+                    schedule:
+                      description: Schedule is a cron expression.
+                      type: string
+                    suspendedFor:
+                      description: SuspendedFor is set while no scheduled run starts.
+                        A run that becomes due meanwhile starts afterwards.
+                      type: string
+                    timeZone:
+                      description: TimeZone is the time zone of the schedule.
+                      type: string
+                  required:
+                  - name
+                  - schedule
+                  - timeZone
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               valuesSecrets:
                 description: |-
                   ValuesSecrets lists the addon's values Secrets without their data, sorted by name. It includes unreferenced

@@ -610,6 +610,10 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  noSafetyBackup:
+                    description: NoSafetyBackup is true if the addon is temporary,
+                      so its data is replaced or deleted without a backup.
+                    type: boolean
                   recovery:
                     description: Recovery is set if another installation took the
                       backup.
