@@ -94,7 +94,7 @@ func References(o manifest.Object) [][2]string {
 }
 
 // NeedNeighborCheck returns the desired objects that could newly affect other workloads: those with a changed selector, pod
-// label or anti-affinity, and new objects that pods can reference.
+// label or anti-affinity, and new objects that pods can reference. It returns a CronJob as the Job that it runs.
 func NeedNeighborCheck(desired, live manifest.Set) manifest.Set {
 	liveByID := map[manifest.ID]manifest.Object{}
 	for _, o := range live {
@@ -102,8 +102,8 @@ func NeedNeighborCheck(desired, live manifest.Set) manifest.Set {
 	}
 	return slices.DeleteFunc(slices.Clone(desired), func(o manifest.Object) bool {
 		old, exists := liveByID[o.ID()]
-		return !mayAffectNeighbors(o, old, exists)
-	})
+		return !mayAffectNeighbors(o.AsJob(), old.AsJob(), exists)
+	}).AsJobs()
 }
 
 func mayAffectNeighbors(desired, live manifest.Object, exists bool) bool {

@@ -20,7 +20,7 @@ func allowedKind(_ *scope, o *object) []hit {
 	case o.id.Kind == "":
 		return []hit{o.root.at("kind").hit("no kind")}
 	case o.id.Kind == "CronJob":
-		return []hit{{message: `kind not allowed (see "Periodic tasks" in the manual)`}}
+		return []hit{{message: "kind not allowed; render a Job with the annotation " + v1alpha1.AnnotationSchedule + " instead"}}
 	case version == "":
 		return []hit{{message: "kind not allowed"}}
 	case o.id.APIVersion != version:

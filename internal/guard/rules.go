@@ -64,7 +64,7 @@ func Rules() []Rule {
 			Kinds: chart,
 			chart: primaryService,
 			Why:   "The addon cannot be registered without the Service named by zaentrum.io/primary.",
-			Fix:   "Always render a Service with exactly that name. If the chart names it after the release, install the addon under that name.",
+			Fix:   "Always render a Service with that name. In a copy, it may have the addon's name in place of the chart's. A chart from helm create needs an addon name that contains the chart's.",
 		},
 		{
 			ID:      "declared-manifest",
@@ -116,7 +116,7 @@ func Rules() []Rule {
 			Level:  Refuse,
 			object: allowedKind,
 			Why:    "Other kinds, such as RBAC, Ingress and cluster-scoped objects, have effects outside the addon.",
-			Fix:    "Render only ServiceAccount, Secret, ConfigMap, PersistentVolumeClaim and Service (v1), Deployment (apps/v1) and Job (batch/v1). The addon's UI is reached through the portal proxy.",
+			Fix:    "Render only ServiceAccount, Secret, ConfigMap, PersistentVolumeClaim and Service (v1), Deployment (apps/v1) and Job (batch/v1). Instead of a CronJob, render a Job with the annotation zaentrum.io/schedule. The addon's UI is reached through the portal proxy.",
 		},
 		{
 			ID:      "valid-name",
@@ -125,7 +125,7 @@ func Rules() []Rule {
 			ZaeOnly: true,
 			object:  validName,
 			Why:     "The operator tracks objects by name, and the API server rejects invalid names.",
-			Fix:     "Use lowercase letters, digits and - (at most 63 characters for a workload), and remove generateName.",
+			Fix:     "Use lowercase letters, digits and - (at most 63 characters for a Service or workload), and remove generateName.",
 		},
 		{
 			ID:     "own-namespace",
@@ -271,6 +271,15 @@ func Rules() []Rule {
 			object: vpnLabel,
 			Why:    "A pod that expects a VPN would otherwise connect to the internet directly.",
 			Fix:    `Label the pod template with zaentrum.io/vpn: "true", in quotes, and set spec.vpn on the Zaentrum resource. If the VPN is optional, render the label only when .Values.zaentrum.vpn.proxy is set.`,
+		},
+		{
+			ID:      "valid-schedule",
+			Title:   "a Job's schedule is valid",
+			Level:   Refuse,
+			ZaeOnly: true,
+			object:  validSchedule,
+			Why:     "The operator applies a Job with a schedule as a CronJob, and the API server rejects an invalid schedule or time zone.",
+			Fix:     `Annotate the Job with five cron fields in quotes, such as zaentrum.io/schedule: "30 1 * * *". For a time zone other than UTC, add zaentrum.io/time-zone with an IANA name, such as Europe/Zurich.`,
 		},
 		{
 			ID:      "delete-hook",
@@ -897,7 +906,7 @@ func Rules() []Rule {
 			Kinds:     pods,
 			neighbors: noForeignTraffic,
 			Why:       "Pods that match the selector of an unrelated Service receive part of its traffic.",
-			Fix:       "Use pod labels unique to the addon, such as app: <addon>.",
+			Fix:       "Use pod labels unique to the addon, such as app: {{ .Release.Name }}, in the pod template and in its selectors.",
 		},
 		{
 			ID:        "no-foreign-pods",
@@ -908,7 +917,7 @@ func Rules() []Rule {
 			Kinds:     services,
 			neighbors: noForeignPods,
 			Why:       "Traffic sent to the addon would reach another workload's pods.",
-			Fix:       "Add a label unique to the addon's pods to the selector.",
+			Fix:       "Add a label unique to the addon's pods to the selector, such as app: {{ .Release.Name }}.",
 		},
 		{
 			ID:        "no-foreign-repelled",
@@ -938,7 +947,7 @@ func Rules() []Rule {
 			Level:    Refuse,
 			observed: true,
 			Why:      "An object with this kind and name already exists. It belongs to the platform or another addon, or was created manually.",
-			Fix:      "Rename the object in the chart, unless the existing one can be adopted. A built-in chart has only one instance. For a second instance of any other, write another chart or wrapper with zae addon init OTHER-NAME.",
+			Fix:      "Rename the object in the chart, unless the existing one can be adopted. To run several copies of a chart, name its objects and selectors after .Release.Name. A built-in chart has only one instance.",
 		},
 	}
 }

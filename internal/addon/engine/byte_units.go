@@ -3,7 +3,6 @@ package engine
 import (
 	"slices"
 
-	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -35,7 +34,7 @@ func (e *Engine) checkChangedSizes(r Request, desired, live manifest.Set) []guar
 		_, exists := live.Find(o.ID())
 		return !exists
 	})
-	found := guard.CheckByteUnits(compared, live)
+	found := guard.CheckByteUnits(compared.AsJobs(), live.AsJobs())
 	if len(found) == 0 || !changesAnObject(desired, live) {
 		return nil
 	}
@@ -43,9 +42,8 @@ func (e *Engine) checkChangedSizes(r Request, desired, live manifest.Set) []guar
 }
 
 func changesAnObject(desired, live manifest.Set) bool {
-	digest := func(o manifest.Object) string { return o.Unstructured().GetAnnotations()[v1alpha1.AnnotationApplied] }
 	return slices.ContainsFunc(desired, func(want manifest.Object) bool {
 		current, exists := live.Find(want.ID())
-		return exists && digest(current) != digest(want)
+		return exists && digestOf(current) != digestOf(want)
 	})
 }

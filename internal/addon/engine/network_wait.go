@@ -48,7 +48,9 @@ type SkippedWait struct {
 // dryRun sets p.Changeset. If the cluster rejects a new run of a Job with the container, it tries again without it.
 func (e *Engine) dryRun(ctx context.Context, r Request, owner apply.Owner, p *Previewed, anyAge bool) (err error) {
 	waits := e.chooseWaits(r, owner, p)
-	p.Changeset, err = e.Cluster.DryRun(ctx, owner, withWaits(p.Desired, waits), p.Observed, anyAge)
+	p.addScheduleWaits(waits, r.NetworkWait)
+	desired := withNewSchedulesSuspended(p.Desired, p.Observed.Owned)
+	p.Changeset, err = e.Cluster.DryRun(ctx, owner, withWaits(desired, waits), p.Observed, anyAge)
 	if err != nil {
 		return err
 	}
@@ -57,7 +59,7 @@ func (e *Engine) dryRun(ctx context.Context, r Request, owner apply.Owner, p *Pr
 	for _, refusal := range p.Changeset.Refused {
 		job, _ := p.Desired.Find(refusal.ID)
 		live, exists := p.Observed.Owned.Find(refusal.ID)
-		isSameRun := exists && runOf(live) == runOf(job) // removing the container would rerun it
+		isSameRun := exists && object.IsJob(job) && runOf(live) == runOf(job) // removing the container would rerun it
 		if waits[refusal.ID] == nil || isSameRun {
 			continue
 		}
@@ -66,9 +68,13 @@ func (e *Engine) dryRun(ctx context.Context, r Request, owner apply.Owner, p *Pr
 		retry = true
 	}
 	if retry {
-		p.Changeset, err = e.Cluster.DryRun(ctx, owner, withWaits(p.Desired, waits), p.Observed, anyAge)
+		p.Changeset, err = e.Cluster.DryRun(ctx, owner, withWaits(desired, waits), p.Observed, anyAge)
+		if err != nil {
+			return err
+		}
 	}
-	return err
+	omitScheduleFields(p.Changeset)
+	return nil
 }
 
 // chooseWaits returns the container of each Job that has or gets one. Omitting it from a live Job replaces that Job.
@@ -118,7 +124,11 @@ func (p *Previewed) waitTargets(wait NetworkWait) (targets []any) {
 	return targets
 }
 
+// runOf returns the run ID of a Job, or that of a CronJob's template.
 func runOf(job manifest.Object) string {
+	if job.IsCronJob() {
+		return values.At[string](job.Tree, "spec", "jobTemplate", "metadata", "annotations", v1alpha1.AnnotationRun)
+	}
 	return values.At[string](job.Tree, "metadata", "annotations", v1alpha1.AnnotationRun)
 }
 
@@ -137,7 +147,7 @@ func withWaits(desired manifest.Set, waits map[manifest.ID]map[string]any) manif
 			continue
 		}
 		out[i] = o.Clone()
-		spec := object.Child(out[i].Tree, "spec", "template", "spec")
+		spec := object.Child(out[i].AsJob().Tree, "spec", "template", "spec")
 		others, _ := spec["initContainers"].([]any)
 		spec["initContainers"] = append([]any{wait}, others...)
 	}

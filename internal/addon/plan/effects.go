@@ -51,7 +51,7 @@ func (ch Change) mayChange(image v1alpha1.ImageChange) bool {
 		return false
 	}
 	return len(ch.Fields) == 0 || slices.ContainsFunc(ch.Fields, func(field string) bool {
-		field = strings.TrimSuffix(strings.TrimPrefix(field, "spec.template.spec."), ".image")
+		field = strings.TrimSuffix(strings.TrimPrefix(jobField(field), "spec.template.spec."), ".image")
 		return field == "containers["+image.Container+"]" || field == "initContainers["+image.Container+"]"
 	})
 }

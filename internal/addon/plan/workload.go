@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/schedule"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/values"
 )
@@ -12,12 +13,15 @@ import (
 // isWorkload ignores the API version, so that a plan also shows workloads in versions that the guardrails refuse.
 func isWorkload(o manifest.Object) bool {
 	kind := o.ID().Kind
-	return kind == "Deployment" || kind == "Job"
+	return kind == "Deployment" || kind == "Job" || kind == manifest.CronJobKind
 }
 
 func workload(o manifest.Object) v1alpha1.Workload {
 	id := o.ID()
 	w := v1alpha1.Workload{Kind: id.Kind, Name: id.Name}
+	if o.IsCronJob() {
+		w.Schedule, w.TimeZone = schedule.Of(o)
+	}
 	for _, c := range containers(o) {
 		if c.image != "" && !slices.Contains(w.Images, c.image) {
 			w.Images = append(w.Images, c.image)
@@ -38,7 +42,7 @@ type container struct {
 
 // containers returns init containers, then containers. It skips malformed fields, which the guardrails report.
 func containers(o manifest.Object) []container {
-	spec := values.At[map[string]any](o.Tree, "spec", "template", "spec")
+	spec := values.At[map[string]any](o.AsJob().Tree, "spec", "template", "spec")
 	var out []container
 	for _, list := range []string{"initContainers", "containers"} {
 		for _, item := range items(spec, list) {

@@ -43,6 +43,9 @@ type Cluster struct {
 	FieldManager string
 	// Kinds are the kinds to manage. Other kinds are never written.
 	Kinds []schema.GroupVersionKind
+	// CheckKind, if set, fails for one of Kinds that the Cache cannot hold for now. Its objects then count as absent, and
+	// the dry run of a set that has one fails.
+	CheckKind func(schema.GroupVersionKind) error
 	// OwnerLabel is the key of the label that holds the owner's name.
 	OwnerLabel string
 	// OwnerIndex is the Cache index on OwnerLabel. If empty, a label selector is used.
@@ -131,6 +134,13 @@ func (c *Cluster) Pods(o Owner) []*corev1.Pod {
 		return nil
 	}
 	return c.CachedPods(o.Namespace, o.Name)
+}
+
+func (c *Cluster) checkKind(gvk schema.GroupVersionKind) error {
+	if c.CheckKind == nil {
+		return nil
+	}
+	return c.CheckKind(gvk)
 }
 
 func (c *Cluster) manages(gvk schema.GroupVersionKind) bool { return slices.Contains(c.Kinds, gvk) }

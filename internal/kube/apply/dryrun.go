@@ -89,6 +89,9 @@ type dryRunResult struct {
 func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs *Observation, anyAge bool) (*Changeset, error) {
 	r := &Changeset{desired: desired, live: map[manifest.ID]*unstructured.Unstructured{}}
 	for _, want := range desired {
+		if err := c.checkKind(want.ID().GVK()); err != nil {
+			return nil, err
+		}
 		if reason := c.validate(o, want); reason != "" {
 			r.Refused = append(r.Refused, Refusal{ID: c.id(want), Reason: reason})
 		}

@@ -30,21 +30,23 @@ type ForeignObject struct {
 
 	controller  types.UID
 	terminating bool
+	scheduled   bool // a CronJob controls it
 }
 
 func summarize(u *unstructured.Unstructured) *ForeignObject {
 	o := manifest.Object{Tree: Unpack(u.Object)}
 	f := &ForeignObject{ID: o.ID(), terminating: u.GetDeletionTimestamp() != nil}
-	f.Neighbor = guard.Neighbor{Kind: f.ID.Kind, Name: f.ID.Name, Labels: guard.Selector(o), References: guard.References(o)}
+	f.Neighbor = guard.Neighbor{Kind: f.ID.Kind, Name: f.ID.Name, Labels: guard.Selector(o.AsJob()), References: guard.References(o.AsJob())}
 	if ref := metav1.GetControllerOfNoCopy(o.Unstructured()); ref != nil {
 		f.controller = ref.UID
+		f.scheduled = ref.Kind == manifest.CronJobKind
 	}
 	return f
 }
 
 // ForeignObjects lists the objects in the owner's namespace that it does not control, unordered and excluding
 // terminating ones. Those with the OwnerLabel come from the cache, and the rest from a list request that started after
-// the time since.
+// the time since. A cached CronJob counts as a Job, and stands for its runs.
 func (c *Cluster) ForeignObjects(ctx context.Context, o Owner, since time.Time, kinds ...schema.GroupVersionKind) ([]*ForeignObject, error) {
 	var out []*ForeignObject
 	for _, gvk := range kinds {
@@ -60,19 +62,16 @@ func (c *Cluster) ForeignObjects(ctx context.Context, o Owner, since time.Time, 
 			continue
 		}
 
-		// This runs for every new addon over the objects of all others, so it avoids a selector, which copies their labels.
-		items, _, err := listKind(ctx, c.Cache, gvk, client.InNamespace(o.Namespace), client.UnsafeDisableDeepCopy)
+		out, err = c.appendCached(ctx, out, o.Namespace, gvk)
 		if err != nil {
 			return nil, err
 		}
-		out = slices.Grow(out, len(items))
-		for i := range items {
-			u := &items[i]
-			if _, labeled, _ := unstructured.NestedFieldNoCopy(u.Object, "metadata", "labels", c.OwnerLabel); !labeled {
-				continue
+
+		if cronJobs := gvk.GroupVersion().WithKind(manifest.CronJobKind); gvk.Kind == "Job" && c.manages(cronJobs) {
+			out, err = c.appendCached(ctx, out, o.Namespace, cronJobs)
+			if err != nil {
+				return nil, err
 			}
-			f, _ := c.summaries.get(lastwrite.Of(u), time.Time{}, func() (*ForeignObject, error) { return summarize(u), nil })
-			out = append(out, f)
 		}
 	}
 
@@ -80,6 +79,27 @@ func (c *Cluster) ForeignObjects(ctx context.Context, o Owner, since time.Time, 
 		controlled := o.UID != "" && f.controller == o.UID
 		return f.terminating || controlled
 	}), nil
+}
+
+// appendCached appends the objects with the OwnerLabel, except for the runs of CronJobs.
+func (c *Cluster) appendCached(ctx context.Context, out []*ForeignObject, namespace string, gvk schema.GroupVersionKind) ([]*ForeignObject, error) {
+	// This runs for every new addon over the objects of all others, so it avoids a selector, which copies their labels.
+	items, _, err := listKind(ctx, c.Cache, gvk, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)
+	if err != nil {
+		return nil, err
+	}
+	out = slices.Grow(out, len(items))
+	for i := range items {
+		u := &items[i]
+		if _, labeled, _ := unstructured.NestedFieldNoCopy(u.Object, "metadata", "labels", c.OwnerLabel); !labeled {
+			continue
+		}
+		f, _ := c.summaries.get(lastwrite.Of(u), time.Time{}, func() (*ForeignObject, error) { return summarize(u), nil })
+		if !f.scheduled {
+			out = append(out, f)
+		}
+	}
+	return out, nil
 }
 
 func (c *Cluster) listUncached(ctx context.Context, namespace string, gvk schema.GroupVersionKind) ([]*ForeignObject, error) {

@@ -129,7 +129,8 @@ func (c *Cluster) reserved(name string) bool {
 func (c *Cluster) getLive(ctx context.Context, o Owner, id manifest.ID, obs *Observation) error {
 	gvk := id.GVK()
 	validName := id.Name != "" && len(content.IsPathSegmentName(id.Name)) == 0
-	if !c.manages(gvk) || !validName {
+	available := c.manages(gvk) && c.checkKind(gvk) == nil
+	if !available || !validName {
 		return nil
 	}
 

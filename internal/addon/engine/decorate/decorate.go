@@ -58,8 +58,24 @@ func decorate(o manifest.Object, opts Options) {
 		delete(object.Child(o.Tree, "spec"), "ttlSecondsAfterFinished") // a finished Job must stay, or it would run again
 		decorateTemplate(o, opts)
 		object.Child(o.Tree, "metadata", "annotations")[v1alpha1.AnnotationRun] = runID(o, opts.Owner)
+	case o.IsCronJob():
+		decorateRuns(o, opts)
 	}
 	object.Stamp(o)
+}
+
+// decorateRuns decorates a CronJob's template like a Job. It has no values checksum, because each run reads the current values.
+func decorateRuns(cronJob manifest.Object, opts Options) {
+	job := manifest.Object{Tree: object.Child(cronJob.Tree, "spec", "jobTemplate")}
+	labels := object.Child(job.Tree, "metadata", "labels")
+	opts.dropReserved(labels)
+	for k, v := range opts.Labels {
+		labels[k] = v
+	}
+	delete(object.Child(job.Tree, "spec"), "ttlSecondsAfterFinished") // the last run has the result and the logs
+	opts.Checksum = ""
+	decorateTemplate(job, opts)
+	object.Child(job.Tree, "metadata", "annotations")[v1alpha1.AnnotationRun] = runID(job, opts.Owner)
 }
 
 func (opts Options) dropReserved(labels map[string]any) {

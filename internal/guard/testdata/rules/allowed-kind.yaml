@@ -37,7 +37,7 @@ fail:
   - {apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: a}}
   - {apiVersion: batch/v1, kind: CronJob, metadata: {name: a}}
   - {apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, metadata: {name: a}}
-  want: ["Pod/a: kind not allowed", "StatefulSet/a: kind not allowed", "DaemonSet/a: kind not allowed", "ReplicaSet/a: kind not allowed", 'CronJob/a: kind not allowed (see "Periodic tasks" in the manual)', "ZaentrumAddon/a: kind not allowed"]
+  want: ["Pod/a: kind not allowed", "StatefulSet/a: kind not allowed", "DaemonSet/a: kind not allowed", "ReplicaSet/a: kind not allowed", 'CronJob/a: kind not allowed; render a Job with the annotation zaentrum.io/schedule instead', "ZaentrumAddon/a: kind not allowed"]
 - case: other versions and groups
   objects:
   - {apiVersion: apps/v1beta1, kind: Deployment, metadata: {name: a}}
